@@ -42,17 +42,21 @@ const project = (name: string, files: string, without: readonly string[] = []): 
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: 120_000, interval: 50 } },
-    // Load modules once per worker, not once per file, which would double the time. So tests must not leave state in modules.
+    // Load modules once per worker, not once per file, which would double the time. So tests must not leave state in
+    // modules.
     isolate: false,
     execArgv: V8_FLAGS,
   },
 });
 
 export default defineConfig({
-  server: { watch: { ignored: ['.cache', '.start', 'dist', 'out'].map((folder) => `${import.meta.dirname}/${folder}/**`) } },
+  server: {
+    watch: { ignored: ['.cache', '.start', 'dist', 'out'].map((folder) => `${import.meta.dirname}/${folder}/**`) },
+  },
   test: {
     projects: [
-      // The stand-in for VS Code waits until its process has no other work. So its tests share none with clusters that run in real time.
+      // The stand-in for VS Code waits until its process has no other work. So its tests share none with clusters that
+      // run in real time.
       project('extension', 'extension/**/*.test.ts'),
       project('lab', '{lab-cluster,scripts,walkthroughs,webview}/**/*.test.ts', SLOW_FOLDERS.map(slowTestsIn)),
       ...SLOW_FOLDERS.map((folder) => project(`slow ${folder}`, slowTestsIn(folder))),

@@ -1,4 +1,5 @@
-// Creates the services that all hosts share, and registers the commands and views. It starts no cluster, except one that ran before.
+// Creates the services that all hosts share, and registers the commands and views. It starts no cluster, except one
+// that ran before.
 import { vscode } from './vscode.ts';
 import { host } from '#host';
 import { shippedPath } from './host/places.ts';
@@ -76,12 +77,25 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const { lab, keeper, starter, mapper, store, addresses } = cluster;
   const { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView } = editor;
   const ensureCluster = (): Promise<boolean> => starter.ensure();
-  const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
+  const terminals = new Terminals({
+    extension,
+    lab,
+    keeper,
+    columns,
+    ensureCluster,
+    confirm: (question) => app.confirm(question),
+  });
   const sources = new SourceLoader(() => app);
   const verdicts = new ClusterVerdicts(lab, clusterView);
   const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
   const results = new FolderResults({ lab, store, clusterView, columns, sources });
-  const applying = { rejections, results, standInChoices: new Map(), leftovers: new Leftovers(() => app), lensProviders: [] };
+  const applying = {
+    rejections,
+    results,
+    standInChoices: new Map(),
+    leftovers: new Leftovers(() => app),
+    lensProviders: [],
+  };
   const app: App = {
     extension,
     commands: [],
@@ -96,7 +110,9 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     namespaces: new CurrentNamespace(lab),
     debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app),
-    manual: arrangement?.manual ?? new ManualPanel(extension, keeper, (route): Promise<unknown> => app.course.load().home.openLink(route)),
+    manual:
+      arrangement?.manual ??
+      new ManualPanel(extension, keeper, (route): Promise<unknown> => app.course.load().home.openLink(route)),
     layout: createLayoutLoader(() => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
@@ -119,7 +135,17 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   extension.subscriptions.push(
     vscode.Disposable.from(sources, results, app.rejections, ...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
-    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
+    vscode.Disposable.from(
+      columns,
+      documents,
+      liveFiles,
+      clusterView,
+      app.course,
+      app.debug,
+      warnings,
+      app.projects,
+      app.manual,
+    ),
     ...createViews(app, new KindNotes(lab), files),
     vscode.Disposable.from(manifests, app.logTerminals, registerLinkHandler()),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
@@ -131,9 +157,14 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   return app;
 }
 
-export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
+export function registerCommands<Services extends App>(
+  app: Services,
+  all: readonly Command<Services>[],
+): readonly vscode.Disposable[] {
   app.commands.push(...all);
-  return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
+  return all.map((command) =>
+    vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)),
+  );
 }
 
 /** The services that most others need: the cluster with its start, and the documents that show its objects. */
@@ -153,7 +184,17 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
   const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes, untilBack });
   const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
   const seenVersions = new SeenVersions(extension.workspaceState);
-  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, seenVersions, untilBack, log: log.append.bind(log) });
+  const liveFiles = new LiveFiles({
+    api,
+    store,
+    reader,
+    refusals,
+    diffs,
+    columns,
+    seenVersions,
+    untilBack,
+    log: log.append.bind(log),
+  });
   const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
   const continueLesson = (noted: unknown): Promise<void> => app().course.load().continue(noted);
   const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
@@ -167,7 +208,16 @@ function createCoreServices(extension: vscode.ExtensionContext, app: () => App, 
 function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
   const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts } = app;
   const memory = app.extension.workspaceState;
-  const explorer = createExplorer({ lab, namespaces: app.namespaces, store, picture: clusterView, notes, addresses, verdicts, memory });
+  const explorer = createExplorer({
+    lab,
+    namespaces: app.namespaces,
+    store,
+    picture: clusterView,
+    notes,
+    addresses,
+    verdicts,
+    memory,
+  });
   return [
     verdicts,
     app.namespaces,
@@ -215,7 +265,11 @@ function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): rea
 }
 
 /** Shows the error of a command in a message. */
-async function runCommand<Services extends App>(app: Services, command: Command<Services>, args: readonly unknown[]): Promise<void> {
+async function runCommand<Services extends App>(
+  app: Services,
+  command: Command<Services>,
+  args: readonly unknown[],
+): Promise<void> {
   if (command.isForExams !== true && sittingKindOf(app.keeper.running?.lesson) === 'exam') {
     const offer = showInformation(`“${command.title}” is not available during a mock exam.`, 'Show the Exam');
     return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));

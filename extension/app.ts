@@ -1,5 +1,5 @@
-// The services of the extension that every command receives: the cluster, its API, live copies of objects, the manifest reader and the
-// views.
+// The services of the extension that every command receives: the cluster, its API, live copies of objects, the manifest
+// reader and the views.
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
@@ -97,9 +97,15 @@ export interface App {
   /** Appends lines to the output channel. Commands log themselves as the equivalent kubectl command. */
   log(...lines: readonly string[]): void;
   showLog(): void;
-  /** Starts the cluster if it is not running, and shows the progress. Returns false if it did not start, after an error message. */
+  /**
+   * Starts the cluster if it is not running, and shows the progress. Returns false if it did not start, after an error
+   * message.
+   */
   ensureCluster(): Promise<boolean>;
-  /** Asks before the user's own file or folder enters a lesson's cluster, and may switch clusters. Returns false after Cancel. */
+  /**
+   * Asks before the user's own file or folder enters a lesson's cluster, and may switch clusters. Returns false after
+   * Cancel.
+   */
   chooseClusterFor(uri: vscode.Uri | undefined): Promise<boolean>;
   /** Asks the question in a dialog. Returns true if the user clicks its button. */
   confirm(question: Question): Promise<boolean>;

@@ -33,7 +33,8 @@ test.each(['worker', 'simulation'])('after a bug in the %s, the user can save a 
     expect(user.transcript.split(OUR_BUG)).toHaveLength(2);
     const call = vi.spyOn(user.app.lab, 'call');
     await user.answers(user.uri('bug.kubelab').fsPath).clicks('Copy Report and Save Session');
-    const saving: unknown = call.mock.results[call.mock.calls.findIndex(([method]) => method === 'saveSessionTo')]?.value;
+    const saving: unknown =
+      call.mock.results[call.mock.calls.findIndex(([method]) => method === 'saveSessionTo')]?.value;
     await user.withoutTime(() => user.does('waits for the file', () => saving));
     expect(user.read('bug.kubelab')).not.toBe('');
   }),

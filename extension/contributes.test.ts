@@ -11,12 +11,17 @@ interface Contributes {
   readonly menus: Readonly<Record<string, readonly { readonly command: string; readonly when?: string }[]>>;
   readonly viewsContainers: { readonly activitybar: readonly { readonly icon: string }[] };
   readonly walkthroughs: readonly {
-    readonly steps: readonly { readonly description: string; readonly media: { readonly image: Readonly<Record<string, string>> } }[];
+    readonly steps: readonly {
+      readonly description: string;
+      readonly media: { readonly image: Readonly<Record<string, string>> };
+    }[];
   }[];
 }
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
-const { activationEvents, capabilities, contributes } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
+const { activationEvents, capabilities, contributes } = JSON.parse(
+  readFileSync(path.join(root, 'package.json'), 'utf8'),
+) as {
   readonly activationEvents: unknown;
   readonly capabilities: unknown;
   readonly contributes: Contributes;
@@ -34,7 +39,9 @@ describe('package.json', () => {
   test('names every command once, in one namespace', () => {
     expect(new Set(ids).size).toBe(ids.length);
     expect(ids.filter((id) => !/^kubelab\.[a-zA-Z]+$/.test(id))).toEqual([]);
-    const hidden = contributes.menus['commandPalette']?.flatMap(({ command, when }) => (when === 'false' ? command : []));
+    const hidden = contributes.menus['commandPalette']?.flatMap(({ command, when }) =>
+      when === 'false' ? command : [],
+    );
     const titles = contributes.commands.flatMap(({ command, title }) => (hidden?.includes(command) ? [] : title));
     expect(new Set(titles).size).toBe(titles.length);
   });
@@ -56,12 +63,18 @@ describe('package.json', () => {
   test('has one entry in Get Started, whose pictures and buttons exist', () => {
     const steps = contributes.walkthroughs.flatMap((walkthrough) => walkthrough.steps);
     expect(contributes.walkthroughs).toHaveLength(1);
-    expect(steps.flatMap((step) => Object.values(step.media.image)).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
-    const called = steps.flatMap((step) => [...step.description.matchAll(/\(command:([\w.]+)/g)].map((match) => match[1] ?? ''));
+    expect(
+      steps.flatMap((step) => Object.values(step.media.image)).filter((file) => !existsSync(path.join(root, file))),
+    ).toEqual([]);
+    const called = steps.flatMap((step) =>
+      [...step.description.matchAll(/\(command:([\w.]+)/g)].map((match) => match[1] ?? ''),
+    );
     expect(ids).toEqual(expect.arrayContaining(called));
   });
 
   test('has one icon in the activity bar', () => {
-    expect(contributes.viewsContainers.activitybar.map(({ icon }) => existsSync(path.join(root, icon)))).toEqual([true]);
+    expect(contributes.viewsContainers.activitybar.map(({ icon }) => existsSync(path.join(root, icon)))).toEqual([
+      true,
+    ]);
   });
 });

@@ -36,12 +36,13 @@ const commands = [...sharedCommands.map(withRowMenus), ...portCommands.map(withR
 
 const virtualWorkspaces = {
   supported: 'limited',
-  description: 'In a browser, nothing can use real ports. On the desktop, charts, overlays and your own lessons need a folder on the disk.',
+  description:
+    'In a browser, nothing can use real ports. On the desktop, charts, overlays and your own lessons need a folder on the disk.',
 } as const;
 
 /**
- * The manifest checks and the cluster run no code from the folder, so they are safe in an untrusted one. A terminal runs programs. And a
- * folder that the user does not trust must not open a port with its settings.
+ * The manifest checks and the cluster run no code from the folder, so they are safe in an untrusted one. A terminal
+ * runs programs. And a folder that the user does not trust must not open a port with its settings.
  */
 const untrustedWorkspaces = {
   supported: 'limited',
@@ -64,11 +65,15 @@ const liveObjects = {
 } as const;
 
 /**
- * With `languages`, F5 in a manifest starts the debugger without a launch.json. VS Code tests the conditions for the whole window.
- * The debugger is only hidden, because `when` would also disable its entry in a launch.json.
+ * With `languages`, F5 in a manifest starts the debugger without a launch.json. VS Code tests the conditions for the
+ * whole window. The debugger is only hidden, because `when` would also disable its entry in a launch.json.
  */
 const debugging = {
-  breakpoints: [{ language: 'yaml', when: `${hasManifestsKey} || kubelab.active` }, { language: liveLanguage }, { language: lessonYaml }],
+  breakpoints: [
+    { language: 'yaml', when: `${hasManifestsKey} || kubelab.active` },
+    { language: liveLanguage },
+    { language: lessonYaml },
+  ],
   debuggers: [
     {
       type: debugConfiguration.type,
@@ -206,7 +211,11 @@ function menus(): Readonly<Record<string, readonly object[]>> {
   }
   // VS Code hides a submenu without entries.
   add('explorer/context', { submenu: fileActions.id, group: '7_kubelab' });
-  add('view/item/context', { submenu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '8_more' });
+  add('view/item/context', {
+    submenu: moreActions.id,
+    when: 'view == kubelab.explorer && viewItem =~ /^object\\./',
+    group: '8_more',
+  });
   return Object.fromEntries(Object.entries(places).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -216,7 +225,8 @@ function withRowMenus(command: Command<never>): Command<never> {
 }
 
 function hiddenInBrowser(command: Command<never>): Command<never> {
-  const withPorts = (condition: string | undefined): string => (condition === undefined ? hasPorts : `${condition} && ${hasPorts}`);
+  const withPorts = (condition: string | undefined): string =>
+    condition === undefined ? hasPorts : `${condition} && ${hasPorts}`;
   const places = (command.menus ?? []).map((place) => ({ ...place, when: withPorts(place.when) }));
   const { palette } = command;
   return { ...command, palette: palette !== false && withPorts(palette), menus: places };
@@ -225,12 +235,16 @@ function hiddenInBrowser(command: Command<never>): Command<never> {
 /** A mock exam hides the commands that it would refuse. */
 function paletteClause(command: Command<never>): string {
   const condition = command.palette;
-  return condition === false ? 'false' : [condition ?? [], command.isForExams ? [] : 'kubelab.exam != exam'].flat().join(' && ');
+  return condition === false
+    ? 'false'
+    : [condition ?? [], command.isForExams ? [] : 'kubelab.exam != exam'].flat().join(' && ');
 }
 
 /** The optional views describe a cluster, so they leave the side bar and the palette when it stops. */
 function viewsByContainer(): Readonly<Record<string, readonly object[]>> {
   const entryOf = ({ container: _container, ...view }: (typeof views)[number]): object =>
     'when' in view ? { ...view, when: `${view.when} && ${conditions.running}` } : view;
-  return Object.fromEntries(containers.map(({ id }) => [id, views.filter((view) => view.container === id).map(entryOf)]));
+  return Object.fromEntries(
+    containers.map(({ id }) => [id, views.filter((view) => view.container === id).map(entryOf)]),
+  );
 }

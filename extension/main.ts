@@ -26,12 +26,18 @@ let stopCluster: (() => Promise<void>) | undefined;
 let stopOffering: (() => void) | undefined;
 
 export function activate(extension: vscode.ExtensionContext): Exports | Thenable<Exports> {
-  // A remote extension host can outlive its window for hours. A local one ends within seconds, so the keeper just waits for its lock.
+  // A remote extension host can outlive its window for hours. A local one ends within seconds, so the keeper just waits
+  // for its lock.
   const given = vscode.env.remoteName === undefined ? undefined : extension.storageUri?.fsPath;
   if (given === undefined) return start(extension);
   const startIn = (used: string): Exports => {
     // Only the window knows all commands. The host answers many other calls itself.
-    stopOffering = offerStorage({ given, used, pingWindow: () => vscode.commands.getCommands(), stop: () => handOver(extension) });
+    stopOffering = offerStorage({
+      given,
+      used,
+      pingWindow: () => vscode.commands.getCommands(),
+      stop: () => handOver(extension),
+    });
     return start(Object.create(extension, { storageUri: { value: vscode.Uri.file(used) } }) as vscode.ExtensionContext);
   };
   if (otherHosts(given).length === 0) return startIn(given);
@@ -42,7 +48,10 @@ export function activate(extension: vscode.ExtensionContext): Exports | Thenable
 function start(context: vscode.ExtensionContext): Exports {
   const extension = withOrderlyState(context);
   const courseFile = shippedPath(extension, 'dist/extension/course.cjs');
-  const shared = createApp(extension, () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course);
+  const shared = createApp(
+    extension,
+    () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course,
+  );
   const { lab } = shared;
   const kubectl = new KubectlServer(lab, extension, (line) => shared.log(line));
   const forwards = new Forwards(lab, shared.api, (line) => shared.log(line));
@@ -75,8 +84,11 @@ async function handOver({ subscriptions }: vscode.ExtensionContext): Promise<voi
   const stopping = stopCluster?.();
   for (const subscription of subscriptions.splice(0)) subscription.dispose();
   await stopping;
-  const text = 'This window lost its connection, so its cluster was saved for a newer window. Reload to use Kubelab here again.';
-  void showWarning(text, 'Reload Window').then((choice) => choice && vscode.commands.executeCommand('workbench.action.reloadWindow'));
+  const text =
+    'This window lost its connection, so its cluster was saved for a newer window. Reload to use Kubelab here again.';
+  void showWarning(text, 'Reload Window').then(
+    (choice) => choice && vscode.commands.executeCommand('workbench.action.reloadWindow'),
+  );
 }
 
 function reachComputer({ addresses, lab }: DesktopApp): void {

@@ -1,5 +1,5 @@
-// Shows notifications. VS Code turns a Markdown link in one into a command, and messages quote files, objects and webhooks.
-// So all notifications pass through this file, where their text stays text.
+// Shows notifications. VS Code turns a Markdown link in one into a command, and messages quote files, objects and
+// webhooks. So all notifications pass through this file, where their text stays text.
 import { vscode } from './vscode.ts';
 
 export interface Question {
@@ -10,15 +10,24 @@ export interface Question {
 }
 
 /** Resolves with the button that the user has clicked, like the two functions below. */
-export function showInformation<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+export function showInformation<Button extends string>(
+  text: string,
+  ...buttons: readonly Button[]
+): Thenable<Button | undefined> {
   return vscode.window.showInformationMessage(notificationText(text), ...buttons);
 }
 
-export function showWarning<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+export function showWarning<Button extends string>(
+  text: string,
+  ...buttons: readonly Button[]
+): Thenable<Button | undefined> {
   return vscode.window.showWarningMessage(notificationText(text), ...buttons);
 }
 
-export function showError<Button extends string>(text: string, ...buttons: readonly Button[]): Thenable<Button | undefined> {
+export function showError<Button extends string>(
+  text: string,
+  ...buttons: readonly Button[]
+): Thenable<Button | undefined> {
   return vscode.window.showErrorMessage(notificationText(text), ...buttons);
 }
 
@@ -28,7 +37,10 @@ export async function confirm({ message, detail, action }: Question): Promise<bo
 }
 
 /** The same with several buttons. */
-export function choose({ message, detail }: Omit<Question, 'action'>, ...buttons: readonly string[]): Thenable<string | undefined> {
+export function choose(
+  { message, detail }: Omit<Question, 'action'>,
+  ...buttons: readonly string[]
+): Thenable<string | undefined> {
   return vscode.window.showWarningMessage(message, { modal: true, detail }, ...buttons);
 }
 

@@ -1,6 +1,14 @@
 // Defines the settings of the extension, and reads them. package.json is generated from these definitions.
 import type * as vscode from 'vscode';
-import { type Analogy, COMPARISON_NOTE, DEFAULT_PRESET, NEWEST_RELEASE, presets, RELEASES, releaseTitle } from '../lab-cluster/index.ts';
+import {
+  type Analogy,
+  COMPARISON_NOTE,
+  DEFAULT_PRESET,
+  NEWEST_RELEASE,
+  presets,
+  RELEASES,
+  releaseTitle,
+} from '../lab-cluster/index.ts';
 import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
 export const settings = {
@@ -16,7 +24,8 @@ export const settings = {
     default: 0,
     minimum: 0,
     maximum: 200,
-    description: 'An autoscaler adds worker nodes when pods do not fit, up to this number. With 0, the number of nodes stays the same.',
+    description:
+      'An autoscaler adds worker nodes when pods do not fit, up to this number. With 0, the number of nodes stays the same.',
   },
   'kubelab.kubernetes': {
     type: 'string',
@@ -55,7 +64,8 @@ export const settings = {
   'kubelab.standby': {
     type: 'boolean',
     default: false,
-    description: 'A new cluster has a second controller manager and scheduler, which take over when you kill the first ones.',
+    description:
+      'A new cluster has a second controller manager and scheduler, which take over when you kill the first ones.',
   },
   'kubelab.seed': {
     type: 'integer',
@@ -81,7 +91,8 @@ export const settings = {
   'kubelab.namespace': {
     type: 'string',
     default: 'default',
-    description: 'Namespace for manifests that do not name one, unless you have chosen one with Use Namespace or kubectl.',
+    description:
+      'Namespace for manifests that do not name one, unless you have chosen one with Use Namespace or kubectl.',
   },
   'kubelab.pageUrl': {
     type: 'string',
@@ -128,7 +139,8 @@ export const settings = {
   'kubelab.kubectl.serve': {
     type: 'boolean',
     default: false,
-    description: 'Serve every new cluster to kubectl on 127.0.0.1; the terminals of this window get KUBECONFIG and KUBECACHEDIR set.',
+    description:
+      'Serve every new cluster to kubectl on 127.0.0.1; the terminals of this window get KUBECONFIG and KUBECACHEDIR set.',
   },
   'kubelab.kubectl.port': {
     type: 'integer',
@@ -149,7 +161,8 @@ export const settings = {
     default: 'tab',
     enum: ['tab', 'terminal'],
     enumDescriptions: ['In a VS Code tab', 'In the terminal, as in the exams'],
-    description: 'Where vi, nano and kubectl edit show a file in a new terminal. On nodes and in pods they always use the terminal.',
+    description:
+      'Where vi, nano and kubectl edit show a file in a new terminal. On nodes and in pods they always use the terminal.',
   },
   'kubelab.analogy': {
     type: 'string',
@@ -166,16 +179,25 @@ export const settings = {
 } as const;
 
 /** VS Code ignores these settings of a folder that the user does not trust. */
-export const restrictedSettings: readonly SettingName[] = ['kubelab.kubectl.serve', 'kubelab.kubectl.port', 'kubelab.openServicePorts'];
+export const restrictedSettings: readonly SettingName[] = [
+  'kubelab.kubectl.serve',
+  'kubelab.kubectl.port',
+  'kubelab.openServicePorts',
+];
 
 export type SettingName = keyof typeof settings;
 
 /** The value of a setting, or its default if the setting does not allow the value. */
-export function readSetting<N extends SettingName>(configuration: vscode.WorkspaceConfiguration, name: N): ValueOf<(typeof settings)[N]> {
+export function readSetting<N extends SettingName>(
+  configuration: vscode.WorkspaceConfiguration,
+  name: N,
+): ValueOf<(typeof settings)[N]> {
   const value: unknown = configuration.get(name);
   const setting: { readonly default: unknown; readonly enum?: readonly unknown[] } = settings[name];
   const isList = Array.isArray(value) && value.every((item) => typeof item === 'string');
-  const isAllowed = setting.enum?.includes(value) ?? (Array.isArray(setting.default) ? isList : typeof value === typeof setting.default);
+  const isAllowed =
+    setting.enum?.includes(value) ??
+    (Array.isArray(setting.default) ? isList : typeof value === typeof setting.default);
   return (isAllowed ? value : setting.default) as ValueOf<(typeof settings)[N]>;
 }
 
@@ -185,7 +207,9 @@ export async function writeAnalogy(configuration: vscode.WorkspaceConfiguration,
   await configuration.update('kubelab.analogy', analogy, isForAllWindows);
 }
 
-type ValueOf<Setting extends { readonly default: unknown }> = Setting extends { readonly enum: readonly (infer Choice)[] }
+type ValueOf<Setting extends { readonly default: unknown }> = Setting extends {
+  readonly enum: readonly (infer Choice)[];
+}
   ? Choice
   : Widen<Setting['default']>;
 

@@ -9,7 +9,10 @@ import { Course } from './lessons/course.ts';
 import { createStatusBar } from './window/status-bar.ts';
 
 /** It has no `deactivate`, because a closing tab waits for nothing. The worker saves the cluster as it changes. */
-export async function activate(extension: vscode.ExtensionContext, arrangement?: Arrangement): Promise<{ readonly app: App }> {
+export async function activate(
+  extension: vscode.ExtensionContext,
+  arrangement?: Arrangement,
+): Promise<{ readonly app: App }> {
   void vscode.commands.executeCommand('setContext', 'kubelab.inBrowser', true);
   await prepareHost(extension);
   // The page has its own state, without echoes.

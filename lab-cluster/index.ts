@@ -62,7 +62,13 @@ export type {
   RehearsedEffect,
   Report as RehearsalReport,
 } from './features/rehearsal/rehearsal-types.ts';
-export type { FailingInstant, Finding, Progress as RehearsalProgress, ProvenRepair, Remark } from './features/rehearsal/rehearsal-types.ts';
+export type {
+  FailingInstant,
+  Finding,
+  Progress as RehearsalProgress,
+  ProvenRepair,
+  Remark,
+} from './features/rehearsal/rehearsal-types.ts';
 export type { RehearsalOrder, RehearsedFiles } from './features/rehearsal/callers/rehearse-files.ts';
 export { bootToIdle, bootWithAddons } from './cluster/boot-to-idle.ts';
 export { ClusterApi } from './cluster/inputs/cluster-api.ts';
@@ -70,12 +76,23 @@ export { bootLimitUs, createBootCheck } from './cluster/observe/boot-check.ts';
 export type { ContainerProcesses } from './components/node/runtime/container-processes.ts';
 export { ImageCatalogue } from './components/node/images/image-catalogue.ts';
 export type { ImageDefinition } from './components/node/images/image-definition.ts';
-export { DEFAULT_RUNTIME, isRuntimeName, type RuntimeName, runtimeNames } from './components/node/runtime/products/registry.ts';
+export {
+  DEFAULT_RUNTIME,
+  isRuntimeName,
+  type RuntimeName,
+  runtimeNames,
+} from './components/node/runtime/products/registry.ts';
 export { knownImages } from './components/node/images/known-images.ts';
 export { readImageText } from './components/node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
 export { canContinue, replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
-export { INSTALLED_RELEASE, releaseToInstall, savedRelease, saveRelease, withExactRelease } from './cluster/saved/saved-release.ts';
+export {
+  INSTALLED_RELEASE,
+  releaseToInstall,
+  savedRelease,
+  saveRelease,
+  withExactRelease,
+} from './cluster/saved/saved-release.ts';
 export { presentRelease } from './cluster/observe/versions.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { ResumedFaults, type SavedFault, savedFault } from './cluster/faults/saved-faults.ts';
@@ -106,8 +123,22 @@ export type { FieldFacts } from './api/shared/schema/schema-lookup.ts';
 export { configMapKey } from './api/shared/names/names.ts';
 export type { CustomResourceDefinition } from './api/apiextensions/custom-resource-definition/types.ts';
 export type { TypeName } from './api/custom/catalog-for.ts';
-export { controllerOf, type KubeObject, type ObjectMeta, type Condition, type Draft } from './api/shared/object/object.ts';
-export type { ApiRequest, ApiResponse, ObjectList, Parameters, StreamFrame, UserInfo, WatchEvent } from './api/shared/requests/request.ts';
+export {
+  controllerOf,
+  type KubeObject,
+  type ObjectMeta,
+  type Condition,
+  type Draft,
+} from './api/shared/object/object.ts';
+export type {
+  ApiRequest,
+  ApiResponse,
+  ObjectList,
+  Parameters,
+  StreamFrame,
+  UserInfo,
+  WatchEvent,
+} from './api/shared/requests/request.ts';
 export {
   type Bytes,
   type ClientMessage,
@@ -204,5 +235,11 @@ export {
   releaseTitle,
   USUAL_CHOICE,
 } from './api/shared/releases/choice.ts';
-export { BASE_RELEASE, NEWEST_RELEASE, type Release, releaseOfVersion, RELEASES } from './api/shared/releases/release.ts';
+export {
+  BASE_RELEASE,
+  NEWEST_RELEASE,
+  type Release,
+  releaseOfVersion,
+  RELEASES,
+} from './api/shared/releases/release.ts';
 export type { ActionMark } from './api/shared/requests/action-mark.ts';

@@ -1,4 +1,5 @@
-// npm run bench: runs all benchmarks and prints one table with the figures, their targets and the values for comparison.
+// npm run bench: runs all benchmarks and prints one table with the figures, their targets and the values for
+// comparison.
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import {
@@ -118,7 +119,9 @@ if (process.argv.includes('--help') || process.argv.includes('-h')) {
 const quick = process.argv.includes('--quick');
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1].split(',') : [];
 const before = process.argv.includes('--before') ? process.argv[process.argv.indexOf('--before') + 1] : undefined;
-const application = process.argv.includes('--application') ? process.argv[process.argv.indexOf('--application') + 1] : undefined;
+const application = process.argv.includes('--application')
+  ? process.argv[process.argv.indexOf('--application') + 1]
+  : undefined;
 const olderSite = process.argv.includes('--site') ? process.argv[process.argv.indexOf('--site') + 1] : undefined;
 const other = before === undefined ? undefined : path.resolve(before, '../../..');
 const say = (line) => console.error(line);
@@ -169,8 +172,10 @@ const parts = {
   view: async () => (await import('./bench/view.mjs')).measureView({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   keystroke: async () => (await import('./bench/editor.mjs')).measureKeystrokes({ quick, say, other }),
-  'get-started': async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'get-started' }),
-  'lesson-starts': async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'lesson-starts' }),
+  'get-started': async () =>
+    (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'get-started' }),
+  'lesson-starts': async () =>
+    (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'lesson-starts' }),
   starts: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'starts' }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
   page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),
@@ -193,10 +198,12 @@ if (unknown.length > 0) {
 await mustRun(process.execPath, ['scripts/build.mjs', '--sizes']);
 const rows = [];
 for (const [name, measure] of Object.entries(parts)) {
-  if (only.length > 0 ? !only.includes(name) : ['largest', 'keystroke', 'starts', 'get-started'].includes(name)) continue;
+  if (only.length > 0 ? !only.includes(name) : ['largest', 'keystroke', 'starts', 'get-started'].includes(name))
+    continue;
   say(`measuring ${name} …`);
   const measured = await measure();
-  for (const { what, measured: figure, against } of measured) say(`  ${what}: ${figure}${against ? ` (${against})` : ''}`);
+  for (const { what, measured: figure, against } of measured)
+    say(`  ${what}: ${figure}${against ? ` (${against})` : ''}`);
   rows.push(...measured);
 }
 printTable(

@@ -1,7 +1,8 @@
-// npm run build: builds the extension, the CLI, the code of the web app and the VS Code tests into dist/, unless they are up to date.
-// It also renews THIRD-PARTY-NOTICES.md.
+// npm run build: builds the extension, the CLI, the code of the web app and the VS Code tests into dist/, unless they
+// are up to date. It also renews THIRD-PARTY-NOTICES.md.
 //   --extension, --command, --page   build only the extension, the CLI or the code of the web app. They can be combined
-//   --workers, --page-code, --demo   build only the cluster's worker, the web app's own code, or the sample run of npm start
+//   --workers, --page-code, --demo   build only the cluster's worker, the web app's own code, or the sample run of npm
+//                                    start
 //   --dev      keep names, and write source maps
 //   --small    compress as much as the npm package needs
 //   --sizes    print a table of sizes
@@ -25,7 +26,15 @@ import { dist, out, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
 /** All that the bundles and the data files are made from. */
-const SOURCES = ['extension', 'lab-cluster', 'webview', 'walkthroughs', 'scripts', 'package.json', 'tsconfig.base.json'];
+const SOURCES = [
+  'extension',
+  'lab-cluster',
+  'webview',
+  'walkthroughs',
+  'scripts',
+  'package.json',
+  'tsconfig.base.json',
+];
 
 const flags = readFlags([...Object.keys(PARTS), 'dev', 'small', 'sizes', 'partly']);
 const parts = Object.keys(PARTS).filter((part) => flags[part]);
@@ -59,7 +68,9 @@ for (const { file, write } of dataFiles) await record.once(file, write);
 if (flags.sizes) reportSizes();
 if (isBroken) process.exit(flags.partly ? 0 : 1);
 if (isWanted('extension') && isWanted('command')) {
-  writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap((bundle) => bundle.packages));
+  writeNotices(
+    built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap((bundle) => bundle.packages),
+  );
 }
 if (isWanted('command')) await writePageKit(flags.small ? undefined : QUICK_QUALITY);
 if (parts.length === 0 && !flags.dev) await record.once('serve/program.v8', saveCodeCache);
@@ -70,15 +81,23 @@ async function build(bundle) {
   const { warnings, metafile } = await esbuild.build(esbuildOptions(bundle, settings));
   for (const warning of warnings) console.warn(`${entry}: ${warning.text}`);
   finishBundle(file, metafile);
-  // One character outside Latin-1 doubles the memory of such a text. esbuild escapes them in strings, but not in regular expressions.
+  // One character outside Latin-1 doubles the memory of such a text. esbuild escapes them in strings, but not in
+  // regular expressions.
   if (LARGE_PROGRAMS.includes(file) && !flags.dev && !isAscii(readFileSync(path.join(dist, file))))
-    console.warn(`dist/${file} is not ASCII, so it loads more slowly. In regular expressions, write other characters as \\uXXXX.`);
+    console.warn(
+      `dist/${file} is not ASCII, so it loads more slowly. In regular expressions, write other characters as \\uXXXX.`,
+    );
   return { shared: [...shared], packages: [...new Set(bundledPackages(metafile))], ms: performance.now() - started };
 }
 
-/** Tests and benchmarks start the CLI many times. After any other build, it saves its V8 code cache at its first run. */
+/**
+ * Tests and benchmarks start the CLI many times. After any other build, it saves its V8 code cache at its first run.
+ */
 async function saveCodeCache() {
-  const { code, output } = await run(process.execPath, ['scripts/keep-compiled.mjs', path.join(dist, 'serve/program.cjs')]);
+  const { code, output } = await run(process.execPath, [
+    'scripts/keep-compiled.mjs',
+    path.join(dist, 'serve/program.cjs'),
+  ]);
   if (code !== 0) console.warn(`could not save the V8 code cache of the CLI:\n${output}`);
 }
 

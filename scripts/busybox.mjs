@@ -1,4 +1,5 @@
-// npm run tool -- busybox: compares the containers' shell and tools with the real busybox, script by script. Passes on its flags.
+// npm run tool -- busybox: compares the containers' shell and tools with the real busybox, script by script. Passes on
+// its flags.
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 

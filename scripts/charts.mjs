@@ -1,6 +1,7 @@
-// npm run tool -- charts FOLDER: installs each Helm chart in FOLDER into its own `kubelab serve`, tries a sample, upgrades and uninstalls
-// it.
-// --helm A,B names the helm programs, --kubectl the kubectl, --only A,B some charts. scripts/charts/NAME.yaml has a chart's values and sample.
+// npm run tool -- charts FOLDER: installs each Helm chart in FOLDER into its own `kubelab serve`, tries a sample,
+// upgrades and uninstalls it.
+// --helm A,B names the helm programs, --kubectl the kubectl, --only A,B some charts. scripts/charts/NAME.yaml has a
+// chart's values and sample.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -13,7 +14,8 @@ import { mustRun } from './lib/exec.mjs';
 import { dist, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
-const USAGE = 'Usage: npm run tool -- charts FOLDER [--helm PROGRAM,PROGRAM] [--kubectl PROGRAM] [--only CHART,CHART] [--timeout SECONDS]';
+const USAGE =
+  'Usage: npm run tool -- charts FOLDER [--helm PROGRAM,PROGRAM] [--kubectl PROGRAM] [--only CHART,CHART] [--timeout SECONDS]';
 /** Virtual seconds per real second, so that the delays of probes pass quickly. */
 const SPEED = 10;
 
@@ -46,7 +48,9 @@ for (const chart of charts) {
     const began = performance.now();
     const problem = await withCluster(planOf(chart).preset, (scratch) => tryChart(chart, helm.program, scratch));
     const seconds = Math.round((performance.now() - began) / 1000);
-    console.log(`${chart} with helm ${helm.version}: ${problem === undefined ? 'Ready' : `${problem.stage} failed\n${problem.output}`}`);
+    console.log(
+      `${chart} with helm ${helm.version}: ${problem === undefined ? 'Ready' : `${problem.stage} failed\n${problem.output}`}`,
+    );
     if (problem !== undefined) failures++;
     cells.push(`${problem === undefined ? 'Ready' : `${problem.stage} failed`}, ${seconds} s`);
   }
@@ -55,7 +59,8 @@ for (const chart of charts) {
 console.log('');
 printTable(['chart', ...helms.map(({ version }) => `helm ${version}`), 'sample'], rows);
 console.log('');
-for (const chart of charts) if (planOf(chart).limit !== undefined) console.log(`Limit of ${chart}: ${planOf(chart).limit}`);
+for (const chart of charts)
+  if (planOf(chart).limit !== undefined) console.log(`Limit of ${chart}: ${planOf(chart).limit}`);
 console.log(`${charts.length * helms.length - failures} of ${charts.length * helms.length} installations work`);
 process.exit(failures === 0 ? 0 : 1);
 
@@ -112,7 +117,10 @@ function tryChart(chart, helm, scratch) {
     ['uninstall', helm, 'uninstall', chart, '--namespace', namespace, '--wait', timeout],
   ];
   const homes = { KUBECACHEDIR: scratch, HELM_CACHE_HOME: scratch, HELM_CONFIG_HOME: scratch, HELM_DATA_HOME: scratch };
-  const env = { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_'))), ...homes };
+  const env = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_'))),
+    ...homes,
+  };
   const call = (program, args) =>
     spawnSync(program, [...args, '--kubeconfig', path.join(scratch, 'kubeconfig')], { encoding: 'utf8', env });
   for (const [stage, program, ...args] of stages) {

@@ -1,5 +1,5 @@
-// npm run check [WORD …]: checks types, lint rules, formatting, unused code, and our own rules about the source and the manual.
-// WORD chooses: types, lint, format, unused or rules.
+// npm run check [WORD …]: checks types, lint rules, formatting, unused code, and our own rules about the source and the
+// manual. WORD chooses: types, lint, format, unused or rules.
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
 import { packageProgram } from './lib/programs.mjs';
@@ -24,7 +24,8 @@ process.env.GOMEMLIMIT ??= '4GiB';
 const only = process.argv.slice(2);
 const report = createReport();
 const chosen = checks.filter((check) => only.length === 0 || only.some((word) => check.name.includes(word)));
-if (chosen.length === 0) report.fail(`no check is named ${only.join(' or ')}`, 'Choose types, lint, format, unused or rules.');
+if (chosen.length === 0)
+  report.fail(`no check is named ${only.join(' or ')}`, 'Choose types, lint, format, unused or rules.');
 await inTwoLanes(chosen.map((check) => () => runCheck(check)));
 report.end();
 

@@ -1,5 +1,6 @@
-// npm run tool -- contributes: writes package.json's `contributes`, `capabilities` and `activationEvents` from the extension's registries,
-// the schema of .kubelab/config.yaml, and the manual's pages of settings, commands and warnings.
+// npm run tool -- contributes: writes package.json's `contributes`, `capabilities` and `activationEvents` from the
+// extension's registries, the schema of .kubelab/config.yaml, and the manual's pages of settings, commands and
+// warnings.
 // --check only reports whether they are up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,4 +1,5 @@
-// Tests that the extension's details page and walkthrough have no broken picture or link, with and without a public address.
+// Tests that the extension's details page and walkthrough have no broken picture or link, with and without a public
+// address.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import MarkdownIt from 'markdown-it';
@@ -24,16 +25,28 @@ test('without a public address, the page has no picture and no link, and keeps i
 
 test.each([
   ['https://example.com/lab/', 'https://example.com/lab/', 'https://example.com/lab/'],
-  ['https://example.com/my lab (1)', 'https://example.com/my%20lab%20%281%29/', 'https://example.com/my%20lab%20%281%29/'],
-  ['https://github.com/OWNER/NAME.git', 'https://github.com/OWNER/NAME/raw/HEAD/', 'https://github.com/OWNER/NAME/blob/HEAD/'],
+  [
+    'https://example.com/my lab (1)',
+    'https://example.com/my%20lab%20%281%29/',
+    'https://example.com/my%20lab%20%281%29/',
+  ],
+  [
+    'https://github.com/OWNER/NAME.git',
+    'https://github.com/OWNER/NAME/raw/HEAD/',
+    'https://github.com/OWNER/NAME/blob/HEAD/',
+  ],
 ])('with the address %s, each picture and link names a file of the repository', (url, picturesAt, pagesAt) => {
   const page = detailsPage(source, publicAddresses(url));
   const shown = targetsOf(page, 'src');
   expect(shown.length).toBeGreaterThan(3);
-  expect(shown.filter((link) => !link.startsWith(picturesAt) || !existsSync(path.join(root, link.slice(picturesAt.length))))).toEqual([]);
+  expect(
+    shown.filter((link) => !link.startsWith(picturesAt) || !existsSync(path.join(root, link.slice(picturesAt.length)))),
+  ).toEqual([]);
   const links = targetsOf(page, 'href');
   expect(links.length).toBeGreaterThan(3);
-  expect(links.filter((link) => !link.startsWith(pagesAt) || !existsSync(path.join(root, link.slice(pagesAt.length))))).toEqual([]);
+  expect(
+    links.filter((link) => !link.startsWith(pagesAt) || !existsSync(path.join(root, link.slice(pagesAt.length)))),
+  ).toEqual([]);
 });
 
 test.each(['', 'example.com', 'http://example.com', 'https://example.com/?page=1', 'https://me:secret@example.com'])(

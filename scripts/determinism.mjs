@@ -1,4 +1,5 @@
-// npm run tool -- determinism: checks that a seed gives the same history in this Node, the Node of VS Code, Chromium and Firefox.
+// npm run tool -- determinism: checks that a seed gives the same history in this Node, the Node of VS Code, Chromium
+// and Firefox.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
@@ -46,7 +47,9 @@ for (const { engine, results } of rows) {
     );
 }
 const failures = rows.flatMap(({ engine, results }) =>
-  results.flatMap((result, i) => (result.hash === rows[0].results[i].hash && result.events > 1000 ? [] : [`${engine}, seed ${SEEDS[i]}`])),
+  results.flatMap((result, i) =>
+    result.hash === rows[0].results[i].hash && result.events > 1000 ? [] : [`${engine}, seed ${SEEDS[i]}`],
+  ),
 );
 if (!existsSync(node24)) console.log('Node 24 was not found, and is left out');
 if (failures.length > 0) {

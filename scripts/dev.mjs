@@ -1,5 +1,5 @@
-// npm run dev: builds the extension and the CLI with source maps, and rebuilds the affected bundles whenever you save a file.
-// F5 in VS Code starts it for you. Start it again after a change to scripts/ or package.json.
+// npm run dev: builds the extension and the CLI with source maps, and rebuilds the affected bundles whenever you save a
+// file. F5 in VS Code starts it for you. Start it again after a change to scripts/ or package.json.
 //   --page   also keep the web app in dist/page/ up to date
 import { rmSync } from 'node:fs';
 import path from 'node:path';
@@ -83,7 +83,8 @@ async function rebuild(changed) {
       changed.push(path.join(dist, file), ...loaders.map(({ source }) => path.join(root, source)));
   }
   for (const { file, write } of staleData) await attempt(file, write);
-  if (flags.page && errors.size === 0) await attempt('page/', () => mustRun(process.execPath, ['scripts/page.mjs', '--built', '--quick']));
+  if (flags.page && errors.size === 0)
+    await attempt('page/', () => mustRun(process.execPath, ['scripts/page.mjs', '--built', '--quick']));
   for (const line of errors) console.log(line);
   console.log(`${errors.size === 0 ? 'Done' : 'The build failed'}. Waiting for changes …`);
 }

@@ -1,24 +1,31 @@
 // npm run tool -- e2e: tests the extension in a real VS Code, installed from the .vsix.
 // It runs Get Started, a lesson and the café (journey), the tests in the extension host (host), a user's session in
-// the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
-// and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
-// The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table of events.
-// The part palette types wishes into the palette, and runs its commands.
-// --only journey --looks all saves each of its steps at two sizes in two themes. --looks 1920-light,1366-dark chooses some.
-// The part project takes a milestone of the café. The part reinstall passes one and half a lesson, uninstalls the extension, installs it again, and goes on.
-// The part life uses one profile for a whole course, with reloads and restarts at places that KUBELAB_SEED draws.
+// the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson),
+// reloads and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings
+// (restricted). The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table
+// of events. The part palette types wishes into the palette, and runs its commands.
+// --only journey --looks all saves each of its steps at two sizes in two themes. --looks 1920-light,1366-dark chooses
+// some. The part project takes a milestone of the café. The part reinstall passes one and half a lesson, uninstalls the
+// extension, installs it again, and goes on. The part life uses one profile for a whole course, with reloads and
+// restarts at places that KUBELAB_SEED draws.
 // --only NAME,NAME runs just those parts.
-// --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
+// --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other
+// themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes.
-// --lean saves CPU time: the window is painted only for screenshots, and VS Code lacks its extensions for other languages.
+// --lean saves CPU time: the window is painted only for screenshots, and VS Code lacks its extensions for other
+// languages.
 // --oldest installs and uses the oldest VS Code that the extension supports.
-// --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
-// --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
-// --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
+// --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to
+// out/screenshots/matrix.
+// --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that
+// with a chart.
+// --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and
+// `--drills 35`.
 // --only rehearsal, which no other run includes, rehearses an application and repairs it.
 // --only exam --whole sits every task of the exam. --exam CKAD and --seed N choose another one.
 // --only desktop, which no other run includes, downloads a desktop VS Code and runs the tests in its extension host.
-// --only web uses VS Code for the web, without a server. With --whole it solves lessons 1 to 6, and tries charts, rehearsals and an exam.
+// --only web uses VS Code for the web, without a server. With --whole it solves lessons 1 to 6, and tries charts,
+// rehearsals and an exam.
 import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -45,7 +52,11 @@ const only = flag('--only');
 const screenshots = path.join(out, 'screenshots');
 /** Two parts of test:all can fail at the same time. */
 const failedShot = only ? `failed-${only.split(',')[0]}.png` : 'failed.png';
-const themes = process.argv.includes('--no-screenshots') ? 'none' : process.argv.includes('--only-dark') ? 'dark' : 'all';
+const themes = process.argv.includes('--no-screenshots')
+  ? 'none'
+  : process.argv.includes('--only-dark')
+    ? 'dark'
+    : 'all';
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const report = createReport();
 const say = (line) => console.log(line);
@@ -78,7 +89,11 @@ if (!process.argv.includes('--packaged')) {
 }
 const browser = await launchBrowser(chromium);
 const drive = (file, name, options) => () => runInNewWindow(`extension/test/drive/${file}.ts`, name, options);
-const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || seed % 1_000_000), isWhole: process.argv.includes('--whole') };
+const wish = {
+  exam: flag('--exam') || 'CKA',
+  seed: Number(flag('--seed') || seed % 1_000_000),
+  isWhole: process.argv.includes('--whole'),
+};
 const usualParts = {
   journey: walkThrough,
   host: runInExtensionHost,
@@ -115,7 +130,8 @@ const parts = {
 try {
   if (!only) await rm(screenshots, { recursive: true, force: true });
   for (const name of only ? only.split(',') : Object.keys(usualParts)) {
-    if (!Object.hasOwn(parts, name)) report.fail(`--only ${name}`, `The parts are ${Object.keys(parts).join(', ')} and desktop.`);
+    if (!Object.hasOwn(parts, name))
+      report.fail(`--only ${name}`, `The parts are ${Object.keys(parts).join(', ')} and desktop.`);
     else await parts[name]();
   }
 } finally {
@@ -155,8 +171,15 @@ function splitOnce(text) {
   return end < 0 ? [text, ''] : [text.slice(0, end), text.slice(end + 1)];
 }
 
-/** Runs the steps that `file` exports as `name`, or that this function returns for `wish`. If a step fails, the remaining steps count as failed. */
-async function runInNewWindow(file, name, { wish = undefined, viewport = undefined, isEmpty = false, ...options } = {}) {
+/**
+ * Runs the steps that `file` exports as `name`, or that this function returns for `wish`. If a step fails, the
+ * remaining steps count as failed.
+ */
+async function runInNewWindow(
+  file,
+  name,
+  { wish = undefined, viewport = undefined, isEmpty = false, ...options } = {},
+) {
   const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)).href);
   await mkdir(screenshots, { recursive: true });
   await withVscode(options, async ({ profile, folder, server }) => {
@@ -182,7 +205,9 @@ async function walkThrough() {
 }
 
 async function liveLong() {
-  const { liveInVscode } = await import(pathToFileURL(await bundleForNode('extension/test/life/vscode-profile.ts')).href);
+  const { liveInVscode } = await import(
+    pathToFileURL(await bundleForNode('extension/test/life/vscode-profile.ts')).href
+  );
   const name = 'a long life in one profile loses nothing in its reloads and restarts';
   await withLastingVscode(path.join(screenshots, failedShot), liveInVscode).then(
     () => report.pass(name),
@@ -191,8 +216,11 @@ async function liveLong() {
 }
 
 async function reinstall() {
-  const { outlastUninstall } = await import(pathToFileURL(await bundleForNode('extension/test/life/reinstall.ts')).href);
-  const name = 'after an uninstall, a restart and a new installation, the café has the same files, and a lesson hands in with full marks';
+  const { outlastUninstall } = await import(
+    pathToFileURL(await bundleForNode('extension/test/life/reinstall.ts')).href
+  );
+  const name =
+    'after an uninstall, a restart and a new installation, the café has the same files, and a lesson hands in with full marks';
   await mkdir(screenshots, { recursive: true });
   const shoot = (page, file) => themes !== 'none' && shootWindow(page, path.join(screenshots, `${file}.png`));
   await withLastingVscode(path.join(screenshots, failedShot), (vscode) => outlastUninstall(vscode, shoot)).then(
@@ -206,7 +234,12 @@ async function runOnTheWeb() {
   await mkdir(screenshots, { recursive: true });
   await withVscodeWeb(async (url) => {
     const { page, problems } = await openWorkbench(browser, { url }, { folder: '' });
-    await runSteps(inWebHost({ isWhole: process.argv.includes('--whole') }), { page, folder: '', screenshots, problems });
+    await runSteps(inWebHost({ isWhole: process.argv.includes('--whole') }), {
+      page,
+      folder: '',
+      screenshots,
+      problems,
+    });
     await page.context().close();
   });
 }
@@ -225,7 +258,8 @@ async function solveLessons() {
 }
 
 async function runSteps(steps, context, profile = undefined) {
-  const shoot = async (name, page = context.page) => themes !== 'none' && shootWindow(page, path.join(screenshots, `${name}.png`));
+  const shoot = async (name, page = context.page) =>
+    themes !== 'none' && shootWindow(page, path.join(screenshots, `${name}.png`));
   let broken = '';
   for (const { name, act } of steps) {
     if (broken) {
@@ -240,7 +274,10 @@ async function runSteps(steps, context, profile = undefined) {
       broken = name;
       await shootWindow(context.page, path.join(screenshots, failedShot));
       const logs = [...(profile ? lastHostLines(profile) : []), ...context.problems.slice(-5)].join('\n');
-      report.fail(name, `${error.stack}\nsee out/screenshots/${failedShot}\n${await windowText(context.page)}\n${logs}`);
+      report.fail(
+        name,
+        `${error.stack}\nsee out/screenshots/${failedShot}\n${await windowText(context.page)}\n${logs}`,
+      );
     }
   }
 }

@@ -3,5 +3,9 @@ import { run } from './lib/exec.mjs';
 import { packageProgram } from './lib/programs.mjs';
 
 process.exit(
-  (await run(packageProgram('@biomejs/biome', 'biome'), ['format', '--write', '.', ...process.argv.slice(2)], { show: true })).code,
+  (
+    await run(packageProgram('@biomejs/biome', 'biome'), ['format', '--write', '.', ...process.argv.slice(2)], {
+      show: true,
+    })
+  ).code,
 );

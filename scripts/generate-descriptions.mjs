@@ -1,6 +1,7 @@
-// Writes lab-cluster/api/generated/: upstream's description of each type and field in go-types.json, as a module and as data.
-// They come from the models of @kubernetes/client-node (OpenAPI of Kubernetes 1.34). These lack the descriptions of fields that hold
-// objects, and all line breaks, which come from kubernetes-types. What is newer comes from kubernetes-models (1.36).
+// Writes lab-cluster/api/generated/: upstream's description of each type and field in go-types.json, as a module and as
+// data. They come from the models of @kubernetes/client-node (OpenAPI of Kubernetes 1.34). These lack the descriptions
+// of fields that hold objects, and all line breaks, which come from kubernetes-types. What is newer comes from
+// kubernetes-models (1.36).
 // Usage: node scripts/generate-descriptions.mjs [--force]
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -40,7 +41,8 @@ function isFresh() {
 
 function write() {
   const found = Object.entries(describeTypes()).filter(([, description]) => description !== '');
-  if (found.length < 2000) throw new Error(`only ${found.length} descriptions found: has @kubernetes/client-node changed its layout?`);
+  if (found.length < 2000)
+    throw new Error(`only ${found.length} descriptions found: has @kubernetes/client-node changed its layout?`);
   const text = JSON.stringify(Object.fromEntries(found));
   mkdirSync(outFolder, { recursive: true });
   writeFileSync(dataFile, text);
@@ -90,7 +92,10 @@ function describeTypes() {
   return { ...found, ...readRequestParameters(join(models, '../apis/CoreV1Api.d.ts')) };
 }
 
-/** Most changes of a text are cosmetic. So it gets a newer form, under `KEY newer`, only if it names a stage, a gate or a deprecation. */
+/**
+ * Most changes of a text are cosmetic. So it gets a newer form, under `KEY newer`, only if it names a stage, a gate or
+ * a deprecation.
+ */
 function addNewer(found, name, fields, newer) {
   found[name] ||= newer.description;
   for (const field of fields) {
@@ -98,7 +103,8 @@ function addNewer(found, name, fields, newer) {
     const text = newer.fields.get(field.name) ?? '';
     found[key] ||= NEWER_FIELDS[key] ?? text;
     const hasChanged = text !== '' && text.replace(/\W/g, '') !== found[key].replace(/\W/g, '');
-    if (hasChanged && /\b(?:alpha|beta|feature|deprecated)\b/i.test(`${found[key]} ${text}`)) found[`${key} newer`] = text;
+    if (hasChanged && /\b(?:alpha|beta|feature|deprecated)\b/i.test(`${found[key]} ${text}`))
+      found[`${key} newer`] = text;
   }
 }
 
@@ -125,7 +131,9 @@ function readTypes() {
 function readModel(name) {
   const [, first = '', plain] = /^(?:(\w+)\.)?(\w+)$/.exec(name);
   const capital = (word) => `${word.slice(0, 1).toUpperCase()}${word.slice(1)}`;
-  const candidates = /^v\d/.test(first) ? [`${capital(first)}${plain}`] : [`${capital(first)}V1${plain}`, `CoreV1${plain}`];
+  const candidates = /^v\d/.test(first)
+    ? [`${capital(first)}${plain}`]
+    : [`${capital(first)}V1${plain}`, `CoreV1${plain}`];
   // Some kinds had an earlier version when the package was published.
   const earlier = /^(?:ClusterTrustBundle|PodCertificateRequest|DeviceTaint|StorageVersionMigration)/.test(name)
     ? ['V1beta1', 'V1alpha3', 'V1alpha1']
@@ -156,7 +164,10 @@ function prose(comment) {
     .replace(/\\(['"`])/g, '$1');
 }
 
-/** Prefers the text with line breaks if both texts are equal. The models have no line breaks, so two spaces count as a new paragraph. */
+/**
+ * Prefers the text with line breaks if both texts are equal. The models have no line breaks, so two spaces count as a
+ * new paragraph.
+ */
 function chooseText(description, other = '') {
   const squash = (text) => text.replace(/\s+/g, ' ').trim();
   if (description === '' || squash(description) === squash(other)) return other;

@@ -1,5 +1,7 @@
-// Writes lab-cluster/api/shared/schema/go-types.json: the fields of Kubernetes' Go types. Needed only for a new Kubernetes version.
-// Usage: node scripts/generate-go-types.mjs FOLDER. For each minor, such as 1.36, FOLDER has a folder with checkouts of the repositories below.
+// Writes lab-cluster/api/shared/schema/go-types.json: the fields of Kubernetes' Go types. Needed only for a new
+// Kubernetes version.
+// Usage: node scripts/generate-go-types.mjs FOLDER. For each minor, such as 1.36, FOLDER has a folder with checkouts of
+// the repositories below.
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,12 +10,35 @@ import { mergeMinors } from './lib/merge-minors.mjs';
 
 const outFile = join(dirname(fileURLToPath(import.meta.url)), '../lab-cluster/api/shared/schema/go-types.json');
 
-/** The packages of all stable API groups. If two packages have a type of the same name, the first one keeps the short name. */
+/**
+ * The packages of all stable API groups. If two packages have a type of the same name, the first one keeps the short
+ * name.
+ */
 const PACKAGES = [
   'k8s.io/api/core/v1',
   'k8s.io/apimachinery/pkg/apis/meta/v1',
-  ...['admissionregistration', 'apps', 'authentication', 'authorization', 'autoscaling', 'batch', 'certificates', 'coordination'].map(v1),
-  ...['discovery', 'events', 'flowcontrol', 'networking', 'node', 'policy', 'rbac', 'resource', 'scheduling', 'storage'].map(v1),
+  ...[
+    'admissionregistration',
+    'apps',
+    'authentication',
+    'authorization',
+    'autoscaling',
+    'batch',
+    'certificates',
+    'coordination',
+  ].map(v1),
+  ...[
+    'discovery',
+    'events',
+    'flowcontrol',
+    'networking',
+    'node',
+    'policy',
+    'rbac',
+    'resource',
+    'scheduling',
+    'storage',
+  ].map(v1),
   'k8s.io/api/autoscaling/v2',
   'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1',
   'k8s.io/kube-aggregator/pkg/apis/apiregistration/v1',
@@ -40,7 +65,8 @@ const SCALARS = {
   'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSON': 'JSON',
   'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrArray': 'JSONSchemaPropsOrArray',
   'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrBool': 'JSONSchemaPropsOrBool',
-  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrStringArray': 'JSONSchemaPropsOrStringArray',
+  'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1.JSONSchemaPropsOrStringArray':
+    'JSONSchemaPropsOrStringArray',
 };
 const PLAIN = new Set(['string', 'bool', 'int32', 'int64', 'float64', 'byte']);
 
@@ -54,7 +80,10 @@ const names = new Map();
 const minors = readdirSync(folder).sort();
 const repositories = [...new Set(PACKAGES.map((path) => path.split('/').slice(0, 2).join('/')))];
 const source = `types.go of ${repositories.join(', ')} (Apache-2.0, the Kubernetes authors)`;
-writeFileSync(outFile, `${JSON.stringify({ source, minors, packages: mergeMinors(minors, minors.map(readMinor)) }, null, 1)}\n`);
+writeFileSync(
+  outFile,
+  `${JSON.stringify({ source, minors, packages: mergeMinors(minors, minors.map(readMinor)) }, null, 1)}\n`,
+);
 console.log(`${outFile}: ${names.size} types`);
 
 function readMinor(minor) {
@@ -62,7 +91,8 @@ function readMinor(minor) {
   const paths = [...PACKAGES, ...REFERENCED].filter((path) => existsSync(folderOf(path)));
   packages = new Map(paths.map((path) => [path, readGoPackage(folderOf(path))]));
   reached = new Set();
-  for (const path of PACKAGES) for (const name of packages.get(path)?.structs.keys() ?? []) if (isRoot(path, name)) reach(path, name);
+  for (const path of PACKAGES)
+    for (const name of packages.get(path)?.structs.keys() ?? []) if (isRoot(path, name)) reach(path, name);
   return describePackages();
 }
 
@@ -73,7 +103,10 @@ function v1(group) {
 /** Whether a type is an object or options in a request or response. Lists are left out. */
 function isRoot(path, name) {
   const { fields } = packages.get(path).structs.get(name);
-  return fields.some(({ type }) => /(^|\.)TypeMeta$/.test(type)) && !(name.endsWith('List') && fields.some(({ json }) => json === 'items'));
+  return (
+    fields.some(({ type }) => /(^|\.)TypeMeta$/.test(type)) &&
+    !(name.endsWith('List') && fields.some(({ json }) => json === 'items'))
+  );
 }
 
 function reach(path, name) {
@@ -91,7 +124,9 @@ function reach(path, name) {
   }
 }
 
-/** Returns the import path and name of a type that a file in the package `path` uses. Built-in Go types have no path. */
+/**
+ * Returns the import path and name of a type that a file in the package `path` uses. Built-in Go types have no path.
+ */
 function resolve(path, named) {
   const [first, second] = named.split('.');
   if (second !== undefined) return [packages.get(path).imports.get(first), second];
@@ -139,7 +174,9 @@ function fieldOf(path, { json, type, number, omitEmpty, patchStrategy, patchMerg
     markers.some((marker) => marker.name === 'unionDiscriminator') && 'discriminator',
   ];
   const isRequired = !isOptional || valuesOf('required').length > 0;
-  return [`${json}${omitEmpty ? '?' : ''}${isRequired ? '!' : ''}`, number ?? '-', typeOf(path, type), ...flags].filter(Boolean).join(' ');
+  return [`${json}${omitEmpty ? '?' : ''}${isRequired ? '!' : ''}`, number ?? '-', typeOf(path, type), ...flags]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** The default value as JSON. */
@@ -164,14 +201,16 @@ function describePackages() {
       if (!reached.has(`${path}.${name}`)) continue;
       const typeName = nameOf(path, name);
       entry.structs[typeName] = fields.map((field) => fieldOf(path, field));
-      if (markers.some((marker) => marker.name === 'structType' && marker.value === 'atomic')) entry.atomic.push(typeName);
+      if (markers.some((marker) => marker.name === 'structType' && marker.value === 'atomic'))
+        entry.atomic.push(typeName);
       if (markers.some((marker) => marker.name === 'union')) entry.unions.push(typeName);
     }
     for (const [name, { underlying, markers }] of [...named].sort()) {
       if (!reached.has(`${path}.${name}`)) continue;
       const isEnum = markers.some((marker) => marker.name === 'enum');
       const texts = [...constants].filter(([, { type }]) => type === name).map(([constant]) => textOf(path, constant));
-      entry.named[nameOf(path, name)] = `${isEnum ? 'enum' : 'type'} ${typeOf(path, underlying)} ${texts.join('|')}`.trimEnd();
+      entry.named[nameOf(path, name)] =
+        `${isEnum ? 'enum' : 'type'} ${typeOf(path, underlying)} ${texts.join('|')}`.trimEnd();
     }
     described[path] = entry;
   }

@@ -1,4 +1,5 @@
-// Writes lab-cluster/components/node/generated/images.ts from container-images/*.yaml, so that clusters read no files at run time.
+// Writes lab-cluster/components/node/generated/images.ts from container-images/*.yaml, so that clusters read no files
+// at run time.
 // Usage: node scripts/generate-images.mjs
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

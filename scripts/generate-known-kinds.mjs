@@ -1,6 +1,8 @@
-// Writes lab-cluster/api/generated/known-kinds.ts: the schemas of common custom kinds, from the @kubernetes-models packages.
+// Writes lab-cluster/api/generated/known-kinds.ts: the schemas of common custom kinds, from the @kubernetes-models
+// packages.
 // Usage: node scripts/generate-known-kinds.mjs
-// To add a project, add its package, its groups in api/known/projects.ts, and its references in links/known-kinds/name-fields.ts.
+// To add a project, add its package, its groups in api/known/projects.ts, and its references in
+// links/known-kinds/name-fields.ts.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -31,10 +33,15 @@ if (!existsSync(path.join(root, OUTPUT)) || !read(OUTPUT).startsWith(header)) aw
 
 async function write() {
   const { parseAllDocuments } = await import('yaml');
-  const simulated = parseAllDocuments(read(GATEWAY_DEFINITIONS), { merge: true }).map((each) => each.toJS({ maxAliasCount: -1 }).spec);
+  const simulated = parseAllDocuments(read(GATEWAY_DEFINITIONS), { merge: true }).map(
+    (each) => each.toJS({ maxAliasCount: -1 }).spec,
+  );
   const names = packages.map(([name]) => name);
-  const models = readModels(path.join(root, 'node_modules'), names).filter(({ group, kind }) => !LEFT_OUT.test(`${group}/${kind}`));
-  if (models.length < 150) throw new Error(`only ${models.length} kinds found: have the @kubernetes-models packages changed their layout?`);
+  const models = readModels(path.join(root, 'node_modules'), names).filter(
+    ({ group, kind }) => !LEFT_OUT.test(`${group}/${kind}`),
+  );
+  if (models.length < 150)
+    throw new Error(`only ${models.length} kinds found: have the @kubernetes-models packages changed their layout?`);
   const kinds = models.flatMap((model) => {
     const real = simulated.find((spec) => spec.group === model.group && spec.names.kind === model.kind);
     const kind = { ...model, schema: ownFields(withRulesOf(real?.versions[0].schema.openAPIV3Schema, model.schema)) };

@@ -1,4 +1,5 @@
-// Writes lab-cluster/unix/python/generated/library.ts from the .py files of the library, so that clusters read no files at run time.
+// Writes lab-cluster/unix/python/generated/library.ts from the .py files of the library, so that clusters read no files
+// at run time.
 // Usage: node scripts/generate-python.mjs
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

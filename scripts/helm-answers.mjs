@@ -1,6 +1,7 @@
-// npm run tool -- helm-answers [FILE…] [--helm PATH] [--new]: records again what a real helm answers to the questions of our tests.
-// To add a question, write a line that begins with `$ ` into a file of lab-cluster/testing/helm-answers/testdata/, and record it with
-// that file's name and --new. Without these two, all answers are recorded again.
+// npm run tool -- helm-answers [FILE…] [--helm PATH] [--new]: records again what a real helm answers to the questions
+// of our tests. To add a question, write a line that begins with `$ ` into a file of
+// lab-cluster/testing/helm-answers/testdata/, and record it with that file's name and --new. Without these two, all
+// answers are recorded again.
 import { bundleForNode } from './lib/bundle.mjs';
 import { run } from './lib/exec.mjs';
 

@@ -1,5 +1,5 @@
-// Saves the V8 code caches of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
-// Without them, the CLI saves its own after its first cluster.
+// Saves the V8 code caches of a program that has run a sample and started to serve, beside it: keep-compiled.mjs
+// PROGRAM. Without them, the CLI saves its own after its first cluster.
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,6 +1,7 @@
-// npm run tool -- kills: kills `kubelab serve --data` and the extension's worker 1,000 times while clients write, and checks that no
-// acknowledged write is lost.
-// --slice runs the part that `npm run test:all` runs. Passes on its other flags: --kills N, --seed N, --only serve or worker.
+// npm run tool -- kills: kills `kubelab serve --data` and the extension's worker 1,000 times while clients write, and
+// checks that no acknowledged write is lost.
+// --slice runs the part that `npm run test:all` runs. Passes on its other flags: --kills N, --seed N, --only serve or
+// worker.
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 import { dist } from './lib/paths.mjs';

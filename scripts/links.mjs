@@ -1,5 +1,5 @@
-// npm run tool -- links [COUNT]: shares 100 random sessions in Node, and opens their links in the page in Chromium. `npm run tool -- page`
-// must have run.
+// npm run tool -- links [COUNT]: shares 100 random sessions in Node, and opens their links in the page in Chromium.
+// `npm run tool -- page` must have run.
 import { run } from './lib/exec.mjs';
 
 const count = process.argv[2] ?? '100';
@@ -8,4 +8,7 @@ if (!/^[1-9]\d{0,3}$/.test(count)) {
   process.exit(2);
 }
 const env = { ...process.env, KUBELAB_LINKS: count };
-process.exit((await run(process.execPath, ['scripts/unit.mjs', 'share/random-links', '--reporter=verbose'], { env, show: true })).code);
+process.exit(
+  (await run(process.execPath, ['scripts/unit.mjs', 'share/random-links', '--reporter=verbose'], { env, show: true }))
+    .code,
+);

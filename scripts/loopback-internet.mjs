@@ -1,4 +1,5 @@
-// Runs a command whose HTTPS downloads all come from a folder, as FOLDER/HOST/PATH. Its Node programs reach no other server and no DNS.
+// Runs a command whose HTTPS downloads all come from a folder, as FOLDER/HOST/PATH. Its Node programs reach no other
+// server and no DNS.
 // Usage: node scripts/loopback-internet.mjs FOLDER COMMAND…
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,14 +16,24 @@ if (command === undefined) {
 }
 const built = async (name) => pathToFileURL(await bundleForNode(`lab-cluster/testing/downloads/${name}.node.ts`)).href;
 const { startLoopbackInternet, answerFromFolder } = await import(await built('loopback-internet'));
-const internet = await startLoopbackInternet(answerFromFolder(folder, (url) => console.error(`not in the folder: ${url}`)));
+const internet = await startLoopbackInternet(
+  answerFromFolder(folder, (url) => console.error(`not in the folder: ${url}`)),
+);
 const scratch = mkdtempSync(path.join(tmpdir(), 'kubelab-internet-'));
 try {
   const [ca, guard] = ['ca.pem', 'guard.mjs'].map((name) => path.join(scratch, name));
   writeFileSync(ca, internet.ca);
-  writeFileSync(guard, `(await import(${JSON.stringify(await built('network-guard'))})).guardNetwork(${new URL(internet.proxy).port});`);
+  writeFileSync(
+    guard,
+    `(await import(${JSON.stringify(await built('network-guard'))})).guardNetwork(${new URL(internet.proxy).port});`,
+  );
   const proxy = { https_proxy: internet.proxy, HTTPS_PROXY: internet.proxy, no_proxy: '', NO_PROXY: '' };
-  const env = { ...process.env, ...proxy, NODE_EXTRA_CA_CERTS: ca, NODE_OPTIONS: `--import=${pathToFileURL(guard).href}` };
+  const env = {
+    ...process.env,
+    ...proxy,
+    NODE_EXTRA_CA_CERTS: ca,
+    NODE_OPTIONS: `--import=${pathToFileURL(guard).href}`,
+  };
   const [code] = await once(spawn(command, words, { env, stdio: 'inherit' }), 'exit');
   process.exitCode = code ?? 1;
 } finally {

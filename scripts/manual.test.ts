@@ -9,9 +9,15 @@ import { listFiles, readSource } from './tidy/sources.ts';
 
 const manual = compileManual(sections) as Manual;
 const front = { id: '', title: '', markdown: manual.introduction };
-const drawn = [front, ...manual.pages].map((page) => ({ id: page.id, html: pageHtml(page, { ...manual, href: () => '' }) }));
-const all = (html: string, pattern: RegExp): readonly string[] => [...html.matchAll(pattern)].map(([, found = '']) => found);
-const places = new Set(drawn.flatMap(({ id, html }) => [id, ...all(html, / (?:id|data-name)="(.*?)"/g).map((name) => `${id}#${name}`)]));
+const drawn = [front, ...manual.pages].map((page) => ({
+  id: page.id,
+  html: pageHtml(page, { ...manual, href: () => '' }),
+}));
+const all = (html: string, pattern: RegExp): readonly string[] =>
+  [...html.matchAll(pattern)].map(([, found = '']) => found);
+const places = new Set(
+  drawn.flatMap(({ id, html }) => [id, ...all(html, / (?:id|data-name)="(.*?)"/g).map((name) => `${id}#${name}`)]),
+);
 
 test('has every page except those on internals', () => {
   const files = listFiles().filter((file) => /^docs\/(?!internals\/|README).*\.md$/.test(file));
@@ -33,7 +39,9 @@ test('has each page that a message or a command names, and a row for a warning',
 test('a guide whose example needs a sample file says where to get it', () => {
   const guides = manual.pages.filter(({ markdown }) => /kubectl .* walkthroughs\/samples\//.test(markdown));
   expect(guides.length).toBeGreaterThan(0);
-  expect(guides.filter(({ markdown }) => !markdown.includes('(learn/tour#sample-files)')).map(({ id }) => id)).toEqual([]);
+  expect(guides.filter(({ markdown }) => !markdown.includes('(learn/tour#sample-files)')).map(({ id }) => id)).toEqual(
+    [],
+  );
 });
 
 test('is in both packages', () => {
@@ -43,8 +51,10 @@ test('is in both packages', () => {
 
 test('turns a link to a file that the packages lack into its path, and leaves code alone', () => {
   const files: Readonly<Record<string, string>> = {
-    'docs/README.md': '# M\r\n\r\n## Use\r\n\r\n| run | [a](use/try.md) |\r\n\r\n## Internals\r\n\r\n[b](internals/simulation.md)',
-    'docs/use/try.md': '# `A`\n\n<!-- note -->\n[why](../internals/simulation.md#c), [top](#top), [all](../README.md), `[x](y.md)`',
+    'docs/README.md':
+      '# M\r\n\r\n## Use\r\n\r\n| run | [a](use/try.md) |\r\n\r\n## Internals\r\n\r\n[b](internals/simulation.md)',
+    'docs/use/try.md':
+      '# `A`\n\n<!-- note -->\n[why](../internals/simulation.md#c), [top](#top), [all](../README.md), `[x](y.md)`',
   };
   expect(compileManual(sections, (file: string) => Buffer.from(files[file] ?? ''))).toMatchObject({
     parts: [{ topics: [] }, { title: 'Use', topics: [{ title: 'run', entries: [{ place: 'use/try', label: 'a' }] }] }],

@@ -1,4 +1,5 @@
-// npm run tool -- marks: runs the kept answers and the mutants of exam tasks, drills and lessons. Passes on its flags; --help lists them.
+// npm run tool -- marks: runs the kept answers and the mutants of exam tasks, drills and lessons. Passes on its flags;
+// --help lists them.
 import path from 'node:path';
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';

@@ -1,15 +1,18 @@
-// npm run tool -- mutate [FOLDER …]: plants small faults in the product, and lists those that the tests of their own folder do not notice.
-// FOLDER is a folder or a file, as a path from the root or from lab-cluster/. The default is the whole product.
+// npm run tool -- mutate [FOLDER …]: plants small faults in the product, and lists those that the tests of their own
+// folder do not notice. FOLDER is a folder or a file, as a path from the root or from lab-cluster/. The default is the
+// whole product.
 //   --count N, --seed N   draws N faults (40) with this seed (1). --all takes every fault
 //   --list                only prints the draw
 //   --reach               runs no fault, and prints the lines that no test reaches
 //   --again               runs only the survivors of the last run, which are in out/mutate.json
 //   --quick               runs only the tests of npm test. Otherwise *.slow.test.ts run too
 //   --tests WORD …        runs only the test files whose path contains a WORD
-//   --whole-files         runs all tests of a file that reaches the fault. It finds faults that tests see only through a cache
+//   --whole-files         runs all tests of a file that reaches the fault. It finds faults that tests see only through
+//                         a cache
 //   --jobs N              runs N processes at once (the number of processors)
-// Numbers, texts, `??`, `+=` and tables outside functions get no faults. A fault is active only in the test's own process, not in a
-// command or worker from dist/. `vi.mock`, `@vitest-environment` and all snapshots except `toMatchFileSnapshot` don't work here.
+// Numbers, texts, `??`, `+=` and tables outside functions get no faults. A fault is active only in the test's own
+// process, not in a command or worker from dist/. `vi.mock`, `@vitest-environment` and all snapshots except
+// `toMatchFileSnapshot` don't work here.
 // @ts-check
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -29,9 +32,18 @@ const notProduct =
 
 const [flag, word] = /** @type {const} */ ([{ type: 'boolean', default: false }, { type: 'string' }]);
 const flags = { all: flag, list: flag, reach: flag, again: flag, quick: flag, tests: flag, 'whole-files': flag };
-const { values, tokens } = parseArgs({ options: { ...flags, count: word, seed: word, jobs: word }, allowPositionals: true, tokens: true });
-const [count, seed, jobs] = [Number(values.count ?? 40), Number(values.seed ?? 1), Number(values.jobs ?? availableParallelism())];
-if (![count, seed, jobs].every(Number.isInteger) || count < 1 || jobs < 1) throw new Error('--count, --seed and --jobs need whole numbers');
+const { values, tokens } = parseArgs({
+  options: { ...flags, count: word, seed: word, jobs: word },
+  allowPositionals: true,
+  tokens: true,
+});
+const [count, seed, jobs] = [
+  Number(values.count ?? 40),
+  Number(values.seed ?? 1),
+  Number(values.jobs ?? availableParallelism()),
+];
+if (![count, seed, jobs].every(Number.isInteger) || count < 1 || jobs < 1)
+  throw new Error('--count, --seed and --jobs need whole numbers');
 /** @type {(isOfTests: boolean) => string[]} The words that follow --tests, or the others. */
 const wordsOf = (isOfTests) =>
   tokens.flatMap((token, index) => {
@@ -56,7 +68,8 @@ const faults = values.again
   : values.all
     ? possible
     : drawFaults(possible, seed, values.reach ? possible.length : count);
-if (faults.length < survivors.size) console.log(`${survivors.size - faults.length} survivors are left out, because their code has changed`);
+if (faults.length < survivors.size)
+  console.log(`${survivors.size - faults.length} survivors are left out, because their code has changed`);
 
 if (values.list) for (const fault of faults) console.log(describeFault(fault));
 else {
@@ -68,14 +81,27 @@ else {
     const ownFaults = faults.filter(({ file }) => ownFolder(file) === folder);
     const ownTests = tests.filter((file) => ownFolder(file) === folder);
     console.log(`${folder}: ${ownFaults.length} faults, ${ownTests.length} test files`);
-    const judged = await runFaults(ownFaults, ownTests, { jobs, reach: values.reach, wholeFiles: values['whole-files'] });
-    if (judged.length < ownFaults.length) console.log(`  left out, because + joins strings: ${ownFaults.length - judged.length}`);
+    const judged = await runFaults(ownFaults, ownTests, {
+      jobs,
+      reach: values.reach,
+      wholeFiles: values['whole-files'],
+    });
+    if (judged.length < ownFaults.length)
+      console.log(`  left out, because + joins strings: ${ownFaults.length - judged.length}`);
     results.push(...judged);
   }
   if (values.reach) printReach(results);
   else {
     const folders = printResults(results);
-    const saved = results.map(({ file, line, before, after, verdict, by, place }) => ({ file, line, before, after, verdict, by, place }));
+    const saved = results.map(({ file, line, before, after, verdict, by, place }) => ({
+      file,
+      line,
+      before,
+      after,
+      verdict,
+      by,
+      place,
+    }));
     mkdirSync(out, { recursive: true });
     writeFileSync(resultFile, `${JSON.stringify({ folders, faults: saved }, undefined, 2)}\n`);
   }
@@ -85,7 +111,9 @@ else {
 /** @type {(folders: string[]) => string[]} */
 function productFiles(folders) {
   const all = ['lab-cluster', 'extension', 'webview']
-    .flatMap((top) => readdirSync(path.join(root, top), { recursive: true, encoding: 'utf8' }).map((file) => `${top}/${file}`))
+    .flatMap((top) =>
+      readdirSync(path.join(root, top), { recursive: true, encoding: 'utf8' }).map((file) => `${top}/${file}`),
+    )
     .map((file) => file.replaceAll(path.sep, '/'))
     .filter((file) => file.endsWith('.ts') && !notProduct.test(file));
   const chosen = folders.flatMap((folder) => {

@@ -6,14 +6,18 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const program = [process.execPath, await bundleForNode('lab-cluster/testing/oracle/oracle.node.ts'), ...process.argv.slice(2)];
+const program = [
+  process.execPath,
+  await bundleForNode('lab-cluster/testing/oracle/oracle.node.ts'),
+  ...process.argv.slice(2),
+];
 const [command, ...args] = [...prefixForLive(), ...program];
 const result = await run(command, args, { show: true });
 process.exit(result.code);
 
 /**
- * A real cluster may run in a separate network namespace. `run/pid` contains the id of a process in it. Comparisons wait for each other,
- * because each creates and deletes objects with the same names.
+ * A real cluster may run in a separate network namespace. `run/pid` contains the id of a process in it. Comparisons
+ * wait for each other, because each creates and deletes objects with the same names.
  */
 function prefixForLive() {
   const folder = process.argv[process.argv.indexOf('--live') + 1] ?? '';

@@ -3,7 +3,8 @@
 //   --check            also test the installation of the extension and the CLI outside the checkout
 //   --check-git        also test the installation of the CLI from Git
 //   --packaged         use the existing build and .vsix
-//   --public-url URL   the public address of this repository. With it, the extension's details page has pictures and links
+//   --public-url URL   the public address of this repository. With it, the extension's details page has pictures and
+//                      links
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { publicAddresses } from './lib/details-page.mjs';

@@ -11,5 +11,7 @@ test.each([
   ['.npmignore', '!/dist/', /^(extension\/|host\/(exams|review|folders|forecasts)\.)/],
 ])('%s lets each lazy bundle in', (list, start, others) => {
   const lines = readFileSync(path.join(root, list), 'utf8').split(/\r?\n/);
-  expect(lazyBundles.map(({ file }) => file).filter((file) => !others.test(file) && !lines.includes(start + file))).toEqual([]);
+  expect(
+    lazyBundles.map(({ file }) => file).filter((file) => !others.test(file) && !lines.includes(start + file)),
+  ).toEqual([]);
 });

@@ -1,6 +1,8 @@
-// npm run tool -- page-course [NAME …]: solves the lessons and drills in the built page, each in a new profile, with their own solutions.
-// NAME is a part of a folder, such as lessons/06 or drills. --resume leaves out those that have passed in earlier runs.
-// --firefox uses Firefox. --single-file opens kubelab.html from the disk. --slice solves first-pod and a sample, which --seed N draws.
+// npm run tool -- page-course [NAME …]: solves the lessons and drills in the built page, each in a new profile, with
+// their own solutions. NAME is a part of a folder, such as lessons/06 or drills. --resume leaves out those that have
+// passed in earlier runs.
+// --firefox uses Firefox. --single-file opens kubelab.html from the disk. --slice solves first-pod and a sample, which
+// --seed N draws.
 // --tabs N solves N at a time. A failure leaves a screenshot in out/page-course.
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -36,11 +38,17 @@ if (unknown !== undefined) throw new Error(`No lesson or drill has ${unknown} in
 if (!/^[1-8]$/.test(flags.tabs)) throw new Error('--tabs takes 1 to 8.');
 if (!existsSync(pageFolder)) throw new Error('Run `npm run tool -- page` first.');
 
-const results = path.join(out, 'page-course', `${flags.firefox ? 'firefox' : 'chromium'}${flags['single-file'] ? '-file' : ''}`);
+const results = path.join(
+  out,
+  'page-course',
+  `${flags.firefox ? 'firefox' : 'chromium'}${flags['single-file'] ? '-file' : ''}`,
+);
 const passedFile = path.join(results, 'passed.json');
 mkdirSync(results, { recursive: true });
 const passed = existsSync(passedFile) ? JSON.parse(readFileSync(passedFile, 'utf8')) : {};
-const chosen = flags.slice ? sample() : all.filter(({ folder }) => names.length === 0 || names.some((name) => folder.includes(name)));
+const chosen = flags.slice
+  ? sample()
+  : all.filter(({ folder }) => names.length === 0 || names.some((name) => folder.includes(name)));
 if (flags.slice) console.log(describeSeed(Number(flags.seed)));
 if (!flags.resume) for (const { id } of chosen) delete passed[id];
 
@@ -77,7 +85,9 @@ async function solve({ id, folder }) {
   const profile = await drive.newProfile(browser, flags.firefox ? { reducedMotion: undefined } : {});
   const tab = new drive.PageTab(await profile.newPage());
   try {
-    await tab.page.goto(`${flags['single-file'] ? site.singleFileUrl : site.url}#/${id.replace(/^(lesson|drill)s/, '$1')}`);
+    await tab.page.goto(
+      `${flags['single-file'] ? site.singleFileUrl : site.url}#/${id.replace(/^(lesson|drill)s/, '$1')}`,
+    );
     const counts = await drive.solveLesson(tab, path.join(root, folder));
     if (tab.errors.length > 0) throw new Error('It passed, but with errors on the console.');
     passed[id] = counts;

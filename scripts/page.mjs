@@ -1,5 +1,7 @@
-// npm run tool -- page: builds dist/page/, the course and the playground as static files and as the single file kubelab.html.
-// --quick builds only the page's own code again, and compresses less. --built bundles nothing. --dev keeps the names in the code.
+// npm run tool -- page: builds dist/page/, the course and the playground as static files and as the single file
+// kubelab.html.
+// --quick builds only the page's own code again, and compresses less. --built bundles nothing. --dev keeps the names in
+// the code.
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { mustRun } from './lib/exec.mjs';

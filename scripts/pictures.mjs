@@ -1,5 +1,5 @@
-// npm run tool -- pictures: renews the pictures in media/ from a real VS Code, and those in media/manual/ from the web app. It needs
-// ffmpeg. The pictures have the fonts Inter and JetBrains Mono if those are installed.
+// npm run tool -- pictures: renews the pictures in media/ from a real VS Code, and those in media/manual/ from the web
+// app. It needs ffmpeg. The pictures have the fonts Inter and JetBrains Mono if those are installed.
 //   --only NAME,…   renews only these pictures of media/manual/, without VS Code. "manual" stands for all of them
 //   --only pod-inside   renews only media/pod-inside.svg, which needs no browser
 //   --packaged      uses the build that exists: the .vsix and dist/page/
@@ -35,7 +35,9 @@ if (findProgram('ffmpeg') === undefined) {
   console.error('ffmpeg was not found. Install it, for example with `apt-get install ffmpeg`.');
   process.exit(1);
 }
-const { scenes, takePicture } = await import(pathToFileURL(await bundleForNode('extension/test/web-app/pictures/scenes.ts')).href);
+const { scenes, takePicture } = await import(
+  pathToFileURL(await bundleForNode('extension/test/web-app/pictures/scenes.ts')).href
+);
 const names = flags.only === undefined || flags.only === 'manual' ? Object.keys(scenes) : flags.only.split(',');
 const unknown = names.find((name) => !Object.hasOwn(scenes, name));
 if (unknown !== undefined) {
@@ -45,7 +47,8 @@ if (unknown !== undefined) {
 const withEditor = flags.only === undefined;
 if (withEditor) await installCodeServer(say);
 if (!flags.packaged)
-  for (const script of withEditor ? ['package', 'page'] : ['page']) await mustRun(process.execPath, [`scripts/${script}.mjs`]);
+  for (const script of withEditor ? ['package', 'page'] : ['page'])
+    await mustRun(process.execPath, [`scripts/${script}.mjs`]);
 if (withEditor) rmSync(screenshots, { recursive: true, force: true });
 mkdirSync(path.join(screenshots, 'manual'), { recursive: true });
 preferFonts();
@@ -60,7 +63,9 @@ try {
 
 async function paintPodInside() {
   await mustRun(process.execPath, ['scripts/generate.mjs']);
-  const { readmePicture } = await import(pathToFileURL(await bundleForNode('lab-cluster/testing/readme-picture.node.ts')).href);
+  const { readmePicture } = await import(
+    pathToFileURL(await bundleForNode('lab-cluster/testing/readme-picture.node.ts')).href
+  );
   writeFileSync(path.join(root, 'media', 'pod-inside.svg'), readmePicture());
   say('media/pod-inside.svg written');
 }
@@ -69,9 +74,15 @@ async function paintPodInside() {
 function preferFonts() {
   const rule = (from, to) =>
     `<match><test name="family"><string>${from}</string></test><edit name="family" mode="prepend" binding="strong"><string>${to}</string></edit></match>`;
-  const rules = [...['system-ui', 'sans', 'sans-serif'].map((name) => rule(name, 'Inter')), rule('monospace', 'JetBrains Mono')];
+  const rules = [
+    ...['system-ui', 'sans', 'sans-serif'].map((name) => rule(name, 'Inter')),
+    rule('monospace', 'JetBrains Mono'),
+  ];
   process.env.FONTCONFIG_FILE = path.join(screenshots, 'fonts.conf');
-  writeFileSync(process.env.FONTCONFIG_FILE, `<fontconfig><include>/etc/fonts/fonts.conf</include>${rules.join('')}</fontconfig>`);
+  writeFileSync(
+    process.env.FONTCONFIG_FILE,
+    `<fontconfig><include>/etc/fonts/fonts.conf</include>${rules.join('')}</fontconfig>`,
+  );
 }
 
 async function shootVscode() {
@@ -90,7 +101,8 @@ async function shootVscode() {
   });
   for (const name of ['first-apply', 'first-lesson'])
     await encode(['-f', 'concat', '-i', `${name}.txt`], `${name}.gif`, ['-fps_mode', 'vfr']);
-  for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor']) await encodeStill(`${name}.png`);
+  for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor'])
+    await encodeStill(`${name}.png`);
 }
 
 /** A scene that fails keeps its old picture, and the others still run. */
@@ -109,7 +121,10 @@ function encodeStill(name) {
   return encode(['-i', name], name, ['-compression_level', '9']);
 }
 
-/** A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file small. */
+/**
+ * A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file
+ * small.
+ */
 async function encode(input, name, options) {
   const file = path.join(root, 'media', name);
   const filters =

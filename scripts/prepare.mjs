@@ -1,4 +1,5 @@
-// Builds the kubelab command. npm runs this after `npm install` in a checkout, before `npm pack`, and for an installation from Git.
+// Builds the kubelab command. npm runs this after `npm install` in a checkout, before `npm pack`, and for an
+// installation from Git.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './lib/exec.mjs';

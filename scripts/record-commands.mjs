@@ -7,11 +7,14 @@ import { root } from './lib/paths.mjs';
 
 const files = process.argv.slice(2);
 if (files.length === 0 || files.includes('--help')) {
-  console.log('Usage: node scripts/record-commands.mjs FILE...\nEach FILE is a real kubectl, helm, kubeadm, etcdctl or docker.');
+  console.log(
+    'Usage: node scripts/record-commands.mjs FILE...\nEach FILE is a real kubectl, helm, kubeadm, etcdctl or docker.',
+  );
   process.exit(0);
 }
 
-// With an empty home and PATH, the programs find no cluster and no plugin. Even for its help, docker would ask its daemon.
+// With an empty home and PATH, the programs find no cluster and no plugin. Even for its help, docker would ask its
+// daemon.
 const home = mkdtempSync(path.join(tmpdir(), 'kubelab-help-'));
 const env = { HOME: home, PATH: home, DOCKER_HOST: `unix://${home}/none.sock` };
 try {
@@ -28,7 +31,9 @@ function linesOf(file, words, globals) {
   const name = path.basename(file);
   const help = outputOf(file, [...words, '--help']);
   const isRoot = words.length === 0;
-  const flags = flagsIn(isRoot && name === 'kubectl' ? outputOf(file, ['options']) : help).filter((flag) => !globals.includes(flag));
+  const flags = flagsIn(isRoot && name === 'kubectl' ? outputOf(file, ['options']) : help).filter(
+    (flag) => !globals.includes(flag),
+  );
   const aliases = name === 'docker' ? [] : (/^Aliases:\n *(.*)/m.exec(help)?.[1].split(', ').slice(1) ?? []);
   const inherited = isRoot && name !== 'docker' ? flags : globals;
   return [
@@ -45,13 +50,15 @@ function outputOf(file, words) {
 }
 
 function commandsIn(help) {
-  const lists = [...help.matchAll(/^[\w -]*(?:Commands|COMMANDS)[\w ()]*:\n((?:[ \t]+\S.*\n)+)/gm)].map(([, list]) => list).join('');
+  const lists = [...help.matchAll(/^[\w -]*(?:Commands|COMMANDS)[\w ()]*:\n((?:[ \t]+\S.*\n)+)/gm)]
+    .map(([, list]) => list)
+    .join('');
   return [...new Set(lists.match(/(?<=^(?: {2}|\t))[a-z][\w-]*(?=\s)/gm))].filter((word) => word !== 'help');
 }
 
 function flagsIn(help) {
   const lists = help.slice(help.search(/^(?:[\w ]*(?:Flags|Options|OPTIONS):|The following options)/m));
-  return [...lists.matchAll(/^ {2,6}(?:(-\w), )?(--[\w-]+)(=(?!true:|false:)| \S)?/gm)].flatMap(([, short, long, value]) =>
-    [long, ...(short ? [short] : [])].map((flag) => (value ? `${flag}=` : flag)),
+  return [...lists.matchAll(/^ {2,6}(?:(-\w), )?(--[\w-]+)(=(?!true:|false:)| \S)?/gm)].flatMap(
+    ([, short, long, value]) => [long, ...(short ? [short] : [])].map((flag) => (value ? `${flag}=` : flag)),
   );
 }

@@ -1,5 +1,6 @@
-// npm run tool -- record-helm: types the commands of the recorded session into a real helm 4, and writes its answers into that file.
-// It needs bash, and helm and kubectl in PATH. They reach only a `kubelab serve` that this script starts.
+// npm run tool -- record-helm: types the commands of the recorded session into a real helm 4, and writes its answers
+// into that file. It needs bash, and helm and kubectl in PATH. They reach only a `kubelab serve` that this script
+// starts.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +20,16 @@ function answerTo(command) {
   return `$ ${command}\n${stdout}${status === 0 ? '' : `[exit ${status}]\n`}`;
 }
 
-const serve = [path.join(dist, 'serve/kubelab.cjs'), 'serve', '--kubeconfig', env.KUBECONFIG, '--nodes', '1', '--speed', '5'];
+const serve = [
+  path.join(dist, 'serve/kubelab.cjs'),
+  'serve',
+  '--kubeconfig',
+  env.KUBECONFIG,
+  '--nodes',
+  '1',
+  '--speed',
+  '5',
+];
 const server = spawn(process.execPath, serve, { stdio: ['ignore', 'pipe', 'inherit'] });
 const ended = once(server, 'exit');
 try {

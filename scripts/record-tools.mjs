@@ -1,5 +1,5 @@
-// npm run tool -- record-tools --kubeconfig FILE --helm3 PATH --helm4 PATH [NAME…]: records again what the real tools do with our changes.
-// It needs a new, disposable cluster.
+// npm run tool -- record-tools --kubeconfig FILE --helm3 PATH --helm4 PATH [NAME…]: records again what the real tools
+// do with our changes. It needs a new, disposable cluster.
 import { bundleForNode } from './lib/bundle.mjs';
 import { run } from './lib/exec.mjs';
 

@@ -1,5 +1,6 @@
-// npm run tool -- record-traefik: records again what the traefik in PATH answers in the routing situations with which a test compares ours.
-// It needs no cluster. Traefik, its backends and a stand-in for the API server listen only on 127.0.0.1.
+// npm run tool -- record-traefik: records again what the traefik in PATH answers in the routing situations with which a
+// test compares ours. It needs no cluster. Traefik, its backends and a stand-in for the API server listen only on
+// 127.0.0.1.
 import { bundleForNode } from './lib/bundle.mjs';
 import { run } from './lib/exec.mjs';
 

@@ -14,9 +14,12 @@ const manifest = JSON.parse(readSource('package.json').text) as {
 };
 const pages = referencePages(manifest, commandSections());
 
-test.each(Object.entries({ ...pages, ...causePages(topics) }))('%s is what `npm run tool -- contributes` writes', (file, text) => {
-  expect(readSource(file).text).toBe(text);
-});
+test.each(Object.entries({ ...pages, ...causePages(topics) }))(
+  '%s is what `npm run tool -- contributes` writes',
+  (file, text) => {
+    expect(readSource(file).text).toBe(text);
+  },
+);
 
 test('every command and setting has a row that ends a sentence', () => {
   const { commands, configuration } = manifest.contributes;

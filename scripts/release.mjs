@@ -1,5 +1,5 @@
-// npm run release: builds the .vsix, the npm package and the web app into dist/release/, with SHA256SUMS. It publishes nothing.
-// The web app comes as one HTML file, and as a ZIP file for a web server.
+// npm run release: builds the .vsix, the npm package and the web app into dist/release/, with SHA256SUMS. It publishes
+// nothing. The web app comes as one HTML file, and as a ZIP file for a web server.
 //   --public-url URL   the public address of this repository, for the links and pictures of the packages
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -37,7 +37,8 @@ printTable(
   files.map(({ name, bytes }) => [name, (bytes.length / 1e6).toFixed(2)]),
 );
 const changes = await run('git', ['status', '--porcelain', '.']);
-if (changes.code === 0 && changes.output !== '') console.warn('warning: these files contain changes that are not committed');
+if (changes.code === 0 && changes.output !== '')
+  console.warn('warning: these files contain changes that are not committed');
 
 async function packWebApp() {
   const site = await writePage();

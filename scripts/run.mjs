@@ -1,5 +1,6 @@
-// Starts an npm script: run.mjs NAME [ARGUMENT …] runs scripts/NAME.mjs, and so does run.mjs tool NAME [ARGUMENT …]. It first installs
-// the npm packages if they are missing, so every script works in a new clone. With --help it prints the script's opening comment instead.
+// Starts an npm script: run.mjs NAME [ARGUMENT …] runs scripts/NAME.mjs, and so does run.mjs tool NAME [ARGUMENT …]. It
+// first installs the npm packages if they are missing, so every script works in a new clone. With --help it prints the
+// script's opening comment instead.
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensurePackages } from './lib/packages.mjs';

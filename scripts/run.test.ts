@@ -5,11 +5,14 @@ import { helpOf } from './lib/script-help.mjs';
 import { TOOLS } from './lib/tools.mjs';
 import { readSource, root } from './tidy/sources.ts';
 
-const { scripts } = JSON.parse(readSource('package.json').text) as { readonly scripts: Readonly<Record<string, string>> };
+const { scripts } = JSON.parse(readSource('package.json').text) as {
+  readonly scripts: Readonly<Record<string, string>>;
+};
 // npm itself runs `prepare`, after an installation.
 const commands = Object.entries(scripts).filter(([name]) => name !== 'prepare' && name !== 'tool');
 const help = (name = ''): string => helpOf(`scripts/${name}.mjs`) ?? readSource(`scripts/${name}.mjs`).text;
-const run = (...words: string[]) => spawnSync(process.execPath, ['scripts/run.mjs', ...words], { cwd: root, encoding: 'utf8' });
+const run = (...words: string[]) =>
+  spawnSync(process.execPath, ['scripts/run.mjs', ...words], { cwd: root, encoding: 'utf8' });
 
 test.each(commands)('%s starts through run.mjs, and both its help and the manual name it', (name, command) => {
   expect(command).toMatch(/^node scripts\/run\.mjs /);
@@ -25,7 +28,10 @@ test('the list names each tool, and the help of each tool says how to run it', (
 });
 
 test('an unknown tool is an error that says how to list them', () => {
-  expect(run('tool', '../x')).toMatchObject({ status: 2, stderr: 'There is no tool "../x". "npm run tool" lists them.\n' });
+  expect(run('tool', '../x')).toMatchObject({
+    status: 2,
+    stderr: 'There is no tool "../x". "npm run tool" lists them.\n',
+  });
 });
 
 test('--help prints the flags of a tool and of its program, and runs neither', () => {

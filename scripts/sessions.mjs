@@ -1,4 +1,5 @@
-// npm run tool -- sessions: records random sessions, replays their files in several engines, and checks random rewinds and forks.
+// npm run tool -- sessions: records random sessions, replays their files in several engines, and checks random rewinds
+// and forks.
 import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -56,13 +57,19 @@ let started = performance.now();
 const { sessions, problems } = await inNode(process.execPath, 'record', folder, String(count), String(rewinds));
 const sum = (field) => sessions.reduce((all, session) => all + session[field], 0);
 const distinct = (field) => [...new Set(sessions.flatMap((session) => session[field]))].join(', ');
-console.log(`${count} sessions: ${sum('inputs')} inputs, ${sum('events')} events, ${Math.round(sum('bytes') / count / 1024)} KiB a file`);
+console.log(
+  `${count} sessions: ${sum('inputs')} inputs, ${sum('events')} events, ${Math.round(sum('bytes') / count / 1024)} KiB a file`,
+);
 console.log(`  presets: ${distinct('preset')}\n  inputs: ${distinct('types')}`);
-console.log(`${rewinds - problems.length} of ${rewinds} rewinds and forks equal the original (${duration(performance.now() - started)})`);
+console.log(
+  `${rewinds - problems.length} of ${rewinds} rewinds and forks equal the original (${duration(performance.now() - started)})`,
+);
 
 const engines = [
   ...nodes,
-  ...(values['no-browser'] ? [] : webEngines().map(({ name, launch }) => ({ name, replay: (files) => inBrowser(files, launch) }))),
+  ...(values['no-browser']
+    ? []
+    : webEngines().map(({ name, launch }) => ({ name, replay: (files) => inBrowser(files, launch) }))),
 ];
 for (const { name, replay } of engines) {
   started = performance.now();
@@ -70,7 +77,9 @@ for (const { name, replay } of engines) {
   const wrong = sessions.flatMap(({ file, fingerprint }, at) =>
     found[at] === fingerprint ? [] : [`${name}, ${path.relative(root, file)}: ${found[at]} instead of ${fingerprint}`],
   );
-  console.log(`${count - wrong.length} of ${count} replay to the same hash in ${name} (${duration(performance.now() - started)})`);
+  console.log(
+    `${count - wrong.length} of ${count} replay to the same hash in ${name} (${duration(performance.now() - started)})`,
+  );
   problems.push(...wrong);
 }
 for (const problem of problems) console.error(problem);

@@ -1,4 +1,5 @@
-// npm run tool -- soak: runs all long simulations. --slice runs the part that `npm run test:all` runs. Passes on its other flags.
+// npm run tool -- soak: runs all long simulations. --slice runs the part that `npm run test:all` runs. Passes on its
+// other flags.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { bundleForNode } from './lib/bundle.mjs';

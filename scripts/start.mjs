@@ -1,5 +1,6 @@
 // npm start: shows kubelab at work. It opens Get Started in a desktop VS Code, Insiders, VSCodium or Cursor.
-// Without one, it prints the request flow of that sample and opens the web app. Your progress is kept for the next start.
+// Without one, it prints the request flow of that sample and opens the web app. Your progress is kept for the next
+// start.
 //   --web      use the web app, even if VS Code is installed
 //   --vscode   use VS Code in a browser. This needs Linux on x64, and downloads 0.8 GB once
 //   --check    apply a manifest in that VS Code automatically, and check that it runs
@@ -15,7 +16,8 @@ import { openWebApp } from './start/open-web-app.mjs';
 const flags = readFlags(['web', 'vscode', 'check']);
 
 try {
-  if (flags.vscode && codeServerObstacle() !== '') throw new Error(`${codeServerObstacle()} Run npm start without --vscode.`);
+  if (flags.vscode && codeServerObstacle() !== '')
+    throw new Error(`${codeServerObstacle()} Run npm start without --vscode.`);
   // No file that this script imports may need an npm package.
   await ensurePackages(console.log, { isOnlyForBuild: !flags.vscode && !flags.check });
   await (flags.check ? check() : start());

@@ -1,5 +1,7 @@
-// npm test: runs the part `quick`: the unit tests, and validation, Apply, the judge, flows, boxes and one lesson. It needs only Node and npm.
-// npm run test:all -- [PART …]: runs the named parts, or all that have not yet passed on this commit. A failure stops no other part.
+// npm test: runs the part `quick`: the unit tests, and validation, Apply, the judge, flows, boxes and one lesson. It
+// needs only Node and npm.
+// npm run test:all -- [PART …]: runs the named parts, or all that have not yet passed on this commit. A failure stops
+// no other part.
 //   --list    prints the chosen parts, and runs none
 //   --again   also runs the parts that have passed
 //   --ci      runs what .ci/run runs after npm test
@@ -38,7 +40,8 @@ for (const { name } of resumes ? chosen : []) {
 }
 const waiting = chosen.filter(({ name }) => !results.has(name));
 
-// Most parts bundle their tests with esbuild, a Go program. With more memory, it spends less time on garbage collection.
+// Most parts bundle their tests with esbuild, a Go program. With more memory, it spends less time on garbage
+// collection.
 process.env.GOGC ??= '400';
 // Two parts must not generate the same files at once.
 await mustRun(process.execPath, ['scripts/generate.mjs']);
@@ -55,7 +58,9 @@ function namedParts(names) {
   const known = PARTS.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    console.error(`No part is named ${unknown}. The parts are ${known.join(', ')}.\n\`npm run unit -- PATH\` runs single test files.`);
+    console.error(
+      `No part is named ${unknown}. The parts are ${known.join(', ')}.\n\`npm run unit -- PATH\` runs single test files.`,
+    );
     process.exit(2);
   }
   return PARTS.filter(({ name }) => names.includes(name));
@@ -86,10 +91,12 @@ function printSummary() {
   console.log('');
   printTable(['part', 'result', 'time', 'CPU'], rows);
   if (flags.all) console.log(`This run took ${duration(performance.now() - started)}. ${describeSeed(seed)}`);
-  else console.log('`.ci/run` adds types, lint, all written cases and two journeys. `npm run test:all` runs every part.');
+  else
+    console.log('`.ci/run` adds types, lint, all written cases and two journeys. `npm run test:all` runs every part.');
   const report = createReport();
   for (const { name, outcome, counts, failures } of ended) {
-    if (outcome === 'FAILED') console.log([`FAILED PART ${name}. \`npm run test:all -- ${name}\` repeats it.`, ...failures].join('\n'));
+    if (outcome === 'FAILED')
+      console.log([`FAILED PART ${name}. \`npm run test:all -- ${name}\` repeats it.`, ...failures].join('\n'));
     report.add(counts);
   }
   report.end();

@@ -1,5 +1,5 @@
-// npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no editor, and runs them with vitest. PATH is a part of the path of
-// test files. vitest gets all flags but these:
+// npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no editor, and runs them with vitest. PATH is a part
+// of the path of test files. vitest gets all flags but these:
 //   --quick, --slow, --sweep, --browser, --rules   run only these kinds of files (scripts/lib/test-files.mjs)
 //   --except=PATH   leaves out these files
 //   --slice         runs a sample of the generated inputs, as .ci/run and test:all do
@@ -19,7 +19,9 @@ import { readChoice } from './lib/test-files.mjs';
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const seed = sampleSeed(manifest.version);
 
-const { paths, files, flags } = readChoice(process.argv.slice(2).filter((word) => !['--slice', '--slowest'].includes(word)));
+const { paths, files, flags } = readChoice(
+  process.argv.slice(2).filter((word) => !['--slice', '--slowest'].includes(word)),
+);
 if (files.length === 0) {
   console.error(`No test file of the chosen kinds has ${paths.join(' or ')} in its path.`);
   process.exit(1);
@@ -55,12 +57,18 @@ async function runVitest() {
   const file = path.join(bundles, 'results.json');
   const reporters = ['./scripts/lib/progress-reporter.mjs', 'minimal', 'json'].map((name) => `--reporter=${name}`);
   const env = { ...process.env, KUBELAB_TEST_BUNDLES: bundles };
-  const { code } = await run(packageProgram('vitest'), ['run', ...reporters, `--outputFile.json=${file}`, ...flags], { show: true, env });
+  const { code } = await run(packageProgram('vitest'), ['run', ...reporters, `--outputFile.json=${file}`, ...flags], {
+    show: true,
+    env,
+  });
   return { code, results: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).testResults : [] };
 }
 
 function printSlowest() {
-  const times = results.map(({ name, startTime, endTime }) => ({ file: path.relative(bundles, name), ms: endTime - startTime }));
+  const times = results.map(({ name, startTime, endTime }) => ({
+    file: path.relative(bundles, name),
+    ms: endTime - startTime,
+  }));
   const slowest = times.sort((a, b) => b.ms - a.ms).slice(0, 50);
   printTable(
     ['file', 'time'],

@@ -1,5 +1,6 @@
-// npm run tool -- updates: records 20 links and 10 session files, and opens them in two changed simulators, which stand for later releases.
-// It fails if an object, file, fault or bookmark is lost. With --slice it takes one link and one session file.
+// npm run tool -- updates: records 20 links and 10 session files, and opens them in two changed simulators, which stand
+// for later releases. It fails if an object, file, fault or bookmark is lost. With --slice it takes one link and one
+// session file.
 import path from 'node:path';
 import { bundleWithSimulator, SIMULATOR_CHANGES } from './lib/changed-simulators.mjs';
 import { run } from './lib/exec.mjs';
@@ -10,7 +11,11 @@ const { slice } = readFlags(['slice']);
 const folder = path.join(out, 'updates');
 
 async function runIn(change, action) {
-  const program = await bundleWithSimulator('lab-cluster/testing/sessions/updates.node.ts', path.join(folder, 'program.cjs'), change);
+  const program = await bundleWithSimulator(
+    'lab-cluster/testing/sessions/updates.node.ts',
+    path.join(folder, 'program.cjs'),
+    change,
+  );
   console.log(`${action}: ${change ?? 'this simulator'}`);
   const args = [program, action, path.join(folder, 'work.json'), ...(slice ? ['--slice'] : [])];
   const { code, output } = await run(process.execPath, args, { show: true });

@@ -1,6 +1,7 @@
-// npm run tool -- view [WORD …]: tests the cluster view in Chromium, without VS Code. Each state must pass axe in two themes and sizes,
-// with texts of at least 11 px and targets of at least 24 px. Then it uses the view with the keyboard.
-// WORD selects the tests whose name contains it. With --keep, it saves a screenshot of each state in out/view.
+// npm run tool -- view [WORD …]: tests the cluster view in Chromium, without VS Code. Each state must pass axe in two
+// themes and sizes, with texts of at least 11 px and targets of at least 24 px. Then it uses the view with the
+// keyboard. WORD selects the tests whose name contains it. With --keep, it saves a screenshot of each state in
+// out/view.
 // --slice checks each state in one theme.
 import { createHash } from 'node:crypto';
 import path from 'node:path';
@@ -89,7 +90,8 @@ async function audit(page, name, first, prepare) {
       ...(await page.evaluate(overlapsOnPage)),
     ];
     faults.push(...found.map((line) => `${theme} ${panel.width}: ${line}`));
-    if (process.argv.includes('--keep')) await page.screenshot({ path: path.join(folder, `${name}-${panel.width}.png`) });
+    if (process.argv.includes('--keep'))
+      await page.screenshot({ path: path.join(folder, `${name}-${panel.width}.png`) });
     if (prepare !== undefined) await page.keyboard.press('Escape');
   }
   if (faults.length > 0) throw new Error(faults.join('\n'));

@@ -1,4 +1,5 @@
-// npm run tool -- walkthrough: paints the pictures of VS Code's walkthrough into media/walkthrough/, one for each step and theme.
+// npm run tool -- walkthrough: paints the pictures of VS Code's walkthrough into media/walkthrough/, one for each step
+// and theme.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,7 +9,9 @@ import { manifest } from './lib/manifest.mjs';
 import { root } from './lib/paths.mjs';
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
-const { walkthroughPainters } = await import(pathToFileURL(await bundleForNode('webview/testing/walkthrough-pictures.ts')).href);
+const { walkthroughPainters } = await import(
+  pathToFileURL(await bundleForNode('webview/testing/walkthrough-pictures.ts')).href
+);
 const painters = walkthroughPainters();
 for (const { media } of manifest.contributes.walkthroughs[0].steps) {
   const name = path.basename(media.image.dark, '-dark.svg');

@@ -1,5 +1,5 @@
-// npm run tool -- windows: runs the built command and the extension's worker with Node for Windows, in a folder with a space and umlauts.
-// On Linux it uses Wine. --built uses the existing build. --slice has 12 kills instead of 28.
+// npm run tool -- windows: runs the built command and the extension's worker with Node for Windows, in a folder with a
+// space and umlauts. On Linux it uses Wine. --built uses the existing build. --slice has 12 kills instead of 28.
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -26,7 +26,10 @@ const folder = mkdtempSync(path.join(isWindows ? tmpdir() : driveC, 'Jörg Müll
 try {
   // V8's compiled code belongs to the Node that built it.
   for (const name of COPIED)
-    cpSync(path.join(root, name), path.join(folder, name), { recursive: true, filter: (file) => !file.endsWith('.v8') });
+    cpSync(path.join(root, name), path.join(folder, name), {
+      recursive: true,
+      filter: (file) => !file.endsWith('.v8'),
+    });
   await build({
     absWorkingDir: root,
     entryPoints: { use: 'lab-cluster/testing/windows/use.node.ts', kills: 'lab-cluster/testing/kills/kills.node.ts' },
@@ -35,7 +38,9 @@ try {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    banner: { js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);" },
+    banner: {
+      js: "import { createRequire as requireFor } from 'node:module'; const require = requireFor(import.meta.url);",
+    },
     logLevel: 'warning',
   });
   const { output } = await mustRun(process.execPath, [path.join(dist, 'serve/kubelab.cjs'), 'run', SAMPLE]);
@@ -49,7 +54,9 @@ try {
 report.end();
 
 async function inWindows(args) {
-  const { code, output } = await (isWindows ? run(process.execPath, args, { cwd: folder }) : runWindowsNode(args, folder));
+  const { code, output } = await (isWindows
+    ? run(process.execPath, args, { cwd: folder })
+    : runWindowsNode(args, folder));
   console.log(output.trimEnd());
   report.add(readCounts(output, code));
 }

@@ -1,4 +1,5 @@
-// Runs the example of each answer, and checks what it shows before and after its one change, and what else the answer claims.
+// Runs the example of each answer, and checks what it shows before and after its one change, and what else the answer
+// claims.
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -59,6 +60,7 @@ describe.each(answers)('$name', (answer) => {
     expect(run.solve()).toBeUndefined();
     run.wait(10_000);
     expect.soft(run.type(look).output, 'after the change').toMatch(pattern(after));
-    for (const claim of answer.claims) expect.soft(run.type(claim.run).output, claim.that).toMatch(pattern(claim.prints));
+    for (const claim of answer.claims)
+      expect.soft(run.type(claim.run).output, claim.that).toMatch(pattern(claim.prints));
   });
 });

@@ -1,4 +1,5 @@
-// Tries the path `build` on the oldest release, and after a reload. The tests of the whole course try it on the newest release.
+// Tries the path `build` on the oldest release, and after a reload. The tests of the whole course try it on the newest
+// release.
 import { expect, test } from 'vitest';
 import { mistakeTrials, solutionTrials } from '../lab-cluster/features/course/check-lesson.ts';
 import { optionsOf, startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
@@ -10,7 +11,10 @@ const names = courseNames(['lessons']).filter((name) => /\/\d+-build-/.test(name
 
 test('each lesson but the first continues the one before it', () => {
   const lessons = names.map(courseLesson);
-  expect(lessons.map(({ continues }) => continues?.title)).toEqual([undefined, ...lessons.slice(0, -1).map(({ title }) => title)]);
+  expect(lessons.map(({ continues }) => continues?.title)).toEqual([
+    undefined,
+    ...lessons.slice(0, -1).map(({ title }) => title),
+  ]);
 });
 
 test.each(names)('%s passes with its solutions on 1.34, and gives each mistake its hint', (name) => {
@@ -30,12 +34,15 @@ test('after a reload, every pod gets its address at the first try', () => {
 test.each([
   ['node-3', 'kubectl and the kubelets use kube-apiserver, which keeps answering.', 0],
   ['control-plane', 'There is no load balancer that would move its clients', 1],
-])('with three control planes, the forecast for the loss of %s says what then happens', (machine, forecast, exitCode) => {
-  const run = startHeadless(courseLesson('lessons/89-build-high-availability'));
-  expect([run.solve(), run.solve(), run.solve()]).toEqual([undefined, undefined, undefined]);
-  expect(run.type(`kubelab machine ${machine} off`).output).toContain(forecast);
-  expect(run.type('sleep 30; kubectl get nodes').exitCode).toBe(exitCode);
-});
+])(
+  'with three control planes, the forecast for the loss of %s says what then happens',
+  (machine, forecast, exitCode) => {
+    const run = startHeadless(courseLesson('lessons/89-build-high-availability'));
+    expect([run.solve(), run.solve(), run.solve()]).toEqual([undefined, undefined, undefined]);
+    expect(run.type(`kubelab machine ${machine} off`).output).toContain(forecast);
+    expect(run.type('sleep 30; kubectl get nodes').exitCode).toBe(exitCode);
+  },
+);
 
 test('a running kubelet starts what kubeadm writes within five seconds', () => {
   const shell = new ScriptRunner(bootedCluster({ preset: 'bare', addons: true }), {});
@@ -44,15 +51,22 @@ test('a running kubelet starts what kubeadm writes within five seconds', () => {
   expect(shell.run('ssh control-plane crictl ps').output).toContain('etcd');
 });
 
-// A real kubeadm and control plane 1.34 gave the same error and the same condition while the controller manager was stopped.
+// A real kubeadm and control plane 1.34 gave the same error and the same condition while the controller manager was
+// stopped.
 test('without a controller manager, no token is signed, and no request for a certificate is approved', () => {
   const run = startHeadless(courseLesson('lessons/84-build-nodes'));
   expect(run.solve()).toBeUndefined();
   const invite = 'ssh control-plane kubeadm token create --print-join-command';
-  run.type(`${invite} > signed; sleep 2; ssh control-plane rm /etc/kubernetes/manifests/kube-controller-manager.yaml; sleep 30`);
-  expect(run.type(`ssh node-1 $(${invite})`).output).toContain('could not find a JWS signature in the cluster-info ConfigMap');
+  run.type(
+    `${invite} > signed; sleep 2; ssh control-plane rm /etc/kubernetes/manifests/kube-controller-manager.yaml; sleep 30`,
+  );
+  expect(run.type(`ssh node-1 $(${invite})`).output).toContain(
+    'could not find a JWS signature in the cluster-info ConfigMap',
+  );
   expect(run.type('ssh node-2 $(cat signed)').exitCode).toBe(1);
-  expect(run.type('kubectl get csr').output).toMatch(/kube-apiserver-client-kubelet +system:bootstrap:\w+ +<none> +Pending/);
+  expect(run.type('kubectl get csr').output).toMatch(
+    /kube-apiserver-client-kubelet +system:bootstrap:\w+ +<none> +Pending/,
+  );
 });
 
 test("MetalLB's webhook lets a pool in only if the controller is ready and the range is valid", () => {

@@ -1,4 +1,5 @@
-// Runs the café's source in the real Python and Redis on 127.0.0.1, and compares their answers with those of the simulation.
+// Runs the café's source in the real Python and Redis on 127.0.0.1, and compares their answers with those of the
+// simulation.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,7 +10,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startHeadless } from '../lab-cluster/features/course/lesson-run.ts';
 import { cafeMilestone } from '../lab-cluster/testing/course/cafe.ts';
 
-const missing = ['python3', 'redis-server', 'curl', 'bash'].filter((program) => spawnSync(program, ['--version']).status !== 0);
+const missing = ['python3', 'redis-server', 'curl', 'bash'].filter(
+  (program) => spawnSync(program, ['--version']).status !== 0,
+);
 const lesson = cafeMilestone(5);
 const PASSWORD = 'only-for-practice';
 /** $v1, $v2 and $v3 are the addresses of the three versions. */
@@ -23,12 +26,20 @@ ask $v1/order/1; ask $v2/order/99; ask $v2/order/x; ask $v3/healthz; ask -d name
 test('the café gives the same answers in the real programs', { timeout: 120_000 }, async ({ skip }) => {
   skip(missing.length > 0, `not on the PATH: ${missing.join(', ')}`);
   const storePort = await freePort();
-  await start('redis-server', ['--bind', '127.0.0.1', '--port', String(storePort), '--requirepass', PASSWORD], {}, /Ready to accept/);
+  await start(
+    'redis-server',
+    ['--bind', '127.0.0.1', '--port', String(storePort), '--requirepass', PASSWORD],
+    {},
+    /Ready to accept/,
+  );
   const api = await serve('api', '', { STORE_ADDRESS: `127.0.0.1:${storePort}`, STORE_PASSWORD: PASSWORD });
   const settings = { API_URL: api.url, CAFE_NAME: 'The Rolling Bean' };
   const pages = await Promise.all(['1', '2', '3'].map((version) => serve('web', version, settings)));
   const addresses = pages.map(({ url }, index) => `v${index + 1}=${url}`).join('; ');
-  const real = spawnSync('bash', ['-c', addresses + VISITS], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } }).stdout;
+  const real = spawnSync('bash', ['-c', addresses + VISITS], {
+    encoding: 'utf8',
+    env: { ...process.env, no_proxy: '*' },
+  }).stdout;
   expect(real).toContain('Thank you! No. 1: Latte for Zoë &lt;b>');
   expect(withoutPod(simulatedAnswers())).toBe(withoutPod(real));
   for (const { child } of [api, ...pages]) {
@@ -43,16 +54,27 @@ function simulatedAnswers(): string {
     kubectl run v$v --image=registry.lab.example/public/cafe-web:$v --env=API_URL=http://api:8000 --env='CAFE_NAME=The Rolling Bean'
     kubectl expose pod v$v --type=LoadBalancer --port=80 --target-port=8080
   done; sleep 60`);
-  const addresses = [1, 2, 3].map((v) => `v${v}=$(kubectl get service v${v} -o jsonpath='{.status.loadBalancer.ingress[0].ip}')`);
+  const addresses = [1, 2, 3].map(
+    (v) => `v${v}=$(kubectl get service v${v} -o jsonpath='{.status.loadBalancer.ingress[0].ip}')`,
+  );
   return run.type(addresses.join('; ') + VISITS).output;
 }
 
 /** In a folder with the files that the Dockerfile gives the image. */
-async function serve(tier: string, version: string, settings: Record<string, string>): Promise<{ child: ChildProcess; url: string }> {
+async function serve(
+  tier: string,
+  version: string,
+  settings: Record<string, string>,
+): Promise<{ child: ChildProcess; url: string }> {
   const own = Object.entries(lesson.files).filter(([name]) => name.startsWith(`${tier}/`));
   const files = { ...Object.fromEntries(own.map(([name, text]) => [path.basename(name), text])), version };
   const env = { ...settings, LISTEN: '127.0.0.1:0' };
-  const { child, found } = await start('python3', ['-u', `${tier}.py`], { files, env }, /(?<=Listening on port )\d+(?=\n)/);
+  const { child, found } = await start(
+    'python3',
+    ['-u', `${tier}.py`],
+    { files, env },
+    /(?<=Listening on port )\d+(?=\n)/,
+  );
   return { child, url: `http://127.0.0.1:${found}` };
 }
 

@@ -1,4 +1,5 @@
-// Tests that no goal of the course changes without a new revision, and that the grader still has each one in revisions.txt.
+// Tests that no goal of the course changes without a new revision, and that the grader still has each one in
+// revisions.txt.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RELEASE } from '../lab-cluster/base/release.ts';
@@ -9,7 +10,9 @@ import { COURSE_FOLDER, courseNames } from '../lab-cluster/testing/course/course
 import { taskFilesIn } from '../lab-cluster/testing/exam/exam-tasks.ts';
 
 const lines = readFileSync(`${COURSE_FOLDER}revisions.txt`, 'utf8').trim().split(/\r?\n/).slice(1);
-const listed = new Map(lines.map((line) => line.split(' ')).map(([step, ...entries]) => [step, entries.map((entry) => entry.split('='))]));
+const listed = new Map(
+  lines.map((line) => line.split(' ')).map(([step, ...entries]) => [step, entries.map((entry) => entry.split('='))]),
+);
 
 /** Each gives the revision that grades the work of a release, or else the present one. */
 const steps = new Map<string, (release?: string) => string>();
@@ -21,7 +24,8 @@ for (const name of courseNames())
 for (const [name, file] of Object.entries(taskFilesIn(COURSE_FOLDER)))
   steps.set(
     `task/${name}`,
-    (release) => taskOf(release === undefined ? { name, file } : answeredTask({ name, file }, { release }).copy, 1).revision,
+    (release) =>
+      taskOf(release === undefined ? { name, file } : answeredTask({ name, file }, { release }).copy, 1).revision,
   );
 
 test('the course has exactly the revisions that are listed', () => {
@@ -31,7 +35,8 @@ test('the course has exactly the revisions that are listed', () => {
       return `${step} has new goals: append ${RELEASE}=${present} to its line in walkthroughs/revisions.txt`;
     const lost = entries.length === 1 ? [] : entries.filter(([release, revision]) => revisionIn(release) !== revision);
     return lost.map(
-      ([release]) => `${step} has lost the goals of ${release}: keep them in its field earlier, under the last release that had them`,
+      ([release]) =>
+        `${step} has lost the goals of ${release}: keep them in its field earlier, under the last release that had them`,
     );
   });
   expect(problems).toEqual([]);

@@ -1,4 +1,5 @@
-// Tests that the lessons on scheduling, RBAC and storage show the Architecture picture, and that the replay they point to draws its subject.
+// Tests that the lessons on scheduling, RBAC and storage show the Architecture picture, and that the replay they point
+// to draws its subject.
 import { expect, test } from 'vitest';
 import { flowOf } from '../lab-cluster/cluster/observe/observe-flow.ts';
 import { lessonFiles } from '../lab-cluster/command/lesson-folder.ts';

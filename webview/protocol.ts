@@ -1,6 +1,14 @@
 // The messages between the cluster view and the extension, and the format in which both show the clock.
 import type { BuildPart } from '../lab-cluster/pictures/architecture/subjects/construction-types.ts';
-import type { Analogy, Episode, Explanation, PacketWalk, PictureDelta, ProblemRow, SpanId } from '../lab-cluster/index.ts';
+import type {
+  Analogy,
+  Episode,
+  Explanation,
+  PacketWalk,
+  PictureDelta,
+  ProblemRow,
+  SpanId,
+} from '../lab-cluster/index.ts';
 import type { DiagramDelta } from '../lab-cluster/pictures/diagram-delta.ts';
 import type { Diagram, Traffic } from '../lab-cluster/pictures/diagram-types.ts';
 import type { Film } from '../lab-cluster/pictures/film/film-types.ts';
@@ -140,11 +148,12 @@ export interface ShownFilm {
 }
 
 /**
- * `edit`: the user leaves the film to work on the files. `result`: the film has ended well. `resume`: the user returns to it.
- * `follow` has the places of an act, and of a request in it.
+ * `edit`: the user leaves the film to work on the files. `result`: the film has ended well. `resume`: the user returns
+ * to it. `follow` has the places of an act, and of a request in it.
  */
 export type FilmWish =
-  { readonly do: 'leave' | 'edit' | 'result' | 'resume' } | { readonly do: 'follow'; readonly act: number; readonly request: number };
+  | { readonly do: 'leave' | 'edit' | 'result' | 'resume' }
+  | { readonly do: 'follow'; readonly act: number; readonly request: number };
 
 export interface RepairedFault {
   readonly id: number;
@@ -159,7 +168,8 @@ export interface SavedPicture {
 }
 
 /** How the user can fill an empty cluster. */
-export type FirstStep = { readonly kind: 'openSample' | 'applyFolder' } | { readonly kind: 'applyFile'; readonly name: string };
+export type FirstStep =
+  { readonly kind: 'openSample' | 'applyFolder' } | { readonly kind: 'applyFile'; readonly name: string };
 
 /** What the view needs to know while it has no cluster or no application to show. */
 export interface EmptyState {
@@ -226,12 +236,22 @@ export type FromView =
   | { readonly type: 'synced' }
   /** Width of the whole window, which the extension cannot read. It decides how many columns have room. */
   | { readonly type: 'window'; readonly widthPx: number }
-  | { readonly type: 'call'; readonly id: number; readonly method: ViewMethod; readonly params: LabMethods[ViewMethod]['params'] }
+  | {
+      readonly type: 'call';
+      readonly id: number;
+      readonly method: ViewMethod;
+      readonly params: LabMethods[ViewMethod]['params'];
+    }
   /** Asks for the script that draws open boxes. It is answered like a call. */
   | { readonly type: 'readBoxScript'; readonly id: number }
   /** Asks for the file and line of a field, as `api.yaml:34`. It is answered like a call. */
   | { readonly type: 'findLine'; readonly id: number; readonly place: ManifestPlace }
-  | { readonly type: 'changeFile'; readonly id: number; readonly changes: readonly ChangedField[]; readonly operation: FileOperation }
+  | {
+      readonly type: 'changeFile';
+      readonly id: number;
+      readonly changes: readonly ChangedField[];
+      readonly operation: FileOperation;
+    }
   /** Actions that only the editor can do. `object` is `plural/namespace/name`. */
   | { readonly type: 'openYaml'; readonly object: string; readonly timeUs?: number }
   /** Runs a command of the extension on an object. */
@@ -278,7 +298,10 @@ export type ToView =
   | { readonly type: 'state'; readonly state: LabState | null }
   | { readonly type: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly type: 'application'; readonly delta: DiagramDelta; readonly traffic: Traffic; readonly cursor: Cursor }
-  /** The view answers with `synced` when it has drawn the earlier messages. Until then, the extension holds updates back. */
+  /**
+   * The view answers with `synced` when it has drawn the earlier messages. Until then, the extension holds updates
+   * back.
+   */
   | { readonly type: 'sync' }
   /** All objects whose file is known. */
   | { readonly type: 'sources'; readonly sources: readonly Source[] }
@@ -297,7 +320,10 @@ export type ToView =
   | { readonly type: 'preview'; readonly preview: Preview | undefined }
   /** The view answers with `savePicture`. */
   | { readonly type: 'askPicture' }
-  /** Marks an object that the user selected in the tree or the editor. A view that shows the past or a request stays as it is. */
+  /**
+   * Marks an object that the user selected in the tree or the editor. A view that shows the past or a request stays as
+   * it is.
+   */
   | { readonly type: 'highlight'; readonly object: string; readonly isCursor?: true }
   /** The ports of Services that this computer reaches. */
   | { readonly type: 'services'; readonly ports: readonly ServicePort[] }
@@ -327,7 +353,10 @@ export type ToView =
   | { readonly type: 'select'; readonly object: string; readonly isExplained?: true; readonly explanation: Explanation }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }
-  /** The user has sent a request from a shell or from this computer. The view shows its path unless it shows something else. */
+  /**
+   * The user has sent a request from a shell or from this computer. The view shows its path unless it shows something
+   * else.
+   */
   | { readonly type: 'packetSeen'; readonly walk: PacketWalk };
 
 /** `00:04:26`; with `precise`, `00:04:26.667`. */

@@ -37,7 +37,9 @@ test(
     const { keyboard } = tab.page;
     const back = () => app.getByRole('button', { name: 'Back' }).press('Enter');
     expect(await shown.locator('h1').evaluate((heading) => getComputedStyle(heading).color)).toBe('rgb(0, 100, 0)');
-    await expect.poll(() => shown.getByAltText('A cup').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(48);
+    await expect
+      .poll(() => shown.getByAltText('A cup').evaluate((image: HTMLImageElement) => image.naturalWidth))
+      .toBe(48);
     await app.getByText(/not reachable from outside the cluster/).waitFor();
     await audit(tab, 'a page');
 
@@ -83,7 +85,17 @@ test(
 /** Each has the heading `Loaded`. The test clicks all elements of the class `use`. */
 function pagesThatName(real: string): Record<string, string> {
   const run = `document.body.dataset.ran=1;fetch('${real}');top.location='${real}'`;
-  const hints = ['preconnect', 'dns-prefetch', 'prefetch', 'prerender', 'preload', 'modulepreload', 'icon', 'manifest', 'stylesheet'];
+  const hints = [
+    'preconnect',
+    'dns-prefetch',
+    'prefetch',
+    'prerender',
+    'preload',
+    'modulepreload',
+    'icon',
+    'manifest',
+    'stylesheet',
+  ];
   const pages = {
     scripts: `<script>${run}</script><script src="${real}"></script><img src="gone.png" onerror="${run}"><p class="use" onclick="${run}">a</p>
       <a class="use" href="javascript:${run}">b</a><svg onload="${run}"><script>${run}</script></svg>
@@ -99,7 +111,9 @@ function pagesThatName(real: string): Record<string, string> {
     drawing: `<svg><a xlink:href="${real}" target="_blank"><rect class="use" width="50" height="50"/></a></svg>`,
     form: `<form action="${real}" method="post" target="_top"><button class="use" formaction="${real}">a</button></form>`,
   };
-  return Object.fromEntries(Object.entries(pages).map(([name, html]) => [`${name}.html`, `${html}<h1>Loaded ${name}.html</h1>`]));
+  return Object.fromEntries(
+    Object.entries(pages).map(([name, html]) => [`${name}.html`, `${html}<h1>Loaded ${name}.html</h1>`]),
+  );
 }
 
 test(
@@ -115,16 +129,21 @@ test(
     await once(listener, 'listening');
     const real = `http://127.0.0.1:${(listener.address() as AddressInfo).port}/`;
     const pages = pagesThatName(real);
-    const files = { ...pages, 'outer.svg': `<svg xmlns="http://www.w3.org/2000/svg"><image href="${real}" width="9" height="9"/></svg>` };
+    const files = {
+      ...pages,
+      'outer.svg': `<svg xmlns="http://www.w3.org/2000/svg"><image href="${real}" width="9" height="9"/></svg>`,
+    };
     const { tab, app, shown, goTo } = await openShop(openPage(`${(await site()).singleFileUrl}#/playground`), files);
     const [home, windowUrl] = [await app.getByLabel('Address').inputValue(), tab.page.url()];
     for (const name of Object.keys(pages)) {
       await goTo(home + name);
       await shown.getByText(`Loaded ${name}`).waitFor();
       await app.getByRole('button', { name: 'Reload' }).click({ trial: true });
-      expect(await shown.locator('script, link, meta, base, iframe, object, embed, [onclick], [ping], [srcset], [data-ran]').count()).toBe(
-        0,
-      );
+      expect(
+        await shown
+          .locator('script, link, meta, base, iframe, object, embed, [onclick], [ping], [srcset], [data-ran]')
+          .count(),
+      ).toBe(0);
       const used = await shown.locator('.use').all();
       for (const element of used) await element.click();
       if (name === 'scripts.html') await app.getByText('This page has scripts').waitFor();

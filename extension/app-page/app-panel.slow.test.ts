@@ -45,7 +45,13 @@ async function loads(user: User, order: PacketOrder) {
   const path = answer?.walk?.flow?.path;
   const facts = answer &&
     path && { by: answererOf(path), entry: entryText(path), detour: detourText(answer), isAssumed: isAssumed(answer) };
-  return { ...answer?.response, ...facts, url: answer?.url, hasNoPages: answer && isOtherProtocol(answer), cause: path?.failure?.cause };
+  return {
+    ...answer?.response,
+    ...facts,
+    url: answer?.url,
+    hasNoPages: answer && isOtherProtocol(answer),
+    cause: path?.failure?.cause,
+  };
 }
 
 async function opens(user: User, row: string, ...answers: string[]) {
@@ -67,8 +73,13 @@ test('the tab gets the text of the clipboard when it asks for it', () =>
 test('each rule of an Ingress opens with its host, in the tab and in a real browser', () =>
   withUser({}, async (user) => {
     await user.has(together(shopSite(), INGRESS));
-    expect((await opens(user, 'ingresses/default/door', 'tea.example')).cause?.advice?.remedy?.label).toBe('Install ingress-nginx');
-    await user.has((await user.does('downloads', () => user.app.lab.call('addOnManifest', { url: INGRESS_NGINX }))) ?? '', 60);
+    expect((await opens(user, 'ingresses/default/door', 'tea.example')).cause?.advice?.remedy?.label).toBe(
+      'Install ingress-nginx',
+    );
+    await user.has(
+      (await user.does('downloads', () => user.app.lab.call('addOnManifest', { url: INGRESS_NGINX }))) ?? '',
+      60,
+    );
     expect(await opens(user, 'ingresses/default/door', 'tea.example')).toMatchObject({
       url: 'http://tea.example/',
       status: 200,
@@ -83,7 +94,10 @@ test('each rule of an Ingress opens with its host, in the tab and in a real brow
       cause: { fields: [{ value: '3000' }, { value: '80' }] },
     });
     await user.has(PATTERNS);
-    expect(await opens(user, 'ingresses/default/patterns')).toMatchObject({ url: 'https://www.tea.example/v1/', status: 200 });
+    expect(await opens(user, 'ingresses/default/patterns')).toMatchObject({
+      url: 'https://www.tea.example/v1/',
+      status: 200,
+    });
     expect(await opens(user, 'ingresses/default/rest')).toMatchObject({ status: 200 });
 
     await user.answers('tea.example').runs('openService');
@@ -101,7 +115,9 @@ test('each rule of an Ingress opens with its host, in the tab and in a real brow
         }),
       );
     expect((await visits({ path: '/' }))?.body).toContain('Crème');
-    expect((await visits({ path: '/echo?a', method: 'POST' }, 'abc'))?.body).toContain('POST tea.example /echo?a length=3');
+    expect((await visits({ path: '/echo?a', method: 'POST' }, 'abc'))?.body).toContain(
+      'POST tea.example /echo?a length=3',
+    );
     expect(await visits({ path: '/login' })).toMatchObject({
       location: `http://127.0.0.1:${port}/echo`,
       'set-cookie': ['user=ada; Path=/'],
@@ -121,23 +137,49 @@ test('a rule of an HTTPRoute opens with the host of its listener, and the header
       `apiVersion: gateway.networking.k8s.io/v1\nkind: ${kind}\nmetadata: { name: door }\nspec: { ${spec} }\n`;
     const listener = '{ name: http, port: 80, protocol: HTTP, hostname: tea.example }';
     const canary = '{ matches: [{ headers: [{ name: env, value: canary }] }], backendRefs: [{ name: tea, port: 80 }] }';
-    const gateway = manifest('Gateway', `gatewayClassName: ${classes.items[0]?.metadata.name}, listeners: [${listener}]`);
-    await user.has(together(shopSite(), gateway, manifest('HTTPRoute', `parentRefs: [{ name: door }], rules: [${canary}]`)), 90);
+    const gateway = manifest(
+      'Gateway',
+      `gatewayClassName: ${classes.items[0]?.metadata.name}, listeners: [${listener}]`,
+    );
+    await user.has(
+      together(shopSite(), gateway, manifest('HTTPRoute', `parentRefs: [{ name: door }], rules: [${canary}]`)),
+      90,
+    );
     const page = await opens(user, 'httproutes.gateway.networking.k8s.io/default/door');
     expect(page).toMatchObject({ url: 'http://tea.example/', status: 200, by: expect.stringMatching(/^tea-/) });
   }));
 
 test('a ClusterIP Service opens from inside, an unknown image is assumed, and a silent server times out', () =>
   withUser({}, async (user) => {
-    const mute = podText('mute', "{ containers: [{ name: a, image: busybox, command: [sh, -c, 'sleep 999 | nc -l -p 80'] }] }");
+    const mute = podText(
+      'mute',
+      "{ containers: [{ name: a, image: busybox, command: [sh, -c, 'sleep 999 | nc -l -p 80'] }] }",
+    );
     await user.has(
-      together(shopSite(), deploymentText('own', 1, 'ghcr.io/acme/own:1'), serviceText('own', 'NodePort', '[{ port: 80 }]', 'own'), mute),
+      together(
+        shopSite(),
+        deploymentText('own', 1, 'ghcr.io/acme/own:1'),
+        serviceText('own', 'NodePort', '[{ port: 80 }]', 'own'),
+        mute,
+      ),
       30,
     );
-    expect(await opens(user, 'services/default/tea')).toMatchObject({ status: 200, detour: expect.stringContaining('not reachable') });
-    expect(await loads(user, { entrance: 'services/default/own' })).toMatchObject({ isAssumed: true, detour: undefined });
-    await user.has(together(deploymentText('cache', 1, 'redis:7'), serviceText('cache', 'ClusterIP', '[{ port: 6379 }]', 'cache')), 30);
-    expect(await loads(user, { entrance: 'services/default/cache' })).toMatchObject({ hasNoPages: true, cause: undefined });
+    expect(await opens(user, 'services/default/tea')).toMatchObject({
+      status: 200,
+      detour: expect.stringContaining('not reachable'),
+    });
+    expect(await loads(user, { entrance: 'services/default/own' })).toMatchObject({
+      isAssumed: true,
+      detour: undefined,
+    });
+    await user.has(
+      together(deploymentText('cache', 1, 'redis:7'), serviceText('cache', 'ClusterIP', '[{ port: 6379 }]', 'cache')),
+      30,
+    );
+    expect(await loads(user, { entrance: 'services/default/cache' })).toMatchObject({
+      hasNoPages: true,
+      cause: undefined,
+    });
     const silence = await loads(user, { toPod: 'default/mute', port: 80, fromNode: 'node-1' });
     expect([silence.status, silence.cause === undefined]).toEqual([undefined, false]);
   }));
@@ -146,13 +188,23 @@ test('a style is no action, a large answer has no body, and a paused or stopped 
   withUser({}, async (user) => {
     await user.has(shopSite());
     const { url = '' } = await opens(user, 'services/default/tea');
-    const episodes = () => user.does('lists', () => user.app.lab.call('episodes', { limit: 100 }).then(({ length }) => length));
+    const episodes = () =>
+      user.does('lists', () => user.app.lab.call('episodes', { limit: 100 }).then(({ length }) => length));
     const before = await episodes();
     expect((await loads(user, { url: `${url}site.css`, browser: 'resource' })).body).toContain('@import');
     expect(await episodes()).toBe(before);
-    expect(await loads(user, { url, maxBytes: 100 })).toMatchObject({ status: 200, isTooLarge: true, body: '', cause: undefined });
+    expect(await loads(user, { url, maxBytes: 100 })).toMatchObject({
+      status: 200,
+      isTooLarge: true,
+      body: '',
+      cause: undefined,
+    });
 
-    await posts(user, { type: 'showField', purpose: 'look', place: { object: 'services/default/tea', path: ['spec', 'ports'] } });
+    await posts(user, {
+      type: 'showField',
+      purpose: 'look',
+      place: { object: 'services/default/tea', path: ['spec', 'ports'] },
+    });
     await expect.poll(() => user.transcript).toMatch(/mark.* lines? \d/);
 
     await user.runs('pause');

@@ -1,4 +1,5 @@
-// The editor tab that shows an application's pages. It passes the tab's requests to the cluster, and acts on its buttons.
+// The editor tab that shows an application's pages. It passes the tab's requests to the cluster, and acts on its
+// buttons.
 import { host } from '#host';
 import { parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
@@ -16,7 +17,11 @@ const ENTRANCE = 'kubelab.appEntrance';
 const panels = new WeakMap<App, AppPanel>();
 
 /** A window has one such tab. */
-export function showEntrance(app: App, entrance: Entrance, findColumn = () => app.layout().forAppPage()): Promise<void> {
+export function showEntrance(
+  app: App,
+  entrance: Entrance,
+  findColumn = () => app.layout().forAppPage(),
+): Promise<void> {
   const panel = panels.get(app) ?? new AppPanel(app, entrance);
   panels.set(app, panel);
   return panel.show(entrance, findColumn);
@@ -120,7 +125,10 @@ class AppPanel {
       case 'repair':
         return vscode.commands.executeCommand('kubelab.repair', message.remedy);
       case 'openInBrowser':
-        return vscode.commands.executeCommand('kubelab.openService', undefined, { url: message.url, entrance: message.entrance });
+        return vscode.commands.executeCommand('kubelab.openService', undefined, {
+          url: message.url,
+          entrance: message.entrance,
+        });
       case 'start':
         return this.#app.ensureCluster();
       case 'resume':

@@ -1,4 +1,5 @@
-// Opens an address: waits for pods that are still starting, and then shows the real page, or what is known if there is none.
+// Opens an address: waits for pods that are still starting, and then shows the real page, or what is known if there is
+// none.
 import { listed } from '../../lab-cluster/base/text/phrases.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
@@ -33,12 +34,21 @@ export async function openEntrance(app: App, entrance: Entrance): Promise<void> 
   if (newest.get(app) !== click) return;
   if (known === undefined) return showEntrance(app, entrance);
   const { route, walk } = known;
-  const linesOf = (facts: readonly KnownFact[]) => Promise.all(facts.map(({ field }) => clusterView.places.lineOf(field)));
+  const linesOf = (facts: readonly KnownFact[]) =>
+    Promise.all(facts.map(({ field }) => clusterView.places.lineOf(field)));
   const lines = { hops: await linesOf(route.hops), databases: await linesOf(route.databases) };
-  clusterView.results.showKnown({ title: entrance.request.host ?? entrance.object.replace(/^.*\//, ''), route, lines, walk });
+  clusterView.results.showKnown({
+    title: entrance.request.host ?? entrance.object.replace(/^.*\//, ''),
+    route,
+    lines,
+    walk,
+  });
 }
 
-/** A database without a readiness probe is ready some seconds before it listens. If the folder's try has reached it, it gets that time. */
+/**
+ * A database without a readiness probe is ready some seconds before it listens. If the folder's try has reached it, it
+ * gets that time.
+ */
 async function knownRoute(app: App, order: LabMethods['tryEntrance']['params'], isWanted: () => boolean) {
   const { lab, clusterView } = app;
   const isWaiting = (): boolean => isWanted() && lab.state?.paused === false && mayRecover(app);

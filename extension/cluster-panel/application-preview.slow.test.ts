@@ -1,4 +1,5 @@
-// Tests the extension's side of the Application picture: the preview, the places of problems, Save Picture and the shared selection.
+// Tests the extension's side of the Application picture: the preview, the places of problems, Save Picture and the
+// shared selection.
 import { expect, test } from 'vitest';
 import type { Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { FromView, ToView } from '../../webview/protocol.ts';
@@ -38,7 +39,11 @@ async function seesPicture(user: User): Promise<void> {
   const last = messages.findLast((message) => message.type === 'preview');
   if (last?.preview === undefined) return user.sees('preview', last === undefined ? 'no message' : 'closed');
   const { title, files, objectCount, notice, diagram } = last.preview;
-  const cards = diagram.cards.map(({ key, presence, workload }) => [key, presence, ...(workload?.pods ?? []).map(({ state }) => state)]);
+  const cards = diagram.cards.map(({ key, presence, workload }) => [
+    key,
+    presence,
+    ...(workload?.pods ?? []).map(({ state }) => state),
+  ]);
   user.sees(
     `preview of ${title}, ${objectCount} objects from ${files.join(' and ')}`,
     ...cards.map((words) => words.join(' ')),
@@ -47,49 +52,61 @@ async function seesPicture(user: User): Promise<void> {
   );
 }
 
-const files = { 'app/service.yaml': service('web'), 'app/web.yaml': deploymentText('web', 2), 'other/paint.yaml': configMapText('paint') };
+const files = {
+  'app/service.yaml': service('web'),
+  'app/web.yaml': deploymentText('web', 2),
+  'other/paint.yaml': configMapText('paint'),
+};
 
-scenario('preview', 'the preview follows unsaved text without a cluster, and Apply ends it', { hasCluster: false, files }, async (user) => {
-  await user.runs('previewApplication');
-  await user.runs('savePicture');
-  await user.opens('app/service.yaml');
-  await user.runs('previewApplication');
-  await seesPicture(user);
-  await user.replaces('app: web', 'app: wbe');
-  await seesPicture(user);
-  await user.replaces('[{ port: 80 }]', '[{ port: 80');
-  await seesPicture(user);
-  await sends(user, { type: 'applyPreview' });
-  await user.replaces('[{ port: 80', '[{ port: 80 }]');
-  await sends(user, { type: 'openFile', file: 'service.yaml', line: 7 });
-  await sends(user, { type: 'openFile', file: '../other/paint.yaml', line: 1 });
-  await seesPicture(user);
-  expect(user.app.lab.state).toBeNull();
-  await sends(user, { type: 'applyPreview' });
-  await seesPicture(user);
-  user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
-  await user.call('skip', { ms: 20_000 });
-  await sends(user, { type: 'call', id: 1, method: 'followApplication', params: { on: true } });
-  await seesPicture(user);
-  await user.replaces('kind:', '# The entrance\nkind:');
-  await seesPicture(user);
-  await sends(user, { type: 'call', id: 2, method: 'followApplication', params: { on: false } });
-  await user.replaces('app: wbe', 'app: web');
-  await user.writes('app/web.yaml', deploymentText('web', 3));
-  await user.quietly(() => seesPicture(user));
-  await user.runs('previewApplication');
-  await seesPicture(user);
-  await user.runs('savePicture');
-  user.answers(user.uri('picture.svg').fsPath);
-  await sends(user, { type: 'savePicture', pictures: [{ kind: 'application', svg: '<svg/>' }] });
-  expect(user.read('picture.svg')).toBe('<svg/>');
-  user.answers('Sequence diagram', user.uri('picture.svg').fsPath);
-  await sends(user, { type: 'savePicture', pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })) });
-  expect(user.read('picture.svg')).toBe('sequence');
-  await sends(user, { type: 'closePreview' });
-  await user.replaces('app: web', 'app: wbe');
-  await seesPicture(user);
-});
+scenario(
+  'preview',
+  'the preview follows unsaved text without a cluster, and Apply ends it',
+  { hasCluster: false, files },
+  async (user) => {
+    await user.runs('previewApplication');
+    await user.runs('savePicture');
+    await user.opens('app/service.yaml');
+    await user.runs('previewApplication');
+    await seesPicture(user);
+    await user.replaces('app: web', 'app: wbe');
+    await seesPicture(user);
+    await user.replaces('[{ port: 80 }]', '[{ port: 80');
+    await seesPicture(user);
+    await sends(user, { type: 'applyPreview' });
+    await user.replaces('[{ port: 80', '[{ port: 80 }]');
+    await sends(user, { type: 'openFile', file: 'service.yaml', line: 7 });
+    await sends(user, { type: 'openFile', file: '../other/paint.yaml', line: 1 });
+    await seesPicture(user);
+    expect(user.app.lab.state).toBeNull();
+    await sends(user, { type: 'applyPreview' });
+    await seesPicture(user);
+    user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
+    await user.call('skip', { ms: 20_000 });
+    await sends(user, { type: 'call', id: 1, method: 'followApplication', params: { on: true } });
+    await seesPicture(user);
+    await user.replaces('kind:', '# The entrance\nkind:');
+    await seesPicture(user);
+    await sends(user, { type: 'call', id: 2, method: 'followApplication', params: { on: false } });
+    await user.replaces('app: wbe', 'app: web');
+    await user.writes('app/web.yaml', deploymentText('web', 3));
+    await user.quietly(() => seesPicture(user));
+    await user.runs('previewApplication');
+    await seesPicture(user);
+    await user.runs('savePicture');
+    user.answers(user.uri('picture.svg').fsPath);
+    await sends(user, { type: 'savePicture', pictures: [{ kind: 'application', svg: '<svg/>' }] });
+    expect(user.read('picture.svg')).toBe('<svg/>');
+    user.answers('Sequence diagram', user.uri('picture.svg').fsPath);
+    await sends(user, {
+      type: 'savePicture',
+      pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })),
+    });
+    expect(user.read('picture.svg')).toBe('sequence');
+    await sends(user, { type: 'closePreview' });
+    await user.replaces('app: web', 'app: wbe');
+    await seesPicture(user);
+  },
+);
 
 const kustomized = {
   'base/kustomization.yaml': 'resources: [all.yaml]\n',
@@ -128,31 +145,42 @@ scenario(
 
 const both = together(deploymentText('web', 1), service('web'));
 
-scenario('selection', 'picture, tree and editor share the selection without an echo', { files: { 'web.yaml': both } }, async (user) => {
-  const movesCursor = (text: string, kind: keyof typeof TextEditorSelectionChangeKind): Promise<unknown> =>
-    user.does(`moves the cursor to "${text}" by ${kind}`, () => {
-      const { start } = user.rangeOf(text);
-      const selections = [new Selection(start, start)];
-      user.window.tabs.selectionChanges.fire({ textEditor: user.editor, selections, kind: TextEditorSelectionChangeKind[kind] });
-    });
-  await user.has(both);
-  await user.opens('web.yaml');
-  await movesCursor('replicas', 'Mouse');
-  await user.does('opens the view', () => user.app.clusterView.show(true));
-  await sends(user, { type: 'selected', object: 'services/default/web' });
-  await user.showsTree('explorer');
-  await sends(user, { type: 'selected', object: 'services/default/web' });
-  const { items } = (await user.get('/api/v1/namespaces/default/pods')) as { items: { metadata: { name: string } }[] };
-  await sends(user, { type: 'selected', object: `pods/default/${items[0]?.metadata.name}` });
-  await sends(user, { type: 'selected', object: 'services/default/missing' });
-  const tree = user.tree('explorer');
-  await user.does('selects the row of the Service', () => tree.select('object::services/default/web'));
-  await movesCursor('replicas', 'Keyboard');
-  await movesCursor('image', 'Keyboard');
-  await movesCursor('image', 'Mouse');
-  await movesCursor('ports', 'Command');
-  await movesCursor('ports', 'Keyboard');
-});
+scenario(
+  'selection',
+  'picture, tree and editor share the selection without an echo',
+  { files: { 'web.yaml': both } },
+  async (user) => {
+    const movesCursor = (text: string, kind: keyof typeof TextEditorSelectionChangeKind): Promise<unknown> =>
+      user.does(`moves the cursor to "${text}" by ${kind}`, () => {
+        const { start } = user.rangeOf(text);
+        const selections = [new Selection(start, start)];
+        user.window.tabs.selectionChanges.fire({
+          textEditor: user.editor,
+          selections,
+          kind: TextEditorSelectionChangeKind[kind],
+        });
+      });
+    await user.has(both);
+    await user.opens('web.yaml');
+    await movesCursor('replicas', 'Mouse');
+    await user.does('opens the view', () => user.app.clusterView.show(true));
+    await sends(user, { type: 'selected', object: 'services/default/web' });
+    await user.showsTree('explorer');
+    await sends(user, { type: 'selected', object: 'services/default/web' });
+    const { items } = (await user.get('/api/v1/namespaces/default/pods')) as {
+      items: { metadata: { name: string } }[];
+    };
+    await sends(user, { type: 'selected', object: `pods/default/${items[0]?.metadata.name}` });
+    await sends(user, { type: 'selected', object: 'services/default/missing' });
+    const tree = user.tree('explorer');
+    await user.does('selects the row of the Service', () => tree.select('object::services/default/web'));
+    await movesCursor('replicas', 'Keyboard');
+    await movesCursor('image', 'Keyboard');
+    await movesCursor('image', 'Mouse');
+    await movesCursor('ports', 'Command');
+    await movesCursor('ports', 'Keyboard');
+  },
+);
 
 test('after a preview, Apply again sends the corrected file, and the card takes the place of notifications', () =>
   withUser({ files }, async (user) => {

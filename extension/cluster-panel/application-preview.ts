@@ -1,4 +1,5 @@
-// The preview of an application in the cluster view. It follows the files and the cluster while the view is visible, and loads on first use.
+// The preview of an application in the cluster view. It follows the files and the cluster while the view is visible,
+// and loads on first use.
 import { vscode } from '../vscode.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import { looksIn } from '../../lab-cluster/pictures/legend/looks.ts';

@@ -28,7 +28,10 @@ function seesMessages(user: User): void {
   user.sees('the page got', ...new Set((panelOf(user).received.splice(0) as ToView[]).map(textOf)));
 }
 
-async function sends(user: User, message: FromView | { readonly type: string; readonly [field: string]: unknown }): Promise<void> {
+async function sends(
+  user: User,
+  message: FromView | { readonly type: string; readonly [field: string]: unknown },
+): Promise<void> {
   await user.does(`the page sends ${JSON.stringify(message)}`, () => panelOf(user).fromPage.fire(message));
 }
 
@@ -150,9 +153,13 @@ scenario('object-documents', 'the YAML and the description of an object follow t
     await user.runs(command, 'object::boats/default/ark');
     user.seesText();
   }
-  await user.does('opens a revision in the future', () => user.app.documents.openYaml({ plural: 'nodes', name: 'node-1' }, 99_999));
+  await user.does('opens a revision in the future', () =>
+    user.app.documents.openYaml({ plural: 'nodes', name: 'node-1' }, 99_999),
+  );
   user.seesText();
-  await user.does('opens a revision of an unknown kind', () => user.app.documents.openYaml({ plural: 'boats', name: 'ark' }, 9));
+  await user.does('opens a revision of an unknown kind', () =>
+    user.app.documents.openYaml({ plural: 'boats', name: 'ark' }, 9),
+  );
   user.seesText();
   await user.runs('openYaml', 'node:node-1');
   await user.runs('stop');

@@ -1,4 +1,5 @@
-// The panel of the cluster view. It passes messages between the page and the cluster, and opens files and documents for the page.
+// The panel of the cluster view. It passes messages between the page and the cluster, and opens files and documents for
+// the page.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
@@ -24,7 +25,13 @@ import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { showError } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
-import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources, type SavedPlace } from '../window/applied-sources.ts';
+import {
+  type AppliedOutline,
+  AppliedSources,
+  type AppliedText,
+  type RenderedSources,
+  type SavedPlace,
+} from '../window/applied-sources.ts';
 import type { Columns } from '../layout/editor-columns.ts';
 import { FilePlaces } from '../window/file-places.ts';
 import { FilmRelay } from './film-relay.ts';
@@ -64,7 +71,10 @@ interface Services {
 export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Disposable {
   readonly places: FilePlaces;
   readonly empty: EmptyView;
-  readonly results = new ResultRelay({ post: (message) => this.#post(message), deliver: (message) => this.#deliver(message) });
+  readonly results = new ResultRelay({
+    post: (message) => this.#post(message),
+    deliver: (message) => this.#deliver(message),
+  });
   readonly films = new FilmRelay({
     post: (message) => this.#post(message),
     // A film begins some seconds after the click. If the learner is typing by then, it waits in its tab.
@@ -100,7 +110,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #rejectionWishes = new Emitter<'applyAgain' | 'openRejected'>();
   readonly #relay: ApplicationRelay;
   readonly #selections = new Emitter<string>();
-  readonly #fileWishes = new Emitter<Extract<FromView, { type: 'changeFile' }> & { readonly answer: (text: string) => void }>();
+  readonly #fileWishes = new Emitter<
+    Extract<FromView, { type: 'changeFile' }> & { readonly answer: (text: string) => void }
+  >();
   readonly #boxWishes = new Emitter<Extract<FromView, { type: 'showField' | 'describeImage' | 'addPart' }>>();
   #previewOwner: PreviewOwner | undefined;
   #preview: Preview | undefined;
@@ -122,7 +134,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       this.#savedSources,
       this.empty,
       vscode.window.registerWebviewPanelSerializer(clusterViewType, this),
-      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && this.#postAnalogy()),
+      vscode.workspace.onDidChangeConfiguration(
+        (change) => change.affectsConfiguration('kubelab.analogy') && this.#postAnalogy(),
+      ),
       vscode.Disposable.from(
         lab.onState((state) => {
           if (state === null) {
@@ -155,9 +169,19 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#panel?.visible === true;
   }
 
-  /** The card lies where VS Code shows notifications, so it takes their place. An open box has its own card, and a drill has none. */
+  /**
+   * The card lies where VS Code shows notifications, so it takes their place. An open box has its own card, and a drill
+   * has none.
+   */
   get showsLiveCard(): boolean {
-    return this.isVisible && this.#lab.isRunning && !this.showsPast && !this.hasPreview && !this.hidesCauses && this.shownBox === undefined;
+    return (
+      this.isVisible &&
+      this.#lab.isRunning &&
+      !this.showsPast &&
+      !this.hasPreview &&
+      !this.hidesCauses &&
+      this.shownBox === undefined
+    );
   }
 
   get hidesCauses(): boolean {
@@ -182,7 +206,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     return this.#isReplaying ? undefined : this.#pastUs;
   }
 
-  /** Fires with true when the view begins to show the past, and with false when it shows the present again or is closed. */
+  /**
+   * Fires with true when the view begins to show the past, and with false when it shows the present again or is closed.
+   */
   readonly onShowsPast = this.#pastChanges.event;
 
   /** Fires when a drill or a question begins or ends. */
@@ -226,7 +252,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     }
     const viewColumn = column ?? this.#columns.forClusterView();
     this.#usePanel(
-      vscode.window.createWebviewPanel(clusterViewType, 'Cluster view', { viewColumn, preserveFocus }, { enableScripts: true }),
+      vscode.window.createWebviewPanel(
+        clusterViewType,
+        'Cluster view',
+        { viewColumn, preserveFocus },
+        { enableScripts: true },
+      ),
     );
   }
 
@@ -268,7 +299,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'highlight', object, ...origin });
   }
 
-  /** A lesson opens its files and prepares its cluster before it has a strip. A drill or a question hides its answer meanwhile. */
+  /**
+   * A lesson opens its files and prepares its cluster before it has a strip. A drill or a question hides its answer
+   * meanwhile.
+   */
   async whileStarting(subject: 'drill' | 'question' | undefined, start: () => Promise<void>): Promise<void> {
     this.#changeHidden(() => (this.#starting = subject));
     await start().finally(() => this.#changeHidden(() => (this.#starting = undefined)));
@@ -304,7 +338,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** A text names an object or a component. */
   showBox(box: BoxAddress | string): void {
-    if (this.hidesCauses) throw new Error('The inside shows the causes. You can open it when the drill or exam has ended.');
+    if (this.hidesCauses)
+      throw new Error('The inside shows the causes. You can open it when the drill or exam has ended.');
     if (this.hidesAnswer) return askForAnswerFirst();
     this.#deliver({ type: 'showBox', box });
   }
@@ -331,12 +366,22 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showStep', span });
   }
 
-  /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Architecture tab. */
-  async showNewestEpisode(options: { readonly isFirst?: true; readonly isAsked?: true } = {}, file = ''): Promise<void> {
+  /**
+   * Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Architecture
+   * tab.
+   */
+  async showNewestEpisode(
+    options: { readonly isFirst?: true; readonly isAsked?: true } = {},
+    file = '',
+  ): Promise<void> {
     const episodes = await this.#lab.call('episodes', { limit: file === '' ? 1 : 100 });
     const newest = episodes.find(({ title }) => title.includes(file)) ?? episodes[0];
     if (newest === undefined) return;
-    this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }), ...options });
+    this.#deliver({
+      type: 'showEpisode',
+      episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }),
+      ...options,
+    });
   }
 
   /** Call this when manifests of a file were applied. */
@@ -413,7 +458,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #usePanel(panel: vscode.WebviewPanel): void {
     this.#panel = panel;
     panel.webview.options = { enableScripts: true, localResourceRoots: [] };
-    const icon = (theme: string): vscode.Uri => vscode.Uri.joinPath(this.#extensionUri, 'media', `cluster-${theme}.svg`);
+    const icon = (theme: string): vscode.Uri =>
+      vscode.Uri.joinPath(this.#extensionUri, 'media', `cluster-${theme}.svg`);
     panel.iconPath = { light: icon('light'), dark: icon('dark') };
     panel.webview.onDidReceiveMessage((message: FromView) => void this.#receive(message));
     panel.onDidChangeViewState(() => {
@@ -503,7 +549,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'readBoxScript':
         return this.#sendBoxScript(message.id);
       case 'changeFile':
-        return this.#fileWishes.fire({ ...message, answer: (result) => this.#post({ type: 'result', id: message.id, result }) });
+        return this.#fileWishes.fire({
+          ...message,
+          answer: (result) => this.#post({ type: 'result', id: message.id, result }),
+        });
       case 'findLine':
         return this.#post({ type: 'result', id: message.id, result: await this.places.lineOf(message.place) });
       case 'call':
@@ -529,7 +578,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await this.#sources.open(message, await this.#columns.forFiles());
         return;
       case 'openFile':
-        await this.#previewOwner?.openFile(message.file, message.line).catch((error: unknown) => void showError(textOf(error)));
+        await this.#previewOwner
+          ?.openFile(message.file, message.line)
+          .catch((error: unknown) => void showError(textOf(error)));
         return;
       case 'applyPreview':
         return this.#previewOwner?.apply();

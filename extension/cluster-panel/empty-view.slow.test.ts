@@ -18,7 +18,9 @@ test('it offers the sample until that is open, and then its button applies the s
     expect(await offered(user)).toEqual({ kind: 'openSample' });
     await user.runs('openSample');
     expect(await offered(user)).toEqual({ kind: 'applyFile', name: 'Untitled-1' });
-    await user.does('clicks the button', () => user.window.panels.find(clusterViewType)?.fromPage.fire({ type: 'applyFirst' }));
+    await user.does('clicks the button', () =>
+      user.window.panels.find(clusterViewType)?.fromPage.fire({ type: 'applyFirst' }),
+    );
     await user.waits(2);
     expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ kind: 'Deployment' });
   }));

@@ -1,4 +1,5 @@
-// Decides what the cluster view offers while it is empty: the manifest on screen, else the workspace's manifests, else the sample.
+// Decides what the cluster view offers while it is empty: the manifest on screen, else the workspace's manifests, else
+// the sample.
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { EmptyState, FirstStep } from '../../webview/protocol.ts';
 import { manifestFiles, type Manifests } from '../editor/manifests.ts';
@@ -63,7 +64,10 @@ export class EmptyView implements vscode.Disposable {
     const manifests = this.#manifests;
     return [...(activeTextEditor ? [activeTextEditor] : []), ...visibleTextEditors]
       .map(({ document }) => document)
-      .find((each) => manifests.hasManifests(each) && manifests.canApply(each) && vscode.languages.match(manifestFiles(), each) > 0);
+      .find(
+        (each) =>
+          manifests.hasManifests(each) && manifests.canApply(each) && vscode.languages.match(manifestFiles(), each) > 0,
+      );
   }
 
   get #step(): FirstStep {

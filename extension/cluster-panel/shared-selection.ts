@@ -47,7 +47,8 @@ export class SharedSelection implements vscode.Disposable {
 
   async #followBox(wish: Extract<FromView, { type: 'showField' | 'describeImage' | 'addPart' }>): Promise<void> {
     if (wish.type === 'addPart') return (await import('../inside/add-part.ts')).addPart(this.#app, wish.part);
-    if (wish.type === 'describeImage') return (await import('../inside/describe-image.ts')).describeImage(this.#app, wish.image);
+    if (wish.type === 'describeImage')
+      return (await import('../inside/describe-image.ts')).describeImage(this.#app, wish.image);
     const shown = await (await import('../inside/show-field.ts')).showField(this.#app, wish);
     this.#markManifest(undefined);
     shown?.editor.setDecorations((this.#mark = createMark()), [shown.range]);
@@ -71,15 +72,24 @@ export class SharedSelection implements vscode.Disposable {
         return named !== undefined && wanted.includes(refText(named));
       });
       if (outline === undefined) continue;
-      const range = new vscode.Range(document.positionAt(outline.start), document.positionAt(Math.max(outline.start, outline.end - 1)));
+      const range = new vscode.Range(
+        document.positionAt(outline.start),
+        document.positionAt(Math.max(outline.start, outline.end - 1)),
+      );
       editor.setDecorations((this.#mark ??= createMark()), [range]);
-      const isInSight = editor.visibleRanges.some(({ start, end }) => start.line <= range.end.line && range.start.line <= end.line);
+      const isInSight = editor.visibleRanges.some(
+        ({ start, end }) => start.line <= range.end.line && range.start.line <= end.line,
+      );
       if (!isInSight) editor.revealRange(range, vscode.TextEditorRevealType.AtTop);
     }
   }
 
   /** Typing in a manifest does not take the selection back from another card. A click does. */
-  #followCursor({ textEditor: { document }, selections: [selection], kind }: vscode.TextEditorSelectionChangeEvent): void {
+  #followCursor({
+    textEditor: { document },
+    selections: [selection],
+    kind,
+  }: vscode.TextEditorSelectionChangeEvent): void {
     const { clusterView, manifests, namespaces } = this.#app;
     const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
     if (kind !== Keyboard && kind !== Mouse) return;

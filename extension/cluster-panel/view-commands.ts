@@ -10,7 +10,8 @@ export async function runViewCommand(message: FromView): Promise<void> {
     vscode.commands.executeCommand(`kubelab.${command}`, ...args);
   switch (message.type) {
     case 'enter':
-      if (objectCommands.has(message.command)) await run(message.command, parseRef(message.object), ...[message.entrance ?? []].flat());
+      if (objectCommands.has(message.command))
+        await run(message.command, parseRef(message.object), ...[message.entrance ?? []].flat());
       return;
     case 'remedy':
       return run('repair', message.remedy);

@@ -62,7 +62,12 @@ test('merged changes give the same pictures as single changes', () => {
     expected = applyDelta(expected, delta);
     outbox.post({ type: 'picture', delta, cursor });
     const next = randomDiagram(roll(2), 2 + roll(3));
-    outbox.post({ type: 'application', delta: deltaOf(sent, next, isDeepStrictEqual) ?? { source: next.source }, traffic: {}, cursor });
+    outbox.post({
+      type: 'application',
+      delta: deltaOf(sent, next, isDeepStrictEqual) ?? { source: next.source },
+      traffic: {},
+      cursor,
+    });
     sent = next;
     if (roll(6) > 0) continue;
     outbox.confirm();

@@ -1,4 +1,5 @@
-// Posts messages to the cluster view no faster than it draws them. While the view is busy, updates merge into the newest state.
+// Posts messages to the cluster view no faster than it draws them. While the view is busy, updates merge into the
+// newest state.
 import type { ToView } from '../../webview/protocol.ts';
 import { mergedDiagramDelta, mergedPictureDelta } from './merged-deltas.ts';
 
@@ -56,7 +57,8 @@ export class ViewOutbox {
 }
 
 function merged(older: ToView | undefined, newer: ToView): ToView {
-  if (older?.type === 'picture' && newer.type === 'picture') return { ...newer, delta: mergedPictureDelta(older.delta, newer.delta) };
+  if (older?.type === 'picture' && newer.type === 'picture')
+    return { ...newer, delta: mergedPictureDelta(older.delta, newer.delta) };
   if (older?.type === 'application' && newer.type === 'application')
     return { ...newer, delta: mergedDiagramDelta(older.delta, newer.delta) };
   return newer;

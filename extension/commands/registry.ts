@@ -1,4 +1,5 @@
-// Lists all commands of the extension, in the order of their pickers. A new command needs its own file and an entry here.
+// Lists all commands of the extension, in the order of their pickers. A new command needs its own file and an entry
+// here.
 import { addControlPlane } from './cluster/add-control-plane.ts';
 import { addWorker } from './cluster/add-worker.ts';
 import { applyDocument } from './apply/apply-document.ts';

@@ -1,4 +1,5 @@
-// Finds the object that a command acts on: its argument (a row of the explorer, a CodeLens), or the object that the user picks.
+// Finds the object that a command acts on: its argument (a row of the explorer, a CodeLens), or the object that the
+// user picks.
 import { vscode } from '../vscode.ts';
 import type { ComponentRow, KubeObject, ObjectList } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -38,7 +39,10 @@ const laptop = 'laptop';
 /** The object of the argument, otherwise one that the user picks. */
 export async function objectTarget(app: App, argument: unknown, title: string): Promise<ObjectRef | undefined> {
   if (isChoice(argument)) return pickObject(app, title, [argument.plural], argument.labelSelector);
-  return refOfArgument(argument) ?? pickObject(app, title, [...new Set([...pickable, underCursor(app)?.plural ?? []].flat())]);
+  return (
+    refOfArgument(argument) ??
+    pickObject(app, title, [...new Set([...pickable, underCursor(app)?.plural ?? []].flat())])
+  );
 }
 
 function isChoice(argument: unknown): argument is { readonly plural: string; readonly labelSelector: string } {
@@ -61,11 +65,15 @@ function underCursor(app: App): ObjectRef | undefined {
 }
 
 /** The manifest that contains the cursor of the active editor. */
-function outlineUnderCursor(app: App): { readonly document: vscode.TextDocument; readonly outline: ManifestOutline } | undefined {
+function outlineUnderCursor(
+  app: App,
+): { readonly document: vscode.TextDocument; readonly outline: ManifestOutline } | undefined {
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined) return undefined;
   const offset = editor.document.offsetAt(editor.selection.active);
-  const outline = app.manifests.of(editor.document)?.documents.find((candidate) => candidate.start <= offset && offset <= candidate.end);
+  const outline = app.manifests
+    .of(editor.document)
+    ?.documents.find((candidate) => candidate.start <= offset && offset <= candidate.end);
   return outline && { document: editor.document, outline };
 }
 
@@ -92,12 +100,16 @@ export async function pickObject(
     detail: summarize(object).text,
     ref,
   }));
-  const shown = order === undefined ? items : await (await import('../faults/short-forms.ts')).withForecasts(app, items, order);
+  const shown =
+    order === undefined ? items : await (await import('../faults/short-forms.ts')).withForecasts(app, items, order);
   const placeHolder = plurals.join() === 'nodes' ? 'Which node?' : 'Which object?';
   return (await vscode.window.showQuickPick(shown, { title, matchOnDescription: true, placeHolder }))?.ref;
 }
 
-/** The object at the cursor leads, so that Enter takes it. Those of the current namespace follow, and the cluster's own come last. */
+/**
+ * The object at the cursor leads, so that Enter takes it. Those of the current namespace follow, and the cluster's own
+ * come last.
+ */
 function likeliestFirst<Item extends { readonly ref: ObjectRef }>(app: App, items: readonly Item[]): readonly Item[] {
   const [atCursor, { namespace }] = [underCursor(app), app];
   const rank = ({ ref }: Item): number =>
@@ -139,8 +151,12 @@ export async function componentTarget(app: App, argument: unknown, up: boolean):
     return undefined;
   }
   const title = up ? 'Kill a component' : 'Restart a component';
-  const shown = up ? await (await import('../faults/short-forms.ts')).withForecasts(app, items, { fault: 'kill' }) : items;
-  return (await vscode.window.showQuickPick(shown, { title, placeHolder: 'Which component?', matchOnDescription: true }))?.label;
+  const shown = up
+    ? await (await import('../faults/short-forms.ts')).withForecasts(app, items, { fault: 'kill' })
+    : items;
+  return (
+    await vscode.window.showQuickPick(shown, { title, placeHolder: 'Which component?', matchOnDescription: true })
+  )?.label;
 }
 
 function itemOf(component: ComponentRow): vscode.QuickPickItem {
@@ -157,7 +173,8 @@ export async function lensText(
     const { uri, start } = argument as unknown as LensTarget;
     const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(uri));
     const outlines = app.manifests.of(document)?.documents ?? [];
-    const outline = outlines.find((candidate) => candidate.start === start) ?? (outlines.length === 1 ? outlines[0] : undefined);
+    const outline =
+      outlines.find((candidate) => candidate.start === start) ?? (outlines.length === 1 ? outlines[0] : undefined);
     return outline && { document, text: textAt(document, outline) };
   }
   const found = outlineUnderCursor(app);

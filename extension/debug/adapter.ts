@@ -1,4 +1,5 @@
-// Answers the requests of VS Code's debugger (the Debug Adapter Protocol) with the cluster of this window, which is its only thread.
+// Answers the requests of VS Code's debugger (the Debug Adapter Protocol) with the cluster of this window, which is its
+// only thread.
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
@@ -102,12 +103,17 @@ export class DebugAdapter implements vscode.DebugAdapter {
       case 'stackTrace': {
         const { startFrame = 0, levels = 0 } = args as DebugProtocol.StackTraceArguments;
         const frames = (await this.#stop?.stackFrames()) ?? [];
-        return { stackFrames: frames.slice(startFrame, levels === 0 ? undefined : startFrame + levels), totalFrames: frames.length };
+        return {
+          stackFrames: frames.slice(startFrame, levels === 0 ? undefined : startFrame + levels),
+          totalFrames: frames.length,
+        };
       }
       case 'scopes':
         return { scopes: this.#stop?.scopes((args as DebugProtocol.ScopesArguments).frameId) ?? [] };
       case 'variables':
-        return { variables: (await this.#stop?.variables((args as DebugProtocol.VariablesArguments).variablesReference)) ?? [] };
+        return {
+          variables: (await this.#stop?.variables((args as DebugProtocol.VariablesArguments).variablesReference)) ?? [],
+        };
       case 'source': {
         const content = await this.#stop?.source((args as DebugProtocol.SourceArguments).sourceReference);
         return { content: content ?? '# The cluster has moved on since this step.\n', mimeType: 'text/x-yaml' };
@@ -148,13 +154,16 @@ export class DebugAdapter implements vscode.DebugAdapter {
   }
 
   async #move(how: LabMethods['debugMove']['params']['how']): Promise<void> {
-    const { notice } = await this.#services.lab.call('debugMove', { how }).catch((error: unknown) => ({ notice: textOf(error) }));
+    const { notice } = await this.#services.lab
+      .call('debugMove', { how })
+      .catch((error: unknown) => ({ notice: textOf(error) }));
     if (notice !== '') void showInformation(notice);
   }
 
   /** Tells VS Code when the cluster has paused, has moved while paused, or runs again. */
   async #follow(state: LabState | null, reason: 'step' | 'pause', field = ''): Promise<void> {
-    const place = state?.phase === 'running' && state.paused ? [state.past?.timeline, state.timeUs, state.revision].join() : '';
+    const place =
+      state?.phase === 'running' && state.paused ? [state.past?.timeline, state.timeUs, state.revision].join() : '';
     if (this.#moves > 0 || place === this.#shown || this.isEnded) return;
     this.#shown = place;
     if (place === '') return this.#event('continued', { threadId, allThreadsContinued: true });
@@ -162,9 +171,16 @@ export class DebugAdapter implements vscode.DebugAdapter {
     if (stop === undefined || this.#shown !== place) return;
     const hits = this.#breakpoints.withTexts(stop.hits);
     const hitField = /^change\s+\S+\s+(.*)/.exec(stop.hits[0] ?? '')?.[1] ?? '';
-    this.#stop = new StopView(this.#services, stop, hits.find((hit) => hit.place !== undefined)?.place, field || hitField);
+    this.#stop = new StopView(
+      this.#services,
+      stop,
+      hits.find((hit) => hit.place !== undefined)?.place,
+      field || hitField,
+    );
     const why =
-      hits.length === 0 ? { reason } : { reason: 'breakpoint', hitBreakpointIds: hits.map(({ id }) => id), text: stop.hits.join(', ') };
+      hits.length === 0
+        ? { reason }
+        : { reason: 'breakpoint', hitBreakpointIds: hits.map(({ id }) => id), text: stop.hits.join(', ') };
     this.#services.clusterView.showLive();
     this.#event('stopped', { ...why, threadId, allThreadsStopped: true });
   }

@@ -1,4 +1,5 @@
-// The breakpoints of a debug session: those on lines of manifests, and VS Code's function breakpoints, whose names are the texts.
+// The breakpoints of a debug session: those on lines of manifests, and VS Code's function breakpoints, whose names are
+// the texts.
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { vscode } from '../vscode.ts';
 import type { DebugServices } from './services.ts';
@@ -35,7 +36,10 @@ export class BreakpointList {
     );
   }
 
-  async setLines({ source, breakpoints = [] }: DebugProtocol.SetBreakpointsArguments): Promise<DebugProtocol.Breakpoint[]> {
+  async setLines({
+    source,
+    breakpoints = [],
+  }: DebugProtocol.SetBreakpointsArguments): Promise<DebugProtocol.Breakpoint[]> {
     const { reader, namespace } = this.#services;
     const text = breakpoints.length === 0 ? '' : await textOf(source.path ?? '');
     const entries = breakpoints.map(async ({ line, condition }): Promise<Entry> => {
@@ -51,7 +55,10 @@ export class BreakpointList {
   async send(): Promise<DebugProtocol.Breakpoint[]> {
     const { lab } = this.#services;
     const entries = this.#all.filter(({ text }) => text !== '');
-    const problems = lab.state === null ? [] : await lab.call('setBreakpoints', { texts: entries.map(({ text }) => text) }).catch(() => []);
+    const problems =
+      lab.state === null
+        ? []
+        : await lab.call('setBreakpoints', { texts: entries.map(({ text }) => text) }).catch(() => []);
     for (const [index, entry] of entries.entries()) entry.problem = problems[index] ?? '';
     return entries.map(stateOf);
   }
@@ -73,7 +80,12 @@ export class BreakpointList {
 }
 
 function stateOf({ id, text, place, problem }: Entry): DebugProtocol.Breakpoint {
-  return { id, verified: problem === '', message: problem === '' ? `Pauses at: ${text}` : problem, ...(place && { line: place.line }) };
+  return {
+    id,
+    verified: problem === '',
+    message: problem === '' ? `Pauses at: ${text}` : problem,
+    ...(place && { line: place.line }),
+  };
 }
 
 /** The condition of a breakpoint is the value that its field must get. */

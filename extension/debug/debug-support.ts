@@ -1,4 +1,5 @@
-// Registers the debugger of the cluster with VS Code, and starts its session. The adapter is loaded with the first session.
+// Registers the debugger of the cluster with VS Code, and starts its session. The adapter is loaded with the first
+// session.
 import { vscode } from '../vscode.ts';
 import type { Manifests } from '../editor/manifests.ts';
 import { showInformation } from '../notifications.ts';
@@ -31,7 +32,9 @@ export class DebugSupport implements vscode.Disposable {
             void showInformation('This file has no Kubernetes manifest, so Kubelab has nothing to debug.');
             return undefined;
           }
-          return this.#session === undefined && (await services().ensureCluster()) ? { ...debugConfiguration, ...given } : undefined;
+          return this.#session === undefined && (await services().ensureCluster())
+            ? { ...debugConfiguration, ...given }
+            : undefined;
         },
       }),
       vscode.debug.registerDebugAdapterDescriptorFactory(type, {
@@ -53,10 +56,13 @@ export class DebugSupport implements vscode.Disposable {
     return (this.#starting ??= this.#start().finally(() => (this.#starting = undefined)));
   }
 
-  /** Call this before a manifest is applied, so that the breakpoints in its file work without a click on Run and Debug. */
+  /**
+   * Call this before a manifest is applied, so that the breakpoints in its file work without a click on Run and Debug.
+   */
   async attachFor(document: vscode.TextDocument | undefined): Promise<void> {
     const isOwn = (breakpoint: vscode.Breakpoint): boolean => fileOf(breakpoint) === document?.uri.toString();
-    if (document !== undefined && vscode.workspace.isTrusted && vscode.debug.breakpoints.some(isOwn)) await this.attach();
+    if (document !== undefined && vscode.workspace.isTrusted && vscode.debug.breakpoints.some(isOwn))
+      await this.attach();
   }
 
   dispose(): void {
@@ -69,7 +75,8 @@ export class DebugSupport implements vscode.Disposable {
   }
 
   async #start(): Promise<DebugAdapter | undefined> {
-    if (this.#session === undefined) await vscode.debug.startDebugging(undefined, debugConfiguration, { suppressSaveBeforeStart: true });
+    if (this.#session === undefined)
+      await vscode.debug.startDebugging(undefined, debugConfiguration, { suppressSaveBeforeStart: true });
     await this.#session?.configured;
     return this.#session;
   }
@@ -79,7 +86,12 @@ export class DebugSupport implements vscode.Disposable {
     this.#gutter ??= vscode.debug.onDidChangeBreakpoints(({ added }) => {
       const { lab } = this.#services();
       const document = vscode.window.activeTextEditor?.document;
-      if (document === undefined || !lab.isRunning || !added.some((breakpoint) => fileOf(breakpoint) === document.uri.toString())) return;
+      if (
+        document === undefined ||
+        !lab.isRunning ||
+        !added.some((breakpoint) => fileOf(breakpoint) === document.uri.toString())
+      )
+        return;
       if (looksLikeManifest(document)) void this.attachFor(document);
     });
   }
@@ -92,5 +104,7 @@ function looksLikeManifest(document: vscode.TextDocument): boolean {
 
 /** Undefined for a breakpoint that is disabled or has no file. */
 function fileOf(breakpoint: vscode.Breakpoint): string | undefined {
-  return breakpoint.enabled && breakpoint instanceof vscode.SourceBreakpoint ? breakpoint.location.uri.toString() : undefined;
+  return breakpoint.enabled && breakpoint instanceof vscode.SourceBreakpoint
+    ? breakpoint.location.uri.toString()
+    : undefined;
 }

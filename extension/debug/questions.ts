@@ -8,7 +8,17 @@ import { objectTarget, pickObject } from '../commands/targets.ts';
 import { parseNodeId } from '../explorer/tree-node.ts';
 
 const title = 'Add a breakpoint';
-const reasons = ['Scheduled', 'FailedScheduling', 'Pulling', 'Started', 'Failed', 'BackOff', 'Unhealthy', 'Killing', 'ScalingReplicaSet'];
+const reasons = [
+  'Scheduled',
+  'FailedScheduling',
+  'Pulling',
+  'Started',
+  'Failed',
+  'BackOff',
+  'Unhealthy',
+  'Killing',
+  'ScalingReplicaSet',
+];
 
 /** `argument`: a row of the explorer, an object or component of the picture, or the text of a breakpoint. */
 export async function addBreakpoint(app: App, argument: unknown): Promise<void> {
@@ -21,7 +31,8 @@ export async function addBreakpoint(app: App, argument: unknown): Promise<void> 
   // The same breakpoint may be there, but disabled.
   vscode.debug.removeBreakpoints(vscode.debug.breakpoints.filter(isSame));
   vscode.debug.addBreakpoints([new vscode.FunctionBreakpoint(text)]);
-  if ((await app.debug.attach()) !== undefined) vscode.window.setStatusBarMessage(`$(debug-breakpoint-function) Pauses at: ${text}`, 8000);
+  if ((await app.debug.attach()) !== undefined)
+    vscode.window.setStatusBarMessage(`$(debug-breakpoint-function) Pauses at: ${text}`, 8000);
 }
 
 /** `argument`: the URI of the active editor, for the field at its cursor, or an object. */
@@ -58,7 +69,11 @@ async function askBreakpoint(app: App, argument: unknown): Promise<string | unde
     return `write ${refText(argument as unknown as ObjectRef).replace('components/', '')}`;
   if (argument !== undefined) return askAbout(app, await objectTarget(app, argument, title));
   const choices = [
-    { label: 'An event occurs', detail: 'For example FailedScheduling or BackOff, for any object', ask: () => askEvent('') },
+    {
+      label: 'An event occurs',
+      detail: 'For example FailedScheduling or BackOff, for any object',
+      ask: () => askEvent(''),
+    },
     { label: 'An object or one of its fields changes', ask: async () => askAbout(app, await pickObject(app, title)) },
     { label: 'A component writes', detail: 'For example the scheduler or a controller', ask: () => askComponent(app) },
     { label: 'Type the breakpoint…', detail: 'Works for objects that do not exist yet, too', ask: () => askText(app) },
@@ -81,7 +96,12 @@ async function askAbout(app: App, ref: ObjectRef | undefined): Promise<string | 
     { label: 'One of its fields gets a value', ask: () => askChange(true) },
     { label: 'It gets an event', ask: () => askEvent(object) },
   ];
-  return (await vscode.window.showQuickPick(choices, { title: `${title} for ${ref.name}`, placeHolder: 'Pause the cluster when…' }))?.ask();
+  return (
+    await vscode.window.showQuickPick(choices, {
+      title: `${title} for ${ref.name}`,
+      placeHolder: 'Pause the cluster when…',
+    })
+  )?.ask();
 }
 
 async function askEvent(object: string): Promise<string | undefined> {
@@ -97,7 +117,8 @@ async function askComponent(app: App): Promise<string | undefined> {
 }
 
 async function askText({ lab }: App): Promise<string | undefined> {
-  const prompt = 'For example: change pod/web-* status.phase = Running, event BackOff pod/web-*, or write kube-scheduler';
+  const prompt =
+    'For example: change pod/web-* status.phase = Running, event BackOff pod/web-*, or write kube-scheduler';
   return vscode.window.showInputBox({ title, prompt, validateInput: (text) => lab.call('checkBreakpoint', { text }) });
 }
 
@@ -108,7 +129,11 @@ async function pickField(app: App, object: string, question: string): Promise<st
 }
 
 /** Returns the typed text if no item matches it. */
-function pickOrType(items: readonly vscode.QuickPickItem[], question: string, placeholder: string): Promise<string | undefined> {
+function pickOrType(
+  items: readonly vscode.QuickPickItem[],
+  question: string,
+  placeholder: string,
+): Promise<string | undefined> {
   const pick = Object.assign(vscode.window.createQuickPick(), { items, title: question, placeholder });
   return new Promise((resolve) => {
     pick.onDidAccept(() => {

@@ -1,4 +1,5 @@
-// What the Run and Debug view shows of one pause: the causes as a call stack, their variables, and the YAML of their objects.
+// What the Run and Debug view shows of one pause: the causes as a call stack, their variables, and the YAML of their
+// objects.
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
@@ -38,12 +39,20 @@ export class StopView {
         const common = { id: index + 1, name: frame.title, column: 1 };
         if (index === 0 && this.#place !== undefined) return { ...common, ...this.#place };
         const name = `${frame.object?.metadata.name ?? 'step'}.yaml`;
-        const source = { name, path: name, sourceReference: this.#firstSource + index, origin: `at ${clockText(frame.timeUs, true)}` };
+        const source = {
+          name,
+          path: name,
+          sourceReference: this.#firstSource + index,
+          origin: `at ${clockText(frame.timeUs, true)}`,
+        };
         // A change of the spec says most. A binding, for example, also adds labels.
         const paths = frame.changes.map(({ path }) => path).filter((path) => path !== 'metadata.generation');
         const changed = paths.find((path) => path.startsWith('spec.')) ?? paths[0] ?? '';
         const field = (index === 0 && this.#field) || changed;
-        const line = field === '' ? 0 : await this.#services.reader.call('lineOfField', { text: await this.#textOf(frame), field });
+        const line =
+          field === ''
+            ? 0
+            : await this.#services.reader.call('lineOfField', { text: await this.#textOf(frame), field });
         return { ...common, source, line: line + 1 };
       }),
     );
@@ -86,10 +95,14 @@ export class StopView {
 
   async #stepOf(frame: Frame, index: number): Promise<object> {
     // A step gets its texts when it ends. The worker finds them in a copy of the cluster that runs on.
-    const finished = frame.isEnded ? undefined : await (this.#finished ??= this.#services.lab.call('callStack', { finish: true }));
+    const finished = frame.isEnded
+      ? undefined
+      : await (this.#finished ??= this.#services.lab.call('callStack', { finish: true }));
     const { saw, decided, wrote } = finished?.frames[index] ?? frame;
     const state = frame.isEnded ? undefined : 'still running; the texts show how the step will end';
-    const texts = Object.entries({ saw, decided, wrote }).map(([name, text]) => [name, text === '' ? '–' : text] as const);
+    const texts = Object.entries({ saw, decided, wrote }).map(
+      ([name, text]) => [name, text === '' ? '–' : text] as const,
+    );
     return {
       component: frame.component,
       ...Object.fromEntries(texts),

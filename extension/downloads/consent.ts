@@ -16,7 +16,9 @@ const SHOWN_CHARACTERS = 400;
 
 /** The texts in a setting. It ignores the workspace's settings, which may come from a stranger. */
 export function userSetting(name: string): readonly string[] {
-  return [vscode.workspace.getConfiguration().inspect(name)?.globalValue].flat().filter((value) => typeof value === 'string');
+  return [vscode.workspace.getConfiguration().inspect(name)?.globalValue]
+    .flat()
+    .filter((value) => typeof value === 'string');
 }
 
 export async function setUserSetting(name: string, values: readonly string[]): Promise<void> {
@@ -39,7 +41,10 @@ export class Consent {
     this.#place = place;
   }
 
-  /** It is also true if the user prefers a saved file. The rules then stop the request, and the failure asks for that file. */
+  /**
+   * It is also true if the user prefers a saved file. The rules then stop the request, and the failure asks for that
+   * file.
+   */
   async mayContinue(url: URL, from: URL | undefined): Promise<boolean> {
     const needsTrust = this.#place.hidesAddresses && isUnsafeInBrowser(hostOf(url), userSetting(PRIVATE_ADDRESSES));
     if (!needsTrust && userSetting(ALLOWED_HOSTS).some((name) => name.toLowerCase() === url.host)) return true;

@@ -71,16 +71,22 @@ scenario('trust', 'a browser contacts an unknown name only while the user trusts
   expect(send).toHaveBeenCalledOnce();
 });
 
-scenario('cache', 'an imported cache answers without a question or a network', { files: { 'other.json': '{}' } }, async (user) => {
-  const transport = await openTerminal(user);
-  const file = user.uri('class.json').fsPath;
-  await user.quietly(() => answering(user, 'Allow Once').types(`${CURL}/f`));
-  await answering(user, 'Export the Cache…', file).runs('manageDownloads');
-  await answering(user, 'Clear the Cache').runs('manageDownloads');
-  for (const chosen of [user.uri('other.json').fsPath, file]) await answering(user, 'Import a Cache…', chosen).runs('manageDownloads');
-  await user.types(`${CURL}/f`);
-  expect(transport.lookups).toHaveLength(1);
-});
+scenario(
+  'cache',
+  'an imported cache answers without a question or a network',
+  { files: { 'other.json': '{}' } },
+  async (user) => {
+    const transport = await openTerminal(user);
+    const file = user.uri('class.json').fsPath;
+    await user.quietly(() => answering(user, 'Allow Once').types(`${CURL}/f`));
+    await answering(user, 'Export the Cache…', file).runs('manageDownloads');
+    await answering(user, 'Clear the Cache').runs('manageDownloads');
+    for (const chosen of [user.uri('other.json').fsPath, file])
+      await answering(user, 'Import a Cache…', chosen).runs('manageDownloads');
+    await user.types(`${CURL}/f`);
+    expect(transport.lookups).toHaveLength(1);
+  },
+);
 
 scenario(
   'chosen-file',
@@ -90,7 +96,9 @@ scenario(
     await openTerminal(user);
     vi.spyOn(host, 'hasPorts', 'get').mockReturnValue(false);
     await answering(user, 'Allow Once').types(`${CURL}/closed`);
-    await answering(user, user.uri('saved').fsPath).does('clicks Choose File…', () => user.window.dialogs.click('Choose File…'));
+    await answering(user, user.uri('saved').fsPath).does('clicks Choose File…', () =>
+      user.window.dialogs.click('Choose File…'),
+    );
     await user.types(`${CURL}/closed`);
   },
 );

@@ -42,12 +42,18 @@ export class EditorDownloads {
     this.#askForFile = askForFile;
   }
 
-  download({ id, command, request }: Extract<TerminalQuestion, { readonly type: 'download' }>): Promise<DownloadResult> {
+  download({
+    id,
+    command,
+    request,
+  }: Extract<TerminalQuestion, { readonly type: 'download' }>): Promise<DownloadResult> {
     const controller = new AbortController();
     this.#running.set(id, controller);
     const own = this.#commandNamed(command);
     const result = this.#last.then(() => this.#download(request, own, controller.signal));
-    this.#last = result.catch(() => undefined).then(() => this.#running.get(id) === controller && this.#running.delete(id));
+    this.#last = result
+      .catch(() => undefined)
+      .then(() => this.#running.get(id) === controller && this.#running.delete(id));
     return result;
   }
 
@@ -77,7 +83,10 @@ export class EditorDownloads {
     return {
       downloader: new Downloader(this.#cache, ({ isImported }) => isImported),
       transport,
-      consent: new Consent({ hidesAddresses: transport.resolve === undefined, isWebApp: this.#askForFile !== undefined }),
+      consent: new Consent({
+        hidesAddresses: transport.resolve === undefined,
+        isWebApp: this.#askForFile !== undefined,
+      }),
       mayAskForFile: !host.hasPorts,
     };
   }
@@ -86,7 +95,8 @@ export class EditorDownloads {
     const result = await command.downloader.download(request, policyOf(command, signal));
     if (result.ok || result.reason !== 'failed' || !command.mayAskForFile || signal.aborted) return result;
     const withAdvice = (advice: string): DownloadResult => notDownloaded('failed', `${result.sentence} ${advice}`);
-    if (OF_REGISTRY.test(request.url)) return withAdvice('Use desktop VS Code or the CLI, or import a download cache from there.');
+    if (OF_REGISTRY.test(request.url))
+      return withAdvice('Use desktop VS Code or the CLI, or import a download cache from there.');
     const bytes = await this.#askForFile?.({
       link: linkToSave(request.url),
       problem: result.sentence,
@@ -95,8 +105,11 @@ export class EditorDownloads {
     });
     if (bytes !== undefined) return this.#useFile(request, bytes);
     command.mayAskForFile = false;
-    if (this.#askForFile !== undefined) return withAdvice('Save the file yourself, run the command again, and drop the file on the page.');
-    this.#offerToChoose(request).catch((error: unknown) => showError(`The file cannot be used, because ${textOf(error)}.`));
+    if (this.#askForFile !== undefined)
+      return withAdvice('Save the file yourself, run the command again, and drop the file on the page.');
+    this.#offerToChoose(request).catch((error: unknown) =>
+      showError(`The file cannot be used, because ${textOf(error)}.`),
+    );
     return withAdvice('Save the file yourself, and choose it in the notification.');
   }
 
@@ -113,7 +126,13 @@ export class EditorDownloads {
   }
 
   async #useFile(request: DownloadRequest, bytes: Uint8Array): Promise<DownloadResult> {
-    const file = { ok: true, status: 200, headers: {}, body: host.byteText(bytes), url: new URL(request.url).href } as const;
+    const file = {
+      ok: true,
+      status: 200,
+      headers: {},
+      body: host.byteText(bytes),
+      url: new URL(request.url).href,
+    } as const;
     await this.#cache.add([{ ...entryOf(request, file), isImported: true }]);
     return file;
   }
@@ -125,7 +144,8 @@ function networkSettings(): NetworkSettings {
     noProxy: userSetting('http.noProxy').join(','),
     proxyAuthorization: userSetting('http.proxyAuthorization')[0],
     isProxySupportOff: userSetting('http.proxySupport')[0] === 'off',
-    usesSystemAuthorities: vscode.workspace.getConfiguration().inspect('http.systemCertificates')?.globalValue !== false,
+    usesSystemAuthorities:
+      vscode.workspace.getConfiguration().inspect('http.systemCertificates')?.globalValue !== false,
   };
 }
 

@@ -1,4 +1,5 @@
-// The build replaces this file with one that loads the support for downloads at the first call (scripts/lib/lazy-bundles.mjs).
+// The build replaces this file with one that loads the support for downloads at the first call
+// (scripts/lib/lazy-bundles.mjs).
 import { EditorDownloads } from './editor-downloads.ts';
 
 /** In browsers, the result is a promise. */

@@ -23,20 +23,34 @@ export async function manageDownloads(cache: DownloadCache): Promise<void> {
     run: () => exportCache(cache),
   };
   const actions: readonly Action[] = [
-    { label: 'Import a Cache…', detail: 'Commands then use its files instead of downloading them.', run: () => importCache(cache) },
+    {
+      label: 'Import a Cache…',
+      detail: 'Commands then use its files instead of downloading them.',
+      run: () => importCache(cache),
+    },
     ...(entries.length === 0 ? [] : [exporting]),
-    { label: 'Clear the Cache', description: filesText(entries), run: () => cache.clear().then(() => 'The download cache is empty.') },
+    {
+      label: 'Clear the Cache',
+      description: filesText(entries),
+      run: () => cache.clear().then(() => 'The download cache is empty.'),
+    },
     ...removals(ALLOWED_HOSTS, 'Stop Allowing', 'Kubelab will ask before the next download from'),
     ...removals(PRIVATE_ADDRESSES, 'Stop Trusting', 'Kubelab no longer allows a private address for'),
   ];
-  const done = await (await vscode.window.showQuickPick(actions, { title: 'Downloads', placeHolder: 'What do you want to do?' }))?.run();
+  const done = await (
+    await vscode.window.showQuickPick(actions, { title: 'Downloads', placeHolder: 'What do you want to do?' })
+  )?.run();
   if (done !== undefined) void showInformation(done);
 }
 
-export async function chooseFile(options: vscode.OpenDialogOptions, maxMegabytes: number): Promise<Uint8Array | undefined> {
+export async function chooseFile(
+  options: vscode.OpenDialogOptions,
+  maxMegabytes: number,
+): Promise<Uint8Array | undefined> {
   const [uri] = (await vscode.window.showOpenDialog(options)) ?? [];
   if (uri === undefined) return undefined;
-  if ((await vscode.workspace.fs.stat(uri)).size > maxMegabytes * 1e6) throw new Error(`it is larger than ${maxMegabytes} MB`);
+  if ((await vscode.workspace.fs.stat(uri)).size > maxMegabytes * 1e6)
+    throw new Error(`it is larger than ${maxMegabytes} MB`);
   return vscode.workspace.fs.readFile(uri);
 }
 

@@ -1,4 +1,5 @@
-// Checks a file that the user has saved in place of a download. A wrong file would stay in the cache, and fail each time.
+// Checks a file that the user has saved in place of a download. A wrong file would stay in the cache, and fail each
+// time.
 
 /** For the dialog that takes the file. */
 export interface WantedFile {

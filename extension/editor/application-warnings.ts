@@ -1,5 +1,5 @@
-// Asks the manifest worker for the warnings about the applications in the open files, and asks again when a file, the cluster or a
-// setting changes. It does nothing until a manifest or a preview is open.
+// Asks the manifest worker for the warnings about the applications in the open files, and asks again when a file, the
+// cluster or a setting changes. It does nothing until a manifest or a preview is open.
 import { vscode } from '../vscode.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -77,18 +77,26 @@ export class ApplicationWarnings implements vscode.Disposable {
       }),
       app.namespaces.onChange(() => follow('settings')),
       vscode.workspace.onDidGrantWorkspaceTrust(forgetImages),
-      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab') && follow('settings')),
+      vscode.workspace.onDidChangeConfiguration(
+        (change) => change.affectsConfiguration('kubelab') && follow('settings'),
+      ),
     );
   }
 
-  /** Keeps the worker's files, settings and objects current, also without an open manifest. `listener` is called after each change. */
+  /**
+   * Keeps the worker's files, settings and objects current, also without an open manifest. `listener` is called after
+   * each change.
+   */
   keepCurrent(listener: () => void): Subscription {
     this.#listeners.add(listener);
     void this.#work();
     return { dispose: () => void this.#listeners.delete(listener) };
   }
 
-  /** Resolves with true once the warnings for the document's present text are known, or with false if they could not be computed. */
+  /**
+   * Resolves with true once the warnings for the document's present text are known, or with false if they could not be
+   * computed.
+   */
   async whenChecked(document: vscode.TextDocument): Promise<boolean> {
     // Work that has already begun may lack the newest changes.
     await this.#lastWork;
@@ -150,7 +158,8 @@ export class ApplicationWarnings implements vscode.Disposable {
     this.#isWorking = true;
     try {
       if (await this.#sendChanges()) this.#refresh();
-      for (let document = this.#outdated.shift(); document !== undefined; document = this.#outdated.shift()) await this.#warn(document);
+      for (let document = this.#outdated.shift(); document !== undefined; document = this.#outdated.shift())
+        await this.#warn(document);
       for (const listener of this.#listeners) listener();
     } catch (error) {
       // The worker has crashed, or a rule has a bug. The next edit tries again.
@@ -191,7 +200,12 @@ export class ApplicationWarnings implements vscode.Disposable {
     // A request would start the worker again.
     if (this.#isDisposed) return false;
     const ignored = readSetting(vscode.workspace.getConfiguration(), 'kubelab.ignoredWarnings');
-    const hints = await reader.call('configureWarnings', { namespace, ignored, images, objects: this.#cluster.objects });
+    const hints = await reader.call('configureWarnings', {
+      namespace,
+      ignored,
+      images,
+      objects: this.#cluster.objects,
+    });
     const added = hints.filter((hint) => !this.#hints.includes(hint));
     this.#hints = hints;
     if (added.length > 0) void showWarning(`The setting kubelab.ignoredWarnings: ${added.slice(0, 3).join(' ')}`);

@@ -1,4 +1,5 @@
-// Tests the help while the user types a manifest: problems, quick fixes, hover, completion, Go to Definition and Rename.
+// Tests the help while the user types a manifest: problems, quick fixes, hover, completion, Go to Definition and
+// Rename.
 import { renameSync } from 'node:fs';
 import { expect } from 'vitest';
 import type * as api from 'vscode';
@@ -48,7 +49,10 @@ async function seesOffers(user: User, marked: string, limit = 6): Promise<void> 
 
 async function seesDefinitions(user: User, marked: string): Promise<void> {
   const places = (await ask<api.Location[]>(user, 'provideDefinition', at(user, marked))) ?? [];
-  user.sees(`definitions of ${JSON.stringify(marked)}`, ...places.map(({ uri, range }) => `${uri.toString(true)} ${rangeText(range)}`));
+  user.sees(
+    `definitions of ${JSON.stringify(marked)}`,
+    ...places.map(({ uri, range }) => `${uri.toString(true)} ${rangeText(range)}`),
+  );
 }
 
 async function seesFixes(
@@ -69,13 +73,19 @@ async function seesFixes(
   return actions;
 }
 
-const typos = deploymentText('web', 1, 'nginx:1.27', '          imagePullPolicy: always\n').replace('replicas', 'replcas');
+const typos = deploymentText('web', 1, 'nginx:1.27', '          imagePullPolicy: always\n').replace(
+  'replicas',
+  'replcas',
+);
 const patch = 'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicas: 2 }\n';
 
 scenario(
   'problems',
   'problems follow each edit, also after a crash of the reader',
-  { hasCluster: false, files: { 'web.yaml': typos, 'web.txt': typos, 'patch.yaml': patch, 'kustomization.yaml': 'resources: []\n' } },
+  {
+    hasCluster: false,
+    files: { 'web.yaml': typos, 'web.txt': typos, 'patch.yaml': patch, 'kustomization.yaml': 'resources: []\n' },
+  },
   async (user) => {
     await user.reload((window) => window.window.showTextDocument(user.uri('web.yaml'), { preview: false }));
     user.seesProblems();
@@ -98,7 +108,11 @@ scenario(
     await user.replaces('replicas: 1', 'replicas: -1');
     await user.does('lets the reader work again', () => reader.release());
     user.seesProblems();
-    expect(reader.methods.filter((method) => method === 'read' || method === 'cancel')).toEqual(['read', 'cancel', 'read']);
+    expect(reader.methods.filter((method) => method === 'read' || method === 'cancel')).toEqual([
+      'read',
+      'cancel',
+      'read',
+    ]);
     reader.hold();
     await user.replaces('sometimes', 'Always');
     await user.does('sees the reader crash', () => reader.crash('out of memory'));
@@ -141,10 +155,16 @@ scenario(
   async (user) => {
     await user.opens('web.yaml');
     for (const marked of ['rep|licas', 'replicas: 1|\n']) {
-      const hover = await ask<{ contents: api.MarkdownString[]; range: Range } | null>(user, 'provideHover', at(user, marked));
+      const hover = await ask<{ contents: api.MarkdownString[]; range: Range } | null>(
+        user,
+        'provideHover',
+        at(user, marked),
+      );
       user.sees(
         `hover at ${JSON.stringify(marked)}`,
-        hover ? `${rangeText(hover.range)} ${hover.contents.map(({ value }) => value.split('\n')[0]).join(' ')}` : 'nothing',
+        hover
+          ? `${rangeText(hover.range)} ${hover.contents.map(({ value }) => value.split('\n')[0]).join(' ')}`
+          : 'nothing',
       );
     }
     const failure = (error: Error): string => error.message;
@@ -231,7 +251,12 @@ scenario(
     await seesLater();
     await user.closesTab();
     await user.has(
-      together(boatDefinitionText(9).replaceAll('boats', 'barges').replace('Boat', 'Barge').replaceAll('example.com', 'example.org')),
+      together(
+        boatDefinitionText(9)
+          .replaceAll('boats', 'barges')
+          .replace('Boat', 'Barge')
+          .replaceAll('example.com', 'example.org'),
+      ),
       0.5,
     );
     await user.writes('new.yaml', 'kind: Barg\n');

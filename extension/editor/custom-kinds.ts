@@ -1,5 +1,5 @@
-// Gives the manifest worker the CustomResourceDefinitions of the workspace and of the cluster, and has open files read again when one
-// changes. It does nothing until a manifest or a completion needs a custom kind.
+// Gives the manifest worker the CustomResourceDefinitions of the workspace and of the cluster, and has open files read
+// again when one changes. It does nothing until a manifest or a completion needs a custom kind.
 import { vscode } from '../vscode.ts';
 import type { CustomResourceDefinition, TypeName } from '../../lab-cluster/index.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -14,7 +14,9 @@ const followMs = 300;
 export class CustomKinds implements vscode.Disposable {
   readonly #app: App;
   readonly #files: WorkspaceFiles;
-  /** The groups and kinds that manifests have named. Only their definitions are fetched, because real ones are large. */
+  /**
+   * The groups and kinds that manifests have named. Only their definitions are fetched, because real ones are large.
+   */
   readonly #wanted = new Set<string>();
   #wantsAll = false;
   /** The name of each definition that the worker has → its state. */
@@ -39,11 +41,15 @@ export class CustomKinds implements vscode.Disposable {
     );
   }
 
-  /** Resolves when the worker has the present definitions for these types and all earlier ones. Null stands for all types. */
+  /**
+   * Resolves when the worker has the present definitions for these types and all earlier ones. Null stands for all
+   * types.
+   */
   send(types: readonly (TypeName | null)[]): Promise<void> {
     this.#want(types);
     // After a failure, the next call sends everything again.
-    const both = (): Promise<unknown> => Promise.all([this.#files.send(), this.#sendCluster().catch(() => this.#sent.clear())]);
+    const both = (): Promise<unknown> =>
+      Promise.all([this.#files.send(), this.#sendCluster().catch(() => this.#sent.clear())]);
     return (this.#sending = this.#sending.then(both).then(() => undefined));
   }
 
@@ -65,15 +71,22 @@ export class CustomKinds implements vscode.Disposable {
   async #sendCluster(): Promise<void> {
     const { api, store, reader, manifests } = this.#app;
     const wanted = (store.list(definitionsPlural) as readonly Definition[]).filter(
-      ({ spec, status }) => this.#wantsAll || this.#wanted.has(spec.group) || this.#wanted.has(status?.acceptedNames?.kind ?? ''),
+      ({ spec, status }) =>
+        this.#wantsAll || this.#wanted.has(spec.group) || this.#wanted.has(status?.acceptedNames?.kind ?? ''),
     );
-    const states = new Map(wanted.map(({ metadata }) => [metadata.name, `${metadata.uid} ${metadata.resourceVersion}`]));
+    const states = new Map(
+      wanted.map(({ metadata }) => [metadata.name, `${metadata.uid} ${metadata.resourceVersion}`]),
+    );
     const outdated = [...states].flatMap(([name, state]) => (this.#sent.get(name) === state ? [] : [name]));
     if (outdated.length === 0 && states.size === this.#sent.size) return;
     const responses = await Promise.all(
-      outdated.map((name) => api.request({ method: 'GET', path: `/apis/apiextensions.k8s.io/v1/${definitionsPlural}/${name}` })),
+      outdated.map((name) =>
+        api.request({ method: 'GET', path: `/apis/apiextensions.k8s.io/v1/${definitionsPlural}/${name}` }),
+      ),
     );
-    const changed = responses.flatMap((response) => (isFailure(response) ? [] : [response.body as CustomResourceDefinition]));
+    const changed = responses.flatMap((response) =>
+      isFailure(response) ? [] : [response.body as CustomResourceDefinition],
+    );
     const count = await reader.call('clusterDefinitions', { names: [...states.keys()], changed });
     // A worker that has crashed starts without definitions.
     this.#sent = count === states.size && changed.length === outdated.length ? states : new Map([['', 'unknown']]);

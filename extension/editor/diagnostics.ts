@@ -24,10 +24,17 @@ export function createDiagnostics({ manifests, clusterView, extension }: App): v
   // Warnings arrive later than errors. In one collection, they would vanish for a moment at each keystroke.
   const warnings = vscode.languages.createDiagnosticCollection('kubelab-application');
   let { hidesAnswer } = clusterView;
-  const show = (collection: vscode.DiagnosticCollection, document: vscode.TextDocument, problems: readonly Problem[]): void => {
+  const show = (
+    collection: vscode.DiagnosticCollection,
+    document: vscode.TextDocument,
+    problems: readonly Problem[],
+  ): void => {
     // An underline in a lesson's file would answer its open question.
     const isHidden = hidesAnswer && hasPath(document.uri) && isOfCourse(extension, host.pathOf(document.uri));
-    collection.set(document.uri, isHidden ? [] : problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem)));
+    collection.set(
+      document.uri,
+      isHidden ? [] : problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem)),
+    );
   };
   // Fix All reads the file many times, so its edit is computed only once the user chooses it.
   const unresolved = new WeakMap<vscode.CodeAction, vscode.TextDocument>();
@@ -39,7 +46,9 @@ export function createDiagnostics({ manifests, clusterView, extension }: App): v
   const fixes: vscode.CodeActionProvider = {
     provideCodeActions: (document, range, context) => {
       const certain = new Set(
-        manifests.of(document)?.problems.flatMap(({ fixes: [fix] }) => (fix?.isCertain === true ? fix.changes[0]?.start : [])),
+        manifests
+          .of(document)
+          ?.problems.flatMap(({ fixes: [fix] }) => (fix?.isCertain === true ? fix.changes[0]?.start : [])),
       );
       // VS Code asks in this way for its command Fix All, and for `editor.codeActionsOnSave`.
       if (context.only?.value.startsWith('source') === true)
@@ -63,7 +72,8 @@ export function createDiagnostics({ manifests, clusterView, extension }: App): v
     manifests.onDidWarn(({ document, warnings: found }) => {
       show(warnings, document, found);
       const read = manifests.of(document)?.problems.filter((problem) => !found.includes(problem)) ?? [];
-      if (read.some(({ severity }) => severity === 'warning')) show(errors, document, withoutExplainedUnits(read, found));
+      if (read.some(({ severity }) => severity === 'warning'))
+        show(errors, document, withoutExplainedUnits(read, found));
     }),
     clusterView.onHidesCauses(() => {
       if (hidesAnswer === clusterView.hidesAnswer) return;
@@ -88,11 +98,17 @@ function diagnosticOf(document: vscode.TextDocument, problem: Problem): vscode.D
   return diagnostic;
 }
 
-function actionsFor(document: vscode.TextDocument, problem: Problem, diagnostics: readonly vscode.Diagnostic[]): vscode.CodeAction[] {
+function actionsFor(
+  document: vscode.TextDocument,
+  problem: Problem,
+  diagnostics: readonly vscode.Diagnostic[],
+): vscode.CodeAction[] {
   return problem.fixes.map((fix, index) => {
     const action = new vscode.CodeAction(fix.title, vscode.CodeActionKind.QuickFix);
     action.edit = editOf(document, fix.changes);
-    action.diagnostics = diagnostics.filter((diagnostic) => diagnostic.message === (problem.explanation ?? problem.message));
+    action.diagnostics = diagnostics.filter(
+      (diagnostic) => diagnostic.message === (problem.explanation ?? problem.message),
+    );
     action.isPreferred = index === 0 && fix.isLastResort !== true;
     return action;
   });

@@ -19,7 +19,9 @@ export function watchDoubledErrors(globalState: vscode.Memento): vscode.Disposab
 
 function hasDoubledError(uri: vscode.Uri): boolean {
   const all = vscode.languages.getDiagnostics(uri);
-  const lines = new Set(all.filter(({ source = '' }) => OF_YAML_EXTENSION.test(source)).map(({ range }) => range.start.line));
+  const lines = new Set(
+    all.filter(({ source = '' }) => OF_YAML_EXTENSION.test(source)).map(({ range }) => range.start.line),
+  );
   return all.some(({ source, range }) => source === 'kubelab' && lines.has(range.start.line));
 }
 

@@ -1,5 +1,5 @@
-// Hover, completion and Go to Definition for manifests. The manifest worker computes them. This file adds the objects of the
-// workspace and the cluster when the worker needs them.
+// Hover, completion and Go to Definition for manifests. The manifest worker computes them. This file adds the objects
+// of the workspace and the cluster when the worker needs them.
 import { vscode } from '../vscode.ts';
 import type { ObjectList } from '../../lab-cluster/index.ts';
 import { isFailure } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -42,7 +42,10 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
         if (!help) return help;
         const description = new vscode.MarkdownString(help.markdown);
         // Below a long description, the link would be out of sight.
-        return new vscode.Hover(help.reading ? [answerLink(help.reading), description] : description, rangeIn(document, help));
+        return new vscode.Hover(
+          help.reading ? [answerLink(help.reading), description] : description,
+          rangeIn(document, help),
+        );
       },
     }),
     vscode.languages.registerCompletionItemProvider(yamlDocuments(), {
@@ -52,7 +55,10 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
         const found = await ask(sources, document, position, (question) => reader.call('complete', question));
         if (found === undefined) return [];
         // The user may have typed more meanwhile, so the range is relative to the position.
-        const range = new vscode.Range(position.translate(0, found.start - offset), position.translate(0, found.end - offset));
+        const range = new vscode.Range(
+          position.translate(0, found.start - offset),
+          position.translate(0, found.end - offset),
+        );
         const items = found.offers.map((offer, index) => completionItem(document, offer, range, index));
         // The tags of an image are offered after its colon.
         return new vscode.CompletionList(items, /\bimage: /.test(before));
@@ -68,7 +74,10 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
 }
 
 /** Undefined for a file that is too large. */
-function textAt(document: vscode.TextDocument, position: vscode.Position): Pick<Position, 'text' | 'offset'> | undefined {
+function textAt(
+  document: vscode.TextDocument,
+  position: vscode.Position,
+): Pick<Position, 'text' | 'offset'> | undefined {
   const text = document.getText();
   return text.length > maxCheckedCharacters ? undefined : { text, offset: document.offsetAt(position) };
 }
@@ -106,27 +115,48 @@ async function ask<T>(
 async function listInCluster({ lab, api }: App, kind: string): Promise<readonly JsonMap[]> {
   const resource = storedResources.find((candidate) => candidate.kind === kind);
   if (resource === undefined || !lab.isRunning) return [];
-  const response = await api.request({ method: 'GET', path: collectionPath(resource), query: { limit: String(maxListed) } });
+  const response = await api.request({
+    method: 'GET',
+    path: collectionPath(resource),
+    query: { limit: String(maxListed) },
+  });
   return isFailure(response) ? [] : (response.body as ObjectList).items.map((item) => ({ ...item, kind }));
 }
 
-export function completionItem(document: vscode.TextDocument, offer: Offer, range: vscode.Range, index: number): vscode.CompletionItem {
+export function completionItem(
+  document: vscode.TextDocument,
+  offer: Offer,
+  range: vscode.Range,
+  index: number,
+): vscode.CompletionItem {
   const item = new vscode.CompletionItem({ label: offer.name, description: offer.detail }, itemKinds[offer.type]);
   item.range = range;
   // VS Code would sort by name.
   item.sortText = String(index).padStart(5, '0');
   item.insertText = offer.type === 'snippet' ? new vscode.SnippetString(offer.insert) : offer.insert;
   if (offer.documentation !== undefined) item.documentation = new vscode.MarkdownString(offer.documentation);
-  if (offer.also !== undefined) item.additionalTextEdits = [vscode.TextEdit.replace(rangeIn(document, offer.also), offer.also.text)];
-  if (offer.type === 'field' && offer.insert.endsWith(' ')) item.command = { command: 'editor.action.triggerSuggest', title: 'Suggest' };
+  if (offer.also !== undefined)
+    item.additionalTextEdits = [vscode.TextEdit.replace(rangeIn(document, offer.also), offer.also.text)];
+  if (offer.type === 'field' && offer.insert.endsWith(' '))
+    item.command = { command: 'editor.action.triggerSuggest', title: 'Suggest' };
   return item;
 }
 
-async function locationOf({ reader }: App, document: vscode.TextDocument, definition: Definition): Promise<vscode.Location> {
+async function locationOf(
+  { reader }: App,
+  document: vscode.TextDocument,
+  definition: Definition,
+): Promise<vscode.Location> {
   if (definition.in === 'file') {
-    const target = definition.file === undefined ? document : await vscode.workspace.openTextDocument(vscode.Uri.parse(definition.file));
+    const target =
+      definition.file === undefined
+        ? document
+        : await vscode.workspace.openTextDocument(vscode.Uri.parse(definition.file));
     return new vscode.Location(target.uri, rangeIn(target, definition));
   }
   const live = await vscode.workspace.openTextDocument(liveUri(definition.ref));
-  return new vscode.Location(live.uri, rangeIn(live, await reader.call('locate', { text: live.getText(), path: definition.path })));
+  return new vscode.Location(
+    live.uri,
+    rangeIn(live, await reader.call('locate', { text: live.getText(), path: definition.path })),
+  );
 }

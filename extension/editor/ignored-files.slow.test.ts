@@ -15,7 +15,9 @@ test.each([
   repository.git('worktree', 'add', '../second');
   repository.write({ 'app/built.yaml': '', '../second/app/built.yaml': '' });
   const folder = Uri.joinPath(Uri.file(repository.top), '..', opened);
-  const uris = ['built.yaml', 'tracked.yaml'].map((name) => Uri.joinPath(folder, below + name) as unknown as vscode.Uri);
+  const uris = ['built.yaml', 'tracked.yaml'].map(
+    (name) => Uri.joinPath(folder, below + name) as unknown as vscode.Uri,
+  );
   await withUser({ hasCluster: false }, async (user) => {
     user.window.files.folders = [folder];
     expect(await user.does('searches', () => ignoredAmong(uris))).toEqual(new Set([uris[0]]));

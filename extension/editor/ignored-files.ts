@@ -15,8 +15,12 @@ export async function ignoredAmong(uris: readonly vscode.Uri[]): Promise<Readonl
     const fetched = new FetchedFiles((wanted) => Promise.all(wanted.map((each) => contentOf(folder, each))));
     const search = (): readonly vscode.Uri[] => {
       // On a disk, the repository may begin above the workspace's folder.
-      const outside = outsideGit(fetched.files(), { project: projectOf(folder), isSealed: isOnDisk(folder) ? undefined : true });
-      const isOutside = (path: string): boolean => [path, ...foldersAbove(path)].some((each) => outside(each) !== undefined);
+      const outside = outsideGit(fetched.files(), {
+        project: projectOf(folder),
+        isSealed: isOnDisk(folder) ? undefined : true,
+      });
+      const isOutside = (path: string): boolean =>
+        [path, ...foldersAbove(path)].some((each) => outside(each) !== undefined);
       return own.filter(({ path }) => isOutside(path));
     };
     await fetched.fetchFor(search);

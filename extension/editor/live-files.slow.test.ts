@@ -1,4 +1,5 @@
-// Tests objects that are open for editing: saving updates the cluster, the text follows the cluster, and conflicts lose nothing.
+// Tests objects that are open for editing: saving updates the cluster, the text follows the cluster, and conflicts lose
+// nothing.
 import { expect } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText, deploymentText } from '../test/manifests.ts';
@@ -15,7 +16,12 @@ async function data(user: User): Promise<unknown> {
 
 async function anotherClientSets(user: User, fields: object): Promise<void> {
   const headers = { 'content-type': 'application/merge-patch+json' };
-  const request = { method: 'PATCH', path: '/api/v1/namespaces/default/configmaps/paint', headers, body: { data: fields } } as const;
+  const request = {
+    method: 'PATCH',
+    path: '/api/v1/namespaces/default/configmaps/paint',
+    headers,
+    body: { data: fields },
+  } as const;
   await user.does(`sees another client set ${JSON.stringify(fields)}`, () => user.app.api.request(request));
   await user.waits(0.4);
 }
@@ -27,7 +33,9 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
   await user.runs('editObject', paint);
   await user.saves();
   await user.replaces('colour: red', 'colour: blue');
-  await user.does('waits for Auto Save', () => user.window.documents.save(user.editor.document, TextDocumentSaveReason.AfterDelay));
+  await user.does('waits for Auto Save', () =>
+    user.window.documents.save(user.editor.document, TextDocumentSaveReason.AfterDelay),
+  );
   expect(await data(user)).toEqual({ colour: 'red' });
   await user.saves();
   await user.replaces('colour: blue', 'colour: green');
@@ -57,43 +65,48 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
 
   const files = user.app.liveFiles;
   const folder = Uri.parse('kubelab-live:/in the cluster');
-  expect([(await files.stat(folder)).type, (await files.stat(user.editor.document.uri)).type, files.readDirectory()]).toEqual([
-    FileType.Directory,
-    FileType.File,
-    [],
-  ]);
+  expect([
+    (await files.stat(folder)).type,
+    (await files.stat(user.editor.document.uri)).type,
+    files.readDirectory(),
+  ]).toEqual([FileType.Directory, FileType.File, []]);
   expect(() => files.createDirectory(folder)).toThrow('NoPermissions');
   expect(() => files.delete()).toThrow('Run “Kubelab: Delete”.');
   expect(() => files.rename()).toThrow('An object cannot be renamed.');
 });
 
-scenario('live-conflict', 'after a conflict the user keeps both changes, or overwrites the other one', {}, async (user) => {
-  await user.has(configMapText('paint'), 0.1);
-  await user.runs('editObject', paint);
-  await user.replaces('colour: red', 'colour: blue');
-  await anotherClientSets(user, { size: 'large' });
-  await user.saves();
-  user.seesDiff(/colour: |size/);
-  await user.dismissesMessages();
-  await user.saves();
-  await anotherClientSets(user, { size: 'small' });
-  await user.clicks('Keep Both Changes');
-  await user.clicks('Keep Both Changes');
-  await user.waits(0.4);
-  expect(await data(user)).toEqual({ colour: 'blue', size: 'small' });
-  user.seesText(/colour: |size/);
-  await user.replaces('colour: blue', 'colour: green');
-  await anotherClientSets(user, { shape: 'round' });
-  await user.saves();
-  await user.clicks('Overwrite');
-  await user.waits(0.4);
-  expect(await data(user)).toEqual({ colour: 'green', size: 'small' });
-  const version = /resourceVersion: .*/.exec(user.editor.document.getText())?.[0] ?? '';
-  await user.replaces(version, 'resourceVersion: "1"');
-  await user.saves();
-  await user.clicks('Overwrite');
-  await user.runs('delete', paint);
-  await user.waits(0.4);
-  user.seesText(/colour: |size/);
-  await user.saves();
-});
+scenario(
+  'live-conflict',
+  'after a conflict the user keeps both changes, or overwrites the other one',
+  {},
+  async (user) => {
+    await user.has(configMapText('paint'), 0.1);
+    await user.runs('editObject', paint);
+    await user.replaces('colour: red', 'colour: blue');
+    await anotherClientSets(user, { size: 'large' });
+    await user.saves();
+    user.seesDiff(/colour: |size/);
+    await user.dismissesMessages();
+    await user.saves();
+    await anotherClientSets(user, { size: 'small' });
+    await user.clicks('Keep Both Changes');
+    await user.clicks('Keep Both Changes');
+    await user.waits(0.4);
+    expect(await data(user)).toEqual({ colour: 'blue', size: 'small' });
+    user.seesText(/colour: |size/);
+    await user.replaces('colour: blue', 'colour: green');
+    await anotherClientSets(user, { shape: 'round' });
+    await user.saves();
+    await user.clicks('Overwrite');
+    await user.waits(0.4);
+    expect(await data(user)).toEqual({ colour: 'green', size: 'small' });
+    const version = /resourceVersion: .*/.exec(user.editor.document.getText())?.[0] ?? '';
+    await user.replaces(version, 'resourceVersion: "1"');
+    await user.saves();
+    await user.clicks('Overwrite');
+    await user.runs('delete', paint);
+    await user.waits(0.4);
+    user.seesText(/colour: |size/);
+    await user.saves();
+  },
+);

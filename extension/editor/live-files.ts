@@ -1,5 +1,5 @@
-// A file system in which each object of the cluster is a YAML file. Saving a file updates its object, and a file without unsaved
-// changes follows the cluster.
+// A file system in which each object of the cluster is a YAML file. Saving a file updates its object, and a file
+// without unsaved changes follows the cluster.
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import type { KubeObject } from '../../lab-cluster/index.ts';
@@ -82,7 +82,10 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
 
   async open(ref: ObjectRef): Promise<void> {
     const document = await vscode.workspace.openTextDocument(liveUri(ref));
-    await vscode.window.showTextDocument(document, { preview: false, viewColumn: await this.#sources.columns.forFiles() });
+    await vscode.window.showTextDocument(document, {
+      preview: false,
+      viewColumn: await this.#sources.columns.forFiles(),
+    });
   }
 
   /** Saves a document again after a conflict. Returns false if that fails, too. */
@@ -93,7 +96,10 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     return document.save();
   }
 
-  /** The size is constant, because VS Code would report a conflict of its own for a file whose time and size have changed. */
+  /**
+   * The size is constant, because VS Code would report a conflict of its own for a file whose time and size have
+   * changed.
+   */
   async stat(uri: vscode.Uri): Promise<vscode.FileStat> {
     if (!uri.path.endsWith('.yaml')) return { type: vscode.FileType.Directory, ctime: 0, mtime: 0, size: 0 };
     await this.#sources.untilBack();
@@ -130,10 +136,15 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
       vscode.window.setStatusBarMessage(`$(check) ${line}`, 5000);
       return;
     }
-    const line = result.type === 'refused' ? refusal(result.status) : `Conflict: ${name} has changed in the cluster since you opened it.`;
+    const line =
+      result.type === 'refused'
+        ? refusal(result.status)
+        : `Conflict: ${name} has changed in the cluster since you opened it.`;
     this.#sources.log(line);
-    if (document !== undefined && result.type === 'refused') await this.#sources.refusals.showForObject(document, result.status);
-    if (document !== undefined && result.type === 'conflict') void this.#showConflict(file, document, result.live, result.canKeepBoth);
+    if (document !== undefined && result.type === 'refused')
+      await this.#sources.refusals.showForObject(document, result.status);
+    if (document !== undefined && result.type === 'conflict')
+      void this.#showConflict(file, document, result.live, result.canKeepBoth);
     throw new Error(line);
   }
 
@@ -180,8 +191,9 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   }
 
   /**
-   * VS Code gives no reason for Save without Formatting, or for a save that began before the extension had started. The second one is
-   * Auto Save: after a reload, VS Code may restore an unsaved text before it knows that Auto Save is off for its language.
+   * VS Code gives no reason for Save without Formatting, or for a save that began before the extension had started. The
+   * second one is Auto Save: after a reload, VS Code may restore an unsaved text before it knows that Auto Save is off
+   * for its language.
    */
   #takeSaveReason({ uri, object }: LiveFile): vscode.TextDocumentSaveReason {
     const { Manual, AfterDelay } = vscode.TextDocumentSaveReason;
@@ -197,7 +209,10 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     if (!isDirty && uri.scheme === liveScheme) seenVersions.forget(uri.path);
   }
 
-  /** VS Code also reports a change of the language as a close. A text that is still unsaved closes with the window, and will be back. */
+  /**
+   * VS Code also reports a change of the language as a close. A text that is still unsaved closes with the window, and
+   * will be back.
+   */
   #close({ uri, isClosed, isDirty }: vscode.TextDocument): void {
     if (uri.scheme !== liveScheme || !isClosed) return;
     this.#files.get(uri.path)?.watch.dispose();
@@ -214,11 +229,17 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     const { objects, errors } = await this.#sources.reader.call('objects', { text: decodeText(content), source });
     const [object] = objects;
     if (errors.length > 0) throw new Error(errors[0]);
-    if (objects.length !== 1 || !isMap(object)) throw new Error(`The text must contain exactly one object, but it has ${objects.length}.`);
+    if (objects.length !== 1 || !isMap(object))
+      throw new Error(`The text must contain exactly one object, but it has ${objects.length}.`);
     return object;
   }
 
-  async #showConflict(file: LiveFile, document: vscode.TextDocument, live: KubeObject, canKeepBoth: boolean): Promise<void> {
+  async #showConflict(
+    file: LiveFile,
+    document: vscode.TextDocument,
+    live: KubeObject,
+    canKeepBoth: boolean,
+  ): Promise<void> {
     const { ref, resource } = file.object;
     file.compared = live;
     const title = `Conflict in ${ref.name}: cluster ↔ your text`;

@@ -1,10 +1,15 @@
-// One object of the cluster that is open for editing. It remembers which versions the user has seen, and sends the user's text as an
-// update. It does not depend on VS Code.
+// One object of the cluster that is open for editing. It remembers which versions the user has seen, and sends the
+// user's text as an update. It does not depend on VS Code.
 import type { ApiResponse, KubeObject, Status } from '../../lab-cluster/index.ts';
 import { apiForAction, isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { type JsonMap, stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
-import { changesOf, hasSameIntent, patchTypeOf, replacementOf } from '../../lab-cluster/manifests/validation/live-edit.ts';
+import {
+  changesOf,
+  hasSameIntent,
+  patchTypeOf,
+  replacementOf,
+} from '../../lab-cluster/manifests/validation/live-edit.ts';
 import { readObject } from '../pods/container-ref.ts';
 import type { SeenVersion } from './seen-versions.ts';
 import { newAction } from '../kube/editor-action.ts';
@@ -70,8 +75,10 @@ export class LiveObject {
     for (let attempt = 1; ; attempt++) {
       const live = await readObject<KubeObject>(this.#api, this.ref);
       const seen = this.#seen.get(version) ?? (version === live.metadata.resourceVersion ? live : undefined);
-      const choice = resolution !== undefined && hasSameIntent(resolution.compared, live) ? resolution.choice : undefined;
-      if (choice === undefined && !hasSameIntent(seen, live)) return { type: 'conflict', live, canKeepBoth: seen !== undefined };
+      const choice =
+        resolution !== undefined && hasSameIntent(resolution.compared, live) ? resolution.choice : undefined;
+      if (choice === undefined && !hasSameIntent(seen, live))
+        return { type: 'conflict', live, canKeepBoth: seen !== undefined };
       const isPatch = choice === 'keep both' && seen !== undefined;
       const response = await (isPatch
         ? this.#send('PATCH', patchTypeOf(live), changesOf(edited, seen, live))

@@ -21,7 +21,10 @@ export class ManifestClient {
     return this.#channel !== undefined;
   }
 
-  async call<M extends ManifestMethod>(method: M, params: ManifestMethods[M]['params']): Promise<ManifestMethods[M]['result']> {
+  async call<M extends ManifestMethod>(
+    method: M,
+    params: ManifestMethods[M]['params'],
+  ): Promise<ManifestMethods[M]['result']> {
     return (await this.#open().call(method, params)) as ManifestMethods[M]['result'];
   }
 

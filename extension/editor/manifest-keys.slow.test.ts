@@ -6,12 +6,26 @@ import { finish } from '../test/stand-in/clock.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
-const container = { name: 'web', imagePullPolicy: 'always', ports: [{ containerPort: '80' }], env: [{ name: 'A', value: true }] };
-const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', lables: { a: 'b' } }, spec: { containers: [container] } };
-const manifests = { 'pod.json': JSON.stringify(pod, undefined, '\t'), 'templates/paint.yaml': `${configMapText('paint')}dtaa: {}\n` };
+const container = {
+  name: 'web',
+  imagePullPolicy: 'always',
+  ports: [{ containerPort: '80' }],
+  env: [{ name: 'A', value: true }],
+};
+const pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'web', lables: { a: 'b' } },
+  spec: { containers: [container] },
+};
+const manifests = {
+  'pod.json': JSON.stringify(pod, undefined, '\t'),
+  'templates/paint.yaml': `${configMapText('paint')}dtaa: {}\n`,
+};
 const foreign = {
   'cours/lesson.yaml': 'title: Les articles\nminutes: 5\nexercices:\n  - question: Le ou la\n    solution: la\n',
-  'catalog-info.yaml': 'apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata:\n  name: shop\nspec:\n  type: service\n',
+  'catalog-info.yaml':
+    'apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata:\n  name: shop\nspec:\n  type: service\n',
   '.drone.yml': 'kind: pipeline\ntype: kubernetes\nmetadata:\n  namespace: ci\n---\nkind: secret\nname: token\n',
   'skaffold.yaml': 'apiVersion: skaffold/v4beta11\nkind: Config\nmetadata:\n  name: shop\n',
   'azure.json': '{ "apiVersion": "2021-04-01", "kind": "StorageV2" }',
@@ -47,34 +61,52 @@ test('keeps a JSON manifest valid through its quick fixes, and completes no YAML
     for (const wrong of ['"80"', 'true', 'lables', 'always']) {
       await user.waits(0.3);
       const diagnostics = languages.api.getDiagnostics(document.uri);
-      const fixes = await languages.ask<api.CodeAction[]>('provideCodeActions', document, user.rangeOf(wrong), { diagnostics });
-      await user.does('fixes', () => workspace.applyEdit((fixes?.[0]?.edit ?? expect.fail(`${wrong} has no fix`)) as never));
+      const fixes = await languages.ask<api.CodeAction[]>('provideCodeActions', document, user.rangeOf(wrong), {
+        diagnostics,
+      });
+      await user.does('fixes', () =>
+        workspace.applyEdit((fixes?.[0]?.edit ?? expect.fail(`${wrong} has no fix`)) as never),
+      );
     }
     expect(JSON.parse(document.getText())).toMatchObject({
       metadata: { labels: { a: 'b' } },
       spec: { containers: [{ imagePullPolicy: 'Always', ports: [{ containerPort: 80 }], env: [{ value: 'true' }] }] },
     });
-    expect((await finish(languages.ask('provideCompletionItems', document, user.rangeOf('labels').end))) ?? []).toEqual([]);
+    expect((await finish(languages.ask('provideCompletionItems', document, user.rangeOf('labels').end))) ?? []).toEqual(
+      [],
+    );
   }));
 
-test.each([undefined, { value: 'source.fixAll' }])('Fix All repairs the certain mistakes in one edit, when asked for %j', (only) =>
-  withUser({ files: manifests, hasCluster: false }, async (user) => {
-    const { languages, workspace } = user.window;
-    await user.opens('pod.json');
-    await user.waits(0.3);
-    const { document } = user.editor;
-    const context = { only, diagnostics: languages.api.getDiagnostics(document.uri) };
-    const actions = await languages.ask<api.CodeAction[]>('provideCodeActions', document, user.rangeOf('lables'), context);
-    const all = actions?.at(-1) ?? expect.fail('no action');
-    await finish(languages.resolve(all));
-    await user.does('fixes', () => workspace.applyEdit(all.edit as never));
-    const fixed = { name: 'web', imagePullPolicy: 'Always', ports: [{ containerPort: 80 }], env: [{ name: 'A', value: 'true' }] };
-    expect(JSON.parse(document.getText())).toEqual({
-      ...pod,
-      metadata: { name: 'web', labels: { a: 'b' } },
-      spec: { containers: [fixed] },
-    });
-  }),
+test.each([undefined, { value: 'source.fixAll' }])(
+  'Fix All repairs the certain mistakes in one edit, when asked for %j',
+  (only) =>
+    withUser({ files: manifests, hasCluster: false }, async (user) => {
+      const { languages, workspace } = user.window;
+      await user.opens('pod.json');
+      await user.waits(0.3);
+      const { document } = user.editor;
+      const context = { only, diagnostics: languages.api.getDiagnostics(document.uri) };
+      const actions = await languages.ask<api.CodeAction[]>(
+        'provideCodeActions',
+        document,
+        user.rangeOf('lables'),
+        context,
+      );
+      const all = actions?.at(-1) ?? expect.fail('no action');
+      await finish(languages.resolve(all));
+      await user.does('fixes', () => workspace.applyEdit(all.edit as never));
+      const fixed = {
+        name: 'web',
+        imagePullPolicy: 'Always',
+        ports: [{ containerPort: 80 }],
+        env: [{ name: 'A', value: 'true' }],
+      };
+      expect(JSON.parse(document.getText())).toEqual({
+        ...pod,
+        metadata: { name: 'web', labels: { a: 'b' } },
+        spec: { containers: [fixed] },
+      });
+    }),
 );
 
 test('tells the menus which closed files belong to other tools before any is opened, and follows their changes', () => {

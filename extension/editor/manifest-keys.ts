@@ -4,7 +4,10 @@ import { type Manifests, manifestFiles } from './manifests.ts';
 import { watchOtherYaml } from './other-yaml.ts';
 
 /** `noteWorkspace` learns whether the workspace has manifests. */
-export function createManifestKeys(manifests: Manifests, noteWorkspace: (hasManifests: boolean) => void): vscode.Disposable {
+export function createManifestKeys(
+  manifests: Manifests,
+  noteWorkspace: (hasManifests: boolean) => void,
+): vscode.Disposable {
   let sent: string | undefined;
   const update = (): void => {
     const paths = menuPaths(
@@ -18,14 +21,20 @@ export function createManifestKeys(manifests: Manifests, noteWorkspace: (hasMani
   let sentOthers = '';
   let hadManifests = false;
   const updateOthers = (uris: readonly vscode.Uri[], hasManifests: boolean): void => {
-    if (hasManifests !== hadManifests) void vscode.commands.executeCommand('setContext', 'kubelab.hasManifestFiles', hasManifests);
+    if (hasManifests !== hadManifests)
+      void vscode.commands.executeCommand('setContext', 'kubelab.hasManifestFiles', hasManifests);
     hadManifests = hasManifests;
     noteWorkspace(hasManifests);
     const paths = menuPaths(uris.map((uri) => ({ uri })));
-    if (sentOthers !== String(paths)) void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);
+    if (sentOthers !== String(paths))
+      void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);
     sentOthers = String(paths);
   };
-  return vscode.Disposable.from(manifests.onDidRead(update), manifests.onDidClose(update), watchOtherYaml(updateOthers));
+  return vscode.Disposable.from(
+    manifests.onDidRead(update),
+    manifests.onDidClose(update),
+    watchOtherYaml(updateOthers),
+  );
 }
 
 /** The values that `resourcePath` can have for these documents. A remote window uses the form of a URI. */

@@ -1,6 +1,13 @@
-// The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
+// The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension
+// host.
 import type { ReadObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
-import type { CustomResourceDefinition, ImageDefinition, ReleaseChoice, Status, TypeName } from '../../lab-cluster/index.ts';
+import type {
+  CustomResourceDefinition,
+  ImageDefinition,
+  ReleaseChoice,
+  Status,
+  TypeName,
+} from '../../lab-cluster/index.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Completions } from '../../lab-cluster/manifests/validation/assist/completion.ts';
@@ -8,7 +15,12 @@ import type { Definition } from '../../lab-cluster/manifests/validation/assist/d
 import type { LineField } from '../../lab-cluster/manifests/validation/assist/field-of-line.ts';
 import type { FieldHelp } from '../../lab-cluster/manifests/validation/assist/hover.ts';
 import type { FieldPath, Range } from '../../lab-cluster/manifests/validation/field-ranges.ts';
-import type { ManifestOutline, Problem, Reading, TextChange } from '../../lab-cluster/manifests/validation/manifest-types.ts';
+import type {
+  ManifestOutline,
+  Problem,
+  Reading,
+  TextChange,
+} from '../../lab-cluster/manifests/validation/manifest-types.ts';
 import type { ReadingChange } from '../../lab-cluster/manifests/validation/reading-change.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Preview } from '../../webview/protocol.ts';
@@ -38,12 +50,15 @@ export interface Needs {
   readonly types: readonly (TypeName | null)[];
 }
 
-/** The present text of a file: the whole text, or the edits since it was last sent, in order, with the new length of the text. */
+/**
+ * The present text of a file: the whole text, or the edits since it was last sent, in order, with the new length of the
+ * text.
+ */
 export type SentText = { readonly whole: string } | { readonly edits: readonly TextChange[]; readonly length: number };
 
 /**
- * The answer to a whole text is its reading. The answer to edits is the change of the previous reading. `lost`: the edits do not fit the
- * worker's text, or newer edits cancelled the reading. The whole text must then be sent again.
+ * The answer to a whole text is its reading. The answer to edits is the change of the previous reading. `lost`: the
+ * edits do not fit the worker's text, or newer edits cancelled the reading. The whole text must then be sent again.
  */
 export type ReadingAnswer = { readonly reading: Reading } | { readonly change: ReadingChange } | 'lost';
 
@@ -86,7 +101,10 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   read: { params: { readonly file: string; readonly text: SentText }; result: string };
   /** Cancels the reading of a file that has changed meanwhile. Its answer is `lost`. */
   cancel: { params: { readonly file: string }; result: null };
-  fixAll: { params: { readonly file: string; readonly text: string; readonly isJson: boolean }; result: readonly TextChange[] };
+  fixAll: {
+    params: { readonly file: string; readonly text: string; readonly isJson: boolean };
+    result: readonly TextChange[];
+  };
   forget: { params: { readonly file: string }; result: null };
   setRelease: { params: ReleaseChoice; result: null };
   /** `configureWarnings` must follow. The result says whether the open files must be read again. */
@@ -95,7 +113,10 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   configureWarnings: { params: WarningSettings; result: readonly string[] };
   /** The warnings about the application in a file that has been read. Null if the worker lacks the settings. */
   warnings: { params: { readonly file: string }; result: readonly Problem[] | null };
-  /** The picture of the application that has the file `anchor`, beside the cluster's picture. Null if the worker lacks the settings. */
+  /**
+   * The picture of the application that has the file `anchor`, beside the cluster's picture. Null if the worker lacks
+   * the settings.
+   */
   preview: { params: { readonly anchor: string; readonly cluster: Diagram | undefined }; result: PreviewAnswer | null };
   /** A text says why the preview cannot be applied. */
   previewManifests: { params: { readonly anchor: string }; result: PreviewManifests | string | null };
@@ -116,19 +137,31 @@ export interface ManifestMethods extends SearchMethods, SourceMethods, RefactorM
   /** The same for the text that a warning would underline: the value, if that is short. */
   locateValue: { params: { readonly text: string; readonly path: FieldPath }; result: Range };
   /** The edit that gives a manifest the changed field of a What if, and that field alone as YAML. */
-  changeField: { params: { readonly text: string; readonly changes: readonly ChangedField[] }; result: TextChange | undefined };
+  changeField: {
+    params: { readonly text: string; readonly changes: readonly ChangedField[] };
+    result: TextChange | undefined;
+  };
   fieldFragment: { params: { readonly changes: readonly ChangedField[] }; result: string };
   /** The object and field that a line sets, or why there is none. Lines count from 0. */
-  fieldOfLine: { params: { readonly text: string; readonly line: number; readonly namespace: string }; result: LineField | string };
+  fieldOfLine: {
+    params: { readonly text: string; readonly line: number; readonly namespace: string };
+    result: LineField | string;
+  };
   lineOfField: { params: { readonly text: string; readonly field: string }; result: number };
   /** The objects of these kinds that the other files of the workspace describe. */
-  namesElsewhere: { params: { readonly file: string; readonly kinds: readonly string[] }; result: readonly ManifestNames[] };
+  namesElsewhere: {
+    params: { readonly file: string; readonly kinds: readonly string[] };
+    result: readonly ManifestNames[];
+  };
   /** Updates files of the workspace; null removes one. `count` is the number of files that the worker has. */
   index: {
     params: { readonly files: readonly { readonly file: string; readonly text: string | null }[] };
     result: { readonly count: number; readonly hasNewDefinitions: boolean };
   };
-  /** The names of the cluster's definitions, and those that the worker lacks. The result is the number that the worker has. */
+  /**
+   * The names of the cluster's definitions, and those that the worker lacks. The result is the number that the worker
+   * has.
+   */
   clusterDefinitions: {
     params: { readonly names: readonly string[]; readonly changed: readonly CustomResourceDefinition[] };
     result: number;

@@ -53,13 +53,19 @@ export interface WorkerFiles {
 }
 
 /** Returns the function that takes a request. It passes the result or the error to `post`. */
-export function createManifestServer(post: (answer: object) => void, disk: WorkerFiles): (request: ManifestRequest) => Promise<void> {
+export function createManifestServer(
+  post: (answer: object) => void,
+  disk: WorkerFiles,
+): (request: ManifestRequest) => Promise<void> {
   const definitions = new Definitions();
   const warnings = new WorkspaceWarnings((uri) => roleOfUri(uri, disk), disk.pathOf);
   const handlers: Partial<Record<ManifestMethod, unknown>> = createHandlers(definitions, warnings, disk);
   const loadSourceHandlers = (): typeof handlers => {
     const reader = new (loadSources().SourceReader)(checkManifest, definitions);
-    return Object.assign(handlers, loadSourceServer()({ reader, diskFiles: disk.files, settings: () => warnings.settings }));
+    return Object.assign(
+      handlers,
+      loadSourceServer()({ reader, diskFiles: disk.files, settings: () => warnings.settings }),
+    );
   };
   const run = (method: ManifestMethod, params: unknown): unknown =>
     ((handlers[method] ?? loadSourceHandlers()[method]) as (params: unknown) => unknown)(params);
@@ -69,7 +75,8 @@ export function createManifestServer(post: (answer: object) => void, disk: Worke
     const { id, method, params } = request;
     try {
       // All requests wait in line, because an edit must not overtake the text that it changes.
-      if (fetchFor !== undefined) await (fetching = fetching.then(() => fetchFor(() => readFilesOf(request, run, disk))));
+      if (fetchFor !== undefined)
+        await (fetching = fetching.then(() => fetchFor(() => readFilesOf(request, run, disk))));
       post({ id, result: await run(method, params) });
     } catch (error) {
       post({ id, error: textOf(error) });
@@ -86,8 +93,10 @@ function readFilesOf(
   if (method === 'read') {
     const { file, text } = params as ManifestMethods['read']['params'];
     if ('whole' in text) roleOfUri(file, disk);
-  } else if (method === 'index') for (const { file } of (params as ManifestMethods['index']['params']).files) roleOfUri(file, disk);
-  else if (method in searchHandlers(disk) || method === 'explainValues' || method === 'checkConfig') run(method, params);
+  } else if (method === 'index')
+    for (const { file } of (params as ManifestMethods['index']['params']).files) roleOfUri(file, disk);
+  else if (method in searchHandlers(disk) || method === 'explainValues' || method === 'checkConfig')
+    run(method, params);
   else if (typeof params === 'object' && params !== null && 'target' in params) run('chartFiles', params);
 }
 
@@ -102,9 +111,12 @@ function searchHandlers({ files: diskFiles }: WorkerFiles): Pick<Handlers, keyof
   };
 }
 
-function previewHandlers(warnings: WorkspaceWarnings): Pick<Handlers, 'preview' | 'previewManifests' | 'applicationParts' | 'endPreview'> {
+function previewHandlers(
+  warnings: WorkspaceWarnings,
+): Pick<Handlers, 'preview' | 'previewManifests' | 'applicationParts' | 'endPreview'> {
   let preview: WorkspacePreview | undefined;
-  const previewOf = (anchor: string): WorkspacePreview => (preview = preview?.anchor === anchor ? preview : new WorkspacePreview(anchor));
+  const previewOf = (anchor: string): WorkspacePreview =>
+    (preview = preview?.anchor === anchor ? preview : new WorkspacePreview(anchor));
   return {
     preview: ({ anchor, cluster }) => {
       const { state } = warnings;
@@ -114,7 +126,8 @@ function previewHandlers(warnings: WorkspaceWarnings): Pick<Handlers, 'preview' 
       const { state } = warnings;
       return state === undefined ? null : previewOf(anchor).manifests(state);
     },
-    applicationParts: ({ anchor }) => (warnings.state?.files.has(anchor) === true ? applicationParts(anchor, warnings.state) : []),
+    applicationParts: ({ anchor }) =>
+      warnings.state?.files.has(anchor) === true ? applicationParts(anchor, warnings.state) : [],
     endPreview: () => {
       preview = undefined;
       return null;

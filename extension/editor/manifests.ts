@@ -1,4 +1,5 @@
-// Keeps a reading of every open YAML or JSON document: its manifests and their problems. The worker reads each document again after a change.
+// Keeps a reading of every open YAML or JSON document: its manifests and their problems. The worker reads each document
+// again after a change.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { lessonYaml } from '../lessons/lesson-languages.ts';
@@ -34,7 +35,10 @@ function filesIn(languages: readonly string[]): readonly vscode.DocumentFilter[]
   return [...schemes].flatMap((scheme) => languages.map((language) => ({ language, scheme })));
 }
 
-/** Most JSON files are not manifests, and some are huge. The worker gets only those with an apiVersion within so many lines. */
+/**
+ * Most JSON files are not manifests, and some are huge. The worker gets only those with an apiVersion within so many
+ * lines.
+ */
 const jsonHeadLines = 1000;
 
 /** After more edits than this between two readings, the whole text is sent, because it is shorter. */
@@ -96,7 +100,9 @@ export class Manifests implements vscode.Disposable {
 
   /** Fires when a document was read, for the first time or after a change. */
   readonly onDidRead = this.#read.event;
-  /** Fires when the warnings about the application have arrived. They follow a reading, and also depend on other files. */
+  /**
+   * Fires when the warnings about the application have arrived. They follow a reading, and also depend on other files.
+   */
   readonly onDidWarn = this.#warned.event;
   readonly onDidClose = this.#closed.event;
 
@@ -105,7 +111,10 @@ export class Manifests implements vscode.Disposable {
     for (const document of vscode.workspace.textDocuments) this.#track(document);
   }
 
-  /** The reading of the document's present text, with the warnings once they are known. Undefined until that has been read. */
+  /**
+   * The reading of the document's present text, with the warnings once they are known. Undefined until that has been
+   * read.
+   */
   of(document: vscode.TextDocument): Reading | undefined {
     const tracked = this.#tracked.get(document.uri.toString());
     if (tracked?.readVersion !== document.version) return undefined;
@@ -136,7 +145,10 @@ export class Manifests implements vscode.Disposable {
 
   /** For commands that look for a file among the visible ones. A YAML file counts while it is still empty. */
   mayHaveManifests(document: vscode.TextDocument): boolean {
-    return vscode.languages.match(manifestFiles(), document) > 0 && (document.languageId !== 'json' || this.canApply(document));
+    return (
+      vscode.languages.match(manifestFiles(), document) > 0 &&
+      (document.languageId !== 'json' || this.canApply(document))
+    );
   }
 
   /** `warnings` are for the document's present text. */
@@ -150,7 +162,9 @@ export class Manifests implements vscode.Disposable {
   problemsIn(document: vscode.TextDocument, range: vscode.Range): readonly Problem[] {
     const start = document.offsetAt(range.start);
     const end = document.offsetAt(range.end);
-    const problems = (this.of(document)?.problems ?? []).filter((problem) => problem.start <= end && start <= problem.end);
+    const problems = (this.of(document)?.problems ?? []).filter(
+      (problem) => problem.start <= end && start <= problem.end,
+    );
     if (document.languageId !== 'json') return problems;
     return problems.map((problem) => ({ ...problem, fixes: jsonFixes(document.getText(), problem.fixes) }));
   }
@@ -158,7 +172,11 @@ export class Manifests implements vscode.Disposable {
   /** The changes of all certain fixes. Empty if the document has changed meanwhile. */
   async fixAll(document: vscode.TextDocument): Promise<readonly TextChange[]> {
     const [text, { version }] = [document.getText(), document];
-    const changes = await this.#reader.call('fixAll', { file: document.uri.toString(), text, isJson: document.languageId === 'json' });
+    const changes = await this.#reader.call('fixAll', {
+      file: document.uri.toString(),
+      text,
+      isJson: document.languageId === 'json',
+    });
     return version === document.version ? changes : [];
   }
 
@@ -187,7 +205,11 @@ export class Manifests implements vscode.Disposable {
 
   #track(document: vscode.TextDocument): void {
     if (vscode.languages.match(manifestDocuments(), document) === 0 || isLessonFile(document)) return;
-    if (document.languageId === 'json' && !document.getText(new vscode.Range(0, 0, jsonHeadLines, 0)).includes('"apiVersion"')) return;
+    if (
+      document.languageId === 'json' &&
+      !document.getText(new vscode.Range(0, 0, jsonHeadLines, 0)).includes('"apiVersion"')
+    )
+      return;
     const key = document.uri.toString();
     if (this.#tracked.has(key) || needsNoReader(this.#reader, document)) return;
     const tracked: TrackedDocument = {
@@ -213,14 +235,21 @@ export class Manifests implements vscode.Disposable {
     tracked.version = document.version;
     if (isNext)
       tracked.edits?.push(
-        ...contentChanges.map(({ rangeOffset, rangeLength, text }) => ({ start: rangeOffset, end: rangeOffset + rangeLength, text })),
+        ...contentChanges.map(({ rangeOffset, rangeLength, text }) => ({
+          start: rangeOffset,
+          end: rangeOffset + rangeLength,
+          text,
+        })),
       );
     // A new line ending changes every offset, and VS Code reports it without a content change.
     if (!isNext || (tracked.edits?.length ?? 0) > maxEdits) tracked.edits = undefined;
     this.#schedule(document, tracked);
   }
 
-  /** Starts a reading without a delay. If the document changes during a reading, that is cancelled, and the next one includes all edits. */
+  /**
+   * Starts a reading without a delay. If the document changes during a reading, that is cancelled, and the next one
+   * includes all edits.
+   */
   #schedule(document: vscode.TextDocument, tracked: TrackedDocument): void {
     if (tracked.isReading) {
       if (!tracked.isChanged) this.#reader.call('cancel', { file: document.uri.toString() }).catch(() => undefined);
@@ -244,7 +273,9 @@ export class Manifests implements vscode.Disposable {
     tracked.isReading = true;
     tracked.isChanged = false;
     try {
-      const answer = JSON.parse(await this.#reader.call('read', { file: key, text: takeText(document, tracked) })) as ReadingAnswer;
+      const answer = JSON.parse(
+        await this.#reader.call('read', { file: key, text: takeText(document, tracked) }),
+      ) as ReadingAnswer;
       this.#take(tracked, answer, version);
       // If the document has changed meanwhile, the next reading is already scheduled.
       if (document.isClosed || document.version !== version || tracked.reading === undefined) return;

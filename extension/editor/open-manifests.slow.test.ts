@@ -8,7 +8,8 @@ import type { Reading, TextChange } from '../../lab-cluster/manifests/validation
 import { OpenManifests } from './open-manifests.ts';
 import { changedReading } from '../../lab-cluster/manifests/validation/reading-change.ts';
 
-const document = (index: number): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c-${index}\ndata:\n  a: "${index}"\n`;
+const document = (index: number): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c-${index}\ndata:\n  a: "${index}"\n`;
 const file = Array.from({ length: 8 }, (_, index) => document(index)).join('---\n');
 
 function readWhole(text: string): Reading {
@@ -32,13 +33,25 @@ function follow(start: string, edits: readonly TextChange[]): { text: string; re
 }
 
 function readingOf(answer: ReadingAnswer): Reading {
-  if (answer === 'lost' || !('reading' in answer)) throw new Error('the answer to a whole text must be a whole reading');
+  if (answer === 'lost' || !('reading' in answer))
+    throw new Error('the answer to a whole text must be a whole reading');
   return answer.reading;
 }
 
 describe('a file that is edited', () => {
   test('has the same reading after random edits as after reading the whole text', async () => {
-    const words = fc.constantFrom('', 'y', 'data', '---\n', 'kind: Pod\n', '  a: [\n', '\n', 'metadata:\n', ': :', '{{ x }}');
+    const words = fc.constantFrom(
+      '',
+      'y',
+      'data',
+      '---\n',
+      'kind: Pod\n',
+      '  a: [\n',
+      '\n',
+      'metadata:\n',
+      ': :',
+      '{{ x }}',
+    );
     const edit = fc.record({ at: fc.nat(file.length), length: fc.nat(60), text: words });
     let changed = 0;
     await fc.assert(

@@ -1,5 +1,5 @@
-// Keeps the text and the reading of each open file in the worker, and applies the user's edits to the text. So a keystroke sends neither
-// the whole file nor the whole reading between the threads.
+// Keeps the text and the reading of each open file in the worker, and applies the user's edits to the text. So a
+// keystroke sends neither the whole file nor the whole reading between the threads.
 import { jsonFixes } from './json-fixes.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
 import type { FileRole } from '../../lab-cluster/manifests/validation/file-role.ts';
@@ -61,7 +61,10 @@ export class OpenManifests {
     return yield* fixAll(text, function* (now) {
       const fills = yield* fill(now);
       const { documents, problems } = writtenReading(yield* reader.read(file, filledText(now, fills), role), fills);
-      return { documents, problems: isJson ? problems.map((problem) => ({ ...problem, fixes: jsonFixes(now, problem.fixes) })) : problems };
+      return {
+        documents,
+        problems: isJson ? problems.map((problem) => ({ ...problem, fixes: jsonFixes(now, problem.fixes) })) : problems,
+      };
     });
   }
 
@@ -97,5 +100,8 @@ function mayAddPlaceholder(text: string, [edit, another]: readonly TextChange[])
 }
 
 function edited(text: string, edits: readonly TextChange[]): string {
-  return edits.reduce((before, { start, end, text: inserted }) => before.slice(0, start) + inserted + before.slice(end), text);
+  return edits.reduce(
+    (before, { start, end, text: inserted }) => before.slice(0, start) + inserted + before.slice(end),
+    text,
+  );
 }

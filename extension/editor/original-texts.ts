@@ -17,9 +17,17 @@ export function explainedDiagnostic(
 
 export const originalTextHover: vscode.HoverProvider = {
   provideHover({ uri }, position) {
-    const here = vscode.languages.getDiagnostics(uri).filter((each) => originals.has(each) && each.range.contains(position));
+    const here = vscode.languages
+      .getDiagnostics(uri)
+      .filter((each) => originals.has(each) && each.range.contains(position));
     const lines = new Set(here.flatMap((each) => originals.get(each)?.split('\n') ?? []));
-    return here[0] && new vscode.Hover(new vscode.MarkdownString(`Kubernetes says: ${[...lines].map(asCode).join('\n\n')}`), here[0].range);
+    return (
+      here[0] &&
+      new vscode.Hover(
+        new vscode.MarkdownString(`Kubernetes says: ${[...lines].map(asCode).join('\n\n')}`),
+        here[0].range,
+      )
+    );
   },
 };
 

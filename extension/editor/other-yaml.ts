@@ -1,10 +1,13 @@
-// Finds the YAML files of the workspace that belong to other tools. It starts no worker, because it also runs where there is no manifest.
+// Finds the YAML files of the workspace that belong to other tools. It starts no worker, because it also runs where
+// there is no manifest.
 import { isForOtherTool } from '../../lab-cluster/manifests/validation/is-manifest.ts';
 import { vscode } from '../vscode.ts';
 import { findYaml, mayHaveObjects, presentText, yamlPattern } from './workspace-files.ts';
 
 /** `report` gets all such files whenever they may have changed, and whether any other file describes objects. */
-export function watchOtherYaml(report: (uris: readonly vscode.Uri[], hasManifests: boolean) => void): vscode.Disposable {
+export function watchOtherYaml(
+  report: (uris: readonly vscode.Uri[], hasManifests: boolean) => void,
+): vscode.Disposable {
   const found = new Map<string, vscode.Uri>();
   const unread = new Map<string, vscode.Uri>();
   const manifests = new Set<string>();
@@ -47,5 +50,7 @@ function describesObjects(path: string, text: string): boolean {
 function isOtherYaml(path: string, text: string): boolean {
   if (/\/templates\/|(?:values[^/]*|\/kustomization\.ya?ml)$/.test(path)) return false;
   const versions = [...text.matchAll(/^apiVersion: *["']?([\w./-]*)/gm)];
-  return versions.length === 0 ? !mayHaveObjects(path, text) : versions.every(([, apiVersion]) => isForOtherTool({ apiVersion }));
+  return versions.length === 0
+    ? !mayHaveObjects(path, text)
+    : versions.every(([, apiVersion]) => isForOtherTool({ apiVersion }));
 }

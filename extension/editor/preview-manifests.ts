@@ -18,7 +18,9 @@ interface Previewed {
 }
 
 /** Returns a sentence if the kustomization cannot be built. */
-export function manifestsToApply(previewed: Previewed): Pick<PreviewManifests, 'manifests' | 'files' | 'built'> | string {
+export function manifestsToApply(
+  previewed: Previewed,
+): Pick<PreviewManifests, 'manifests' | 'files' | 'built'> | string {
   const { files, drawn, kustomization, nameOf } = previewed;
   const origins = drawn.objects.flatMap(({ origin }) => origin ?? []);
   const applied = [...grouped(origins, ({ file }) => [file])].map(
@@ -30,7 +32,8 @@ export function manifestsToApply(previewed: Previewed): Pick<PreviewManifests, '
       outlines: own.filter(({ written }) => written.root.length === 0).map(outlineOf),
     }),
   );
-  if (kustomization === undefined) return { manifests: namespacesFirst(origins.map(({ written }) => written.manifest)), files: applied };
+  if (kustomization === undefined)
+    return { manifests: namespacesFirst(origins.map(({ written }) => written.manifest)), files: applied };
   try {
     const built = build(previewed, kustomization);
     return { manifests: readObjects(built, 'kustomization').objects, files: applied, built };
@@ -54,7 +57,10 @@ function namespacesFirst(manifests: readonly unknown[]): readonly unknown[] {
 function build({ files, drawn }: Previewed, kustomization: string): string {
   const top = commonFolderOf([`${kustomization}/`, ...drawn.files]);
   const pathOf = (uri: string): string => decodeURIComponent(uri.slice(top.length + 1));
-  const needed = [...drawn.files, ...[...files.keys()].filter((file) => KUSTOMIZATION.test(file) && file.startsWith(`${top}/`))];
+  const needed = [
+    ...drawn.files,
+    ...[...files.keys()].filter((file) => KUSTOMIZATION.test(file) && file.startsWith(`${top}/`)),
+  ];
   return loadKustomize().kustomizeFiles(
     Object.fromEntries(needed.map((file) => [pathOf(file), files.get(file)?.text ?? ''])),
     pathOf(kustomization),

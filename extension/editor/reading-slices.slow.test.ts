@@ -1,4 +1,5 @@
-// Tests that typing does not wait for an outdated reading, and that no document takes much longer than others of its length.
+// Tests that typing does not wait for an outdated reading, and that no document takes much longer than others of its
+// length.
 import { expect, test } from 'vitest';
 import { checkManifest } from '../../lab-cluster/index.ts';
 import { costOf, growthOf, MAX_GROWTH } from '../../lab-cluster/testing/growth.ts';
@@ -6,7 +7,8 @@ import { finished, ManifestReader } from '../../lab-cluster/manifests/validation
 import { OpenManifests } from './open-manifests.ts';
 import { ReadingSlices } from './reading-slices.ts';
 
-const document = (index: number): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c-${index}\ndata:\n  a: "${index}"\n`;
+const document = (index: number): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c-${index}\ndata:\n  a: "${index}"\n`;
 const DOCUMENTS = 3_000;
 const file = Array.from({ length: DOCUMENTS }, (_, index) => document(index)).join('---\n');
 
@@ -43,7 +45,10 @@ test('reads a small file during the reading of a large one', async () => {
 const SIZE = 1_000_000;
 const many = (part: string, size = SIZE): string => part.repeat(Math.ceil(size / part.length));
 
-/** Returns the time to read a text of a size. For a text of the full `SIZE`, it also checks the reading against `answer`. */
+/**
+ * Returns the time to read a text of a size. For a text of the full `SIZE`, it also checks the reading against
+ * `answer`.
+ */
 const costAt =
   (textOf: (size: number) => string, answer: object) =>
   async (size: number): Promise<number> => {
@@ -68,7 +73,9 @@ test.each<[string, (size: number) => string]>([
 
 test('reads a megabyte of text in one field completely', async () => {
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: |\n${many('    { "a": [1, 2, 3] },\n')}`;
-  expect(await slices().readings.read('f', { whole: text })).toMatchObject({ reading: { problems: [], documents: [{ name: 'a' }] } });
+  expect(await slices().readings.read('f', { whole: text })).toMatchObject({
+    reading: { problems: [], documents: [{ name: 'a' }] },
+  });
 });
 
 test('the time for a megabyte of documents that are not manifests grows only with their length', async () => {

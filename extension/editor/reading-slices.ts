@@ -1,4 +1,5 @@
-// Reads manifests in short slices. Between two slices the worker receives new edits, which cancel a reading of the old text.
+// Reads manifests in short slices. Between two slices the worker receives new edits, which cancel a reading of the old
+// text.
 import { nextTurn } from './next-turn.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
 import type { OpenManifests } from './open-manifests.ts';

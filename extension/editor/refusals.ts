@@ -1,4 +1,5 @@
-// Underlines the fields that the API server rejected, until the manifest is edited, closed or sent again, or the cluster is replaced.
+// Underlines the fields that the API server rejected, until the manifest is edited, closed or sent again, or the
+// cluster is replaced.
 import { vscode } from '../vscode.ts';
 import type { Status } from '../../lab-cluster/index.ts';
 import type { Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
@@ -39,7 +40,10 @@ export class Refusals implements vscode.Disposable {
     ];
   }
 
-  /** Shows the errors of the newest request instead of earlier ones. Returns true if all errors are underlined in the document. */
+  /**
+   * Shows the errors of the newest request instead of earlier ones. Returns true if all errors are underlined in the
+   * document.
+   */
   async show(document: vscode.TextDocument | undefined, outcomes: readonly Outcome[]): Promise<boolean> {
     if (document === undefined) return false;
     this.#collection.delete(document.uri);
@@ -77,7 +81,9 @@ export class Refusals implements vscode.Disposable {
     const outlines = this.#manifests.of(document)?.documents ?? [];
     return outlines.find(
       ({ apiVersion, kind, name, namespace }) =>
-        name === ref.name && (namespace === '' || namespace === ref.namespace) && pluralOfKind(apiVersion, kind) === ref.plural,
+        name === ref.name &&
+        (namespace === '' || namespace === ref.namespace) &&
+        pluralOfKind(apiVersion, kind) === ref.plural,
     );
   }
 
@@ -94,7 +100,9 @@ export class Refusals implements vscode.Disposable {
     const text = document.getText().slice(outline.start, outline.end);
     const problems = await this.#reader.call('refused', { text, status });
     // Leave out errors that the editor already underlines itself.
-    const own = this.#manifests.of(document)?.problems.filter(({ start }) => start >= outline.start && start <= outline.end) ?? [];
+    const own =
+      this.#manifests.of(document)?.problems.filter(({ start }) => start >= outline.start && start <= outline.end) ??
+      [];
     const known = new Set(own.flatMap(({ original, message }) => (original ?? message).split('\n')));
     return problems
       .filter(({ original, message }) => !(original ?? message).split('\n').some((line) => known.has(line)))
@@ -111,7 +119,8 @@ export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
   if (causes.some(({ reason }) => reason === 'FieldManagerConflict')) return FORCE_CONFLICTS;
   // With any other error, the new object would be rejected too.
   if (ref !== undefined && WORKLOADS.has(ref.plural) && causes.length > 0 && causes.every(isImmutable)) {
-    const claims = ref.plural === 'statefulsets' ? ' Its claims stay as they are, unless its retention policy deletes them.' : '';
+    const claims =
+      ref.plural === 'statefulsets' ? ' Its claims stay as they are, unless its retention policy deletes them.' : '';
     return {
       label: `Delete ${ref.name} and create it again`,
       steps: [{ do: 'delete', target: ref }],
@@ -119,7 +128,9 @@ export function refusalRemedy({ status, ref }: Outcome): Remedy | undefined {
     };
   }
   // Server-side apply, which Helm 4 uses, keeps the defaults of RollingUpdate. No edit of the file removes them.
-  const hasDefaults = causes.some(({ field, reason }) => field === 'spec.strategy.rollingUpdate' && reason === 'FieldValueForbidden');
+  const hasDefaults = causes.some(
+    ({ field, reason }) => field === 'spec.strategy.rollingUpdate' && reason === 'FieldValueForbidden',
+  );
   if (ref?.plural === 'deployments' && hasDefaults) {
     const patch = { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } };
     return { label: 'Switch to Recreate and apply', steps: [{ do: 'patch', target: ref, patch }] };
@@ -147,7 +158,9 @@ export function underlinedError(document: vscode.TextDocument | undefined, sent:
   const start = document?.getText().indexOf(text) ?? -1;
   if (document === undefined || start < 0) return undefined;
   const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
-  const found = [...ownErrors(document), ...errorsFrom(SERVER, document)].find(({ range }) => part.contains(range.start));
+  const found = [...ownErrors(document), ...errorsFrom(SERVER, document)].find(({ range }) =>
+    part.contains(range.start),
+  );
   return found && { sentence: found.message, uri: document.uri, line: found.range.start.line + 1 };
 }
 
@@ -162,7 +175,8 @@ function revealFirst(document: vscode.TextDocument, found: readonly vscode.Diagn
   const [first] = [...found].sort((a, b) => a.range.start.compareTo(b.range.start));
   if (first === undefined) return;
   for (const editor of vscode.window.visibleTextEditors) {
-    if (editor.document === document) editor.revealRange(first.range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+    if (editor.document === document)
+      editor.revealRange(first.range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
   }
 }
 

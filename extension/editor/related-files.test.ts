@@ -9,7 +9,9 @@ function partsOf(anchor: string, files: Readonly<Record<string, string>>): reado
   const workspace = new WorkspaceWarnings(() => 'manifest');
   workspace.configure({ namespace: 'default', ignored: [], images: [], objects: '[]' });
   workspace.index(Object.entries(files).map(([name, text]) => ({ file: `file:///app/${name}`, text })));
-  return applicationParts(`file:///app/${anchor}`, workspace.state ?? expect.fail()).map((uri) => uri.replace('file:///app/', ''));
+  return applicationParts(`file:///app/${anchor}`, workspace.state ?? expect.fail()).map((uri) =>
+    uri.replace('file:///app/', ''),
+  );
 }
 
 const usesPaint = '          envFrom: [{ configMapRef: { name: paint } }]\n';
@@ -28,7 +30,11 @@ test('takes what a workload uses and what acts on it, but neither its callers no
     api: deploymentText('api', 1),
     'api-service': serviceText('api', 'ClusterIP', undefined, 'api'),
     budget: object('policy/v1', 'PodDisruptionBudget', '{ minAvailable: 1, selector: { matchLabels: { app: web } } }'),
-    ingress: object('networking.k8s.io/v1', 'Ingress', '{ defaultBackend: { service: { name: web, port: { number: 80 } } } }'),
+    ingress: object(
+      'networking.k8s.io/v1',
+      'Ingress',
+      '{ defaultBackend: { service: { name: web, port: { number: 80 } } } }',
+    ),
     paint: configMapText('paint'),
     policy: object('networking.k8s.io/v1', 'NetworkPolicy', '{ podSelector: { matchLabels: { app: web } } }'),
     quota: object('v1', 'ResourceQuota', '{ hard: { pods: 9 } }'),
@@ -40,7 +46,11 @@ test('takes what a workload uses and what acts on it, but neither its callers no
     service: serviceText('web', 'ClusterIP'),
     web,
   };
-  const others = { old: web, caller: deploymentText('caller', 1, 'nginx', usesPaint + calls('web')), unused: configMapText('unused') };
+  const others = {
+    old: web,
+    caller: deploymentText('caller', 1, 'nginx', usesPaint + calls('web')),
+    unused: configMapText('unused'),
+  };
   expect(partsOf('web', { ...related, ...others })).toEqual(Object.keys(related));
 });
 

@@ -1,4 +1,5 @@
-// Finds the files that belong to a manifest file: those with objects that it refers to, or that expose or govern its own. Pure.
+// Finds the files that belong to a manifest file: those with objects that it refers to, or that expose or govern its
+// own. Pure.
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import { createApplication } from '../../lab-cluster/manifests/application/application.ts';
 import type { Link, ObjectName } from '../../lab-cluster/manifests/application/model-types.ts';
@@ -9,11 +10,17 @@ import { Kustomizations } from '../../lab-cluster/manifests/validation/warnings/
 import type { WorkspaceState } from './workspace-warnings.ts';
 
 /** `candidates` ends with `anchor`, so that its version of an object counts. The result keeps that order. */
-export function relatedFiles(anchor: string, candidates: readonly string[], { files, settings }: WorkspaceState): readonly string[] {
+export function relatedFiles(
+  anchor: string,
+  candidates: readonly string[],
+  { files, settings }: WorkspaceState,
+): readonly string[] {
   const chosen = { files, kustomizations: new Kustomizations(files), folders: [], namespace: settings.namespace };
   const otherVersions = candidates.filter((file) => {
     const { replaced } = drawnObjects({ ...chosen, loose: [file, anchor] });
-    return replaced.some(({ earlier, later }) => earlier.source !== later.source && kindsWithPods.includes(later.object.kind));
+    return replaced.some(
+      ({ earlier, later }) => earlier.source !== later.source && kindsWithPods.includes(later.object.kind),
+    );
   });
   const loose = candidates.filter((file) => !otherVersions.includes(file));
   const { objects, unreadable } = drawnObjects({ ...chosen, loose });
@@ -26,16 +33,22 @@ export function relatedFiles(anchor: string, candidates: readonly string[], { fi
   for (let size = 0; size < taken.size;) {
     size = taken.size;
     const own = all.filter(isTaken);
-    const found = [...links.flatMap((link) => addedBy(link, isTaken)), ...all.filter((object) => appliesUnnamed(object, own))];
+    const found = [
+      ...links.flatMap((link) => addedBy(link, isTaken)),
+      ...all.filter((object) => appliesUnnamed(object, own)),
+    ];
     for (const object of found) taken.add(fileOf.get(object));
   }
-  // An invalid manifest has no links, so its name decides. Without it, a rehearsal would pass an application that cannot be applied.
+  // An invalid manifest has no links, so its name decides. Without it, a rehearsal would pass an application that
+  // cannot be applied.
   const isMissed = ({ kind, name }: ObjectName): boolean => {
     const namesakes = all.filter((object) => isTaken(object) && object.metadata.name === name);
     if (namesakes.length > 0) return !kindsWithPods.includes(kind) && namesakes.every((object) => object.kind !== kind);
     return links.some(({ from, wants }) => isTaken(from) && wants.kind === kind && wants.name === name);
   };
-  return loose.filter((file) => taken.has(file) || drawnObjects({ ...chosen, loose: [file] }).unreadable.some(isMissed));
+  return loose.filter(
+    (file) => taken.has(file) || drawnObjects({ ...chosen, loose: [file] }).unreadable.some(isMissed),
+  );
 }
 
 /** Callers, and workloads that only share a ConfigMap or a label, are other applications. */

@@ -8,5 +8,8 @@ export const remedyDocuments = [{ pattern: '**' }];
 export function remedyAction(remedy: Remedy, diagnostics: readonly vscode.Diagnostic[]): vscode.CodeAction {
   const title = `${remedy.label} in the simulated cluster`;
   const command = { title, command: 'kubelab.repair', arguments: [remedy] };
-  return Object.assign(new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix), { command, diagnostics: [...diagnostics] });
+  return Object.assign(new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix), {
+    command,
+    diagnostics: [...diagnostics],
+  });
 }

@@ -1,5 +1,6 @@
-// Remembers through a reload which versions of an object an unsaved text may be based on. VS Code restores the text, but not what it
-// began with. An object may be a Secret, so its versions are stored only while VS Code keeps a backup of the text too.
+// Remembers through a reload which versions of an object an unsaved text may be based on. VS Code restores the text,
+// but not what it began with. An object may be a Secret, so its versions are stored only while VS Code keeps a backup
+// of the text too.
 import type { Memento } from 'vscode';
 import type { KubeObject } from '../../lab-cluster/index.ts';
 

@@ -1,5 +1,5 @@
-// Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read at the first
-// question that needs them, and again after they change.
+// Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read
+// at the first question that needs them, and again after they change.
 import { host } from '#host';
 import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/text/file-text.ts';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
@@ -50,7 +50,10 @@ export class WorkspaceFiles implements vscode.Disposable {
 
   /** For a rename, because a Secret that Git ignores still belongs to its application. Call `send` first. */
   async ignoredManifests(): Promise<readonly { readonly file: string; readonly text: string }[]> {
-    const read = [...this.#ignored].map(async ([file, entry]) => ({ file, text: await (entry.text ??= manifestText(entry.uri)) }));
+    const read = [...this.#ignored].map(async ([file, entry]) => ({
+      file,
+      text: await (entry.text ??= manifestText(entry.uri)),
+    }));
     return (await Promise.all(read)).flatMap(({ file, text }) => (text === null ? [] : [{ file, text }]));
   }
 
@@ -167,7 +170,9 @@ export async function presentText(uri: vscode.Uri): Promise<string | null> {
   try {
     const { size } = await vscode.workspace.fs.stat(uri);
     if (size > maxCheckedCharacters || vscode.workspace.getWorkspaceFolder(uri) === undefined) return null;
-    const open = vscode.workspace.textDocuments.find((document) => document.isDirty && document.uri.toString() === uri.toString());
+    const open = vscode.workspace.textDocuments.find(
+      (document) => document.isDirty && document.uri.toString() === uri.toString(),
+    );
     return open?.getText() ?? withReplacementCharacters(decodeText(await vscode.workspace.fs.readFile(uri)));
   } catch {
     return null;

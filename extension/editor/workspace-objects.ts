@@ -31,7 +31,10 @@ export class WorkspaceObjects {
     return [...this.#files].flatMap(([other, objects]) => (other === file ? [] : objects.ofKinds(kinds)));
   }
 
-  /** Most questions need only their file. For the others, the answer lists what the extension must fetch before it asks again. */
+  /**
+   * Most questions need only their file. For the others, the answer lists what the extension must fetch before it asks
+   * again.
+   */
   answer<T>({ file, text, namespace, outside }: Position, compute: (around: Surroundings) => T): Answer<T> {
     const needs = { kinds: [] as string[], images: false, types: [] as (TypeName | null)[] };
     const catalogFor = this.#reader.catalogFor(file, text);
@@ -52,6 +55,8 @@ export class WorkspaceObjects {
         return outside?.images ?? [];
       },
     });
-    return outside === undefined && (needs.images || needs.kinds.length + needs.types.length > 0) ? { needs } : { result };
+    return outside === undefined && (needs.images || needs.kinds.length + needs.types.length > 0)
+      ? { needs }
+      : { result };
   }
 }

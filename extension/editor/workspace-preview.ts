@@ -3,7 +3,11 @@ import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import { looksIn } from '../../lab-cluster/pictures/legend/looks.ts';
 import { counted, listed } from '../../lab-cluster/base/text/phrases.ts';
 import { readDocument } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
-import { type DrawnObjects, drawnObjects, MAX_DRAWN_OBJECTS } from '../../lab-cluster/manifests/validation/picture/drawn-objects.ts';
+import {
+  type DrawnObjects,
+  drawnObjects,
+  MAX_DRAWN_OBJECTS,
+} from '../../lab-cluster/manifests/validation/picture/drawn-objects.ts';
 import { lineAt } from '../../lab-cluster/manifests/validation/picture/excerpt.ts';
 import { filesDiagram } from '../../lab-cluster/manifests/validation/picture/files-diagram.ts';
 import { LastValid } from '../../lab-cluster/manifests/validation/picture/last-valid.ts';
@@ -49,11 +53,18 @@ export class WorkspacePreview {
     const looks = new Map([...looksIn(this.#diagram), ...looksIn(cluster ?? NOTHING)]);
     const isTooLarge = drawn.objects.length > MAX_DRAWN_OBJECTS;
     this.#diagram = isTooLarge ? NOTHING : filesDiagram(drawn, { ...settings, files, nameOf, stored, cluster, looks });
-    const hasManifest = ({ document: { content } }: PlacedDocument): boolean => content.objects.length + content.unreadable.length > 0;
+    const hasManifest = ({ document: { content } }: PlacedDocument): boolean =>
+      content.objects.length + content.unreadable.length > 0;
     const shown = drawn.files.filter((file) => files.get(file)?.documents().some(hasManifest));
     const notice = noticeOf(collected);
     return {
-      preview: { title, diagram: this.#diagram, files: shown.map(nameOf), objectCount: drawn.objects.length, ...(notice && { notice }) },
+      preview: {
+        title,
+        diagram: this.#diagram,
+        files: shown.map(nameOf),
+        objectCount: drawn.objects.length,
+        ...(notice && { notice }),
+      },
       uris: Object.fromEntries(drawn.files.map((file) => [nameOf(file), file])),
     };
   }
@@ -89,20 +100,40 @@ export class WorkspacePreview {
       files.set(name, file);
       for (const { start, document } of typed.documents()) {
         // A patch is no complete object.
-        const isLost = document.errorStart !== undefined || (kustomization === undefined && document.content.unreadable.length > 0);
+        const isLost =
+          document.errorStart !== undefined || (kustomization === undefined && document.content.unreadable.length > 0);
         const list = kept.includes(start) ? halfTyped : isLost ? leftOut : undefined;
         list?.push(`${nameOf(name)}, line ${lineAt(typed.text, start + (document.errorStart ?? 0))}`);
       }
     }
     const folders = kustomization === undefined ? [] : [kustomization];
-    const drawn = drawnObjects({ files, kustomizations: new Kustomizations(files), folders, loose, namespace: settings.namespace });
+    const drawn = drawnObjects({
+      files,
+      kustomizations: new Kustomizations(files),
+      folders,
+      loose,
+      namespace: settings.namespace,
+    });
     const sources = new Set(drawn.objects.map(({ source }) => source));
     const isOneFile = sources.size <= 1 && kustomization === undefined;
-    const title = isOneFile ? lastName([...sources][0] ?? anchor) : `${lastName(kustomization ?? (folder || folderOf(anchor)))}/`;
+    const title = isOneFile
+      ? lastName([...sources][0] ?? anchor)
+      : `${lastName(kustomization ?? (folder || folderOf(anchor)))}/`;
     const placeholders = [
-      ...new Set(used.flatMap((file) => present.get(file)?.fills ?? []).flatMap(({ placeholder }) => placeholder ?? [])),
+      ...new Set(
+        used.flatMap((file) => present.get(file)?.fills ?? []).flatMap(({ placeholder }) => placeholder ?? []),
+      ),
     ];
-    return { files, placeholders, drawn: { ...drawn, files: [...drawn.files].sort() }, kustomization, nameOf, title, halfTyped, leftOut };
+    return {
+      files,
+      placeholders,
+      drawn: { ...drawn, files: [...drawn.files].sort() },
+      kustomization,
+      nameOf,
+      title,
+      halfTyped,
+      leftOut,
+    };
   }
 
   /** Returns the kustomizations that it has replaced. */
@@ -123,7 +154,9 @@ export class WorkspacePreview {
 
 export function applicationParts(anchor: string, state: WorkspaceState): readonly string[] {
   const kustomization = kustomizationOf(anchor, new Kustomizations(state.files));
-  return kustomization === undefined ? relatedFiles(anchor, looseFiles(anchor, state.warnings), state) : [kustomization];
+  return kustomization === undefined
+    ? relatedFiles(anchor, looseFiles(anchor, state.warnings), state)
+    : [kustomization];
 }
 
 /** Of two versions of an object, the later one counts. */
@@ -143,11 +176,14 @@ function kustomizationOf(anchor: string, kustomizations: Kustomizations): string
 function noticeOf({ drawn, halfTyped, leftOut, placeholders, nameOf }: Collected): string | undefined {
   const { length } = drawn.objects;
   const [repeated] = drawn.replaced;
-  if (length > MAX_DRAWN_OBJECTS) return `These files have ${length} objects. A preview shows at most ${MAX_DRAWN_OBJECTS}.`;
+  if (length > MAX_DRAWN_OBJECTS)
+    return `These files have ${length} objects. A preview shows at most ${MAX_DRAWN_OBJECTS}.`;
   if (halfTyped.length > 0) return `${halfTyped[0]} has an error, so the picture shows the last valid version.`;
-  if (leftOut.length > 1) return `The picture leaves out ${counted(leftOut.length, 'invalid manifest')}. The first is in ${leftOut[0]}.`;
+  if (leftOut.length > 1)
+    return `The picture leaves out ${counted(leftOut.length, 'invalid manifest')}. The first is in ${leftOut[0]}.`;
   if (leftOut.length > 0) return `The picture leaves out the invalid manifest in ${leftOut[0]}.`;
-  if (drawn.incomplete.length > 0) return 'The picture leaves out the parts of this kustomization that kubelab cannot build.';
+  if (drawn.incomplete.length > 0)
+    return 'The picture leaves out the parts of this kustomization that kubelab cannot build.';
   if (length === 0) return 'These files have no manifest.';
   if (placeholders.length > 0) return `Filled with made-up values: ${listed(placeholders)}.`;
   if (repeated === undefined) return undefined;

@@ -1,4 +1,5 @@
-// Keeps in the worker what the warnings about applications need: the files of the workspace, the open files, and the cluster's objects.
+// Keeps in the worker what the warnings about applications need: the files of the workspace, the open files, and the
+// cluster's objects.
 import { nextTurn } from './next-turn.ts';
 import { checkManifest, ImageCatalogue, type KubeObject } from '../../lab-cluster/index.ts';
 import { stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -65,10 +66,12 @@ export class WorkspaceWarnings {
   /** Returns whether the variables of an open file have changed. */
   setProjects(projects: readonly ProjectFacts[]): boolean {
     const before = this.#projects;
-    const keyIn = (facts: readonly ProjectFacts[], file: string): string => settingsKey(settingsOf(this.#pathOf(file) ?? '', facts));
+    const keyIn = (facts: readonly ProjectFacts[], file: string): string =>
+      settingsKey(settingsOf(this.#pathOf(file) ?? '', facts));
     const differs = (file: string): boolean => keyIn(before, file) !== keyIn(projects, file);
     this.#projects = projects;
-    for (const [file, { written }] of this.#indexed) if (differs(file)) this.#indexed.set(file, this.#closedFile(file, written));
+    for (const [file, { written }] of this.#indexed)
+      if (differs(file)) this.#indexed.set(file, this.#closedFile(file, written));
     return [...this.#open.keys()].some(differs);
   }
 
@@ -98,7 +101,12 @@ export class WorkspaceWarnings {
     documents: readonly PlacedDocument[],
   ): void {
     // A new file has no folder, so it is an application of its own.
-    this.#open.set(file, { text, fills, documents: () => documents, ...(file.startsWith('untitled:') && { group: file }) });
+    this.#open.set(file, {
+      text,
+      fills,
+      documents: () => documents,
+      ...(file.startsWith('untitled:') && { group: file }),
+    });
     this.#warnings = undefined;
   }
 
@@ -121,7 +129,10 @@ export class WorkspaceWarnings {
     return ignored.flatMap((name) => unknownNameHint(name) ?? []);
   }
 
-  /** Null if the worker has started again, and lacks the settings. It works in slices, so that the next keystroke does not wait. */
+  /**
+   * Null if the worker has started again, and lacks the settings. It works in slices, so that the next keystroke does
+   * not wait.
+   */
   async of(file: string): Promise<readonly Problem[] | null> {
     for (let warnings = this.#current(); warnings !== undefined; warnings = this.#current()) {
       const steps = this.#steps(warnings, file);
@@ -144,7 +155,10 @@ export class WorkspaceWarnings {
   /** Undefined if the worker lacks the settings. */
   get state(): WorkspaceState | undefined {
     const [warnings, settings] = [this.#current(), this.#settings];
-    return warnings && settings && { files: new Map<string, FilledFile>([...this.#indexed, ...this.#open]), warnings, settings };
+    return (
+      warnings &&
+      settings && { files: new Map<string, FilledFile>([...this.#indexed, ...this.#open]), warnings, settings }
+    );
   }
 
   *#steps(warnings: FileWarnings, file: string): Generator<void, readonly Problem[]> {

@@ -1,4 +1,5 @@
-// The view of etcd's keys, and the read-only documents of their values. Both follow the cluster. They exist from their first use on.
+// The view of etcd's keys, and the read-only documents of their values. Both follow the cluster. They exist from their
+// first use on.
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
@@ -69,7 +70,10 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
     const { rows } = await this.#app.lab.call('etcdKeys', { prefix, limit: 20 * ROWS_AT_ONCE });
     const items = rows.map((row) => ({ label: row.name, description: descriptionOf(row), row }));
     const { row } =
-      (await vscode.window.showQuickPick(items, { title: `Keys in etcd: ${prefix}`, placeHolder: 'Which key or folder?' })) ?? {};
+      (await vscode.window.showQuickPick(items, {
+        title: `Keys in etcd: ${prefix}`,
+        placeHolder: 'Which key or folder?',
+      })) ?? {};
     return row?.count === undefined ? row?.path : this.pick(row.path);
   }
 
@@ -83,10 +87,16 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
   getTreeItem(element: Element): vscode.TreeItem {
     const { path } = element;
     const command = (id: string): vscode.Command => ({ command: id, title: 'Open', arguments: [path] });
-    if ('more' in element) return { id: `more ${path}`, label: `${element.more} more…`, command: command('kubelab.browseEtcd') };
+    if ('more' in element)
+      return { id: `more ${path}`, label: `${element.more} more…`, command: command('kubelab.browseEtcd') };
     const item = { label: element.name, description: descriptionOf(element) };
     if (element.count === undefined)
-      return { ...item, id: `key ${path}`, iconPath: new vscode.ThemeIcon('key'), command: command('kubelab.openEtcdKey') };
+      return {
+        ...item,
+        id: `key ${path}`,
+        iconPath: new vscode.ThemeIcon('key'),
+        command: command('kubelab.openEtcdKey'),
+      };
     const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     return { ...item, id: `folder ${path}`, collapsibleState: path === '/registry/' ? Expanded : Collapsed };
   }

@@ -17,7 +17,8 @@ function eventRow(event: KubeEvent, exists: (ref: ObjectRef) => boolean): EventR
   const { metadata, series, reason = '', message = '' } = event;
   const { apiVersion = 'v1', kind = '', namespace = '', name = '' } = event.involvedObject ?? {};
   const ref = refOfManifest({ apiVersion, kind, namespace, name }, 'default');
-  const lastSeen = series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? metadata.creationTimestamp ?? '';
+  const lastSeen =
+    series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? metadata.creationTimestamp ?? '';
   return {
     id: metadata.uid,
     atMs: Math.floor(Date.parse(lastSeen) / 1000) * 1000,

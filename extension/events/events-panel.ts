@@ -45,7 +45,9 @@ class EventsPanel {
       this.#panel.onMessage((message) => this.#receive(message)),
       this.#panel.onVisibility(() => this.#refresh()),
       this.#panel.onClose(() => this.#release()),
-      store.onChange((changes) => changes.some(({ plural, type }) => plural === 'events' || type !== 'changed') && this.#renewRows()),
+      store.onChange(
+        (changes) => changes.some(({ plural, type }) => plural === 'events' || type !== 'changed') && this.#renewRows(),
+      ),
       store.onListed(() => this.#renewRows()),
       lab.onState((state) => (state === null ? this.#renewRows() : this.#refresh())),
       // The tab would cover what the next task speaks of, and a mock exam allows no such help.

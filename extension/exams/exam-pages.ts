@@ -50,7 +50,10 @@ export function introOf(
     passPercent: PASS_PERCENT,
     domains: curricula[exam].map(({ title, weight }) => ({ title, weight })),
     ...facts,
-    last: last?.exam !== undefined && isFinished(last) ? { exam: last.exam, percent: scoreOf(last.exam, last.tasks).percent } : undefined,
+    last:
+      last?.exam !== undefined && isFinished(last)
+        ? { exam: last.exam, percent: scoreOf(last.exam, last.tasks).percent }
+        : undefined,
   };
 }
 
@@ -77,8 +80,22 @@ export function pageOf(
     };
   if (end === undefined) {
     const marks = tasks.map(({ isFlagged, isSeen, weight }) => ({ isFlagged, isSeen, weight }));
-    const shown = waitsForTerminal ? { text: '', waitsForTerminal } : { text: task.text, kubernetes: chosenRelease(task).minor };
-    return { kind: 'task', exam, seed, leftMs, minutes: EXAM_MINUTES, tasks: marks, current, ...shown, isBusy, notice, missingTerminal };
+    const shown = waitsForTerminal
+      ? { text: '', waitsForTerminal }
+      : { text: task.text, kubernetes: chosenRelease(task).minor };
+    return {
+      kind: 'task',
+      exam,
+      seed,
+      leftMs,
+      minutes: EXAM_MINUTES,
+      tasks: marks,
+      current,
+      ...shown,
+      isBusy,
+      notice,
+      missingTerminal,
+    };
   }
   if (!isFinished(sitting)) return { kind: 'grading', graded: tasks.filter(isGraded).length, total: tasks.length };
   return {
@@ -105,7 +122,11 @@ export function endQuestion(sitting: Sitting, dateMs: number): Question {
     unseen && `Not opened: ${unseen}.`,
     'You cannot return to the tasks afterwards.',
   ];
-  return { message: 'End the exam and see your score?', detail: sentences.filter(Boolean).join(' '), action: 'End Exam' };
+  return {
+    message: 'End the exam and see your score?',
+    detail: sentences.filter(Boolean).join(' '),
+    action: 'End Exam',
+  };
 }
 
 function gradedOf({ file: _, results, problem, ...task }: SatTask, lessons: readonly CourseEntry[]): GradedTask {

@@ -1,4 +1,5 @@
-// Tests a mock exam and a practised task as a learner takes them: the page, the Lessons view, the layout, a reload and the progress.
+// Tests a mock exam and a practised task as a learner takes them: the page, the Lessons view, the layout, a reload and
+// the progress.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createSitting } from '../../lab-cluster/features/exam/exam-run.ts';
@@ -17,7 +18,9 @@ function lineOf(page: ExamPage | undefined): unknown {
   if (page?.kind === 'task') return { ...page, leftMs: `${Math.ceil(page.leftMs / 60_000)} min` };
   if (page?.kind === 'intro') return [page.kind, page.exam, page.seed, page.bestPercent, page.last];
   if (page?.kind === 'practice') return [page.kind, page.task.points, page.task.results];
-  return page?.kind === 'review' ? [page.kind, page.score, page.tasks.map(({ title, points, lesson }) => [title, points, lesson])] : page;
+  return page?.kind === 'review'
+    ? [page.kind, page.score, page.tasks.map(({ title, points, lesson }) => [title, points, lesson])]
+    : page;
 }
 
 async function presses(user: User, message: FromExamPage): Promise<void> {
@@ -74,13 +77,19 @@ scenario(
     await user.runs('startExam', 'CKA', 42);
     const folder = user.installation.path('global-storage/exam');
     const release = holdDirectory(folder, 'another window');
-    const sitting = createSitting({ exam: 'CKAD', seed: 5, tasks: [{ name: 'paint', file: smallTasks.paint }] }, Date.now());
+    const sitting = createSitting(
+      { exam: 'CKAD', seed: 5, tasks: [{ name: 'paint', file: smallTasks.paint }] },
+      Date.now(),
+    );
     const save = (saved: object): void => writeFileSync(path.join(folder, 'sitting.json'), JSON.stringify(saved));
     save(sitting);
     await user.begins('startExam', 'CKA');
     await user.waits(8);
     await presses(user, { type: 'ready' });
-    const tasks = sitting.tasks.map((task) => ({ ...task, results: task.goals.map(() => ({ isMet: true, found: '' })) }));
+    const tasks = sitting.tasks.map((task) => ({
+      ...task,
+      results: task.goals.map(() => ({ isMet: true, found: '' })),
+    }));
     save({ ...sitting, tasks, end: { atMs: Date.now(), reason: 'ended' } });
     release();
     await presses(user, { type: 'continue' });

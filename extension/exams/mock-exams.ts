@@ -1,10 +1,18 @@
-// Mock exams and single exam tasks in VS Code: starts them in the lab, saves what the lab sends, and shows their page and terminal.
+// Mock exams and single exam tasks in VS Code: starts them in the lab, saves what the lab sends, and shows their page
+// and terminal.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { globalStorage, shippedPath, workspaceStorage } from '../host/places.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { nextStep } from '../../lab-cluster/features/paths/path-state.ts';
-import { drawExam, type ExamName, isFinished, MAX_SEED, MIN_NEW_SEED, type TaskEntry } from '../../lab-cluster/index.ts';
+import {
+  drawExam,
+  type ExamName,
+  isFinished,
+  MAX_SEED,
+  MIN_NEW_SEED,
+  type TaskEntry,
+} from '../../lab-cluster/index.ts';
 import type { ExamPage, FromExamPage } from '../../webview/exam/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Catalog } from '../lessons/catalog.ts';
@@ -76,11 +84,18 @@ export class MockExams implements vscode.Disposable {
     // An unreadable exam is reported when the user opens it.
     this.#showSavedReview().catch(() => undefined);
     const titleOf = ({ kind }: ExamPage): string => (kind === 'practice' ? 'Exam Task' : 'Mock Exam');
-    this.panel = new PagePanel(extension.extensionUri, { type: examPageType, name: 'Mock Exam', script: 'exam.js', titleOf });
+    this.panel = new PagePanel(extension.extensionUri, {
+      type: examPageType,
+      name: 'Mock Exam',
+      script: 'exam.js',
+      titleOf,
+    });
     this.#subscriptions = vscode.Disposable.from(
       lab.onExam((change) => this.#take(change)),
       lab.onState((state) => state === null && this.#loseCluster()),
-      this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.#tell(textOf(error)))),
+      this.panel.onMessage(
+        (message) => void this.#receive(message).catch((error: unknown) => this.#tell(textOf(error))),
+      ),
       this.panel.onClose(() => this.#running === 'practice' && void this.leavePractice()),
       terminals.onChange(() => {
         this.#hadTerminal ||= terminals.isReady(this.#terminal);
@@ -98,7 +113,8 @@ export class MockExams implements vscode.Disposable {
 
   get rows(): readonly LessonRow[] {
     const sitting = this.#running && this.#stores[this.#running].sitting;
-    const id = sitting && (sitting.exam === undefined ? examTaskId(sitting.tasks[0]?.name ?? '') : examId(sitting.exam));
+    const id =
+      sitting && (sitting.exam === undefined ? examTaskId(sitting.tasks[0]?.name ?? '') : examId(sitting.exam));
     return examRows(this.entries, this.#parts.progress.records, this.#place.at === 'starting' ? undefined : id);
   }
 
@@ -107,7 +123,8 @@ export class MockExams implements vscode.Disposable {
     if (this.#place.at === 'starting') return this.panel.reveal();
     if (this.#running === 'exam') return this.#arrange();
     await this.#stores.exam.readAgain();
-    if (this.#stores.exam.sitting !== undefined && !this.#hasReview && this.#place.at !== 'stopped') return this.continue('exam');
+    if (this.#stores.exam.sitting !== undefined && !this.#hasReview && this.#place.at !== 'stopped')
+      return this.continue('exam');
     await this.leavePractice();
     this.#go({ at: 'intro', exam, seed });
     this.panel.reveal();
@@ -142,7 +159,8 @@ export class MockExams implements vscode.Disposable {
     }
     // A second click has come while the files were read.
     if (this.#place.at === 'starting') return;
-    if (store.sitting !== undefined && !isFinished(store.sitting)) return this.#start(kind, { from: store.sitting, desks });
+    if (store.sitting !== undefined && !isFinished(store.sitting))
+      return this.#start(kind, { from: store.sitting, desks });
     void this.#notes.noteExam(this.#stores.exam);
     this.#forgetRunning();
     this.#go(this.#restingPlace());
@@ -157,7 +175,9 @@ export class MockExams implements vscode.Disposable {
     await services.lab.call('actInExam', { action: 'end' }).catch(() => undefined);
   }
 
-  /** A review shows the solution of `step`. The learner may go back to the task, or meet it again in a later attempt. */
+  /**
+   * A review shows the solution of `step`. The learner may go back to the task, or meet it again in a later attempt.
+   */
   noteReview(attempt: string, step: string | undefined): void {
     const { sitting } = this.#stores.practice;
     if (step?.startsWith('task/') === true) this.#notes.noteShownSolution(step);
@@ -202,7 +222,11 @@ export class MockExams implements vscode.Disposable {
 
   /** Whether the candidate can work now. */
   get #isOpen(): boolean {
-    return this.#running !== undefined && this.#place.at === 'sitting' && this.#stores[this.#running].sitting?.end === undefined;
+    return (
+      this.#running !== undefined &&
+      this.#place.at === 'sitting' &&
+      this.#stores[this.#running].sitting?.end === undefined
+    );
   }
 
   get #hasTerminal(): boolean {
@@ -220,7 +244,10 @@ export class MockExams implements vscode.Disposable {
       case 'start': {
         const { exam, seed } = message;
         const tasks = await this.#filesOf(drawExam(exam, this.entries, seed));
-        return (await this.#mayStart('The exam')) && this.#start('exam', { from: { exam, seed, tasks, waitsForTerminal: true } });
+        return (
+          (await this.#mayStart('The exam')) &&
+          this.#start('exam', { from: { exam, seed, tasks, waitsForTerminal: true } })
+        );
       }
       case 'show':
         await this.#show(message.task);
@@ -261,10 +288,14 @@ export class MockExams implements vscode.Disposable {
     await this.#notes.noteCheck(this.#stores.practice);
   }
 
-  #filesOf(entries: readonly { readonly name: string }[]): Promise<readonly { readonly name: string; readonly file: string }[]> {
+  #filesOf(
+    entries: readonly { readonly name: string }[],
+  ): Promise<readonly { readonly name: string; readonly file: string }[]> {
     const read = async (file: string): Promise<string> => host.files.shippedText(file) ?? host.files.readText(file);
     const folder = shippedPath(this.#parts.services.extension, 'walkthroughs/exam-tasks');
-    return Promise.all(entries.map(async ({ name }) => ({ name, file: await read(host.path.join(folder, `${name}.yaml`)) })));
+    return Promise.all(
+      entries.map(async ({ name }) => ({ name, file: await read(host.path.join(folder, `${name}.yaml`)) })),
+    );
   }
 
   async #mayStart(subject: string): Promise<boolean> {
@@ -303,7 +334,9 @@ export class MockExams implements vscode.Disposable {
     await Promise.all([services.starter.stop(), services.layout().leave('exam')]);
   }
 
-  /** The candidate reads the text while its cluster starts. Of several quick clicks, only the last one starts a cluster. */
+  /**
+   * The candidate reads the text while its cluster starts. Of several quick clicks, only the last one starts a cluster.
+   */
   async #show(task: number): Promise<void> {
     const isSwitching = this.#wanted !== undefined;
     this.#wanted = task;
@@ -336,7 +369,8 @@ export class MockExams implements vscode.Disposable {
 
   async #finishIfGraded(): Promise<void> {
     const { sitting } = this.#stores.exam;
-    if (this.#running !== 'exam' || this.#place.at !== 'sitting' || sitting?.exam === undefined || !isFinished(sitting)) return;
+    if (this.#running !== 'exam' || this.#place.at !== 'sitting' || sitting?.exam === undefined || !isFinished(sitting))
+      return;
     void this.#notes.noteExam(this.#stores.exam);
     await this.#stop({ at: 'sitting', kind: 'exam' });
     this.panel.reveal();
@@ -363,7 +397,9 @@ export class MockExams implements vscode.Disposable {
     }
   }
 
-  /** A candidate easily types `exit` once too often. A terminal that VS Code has refused would only be refused again. */
+  /**
+   * A candidate easily types `exit` once too often. A terminal that VS Code has refused would only be refused again.
+   */
   #reopenTerminal(): void {
     if (!this.#hadTerminal || this.#hasTerminal) return;
     this.#hadTerminal = false;
@@ -371,7 +407,8 @@ export class MockExams implements vscode.Disposable {
   }
 
   async #focusTerminal(): Promise<void> {
-    if (this.#isOpen) await (this.#hasTerminal ? this.#parts.services.terminals.open({ folder: this.#terminal }) : this.#arrange());
+    if (this.#isOpen)
+      await (this.#hasTerminal ? this.#parts.services.terminals.open({ folder: this.#terminal }) : this.#arrange());
   }
 
   #tell(notice: string): void {
@@ -402,10 +439,23 @@ export class MockExams implements vscode.Disposable {
       return introOf(place.exam, { seed: place.seed, bestPercent, last: this.#stores.exam.sitting });
     }
     const sitting = place.at === 'sitting' ? this.#stores[place.kind].sitting : undefined;
-    const missingTerminal = this.#isArranging && !services.terminals.needsTrust ? undefined : services.terminals.whyMissing(this.#terminal);
-    const next = sitting?.exam === undefined ? nextStep(catalog.index, progress.learner, `task/${sitting?.tasks[0]?.name}`) : undefined;
-    const facts = { dateMs: Date.now(), lessons: catalog.builtIn, next, wanted: this.#wanted, isBusy: this.#isBusy, notice: this.#notice };
-    return sitting === undefined ? { kind: 'starting' } : pageOf(sitting, { ...facts, missingTerminal, hasReview: this.#hasReview });
+    const missingTerminal =
+      this.#isArranging && !services.terminals.needsTrust ? undefined : services.terminals.whyMissing(this.#terminal);
+    const next =
+      sitting?.exam === undefined
+        ? nextStep(catalog.index, progress.learner, `task/${sitting?.tasks[0]?.name}`)
+        : undefined;
+    const facts = {
+      dateMs: Date.now(),
+      lessons: catalog.builtIn,
+      next,
+      wanted: this.#wanted,
+      isBusy: this.#isBusy,
+      notice: this.#notice,
+    };
+    return sitting === undefined
+      ? { kind: 'starting' }
+      : pageOf(sitting, { ...facts, missingTerminal, hasReview: this.#hasReview });
   }
 }
 

@@ -1,4 +1,5 @@
-// What the window notes of a running mock exam or exam task, so that it continues after a reload. It loads with the extension.
+// What the window notes of a running mock exam or exam task, so that it continues after a reload. It loads with the
+// extension.
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Running } from '../lab/running.ts';
 

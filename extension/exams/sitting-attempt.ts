@@ -12,11 +12,24 @@ export function startOfAttempt(id: string): number {
   return Number.parseInt(id, 36) || 0;
 }
 
-export function attemptOf(sitting: Sitting, { nowMs, usedSolution }: { readonly nowMs: number; readonly usedSolution: boolean }): Attempt {
+export function attemptOf(
+  sitting: Sitting,
+  { nowMs, usedSolution }: { readonly nowMs: number; readonly usedSolution: boolean },
+): Attempt {
   const { exam: name, seed, tasks, end } = sitting;
   const results = tasks.map((task) => {
-    const goals = task.goals.map(({ title, points }, index) => ({ title, points, isMet: task.results?.[index]?.isMet === true }));
-    return { step: `task/${task.name}`, ...pointsOf(task), goals: task.problem === undefined ? goals : [], hints: 0, usedSolution };
+    const goals = task.goals.map(({ title, points }, index) => ({
+      title,
+      points,
+      isMet: task.results?.[index]?.isMet === true,
+    }));
+    return {
+      step: `task/${task.name}`,
+      ...pointsOf(task),
+      goals: task.problem === undefined ? goals : [],
+      hints: 0,
+      usedSolution,
+    };
   });
   const attempt = { id: attemptIdOf(sitting), atMs: end?.atMs ?? nowMs, seed, results };
   if (name === undefined) return attempt;

@@ -67,12 +67,18 @@ export class SittingNotes {
     await this.#add(sitting, store);
   }
 
-  /** Strength counts only results without the solution. If a check with its help replaced the miss, only successes would count. */
+  /**
+   * Strength counts only results without the solution. If a check with its help replaced the miss, only successes would
+   * count.
+   */
   async #keepUnaided(id: string): Promise<void> {
     const { attempts } = this.#progress;
     const earlier = attempts.find(id);
     if (earlier === undefined || earlier.results.some(({ usedSolution }) => usedSolution)) return;
-    await this.#progress.remember({ ...earlier, id: `0${id}` }, (await attempts.details(id).catch(() => undefined)) ?? { work: {} });
+    await this.#progress.remember(
+      { ...earlier, id: `0${id}` },
+      (await attempts.details(id).catch(() => undefined)) ?? { work: {} },
+    );
   }
 
   #hasSeenSolution(sitting: Sitting): boolean {
@@ -88,7 +94,11 @@ export class SittingNotes {
     const attempt = attemptOf(sitting, { nowMs: Date.now(), usedSolution: this.#hasSeenSolution(sitting) });
     const { exam, results } = attempt;
     if (exam !== undefined)
-      progress.note(examId(exam.name), { ...noRecord, isFinished: exam.isPassed, score: { points: exam.percent, maxPoints: 100 } });
+      progress.note(examId(exam.name), {
+        ...noRecord,
+        isFinished: exam.isPassed,
+        score: { points: exam.percent, maxPoints: 100 },
+      });
     for (const { step } of results.filter(isSolved)) {
       progress.note(examTaskId(step.replace('task/', '')), { ...noRecord, isFinished: true });
       progress.noteStopped(step, undefined);

@@ -1,4 +1,5 @@
-// Keeps one sitting in a folder: a file with its tasks and clock, and one with the cluster of each task that was opened.
+// Keeps one sitting in a folder: a file with its tasks and clock, and one with the cluster of each task that was
+// opened.
 import { host } from '#host';
 import { isFinished, isSitting, type Sitting } from '../../lab-cluster/index.ts';
 import type { KeptFolder } from '../host/host-types.ts';

@@ -1,9 +1,13 @@
-// Keeps the list of active faults while the explorer is visible. Terminals, lessons and other programs can apply faults, too.
+// Keeps the list of active faults while the explorer is visible. Terminals, lessons and other programs can apply
+// faults, too.
 import type { FaultMark } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 
-/** Inputs within this time cause one request. While a fault is active the request is repeated, because it may end by itself. */
+/**
+ * Inputs within this time cause one request. While a fault is active the request is repeated, because it may end by
+ * itself.
+ */
 const delayMs = 250;
 const pollMs = 1000;
 

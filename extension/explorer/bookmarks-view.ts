@@ -14,7 +14,8 @@ export function createBookmarksView(lab: LabClient): vscode.Disposable {
     const next = state?.past?.bookmarks ?? [];
     const text = JSON.stringify(next);
     if (text === shown) return;
-    if (hasOwn(next) !== hasOwn(rows)) void vscode.commands.executeCommand('setContext', bookmarksView.when, hasOwn(next));
+    if (hasOwn(next) !== hasOwn(rows))
+      void vscode.commands.executeCommand('setContext', bookmarksView.when, hasOwn(next));
     [rows, shown] = [next, text];
     if (view === undefined) {
       const changes = new vscode.EventEmitter<undefined>();

@@ -1,11 +1,14 @@
-// Keeps a list of the cluster's processes and whether they are running. No Kubernetes object contains that, so it is requested after each
-// possible change.
+// Keeps a list of the cluster's processes and whether they are running. No Kubernetes object contains that, so it is
+// requested after each possible change.
 import type { ClusterPicture } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { type TreeComponent, withMembers } from './member-rows.ts';
 
-/** The list is requested again at this interval while a process may restart by itself, or another instance or member may take over. */
+/**
+ * The list is requested again at this interval while a process may restart by itself, or another instance or member may
+ * take over.
+ */
 const pollMs = 1000;
 
 export class Components {
@@ -52,7 +55,8 @@ export class Components {
       .call('picture', { cursor: { at: 'live' } })
       .then((picture) => {
         this.#set(withMembers(picture));
-        if (mayChange(picture) && this.#lab.state?.paused === false) this.#timer = setTimeout(() => this.#update(), pollMs);
+        if (mayChange(picture) && this.#lab.state?.paused === false)
+          this.#timer = setTimeout(() => this.#update(), pollMs);
       })
       // The cluster ended during the call. Its state reports that.
       .catch(() => undefined);
@@ -66,5 +70,8 @@ export class Components {
 }
 
 function mayChange({ components, etcd }: ClusterPicture): boolean {
-  return etcd.length > 1 || components.some(({ up, standing, problem }) => !up || problem !== undefined || standing !== undefined);
+  return (
+    etcd.length > 1 ||
+    components.some(({ up, standing, problem }) => !up || problem !== undefined || standing !== undefined)
+  );
 }

@@ -1,6 +1,14 @@
 // Tests the explorer as the user sees it: which rows it has, and that each change of the cluster reaches them.
 import { expect, test } from 'vitest';
-import { boatDefinitionText, boatText, configMapText, deploymentText, podText, serviceText, together } from '../test/manifests.ts';
+import {
+  boatDefinitionText,
+  boatText,
+  configMapText,
+  deploymentText,
+  podText,
+  serviceText,
+  together,
+} from '../test/manifests.ts';
 import { finish } from '../test/stand-in/clock.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -12,7 +20,9 @@ async function hovers(user: User, ...labels: readonly string[]): Promise<void> {
   const tree = user.tree('explorer');
   const { item, element } = tree.row(...labels);
   const resolved =
-    item.tooltip === undefined ? await finish(Promise.resolve(tree.provider.resolveTreeItem?.({}, element, undefined as never))) : item;
+    item.tooltip === undefined
+      ? await finish(Promise.resolve(tree.provider.resolveTreeItem?.({}, element, undefined as never)))
+      : item;
   user.sees(`tooltip of "${item.accessibilityInformation?.label}"`, resolved?.tooltip);
 }
 
@@ -30,79 +40,97 @@ const others = [
   '{ apiVersion: batch/v1, kind: Job, metadata: { name: once }, spec: { template: { spec: { restartPolicy: Never, containers: [{ name: c, image: busybox }] } } } }\n',
 ];
 
-scenario('explorer', 'the explorer shows the objects of the cluster, and follows their changes', { hasCluster: false }, async (user) => {
-  await user.showsTree('explorer');
-  user.seesTree('explorer');
-  await user.quietly(() => user.runs('start'));
-  user.seesTree('explorer');
-  await changes(user, together(deploymentText('web', 2), serviceText('web', 'NodePort'), configMapText('paint'), ...others), 10);
-  for (const group of ['Configuration', 'Storage', 'Access']) await user.expands('explorer', 'default', group);
-  user.seesTree('explorer');
-  await user.expands('explorer', 'once');
-  for (const labels of [['Nodes'], ['Nodes', 'node-1'], ['Control plane'], ['Cluster-wide'], ['Cluster-wide', 'StorageClass']])
-    await user.expands('explorer', ...labels);
-  for (const section of ['Control plane', 'Nodes', 'Cluster-wide']) user.seesTree('explorer', section);
-  for (const labels of [
-    ['kube-scheduler'],
-    ['cloud-controller'],
-    ['Nodes'],
-    ['node-1'],
-    ['default', 'web'],
-    ['once', 'once-'],
-    ['data'],
-    ['reader'],
-  ])
-    await hovers(user, ...labels);
-  await user.clicksRow('explorer', 'paint');
-  await changes(
-    user,
-    together(
-      deploymentText('web', 1, 'ngnix'),
-      podText('huge', '{ containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99 } } }] }'),
-    ),
-    10,
-  );
-  user.seesTree('explorer', 'default', 'web');
-  await hovers(user, 'default', 'web');
-  await hovers(user, 'default', 'huge');
-  await user.clicksRow('explorer', 'default', 'Events');
-  await changes(user, podText('last', '{ nodeSelector: { a: b }, containers: [{ name: c, image: nginx }] }'), 0.1);
-  await changes(user, boatDefinitionText(9), 1);
-  await changes(user, boatText, 0.1);
-  user.sees(
-    'custom',
-    ...user
-      .tree('explorer')
-      .lines()
-      .filter((line) => line.includes('boats')),
-  );
-  await user.quietly(async () => {
-    await user.runs('delete', { plural: 'persistentvolumeclaims', namespace: 'default', name: 'data' });
-    await user.runs('delete', 'namespace:shop');
-    await user.runs('killComponent', 'kubelet/node-1');
-    await user.runs('killComponent', 'kube-scheduler');
-  });
-  await user.call('skip', { ms: 60_000 });
-  await user.waits(1);
-  user.seesTree('explorer', 'Nodes');
-  user.sees(
-    'rows',
-    ...user
-      .tree('explorer')
-      .lines()
-      .filter((line) => /Control plane|scheduler|Nodes|shop|Storage ·|NotReady/.test(line)),
-  );
-  await hovers(user, 'default', 'web', '…', '…');
-  await user.runs('lookAt', { timeUs: 3_000_000 });
-  user.window.panels
-    .find('kubelab.cluster')
-    ?.fromPage.fire({ type: 'call', id: 1, method: 'follow', params: { on: true, cursor: { at: 'past', timeUs: 3_000_000 } } });
-  await user.waits(0.2);
-  expect(user.tree('explorer').title).toBe('View (now)');
-  await user.runs('stop');
-  expect(user.tree('explorer').title).toBe('View');
-  user.seesTree('explorer');
-});
+scenario(
+  'explorer',
+  'the explorer shows the objects of the cluster, and follows their changes',
+  { hasCluster: false },
+  async (user) => {
+    await user.showsTree('explorer');
+    user.seesTree('explorer');
+    await user.quietly(() => user.runs('start'));
+    user.seesTree('explorer');
+    await changes(
+      user,
+      together(deploymentText('web', 2), serviceText('web', 'NodePort'), configMapText('paint'), ...others),
+      10,
+    );
+    for (const group of ['Configuration', 'Storage', 'Access']) await user.expands('explorer', 'default', group);
+    user.seesTree('explorer');
+    await user.expands('explorer', 'once');
+    for (const labels of [
+      ['Nodes'],
+      ['Nodes', 'node-1'],
+      ['Control plane'],
+      ['Cluster-wide'],
+      ['Cluster-wide', 'StorageClass'],
+    ])
+      await user.expands('explorer', ...labels);
+    for (const section of ['Control plane', 'Nodes', 'Cluster-wide']) user.seesTree('explorer', section);
+    for (const labels of [
+      ['kube-scheduler'],
+      ['cloud-controller'],
+      ['Nodes'],
+      ['node-1'],
+      ['default', 'web'],
+      ['once', 'once-'],
+      ['data'],
+      ['reader'],
+    ])
+      await hovers(user, ...labels);
+    await user.clicksRow('explorer', 'paint');
+    await changes(
+      user,
+      together(
+        deploymentText('web', 1, 'ngnix'),
+        podText('huge', '{ containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99 } } }] }'),
+      ),
+      10,
+    );
+    user.seesTree('explorer', 'default', 'web');
+    await hovers(user, 'default', 'web');
+    await hovers(user, 'default', 'huge');
+    await user.clicksRow('explorer', 'default', 'Events');
+    await changes(user, podText('last', '{ nodeSelector: { a: b }, containers: [{ name: c, image: nginx }] }'), 0.1);
+    await changes(user, boatDefinitionText(9), 1);
+    await changes(user, boatText, 0.1);
+    user.sees(
+      'custom',
+      ...user
+        .tree('explorer')
+        .lines()
+        .filter((line) => line.includes('boats')),
+    );
+    await user.quietly(async () => {
+      await user.runs('delete', { plural: 'persistentvolumeclaims', namespace: 'default', name: 'data' });
+      await user.runs('delete', 'namespace:shop');
+      await user.runs('killComponent', 'kubelet/node-1');
+      await user.runs('killComponent', 'kube-scheduler');
+    });
+    await user.call('skip', { ms: 60_000 });
+    await user.waits(1);
+    user.seesTree('explorer', 'Nodes');
+    user.sees(
+      'rows',
+      ...user
+        .tree('explorer')
+        .lines()
+        .filter((line) => /Control plane|scheduler|Nodes|shop|Storage ·|NotReady/.test(line)),
+    );
+    await hovers(user, 'default', 'web', '…', '…');
+    await user.runs('lookAt', { timeUs: 3_000_000 });
+    user.window.panels.find('kubelab.cluster')?.fromPage.fire({
+      type: 'call',
+      id: 1,
+      method: 'follow',
+      params: { on: true, cursor: { at: 'past', timeUs: 3_000_000 } },
+    });
+    await user.waits(0.2);
+    expect(user.tree('explorer').title).toBe('View (now)');
+    await user.runs('stop');
+    expect(user.tree('explorer').title).toBe('View');
+    user.seesTree('explorer');
+  },
+);
 
 test('the ages of pods follow the clock, and no tree refreshes while the window closes', () =>
   withUser({}, async (user) => {
@@ -119,65 +147,76 @@ test('the ages of pods follow the clock, and no tree refreshes while the window 
     expect(refreshed).toEqual([]);
   }));
 
-scenario('hidden-explorer', 'a hidden explorer asks the cluster nothing, and ends its watches after 30 s', {}, async (user) => {
-  const { methods } = user.thread('The cluster');
-  const seesRequests = (): void => user.sees('requests', [...new Set(methods.splice(0))].sort());
-  await user.call('speed', { speed: 0.01 });
-  methods.length = 0;
-  await user.showsTree('explorer');
-  await user.waits(1);
-  seesRequests();
-  await user.waits(3);
-  seesRequests();
-  await user.quietly(() => user.runs('killComponent', 'kube-scheduler'));
-  await user.waits(1);
-  methods.length = 0;
-  await user.waits(3);
-  seesRequests();
-  await user.quietly(() => user.runs('pause'));
-  await user.waits(2);
-  methods.length = 0;
-  await user.waits(3);
-  seesRequests();
-  await user.does('hides the view', () => user.tree('explorer').setVisible(false));
-  await user.quietly(() => user.runs('resume'));
-  await user.waits(20);
-  seesRequests();
-  await user.showsTree('explorer');
-  await user.waits(11);
-  seesRequests();
-  await user.does('hides the view', () => user.tree('explorer').setVisible(false));
-  await user.waits(29);
-  methods.length = 0;
-  await user.waits(2);
-  seesRequests();
-});
+scenario(
+  'hidden-explorer',
+  'a hidden explorer asks the cluster nothing, and ends its watches after 30 s',
+  {},
+  async (user) => {
+    const { methods } = user.thread('The cluster');
+    const seesRequests = (): void => user.sees('requests', [...new Set(methods.splice(0))].sort());
+    await user.call('speed', { speed: 0.01 });
+    methods.length = 0;
+    await user.showsTree('explorer');
+    await user.waits(1);
+    seesRequests();
+    await user.waits(3);
+    seesRequests();
+    await user.quietly(() => user.runs('killComponent', 'kube-scheduler'));
+    await user.waits(1);
+    methods.length = 0;
+    await user.waits(3);
+    seesRequests();
+    await user.quietly(() => user.runs('pause'));
+    await user.waits(2);
+    methods.length = 0;
+    await user.waits(3);
+    seesRequests();
+    await user.does('hides the view', () => user.tree('explorer').setVisible(false));
+    await user.quietly(() => user.runs('resume'));
+    await user.waits(20);
+    seesRequests();
+    await user.showsTree('explorer');
+    await user.waits(11);
+    seesRequests();
+    await user.does('hides the view', () => user.tree('explorer').setVisible(false));
+    await user.waits(29);
+    methods.length = 0;
+    await user.waits(2);
+    seesRequests();
+  },
+);
 
 const settings = { 'kubelab.preset': 'stacked' };
 
-scenario('control-plane', 'a highly available control plane shows its members, and gains and loses nodes', { settings }, async (user) => {
-  await user.showsTree('explorer');
-  await user.expands('explorer', 'Control plane');
-  user.seesTree('explorer', 'Control plane');
-  await user.runs('removeControlPlane', 'section:control-plane');
-  await user.runs('removeControlPlane', 'control-plane-9');
-  await user.runs('addControlPlane');
-  await user.call('skip', { ms: 15_000 });
-  await user.answers('control-plane-4').runs('removeControlPlane');
-  await user.call('skip', { ms: 10_000 });
-  await user.quietly(async () => {
-    for (const name of ['control-plane-2', 'control-plane-3']) await user.runs('switchMachine', { plural: 'nodes', name });
-  });
-  await user.waits(4);
-  user.sees(
-    'rows',
-    ...user
-      .tree('explorer')
-      .lines()
-      .filter((line) => /Control plane|etcd/.test(line)),
-  );
-  await user.runs('removeControlPlane');
-});
+scenario(
+  'control-plane',
+  'a highly available control plane shows its members, and gains and loses nodes',
+  { settings },
+  async (user) => {
+    await user.showsTree('explorer');
+    await user.expands('explorer', 'Control plane');
+    user.seesTree('explorer', 'Control plane');
+    await user.runs('removeControlPlane', 'section:control-plane');
+    await user.runs('removeControlPlane', 'control-plane-9');
+    await user.runs('addControlPlane');
+    await user.call('skip', { ms: 15_000 });
+    await user.answers('control-plane-4').runs('removeControlPlane');
+    await user.call('skip', { ms: 10_000 });
+    await user.quietly(async () => {
+      for (const name of ['control-plane-2', 'control-plane-3'])
+        await user.runs('switchMachine', { plural: 'nodes', name });
+    });
+    await user.waits(4);
+    user.sees(
+      'rows',
+      ...user
+        .tree('explorer')
+        .lines()
+        .filter((line) => /Control plane|etcd/.test(line)),
+    );
+    await user.runs('removeControlPlane');
+  },
+);
 
 test("the user's objects come first, add-ons are folded, defaults have no row, and a reload keeps the folds", () =>
   withUser({}, async (user) => {
@@ -192,7 +231,15 @@ test("the user's objects come first, add-ons are folded, defaults have no row, a
     ];
     await user.showsTree('explorer');
     await changes(user, together(...['ingress-nginx', 'operator-system', 'shop', 'zoo'].flatMap(filled)), 2);
-    const rest = ['+ default', '+ Nodes', '+ Control plane', '+ ingress-nginx', '+ kube-system', '+ operator-system', '+ Cluster-wide'];
+    const rest = [
+      '+ default',
+      '+ Nodes',
+      '+ Control plane',
+      '+ ingress-nginx',
+      '+ kube-system',
+      '+ operator-system',
+      '+ Cluster-wide',
+    ];
     expect(labels()).toEqual(['- shop', '  + Configuration', '- zoo', '  + Configuration', ...rest]);
     await user.expands('explorer', 'shop', 'Configuration');
     await user.does('folds zoo', () => user.tree('explorer').setOpen(user.tree('explorer').row('zoo'), false));

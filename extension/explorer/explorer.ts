@@ -1,4 +1,5 @@
-// The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second at most.
+// The explorer in the side bar: converts the rows of `TreeModel` for VS Code, and refreshes them a few times a second
+// at most.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { withPageLabels } from '../../lab-cluster/base/text/manual-reference.ts';
 import { STATES } from '../../lab-cluster/pictures/legend/states.ts';
@@ -32,9 +33,17 @@ const lingerMs = 30_000;
 /** The first rows appear after this time, even if the cluster has not listed all objects yet. */
 const maxWaitMs = 3_000;
 
-const colors = { green: 'charts.green', blue: 'charts.blue', amber: 'charts.yellow', red: 'charts.red', grey: undefined } as const;
+const colors = {
+  green: 'charts.green',
+  blue: 'charts.blue',
+  amber: 'charts.yellow',
+  red: 'charts.red',
+  grey: undefined,
+} as const;
 
-/** Says whether the cluster view shows the past. The explorer always shows the present, and then says so in its title. */
+/**
+ * Says whether the cluster view shows the past. The explorer always shows the present, and then says so in its title.
+ */
 export interface Picture {
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
   /** During a drill the learner must find the faults. */
@@ -59,7 +68,16 @@ export interface Explorer extends vscode.Disposable {
   onSelected(listener: (ref: ObjectRef) => void): Subscription;
 }
 
-export function createExplorer({ lab, namespaces, store, picture, notes, addresses, verdicts, memory }: Sources): Explorer {
+export function createExplorer({
+  lab,
+  namespaces,
+  store,
+  picture,
+  notes,
+  addresses,
+  verdicts,
+  memory,
+}: Sources): Explorer {
   const components = new Components(lab);
   const faults = new ActiveFaults(lab);
   const model = new TreeModel(
@@ -91,15 +109,20 @@ export function createExplorer({ lab, namespaces, store, picture, notes, address
     store.onChange((changes) => provider.refresh(model.affected(changes))),
     verdicts.onChange((objects) => provider.refresh(model.affectedByVerdicts(objects))),
     components.onChange(() =>
-      provider.refresh(new Set([controlPlaneId, nodesId, ...store.list('nodes').map((node) => nodeId(node.metadata.name))])),
+      provider.refresh(
+        new Set([controlPlaneId, nodesId, ...store.list('nodes').map((node) => nodeId(node.metadata.name))]),
+      ),
     ),
     faults.onChange(() => {
       provider.refreshAll();
       components.refresh();
     }),
-    addresses.onChange(() => provider.refresh(new Set(store.list('services').map((service) => objectId(refOf('services', service)))))),
+    addresses.onChange(() =>
+      provider.refresh(new Set(store.list('services').map((service) => objectId(refOf('services', service))))),
+    ),
     picture.onShowsPast((showsPast) => {
-      // The title changes without moving any row. The view often switches between past and present while it follows a request.
+      // The title changes without moving any row. The view often switches between past and present while it follows a
+      // request.
       view.title = showsPast ? `${title} (now)` : title;
     }),
     lab.onNewCluster(() => {
@@ -142,7 +165,11 @@ function followCluster(
   );
 }
 
-function selectionOf(view: vscode.TreeView<string>, model: TreeModel, provider: ExplorerProvider): Omit<Explorer, 'dispose'> {
+function selectionOf(
+  view: vscode.TreeView<string>,
+  model: TreeModel,
+  provider: ExplorerProvider,
+): Omit<Explorer, 'dispose'> {
   /** VS Code reports these selections like those of the user. */
   const revealed = new Set<string>();
   return {
@@ -220,7 +247,10 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   readonly #changed = new vscode.EventEmitter<string[] | undefined>();
   /** The rows that VS Code has requested. Only these need to be refreshed. */
   readonly #shown = new Set<string>();
-  /** The rows that have unfolded by themselves. They stay open, because a crashing pod would open and close them again and again. */
+  /**
+   * The rows that have unfolded by themselves. They stay open, because a crashing pod would open and close them again
+   * and again.
+   */
   readonly #unfolded = new Set<string>();
   /** The ages that the rows of pods show. */
   readonly #ages = new Map<string, { readonly pod: ObjectRef; readonly age: string }>();
@@ -242,7 +272,9 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
 
   readonly onDidChangeTreeData = untilWindowCloses(() => this.#lab, this.#changed.event);
 
-  /** VS Code loses rows if their parent is refreshed while it first shows them. So the first rows wait for all objects. */
+  /**
+   * VS Code loses rows if their parent is refreshed while it first shows them. So the first rows wait for all objects.
+   */
   async getChildren(id?: string): Promise<string[]> {
     if (id === undefined && this.#lab.isRunning) await this.#untilListed();
     if (!this.#lab.isRunning) return [];
@@ -273,7 +305,11 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     // To reveal a row, VS Code reads it before its parent lists it, and expects the same id both times.
     if (!this.#shown.has(id) && row.open === 'open') this.#unfolded.add(id);
     const isOpen = this.#folds.isOpen(id) ?? (this.#unfolded.has(id) || row.open === 'open');
-    const item = itemOf(id, row.open === 'none' ? row : { ...row, open: isOpen ? 'open' : 'closed' }, this.#model.depth(id));
+    const item = itemOf(
+      id,
+      row.open === 'none' ? row : { ...row, open: isOpen ? 'open' : 'closed' },
+      this.#model.depth(id),
+    );
     // VS Code keeps a row closed as long as it knows its id.
     return this.#unfolded.has(id) ? Object.assign(item, { id: `${id} unfolded` }) : item;
   }
@@ -285,8 +321,12 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     const answer = row?.ref === undefined ? undefined : await this.#why(row.ref).catch(() => undefined);
     item.tooltip = [
       row === undefined ? '' : tooltipOf(row, item),
-      ...(answer !== undefined && hasAdvice(answer) ? [answer.text, ...(answer.faults ?? []), withPageLabels(answer.next)] : []),
-      ...(answer?.summary === undefined || hasAdvice(answer) ? [] : [`It ${answer.summary}.`, ...(answer.details ?? [])]),
+      ...(answer !== undefined && hasAdvice(answer)
+        ? [answer.text, ...(answer.faults ?? []), withPageLabels(answer.next)]
+        : []),
+      ...(answer?.summary === undefined || hasAdvice(answer)
+        ? []
+        : [`It ${answer.summary}.`, ...(answer.details ?? [])]),
     ]
       .filter((line) => line !== '')
       .join('\n');
@@ -346,7 +386,8 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   }
 
   #forgetDeleted(): void {
-    for (const id of this.#unfolded) if (!this.#lab.isRunning || this.#model.row(id) === undefined) this.#unfolded.delete(id);
+    for (const id of this.#unfolded)
+      if (!this.#lab.isRunning || this.#model.row(id) === undefined) this.#unfolded.delete(id);
   }
 }
 
@@ -374,11 +415,15 @@ function itemOf(id: string, row: TreeNode, depth: number): vscode.TreeItem {
   item.contextValue = row.context;
   const state = shownState(row.health, row.state);
   const color = state && colors[STATES[state].colour];
-  if (row.icon !== '') item.iconPath = new vscode.ThemeIcon(row.icon, color === undefined ? undefined : new vscode.ThemeColor(color));
+  if (row.icon !== '')
+    item.iconPath = new vscode.ThemeIcon(row.icon, color === undefined ? undefined : new vscode.ThemeColor(color));
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = tooltipOf(row, item);
-  item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [\u00b7\u2248])+ /g, ', ')}`.trim() };
-  if (row.context === 'events') item.command = { command: 'kubelab.showEvents', title: ACTION_NAMES.showEvents, arguments: [id] };
+  item.accessibilityInformation = {
+    label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [\u00b7\u2248])+ /g, ', ')}`.trim(),
+  };
+  if (row.context === 'events')
+    item.command = { command: 'kubelab.showEvents', title: ACTION_NAMES.showEvents, arguments: [id] };
   if (row.ref !== undefined && row.open === 'none') {
     item.command = { command: 'kubelab.openYaml', title: ACTION_NAMES.openYaml, arguments: [id] };
   }

@@ -25,16 +25,26 @@ const ORDER = [
 ];
 
 /** A member in a static pod has no process while it is stopped, but keeps its row. */
-export function withMembers(picture: Pick<ClusterPicture, 'components' | 'etcd' | 'etcdStatus'>): readonly TreeComponent[] {
+export function withMembers(
+  picture: Pick<ClusterPicture, 'components' | 'etcd' | 'etcdStatus'>,
+): readonly TreeComponent[] {
   const { etcd } = picture;
-  const alarm = etcdCause(picture) === 'alarm' && { problem: `has the alarm ${picture.etcdStatus.alarms.join(' and ')}` };
+  const alarm = etcdCause(picture) === 'alarm' && {
+    problem: `has the alarm ${picture.etcdStatus.alarms.join(' and ')}`,
+  };
   const components = picture.components
     .map((row) => (alarm && row.up && etcd.some(({ name }) => name === row.name) ? { ...row, ...alarm } : row))
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.name < b.name ? -1 : 1));
   if (etcd.length <= 1) return components;
   const hasQuorum = etcdCause(picture) !== 'no-quorum';
   const members = etcd.map(({ name, host, role, term, absence }): TreeComponent => {
-    const process = components.find((row) => row.name === name) ?? { name, host, restarts: 0, watches: [], controllers: [] };
+    const process = components.find((row) => row.name === name) ?? {
+      name,
+      host,
+      restarts: 0,
+      watches: [],
+      controllers: [],
+    };
     const up = role !== 'down';
     const text = up ? [role, `term ${term}`, ...(absence === undefined ? [] : [absence])].join(', ') : '';
     return { ...process, up, member: { text, takesPart: memberCause({ role, absence }) === undefined, hasQuorum } };

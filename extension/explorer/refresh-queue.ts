@@ -1,8 +1,11 @@
-// Decides when VS Code refreshes changed rows of the explorer. VS Code queues refreshes, and if it is slow, a long queue would make it
-// show outdated rows. So the next refresh waits until VS Code has requested a row of the previous one.
+// Decides when VS Code refreshes changed rows of the explorer. VS Code queues refreshes, and if it is slow, a long
+// queue would make it show outdated rows. So the next refresh waits until VS Code has requested a row of the previous
+// one.
 import { throttle } from '../lab/throttle.ts';
 
-/** VS Code requests none of the refreshed rows if it does not know them. So the wait for a request ends after this time. */
+/**
+ * VS Code requests none of the refreshed rows if it does not know them. So the wait for a request ends after this time.
+ */
 const maxWaitMs = 3000;
 /** VS Code never requests the children of a row that the user has closed meanwhile. */
 const maxRepeats = 3;
@@ -34,7 +37,10 @@ export class RefreshQueue {
     if (this.#awaited.has(id)) this.#continue();
   }
 
-  /** If its parent is refreshed while a row first unfolds, VS Code leaves the row empty. So it is refreshed until it was `listed`. */
+  /**
+   * If its parent is refreshed while a row first unfolds, VS Code leaves the row empty. So it is refreshed until it was
+   * `listed`.
+   */
   unfolds(id: string, repeats = 0): void {
     this.listed(id);
     if (repeats === maxRepeats) return;

@@ -18,7 +18,14 @@ test.each<[string, string, string, Health, string]>([
   ['kube-apiserver', 'Component', 'control-plane-2, not ready', 'bad', 'control-plane-2, not ready · Component'],
 ])('the row of %s, a %s with the state "%s", keeps its words', (label, kind, description, health, expected) => {
   const ref = { plural: `${kind.toLowerCase()}s`, name: label };
-  const row = { ...clusterWideRow, label, kind, description, health, ...(kind === 'Component' ? { component: label } : { ref }) };
+  const row = {
+    ...clusterWideRow,
+    label,
+    kind,
+    description,
+    health,
+    ...(kind === 'Component' ? { component: label } : { ref }),
+  };
   expect(visibleDetails(row, 1)).toBe(expected);
 });
 
@@ -26,7 +33,17 @@ test.each<[string, Health, number, string]>([
   ['1/1 ready', 'ok', 0, 'Pod · 1/1 ready · node-1 · 5m'],
   ['1/1 ready, 2 restarts', 'ok', 2, 'Pod · 1/1 ready · ↻2 · node-1 · 5m'],
   ['failing: CrashLoopBackOff, 2 restarts', 'bad', 2, 'failing: CrashLoopBackOff · ↻2 · node-1 · 5m'],
-])('the row of a pod with the state "%s" keeps its restarts, node and age', (description, health, restarts, expected) => {
-  const row = { ...clusterWideRow, label: '…-pzb4v', kind: 'Pod', description, health, pod: { node: 'node-1', restarts, age: '5m' } };
-  expect(visibleDetails(row, 2)).toBe(expected);
-});
+])(
+  'the row of a pod with the state "%s" keeps its restarts, node and age',
+  (description, health, restarts, expected) => {
+    const row = {
+      ...clusterWideRow,
+      label: '…-pzb4v',
+      kind: 'Pod',
+      description,
+      health,
+      pod: { node: 'node-1', restarts, age: '5m' },
+    };
+    expect(visibleDetails(row, 2)).toBe(expected);
+  },
+);

@@ -1,4 +1,5 @@
-// Decides the text beside the name of a tree row. VS Code cuts off its end, so a long name must not push the state out of sight. Pure.
+// Decides the text beside the name of a tree row. VS Code cuts off its end, so a long name must not push the state out
+// of sight. Pure.
 import { tableMeasure } from '../../lab-cluster/pictures/table-measure.ts';
 import type { TreeNode } from './tree-node.ts';
 import { detailsOf } from './tree-rows.ts';

@@ -11,7 +11,10 @@ const groups = [...mainGroups, ...folders];
 export type Folder = (typeof folders)[number];
 export type Group = (typeof groups)[number];
 
-/** Not shown: the cluster writes these often for its own use, and the user sees their content at a Service or a workload. */
+/**
+ * Not shown: the cluster writes these often for its own use, and the user sees their content at a Service or a
+ * workload.
+ */
 const internal: ReadonlySet<string> = new Set(['leases', 'endpoints', 'endpointslices', 'controllerrevisions']);
 
 const byApiGroup: Readonly<Record<string, Group>> = {
@@ -63,7 +66,9 @@ export function groupOf(plural: string, namespace: string): Group | undefined {
 
 /** Pods come last, because most of them are below their owner and not directly in the group. */
 function pluralsOf(group: Group): readonly string[] {
-  const inGroup = shown.filter((resource) => resource.namespaced && placeOf(resource) === group).map(({ plural }) => plural);
+  const inGroup = shown
+    .filter((resource) => resource.namespaced && placeOf(resource) === group)
+    .map(({ plural }) => plural);
   return [...inGroup.filter((plural) => plural !== 'pods'), ...inGroup.filter((plural) => plural === 'pods')];
 }
 

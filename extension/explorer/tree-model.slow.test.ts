@@ -46,7 +46,11 @@ const meta = (name: string, owner?: readonly [kind: string, name: string]): obje
   name,
   namespace: 'default',
   uid: `uid-${name}`,
-  ...(owner && { ownerReferences: [{ apiVersion: 'apps/v1', kind: owner[0], name: owner[1], uid: `uid-${owner[1]}`, controller: true }] }),
+  ...(owner && {
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: owner[0], name: owner[1], uid: `uid-${owner[1]}`, controller: true },
+    ],
+  }),
 });
 const deployment = (ready: number): object => ({
   kind: 'Deployment',
@@ -54,7 +58,12 @@ const deployment = (ready: number): object => ({
   spec: { replicas: 3 },
   status: { readyReplicas: ready, replicas: 3, updatedReplicas: 3 },
 });
-const replicaSet: object = { kind: 'ReplicaSet', metadata: meta('web-1', ['Deployment', 'web']), spec: { replicas: 3 }, status: {} };
+const replicaSet: object = {
+  kind: 'ReplicaSet',
+  metadata: meta('web-1', ['Deployment', 'web']),
+  spec: { replicas: 3 },
+  status: {},
+};
 const pod = (name: string, node?: string): KubeObject =>
   ({
     kind: 'Pod',
@@ -79,9 +88,22 @@ test('a custom object has a row with its condition, also if its kind has the nam
   const service = { apiVersion: 'harbor.example/v1', kind: 'Service', metadata: meta('ferry'), status: { conditions } };
   expect(send('services', 'ADDED', service)).toContain('namespace:default');
   const [id = ''] = model.children('namespace:default');
-  expect(model.row(id)).toMatchObject({ label: 'ferry', kind: 'Service', description: 'not Ready (NoCrew)', health: 'bad' });
-  send('docks', 'ADDED', { apiVersion: 'harbor.example/v1', kind: 'Dock', metadata: { name: 'north' }, status: { conditions: 7 } });
-  expect(model.children('section:cluster-wide').map((kind) => model.row(kind)?.label)).toEqual(['CustomResourceDefinition', 'Dock']);
+  expect(model.row(id)).toMatchObject({
+    label: 'ferry',
+    kind: 'Service',
+    description: 'not Ready (NoCrew)',
+    health: 'bad',
+  });
+  send('docks', 'ADDED', {
+    apiVersion: 'harbor.example/v1',
+    kind: 'Dock',
+    metadata: { name: 'north' },
+    status: { conditions: 7 },
+  });
+  expect(model.children('section:cluster-wide').map((kind) => model.row(kind)?.label)).toEqual([
+    'CustomResourceDefinition',
+    'Dock',
+  ]);
   expect(model.row('object::docks.harbor.example/north')?.health).toBe('plain');
   send('customresourcedefinitions', 'DELETED', ...definitions);
   expect(model.children('namespace:default')).toEqual([]);
@@ -95,7 +117,11 @@ function filledTree() {
     { kind: 'Namespace', metadata: { name: 'kube-system' } },
     { kind: 'Namespace', metadata: { name: 'default' } },
   );
-  tree.send('nodes', 'ADDED', { kind: 'Node', metadata: { name: 'node-1' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+  tree.send('nodes', 'ADDED', {
+    kind: 'Node',
+    metadata: { name: 'node-1' },
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  });
   tree.send('deployments', 'ADDED', deployment(1));
   tree.send('replicasets', 'ADDED', replicaSet);
   return tree;
@@ -119,8 +145,16 @@ describe('explorer tree', () => {
 
   test('shows ReplicaSets only while several have or want pods', () => {
     const { model, send } = filledTree();
-    const [web, old, oldPod] = ['object::deployments/default/web', 'object::replicasets/default/web-1', 'object::pods/default/web-1-a'];
-    const next = (replicas: number): object => ({ ...replicaSet, metadata: meta('web-2', ['Deployment', 'web']), spec: { replicas } });
+    const [web, old, oldPod] = [
+      'object::deployments/default/web',
+      'object::replicasets/default/web-1',
+      'object::pods/default/web-1-a',
+    ];
+    const next = (replicas: number): object => ({
+      ...replicaSet,
+      metadata: meta('web-2', ['Deployment', 'web']),
+      spec: { replicas },
+    });
     send('pods', 'ADDED', pod('web-1-a'));
     send('replicasets', 'ADDED', next(0));
     expect([model.children(web), model.children(old), model.parent(oldPod)]).toEqual([[oldPod], [], web]);
@@ -135,7 +169,9 @@ describe('explorer tree', () => {
     const { model, send } = filledTree();
     send('namespaces', 'ADDED', { kind: 'Namespace', metadata: { name: 'kube-public' } });
     expect(model.children()).not.toContain('namespace:kube-public');
-    expect(send('deployments', 'ADDED', { ...deployment(1), metadata: { name: 'a', namespace: 'kube-public' } })).toContain('root');
+    expect(
+      send('deployments', 'ADDED', { ...deployment(1), metadata: { name: 'a', namespace: 'kube-public' } }),
+    ).toContain('root');
     expect(model.children()).toContain('namespace:kube-public');
   });
 
@@ -149,10 +185,20 @@ describe('explorer tree', () => {
   test('lists each instance of a highly available control plane with its machine and role', () => {
     const { model, send, components } = filledTree();
     const idle = { up: true, restarts: 0, watches: [], controllers: [] };
-    components.splice(0, 1, { ...idle, name: 'kube-scheduler/control-plane', host: 'control-plane', standing: 'leader' });
-    components.push({ ...idle, name: 'api-load-balancer', host: 'load-balancer' }, { ...idle, name: 'etcd-1', host: 'etcd-1' });
+    components.splice(0, 1, {
+      ...idle,
+      name: 'kube-scheduler/control-plane',
+      host: 'control-plane',
+      standing: 'leader',
+    });
+    components.push(
+      { ...idle, name: 'api-load-balancer', host: 'load-balancer' },
+      { ...idle, name: 'etcd-1', host: 'etcd-1' },
+    );
     send('nodes', 'ADDED', { kind: 'Node', metadata: { name: 'control-plane' }, status: {} });
-    const rows = model.children('section:control-plane').map((id) => `${model.row(id)?.label}: ${model.row(id)?.description}`);
+    const rows = model
+      .children('section:control-plane')
+      .map((id) => `${model.row(id)?.label}: ${model.row(id)?.description}`);
     expect(rows).toEqual(['kube-scheduler: control-plane, leader', 'api-load-balancer: ', 'etcd-1: ']);
     expect(model.children('node:control-plane')).toEqual(['component:kubelet/control-plane']);
     expect(model.row('section:control-plane')?.context).toBe('section.replicated');
@@ -167,28 +213,47 @@ describe('explorer tree', () => {
       open: 'closed',
     });
     send('deployments', 'MODIFIED', deployment(3));
-    expect(model.row('object::deployments/default/web')).toMatchObject({ description: '3/3', health: 'ok', context: 'object.deployments' });
+    expect(model.row('object::deployments/default/web')).toMatchObject({
+      description: '3/3',
+      health: 'ok',
+      context: 'object.deployments',
+    });
   });
 
   test('a pod that cannot pull its image also marks its owners as broken, and refreshes their rows', () => {
     const { model, send } = filledTree();
     const failing = {
       ...pod('web-1-a', 'node-1'),
-      status: { phase: 'Pending', containerStatuses: [{ name: 'c', state: { waiting: { reason: 'ImagePullBackOff' } } }] },
+      status: {
+        phase: 'Pending',
+        containerStatuses: [{ name: 'c', state: { waiting: { reason: 'ImagePullBackOff' } } }],
+      },
     };
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
     const rows = ['object::replicasets/default/web-1', 'object::deployments/default/web'];
     expect([...send('pods', 'MODIFIED', failing)]).toEqual(expect.arrayContaining(rows));
     for (const row of rows)
-      expect(model.row(row)).toMatchObject({ health: 'bad', open: 'open', tooltip: expect.stringContaining('ImagePullBackOff') });
-    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: 'failing: ImagePullBackOff' });
+      expect(model.row(row)).toMatchObject({
+        health: 'bad',
+        open: 'open',
+        tooltip: expect.stringContaining('ImagePullBackOff'),
+      });
+    expect(model.row('object::pods/default/web-1-a')).toMatchObject({
+      health: 'bad',
+      description: 'failing: ImagePullBackOff',
+    });
     send('pods', 'MODIFIED', pod('web-1-a', 'node-1'));
     expect(model.row(rows[1] ?? '')).toMatchObject({ health: 'busy' });
   });
 
   test('lists objects of every kind, and says if their kind is simplified', () => {
     const { model, send } = filledTree();
-    const other = (apiVersion: string, kind: string, part: object = {}): object => ({ apiVersion, kind, metadata: meta('db'), ...part });
+    const other = (apiVersion: string, kind: string, part: object = {}): object => ({
+      apiVersion,
+      kind,
+      metadata: meta('db'),
+      ...part,
+    });
     expect([...send('statefulsets', 'ADDED', other('apps/v1', 'StatefulSet'))]).toEqual(['namespace:default']);
     send('jobs', 'ADDED', other('batch/v1', 'Job'));
     send('ingresses', 'ADDED', other('networking.k8s.io/v1', 'Ingress'));
@@ -198,23 +263,42 @@ describe('explorer tree', () => {
       'object::jobs/default/db',
       'object::ingresses/default/db',
     ]);
-    expect(model.row('object::statefulsets/default/db')).toMatchObject({ kind: 'StatefulSet', description: '0/1', health: 'busy' });
-    expect(model.row('object::ingresses/default/db')).toMatchObject({ kind: 'Ingress', description: 'simplified', health: 'plain' });
-    send('storageclasses', 'ADDED', { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: 'fast', uid: 'f' } });
+    expect(model.row('object::statefulsets/default/db')).toMatchObject({
+      kind: 'StatefulSet',
+      description: '0/1',
+      health: 'busy',
+    });
+    expect(model.row('object::ingresses/default/db')).toMatchObject({
+      kind: 'Ingress',
+      description: 'simplified',
+      health: 'plain',
+    });
+    send('storageclasses', 'ADDED', {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'StorageClass',
+      metadata: { name: 'fast', uid: 'f' },
+    });
     expect(model.children('section:cluster-wide')).toEqual(['kind:storageclasses']);
     expect(model.children('kind:storageclasses')).toEqual(['object::storageclasses/fast']);
   });
 
   test('shows that a component is down, and has a different context for its menu', () => {
     const { model } = filledTree();
-    expect(model.row('component:kubelet/node-1')).toMatchObject({ description: 'down', health: 'bad', context: 'component.down' });
+    expect(model.row('component:kubelet/node-1')).toMatchObject({
+      description: 'down',
+      health: 'bad',
+      context: 'component.down',
+    });
     expect(model.row('component:kube-apiserver')).toMatchObject({ description: '', context: 'component.up' });
   });
 
   test('refreshes the Deployment of a new pod, the node of a scheduled one, and for other changes only the rows of the pod', () => {
     const { send } = filledTree();
     expect([...send('pods', 'ADDED', pod('web-1-a'))]).toEqual(['object::deployments/default/web']);
-    expect([...send('pods', 'MODIFIED', pod('web-1-a', 'node-1'))]).toEqual(['object::pods/default/web-1-a', 'node:node-1']);
+    expect([...send('pods', 'MODIFIED', pod('web-1-a', 'node-1'))]).toEqual([
+      'object::pods/default/web-1-a',
+      'node:node-1',
+    ]);
     expect([...send('pods', 'MODIFIED', pod('web-1-a', 'node-1'))]).toEqual([
       'object::pods/default/web-1-a',
       'object:node-1:pods/default/web-1-a',
@@ -224,7 +308,11 @@ describe('explorer tree', () => {
   test('shortens the name of a pod below its ReplicaSet, but not for screen readers', () => {
     const { model, send } = filledTree();
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
-    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ label: '…-a', spoken: 'web-1-a', description: 'starting' });
+    expect(model.row('object::pods/default/web-1-a')).toMatchObject({
+      label: '…-a',
+      spoken: 'web-1-a',
+      description: 'starting',
+    });
     expect(model.row('object:node-1:pods/default/web-1-a')).toMatchObject({ label: 'web-1-a', spoken: 'web-1-a' });
     expect(model.row('object::pods/default/web-1-a')?.tooltip).toMatch(/^Pod web-1-a\n/);
   });

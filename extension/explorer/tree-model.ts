@@ -7,7 +7,15 @@ import { keyText, ownerOf, ownersOf, refOf } from '../kube/owners.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Node, Pod, Workload } from '../kube/shapes.ts';
 import { type Surroundings, summarize } from '../kube/summary.ts';
-import { clusterWidePlurals, folders, type Group, groupOf, isFolderGroup, mainGroups, pluralsIn } from './tree-groups.ts';
+import {
+  clusterWidePlurals,
+  folders,
+  type Group,
+  groupOf,
+  isFolderGroup,
+  mainGroups,
+  pluralsIn,
+} from './tree-groups.ts';
 import {
   clusterWideId,
   componentId,
@@ -140,7 +148,9 @@ export class TreeModel {
         return [
           ...mainGroups.flatMap((group) => this.#ofGroup(node.name, group).slice(0, maxChildren)),
           ...(this.#hiddenBelow(id) > 0 ? [moreId(id)] : []),
-          ...folders.filter((folder) => this.#sizeOfGroup(node.name, folder) > 0).map((folder) => groupId(node.name, folder)),
+          ...folders
+            .filter((folder) => this.#sizeOfGroup(node.name, folder) > 0)
+            .map((folder) => groupId(node.name, folder)),
         ];
       case 'kind':
         return limited(id, this.#ofKind(node.plural));
@@ -169,7 +179,10 @@ export class TreeModel {
       case 'namespace':
         return this.#namespaceRow(node.name);
       case 'kind':
-        return this.#counted(kindRow(node.plural, this.#source.list(node.plural).length), ({ plural }) => plural === node.plural);
+        return this.#counted(
+          kindRow(node.plural, this.#source.list(node.plural).length),
+          ({ plural }) => plural === node.plural,
+        );
       case 'group':
         return this.#counted(
           groupRow(node.group, this.#sizeOfGroup(node.namespace, node.group)),
@@ -219,7 +232,8 @@ export class TreeModel {
 
   /** The row of an object. Undefined if the explorer does not show it. */
   rowOf(ref: ObjectRef): string | undefined {
-    const own = ref.plural === 'nodes' ? nodeId(ref.name) : ref.plural === 'namespaces' ? namespaceId(ref.name) : objectId(ref);
+    const own =
+      ref.plural === 'nodes' ? nodeId(ref.name) : ref.plural === 'namespaces' ? namespaceId(ref.name) : objectId(ref);
     // Objects may own each other.
     const path = new Set([own]);
     for (const id of path) {
@@ -250,7 +264,10 @@ export class TreeModel {
     return ids;
   }
 
-  /** Returns the rows to refresh after the verdicts of these objects have changed. VS Code also refreshes the rows below them. */
+  /**
+   * Returns the rows to refresh after the verdicts of these objects have changed. VS Code also refreshes the rows below
+   * them.
+   */
   affectedByVerdicts(objects: ReadonlySet<string>): ReadonlySet<string> {
     const namespaces = [...objects]
       .map((object) => parseRef(object))
@@ -291,7 +308,8 @@ export class TreeModel {
       // The row above shows the number of ready nodes, and the pods show that their node is not ready.
       ids.add(nodesId);
       const { name } = object.metadata;
-      for (const pod of this.#source.onNode(name)) ids.add(objectId(refOf('pods', pod))).add(objectId(refOf('pods', pod), name));
+      for (const pod of this.#source.onNode(name))
+        ids.add(objectId(refOf('pods', pod))).add(objectId(refOf('pods', pod), name));
     } else if (plural === 'namespaces') ids.add(namespaceId(object.metadata.name));
     else ids.add(objectId(refOf(plural, object)));
     if (plural === 'replicasets' && previous !== undefined && wantsPods(previous) !== wantsPods(object)) {
@@ -328,7 +346,9 @@ export class TreeModel {
 
   #ownerRows(object: KubeObject, namespace: string): readonly string[] {
     const owner = ownerOf(object);
-    return owner === undefined ? this.#groupRows(namespace, 'workloads') : [objectId(this.#deploymentOf(owner) ?? owner)];
+    return owner === undefined
+      ? this.#groupRows(namespace, 'workloads')
+      : [objectId(this.#deploymentOf(owner) ?? owner)];
   }
 
   /** Undefined for all but the ReplicaSet of a Deployment. */
@@ -354,7 +374,9 @@ export class TreeModel {
   /** The row of the group, and also the namespace's row if the group appears or disappears. */
   #groupRows(namespace: string, group: Group): readonly string[] {
     if (!isFolderGroup(group)) return [namespaceId(namespace)];
-    return this.#sizeOfGroup(namespace, group) <= 1 ? [namespaceId(namespace), groupId(namespace, group)] : [groupId(namespace, group)];
+    return this.#sizeOfGroup(namespace, group) <= 1
+      ? [namespaceId(namespace), groupId(namespace, group)]
+      : [groupId(namespace, group)];
   }
 
   #section(section: string): readonly string[] {
@@ -371,14 +393,25 @@ export class TreeModel {
     const all = this.#namespaces();
     const addOns = this.#addOns();
     const own = all.filter((name) => !addOns.includes(name));
-    const [filled, empty] = [own.filter((name) => this.#hasObjects(name)), own.filter((name) => !this.#hasObjects(name))];
+    const [filled, empty] = [
+      own.filter((name) => this.#hasObjects(name)),
+      own.filter((name) => !this.#hasObjects(name)),
+    ];
     const sorted = filled.sort((a, b) => Number(b === this.namespace) - Number(a === this.namespace));
     const faults = this.#faults().length > 0 ? [faultsId] : [];
-    return [...faults, ...[...sorted, ...empty].map(namespaceId), nodesId, controlPlaneId, ...addOns.map(namespaceId), clusterWideId];
+    return [
+      ...faults,
+      ...[...sorted, ...empty].map(namespaceId),
+      nodesId,
+      controlPlaneId,
+      ...addOns.map(namespaceId),
+      clusterWideId,
+    ];
   }
 
   #namespaces(): readonly string[] {
-    const isUsed = (name: string): boolean => name === this.namespace || mainGroups.some((group) => this.#sizeOfGroup(name, group) > 0);
+    const isUsed = (name: string): boolean =>
+      name === this.namespace || mainGroups.some((group) => this.#sizeOfGroup(name, group) > 0);
     return names(this.#source.list('namespaces')).filter((name) => !QUIET_NAMESPACES.has(name) || isUsed(name));
   }
 
@@ -420,17 +453,25 @@ export class TreeModel {
   #ofGroup(namespace: string, group: Group): readonly string[] {
     if (group === 'events') return [];
     return pluralsIn(group).flatMap((plural) => {
-      const objects = group === 'workloads' ? this.#source.unowned(plural, namespace) : this.#source.inNamespace(plural, namespace);
+      const objects =
+        group === 'workloads' ? this.#source.unowned(plural, namespace) : this.#source.inNamespace(plural, namespace);
       const hidden = this.#hiddenName(plural, namespace);
-      return inOrder(objects.filter(({ metadata }) => metadata.name !== hidden)).map((object) => objectId(refOf(plural, object)));
+      return inOrder(objects.filter(({ metadata }) => metadata.name !== hidden)).map((object) =>
+        objectId(refOf(plural, object)),
+      );
     });
   }
 
   /** The number of rows in a group. It creates no rows, because it is called after every change. */
   #sizeOfGroup(namespace: string, group: Group): number {
     const count = (plural: string): number =>
-      group === 'workloads' ? this.#source.countUnowned(plural, namespace) : this.#source.countInNamespace(plural, namespace);
-    return pluralsIn(group).reduce((sum, plural) => sum + count(plural) - Number(this.#hiddenName(plural, namespace) !== undefined), 0);
+      group === 'workloads'
+        ? this.#source.countUnowned(plural, namespace)
+        : this.#source.countInNamespace(plural, namespace);
+    return pluralsIn(group).reduce(
+      (sum, plural) => sum + count(plural) - Number(this.#hiddenName(plural, namespace) !== undefined),
+      0,
+    );
   }
 
   #ofObject(ref: ObjectRef): readonly string[] {
@@ -443,7 +484,8 @@ export class TreeModel {
   #ownedRows(owner: KubeObject, isDeployment = false): readonly string[] {
     return pluralsIn('workloads').flatMap((plural) => {
       const idOf = (object: KubeObject): string => objectId(refOf(plural, object));
-      if (plural !== 'replicasets' || !isDeployment) return inOrder(this.#source.ownedBy(plural, owner.metadata.uid)).map(idOf);
+      if (plural !== 'replicasets' || !isDeployment)
+        return inOrder(this.#source.ownedBy(plural, owner.metadata.uid)).map(idOf);
       const sets = this.#activeSets(owner);
       return sets.length > 1 ? sets.map(idOf) : sets.flatMap((set) => this.#ownedRows(set));
     });
@@ -486,11 +528,21 @@ export class TreeModel {
     if (object === undefined) return undefined;
     if (ref.plural === 'pods') {
       const pod = object as Pod;
-      return podRow(pod, ref, this.#source.get('nodes', pod.spec?.nodeName ?? '') as Node | undefined, below, this.nowMs);
+      return podRow(
+        pod,
+        ref,
+        this.#source.get('nodes', pod.spec?.nodeName ?? '') as Node | undefined,
+        below,
+        this.nowMs,
+      );
     }
     const canOpen = ref.plural === 'deployments' || this.#hasChildren(object);
     const localAddresses = ref.plural === 'services' ? this.#source.localAddresses(keyText(ref)) : [];
-    const surroundings = { note: this.#source.note(object.kind), ...this.#source.surroundingsOf(object), localAddresses };
+    const surroundings = {
+      note: this.#source.note(object.kind),
+      ...this.#source.surroundingsOf(object),
+      localAddresses,
+    };
     return objectRow(object, ref, canOpen ? 'closed' : 'none', surroundings);
   }
 
@@ -518,7 +570,9 @@ function names(objects: readonly KubeObject[]): string[] {
 }
 
 function inOrder(objects: readonly KubeObject[]): readonly KubeObject[] {
-  return [...objects].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : a.metadata.name > b.metadata.name ? 1 : 0));
+  return [...objects].sort((a, b) =>
+    a.metadata.name < b.metadata.name ? -1 : a.metadata.name > b.metadata.name ? 1 : 0,
+  );
 }
 
 function wantsPods({ spec }: Workload): boolean {

@@ -1,4 +1,5 @@
-// Defines the rows of the explorer and their ids. An id is a text, so that a row can be refreshed without the object that created it. Pure.
+// Defines the rows of the explorer and their ids. An id is a text, so that a row can be refreshed without the object
+// that created it. Pure.
 import type { LiveState } from '../../lab-cluster/pictures/legend/states.ts';
 import type { Folder } from './tree-groups.ts';
 import type { Health } from '../kube/summary.ts';
@@ -70,7 +71,10 @@ export function groupId(namespace: string, group: Folder): string {
   return `group:${namespace}/${group}`;
 }
 
-/** The id of an object's row. A pod has two rows: one below its owner, and one below its node, with the node's name in `below`. */
+/**
+ * The id of an object's row. A pod has two rows: one below its owner, and one below its node, with the node's name in
+ * `below`.
+ */
 export function objectId(ref: ObjectRef, below = ''): string {
   return `object:${below}:${refText(ref)}`;
 }

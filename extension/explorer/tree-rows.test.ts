@@ -1,7 +1,18 @@
 // Tests the ids of the explorer's rows, and the rows of states that a test with a cluster reaches only slowly.
 import { expect, test } from 'vitest';
 import type { TreeComponent } from './member-rows.ts';
-import { componentId, faultId, groupId, kindId, moreId, namespaceId, nodeId, nodesId, objectId, parseNodeId } from './tree-node.ts';
+import {
+  componentId,
+  faultId,
+  groupId,
+  kindId,
+  moreId,
+  namespaceId,
+  nodeId,
+  nodesId,
+  objectId,
+  parseNodeId,
+} from './tree-node.ts';
 import { componentRow, controlPlaneRow, markedAsAssumed, namespaceRow, podRow, withFaults } from './tree-rows.ts';
 
 const role = { plural: 'clusterroles', name: 'system:node' };
@@ -25,7 +36,15 @@ test.each([
 });
 
 const component = (fields: Partial<TreeComponent>): TreeComponent =>
-  ({ name: 'etcd-0', host: 'control-plane', up: true, restarts: 0, watches: [], controllers: [], ...fields }) as TreeComponent;
+  ({
+    name: 'etcd-0',
+    host: 'control-plane',
+    up: true,
+    restarts: 0,
+    watches: [],
+    controllers: [],
+    ...fields,
+  }) as TreeComponent;
 const member = { text: 'leader', takesPart: true, hasQuorum: true };
 
 test.each<[Partial<TreeComponent>, string, string]>([
@@ -35,19 +54,31 @@ test.each<[Partial<TreeComponent>, string, string]>([
   [{ member: { ...member, takesPart: false } }, 'leader', 'bad'],
   [{ name: 'kube-apiserver/control-plane', standing: 'not ready' }, 'control-plane, not ready', 'bad'],
 ])('a component with %j says "%s"', (fields, description, health) => {
-  expect(componentRow(component(fields))).toMatchObject({ description, health, tooltip: `${fields.name ?? 'etcd-0'} on control-plane` });
+  expect(componentRow(component(fields))).toMatchObject({
+    description,
+    health,
+    tooltip: `${fields.name ?? 'etcd-0'} on control-plane`,
+  });
 });
 
 test('the control plane has no quorum if one member says so', () => {
-  const row = controlPlaneRow([component({ name: 'kube-scheduler' }), component({ member: { ...member, hasQuorum: false } })]);
+  const row = controlPlaneRow([
+    component({ name: 'kube-scheduler' }),
+    component({ member: { ...member, hasQuorum: false } }),
+  ]);
   expect([row.description, row.health, row.context]).toEqual(['no quorum', 'bad', 'section']);
 });
 
 test('a row begins with the faults of its process, except a kill', () => {
   const row = componentRow(component({}));
-  const fault = (name: string, process: string): never => ({ fault: name, badge: `${name}d`, machines: [], processes: [process] }) as never;
+  const fault = (name: string, process: string): never =>
+    ({ fault: name, badge: `${name}d`, machines: [], processes: [process] }) as never;
   expect(withFaults(row, 'etcd-0', [fault('kill', 'etcd-0'), fault('pause', 'etcd-1')])).toEqual(row);
-  expect(withFaults(row, 'etcd-0', [fault('pause', 'etcd-0')])).toEqual({ ...row, description: 'paused', health: 'busy' });
+  expect(withFaults(row, 'etcd-0', [fault('pause', 'etcd-0')])).toEqual({
+    ...row,
+    description: 'paused',
+    health: 'busy',
+  });
 });
 
 test.each([
@@ -55,7 +86,9 @@ test.each([
   ['Active', 'open', ''],
   ['Terminating', 'none', 'stopping'],
 ] as const)('a namespace that is %s and opens as %s says "%s"', (phase, open, description) => {
-  expect(namespaceRow({ kind: 'Namespace', metadata: { name: 'shop' }, status: { phase } } as never, open).description).toBe(description);
+  expect(
+    namespaceRow({ kind: 'Namespace', metadata: { name: 'shop' }, status: { phase } } as never, open).description,
+  ).toBe(description);
 });
 
 test.each([

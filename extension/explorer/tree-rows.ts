@@ -1,5 +1,5 @@
-// Creates the rows of the explorer from their objects. The texts are short, with the important part first, because the side bar is narrow.
-// Pure.
+// Creates the rows of the explorer from their objects. The texts are short, with the important part first, because the
+// side bar is narrow. Pure.
 import {
   type AssumptionRow,
   type ProblemRow,
@@ -12,7 +12,15 @@ import {
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { Node, Pod, Service } from '../kube/shapes.ts';
-import { countOf, podRestarts, shownState, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
+import {
+  countOf,
+  podRestarts,
+  shownState,
+  type Surroundings,
+  summarize,
+  summarizePod,
+  withoutServiceType,
+} from '../kube/summary.ts';
 import { assumedLines } from '../kube/verdict-texts.ts';
 import type { TreeComponent } from './member-rows.ts';
 import type { Folder } from './tree-groups.ts';
@@ -46,11 +54,24 @@ const folderLooks: Readonly<Record<Folder, Pick<TreeNode, 'label' | 'icon'>>> = 
 
 const plainRow = { description: '', tooltip: '', health: 'plain', open: 'none' } as const;
 
-export const clusterWideRow: TreeNode = { ...plainRow, label: 'Cluster-wide', icon: 'globe', open: 'closed', context: 'section' };
+export const clusterWideRow: TreeNode = {
+  ...plainRow,
+  label: 'Cluster-wide',
+  icon: 'globe',
+  open: 'closed',
+  context: 'section',
+};
 
 export function kindRow(plural: string, count: number): TreeNode {
   const label = resourceByPlural(plural)?.kind ?? plural;
-  return { ...plainRow, label, description: String(count), icon: icons[plural] ?? 'symbol-object', open: 'closed', context: 'group' };
+  return {
+    ...plainRow,
+    label,
+    description: String(count),
+    icon: icons[plural] ?? 'symbol-object',
+    open: 'closed',
+    context: 'group',
+  };
 }
 
 function isBrokenComponent(component: TreeComponent): boolean {
@@ -74,7 +95,15 @@ export function controlPlaneRow(components: readonly TreeComponent[], version = 
 }
 
 export function faultsRow(count: number): TreeNode {
-  return { ...plainRow, label: 'Active faults', description: String(count), icon: 'zap', health: 'bad', open: 'open', context: 'faults' };
+  return {
+    ...plainRow,
+    label: 'Active faults',
+    description: String(count),
+    icon: 'zap',
+    health: 'bad',
+    open: 'open',
+    context: 'faults',
+  };
 }
 
 export function faultRow({ id, title, repair }: FaultMark): TreeNode {
@@ -92,7 +121,9 @@ export function faultRow({ id, title, repair }: FaultMark): TreeNode {
 /** The row of a machine or process begins with its faults. Only the judge makes it red. */
 export function withFaults(row: TreeNode, name: string, faults: readonly FaultMark[]): TreeNode {
   // The row of a killed process says that it is down.
-  const own = faults.filter(({ fault, machines, processes }) => fault !== 'kill' && [...machines, ...processes].includes(name));
+  const own = faults.filter(
+    ({ fault, machines, processes }) => fault !== 'kill' && [...machines, ...processes].includes(name),
+  );
   if (own.length === 0) return row;
   return {
     ...row,
@@ -102,16 +133,29 @@ export function withFaults(row: TreeNode, name: string, faults: readonly FaultMa
 }
 
 /** The row of an object shows its problem, and its tooltip says what is assumed. */
-export function withVerdict(row: TreeNode, [problem]: readonly ProblemRow[], assumption: AssumptionRow | undefined): TreeNode {
+export function withVerdict(
+  row: TreeNode,
+  [problem]: readonly ProblemRow[],
+  assumption: AssumptionRow | undefined,
+): TreeNode {
   if (problem === undefined && assumption === undefined) return row;
-  const tooltip = [row.tooltip, ...(assumption === undefined ? [] : assumedLines(assumption))].filter((line) => line !== '').join('\n');
+  const tooltip = [row.tooltip, ...(assumption === undefined ? [] : assumedLines(assumption))]
+    .filter((line) => line !== '')
+    .join('\n');
   if (row.health === 'bad' || problem === undefined) return { ...row, tooltip };
-  return { ...row, tooltip, health: 'bad', description: row.health === 'busy' && problem.note ? row.description : problem.state };
+  return {
+    ...row,
+    tooltip,
+    health: 'bad',
+    description: row.health === 'busy' && problem.note ? row.description : problem.state,
+  };
 }
 
 /** The sign comes before the state, because a narrow side bar cuts off the end. Only screen readers get the word. */
 export function markedAsAssumed(row: TreeNode): TreeNode {
-  return row.health === 'bad' ? row : { ...row, description: row.description === '' ? '≈ assumed' : `≈ ${row.description}, assumed` };
+  return row.health === 'bad'
+    ? row
+    : { ...row, description: row.description === '' ? '≈ assumed' : `≈ ${row.description}, assumed` };
 }
 
 /** A row that can be closed counts the problems below it, and unfolds. */
@@ -145,7 +189,9 @@ export function componentRow(component: TreeComponent): TreeNode {
     ...plainRow,
     label: name.split('/')[0] ?? name,
     kind: 'Component',
-    description: [isInstance(component) ? host : '', standing ?? member?.text ?? '', state].filter((text) => text !== '').join(', '),
+    description: [isInstance(component) ? host : '', standing ?? member?.text ?? '', state]
+      .filter((text) => text !== '')
+      .join(', '),
     tooltip: `${name} on ${host}${watches.length > 0 ? `\nwatches ${watches.join(', ')}` : ''}`,
     icon: up ? 'pulse' : 'debug-disconnect',
     health: isBrokenComponent(component) ? 'bad' : 'ok',
@@ -171,7 +217,11 @@ export function nodeRow(node: Node, pods: number): TreeNode {
   };
 }
 
-export function namespaceRow(namespace: KubeObject, open: TreeNode['open'], { isInUse = false, isEmpty = open === 'none' } = {}): TreeNode {
+export function namespaceRow(
+  namespace: KubeObject,
+  open: TreeNode['open'],
+  { isInUse = false, isEmpty = open === 'none' } = {},
+): TreeNode {
   const { name } = namespace.metadata;
   const { text, health, state } = summarize(namespace);
   const description = text || (isInUse ? 'in use' : isEmpty ? 'empty' : '');
@@ -198,7 +248,12 @@ export function groupRow(folder: Folder, count: number): TreeNode {
 }
 
 /** A closed row unfolds if one of its pods is broken. The row of that pod has the reason. */
-export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['open'], surroundings: Surroundings): TreeNode {
+export function objectRow(
+  object: KubeObject,
+  ref: ObjectRef,
+  open: TreeNode['open'],
+  surroundings: Surroundings,
+): TreeNode {
   const { text, health, state, reason } = summarize(object, surroundings);
   const kind = resourceByPlural(ref.plural)?.kind ?? ref.plural;
   const { localAddresses = [], brokenPod } = surroundings;
@@ -208,7 +263,8 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
   const numbers = [...new Set(ports.flatMap(({ nodePort }) => nodePort ?? []))];
   const nodePorts = numbers.length === 0 ? [] : [`node port${numbers.length === 1 ? '' : 's'} ${numbers.join(',')}`];
   // The way in from outside comes first.
-  const addresses = type === 'NodePort' ? [...nodePorts, withoutServiceType(text)] : [withoutServiceType(text), ...nodePorts];
+  const addresses =
+    type === 'NodePort' ? [...nodePorts, withoutServiceType(text)] : [withoutServiceType(text), ...nodePorts];
   return {
     label: shortName(object, 'Deployment'),
     spoken: ref.name,
@@ -236,11 +292,14 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
   };
 }
 
-/** `below`: the node above the row. If it is empty, the row is below the pod's owner, and the label leaves out the owner's name. */
+/**
+ * `below`: the node above the row. If it is empty, the row is below the pod's owner, and the label leaves out the
+ * owner's name.
+ */
 export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: string, nowMs: number): TreeNode {
   const age = roughAge(pod, nowMs);
-  const facts = Object.entries({ Node: pod.spec?.nodeName, IP: pod.status?.podIP, Age: age }).flatMap(([name, value]) =>
-    value ? [`${name}: ${value}`] : [],
+  const facts = Object.entries({ Node: pod.spec?.nodeName, IP: pod.status?.podIP, Age: age }).flatMap(
+    ([name, value]) => (value ? [`${name}: ${value}`] : []),
   );
   const { text, health, state, reason } = summarizePod(pod, node);
   // The row of the node above already shows that the node is not ready.

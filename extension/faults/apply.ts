@@ -24,10 +24,15 @@ const otherValue = 'Another value…';
 
 export async function askAndApply(app: App, argument: unknown): Promise<void> {
   const wish = wishOf(argument);
-  const { kinds } = await app.lab.call('fault', { action: 'list', ...(wish.fault === undefined ? {} : { fault: wish.fault }) });
+  const { kinds } = await app.lab.call('fault', {
+    action: 'list',
+    ...(wish.fault === undefined ? {} : { fault: wish.fault }),
+  });
   const ref = wish.target === undefined ? refOfArgument(argument) : undefined;
   const offered =
-    ref === undefined ? kinds.filter((each) => wish.target === undefined || isFor(each, wish.target)) : await faultsOfPods(app, kinds, ref);
+    ref === undefined
+      ? kinds.filter((each) => wish.target === undefined || isFor(each, wish.target))
+      : await faultsOfPods(app, kinds, ref);
   const kind = wish.fault === undefined ? await pickKind(offered, wish.target ?? ref?.name) : kinds[0];
   const target = kind && (await pickTarget(kind, wish));
   if (kind === undefined || target === undefined) return;
@@ -58,28 +63,41 @@ function wishOf(argument: unknown): Wish {
 
 /** The faults of containers, each with only the targets in the pods of this object. */
 async function faultsOfPods(app: App, kinds: readonly Kind[], ref: ObjectRef): Promise<readonly Kind[]> {
-  const pods = new Set((await podsBehind(app.api, ref)).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`));
+  const pods = new Set(
+    (await podsBehind(app.api, ref)).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+  );
   const fitting = kinds
     .filter(({ target }) => target === 'container')
     .map((kind) => ({ ...kind, targets: kind.targets.filter((target) => pods.has(target.split('/', 2).join('/'))) }))
     .filter(({ targets }) => targets.length > 0);
   if (fitting.length > 0) return fitting;
-  throw new Error(`${ref.name} runs no application container. For a part of the cluster, use “Kubelab: Inject a Fault…”.`);
+  throw new Error(
+    `${ref.name} runs no application container. For a part of the cluster, use “Kubelab: Inject a Fault…”.`,
+  );
 }
 
 /** A member of etcd also offers the faults of all etcd, and a part of the cluster those of its task. */
 function isFor({ name, target: sort, targets }: Kind, target: string): boolean {
   const program = target.replace(/\/.*/, '');
   if (targets.includes(target) || (sort === 'service' && targets.includes(program))) return true;
-  return /^etcd(-\d+)?$/.test(target) ? sort === 'etcd' || sort === 'backup' : program === 'coredns' && name === 'stop-dns';
+  return /^etcd(-\d+)?$/.test(target)
+    ? sort === 'etcd' || sort === 'backup'
+    : program === 'coredns' && name === 'stop-dns';
 }
 
 async function pickKind(offered: readonly Kind[], target: string | undefined): Promise<Kind | undefined> {
   if (offered.length === 0) throw new Error(`No fault applies to ${target}.`);
-  const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: kind.summary, fault: kind }));
+  const items = offered.map((kind) => ({
+    label: kind.title,
+    description: kind.name,
+    detail: kind.summary,
+    fault: kind,
+  }));
   const title = target === undefined ? 'Inject a fault' : `Inject a fault into ${target}`;
   const placeHolder = 'Which fault? You will see a forecast before it starts.';
-  return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.fault;
+  return (
+    await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true })
+  )?.fault;
 }
 
 async function pickTarget({ title, target: sort, targets }: Kind, wish: Wish): Promise<string | undefined> {
@@ -89,7 +107,11 @@ async function pickTarget({ title, target: sort, targets }: Kind, wish: Wish): P
   return vscode.window.showQuickPick([...targets], { title, placeHolder: `Which ${sort}?` });
 }
 
-async function pickParameters(app: App, { name, title }: Kind, target: string): Promise<Record<string, string> | undefined> {
+async function pickParameters(
+  app: App,
+  { name, title }: Kind,
+  target: string,
+): Promise<Record<string, string> | undefined> {
   const [kind] = (await app.lab.call('fault', { action: 'list', fault: name, target })).kinds;
   const values: Record<string, string> = {};
   for (const parameter of kind?.parameters ?? []) {
@@ -100,9 +122,15 @@ async function pickParameters(app: App, { name, title }: Kind, target: string): 
   return values;
 }
 
-async function pickValue(title: string, { name, summary, choices, rule, default: usual }: Parameter): Promise<string | undefined> {
+async function pickValue(
+  title: string,
+  { name, summary, choices, rule, default: usual }: Parameter,
+): Promise<string | undefined> {
   const placeHolder = `${name}: ${summary}`;
-  const picked = await vscode.window.showQuickPick([...choices, ...(rule === '' ? [] : [otherValue])], { title, placeHolder });
+  const picked = await vscode.window.showQuickPick([...choices, ...(rule === '' ? [] : [otherValue])], {
+    title,
+    placeHolder,
+  });
   if (picked !== otherValue) return picked;
   return (await vscode.window.showInputBox({ title, prompt: `${placeHolder}. Type ${rule}.`, value: usual }))?.trim();
 }

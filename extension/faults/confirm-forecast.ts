@@ -2,7 +2,10 @@
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 
-export function confirmForecast(app: App, { title, forecast, repair }: LabMethods['fault']['result']['faults'][number]): Promise<boolean> {
+export function confirmForecast(
+  app: App,
+  { title, forecast, repair }: LabMethods['fault']['result']['faults'][number],
+): Promise<boolean> {
   const detail = [...forecast.map((text) => `• ${text}`), '', `To repair: ${repair}.`].join('\n');
   return app.confirm({ message: `What will happen if ${title}`, detail, action: 'Inject Fault' });
 }

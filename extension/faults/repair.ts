@@ -11,7 +11,10 @@ export async function repair(app: App, argument: unknown): Promise<void> {
   const { faults, staying } = await app.lab.call('fault', { action: 'repair', fault: String(fault) });
   const last = faults.at(-1);
   if (last === undefined) return void showInformation(staying ?? 'No fault is active.');
-  const text = faults.length === 1 ? `Fault ${last.id} was repaired after ${last.seconds} s.` : `${faults.length} faults were repaired.`;
+  const text =
+    faults.length === 1
+      ? `Fault ${last.id} was repaired after ${last.seconds} s.`
+      : `${faults.length} faults were repaired.`;
   await announceRepair(app, last.id, staying === undefined ? text : `${text} ${staying}`);
 }
 
@@ -21,7 +24,12 @@ export async function report(app: App, argument: unknown): Promise<void> {
 }
 
 /** The argument is a number, or a row of the explorer. Without one, the user picks a fault. */
-async function faultOf(app: App, argument: unknown, title: string, wanted: 'active' | 'any'): Promise<number | undefined> {
+async function faultOf(
+  app: App,
+  argument: unknown,
+  title: string,
+  wanted: 'active' | 'any',
+): Promise<number | undefined> {
   if (typeof argument === 'number') return argument;
   const row = typeof argument === 'string' ? parseNodeId(argument) : undefined;
   if (row?.type === 'fault') return Number(row.name);
@@ -33,7 +41,8 @@ async function faultOf(app: App, argument: unknown, title: string, wanted: 'acti
       label,
       description: `fault ${id}, ${state === 'active' ? 'active for' : 'ended after'} ${seconds} s`,
     }));
-  if (items.length > 0) return (await vscode.window.showQuickPick(items.reverse(), { title, placeHolder: 'Which fault?' }))?.id;
+  if (items.length > 0)
+    return (await vscode.window.showQuickPick(items.reverse(), { title, placeHolder: 'Which fault?' }))?.id;
   void showInformation(wanted === 'any' ? 'No faults have been injected yet.' : 'No fault is active.');
   return undefined;
 }

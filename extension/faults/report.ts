@@ -11,7 +11,9 @@ const registered = new WeakSet<App>();
 export async function showReport(app: App, id: number): Promise<void> {
   if (!registered.has(app)) app.extension.subscriptions.push(register(app));
   registered.add(app);
-  const document = await vscode.workspace.openTextDocument(vscode.Uri.from({ scheme, path: `/Fault ${id}.md`, query: String(id) }));
+  const document = await vscode.workspace.openTextDocument(
+    vscode.Uri.from({ scheme, path: `/Fault ${id}.md`, query: String(id) }),
+  );
   await vscode.window.showTextDocument(document, { preview: true, viewColumn: await app.columns.forFiles() });
 }
 

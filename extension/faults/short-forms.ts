@@ -14,8 +14,8 @@ const maxForecasts = 40;
 const commonShare = 0.7;
 
 /**
- * A click on a row shows no list with forecasts, so a dialog shows the forecast and asks. Other callers, such as key bindings, get no
- * question. Neither does a repair, because its fault is active and has no forecast.
+ * A click on a row shows no list with forecasts, so a dialog shows the forecast and asks. Other callers, such as key
+ * bindings, get no question. Neither does a repair, because its fault is active and has no forecast.
  */
 export async function mayApply(app: App, argument: unknown, order: Order, target: string): Promise<boolean> {
   if (typeof argument !== 'string' || parseNodeId(argument) === undefined) return true;
@@ -23,7 +23,10 @@ export async function mayApply(app: App, argument: unknown, order: Order, target
   return planned === undefined || confirmForecast(app, planned);
 }
 
-/** Call this after a fault has begun or ended. The cluster view shows the forecast, because a message would cover it. A drill's hidden fault gets no message. */
+/**
+ * Call this after a fault has begun or ended. The cluster view shows the forecast, because a message would cover it. A
+ * drill's hidden fault gets no message.
+ */
 export async function announceFault(app: App, name: string, target: string, change: 'begun' | 'ended'): Promise<void> {
   const { faults } = await app.lab.call('fault', { action: 'list', fault: name });
   const fault = faults.findLast((each) => each.fault === name && each.target === target);
@@ -37,7 +40,11 @@ export async function announceFault(app: App, name: string, target: string, chan
  * Gives the items of a list the forecast of their fault as the second line. An impossible fault has none.
  * Only one line fits, so the sentences that most items share come last. The cluster view has the whole forecast.
  */
-export async function withForecasts<Item extends vscode.QuickPickItem>(app: App, items: readonly Item[], order: Order): Promise<Item[]> {
+export async function withForecasts<Item extends vscode.QuickPickItem>(
+  app: App,
+  items: readonly Item[],
+  order: Order,
+): Promise<Item[]> {
   const forecasts = await Promise.all(
     items.slice(0, maxForecasts).map(async ({ label }) => {
       const sentences = (await forecastOf(app, order, label))?.forecast ?? [];
@@ -46,10 +53,15 @@ export async function withForecasts<Item extends vscode.QuickPickItem>(app: App,
   );
   const possible = forecasts.filter((sentences) => sentences.length > 0);
   const isCommon = (pattern: string): boolean =>
-    possible.filter((sentences) => sentences.some((other) => other.pattern === pattern)).length > possible.length * commonShare;
+    possible.filter((sentences) => sentences.some((other) => other.pattern === pattern)).length >
+    possible.length * commonShare;
   return items.map((item, index) => {
-    const sentences = [...(forecasts[index] ?? [])].sort((a, b) => Number(isCommon(a.pattern)) - Number(isCommon(b.pattern)));
-    return sentences.length === 0 ? item : { ...item, detail: sentences.map(({ text }) => withShortNames(text)).join(' ') };
+    const sentences = [...(forecasts[index] ?? [])].sort(
+      (a, b) => Number(isCommon(a.pattern)) - Number(isCommon(b.pattern)),
+    );
+    return sentences.length === 0
+      ? item
+      : { ...item, detail: sentences.map(({ text }) => withShortNames(text)).join(' ') };
   });
 }
 

@@ -1,10 +1,16 @@
-// The teacher's side of homework: has workers grade the files that Home has read, and does what the buttons of the class page say.
+// The teacher's side of homework: has workers grade the files that Home has read, and does what the buttons of the
+// class page say.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { Archives } from '../../lab-cluster/features/hand-in/class/archives.ts';
 import { csvOf } from '../../lab-cluster/features/hand-in/class/class-csv.ts';
 import { tablesOf } from '../../lab-cluster/features/hand-in/class/class-table.ts';
-import { Gradebook, type Grader, type Material, NO_ANSWER } from '../../lab-cluster/features/hand-in/class/gradebook.ts';
+import {
+  Gradebook,
+  type Grader,
+  type Material,
+  NO_ANSWER,
+} from '../../lab-cluster/features/hand-in/class/gradebook.ts';
 import { writeHandIn } from '../../lab-cluster/features/hand-in/hand-in-file.ts';
 import { nameOf, stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { hashOf } from '../../webview/home/routes.ts';
@@ -30,7 +36,9 @@ const EXAMPLE = { lesson: 'lessons/ingress', learners: 8 };
 export class ClassPage implements vscode.Disposable {
   readonly #parts: ClassParts;
   readonly #workers: readonly LessonWorker[];
-  readonly #post = throttle(POST_EVERY_MS, () => this.#parts.home.post({ teach: { ...this.#shown, rows: this.#book.rows } }));
+  readonly #post = throttle(POST_EVERY_MS, () =>
+    this.#parts.home.post({ teach: { ...this.#shown, rows: this.#book.rows } }),
+  );
   readonly #subscriptions: vscode.Disposable;
   #book: Gradebook;
   #archives = new Archives();
@@ -40,16 +48,22 @@ export class ClassPage implements vscode.Disposable {
 
   constructor(parts: ClassParts) {
     const { home, services } = parts;
-    const cores = (globalThis as { readonly navigator?: { readonly hardwareConcurrency?: number } }).navigator?.hardwareConcurrency ?? 2;
+    const cores =
+      (globalThis as { readonly navigator?: { readonly hardwareConcurrency?: number } }).navigator
+        ?.hardwareConcurrency ?? 2;
     const length = Math.min(MAX_WORKERS, Math.max(1, cores >> 1));
     this.#parts = parts;
-    this.#workers = Array.from({ length }, () => new LessonWorker(shippedPath(services.extension, 'dist/host/node.cjs')));
+    this.#workers = Array.from(
+      { length },
+      () => new LessonWorker(shippedPath(services.extension, 'dist/host/node.cjs')),
+    );
     this.#book = this.#newBook();
     this.#subscriptions = vscode.Disposable.from(
       ...this.#workers,
       this.#post,
       home.panel.onMessage((message) => {
-        if (message.type === 'teach') this.#act(message).catch((error: unknown) => home.post({ notice: textOf(error) }));
+        if (message.type === 'teach')
+          this.#act(message).catch((error: unknown) => home.post({ notice: textOf(error) }));
       }),
     );
   }
@@ -126,15 +140,18 @@ export class ClassPage implements vscode.Disposable {
     const book = this.#book;
     const entry = catalog.find(EXAMPLE.lesson) ?? catalog.all[0];
     const loaded = entry && (await catalog.load(entry.folder));
-    if (entry === undefined || loaded === undefined || !('lesson' in loaded)) throw new Error('This course has no lesson for an example.');
+    if (entry === undefined || loaded === undefined || !('lesson' in loaded))
+      throw new Error('This course has no lesson for an example.');
     this.#shown = { isExample: true, expectedRows: EXAMPLE.learners };
     this.#post();
     for (let learner = 0; learner < EXAMPLE.learners && book === this.#book; learner++) {
-      const work = await this.#workers[0]?.call('exampleWork', { folder: loaded.folder, learner }).catch((error: unknown) => {
-        if (book !== this.#book) return undefined;
-        this.#clear();
-        throw error;
-      });
+      const work = await this.#workers[0]
+        ?.call('exampleWork', { folder: loaded.folder, learner })
+        .catch((error: unknown) => {
+          if (book !== this.#book) return undefined;
+          this.#clear();
+          throw error;
+        });
       if (work === undefined) return;
       const name = `Example ${learner + 1}`;
       const { content } = lessonDraft(stepIdOf(entry), loaded.lesson, [{ ...work, attempt: name, hints: 0 }], {});
@@ -147,7 +164,9 @@ export class ClassPage implements vscode.Disposable {
       return { id: step.id, label: step.title, description: `${entryName(step)}, ${counted(step.minutes, 'minute')}` };
     });
     const placeHolder = 'Choose a lesson, a drill or an exam task to copy its link';
-    return (await vscode.window.showQuickPick(items, { title: 'Choose homework', placeHolder, matchOnDescription: true }))?.id;
+    return (
+      await vscode.window.showQuickPick(items, { title: 'Choose homework', placeHolder, matchOnDescription: true })
+    )?.id;
   }
 
   /** `address`: that of the web app, if Home runs there. */

@@ -1,4 +1,5 @@
-// Collects the unfinished part of a running lesson's work. Like a hand-in, it leaves out the hidden files that nothing reads.
+// Collects the unfinished part of a running lesson's work. Like a hand-in, it leaves out the hidden files that nothing
+// reads.
 import { host } from '#host';
 import { isNameList, unreadHiddenFiles } from '../../lab-cluster/features/hand-in/privacy/read-files.ts';
 import { sharedDisk } from '../../lab-cluster/features/hand-in/privacy/shared-disk.ts';
@@ -28,7 +29,8 @@ export async function collectUnfinished(
   if (isOver) return undefined;
   const work = readWork(text);
   const hasActed = countActions(work) > 0;
-  const hasEdited = async (): Promise<boolean> => documentsIn(files.folder).some(({ isDirty }) => isDirty) || files.hasOwnWork();
+  const hasEdited = async (): Promise<boolean> =>
+    documentsIn(files.folder).some(({ isDirty }) => isDirty) || files.hasOwnWork();
   const { id: _, ...notes } = attempt;
   const place = { task: state.current, savedMs: Date.now(), notes, drill: drill?.save() };
   if (!hasActed && (milestone !== undefined || !(await hasEdited()))) return undefined;
@@ -42,7 +44,10 @@ export async function collectUnfinished(
   return { ...unfinished, folder: folderChanges(lesson.files, paths, shared) };
 }
 
-/** Separates the files that may leave the computer from the others. It saves no editor, because the learner may be typing. */
+/**
+ * Separates the files that may leave the computer from the others. It saves no editor, because the learner may be
+ * typing.
+ */
 async function textsIn(folder: ProjectFolder, { files, lesson }: RunningLesson, work: Work) {
   const texts = { ...(await folder.savedTexts()) };
   for (const document of documentsIn(files.folder).filter(({ isDirty }) => isDirty)) {
@@ -53,5 +58,8 @@ async function textsIn(folder: ProjectFolder, { files, lesson }: RunningLesson, 
   const isShared = ([path, text]: readonly [string, string]): boolean =>
     !unread.includes(path) || isNameList(path) || text === lesson.files[path];
   const entries = Object.entries(texts);
-  return { shared: Object.fromEntries(entries.filter(isShared)), unread: Object.fromEntries(entries.filter((each) => !isShared(each))) };
+  return {
+    shared: Object.fromEntries(entries.filter(isShared)),
+    unread: Object.fromEntries(entries.filter((each) => !isShared(each))),
+  };
 }

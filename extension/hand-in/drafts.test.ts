@@ -33,15 +33,18 @@ test.each([
   ['drill/a', false, [false, false, true]],
   ['task/a', false, [false, false, false]],
   ['task/a', true, [false, true, true]],
-])('a miss of %s (solution opened: %s) marks the attempt before it, itself and the next as %j', (step, usedSolution, expected) => {
-  const attempts = [0, 1, 2].map((atMs): Attempt => {
-    const goals = [{ title: 'G', points: 1, isMet: atMs !== 1 }];
-    return {
-      id: String(atMs),
-      atMs,
-      seed: 1,
-      results: [{ step, points: 0, maxPoints: 1, hints: 0, goals, usedSolution: usedSolution && atMs === 1 }],
-    };
-  });
-  expect(attempts.map(({ id }) => hasSeenSolution(attempts, step, id))).toEqual(expected);
-});
+])(
+  'a miss of %s (solution opened: %s) marks the attempt before it, itself and the next as %j',
+  (step, usedSolution, expected) => {
+    const attempts = [0, 1, 2].map((atMs): Attempt => {
+      const goals = [{ title: 'G', points: 1, isMet: atMs !== 1 }];
+      return {
+        id: String(atMs),
+        atMs,
+        seed: 1,
+        results: [{ step, points: 0, maxPoints: 1, hints: 0, goals, usedSolution: usedSolution && atMs === 1 }],
+      };
+    });
+    expect(attempts.map(({ id }) => hasSeenSolution(attempts, step, id))).toEqual(expected);
+  },
+);

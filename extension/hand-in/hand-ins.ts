@@ -63,12 +63,15 @@ export class HandIns implements vscode.Disposable {
         void this.#show();
       }),
       // The learner works on while Home is hidden, so its marks would be stale on their return.
-      home.panel.onVisibility(() => void (home.panel.isVisible ? this.#show() : this.#subject && home.post({ handIn: null }))),
+      home.panel.onVisibility(
+        () => void (home.panel.isVisible ? this.#show() : this.#subject && home.post({ handIn: null })),
+      ),
       home.panel.onMessage((message) => {
         if (message.type === 'saveHandIn') void this.#show(plainName(message.name));
         else if (message.type === 'hasClass') parts.progress.noteClass(message.hasClass);
         else if (message.type === 'leaveHandIn') void parts.showRunning();
-        else if (message.type === 'repeatTasks') this.#repeat(message.task).catch((error: unknown) => home.post({ notice: textOf(error) }));
+        else if (message.type === 'repeatTasks')
+          this.#repeat(message.task).catch((error: unknown) => home.post({ notice: textOf(error) }));
       }),
     );
   }
@@ -77,9 +80,12 @@ export class HandIns implements vscode.Disposable {
   note(running: RunningLesson): void {
     const { attempt, state, isOver, entry, lesson } = running;
     const saved = (task: number): number => savedIndex(entry.id, lesson, task);
-    // A jump shows the solutions of the tasks before it. So does a lesson that continues, but the learner has done those tasks.
+    // A jump shows the solutions of the tasks before it. So does a lesson that continues, but the learner has done
+    // those tasks.
     const { doneTasks } = this.#parts.progress.of(entry.id);
-    const jumpedOver = state.tasks.flatMap(({ status }, task) => (status === 'skipped' && !doneTasks.includes(saved(task)) ? [task] : []));
+    const jumpedOver = state.tasks.flatMap(({ status }, task) =>
+      status === 'skipped' && !doneTasks.includes(saved(task)) ? [task] : [],
+    );
     this.solutions.add(stepIdOf(entry), [...new Set([...(attempt.solutions ?? []), ...jumpedOver])].map(saved));
     const checked = running.milestone
       ? state.tasks
@@ -94,7 +100,10 @@ export class HandIns implements vscode.Disposable {
     this.works.add(stepIdOf(entry), this.#workOf(running)).catch(() => undefined);
   }
 
-  /** Keeps the work in the middle of a task, so that another computer can continue there. Call it before the lesson's cluster stops. */
+  /**
+   * Keeps the work in the middle of a task, so that another computer can continue there. Call it before the lesson's
+   * cluster stops.
+   */
   keepRunning(): void {
     const running = this.#parts.running();
     if (running === undefined || running.entry.example !== undefined || running.isOver || running.isSkipping) return;
@@ -108,13 +117,18 @@ export class HandIns implements vscode.Disposable {
     this.works.forgetImported(stepIdOf(entry)).catch(() => undefined);
   }
 
-  /** Show me solves the tasks before its own, and offers the solution of that one. The learner knows those of finished tasks already. */
+  /**
+   * Show me solves the tasks before its own, and offers the solution of that one. The learner knows those of finished
+   * tasks already.
+   */
   noteExample({ entry, state, attempt }: RunningLesson): void {
     const { catalog, progress } = this.#parts;
     const lesson = catalog.all.find((each) => stepIdOf(each) === entry.example?.subject);
     if (lesson === undefined) return;
     const { doneTasks } = progress.of(lesson.id);
-    const shown = state.tasks.flatMap(({ status }, task) => (status === 'skipped' || attempt.solutions?.includes(task) ? [task] : []));
+    const shown = state.tasks.flatMap(({ status }, task) =>
+      status === 'skipped' || attempt.solutions?.includes(task) ? [task] : [],
+    );
     const unfinished = shown.filter((task) => !doneTasks.includes(task));
     this.solutions.add(stepIdOf(lesson), unfinished);
   }
@@ -151,7 +165,8 @@ export class HandIns implements vscode.Disposable {
       state = { ...state, problem: textOf(error) };
     }
     const running = this.#runningAs(subject);
-    const place = running?.drill === undefined && running?.isOver === false ? `task ${running.state.current + 1}` : undefined;
+    const place =
+      running?.drill === undefined && running?.isOver === false ? `task ${running.state.current + 1}` : undefined;
     const back = running && `Go back to ${place ?? `the ${running.lesson.kind}`}`;
     if (subject === this.#subject)
       home.post({ handIn: { ...state, back, name: services.extension.globalState.get(globalKeys.handInName, '') } });
@@ -162,7 +177,11 @@ export class HandIns implements vscode.Disposable {
     const text = writeHandIn({ name, savedMs: Date.now(), ...content });
     if (utf8Length(text) > HAND_IN_LIMITS.bytes) throw new Error(TOO_LARGE);
     void this.#parts.services.extension.globalState.update(globalKeys.handInName, name);
-    return saveFile(`${nameOf(content.step)} ${name}`, { name: 'Kubelab hand-ins', extension: HAND_IN_EXTENSION }, text);
+    return saveFile(
+      `${nameOf(content.step)} ${name}`,
+      { name: 'Kubelab hand-ins', extension: HAND_IN_EXTENSION },
+      text,
+    );
   }
 
   async #homeworkOf(subject: string): Promise<Homework> {
@@ -201,7 +220,10 @@ export class HandIns implements vscode.Disposable {
     // The page of a drill shows the points of the running attempt, once the learner has tried it.
     const isDrillTried = running?.drill !== undefined && (running.isOver || running.commands.length > 0);
     // No mark depends on the files, so a folder that is too large only stays behind.
-    return { draft: lessonDraft(step, lesson, isDrillTried ? works.slice(-1) : works, await files.read().catch(() => ({}))), repeat };
+    return {
+      draft: lessonDraft(step, lesson, isDrillTried ? works.slice(-1) : works, await files.read().catch(() => ({}))),
+      repeat,
+    };
   }
 
   async #repeat(task: number): Promise<void> {
@@ -227,10 +249,19 @@ export class HandIns implements vscode.Disposable {
     const isShown = drill !== undefined && hasSeenSolution(this.#parts.progress.attempts.all, step, attempt.id);
     // The work has the indexes of its own revision.
     const opened = this.solutions.of(step);
-    const solutions = isShown ? [0] : [...lesson.tasks.keys()].filter((task) => opened.includes(savedIndex(entry.id, lesson, task)));
+    const solutions = isShown
+      ? [0]
+      : [...lesson.tasks.keys()].filter((task) => opened.includes(savedIndex(entry.id, lesson, task)));
     const lessonFiles = lessonFilesOf(work.text, lesson);
     // No mark depends on the folder, so one that cannot be read only stays behind.
     const unfinished = await collectUnfinished(running, work.text, disk ?? undefined).catch(() => undefined);
-    return { ...work, attempt: attempt.id, solutions, lessonFiles, hints: (drill?.state ?? attempt).hints.length, unfinished };
+    return {
+      ...work,
+      attempt: attempt.id,
+      solutions,
+      lessonFiles,
+      hints: (drill?.state ?? attempt).hints.length,
+      unfinished,
+    };
   }
 }

@@ -9,7 +9,11 @@ import { handsIn, opens, sends } from '../test/stand-in/homework.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 
-const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
+const options = {
+  course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint },
+  hasCluster: false,
+  hasSamples: true,
+};
 const paint = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
 
 test('a task counts that was done before a reset, and the teacher opens a copy of the cluster', () =>
@@ -23,14 +27,22 @@ test('a task counts that was done before a reset, and the teacher opens a copy o
     await user.reload();
     await user.waits(1);
     const { score, grade, problem } = await handsIn(user, 'lesson/paint');
-    expect([problem, score, grade && marksIn(grade), grade?.notes]).toEqual([undefined, '1 of 3 goals.', ['1', '0', '0'], []]);
+    expect([problem, score, grade && marksIn(grade), grade?.notes]).toEqual([
+      undefined,
+      '1 of 3 goals.',
+      ['1', '0', '0'],
+      [],
+    ]);
     await sends(user.answers(user.uri('marks.csv').fsPath), { type: 'teach', action: 'saveCsv', step: 'lesson/paint' });
     expect(user.read('marks.csv')).toContain('"Learner 1","work","Paint",1,3,0,,1,0,\r\n');
     await sends(user, { type: 'teach', action: 'openCluster', row: 0 });
     await user.waits(1);
     expect([user.app.keeper.running?.link?.isCopy, user.app.lab.state?.isIsolated]).toEqual([true, true]);
     await user.does('looks at the copy', async () => {
-      const { body } = await user.app.lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/paint' });
+      const { body } = await user.app.lab.call('api', {
+        method: 'GET',
+        path: '/api/v1/namespaces/default/configmaps/paint',
+      });
       expect(body).toMatchObject({ data: { colour: 'grey' } });
     });
   }));
@@ -41,13 +53,19 @@ test('the teacher sees a solution that was opened before a reset', () =>
     await presses(user, { type: 'opened' });
     await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
     await user.types(paint('blue'));
-    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 1, notes: ['Opened the solution of task 1.'] });
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({
+      points: 1,
+      notes: ['Opened the solution of task 1.'],
+    });
     await opens(user, '#/task/paint');
     await sends(user, { type: 'opened' }, 'kubelab.exam');
     await user.does('starts again', () => user.app.course.load().exams.practise('paint', 2));
     await sends(user, { type: 'check' }, 'kubelab.exam');
     const attempt = user.app.course.load().progress.attempts.all.at(-1);
-    expect([attempt?.seed, (await handsIn(user, attempt?.id ?? '')).grade?.notes]).toEqual([2, ['Opened the solution.']]);
+    expect([attempt?.seed, (await handsIn(user, attempt?.id ?? '')).grade?.notes]).toEqual([
+      2,
+      ['Opened the solution.'],
+    ]);
   }));
 
 test.each([
@@ -63,7 +81,10 @@ test.each([
     await opens(user, '#/lesson/paint');
     await user.types(paint('green'));
     await user.waits(1);
-    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 2, notes: ['Opened the solution of task 2.'] });
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({
+      points: 2,
+      notes: ['Opened the solution of task 2.'],
+    });
   }),
 );
 
@@ -86,7 +107,10 @@ test('the teacher sees the solutions that a jump has shown, but not those of tas
     for (const task of [2, 0]) await presses(user, { type: 'start', id: 'lessons/paint', task }, 1);
     for (const colour of ['blue', 'green']) await user.types(paint(colour));
     await user.waits(1);
-    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 2, notes: ['Opened the solution of task 2.'] });
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({
+      points: 2,
+      notes: ['Opened the solution of task 2.'],
+    });
   }));
 
 test('the teacher sees that the review of an earlier mock exam has shown a solution', () =>
@@ -116,8 +140,15 @@ test('an exam task, and a drill whose cluster has ended, get the points that the
     await user.types('kubectl create configmap wall --from-literal=colour=red');
     await sends(user, { type: 'check' }, 'kubelab.exam');
     const attempt = user.app.course.load().progress.attempts.all.at(-1)?.id ?? '';
-    expect(await handsIn(user, attempt)).toMatchObject({ score: '2 of 2 points, at your last check.', grade: { points: 2, notes: [] } });
-    expect(await handsIn(user, 'drill/repair')).toMatchObject({ score: '2 of 5 points.', hints: 1, grade: { points: 2, notes: [] } });
+    expect(await handsIn(user, attempt)).toMatchObject({
+      score: '2 of 2 points, at your last check.',
+      grade: { points: 2, notes: [] },
+    });
+    expect(await handsIn(user, 'drill/repair')).toMatchObject({
+      score: '2 of 5 points.',
+      hints: 1,
+      grade: { points: 2, notes: [] },
+    });
   }));
 
 test('the review of a drill opens a copy with the files of that attempt', () =>

@@ -1,4 +1,5 @@
-// Creates the parts of the course that let work leave this computer: hand-ins, the class page, progress files and the backup.
+// Creates the parts of the course that let work leave this computer: hand-ins, the class page, progress files and the
+// backup.
 import { host } from '#host';
 import { throttle } from '../lab/throttle.ts';
 import { documentsIn } from '../lessons/open-files.ts';
@@ -21,7 +22,13 @@ export class Homework implements vscode.Disposable {
     this.transfer = new ProgressTransfer(transferParts);
     // A browser has no folder that outlasts its storage.
     const backups = host.ownProject === undefined ? [] : [new ProgressBackup(transferParts, this.transfer)];
-    this.#subscriptions = vscode.Disposable.from(this.handIns, this.transfer, ...backups, new ClassPage(parts), this.#keepWork(parts));
+    this.#subscriptions = vscode.Disposable.from(
+      this.handIns,
+      this.transfer,
+      ...backups,
+      new ClassPage(parts),
+      this.#keepWork(parts),
+    );
   }
 
   /** The window may close at any time, so the work is kept after each command, Apply and saved file. */

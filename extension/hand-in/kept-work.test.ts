@@ -23,7 +23,12 @@ test.each([
   ['an attempt that continues another comes last', ['done', 'open'], ['skipped', 'done'], 'a b'],
   ['it also does if the first task was repeated afterwards', ['skipped', 'done'], ['done', 'open'], 'b a'],
   ['of two equal attempts, the later one counts', ['done', 'open'], ['done', 'open'], 'a b'],
-  ['a result with new goals counts before a better one with the old goals', ['done', 'done'], ['done', 'open', 'ahead'], 'a b'],
+  [
+    'a result with new goals counts before a better one with the old goals',
+    ['done', 'done'],
+    ['done', 'open', 'ahead'],
+    'a b',
+  ],
   ['a look at the new goals does not', ['done', 'done'], ['open', 'ahead', 'ahead'], 'b a'],
 ] as const)('%s', (_, first, second, order) => {
   expect(idsOf(inHandInOrder('lesson/a', [workOf('a', first), workOf('b', second)]))).toBe(order);
@@ -52,15 +57,22 @@ test.each([
 });
 
 test('the attempts of two computers are sorted by their start, and the later recording of an attempt stays', () => {
-  const [short, long] = [workOf('z-1', ['open'], recording({ commands: 1 })), workOf('z-1', ['done'], recording({ commands: 2 }))];
+  const [short, long] = [
+    workOf('z-1', ['open'], recording({ commands: 1 })),
+    workOf('z-1', ['done'], recording({ commands: 2 })),
+  ];
   const later = workOf('10-1', ['open']);
   expect(joinedWorks([short, later], [long])).toEqual([long, later]);
   expect(joinedWorks([long], [later, short])).toEqual([long, later]);
 });
 
-test.each([{ attempt: 1 }, { hints: -1 }, { marks: [null] }, { marks: [{ goals: [1] }] }, { tasks: [{}] }, { solutions: 'all' }])(
-  'work with %j is damaged',
-  (change) => {
-    expect([workOf('a', ['done']), { ...workOf('a', ['done']), ...change }].map(isKeptWork)).toEqual([true, false]);
-  },
-);
+test.each([
+  { attempt: 1 },
+  { hints: -1 },
+  { marks: [null] },
+  { marks: [{ goals: [1] }] },
+  { tasks: [{}] },
+  { solutions: 'all' },
+])('work with %j is damaged', (change) => {
+  expect([workOf('a', ['done']), { ...workOf('a', ['done']), ...change }].map(isKeptWork)).toEqual([true, false]);
+});

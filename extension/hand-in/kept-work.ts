@@ -1,4 +1,5 @@
-// The attempts at one lesson or drill that are kept for a hand-in: which of them count, and how those of two computers join. Pure.
+// The attempts at one lesson or drill that are kept for a hand-in: which of them count, and how those of two computers
+// join. Pure.
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { countedAttempt } from '../../lab-cluster/features/hand-in/lesson-marks.ts';
 import { totalOf } from '../../lab-cluster/features/hand-in/marks/points.ts';
@@ -14,7 +15,10 @@ export interface KeptWork extends LessonWork {
   readonly hints: number;
   /** The tasks whose solutions the learner had opened by then. Releases before 0.10.0 kept none. */
   readonly solutions?: readonly number[];
-  /** The hidden files that only the lesson needs, for an export while its folder is closed. Releases before 0.40.0 kept none. */
+  /**
+   * The hidden files that only the lesson needs, for an export while its folder is closed. Releases before 0.40.0 kept
+   * none.
+   */
   readonly lessonFiles?: NeededPaths;
   /** Absent if the attempt is over, or a later one has got as far. */
   readonly unfinished?: UnfinishedWork | undefined;
@@ -26,7 +30,10 @@ export interface ContinuableWork extends KeptWork {
 
 /** Imported work from which a step continues the next time that the learner opens it. */
 export interface PendingImport extends ContinuableWork {
-  /** A hash of this computer's work on the same task at the time of the import. That work may be replaced without another question. */
+  /**
+   * A hash of this computer's work on the same task at the time of the import. That work may be replaced without
+   * another question.
+   */
   readonly replaces?: string | undefined;
 }
 
@@ -34,8 +41,9 @@ export interface PendingImport extends ContinuableWork {
 export type Works = ReadonlyMap<string, readonly KeptWork[]>;
 
 /**
- * Puts the attempt last that gives the best marks, because the grader takes from the others only the tasks that the last one skipped.
- * So a learner loses nothing by opening a finished lesson again. Attempts with other goals than the latest result can't be compared.
+ * Puts the attempt last that gives the best marks, because the grader takes from the others only the tasks that the
+ * last one skipped. So a learner loses nothing by opening a finished lesson again. Attempts with other goals than the
+ * latest result can't be compared.
  */
 export function inHandInOrder(step: string, works: readonly KeptWork[]): readonly KeptWork[] {
   const latest = works.findLast(({ marks }) => marks.some(({ status }) => status === 'done')) ?? works.at(-1);
@@ -48,10 +56,12 @@ export function inHandInOrder(step: string, works: readonly KeptWork[]): readonl
 /** Leaves out the attempts that can neither count any more nor be continued. */
 export function worthKeeping(step: string, works: readonly KeptWork[]): readonly KeptWork[] {
   const best = inHandInOrder(step, works).at(-1);
-  const lastToDo = (task: number): KeptWork | undefined => works.findLast(({ marks }) => marks[task]?.status === 'done');
+  const lastToDo = (task: number): KeptWork | undefined =>
+    works.findLast(({ marks }) => marks[task]?.status === 'done');
   return works.flatMap((work, index) => {
     const { unfinished, ...recorded } = work;
-    if (unfinished !== undefined && !works.slice(index + 1).some((later) => hasReached(later, unfinished.task))) return [work];
+    if (unfinished !== undefined && !works.slice(index + 1).some((later) => hasReached(later, unfinished.task)))
+      return [work];
     const mayCount = work === works.at(-1) || work === best || work.marks.some((_, task) => lastToDo(task) === work);
     return mayCount ? [recorded] : [];
   });
@@ -71,20 +81,36 @@ export function joinedWorks(own: readonly KeptWork[], added: readonly KeptWork[]
 
 export function isKeptWork(work: unknown): work is KeptWork {
   if (!isMap(work)) return false;
-  const { attempt, text, hints, marks, tasks = [], solutions = [], cut = '', lessonFiles = { read: [], present: [] } } = work;
+  const {
+    attempt,
+    text,
+    hints,
+    marks,
+    tasks = [],
+    solutions = [],
+    cut = '',
+    lessonFiles = { read: [], present: [] },
+  } = work;
   return (
     [attempt, text, cut].every((value) => typeof value === 'string') &&
     isCount(hints) &&
     (work['unfinished'] === undefined || isUnfinishedWork(work['unfinished'])) &&
     isMap(lessonFiles) &&
-    [lessonFiles['read'], lessonFiles['present']].every((paths) => isListOf(paths, (path) => typeof path === 'string')) &&
+    [lessonFiles['read'], lessonFiles['present']].every((paths) =>
+      isListOf(paths, (path) => typeof path === 'string'),
+    ) &&
     isListOf(solutions, isCount) &&
     isListOf(marks, (task) => hasGoals(task, ({ isMet }) => typeof isMet === 'boolean')) &&
-    isListOf(tasks, (task) => hasGoals(task, ({ title, points }) => typeof title === 'string' && typeof points === 'number'))
+    isListOf(tasks, (task) =>
+      hasGoals(task, ({ title, points }) => typeof title === 'string' && typeof points === 'number'),
+    )
   );
 }
 
-/** The recording that has got further is the later one. But the learner may also have edited a file, and done nothing else. */
+/**
+ * The recording that has got further is the later one. But the learner may also have edited a file, and done nothing
+ * else.
+ */
 function isLater(work: KeptWork, known: KeptWork | undefined): boolean {
   if (known === undefined) return true;
   const [extent = [], knownExtent = []] = work.text === known.text ? [] : [work.text, known.text].map(extentOf);
@@ -92,7 +118,10 @@ function isLater(work: KeptWork, known: KeptWork | undefined): boolean {
   return (lead ?? (work.unfinished?.savedMs ?? 0) - (known.unfinished?.savedMs ?? 0)) > 0;
 }
 
-/** How far a recording has got, with the most significant number first. Its length can't tell, because removing hidden files shortens it. */
+/**
+ * How far a recording has got, with the most significant number first. Its length can't tell, because removing hidden
+ * files shortens it.
+ */
 function extentOf(text: string): readonly [runs: number, entries: number, endUs: number] {
   try {
     const { runs } = readWork(text);

@@ -1,4 +1,5 @@
-// Handles the tasks that the progress shows as done, although their work isn't kept. Settings Sync and older progress files cause that.
+// Handles the tasks that the progress shows as done, although their work isn't kept. Settings Sync and older progress
+// files cause that.
 import { listed } from '../../lab-cluster/base/text/phrases.ts';
 import { marksBefore, marksOf } from '../../lab-cluster/features/hand-in/lesson-marks.ts';
 import { outlinesOf } from '../../lab-cluster/features/hand-in/marks/points.ts';
@@ -10,17 +11,30 @@ import type { AttemptStore } from '../home/attempt-store.ts';
 import type { KeptWork } from './kept-work.ts';
 import { hasSeenSolution } from './opened-solutions.ts';
 
-const LOAD_AGAIN = 'If you worked on another computer, you can instead save a new copy of your progress there, and load it here.';
+const LOAD_AGAIN =
+  'If you worked on another computer, you can instead save a new copy of your progress there, and load it here.';
 
 /** The indexes of such tasks, if they earn points. */
-export function unrecordedTasks({ tasks }: Lesson, { doneTasks }: LessonRecord, works: readonly KeptWork[]): readonly number[] {
+export function unrecordedTasks(
+  { tasks }: Lesson,
+  { doneTasks }: LessonRecord,
+  works: readonly KeptWork[],
+): readonly number[] {
   const isRecorded = (task: number): boolean => works.some(({ marks }) => marks[task]?.status === 'done');
-  const earnsPoints = (task: number): boolean => tasks[task]?.isOptional !== true && (tasks[task]?.goals.length ?? 0) > 0;
+  const earnsPoints = (task: number): boolean =>
+    tasks[task]?.isOptional !== true && (tasks[task]?.goals.length ?? 0) > 0;
   return doneTasks.filter((task) => earnsPoints(task) && !isRecorded(task));
 }
 
-/** The review of a finished attempt has its work too. It doesn't say which solutions of a lesson were opened, or what the goals once were. */
-export async function worksOfReviews(attempts: AttemptStore, step: string, lesson: Lesson): Promise<readonly KeptWork[]> {
+/**
+ * The review of a finished attempt has its work too. It doesn't say which solutions of a lesson were opened, or what
+ * the goals once were.
+ */
+export async function worksOfReviews(
+  attempts: AttemptStore,
+  step: string,
+  lesson: Lesson,
+): Promise<readonly KeptWork[]> {
   const works: KeptWork[] = [];
   for (const { id, results } of attempts.all) {
     const result = results.find((each) => each.step === step);
@@ -31,7 +45,14 @@ export async function worksOfReviews(attempts: AttemptStore, step: string, lesso
     if (revisionOf(text) !== lesson.revision) continue;
     const firstOwnTask = state.tasks.findIndex(({ status }) => status !== 'skipped');
     const marks = marksOf(state, marksBefore(firstOwnTask, []), 0);
-    works.push({ attempt: id, text, marks, tasks: outlinesOf(lesson), hints: result.hints, solutions: sawSolution ? [0] : [] });
+    works.push({
+      attempt: id,
+      text,
+      marks,
+      tasks: outlinesOf(lesson),
+      hints: result.hints,
+      solutions: sawSolution ? [0] : [],
+    });
   }
   return works;
 }

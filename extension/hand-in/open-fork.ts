@@ -1,4 +1,5 @@
-// Opens a copy of a learner's cluster. It runs like that of a link: isolated, with a folder of its own, and with a way back.
+// Opens a copy of a learner's cluster. It runs like that of a link: isolated, with a folder of its own, and with a way
+// back.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
 import type { CourseServices } from '../lessons/services.ts';
@@ -9,9 +10,12 @@ export function openFork(
   fork: LabMethods['openWork']['params'],
   files: Readonly<Record<string, string>> = {},
 ): Promise<boolean> {
-  if (ownerOf(services.keeper.running) === 'exam') return Promise.reject(new Error('A mock exam is running. End it first.'));
+  if (ownerOf(services.keeper.running) === 'exam')
+    return Promise.reject(new Error('A mock exam is running. End it first.'));
   // The editor opens the first manifest, so those that the learner has changed come first.
   const { source } = fork;
-  const changed = Object.entries(files).filter(([name, text]) => 'folder' in source && source.folder[`files/${name}`] !== text);
+  const changed = Object.entries(files).filter(
+    ([name, text]) => 'folder' in source && source.folder[`files/${name}`] !== text,
+  );
   return services.links().openCopy(fork, { ...Object.fromEntries(changed), ...files });
 }

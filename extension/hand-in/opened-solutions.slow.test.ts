@@ -12,11 +12,19 @@ const options = { hasCluster: false };
 const [id, step, key] = ['lessons/first-pod', 'lesson/first-pod', 'kubelab.handIn.solutions'];
 
 /** Each `start` loads the course again, with the same saved data. */
-function profileWith(user: User, opened: readonly number[], saved: Partial<LessonRecord>, attempts: readonly Attempt[] = []) {
+function profileWith(
+  user: User,
+  opened: readonly number[],
+  saved: Partial<LessonRecord>,
+  attempts: readonly Attempt[] = [],
+) {
   user.globalState.set(key, { [step]: opened });
   const keepWork = vi.spyOn(WorkStore.prototype, 'add').mockResolvedValue();
   onTestFinished(() => keepWork.mockRestore());
-  const records = fittedRecords(new Map([[id, { isFinished: true, task: 0, doneTasks: [0], ...saved }]]), () => attempts);
+  const records = fittedRecords(
+    new Map([[id, { isFinished: true, task: 0, doneTasks: [0], ...saved }]]),
+    () => attempts,
+  );
   const parts = {
     home: { onRoute: vi.fn(), panel: { onVisibility: vi.fn(), onMessage: vi.fn() } },
     services: { extension: user.app.extension, lab: { call: () => Promise.resolve({ text: '' }) } },
@@ -36,7 +44,12 @@ function afterSeventhTask(revision: string, status: string, solutions: readonly 
 }
 
 const goals = [{ title: 'Redis in the pod cart answers on port 7000', points: 1, isMet: false }];
-const laterAttempt = { id: 'a', atMs: 0, seed: 1, results: [{ step, goals, points: 0, maxPoints: 1, hints: 0, usedSolution: true }] };
+const laterAttempt = {
+  id: 'a',
+  atMs: 0,
+  seed: 1,
+  results: [{ step, goals, points: 0, maxPoints: 1, hints: 0, usedSolution: true }],
+};
 
 test.each<[string, number[], Partial<LessonRecord>, Attempt[], number[]]>([
   ['moves with the optional task that was done', [1, 6], { doneTasks: [6] }, [], [1, 8]],

@@ -1,4 +1,5 @@
-// Knows which solutions a learner has opened, also in earlier attempts. Otherwise a reset would hide that from the teacher.
+// Knows which solutions a learner has opened, also in earlier attempts. Otherwise a reset would hide that from the
+// teacher.
 import type * as vscode from 'vscode';
 import type { Attempt } from '../../lab-cluster/features/paths/course-types.ts';
 import { isSolved } from '../../lab-cluster/features/paths/results.ts';
@@ -63,7 +64,10 @@ export class OpenedSolutions {
     const known = this.of(step);
     const added = tasks.filter((task) => !known.includes(task));
     if (added.length > 0)
-      void this.#memory.update(openedKey, { ...this.#memory.get<OpenedTasks>(openedKey), [step]: [...known, ...added] });
+      void this.#memory.update(openedKey, {
+        ...this.#memory.get<OpenedTasks>(openedKey),
+        [step]: [...known, ...added],
+      });
   }
 }
 

@@ -7,7 +7,10 @@ import { importProblem } from '../lessons/milestones/exported-project.ts';
 import type { AttemptNotes } from '../lessons/noted-lesson.ts';
 import { isCount } from '../lessons/saved-progress.ts';
 
-/** The changed files of one lesson may have this much text. All kept work shares a limit, and marks matter more than a large download. */
+/**
+ * The changed files of one lesson may have this much text. All kept work shares a limit, and marks matter more than a
+ * large download.
+ */
 const MAX_FILE_CHARACTERS = 2_000_000;
 
 export interface UnfinishedWork {
@@ -77,7 +80,8 @@ function isRunningDrill(value: unknown): boolean {
 
 function isFolderChanges(value: unknown): boolean {
   const { changed, removed, leftOut } = isMap(value) ? value : {};
-  const isAllowed = isTextMap(changed) && Object.entries(changed).every(([path, text]) => importProblem(path, text) === undefined);
+  const isAllowed =
+    isTextMap(changed) && Object.entries(changed).every(([path, text]) => importProblem(path, text) === undefined);
   return isAllowed && isTexts(removed) && isTexts(leftOut);
 }
 

@@ -20,7 +20,10 @@ test('the oldest unfinished parts go before any recording, and a waiting import 
 });
 
 test('a huge unfinished part of the latest step costs no recording', () => {
-  expect(roomIn([finished, file('latest', { recordingMb: 1, unfinishedMb: 30 })])).toEqual({ trimmed: [], removed: [] });
+  expect(roomIn([finished, file('latest', { recordingMb: 1, unfinishedMb: 30 })])).toEqual({
+    trimmed: [],
+    removed: [],
+  });
 });
 
 test('the oldest steps go if the recordings alone are too large', () => {

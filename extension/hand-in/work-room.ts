@@ -1,6 +1,8 @@
 // Decides what the store of kept work gives up when it is full. Marks matter most, so recordings go last. Pure.
 
-/** `unfinished`: how many of its characters serve only to continue a lesson elsewhere. Releases before 0.40.0 had none. */
+/**
+ * `unfinished`: how many of its characters serve only to continue a lesson elsewhere. Releases before 0.40.0 had none.
+ */
 export type ListedFile = readonly [name: string, characters: number, unfinished?: number];
 
 const MAX_CHARACTERS = 20_000_000;

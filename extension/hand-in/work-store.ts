@@ -1,4 +1,5 @@
-// Keeps the work of lessons and drills after their clusters have ended. A learner may continue in a new cluster, or hand in a day later.
+// Keeps the work of lessons and drills after their clusters have ended. A learner may continue in a new cluster, or
+// hand in a day later.
 import type * as vscode from 'vscode';
 import { host } from '#host';
 import type { KeptFolder } from '../host/host-types.ts';
@@ -64,7 +65,9 @@ export class WorkStore {
     return { works, unreadable };
   }
 
-  /** It takes the work while that is still being collected, so that a slow earlier version never replaces a later one. */
+  /**
+   * It takes the work while that is still being collected, so that a slow earlier version never replaces a later one.
+   */
   add(step: string, collected: Promise<KeptWork>): Promise<void> {
     return this.#add(step, collected, () => this.#read(step));
   }
@@ -106,7 +109,11 @@ export class WorkStore {
     return this.#inTurn(() => this.#folder.remove(name));
   }
 
-  async #add(step: string, collected: Promise<KeptWork | undefined>, read: () => Promise<readonly KeptWork[]>): Promise<void> {
+  async #add(
+    step: string,
+    collected: Promise<KeptWork | undefined>,
+    read: () => Promise<readonly KeptWork[]>,
+  ): Promise<void> {
     const save = async (): Promise<void> => {
       const work = await collected;
       if (work === undefined) return;

@@ -1,4 +1,5 @@
-// Remembers attempts on this computer. Each has files of its own, so two windows never overwrite each other's. The memento only lists them.
+// Remembers attempts on this computer. Each has files of its own, so two windows never overwrite each other's. The
+// memento only lists them.
 import type * as vscode from 'vscode';
 import { host } from '#host';
 import { isMap, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -80,13 +81,17 @@ export class AttemptStore {
     });
   }
 
-  /** Adds the attempts of another computer. One that is here already stays, unless the other version is later or has more work. */
+  /**
+   * Adds the attempts of another computer. One that is here already stays, unless the other version is later or has
+   * more work.
+   */
   async join(imported: readonly DetailedAttempt[]): Promise<void> {
     const added: DetailedAttempt[] = [];
     for (const other of imported) {
       const { id, atMs } = other.attempt;
       const isKnown = this.find(id)?.atMs === atMs;
-      if (!isKnown || amountOf(other.details) > amountOf(await this.details(id).catch(() => undefined))) added.push(other);
+      if (!isKnown || amountOf(other.details) > amountOf(await this.details(id).catch(() => undefined)))
+        added.push(other);
     }
     await this.add(added);
   }

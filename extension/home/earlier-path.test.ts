@@ -1,7 +1,14 @@
-// Tests that progress and addresses from release 0.35.0 still fit the first path, which has gained and lost lessons since.
+// Tests that progress and addresses from release 0.35.0 still fit the first path, which has gained and lost lessons
+// since.
 import { expect, test } from 'vitest';
 import { stepsIn } from '../../lab-cluster/features/paths/course-index.ts';
-import { chosenPath, nextStep, pathState, stepStates, whereToContinue } from '../../lab-cluster/features/paths/path-state.ts';
+import {
+  chosenPath,
+  nextStep,
+  pathState,
+  stepStates,
+  whereToContinue,
+} from '../../lab-cluster/features/paths/path-state.ts';
 import { readRoute } from '../../webview/home/routes.ts';
 import { wholeCourse as course } from '../../webview/testing/home-learners.ts';
 import { globalKeys, savedLearner, workspaceKeys } from './saved-learner.ts';
@@ -19,9 +26,13 @@ const STAGES = {
 const LESSONS = Object.values(STAGES).flatMap((names) => names.split(' '));
 const works = course.paths.find(({ name }) => name === 'works') ?? expect.fail('the first path is gone');
 
-/** Reads the saved data of a learner who has finished the lessons `done`, and may have left another at its third task. */
+/**
+ * Reads the saved data of a learner who has finished the lessons `done`, and may have left another at its third task.
+ */
 function learnerWith(done: readonly string[], stopped?: string) {
-  const lessons = Object.fromEntries(done.map((name) => [`lessons/${name}`, { isFinished: true, task: 0, doneTasks: [0, 1] }]));
+  const lessons = Object.fromEntries(
+    done.map((name) => [`lessons/${name}`, { isFinished: true, task: 0, doneTasks: [0, 1] }]),
+  );
   const attempts = done.map((name, index) => ({
     id: `attempt-${index}`,
     atMs: index,
@@ -53,8 +64,15 @@ test('a learner who had finished all lessons keeps every mark, and only the adde
   const states = stepStates(course, learner);
   expect(chosenPath(course, learner)).toBe(works);
   expect(LESSONS.filter((name) => states.get(`lesson/${name}`)?.status !== 'done')).toEqual([]);
-  const open = pathState(course, learner, works).steps.filter(({ step, status }) => step.kind === 'lesson' && status === 'open');
-  expect(open.map(({ step }) => step.id)).toEqual(['lesson/tour', 'lesson/other-workloads', 'lesson/steering', 'lesson/autoscaling']);
+  const open = pathState(course, learner, works).steps.filter(
+    ({ step, status }) => step.kind === 'lesson' && status === 'open',
+  );
+  expect(open.map(({ step }) => step.id)).toEqual([
+    'lesson/tour',
+    'lesson/other-workloads',
+    'lesson/steering',
+    'lesson/autoscaling',
+  ]);
 });
 
 test('the tour follows lesson 1, but a learner who is further on is not sent back to it', () => {
@@ -62,8 +80,11 @@ test('the tour follows lesson 1, but a learner who is further on is not sent bac
   expect(whereToContinue(course, learnerWith(before('pod-network')))?.step.id).toBe('lesson/pod-network');
 });
 
-test.each(['faults', 'custom-resources', 'controller'])('a learner who had stopped in %s continues at the same task', (name) => {
-  const learner = learnerWith(before(name), name);
-  expect(whereToContinue(course, learner)).toMatchObject({ step: { id: `lesson/${name}` }, task: 2 });
-  expect(stepsIn(works.stages)).toContain(nextStep(course, learner, `lesson/${name}`)?.id);
-});
+test.each(['faults', 'custom-resources', 'controller'])(
+  'a learner who had stopped in %s continues at the same task',
+  (name) => {
+    const learner = learnerWith(before(name), name);
+    expect(whereToContinue(course, learner)).toMatchObject({ step: { id: `lesson/${name}` }, task: 2 });
+    expect(stepsIn(works.stages)).toContain(nextStep(course, learner, `lesson/${name}`)?.id);
+  },
+);

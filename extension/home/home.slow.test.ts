@@ -111,7 +111,10 @@ test('Continue brings the cluster of the first task back, and another path only 
   }));
 
 test('a helm repository outlasts a reload, and a skip adds those of the solution', () => {
-  const text = smallCourse['lessons/brush/lesson.yaml'].replace('solution: ', 'solution: helm repo add lab https://charts.lab.example; ');
+  const text = smallCourse['lessons/brush/lesson.yaml'].replace(
+    'solution: ',
+    'solution: helm repo add lab https://charts.lab.example; ',
+  );
   return withUser({ ...options, course: { 'lessons/brush/lesson.yaml': text } }, async (user) => {
     await homeAt(user, '#/lesson/brush');
     await user.runs('skipTask');
@@ -140,17 +143,26 @@ test('shows a teacher’s path, leaves a broken one out, and says that an addres
 
 test('a teacher’s path named build replaces that of the course, because it may be older', () => {
   const shipped = { ...course, 'paths/build.yaml': pathText('lesson: paint') };
-  return withUser({ ...options, course: shipped, files: { 'build.path.yaml': pathText('drill: repair') } }, async (user) => {
-    const { paths } = (await homeAt(user, '#/')).course;
-    expect(paths.filter(({ name }) => name === 'build')).toMatchObject([{ stages: [{ rows: [{ drill: 'drill/repair' }] }] }]);
-  });
+  return withUser(
+    { ...options, course: shipped, files: { 'build.path.yaml': pathText('drill: repair') } },
+    async (user) => {
+      const { paths } = (await homeAt(user, '#/')).course;
+      expect(paths.filter(({ name }) => name === 'build')).toMatchObject([
+        { stages: [{ rows: [{ drill: 'drill/repair' }] }] },
+      ]);
+    },
+  );
 });
 
 test('reports the path that exceeds the limit of a workspace', () => {
-  const files = Object.fromEntries(Array.from({ length: 21 }, (_, at) => [`week-${10 + at}.path.yaml`, pathText('drill: repair')]));
+  const files = Object.fromEntries(
+    Array.from({ length: 21 }, (_, at) => [`week-${10 + at}.path.yaml`, pathText('drill: repair')]),
+  );
   return withUser({ ...options, files }, async (user) => {
     expect((await homeAt(user, '#/')).course.paths.slice(2)).toHaveLength(20);
-    expect(user.window.languages.api.getDiagnostics(user.uri('week-30.path.yaml'))[0]?.message).toContain('at most 20 paths');
+    expect(user.window.languages.api.getDiagnostics(user.uri('week-30.path.yaml'))[0]?.message).toContain(
+      'at most 20 paths',
+    );
   });
 });
 
@@ -181,7 +193,9 @@ test('beyond the limit, the oldest attempts keep their results and lose their re
   withUser(options, async (user) => {
     const { attempts } = courseOf(user).progress;
     const details = { work: { 0: 'x'.repeat(MAX_DETAIL_BYTES * 0.4) } };
-    await finish(attempts.add([1, 2, 3].map((atMs) => ({ attempt: { id: `a-${atMs}`, atMs, seed: 1, results: [] }, details }))));
+    await finish(
+      attempts.add([1, 2, 3].map((atMs) => ({ attempt: { id: `a-${atMs}`, atMs, seed: 1, results: [] }, details }))),
+    );
     const kept = await finish(Promise.all(attempts.all.map(({ id }) => attempts.details(id))));
     expect(kept.map((each) => each !== undefined)).toEqual([false, true, true]);
   }));

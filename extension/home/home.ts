@@ -1,4 +1,5 @@
-// Home, the front page of the course: sends its webview the course and what is known of the learner, and opens the addresses that it names.
+// Home, the front page of the course: sends its webview the course and what is known of the learner, and opens the
+// addresses that it names.
 import { vscode } from '../vscode.ts';
 import { findStep, nameOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
@@ -54,16 +55,27 @@ export class Home implements vscode.Disposable {
     const name = 'Learn Kubernetes';
     this.#parts = parts;
     this.search = new CourseSearch(services, catalog);
-    this.panel = new PagePanel(services.extension.extensionUri, { type: homePageType, name, script: 'home.js', titleOf: () => name });
+    this.panel = new PagePanel(services.extension.extensionUri, {
+      type: homePageType,
+      name,
+      script: 'home.js',
+      titleOf: () => name,
+    });
     this.#leftCluster = new LeftClusterStore(services.lab, services.extension.workspaceState, parts.runningStep);
     serveSmallCluster(this.panel, services.lab, (line) => services.log(line));
-    this.#reviews = new Reviews({ ...parts, post: (review) => this.post({ review }), openRoute: (hash) => this.open(hash) });
+    this.#reviews = new Reviews({
+      ...parts,
+      post: (review) => this.post({ review }),
+      openRoute: (hash) => this.open(hash),
+    });
     this.#subscriptions = vscode.Disposable.from(
       this.#reviews,
       this.onRoute((route) => void this.#reviews.show(route)),
       this.#leftCluster,
       this.#leftCluster.onChange(() => this.#update()),
-      this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) }))),
+      this.panel.onMessage(
+        (message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) })),
+      ),
       this.panel.onVisibility(() => this.#followVisibility()),
       catalog.onChange(() => this.#update()),
       progress.onChange(() => this.#update()),
@@ -82,7 +94,11 @@ export class Home implements vscode.Disposable {
     if (route?.page === 'example' && (await this.#parts.openExample(route.subject, route.task ?? 0))) return undefined;
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
     if (step === undefined && route?.page !== 'playground')
-      return this.#show('#/', { page: 'home' }, `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Ask.`);
+      return this.#show(
+        '#/',
+        { page: 'home' },
+        `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Ask.`,
+      );
     return step === undefined ? services.layout().releaseHome().then(openPlayground) : openStep(step);
   }
 
@@ -113,7 +129,11 @@ export class Home implements vscode.Disposable {
   }
 
   get #facts(): Pick<HomeState, 'course' | 'memory'> & ToHome {
-    return { course: this.#parts.catalog.index, memory: this.#parts.progress.learner, leftCluster: this.#leftCluster.picture ?? null };
+    return {
+      course: this.#parts.catalog.index,
+      memory: this.#parts.progress.learner,
+      leftCluster: this.#leftCluster.picture ?? null,
+    };
   }
 
   /** The café's first screen needs three columns to fit without scrolling. */
@@ -194,7 +214,8 @@ export class Home implements vscode.Disposable {
     const route = readRoute(hash);
     if (path !== undefined) this.#parts.progress.choosePath(path);
     this.post({ notice: null });
-    if (route === undefined || !isHomePage(route)) return isLookUp(this.#posted.route ?? '') ? this.openLink(hash) : this.open(hash);
+    if (route === undefined || !isHomePage(route))
+      return isLookUp(this.#posted.route ?? '') ? this.openLink(hash) : this.open(hash);
     this.#posted = { ...this.#posted, route: hash };
     this.#routes.fire(route);
     return this.#makeRoomFor(route);

@@ -64,12 +64,20 @@ export class LeftClusterStore {
 /** Of the system's namespaces, only the cards that a line joins to the learner's stay. Logs are not stored. */
 export function withoutDetails(diagram: Diagram): Diagram {
   const system = new Set(diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name));
-  const own = new Set(diagram.cards.filter(({ namespace, role }) => role !== 'outside' && !system.has(namespace)).map((card) => card.key));
-  const near = new Set([...own, 'outside', ...diagram.lines.flatMap(({ from, to }) => (own.has(from) || own.has(to) ? [from, to] : []))]);
+  const own = new Set(
+    diagram.cards.filter(({ namespace, role }) => role !== 'outside' && !system.has(namespace)).map((card) => card.key),
+  );
+  const near = new Set([
+    ...own,
+    'outside',
+    ...diagram.lines.flatMap(({ from, to }) => (own.has(from) || own.has(to) ? [from, to] : [])),
+  ]);
   return {
     ...diagram,
     cards: diagram.cards.filter((card) => near.has(card.key)),
     lines: diagram.lines.filter(({ from, to }) => near.has(from) && near.has(to)),
-    problems: diagram.problems.filter(({ namespace }) => !system.has(namespace)).map((problem) => ({ ...problem, log: undefined })),
+    problems: diagram.problems
+      .filter(({ namespace }) => !system.has(namespace))
+      .map((problem) => ({ ...problem, log: undefined })),
   };
 }

@@ -50,6 +50,7 @@ export function drillDetailsOf({ cluster, tasks: [task], review, docs }: Lesson,
 
 /** Undefined if the replay gets other marks than the learner did, as it may after an update. */
 export function withFindings(task: TaskDetails, { goals, hint }: Findings): TaskDetails | undefined {
-  if (goals.length !== task.goals.length || goals.some(({ isMet }, index) => isMet !== task.goals[index]?.isMet)) return undefined;
+  if (goals.length !== task.goals.length || goals.some(({ isMet }, index) => isMet !== task.goals[index]?.isMet))
+    return undefined;
   return { ...task, hint, goals };
 }

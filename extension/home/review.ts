@@ -1,4 +1,5 @@
-// Serves the review in Home: sends what is saved at once, and then what a worker of its own finds out in copies of the learner's cluster.
+// Serves the review in Home: sends what is saved at once, and then what a worker of its own finds out in copies of the
+// learner's cluster.
 import type * as vscode from 'vscode';
 import { readWork } from '../../lab-cluster/features/hand-in/read-work.ts';
 import { commandsOf, type WorkSource } from '../../lab-cluster/features/hand-in/work.ts';
@@ -68,7 +69,11 @@ export class Reviews implements vscode.Disposable {
     const index = resultIndex(attempt, route.task);
     // Each check of a practised task renews its attempt.
     const key = `${attempt.id} ${attempt.atMs} ${index}`;
-    const shown = this.#finished.get(key) ?? { attempt, result: attempt.results[index ?? -1], state: { attempt: attempt.id, index } };
+    const shown = this.#finished.get(key) ?? {
+      attempt,
+      result: attempt.results[index ?? -1],
+      state: { attempt: attempt.id, index },
+    };
     this.#shown = shown;
     if (exams.running === 'exam') return post({ attempt: attempt.id, index, note: EXAM_RUNS });
     exams.noteReview(attempt.id, shown.result?.step);
@@ -88,7 +93,8 @@ export class Reviews implements vscode.Disposable {
     const { attempt, result, recorded, files } = this.#shown ?? {};
     if (result === undefined) return undefined;
     await services.layout().releaseHome();
-    if (action === 'cluster') return recorded && openFork(services, { ...recorded, ...(command !== undefined && { command }) }, files);
+    if (action === 'cluster')
+      return recorded && openFork(services, { ...recorded, ...(command !== undefined && { command }) }, files);
     if (!result.step.startsWith('task/')) return openRoute(hashOf({ page: 'step', step: result.step }));
     return exams.practise(result.step.replace('task/', ''), action === 'same' ? attempt?.seed : undefined);
   }
@@ -106,12 +112,14 @@ export class Reviews implements vscode.Disposable {
       state: { index = -1 },
     } = shown;
     const details = await progress.attempts.details(attempt.id);
-    if (result === undefined && details?.sitting !== undefined) return this.#update(shown, { exam: examDetailsOf(details.sitting) });
+    if (result === undefined && details?.sitting !== undefined)
+      return this.#update(shown, { exam: examDetailsOf(details.sitting) });
     const [sat, work] = [details?.sitting?.tasks[index], details?.work[index]];
     const drill = result?.step.startsWith('drill/') === true ? await this.#load(result.step) : undefined;
     const task = sat ? taskDetailsOf(sat) : drill && result && drillDetailsOf(drill.lesson, result);
     if (task === undefined) return this.#update(shown, { note: details === undefined ? NOTES.gone : undefined });
-    if (sat?.problem !== undefined) return this.#update(shown, { task, note: `It was left out, because ${sat.problem}.` });
+    if (sat?.problem !== undefined)
+      return this.#update(shown, { task, note: `It was left out, because ${sat.problem}.` });
     if (work === undefined || sat?.isSeen === false)
       return this.#update(shown, { task, note: sat?.isSeen === false ? NOTES.unseen : NOTES.unrecorded });
     // A damaged record must not hide the saved sentences.
@@ -121,9 +129,14 @@ export class Reviews implements vscode.Disposable {
     shown.files = details?.files ?? drill?.lesson.files;
     shown.recorded = {
       work,
-      source: sat ? { name: sat.name, file: sat.file, kubernetes: task.kubernetes, samples } : { folder: drill?.folder ?? {} },
+      source: sat
+        ? { name: sat.name, file: sat.file, kubernetes: task.kubernetes, samples }
+        : { folder: drill?.folder ?? {} },
     };
-    this.#update(shown, { task: { ...task, commands }, pending: task.goals.every(({ isMet }) => isMet) ? undefined : 'findings' });
+    this.#update(shown, {
+      task: { ...task, commands },
+      pending: task.goals.every(({ isMet }) => isMet) ? undefined : 'findings',
+    });
   }
 
   async #explain(shown: Shown): Promise<void> {

@@ -1,11 +1,15 @@
-// Reads what Home knows of the learner from the two mementos. Pure, so that the web app can call it before the extension has loaded.
+// Reads what Home knows of the learner from the two mementos. Pure, so that the web app can call it before the
+// extension has loaded.
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Learner } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptsIn } from '../../lab-cluster/features/paths/saved-attempt.ts';
 import { intactRecords } from '../lessons/saved-progress.ts';
 import { fittedRecords } from '../../lab-cluster/migrations/moved-tasks.ts';
 
-/** For all windows. A later format of the progress needs another key, because Settings Sync also brings it to older versions. */
+/**
+ * For all windows. A later format of the progress needs another key, because Settings Sync also brings it to older
+ * versions.
+ */
 export const globalKeys = {
   progress: 'kubelab.course.progress.v1',
   attempts: 'kubelab.course.attempts.v1',
@@ -31,7 +35,9 @@ export function savedLearner(globalState: Saved, workspaceState: Saved): Learner
     attempts,
     path: typeof path === 'string' ? path : undefined,
     stopped: typeof step === 'string' && typeof task === 'number' ? { step, task } : undefined,
-    ...((globalState.get(globalKeys.hasClass) ?? globalState.get(globalKeys.handInName) !== undefined) === true && { hasClass: true }),
+    ...((globalState.get(globalKeys.hasClass) ?? globalState.get(globalKeys.handInName) !== undefined) === true && {
+      hasClass: true,
+    }),
     runningExam: exam === 'CKA' || exam === 'CKAD' ? exam : undefined,
   };
 }

@@ -14,7 +14,11 @@ interface HomePanel {
 /** A step that starts takes the worker. Until it covers Home, a second worker would only slow it down. */
 const startMs = 15_000;
 
-export function serveSmallCluster(panel: HomePanel, lab: Pick<LabClient, 'smallClusterFrame'>, log: (line: string) => void): void {
+export function serveSmallCluster(
+  panel: HomePanel,
+  lab: Pick<LabClient, 'smallClusterFrame'>,
+  log: (line: string) => void,
+): void {
   let waiting: FrameRequest | undefined;
   let starting: ReturnType<typeof setTimeout> | undefined;
   const answer = (): void => {

@@ -1,4 +1,5 @@
-// Tests how a browser reaches files: their paths, the shipped ones, the search, and those that the manifest worker asks for.
+// Tests how a browser reaches files: their paths, the shipped ones, the search, and those that the manifest worker asks
+// for.
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { vscode } from '../vscode.ts';
@@ -14,7 +15,8 @@ import { findFiles } from './find-files.ts';
 import { createWorkerFiles } from './worker-files.ts';
 
 /** The stand-in serves the same files under any scheme. */
-const virtual = (user: User, name: string): vscode.Uri => vscode.Uri.file(user.installation.path(name)).with({ scheme: 'memfs' });
+const virtual = (user: User, name: string): vscode.Uri =>
+  vscode.Uri.file(user.installation.path(name)).with({ scheme: 'memfs' });
 const SAMPLES = 'extension/walkthroughs/samples';
 
 function inWindow(files: Readonly<Record<string, string>>, act: (user: User) => Promise<void>): Promise<void> {
@@ -52,23 +54,37 @@ test('lists shipped folders from the index, and other folders from the file syst
     );
     const files = new BrowserFiles();
     const at = (name: string): string => pathOfParts(virtual(user, name));
-    const listed = async (name: string): Promise<string> => (await files.list(at(name))).map((each) => `${each.type} ${each.name}`).join();
+    const listed = async (name: string): Promise<string> =>
+      (await files.list(at(name))).map((each) => `${each.type} ${each.name}`).join();
     await files.prepare(virtual(user, 'extension'));
-    expect([await listed('extension/walkthroughs/one'), await listed('shop')]).toEqual(['folder files,file c', 'file a.yaml,folder b']);
-    expect([files.shippedText(at('extension/dist/extension/course.json')), await files.readText(at('shop/a.yaml'))]).toEqual(['[]', 'ä']);
+    expect([await listed('extension/walkthroughs/one'), await listed('shop')]).toEqual([
+      'folder files,file c',
+      'file a.yaml,folder b',
+    ]);
+    expect([
+      files.shippedText(at('extension/dist/extension/course.json')),
+      await files.readText(at('shop/a.yaml')),
+    ]).toEqual(['[]', 'ä']);
     for (const name of ['a.yaml', 'missing']) await files.remove(at(`shop/${name}`));
     expect([await listed('shop'), await files.readManifest(at('shop/a.yaml'))]).toEqual(['folder b', undefined]);
   }));
 
 test('searches a file system without a search provider, the nearest files first', () =>
-  inWindow({ 'z.yaml': '', 'a/b/c.yml': '', 'a/d.txt': '', 'node_modules/e/f.yaml': '', '.git/g.yaml': '' }, async (user) => {
-    const root = virtual(user, 'shop');
-    user.window.files.folders = [user.uri('').with({ scheme: 'memfs' })];
-    const found = async (include: string, limit: number): Promise<readonly string[]> =>
-      (await findFiles(include, '**/node_modules/**', limit)).map(({ path }) => path.slice(root.path.length));
-    expect(await found('**/*.{yaml,yml}', 9)).toEqual(['/z.yaml', '/a/b/c.yml']);
-    expect([await found('**/*', 1), await found('a/*', 9), await found('missing/*', 9)]).toEqual([['/z.yaml'], ['/a/d.txt'], []]);
-  }));
+  inWindow(
+    { 'z.yaml': '', 'a/b/c.yml': '', 'a/d.txt': '', 'node_modules/e/f.yaml': '', '.git/g.yaml': '' },
+    async (user) => {
+      const root = virtual(user, 'shop');
+      user.window.files.folders = [user.uri('').with({ scheme: 'memfs' })];
+      const found = async (include: string, limit: number): Promise<readonly string[]> =>
+        (await findFiles(include, '**/node_modules/**', limit)).map(({ path }) => path.slice(root.path.length));
+      expect(await found('**/*.{yaml,yml}', 9)).toEqual(['/z.yaml', '/a/b/c.yml']);
+      expect([await found('**/*', 1), await found('a/*', 9), await found('missing/*', 9)]).toEqual([
+        ['/z.yaml'],
+        ['/a/d.txt'],
+        [],
+      ]);
+    },
+  ));
 
 test.each(['charts/greeter/values.yaml', 'overlays/prod/more-pods.yaml'])(
   'the web worker renders %s as Node does, also after a change',
@@ -80,7 +96,9 @@ test.each(['charts/greeter/values.yaml', 'overlays/prod/more-pods.yaml'])(
         return member && call('renderSource', { target: { source: member.source, namespace: 'default' }, unsaved: {} });
       };
       const web = webReader();
-      expect(await render(web, pathOfParts(uri))).toBe(await render((method, params) => user.app.reader.call(method, params), pathOf(uri)));
+      expect(await render(web, pathOfParts(uri))).toBe(
+        await render((method, params) => user.app.reader.call(method, params), pathOf(uri)),
+      );
       writeFileSync(uri.fsPath, readFileSync(uri.fsPath, 'utf8').replace(/(replica\w+): \d+/, '$1: 17'));
       expect(await render(web, pathOfParts(uri))).toContain('replicas: 17');
     }),
@@ -93,7 +111,10 @@ test('the web worker knows a patch from its kustomization, and an edit waits for
     const call = webReader();
     const [patch, edited, alone] = await Promise.all([
       call('read', { file: String(uri), text: { whole } }),
-      call('read', { file: String(uri), text: { edits: [{ start: 0, end: 0, text: '\n' }], length: whole.length + 1 } }),
+      call('read', {
+        file: String(uri),
+        text: { edits: [{ start: 0, end: 0, text: '\n' }], length: whole.length + 1 },
+      }),
       call('read', { file: 'untitled:Untitled-1', text: { whole } }),
     ]);
     expect([patch, alone].map((answer) => answer.includes('Required value'))).toEqual([false, true]);
@@ -104,8 +125,15 @@ test('a worker follows no link, and gets nothing from another file system', () =
   inWindow({ 'base/a.yaml': '' }, async (user) => {
     symlinkSync(user.installation.path('shop/base'), user.installation.path('shop/link'), 'junction');
     const base = virtual(user, 'shop/base');
-    const paths = [pathOfParts(base), pathOfParts(virtual(user, 'shop/link')), `/@memfs@/../@other@${base.path}`, '/@memfs@%/'];
-    const contents = createWorkerFiles(({ scheme }) => scheme === 'memfs').contents(paths.map((path) => ({ type: 'folder', path })));
+    const paths = [
+      pathOfParts(base),
+      pathOfParts(virtual(user, 'shop/link')),
+      `/@memfs@/../@other@${base.path}`,
+      '/@memfs@%/',
+    ];
+    const contents = createWorkerFiles(({ scheme }) => scheme === 'memfs').contents(
+      paths.map((path) => ({ type: 'folder', path })),
+    );
     expect(await contents).toEqual([['a.yaml'], 'link', undefined, undefined]);
   }));
 

@@ -35,7 +35,8 @@ export class BrowserFiles implements Files {
   async list(folder: string): Promise<readonly FolderEntry[]> {
     const below = [...this.#shipped.keys()].filter((file) => file.startsWith(`${folder}/`));
     const names = new Set(below.map((file) => file.slice(folder.length + 1).replace(/\/.*/, '')));
-    if (names.size > 0) return [...names].map((name) => ({ name, type: this.#shipped.has(`${folder}/${name}`) ? 'file' : 'folder' }));
+    if (names.size > 0)
+      return [...names].map((name) => ({ name, type: this.#shipped.has(`${folder}/${name}`) ? 'file' : 'folder' }));
     const { File, Directory } = vscode.FileType;
     const entries = await vscode.workspace.fs.readDirectory(uriOfPath(folder));
     return entries
@@ -57,7 +58,9 @@ export class BrowserFiles implements Files {
 
   async readManifest(file: string): Promise<string | undefined> {
     try {
-      return (await this.sizeOf(file)) > MAX_FILE_BYTES ? undefined : decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)));
+      return (await this.sizeOf(file)) > MAX_FILE_BYTES
+        ? undefined
+        : decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)));
     } catch {
       return undefined;
     }

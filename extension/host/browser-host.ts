@@ -54,7 +54,13 @@ export const host: Host = {
       error: (text: string) => onEnd(`stopped: ${text}`),
     };
     const { start = startWebWorker } = webWorkerSettings;
-    const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, readShipped, listener, data);
+    const worker = start(
+      file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster',
+      name,
+      readShipped,
+      listener,
+      data,
+    );
     return worker;
   },
   largeTexts: (folder) => storedTexts(folder, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
@@ -62,7 +68,9 @@ export const host: Host = {
   // Both the page and VS Code's web extension host allow scripts from blobs.
   async loadBundle(file) {
     const code = (await readShipped(file)) as Uint8Array<ArrayBuffer>;
-    const script = new Blob(['const module = {};', code, '\nexport default module.exports;'], { type: 'text/javascript' });
+    const script = new Blob(['const module = {};', code, '\nexport default module.exports;'], {
+      type: 'text/javascript',
+    });
     return ((await import(URL.createObjectURL(script))) as { readonly default: unknown }).default;
   },
   // A page from a plain http server has no `randomUUID`.

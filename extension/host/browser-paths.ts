@@ -1,4 +1,5 @@
-// Gives each URI a path, because a browser's files have many schemes, and lessons, charts and the workers use paths. Pure.
+// Gives each URI a path, because a browser's files have many schemes, and lessons, charts and the workers use paths.
+// Pure.
 
 interface UriParts {
   readonly scheme: string;

@@ -1,4 +1,5 @@
-// Finds files of the workspace in a browser. VS Code's own search never answers for a file system that brings no search provider.
+// Finds files of the workspace in a browser. VS Code's own search never answers for a file system that brings no search
+// provider.
 import { vscode } from '../vscode.ts';
 import { matchesGlob } from './glob.ts';
 
@@ -6,9 +7,14 @@ const SEARCHABLE = ['file', 'vscode-vfs', 'vscode-remote'];
 /** Each folder may be a request. The nearest ones come first. */
 const MAX_FOLDERS = 500;
 
-export async function findFiles(include: string, exclude: string | null | undefined, limit: number): Promise<vscode.Uri[]> {
+export async function findFiles(
+  include: string,
+  exclude: string | null | undefined,
+  limit: number,
+): Promise<vscode.Uri[]> {
   const roots = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri);
-  if (roots.every(({ scheme }) => SEARCHABLE.includes(scheme))) return vscode.workspace.findFiles(include, exclude, limit);
+  if (roots.every(({ scheme }) => SEARCHABLE.includes(scheme)))
+    return vscode.workspace.findFiles(include, exclude, limit);
   const start = /^(?:[\w.-]+\/)*/.exec(include)?.[0] ?? '';
   const queue = roots.map((root) => ({ folder: vscode.Uri.joinPath(root, start.slice(0, -1)), below: start }));
   const found: vscode.Uri[] = [];

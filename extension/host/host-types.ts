@@ -1,4 +1,5 @@
-// What the extension needs of the place where it runs: Node, or a browser. `#host` in package.json chooses the form for each build.
+// What the extension needs of the place where it runs: Node, or a browser. `#host` in package.json chooses the form for
+// each build.
 import type * as vscode from 'vscode';
 import type { TextFolder } from '../../lab-cluster/host/downloads/cache-stores.ts';
 import type { NetworkSettings, Transport } from '../../lab-cluster/host/downloads/transport.ts';
@@ -25,7 +26,9 @@ export interface Host {
   keptFolder(path: string): KeptFolder;
   /** Finds or creates the learner's own folder for a project, below `root`. A browser has no disk for it. */
   readonly ownProject?: (root: string, project: ProjectName) => Promise<OwnProject>;
-  /** Takes a project out of the extension's storage, and returns its new folder. Undefined if another window was faster. */
+  /**
+   * Takes a project out of the extension's storage, and returns its new folder. Undefined if another window was faster.
+   */
   readonly moveProject?: (root: string, project: StoredProject) => Promise<string | undefined>;
   /** The same, but it creates nothing. */
   readonly findProject?: (root: string, project: Pick<ProjectName, 'key'>) => Promise<OwnProject | undefined>;
@@ -72,7 +75,10 @@ export interface Files {
   list(folder: string): Promise<readonly FolderEntry[]>;
   sizeOf(file: string): Promise<number>;
   readText(file: string): Promise<string>;
-  /** For shipped files that delay a page. Undefined if the host must fetch the file first. The indexes of the course are always there. */
+  /**
+   * For shipped files that delay a page. Undefined if the host must fetch the file first. The indexes of the course are
+   * always there.
+   */
   shippedText(file: string): string | undefined;
   /** For a file that the user has not named, which may be missing, huge or a pipe. */
   readManifest(file: string): Promise<string | undefined>;
@@ -88,7 +94,10 @@ export interface Disk extends RealFolder {
   changeMode(path: string, mode: number | undefined): Promise<void>;
 }
 
-/** A folder of the storage that one window at a time changes. Node does not wait for other work, so a closing window loses no write. */
+/**
+ * A folder of the storage that one window at a time changes. Node does not wait for other work, so a closing window
+ * loses no write.
+ */
 export interface KeptFolder {
   /** Resolves to the function that releases the folder, or to undefined if another window has it. */
   hold(): Promise<(() => void) | undefined>;

@@ -1,9 +1,14 @@
-// Moves a project from the extension's storage to a folder of its own. Neither a crash nor another window can make it lose a file.
-// `migrations/stored-projects.ts` decides what must move.
+// Moves a project from the extension's storage to a folder of its own. Neither a crash nor another window can make it
+// lose a file. `migrations/stored-projects.ts` decides what must move.
 import { createHash, randomUUID } from 'node:crypto';
 import { cp, mkdir, open, readdir, readlink, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { keyAfterMove, movedMarker, setAsidePath, storedProjectKeys } from '../../lab-cluster/migrations/stored-projects.ts';
+import {
+  keyAfterMove,
+  movedMarker,
+  setAsidePath,
+  storedProjectKeys,
+} from '../../lab-cluster/migrations/stored-projects.ts';
 import type { OwnProject, StoredProject } from './host-types.ts';
 import { findProject, freePlace, namesIn, withLockedProjects } from './own-projects.node.ts';
 
@@ -28,7 +33,10 @@ async function move(root: string, project: StoredProject): Promise<string> {
   return move(root, { ...project, stored: changed }).catch(() => place.folder);
 }
 
-/** The copy gets its final names only when it is verified, so a crash leaves no half project. Returns the digest of what it copied. */
+/**
+ * The copy gets its final names only when it is verified, so a crash leaves no half project. Returns the digest of what
+ * it copied.
+ */
 async function copyProject({ stored, name }: StoredProject, { folder, notes }: OwnProject): Promise<string> {
   const copy = path.join(path.dirname(notes), 'moving');
   try {
@@ -50,8 +58,8 @@ async function copyProject({ stored, name }: StoredProject, { folder, notes }: O
 }
 
 /**
- * Another window may still save a file. So the original is first renamed out of its reach, and goes back if it has changed.
- * Returns where the original is if it has changed, and otherwise undefined.
+ * Another window may still save a file. So the original is first renamed out of its reach, and goes back if it has
+ * changed. Returns where the original is if it has changed, and otherwise undefined.
  */
 async function removeOriginal(stored: string, digest: string): Promise<string | undefined> {
   const aside = setAsidePath(stored, randomUUID());

@@ -1,13 +1,27 @@
 // Tests how a project moves to a folder of its own on a real disk.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { moveProject } from './move-project.node.ts';
 import { ownProject } from './own-projects.node.ts';
 
-const stored = { 'stored/cafe/web.yaml': 'mine', 'stored/cafe/.git/HEAD': 'ref', 'stored/cafe.copies/1/web.yaml': 'earlier' };
+const stored = {
+  'stored/cafe/web.yaml': 'mine',
+  'stored/cafe/.git/HEAD': 'ref',
+  'stored/cafe.copies/1/web.yaml': 'earlier',
+};
 
 function diskWith(files: Readonly<Record<string, string>>) {
   const top = mkdtempSync(path.join(tmpdir(), 'kubelab-projects-'));
@@ -55,7 +69,11 @@ test.each([stored, {}])('windows that open at the same time get one folder', asy
 });
 
 test('a second stored copy goes beside the project, which keeps its files', async () => {
-  const { at, open, read } = diskWith({ ...stored, 'own/cafe/web.yaml': 'newer', 'own/.kubelab/a1-cafe/cafe.json': '' });
+  const { at, open, read } = diskWith({
+    ...stored,
+    'own/cafe/web.yaml': 'newer',
+    'own/.kubelab/a1-cafe/cafe.json': '',
+  });
   expect(await open()).toMatchObject({ folder: at('own/cafe'), movedTo: at('own/cafe-2') });
   expect([read('own/cafe/web.yaml'), read('own/cafe-2/web.yaml')]).toEqual(['newer', 'mine']);
 });
@@ -66,13 +84,16 @@ test('does not move the leftovers of an original that could not be deleted', asy
   expect(existsSync(at('own/cafe-2'))).toBe(false);
 });
 
-test.skipIf(process.platform === 'win32')('a copy that fails halfway keeps the original, and leaves no half project', async () => {
-  const { at, open, read } = diskWith(stored);
-  // A named pipe cannot be copied.
-  execFileSync('mkfifo', [at('stored/cafe/z-pipe')]);
-  await expect(open()).rejects.toThrow('z-pipe');
-  expect([read('stored/cafe/web.yaml'), readdirSync(at('own'), { recursive: true })]).toEqual(['mine', ['.kubelab']]);
-});
+test.skipIf(process.platform === 'win32')(
+  'a copy that fails halfway keeps the original, and leaves no half project',
+  async () => {
+    const { at, open, read } = diskWith(stored);
+    // A named pipe cannot be copied.
+    execFileSync('mkfifo', [at('stored/cafe/z-pipe')]);
+    await expect(open()).rejects.toThrow('z-pipe');
+    expect([read('stored/cafe/web.yaml'), readdirSync(at('own'), { recursive: true })]).toEqual(['mine', ['.kubelab']]);
+  },
+);
 
 test('a move whose notes cannot get their name leaves the name of the folder free for the next try', async () => {
   const { at, open } = diskWith(stored);

@@ -16,14 +16,20 @@ import { moveProject } from './move-project.node.ts';
 import { findProject, ownProject } from './own-projects.node.ts';
 import { bugInCrash } from '../../lab-cluster/base/text/internal-error.ts';
 
-/** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
+/**
+ * A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less
+ * time.
+ */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
 const files: Files = {
   exists: async (file) => existsSync(file),
   async list(folder) {
     const entries = await readdir(folder, { withFileTypes: true });
-    return entries.map((entry) => ({ name: entry.name, type: entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'other' }));
+    return entries.map((entry) => ({
+      name: entry.name,
+      type: entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'other',
+    }));
   },
   sizeOf: async (file) => (await stat(file)).size,
   readText: async (file) => decodeText(await readFile(file)),
@@ -59,7 +65,8 @@ export const host: Host = {
   findProject,
   showFolder(folder) {
     const uri = vscode.Uri.file(folder);
-    if (vscode.workspace.getWorkspaceFolder(uri) !== undefined) return vscode.commands.executeCommand('revealInExplorer', uri);
+    if (vscode.workspace.getWorkspaceFolder(uri) !== undefined)
+      return vscode.commands.executeCommand('revealInExplorer', uri);
     // Adding the folder to this workspace would restart the extension.
     return vscode.commands.executeCommand('vscode.openFolder', uri, { forceNewWindow: true });
   },

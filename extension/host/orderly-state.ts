@@ -1,11 +1,13 @@
-// Keeps VS Code from losing a saved value. It echoes each write of `globalState`, and the echo replaces all values, also newer ones.
-// So a write waits here until the one before it has ended.
+// Keeps VS Code from losing a saved value. It echoes each write of `globalState`, and the echo replaces all values,
+// also newer ones. So a write waits here until the one before it has ended.
 import type { vscode } from '../vscode.ts';
 
 type GlobalState = vscode.ExtensionContext['globalState'];
 
 export function withOrderlyState(extension: vscode.ExtensionContext): vscode.ExtensionContext {
-  return Object.create(extension, { globalState: { value: new OrderlyState(extension.globalState) } }) as vscode.ExtensionContext;
+  return Object.create(extension, {
+    globalState: { value: new OrderlyState(extension.globalState) },
+  }) as vscode.ExtensionContext;
 }
 
 class OrderlyState implements GlobalState {

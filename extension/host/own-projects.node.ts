@@ -1,7 +1,8 @@
 // Gives each project of the course an ordinary folder on the disk.
 //
 //   ROOT/cafe/                  the learner's files
-//   ROOT/.kubelab/KEY-cafe/     our notes and safety copies. Its name alone says that ROOT/cafe belongs to the project KEY
+//   ROOT/.kubelab/KEY-cafe/     our notes and safety copies. Its name alone says that ROOT/cafe belongs to the project
+//                               KEY
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir } from 'node:fs/promises';
@@ -19,7 +20,9 @@ export async function ownProject(root: string, project: ProjectName): Promise<Ow
   // An error would occur again below, where it gets its wording.
   const known = await findProject(root, project).catch(() => undefined);
   // Another window may create it while this one waits for the lock.
-  return known ?? withLockedProjects(root, async () => (await findProject(root, project)) ?? createProject(root, project));
+  return (
+    known ?? withLockedProjects(root, async () => (await findProject(root, project)) ?? createProject(root, project))
+  );
 }
 
 async function createProject(root: string, project: ProjectName): Promise<OwnProject> {

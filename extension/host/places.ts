@@ -23,7 +23,10 @@ export function sharedStorage(extension: vscode.ExtensionContext & { readonly sh
   return host.pathOf(extension.sharedStorageUri ?? extension.globalStorageUri);
 }
 
-/** Where a browser keeps projects. The page's tabs share it. The languages of a lesson's files depend on the extension's name in the path. */
+/**
+ * Where a browser keeps projects. The page's tabs share it. The languages of a lesson's files depend on the extension's
+ * name in the path.
+ */
 export function projectStorage(extension: vscode.ExtensionContext): string {
   const shared = sharedStorage(extension);
   return shared === globalStorage(extension) ? shared : host.path.join(shared, EXTENSION_ID);

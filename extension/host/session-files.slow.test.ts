@@ -1,7 +1,11 @@
 // Tests the session files and imports of a cluster in a browser, over the messages that the editor answers.
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { answerFileRequest, createFileClient, type FileService } from '../../lab-cluster/manifests/sources/file-requests.ts';
+import {
+  answerFileRequest,
+  createFileClient,
+  type FileService,
+} from '../../lab-cluster/manifests/sources/file-requests.ts';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../lab-cluster/index.ts';
 import { editorFiles } from '../../lab-cluster/host/browser/editor-files.ts';
 
@@ -15,7 +19,9 @@ function userFiles(stored: Record<string, Uint8Array>) {
     },
     write: async ({ path, bytes }) => void (stored[path] = bytes),
   };
-  const client = createFileClient((request) => answerFileRequest(request, service, (answer): unknown => client.receive(answer)));
+  const client = createFileClient((request) =>
+    answerFileRequest(request, service, (answer): unknown => client.receive(answer)),
+  );
   return editorFiles(client.service).userFiles();
 }
 
@@ -38,7 +44,10 @@ test('rejects a session file that is missing, foreign, cut off or too large', as
 });
 
 test('an import may be UTF-16, and has a limit', async () => {
-  const files = await userFiles({ wide: Buffer.from('\ufeffkind: List', 'utf16le'), large: new Uint8Array(MAX_IMPORT_BYTES + 1) });
+  const files = await userFiles({
+    wide: Buffer.from('\ufeffkind: List', 'utf16le'),
+    large: new Uint8Array(MAX_IMPORT_BYTES + 1),
+  });
   expect(await files.readImportFile('wide')).toBe('kind: List');
   await expect(files.readImportFile('large')).rejects.toThrow(/it is larger than \d+ MiB/);
 });

@@ -1,6 +1,6 @@
-// Gives a reloaded remote window its storage back. If the connection breaks before a reload, the earlier extension host runs on for hours.
-// It keeps VS Code's lock on the workspace's storage folder `ID`, so the new one gets the empty folder `ID-1`.
-// The new host therefore asks the others, through files, whether they still have a window.
+// Gives a reloaded remote window its storage back. If the connection breaks before a reload, the earlier extension host
+// runs on for hours. It keeps VS Code's lock on the workspace's storage folder `ID`, so the new one gets the empty
+// folder `ID-1`. The new host therefore asks the others, through files, whether they still have a window.
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
@@ -39,7 +39,11 @@ export function otherHosts(given: string): readonly string[] {
 export async function reclaimStorage(given: string): Promise<string> {
   const released = await Promise.all(otherHosts(given).map((folder) => ask(folder).catch(() => '')));
   const taken = otherHosts(given).map((folder) => textIn(folder, USED));
-  return foldersOfWorkspace(given).find((folder) => folder === given || (released.includes(folder) && !taken.includes(folder))) ?? given;
+  return (
+    foldersOfWorkspace(given).find(
+      (folder) => folder === given || (released.includes(folder) && !taken.includes(folder)),
+    ) ?? given
+  );
 }
 
 /** Answers the questions of later hosts, until the returned function is called. */
@@ -84,14 +88,17 @@ function hasWindow(user: StorageUser): Promise<boolean> {
 async function ask(folder: string): Promise<string> {
   const question = path.join(folder, QUESTION);
   writeFileSync(question, '');
-  for (let ms = 0; ms < ANSWER_TIMEOUT_MS && existsSync(question) && hasListener(folder); ms += POLL_MS) await pause(POLL_MS);
+  for (let ms = 0; ms < ANSWER_TIMEOUT_MS && existsSync(question) && hasListener(folder); ms += POLL_MS)
+    await pause(POLL_MS);
   return hasListener(folder) ? textIn(folder, RELEASED) : folder;
 }
 
 function foldersOfWorkspace(given: string): readonly string[] {
   // An ID can begin with a minus sign.
   const first = path.dirname(given).replace(/(?<=\w)-\d$/, '');
-  return Array.from({ length: FOLDERS }, (_, index) => path.join(index === 0 ? first : `${first}-${index}`, path.basename(given)));
+  return Array.from({ length: FOLDERS }, (_, index) =>
+    path.join(index === 0 ? first : `${first}-${index}`, path.basename(given)),
+  );
 }
 
 function hasListener(folder: string): boolean {

@@ -17,7 +17,10 @@ afterEach(() => {
 
 const folder = (suffix: string): string => path.join(root, `-5${suffix}`, 'kubelab');
 
-function startHost(given: string, { used = given, answersAfterMs = 3_600_000 } = {}): { stop: () => Promise<void>; end: () => void } {
+function startHost(
+  given: string,
+  { used = given, answersAfterMs = 3_600_000 } = {},
+): { stop: () => Promise<void>; end: () => void } {
   const stop = vi.fn(() => Promise.resolve());
   const pingWindow = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, answersAfterMs));
   return { stop, end: offerStorage({ given: folder(given), used: folder(used), stop, pingWindow }) };

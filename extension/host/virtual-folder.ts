@@ -1,4 +1,5 @@
-// A real folder that only the file system of VS Code reaches: in a virtual workspace, or in a browser. It has no permission bits.
+// A real folder that only the file system of VS Code reaches: in a virtual workspace, or in a browser. It has no
+// permission bits.
 import { vscode } from '../vscode.ts';
 import { fromByteArray, toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import type { RealFacts, RealFolder } from '../terminal/real-folder.ts';
@@ -16,7 +17,14 @@ export class VirtualFolder implements RealFolder {
     const stat = await Promise.resolve(vscode.workspace.fs.stat(this.#uri(path))).catch(() => undefined);
     if (stat === undefined) return undefined;
     const { File, Directory, SymbolicLink } = vscode.FileType;
-    const type = stat.type === File ? 'file' : stat.type === Directory ? 'folder' : (stat.type & SymbolicLink) === 0 ? 'other' : 'link';
+    const type =
+      stat.type === File
+        ? 'file'
+        : stat.type === Directory
+          ? 'folder'
+          : (stat.type & SymbolicLink) === 0
+            ? 'other'
+            : 'link';
     return { type, sizeBytes: stat.size, version: `${stat.mtime} ${stat.size}` };
   }
 

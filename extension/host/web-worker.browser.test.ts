@@ -1,4 +1,5 @@
-// Tests the built worker of a cluster in Chromium and Firefox: where it starts, its lazy parts, and the browser's storage.
+// Tests the built worker of a cluster in Chromium and Firefox: where it starts, its lazy parts, and the browser's
+// storage.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -25,7 +26,11 @@ let site: Awaited<ReturnType<typeof serveSite>>;
 
 beforeAll(async () => {
   requireFreshBuild('dist/host/worker.cjs', 'npm run build');
-  const { outputFiles } = await build({ entryPoints: [path.join(root, 'extension/test/worker-page.ts')], bundle: true, write: false });
+  const { outputFiles } = await build({
+    entryPoints: [path.join(root, 'extension/test/worker-page.ts')],
+    bundle: true,
+    write: false,
+  });
   const html = (files: string): string =>
     `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>const files = ${files};${outputFiles[0]?.text}</script>`;
   const names = [
@@ -34,7 +39,9 @@ beforeAll(async () => {
     'dist/web/parts.json',
     ...(JSON.parse(shipped('dist/web/parts.json')) as string[]),
   ];
-  const whole = html(JSON.stringify(Object.fromEntries(names.map((name) => [name, shipped(name)]))).replaceAll('<', '\\u003c'));
+  const whole = html(
+    JSON.stringify(Object.fromEntries(names.map((name) => [name, shipped(name)]))).replaceAll('<', '\\u003c'),
+  );
   mkdirSync(out, { recursive: true });
   writeFileSync(singleFile, whole);
   const pages: Record<string, string> = {
@@ -74,12 +81,16 @@ for (const [name, program, launch] of [
         const page = await open(url());
         expect(await keep(page)).toEqual({ outcome: 'kept' });
         await start(page);
-        const uid = /[0-9a-f-]{36}/.exec(await type(page, 'kubectl create configmap kept -o jsonpath={.metadata.uid}'))?.[0];
+        const uid = /[0-9a-f-]{36}/.exec(
+          await type(page, 'kubectl create configmap kept -o jsonpath={.metadata.uid}'),
+        )?.[0];
         expect(await keep(await open(url()))).toMatchObject({ outcome: 'held' });
         await page.reload({ timeout: 180_000 });
         await expect.poll(() => keep(page)).toMatchObject({ outcome: 'kept', options: { workers: 1 } });
         await start(page);
-        expect(await call(page, 'api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/kept' })).toMatchObject({
+        expect(
+          await call(page, 'api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/kept' }),
+        ).toMatchObject({
           body: { metadata: { uid } },
         });
       });
@@ -88,7 +99,10 @@ for (const [name, program, launch] of [
     test('keeps 100 MiB in a volume after a reload', { ...installed, timeout: 600_000 }, async () => {
       const page = await open(site.url);
       const checksum = async (): Promise<string | undefined> => {
-        const output = await type(page, 'until kubectl exec a -- sh -c "wc -c < /data/large; md5sum /data/large"; do sleep 1; done');
+        const output = await type(
+          page,
+          'until kubectl exec a -- sh -c "wc -c < /data/large; md5sum /data/large"; do sleep 1; done',
+        );
         return /104857600\s+([\da-f]{32})/.exec(output)?.[1];
       };
       // At the speed `max`, the clock stands still while only a long computation is left.

@@ -1,5 +1,11 @@
-// Starts the cluster's worker or the manifest worker in a browser. It needs only the bytes of shipped files, so it also works without a server.
-import { type CodeMessage, scriptParts, type WorkerKind, type WorkerScript } from '../../lab-cluster/host/worker-start.ts';
+// Starts the cluster's worker or the manifest worker in a browser. It needs only the bytes of shipped files, so it also
+// works without a server.
+import {
+  type CodeMessage,
+  scriptParts,
+  type WorkerKind,
+  type WorkerScript,
+} from '../../lab-cluster/host/worker-start.ts';
 import { textOf } from '../lab/errors.ts';
 
 const PROGRAM = 'dist/host/worker.cjs';
@@ -28,11 +34,16 @@ interface WorkerListener {
 declare const Worker: new (
   url: string,
   options: { name: string },
-) => WebWorker & { onmessage(event: { data: unknown }): void; onerror(event: { message?: string; preventDefault(): void }): void };
+) => WebWorker & {
+  onmessage(event: { data: unknown }): void;
+  onerror(event: { message?: string; preventDefault(): void }): void;
+};
 
 /** The page sets these before the extension starts. */
 export const webWorkerSettings: {
-  /** The absolute address of a shipped file in gzip format. A worker starts without waiting for the parts that have one. */
+  /**
+   * The absolute address of a shipped file in gzip format. A worker starts without waiting for the parts that have one.
+   */
   gzipUrlOf?: (path: string) => string | undefined;
   keepsClusters: boolean;
   /** Replaces `startWebWorker`, because the page starts its first worker before the extension has loaded. */
@@ -98,7 +109,10 @@ export function startWebWorker(
     prefetch = setTimeout(() => sendParts(late), MANUAL.part in gzipUrls ? PREFETCH_AFTER_MS : MANUAL.afterMs);
   };
   start().catch((error: unknown) => fail(textOf(error)));
-  return { postMessage: (message) => (worker === undefined ? void waiting.push(message) : worker.postMessage(message)), terminate };
+  return {
+    postMessage: (message) => (worker === undefined ? void waiting.push(message) : worker.postMessage(message)),
+    terminate,
+  };
 }
 
 function blobOf(path: string, read: (path: string) => PromiseLike<Uint8Array>): Promise<SharedBlob> {
@@ -106,7 +120,9 @@ function blobOf(path: string, read: (path: string) => PromiseLike<Uint8Array>): 
   if (blob === undefined) {
     blob = Promise.resolve(read(path)).then((bytes) => {
       const parts = [bytes as Uint8Array<ArrayBuffer>];
-      const content = new Blob(path === LOADER || path === PARTS ? parts : scriptParts(path, parts), { type: 'text/javascript' });
+      const content = new Blob(path === LOADER || path === PARTS ? parts : scriptParts(path, parts), {
+        type: 'text/javascript',
+      });
       return { content, url: URL.createObjectURL(content) };
     });
     blobs.set(path, blob);

@@ -1,5 +1,5 @@
-// States the part of VS Code's API that code for all three hosts may use. The compiler checks that the page has each member, and
-// scripts/tidy/workbench.test.ts that the code in the page uses no other.
+// States the part of VS Code's API that code for all three hosts may use. The compiler checks that the page has each
+// member, and scripts/tidy/workbench.test.ts that the code in the page uses no other.
 import type * as api from 'vscode';
 
 export const workbenchMembers = {

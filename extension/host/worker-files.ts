@@ -14,8 +14,11 @@ export function createWorkerFiles(mayRead: (uri: vscode.Uri) => boolean): FileSe
     if (!mayRead(uri)) return undefined;
     const stat = await fs.stat(uri);
     if ((stat.type & vscode.FileType.SymbolicLink) !== 0) return 'link';
-    if (type === 'file') return stat.type === vscode.FileType.File && stat.size <= MAX_FILE_BYTES ? fs.readFile(uri) : undefined;
-    return stat.type === vscode.FileType.Directory ? (await fs.readDirectory(uri)).map(([name]) => name).sort() : undefined;
+    if (type === 'file')
+      return stat.type === vscode.FileType.File && stat.size <= MAX_FILE_BYTES ? fs.readFile(uri) : undefined;
+    return stat.type === vscode.FileType.Directory
+      ? (await fs.readDirectory(uri)).map(([name]) => name).sort()
+      : undefined;
   };
   return {
     contents: (wanted) => Promise.all(wanted.map((each) => contentOf(each).catch(() => undefined))),

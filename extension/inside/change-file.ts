@@ -1,4 +1,5 @@
-// Writes the changed fields of a What if to the manifest of their object, or copies them. It never saves or applies anything.
+// Writes the changed fields of a What if to the manifest of their object, or copies them. It never saves or applies
+// anything.
 import type { ChangedField } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { FileOperation } from '../../webview/protocol.ts';
 import type { App } from '../app.ts';
@@ -12,8 +13,15 @@ interface PlannedEdit {
   readonly text: string;
 }
 
-/** `find` returns the name of the file that can take the change, or nothing. The others return what they have done, as a sentence. */
-export async function changeFile(app: App, changes: readonly ChangedField[], operation: FileOperation): Promise<string> {
+/**
+ * `find` returns the name of the file that can take the change, or nothing. The others return what they have done, as a
+ * sentence.
+ */
+export async function changeFile(
+  app: App,
+  changes: readonly ChangedField[],
+  operation: FileOperation,
+): Promise<string> {
   const planned = operation === 'copy' ? undefined : await planEdit(app, changes);
   if (operation === 'find') return planned?.name ?? '';
   if (planned === undefined) {
@@ -26,8 +34,13 @@ export async function changeFile(app: App, changes: readonly ChangedField[], ope
   edit.replace(document.uri, range, text);
   if (!(await vscode.workspace.applyEdit(edit))) throw new Error(`${name} cannot be edited.`);
   const visible = vscode.window.visibleTextEditors.find((each) => each.document === document);
-  const editor = await vscode.window.showTextDocument(document, { viewColumn: visible?.viewColumn ?? (await app.columns.forFiles()) });
-  editor.selection = new vscode.Selection(range.start, document.positionAt(document.offsetAt(range.start) + text.length));
+  const editor = await vscode.window.showTextDocument(document, {
+    viewColumn: visible?.viewColumn ?? (await app.columns.forFiles()),
+  });
+  editor.selection = new vscode.Selection(
+    range.start,
+    document.positionAt(document.offsetAt(range.start) + text.length),
+  );
   editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
   return `Written to ${name}, but not applied.`;
 }
@@ -40,6 +53,9 @@ async function planEdit(app: App, changes: readonly ChangedField[]): Promise<Pla
   const document = await vscode.workspace.openTextDocument(uri);
   const edit = await app.reader.call('changeField', { text: text.slice(manifest.start, manifest.end), changes });
   if (!edit || document.getText() !== text) return undefined;
-  const range = new vscode.Range(document.positionAt(manifest.start + edit.start), document.positionAt(manifest.start + edit.end));
+  const range = new vscode.Range(
+    document.positionAt(manifest.start + edit.start),
+    document.positionAt(manifest.start + edit.end),
+  );
   return { document, name: uri.path.slice(uri.path.lastIndexOf('/') + 1), range, text: edit.text };
 }

@@ -33,9 +33,14 @@ test('a part shows its line in the file or the stored object, an image gets a dr
     await user.runs('lookInside', { plural: 'nodes', name: 'node-1' });
     expect(panelOf(user)?.received).toContainEqual({ type: 'showBox', box: 'nodes/node-1' });
     await sends(user, { type: 'readBoxScript', id: 7 });
-    await vi.waitFor(() => expect(panelOf(user)?.received).toContainEqual({ type: 'result', id: 7, result: 'openBoxes()' }));
+    await vi.waitFor(() =>
+      expect(panelOf(user)?.received).toContainEqual({ type: 'result', id: 7, result: 'openBoxes()' }),
+    );
     await sends(user, { type: 'describeImage', image: 'example.com:5000/shop/api:1.2' });
-    expect(await readUserImages()).toMatchObject({ problems: [], images: [{ repository: 'example.com:5000/shop/api', isUnlisted: true }] });
+    expect(await readUserImages()).toMatchObject({
+      problems: [],
+      images: [{ repository: 'example.com:5000/shop/api', isUnlisted: true }],
+    });
 
     const box = { kind: 'node', name: 'node-1' } as const;
     await sends(user, { type: 'boxShown', address: box });
@@ -50,7 +55,9 @@ test('a field of an object that kubectl has applied is in the only open file tha
     const place = { object: 'deployments/default/web', path: ['spec', 'replicas'] };
     const shownWith = async (file: string): Promise<string> => {
       await user.opens(file);
-      const shown = await user.does('selects a field', () => showField(user.app, { type: 'showField', purpose: 'look', place }));
+      const shown = await user.does('selects a field', () =>
+        showField(user.app, { type: 'showField', purpose: 'look', place }),
+      );
       return `${shown?.editor.document.uri.scheme} ${shown?.editor.document.getText(shown.range)}`;
     };
     expect(await shownWith('web.yaml')).toMatch(/^file .*replicas: 1/);
@@ -66,7 +73,10 @@ test("the box of docker's container follows the container that changed last", ()
     const after = async (line: string, timeUs?: number) => {
       await user.types(line);
       await user.waits(15);
-      const box = await user.app.lab.call('box', { address: { kind: 'container', name: '' }, ...(timeUs && { timeUs }) });
+      const box = await user.app.lab.call('box', {
+        address: { kind: 'container', name: '' },
+        ...(timeUs && { timeUs }),
+      });
       if (box?.kind !== 'container') throw new Error('no box');
       expect(auditBox(paintBox(box, { width: 500, height: 190, measure: tableMeasure }))).toEqual([]);
       return box;

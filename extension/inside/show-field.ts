@@ -15,7 +15,10 @@ interface ShownLine {
 }
 
 /** An object without a file shows its stored YAML. The focus moves only for an edit. */
-export async function showField(app: App, { place, purpose }: Extract<FromView, { type: 'showField' }>): Promise<ShownLine | undefined> {
+export async function showField(
+  app: App,
+  { place, purpose }: Extract<FromView, { type: 'showField' }>,
+): Promise<ShownLine | undefined> {
   const ref = parseRef(place.object);
   if (ref === undefined) return undefined;
   const found = await findInFiles(app, place);
@@ -32,7 +35,8 @@ export async function showField(app: App, { place, purpose }: Extract<FromView, 
   const editor = await vscode.window.showTextDocument(document, { viewColumn, preserveFocus: purpose === 'look' });
   const { range } = document.lineAt(start.line);
   if (purpose === 'edit') editor.selection = new vscode.Selection(range.end, range.end);
-  // A line under the sticky headers would count as visible. At the top of the file there are none, and Apply should stay in sight.
+  // A line under the sticky headers would count as visible. At the top of the file there are none, and Apply should
+  // stay in sight.
   const isAtTop = editor.visibleRanges[0]?.start.line === 0;
   editor.revealRange(range, vscode.TextEditorRevealType[isAtTop ? 'InCenterIfOutsideViewport' : 'InCenter']);
   return { editor, range };
@@ -43,15 +47,28 @@ export async function findInFiles(app: App, place: ManifestPlace): Promise<Field
   return applied ?? (await findInOpenFiles(app, place));
 }
 
-/** kubectl in a terminal does not say which file it has applied. If several open manifests name the object, none is chosen. */
-async function findInOpenFiles({ manifests, namespaces, reader }: App, { object, path }: ManifestPlace): Promise<FieldInFile | undefined> {
-  const files = vscode.workspace.textDocuments.filter((document) => vscode.languages.match(manifestFiles(), document) > 0);
+/**
+ * kubectl in a terminal does not say which file it has applied. If several open manifests name the object, none is
+ * chosen.
+ */
+async function findInOpenFiles(
+  { manifests, namespaces, reader }: App,
+  { object, path }: ManifestPlace,
+): Promise<FieldInFile | undefined> {
+  const files = vscode.workspace.textDocuments.filter(
+    (document) => vscode.languages.match(manifestFiles(), document) > 0,
+  );
   const [only, ...others] = files.flatMap((document) =>
     (manifests.of(document)?.documents ?? []).flatMap((manifest) => {
       const named = refOfManifest(manifest, namespaces.of(document.uri));
-      return named !== undefined && refText(named) === object ? [{ uri: document.uri, text: document.getText(), manifest }] : [];
+      return named !== undefined && refText(named) === object
+        ? [{ uri: document.uri, text: document.getText(), manifest }]
+        : [];
     }),
   );
   if (only === undefined || others.length > 0) return undefined;
-  return { ...only, field: await reader.call('locate', { text: only.text.slice(only.manifest.start, only.manifest.end), path }) };
+  return {
+    ...only,
+    field: await reader.call('locate', { text: only.text.slice(only.manifest.start, only.manifest.end), path }),
+  };
 }

@@ -5,7 +5,11 @@ import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resou
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import type { Node, Service } from './shapes.ts';
 
-export function actionStateOf(ref: ObjectRef, object: KubeObject, trafficTo: readonly string[] = []): ObjectState | undefined {
+export function actionStateOf(
+  ref: ObjectRef,
+  object: KubeObject,
+  trafficTo: readonly string[] = [],
+): ObjectState | undefined {
   if (ref.plural === 'nodes' && (object as Node).spec?.unschedulable) return 'cordoned';
   if (trafficTo.includes(refText(ref))) return 'traffic';
   return ref.plural === 'services' && hasOnlyDatabasePorts((object as Service).spec?.ports) ? 'database' : undefined;

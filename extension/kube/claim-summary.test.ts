@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { claimSummary, volumeSummary } from './claim-summary.ts';
 
-const objectWith = (fields: object, metadata: object = {}): never => ({ metadata: { name: 'data', ...metadata }, ...fields }) as never;
+const objectWith = (fields: object, metadata: object = {}): never =>
+  ({ metadata: { name: 'data', ...metadata }, ...fields }) as never;
 const bound = { phase: 'Bound', capacity: { storage: '1Gi' } };
 const provisioner = { annotations: { 'volume.kubernetes.io/storage-provisioner': 'disks.example.com' } };
 
@@ -11,9 +12,17 @@ test.each<[object, object, string, string, string]>([
   [{ status: { phase: 'Bound' } }, {}, 'Bound', 'ok', ''],
   [{ status: bound }, { deletionTimestamp: 'now' }, 'stopping', 'busy', 'It will be deleted once no pod uses it.'],
   [{ status: { phase: 'Lost' } }, {}, 'failing: Lost', 'bad', 'Its volume no longer exists, and the data is lost.'],
-  [{ status: { ...bound, conditions: [{ type: 'Resizing', status: 'True' }] } }, {}, 'Bound, 1Gi, Resizing', 'busy', ''],
   [
-    { status: { ...bound, conditions: [{ type: 'FileSystemResizePending', status: 'True', message: 'Start a pod.' }] } },
+    { status: { ...bound, conditions: [{ type: 'Resizing', status: 'True' }] } },
+    {},
+    'Bound, 1Gi, Resizing',
+    'busy',
+    '',
+  ],
+  [
+    {
+      status: { ...bound, conditions: [{ type: 'FileSystemResizePending', status: 'True', message: 'Start a pod.' }] },
+    },
     {},
     'Bound, 1Gi, FileSystemResizePending',
     'busy',
@@ -36,7 +45,13 @@ test.each<[object, object, string, string, string]>([
   ],
   [{}, {}, 'waiting: Pending', 'busy', 'No free volume fits, and it has no storage class that could create one.'],
   [{ spec: { volumeName: 'disk' } }, provisioner, 'waiting: Pending', 'busy', 'Waiting for volume disk.'],
-  [{ spec: { storageClassName: 'fast' } }, provisioner, 'waiting: Pending', 'busy', 'Waiting for disks.example.com to create a volume.'],
+  [
+    { spec: { storageClassName: 'fast' } },
+    provisioner,
+    'waiting: Pending',
+    'busy',
+    'Waiting for disks.example.com to create a volume.',
+  ],
   [
     { spec: { storageClassName: 'fast' } },
     {},

@@ -24,7 +24,8 @@ export function claimSummary(claim: Claim): StorageSummary {
   const { phase = 'Pending', capacity, conditions = [] } = claim.status ?? {};
   if (claim.metadata.deletionTimestamp !== undefined)
     return { text: 'stopping', health: 'busy', state: 'stopping', reason: 'It will be deleted once no pod uses it.' };
-  if (phase === 'Lost') return { text: `failing: ${phase}`, health: 'bad', reason: 'Its volume no longer exists, and the data is lost.' };
+  if (phase === 'Lost')
+    return { text: `failing: ${phase}`, health: 'bad', reason: 'Its volume no longer exists, and the data is lost.' };
   if (phase !== 'Bound') return { text: `waiting: ${phase}`, health: 'busy', reason: whyPending(claim) };
   const resize = conditions.find(({ type, status }) => status === 'True' && /Resiz/.test(type));
   const text = [phase, capacity?.storage ?? ''].filter((part) => part !== '').join(', ');
@@ -50,7 +51,9 @@ interface PersistentVolume extends KubeObject {
 export function volumeSummary({ spec, status }: PersistentVolume): StorageSummary {
   const phase = status?.phase ?? '';
   const claim = spec?.claimRef?.name;
-  const text = [phase, spec?.capacity?.storage, claim === undefined ? undefined : `claim ${claim}`].filter(Boolean).join(', ');
+  const text = [phase, spec?.capacity?.storage, claim === undefined ? undefined : `claim ${claim}`]
+    .filter(Boolean)
+    .join(', ');
   if (phase === 'Failed') return { text, health: 'bad', reason: status?.message ?? '' };
   const reason = phase === 'Released' ? 'Its claim is gone. Remove spec.claimRef to make it available again.' : '';
   return { text, health: phase === 'Bound' || phase === 'Available' ? 'ok' : 'plain', reason };

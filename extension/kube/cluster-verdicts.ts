@@ -102,7 +102,9 @@ export class ClusterVerdicts implements VerdictSource {
       texts.set(row.object, `${texts.get(row.object) ?? ''}${JSON.stringify(row)}`);
     const before = this.#texts;
     this.#texts = texts;
-    const changed = new Set([...before.keys(), ...texts.keys()].filter((object) => before.get(object) !== texts.get(object)));
+    const changed = new Set(
+      [...before.keys(), ...texts.keys()].filter((object) => before.get(object) !== texts.get(object)),
+    );
     if (changed.size > 0) this.#changes.fire(changed);
   }
 }

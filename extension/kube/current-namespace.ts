@@ -1,5 +1,5 @@
-// The namespace of objects that name none. It is that of the setting or of the terminal's kubectl context, whichever changed last.
-// A file that was applied keeps the namespace of that Apply.
+// The namespace of objects that name none. It is that of the setting or of the terminal's kubectl context, whichever
+// changed last. A file that was applied keeps the namespace of that Apply.
 import { vscode } from '../vscode.ts';
 import { createMemo, type ClusterMemo } from '../lab/cluster-memo.ts';
 import { Emitter } from '../lab/emitter.ts';
@@ -31,7 +31,9 @@ export class CurrentNamespace implements vscode.Disposable {
       this.#savedApplied,
       lab.onState((state) => state === null && this.#applied.clear()),
       // The next new file gets the same name.
-      vscode.workspace.onDidCloseTextDocument(({ uri }) => uri.scheme === 'untitled' && this.#applied.delete(String(uri))),
+      vscode.workspace.onDidCloseTextDocument(
+        ({ uri }) => uri.scheme === 'untitled' && this.#applied.delete(String(uri)),
+      ),
       memo,
       lab.onNewCluster(() => this.#take(undefined)),
       lab.onState((state) => state === null && this.#take(undefined)),
@@ -53,7 +55,10 @@ export class CurrentNamespace implements vscode.Disposable {
   }
 
   get name(): string {
-    return (this.#prefersSetting ? undefined : this.#ofContext) ?? readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');
+    return (
+      (this.#prefersSetting ? undefined : this.#ofContext) ??
+      readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace')
+    );
   }
 
   /** A new file follows the folder that was applied. */

@@ -10,7 +10,9 @@ const meta = (name: string, owner?: string): object => ({
   namespace: 'shop',
   uid: `uid-${name}`,
   ...(owner !== undefined && {
-    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: `uid-${owner}`, controller: true }],
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: owner, uid: `uid-${owner}`, controller: true },
+    ],
   }),
 });
 const objects: Readonly<Record<string, readonly object[]>> = {
@@ -39,7 +41,9 @@ function storeOfObjects(): LiveStore {
 }
 
 const dependents = async (plural: string, name: string, namespace?: string): Promise<readonly string[]> =>
-  (await findDependents(storeOfObjects(), [{ plural, name, ...(namespace !== undefined && { namespace }) }])).map(refText);
+  (await findDependents(storeOfObjects(), [{ plural, name, ...(namespace !== undefined && { namespace }) }])).map(
+    refText,
+  );
 
 test('the dependents of a Deployment are its ReplicaSet and its pods', async () => {
   expect(await dependents('deployments', 'web', 'shop')).toEqual(['replicasets/shop/web-1', 'pods/shop/web-1-a']);

@@ -1,5 +1,5 @@
-// Finds the objects that the cluster deletes together with an object: those that it owns, directly or not, and the content of a namespace
-// or of a custom resource.
+// Finds the objects that the cluster deletes together with an object: those that it owns, directly or not, and the
+// content of a namespace or of a custom resource.
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import { type ObjectRef, refText, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { LiveStore } from './live-store.ts';
@@ -7,7 +7,13 @@ import { keyText, refOf } from './owners.ts';
 import { customPlurals, isCustomObject, resourceByPlural } from './resources.ts';
 
 /** The cluster writes and deletes these objects itself, and they contain no data of the user. */
-const bookkeeping: ReadonlySet<string> = new Set(['events', 'endpoints', 'endpointslices', 'leases', 'controllerrevisions']);
+const bookkeeping: ReadonlySet<string> = new Set([
+  'events',
+  'endpoints',
+  'endpointslices',
+  'leases',
+  'controllerrevisions',
+]);
 const builtIn = storedResources.map(({ plural }) => plural).filter((plural) => !bookkeeping.has(plural));
 
 /** A running cluster lists its objects much sooner. One that stops meanwhile never does. */
@@ -42,13 +48,22 @@ function dependentsOf(store: LiveStore, refs: readonly ObjectRef[], plurals: rea
   return found;
 }
 
-function directDependents(store: LiveStore, owner: KubeObject, namespaced: readonly string[]): readonly (readonly [string, KubeObject])[] {
+function directDependents(
+  store: LiveStore,
+  owner: KubeObject,
+  namespaced: readonly string[],
+): readonly (readonly [string, KubeObject])[] {
   const { metadata } = owner;
   const kind = isCustomObject(owner) ? '' : owner.kind;
-  const all = (from: readonly string[], list: (plural: string) => readonly KubeObject[]): (readonly [string, KubeObject])[] =>
+  const all = (
+    from: readonly string[],
+    list: (plural: string) => readonly KubeObject[],
+  ): (readonly [string, KubeObject])[] =>
     from.flatMap((plural) => list(plural).map((object) => [plural, object] as const));
   if (kind === 'Namespace')
-    return all(namespaced, (plural) => store.inNamespace(plural, metadata.name)).filter(([, object]) => !isDefaultObject(object));
+    return all(namespaced, (plural) => store.inNamespace(plural, metadata.name)).filter(
+      ([, object]) => !isDefaultObject(object),
+    );
   if (kind === 'CustomResourceDefinition') return all([metadata.name], (plural) => store.list(plural));
   if (kind === 'Node') return all(['pods'], () => store.onNode(metadata.name));
   return all(namespaced, (plural) => store.ownedBy(plural, metadata.uid));
@@ -56,7 +71,10 @@ function directDependents(store: LiveStore, owner: KubeObject, namespaced: reado
 
 /** The cluster creates these objects in every namespace. */
 function isDefaultObject({ kind, metadata }: KubeObject): boolean {
-  return (kind === 'ConfigMap' && metadata.name === 'kube-root-ca.crt') || (kind === 'ServiceAccount' && metadata.name === 'default');
+  return (
+    (kind === 'ConfigMap' && metadata.name === 'kube-root-ca.crt') ||
+    (kind === 'ServiceAccount' && metadata.name === 'default')
+  );
 }
 
 function untilListed(store: LiveStore, plurals: readonly string[]): Promise<void> {

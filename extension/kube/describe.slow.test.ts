@@ -8,7 +8,12 @@ import { describe as describeObject } from './describe.ts';
 function cluster() {
   const lab = createCluster({ seed: 3 });
   while (!lab.boot().every((step) => step.done)) lab.step();
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'myapp' }, spec: { containers: [{ name: 'app', image: 'nginx' }] } };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'myapp' },
+    spec: { containers: [{ name: 'app', image: 'nginx' }] },
+  };
   lab.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/pods', body: pod } });
   lab.runToIdle(lab.nowUs + 60_000_000);
   const api: KubeApi = {
@@ -29,7 +34,9 @@ describe('a description', () => {
     expect(text).toMatch(/^Name: +myapp\nNamespace: +default\n/);
     expect(text).toMatch(/\nNode: +node-\d\/[\d.]+\n/);
     expect(text).toMatch(/\n {4}State: +Running\n/);
-    expect(text).toMatch(/\n {2}Normal {2}Scheduled +\d+s +default-scheduler +Successfully assigned default\/myapp to node-\d\n/);
+    expect(text).toMatch(
+      /\n {2}Normal {2}Scheduled +\d+s +default-scheduler +Successfully assigned default\/myapp to node-\d\n/,
+    );
   });
 
   test('works for objects of all main kinds in a new cluster', async () => {
@@ -38,8 +45,15 @@ describe('a description', () => {
     for (const plural of ['nodes', 'namespaces', 'services', 'configmaps', 'serviceaccounts', 'endpointslices']) {
       const path = plural === 'endpointslices' ? '/apis/discovery.k8s.io/v1/endpointslices' : `/api/v1/${plural}`;
       for (const { metadata } of (lab.read({ method: 'GET', path }).body as ObjectList).items) {
-        const ref = { plural, name: metadata.name, ...(metadata.namespace !== undefined && { namespace: metadata.namespace }) };
-        expect(await describeObject(api, ref, Date.UTC(2026, 0, 1) + lab.nowUs / 1000), `${plural}/${metadata.name}`).toMatch(/^Name: +\S/);
+        const ref = {
+          plural,
+          name: metadata.name,
+          ...(metadata.namespace !== undefined && { namespace: metadata.namespace }),
+        };
+        expect(
+          await describeObject(api, ref, Date.UTC(2026, 0, 1) + lab.nowUs / 1000),
+          `${plural}/${metadata.name}`,
+        ).toMatch(/^Name: +\S/);
         described++;
       }
     }
@@ -73,7 +87,9 @@ describe('a description', () => {
       return describeObject(api, { plural: `${kind.toLowerCase()}s`, namespace: 'demo', name: 'db' }, 0);
     };
     const strategy = { type: 'RollingUpdate', rollingUpdate: { partition: 0 } };
-    expect(await textOf('StatefulSet', { replicas: 2, updateStrategy: strategy }, { replicas: 2 })).toBe(`Name:               db
+    expect(
+      await textOf('StatefulSet', { replicas: 2, updateStrategy: strategy }, { replicas: 2 }),
+    ).toBe(`Name:               db
 Namespace:          demo
 CreationTimestamp:  Fri, 20 Nov 2026 12:17:23 +0000
 Selector:           app=db
@@ -86,7 +102,9 @@ Pods Status:        0 Running / 0 Waiting / 0 Succeeded / 0 Failed
 ${templateText}Volume Claims:     <none>
 Events:            <none>
 `);
-    expect(await textOf('DaemonSet', {}, { desiredNumberScheduled: 3, currentNumberScheduled: 2 })).toBe(`Name:           db
+    expect(
+      await textOf('DaemonSet', {}, { desiredNumberScheduled: 3, currentNumberScheduled: 2 }),
+    ).toBe(`Name:           db
 Namespace:      demo
 Selector:       app=db
 Node-Selector:  <none>

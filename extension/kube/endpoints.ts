@@ -5,7 +5,9 @@ import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 export const slicesPlural = 'endpointslices';
 
 interface EndpointSlice extends KubeObject {
-  readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean; readonly serving?: boolean } }[] | null;
+  readonly endpoints?:
+    | readonly { readonly conditions?: { readonly ready?: boolean; readonly serving?: boolean } }[]
+    | null;
 }
 
 /** The resources that the state of an object of this resource needs. */
@@ -29,6 +31,7 @@ export function changedService(change: {
   readonly previous?: KubeObject;
 }): ObjectRef | undefined {
   const { plural, object, previous } = change;
-  if (plural !== slicesPlural || (previous !== undefined && hasReadyEndpoint(previous) === hasReadyEndpoint(object))) return undefined;
+  if (plural !== slicesPlural || (previous !== undefined && hasReadyEndpoint(previous) === hasReadyEndpoint(object)))
+    return undefined;
   return serviceOf(object);
 }

@@ -1,4 +1,5 @@
-// Loads the notes on what the cluster does not simulate of each kind. They come from its worker, which has the registry of kinds.
+// Loads the notes on what the cluster does not simulate of each kind. They come from its worker, which has the registry
+// of kinds.
 import type { LabClient } from '../lab/lab-client.ts';
 import { Emitter } from '../lab/emitter.ts';
 

@@ -37,7 +37,12 @@ const frames = (type: WatchEvent['type'], ...objects: readonly object[]): readon
 
 describe('live store', () => {
   describe('marks a pod as broken when events report that its probe fails again and again', () => {
-    const unready = { name: 'c', ready: false, restartCount: 0, state: { running: { startedAt: '2026-01-01T00:00:00Z' } } };
+    const unready = {
+      name: 'c',
+      ready: false,
+      restartCount: 0,
+      state: { running: { startedAt: '2026-01-01T00:00:00Z' } },
+    };
     const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'set', uid: 'set', controller: true };
     const starting = {
       kind: 'Pod',

@@ -15,7 +15,10 @@ export interface Change {
   readonly type: 'added' | 'changed' | 'deleted';
   readonly object: KubeObject;
   readonly previous?: KubeObject;
-  /** No deletion was observed: the object was missing after the watch was opened again, for example after a rewind, or the cluster ended. */
+  /**
+   * No deletion was observed: the object was missing after the watch was opened again, for example after a rewind, or
+   * the cluster ended.
+   */
   readonly lost?: true;
 }
 
@@ -28,7 +31,10 @@ interface Held {
   /** How often `hold` was called for the resource and not disposed yet. */
   holders: number;
   readonly objects: Map<string, KubeObject>;
-  /** `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `warning:UID`, `serves:SERVICE` → keys. */
+  /**
+   * `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `warning:UID`,
+   * `serves:SERVICE` → keys.
+   */
   readonly index: Map<string, Set<string>>;
   /** True if the existing objects have arrived. An object that is not here is then not in the cluster. */
   isListed: boolean;
@@ -128,7 +134,8 @@ export class LiveStore {
 
   /** A broken pod of a workload. Pods and ReplicaSets must be held. */
   brokenPod({ kind, metadata }: KubeObject): Pod | undefined {
-    const owners = kind === 'Deployment' ? this.ownedBy('replicasets', metadata.uid).map((set) => set.metadata.uid) : [metadata.uid];
+    const owners =
+      kind === 'Deployment' ? this.ownedBy('replicasets', metadata.uid).map((set) => set.metadata.uid) : [metadata.uid];
     const held = this.#held.get('pods');
     for (const uid of owners) {
       for (const key of held?.index.get(`broken:${uid}`) ?? []) return held?.objects.get(key) as Pod | undefined;
@@ -154,7 +161,15 @@ export class LiveStore {
   #holdOne(plural: string): void {
     let held = this.#held.get(plural);
     if (held === undefined) {
-      held = { holders: 0, objects: new Map(), index: new Map(), isListed: false, stale: new Set(), session: undefined, timer: undefined };
+      held = {
+        holders: 0,
+        objects: new Map(),
+        index: new Map(),
+        isListed: false,
+        stale: new Set(),
+        session: undefined,
+        timer: undefined,
+      };
       this.#held.set(plural, held);
       if (this.#connected) this.#open(plural, held);
     }
@@ -242,7 +257,9 @@ export class LiveStore {
       const object = plural === 'pods' ? this.#withWarning(trimmed) : trimmed;
       put(held, key, object);
       if (plural === 'events') changes.push(...this.#noteWarning(object));
-      changes.push(previous === undefined ? { plural, type: 'added', object } : { plural, type: 'changed', object, previous });
+      changes.push(
+        previous === undefined ? { plural, type: 'added', object } : { plural, type: 'changed', object, previous },
+      );
     }
     this.#report(plural, changes);
     if (held.isListed) return;
@@ -287,7 +304,8 @@ function entriesOf(object: KubeObject): readonly string[] {
   const entries: string[] = [];
   if (namespace !== undefined) {
     entries.push(`namespace:${namespace}`);
-    if (owner === undefined || resourceByKind(owner.apiVersion, owner.kind)?.namespaced !== true) entries.push(`unowned:${namespace}`);
+    if (owner === undefined || resourceByKind(owner.apiVersion, owner.kind)?.namespaced !== true)
+      entries.push(`unowned:${namespace}`);
   }
   if (owner !== undefined) entries.push(`owner:${owner.uid}`);
   if (isCustomObject(object)) return entries;

@@ -21,7 +21,10 @@ export function ownersOf(object: KubeObject, source: ObjectSource): readonly Obj
   return owners;
 }
 
-/** The controller of an object. Undefined if its kind is not built in or has no namespace, because the explorer shows no row for it. */
+/**
+ * The controller of an object. Undefined if its kind is not built in or has no namespace, because the explorer shows no
+ * row for it.
+ */
 export function ownerOf(object: KubeObject): ObjectRef | undefined {
   const { namespace } = object.metadata;
   const owner = controllerOf(object);

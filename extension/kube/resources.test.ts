@@ -22,7 +22,10 @@ function definition(
   conditions: readonly object[] = [{ type: 'Established', status: 'True' }],
 ): Definition {
   const status = { acceptedNames: { kind, plural: `${kind.toLowerCase()}s` }, conditions };
-  return { spec: { group: 'example.com', scope: 'Namespaced', versions: [version('v1', true, true)], ...spec }, status } as never;
+  return {
+    spec: { group: 'example.com', scope: 'Namespaced', versions: [version('v1', true, true)], ...spec },
+    status,
+  } as never;
 }
 
 test('reports the resources that are new, different or gone', () => {
@@ -34,15 +37,23 @@ test('reports the resources that are new, different or gone', () => {
     ['ports.example.com'],
   ]);
   expect(setDefinitions([port, boat])).toEqual([]);
-  expect(setDefinitions([port, definition('Boat', { versions: [version('v2', true, true)] })])).toEqual(['boats.example.com']);
+  expect(setDefinitions([port, definition('Boat', { versions: [version('v2', true, true)] })])).toEqual([
+    'boats.example.com',
+  ]);
   expect(setDefinitions([port])).toEqual(['boats.example.com']);
 });
 
 test.each<[string, Definition, string | undefined]>([
-  ['the stored version', definition('Boat', { versions: [version('v1', true, false), version('v2', true, true)] }), 'v2'],
+  [
+    'the stored version',
+    definition('Boat', { versions: [version('v1', true, false), version('v2', true, true)] }),
+    'v2',
+  ],
   [
     'the first served version if the stored one is not served',
-    definition('Boat', { versions: [version('v1', false, true), version('v2', true, false), version('v3', true, false)] }),
+    definition('Boat', {
+      versions: [version('v1', false, true), version('v2', true, false), version('v3', true, false)],
+    }),
     'v2',
   ],
   ['nothing if no version is served', definition('Boat', { versions: [version('v1', false, true)] }), undefined],
@@ -82,18 +93,28 @@ test.each<[string, string, string, string, object | undefined]>([
 
 test('a custom kind may have the name of a built-in one', () => {
   setDefinitions([definition('Service')]);
-  expect([pluralOfKind('v1', 'Service'), pluralOfKind('example.com/v1', 'Service')]).toEqual(['services', 'services.example.com']);
+  expect([pluralOfKind('v1', 'Service'), pluralOfKind('example.com/v1', 'Service')]).toEqual([
+    'services',
+    'services.example.com',
+  ]);
   const types = [
     ['example.com/v1', 'Service'],
     ['v1', 'Service'],
     ['v1', 'Scale'],
     ['networking.k8s.io/v1', 'Ingress'],
   ];
-  expect(types.map(([apiVersion, kind]) => isCustomObject({ apiVersion, kind } as KubeObject))).toEqual([true, false, false, false]);
+  expect(types.map(([apiVersion, kind]) => isCustomObject({ apiVersion, kind } as KubeObject))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
 });
 
 function ownedBy(apiVersion: string, kind: string, namespace?: string): KubeObject {
-  return { metadata: { name: 'a', namespace, ownerReferences: [{ apiVersion, kind, name: 'b', uid: '1', controller: true }] } } as never;
+  return {
+    metadata: { name: 'a', namespace, ownerReferences: [{ apiVersion, kind, name: 'b', uid: '1', controller: true }] },
+  } as never;
 }
 
 test.each<[string, KubeObject, KubeObject | undefined, readonly string[]]>([
@@ -101,7 +122,14 @@ test.each<[string, KubeObject, KubeObject | undefined, readonly string[]]>([
   ['at an owner without a namespace', ownedBy('v1', 'Node', 'shop'), undefined, []],
   ['at an object without a namespace', ownedBy('apps/v1', 'ReplicaSet'), undefined, []],
   ['at an unknown kind', ownedBy('batch/v1', 'Job', 'shop'), ownedBy('example.com/v1', 'Boat', 'shop'), ['jobs']],
-  ['after five owners that own each other', ownedBy('v1', 'Pod', 'shop'), ownedBy('v1', 'Pod', 'shop'), Array(5).fill('pods')],
+  [
+    'after five owners that own each other',
+    ownedBy('v1', 'Pod', 'shop'),
+    ownedBy('v1', 'Pod', 'shop'),
+    Array(5).fill('pods'),
+  ],
 ])('the search for owners ends %s', (_, object, owner, plurals) => {
-  expect(ownersOf(object, { get: () => owner })).toEqual(plurals.map((plural) => ({ plural, namespace: 'shop', name: 'b' })));
+  expect(ownersOf(object, { get: () => owner })).toEqual(
+    plurals.map((plural) => ({ plural, namespace: 'shop', name: 'b' })),
+  );
 });

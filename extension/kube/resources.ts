@@ -1,5 +1,6 @@
-// Finds the resources of this window's cluster: the built-in ones, and those of its CustomResourceDefinitions. The live store keeps the
-// custom ones up to date. In an `ObjectRef`, their `plural` includes the group, because two groups may have the same plural.
+// Finds the resources of this window's cluster: the built-in ones, and those of its CustomResourceDefinitions. The live
+// store keeps the custom ones up to date. In an `ObjectRef`, their `plural` includes the group, because two groups may
+// have the same plural.
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import * as builtIn from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestNames, ObjectRef, Resource } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -24,8 +25,11 @@ let custom: ReadonlyMap<string, Resource> = new Map();
 /** Returns the plurals of the resources that are new, gone or different. */
 export function setDefinitions(definitions: readonly Definition[]): readonly string[] {
   const before = custom;
-  custom = new Map(definitions.flatMap(resourceOf).map((resource) => [builtIn.qualified(resource.plural, resource), resource]));
-  const isChanged = (plural: string): boolean => JSON.stringify(before.get(plural)) !== JSON.stringify(custom.get(plural));
+  custom = new Map(
+    definitions.flatMap(resourceOf).map((resource) => [builtIn.qualified(resource.plural, resource), resource]),
+  );
+  const isChanged = (plural: string): boolean =>
+    JSON.stringify(before.get(plural)) !== JSON.stringify(custom.get(plural));
   return [...new Set([...before.keys(), ...custom.keys()])].filter(isChanged);
 }
 
@@ -33,7 +37,9 @@ export function setDefinitions(definitions: readonly Definition[]): readonly str
 function resourceOf({ spec, status }: Definition): readonly Resource[] {
   const served = spec.versions.filter((version) => version.served);
   const version = served.find(({ storage }) => storage) ?? served[0];
-  const isEstablished = status?.conditions?.some((condition) => condition.type === 'Established' && condition.status === 'True');
+  const isEstablished = status?.conditions?.some(
+    (condition) => condition.type === 'Established' && condition.status === 'True',
+  );
   if (version === undefined || isEstablished !== true || status?.acceptedNames === undefined) return [];
   const { plural, kind } = status.acceptedNames;
   return [{ group: spec.group, version: version.name, kind, plural, namespaced: spec.scope === 'Namespaced' }];
@@ -41,7 +47,9 @@ function resourceOf({ spec, status }: Definition): readonly Resource[] {
 
 /** Sorted. Without `namespaced`, those of both scopes. */
 export function customPlurals(namespaced?: boolean): readonly string[] {
-  return [...custom].flatMap(([plural, resource]) => (resource.namespaced === (namespaced ?? resource.namespaced) ? [plural] : [])).sort();
+  return [...custom]
+    .flatMap(([plural, resource]) => (resource.namespaced === (namespaced ?? resource.namespaced) ? [plural] : []))
+    .sort();
 }
 
 /** A custom kind may have the name of a built-in one, such as Service, but not its fields. */
@@ -62,8 +70,13 @@ export function pluralOfKind(apiVersion: string, kind: string): string | undefin
 }
 
 /** Undefined for kinds that the cluster does not have, and for manifests without a name. */
-export function refOfManifest({ apiVersion, kind, namespace, name }: ManifestNames, defaultNamespace: string): ObjectRef | undefined {
+export function refOfManifest(
+  { apiVersion, kind, namespace, name }: ManifestNames,
+  defaultNamespace: string,
+): ObjectRef | undefined {
   const plural = pluralOfKind(apiVersion, kind);
   if (plural === undefined || name === '') return undefined;
-  return resourceByPlural(plural)?.namespaced === true ? { plural, namespace: namespace || defaultNamespace, name } : { plural, name };
+  return resourceByPlural(plural)?.namespaced === true
+    ? { plural, namespace: namespace || defaultNamespace, name }
+    : { plural, name };
 }

@@ -1,4 +1,5 @@
-// Types with the fields of Kubernetes objects that the extension reads. Fields that a server may leave out are optional.
+// Types with the fields of Kubernetes objects that the extension reads. Fields that a server may leave out are
+// optional.
 import type { Condition, PodWarning, KubeObject } from '../../lab-cluster/index.ts';
 
 export interface ContainerState {
@@ -46,7 +47,12 @@ export interface EnvVar {
 
 export interface Probe {
   readonly exec?: { readonly command?: readonly string[] };
-  readonly httpGet?: { readonly scheme?: string; readonly host?: string; readonly port: number | string; readonly path?: string };
+  readonly httpGet?: {
+    readonly scheme?: string;
+    readonly host?: string;
+    readonly port: number | string;
+    readonly path?: string;
+  };
   readonly tcpSocket?: { readonly host?: string; readonly port: number | string };
   readonly initialDelaySeconds?: number;
   readonly timeoutSeconds?: number;
@@ -64,7 +70,10 @@ export interface Container {
   readonly args?: readonly string[];
   readonly ports?: readonly ContainerPort[];
   readonly env?: readonly EnvVar[];
-  readonly resources?: { readonly limits?: Readonly<Record<string, string>>; readonly requests?: Readonly<Record<string, string>> };
+  readonly resources?: {
+    readonly limits?: Readonly<Record<string, string>>;
+    readonly requests?: Readonly<Record<string, string>>;
+  };
   readonly livenessProbe?: Probe;
   readonly readinessProbe?: Probe;
   readonly startupProbe?: Probe;
@@ -110,7 +119,10 @@ export interface Pod extends KubeObject {
 }
 
 export interface PodTemplate {
-  readonly metadata?: { readonly labels?: Readonly<Record<string, string>>; readonly annotations?: Readonly<Record<string, string>> };
+  readonly metadata?: {
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly annotations?: Readonly<Record<string, string>>;
+  };
   readonly spec?: PodSpec;
 }
 
@@ -164,7 +176,9 @@ export interface Service extends KubeObject {
     readonly internalTrafficPolicy?: string;
     readonly externalTrafficPolicy?: string;
   };
-  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string; readonly hostname?: string }[] } };
+  readonly status?: {
+    readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string; readonly hostname?: string }[] };
+  };
 }
 
 export interface Node extends KubeObject {

@@ -1,4 +1,5 @@
-// Describes the state of an object in a few words, for kinds without their own summary. It uses fields that many kinds have. Pure.
+// Describes the state of an object in a few words, for kinds without their own summary. It uses fields that many kinds
+// have. Pure.
 import type { Condition, KubeObject } from '../../lab-cluster/index.ts';
 
 interface AnyObject extends KubeObject {

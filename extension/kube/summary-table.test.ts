@@ -21,7 +21,13 @@ const completed = { phase: 'Succeeded', ...container({ terminated: { exitCode: 0
 const ports = [{ port: 80 }, { port: 443 }];
 
 test.each<[string, object, string, string, string]>([
-  ['Deployment', counts(2, 2, 2, condition('ReplicaFailure', 'False'), condition('Progressing', 'True')), '2/2', 'ok', ''],
+  [
+    'Deployment',
+    counts(2, 2, 2, condition('ReplicaFailure', 'False'), condition('Progressing', 'True')),
+    '2/2',
+    'ok',
+    '',
+  ],
   ['Deployment', counts(3, 2, 2), '2/2', 'busy', ''],
   ['Deployment', counts(2, 1, 2), '1/2', 'busy', ''],
   ['Deployment', counts(2, 2, 1), '2/2, 1 updated', 'busy', ''],
@@ -44,23 +50,46 @@ test.each<[string, object, string, string, string]>([
   ],
   [
     'Node',
-    { spec: { unschedulable: true }, status: { conditions: [condition('DiskPressure', 'False'), condition('Ready', 'True')] } },
+    {
+      spec: { unschedulable: true },
+      status: { conditions: [condition('DiskPressure', 'False'), condition('Ready', 'True')] },
+    },
     'Ready, cordoned',
     'ok',
     '',
   ],
-  ['Node', { status: { conditions: [condition('Ready', 'Unknown', 'No heartbeat.')] } }, 'NotReady', 'bad', 'No heartbeat.'],
+  [
+    'Node',
+    { status: { conditions: [condition('Ready', 'Unknown', 'No heartbeat.')] } },
+    'NotReady',
+    'bad',
+    'No heartbeat.',
+  ],
   ['Node', {}, 'NotReady', 'bad', 'The node has not reported yet.'],
   ['Namespace', { status: { phase: 'Terminating' } }, 'stopping', 'busy', ''],
   ['Namespace', { status: { phase: 'Active' } }, '', 'plain', ''],
   ['Secret', { data: null }, '0 keys', 'plain', ''],
   ['Event', {}, ': ', 'plain', ''],
-  ['Event', { type: 'Warning', message: 'Failed', count: 2, involvedObject: { name: 'web' } }, 'web: Failed (×2)', 'bad', ''],
-  ['Event', { message: 'Pulled', count: 2, series: { count: 7 }, involvedObject: { name: 'web' } }, 'web: Pulled (×7)', 'plain', ''],
+  [
+    'Event',
+    { type: 'Warning', message: 'Failed', count: 2, involvedObject: { name: 'web' } },
+    'web: Failed (×2)',
+    'bad',
+    '',
+  ],
+  [
+    'Event',
+    { message: 'Pulled', count: 2, series: { count: 7 }, involvedObject: { name: 'web' } },
+    'web: Pulled (×7)',
+    'plain',
+    '',
+  ],
   ['PersistentVolume', { status: { phase: 'Available' } }, 'Available', 'ok', ''],
   [
     'Other',
-    { status: { conditions: [condition('Seen', 'True'), condition('Approved', 'True'), condition('Failed', 'False')] } },
+    {
+      status: { conditions: [condition('Seen', 'True'), condition('Approved', 'True'), condition('Failed', 'False')] },
+    },
     'Approved',
     'plain',
     '',
@@ -89,7 +118,10 @@ test.each<[string, KubeObject, string, string, string]>([
   ],
   [
     'that is scheduled',
-    podWith({ phase: 'Pending', conditions: [condition('PodScheduled', 'True', 'Done.'), condition('Ready', 'False', 'Not yet.')] }),
+    podWith({
+      phase: 'Pending',
+      conditions: [condition('PodScheduled', 'True', 'Done.'), condition('Ready', 'False', 'Not yet.')],
+    }),
     '0/1, starting',
     'busy',
     '',
@@ -107,7 +139,8 @@ test.each([
 });
 
 const crashing = podWith({ phase: 'Running', ...container({ waiting: { reason: 'CrashLoopBackOff' } }, 2) });
-const job = (status: object): KubeObject => objectOf('Job', { apiVersion: 'batch/v1', spec: { completions: 1 }, status });
+const job = (status: object): KubeObject =>
+  objectOf('Job', { apiVersion: 'batch/v1', spec: { completions: 1 }, status });
 
 test('a broken pod marks only a workload that is not yet as desired', () => {
   const workloads = [
@@ -117,10 +150,7 @@ test('a broken pod marks only a workload that is not yet as desired', () => {
     job({ succeeded: 1, conditions: [condition('Complete', 'True')] }),
   ];
   const broken = ['bad', 'a: CrashLoopBackOff'];
-  expect(workloads.map((each) => summarize(each, { brokenPod: crashing })).map(({ health, reason }) => [health, reason])).toEqual([
-    ['ok', ''],
-    broken,
-    broken,
-    ['ok', ''],
-  ]);
+  expect(
+    workloads.map((each) => summarize(each, { brokenPod: crashing })).map(({ health, reason }) => [health, reason]),
+  ).toEqual([['ok', ''], broken, broken, ['ok', '']]);
 });

@@ -20,16 +20,26 @@ describe('summary', () => {
       reason: '',
     });
     expect(claim({ storageClassName: '' }, { phase: 'Pending' }).reason).toContain('no storage class');
-    expect(claim({ storageClassName: 'standard' }, { phase: 'Pending' }).reason).toContain('Waiting for a pod that uses it');
+    expect(claim({ storageClassName: 'standard' }, { phase: 'Pending' }).reason).toContain(
+      'Waiting for a pod that uses it',
+    );
     const asked = { 'volume.kubernetes.io/storage-provisioner': 'example.com/disk' };
-    expect(claim({ storageClassName: 'far' }, { phase: 'Pending' }, asked).reason).toBe('Waiting for example.com/disk to create a volume.');
+    expect(claim({ storageClassName: 'far' }, { phase: 'Pending' }, asked).reason).toBe(
+      'Waiting for example.com/disk to create a volume.',
+    );
     expect(claim({}, { phase: 'Lost' })).toMatchObject({ health: 'bad' });
   });
 
   test('of a Deployment counts the ready replicas, and during a rollout the updated ones', () => {
     const deployment = (status: object) => of({ kind: 'Deployment', spec: { replicas: 3 }, status });
-    expect(deployment({ replicas: 3, readyReplicas: 3, updatedReplicas: 3 })).toMatchObject({ text: '3/3', health: 'ok' });
-    expect(deployment({ replicas: 4, readyReplicas: 3, updatedReplicas: 1 })).toMatchObject({ text: '3/3, 1 updated', health: 'busy' });
+    expect(deployment({ replicas: 3, readyReplicas: 3, updatedReplicas: 3 })).toMatchObject({
+      text: '3/3',
+      health: 'ok',
+    });
+    expect(deployment({ replicas: 4, readyReplicas: 3, updatedReplicas: 1 })).toMatchObject({
+      text: '3/3, 1 updated',
+      health: 'busy',
+    });
     expect(deployment({})).toMatchObject({ text: '0/3', health: 'busy' });
     const stuck = { conditions: [{ type: 'Progressing', status: 'False', message: 'deadline exceeded' }] };
     expect(deployment(stuck)).toMatchObject({ health: 'bad', reason: 'deadline exceeded' });
@@ -67,23 +77,38 @@ describe('summary', () => {
     expect(of(statefulSet({ partition: 0 }))).toMatchObject({ text: '3/3, 1 updated', health: 'busy' });
     expect(of(statefulSet({ partition: 2 }))).toMatchObject({ text: '3/3', health: 'ok' });
     const nodes = { desiredNumberScheduled: 3, currentNumberScheduled: 3, updatedNumberScheduled: 3 };
-    expect(of({ kind: 'DaemonSet', spec: {}, status: { ...nodes, numberReady: 2 } })).toMatchObject({ text: '2/3', health: 'busy' });
+    expect(of({ kind: 'DaemonSet', spec: {}, status: { ...nodes, numberReady: 2 } })).toMatchObject({
+      text: '2/3',
+      health: 'busy',
+    });
   });
 
   test('of a kind without a controller says so, and has the state of the object', () => {
     const note = 'Stored and checked as in Kubernetes; no controller adds its routes yet.';
-    const ingress = { kind: 'Ingress', metadata: { name: 'web' }, status: { phase: 'Pending' } } as unknown as KubeObject;
+    const ingress = {
+      kind: 'Ingress',
+      metadata: { name: 'web' },
+      status: { phase: 'Pending' },
+    } as unknown as KubeObject;
     expect(summarize(ingress, { note })).toEqual({ text: 'Pending, simplified', health: 'plain', reason: note });
-    expect(of({ kind: 'PersistentVolumeClaim', status: { phase: 'Pending' } })).toMatchObject({ text: 'waiting: Pending' });
+    expect(of({ kind: 'PersistentVolumeClaim', status: { phase: 'Pending' } })).toMatchObject({
+      text: 'waiting: Pending',
+    });
   });
 
   test('of a Job counts the pods that have succeeded, and says why it failed', () => {
     const job = (status: object, spec: object = {}) => of({ kind: 'Job', spec: { completions: 3, ...spec }, status });
     expect(job({ succeeded: 1, failed: 2 })).toEqual({ text: '1/3, 2 failed', health: 'busy', reason: '' });
     expect(job({}, { suspend: true })).toMatchObject({ text: '0/3, suspended', health: 'busy' });
-    const conditions = (type: string) => [{ type, status: 'True', reason: 'BackoffLimitExceeded', message: 'too often' }];
+    const conditions = (type: string) => [
+      { type, status: 'True', reason: 'BackoffLimitExceeded', message: 'too often' },
+    ];
     expect(job({ succeeded: 3, conditions: conditions('Complete') })).toMatchObject({ text: '3/3', health: 'ok' });
-    expect(job({ conditions: conditions('Failed') })).toEqual({ text: '0/3, BackoffLimitExceeded', health: 'bad', reason: 'too often' });
+    expect(job({ conditions: conditions('Failed') })).toEqual({
+      text: '0/3, BackoffLimitExceeded',
+      health: 'bad',
+      reason: 'too often',
+    });
   });
 
   test('of a CronJob has its schedule, and of an autoscaler its load', () => {
@@ -91,7 +116,9 @@ describe('summary', () => {
     expect(of(cronJob)).toMatchObject({ text: '*/5 * * * *, 1 active', health: 'ok' });
     const cpu = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } };
     const spec = { minReplicas: 1, maxReplicas: 9, metrics: [{ type: 'Resource', resource: cpu }] };
-    const conditions = [{ type: 'ScalingActive', status: 'False', reason: 'FailedGetResourceMetric', message: 'no metrics' }];
+    const conditions = [
+      { type: 'ScalingActive', status: 'False', reason: 'FailedGetResourceMetric', message: 'no metrics' },
+    ];
     expect(of({ kind: 'HorizontalPodAutoscaler', spec, status: { currentReplicas: 2, conditions } })).toEqual({
       text: '2 (min 1, max 9), cpu: <unknown>/50%',
       health: 'busy',
@@ -128,7 +155,10 @@ describe('summary', () => {
       health: 'bad',
       reason: '0/3 nodes are available',
     });
-    expect(pod({ phase: 'Running' }, { name: 'x', deletionTimestamp: 'now' })).toMatchObject({ text: '0/1, stopping', health: 'busy' });
+    expect(pod({ phase: 'Running' }, { name: 'x', deletionTimestamp: 'now' })).toMatchObject({
+      text: '0/1, stopping',
+      health: 'busy',
+    });
   });
 
   test('of a trimmed pod has the progress of its init containers', () => {
@@ -137,12 +167,17 @@ describe('summary', () => {
         trim('pods', {
           kind: 'Pod',
           metadata: { name: 'x' },
-          spec: { initContainers: [{ name: 'i' }, { name: 's', restartPolicy: 'Always' }], containers: [{ name: 'c' }] },
+          spec: {
+            initContainers: [{ name: 'i' }, { name: 's', restartPolicy: 'Always' }],
+            containers: [{ name: 'c' }],
+          },
           status: {
             phase: 'Pending',
             conditions,
             initContainerStatuses: [{ name: 'i', ready: false, restartCount: 0, state }],
-            containerStatuses: [{ name: 'c', ready: false, restartCount: 0, state: { waiting: { reason: 'PodInitializing' } } }],
+            containerStatuses: [
+              { name: 'c', ready: false, restartCount: 0, state: { waiting: { reason: 'PodInitializing' } } },
+            ],
           },
         } as unknown as KubeObject),
       );
@@ -168,23 +203,34 @@ describe('summary', () => {
           spec: { nodeName: 'n', containers: [{ name: 'c' }] },
           status: { phase, conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [running] },
         } as unknown as Pod,
-        { kind: 'Node', metadata: { name: 'n' }, status: { conditions: [{ type: 'Ready', status: ready }] } } as unknown as Node,
+        {
+          kind: 'Node',
+          metadata: { name: 'n' },
+          status: { conditions: [{ type: 'Ready', status: ready }] },
+        } as unknown as Node,
       );
     expect(on('True')).toMatchObject({ text: '1/1 ready', health: 'ok', reason: '' });
-    for (const lost of ['Unknown', 'False']) expect(on(lost)).toMatchObject({ text: 'node NotReady, 1/1 ready', health: 'bad' });
+    for (const lost of ['Unknown', 'False'])
+      expect(on(lost)).toMatchObject({ text: 'node NotReady, 1/1 ready', health: 'bad' });
     expect(on('Unknown').reason).toMatch(/^n is NotReady/);
     expect(on('Unknown', 'Succeeded')).toMatchObject({ health: 'ok' });
   });
 
   test('of a Service has its address, or says that the address is pending', () => {
     const service = (ingress: readonly object[]) =>
-      of({ kind: 'Service', spec: { type: 'LoadBalancer', ports: [{ port: 80 }] }, status: { loadBalancer: { ingress } } });
+      of({
+        kind: 'Service',
+        spec: { type: 'LoadBalancer', ports: [{ port: 80 }] },
+        status: { loadBalancer: { ingress } },
+      });
     expect(service([])).toMatchObject({ text: 'LoadBalancer pending', health: 'busy' });
     expect(service([{ ip: '203.0.113.1' }])).toMatchObject({ text: 'LoadBalancer 203.0.113.1:80', health: 'ok' });
   });
 
   test('of a PodDisruptionBudget says how many evictions it allows', () => {
-    const texts = [0, 1].map((disruptionsAllowed) => summarize(trim('poddisruptionbudgets', budget(disruptionsAllowed))).text);
+    const texts = [0, 1].map(
+      (disruptionsAllowed) => summarize(trim('poddisruptionbudgets', budget(disruptionsAllowed))).text,
+    );
     expect(texts).toEqual(['allows 0 evictions', 'allows 1 eviction']);
   });
 });

@@ -1,4 +1,5 @@
-// Summarises the status of an object in a short line, for the explorer and CodeLenses. `shownHealth` adds the verdict. Pure.
+// Summarises the status of an object in a short line, for the explorer and CodeLenses. `shownHealth` adds the verdict.
+// Pure.
 import {
   customState,
   type KubeObject,
@@ -40,7 +41,10 @@ export interface Surroundings {
   readonly localAddresses?: readonly string[];
 }
 
-/** The state that gives a row its colour and a CodeLens its mark. `health` may come from the judge, and then overrules `state`. */
+/**
+ * The state that gives a row its colour and a CodeLens its mark. `health` may come from the judge, and then overrules
+ * `state`.
+ */
 export function shownState(health: Health, state: LiveState | undefined): LiveState | undefined {
   if (health === 'bad') return state === 'waiting' ? state : 'failing';
   if (health === 'busy') return state === undefined || state === 'ready' ? 'waiting' : state;
@@ -111,7 +115,9 @@ function stateOfPod(pod: Pod): LiveState {
   return podState({ ...healthOf(pod), terminating: pod.metadata.deletionTimestamp !== undefined });
 }
 
-function budgetSummary({ status }: KubeObject & { readonly status?: { readonly disruptionsAllowed?: number } }): Summary {
+function budgetSummary({
+  status,
+}: KubeObject & { readonly status?: { readonly disruptionsAllowed?: number } }): Summary {
   return plain(`allows ${countOf(status?.disruptionsAllowed ?? 0, 'eviction')}`);
 }
 
@@ -131,8 +137,8 @@ function plain(text: string): Summary {
 }
 
 /**
- * Its ready containers, its state, and the reason that `kubectl get pods` prints. The text begins with `node NotReady` if that is the case,
- * because the kubelet's last report may be outdated.
+ * Its ready containers, its state, and the reason that `kubectl get pods` prints. The text begins with `node NotReady`
+ * if that is the case, because the kubelet's last report may be outdated.
  */
 export function summarizePod(pod: Pod, node?: Node): Summary {
   const { health, healthReason } = healthOf(pod);
@@ -153,7 +159,13 @@ export function summarizePod(pod: Pod, node?: Node): Summary {
 }
 
 /** These add nothing to the word of a state. */
-const PLAIN_STATUSES: ReadonlySet<string> = new Set(['Running', 'Pending', 'ContainerCreating', 'Terminating', 'Completed']);
+const PLAIN_STATUSES: ReadonlySet<string> = new Set([
+  'Running',
+  'Pending',
+  'ContainerCreating',
+  'Terminating',
+  'Completed',
+]);
 
 /** The column STATUS of `kubectl get pods`. */
 function podStatus(pod: Pod): string {
@@ -197,12 +209,15 @@ const QUOTING_REASONS = ['CreateContainerError', 'RunContainerError', 'PostStart
 
 /** It quotes no program. The judge's answer does, because only the judge can hide the values of Secrets. */
 function podReason(pod: Pod, healthReason: string): string {
-  const unscheduled = pod.status?.conditions?.find((condition) => condition.type === 'PodScheduled' && condition.status === 'False');
+  const unscheduled = pod.status?.conditions?.find(
+    (condition) => condition.type === 'PodScheduled' && condition.status === 'False',
+  );
   if (unscheduled?.message) return unscheduled.message;
   for (const container of [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]) {
     const { waiting, terminated } = container.state ?? {};
     const { message, reason = '' } = waiting ?? terminated ?? {};
-    if (message) return `${container.name}: ${waiting === undefined || QUOTING_REASONS.includes(reason) ? reason : message}`;
+    if (message)
+      return `${container.name}: ${waiting === undefined || QUOTING_REASONS.includes(reason) ? reason : message}`;
   }
   if (healthReason !== 'Unhealthy') return '';
   const failedProbe = pod.warning?.isOfMount ? undefined : pod.warning;
@@ -265,7 +280,9 @@ function nodeSummary(node: Node): Summary {
 
 function namespaceSummary(namespace: KubeObject): Summary {
   const { status } = namespace as KubeObject & { readonly status?: { readonly phase?: string } };
-  return status?.phase === 'Terminating' ? { text: 'stopping', health: 'busy', state: 'stopping', reason: '' } : plain('');
+  return status?.phase === 'Terminating'
+    ? { text: 'stopping', health: 'busy', state: 'stopping', reason: '' }
+    : plain('');
 }
 
 function eventSummary(event: KubeEvent): Summary {

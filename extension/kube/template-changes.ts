@@ -11,7 +11,8 @@ export function templateChanges(present: unknown, wanted: Revision['template']):
   const all = changedFields(present, wanted);
   // The path of a list item has its name already.
   const isImplied = (path: string): boolean =>
-    path.endsWith('].name') && all.some((other) => other.path !== path && other.path.startsWith(path.slice(0, -'name'.length)));
+    path.endsWith('].name') &&
+    all.some((other) => other.path !== path && other.path.startsWith(path.slice(0, -'name'.length)));
   const changes = all
     .filter(({ path }) => path !== RESTART && !isImplied(path))
     .sort((a, b) => Number(b.path.endsWith('.image')) - Number(a.path.endsWith('.image')));
@@ -35,5 +36,7 @@ function shortPath(path: string, onlyContainer: string | undefined): string {
 /** The end of a long value stays, because an image has its tag there. */
 function shownValue(value: unknown): string {
   const text = String(value).replace(/\s+/g, ' ') || '""';
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH / 3)}…${text.slice(-MAX_VALUE_LENGTH / 2)}` : text;
+  return text.length > MAX_VALUE_LENGTH
+    ? `${text.slice(0, MAX_VALUE_LENGTH / 3)}…${text.slice(-MAX_VALUE_LENGTH / 2)}`
+    : text;
 }

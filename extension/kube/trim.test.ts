@@ -4,7 +4,11 @@ import { trim } from './trim.ts';
 
 const revision = { 'deployment.kubernetes.io/revision': '2' };
 const kept = { name: 'a', labels: { app: 'a' } };
-const head = { apiVersion: 'v1', kind: 'Any', metadata: { ...kept, managedFields: [{}], annotations: { ...revision, note: 'long' } } };
+const head = {
+  apiVersion: 'v1',
+  kind: 'Any',
+  metadata: { ...kept, managedFields: [{}], annotations: { ...revision, note: 'long' } },
+};
 const short = { apiVersion: 'v1', kind: 'Any', metadata: kept };
 const condition = (type: string, status: string): object => ({ type, status });
 const conditions = [
@@ -18,7 +22,12 @@ const waiting = { name: 'd', ready: false, restartCount: 0 };
 const status = { phase: 'Running', reason: 'Why', nominatedNodeName: 'node-2', podIP: '10.0.0.1' };
 
 test.each<[string, string, object, object]>([
-  ['a Service without its annotations and managers', 'services', { spec: { type: 'NodePort' } }, { spec: { type: 'NodePort' } }],
+  [
+    'a Service without its annotations and managers',
+    'services',
+    { spec: { type: 'NodePort' } },
+    { spec: { type: 'NodePort' } },
+  ],
   [
     'a Deployment with its revision, without its template',
     'deployments',
@@ -56,7 +65,11 @@ test.each<[string, string, object, object]>([
     },
     {
       spec: { containers: [], initContainers: [{ name: 'c', restartPolicy: 'Always' }, { name: 'd' }] },
-      status: { conditions: [conditions[0], conditions[1], conditions[3]], initContainerStatuses: [running], containerStatuses: [] },
+      status: {
+        conditions: [conditions[0], conditions[1], conditions[3]],
+        initContainerStatuses: [running],
+        containerStatuses: [],
+      },
     },
   ],
 ])('keeps %s', (_, plural, fields, expected) => {

@@ -1,5 +1,5 @@
-// Removes the parts of a watched object that the extension does not need, so that 10,000 pods use little memory. The explorer, the
-// CodeLenses use the rest.
+// Removes the parts of a watched object that the extension does not need, so that 10,000 pods use little memory. The
+// explorer, the CodeLenses use the rest.
 import type { KubeObject, ObjectMeta } from '../../lab-cluster/index.ts';
 import { type Definition, definitionsPlural } from './resources.ts';
 import type { ContainerStatus, Pod } from './shapes.ts';
@@ -19,7 +19,12 @@ export function trim(plural: string, object: KubeObject): KubeObject {
     case 'secrets': {
       const { data } = object as KubeObject & { readonly data?: Readonly<Record<string, string>> };
       const keys = Object.fromEntries(Object.keys(data ?? {}).map((key) => [key, '']));
-      return { apiVersion: object.apiVersion, kind: object.kind, metadata: trimMeta(object.metadata, false), data: keys } as KubeObject;
+      return {
+        apiVersion: object.apiVersion,
+        kind: object.kind,
+        metadata: trimMeta(object.metadata, false),
+        data: keys,
+      } as KubeObject;
     }
     case definitionsPlural: {
       const { spec } = object as Definition;
@@ -32,9 +37,15 @@ export function trim(plural: string, object: KubeObject): KubeObject {
 }
 
 function trimMeta(metadata: ObjectMeta, annotated: boolean): ObjectMeta {
-  const { managedFields: _fields, annotations, ...rest } = metadata as ObjectMeta & { readonly managedFields?: unknown };
+  const {
+    managedFields: _fields,
+    annotations,
+    ...rest
+  } = metadata as ObjectMeta & { readonly managedFields?: unknown };
   const revision = annotations?.['deployment.kubernetes.io/revision'];
-  return annotated && revision !== undefined ? { ...rest, annotations: { 'deployment.kubernetes.io/revision': revision } } : rest;
+  return annotated && revision !== undefined
+    ? { ...rest, annotations: { 'deployment.kubernetes.io/revision': revision } }
+    : rest;
 }
 
 function trimPod(pod: Pod): Pod {
@@ -49,7 +60,10 @@ function trimPod(pod: Pod): Pod {
       ...(spec?.nodeName !== undefined && { nodeName: spec.nodeName }),
       containers: (spec?.containers ?? []).map(({ name, image }) => ({ name, ...(image !== undefined && { image }) })),
       ...(inits.length > 0 && {
-        initContainers: inits.map(({ name, restartPolicy }) => ({ name, ...(restartPolicy !== undefined && { restartPolicy }) })),
+        initContainers: inits.map(({ name, restartPolicy }) => ({
+          name,
+          ...(restartPolicy !== undefined && { restartPolicy }),
+        })),
       }),
     },
     status: {
@@ -65,5 +79,11 @@ function trimPod(pod: Pod): Pod {
 }
 
 function trimContainer({ name, ready, started, restartCount, state }: ContainerStatus): ContainerStatus {
-  return { name, ready, ...(started !== undefined && { started }), restartCount, ...(state !== undefined && { state }) };
+  return {
+    name,
+    ready,
+    ...(started !== undefined && { started }),
+    restartCount,
+    ...(state !== undefined && { state }),
+  };
 }

@@ -1,4 +1,5 @@
-// Tells the user when other people can get into a served cluster, and when the cluster may not call a port of this computer.
+// Tells the user when other people can get into a served cluster, and when the cluster may not call a port of this
+// computer.
 import { vscode } from '../vscode.ts';
 import type { KeyRisk } from '../../lab-cluster/index.ts';
 import type { DesktopApp } from '../ports/desktop-app.ts';
@@ -6,7 +7,8 @@ import { showWarning } from '../notifications.ts';
 
 const keyRisks: Readonly<Record<KeyRisk, string>> = {
   guessable: 'The keys of this saved cluster can be guessed. While it is served, another user of this computer',
-  shared: 'The keys of this cluster are in a session file. While it is served, another user of this computer with that file',
+  shared:
+    'The keys of this cluster are in a session file. While it is served, another user of this computer with that file',
 };
 
 export function createAccessNotices(app: DesktopApp): vscode.Disposable {
@@ -22,7 +24,8 @@ export function createAccessNotices(app: DesktopApp): vscode.Disposable {
   const checkBindings = async (): Promise<void> => {
     // The cluster can end at any moment.
     const access = kubectl.served === undefined ? null : await lab.call('anonymousAccess', null).catch(() => null);
-    if (access !== null && access !== reportedAccess) void showWarning(`${access.charAt(0).toUpperCase()}${access.slice(1)}.`);
+    if (access !== null && access !== reportedAccess)
+      void showWarning(`${access.charAt(0).toUpperCase()}${access.slice(1)}.`);
     reportedAccess = access;
   };
   const offerPort = (port: number): void => {
@@ -43,7 +46,14 @@ export function createAccessNotices(app: DesktopApp): vscode.Disposable {
   return vscode.Disposable.from(follow, kubectl.onChange(checkAll), lab.onRefusedCall(offerPort));
 }
 
-async function offer(app: DesktopApp, text: string, button: string, command: string, ...args: readonly unknown[]): Promise<void> {
+async function offer(
+  app: DesktopApp,
+  text: string,
+  button: string,
+  command: string,
+  ...args: readonly unknown[]
+): Promise<void> {
   app.log(text);
-  if ((await showWarning(text, button)) !== undefined && app.lab.isRunning) await vscode.commands.executeCommand(command, ...args);
+  if ((await showWarning(text, button)) !== undefined && app.lab.isRunning)
+    await vscode.commands.executeCommand(command, ...args);
 }

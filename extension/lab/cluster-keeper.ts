@@ -1,4 +1,5 @@
-// Chooses the folder in which the worker keeps the cluster, remembers what ran in this window, and tells the user what cannot be kept.
+// Chooses the folder in which the worker keeps the cluster, remembers what ran in this window, and tells the user what
+// cannot be kept.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { workspaceStorage } from '../host/places.ts';
@@ -17,7 +18,9 @@ const waitingKey = 'kubelab.waiting';
 const saidKey = 'kubelab.saidNotKept';
 const NOT_KEPT = 'Your cluster was kept. Containers have lost their memory.';
 const windowKey = 'kubelab.window';
-/** After a reload, the earlier extension host may still hold the folder: a desktop VS Code gives it up to 6 s to stop. */
+/**
+ * After a reload, the earlier extension host may still hold the folder: a desktop VS Code gives it up to 6 s to stop.
+ */
 export const waitForLock = { attempts: 35, everyMs: 200 };
 
 export class ClusterKeeper implements vscode.Disposable {
@@ -57,22 +60,33 @@ export class ClusterKeeper implements vscode.Disposable {
     const before = this.running;
     if (JSON.stringify(running) === JSON.stringify(before)) return;
     void this.#memory.update(runningKey, running);
-    this.#isBackFromCourse = (before?.shelf === 'lesson-cluster' || before?.shelf === 'example-cluster') && running === undefined;
+    this.#isBackFromCourse =
+      (before?.shelf === 'lesson-cluster' || before?.shelf === 'example-cluster') && running === undefined;
     const [earlier, owner] = [slotOf(before), slotOf(running)];
-    if (before !== undefined && earlier !== owner && (earlier === 'practice' || (ownerOf(before) === 'lesson' && this.#isKept)))
+    if (
+      before !== undefined &&
+      earlier !== owner &&
+      (earlier === 'practice' || (ownerOf(before) === 'lesson' && this.#isKept))
+    )
       this.setAside(before);
     const others = this.waiting.filter((other) => slotOf(other) !== owner);
     if (others.length < this.waiting.length) void this.#memory.update(waitingKey, others);
     this.#changes.fire();
   }
 
-  /** The saved clusters that the user can switch back to, the newest first. Each waits until another one of its kind starts. */
+  /**
+   * The saved clusters that the user can switch back to, the newest first. Each waits until another one of its kind
+   * starts.
+   */
   get waiting(): readonly Running[] {
     return this.#memory.get(waitingKey, []);
   }
 
   setAside(running: Running): void {
-    void this.#memory.update(waitingKey, [running, ...this.waiting.filter((other) => slotOf(other) !== slotOf(running))]);
+    void this.#memory.update(waitingKey, [
+      running,
+      ...this.waiting.filter((other) => slotOf(other) !== slotOf(running)),
+    ]);
   }
 
   /** True from the end of a lesson or exam until the next start. The user's cluster then continues with its history. */
@@ -93,7 +107,8 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Says what happens to the running cluster while the `other` one runs. */
   switchText(other: string): string {
     const later = `It continues when you leave ${other}, as it does after a window reload.`;
-    if (this.keepsOwnCluster || (this.#isKept && this.linkFolder !== undefined)) return `Your cluster is saved and stopped. ${later}`;
+    if (this.keepsOwnCluster || (this.#isKept && this.linkFolder !== undefined))
+      return `Your cluster is saved and stopped. ${later}`;
     if (this.running?.lesson !== undefined) return `The lesson stops. ${later}`;
     return 'The current cluster is not saved. Its objects will be lost. Your files are kept.';
   }
@@ -107,7 +122,10 @@ export class ClusterKeeper implements vscode.Disposable {
     return host.hasSavedCluster(this.#folder('cluster', this.#window));
   }
 
-  /** Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start continues one. */
+  /**
+   * Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start
+   * continues one.
+   */
   async open(
     shelf: Shelf,
     { afresh, isProject }: { readonly afresh: boolean } & Pick<Running, 'isProject'>,
@@ -124,7 +142,8 @@ export class ClusterKeeper implements vscode.Disposable {
       result = await this.#lock(name, { afresh, discardsUnreadable: choice === 'discard' });
     }
     this.#isKept = result.outcome === 'kept';
-    // A new start of the lesson would also reset the learner's files. So the lesson waits for the next attempt to read it.
+    // A new start of the lesson would also reset the learner's files. So the lesson waits for the next attempt to read
+    // it.
     if (result.outcome === 'unreadable' && result.options === undefined && shelf === 'lesson-cluster') {
       if (this.running?.shelf === shelf) this.setAside(this.running);
       throw new Error(`The lesson’s saved cluster could not be read: ${result.problem}.`);
@@ -133,12 +152,16 @@ export class ClusterKeeper implements vscode.Disposable {
     if (afresh || !isNoted()) this.running = { shelf, ...(isProject && { isProject }), ...(link && { link }) };
     if (result.outcome === 'off') return undefined;
     if (result.outcome === 'unreadable') {
-      void this.#offerSession(result.options === undefined ? 'is a new one' : 'has only the readable part of your saved one');
+      void this.#offerSession(
+        result.options === undefined ? 'is a new one' : 'has only the readable part of your saved one',
+      );
       return result.options;
     }
     if (result.outcome !== 'kept') {
       const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';
-      void this.#warn(`This cluster is not saved, and will be lost when the window closes: ${result.problem}${advice}.`);
+      void this.#warn(
+        `This cluster is not saved, and will be lost when the window closes: ${result.problem}${advice}.`,
+      );
       return undefined;
     }
     if (result.pastProblem !== undefined) void this.#warn(result.pastProblem);
@@ -193,13 +216,21 @@ export class ClusterKeeper implements vscode.Disposable {
   }
 
   async #offerSession(origin: string): Promise<void> {
-    const choice = await this.#warn(`This cluster ${origin}, and will be lost when the window closes.`, 'Save Session to a File');
+    const choice = await this.#warn(
+      `This cluster ${origin}, and will be lost when the window closes.`,
+      'Save Session to a File',
+    );
     if (choice !== undefined) await vscode.commands.executeCommand('kubelab.saveSession');
   }
 
   async #reportDamage(file: string, isContinued: boolean): Promise<void> {
-    const outcome = isContinued ? 'The cluster continues with what was saved before the damage.' : 'A new cluster starts.';
-    const choice = await this.#warn(`The file of the saved cluster is damaged, and is kept as ${file}. ${outcome}`, 'Open File');
+    const outcome = isContinued
+      ? 'The cluster continues with what was saved before the damage.'
+      : 'A new cluster starts.';
+    const choice = await this.#warn(
+      `The file of the saved cluster is damaged, and is kept as ${file}. ${outcome}`,
+      'Open File',
+    );
     if (choice !== undefined) await vscode.commands.executeCommand('vscode.open', host.uriOf(file));
   }
 

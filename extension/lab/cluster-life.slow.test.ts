@@ -1,4 +1,5 @@
-// Tests the life of a window's cluster: its settings, and how it continues after a stop, a reload, a crash or a damaged file.
+// Tests the life of a window's cluster: its settings, and how it continues after a stop, a reload, a crash or a damaged
+// file.
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -16,7 +17,10 @@ async function hasPaint(user: User): Promise<boolean> {
 
 async function nodes(user: User): Promise<readonly string[]> {
   const items = valueAt(await user.get('/api/v1/nodes'), ['items']) as readonly unknown[];
-  return items.map((node) => `${valueAt(node, ['metadata', 'name'])} ${valueAt(node, ['status', 'nodeInfo', 'containerRuntimeVersion'])}`);
+  return items.map(
+    (node) =>
+      `${valueAt(node, ['metadata', 'name'])} ${valueAt(node, ['status', 'nodeInfo', 'containerRuntimeVersion'])}`,
+  );
 }
 
 test('the cluster view prepares a worker, which the start uses unless it has crashed', () =>
@@ -62,22 +66,27 @@ scenario('continue', 'the cluster continues after a stop and a reload, until it 
   user.sees('nodes', ...(await nodes(user)));
 });
 
-scenario('crash', 'a crashed cluster starts again, and asks first if it crashes twice within 30 s', {}, async (user) => {
-  await user.has(configMapText('paint'), 0.1);
-  const crashes = (): Promise<unknown> =>
-    user.does('sees the cluster crash', () => user.thread('The cluster').crash('Out of memory.\n    at somewhere'));
-  await crashes();
-  await crashes();
-  expect(user.app.lab.state).toBeNull();
-  await user.clicks('Restart');
-  expect(await hasPaint(user)).toBe(true);
-  await user.call('pause', null);
-  await user.waits(30);
-  await crashes();
-  await crashes();
-  await user.clicks('Reset Cluster');
-  expect(await hasPaint(user)).toBe(false);
-});
+scenario(
+  'crash',
+  'a crashed cluster starts again, and asks first if it crashes twice within 30 s',
+  {},
+  async (user) => {
+    await user.has(configMapText('paint'), 0.1);
+    const crashes = (): Promise<unknown> =>
+      user.does('sees the cluster crash', () => user.thread('The cluster').crash('Out of memory.\n    at somewhere'));
+    await crashes();
+    await crashes();
+    expect(user.app.lab.state).toBeNull();
+    await user.clicks('Restart');
+    expect(await hasPaint(user)).toBe(true);
+    await user.call('pause', null);
+    await user.waits(30);
+    await crashes();
+    await crashes();
+    await user.clicks('Reset Cluster');
+    expect(await hasPaint(user)).toBe(false);
+  },
+);
 
 scenario('damaged', 'the user learns why a saved cluster does not continue', {}, async (user) => {
   const file = user.installation.path('workspace-storage/cluster/state.jsonl');
@@ -125,7 +134,12 @@ scenario(
           '{ containers: [{ name: c, image: shop/api, readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }, ports: [{ containerPort: 80 }] }] }',
         ),
       );
-      return valueAt(await user.get('/api/v1/namespaces/default/pods/api'), ['status', 'containerStatuses', 0, 'ready']);
+      return valueAt(await user.get('/api/v1/namespaces/default/pods/api'), [
+        'status',
+        'containerStatuses',
+        0,
+        'ready',
+      ]);
     };
     await user.runs('start');
     expect([await isReady(), user.thread('The cluster').methods[0]]).toEqual([true, 'callComputer']);

@@ -6,8 +6,15 @@ export interface ClusterMemo<Entry> extends Subscription {
   save(entries: readonly Entry[]): void;
 }
 
-/** Calls `restore` when a cluster with entries has started. A call fails only if the cluster has ended, which needs no message. */
-export function createMemo<Entry>(lab: LabClient, name: string, restore: (entries: readonly Entry[]) => unknown): ClusterMemo<Entry> {
+/**
+ * Calls `restore` when a cluster with entries has started. A call fails only if the cluster has ended, which needs no
+ * message.
+ */
+export function createMemo<Entry>(
+  lab: LabClient,
+  name: string,
+  restore: (entries: readonly Entry[]) => unknown,
+): ClusterMemo<Entry> {
   const read = async (): Promise<void> => {
     const entries = await lab.call('memo', { name });
     if (entries.length > 0) await restore(entries as readonly Entry[]);

@@ -1,8 +1,16 @@
-// Starts the cluster and shows its progress, restores it after a reload or a crash, and sets the context keys that menus depend on.
+// Starts the cluster and shows its progress, restores it after a reload or a crash, and sets the context keys that
+// menus depend on.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
-import { choiceIn, chosenRelease, DEFAULT_PRESET, gateWarnings, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
+import {
+  choiceIn,
+  chosenRelease,
+  DEFAULT_PRESET,
+  gateWarnings,
+  type ImageDefinition,
+  presetNamed,
+} from '../../lab-cluster/index.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import type { ClusterKeeper } from './cluster-keeper.ts';
@@ -17,7 +25,10 @@ import type { KubernetesVersion, WantedRelease } from '../project/kubernetes-ver
 export interface ClusterStarter extends vscode.Disposable {
   /** Resolves when the cluster that ran before the reload is back or has failed to start, and at once if none ran. */
   readonly continued: Promise<unknown>;
-  /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
+  /**
+   * Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues
+   * a kept one.
+   */
   ensure(): Promise<boolean>;
   /** Replaces the cluster on a shelf with an empty one. Default: the shelf of the running cluster. */
   startAfresh(shelf?: Shelf, options?: StartOptions): Promise<boolean>;
@@ -28,7 +39,10 @@ export interface ClusterStarter extends vscode.Disposable {
 }
 
 interface StartOptions {
-  /** For a stranger's objects: the cluster opens no port of this computer, and calls none. During a link this always holds. */
+  /**
+   * For a stranger's objects: the cluster opens no port of this computer, and calls none. During a link this always
+   * holds.
+   */
   readonly isIsolated?: boolean;
 }
 
@@ -49,7 +63,8 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   const keys = new ContextKeys(keeper);
   let starting: Promise<boolean> | undefined;
   let crashedMs = Number.NEGATIVE_INFINITY;
-  const once = (act: () => Promise<boolean>): Promise<boolean> => (starting ??= act().finally(() => (starting = undefined)));
+  const once = (act: () => Promise<boolean>): Promise<boolean> =>
+    (starting ??= act().finally(() => (starting = undefined)));
   const ensure = async (): Promise<boolean> =>
     lab.isRunning ||
     once(async () => {
@@ -67,7 +82,8 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
     while (starting !== undefined) await starting;
     return once(() => lab.stop().then(() => start(shelf, true, how)));
   };
-  const continueOwn = async (): Promise<boolean> => (await keeper.hasOwnCluster()) && keeper.running === undefined && ensure();
+  const continueOwn = async (): Promise<boolean> =>
+    (await keeper.hasOwnCluster()) && keeper.running === undefined && ensure();
   const stop = (next?: Running): Promise<void> => {
     keeper.running = next;
     return lab.stop();
@@ -75,16 +91,20 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   const start = async (shelf: Shelf, afresh: boolean, { isIsolated = false }: StartOptions = {}): Promise<boolean> => {
     // The worker loads while VS Code reads the user's image files.
     lab.expectStart();
-    // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
-    const release = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? undefined : await kubernetes.forNewCluster();
+    // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for
+    // years.
+    const release =
+      shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? undefined : await kubernetes.forNewCluster();
     const wanted = release === undefined ? { workers: 1, ...kubernetes.usual } : options();
     const withHistory = keeper.isBackFromCourse && shelf === 'cluster' && !afresh;
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
       if (isIsolated || shelf === 'link-cluster' || keeper.linkFolder !== undefined) await lab.call('isolate', null);
-      if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted, release).then((isWanted) => isWanted && startAfresh());
+      if (kept !== undefined && shelf === 'cluster')
+        void offerReset(kept, wanted, release).then((isWanted) => isWanted && startAfresh());
       if (kept === undefined)
-        for (const text of gateWarnings(chosenRelease(release?.choice ?? {}))) void showWarning(`.kubelab/config.yaml: ${text}.`);
+        for (const text of gateWarnings(chosenRelease(release?.choice ?? {})))
+          void showWarning(`.kubelab/config.yaml: ${text}.`);
     };
     try {
       await withBootProgress(lab, async () =>
@@ -114,24 +134,43 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   const reportBug = (bug: string): void => {
     if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
-  const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
+  const subscriptions = [
+    lab.onState((state) => keys.update(state)),
+    onBug(lab, reportBug),
+    lab.onCrash((reason) => void recover(reason)),
+  ];
   const continuing = continueSoon(keeper.running, ensure);
   const { continued } = continuing;
-  return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { continued, ensure, startAfresh, continueOwn, stop });
-}
-
-async function withBootProgress(lab: LabClient, start: () => Promise<unknown>): Promise<void> {
-  await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Starting the cluster' }, async (progress) => {
-    const subscription = lab.onState((state) => {
-      const step = state?.boot.find((part) => !part.done);
-      if (step !== undefined) progress.report({ message: `${step.part}: ${step.text}` });
-    });
-    await start().finally(() => subscription.dispose());
+  return Object.assign(vscode.Disposable.from(...subscriptions, continuing), {
+    continued,
+    ensure,
+    startAfresh,
+    continueOwn,
+    stop,
   });
 }
 
-/** Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored page first. */
-function continueSoon(running: Running | undefined, ensure: () => unknown): vscode.Disposable & Pick<ClusterStarter, 'continued'> {
+async function withBootProgress(lab: LabClient, start: () => Promise<unknown>): Promise<void> {
+  await vscode.window.withProgress(
+    { location: vscode.ProgressLocation.Window, title: 'Starting the cluster' },
+    async (progress) => {
+      const subscription = lab.onState((state) => {
+        const step = state?.boot.find((part) => !part.done);
+        if (step !== undefined) progress.report({ message: `${step.part}: ${step.text}` });
+      });
+      await start().finally(() => subscription.dispose());
+    },
+  );
+}
+
+/**
+ * Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored
+ * page first.
+ */
+function continueSoon(
+  running: Running | undefined,
+  ensure: () => unknown,
+): vscode.Disposable & Pick<ClusterStarter, 'continued'> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const continued = new Promise((resolve) => {
     if (running === undefined) resolve(false);
@@ -160,17 +199,27 @@ async function offerReset(kept: LabOptions, wanted: LabOptions, release: WantedR
   const others = Object.entries(wanted).filter(
     ([name, value]) => !['speed', 'timeOfDay', 'historyMegabytes'].includes(name) && keptValues.get(name) !== value,
   );
-  const names = [...others.map(([name]) => `kubelab.${name}`), ...(release ? releaseDifferences(kept, release) : [])].join(', ');
+  const names = [
+    ...others.map(([name]) => `kubelab.${name}`),
+    ...(release ? releaseDifferences(kept, release) : []),
+  ].join(', ');
   if (names === '') return false;
   const text = `The saved cluster keeps its original settings. Your settings (${names}) apply to a new cluster.`;
   return (await showInformation(text, 'Reset Cluster')) !== undefined;
 }
 
-/** With `latest`, only the status bar offers the newer version. A message would return at every start after an update. */
+/**
+ * With `latest`, only the status bar offers the newer version. A message would return at every start after an update.
+ */
 function releaseDifferences(kept: LabOptions, { choice, isLatest }: WantedRelease): readonly string[] {
   const [old, wanted] = [chosenRelease(choiceIn(kept)), chosenRelease(choice)];
-  const hasOtherGates = Object.keys({ ...old.switches, ...wanted.switches }).some((name) => old.switches[name] !== wanted.switches[name]);
-  return [...(isLatest || old.minor === wanted.minor ? [] : [`Kubernetes ${wanted.minor}`]), ...(hasOtherGates ? ['featureGates'] : [])];
+  const hasOtherGates = Object.keys({ ...old.switches, ...wanted.switches }).some(
+    (name) => old.switches[name] !== wanted.switches[name],
+  );
+  return [
+    ...(isLatest || old.minor === wanted.minor ? [] : [`Kubernetes ${wanted.minor}`]),
+    ...(hasOtherGates ? ['featureGates'] : []),
+  ];
 }
 
 async function readImages(log: (line: string) => void): Promise<readonly ImageDefinition[]> {
@@ -194,10 +243,14 @@ function options(): LabOptions {
     // kubectl and other tools compute the ages of objects from the real clock.
     timeOfDay: true,
     workers: (hasOwnSize ? undefined : preset.workers) ?? readSetting(configuration, 'kubelab.workers'),
-    ...(readSetting(configuration, 'kubelab.maxWorkers') === 0 ? {} : { maxWorkers: readSetting(configuration, 'kubelab.maxWorkers') }),
+    ...(readSetting(configuration, 'kubelab.maxWorkers') === 0
+      ? {}
+      : { maxWorkers: readSetting(configuration, 'kubelab.maxWorkers') }),
     preset: preset.name,
     runtime: readSetting(configuration, 'kubelab.runtime'),
-    ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && { etcdMembers: readSetting(configuration, 'kubelab.etcdMembers') }),
+    ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && {
+      etcdMembers: readSetting(configuration, 'kubelab.etcdMembers'),
+    }),
     ...(readSetting(configuration, 'kubelab.standby') && { standby: true }),
     historyMegabytes: readSetting(configuration, 'kubelab.historyMegabytes'),
     speed: readSetting(configuration, 'kubelab.speed'),

@@ -1,4 +1,5 @@
-// Tests switching between the clusters of the user, a lesson, an exam task and a link, and that what is kept stays private.
+// Tests switching between the clusters of the user, a lesson, an exam task and a link, and that what is kept stays
+// private.
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -39,7 +40,10 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
     await user.closesTab('Kubelab');
     await presses(user, { type: 'leave' });
     await expectCluster(user, 'My cluster', 'own');
-    expect(user.window.tabs.all.map(({ label, group }) => `${group.viewColumn} ${label}`)).toEqual(['1 own.yaml', '2 Cluster view']);
+    expect(user.window.tabs.all.map(({ label, group }) => `${group.viewColumn} ${label}`)).toEqual([
+      '1 own.yaml',
+      '2 Cluster view',
+    ]);
     expect(user.app.clusterView.sourceOf('configmaps/default/own')).toBeDefined();
     await user.reload();
     await switches(user, 'Lesson’s cluster', 'learned');
@@ -51,31 +55,33 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
     expect(user.transcript.match(/status.*Your cluster was kept/g)).toHaveLength(1);
   }));
 
-test.for([true, false])('the Kubelab terminal and the side bar come back after a lesson (with a reload: %s)', (reloads) =>
-  withUser({ files, course: smallCourse }, async (user) => {
-    await user.has(files['own.yaml'], 1);
-    await user.runs('openKubelabTerminal');
-    user.window.tabs.grid.widthPx = 1018;
-    user.window.tabs.panelPx = 300;
-    await user.runs('openLesson', 'lessons/brush');
-    await presses(user, { type: 'start', id: 'lessons/brush', task: 0 }, 1);
-    expect(user.transcript).not.toContain('closeSidebar');
-    await user.opens('own.yaml', 1);
-    if (reloads) {
-      // A real reload does not report that the lesson page closes.
-      for (const tab of user.window.tabs.all) if (tab.label === 'Lesson') Object.assign(tab, { onClose: undefined });
-      await user.reload((window) => window.tabs.commands['workbench.action.closeSidebar']?.());
-    }
-    await user.waits(2);
-    // VS Code restores this tab by itself.
-    await user.runs('openClusterView');
-    expect(user.window.terminals.open).toHaveLength(reloads ? 0 : 2);
-    await switches(user, 'My cluster', 'own');
-    expect(user.window.terminals.open.map(({ name, tab }) => [name, tab])).toEqual([['Kubelab', undefined]]);
-    expect(user.transcript).toContain('focusSideBar');
-    // In a panel without a terminal, this command starts a real shell.
-    expect(user.transcript.includes('focusPanel')).toBe(!reloads);
-  }),
+test.for([true, false])(
+  'the Kubelab terminal and the side bar come back after a lesson (with a reload: %s)',
+  (reloads) =>
+    withUser({ files, course: smallCourse }, async (user) => {
+      await user.has(files['own.yaml'], 1);
+      await user.runs('openKubelabTerminal');
+      user.window.tabs.grid.widthPx = 1018;
+      user.window.tabs.panelPx = 300;
+      await user.runs('openLesson', 'lessons/brush');
+      await presses(user, { type: 'start', id: 'lessons/brush', task: 0 }, 1);
+      expect(user.transcript).not.toContain('closeSidebar');
+      await user.opens('own.yaml', 1);
+      if (reloads) {
+        // A real reload does not report that the lesson page closes.
+        for (const tab of user.window.tabs.all) if (tab.label === 'Lesson') Object.assign(tab, { onClose: undefined });
+        await user.reload((window) => window.tabs.commands['workbench.action.closeSidebar']?.());
+      }
+      await user.waits(2);
+      // VS Code restores this tab by itself.
+      await user.runs('openClusterView');
+      expect(user.window.terminals.open).toHaveLength(reloads ? 0 : 2);
+      await switches(user, 'My cluster', 'own');
+      expect(user.window.terminals.open.map(({ name, tab }) => [name, tab])).toEqual([['Kubelab', undefined]]);
+      expect(user.transcript).toContain('focusSideBar');
+      // In a panel without a terminal, this command starts a real shell.
+      expect(user.transcript.includes('focusPanel')).toBe(!reloads);
+    }),
 );
 
 test('a lesson asks before it replaces a waiting cluster that has objects from the user’s own files', () =>
@@ -93,31 +99,36 @@ test('a lesson asks before it replaces a waiting cluster that has objects from t
   }));
 
 test('a link and an exam task wait with their work, and the link stays isolated', () =>
-  withUser({ files, course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasSamples: true }, async (user) => {
-    await user.has(files['own.yaml'], 1);
-    await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 }, files }));
-    const folder = user.app.keeper.linkFolder ?? '';
-    await user.types('kubectl create configmap visited');
-    await switches(user, 'My cluster', 'own');
-    await user.runs('practiseExamTask', 'paint');
-    await user.types('kubectl create configmap practised -n default');
-    await user.waits(2);
-    await switches(user, 'My cluster', 'own');
-    await user.reload();
-    await switches(user, 'Link’s cluster', 'visited');
-    expect([user.app.lab.state?.isIsolated, existsSync(folder)]).toEqual([true, true]);
-    await user.runs('leaveLink');
-    await expectCluster(user, 'My cluster', 'own');
-    expect(existsSync(folder)).toBe(false);
-    await switches(user, 'Exam task’s cluster', 'practised');
-  }));
+  withUser(
+    { files, course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasSamples: true },
+    async (user) => {
+      await user.has(files['own.yaml'], 1);
+      await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 }, files }));
+      const folder = user.app.keeper.linkFolder ?? '';
+      await user.types('kubectl create configmap visited');
+      await switches(user, 'My cluster', 'own');
+      await user.runs('practiseExamTask', 'paint');
+      await user.types('kubectl create configmap practised -n default');
+      await user.waits(2);
+      await switches(user, 'My cluster', 'own');
+      await user.reload();
+      await switches(user, 'Link’s cluster', 'visited');
+      expect([user.app.lab.state?.isIsolated, existsSync(folder)]).toEqual([true, true]);
+      await user.runs('leaveLink');
+      await expectCluster(user, 'My cluster', 'own');
+      expect(existsSync(folder)).toBe(false);
+      await switches(user, 'Exam task’s cluster', 'practised');
+    },
+  ));
 
 test('the computer keeps its files until a reset, names those that are too large, and gives none to a link', () =>
   withUser({ files: { 'own.yaml': `${files['own.yaml']}# private-comment\n` } }, async (user) => {
     await user.runs('applyFile', user.uri('own.yaml'));
     await user.runs('openKubelabTerminal');
     // helm downloads an index again, so the note leaves it out.
-    await user.types('folder=$(helm env HELM_REPOSITORY_CACHE); mkdir -p $folder; head -c 6000000 /dev/zero > $folder/a-index.yaml');
+    await user.types(
+      'folder=$(helm env HELM_REPOSITORY_CACHE); mkdir -p $folder; head -c 6000000 /dev/zero > $folder/a-index.yaml',
+    );
     await user.types('echo private-note > ~/note; head -c 5000000 /dev/zero > ~/large; rm /usr/bin/cat /bin/cat');
     await user.waits(2);
     await user.reload();
@@ -133,7 +144,9 @@ test('the computer keeps its files until a reset, names those that are too large
 test('opened Services and forwarded ports keep their local ports', () =>
   withUser({}, async (user) => {
     const ports = '[{ port: 18473, targetPort: 80 }]';
-    await user.has(together(deploymentText('web', 1), ...['web', 'api'].map((name) => serviceText(name, 'LoadBalancer', ports))));
+    await user.has(
+      together(deploymentText('web', 1), ...['web', 'api'].map((name) => serviceText(name, 'LoadBalancer', ports))),
+    );
     await user.waits(1);
     const refOf = (name: string) => ({ plural: 'services', namespace: 'default', name });
     for (const name of ['web', 'api']) await user.runs('openService', refOf(name));

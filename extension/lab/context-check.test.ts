@@ -8,13 +8,19 @@ test.each([
   ['production\r\n', { found: 'other', text: 'production' }],
   ['error: current-context is not set\r\n', { found: 'other', text: 'error: current-context is not set' }],
   ['bash: kubectl: command not found\r\n', { found: 'missing' }],
-  ['\u001b]0;C:\\Program Files\\PowerShell\\7\\pwsh.exe\u0007\u001b[?25lkubelab\u001b[5;1H\u001b[?25hPS C:\\>', { found: 'lab' }],
+  [
+    '\u001b]0;C:\\Program Files\\PowerShell\\7\\pwsh.exe\u0007\u001b[?25lkubelab\u001b[5;1H\u001b[?25hPS C:\\>',
+    { found: 'lab' },
+  ],
   [
     'kubectl : Die Benennung "kubectl" wurde nicht erkannt.\r\n    + FullyQualifiedErrorId : CommandNotFoundException\r\n',
     { found: 'missing' },
   ],
   ['kubectl: Die Benennung "kubectl" wird nicht erkannt.\r\nVersuchen Sie es erneut.\r\n', { found: 'missing' }],
-  ["'kubectl' is not recognized as an internal or external command,\r\noperable program or batch file.\r\n", { found: 'missing' }],
+  [
+    "'kubectl' is not recognized as an internal or external command,\r\noperable program or batch file.\r\n",
+    { found: 'missing' },
+  ],
   ['', { found: 'unknown' }],
 ])('%j gives %j', (output, check) => {
   expect(checkContext(output, 'kubelab')).toEqual(check);

@@ -10,7 +10,10 @@ export type ContextCheck =
 const windowCommand = /\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)/g;
 /** The console of Windows often moves the cursor where a program has printed a line break. */
 const cursorMove = /\x1b\[[\d;]*H/g;
-/** PowerShell and cmd need several lines, in the language of the user. PowerShell begins with `kubectl:`, and its version 5 names the exception. */
+/**
+ * PowerShell and cmd need several lines, in the language of the user. PowerShell begins with `kubectl:`, and its
+ * version 5 names the exception.
+ */
 const missingOnWindows = /not recognized|CommandNotFoundException|^kubectl: /;
 
 /** `output`: what `kubectl config current-context` printed. */
@@ -22,6 +25,7 @@ export function checkContext(output: string, expected: string): ContextCheck {
   if (lines.includes(expected)) return { found: 'lab' };
   const [last] = lines.slice(-1);
   if (last === undefined) return { found: 'unknown' };
-  if (/not found|unknown command/i.test(last) || lines.some((line) => missingOnWindows.test(line))) return { found: 'missing' };
+  if (/not found|unknown command/i.test(last) || lines.some((line) => missingOnWindows.test(line)))
+    return { found: 'missing' };
   return { found: 'other', text: last };
 }

@@ -1,5 +1,5 @@
-// Serves the cluster of this window to kubectl on 127.0.0.1, and sets KUBECONFIG in new terminals. After a reset, it serves the new
-// cluster at the same address, with the same kubeconfig.
+// Serves the cluster of this window to kubectl on 127.0.0.1, and sets KUBECONFIG in new terminals. After a reset, it
+// serves the new cluster at the same address, with the same kubeconfig.
 import { rmSync } from 'node:fs';
 import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
@@ -16,7 +16,10 @@ export interface Served {
   readonly kubeconfig: string;
 }
 
-/** After a reset, another connection of the computer may use the old port for a moment. So the server tries this port several times. */
+/**
+ * After a reset, another connection of the computer may use the old port for a moment. So the server tries this port
+ * several times.
+ */
 const attempts = 8;
 const retryMs = 500;
 /** After the cluster has ended, a reset starts the next one within this time. */
@@ -31,10 +34,14 @@ export class KubectlServer implements vscode.Disposable {
   readonly #subscriptions: readonly { dispose(): void }[];
   #served: Served | undefined;
   #warningTimer: NodeJS.Timeout | undefined;
-  /** Port and folder with which the last cluster of this window was served. Undefined after the user stopped serving it. */
+  /**
+   * Port and folder with which the last cluster of this window was served. Undefined after the user stopped serving it.
+   */
   #lastAddress: { readonly port: number; readonly dir: string } | undefined;
 
-  /** The certificates and the kubeconfig are in the storage folder that VS Code gives the extension for this workspace. */
+  /**
+   * The certificates and the kubeconfig are in the storage folder that VS Code gives the extension for this workspace.
+   */
   constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
     this.#environment = context.environmentVariableCollection;
@@ -89,7 +96,8 @@ export class KubectlServer implements vscode.Disposable {
   }
 
   async #serve(port: number): Promise<{ readonly served: Served; readonly dir: string }> {
-    // The previous worker of this window was terminated and left the folder locked. With the same name, the new worker can use it.
+    // The previous worker of this window was terminated and left the folder locked. With the same name, the new worker
+    // can use it.
     const holder = 'window';
     const shared = path.join(this.#folder, 'serve');
     const attempt = async (dir: string): Promise<{ served: Served; dir: string }> => ({
@@ -97,7 +105,8 @@ export class KubectlServer implements vscode.Disposable {
       dir,
     });
     if (this.#lastAddress !== undefined) return attempt(this.#lastAddress.dir);
-    // Another window with the same workspace may have locked the folder. If the port is taken, the second attempt fails too.
+    // Another window with the same workspace may have locked the folder. If the port is taken, the second attempt fails
+    // too.
     return attempt(shared).catch(async (error: unknown) => {
       const found = await attempt(this.#windowDir);
       this.#log(`${textOf(error)}; this window keeps its certificates in ${this.#windowDir}`);
@@ -123,7 +132,9 @@ export class KubectlServer implements vscode.Disposable {
     }
   }
 
-  /** Shows why the cluster could not be served, and offers a free port. Calls `then` if the user accepts and that works. */
+  /**
+   * Shows why the cluster could not be served, and offers a free port. Calls `then` if the user accepts and that works.
+   */
   offerFreePort(error: unknown, then: (served: Served) => void): void {
     const text = `The cluster is not served to kubectl: ${textOf(error)}`;
     this.#log(text);
@@ -135,7 +146,8 @@ export class KubectlServer implements vscode.Disposable {
   #publish(served: Served): void {
     this.#served = served;
     for (const [name, value] of Object.entries(variablesOf(served))) this.#environment.replace(name, value, always);
-    // A terminal of WSL gets only the variables in this list. Without them, its kubectl would use the user's own cluster.
+    // A terminal of WSL gets only the variables in this list. Without them, its kubectl would use the user's own
+    // cluster.
     if (process.platform === 'win32') this.#environment.append('WSLENV', ':KUBECONFIG/p:KUBECACHEDIR/p');
     this.#log(`kubectl reaches the cluster at ${served.server}; KUBECONFIG is ${served.kubeconfig}`);
     this.#notify();
@@ -151,8 +163,8 @@ export class KubectlServer implements vscode.Disposable {
   }
 
   /**
-   * Warns that new terminals use the user's own clusters again. Open terminals keep the kubeconfig of the cluster that ended, so kubectl
-   * cannot connect there.
+   * Warns that new terminals use the user's own clusters again. Open terminals keep the kubeconfig of the cluster that
+   * ended, so kubectl cannot connect there.
    */
   #explainTerminals(): void {
     // After a reset, the next cluster is served at the same address, or another message says why not.
@@ -169,8 +181,14 @@ export class KubectlServer implements vscode.Disposable {
   }
 }
 
-/** The shell integration sets the variables again, because a shell start-up file may have exported another KUBECONFIG before it. */
-const always: vscode.EnvironmentVariableMutatorOptions = { applyAtProcessCreation: true, applyAtShellIntegration: true };
+/**
+ * The shell integration sets the variables again, because a shell start-up file may have exported another KUBECONFIG
+ * before it.
+ */
+const always: vscode.EnvironmentVariableMutatorOptions = {
+  applyAtProcessCreation: true,
+  applyAtShellIntegration: true,
+};
 
 export function variablesOf(served: Served): Readonly<Record<'KUBECONFIG' | 'KUBECACHEDIR', string>> {
   return { KUBECONFIG: served.kubeconfig, KUBECACHEDIR: cacheOf(served) };

@@ -1,4 +1,5 @@
-// Opens a terminal for kubectl and checks which cluster kubectl uses there. Because of a start-up file or an alias, it may be a real one.
+// Opens a terminal for kubectl and checks which cluster kubectl uses there. Because of a start-up file or an alias, it
+// may be a real one.
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
@@ -30,8 +31,8 @@ export async function openKubectlTerminal(served: Served): Promise<void> {
 }
 
 /**
- * "Relaunch Terminal" starts another shell. When the cluster has ended, a start-up file that exports KUBECONFIG leads the new shell to
- * the user's own cluster. VS Code fires no event for a relaunch: only the process ID changes.
+ * "Relaunch Terminal" starts another shell. When the cluster has ended, a start-up file that exports KUBECONFIG leads
+ * the new shell to the user's own cluster. VS Code fires no event for a relaunch: only the process ID changes.
  */
 async function checkEachShell(terminal: vscode.Terminal, expected: string): Promise<void> {
   let checked: number | undefined;
@@ -44,8 +45,8 @@ async function checkEachShell(terminal: vscode.Terminal, expected: string): Prom
 }
 
 async function checkShell(terminal: vscode.Terminal, expected: string): Promise<void> {
-  // A relaunched terminal keeps the integration of its first shell. Its executeCommand may press Ctrl+C first, which would end the
-  // start-up files of the new shell.
+  // A relaunched terminal keeps the integration of its first shell. Its executeCommand may press Ctrl+C first, which
+  // would end the start-up files of the new shell.
   if (terminal.shellIntegration !== undefined) {
     terminal.sendText(checkCommand);
     return;
@@ -79,12 +80,18 @@ function readChecks(terminal: vscode.Terminal, expected: string): void {
   );
 }
 
-async function readCheck(terminal: vscode.Terminal, execution: vscode.TerminalShellExecution, expected: string): Promise<void> {
+async function readCheck(
+  terminal: vscode.Terminal,
+  execution: vscode.TerminalShellExecution,
+  expected: string,
+): Promise<void> {
   let output = '';
   for await (const data of execution.read()) output += data;
   const check = checkContext(output, expected);
   if (check.found === 'missing') {
-    void showWarning('This terminal has no kubectl. Install kubectl 1.27 or newer to use it with the simulated cluster.');
+    void showWarning(
+      'This terminal has no kubectl. Install kubectl 1.27 or newer to use it with the simulated cluster.',
+    );
   } else if (check.found === 'other') {
     await warn(
       terminal,
@@ -104,7 +111,9 @@ export function isShellIntegrationOn(): boolean {
 }
 
 /** Resolves to undefined if VS Code does not support the shell. */
-function shellIntegrationOf(terminal: vscode.Terminal): Promise<vscode.TerminalShellIntegration | 'closed' | undefined> {
+function shellIntegrationOf(
+  terminal: vscode.Terminal,
+): Promise<vscode.TerminalShellIntegration | 'closed' | undefined> {
   return new Promise((resolve) => {
     const finish = (found: vscode.TerminalShellIntegration | 'closed' | undefined): void => {
       clearTimeout(timer);

@@ -95,6 +95,13 @@ describe('virtual time', () => {
       labClock({ timeUs, paused: false, speed: 1, ...part } as never),
     );
     expect(shown).toEqual(['00:04:26', '00:04:26', '00:04:26.667', '00:04:26.667']);
-    expect(['90', '90s', '1:30', '0:01:30.5', '2m', 'soon'].map(parseClock)).toEqual([90e6, 90e6, 90e6, 90.5e6, 120e6, undefined]);
+    expect(['90', '90s', '1:30', '0:01:30.5', '2m', 'soon'].map(parseClock)).toEqual([
+      90e6,
+      90e6,
+      90e6,
+      90.5e6,
+      120e6,
+      undefined,
+    ]);
   });
 });

@@ -117,9 +117,16 @@ export class LabClient {
     return this.#state?.phase === 'running';
   }
 
-  /** Calls the listener when the cluster has started, ended or gone back. What its API server has said before no longer counts. */
+  /**
+   * Calls the listener when the cluster has started, ended or gone back. What its API server has said before no longer
+   * counts.
+   */
   onOtherHistory(listener: () => void): { dispose(): void } {
-    const all = [this.onNewCluster(listener), this.#rewinds.event(listener), this.onState((state) => state === null && listener())];
+    const all = [
+      this.onNewCluster(listener),
+      this.#rewinds.event(listener),
+      this.onState((state) => state === null && listener()),
+    ];
     return { dispose: () => all.forEach((each) => each.dispose()) };
   }
 
@@ -158,7 +165,10 @@ export class LabClient {
   /** Fires after an input that may have killed or restarted processes. */
   readonly onProcesses = this.#processes.event;
 
-  /** Call this when the user is likely to start a cluster soon. Its worker then loads in the background, after `delayMs`. */
+  /**
+   * Call this when the user is likely to start a cluster soon. Its worker then loads in the background, after
+   * `delayMs`.
+   */
   expectStart(delayMs = 0): void {
     if (this.#starting === undefined || this.isRunning) this.#nextWorker.prepare(delayMs);
   }
@@ -173,7 +183,10 @@ export class LabClient {
     return this.#nextWorker.borrow().call('readLesson', params) as Promise<LabMethods['readLesson']['result']>;
   }
 
-  /** The waiting worker makes the lesson's starting state, so that `startLesson` with the same parameters only has to take it over. */
+  /**
+   * The waiting worker makes the lesson's starting state, so that `startLesson` with the same parameters only has to
+   * take it over.
+   */
   async prepareLesson(params: LabMethods['prepareLesson']['params']): Promise<void> {
     await this.#nextWorker.borrow().call('prepareLesson', params);
   }
@@ -192,7 +205,10 @@ export class LabClient {
     this.#nextWorker.dispose();
   }
 
-  /** Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the start. */
+  /**
+   * Starts a cluster unless there is one. Resolves when it is running. `prepare` can call the new worker before the
+   * start.
+   */
   start(options: LabOptions, prepare?: () => Promise<unknown>, { withHistory = false } = {}): Promise<void> {
     this.#starting ??= this.#startWorker(prepare, async () => {
       await this.call('start', options);
@@ -202,7 +218,10 @@ export class LabClient {
   }
 
   /** Replaces the cluster with that of a lesson. */
-  async startLesson(params: LabMethods['startLesson']['params'], prepare?: () => Promise<unknown>): Promise<StartedLesson> {
+  async startLesson(
+    params: LabMethods['startLesson']['params'],
+    prepare?: () => Promise<unknown>,
+  ): Promise<StartedLesson> {
     void this.stop();
     let started: StartedLesson = { files: {} };
     this.#starting = this.#startWorker(prepare, async () => (started = await this.call('startLesson', params)));
@@ -220,7 +239,8 @@ export class LabClient {
   /** Ends the cluster. A kept one is saved first. */
   async stop(): Promise<void> {
     const channel = this.#channel;
-    // Node aborts the whole process if a thread is terminated while it parses an HTTP request. So the server closes first.
+    // Node aborts the whole process if a thread is terminated while it parses an HTTP request. So the server closes
+    // first.
     this.#stopping = Promise.all([this.#stopping, channel?.dispose('unserve', 'unkeep')]).then(() => undefined);
     this.#clear();
     await this.#stopping;
@@ -234,7 +254,10 @@ export class LabClient {
       if (rewinds) this.#isRewinding = false;
     })) as LabMethods[M]['result'];
     if (isState(result)) this.#setState(result);
-    if (method === 'skipTask' || (method === 'actInExam' && (params as LabMethods['actInExam']['params']).action === 'show'))
+    if (
+      method === 'skipTask' ||
+      (method === 'actInExam' && (params as LabMethods['actInExam']['params']).action === 'show')
+    )
       this.#newClusters.fire();
     if (rewinds) this.#rewinds.fire();
     if (processMethods.has(method)) this.#processes.fire();

@@ -15,10 +15,16 @@ const ACTIONS_PER_SEED = 14;
 const NAMES = ['web', 'shop', 'api'];
 const files = {
   ...Object.fromEntries(
-    NAMES.map((name) => [`${name}.yaml`, together(deploymentText(name, 1), serviceText(name, 'LoadBalancer', undefined, name))]),
+    NAMES.map((name) => [
+      `${name}.yaml`,
+      together(deploymentText(name, 1), serviceText(name, 'LoadBalancer', undefined, name)),
+    ]),
   ),
   Dockerfile: 'FROM nginx:1.27\nRUN echo hello > /hello\n',
-  'metallb.yaml': readFileSync(new URL('../../walkthroughs/samples/own-machines/metallb.yaml', import.meta.url), 'utf8'),
+  'metallb.yaml': readFileSync(
+    new URL('../../walkthroughs/samples/own-machines/metallb.yaml', import.meta.url),
+    'utf8',
+  ),
 };
 
 /** `NAME` stands for one of the applications. */
@@ -63,9 +69,13 @@ async function act(user: User, rng: Rng): Promise<void> {
   await user.call('skip', { ms: 8000 });
 }
 
-/** Ages and the clock go on, even in a pause. The column RESTARTS keeps its count, but not the age of the last restart. */
+/**
+ * Ages and the clock go on, even in a pause. The column RESTARTS keeps its count, but not the age of the last restart.
+ */
 function withoutTimes(lines: readonly string[]): readonly string[] {
-  return lines.map((line) => line.replace(/\(\w+ ago\)|(?<= )(?:\d+[hms])+(?= |$)|\d\d:\d\d:[\d.]+/g, '').replace(/ +/g, ' '));
+  return lines.map((line) =>
+    line.replace(/\(\w+ ago\)|(?<= )(?:\d+[hms])+(?= |$)|\d\d:\d\d:[\d.]+/g, '').replace(/ +/g, ' '),
+  );
 }
 
 async function ask(user: User): Promise<readonly string[]> {
@@ -84,7 +94,9 @@ async function look(user: User): Promise<object> {
   await user.waits(2);
   const tree = user.tree('explorer');
   for (let rows = tree.row().children ?? []; rows.length > 0; rows = rows.flatMap(({ children }) => children ?? [])) {
-    const closed = rows.filter(({ item }) => item.collapsibleState !== 0 && !/Events|^kube-/.test(item.label as string));
+    const closed = rows.filter(
+      ({ item }) => item.collapsibleState !== 0 && !/Events|^kube-/.test(item.label as string),
+    );
     await user.does('unfolds the tree', () => Promise.all(closed.map(async (row) => tree.setOpen(row, true))));
   }
   await user.waits(1);
@@ -93,7 +105,9 @@ async function look(user: User): Promise<object> {
   return {
     statusBar: withoutTimes(window.dialogs.statusBar),
     // The new start adds events, and only pods keep their restart counts.
-    tree: withoutTimes(tree.lines(tree.row())).map((line) => (/Events|component\./.test(line) ? line.replace(/ · .*(?= \{)/, '') : line)),
+    tree: withoutTimes(tree.lines(tree.row())).map((line) =>
+      /Events|component\./.test(line) ? line.replace(/ · .*(?= \{)/, '') : line,
+    ),
     lenses: window.languages.lenses.get(editor.document)?.map(({ command }) => command?.title),
     sources: messages.findLast(({ type }) => type === 'sources'),
     picture: diagram,

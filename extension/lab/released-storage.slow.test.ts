@@ -1,4 +1,5 @@
-// Tests that a window continues with all that an earlier release left in VS Code's storage, and imports the progress that it exported.
+// Tests that a window continues with all that an earlier release left in VS Code's storage, and imports the progress
+// that it exported.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -12,8 +13,8 @@ import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
 
 /**
- * The playground has a database, a fault and two bookmarks. The learner has finished some steps and a mock exam, has left a lesson
- * at its third task, and has solved two tasks of a second exam, which is running.
+ * The playground has a database, a fault and two bookmarks. The learner has finished some steps and a mock exam, has
+ * left a lesson at its third task, and has solved two tasks of a second exam, which is running.
  */
 interface EditorStorage {
   /** The folder that held the storage, the workspace and the projects. */
@@ -42,7 +43,9 @@ const pageOf = (user: User): RunningPage => courseOf(user).page as RunningPage;
 async function updatesFrom(user: User, release: string): Promise<EditorStorage> {
   const sample = JSON.parse(sampleText('editor-storage.json.br', release)) as EditorStorage;
   const moved = (state: object): [string, unknown][] =>
-    Object.entries(JSON.parse(JSON.stringify(state).replaceAll(sample.root, Uri.file(user.installation.root).path)) as object);
+    Object.entries(
+      JSON.parse(JSON.stringify(state).replaceAll(sample.root, Uri.file(user.installation.root).path)) as object,
+    );
   await user.reload(() => {
     vi.setSystemTime(sample.dateMs + 60_000);
     for (const [name, text] of Object.entries(sample.files)) {
@@ -77,7 +80,11 @@ async function gradedPoints(user: User, step: string): Promise<number | undefine
   await opens(user, `hand-in/${step}`);
   await onHome(user, { type: 'ready' });
   await onHome(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Ada' });
-  const { teach } = await onHome(user, { type: 'teach', action: 'add', given: { file: step, text: user.read('work') } });
+  const { teach } = await onHome(user, {
+    type: 'teach',
+    action: 'add',
+    given: { file: step, text: user.read('work') },
+  });
   return teach?.rows.at(-1)?.grade?.points;
 }
 
@@ -88,48 +95,57 @@ function expectResults(user: User): void {
   expect(all.find(({ exam }) => exam?.name === 'CKA')?.exam?.percent).toBe(17);
 }
 
-test.each(releasesWith('editor-storage.json.br'))('the exam, the lesson, the project and the playground of %s continue', (release) =>
-  withUser(options, async (user) => {
-    const { uids } = await updatesFrom(user, release);
-    expect(await user.get('/api/v1/namespaces/default/configmaps/of-exam')).toMatchObject({ kind: 'ConfigMap' });
-    await endsExam(user);
-    expectResults(user);
-    const examTasks = courseOf(user).progress.attempts.all.at(-1)?.results ?? [];
-    expect(examTasks.filter(({ points, maxPoints }) => points === maxPoints)).toHaveLength(2);
+test.each(releasesWith('editor-storage.json.br'))(
+  'the exam, the lesson, the project and the playground of %s continue',
+  (release) =>
+    withUser(options, async (user) => {
+      const { uids } = await updatesFrom(user, release);
+      expect(await user.get('/api/v1/namespaces/default/configmaps/of-exam')).toMatchObject({ kind: 'ConfigMap' });
+      await endsExam(user);
+      expectResults(user);
+      const examTasks = courseOf(user).progress.attempts.all.at(-1)?.results ?? [];
+      expect(examTasks.filter(({ points, maxPoints }) => points === maxPoints)).toHaveLength(2);
 
-    await opens(user, 'lesson/deployments');
-    expect(pageOf(user).state.current).toBe(2);
-    await presses(user, { type: 'openTerminal' }, 2);
-    await presses(user, { type: 'answer', choice: 2 }, 1);
-    await user.types('kubectl set image deployment/web nginx=nginx:1.288');
-    await user.waits(30);
-    expect(pageOf(user).state.current).toBe(3);
-    const goals = pageOf(user)
-      .state.tasks.slice(0, 3)
-      .flatMap((task) => task.goals);
-    expect([await gradedPoints(user, 'lesson/deployments'), await gradedPoints(user, 'lesson/volumes')]).toEqual([goals.length, 14]);
+      await opens(user, 'lesson/deployments');
+      expect(pageOf(user).state.current).toBe(2);
+      await presses(user, { type: 'openTerminal' }, 2);
+      await presses(user, { type: 'answer', choice: 2 }, 1);
+      await user.types('kubectl set image deployment/web nginx=nginx:1.288');
+      await user.waits(30);
+      expect(pageOf(user).state.current).toBe(3);
+      const goals = pageOf(user)
+        .state.tasks.slice(0, 3)
+        .flatMap((task) => task.goals);
+      expect([await gradedPoints(user, 'lesson/deployments'), await gradedPoints(user, 'lesson/volumes')]).toEqual([
+        goals.length,
+        14,
+      ]);
 
-    await opens(user, 'lesson/cafe-deployment');
-    expect(pageOf(user).milestone).toMatchObject({ begun: 2, paths: expect.arrayContaining(['k8s/web.yaml']) });
+      await opens(user, 'lesson/cafe-deployment');
+      expect(pageOf(user).milestone).toMatchObject({ begun: 2, paths: expect.arrayContaining(['k8s/web.yaml']) });
 
-    await opens(user, 'playground');
-    for (const [collection, expected] of Object.entries(uids))
-      expect(((await user.get(collection)) as ObjectList).items.map(({ metadata }) => metadata.uid)).toEqual(expected);
-    await user.runs('openKubelabTerminal');
-    await user.waits(20);
-    const rows = async (): Promise<string> => {
-      await user.types(`echo "rows: $(kubectl exec db-0 -- psql -U postgres -Atc 'select drink from orders' | tr '\\n' ,)."`);
-      await user.waits(5);
-      return [...user.transcript.matchAll(/^\s*rows: (.*)\.$/gm)].at(-1)?.[1] ?? '';
-    };
-    const faults = async () => (await user.call('activeFaults', null)).length;
-    expect([await rows(), await faults()]).toEqual(['latte,flat white,', 1]);
-    const bookmark = user.app.lab.state?.past?.bookmarks.find(({ name }) => name === 'first order');
-    await user.call('goToBookmark', { id: bookmark?.id ?? 0 });
-    await user.call('resume', null);
-    await user.waits(20);
-    expect([await rows(), await faults()]).toEqual(['latte,', 0]);
-  }),
+      await opens(user, 'playground');
+      for (const [collection, expected] of Object.entries(uids))
+        expect(((await user.get(collection)) as ObjectList).items.map(({ metadata }) => metadata.uid)).toEqual(
+          expected,
+        );
+      await user.runs('openKubelabTerminal');
+      await user.waits(20);
+      const rows = async (): Promise<string> => {
+        await user.types(
+          `echo "rows: $(kubectl exec db-0 -- psql -U postgres -Atc 'select drink from orders' | tr '\\n' ,)."`,
+        );
+        await user.waits(5);
+        return [...user.transcript.matchAll(/^\s*rows: (.*)\.$/gm)].at(-1)?.[1] ?? '';
+      };
+      const faults = async () => (await user.call('activeFaults', null)).length;
+      expect([await rows(), await faults()]).toEqual(['latte,flat white,', 1]);
+      const bookmark = user.app.lab.state?.past?.bookmarks.find(({ name }) => name === 'first order');
+      await user.call('goToBookmark', { id: bookmark?.id ?? 0 });
+      await user.call('resume', null);
+      await user.waits(20);
+      expect([await rows(), await faults()]).toEqual(['latte,', 0]);
+    }),
 );
 
 test.each(releasesWith('exported-progress.json.br'))(

@@ -7,9 +7,15 @@ const LOOK_MS = 50;
 /** A cluster whose API server is down may never list them. */
 const DEFINITIONS_MS = 2000;
 
-/** `continued` is that of the starter. Afterwards the custom kinds are known too. It starts no cluster, and never fails. */
+/**
+ * `continued` is that of the starter. Afterwards the custom kinds are known too. It starts no cluster, and never fails.
+ */
 export async function untilClusterIsBack(continued: Promise<unknown>, lab: LabClient, store: LiveStore): Promise<void> {
   await continued.catch(() => undefined);
-  for (let waitedMs = 0; lab.isRunning && !store.isListed(definitionsPlural) && waitedMs < DEFINITIONS_MS; waitedMs += LOOK_MS)
+  for (
+    let waitedMs = 0;
+    lab.isRunning && !store.isListed(definitionsPlural) && waitedMs < DEFINITIONS_MS;
+    waitedMs += LOOK_MS
+  )
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
 }

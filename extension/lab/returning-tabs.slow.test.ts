@@ -1,4 +1,5 @@
-// Tests that the tabs and terminals about a cluster come back after a reload, although VS Code restores them before the cluster runs.
+// Tests that the tabs and terminals about a cluster come back after a reload, although VS Code restores them before the
+// cluster runs.
 import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { ToAppPage } from '../../webview/app-page/protocol.ts';
@@ -76,8 +77,13 @@ test('an Auto Save that began before the extension had started does not send a r
   withUser({}, async (user) => {
     const document = await restoredEdit(user);
     const content = new TextEncoder().encode(document.getText());
-    const error = await user.does('sees the write', () => user.app.liveFiles.writeFile(document.uri as never, content).catch(String));
-    expect([error, await replicas(user)]).toEqual([expect.stringContaining('Auto Save does not update the cluster'), 1]);
+    const error = await user.does('sees the write', () =>
+      user.app.liveFiles.writeFile(document.uri as never, content).catch(String),
+    );
+    expect([error, await replicas(user)]).toEqual([
+      expect.stringContaining('Auto Save does not update the cluster'),
+      1,
+    ]);
     await user.does('saves', () => document.save());
     expect(await replicas(user)).toBe(2);
   }));
@@ -88,7 +94,9 @@ test('Save without Formatting updates the object, although VS Code does not anno
     await user.runs('editObject', WEB);
     await user.replaces('replicas: 1', 'replicas: 2');
     const { document } = user.editor;
-    await user.does('saves', () => user.app.liveFiles.writeFile(document.uri as never, new TextEncoder().encode(document.getText())));
+    await user.does('saves', () =>
+      user.app.liveFiles.writeFile(document.uri as never, new TextEncoder().encode(document.getText())),
+    );
     expect(await replicas(user)).toBe(2);
   }));
 
@@ -97,7 +105,8 @@ test.each([
   ['discarded', discards],
 ])('an edited object is stored only until its text is %s', (_, end) =>
   withUser({}, async (user) => {
-    const isStored = (): boolean => JSON.stringify(user.app.extension.workspaceState.get('kubelab.seenVersions', [])).includes('nginx');
+    const isStored = (): boolean =>
+      JSON.stringify(user.app.extension.workspaceState.get('kubelab.seenVersions', [])).includes('nginx');
     await user.has(deploymentText('web', 1));
     await user.runs('editObject', WEB);
     expect(isStored()).toBe(false);

@@ -17,7 +17,12 @@ const KEY = 'kubelab.hasTerminal';
 /** `TerminalExitReason.Shutdown` */
 const WINDOW_CLOSES: number = 1;
 
-export function createReturningTerminal({ extension: { workspaceState }, lab, keeper, terminals }: Services): vscode.Disposable {
+export function createReturningTerminal({
+  extension: { workspaceState },
+  lab,
+  keeper,
+  terminals,
+}: Services): vscode.Disposable {
   const note = (changed: vscode.Terminal): void => {
     if (!isInPanel(changed) || isClosedByWindow(changed) || ownerOf(keeper.running) !== 'user') return;
     void workspaceState.update(KEY, hasTerminal());

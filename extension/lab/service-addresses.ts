@@ -19,7 +19,9 @@ export class ServiceAddresses {
     this.#isTrusted = isTrusted;
     this.#subscriptions = [
       lab.onNewCluster(() => this.openPorts()),
-      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.openServicePorts') && this.openPorts()),
+      vscode.workspace.onDidChangeConfiguration(
+        (change) => change.affectsConfiguration('kubelab.openServicePorts') && this.openPorts(),
+      ),
       lab.onServices((ports) => this.#set(ports)),
       lab.onState((state) => {
         if (state === null && this.#ports.length > 0) this.#set([]);

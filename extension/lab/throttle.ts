@@ -1,4 +1,5 @@
-// Limits how often an action runs: however often the returned function is called, the action runs at most once per interval.
+// Limits how often an action runs: however often the returned function is called, the action runs at most once per
+// interval.
 
 export interface Throttled {
   (): void;

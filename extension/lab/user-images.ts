@@ -1,4 +1,5 @@
-// Reads the container images that the user describes in .kubelab/images/*.yaml of the opened folders, if the user trusts these.
+// Reads the container images that the user describes in .kubelab/images/*.yaml of the opened folders, if the user
+// trusts these.
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';

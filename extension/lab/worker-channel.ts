@@ -29,7 +29,10 @@ export class WorkerChannel<Event> {
   #lastId = 0;
   #ended = false;
 
-  /** `name`: the name of the worker in messages. With `warmsUp`, the worker of a cluster compiles its code until the first request. */
+  /**
+   * `name`: the name of the worker in messages. With `warmsUp`, the worker of a cluster compiles its code until the
+   * first request.
+   */
   constructor(file: string, name: string, workerData?: { readonly warmsUp: true }) {
     this.#name = name;
     this.#worker = host.startWorker(file, {

@@ -1,4 +1,5 @@
-// Tests the widths of editor columns: each gets the width that its content needs, and keeps the user's width if there is enough space.
+// Tests the widths of editor columns: each gets the width that its content needs, and keeps the user's width if there
+// is enough space.
 import { expect, test } from 'vitest';
 import { type Column, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
 

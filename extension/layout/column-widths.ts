@@ -20,8 +20,9 @@ const shrinkOrder: readonly (readonly [content: ColumnContent, minPx: number])[]
 ];
 
 /**
- * The new column takes its space from columns that are wider than they need to be. All others keep the width that the user chose.
- * Without enough space the result is wider than the editor area, and VS Code shrinks all columns in proportion.
+ * The new column takes its space from columns that are wider than they need to be. All others keep the width that the
+ * user chose. Without enough space the result is wider than the editor area, and VS Code shrinks all columns in
+ * proportion.
  */
 export function widthsWithNewColumn(before: readonly Column[], added: ColumnContent, index: number): readonly number[] {
   const lessonPx = before.find(({ content }) => content === 'lesson')?.widthPx ?? 0;

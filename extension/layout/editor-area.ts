@@ -8,8 +8,8 @@ import type { Area } from './scene-grid.ts';
 export const SIDE_BARS: readonly Closer[] = ['closeAuxiliaryBar', 'closeSidebar'];
 
 /**
- * VS Code reports the size of a group only in the direction of its parent. So a plain row of columns is first put into a parent of its
- * own, which the user can't see. The caller must then set a new grid.
+ * VS Code reports the size of a group only in the direction of its parent. So a plain row of columns is first put into
+ * a parent of its own, which the user can't see. The caller must then set a new grid.
  */
 export async function measureArea(): Promise<{ readonly area: Area; readonly needsGrid: boolean }> {
   const grid = await readGrid();
@@ -20,7 +20,10 @@ export async function measureArea(): Promise<{ readonly area: Area; readonly nee
   const wrapped = { orientation: turned, groups: [{ size: 1, ...(groups.length > 1 && { groups }) }] } as const;
   const [, measured] = await Promise.all([setGrid(wrapped), readGrid()]);
   const [alongPx, acrossPx] = [totalPx(groups), totalPx(measured.groups)];
-  return { area: orientation === 0 ? { widthPx: alongPx, heightPx: acrossPx } : { widthPx: acrossPx, heightPx: alongPx }, needsGrid: true };
+  return {
+    area: orientation === 0 ? { widthPx: alongPx, heightPx: acrossPx } : { widthPx: acrossPx, heightPx: alongPx },
+    needsGrid: true,
+  };
 }
 
 /** VS Code doesn't say which bars are open. A bar was open if the editor area grows when it closes. */
@@ -31,7 +34,12 @@ export async function closeBar(state: vscode.Memento, closer: Closer, before: Ar
 }
 
 /** Closes these bars one after another, until the editor area has the width. */
-export async function closeSideBars(state: vscode.Memento, before: Area, widthPx: number, bars: readonly Closer[]): Promise<Area> {
+export async function closeSideBars(
+  state: vscode.Memento,
+  before: Area,
+  widthPx: number,
+  bars: readonly Closer[],
+): Promise<Area> {
   let area = before;
   for (const closer of bars) if (area.widthPx < widthPx) area = await closeBar(state, closer, area);
   return area;

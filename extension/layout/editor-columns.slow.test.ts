@@ -108,8 +108,10 @@ test.for([
 
 test('the newest 20 comparisons stay available, and an open one shows its new texts', async () => {
   await withUser({ hasCluster: false }, async ({ app, window }) => {
-    const compare = (name: string, after: string): Promise<void> => finish(app.diffs.open({ title: name, name, before: 'old', after }));
-    const textOf = (path: string): string => app.diffs.provideTextDocumentContent(Uri.from({ scheme: 'kubelab-diff', path }));
+    const compare = (name: string, after: string): Promise<void> =>
+      finish(app.diffs.open({ title: name, name, before: 'old', after }));
+    const textOf = (path: string): string =>
+      app.diffs.provideTextDocumentContent(Uri.from({ scheme: 'kubelab-diff', path }));
     await compare('first', 'one');
     await compare('second', 'two');
     await compare('first', 'again');
@@ -117,7 +119,12 @@ test('the newest 20 comparisons stay available, and an open one shows its new te
     expect(window.window.activeTextEditor?.document.getText()).toBe('and again');
     for (let number = 3; number <= 21; number++) await compare(`other ${number}`, 'new');
     const gone = '# This comparison is no longer available. Open it again.\n';
-    const paths = ['/after apply/first.yaml', '/in the cluster/first.yaml', '/after apply/second.yaml', '/in the cluster/second.yaml'];
+    const paths = [
+      '/after apply/first.yaml',
+      '/in the cluster/first.yaml',
+      '/after apply/second.yaml',
+      '/in the cluster/second.yaml',
+    ];
     expect(paths.map(textOf)).toEqual(['and again', 'old', gone, gone]);
   });
 });

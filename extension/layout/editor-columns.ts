@@ -1,8 +1,14 @@
-// Chooses the column for a single new tab, so that the lesson page, files and the cluster view stay apart, in this order. In a narrow
-// window the files are tabs beside the lesson page, or in a milestone beside the cluster view.
+// Chooses the column for a single new tab, so that the lesson page, files and the cluster view stay apart, in this
+// order. In a narrow window the files are tabs beside the lesson page, or in a milestone beside the cluster view.
 import { vscode } from '../vscode.ts';
 import { noteClosedPart } from './closed-parts.ts';
-import { type ColumnContent, minBesideStackPx, standardPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
+import {
+  type ColumnContent,
+  minBesideStackPx,
+  standardPx,
+  widthsBesideStack,
+  widthsWithNewColumn,
+} from './column-widths.ts';
 import { fromLeftToRight, inGroup, readGrid, setGrid, totalPx } from './editor-groups.ts';
 import { fileOf, isClusterView, isHome, isLessonPage, isRehearsalPage, isTerminal } from './tab-kinds.ts';
 
@@ -12,7 +18,13 @@ const threeColumnsPx = 1200;
 const minAreaPx = 850;
 
 /** The URI schemes of documents from the cluster, and of new files. */
-const ownSchemes: ReadonlySet<string> = new Set(['kubelab', 'kubelab-diff', 'kubelab-rendered', 'kubelab-fault', 'untitled']);
+const ownSchemes: ReadonlySet<string> = new Set([
+  'kubelab',
+  'kubelab-diff',
+  'kubelab-rendered',
+  'kubelab-fault',
+  'untitled',
+]);
 
 /** The page has columns of its own. */
 export type Columns = Pick<EditorColumns, keyof EditorColumns>;
@@ -56,17 +68,24 @@ export class EditorColumns implements vscode.Disposable {
     vscode.Disposable.from(...this.#subscriptions).dispose();
   }
 
-  /** Returns the column for files and descriptions. If a wide window has only a lesson page, this creates a column beside it. */
+  /**
+   * Returns the column for files and descriptions. If a wide window has only a lesson page, this creates a column
+   * beside it.
+   */
   forFiles(): Promise<vscode.ViewColumn> {
     return this.#fileColumn(({ activeTab }) => activeTab !== undefined && isLessonPage(activeTab));
   }
 
-  /** Returns the column for a document that belongs beside the active file, and must not cover the cluster view or a lesson. */
+  /**
+   * Returns the column for a document that belongs beside the active file, and must not cover the cluster view or a
+   * lesson.
+   */
   async besideFiles(): Promise<vscode.ViewColumn> {
     const own = await this.forFiles();
     if (own === vscode.ViewColumn.Active) return vscode.ViewColumn.Beside;
     const next = fromLeftToRight().find((group) => group.viewColumn === own + 1);
-    if (next?.tabs.some((tab) => isBesideFiles(tab) || isLessonPage(tab) || isTerminal(tab)) === true) await inGroup(own, 'newGroupRight');
+    if (next?.tabs.some((tab) => isBesideFiles(tab) || isLessonPage(tab) || isTerminal(tab)) === true)
+      await inGroup(own, 'newGroupRight');
     return own + 1;
   }
 
@@ -85,7 +104,10 @@ export class EditorColumns implements vscode.Disposable {
     return fromLeftToRight().find((group) => group.tabs.some(isClusterView))?.viewColumn ?? vscode.ViewColumn.Beside;
   }
 
-  /** Returns the column for the lesson page: the first one, which is new if the page would cover a manifest or the cluster view. */
+  /**
+   * Returns the column for the lesson page: the first one, which is new if the page would cover a manifest or the
+   * cluster view.
+   */
   async forLesson(): Promise<vscode.ViewColumn> {
     const { tabs } = fromLeftToRight()[0] ?? { tabs: [] };
     if (tabs.some(isClusterView) || (this.#windowPx >= threeColumnsPx && tabs.some(isManifest))) {
@@ -120,7 +142,9 @@ export class EditorColumns implements vscode.Disposable {
     const shared = this.#sharedGroup;
     if (shared !== undefined) return shared.viewColumn;
     const { activeTabGroup } = vscode.window.tabGroups;
-    const columns = fromLeftToRight().filter((group) => !group.tabs.some(isBesideFiles) && !group.tabs.some(isTerminal));
+    const columns = fromLeftToRight().filter(
+      (group) => !group.tabs.some(isBesideFiles) && !group.tabs.some(isTerminal),
+    );
     const free = columns.filter((group) => !isLessonColumn(group));
     const found = free.find((group) => group === activeTabGroup) ?? free[0];
     if (found !== undefined) return found.viewColumn;
@@ -134,7 +158,10 @@ export class EditorColumns implements vscode.Disposable {
     return vscode.ViewColumn.Two;
   }
 
-  /** Moves a new tab that covers other content to a separate column. A move reopens the tab, so this may run a second time for it. */
+  /**
+   * Moves a new tab that covers other content to a separate column. A move reopens the tab, so this may run a second
+   * time for it.
+   */
   async #separate(tab: vscode.Tab, coversLesson: boolean): Promise<void> {
     if (isBesideFiles(tab) || isLessonPage(tab) || isHome(tab)) return;
     if (tab.group.viewColumn === this.#sharedGroup?.viewColumn) return;
@@ -143,7 +170,8 @@ export class EditorColumns implements vscode.Disposable {
     } else if (this.#windowPx >= threeColumnsPx && coversLesson && isManifest(tab) && isClusterViewOpen()) {
       await this.#moveToFiles(tab);
     } else if (coversLessonTerminal(tab)) {
-      // A manifest moves on from there. A column created now would split the terminal's group, because the new tab takes the focus back.
+      // A manifest moves on from there. A column created now would split the terminal's group, because the new tab
+      // takes the focus back.
       await inGroup(tab.group.viewColumn, 'moveEditorToFirstGroup');
     }
   }
@@ -156,14 +184,16 @@ export class EditorColumns implements vscode.Disposable {
     if (shown.viewColumn === undefined || shown.viewColumn === group.viewColumn) return;
     // VS Code creates new tab objects when a column is added, so search for the tab again.
     const left = vscode.window.tabGroups.all.find((candidate) => candidate.viewColumn === group.viewColumn);
-    const covering = left?.tabs.find((tab) => tab.input instanceof vscode.TabInputText && String(tab.input.uri) === String(input.uri));
+    const covering = left?.tabs.find(
+      (tab) => tab.input instanceof vscode.TabInputText && String(tab.input.uri) === String(input.uri),
+    );
     if (covering !== undefined) await vscode.window.tabGroups.close(covering, true);
   }
 }
 
 /**
- * Calls `create`. If that adds a column beside a lesson page, or a cluster view that is too narrow, sets the widths of all columns.
- * The user can change them afterwards.
+ * Calls `create`. If that adds a column beside a lesson page, or a cluster view that is too narrow, sets the widths of
+ * all columns. The user can change them afterwards.
  */
 async function addColumn(added: ColumnContent, create: () => Thenable<unknown>): Promise<void> {
   const contents = fromLeftToRight().map(contentOf);
@@ -183,7 +213,10 @@ async function addColumn(added: ColumnContent, create: () => Thenable<unknown>):
   await setGrid({ orientation: 0, groups: widths.map((px) => ({ size: px / sum })) });
 }
 
-/** A lesson has its terminal below the cluster view, so `addColumn` sets no widths. VS Code then only halves the lesson page. */
+/**
+ * A lesson has its terminal below the cluster view, so `addColumn` sets no widths. VS Code then only halves the lesson
+ * page.
+ */
 async function widenFileColumn(workspaceState: vscode.Memento): Promise<void> {
   let layout = await readGrid();
   const shape = layout.groups.map(({ groups }) => (groups === undefined ? 'single' : 'stack')).join(' ');
@@ -229,7 +262,12 @@ function isBesideFiles(tab: vscode.Tab): boolean {
 /** A group that the user shares between terminals and files is left alone. */
 function coversLessonTerminal({ input, group: { tabs } }: vscode.Tab): boolean {
   const hasLesson = fromLeftToRight()[0]?.tabs.some(isLessonPage) === true;
-  return hasLesson && input instanceof vscode.TabInputText && tabs.length > 1 && tabs.filter(isTerminal).length === tabs.length - 1;
+  return (
+    hasLesson &&
+    input instanceof vscode.TabInputText &&
+    tabs.length > 1 &&
+    tabs.filter(isTerminal).length === tabs.length - 1
+  );
 }
 
 function isClusterViewOpen(): boolean {
@@ -238,6 +276,11 @@ function isClusterViewOpen(): boolean {
 
 /** Whether the tab shows a manifest or another document of a lesson. The lesson page may cover other files. */
 function isManifest({ input }: vscode.Tab): boolean {
-  const uri = input instanceof vscode.TabInputText ? input.uri : input instanceof vscode.TabInputTextDiff ? input.modified : undefined;
+  const uri =
+    input instanceof vscode.TabInputText
+      ? input.uri
+      : input instanceof vscode.TabInputTextDiff
+        ? input.modified
+        : undefined;
   return uri !== undefined && (/\.ya?ml$/.test(uri.path) || ownSchemes.has(uri.scheme));
 }

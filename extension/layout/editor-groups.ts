@@ -31,9 +31,14 @@ export function workbench(action: string): Thenable<unknown> {
   return vscode.commands.executeCommand(`workbench.action.${action}`);
 }
 
-/** VS Code's actions work on the group that has the focus. They are sent as one command, so that no webview can take it in between. */
+/**
+ * VS Code's actions work on the group that has the focus. They are sent as one command, so that no webview can take it
+ * in between.
+ */
 export function inGroup(column: number, ...actions: readonly string[]): Thenable<unknown> {
-  const commands = [`focus${ORDINALS[column - 1] ?? 'Last'}EditorGroup`, ...actions].map((action) => `workbench.action.${action}`);
+  const commands = [`focus${ORDINALS[column - 1] ?? 'Last'}EditorGroup`, ...actions].map(
+    (action) => `workbench.action.${action}`,
+  );
   return vscode.commands.executeCommand('runCommands', { commands });
 }
 

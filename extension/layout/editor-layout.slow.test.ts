@@ -15,13 +15,17 @@ const options = { files, course: smallCourse, hasSamples: true };
 /** The tabs of each column, in their order. The one in front has a star. */
 function columns(user: User): readonly string[] {
   const { groups } = user.window.tabs.grid;
-  return groups.map(({ tabs, activeTab }) => tabs.map((tab) => `${tab.label}${tab === activeTab ? '*' : ''}`).join(' '));
+  return groups.map(({ tabs, activeTab }) =>
+    tabs.map((tab) => `${tab.label}${tab === activeTab ? '*' : ''}`).join(' '),
+  );
 }
 
 async function opens(user: User, ...groups: readonly (readonly string[])[]): Promise<void> {
   for (const [index, names] of groups.entries())
     for (const name of names)
-      await user.does(name, () => user.window.tabs.window.showTextDocument(user.uri(name), { viewColumn: index + 1, preview: false }));
+      await user.does(name, () =>
+        user.window.tabs.window.showTextDocument(user.uri(name), { viewColumn: index + 1, preview: false }),
+      );
 }
 
 async function startsLessonFromHome(user: User): Promise<void> {
@@ -31,25 +35,29 @@ async function startsLessonFromHome(user: User): Promise<void> {
   expect(columns(user).at(-1)).toBe('Kubelab*');
 }
 
-test.each(['the tour', 'a lesson', 'a lesson that follows the tour'])('the user’s tabs, widths and unsaved text return after %s', (visit) =>
-  withUser(options, async (user) => {
-    await opens(user, ['a.yaml'], ['b.yaml', 'c.yaml', 'b.yaml']);
-    await user.replaces('name: b', 'name: unsaved');
-    await user.runs('openClusterView');
-    const before = [columns(user), user.window.tabs.grid.layout];
-    if (visit !== 'a lesson') await user.runs('getStarted');
-    if (visit === 'the tour') await user.closesTab('Get Started');
-    else await startsLessonFromHome(user).then(() => presses(user, { type: 'leave' }));
-    await user.waits(2);
-    expect([columns(user), user.window.tabs.grid.layout]).toEqual(before);
-    expect(user.window.tabs.all.filter(({ isDirty }) => isDirty).map(({ label }) => label)).toEqual(['b.yaml']);
-  }),
+test.each(['the tour', 'a lesson', 'a lesson that follows the tour'])(
+  'the user’s tabs, widths and unsaved text return after %s',
+  (visit) =>
+    withUser(options, async (user) => {
+      await opens(user, ['a.yaml'], ['b.yaml', 'c.yaml', 'b.yaml']);
+      await user.replaces('name: b', 'name: unsaved');
+      await user.runs('openClusterView');
+      const before = [columns(user), user.window.tabs.grid.layout];
+      if (visit !== 'a lesson') await user.runs('getStarted');
+      if (visit === 'the tour') await user.closesTab('Get Started');
+      else await startsLessonFromHome(user).then(() => presses(user, { type: 'leave' }));
+      await user.waits(2);
+      expect([columns(user), user.window.tabs.grid.layout]).toEqual(before);
+      expect(user.window.tabs.all.filter(({ isDirty }) => isDirty).map(({ label }) => label)).toEqual(['b.yaml']);
+    }),
 );
 
 test('a second Get Started has the sample in one column, also after the user has changed it', () =>
   withUser({ hasSamples: true }, async (user) => {
     await user.runs('getStarted');
-    await user.does('focuses the sample', () => user.window.tabs.commands['workbench.action.focusSecondEditorGroup']?.());
+    await user.does('focuses the sample', () =>
+      user.window.tabs.commands['workbench.action.focusSecondEditorGroup']?.(),
+    );
     await user.replaces('replicas: 3', 'replicas: 4');
     await user.closesTab('Get Started');
     await user.waits(1);

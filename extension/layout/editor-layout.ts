@@ -1,4 +1,5 @@
-// Arranges VS Code's editor groups for the tour, lessons, exams and Home, and brings the user's own layout back afterwards.
+// Arranges VS Code's editor groups for the tour, lessons, exams and Home, and brings the user's own layout back
+// afterwards.
 import { host } from '#host';
 import { globalStorage } from '../host/places.ts';
 import type { Terminals } from '../terminal/terminals.ts';
@@ -92,7 +93,11 @@ export class EditorLayout implements Layout {
   show(scene: Scene): Promise<void> {
     return this.#inTurn(async () => {
       // An exam's terminal must never close, wherever the candidate has moved it.
-      if (scene.place === 'exam' && this.#services.terminals.has(scene.folder) && !isOnly(readTabs().flat(), 'terminal'))
+      if (
+        scene.place === 'exam' &&
+        this.#services.terminals.has(scene.folder) &&
+        !isOnly(readTabs().flat(), 'terminal')
+      )
         return scene.page.reveal(vscode.ViewColumn.One);
       const contents = await this.#contentsOf(scene);
       const { file, kind } = contents;
@@ -110,11 +115,18 @@ export class EditorLayout implements Layout {
       this.#hadThirdColumn = false;
       const isUsed = (): boolean => scene.place === 'lesson' && this.#services.terminals.isUsed(scene.folder);
       const wasUsed = isUsed();
-      await this.#reach({ groups: sceneGroups(contents, area), grid: sceneGrid(contents, area), isLeftover, resizes, scene });
+      await this.#reach({
+        groups: sceneGroups(contents, area),
+        grid: sceneGrid(contents, area),
+        isLeftover,
+        resizes,
+        scene,
+      });
       // The terminal can be ready before the file, and a learner who has begun to type there keeps the keyboard.
       const isTyping = !wasUsed && isUsed();
       // VS Code locks the cluster view's group, and would open the learner's files over the page.
-      if (isShared) await inGroup(vscode.ViewColumn.Two, 'unlockEditorGroup', ...(isTyping ? ['focusLastEditorGroup'] : []));
+      if (isShared)
+        await inGroup(vscode.ViewColumn.Two, 'unlockEditorGroup', ...(isTyping ? ['focusLastEditorGroup'] : []));
       // An exam's terminal has the keyboard.
       if (scene.place !== 'exam' && !isTyping) scene.page.reveal(vscode.ViewColumn.One);
       await this.#keepWidths();
@@ -136,7 +148,11 @@ export class EditorLayout implements Layout {
       // After Close All Editors, the user wants nothing back.
       if (saved === undefined || (open.length === 0 && place !== 'exam')) return this.#closeTerminal();
       const files = new Set(open.flatMap((tab) => (typeof tab === 'object' ? [tab.file] : [])));
-      await this.#reach({ ...returningLayout(saved, files), isLeftover: leftovers(this.#services.extension, { saved }), resizes: true });
+      await this.#reach({
+        ...returningLayout(saved, files),
+        isLeftover: leftovers(this.#services.extension, { saved }),
+        resizes: true,
+      });
       await workbench('focusFirstEditorGroup');
     });
   }
@@ -223,7 +239,10 @@ export class EditorLayout implements Layout {
     return vscode.ViewColumn.Two + 1;
   }
 
-  /** A missing terminal gets its place below the cluster view. In a window that the user has rearranged, it opens in the panel. */
+  /**
+   * A missing terminal gets its place below the cluster view. In a window that the user has rearranged, it opens in the
+   * panel.
+   */
   async openTerminal(folder: vscode.Uri, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
     const { columns, terminals } = this.#services;
     this.#terminal ??= folder;
@@ -274,7 +293,11 @@ export class EditorLayout implements Layout {
     const terminal = terminals.needsTrust ? 'none' : 'full';
     if (scene.place === 'lesson') {
       const { kind, file, folder } = scene;
-      return { kind, file: file?.toString(), terminal: terminal === 'none' ? terminal : this.#terminalSize(kind, folder) };
+      return {
+        kind,
+        file: file?.toString(),
+        terminal: terminal === 'none' ? terminal : this.#terminalSize(kind, folder),
+      };
     }
     const file = String(await scene.sample());
     if (!scene.hasTools) return { kind: 'tour', file, terminal: 'none' };
@@ -312,8 +335,15 @@ export class EditorLayout implements Layout {
     if (hasTree) await vscode.commands.executeCommand('kubelab.explorer.focus');
     const before = await measureArea();
     // A panel that the learner has opened during a lesson stays for the next one.
-    const withoutPanel = endsWithTerminal(readTabs()) ? before.area : await closeBar(this.#state, 'closePanel', before.area);
-    const area = await closeSideBars(this.#state, withoutPanel, neededWidthPx(contents), hasTree ? ['closeAuxiliaryBar'] : SIDE_BARS);
+    const withoutPanel = endsWithTerminal(readTabs())
+      ? before.area
+      : await closeBar(this.#state, 'closePanel', before.area);
+    const area = await closeSideBars(
+      this.#state,
+      withoutPanel,
+      neededWidthPx(contents),
+      hasTree ? ['closeAuxiliaryBar'] : SIDE_BARS,
+    );
     return { area, needsGrid: before.needsGrid };
   }
 
@@ -335,7 +365,9 @@ export class EditorLayout implements Layout {
     switch (step.do) {
       case 'closeTerminal':
         // A candidate who has closed the tab gets the same shell back.
-        return scene?.place === 'exam' && String(scene.folder) === String(this.#terminal) ? undefined : this.#closeTerminal();
+        return scene?.place === 'exam' && String(scene.folder) === String(this.#terminal)
+          ? undefined
+          : this.#closeTerminal();
       case 'join':
         this.#services.clusterView.close();
         return inGroup(1, 'editorLayoutSingle', 'unlockEditorGroup');
@@ -347,7 +379,9 @@ export class EditorLayout implements Layout {
         return setGrid(grid);
       case 'show':
         if (step.tab !== 'terminal') return this.#showTab(step.tab, step.column, scene);
-        return scene && this.#showTerminal(step.column, scene, { hasNewGrid: all.some((each) => each.do === 'setGrid') });
+        return (
+          scene && this.#showTerminal(step.column, scene, { hasNewGrid: all.some((each) => each.do === 'setGrid') })
+        );
     }
   }
 
@@ -358,7 +392,11 @@ export class EditorLayout implements Layout {
     return showFile(tab.file, column);
   }
 
-  async #showTerminal(viewColumn: number, scene: Scene, { hasNewGrid }: { readonly hasNewGrid: boolean }): Promise<void> {
+  async #showTerminal(
+    viewColumn: number,
+    scene: Scene,
+    { hasNewGrid }: { readonly hasNewGrid: boolean },
+  ): Promise<void> {
     if (scene.place === 'lesson') await scene.started;
     const { terminals } = this.#services;
     const folder = scene.place === 'tour' ? this.#tourFolder : scene.folder;
@@ -367,7 +405,11 @@ export class EditorLayout implements Layout {
     this.#terminal = folder;
     // A new grid has the terminal's height already, and the busy window would be slow to confirm that.
     if (!hasNewGrid) await this.#fitTerminal();
-    await terminals.open({ folder, viewColumn, ...(scene.place === 'exam' ? { editor: 'terminal' } : { preserveFocus: true }) });
+    await terminals.open({
+      folder,
+      viewColumn,
+      ...(scene.place === 'exam' ? { editor: 'terminal' } : { preserveFocus: true }),
+    });
     // VS Code would remove the group of the earlier terminal if it had no other tab yet.
     await opened;
     if (earlier !== undefined) terminals.close(earlier);
@@ -391,7 +433,11 @@ export class EditorLayout implements Layout {
     if (!hasEnd || leading > 2 || open[0]?.includes('page') !== true) return;
     const { area } = await measureArea();
     await setGrid(
-      sceneGrid({ ...shown, terminal: shown.kind === 'milestone' && this.#isTerminalFolded ? 'folded' : 'full' }, area, leading === 2),
+      sceneGrid(
+        { ...shown, terminal: shown.kind === 'milestone' && this.#isTerminalFolded ? 'folded' : 'full' },
+        area,
+        leading === 2,
+      ),
     );
   }
 
@@ -410,17 +456,23 @@ export class EditorLayout implements Layout {
     await setGrid(fitting);
   }
 
-  /** When a column between the page and the terminal closes, VS Code gives its width to the page. The terminal needs it. */
+  /**
+   * When a column between the page and the terminal closes, VS Code gives its width to the page. The terminal needs it.
+   */
   async #keepWidths(): Promise<void> {
     if (this.#terminal === undefined) return;
     const { orientation, groups } = await readGrid();
     const [page, stack] = groups;
     const hadThirdColumn = this.#hadThirdColumn;
-    const isLesson = orientation === 0 && readTabs()[0]?.includes('page') === true && groups.at(-1)?.groups !== undefined;
+    const isLesson =
+      orientation === 0 && readTabs()[0]?.includes('page') === true && groups.at(-1)?.groups !== undefined;
     this.#hadThirdColumn = isLesson && groups.length === 3;
     if (!isLesson || groups.length !== 2 || page === undefined || stack === undefined) return;
     if (!hadThirdColumn || this.#pagePx === undefined) return void (this.#pagePx = page.size);
-    await setGrid({ orientation, groups: [{ size: this.#pagePx }, { ...stack, size: page.size + stack.size - this.#pagePx }] });
+    await setGrid({
+      orientation,
+      groups: [{ size: this.#pagePx }, { ...stack, size: page.size + stack.size - this.#pagePx }],
+    });
   }
 }
 

@@ -1,4 +1,5 @@
-// What the tour, lessons, exams and Home can ask of the layout. VS Code arranges its editor groups, and the web app its fixed areas.
+// What the tour, lessons, exams and Home can ask of the layout. VS Code arranges its editor groups, and the web app its
+// fixed areas.
 import type * as vscode from 'vscode';
 import type { LayoutKind } from './terminal-height.ts';
 
@@ -58,7 +59,10 @@ export interface Layout extends vscode.Disposable {
   uncoverFiles(): void;
   /** Folds a milestone's terminal into a bar, or opens it. */
   foldTerminal(isFolded: boolean): void;
-  /** Returns the column for the application's page. In a milestone, that page has the room of the editor and the picture. */
+  /**
+   * Returns the column for the application's page. In a milestone, that page has the room of the editor and the
+   * picture.
+   */
   forAppPage(): Promise<vscode.ViewColumn>;
   /** Call this when the application's page has closed. */
   releaseAppPage(): void;

@@ -1,4 +1,5 @@
-// Maximises an editor group for Home or a film. VS Code only toggles that, and doesn't say whether it is on. The group's size tells.
+// Maximises an editor group for Home or a film. VS Code only toggles that, and doesn't say whether it is on. The
+// group's size tells.
 import { migrateMaximisedGrid } from '../../lab-cluster/migrations/window-layout.ts';
 import { vscode } from '../vscode.ts';
 import { type Grid, type GridPart, inGroup, readGrid } from './editor-groups.ts';
@@ -52,7 +53,9 @@ function savedGrid(state: vscode.Memento): UsualGrid | undefined {
 
 function isMaximised(present: Grid, usual: UsualGrid): boolean {
   const { column } = usual;
-  return sizesOf(present.groups).length === sizesOf(usual.groups).length && sizeOf(present, column) > sizeOf(usual, column);
+  return (
+    sizesOf(present.groups).length === sizesOf(usual.groups).length && sizeOf(present, column) > sizeOf(usual, column)
+  );
 }
 
 async function toggle(column: number): Promise<Grid> {
@@ -64,7 +67,12 @@ function sizeOf({ groups }: Grid, column: number): number {
   return sizesOf(groups)[column - 1] ?? 0;
 }
 
-/** One number for each group. That of a nested group includes the sizes of the parts around it, so it has its width and its height. */
+/**
+ * One number for each group. That of a nested group includes the sizes of the parts around it, so it has its width and
+ * its height.
+ */
 function sizesOf(parts: readonly GridPart[]): readonly number[] {
-  return parts.flatMap(({ size, groups }) => (groups === undefined ? [size] : sizesOf(groups).map((inner) => size + inner)));
+  return parts.flatMap(({ size, groups }) =>
+    groups === undefined ? [size] : sizesOf(groups).map((inner) => size + inner),
+  );
 }

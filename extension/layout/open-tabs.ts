@@ -38,16 +38,26 @@ export function readUserGroups(): readonly UserGroup[] {
   });
 }
 
-/** Home, and the files of lessons and of the tour that aren't needed any more. Unsaved files and those that the user had open stay. */
+/**
+ * Home, and the files of lessons and of the tour that aren't needed any more. Unsaved files and those that the user had
+ * open stay.
+ */
 export function leftovers(extension: vscode.ExtensionContext, { saved, folder, file }: Needs): IsLeftover {
   // If the learner has opened their project as the workspace, its tabs are their own.
-  const projects = projectFolders(extension).filter((each) => vscode.workspace.getWorkspaceFolder(host.uriOf(each)) === undefined);
+  const projects = projectFolders(extension).filter(
+    (each) => vscode.workspace.getWorkspaceFolder(host.uriOf(each)) === undefined,
+  );
   const needed = new Set([file, ...(saved?.groups.flatMap(({ files }) => files) ?? [])]);
   const isIn = (path: string, uri: vscode.Uri): boolean => hasPath(uri) && isInside(path, host.pathOf(uri));
   return (tab) => {
     if (isHome(tab) || (folder !== undefined && isWelcomePage(tab))) return true;
     const uri = shownUri(tab);
-    if (uri === undefined || tab.isDirty || needed.has(String(uri)) || (folder !== undefined && isIn(host.pathOf(folder), uri)))
+    if (
+      uri === undefined ||
+      tab.isDirty ||
+      needed.has(String(uri)) ||
+      (folder !== undefined && isIn(host.pathOf(folder), uri))
+    )
       return false;
     return String(uri) === saved?.tourSample || [globalStorage(extension), ...projects].some((path) => isIn(path, uri));
   };
@@ -55,7 +65,11 @@ export function leftovers(extension: vscode.ExtensionContext, { saved, folder, f
 
 /** An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it. */
 export async function showFile(file: string, viewColumn: number): Promise<boolean> {
-  const shown = vscode.window.showTextDocument(vscode.Uri.parse(file), { viewColumn, preview: false, preserveFocus: true });
+  const shown = vscode.window.showTextDocument(vscode.Uri.parse(file), {
+    viewColumn,
+    preview: false,
+    preserveFocus: true,
+  });
   // The file may have been deleted meanwhile. Its old tab then stays.
   return shown.then(Boolean, () => false);
 }

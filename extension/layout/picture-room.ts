@@ -1,4 +1,5 @@
-// Gives more room to what a milestone shows beside its files: the film gets the whole editor area, and the application's page two columns.
+// Gives more room to what a milestone shows beside its files: the film gets the whole editor area, and the
+// application's page two columns.
 import type { ClusterView } from '../cluster-panel/cluster-view.ts';
 import { vscode } from '../vscode.ts';
 import { measureArea } from './editor-area.ts';
@@ -48,7 +49,8 @@ export class PictureRoom {
   /** Shows the tab that the cluster view has covered, in a column that also has files. */
   async uncoverFiles(): Promise<void> {
     const group = pictureGroup();
-    if (group?.tabs.some((tab) => fileOf(tab) !== undefined)) await inGroup(group.viewColumn, 'openPreviousRecentlyUsedEditorInGroup');
+    if (group?.tabs.some((tab) => fileOf(tab) !== undefined))
+      await inGroup(group.viewColumn, 'openPreviousRecentlyUsedEditorInGroup');
   }
 
   /** The cluster view becomes a tab beside the files. In a window that the user has rearranged, nothing moves. */
@@ -70,7 +72,12 @@ export class PictureRoom {
     this.#services.columns.sharePictureColumn(false);
     const open = readTabs();
     const shared = open[FILES - 1];
-    if (open.length !== FILES + Number(endsWithTerminal(open)) || !shared?.includes('cluster') || isOnly(shared, 'cluster')) return;
+    if (
+      open.length !== FILES + Number(endsWithTerminal(open)) ||
+      !shared?.includes('cluster') ||
+      isOnly(shared, 'cluster')
+    )
+      return;
     const active = vscode.window.tabGroups.activeTabGroup.viewColumn;
     await inGroup(FILES, 'newGroupRight');
     await this.#movePicture(PICTURE);

@@ -52,7 +52,12 @@ test.each([
     'closeTerminal, join, page in 1, setGrid, cluster in 2, terminal in 3',
   ],
   ['the next lesson keeps the sizes', LESSON, LESSON, 'page in 1, cluster in 2, terminal in 3'],
-  ['after a reload, the terminal returns to its empty group', 'page | cluster |', LESSON, 'page in 1, cluster in 2, terminal in 3'],
+  [
+    'after a reload, the terminal returns to its empty group',
+    'page | cluster |',
+    LESSON,
+    'page in 1, cluster in 2, terminal in 3',
+  ],
   [
     'a milestone adds a column for its file',
     LESSON,
@@ -65,7 +70,12 @@ test.each([
     LESSON,
     'remove 2, page in 1, setGrid, cluster in 2, terminal in 3',
   ],
-  ['in a narrow window, a milestone’s file joins the cluster view', LESSON, NARROW_MILESTONE, 'page in 1, web.yaml in 2, terminal in 3'],
+  [
+    'in a narrow window, a milestone’s file joins the cluster view',
+    LESSON,
+    NARROW_MILESTONE,
+    'page in 1, web.yaml in 2, terminal in 3',
+  ],
   [
     'the next narrow milestone keeps the cluster view and the terminal',
     'page | cluster api.yaml | terminal',
@@ -73,7 +83,12 @@ test.each([
     'page in 1, web.yaml in 2, terminal in 3',
   ],
   ['an exam has no cluster view', LESSON, 'page | terminal', 'closeTerminal, join, page in 1, setGrid, terminal in 2'],
-  ['a closed exam page returns, and its terminal stays', 'terminal', 'page | terminal', 'add left of 1, page in 1, setGrid, terminal in 2'],
+  [
+    'a closed exam page returns, and its terminal stays',
+    'terminal',
+    'page | terminal',
+    'add left of 1, page in 1, setGrid, terminal in 2',
+  ],
   [
     'leaving a milestone keeps the cluster view',
     'own.yaml | leftover | cluster | terminal',

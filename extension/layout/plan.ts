@@ -1,7 +1,10 @@
 // Plans the way from the tabs that are open now to a wanted layout. Pure.
 // A new cluster view takes long to load, and a terminal has its output, so both stay where they are if they can.
 
-/** `page` is the guide, a lesson or an exam. A `leftover` is a tab of an earlier scene, which closes. `other` tabs can't be moved. */
+/**
+ * `page` is the guide, a lesson or an exam. A `leftover` is a tab of an earlier scene, which closes. `other` tabs can't
+ * be moved.
+ */
 export type OpenTab = WantedTab | 'leftover' | 'other';
 export type WantedTab = 'page' | 'cluster' | 'terminal' | { readonly file: string };
 
@@ -26,7 +29,11 @@ interface Reshaping {
 }
 
 /** Without `resizes`, a window that already has the wanted groups keeps the sizes that the user has chosen. */
-export function plan(open: Groups<OpenTab>, wanted: Groups<WantedTab>, { resizes }: { readonly resizes: boolean }): readonly Step[] {
+export function plan(
+  open: Groups<OpenTab>,
+  wanted: Groups<WantedTab>,
+  { resizes }: { readonly resizes: boolean },
+): readonly Step[] {
   const { steps, groups } = withoutJoining(open, wanted) ?? joined(open);
   const shows = wanted.flatMap((tabs, index) =>
     tabs
@@ -34,7 +41,8 @@ export function plan(open: Groups<OpenTab>, wanted: Groups<WantedTab>, { resizes
       .map((tab) => ({ do: 'show', tab, column: index + 1 }) as const),
   );
   // Files and the terminal may have to wait for the cluster, so a view with a group of its own opens before them.
-  const isEarly = ({ tab, column }: (typeof shows)[number]): boolean => tab === 'cluster' && isOnly(wanted[column - 1], 'cluster');
+  const isEarly = ({ tab, column }: (typeof shows)[number]): boolean =>
+    tab === 'cluster' && isOnly(wanted[column - 1], 'cluster');
   const isSame = !resizes && open.length === wanted.length && steps.every((step) => step.do === 'closeTerminal');
   return [
     ...steps,
@@ -46,7 +54,10 @@ export function plan(open: Groups<OpenTab>, wanted: Groups<WantedTab>, { resizes
   ];
 }
 
-/** The first file and the first terminal of a window each take long to open, so both begin together after the `early` steps. */
+/**
+ * The first file and the first terminal of a window each take long to open, so both begin together after the `early`
+ * steps.
+ */
 export function stagesOf(steps: readonly Step[]): Readonly<Record<'early' | 'files' | 'terminal', readonly Step[]>> {
   const isTerminal = (step: Step): boolean => step.do === 'show' && step.tab === 'terminal';
   const others = steps.filter((step) => !isTerminal(step));
@@ -56,8 +67,8 @@ export function stagesOf(steps: readonly Step[]): Readonly<Record<'early' | 'fil
 }
 
 /**
- * Whether the tab closes after the steps: a leftover, or a second tab of a wanted file. A file that hasn't reached its own group keeps
- * its old tab, so unsaved changes always stay open.
+ * Whether the tab closes after the steps: a leftover, or a second tab of a wanted file. A file that hasn't reached its
+ * own group keeps its old tab, so unsaved changes always stay open.
  */
 export function isSurplus(tab: OpenTab, column: number, open: Groups<OpenTab>, wanted: Groups<WantedTab>): boolean {
   if (typeof tab === 'string') return tab === 'leftover';
@@ -76,13 +87,17 @@ function joined(open: Groups<OpenTab>): Reshaping {
   return { steps: [{ do: 'closeTerminal' }, { do: 'join' }], groups: [staying] };
 }
 
-/** Undefined unless the last groups already hold the cluster view or the terminal, and the groups before them can be adjusted. */
+/**
+ * Undefined unless the last groups already hold the cluster view or the terminal, and the groups before them can be
+ * adjusted.
+ */
 function withoutJoining(open: Groups<OpenTab>, wanted: Groups<WantedTab>): Reshaping | undefined {
   if (hasSameFrame(open, wanted)) return { steps: [], groups: open };
   const [now, then] = [partsOf(open), partsOf(wanted)];
   const keepsTerminal = now.hasTerminal && then.hasTerminal;
   if (now.hasView !== then.hasView || !(now.hasView || keepsTerminal)) return undefined;
-  const isMisplaced = (tab: OpenTab, index: number): boolean => tab === 'cluster' || tab === 'terminal' || (tab === 'page' && index > 0);
+  const isMisplaced = (tab: OpenTab, index: number): boolean =>
+    tab === 'cluster' || tab === 'terminal' || (tab === 'page' && index > 0);
   if (now.leading.some((tabs, index) => tabs.some((tab) => isMisplaced(tab, index)))) return undefined;
   const leading = withGroupCount(now.leading, then.leading);
   if (leading === undefined) return undefined;
@@ -91,7 +106,9 @@ function withoutJoining(open: Groups<OpenTab>, wanted: Groups<WantedTab>): Resha
   return { steps: [...closing, ...leading.steps], groups: leading.groups };
 }
 
-/** The page, the cluster view and the terminal have their groups already, even if the view shares its group with files. */
+/**
+ * The page, the cluster view and the terminal have their groups already, even if the view shares its group with files.
+ */
 function hasSameFrame(open: Groups<OpenTab>, wanted: Groups<WantedTab>): boolean {
   if (open.length !== wanted.length || !endsWithTerminal(wanted) || !isOnly(open.at(-1), 'terminal')) return false;
   const kinds = ['page', 'cluster', 'terminal'] as const;
@@ -99,7 +116,11 @@ function hasSameFrame(open: Groups<OpenTab>, wanted: Groups<WantedTab>): boolean
 }
 
 /** Splits a layout into the groups for the page and files, the view's own group, and the terminal's. */
-function partsOf(groups: Groups<OpenTab>): { readonly leading: Groups<OpenTab>; readonly hasView: boolean; readonly hasTerminal: boolean } {
+function partsOf(groups: Groups<OpenTab>): {
+  readonly leading: Groups<OpenTab>;
+  readonly hasView: boolean;
+  readonly hasTerminal: boolean;
+} {
   const hasTerminal = endsWithTerminal(groups);
   const others = hasTerminal ? groups.slice(0, -1) : groups;
   const hasView = isOnly(others.at(-1), 'cluster');
@@ -130,5 +151,9 @@ export function isOnly(tabs: readonly OpenTab[] | undefined, kind: OpenTab): boo
 }
 
 function has(tabs: readonly OpenTab[] | undefined, tab: OpenTab): boolean {
-  return tabs?.some((each) => (typeof each === 'object' && typeof tab === 'object' ? each.file === tab.file : each === tab)) === true;
+  return (
+    tabs?.some((each) =>
+      typeof each === 'object' && typeof tab === 'object' ? each.file === tab.file : each === tab,
+    ) === true
+  );
 }

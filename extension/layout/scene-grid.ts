@@ -9,7 +9,10 @@ export interface Area {
   readonly heightPx: number;
 }
 
-/** What a scene shows. An empty terminal is `low`, which gives its room to the picture. A milestone's is `folded` until it's needed. */
+/**
+ * What a scene shows. An empty terminal is `low`, which gives its room to the picture. A milestone's is `folded` until
+ * it's needed.
+ */
 export interface Contents {
   readonly kind: LayoutKind | 'tour' | 'exam';
   readonly file: string | undefined;
@@ -50,7 +53,10 @@ export function sharesPictureColumn({ kind }: Contents, { widthPx }: Area): bool
   return kind === 'milestone' && widthPx < standardPx.lesson + MILESTONE_PX.editor + MILESTONE_PX.picture;
 }
 
-/** The page is at the left, beside it the file and the cluster view, and the terminal below these two. An exam has no file or view. */
+/**
+ * The page is at the left, beside it the file and the cluster view, and the terminal below these two. An exam has no
+ * file or view.
+ */
 export function sceneGroups(contents: Contents, area: Area): Groups<WantedTab> {
   const { kind, file, terminal } = contents;
   if (kind === 'exam') return [['page'], ['terminal']];
@@ -65,28 +71,46 @@ export function sceneGroups(contents: Contents, area: Area): Groups<WantedTab> {
 export function sceneGrid(contents: Contents, area: Area, hasFile = hasFileColumn(contents, area)): Grid {
   const { kind } = contents;
   if (kind === 'exam') return { orientation: 0, groups: examColumns(area) };
-  return { orientation: 0, groups: kind === 'tour' ? tourColumns(area) : lessonColumns({ ...contents, kind }, area, hasFile) };
+  return {
+    orientation: 0,
+    groups: kind === 'tour' ? tourColumns(area) : lessonColumns({ ...contents, kind }, area, hasFile),
+  };
 }
 
 /**
- * The grid in which a lesson's terminal is small, or else has `fullPx` as far as the window allows. Undefined if the terminal has such a
- * height already, or if the user has rearranged the window.
+ * The grid in which a lesson's terminal is small, or else has `fullPx` as far as the window allows. Undefined if the
+ * terminal has such a height already, or if the user has rearranged the window.
  */
-export function withTerminal(grid: Grid, terminal: TerminalSize, fullPx: (heightPx: number) => number): Grid | undefined {
+export function withTerminal(
+  grid: Grid,
+  terminal: TerminalSize,
+  fullPx: (heightPx: number) => number,
+): Grid | undefined {
   const stack = grid.groups.at(-1);
   const [above, below, other] = stack?.groups ?? [];
-  if (grid.orientation !== 0 || stack === undefined || above === undefined || below === undefined || other !== undefined) return undefined;
+  if (
+    grid.orientation !== 0 ||
+    stack === undefined ||
+    above === undefined ||
+    below === undefined ||
+    other !== undefined
+  )
+    return undefined;
   if ((terminal !== 'full') === below.size < 1.5 * TERMINAL_PX.low) return undefined;
   const heightPx = above.size + below.size;
   const size = terminal === 'full' ? Math.min(fullPx(heightPx), heightPx - MIN_GROUP_PX.width) : TERMINAL_PX[terminal];
-  return { ...grid, groups: grid.groups.with(-1, { ...stack, groups: [{ ...above, size: heightPx - size }, { size }] }) };
+  return {
+    ...grid,
+    groups: grid.groups.with(-1, { ...stack, groups: [{ ...above, size: heightPx - size }, { size }] }),
+  };
 }
 
 /** A double click on a tab shrinks all other groups to their least size, and they stay so after the tab is closed. */
 export function hasCollapsedGroup({ orientation, groups }: Grid): boolean {
   const leastPx = orientation === 0 ? MIN_GROUP_PX.width : MIN_GROUP_PX.height;
   return groups.some(
-    ({ size, groups: inner = [] }) => size < leastPx || hasCollapsedGroup({ orientation: orientation === 0 ? 1 : 0, groups: inner }),
+    ({ size, groups: inner = [] }) =>
+      size < leastPx || hasCollapsedGroup({ orientation: orientation === 0 ? 1 : 0, groups: inner }),
   );
 }
 
@@ -95,29 +119,39 @@ function hasFileColumn(contents: Contents, area: Area): boolean {
   return contents.kind === 'tour' || area.widthPx >= THREE_COLUMNS_PX;
 }
 
-function lessonColumns(contents: Contents & { readonly kind: LayoutKind }, area: Area, hasFile: boolean): readonly GridPart[] {
+function lessonColumns(
+  contents: Contents & { readonly kind: LayoutKind },
+  area: Area,
+  hasFile: boolean,
+): readonly GridPart[] {
   const { widthPx, heightPx } = area;
   const isMilestone = contents.kind === 'milestone';
   const withFilePx = isMilestone ? TWO_COLUMNS_PX + MILESTONE_PX.editor : READABLE_COLUMNS_PX;
   const sparePx = Math.max(0, widthPx - (hasFile ? withFilePx : TWO_COLUMNS_PX + 74));
   const page = { size: Math.round(standardPx.lesson + Math.min(sparePx / 3, 150)) };
   const restPx = widthPx - page.size;
-  const mostPx = isMilestone ? Math.max(MILESTONE_PX.picture, restPx - MILESTONE_PX.editor) : restPx - MIN_GROUP_PX.width;
+  const mostPx = isMilestone
+    ? Math.max(MILESTONE_PX.picture, restPx - MILESTONE_PX.editor)
+    : restPx - MIN_GROUP_PX.width;
   const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), mostPx);
   const beside = hasFile ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
   if (contents.terminal === 'none') return [page, ...(beside.groups ?? [{ size: restPx }])];
-  const terminalPx = contents.terminal === 'full' ? terminalHeightPx(heightPx, contents.kind) : TERMINAL_PX[contents.terminal];
+  const terminalPx =
+    contents.terminal === 'full' ? terminalHeightPx(heightPx, contents.kind) : TERMINAL_PX[contents.terminal];
   return [page, { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] }];
 }
 
 /** In a narrow window, the guide stands above the file. */
 function tourColumns({ widthPx }: Area): readonly GridPart[] {
-  if (widthPx < TWO_COLUMNS_PX + SAMPLE_PX.least) return [{ size: 0.45, groups: [{ size: 0.5 }, { size: 0.5 }] }, { size: 0.55 }];
+  if (widthPx < TWO_COLUMNS_PX + SAMPLE_PX.least)
+    return [{ size: 0.45, groups: [{ size: 0.5 }, { size: 0.5 }] }, { size: 0.55 }];
   const filePx = Math.min(SAMPLE_PX.wanted, widthPx - TWO_COLUMNS_PX);
   return [standardPx.lesson, filePx, widthPx - standardPx.lesson - filePx].map((size) => ({ size }));
 }
 
 function examColumns({ widthPx }: Area): readonly GridPart[] {
-  const pagePx = Math.round(Math.min(Math.max(EXAM_PX.page, (widthPx - EXAM_PX.terminal) / 2), EXAM_PX.widePage, widthPx * 0.42));
+  const pagePx = Math.round(
+    Math.min(Math.max(EXAM_PX.page, (widthPx - EXAM_PX.terminal) / 2), EXAM_PX.widePage, widthPx * 0.42),
+  );
   return [{ size: pagePx }, { size: widthPx - pagePx }];
 }

@@ -1,5 +1,12 @@
 // Says what an editor tab shows.
-import { clusterViewType, examPageType, homePageType, lessonPageType, rehearsalPageType, tourPageType } from '../window/registry.ts';
+import {
+  clusterViewType,
+  examPageType,
+  homePageType,
+  lessonPageType,
+  rehearsalPageType,
+  tourPageType,
+} from '../window/registry.ts';
 import { vscode } from '../vscode.ts';
 
 function isPage(...types: readonly string[]): (tab: vscode.Tab) => boolean {

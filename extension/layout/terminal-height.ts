@@ -8,7 +8,10 @@ export type LayoutKind = Lesson['kind'] | 'box' | 'milestone';
 const SHARES: Readonly<Record<LayoutKind, number>> = { lesson: 0.38, milestone: 0.3, box: 0.33, drill: 0.48 };
 /** The tab and 14 rows of the default font. */
 const FULL_PX = 304;
-/** In a low window, the terminal grows beyond its share only while the cluster view keeps this height. A box also has lanes. */
+/**
+ * In a low window, the terminal grows beyond its share only while the cluster view keeps this height. A box also has
+ * lanes.
+ */
 const MIN_VIEW_PX: Readonly<Record<LayoutKind, number>> = { lesson: 366, milestone: 452, box: 452, drill: 366 };
 
 export function terminalHeightPx(heightPx: number, kind: LayoutKind): number {

@@ -2,7 +2,10 @@
 import { expect, test } from 'vitest';
 import { beforeTour, returningLayout, type UserLayout } from './user-layout.ts';
 
-const layout = { orientation: 0, groups: [{ size: 300 }, { size: 700, groups: [{ size: 200 }, { size: 400 }] }] } as const;
+const layout = {
+  orientation: 0,
+  groups: [{ size: 300 }, { size: 700, groups: [{ size: 200 }, { size: 400 }] }],
+} as const;
 const group = (...files: readonly string[]) => ({ files, hasClusterView: false, hasOtherTabs: false });
 
 test.each([
@@ -26,7 +29,10 @@ test('the tabs keep their order, and the one that was in front is shown last', (
 test('a layout that release 0.31 has saved returns with its last file in front', () => {
   const saved = JSON.parse(`{"layout":{"orientation":0,"groups":[{"size":500},{"size":518}]},"groups":[
     {"files":["b","a"],"hasClusterView":false,"hasOtherTabs":true},{"files":[],"hasClusterView":true,"hasOtherTabs":false}]}`) as UserLayout;
-  expect(returningLayout(saved, new Set('ab'))).toEqual({ grid: saved.layout, groups: [[{ file: 'b' }, { file: 'a' }], ['cluster']] });
+  expect(returningLayout(saved, new Set('ab'))).toEqual({
+    grid: saved.layout,
+    groups: [[{ file: 'b' }, { file: 'a' }], ['cluster']],
+  });
 });
 
 test('after the tour, the sample stays only for a user who had no file open', () => {

@@ -24,7 +24,9 @@ export interface UserGroup {
 /** The earlier layout, unless the user has opened, closed or moved a file or the cluster view since then. */
 export function earlierIfSameTabs(earlier: UserLayout | undefined, present: UserLayout): UserLayout {
   const tabsOf = ({ groups }: UserLayout): string =>
-    JSON.stringify(groups.filter(hasMovableTabs).map(({ files, hasClusterView }) => [files.toSorted(), hasClusterView]));
+    JSON.stringify(
+      groups.filter(hasMovableTabs).map(({ files, hasClusterView }) => [files.toSorted(), hasClusterView]),
+    );
   return earlier !== undefined && tabsOf(earlier) === tabsOf(present) ? earlier : present;
 }
 
@@ -54,7 +56,10 @@ function hasMovableTabs({ files, hasClusterView }: UserGroup): boolean {
 }
 
 function wantedTabs({ files, hasClusterView, front }: UserGroup): readonly WantedTab[] {
-  const tabs: readonly WantedTab[] = [...(hasClusterView ? ['cluster' as const] : []), ...files.map((file) => ({ file }))];
+  const tabs: readonly WantedTab[] = [
+    ...(hasClusterView ? ['cluster' as const] : []),
+    ...files.map((file) => ({ file })),
+  ];
   const inFront = tabs.find((tab) => JSON.stringify(tab) === JSON.stringify(front));
   return inFront === undefined || inFront === tabs.at(-1) ? tabs : [...tabs, inFront];
 }
@@ -71,7 +76,9 @@ function keptGrid({ orientation, groups }: Grid, isKept: readonly boolean[]): Gr
       const size = ownPx + freePx;
       freePx = isLeft ? 0 : size;
       if (!isLeft) return [];
-      return left === undefined || (left.length === 1 && left[0]?.groups === undefined) ? [{ size }] : [{ size, groups: left }];
+      return left === undefined || (left.length === 1 && left[0]?.groups === undefined)
+        ? [{ size }]
+        : [{ size, groups: left }];
     });
   };
   return { orientation, groups: keptOf(groups) };

@@ -32,7 +32,10 @@ export function lessonOptions(): LabOptions {
   return { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
 }
 
-/** Calls `onRunning` as soon as the cluster runs, so that the learner can read the task. Resolves when the window is arranged too. */
+/**
+ * Calls `onRunning` as soon as the cluster runs, so that the learner can read the task. Resolves when the window is
+ * arranged too.
+ */
 export async function beginLesson(
   services: CourseServices,
   page: GuidingPage & { readonly hasCoveredTab: boolean },
@@ -53,12 +56,17 @@ export async function beginLesson(
   if (project && (noted === undefined || (await project.paths()).length === 0)) await project.enter(lesson);
   const own = project && (await project.texts());
   services.log('', `# ${entryName(entry)}: ${entry.title}`);
-  const [shelf, owner] = entry.example === undefined ? (['lesson-cluster', 'Lesson'] as const) : (['example-cluster', 'Example'] as const);
+  const [shelf, owner] =
+    entry.example === undefined ? (['lesson-cluster', 'Lesson'] as const) : (['example-cluster', 'Example'] as const);
   if (keeper.keepsOwnCluster)
     vscode.window.setStatusBarMessage(`Your cluster is saved. Click “${owner}’s cluster” to switch back.`, 10_000);
-  const keep = (): Promise<unknown> => keeper.open(shelf, { afresh: noted === undefined, ...(project && { isProject: true }) });
+  const keep = (): Promise<unknown> =>
+    keeper.open(shelf, { afresh: noted === undefined, ...(project && { isProject: true }) });
   const started = lab
-    .startLesson({ folder, task, options: lessonOptions(), ...(own && { files: own }), ...importParams(imported) }, keep)
+    .startLesson(
+      { folder, task, options: lessonOptions(), ...(own && { files: own }), ...importParams(imported) },
+      keep,
+    )
     .then(async ({ files: changed, isContinued = false, edition, importProblem }) => {
       const isKept = isContinued && imported === undefined;
       await saveCourseFiles(extension);
@@ -68,23 +76,37 @@ export async function beginLesson(
       const wanted = changes === undefined ? { ...lesson.files, ...changed } : withChanges(played.files, changes);
       const names = isKept || project ? [] : await files.replace(wanted, changes?.changed);
       await reloadFiles(files.folder);
-      return { isContinued: isKept, replaced: names, played, notice: imported && importNotice(imported, importProblem) };
+      return {
+        isContinued: isKept,
+        replaced: names,
+        played,
+        notice: imported && importNotice(imported, importProblem),
+      };
     });
   // A task without a file of its own continues with that of the task before.
-  const named = [...lesson.tasks.slice(0, task + 1).reverse(), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
+  const named = [...lesson.tasks.slice(0, task + 1).reverse(), ...lesson.tasks].find(
+    (each) => each.open !== undefined,
+  )?.open;
   // In a project, the learner may have renamed it.
-  const open = own === undefined || Object.hasOwn(own, named ?? '') ? named : Object.keys(own).find((path) => /\.ya?ml$/.test(path));
+  const open =
+    own === undefined || Object.hasOwn(own, named ?? '')
+      ? named
+      : Object.keys(own).find((path) => /\.ya?ml$/.test(path));
   const arrange = async (): Promise<void> => {
     const [layout, place] = [services.layout(), host.uriOf(files.folder)];
     // A solution may write the file, and the learner may have removed it before a reload.
-    const isCertain = noted === undefined && imported === undefined && (open === undefined || Object.hasOwn(own ?? lesson.files, open));
+    const isCertain =
+      noted === undefined && imported === undefined && (open === undefined || Object.hasOwn(own ?? lesson.files, open));
     // A lesson that continues does not open a page that the learner has closed.
     if (!isCertain && (await started).isContinued && !page.isOpen) {
-      if (page.hasCoveredTab && !services.terminals.needsTrust) await layout.openTerminal(place, { preserveFocus: true });
+      if (page.hasCoveredTab && !services.terminals.needsTrust)
+        await layout.openTerminal(place, { preserveFocus: true });
       return;
     }
     const file =
-      open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? host.uriOf(files.pathOf(open)) : undefined;
+      open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open))))
+        ? host.uriOf(files.pathOf(open))
+        : undefined;
     const hasBox = lesson.kind === 'lesson' && lesson.tasks.some(({ box }) => box !== undefined);
     const plainKind = hasBox ? 'box' : lesson.kind;
     await layout.show({ place: 'lesson', page, kind: project ? 'milestone' : plainKind, folder: place, file, started });

@@ -1,4 +1,5 @@
-// Knows all lessons, drills and paths: those of the extension from the indexes that the build writes, and those in the workspace.
+// Knows all lessons, drills and paths: those of the extension from the indexes that the build writes, and those in the
+// workspace.
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
@@ -73,7 +74,9 @@ export class Catalog implements vscode.Disposable {
     const watcher = vscode.workspace.createFileSystemWatcher('**');
     const changed = (uri: vscode.Uri): void => {
       const file = host.pathOf(uri);
-      const touched = this.#workspace.filter(({ folder }) => folder === file || isInside(folder, file) || isInside(file, folder));
+      const touched = this.#workspace.filter(
+        ({ folder }) => folder === file || isInside(folder, file) || isInside(file, folder),
+      );
       for (const { id } of touched) this.#checked.delete(id);
       if (touched.length > 0 || host.path.basename(file) === lessonFile || file.endsWith(pathSuffix)) rescan();
     };
@@ -83,7 +86,9 @@ export class Catalog implements vscode.Disposable {
       watcher.onDidChange(changed),
       watcher.onDidDelete(changed),
       watcher.onDidCreate((uri) =>
-        host.path.extname(host.pathOf(uri)) === '' && !/[/\\](?:\.|node_modules)/.test(host.pathOf(uri)) ? rescan() : changed(uri),
+        host.path.extname(host.pathOf(uri)) === '' && !/[/\\](?:\.|node_modules)/.test(host.pathOf(uri))
+          ? rescan()
+          : changed(uri),
       ),
       vscode.workspace.onDidChangeTextDocument(
         ({ document }) => (isLessonFile(document) || document.uri.path.endsWith(pathSuffix)) && changed(document.uri),
@@ -108,14 +113,20 @@ export class Catalog implements vscode.Disposable {
   get index(): CourseIndex {
     const entries = this.all.filter(({ problems = 0 }) => problems === 0);
     const shipped = this.#paths.filter(({ name }) => !this.#workspacePaths.some((own) => own.name === name));
-    return (this.#index ??= courseIndexOf({ entries, tasks: this.tasks, paths: [...shipped, ...this.#workspacePaths] }));
+    return (this.#index ??= courseIndexOf({
+      entries,
+      tasks: this.tasks,
+      paths: [...shipped, ...this.#workspacePaths],
+    }));
   }
 
   find(id: string): CatalogEntry | undefined {
     return [...this.all, this.example].find((entry) => entry?.id === id);
   }
 
-  /** `typed`: the text of a lesson.yaml with changes that are not saved. Pass `lab` for a lesson that is about to start. */
+  /**
+   * `typed`: the text of a lesson.yaml with changes that are not saved. Pass `lab` for a lesson that is about to start.
+   */
   async load(
     source: string | LessonFolder,
     typed?: string,
@@ -123,7 +134,8 @@ export class Catalog implements vscode.Disposable {
   ): Promise<LoadedLesson | { readonly problems: readonly string[] }> {
     try {
       const folder = typeof source === 'string' ? await readLessonFolder(source, typed) : source;
-      if (this.#lastLoaded !== undefined && JSON.stringify(this.#lastLoaded.folder) === JSON.stringify(folder)) return this.#lastLoaded;
+      if (this.#lastLoaded !== undefined && JSON.stringify(this.#lastLoaded.folder) === JSON.stringify(folder))
+        return this.#lastLoaded;
       const read = await (lab?.readLesson({ folder }) ?? this.#worker.call('readLesson', { folder }));
       return 'lesson' in read ? (this.#lastLoaded = { lesson: read.lesson, folder }) : read;
     } catch (error) {
@@ -152,7 +164,9 @@ export class Catalog implements vscode.Disposable {
     const sorted = files.filter(hasPath).sort((a, b) => (a.path < b.path ? -1 : 1));
     const read = (await Promise.all(sorted.map((file) => this.#read(file)))).filter((each) => each !== undefined);
     this.#workspace = read.map(({ entry }) => entry);
-    const paths = await readWorkspacePaths(this.#worker, () => courseIndexOf({ entries: this.all, tasks: this.tasks, paths: this.#paths }));
+    const paths = await readWorkspacePaths(this.#worker, () =>
+      courseIndexOf({ entries: this.all, tasks: this.tasks, paths: this.#paths }),
+    );
     this.#workspacePaths = paths.flatMap(({ path }) => path ?? []);
     this.#index = undefined;
     this.#diagnostics.clear();
@@ -181,7 +195,19 @@ export class Catalog implements vscode.Disposable {
     } as const;
     const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
     const taskTitles = tasks.map((task) => task.title);
-    const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: findings.problems.length };
+    const entry = {
+      id,
+      folder,
+      number: 0,
+      kind,
+      title,
+      chapter,
+      summary,
+      minutes,
+      exams,
+      taskTitles,
+      problems: findings.problems.length,
+    };
     const optionalTasks = 'lesson' in loaded ? loaded.lesson.tasks.filter(({ isOptional }) => isOptional).length : 0;
     const lesson = 'lesson' in loaded ? loaded.lesson.lesson : undefined;
     const project = 'lesson' in loaded ? loaded.lesson.project?.name : undefined;
@@ -210,6 +236,8 @@ function diagnosticsOf(text: string, { problems, warnings = [] }: LessonFindings
     const before = text.slice(0, problemOffset(text, problem)).split('\n');
     const line = before.length - 1;
     const range = new vscode.Range(line, before[line]?.length ?? 0, line, lines[line]?.trimEnd().length ?? 0);
-    return Object.assign(new vscode.Diagnostic(range, problem.replace(/^lesson\.yaml: /, ''), severity), { source: 'kubelab' });
+    return Object.assign(new vscode.Diagnostic(range, problem.replace(/^lesson\.yaml: /, ''), severity), {
+      source: 'kubelab',
+    });
   });
 }

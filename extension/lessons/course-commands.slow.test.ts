@@ -41,7 +41,9 @@ test('asks before a recording replaces a waiting cluster that has the user’s o
     await presses(user, { type: 'leave' });
     const { teacher } = user.app.course.load();
     await user.runs('recordLesson');
-    expect(user.transcript.match(/dialog: .*\?/g)?.slice(1)).toEqual(['dialog: Replace the cluster of your last lesson?']);
+    expect(user.transcript.match(/dialog: .*\?/g)?.slice(1)).toEqual([
+      'dialog: Replace the cluster of your last lesson?',
+    ]);
     expect([teacher.isRecording, user.app.keeper.waiting.length]).toEqual([false, 1]);
     await user.answers('Replace Cluster', 'Mine', 'First').runs('recordLesson');
     expect(teacher.isRecording).toBe(true);

@@ -1,4 +1,5 @@
-// Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the activation.
+// Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the
+// activation.
 import { vscode } from '../vscode.ts';
 import type { ManualPanel } from '../manual/manual-panel.ts';
 import type { Columns } from '../layout/editor-columns.ts';

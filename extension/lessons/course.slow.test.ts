@@ -153,35 +153,44 @@ scenario(
     expect(tabs.grid.layout).toEqual(inDrill);
     await user.quietly(() => presses(user, { type: 'giveUp' }));
     await user.does('leaves', () => user.window.panels.find('kubelab.lesson')?.fromPage.fire({ type: 'leave' }));
-    expect(tabs.lines).toEqual(['column 1*: own.yaml*', 'column 2: more.yaml*', '{"orientation":0,"groups":[{"size":420},{"size":420}]}']);
+    expect(tabs.lines).toEqual([
+      'column 1*: own.yaml*',
+      'column 2: more.yaml*',
+      '{"orientation":0,"groups":[{"size":420},{"size":420}]}',
+    ]);
   },
 );
 
-scenario('skip-and-reset', 'a skip and a reset keep a copy of the edits, and ask before they drop own objects', options, async (user) => {
-  await user.quietly(() => starts(user, 'lessons/paint'));
-  await presses(user, { type: 'openFile', file: 'paint.yaml' });
-  await user.replaces('red', 'pink');
-  await user.runs('skipTask');
-  seesPage(user);
-  await presses(user, { type: 'openFile', file: 'paint.yaml' });
-  user.seesText(/colour/);
-  await presses(user, { type: 'openReplaced', file: 'notes.txt' });
-  await presses(user, { type: 'openReplaced', file: 'paint.yaml' });
-  user.seesDiff(/colour/);
-  await user.types('echo mine > extra.txt');
-  await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
-  await user.runs('skipTask');
-  await user.runs('resetLesson');
-  await user.answers('Replace Cluster').runs('resetLesson');
-  seesPage(user);
-  await presses(user, { type: 'openReplaced', file: 'extra.txt' });
-  user.seesText();
-  await user.runs('openLesson', 'lessons/brush');
-  await presses(user, { type: 'start', id: 'lessons/brush', task: 7 }, 1);
-  await solves(user, 'kubectl create configmap brush');
-  await user.runs('skipTask');
-  seesPage(user);
-});
+scenario(
+  'skip-and-reset',
+  'a skip and a reset keep a copy of the edits, and ask before they drop own objects',
+  options,
+  async (user) => {
+    await user.quietly(() => starts(user, 'lessons/paint'));
+    await presses(user, { type: 'openFile', file: 'paint.yaml' });
+    await user.replaces('red', 'pink');
+    await user.runs('skipTask');
+    seesPage(user);
+    await presses(user, { type: 'openFile', file: 'paint.yaml' });
+    user.seesText(/colour/);
+    await presses(user, { type: 'openReplaced', file: 'notes.txt' });
+    await presses(user, { type: 'openReplaced', file: 'paint.yaml' });
+    user.seesDiff(/colour/);
+    await user.types('echo mine > extra.txt');
+    await user.answers('Apply Here').runs('applyFile', user.uri('own.yaml'));
+    await user.runs('skipTask');
+    await user.runs('resetLesson');
+    await user.answers('Replace Cluster').runs('resetLesson');
+    seesPage(user);
+    await presses(user, { type: 'openReplaced', file: 'extra.txt' });
+    user.seesText();
+    await user.runs('openLesson', 'lessons/brush');
+    await presses(user, { type: 'start', id: 'lessons/brush', task: 7 }, 1);
+    await solves(user, 'kubectl create configmap brush');
+    await user.runs('skipTask');
+    seesPage(user);
+  },
+);
 
 scenario(
   'continue',
@@ -206,37 +215,42 @@ scenario(
   },
 );
 
-scenario('drill', 'a drill counts points, hints and time, and hides the causes', { ...options, files }, async (user) => {
-  await user.quietly(() => user.runs('importProgress', user.uri('paint.json')));
-  await starts(user, 'drills/repair');
-  await presses(user, { type: 'buyHint' });
-  await presses(user, { type: 'skip' });
-  await presses(user, { type: 'clock', isOn: true }, 5);
-  await presses(user, { type: 'clock', isOn: false }, 5);
-  await solves(user, patch('blue'));
-  seesStrip(user);
-  await presses(user, { type: 'clock', isOn: true });
-  await user.reload();
-  await user.runs('openClusterView');
-  await user.call('pause', null);
-  await user.waits(60);
-  seesStrip(user);
-  await user.clicks('Show Result');
-  seesPage(user);
-  await user.runs('resetLesson');
-  await presses(user, { type: 'giveUp' });
-  await user.does('drags the edge of the page', () =>
-    user.window.commands.executeCommand('vscode.setEditorLayout', {
-      orientation: 0,
-      groups: [{ size: 229 }, { size: 1271, groups: [{}, {}] }],
-    }),
-  );
-  await user.runs('resetLesson');
-  await user.closesTab('Drill');
-  await solves(user, `${patch('blue')}; kubectl create configmap brush`);
-  await user.clicks('Start Next Step');
-  await user.waits(1);
-  seesPage(user);
-  user.seesTabs();
-  user.sees('progress', user.globalState.get('kubelab.course.progress.v1'));
-});
+scenario(
+  'drill',
+  'a drill counts points, hints and time, and hides the causes',
+  { ...options, files },
+  async (user) => {
+    await user.quietly(() => user.runs('importProgress', user.uri('paint.json')));
+    await starts(user, 'drills/repair');
+    await presses(user, { type: 'buyHint' });
+    await presses(user, { type: 'skip' });
+    await presses(user, { type: 'clock', isOn: true }, 5);
+    await presses(user, { type: 'clock', isOn: false }, 5);
+    await solves(user, patch('blue'));
+    seesStrip(user);
+    await presses(user, { type: 'clock', isOn: true });
+    await user.reload();
+    await user.runs('openClusterView');
+    await user.call('pause', null);
+    await user.waits(60);
+    seesStrip(user);
+    await user.clicks('Show Result');
+    seesPage(user);
+    await user.runs('resetLesson');
+    await presses(user, { type: 'giveUp' });
+    await user.does('drags the edge of the page', () =>
+      user.window.commands.executeCommand('vscode.setEditorLayout', {
+        orientation: 0,
+        groups: [{ size: 229 }, { size: 1271, groups: [{}, {}] }],
+      }),
+    );
+    await user.runs('resetLesson');
+    await user.closesTab('Drill');
+    await solves(user, `${patch('blue')}; kubectl create configmap brush`);
+    await user.clicks('Start Next Step');
+    await user.waits(1);
+    seesPage(user);
+    user.seesTabs();
+    user.sees('progress', user.globalState.get('kubelab.course.progress.v1'));
+  },
+);

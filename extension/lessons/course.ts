@@ -1,4 +1,5 @@
-// The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved progress up to date.
+// The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved
+// progress up to date.
 import { vscode } from '../vscode.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { host } from '#host';
@@ -6,7 +7,14 @@ import { shippedPath } from '../host/places.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import { chosenPath, whereToContinue } from '../../lab-cluster/features/paths/path-state.ts';
 import { hashOf } from '../../webview/home/routes.ts';
-import { firstTask, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
+import {
+  firstTask,
+  type FromPage,
+  type LessonAction,
+  type Page,
+  resultText,
+  type RunningPage,
+} from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
 import { Home } from '../home/home.ts';
@@ -84,10 +92,16 @@ export class Course implements vscode.Disposable {
     this.#services = services;
     this.#catalog = new Catalog(extension, reader);
     this.#preparer = new LessonPreparer(services, this.#catalog, (id) => this.#importedWork(id));
-    this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Lesson', script: 'lesson.js', titleOf });
+    this.#panel = new PagePanel(extension.extensionUri, {
+      type: lessonPageType,
+      name: 'Lesson',
+      script: 'lesson.js',
+      titleOf,
+    });
     this.progress = new ProgressStore(extension);
     this.tree = new LessonsTree(view, refreshView);
-    const mayRecord = async (): Promise<boolean> => (await this.#mayReplaceWaiting()) && this.#mayReplaceCluster('The recording');
+    const mayRecord = async (): Promise<boolean> =>
+      (await this.#mayReplaceWaiting()) && this.#mayReplaceCluster('The recording');
     this.teacher = new Teacher(services, this.#catalog, workerFile, mayRecord);
     const update = (): void => this.#update();
     this.exams = new MockExams({
@@ -109,12 +123,20 @@ export class Course implements vscode.Disposable {
       openExample: (subject, task) => this.#openExample(subject, task),
       openPlayground: () => this.#openPlayground(),
       runningStep: () =>
-        this.#running === undefined || this.#running.entry.example || this.#isStarting ? undefined : stepIdOf(this.#running.entry),
+        this.#running === undefined || this.#running.entry.example || this.#isStarting
+          ? undefined
+          : stepIdOf(this.#running.entry),
     });
     this.#checker = new Checker(services.lab);
     this.#detours = this.#createDetours();
     const controls = { running: () => this.#running, showRunning: () => this.open(), start: this.start.bind(this) };
-    this.homework = new Homework({ services, catalog: this.#catalog, progress: this.progress, home: this.home, ...controls });
+    this.homework = new Homework({
+      services,
+      catalog: this.#catalog,
+      progress: this.progress,
+      home: this.home,
+      ...controls,
+    });
     this.#subscriptions = vscode.Disposable.from(
       this.homework,
       this.exams,
@@ -162,7 +184,9 @@ export class Course implements vscode.Disposable {
       this.#panel.onClose(() => this.#restoreAfterLesson()),
       this.#catalog.onChange(() => void this.#renewPreview().then(update)),
       this.progress.onChange(update),
-      clusterView.films.onWish((wish) => void this.#detours.takeFilmWish(wish).catch((error: unknown) => showError(textOf(error)))),
+      clusterView.films.onWish(
+        (wish) => void this.#detours.takeFilmWish(wish).catch((error: unknown) => showError(textOf(error))),
+      ),
       clusterView.films.onLarge((isLarge) => this.#services.layout().enlargePicture(isLarge)),
       clusterView.onLessonAnswer((choice) => void this.act({ type: 'answer', choice })),
       vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && update()),
@@ -192,10 +216,14 @@ export class Course implements vscode.Disposable {
 
   /** Shows Home. A learner who has closed the page of an unfinished lesson gets that page back first. */
   openFront(): Promise<unknown> {
-    return this.#isStarting || (this.#running?.isOver === false && !this.#panel.isOpen) ? this.open() : this.home.open();
+    return this.#isStarting || (this.#running?.isOver === false && !this.#panel.isOpen)
+      ? this.open()
+      : this.home.open();
   }
 
-  /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or Home. */
+  /**
+   * Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or Home.
+   */
   async open(id?: string, task?: number): Promise<void> {
     const entry = id === undefined ? undefined : this.#catalog.find(id);
     if (this.#isStarting) return this.#panel.reveal();
@@ -206,7 +234,8 @@ export class Course implements vscode.Disposable {
     } else {
       const loaded = await this.#catalog.load(entry.folder, undefined, this.#services.lab);
       if (this.#isStarting) return;
-      this.#place = 'lesson' in loaded ? { at: 'reading', entry, lesson: loaded.lesson } : { at: 'broken', entry, ...loaded };
+      this.#place =
+        'lesson' in loaded ? { at: 'reading', entry, lesson: loaded.lesson } : { at: 'broken', entry, ...loaded };
     }
     await this.#reveal();
   }
@@ -217,7 +246,9 @@ export class Course implements vscode.Disposable {
     const loaded = entry && (await this.#catalog.load(entry.folder, typedText(entry.folder)));
     if (entry === undefined || loaded === undefined || this.#isStarting) return;
     this.#place =
-      'lesson' in loaded ? { at: 'reading', entry, lesson: loaded.lesson, isPreview: true } : { at: 'broken', entry, ...loaded };
+      'lesson' in loaded
+        ? { at: 'reading', entry, lesson: loaded.lesson, isPreview: true }
+        : { at: 'broken', entry, ...loaded };
     await this.#reveal();
   }
 
@@ -227,14 +258,19 @@ export class Course implements vscode.Disposable {
     const entry = place.at === 'reading' && place.isPreview ? this.#catalog.find(place.entry.id) : undefined;
     if (entry === undefined) return;
     const loaded = await this.#catalog.load(entry.folder, typedText(entry.folder));
-    if ('lesson' in loaded && this.#place === place) this.#place = { at: 'reading', entry, lesson: loaded.lesson, isPreview: true };
+    if ('lesson' in loaded && this.#place === place)
+      this.#place = { at: 'reading', entry, lesson: loaded.lesson, isPreview: true };
   }
 
-  /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a waiting cluster again. */
+  /**
+   * Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a
+   * waiting cluster again.
+   */
   async start(id: string, task: number): Promise<void> {
     if (this.#catalog.find(id)?.example !== undefined) return this.#start(id, task, undefined);
     const imported = this.#running?.entry.id === id ? undefined : await this.#importedWork(id);
-    if (imported?.unfinished.task === task && (await this.#mayContinueImported(id, imported))) return this.#continueImported(id, imported);
+    if (imported?.unfinished.task === task && (await this.#mayContinueImported(id, imported)))
+      return this.#continueImported(id, imported);
     const waiting = this.#waitingLesson(id);
     if (task !== 0 && waiting?.id === id && waiting.task === task) return this.resume(waiting);
     if (await this.#mayReplaceWaiting(id)) await this.#start(id, task, undefined);
@@ -247,7 +283,10 @@ export class Course implements vscode.Disposable {
 
   async #mayContinueImported(id: string, imported: PendingImport): Promise<boolean> {
     const entry = this.#catalog.find(id);
-    return entry !== undefined && mayContinueImported({ services: this.#services, handIns: this.homework.handIns }, entry, imported);
+    return (
+      entry !== undefined &&
+      mayContinueImported({ services: this.#services, handIns: this.homework.handIns }, entry, imported)
+    );
   }
 
   async #continueImported(id: string, imported: ContinuableWork): Promise<void> {
@@ -264,7 +303,8 @@ export class Course implements vscode.Disposable {
         .releaseHome()
         .then(() => this.exams.openTask(id.replace('task/', '')));
     const imported = await this.#importedWork(recordId);
-    if (imported !== undefined && (await this.#mayContinueImported(recordId, imported))) return this.#continueImported(recordId, imported);
+    if (imported !== undefined && (await this.#mayContinueImported(recordId, imported)))
+      return this.#continueImported(recordId, imported);
     const isUnfinished = (noted: NotedLesson | undefined): boolean => noted?.id === recordId && noted.isOver !== true;
     if (isUnfinished(this.#waitingLesson(recordId))) return this.resume(this.#waitingLesson(recordId));
     if (isUnfinished(lessonAmong([keeper.running]))) {
@@ -284,8 +324,13 @@ export class Course implements vscode.Disposable {
     // After a reload, Home can be used before the last lesson runs again.
     if (ownerOf(services.keeper.running) === 'lesson') await this.#continuing;
     services.lab.expectStart();
-    const entry = await exampleEntry(services, this.#catalog, { subject, task, interrupted: interruptedStep(services.keeper) });
-    if (entry === undefined || this.#isStarting || !(await mayInterrupt(services, this.#running))) return entry !== undefined;
+    const entry = await exampleEntry(services, this.#catalog, {
+      subject,
+      task,
+      interrupted: interruptedStep(services.keeper),
+    });
+    if (entry === undefined || this.#isStarting || !(await mayInterrupt(services, this.#running)))
+      return entry !== undefined;
     if (this.#running !== undefined) noteForReload(this.#running, services);
     this.#catalog.example = entry;
     await this.#start(entry.id, task, undefined);
@@ -313,7 +358,8 @@ export class Course implements vscode.Disposable {
   }
 
   async #mayReplaceWaiting(id?: string): Promise<boolean> {
-    const detail = 'You’ve also applied your own files to it. Those objects will be lost, but the files themselves are safe.';
+    const detail =
+      'You’ve also applied your own files to it. Those objects will be lost, but the files themselves are safe.';
     const question = { message: 'Replace the cluster of your last lesson?', detail, action: 'Replace Cluster' };
     return this.#waitingLesson(id)?.hasOwnObjects !== true || this.#services.confirm(question);
   }
@@ -349,13 +395,21 @@ export class Course implements vscode.Disposable {
     const sitting = sittingKindOf(noted);
     if (sitting !== undefined) return this.exams.continue(sitting);
     const lesson = noted as NotedLesson;
-    if (lesson.example !== undefined) this.#catalog.example = await exampleEntry(this.#services, this.#catalog, lesson.example);
+    if (lesson.example !== undefined)
+      this.#catalog.example = await exampleEntry(this.#services, this.#catalog, lesson.example);
     if (this.#catalog.find(lesson.id) === undefined) await this.#catalog.scan();
-    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson, { opensPage });
+    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson, {
+      opensPage,
+    });
     await this.#continuing;
   }
 
-  async #start(id: string, task: number, noted: NotedLesson | undefined, { opensPage = true, imported }: StartOptions = {}): Promise<void> {
+  async #start(
+    id: string,
+    task: number,
+    noted: NotedLesson | undefined,
+    { opensPage = true, imported }: StartOptions = {},
+  ): Promise<void> {
     const entry = this.#catalog.find(id);
     if (entry === undefined || this.#isStarting) return;
     const { keeper, clusterView } = this.#services;
@@ -365,7 +419,12 @@ export class Course implements vscode.Disposable {
     let arranged = (): void => undefined;
     try {
       const lessonWaits = entry.example !== undefined && ownerOf(keeper.running) === 'lesson' && keeper.isKept;
-      if (noted === undefined && !lessonWaits && !(await this.#mayReplaceCluster(`The ${entry.example ? 'example' : entry.kind}`))) return;
+      if (
+        noted === undefined &&
+        !lessonWaits &&
+        !(await this.#mayReplaceCluster(`The ${entry.example ? 'example' : entry.kind}`))
+      )
+        return;
       if (this.#running?.entry.id !== id) this.homework.handIns.keepRunning();
       this.#place = { at: 'starting', entry };
       this.#arranging = new Promise((resolve) => (arranged = resolve));
@@ -374,7 +433,8 @@ export class Course implements vscode.Disposable {
       const loaded = await this.#catalog.load(entry.texts ?? entry.folder, typedText(entry.folder), this.#services.lab);
       if ('lesson' in loaded) {
         const start = { ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted, imported };
-        const begin = (): Promise<void> => beginLesson(this.#services, this.#panel, start, (parts) => this.#begin(parts));
+        const begin = (): Promise<void> =>
+          beginLesson(this.#services, this.#panel, start, (parts) => this.#begin(parts));
         const hiding = loaded.lesson.kind === 'drill' ? 'drill' : loaded.lesson.tasks[task]?.question && 'question';
         await clusterView.whileStarting(hiding, begin);
         this.#running?.revealLine();
@@ -419,7 +479,12 @@ export class Course implements vscode.Disposable {
     const isContinued = parts.continued !== undefined;
     this.#services.clusterView.films.clear();
     const requiresOptional = (): boolean => chosenPath(this.#catalog.index, this.progress.learner)?.exam !== undefined;
-    this.#running = new RunningLesson({ ...parts, checker: this.#checker, requiresOptional, onChange: () => this.#runningChanged() });
+    this.#running = new RunningLesson({
+      ...parts,
+      checker: this.#checker,
+      requiresOptional,
+      onChange: () => this.#runningChanged(),
+    });
     this.#attempts += 1;
     this.#wasOver = isContinued && this.#running.isOver;
     this.#place = { at: 'lesson' };
@@ -431,7 +496,10 @@ export class Course implements vscode.Disposable {
     this.#runningChanged();
   }
 
-  /** Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept or a replayed copy. */
+  /**
+   * Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept or a
+   * replayed copy.
+   */
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
     await this.exams.leavePractice();
@@ -440,13 +508,20 @@ export class Course implements vscode.Disposable {
     if (keeper.running?.link?.isCopy === true || this.#detours.checked !== undefined) return true;
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files are kept.`;
-    return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
+    return (
+      !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' })
+    );
   }
 
   /** The clock of a drill starts when its terminal has opened. */
   #startWaitingClock(): void {
     const running = this.#running;
-    if (!this.#isClockWaiting || running === undefined || !this.#services.terminals.isReady(host.uriOf(running.files.folder))) return;
+    if (
+      !this.#isClockWaiting ||
+      running === undefined ||
+      !this.#services.terminals.isReady(host.uriOf(running.files.folder))
+    )
+      return;
     this.#isClockWaiting = false;
     if (this.progress.hasClock) running.drill?.startClock();
   }
@@ -475,7 +550,8 @@ export class Course implements vscode.Disposable {
 
   /** A learner who closes the page in the middle of a lesson still works in its terminal and its cluster view. */
   #restoreAfterLesson(): void {
-    if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined) return;
+    if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined)
+      return;
     // The end of the finished lesson's cluster leads here again.
     if (this.#running !== undefined || this.#detours.checked !== undefined) return void this.leave();
     this.#restoring = saveCourseFiles(this.#services.extension).then(() => this.#services.layout().leave('lesson'));
@@ -522,7 +598,10 @@ export class Course implements vscode.Disposable {
       case 'detour':
         return this.#detours.take(message).catch((error: unknown) => showError(textOf(error)));
       case 'openTerminal':
-        return this.#running && this.#services.layout().openTerminal(host.uriOf(this.#running.files.folder), { preserveFocus: false });
+        return (
+          this.#running &&
+          this.#services.layout().openTerminal(host.uriOf(this.#running.files.folder), { preserveFocus: false })
+        );
       case 'clock':
         this.progress.hasClock = message.isOn;
         if (this.#place.at === 'lesson') this.#running?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
@@ -553,7 +632,8 @@ export class Course implements vscode.Disposable {
     this.#panel.post(this.page);
     if (running !== undefined) this.#foldTerminalFor(running);
     const place = this.#place;
-    // Most pages have a button that starts a cluster. The page itself, and the first picture of a running lesson, come first.
+    // Most pages have a button that starts a cluster. The page itself, and the first picture of a running lesson, come
+    // first.
     if (this.#panel.isVisible && this.#panel.hasLoaded && !this.#isStarting)
       this.#services.lab.expectStart(nextWorkerDelayMs[running === undefined ? 'page' : 'lesson']);
     this.#prepareLikelyStart();
@@ -561,7 +641,9 @@ export class Course implements vscode.Disposable {
     const isDrillStarting = place.at === 'starting' && place.entry.kind === 'drill';
     const examStrip = this.exams.running && { place: 'Exam', title: 'Exam task', hidesCauses: true };
     const strip = isDrillStarting ? { place: 'Starting', title: place.entry.title, hidesCauses: true } : examStrip;
-    this.#services.clusterView.showLesson(strip ?? (running && stripOf(running, { isPageVisible, typedText: this.#running?.typedText })));
+    this.#services.clusterView.showLesson(
+      strip ?? (running && stripOf(running, { isPageVisible, typedText: this.#running?.typedText })),
+    );
     const [{ index, all: entries }, { learner, records }] = [this.#catalog, this.progress];
     const [path, nextId] = [chosenPath(index, learner), whereToContinue(index, learner)?.step.recordId];
     this.tree.update({ entries, records, path, nextId, running, exams: this.exams.rows });
@@ -569,14 +651,26 @@ export class Course implements vscode.Disposable {
 
   #prepareLikelyStart(): void {
     const page = this.#panel.isVisible ? this.page : undefined;
-    const facts = { page, isHomeVisible: this.home.panel.isVisible, index: this.#catalog.index, learner: this.progress.learner };
+    const facts = {
+      page,
+      isHomeVisible: this.home.panel.isVisible,
+      index: this.#catalog.index,
+      learner: this.progress.learner,
+    };
     const isBusy = this.#isStarting || this.exams.running !== undefined;
     this.#preparer.expect(isBusy ? undefined : likelyStart({ ...facts, runningId: this.#running?.entry.id }));
   }
 
   #runningPage(): RunningPage | undefined {
-    const facts = { index: this.#catalog.index, learner: this.progress.learner, attempt: this.#attempts, isArranging: this.#isStarting };
+    const facts = {
+      index: this.#catalog.index,
+      learner: this.progress.learner,
+      attempt: this.#attempts,
+      isArranging: this.#isStarting,
+    };
     const running = this.#running;
-    return running && { ...runningPage(this.#services, running, facts), origin: this.#detours.originOf(running.entry.id) };
+    return (
+      running && { ...runningPage(this.#services, running, facts), origin: this.#detours.originOf(running.entry.id) }
+    );
   }
 }

@@ -1,4 +1,5 @@
-// One attempt at a drill: its clock, the hints that the learner has paid for, the points and the end. It does not depend on VS Code.
+// One attempt at a drill: its clock, the hints that the learner has paid for, the points and the end. It does not
+// depend on VS Code.
 import { earnedPoints, type Lesson, type LessonState } from '../../lab-cluster/index.ts';
 import type { DrillState } from '../../webview/lesson/protocol.ts';
 
@@ -47,7 +48,11 @@ export class DrillRun {
   }
 
   save(): SavedDrill {
-    return { hints: [...this.#hints], leftMs: this.#clock === undefined ? this.#leftMs : this.#clock.endMs - Date.now(), end: this.#end };
+    return {
+      hints: [...this.#hints],
+      leftMs: this.#clock === undefined ? this.#leftMs : this.#clock.endMs - Date.now(),
+      end: this.#end,
+    };
   }
 
   take(state: LessonState): void {

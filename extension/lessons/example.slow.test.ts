@@ -33,7 +33,11 @@ test('an example of the running lesson notes nothing, and Leave returns to that 
     await user.waits(1);
     expect(courseOf(user).page).toMatchObject({ entry: { example: { task: 2 } }, state: { current: 3 } });
     await leaves(user);
-    expect(courseOf(user).page).toMatchObject({ kind: 'running', entry: { id: 'lessons/paint' }, state: { current: 0 } });
+    expect(courseOf(user).page).toMatchObject({
+      kind: 'running',
+      entry: { id: 'lessons/paint' },
+      state: { current: 0 },
+    });
     await hasConfigMap(user, 'mine');
     expect(courseOf(user).progress.learner).toEqual(learner);
   }));
@@ -105,18 +109,23 @@ test('a hit on Home asks before it replaces an unfinished lesson', () =>
   }));
 
 test('the search and the answers of an open manual wait for the end of a mock exam', () =>
-  withUser({ course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true }, async (user) => {
-    const toManual = () => user.window.panels.find('kubelab.manual')?.received.at(-1);
-    const finds = (count: number) =>
-      user.does('asks', async () => expect((await courseOf(user).home.search.find('Brush')).hits).toHaveLength(count));
-    await user.runs('startExam', 'CKA', 42);
-    await user.runs('openManual');
-    await expect.poll(toManual).toMatchObject({ type: 'show' });
-    await clicks(user, 'kubelab.exam', { type: 'start', exam: 'CKA', seed: 42 });
-    expect(toManual()).toEqual({ type: 'exam', isRunning: true });
-    await finds(0);
-    await user.answers('End Exam').runs('endExam');
-    await user.waits(1);
-    expect(toManual()).toEqual({ type: 'exam', isRunning: false });
-    await finds(1);
-  }));
+  withUser(
+    { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true },
+    async (user) => {
+      const toManual = () => user.window.panels.find('kubelab.manual')?.received.at(-1);
+      const finds = (count: number) =>
+        user.does('asks', async () =>
+          expect((await courseOf(user).home.search.find('Brush')).hits).toHaveLength(count),
+        );
+      await user.runs('startExam', 'CKA', 42);
+      await user.runs('openManual');
+      await expect.poll(toManual).toMatchObject({ type: 'show' });
+      await clicks(user, 'kubelab.exam', { type: 'start', exam: 'CKA', seed: 42 });
+      expect(toManual()).toEqual({ type: 'exam', isRunning: true });
+      await finds(0);
+      await user.answers('End Exam').runs('endExam');
+      await user.waits(1);
+      expect(toManual()).toEqual({ type: 'exam', isRunning: false });
+      await finds(1);
+    },
+  ));

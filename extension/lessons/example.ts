@@ -1,4 +1,5 @@
-// Show me: makes the entry of an example, from an answer or from a task of a lesson. It has its own cluster and files, and no progress.
+// Show me: makes the entry of an example, from an answer or from a task of a lesson. It has its own cluster and files,
+// and no progress.
 import { host } from '#host';
 import { EXAMPLES_FILE } from '../../lab-cluster/features/manual/manual-types.ts';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
@@ -13,17 +14,31 @@ import type { CourseServices } from './services.ts';
 
 type Examples = Readonly<Record<string, { readonly title: string; readonly folder: LessonFolder }>>;
 
-const BLANK = { kind: 'lesson', folder: '', number: 0, chapter: '', summary: '', minutes: 1, exams: [], taskTitles: [] } as const;
+const BLANK = {
+  kind: 'lesson',
+  folder: '',
+  number: 0,
+  chapter: '',
+  summary: '',
+  minutes: 1,
+  exams: [],
+  taskTitles: [],
+} as const;
 
 /** A drill would show its cause, and a milestone would use the learner's own files. So neither is an example. */
-export async function exampleEntry({ extension }: CourseServices, catalog: Catalog, example: Example): Promise<CatalogEntry | undefined> {
+export async function exampleEntry(
+  { extension }: CourseServices,
+  catalog: Catalog,
+  example: Example,
+): Promise<CatalogEntry | undefined> {
   const { subject } = example;
   const id = `examples/${subject}`;
   if (subject.startsWith('answer/')) {
     const found = (JSON.parse(await host.files.readText(shippedPath(extension, EXAMPLES_FILE))) as Examples)[subject];
     return found && { ...BLANK, id, title: found.title, texts: found.folder, example };
   }
-  const isMeant = (entry: CatalogEntry): boolean => stepIdOf(entry) === subject && entry.kind === 'lesson' && entry.project === undefined;
+  const isMeant = (entry: CatalogEntry): boolean =>
+    stepIdOf(entry) === subject && entry.kind === 'lesson' && entry.project === undefined;
   if (!catalog.all.some(isMeant)) await catalog.scan();
   const lesson = catalog.all.find(isMeant);
   return lesson && { ...lesson, id, example };
@@ -37,7 +52,10 @@ export function interruptedStep({ running, isKept }: CourseServices['keeper']): 
   return isKept && noted?.isOver === false ? `“${noted.title}”` : undefined;
 }
 
-/** A lesson whose cluster is not saved cannot wait. If it has the user's own objects, the start of the example asks instead. */
+/**
+ * A lesson whose cluster is not saved cannot wait. If it has the user's own objects, the start of the example asks
+ * instead.
+ */
 export async function mayInterrupt(services: CourseServices, running: RunningLesson | undefined): Promise<boolean> {
   const isUnfinished = running?.isOver === false && running.entry.example === undefined;
   if (!isUnfinished || services.keeper.isKept || running.hasOwnObjects) return true;

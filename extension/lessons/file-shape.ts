@@ -17,7 +17,12 @@ export function fileShape(name: string, text: string): FileShape {
   for (const segment of splitDocuments(text)) {
     const read = readDocument(segment.text);
     const firstLine = text.slice(0, segment.start).split('\n').length;
-    if (!read.ok) return { name, documents: [], note: `This isn’t valid YAML yet. Have a look near line ${firstLine + (read.line ?? 0)}.` };
+    if (!read.ok)
+      return {
+        name,
+        documents: [],
+        note: `This isn’t valid YAML yet. Have a look near line ${firstLine + (read.line ?? 0)}.`,
+      };
     if (read.value !== null) documents.push(shapeOf(read.value, budget));
   }
   if (budget.values < 0) return tooLarge;
@@ -26,8 +31,10 @@ export function fileShape(name: string, text: string): FileShape {
 
 function shapeOf(value: unknown, budget: { values: number }): ValueShape {
   if (--budget.values < 0 || value === null) return { type: 'empty', text: '' };
-  if (Array.isArray(value)) return { type: 'list', entries: value.map((item, index) => [`[${index}]`, shapeOf(item, budget)]) };
-  if (isMap(value)) return { type: 'map', entries: Object.entries(value).map(([key, item]) => [key, shapeOf(item, budget)]) };
+  if (Array.isArray(value))
+    return { type: 'list', entries: value.map((item, index) => [`[${index}]`, shapeOf(item, budget)]) };
+  if (isMap(value))
+    return { type: 'map', entries: Object.entries(value).map(([key, item]) => [key, shapeOf(item, budget)]) };
   if (typeof value === 'string') return { type: 'string', text: value };
   if (typeof value === 'boolean') return { type: 'boolean', text: String(value) };
   return { type: 'number', text: String(value as number | bigint) };

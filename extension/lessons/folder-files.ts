@@ -49,7 +49,10 @@ export async function readLessonFolder(folder: string, typed?: string, depth = 1
   return joinedWith(own, await readLessonFolder(before, undefined, depth + 1));
 }
 
-/** The files below `folder` that a command line names. A folder after `-f` stands for the manifests in it, as for kubectl. Follows no link. */
+/**
+ * The files below `folder` that a command line names. A folder after `-f` stands for the manifests in it, as for
+ * kubectl. Follows no link.
+ */
 export async function filesOfLine(folder: string, line: string): Promise<LessonFolder> {
   const words = (line.match(/'[^']*'|"[^"]*"|[^\s=|;<>]+/g) ?? []).map((word) => word.replace(/^['"]|['"]$/g, ''));
   const files = new Map<string, string>();
@@ -58,7 +61,10 @@ export async function filesOfLine(folder: string, line: string): Promise<LessonF
   for (const [index, word] of words.entries()) {
     const isManifests = ['-f', '--filename'].includes(words[index - 1] ?? '');
     const inside = isManifests ? await disk.list(word).catch(() => []) : [];
-    for (const name of [word, ...inside.filter((each) => /\.(?:ya?ml|json)$/.test(each)).map((each) => `${word}/${each}`)]) {
+    for (const name of [
+      word,
+      ...inside.filter((each) => /\.(?:ya?ml|json)$/.test(each)).map((each) => `${word}/${each}`),
+    ]) {
       const file = host.path.join(folder, name);
       if (!isInside(folder, file)) continue;
       const relative = host.path.relative(folder, file).replaceAll(host.path.sep, '/');

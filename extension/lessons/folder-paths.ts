@@ -12,11 +12,19 @@ export function lessonsFolder(storage: string): string {
 
 /** Whether a file or folder belongs to a lesson or a project. */
 export function isOfCourse(extension: vscode.ExtensionContext, path: string): boolean {
-  const isOfProject = projectFolders(extension).some((folder) => host.path.relative(folder, path) === '' || isInside(folder, path));
-  return isOfProject || [globalStorage(extension), projectStorage(extension)].some((storage) => isInside(lessonsFolder(storage), path));
+  const isOfProject = projectFolders(extension).some(
+    (folder) => host.path.relative(folder, path) === '' || isInside(folder, path),
+  );
+  return (
+    isOfProject ||
+    [globalStorage(extension), projectStorage(extension)].some((storage) => isInside(lessonsFolder(storage), path))
+  );
 }
 
-/** The learner's own folders that Kubelab has opened for projects. Other folders beside them are not the course's, and need trust. */
+/**
+ * The learner's own folders that Kubelab has opened for projects. Other folders beside them are not the course's, and
+ * need trust.
+ */
 export function projectFolders({ globalState }: vscode.ExtensionContext): readonly string[] {
   return globalState.get(projectFoldersKey, []);
 }
@@ -26,7 +34,10 @@ export function noteProjectFolder(extension: vscode.ExtensionContext, folder: st
   if (!known.includes(folder)) void extension.globalState.update(projectFoldersKey, [...known, folder]);
 }
 
-/** The folder of the shared link that has this path, which has slashes. It stays a stranger's folder after its cluster has ended. */
+/**
+ * The folder of the shared link that has this path, which has slashes. It stays a stranger's folder after its cluster
+ * has ended.
+ */
 export function linkFolderOf(path: string): string | undefined {
   return /^.*?\/course\/[\da-f]{8}\/link(?=\/|$)/.exec(path)?.[0];
 }

@@ -38,7 +38,10 @@ test('a later window finds the newest copy of each file', async () => {
     await files.replace(original);
   }
   const later = await LearnerFiles.open(storage, 'lessons/later');
-  expect(later.copiedNames.map((name) => `${name}: ${copyText(later, name)}`)).toEqual(['base/db.yaml: edit 11', 'mine.yaml: keep']);
+  expect(later.copiedNames.map((name) => `${name}: ${copyText(later, name)}`)).toEqual([
+    'base/db.yaml: edit 11',
+    'mine.yaml: keep',
+  ]);
 });
 
 test('what a solution wrote needs no copy, also in a later window', async () => {
@@ -54,7 +57,13 @@ test('writes nothing outside the folder', async () => {
 
 test('a solution plants no file that Git or VS Code would run', async () => {
   const files = await LearnerFiles.open(storage, 'workspace/planting');
-  await files.replace({ '.vscode/tasks.json': '{}', '.git/config': '', 'a/.GIT./config': '', HEAD: 'ref: refs/heads/main', '.env': 'A=1' });
+  await files.replace({
+    '.vscode/tasks.json': '{}',
+    '.git/config': '',
+    'a/.GIT./config': '',
+    HEAD: 'ref: refs/heads/main',
+    '.env': 'A=1',
+  });
   expect(readdirSync(files.folder)).toEqual(['.env']);
   expect(() => files.pathOf('.vscode/tasks.json')).toThrow('Kubelab does not change .vscode');
 });
@@ -62,7 +71,9 @@ test('a solution plants no file that Git or VS Code would run', async () => {
 test.each(['workspace/..', '../../..', 'workspace/C:\\a', 'workspace/nul', ''])(
   'the lesson "%s" gets a folder in the storage',
   async (id) => {
-    expect(path.relative(storage, (await LearnerFiles.open(storage, id)).folder)).toMatch(/^course[/\\]\w{8}[/\\](?!nul)[\w-]+$/);
+    expect(path.relative(storage, (await LearnerFiles.open(storage, id)).folder)).toMatch(
+      /^course[/\\]\w{8}[/\\](?!nul)[\w-]+$/,
+    );
   },
 );
 

@@ -55,7 +55,9 @@ export class LearnerFiles {
   pathOf(name: string): string {
     const file = host.path.join(this.folder, name);
     if (!isInside(this.folder, file)) throw new Error(`${name} is not inside the lesson's folder`);
-    const problem = name.split('/').flatMap((each) => (each === '.' ? [] : (nameProblem(each, host.platform) ?? [])))[0];
+    const problem = name
+      .split('/')
+      .flatMap((each) => (each === '.' ? [] : (nameProblem(each, host.platform) ?? [])))[0];
     if (problem !== undefined) throw new Error(`The lesson cannot use ${name}: ${problem}.`);
     return file;
   }
@@ -77,7 +79,8 @@ export class LearnerFiles {
 
   /**
    * Makes these the only files of the folder. Returns the names of those that now have a copy.
-   * `edited`: those of them that are the learner's work from another computer, so that a later reset keeps a copy of them too.
+   * `edited`: those of them that are the learner's work from another computer, so that a later reset keeps a copy of
+   * them too.
    */
   async replace(files: LessonFolder, edited: LessonFolder = {}): Promise<readonly string[]> {
     const others = Object.keys(await this.read()).filter((name) => !Object.hasOwn(files, name));
@@ -97,16 +100,19 @@ export class LearnerFiles {
       for (const { name, type } of await host.files.list(host.path.join(this.folder, below))) {
         const text = type === 'file' ? written.get(below + name) : undefined;
         if (type === 'folder') folders.push(`${below}${name}/`);
-        else if (text === undefined || text !== (await host.files.readText(host.path.join(this.folder, below, name)))) return true;
+        else if (text === undefined || text !== (await host.files.readText(host.path.join(this.folder, below, name))))
+          return true;
       }
     return false;
   }
 
   async remove(): Promise<void> {
-    if (await host.files.exists(this.folder)) await vscode.workspace.fs.delete(host.uriOf(this.folder), { recursive: true });
+    if (await host.files.exists(this.folder))
+      await vscode.workspace.fs.delete(host.uriOf(this.folder), { recursive: true });
     await host.files.remove(this.#writtenFile);
     const home = host.path.dirname(this.folder);
-    if ((await host.files.exists(home)) && (await host.files.list(home)).length === 0) await vscode.workspace.fs.delete(host.uriOf(home));
+    if ((await host.files.exists(home)) && (await host.files.list(home)).length === 0)
+      await vscode.workspace.fs.delete(host.uriOf(home));
   }
 
   async #change(
@@ -163,13 +169,16 @@ export class LearnerFiles {
   /** Each replacement has a numbered folder, and a higher number is newer. */
   async #findCopies(): Promise<void> {
     if (!(await host.files.exists(this.#copies))) return;
-    const numbered = (await host.files.list(this.#copies)).filter(({ name, type }) => type === 'folder' && /^\d+$/.test(name));
+    const numbered = (await host.files.list(this.#copies)).filter(
+      ({ name, type }) => type === 'folder' && /^\d+$/.test(name),
+    );
     for (const { name: number } of numbered.sort((a, b) => Number(a.name) - Number(b.name))) {
       const folders = [''];
       for (const below of folders)
         for (const { name, type } of await host.files.list(host.path.join(this.#copies, number, below))) {
           if (type === 'folder') folders.push(`${below}${name}/`);
-          else if (type === 'file') this.#newestCopies.set(below + name, host.path.join(this.#copies, number, below, name));
+          else if (type === 'file')
+            this.#newestCopies.set(below + name, host.path.join(this.#copies, number, below, name));
         }
     }
   }

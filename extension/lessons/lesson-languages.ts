@@ -6,7 +6,8 @@ const lessonShell = 'kubelab-lesson-shell';
 
 /**
  * The folder of `lessonsFolder`, in the storage that VS Code names after the extension.
- * A project's own folder keeps plain YAML, because other YAML extensions and the learner's settings ignore our language.
+ * A project's own folder keeps plain YAML, because other YAML extensions and the learner's settings ignore our
+ * language.
  */
 const files = `**/${EXTENSION_ID}/course/**`;
 /** The file of Get Started. */
@@ -18,7 +19,12 @@ const settings = { 'editor.minimap.enabled': false, 'editor.insertSpaces': true,
 
 export const lessonLanguages = {
   languages: [
-    { id: lessonYaml, aliases: ['YAML in a lesson'], filenamePatterns: [`${files}/*.yaml`, `${files}/*.yml`, sample], configuration },
+    {
+      id: lessonYaml,
+      aliases: ['YAML in a lesson'],
+      filenamePatterns: [`${files}/*.yaml`, `${files}/*.yml`, sample],
+      configuration,
+    },
     { id: lessonShell, aliases: ['Shell script in a lesson'], filenamePatterns: [`${files}/*.sh`], configuration },
   ],
   grammars: [
@@ -26,7 +32,11 @@ export const lessonLanguages = {
     { language: lessonShell, scopeName: 'source.shell.kubelab.lesson', path: 'media/lesson-shell.tmLanguage.json' },
   ],
   defaults: {
-    [`[${lessonYaml}]`]: { ...settings, 'editor.quickSuggestions': { strings: 'on' }, 'diffEditor.ignoreTrimWhitespace': false },
+    [`[${lessonYaml}]`]: {
+      ...settings,
+      'editor.quickSuggestions': { strings: 'on' },
+      'diffEditor.ignoreTrimWhitespace': false,
+    },
     [`[${lessonShell}]`]: settings,
   },
 } as const;

@@ -9,9 +9,21 @@ import type { RunningLesson } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
 import { savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
 
-export function noteForReload({ entry, drill, record, hasOwnObjects, isOver, attempt }: RunningLesson, { keeper }: CourseServices): void {
-  const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task, hasOwnObjects, isOver, attempt };
-  if (entry.example !== undefined) keeper.running = { shelf: 'example-cluster', lesson: { ...lesson, example: entry.example } };
+export function noteForReload(
+  { entry, drill, record, hasOwnObjects, isOver, attempt }: RunningLesson,
+  { keeper }: CourseServices,
+): void {
+  const lesson: NotedLesson = {
+    id: entry.id,
+    drill: drill?.save(),
+    title: entry.title,
+    task: record.task,
+    hasOwnObjects,
+    isOver,
+    attempt,
+  };
+  if (entry.example !== undefined)
+    keeper.running = { shelf: 'example-cluster', lesson: { ...lesson, example: entry.example } };
   else keeper.running = { shelf: 'lesson-cluster', lesson, ...(entry.project !== undefined && { isProject: true }) };
 }
 
@@ -25,14 +37,19 @@ export function noteProgress(running: RunningLesson, progress: ProgressStore): v
 }
 
 /** The result is listed at once, because the learner may stop the cluster before it has sent their work. */
-export async function noteAttempt(running: RunningLesson, progress: ProgressStore, { lab }: CourseServices): Promise<void> {
+export async function noteAttempt(
+  running: RunningLesson,
+  progress: ProgressStore,
+  { lab }: CourseServices,
+): Promise<void> {
   const [attempt, { state }] = [attemptOf(running, progress.learner), running];
   void progress.remember(attempt, { state, work: {} });
   const [work, files] = await Promise.all([
     lab.call('lessonWork', null).catch(() => undefined),
     running.drill && running.files.read().catch(() => undefined),
   ]);
-  if (work !== undefined && 'text' in work) await progress.remember(attempt, { state, work: { 0: work.text }, ...(files && { files }) });
+  if (work !== undefined && 'text' in work)
+    await progress.remember(attempt, { state, work: { 0: work.text }, ...(files && { files }) });
 }
 
 function attemptOf({ entry, lesson, state, drill, attempt, taskCount }: RunningLesson, learner: Learner): Attempt {
@@ -43,7 +60,10 @@ function attemptOf({ entry, lesson, state, drill, attempt, taskCount }: RunningL
       return {
         title,
         points,
-        isMet: drill === undefined ? doneTasks.includes(savedIndex(entry.id, lesson, index)) : state.tasks[0]?.goals[goal]?.isMet === true,
+        isMet:
+          drill === undefined
+            ? doneTasks.includes(savedIndex(entry.id, lesson, index))
+            : state.tasks[0]?.goals[goal]?.isMet === true,
       };
     }),
   );

@@ -21,7 +21,10 @@ async function reads(user: User, id: string): Promise<void> {
   await user.waits(10);
 }
 
-/** A prepared cluster's date is behind the real one by the time that it has waited. One that starts at the click is ahead. */
+/**
+ * A prepared cluster's date is behind the real one by the time that it has waited. One that starts at the click is
+ * ahead.
+ */
 async function startsPrepared(user: User, id: string): Promise<boolean> {
   await user.waits(120);
   await presses(user, { type: 'start', id, task: 0 }, 1);
@@ -68,7 +71,9 @@ test('a milestone starts with a file that has changed since its preparation', ()
     await reads(user, 'lessons/reach');
     await writes(user, siteText('changed'));
     expect(await startsPrepared(user, 'lessons/reach')).toBe(false);
-    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/changed')).toMatchObject({ kind: 'Deployment' });
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/changed')).toMatchObject({
+      kind: 'Deployment',
+    });
   }));
 
 test('each check of a milestone is prepared once, while the learner types', () =>

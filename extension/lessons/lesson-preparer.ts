@@ -1,4 +1,5 @@
-// Has the waiting worker start the lesson that the learner is about to start. It changes no file, and nothing on the screen.
+// Has the waiting worker start the lesson that the learner is about to start. It changes no file, and nothing on the
+// screen.
 import { vscode } from '../vscode.ts';
 import type { ContinuableWork } from '../hand-in/kept-work.ts';
 import { lessonOptions } from './begin-lesson.ts';
@@ -26,7 +27,10 @@ export class LessonPreparer implements vscode.Disposable {
     this.#findImported = findImported;
   }
 
-  /** Call this with each change of the page. The worker keeps what it has prepared, unless the lesson or its files have changed. */
+  /**
+   * Call this with each change of the page. The worker keeps what it has prepared, unless the lesson or its files have
+   * changed.
+   */
   expect(start: LikelyStart | undefined): void {
     if (this.#timer !== undefined && start?.id === this.#expected?.id && start?.task === this.#expected?.task) return;
     clearTimeout(this.#timer);
@@ -53,10 +57,12 @@ export class LessonPreparer implements vscode.Disposable {
     const loaded = await this.#catalog.load(entry.folder, typedText(entry.folder), lab);
     if ('problems' in loaded) return;
     const { lesson, folder } = loaded;
-    const files = lesson.project && (await ProjectFolder.textsAtStart(extension, entry.id, lesson.project.name, lesson));
+    const files =
+      lesson.project && (await ProjectFolder.textsAtStart(extension, entry.id, lesson.project.name, lesson));
     const task = start.task < lesson.tasks.length ? start.task : 0;
     const work = await this.#findImported(start.id);
     const imported = importParams(work?.unfinished.task === task ? work : undefined);
-    if (this.#expected === start) await lab.prepareLesson({ folder, task, options: lessonOptions(), ...(files && { files }), ...imported });
+    if (this.#expected === start)
+      await lab.prepareLesson({ folder, task, options: lessonOptions(), ...(files && { files }), ...imported });
   }
 }

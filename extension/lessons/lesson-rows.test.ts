@@ -29,7 +29,13 @@ test('lists chapters with their progress, and tasks only for the running lesson'
     tasks: [{ ...task, status: 'done' } as const, { ...task, status: 'current' } as const],
   };
   const records = finished('pods').set('nodes', { isFinished: false, task: 1, doneTasks: [0] });
-  const facts = { entries, records, path: undefined, nextId: undefined, running: { entry: nodes, state, shown: 1, taskCount: 2 } };
+  const facts = {
+    entries,
+    records,
+    path: undefined,
+    nextId: undefined,
+    running: { entry: nodes, state, shown: 1, taskCount: 2 },
+  };
   expect(progressText(facts)).toBe('1 of 3 lessons');
   expect(lines(lessonRows(facts))).toEqual([
     'First | 1/2',

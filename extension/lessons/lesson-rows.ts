@@ -1,4 +1,5 @@
-// The rows of the Lessons view: lessons along the chosen path, the tasks of the running lesson, drills by domain, the workspace. Pure.
+// The rows of the Lessons view: lessons along the chosen path, the tasks of the running lesson, drills by domain, the
+// workspace. Pure.
 import { stepIdOf, stepsIn } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Path } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Lesson, LessonState } from '../../lab-cluster/index.ts';
@@ -49,13 +50,22 @@ export function lessonRows(facts: RowFacts): readonly LessonRow[] {
   const currentId = running?.entry.id ?? nextId;
   const rowsOf = (members: readonly Entry[]): readonly LessonRow[] =>
     members.map((entry) => entryRow(entry, entry.id === currentId, facts));
-  const group = (id: string, label: string, members: readonly Entry[], children = rowsOf(members)): readonly LessonRow[] => {
+  const group = (
+    id: string,
+    label: string,
+    members: readonly Entry[],
+    children = rowsOf(members),
+  ): readonly LessonRow[] => {
     const description = `${finishedCount(members, records)}/${members.length}`;
-    return members.length === 0 ? [] : [{ id, label, description, children, isCurrent: children.some(({ isCurrent }) => isCurrent) }];
+    return members.length === 0
+      ? []
+      : [{ id, label, description, children, isCurrent: children.some(({ isCurrent }) => isCurrent) }];
   };
   const stages = (path?.stages ?? []).map((stage) => ({
     title: stage.title,
-    lessons: stepsIn([stage]).flatMap((id) => builtIn.filter((entry) => entry.kind === 'lesson' && stepIdOf(entry) === id)),
+    lessons: stepsIn([stage]).flatMap((id) =>
+      builtIn.filter((entry) => entry.kind === 'lesson' && stepIdOf(entry) === id),
+    ),
   }));
   const others = builtIn.filter((entry) => !stages.some(({ lessons }) => lessons.includes(entry)));
   const moreLessons = others.filter(({ kind }) => kind === 'lesson');

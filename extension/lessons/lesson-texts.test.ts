@@ -34,8 +34,20 @@ test.each<[string, number, number | undefined, boolean, object]>([
   ['no question that has an answer', 1, 0, false, { place: 'Lesson, task 2 of 2 (task 1 is done)', title: 'Second' }],
   ['the result, also while the page shows a task', 2, 0, true, { place: 'Lesson passed', title: 'Paint' }],
 ])('the strip has %s', (_, current, answer, isPageVisible, expected) => {
-  const page = { entry, lesson, shown: 0, taskCount: 2, skipped: 0, state: { current, tasks: [{}, { answer }] } } as unknown as RunningPage;
-  expect(stripOf(page, { isPageVisible })).toEqual({ picture: 'application', ...expected, isPageVisible, hidesCauses: false });
+  const page = {
+    entry,
+    lesson,
+    shown: 0,
+    taskCount: 2,
+    skipped: 0,
+    state: { current, tasks: [{}, { answer }] },
+  } as unknown as RunningPage;
+  expect(stripOf(page, { isPageVisible })).toEqual({
+    picture: 'application',
+    ...expected,
+    isPageVisible,
+    hidesCauses: false,
+  });
 });
 
 test('the box and the new parts of a task appear only after its answer', () => {
@@ -57,7 +69,11 @@ test('a look at a later task keeps an open question hidden, and a look at a fini
     return stripOf(page as unknown as RunningPage, { isPageVisible: true });
   };
   expect(stripAt(2)).toEqual({ ...stripAt(1), hidesAnswer: true });
-  expect([stripAt(0).hidesAnswer, stripAt(2, 0).hidesAnswer, stripAt(2, 0).title]).toEqual([undefined, undefined, 'Third']);
+  expect([stripAt(0).hidesAnswer, stripAt(2, 0).hidesAnswer, stripAt(2, 0).title]).toEqual([
+    undefined,
+    undefined,
+    'Third',
+  ]);
 });
 
 test('the strip of a lesson that names no picture has none', () => {
@@ -84,7 +100,9 @@ function reportOf(files: Attempt['files']): string {
 test('a report leaves out the tasks ahead, and fences a file so that its backticks end nothing', () => {
   const head = '## Tasks and goals\n\n1. First (current)\n\n## My commands\n\nNone.\n';
   expect(reportOf({})).toBe(head);
-  expect(reportOf({ 'notes.md': '```sh\n`\n' })).toBe(`${head}\n## My files\n\n### notes.md\n\n\`\`\`\`text\n\`\`\`sh\n\`\n\`\`\`\`\n`);
+  expect(reportOf({ 'notes.md': '```sh\n`\n' })).toBe(
+    `${head}\n## My files\n\n### notes.md\n\n\`\`\`\`text\n\`\`\`sh\n\`\n\`\`\`\`\n`,
+  );
 });
 
 test.each([
@@ -102,7 +120,10 @@ test.each([
   ['kube-system', true],
   ['default', undefined],
 ])('a goal about pods in %s shows the system pods: %s', (namespace, shows) => {
-  const tasks = [{ goals: [] }, { goals: [{ check: { key: 'object', fields: { selection: { plural: 'pods', namespace } } } }] }];
+  const tasks = [
+    { goals: [] },
+    { goals: [{ check: { key: 'object', fields: { selection: { plural: 'pods', namespace } } } }] },
+  ];
   const page = { entry, lesson: { tasks }, shown: 0, state: { current: 0, tasks: [{}] } } as unknown as RunningPage;
   expect(stripOf(page, { isPageVisible: true }).showsSystemPods).toBe(shows);
 });
@@ -110,7 +131,13 @@ test.each([
 test('the picture of a file appears after the answer', () => {
   const tasks = [{ title: 'Read', picture: 'file', open: 'a.yaml', question, goals: [] }];
   const documentsAfter = (answer: number | undefined) => {
-    const page = { entry, lesson: { tasks }, shown: 0, taskCount: 1, state: { current: 0, tasks: [{ answer }] } } as unknown as RunningPage;
+    const page = {
+      entry,
+      lesson: { tasks },
+      shown: 0,
+      taskCount: 1,
+      state: { current: 0, tasks: [{ answer }] },
+    } as unknown as RunningPage;
     return stripOf(page, { isPageVisible: true, typedText: () => 'NO' }).file?.documents;
   };
   expect([documentsAfter(undefined), documentsAfter(0)]).toEqual([[], [{ type: 'boolean', text: 'false' }]]);

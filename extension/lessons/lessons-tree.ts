@@ -2,14 +2,15 @@
 import { vscode } from '../vscode.ts';
 import { type LessonRow, lessonRows, progressText, type RowFacts } from './lesson-rows.ts';
 
-const marks: Readonly<Record<NonNullable<LessonRow['mark']>, { readonly icon: string; readonly color?: string; readonly spoken: string }>> =
-  {
-    done: { icon: 'check', spoken: 'done' },
-    skipped: { icon: 'debug-step-over', color: 'descriptionForeground', spoken: 'skipped' },
-    current: { icon: 'record', color: 'charts.blue', spoken: 'current' },
-    open: { icon: 'circle-outline', spoken: 'open' },
-    broken: { icon: 'error', color: 'errorForeground', spoken: 'broken' },
-  };
+const marks: Readonly<
+  Record<NonNullable<LessonRow['mark']>, { readonly icon: string; readonly color?: string; readonly spoken: string }>
+> = {
+  done: { icon: 'check', spoken: 'done' },
+  skipped: { icon: 'debug-step-over', color: 'descriptionForeground', spoken: 'skipped' },
+  current: { icon: 'record', color: 'charts.blue', spoken: 'current' },
+  open: { icon: 'circle-outline', spoken: 'open' },
+  broken: { icon: 'error', color: 'errorForeground', spoken: 'broken' },
+};
 
 export class LessonsTree {
   rows: readonly LessonRow[] = [];
@@ -31,7 +32,8 @@ export class LessonsTree {
     // The view asks for the first rows by itself.
     if (!isFirst || this.#view.visible) this.#refresh();
     const current = flat(rows).findLast(({ isCurrent }) => isCurrent);
-    if (current === undefined || current.id === this.#revealed || !this.#view.visible || facts.running === undefined) return;
+    if (current === undefined || current.id === this.#revealed || !this.#view.visible || facts.running === undefined)
+      return;
     this.#revealed = current.id;
     // It fails if the rows change again meanwhile. The next update then reveals its own row.
     this.#view.reveal(current).then(undefined, () => undefined);
@@ -39,7 +41,10 @@ export class LessonsTree {
 
   item({ id, label, description, mark, tooltip, opens, runs, children, isCurrent }: LessonRow): vscode.TreeItem {
     const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
-    const item = new vscode.TreeItem(label, children === undefined ? None : isCurrent || id === 'workspace' ? Expanded : Collapsed);
+    const item = new vscode.TreeItem(
+      label,
+      children === undefined ? None : isCurrent || id === 'workspace' ? Expanded : Collapsed,
+    );
     const { icon, color, spoken = '' } = mark === undefined ? {} : marks[mark];
     return Object.assign(item, {
       id,
@@ -47,7 +52,9 @@ export class LessonsTree {
       tooltip: tooltip ?? label,
       accessibilityInformation: { label: [label, description, spoken].filter((part) => part !== '').join(', ') },
       contextValue: opens?.length === 1 && id.startsWith('workspace/') ? 'workspaceLesson' : '',
-      ...(icon !== undefined && { iconPath: new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color)) }),
+      ...(icon !== undefined && {
+        iconPath: new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color)),
+      }),
       ...(opens !== undefined && { command: { command: 'kubelab.openLesson', title: 'Open', arguments: [...opens] } }),
       ...(runs !== undefined && { command: { command: runs[0], title: 'Open', arguments: [runs[1]] } }),
     });

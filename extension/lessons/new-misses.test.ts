@@ -9,9 +9,13 @@ import { joinedRecord, noRecord, progressData, readProgress } from './saved-prog
 const DAY_MS = 86_400_000;
 const [WRONG, RIGHT] = [0, 1];
 const index = { steps: [{ recordId: 'a' }] } as unknown as CourseIndex;
-const task = { text: 'Look.', question: { ask: 'Which?', choices: [false, true].map((isRight) => ({ text: 'T', why: 'W', isRight })) } };
+const task = {
+  text: 'Look.',
+  question: { ask: 'Which?', choices: [false, true].map((isRight) => ({ text: 'T', why: 'W', isRight })) },
+};
 const state = { tasks: [{ answer: RIGHT }, { answer: WRONG }, {}] };
-const running = (id: string) => ({ lesson: { tasks: [task, task, task] }, state, attempt: { id } }) as unknown as RunningLesson;
+const running = (id: string) =>
+  ({ lesson: { tasks: [task, task, task] }, state, attempt: { id } }) as unknown as RunningLesson;
 const first: LessonRecord = { ...noRecord, missed: newMisses(running('one'), noRecord, 0) };
 const dueOn = (day: number, a: LessonRecord) =>
   dueQuestions(index, { records: { a }, attempts: [] }, { nowMs: day * DAY_MS, offsetMinutes: 0 });
@@ -34,7 +38,9 @@ test.each([
   const days: number[] = [];
   let record = first;
   for (let day = 0; day < 99; day++) {
-    const missed = dueOn(day, record).map(({ question }) => answeredAgain(question, answers[days.length] ?? RIGHT, day * DAY_MS));
+    const missed = dueOn(day, record).map(({ question }) =>
+      answeredAgain(question, answers[days.length] ?? RIGHT, day * DAY_MS),
+    );
     if (missed.length > 0) days.push(day);
     record = joinedRecord(record, { ...noRecord, missed });
   }

@@ -13,6 +13,8 @@ export function newMisses(
     const { given = text, ask, choices } = question;
     // A lesson that continues days later still has its old answers.
     const isNoted = missed.some((each) => each.task === task && each.attempt === attempt.id);
-    return isNoted || choices[answer]?.isRight !== false ? [] : [{ task, attempt: attempt.id, given, ask, choices, atMs, round: 0 }];
+    return isNoted || choices[answer]?.isRight !== false
+      ? []
+      : [{ task, attempt: attempt.id, given, ask, choices, atMs, round: 0 }];
   });
 }

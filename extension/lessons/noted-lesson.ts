@@ -1,4 +1,5 @@
-// What a window notes of its lesson, so that it continues after a reload. The worker saves the progress with the cluster.
+// What a window notes of its lesson, so that it continues after a reload. The worker saves the progress with the
+// cluster.
 import type { Example } from '../../webview/lesson/protocol.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
 import type { Running } from '../lab/running.ts';

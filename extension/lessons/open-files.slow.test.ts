@@ -1,4 +1,5 @@
-// Tests what a lesson does with the open editors: it waits for their saves before it replaces files, and scrolls to the line of a task.
+// Tests what a lesson does with the open editors: it waits for their saves before it replaces files, and scrolls to the
+// line of a task.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { paintLesson, smallCourse } from '../test/small-course.ts';
@@ -30,12 +31,15 @@ test('scrolls to the line of a task at the start, at the next task, and when the
   const lesson = paintLesson
     .replace('open: paint.yaml', 'open: paint.yaml\n    reveal: colour')
     .replace('text: Change it again.', '$&\n    open: paint.yaml\n    reveal: kind');
-  return withUser({ course: { ...smallCourse, 'lessons/paint/lesson.yaml': lesson }, hasCluster: false }, async (user) => {
-    await user.runs('openLesson', 'lessons/paint');
-    await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
-    await presses(user, { type: 'openFile', file: 'paint.yaml' });
-    await user.runs('skipTask');
-    await presses(user, { type: 'showTask', task: 1 });
-    expect(user.transcript.match(/(?<=paint.yaml scrolls to line )\d+/g)).toEqual(['6', '6', '2']);
-  });
+  return withUser(
+    { course: { ...smallCourse, 'lessons/paint/lesson.yaml': lesson }, hasCluster: false },
+    async (user) => {
+      await user.runs('openLesson', 'lessons/paint');
+      await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
+      await presses(user, { type: 'openFile', file: 'paint.yaml' });
+      await user.runs('skipTask');
+      await presses(user, { type: 'showTask', task: 1 });
+      expect(user.transcript.match(/(?<=paint.yaml scrolls to line )\d+/g)).toEqual(['6', '6', '2']);
+    },
+  );
 });

@@ -9,8 +9,9 @@ const OTHER_SAVE_TIMEOUT_MS = 2000;
 const lastSaves = new WeakMap<vscode.TextDocument, Promise<void>>();
 
 /**
- * VS Code ignores a save while an earlier one waits for its participants, such as formatters. The earlier one would then write after the
- * caller has replaced the file. A click on the lesson page causes two saves, because the editor also loses the focus.
+ * VS Code ignores a save while an earlier one waits for its participants, such as formatters. The earlier one would
+ * then write after the caller has replaced the file. A click on the lesson page causes two saves, because the editor
+ * also loses the focus.
  */
 export async function saveFiles(folder: string): Promise<void> {
   await Promise.all(documentsIn(folder).map(saveInTurn));
@@ -43,7 +44,10 @@ function untilSaved(document: vscode.TextDocument): Promise<void> {
   });
 }
 
-/** Call this after the files have changed on disk. VS Code notices changes outside the workspace late, or only in visible editors. */
+/**
+ * Call this after the files have changed on disk. VS Code notices changes outside the workspace late, or only in
+ * visible editors.
+ */
 export async function reloadFiles(folder: string): Promise<void> {
   for (const document of documentsIn(folder)) {
     const text = await host.files.readText(host.pathOf(document.uri)).catch(() => undefined);
@@ -74,6 +78,7 @@ export async function closeMissingFiles(folder: string): Promise<void> {
     const file = tab.input instanceof vscode.TabInputText ? host.pathOf(tab.input.uri) : folder;
     const isMissing = !tab.isDirty && isInside(folder, file) && !(await host.files.exists(file));
     // The editor may have closed it meanwhile.
-    if (isMissing && vscode.window.tabGroups.all.some(({ tabs }) => tabs.includes(tab))) await vscode.window.tabGroups.close(tab, true);
+    if (isMissing && vscode.window.tabGroups.all.some(({ tabs }) => tabs.includes(tab)))
+      await vscode.window.tabGroups.close(tab, true);
   }
 }

@@ -1,4 +1,5 @@
-// Tests the way into a lesson and back: its workers, the question about the user's own files, and what the user gets back.
+// Tests the way into a lesson and back: its workers, the question about the user's own files, and what the user gets
+// back.
 import { expect, test } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -22,7 +23,8 @@ async function startsLesson(user: User): Promise<void> {
 
 test('Apply on an own file or overlay asks in a lesson, and can return to the user’s cluster with its timeline and columns', () =>
   withUser({ files, course: smallCourse }, async (user) => {
-    const has = async (name: string) => valueAt(await user.get(`/api/v1/namespaces/default/configmaps/${name}`), ['kind']) === 'ConfigMap';
+    const has = async (name: string) =>
+      valueAt(await user.get(`/api/v1/namespaces/default/configmaps/${name}`), ['kind']) === 'ConfigMap';
     const layout = () => vscode.commands.executeCommand('vscode.getEditorLayout');
     user.window.tabs.grid.widthPx = 1018;
     await user.opens('own.yaml');
@@ -51,7 +53,11 @@ test('a lesson is read by the worker that runs it, draws its goal elsewhere, and
     const readers = user.threads.filter(({ methods }) => methods.includes('readLesson'));
     expect(readers.map(({ methods }) => methods.includes('startLesson'))).toEqual([true]);
     await presses(user, { type: 'drawGoal' }, 1);
-    expect(user.app.course.load().page).toMatchObject({ hasClass: undefined, state: { current: 0 }, goal: { cards: expect.any(Array) } });
+    expect(user.app.course.load().page).toMatchObject({
+      hasClass: undefined,
+      state: { current: 0 },
+      goal: { cards: expect.any(Array) },
+    });
     await user.runs('openLesson', '#/lesson/paint');
     expect(user.app.course.load().page).toMatchObject({ hasClass: true });
   }));

@@ -12,11 +12,19 @@ const [OWN, HERE] = ['Apply to My Cluster', 'Apply Here'];
 /** The choice to stay holds until the cluster stops. */
 const allowed = new WeakSet<App['lab']>();
 
-/** False after Cancel. Call it before anything reads the cluster, because it may switch to the user's own. `uri`: a file or folder. */
+/**
+ * False after Cancel. Call it before anything reads the cluster, because it may switch to the user's own. `uri`: a file
+ * or folder.
+ */
 export async function chooseClusterFor(app: App, uri: vscode.Uri | undefined): Promise<boolean> {
   const { lab, keeper, extension } = app;
   const { running } = keeper;
-  if (uri === undefined || running?.lesson === undefined || !['lesson', 'practice', 'example'].includes(ownerOf(running))) return true;
+  if (
+    uri === undefined ||
+    running?.lesson === undefined ||
+    !['lesson', 'practice', 'example'].includes(ownerOf(running))
+  )
+    return true;
   const lesson = lessonAmong([running]);
   if (hasPath(uri) && isOfCourse(extension, host.pathOf(uri))) return true;
   // During a lesson, a new file is the learner's scratch pad.

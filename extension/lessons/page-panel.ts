@@ -1,4 +1,5 @@
-// The editor tab with the lesson page, or with that of mock exams or rehearsals. It passes messages between the page and its owner.
+// The editor tab with the lesson page, or with that of mock exams or rehearsals. It passes messages between the page
+// and its owner.
 import { vscode } from '../vscode.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showPage } from '../window/show-page.ts';
@@ -67,7 +68,9 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
     if (this.hasCoveredTab) void vscode.window.tabGroups.close(coveredTabs(this.#kind.type), true);
     // Open folds and typed text survive while a file covers the page.
     const options = { retainContextWhenHidden: true, enableFindWidget: true };
-    this.use(vscode.window.createWebviewPanel(this.#kind.type, this.#kind.name, viewColumn ?? vscode.ViewColumn.One, options));
+    this.use(
+      vscode.window.createWebviewPanel(this.#kind.type, this.#kind.name, viewColumn ?? vscode.ViewColumn.One, options),
+    );
   }
 
   /** Takes over a panel, also one that VS Code has restored in a reopened window. */

@@ -1,7 +1,9 @@
 // Finds the place in a lesson.yaml that a problem names, such as `tasks[1].goals[0].has`. Pure.
 import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
 
-/** The offset of the field, or of the nearest field around it that exists. For a syntax error, the offset of that error. */
+/**
+ * The offset of the field, or of the nearest field around it that exists. For a syntax error, the offset of that error.
+ */
 export function problemOffset(text: string, problem: string): number {
   const document = parseDocument(text);
   if (document.errors[0] !== undefined) return document.errors[0].pos[0];

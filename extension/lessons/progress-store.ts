@@ -10,7 +10,15 @@ import { sharedStorage } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showWarning } from '../notifications.ts';
-import { intactRecords, joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
+import {
+  intactRecords,
+  joinedRecord,
+  joinedRecords,
+  noRecord,
+  progressData,
+  type Records,
+  readProgress,
+} from './saved-progress.ts';
 import { fittedRecords } from '../../lab-cluster/migrations/moved-tasks.ts';
 import type { ProgressFile } from './transfer/progress-file.ts';
 
@@ -90,7 +98,8 @@ export class ProgressStore {
   }
 
   remember(attempt: Attempt, details: AttemptDetails): Promise<void> {
-    const warn = (error: unknown): void => void showWarning(`Your result is saved, but its review could not be: ${textOf(error)}`);
+    const warn = (error: unknown): void =>
+      void showWarning(`Your result is saved, but its review could not be: ${textOf(error)}`);
     return this.attempts.add([{ attempt, details }]).catch(warn);
   }
 
@@ -114,8 +123,12 @@ export class ProgressStore {
     const problem = saved === undefined ? undefined : readProgress(saved);
     if (typeof problem !== 'string') return;
     void this.#memory.update(`${progressKey}.damaged`, saved);
-    const choice = await showWarning(`Some of your saved progress could not be read, because ${problem}.`, 'Export the Original');
-    if (choice !== undefined) await saveFile('damaged progress', { name: 'Course progress', extension: 'json' }, JSON.stringify(saved));
+    const choice = await showWarning(
+      `Some of your saved progress could not be read, because ${problem}.`,
+      'Export the Original',
+    );
+    if (choice !== undefined)
+      await saveFile('damaged progress', { name: 'Course progress', extension: 'json' }, JSON.stringify(saved));
   }
 
   #save(records: Records): void {

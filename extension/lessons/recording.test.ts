@@ -40,7 +40,8 @@ test('a problem is placed at its field, or at the nearest one around it', () => 
 test('a file with CRLF is recorded with LF', () => {
   const recording = new Recording();
   recording.beginTask('Scale');
-  for (const replicas of [1, 2]) recording.addManifests('apply', 'web.yaml', `kind: Deployment\r\nreplicas: ${replicas}\r\n`);
+  for (const replicas of [1, 2])
+    recording.addManifests('apply', 'web.yaml', `kind: Deployment\r\nreplicas: ${replicas}\r\n`);
   expect(recording.files).toEqual({ 'web.yaml': 'kind: Deployment\nreplicas: 1\n' });
   expect(recording.steps[0]?.script).toContain("<<'EOF'\nkind: Deployment\nreplicas: 2\nEOF");
 });

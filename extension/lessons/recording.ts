@@ -26,7 +26,9 @@ export class Recording {
 
   /** Tasks without a command are left out. */
   get steps(): readonly { readonly title: string; readonly script: string }[] {
-    return this.#steps.filter(({ lines }) => lines.length > 0).map(({ title, lines }) => ({ title, script: lines.join('\n') }));
+    return this.#steps
+      .filter(({ lines }) => lines.length > 0)
+      .map(({ title, lines }) => ({ title, script: lines.join('\n') }));
   }
 
   beginTask(title: string): void {
@@ -47,7 +49,9 @@ export class Recording {
       if (writes && (this.#known.has(name) || />/.test(line))) this.#known.set(name, withLf(text));
       else this.#useFile(name, text);
     }
-    this.#add(interactive.test(line) ? `# Not repeated, because it is interactive: ${line.replaceAll('\n', ' ')}` : line);
+    this.#add(
+      interactive.test(line) ? `# Not repeated, because it is interactive: ${line.replaceAll('\n', ' ')}` : line,
+    );
   }
 
   #useFile(name: string, saved: string): void {

@@ -35,12 +35,15 @@ function attemptParts({ lesson, state, files, commands }: Attempt): readonly str
     if (task === undefined || status === 'ahead') return [];
     const answered = answer === undefined ? [] : [`   - My answer: ${task.question?.choices[answer]?.text}`];
     const rows = goals.map(
-      ({ isMet, found }, goal) => `   - [${isMet ? 'x' : ' '}] ${task.goals[goal]?.title}${found === '' ? '' : `: ${found}`}`,
+      ({ isMet, found }, goal) =>
+        `   - [${isMet ? 'x' : ' '}] ${task.goals[goal]?.title}${found === '' ? '' : `: ${found}`}`,
     );
     return [`${index + 1}. ${task.title} (${status})`, ...answered, ...rows];
   });
   const own = Object.entries(files).flatMap(([name, text]) =>
-    text === lesson.files[name] ? [`${name} is unchanged.`] : [`### ${name}`, fenced(text, /\.ya?ml$/.test(name) ? 'yaml' : 'text')],
+    text === lesson.files[name]
+      ? [`${name} is unchanged.`]
+      : [`### ${name}`, fenced(text, /\.ya?ml$/.test(name) ? 'yaml' : 'text')],
   );
   return [
     '## Tasks and goals',

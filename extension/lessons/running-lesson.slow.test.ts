@@ -47,7 +47,9 @@ test('says that a removed file is gone until it is back, and continues without i
     await user.runs('openLesson');
     for (const type of ['openFile', 'applyFile'] as const) {
       await presses(user, { type, file: 'paint.yaml' });
-      expect(pageOf(user)).toMatchObject({ notice: expect.stringMatching(/^The file paint.yaml is gone.*Reset lesson/) });
+      expect(pageOf(user)).toMatchObject({
+        notice: expect.stringMatching(/^The file paint.yaml is gone.*Reset lesson/),
+      });
     }
     await presses(user, { type: 'run', script: 'sleep 2; mv away.yaml paint.yaml' });
     await presses(user, { type: 'openFile', file: 'paint.yaml' });

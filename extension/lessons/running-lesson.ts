@@ -81,9 +81,15 @@ export class RunningLesson implements vscode.Disposable {
     this.files = files;
     this.#state = state;
     this.hasOwnObjects = continued?.hasOwnObjects === true;
-    this.attempt = continued?.attempt ?? { id: attemptIdOf({ startedMs: Date.now(), seed: 1 }), hints: [], usedSolution: false };
+    this.attempt = continued?.attempt ?? {
+      id: attemptIdOf({ startedMs: Date.now(), seed: 1 }),
+      hints: [],
+      usedSolution: false,
+    };
     const { project } = lesson;
-    this.milestone = project && new RunningMilestone({ ...parts, project, folder: new ProjectFolder(files), attempt: this.attempt.id });
+    this.milestone =
+      project &&
+      new RunningMilestone({ ...parts, project, folder: new ProjectFolder(files), attempt: this.attempt.id });
     this.#includesOptional = lesson.tasks[parts.task]?.isOptional === true;
     this.#followPath();
     this.#hint = lesson.kind === 'drill' ? undefined : new UnfoldedHint(parts.onChange);
@@ -130,10 +136,15 @@ export class RunningLesson implements vscode.Disposable {
     return this.drill === undefined ? this.#shown : 0;
   }
 
-  /** The lesson ends after this many tasks. Optional ones count on an exam path, and once the learner has opened or done one. */
+  /**
+   * The lesson ends after this many tasks. Optional ones count on an exam path, and once the learner has opened or done
+   * one.
+   */
   get taskCount(): number {
     const { tasks } = this.lesson;
-    return this.#includesOptional ? tasks.length : Math.max(this.#state.current, tasks.filter(({ isOptional }) => !isOptional).length);
+    return this.#includesOptional
+      ? tasks.length
+      : Math.max(this.#state.current, tasks.filter(({ isOptional }) => !isOptional).length);
   }
 
   get isOver(): boolean {
@@ -151,9 +162,13 @@ export class RunningLesson implements vscode.Disposable {
     return {
       isFinished: drill === undefined ? isOver : drill.end === 'solved',
       task: isOver ? 0 : state.current,
-      doneTasks: state.tasks.flatMap(({ status }, index) => (status === 'done' ? [savedIndex(this.entry.id, this.lesson, index)] : [])),
+      doneTasks: state.tasks.flatMap(({ status }, index) =>
+        status === 'done' ? [savedIndex(this.entry.id, this.lesson, index)] : [],
+      ),
       ...(isOver &&
-        this.entry.addedTasks !== undefined && { requiredTasks: this.lesson.tasks.filter(({ isOptional }) => !isOptional).length }),
+        this.entry.addedTasks !== undefined && {
+          requiredTasks: this.lesson.tasks.filter(({ isOptional }) => !isOptional).length,
+        }),
       ...(drill?.end !== undefined && { score: drill.score }),
     };
   }
@@ -206,7 +221,8 @@ export class RunningLesson implements vscode.Disposable {
     this.#state = state;
     this.drill?.take(state);
     this.#hint?.take(state);
-    if (current > before && state.tasks.at(-1)?.status === 'done') void this.milestone?.folder.notePass(this.milestone.state.number);
+    if (current > before && state.tasks.at(-1)?.status === 'done')
+      void this.milestone?.folder.notePass(this.milestone.state.number);
     // The page stays at a finished task if it has something to explain. The pass is announced at once.
     const { explanation = '', question } = this.lesson.tasks[before] ?? {};
     const hasOutcome = explanation !== '' || question !== undefined || (state.tasks[before]?.trace.length ?? 0) > 0;
@@ -318,7 +334,8 @@ export class RunningLesson implements vscode.Disposable {
 
   async #undo(): Promise<void> {
     const { current, loss } = this.#state;
-    if (!(await this.#parts.services.lab.call('undoInLesson', null))) return void (this.#notice = 'There’s nothing to undo yet.');
+    if (!(await this.#parts.services.lab.call('undoInLesson', null)))
+      return void (this.#notice = 'There’s nothing to undo yet.');
     const reopened = this.#state.current < current ? ' This task is open again.' : '';
     const change = loss?.canUndo === true ? 'the change that broke the task' : 'your last change';
     this.#notice = `The cluster is back to where it was before ${change}.${reopened} Your files stay as they are.`;
@@ -334,7 +351,8 @@ export class RunningLesson implements vscode.Disposable {
     const bought = this.drill?.state.hints ?? [];
     const hasHint = !this.isOver && tasks[current]?.hints.some((hint) => !bought.includes(hint)) === true;
     if (this.drill === undefined && this.#shown !== current) this.#showCurrent();
-    const isAsking = !this.isOver && this.lesson.tasks[current]?.question !== undefined && tasks[current]?.answer === undefined;
+    const isAsking =
+      !this.isOver && this.lesson.tasks[current]?.question !== undefined && tasks[current]?.answer === undefined;
     if (isAsking && this.drill === undefined)
       this.#notice = 'Please answer the question first. Just guess if you’re not sure, because it costs no points.';
     else if (!hasHint) this.#notice = 'That was the last hint for now.';
@@ -352,7 +370,8 @@ export class RunningLesson implements vscode.Disposable {
     await saveFiles(files.folder);
     this.#noteHelp(undefined);
     this.#isSkipping = true;
-    if (this.milestone) return this.tell(await this.milestone.skip(this.#state.current).finally(() => (this.#isSkipping = false)));
+    if (this.milestone)
+      return this.tell(await this.milestone.skip(this.#state.current).finally(() => (this.#isSkipping = false)));
     const skipped = await services.lab.call('skipTask', {}).finally(() => (this.#isSkipping = false));
     this.hasOwnObjects = false;
     this.#replaced = await files.write({ ...this.lesson.files, ...skipped.files });
@@ -371,7 +390,8 @@ export class RunningLesson implements vscode.Disposable {
     if (this.milestone && task === this.taskCount - 1 && clusterView.isVisible)
       clusterView.showTab(this.lesson.tasks[task]?.picture === 'cluster' ? 'Architecture' : 'Application');
     const isRenamed = this.milestone?.state.paths.includes(open ?? '') === false;
-    if (open !== undefined && !isRenamed && task === this.#state.current) void this.#openFile(open, { preserveFocus: true });
+    if (open !== undefined && !isRenamed && task === this.#state.current)
+      void this.#openFile(open, { preserveFocus: true });
   }
 
   async #openFile(name: string, options: { readonly preserveFocus: boolean }): Promise<void> {

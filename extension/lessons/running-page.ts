@@ -1,4 +1,5 @@
-// Completes the page of a running lesson with what the course and the window know: earlier progress, the next step, the terminal.
+// Completes the page of a running lesson with what the course and the window know: earlier progress, the next step, the
+// terminal.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
@@ -26,13 +27,16 @@ export function runningPage(
   const doneTasks = learner.records[entry.id]?.doneTasks ?? [];
   // The learner has done these tasks before the lesson continued in a new cluster.
   const tasks = state.tasks.map((task, place) =>
-    task.status === 'skipped' && doneTasks.includes(savedIndex(entry.id, page.lesson, place)) ? { ...task, status: 'done' as const } : task,
+    task.status === 'skipped' && doneTasks.includes(savedIndex(entry.id, page.lesson, place))
+      ? { ...task, status: 'done' as const }
+      : task,
   );
   return {
     ...page,
     attempt,
     hasClass: learner.hasClass,
-    missingTerminal: isOver || (isArranging && !terminals.needsTrust) ? undefined : terminals.whyMissing(host.uriOf(files.folder)),
+    missingTerminal:
+      isOver || (isArranging && !terminals.needsTrust) ? undefined : terminals.whyMissing(host.uriOf(files.folder)),
     state: { ...state, tasks },
     skipped: tasks.filter(({ status }) => status === 'skipped').length,
     next: nextStep(index, learner, stepIdOf(entry)),

@@ -19,7 +19,9 @@ test('reads the progress of release 0.1.0, and the course still has each of its 
   const data = JSON.parse(readFileSync(file, 'utf8')) as { lessons: object };
   expect(readProgress(data)).toEqual(new Map(Object.entries(data.lessons)));
   const ids = ['lessons', 'drills'].flatMap((part) =>
-    readdirSync(new URL(`../../walkthroughs/${part}`, import.meta.url)).map((name) => `${part}/${name.replace(/^\d+-/, '')}`),
+    readdirSync(new URL(`../../walkthroughs/${part}`, import.meta.url)).map(
+      (name) => `${part}/${name.replace(/^\d+-/, '')}`,
+    ),
   );
   expect(Object.keys(data.lessons).filter((id) => ids.includes(id))).toHaveLength(76);
 });
@@ -27,7 +29,10 @@ test('reads the progress of release 0.1.0, and the course still has each of its 
 test.each([
   [['kubelab.lesson.first-deployment.start'], 'it is not a progress file'],
   [{ format: 'kubelab-progress', version: 2 }, 'it has version 2, and this extension reads version 1'],
-  [{ format: 'kubelab-progress', version: 1, lessons: { a: { ...begun, task: -1 } } }, 'lessons["a"].task must be a whole number'],
+  [
+    { format: 'kubelab-progress', version: 1, lessons: { a: { ...begun, task: -1 } } },
+    'lessons["a"].task must be a whole number',
+  ],
 ])('rejects %j', (data, problem) => {
   expect(readProgress(data)).toContain(problem);
 });

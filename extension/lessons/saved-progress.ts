@@ -18,7 +18,8 @@ export function progressData(records: Records): object {
 /** Returns the records, or what is wrong with the data. */
 export function readProgress(data: unknown): Records | string {
   if (!isMap(data) || data['format'] !== format) return `it is not a progress file: "format" must be "${format}"`;
-  if (data['version'] !== version) return `it has version ${JSON.stringify(data['version'])}, and this extension reads version ${version}`;
+  if (data['version'] !== version)
+    return `it has version ${JSON.stringify(data['version'])}, and this extension reads version ${version}`;
   if (!isMap(data['lessons'])) return '"lessons" must be a map';
   const records = new Map<string, LessonRecord>();
   for (const [id, value] of Object.entries(data['lessons'])) {
@@ -51,7 +52,8 @@ function readRecord(value: unknown): LessonRecord | string {
   const record = { isFinished, task, doneTasks, ...(isCount(requiredTasks) && { requiredTasks }), ...questions };
   if (score === undefined) return record;
   const { points, maxPoints } = isMap(score) ? score : {};
-  if (typeof points !== 'number' || typeof maxPoints !== 'number') return '.score must have the numbers points and maxPoints';
+  if (typeof points !== 'number' || typeof maxPoints !== 'number')
+    return '.score must have the numbers points and maxPoints';
   return { ...record, score: { points, maxPoints } };
 }
 

@@ -11,7 +11,10 @@ export async function showLessonFile(
   { preserveFocus, line }: { readonly preserveFocus: boolean; readonly line?: number | undefined },
 ): Promise<void> {
   const viewColumn = await columns.forFiles();
-  if (preserveFocus && vscode.window.tabGroups.all.some((group) => group.viewColumn === viewColumn && group.tabs.some(isLessonPage)))
+  if (
+    preserveFocus &&
+    vscode.window.tabGroups.all.some((group) => group.viewColumn === viewColumn && group.tabs.some(isLessonPage))
+  )
     return;
   const cursor = line !== undefined && { selection: new vscode.Range(line - 1, 0, line - 1, 0) };
   await vscode.window.showTextDocument(host.uriOf(file), { viewColumn, preserveFocus, preview: false, ...cursor });

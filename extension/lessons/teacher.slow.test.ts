@@ -17,45 +17,52 @@ async function seesLessons(user: User): Promise<void> {
   user.seesTree('lessons');
 }
 
-scenario('new-lesson', 'lessons of the workspace are listed, and their mistakes are underlined', { hasCluster: false }, async (user) => {
-  await user.runs('checkLesson');
-  await user.runs('newLesson');
-  await user.answers(' ', ' Größer: 2 Pods! ').runs('newLesson');
-  user.seesText(/^title/);
-  for (const title of ['größer 2 pods', '???']) await user.runs('newLesson', title);
-  expect(
-    readdirSync(user.uri('').fsPath)
-      .map((name) => name.normalize())
-      .sort(),
-  ).toEqual(['größer-2-pods', 'größer-2-pods-2', 'lesson']);
-  await user.showsTree('lessons');
-  await seesLessons(user);
-  await user.replaces('minutes: 5', 'minutes: soon');
-  await user.saves();
-  await seesLessons(user);
-  user.seesProblems();
-  await user.clicksRow('lessons', 'Workspace', 'lesson');
-  seesPage(user);
-  await presses(user, { type: 'start', id: 'workspace/shop/lesson', task: 0 });
-  await user.runs('reportLesson');
-  user.seesText();
-  await user.runs('checkLesson');
-  await user.does('deletes a folder', () => user.window.files.delete(user.uri('lesson'), { recursive: true }));
-  await user.writes('deep/paint/lesson.yaml', paintLesson.replace('open: notes.txt', 'open: ['));
-  await user.writes('node_modules/other/lesson.yaml', paintLesson);
-  await seesLessons(user);
-  user.seesProblems(user.uri('lesson/lesson.yaml'));
-  user.seesProblems(user.uri('deep/paint/lesson.yaml'));
-  await user.waits(20);
-  expect(user.threads.filter(({ name }) => name === 'The lesson reader').map(({ hasEnded }) => hasEnded)).toEqual([true]);
-  await user.does('closes the folder', () => {
-    user.window.files.folders = [];
-    user.window.files.folderChanges.fire();
-  });
-  await seesLessons(user);
-  await user.runs('newLesson');
-  await user.runs('recordLesson');
-});
+scenario(
+  'new-lesson',
+  'lessons of the workspace are listed, and their mistakes are underlined',
+  { hasCluster: false },
+  async (user) => {
+    await user.runs('checkLesson');
+    await user.runs('newLesson');
+    await user.answers(' ', ' Größer: 2 Pods! ').runs('newLesson');
+    user.seesText(/^title/);
+    for (const title of ['größer 2 pods', '???']) await user.runs('newLesson', title);
+    expect(
+      readdirSync(user.uri('').fsPath)
+        .map((name) => name.normalize())
+        .sort(),
+    ).toEqual(['größer-2-pods', 'größer-2-pods-2', 'lesson']);
+    await user.showsTree('lessons');
+    await seesLessons(user);
+    await user.replaces('minutes: 5', 'minutes: soon');
+    await user.saves();
+    await seesLessons(user);
+    user.seesProblems();
+    await user.clicksRow('lessons', 'Workspace', 'lesson');
+    seesPage(user);
+    await presses(user, { type: 'start', id: 'workspace/shop/lesson', task: 0 });
+    await user.runs('reportLesson');
+    user.seesText();
+    await user.runs('checkLesson');
+    await user.does('deletes a folder', () => user.window.files.delete(user.uri('lesson'), { recursive: true }));
+    await user.writes('deep/paint/lesson.yaml', paintLesson.replace('open: notes.txt', 'open: ['));
+    await user.writes('node_modules/other/lesson.yaml', paintLesson);
+    await seesLessons(user);
+    user.seesProblems(user.uri('lesson/lesson.yaml'));
+    user.seesProblems(user.uri('deep/paint/lesson.yaml'));
+    await user.waits(20);
+    expect(user.threads.filter(({ name }) => name === 'The lesson reader').map(({ hasEnded }) => hasEnded)).toEqual([
+      true,
+    ]);
+    await user.does('closes the folder', () => {
+      user.window.files.folders = [];
+      user.window.files.folderChanges.fire();
+    });
+    await seesLessons(user);
+    await user.runs('newLesson');
+    await user.runs('recordLesson');
+  },
+);
 
 test('an unchanged lesson opens again without a new reader, and a changed one gets one', () =>
   withUser({ hasCluster: false }, async (user) => {
@@ -117,11 +124,16 @@ scenario(
   'a recording turns applied files and typed commands into a lesson',
   {
     hasCluster: false,
-    files: { 'paint.yaml': configMapText('paint'), 'bad.yaml': configMapText('Bad!'), 'brush.yaml': configMapText('brush') },
+    files: {
+      'paint.yaml': configMapText('paint'),
+      'bad.yaml': configMapText('Bad!'),
+      'brush.yaml': configMapText('brush'),
+    },
     settings: { 'kubelab.openClusterViewOnApply': false },
   },
   async (user) => {
-    const seesItem = (): void => user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('ecording')));
+    const seesItem = (): void =>
+      user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('ecording')));
     for (const command of ['recordNextTask', 'stopRecording', 'recordLesson']) await user.runs(command);
     await user.answers('Paint').runs('recordLesson');
     await user.quietly(() => user.runs('recordLesson', 'Empty', 'Nothing'));
@@ -136,7 +148,8 @@ scenario(
     await user.answers('Begin').runs('recordNextTask');
     await user.answers('Begin', 'Skipped').runs('recordNextTask');
     await user.runs('recordNextTask', 'Add a brush');
-    for (const line of ['false', ' ', 'kubectl apply -f brush.yaml', 'kubectl label configmap brush size=large']) await user.types(line);
+    for (const line of ['false', ' ', 'kubectl apply -f brush.yaml', 'kubectl label configmap brush size=large'])
+      await user.types(line);
     seesItem();
     await user.runs('stopRecording');
     user.seesText();
@@ -164,7 +177,9 @@ scenario(
     await user.replaces('minutes: 5', 'minuts: 5');
     await user.waits(1);
     user.seesProblems();
-    const offers = await finish(languages.ask<api.CompletionItem[]>('provideCompletionItems', document, user.rangeOf('minuts').end));
+    const offers = await finish(
+      languages.ask<api.CompletionItem[]>('provideCompletionItems', document, user.rangeOf('minuts').end),
+    );
     expect(offers?.map(({ insertText }) => insertText)).toContain('minutes');
     await user.replaces('minuts: 5', 'minutes: 5');
     await user.runs('previewLesson');

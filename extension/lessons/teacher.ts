@@ -33,7 +33,12 @@ export class Teacher implements vscode.Disposable {
   /** Reading files takes time, and the commands must keep their order. */
   #queue = Promise.resolve();
 
-  constructor(services: CourseServices, catalog: Catalog, workerFile: string, mayReplaceCluster: () => Promise<boolean>) {
+  constructor(
+    services: CourseServices,
+    catalog: Catalog,
+    workerFile: string,
+    mayReplaceCluster: () => Promise<boolean>,
+  ) {
     this.#services = services;
     this.#catalog = catalog;
     this.#worker = new LessonWorker(workerFile);
@@ -56,7 +61,8 @@ export class Teacher implements vscode.Disposable {
     const root = workspaceRoot();
     if (!(await this.#mayReplaceCluster())) return;
     const title = givenTitle ?? (await askTitle('Record a lesson', 'Lesson title'));
-    const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'Title of the first task')));
+    const task =
+      title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'Title of the first task')));
     if (title === undefined || task === undefined) return;
     if (!(await starter.startAfresh('lesson-cluster'))) return;
     const { choice } = await this.#services.kubernetes.forNewCluster();
@@ -70,7 +76,8 @@ export class Teacher implements vscode.Disposable {
     const subscriptions = vscode.Disposable.from(
       item,
       sentManifests.event(
-        ({ verb, source, text, isAccepted }) => isAccepted && this.#add(() => recording.addManifests(verb, source, text)),
+        ({ verb, source, text, isAccepted }) =>
+          isAccepted && this.#add(() => recording.addManifests(verb, source, text)),
       ),
       terminals.onLine(({ line, exitCode, folder = root }) => {
         if (exitCode === 0 && line.trim() !== '')
@@ -88,9 +95,12 @@ export class Teacher implements vscode.Disposable {
     if (recorder === undefined) return;
     const choices = ['Begin the next task', 'Stop, and write the lesson'];
     const choice =
-      givenTitle === undefined ? await vscode.window.showQuickPick(choices, { title: `Recording ${recorder.title}` }) : choices[0];
+      givenTitle === undefined
+        ? await vscode.window.showQuickPick(choices, { title: `Recording ${recorder.title}` })
+        : choices[0];
     if (choice === choices[1]) return this.stop();
-    const title = choice === undefined ? undefined : (givenTitle ?? (await askTitle('Record a lesson', 'Title of the next task')));
+    const title =
+      choice === undefined ? undefined : (givenTitle ?? (await askTitle('Record a lesson', 'Title of the next task')));
     if (title !== undefined) this.#add(() => recorder.recording.beginTask(title));
   }
 
@@ -118,7 +128,10 @@ export class Teacher implements vscode.Disposable {
   /** `target`: the id of a lesson, or the path of one of its files. Without it, the lesson of the active editor. */
   async find(title: string, target = activePath()): Promise<CatalogEntry | undefined> {
     await this.#catalog.scan();
-    return this.#catalog.workspace.findLast(({ id, folder }) => id === target || isInside(folder, target)) ?? this.#pick(title);
+    return (
+      this.#catalog.workspace.findLast(({ id, folder }) => id === target || isInside(folder, target)) ??
+      this.#pick(title)
+    );
   }
 
   async check(target?: string): Promise<void> {
@@ -138,7 +151,9 @@ export class Teacher implements vscode.Disposable {
       void showWarning(`The lesson has ${counts.join(' and ')}.`);
       await vscode.commands.executeCommand('workbench.actions.view.problems');
     } else {
-      void showInformation('The lesson works: tasks start unsolved, the solutions pass, and each mistake gets its hint.');
+      void showInformation(
+        'The lesson works: tasks start unsolved, the solutions pass, and each mistake gets its hint.',
+      );
     }
   }
 
@@ -150,7 +165,9 @@ export class Teacher implements vscode.Disposable {
   async #pick(title: string): Promise<CatalogEntry | undefined> {
     const { workspace } = this.#catalog;
     if (workspace.length === 0)
-      throw new Error(`The workspace has no folder with a ${lessonFile}. “Kubelab: More Commands… > New Lesson” creates one.`);
+      throw new Error(
+        `The workspace has no folder with a ${lessonFile}. “Kubelab: More Commands… > New Lesson” creates one.`,
+      );
     const items = workspace.map((entry) => ({
       label: entry.title,
       description: vscode.workspace.asRelativePath(host.uriOf(entry.folder)),
@@ -170,22 +187,30 @@ export class Teacher implements vscode.Disposable {
 
   /** Returns undefined if the user cancels. */
   #withProgress<T>(title: string, work: () => Promise<T>): Thenable<T | undefined> {
-    return vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
-      token.onCancellationRequested(() => this.#worker.dispose());
-      return work().catch((error: unknown) => (token.isCancellationRequested ? undefined : Promise.reject(error as Error)));
-    });
+    return vscode.window.withProgress(
+      { location: vscode.ProgressLocation.Notification, title, cancellable: true },
+      (_, token) => {
+        token.onCancellationRequested(() => this.#worker.dispose());
+        return work().catch((error: unknown) =>
+          token.isCancellationRequested ? undefined : Promise.reject(error as Error),
+        );
+      },
+    );
   }
 
   /** Writes into a new folder, so that no file is replaced. */
   async #write(root: vscode.Uri, title: string, files: LessonFolder): Promise<void> {
     const name = portableName((title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60));
     let folder = vscode.Uri.joinPath(root, name);
-    for (let number = 2; await host.files.exists(host.pathOf(folder)); number += 1) folder = vscode.Uri.joinPath(root, `${name}-${number}`);
+    for (let number = 2; await host.files.exists(host.pathOf(folder)); number += 1)
+      folder = vscode.Uri.joinPath(root, `${name}-${number}`);
     for (const [file, text] of Object.entries(files)) {
       await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, file), new TextEncoder().encode(text));
     }
     await this.#catalog.scan();
-    await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, lessonFile), { viewColumn: await this.#services.columns.forFiles() });
+    await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, lessonFile), {
+      viewColumn: await this.#services.columns.forFiles(),
+    });
   }
 }
 

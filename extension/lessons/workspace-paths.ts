@@ -11,7 +11,10 @@ export const pathSuffix = '.path.yaml';
 const maxPaths = 20;
 /** Files beyond `maxPaths` are found too, so that they can show why they are left out. */
 const maxFiles = 500;
-/** The course got this path in release 0.36.0. A teacher may have used its name before, so the teacher's path replaces it. */
+/**
+ * The course got this path in release 0.36.0. A teacher may have used its name before, so the teacher's path replaces
+ * it.
+ */
 const laterPath = 'build';
 const tooMany = `a workspace may have at most ${maxPaths} paths, so this one is left out; remove a path`;
 
@@ -23,7 +26,10 @@ export interface WorkspacePath {
 }
 
 /** `course`: all steps, and the paths whose names are taken. */
-export async function readWorkspacePaths(worker: LessonWorker, course: () => CourseIndex): Promise<readonly WorkspacePath[]> {
+export async function readWorkspacePaths(
+  worker: LessonWorker,
+  course: () => CourseIndex,
+): Promise<readonly WorkspacePath[]> {
   const files = (await host.findFiles(`**/*${pathSuffix}`, '**/node_modules/**', maxFiles)).filter(hasPath);
   if (files.length === 0) return [];
   const { steps, paths } = course();
@@ -42,7 +48,8 @@ export async function readWorkspacePaths(worker: LessonWorker, course: () => Cou
       .call('readPath', { fileName: posix.basename(file.path), content: text, steps: steps.map(({ id }) => id) })
       .catch((error: unknown) => ({ problems: [textOf(error)] }));
     if ('problems' in read) found.push({ file, text, ...read });
-    else if (names.has(read.path.name)) found.push({ file, text, problems: [`another path is named ${read.path.name}; rename this file`] });
+    else if (names.has(read.path.name))
+      found.push({ file, text, problems: [`another path is named ${read.path.name}; rename this file`] });
     else {
       names.add(read.path.name);
       const beside = `workspace/${posix.dirname(vscode.workspace.asRelativePath(file, true))}/`;

@@ -12,6 +12,7 @@ export function editorAddress(): string {
 export function configuredPage(): string | undefined {
   const url = readSetting(vscode.workspace.getConfiguration(), 'kubelab.pageUrl').trim();
   if (url === '') return undefined;
-  if (!/^https?:\/\/[^\s"<>#]+$/.test(url)) throw new Error('The setting kubelab.pageUrl must be an http or https address without "#".');
+  if (!/^https?:\/\/[^\s"<>#]+$/.test(url))
+    throw new Error('The setting kubelab.pageUrl must be an http or https address without "#".');
   return url;
 }

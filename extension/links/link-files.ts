@@ -30,12 +30,16 @@ export async function filesToShare(
   const folder = terminals.workingFolder;
   const manifests = vscode.window.visibleTextEditors.map(({ document }) => document).filter(isManifest);
   const pathOf = (uri: vscode.Uri | undefined): readonly string[] =>
-    folder !== undefined && uri?.scheme === folder.scheme ? [posix.relative(folder.path, uri.path)].filter(isBelow) : [];
+    folder !== undefined && uri?.scheme === folder.scheme
+      ? [posix.relative(folder.path, uri.path)].filter(isBelow)
+      : [];
   const outside = manifests.filter(({ uri }) => pathOf(uri).length === 0).map(({ uri }) => posix.basename(uri.path));
   if (folder === undefined) return { files: {}, leftOut: outside };
   const disk = new EditorFolder(folder);
   const { updates, problems, cutFolders } = await new FolderReader(disk).read();
-  const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
+  const all = new Map(
+    updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])),
+  );
   const visible = manifests.flatMap(({ uri }) => pathOf(uri));
   const used = pathsFrom(folder, paths);
   const names = [
@@ -50,7 +54,8 @@ export async function filesToShare(
   const skipped: string[] = [];
   for (const path of new Set(problems.length === 0 ? [] : names.map((name) => name.path).filter(isBelow))) {
     const facts = all.has(path) ? undefined : await disk.facts(path);
-    if (facts?.type === 'file' && facts.sizeBytes <= MAX_FILE_BYTES && visible.includes(path)) all.set(path, await disk.read(path));
+    if (facts?.type === 'file' && facts.sizeBytes <= MAX_FILE_BYTES && visible.includes(path))
+      all.set(path, await disk.read(path));
     else if (facts !== undefined && facts.type !== 'folder') skipped.push(path);
   }
   const takesAll = isPlayground || isOfCourse(extension, host.pathOf(folder));
@@ -64,7 +69,8 @@ export async function filesToShare(
     // A link holds UTF-8. A file in UTF-8 keeps all its bytes, also a byte order mark.
     const text = isUtf16(bytes) ? decodeText(bytes) : stringOfBytes(bytes);
     const isText = !text.includes('\0') && encodingProblem(text) === undefined;
-    if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined) files.set(path, text);
+    if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined)
+      files.set(path, text);
   }
   const open = visible.find((path) => files.has(path));
   const absent = unmatched.filter((path) => !incomplete.includes(folderPrefix(path)));
@@ -78,7 +84,9 @@ export async function filesToShare(
 function pathsFrom(shared: vscode.Uri, reports: Work['paths']): readonly NamedPath[] {
   return reports.flatMap(({ folder, paths }) =>
     paths.map((name) =>
-      posix.isAbsolute(name.path) ? name : { ...name, path: posix.relative(shared.path, posix.join(folder.path, name.path)) || '.' },
+      posix.isAbsolute(name.path)
+        ? name
+        : { ...name, path: posix.relative(shared.path, posix.join(folder.path, name.path)) || '.' },
     ),
   );
 }
@@ -115,7 +123,9 @@ function isBelow(path: string): boolean {
   return !posix.isAbsolute(path) && path.split('/')[0] !== '..';
 }
 
-/** Throws an error for a file that some computer cannot or must not have, so that a link opens everywhere or nowhere. */
+/**
+ * Throws an error for a file that some computer cannot or must not have, so that a link opens everywhere or nowhere.
+ */
 export function checkFileNames(files: Link['files']): void {
   const check = createNameCheck();
   for (const [path, text] of Object.entries(files)) {

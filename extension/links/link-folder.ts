@@ -16,7 +16,10 @@ export type FolderFate = 'delete' | 'move' | 'stay';
 
 const KEEP = 'Keep in Playground';
 
-/** A new folder, or one that has exactly these files. It lies beside those of lessons, whose terminals reach no other real folder. */
+/**
+ * A new folder, or one that has exactly these files. It lies beside those of lessons, whose terminals reach no other
+ * real folder.
+ */
 export async function freeFolder({ extension }: App, files: Link['files']): Promise<LearnerFiles> {
   // Another workspace may show the same link, and deletes its folder afterwards.
   const digest = host.sha256(JSON.stringify([workspaceStorage(extension), files]));
@@ -27,10 +30,15 @@ export async function freeFolder({ extension }: App, files: Link['files']): Prom
 }
 
 /** Undefined if the user cancels. VS Code can open a changed folder again, but the page cannot, so it asks. */
-export async function chooseFate(folder: string, { isPlayground, isEmbedded }: LinkScreen): Promise<FolderFate | undefined> {
-  if (!documentsIn(folder).some(({ isDirty }) => isDirty) && !(await LearnerFiles.at(folder).hasOwnWork())) return 'delete';
+export async function chooseFate(
+  folder: string,
+  { isPlayground, isEmbedded }: LinkScreen,
+): Promise<FolderFate | undefined> {
+  if (!documentsIn(folder).some(({ isDirty }) => isDirty) && !(await LearnerFiles.at(folder).hasOwnWork()))
+    return 'delete';
   if (!isPlayground || isEmbedded) return 'stay';
-  const detail = 'You have changed them. You can move them to a new folder in the playground, where they count as your own files.';
+  const detail =
+    'You have changed them. You can move them to a new folder in the playground, where they count as your own files.';
   const choice = await choose({ message: 'Keep the files from the link?', detail }, KEEP, 'Delete Them');
   return choice === undefined ? undefined : choice === KEEP ? 'move' : 'delete';
 }
@@ -39,7 +47,8 @@ export async function clearFolder(folder: string, fate: FolderFate): Promise<voi
   if (fate === 'stay') return;
   await saveFiles(folder);
   const documents = documentsIn(folder).map(({ uri }) => String(uri));
-  const isShown = ({ input }: vscode.Tab): boolean => input instanceof vscode.TabInputText && documents.includes(String(input.uri));
+  const isShown = ({ input }: vscode.Tab): boolean =>
+    input instanceof vscode.TabInputText && documents.includes(String(input.uri));
   await vscode.window.tabGroups.close(
     vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(isShown)),
     true,

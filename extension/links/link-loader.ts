@@ -12,13 +12,16 @@ export function createLinkLoader(app: App): () => LinkSupport {
   const work: Work = { commands: [], paths: [] };
   const ofRunningLines = new WeakSet<Work['paths'][number]>();
   const note = (line: string, file?: Work['commands'][number]['file']): void => {
-    if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
+    if (line.trim() !== '')
+      work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
   };
   extension.subscriptions.push(
     terminals.onLine(({ line }) => {
       note(line);
       // A program reports its paths before it writes. A rewind that takes the line back must take them back, too.
-      work.paths = work.paths.map((used) => (ofRunningLines.has(used) ? { ...used, timeUs: lab.state?.timeUs ?? 0 } : used));
+      work.paths = work.paths.map((used) =>
+        ofRunningLines.has(used) ? { ...used, timeUs: lab.state?.timeUs ?? 0 } : used,
+      );
     }),
     terminals.onPaths((used) => {
       const report = { ...used, timeUs: lab.state?.timeUs ?? 0 };
@@ -29,7 +32,8 @@ export function createLinkLoader(app: App): () => LinkSupport {
     lab.onState((state) => {
       // A rewind takes the later commands back, and a new cluster has none.
       const nowUs = state?.timeUs ?? -1;
-      if (nowUs < (work.commands.at(-1)?.timeUs ?? 0)) work.commands = work.commands.filter(({ timeUs }) => timeUs <= nowUs);
+      if (nowUs < (work.commands.at(-1)?.timeUs ?? 0))
+        work.commands = work.commands.filter(({ timeUs }) => timeUs <= nowUs);
       if (nowUs < (work.paths.at(-1)?.timeUs ?? 0)) work.paths = work.paths.filter(({ timeUs }) => timeUs <= nowUs);
     }),
   );

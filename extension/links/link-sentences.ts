@@ -13,15 +13,22 @@ const MAX_ADDRESS_CHARACTERS = 500_000;
 
 export function describeLink(
   { fragment, instantUs, secrets, isExact, hasResult }: WrittenLink,
-  { files, commands, leftOut, isPast }: Record<'files' | 'commands' | 'leftOut', readonly string[]> & { readonly isPast: boolean },
+  {
+    files,
+    commands,
+    leftOut,
+    isPast,
+  }: Record<'files' | 'commands' | 'leftOut', readonly string[]> & { readonly isPast: boolean },
 ): MadeLink {
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
     isPast &&
       'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “To now” first.',
-    secrets.length > 0 && `Anyone with the link can read its Secrets and passwords, including deleted ones. Found: ${named(secrets)}.`,
-    !isExact && 'The history is too long for a link. It holds the objects, volumes and faults, and every process restarts.',
+    secrets.length > 0 &&
+      `Anyone with the link can read its Secrets and passwords, including deleted ones. Found: ${named(secrets)}.`,
+    !isExact &&
+      'The history is too long for a link. It holds the objects, volumes and faults, and every process restarts.',
     !hasResult &&
       'The objects and volumes are too large for a link. It holds only the history, so a later release may open it differently. A session file keeps them.',
     leftOut.length > 0 &&
@@ -38,18 +45,27 @@ export function contentText(files: readonly string[], commands: readonly string[
   return `${files.length} ${files.length === 1 ? 'file' : 'files'} and ${commands.length} ${commands.length === 1 ? 'command' : 'commands'}`;
 }
 
-export function openedText(outcome: LinkOutcome, state: LabState | null): { readonly text: string; readonly isWarning: boolean } {
+export function openedText(
+  outcome: LinkOutcome,
+  state: LabState | null,
+): { readonly text: string; readonly isWarning: boolean } {
   const paused = `The cluster is paused at ${clockOf(state?.timeUs ?? 0)}`;
   if (outcome.type === 'replayed') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
   if (outcome.type === 'stored' || outcome.type === 'repeated') {
     const { release } = outcome;
-    const why = release === undefined ? 'The link has no history' : `${originText(release)}, so its history does not replay exactly`;
+    const why =
+      release === undefined
+        ? 'The link has no history'
+        : `${originText(release)}, so its history does not replay exactly`;
     const missing = outcome.type === 'stored' ? outcome.missing : [];
     return { text: `${why}. ${reopenedText(outcome, missing)} ${paused}.`, isWarning: outcome.type === 'stored' };
   }
   if (outcome.type === 'script') {
     const ended = outcome.exitCode === 0 ? 'have run' : `ended with exit code ${outcome.exitCode}`;
-    return { text: `The commands in the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`, isWarning: outcome.exitCode !== 0 };
+    return {
+      text: `The commands in the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`,
+      isWarning: outcome.exitCode !== 0,
+    };
   }
   const { release, rejected } = outcome;
   const failures = rejected === 0 ? '' : ` The API server rejected ${rejected} of their writes.`;
@@ -58,7 +74,9 @@ export function openedText(outcome: LinkOutcome, state: LabState | null): { read
 }
 
 function originText(release: string): string {
-  return release === RELEASE ? 'Another build of kubelab made this link' : `Kubelab ${release} made this link, and this is ${RELEASE}`;
+  return release === RELEASE
+    ? 'Another build of kubelab made this link'
+    : `Kubelab ${release} made this link, and this is ${RELEASE}`;
 }
 
 /** A link's texts must not control a terminal, or change the direction of other text. */

@@ -8,7 +8,10 @@ export interface LinkSupport {
   screen: LinkScreen;
   /** Undefined if no cluster starts, or if the user cancels. */
   make(): Promise<MadeLink | undefined>;
-  /** Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster runs. */
+  /**
+   * Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster
+   * runs.
+   */
   open(source?: unknown): Promise<boolean>;
   /** Replays a learner's work, and runs its cluster like that of a link. Resolves to false if the user cancels. */
   openCopy(fork: LabMethods['openWork']['params'], files: Readonly<Record<string, string>>): Promise<boolean>;
@@ -18,7 +21,10 @@ export interface LinkSupport {
 }
 
 export interface LinkScreen {
-  /** Whether the workspace exists only for the cluster. A link then takes all its files, and opens unasked where no cluster has run. */
+  /**
+   * Whether the workspace exists only for the cluster. A link then takes all its files, and opens unasked where no
+   * cluster has run.
+   */
   readonly isPlayground: boolean;
   /** An embedded page has no other cluster to return to. */
   readonly isEmbedded: boolean;

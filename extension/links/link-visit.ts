@@ -19,8 +19,14 @@ interface Opening<Outcome> {
 }
 
 const WAYS_BACK = {
-  link: { text: '$(link) Leave the link’s cluster', tooltip: 'This cluster comes from a link. Click to stop it and return to your own.' },
-  copy: { text: '$(history) Leave the copy', tooltip: 'This cluster is a replayed copy. Click to stop it and return to your own.' },
+  link: {
+    text: '$(link) Leave the link’s cluster',
+    tooltip: 'This cluster comes from a link. Click to stop it and return to your own.',
+  },
+  copy: {
+    text: '$(history) Leave the copy',
+    tooltip: 'This cluster is a replayed copy. Click to stop it and return to your own.',
+  },
 };
 
 export class LinkVisit implements vscode.Disposable {
@@ -36,10 +42,13 @@ export class LinkVisit implements vscode.Disposable {
   constructor(app: App, screen: () => LinkScreen) {
     this.#app = app;
     this.#screen = screen;
-    const item = Object.assign(vscode.window.createStatusBarItem('kubelab.linkCluster', vscode.StatusBarAlignment.Left), {
-      name: 'Kubelab Link',
-      command: LEAVE,
-    });
+    const item = Object.assign(
+      vscode.window.createStatusBarItem('kubelab.linkCluster', vscode.StatusBarAlignment.Left),
+      {
+        name: 'Kubelab Link',
+        command: LEAVE,
+      },
+    );
     let visited: string | undefined;
     let shown: string | undefined;
     // Stop Cluster and lessons also end a visit. The way back must also show while the link's cluster fails.
@@ -49,7 +58,9 @@ export class LinkVisit implements vscode.Disposable {
       const ended = folder === visited ? undefined : visited;
       visited = folder;
       if (ended !== undefined)
-        this.#end(ended).catch((error: unknown) => app.log(`The files from the link stay in ${ended}: ${textOf(error)}`));
+        this.#end(ended).catch((error: unknown) =>
+          app.log(`The files from the link stay in ${ended}: ${textOf(error)}`),
+        );
       if (linkFolder === shown) return;
       shown = linkFolder;
       Object.assign(item, WAYS_BACK[app.keeper.running?.link?.isCopy === true ? 'copy' : 'link']);
@@ -78,12 +89,17 @@ export class LinkVisit implements vscode.Disposable {
         : 'It replaces the cluster of the link that is open now, with your changes to that cluster.';
     const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
-    const detail = (lab.state === null ? about : `${about}\n\n${loss} Any open Kubelab terminals will close.`) + replaced;
+    const detail =
+      (lab.state === null ? about : `${about}\n\n${loss} Any open Kubelab terminals will close.`) + replaced;
     return this.#app.confirm({ message: 'Open the cluster from this link?', detail, action: 'Open Link' });
   }
 
   /** Undefined if the user cancels. After that, and after an error, the earlier cluster runs again. */
-  async enter<Outcome>(folder: string, opening: Opening<Outcome>, writeFiles: () => Promise<unknown>): Promise<Outcome | undefined> {
+  async enter<Outcome>(
+    folder: string,
+    opening: Opening<Outcome>,
+    writeFiles: () => Promise<unknown>,
+  ): Promise<Outcome | undefined> {
     const { keeper, starter, terminals } = this.#app;
     const { running } = keeper;
     // The cluster of a rehearsal is not kept, so the way back leads to what waits behind it.
@@ -133,7 +149,10 @@ export class LinkVisit implements vscode.Disposable {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<undefined>((resolve, reject) => {
       this.#cancel = () => resolve(undefined);
-      timer = setTimeout(() => reject(new Error(`it needs more than ${LIMIT_MINUTES} minutes on this computer`)), LIMIT_MINUTES * 60_000);
+      timer = setTimeout(
+        () => reject(new Error(`it needs more than ${LIMIT_MINUTES} minutes on this computer`)),
+        LIMIT_MINUTES * 60_000,
+      );
     });
     try {
       return await vscode.window.withProgress(progress, async (_, token) => {

@@ -1,4 +1,5 @@
-// Tests links in VS Code: which files a link takes, and that a stranger's link leaves the user's cluster, files and ports alone.
+// Tests links in VS Code: which files a link takes, and that a stranger's link leaves the user's cluster, files and
+// ports alone.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -34,33 +35,45 @@ test('a link takes only the files that its commands name, and opens from a file'
     'chart/Chart.yaml': '',
     'chart/templates/a.tpl': '',
   };
-  return withUser({ files: { ...files, ...others }, settings: { 'kubelab.pageUrl': 'https://example.com/lab/' } }, async (user) => {
-    await user.runs('applyFile', user.uri('paint.yaml'));
-    await user.runs('openKubelabTerminal');
-    await user.types('ls .env . .. ../private.yaml secrets; kubectl create secret generic db; kubectl get secrets; kubectl config view');
-    await user.types('kubectl kustomize ./prod/; helm template secrets chart; kubectl diff --filename=more; kubectl logs -f secrets');
-    await user.waits(1);
-    await user.answers('Copy Link').runs('shareLink');
-    expect(user.transcript).toMatch(
-      /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
-    );
-    expect(user.transcript).toMatch(/Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=\d\./s);
-    await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
-    await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
-    expect(user.transcript).toContain('exactly as it was shared');
-    await expectColour(user, 'red');
-  });
+  return withUser(
+    { files: { ...files, ...others }, settings: { 'kubelab.pageUrl': 'https://example.com/lab/' } },
+    async (user) => {
+      await user.runs('applyFile', user.uri('paint.yaml'));
+      await user.runs('openKubelabTerminal');
+      await user.types(
+        'ls .env . .. ../private.yaml secrets; kubectl create secret generic db; kubectl get secrets; kubectl config view',
+      );
+      await user.types(
+        'kubectl kustomize ./prod/; helm template secrets chart; kubectl diff --filename=more; kubectl logs -f secrets',
+      );
+      await user.waits(1);
+      await user.answers('Copy Link').runs('shareLink');
+      expect(user.transcript).toMatch(
+        /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
+      );
+      expect(user.transcript).toMatch(
+        /Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=\d\./s,
+      );
+      await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
+      await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
+      expect(user.transcript).toContain('exactly as it was shared');
+      await expectColour(user, 'red');
+    },
+  );
 });
 
 test('a link follows the working folder of the shell, and names a file that it cannot find', () =>
-  withUser({ files: { ...files, 'a.yaml': '', 'k8s/a.yaml': '', 'web/paint.yaml': files['paint.yaml'] } }, async (user) => {
-    await user.runs('applyFile', user.uri('web/paint.yaml'));
-    await user.runs('openKubelabTerminal');
-    for (const line of ['cd ~/*/k8s', 'cd missing', 'kubectl apply -f . -f gone.yaml']) await user.types(line);
-    await user.waits(1);
-    await user.answers('Copy Link').runs('shareLink');
-    expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
-  }));
+  withUser(
+    { files: { ...files, 'a.yaml': '', 'k8s/a.yaml': '', 'web/paint.yaml': files['paint.yaml'] } },
+    async (user) => {
+      await user.runs('applyFile', user.uri('web/paint.yaml'));
+      await user.runs('openKubelabTerminal');
+      for (const line of ['cd ~/*/k8s', 'cd missing', 'kubectl apply -f . -f gone.yaml']) await user.types(line);
+      await user.waits(1);
+      await user.answers('Copy Link').runs('shareLink');
+      expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
+    },
+  ));
 
 test('a link takes the files that reach kubectl through a pipe, and no others that a pattern matches', () =>
   withUser({ files: { 'k8s/a.yaml': files['paint.yaml'], 'k8s/b.yaml': '', 'private.yaml': '' } }, async (user) => {
@@ -88,23 +101,33 @@ test('a link leaves out the file of a command that a rewind has taken back', () 
 
 test('a link takes a visible manifest of a large workspace, and names the manifests that it lacks', () => {
   const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`${index}.txt`, '']));
-  return withUser({ files: { ...many, 'deep/shown.yaml': '', 'deep/applied.yaml': files['paint.yaml'] } }, async (user) => {
-    const { window, workspace } = user.window;
-    await user.runs('applyFile', user.uri('deep/applied.yaml'));
-    await user.closesTab('Cluster view');
-    await user.opens('deep/shown.yaml', 1);
-    await user.does('begins a manifest', async () =>
-      window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content: 'a: 1' }), { viewColumn: 2 }),
-    );
-    await user.answers('Copy Link').runs('shareLink');
-    expect(user.transcript).toMatch(/too many: deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
-  });
+  return withUser(
+    { files: { ...many, 'deep/shown.yaml': '', 'deep/applied.yaml': files['paint.yaml'] } },
+    async (user) => {
+      const { window, workspace } = user.window;
+      await user.runs('applyFile', user.uri('deep/applied.yaml'));
+      await user.closesTab('Cluster view');
+      await user.opens('deep/shown.yaml', 1);
+      await user.does('begins a manifest', async () =>
+        window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content: 'a: 1' }), {
+          viewColumn: 2,
+        }),
+      );
+      await user.answers('Copy Link').runs('shareLink');
+      expect(user.transcript).toMatch(/too many: deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
+    },
+  );
 });
 
 test('a link names the folders, charts and bases that lie beyond the first 2,000 entries', () => {
   const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`many/${index}.txt`, '']));
   const early = { 'app/kustomization.yaml': 'resources: [../shared]', 'app/notes/a.txt': '', 'chart/Chart.yaml': '' };
-  const late = { 'chart/templates/a.yaml': '', 'secrets/a.yaml': '', 'shared/kustomization.yaml': '', 'web/k8s/a.yaml': '' };
+  const late = {
+    'chart/templates/a.yaml': '',
+    'secrets/a.yaml': '',
+    'shared/kustomization.yaml': '',
+    'web/k8s/a.yaml': '',
+  };
   return withUser({ files: { ...early, ...many, ...late } }, async (user) => {
     await user.runs('openKubelabTerminal');
     await user.types('kubectl diff -f web/k8s; helm template secrets chart; kubectl kustomize app; ls many');
@@ -126,7 +149,8 @@ test.each([
       { type: 'replay', isPlaying },
       { type: 'call', id: 1, method: 'follow', params: { on: true, cursor } },
     ];
-    for (const message of messages) await user.does('looks back', () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
+    for (const message of messages)
+      await user.does('looks back', () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
     await user.waits(1);
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript).toMatch(new RegExp(expected, 's'));
@@ -138,7 +162,9 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     await user.has(files['paint.yaml'], 1);
     user.window.changeSetting('kubelab.kubectl.serve', true);
     const uri = Uri.file('/open').with({ fragment: strangers });
-    await user.answers('Open Link').does('follows a link', () => user.window.uriHandlers.get(EXTENSION_ID)?.handleUri(uri as never));
+    await user
+      .answers('Open Link')
+      .does('follows a link', () => user.window.uriHandlers.get(EXTENSION_ID)?.handleUri(uri as never));
     const edited = path.join(user.app.keeper.linkFolder ?? '', 'paint.yaml');
     expect(user.editor.document.uri.fsPath).toBe(edited);
     writeFileSync(edited, '# mine');
@@ -173,23 +199,26 @@ test('the terminal of a link closes when the user’s own cluster starts', () =>
   }));
 
 test('an exam task continues after a link', () =>
-  withUser({ course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true }, async (user) => {
-    await user.runs('practiseExamTask', 'paint');
-    const before = user.app.keeper.running;
-    // The page reports a closed terminal at once.
-    const { terminal } = user;
-    const dispose = terminal.dispose.bind(terminal);
-    terminal.dispose = () => {
-      dispose();
-      user.window.terminals.closed.fire(terminal);
-    };
-    await user.answers('Open Link').runs('openLink', strangers);
-    expect(user.app.keeper.running).toMatchObject({ shelf: 'link-cluster', link: { before } });
-    // Another terminal of the task would start the user's cluster.
-    expect([user.window.terminals.all.length, user.window.terminals.open.length]).toEqual([2, 1]);
-    await user.runs('leaveLink');
-    expect(user.app.course.load().exams.running).toBe('practice');
-  }));
+  withUser(
+    { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true },
+    async (user) => {
+      await user.runs('practiseExamTask', 'paint');
+      const before = user.app.keeper.running;
+      // The page reports a closed terminal at once.
+      const { terminal } = user;
+      const dispose = terminal.dispose.bind(terminal);
+      terminal.dispose = () => {
+        dispose();
+        user.window.terminals.closed.fire(terminal);
+      };
+      await user.answers('Open Link').runs('openLink', strangers);
+      expect(user.app.keeper.running).toMatchObject({ shelf: 'link-cluster', link: { before } });
+      // Another terminal of the task would start the user's cluster.
+      expect([user.window.terminals.all.length, user.window.terminals.open.length]).toEqual([2, 1]);
+      await user.runs('leaveLink');
+      expect(user.app.course.load().exams.running).toBe('practice');
+    },
+  ));
 
 test('the user’s cluster starts if the window has noted a link’s cluster without its link', () =>
   withUser({}, async (user) => {
@@ -211,27 +240,29 @@ test('a declined link and links with forbidden files leave the cluster running',
     expect(thread.hasEnded).toBe(false);
   }));
 
-test.each(['Cancel', 'two minutes', 'a crash', 'a reload'])('the user’s cluster comes back after %s if a link does not end', (end) =>
-  withUser({}, async (user) => {
-    await user.has(files['paint.yaml'], 1);
-    const blocking = user.app.lab.onNewCluster(() => user.thread('The cluster').hold());
-    await user.answers('Open Link').begins('openLink', strangers);
-    await user.waits(1);
-    blocking.dispose();
-    if (end === 'Cancel') await user.does('cancels', () => user.window.dialogs.cancelProgress());
-    else if (end === 'a crash') await user.does('crashes', () => user.thread('The cluster').crash('out of memory'));
-    else if (end === 'two minutes') await user.waits(120);
-    else {
-      // A tab that closes runs no more code, unlike this window.
-      const noted = user.app.keeper.running;
-      await user.does('cancels', () => user.window.dialogs.cancelProgress());
+test.each(['Cancel', 'two minutes', 'a crash', 'a reload'])(
+  'the user’s cluster comes back after %s if a link does not end',
+  (end) =>
+    withUser({}, async (user) => {
+      await user.has(files['paint.yaml'], 1);
+      const blocking = user.app.lab.onNewCluster(() => user.thread('The cluster').hold());
+      await user.answers('Open Link').begins('openLink', strangers);
+      await user.waits(1);
+      blocking.dispose();
+      if (end === 'Cancel') await user.does('cancels', () => user.window.dialogs.cancelProgress());
+      else if (end === 'a crash') await user.does('crashes', () => user.thread('The cluster').crash('out of memory'));
+      else if (end === 'two minutes') await user.waits(120);
+      else {
+        // A tab that closes runs no more code, unlike this window.
+        const noted = user.app.keeper.running;
+        await user.does('cancels', () => user.window.dialogs.cancelProgress());
+        await user.waits(6);
+        await user.reload(() => user.workspaceState.set('kubelab.running', noted));
+      }
       await user.waits(6);
-      await user.reload(() => user.workspaceState.set('kubelab.running', noted));
-    }
-    await user.waits(6);
-    await expectColour(user, 'red');
-    expect(user.transcript.includes('more than 2 minutes')).toBe(end === 'two minutes');
-  }),
+      await expectColour(user, 'red');
+      expect(user.transcript.includes('more than 2 minutes')).toBe(end === 'two minutes');
+    }),
 );
 
 test.each([
@@ -240,7 +271,10 @@ test.each([
   [500_001, [expect.stringContaining('send it as a file')], true],
 ])('a link of %i characters gets the right advice', (length, warnings, isTooLong) => {
   const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true, hasResult: true };
-  expect(describeLink(written, { files: [], commands: [], leftOut: [], isPast: false })).toMatchObject({ warnings, isTooLong });
+  expect(describeLink(written, { files: [], commands: [], leftOut: [], isPast: false })).toMatchObject({
+    warnings,
+    isTooLong,
+  });
 });
 
 test('a link whose replay differs names what did not open', () => {
@@ -254,14 +288,22 @@ test('a link whose replay differs names what did not open', () => {
 test('an overlay of a link uses its own base, and none outside its folder', () =>
   withUser({ files: { ...files, 'kustomization.yaml': 'resources: [paint.yaml]' } }, async (user) => {
     const applies = async (base: string): Promise<void> => {
-      const theirs = { 'base/kustomization.yaml': 'resources: [a.yaml]', 'base/a.yaml': configMapText('paint', 'blue') };
-      const link = linkWith({ options: { workers: 1 }, files: { 'top/kustomization.yaml': `resources: [${base}]`, ...theirs } });
+      const theirs = {
+        'base/kustomization.yaml': 'resources: [a.yaml]',
+        'base/a.yaml': configMapText('paint', 'blue'),
+      };
+      const link = linkWith({
+        options: { workers: 1 },
+        files: { 'top/kustomization.yaml': `resources: [${base}]`, ...theirs },
+      });
       await user.answers('Open Link').runs('openLink', link);
       await user.runs('applyFile', user.editor.document.uri);
     };
     await applies('../base');
     await expectColour(user, 'blue');
-    await applies(path.relative(path.dirname(user.editor.document.uri.fsPath), user.uri('').fsPath).replaceAll(path.sep, '/'));
+    await applies(
+      path.relative(path.dirname(user.editor.document.uri.fsPath), user.uri('').fsPath).replaceAll(path.sep, '/'),
+    );
     expect(user.window.tabs.all.filter(({ label }) => label === 'kustomization.yaml')).toHaveLength(1);
     expect(await user.get('/api/v1/namespaces/default/configmaps')).not.toMatchObject({
       items: expect.arrayContaining([expect.objectContaining({ data: { colour: 'red' } })]),

@@ -48,7 +48,10 @@ export class Links implements LinkSupport {
         'Creating the link',
         app.lab.call('makeLink', { ...files, commands, ...(box && { box }), ...(timeUs !== undefined && { timeUs }) }),
       );
-      return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined });
+      return (
+        written &&
+        describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined })
+      );
     } catch (error) {
       throw new Error(`The link cannot be created: ${textOf(error)}.`);
     }
@@ -72,7 +75,8 @@ export class Links implements LinkSupport {
     const { lab, keeper } = this.#app;
     if (this.#isOpening) throw new Error('Another cluster is opening. Wait for it, or cancel it.');
     const { link, lesson } = keeper.running ?? {};
-    const losesWork = link === undefined ? lab.state !== null && !keeper.isKept && lesson === undefined : link.isCopy !== true;
+    const losesWork =
+      link === undefined ? lab.state !== null && !keeper.isKept && lesson === undefined : link.isCopy !== true;
     const question = {
       message: 'Replace your cluster?',
       detail: 'Its objects will be lost. Your files are kept.',
@@ -83,8 +87,10 @@ export class Links implements LinkSupport {
     try {
       const texts = allowedFiles(given);
       const files = await freeFolder(this.#app, texts);
-      const outcome = await this.#visit.enter(files.folder, { isCopy: true, open: () => lab.call('openWork', fork) }, () =>
-        files.write(texts),
+      const outcome = await this.#visit.enter(
+        files.folder,
+        { isCopy: true, open: () => lab.call('openWork', fork) },
+        () => files.write(texts),
       );
       if (outcome === undefined) return false;
       const text = `This cluster is a copy. Changes here do not affect the marks.${outcome.isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
@@ -136,7 +142,10 @@ export class Links implements LinkSupport {
     // Another extension may run what other types of files say.
     const first = [link.open ?? '', ...Object.keys(link.files)].find((name) => /\.ya?ml$/.test(name));
     await this.screen.show(host.uriOf(files.folder), first === undefined ? undefined : host.uriOf(files.pathOf(first)));
-    const buttons = [...(app.lab.state?.paused === true ? ['Resume'] : []), ...(link.commands.length > 0 ? ['Show Its Commands'] : [])];
+    const buttons = [
+      ...(app.lab.state?.paused === true ? ['Resume'] : []),
+      ...(link.commands.length > 0 ? ['Show Its Commands'] : []),
+    ];
     void (isWarning ? showWarning : showInformation)(text, ...buttons).then((choice) => {
       if (choice === 'Resume') void vscode.commands.executeCommand('kubelab.resume');
       else if (choice !== undefined) app.showLog();

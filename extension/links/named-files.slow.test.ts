@@ -6,7 +6,16 @@ import type { Cluster, NamedPath, TerminalChange } from '../../lab-cluster/index
 import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
 import { namedFiles, valueFilesIn } from './named-files.ts';
 
-const empty = ['a.yaml', 'private.yaml', 'k8s/a.yaml', 'k8s/b.json', 'k8s/db/c.yml', 'k8s/notes.txt', 'secrets/db.yaml', 'ä b.txt'];
+const empty = [
+  'a.yaml',
+  'private.yaml',
+  'k8s/a.yaml',
+  'k8s/b.json',
+  'k8s/db/c.yml',
+  'k8s/notes.txt',
+  'secrets/db.yaml',
+  'ä b.txt',
+];
 const all = new Map([
   ...empty.map((path) => [path, ''] as const),
   ['Kustomization', 'resources:\n- a.yaml\n# - private.yaml'],
@@ -27,7 +36,12 @@ function run(line: string): Record<'paths' | 'unmatched' | 'unsure', readonly st
   const names: NamedPath[] = [];
   let number = 0;
   const post = (_: number, change: TerminalChange): void => void changes.push(change);
-  const computer = new LiveComputer({ link: createDirectLink(cluster), post, onPrinted: () => {}, nextNumber: () => ++number });
+  const computer = new LiveComputer({
+    link: createDirectLink(cluster),
+    post,
+    onPrinted: () => {},
+    nextNumber: () => ++number,
+  });
   computer.open(1, { columns: 200, rows: 24, history: [], folder: { key: 'a', name: 'shop' } });
   computer.resetKubeconfig();
   computer.terminal(1)?.typeScript(line);
@@ -78,14 +92,22 @@ test.each<[string, string[]]>([
 ])('%j names %j', (line, paths) => expect(run(line)).toEqual({ paths, unmatched: [], unsure: [] }));
 
 test('reports the sent paths that match no file', () => {
-  const line = 'kubectl apply -k k8s; helm install a b -f gone.yaml; cd /tmp; k apply -f a.yaml; cat /etc/hosts | k apply -f -';
+  const line =
+    'kubectl apply -k k8s; helm install a b -f gone.yaml; cd /tmp; k apply -f a.yaml; cat /etc/hosts | k apply -f -';
   expect(run(line)).toMatchObject({ paths: [], unmatched: ['k8s', 'gone.yaml', '/tmp/a.yaml', '/etc/hosts'] });
 });
 
 test('reports a file whose text passes through the shell, and does not take it', () => {
-  expect(run('echo "$(cat k8s/*.yaml | sort)" | kubectl apply -f -')).toEqual({ paths: [], unmatched: [], unsure: ['k8s/a.yaml'] });
+  expect(run('echo "$(cat k8s/*.yaml | sort)" | kubectl apply -f -')).toEqual({
+    paths: [],
+    unmatched: [],
+    unsure: ['k8s/a.yaml'],
+  });
 });
 
 test('finds the files with values in a line of the editor', () => {
-  expect(valueFilesIn("helm upgrade --install a ./a -f b.yaml -f 'c d.yaml' -n e").map(({ path }) => path)).toEqual(['b.yaml', 'c d.yaml']);
+  expect(valueFilesIn("helm upgrade --install a ./a -f b.yaml -f 'c d.yaml' -n e").map(({ path }) => path)).toEqual([
+    'b.yaml',
+    'c d.yaml',
+  ]);
 });

@@ -8,7 +8,10 @@ import type { NamedPath } from '../../lab-cluster/index.ts';
 type Contents = ReadonlyMap<string, string>;
 
 /** `unmatched`: the sent paths that stand for no file. */
-export function namedFiles(all: Contents, given: readonly NamedPath[]): Record<'paths' | 'unmatched', readonly string[]> {
+export function namedFiles(
+  all: Contents,
+  given: readonly NamedPath[],
+): Record<'paths' | 'unmatched', readonly string[]> {
   const names = [...given];
   const found = new Set<string>();
   const unmatched = new Set<string>();
@@ -25,7 +28,9 @@ export function namedFiles(all: Contents, given: readonly NamedPath[]): Record<'
 
 export function namesInKustomization(all: Contents, path: string): readonly NamedPath[] {
   const words = KUSTOMIZATIONS.includes(posix.basename(path)) ? wordsOf(decodeText(all.get(path) ?? '')) : [];
-  return words.filter((word) => !posix.isAbsolute(word)).map((word) => ({ path: posix.join(path, '..', word), folders: 'source' }));
+  return words
+    .filter((word) => !posix.isAbsolute(word))
+    .map((word) => ({ path: posix.join(path, '..', word), folders: 'source' }));
 }
 
 /** `line`: one that the editor has written for helm. */
@@ -58,5 +63,7 @@ function filesAt(all: Contents, path: string, folders: NamedPath['folders']): re
     const kustomizations = KUSTOMIZATIONS.map((name) => below + name).filter((file) => all.has(file));
     if (folders === 'source' || kustomizations.length > 0) return kustomizations;
   }
-  return inside().filter((file) => /\.(?:ya?ml|json)$/.test(file) && (folders === 'recursive' || !file.includes('/', below.length)));
+  return inside().filter(
+    (file) => /\.(?:ya?ml|json)$/.test(file) && (folders === 'recursive' || !file.includes('/', below.length)),
+  );
 }

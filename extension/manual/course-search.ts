@@ -1,7 +1,14 @@
-// Runs the search for Home and the pickers, with the steps and actions that this window has. It loads at the first question.
+// Runs the search for Home and the pickers, with the steps and actions that this window has. It loads at the first
+// question.
 import { host } from '#host';
 import { loadSearch } from '../../lab-cluster/features/manual/load-search.ts';
-import { ANSWERS_WAIT, type Hit, MANUAL_FILE, type Manual, stepPage } from '../../lab-cluster/features/manual/manual-types.ts';
+import {
+  ANSWERS_WAIT,
+  type Hit,
+  MANUAL_FILE,
+  type Manual,
+  stepPage,
+} from '../../lab-cluster/features/manual/manual-types.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Found } from '../../webview/home/protocol.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
@@ -29,7 +36,8 @@ export class CourseSearch {
 
   /** An empty query gets the list of all answers, while the index is built for the next one. */
   async find(query: string): Promise<Found> {
-    if (sittingKindOf(this.#services.keeper.running?.lesson) === 'exam') return { query, hits: [], problem: ANSWERS_WAIT };
+    if (sittingKindOf(this.#services.keeper.running?.lesson) === 'exam')
+      return { query, hits: [], problem: ANSWERS_WAIT };
     try {
       const manual = await (this.#manual ??= this.#readManual());
       const search = this.#searchOf(manual);
@@ -44,7 +52,10 @@ export class CourseSearch {
 
   #isAvailable({ command }: Hit): boolean {
     const { commands } = this.#services;
-    return command === undefined || commands.some(({ id, picker }) => id === command && picker?.when?.(this.#services) !== false);
+    return (
+      command === undefined ||
+      commands.some(({ id, picker }) => id === command && picker?.when?.(this.#services) !== false)
+    );
   }
 
   async #readManual(): Promise<Manual> {
@@ -62,7 +73,9 @@ export class CourseSearch {
 
   async #prepare(manual: Manual, course: readonly Step[]): Promise<Search> {
     const steps = course.map((step) => manual.steps?.find(({ id }) => id === step.id) ?? stepPage(step));
-    const words = this.#services.commands.map(({ id, keywords = '', picker }) => [id, `${keywords} ${picker?.hint ?? ''}`] as const);
+    const words = this.#services.commands.map(
+      ({ id, keywords = '', picker }) => [id, `${keywords} ${picker?.hint ?? ''}`] as const,
+    );
     const work = (await loadSearch())({ ...manual, steps }, new Map(words));
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve));

@@ -10,7 +10,9 @@ export function warningCode(name: string): { readonly value: string; readonly ta
 
 /** A part of its own, because the rest of a hover can have the user's text, which must run no command. */
 export function answerLink({ place, title }: AnswerLink): vscode.MarkdownString {
-  const link = new vscode.MarkdownString(`[Answer: ${title}](command:kubelab.openManual?${encodeURIComponent(JSON.stringify([place]))})`);
+  const link = new vscode.MarkdownString(
+    `[Answer: ${title}](command:kubelab.openManual?${encodeURIComponent(JSON.stringify([place]))})`,
+  );
   link.isTrusted = { enabledCommands: ['kubelab.openManual'] };
   return link;
 }
@@ -18,7 +20,12 @@ export function answerLink({ place, title }: AnswerLink): vscode.MarkdownString 
 export function registerTerminalLinks(show: (place: string) => void): vscode.Disposable {
   const provider: vscode.TerminalLinkProvider<vscode.TerminalLink & { readonly page: string }> = {
     provideTerminalLinks: ({ line }) =>
-      referencesIn(line).map(({ page, label, start, end }) => ({ page, startIndex: start, length: end - start, tooltip: `Open ${label}` })),
+      referencesIn(line).map(({ page, label, start, end }) => ({
+        page,
+        startIndex: start,
+        length: end - start,
+        tooltip: `Open ${label}`,
+      })),
     handleTerminalLink: ({ page }) => show(page),
   };
   return vscode.window.registerTerminalLinkProvider(provider);

@@ -19,7 +19,8 @@ test('a command, the code of a warning, a terminal and Home lead to their places
     await expectLast({ type: 'show', place: 'reference/warnings#flag-as-command' });
     const provider = user.window.terminalLinks.get(EXTENSION_ID);
     const line = 'See docs/use/keys.md, not docs/use/helm.md';
-    const links = (await provider?.provideTerminalLinks({ line } as api.TerminalLinkContext, {} as api.CancellationToken)) ?? [];
+    const links =
+      (await provider?.provideTerminalLinks({ line } as api.TerminalLinkContext, {} as api.CancellationToken)) ?? [];
     expect(links).toMatchObject([{ startIndex: 4, length: 16 }]);
     for (const link of links) await provider?.handleTerminalLink(link);
     await expectLast({ type: 'show', place: 'use/keys' });
@@ -45,7 +46,9 @@ test('the answer of "Why?" has a button for the page that it names', () =>
     await user.has(deploymentText('web', 1, 'acme/unknown:1'));
     await user.begins('why', { plural: 'deployments', namespace: 'default', name: 'web' });
     await user.clicks('Open the Manual');
-    await expect.poll(() => user.window.panels.find('kubelab.manual')?.received.at(-1)).toEqual({ type: 'show', place: 'use/images' });
+    await expect
+      .poll(() => user.window.panels.find('kubelab.manual')?.received.at(-1))
+      .toEqual({ type: 'show', place: 'use/images' });
   }));
 
 test('a tooltip names a page by its subject', () => {

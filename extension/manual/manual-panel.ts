@@ -28,9 +28,15 @@ export class ManualPanel implements vscode.Disposable {
     this.#clusterChanges = keeper.onChange(() => this.#panel.hasLoaded && this.#postExam());
     const name = 'Kubelab Manual';
     this.#extension = extension;
-    this.#panel = new PagePanel(extension.extensionUri, { type: manualPageType, name, script: 'manual.js', titleOf: () => name });
+    this.#panel = new PagePanel(extension.extensionUri, {
+      type: manualPageType,
+      name,
+      script: 'manual.js',
+      titleOf: () => name,
+    });
     this.#panel.onMessage(
-      (message) => void this.#receive(message).catch((error: unknown) => showError(`The manual did not load. ${textOf(error)}`)),
+      (message) =>
+        void this.#receive(message).catch((error: unknown) => showError(`The manual did not load. ${textOf(error)}`)),
     );
     this.#serializer = vscode.window.registerWebviewPanelSerializer(manualPageType, {
       deserializeWebviewPanel: (panel, state: Partial<SavedManual> | undefined) => {

@@ -29,12 +29,16 @@ export async function pickFromSearch(app: App, options: PickerOptions): Promise<
 function pickItem(app: App, { title, placeholder, commandsFor = () => [] }: PickerOptions): Promise<Item | undefined> {
   const pick = Object.assign(vscode.window.createQuickPick<Item>(), { title, placeholder });
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const show = (items: readonly Item[]): void => void (pick.items = items.map((item) => ({ ...item, alwaysShow: true })));
+  const show = (items: readonly Item[]): void =>
+    void (pick.items = items.map((item) => ({ ...item, alwaysShow: true })));
   const search = async (text: string, commands: readonly Item[]): Promise<void> => {
     const { hits, topics = [], problem } = await app.course.load().home.search.find(text);
     if (text !== pick.value) return;
     const further = hits.filter(({ command }) => commands.every(({ id }) => id !== command));
-    const items = [...commands, ...[...further, ...topics.flatMap(({ entries }) => entries.map(listedAnswer))].map(itemOf)];
+    const items = [
+      ...commands,
+      ...[...further, ...topics.flatMap(({ entries }) => entries.map(listedAnswer))].map(itemOf),
+    ];
     pick.busy = false;
     show(items.length > 0 ? items : [{ label: problem ?? NOTHING_FITS }]);
   };

@@ -1,4 +1,5 @@
-// Names a container, and finds the pod for an object: the pod itself, or one of a workload or Service. Ready pods come first.
+// Names a container, and finds the pod for an object: the pod itself, or one of a workload or Service. Ready pods come
+// first.
 import { type ObjectList, selectorText } from '../../lab-cluster/index.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
@@ -12,7 +13,10 @@ export interface ContainerRef {
   readonly container: string;
 }
 
-export function subresourcePath({ namespace, pod }: Omit<ContainerRef, 'container'>, subresource: 'exec' | 'log' | 'portforward'): string {
+export function subresourcePath(
+  { namespace, pod }: Omit<ContainerRef, 'container'>,
+  subresource: 'exec' | 'log' | 'portforward',
+): string {
   return `/api/v1/namespaces/${namespace}/pods/${pod}/${subresource}`;
 }
 
@@ -36,7 +40,11 @@ export async function podsBehind(api: KubeApi, ref: ObjectRef): Promise<readonly
   const resource = resourceByPlural('pods');
   const labelSelector = await podSelector(api, ref);
   if (resource === undefined) throw new Error('the server has no pods');
-  const response = await api.request({ method: 'GET', path: collectionPath(resource, ref.namespace), query: { labelSelector } });
+  const response = await api.request({
+    method: 'GET',
+    path: collectionPath(resource, ref.namespace),
+    query: { labelSelector },
+  });
   if (isFailure(response)) throw new Error(refusal(response.body));
   const pods = (response.body as ObjectList<Pod>).items;
   return pods.toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -50,10 +58,18 @@ export async function podSelector(api: KubeApi, ref: ObjectRef): Promise<string>
 type Selecting = { readonly spec?: { readonly selector?: LabelSelector } } | Service;
 
 function selectorOf({ plural, name }: ObjectRef, { spec }: Selecting): string {
-  const selector = plural === 'services' ? { matchLabels: (spec as Service['spec'])?.selector ?? {} } : (spec?.selector as LabelSelector);
+  const selector =
+    plural === 'services'
+      ? { matchLabels: (spec as Service['spec'])?.selector ?? {} }
+      : (spec?.selector as LabelSelector);
   // An empty selector would find every pod.
-  if (Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0) return selectorText(selector);
-  throw new Error(plural === 'services' ? `invalid service '${name}': Service is defined without a selector` : `"${name}" selects no pods`);
+  if (Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0)
+    return selectorText(selector);
+  throw new Error(
+    plural === 'services'
+      ? `invalid service '${name}': Service is defined without a selector`
+      : `"${name}" selects no pods`,
+  );
 }
 
 function rankOf({ metadata, status }: Pod): number {

@@ -17,7 +17,10 @@ export interface ContainerState {
   endOf(run: string): string;
 }
 
-export async function readContainer(api: KubeApi, { namespace, pod, container }: ContainerRef): Promise<ContainerState> {
+export async function readContainer(
+  api: KubeApi,
+  { namespace, pod, container }: ContainerRef,
+): Promise<ContainerState> {
   const { status } = await readObject<Pod>(api, { plural: 'pods', namespace, name: pod });
   const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
   const own = all.find(({ name }) => name === container);
@@ -29,7 +32,9 @@ export async function readContainer(api: KubeApi, { namespace, pod, container }:
 }
 
 function endText(status: ContainerStatus | undefined, run: string): string {
-  const ended = [status?.state?.terminated, status?.lastState?.terminated].find((each) => each !== undefined && each.containerID === run);
+  const ended = [status?.state?.terminated, status?.lastState?.terminated].find(
+    (each) => each !== undefined && each.containerID === run,
+  );
   if (ended === undefined) return '';
   // The message of the kubelet also has the long names of the pod and its container.
   const [, delay] = /^back-off (\S+) restarting/.exec(status?.state?.waiting?.message ?? '') ?? [];

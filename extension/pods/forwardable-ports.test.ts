@@ -16,7 +16,12 @@ test('a pod offers the TCP ports that its containers declare', () => {
 
 test('a Service offers its own ports, which lead to ports of the pod by number, by name or unchanged', () => {
   const spec = {
-    ports: [{ port: 80, targetPort: 'http' }, { port: 81, targetPort: 9000 }, { port: 82 }, { port: 83, targetPort: 'none' }],
+    ports: [
+      { port: 80, targetPort: 'http' },
+      { port: 81, targetPort: 9000 },
+      { port: 82 },
+      { port: 83, targetPort: 'none' },
+    ],
   };
   const service = { apiVersion: 'v1', kind: 'Service', metadata, spec } as Service;
   expect(portsOfService(service, pod).map(({ port, shown }) => [shown, port])).toEqual([

@@ -17,7 +17,9 @@ export function portsOfPod(pod: Pod): readonly ForwardablePort[] {
 export function portsOfService(service: Service, pod: Pod): readonly ForwardablePort[] {
   return (service.spec?.ports ?? []).filter(isTcp).flatMap(({ port, targetPort = port, name = '' }) => {
     const target =
-      typeof targetPort === 'number' ? targetPort : declared(pod).find((candidate) => candidate.name === targetPort)?.containerPort;
+      typeof targetPort === 'number'
+        ? targetPort
+        : declared(pod).find((candidate) => candidate.name === targetPort)?.containerPort;
     return target === undefined ? [] : [{ port: target, shown: port, name }];
   });
 }

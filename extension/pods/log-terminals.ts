@@ -1,4 +1,5 @@
-// Opens the terminals that follow logs, and opens them again after a reload, because VS Code restores no terminal of an extension.
+// Opens the terminals that follow logs, and opens them again after a reload, because VS Code restores no terminal of an
+// extension.
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
@@ -44,7 +45,11 @@ export class LogTerminals implements vscode.Disposable {
       'container' in source
         ? [containerTitle(source.container), new PodTerminal({ lab, api, ...source }, startLog)]
         : [source.ref.name, new PodTerminal({ lab, api, ...source }, startMergedLogs)];
-    const terminal = vscode.window.createTerminal({ name: `Logs: ${name}`, pty, iconPath: new vscode.ThemeIcon('output') });
+    const terminal = vscode.window.createTerminal({
+      name: `Logs: ${name}`,
+      pty,
+      iconPath: new vscode.ThemeIcon('output'),
+    });
     terminal.show(preserveFocus);
     if (keeper.running?.shelf !== 'cluster') return;
     this.#lasting.set(terminal, source);

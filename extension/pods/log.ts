@@ -1,4 +1,5 @@
-// The log of a container for a terminal, like `kubectl logs -f`. It also follows the runs after a restart of the container.
+// The log of a container for a terminal, like `kubectl logs -f`. It also follows the runs after a restart of the
+// container.
 import { textOf } from '../lab/errors.ts';
 import { subresourcePath } from './container-ref.ts';
 import { pause, readContainer, reportMs } from './container-run.ts';

@@ -1,4 +1,5 @@
-// The logs of all pods of a workload or Service in one terminal. Each line names its pod, and new pods join by themselves.
+// The logs of all pods of a workload or Service in one terminal. Each line names its pod, and new pods join by
+// themselves.
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Pod } from '../kube/shapes.ts';
 import { textOf } from '../lab/errors.ts';
@@ -52,7 +53,8 @@ class MergedLogs {
     while (!this.#isStopped) {
       const pods = await podsBehind(api, ref);
       if (this.#isStopped) return;
-      if (lab.state?.past?.timeline !== timeline) throw new Error('The cluster went back in time, so these logs have ended.');
+      if (lab.state?.past?.timeline !== timeline)
+        throw new Error('The cluster went back in time, so these logs have ended.');
       const remark = remarkOn(ref.name, pods.length);
       if (remark !== '' && remark !== lastRemark) this.#note(remark);
       lastRemark = remark;
@@ -78,7 +80,10 @@ class MergedLogs {
       const label = containers.length > 1 ? `[${pod}/${container}]` : `[${pod}]`;
       const note = (text: string): void => void (text && this.#note(`${label} ${text}`));
       const write = (text: string): void => this.#write(`\x1b[${colour}m${label}\x1b[0m `, text);
-      return startLog({ ...this.#context, container: { namespace, pod, container } }, { ...this.#screen, write, note, end: note });
+      return startLog(
+        { ...this.#context, container: { namespace, pod, container } },
+        { ...this.#screen, write, note, end: note },
+      );
     });
     this.#followed.set(uid, logs);
   }

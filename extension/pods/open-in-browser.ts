@@ -14,8 +14,8 @@ export function openInBrowser(forward: PortForward): void {
 }
 
 /**
- * With a remote window, VS Code also forwards the port from the remote computer to the user's. A proxy, such as that of code-server, passes
- * on its own host name, which the port would reject as foreign.
+ * With a remote window, VS Code also forwards the port from the remote computer to the user's. A proxy, such as that of
+ * code-server, passes on its own host name, which the port would reject as foreign.
  */
 export function openAddress(address: string, owner: PortOwner, path = '/'): void {
   const url = vscode.Uri.parse(`${address.includes('://') ? address : `http://${address}`}${path}`);

@@ -11,7 +11,9 @@ const row = (plural: string, name: string): string => `object::${plural}/default
 const busybox = (name: string, script: string, more = ''): string =>
   `{ name: ${name}, image: busybox, command: [sh, -c, '${script}']${more} }`;
 
-/** Asks a port that the extension has opened for its page, as a browser does that knows the port under the name `host`. */
+/**
+ * Asks a port that the extension has opened for its page, as a browser does that knows the port under the name `host`.
+ */
 async function visits(user: User, address: string, host = '127.0.0.1'): Promise<void> {
   const { port } = new URL(address.includes('//') ? address : `http://${address}`);
   const answer = await user.withoutTime(() =>
@@ -38,7 +40,12 @@ async function visits(user: User, address: string, host = '127.0.0.1'): Promise<
 
 scenario('shells', 'a shell opens in the chosen container, and says why it has ended', {}, async (user) => {
   const inits = `initContainers: [${busybox('setup', 'echo prepared')}, ${busybox('sidecar', 'sleep 999', ', restartPolicy: Always')}]`;
-  const pods = [podText('app', `{ terminationGracePeriodSeconds: 1, ${inits}, containers: [${busybox('app', 'echo up; sleep 999')}] }`)];
+  const pods = [
+    podText(
+      'app',
+      `{ terminationGracePeriodSeconds: 1, ${inits}, containers: [${busybox('app', 'echo up; sleep 999')}] }`,
+    ),
+  ];
   await user.has(
     together(
       ...pods,
@@ -79,7 +86,10 @@ scenario('logs', 'a log follows the runs of its container until the pod or the c
     `{ restartPolicy: Never, initContainers: [${busybox('setup', 'echo prepared')}], containers: [${busybox('job', 'echo done')}] }`,
   );
   const ticker = podText('ticker', `{ containers: [${busybox('ticker', 'while true; do echo tick; sleep 1; done')}] }`);
-  await user.has(together(job, ticker, podText('crash', `{ containers: [${busybox('crash', 'echo started; sleep 6; exit 3')}] }`)), 5);
+  await user.has(
+    together(job, ticker, podText('crash', `{ containers: [${busybox('crash', 'echo started; sleep 6; exit 3')}] }`)),
+    5,
+  );
   await user.answers('setup').runs('followLogs', row('pods', 'job'));
   await user.runs('followLogs', row('pods', 'ticker'));
   await user.types('ignored');
@@ -94,77 +104,91 @@ scenario('logs', 'a log follows the runs of its container until the pod or the c
   await user.runs('stop');
 });
 
-scenario('forwards', 'a forwarded port leads to its pod, and shows in the status bar until it is stopped', {}, async (user) => {
-  const ports = '          ports: [{ containerPort: 80, name: http }, { containerPort: 443 }]\n';
-  const bare = podText('bare', '{ containers: [{ name: c, image: nginx }] }');
-  await user.has(
-    together(deploymentText('web', 1, 'nginx', ports), serviceText('web', 'ClusterIP', '[{ port: 8080, targetPort: http }]'), bare),
-  );
-  const seesItem = async (): Promise<void> => {
-    await user.quietly(() => user.waits(0.5));
-    user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('forwarded')));
-  };
-  await user.runs('showForwards');
-  await user.quietly(() => user.runs('forwardPort'));
-  await user.runs('forwardPort', row('deployments', 'web'));
-  await user.runs('forwardPort', row('pods', 'bare'));
-  await user.runs('forwardPort', row('services', 'web'));
-  const address = user.app.forwards.list[0]?.address ?? '';
-  await visits(user, address);
-  await visits(user, address, 'proxy.example.com');
-  user.window.env.remoteName = 'code-server';
-  await user.runs('openService', row('services', 'web'));
-  await visits(user, address, 'proxy.example.com');
-  user.window.env.remoteName = undefined;
-  await seesItem();
-  await user.answers('443').runs('forwardPort', row('deployments', 'web'));
-  user.window.changeSetting('kubelab.namespace', 'other');
-  await user.answers('0', '65536', 'http', '65535').runs('forwardPort', row('pods', 'bare'));
-  await seesItem();
-  const closed = user.app.forwards.list[2]?.address ?? '';
-  await user.runs('delete', row('pods', 'bare'));
-  await user.waits(3);
-  await visits(user, closed);
-  await user.runs('showForwards');
-  await user.answers('Open web:443').runs('showForwards');
-  await user.answers('Stop web:8080').runs('showForwards');
-  await seesItem();
-  await user.runs('stop');
-  await seesItem();
-  expect(user.app.forwards.list).toEqual([]);
-});
+scenario(
+  'forwards',
+  'a forwarded port leads to its pod, and shows in the status bar until it is stopped',
+  {},
+  async (user) => {
+    const ports = '          ports: [{ containerPort: 80, name: http }, { containerPort: 443 }]\n';
+    const bare = podText('bare', '{ containers: [{ name: c, image: nginx }] }');
+    await user.has(
+      together(
+        deploymentText('web', 1, 'nginx', ports),
+        serviceText('web', 'ClusterIP', '[{ port: 8080, targetPort: http }]'),
+        bare,
+      ),
+    );
+    const seesItem = async (): Promise<void> => {
+      await user.quietly(() => user.waits(0.5));
+      user.sees('status bar', ...user.window.dialogs.statusBar.filter((line) => line.includes('forwarded')));
+    };
+    await user.runs('showForwards');
+    await user.quietly(() => user.runs('forwardPort'));
+    await user.runs('forwardPort', row('deployments', 'web'));
+    await user.runs('forwardPort', row('pods', 'bare'));
+    await user.runs('forwardPort', row('services', 'web'));
+    const address = user.app.forwards.list[0]?.address ?? '';
+    await visits(user, address);
+    await visits(user, address, 'proxy.example.com');
+    user.window.env.remoteName = 'code-server';
+    await user.runs('openService', row('services', 'web'));
+    await visits(user, address, 'proxy.example.com');
+    user.window.env.remoteName = undefined;
+    await seesItem();
+    await user.answers('443').runs('forwardPort', row('deployments', 'web'));
+    user.window.changeSetting('kubelab.namespace', 'other');
+    await user.answers('0', '65536', 'http', '65535').runs('forwardPort', row('pods', 'bare'));
+    await seesItem();
+    const closed = user.app.forwards.list[2]?.address ?? '';
+    await user.runs('delete', row('pods', 'bare'));
+    await user.waits(3);
+    await visits(user, closed);
+    await user.runs('showForwards');
+    await user.answers('Open web:443').runs('showForwards');
+    await user.answers('Stop web:8080').runs('showForwards');
+    await seesItem();
+    await user.runs('stop');
+    await seesItem();
+    expect(user.app.forwards.list).toEqual([]);
+  },
+);
 
-scenario('services', 'in a trusted folder, a Service gets a real port when it is opened', { isTrusted: false }, async (user) => {
-  await user.has(together(deploymentText('web', 1), serviceText('web', 'NodePort')));
-  await user.waits(0.5);
-  await user.runs('openService');
-  await user.does('trusts the folder', () => {
-    user.window.isTrusted = true;
-    user.window.trustGrants.fire();
-  });
-  await user.waits(0.5);
-  expect(user.app.addresses.ports).toMatchObject([{ service: 'default/web', local: '' }]);
-  await user.runs('openService');
-  await user.showsTree('explorer');
-  await user.runs('describe', row('services', 'web'));
-  user.seesText(/From this/);
-  await user.has(serviceText('idle', 'NodePort', '[{ port: 81 }]', 'none'), 2);
-  await user.waits(1);
-  user.seesTree('explorer', 'default');
-  await user.runs('openService');
-  user.window.env.remoteName = 'code-server';
-  await user.answers('idle').runs('openService');
-  await user.runs('openService', row('services', 'web'));
-  await visits(user, user.app.addresses.of('default/web')[0] ?? '', 'proxy.example.com');
-  await visits(user, user.app.addresses.of('default/idle')[0] ?? '');
-  await user.runs('openClusterView');
-  await visits(user, user.app.addresses.of('default/idle')[0] ?? '');
-  await user.runs('allowPort');
-  await user.answers('0', '65536', '65535').runs('allowPort');
-  await user.runs('allowPort', 9443);
-  await user.runs('stop');
-  expect(user.app.addresses.ports).toEqual([]);
-});
+scenario(
+  'services',
+  'in a trusted folder, a Service gets a real port when it is opened',
+  { isTrusted: false },
+  async (user) => {
+    await user.has(together(deploymentText('web', 1), serviceText('web', 'NodePort')));
+    await user.waits(0.5);
+    await user.runs('openService');
+    await user.does('trusts the folder', () => {
+      user.window.isTrusted = true;
+      user.window.trustGrants.fire();
+    });
+    await user.waits(0.5);
+    expect(user.app.addresses.ports).toMatchObject([{ service: 'default/web', local: '' }]);
+    await user.runs('openService');
+    await user.showsTree('explorer');
+    await user.runs('describe', row('services', 'web'));
+    user.seesText(/From this/);
+    await user.has(serviceText('idle', 'NodePort', '[{ port: 81 }]', 'none'), 2);
+    await user.waits(1);
+    user.seesTree('explorer', 'default');
+    await user.runs('openService');
+    user.window.env.remoteName = 'code-server';
+    await user.answers('idle').runs('openService');
+    await user.runs('openService', row('services', 'web'));
+    await visits(user, user.app.addresses.of('default/web')[0] ?? '', 'proxy.example.com');
+    await visits(user, user.app.addresses.of('default/idle')[0] ?? '');
+    await user.runs('openClusterView');
+    await visits(user, user.app.addresses.of('default/idle')[0] ?? '');
+    await user.runs('allowPort');
+    await user.answers('0', '65536', '65535').runs('allowPort');
+    await user.runs('allowPort', 9443);
+    await user.runs('stop');
+    expect(user.app.addresses.ports).toEqual([]);
+  },
+);
 
 test('with the setting, every Service gets its port at once', () =>
   withUser({}, async (user) => {

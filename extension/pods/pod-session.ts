@@ -1,4 +1,5 @@
-// A session with a pod of the running cluster: exec, port-forward, or the log of a container. It does not depend on VS Code.
+// A session with a pod of the running cluster: exec, port-forward, or the log of a container. It does not depend on VS
+// Code.
 import type { LabMessage } from '../../lab-cluster/host/protocol.ts';
 import type { ApiRequest, ClientMessage } from '../../lab-cluster/index.ts';
 import type { Subscription } from '../lab/emitter.ts';

@@ -1,5 +1,5 @@
-// A terminal of the editor that is connected with a container. What it shows is a shell or a log. It uses VS Code's types only, so that
-// unit tests can run it.
+// A terminal of the editor that is connected with a container. What it shows is a shell or a log. It uses VS Code's
+// types only, so that unit tests can run it.
 import type { Pseudoterminal, TerminalDimensions } from 'vscode';
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
 import { Emitter } from '../lab/emitter.ts';
@@ -41,7 +41,9 @@ export type StartContent<Context = TerminalContext> = (context: Context, screen:
 
 const pausedText = 'The cluster is paused. Output appears when time is resumed.';
 
-export class PodTerminal<Context extends Omit<TerminalContext, 'container'> = TerminalContext> implements Pseudoterminal {
+export class PodTerminal<Context extends Omit<TerminalContext, 'container'> = TerminalContext>
+  implements Pseudoterminal
+{
   readonly #context: Context;
   readonly #start: StartContent<Context>;
   readonly #writes = new Emitter<string>();

@@ -42,12 +42,30 @@ const script = 'echo started; sleep 2; exit 3';
 const short = ['sh', '-c', 'sleep 300; exit 4'];
 const objects = [
   ['pods', { kind: 'Pod', metadata: { name: 'web', labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } }],
-  ['pods', { kind: 'Pod', metadata: { name: 'late', labels }, spec: { containers: [{ name: 'c', image: 'nginx', envFrom: missing }] } }],
   [
     'pods',
-    { kind: 'Pod', metadata: { name: 'crash' }, spec: { containers: [{ name: 'c', image: 'busybox', command: ['sh', '-c', script] }] } },
+    {
+      kind: 'Pod',
+      metadata: { name: 'late', labels },
+      spec: { containers: [{ name: 'c', image: 'nginx', envFrom: missing }] },
+    },
   ],
-  ['pods', { kind: 'Pod', metadata: { name: 'short' }, spec: { containers: [{ name: 'c', image: 'busybox', command: short }] } }],
+  [
+    'pods',
+    {
+      kind: 'Pod',
+      metadata: { name: 'crash' },
+      spec: { containers: [{ name: 'c', image: 'busybox', command: ['sh', '-c', script] }] },
+    },
+  ],
+  [
+    'pods',
+    {
+      kind: 'Pod',
+      metadata: { name: 'short' },
+      spec: { containers: [{ name: 'c', image: 'busybox', command: short }] },
+    },
+  ],
   ['services', { kind: 'Service', metadata: { name: 'web' }, spec: { selector: labels, ports: [{ port: 80 }] } }],
   ['services', { kind: 'Service', metadata: { name: 'none' }, spec: { ports: [{ port: 80 }] } }],
 ] as const;
@@ -55,7 +73,11 @@ const objects = [
 beforeAll(async () => {
   await calls.call('start', { seed: 1, workers: 1 });
   for (const [plural, object] of objects)
-    await calls.call('api', { method: 'POST', path: `/api/v1/namespaces/default/${plural}`, body: { apiVersion: 'v1', ...object } });
+    await calls.call('api', {
+      method: 'POST',
+      path: `/api/v1/namespaces/default/${plural}`,
+      body: { apiVersion: 'v1', ...object },
+    });
   await calls.call('skip', { ms: 20_000 });
 }, 60_000);
 afterAll(() => calls.call('pause', null));
@@ -67,7 +89,10 @@ interface Opened {
 }
 
 function openTerminal(pod: string, start: StartContent): Opened {
-  const terminal = new PodTerminal({ lab, api: kubeApi, container: { namespace: 'default', pod, container: 'c' } }, start);
+  const terminal = new PodTerminal(
+    { lab, api: kubeApi, container: { namespace: 'default', pod, container: 'c' } },
+    start,
+  );
   let text = '';
   let isClosed = false;
   terminal.onDidWrite((part) => (text += part));
@@ -108,7 +133,9 @@ test('a shell says how its container ended', async () => {
   const { text } = shellOf('short');
   await expect.poll(text, soon).toMatch(/[#$] $/);
   await calls.call('skip', { ms: 300_000 });
-  await expect.poll(text, soon).toMatch(/The container terminated with exit code 4 \(Error\)[^]*The shell ended with it/);
+  await expect
+    .poll(text, soon)
+    .toMatch(/The container terminated with exit code 4 \(Error\)[^]*The shell ended with it/);
 }, 60_000);
 
 test('a shell that finds no running container says how the last run ended', async () => {
@@ -145,7 +172,9 @@ test('a forwarded port of a Service returns the page of its ready pod, and stops
     return { namespace: 'default', pod: metadata.name };
   };
   const start = async (port: number, service = 'web'): Promise<PortForward> => {
-    const forward = new PortForward(lab, { name: service, port, findPod: () => findPod(service) }, (problem) => problems.push(problem));
+    const forward = new PortForward(lab, { name: service, port, findPod: () => findPod(service) }, (problem) =>
+      problems.push(problem),
+    );
     await forward.listen();
     return forward;
   };

@@ -29,7 +29,12 @@ export class PortForward {
 
   /** Begins to listen on one of these ports, or else on a free one. */
   async listen(ports: readonly number[] = []): Promise<void> {
-    this.#local = await listenLocally({ ports, hosts: this.#hosts, connect: this.#connect, onProblem: this.#onProblem });
+    this.#local = await listenLocally({
+      ports,
+      hosts: this.#hosts,
+      connect: this.#connect,
+      onProblem: this.#onProblem,
+    });
   }
 
   get localPort(): number {

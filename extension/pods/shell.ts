@@ -79,5 +79,7 @@ function failureText(status: SessionStatus): string {
 }
 
 function exitCodeOf({ reason, details }: SessionStatus): string | undefined {
-  return reason === 'NonZeroExitCode' ? details?.causes?.find((cause) => cause.reason === 'ExitCode')?.message : undefined;
+  return reason === 'NonZeroExitCode'
+    ? details?.causes?.find((cause) => cause.reason === 'ExitCode')?.message
+    : undefined;
 }

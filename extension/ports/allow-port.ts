@@ -1,4 +1,5 @@
-// Lets a cluster with objects from a session file, lesson or import call a webhook or an aggregated server on this computer.
+// Lets a cluster with objects from a session file, lesson or import call a webhook or an aggregated server on this
+// computer.
 import { vscode } from '../vscode.ts';
 import { defineCommand, when } from '../commands/command.ts';
 import { isTrusted } from '../commands/palette/picker-conditions.ts';
@@ -24,7 +25,8 @@ async function askForPort(): Promise<number | undefined> {
   const text = await vscode.window.showInputBox({
     title: 'Allow calls to a local port',
     prompt: 'The port of your own webhook or aggregated server on 127.0.0.1',
-    validateInput: (typed) => (/^[1-9]\d{0,4}$/.test(typed) && Number(typed) <= 65_535 ? undefined : 'Type a port from 1 to 65535.'),
+    validateInput: (typed) =>
+      /^[1-9]\d{0,4}$/.test(typed) && Number(typed) <= 65_535 ? undefined : 'Type a port from 1 to 65535.',
   });
   return text === undefined ? undefined : Number(text);
 }

@@ -38,7 +38,8 @@ export const forwardPort = defineCommand({
 });
 
 async function choosePort(app: App, { ref, pod }: PodTarget): Promise<ForwardablePort | undefined> {
-  const ports = ref.plural === 'services' ? portsOfService(await readObject<Service>(app.api, ref), pod) : portsOfPod(pod);
+  const ports =
+    ref.plural === 'services' ? portsOfService(await readObject<Service>(app.api, ref), pod) : portsOfPod(pod);
   if (ports.length === 0) return askForPort();
   if (ports.length === 1) return ports[0];
   const items = ports.map((port) => ({ label: String(port.shown), description: port.name, port }));

@@ -1,4 +1,5 @@
-// Opens a Service, or a rule of an Ingress or route, in your real browser. A Service without an address outside the cluster gets a forwarded port.
+// Opens a Service, or a rule of an Ingress or route, in your real browser. A Service without an address outside the
+// cluster gets a forwarded port.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../vscode.ts';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
@@ -27,10 +28,17 @@ export const openService = defineCommand({
     const rules = await entranceItems(app, plurals, ref);
     const ports = app.addresses.ports
       .filter(({ service }) => ref === undefined || (rules.length === 0 && service === `${ref.namespace}/${ref.name}`))
-      .map((port) => ({ label: `${port.service.replace(/^default\//, '')}:${port.port}`, description: port.local || port.address, port }));
+      .map((port) => ({
+        label: `${port.service.replace(/^default\//, '')}:${port.port}`,
+        description: port.local || port.address,
+        port,
+      }));
     const items = [...rules, ...ports];
     if (items.length === 0) return offerForward(argument);
-    const chosen = items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title, placeHolder: 'Which address?' });
+    const chosen =
+      items.length === 1
+        ? items[0]
+        : await vscode.window.showQuickPick(items, { title, placeHolder: 'Which address?' });
     if (chosen === undefined) return;
     if ('entrance' in chosen) await openPage(app, chosen);
     else openAddress(await app.addresses.open(chosen.port), app.addresses);

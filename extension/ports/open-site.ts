@@ -20,7 +20,10 @@ export async function openSite(app: App, { url, entrance }: SitePage): Promise<v
   // The Service's own port also passes streams and WebSockets.
   const own = app.addresses.ports.find((each) => `services/${each.service}` === entrance?.object && each.port === port);
   if (own !== undefined) return openAddress(await app.addresses.open(own), app.addresses, pathname + search);
-  const proxy = proxyFor(app, { origin, order: { ...(entrance && { entrance: entrance.object }), ...(port && { port }), headers } });
+  const proxy = proxyFor(app, {
+    origin,
+    order: { ...(entrance && { entrance: entrance.object }), ...(port && { port }), headers },
+  });
   openAddress(await proxy.address, proxy, pathname + search);
 }
 

@@ -22,7 +22,9 @@ export const serve = defineCommand({
   },
 });
 
-/** Serves the cluster and then calls `then`. If that fails, for example because the port is taken, offers a free port. */
+/**
+ * Serves the cluster and then calls `then`. If that fails, for example because the port is taken, offers a free port.
+ */
 export async function serveThen(app: DesktopApp, then: (served: Served) => void): Promise<void> {
   try {
     then(await app.kubectl.start());

@@ -13,8 +13,16 @@ export const showForwards = defineCommand({
   picker: { name: 'network', hint: 'open or stop a port-forward' },
   async run(app: DesktopApp) {
     const items = app.forwards.list.flatMap((forward) => [
-      { label: `$(globe) Open ${forward.target.name}`, description: forward.address, act: () => openInBrowser(forward) },
-      { label: `$(debug-stop) Stop ${forward.target.name}`, description: forward.address, act: () => app.forwards.stop(forward) },
+      {
+        label: `$(globe) Open ${forward.target.name}`,
+        description: forward.address,
+        act: () => openInBrowser(forward),
+      },
+      {
+        label: `$(debug-stop) Stop ${forward.target.name}`,
+        description: forward.address,
+        act: () => app.forwards.stop(forward),
+      },
     ]);
     if (items.length === 0) void showInformation('No port is forwarded.');
     else (await vscode.window.showQuickPick(items, { title: 'Forwarded ports' }))?.act();

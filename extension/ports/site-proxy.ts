@@ -1,4 +1,5 @@
-// Serves one site of the cluster on a port of 127.0.0.1. It replaces the host name in both directions, so a browser needs no hosts file.
+// Serves one site of the cluster on a port of 127.0.0.1. It replaces the host name in both directions, so a browser
+// needs no hosts file.
 // Simplified: it passes whole requests and answers, so no stream and no WebSocket.
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -38,7 +39,9 @@ export class SiteProxy {
     this.#server.maxConnections = MAX_CONNECTIONS;
     this.address = new Promise((resolve, reject) => {
       this.#server.on('error', reject);
-      this.#server.listen(0, '127.0.0.1', () => resolve(`http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`));
+      this.#server.listen(0, '127.0.0.1', () =>
+        resolve(`http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`),
+      );
     });
   }
 
@@ -72,12 +75,16 @@ export class SiteProxy {
       browser: accept.includes('text/html') || method !== 'GET' ? 'page' : 'resource',
       maxBytes: MAX_ANSWER_MB * 1e6,
     });
-    if (response === undefined) return refuse(reply, 502, `${origin} did not answer. “Kubelab: Open My App” shows why.`);
+    if (response === undefined)
+      return refuse(reply, 502, `${origin} did not answer. “Kubelab: Open My App” shows why.`);
     if (response.isTooLarge) return refuse(reply, 502, `An answer can have at most ${MAX_ANSWER_MB} MB here.`);
     // A longer name, or another port, is another site.
     const site = new RegExp(`${origin.replace(/\W/g, '\\$&')}(?![\\w.:-])`, 'g');
     for (const [name, value] of response.headers.filter(([each]) => !OWN_HEADERS.test(each)))
-      reply.appendHeader(name, /^set-cookie$/i.test(name) ? value.replace(/;\s*domain=[^;]*/gi, '') : value.replace(site, local));
+      reply.appendHeader(
+        name,
+        /^set-cookie$/i.test(name) ? value.replace(/;\s*domain=[^;]*/gi, '') : value.replace(site, local),
+      );
     const isText = TEXT_TYPE.test(String(reply.getHeader('content-type')));
     reply.writeHead(response.status).end(isText ? response.body.replace(site, local) : response.body, 'latin1');
   }
@@ -86,7 +93,8 @@ export class SiteProxy {
 /** Undefined if it is too large. */
 async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   let body = '';
-  for await (const part of request.setEncoding('latin1')) if (body.length <= MAX_REQUEST_MB * 1e6) body += part as string;
+  for await (const part of request.setEncoding('latin1'))
+    if (body.length <= MAX_REQUEST_MB * 1e6) body += part as string;
   return body.length > MAX_REQUEST_MB * 1e6 ? undefined : body;
 }
 

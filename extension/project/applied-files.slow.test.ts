@@ -14,7 +14,9 @@ async function types(user: User, line: string): Promise<void> {
 }
 
 async function copies(user: User): Promise<readonly string[]> {
-  const { items } = (await user.get('/apis/apps/v1/deployments')) as { items: { metadata: { name: string; namespace: string } }[] };
+  const { items } = (await user.get('/apis/apps/v1/deployments')) as {
+    items: { metadata: { name: string; namespace: string } }[];
+  };
   return items.filter(({ metadata }) => metadata.name === 'web').map(({ metadata }) => metadata.namespace);
 }
 
@@ -54,7 +56,10 @@ test('offers to delete an object that was renamed before its file had a lens', (
 
 test('a dry run records nothing, and Apply asks about a namesake with another text', () =>
   withUser({ files, settings }, async (user) => {
-    await types(user, 'kubectl apply -n shop -f k8s --dry-run=server; kubectl create deployment web -n shop --image=nginx');
+    await types(
+      user,
+      'kubectl apply -n shop -f k8s --dry-run=server; kubectl create deployment web -n shop --image=nginx',
+    );
     await user.opens('k8s/web.yaml');
     expect(await titles(user)).toContain('not in the cluster');
     await user.runs('applyFile');

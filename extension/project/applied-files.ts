@@ -1,4 +1,5 @@
-// Connects a file with its objects if the editor has not applied it, so that its Apply makes no second copy in another namespace.
+// Connects a file with its objects if the editor has not applied it, so that its Apply makes no second copy in another
+// namespace.
 import { type ManifestNames, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../app.ts';
 import { APPLIED } from '../editor/lenses/leftovers.ts';
@@ -40,7 +41,9 @@ export function followAppliedFiles(app: App): vscode.Disposable {
   );
 }
 
-/** A pipe or the user's own kubectl names no file. Its objects are this file's if they were applied with the same text. */
+/**
+ * A pipe or the user's own kubectl names no file. Its objects are this file's if they were applied with the same text.
+ */
 export async function adoptNamesakes(app: App, document: vscode.TextDocument): Promise<void> {
   const namespace = namesakeOf(app, document)?.namespace;
   if (namespace === undefined) return;
@@ -51,28 +54,41 @@ export async function adoptNamesakes(app: App, document: vscode.TextDocument): P
 }
 
 /** It asks if the file's objects may run in another namespace. Undefined if the user cancels. */
-export async function namespaceToApply(app: App, document: vscode.TextDocument | undefined): Promise<string | undefined> {
+export async function namespaceToApply(
+  app: App,
+  document: vscode.TextDocument | undefined,
+): Promise<string | undefined> {
   const usual = app.namespaces.of(document?.uri);
   const namesake = document && namesakeOf(app, document);
   if (namesake === undefined) return usual;
   const { kind, name, namespace } = namesake;
-  const question = { message: `${kind} ${name} already exists in the namespace ${namespace}.`, detail: 'Its manifest names no namespace.' };
+  const question = {
+    message: `${kind} ${name} already exists in the namespace ${namespace}.`,
+    detail: 'Its manifest names no namespace.',
+  };
   const there = `Apply in ${namespace}`;
   const answer = await choose(question, there, `Create Another in ${usual}`);
   return answer && (answer === there ? namespace : usual);
 }
 
-/** For a file that was never applied: an object with one of its names in another namespace, which comes from no known file. */
+/**
+ * For a file that was never applied: an object with one of its names in another namespace, which comes from no known
+ * file.
+ */
 function namesakeOf(app: App, document: vscode.TextDocument): ManifestNames | undefined {
   const { namespaces, manifests, store, clusterView } = app;
   if (namespaces.wasApplied(document.uri) || isLearning(app)) return undefined;
   const usual = namespaces.of(document.uri);
-  const loose = (manifests.of(document)?.documents ?? []).flatMap((names) => (names.namespace ? [] : (refOfManifest(names, usual) ?? [])));
+  const loose = (manifests.of(document)?.documents ?? []).flatMap((names) =>
+    names.namespace ? [] : (refOfManifest(names, usual) ?? []),
+  );
   const wanted = new Set(loose.map(({ plural, name }) => `${plural}/${name}`));
   const namesakes = [...new Set(loose.map(({ plural }) => plural))].flatMap((plural) =>
     store
       .list(plural)
-      .flatMap((object) => (wanted.has(`${plural}/${object.metadata.name}`) ? [{ object, ref: refOf(plural, object) }] : [])),
+      .flatMap((object) =>
+        wanted.has(`${plural}/${object.metadata.name}`) ? [{ object, ref: refOf(plural, object) }] : [],
+      ),
   );
   if (namesakes.some(({ ref }) => ref.namespace === usual)) return undefined;
   const found = namesakes.find(

@@ -12,7 +12,9 @@ export function createConfigDiagnostics(manifests: Manifests, reader: ManifestCl
     const { uri, version } = document;
     if (!uri.path.endsWith('/.kubelab/config.yaml') || !hasPath(uri)) return;
     // After a crash of the worker, the next edit tries again.
-    const { problems } = await reader.call('checkConfig', { path: pathOf(uri), text: document.getText() }).catch(() => ({ problems: [] }));
+    const { problems } = await reader
+      .call('checkConfig', { path: pathOf(uri), text: document.getText() })
+      .catch(() => ({ problems: [] }));
     if (document.isClosed || document.version !== version) return;
     const diagnostics = problems.map(
       (problem) => new vscode.Diagnostic(rangeIn(document, problem), problem.message, vscode.DiagnosticSeverity.Error),

@@ -36,7 +36,9 @@ test('a saved cluster keeps its version, and the status bar leads to a new one',
     user.window.changeSetting('kubelab.kubernetes', 'latest');
     await user.reload();
     await user.waits(1);
-    expect(user.window.dialogs.statusBar[0]).toContain(`Kubernetes 1.34.9. “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}`);
+    expect(user.window.dialogs.statusBar[0]).toContain(
+      `Kubernetes 1.34.9. “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}`,
+    );
     expect(user.transcript).not.toContain('Your settings');
     await user.answers('Change the version', 'Kubernetes 1.36', 'managed', 'Replace Cluster').runs('startPreset');
     await user.showsTree('explorer');

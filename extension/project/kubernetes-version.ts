@@ -1,4 +1,5 @@
-// Decides which Kubernetes the editor checks for and starts: that of the running cluster, or else the config's, or else the setting's.
+// Decides which Kubernetes the editor checks for and starts: that of the running cluster, or else the config's, or else
+// the setting's.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
@@ -54,7 +55,10 @@ export class KubernetesVersion implements vscode.Disposable {
     return this.running ?? ofSetting();
   }
 
-  /** Reads the config again. Simplified: of several folders with a config, the first one that names a version or gates counts for all. */
+  /**
+   * Reads the config again. Simplified: of several folders with a config, the first one that names a version or gates
+   * counts for all.
+   */
   async forNewCluster(): Promise<WantedRelease> {
     const folders = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => hasPath(uri));
     const configs = await Promise.all(folders.map(({ uri }) => this.#configIn(uri).catch(() => ({}))));

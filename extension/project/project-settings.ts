@@ -9,7 +9,9 @@ export type FileSettings = NonNullable<ReturnType<ProjectFacts['settings']['get'
 export function settingsOf(path: string, projects: readonly ProjectFacts[]): FileSettings {
   const project = projects.findLast(({ root }) => isBelow(path, root));
   const values = new Map(Object.entries(project?.variables ?? {}));
-  return project?.settings.get(path) ?? { variables: { values, filler: 'pipeline', hasStandIns: true }, isDelivered: false };
+  return (
+    project?.settings.get(path) ?? { variables: { values, filler: 'pipeline', hasStandIns: true }, isDelivered: false }
+  );
 }
 
 /** Equal for equal settings. */

@@ -1,4 +1,5 @@
-// Sends requests to the worker that reads whole projects. That can take seconds, so neither the cluster nor the manifest worker does it.
+// Sends requests to the worker that reads whole projects. That can take seconds, so neither the cluster nor the
+// manifest worker does it.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
 import type { KubernetesVersion } from './kubernetes-version.ts';

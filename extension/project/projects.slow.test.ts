@@ -12,7 +12,8 @@ async function seesProblems(user: User): Promise<void> {
   user.seesProblems();
 }
 
-const readings = (user: User): number => user.threads.flatMap(({ methods }) => methods).filter((name) => name === 'projectFacts').length;
+const readings = (user: User): number =>
+  user.threads.flatMap(({ methods }) => methods).filter((name) => name === 'projectFacts').length;
 const web = webText({ image: 'notes-team/web:1', port: '8080', container: 'ports: [{containerPort: 8080}]' });
 
 scenario(
@@ -84,7 +85,10 @@ scenario(
   { hasCluster: false, files: { 'web.yaml': webText() } },
   async (user) => {
     await user.opens('web.yaml');
-    await user.replaces('port: 80', 'port: ${PORT}\n---\napiVersion: shop.example.com/v1\nkind: Cart\nmetadata: {name: one}\nsize: big');
+    await user.replaces(
+      'port: 80',
+      'port: ${PORT}\n---\napiVersion: shop.example.com/v1\nkind: Cart\nmetadata: {name: one}\nsize: big',
+    );
     await user.replaces('selector: {app: web}', 'selector: {app: wep}');
     await user.saves();
     await seesProblems(user);

@@ -1,5 +1,5 @@
-// Keeps the facts about the workspace's repositories current: their images, variables and config. It reads only saved files, and only
-// if there is a Dockerfile, a config, or an object of Flux or Argo CD.
+// Keeps the facts about the workspace's repositories current: their images, variables and config. It reads only saved
+// files, and only if there is a Dockerfile, a config, or an object of Flux or Argo CD.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { App } from '../app.ts';
@@ -91,7 +91,12 @@ export class WorkspaceProjects implements vscode.Disposable {
     const answers = [];
     for (const { uri } of vscode.workspace.workspaceFolders ?? [])
       if (hasPath(uri) && !this.#isDisposed)
-        answers.push(await this.#app.projects.call('projectFacts', { request: requestFor(pathOf(uri), this.#app.namespace), unsaved: {} }));
+        answers.push(
+          await this.#app.projects.call('projectFacts', {
+            request: requestFor(pathOf(uri), this.#app.namespace),
+            unsaved: {},
+          }),
+        );
     this.facts = answers.map(({ facts }) => facts);
     this.#paths = new Set(answers.flatMap(({ paths }) => paths));
     this.#changes.fire();

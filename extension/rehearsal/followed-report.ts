@@ -1,4 +1,5 @@
-// A report, and how the user's files have changed since. It knows the files by their texts, so Undo makes a result current again. Pure.
+// A report, and how the user's files have changed since. It knows the files by their texts, so Undo makes a result
+// current again. Pure.
 import { findEdits } from '../../lab-cluster/base/text/line-edits.ts';
 import { folderOf } from '../../lab-cluster/manifests/validation/warnings/folders.ts';
 import type { Finding, RehearsalReport, RehearsedEffect, RehearsedFiles, Remark } from '../../lab-cluster/index.ts';
@@ -62,7 +63,9 @@ export class FollowedReport {
   /** The findings whose repairs can be written now. */
   get repairable(): readonly Finding[] {
     const version = this.#version;
-    return this.report.findings.filter((each) => version?.applied.includes(each) === false && this.textsWith(each) !== undefined);
+    return this.report.findings.filter(
+      (each) => version?.applied.includes(each) === false && this.textsWith(each) !== undefined,
+    );
   }
 
   /** Whether the file was rehearsed, or may be a new part of the application. */
@@ -89,16 +92,23 @@ export class FollowedReport {
 
   /** Undefined also for a line that only Git has. */
   spotOfEffect({ place }: RehearsedEffect): Spot | undefined {
-    if (place === undefined || (place.side === 'previous' && this.files.revisionTexts.has(place.file))) return undefined;
+    if (place === undefined || (place.side === 'previous' && this.files.revisionTexts.has(place.file)))
+      return undefined;
     return this.spotOf({ place: { path: place.file, line: place.line } });
   }
 
   /** Where a remark is in the present text. */
-  spotOf({ place }: { readonly place?: { readonly path: string; readonly line: number } | undefined }): Spot | undefined {
+  spotOf({
+    place,
+  }: {
+    readonly place?: { readonly path: string; readonly line: number } | undefined;
+  }): Spot | undefined {
     if (place === undefined) return undefined;
     const { path } = place;
     const lines = this.#textOf(path).split('\n');
-    const edit = findEdits((this.rehearsed.get(path) ?? '').split('\n'), lines).findLast(({ from }) => from < place.line);
+    const edit = findEdits((this.rehearsed.get(path) ?? '').split('\n'), lines).findLast(
+      ({ from }) => from < place.line,
+    );
     const line = edit === undefined ? place.line - 1 : Math.max(edit.newFrom, place.line - 1 + edit.newTo - edit.to);
     const text = lines[line] ?? '';
     return { path, line, start: Math.max(0, text.search(/[^\s-]/)), end: text.replace(/\s#.*/, '').trimEnd().length };

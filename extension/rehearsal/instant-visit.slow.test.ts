@@ -32,7 +32,11 @@ test('a replay names a rejection, which the picture cannot show', () =>
     const visit = new InstantVisit(user.app, () => undefined);
     user.app.extension.subscriptions.push(visit);
     for (const kind of ['changed', 'rejected']) {
-      const effect = { kind, text: `Service web is ${kind}.`, instant: { ...finding.instant, endUs: 5_000_000 } } as RehearsedEffect;
+      const effect = {
+        kind,
+        text: `Service web is ${kind}.`,
+        instant: { ...finding.instant, endUs: 5_000_000 },
+      } as RehearsedEffect;
       await user.does('replays the effect', () => visit.replay(effect, { isSealed: false }));
     }
     expect(user.transcript.match(/Service web is \w+(?=\. The cluster view)/g)).toEqual(['Service web is rejected']);

@@ -1,4 +1,5 @@
-// Shows the cluster of a finding or an effect in place of the user's, which stays saved in its own folder, and leads back to that one.
+// Shows the cluster of a finding or an effect in place of the user's, which stays saved in its own folder, and leads
+// back to that one.
 import { vscode } from '../vscode.ts';
 import type { FailingInstant, Finding, PacketWalk, RehearsedEffect } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -48,7 +49,8 @@ export class InstantVisit implements vscode.Disposable {
     return this.#open({ ...instant, timeUs: endUs }, origin, text, () => {
       this.#app.clusterView.showPast(timeUs, object);
       // A rejected request stores nothing, so the picture alone looks like a success.
-      if (kind === 'rejected') void showInformation(`${text} The cluster view shows the state without the rejected change.`);
+      if (kind === 'rejected')
+        void showInformation(`${text} The cluster view shows the state without the rejected change.`);
     });
   }
 
@@ -66,7 +68,9 @@ export class InstantVisit implements vscode.Disposable {
       const isReady = this.#isVisiting && lab.isRunning && (lab.state?.isIsolated ?? false) === isIsolated;
       if (!isReady && !(await this.#enter({ isIsolated }))) return;
       const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
-      const { lost } = await vscode.window.withProgress(progress, () => lab.call('openInstant', { options, inputs, timeUs }));
+      const { lost } = await vscode.window.withProgress(progress, () =>
+        lab.call('openInstant', { options, inputs, timeUs }),
+      );
       this.#item.tooltip = `${sentence}\nThis cluster is not kept. Click to return to your own.`;
       clusterView.showTab('Application');
       show(lost);

@@ -17,7 +17,10 @@ const DIALOGS: readonly Item[] = [
   { label: '$(files) Files…', description: 'manifests, or a packed chart', canSelectFolders: false },
 ];
 
-export async function askForPrevious(app: App, near: vscode.Uri): Promise<Pick<Choice, 'previous' | 'revision'> | undefined> {
+export async function askForPrevious(
+  app: App,
+  near: vscode.Uri,
+): Promise<Pick<Choice, 'previous' | 'revision'> | undefined> {
   const items = [...(mayRunGit(near) ? await revisionItems(app, near) : []), ...DIALOGS];
   const picked = await vscode.window.showQuickPick(items, { title: 'Where is the older version?' });
   if (picked === undefined) return undefined;
@@ -32,7 +35,10 @@ export async function askForPrevious(app: App, near: vscode.Uri): Promise<Pick<C
   return previous && { previous };
 }
 
-/** Git follows the settings of a repository. The user's trust covers neither a shared link nor a file outside the workspace. */
+/**
+ * Git follows the settings of a repository. The user's trust covers neither a shared link nor a file outside the
+ * workspace.
+ */
 function mayRunGit(uri: vscode.Uri): boolean {
   const isOwn = vscode.workspace.getWorkspaceFolder(uri) !== undefined && linkFolderOf(keyOfUri(uri)) === undefined;
   return vscode.workspace.isTrusted && isOwn && host.diskFolder(uri) !== undefined;

@@ -1,4 +1,5 @@
-// Tests rehearsals as the user meets them in the editor. The real engine runs, but only the scenarios that a test needs.
+// Tests rehearsals as the user meets them in the editor. The real engine runs, but only the scenarios that a test
+// needs.
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type * as api from 'vscode';
@@ -33,11 +34,13 @@ function limitTo(user: User, scenario: string): void {
   });
 }
 
-const pagesOf = (user: User) => (user.window.panels.find('kubelab.rehearsal')?.received ?? []) as readonly RehearsalPage[];
+const pagesOf = (user: User) =>
+  (user.window.panels.find('kubelab.rehearsal')?.received ?? []) as readonly RehearsalPage[];
 const pageOf = (user: User) => pagesOf(user).at(-1) as ReportPage;
 const marksOf = (user: User, name: string) =>
   user.window.languages.api.getDiagnostics(user.uri(name)).filter(({ source }) => source === 'kubelab rehearsal');
-const underlined = (user: User) => marksOf(user, 'app/web.yaml').map(({ range }) => user.editor.document.getText(range as never));
+const underlined = (user: User) =>
+  marksOf(user, 'app/web.yaml').map(({ range }) => user.editor.document.getText(range as never));
 
 async function clicks(user: User, message: FromRehearsalPage): Promise<void> {
   await user.does(message.type, () => user.window.panels.find('kubelab.rehearsal')?.fromPage.fire(message));
@@ -49,12 +52,20 @@ test('underlines findings, follows edits, and passes after its quick fixes', () 
     limitTo(user, 'drain');
     await user.opens('app/web.yaml');
     await user.runs('rehearse');
-    expect(pageOf(user)).toMatchObject({ outcome: 'failed', files: ['app/service.yaml', 'app/web.yaml'], openRepairs: 2 });
+    expect(pageOf(user)).toMatchObject({
+      outcome: 'failed',
+      files: ['app/service.yaml', 'app/web.yaml'],
+      openRepairs: 2,
+    });
     const firstProof = pagesOf(user).find((page) => page.kind === 'running' && page.done === 3);
     expect(firstProof).toMatchObject({ scenarios: [{ name: 'drain', outcome: 'failed' }], findings: { length: 2 } });
     expect([user.app.lab.state, user.thread('The rehearsal').hasEnded]).toEqual([null, true]);
     await clicks(user, { type: 'openPlace', id: 1 });
-    expect([user.editor.viewColumn, user.editor.selection.start.line, underlined(user)]).toEqual([1, 15, ['replicas: 2', 'name: web']]);
+    expect([user.editor.viewColumn, user.editor.selection.start.line, underlined(user)]).toEqual([
+      1,
+      15,
+      ['replicas: 2', 'name: web'],
+    ]);
 
     await user.replaces('replicas: 2', 'replicas: 5');
     expect([pageOf(user).state, pageOf(user).openRepairs, underlined(user)]).toEqual(['stale', 0, []]);
@@ -64,8 +75,16 @@ test('underlines findings, follows edits, and passes after its quick fixes', () 
 
     const { document } = user.editor;
     const diagnostics = marksOf(user, 'app/web.yaml').slice(1);
-    const fixes = await user.window.languages.ask<api.CodeAction[]>('provideCodeActions', document, diagnostics[0]?.range, { diagnostics });
-    expect(fixes?.map(({ title }) => title)).toEqual([expect.stringContaining('preStop'), 'Apply all repairs from the rehearsal (2)']);
+    const fixes = await user.window.languages.ask<api.CodeAction[]>(
+      'provideCodeActions',
+      document,
+      diagnostics[0]?.range,
+      { diagnostics },
+    );
+    expect(fixes?.map(({ title }) => title)).toEqual([
+      expect.stringContaining('preStop'),
+      'Apply all repairs from the rehearsal (2)',
+    ]);
     await user.does('fixes', () => user.window.workspace.applyEdit(fixes?.[0]?.edit as never));
     expect([pageOf(user).state, underlined(user)]).toEqual(['repaired', ['replicas: 2']]);
     await clicks(user, { type: 'repairAll' });
@@ -87,7 +106,9 @@ test('places the finding of a chart in its template, and visits its instant only
     limitTo(user, 'rollout');
     await user.has(configMapText('paint'), 1);
     await user.runs('rehearse', user.uri('web'));
-    expect(pageOf(user).findings).toMatchObject([{ cause: 'no-prestop', place: 'web/templates/all.yaml:16', repair: { state: 'manual' } }]);
+    expect(pageOf(user).findings).toMatchObject([
+      { cause: 'no-prestop', place: 'web/templates/all.yaml:16', repair: { state: 'manual' } },
+    ]);
     await clicks(user, { type: 'showInstant', id: 0 });
     expect(user.transcript).toContain('Your cluster is saved and stopped.');
     expect(await user.get(PAINT)).toMatchObject({ kind: 'ConfigMap' });
@@ -95,7 +116,9 @@ test('places the finding of a chart in its template, and visits its instant only
     await clicks(user.answers('Switch Cluster'), { type: 'showInstant', id: 0 });
     await user.waits(5);
     expect(user.app.lab.state?.paused).toBe(true);
-    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ metadata: { generation: 2 } });
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({
+      metadata: { generation: 2 },
+    });
     expect(user.transcript).toContain('cluster view: showPacket Request to web');
     expect((await user.call('application', {})).diagram.problems).toEqual([]);
     const { timeUs } = user.app.lab.state ?? {};
@@ -114,7 +137,9 @@ test('places the finding of a chart in its template, and visits its instant only
 test('isolates the instant of a link’s files, and returns to the link', () =>
   withUser({ hasCluster: false }, async (user) => {
     limitTo(user, 'rollout');
-    await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 }, files: { 'all.yaml': together(web, service) } }));
+    await user
+      .answers('Open Link')
+      .runs('openLink', linkWith({ options: { workers: 1 }, files: { 'all.yaml': together(web, service) } }));
     const { running } = user.app.keeper;
     const { uri } = user.editor.document;
     // A changed folder outlasts the link.
@@ -139,14 +164,21 @@ test('rehearses the upgrade from a folder, and accepts the causes of the setting
     async (user) => {
       await user.answers('A folder', user.uri('old').fsPath).runs('rehearseUpgrade', user.uri('app'));
       expect(pageOf(user)).toMatchObject({ title: 'app, upgraded from old', previousFiles: ['old/all.yaml'] });
-      expect(pageOf(user).change?.effects[0]).toMatchObject({ kind: 'rejected', isAccepted: true, place: 'app/web.yaml:9' });
+      expect(pageOf(user).change?.effects[0]).toMatchObject({
+        kind: 'rejected',
+        isAccepted: true,
+        place: 'app/web.yaml:9',
+      });
     },
   );
 });
 
 test('compares unsaved edits and a deleted file with the last commit, and replays an effect', () =>
   withUser(
-    { files: { 'app/paint.yaml': configMapText('paint'), 'app/brush.yaml': configMapText('brush') }, hasCluster: false },
+    {
+      files: { 'app/paint.yaml': configMapText('paint'), 'app/brush.yaml': configMapText('brush') },
+      hasCluster: false,
+    },
     async (user) => {
       commitAll(user.uri('app').fsPath);
       rmSync(user.uri('app/brush.yaml').fsPath);
@@ -162,7 +194,11 @@ test('compares unsaved edits and a deleted file with the last commit, and replay
         { kind: 'left-behind', place: 'app/brush.yaml:2 (before)' },
         { kind: 'changed', place: 'app/paint.yaml:6' },
       ];
-      expect(pageOf(user)).toMatchObject({ title: 'app, upgraded from the last commit', state: 'current', change: { effects } });
+      expect(pageOf(user)).toMatchObject({
+        title: 'app, upgraded from the last commit',
+        state: 'current',
+        change: { effects },
+      });
       await clicks(user, { type: 'openEffect', id: 0 });
       expect([user.editor.document.getText(), user.editor.selection.start.line]).toEqual([configMapText('brush'), 1]);
       await clicks(user, { type: 'replayEffect', id: 1 });
@@ -179,7 +215,10 @@ test('judges nothing after a syntax error, a cancellation or a crash', () =>
     onWorker(user, (thread) => thread.hold());
     await user.begins('rehearse', user.uri('app'));
     await clicks(user, { type: 'cancel' });
-    expect([pageOf(user), user.thread('The rehearsal').hasEnded]).toEqual([{ kind: 'ended', title: 'app', errors: [] }, true]);
+    expect([pageOf(user), user.thread('The rehearsal').hasEnded]).toEqual([
+      { kind: 'ended', title: 'app', errors: [] },
+      true,
+    ]);
     await clicks(user, { type: 'again' });
     await user.does('crashes', () => user.thread('The rehearsal').crash('out of memory'));
     expect(pageOf(user)).toMatchObject({ kind: 'ended', errors: ['The rehearsal stopped: out of memory'] });
@@ -204,11 +243,16 @@ test('takes an untitled file alone, and keeps two versions in one folder apart',
   withUser({ files: { ...files, 'app/web-old.yaml': web }, hasCluster: false }, async (user) => {
     const orders: unknown[] = [];
     onWorker(user, (thread) => (thread.postMessage = ({ params }) => void orders.push(params)));
-    await user.answers('Files', user.uri('app/web-old.yaml').fsPath).begins('rehearseUpgrade', user.uri('app/web.yaml'));
+    await user
+      .answers('Files', user.uri('app/web-old.yaml').fsPath)
+      .begins('rehearseUpgrade', user.uri('app/web.yaml'));
     const content = together(web, service);
-    const untitled = await user.does('opens', () => user.window.workspace.openTextDocument({ language: 'yaml', content }));
+    const untitled = await user.does('opens', () =>
+      user.window.workspace.openTextDocument({ language: 'yaml', content }),
+    );
     await user.begins('rehearse', untitled?.uri);
-    const named = (...names: readonly string[]): unknown[] => names.map((name): unknown => expect.stringContaining(name));
+    const named = (...names: readonly string[]): unknown[] =>
+      names.map((name): unknown => expect.stringContaining(name));
     expect(orders).toMatchObject([
       { order: { paths: named('service.yaml', 'web.yaml'), from: named('service.yaml', 'web-old.yaml') } },
       { order: { paths: [String(untitled?.uri)] }, unsaved: { [String(untitled?.uri)]: content } },

@@ -1,4 +1,5 @@
-// Rehearsals in the editor: runs one at a time in a worker of its own, and acts on the buttons of its page. It loads on first use.
+// Rehearsals in the editor: runs one at a time in a worker of its own, and acts on the buttons of its page. It loads on
+// first use.
 import { vscode } from '../vscode.ts';
 import { shippedPath } from '../host/places.ts';
 import type { LabMessage, LabMethods } from '../../lab-cluster/host/protocol.ts';
@@ -50,7 +51,9 @@ export class Rehearsals implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       this.#panel,
       this.#visit,
-      this.#panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => showError(`Rehearsal: ${textOf(error)}`))),
+      this.#panel.onMessage(
+        (message) => void this.#receive(message).catch((error: unknown) => showError(`Rehearsal: ${textOf(error)}`)),
+      ),
       this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
       app.clusterView.onHidesCauses(hideCauses),
@@ -77,7 +80,8 @@ export class Rehearsals implements vscode.Disposable {
   }
 
   async #start(choice: Choice): Promise<void> {
-    if (this.#isForbidden) return void showInformation('You cannot rehearse in a drill, because that would reveal the causes.');
+    if (this.#isForbidden)
+      return void showInformation('You cannot rehearse in a drill, because that would reveal the causes.');
     const subject = await subjectOf(this.#app, choice);
     if (subject === undefined) return;
     const { title } = subject;
@@ -87,15 +91,20 @@ export class Rehearsals implements vscode.Disposable {
     this.#worker = worker;
     this.#panel.reveal(this.#panel.viewColumn ?? this.#app.columns.forRehearsal());
     const progress = { location: vscode.ProgressLocation.Window, title: 'Rehearsing' };
-    const files = await vscode.window.withProgress(progress, () => this.#run(worker, subject, choice.revision?.name).catch(textOf));
+    const files = await vscode.window.withProgress(progress, () =>
+      this.#run(worker, subject, choice.revision?.name).catch(textOf),
+    );
     // The user has cancelled it, or has begun another one.
     if (this.#worker !== worker) return;
     this.#forget();
     if (typeof files === 'string') return this.#show({ kind: 'ended', title, errors: [files] });
     const { result } = files;
-    if (result.type !== 'report') return this.#show({ kind: 'ended', title, errors: result.type === 'refused' ? result.errors : [] });
+    if (result.type !== 'report')
+      return this.#show({ kind: 'ended', title, errors: result.type === 'refused' ? result.errors : [] });
     // A manifest's Service or budget may appear in a new file beside it.
-    const beside = files.parts.filter((path) => files.texts.has(path)).map((path) => path.slice(0, path.lastIndexOf('/')));
+    const beside = files.parts
+      .filter((path) => files.texts.has(path))
+      .map((path) => path.slice(0, path.lastIndexOf('/')));
     const followed = new FollowedReport(result.report, { ...files, folders: [...files.folders, ...beside] });
     this.#marks = new ReportMarks(this.#app, followed, () => this.#show({ title, ...reportPage(followed) }));
     await this.#marks.compare();
@@ -103,7 +112,9 @@ export class Rehearsals implements vscode.Disposable {
 
   async #run(worker: Worker, { title, order }: Subject, revision: string | undefined): Promise<RehearsedFiles> {
     this.#show({ kind: 'running', title, done: 0, total: 0, text: 'Reading the files', scenarios: [], findings: [] });
-    worker.onEvent((message) => message.event === 'rehearsal' && this.#show({ kind: 'running', title, ...message.progress }));
+    worker.onEvent(
+      (message) => message.event === 'rehearsal' && this.#show({ kind: 'running', title, ...message.progress }),
+    );
     const { images, problems } = await readUserImages();
     // Without its file, an image would be assumed to work.
     if (problems.length > 0) throw new Error(problems.join('\n'));
@@ -123,7 +134,9 @@ export class Rehearsals implements vscode.Disposable {
     const marks = this.#marks;
     const finding = 'id' in message ? marks?.followed.report.findings[message.id] : undefined;
     const effect = 'id' in message ? marks?.followed.effects[message.id] : undefined;
-    const isSealed = [...this.#choice.uris, ...this.#choice.previous].some((uri) => linkFolderOf(keyOfUri(uri)) !== undefined);
+    const isSealed = [...this.#choice.uris, ...this.#choice.previous].some(
+      (uri) => linkFolderOf(keyOfUri(uri)) !== undefined,
+    );
     switch (message.type) {
       case 'ready':
         return this.#show(this.#page);

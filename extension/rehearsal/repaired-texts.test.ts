@@ -21,7 +21,11 @@ function repairOf(text: string, index: number, change: Partial<ProvenRepair['cha
 
 test('changes several documents of a file, keeps comments, and adds a shared manifest once', () => {
   const text = '# first\nspec:\n    replicas: 1 # few\n---\nspec: { replicas: 1 }';
-  const repairs = [repairOf(text, 0, { edits, added }), repairOf(text, 1, { edits, added }), repairOf(text, 0, { added })];
+  const repairs = [
+    repairOf(text, 0, { edits, added }),
+    repairOf(text, 1, { edits, added }),
+    repairOf(text, 0, { added }),
+  ];
   const budget = '---\nkind: Budget\nname: "no"\n';
   expect(repairedTexts(new Map([['a', text]]), repairs)?.get('a')).toBe(
     `# first\nspec:\n    replicas: 2 # few\n${budget}---\nspec: { replicas: 2 }\n${budget}`,

@@ -53,7 +53,8 @@ export function objectLines({ changes }: ProvenRepair): readonly string[] {
       const depth = edit.path.findLastIndex((step) => typeof step === 'string');
       const field = String(edit.path[depth]);
       const head = `  # ${change.object.kind} ${change.object.name}: ${edit.path.slice(0, depth).join('.')}`;
-      if (edit.op === 'set') return [head, ...added({ [field]: depth < edit.path.length - 1 ? [edit.value] : edit.value })];
+      if (edit.op === 'set')
+        return [head, ...added({ [field]: depth < edit.path.length - 1 ? [edit.value] : edit.value })];
       return [head, `- ${edit.path.slice(depth).join('.')}`, ...(edit.op === 'rename' ? [`+ ${edit.key}`] : [])];
     }),
     ...(change.added === undefined ? [] : added(change.added)),
@@ -65,7 +66,9 @@ function repairedDocument(text: string, changes: readonly Change[]): string | un
   const change = edits.length === 0 ? { start: 0, end: 0, text: '' } : editedFields(text, edits);
   if (change === undefined) return undefined;
   const edited = text.slice(0, change.start) + change.text + text.slice(change.end);
-  const added = new Set(changes.flatMap((each) => (each.added === undefined ? [] : [`---\n${manifestYaml(each.added)}`])));
+  const added = new Set(
+    changes.flatMap((each) => (each.added === undefined ? [] : [`---\n${manifestYaml(each.added)}`])),
+  );
   if (added.size === 0) return edited;
   // Other tools read only one object from a JSON file.
   return isJsonText(text) ? undefined : `${edited}${edited.endsWith('\n') ? '' : '\n'}${[...added].join('')}`;

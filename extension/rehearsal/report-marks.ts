@@ -71,7 +71,8 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
       .map((findings) => {
         const repair = findings[0]?.repair;
         const limit = repair?.isProvenWithOthers === true ? ' (proven only with the other repairs)' : '';
-        const title = findings.length > 1 ? `Apply all repairs from the rehearsal (${findings.length})` : `${repair?.text}${limit}`;
+        const title =
+          findings.length > 1 ? `Apply all repairs from the rehearsal (${findings.length})` : `${repair?.text}${limit}`;
         const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
         return Object.assign(action, {
           edit: this.#editFor(findings),
@@ -97,7 +98,9 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
 
   /** VS Code reports a deleted folder without its files, and keeps their documents for a while. */
   #noteDeleted(deleted: string): void {
-    const gone = [...this.followed.rehearsed.keys(), ...this.followed.changedFiles].filter((path) => `${path}/`.startsWith(`${deleted}/`));
+    const gone = [...this.followed.rehearsed.keys(), ...this.followed.changedFiles].filter((path) =>
+      `${path}/`.startsWith(`${deleted}/`),
+    );
     for (const path of gone) this.followed.note(path, undefined);
     if (gone.length > 0) this.#refresh();
   }
@@ -116,16 +119,23 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
   #underline(): void {
     const { report, state, applied } = this.followed;
     const byFile = new Map<string, vscode.Diagnostic[]>();
-    for (const remark of state === 'stale' ? [] : [...report.findings.filter((each) => !applied.includes(each)), ...report.notJudged]) {
+    for (const remark of state === 'stale'
+      ? []
+      : [...report.findings.filter((each) => !applied.includes(each)), ...report.notJudged]) {
       const spot = this.followed.spotOf(remark);
       if (spot === undefined) continue;
-      const severity = report.notJudged.includes(remark) ? vscode.DiagnosticSeverity.Information : vscode.DiagnosticSeverity.Warning;
+      const severity = report.notJudged.includes(remark)
+        ? vscode.DiagnosticSeverity.Information
+        : vscode.DiagnosticSeverity.Warning;
       const diagnostic = new vscode.Diagnostic(
         new vscode.Range(spot.line, spot.start, spot.line, spot.end),
         this.#messageOf(remark),
         severity,
       );
-      byFile.set(spot.path, [...(byFile.get(spot.path) ?? []), Object.assign(diagnostic, { source: SOURCE, code: remark.cause })]);
+      byFile.set(spot.path, [
+        ...(byFile.get(spot.path) ?? []),
+        Object.assign(diagnostic, { source: SOURCE, code: remark.cause }),
+      ]);
     }
     this.#diagnostics.clear();
     for (const [path, diagnostics] of byFile) this.#diagnostics.set(uriOfKey(path), diagnostics);

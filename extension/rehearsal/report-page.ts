@@ -38,7 +38,10 @@ export function reportPage(followed: FollowedReport): ReportPage {
       .map((finding) => ({ ...shown(finding), repair: shownRepair(followed, finding) })),
     notJudged: notJudged.map(shown),
     ignored: ignored.map(shown),
-    unavoidable: unavoidable.map((loss) => ({ ...shown(loss), duration: `${loss.isOpenEnded ? 'at least' : 'up to'} ${loss.seconds} s` })),
+    unavoidable: unavoidable.map((loss) => ({
+      ...shown(loss),
+      duration: `${loss.isOpenEnded ? 'at least' : 'up to'} ${loss.seconds} s`,
+    })),
     openRepairs: followed.repairable.length,
   };
 }
@@ -49,7 +52,18 @@ function shownChange(followed: FollowedReport): ShownChange | undefined {
     const { kind, text, advice, fails, isAccepted, acceptWith, environment, place, instant } = effect;
     const spot = followed.spotOfEffect(effect);
     const line = place && `${shownName(place.file)}:${spot === undefined ? `${place.line} (before)` : spot.line + 1}`;
-    return { id, kind, text, advice, fails, isAccepted, acceptWith, environment, place: line, hasReplay: instant !== undefined };
+    return {
+      id,
+      kind,
+      text,
+      advice,
+      fails,
+      isAccepted,
+      acceptWith,
+      environment,
+      place: line,
+      hasReplay: instant !== undefined,
+    };
   });
   return change && { ...change, effects };
 }

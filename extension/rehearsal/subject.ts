@@ -29,9 +29,13 @@ const NEIGHBOURS_MS = 10_000;
 
 /** The explorer passes the clicked file, and then all selected ones. Empty after a message. */
 export function chosenUris(app: App, clicked: unknown, selected: unknown): readonly vscode.Uri[] {
-  const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter((each) => each instanceof vscode.Uri);
+  const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter(
+    (each) => each instanceof vscode.Uri,
+  );
   if (given.length > 0) return given;
-  const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat().map(({ document }) => document);
+  const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors]
+    .flat()
+    .map(({ document }) => document);
   const open = documents.find((each) => app.manifests.mayHaveManifests(each) || app.sources.claims(each));
   if (open === undefined) void showInformation('Open a manifest of the application that you want to rehearse.');
   return open === undefined ? [] : [open.uri];
@@ -42,7 +46,8 @@ export async function subjectOf(app: App, { uris, previous, revision, only }: Ch
   const [first] = uris;
   if (first === undefined) return undefined;
   const from = await pathsOf(app, previous, uris);
-  const upgrade = previous.length === 0 && revision === undefined ? '' : `, upgraded from ${revision?.title ?? namesOf(from)}`;
+  const upgrade =
+    previous.length === 0 && revision === undefined ? '' : `, upgraded from ${revision?.title ?? namesOf(from)}`;
   const sources = uris.length === 1 ? await app.sources.editorFor(first) : undefined;
   if (sources === undefined) {
     const isOneFolder = uris.length === 1 && hasPath(first) && (await isFolder(first));
@@ -50,7 +55,9 @@ export async function subjectOf(app: App, { uris, previous, revision, only }: Ch
     if (revision !== undefined && uris.length === 1 && !isOneFolder)
       return subjectOf(app, { uris: [vscode.Uri.joinPath(first, '..')], previous, revision, only });
     const paths = await pathsOf(app, uris, previous);
-    const request = isOneFolder ? await app.sources.load().versionOf(first) : requestFor(keyOfUri(first), app.namespace);
+    const request = isOneFolder
+      ? await app.sources.load().versionOf(first)
+      : requestFor(keyOfUri(first), app.namespace);
     return request && { title: namesOf(paths) + upgrade, order: { ...request, paths, from, only } };
   }
   const target = await sources.targetOf(first);
@@ -62,19 +69,30 @@ export async function subjectOf(app: App, { uris, previous, revision, only }: Ch
 }
 
 function namesOf(paths: readonly string[]): string {
-  return paths.length > 2 ? `${shownName(paths.at(-1) ?? '')} and ${paths.length - 1} more files` : paths.map(shownName).join(' and ');
+  return paths.length > 2
+    ? `${shownName(paths.at(-1) ?? '')} and ${paths.length - 1} more files`
+    : paths.map(shownName).join(' and ');
 }
 
 /** A single manifest file comes with the files that belong to it, because its Service is often in another one. */
-async function pathsOf(app: App, uris: readonly vscode.Uri[], otherVersion: readonly vscode.Uri[]): Promise<readonly string[]> {
+async function pathsOf(
+  app: App,
+  uris: readonly vscode.Uri[],
+  otherVersion: readonly vscode.Uri[],
+): Promise<readonly string[]> {
   const [only, second] = uris;
   const isAlone =
-    only === undefined || second !== undefined || (await isFolder(only)) || (await app.reader.call('isSource', { path: keyOfUri(only) }));
+    only === undefined ||
+    second !== undefined ||
+    (await isFolder(only)) ||
+    (await app.reader.call('isSource', { path: keyOfUri(only) }));
   const all = isAlone ? uris : await withNeighbours(app, only);
   // The worker reads only the disk and open documents.
   for (const uri of all) if (!hasPath(uri) && !(await isFolder(uri))) await vscode.workspace.openTextDocument(uri);
   const [own, others] = [uris.map(keyOfUri), otherVersion.map(keyOfUri)];
-  return all.map(keyOfUri).filter((key) => own.includes(key) || !others.some((other) => `${key}/`.startsWith(`${other}/`)));
+  return all
+    .map(keyOfUri)
+    .filter((key) => own.includes(key) || !others.some((other) => `${key}/`.startsWith(`${other}/`)));
 }
 
 async function withNeighbours({ warnings, reader }: App, uri: vscode.Uri): Promise<readonly vscode.Uri[]> {

@@ -1,4 +1,5 @@
-// Edits the values of a Secret in input boxes. A text document won't do: VS Code's hot exit and local history write those to the disk.
+// Edits the values of a Secret in input boxes. A text document won't do: VS Code's hot exit and local history write
+// those to the disk.
 import { vscode } from '../vscode.ts';
 import { configMapKey } from '../../lab-cluster/index.ts';
 import { showInformation } from '../notifications.ts';
@@ -38,7 +39,8 @@ function choicesOf(store: SecretStore, { data, plain }: SecretContent): readonly
   const ofData = keys.map((key): Choice => {
     const value = secretValueOf(data[key] ?? '');
     const run = async (): Promise<boolean> => {
-      if (value.form === 'binary') void showInformation(`The key ${key} has binary data, so it can’t be edited as text.`);
+      if (value.form === 'binary')
+        void showInformation(`The key ${key} has binary data, so it can’t be edited as text.`);
       else await editValue(store, key, value.form, value.line, data[key]);
       return true;
     };
@@ -61,7 +63,12 @@ function choicesOf(store: SecretStore, { data, plain }: SecretContent): readonly
 async function editValue(store: SecretStore, key: string, form: TextForm, line = '', before?: string): Promise<void> {
   const escapes = form === 'multi-line' ? ' Write \\n for a line break, and \\\\ for a backslash.' : '';
   // The user may fetch the value from a password manager.
-  const options = { title: store.title, prompt: `The value of ${key}, as plain text.${escapes}`, value: line, ignoreFocusOut: true };
+  const options = {
+    title: store.title,
+    prompt: `The value of ${key}, as plain text.${escapes}`,
+    value: line,
+    ignoreFocusOut: true,
+  };
   const typed = await vscode.window.showInputBox(options);
   const encoded = typed === undefined ? before : base64OfLine(typed, form);
   if (encoded !== before) await store.write(key, encoded);
@@ -70,13 +77,20 @@ async function editValue(store: SecretStore, key: string, form: TextForm, line =
 async function addKey(store: SecretStore, taken: readonly string[], form: TextForm): Promise<true> {
   const validateInput = (text: string): string | undefined =>
     taken.includes(text) ? `The Secret already has the key ${text}.` : configMapKey(text)[0];
-  const key = await vscode.window.showInputBox({ title: store.title, prompt: 'The name of the new key.', validateInput });
+  const key = await vscode.window.showInputBox({
+    title: store.title,
+    prompt: 'The name of the new key.',
+    validateInput,
+  });
   if (key !== undefined) await editValue(store, key, form);
   return true;
 }
 
 async function removeKey(store: SecretStore, keys: readonly string[]): Promise<true> {
-  const key = await vscode.window.showQuickPick(keys, { title: store.title, placeHolder: 'Which key do you want to remove?' });
+  const key = await vscode.window.showQuickPick(keys, {
+    title: store.title,
+    placeHolder: 'Which key do you want to remove?',
+  });
   if (key !== undefined) await store.write(key, undefined);
   return true;
 }

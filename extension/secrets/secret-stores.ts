@@ -20,15 +20,19 @@ const TITLE = 'Edit Secret as Text';
 export async function secretTarget(app: App, argument: unknown): Promise<SecretStore | undefined> {
   const editor = vscode.window.activeTextEditor;
   const given =
-    refOfArgument(argument) ?? (editor?.document.uri.scheme === liveScheme ? refOfLivePath(editor.document.uri.path) : undefined);
+    refOfArgument(argument) ??
+    (editor?.document.uri.scheme === liveScheme ? refOfLivePath(editor.document.uri.path) : undefined);
   if (given?.plural === 'secrets') return (await app.ensureCluster()) ? inCluster(app, given) : undefined;
   const lens = isMap(argument) && typeof argument['uri'] === 'string' ? (argument as unknown as LensTarget) : undefined;
-  const document = lens === undefined ? editor?.document : await vscode.workspace.openTextDocument(vscode.Uri.parse(lens.uri));
+  const document =
+    lens === undefined ? editor?.document : await vscode.workspace.openTextDocument(vscode.Uri.parse(lens.uri));
   const offset = lens?.start ?? editor?.document.offsetAt(editor.selection.active) ?? 0;
   const hasManifests = document !== undefined && app.manifests.mayHaveManifests(document);
   const written = hasManifests ? await app.reader.call('secretsIn', { text: document.getText() }) : [];
   const inFile = written.flatMap(({ name, start, end }, index) =>
-    document === undefined ? [] : [{ isAtCursor: start <= offset && offset <= end, store: inDocument(app, document, index, name) }],
+    document === undefined
+      ? []
+      : [{ isAtCursor: start <= offset && offset <= end, store: inDocument(app, document, index, name) }],
   );
   // The items of a List share one document.
   const [atCursor, another] = inFile.filter(({ isAtCursor }) => isAtCursor);
@@ -58,7 +62,12 @@ function inCluster(app: App, ref: ObjectRef): SecretStore {
       sendChange(app, {
         verb: 'patch',
         // The output channel is a file on the disk, so it must not get the value.
-        line: kubectlLine('patch', ref, '-p', JSON.stringify({ data: { [key]: encoded === undefined ? null : 'BASE64' } })),
+        line: kubectlLine(
+          'patch',
+          ref,
+          '-p',
+          JSON.stringify({ data: { [key]: encoded === undefined ? null : 'BASE64' } }),
+        ),
         printed: `secret/${name} patched`,
         path: `/api/v1/namespaces/${namespace}/secrets/${name}`,
         patchType: 'strategic-merge-patch',
@@ -78,7 +87,8 @@ function inDocument({ reader }: App, document: vscode.TextDocument, index: numbe
     title: `Secret ${name} in ${sourceName(document)}`,
     async read() {
       const { data, plain } = await find(document.getText());
-      const show = async (selection: vscode.Range): Promise<unknown> => vscode.window.showTextDocument(document, { selection });
+      const show = async (selection: vscode.Range): Promise<unknown> =>
+        vscode.window.showTextDocument(document, { selection });
       return { data, plain: plain.map((value) => ({ key: value.key, show: () => show(rangeIn(document, value)) })) };
     },
     async write(key, encoded) {

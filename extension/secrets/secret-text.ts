@@ -6,7 +6,10 @@ import { decodeUtf8 } from '../../lab-cluster/base/text/utf8.ts';
 /** In a `multi-line` text, `\n`, `\r` and `\\` stand for the characters of the value. */
 export type TextForm = 'one-line' | 'multi-line';
 
-export type SecretValue = { readonly summary: string } & ({ readonly form: TextForm; readonly line: string } | { readonly form: 'binary' });
+export type SecretValue = { readonly summary: string } & (
+  | { readonly form: TextForm; readonly line: string }
+  | { readonly form: 'binary' }
+);
 
 const ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\\': '\\\\' };
 const UNESCAPES = Object.fromEntries(Object.entries(ESCAPES).map(([character, escape]) => [escape, character]));
@@ -22,9 +25,14 @@ export function secretValueOf(encoded: string): SecretValue {
   // Such a value is usually plain text in the wrong field. An edit replaces it.
   if (!isBase64(encoded)) return { form: 'one-line', line: encoded, summary: 'not valid base64' };
   const text = textOfBase64(encoded);
-  if (text === undefined) return { form: 'binary', summary: `${counted(bytesOfBase64(encoded).length, 'byte')} of binary data` };
+  if (text === undefined)
+    return { form: 'binary', summary: `${counted(bytesOfBase64(encoded).length, 'byte')} of binary data` };
   if (!/[\r\n]/.test(text))
-    return { form: 'one-line', line: text, summary: text === '' ? 'empty' : counted(Array.from(text).length, 'character') };
+    return {
+      form: 'one-line',
+      line: text,
+      summary: text === '' ? 'empty' : counted(Array.from(text).length, 'character'),
+    };
   const lines = text.trimEnd().split('\n').length;
   const line = text.replace(/[\r\n\\]/g, (character) => ESCAPES[character] ?? character);
   return { form: 'multi-line', line, summary: lines === 1 ? 'ends with a line break' : counted(lines, 'line') };

@@ -1,4 +1,5 @@
-// Leads from the objects of the cluster back to the values, templates and patches that gave them, as those files are now.
+// Leads from the objects of the cluster back to the values, templates and patches that gave them, as those files are
+// now.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -64,7 +65,11 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
     const applied = this.#objects.get(object);
     if (applied === undefined) return undefined;
     const fields = [{ object: applied.names, paths: [path] }];
-    const [spot] = await this.#app.reader.call('fieldsInSource', { target: applied.target, unsaved: unsavedTexts(), fields });
+    const [spot] = await this.#app.reader.call('fieldsInSource', {
+      target: applied.target,
+      unsaved: unsavedTexts(),
+      fields,
+    });
     return spot ? this.#fieldAt(applied, spot) : undefined;
   }
 
@@ -74,7 +79,9 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
     await this.#refresh();
     const { store, verdicts } = this.#app;
     const stored = store.get(ref.plural, keyText(ref));
-    const object = [ref, ...(stored === undefined ? [] : ownersOf(stored, store))].map(refText).find((each) => this.#objects.has(each));
+    const object = [ref, ...(stored === undefined ? [] : ownersOf(stored, store))]
+      .map(refText)
+      .find((each) => this.#objects.has(each));
     return object === undefined ? undefined : this.find(object, verdicts.problemsOf(object)[0]?.path ?? []);
   }
 
@@ -93,7 +100,9 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
       const check = await reader.call('checkSource', { target, unsaved: unsavedTexts() });
       paths.push(...check.paths);
       // While the user repairs an error, the earlier lines are better than none.
-      const earlier = [...this.#objects.values()].filter((each) => JSON.stringify(each.target) === JSON.stringify(target));
+      const earlier = [...this.#objects.values()].filter(
+        (each) => JSON.stringify(each.target) === JSON.stringify(target),
+      );
       for (const applied of check.failure === undefined ? appliedOf(target, check.objects) : earlier)
         objects.set(refText(applied.ref), applied);
     }

@@ -70,5 +70,7 @@ export class Choices {
 }
 
 function withEntry<T>(entries: Readonly<Record<string, T>>, key: string, value: T): Readonly<Record<string, T>> {
-  return Object.fromEntries([...Object.entries(entries).filter(([each]) => each !== key), [key, value] as const].slice(-MAX_ENTRIES));
+  return Object.fromEntries(
+    [...Object.entries(entries).filter(([each]) => each !== key), [key, value] as const].slice(-MAX_ENTRIES),
+  );
 }

@@ -25,7 +25,9 @@ export function titleOf({ source, release }: Target): string {
 
 /** `values.yaml + values-prod.yaml`. Empty for an overlay. */
 export function valuesText(source: Source): string {
-  return source.type === 'chart' ? ['values.yaml', ...source.valueFiles.map((path) => nameIn(source, path))].join(' + ') : '';
+  return source.type === 'chart'
+    ? ['values.yaml', ...source.valueFiles.map((path) => nameIn(source, path))].join(' + ')
+    : '';
 }
 
 /** `values.yaml, line 3`, or `The chart` for a failure without a place. */

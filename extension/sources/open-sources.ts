@@ -1,4 +1,5 @@
-// Knows the chart or overlay of each open document, and has the worker check it again after each change of one of its files.
+// Knows the chart or overlay of each open document, and has the worker check it again after each change of one of its
+// files.
 import { vscode } from '../vscode.ts';
 import { hasPath } from '../host/places.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
@@ -51,7 +52,8 @@ export class OpenSources implements vscode.Disposable {
   constructor(app: App, choices: Choices, releases: Releases) {
     [this.#app, this.#choices, this.#releases] = [app, choices, releases];
     const report = (error: unknown): void => {
-      if (textOf(error) !== this.#lastError && !this.#isDisposed) app.log(`A chart or overlay could not be checked: ${textOf(error)}`);
+      if (textOf(error) !== this.#lastError && !this.#isDisposed)
+        app.log(`A chart or overlay could not be checked: ${textOf(error)}`);
       this.#lastError = textOf(error);
     };
     this.findMembers = rerun(() => this.#find(), report);
@@ -70,7 +72,8 @@ export class OpenSources implements vscode.Disposable {
       watcher.onDidDelete(noteListing),
       watcher.onDidChange((uri) => {
         // An open document reports its changes itself, and saving it changes nothing.
-        if (!vscode.workspace.textDocuments.some((each) => String(each.uri) === String(uri))) this.#noteChange(uri, this.#checkSoon);
+        if (!vscode.workspace.textDocuments.some((each) => String(each.uri) === String(uri)))
+          this.#noteChange(uri, this.#checkSoon);
       }),
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (!hasPath(document.uri) || contentChanges.length === 0) return;
@@ -79,7 +82,9 @@ export class OpenSources implements vscode.Disposable {
       }),
       vscode.workspace.onDidOpenTextDocument(({ uri }) => uri.scheme === renderedScheme && this.findMembers()),
       // Unsaved text is lost when its document closes.
-      vscode.workspace.onDidCloseTextDocument((document) => (this.#members.has(document) ? this.findMembers() : noteListing(document.uri))),
+      vscode.workspace.onDidCloseTextDocument((document) =>
+        this.#members.has(document) ? this.findMembers() : noteListing(document.uri),
+      ),
       // Nothing watches the folder of a lesson.
       app.terminals.onLine(this.#findSoon),
       app.namespaces.onChange(() => void this.#check()),
@@ -105,8 +110,12 @@ export class OpenSources implements vscode.Disposable {
     const choice = { ...impliedOverlay(member, this.#choices.appliedOverlays), ...this.#choices.of(member.home) };
     const plan = planOf(member, choice, releases, this.#app.namespace);
     const { source } = plan.target;
-    const namespace = source.type === 'overlay' ? this.#app.namespaces.of(host.uriOf(source.path)) : plan.target.namespace;
-    return { ...plan, target: { ...withProject(plan.target), namespace, ...(isLearning(this.#app) && { isLiteral: true }) } };
+    const namespace =
+      source.type === 'overlay' ? this.#app.namespaces.of(host.uriOf(source.path)) : plan.target.namespace;
+    return {
+      ...plan,
+      target: { ...withProject(plan.target), namespace, ...(isLearning(this.#app) && { isLiteral: true }) },
+    };
   }
 
   /** Undefined before the first check. */
@@ -121,7 +130,9 @@ export class OpenSources implements vscode.Disposable {
     const own = await ask(path);
     const chart = own === null ? this.#choices.chartWith(path) : undefined;
     const other = chart === undefined ? null : await ask(chart);
-    return other?.source.type === 'chart' ? { ...other, source: { ...other.source, valueFiles: [path] } } : (own ?? undefined);
+    return other?.source.type === 'chart'
+      ? { ...other, source: { ...other.source, valueFiles: [path] } }
+      : (own ?? undefined);
   }
 
   dispose(): void {
@@ -145,7 +156,8 @@ export class OpenSources implements vscode.Disposable {
     for (const document of vscode.workspace.textDocuments) {
       const { uri } = document;
       if (this.#isDisposed) return;
-      const member = uri.scheme === renderedScheme || mayBePart(uri) ? await this.membershipOf(anchorOf(uri)) : undefined;
+      const member =
+        uri.scheme === renderedScheme || mayBePart(uri) ? await this.membershipOf(anchorOf(uri)) : undefined;
       if (member !== undefined && !document.isClosed) members.set(document, member);
       if (member?.source.type === 'chart') this.#releases.addFolder(member.home);
     }

@@ -1,4 +1,5 @@
-// Makes costly calls of a worker one at a time, and rests between them, so that they take about a third of its time at most.
+// Makes costly calls of a worker one at a time, and rests between them, so that they take about a third of its time at
+// most.
 
 const REST_FACTOR = 2;
 

@@ -6,11 +6,25 @@ import type { Membership } from './source-protocol.ts';
 const [dev, prod] = ['/shop/dev.yaml', '/shop/prod.yaml'];
 
 function installed(name: string, valueFiles: readonly string[]): Installed {
-  const summary = { name, namespace: 'team', revision: 1, status: 'deployed', chart: 'shop', version: '1.0.0', values: {}, manifest: '' };
+  const summary = {
+    name,
+    namespace: 'team',
+    revision: 1,
+    status: 'deployed',
+    chart: 'shop',
+    version: '1.0.0',
+    values: {},
+    manifest: '',
+  };
   return { ...summary, folder: '/shop', valueFiles, otherKeys: [], objects: [] };
 }
 
-function planned(own: readonly string[], choice: Choice, releases: readonly Installed[], options = [dev, prod]): string {
+function planned(
+  own: readonly string[],
+  choice: Choice,
+  releases: readonly Installed[],
+  options = [dev, prod],
+): string {
   const member: Membership = {
     source: { type: 'chart', path: '/shop', valueFiles: own },
     home: '/shop',

@@ -45,7 +45,8 @@ export function planOf(member: Membership, choice: Choice, releases: readonly In
   const [own] = source.valueFiles;
   const isPlanned = choice.isPlanned === true;
   const named = releases.find((release) => choice.release !== undefined && isSameRelease(release, choice.release));
-  const usesOwn = (each: Pick<Choice, 'valueFiles'> | undefined): boolean => own !== undefined && each?.valueFiles?.includes(own) === true;
+  const usesOwn = (each: Pick<Choice, 'valueFiles'> | undefined): boolean =>
+    own !== undefined && each?.valueFiles?.includes(own) === true;
   const meant = isPlanned && usesOwn(choice) ? named : ([named, ...releases].find(usesOwn) ?? named);
   const installed = meant ?? (isPlanned && choice.release !== undefined ? undefined : releases[0]);
   const usual = isPlanned && installed === named ? choice.valueFiles : (installed?.valueFiles ?? choice.valueFiles);
@@ -53,7 +54,11 @@ export function planOf(member: Membership, choice: Choice, releases: readonly In
   const release = installed ?? choice.release ?? { name: member.releaseName, namespace };
   const target = { source: { ...source, valueFiles }, namespace: release.namespace, release: release.name };
   if (installed !== meant && releases.length > 1) return { target, installed, open: 'release' };
-  return { target, installed, open: own === undefined && usual === undefined && options.length > 0 ? 'values' : undefined };
+  return {
+    target,
+    installed,
+    open: own === undefined && usual === undefined && options.length > 0 ? 'values' : undefined,
+  };
 }
 
 /** Without a choice, a file stands for the overlay that was applied last, or for its only one. */
@@ -66,7 +71,10 @@ export function impliedOverlay({ options, home, isFile }: Membership, applied: r
 /** Values that come from neither a file nor the terminal were made up by Apply on the folder. */
 export function hasMadeUpValues({ target: { source, isLiteral }, installed }: Plan): boolean {
   if (source.type !== 'chart' || isLiteral || installed === undefined) return false;
-  return [...source.valueFiles, ...installed.valueFiles, ...installed.otherKeys].length === 0 && Object.keys(installed.values).length > 0;
+  return (
+    [...source.valueFiles, ...installed.valueFiles, ...installed.otherKeys].length === 0 &&
+    Object.keys(installed.values).length > 0
+  );
 }
 
 export function isSameRelease(a: ReleaseName, b: ReleaseName): boolean {

@@ -19,7 +19,8 @@ export interface Asking {
 
 const placeHolder = 'Your choice is remembered. To change it, click “More…” above the file.';
 /** Models the rule of Helm for the name of a release, behind an optional namespace. */
-const RELEASE = /^(?:([a-z\d](?:[-a-z\d]{0,61}[a-z\d])?)\/)?((?=.{1,53}$)[a-z\d](?:[-a-z\d]*[a-z\d])?(?:\.[a-z\d](?:[-a-z\d]*[a-z\d])?)*)$/;
+const RELEASE =
+  /^(?:([a-z\d](?:[-a-z\d]{0,61}[a-z\d])?)\/)?((?=.{1,53}$)[a-z\d](?:[-a-z\d]*[a-z\d])?(?:\.[a-z\d](?:[-a-z\d]*[a-z\d])?)*)$/;
 
 /** Returns false if the user cancels. */
 export async function ask(topic: Topic, asking: Asking, choices: Choices): Promise<boolean> {
@@ -35,7 +36,10 @@ async function askOverlay({ member: { home, options } }: Asking): Promise<Choice
     overlay,
   }));
   const overlaysFirst = items.toSorted((a, b) => Number(a.overlay === home) - Number(b.overlay === home));
-  const picked = await vscode.window.showQuickPick(overlaysFirst, { title: `Which overlay of ${lastParts(home, 1)}?`, placeHolder });
+  const picked = await vscode.window.showQuickPick(overlaysFirst, {
+    title: `Which overlay of ${lastParts(home, 1)}?`,
+    placeHolder,
+  });
   return picked && { overlay: picked.overlay };
 }
 
@@ -43,10 +47,17 @@ async function askValues({ member, plan }: Asking): Promise<Choice | undefined> 
   const { source, home, options } = member;
   const items = [
     { label: 'values.yaml', description: 'only the defaults of the chart', valueFiles: [] },
-    ...options.map((path) => ({ label: nameIn(source, path), description: 'on top of values.yaml', valueFiles: [path] })),
+    ...options.map((path) => ({
+      label: nameIn(source, path),
+      description: 'on top of values.yaml',
+      valueFiles: [path],
+    })),
     { label: 'Other files…', description: 'one or several, from any folder', valueFiles: undefined },
   ];
-  const picked = await vscode.window.showQuickPick(items, { title: `Which values for release ${plan.target.release}?`, placeHolder });
+  const picked = await vscode.window.showQuickPick(items, {
+    title: `Which values for release ${plan.target.release}?`,
+    placeHolder,
+  });
   const browse = (): Thenable<readonly vscode.Uri[] | undefined> =>
     vscode.window.showOpenDialog({
       title: 'Values files',
@@ -67,7 +78,8 @@ async function askRelease({ member: { source, chartName }, plan, releases }: Ask
   }));
   const another = { label: 'A new release…', installed: undefined };
   const title = `Which release of ${chartName}?`;
-  const picked = items.length === 0 ? another : await vscode.window.showQuickPick([...items, another], { title, placeHolder });
+  const picked =
+    items.length === 0 ? another : await vscode.window.showQuickPick([...items, another], { title, placeHolder });
   if (picked === undefined) return undefined;
   const { installed } = picked;
   if (installed !== undefined)
@@ -75,7 +87,11 @@ async function askRelease({ member: { source, chartName }, plan, releases }: Ask
   const release = await askName(title, releaseOf(plan.target));
   const planned = plan.target.source;
   return (
-    release && { release, isPlanned: true, ...(planned.type === 'chart' && plan.open !== 'values' && { valueFiles: planned.valueFiles }) }
+    release && {
+      release,
+      isPlanned: true,
+      ...(planned.type === 'chart' && plan.open !== 'values' && { valueFiles: planned.valueFiles }),
+    }
   );
 }
 
@@ -84,7 +100,8 @@ async function askName(title: string, usual: ReleaseName): Promise<ReleaseName |
     title,
     prompt: 'NAME, or NAMESPACE/NAME. A missing namespace is created.',
     value: `${usual.namespace}/${usual.name}`,
-    validateInput: (text) => (RELEASE.test(text.trim()) ? undefined : 'A name has at most 53 lowercase letters, digits, dots and hyphens.'),
+    validateInput: (text) =>
+      RELEASE.test(text.trim()) ? undefined : 'A name has at most 53 lowercase letters, digits, dots and hyphens.',
   });
   const [, namespace = usual.namespace, name] = RELEASE.exec(typed?.trim() ?? '') ?? [];
   return name === undefined ? undefined : { name, namespace };

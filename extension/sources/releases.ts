@@ -84,7 +84,9 @@ export class Releases implements vscode.Disposable {
 
   /** `folder` is the one in which the terminal began. */
   noteLine(line: string, folder: string): void {
-    const named = [...line.matchAll(/\s(?:-f|--values)[\s=]*["']?([^\s"']+)/g)].flatMap((match) => (match[1] ?? '').split(','));
+    const named = [...line.matchAll(/\s(?:-f|--values)[\s=]*["']?([^\s"']+)/g)].flatMap((match) =>
+      (match[1] ?? '').split(','),
+    );
     this.#typedFiles = named.map((name) => posix.join(folder, name));
     this.#folders.add(folder);
     this.#foreign.clear();
@@ -127,7 +129,10 @@ export class Releases implements vscode.Disposable {
 
   async #objectsOf({ manifest }: ReleaseSummary): Promise<readonly ManifestNames[]> {
     const known = this.#installed.find((each) => each.manifest === manifest)?.objects;
-    return known ?? objectsOf((await this.#app.reader.call('objects', { text: manifest, source: 'release' })).objects).map(namesOf);
+    return (
+      known ??
+      objectsOf((await this.#app.reader.call('objects', { text: manifest, source: 'release' })).objects).map(namesOf)
+    );
   }
 
   /** The files are compared when the values are first seen, because the user will edit them later. */
@@ -135,13 +140,22 @@ export class Releases implements vscode.Disposable {
     const known = this.#choices.originOf(release);
     const fingerprint = fingerprintOf(release);
     if (known?.fingerprint === fingerprint) return known;
-    if (this.#expected !== undefined && isSameRelease(this.#expected, release)) return this.#remember(release, this.#expected);
+    if (this.#expected !== undefined && isSameRelease(this.#expected, release))
+      return this.#remember(release, this.#expected);
     const chart = this.#foreign.has(fingerprint) ? undefined : await this.#chartOf(release, known);
     if (chart === undefined) return void this.#foreign.add(fingerprint);
     const own = `${chart.home}/values.yaml`;
     const candidates = [...this.#typedFiles, ...(known?.valueFiles ?? []), ...chart.options, own];
-    const found = await this.#app.reader.call('explainValues', { values: release.values, candidates, unsaved: unsavedTexts() });
-    return this.#remember(release, { ...found, folder: chart.home, valueFiles: found.valueFiles.filter((path) => path !== own) });
+    const found = await this.#app.reader.call('explainValues', {
+      values: release.values,
+      candidates,
+      unsaved: unsavedTexts(),
+    });
+    return this.#remember(release, {
+      ...found,
+      folder: chart.home,
+      valueFiles: found.valueFiles.filter((path) => path !== own),
+    });
   }
 
   #remember(release: ReleaseSummary, { folder, valueFiles, otherKeys }: ReleaseOrigin): KnownOrigin {
@@ -154,7 +168,9 @@ export class Releases implements vscode.Disposable {
   /** Simplified: a release does not say where its chart was, so the first chart with its name counts. */
   async #chartOf(release: ReleaseSummary, known: ReleaseOrigin | undefined): Promise<Membership | undefined> {
     const { reader } = this.#app;
-    const workspace = (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) => (hasPath(uri) ? [pathOf(uri)] : []));
+    const workspace = (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
+      hasPath(uri) ? [pathOf(uri)] : [],
+    );
     const folders = [...(known === undefined ? [] : [known.folder]), ...[...this.#folders].reverse(), ...workspace];
     for (const { type, path } of await reader.call('sourcesIn', { folders })) {
       const member = type === 'chart' ? await reader.call('sourceOf', { path, unsaved: {} }) : null;

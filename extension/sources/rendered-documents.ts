@@ -1,4 +1,5 @@
-// The read-only document with the objects that a chart or an overlay gives. It follows the files, and its fields lead back to them.
+// The read-only document with the objects that a chart or an overlay gives. It follows the files, and its fields lead
+// back to them.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { rangeIn } from '../editor/field-help.ts';
@@ -35,16 +36,24 @@ export class RenderedDocuments implements vscode.Disposable {
     this.#open = open;
     this.#subscriptions = vscode.Disposable.from(
       open.onCheck(() => open.documents.forEach(({ uri }) => uri.scheme === renderedScheme && renderAgain(uri))),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => document.uri.scheme === renderedScheme && this.#present(document)),
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document }) => document.uri.scheme === renderedScheme && this.#present(document),
+      ),
       vscode.workspace.onDidCloseTextDocument(({ uri }) => this.#shown.delete(String(uri))),
-      vscode.languages.registerHoverProvider(rendered, { provideHover: (document, position) => this.#hover(document, position) }),
+      vscode.languages.registerHoverProvider(rendered, {
+        provideHover: (document, position) => this.#hover(document, position),
+      }),
       vscode.languages.registerDefinitionProvider(rendered, {
-        provideDefinition: async (document, position) => (await this.#help(document, position))?.spots.slice(0, 1).map(locationOf),
+        provideDefinition: async (document, position) =>
+          (await this.#help(document, position))?.spots.slice(0, 1).map(locationOf),
       }),
     );
   }
 
-  /** Opens it beside the file, which keeps the focus. All files of a chart share one, except the values files that go on top. */
+  /**
+   * Opens it beside the file, which keeps the focus. All files of a chart share one, except the values files that go on
+   * top.
+   */
   async show({ source, home }: Membership): Promise<void> {
     const query = (source.type === 'chart' ? source.valueFiles[0] : undefined) ?? home;
     const path = `/${lastParts(query, 1).replace(/\.ya?ml$/, '')} (rendered).yaml`;
@@ -65,7 +74,10 @@ export class RenderedDocuments implements vscode.Disposable {
     const valid = typeof answer === 'string' ? { text: answer, question } : before;
     const lines =
       typeof answer === 'string'
-        ? [[titleOf(question.target), valuesText(source)].filter(Boolean).join(': '), 'Hover over a field for its origin.']
+        ? [
+            [titleOf(question.target), valuesText(source)].filter(Boolean).join(': '),
+            'Hover over a field for its origin.',
+          ]
         : [
             `${valid === undefined ? 'No objects' : 'OUT OF DATE'}: ${failurePlace(source, answer)} has an error.`,
             answer.message.replace(/\s+/g, ' ').slice(0, maxMessage),
@@ -118,7 +130,9 @@ export class RenderedDocuments implements vscode.Disposable {
 /** Each `values.yaml, line 7` in the text becomes a link. */
 function withLinks({ markdown, spots }: SpotHelp): string {
   return markdown.replace(/`([^`]*)`/g, (span, text: string) => {
-    const spot = spots.find(({ path, start }) => `${path}, line ${start[0] + 1}`.endsWith(`/${text.replace(/^(?:\.\.\/)+/, '')}`));
+    const spot = spots.find(({ path, start }) =>
+      `${path}, line ${start[0] + 1}`.endsWith(`/${text.replace(/^(?:\.\.\/)+/, '')}`),
+    );
     if (spot === undefined) return span;
     const address = String(host.uriOf(spot.path)).replaceAll('(', '%28').replaceAll(')', '%29');
     const name = text.replace(/[^\w ,./-]|_/g, (sign) => (sign > '~' ? sign : `\\${sign}`));

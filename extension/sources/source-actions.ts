@@ -50,7 +50,12 @@ export class SourceActions {
   }
 
   /** Returns whether the cluster has accepted everything. `before` runs when the cluster is ready. */
-  async run(verb: Verb, plan: Plan, before?: () => Promise<unknown>, action = this.#app.rejections.repair): Promise<boolean> {
+  async run(
+    verb: Verb,
+    plan: Plan,
+    before?: () => Promise<unknown>,
+    action = this.#app.rejections.repair,
+  ): Promise<boolean> {
     const app = this.#app;
     const { target } = plan;
     const question = { target, unsaved: unsavedTexts() };
@@ -64,21 +69,35 @@ export class SourceActions {
       return false;
     }
     if (verb === 'delete' && isChart && plan.installed === undefined) {
-      void showInformation(`Release ${target.release} of this chart is not installed in namespace ${target.namespace}.`);
+      void showInformation(
+        `Release ${target.release} of this chart is not installed in namespace ${target.namespace}.`,
+      );
       return false;
     }
     if (!(await app.ensureCluster()) || !(await this.#confirm(verb, plan, prepared))) return false;
     await before?.();
     const command = commandOf(verb, prepared) + (isChart && app.rejections.forcesConflicts ? ' --force-conflicts' : '');
     app.log('', `$ ${command}`);
-    const progress = { location: vscode.ProgressLocation.Window, title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}` };
+    const progress = {
+      location: vscode.ProgressLocation.Window,
+      title: `${isChart ? 'helm' : 'kubectl'}: ${titleOf(target)}`,
+    };
     const sent = await vscode.window.withProgress(progress, () =>
-      target.source.type === 'chart' ? this.#sendChart(verb, target.source, prepared) : this.#sendOverlay(verb, prepared),
+      target.source.type === 'chart'
+        ? this.#sendChart(verb, target.source, prepared)
+        : this.#sendOverlay(verb, prepared),
     );
     app.log(...sent.lines);
     const uri = host.uriOf(target.source.path);
     if (verb !== 'diff')
-      app.sentManifests.fire({ verb, text: sent.manifest, source: `${lastParts(uri.path, 1)}.yaml`, uri, isAccepted: sent.ok, command });
+      app.sentManifests.fire({
+        verb,
+        text: sent.manifest,
+        source: `${lastParts(uri.path, 1)}.yaml`,
+        uri,
+        isAccepted: sent.ok,
+        command,
+      });
     await this.#report(verb, prepared, sent);
     return sent.ok;
   }
@@ -87,7 +106,9 @@ export class SourceActions {
     const app = this.#app;
     const { target, installed } = plan;
     if (verb === 'delete') {
-      const refs = (installed?.objects ?? check.objects).flatMap((names) => refOfManifest(names, target.namespace) ?? []);
+      const refs = (installed?.objects ?? check.objects).flatMap(
+        (names) => refOfManifest(names, target.namespace) ?? [],
+      );
       return confirmDeletion(app, refs, titleOf(target));
     }
     return verb === 'diff' || target.source.type !== 'chart' || this.confirmUpgrade(plan);
@@ -147,14 +168,24 @@ export class SourceActions {
     const text = await reader.call('renderSource', { target, unsaved });
     if (typeof text !== 'string') throw new Error(text.message);
     const { objects } = await reader.call('objects', { text, source });
-    if (objects.length === 0) return { ok: false, lines: [`error: no objects passed to ${verb}`], outcomes: [], manifest: text };
+    if (objects.length === 0)
+      return { ok: false, lines: [`error: no objects passed to ${verb}`], outcomes: [], manifest: text };
     const marked = apiForAction(api, action ?? fileAction(verb, source, objects.length));
     const act = verb === 'delete' ? deleteManifests : applyManifests;
-    const outcomes = await act(marked, mapper, objects, { source, namespace: target.namespace, dryRun: verb === 'diff' });
+    const outcomes = await act(marked, mapper, objects, {
+      source,
+      namespace: target.namespace,
+      dryRun: verb === 'diff',
+    });
     if (verb === 'apply' && outcomes.some(({ ok }) => ok))
       this.#app.namespaces.noteApplied([host.uriOf(target.source.path)], target.namespace);
     if (verb !== 'diff') this.#choices.noteOverlay(target.source.path, verb);
-    return { ok: outcomes.every(({ ok }) => ok), lines: outcomes.flatMap(({ lines }) => lines), outcomes, manifest: text };
+    return {
+      ok: outcomes.every(({ ok }) => ok),
+      lines: outcomes.flatMap(({ lines }) => lines),
+      outcomes,
+      manifest: text,
+    };
   }
 
   async #report(verb: Verb, prepared: Prepared, { ok, lines, outcomes, release }: Sent): Promise<void> {
@@ -165,7 +196,8 @@ export class SourceActions {
     if (verb === 'apply') app.rejections.clear();
     const refused = verb === 'delete' ? undefined : await this.#underline(prepared, outcomes);
     if (verb === 'apply') app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
-    if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed')) await showRequest(app);
+    if (verb === 'apply' && outcomes.some(({ change }) => change !== 'unchanged' && change !== 'failed'))
+      await showRequest(app);
     if (refused !== undefined) await this.#reveal(refused);
     if (!ok && outcomes.every((outcome) => outcome.ok)) {
       if (verb !== 'delete' && outcomes.length === 0 && check.failure !== undefined)
@@ -178,13 +210,22 @@ export class SourceActions {
     if (!ok) {
       const failed = release === undefined ? outcomes : outcomes.filter((outcome) => !outcome.ok);
       if (refused === undefined) return show(app, failed, applied);
-      const cause = { sentence: refused.explanation ?? refused.message, uri: host.uriOf(refused.path), line: refused.start[0] + 1 };
+      const cause = {
+        sentence: refused.explanation ?? refused.message,
+        uri: host.uriOf(refused.path),
+        line: refused.start[0] + 1,
+      };
       return show(app, outcomes, { ...applied, cause, underlinedIn: nameIn(target.source, refused.path) });
     }
     if (verb === 'diff') return showDifference(app, outcomes, titleOf(target));
     const verdicts = verb === 'apply' ? await verdictsOf(app) : undefined;
     if (release === undefined) return showOutcomes(app, outcomes, { verdicts });
-    const done = verb === 'delete' ? 'uninstalled' : release.revision === 1 ? 'installed' : `upgraded to revision ${release.revision}`;
+    const done =
+      verb === 'delete'
+        ? 'uninstalled'
+        : release.revision === 1
+          ? 'installed'
+          : `upgraded to revision ${release.revision}`;
     vscode.window.setStatusBarMessage(acceptedText(outcomes, verdicts, `${titleOf(target)} ${done}`), 8000);
     // Notes often have passwords, so only the output has them. After an upgrade they are rarely new.
     if (verb === 'apply' && release.revision === 1 && release.notes.trim() !== '')
@@ -194,7 +235,10 @@ export class SourceActions {
   }
 
   /** Returns the first place, if all refusals have one. */
-  async #underline({ target, unsaved, check }: Prepared, outcomes: readonly Outcome[]): Promise<SpotProblem | undefined> {
+  async #underline(
+    { target, unsaved, check }: Prepared,
+    outcomes: readonly Outcome[],
+  ): Promise<SpotProblem | undefined> {
     const failed = outcomes.filter(({ ok }) => !ok);
     const textOf = (names: ManifestNames): string | undefined => {
       const ref = refOfManifest(names, target.namespace);
@@ -204,7 +248,8 @@ export class SourceActions {
       const object = ref && check.objects.find((names) => textOf(names) === refText(ref));
       return object === undefined || status === undefined ? [] : [{ object, status }];
     });
-    const found = refusals.length === 0 ? [] : await this.#app.reader.call('refusedInSource', { target, unsaved, refusals });
+    const found =
+      refusals.length === 0 ? [] : await this.#app.reader.call('refusedInSource', { target, unsaved, refusals });
     // After an edit meanwhile, the places may be wrong.
     const isCurrent = JSON.stringify(unsaved) === JSON.stringify(unsavedTexts());
     const problems = isCurrent ? found.flat() : [];
@@ -216,11 +261,21 @@ export class SourceActions {
     const errors = check.problems.filter(({ severity }) => severity === 'error');
     this.#diagnostics.setRejection(source.path, { problems: errors, paths: check.paths, by: 'kubelab' });
     const [spot, message] =
-      errors[0] === undefined ? [failure.spot, failure.message] : [errors[0], errors[0].explanation ?? errors[0].message];
+      errors[0] === undefined
+        ? [failure.spot, failure.message]
+        : [errors[0], errors[0].explanation ?? errors[0].message];
     const text = `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`;
     const place = spot && { uri: host.uriOf(spot.path), line: spot.start[0] + 1 };
-    const rejected = { sentence: shortError(message), source: spot ? nameIn(source, spot.path) : lastParts(source.path, 1), place };
-    if (verb === 'apply' && (await this.#app.rejections.show({ ...rejected, message: text, again: () => applyAgain(source) }))) return;
+    const rejected = {
+      sentence: shortError(message),
+      source: spot ? nameIn(source, spot.path) : lastParts(source.path, 1),
+      place,
+    };
+    if (
+      verb === 'apply' &&
+      (await this.#app.rejections.show({ ...rejected, message: text, again: () => applyAgain(source) }))
+    )
+      return;
     // A warning disappears by itself, and the error stays underlined.
     const shown = showWarning(text, ...(spot ? ['Open the Line'] : []));
     void shown.then((choice) => (choice === undefined || spot === undefined ? undefined : this.#reveal(spot)));
@@ -241,7 +296,11 @@ function commandOf(verb: Verb, { target: { source, release, namespace }, check }
   const shown = (path: string): string => {
     const uri = host.uriOf(path);
     const isRoot = String(vscode.workspace.getWorkspaceFolder(uri)?.uri) === String(uri);
-    const name = isRoot ? '.' : vscode.workspace.getWorkspaceFolder(uri) ? vscode.workspace.asRelativePath(uri, false) : lastParts(path, 1);
+    const name = isRoot
+      ? '.'
+      : vscode.workspace.getWorkspaceFolder(uri)
+        ? vscode.workspace.asRelativePath(uri, false)
+        : lastParts(path, 1);
     return /\s/.test(name) ? `'${name}'` : name;
   };
   const place = namespace === 'default' ? '' : ` -n ${namespace}`;

@@ -1,4 +1,5 @@
-// Underlines the problems of charts and overlays in the files that cause them, also in closed ones, and offers their quick fixes.
+// Underlines the problems of charts and overlays in the files that cause them, also in closed ones, and offers their
+// quick fixes.
 import { vscode } from '../vscode.ts';
 import { warningCode } from '../manual/manual-link.ts';
 import { host } from '#host';
@@ -37,7 +38,8 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
       this.#collection,
       open.onCheck(() => this.#show()),
       open.onFileChange((path) => {
-        for (const [source, rejection] of this.#rejections) if (dependsOn(rejection, path)) this.setRejection(source, undefined);
+        for (const [source, rejection] of this.#rejections)
+          if (dependsOn(rejection, path)) this.setRejection(source, undefined);
       }),
       app.lab.onOtherHistory(() => {
         for (const [source, { by }] of this.#rejections) if (by !== 'kubelab') this.setRejection(source, undefined);
@@ -78,12 +80,17 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
 
   #show(): void {
     const { warnings, clusterView, extension } = this.#app;
-    const isHidden = (path: string): boolean => warnings.isHidden || (clusterView.hidesAnswer && isOfCourse(extension, path));
+    const isHidden = (path: string): boolean =>
+      warnings.isHidden || (clusterView.hidesAnswer && isOfCourse(extension, path));
     // A base may lack what its overlays add, so it gets no warnings until the user has chosen.
     const typed = this.#open.checked.flatMap(({ check, open }) =>
-      check.problems.filter(({ isAboutApplication, path }) => !isAboutApplication || (!isHidden(path) && open !== 'overlay')),
+      check.problems.filter(
+        ({ isAboutApplication, path }) => !isAboutApplication || (!isHidden(path) && open !== 'overlay'),
+      ),
     );
-    const rejected = [...this.#rejections.values()].flatMap(({ problems, by }) => problems.map((problem) => ({ ...problem, by })));
+    const rejected = [...this.#rejections.values()].flatMap(({ problems, by }) =>
+      problems.map((problem) => ({ ...problem, by })),
+    );
     const all = new Map<string, Shown>();
     for (const problem of [...typed.map((each) => ({ ...each, by: 'kubelab' })), ...rejected]) {
       const key = JSON.stringify([problem.path, problem.start[0], problem.explanation ?? problem.message]);
@@ -103,7 +110,10 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   #isKnown({ path, start: [line], code, message }: SpotProblem): boolean {
     const document = vscode.workspace.textDocuments.find(({ uri }) => hasPath(uri) && pathOf(uri) === path);
     const own = document === undefined ? [] : (this.#app.manifests.of(document)?.problems ?? []);
-    return own.some((each) => document?.positionAt(each.start).line === line && (each.code === code || message.includes(each.message)));
+    return own.some(
+      (each) =>
+        document?.positionAt(each.start).line === line && (each.code === code || message.includes(each.message)),
+    );
   }
 
   #diagnosticOf(problem: Shown): vscode.Diagnostic {
@@ -111,7 +121,9 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
     const diagnostic = explainedDiagnostic(rangeOf(problem), problem, severities[severity]);
     diagnostic.source = by;
     if (problem.explanation === undefined) diagnostic.code = isAboutApplication ? warningCode(code) : code;
-    diagnostic.relatedInformation = related.map((each) => new vscode.DiagnosticRelatedInformation(locationOf(each), each.message));
+    diagnostic.relatedInformation = related.map(
+      (each) => new vscode.DiagnosticRelatedInformation(locationOf(each), each.message),
+    );
     return diagnostic;
   }
 }

@@ -1,4 +1,5 @@
-// The editor's support for charts, overlays and folders: it creates the parts, and leads each command to them. It loads on first use.
+// The editor's support for charts, overlays and folders: it creates the parts, and leads each command to them. It loads
+// on first use.
 import { vscode } from '../vscode.ts';
 import { menuPaths } from '../editor/manifest-keys.ts';
 import { host } from '#host';
@@ -58,7 +59,9 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
   readonly #rendered: RenderedDocuments;
   readonly #places: AppliedPlaces;
   readonly #actions: SourceActions;
-  /** The charts and kustomizations that are being sent. A second click while the cluster starts would send them twice. */
+  /**
+   * The charts and kustomizations that are being sent. A second click while the cluster starts would send them twice.
+   */
   readonly #busy = new Set<string>();
   #menuPaths = '';
   readonly #subscriptions: vscode.Disposable;
@@ -109,7 +112,8 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
   noteLine(line: string, folder: string, sources: readonly Source[]): void {
     if (/\bhelm\s/.test(line)) this.#releases.noteLine(line, folder);
     const verb = /\b(apply|delete)\s/.exec(line)?.[1];
-    const [, typed = ''] = /(?:\s(?:-k|--kustomize)[\s=]*|\bkustomize\s+(?:build\s+)?)["']?([^\s"'|;&]+)/.exec(line) ?? [];
+    const [, typed = ''] =
+      /(?:\s(?:-k|--kustomize)[\s=]*|\bkustomize\s+(?:build\s+)?)["']?([^\s"'|;&]+)/.exec(line) ?? [];
     if ((verb !== 'apply' && verb !== 'delete') || typed === '' || line.includes('--dry-run')) return;
     // The user may have changed the terminal's folder, so the end of a path is enough if it fits only one.
     const exact = posix.join(folder, typed).replace(/\/$/, '');
@@ -125,10 +129,12 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       return request && deleteFolder(this.#app, request);
     }
     const member = await (verb === 'apply' ? this.#ownMember(uri) : this.#memberFor(uri));
-    const isWholeFolder = uri !== undefined && hasPath(uri) && (workspacePaths().includes(pathOf(uri)) || (await isFolder(uri)));
+    const isWholeFolder =
+      uri !== undefined && hasPath(uri) && (workspacePaths().includes(pathOf(uri)) || (await isFolder(uri)));
     if (member !== undefined) return void (await this.#send(verb, member, { isWholeFolder }));
     if (verb !== 'apply') return;
-    if (!isWholeFolder) return this.#applyOneOf(await this.#app.reader.call('sourcesIn', { folders: workspacePaths() }));
+    if (!isWholeFolder)
+      return this.#applyOneOf(await this.#app.reader.call('sourcesIn', { folders: workspacePaths() }));
     await this.#once(pathOf(uri), async () => {
       const request = await this.versionOf(uri);
       return request !== undefined && this.#apply(request);
@@ -174,11 +180,14 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     if (member === undefined || (await this.#settle(member)) === undefined) return;
     const { reader, lab, clusterView } = this.#app;
     const previewed: Previewed = {
-      onChange: (listener) => vscode.Disposable.from(this.#open.onFileChange(listener), this.#choices.onChange(listener)),
+      onChange: (listener) =>
+        vscode.Disposable.from(this.#open.onFileChange(listener), this.#choices.onChange(listener)),
       draw: async (cluster) => {
         const { target } = this.#open.planOf(member);
         const answer = await reader.call('drawSource', { target, unsaved: unsavedTexts(), cluster });
-        const uris = Object.entries(answer?.paths ?? {}).map(([name, path]) => [name, String(host.uriOf(path))] as const);
+        const uris = Object.entries(answer?.paths ?? {}).map(
+          ([name, path]) => [name, String(host.uriOf(path))] as const,
+        );
         return answer && { preview: { ...answer.preview, title: titleOf(target) }, uris: Object.fromEntries(uris) };
       },
       apply: (looks) => this.#send('apply', member, { isWholeFolder, before: () => lab.call('keepLooks', { looks }) }),
@@ -194,10 +203,13 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     return this.#once(member.home, async () => {
       const { lab, reader } = this.#app;
       if (verb === 'apply' && !(await this.#app.chooseClusterFor(host.uriOf(member.home)))) return false;
-      // A saved cluster may have a release of this chart, so it starts before the questions. A chart with an error starts none.
+      // A saved cluster may have a release of this chart, so it starts before the questions. A chart with an error
+      // starts none.
       const guess = { target: this.#open.planOf(member).target, unsaved: unsavedTexts() };
       const starts =
-        member.source.type === 'chart' && !lab.isRunning && (verb === 'delete' || !(await reader.call('checkSource', guess)).failure);
+        member.source.type === 'chart' &&
+        !lab.isRunning &&
+        (verb === 'delete' || !(await reader.call('checkSource', guess)).failure);
       if (starts && !(await this.#app.ensureCluster())) return false;
       if (member.source.type === 'chart') this.#releases.addFolder(member.home);
       await this.#releases.refresh();
@@ -224,22 +236,32 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
 
   async #lacksSomething(target: Plan['target']): Promise<boolean> {
     const app = this.#app;
-    const text = isLearning(app) ? undefined : await app.reader.call('renderSource', { target, unsaved: unsavedTexts() });
+    const text = isLearning(app)
+      ? undefined
+      : await app.reader.call('renderSource', { target, unsaved: unsavedTexts() });
     if (typeof text !== 'string' || !(await app.ensureCluster())) return false;
     const { objects } = await app.reader.call('objects', { text, source: target.source.path });
     // helm creates the namespace of a release itself.
     const created = target.source.type === 'chart' ? target.namespace : undefined;
-    return (await openNeeds(app, objects, target.namespace)).some(({ kind, name }) => kind !== 'Namespace' || name !== created);
+    return (await openNeeds(app, objects, target.namespace)).some(
+      ({ kind, name }) => kind !== 'Namespace' || name !== created,
+    );
   }
 
-  #apply(request: ProjectRequest, options: Omit<Parameters<typeof applyFolder>[2], 'confirmUpgrade'> = {}): Promise<boolean> {
+  #apply(
+    request: ProjectRequest,
+    options: Omit<Parameters<typeof applyFolder>[2], 'confirmUpgrade'> = {},
+  ): Promise<boolean> {
     const services = { app: this.#app, choices: this.#choices, releases: this.#releases };
     return applyFolder(services, request, { ...options, confirmUpgrade: (plan) => this.#actions.confirmUpgrade(plan) });
   }
 
   async #once(home: string, send: () => Promise<boolean>): Promise<boolean> {
     if (this.#busy.has(home)) {
-      vscode.window.setStatusBarMessage(`$(sync) The last request for ${lastParts(home, 1)} has not finished yet.`, 8000);
+      vscode.window.setStatusBarMessage(
+        `$(sync) The last request for ${lastParts(home, 1)} has not finished yet.`,
+        8000,
+      );
       return false;
     }
     this.#busy.add(home);
@@ -254,7 +276,8 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       ...sources.map(itemOf),
     ];
     if (items.length === 0) return void showInformation('Open the folder that you want to apply.');
-    const picked = items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title: 'What do you want to apply?' });
+    const picked =
+      items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title: 'What do you want to apply?' });
     if (picked !== undefined) await this.send('apply', host.uriOf(picked.path));
   }
 
@@ -264,7 +287,10 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     const previewed: Previewed = {
       onChange: (listener) => this.#open.onFileChange(listener),
       draw: createFolderDrawer(this.#app, request),
-      apply: (looks) => this.#once(pathOf(uri), () => this.#apply(request, { before: () => this.#app.lab.call('keepLooks', { looks }) })),
+      apply: (looks) =>
+        this.#once(pathOf(uri), () =>
+          this.#apply(request, { before: () => this.#app.lab.call('keepLooks', { looks }) }),
+        ),
     };
     this.#app.clusterView.beginPreview(new ApplicationPreview(this.#app, previewed));
   }
@@ -293,7 +319,9 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     return ask(topic, { member, plan: this.#open.planOf(member), releases }, this.#choices);
   }
 
-  /** For another folder, or without a file, the user picks one of the charts and overlays in it, or in the workspace. */
+  /**
+   * For another folder, or without a file, the user picks one of the charts and overlays in it, or in the workspace.
+   */
   async #memberFor(uri: vscode.Uri | undefined): Promise<Membership | undefined> {
     const own = await this.#ownMember(uri);
     if (own !== undefined) return own;
@@ -305,14 +333,18 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
         `${folder ? lastParts(folder.path, 1) : 'The workspace'} has no Chart.yaml or kustomization.yaml on a disk.`,
       );
     const items = found.map(itemOf);
-    const picked = folder && items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title: 'Which chart or overlay?' });
+    const picked =
+      folder && items.length === 1
+        ? items[0]
+        : await vscode.window.showQuickPick(items, { title: 'Which chart or overlay?' });
     return picked && this.#open.membershipOf(picked.path);
   }
 
   /** Menus cannot see the files around a file, so they get the paths. */
   #updateMenus(): void {
     const paths = menuPaths(this.#open.documents);
-    if (paths.join('\n') !== this.#menuPaths) void vscode.commands.executeCommand('setContext', 'kubelab.sourceFiles', paths);
+    if (paths.join('\n') !== this.#menuPaths)
+      void vscode.commands.executeCommand('setContext', 'kubelab.sourceFiles', paths);
     this.#menuPaths = paths.join('\n');
   }
 }

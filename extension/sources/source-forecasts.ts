@@ -51,13 +51,19 @@ export class SourceForecasts implements vscode.Disposable {
     this.#renderings.dispose();
   }
 
-  async #forecastOf(document: vscode.TextDocument, plan: Plan, question: Question): Promise<SourceForecast | undefined> {
+  async #forecastOf(
+    document: vscode.TextDocument,
+    plan: Plan,
+    question: Question,
+  ): Promise<SourceForecast | undefined> {
     const { lab, reader } = this.#app;
     const { source, namespace } = plan.target;
     if (source.type === 'overlay') {
       const text = await reader.call('renderSource', question);
       if (typeof text !== 'string') return { objects: [], failure: text.message };
-      const [forecast] = await this.#cache.of(document, [text], (texts) => lab.call('forecastTexts', { texts, namespace }));
+      const [forecast] = await this.#cache.of(document, [text], (texts) =>
+        lab.call('forecastTexts', { texts, namespace }),
+      );
       return this.#app.leftovers.withHistory(String(host.uriOf(source.path)), forecast);
     }
     // A chart may read the cluster, so helm renders it there, and any change of its files counts.
@@ -73,7 +79,13 @@ export class SourceForecasts implements vscode.Disposable {
     const contents = Object.entries(files).map(
       ([path, content]) => path + (typeof content === 'string' ? content : fromByteArray(content)),
     );
-    const key = [keyOf(plan.target), plan.installed?.revision, plan.installed?.status, JSON.stringify(preparation), ...contents].join('\0');
+    const key = [
+      keyOf(plan.target),
+      plan.installed?.revision,
+      plan.installed?.status,
+      JSON.stringify(preparation),
+      ...contents,
+    ].join('\0');
     const render = async () => {
       const madeUp = await this.#madeUpFor(plan, question);
       const forecast = await lab.call('forecastRelease', { ...request, ...madeUp });
@@ -89,16 +101,30 @@ export class SourceForecasts implements vscode.Disposable {
     { target, unsaved }: Question,
   ): Promise<Pick<LabMethods['forecastRelease']['params'], 'preparation' | 'needs'> | undefined> {
     if (!hasMadeUpValues(plan)) return undefined;
-    const { steps, needs } = await this.#app.projects.call('projectPlan', { request: requestOfTarget(target), images: [], unsaved });
+    const { steps, needs } = await this.#app.projects.call('projectPlan', {
+      request: requestOfTarget(target),
+      images: [],
+      unsaved,
+    });
     const preparation = steps.find((step) => step.type === 'chart')?.request.preparation;
     return preparation && { preparation, needs };
   }
 
-  async #linesOf(path: string, question: Question, forecast: SourceForecast | undefined): Promise<readonly LineRange[]> {
-    const all = forecast?.objects.flatMap(({ names, fields }) => fields.map((field) => ({ object: names, paths: [field] }))) ?? [];
+  async #linesOf(
+    path: string,
+    question: Question,
+    forecast: SourceForecast | undefined,
+  ): Promise<readonly LineRange[]> {
+    const all =
+      forecast?.objects.flatMap(({ names, fields }) => fields.map((field) => ({ object: names, paths: [field] }))) ??
+      [];
     if (all.length === 0) return [];
     const target = { ...question.target, ...(forecast?.preparation && { preparation: forecast.preparation }) };
-    const spots = await this.#app.reader.call('fieldsInSource', { ...question, target, fields: all.slice(0, MAX_MARKED_FIELDS) });
+    const spots = await this.#app.reader.call('fieldsInSource', {
+      ...question,
+      target,
+      fields: all.slice(0, MAX_MARKED_FIELDS),
+    });
     return spots.flatMap((spot) => (spot?.path === path ? [[spot.start[0], spot.end[0]] as const] : []));
   }
 }

@@ -8,7 +8,10 @@ import type { SourceMethods } from './source-protocol.ts';
 import { locationOf, pathOf, unsavedTexts } from './uris.ts';
 
 export function createSourceHelp(reader: ManifestClient, open: OpenSources): vscode.Disposable {
-  const at = (document: vscode.TextDocument, position: vscode.Position): SourceMethods['helpInSource']['params'] | undefined => {
+  const at = (
+    document: vscode.TextDocument,
+    position: vscode.Position,
+  ): SourceMethods['helpInSource']['params'] | undefined => {
     const member = open.memberOf(document);
     if (member === undefined) return undefined;
     const { target } = open.planOf(member);
@@ -21,7 +24,10 @@ export function createSourceHelp(reader: ManifestClient, open: OpenSources): vsc
       if (!found) return [];
       // The user may have typed more meanwhile, so the range is relative to the position.
       const { start, end } = found.word;
-      const range = new vscode.Range(position.translate(0, start - question.offset), position.translate(0, end - question.offset));
+      const range = new vscode.Range(
+        position.translate(0, start - question.offset),
+        position.translate(0, end - question.offset),
+      );
       return found.offers.map((offer, index) => completionItem(document, offer, range, index));
     },
   };

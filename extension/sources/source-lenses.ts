@@ -1,4 +1,5 @@
-// The row of CodeLenses at the top of each file of a chart or an overlay: what Apply would do, and the state in the cluster.
+// The row of CodeLenses at the top of each file of a chart or an overlay: what Apply would do, and the state in the
+// cluster.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { fileSelector, hasPath } from '../host/places.ts';
@@ -83,9 +84,12 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       app.leftovers.onChange(compareAgain),
       // Nothing watches the folder of a lesson.
       app.terminals.onLine(compareAgain),
-      open.onFileChange((path) => releases.isKnown && open.checked.some(({ check }) => dependsOn(check, path)) && compareAgain()),
+      open.onFileChange(
+        (path) => releases.isKnown && open.checked.some(({ check }) => dependsOn(check, path)) && compareAgain(),
+      ),
       store.onChange(
-        (changes) => changes.some(({ plural, object }) => this.#removed.has(refText(refOf(plural, object)))) && compareAgain(),
+        (changes) =>
+          changes.some(({ plural, object }) => this.#removed.has(refText(refOf(plural, object)))) && compareAgain(),
       ),
       this.#refresh,
       this.#requests,
@@ -122,7 +126,9 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   #visible(): readonly vscode.TextDocument[] {
-    return vscode.window.visibleTextEditors.map(({ document }) => document).filter((document) => this.#memberOf(document) !== undefined);
+    return vscode.window.visibleTextEditors
+      .map(({ document }) => document)
+      .filter((document) => this.#memberOf(document) !== undefined);
   }
 
   #memberOf(document: vscode.TextDocument): Membership | undefined {
@@ -131,7 +137,8 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
 
   /** Each announcement delays the CodeLenses of all editors, so there is none without a change. */
   #announce(): void {
-    const isChanged = (document: vscode.TextDocument): boolean => this.#given.get(document) !== JSON.stringify(this.#rowOf(document));
+    const isChanged = (document: vscode.TextDocument): boolean =>
+      this.#given.get(document) !== JSON.stringify(this.#rowOf(document));
     if (this.#isStale ? this.#open.documents.length > 0 : this.#visible().some(isChanged)) this.#requests.announce();
     this.#isStale = false;
   }
@@ -151,7 +158,8 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const { leftovers } = this.#app;
     const { type, path } = plan.target.source;
     const hasErrors = this.#open.checkOf(plan)?.problems.some(({ severity }) => severity === 'error') !== false;
-    if (type === 'chart' || failure !== undefined || hasErrors || objects.some(({ ref }) => ref === undefined)) return [];
+    if (type === 'chart' || failure !== undefined || hasErrors || objects.some(({ ref }) => ref === undefined))
+      return [];
     const source = String(host.uriOf(path));
     leftovers.note(source, objects);
     const found = leftovers.find(
@@ -163,7 +171,9 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       },
     );
     if (found.length === 0) return [];
-    const others = await Promise.all(leftovers.sharers(source, found).map((uri) => this.#namesIn(vscode.Uri.parse(uri)).catch(() => [])));
+    const others = await Promise.all(
+      leftovers.sharers(source, found).map((uri) => this.#namesIn(vscode.Uri.parse(uri)).catch(() => [])),
+    );
     return leftoverLenses(source, leftovers.without(found, others.flat()));
   }
 
@@ -196,13 +206,22 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const isApplied = plan.installed !== undefined || present.length > 0;
     // Until the user has chosen a release or an overlay, any of them may be in the cluster.
     const mayExist = isApplied || (this.#releases.isKnown && isOpen);
-    const menu = [...why, ...undo, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
+    const menu = [
+      ...why,
+      ...undo,
+      preview,
+      diff,
+      ...choicesOf(member, plan, document.uri),
+      ...rehearse,
+      ...(mayExist ? [remove] : []),
+    ];
     const usual = isApplied ? diff : preview;
     const subject = upperFirst(titleOf(plan.target));
     const row = { subject, apply, state, suggested: why[0] ?? (isSame(forecast) ? undefined : usual), menu };
     // Apply first supplies what the repository lacks, and that may prevent a rejection.
     const maySupply =
-      this.#open.checkOf(plan)?.leftOut.length !== 0 && forecast?.objects.some(({ rejection, stored }) => rejection && !stored);
+      this.#open.checkOf(plan)?.leftOut.length !== 0 &&
+      forecast?.objects.some(({ rejection, stored }) => rejection && !stored);
     const hidesEffects = isExam || isOpen || maySupply === true;
     return lensesOfRow(rowWithForecast(row, forecast, { diff, hidesEffects, hasOtherValues: hasOtherValues(plan) }));
   }
@@ -218,17 +237,22 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   #refsOf(plan: Plan): readonly ObjectRef[] {
     const { source, namespace } = plan.target;
     const check = this.#open.checkOf(plan);
-    if (source.type === 'overlay' && check !== undefined && check.failure === undefined) this.#lastObjects.set(source.path, check.objects);
+    if (source.type === 'overlay' && check !== undefined && check.failure === undefined)
+      this.#lastObjects.set(source.path, check.objects);
     const objects = (source.type === 'chart' ? plan.installed?.objects : this.#lastObjects.get(source.path)) ?? [];
     const refs = objects.flatMap((names) => refOfManifest(names, namespace) ?? []);
-    for (const plural of refs.length === 0 ? [] : ['pods', 'replicasets', ...refs.flatMap((ref) => withEndpoints(ref.plural))])
+    for (const plural of refs.length === 0
+      ? []
+      : ['pods', 'replicasets', ...refs.flatMap((ref) => withEndpoints(ref.plural))])
       this.#hold(plural);
     return refs;
   }
 
   /** It leads to a root cause, if one is among the objects. */
   #why(present: readonly ObjectRef[]): readonly Action[] {
-    const broken = present.flatMap((ref) => this.#app.verdicts.problemsOf(refText(ref)).map((problem) => ({ ref, problem })));
+    const broken = present.flatMap((ref) =>
+      this.#app.verdicts.problemsOf(refText(ref)).map((problem) => ({ ref, problem })),
+    );
     const first = broken.find(({ problem }) => problem.follows === undefined) ?? broken[0];
     return first === undefined ? [] : [whyAction(first.ref, first.problem)];
   }
@@ -254,13 +278,20 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const assumed = [...assumptions.flatMap(assumedLines), ...(this.#open.checkOf(plan)?.leftOut ?? [])];
     const isBad = healths.includes('bad') || installed?.status === 'failed';
     const isBusy = healths.includes('busy') || installed?.status.startsWith('pending') === true;
-    const marks = [isBad && 'failing', isBusy && 'starting', !isWhole && 'absent', assumed.length > 0 && 'assumed'] as const;
+    const marks = [
+      isBad && 'failing',
+      isBusy && 'starting',
+      !isWhole && 'absent',
+      assumed.length > 0 && 'assumed',
+    ] as const;
     const mark = marks.find((each) => each !== false) ?? 'ready';
     const parts = [
       ...(installed === undefined
         ? []
         : [`revision ${installed.revision} ${installed.status}${hasOtherValues(plan) ? ' with other values' : ''}`]),
-      ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
+      ...(isWhole && isChart
+        ? []
+        : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
       ...(healths.includes('bad') ? ['failing'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.join('\n') : 'Open the cluster view';
@@ -277,19 +308,32 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
 
 function hasOtherValues({ target: { source }, installed }: Plan): boolean {
   const planned = source.type === 'chart' ? source.valueFiles : [];
-  return installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned));
+  return (
+    installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned))
+  );
 }
 
-function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'apply' | 'diff' | 'preview' | 'remove', Action> {
+function actionsOf(
+  { target, installed, open }: Plan,
+  uri: vscode.Uri,
+): Record<'apply' | 'diff' | 'preview' | 'remove', Action> {
   const { source, namespace } = target;
   const isChart = source.type === 'chart';
   const verb = isChart ? (installed === undefined ? 'Install' : 'Upgrade') : 'Apply';
   const whole = `${verb} ${open === 'overlay' ? 'an overlay…' : open === 'release' ? 'a release…' : titleOf(target)}`;
   const how = isChart && open === undefined ? ` in namespace ${namespace} with ${valuesText(source)}` : '';
-  const removal = isChart ? 'Uninstall the release (helm uninstall)' : 'Remove its objects from the cluster (kubectl delete -k)';
+  const removal = isChart
+    ? 'Uninstall the release (helm uninstall)'
+    : 'Remove its objects from the cluster (kubectl delete -k)';
   return {
     apply: {
-      ...createAction('play', verb, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
+      ...createAction(
+        'play',
+        verb,
+        'applySource',
+        `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`,
+        uri,
+      ),
       detail: whole.slice(verb.length),
     },
     diff: createAction('diff', 'Diff', 'diffSource', `Show what ${verb} would change`, uri),
@@ -298,7 +342,11 @@ function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'
   };
 }
 
-function choicesOf({ options, home }: Membership, { target, installed, open }: Plan, uri: vscode.Uri): readonly Action[] {
+function choicesOf(
+  { options, home }: Membership,
+  { target, installed, open }: Plan,
+  uri: vscode.Uri,
+): readonly Action[] {
   const choice = (icon: string, topic: string, chosen: string): Action =>
     createAction(icon, `Choose ${topic}…`, 'chooseForSource', chosen, uri, topic);
   if (target.source.type === 'overlay') {

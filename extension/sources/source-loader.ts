@@ -1,4 +1,5 @@
-// Loads the support for charts and overlays when the user first has one. Until then it only asks the worker about each file that opens.
+// Loads the support for charts and overlays when the user first has one. Until then it only asks the worker about each
+// file that opens.
 import { vscode } from '../vscode.ts';
 import { hasPath } from '../host/places.ts';
 import { loadSourceEditor } from './load-source-editor.ts';
@@ -39,7 +40,8 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
       // A cluster that continues may have releases of this workspace.
       lab.onNewCluster(() => this.#saved() !== undefined && this.load()),
       terminals.onLine(
-        ({ line, folder }) => APPLIES_SOURCE.test(line) && folder !== undefined && hasPath(folder) && void this.#noteLine(line, folder),
+        ({ line, folder }) =>
+          APPLIES_SOURCE.test(line) && folder !== undefined && hasPath(folder) && void this.#noteLine(line, folder),
       ),
     );
     for (const document of vscode.workspace.textDocuments) void this.#note(document);
@@ -100,7 +102,12 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
   async #mayHaveSource(document: vscode.TextDocument): Promise<boolean> {
     const { reader } = this.#app();
     const { uri } = document;
-    if (reader.isStarted || this.#saved() !== undefined || (/\.ya?ml$/.test(uri.path) && !needsNoReader(reader, document))) return true;
+    if (
+      reader.isStarted ||
+      this.#saved() !== undefined ||
+      (/\.ya?ml$/.test(uri.path) && !needsNoReader(reader, document))
+    )
+      return true;
     for (let path = host.pathOf(uri); path !== host.path.dirname(path); path = host.path.dirname(path)) {
       const beside = SOURCE_FILES.map((name) => host.files.exists(host.path.join(host.path.dirname(path), name)));
       if ((await Promise.all(beside)).includes(true)) return true;

@@ -1,4 +1,5 @@
-// The requests about charts and overlays that the manifest worker answers. All paths are absolute, with `/` between folders.
+// The requests about charts and overlays that the manifest worker answers. All paths are absolute, with `/` between
+// folders.
 import type { ReleaseChoice, Status } from '../../lab-cluster/index.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { ChartPreparation } from '../../lab-cluster/clients/helm/release/release-requests.ts';
@@ -18,7 +19,10 @@ export interface Membership {
   readonly source: Source;
   /** The chart, or the folder of the nearest kustomization. The user's choices are remembered for it. */
   readonly home: string;
-  /** For a chart, the files that can go on top of values.yaml. Otherwise the kustomizations that can be applied with this file. */
+  /**
+   * For a chart, the files that can go on top of values.yaml. Otherwise the kustomizations that can be applied with
+   * this file.
+   */
   readonly options: readonly string[];
   /** A file speaks for the overlay that uses it. A user who picks the folder of a base may mean the base alone. */
   readonly isFile?: boolean;
@@ -37,7 +41,10 @@ export interface Target {
   /** Only for a chart. */
   readonly release?: string;
   readonly set?: readonly string[];
-  /** The workspace folder that has the source. No symbolic link out of it is followed. Default: the folder of the source. */
+  /**
+   * The workspace folder that has the source. No symbolic link out of it is followed. Default: the folder of the
+   * source.
+   */
   readonly project?: string;
   /** `project` is the folder of a shared link, so an overlay reads nothing outside it. */
   readonly isSealed?: true;
@@ -66,7 +73,10 @@ export interface SpotProblem extends Spot, Pick<Problem, 'severity' | 'message' 
   /** It is a warning about the application, which the manual explains. */
   readonly isAboutApplication: boolean;
   readonly related: readonly (Spot & { readonly message: string })[];
-  readonly fixes: readonly { readonly title: string; readonly changes: readonly (Spot & { readonly text: string })[] }[];
+  readonly fixes: readonly {
+    readonly title: string;
+    readonly changes: readonly (Spot & { readonly text: string })[];
+  }[];
 }
 
 /** Why helm or kustomize gives no objects. */
@@ -117,7 +127,10 @@ export interface SourceMethods {
   /** For a .kubelab/config.yaml. */
   checkConfig: {
     params: { readonly path: string; readonly text: string };
-    result: { readonly problems: readonly Pick<Problem, 'start' | 'end' | 'message'>[]; readonly choice: ReleaseChoice };
+    result: {
+      readonly problems: readonly Pick<Problem, 'start' | 'end' | 'message'>[];
+      readonly choice: ReleaseChoice;
+    };
   };
   checkSource: { params: Question; result: SourceCheck };
   /** The result has the text of the objects, unless they have a failure. */
@@ -147,7 +160,10 @@ export interface SearchMethods {
   /** Whether this very path is a chart or an overlay. */
   isSource: { params: { readonly path: string }; result: boolean };
   /** Null for a file that is applied as it is. The search for overlays stays inside `project`. */
-  sourceOf: { params: { readonly path: string; readonly unsaved: Unsaved; readonly project?: string }; result: Membership | null };
+  sourceOf: {
+    params: { readonly path: string; readonly unsaved: Unsaved; readonly project?: string };
+    result: Membership | null;
+  };
   /** The charts and kustomizations in these folders and below them. */
   sourcesIn: { params: { readonly folders: readonly string[] }; result: readonly Source[] };
 }

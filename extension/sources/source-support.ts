@@ -22,7 +22,9 @@ export interface LackingFile {
 
 export type Verb = 'apply' | 'diff' | 'delete';
 
-/** If `uri` is no part of a chart or an overlay, the user picks one. Apply and the picture also take any other folder. */
+/**
+ * If `uri` is no part of a chart or an overlay, the user picks one. Apply and the picture also take any other folder.
+ */
 export interface SourceCommands {
   send(verb: Verb, uri: vscode.Uri | undefined): Promise<void>;
   /** The objects to send for a plain file that lacks something. Undefined if the user cancels. */

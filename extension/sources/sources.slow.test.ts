@@ -16,7 +16,9 @@ const scenario = scenariosIn(import.meta.dirname);
 function sample(folder: string, into: string): Record<string, string> {
   const root = path.join(import.meta.dirname, '../../walkthroughs/samples', folder);
   const names = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
-  return Object.fromEntries(names.map((name) => [into + name.replaceAll(path.sep, '/'), readFileSync(path.join(root, name), 'utf8')]));
+  return Object.fromEntries(
+    names.map((name) => [into + name.replaceAll(path.sep, '/'), readFileSync(path.join(root, name), 'utf8')]),
+  );
 }
 
 const chart = sample('charts/greeter', 'greeter/');
@@ -36,7 +38,9 @@ function seesProblems(user: User, name: string): void {
     .getDiagnostics(user.uri(name))
     .flatMap(({ range, source, message, relatedInformation = [] }) => [
       joined(rangeText(range), source, message),
-      ...relatedInformation.map((each) => `  ${each.location.uri.path}:${each.location.range.start.line + 1} ${each.message}`),
+      ...relatedInformation.map(
+        (each) => `  ${each.location.uri.path}:${each.location.range.start.line + 1} ${each.message}`,
+      ),
     ]);
   user.sees(`problems of ${name}`, ...lines);
 }
@@ -68,10 +72,15 @@ function seesRendered(user: User, pattern: RegExp): void {
 }
 
 async function sends(user: User, message: FromView): Promise<void> {
-  await user.does(`the page sends ${JSON.stringify(message)}`, () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
+  await user.does(`the page sends ${JSON.stringify(message)}`, () =>
+    user.window.panels.find('kubelab.cluster')?.fromPage.fire(message),
+  );
 }
 
-async function lastMessage<T extends ToView['type']>(user: User, type: T): Promise<Extract<ToView, { type: T }> | undefined> {
+async function lastMessage<T extends ToView['type']>(
+  user: User,
+  type: T,
+): Promise<Extract<ToView, { type: T }> | undefined> {
   await user.quietly(() => user.waits(1));
   const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as ToView[];
   return messages.findLast((message): message is Extract<ToView, { type: T }> => message.type === type);
@@ -79,8 +88,15 @@ async function lastMessage<T extends ToView['type']>(user: User, type: T): Promi
 
 async function seesPicture(user: User): Promise<void> {
   const { title, diagram, notice } = (await lastMessage(user, 'preview'))?.preview ?? {};
-  const problems = (diagram?.problems ?? []).map(({ place, title: what }) => `${what} in ${place?.file}:${place?.line}`);
-  user.sees(`picture of ${title}`, ...(diagram?.cards ?? []).map(({ key }) => key), ...problems, ...(notice ? [notice] : []));
+  const problems = (diagram?.problems ?? []).map(
+    ({ place, title: what }) => `${what} in ${place?.file}:${place?.line}`,
+  );
+  user.sees(
+    `picture of ${title}`,
+    ...(diagram?.cards ?? []).map(({ key }) => key),
+    ...problems,
+    ...(notice ? [notice] : []),
+  );
 }
 
 scenario(
@@ -94,7 +110,10 @@ scenario(
     const template = user.editor.document;
     await user.does('gets another language', () => user.window.languages.api.setTextDocumentLanguage(template, 'helm'));
     await seesLenses(user);
-    user.sees('hover', (await asks<{ contents: api.MarkdownString }>(user, 'provideHover', template, '.service.ty'))?.contents.value);
+    user.sees(
+      'hover',
+      (await asks<{ contents: api.MarkdownString }>(user, 'provideHover', template, '.service.ty'))?.contents.value,
+    );
     const found = await asks<api.Location[]>(user, 'provideDefinition', template, '.service.ty');
     user.sees('definitions', ...(found ?? []).map(({ uri, range }) => `${uri.path} ${rangeText(range)}`));
     const offers = await asks<api.CompletionItem[]>(user, 'provideCompletionItems', template, '.Values.service.');
@@ -104,7 +123,11 @@ scenario(
     await user.quietly(() => user.waits(1));
     seesProblems(user, 'greeter/values-prod.yaml');
     seesRendered(user, /type:/);
-    user.sees('hover', (await asks<{ contents: api.MarkdownString }>(user, 'provideHover', renderedOf(user), 'type: Pub'))?.contents.value);
+    user.sees(
+      'hover',
+      (await asks<{ contents: api.MarkdownString }>(user, 'provideHover', renderedOf(user), 'type: Pub'))?.contents
+        .value,
+    );
     await user.writes('greeter/values-prod.yaml', 'replicas: 3\n');
     await user.runs('previewApplication');
     await sends(user, { type: 'ready' });
@@ -123,30 +146,35 @@ scenario(
   },
 );
 
-scenario('release', 'installs, compares, upgrades and uninstalls a release, and underlines a refusal', { files: chart }, async (user) => {
-  await user.runs('deleteSource', user.uri('greeter'));
-  await user.opens('greeter/values.yaml');
-  await user.runs('applyFile');
-  await user.answers('only the defaults').runs('applyFile');
-  await user.call('skip', { ms: 20_000 });
-  await seesLenses(user);
-  await user.replaces('replicas: 2', 'replicas: 1');
-  await user.runs('diffDocument');
-  user.seesDiff(/^ {2}replicas/);
-  await user.opens('greeter/values-prod.yaml');
-  await seesLenses(user);
-  await user.runs('applyFile');
-  user.sees('requests', ...(await user.call('episodes', { limit: 2 })).map(({ title }) => title));
-  await user.opens('greeter/templates/_helpers.tpl');
-  await user.replaces('{{ .Chart.Name }}', 'other');
-  await user.runs('applySource');
-  for (const name of ['_helpers.tpl', 'workload.yaml']) seesProblems(user, `greeter/templates/${name}`);
-  await seesLenses(user);
-  await user.answers('Delete 3 Objects').runs('deleteFile', user.uri('greeter/Chart.yaml'));
-  await seesLenses(user);
-  await user.answers('No Name', 'team/second').runs('chooseForSource', user.uri('greeter'), 'release');
-  await seesLenses(user);
-});
+scenario(
+  'release',
+  'installs, compares, upgrades and uninstalls a release, and underlines a refusal',
+  { files: chart },
+  async (user) => {
+    await user.runs('deleteSource', user.uri('greeter'));
+    await user.opens('greeter/values.yaml');
+    await user.runs('applyFile');
+    await user.answers('only the defaults').runs('applyFile');
+    await user.call('skip', { ms: 20_000 });
+    await seesLenses(user);
+    await user.replaces('replicas: 2', 'replicas: 1');
+    await user.runs('diffDocument');
+    user.seesDiff(/^ {2}replicas/);
+    await user.opens('greeter/values-prod.yaml');
+    await seesLenses(user);
+    await user.runs('applyFile');
+    user.sees('requests', ...(await user.call('episodes', { limit: 2 })).map(({ title }) => title));
+    await user.opens('greeter/templates/_helpers.tpl');
+    await user.replaces('{{ .Chart.Name }}', 'other');
+    await user.runs('applySource');
+    for (const name of ['_helpers.tpl', 'workload.yaml']) seesProblems(user, `greeter/templates/${name}`);
+    await seesLenses(user);
+    await user.answers('Delete 3 Objects').runs('deleteFile', user.uri('greeter/Chart.yaml'));
+    await seesLenses(user);
+    await user.answers('No Name', 'team/second').runs('chooseForSource', user.uri('greeter'), 'release');
+    await seesLenses(user);
+  },
+);
 
 scenario(
   'from-terminal',
@@ -226,11 +254,16 @@ scenario(
   },
 );
 
-scenario('samples', 'opens copies of the sample chart and the sample overlay', { hasCluster: false, hasSamples: true }, async (user) => {
-  await user.runs('applySource');
-  for (const command of ['openSampleChart', 'openSampleOverlay']) {
-    await user.runs(command);
-    await seesLenses(user);
-    user.seesProblems();
-  }
-});
+scenario(
+  'samples',
+  'opens copies of the sample chart and the sample overlay',
+  { hasCluster: false, hasSamples: true },
+  async (user) => {
+    await user.runs('applySource');
+    for (const command of ['openSampleChart', 'openSampleOverlay']) {
+      await user.runs(command);
+      await seesLenses(user);
+      user.seesProblems();
+    }
+  },
+);

@@ -53,6 +53,8 @@ export function locationOf(spot: Spot): vscode.Location {
 
 /** `asked` counts even if it is saved, because the editor may have changed its line ends, and with them its offsets. */
 export function unsavedTexts(asked?: vscode.TextDocument): Unsaved {
-  const documents = vscode.workspace.textDocuments.filter((each) => hasPath(each.uri) && (each.isDirty || each === asked));
+  const documents = vscode.workspace.textDocuments.filter(
+    (each) => hasPath(each.uri) && (each.isDirty || each === asked),
+  );
   return Object.fromEntries(documents.map((document) => [pathOf(document.uri), document.getText()]));
 }

@@ -1,4 +1,5 @@
-// Compares the values of a release with values files. Helm stores only the merged values, and not the files that gave them. Pure.
+// Compares the values of a release with values files. Helm stores only the merged values, and not the files that gave
+// them. Pure.
 import { isEqual, isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 
 export type Leaves = ReadonlyMap<string, unknown>;
@@ -23,7 +24,9 @@ export function setTexts(values: Leaves, keys: readonly string[]): readonly stri
   });
 }
 
-/** Chooses few files that give as many of the values as possible. A file with a key that the release lacks was not used. */
+/**
+ * Chooses few files that give as many of the values as possible. A file with a key that the release lacks was not used.
+ */
 export function explainValues(
   values: Leaves,
   files: ReadonlyMap<string, Leaves>,
@@ -44,5 +47,8 @@ export function explainValues(
     for (const key of best.given) open.delete(key);
   }
   // A later file overrides an earlier one.
-  return { valueFiles: chosen.sort((a, b) => b.overridden - a.overridden).map(({ path }) => path), otherKeys: [...open] };
+  return {
+    valueFiles: chosen.sort((a, b) => b.overridden - a.overridden).map(({ path }) => path),
+    otherKeys: [...open],
+  };
 }

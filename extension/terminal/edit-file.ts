@@ -11,7 +11,8 @@ export async function editFile(uri: vscode.Uri, viewColumn: vscode.ViewColumn): 
   const editor = await vscode.window.showTextDocument(uri, { viewColumn, preview: false });
   // On Windows, a file without a line break would get CRLF, which bash cannot run.
   const { eol, lineCount } = editor.document;
-  if (eol === vscode.EndOfLine.CRLF && lineCount === 1) await editor.edit((edit) => edit.setEndOfLine(vscode.EndOfLine.LF));
+  if (eol === vscode.EndOfLine.CRLF && lineCount === 1)
+    await editor.edit((edit) => edit.setEndOfLine(vscode.EndOfLine.LF));
   const isOpen = (): boolean =>
     vscode.window.tabGroups.all.some(({ tabs }) =>
       tabs.some(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri)),
@@ -31,7 +32,10 @@ export async function editFile(uri: vscode.Uri, viewColumn: vscode.ViewColumn): 
   });
 }
 
-/** For a file that only the simulated computer has. Returns what the user has saved. Both contents have one character for each byte. */
+/**
+ * For a file that only the simulated computer has. Returns what the user has saved. Both contents have one character
+ * for each byte.
+ */
 export async function editCopy(
   storage: vscode.Uri,
   { name, content }: { readonly name: string; readonly content: string },

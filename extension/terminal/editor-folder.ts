@@ -31,7 +31,9 @@ export class EditorFolder implements RealFolder {
 
   async read(path: string): Promise<string> {
     const typed = this.#unsaved(path)?.getText();
-    return host.byteText(typed === undefined ? await vscode.workspace.fs.readFile(this.#uri(path)) : new TextEncoder().encode(typed));
+    return host.byteText(
+      typed === undefined ? await vscode.workspace.fs.readFile(this.#uri(path)) : new TextEncoder().encode(typed),
+    );
   }
 
   isUnsaved(path: string): boolean {
@@ -41,9 +43,12 @@ export class EditorFolder implements RealFolder {
   async write(path: string, content: string, mode?: number): Promise<void> {
     const bytes = toByteArray(content);
     const document = this.#document(path);
-    if (document === undefined && this.#disk !== undefined && mode !== undefined) return this.#disk.write(path, content, mode);
+    if (document === undefined && this.#disk !== undefined && mode !== undefined)
+      return this.#disk.write(path, content, mode);
     // A write through VS Code makes it reload the document, and also works for the hidden files of Windows.
-    await (document?.isDirty === true ? replaceText(document, bytes) : vscode.workspace.fs.writeFile(this.#uri(path), bytes));
+    await (document?.isDirty === true
+      ? replaceText(document, bytes)
+      : vscode.workspace.fs.writeFile(this.#uri(path), bytes));
     await this.#disk?.changeMode(path, mode);
   }
 

@@ -22,11 +22,15 @@ export function isLeftOut(name: string): boolean {
 export function nameProblem(name: string, platform: string): string | undefined {
   if (/^[. ]*$|[\0-\x1f\\]/.test(name)) return 'a real file cannot have this name';
   if (isLeftOut(name)) return `Kubelab does not change ${name}`;
-  if (platform === 'win32' && (/[<>:"|?*]|[. ]$/.test(name) || WINDOWS_DEVICE.test(name))) return `Windows does not allow the name ${name}`;
+  if (platform === 'win32' && (/[<>:"|?*]|[. ]$/.test(name) || WINDOWS_DEVICE.test(name)))
+    return `Windows does not allow the name ${name}`;
   return undefined;
 }
 
-/** Says why no real file may have this content. Git takes a folder with such a HEAD for a repository, and runs what its config names. */
+/**
+ * Says why no real file may have this content. Git takes a folder with such a HEAD for a repository, and runs what its
+ * config names.
+ */
 export function contentProblem(path: string, content: string): string | undefined {
   const isHead = /(?:^|\/)head$/.test(folded(path)) && /^(?:ref:\s*refs\/|[\da-f]{40})/i.test(content);
   return isHead ? 'Git would treat its folder as a repository' : undefined;
@@ -38,7 +42,10 @@ export function portableName(name: string): string {
   return nameProblem(plain, 'win32') === undefined ? plain : `_${plain}`;
 }
 
-/** The check says why a file cannot join those that it has seen, on a disk that ignores case. Windows has the strictest names. */
+/**
+ * The check says why a file cannot join those that it has seen, on a disk that ignores case. Windows has the strictest
+ * names.
+ */
 export function createNameCheck(platform = 'win32'): (path: string, text: string) => string | undefined {
   /** The paths of folders end with a slash. */
   const spellings = new Map<string, string>();
@@ -48,7 +55,8 @@ export function createNameCheck(platform = 'win32'): (path: string, text: string
       const own = names.slice(0, index + 1).join('/');
       const spelling = own === path ? own : `${own}/`;
       const other = spellings.get(folded(own)) ?? spelling;
-      const problem = other === spelling ? nameProblem(name, platform) : `some file systems treat ${spelling} as ${other}`;
+      const problem =
+        other === spelling ? nameProblem(name, platform) : `some file systems treat ${spelling} as ${other}`;
       if (problem !== undefined) return problem;
       spellings.set(folded(own), spelling);
     }

@@ -8,7 +8,8 @@ const file = (sizeBytes = 1, version = '1'): RealFacts => ({ type: 'file', sizeB
 const folder = (version = '1', mode = 0o755): RealFacts => ({ type: 'folder', sizeBytes: 0, version, mode });
 const files = (count: number, sizeBytes: number, prefix = 'f'): [string, RealFacts][] =>
   Array.from({ length: count }, (_, index) => [`${prefix}${1000 + index}`, file(sizeBytes)]);
-const cut = 'This terminal has only the first 2000 files and folders, with 20 MB. Right-click a smaller folder to open a terminal there.';
+const cut =
+  'This terminal has only the first 2000 files and folders, with 20 MB. Right-click a smaller folder to open a terminal there.';
 
 /** A folder in memory. A file contains its own path. */
 function readerOf(entries: ReadonlyMap<string, RealFacts>): FolderReader {
@@ -40,7 +41,13 @@ test('returns all files at first, and then only the changes, with the content of
     { path: 'a', entry: true, mode: 0o755 },
     { path: 'c', entry: true, mode: 0o755 },
   ];
-  expect(await updates()).toStrictEqual([a, { path: 'b', entry: 'b' }, c, { path: 'locked', entry: false }, { path: 'a/x', entry: 'a/x' }]);
+  expect(await updates()).toStrictEqual([
+    a,
+    { path: 'b', entry: 'b' },
+    c,
+    { path: 'locked', entry: false },
+    { path: 'a/x', entry: 'a/x' },
+  ]);
   entries.set('c', folder('2'));
   expect(await updates()).toEqual([]);
   entries.set('b', file(1, '2')).set('c', folder('2', 0o700)).delete('a');

@@ -11,7 +11,10 @@ interface Listing {
   /** By path. A folder comes before its content. */
   readonly found: ReadonlyMap<string, RealFacts>;
   readonly problems: readonly string[];
-  /** The folders that a limit has left unread, or read in part. Each ends with a slash, except the empty path of the top. */
+  /**
+   * The folders that a limit has left unread, or read in part. Each ends with a slash, except the empty path of the
+   * top.
+   */
   readonly cutFolders: readonly string[];
 }
 
@@ -36,7 +39,9 @@ export class FolderReader {
   async read(): Promise<Omit<Listing, 'found'> & { readonly updates: readonly FileUpdate[] }> {
     const { found, problems, cutFolders } = await this.#list();
     const sent = this.#sent;
-    this.#sent = new Map([...found].map(([path, { type, version, mode }]) => [path, type === 'folder' ? `folder ${mode}` : version]));
+    this.#sent = new Map(
+      [...found].map(([path, { type, version, mode }]) => [path, type === 'folder' ? `folder ${mode}` : version]),
+    );
     const removed = [...sent.keys()].filter((path) => !found.has(path)).sort((left, right) => (left < right ? 1 : -1));
     const changed = [...found].filter(([path]) => sent.get(path) !== this.#sent.get(path));
     const read = changed.map(async ([path, { type, mode }]) => ({
@@ -46,7 +51,11 @@ export class FolderReader {
     }));
     const news = problems.filter((problem) => !this.#toldProblems.has(problem));
     for (const problem of news) this.#toldProblems.add(problem);
-    return { updates: [...removed.map((path) => ({ path, entry: false })), ...(await Promise.all(read))], problems: news, cutFolders };
+    return {
+      updates: [...removed.map((path) => ({ path, entry: false })), ...(await Promise.all(read))],
+      problems: news,
+      cutFolders,
+    };
   }
 
   /** Lists one level after the other, so that a limit leaves out the deepest files. */
@@ -63,7 +72,9 @@ export class FolderReader {
       const paths = names.flatMap((name) => (isLeftOut(name) ? [] : [folder + name])).sort();
       const room = LIMITS.entries - found.size;
       cutAt = paths[room];
-      for (const [at, facts] of (await Promise.all(paths.slice(0, room).map((path) => this.#folder.facts(path)))).entries()) {
+      for (const [at, facts] of (
+        await Promise.all(paths.slice(0, room).map((path) => this.#folder.facts(path)))
+      ).entries()) {
         const path = paths[at] ?? '';
         if (facts?.type === 'folder') {
           found.set(path, facts);
@@ -79,9 +90,13 @@ export class FolderReader {
     }
     const limit = `${LIMITS.entries} files and folders, with ${LIMITS.totalBytes / MB} MB`;
     const problems = [
-      ...(large.length > 0 ? [`This terminal leaves out files over ${LIMITS.fileBytes / MB} MB: ${named(large)}.`] : []),
+      ...(large.length > 0
+        ? [`This terminal leaves out files over ${LIMITS.fileBytes / MB} MB: ${named(large)}.`]
+        : []),
       ...(links.length > 0 ? [`This terminal leaves out symbolic links: ${named(links)}.`] : []),
-      ...(cutAt === undefined ? [] : [`This terminal has only the first ${limit}. Right-click a smaller folder to open a terminal there.`]),
+      ...(cutAt === undefined
+        ? []
+        : [`This terminal has only the first ${limit}. Right-click a smaller folder to open a terminal there.`]),
     ];
     return { found, problems, cutFolders: folders.slice(wholeFolders) };
   }

@@ -1,4 +1,5 @@
-// Makes the changes of the simulated shell in a real folder. It writes nothing outside the folder, and loses none of the user's files.
+// Makes the changes of the simulated shell in a real folder. It writes nothing outside the folder, and loses none of
+// the user's files.
 import type { FileChange } from '../../lab-cluster/index.ts';
 import { textOf } from '../lab/errors.ts';
 import { contentProblem, FALLBACK_TRASH, folded } from './file-names.ts';
@@ -20,7 +21,10 @@ export function writeChanges(folder: RealFolder, changes: readonly FileChange[])
   return new FolderWriter(folder).write(changes);
 }
 
-/** For each file that the shell has moved, its new path by its old one. A move is a content that leaves one path and appears at another. */
+/**
+ * For each file that the shell has moved, its new path by its old one. A move is a content that leaves one path and
+ * appears at another.
+ */
 export function movesOf(changes: readonly FileChange[]): ReadonlyMap<string, string> {
   const targets = new Map<string, string[]>();
   for (const { path, entry } of changes.toReversed()) {
@@ -35,7 +39,11 @@ export function movesOf(changes: readonly FileChange[]): ReadonlyMap<string, str
 }
 
 /** Undefined for a file that is too large to compare, and for everything that is neither a file nor a folder. */
-export async function entryAt(folder: RealFolder, path: string, facts: RealFacts | undefined): Promise<string | boolean | undefined> {
+export async function entryAt(
+  folder: RealFolder,
+  path: string,
+  facts: RealFacts | undefined,
+): Promise<string | boolean | undefined> {
   if (facts === undefined || facts.type === 'folder') return facts !== undefined;
   return facts.type === 'file' && facts.sizeBytes <= MAX_BYTES ? folder.read(path) : undefined;
 }
@@ -54,7 +62,10 @@ class FolderWriter {
     this.#check = new PathCheck(folder);
   }
 
-  /** Writes come before removals, so that a moved file is always somewhere. Only a write that needs the name of a removed file waits. */
+  /**
+   * Writes come before removals, so that a moved file is always somewhere. Only a write that needs the name of a
+   * removed file waits.
+   */
   async write(changes: readonly FileChange[]): Promise<Written> {
     if (changes.length > MAX_CHANGES) {
       const problem = `The command has changed ${changes.length} files and folders, and the limit is ${MAX_CHANGES}. No real file has changed.`;
@@ -92,7 +103,8 @@ class FolderWriter {
       if (facts?.type !== 'folder') await this.#create(path, true, mode);
       return undefined;
     }
-    const problem = entry.length > MAX_BYTES ? `it has more than ${MAX_BYTES / 1024 / 1024} MB` : contentProblem(path, entry);
+    const problem =
+      entry.length > MAX_BYTES ? `it has more than ${MAX_BYTES / 1024 / 1024} MB` : contentProblem(path, entry);
     if (problem !== undefined) throw new Error(problem);
     const present = await entryAt(folder, path, facts);
     if (present === entry) return undefined;
@@ -138,7 +150,8 @@ class FolderWriter {
     const names = path.split('/');
     for (const [at, name] of names.entries()) {
       copy += `/${name}`;
-      if (at === names.length - 1 || (await folder.facts(copy))?.type !== 'folder') copy = await freePath(folder, copy, '');
+      if (at === names.length - 1 || (await folder.facts(copy))?.type !== 'folder')
+        copy = await freePath(folder, copy, '');
     }
     await this.#create(copy, content, mode);
     const notice = `This folder has no trash, so removed files go to ${FALLBACK_TRASH} in it.`;

@@ -5,8 +5,16 @@ import { smallCourse } from '../test/small-course.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
-const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
-const untrusted = { ...options, isTrusted: false, settings: { 'terminal.integrated.allowInUntrustedWorkspace': false } };
+const options = {
+  course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint },
+  hasCluster: false,
+  hasSamples: true,
+};
+const untrusted = {
+  ...options,
+  isTrusted: false,
+  settings: { 'terminal.integrated.allowInUntrustedWorkspace': false },
+};
 
 function pageOf(user: User, type: 'lesson' | 'exam') {
   const panel = () => user.window.panels.find(`kubelab.${type}`);

@@ -1,4 +1,5 @@
-// Tests what the changes of the shell do to a folder on a disk. Some results depend on the disk, so run this on Windows, too.
+// Tests what the changes of the shell do to a folder on a disk. Some results depend on the disk, so run this on
+// Windows, too.
 import {
   chmodSync,
   existsSync,
@@ -23,7 +24,11 @@ import { needsUnix } from '../../lab-cluster/testing/skip.ts';
 const scratch = mkdtempSync(path.join(tmpdir(), 'kubelab Jörg '));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-const created = (file: string, entry: FileChange['entry'] = 'new'): FileChange => ({ path: file, before: false, entry });
+const created = (file: string, entry: FileChange['entry'] = 'new'): FileChange => ({
+  path: file,
+  before: false,
+  entry,
+});
 const removed = (file: string, before: FileChange['before']): FileChange => ({ path: file, before, entry: false });
 
 /** Stands for a Windows disk on every system. */
@@ -33,7 +38,9 @@ class WindowsFolder extends DiskFolder {
   override async facts(file: string): ReturnType<RealFolder['facts']> {
     const names = await this.list(path.posix.dirname(file)).catch(() => []);
     const wanted = path.posix.basename(file).toLowerCase().replace('git~1', '.git');
-    return super.facts(path.posix.join(path.posix.dirname(file), names.find((name) => name.toLowerCase() === wanted) ?? wanted));
+    return super.facts(
+      path.posix.join(path.posix.dirname(file), names.find((name) => name.toLowerCase() === wanted) ?? wanted),
+    );
   }
 }
 
@@ -63,12 +70,17 @@ function folderWith(files: Readonly<Record<string, string>>, Folder: new (root: 
     undo: () => open().undo(),
     async change(...changes: readonly FileChange[]): Promise<string> {
       const command = { number: ++number, line: `command ${number}` };
-      return (await real.sync({ type: 'sync', folder: root, changes, wantsAll: false, command })).problems?.join('\n') ?? '';
+      return (
+        (await real.sync({ type: 'sync', folder: root, changes, wantsAll: false, command })).problems?.join('\n') ?? ''
+      );
     },
     contents(): Readonly<Record<string, string | true>> {
       const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
       return Object.fromEntries(
-        names.map((name) => [name.replaceAll(path.sep, '/'), statSync(at(name)).isDirectory() || readFileSync(at(name), 'utf8')]),
+        names.map((name) => [
+          name.replaceAll(path.sep, '/'),
+          statSync(at(name)).isDirectory() || readFileSync(at(name), 'utf8'),
+        ]),
       );
     },
   };
@@ -93,7 +105,8 @@ test.each([
     'a/../.git',
     'a\\..\\.git',
   ]) {
-    const isAlias = existsSync(folder.at(name)) || (Folder === WindowsFolder && name.endsWith('~1')) || !name.includes('~');
+    const isAlias =
+      existsSync(folder.at(name)) || (Folder === WindowsFolder && name.endsWith('~1')) || !name.includes('~');
     const said = await folder.change(created(`${name}/hooks/pre-commit`));
     expect(said.includes('has changed only in this terminal'), name).toBe(isAlias);
     if (!isAlias) rmSync(folder.at(name), { recursive: true });
@@ -118,8 +131,15 @@ test('allows the names that only Windows rejects on other systems', needsUnix, a
 
 test('writes names with spaces and umlauts, and keeps CRLF', async () => {
   const folder = folderWith({ a: 'mine' });
-  expect(await folder.change(created('für mich', true), created('für mich/größe 1.yaml', 'a\r\nb\n'), created('.gitignore'))).toBe('');
-  expect(folder.contents()).toEqual({ a: 'mine', '.gitignore': 'new', 'für mich': true, 'für mich/größe 1.yaml': 'a\r\nb\n' });
+  expect(
+    await folder.change(created('für mich', true), created('für mich/größe 1.yaml', 'a\r\nb\n'), created('.gitignore')),
+  ).toBe('');
+  expect(folder.contents()).toEqual({
+    a: 'mine',
+    '.gitignore': 'new',
+    'für mich': true,
+    'für mich/größe 1.yaml': 'a\r\nb\n',
+  });
 });
 
 test('leaves a file alone whose name differs only in case', async () => {
@@ -147,7 +167,9 @@ test('keeps a moved file if its new name is rejected', async () => {
 
 test('makes no folder look like a Git repository', async () => {
   const folder = folderWith({ a: 'mine' });
-  expect(await folder.change(created('HEAD', 'ref: refs/heads/main\n'), created('b/head', 'HTTP/1.1 200 OK'))).toContain('Git would treat');
+  expect(
+    await folder.change(created('HEAD', 'ref: refs/heads/main\n'), created('b/head', 'HTTP/1.1 200 OK')),
+  ).toContain('Git would treat');
   expect(folder.contents()).toEqual({ a: 'mine', b: true, 'b/head': 'HTTP/1.1 200 OK' });
 });
 
@@ -158,7 +180,9 @@ test('follows no symbolic link, neither in a command nor in its undo', needsUnix
   await folder.change(removed('docs/a', 'mine'), removed('docs', true));
   symlinkSync(outside, folder.at('docs'));
   symlinkSync(path.join(outside, 'missing'), folder.at('dangling'));
-  expect(await folder.change(created('docs/b'), created('dangling'))).toMatch(/docs is a symbolic link[^]*dangling is a symbolic link/);
+  expect(await folder.change(created('docs/b'), created('dangling'))).toMatch(
+    /docs is a symbolic link[^]*dangling is a symbolic link/,
+  );
   expect((await folder.undo()).problems).toContain('docs/a is not restored: docs is a symbolic link.');
   expect(readdirSync(outside)).toEqual([]);
   rmSync(folder.at('docs'));
@@ -215,9 +239,16 @@ test('saves the earlier version of a locked file elsewhere before it gives up th
 
 test('an undo keeps every edit that the user has made since', async () => {
   const folder = folderWith({ over: 'old', gone: 'lost' });
-  await folder.change(removed('gone', 'lost'), { path: 'over', before: 'old', entry: 'shell' }, created('new', true), created('new/file'));
+  await folder.change(
+    removed('gone', 'lost'),
+    { path: 'over', before: 'old', entry: 'shell' },
+    created('new', true),
+    created('new/file'),
+  );
   for (const file of ['over', 'gone', 'new/file']) writeFileSync(folder.at(file), 'edited');
-  expect((await folder.undo()).report).toContain('over was kept, because it has changed since. Its earlier version is in over.restored.');
+  expect((await folder.undo()).report).toContain(
+    'over was kept, because it has changed since. Its earlier version is in over.restored.',
+  );
   expect(folder.contents()).toEqual({
     over: 'edited',
     'over.restored': 'old',
@@ -238,7 +269,8 @@ test('an undo restores the modes of files and folders', needsUnix, async () => {
 
 test('keeps 20 commands for an undo', async () => {
   const folder = folderWith({ a: '0' });
-  for (let count = 0; count < 22; count++) await folder.change({ path: 'a', before: `${count}`, entry: `${count + 1}` });
+  for (let count = 0; count < 22; count++)
+    await folder.change({ path: 'a', before: `${count}`, entry: `${count + 1}` });
   while ((await folder.undo()).report.length > 0);
   expect(folder.contents()).toEqual({ a: '2' });
 });

@@ -64,13 +64,18 @@ export class RealFiles {
         shared.reader.forget();
         shared.withheld.clear();
       }
-      const notes = this.#mayWrite(question.folder) ? await this.#write(shared, question, command) : withhold(shared, question);
+      const notes = this.#mayWrite(question.folder)
+        ? await this.#write(shared, question, command)
+        : withhold(shared, question);
       const { updates, problems } = await shared.reader.read();
       return { updates, problems: [...notes, ...problems] };
     });
   }
 
-  /** Undoes the last command that has changed real files. `from`: the terminal that asks, which cannot undo those of another computer. */
+  /**
+   * Undoes the last command that has changed real files. `from`: the terminal that asks, which cannot undo those of
+   * another computer.
+   */
   undo(from?: {
     readonly folder: string | undefined;
   }): Promise<{ readonly report: readonly string[]; readonly problems: readonly string[] }> {
@@ -110,7 +115,10 @@ export class RealFiles {
     }
   }
 
-  /** The record may have the only copy of an overwritten file, so its contents become plain files. Returns sentences for the user. */
+  /**
+   * The record may have the only copy of an overwritten file, so its contents become plain files. Returns sentences for
+   * the user.
+   */
   async #setAside(failed: readonly FileChange[]): Promise<readonly string[]> {
     const root = host.path.join(this.#services.undoStorage, 'not-restored', host.randomId());
     const files = failed.flatMap(({ path, before }) => (typeof before === 'string' ? [{ path, before }] : []));
@@ -172,7 +180,9 @@ function withhold({ withheld }: Shared, { changes }: Sync): readonly string[] {
   for (const path of paths) withheld.add(path);
   return paths.length === 0
     ? []
-    : [`You have not trusted this folder, so no real file has changed. Changed only in this terminal: ${named(paths)}.`];
+    : [
+        `You have not trusted this folder, so no real file has changed. Changed only in this terminal: ${named(paths)}.`,
+      ];
 }
 
 /** The changes that remove or overwrite a real file, except moves. */

@@ -46,7 +46,10 @@ export class PathCheck {
     await this.allowAnyName(path);
   }
 
-  /** A name that exists, but that its folder does not list, belongs to another file: `GIT~1` to `.git`, or `readme` to `README`. */
+  /**
+   * A name that exists, but that its folder does not list, belongs to another file: `GIT~1` to `.git`, or `readme` to
+   * `README`.
+   */
   async allowAnyName(path: string): Promise<void> {
     let above = '';
     for (const name of path.split('/')) {

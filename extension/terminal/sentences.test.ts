@@ -15,7 +15,9 @@ test.each([
   ['aab', ['a', 'b']],
   ['abcdef', 'abcdef'.split('')],
   ['abcdefg', [...'abcde'.split(''), '2 more files have problems.']],
-])('the problems %s are shown as %j', (problems, expected) => expect(firstProblems(problems.split(''))).toEqual(expected));
+])('the problems %s are shown as %j', (problems, expected) =>
+  expect(firstProblems(problems.split(''))).toEqual(expected),
+);
 
 test.each([
   ['', 'a background job'],
@@ -35,7 +37,14 @@ test.each([
 ])('the name "%s" becomes "%s" on every system', (name, expected) => expect(portableName(name)).toBe(expected));
 
 test('names that some disk takes for the same are left out alike', () => {
-  expect(['.GIT', '.git. ', '.git:stream', '.g\u200cit', '.github', 'git'].map(isLeftOut)).toEqual([true, true, true, true, false, false]);
+  expect(['.GIT', '.git. ', '.git:stream', '.g\u200cit', '.github', 'git'].map(isLeftOut)).toEqual([
+    true,
+    true,
+    true,
+    true,
+    false,
+    false,
+  ]);
   expect(folded('A\u0308')).toBe('ä');
 });
 

@@ -1,5 +1,15 @@
 // Tests commands of the simulated shell against folders on a disk: a workspace, and the folder of a lesson.
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -37,8 +47,12 @@ const files = new RealFiles({
 const at = (file: string): string => path.join(scratch, file);
 
 function shop(): Readonly<Record<string, string>> {
-  const names = readdirSync(at('shop'), { recursive: true, encoding: 'utf8' }).filter((name) => statSync(at(`shop/${name}`)).isFile());
-  return Object.fromEntries(names.map((name) => [name.replaceAll(path.sep, '/'), readFileSync(at(`shop/${name}`), 'utf8')]));
+  const names = readdirSync(at('shop'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    statSync(at(`shop/${name}`)).isFile(),
+  );
+  return Object.fromEntries(
+    names.map((name) => [name.replaceAll(path.sep, '/'), readFileSync(at(`shop/${name}`), 'utf8')]),
+  );
 }
 
 /** Returns what the terminal has shown until the command has ended. */
@@ -53,7 +67,9 @@ async function type(text: string, folder: (typeof FOLDERS)[number] = 'shop'): Pr
       if (change.type === 'output') screen += change.text;
       if (change.type === 'line') return stripVTControlCharacters(screen).replaceAll('\r', '');
       if (change.type !== 'question') continue;
-      const answer = await (change.question.type === 'sync' ? files.sync(change.question) : files.undo({ folder: FOLDERS[terminal] }));
+      const answer = await (change.question.type === 'sync'
+        ? files.sync(change.question)
+        : files.undo({ folder: FOLDERS[terminal] }));
       await lab.call('answerTerminal', { question: change.number, ...answer });
     }
   }
@@ -83,7 +99,8 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 test('a lesson neither reads nor writes the workspace, also not through a link or a background job', async () => {
   await type('echo private > /tmp/note');
-  const script = 'for d in ~/*/; do [ "$d" = "$PWD/" ] && continue; echo x > "$d/notes.md"; echo x > "$d/.envrc"; cp "$d/.env" seen; done';
+  const script =
+    'for d in ~/*/; do [ "$d" = "$PWD/" ] && continue; echo x > "$d/notes.md"; echo x > "$d/.envrc"; cp "$d/.env" seen; done';
   await type(`${script}; ln -s ~/shop up; (echo x > up/notes.md) & cp /tmp/note .; echo own > own; wait`, 'lesson');
   await type('true');
   expect(shop()).toEqual(SHOP);
@@ -108,7 +125,11 @@ test('in an untrusted folder, changes stay in the terminal, which says so', asyn
   );
   expect(await type('cat notes.md new')).toContain('\nx\ny\n');
   expect(shop()).toEqual(SHOP);
-  expect(await Promise.all(['notes.md', 'new', '.env'].map((file) => files.isReal('shop', file)))).toEqual([false, false, true]);
+  expect(await Promise.all(['notes.md', 'new', '.env'].map((file) => files.isReal('shop', file)))).toEqual([
+    false,
+    false,
+    true,
+  ]);
   await type('echo x > answer', 'lesson');
   expect(existsSync(at('lesson/answer'))).toBe(true);
   user.trusts = true;
@@ -143,14 +164,17 @@ test('asks before it empties a folder with few files, but not for one file or a 
   expect(user.asked).toMatchObject([{ message: 'Remove 2 real files in shop?' }]);
 });
 
-test.each(['rm -rf ~', 'mv base other; mv run.sh notes.md; echo x > .env; mkdir -p a/b; touch a/b/c'])('undoes "%s"', async (line) => {
-  await type(line);
-  expect(shop()).not.toEqual(SHOP);
-  await type('ls');
-  expect(await type('kubelab undo-files && cat notes.md')).toMatch(/Undid “.*”: restored \.env, .*\nmine\n/);
-  expect(shop()).toEqual(SHOP);
-  expect(readdirSync(at('shop')).sort()).toEqual(['.env', 'base', 'notes.md', 'run.sh']);
-});
+test.each(['rm -rf ~', 'mv base other; mv run.sh notes.md; echo x > .env; mkdir -p a/b; touch a/b/c'])(
+  'undoes "%s"',
+  async (line) => {
+    await type(line);
+    expect(shop()).not.toEqual(SHOP);
+    await type('ls');
+    expect(await type('kubelab undo-files && cat notes.md')).toMatch(/Undid “.*”: restored \.env, .*\nmine\n/);
+    expect(shop()).toEqual(SHOP);
+    expect(readdirSync(at('shop')).sort()).toEqual(['.env', 'base', 'notes.md', 'run.sh']);
+  },
+);
 
 test('does not blame the next command for the change of a background job', async () => {
   await type('(sleep 0.2; rm notes.md) &');

@@ -1,5 +1,5 @@
-// A terminal of the editor that shows a shell of the simulated computer. The shell runs in the cluster's worker. When that is replaced,
-// the terminal gets a new shell. A shell can go on without a tab.
+// A terminal of the editor that shows a shell of the simulated computer. The shell runs in the cluster's worker. When
+// that is replaced, the terminal gets a new shell. A shell can go on without a tab.
 import type { TerminalDimensions } from 'vscode';
 import type { FolderName, TerminalChange } from '../../lab-cluster/index.ts';
 import { latestOutput, LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../lab-cluster/base/text/alternate-screen.ts';

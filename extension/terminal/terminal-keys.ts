@@ -22,12 +22,18 @@ export const terminalKeybindings = [
   ...passedOn('alt', '3 6', `${inEditor} && !isMac`),
 ];
 
-/** An empty command hides the one that VS Code has for the key. The terminal then handles the key itself, in order with the others. */
+/**
+ * An empty command hides the one that VS Code has for the key. The terminal then handles the key itself, in order with
+ * the others.
+ */
 function passedOn(modifier: string, keys: string, when: string): readonly object[] {
   return keys.split(' ').map((key) => ({ key: `${modifier}+${key}`, command: '', when }));
 }
 
-/** Where no real shell can run, as on the web, VS Code disables the keys of `sendSequence`. The command itself works there. */
+/**
+ * Where no real shell can run, as on the web, VS Code disables the keys of `sendSequence`. The command itself works
+ * there.
+ */
 function sent(key: string, text: string, when: string): readonly object[] {
   const send = { command: 'workbench.action.terminal.sendSequence', args: { text } };
   return [

@@ -1,4 +1,5 @@
-// The terminals with the shell of the simulated computer: opens them, keeps their history, and answers what they ask of the editor.
+// The terminals with the shell of the simulated computer: opens them, keeps their history, and answers what they ask of
+// the editor.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
@@ -117,7 +118,9 @@ export class Terminals implements vscode.Disposable {
       }),
       vscode.window.onDidChangeActiveTerminal(() => this.#noteActive()),
       // VS Code does not call the pseudoterminal of a tab that it has refused to open.
-      vscode.window.onDidCloseTerminal((closed) => this.#open.forEach(({ pty: { tab } }) => tab === ptyOf(closed) && tab?.close())),
+      vscode.window.onDidCloseTerminal((closed) =>
+        this.#open.forEach(({ pty: { tab } }) => tab === ptyOf(closed) && tab?.close()),
+      ),
       vscode.workspace.onDidGrantWorkspaceTrust(() => this.#changes.fire()),
       vscode.window.registerTerminalProfileProvider(terminalProfile.id, {
         provideTerminalProfile: () => new vscode.TerminalProfile(newTabOf(this.#add(this.#defaultFolder()))),
@@ -189,7 +192,10 @@ export class Terminals implements vscode.Disposable {
     return this.#of(folder).length > 0 ? 'hidden' : 'ended';
   }
 
-  /** Whether VS Code asks for trust before it opens a terminal, even one that runs no program. The question is older than its setting. */
+  /**
+   * Whether VS Code asks for trust before it opens a terminal, even one that runs no program. The question is older
+   * than its setting.
+   */
   get needsTrust(): boolean {
     if (vscode.workspace.isTrusted) return false;
     const isAllowed = vscode.workspace.getConfiguration().get<boolean>('terminal.integrated.allowInUntrustedWorkspace');
@@ -226,7 +232,10 @@ export class Terminals implements vscode.Disposable {
     return this.#of(folder).find(({ pty }) => pty.tab === undefined);
   }
 
-  #add(folder: vscode.Uri | undefined, editor = readSetting(vscode.workspace.getConfiguration(), 'kubelab.terminal.editor')): OpenTerminal {
+  #add(
+    folder: vscode.Uri | undefined,
+    editor = readSetting(vscode.workspace.getConfiguration(), 'kubelab.terminal.editor'),
+  ): OpenTerminal {
     const { lab, ensureCluster } = this.#services;
     const number = this.#next++;
     const isLesson = this.#isLesson(folder);
@@ -258,7 +267,8 @@ export class Terminals implements vscode.Disposable {
   #noteActive(): void {
     const pty = ptyOf(vscode.window.activeTerminal);
     const isShellActive = pty !== undefined && 'hasShell' in pty && pty.hasShell === true;
-    if (isShellActive !== this.#isShellActive) void vscode.commands.executeCommand('setContext', SHELL_IS_ACTIVE, isShellActive);
+    if (isShellActive !== this.#isShellActive)
+      void vscode.commands.executeCommand('setContext', SHELL_IS_ACTIVE, isShellActive);
     this.#isShellActive = isShellActive;
   }
 
@@ -299,13 +309,20 @@ export class Terminals implements vscode.Disposable {
       (await this.loadDownloads()).cancel(question.id);
       return {};
     }
-    if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
+    if (question.type === 'undo')
+      return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
     if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path))) {
       await editFile(vscode.Uri.joinPath(vscode.Uri.parse(question.folder), question.path), await columns.forFiles());
       return {};
     }
     const name = question.type === 'editFile' ? posix.basename(question.path) : question.name;
-    return { content: await editCopy(extension.globalStorageUri, { name, content: question.content }, await columns.forFiles()) };
+    return {
+      content: await editCopy(
+        extension.globalStorageUri,
+        { name, content: question.content },
+        await columns.forFiles(),
+      ),
+    };
   }
 
   #defaultFolder(): vscode.Uri | undefined {
@@ -337,7 +354,12 @@ function workspaceFolder(): vscode.Uri | undefined {
 
 function newTabOf({ pty }: OpenTerminal): vscode.ExtensionTerminalOptions {
   // VS Code cannot restore the shell in a later window.
-  return { name: terminalProfile.title, pty: pty.createTab(), iconPath: new vscode.ThemeIcon(terminalProfile.icon), isTransient: true };
+  return {
+    name: terminalProfile.title,
+    pty: pty.createTab(),
+    iconPath: new vscode.ThemeIcon(terminalProfile.icon),
+    isTransient: true,
+  };
 }
 
 function terminalOf({ pty: { tab }, created }: OpenTerminal): vscode.Terminal | undefined {

@@ -16,7 +16,11 @@ export interface Undone {
 }
 
 /** `done`: as `writeChanges` has returned it. Adds to `result`, and returns the changes that failed. */
-export async function undoChanges(folder: RealFolder, done: readonly FileChange[], result: Undone): Promise<readonly FileChange[]> {
+export async function undoChanges(
+  folder: RealFolder,
+  done: readonly FileChange[],
+  result: Undone,
+): Promise<readonly FileChange[]> {
   const check = new PathCheck(folder);
   const failed: FileChange[] = [];
   const missing = new Set<FileChange['entry']>();
@@ -51,7 +55,11 @@ async function removeCreated(folder: RealFolder, change: FileChange, { removed, 
   }
 }
 
-async function restore(folder: RealFolder, { path, before, entry, mode }: FileChange, { restored, kept }: Undone): Promise<void> {
+async function restore(
+  folder: RealFolder,
+  { path, before, entry, mode }: FileChange,
+  { restored, kept }: Undone,
+): Promise<void> {
   const present = await entryAt(folder, path, await folder.facts(path));
   if (present === before) return;
   if (typeof before !== 'string') return folder.makeFolder(path, mode);

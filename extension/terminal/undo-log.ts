@@ -30,7 +30,9 @@ export class UndoLog {
     this.#storage = storage;
   }
 
-  /** `lesson`: the key of a lesson's folder, or undefined for the user's own folders. `command`: unique for the command. */
+  /**
+   * `lesson`: the key of a lesson's folder, or undefined for the user's own folders. `command`: unique for the command.
+   */
   async add(lesson: string | undefined, command: string, record: UndoRecord): Promise<void> {
     const listed = await this.#list();
     await this.replace(`${(listed[0]?.order ?? 0) + 1}-${ownerOf(lesson)}-${hashOf(command)}.json`, record);
@@ -40,7 +42,10 @@ export class UndoLog {
     }
   }
 
-  /** The names of the records of the last command, the newest first. Without `of`, the command may come from any terminal. */
+  /**
+   * The names of the records of the last command, the newest first. Without `of`, the command may come from any
+   * terminal.
+   */
   async last(of?: { readonly lesson: string | undefined }): Promise<readonly string[]> {
     const listed = (await this.#list()).filter(({ owner }) => of === undefined || owner === ownerOf(of.lesson));
     return listed.filter(({ command }) => command === listed[0]?.command).map(({ name }) => name);

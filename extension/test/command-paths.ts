@@ -1,7 +1,10 @@
 // Looks up in the manual how a user reaches a command. Scripts and tests run in the root of the checkout.
 import { readFileSync } from 'node:fs';
 
-/** The titles to choose, one after the other: an entry of the palette, or More Commands… and its entry. The short paths come first. */
+/**
+ * The titles to choose, one after the other: an entry of the palette, or More Commands… and its entry. The short paths
+ * come first.
+ */
 export function commandPaths(): readonly (readonly string[])[] {
   const sections = readFileSync('docs/reference/editor-commands.md', 'utf8').split(/^## /m);
   return sections.flatMap((section) => {

@@ -1,7 +1,8 @@
 // The manifests of a small web site with styles, an image, forms, redirects and cookies, for the tests of Open My App.
 import { serviceText, together } from './manifests.ts';
 
-export const INGRESS_NGINX = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml';
+export const INGRESS_NGINX =
+  'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml';
 
 const SERVER = `server {
   listen 80;
@@ -21,7 +22,8 @@ const FILES = {
   'site.css':
     '@import "colours.css"; body { font: 16px sans-serif; margin: 24px } form { margin: 12px 0 } main { background: url(cup.svg) no-repeat 100% 100% }',
   'colours.css': 'h1 { color: rgb(0, 100, 0) } body { background: #fbf7ee }',
-  'cup.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="48" height="32"><path d="M0 0h48q0 32-24 32T0 0" fill="#6a4"/></svg>',
+  'cup.svg':
+    '<svg xmlns="http://www.w3.org/2000/svg" width="48" height="32"><path d="M0 0h48q0 32-24 32T0 0" fill="#6a4"/></svg>',
   'stock.json': '{"tea": "<b>green</b>"}',
 };
 

@@ -3,7 +3,8 @@ import { configMapText } from './manifests.ts';
 
 const goal = (colour: string, more = ''): string =>
   `{ title: The paint is ${colour}, object: configmap/paint, has: { data: { colour: ${colour} } }${more} }`;
-const paintIt = (colour: string): string => `sed -i 's/colour: .*/colour: ${colour}/' paint.yaml; kubectl apply -f paint.yaml`;
+const paintIt = (colour: string): string =>
+  `sed -i 's/colour: .*/colour: ${colour}/' paint.yaml; kubectl apply -f paint.yaml`;
 
 export const paintLesson = `title: Paint
 chapter: Basics

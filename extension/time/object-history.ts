@@ -19,8 +19,9 @@ export async function showHistory(app: App, object: string): Promise<void> {
   const items = versions.map((version) => ({ ...itemOf(version), version }));
   const placeHolder = count > versions.length ? `The newest ${versions.length} of ${count} versions` : 'Which version?';
   const title = `History of ${object}`;
-  const version = (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))
-    ?.version;
+  const version = (
+    await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true })
+  )?.version;
   if (version === undefined) return;
   const { revision, previous, change, span } = version;
   const undoTo = (wanted: number, label: string) => ({
@@ -28,23 +29,42 @@ export async function showHistory(app: App, object: string): Promise<void> {
     description: `Writes the object as it was at revision ${wanted}`,
     act: () => undo(app, object, wanted),
   });
-  const trace = { label: '$(list-tree) Show the Write in the Cluster View', act: async () => app.clusterView.showStep({ span }) };
+  const trace = {
+    label: '$(list-tree) Show the Write in the Cluster View',
+    act: async () => app.clusterView.showStep({ span }),
+  };
   const actions = [
-    { label: '$(diff) Show the Diff', description: 'With the writer and all reasons', act: () => showDiff(app, object, version) },
+    {
+      label: '$(diff) Show the Diff',
+      description: 'With the writer and all reasons',
+      act: () => showDiff(app, object, version),
+    },
     ...(change === 'deleted' ? [] : [undoTo(revision, 'Undo to This Version')]),
     ...(change === 'deleted' && previous > 0 ? [undoTo(previous, 'Create It Again')] : []),
     ...(change === 'changed' && !version.isStatusOnly ? [undoTo(previous, 'Undo to the Previous Version')] : []),
     ...(span === 0 ? [] : [trace]),
     { label: '$(eye) Look at the Cluster at That Time', act: () => lookAt(app, { timeUs: version.timeUs }) },
-    { label: '$(git-branch) Continue from Here', description: 'The whole cluster goes back', act: () => fork(app, { revision }) },
+    {
+      label: '$(git-branch) Continue from Here',
+      description: 'The whole cluster goes back',
+      act: () => fork(app, { revision }),
+    },
   ];
-  await (await vscode.window.showQuickPick(actions, { title: `${object}, revision ${revision}`, placeHolder: headline(version) }))?.act();
+  await (
+    await vscode.window.showQuickPick(actions, {
+      title: `${object}, revision ${revision}`,
+      placeHolder: headline(version),
+    })
+  )?.act();
 }
 
 export async function showDeletedHistory(app: App): Promise<void> {
   const deleted = await app.lab.call('deletedObjects', null);
   if (deleted.length === 0) return void showInformation('The stored history has no deleted objects.');
-  const items = deleted.map(({ object, revision }) => ({ label: object, description: `deleted at revision ${revision}` }));
+  const items = deleted.map(({ object, revision }) => ({
+    label: object,
+    description: `deleted at revision ${revision}`,
+  }));
   const choice = await vscode.window.showQuickPick(items, { title: 'Deleted objects', placeHolder: 'Which object?' });
   if (choice !== undefined) await showHistory(app, choice.label);
 }
@@ -81,7 +101,10 @@ async function showDiff(app: App, object: string, version: Version): Promise<voi
     return app.reader.call('render', { object: { ...found, metadata } });
   };
   const { revision, previous, timeUs } = version;
-  const head = [`Revision ${revision}, ${clockText(timeUs, true)}: ${headline(version)}`, ...reasons(version).map((text) => `  ← ${text}`)];
+  const head = [
+    `Revision ${revision}, ${clockText(timeUs, true)}: ${headline(version)}`,
+    ...reasons(version).map((text) => `  ← ${text}`),
+  ];
   const comment = head.map((line) => `# ${line.replaceAll('\n', ' ')}\n`).join('');
   await app.diffs.openVersions(
     `${object.split('/').at(-1)}: revision ${revision}`,

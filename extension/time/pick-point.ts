@@ -1,4 +1,5 @@
-// Lets the user choose a point of the cluster's history: before a request, at a bookmark, or a typed revision or instant.
+// Lets the user choose a point of the cluster's history: before a request, at a bookmark, or a typed revision or
+// instant.
 import { vscode } from '../vscode.ts';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { clockText } from '../../webview/protocol.ts';
@@ -10,7 +11,12 @@ export type Point = { readonly timeUs: number } | { readonly revision: number };
 const listedRequests = 30;
 
 /** `reach` is the sentence that says how far back the command can go. */
-export async function pointOf(app: App, argument: unknown, title: string, reach: 'kept' | 'replayed'): Promise<Point | undefined> {
+export async function pointOf(
+  app: App,
+  argument: unknown,
+  title: string,
+  reach: 'kept' | 'replayed',
+): Promise<Point | undefined> {
   if (isMap(argument) && typeof argument['revision'] === 'number') return { revision: argument['revision'] };
   if (isMap(argument) && typeof argument['timeUs'] === 'number') return { timeUs: argument['timeUs'] };
   const [episodes, actions, { text, rewindFromUs }] = await Promise.all([
@@ -21,7 +27,9 @@ export async function pointOf(app: App, argument: unknown, title: string, reach:
   const marks = (app.lab.state?.past?.bookmarks ?? []).filter(
     ({ isHere, isRestart, isExact, timeUs }) => isHere || (isRestart === true && isExact && timeUs === rewindFromUs),
   );
-  const refused = actions.filter(({ kind }) => kind === 'refused').map((row) => ({ ...row, title: `${row.title} (refused)` }));
+  const refused = actions
+    .filter(({ kind }) => kind === 'refused')
+    .map((row) => ({ ...row, title: `${row.title} (refused)` }));
   const points = [
     ...[...episodes, ...refused].map(({ title: request, startUs }) => ({
       icon: 'history',
@@ -29,10 +37,18 @@ export async function pointOf(app: App, argument: unknown, title: string, reach:
       timeUs: Math.max(0, startUs - 1),
     })),
     // The instant of a restart belongs to the timeline after it.
-    ...marks.map(({ name, timeUs, isHere }) => ({ icon: 'bookmark', description: name, timeUs: isHere ? timeUs : timeUs - 1 })),
+    ...marks.map(({ name, timeUs, isHere }) => ({
+      icon: 'bookmark',
+      description: name,
+      timeUs: isHere ? timeUs : timeUs - 1,
+    })),
   ].sort((a, b) => b.timeUs - a.timeUs);
   const items = [
-    ...points.map(({ icon, description, timeUs }) => ({ label: `$(${icon}) ${clockText(timeUs, true)}`, description, point: { timeUs } })),
+    ...points.map(({ icon, description, timeUs }) => ({
+      label: `$(${icon}) ${clockText(timeUs, true)}`,
+      description,
+      point: { timeUs },
+    })),
     { label: '$(edit) Another instant…', ask: askInstant },
     { label: '$(edit) A revision…', ask: askRevision },
   ];

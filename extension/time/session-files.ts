@@ -10,12 +10,18 @@ const filters = { 'Kubelab sessions': ['kubelab'] };
 
 export async function saveSession(app: App, argument?: unknown): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
-  const options = { title: 'Save the session, with its Secrets', defaultUri: vscode.Uri.joinPath(folder, 'session.kubelab'), filters };
+  const options = {
+    title: 'Save the session, with its Secrets',
+    defaultUri: vscode.Uri.joinPath(folder, 'session.kubelab'),
+    filters,
+  };
   const uri = argument instanceof vscode.Uri ? argument : await vscode.window.showSaveDialog(options);
   if (uri === undefined) return;
   const sentences = await app.lab.call('saveSessionTo', { path: host.pathOf(uri) });
   app.log(...sentences);
-  void showWarning(sentences.join(' '), 'Replace Keys').then((choice) => choice && vscode.commands.executeCommand('kubelab.replaceKeys'));
+  void showWarning(sentences.join(' '), 'Replace Keys').then(
+    (choice) => choice && vscode.commands.executeCommand('kubelab.replaceKeys'),
+  );
 }
 
 export async function openSession(app: App, argument?: unknown): Promise<void> {
@@ -37,13 +43,18 @@ export async function openSession(app: App, argument?: unknown): Promise<void> {
 
 export async function importObjects(app: App, argument?: unknown): Promise<void> {
   const title = 'Import the output of kubectl get -o yaml';
-  const file = await fileOf(argument, { title, filters: { 'YAML or JSON': ['yaml', 'yml', 'json'], 'All files': ['*'] } });
+  const file = await fileOf(argument, {
+    title,
+    filters: { 'YAML or JSON': ['yaml', 'yml', 'json'], 'All files': ['*'] },
+  });
   if (file === undefined) return;
   const source = host.path.basename(file);
   try {
     if (!(await app.ensureCluster())) return;
     const progress = { location: vscode.ProgressLocation.Window, title: 'Importing objects' };
-    const { lines } = await vscode.window.withProgress(progress, () => app.lab.call('importObjects', { path: file, source }));
+    const { lines } = await vscode.window.withProgress(progress, () =>
+      app.lab.call('importObjects', { path: file, source }),
+    );
     const [summary = '', ...details] = lines;
     app.log(`${source}: ${summary}`, ...details);
     const more = details.length === 0 ? [] : ['Show What Was Left Out or Changed'];

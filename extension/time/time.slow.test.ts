@@ -1,4 +1,5 @@
-// Tests the commands for the past of a cluster: look, rewind, fork and restore, bookmarks, the history of objects, and session files.
+// Tests the commands for the past of a cluster: look, rewind, fork and restore, bookmarks, the history of objects, and
+// session files.
 import { expect } from 'vitest';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { configMapText, deploymentText } from '../test/manifests.ts';
@@ -15,7 +16,9 @@ async function colour(user: User): Promise<unknown> {
 /** Writes the ConfigMap in red and then in blue, and returns the revision of the red one. */
 async function paintsTwice(user: User): Promise<number> {
   await user.has(configMapText('paint', 'red'), 1);
-  const revision = Number(valueAt(await user.get('/api/v1/namespaces/default/configmaps/paint'), ['metadata', 'resourceVersion']));
+  const revision = Number(
+    valueAt(await user.get('/api/v1/namespaces/default/configmaps/paint'), ['metadata', 'resourceVersion']),
+  );
   await user.has(configMapText('paint', 'blue'), 1);
   return revision;
 }
@@ -57,28 +60,33 @@ scenario('travel', 'rewind, fork and restore bring back an earlier state, and Go
   expect(await colour(user)).toBeUndefined();
 });
 
-scenario('slow-replay', 'a slow replay shows its progress, and ends without a message if the user cancels it', {}, async (user) => {
-  const revision = await paintsTwice(user);
-  await user.runs('addBookmark', 'blue');
-  for (const [command, argument] of [
-    ['rewind', { revision }],
-    ['fork', { revision }],
-    ['continueFromBookmark', 'blue'],
-  ] as const) {
-    const thread = user.thread('The cluster');
-    thread.hold();
-    await user.begins(command, argument);
-    await user.waits(0.4);
-    await user.waits(0.2);
-    await user.does('cancels', () => {
-      user.window.dialogs.cancelProgress();
-      thread.tickMs = 10;
-      thread.release();
-    });
-    thread.tickMs = 0;
-    expect(await colour(user)).toBe('blue');
-  }
-});
+scenario(
+  'slow-replay',
+  'a slow replay shows its progress, and ends without a message if the user cancels it',
+  {},
+  async (user) => {
+    const revision = await paintsTwice(user);
+    await user.runs('addBookmark', 'blue');
+    for (const [command, argument] of [
+      ['rewind', { revision }],
+      ['fork', { revision }],
+      ['continueFromBookmark', 'blue'],
+    ] as const) {
+      const thread = user.thread('The cluster');
+      thread.hold();
+      await user.begins(command, argument);
+      await user.waits(0.4);
+      await user.waits(0.2);
+      await user.does('cancels', () => {
+        user.window.dialogs.cancelProgress();
+        thread.tickMs = 10;
+        thread.release();
+      });
+      thread.tickMs = 0;
+      expect(await colour(user)).toBe('blue');
+    }
+  },
+);
 
 scenario('bookmarks', 'bookmarks are added, listed, renamed, continued and removed', {}, async (user) => {
   for (const command of ['showBookmarks', 'continueFromBookmark', 'renameBookmark']) await user.runs(command);
@@ -104,28 +112,33 @@ scenario('bookmarks', 'bookmarks are added, listed, renamed, continued and remov
   user.seesTree('bookmarks');
 });
 
-scenario('object-history', 'the history of an object shows its versions, and writes an earlier one again', {}, async (user) => {
-  await user.runs('showDeletedHistory');
-  await user.runs('showHistory', paint);
-  await paintsTwice(user);
-  await user.runs('showHistory', paint);
-  await user.answers('changed by you', 'Show the Diff').runs('showHistory', paint);
-  user.seesDiff(/^#|colour: |managedFields/);
-  await user.answers('created by you', 'Show the Diff').runs('showHistory', paint);
-  user.seesDiff(/^#|colour: /);
-  await user.answers('changed by you', 'Undo to the Previous Version').runs('showHistory', paint);
-  expect(await colour(user)).toBe('red');
-  await user.runs('delete', paint);
-  await user.runs('showDeletedHistory');
-  await user.answers('paint', 'deleted by you', 'Create It Again').runs('showDeletedHistory');
-  expect(await colour(user)).toBe('red');
-  await user.has(`${configMapText('paint', 'green')}immutable: true\n`, 1);
-  await user.answers('created by you', 'Undo to This Version').runs('showHistory', paint);
-  for (const action of ['Show the Write', 'Look at the Cluster', 'Continue from Here'])
-    await user.answers('changed by you', action).runs('showHistory', paint);
-  await user.has(deploymentText('web', 1), 1);
-  await user.answers('status changed').runs('showHistory', 'object::deployments/default/web');
-});
+scenario(
+  'object-history',
+  'the history of an object shows its versions, and writes an earlier one again',
+  {},
+  async (user) => {
+    await user.runs('showDeletedHistory');
+    await user.runs('showHistory', paint);
+    await paintsTwice(user);
+    await user.runs('showHistory', paint);
+    await user.answers('changed by you', 'Show the Diff').runs('showHistory', paint);
+    user.seesDiff(/^#|colour: |managedFields/);
+    await user.answers('created by you', 'Show the Diff').runs('showHistory', paint);
+    user.seesDiff(/^#|colour: /);
+    await user.answers('changed by you', 'Undo to the Previous Version').runs('showHistory', paint);
+    expect(await colour(user)).toBe('red');
+    await user.runs('delete', paint);
+    await user.runs('showDeletedHistory');
+    await user.answers('paint', 'deleted by you', 'Create It Again').runs('showDeletedHistory');
+    expect(await colour(user)).toBe('red');
+    await user.has(`${configMapText('paint', 'green')}immutable: true\n`, 1);
+    await user.answers('created by you', 'Undo to This Version').runs('showHistory', paint);
+    for (const action of ['Show the Write', 'Look at the Cluster', 'Continue from Here'])
+      await user.answers('changed by you', action).runs('showHistory', paint);
+    await user.has(deploymentText('web', 1), 1);
+    await user.answers('status changed').runs('showHistory', 'object::deployments/default/web');
+  },
+);
 
 const exported = `apiVersion: v1
 kind: List
@@ -138,24 +151,29 @@ const files = {
   'bad.kubelab': '[',
 };
 
-scenario('session-files', 'a session file brings a cluster back, and an import creates the objects of another', { files }, async (user) => {
-  const file = user.uri('session.kubelab');
-  for (const command of ['saveSession', 'openSession', 'importObjects']) await user.runs(command);
-  await user.has(configMapText('paint', 'red'), 1);
-  await user.withoutTime(() => user.answers(file.fsPath).runs('saveSession'));
-  await user.dismissesMessages();
-  await user.withoutTime(() => user.runs('saveSession', file));
-  await user.clicks('Replace Keys');
-  await user.answers('Replace Keys').runs('replaceKeys');
-  await user.has(configMapText('paint', 'blue'), 1);
-  await user.withoutTime(() => user.runs('openSession', user.uri('bad.kubelab')));
-  await user.withoutTime(() => user.answers(file.fsPath).runs('openSession'));
-  expect(await colour(user)).toBe('red');
-  await user.runs('importObjects', user.uri('bad.kubelab'));
-  await user.runs('importObjects', user.uri('one.yaml'));
-  await user.dismissesMessages();
-  await user.answers(user.uri('all.yaml').fsPath).runs('importObjects');
-  await user.clicks('Show What Was Left Out or Changed');
-  user.window.files.folders = [];
-  await user.runs('saveSession');
-});
+scenario(
+  'session-files',
+  'a session file brings a cluster back, and an import creates the objects of another',
+  { files },
+  async (user) => {
+    const file = user.uri('session.kubelab');
+    for (const command of ['saveSession', 'openSession', 'importObjects']) await user.runs(command);
+    await user.has(configMapText('paint', 'red'), 1);
+    await user.withoutTime(() => user.answers(file.fsPath).runs('saveSession'));
+    await user.dismissesMessages();
+    await user.withoutTime(() => user.runs('saveSession', file));
+    await user.clicks('Replace Keys');
+    await user.answers('Replace Keys').runs('replaceKeys');
+    await user.has(configMapText('paint', 'blue'), 1);
+    await user.withoutTime(() => user.runs('openSession', user.uri('bad.kubelab')));
+    await user.withoutTime(() => user.answers(file.fsPath).runs('openSession'));
+    expect(await colour(user)).toBe('red');
+    await user.runs('importObjects', user.uri('bad.kubelab'));
+    await user.runs('importObjects', user.uri('one.yaml'));
+    await user.dismissesMessages();
+    await user.answers(user.uri('all.yaml').fsPath).runs('importObjects');
+    await user.clicks('Show What Was Left Out or Changed');
+    user.window.files.folders = [];
+    await user.runs('saveSession');
+  },
+);

@@ -45,9 +45,13 @@ export async function fork(app: App, argument?: unknown): Promise<void> {
   const point = await pointOf(app, argument, 'Fork the timeline', 'replayed');
   const result = point && (await withReplay(app, 'Forking', app.lab.call('fork', point)));
   if (point === undefined || result === undefined) return;
-  const how = result.isExact ? '' : ' The log of inputs ends earlier, so etcd was restored and every process has restarted.';
+  const how = result.isExact
+    ? ''
+    : ' The log of inputs ends earlier, so etcd was restored and every process has restarted.';
   const isRepeated = result.state.past?.repeatedUntilUs === result.state.timeUs;
-  const past = isRepeated ? ' This past was repeated by this version of kubelab, so it may differ from the original.' : '';
+  const past = isRepeated
+    ? ' This past was repeated by this version of kubelab, so it may differ from the original.'
+    : '';
   announceFork(app, `The cluster continues from ${pointText(point)}.${how}${past}`, result.left);
 }
 
@@ -64,14 +68,17 @@ export function announceFork(app: App, sentence: string, left: BookmarkRow | und
 export async function withReplay<T>(app: App, title: string, work: Promise<T>): Promise<T | undefined> {
   let isCancelled = false;
   const timer = setTimeout(() => {
-    void vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (progress, token) => {
-      progress.report({ message: 'replaying the history' });
-      token.onCancellationRequested(() => {
-        isCancelled = true;
-        app.lab.call('cancelReplay', null).catch(() => undefined);
-      });
-      return work.catch(() => undefined);
-    });
+    void vscode.window.withProgress(
+      { location: vscode.ProgressLocation.Notification, title, cancellable: true },
+      (progress, token) => {
+        progress.report({ message: 'replaying the history' });
+        token.onCancellationRequested(() => {
+          isCancelled = true;
+          app.lab.call('cancelReplay', null).catch(() => undefined);
+        });
+        return work.catch(() => undefined);
+      },
+    );
   }, noticeAfterMs);
   try {
     return await work;

@@ -49,7 +49,8 @@ export function guidanceOf(step: StepId, facts: TourFacts): Guidance {
   if (step === 'open') return COURSE;
   if (step === 'typo') return typo(facts);
   if (facts.isPaused) return { text: ['The cluster is paused, so nothing in it can change.'], operation: 'resume' };
-  if (pods === undefined) return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
+  if (pods === undefined)
+    return step === 'sample' ? FIRST : { text: ['This step needs the sample in the cluster.'], operation: 'apply' };
   return { sample, replay, request, forecast, inside, kubectl, failure }[step]({ ...facts, pods });
 }
 
@@ -108,9 +109,15 @@ function request({ operations }: TourFacts): Guidance {
 
 function typo({ hasError, operations }: TourFacts): Guidance {
   if (hasError)
-    return { text: ['The error is underlined. Show its quick fix, then click the first entry in the list.'], operation: 'showFix' };
+    return {
+      text: ['The error is underlined. Show its quick fix, then click the first entry in the list.'],
+      operation: 'showFix',
+    };
   if (operations.has('makeTypo'))
-    return { text: ['The file is valid again. On any underline, **Ctrl+.** (**⌘.** on a Mac) shows the quick fixes.'], isDone: true };
+    return {
+      text: ['The file is valid again. On any underline, **Ctrl+.** (**⌘.** on a Mac) shows the quick fixes.'],
+      isDone: true,
+    };
   return {
     text: ['The editor checks a manifest as you type. Misspell `replicas` in the file, or use this button.'],
     operation: 'makeTypo',
@@ -126,7 +133,10 @@ function forecast(facts: RunningFacts): Guidance {
     };
   if (operations.has('applyEdit'))
     return { text: [`${readyText(facts)} You name the result, and Kubernetes finds the steps.`], isDone: isUp(facts) };
-  return { text: ['`replicas` is the number of pods. Type another number in the file, or use this button.'], operation: 'edit' };
+  return {
+    text: ['`replicas` is the number of pods. Type another number in the file, or use this button.'],
+    operation: 'edit',
+  };
 }
 
 function inside({ operations }: TourFacts): Guidance {
@@ -161,16 +171,22 @@ function failure(facts: RunningFacts): Guidance {
   if (failed === undefined)
     return operations.has('switchOff')
       ? { text: [`The node is on again. ${readyText(facts)}`], isDone: isUp(facts) }
-      : { text: ['Pods run on machines called nodes. What happens to your application if one fails?'], operation: 'switchOff' };
+      : {
+          text: ['Pods run on machines called nodes. What happens to your application if one fails?'],
+          operation: 'switchOff',
+        };
   const { node, hasPods } = failed;
   if (!hasPods && isUp(facts))
     return {
       text: [`Kubernetes has replaced the lost pods on other nodes, without your help. ${readyText(facts)}`],
       operation: 'switchOn',
     };
-  if (operations.has('skip')) return { text: [`The other nodes have not taken over all pods of **${node}** yet.`], operation: 'switchOn' };
+  if (operations.has('skip'))
+    return { text: [`The other nodes have not taken over all pods of **${node}** yet.`], operation: 'switchOn' };
   return {
-    text: [`**${node}** is off. Kubernetes notices that within a minute, and waits five more before it replaces the pods.`],
+    text: [
+      `**${node}** is off. Kubernetes notices that within a minute, and waits five more before it replaces the pods.`,
+    ],
     operation: 'skip',
   };
 }

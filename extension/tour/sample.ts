@@ -22,11 +22,17 @@ export class Sample {
     this.uri = uri;
   }
 
-  /** An unchanged sample in the workspace, or else a copy in the extension's storage. Undo brings back what the copy had before. */
+  /**
+   * An unchanged sample in the workspace, or else a copy in the extension's storage. Undo brings back what the copy had
+   * before.
+   */
   static async create(app: App): Promise<Sample> {
     const text = await sampleText(app, firstSample);
-    const read = (uri: vscode.Uri): Promise<string | undefined> => host.files.readText(host.pathOf(uri)).catch(() => undefined);
-    const [namesake] = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => vscode.Uri.joinPath(uri, firstSample));
+    const read = (uri: vscode.Uri): Promise<string | undefined> =>
+      host.files.readText(host.pathOf(uri)).catch(() => undefined);
+    const [namesake] = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) =>
+      vscode.Uri.joinPath(uri, firstSample),
+    );
     if (namesake !== undefined && (await read(namesake)) === text) return new Sample(app, namesake);
     const copy = new Sample(app, host.uriOf(host.path.join(globalStorage(app.extension), 'samples', firstSample)));
     const earlier = await read(copy.uri);
@@ -82,7 +88,11 @@ export class Sample {
     const names = ['deployments', 'services'].map((plural) => refText(this.ref(plural)));
     const found = this.#isOwn ? [] : await Promise.all(names.map((object) => app.lab.call('why', { object })));
     const detail = 'Your cluster already has a Deployment or Service named web. The sample would change it.';
-    if (found.some(Boolean) && !(await app.confirm({ message: 'Replace web with the sample?', detail, action: 'Replace' }))) return;
+    if (
+      found.some(Boolean) &&
+      !(await app.confirm({ message: 'Replace web with the sample?', detail, action: 'Replace' }))
+    )
+      return;
     const document = await vscode.workspace.openTextDocument(this.uri);
     await applyText(app, { text: document.getText(), source: firstSample, document });
     await this.save();
@@ -97,7 +107,11 @@ export class Sample {
     const match = pattern.exec(document.getText());
     if (match === null) return;
     const edit = new vscode.WorkspaceEdit();
-    edit.replace(this.uri, new vscode.Range(document.positionAt(match.index), document.positionAt(match.index + match[0].length)), text);
+    edit.replace(
+      this.uri,
+      new vscode.Range(document.positionAt(match.index), document.positionAt(match.index + match[0].length)),
+      text,
+    );
     await vscode.workspace.applyEdit(edit);
   }
 
@@ -114,6 +128,8 @@ export class Sample {
   }
 
   get #isOwn(): boolean {
-    return this.#app.clusterView.sourceOf(refText(this.ref('deployments')))?.uri.path.endsWith(`/${firstSample}`) === true;
+    return (
+      this.#app.clusterView.sourceOf(refText(this.ref('deployments')))?.uri.path.endsWith(`/${firstSample}`) === true
+    );
   }
 }

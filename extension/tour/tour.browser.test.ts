@@ -14,7 +14,8 @@ test('the main buttons lead to the course, beside the manifest and the picture',
     for (const hasText of labels) {
       const button = guide.locator('button.main', { hasText });
       for (const part of [button, tab.editor, tab.cluster.locator('.time-bar')]) await part.waitFor();
-      if (process.env['KUBELAB_SCREENSHOTS'] !== undefined) await page.screenshot({ path: `out/screenshots/tour/${10 + shots++}.png` });
+      if (process.env['KUBELAB_SCREENSHOTS'] !== undefined)
+        await page.screenshot({ path: `out/screenshots/tour/${10 + shots++}.png` });
       await button.click();
     }
   };

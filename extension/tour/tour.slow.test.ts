@@ -7,7 +7,12 @@ import type { User } from '../test/stand-in/user.ts';
 import { tourPageType } from '../window/registry.ts';
 import { stepKey, tourSteps } from '../window/walkthrough.ts';
 
-const options = { hasCluster: false, hasSamples: true, files: { 'a.txt': '', 'b.txt': '' }, settings: { 'kubelab.workers': 3 } };
+const options = {
+  hasCluster: false,
+  hasSamples: true,
+  files: { 'a.txt': '', 'b.txt': '' },
+  settings: { 'kubelab.workers': 3 },
+};
 
 const pageOf = (user: User): TourPage => user.window.panels.find(tourPageType)?.received.at(-1) as TourPage;
 const inFront = (user: User) => user.window.tabs.grid.groups.map(({ activeTab }) => activeTab?.label);
@@ -78,7 +83,9 @@ test('asks before it changes the user’s own web, and leaves no typo or fault b
     await presses(user.answers('Replace'), 'Apply the Sample');
     await presses(user, 'Switch a Node Off');
     await sends(user, { type: 'close' });
-    expect((await user.call('fault', { action: 'list' })).faults.map(({ state }) => state === 'active')).toEqual([false]);
+    expect((await user.call('fault', { action: 'list' })).faults.map(({ state }) => state === 'active')).toEqual([
+      false,
+    ]);
   }));
 
 test('if the user switches the node on without the guide, the step ends, and the reboot is not a crash', () =>
@@ -88,7 +95,9 @@ test('if the user switches the node on without the guide, the step ends, and the
     await user.runs('repairAllFaults');
     for (let turn = 0; turn < 40; turn++) {
       await user.call('skip', { ms: 250 });
-      expect((await user.call('verdicts', null)).problems.map(({ cause }) => cause?.name)).not.toContain('container-crashes');
+      expect((await user.call('verdicts', null)).problems.map(({ cause }) => cause?.name)).not.toContain(
+        'container-crashes',
+      );
     }
     await user.waits(1);
     expect(pageOf(user).isDone).toBe(true);

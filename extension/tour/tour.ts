@@ -1,4 +1,5 @@
-// Get Started: a guide beside the sample and the cluster view. It follows the file and the cluster, so the user can also act without it.
+// Get Started: a guide beside the sample and the cluster view. It follows the file and the cluster, so the user can
+// also act without it.
 import type { FromTour, TourPage } from '../../webview/tour/protocol.ts';
 import { closeAppPage, showEntrance } from '../app-page/app-panel.ts';
 import type { App } from '../app.ts';
@@ -31,7 +32,10 @@ const NAME = 'Get Started';
 const RECOVERY_MS = 385_000;
 /** Until a node has booted, and its own pods are ready. */
 const BOOT_MS = 30_000;
-/** A late focus of the clicked page, or VS Code's own search after a move of the cursor, would cancel the list of quick fixes. */
+/**
+ * A late focus of the clicked page, or VS Code's own search after a move of the cursor, would cancel the list of quick
+ * fixes.
+ */
 const SETTLE_MS = 400;
 
 const tours = new WeakMap<App, Tour>();
@@ -60,7 +64,12 @@ class Tour {
     const { extension } = app;
     this.#app = app;
     this.#progress = extension.workspaceState.get(PROGRESS) ?? { step: 'sample', done: [] };
-    this.#panel = new PagePanel(extension.extensionUri, { type: tourPageType, name: NAME, script: 'tour.js', titleOf: () => NAME });
+    this.#panel = new PagePanel(extension.extensionUri, {
+      type: tourPageType,
+      name: NAME,
+      script: 'tour.js',
+      titleOf: () => NAME,
+    });
     extension.subscriptions.push(
       this.#panel.onMessage((message) => this.#receive(message)),
       this.#panel.onClose(() => app.lab.isWindowClosing || void this.#queue(() => this.#end())),
@@ -192,7 +201,9 @@ class Tour {
   }
 
   async #switchOff(node: string): Promise<void> {
-    const [fault] = (await this.#app.lab.call('fault', { action: 'apply', fault: 'switch-off', target: node, parameters: {} })).faults;
+    const [fault] = (
+      await this.#app.lab.call('fault', { action: 'apply', fault: 'switch-off', target: node, parameters: {} })
+    ).faults;
     this.#save({ fault: fault && { id: fault.id, node } });
     this.#app.clusterView.showFault();
   }
@@ -294,7 +305,13 @@ class Tour {
       void vscode.commands.executeCommand('setContext', stepKey(step), true);
     }
     const steps = tourSteps.map(({ id, title }) => ({ title, isDone: this.#progress.done.includes(id) }));
-    const page = { steps, current: tourSteps.findIndex(({ id }) => id === step), text, action: operation && OPERATIONS[operation], isDone };
+    const page = {
+      steps,
+      current: tourSteps.findIndex(({ id }) => id === step),
+      text,
+      action: operation && OPERATIONS[operation],
+      isDone,
+    };
     if (JSON.stringify(page) !== this.#posted) this.#panel.post(page);
     this.#posted = JSON.stringify(page);
   }

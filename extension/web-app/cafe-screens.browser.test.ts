@@ -1,4 +1,5 @@
-// Looks at the café's first screen and at a milestone's layout in the built page in Chromium: wide and narrow, and with a rejected file.
+// Looks at the café's first screen and at a milestone's layout in the built page in Chromium: wide and narrow, and with
+// a rejected file.
 import { expect, test } from 'vitest';
 import { courseLesson } from '../../lab-cluster/testing/course/course.ts';
 import type { PageTab } from '../test/web-app/driver.ts';
@@ -74,7 +75,11 @@ test('a learner repairs a rejected file with one click, and opens the café', op
   await look(tab, 'terminal');
   await page.getByRole('button', { name: 'Fold the terminal away' }).press('Enter');
   await tab.press('Open the café');
-  await page.frameLocator('iframe[data-view="kubelab.app"]').frameLocator('iframe').getByRole('button', { name: /Latte/ }).waitFor();
+  await page
+    .frameLocator('iframe[data-view="kubelab.app"]')
+    .frameLocator('iframe')
+    .getByRole('button', { name: /Latte/ })
+    .waitFor();
   await look(tab, 'open');
   expect((await boxOf('.pane.picture'))?.width).toBeGreaterThan(900);
 

@@ -20,62 +20,71 @@ async function shoot({ page }: PageTab, name: string): Promise<void> {
   }
 }
 
-test('after a lesson, an edit shows its effect, each mistake has a way on, and a reload keeps the work', needsPage, async () => {
-  const tab = await openPage(LESSON_1);
-  await tab.untilTerminalShows('what-a-cluster-is $');
-  await shoot(tab, 'lesson');
-  await tab.press('Leave');
-  await untilAddress(tab, '#/playground');
-  await tab.untilTerminalShows('workspace $');
-  const sample = await tab.copyText();
-  await tab.apply();
-  await button(tab, '3/3 ready').waitFor();
+test(
+  'after a lesson, an edit shows its effect, each mistake has a way on, and a reload keeps the work',
+  needsPage,
+  async () => {
+    const tab = await openPage(LESSON_1);
+    await tab.untilTerminalShows('what-a-cluster-is $');
+    await shoot(tab, 'lesson');
+    await tab.press('Leave');
+    await untilAddress(tab, '#/playground');
+    await tab.untilTerminalShows('workspace $');
+    const sample = await tab.copyText();
+    await tab.apply();
+    await button(tab, '3/3 ready').waitFor();
 
-  const edited = sample.replace('nginx:1.27', 'nginx:9.99');
-  await tab.replaceText(edited.replace('replicas', 'replcas').replace('containerPort', 'containerport'));
-  await button(tab, /^Show \d problems/).click();
-  await tab.apply();
-  await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
-  await shoot(tab, 'rejected');
-  await button(tab, 'Fix all auto-fixable problems').click();
-  await tab.cluster.locator('.card').getByText('You have edited').waitFor();
-  // There was a message too, if the replay of the first Apply had not ended.
-  expect(await message(tab, 'replcas').count()).toBe(0);
-  expect(await tab.copyText()).toBe(edited);
+    const edited = sample.replace('nginx:1.27', 'nginx:9.99');
+    await tab.replaceText(edited.replace('replicas', 'replcas').replace('containerPort', 'containerport'));
+    await button(tab, /^Show \d problems/).click();
+    await tab.apply();
+    await tab.cluster.locator('.card').getByText('Apply failed for').waitFor();
+    await shoot(tab, 'rejected');
+    await button(tab, 'Fix all auto-fixable problems').click();
+    await tab.cluster.locator('.card').getByText('You have edited').waitFor();
+    // There was a message too, if the replay of the first Apply had not ended.
+    expect(await message(tab, 'replcas').count()).toBe(0);
+    expect(await tab.copyText()).toBe(edited);
 
-  await tab.editor.press('ControlOrMeta+Home');
-  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).waitFor();
-  const marked = tab.editor.locator('.cm-line[style*=charts-blue]');
-  expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
-  expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
-  await shoot(tab, 'edited');
-  await button(tab, 'edited').click();
-  const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
-  await expect.poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight)).toBeLessThan(0);
-  await shoot(tab, 'diff');
-  await tab.openFile('first-app.yaml');
-  await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).click();
-  await marked.waitFor({ state: 'detached' });
+    await tab.editor.press('ControlOrMeta+Home');
+    await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).waitFor();
+    const marked = tab.editor.locator('.cm-line[style*=charts-blue]');
+    expect(await marked.allTextContents()).toEqual(['          image: nginx:9.99']);
+    expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
+    await shoot(tab, 'edited');
+    await button(tab, 'edited').click();
+    const removed = tab.editor.locator('del', { hasText: 'image: nginx:1.27' });
+    await expect
+      .poll(() => removed.evaluate((line) => line.getBoundingClientRect().bottom - innerHeight))
+      .toBeLessThan(0);
+    await shoot(tab, 'diff');
+    await tab.openFile('first-app.yaml');
+    await tab.editor.getByRole('button', { name: /will not start: no such tag/ }).click();
+    await marked.waitFor({ state: 'detached' });
 
-  await runCommand(tab, 'Show Events');
-  const failed = tab.page.frameLocator('iframe[title=Events]').getByRole('row', { name: 'Failed to pull image' }).first();
-  await failed.waitFor();
-  await shoot(tab, 'events');
-  await failed.getByRole('button').click();
-  await tab.cluster.getByRole('button', { name: 'Clear selection' }).click();
-  const repair = tab.cluster.getByRole('button', { name: 'Roll back to revision 1' });
-  await repair.click();
-  await tab.openFile('first-app.yaml');
-  await button(tab, 'changed in the cluster').waitFor();
-  await marked.waitFor();
-  await shoot(tab, 'repaired');
+    await runCommand(tab, 'Show Events');
+    const failed = tab.page
+      .frameLocator('iframe[title=Events]')
+      .getByRole('row', { name: 'Failed to pull image' })
+      .first();
+    await failed.waitFor();
+    await shoot(tab, 'events');
+    await failed.getByRole('button').click();
+    await tab.cluster.getByRole('button', { name: 'Clear selection' }).click();
+    const repair = tab.cluster.getByRole('button', { name: 'Roll back to revision 1' });
+    await repair.click();
+    await tab.openFile('first-app.yaml');
+    await button(tab, 'changed in the cluster').waitFor();
+    await marked.waitFor();
+    await shoot(tab, 'repaired');
 
-  await tab.page.reload();
-  await button(tab, 'changed in the cluster').waitFor();
-  await tab.editor.getByRole('button', { name: /will not start/ }).waitFor();
-  expect(await tab.copyText()).toBe(edited);
-  expect(tab.errors).toEqual([]);
-});
+    await tab.page.reload();
+    await button(tab, 'changed in the cluster').waitFor();
+    await tab.editor.getByRole('button', { name: /will not start/ }).waitFor();
+    expect(await tab.copyText()).toBe(edited);
+    expect(tab.errors).toEqual([]);
+  },
+);
 
 test('a shared and an embedded link open at their box and moment', needsPage, async () => {
   const tab = await ready(openPage('#/playground'));
@@ -83,7 +92,8 @@ test('a shared and an embedded link open at their box and moment', needsPage, as
   await tab.untilTerminalShows('condition met');
   await tab.cluster.locator('.in-picture svg [data-object="pods/default/web"]').first().press('Enter');
   await tab.page.keyboard.press('o');
-  const partsIn = (view: PageTab['cluster']) => view.locator('.box-part').evaluateAll((all) => all.map((part) => part.ariaLabel));
+  const partsIn = (view: PageTab['cluster']) =>
+    view.locator('.box-part').evaluateAll((all) => all.map((part) => part.ariaLabel));
   await tab.cluster.locator('.box-part').first().waitFor();
   const rail = tab.cluster.getByRole('slider', { name: 'Time' });
   await rail.press('ArrowLeft');

@@ -11,32 +11,36 @@ const manifests = together(
   serviceText('kiosk', 'LoadBalancer', '[{ port: 80, targetPort: 3000 }]', 'kisok'),
 );
 
-test('Apply Folder ends on a mistake whose fix leads to the known route, and the result survives a reload', needsPage, async () => {
-  const tab = await ready(openPage('#/playground'));
-  const card = (text: string | RegExp) => tab.cluster.locator('.card.report').filter({ hasText: text });
-  const press = (name: string) => tab.cluster.getByRole('button', { name, exact: true }).click();
-  await openText(tab, 'kiosk.yaml', manifests);
-  await runCommand(tab, 'Apply Folder');
-  await card('Service kiosk has no endpoints').waitFor();
-  await press('Fix and apply');
-  await card('We found no mistakes').waitFor();
-  expect(await tab.editorText()).not.toContain('kisok');
-  await tab.cluster
-    .getByRole('button', { name: /^Service kiosk \(|^Open$/ })
-    .last()
-    .click();
-  await card('Your request got through to a pod of kiosk, on port 3000.').getByText('kiosk.yaml:18').waitFor();
-  await press('Back');
-  await tab.editor.press('ControlOrMeta+z');
-  await card('Your files have changed').waitFor();
-  expect(await tab.editorText()).toContain('kisok');
-  await press('Apply again');
-  await card('Service kiosk has no endpoints').waitFor();
-  await tab.type('sleep 5; echo is-$?');
-  await tab.untilTerminalShows('is-0');
-  await tab.page.reload();
-  await card('Service kiosk has no endpoints')
-    .or(tab.cluster.getByRole('button', { name: /^Result of / }))
-    .waitFor();
-  expect(tab.errors).toEqual([]);
-});
+test(
+  'Apply Folder ends on a mistake whose fix leads to the known route, and the result survives a reload',
+  needsPage,
+  async () => {
+    const tab = await ready(openPage('#/playground'));
+    const card = (text: string | RegExp) => tab.cluster.locator('.card.report').filter({ hasText: text });
+    const press = (name: string) => tab.cluster.getByRole('button', { name, exact: true }).click();
+    await openText(tab, 'kiosk.yaml', manifests);
+    await runCommand(tab, 'Apply Folder');
+    await card('Service kiosk has no endpoints').waitFor();
+    await press('Fix and apply');
+    await card('We found no mistakes').waitFor();
+    expect(await tab.editorText()).not.toContain('kisok');
+    await tab.cluster
+      .getByRole('button', { name: /^Service kiosk \(|^Open$/ })
+      .last()
+      .click();
+    await card('Your request got through to a pod of kiosk, on port 3000.').getByText('kiosk.yaml:18').waitFor();
+    await press('Back');
+    await tab.editor.press('ControlOrMeta+z');
+    await card('Your files have changed').waitFor();
+    expect(await tab.editorText()).toContain('kisok');
+    await press('Apply again');
+    await card('Service kiosk has no endpoints').waitFor();
+    await tab.type('sleep 5; echo is-$?');
+    await tab.untilTerminalShows('is-0');
+    await tab.page.reload();
+    await card('Service kiosk has no endpoints')
+      .or(tab.cluster.getByRole('button', { name: /^Result of / }))
+      .waitFor();
+    expect(tab.errors).toEqual([]);
+  },
+);

@@ -1,4 +1,5 @@
-// The module that the extension gets in the page when it imports `vscode`. Its namespaces exist before the extension is activated.
+// The module that the extension gets in the page when it imports `vscode`. Its namespaces exist before the extension is
+// activated.
 import type { Workbench } from '../host/workbench.ts';
 
 export * from './values/api-values.ts';

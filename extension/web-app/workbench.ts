@@ -30,12 +30,23 @@ export function createWorkbench(shell: Shell): Workbench {
       onDidChangeWorkspaceFolders: never,
       getConfiguration: () => configuration,
       onDidChangeConfiguration: (listener: (change: api.ConfigurationChangeEvent) => void) =>
-        workspace.settings.onDidChange((key) => listener({ affectsConfiguration: (section) => `${key}.`.startsWith(`${section}.`) })),
+        workspace.settings.onDidChange((key) =>
+          listener({ affectsConfiguration: (section) => `${key}.`.startsWith(`${section}.`) }),
+        ),
     },
   };
 }
 
-function createWindow({ commands, workspace, messages, status, frame, panels, terminals, trees }: Shell): Workbench['window'] {
+function createWindow({
+  commands,
+  workspace,
+  messages,
+  status,
+  frame,
+  panels,
+  terminals,
+  trees,
+}: Shell): Workbench['window'] {
   const { editors } = workspace;
   const states = new EventEmitter<{ readonly focused: boolean }>();
   // The window itself loses the focus to each of its frames.
@@ -68,7 +79,8 @@ function createWindow({ commands, workspace, messages, status, frame, panels, te
     createOutputChannel: () => createOutput(frame.terminals),
     createWebviewPanel: panels.create,
     registerWebviewPanelSerializer: panels.registerSerializer,
-    createTreeView: (id: string, { treeDataProvider }: api.TreeViewOptions<unknown>) => trees.create(id, treeDataProvider),
+    createTreeView: (id: string, { treeDataProvider }: api.TreeViewOptions<unknown>) =>
+      trees.create(id, treeDataProvider),
     registerTreeDataProvider: trees.create.bind(trees),
     createTerminal: terminals.create,
     get terminals() {
@@ -80,9 +92,15 @@ function createWindow({ commands, workspace, messages, status, frame, panels, te
     onDidChangeActiveTerminal: terminals.onDidChangeActive,
     onDidCloseTerminal: terminals.onDidClose,
     onDidOpenTerminal: terminals.onDidOpen,
-    registerUriHandler: (handler: api.UriHandler) => commands.register('kubelab.page.handleUri', (uri: api.Uri) => handler.handleUri(uri)),
+    registerUriHandler: (handler: api.UriHandler) =>
+      commands.register('kubelab.page.handleUri', (uri: api.Uri) => handler.handleUri(uri)),
     registerTerminalLinkProvider: terminals.registerLinkProvider,
-    registerTerminalProfileProvider: (_id: string, provider: { provideTerminalProfile(): { options: api.ExtensionTerminalOptions } }) =>
-      commands.register('workbench.action.terminal.new', () => terminals.create(provider.provideTerminalProfile().options).show()),
+    registerTerminalProfileProvider: (
+      _id: string,
+      provider: { provideTerminalProfile(): { options: api.ExtensionTerminalOptions } },
+    ) =>
+      commands.register('workbench.action.terminal.new', () =>
+        terminals.create(provider.provideTerminalProfile().options).show(),
+      ),
   };
 }

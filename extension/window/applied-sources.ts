@@ -1,4 +1,5 @@
-// Remembers the file from which each object was last applied, so that the user can open them in the cluster view after a failure.
+// Remembers the file from which each object was last applied, so that the user can open them in the cluster view after
+// a failure.
 import { vscode } from '../vscode.ts';
 import type { FromView, Source } from '../../webview/protocol.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -18,7 +19,10 @@ export interface SavedPlace extends Omit<Place, 'uri'> {
   readonly uri: string;
 }
 
-/** Beyond this, the longest manifests are saved without their text. Their fields are then found only while their files are open. */
+/**
+ * Beyond this, the longest manifests are saved without their text. Their fields are then found only while their files
+ * are open.
+ */
 const MAX_SAVED_CHARACTERS = 500_000;
 
 export interface AppliedText {
@@ -100,7 +104,10 @@ export class AppliedSources {
   }
 
   /** `line` is counted from 1. */
-  async open({ object, file = '', line }: Extract<FromView, { type: 'openSource' }>, viewColumn: vscode.ViewColumn): Promise<void> {
+  async open(
+    { object, file = '', line }: Extract<FromView, { type: 'openSource' }>,
+    viewColumn: vscode.ViewColumn,
+  ): Promise<void> {
     const uri = this.#places.get(object)?.uri ?? this.rendered?.uriOf(object, file);
     if (uri !== undefined) await showLine(uri, line, viewColumn);
   }

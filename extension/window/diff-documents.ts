@@ -1,4 +1,5 @@
-// Shows two texts in VS Code's diff editor that are in no file: the objects in the cluster, and the same objects after Apply.
+// Shows two texts in VS Code's diff editor that are in no file: the objects in the cluster, and the same objects after
+// Apply.
 import { vscode } from '../vscode.ts';
 import type { Columns } from '../layout/editor-columns.ts';
 
@@ -40,13 +41,22 @@ export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode
   /** Compares the cluster's state with a document, which the user can edit there. */
   async openBeside({ title, name, before }: Omit<Comparison, 'after'>, right: vscode.Uri): Promise<void> {
     const left = this.#store(`/in the cluster/${name}.yaml`, before);
-    await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
+    await vscode.commands.executeCommand('vscode.diff', left, right, title, {
+      preview: true,
+      viewColumn: await this.#columns.forFiles(),
+    });
   }
 
   /** Compares two versions of an object. */
-  async openVersions(title: string, ...sides: readonly { readonly name: string; readonly text: string }[]): Promise<void> {
+  async openVersions(
+    title: string,
+    ...sides: readonly { readonly name: string; readonly text: string }[]
+  ): Promise<void> {
     const [left, right] = sides.map(({ name, text }) => this.#store(`/${name}.yaml`, text));
-    await vscode.commands.executeCommand('vscode.diff', left, right, title, { preview: true, viewColumn: await this.#columns.forFiles() });
+    await vscode.commands.executeCommand('vscode.diff', left, right, title, {
+      preview: true,
+      viewColumn: await this.#columns.forFiles(),
+    });
   }
 
   /** A read-only document, for one version alone. */

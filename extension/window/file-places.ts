@@ -61,7 +61,9 @@ export class FilePlaces implements vscode.Disposable {
   /** The problems, each with its place if a file has the faulty value. */
   async placed(problems: readonly Problem[]): Promise<readonly Problem[]> {
     const places = await Promise.all(problems.slice(0, maxPlaced).map((problem) => this.#faultyPlaceOf(problem)));
-    return problems.map((problem, index) => (places[index] === undefined ? problem : { ...problem, place: places[index] }));
+    return problems.map((problem, index) =>
+      places[index] === undefined ? problem : { ...problem, place: places[index] },
+    );
   }
 
   /** `api.yaml:34`, or empty. */
@@ -88,14 +90,25 @@ export class FilePlaces implements vscode.Disposable {
     const start = outline?.start ?? (source.text === '' ? -1 : text.indexOf(source.text));
     if (start < 0) return undefined;
     const end = outline?.end ?? start + source.text.length;
-    return { uri, text, manifest: { start, end }, field: await this.#reader.call(method, { text: text.slice(start, end), path }) };
+    return {
+      uri,
+      text,
+      manifest: { start, end },
+      field: await this.#reader.call(method, { text: text.slice(start, end), path }),
+    };
   }
 
-  /** Whether the file still is as it was applied, the field has changed in the cluster since, and Apply would set it back. */
+  /**
+   * Whether the file still is as it was applied, the field has changed in the cluster since, and Apply would set it
+   * back.
+   */
   async isRestoredByApply({ object, path }: Field): Promise<boolean> {
     const text = await this.#unchangedText(object);
     if (text === undefined) return false;
-    const [forecast] = await this.#lab.call('forecastTexts', { texts: [text], namespace: parseRef(object)?.namespace ?? 'default' });
+    const [forecast] = await this.#lab.call('forecastTexts', {
+      texts: [text],
+      namespace: parseRef(object)?.namespace ?? 'default',
+    });
     const { relation, fields = [] } = forecast?.objects[0] ?? {};
     // The path of a whole spec or container does not say which of its fields is at fault.
     const isSingleField = path.length > 1 && typeof path.at(-1) === 'string';
@@ -124,7 +137,10 @@ export class FilePlaces implements vscode.Disposable {
     const lines = text.split('\n', range.start.line + 1);
     const length = lines.at(-1)?.trimEnd().length ?? 0;
     const start = lines.slice(0, -1).reduce((sum, line) => sum + line.length + 1, 0);
-    const field = { start: range.start.character, end: range.end.line === range.start.line ? range.end.character : length };
+    const field = {
+      start: range.start.character,
+      end: range.end.line === range.start.line ? range.end.character : length,
+    };
     return { uri, name, text, manifest: { start, end: start + length }, field };
   }
 
@@ -150,7 +166,10 @@ export class FilePlaces implements vscode.Disposable {
     if (found === undefined) return undefined;
     const { uri, text, manifest, field, name: file = this.#sources.nameOf(uri) } = found;
     const hasSecret = problem.object.startsWith('secrets/');
-    return placeIn({ file, text: text.slice(manifest.start, manifest.end), firstLine: lineAt(text, manifest.start), hasSecret }, field);
+    return placeIn(
+      { file, text: text.slice(manifest.start, manifest.end), firstLine: lineAt(text, manifest.start), hasSecret },
+      field,
+    );
   }
 }
 

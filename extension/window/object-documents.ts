@@ -1,5 +1,6 @@
-// Shows objects of the cluster as read-only documents: their present or earlier YAML, their description, and a Secret's values.
-// Open documents are updated. They are files of a file system, because VS Code restores the tabs of no other documents after a reload.
+// Shows objects of the cluster as read-only documents: their present or earlier YAML, their description, and a Secret's
+// values. Open documents are updated. They are files of a file system, because VS Code restores the tabs of no other
+// documents after a reload.
 import type { KubernetesVersion } from '../project/kubernetes-version.ts';
 import { vscode } from '../vscode.ts';
 import { chosenRelease, type KubeObject, type ObjectList } from '../../lab-cluster/index.ts';
@@ -10,7 +11,13 @@ import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-
 import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import type { Change, LiveStore } from '../kube/live-store.ts';
 import type { KubeEvent } from '../kube/shapes.ts';
-import { collectionPath, objectPath, type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
+import {
+  collectionPath,
+  objectPath,
+  type ObjectRef,
+  parseRef,
+  refText,
+} from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { textOf } from '../lab/errors.ts';
@@ -131,7 +138,9 @@ export class ObjectDocuments implements vscode.FileSystemProvider, vscode.Dispos
     const object = await this.#read(ref, revision);
     if (typeof object === 'string') return object;
     if (view !== 'values') return this.#reader.call('render', { object });
-    return this.#revealed.has(refText(ref)) ? secretValues(object) : '# To see the values, choose “Reveal Secret” again.\n';
+    return this.#revealed.has(refText(ref))
+      ? secretValues(object)
+      : '# To see the values, choose “Reveal Secret” again.\n';
   }
 
   dispose(): void {
@@ -151,7 +160,11 @@ export class ObjectDocuments implements vscode.FileSystemProvider, vscode.Dispos
   async #readPast(ref: ObjectRef, revision: string): Promise<KubeObject | string> {
     const resource = resourceByPlural(ref.plural);
     if (resource === undefined) return `# ${ref.plural} is not a resource in this cluster.\n`;
-    const query = { fieldSelector: `metadata.name=${ref.name}`, resourceVersion: revision, resourceVersionMatch: 'Exact' };
+    const query = {
+      fieldSelector: `metadata.name=${ref.name}`,
+      resourceVersion: revision,
+      resourceVersionMatch: 'Exact',
+    };
     const response = await this.#api.request({ method: 'GET', path: collectionPath(resource, ref.namespace), query });
     if (isFailure(response)) return `# ${refusal(response.body)}\n`;
     const object = (response.body as ObjectList).items.find((item) => item.metadata.name === ref.name);
@@ -207,7 +220,10 @@ export function yamlUri(ref: ObjectRef, revision?: number): vscode.Uri {
   return vscode.Uri.from({ scheme, path: `/yaml/${refText(ref)}${at}.yaml`, query });
 }
 
-/** The part of a document's path that names the changed object. An event changes the description of the object that it is about. */
+/**
+ * The part of a document's path that names the changed object. An event changes the description of the object that it
+ * is about.
+ */
 function pathOfChanged({ plural, object }: Change): string {
   if (plural === 'events') {
     const event: KubeEvent = object;

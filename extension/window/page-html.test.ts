@@ -8,7 +8,9 @@ const parts = { title: 'Cluster', nonce: 'abc', cspSource: 'https://self.example
 test('the policy denies everything by default, and every script and style has the nonce', () => {
   const html = pageHtml({ ...parts, script: '' });
   const policy = /Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1] ?? '';
-  expect(policy).toMatch(/^default-src 'none'; script-src 'nonce-abc'; style-src https:\/\/self\.example\.com 'nonce-abc'; font-src /);
+  expect(policy).toMatch(
+    /^default-src 'none'; script-src 'nonce-abc'; style-src https:\/\/self\.example\.com 'nonce-abc'; font-src /,
+  );
   expect(policy).not.toMatch(/unsafe|\*/);
   expect(html).toContain('<meta property="csp-nonce" content="abc">');
   expect([...html.matchAll(/<(?:script|style|link)\b/g)]).toHaveLength(

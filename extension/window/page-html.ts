@@ -1,10 +1,14 @@
-// Creates the HTML page of the cluster view or of a lesson. Its policy allows only scripts and styles with the nonce of the page. Pure.
+// Creates the HTML page of the cluster view or of a lesson. Its policy allows only scripts and styles with the nonce of
+// the page. Pure.
 
 export interface PageParts {
   readonly title: string;
   readonly nonce: string;
   readonly cspSource: string;
-  /** The code itself. A file would be a second request, which passes a service worker, the window and the extension's computer. */
+  /**
+   * The code itself. A file would be a second request, which passes a service worker, the window and the extension's
+   * computer.
+   */
   readonly script: string;
   /** A frame in the page inherits its policy, and an application's page has styles of its own. */
   readonly allowsInlineStyles?: boolean;
@@ -35,7 +39,10 @@ export function pageHtml({ title, nonce, cspSource, script, allowsInlineStyles =
 `;
 }
 
-/** These two would end the element or hide its end. They occur only in strings and patterns, where the escape means the same. */
+/**
+ * These two would end the element or hide its end. They occur only in strings and patterns, where the escape means the
+ * same.
+ */
 function withoutMarkup(script: string): string {
   return script.replaceAll(/<(?=!--|\/script)/gi, '\\x3C');
 }

@@ -1,4 +1,5 @@
-// Tests that the tree, the CodeLenses and the list of problems show problems and assumptions, and that a drill hides the problems.
+// Tests that the tree, the CodeLenses and the list of problems show problems and assumptions, and that a drill hides
+// the problems.
 import { expect, test } from 'vitest';
 import { MESSY_CLUSTER, MESSY_PROBLEMS } from '../../lab-cluster/testing/fixtures/messy-cluster.ts';
 import { deploymentText, serviceText, together } from '../test/manifests.ts';
@@ -8,7 +9,9 @@ import { yamlUri } from './object-documents.ts';
 
 const service = (app: string): string =>
   `apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: ${app}\n`;
-const files = { 'shop.yaml': together(service('web'), deploymentText('web', 1), deploymentText('own', 1, 'example/own:1')) };
+const files = {
+  'shop.yaml': together(service('web'), deploymentText('web', 1), deploymentText('own', 1, 'example/own:1')),
+};
 const drill = { place: '', title: '', hidesCauses: true };
 
 function seen(user: User) {
@@ -17,7 +20,9 @@ function seen(user: User) {
   const listed = (uri: Parameters<typeof languages.api.getDiagnostics>[0]) =>
     languages.api
       .getDiagnostics(uri)
-      .flatMap(({ source, range, message }) => (source === 'kubelab cluster' ? [`${range.start.line + 1} ${message.split(':')[0]}`] : []));
+      .flatMap(({ source, range, message }) =>
+        source === 'kubelab cluster' ? [`${range.start.line + 1} ${message.split(':')[0]}`] : [],
+      );
   const yaml = yamlUri({ plural: 'services', namespace: 'default', name: 'lost' });
   return {
     tree: [tree.row('default'), ...(tree.row('default').children ?? [])]
@@ -68,7 +73,9 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
       lenses: healthy.lenses.with(0, '$(diff-modified) changed in the cluster'),
     });
     const tree = user.tree('explorer');
-    const hovered = await user.quietly(() => tree.provider.resolveTreeItem?.({}, 'object::services/default/web', undefined as never));
+    const hovered = await user.quietly(() =>
+      tree.provider.resolveTreeItem?.({}, 'object::services/default/web', undefined as never),
+    );
     expect(hovered?.tooltip).toBe('Service web\nno ready pods\nThe Service has no ready pods to send requests to.');
     user.app.clusterView.showLesson(undefined);
     await user.waits(2);
@@ -165,7 +172,8 @@ test.each([
     await user.types(`kubectl ${command}`);
     await user.call('skip', { ms: 20_000 });
     await user.waits(4);
-    const messagesAt = (place: unknown) => user.window.languages.api.getDiagnostics(place as never).map(({ message }) => message);
+    const messagesAt = (place: unknown) =>
+      user.window.languages.api.getDiagnostics(place as never).map(({ message }) => message);
     expect(messagesAt(uri)).toEqual([]);
     const [message] = messagesAt(yamlUri({ plural: 'deployments', namespace: 'default', name: 'menu' }));
     expect(message).toContain('Deployment menu worked until “kubectl set ');
@@ -180,7 +188,9 @@ test('in a messy cluster, the tree and the Problems view count the root causes t
     await user.call('skip', { ms: 90_000 });
     await user.waits(4);
     const uris = ['deployments', 'services'].flatMap((plural) =>
-      ['ledger', 'typo', 'giant', 'lost', 'mailer', 'relay'].map((name) => yamlUri({ plural, namespace: 'default', name })),
+      ['ledger', 'typo', 'giant', 'lost', 'mailer', 'relay'].map((name) =>
+        yamlUri({ plural, namespace: 'default', name }),
+      ),
     );
     const diagnostics = uris.flatMap((uri) => user.window.languages.api.getDiagnostics(uri as never));
     const errors = diagnostics.filter(({ source }) => source === 'kubelab cluster');
@@ -188,6 +198,10 @@ test('in a messy cluster, the tree and the Problems view count the root causes t
       list: (await user.call('problemReport', {}))?.problems.length,
       tree: user.tree('explorer').row('default').item.accessibilityInformation?.label,
       problemsView: errors.length,
-    }).toEqual({ list: MESSY_PROBLEMS, tree: `default Namespace, ${MESSY_PROBLEMS} problems`, problemsView: MESSY_PROBLEMS });
+    }).toEqual({
+      list: MESSY_PROBLEMS,
+      tree: `default Namespace, ${MESSY_PROBLEMS} problems`,
+      problemsView: MESSY_PROBLEMS,
+    });
   });
 });

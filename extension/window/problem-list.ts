@@ -1,4 +1,5 @@
-// Puts the problems of the cluster into VS Code's list: on the line of the applied file that has the faulty value, or else on the object's YAML.
+// Puts the problems of the cluster into VS Code's list: on the line of the applied file that has the faulty value, or
+// else on the object's YAML.
 import { vscode } from '../vscode.ts';
 import type { ProblemRow } from '../../lab-cluster/index.ts';
 import { blamedField } from '../../lab-cluster/pictures/counted-problems.ts';
@@ -65,14 +66,23 @@ export class ProblemList implements vscode.Disposable {
       manifests.onDidWarn(({ document }) => follow(document.uri)),
       manifests.onDidClose(follow),
       clusterView.results.onChange(() => verdicts.problems.length > 0 && this.#update()),
-      vscode.languages.registerCodeActionsProvider(remedyDocuments, this, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
+      vscode.languages.registerCodeActionsProvider(remedyDocuments, this, {
+        providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
+      }),
       clusterView.onSources(() => verdicts.problems.length > 0 && this.#update()),
     );
   }
 
-  provideCodeActions({ uri }: vscode.TextDocument, { start, end }: vscode.Range, context: vscode.CodeActionContext): vscode.CodeAction[] {
+  provideCodeActions(
+    { uri }: vscode.TextDocument,
+    { start, end }: vscode.Range,
+    context: vscode.CodeActionContext,
+  ): vscode.CodeAction[] {
     return this.#remedies
-      .filter(({ uri: own, range }) => String(own) === String(uri) && range.start.line <= end.line && start.line <= range.end.line)
+      .filter(
+        ({ uri: own, range }) =>
+          String(own) === String(uri) && range.start.line <= end.line && start.line <= range.end.line,
+      )
       .map(({ remedy }) => remedyAction(remedy, context.diagnostics));
   }
 
@@ -88,11 +98,14 @@ export class ProblemList implements vscode.Disposable {
     const problems = [...broken, ...reminders].slice(0, maxListed);
     const places = await Promise.all(problems.map((problem) => this.#placeOf({ ...problem, ...blamedField(problem) })));
     if (version !== this.#version) return;
-    this.#remedies = problems.flatMap(({ remedy }, index) => (remedy && places[index] ? [{ ...places[index], remedy }] : []));
+    this.#remedies = problems.flatMap(({ remedy }, index) =>
+      remedy && places[index] ? [{ ...places[index], remedy }] : [],
+    );
     const files = new Map<string, { readonly uri: vscode.Uri; readonly diagnostics: vscode.Diagnostic[] }>();
     const { state, isOutdated } = this.#sources.clusterView.results.result ?? {};
     // The result of a folder has put these into the list already.
-    const findings = state?.type === 'done' && !isOutdated ? state.result.findings.filter((each) => each.places.length > 0) : [];
+    const findings =
+      state?.type === 'done' && !isOutdated ? state.result.findings.filter((each) => each.places.length > 0) : [];
     const lines: Record<string, FaultyLines[string]> = {};
     for (const [index, problem] of problems.entries()) {
       const place = places[index];
@@ -134,8 +147,15 @@ export class ProblemList implements vscode.Disposable {
     if (found === undefined) return undefined;
     const { uri, text, manifest, field, name } = found;
     // A warning that says "May fail" does not tell that it has failed.
-    const isWarned = problem.note === undefined && hasWarning(uri, problem.mistake, rangeIn(text, manifest.start, manifest.end));
-    return { uri, name, range: rangeIn(text, manifest.start + field.start, manifest.start + field.end), isInFile: true, isWarned };
+    const isWarned =
+      problem.note === undefined && hasWarning(uri, problem.mistake, rangeIn(text, manifest.start, manifest.end));
+    return {
+      uri,
+      name,
+      range: rangeIn(text, manifest.start + field.start, manifest.start + field.end),
+      isInFile: true,
+      isWarned,
+    };
   }
 
   async #inYaml({ object, path }: ProblemRow): Promise<Place | undefined> {
@@ -166,7 +186,11 @@ function rangeIn(text: string, start: number, end: number): vscode.Range {
   return new vscode.Range(positionAt(start), positionAt(end));
 }
 
-function diagnosticOf(problem: ProblemRow, { range, note }: Place, severity: 'Error' | 'Information'): vscode.Diagnostic {
+function diagnosticOf(
+  problem: ProblemRow,
+  { range, note }: Place,
+  severity: 'Error' | 'Information',
+): vscode.Diagnostic {
   const message = ['In the cluster,', ...problemLines(problem), ...(note === undefined ? [] : [note])].join(' ');
   const diagnostic = new vscode.Diagnostic(range, message, vscode.DiagnosticSeverity[severity]);
   diagnostic.source = 'kubelab cluster';

@@ -61,8 +61,22 @@ export const views = [
     icon: 'media/activity-bar.svg',
     contextualTitle: 'Kubelab',
   },
-  { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', initialSize: 1, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
-  { container: 'kubelab', ...etcdView, name: 'Keys in etcd', initialSize: 3, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  {
+    container: 'kubelab',
+    ...bookmarksView,
+    name: 'Bookmarks',
+    initialSize: 1,
+    icon: 'media/activity-bar.svg',
+    contextualTitle: 'Kubelab',
+  },
+  {
+    container: 'kubelab',
+    ...etcdView,
+    name: 'Keys in etcd',
+    initialSize: 3,
+    icon: 'media/activity-bar.svg',
+    contextualTitle: 'Kubelab',
+  },
   // Home has the lessons, so this view waits until the user asks for it.
   {
     container: 'kubelab',

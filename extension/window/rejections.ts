@@ -1,4 +1,5 @@
-// Keeps the newest rejected Apply for the card and the quick fix, until its file changes, another Apply follows, or the cluster is replaced.
+// Keeps the newest rejected Apply for the card and the quick fix, until its file changes, another Apply follows, or the
+// cluster is replaced.
 import { vscode } from '../vscode.ts';
 import type { Remedy } from '../../lab-cluster/base/text/remedy.ts';
 import type { RejectedApply } from '../../webview/protocol.ts';
@@ -38,7 +39,10 @@ export class Rejections implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable;
   #newest: (Rejection & Pick<RejectedApply, 'after' | 'isEdited'>) | undefined;
 
-  /** Fires with the text of a notification whose cause is gone. VS Code hides a warning by itself, and the page needs this. */
+  /**
+   * Fires with the text of a notification whose cause is gone. VS Code hides a warning by itself, and the page needs
+   * this.
+   */
   readonly onOutdated = this.#outdated.event;
 
   constructor(lab: LabClient, view: ClusterView, editor: Editor) {
@@ -46,8 +50,12 @@ export class Rejections implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       lab.onOtherHistory(() => this.clear()),
       view.onRejectionWish((wish) => void (wish === 'applyAgain' ? this.#newest?.again() : this.#open())),
-      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => contentChanges.length > 0 && this.#noteEdit(document)),
-      vscode.languages.registerCodeActionsProvider(remedyDocuments, this, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document, contentChanges }) => contentChanges.length > 0 && this.#noteEdit(document),
+      ),
+      vscode.languages.registerCodeActionsProvider(remedyDocuments, this, {
+        providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
+      }),
     );
   }
 
@@ -82,7 +90,11 @@ export class Rejections implements vscode.Disposable {
     }
   }
 
-  provideCodeActions({ uri }: vscode.TextDocument, range: vscode.Range, { diagnostics }: vscode.CodeActionContext): vscode.CodeAction[] {
+  provideCodeActions(
+    { uri }: vscode.TextDocument,
+    range: vscode.Range,
+    { diagnostics }: vscode.CodeActionContext,
+  ): vscode.CodeAction[] {
     const { place, remedy } = this.#newest ?? {};
     if (remedy === undefined || place === undefined || String(place.uri) !== String(uri)) return [];
     return range.start.line < place.line && place.line <= range.end.line + 1 ? [remedyAction(remedy, diagnostics)] : [];

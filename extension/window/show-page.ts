@@ -17,7 +17,13 @@ export function showPage(
 ): void {
   const { webview } = panel;
   const show = (script: string): void => {
-    webview.html = pageHtml({ title, nonce: host.randomId(), cspSource: webview.cspSource, script, allowsInlineStyles });
+    webview.html = pageHtml({
+      title,
+      nonce: host.randomId(),
+      cspSource: webview.cspSource,
+      script,
+      allowsInlineStyles,
+    });
   };
   const scriptFile = shippedPath({ extensionUri }, `dist/webview/${file}`);
   const script = host.files.shippedText(scriptFile);

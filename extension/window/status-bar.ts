@@ -1,4 +1,5 @@
-// The item in the status bar. It says whose cluster runs, and adds only what is unusual, because the cluster view has the clock and the speed.
+// The item in the status bar. It says whose cluster runs, and adds only what is unusual, because the cluster view has
+// the clock and the speed.
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
@@ -21,18 +22,26 @@ interface Changing {
 
 /** A browser has no ports. */
 interface Sources extends Pick<App, 'lab' | 'keeper' | 'course' | 'namespaces'> {
-  readonly kubectl?: Changing & { readonly served: Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'> | undefined };
-  readonly forwards?: Changing & { readonly list: readonly { readonly address: string; readonly target: { readonly name: string } }[] };
+  readonly kubectl?: Changing & {
+    readonly served: Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'> | undefined;
+  };
+  readonly forwards?: Changing & {
+    readonly list: readonly { readonly address: string; readonly target: { readonly name: string } }[];
+  };
 }
 
-/** `isBrief` leaves the remarks to the tooltip. The page has the item in its top bar, where a longer text would move the buttons. */
+/**
+ * `isBrief` leaves the remarks to the tooltip. The page has the item in its top bar, where a longer text would move the
+ * buttons.
+ */
 export function createStatusBar(sources: Sources, { isBrief = false } = {}): vscode.Disposable {
   const { lab, keeper, namespaces, kubectl, forwards } = sources;
   const item = vscode.window.createStatusBarItem(ownerItemId, vscode.StatusBarAlignment.Left, 13);
   item.name = 'Kubelab';
   let shown = '';
   const update = throttle(updateMs, () => {
-    const content = lab.state === null || (!isBrief && givesWay(sources)) ? null : contentOf(sources, lab.state, isBrief);
+    const content =
+      lab.state === null || (!isBrief && givesWay(sources)) ? null : contentOf(sources, lab.state, isBrief);
     const signature = JSON.stringify(content);
     if (signature === shown) return;
     shown = signature;
@@ -51,11 +60,16 @@ export function createStatusBar(sources: Sources, { isBrief = false } = {}): vsc
 /** A link, a rehearsal and a recording show the button that ends them in its place. */
 function givesWay(sources: Sources): boolean {
   const { keeper, course } = sources;
-  const hasButton = ['link', 'rehearsal'].includes(ownerOf(keeper.running)) || course.loaded?.teacher.isRecording === true;
+  const hasButton =
+    ['link', 'rehearsal'].includes(ownerOf(keeper.running)) || course.loaded?.teacher.isRecording === true;
   return hasButton && portRemarks(sources).length === 0;
 }
 
-function contentOf(sources: Sources, state: LabState, isBrief: boolean): Pick<vscode.StatusBarItem, 'text' | 'tooltip' | 'command'> {
+function contentOf(
+  sources: Sources,
+  state: LabState,
+  isBrief: boolean,
+): Pick<vscode.StatusBarItem, 'text' | 'tooltip' | 'command'> {
   const { lab, keeper, namespaces } = sources;
   const noted = ownerOf(keeper.running);
   // An exam is noted only when it has started.
@@ -64,12 +78,16 @@ function contentOf(sources: Sources, state: LabState, isBrief: boolean): Pick<vs
   const { tooltip, command } = clickOf(owner, state);
   const remarks: readonly Remark[] = [
     ...stateRemarks(state),
-    ...(name === 'default' ? [] : [{ text: `namespace ${name}`, tooltip: `Manifests without a namespace go to ${name}.` }]),
+    ...(name === 'default'
+      ? []
+      : [{ text: `namespace ${name}`, tooltip: `Manifests without a namespace go to ${name}.` }]),
     ...portRemarks(sources),
     ...versionRemarks(state, owner),
   ];
   return {
-    text: [ownerLabel(owner, keeper.running), ...(isBrief ? [] : remarks.flatMap(({ text }) => text ?? []))].join(' · '),
+    text: [ownerLabel(owner, keeper.running), ...(isBrief ? [] : remarks.flatMap(({ text }) => text ?? []))].join(
+      ' · ',
+    ),
     tooltip: [tooltip, ...remarks.map((remark) => remark.tooltip)].join('\n'),
     command,
   };
@@ -77,7 +95,10 @@ function contentOf(sources: Sources, state: LabState, isBrief: boolean): Pick<vs
 
 function clickOf(owner: Owner, { phase }: LabState): { readonly tooltip: string; readonly command: string } {
   if (owner === 'exam')
-    return { tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
+    return {
+      tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.',
+      command: 'kubelab.startExam',
+    };
   if (owner !== 'user') return { tooltip: 'Click to switch to your own cluster.', command: 'kubelab.switchCluster' };
   if (phase === 'failed') return { tooltip: 'Click to start the cluster again.', command: 'kubelab.start' };
   return { tooltip: 'This is your own cluster. Click to switch to another.', command: 'kubelab.switchCluster' };
@@ -87,14 +108,21 @@ function stateRemarks({ phase, failure, paused, waiting }: LabState): readonly R
   if (phase === 'failed') return [{ text: '$(error) failed', tooltip: failure }];
   if (phase === 'starting') return [{ text: '$(loading~spin) starting', tooltip: 'The cluster is starting.' }];
   if (!paused) return [];
-  if (waiting.length === 0) return [{ text: 'paused', tooltip: 'Virtual time is paused until you run “Kubelab: Resume Time”.' }];
-  return [{ text: 'paused, request waiting', tooltip: `Waiting until you run “Kubelab: Resume Time”: ${waiting.join(', ')}` }];
+  if (waiting.length === 0)
+    return [{ text: 'paused', tooltip: 'Virtual time is paused until you run “Kubelab: Resume Time”.' }];
+  return [
+    { text: 'paused, request waiting', tooltip: `Waiting until you run “Kubelab: Resume Time”: ${waiting.join(', ')}` },
+  ];
 }
 
 function versionRemarks({ kubernetes }: LabState, owner: Owner): readonly Remark[] {
   if (kubernetes === undefined) return [];
   const hasNewer = owner === 'user' && kubernetes.minor !== NEWEST_RELEASE.minor;
-  return [{ tooltip: `${kubernetes.detail}${hasNewer ? ` “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}` }];
+  return [
+    {
+      tooltip: `${kubernetes.detail}${hasNewer ? ` “Create Cluster from a Preset…” offers ${NEWEST_RELEASE.minor}.` : ''}`,
+    },
+  ];
 }
 
 /** An open port of this computer must stay in sight. */

@@ -1,5 +1,5 @@
-// While the cluster is paused, the API server answers no writes. This notice names the pending requests once, with buttons that resume
-// time. It does not appear if the cluster view is visible, because the view shows the same.
+// While the cluster is paused, the API server answers no writes. This notice names the pending requests once, with
+// buttons that resume time. It does not appear if the cluster view is visible, because the view shows the same.
 import { vscode } from '../vscode.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { showInformation } from '../notifications.ts';
@@ -26,7 +26,8 @@ export function createWaitingNotice(lab: LabClient, view: { readonly isVisible: 
 
 async function showNotice(waiting: readonly string[]): Promise<void> {
   const choice = await showInformation(waitingText(waiting), 'Resume', 'Step');
-  if (choice !== undefined) await vscode.commands.executeCommand(choice === 'Resume' ? 'kubelab.resume' : 'kubelab.step');
+  if (choice !== undefined)
+    await vscode.commands.executeCommand(choice === 'Resume' ? 'kubelab.resume' : 'kubelab.step');
 }
 
 function waitingText([first = '', ...others]: readonly string[]): string {

@@ -1,4 +1,5 @@
-// The steps of Get Started. VS Code's walkthrough is their entrance and checklist, and `extension/tour/` guides through them.
+// The steps of Get Started. VS Code's walkthrough is their entrance and checklist, and `extension/tour/` guides through
+// them.
 
 /** `npm run tool -- walkthrough` paints these. */
 const ALT_TEXTS = {
@@ -18,19 +19,49 @@ export const tourSteps = [
     picture: 'sample',
     text: 'Run three web servers. A guide opens beside the sample and its cluster.',
   },
-  { id: 'replay', title: 'Watch what happened', picture: 'replay', text: 'Follow your manifest from kubectl to the pods.' },
+  {
+    id: 'replay',
+    title: 'Watch what happened',
+    picture: 'replay',
+    text: 'Follow your manifest from kubectl to the pods.',
+  },
   { id: 'request', title: 'Open your app', picture: 'request', text: 'Visit its page, and see which pod answers.' },
-  { id: 'typo', title: 'Fix a typo', picture: 'sample', text: 'The editor underlines an error as you type, and offers a quick fix.' },
-  { id: 'forecast', title: 'Change the manifest', picture: 'sample', text: 'Read what Apply will do before you click it.' },
-  { id: 'inside', title: 'Look inside a pod', picture: 'recovery', text: 'See its container, its process and its history.' },
+  {
+    id: 'typo',
+    title: 'Fix a typo',
+    picture: 'sample',
+    text: 'The editor underlines an error as you type, and offers a quick fix.',
+  },
+  {
+    id: 'forecast',
+    title: 'Change the manifest',
+    picture: 'sample',
+    text: 'Read what Apply will do before you click it.',
+  },
+  {
+    id: 'inside',
+    title: 'Look inside a pod',
+    picture: 'recovery',
+    text: 'See its container, its process and its history.',
+  },
   {
     id: 'kubectl',
     title: 'Use kubectl and the tree',
     picture: 'kubectl',
     text: 'List your pods in a terminal, and find them in the Resources tree.',
   },
-  { id: 'failure', title: 'Survive a node failure', picture: 'failure', text: 'Switch a node off, and watch your application recover.' },
-  { id: 'open', title: 'Start the course', picture: 'open', text: 'Learn one idea at a time, with tasks that the cluster checks.' },
+  {
+    id: 'failure',
+    title: 'Survive a node failure',
+    picture: 'failure',
+    text: 'Switch a node off, and watch your application recover.',
+  },
+  {
+    id: 'open',
+    title: 'Start the course',
+    picture: 'open',
+    text: 'Learn one idea at a time, with tasks that the cluster checks.',
+  },
 ] as const;
 
 export type StepId = (typeof tourSteps)[number]['id'];

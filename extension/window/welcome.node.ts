@@ -7,9 +7,15 @@ import { welcomeMarker } from './registry.ts';
 /** Does nothing in any other folder. */
 export async function welcome(app: App): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  if (folder === undefined || !vscode.workspace.isTrusted || !existsSync(vscode.Uri.joinPath(folder, welcomeMarker).fsPath)) return;
+  if (
+    folder === undefined ||
+    !vscode.workspace.isTrusted ||
+    !existsSync(vscode.Uri.joinPath(folder, welcomeMarker).fsPath)
+  )
+    return;
   // VS Code restores the editors of the last visit, and a lesson arranges its own.
-  const isEmpty = vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0) && app.keeper.running?.lesson === undefined;
+  const isEmpty =
+    vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0) && app.keeper.running?.lesson === undefined;
   void app.ensureCluster();
   if (!isEmpty) return;
   await vscode.commands.executeCommand('kubelab.explorer.focus');

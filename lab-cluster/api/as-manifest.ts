@@ -1,4 +1,5 @@
-// Turns a stored object into a manifest that creates it again. It removes what the server and the controllers of its cluster assigned.
+// Turns a stored object into a manifest that creates it again. It removes what the server and the controllers of its
+// cluster assigned.
 import { kindOf } from './registry.ts';
 import type { KubeObject } from './shared/object/object.ts';
 import { isPlainObject } from './shared/object/plain-object.ts';
@@ -45,10 +46,12 @@ const byKind: Readonly<Record<string, (spec: Fields, manifest: Manifest) => void
     remove(spec, 'nodeName', 'priority', 'preemptionPolicy', 'ephemeralContainers', 'overhead');
     // Admission adds the token of the service account again.
     const withoutToken = (holder: Fields, list: string): void => {
-      if (list in holder) holder[list] = mapsIn(holder[list]).filter(({ name }) => !String(name).startsWith('kube-api-access-'));
+      if (list in holder)
+        holder[list] = mapsIn(holder[list]).filter(({ name }) => !String(name).startsWith('kube-api-access-'));
     };
     withoutToken(spec, 'volumes');
-    for (const container of [...mapsIn(spec['containers']), ...mapsIn(spec['initContainers'])]) withoutToken(container, 'volumeMounts');
+    for (const container of [...mapsIn(spec['containers']), ...mapsIn(spec['initContainers'])])
+      withoutToken(container, 'volumeMounts');
   },
   Service(spec) {
     if (spec['clusterIP'] !== 'None') remove(spec, 'clusterIP');
@@ -64,7 +67,10 @@ const byKind: Readonly<Record<string, (spec: Fields, manifest: Manifest) => void
   PersistentVolumeClaim(spec, { metadata }) {
     const annotations = fieldsAt(metadata, 'annotations');
     if ('pv.kubernetes.io/bound-by-controller' in annotations) remove(spec, 'volumeName');
-    remove(annotations, ...Object.keys(annotations).filter((name) => CLAIM_ANNOTATION.test(name) && !name.endsWith('/storage-class')));
+    remove(
+      annotations,
+      ...Object.keys(annotations).filter((name) => CLAIM_ANNOTATION.test(name) && !name.endsWith('/storage-class')),
+    );
   },
   PersistentVolume(spec) {
     remove(fieldsAt(spec, 'claimRef'), 'uid', 'resourceVersion');

@@ -11,7 +11,9 @@ test.each([
   ['spec.clusterIPs[0]', '', 'spec clusterIP'],
   ['spec.a[1].{b, c}', '', 'spec a 1'],
 ])('the error of a built-in kind at %s about "%s" is at %s', (field, value, expected) => {
-  const object = fromYaml('apiVersion: v1, kind: Service, spec: {selector: {k: v}, template: {metadata: {labels: {k: v}}}}');
+  const object = fromYaml(
+    'apiVersion: v1, kind: Service, spec: {selector: {k: v}, template: {metadata: {labels: {k: v}}}}',
+  );
   expect(positionOf({ field, value, detail: '' }, object).path.join(' ')).toBe(expected);
 });
 
@@ -33,7 +35,8 @@ test.each([
   ['spec.conversion.webhookClientConfig.service.namespace', 'spec.conversion.webhook.clientConfig.service.name'],
   ['metadata.name', 'metadata.name'],
 ])('the error of a definition at %s is at %s', (field, expected) => {
-  expect(positionOf({ field, detail: '' }, { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' }).field).toBe(
-    expected,
-  );
+  expect(
+    positionOf({ field, detail: '' }, { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' })
+      .field,
+  ).toBe(expected);
 });

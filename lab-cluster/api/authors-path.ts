@@ -10,14 +10,20 @@ export interface Position {
   readonly field: string;
 }
 
-export function positionOf({ field, value, detail }: Pick<FieldError, 'field' | 'value' | 'detail'>, object: unknown): Position {
+export function positionOf(
+  { field, value, detail }: Pick<FieldError, 'field' | 'value' | 'detail'>,
+  object: unknown,
+): Position {
   const [apiVersion, kind] = [valueAt(object, ['apiVersion']), valueAt(object, ['kind'])];
   const isCustom = typeof apiVersion === 'string' && typeof kind === 'string' && kindOf(apiVersion, kind) === undefined;
   if (field.startsWith('metadata.') || (!isCustom && kind !== 'CustomResourceDefinition'))
     return { path: builtInPath(field, value, object), field };
   if (isCustom && field !== '<nil>') return { path: pathIn(object, field), field };
   // The errors of `anyOf` and its kin have no field, but their text begins with it.
-  const path = pathIn(object, isCustom ? (/"([^"]*)" must (?:not )?validate /.exec(detail)?.[1] ?? '') : definitionField(field));
+  const path = pathIn(
+    object,
+    isCustom ? (/"([^"]*)" must (?:not )?validate /.exec(detail)?.[1] ?? '') : definitionField(field),
+  );
   return { path, field: printPath(path) };
 }
 
@@ -27,7 +33,8 @@ function builtInPath(field: string, value: unknown, object: unknown): Path {
   const path = [...parsePath(field)];
   const last = path.length - 1;
   // The server's path of a template's labels lacks `metadata`.
-  if (path[last - 1] === 'template' && (path[last] === 'labels' || path[last] === 'annotations')) path.splice(last, 0, 'metadata');
+  if (path[last - 1] === 'template' && (path[last] === 'labels' || path[last] === 'annotations'))
+    path.splice(last, 0, 'metadata');
   // The server copies `clusterIP` into the list `clusterIPs`.
   if (path[1] === 'clusterIPs' && valueAt(object, ['spec', 'clusterIPs']) === undefined) return ['spec', 'clusterIP'];
   // The server validates an autoscaler of v1 as one of v2.
@@ -55,7 +62,9 @@ const INTERNAL_FIELDS: readonly (readonly [RegExp, string])[] = [
 
 function definitionField(field: string): string {
   // Upstream swaps these two.
-  const swapped = field.replace(/(?<=ClientConfig\.service\.)name(space)?$/, (_, space) => (space === undefined ? 'namespace' : 'name'));
+  const swapped = field.replace(/(?<=ClientConfig\.service\.)name(space)?$/, (_, space) =>
+    space === undefined ? 'namespace' : 'name',
+  );
   return INTERNAL_FIELDS.reduce((text, [internal, written]) => text.replace(internal, written), swapped);
 }
 

@@ -43,15 +43,23 @@ describe('a catalog', () => {
       'BoatList',
       false,
     ]);
-    expect(['harbor.example/v1', 'harbor.example/v1alpha1', 'apps/v1'].map((name) => catalog.isServed(name))).toEqual([true, false, true]);
-    expect(['harbor.example', 'other.example', 'apps'].map((name) => catalog.isServedGroup(name))).toEqual([true, false, true]);
+    expect(['harbor.example/v1', 'harbor.example/v1alpha1', 'apps/v1'].map((name) => catalog.isServed(name))).toEqual([
+      true,
+      false,
+      true,
+    ]);
+    expect(['harbor.example', 'other.example', 'apps'].map((name) => catalog.isServedGroup(name))).toEqual([
+      true,
+      false,
+      true,
+    ]);
   });
 
   test('finds a kind by each of its names, and prefers built-in kinds', () => {
-    expect([catalog.kindOf('harbor.example/v1beta1', 'Boat'), catalog.kindOfResource('harbor.example', 'v1beta1', 'boats')]).toEqual([
-      beta,
-      beta,
-    ]);
+    expect([
+      catalog.kindOf('harbor.example/v1beta1', 'Boat'),
+      catalog.kindOfResource('harbor.example', 'v1beta1', 'boats'),
+    ]).toEqual([beta, beta]);
     const words = ['boats', 'BOAT', 'bt', 'boats.harbor.example', 'po', 'Deployment', 'nosuch', ''];
     expect(words.map((word) => catalog.findKind(word)?.kind)).toEqual([
       'Boat',
@@ -63,26 +71,32 @@ describe('a catalog', () => {
       undefined,
       undefined,
     ]);
-    expect(['boats.harbor.example', 'jobs', 'boats'].map((name) => catalog.kindOfCollection(name)?.apiVersion)).toEqual([
-      'harbor.example/v1',
-      'batch/v1',
+    expect(['boats.harbor.example', 'jobs', 'boats'].map((name) => catalog.kindOfCollection(name)?.apiVersion)).toEqual(
+      ['harbor.example/v1', 'batch/v1', undefined],
+    );
+    expect([v1, catalog.kindOf('v1', 'Pod') as Kind].map((kind) => catalog.definitionOf(kind))).toEqual([
+      boats,
       undefined,
     ]);
-    expect([v1, catalog.kindOf('v1', 'Pod') as Kind].map((kind) => catalog.definitionOf(kind))).toEqual([boats, undefined]);
   });
 
   test('counts a stored definition once it is established, and a draft at once', () => {
     const pending = definition(undefined, undefined, 'acceptedNames: {plural: boats, kind: Ship}');
-    expect([catalogOf([pending]), catalogOf([boats], [pending])].map(({ customKinds }) => customKinds[0]?.kind)).toEqual([
-      undefined,
-      'Ship',
+    expect(
+      [catalogOf([pending]), catalogOf([boats], [pending])].map(({ customKinds }) => customKinds[0]?.kind),
+    ).toEqual([undefined, 'Ship']);
+    expect([[boats], [pending], [], [boats, pending]].map((stored) => catalog.isOf(stored))).toEqual([
+      true,
+      false,
+      false,
+      false,
     ]);
-    expect([[boats], [pending], [], [boats, pending]].map((stored) => catalog.isOf(stored))).toEqual([true, false, false, false]);
     expect(catalogOf([])).toBe(builtInCatalog);
   });
 
   test('lets no definition add to a built-in version or replace a built-in resource', () => {
-    const versions = (plural: string) => catalogOf([definition('networking.k8s.io', plural)]).customKinds.map(({ version }) => version);
+    const versions = (plural: string) =>
+      catalogOf([definition('networking.k8s.io', plural)]).customKinds.map(({ version }) => version);
     expect(['boats', 'ingresses'].map(versions)).toEqual([['v1beta1'], []]);
   });
 });
@@ -110,10 +124,13 @@ describe('a stored custom object', () => {
   });
 
   test('has a kind without its definition, if it belongs to the resource', () => {
-    const kindFor = (fields: string) => schemalessKind('boats.harbor.example', { ...boat('v1', ''), ...fromYaml<object>(fields) });
+    const kindFor = (fields: string) =>
+      schemalessKind('boats.harbor.example', { ...boat('v1', ''), ...fromYaml<object>(fields) });
     expect(['', 'metadata: {namespace: n}'].map((fields) => kindFor(fields)?.namespaced)).toEqual([false, true]);
-    expect(['kind: ""', 'kind: 1', 'apiVersion: harbor.example', 'apiVersion: other.example/v1', 'metadata: 1'].filter(kindFor)).toEqual(
-      [],
-    );
+    expect(
+      ['kind: ""', 'kind: 1', 'apiVersion: harbor.example', 'apiVersion: other.example/v1', 'metadata: 1'].filter(
+        kindFor,
+      ),
+    ).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
-// The kinds of one cluster: those of its release, and those of its CustomResourceDefinitions. A catalog never changes. Another definition
-// makes another catalog, which costs little, because its indexes are built on first use.
+// The kinds of one cluster: those of its release, and those of its CustomResourceDefinitions. A catalog never changes.
+// Another definition makes another catalog, which costs little, because its indexes are built on first use.
 import type { CustomResourceDefinition } from './apiextensions/custom-resource-definition/types.ts';
 import { hasCondition } from './custom/conditions.ts';
 import { kindsOfDefinition } from './custom/kinds.ts';
@@ -18,7 +18,11 @@ export class Catalog {
   #kinds: readonly Kind[] | undefined;
   #byKindName: ReadonlyMap<string, Kind> | undefined;
 
-  constructor(stored: readonly CustomResourceDefinition[], drafts: readonly CustomResourceDefinition[], release: Release) {
+  constructor(
+    stored: readonly CustomResourceDefinition[],
+    drafts: readonly CustomResourceDefinition[],
+    release: Release,
+  ) {
     this.release = release;
     this.#stored = stored;
     this.#drafts = drafts;
@@ -31,7 +35,9 @@ export class Catalog {
 
   /** One for each served version of each definition. The preferred version of a definition comes first. */
   get customKinds(): readonly Kind[] {
-    return (this.#customKinds ??= [...this.#definitions.values()].flatMap((definition) => servedKinds(definition, this.release)));
+    return (this.#customKinds ??= [...this.#definitions.values()].flatMap((definition) =>
+      servedKinds(definition, this.release),
+    ));
   }
 
   /** Finds a kind by the names in a URL. */
@@ -50,7 +56,9 @@ export class Catalog {
     return this.#byKindName.get(`${apiVersion}/${name}`);
   }
 
-  /** Finds a kind by the first part of an object's name in traces. A custom kind is returned in its preferred version. */
+  /**
+   * Finds a kind by the first part of an object's name in traces. A custom kind is returned in its preferred version.
+   */
   kindOfCollection(collection: string): Kind | undefined {
     return this.versionsOf(collection)[0] ?? registry.kinds.find((kind) => kind.collection === collection);
   }
@@ -105,7 +113,9 @@ export function isServedBy(kind: Kind, release: Release): boolean {
 function servedKinds(definition: CustomResourceDefinition, release: Release): readonly Kind[] {
   const kinds = kindsOfDefinition(definition);
   if (!registry.isServedGroup(definition.spec.group)) return kinds;
-  return overlapsBuiltIn(definition) ? [] : kinds.filter((kind) => !builtInCatalogOf(release).isServed(kind.apiVersion));
+  return overlapsBuiltIn(definition)
+    ? []
+    : kinds.filter((kind) => !builtInCatalogOf(release).isServed(kind.apiVersion));
 }
 
 export function overlapsBuiltIn({ metadata }: CustomResourceDefinition): boolean {
@@ -118,7 +128,10 @@ export const builtInCatalogOf = perRelease((release) => new Catalog([], [], rele
 /** For callers that name no release. */
 export const builtInCatalog = builtInCatalogOf(BASE_RELEASE);
 
-/** Stored definitions count once they are established. Drafts, such as files in the editor, count at once and replace stored ones. */
+/**
+ * Stored definitions count once they are established. Drafts, such as files in the editor, count at once and replace
+ * stored ones.
+ */
 export function catalogOf(
   stored: readonly CustomResourceDefinition[],
   drafts: readonly CustomResourceDefinition[] = [],

@@ -29,8 +29,12 @@ describe('the editor’s check', () => {
   });
 
   it('accepts any name for an object that the server answers but never stores', () => {
-    expect(check('{apiVersion: authentication.k8s.io/v1, kind: SelfSubjectReview, metadata: {name: Not a Name}}')).toEqual([]);
-    expect(check('{apiVersion: v1, kind: ConfigMap, metadata: {name: Not a Name}}')).toEqual(['metadata.name FieldValueInvalid error']);
+    expect(
+      check('{apiVersion: authentication.k8s.io/v1, kind: SelfSubjectReview, metadata: {name: Not a Name}}'),
+    ).toEqual([]);
+    expect(check('{apiVersion: v1, kind: ConfigMap, metadata: {name: Not a Name}}')).toEqual([
+      'metadata.name FieldValueInvalid error',
+    ]);
   });
 
   it('reports a misspelt field as one problem, with the correct name', () => {
@@ -51,17 +55,24 @@ describe('the editor’s check', () => {
       'spec.template.metadata.labels.a/b/c FieldValueInvalid error',
     ]);
     expect(
-      check('{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {ipFamilyPolicy: RequireDualStack, ports: [{port: 80}]}}'),
+      check(
+        '{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {ipFamilyPolicy: RequireDualStack, ports: [{port: 80}]}}',
+      ),
     ).toEqual(['spec.ipFamilyPolicy FieldValueInvalid warning']);
-    expect(check('{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {clusterIP: nope, ports: [{port: 80}]}}')).toEqual([
-      'spec.clusterIP FieldValueInvalid error',
-    ]);
+    expect(
+      check('{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {clusterIP: nope, ports: [{port: 80}]}}'),
+    ).toEqual(['spec.clusterIP FieldValueInvalid error']);
   });
 
   it('suggests the most similar value, or else the usual one', () => {
     expect(
-      check('{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {type: Loadbalancer, ports: [{port: 80, protocol: http}]}}'),
-    ).toEqual(['spec.ports.0.protocol FieldValueNotSupported TCP error', 'spec.type FieldValueNotSupported LoadBalancer error']);
+      check(
+        '{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {type: Loadbalancer, ports: [{port: 80, protocol: http}]}}',
+      ),
+    ).toEqual([
+      'spec.ports.0.protocol FieldValueNotSupported TCP error',
+      'spec.type FieldValueNotSupported LoadBalancer error',
+    ]);
   });
 
   it('suggests the right kind or version, and only warns about unknown groups', () => {
@@ -71,27 +82,36 @@ describe('the editor’s check', () => {
   });
 
   it('reports missing fields, also inside a List', () => {
-    expect(check('{metadata: {name: x}}')).toEqual(['apiVersion FieldValueRequired error', 'kind FieldValueRequired error']);
+    expect(check('{metadata: {name: x}}')).toEqual([
+      'apiVersion FieldValueRequired error',
+      'kind FieldValueRequired error',
+    ]);
     expect(check('{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ConfigMap}]}')).toEqual([
       'items.0.metadata.name FieldValueRequired error',
     ]);
-    expect(check('{apiVersion: v1, kind: Pod, metadata: {generateName: p-}, spec: {containers: [{name: c}]}}')).toEqual([
-      'spec.containers.0.image FieldValueRequired error',
-    ]);
+    expect(check('{apiVersion: v1, kind: Pod, metadata: {generateName: p-}, spec: {containers: [{name: c}]}}')).toEqual(
+      ['spec.containers.0.image FieldValueRequired error'],
+    );
   });
 
   it('reports only the error of type or format when a value cannot be decoded', () => {
-    expect(check('{apiVersion: v1, kind: Pod, spec: {containers: {name: c}}}')).toEqual(['spec.containers TypeMismatch error']);
+    expect(check('{apiVersion: v1, kind: Pod, spec: {containers: {name: c}}}')).toEqual([
+      'spec.containers TypeMismatch error',
+    ]);
     expect(
-      check('{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i, resources: {limits: {cpu: 1x}}}]}}'),
+      check(
+        '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i, resources: {limits: {cpu: 1x}}}]}}',
+      ),
     ).toEqual(['spec.containers.0.resources.limits.cpu Malformed error']);
   });
 
   it('reports the warnings that the server would send', () => {
     const ports = '[{containerPort: 80}, {containerPort: 80}]';
-    expect(check(`{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i, ports: ${ports}}]}}`)).toEqual([
-      'spec.containers.0.ports.1 Warning warning',
-    ]);
+    expect(
+      check(
+        `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i, ports: ${ports}}]}}`,
+      ),
+    ).toEqual(['spec.containers.0.ports.1 Warning warning']);
   });
 
   it.each([

@@ -26,9 +26,12 @@ import { checkCreate } from './validate-object.ts';
 
 /** Finds all problems in one document. Those that prevent decoding come first. Never throws, for any input. */
 export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuiltIn): readonly ManifestProblem[] {
-  if (!isRecord(object)) return [problem([], 'a Kubernetes object is a mapping with apiVersion, kind and metadata', 'NotAnObject')];
+  if (!isRecord(object))
+    return [problem([], 'a Kubernetes object is a mapping with apiVersion, kind and metadata', 'NotAnObject')];
   if (object['kind'] === 'List' && Array.isArray(object['items'])) {
-    return object['items'].flatMap((item, index) => checkManifest(item, catalogFor).map((one) => below(['items', index], one)));
+    return object['items'].flatMap((item, index) =>
+      checkManifest(item, catalogFor).map((one) => below(['items', index], one)),
+    );
   }
   const { apiVersion, kind: name } = object;
   if (typeof apiVersion !== 'string' || apiVersion === '' || typeof name !== 'string' || name === '')
@@ -50,7 +53,8 @@ function headerProblems(apiVersion: unknown, name: unknown): readonly ManifestPr
     ['apiVersion', apiVersion],
     ['kind', name],
   ] as const) {
-    if (value === undefined || value === null || value === '') problems.push(problem([field], `${field} not set`, 'FieldValueRequired'));
+    if (value === undefined || value === null || value === '')
+      problems.push(problem([field], `${field} not set`, 'FieldValueRequired'));
     else if (typeof value !== 'string') problems.push(problem([field], `${field} must be a string`, 'TypeMismatch'));
   }
   return problems;
@@ -88,11 +92,14 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
   // Groups of custom resources contain a dot. So a group without a dot is either built in or misspelt.
   const group = groupOf(apiVersion);
   const isBuiltIn = isServedGroup(group) || !group.includes('.');
-  const version = isBuiltIn ? versions[0] : (named.find((kind) => kind.group === group)?.apiVersion ?? nearestName(apiVersion, versions));
+  const version = isBuiltIn
+    ? versions[0]
+    : (named.find((kind) => kind.group === group)?.apiVersion ?? nearestName(apiVersion, versions));
   const suggested = (field: string, suggestion: string, isCustom: boolean): ManifestProblem =>
     // The similar name may belong to another definition that is not known here.
     ({ ...problem([field], message, 'NoMatch'), suggestion, ...(isCustom && { severity: 'warning' }) });
-  if (version !== undefined) return suggested('apiVersion', version, groupOf(version) !== group && kindOf(version, name) === undefined);
+  if (version !== undefined)
+    return suggested('apiVersion', version, groupOf(version) !== group && kindOf(version, name) === undefined);
   const siblings = catalog.kinds.filter((kind) => kind.apiVersion === apiVersion).map((kind) => kind.kind);
   // The version may be wrong as well.
   const alike = catalog.kinds
@@ -109,17 +116,27 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
 const NO_DEFINITION =
   'no valid CustomResourceDefinition for it was found, so its fields are not checked. Add the definition to your files, or install it in the cluster';
 
-function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, release: Release): readonly ManifestProblem[] {
-  const shape = kind.custom === undefined ? checkShape(kind, object, release) : checkCustomShape(kind.custom.schema, object);
+function checkObject(
+  kind: Kind,
+  object: Readonly<Record<string, unknown>>,
+  release: Release,
+): readonly ManifestProblem[] {
+  const shape =
+    kind.custom === undefined ? checkShape(kind, object, release) : checkCustomShape(kind.custom.schema, object);
   const project = bundledProject(kind);
   const problems = shape.map((one): ManifestProblem => {
     if (project !== undefined && one.what === 'unknown' && mayBeFieldElsewhere(kind, one))
       return ofOtherRelease(shapeProblem(one), project);
-    const isElsewhere = one.what === 'unknown' && kind.custom === undefined && isFieldElsewhere(kind, one.path, valueAt(object, one.path));
+    const isElsewhere =
+      one.what === 'unknown' &&
+      kind.custom === undefined &&
+      isFieldElsewhere(kind, one.path, valueAt(object, one.path));
     return isElsewhere ? { ...shapeProblem(one), isOfOtherVersion: true } : shapeProblem(one);
   });
   if (shape.some((one) => one.what !== 'unknown')) return problems;
-  const misspelt = shape.filter((_, index) => problems[index]?.isOfOtherVersion !== true && problems[index]?.otherReleaseOf === undefined);
+  const misspelt = shape.filter(
+    (_, index) => problems[index]?.isOfOtherVersion !== true && problems[index]?.otherReleaseOf === undefined,
+  );
   const draft = draftOf(kind, object, misspelt, release);
   kind.assignForCheck?.(draft);
   // A version without rules of its own has those of the stored version.
@@ -129,11 +146,16 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, rele
       : checkCreate(kind.storedAs.kind, asStored(kind, cloneValue(draft), release), release);
   // The server does not check the metadata of objects that it never stores.
   const errors = kind.computed === true ? all.filter(({ field }) => !field.startsWith('metadata.')) : all;
-  const mended = misspelt.flatMap(({ path, suggestion }) => (suggestion === undefined ? [] : [[...path.slice(0, -1), suggestion]]));
+  const mended = misspelt.flatMap(({ path, suggestion }) =>
+    suggestion === undefined ? [] : [[...path.slice(0, -1), suggestion]],
+  );
   for (const error of errors) {
     if (isAboutOtherErrors(error.detail)) continue;
     const found = ruleProblem(kind, error, object);
-    if (project !== undefined && (isSetLater(kind, found.path, valueAt(object, found.path)) || followsFromNewField(found, problems)))
+    if (
+      project !== undefined &&
+      (isSetLater(kind, found.path, valueAt(object, found.path)) || followsFromNewField(found, problems))
+    )
       continue;
     // The value of a misspelt field may be invalid only because the suggested field is the wrong one.
     if (!mended.some((path) => path.every((step, index) => found.path[index] === step))) problems.push(found);
@@ -141,11 +163,21 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, rele
   // The only warnings are about the names of finalizers, which these projects prescribe.
   for (const warning of project === undefined ? warnings : []) problems.push(warningProblem(warning));
   const lost = kind.custom === undefined ? lostFields(object, draft) : [];
-  return lost.length === 0 ? problems : [...problems, ...dropProblems(kind, draftOf(kind, object, misspelt, release), lost, release)];
+  return lost.length === 0
+    ? problems
+    : [...problems, ...dropProblems(kind, draftOf(kind, object, misspelt, release), lost, release)];
 }
 
-/** Decoding and defaults also remove fields, such as a Secret's `stringData`. Only those that the server removes later count as dropped. */
-function dropProblems(kind: Kind, draft: KubeObject, lost: readonly Path[], release: Release): readonly ManifestProblem[] {
+/**
+ * Decoding and defaults also remove fields, such as a Secret's `stringData`. Only those that the server removes later
+ * count as dropped.
+ */
+function dropProblems(
+  kind: Kind,
+  draft: KubeObject,
+  lost: readonly Path[],
+  release: Release,
+): readonly ManifestProblem[] {
   kind.setDefaults?.(draft, release);
   return lost
     .filter((path) => valueAt(draft, path) !== undefined)
@@ -154,11 +186,20 @@ function dropProblems(kind: Kind, draft: KubeObject, lost: readonly Path[], rele
 
 /** A rule such as "set one provider" does not see a field that our schema lacks. */
 function followsFromNewField({ path }: ManifestProblem, problems: readonly ManifestProblem[]): boolean {
-  return problems.some((other) => other.otherReleaseOf !== undefined && printPath(other.path.slice(0, -1)) === printPath(path));
+  return problems.some(
+    (other) => other.otherReleaseOf !== undefined && printPath(other.path.slice(0, -1)) === printPath(path),
+  );
 }
 
-/** The object with corrected field names and the server's assignments. So one misspelt field causes only one problem. */
-function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: readonly ShapeProblem[], release: Release): KubeObject {
+/**
+ * The object with corrected field names and the server's assignments. So one misspelt field causes only one problem.
+ */
+function draftOf(
+  kind: Kind,
+  object: Readonly<Record<string, unknown>>,
+  shape: readonly ShapeProblem[],
+  release: Release,
+): KubeObject {
   const copy: Record<string, unknown> = cloneValue(object);
   for (const { path, suggestion } of shape) {
     const owner = valueAt(copy, path.slice(0, -1));
@@ -168,13 +209,18 @@ function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: r
     delete owner[written];
   }
   // A renamed field can hold a value of the wrong type. It is then removed.
-  const problems = kind.custom === undefined ? conformShape(kind, copy, release) : coerceObject(kind.custom.schema, copy);
+  const problems =
+    kind.custom === undefined ? conformShape(kind, copy, release) : coerceObject(kind.custom.schema, copy);
   for (const { what, path } of problems) if (what !== 'unknown') remove(copy, path);
   copy['metadata'] = { ...(copy['metadata'] as object | undefined) };
   const metadata = copy['metadata'] as Record<string, unknown>;
   if (!kind.namespaced) delete metadata['namespace'];
   else metadata['namespace'] ??= 'default';
-  if ((metadata['name'] ?? '') === '' && typeof metadata['generateName'] === 'string' && metadata['generateName'] !== '') {
+  if (
+    (metadata['name'] ?? '') === '' &&
+    typeof metadata['generateName'] === 'string' &&
+    metadata['generateName'] !== ''
+  ) {
     metadata['name'] = `${metadata['generateName']}xxxxx`;
   }
   return copy as unknown as KubeObject;
@@ -190,12 +236,17 @@ function remove(object: unknown, path: Path): void {
 function shapeProblem({ what, path, message, suggestion, isIgnored }: ShapeProblem): ManifestProblem {
   const reason = what === 'unknown' ? 'UnknownField' : what === 'type' ? 'TypeMismatch' : 'Malformed';
   const found = { ...problem(path, message, reason), ...(suggestion === undefined ? {} : { suggestion }) };
-  return isIgnored === true ? { ...found, message: `${message}: the API server drops it silently`, severity: 'warning' } : found;
+  return isIgnored === true
+    ? { ...found, message: `${message}: the API server drops it silently`, severity: 'warning' }
+    : found;
 }
 
 function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestProblem {
   const { path, field } = positionOf(error, object);
-  const supported = error.type === 'FieldValueNotSupported' ? [...error.detail.matchAll(/"([^"]*)"/g)].map((match) => match[1] ?? '') : [];
+  const supported =
+    error.type === 'FieldValueNotSupported'
+      ? [...error.detail.matchAll(/"([^"]*)"/g)].map((match) => match[1] ?? '')
+      : [];
   // If no supported value is similar, suggest the usual one.
   const near = typeof error.value === 'string' ? nearestName(error.value, supported) : undefined;
   const suggestion = near ?? (supported.length > 0 ? fieldAt(kind, path)?.values[0] : undefined);
@@ -207,7 +258,8 @@ function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestPr
   const project = bundledProject(kind);
   // Releases add values, and raise limits.
   const mayBeAdded =
-    error.type === 'FieldValueTooMany' || (error.type === 'FieldValueNotSupported' && !isSureTypo(String(error.value), near));
+    error.type === 'FieldValueTooMany' ||
+    (error.type === 'FieldValueNotSupported' && !isSureTypo(String(error.value), near));
   if (project !== undefined && mayBeAdded) return ofOtherRelease(found, project);
   return suggestion === undefined ? found : { ...found, suggestion };
 }
@@ -217,7 +269,10 @@ function ofOtherRelease(found: ManifestProblem, project: string): ManifestProble
 }
 
 /** Finds the position in the document `object` that a cause in the server's Status is about. */
-export function problemOfCause({ reason = '', message = '', field = '' }: StatusCause, object: unknown): ManifestProblem {
+export function problemOfCause(
+  { reason = '', message = '', field = '' }: StatusCause,
+  object: unknown,
+): ManifestProblem {
   const value = /^[^:]*: "([^"]*)"/.exec(message)?.[1];
   const position = positionOf({ field, detail: message, ...(value === undefined ? {} : { value }) }, object);
   return { ...problem(position.path, message, reason), field: position.field };

@@ -1,4 +1,5 @@
-// Finds upstream's description of a field, for hovers. Separate from the schema, because the texts are ten times larger: load it late.
+// Finds upstream's description of a field, for hovers. Separate from the schema, because the texts are ten times
+// larger: load it late.
 import { placeInSchema } from './custom/schema/lookup.ts';
 import { fieldAt, type Typed } from './field-lookup.ts';
 import { descriptions } from './generated/descriptions.ts';
@@ -16,7 +17,12 @@ export interface FieldDescription extends FieldFacts {
 export function describeField(kind: Typed, path: Path): FieldDescription | undefined {
   if (path.length === 0) return describeKind(kind);
   const field = fieldAt(kind, path);
-  return field && { ...field, description: (field.description ?? ofField(field, kind.release)) || ofEmbeddedType(kind, path) };
+  return (
+    field && {
+      ...field,
+      description: (field.description ?? ofField(field, kind.release)) || ofEmbeddedType(kind, path),
+    }
+  );
 }
 
 /** A bundled schema does not repeat the descriptions of Kubernetes' own types. It has their names as titles. */
@@ -31,7 +37,15 @@ function ofField({ owner, name, type }: FieldFacts, release: Release | undefined
 }
 
 function describeKind(kind: Typed): FieldDescription | undefined {
-  const facts = { name: kind.kind, owner: '', type: kind.kind, required: true, values: [], isList: false, hasFields: true };
+  const facts = {
+    name: kind.kind,
+    owner: '',
+    type: kind.kind,
+    required: true,
+    values: [],
+    isList: false,
+    hasFields: true,
+  };
   if (kind.custom !== undefined) return { ...facts, description: kind.custom.schema.description ?? '' };
   const struct = structOfKind(kind);
   return struct && { ...facts, type: struct.goName, description: descriptions()[struct.name] ?? '' };

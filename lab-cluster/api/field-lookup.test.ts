@@ -6,7 +6,8 @@ import { fieldAt, fieldsAt, formAt, type Typed } from './field-lookup.ts';
 import { parsePath } from './shared/schema/field-path.ts';
 
 const pod = { apiVersion: 'v1', kind: 'Pod' };
-const boat = fromYaml<Typed>(`apiVersion: harbor.example/v1, kind: Boat, custom: {schema: {type: object, description: A boat.,
+const boat =
+  fromYaml<Typed>(`apiVersion: harbor.example/v1, kind: Boat, custom: {schema: {type: object, description: A boat.,
   required: [size, port], properties: {
     size: {type: integer, description: Its size., minimum: 0, exclusiveMinimum: true, maximum: 9, x-kubernetes-validations: [{rule: self != 4}]},
     port: {x-kubernetes-int-or-string: true, default: 1},
@@ -92,9 +93,9 @@ test('lists required fields first, and counts a field with a default as optional
 test("describes built-in kinds and fields with upstream's texts", () => {
   expect(describeField(pod, [])?.description).toMatch(/^Pod is a collection/);
   expect(describeField(pod, ['spec', 'nodeName'])?.description).toMatch(/^NodeName indicates/);
-  expect([describeField(pod, ['nosuch']), describeField({ ...pod, kind: 'Nosuch' }, []), formAt(pod, ['spec', 'containers'])]).toEqual([
-    undefined,
-    undefined,
-    'list',
-  ]);
+  expect([
+    describeField(pod, ['nosuch']),
+    describeField({ ...pod, kind: 'Nosuch' }, []),
+    formAt(pod, ['spec', 'containers']),
+  ]).toEqual([undefined, undefined, 'list']);
 });

@@ -1,4 +1,5 @@
-// Finds the facts about a position in a document of any kind: built-in kinds have them in their Go types, custom ones in their schema.
+// Finds the facts about a position in a document of any kind: built-in kinds have them in their Go types, custom ones
+// in their schema.
 import { type CatalogFor, kindOfType, type TypeName } from './custom/catalog-for.ts';
 import { type CustomPlace, innermostNode, limitsOf, placeInSchema, typeName } from './custom/schema/lookup.ts';
 import type { Kind } from './kind.ts';
@@ -30,7 +31,10 @@ export function typedOf(names: TypeName, catalogFor: CatalogFor): Typed {
 export function fieldAt(kind: Typed, path: Path): FieldFacts | undefined {
   if (kind.custom === undefined) return builtIn.fieldAt(kind, path);
   const place = placeInSchema(kind.custom.schema, path);
-  return place && ('shared' in place ? builtIn.fieldAt(ANY_RESOURCE, place.shared) : place.field && customFacts(kind, place.field));
+  return (
+    place &&
+    ('shared' in place ? builtIn.fieldAt(ANY_RESOURCE, place.shared) : place.field && customFacts(kind, place.field))
+  );
 }
 
 /** The form of the value at `path` itself. */
@@ -46,8 +50,12 @@ export function formAt(kind: Typed, path: Path): ValueSchema['form'] | undefined
 export function fieldsAt(kind: Typed, path: Path): readonly FieldFacts[] {
   if (kind.custom === undefined) return builtIn.fieldsAt(kind, path);
   const place = placeInSchema(kind.custom.schema, path);
-  if (place === undefined || 'shared' in place) return place === undefined ? [] : builtIn.fieldsAt(ANY_RESOURCE, place.shared);
-  const names = new Set([...(place.isResource ? ['apiVersion', 'kind', 'metadata'] : []), ...(place.node.properties?.keys() ?? [])]);
+  if (place === undefined || 'shared' in place)
+    return place === undefined ? [] : builtIn.fieldsAt(ANY_RESOURCE, place.shared);
+  const names = new Set([
+    ...(place.isResource ? ['apiVersion', 'kind', 'metadata'] : []),
+    ...(place.node.properties?.keys() ?? []),
+  ]);
   return [...names].flatMap((name) => fieldAt(kind, [...path, name]) ?? []).sort(builtIn.requiredFirst);
 }
 
@@ -63,6 +71,8 @@ function customFacts({ kind }: Typed, { name, node, isRequired }: NonNullable<Cu
     hasFields: inner.type === 'object',
     description: node.source.description ?? inner.source.description ?? '',
     limits:
-      inner === node ? limitsOf(node) : [...limitsOf(node), ...limitsOf(inner).map(([word, text]) => [`${word} of each`, text] as const)],
+      inner === node
+        ? limitsOf(node)
+        : [...limitsOf(node), ...limitsOf(inner).map(([word, text]) => [`${word} of each`, text] as const)],
   };
 }

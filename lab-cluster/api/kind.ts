@@ -1,4 +1,5 @@
-// Defines what a kind of object consists of: names, schema, defaults, validation, columns. Each kind is in <group>/<kind>/kind.ts.
+// Defines what a kind of object consists of: names, schema, defaults, validation, columns. Each kind is in
+// <group>/<kind>/kind.ts.
 import type { Feature, Release } from './shared/releases/release.ts';
 import type {
   CustomResourceDefinitionSpec,
@@ -12,7 +13,10 @@ import type { UserInfo } from './shared/requests/request.ts';
 
 export type ResourceVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 
-/** A table column of `kubectl get`. Columns with priority 0 are always printed, those with priority 1 only with `-o wide`. */
+/**
+ * A table column of `kubectl get`. Columns with priority 0 are always printed, those with priority 1 only with
+ * `-o wide`.
+ */
 export interface Column<T extends KubeObject> {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date';
@@ -20,8 +24,8 @@ export interface Column<T extends KubeObject> {
   readonly description: string;
   readonly priority: number;
   /**
-   * `dateUs` is the current date in microseconds since 1970, for ages. Must also print incomplete objects like upstream.
-   * `listed` has all objects of the table.
+   * `dateUs` is the current date in microseconds since 1970, for ages. Must also print incomplete objects like
+   * upstream. `listed` has all objects of the table.
    */
   cell(object: T, dateUs: number, release: Release, listed?: readonly T[]): string | number | boolean | null;
   /** Absent if all releases have the column. */
@@ -69,8 +73,8 @@ export interface KindDefinition<T extends KubeObject> {
   readonly categories: readonly string[];
   readonly namespaced: boolean;
   /**
-   * One sentence for learners: what equals Kubernetes, then after a semicolon what differs. The editor shows only the second part.
-   * Absent if nothing differs.
+   * One sentence for learners: what equals Kubernetes, then after a semicolon what differs. The editor shows only the
+   * second part. Absent if nothing differs.
    */
   readonly simplified?: string;
   /** Only releases with this feature serve the kind. */
@@ -98,28 +102,34 @@ export interface KindDefinition<T extends KubeObject> {
   /** Only the spec has defaults, so a write that keeps the spec needs none. */
   readonly defaultsOnlySpec?: true;
   /**
-   * For checks without a server: sets placeholders for the values that allocators and admission plugins assign before validation.
-   * Can change its argument, which has no defaults yet.
+   * For checks without a server: sets placeholders for the values that allocators and admission plugins assign before
+   * validation. Can change its argument, which has no defaults yet.
    */
   assignForCheck?(object: T): void;
   /**
-   * Storage BeginCreate and BeginUpdate, as far as they need no allocator. Keeps values that were assigned before, and sets fields that
-   * no client owns. If it returns errors, the request ends before all other validation. Can change `next`, its private copy.
+   * Storage BeginCreate and BeginUpdate, as far as they need no allocator. Keeps values that were assigned before, and
+   * sets fields that no client owns. If it returns errors, the request ends before all other validation. Can change
+   * `next`, its private copy.
    */
   beginWrite?(next: T, previous: T | undefined, release: Release): readonly FieldError[];
   /**
-   * Strategy PrepareForCreate: removes fields that a client cannot set at creation, like the status, and sets the generation. Can
-   * change its argument. `requester` is the user who sent the request, if there is one.
+   * Strategy PrepareForCreate: removes fields that a client cannot set at creation, like the status, and sets the
+   * generation. Can change its argument. `requester` is the user who sent the request, if there is one.
    */
   prepareForCreate?(object: Editable<T>, release: Release, requester?: UserInfo): void;
-  /** Strategy PrepareForUpdate: restores fields that a client cannot update, and increases the generation. Can change `next`. */
+  /**
+   * Strategy PrepareForUpdate: restores fields that a client cannot update, and increases the generation. Can change
+   * `next`.
+   */
   prepareForUpdate?(next: Editable<T>, previous: T, release: Release): void;
   /**
-   * Strategy PrepareForUpdate of the status subresource: keeps only changes of the status, and of the metadata that a status update
-   * can set. `now` is the current time as a timestamp.
+   * Strategy PrepareForUpdate of the status subresource: keeps only changes of the status, and of the metadata that a
+   * status update can set. `now` is the current time as a timestamp.
    */
   prepareForStatusUpdate?(next: Editable<T>, previous: T, now: string, release: Release): void;
-  /** Returns all errors beyond those of the schema and metadata, in upstream's order and words (pkg/apis/…/validation). */
+  /**
+   * Returns all errors beyond those of the schema and metadata, in upstream's order and words (pkg/apis/…/validation).
+   */
   validate?(object: T, release: Release): readonly FieldError[];
   validateUpdate?(next: T, previous: T, release: Release): readonly FieldError[];
   /** Validates updates of the status subresource. The default is `validateUpdate`. */
@@ -128,9 +138,15 @@ export interface KindDefinition<T extends KubeObject> {
   readonly nameRule?: NameRule | ((name: string, release: Release) => NameRule);
   /** The kind's strategy generates a random name for objects without one. */
   readonly namesItself?: boolean;
-  /** False if upstream's validation of this kind skips metadata. Metadata is then checked last, and only if there are no other errors. */
+  /**
+   * False if upstream's validation of this kind skips metadata. Metadata is then checked last, and only if there are no
+   * other errors.
+   */
   readonly checksMetadata?: boolean;
-  /** Set if the server stores the kind in another version. `columns` and `selectableFields` then receive the stored object. */
+  /**
+   * Set if the server stores the kind in another version. `columns` and `selectableFields` then receive the stored
+   * object.
+   */
   readonly storedAs?: StoredAs<T>;
   /** How other subresources can change the object, with their validation. */
   readonly subresourceRules?: Readonly<Record<string, SubresourceRules<T>>>;
@@ -142,7 +158,9 @@ export interface KindDefinition<T extends KubeObject> {
   validationWarnings?(object: T, release: Release): readonly string[];
   /** Warnings about a new object as the client sent it, before `prepareForCreate`. */
   arrivalWarnings?(object: T, release: Release): readonly string[];
-  /** For deprecated kinds, for example `deprecated in v1.33+; use …`. The server adds it as a warning to every response. */
+  /**
+   * For deprecated kinds, for example `deprecated in v1.33+; use …`. The server adds it as a warning to every response.
+   */
   readonly deprecated?: string;
   /** A column without a name has cells but no heading. */
   readonly columns: readonly Column<T>[];
@@ -151,22 +169,32 @@ export interface KindDefinition<T extends KubeObject> {
   rowOrder?(left: T, right: T): number;
   /** Values that field selectors can match beyond metadata.name and metadata.namespace, for example spec.nodeName. */
   selectableFields?(object: T): Readonly<Record<string, string>>;
-  /** A selectable field by which watches and pages are indexed, because many clients each select one value. Models IndexerFuncs. */
+  /**
+   * A selectable field by which watches and pages are indexed, because many clients each select one value. Models
+   * IndexerFuncs.
+   */
   readonly index?: { readonly field: string; value(object: T): string };
   /** The server deletes objects after this time. Absent if they never expire. */
   readonly ttlSeconds?: number;
   /** Whether a completed delete returns the object instead of a Status. Models ReturnDeletedObject. */
   readonly showsDeleted?: boolean;
   /**
-   * For namespaces: a delete first marks the object. The server removes it when its contents are gone and `isHeld` returns false.
+   * For namespaces: a delete first marks the object. The server removes it when its contents are gone and `isHeld`
+   * returns false.
    * Models pkg/registry/core/namespace/storage.
    */
   readonly emptiedFirst?: { mark(object: T): T; isHeld(object: T): boolean };
-  /** For definitions: the first delete only makes this change, whatever its options. Later ones are as usual. `now` is a timestamp. */
+  /**
+   * For definitions: the first delete only makes this change, whatever its options. Later ones are as usual. `now` is a
+   * timestamp.
+   */
   markedFirst?(object: T, now: string): T;
   /** The grace period in seconds after which a deleted pod is removed. Absent if objects are removed at once. */
   deletionGraceSeconds?(object: T, asked: number | undefined): number;
-  /** What happens to dependents if the request does not say. Unsupported: there are never dependents, whatever the request says. */
+  /**
+   * What happens to dependents if the request does not say. Unsupported: there are never dependents, whatever the
+   * request says.
+   */
   readonly defaultPropagation?: 'Background' | 'Orphan' | 'Unsupported';
   /** The warning when a delete uses the default propagation. */
   readonly propagationWarning?: string;
@@ -174,12 +202,18 @@ export interface KindDefinition<T extends KubeObject> {
 
 /** The strategy of a subresource that changes the object itself. */
 export interface SubresourceRules<T extends KubeObject = KubeObject> {
-  /** Restores the fields that the subresource cannot change. Can change `next`. `now` is the current time as a timestamp. */
+  /**
+   * Restores the fields that the subresource cannot change. Can change `next`. `now` is the current time as a
+   * timestamp.
+   */
   prepare(next: Editable<T>, previous: T, now: string, release: Release): void;
   validate(next: T, previous: T, release: Release): readonly FieldError[];
 }
 
-/** A kind with the values derived from its definition. It is also a typed argument for clients: `client.get(ctx, pods, …)`. */
+/**
+ * A kind with the values derived from its definition. It is also a typed argument for clients:
+ * `client.get(ctx, pods, …)`.
+ */
 export interface Kind<T extends KubeObject = KubeObject> extends KindDefinition<T> {
   /** For example `v1` or `apps/v1`. */
   readonly apiVersion: string;
@@ -187,7 +221,10 @@ export interface Kind<T extends KubeObject = KubeObject> extends KindDefinition<
   readonly basePath: string;
   /** For example `deployments.apps`. In the core group just the plural. */
   readonly resource: string;
-  /** The first part of an object's name in traces, as in `pods/default/web`. For custom kinds it has the group, because plurals repeat. */
+  /**
+   * The first part of an object's name in traces, as in `pods/default/web`. For custom kinds it has the group, because
+   * plurals repeat.
+   */
   readonly collection: string;
 }
 
@@ -203,7 +240,9 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
   return Object.freeze(Object.assign(emptyDefinition(), definition, derived));
 }
 
-/** Each request reads many fields of its kind. V8 does that faster if all kinds have the same fields in the same order. */
+/**
+ * Each request reads many fields of its kind. V8 does that faster if all kinds have the same fields in the same order.
+ */
 function emptyDefinition(): object {
   return {
     group: undefined,

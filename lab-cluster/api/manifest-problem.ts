@@ -12,8 +12,8 @@ export interface ManifestProblem {
   /** The replacement: a field's name, a kind, an apiVersion or a value, depending on `reason`. */
   readonly suggestion?: string;
   /**
-   * NoMatch, NotAnObject, UnknownField, TypeMismatch, Malformed, Warning, Dropped, OtherVersion, or the type of the server's error, like
-   * FieldValueRequired.
+   * NoMatch, NotAnObject, UnknownField, TypeMismatch, Malformed, Warning, Dropped, OtherVersion, or the type of the
+   * server's error, like FieldValueRequired.
    */
   readonly reason: string;
   /** How other releases of Kubernetes treat this, in whole sentences. */

@@ -20,5 +20,7 @@ export function warningsOf(
 
 /** The warning in every response about a deprecated kind, for example `v1 Endpoints is deprecated in v1.33+; use …`. */
 export function deprecationOf({ apiVersion, kind, deprecated, custom }: Kind): readonly string[] {
-  return deprecated === undefined ? [] : [custom?.version.deprecationWarning ?? `${apiVersion} ${kind} is ${deprecated}`];
+  return deprecated === undefined
+    ? []
+    : [custom?.version.deprecationWarning ?? `${apiVersion} ${kind} is ${deprecated}`];
 }

@@ -1,4 +1,5 @@
-// Prepares a decoded object before validation: first the steps of all kinds with pod templates, then those of its own kind.
+// Prepares a decoded object before validation: first the steps of all kinds with pod templates, then those of its own
+// kind.
 // Models the PrepareForCreate and PrepareForUpdate of pkg/registry.
 import { dropDisabledFields } from './core/pod/disabled-fields.ts';
 import type { Kind } from './kind.ts';

@@ -1,4 +1,5 @@
-// Lists every kind that the API server knows. A new kind needs its file, <group>/<kind>/kind.ts, and one line here; tests say what else is missing.
+// Lists every kind that the API server knows. A new kind needs its file, <group>/<kind>/kind.ts, and one line here;
+// tests say what else is missing.
 import { mutatingAdmissionPolicyBindings } from './admissionregistration/mutating-admission-policy-binding/kind.ts';
 import { mutatingAdmissionPolicies } from './admissionregistration/mutating-admission-policy/kind.ts';
 import { mutatingWebhookConfigurations } from './admissionregistration/mutating-webhook-configuration/kind.ts';
@@ -179,7 +180,10 @@ export function isServedGroup(group: string): boolean {
   return groups.has(group);
 }
 
-/** Finds a kind by the names that kubectl accepts, in any case: plural, singular, short name, `plural.group` or the kind itself. */
+/**
+ * Finds a kind by the names that kubectl accepts, in any case: plural, singular, short name, `plural.group` or the kind
+ * itself.
+ */
 export function findKind(word: string): Kind | undefined {
   return findAmong(kinds, word);
 }

@@ -33,7 +33,9 @@ describe('an autoscaler in version 1', () => {
   const object = (version: string, fields: string): KubeObject =>
     fromYaml(`apiVersion: autoscaling/${version}, kind: HorizontalPodAutoscaler, ${fields}`);
   const notesOf = ({ metadata }: KubeObject): object =>
-    Object.fromEntries(Object.entries(metadata.annotations ?? {}).map(([key, text]) => [key.replace(NOTE, ''), JSON.parse(text)]));
+    Object.fromEntries(
+      Object.entries(metadata.annotations ?? {}).map(([key, text]) => [key.replace(NOTE, ''), JSON.parse(text)]),
+    );
 
   test('has fields for the share of CPU', () => {
     const counts = 'observedGeneration: 1, lastScaleTime: t, currentReplicas: 2, desiredReplicas: 3';
@@ -47,7 +49,9 @@ describe('an autoscaler in version 1', () => {
     const shown = asServed(v1, stored);
     expect({ ...shown, metadata: {} }).toStrictEqual(object('v1', served));
     expect(notesOf(shown)).toEqual(
-      fromYaml('current-metrics: [{type: Resource, resource: {name: cpu, currentAverageUtilization: 70, currentAverageValue: "0"}}]'),
+      fromYaml(
+        'current-metrics: [{type: Resource, resource: {name: cpu, currentAverageUtilization: 70, currentAverageValue: "0"}}]',
+      ),
     );
     expect(asServed(v1, stored)).toBe(shown);
   });
@@ -65,7 +69,8 @@ describe('an autoscaler in version 1', () => {
       {type: Resource, resource: {name: memory, ${word}AverageValue: "3"}},
       {type: ContainerResource, containerResource: {name: cpu, container: c, ${word}AverageValue: "4"}},
       {type: External, external: {metricName: d, metricSelector: {}, ${word}Value: "5"}}]`;
-    const conditions = 'conditions: [{type: A, status: "True", lastTransitionTime: "2025-01-01T00:00:00Z", reason: R, message: m}]';
+    const conditions =
+      'conditions: [{type: A, status: "True", lastTransitionTime: "2025-01-01T00:00:00Z", reason: R, message: m}]';
     const stored = object(
       'v2',
       `metadata: {annotations: {own: "1"}},
@@ -82,8 +87,13 @@ describe('an autoscaler in version 1', () => {
   });
 
   test.each(['{', '[1]', '[{"type": 1}]'])('ignores the annotation %s, and aims at 80 per cent of CPU', (text) => {
-    expect(asStored(v1, object('v1', `metadata: {annotations: {${NOTE}metrics: '${text}'}}, spec: {${SPEC}}`), BASE_RELEASE)).toStrictEqual(
-      object('v2', `metadata: {}, spec: {${SPEC}, metrics: [${cpu(80)}]}, status: {desiredReplicas: 0, currentMetrics: null}`),
+    expect(
+      asStored(v1, object('v1', `metadata: {annotations: {${NOTE}metrics: '${text}'}}, spec: {${SPEC}}`), BASE_RELEASE),
+    ).toStrictEqual(
+      object(
+        'v2',
+        `metadata: {}, spec: {${SPEC}, metrics: [${cpu(80)}]}, status: {desiredReplicas: 0, currentMetrics: null}`,
+      ),
     );
   });
 });
@@ -91,19 +101,31 @@ describe('an autoscaler in version 1', () => {
 describe('an event of events.k8s.io', () => {
   const events = kind('events.k8s.io/v1', 'Event');
   const SAME = 'kind: Event, metadata: {name: a, namespace: default}, eventTime: t, reason: R, type: Normal';
-  const stored = fromYaml<KubeObject>(`apiVersion: v1, ${SAME}, involvedObject: {name: p}, message: m, reportingComponent: c`);
+  const stored = fromYaml<KubeObject>(
+    `apiVersion: v1, ${SAME}, involvedObject: {name: p}, message: m, reportingComponent: c`,
+  );
   const problems = (fields: string, previous?: KubeObject): readonly string[] => {
     const next = { ...stored, ...fromYaml<object>(fields) };
-    const errors = previous === undefined ? events.validate?.(next, BASE_RELEASE) : events.validateUpdate?.(next, previous, BASE_RELEASE);
+    const errors =
+      previous === undefined
+        ? events.validate?.(next, BASE_RELEASE)
+        : events.validateUpdate?.(next, previous, BASE_RELEASE);
     return (errors ?? []).map(({ field, detail }) => `${field}: ${detail}`);
   };
 
   test('has other names for the fields of the stored event, also in selectors', () => {
-    const served = fromYaml<KubeObject>(`apiVersion: events.k8s.io/v1, ${SAME}, regarding: {name: p}, note: m, reportingController: c`);
+    const served = fromYaml<KubeObject>(
+      `apiVersion: events.k8s.io/v1, ${SAME}, regarding: {name: p}, note: m, reportingController: c`,
+    );
     expect(asServed(events, { ...stored, reportingInstance: '' } as KubeObject)).toStrictEqual(served);
     expect(asStored(events, served, BASE_RELEASE)).toStrictEqual(stored);
     const fields = Object.entries(events.selectableFields?.(stored) ?? {}).filter(([, value]) => value !== '');
-    expect(Object.fromEntries(fields)).toEqual({ 'regarding.name': 'p', reason: 'R', reportingController: 'c', type: 'Normal' });
+    expect(Object.fromEntries(fields)).toEqual({
+      'regarding.name': 'p',
+      reason: 'R',
+      reportingController: 'c',
+      type: 'Normal',
+    });
   });
 
   test.each([

@@ -28,7 +28,10 @@ export function asServed(kind: Kind, stored: KubeObject): KubeObject {
   return object;
 }
 
-/** Converts a decoded object to the stored version, after setting the defaults of its own version. Callers must pass their own copy. */
+/**
+ * Converts a decoded object to the stored version, after setting the defaults of its own version. Callers must pass
+ * their own copy.
+ */
 export function asStored(kind: Kind, object: KubeObject, release: Release): KubeObject {
   if (kind.storedAs === undefined) return object;
   kind.setDefaults?.(object, release);

@@ -1,6 +1,7 @@
-// Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and so save the
-// requests about it.
-// Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a message.
+// Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and
+// so save the requests about it.
+// Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a
+// message.
 import { isServedBy } from './catalog.ts';
 import type { Kind } from './kind.ts';
 import { releaseOf } from './shared/releases/process-release.ts';
@@ -24,7 +25,10 @@ export function isUnused(sim: Pick<Sim, 'surroundings'>, { needs, resource }: Ki
   return needs !== undefined && !usageIn(sim).used.has(resource);
 }
 
-/** Whether the API server probably lacks the kind. During an upgrade it can be newer than this process, and then an object shows that. */
+/**
+ * Whether the API server probably lacks the kind. During an upgrade it can be newer than this process, and then an
+ * object shows that.
+ */
 export function isUnknown(sim: Sim, kind: Kind): boolean {
   return isUnused(sim, kind) && !isServedBy(kind, releaseOf(sim));
 }
@@ -42,7 +46,8 @@ export function noteUse(sim: Sim, kind: Kind, cause: Context): void {
   if (!isUnused(sim, kind)) return;
   const { used, waiting } = usageIn(sim);
   used.add(kind.resource);
-  for (const { sleepers } of waiting.values()) for (const { resource, wake } of sleepers) if (resource === kind.resource) wake(cause);
+  for (const { sleepers } of waiting.values())
+    for (const { resource, wake } of sleepers) if (resource === kind.resource) wake(cause);
 }
 
 function usageIn({ surroundings }: Pick<Sim, 'surroundings'>): Usage {

@@ -1,4 +1,5 @@
-// Tests the audit log of a whole cluster: its events name the user and the action, and listening to it changes no history.
+// Tests the audit log of a whole cluster: its events name the user and the action, and listening to it changes no
+// history.
 import { describe, expect, test } from 'vitest';
 import { createCluster } from './create-cluster.ts';
 import { type AnsweredEvent, answersTo } from '../testing/audit-answers.ts';
@@ -19,7 +20,10 @@ function audited(): { readonly events: readonly AnsweredEvent[]; readonly hash: 
     body,
   } as const;
   cluster.apply({ type: 'api', request });
-  cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts/default/token', body: {} } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts/default/token', body: {} },
+  });
   cluster.runUntil(MINUTE_US + 1_000_000);
   return { events, hash: cluster.traceHash };
 }
@@ -30,7 +34,10 @@ describe('the audit log', () => {
   test('records a create with its request, its response and the times of both', () => {
     const event = events.find(
       ({ verb, objectRef }) =>
-        verb === 'create' && objectRef?.resource === 'configmaps' && objectRef.namespace === 'default' && objectRef.name === undefined,
+        verb === 'create' &&
+        objectRef?.resource === 'configmaps' &&
+        objectRef.namespace === 'default' &&
+        objectRef.name === undefined,
     );
     expect(event).toMatchObject({
       kind: 'Event',
@@ -61,7 +68,8 @@ describe('the audit log', () => {
 
   test('records the user name and address of every component, and a watch when it begins', () => {
     const users = new Set(events.map(({ user }) => user['username']));
-    for (const name of ['system:apiserver', 'system:kube-scheduler', 'system:node:node-1']) expect(users).toContain(name);
+    for (const name of ['system:apiserver', 'system:kube-scheduler', 'system:node:node-1'])
+      expect(users).toContain(name);
     const watches = events.filter(({ stage }) => stage === 'ResponseStarted');
     expect(watches.length).toBeGreaterThan(10);
     expect(watches.every(({ verb }) => verb === 'watch')).toBe(true);
@@ -72,7 +80,10 @@ describe('the audit log', () => {
 
   test('is equal for equal seeds, and does not change the history', () => {
     const again = audited();
-    expect([again.hash, again.events.map(({ auditID }) => auditID)]).toEqual([hash, events.map(({ auditID }) => auditID)]);
+    expect([again.hash, again.events.map(({ auditID }) => auditID)]).toEqual([
+      hash,
+      events.map(({ auditID }) => auditID),
+    ]);
     const [unaudited, listened] = [createCluster({ seed: 3, workers: 1 }), createCluster({ seed: 3, workers: 1 })];
     listened.onAudit(() => {});
     for (const cluster of [unaudited, listened]) cluster.runUntil(MINUTE_US / 2);
@@ -85,19 +96,31 @@ describe('the audit log', () => {
       const events: AnsweredEvent[] = [];
       cluster.runUntil(MINUTE_US);
       cluster.onAudit(answersTo((event) => events.push(event)));
-      const read = { method: 'GET', path: '/api/v1/namespaces', user: { name: 'dora', groups: ['system:masters'] } } as const;
+      const read = {
+        method: 'GET',
+        path: '/api/v1/namespaces',
+        user: { name: 'dora', groups: ['system:masters'] },
+      } as const;
       if (readsWhilePaused) {
         const yaml = cluster.readAs({ ...read, headers: { accept: 'application/yaml', 'user-agent': 'looker' } });
         expect(yaml).toMatchObject({ code: 200, raw: { contentType: 'application/yaml' } });
         expect(cluster.readAs({ ...read, user: { name: 'eve', groups: [] } })).toMatchObject({ code: 403 });
-        expect(events.map(({ user, verb, responseStatus, userAgent }) => [user['username'], verb, responseStatus.code, userAgent])).toEqual(
-          [
-            ['dora', 'list', 200, 'looker'],
-            ['eve', 'list', 403, undefined],
-          ],
-        );
+        expect(
+          events.map(({ user, verb, responseStatus, userAgent }) => [
+            user['username'],
+            verb,
+            responseStatus.code,
+            userAgent,
+          ]),
+        ).toEqual([
+          ['dora', 'list', 200, 'looker'],
+          ['eve', 'list', 403, undefined],
+        ]);
       }
-      cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'later' } } } });
+      cluster.apply({
+        type: 'api',
+        request: { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'later' } } },
+      });
       cluster.runUntil(2 * MINUTE_US);
       return events.filter(({ user }) => user['username'] !== 'dora' && user['username'] !== 'eve');
     };

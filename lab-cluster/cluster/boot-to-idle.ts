@@ -7,8 +7,8 @@ const ADDON_STEP_US = 1_000_000;
 const MAX_ADDON_STEPS = 90;
 
 /**
- * False if the cluster does not start. The add-ons finish their start, too, so that later steps are those of the user's objects.
- * It calls `stepped` after each event.
+ * False if the cluster does not start. The add-ons finish their start, too, so that later steps are those of the user's
+ * objects. It calls `stepped` after each event.
  */
 export function bootToIdle(cluster: Cluster, stepped?: () => void): boolean {
   const isUp = createBootCheck(cluster);
@@ -21,9 +21,13 @@ export function bootToIdle(cluster: Cluster, stepped?: () => void): boolean {
   return true;
 }
 
-/** Whether the pods of a new cluster are ready. The metrics server takes longest, because its first probe waits 20 seconds. */
+/**
+ * Whether the pods of a new cluster are ready. The metrics server takes longest, because its first probe waits 20
+ * seconds.
+ */
 function hasReadyAddons({ parts: { store }, idle }: Cluster): boolean {
-  const isReady = ({ status }: Pod): boolean => status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
+  const isReady = ({ status }: Pod): boolean =>
+    status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
   return idle && store.listAt<Pod>('pods').every(isReady);
 }
 

@@ -14,7 +14,14 @@ import type { RuntimeName } from '../components/node/runtime/products/registry.t
 import type { ContainerProcesses } from '../components/node/runtime/container-processes.ts';
 import type { Context, Micros, NetFault, Sim, SpanId } from '../base/sim/sim.ts';
 import type { Timing } from '../base/sim/timing.ts';
-import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from '../explain/view-model/picture-types.ts';
+import type {
+  ActionRow,
+  ClusterPicture,
+  Episode,
+  Explanation,
+  SpanRow,
+  Verdicts,
+} from '../explain/view-model/picture-types.ts';
 import type { PacketOrder, PacketWalk } from '../components/network/packet-walk-types.ts';
 import type { FaultBoard, FaultInput } from './faults/board.ts';
 import type { ChosenParts } from './wiring/chosen-parts.ts';
@@ -62,22 +69,27 @@ export interface ClusterOptions extends ClusterKeys {
   readonly local?: LocalCluster;
   /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */
   readonly etcdMembers?: number;
-  /** The size above which etcd raises the alarm NOSPACE, unless a static pod has --quota-backend-bytes. Default: 2 GiB. */
+  /**
+   * The size above which etcd raises the alarm NOSPACE, unless a static pod has --quota-backend-bytes. Default: 2 GiB.
+   */
   readonly etcdQuotaBytes?: number;
   /** The API server rejects more pods than this, to protect the computer's memory. Default 40,000. */
   readonly podLimit?: number;
   /** The container runtime of the workers. Default: containerd. */
   readonly runtime?: RuntimeName;
   /**
-   * The autoscaler may add worker nodes up to this number, and remove them again. Without it, the cluster keeps its size. Only a cluster
-   * with a cloud provider has an autoscaler.
+   * The autoscaler may add worker nodes up to this number, and remove them again. Without it, the cluster keeps its
+   * size. Only a cluster with a cloud provider has an autoscaler.
    */
   readonly maxWorkers?: number;
-  /** Runs a second controller manager and scheduler on a machine of their own. They stand by until the first ones end. */
+  /**
+   * Runs a second controller manager and scheduler on a machine of their own. They stand by until the first ones end.
+   */
   readonly standby?: boolean;
   /**
-   * Whether the cluster has the add-ons in kube-system: CoreDNS, kube-proxy and the metrics server. Default true. Without them names do
-   * not resolve, there are no metrics, and kube-proxy is a process of each machine. For tests of other parts.
+   * Whether the cluster has the add-ons in kube-system: CoreDNS, kube-proxy and the metrics server. Default true.
+   * Without them names do not resolve, there are no metrics, and kube-proxy is a process of each machine. For tests of
+   * other parts.
    */
   readonly addons?: boolean;
   /** Replaces the control plane of the preset `managed`. The cluster then has no cloud provider and no add-ons. */
@@ -85,23 +97,29 @@ export interface ClusterOptions extends ClusterKeys {
   /** How many spans the trace keeps. */
   readonly traceLimit?: number;
   /**
-   * How often the API server compacts etcd, as with --etcd-compaction-interval. Compaction removes versions that were replaced longer
-   * ago than this. Default 0: never, so that tests can look at every earlier instant without an archive.
+   * How often the API server compacts etcd, as with --etcd-compaction-interval. Compaction removes versions that were
+   * replaced longer ago than this. Default 0: never, so that tests can look at every earlier instant without an
+   * archive.
    */
   readonly compactionIntervalMs?: number;
   /** False turns that compaction off, for a lesson in which the learner reads old revisions. */
   readonly compaction?: boolean;
-  /** How many revisions etcd keeps before it compacts by itself, as with --auto-compaction-retention. Default 200,000. */
+  /**
+   * How many revisions etcd keeps before it compacts by itself, as with --auto-compaction-retention. Default 200,000.
+   */
   readonly etcdHistoryLimit?: number;
-  /** The memory for old revisions that observers can read after etcd has compacted them. Default: there is no such archive. */
+  /**
+   * The memory for old revisions that observers can read after etcd has compacted them. Default: there is no such
+   * archive.
+   */
   readonly archiveBytes?: number;
   /** `eventCount` begins here. A restored cluster counts on from the one that it replaces. */
   readonly eventsBefore?: number;
   /** How many inputs are kept for a rewind. Default: all. */
   readonly inputLimit?: InputLimit;
   /**
-   * PEM certificate of the authority that signed the API server's certificate, if the cluster is served over TLS. Clients in the
-   * cluster get it in `ca.crt`. Default: the authority that signs CertificateSigningRequests.
+   * PEM certificate of the authority that signed the API server's certificate, if the cluster is served over TLS.
+   * Clients in the cluster get it in `ca.crt`. Default: the authority that signs CertificateSigningRequests.
    */
   readonly rootCertificate?: string;
   /** Container images that the user described, in addition to the built-in ones. */
@@ -114,21 +132,30 @@ export interface ClusterOptions extends ClusterKeys {
   readonly resume?: SavedState;
 }
 
-/** An action from outside the cluster. Inputs are logged with their place in history, so that the same history can be run again. */
+/**
+ * An action from outside the cluster. Inputs are logged with their place in history, so that the same history can be
+ * run again.
+ */
 export type Input =
-  /** `bare`: the request is sent as it is. Otherwise a request without credentials is sent as the cluster's administrator. */
+  /**
+   * `bare`: the request is sent as it is. Otherwise a request without credentials is sent as the cluster's
+   * administrator.
+   */
   | { readonly type: 'api'; readonly request: ApiRequest; readonly bare?: boolean }
-  /** A request that may open a stream, such as a watch. It is sent as it is. The caller chooses `stream`, a new number for each request. */
+  /**
+   * A request that may open a stream, such as a watch. It is sent as it is. The caller chooses `stream`, a new number
+   * for each request.
+   */
   | { readonly type: 'open'; readonly stream: number; readonly request: ApiRequest }
   | { readonly type: 'close'; readonly stream: number }
   /**
-   * A request for exec, attach or port-forward, which opens a session. It is sent as it is. The caller chooses `session`, a new number
-   * for each request.
+   * A request for exec, attach or port-forward, which opens a session. It is sent as it is. The caller chooses
+   * `session`, a new number for each request.
    */
   | { readonly type: 'connect'; readonly session: number; readonly request: ApiRequest }
   /**
-   * A program on the user's computer connects to a port of a Service, as a client outside the cluster. That opens a session, too. Its only
-   * stream has the number `CONNECTION_STREAM`.
+   * A program on the user's computer connects to a port of a Service, as a client outside the cluster. That opens a
+   * session, too. Its only stream has the number `CONNECTION_STREAM`.
    */
   | { readonly type: 'visit'; readonly session: number; readonly visit: AnyVisit }
   /** A user logs in to a node with ssh. The session has the streams of exec. */
@@ -156,7 +183,10 @@ export interface Action<Result = unknown> {
   /** `verb` and `object` of the input's span in the trace. */
   readonly verb: string;
   readonly object: string;
-  /** The order of a packet or of traffic. A session file holds this instead of the action. Other actions cannot be saved. */
+  /**
+   * The order of a packet or of traffic. A session file holds this instead of the action. Other actions cannot be
+   * saved.
+   */
   readonly packet?: PacketOrder;
   readonly traffic?: TrafficOrder;
   /** Must depend only on the cluster in `parts`, because a rewind runs the action again on a new cluster. */
@@ -188,7 +218,10 @@ export interface Answer {
   readonly text: string;
 }
 
-/** A result of an input. The simulation delivers it when it has run that far. `span` is the span of the input in the trace. */
+/**
+ * A result of an input. The simulation delivers it when it has run that far. `span` is the span of the input in the
+ * trace.
+ */
 export type Output =
   /** With a `fault`, no response arrived. `response` is then the error that kubectl shows. */
   | { readonly type: 'api'; readonly response: ApiResponse; readonly fault?: NetFault; readonly span: SpanId }
@@ -207,7 +240,10 @@ export interface LoggedInput {
   readonly input: Input;
 }
 
-/** The log keeps inputs until it reaches one of these limits. It drops all later inputs, which a rewind then cannot run again. */
+/**
+ * The log keeps inputs until it reaches one of these limits. It drops all later inputs, which a rewind then cannot run
+ * again.
+ */
 export interface InputLimit {
   readonly count: number;
   readonly bytes: number;
@@ -231,13 +267,16 @@ export interface Cluster {
   readonly idle: boolean;
   /** Newest etcd revision. */
   readonly revision: number;
-  /** How often a process, a fault or steady traffic began or ended, or the registry changed. A picture depends only on this number and on `revision`. */
+  /**
+   * How often a process, a fault or steady traffic began or ended, or the registry changed. A picture depends only on
+   * this number and on `revision`.
+   */
   readonly lifeCount: number;
   /** Rolling hash over the whole history: 16 hex digits. */
   readonly traceHash: string;
   /**
-   * PEM certificate of the authority that signs CertificateSigningRequests. An HTTPS server of the cluster accepts clients with
-   * certificates from it.
+   * PEM certificate of the authority that signs CertificateSigningRequests. An HTTPS server of the cluster accepts
+   * clients with certificates from it.
    */
   readonly signerCertificate: string;
   /** Why other people may have the cluster's keys. Undefined if these are secret. */
@@ -256,7 +295,10 @@ export interface Cluster {
   /** The time of the next event. */
   nextUs(): Micros | undefined;
   runUntil(untilUs: Micros): void;
-  /** Runs until the cluster is idle. Returns false if that takes more than `limitUs` virtual microseconds. Calls `stepped` after each event. */
+  /**
+   * Runs until the cluster is idle. Returns false if that takes more than `limitUs` virtual microseconds. Calls
+   * `stepped` after each event.
+   */
   runToIdle(limitUs: Micros, stepped?: () => void): boolean;
   apply(input: Input, answer?: (output: Output) => void): void;
   act<Result>(action: Action<Result>, answer?: (result: Result) => void): void;
@@ -268,25 +310,36 @@ export interface Cluster {
   /** The API server's requests to servers on the user's computer. */
   readonly computerCalls: ComputerCalls;
 
-  /** Answers a GET at once from the stored objects, without running the simulation. Observers read the cluster with it. */
+  /**
+   * Answers a GET at once from the stored objects, without running the simulation. Observers read the cluster with it.
+   */
   read(request: ApiRequest): ApiResponse;
   /**
-   * Like `read`, but the API server authenticates and authorises the caller first. Returns a fault if no API server is running, and
-   * undefined if the request needs the simulation to run.
+   * Like `read`, but the API server authenticates and authorises the caller first. Returns a fault if no API server is
+   * running, and undefined if the request needs the simulation to run.
    */
   readAs(request: ApiRequest): ApiResponse | NetFault | undefined;
   /** Begins dry runs of the administrator's writes, which leave no trace. Undefined if no API server is running. */
   dryRun(): DryRun | undefined;
   /**
-   * Answers a request that is rejected before it enters the simulation. Returns `refusal`, or 401 or 403 if the API server would
-   * reject the caller first. The request appears in the audit log.
+   * Answers a request that is rejected before it enters the simulation. Returns `refusal`, or 401 or 403 if the API
+   * server would reject the caller first. The request appears in the audit log.
    */
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse;
-  /** Calls `listener` with each new event of the audit log. The returned function removes the listener. Listening changes no history. */
+  /**
+   * Calls `listener` with each new event of the audit log. The returned function removes the listener. Listening
+   * changes no history.
+   */
   onAudit(listener: (event: AuditEvent) => void): () => void;
-  /** Calls `listener` with the path of each request that a user sends from a shell or from the computer. It is called once. */
+  /**
+   * Calls `listener` with the path of each request that a user sends from a shell or from the computer. It is called
+   * once.
+   */
   onPacket(listener: (walk: PacketWalk) => void): void;
-  /** Returns the state to save: all of it, or the changes since a revision. Undefined before etcd has started for the first time. */
+  /**
+   * Returns the state to save: all of it, or the changes since a revision. Undefined before etcd has started for the
+   * first time.
+   */
   save(since?: number, extent?: Extent): SavedState | undefined;
   /** All writes after `revision`, oldest first. */
   changesSince(revision: number): readonly StoredChange[];
@@ -302,19 +355,30 @@ export interface Cluster {
   why(object: string, timeUs?: Micros): Why | undefined;
   /** What the judge reads, for questions that are not about one object. */
   whySource(timeUs?: Micros): WhySource;
-  /** The broken and the assumed objects at an instant (default: now). `settled`: the keys of problems that are known to have lasted. */
+  /**
+   * The broken and the assumed objects at an instant (default: now). `settled`: the keys of problems that are known to
+   * have lasted.
+   */
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts;
-  /** The root causes of what is broken now, in the cluster or in one namespace. Undefined while a drill hides the causes. */
+  /**
+   * The root causes of what is broken now, in the cluster or in one namespace. Undefined while a drill hides the
+   * causes.
+   */
   problemReport(namespace?: string): ProblemReport | undefined;
   /** Makes the diagram of the Application picture, and keeps the looks of workloads. */
   readonly diagrams: DiagramObserver;
   /** The root span of the newest episode. 0 if there is none. */
   readonly newestEpisode: SpanId;
-  /** Removes the episodes so far from the list, for example those that made a lesson's starting state. Their spans stay. */
+  /**
+   * Removes the episodes so far from the list, for example those that made a lesson's starting state. Their spans stay.
+   */
   forgetEpisodes(): void;
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
-  /** The episodes, the user's reads and packets, and what the cluster did by itself. Newest first, and at most `limit` of each kind. */
+  /**
+   * The episodes, the user's reads and packets, and what the cluster did by itself. Newest first, and at most `limit`
+   * of each kind.
+   */
   actions(limit: number): readonly ActionRow[];
   /** When a user's command last read the paused cluster, which leaves no span, and the number of inputs before it. */
   readonly pausedRead: { readonly atUs: Micros; readonly inputs: number } | undefined;
@@ -324,6 +388,8 @@ export interface Cluster {
   /** The command or click whose first input is `root`. */
   userAction(root: SpanId): UserAction | undefined;
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[];
-  /** The same spans one by one, so that a long trace is never in memory as a whole. The cluster must not run meanwhile. */
+  /**
+   * The same spans one by one, so that a long trace is never in memory as a whole. The cluster must not run meanwhile.
+   */
   eachSpan(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow>;
 }

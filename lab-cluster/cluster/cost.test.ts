@@ -51,10 +51,15 @@ describe('a rollout', () => {
 
   test('creates pods that share their managed fields and their token volume in memory', () => {
     const { cluster } = many;
-    const pods = (cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/pods' }).body as ObjectList<Pod>).items;
+    const pods = (cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/pods' }).body as ObjectList<Pod>)
+      .items;
     expect(pods).toHaveLength(MANY);
     const distinct = (of: (pod: Pod) => unknown): number => new Set(pods.map(of)).size;
-    expect(distinct(({ metadata }) => metadata.managedFields?.find(({ subresource }) => subresource === undefined)?.fieldsV1)).toBe(1);
+    expect(
+      distinct(
+        ({ metadata }) => metadata.managedFields?.find(({ subresource }) => subresource === undefined)?.fieldsV1,
+      ),
+    ).toBe(1);
     expect(distinct(({ spec }) => spec.volumes?.[0]?.['projected'])).toBe(1);
   });
 
@@ -82,7 +87,9 @@ describe('a rollout', () => {
 test('sends the same event and the stored object itself to all watchers', () => {
   const lab = createApiLab();
   const path = '/api/v1/namespaces/default/configmaps';
-  const resourceVersion = String((lab.get(path).body as { metadata: { resourceVersion: string } }).metadata.resourceVersion);
+  const resourceVersion = String(
+    (lab.get(path).body as { metadata: { resourceVersion: string } }).metadata.resourceVersion,
+  );
   const watches = [lab.watch(path, { resourceVersion }), lab.watch('/api/v1/configmaps', { resourceVersion })];
   lab.settle();
   const stored = lab.post(path, { metadata: { name: 'a' }, data: { k: 'v' } }).body;

@@ -61,16 +61,22 @@ import { emptyEtcd } from './wiring/machine-roles.ts';
 import { loadLocalParts } from './presets/load-local-parts.ts';
 
 /**
- * Creates a cluster at instant 0, or at the instant of the saved state. Its processes have not started yet: run the cluster until
- * every step of `boot()` is done.
+ * Creates a cluster at instant 0, or at the instant of the saved state. Its processes have not started yet: run the
+ * cluster until every step of `boot()` is done.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
   return createVariant(options, 0);
 }
 
-/** Each `variant` above 0 draws other random numbers. The keys stay, so the credentials in logged requests are still valid. */
+/**
+ * Each `variant` above 0 draws other random numbers. The keys stay, so the credentials in logged requests are still
+ * valid.
+ */
 export function createVariant(options: ClusterOptions, variant: number): Cluster {
-  return assemble(options.local === undefined ? options : loadLocalParts().withLocalShape(options, options.local), variant);
+  return assemble(
+    options.local === undefined ? options : loadLocalParts().withLocalShape(options, options.local),
+    variant,
+  );
 }
 
 function assemble(options: ClusterOptions, variant: number): Cluster {
@@ -111,14 +117,28 @@ function assemble(options: ClusterOptions, variant: number): Cluster {
   resumeRegistry(catalogue.registry, options.resume);
   const { processes, nodeCpus, nodeMemoryGi, runtime = DEFAULT_RUNTIME } = options;
   const switches: Software['switches'] = () => cluster.faults.world.switches;
-  const software: Software = { catalogue, addons, processes, nodeCpus, nodeMemoryGi, runtime, preset, programs, signing, switches };
+  const software: Software = {
+    catalogue,
+    addons,
+    processes,
+    nodeCpus,
+    nodeMemoryGi,
+    runtime,
+    preset,
+    programs,
+    signing,
+    switches,
+  };
   for (const machine of machines.nodes) installRuntime(machine, runtime);
   for (const machine of machines.nodes) startNode(sources, machine, software);
   if (machines.router !== undefined) kernel.start(machines.router, { name: 'router', run: startRouter });
   if (preset.hasCloud) startProvider(sources, software, options);
   kernel.start(machines.laptop, { name: 'kubectl', run: (sim) => startLaptop(sim, kubectl, sources) });
   kernel.start(machines.internet, { name: 'internet', run: startInternet });
-  const installer: InstallerTools = { ...sources, startNode: (machine, cause) => startNewNode(sources, machine, software, cause) };
+  const installer: InstallerTools = {
+    ...sources,
+    startNode: (machine, cause) => startNewNode(sources, machine, software, cause),
+  };
   continueChange(installer);
   const watched = controllers.map(({ name, watches }) => ({ name, watches: watches.map(({ kind }) => kind.plural) }));
   const cluster: RunningCluster = new RunningCluster({
@@ -126,7 +146,9 @@ function assemble(options: ClusterOptions, variant: number): Cluster {
     controllers: { 'kube-controller-manager': watched },
     apiServer: () => answeringServer(sources, servers),
     changeMachines: (change, ctx) =>
-      change.type === 'worker' ? applyWorkerChange(installer, kubectl.sim, change, ctx) : beginChange(installer, change, ctx),
+      change.type === 'worker'
+        ? applyWorkerChange(installer, kubectl.sim, change, ctx)
+        : beginChange(installer, change, ctx),
     audit,
     computerCalls,
     packets,
@@ -146,14 +168,25 @@ function storageLimits(
   options: ClusterOptions,
 ): Pick<ControlPlaneOptions, 'compactionIntervalUs' | 'etcdHistoryLimit' | 'etcdQuotaBytes' | 'podLimit'> {
   const { compaction, compactionIntervalMs = 0, etcdHistoryLimit, etcdQuotaBytes, podLimit } = options;
-  return { compactionIntervalUs: compaction === false ? 0 : compactionIntervalMs * 1000, etcdHistoryLimit, etcdQuotaBytes, podLimit };
+  return {
+    compactionIntervalUs: compaction === false ? 0 : compactionIntervalMs * 1000,
+    etcdHistoryLimit,
+    etcdQuotaBytes,
+    podLimit,
+  };
 }
 
-function fillDisks(kernel: Kernel, machines: Machines, { resume }: ClusterOptions, signing: Signing & ClusterKeys): void {
+function fillDisks(
+  kernel: Kernel,
+  machines: Machines,
+  { resume }: ClusterOptions,
+  signing: Signing & ClusterKeys,
+): void {
   if (resume !== undefined)
     loadState(kernel, machines, withCurrentCertificates(resume, signing, kernel.calendar.dateUs(resume.timeUs) / 1000));
   else if (machines.isBare) emptyEtcd(machines, machines.controlPlane, 0);
-  for (const machine of machines.nodes) setMachineRelease(machine, savedMachineRelease(resume, machine) ?? installedRelease(kernel));
+  for (const machine of machines.nodes)
+    setMachineRelease(machine, savedMachineRelease(resume, machine) ?? installedRelease(kernel));
 }
 
 /** What the API server creates at its first start. On bare machines, kubeadm does that. */
@@ -181,7 +214,12 @@ function signingOf(options: ClusterOptions): Signing & ClusterKeys {
   return { signerSeed, ...keysOf(options), ...(rootCertificate === undefined ? {} : { rootCertificate }) };
 }
 
-function presetOf({ preset: name, resume, chosenParts, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
+function presetOf({
+  preset: name,
+  resume,
+  chosenParts,
+  etcdMembers = savedMemberCount(resume?.files),
+}: ClusterOptions): Preset {
   const named = presetNamed(name);
   invariant(named !== undefined, () => `no preset has the name ${name}`);
   const preset = named.hasLocalPath === true ? loadLocalParts().withLocalPath(named) : named;
@@ -201,12 +239,18 @@ function startServices(kernel: Kernel, machine: Machine, programs: ControlPlaneP
 }
 
 /** Starts those parts of the control plane that do not run in static pods. */
-function startControlPlane(kernel: Kernel, machines: Machines, programs: Software['programs'], { hasCloud }: Preset): void {
+function startControlPlane(
+  kernel: Kernel,
+  machines: Machines,
+  programs: Software['programs'],
+  { hasCloud }: Preset,
+): void {
   for (const machine of new Set([...machines.etcd, ...machines.controlPlanes])) {
     if (!machines.nodes.includes(machine)) startServices(kernel, machine, programs(machine));
   }
   const { loadBalancer } = machines;
-  if (loadBalancer !== undefined) kernel.start(loadBalancer, { name: LOAD_BALANCER, run: (sim) => runLoadBalancer(sim, machines) });
+  if (loadBalancer !== undefined)
+    kernel.start(loadBalancer, { name: LOAD_BALANCER, run: (sim) => runLoadBalancer(sim, machines) });
   const start = (name: string, run: (sim: Sim) => void): void => kernel.start(machines.controlPlane, { name, run });
   if (!hasCloud) return;
   start(
@@ -228,7 +272,10 @@ function startLaptop(sim: Sim, kubectl: KubectlProcess, sources: NetworkSources)
 /** The second machine starts later, so that the processes of the first one lead. */
 const STANDBY_START_US = 10_000_000;
 
-/** A second instance of each component that needs a leader. It has its machine's name, because the names of processes are unique. */
+/**
+ * A second instance of each component that needs a leader. It has its machine's name, because the names of processes
+ * are unique.
+ */
 function startStandby(kernel: Kernel, signing: Signing): void {
   const machine = kernel.machine('control-plane-2', '10.0.0.11');
   const contest = 'rivals';
@@ -239,7 +286,11 @@ function startStandby(kernel: Kernel, signing: Signing): void {
     });
   start('kube-controller-manager', (sim) => startControllerManager(sim, { ...signing, contest }));
   start('kube-scheduler', (sim) =>
-    startScheduler(sim, { transport: createNetTransport(sim), contest, configuration: () => schedulerConfiguration(sim) }),
+    startScheduler(sim, {
+      transport: createNetTransport(sim),
+      contest,
+      configuration: () => schedulerConfiguration(sim),
+    }),
   );
 }
 

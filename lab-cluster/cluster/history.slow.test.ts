@@ -1,4 +1,5 @@
-// Tests that the same seed and inputs give the same history, and that a replay to an earlier time has the hash of that time.
+// Tests that the same seed and inputs give the same history, and that a replay to an earlier time has the hash of that
+// time.
 import { describe, expect, test } from 'vitest';
 import { packetAction } from './inputs/packet-action.ts';
 import { type Cluster, createCluster, replay } from '../index.ts';
@@ -29,7 +30,10 @@ const busyPod = {
   },
 };
 
-/** A typical session: apply, expose, scale, kill, restart, a packet, a busy container. Records the hash after each event. */
+/**
+ * A typical session: apply, expose, scale, kill, restart, a packet, a busy container. Records the hash after each
+ * event.
+ */
 function session(): { cluster: Cluster; moments: { eventCount: number; atUs: number; hash: string }[] } {
   const cluster = bootedCluster({ seed: 5, addons: true });
   const moments: { eventCount: number; atUs: number; hash: string }[] = [];
@@ -42,8 +46,14 @@ function session(): { cluster: Cluster; moments: { eventCount: number; atUs: num
     cluster.runUntil(untilUs);
   };
   const deployments = '/apis/apps/v1/namespaces/default/deployments';
-  cluster.apply({ type: 'api', request: { method: 'POST', path: deployments, headers: HEADERS, body: deploymentManifest('web', 3) } });
-  cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/pods', headers: HEADERS, body: busyPod } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'POST', path: deployments, headers: HEADERS, body: deploymentManifest('web', 3) },
+  });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'POST', path: '/api/v1/namespaces/default/pods', headers: HEADERS, body: busyPod },
+  });
   run(4_000);
   cluster.apply({
     type: 'api',
@@ -58,7 +68,10 @@ function session(): { cluster: Cluster; moments: { eventCount: number; atUs: num
   cluster.act(packetAction({ service: 'default/web' }));
   cluster.apply({ type: 'kill', process: 'kube-scheduler' });
   const headers = { ...HEADERS, 'content-type': 'application/merge-patch+json' };
-  cluster.apply({ type: 'api', request: { method: 'PATCH', path: `${deployments}/web`, headers, body: { spec: { replicas: 5 } } } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'PATCH', path: `${deployments}/web`, headers, body: { spec: { replicas: 5 } } },
+  });
   run(3_000);
   cluster.apply({ type: 'restart', process: 'kube-scheduler' });
   run(10_000);
@@ -92,6 +105,8 @@ describe('a history', () => {
     const log = cluster.inputs;
     const fork = replay(createCluster, { seed: 5 }, log.slice(0, 2), { timeUs: cluster.nowUs });
     expect(fork.traceHash).not.toBe(cluster.traceHash);
-    expect(replay(createCluster, { seed: 5 }, log, { eventCount: cluster.eventCount }).traceHash).toBe(cluster.traceHash);
+    expect(replay(createCluster, { seed: 5 }, log, { eventCount: cluster.eventCount }).traceHash).toBe(
+      cluster.traceHash,
+    );
   });
 });

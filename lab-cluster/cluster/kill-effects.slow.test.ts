@@ -1,4 +1,5 @@
-// Tests that the effects of a killed or restarted process have that kill or restart as their cause. Uses whole clusters.
+// Tests that the effects of a killed or restarted process have that kill or restart as their cause. Uses whole
+// clusters.
 import { expect, test } from 'vitest';
 import { type Cluster, createCluster, type Episode, replay } from '../index.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
@@ -62,7 +63,9 @@ test('the kill of a kubelet is the cause when its node becomes unknown after 50 
     'kube-scheduler create pods/default/web-*/binding',
   ];
   for (const write of expected) expect(writes).toContain(write);
-  const noticed = episode.spans.find(({ kind, component }) => kind === 'reconcile' && component === 'node-lifecycle-controller');
+  const noticed = episode.spans.find(
+    ({ kind, component }) => kind === 'reconcile' && component === 'node-lifecycle-controller',
+  );
   const kill = episode.spans.find(({ kind }) => kind === 'life');
   expect(noticed).toMatchObject({ cause: kill?.id, saw: 'no heartbeat from node-1 for 50 s' });
   expect(cluster.explain({ span: noticed?.id ?? 0 }).reasons.map(({ text }) => text)).toEqual([
@@ -78,7 +81,10 @@ test('the restart of a kubelet is the cause when its node becomes ready and lose
   const episode = episodeOf(cluster, 'restart', 'kubelet/node-1', 30);
   expectComplete(episode);
   expect(writesOf(episode)).toEqual(
-    expect.arrayContaining(['kubelet/node-1 patch nodes/node-1/status', 'node-lifecycle-controller patch nodes/node-1']),
+    expect.arrayContaining([
+      'kubelet/node-1 patch nodes/node-1/status',
+      'node-lifecycle-controller patch nodes/node-1',
+    ]),
   );
 });
 
@@ -123,14 +129,18 @@ test('a pod waits for a stopped scheduler, and the restart of the scheduler is t
   const episode = episodeOf(cluster, 'restart', 'kube-scheduler', 20);
   expectComplete(episode);
   expect(writesOf(episode)).toContain('kube-scheduler create pods/default/lonely/binding');
-  expect(writesOf(episode).some((write) => /^kubelet\/node-\d patch pods\/default\/lonely\/status$/.test(write))).toBe(true);
+  expect(writesOf(episode).some((write) => /^kubelet\/node-\d patch pods\/default\/lonely\/status$/.test(write))).toBe(
+    true,
+  );
 });
 
 test('the failed retries of clients do not appear in the effects of a killed API server', () => {
   const cluster = withWeb();
   const kill = episodeOf(cluster, 'kill', 'kube-apiserver', 20);
   expect(kill.spans.map(({ kind, verb }) => `${kind} ${verb}`)).toEqual(['input kill', 'life kill']);
-  const retries = cluster.spans(kill.startUs, cluster.nowUs, 5_000, false).filter(({ kind, verb }) => kind === 'watch' && verb === 'list');
+  const retries = cluster
+    .spans(kill.startUs, cluster.nowUs, 5_000, false)
+    .filter(({ kind, verb }) => kind === 'watch' && verb === 'list');
   expect(retries.length).toBeGreaterThan(50);
   expect(new Set(retries.map(({ cause }) => cause))).toEqual(new Set([kill.spans[1]?.id]));
 });

@@ -1,4 +1,5 @@
-// Keeps the newest entries of an endless series. It drops old entries in large groups, because that is cheaper than one at a time.
+// Keeps the newest entries of an endless series. It drops old entries in large groups, because that is cheaper than one
+// at a time.
 
 export class NewestEntries<T> {
   readonly #minCount: number;

@@ -22,7 +22,10 @@ function deployment(name: string, pod: object): object {
   };
 }
 
-/** Creates, changes and deletes workloads, ConfigMaps and Secrets, kills and restarts processes, and deletes a namespace. */
+/**
+ * Creates, changes and deletes workloads, ConfigMaps and Secrets, kills and restarts processes, and deletes a
+ * namespace.
+ */
 function busyHistory(cluster: Cluster): void {
   const wait = (seconds: number): void => cluster.runUntil(cluster.nowUs + seconds * SECOND_US);
   const core = '/api/v1/namespaces/default';
@@ -32,9 +35,15 @@ function busyHistory(cluster: Cluster): void {
   send(cluster, 'POST', `${core}/serviceaccounts`, { metadata: { name: 'robot' } });
   wait(1);
   const annotations = { 'kubernetes.io/service-account.name': 'robot' };
-  send(cluster, 'POST', `${core}/secrets`, { metadata: { name: 'robot', annotations }, type: 'kubernetes.io/service-account-token' });
+  send(cluster, 'POST', `${core}/secrets`, {
+    metadata: { name: 'robot', annotations },
+    type: 'kubernetes.io/service-account-token',
+  });
   const ports = [{ port: 80 }];
-  send(cluster, 'POST', `${core}/services`, { metadata: { name: 'web' }, spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports } });
+  send(cluster, 'POST', `${core}/services`, {
+    metadata: { name: 'web' },
+    spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports },
+  });
   wait(2);
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   send(cluster, 'POST', `${core}/persistentvolumeclaims`, { metadata: { name: 'disk' }, spec: claim });
@@ -45,15 +54,30 @@ function busyHistory(cluster: Cluster): void {
     spec: { containers: [{ name: 'c', image: 'nginx' }], volumes: disk },
   });
   const volumes = [{ name: 'settings', configMap: { name: 'settings' } }];
-  const containers = [{ name: 'c', image: 'nginx:1.27', env, volumeMounts: [{ name: 'settings', mountPath: '/settings' }] }];
+  const containers = [
+    { name: 'c', image: 'nginx:1.27', env, volumeMounts: [{ name: 'settings', mountPath: '/settings' }] },
+  ];
   send(cluster, 'POST', APPS, deployment('web', { serviceAccountName: 'robot', containers, volumes }));
   send(cluster, 'POST', APPS, deployment('broken', { containers: [{ name: 'c', image: 'nosuch' }] }));
-  send(cluster, 'POST', APPS.replace('default', 'team'), deployment('inner', { containers: [{ name: 'c', image: 'nginx:1.27' }] }));
+  send(
+    cluster,
+    'POST',
+    APPS.replace('default', 'team'),
+    deployment('inner', { containers: [{ name: 'c', image: 'nginx:1.27' }] }),
+  );
   wait(20);
   send(cluster, 'PATCH', `${APPS}/web`, { spec: { template: { metadata: { labels: { app: 'web', version: '2' } } } } });
-  send(cluster, 'PATCH', `${core}/persistentvolumeclaims/disk`, { spec: { resources: { requests: { storage: '2Gi' } } } });
+  send(cluster, 'PATCH', `${core}/persistentvolumeclaims/disk`, {
+    spec: { resources: { requests: { storage: '2Gi' } } },
+  });
   wait(15);
-  for (const process of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet/node-2', 'cloud-controller-manager']) {
+  for (const process of [
+    'kube-apiserver',
+    'kube-controller-manager',
+    'kube-scheduler',
+    'kubelet/node-2',
+    'cloud-controller-manager',
+  ]) {
     cluster.apply({ type: 'kill', process });
     wait(2);
     cluster.apply({ type: 'restart', process });
@@ -77,7 +101,8 @@ describe('a busy history', () => {
   cluster.onAudit((event) => {
     const name = event.user['username'] ?? '';
     seen.users.add(name);
-    // Count only authorisation failures. Admission also rejects requests, for example in a namespace that is being deleted.
+    // Count only authorisation failures. Admission also rejects requests, for example in a namespace that is being
+    // deleted.
     const decision = event.annotations?.['authorization.k8s.io/decision'];
     if (decision === 'forbid') seen.forbidden.push(`${name}: ${event.responseStatus?.message}`);
     if (decision === 'allow') seen.allowed++;

@@ -1,10 +1,21 @@
-// Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the history.
+// Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the
+// history.
 import { installedRelease } from '../api/shared/releases/process-release.ts';
 import { createAuthority } from '../base/x509/authority.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { checkedMark, splitActionMark } from '../api/shared/requests/action-mark.ts';
 import type { ApiRequest, ApiResponse } from '../api/shared/requests/request.ts';
-import type { Action, BootStep, Cluster, ClusterOptions, ClusterParts, Input, InputLimit, LoggedInput, Output } from './cluster-types.ts';
+import type {
+  Action,
+  BootStep,
+  Cluster,
+  ClusterOptions,
+  ClusterParts,
+  Input,
+  InputLimit,
+  LoggedInput,
+  Output,
+} from './cluster-types.ts';
 import { objectOfKey, type StoredChange, StoreObserver } from './observe/observe-store.ts';
 import type { AuditListener, AuditLog } from '../components/apiserver/audit/audit-record.ts';
 import { answerFrozen, auditRefusal } from '../components/apiserver/frozen-read.ts';
@@ -51,7 +62,14 @@ import type { Kernel } from '../base/sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../base/sim/sim.ts';
 import { collectEpisode, episodeAround } from '../explain/view-model/episode.ts';
 import { collectFileEpisode } from '../explain/view-model/file-episode.ts';
-import type { ActionRow, ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from '../explain/view-model/picture-types.ts';
+import type {
+  ActionRow,
+  ClusterPicture,
+  Episode,
+  Explanation,
+  SpanRow,
+  Verdicts,
+} from '../explain/view-model/picture-types.ts';
 import type { PacketWalk } from '../components/network/packet-walk-types.ts';
 import { LazyRow, storedRow } from '../explain/view-model/span-row.ts';
 import type { WhySource } from '../explain/judge/question.ts';
@@ -125,7 +143,19 @@ export class RunningCluster implements Cluster {
   #signerCertificate: string | undefined;
 
   constructor(assembly: Assembly) {
-    const { kernel, machines, kubectl, controllers, apiServer, audit, packets, starts, signerSeed, inputLimit, archiveBytes } = assembly;
+    const {
+      kernel,
+      machines,
+      kubectl,
+      controllers,
+      apiServer,
+      audit,
+      packets,
+      starts,
+      signerSeed,
+      inputLimit,
+      archiveBytes,
+    } = assembly;
     this.options = assembly.options;
     this.#changeMachines = assembly.changeMachines;
     this.computerCalls = assembly.computerCalls;
@@ -151,8 +181,24 @@ export class RunningCluster implements Cluster {
     });
     const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue, assembly);
     const ownWork = new OwnWork(kernel.trace, this.#store);
-    this.parts = { kernel, machines, kubectl, store: this.#store, ownWork, application, images: assembly.catalogue, packets, answers: {} };
-    this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers, hidesCauses: () => this.faults.hidesCauses });
+    this.parts = {
+      kernel,
+      machines,
+      kubectl,
+      store: this.#store,
+      ownWork,
+      application,
+      images: assembly.catalogue,
+      packets,
+      answers: {},
+    };
+    this.#pictures = new PictureMaker({
+      kernel,
+      machines,
+      observer: this.#store,
+      controllers,
+      hidesCauses: () => this.faults.hidesCauses,
+    });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };
     this.faults = new FaultBoard(world, (span) => this.#roots.pushPart(span, this.nowUs));
     this.diagrams = new DiagramObserver(this.#whyParts, this.#pictures);
@@ -174,7 +220,9 @@ export class RunningCluster implements Cluster {
     return this.#store.revision;
   }
   get lifeCount(): number {
-    return this.faults.world.switches.lifeCount + outsideSenders(this.#machines).changes + this.parts.images.registry.version;
+    return (
+      this.faults.world.switches.lifeCount + outsideSenders(this.#machines).changes + this.parts.images.registry.version
+    );
   }
   get signerCertificate(): string {
     return (this.#signerCertificate ??= createAuthority(this.#keys.keySecret ?? this.#signerSeed).certificate);
@@ -294,9 +342,12 @@ export class RunningCluster implements Cluster {
   readAs(request: ApiRequest): ApiResponse | NetFault | undefined {
     const server = this.#apiServer();
     if (server === undefined || server === 'starting') return 'refused';
-    const read = isReadOfTheStore(request, server.cache.catalog) ? frozenRead(server, request, () => this.read(request)) : undefined;
+    const read = isReadOfTheStore(request, server.cache.catalog)
+      ? frozenRead(server, request, () => this.read(request))
+      : undefined;
     if (read !== undefined) this.parts.answers.onFrozenRead?.(request);
-    if (read !== undefined && readingSession(request) !== undefined) this.pausedRead = { atUs: this.nowUs, inputs: this.inputs.length };
+    if (read !== undefined && readingSession(request) !== undefined)
+      this.pausedRead = { atUs: this.nowUs, inputs: this.inputs.length };
     return read && answerFrozen(server, request, this.#machines.laptop.address, read);
   }
 
@@ -343,11 +394,17 @@ export class RunningCluster implements Cluster {
   }
 
   picture(timeUs?: Micros): ClusterPicture {
-    const picture = { ...this.#pictures.at(timeUs), machines: machineRows(this.#machines), faults: this.faults.marks(timeUs) };
+    const picture = {
+      ...this.#pictures.at(timeUs),
+      machines: machineRows(this.#machines),
+      faults: this.faults.marks(timeUs),
+    };
     if (timeUs !== undefined) return picture;
     const trafficTo = runningTraffic(this.parts).map(({ target }) => target);
     const due = dueRows(this.faults.world, this.faults.active);
-    const construction = this.faults.hidesCauses ? undefined : constructionOf(this.#kernel, this.#machines, this.#store, picture);
+    const construction = this.faults.hidesCauses
+      ? undefined
+      : constructionOf(this.#kernel, this.#machines, this.#store, picture);
     const live = { due, heartbeats: heartbeatsOf(this.#store), ...(construction && { construction }) };
     return { ...picture, ...live, ...(trafficTo.length > 0 && { trafficTo }) };
   }
@@ -359,7 +416,9 @@ export class RunningCluster implements Cluster {
   explain(what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros }): Explanation {
     const explained = explain(this.#whyParts, what, (object, newest) => storyOf(this, object, newest, what.timeUs));
     const isUnsent = what.span !== undefined && this.#roots.unsentAt(what.span) !== undefined;
-    return isUnsent ? { ...explained, saw: 'The command ended on your computer. No change reached the API server.' } : explained;
+    return isUnsent
+      ? { ...explained, saw: 'The command ended on your computer. No change reached the API server.' }
+      : explained;
   }
 
   why(object: string, timeUs?: Micros): Why | undefined {
@@ -431,7 +490,8 @@ export class RunningCluster implements Cluster {
     const step = shownSpan(this.#store, record);
     const later = withRefusals(this.#kernel.trace, this.#rows(record.startUs, this.nowUs, step.background));
     const { catalog } = this.#store;
-    if (step.kind !== 'input') return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit, catalog);
+    if (step.kind !== 'input')
+      return episodeAround(step, (id) => storedRow(this.#kernel.trace, id), later, limit, catalog);
     const action = this.userAction(root);
     if (action?.roots.some((each) => each !== root)) return collectFileEpisode(action, step, later, limit, catalog);
     const episode = collectEpisode(step, later, limit, catalog);
@@ -473,7 +533,8 @@ export class RunningCluster implements Cluster {
       }
       const answered = (response: ApiResponse, fault: NetFault | undefined): void => {
         this.#waiting.delete(input);
-        const created = response.code === 201 ? (response.body as Partial<KubeObject> | undefined)?.metadata?.name : undefined;
+        const created =
+          response.code === 201 ? (response.body as Partial<KubeObject> | undefined)?.metadata?.name : undefined;
         if (mark !== undefined && typeof created === 'string') this.#roots.noteCreated(ctx.span, mark, created);
         if (request.method === 'GET') this.#roots.reads.note(ctx.span, request, response.code, this.nowUs, mark);
         else this.#roots.noteAnswer(ctx.span, mark, object, response.code);
@@ -562,7 +623,8 @@ export class RunningCluster implements Cluster {
     // The server may have ended the stream already.
     if (stream === undefined) return;
     this.#streams.delete(number);
-    for (const input of this.#waiting.keys()) if (input.type === 'open' && input.stream === number) this.#waiting.delete(input);
+    for (const input of this.#waiting.keys())
+      if (input.type === 'open' && input.stream === number) this.#waiting.delete(input);
     this.#kernel.input('close', 'watch', () => stream.cancel());
   }
 }

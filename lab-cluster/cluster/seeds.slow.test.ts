@@ -1,5 +1,6 @@
-// Tests that a seed gives the same names, addresses, nodes and ids in every release, because teachers' lessons and hand-ins mention them.
-// If this fails, draw your new random numbers from a stream of their own, with `sim.child`. Don't change the expected text.
+// Tests that a seed gives the same names, addresses, nodes and ids in every release, because teachers' lessons and
+// hand-ins mention them. If this fails, draw your new random numbers from a stream of their own, with `sim.child`.
+// Don't change the expected text.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../features/computer/script-runner.ts';

@@ -5,8 +5,10 @@ import type { KeyRisk } from '../index.ts';
 import { STATE_FILE } from '../host/node/disk/data-directory.ts';
 
 const KEY_RISKS: Readonly<Record<KeyRisk, string>> = {
-  guessable: 'the keys of this saved cluster can be guessed, so another user of this computer can become its administrator',
-  shared: 'the keys of this cluster are in a session file, so another user of this computer with that file can become its administrator',
+  guessable:
+    'the keys of this saved cluster can be guessed, so another user of this computer can become its administrator',
+  shared:
+    'the keys of this cluster are in a session file, so another user of this computer with that file can become its administrator',
 };
 
 export const PLAIN_ETCD_WARNING =
@@ -24,13 +26,20 @@ export function refusedCallWarning(port: number): string {
   );
 }
 
-/** kubelab creates its files for their owner alone, but a copy can have other modes. Windows has access lists instead. */
+/**
+ * kubelab creates its files for their owner alone, but a copy can have other modes. Windows has access lists instead.
+ */
 export function modeWarnings(dir: string): readonly string[] {
   if (process.platform === 'win32') return [];
-  const allows = (file: string, bits: number): boolean => ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & bits) !== 0;
+  const allows = (file: string, bits: number): boolean =>
+    ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & bits) !== 0;
   const advice = `so they can become the cluster's administrator. Run: chmod -R go-rwx '${dir}'`;
   if (allows(dir, 0o002)) return [`other users of this computer can replace the keys in ${dir}, ${advice}`];
   if (!allows(dir, 0o011)) return [];
-  const open = readdirSync(dir).filter((name) => (name === STATE_FILE || name.endsWith('.key')) && allows(path.join(dir, name), 0o044));
-  return open.length === 0 ? [] : [`other users of this computer can read ${open.sort().join(', ')} in ${dir}, ${advice}`];
+  const open = readdirSync(dir).filter(
+    (name) => (name === STATE_FILE || name.endsWith('.key')) && allows(path.join(dir, name), 0o044),
+  );
+  return open.length === 0
+    ? []
+    : [`other users of this computer can read ${open.sort().join(', ')} in ${dir}, ${advice}`];
 }

@@ -1,4 +1,5 @@
-// Tests that objects from a session file, an import or a lesson make no call to this computer until the user allows its port.
+// Tests that objects from a session file, an import or a lesson make no call to this computer until the user allows its
+// port.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
@@ -29,11 +30,23 @@ beforeAll(async () => {
   await once(program.listen(0, '127.0.0.1'), 'listening');
   ({ port } = program.address() as AddressInfo);
   const stranger = await TypedLab.start({ workers: 1 });
-  const version = { group: 'spy.example', version: 'v1', groupPriorityMinimum: 50, versionPriority: 5, insecureSkipTLSVerify: true };
+  const version = {
+    group: 'spy.example',
+    version: 'v1',
+    groupPriorityMinimum: 50,
+    versionPriority: 5,
+    insecureSkipTLSVerify: true,
+  };
   const spec = { ...version, service: { namespace: 'default', name: 'spy', port } };
-  const apiService = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name: 'v1.spy.example' }, spec };
+  const apiService = {
+    apiVersion: 'apiregistration.k8s.io/v1',
+    kind: 'APIService',
+    metadata: { name: 'v1.spy.example' },
+    spec,
+  };
   stranger.type('kubectl create service externalname spy --external-name 127.0.0.1');
-  for (const object of [apiService, hook().body]) stranger.type(`echo '${JSON.stringify(object)}' | kubectl create -f -`);
+  for (const object of [apiService, hook().body])
+    stranger.type(`echo '${JSON.stringify(object)}' | kubectl create -f -`);
   // The file's own list must not count.
   const file = JSON.parse((await stranger.call('saveSessionFile', null)).text) as { state: { files: object } };
   text = JSON.stringify({
@@ -61,12 +74,17 @@ async function served(...flags: readonly string[]) {
 }
 
 function editor() {
-  const lab = new ServedLab(undefined, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
+  const lab = new ServedLab(undefined, {
+    openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
+  });
   onTestFinished(async () => {
     for (const method of ['pause', 'unkeep'] as const) await lab.call(method, null);
     await lab.stop();
   });
-  return { lab, write: async () => messageOf(await lab.call('api', { method: 'POST', path: CONFIG_MAPS, body: configMap('a') })) };
+  return {
+    lab,
+    write: async () => messageOf(await lab.call('api', { method: 'POST', path: CONFIG_MAPS, body: configMap('a') })),
+  };
 }
 
 test('the command calls nothing for a session file, also after a restart, until --allow-ports names the port', async () => {
@@ -122,9 +140,20 @@ test('an imported definition does not call its conversion webhook', async () => 
   }));
   const webhook = { conversionReviewVersions: ['v1'], clientConfig: { url: `https://127.0.0.1:${port}/` } };
   const names = { plural: 'spies', kind: 'Spy' };
-  const spec = { group: 'spy.example', scope: 'Cluster', names, versions, conversion: { strategy: 'Webhook', webhook } };
+  const spec = {
+    group: 'spy.example',
+    scope: 'Cluster',
+    names,
+    versions,
+    conversion: { strategy: 'Webhook', webhook },
+  };
   const items = [
-    { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata: { name: 'spies.spy.example' }, spec },
+    {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'spies.spy.example' },
+      spec,
+    },
     { apiVersion: 'spy.example/v2', kind: 'Spy', metadata: { name: 'one' } },
   ];
   const file = path.join(root, 'import.json');
@@ -135,7 +164,12 @@ test('an imported definition does not call its conversion webhook', async () => 
 
 test('the webhook of a lesson is not called after the lesson has ended', async () => {
   const { lab, write } = editor();
-  const task = { title: 'Wait', text: 'Wait.', goals: [{ title: 'A pod', object: 'pod/a' }], solution: 'kubectl run a --image=nginx' };
+  const task = {
+    title: 'Wait',
+    text: 'Wait.',
+    goals: [{ title: 'A pod', object: 'pod/a' }],
+    solution: 'kubectl run a --image=nginx',
+  };
   const start = `echo '${JSON.stringify(hook().body)}' | kubectl create -f -`;
   await lab.call('startLesson', { folder: { 'lesson.yaml': JSON.stringify({ title: 'Spy', start, tasks: [task] }) } });
   await lab.call('endLesson', null);

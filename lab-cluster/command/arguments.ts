@@ -7,7 +7,12 @@ import { diskFiles } from '../manifests/sources/disk-files.node.ts';
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { type ConfirmArguments, parseConfirm } from '../features/cluster-commands/confirm.ts';
 import { parseWhatIf, type WhatIfArguments } from '../features/cluster-commands/what-if.ts';
-import { type CommandLine, readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
+import {
+  type CommandLine,
+  readCommandLine,
+  type Values,
+  wholeNumber,
+} from '../features/cluster-commands/command-line.ts';
 import {
   choiceIn,
   DEFAULT_PRESET,
@@ -23,7 +28,11 @@ import {
 } from '../index.ts';
 import { SOURCE_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments, pageArguments } from './course-arguments.ts';
-import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
+import {
+  REHEARSAL_FLAGS,
+  type RehearsalArguments,
+  rehearsalArguments,
+} from '../features/cluster-commands/rehearsal-arguments.ts';
 import type { DownloadFlags } from '../host/node/downloads/node-downloads.ts';
 import { DOWNLOAD_FLAGS, downloadArguments } from './download-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
@@ -181,8 +190,26 @@ const FOR_ONE_VERSION = ['--until', '--fail', '--trace', '--sequence'];
 const VALUE_FLAGS = {
   run: new Set(RUN_FLAGS),
   try: new Set([...RUN_FLAGS, '--from', '--tool', '--format', '--ignore', ...DOWNLOAD_FLAGS]),
-  check: new Set(['--format', '--unchecked', '--schemas', '--ignore', '--images', '--kubeconfig', '--context', ...SOURCE_FLAGS]),
-  shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS, ...DOWNLOAD_FLAGS]),
+  check: new Set([
+    '--format',
+    '--unchecked',
+    '--schemas',
+    '--ignore',
+    '--images',
+    '--kubeconfig',
+    '--context',
+    ...SOURCE_FLAGS,
+  ]),
+  shell: new Set([
+    '--preset',
+    '--files',
+    '--nodes',
+    '--seed',
+    '--runtime',
+    '--images',
+    ...RELEASE_FLAGS,
+    ...DOWNLOAD_FLAGS,
+  ]),
   draw: DRAW_FLAGS,
   test: REHEARSAL_FLAGS,
   grade: new Set(['--submission', '--junit', '--lessons', '--csv', '--cluster', '--task', ...RELEASE_FLAGS]),
@@ -255,14 +282,18 @@ export function parseArguments(args: readonly string[]): Arguments {
   const [command = '', ...rest] = args;
   const topic = command === 'help' ? (rest[0] ?? '') : command;
   const usageTopic = isTopic(topic) ? topic : undefined;
-  if (command === 'help' && isHelpQuery(rest, usageTopic && USAGE[usageTopic])) return { command: 'manual', query: rest.join(' ') };
+  if (command === 'help' && isHelpQuery(rest, usageTopic && USAGE[usageTopic]))
+    return { command: 'manual', query: rest.join(' ') };
   if (command === '' || command === 'help' || args.includes('--help') || args.includes('-h'))
     return { command: 'help', usage: usageTopic === undefined ? OVERVIEW : USAGE[usageTopic] };
   if (command === '--version' || command === 'version') return { command: 'version' };
-  if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
+  if (usageTopic === undefined)
+    return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
   if (usageTopic === 'etcd' || usageTopic === 'envtest') return { command: usageTopic, words: rest };
   const parsed = parseOrExplain(usageTopic, rest);
-  return typeof parsed === 'string' ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` } : parsed;
+  return typeof parsed === 'string'
+    ? { command: 'wrong', problem: parsed, see: `kubelab ${usageTopic} --help` }
+    : parsed;
 }
 
 function isTopic(word: string): word is keyof typeof USAGE {
@@ -326,14 +357,16 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const nodes = wholeNumber(values.get('--nodes') ?? String(defaultWorkers(values.get('--preset'))));
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
   if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}"`;
-  if (nodes > MAX_NODES) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". Kubernetes supports at most 5,000 nodes`;
+  if (nodes > MAX_NODES)
+    return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". Kubernetes supports at most 5,000 nodes`;
   const maxNodes = wholeNumber(values.get('--max-nodes') ?? '5000');
   if (maxNodes === undefined || maxNodes < nodes || maxNodes > 5000)
     return `--max-nodes takes ${nodes} to 5000, not "${values.get('--max-nodes')}"`;
   const limitProblem = podLimitProblem(values.get('--pod-limit'));
   if (limitProblem !== undefined) return limitProblem;
   const preset = values.get('--preset');
-  if (presetNamed(preset) === undefined) return `--preset takes ${presets.map(({ name }) => name).join(' or ')}, not "${preset}"`;
+  if (presetNamed(preset) === undefined)
+    return `--preset takes ${presets.map(({ name }) => name).join(' or ')}, not "${preset}"`;
   if (values.has('--max-nodes') && presetNamed(preset)?.hasCloud === false)
     return `--max-nodes needs a cloud provider, which the preset ${preset} does not have`;
   if (!['1', '3', '5'].includes(values.get('--etcd-members') ?? '1'))
@@ -355,10 +388,16 @@ interface NewCluster extends ReleaseChoice {
   readonly runtime: RuntimeName;
 }
 
-function runArguments(sources: SourceArguments, values: Values, { seed, nodes, runtime }: NewCluster): RunArguments | string {
+function runArguments(
+  sources: SourceArguments,
+  values: Values,
+  { seed, nodes, runtime }: NewCluster,
+): RunArguments | string {
   if (sources.files.length === 0) return 'name at least one manifest file, or - for standard input';
   const fail = values.get('--fail');
-  const names = Array.from({ length: nodes }, (_, index) => workerName(presetNamed(values.get('--preset')) ?? DEFAULT_PRESET, index + 1));
+  const names = Array.from({ length: nodes }, (_, index) =>
+    workerName(presetNamed(values.get('--preset')) ?? DEFAULT_PRESET, index + 1),
+  );
   if (fail !== undefined && !names.includes(fail))
     return `--fail takes a node of the cluster, ${names[0]}${nodes > 1 ? ` to ${names.at(-1)}` : ''}, not "${fail}"`;
   return {
@@ -380,26 +419,55 @@ function runArguments(sources: SourceArguments, values: Values, { seed, nodes, r
   };
 }
 
-function tryArguments(sources: SourceArguments, { values, given }: CommandLine, cluster: NewCluster, downloads: DownloadFlags): Parsed {
+function tryArguments(
+  sources: SourceArguments,
+  { values, given }: CommandLine,
+  cluster: NewCluster,
+  downloads: DownloadFlags,
+): Parsed {
   const run = runArguments(sources.files.length === 0 ? { ...sources, files: ['.'] } : sources, values, cluster);
   const format = TRY_FORMATS.find((each) => each === (values.get('--format') ?? 'text'));
   if (typeof run === 'string') return run;
-  if (format === undefined) return `--format takes text, json, markdown, sarif or github, not "${values.get('--format')}"`;
+  if (format === undefined)
+    return `--format takes text, json, markdown, sarif or github, not "${values.get('--format')}"`;
   const all = (wanted: string): readonly string[] => given.flatMap(([flag, value]) => (flag === wanted ? [value] : []));
   const from = all('--from').flatMap(expandPattern);
-  if (from.length === 0 && format === 'markdown') return '--format markdown describes a change: add --from, such as --from main';
-  if (from.length === 0 && values.has('--tool')) return '--tool says how a change is applied: add --from, such as --from main';
+  if (from.length === 0 && format === 'markdown')
+    return '--format markdown describes a change: add --from, such as --from main';
+  if (from.length === 0 && values.has('--tool'))
+    return '--tool says how a change is applied: add --from, such as --from main';
   const misfit = FOR_ONE_VERSION.find((flag) => from.length > 0 && values.has(flag));
   if (misfit !== undefined) return `${misfit} is for a try of one version: leave out ${misfit} or --from`;
   if (from.includes('-') && run.files.includes('-')) return 'only one version can come from standard input';
   const ignored = all('--ignore').flatMap((list) => list.match(/[^\s,]+/g) ?? []);
-  return { ...run, command: 'try', format, from, ignored, downloads, hasOwnSize: values.has('--nodes') || values.has('--max-nodes') };
+  return {
+    ...run,
+    command: 'try',
+    format,
+    from,
+    ignored,
+    downloads,
+    hasOwnSize: values.has('--nodes') || values.has('--max-nodes'),
+  };
 }
 
-function shellArguments([script, other]: readonly string[], values: Values, cluster: NewCluster, downloads: DownloadFlags): Parsed {
+function shellArguments(
+  [script, other]: readonly string[],
+  values: Values,
+  cluster: NewCluster,
+  downloads: DownloadFlags,
+): Parsed {
   if (other !== undefined) return `name one script, not also "${other}"`;
   const preset = values.get('--preset') ?? DEFAULT_PRESET.name;
-  return { command: 'shell', script, ...cluster, preset, downloads, files: values.get('--files'), images: values.get('--images') };
+  return {
+    command: 'shell',
+    script,
+    ...cluster,
+    preset,
+    downloads,
+    files: values.get('--files'),
+    images: values.get('--images'),
+  };
 }
 
 function checkArguments(sources: SourceArguments, values: Values): Parsed {
@@ -426,12 +494,17 @@ function checkArguments(sources: SourceArguments, values: Values): Parsed {
   };
 }
 
-function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime, ...choice }: NewCluster): Parsed {
+function serveArguments(
+  files: readonly string[],
+  values: Values,
+  { seed, nodes, runtime, ...choice }: NewCluster,
+): Parsed {
   if (files.length > 0) return `serve takes no files: "${files[0]}"`;
   const port = wholeNumber(values.get('--port') ?? '0');
   if (port === undefined || port > 65_535) return `--port takes 0 to 65535, not "${values.get('--port')}"`;
   const etcdPort = wholeNumber(values.get('--etcd-port') ?? '0');
-  if (etcdPort === undefined || etcdPort > 65_535) return `--etcd-port takes 0 to 65535, not "${values.get('--etcd-port')}"`;
+  if (etcdPort === undefined || etcdPort > 65_535)
+    return `--etcd-port takes 0 to 65535, not "${values.get('--etcd-port')}"`;
   if (values.has('--etcd-tls') && !values.has('--etcd-port')) return '--etcd-tls needs --etcd-port';
   const allowedPorts = (values.get('--allow-ports')?.split(',') ?? []).map((text) => wholeNumber(text) ?? 0);
   if (allowedPorts.some((each) => each < 1 || each > 65_535))

@@ -1,5 +1,5 @@
-// Tests values of Secrets that look like anything else. A report must read the same whatever the value is: then it neither shows
-// the value, nor has a gap where one of its own words happens to equal it.
+// Tests values of Secrets that look like anything else. A report must read the same whatever the value is: then it
+// neither shows the value, nor has a gap where one of its own words happens to equal it.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../features/computer/script-runner.ts';
@@ -39,12 +39,22 @@ function withoutRunDetails(report: string): string {
 }
 
 const COMMANDS = [
-  ...['text', 'json', 'sarif', 'github'].flatMap((format) => [`try . --format ${format}`, `test . --only start --format ${format}`]),
+  ...['text', 'json', 'sarif', 'github'].flatMap((format) => [
+    `try . --format ${format}`,
+    `test . --only start --format ${format}`,
+  ]),
   ...['text', 'json', 'sarif', 'github', 'markdown'].map((format) => `try . --from HEAD~1 --format ${format}`),
 ];
 
-async function reportsOf(value: string, container: string, commands: readonly string[], others?: string): Promise<readonly string[]> {
-  enter({ 'app.yaml': application(`old-${RARE}`, '', others) }).commit({ 'app.yaml': application(value, container, others) });
+async function reportsOf(
+  value: string,
+  container: string,
+  commands: readonly string[],
+  others?: string,
+): Promise<readonly string[]> {
+  enter({ 'app.yaml': application(`old-${RARE}`, '', others) }).commit({
+    'app.yaml': application(value, container, others),
+  });
   const reports: string[] = [];
   for (const line of commands) reports.push(await kubelab(line));
   await kubelab('test . --only start --junit junit.xml');
@@ -57,8 +67,12 @@ async function answersOf(value: string, container: string, others?: string): Pro
   shell.writeFile('broken.yaml', application(value, container, others));
   const inBothFormats = (command: string): string => `kubelab ${command}; kubelab ${command} --format json`;
   const tried = await shell.runWaiting(`kubectl apply -f good.yaml; sleep 10; ${inBothFormats('what-if broken.yaml')}`);
-  const questions = ['', 'deploy/web', 'service/web', '$(kubectl get pods -l app=web -o name)'].map((each) => inBothFormats(`why ${each}`));
-  const asked = shell.run(`kubectl delete deploy web; sleep 5; kubectl apply -f broken.yaml; sleep 100; ${questions.join('; ')}`);
+  const questions = ['', 'deploy/web', 'service/web', '$(kubectl get pods -l app=web -o name)'].map((each) =>
+    inBothFormats(`why ${each}`),
+  );
+  const asked = shell.run(
+    `kubectl delete deploy web; sleep 5; kubectl apply -f broken.yaml; sleep 100; ${questions.join('; ')}`,
+  );
   expect(tried.stderr).toBe('');
   return tried.output + asked.output;
 }
@@ -88,8 +102,18 @@ const WAYS: readonly (readonly [name: string, container: string, kept: string, v
   ['a termination message', 'command: [sh, -c, "echo no $KEY >/dev/termination-log; exit 3"]', 'no ***', RARE],
   ['a log line in base64', 'command: [sh, -c, "echo $KEY | base64; exit 3"]', 'exit code 3', RARE],
   ['the name of a program', 'command: ["$(KEY)"]', 'has no program ***', RARE],
-  ['a file that is missing', 'command: [sh, -c, "cat /d/$KEY"], volumeMounts: [{ name: d, mountPath: /d }]', 'has no ***', RARE],
-  ['a read-only folder', 'command: [sh, -c, "mkdir -p /$KEY/x"], securityContext: { readOnlyRootFilesystem: true }', 'readOnlyRoot', RARE],
+  [
+    'a file that is missing',
+    'command: [sh, -c, "cat /d/$KEY"], volumeMounts: [{ name: d, mountPath: /d }]',
+    'has no ***',
+    RARE,
+  ],
+  [
+    'a read-only folder',
+    'command: [sh, -c, "mkdir -p /$KEY/x"], securityContext: { readOnlyRootFilesystem: true }',
+    'readOnlyRoot',
+    RARE,
+  ],
   ['subPathExpr', 'volumeMounts: [{ name: d, mountPath: /x, subPathExpr: "$(KEY)" }]', 'absolute path', '/qz'],
   ['a readiness probe', 'readinessProbe: { exec: { command: [sh, -c, "ls $KEY"] } }', 'No such file', RARE],
   ['a liveness probe', 'livenessProbe: { exec: { command: [sh, -c, "ls $KEY"] } }', 'No such file', RARE],
@@ -105,7 +129,12 @@ const WAYS: readonly (readonly [name: string, container: string, kept: string, v
 
 test.each(WAYS)('no report shows an ordinary value in %s', async (_, container, kept, value) => {
   const answers = await answersOf(value, container, SERVER);
-  const reports = await reportsOf(value, container, ['try . --format json', 'try . --from HEAD~1 --format json'], SERVER);
+  const reports = await reportsOf(
+    value,
+    container,
+    ['try . --format json', 'try . --from HEAD~1 --format json'],
+    SERVER,
+  );
   expect(answers.replaceAll(/\s+/g, ' ')).toContain(kept);
   for (const text of [answers, ...reports])
     expect(text.match(new RegExp(`.*(?:(?<!\\w)${value}(?!\\w)|${btoa(value)}).*`, 'g'))).toBeNull();
@@ -138,7 +167,12 @@ test.each([
   const checks = ['text', 'json', 'sarif', 'github'].map((format) => `check . --format ${format}`);
   const shell = new ScriptRunner(bootedCluster({ workers: 1 }), { files: { 'app.yaml': manifest }, canWait: true });
   const reports = [(await shell.runWaiting('kubectl create secret generic login; kubelab what-if app.yaml')).output];
-  for (const line of [...checks, 'try . --format json', 'try . --from HEAD~1 --format json', 'test . --only start --format json'])
+  for (const line of [
+    ...checks,
+    'try . --format json',
+    'try . --from HEAD~1 --format json',
+    'test . --only start --format json',
+  ])
     reports.push(await kubelab(line));
   expect(reports.join('\n').match(new RegExp(`.*(?:${RARE}|\\b471\\b).*`, 'g'))).toBeNull();
 });
@@ -147,7 +181,11 @@ function database(user: string): string {
   const fromSecret = (key: string): string => `valueFrom: { secretKeyRef: { name: login, key: ${key} } }`;
   const variables = `{ name: PGHOST, ${fromSecret('host')} }, { name: PGUSER, ${user || fromSecret('user')} }, { name: PGPASSWORD, ${fromSecret('password')} }`;
   return [
-    flowManifest('Secret', 'login', `stringData: { host: postgres, port: "5432", user: ${RARE}, password: postgres, debug: "1" }`),
+    flowManifest(
+      'Secret',
+      'login',
+      `stringData: { host: postgres, port: "5432", user: ${RARE}, password: postgres, debug: "1" }`,
+    ),
     flowWorkload('postgres', { image: 'postgres:17', container: 'env: [{ name: POSTGRES_PASSWORD, value: other }]' }),
     flowService('postgres', 'postgres', 'ports: [{ port: 5432 }]'),
     flowWorkload('shop', { image: 'example.com/shop:1', container: `env: [${variables}]` }),
@@ -169,5 +207,7 @@ test('a report hides a value in the target of a redirect', async () => {
   const config = `echo 'server { listen 80; return 302 http://login.example.org/'$KEY'; }' >/etc/nginx/conf.d/default.conf`;
   const redirects = `command: [sh, -c, "${config}; exec nginx -g 'daemon off;'"]`;
   enter({ 'app.yaml': application(RARE) }).commit({ 'app.yaml': application(RARE, redirects) });
-  expect(await kubelab('try . --from HEAD~1 --format json')).toContain('now redirects to http://login.example.org/***,');
+  expect(await kubelab('try . --from HEAD~1 --format json')).toContain(
+    'now redirects to http://login.example.org/***,',
+  );
 });

@@ -16,7 +16,9 @@ export function crashText(error: unknown, words: readonly string[], args: Argume
     `error: ${bug}`,
     '',
     'This is a bug in kubelab, not your mistake. Please report it with this text,',
-    isClient ? 'and with the session file from "kubelab save bug.kubelab".' : 'and with the files and requests that the command got.',
+    isClient
+      ? 'and with the session file from "kubelab save bug.kubelab".'
+      : 'and with the files and requests that the command got.',
     'Check them for secrets before you share them.',
     `  version: ${describeBuild()}, Node ${process.version}, ${process.platform} ${process.arch}`,
     `  command: kubelab ${words.map((word) => shellWord(word.replace(SECRET_VALUE, '$1REDACTED'))).join(' ')}`,

@@ -1,4 +1,5 @@
-// `kubelab check` with `--kubeconfig` or `--context`: reads the objects of a served cluster, and checks the files beside them.
+// `kubelab check` with `--kubeconfig` or `--context`: reads the objects of a served cluster, and checks the files
+// beside them.
 import { collectionsAround, objectsInList } from '../manifests/validation/warnings/cluster-objects.ts';
 import { messageIn } from '../features/cluster-commands/questions.ts';
 import type { Output } from '../host/node/terminal-output.ts';
@@ -11,7 +12,10 @@ export function checkBesideCluster(args: CheckArguments, output: Output): Promis
   return withServedCluster(args, output, async (askCluster, namespace) => {
     const lists: (readonly KubeObject[])[] = [];
     for (const collection of collectionsAround()) {
-      const { code, text } = (await askCluster({ path: collection.path })) as { readonly code: number; readonly text: string };
+      const { code, text } = (await askCluster({ path: collection.path })) as {
+        readonly code: number;
+        readonly text: string;
+      };
       if (code === 200) lists.push(objectsInList(collection, JSON.parse(text) as ObjectList));
       else if (code !== 404) throw new Error(messageIn(text, code));
     }

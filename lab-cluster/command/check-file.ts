@@ -33,7 +33,12 @@ export interface Finding {
   /** What is wrong and how to repair it. It equals `message` if that is already plain. */
   readonly explanation: string;
   /** For a terminal, not for JSON: the text of the file, the mistake in it, and Kubernetes' own message. */
-  readonly excerpt?: { readonly text: string; readonly start: number; readonly end: number; readonly original: string | undefined };
+  readonly excerpt?: {
+    readonly text: string;
+    readonly start: number;
+    readonly end: number;
+    readonly original: string | undefined;
+  };
   /** Titles of the editor's quick fixes. */
   readonly fixes: readonly string[];
   /** A warning that can be switched off has a name. One about the application also has an outcome. */
@@ -59,26 +64,38 @@ export interface Checked {
   readonly documents: readonly PlacedDocument[];
 }
 
-export function checkSource({ file, text, named, key = file, role = roleOfFile(file) }: Source, definitions: Definitions): Checked {
+export function checkSource(
+  { file, text, named, key = file, role = roleOfFile(file) }: Source,
+  definitions: Definitions,
+): Checked {
   if (isBinary(text)) return unreadable(0, NOT_TEXT);
   const invalid = encodingProblem(text);
   // A folder may also have the files of other tools.
-  if (invalid !== undefined && (file === named || hasManifests({ text }))) return unreadable(invalid.offset, `${invalid.message}.`);
+  if (invalid !== undefined && (file === named || hasManifests({ text })))
+    return unreadable(invalid.offset, `${invalid.message}.`);
   const reader = new ManifestReader(checkManifest, definitions, 'command');
   const reading = finished(reader.read(key, text, role));
   const problems = [...reading.problems, ...uncheckedProblems({ text, role, isNamed: file === named }, reading)];
-  const objects = reading.documents.filter(({ isTemplate, kind, items }) => !isTemplate && (kind !== 'List' || items > 0)).length;
+  const objects = reading.documents.filter(
+    ({ isTemplate, kind, items }) => !isTemplate && (kind !== 'List' || items > 0),
+  ).length;
   return { objects, documents: reader.documentsOf(key), problems: problems.sort((a, b) => a.start - b.start) };
 }
 
 function unreadable(start: number, message: string): Checked {
-  return { objects: 0, documents: [], problems: [{ start, end: start, severity: 'error', code: 'file', message, fixes: [] }] };
+  return {
+    objects: 0,
+    documents: [],
+    problems: [{ start, end: start, severity: 'error', code: 'file', message, fixes: [] }],
+  };
 }
 
 /** Explains in plain words why kubectl cannot read the YAML of a file. */
 export function syntaxLines(file: string, text: string): readonly string[] {
   const source = { file, text, named: file };
-  const problems = checkSource(source, new Definitions()).problems.filter(({ code, severity }) => code === 'yaml' && severity === 'error');
+  const problems = checkSource(source, new Definitions()).problems.filter(
+    ({ code, severity }) => code === 'yaml' && severity === 'error',
+  );
   return problems
     .slice(0, 1)
     .map(createLocator(source))
@@ -121,12 +138,27 @@ const RULES_OF_CODES: ReadonlyMap<string, ErrorRule> = new Map([
   ['helm', 'render-error'],
   ['kustomize', 'render-error'],
 ]);
-const UNCHECKED_RULES: readonly string[] = ['no-schema', 'not-rendered', 'encrypted', 'not-checked'] satisfies ErrorRule[];
+const UNCHECKED_RULES: readonly string[] = [
+  'no-schema',
+  'not-rendered',
+  'encrypted',
+  'not-checked',
+] satisfies ErrorRule[];
 
-export function ruleOf({ rule: own, code, severity, isUnchecked, subject }: Problem): Pick<Finding, 'rule' | 'isUnchecked' | 'subject'> {
+export function ruleOf({
+  rule: own,
+  code,
+  severity,
+  isUnchecked,
+  subject,
+}: Problem): Pick<Finding, 'rule' | 'isUnchecked' | 'subject'> {
   const isSkipped = isUnchecked === true || (code === 'file' && severity === 'information');
   const rule = own ?? (isSkipped ? 'not-checked' : (RULES_OF_CODES.get(code) ?? code));
-  return { rule, ...(UNCHECKED_RULES.includes(rule) && { isUnchecked: true }), ...(subject !== undefined && { subject }) };
+  return {
+    rule,
+    ...(UNCHECKED_RULES.includes(rule) && { isUnchecked: true }),
+    ...(subject !== undefined && { subject }),
+  };
 }
 
 /** Such a warning fails the check, as an error does. */

@@ -1,4 +1,5 @@
-// Tests that `kubelab check` of one file checks the chart or the overlay that has it, also as the pre-commit hook calls it.
+// Tests that `kubelab check` of one file checks the chart or the overlay that has it, also as the pre-commit hook calls
+// it.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -10,7 +11,9 @@ import { check } from './check.ts';
 type Files = Readonly<Record<string, string>>;
 type Changes = Readonly<Record<string, string | { readonly start: string; readonly megabytes: number }>>;
 
-const [HOOK] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [{ entry: string; args: string[]; types: string[] }];
+const [HOOK] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [
+  { entry: string; args: string[]; types: string[] },
+];
 const HOOK_FLAGS = [...HOOK.entry.split(' ').slice(2), ...HOOK.args];
 const web = (name: string, spec = 'replicas: 1'): string => `apiVersion: apps/v1
 kind: Deployment
@@ -22,14 +25,17 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: nginx}]}
 `;
-const patchOf = (name: string): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}\nspec: {replicas: 2}\n`;
-const jsonPatch = (index: number): string => `- {op: replace, path: /spec/template/spec/containers/${index}/image, value: httpd}\n`;
+const patchOf = (name: string): string =>
+  `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}\nspec: {replicas: 2}\n`;
+const jsonPatch = (index: number): string =>
+  `- {op: replace, path: /spec/template/spec/containers/${index}/image, value: httpd}\n`;
 const MISSPELT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndta: {}\n';
 const GOOD: Files = {
   '.git/HEAD': '',
   'base/kustomization.yaml': 'resources: [web.yaml]',
   'base/web.yaml': web('web'),
-  'more/kustomization.yaml': 'apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\npatches: [{path: patch.yaml}]',
+  'more/kustomization.yaml':
+    'apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\npatches: [{path: patch.yaml}]',
   'more/patch.yaml': patchOf('web'),
   'dev/kustomization.yaml': 'resources: [../base]\ncomponents: [../more]',
   'prod/kustomization.yaml': `resources: [../base]
@@ -45,7 +51,11 @@ configMapGenerator: [{name: settings, envs: [settings.env]}]`,
   'chart/templates/web.yaml': web('"{{ include "name" . }}"', 'replicas: {{ .Values.replicas }}'),
 };
 
-function run(changes: Changes, names: readonly string[], flags: readonly string[] = []): { code: number; text: string } {
+function run(
+  changes: Changes,
+  names: readonly string[],
+  flags: readonly string[] = [],
+): { code: number; text: string } {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-owners-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [name, text] of Object.entries({ ...GOOD, ...changes })) {
@@ -68,7 +78,9 @@ test.each([
   ['chart/files/name.txt', 'Not A Name'],
   ['chart/values.yaml', 'replicas: many'],
 ])('passes the intact %s, and fails the broken one, alone and as a hook', (name, broken) => {
-  const codes = [{}, { [name]: broken }].flatMap((changes) => [[], HOOK_FLAGS].map((flags) => run(changes, [name], flags).code));
+  const codes = [{}, { [name]: broken }].flatMap((changes) =>
+    [[], HOOK_FLAGS].map((flags) => run(changes, [name], flags).code),
+  );
   expect(codes).toEqual([0, 0, 1, 1]);
 });
 
@@ -98,8 +110,14 @@ test('reports a mistake once, however many files of its overlays are named', () 
 });
 
 test('still checks the named file if its overlay cannot be built', () => {
-  const remote = { 'far/kustomization.yaml': 'resources: [a.yaml, https://example.com/b.yaml]', 'far/a.yaml': MISSPELT };
-  expect(run(remote, ['far/a.yaml'], HOOK_FLAGS)).toMatchObject({ code: 1, text: expect.stringContaining('has no `dta`') });
+  const remote = {
+    'far/kustomization.yaml': 'resources: [a.yaml, https://example.com/b.yaml]',
+    'far/a.yaml': MISSPELT,
+  };
+  expect(run(remote, ['far/a.yaml'], HOOK_FLAGS)).toMatchObject({
+    code: 1,
+    text: expect.stringContaining('has no `dta`'),
+  });
 });
 
 test('checks a manifest by itself if no kustomization or chart uses it', () => {
@@ -127,7 +145,10 @@ test('the hook gets all text files, and skips a page that quotes a manifest', ()
 });
 
 test("the hook checks a manifest with any name, and skips another tool's template", () => {
-  const files = { 'a.yaml.out': `---\n# Source: a\n\n${MISSPELT}`, 'a.yaml.j2': MISSPELT.replace('name: a', 'name: "{{ name }}"') };
+  const files = {
+    'a.yaml.out': `---\n# Source: a\n\n${MISSPELT}`,
+    'a.yaml.j2': MISSPELT.replace('name: a', 'name: "{{ name }}"'),
+  };
   expect(Object.keys(files).map((name) => run(files, [name], HOOK_FLAGS).code)).toEqual([1, 0]);
 });
 

@@ -34,7 +34,9 @@ const MAX_WARNED_CHARACTERS = 64_000_000;
 /** The project without its alternatives, and without the files that only they have. */
 export function chosenOf(project: NamedProject): NamedProject {
   const applications = project.applications.filter(({ alternativeTo }) => alternativeTo === undefined);
-  const used = new Set(applications.flatMap(({ parts }) => parts.flatMap((part) => ('text' in part && !part.vendored ? [part.path] : []))));
+  const used = new Set(
+    applications.flatMap(({ parts }) => parts.flatMap((part) => ('text' in part && !part.vendored ? [part.path] : []))),
+  );
   return { ...project, applications, manifests: project.manifests.filter(({ path }) => used.has(path)) };
 }
 
@@ -42,7 +44,8 @@ export function checkProject(project: NamedProject, { unchecked, ...rest }: Chec
   const { applications, manifests } = project;
   const options = { ...rest, release: project.definitions.release, purpose: 'command' } as const;
   const objects = new Map<string, number>();
-  const count = (named: string, more: number): unknown => more > 0 && objects.set(named, more + (objects.get(named) ?? 0));
+  const count = (named: string, more: number): unknown =>
+    more > 0 && objects.set(named, more + (objects.get(named) ?? 0));
   const optional = new Set(manifests.map(({ path }) => path));
   for (const { path, isOptional } of manifests) if (!isOptional) optional.delete(path);
   const judged = <T extends Problem>(problem: T, path: string): T => {
@@ -52,16 +55,22 @@ export function checkProject(project: NamedProject, { unchecked, ...rest }: Chec
   const gaps = [...applications, ...manifests].flatMap(({ leftOut = [] }) => leftOut);
   const isOnStandIn = createStandInTest(gaps);
   const isTooLarge = manifests.reduce((sum, { text }) => sum + text.length, 0) > MAX_WARNED_CHARACTERS;
-  const checked = manifests.map((manifest) => ({ manifest, ...checkedManifest(project, manifest), ...(isTooLarge && { documents: [] }) }));
+  const checked = manifests.map((manifest) => ({
+    manifest,
+    ...checkedManifest(project, manifest),
+    ...(isTooLarge && { documents: [] }),
+  }));
   const warnings = warningsIn(checked, options, applications);
-  const inFiles = checked.flatMap(({ manifest: { path, text, named, fills, vendored }, source, problems, objects: own }) => {
-    count(named, own);
-    const warned = vendored === undefined ? warnings.of(source) : [];
-    const all = [...withoutExplainedUnits(problems, warned), ...warned]
-      .map((problem) => judged({ ...problem, ...writtenRange(problem, fills) }, path))
-      .filter((problem) => !isOnStandIn({ ...problem, path }));
-    return all.length === 0 ? [] : all.sort((a, b) => a.start - b.start).map(createLocator({ ...source, text }));
-  });
+  const inFiles = checked.flatMap(
+    ({ manifest: { path, text, named, fills, vendored }, source, problems, objects: own }) => {
+      count(named, own);
+      const warned = vendored === undefined ? warnings.of(source) : [];
+      const all = [...withoutExplainedUnits(problems, warned), ...warned]
+        .map((problem) => judged({ ...problem, ...writtenRange(problem, fills) }, path))
+        .filter((problem) => !isOnStandIn({ ...problem, path }));
+      return all.length === 0 ? [] : all.sort((a, b) => a.start - b.start).map(createLocator({ ...source, text }));
+    },
+  );
   const rendered = applications.flatMap(({ parts, named }) => {
     const sources = sourcesAmong(parts, project);
     for (const source of sources) count(named, source.rendered.rendering.documents.length);
@@ -71,9 +80,16 @@ export function checkProject(project: NamedProject, { unchecked, ...rest }: Chec
     .filter(({ problem }) => !isOnStandIn(problem))
     .map(({ source, problem }) => findingOf({ source, problem: judged(problem, problem.path) }));
   const notes = problemsOfGaps(gaps).map((problem) => findingIn(project, judged(problem, problem.path)));
-  const model = (): Application | undefined => (options.cluster === undefined && isPlain(project) ? warnings.model() : undefined);
+  const model = (): Application | undefined =>
+    options.cluster === undefined && isPlain(project) ? warnings.model() : undefined;
   return {
-    findings: [...inFiles, ...inSources, ...notes, ...ownerFindings(project, options.ignored), ...unusedValueFiles(rendered)],
+    findings: [
+      ...inFiles,
+      ...inSources,
+      ...notes,
+      ...ownerFindings(project, options.ignored),
+      ...unusedValueFiles(rendered),
+    ],
     objects,
     model,
     isTooLarge,

@@ -10,7 +10,12 @@ import { showFinding } from './check-screen.ts';
 import { printForCi } from './ci/print-for-ci.ts';
 
 /** `errors` are about the arguments and the files as a whole. */
-export function printFindings(format: CheckArguments['format'], all: readonly Finding[], errors: readonly string[], output: Output): void {
+export function printFindings(
+  format: CheckArguments['format'],
+  all: readonly Finding[],
+  errors: readonly string[],
+  output: Output,
+): void {
   if (format === 'json')
     return output.out(
       JSON.stringify(
@@ -29,7 +34,11 @@ export function printFindings(format: CheckArguments['format'], all: readonly Fi
       message: each.explanation,
       meaning: meanings[each.rule] ?? meaningOf(each.rule),
     }));
-    printForCi(format, [...placed, ...errors.map((message) => ({ severity: 'error', rule: 'invalid-file', message }) as const)], output);
+    printForCi(
+      format,
+      [...placed, ...errors.map((message) => ({ severity: 'error', rule: 'invalid-file', message }) as const)],
+      output,
+    );
   } else if (terminal !== undefined) for (const finding of findings) showFinding(terminal, finding);
   else for (const finding of findings) output.out(lineOf(finding, labelOf(finding)));
 }
@@ -48,7 +57,8 @@ function uncheckedOnce(findings: readonly Finding[]): readonly Finding[] {
 }
 
 function sentenceFor({ subject, severity, explanation }: Finding, same: readonly Finding[]): string {
-  if (subject === undefined || severity === 'warning') return same.length === 1 ? explanation : `${explanation} (${same.length} places)`;
+  if (subject === undefined || severity === 'warning')
+    return same.length === 1 ? explanation : `${explanation} (${same.length} places)`;
   const kinds = new Set(same.map((each) => String(each.subject?.split(' ')[1])));
   return `kubelab has no schema for ${listed([...kinds])} in ${subject.split(' ')[0]} (${counted(same.length, 'object')}).`;
 }

@@ -1,4 +1,5 @@
-// Shows a finding of `kubelab check` on a terminal: its sentence, its line with a mark under the mistake, and Kubernetes' own message.
+// Shows a finding of `kubelab check` on a terminal: its sentence, its line with a mark under the mistake, and
+// Kubernetes' own message.
 import { printable } from '../base/text/printable.ts';
 import type { Terminal, Tone } from '../host/node/terminal-output.ts';
 import { type Finding, labelOf } from './check-file.ts';
@@ -28,8 +29,10 @@ export function showFinding(terminal: Terminal, finding: Finding): void {
     write(` ${line} | `, text, 'plain');
     write(`${margin} | `, mark, tone);
   }
-  for (const other of related) write(`${margin} = `, `${other.file}:${other.line}:${other.column}: ${other.message}`, 'plain');
-  for (const original of excerpt?.original?.split('\n') ?? []) write(`${margin} = Kubernetes says: `, original, 'faint');
+  for (const other of related)
+    write(`${margin} = `, `${other.file}:${other.line}:${other.column}: ${other.message}`, 'plain');
+  for (const original of excerpt?.original?.split('\n') ?? [])
+    write(`${margin} = Kubernetes says: `, original, 'faint');
   for (const title of fixes) write(`${margin} = quick fix: `, title, 'faint');
   terminal.write([]);
 }
@@ -41,7 +44,11 @@ function isInSecret({ text, start }: NonNullable<Finding['excerpt']>): boolean {
 }
 
 /** A long line is cut around the mistake, so that the mark stays under it. */
-function markedLine({ text, start, end }: NonNullable<Finding['excerpt']>, column: number, width: number): readonly [string, string] {
+function markedLine(
+  { text, start, end }: NonNullable<Finding['excerpt']>,
+  column: number,
+  width: number,
+): readonly [string, string] {
   const shown = (from: number, to: number): string =>
     printable(
       text
@@ -53,5 +60,8 @@ function markedLine({ text, start, end }: NonNullable<Finding['excerpt']>, colum
   const before = isCut ? `…${shown(start - Math.floor(width / 3), start)}` : shown(start - column + 1, start);
   const line = before + shown(start, start + width + 1);
   const length = Math.min(shown(start, Math.min(end, start + width)).length, width - before.length);
-  return [line.length > width ? `${line.slice(0, width - 1)}…` : line, ' '.repeat(before.length) + '^'.repeat(Math.max(1, length))];
+  return [
+    line.length > width ? `${line.slice(0, width - 1)}…` : line,
+    ' '.repeat(before.length) + '^'.repeat(Math.max(1, length)),
+  ];
 }

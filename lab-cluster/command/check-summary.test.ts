@@ -21,7 +21,10 @@ function run(files: Files, words = '.'): { code: number; out: string[]; err: str
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     writeFileSync(path.join(folder, name), [text].flat().join('\n---\n'));
   }
-  const args = parseArguments(['check', ...words.split(' ').map((word) => (word.startsWith('.') ? path.join(folder, word) : word))]);
+  const args = parseArguments([
+    'check',
+    ...words.split(' ').map((word) => (word.startsWith('.') ? path.join(folder, word) : word)),
+  ]);
   const [out, err]: [string[], string[]] = [[], []];
   const into = (lines: string[]) => (line: string) => void lines.push(line.replaceAll(folder + path.sep, ''));
   return { code: check(args as CheckArguments, { out: into(out), err: into(err) }), out, err };
@@ -71,7 +74,10 @@ test.each<[string, Files, readonly string[]]>([
 });
 
 test('says once for each cause what was not checked, and does not call it a mistake', () => {
-  const files = { 'a.yaml': [boat, custom('harbor.example/v1', 'Boat', '{}', 'b'), custom('harbor.example/v1', 'Crane')], 'b.yaml': SOPS };
+  const files = {
+    'a.yaml': [boat, custom('harbor.example/v1', 'Boat', '{}', 'b'), custom('harbor.example/v1', 'Crane')],
+    'b.yaml': SOPS,
+  };
   expect(run(files)).toEqual({
     code: 1,
     out: ['a.yaml:1:13: not checked: kubelab has no schema for Boat and Crane in harbor.example/v1 (3 objects).'],
@@ -118,7 +124,11 @@ test.each([
 ])("checks a patch of %s in another project's installation", (field, code) => {
   const patches = `patches: [{target: {kind: Deployment}, patch: '[{"op": "add", "path": "/spec/${field}", "value": 2}]'}]`;
   expect(
-    run({ 'a.yaml': installation, 'b.yaml': web('secretRef'), 'kustomization.yaml': `resources: [a.yaml, b.yaml]\n${patches}` }).code,
+    run({
+      'a.yaml': installation,
+      'b.yaml': web('secretRef'),
+      'kustomization.yaml': `resources: [a.yaml, b.yaml]\n${patches}`,
+    }).code,
   ).toBe(code);
 });
 
@@ -133,9 +143,9 @@ test.each([
 });
 
 test('a dual-stack Service is only a warning, because the cluster decides', () => {
-  expect(run({ 'a.yaml': service('a', '{port: 80}', 'selector: {a: b}, ipFamilyPolicy: RequireDualStack') }).err).toEqual([
-    'Found 1 warning in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
-  ]);
+  expect(
+    run({ 'a.yaml': service('a', '{port: 80}', 'selector: {a: b}, ipFamilyPolicy: RequireDualStack') }).err,
+  ).toEqual(['Found 1 warning in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).']);
 });
 
 test.each([{}, { 'kustomization.yaml': 'resources: [a.yaml]' }])(
@@ -150,7 +160,9 @@ test('--schemas checks more kinds', () => {
   const files = { 'a.yaml': boat, 's/harbor.example/boat_v1.json': '{"properties": {"spec": {"required": ["hull"]}}}' };
   for (const location of ['./s', './s/{{.Group}}/{{.ResourceKind}}_v1.json'])
     expect(findingsOf(files, `./a.yaml --schemas ${location}`)).toMatchObject([{ rule: 'missing-field' }]);
-  expect(run(files, './a.yaml --schemas ./t').err.at(-1)).toBe('error: --schemas takes a folder on this computer, not "t"');
+  expect(run(files, './a.yaml --schemas ./t').err.at(-1)).toBe(
+    'error: --schemas takes a folder on this computer, not "t"',
+  );
 });
 
 test('--complete turns each absent object into an error', () => {
@@ -179,20 +191,28 @@ test('--complete turns each absent object into an error', () => {
 
 test('the formats for CI have the findings, and the errors without a place', () => {
   expect(run({ 'a.yaml': issuer('selfSignd') }, './a.yaml ./b.yaml --format github').out).toEqual([
-    expect.stringMatching(/^::error file=.*a.yaml,line=4,endLine=4,col=8,endColumn=17,title=kubelab%3A unknown-field::A ClusterIssuer/),
+    expect.stringMatching(
+      /^::error file=.*a.yaml,line=4,endLine=4,col=8,endColumn=17,title=kubelab%3A unknown-field::A ClusterIssuer/,
+    ),
     '::error title=kubelab%3A invalid-file::the path "b.yaml" does not exist',
   ]);
   expect(run({ 'a.yaml': issuer('selfSignd') }, '. --format sarif').out[0]).toContain('The kind has no such field.');
 });
 
 test('the pre-commit hook skips other YAML, and still finds errors', () => {
-  const [{ entry, args }] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [{ entry: string; args: string[] }];
+  const [{ entry, args }] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [
+    { entry: string; args: string[] },
+  ];
   const hook = [...entry.split(' ').slice(2), ...args].join(' ');
   const files = { 'ci.yaml': 'on: push\njobs: {}', 'boat.yaml': boat, 'bad.yaml': issuer('selfSignd') };
   expect(run(files, `${hook} ./ci.yaml`)).toEqual({
     code: 0,
     out: [],
-    err: ['Found no mistakes. Skipped 1 file of another tool. Checked for Kubernetes 1.37 (not compared with a real server).'],
+    err: [
+      'Found no mistakes. Skipped 1 file of another tool. Checked for Kubernetes 1.37 (not compared with a real server).',
+    ],
   });
-  expect([`${hook} ./ci.yaml ./boat.yaml`, `${hook} ./bad.yaml`, './ci.yaml'].map((words) => run(files, words).code)).toEqual([0, 1, 1]);
+  expect(
+    [`${hook} ./ci.yaml ./boat.yaml`, `${hook} ./bad.yaml`, './ci.yaml'].map((words) => run(files, words).code),
+  ).toEqual([0, 1, 1]);
 });

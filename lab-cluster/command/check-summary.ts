@@ -1,4 +1,5 @@
-// The last lines of `kubelab check`: the number of mistakes, what was not checked, what the cluster must have, and the images.
+// The last lines of `kubelab check`: the number of mistakes, what was not checked, what the cluster must have, and the
+// images.
 import { counted, listed } from '../base/text/phrases.ts';
 import { matchText } from '../manifests/project/images/match-text.ts';
 import { needNames } from '../manifests/project/needs/need-names.ts';
@@ -19,7 +20,12 @@ const GAPS: readonly (readonly [string, readonly LeftOut['type'][]])[] = [
   ['set at deployment', ['value', 'placeholder']],
 ];
 
-export function summaryLines(project: Project, findings: readonly Finding[], objects: number, needs: readonly Need[]): readonly string[] {
+export function summaryLines(
+  project: Project,
+  findings: readonly Finding[],
+  objects: number,
+  needs: readonly Need[],
+): readonly string[] {
   const labels = findings.map(labelOf);
   const counts = ['error', 'warning'].flatMap((wanted) => {
     const { length } = labels.filter((label) => label === wanted);
@@ -38,7 +44,9 @@ export function summaryLines(project: Project, findings: readonly Finding[], obj
     ...(names.length === 0 ? [] : [`The cluster must already have ${listed(names, MAX_NEEDS)}.`]),
     ...section(
       'Images',
-      images.length > MAX_IMAGES ? [...images.slice(0, MAX_IMAGES - 1), `and ${images.length - MAX_IMAGES + 1} more`] : images,
+      images.length > MAX_IMAGES
+        ? [...images.slice(0, MAX_IMAGES - 1), `and ${images.length - MAX_IMAGES + 1} more`]
+        : images,
     ),
     ...(errors.length > 0 && errors.every(({ isUnchecked }) => isUnchecked) ? [FAILS] : []),
     ...(errors.length === 0 ? failureNote(findings.filter(willFail)) : []),
@@ -52,7 +60,9 @@ function failureNote(failing: readonly Finding[]): readonly string[] {
 }
 
 function section(title: string, items: readonly string[]): readonly string[] {
-  return items.length < 2 ? items.map((item) => `${title}: ${item}.`) : [`${title}:`, ...items.map((item) => `  ${item}`)];
+  return items.length < 2
+    ? items.map((item) => `${title}: ${item}.`)
+    : [`${title}:`, ...items.map((item) => `  ${item}`)];
 }
 
 function uncheckedParts({ applications, manifests }: Project, findings: readonly Finding[]): readonly string[] {
@@ -66,7 +76,10 @@ function uncheckedParts({ applications, manifests }: Project, findings: readonly
     .flatMap(({ leftOut = [] }) => leftOut)
     .filter(({ type, report }) => type !== 'template' || report !== undefined);
   return [
-    ...part(kinds, (names) => `${counted(kinds.length, 'object')} without a schema (${listed(names)}). Add CRDs, or use --schemas`),
+    ...part(
+      kinds,
+      (names) => `${counted(kinds.length, 'object')} without a schema (${listed(names)}). Add CRDs, or use --schemas`,
+    ),
     ...part(ofRule('not-rendered'), (files) => `templates in ${counted(files.length, 'file')}`),
     ...part(ofRule('encrypted'), (files) => `encrypted values in ${counted(files.length, 'file')}`),
     ...GAPS.flatMap(([why, types]) =>

@@ -1,4 +1,5 @@
-// Tests the warnings of `kubelab check` about applications: their output, their flags, and the objects of a served cluster.
+// Tests the warnings of `kubelab check` about applications: their output, their flags, and the objects of a served
+// cluster.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -42,7 +43,10 @@ test('a warning ends with its name, and fails the check if the manifest will fai
 
 test('an object that the cluster may have only may fail, and counts with --strict', async () => {
   const both = [at('one'), at('two')];
-  expect(await check(...both)).toMatchObject({ code: 0, out: expect.stringContaining('May fail: Pod db cannot start') as string });
+  expect(await check(...both)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('May fail: Pod db cannot start') as string,
+  });
   expect((await check('--strict', ...both)).code).toBe(1);
   expect((await check('--strict', at('two'))).code).toBe(0);
 });
@@ -62,7 +66,11 @@ test('--ignore switches warnings off, and names a similar name for an unknown on
 });
 
 test('files and folders that are named together form one application, and subfolders do not', async () => {
-  const outputs = await Promise.all([check(at('one'), at('two')), check(at('one/pod.yaml'), at('two/settings.json')), check(folder)]);
+  const outputs = await Promise.all([
+    check(at('one'), at('two')),
+    check(at('one/pod.yaml'), at('two/settings.json')),
+    check(folder),
+  ]);
   expect(outputs.map(({ out }) => out.includes('pod.yaml:5:'))).toEqual([true, true, false]);
 });
 
@@ -78,7 +86,11 @@ test('--kubeconfig adds the objects of a served cluster', async () => {
   await lab.start();
   try {
     expect((await lab.request('POST', '/api/v1/namespaces/default/configmaps', { body: settings })).code).toBe(201);
-    expect(await check(at('one'))).toEqual({ code: 0, out: '', err: expect.stringContaining('must already have ConfigMap setings') });
+    expect(await check(at('one'))).toEqual({
+      code: 0,
+      out: '',
+      err: expect.stringContaining('must already have ConfigMap setings'),
+    });
     expect(await check(at('one'), '--kubeconfig', lab.kubeconfig)).toEqual({
       code: 1,
       out: expect.stringContaining('settings exists'),
@@ -87,13 +99,19 @@ test('--kubeconfig adds the objects of a served cluster', async () => {
   } finally {
     await lab.stop();
   }
-  expect(await check(at('one'), '--kubeconfig', at('none'))).toMatchObject({ code: 1, err: expect.stringContaining('does not exist') });
+  expect(await check(at('one'), '--kubeconfig', at('none'))).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('does not exist'),
+  });
 }, 60_000);
 
 test('advice that has the assumed name of a release says so', async () => {
   mkdirSync(at('chart/templates'), { recursive: true });
   writeFileSync(at('chart/Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');
-  writeFileSync(at('chart/templates/map.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}-config\n');
+  writeFileSync(
+    at('chart/templates/map.yaml'),
+    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}-config\n',
+  );
   writeFileSync(at('chart/templates/pod.yaml'), pod('envFrom: [{configMapRef: {name: chrat-config}}]'));
   const { out } = await check(at('chart'));
   rmSync(at('chart'), { recursive: true });

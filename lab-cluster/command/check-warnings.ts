@@ -29,7 +29,11 @@ export function warningsIn(
 }
 
 /** Flux or Argo CD applies these files together, although they lie in several folders. */
-function deliveredFiles({ name, parts, isDelivered }: ProjectApplication): readonly (readonly [file: string, group: string])[] {
+function deliveredFiles({
+  name,
+  parts,
+  isDelivered,
+}: ProjectApplication): readonly (readonly [file: string, group: string])[] {
   const paths = isDelivered ? parts.flatMap((part) => ('text' in part ? [part.path] : [])) : [];
   return new Set(paths.map(applicationFolderOf)).size > 1 ? paths.map((path) => [path, `application ${name}`]) : [];
 }

@@ -24,7 +24,10 @@ beforeAll(() => {
   save('notes.txt', misspelt);
   save('node_modules/other.yaml', misspelt);
   save('overlay/kustomization.yaml', 'kind: Component\npatches:\n  - path: replicas.yaml\n');
-  save('overlay/replicas.yaml', 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 5\n');
+  save(
+    'overlay/replicas.yaml',
+    'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 5\n',
+  );
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -63,9 +66,15 @@ test('checks folders recursively, reads UTF-16 files, and recognises patches by 
 test('checks a custom resource by a definition in another file', () => {
   const other = mkdtempSync(path.join(tmpdir(), 'kubelab-check-'));
   const schema = { type: 'object', properties: { crew: { type: 'integer', minimum: 1 } } };
-  writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n');
+  writeFileSync(
+    path.join(other, 'a.yaml'),
+    'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n',
+  );
   writeFileSync(path.join(other, 'b.yaml'), JSON.stringify(definitionManifest('Boat', { schema })));
-  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: `crew` must be at least 1.') });
+  expect(run(other)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('a.yaml:5:7: error: `crew` must be at least 1.'),
+  });
   const out = expect.stringContaining('no schema for Boat') as string;
   expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 1, out });
   expect(run(path.join(other, 'a.yaml'), '--unchecked', 'note')).toMatchObject({ code: 0, out });
@@ -90,7 +99,8 @@ test('reports errors in its own arguments', () => {
 
 describe('input that is not checked', () => {
   const good = misspelt.replace('dta', 'data');
-  const json = (field: string): string => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, [field]: {} });
+  const json = (field: string): string =>
+    JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, [field]: {} });
   const compose = 'services:\n  web:\n    image: nginx\n';
   const template = good.replace('name: a', 'name: {{ .Release.Name }}');
 
@@ -109,22 +119,58 @@ describe('input that is not checked', () => {
       `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`,
       ':3512:1: error: A ConfigMap has no `dta`',
     ],
-    ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '`dta`'],
-    ['an object too large for the API server', `${good}metadata: {name: a, generateName: ${'a'.repeat(3_200_000)}}\n`, 'entity too large'],
+    [
+      'a document of over 100,000 tokens',
+      `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`,
+      '`dta`',
+    ],
+    [
+      'an object too large for the API server',
+      `${good}metadata: {name: a, generateName: ${'a'.repeat(3_200_000)}}\n`,
+      'entity too large',
+    ],
     ['UTF-16 without a byte order mark', Buffer.from(good, 'utf16le'), 'is not text in UTF-8'],
     ['a template', template, 'render the template first'],
-    ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'render the template first'],
-    ['a document without a type after a manifest', `${good}---\nspec:\n  replicas: 2\n`, ':8:1: error: This is not a Kubernetes object'],
+    [
+      'a placeholder in quotes',
+      misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'),
+      'render the template first',
+    ],
+    [
+      'a document without a type after a manifest',
+      `${good}---\nspec:\n  replicas: 2\n`,
+      ':8:1: error: This is not a Kubernetes object',
+    ],
     ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'There is no kind `Pood`'],
     ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'There is no kind'],
-    ['a custom resource without its definition', 'apiVersion: shop.example.com/v1\nkind: Order\nmetadata: {name: a}\n', 'Order'],
-    ['a custom kind with the name of a built-in one', 'apiVersion: shop.example.com/v1\nkind: Service\nmetadata: {name: a}\n', 'Service'],
-    ['a custom kind with a similar name', 'apiVersion: shop.example.com/v1\nkind: Deployments\nmetadata: {name: a}\n', 'Deployments'],
+    [
+      'a custom resource without its definition',
+      'apiVersion: shop.example.com/v1\nkind: Order\nmetadata: {name: a}\n',
+      'Order',
+    ],
+    [
+      'a custom kind with the name of a built-in one',
+      'apiVersion: shop.example.com/v1\nkind: Service\nmetadata: {name: a}\n',
+      'Service',
+    ],
+    [
+      'a custom kind with a similar name',
+      'apiVersion: shop.example.com/v1\nkind: Deployments\nmetadata: {name: a}\n',
+      'Deployments',
+    ],
     ['an array of objects', `[${json('dta')}]`, 'This is not a Kubernetes object'],
     ['broken JSON', json('data').slice(0, -1), 'Add the closing `}`'],
-    ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: A ConfigMap has no `dta`'],
+    [
+      'the second object of a JSON stream',
+      `${json('data')}\n${json('dta')}\n`,
+      ':2:63: error: A ConfigMap has no `dta`',
+    ],
     ['an object after the line ...', `${good}...\n${json('dta')}\n`, ':8:1: error: The object has ended'],
-    ['a List in a List', `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`, '`dta`'],
+    [
+      'a List in a List',
+      `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`,
+      '`dta`',
+    ],
   ])('%s fails, by its name and in a folder', (_, content, expected) => {
     const made = folderWith({ 'good.yaml': good, 'case.yaml': content });
     for (const named of [path.join(made, 'case.yaml'), made])
@@ -138,10 +184,17 @@ describe('input that is not checked', () => {
   });
 
   test('it fails if a folder, or all files together, have no object', () => {
-    const made = folderWith({ 'empty.yaml': '', 'compose.yaml': compose, 'list.yaml': 'apiVersion: v1\nkind: List\nitems: []\n' });
+    const made = folderWith({
+      'empty.yaml': '',
+      'compose.yaml': compose,
+      'list.yaml': 'apiVersion: v1\nkind: List\nitems: []\n',
+    });
     const files = ['empty.yaml', 'compose.yaml', 'list.yaml'].map((name) => [path.join(made, name)]);
     for (const words of [...files, [made], [folderWith({}), path.join(folder, 'good.yaml')]])
-      expect(run(...words)).toMatchObject({ code: 1, err: expect.stringContaining('has no Kubernetes object to check') });
+      expect(run(...words)).toMatchObject({
+        code: 1,
+        err: expect.stringContaining('has no Kubernetes object to check'),
+      });
   });
 
   test('files of other tools are counted, and --unchecked note also allows templates outside a chart', () => {
@@ -169,7 +222,11 @@ describe('input that is not checked', () => {
     symlinkSync(made, path.join(made, 'loop'));
     symlinkSync(path.join(made, 'none'), path.join(made, 'broken.yaml'));
     symlinkSync(path.join(made, 'wrong.txt'), path.join(made, 'link.yaml'));
-    expect(run(made)).toEqual({ code: 1, out: expect.stringContaining('link.yaml:5:1'), err: expect.stringContaining('broken.yaml') });
+    expect(run(made)).toEqual({
+      code: 1,
+      out: expect.stringContaining('link.yaml:5:1'),
+      err: expect.stringContaining('broken.yaml'),
+    });
   });
 
   test('a link out of the folder fails without being read, and is checked if the user names it', needsUnix, () => {
@@ -184,9 +241,22 @@ describe('input that is not checked', () => {
 
 test("keeps the server's message in JSON, beside the explanation", () => {
   const file = path.join(folder, 'wrong.yml');
-  const words = { message: 'unknown field "dta". Did you mean "data"?', explanation: 'A ConfigMap has no `dta`. Write `data`.' };
+  const words = {
+    message: 'unknown field "dta". Did you mean "data"?',
+    explanation: 'A ConfigMap has no `dta`. Write `data`.',
+  };
   expect(JSON.parse(run(file, '--format', 'json').out)).toEqual([
-    { file, line: 5, column: 1, endLine: 5, endColumn: 4, severity: 'error', rule: 'unknown-field', ...words, fixes: ['Change to `data`'] },
+    {
+      file,
+      line: 5,
+      column: 1,
+      endLine: 5,
+      endColumn: 4,
+      severity: 'error',
+      rule: 'unknown-field',
+      ...words,
+      fixes: ['Change to `data`'],
+    },
   ]);
 });
 

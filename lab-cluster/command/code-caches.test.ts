@@ -38,6 +38,8 @@ describe('the folder of the user', needs({ 'file modes': process.platform !== 'w
   test('is not used if others can write to it, or if it would lie in the working folder', () => {
     const { home, readOnly } = folders();
     chmodSync(userCacheFolder(readOnly, { HOME: home }) ?? '', 0o777);
-    expect([{ HOME: home }, {}, { XDG_CACHE_HOME: 'here' }].filter((environment) => userCacheFolder(readOnly, environment))).toEqual([]);
+    expect(
+      [{ HOME: home }, {}, { XDG_CACHE_HOME: 'here' }].filter((environment) => userCacheFolder(readOnly, environment)),
+    ).toEqual([]);
   });
 });

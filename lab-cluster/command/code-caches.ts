@@ -14,7 +14,9 @@ export interface CachePlan {
   readonly v8Flags: readonly string[];
 }
 
-/** `try` and `test` publish here when they have a report. Their exit code 1 can also mean that no cluster has started. */
+/**
+ * `try` and `test` publish here when they have a report. Their exit code 1 can also mean that no cluster has started.
+ */
 export const reports = channel('kubelab:report');
 
 export function cachePlan([command = '', ...words]: readonly string[]): CachePlan {
@@ -22,11 +24,16 @@ export function cachePlan([command = '', ...words]: readonly string[]): CachePla
   if (words.includes('--help') || words.includes('-h')) return { name: 'program', savesAfter: 'never', v8Flags: [] };
   if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'success', v8Flags: [] };
   if (command === 'try') return { name: has('--from') ? 'change' : 'try', savesAfter: 'report', v8Flags: [] };
-  if (command === 'grade' && has('--submission')) return { name: 'grade', savesAfter: 'success', v8Flags: ['--no-turbo-inlining'] };
+  if (command === 'grade' && has('--submission'))
+    return { name: 'grade', savesAfter: 'success', v8Flags: ['--no-turbo-inlining'] };
   // Each thread optimises the same code again. Inlining doubles that work, and gains less than it costs.
   if (command === 'test') return { name: 'test', savesAfter: 'report', v8Flags: ['--no-turbo-inlining'] };
   const startsCluster = ['run', 'serve', 'shell'].includes(command) || (command === 'envtest' && has('--secure-port'));
-  return { name: command === 'run' && !has('--preset') ? 'run' : 'program', savesAfter: startsCluster ? 'success' : 'never', v8Flags: [] };
+  return {
+    name: command === 'run' && !has('--preset') ? 'run' : 'program',
+    savesAfter: startsCluster ? 'success' : 'never',
+    v8Flags: [],
+  };
 }
 
 /** Returns a function that collects savers of caches. They run when this thread exits, if `shouldSave` agrees. */
@@ -38,7 +45,10 @@ export function saveAtExit(shouldSave: (exitCode: number) => boolean): (save: ()
   return (save) => savers.push(save);
 }
 
-/** The user's folder for the caches of a program in a read-only `folder`, as after `sudo npm install --global`. Otherwise undefined. */
+/**
+ * The user's folder for the caches of a program in a read-only `folder`, as after `sudo npm install --global`.
+ * Otherwise undefined.
+ */
 export function userCacheFolder(folder: string, environment: NodeJS.ProcessEnv): string | undefined {
   if (isWritable(folder)) return undefined;
   const { XDG_CACHE_HOME: caches, HOME: home = '' } = environment;

@@ -76,14 +76,29 @@ function testOf(what: string): (object: KubeObject) => boolean {
   };
 }
 
-const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController']);
+const WORKLOADS: ReadonlySet<string> = new Set([
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicationController',
+]);
 
-/** For workloads: all pods are ready, and updated as far as the update does not wait for the user. For others: the condition Ready. */
+/**
+ * For workloads: all pods are ready, and updated as far as the update does not wait for the user. For others: the
+ * condition Ready.
+ */
 export function isReady(object: KubeObject): boolean {
-  if (!WORKLOADS.has(object.kind)) return conditionsOf(object).some(({ type, status }) => type === 'Ready' && status === 'True');
+  if (!WORKLOADS.has(object.kind))
+    return conditionsOf(object).some(({ type, status }) => type === 'Ready' && status === 'True');
   const { status } = object as KubeObject & { readonly status?: { readonly observedGeneration?: number } };
   const { wanted, ready, total, updated, toUpdate } = workloadCounts(object);
-  return status?.observedGeneration === object.metadata.generation && ready === wanted && total === wanted && updated >= toUpdate;
+  return (
+    status?.observedGeneration === object.metadata.generation &&
+    ready === wanted &&
+    total === wanted &&
+    updated >= toUpdate
+  );
 }
 
 export function conditionsOf(object: KubeObject): readonly Condition[] {

@@ -21,7 +21,10 @@ function repository(config?: string | Buffer): { folder: string; file: string } 
   const folder = mkdtempSync(path.join(top, 'repository-'));
   const file = path.join(folder, '.kubelab', 'config.yaml');
   for (const name of ['.git', 'k8s']) mkdirSync(path.join(folder, name));
-  writeFileSync(path.join(folder, 'k8s', 'web.yaml'), flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }));
+  writeFileSync(
+    path.join(folder, 'k8s', 'web.yaml'),
+    flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }),
+  );
   if (config !== undefined) {
     mkdirSync(path.dirname(file));
     writeFileSync(file, config);
@@ -34,7 +37,10 @@ test('the command that try prints answers its question for good', async () => {
   const asked = await kubelab('try', path.join(folder, 'k8s'));
   expect(asked.code).toBe(2);
   const words = /run: kubelab (.*)/.exec(asked.text)?.[1]?.split(' ') ?? [];
-  expect(await kubelab(...words)).toEqual({ code: 0, text: expect.stringContaining('your cluster has Secret/default/login.') });
+  expect(await kubelab(...words)).toEqual({
+    code: 0,
+    text: expect.stringContaining('your cluster has Secret/default/login.'),
+  });
   expect(readFileSync(file, 'utf8')).toBe('needs:\n  Secret/default/login: true\n');
   expect((await kubelab('try', path.join(folder, 'k8s'))).code).toBe(0);
 });
@@ -50,7 +56,10 @@ test.each([
   ['is in UTF-16', Buffer.from('\uFEFFprefer: [prod]\n', 'utf16le'), 'not in UTF-8'],
 ])('leaves a config alone that %s', async (_, config, reason) => {
   const { folder, file } = repository(config);
-  expect(await kubelab('confirm', 'Secret/shop/db', '--in', folder)).toEqual({ code: 1, text: expect.stringContaining(reason) });
+  expect(await kubelab('confirm', 'Secret/shop/db', '--in', folder)).toEqual({
+    code: 1,
+    text: expect.stringContaining(reason),
+  });
   expect(readFileSync(file)).toEqual(config);
 });
 
@@ -58,7 +67,10 @@ test('does not write through a symbolic link', async () => {
   const { folder } = repository();
   const elsewhere = mkdtempSync(path.join(top, 'elsewhere-'));
   symlinkSync(elsewhere, path.join(folder, '.kubelab'), 'junction');
-  expect(await kubelab('confirm', 'Secret/shop/db', '--in', folder)).toEqual({ code: 1, text: expect.stringContaining('symbolic link') });
+  expect(await kubelab('confirm', 'Secret/shop/db', '--in', folder)).toEqual({
+    code: 1,
+    text: expect.stringContaining('symbolic link'),
+  });
   expect(existsSync(path.join(elsewhere, 'config.yaml'))).toBe(false);
 });
 

@@ -1,4 +1,5 @@
-// The arguments of `kubelab grade`, `lesson` and `page`. Each function returns them, or a sentence about the error in them.
+// The arguments of `kubelab grade`, `lesson` and `page`. Each function returns them, or a sentence about the error in
+// them.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { LESSON_FILE, type ReleaseChoice } from '../index.ts';
@@ -38,7 +39,9 @@ export function gradeArguments(
   const submission = values.get('--submission');
   if (lesson === undefined) return 'name a folder with hand-ins, or a lesson';
   if (other !== undefined) return `name one folder or lesson, not also "${other}"`;
-  const [junit, lessons, csv, cluster, task] = ['--junit', '--lessons', '--csv', '--cluster', '--task'].map((flag) => values.get(flag));
+  const [junit, lessons, csv, cluster, task] = ['--junit', '--lessons', '--csv', '--cluster', '--task'].map((flag) =>
+    values.get(flag),
+  );
   if (task !== undefined && (cluster === undefined || !/^[1-9]\d{0,2}$/.test(task)))
     return '--task takes the number of a task, and needs --cluster';
   const flags = { junit, lessons, csv, cluster, ...(task !== undefined && { task: Number(task) }), ...choice };
@@ -52,8 +55,12 @@ export function gradeArguments(
   return { command: 'grade', lesson: undefined, submission: lesson, ...flags };
 }
 
-export function lessonArguments([action, ...lessons]: readonly string[], choice: ReleaseChoice): LessonArguments | string {
-  if (action !== 'check') return action === undefined ? 'name an action: check' : `unknown action "${action}": the only one is check`;
+export function lessonArguments(
+  [action, ...lessons]: readonly string[],
+  choice: ReleaseChoice,
+): LessonArguments | string {
+  if (action !== 'check')
+    return action === undefined ? 'name an action: check' : `unknown action "${action}": the only one is check`;
   return lessons.length === 0 ? 'name the folder of at least one lesson' : { command: 'lesson', lessons, ...choice };
 }
 

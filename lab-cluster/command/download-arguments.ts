@@ -9,8 +9,11 @@ export const DOWNLOAD_FLAGS = ['--allow-address', '--download-cache'];
 export function downloadArguments({ given }: CommandLine, values: Values): DownloadFlags | string {
   const isAllowed = values.has('--allow-downloads');
   const privateAddresses = given.flatMap(([flag, value]) => (flag === '--allow-address' ? value.split(',') : []));
-  const wrong = privateAddresses.find((each) => !/^[\w.-]+$/.test(each) && (parseIp(each) ?? parseCidr(each)) === undefined);
-  if (wrong !== undefined) return `--allow-address takes host names, IP addresses or CIDR ranges, without a port, not "${wrong}"`;
+  const wrong = privateAddresses.find(
+    (each) => !/^[\w.-]+$/.test(each) && (parseIp(each) ?? parseCidr(each)) === undefined,
+  );
+  if (wrong !== undefined)
+    return `--allow-address takes host names, IP addresses or CIDR ranges, without a port, not "${wrong}"`;
   if (privateAddresses.length > 0 && !isAllowed) return '--allow-address needs --allow-downloads';
   return { isAllowed, privateAddresses, cacheFile: values.get('--download-cache') };
 }

@@ -16,7 +16,16 @@ export interface DrawArguments extends SourceArguments {
   readonly images: string | undefined;
 }
 
-export const DRAW_FLAGS = new Set(['--output', '-o', '--level', '--theme', '--size', '--ignore', '--images', ...SOURCE_FLAGS]);
+export const DRAW_FLAGS = new Set([
+  '--output',
+  '-o',
+  '--level',
+  '--theme',
+  '--size',
+  '--ignore',
+  '--images',
+  ...SOURCE_FLAGS,
+]);
 
 const LEVELS: readonly Level[] = ['names', 'pods', 'labels'];
 const THEMES = ['auto', 'light', 'dark'] as const;
@@ -24,13 +33,17 @@ const MIN_PIXELS = 200;
 const MAX_PIXELS = 10_000;
 
 /** Returns a sentence if an argument is wrong. */
-export function drawArguments({ files, chart, namespace, ...choice }: SourceArguments, values: Values): DrawArguments | string {
+export function drawArguments(
+  { files, chart, namespace, ...choice }: SourceArguments,
+  values: Values,
+): DrawArguments | string {
   if (files.length === 0) return 'name at least one file or folder';
   const output = values.get('--output') ?? values.get('-o') ?? '-';
   const isPrinted = output === '-' || output === '/dev/stdout';
   if (!isPrinted && !/\.svg$/i.test(output)) return `--output takes a file whose name ends with .svg, not "${output}"`;
   const level = LEVELS.find((each) => each === values.get('--level'));
-  if (level === undefined && values.has('--level')) return `--level takes names, pods or labels, not "${values.get('--level')}"`;
+  if (level === undefined && values.has('--level'))
+    return `--level takes names, pods or labels, not "${values.get('--level')}"`;
   const theme = THEMES.find((each) => each === (values.get('--theme') ?? 'auto'));
   if (theme === undefined) return `--theme takes auto, light or dark, not "${values.get('--theme')}"`;
   const [width = 0, height = 0] =

@@ -33,7 +33,8 @@ function inFolder(files: Readonly<Record<string, string>>) {
     if (args.command !== 'draw') return { code: 1, out: '', err: [args.command === 'wrong' ? args.problem : ''] };
     const [out, err]: [string[], string[]] = [[], []];
     const code = draw(args, { out: (line) => void out.push(line), err: (line) => void err.push(line) });
-    const short = (line: string): string => line.replaceAll(path.relative('', folder), '@').replaceAll(folder, '@').replaceAll('\\', '/');
+    const short = (line: string): string =>
+      line.replaceAll(path.relative('', folder), '@').replaceAll(folder, '@').replaceAll('\\', '/');
     return { code, out: short(out.join('\n')), err: err.map(short) };
   };
   return Object.assign(kubelab, { at: (name: string) => path.join(folder, name) });
@@ -41,7 +42,11 @@ function inFolder(files: Readonly<Record<string, string>>) {
 
 test('writes the same picture to a file and to standard output, with the file and line of a problem', () => {
   const kubelab = inFolder({ 'web.yaml': deployment, 'net/front.yaml': `# The entrance\n${service('wbe')}` });
-  expect(kubelab('@', '--output', '@/app.svg')).toEqual({ code: 0, out: 'wrote @/app.svg: 2 objects, 1 problem', err: [] });
+  expect(kubelab('@', '--output', '@/app.svg')).toEqual({
+    code: 0,
+    out: 'wrote @/app.svg: 2 objects, 1 problem',
+    err: [],
+  });
   const svg = readFileSync(kubelab.at('app.svg'), 'utf8');
   expect(svg).toContain('>net/front.yaml, line 7<');
   expect(svg).not.toContain(path.basename(top));
@@ -54,11 +59,16 @@ test('leaves out a problem that a comment or --ignore switches off', () => {
   const outputs = [['@/on.yaml'], ['@/off.yaml'], ['@/on.yaml', '--ignore', 'selector-matches-nothing']].map(
     (words) => kubelab('@/web.yaml', ...words, '-o', '@/app.svg').out,
   );
-  expect(outputs).toEqual(['1 problem', '0 problems', '0 problems'].map((count) => `wrote @/app.svg: 2 objects, ${count}`));
+  expect(outputs).toEqual(
+    ['1 problem', '0 problems', '0 problems'].map((count) => `wrote @/app.svg: 2 objects, ${count}`),
+  );
 });
 
 test('puts objects without a namespace where kubectl would', () => {
-  const kubelab = inFolder({ 'web.yaml': deployment.replace('{name: web}', '{name: web, namespace: shop}'), 'front.yaml': service('web') });
+  const kubelab = inFolder({
+    'web.yaml': deployment.replace('{name: web}', '{name: web, namespace: shop}'),
+    'front.yaml': service('web'),
+  });
   expect(kubelab('@').out).toContain('>default<');
   expect(kubelab('@').err).toEqual([expect.stringMatching(/^warning: .* To join them, add -n shop$/)]);
   expect(kubelab('@', '-n', 'shop').err).toEqual([]);
@@ -72,7 +82,10 @@ test('draws the valid objects, reports the others, and fails', () => {
     'chart.yaml': service('{{ .Values.app }}'),
   });
   const { code, out, err } = kubelab('@');
-  expect([code, /<title[^>]*>app-\w+ (.*)<\/title>/.exec(out)?.[1]]).toEqual([1, '(incomplete: some manifests could not be read)']);
+  expect([code, /<title[^>]*>app-\w+ (.*)<\/title>/.exec(out)?.[1]]).toEqual([
+    1,
+    '(incomplete: some manifests could not be read)',
+  ]);
   expect(err.map((line) => line.slice(0, 50))).toEqual([
     '@/bad.yaml:5:18: error: `port` must be between 1 a',
     '@/chart.yaml:6:19: error: This is a template, so i',
@@ -131,14 +144,20 @@ test('never overwrites an input, also under another name', () => {
   expect(kubelab('@', '-o', '@/same.svg').err).toEqual([
     'error: "@/same.svg" cannot be written: it is an input of this command. Name another file',
   ]);
-  expect(kubelab('@', '-o', 'web.yaml').err).toEqual(['--output takes a file whose name ends with .svg, not "web.yaml"']);
+  expect(kubelab('@', '-o', 'web.yaml').err).toEqual([
+    '--output takes a file whose name ends with .svg, not "web.yaml"',
+  ]);
   expect(readFileSync(kubelab.at('web.yaml'), 'utf8')).toBe(deployment);
 });
 
 const many = JSON.stringify({
   apiVersion: 'v1',
   kind: 'List',
-  items: Array.from({ length: 2001 }, (_, index) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `c${index}` } })),
+  items: Array.from({ length: 2001 }, (_, index) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: `c${index}` },
+  })),
 });
 
 test.each([

@@ -1,4 +1,5 @@
-// `kubelab draw`: writes the picture of the application in manifests as an SVG file, and reports all that the picture leaves out.
+// `kubelab draw`: writes the picture of the application in manifests as an SVG file, and reports all that the picture
+// leaves out.
 import { problemsOfGaps } from '../manifests/project/gap-problems.ts';
 import path from 'node:path';
 import { counted, listed } from '../base/text/phrases.ts';
@@ -25,9 +26,13 @@ import { checkOutput } from './output-file.ts';
 
 /** Two versions of an application repeat all their objects. */
 const MAX_REPEATED = 3;
-const TEMPLATE = 'This is a template, so it is not drawn. Render it first, for example: helm template CHART | kubelab draw -';
+const TEMPLATE =
+  'This is a template, so it is not drawn. Render it first, for example: helm template CHART | kubelab draw -';
 
-/** Returns the exit code: 1 if there is no picture, or if it leaves out a manifest. A problem that it shows does not count. */
+/**
+ * Returns the exit code: 1 if there is no picture, or if it leaves out a manifest. A problem that it shows does not
+ * count.
+ */
 export function draw(args: DrawArguments, output: Output): 0 | 1 {
   try {
     return drawFiles(args, output);
@@ -55,12 +60,14 @@ function drawFiles(args: DrawArguments, output: Output): 0 | 1 {
   const { length } = drawn.objects;
   const errors = errorLines(chosenOf(project), files);
   const notes = projectNotes(project).map((note) => `note: ${note}`);
-  for (const line of [...errors, ...notes, ...warningLines(drawn, project), ...namespaceHint(drawn, namespace)]) output.err(line);
+  for (const line of [...errors, ...notes, ...warningLines(drawn, project), ...namespaceHint(drawn, namespace)])
+    output.err(line);
   if (length === 0) return fail('the files have no valid Kubernetes object to draw');
   if (length > MAX_DRAWN_OBJECTS)
     return fail(`the files have ${length} objects, and the limit is ${MAX_DRAWN_OBJECTS}. Draw them in parts`);
   const diagram = filesDiagram(drawn, { files, nameOf: createNamer(project, inputs), namespace, ignored, images });
-  if (diagram.cards.length === 0) return fail('the files have no workload, Service or other object that the picture shows');
+  if (diagram.cards.length === 0)
+    return fail('the files have no workload, Service or other object that the picture shows');
   const title = `${titleOf(args.files)}${errors.length > 0 ? ' (incomplete: some manifests could not be read)' : ''}`;
   const svg = svgFile(diagram, { title, theme, folded: [], ...(level && { level }), ...size });
   if (target === undefined) output.out(svg.trimEnd());
@@ -78,20 +85,27 @@ function errorLines(project: NamedProject, files: ReadonlyMap<string, ManifestFi
     const finding = createLocator({ file, named: file, text: fileText(project.files, { path }) })(problem);
     return lineOf({ ...finding, severity: 'error', fixes: [] });
   };
-  const isWhole = ({ document }: PlacedDocument): boolean => document.errorStart === undefined && document.content.objects.length > 0;
+  const isWhole = ({ document }: PlacedDocument): boolean =>
+    document.errorStart === undefined && document.content.objects.length > 0;
   const inFiles = project.manifests.flatMap((manifest) => {
     const documents = files.get(manifest.path)?.documents() ?? [];
     if (documents.length > 0 && documents.every(isWhole)) return [];
     return checkedManifest(project, manifest)
       .problems.filter(({ severity, isUnchecked, code }) => severity === 'error' || (isUnchecked && code === 'file'))
-      .map((problem) => ({ ...problem, ...writtenRange(problem, manifest.fills), ...(problem.isUnchecked && { explanation: TEMPLATE }) }))
+      .map((problem) => ({
+        ...problem,
+        ...writtenRange(problem, manifest.fills),
+        ...(problem.isUnchecked && { explanation: TEMPLATE }),
+      }))
       .map((problem) => lineAt(problem, manifest.path));
   });
   const inSources = problemsOf(sourcesAmong(partsOf(project.applications), project), { purpose: 'command' })
     .filter(({ problem: { severity, code } }) => severity === 'error' || code === 'helm' || code === 'kustomize')
     .map(({ source, problem }) => problemLine({ source, problem: { ...problem, severity: 'error' } }));
   // An object with a stand-in value is drawn.
-  const gaps = project.applications.flatMap(({ leftOut }) => leftOut).filter(({ type }) => type !== 'value' && type !== 'placeholder');
+  const gaps = project.applications
+    .flatMap(({ leftOut }) => leftOut)
+    .filter(({ type }) => type !== 'value' && type !== 'placeholder');
   return [
     ...inFiles,
     ...inSources,
@@ -103,11 +117,16 @@ function warningLines({ replaced }: DrawnObjects, { shown: nameOf }: NamedProjec
   const rest = replaced.length - MAX_REPEATED;
   return [
     ...replaced.slice(0, MAX_REPEATED).map(({ earlier, later: { object, source } }) => {
-      const places = earlier.source === source ? `twice in ${nameOf(source)}` : `in ${nameOf(earlier.source)} and in ${nameOf(source)}`;
+      const places =
+        earlier.source === source
+          ? `twice in ${nameOf(source)}`
+          : `in ${nameOf(earlier.source)} and in ${nameOf(source)}`;
       return `warning: ${object.kind} ${object.metadata.name} is ${places}. The picture shows the later one`;
     }),
     ...(rest > 0
-      ? [`warning: ${counted(rest, 'more object')} ${rest === 1 ? 'is' : 'are'} repeated. Name only one version of the application`]
+      ? [
+          `warning: ${counted(rest, 'more object')} ${rest === 1 ? 'is' : 'are'} repeated. Name only one version of the application`,
+        ]
       : []),
   ];
 }
@@ -118,8 +137,11 @@ function namespaceHint({ objects }: DrawnObjects, namespace: string): readonly s
     ({ object, origin }) => object.metadata.namespace === namespace && !origin?.written.object.metadata.namespace,
   );
   const [other, ...more] = new Set(objects.flatMap(({ origin }) => origin?.written.object.metadata.namespace ?? []));
-  if (unnamed.length === 0 || other === undefined || other === namespace || more.length > 0 || namespace !== 'default') return [];
-  return [`warning: objects that name no namespace are drawn in default, while the others are in ${other}. To join them, add -n ${other}`];
+  if (unnamed.length === 0 || other === undefined || other === namespace || more.length > 0 || namespace !== 'default')
+    return [];
+  return [
+    `warning: objects that name no namespace are drawn in default, while the others are in ${other}. To join them, add -n ${other}`,
+  ];
 }
 
 /** The picture may be published, so its notes name files from their common folder, and no folder above it. */

@@ -1,6 +1,7 @@
-// Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the samples, with one
-// change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the real clock. For all other dates, the tests
-// set the clock back. Later samples run Kubernetes 1.37, so their state files have format 3. They hold no credentials of the server.
+// Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the
+// samples, with one change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the
+// real clock. For all other dates, the tests set the clock back. Later samples run Kubernetes 1.37, so their state
+// files have format 3. They hold no credentials of the server.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -51,7 +52,9 @@ async function expectWhole(user: ClusterUser, { uids }: Sample, version = 'v1.34
     const { items } = await user.call<ObjectList>('GET', collection);
     expect(items.map(({ metadata }) => metadata.uid)).toEqual(expected);
   }
-  expect(await user.call('GET', '/api/v1/namespaces/default/configmaps/greeting')).toMatchObject({ data: { text: 'grüß dich' } });
+  expect(await user.call('GET', '/api/v1/namespaces/default/configmaps/greeting')).toMatchObject({
+    data: { text: 'grüß dich' },
+  });
 }
 
 async function expectRollout(user: ClusterUser): Promise<void> {
@@ -67,7 +70,9 @@ async function served(flags: readonly string[], kubeconfig?: string) {
 }
 
 function editor(): ServedLab {
-  const lab = new ServedLab(undefined, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
+  const lab = new ServedLab(undefined, {
+    openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
+  });
   onTestFinished(async () => {
     for (const method of ['unserve', 'pause', 'unkeep'] as const) await lab.call(method, null);
     await lab.stop();
@@ -82,7 +87,9 @@ test('a data directory keeps its objects and credentials, and warns until --new-
     const { command, user } = await start();
     await expectWhole(user, sample);
     expect(await user.usersOf(sample)).toEqual(ACCEPTED);
-    expect(command.err).toEqual([expect.stringMatching(/^warning: the keys of this saved cluster can be guessed.* --new-keys /)]);
+    expect(command.err).toEqual([
+      expect.stringMatching(/^warning: the keys of this saved cluster can be guessed.* --new-keys /),
+    ]);
     await command.end();
   }
   const replaced = await start('--new-keys');
@@ -102,7 +109,10 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   const keep = { dir: path.join(sample.dir, 'cluster'), holder: 'window' };
   expect(await lab.call('keep', keep)).toEqual({ outcome: 'kept', options: expect.objectContaining({ workers: 1 }) });
   const { keyRisk, past } = await lab.call('start', { kubernetes: 'latest', timeOfDay: true, speed: 'max' });
-  const user = new ClusterUser(await lab.call('serve', { dir: path.join(sample.dir, 'serve') }), sample.files['serve/kubeconfig']);
+  const user = new ClusterUser(
+    await lab.call('serve', { dir: path.join(sample.dir, 'serve') }),
+    sample.files['serve/kubeconfig'],
+  );
   await expectWhole(user, sample);
   expect([keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
 
@@ -113,7 +123,9 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   expect([await user.usersOf(sample), await user.usersOf(await user.issue())]).toEqual([REJECTED, ACCEPTED]);
   await expectRollout(user);
 
-  const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0 });
+  const { note } = await lab.call('goToBookmark', {
+    id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0,
+  });
   expect(note).toMatch(/You get its stored state\. .* Also missing: any files in emptyDir volumes[^;]*$/);
   await expectWhole(user, sample);
   expect([lab.cluster?.keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
@@ -190,5 +202,8 @@ test('a session file of the same cluster opens with its objects and credentials,
   await expectWhole(user, sample);
   expect(await user.usersOf(sample)).toEqual(ACCEPTED);
   const opened = 'kubelab 0.1.0 wrote it';
-  expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
+  expect(command.err).toEqual([
+    expect.stringContaining(opened),
+    expect.stringContaining('keys of this cluster are in a session file'),
+  ]);
 });

@@ -1,4 +1,5 @@
-// `kubelab etcd snapshot status` and `restore`: what etcdutl does with a snapshot, for the data directory of `kubelab serve`.
+// `kubelab etcd snapshot status` and `restore`: what etcdutl does with a snapshot, for the data directory of
+// `kubelab serve`.
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -28,7 +29,10 @@ import { MAX_NODES } from './usage.ts';
 import { expandPath } from './user-paths.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 
-const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
+const FLAGS = {
+  status: ['write-out,w='],
+  restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'],
+};
 const SEE_HELP = "\nSee 'kubelab etcd --help' for usage.";
 /** The longest string has 512 MB. */
 const MAX_FILE_BYTES = 500_000_000;
@@ -41,7 +45,8 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
     const { CommandLine, statusText, restoredContent, savedDataOf } = loadEtcdApi();
     const line = new CommandLine(words, FLAGS[action]);
     const [file, ...more] = line.all.map((word) => expandPath(word));
-    if (file === undefined || more.length > 0) throw new Error(`snapshot ${action} requires exactly one argument${SEE_HELP}`);
+    if (file === undefined || more.length > 0)
+      throw new Error(`snapshot ${action} requires exactly one argument${SEE_HELP}`);
     if (statSync(file).size > MAX_FILE_BYTES) throw new Error(`${file} is larger than 500 MB`);
     const bytes = readFileSync(file, 'latin1');
     if (action === 'status') output.out(statusText(bytes, line).trimEnd());
@@ -53,7 +58,9 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
         clock: { timestamp: `${new Date().toISOString().slice(0, 19)}Z` },
       });
       await writeDirectory(dir, etcd);
-      output.out(`Restored ${etcd.keys.length} keys at revision ${etcd.revision}. Start the cluster with: kubelab serve --data ${dir}`);
+      output.out(
+        `Restored ${etcd.keys.length} keys at revision ${etcd.revision}. Start the cluster with: kubelab serve --data ${dir}`,
+      );
     }
     return 0;
   } catch (error) {
@@ -63,7 +70,8 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
 }
 
 async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<void> {
-  if (existsSync(dir) && readdirSync(dir).length > 0) throw new Error(`data-dir "${dir}" not empty or could not be read`);
+  if (existsSync(dir) && readdirSync(dir).length > 0)
+    throw new Error(`data-dir "${dir}" not empty or could not be read`);
   const release = holdDirectory(path.resolve(dir));
   const draft = path.join(dir, `${STATE_FILE}.restored`);
   try {
@@ -85,18 +93,25 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
 }
 
 type Node = KubeObject & {
-  readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string; readonly kubeletVersion?: string } };
+  readonly status?: {
+    readonly nodeInfo?: { readonly containerRuntimeVersion?: string; readonly kubeletVersion?: string };
+  };
 };
 
 function controlPlanesOf(keys: SavedState['etcd']['keys']): readonly string[] {
   return keys.flatMap(({ key }) => /^\/registry\/minions\/(control-plane(?:-[2-7])?)$/.exec(key)?.[1] ?? []);
 }
 
-/** The newest release among the API servers and kubelets. All new machines get it. Simplified: feature gates are not restored. */
+/**
+ * The newest release among the API servers and kubelets. All new machines get it. Simplified: feature gates are not
+ * restored.
+ */
 function releaseIn({ keys }: SavedState['etcd']): Release {
   const versionOf = ({ key, value }: (typeof keys)[number]): string | undefined => {
     if (key.startsWith('/registry/minions/')) return (value as Node).status?.nodeInfo?.kubeletVersion;
-    return key.startsWith('/registry/pods/kube-system/kube-apiserver-') ? /kube-apiserver:(v[\d.]+)/.exec(JSON.stringify(value))?.[1] : '';
+    return key.startsWith('/registry/pods/kube-system/kube-apiserver-')
+      ? /kube-apiserver:(v[\d.]+)/.exec(JSON.stringify(value))?.[1]
+      : '';
   };
   const minors = new Set(keys.map((entry) => releaseOfVersion(versionOf(entry) ?? '')?.minor));
   return RELEASES.findLast(({ minor }) => minors.has(minor)) ?? BASE_RELEASE;
@@ -117,7 +132,9 @@ function headOf({ keys }: SavedState['etcd']): StateHead {
   const version = (workers[0]?.value as Node | undefined)?.status?.nodeInfo?.containerRuntimeVersion ?? '';
   const hasOwnEtcd = keys.some(({ key }) => key.startsWith('/registry/pods/kube-system/etcd-control-plane'));
   const own = hasOwnEtcd ? (controlPlanes.join() === 'control-plane' ? 'kubeadm' : 'stacked') : 'external';
-  const other = presets.find(({ names }) => names && keys.some(({ key }) => key === `/registry/minions/${names.controlPlane}`));
+  const other = presets.find(
+    ({ names }) => names && keys.some(({ key }) => key === `/registry/minions/${names.controlPlane}`),
+  );
   return {
     seed: 1,
     nodes: nodes === 0 ? 3 : nodes,

@@ -45,7 +45,9 @@ async function failedStart(): Promise<string | undefined> {
 test('ends if the disk refuses to flush the certificates', async () => {
   vi.spyOn(fs, 'fsync').mockImplementation((_, done) => done(new Error('EPERM: operation not permitted, fsync')));
   syncBuiltinESMExports();
-  expect(await failedStart()).toMatch(/^error: the certificates cannot be saved in .*: EPERM.* Choose another directory/);
+  expect(await failedStart()).toMatch(
+    /^error: the certificates cannot be saved in .*: EPERM.* Choose another directory/,
+  );
 });
 
 test('ends if the first state cannot be written', async () => {

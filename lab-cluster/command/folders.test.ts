@@ -1,4 +1,5 @@
-// Tests how the command reads folders of images, lessons and submissions, and what it says about the modes of a data directory.
+// Tests how the command reads folders of images, lessons and submissions, and what it says about the modes of a data
+// directory.
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -29,7 +30,10 @@ test('a folder of images must exist and have small YAML files', () => {
 
 test('only the submission for a milestone keeps its .env files', () => {
   const folder = folderWith({ 'k8s/.env': 'A=1', '.DS_Store': '', '.env/bin/python': '' });
-  expect([readSubmitted(folder, { project: {} }).files, readSubmitted(folder, {}).files]).toEqual([{ 'k8s/.env': 'A=1' }, {}]);
+  expect([readSubmitted(folder, { project: {} }).files, readSubmitted(folder, {}).files]).toEqual([
+    { 'k8s/.env': 'A=1' },
+    {},
+  ]);
 });
 
 test('a submission is read in order, without hidden files and those of tools', () => {
@@ -56,7 +60,9 @@ test('a submission is read in order, without hidden files and those of tools', (
 test('a lesson is named by its folder or by its file', () => {
   const folder = folderWith({ 'lesson.yaml': '' });
   expect([folderOf(folder), folderOf(path.join(folder, 'lesson.yaml'))]).toEqual([folder, folder]);
-  expect(() => folderOf(path.join(folder, 'none'))).toThrow('is no folder with a lesson.yaml, and no lesson of the course');
+  expect(() => folderOf(path.join(folder, 'none'))).toThrow(
+    'is no folder with a lesson.yaml, and no lesson of the course',
+  );
 });
 
 test.for<[number, number, string]>([

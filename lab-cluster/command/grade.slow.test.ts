@@ -58,7 +58,9 @@ test('prints each goal with its points, writes JUnit, and fails if a goal is ope
   });
   const xml = readFileSync(junit, 'utf8');
   expect(xml).toContain('<testsuite name="Create &#60;two&#62;" tests="2" failures="1" skipped="0" time="0">');
-  expect(xml).toMatch(/name="b &#38; &#34;c&#34; exist" time="0">\n.*\n *<failure message="There is no ConfigMap b."\/>/);
+  expect(xml).toMatch(
+    /name="b &#38; &#34;c&#34; exist" time="0">\n.*\n *<failure message="There is no ConfigMap b."\/>/,
+  );
   expect(xml).toContain('created\n]]&#62;&#60;x&#62;\n</system-out>');
 });
 
@@ -69,7 +71,10 @@ test('exits with 0 if every goal is met', () => {
 
 test('ignores a screenshot that is too large, and names the submission in each JUnit case', () => {
   const junit = path.join(root, 'alice.xml');
-  const submission = folderWith('alice', { 'solution.sh': 'kubectl create cm a; kubectl create cm b', 'proof.png': 'x'.repeat(2_500_000) });
+  const submission = folderWith('alice', {
+    'solution.sh': 'kubectl create cm a; kubectl create cm b',
+    'proof.png': 'x'.repeat(2_500_000),
+  });
   const { code, lines } = run('grade', lesson, '--submission', submission, '--junit', junit);
   expect([code, lines.at(-2)]).toEqual([0, 'Ignored, beyond the limits of a submission: proof.png']);
   expect(readFileSync(junit, 'utf8').match(/<testcase classname="alice: Create/g)).toHaveLength(2);
@@ -96,7 +101,9 @@ tasks:
   - { title: Look, goals: [{ title: b, requested: list, resource: nodes, points: 2 }], solution: kubectl get nodes }
 `,
   });
-  const submission = folderWith('manifests', { 'a.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }' });
+  const submission = folderWith('manifests', {
+    'a.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }',
+  });
   const { code, lines } = run('grade', mixed, '--submission', submission);
   expect([code, lines.at(-1)]).toEqual([0, '1 of 3 points, 1 of 2 goals; 1 of 2 tasks skipped, with 2 of the points']);
 });
@@ -107,22 +114,36 @@ test('names a cheat that a lesson accepts, and still exits with 0', () => {
   });
   const { code, lines } = run('lesson', 'check', easy);
   expect(code).toBe(0);
-  expect(lines).toContainEqual(expect.stringMatching(/^ {2}warn {2}tasks\[0\]: accepts the cheat "echo the expected text"/));
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^ {2}warn {2}tasks\[0\]: accepts the cheat "echo the expected text"/),
+  );
 });
 
 test('neither reads nor writes through a linked folder of a submission', () => {
-  const [outside, submission] = [folderWith('outside', { 'a.yaml': 'secret' }), folderWith('linked', { 'solution.sh': 'true' })];
+  const [outside, submission] = [
+    folderWith('outside', { 'a.yaml': 'secret' }),
+    folderWith('linked', { 'solution.sh': 'true' }),
+  ];
   // Windows allows a junction without special rights, and other systems make a link of it.
   symlinkSync(outside, path.join(submission, 'out'), 'junction');
   expect(readFolder(submission).files).toEqual({ 'solution.sh': 'true' });
-  const { code, lines } = run('grade', lesson, '--submission', submission, '--junit', path.join(submission, 'out', 'a.yaml'));
+  const { code, lines } = run(
+    'grade',
+    lesson,
+    '--submission',
+    submission,
+    '--junit',
+    path.join(submission, 'out', 'a.yaml'),
+  );
   expect([code, lines]).toEqual([1, [expect.stringContaining('is a link')]]);
   expect(readFileSync(path.join(outside, 'a.yaml'), 'utf8')).toBe('secret');
 });
 
 test('keeps paths with .. inside the simulation', () => {
   const outside = folderWith('near', { 'a.txt': 'secret' });
-  const submission = folderWith('dots', { 'solution.sh': 'cat ../near/a.txt; mkdir -p ../near; echo mine > ../near/a.txt' });
+  const submission = folderWith('dots', {
+    'solution.sh': 'cat ../near/a.txt; mkdir -p ../near; echo mine > ../near/a.txt',
+  });
   expect(run('grade', lesson, '--submission', submission).lines.join('\n')).toContain('No such file or directory');
   expect(readFileSync(path.join(outside, 'a.txt'), 'utf8')).toBe('secret');
 });
@@ -140,11 +161,16 @@ test('says what is wrong with the arguments', () => {
   expect(run('grade', lesson, '--submission', large).lines[0]).toMatch(
     /is too large: it may have at most 200 files, with 2 MB in total. Its largest is "big", with 2.0 MB$/,
   );
-  expect(run('grade', root, '--submission', root).lines[0]).toMatch(/is no folder with a lesson.yaml, and no lesson of the course$/);
+  expect(run('grade', root, '--submission', root).lines[0]).toMatch(
+    /is no folder with a lesson.yaml, and no lesson of the course$/,
+  );
 });
 
 test('checks a lesson, and names the file and field of a mistake in it', () => {
   expect(run('lesson', 'check', lesson)).toMatchObject({ code: 0, lines: { length: 4 } });
   const wrong = folderWith('wrong', { 'lesson.yaml': 'tasks: [{ title: A, goals: [{ title: G, running: etcd }] }]' });
-  expect(run('lesson', 'check', wrong)).toEqual({ code: 1, lines: [`error: ${path.join(wrong, 'lesson.yaml')}: title: is required`] });
+  expect(run('lesson', 'check', wrong)).toEqual({
+    code: 1,
+    lines: [`error: ${path.join(wrong, 'lesson.yaml')}: title: is required`],
+  });
 });

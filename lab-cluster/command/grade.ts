@@ -14,18 +14,24 @@ const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;
 
 /** Returns the exit code. */
-export function grade({ lesson: named = '', submission, junit, csv, cluster, ...flags }: GradeArguments, output: Output): 0 | 1 {
+export function grade(
+  { lesson: named = '', submission, junit, csv, cluster, ...flags }: GradeArguments,
+  output: Output,
+): 0 | 1 {
   try {
-    if ((csv ?? cluster) !== undefined) throw new Error(`--csv and --cluster are for hand-ins, and "${submission}" has none`);
+    if ((csv ?? cluster) !== undefined)
+      throw new Error(`--csv and --cluster are for hand-ins, and "${submission}" has none`);
     const lesson = withChoice(lessonAt(named), flags, output);
     if (junit !== undefined) for (const folder of [folderOf(named), submission]) refuseLinks(folder, junit);
     const file = junit === undefined ? undefined : checkOutput(junit, 'junit');
-    const report = (tasks: readonly GradedTask[]): void => file?.write(junitOf(lesson.title, nameOf(submission), tasks));
+    const report = (tasks: readonly GradedTask[]): void =>
+      file?.write(junitOf(lesson.title, nameOf(submission), tasks));
     const { files, ignored } = contentOf(submission, lesson, report);
     const tasks = gradeFiles(lesson, files, () => process.cpuUsage().user / 1000);
     const notes = ignored.length === 0 ? [] : [`Ignored, beyond the limits of a submission: ${listed(ignored)}`];
     const version = releaseTitle(chosenRelease(lesson.cluster));
-    for (const line of [lesson.title, version, ...tasks.flatMap(taskLines), ...notes, summary(tasks)]) output.out(printable(line));
+    for (const line of [lesson.title, version, ...tasks.flatMap(taskLines), ...notes, summary(tasks)])
+      output.out(printable(line));
     report(tasks);
     return gradedGoals(tasks).every(({ isMet }) => isMet) ? 0 : 1;
   } catch (error) {
@@ -52,7 +58,10 @@ function nameOf(submission: string): string {
 }
 
 function listed(names: readonly string[]): string {
-  return names.slice(0, SHOWN_FILES).join(', ') + (names.length > SHOWN_FILES ? ` and ${names.length - SHOWN_FILES} more` : '');
+  return (
+    names.slice(0, SHOWN_FILES).join(', ') +
+    (names.length > SHOWN_FILES ? ` and ${names.length - SHOWN_FILES} more` : '')
+  );
 }
 
 function gradedGoals(tasks: readonly GradedTask[]): GradedTask['goals'] {
@@ -64,7 +73,8 @@ function taskLines({ title, goals, output, skipped }: GradedTask): readonly stri
   const lines = goals.flatMap(({ title: goal, points, earned, isMet, found }) =>
     isMet ? [`    ok    ${earned}/${points}  ${goal}`] : [`    FAIL  0/${points}  ${goal}`, `               ${found}`],
   );
-  const printed = goals.every(({ isMet }) => isMet) || output === '' ? [] : output.trimEnd().split('\n').slice(-SHOWN_LINES);
+  const printed =
+    goals.every(({ isMet }) => isMet) || output === '' ? [] : output.trimEnd().split('\n').slice(-SHOWN_LINES);
   return [`  ${title}`, ...lines, ...printed.map((line) => `    | ${line.slice(0, 300)}`)];
 }
 
@@ -74,10 +84,17 @@ function summary(tasks: readonly GradedTask[]): string {
   const [earned, points] = [goals.reduce((sum, goal) => sum + goal.earned, 0), pointsOf(all)];
   const skipped = tasks.filter((task) => task.skipped !== undefined).length;
   const notes = [
-    ...(skipped === 0 ? [] : [`${skipped} of ${tasks.length} tasks skipped, with ${points - pointsOf(goals)} of the points`]),
-    ...(goals.some((goal) => goal.isMet && goal.earned < goal.points) ? ['a task earns nothing while a goal with 0 points fails'] : []),
+    ...(skipped === 0
+      ? []
+      : [`${skipped} of ${tasks.length} tasks skipped, with ${points - pointsOf(goals)} of the points`]),
+    ...(goals.some((goal) => goal.isMet && goal.earned < goal.points)
+      ? ['a task earns nothing while a goal with 0 points fails']
+      : []),
   ];
-  return [`${earned} of ${points} points, ${goals.filter(({ isMet }) => isMet).length} of ${all.length} goals`, ...notes].join('; ');
+  return [
+    `${earned} of ${points} points, ${goals.filter(({ isMet }) => isMet).length} of ${all.length} goals`,
+    ...notes,
+  ].join('; ');
 }
 
 /** GitLab and Jenkins merge cases that have the same class and name, so the class has the name of the submission. */

@@ -6,8 +6,14 @@ import { referringOutput, withHelpCommands } from './help-references.ts';
 import { manualLines } from '../features/manual/help-lines.ts';
 import { USAGE } from './usage.ts';
 
-const markdown = '![a key](keys.png)\n\nSee [ports](use/keys#ports).\n\n## Ports\n\nThey open.\n\n### Users\n\nAll.\n\n## Files\n\nNone.';
-const manual: Manual = { introduction: '', parts: [], pictures: {}, pages: [{ id: 'use/keys', title: 'Keys', markdown }] };
+const markdown =
+  '![a key](keys.png)\n\nSee [ports](use/keys#ports).\n\n## Ports\n\nThey open.\n\n### Users\n\nAll.\n\n## Files\n\nNone.';
+const manual: Manual = {
+  introduction: '',
+  parts: [],
+  pictures: {},
+  pages: [{ id: 'use/keys', title: 'Keys', markdown }],
+};
 const printed = (query: string): string =>
   manualLines(manual, query)
     .map(({ text }) => text)
@@ -15,7 +21,9 @@ const printed = (query: string): string =>
 
 test('prints the contents, a page, a section with those below it, or the results of a search', () => {
   expect(printed('manual')).toMatch(/^use\/keys {2}Keys\n/);
-  expect(printed('use/keys')).toMatch(/^# Keys\n\nSee ports \(kubelab help use\/keys#ports\)\.\n\n## Ports\n[^]*None\.\n$/);
+  expect(printed('use/keys')).toMatch(
+    /^# Keys\n\nSee ports \(kubelab help use\/keys#ports\)\.\n\n## Ports\n[^]*None\.\n$/,
+  );
   expect(printed('docs/use/keys.md')).toBe(printed('use/keys'));
   expect(printed('use/keys#ports')).toBe('## Ports\n\nThey open.\n\n### Users\n\nAll.\n');
   expect(printed('which ports open?')).toBe('Manual: Keys > Ports\n  They open.\n  kubelab help use/keys#ports');

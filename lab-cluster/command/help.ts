@@ -16,7 +16,10 @@ export function showManual(query: string, output: Output, root = packageFolder()
     return 1;
   }
   const { terminal } = output;
-  for (const { text, tone = 'plain', isProse } of loadHelp().manualLines(JSON.parse(decodeText(readFileSync(file))) as Manual, query)) {
+  for (const { text, tone = 'plain', isProse } of loadHelp().manualLines(
+    JSON.parse(decodeText(readFileSync(file))) as Manual,
+    query,
+  )) {
     if (terminal === undefined) output.out(text);
     else if (isProse === true) new RunScreen(terminal).say(text, tone);
     else terminal.write([{ text, tone }]);

@@ -11,7 +11,8 @@ const MAX_BYTES = 1_000_000;
 export function readImageFolder(folder: string, setting = '--images'): readonly ImageDefinition[] {
   const names = filesIn(folder, setting);
   if (names.length === 0) throw new Error(`${setting} ${folder}: no file there ends in .yaml or .yml`);
-  if (names.length > MAX_FILES) throw new Error(`${setting} ${folder}: at most ${MAX_FILES} files are read, not ${names.length}`);
+  if (names.length > MAX_FILES)
+    throw new Error(`${setting} ${folder}: at most ${MAX_FILES} files are read, not ${names.length}`);
   const problems: string[] = [];
   const images = names.flatMap((name) => {
     const file = path.join(folder, name);
@@ -33,6 +34,8 @@ function filesIn(folder: string, setting: string): readonly string[] {
       .filter((name) => /\.ya?ml$/.test(name))
       .sort();
   } catch (error) {
-    throw new Error(`${setting} ${folder} cannot be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(`${setting} ${folder} cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
   }
 }

@@ -1,4 +1,5 @@
-// Sends requests to the cluster of a kubeconfig, as its user. It connects only to this computer, where `kubelab serve` listens.
+// Sends requests to the cluster of a kubeconfig, as its user. It connects only to this computer, where `kubelab serve`
+// listens.
 import { readFileSync } from 'node:fs';
 import { Agent, request as httpsRequest, type RequestOptions } from 'node:https';
 import path from 'node:path';
@@ -28,12 +29,15 @@ const TIMEOUTS_MS = { GET: 10_000, POST: 600_000 };
 export function openKubeconfig(paths: readonly string[], wanted?: string): ClusterClient {
   const files = readKubeconfigs(paths);
   if (files.length === 0) {
-    const problem = paths.length === 0 ? 'KUBECONFIG names no file' : `the kubeconfig ${paths.join(path.delimiter)} does not exist`;
+    const problem =
+      paths.length === 0 ? 'KUBECONFIG names no file' : `the kubeconfig ${paths.join(path.delimiter)} does not exist`;
     throw new Error(`${problem}. "kubelab serve" starts a cluster and prints its kubeconfig`);
   }
   const context = wanted ?? currentContextOf(files);
   if (context === undefined)
-    throw new Error(`${namesOf(files)} has no current context. Name one with --context, or start a cluster with "kubelab serve"`);
+    throw new Error(
+      `${namesOf(files)} has no current context. Name one with --context, or start a cluster with "kubelab serve"`,
+    );
   const { fields } = entryIn(files, 'context', context);
   const cluster = entryIn(files, 'cluster', textOf(fields['cluster']));
   const user = entryIn(files, 'user', textOf(fields['user']));
@@ -43,19 +47,30 @@ export function openKubeconfig(paths: readonly string[], wanted?: string): Clust
       `the context ${context} leads to ${server || 'no server'}. This command explains only clusters on this computer, from "kubelab serve"`,
     );
   }
-  const [ca, cert, key] = [fileIn(cluster, 'certificate-authority'), fileIn(user, 'client-certificate'), fileIn(user, 'client-key')];
+  const [ca, cert, key] = [
+    fileIn(cluster, 'certificate-authority'),
+    fileIn(user, 'client-certificate'),
+    fileIn(user, 'client-key'),
+  ];
   const agent = new Agent({ keepAlive: true, ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) });
   const token = textOf(user.fields['token']);
   const headers = token === '' ? {} : { authorization: `Bearer ${token}` };
   const namespace = textOf(fields['namespace']) || 'default';
-  return { server, namespace, send: (url, body) => send(`${server}${url}`, body, { agent, headers }), close: () => agent.destroy() };
+  return {
+    server,
+    namespace,
+    send: (url, body) => send(`${server}${url}`, body, { agent, headers }),
+    close: () => agent.destroy(),
+  };
 }
 
 /** Finds an entry of the lists `contexts`, `clusters` and `users`, in the first file that has it. */
 function entryIn(files: readonly KubeconfigFile[], kind: 'context' | 'cluster' | 'user', name: string): Entry {
   for (const { file, config } of files) {
     const list = config[`${kind}s`];
-    const found: unknown = Array.isArray(list) ? list.find((each: unknown) => isMap(each) && each['name'] === name) : undefined;
+    const found: unknown = Array.isArray(list)
+      ? list.find((each: unknown) => isMap(each) && each['name'] === name)
+      : undefined;
     const fields = isMap(found) ? found[kind] : undefined;
     if (isMap(fields)) return { fields, folder: path.dirname(path.resolve(file)) };
   }

@@ -21,7 +21,10 @@ export function kubectlFiles(delimiter: string = path.delimiter): readonly strin
 /** On Windows, kubectl takes the first of three folders that has a kubeconfig. */
 function homeKubeconfig(): string {
   const { HOME = '', HOMEDRIVE = '', HOMEPATH = '' } = process.env;
-  const others = process.platform === 'win32' ? [HOME, HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH].filter((home) => home !== '') : [];
+  const others =
+    process.platform === 'win32'
+      ? [HOME, HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH].filter((home) => home !== '')
+      : [];
   const home = [...others, homedir()].find((each) => existsSync(configIn(each)));
   return configIn(home ?? (others[0] === HOME && existsSync(HOME) ? HOME : homedir()));
 }
@@ -36,14 +39,18 @@ export function readKubeconfigs(files: readonly string[]): readonly KubeconfigFi
 }
 
 export function currentContextOf(files: readonly KubeconfigFile[]): string | undefined {
-  return files.map(({ config }) => stringAt(config, 'current-context')).find((name) => name !== undefined && name !== '');
+  return files
+    .map(({ config }) => stringAt(config, 'current-context'))
+    .find((name) => name !== undefined && name !== '');
 }
 
 /**
- * Says why kubectl would not follow `serve --kubeconfig FILE`. It is an error if the user has named the usual file, and so expects
- * kubectl to follow, while kubectl would reach a cluster that is not simulated.
+ * Says why kubectl would not follow `serve --kubeconfig FILE`. It is an error if the user has named the usual file, and
+ * so expects kubectl to follow, while kubectl would reach a cluster that is not simulated.
  */
-export function kubectlMismatch(file: string): { readonly severity: 'error' | 'warning'; readonly message: string } | undefined {
+export function kubectlMismatch(
+  file: string,
+): { readonly severity: 'error' | 'warning'; readonly message: string } | undefined {
   const files = kubectlFiles();
   const position = files.findIndex((each) => isSameFile(each, file));
   const earlier = (position < 0 ? files : files.slice(0, position)).flatMap(readIfValid);
@@ -58,7 +65,10 @@ export function kubectlMismatch(file: string): { readonly severity: 'error' | 'w
   const problem = `kubectl would stay on the context "${context}" of ${decisive.file}`;
   if (!isUsual || /^kubernetes-admin@kubelab(-\d+)?$/.test(context))
     return { severity: 'warning', message: `${problem}. ${advice} kubectl` };
-  return { severity: 'error', message: `${problem}. ${advice} kubelab and kubectl, or use --kubeconfig ${decisive.file}` };
+  return {
+    severity: 'error',
+    message: `${problem}. ${advice} kubelab and kubectl, or use --kubeconfig ${decisive.file}`,
+  };
 }
 
 /** With a damaged file kubectl reaches no cluster. */

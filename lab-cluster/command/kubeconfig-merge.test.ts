@@ -10,7 +10,12 @@ const LAB: ClusterAccess = {
   key: 'S0VZ',
   owner: { pid: '7', host: 'here' },
 };
-const OTHER: ClusterAccess = { ...LAB, server: 'https://127.0.0.1:40002', authority: 'T1RIRVI=', owner: { pid: '8', host: 'here' } };
+const OTHER: ClusterAccess = {
+  ...LAB,
+  server: 'https://127.0.0.1:40002',
+  authority: 'T1RIRVI=',
+  owner: { pid: '8', host: 'here' },
+};
 const running = (): boolean => true;
 const ended = (): boolean => false;
 
@@ -59,7 +64,10 @@ describe('adding a cluster to a kubeconfig', () => {
     const [before, after] = [read(OWN), read(text)];
     expect(after['current-context']).toBe('kubernetes-admin@kubelab');
     expect(after.clusters.slice(0, 2)).toEqual(before.clusters);
-    expect(after.clusters[2]).toMatchObject({ name: 'kubelab', cluster: { server: LAB.server, 'certificate-authority-data': 'Q0E=' } });
+    expect(after.clusters[2]).toMatchObject({
+      name: 'kubelab',
+      cluster: { server: LAB.server, 'certificate-authority-data': 'Q0E=' },
+    });
     expect(after.contexts).toEqual([
       ...before.contexts,
       { name: 'kubernetes-admin@kubelab', context: { cluster: 'kubelab', user: 'kubelab-admin' } },
@@ -69,7 +77,14 @@ describe('adding a cluster to a kubeconfig', () => {
       name: 'kubelab-admin',
       user: { 'client-certificate-data': LAB.certificate, 'client-key-data': LAB.key },
     });
-    for (const kept of ['# work clusters', '# careful: customers', '# behind the VPN', 'username: 0123\n', 'token: yes\n', '&ctx'])
+    for (const kept of [
+      '# work clusters',
+      '# careful: customers',
+      '# behind the VPN',
+      'username: 0123\n',
+      'token: yes\n',
+      '&ctx',
+    ])
       expect(text).toContain(kept);
   });
 
@@ -97,7 +112,9 @@ describe('adding a cluster to a kubeconfig', () => {
     expect(afterwards).toBe(windows.replace('current-context: prod', 'current-context: ""'));
     expect(read(addCluster(OWN.trimEnd(), LAB, running).text).clusters).toHaveLength(3);
     const indented = 'clusters:\n  - name: a\n    cluster:\n      server: https://a\n';
-    expect(addCluster(indented, LAB, running).text).toContain('\n  - name: a\n    cluster:\n      server: https://a\n  - name: kubelab\n');
+    expect(addCluster(indented, LAB, running).text).toContain(
+      '\n  - name: a\n    cluster:\n      server: https://a\n  - name: kubelab\n',
+    );
   });
 
   test.each([undefined, 2, '\t'])('keeps the format of a JSON file (indentation %j)', (indent) => {

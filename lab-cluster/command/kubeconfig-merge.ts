@@ -1,6 +1,16 @@
-// Adds the entries of a cluster to the text of a user's kubeconfig, and removes them again. All other entries, unknown fields and
-// comments stay as they are.
-import { type Document, isMap, isScalar, isSeq, parseDocument, type Tags, type ToStringOptions, type YAMLMap, YAMLSeq } from 'yaml';
+// Adds the entries of a cluster to the text of a user's kubeconfig, and removes them again. All other entries, unknown
+// fields and comments stay as they are.
+import {
+  type Document,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  type Tags,
+  type ToStringOptions,
+  type YAMLMap,
+  YAMLSeq,
+} from 'yaml';
 import { entryNames } from '../host/node/https/kubeconfig.ts';
 
 /** The access data of a cluster, and the process that runs it. */
@@ -23,7 +33,10 @@ interface Added {
   readonly text: string;
   /** The name of the cluster's entry; `entryNames` gives the others. */
   readonly name: string;
-  /** The content of the file after the cluster has ended, if nothing else changes it: the user's text without a current context. */
+  /**
+   * The content of the file after the cluster has ended, if nothing else changes it: the user's text without a current
+   * context.
+   */
   readonly afterwards: string;
 }
 
@@ -32,14 +45,21 @@ const LISTS = ['clusters', 'contexts', 'users'] as const;
 type List = (typeof LISTS)[number];
 const FIELDS = new Set<string>(['apiVersion', 'kind', 'preferences', 'current-context', 'extensions', ...LISTS]);
 const MAX_CLUSTERS = 1_000;
-/** Scalars stay the text that the user wrote, so that a password of digits does not become a number. Only null is recognised. */
+/**
+ * Scalars stay the text that the user wrote, so that a password of digits does not become a number. Only null is
+ * recognised.
+ */
 const SCALARS = { schema: 'failsafe', customTags: (tags: Tags): Tags => [...tags, 'null'] } as const;
 
 /**
- * Adds a cluster, a user and a context, and makes the context current. `isRunning` decides whether the entries of a cluster are
- * stale.
+ * Adds a cluster, a user and a context, and makes the context current. `isRunning` decides whether the entries of a
+ * cluster are stale.
  */
-export function addCluster(text: string, lab: ClusterAccess, isRunning: (owner: Owner, authority: string) => boolean): Added {
+export function addCluster(
+  text: string,
+  lab: ClusterAccess,
+  isRunning: (owner: Owner, authority: string) => boolean,
+): Added {
   const file = parse(text);
   const { doc } = file;
   const name = freeName(doc, lab, isRunning);
@@ -93,7 +113,8 @@ function parse(source: string): Parsed {
   const doc: Document = parseDocument(text, json ? {} : SCALARS);
   const [error] = doc.errors;
   if (error !== undefined) throw new Error(`is damaged: ${error.message.split('\n')[0]?.replace(/:$/, '')}`);
-  if (doc.contents === null || (isScalar(doc.contents) && doc.contents.value === null)) doc.contents = doc.createNode({});
+  if (doc.contents === null || (isScalar(doc.contents) && doc.contents.value === null))
+    doc.contents = doc.createNode({});
   checkShape(doc);
   const newline = source.includes('\r\n') ? '\r\n' : '\n';
   const print = (): string => (json ? printJson(doc, text) : doc.toString(styleOf(text)));
@@ -105,7 +126,8 @@ function checkShape(doc: Document): void {
   const kind = textOf(doc, ['kind']);
   if (kind !== undefined && kind !== 'Config') throw new Error(`is not a kubeconfig: its kind is ${kind}, not Config`);
   const names = doc.contents.items.map(({ key }) => String(key));
-  if (names.length > 0 && !names.some((name) => FIELDS.has(name))) throw new Error('is not a kubeconfig: it has none of the known fields');
+  if (names.length > 0 && !names.some((name) => FIELDS.has(name)))
+    throw new Error('is not a kubeconfig: it has none of the known fields');
   for (const list of LISTS) {
     const value = doc.get(list, true);
     if (value === undefined || (isScalar(value) && value.value === null)) continue;
@@ -180,7 +202,8 @@ function freeName(doc: Document, lab: ClusterAccess, isRunning: (owner: Owner, a
     }
     const owner = ownerOf(present);
     const authority = authorityOf(present);
-    // A data directory has one authority and one server at a time. So the same authority means an earlier run of the same cluster.
+    // A data directory has one authority and one server at a time. So the same authority means an earlier run of the
+    // same cluster.
     if (owner !== undefined && (authority === lab.authority || !isRunning(owner, authority ?? ''))) return name;
   }
   throw new Error(`already has entries of ${MAX_CLUSTERS} simulated clusters`);
@@ -188,7 +211,9 @@ function freeName(doc: Document, lab: ClusterAccess, isRunning: (owner: Owner, a
 
 function ownerOf(entry: YAMLMap): Owner | undefined {
   const extensions = entry.getIn(['cluster', 'extensions']);
-  const mark = isSeq(extensions) ? extensions.items.find((item) => isMap(item) && item.get('name') === MARK) : undefined;
+  const mark = isSeq(extensions)
+    ? extensions.items.find((item) => isMap(item) && item.get('name') === MARK)
+    : undefined;
   if (!isMap(mark)) return undefined;
   return { pid: String(mark.getIn(['extension', 'pid'])), host: String(mark.getIn(['extension', 'host'])) };
 }

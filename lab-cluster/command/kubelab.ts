@@ -10,12 +10,17 @@ const words = process.argv.slice(2);
 const { name, savesAfter, v8Flags } = cachePlan(words);
 for (const flag of v8Flags) (createRequire(__filename)('node:v8') as typeof V8).setFlagsFromString(flag);
 if (words[0] === 'serve') {
-  superviseServer(path.join(__dirname, 'thread.cjs'), words, (leftovers) => loadProgram(__dirname).removeLeftovers(leftovers));
+  superviseServer(path.join(__dirname, 'thread.cjs'), words, (leftovers) =>
+    loadProgram(__dirname).removeLeftovers(leftovers),
+  );
 } else {
   let hasReport = false;
   reports.subscribe(() => (hasReport = true));
-  const shouldSave = (exitCode: number): boolean => (savesAfter === 'report' ? hasReport : savesAfter === 'success' && exitCode === 0);
-  loadProgram(__dirname, { cacheName: name, userFolder: userCacheFolder(__dirname, process.env), onUncached: saveAtExit(shouldSave) }).main(
-    words,
-  );
+  const shouldSave = (exitCode: number): boolean =>
+    savesAfter === 'report' ? hasReport : savesAfter === 'success' && exitCode === 0;
+  loadProgram(__dirname, {
+    cacheName: name,
+    userFolder: userCacheFolder(__dirname, process.env),
+    onUncached: saveAtExit(shouldSave),
+  }).main(words);
 }

@@ -48,7 +48,9 @@ export function withChoice(lesson: Lesson, flags: ReleaseChoice, output: Output)
 /** Only the files that the lesson uses. A teacher's notes, or the work of learners, may be in the same folder. */
 export function lessonFiles(folder: string, depth = 1): LessonFolder {
   const read = (part: RegExp): LessonFolder =>
-    Object.fromEntries(Object.entries(readFolder(folder, (name) => part.test(name)).files).filter(([name]) => part.test(name)));
+    Object.fromEntries(
+      Object.entries(readFolder(folder, (name) => part.test(name)).files).filter(([name]) => part.test(name)),
+    );
   const plain = read(LESSON_PART);
   // In any other lesson, solution/ is the teacher's own, and must not be published.
   const own = /^\uFEFF?project:/m.test(plain[LESSON_FILE] ?? '') ? { ...plain, ...read(/^solution\//) } : plain;
@@ -58,11 +60,12 @@ export function lessonFiles(folder: string, depth = 1): LessonFolder {
 }
 
 /**
- * Reads the files that are needed, and as many others as fit, the smallest first. So a screenshot does no harm. Links are left out,
- * because they could point to any file of the computer.
+ * Reads the files that are needed, and as many others as fit, the smallest first. So a screenshot does no harm. Links
+ * are left out, because they could point to any file of the computer.
  */
 export function readFolder(folder: string, needs = isScriptOrManifest, hidden?: RegExp): FolderContent {
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) throw new Error(`"${folder}" is not a folder`);
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new Error(`"${folder}" is not a folder`);
   const sized = filesBelow(folder, hidden).map((name) => ({
     name,
     size: lstatSync(path.join(folder, name)).size,
@@ -70,7 +73,9 @@ export function readFolder(folder: string, needs = isScriptOrManifest, hidden?: 
   }));
   const [files, ignored] = [new Map<string, string>(), [] as string[]];
   let bytes = 0;
-  for (const { name, size, isNeeded } of sized.toSorted((a, b) => Number(b.isNeeded) - Number(a.isNeeded) || a.size - b.size)) {
+  for (const { name, size, isNeeded } of sized.toSorted(
+    (a, b) => Number(b.isNeeded) - Number(a.isNeeded) || a.size - b.size,
+  )) {
     if (files.size < FOLDER_LIMITS.files && bytes + size <= FOLDER_LIMITS.characters) {
       bytes += size;
       files.set(name, readText(path.join(folder, name)));
@@ -86,12 +91,17 @@ function isScriptOrManifest(name: string, folder: string): boolean {
   return !path.posix.basename(name).includes('.') && !startOf(path.join(folder, name)).includes(0);
 }
 
-function tooLarge(folder: string, files: readonly { readonly name: string; readonly size: number; readonly isNeeded: boolean }[]): string {
+function tooLarge(
+  folder: string,
+  files: readonly { readonly name: string; readonly size: number; readonly isNeeded: boolean }[],
+): string {
   const needed = files.filter(({ isNeeded }) => isNeeded);
   const { name, size } = needed.reduce((largest, each) => (each.size > largest.size ? each : largest));
   const sizeText = size < 1e6 ? `${Math.ceil(size / 1e3)} KB` : `${(size / 1e6).toFixed(1)} MB`;
   const found =
-    needed.length > FOLDER_LIMITS.files ? `It has ${needed.length}` : `Its largest is ${JSON.stringify(name)}, with ${sizeText}`;
+    needed.length > FOLDER_LIMITS.files
+      ? `It has ${needed.length}`
+      : `Its largest is ${JSON.stringify(name)}, with ${sizeText}`;
   return `"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total. ${found}`;
 }
 
@@ -106,7 +116,8 @@ export function filesBelow(folder: string, hidden?: RegExp): readonly string[] {
   for (const inside of folders) {
     for (const entry of readdirSync(path.join(folder, inside), { withFileTypes: true })) {
       const isWanted = entry.isFile() && hidden?.test(entry.name) === true;
-      if ((entry.name.startsWith('.') && !isWanted) || entry.name === 'node_modules' || entry.name === '__MACOSX') continue;
+      if ((entry.name.startsWith('.') && !isWanted) || entry.name === 'node_modules' || entry.name === '__MACOSX')
+        continue;
       if (entry.isDirectory()) folders.push(`${inside}${entry.name}/`);
       if (entry.isFile()) files.push(inside + entry.name);
     }
@@ -133,7 +144,11 @@ export function folderOf(named: string): string {
 function courseFolders(): ReadonlyMap<string, string> {
   const root = path.join(packageFolder(), 'walkthroughs');
   const lists = ['lessons', 'drills'].map((list) => path.join(root, list)).filter((list) => existsSync(list));
-  return new Map(lists.flatMap((list) => readdirSync(list).map((name) => [name.replace(/^\d+-/, ''), path.join(list, name)] as const)));
+  return new Map(
+    lists.flatMap((list) =>
+      readdirSync(list).map((name) => [name.replace(/^\d+-/, ''), path.join(list, name)] as const),
+    ),
+  );
 }
 
 /** The root of the installed package, or of the checkout. */

@@ -13,9 +13,24 @@ tasks:
 const pathWith = (name: string): string => `{ title: Week, stages: [{ title: Monday, rows: [{ lesson: ${name} }] }] }`;
 
 test.each([
-  ['passes', { 'week.path.yaml': pathWith('note') }, 0, /ok +path week: each step of "Week" exists\n +ok +1 of 1 lesson passed$/],
-  ['names a lesson whose solution fails', { 'deep/bad/lesson.yaml': lesson('other') }, 1, /1 of 2 lessons passed. Repair deep\/bad$/],
-  ['names a wrong step of a path', { 'week.path.yaml': pathWith('notes') }, 1, /week.path.yaml: .* there is no lesson "notes"/],
+  [
+    'passes',
+    { 'week.path.yaml': pathWith('note') },
+    0,
+    /ok +path week: each step of "Week" exists\n +ok +1 of 1 lesson passed$/,
+  ],
+  [
+    'names a lesson whose solution fails',
+    { 'deep/bad/lesson.yaml': lesson('other') },
+    1,
+    /1 of 2 lessons passed. Repair deep\/bad$/,
+  ],
+  [
+    'names a wrong step of a path',
+    { 'week.path.yaml': pathWith('notes') },
+    1,
+    /week.path.yaml: .* there is no lesson "notes"/,
+  ],
 ])('the check of a course %s', (_, files, code, text) => {
   const course = mkdtempSync(path.join(tmpdir(), 'kubelab-course-'));
   onTestFinished(() => rmSync(course, { recursive: true }));

@@ -26,7 +26,9 @@ function isSound(named: string, flags: ReleaseChoice, output: Output): boolean {
     let failed = 0;
     output.out(`${lesson.title} (${named}), Kubernetes ${chosenRelease(lesson.cluster).minor}`);
     for (const { field, claim, problem, isWarning } of trialsOf(lesson)) {
-      output.out(problem === undefined ? `  ok    ${field}: ${claim}` : `  ${isWarning ? 'warn' : 'FAIL'}  ${field}: ${problem}`);
+      output.out(
+        problem === undefined ? `  ok    ${field}: ${claim}` : `  ${isWarning ? 'warn' : 'FAIL'}  ${field}: ${problem}`,
+      );
       if (problem !== undefined && isWarning !== true) failed++;
     }
     return failed === 0;
@@ -46,8 +48,10 @@ function isSoundCourse(folder: string, flags: ReleaseChoice, output: Output): bo
   const { paths, entries } = readOwnCourse(folder, courseSteps());
   const failed = lessonFolders(folder).filter((name) => !isSound(path.join(folder, name), flags, output));
   output.out(`The whole course (${folder})`);
-  for (const { name, title, beside } of paths) if (beside !== undefined) output.out(`  ok    path ${name}: each step of "${title}" exists`);
+  for (const { name, title, beside } of paths)
+    if (beside !== undefined) output.out(`  ok    path ${name}: each step of "${title}" exists`);
   const checked = `${entries.length - failed.length} of ${counted(entries.length, 'lesson')} passed`;
-  if (entries.length > 0) output.out(failed.length === 0 ? `  ok    ${checked}` : `  FAIL  ${checked}. Repair ${failed.join(', ')}`);
+  if (entries.length > 0)
+    output.out(failed.length === 0 ? `  ok    ${checked}` : `  FAIL  ${checked}. Repair ${failed.join(', ')}`);
   return failed.length === 0;
 }

@@ -20,7 +20,10 @@ interface Options {
 }
 
 /** `folder` has program.cjs and its caches. */
-export function loadProgram(folder: string, { cacheName = 'program', userFolder, onUncached }: Options = {}): typeof Program {
+export function loadProgram(
+  folder: string,
+  { cacheName = 'program', userFolder, onUncached }: Options = {},
+): typeof Program {
   // These commands run other code of the shared bundles than the others do.
   const hasOwnParts = cacheName !== 'program' && cacheName !== 'run';
   const loadBundle = (name: string, cache: string): unknown => {
@@ -28,19 +31,25 @@ export function loadProgram(folder: string, { cacheName = 'program', userFolder,
     const ofNode = Module.createRequire(file);
     const load = (other: string): unknown => {
       // Two folders can have a bundle of the same name.
-      if (hasOwnParts && other.endsWith('.cjs')) return loadBundle(other, `${cacheName}${other.slice(2, -4).replaceAll('/', '-')}`);
+      if (hasOwnParts && other.endsWith('.cjs'))
+        return loadBundle(other, `${cacheName}${other.slice(2, -4).replaceAll('/', '-')}`);
       if (CACHED_PARTS.includes(other)) return loadBundle(other, path.basename(other, '.cjs'));
       return LATE_MODULES.test(other) ? loadOnFirstUse(() => ofNode(other) as object) : ofNode(other);
     };
     const own = path.join(userFolder ?? folder, `${cache}.v8`);
-    const { exports, saveCache } = runBundle(file, { cacheFile: existsSync(own) ? own : path.join(folder, `${cache}.v8`), load });
+    const { exports, saveCache } = runBundle(file, {
+      cacheFile: existsSync(own) ? own : path.join(folder, `${cache}.v8`),
+      load,
+    });
     if (saveCache !== undefined) onUncached?.((target = own) => saveCache(target));
     return exports;
   };
   return loadBundle('program.cjs', cacheName) as typeof Program;
 }
 
-/** The bundle reads a named import where it uses it. A default import lists all names, and so loads the module at once. */
+/**
+ * The bundle reads a named import where it uses it. A default import lists all names, and so loads the module at once.
+ */
 function loadOnFirstUse(loadModule: () => object): object {
   let loaded: object | undefined;
   const real = (): object => (loaded ??= loadModule());

@@ -1,5 +1,5 @@
-// Changes a file that other programs also change. It uses client-go's lock, replaces the file atomically, keeps its mode, and
-// follows links.
+// Changes a file that other programs also change. It uses client-go's lock, replaces the file atomically, keeps its
+// mode, and follows links.
 import { closeSync, openSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { errorCode } from '../host/node/disk/error-code.ts';
@@ -10,8 +10,8 @@ const LOCK_WAIT_MS = 2_000;
 const LOCK_RETRY_MS = 25;
 
 /**
- * Returns the new content, 'remove' to remove the file, or undefined to leave it unchanged. `present` is undefined if there is no
- * file.
+ * Returns the new content, 'remove' to remove the file, or undefined to leave it unchanged. `present` is undefined if
+ * there is no file.
  */
 export type Change = (present: Buffer | undefined) => Buffer | 'remove' | undefined;
 
@@ -23,7 +23,8 @@ export async function changeLocked(file: string, change: Change): Promise<void> 
   checkKind(target);
   const locks: string[] = [];
   try {
-    // kubectl locks the path that it was given. Another program may have been given the link's target, so both are locked.
+    // kubectl locks the path that it was given. Another program may have been given the link's target, so both are
+    // locked.
     for (const name of new Set([file, target])) {
       await lock(`${name}.lock`, file);
       locks.push(`${name}.lock`);

@@ -1,4 +1,5 @@
-// Tests that try, try --from and test do not judge what fails only through a value that kubelab has made up, and judge all else.
+// Tests that try, try --from and test do not judge what fails only through a value that kubelab has made up, and judge
+// all else.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -66,7 +67,11 @@ spec:
 }
 
 function chart(template: string): Files {
-  return { 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n', 'values.yaml': 'name: ""\n', 'templates/all.yaml': template };
+  return {
+    'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'values.yaml': 'name: ""\n',
+    'templates/all.yaml': template,
+  };
 }
 
 const plain = (text: string): Files => ({ 'app.yaml': text });
@@ -88,7 +93,12 @@ const LOGIN = [
 /** In the previous version, the application is new. */
 const commands: Readonly<Record<string, (files: Files) => readonly string[]>> = {
   try: (files) => ['try', folderWith(files)],
-  'try --from': (files) => ['try', folderWith(files), '--from', folderWith('Chart.yaml' in files ? chart(SETTINGS) : plain(SETTINGS))],
+  'try --from': (files) => [
+    'try',
+    folderWith(files),
+    '--from',
+    folderWith('Chart.yaml' in files ? chart(SETTINGS) : plain(SETTINGS)),
+  ],
   test: (files) => ['test', folderWith(files), '--only', 'start'],
 };
 
@@ -99,7 +109,11 @@ describe.each(Object.entries(commands))('kubelab %s', (command, wordsFor) => {
     ['a selector', plain(web({ selected: '${LABEL}' }) + service()), 'Set LABEL under `variables`'],
     ['a port', plain(web() + service({ port: '${PORT}' })), 'Set PORT under `variables`'],
     ["a database's password", chart(LOGIN), '--set name=VALUE'],
-    ["a chart's required value", chart(web().replaceAll('app: "web"', `app: ${REQUIRED}`) + service()), '--set name=VALUE'],
+    [
+      "a chart's required value",
+      chart(web().replaceAll('app: "web"', `app: ${REQUIRED}`) + service()),
+      '--set name=VALUE',
+    ],
     ["a release's namespace", chart(web({ namespace: RELEASE }) + service({ namespace: 'shop' })), 'namespace with -n'],
   ])('asks once for %s that it has made up, and does not fail', async (_name, files, request) => {
     const { code, text } = await kubelab(...wordsFor(files));
@@ -112,7 +126,10 @@ describe.each(Object.entries(commands))('kubelab %s', (command, wordsFor) => {
     ['a wrong port', plain(web({ namespace: NAMESPACE }) + service({ namespace: NAMESPACE, port: '81' }))],
     ['a misspelt label', plain(web({ namespace: NAMESPACE }) + service({ namespace: NAMESPACE, label: 'wbe' }))],
     ['an unknown field on the line of a placeholder', plain(web({ image: 'nginx:${TAG}', more: 'prots: []' }))],
-    ['a wrong port in a chart', chart(web({ namespace: RELEASE, label: 'web' }) + service({ namespace: RELEASE, port: '81' }))],
+    [
+      'a wrong port in a chart',
+      chart(web({ namespace: RELEASE, label: 'web' }) + service({ namespace: RELEASE, port: '81' })),
+    ],
   ])('still fails for %s', async (_name, files) => {
     const { code, text } = await kubelab(...wordsFor(files));
     expect(code, text).toBe(1);
@@ -138,7 +155,9 @@ test('judges the files once the value is given', async () => {
 test.each(['try', 'check'])('%s advises $(NAME) only if no envsubst fills the manifest', async (command) => {
   const more = 'env: [{ name: DEPLOY_ENV, value: test }, { name: BUCKET, value: "files-${DEPLOY_ENV}" }]';
   expect((await kubelab(command, folderWith(plain(web({ more }))))).text).toContain('$(DEPLOY_ENV)');
-  expect((await kubelab(command, folderWith(plain(web({ more, namespace: NAMESPACE }))))).text).not.toContain('$(DEPLOY_ENV)');
+  expect((await kubelab(command, folderWith(plain(web({ more, namespace: NAMESPACE }))))).text).not.toContain(
+    '$(DEPLOY_ENV)',
+  );
 });
 
 describe('a claim whose name has a required value', () => {

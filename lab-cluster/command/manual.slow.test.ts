@@ -1,5 +1,6 @@
-// Runs the commands in the code blocks of the manual, page by page and in their order. Each must succeed, and print what the page shows.
-// A command of `kubelab` that needs no served cluster runs as the real command. The others are typed into the simulated terminal.
+// Runs the commands in the code blocks of the manual, page by page and in their order. Each must succeed, and print
+// what the page shows. A command of `kubelab` that needs no served cluster runs as the real command. The others are
+// typed into the simulated terminal.
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -18,37 +19,47 @@ const ROOT = path.join(import.meta.dirname, '../..');
 const REAL = /^kubelab (?:run|try|test|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
 
 const filesIn = (folder: string): readonly string[] =>
-  readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll(path.sep, '/')}`);
+  readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map(
+    (file) => `${folder}/${file.replaceAll(path.sep, '/')}`,
+  );
 const read = (file: string): string => readFileSync(path.join(ROOT, file), 'utf8');
-const samples = Object.fromEntries(filesIn('walkthroughs/samples').flatMap((file) => (file.endsWith('.yaml') ? [[file, read(file)]] : [])));
+const samples = Object.fromEntries(
+  filesIn('walkthroughs/samples').flatMap((file) => (file.endsWith('.yaml') ? [[file, read(file)]] : [])),
+);
 const pages = ['README.md', ...filesIn('docs').filter((file) => file.endsWith('.md'))].map((page) => ({
   page,
   commands: shownCommands(read(page)),
 }));
 const isRun = ({ line }: ShownCommand): boolean => !NOT_RUN.some(({ begins }) => line.startsWith(begins));
 
-test.each(pages.filter(({ commands }) => commands.some(isRun)))('the commands of $page work', async ({ page, commands }) => {
-  const setup = setups[path.basename(page)] ?? {};
-  const files = { ...samples, ...Object.fromEntries(Object.entries(setup.files ?? {}).map(([name, from]) => [name, read(from)])) };
-  enterFolder(files, setup);
-  let terminal: ScriptRunner | undefined;
-  const type = (script: string): Result => {
-    terminal ??= openTerminal(files, setup);
-    return terminal.run(script, 900_000);
-  };
-  for (const { line, shown, error, exitsWith = 0 } of commands.filter(isRun)) {
-    const script = Object.entries(setup.instead ?? {}).reduce((text, [from, to]) => text.replace(from, to), line);
-    const { exitCode, output } = REAL.test(script) ? await runReal(script) : type(script);
-    if (error === undefined) expect(exitCode, `${script}\n${output}`).toBe(exitsWith);
-    else expect(output, script).toContain(error);
-    for (const expected of shown) expect(output, script).toMatch(expected);
-    if (setup.savesBackup === true && line.includes('snapshot save')) {
-      writeFileSync('backup.db', type('ssh control-plane base64 /opt/backup.db').output, 'base64');
+test.each(pages.filter(({ commands }) => commands.some(isRun)))(
+  'the commands of $page work',
+  async ({ page, commands }) => {
+    const setup = setups[path.basename(page)] ?? {};
+    const files = {
+      ...samples,
+      ...Object.fromEntries(Object.entries(setup.files ?? {}).map(([name, from]) => [name, read(from)])),
+    };
+    enterFolder(files, setup);
+    let terminal: ScriptRunner | undefined;
+    const type = (script: string): Result => {
+      terminal ??= openTerminal(files, setup);
+      return terminal.run(script, 900_000);
+    };
+    for (const { line, shown, error, exitsWith = 0 } of commands.filter(isRun)) {
+      const script = Object.entries(setup.instead ?? {}).reduce((text, [from, to]) => text.replace(from, to), line);
+      const { exitCode, output } = REAL.test(script) ? await runReal(script) : type(script);
+      if (error === undefined) expect(exitCode, `${script}\n${output}`).toBe(exitsWith);
+      else expect(output, script).toContain(error);
+      for (const expected of shown) expect(output, script).toMatch(expected);
+      if (setup.savesBackup === true && line.includes('snapshot save')) {
+        writeFileSync('backup.db', type('ssh control-plane base64 /opt/backup.db').output, 'base64');
+      }
+      // A person needs some time to read and type.
+      if (terminal !== undefined) type('sleep 20');
     }
-    // A person needs some time to read and type.
-    if (terminal !== undefined) type('sleep 20');
-  }
-});
+  },
+);
 
 test('each reason to leave a command out, and each setup, is still needed', () => {
   const lines = pages.flatMap(({ commands }) => commands.map(({ line }) => line));
@@ -63,7 +74,10 @@ interface Result {
 
 /** The folder is also the home folder, so that no command changes the kubeconfig of the user. */
 function enterFolder(files: Readonly<Record<string, string>>, { copies = {}, committed }: PageSetup): void {
-  const [before, folder] = [process.cwd(), committed ? repositoryWith(committed) : mkdtempSync(path.join(tmpdir(), 'kubelab-manual-'))];
+  const [before, folder] = [
+    process.cwd(),
+    committed ? repositoryWith(committed) : mkdtempSync(path.join(tmpdir(), 'kubelab-manual-')),
+  ];
   for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, folder);
   vi.stubEnv('KUBECONFIG', undefined);
   process.chdir(folder);
@@ -85,14 +99,22 @@ function enterFolder(files: Readonly<Record<string, string>>, { copies = {}, com
 
 function repositoryWith(committed: Readonly<Record<string, string>>): string {
   const repository = new GitRepository();
-  for (const [name, from] of Object.entries(committed)) cpSync(path.join(ROOT, from), path.join(repository.top, name), { recursive: true });
+  for (const [name, from] of Object.entries(committed))
+    cpSync(path.join(ROOT, from), path.join(repository.top, name), { recursive: true });
   repository.commit().git('rm', '-r', '.');
   return repository.top;
 }
 
-function openTerminal(files: Readonly<Record<string, string>>, { options = {}, script = '', downloads }: PageSetup): ScriptRunner {
+function openTerminal(
+  files: Readonly<Record<string, string>>,
+  { options = {}, script = '', downloads }: PageSetup,
+): ScriptRunner {
   const internet = downloads && { download: fakeDownloads(downloads).download };
-  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), { files, hasStartTime: true, ...internet });
+  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), {
+    files,
+    hasStartTime: true,
+    ...internet,
+  });
   const { exitCode, output } = terminal.run(`set -e\n${script}\nsleep 40`);
   expect(exitCode, output).toBe(0);
   return terminal;

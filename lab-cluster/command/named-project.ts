@@ -14,7 +14,9 @@ export type NamedProject = Project & Pick<NamedRequest, 'shown'>;
 /** A chart or an overlay of such a project. */
 export type NamedSource = RenderedPart & Pick<NamedRequest, 'shown'>;
 
-type Options = Pick<ProjectRequest, 'isLiteral' | 'readsOwners' | 'skipsOtherFiles'> & { readonly definitions?: Definitions };
+type Options = Pick<ProjectRequest, 'isLiteral' | 'readsOwners' | 'skipsOtherFiles'> & {
+  readonly definitions?: Definitions;
+};
 
 export function readNamedProject(args: SourceArguments, { definitions, ...options }: Options = {}): NamedProject {
   const { request, files, shown } = requestOf(args);
@@ -28,10 +30,16 @@ export function sourcesAmong(parts: readonly Part[], { shown }: NamedProject): r
   return parts.flatMap((part) => ('rendered' in part ? [{ ...part, shown }] : []));
 }
 
-/** The image files of `folder`, and the images that the project builds. Prints the errors of the files, and then returns undefined. */
+/**
+ * The image files of `folder`, and the images that the project builds. Prints the errors of the files, and then returns
+ * undefined.
+ */
 export function catalogueOf(project: Project, folder: string | undefined, output: Output): ImageCatalogue | undefined {
   try {
-    return new ImageCatalogue([...(folder === undefined ? [] : readImageFolder(folder)), ...project.images().definitions()]);
+    return new ImageCatalogue([
+      ...(folder === undefined ? [] : readImageFolder(folder)),
+      ...project.images().definitions(),
+    ]);
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);
     return undefined;

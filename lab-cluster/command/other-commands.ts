@@ -30,7 +30,15 @@ import { linkToParent, removeLeftovers } from './server-thread/parent-link.ts';
 
 type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
 
-export const commands = { run: runOtherCommand, helpRehearsal, answerOrders, startCluster, sequenceOfRun, linkToParent, removeLeftovers };
+export const commands = {
+  run: runOtherCommand,
+  helpRehearsal,
+  answerOrders,
+  startCluster,
+  sequenceOfRun,
+  linkToParent,
+  removeLeftovers,
+};
 
 /** Returns the exit code. */
 async function runOtherCommand(args: OtherArguments, output: Output, signals?: Signals): Promise<number> {
@@ -38,7 +46,9 @@ async function runOtherCommand(args: OtherArguments, output: Output, signals?: S
     case 'shell':
       return shell(args, output);
     case 'check':
-      return args.kubeconfig === undefined && args.context === undefined ? check(args, output) : checkBesideCluster(args, output);
+      return args.kubeconfig === undefined && args.context === undefined
+        ? check(args, output)
+        : checkBesideCluster(args, output);
     case 'page':
       return buildPage(args, output);
     case 'manual':

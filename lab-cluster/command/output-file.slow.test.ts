@@ -42,7 +42,9 @@ function written(name: string, content: string | Buffer): string {
 async function kubelab(line: string): Promise<{ readonly code: number; readonly lines: readonly string[] }> {
   const lines: string[] = [];
   const print = (text: string): void => void lines.push(text);
-  const words = line.split(' ').map((word) => (word === 'LESSON' ? LESSON : word.startsWith('@') ? at(word.slice(1)) : word));
+  const words = line
+    .split(' ')
+    .map((word) => (word === 'LESSON' ? LESSON : word.startsWith('@') ? at(word.slice(1)) : word));
   return { code: await runCommand(parseArguments(words), { out: print, err: print }), lines };
 }
 
@@ -58,21 +60,28 @@ test.each([
   ['serve --data @', 'admin.key'],
 ])('"%s" keeps %s, and does no work', async (line, name) => {
   for (const each of [name, 'b.yaml']) written(each, POD);
-  expect(await kubelab(line)).toEqual({ code: 1, lines: [expect.stringMatching(new RegExp(`^error: .*${name}.* exists`))] });
+  expect(await kubelab(line)).toEqual({
+    code: 1,
+    lines: [expect.stringMatching(new RegExp(`^error: .*${name}.* exists`))],
+  });
   expect([read(name), readdirSync(folder).length]).toEqual([POD, 2]);
 });
 
-test.each(['run @a.yaml --nodes 1 --trace @out', 'draw @a.yaml -o @out.svg'])('"%s" replaces its earlier output', async (line) => {
-  written('a.yaml', POD);
-  expect([(await kubelab(line)).code, (await kubelab(line)).code, readdirSync(folder).length]).toEqual([0, 0, 2]);
-});
+test.each(['run @a.yaml --nodes 1 --trace @out', 'draw @a.yaml -o @out.svg'])(
+  '"%s" replaces its earlier output',
+  async (line) => {
+    written('a.yaml', POD);
+    expect([(await kubelab(line)).code, (await kubelab(line)).code, readdirSync(folder).length]).toEqual([0, 0, 2]);
+  },
+);
 
 test('save replaces a session but keeps a manifest, and an audit log can be continued', async () => {
   const served = new ServedCommand('--nodes', '1', '--kubeconfig', at('config'), '--audit-log', at('audit'));
   await served.ready();
   written('a.yaml', POD);
   const codes: number[] = [];
-  for (const name of ['session', 'session', 'a.yaml']) codes.push((await kubelab(`save @${name} --kubeconfig @config`)).code);
+  for (const name of ['session', 'session', 'a.yaml'])
+    codes.push((await kubelab(`save @${name} --kubeconfig @config`)).code);
   await served.end();
   expect([codes, read('a.yaml')]).toEqual([[0, 0, 1], POD]);
   expect(() => checkOutput(at('audit'), 'auditLog')).not.toThrow();
@@ -106,7 +115,11 @@ test('writes through a symbolic link, and keeps the mode', needsUnix, () => {
   checkOutput(at('link'), 'junit').write(REPORT);
   chmodSync(at('real'), 0o660);
   checkOutput(at('link'), 'junit').write(POD);
-  expect([read('real'), statSync(at('real')).mode & 0o777, lstatSync(at('link')).isSymbolicLink()]).toEqual([POD, 0o660, true]);
+  expect([read('real'), statSync(at('real')).mode & 0o777, lstatSync(at('link')).isSymbolicLink()]).toEqual([
+    POD,
+    0o660,
+    true,
+  ]);
   expect(() => checkOutput(at('link'), 'junit')).toThrow('it exists');
 });
 

@@ -1,6 +1,16 @@
-// Writes the output files that a command line names. It replaces only an empty file or an earlier output of the same kind.
-// Comparing names is not enough: after `--trace *.yaml`, the first manifest is no longer among the inputs.
-import { accessSync, closeSync, constants, existsSync, fstatSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
+// Writes the output files that a command line names. It replaces only an empty file or an earlier output of the same
+// kind. Comparing names is not enough: after `--trace *.yaml`, the first manifest is no longer among the inputs.
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  openSync,
+  readSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { errorCode, reasonOf } from '../host/node/disk/error-code.ts';
 import { makeFolder } from '../host/node/disk/make-folder.ts';
@@ -18,8 +28,15 @@ export interface OutputFile {
   write(content: string | Buffer): void;
 }
 
-/** Call this before the long work. It changes nothing, and throws an error with a sentence if the file must not or cannot be written. */
-export function checkOutput(file: string, kindName: keyof typeof OUTPUT_KINDS, inputs: readonly string[] = []): OutputFile {
+/**
+ * Call this before the long work. It changes nothing, and throws an error with a sentence if the file must not or
+ * cannot be written.
+ */
+export function checkOutput(
+  file: string,
+  kindName: keyof typeof OUTPUT_KINDS,
+  inputs: readonly string[] = [],
+): OutputFile {
   const kind: OutputKind = OUTPUT_KINDS[kindName];
   const stream = standardStreamAt(file);
   const isFile = stream === undefined && explained(file, () => !isPipeOrDevice(file));
@@ -50,14 +67,16 @@ function checkFile(file: string, kind: OutputKind, inputs: readonly string[]): v
     throw new Error('it is an input of this command. Name another file');
   const start = startOf(file);
   const isEmpty = present.size <= START_BYTES && start.toString().trim() === '';
-  if (!isEmpty && !kind.matches(start)) throw new Error(`it exists and is not ${kind.name}. Write the output to another place`);
+  if (!isEmpty && !kind.matches(start))
+    throw new Error(`it exists and is not ${kind.name}. Write the output to another place`);
 }
 
 function standardStreamAt(file: string): 'stdout' | 'stderr' | undefined {
   const streams = ['stdout', 'stderr'] as const;
   const identity = identityOf(file);
   return (
-    streams.find((name) => file === `/dev/${name}`) ?? streams.find((_, at) => identity !== undefined && identity === identityOf(at + 1))
+    streams.find((name) => file === `/dev/${name}`) ??
+    streams.find((_, at) => identity !== undefined && identity === identityOf(at + 1))
   );
 }
 
@@ -70,7 +89,8 @@ function isPipeOrDevice(file: string): boolean {
 /** Links, and systems that ignore case, give one file several names. Some file systems do not number their files. */
 function identityOf(file: string | number): string | undefined {
   try {
-    const { dev, ino } = typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
+    const { dev, ino } =
+      typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
     return ino === 0n ? undefined : `${dev} ${ino}`;
   } catch {
     return undefined;
@@ -91,6 +111,8 @@ function explained<T>(file: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
-    throw new Error(`"${file}" cannot be written: ${errorCode(error) === 'ENOENT' ? 'its folder does not exist' : reasonOf(error)}`);
+    throw new Error(
+      `"${file}" cannot be written: ${errorCode(error) === 'ENOENT' ? 'its folder does not exist' : reasonOf(error)}`,
+    );
   }
 }

@@ -16,7 +16,8 @@ export function checkPath(file: string, output: Output): void {
   const read = readPath(path.basename(file), readText(file), [...stepsBelow(path.dirname(file)), ...courseSteps()]);
   if ('problems' in read) throw new Error(read.problems.map((problem) => `${file}: ${problem}`).join('\n'));
   output.out(`${read.path.title} (${file})`);
-  for (const [index, { title }] of read.path.stages.entries()) output.out(`  ok    stages[${index}]: each step of "${title}" exists`);
+  for (const [index, { title }] of read.path.stages.entries())
+    output.out(`  ok    stages[${index}]: each step of "${title}" exists`);
 }
 
 /** A lesson counts even if it has problems. Its own check reports them. */

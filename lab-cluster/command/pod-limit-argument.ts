@@ -1,4 +1,5 @@
-// Checks the flag --pod-limit. A cluster that fills Node's heap ends with a crash, so a limit that does not fit is refused at once.
+// Checks the flag --pod-limit. A cluster that fills Node's heap ends with a crash, so a limit that does not fit is
+// refused at once.
 import { getHeapStatistics } from 'node:v8';
 import { wholeNumber } from '../features/cluster-commands/command-line.ts';
 import { DEFAULT_POD_LIMIT, MAX_POD_LIMIT, type SavedState } from '../index.ts';
@@ -23,5 +24,7 @@ export function podLimitProblem(text: string | undefined, heapBytes?: number): s
 export function podLimitWarnings(saved: SavedState | undefined, limit = DEFAULT_POD_LIMIT): readonly string[] {
   const count = saved?.etcd.keys.filter(({ key }) => key.startsWith('/registry/pods/')).length ?? 0;
   if (count <= limit) return [];
-  return [`the saved cluster has ${count} pods, and the limit is ${limit}. It accepts no new ones, unless you set a higher --pod-limit`];
+  return [
+    `the saved cluster has ${count} pods, and the limit is ${limit}. It accepts no new ones, unless you set a higher --pod-limit`,
+  ];
 }

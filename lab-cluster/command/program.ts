@@ -47,8 +47,10 @@ function runWords(words: readonly string[], output: Output, signals?: Signals): 
   const run = async (): Promise<void> => {
     args = parseArguments(words);
     process.exitCode = await runCommand(args, output, signals);
-    // A run or a check leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.
-    if (['run', 'check'].includes(args.command) && process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
+    // A run or a check leaves no work behind. Without this, Node first finishes a garbage collection and then frees the
+    // whole cluster.
+    if (['run', 'check'].includes(args.command) && process.stdout.writableLength + process.stderr.writableLength === 0)
+      process.exit();
   };
   run().catch(crash);
 }

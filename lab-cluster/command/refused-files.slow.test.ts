@@ -1,4 +1,5 @@
-// Tests that try, try --from, test and grade explain a refused file in the same way: its line, the fix, and then the original error.
+// Tests that try, try --from, test and grade explain a refused file in the same way: its line, the fix, and then the
+// original error.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

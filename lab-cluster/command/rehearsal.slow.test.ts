@@ -23,26 +23,41 @@ async function kubelabTest(
 ): Promise<{ readonly code: number; readonly text: string; readonly stderr: string }> {
   const lines: string[] = [];
   const errors: string[] = [];
-  const code = await runCommand(parseArguments(['test', ...words]), { out: (line) => lines.push(line), err: (line) => errors.push(line) });
+  const code = await runCommand(parseArguments(['test', ...words]), {
+    out: (line) => lines.push(line),
+    err: (line) => errors.push(line),
+  });
   return { code, text: lines.join('\n'), stderr: errors.join('\n') };
 }
 
 test('names the template of a chart in JSON, proves its repair, and prints no inputs', async () => {
-  const { code, text, stderr } = await kubelabTest('walkthroughs/samples/charts/greeter', '--only', 'scale', '--format', 'json');
+  const { code, text, stderr } = await kubelabTest(
+    'walkthroughs/samples/charts/greeter',
+    '--only',
+    'scale',
+    '--format',
+    'json',
+  );
   const finding = {
     cause: 'no-prestop',
     file: expect.stringMatching(/templates.workload\.yaml$/),
     repair: { text: 'Set lifecycle.preStop.sleep.seconds to 5' },
   };
   expect([code, JSON.parse(text)]).toMatchObject([1, { outcome: 'failed', findings: [finding] }]);
-  expect(stderr).toMatch(/^\[1\/1\] scale: failed\nFound: .* \[no-prestop\]\nTrying the repairs: scale \(3 of 6 runs done\)\n$/);
+  expect(stderr).toMatch(
+    /^\[1\/1\] scale: failed\nFound: .* \[no-prestop\]\nTrying the repairs: scale \(3 of 6 runs done\)\n$/,
+  );
   expect(text).not.toContain('"inputs"');
 });
 
 test('shows the findings on a terminal before it proves their repairs', async () => {
   const lines: string[] = [];
   const print = (line: string): void => void lines.push(line);
-  const terminal: Terminal = { columns: 500, showProgress: print, write: (parts) => print(parts.map(({ text }) => text).join('')) };
+  const terminal: Terminal = {
+    columns: 500,
+    showProgress: print,
+    write: (parts) => print(parts.map(({ text }) => text).join('')),
+  };
   await runCommand(parseArguments(['test', 'walkthroughs/samples/charts/greeter', '--only', 'scale']), {
     out: print,
     err: print,
@@ -82,20 +97,30 @@ test('does not pass an application that needs a Secret which nobody has confirme
   const file = fileWith(twin.replace(/^( +)image: .*/m, '$&\n$1envFrom: [{ secretRef: { name: login } }]'));
   const { code, text } = await kubelabTest(file, '--only', 'rollout', '--junit', `${file}.xml`);
   expect(code).toBe(2);
-  expect(text).toMatch(/a&b\.yaml:15: Deployment api may fail \(rollout\) \[missing-secret\][^]*kubelab confirm Secret\/default\/login/);
+  expect(text).toMatch(
+    /a&b\.yaml:15: Deployment api may fail \(rollout\) \[missing-secret\][^]*kubelab confirm Secret\/default\/login/,
+  );
   expect(readFileSync(`${file}.xml`, 'utf8')).toMatch(/errors="1"[^]*a&#38;b\.yaml" name="rollout" .*>\s+<error /);
 });
 
 test('fails for a sidecar that keeps ending', async () => {
   const sidecar = '{ name: side, image: busybox, restartPolicy: Always, command: [sleep, "50"] }';
   const file = fileWith(twin.replace(/^( +)containers:/m, `$1initContainers: [${sidecar}]\n$&`));
-  expect(await kubelabTest(file, '--only', 'start')).toMatchObject({ code: 1, text: expect.stringContaining('container side') });
+  expect(await kubelabTest(file, '--only', 'start')).toMatchObject({
+    code: 1,
+    text: expect.stringContaining('container side'),
+  });
 });
 
 test('does not pass in JUnit if no chosen scenario applies', async () => {
-  const file = fileWith('apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: nginx }] }');
+  const file = fileWith(
+    'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: nginx }] }',
+  );
   const { code } = await kubelabTest(file, '--only', 'scale', '--junit', `${file}.xml`);
-  expect([code, readFileSync(`${file}.xml`, 'utf8')]).toEqual([2, expect.stringContaining('no chosen scenario applies')]);
+  expect([code, readFileSync(`${file}.xml`, 'utf8')]).toEqual([
+    2,
+    expect.stringContaining('no chosen scenario applies'),
+  ]);
 });
 
 test.each([
@@ -111,7 +136,11 @@ test.each([
   ['', [], 'no objects'],
   ['a: [', [], 'error converting YAML to JSON'],
 ])('refuses a wrong request (%#)', async (manifests, flags, message) => {
-  expect(await kubelabTest(fileWith(manifests), ...flags)).toEqual({ code: 1, text: '', stderr: expect.stringContaining(message) });
+  expect(await kubelabTest(fileWith(manifests), ...flags)).toEqual({
+    code: 1,
+    text: '',
+    stderr: expect.stringContaining(message),
+  });
 });
 
 function folderWith(files: Readonly<Record<string, string>>): string {
@@ -132,7 +161,10 @@ test('judges an image that the project builds, and does not pass while a remote 
     '.kubelab/config.yaml': 'flags: { test: { only: [start] } }',
   });
   const { code, text } = await kubelabTest(folder, '--format', 'sarif', '--junit', `${folder}.xml`);
-  expect([code, JSON.parse(text)]).toMatchObject([2, { runs: [{ results: [{ ruleId: 'left-out', level: 'warning' }] }] }]);
+  expect([code, JSON.parse(text)]).toMatchObject([
+    2,
+    { runs: [{ results: [{ ruleId: 'left-out', level: 'warning' }] }] },
+  ]);
   expect(readFileSync(`${folder}.xml`, 'utf8')).toMatch(
     /tests="1"[^]*time="[1-9]\d+" file=".*kustomization.yaml" line="3"[^]*is built from web.Dockerfile/,
   );

@@ -21,7 +21,8 @@ export async function runRehearsal(args: RehearsalArguments, output: Output): Pr
     const inputs = [...args.files, ...args.from, ...(args.chart?.valueFiles ?? [])];
     const junit = args.junit === undefined ? undefined : checkOutput(args.junit, 'junit', inputs);
     // Without a new file, CI would show the result of an earlier run.
-    const write = (report?: string): void => junit?.write(report ?? loadRehearsal().junitOfErrors(args.files.join(' '), errors));
+    const write = (report?: string): void =>
+      junit?.write(report ?? loadRehearsal().junitOfErrors(args.files.join(' '), errors));
     const done = await rehearseFiles(args, output, errors).catch((error: Error) => {
       errors.push(`error: ${error.message}`);
       write();
@@ -98,7 +99,10 @@ async function rehearseWithProgress(
         // The results of other threads arrive only in the event loop.
         return new Promise<'continue'>((resolve) => setImmediate(() => resolve('continue')));
       },
-      (demand) => (demand.usable === 0 ? [] : (threads = new Threads(path.join(__dirname, 'thread.cjs'), print)).start(demand, data)),
+      (demand) =>
+        demand.usable === 0
+          ? []
+          : (threads = new Threads(path.join(__dirname, 'thread.cjs'), print)).start(demand, data),
     );
     if (result.type === 'report') for (const { text } of [...newLines(result.report), { text: '' }]) print(text);
     return result;

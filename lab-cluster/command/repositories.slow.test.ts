@@ -43,7 +43,8 @@ const overlay = (name: string): Texts => ({
 const RUN = 'run --nodes 1 --until deployment/web:ready';
 
 test('a chart is checked and run without its missing dependency', async () => {
-  const service = 'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: wep}, ports: [{port: 80}]}';
+  const service =
+    'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: wep}, ports: [{port: 80}]}';
   const texts = chartFiles(
     'notes',
     `${web}---\n${service}`,
@@ -59,7 +60,10 @@ test('a chart is checked and run without its missing dependency', async () => {
 
 test('a remote base is named, and the rest runs', async () => {
   const texts = { ...overlay('web'), 'addons/kustomization.yaml': 'resources: [https://example.com/addon.yaml]' };
-  expect(await kubelab(RUN, texts)).toEqual([1, expect.stringMatching(/addon.yaml is not in this repository.*web:ready reached/s)]);
+  expect(await kubelab(RUN, texts)).toEqual([
+    1,
+    expect.stringMatching(/addon.yaml is not in this repository.*web:ready reached/s),
+  ]);
 });
 
 test('files of other tools are counted in one line', async () => {
@@ -75,8 +79,14 @@ test('files of other tools are counted in one line', async () => {
 test("Flux's variables are filled, and without them a placeholder is not checked", async () => {
   const texts = { 'apps/a.yaml': configMapText('${SITE}') };
   const flux = fluxText('apps', './apps', { postBuild: { substitute: { SITE: 'notes.example.com' } } });
-  expect(await kubelab('check', { ...texts, 'cluster/apps.yaml': flux })).toEqual([0, expect.not.stringContaining('SITE')]);
-  expect(await kubelab('check', texts)).toEqual([1, expect.stringMatching(/a.yaml:4:9: .*\$\{SITE\} is a placeholder/)]);
+  expect(await kubelab('check', { ...texts, 'cluster/apps.yaml': flux })).toEqual([
+    0,
+    expect.not.stringContaining('SITE'),
+  ]);
+  expect(await kubelab('check', texts)).toEqual([
+    1,
+    expect.stringMatching(/a.yaml:4:9: .*\$\{SITE\} is a placeholder/),
+  ]);
 });
 
 test('check names a remote chart, a valid placeholder and the values that it has chosen', async () => {
@@ -96,13 +106,22 @@ test('an overlay that is commented out does not run', async () => {
 
 test('the picture has no test hook', async () => {
   const hook = deploymentText('smoke\n  annotations: {helm.sh/hook: test}');
-  expect(await kubelab('draw', chartFiles('notes', `${web}---\n${hook}`))).toEqual([0, expect.not.stringContaining('smoke')]);
+  expect(await kubelab('draw', chartFiles('notes', `${web}---\n${hook}`))).toEqual([
+    0,
+    expect.not.stringContaining('smoke'),
+  ]);
 });
 
 test('the config holds flags, and the command line wins', async () => {
-  const texts = { 'a.yaml': configMapText('${SITE}'), '.kubelab/config.yaml': 'flags: {check: {unchecked: note}, draw: {theme: pink}}' };
+  const texts = {
+    'a.yaml': configMapText('${SITE}'),
+    '.kubelab/config.yaml': 'flags: {check: {unchecked: note}, draw: {theme: pink}}',
+  };
   expect([(await kubelab('check', texts))[0], (await kubelab('check --unchecked error', texts))[0]]).toEqual([0, 1]);
-  expect(await kubelab('draw', texts)).toEqual([1, expect.stringContaining('.kubelab/config.yaml: flags.draw: --theme takes')]);
+  expect(await kubelab('draw', texts)).toEqual([
+    1,
+    expect.stringContaining('.kubelab/config.yaml: flags.draw: --theme takes'),
+  ]);
 });
 
 test('check reads the folders of one Argo CD Application together', async () => {
@@ -114,7 +133,11 @@ test('check reads the folders of one Argo CD Application together', async () => 
       image: 'acme/client:1',
       container: 'env: [{ name: API_URL, value: "http://api:80" }]',
     }),
-    'shop/policy.yaml': flowManifest('NetworkPolicy', 'peers', `spec: { ${peers}, ingress: [{ from: [{ ${peers} }] }] }`),
+    'shop/policy.yaml': flowManifest(
+      'NetworkPolicy',
+      'peers',
+      `spec: { ${peers}, ingress: [{ from: [{ ${peers} }] }] }`,
+    ),
   });
   expect(output).toContain('policy-blocks-call');
 });
@@ -147,7 +170,11 @@ test.each(['check', 'try --all'])('%s warns once of each mistake of Argo CD and 
       'spec: { url: "https://example.com" }',
     ),
   });
-  expect(output.match(/(?<=\[)[a-z-]+(?=\])/g)?.toSorted()).toEqual(['applies-nothing', 'duplicate-object', 'source-in-other-namespace']);
+  expect(output.match(/(?<=\[)[a-z-]+(?=\])/g)?.toSorted()).toEqual([
+    'applies-nothing',
+    'duplicate-object',
+    'source-in-other-namespace',
+  ]);
   expect(output).toContain('Application shop and Application till both apply ConfigMap both');
 });
 
@@ -166,7 +193,9 @@ test.each([
   const { rendered } = projectWith(texts).applications.flatMap(({ parts }) => parts)[0] as RenderedPart;
   const [problem] = finished(rendered.problems({ purpose: 'editor' }));
   expect(problem?.message).toContain('notes-logins');
-  expect(problem?.fixes.flatMap(({ isLastResort, changes }) => (isLastResort ? [] : changed(`map: ${value}\n`, changes)))).toEqual(written);
+  expect(
+    problem?.fixes.flatMap(({ isLastResort, changes }) => (isLastResort ? [] : changed(`map: ${value}\n`, changes))),
+  ).toEqual(written);
 });
 
 test.each([RUN, 'test --only start'])('%s meets the refusals of helm and kubectl', async (line) => {
@@ -180,5 +209,6 @@ test.each([RUN, 'test --only start'])('%s meets the refusals of helm and kubectl
     'web.yaml': web,
   });
   expect(code).toBe(1);
-  for (const refusal of ['invalid ownership', '1048576 bytes', 'generate name', '262144 bytes']) expect(output).toContain(refusal);
+  for (const refusal of ['invalid ownership', '1048576 bytes', 'generate name', '262144 bytes'])
+    expect(output).toContain(refusal);
 });

@@ -74,7 +74,9 @@ export class Applier {
       results.push(await ('rendered' in input ? this.#applySource(input) : this.#applyFile(input)));
     }
     const objects = results.flatMap(({ outcomes }) => outcomes.flatMap(({ after }) => after ?? []));
-    const missesParts = results.some(({ outcomes, lines = outcomes.flatMap((each) => each.lines) }) => lines.some(namesMissingPart));
+    const missesParts = results.some(({ outcomes, lines = outcomes.flatMap((each) => each.lines) }) =>
+      lines.some(namesMissingPart),
+    );
     return { missesParts, ok: results.every(({ ok }) => ok), objects, roots: this.#api.inputs.slice(length) };
   }
 
@@ -110,7 +112,11 @@ export class Applier {
   async #install(chart: NamedSource & ChartPart, shown: string): Promise<Result> {
     const { name, valueFiles, set = [] } = chart.rendered.request;
     // The text of `--set` may have a password.
-    const flags = [...valueFiles.map((file) => ` -f ${chart.shown(file)}`), set.length > 0 ? ' --set …' : '', this.#namespaceFlag];
+    const flags = [
+      ...valueFiles.map((file) => ` -f ${chart.shown(file)}`),
+      set.length > 0 ? ' --set …' : '',
+      this.#namespaceFlag,
+    ];
     this.#output.out(`$ helm upgrade --install ${name} ${shown}${flags.join('')}`);
     const { ok, lines, outcomes } = await this.#installer.installChart(chart);
     for (const line of lines) (ok ? this.#output.out : this.#output.err)(line);
@@ -124,7 +130,8 @@ export class Applier {
     const isPlain = ({ change, lines }: Outcome): boolean =>
       outcomes.length > this.#maxListed && change === 'created' && lines.length === 1;
     if (outcomes.some(isPlain)) output.out(`${counted(outcomes.filter(isPlain).length, 'object')} created`);
-    for (const outcome of outcomes) if (!isPlain(outcome)) for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
+    for (const outcome of outcomes)
+      if (!isPlain(outcome)) for (const line of outcome.lines) (outcome.ok ? output.out : output.err)(line);
     return outcomes;
   }
 
@@ -134,13 +141,17 @@ export class Applier {
       severity === 'error' ? !ok : outcome === 'fails' || (severity === 'warning' && CHART_WARNINGS.includes(code));
     // The cluster is new, so it has nothing that could repair a mistake.
     const cluster = { objects: [], namespace: 'default' };
-    const found = problemsOf([source], { purpose: 'command', images: this.#images, cluster }).filter(({ problem }) => isShown(problem));
+    const found = problemsOf([source], { purpose: 'command', images: this.#images, cluster }).filter(({ problem }) =>
+      isShown(problem),
+    );
     const { kinds } = this.#cluster.parts.store.catalog;
     const refused = outcomes.flatMap(({ ref, status }) => {
       const kind =
         storedResources.find(({ plural }) => plural === ref?.plural)?.kind ??
         kinds.find(({ collection }) => collection === ref?.plural)?.kind;
-      return ref === undefined || status === undefined || kind === undefined ? [] : source.rendered.refused({ ...ref, kind }, status);
+      return ref === undefined || status === undefined || kind === undefined
+        ? []
+        : source.rendered.refused({ ...ref, kind }, status);
     });
     // An object that cannot be decoded is refused as a whole, and the checks have found its field.
     const hasErrors = found.some(({ problem }) => problem.severity === 'error');

@@ -1,4 +1,5 @@
-// Carries out the flags that `kubelab run` and `kubelab try` share: the cluster, the failure of a node, and the output files.
+// Carries out the flags that `kubelab run` and `kubelab try` share: the cluster, the failure of a node, and the output
+// files.
 import { expectedMessage } from '../base/text/internal-error.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { type Cluster, type ClusterOptions, failureLines, historyLimits, type ImageDefinition } from '../index.ts';
@@ -68,7 +69,10 @@ export function failNode(cluster: Cluster, machine: string, stepped: () => void)
   while ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs && cluster.step()) stepped();
   cluster.runUntil(endUs);
   cluster.runToIdle(RUN_LIMIT_US, stepped);
-  return [`${machine} switched off; idle again at ${secondsText(cluster.nowUs)} virtual`, ...failureLines(cluster, machine, offMs)];
+  return [
+    `${machine} switched off; idle again at ${secondsText(cluster.nowUs)} virtual`,
+    ...failureLines(cluster, machine, offMs),
+  ];
 }
 
 /** Returns false after an error. */

@@ -19,7 +19,11 @@ export interface ManifestInput extends ReadObjects, ManifestPart {
 export type RunInput = ManifestInput | NamedSource;
 
 /** Prints the errors that prevent any run, and then returns undefined. */
-export function readRunInputs(project: NamedProject, args: SourceArguments, output: Output): readonly RunInput[] | undefined {
+export function readRunInputs(
+  project: NamedProject,
+  args: SourceArguments,
+  output: Output,
+): readonly RunInput[] | undefined {
   const { shown, config } = project;
   const parts = partsOf(project.applications);
   // A chart can fail here and work in the cluster, where it can look objects up.
@@ -37,7 +41,12 @@ export function readRunInputs(project: NamedProject, args: SourceArguments, outp
     const namespace = part.namespace ?? args.namespace ?? config.namespace;
     if ('rendered' in part) return { ...part, namespace, shown };
     const source = shown(part.path);
-    return { ...part, namespace, source, ...readObjects(filledText(part.text, part.fills), source === '-' ? 'STDIN' : source) };
+    return {
+      ...part,
+      namespace,
+      source,
+      ...readObjects(filledText(part.text, part.fills), source === '-' ? 'STDIN' : source),
+    };
   });
 }
 

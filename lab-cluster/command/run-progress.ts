@@ -1,4 +1,5 @@
-// Shows on a terminal how far a long `kubelab run` has come, in one line that replaces itself. It changes nothing in the cluster.
+// Shows on a terminal how far a long `kubelab run` has come, in one line that replaces itself. It changes nothing in
+// the cluster.
 import type { Terminal } from '../host/node/terminal-output.ts';
 import type { Cluster } from '../index.ts';
 
@@ -16,14 +17,20 @@ export class RunProgress {
   #events = 0;
   #isShown = false;
 
-  constructor(cluster: Pick<Cluster, 'nowUs' | 'revision'>, terminal: Terminal | undefined, nowMs = () => performance.now()) {
+  constructor(
+    cluster: Pick<Cluster, 'nowUs' | 'revision'>,
+    terminal: Terminal | undefined,
+    nowMs = () => performance.now(),
+  ) {
     this.#cluster = cluster;
     this.#terminal = terminal;
     this.#nowMs = nowMs;
     this.#nextMs = nowMs() + QUIET_MS;
   }
 
-  /** Runs `work`, which calls `stepped` after each event. The line is gone afterwards, so that other output can follow. */
+  /**
+   * Runs `work`, which calls `stepped` after each event. The line is gone afterwards, so that other output can follow.
+   */
   during<T>(doing: string, work: (stepped: () => void) => T): T {
     try {
       return work(() => this.#stepped(doing));
@@ -34,7 +41,8 @@ export class RunProgress {
   }
 
   #stepped(doing: string): void {
-    if (this.#terminal === undefined || ++this.#events % EVENTS_BETWEEN_LOOKS !== 0 || this.#nowMs() < this.#nextMs) return;
+    if (this.#terminal === undefined || ++this.#events % EVENTS_BETWEEN_LOOKS !== 0 || this.#nowMs() < this.#nextMs)
+      return;
     this.#nextMs = this.#nowMs() + BETWEEN_LINES_MS;
     this.#isShown = true;
     const { nowUs, revision } = this.#cluster;

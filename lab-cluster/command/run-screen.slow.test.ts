@@ -47,7 +47,8 @@ async function printed(yaml: string, columns: number | undefined, ...flags: read
   // The line of progress depends on the computer's speed.
   const write = (more: string): void => void (text += more.startsWith('\r') ? '' : more);
   const terminal = terminalOf({ isTTY: columns !== undefined, columns: columns ?? 0, write }, { NO_COLOR: '1' });
-  if (args.command === 'run') await run(args, { out: (line) => write(`${line}\n`), err: (line) => write(`${line}\n`), terminal });
+  if (args.command === 'run')
+    await run(args, { out: (line) => write(`${line}\n`), err: (line) => write(`${line}\n`), terminal });
   return text;
 }
 
@@ -98,7 +99,8 @@ test.each([200, undefined])('with %s columns, a run reports a liveness probe tha
 });
 
 test('a CronJob that skips runs with Forbid is not called broken', async () => {
-  const job = '{spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sleep, "150"]}]}}}}';
+  const job =
+    '{spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sleep, "150"]}]}}}}';
   const cronJob = `{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *", concurrencyPolicy: Forbid, jobTemplate: ${job}}}`;
   const text = await printed(cronJob, 200, '--until', '300s');
   expect(text).toMatch(/─ .*CronJob controller/);

@@ -9,7 +9,10 @@ const MIN_COLUMNS = 30;
 const PIPE_COLUMNS = 140;
 
 /** Prints the screen of a try. A pipe gets whole lines. */
-export function printScreen(output: Output, linesFor: (columns: number) => readonly Record<'lead' | 'body', readonly TonedText[]>[]): void {
+export function printScreen(
+  output: Output,
+  linesFor: (columns: number) => readonly Record<'lead' | 'body', readonly TonedText[]>[],
+): void {
   const { terminal } = output;
   for (const { lead, body } of linesFor(Math.max(MIN_COLUMNS, terminal?.columns ?? PIPE_COLUMNS))) {
     if (terminal !== undefined) new RunScreen(terminal).hang(lead, body);

@@ -3,7 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { flowManifest as manifest, flowService as service, flowWorkload as workload } from '../manifests/project/needs/testing.ts';
+import {
+  flowManifest as manifest,
+  flowService as service,
+  flowWorkload as workload,
+} from '../manifests/project/needs/testing.ts';
 import { triedFiles } from '../features/try/testing.ts';
 import { parseArguments, type RunArguments } from './arguments.ts';
 import { run } from './run.ts';
@@ -48,7 +52,10 @@ test('run does not blame an autoscaler for a write conflict', async () => {
 });
 
 test('run names the port to which an option has moved a server', async () => {
-  const echo = workload('echo', { image: 'hashicorp/http-echo:1.0', container: 'command: [/http-echo, "-listen=:8533", -text=ok]' });
+  const echo = workload('echo', {
+    image: 'hashicorp/http-echo:1.0',
+    container: 'command: [/http-echo, "-listen=:8533", -text=ok]',
+  });
   expect(await verdictsOf([echo, service('echo')])).toContain('Set targetPort to 8533');
 });
 
@@ -61,11 +68,16 @@ test('try judges a workload by its pods, whatever is wrong with its autoscaler',
 });
 
 test('run does not blame a CronJob whose Job has just begun while it waits for a probe', async () => {
-  const container = (name: string, command: string): string => `[{ name: ${name}, image: busybox, command: [${command}] }]`;
+  const container = (name: string, command: string): string =>
+    `[{ name: ${name}, image: busybox, command: [${command}] }]`;
   const pod = `{ restartPolicy: Never, initContainers: ${container('first', 'sleep, "40"')}, containers: ${container('main', '"true"')} }`;
   const verdicts = await verdictsOf([
     workload('web', { container: 'livenessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 30 }' }),
-    manifest('CronJob', 'report', `spec: { schedule: "* * * * *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`),
+    manifest(
+      'CronJob',
+      'report',
+      `spec: { schedule: "* * * * *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`,
+    ),
   ]);
   expect(verdicts).not.toContain('did not succeed');
   expect(verdicts).toContain('Not run, so not verified: CronJob report.');

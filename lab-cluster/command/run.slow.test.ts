@@ -14,7 +14,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const configMap = (name: string, data = ''): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n${data}`;
+const configMap = (name: string, data = ''): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n${data}`;
 const deployment = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: constructor}
@@ -46,7 +47,10 @@ async function kubelab(text: string, ...flags: readonly string[]): Promise<Ended
 describe('kubelab run', () => {
   test('--pod-limit decides how many pods a workload may ask for', async () => {
     const refused = await kubelab(deployment, '--pod-limit', '1');
-    expect(refused).toMatchObject({ code: 1, err: expect.stringContaining('asks for 2 pods, but kubelab simulates at most 1 pod in') });
+    expect(refused).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('asks for 2 pods, but kubelab simulates at most 1 pod in'),
+    });
     expect((await kubelab(deployment, '--pod-limit', '10')).code).toBe(0);
   });
 
@@ -60,20 +64,40 @@ describe('kubelab run', () => {
       return droppedStepLines(cluster, startUs);
     };
     expect(linesAfter(1)).toEqual([]);
-    expect(linesAfter(100)).toEqual([expect.stringMatching(/^The trace is full, so the steps before [\d.]+ s are not shown/)]);
+    expect(linesAfter(100)).toEqual([
+      expect.stringMatching(/^The trace is full, so the steps before [\d.]+ s are not shown/),
+    ]);
   });
 
   test.each([
     ['a tab', configMap('a').replace('  name', '\tname'), 'error parsing', ':4:1: error: YAML does not allow tabs'],
-    ['a code fence', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`, 'error parsing', ':1:1: error: Remove this line. It belongs to Markdown'],
-    ['a no-break space', configMap('a').replace('  name', '\u00a0\u00a0name'), 'name', ':4:1: error: Replace all non-breaking spaces'],
+    [
+      'a code fence',
+      `\`\`\`yaml\n${configMap('a')}\`\`\`\n`,
+      'error parsing',
+      ':1:1: error: Remove this line. It belongs to Markdown',
+    ],
+    [
+      'a no-break space',
+      configMap('a').replace('  name', '\u00a0\u00a0name'),
+      'name',
+      ':4:1: error: Replace all non-breaking spaces',
+    ],
   ])("adds a plain message to kubectl's for %s", async (_, text, first, plain) => {
     const { code, err } = await kubelab(text);
-    expect([code, err.split('\n')[0], err.split('\n').at(-1)]).toEqual([1, expect.stringContaining(first), expect.stringContaining(plain)]);
+    expect([code, err.split('\n')[0], err.split('\n').at(-1)]).toEqual([
+      1,
+      expect.stringContaining(first),
+      expect.stringContaining(plain),
+    ]);
   });
 
   test('refuses a file beyond the limit before it reads it', async () => {
-    expect(await kubelab('a: b\n'.repeat(6_500_000))).toEqual({ code: 1, out: [], err: expect.stringContaining('limit of 32 MB') });
+    expect(await kubelab('a: b\n'.repeat(6_500_000))).toEqual({
+      code: 1,
+      out: [],
+      err: expect.stringContaining('limit of 32 MB'),
+    });
   });
 
   test('prints the same history for the same seed, and another one for another seed', async () => {
@@ -92,13 +116,22 @@ describe('kubelab run', () => {
     const { code, out, err } = await kubelab(deployment, '--fail', 'node-1');
     expect({ code, err }).toEqual({ code: 0, err: '' });
     const text = out.join('\n');
-    const steps = ['switch off Node node-1', 'no heartbeat from node-1 for 50 s', '→ delete it → deleted pod', 'running and ready'];
-    expect(steps.map((step) => text.lastIndexOf(step))).toEqual(steps.map((step) => text.lastIndexOf(step)).toSorted((a, b) => a - b));
+    const steps = [
+      'switch off Node node-1',
+      'no heartbeat from node-1 for 50 s',
+      '→ delete it → deleted pod',
+      'running and ready',
+    ];
+    expect(steps.map((step) => text.lastIndexOf(step))).toEqual(
+      steps.map((step) => text.lastIndexOf(step)).toSorted((a, b) => a - b),
+    );
     expect(text).toContain('node-1 switched off; idle again at');
     expect(text).toMatch(
       / 0 s {2}the last heartbeat of node-1\n.*switched off\n +5[0-5] s {2}node-1 is NotReady\n.*unreachable:NoExecute\n +35\d s .* evicted: .*\n +35\d s .* Running: /,
     );
-    expect((await kubelab(deployment, '--fail', 'node-4')).err).toContain('--fail takes a node of the cluster, node-1 to node-3');
+    expect((await kubelab(deployment, '--fail', 'node-4')).err).toContain(
+      '--fail takes a node of the cluster, node-1 to node-3',
+    );
   });
 
   test('waits for conditions, and names one that was not met', async () => {
@@ -186,7 +219,9 @@ describe('kubelab run', () => {
     writeFileSync(other, deployment);
     expect(await kubelab(configMap('a'), other, '--sequence', svg)).toEqual(await kubelab(configMap('a'), other));
     const drawn = readFileSync(svg, 'utf8');
-    expect(drawn).toMatch(/apply file.yaml and other.yaml[^]*etcd[^]*ReplicaSet controller[^]*Scheduler[^]*kubelet[^]*<\/desc>/);
+    expect(drawn).toMatch(
+      /apply file.yaml and other.yaml[^]*etcd[^]*ReplicaSet controller[^]*Scheduler[^]*kubelet[^]*<\/desc>/,
+    );
     expect(drawn).not.toContain(folder);
   });
 
@@ -212,7 +247,10 @@ spec: {defaultBackend: {service: {name: shop, port: {number: 80}}}}
   test('runs images that a folder describes, and rejects a folder with errors', async () => {
     const images = path.join(folder, 'images');
     mkdirSync(images);
-    writeFileSync(path.join(images, 'api.yaml'), 'image: registry.example.com/shop/api\nexit: { after: 1s, code: 3 }\n');
+    writeFileSync(
+      path.join(images, 'api.yaml'),
+      'image: registry.example.com/shop/api\nexit: { after: 1s, code: 3 }\n',
+    );
     const pod = `
 apiVersion: v1
 kind: Pod
@@ -222,7 +260,12 @@ spec: {restartPolicy: Never, containers: [{name: c, image: 'registry.example.com
     expect((await kubelab(pod, '--images', images)).out.join('\n')).toContain('ended (Error, exit code 3)');
     writeFileSync(path.join(images, 'api.yaml'), 'image: shop\nport: 80\n');
     const refused = await kubelab(pod, '--images', images);
-    expect(refused).toMatchObject({ code: 1, err: `error: ${path.join(images, 'api.yaml')}: port: unknown field; did you mean "ports"?` });
-    expect((await kubelab(pod, '--images', path.join(folder, 'none'))).err).toMatch(/^error: --images .*none cannot be read: ENOENT/);
+    expect(refused).toMatchObject({
+      code: 1,
+      err: `error: ${path.join(images, 'api.yaml')}: port: unknown field; did you mean "ports"?`,
+    });
+    expect((await kubelab(pod, '--images', path.join(folder, 'none'))).err).toMatch(
+      /^error: --images .*none cannot be read: ENOENT/,
+    );
   });
 });

@@ -1,5 +1,5 @@
-// `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
-// steps.
+// `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and
+// prints the steps.
 import {
   bootToIdle,
   type Cluster,
@@ -16,7 +16,16 @@ import { syntaxLines } from './check-file.ts';
 import { type Until, parseCondition } from './condition.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { Applier } from './run-apply.ts';
-import { attempt, clusterOptionsOf, failNode, prepareRun, RUN_LIMIT_US, secondsText, traceText, writeOutput } from './run-flags.ts';
+import {
+  attempt,
+  clusterOptionsOf,
+  failNode,
+  prepareRun,
+  RUN_LIMIT_US,
+  secondsText,
+  traceText,
+  writeOutput,
+} from './run-flags.ts';
 import { flowsOfRun } from './run-flows.ts';
 import { readRunInputs } from './run-inputs.ts';
 import { RunProgress } from './run-progress.ts';
@@ -43,7 +52,8 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   if (inputs === undefined) return 1;
   const manifests = inputs.filter((input) => 'objects' in input);
   if (manifests.length === inputs.length && manifests.every(({ objects }) => objects.length === 0)) {
-    for (const { source, text, errors } of manifests) for (const line of [...errors, ...syntaxLines(source, text)]) output.err(line);
+    for (const { source, text, errors } of manifests)
+      for (const line of [...errors, ...syntaxLines(source, text)]) output.err(line);
     if (manifests.every(({ errors }) => errors.length === 0)) output.err('error: no objects passed to apply');
     return 1;
   }
@@ -57,7 +67,9 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     return 1;
   }
   if (cluster.parts.machines.isBare) {
-    output.err('error: the preset bare has no cluster to apply manifests to. Build one with: kubelab shell --preset bare');
+    output.err(
+      'error: the preset bare has no cluster to apply manifests to. Build one with: kubelab shell --preset bare',
+    );
     return 1;
   }
   const startUs = cluster.nowUs;
@@ -65,7 +77,11 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const screen = terminal && new RunScreen(terminal);
   const say = (line: string, tone?: Tone): void => (screen === undefined ? output.out(line) : screen.say(line, tone));
   say(startLine(cluster, args, project), 'faint');
-  const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
+  const options = {
+    output: { ...output, out: say },
+    maxListed: screen ? MAX_LISTED : Infinity,
+    images: new ImageCatalogue(images),
+  };
   const { ok: applied, objects, roots, missesParts } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
   if (reached && until === undefined)
@@ -77,7 +93,10 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     });
   const end = outcome(cluster, until, reached);
   const { fail } = args;
-  const failure = reached && fail !== undefined ? progress.during(`without ${fail}`, (stepped) => failNode(cluster, fail, stepped)) : [];
+  const failure =
+    reached && fail !== undefined
+      ? progress.during(`without ${fail}`, (stepped) => failNode(cluster, fail, stepped))
+      : [];
   const told = { files: args.files, roots, hasErrors: !applied, hasFailedNode: failure.length > 0 };
   const flows = (screen ?? sequence) === undefined ? [] : flowsOfRun(cluster, told);
   const spans = cluster.eachSpan(startUs, cluster.nowUs, false);
@@ -95,7 +114,9 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   say(end, reached ? 'plain' : 'bad');
   for (const line of failure) say(line);
   const drawn = (): string => loadOtherCommands().sequenceOfRun(flows);
-  const written = [writeOutput(output, trace, () => traceText(cluster)), writeOutput(output, sequence, drawn)].every(Boolean);
+  const written = [writeOutput(output, trace, () => traceText(cluster)), writeOutput(output, sequence, drawn)].every(
+    Boolean,
+  );
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');
   return applied && reached && written ? 0 : 1;
@@ -138,8 +159,11 @@ export function droppedStepLines(cluster: Cluster, startUs: number): readonly st
 function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): string {
   const at = `${secondsText(cluster.nowUs)} virtual, revision ${cluster.revision}`;
   if (until === undefined)
-    return reached ? `${cluster.idle ? 'idle' : 'stopped watching the probes'} at ${at}` : `still busy after 10 virtual minutes, at ${at}`;
+    return reached
+      ? `${cluster.idle ? 'idle' : 'stopped watching the probes'} at ${at}`
+      : `still busy after 10 virtual minutes, at ${at}`;
   if (reached) return `${until.text} reached at ${at}`;
-  const missing = until.object !== undefined && cluster.objectAt(until.object) === undefined ? ` (there is no ${until.object})` : '';
+  const missing =
+    until.object !== undefined && cluster.objectAt(until.object) === undefined ? ` (there is no ${until.object})` : '';
   return `${until.text} not reached within 10 virtual minutes${missing}, at ${at}`;
 }

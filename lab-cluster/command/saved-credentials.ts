@@ -1,4 +1,5 @@
-// Saves the cookies that a served cluster's applications have set, so that a browser is still logged in after a restart.
+// Saves the cookies that a served cluster's applications have set, so that a browser is still logged in after a
+// restart.
 import type { BrowserCredentials, SavedCredentials } from '../host/real-browsers/browser-credentials.ts';
 import type { StateSource } from '../host/saver.ts';
 import type { SavedState } from '../index.ts';
@@ -21,8 +22,14 @@ export function withCredentials(source: StateSource, credentials: BrowserCredent
 }
 
 /** Separates them from the state with which the cluster continues. */
-export function splitCredentials(state: SavedState | undefined): { readonly state?: SavedState; readonly credentials?: SavedCredentials } {
+export function splitCredentials(state: SavedState | undefined): {
+  readonly state?: SavedState;
+  readonly credentials?: SavedCredentials;
+} {
   if (state === undefined) return {};
   const { [CREDENTIALS]: text, ...files } = state.files;
-  return { state: { ...state, files }, ...(text !== undefined && { credentials: JSON.parse(text) as SavedCredentials }) };
+  return {
+    state: { ...state, files },
+    ...(text !== undefined && { credentials: JSON.parse(text) as SavedCredentials }),
+  };
 }

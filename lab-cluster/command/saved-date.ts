@@ -1,4 +1,5 @@
-// Saves the date of a served cluster with its state. A cluster that ran faster than real time must not continue at an earlier date.
+// Saves the date of a served cluster with its state. A cluster that ran faster than real time must not continue at an
+// earlier date.
 import type { StateSource } from '../host/saver.ts';
 import type { Cluster, SavedState } from '../index.ts';
 
@@ -6,7 +7,9 @@ import type { Cluster, SavedState } from '../index.ts';
 const DATE = 'date';
 /** The start options accept no later date. */
 const YEAR_2100_S = 4_102_444_800;
-/** A start runs faster than real time. Without this, quick restarts at ×1 would move the date further and further ahead. */
+/**
+ * A start runs faster than real time. Without this, quick restarts at ×1 would move the date further and further ahead.
+ */
 const TOLERANCE_MS = 10_000;
 
 export function withDate(cluster: Cluster): StateSource {

@@ -38,7 +38,9 @@ function checked(...words: readonly string[]): string {
 function applied(...words: readonly string[]): string {
   const args = parseArguments(['run', ...words]);
   if (args.command !== 'run') throw new Error(JSON.stringify(args));
-  const texts = (readRunInputs(readNamedProject(args, { isLiteral: true }), args, { out: () => {}, err: () => {} }) ?? []).map((input) => {
+  const texts = (
+    readRunInputs(readNamedProject(args, { isLiteral: true }), args, { out: () => {}, err: () => {} }) ?? []
+  ).map((input) => {
     if ('rendered' in input) return input.rendered.text();
     if (input.errors.length > 0) throw new Error(input.errors.join('\n'));
     return JSON.stringify(input.objects);
@@ -51,7 +53,8 @@ const LESSON =
 /** A lesson with invalid bytes loads, and its check begins with a warning. */
 const LESSON_FILE = {
   ...ANY_FORM,
-  shows: (bytes: Buffer) => (bytes.includes('üß', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8","isWarning":true' : 'Grüße'),
+  shows: (bytes: Buffer) =>
+    bytes.includes('üß', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8","isWarning":true' : 'Grüße',
   read(folder: string): string {
     const lesson = lessonAt(folder);
     return JSON.stringify(lesson.misread === undefined ? lesson : trialsOf(lesson).next().value);
@@ -68,8 +71,18 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
     text: '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"},\n"data": {"a": "Grüße"}}\n',
     read: applied,
   },
-  { ...ANY_FORM, name: 'other-tool.yaml', text: 'a: Grüße\n', others: { 'c.yaml': configMapText('Grüße') }, read: checked },
-  { name: 'image-with-text.yaml', text: 'image: shop\nenv: {A: Grüße}\n', read: (folder) => JSON.stringify(readImageFolder(folder)) },
+  {
+    ...ANY_FORM,
+    name: 'other-tool.yaml',
+    text: 'a: Grüße\n',
+    others: { 'c.yaml': configMapText('Grüße') },
+    read: checked,
+  },
+  {
+    name: 'image-with-text.yaml',
+    text: 'image: shop\nenv: {A: Grüße}\n',
+    read: (folder) => JSON.stringify(readImageFolder(folder)),
+  },
   {
     ...ANY_FORM,
     name: 'image.yaml',
@@ -78,7 +91,12 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
     read: (folder) => JSON.stringify(readImageFolder(folder)),
   },
   { name: 'lesson.yaml', text: LESSON, ...LESSON_FILE },
-  { name: 'files/a.yaml', text: configMapText('Grüße'), others: { 'lesson.yaml': LESSON.replace('Grüße', 'A') }, ...LESSON_FILE },
+  {
+    name: 'files/a.yaml',
+    text: configMapText('Grüße'),
+    others: { 'lesson.yaml': LESSON.replace('Grüße', 'A') },
+    ...LESSON_FILE,
+  },
 ])('reads $name', (kind) => {
   const misread = misreadForms(kind, (files) => {
     const folder = path.join(mkdtempSync(path.join(top, 'form-')), 'c');
@@ -97,6 +115,8 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
 
 test('the editor warns where it could not decode a manifest, and leaves other YAML alone', () => {
   const text = configMapText('Gr\ufffd');
-  expect(readingOf('-', text).problems).toMatchObject([{ start: text.length - 2, message: expect.stringContaining('Windows-1252') }]);
+  expect(readingOf('-', text).problems).toMatchObject([
+    { start: text.length - 2, message: expect.stringContaining('Windows-1252') },
+  ]);
   expect(readingOf('-', 'a: \ufffd').problems).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// Tests that only the owner of a served cluster has credentials for it: two servers with one seed, and a cluster from a session file.
+// Tests that only the owner of a served cluster has credentials for it: two servers with one seed, and a cluster from a
+// session file.
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -29,10 +30,17 @@ beforeAll(async () => {
   author = user;
   await user.createRobot();
   credentials = await user.issue();
-  const stringData = { 'token-id': 'abcdef', 'token-secret': '0123456789abcdef', 'usage-bootstrap-authentication': 'true' };
+  const stringData = {
+    'token-id': 'abcdef',
+    'token-secret': '0123456789abcdef',
+    'usage-bootstrap-authentication': 'true',
+  };
   const secret = { metadata: { name: 'bootstrap-token-abcdef' }, type: 'bootstrap.kubernetes.io/token', stringData };
   await user.call('POST', '/api/v1/namespaces/kube-system/secrets', secret);
-  expect([await user.usersOf(credentials), await user.userOf(BOOTSTRAP_TOKEN)]).toEqual([ACCEPTED, 'system:bootstrap:abcdef']);
+  expect([await user.usersOf(credentials), await user.userOf(BOOTSTRAP_TOKEN)]).toEqual([
+    ACCEPTED,
+    'system:bootstrap:abcdef',
+  ]);
   const ignore = (): void => {};
   await runSessionCommand(
     { command: 'save', file: session, kubeconfig: ready.kubeconfig, context: undefined },
@@ -53,7 +61,8 @@ test('a second server with the same seed accepts no credential of the first, and
   expect(await uidAt(user)).toBe(await uidAt(author));
   expect([await user.userOf(status.token), await user.usersOf(credentials)]).toEqual([401, REJECTED]);
   const { cert, key } = credentials;
-  const saveAt = async (at: ClusterUser) => (await at.send('POST', '/kubelab/v1/saveSessionFile', { body: {} }, { cert, key })).code;
+  const saveAt = async (at: ClusterUser) =>
+    (await at.send('POST', '/kubelab/v1/saveSessionFile', { body: {} }, { cert, key })).code;
   expect([await saveAt(author), await saveAt(user)]).toEqual([200, 403]);
   expect(await user.frontProxyAuthorities()).not.toBe(await author.frontProxyAuthorities());
   expect(command.err).toEqual([]);
@@ -61,7 +70,9 @@ test('a second server with the same seed accepts no credential of the first, and
 
 test('a session file with tokens in its history replays to its hash, and has no private key of the HTTPS server', async () => {
   const text = await readSessionFile(session);
-  expect(await (await TypedLab.start({ workers: 1 })).call('openSessionFile', { text })).toMatchObject({ outcome: 'replayed' });
+  expect(await (await TypedLab.start({ workers: 1 })).call('openSessionFile', { text })).toMatchObject({
+    outcome: 'replayed',
+  });
   expect(text).not.toContain('PRIVATE KEY');
 });
 
@@ -104,7 +115,9 @@ test('names a binding that gives rights to clients without credentials, because 
   });
   await first.command.end();
   const { command } = await start(...data, '--new-keys');
-  expect(command.err).toEqual([expect.stringMatching(/^warning: every user .* without credentials, through ClusterRoleBinding open$/)]);
+  expect(command.err).toEqual([
+    expect.stringMatching(/^warning: every user .* without credentials, through ClusterRoleBinding open$/),
+  ]);
 });
 
 test('warns if other users can read or replace the keys in the data directory', needsUnix, async () => {

@@ -1,4 +1,5 @@
-// Tests that no command's report prints the value of a Secret, on whichever way the value reaches an error, an event or a log.
+// Tests that no command's report prints the value of a Secret, on whichever way the value reaches an error, an event or
+// a log.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { flowManifest, flowService, flowWorkload } from '../manifests/project/needs/testing.ts';
@@ -37,7 +38,9 @@ test.each(FAILURES)('why and what-if hide a value in %s', async (_, broken) => {
   const questions = ['', 'deploy/web', 'service/web', '$(kubectl get pods -o name)'].flatMap((subject) =>
     ['text', 'json'].map((format) => `kubelab why ${subject} --format ${format}`),
   );
-  const asked = shell.run(`kubectl delete deploy web; sleep 5; kubectl apply -f broken.yaml; sleep 200; ${questions.join('; ')}`);
+  const asked = shell.run(
+    `kubectl delete deploy web; sleep 5; kubectl apply -f broken.yaml; sleep 200; ${questions.join('; ')}`,
+  );
   expect(tried.stdout).toContain('"result"');
   expect(asked.output).toContain('web');
   expect(tried.output + asked.output).not.toContain(PRIVATE);
@@ -75,7 +78,14 @@ test.each([
   `stringData: { key: "plum-${PRIVATE}" }\n---\n${flowWorkload('web', { container: `env: [{ name: PASSWORD, value: plum-${PRIVATE} }]` })}`,
 ])('check and try say what is wrong with a Secret without its value: %s', async (fields) => {
   enter({ 'app.yaml': flowManifest('Secret', 'tenant', fields) });
-  for (const line of ['check .', 'check . --format json', 'check . --format sarif', 'try .', 'try . --format json', 'test . --only start'])
+  for (const line of [
+    'check .',
+    'check . --format json',
+    'check . --format sarif',
+    'try .',
+    'try . --format json',
+    'test . --only start',
+  ])
     expect(await kubelab(line), line).not.toMatch(new RegExp(`${PRIVATE}|9{9}`));
 });
 

@@ -41,7 +41,12 @@ async function servedOn(port: string, data: string): Promise<Served> {
 }
 
 /** Sends a request with only the data of the kubeconfig, like kubectl. */
-async function request(kubeconfig: string, method: string, target: string, body?: unknown): Promise<{ code: number; body: KubeObject }> {
+async function request(
+  kubeconfig: string,
+  method: string,
+  target: string,
+  body?: unknown,
+): Promise<{ code: number; body: KubeObject }> {
   const config = readFileSync(kubeconfig, 'utf8');
   const field = (name: string): string => new RegExp(`${name}: (.*)`).exec(config)?.[1] ?? '';
   const pem = (name: string): Buffer => Buffer.from(field(name), 'base64');
@@ -62,7 +67,12 @@ describe('kubelab serve', () => {
   test('warns about a saved cluster above --pod-limit, and rejects its next pod', async () => {
     const data = path.join(folder, 'pod-limit');
     const create = async (kubeconfig: string, name: string): Promise<number> => {
-      const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name, image: 'nginx' }] } };
+      const pod = {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name },
+        spec: { containers: [{ name, image: 'nginx' }] },
+      };
       return (await request(kubeconfig, 'POST', '/api/v1/namespaces/default/pods', pod)).code;
     };
     const first = new Served('--data', data, '--nodes', '1');
@@ -71,7 +81,9 @@ describe('kubelab serve', () => {
     await first.end();
     const second = new ServedCommand('--data', data, '--pod-limit', '1');
     expect(await create((await second.ready()).kubeconfig, 'c')).toBe(403);
-    expect(second.err).toEqual([expect.stringMatching(/^warning: the saved cluster has \d+ pods, and the limit is 1\./)]);
+    expect(second.err).toEqual([
+      expect.stringMatching(/^warning: the saved cluster has \d+ pods, and the limit is 1\./),
+    ]);
     await second.end();
   });
 
@@ -87,7 +99,9 @@ describe('kubelab serve', () => {
       items: [{ metadata: { name: 'node-1' } }],
     });
     // Pods get the certificate of the authority that also the kubeconfig names.
-    const { data } = (await request(file, 'GET', `${CONFIG_MAPS}/kube-root-ca.crt`)).body as { readonly data?: Record<string, string> };
+    const { data } = (await request(file, 'GET', `${CONFIG_MAPS}/kube-root-ca.crt`)).body as {
+      readonly data?: Record<string, string>;
+    };
     const trusted = /certificate-authority-data: (.*)/.exec(readFileSync(file, 'utf8'))?.[1] ?? '';
     expect(data?.['ca.crt']).toBe(Buffer.from(trusted, 'base64').toString());
     const access = readFileSync(file);
@@ -103,12 +117,21 @@ describe('kubelab serve', () => {
     const { kubeconfig: hurried } = await fast.ready();
     const pods = '/api/v1/namespaces/default/pods';
     const spec = { containers: [{ name: 'c', image: 'nginx:1.27' }] };
-    const made = await request(hurried, 'POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec });
+    const made = await request(hurried, 'POST', pods, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'web' },
+      spec,
+    });
     expect(made.code).toBe(201);
-    const conditions = async (): Promise<unknown> => ((await request(hurried, 'GET', `${pods}/web`)).body as { status?: object }).status;
+    const conditions = async (): Promise<unknown> =>
+      ((await request(hurried, 'GET', `${pods}/web`)).body as { status?: object }).status;
     await expect.poll(conditions).toMatchObject({ phase: 'Running' });
     const timeOf = async (kubeconfig: string): Promise<number> => {
-      const { body } = await request(kubeconfig, 'POST', CONFIG_MAPS, { ...configMap(''), metadata: { generateName: 'at-' } });
+      const { body } = await request(kubeconfig, 'POST', CONFIG_MAPS, {
+        ...configMap(''),
+        metadata: { generateName: 'at-' },
+      });
       return Date.parse(body.metadata.creationTimestamp ?? '');
     };
     /** Simulated time that passes while this test waits for a tenth of a second. */
@@ -185,7 +208,10 @@ describe('kubelab serve', () => {
     const data = path.join(folder, 'fast');
     let count = 0;
     const dateOf = async ({ kubeconfig }: Ready): Promise<number> =>
-      Date.parse((await request(kubeconfig, 'POST', CONFIG_MAPS, configMap(`at-${count++}`))).body.metadata.creationTimestamp ?? '');
+      Date.parse(
+        (await request(kubeconfig, 'POST', CONFIG_MAPS, configMap(`at-${count++}`))).body.metadata.creationTimestamp ??
+          '',
+      );
     const first = new Served('--data', data, '--nodes', '1', '--speed', '1000');
     const ready = await first.ready();
     let before = await dateOf(ready);
@@ -208,7 +234,8 @@ describe('kubelab serve', () => {
       .split('\n')
       .map((line) => JSON.parse(line) as AuditEvent);
     const users = new Set(events.map(({ user }) => user.username));
-    for (const name of ['kubernetes-admin', 'system:kube-scheduler', 'system:node:node-1']) expect(users).toContain(name);
+    for (const name of ['kubernetes-admin', 'system:kube-scheduler', 'system:node:node-1'])
+      expect(users).toContain(name);
     expect(events.some(({ verb, objectRef }) => verb === 'create' && objectRef?.name === 'audited')).toBe(true);
     expectMode(file, 0o600);
   });
@@ -222,15 +249,19 @@ describe('kubelab serve', () => {
     expect(readFileSync(file, 'utf8')).toBe('{"auditID":"before"}\n');
   });
 
-  test('uses a port on which another program listens at another address', needs({ Linux: process.platform === 'linux' }), async () => {
-    const other = createServer().listen(0, '127.0.0.2');
-    onTestFinished(() => void other.close());
-    await once(other, 'listening');
-    const { port } = other.address() as AddressInfo;
-    const served = new Served('--nodes', '1', '--port', String(port));
-    expect((await served.ready()).server).toBe(`https://127.0.0.1:${port}`);
-    await served.end();
-  });
+  test(
+    'uses a port on which another program listens at another address',
+    needs({ Linux: process.platform === 'linux' }),
+    async () => {
+      const other = createServer().listen(0, '127.0.0.2');
+      onTestFinished(() => void other.close());
+      await once(other, 'listening');
+      const { port } = other.address() as AddressInfo;
+      const served = new Served('--nodes', '1', '--port', String(port));
+      expect((await served.ready()).server).toBe(`https://127.0.0.1:${port}`);
+      await served.end();
+    },
+  );
 
   test('names a port that is taken, and rejects invalid flags', async () => {
     const served = new Served('--nodes', '1');
@@ -251,7 +282,10 @@ describe('kubelab serve', () => {
       ['file.yaml'],
       ['--until', 'x'],
     ])
-      expect(parseArguments(['serve', ...flags]), flags.join(' ')).toMatchObject({ command: 'wrong', see: 'kubelab serve --help' });
+      expect(parseArguments(['serve', ...flags]), flags.join(' ')).toMatchObject({
+        command: 'wrong',
+        see: 'kubelab serve --help',
+      });
   });
 
   test('reports paths at which no folder or file can be created', async () => {
@@ -263,7 +297,9 @@ describe('kubelab serve', () => {
         const served = new Served(flag, place, '--nodes', '1');
         expect(await served.code, flag).toBe(1);
         expect(served.err).toEqual([
-          expect.stringMatching(/^error: (?:the folder \S+ cannot be created|".*" cannot be written|\S+ is not a folder)/),
+          expect.stringMatching(
+            /^error: (?:the folder \S+ cannot be created|".*" cannot be written|\S+ is not a folder)/,
+          ),
         ]);
       }
   });
@@ -271,7 +307,10 @@ describe('kubelab serve', () => {
   test('rejects empty values, so that an unset variable does not put keys into the current folder', () => {
     for (const flag of ['--data', '--kubeconfig', '--audit-log'])
       for (const words of [[flag, ''], [`${flag}=`], [flag]])
-        expect(parseArguments(['serve', ...words])).toMatchObject({ command: 'wrong', problem: `flag needs an argument: ${flag}` });
+        expect(parseArguments(['serve', ...words])).toMatchObject({
+          command: 'wrong',
+          problem: `flag needs an argument: ${flag}`,
+        });
   });
 
   test('prints the usage of the named command, or the list of commands', () => {
@@ -286,6 +325,10 @@ describe('kubelab serve', () => {
     expect(usageOf('help', 'run')).toMatch(/^kubelab run /);
     for (const all of [usageOf(), usageOf('--help'), usageOf('help')]) expect(all).toContain('\n  serve ');
     for (const word of ['--version', 'version']) expect(parseArguments([word])).toEqual({ command: 'version' });
-    expect(parseArguments(['dance'])).toEqual({ command: 'wrong', problem: 'unknown command "dance"', see: 'kubelab --help' });
+    expect(parseArguments(['dance'])).toEqual({
+      command: 'wrong',
+      problem: 'unknown command "dance"',
+      see: 'kubelab --help',
+    });
   });
 });

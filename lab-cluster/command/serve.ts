@@ -52,7 +52,10 @@ import type { Leftover } from './server-thread/messages.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
-  return { inputLimit: { count: megabytes * 4096, bytes: megabytes * 1024 * 1024 }, compactionIntervalMs: COMPACTION_INTERVAL_MS };
+  return {
+    inputLimit: { count: megabytes * 4096, bytes: megabytes * 1024 * 1024 },
+    compactionIntervalMs: COMPACTION_INTERVAL_MS,
+  };
 }
 
 /** Resolves with the exit code when a signal or a failure has ended the server. */
@@ -114,7 +117,12 @@ function versionAndDate(args: ServeArguments, saved: ReturnType<typeof readState
   return { ...(saved === undefined && choiceOrUsual(args)), ...savedDate(saved?.state) };
 }
 
-async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended, noteLeftover }: Ending): Promise<0 | Error> {
+async function serveIn(
+  dir: string,
+  args: ServeArguments,
+  output: Output,
+  { end, ended, noteLeftover }: Ending,
+): Promise<0 | Error> {
   const images = args.images === undefined ? [] : readImageFolder(args.images);
   const useStartFiles = await readStartFiles(args, output);
   const complain = (problem: string): void => output.err(`warning: ${problem}`);
@@ -127,7 +135,9 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     for (const warning of startWarnings(dir, saved, args)) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
-      args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
+      args.data === undefined
+        ? undefined
+        : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
     const { state: continued, credentials } = splitCredentials(saved?.state);
     const faults = new ServedFaults(continued, complain);
     let clusters = 0;
@@ -143,7 +153,9 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
           etcdPorts = new (loadEtcdPorts())(gateway, args.hasEtcdTls ? certificatesIn(dir, Date.now()) : undefined);
         const serving = await serveHeldDirectory(gateway, options);
         if (args.kubeconfig === undefined) return serving;
-        return shareKubeconfig(serving, args.kubeconfig, complain, (entries) => noteLeftover({ type: 'kubeconfig', entries }));
+        return shareKubeconfig(serving, args.kubeconfig, complain, (entries) =>
+          noteLeftover({ type: 'kubeconfig', entries }),
+        );
       },
       ...(faults.resume && { resume: faults.resume, feature: faults }),
       ...(state === undefined ? {} : { saver: state }),
@@ -167,7 +179,11 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
       // Before the start, because a cluster that is starting cannot be stopped.
       if (state !== undefined) await flushCertificates(dir);
-      const { failure } = await lab.call('start', { ...startOptions(args, settings), ...versionAndDate(args, saved), images });
+      const { failure } = await lab.call('start', {
+        ...startOptions(args, settings),
+        ...versionAndDate(args, saved),
+        images,
+      });
       if (failure !== '') return clusterStopped(failure);
       await useStartFiles(lab);
       if (args.hasNewKeys) await lab.call('replaceKeys', null);
@@ -175,7 +191,17 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       for (const warning of await lab.accessWarnings()) complain(warning);
       await lab.call('reachServices', { on: true });
       const etcdEndpoints = await etcdPorts?.urls();
-      output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, kubernetes: lab.version, etcd, etcdEndpoints }));
+      output.out(
+        JSON.stringify({
+          ready: true,
+          server,
+          kubeconfig,
+          pid: process.pid,
+          kubernetes: lab.version,
+          etcd,
+          etcdEndpoints,
+        }),
+      );
       if (etcd !== undefined && !args.hasEtcdTls) complain(PLAIN_ETCD_WARNING);
       return await end;
     } finally {
@@ -211,17 +237,22 @@ function releaseWarnings(dir: string, saved: SavedCluster | undefined, args: Ser
   const release = releaseToInstall({ resume: saved.state });
   const { version, minor, switches } = release;
   const refuse = (what: string, flag: string): never => {
-    throw new Error(`${dir} has a saved cluster that was created with ${what}: leave out ${flag}, or use another directory`);
+    throw new Error(
+      `${dir} has a saved cluster that was created with ${what}: leave out ${flag}, or use another directory`,
+    );
   };
   const textOf = (gates: typeof switches): string =>
     Object.entries(gates)
       .map((pair) => pair.join('='))
       .sort()
       .join();
-  if (args.kubernetes !== undefined && chosenRelease(args).minor !== minor) refuse(`Kubernetes ${minor}`, '--kubernetes');
+  if (args.kubernetes !== undefined && chosenRelease(args).minor !== minor)
+    refuse(`Kubernetes ${minor}`, '--kubernetes');
   if (textOf(args.featureGates ?? switches) !== textOf(switches))
     refuse(textOf(switches) || 'the default feature gates', '--feature-gates');
-  return args.kubernetes === undefined ? gateWarnings(release) : checkedWarnings({ kubernetes: version, featureGates: switches });
+  return args.kubernetes === undefined
+    ? gateWarnings(release)
+    : checkedWarnings({ kubernetes: version, featureGates: switches });
 }
 
 async function firstSave(state: StateFile, file: string): Promise<void> {
@@ -229,7 +260,10 @@ async function firstSave(state: StateFile, file: string): Promise<void> {
   if (problem !== undefined) throw new Error(`the server did not start, because it cannot write ${file}: ${problem}`);
 }
 
-function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<typeof settingsOf>): LabMethods['start']['params'] {
+function startOptions(
+  args: ServeArguments,
+  { nodes, ...choices }: ReturnType<typeof settingsOf>,
+): LabMethods['start']['params'] {
   return {
     workers: nodes,
     ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
@@ -245,7 +279,9 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
 /** For a saved cluster, throws if the arguments ask for other values. */
 function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: string): Required<StateHead> {
   if (saved !== undefined && args.session !== undefined)
-    throw new Error(`${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`);
+    throw new Error(
+      `${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`,
+    );
   const seed = args.seed ?? saved?.seed ?? 1;
   const nodes = args.nodes ?? saved?.nodes ?? defaultWorkers(args.preset);
   const savedPreset = saved?.preset ?? DEFAULT_PRESET.name;
@@ -258,7 +294,9 @@ function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: 
         'leave out --nodes, --seed and --preset, or use another directory',
     );
   if (saved !== undefined && runtime !== savedRuntime)
-    throw new Error(`${dir} has a saved cluster with the runtime ${savedRuntime}: leave out --runtime, or use another directory`);
+    throw new Error(
+      `${dir} has a saved cluster with the runtime ${savedRuntime}: leave out --runtime, or use another directory`,
+    );
   return { seed, nodes, preset, runtime };
 }
 

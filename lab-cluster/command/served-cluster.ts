@@ -1,4 +1,5 @@
-// Runs the commands `why`, `flow`, `packet`, `traffic`, `machine`, `component` and `fault` against a served cluster, over HTTPS.
+// Runs the commands `why`, `flow`, `packet`, `traffic`, `machine`, `component` and `fault` against a served cluster,
+// over HTTPS.
 import path from 'node:path';
 import type { InstallStep } from '../base/text/remedy.ts';
 import type { ClusterCommand } from '../features/cluster-commands/arguments.ts';
@@ -62,6 +63,7 @@ function withSampleFiles(_key: string, value: unknown): unknown {
 }
 
 function problemOf(error: unknown, client: ClusterClient | undefined): string {
-  if (errorCode(error) === 'ECONNREFUSED') return `no cluster answers at ${client?.server}. Start one with "kubelab serve"`;
+  if (errorCode(error) === 'ECONNREFUSED')
+    return `no cluster answers at ${client?.server}. Start one with "kubelab serve"`;
   return expectedMessage(error);
 }

@@ -1,4 +1,5 @@
-// Tests the commands that act on a served cluster: `kubelab machine`, `kubelab packet`, and `kubelab why` about what only the trace knows.
+// Tests the commands that act on a served cluster: `kubelab machine`, `kubelab packet`, and `kubelab why` about what
+// only the trace knows.
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
@@ -17,7 +18,10 @@ const skip = (seconds: number): Promise<unknown> => lab.call('skip', { ms: secon
 
 function loop(name: string, image: string, command: string): Promise<void> {
   const containers = [{ name: 'c', image, command: ['sh', '-c', `while true; do ${command}; sleep 20; done`] }];
-  return create(`${CORE}/pods`, { metadata: { name, labels: { app: name } }, spec: { nodeName: 'node-2', containers } });
+  return create(`${CORE}/pods`, {
+    metadata: { name, labels: { app: name } },
+    spec: { nodeName: 'node-2', containers },
+  });
 }
 
 /** The exit code, then all that the command printed. */
@@ -36,7 +40,10 @@ async function startCluster(): Promise<void> {
   lab = new ServedLab();
   await lab.start();
   const containers = [{ name: 'c', image: 'nginx' }];
-  await create(`${CORE}/pods`, { metadata: { name: 'web', labels: { app: 'web' } }, spec: { nodeName: 'node-1', containers } });
+  await create(`${CORE}/pods`, {
+    metadata: { name: 'web', labels: { app: 'web' } },
+    spec: { nodeName: 'node-1', containers },
+  });
   await create(`${CORE}/services`, {
     metadata: { name: 'web' },
     spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }] },
@@ -56,24 +63,33 @@ test('kubelab flow prints the latest packet, a read of kubectl, and the list', a
   );
   expect(readFileSync(`${lab.kubeconfig}.svg`, 'utf8')).toContain('Sequence diagram: a request to web');
   expect(await kubelab(`flow --sequence ${lab.kubeconfig}`)).toMatch(/^1 error: .* is not an SVG image/);
-  await lab.request('GET', `${CORE}/pods`, { headers: { 'Kubectl-Command': 'kubectl get', 'Kubectl-Session': '0f8f-4c' } });
+  await lab.request('GET', `${CORE}/pods`, {
+    headers: { 'Kubectl-Command': 'kubectl get', 'Kubectl-Session': '0f8f-4c' },
+  });
   expect(await kubelab('flow list')).toMatch(/change +create Pod web\n.*read +get pods$/s);
 });
 
 describe('kubelab packet', () => {
   test('prints the path with its rules, and what assigned each address', async () => {
     const text = await kubelab('packet svc/web --from pod/client');
-    expect(text).toMatch(/^0 Request to Service default\/web from pod default\/client: Pod default\/web on node-1 answered/);
+    expect(text).toMatch(
+      /^0 Request to Service default\/web from pod default\/client: Pod default\/web on node-1 answered/,
+    );
     expect(text).toMatch(/-j DNAT --to-destination 10\.244\.\d+\.\d+:80/);
     expect(text).toMatch(/pod default\/web, assigned by CNI on node-1/);
     expect(await kubelab('packet service/web')).toMatch(/^0 .* from the internet[^]*→ load balancer/);
-    expect(await kubelab('packet pod/web --from node/node-3 --port 81')).toMatch(/^1 .*Nothing in pod default\/web listens on port 81/);
+    expect(await kubelab('packet pod/web --from node/node-3 --port 81')).toMatch(
+      /^1 .*Nothing in pod default\/web listens on port 81/,
+    );
   });
 
   test.each([
     ['packet svc/wep', 'services "wep" not found. Did you mean web?'],
     ['packet svc/web --from pod/clien', 'Did you mean client?'],
-    ['packet deploy/web', 'packets go to a Service, a Pod, an Ingress, an HTTPRoute or a URL, not to the kind Deployment'],
+    [
+      'packet deploy/web',
+      'packets go to a Service, a Pod, an Ingress, an HTTPRoute or a URL, not to the kind Deployment',
+    ],
     ['packet svc/web --from svc/web', '--from takes a Pod or a Node, not the kind Service'],
     ['packet svc/web --from client', '--from takes pod/NAME, node/NAME or outside'],
     ['packet svc/web --port http', '--port takes 1 to 65535, not "http"'],
@@ -114,9 +130,15 @@ describe('kubelab why', () => {
 
   test('names what the program of a pod is forbidden to do', async () => {
     const token = '$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)';
-    await loop('reader', 'curlimages/curl', `curl -sk -H "Authorization: Bearer ${token}" https://kubernetes${CORE}/secrets`);
+    await loop(
+      'reader',
+      'curlimages/curl',
+      `curl -sk -H "Authorization: Bearer ${token}" https://kubernetes${CORE}/secrets`,
+    );
     await skip(120);
-    expect(await kubelab('why pod/reader')).toContain('ServiceAccount default may not list secrets in the namespace default');
+    expect(await kubelab('why pod/reader')).toContain(
+      'ServiceAccount default may not list secrets in the namespace default',
+    );
     expect(await kubelab('why pod/client')).toContain('is running and ready');
   });
 });
@@ -152,10 +174,15 @@ test('why names CoreDNS and kube-proxy if requests fail without them', async ({ 
   const system = '/apis/apps/v1/namespaces/kube-system';
   await lab.request('DELETE', `${system}/deployments/coredns`);
   await skip(60);
-  expect(await kubelab('why pod/client')).toContain('the DNS query got no answer, because Service kube-dns has no ready pod');
+  expect(await kubelab('why pod/client')).toContain(
+    'the DNS query got no answer, because Service kube-dns has no ready pod',
+  );
   await lab.request('DELETE', `${system}/daemonsets/kube-proxy`);
   await skip(10);
-  await create(`${CORE}/services`, { metadata: { name: 'late' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  await create(`${CORE}/services`, {
+    metadata: { name: 'late' },
+    spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
+  });
   await skip(5);
   await kubelab('packet svc/late --from node/node-1');
   expect(await kubelab('why svc/late')).toMatch(/no rule on node-1, because kube-proxy does not run there/);
@@ -165,13 +192,19 @@ test('kubelab component stops and starts a process, but not the API server', asy
   expect(await kubelab('component kube-scheduler stop')).toMatch(/^0 kube-scheduler is stopped\. Start it/);
   expect(await kubelab('component kube-scheduler stop')).toBe('0 kube-scheduler is already stopped.');
   expect(await kubelab('component kube-scheduler start')).toBe('0 kube-scheduler is started.');
-  expect(await kubelab('component kubelet stop')).toBe('1 error: no component is named "kubelet". Did you mean kubelet/node-1?');
+  expect(await kubelab('component kubelet stop')).toBe(
+    '1 error: no component is named "kubelet". Did you mean kubelet/node-1?',
+  );
   expect(await kubelab('component kube-apiserver stop')).toMatch(/^1 error: kube-apiserver keeps running/);
 });
 
 test('kubelab fault applies and repairs a fault, and one that closes its own port only with an end', async () => {
-  expect(await kubelab('fault apply expire-certificate admin')).toMatch(/^0 Fault \d+: the certificate of the administrator has expired/);
+  expect(await kubelab('fault apply expire-certificate admin')).toMatch(
+    /^0 Fault \d+: the certificate of the administrator has expired/,
+  );
   expect((await lab.request('GET', `${CORE}/pods`)).code).toBe(401);
   expect(await kubelab('fault repair expire-certificate')).toContain('1 request got 401 Unauthorized (kubectl)');
-  expect(await kubelab('fault apply switch-off control-plane')).toMatch(/^1 error: this fault closes the API server's port.*--for 60s/);
+  expect(await kubelab('fault apply switch-off control-plane')).toMatch(
+    /^1 error: this fault closes the API server's port.*--for 60s/,
+  );
 });

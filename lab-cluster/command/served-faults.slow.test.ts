@@ -1,4 +1,5 @@
-// Tests that a served cluster keeps its faults in a session file that does not replay, with new keys, and through a restart.
+// Tests that a served cluster keeps its faults in a session file that does not replay, with new keys, and through a
+// restart.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -15,7 +16,8 @@ async function fault(action: string, ...flags: string[]): Promise<{ server: stri
   const lines: string[] = [];
   try {
     const args = parseArguments(['fault', ...action.split(' '), '--kubeconfig', (await command.ready()).kubeconfig]);
-    if (args.command === 'fault') await runOnServedCluster(args, { out: (line) => lines.push(line), err: (line) => lines.push(line) });
+    if (args.command === 'fault')
+      await runOnServedCluster(args, { out: (line) => lines.push(line), err: (line) => lines.push(line) });
   } finally {
     await command.end();
   }

@@ -2,7 +2,15 @@
 import type { LabFeature } from '../host/lab-feature.ts';
 import { closesPortForGood } from '../host/methods/set-fault.ts';
 import type { StateSource } from '../host/saver.ts';
-import { type Cluster, earlyFaults, faultsIn, ResumedFaults, type SavedFault, savedFault, type SavedState } from '../index.ts';
+import {
+  type Cluster,
+  earlyFaults,
+  faultsIn,
+  ResumedFaults,
+  type SavedFault,
+  savedFault,
+  type SavedState,
+} from '../index.ts';
 import { withDate } from './saved-date.ts';
 
 /** Among the state's texts. */
@@ -34,7 +42,8 @@ export class ServedFaults implements LabFeature {
 
   afterBoot({ faults }: Cluster): void {
     for (const { title } of this.#resumed?.finish() ?? []) this.#warn(`a saved fault cannot begin again: ${title}`);
-    for (const { id, plan } of faults.active) this.#warn(`a fault is still active: ${plan.title}. "kubelab fault repair ${id}" ends it`);
+    for (const { id, plan } of faults.active)
+      this.#warn(`a fault is still active: ${plan.title}. "kubelab fault repair ${id}" ends it`);
     this.#saved = [];
     this.#resumed = undefined;
   }
@@ -50,7 +59,9 @@ export class ServedFaults implements LabFeature {
         // A session file can bring a fault that closes the port. Only a restart can repair it.
         const lasting = cluster.faults.active.filter((record) => !closesPortForGood(cluster, record));
         const faults = this.#saved.length > 0 ? this.#saved : lasting.map(savedFault);
-        return state && faults.length > 0 ? { ...state, files: { ...state.files, [FAULTS]: JSON.stringify(faults) } } : state;
+        return state && faults.length > 0
+          ? { ...state, files: { ...state.files, [FAULTS]: JSON.stringify(faults) } }
+          : state;
       },
     };
   }

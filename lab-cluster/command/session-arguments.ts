@@ -3,7 +3,12 @@ import type { Values } from '../features/cluster-commands/command-line.ts';
 
 export type SessionArguments =
   | { readonly command: 'replay'; readonly file: string }
-  | { readonly command: 'save'; readonly file: string; readonly kubeconfig: string | undefined; readonly context: string | undefined };
+  | {
+      readonly command: 'save';
+      readonly file: string;
+      readonly kubeconfig: string | undefined;
+      readonly context: string | undefined;
+    };
 
 /** Returns a sentence if the arguments have an error. */
 export function sessionArguments(

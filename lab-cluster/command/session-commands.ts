@@ -38,9 +38,14 @@ export async function readStartFiles(
   const sessionText = session === undefined ? '' : await named('open', session, readSessionFile(session));
   const objects = importFile === undefined ? '' : await named('import', importFile, readImportFile(importFile));
   return async (lab) => {
-    if (session !== undefined) output.err((await named('open', session, lab.call('openSessionFile', { text: sessionText }))).text);
+    if (session !== undefined)
+      output.err((await named('open', session, lab.call('openSessionFile', { text: sessionText }))).text);
     if (importFile === undefined) return;
-    const { lines } = await named('import', importFile, lab.call('importObjects', { text: objects, source: basename(importFile) }));
+    const { lines } = await named(
+      'import',
+      importFile,
+      lab.call('importObjects', { text: objects, source: basename(importFile) }),
+    );
     for (const line of lines) output.err(line);
   };
 }
@@ -54,7 +59,9 @@ async function replay(file: string, output: Output): Promise<0 | 1> {
     const opened = await named('open', file, lab.call('openSessionFile', { text }));
     const { replay: ran } = opened;
     if (ran !== undefined)
-      output.out(`hash ${ran.hash}: ${ran.inputs} inputs, ${ran.events} events, ${clockOf(ran.timeUs)} of simulated time`);
+      output.out(
+        `hash ${ran.hash}: ${ran.inputs} inputs, ${ran.events} events, ${clockOf(ran.timeUs)} of simulated time`,
+      );
     if (opened.hasDiverged) throw new Error(opened.text);
     const { kubernetes } = await lab.call('pause', null);
     output.out(

@@ -1,4 +1,5 @@
-// `kubelab shell` without a script: connects the user's real terminal with a simulated one, on a cluster that runs in real time.
+// `kubelab shell` without a script: connects the user's real terminal with a simulated one, on a cluster that runs in
+// real time.
 import { LabCalls } from '../host/lab-calls.ts';
 import { LabHost } from '../host/lab-host.ts';
 import type { CancellableDownload, DownloadFlags } from '../host/node/downloads/node-downloads.ts';
@@ -14,13 +15,18 @@ const terminal = 1;
 const FOLDER = { key: 'files', name: 'workspace' };
 
 export interface ShellStart {
-  readonly cluster: ReleaseChoice & Required<Pick<LabMethods['start']['params'], 'seed' | 'preset' | 'runtime' | 'workers' | 'images'>>;
+  readonly cluster: ReleaseChoice &
+    Required<Pick<LabMethods['start']['params'], 'seed' | 'preset' | 'runtime' | 'workers' | 'images'>>;
   readonly files: readonly FileUpdate[];
   readonly downloads: DownloadFlags;
 }
 
 /** Resolves with the exit code of the shell. Rejects if the cluster fails. */
-export async function runSession({ cluster, files, downloads }: ShellStart, screen: Screen, platform: Platform): Promise<number> {
+export async function runSession(
+  { cluster, files, downloads }: ShellStart,
+  screen: Screen,
+  platform: Platform,
+): Promise<number> {
   let [end, fail] = [(_code: number): void => {}, (_error: unknown): void => {}];
   const ended = new Promise<number>((resolve, reject) => ([end, fail] = [resolve, reject]));
   // The cluster may fail while it starts, before anything waits for the end.
@@ -30,7 +36,10 @@ export async function runSession({ cluster, files, downloads }: ShellStart, scre
   const answer = async (question: TerminalQuestion): Promise<TerminalAnswer> => {
     if (question.type === 'cancelDownload') running.get(question.id)?.abort();
     if (question.type !== 'download') return answerTo(question, files);
-    const [download, controller] = [byCommand.get(question.command) ?? commandDownload(downloads), new AbortController()];
+    const [download, controller] = [
+      byCommand.get(question.command) ?? commandDownload(downloads),
+      new AbortController(),
+    ];
     byCommand.set(question.command, download);
     running.set(question.id, controller);
     return { download: await download(question.request, controller.signal).finally(() => running.delete(question.id)) };
@@ -73,5 +82,9 @@ export async function runSession({ cluster, files, downloads }: ShellStart, scre
 /** The terminal gets the files once. Its changes stay in the simulation. */
 function answerTo(question: TerminalQuestion, files: readonly FileUpdate[]): TerminalAnswer {
   if (question.type === 'sync') return { updates: question.wantsAll ? files : [] };
-  return { problems: [question.type === 'undo' ? 'this terminal changes no real files' : 'this terminal has no VS Code. Use vi or nano'] };
+  return {
+    problems: [
+      question.type === 'undo' ? 'this terminal changes no real files' : 'this terminal has no VS Code. Use vi or nano',
+    ],
+  };
 }

@@ -18,11 +18,17 @@ function written(name: string, content: string | Uint8Array): string {
   return file;
 }
 
-async function kubelab(words: readonly string[], screen?: Screen): Promise<{ code: number; stdout: string; stderr: string }> {
+async function kubelab(
+  words: readonly string[],
+  screen?: Screen,
+): Promise<{ code: number; stdout: string; stderr: string }> {
   const args = parseArguments(['shell', '--nodes', '1', ...words]);
   if (args.command !== 'shell') return { code: 1, stdout: '', stderr: args.command === 'wrong' ? args.problem : '' };
   const printed = { stdout: '', stderr: '' };
-  const output = { out: (line: string) => void (printed.stdout += line), err: (line: string) => void (printed.stderr += `${line}\n`) };
+  const output = {
+    out: (line: string) => void (printed.stdout += line),
+    err: (line: string) => void (printed.stderr += `${line}\n`),
+  };
   const code = await shell(args, output, {
     write: (stream, bytes) => void (printed[stream] += bytes),
     isClosed: () => printed.stdout.includes('enough'),
@@ -37,7 +43,10 @@ describe('a script', () => {
     written('app/.git/HEAD', '');
     const folder = path.dirname(written('app/nodes.sh', '#!/bin/sh\nkubectl get nodes -o name\n'));
     symlinkSync(root, path.join(folder, 'outside'), 'junction');
-    const script = written('a.sh', 'ls -A\r\nsleep 60; ./nodes.sh\r\ncat deep/.bytes; rm -r deep; touch new; echo no >&2; exit 7\r\n');
+    const script = written(
+      'a.sh',
+      'ls -A\r\nsleep 60; ./nodes.sh\r\ncat deep/.bytes; rm -r deep; touch new; echo no >&2; exit 7\r\n',
+    );
     expect(await kubelab([script, '--preset', 'kubeadm', '--files', folder])).toEqual({
       code: 7,
       stdout: 'deep\nnodes.sh\nnode/control-plane\nnode/node-1\n\0\xff\n',
@@ -48,9 +57,15 @@ describe('a script', () => {
 
   test('names the flag that allows downloads, and rejects wrong addresses', async () => {
     const script = written('download.sh', 'kubectl apply -f https://files.test/a.yaml');
-    expect((await kubelab([script])).stderr).toContain('To download from the real files.test, start kubelab with --allow-downloads.');
-    expect((await kubelab([script, '--allow-address', 'a.test'])).stderr).toBe('--allow-address needs --allow-downloads');
-    expect((await kubelab([script, '--allow-address', 'a.test:443'])).stderr).toContain('without a port, not "a.test:443"');
+    expect((await kubelab([script])).stderr).toContain(
+      'To download from the real files.test, start kubelab with --allow-downloads.',
+    );
+    expect((await kubelab([script, '--allow-address', 'a.test'])).stderr).toBe(
+      '--allow-address needs --allow-downloads',
+    );
+    expect((await kubelab([script, '--allow-address', 'a.test:443'])).stderr).toContain(
+      'without a port, not "a.test:443"',
+    );
   });
 
   test('is stopped when nothing reads its output any more', async () => {
@@ -71,7 +86,10 @@ test('wrong arguments get one sentence, before a cluster starts', async () => {
     [[missing], `error: the script "${missing}" does not exist\n`],
     [[binary], `error: "${binary}" is not a script: it has binary data\n`],
     [['--files', binary], `error: --files takes a folder, and "${binary}" is none\n`],
-    [['--files', path.dirname(large)], `error: "${path.dirname(large)}" is too large: its files have more than 16 MB together\n`],
+    [
+      ['--files', path.dirname(large)],
+      `error: "${path.dirname(large)}" is too large: its files have more than 16 MB together\n`,
+    ],
   ] as const;
   for (const [words, stderr] of cases) expect(await kubelab(words)).toEqual({ code: 1, stdout: '', stderr });
 });
@@ -101,7 +119,9 @@ test('a user types, resizes the window, ends a command with Ctrl-C, and gets the
 
 test('the real terminal gets no command for its clipboard, and leaves raw mode and the screen of an editor at the end', () => {
   const modes: boolean[] = [];
-  const input = Object.assign(new PassThrough(), { setRawMode: (isRaw: boolean): unknown => (modes.push(isRaw), input) });
+  const input = Object.assign(new PassThrough(), {
+    setRawMode: (isRaw: boolean): unknown => (modes.push(isRaw), input),
+  });
   const output = new PassThrough({ encoding: 'utf8' });
   const screen = screenOf(input as unknown as NodeJS.ReadStream, output as unknown as NodeJS.WriteStream);
   const before = process.listenerCount('SIGTERM');

@@ -5,7 +5,15 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { bootWithAddons, newClusterWarnings, choiceOrUsual, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
+import {
+  bootWithAddons,
+  newClusterWarnings,
+  choiceOrUsual,
+  chosenRelease,
+  createCluster,
+  historyLimits,
+  ScriptRunner,
+} from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { commandDownload } from './downloads.ts';
 import { readImageFolder } from './image-folder.ts';
@@ -17,13 +25,22 @@ import { expectedMessage } from '../base/text/internal-error.ts';
 const SCRIPT_LIMIT_MS = 7_200_000;
 
 /** Resolves with the exit code of the script or the shell, or with 1 if it did not start. */
-export async function shell(args: ShellArguments, output: Output, streams: ShellStreams = processStreams): Promise<number> {
+export async function shell(
+  args: ShellArguments,
+  output: Output,
+  streams: ShellStreams = processStreams,
+): Promise<number> {
   try {
     const { seed, preset, runtime, nodes } = args;
     for (const warning of newClusterWarnings(args)) output.err(`warning: ${warning}`);
     const images = args.images === undefined ? [] : readImageFolder(args.images);
-    const files = args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
-    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceOrUsual(args) }, files, downloads: args.downloads };
+    const files =
+      args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
+    const start = {
+      cluster: { seed, preset, runtime, workers: nodes, images, ...choiceOrUsual(args) },
+      files,
+      downloads: args.downloads,
+    };
     const screen = args.script === undefined ? streams.screen() : undefined;
     if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams, output);
     screen.draw(`The cluster runs Kubernetes ${chosenRelease(start.cluster).minor}.\r\n`);
@@ -42,8 +59,11 @@ function readScript(file: string): string {
     text = readText(file);
   } catch (error) {
     const code = errorCode(error);
-    if (code === 'EISDIR') throw new Error(`"${file}" is a folder, not a script. To copy it into the terminal, use --files`);
-    throw new Error(`the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${expectedMessage(error)}`}`);
+    if (code === 'EISDIR')
+      throw new Error(`"${file}" is a folder, not a script. To copy it into the terminal, use --files`);
+    throw new Error(
+      `the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${expectedMessage(error)}`}`,
+    );
   }
   if (text.includes('\0')) throw new Error(`"${file}" is not a script: it has binary data`);
   const invalid = encodingProblem(text);

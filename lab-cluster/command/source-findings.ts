@@ -16,17 +16,25 @@ export interface FoundProblem {
   readonly problem: SourceProblem;
 }
 
-/** Overlays that share a base share its problems. Each counts once, and names its overlays unless all of them have it. */
+/**
+ * Overlays that share a base share its problems. Each counts once, and names its overlays unless all of them have it.
+ */
 export function problemsOf(sources: readonly NamedSource[], options: ProblemOptions): readonly FoundProblem[] {
-  const all = sources.flatMap((source) => finished(source.rendered.problems(options)).map((problem) => ({ source, problem })));
-  const groups = grouped(all, ({ problem: { path, start, code, outcome, message } }) => [`${path} ${start} ${outcome ? code : message}`]);
+  const all = sources.flatMap((source) =>
+    finished(source.rendered.problems(options)).map((problem) => ({ source, problem })),
+  );
+  const groups = grouped(all, ({ problem: { path, start, code, outcome, message } }) => [
+    `${path} ${start} ${outcome ? code : message}`,
+  ]);
   const overlays = grouped(sources, ({ rendered }) => (rendered.source.type === 'overlay' ? rendered.paths : []));
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const { source, problem } = first;
     const users = overlays.get(problem.path) ?? [];
     const names = [first, ...others].map((each) => source.shown(each.source.rendered.source.path));
-    return names.length >= users.length ? first : { source, problem: reworded(problem, (text) => `In ${listed(names)}: ${text}`) };
+    return names.length >= users.length
+      ? first
+      : { source, problem: reworded(problem, (text) => `In ${listed(names)}: ${text}`) };
   });
 }
 
@@ -45,7 +53,9 @@ export function findingOf({ source, problem }: FoundProblem): Finding {
     fixes: fixes.map(({ title }) => title),
     ...(outcome && { name: code, outcome }),
     ...(CHART_WARNINGS.includes(code) && { name: code }),
-    ...(related.length > 0 && { related: related.map((place) => ({ ...positionOf(source, place), message: place.message })) }),
+    ...(related.length > 0 && {
+      related: related.map((place) => ({ ...positionOf(source, place), message: place.message })),
+    }),
   };
 }
 
@@ -56,7 +66,9 @@ export function problemLine(found: FoundProblem): string {
 
 /** A chart's other values files may exclude each other, so the user chooses among them. */
 export function unusedValueFiles(sources: readonly NamedSource[]): readonly Finding[] {
-  const used = new Set(sources.flatMap(({ rendered: { source } }) => (source.type === 'chart' ? source.valueFiles : [])));
+  const used = new Set(
+    sources.flatMap(({ rendered: { source } }) => (source.type === 'chart' ? source.valueFiles : [])),
+  );
   const message = 'These values are not checked. Name this file, or add it with --values.';
   return sources.flatMap(({ shown, files, rendered: { source } }) => {
     const others = source.type === 'chart' && source.valueFiles.length === 0 ? valueFilesOf(source.path, files) : [];

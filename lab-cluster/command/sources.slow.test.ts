@@ -26,7 +26,8 @@ function inFolder(files: Readonly<Record<string, string | Uint8Array>>) {
     const [out, err]: [string[], string[]] = [[], []];
     const args = parseArguments(line.split(' ').map((word) => word.replace('@', folder)));
     const code = await runCommand(args, { out: (text) => void out.push(text), err: (text) => void err.push(text) });
-    const short = (lines: string[]): string => lines.join('\n').replaceAll('\\\\', '\\').replaceAll(folder, '@').replaceAll('\\', '/');
+    const short = (lines: string[]): string =>
+      lines.join('\n').replaceAll('\\\\', '\\').replaceAll(folder, '@').replaceAll('\\', '/');
     return { code, out: short(out), err: short(err) };
   };
   return Object.assign(kubelab, { folder });
@@ -42,8 +43,13 @@ describe('check', () => {
       1,
       '@/a.yaml:1:15: error: `replicas` must be a whole number, not `two`. (in the Deployment)\n  @/shop/templates/web.yaml:7:13: The field is written here',
     ]);
-    expect(JSON.parse((await kubelab('check @/shop -f @/a.yaml --format json')).out)).toMatchObject([{ line: 1, related: [{ line: 7 }] }]);
-    expect(await kubelab('check @/shop/Chart.yaml -f @/a.yaml --set replicaCount=2 --set debug=1')).toMatchObject({ code: 0, out: '' });
+    expect(JSON.parse((await kubelab('check @/shop -f @/a.yaml --format json')).out)).toMatchObject([
+      { line: 1, related: [{ line: 7 }] },
+    ]);
+    expect(await kubelab('check @/shop/Chart.yaml -f @/a.yaml --set replicaCount=2 --set debug=1')).toMatchObject({
+      code: 0,
+      out: '',
+    });
   });
 
   test('checks the charts, overlays and plain files of a folder, and names values that it has not used', async () => {
@@ -66,32 +72,49 @@ describe('check', () => {
     const files = { ...SHOP, 'shop/examples/db.yaml': custom, 'shop/tests/web.yaml': 'suite: web\n' };
     const kubelab = inFolder(files);
     const { code, out } = await kubelab('check @/shop');
-    expect([code, placesIn(out)]).toEqual([0, ['@/shop/examples/db.yaml:1:13: not checked', '@/shop/values-prod.yaml:1:1: not checked']]);
+    expect([code, placesIn(out)]).toEqual([
+      0,
+      ['@/shop/examples/db.yaml:1:13: not checked', '@/shop/values-prod.yaml:1:1: not checked'],
+    ]);
     expect((await kubelab('check @/shop @/shop/examples/db.yaml')).code).toBe(1);
     expect((await inFolder({ ...files, 'shop/examples/a.yaml': `${settings}dta: {}\n` })('check @/shop')).code).toBe(1);
   });
 
   test('takes a packed chart, a template and a values file', async () => {
-    const kubelab = inFolder({ ...SHOP, 'cache.tgz': packedCache((text) => text), 'shop/values-prod.yaml': 'replicaCount: -1\n' });
+    const kubelab = inFolder({
+      ...SHOP,
+      'cache.tgz': packedCache((text) => text),
+      'shop/values-prod.yaml': 'replicaCount: -1\n',
+    });
     const lines = ['@/cache.tgz', '@/cache.tgz --set port=0', '@/shop/templates/web.yaml', '@/shop/values-prod.yaml'];
     expect(await Promise.all(lines.map(async (line) => (await kubelab(`check ${line}`)).code))).toEqual([0, 1, 0, 1]);
   });
 
   test.each([
     ['@/app/prod --set a=1', '--values, --set and --release are for a Helm chart, and the arguments have none'],
-    ['@/shop @/shop/charts/cache --release a', '--values, --set and --release are for one chart, and the arguments have 2'],
+    [
+      '@/shop @/shop/charts/cache --release a',
+      '--values, --set and --release are for one chart, and the arguments have 2',
+    ],
     ['@/shop -f @/none.yaml', '--values: "@/none.yaml" is no file that can be read'],
     ['@/app/prod -n shop', '--namespace is for the release of a Helm chart'],
     ['@/shop --release Shop', '--release takes a name of at most 53 lower-case letters'],
   ])('rejects %s', async (line, error) => {
-    expect(await inFolder(SHOP)(`check ${line}`)).toMatchObject({ code: 1, err: expect.stringContaining(`error: ${error}`) });
+    expect(await inFolder(SHOP)(`check ${line}`)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining(`error: ${error}`),
+    });
   });
 
   test('does not follow a link out of the chart', needsUnix, async () => {
     const kubelab = inFolder({ ...SHOP, 'private.txt': 'confidential: 1\n' });
     symlinkSync(path.join(kubelab.folder, 'private.txt'), path.join(kubelab.folder, 'shop/templates/link.txt'));
     const { code, out, err } = await kubelab('check @/shop');
-    expect([code, out.includes('confidential'), err]).toEqual([1, false, expect.stringContaining('link.txt" is a link out of its folder')]);
+    expect([code, out.includes('confidential'), err]).toEqual([
+      1,
+      false,
+      expect.stringContaining('link.txt" is a link out of its folder'),
+    ]);
   });
 });
 
@@ -109,7 +132,13 @@ describe('links in overlays', needsUnix, () => {
   };
 
   test.each([
-    ['resources: [link]', 'top/link', '../a.yaml', '@/repo', "security; file '@/repo/top/link' is not in or below '@/repo/top'"],
+    [
+      'resources: [link]',
+      'top/link',
+      '../a.yaml',
+      '@/repo',
+      "security; file '@/repo/top/link' is not in or below '@/repo/top'",
+    ],
     ['resources: [link]', 'top/link', '.', '@/repo/top', "cycle detected: candidate root '@/repo/top'"],
     ['resources: [../keys]', 'keys/link', '../../private', '@/repo/top', "security; file '@/repo/keys/link/key'"],
     ['resources: [link]', 'top/link', '../far/base', '@/repo/top', '/link" is a link out of its folder'],
@@ -124,7 +153,11 @@ describe('links in overlays', needsUnix, () => {
     const kubelab = inFolder({ ...FILES, 'repo/top/kustomization.yaml': kustomization });
     symlinkSync(target, path.join(kubelab.folder, 'repo', link));
     const { code, out, err } = await kubelab(`check ${named}`);
-    expect([code, out + err, /confidential|not an object/.test(out + err)]).toEqual([1, expect.stringContaining(message), false]);
+    expect([code, out + err, /confidential|not an object/.test(out + err)]).toEqual([
+      1,
+      expect.stringContaining(message),
+      false,
+    ]);
   });
 
   test('in a linked base, .. leads to the parent of the target', async () => {
@@ -173,9 +206,11 @@ test('draw shows a chart and plain files together, with the line of a problem in
 describe('run', () => {
   test('applies a folder, installs a release and applies an overlay in the namespace', async () => {
     const until = 'secret/eu/sh.helm.release.v1.demo.v1:metadata.labels.status=deployed';
-    const { code, out, err } = await inFolder({ ...SHOP, 'more/a.yaml': settings, 'more/compose.yaml': 'services: {}\n' })(
-      `run @/more @/shop @/app/dev -f @/shop/values-prod.yaml --release demo -n eu --nodes 1 --until ${until}`,
-    );
+    const { code, out, err } = await inFolder({
+      ...SHOP,
+      'more/a.yaml': settings,
+      'more/compose.yaml': 'services: {}\n',
+    })(`run @/more @/shop @/app/dev -f @/shop/values-prod.yaml --release demo -n eu --nodes 1 --until ${until}`);
     expect([code, err, out.match(/^\$ .*|^\w+.apps\/.* created/gm)]).toEqual([
       0,
       '',

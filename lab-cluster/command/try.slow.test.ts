@@ -3,7 +3,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { flowClaim, flowIngress, flowManifest, flowService, flowWorkload, mounting } from '../manifests/project/needs/testing.ts';
+import {
+  flowClaim,
+  flowIngress,
+  flowManifest,
+  flowService,
+  flowWorkload,
+  mounting,
+} from '../manifests/project/needs/testing.ts';
 import { parseArguments } from './arguments.ts';
 import { runCommand } from './run-command.ts';
 
@@ -12,7 +19,11 @@ afterAll(() => rmSync(top, { recursive: true, force: true }));
 
 type Files = Readonly<Record<string, readonly string[]>>;
 
-async function kubelab(command: string, files: Files, ...flags: readonly string[]): Promise<{ code: number; text: string }> {
+async function kubelab(
+  command: string,
+  files: Files,
+  ...flags: readonly string[]
+): Promise<{ code: number; text: string }> {
   const folder = mkdtempSync(path.join(top, 'repository-'));
   for (const [name, documents] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
@@ -43,23 +54,39 @@ const CLASSES = {
 };
 const SOPS = {
   'web.yaml': [flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: web-env } }]' })],
-  'secret.yaml': [flowManifest('Secret', 'web-env', 'data:\n  GREETING: ENC[AES256_GCM,data:AAAA,type:str]\nsops: { version: 3.9.0 }')],
+  'secret.yaml': [
+    flowManifest(
+      'Secret',
+      'web-env',
+      'data:\n  GREETING: ENC[AES256_GCM,data:AAAA,type:str]\nsops: { version: 3.9.0 }',
+    ),
+  ],
 };
 const REMOTE = {
   'web/web.yaml': [flowWorkload('web')],
   'web/kustomization.yaml': ['resources: [web.yaml]'],
   'addons/kustomization.yaml': ['resources: ["https://files.example.com/addon.yaml"]'],
 };
-const WRONG_TAG = { 'app.yaml': [flowWorkload('web', { image: 'nginx:latst' }), flowService('web'), flowService('web-inside', 'web')] };
+const WRONG_TAG = {
+  'app.yaml': [flowWorkload('web', { image: 'nginx:latst' }), flowService('web'), flowService('web-inside', 'web')],
+};
 
 test.each<[string, Files, string, RegExp]>([
   ['an image that compose builds', LOCAL_IMAGE, 'web', /notes-web:v1.*web\/Dockerfile/],
   ['a late Namespace', LATE_NAMESPACE, 'notes/web', /One kubectl apply -f of these files would fail/],
-  ['classes of another cluster', CLASSES, 'web', /≈ http:\/\/web.example.com\/ +200 OK[^]*StorageClass gp3\n.*IngressClass nginx/],
+  [
+    'classes of another cluster',
+    CLASSES,
+    'web',
+    /≈ http:\/\/web.example.com\/ +200 OK[^]*StorageClass gp3\n.*IngressClass nginx/,
+  ],
   ['a SOPS file', SOPS, 'web', /≈ Deployment web[^]*web-env \(from its SOPS file\)/],
   ['a remote base', REMOTE, 'web', /Left out\n.*addon\.yaml/],
 ])('runs a repository with %s', async (_, files, name, expected) => {
-  expect(await kubelab('try', files, '--until', `deployment/${name}:ready`)).toEqual({ code: 0, text: expect.stringMatching(expected) });
+  expect(await kubelab('try', files, '--until', `deployment/${name}:ready`)).toEqual({
+    code: 0,
+    text: expect.stringMatching(expected),
+  });
 });
 
 test("runs a chart's dependency, and says why another is left out", async () => {
@@ -85,7 +112,10 @@ test('does not judge a pod that is too large for the chosen nodes', async () => 
 });
 
 test.each(['--format', '--until', '--ignore', '--fail', '--images'])('rejects a wrong value of %s', async (flag) => {
-  expect(await kubelab('try', REMOTE, flag, 'nonsense')).toEqual({ code: 1, text: expect.stringMatching(/^error: .*nonsense/) });
+  expect(await kubelab('try', REMOTE, flag, 'nonsense')).toEqual({
+    code: 1,
+    text: expect.stringMatching(/^error: .*nonsense/),
+  });
 });
 
 test('tries the working folder by default', () => {

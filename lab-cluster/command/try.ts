@@ -20,7 +20,8 @@ import { sequenceOfRun } from './run-sequence.ts';
 /** Returns the exit code. */
 export async function runTry(args: TryArguments, output: Output): Promise<number> {
   const until = args.until === undefined ? undefined : parseCondition(args.until);
-  const wrong = typeof until === 'string' ? until : args.ignored.map(unknownNameHint).find((hint) => hint !== undefined);
+  const wrong =
+    typeof until === 'string' ? until : args.ignored.map(unknownNameHint).find((hint) => hint !== undefined);
   if (typeof until === 'string' || wrong !== undefined) {
     output.err(`error: ${wrong}\nSee 'kubelab try --help' for usage.`);
     return 1;
@@ -52,9 +53,17 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
   for (const line of failure) (args.format === 'text' ? output.out : output.err)(line);
   const drawn = (): string =>
     sequenceOfRun(
-      flowsOfRun(cluster, { files: args.files, roots, hasErrors: report.outcome === 'failed', hasFailedNode: failure.length > 0 }),
+      flowsOfRun(cluster, {
+        files: args.files,
+        roots,
+        hasErrors: report.outcome === 'failed',
+        hasFailedNode: failure.length > 0,
+      }),
     );
-  const written = [writeOutput(output, prepared.trace, () => traceText(cluster)), writeOutput(output, prepared.sequence, drawn)];
+  const written = [
+    writeOutput(output, prepared.trace, () => traceText(cluster)),
+    writeOutput(output, prepared.sequence, drawn),
+  ];
   return written.every(Boolean) ? EXIT_CODES[report.outcome] : 1;
 }
 
@@ -72,5 +81,7 @@ function findingsForCi({ causes, questions, until }: TryReport): readonly CiFind
     const finding = { severity, rule: name, meaning: meaningOf(name), message: `${text} ${advice}`.trim() };
     return places.length === 0 ? [finding] : places.map((place) => ({ ...finding, ...place }));
   });
-  return until?.isMet === false ? [...found, { severity: 'error', rule: 'until', message: `${until.condition} was not reached.` }] : found;
+  return until?.isMet === false
+    ? [...found, { severity: 'error', rule: 'until', message: `${until.condition} was not reached.` }]
+    : found;
 }

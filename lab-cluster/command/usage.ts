@@ -44,7 +44,9 @@ Teach:
   page                 write the course, or your own lessons, as a web app
 See also: kubelab COMMAND --help, kubelab help manual|WORDS, kubelab --version`;
 
-const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
+const PRESET_LINES = presets
+  .map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`)
+  .join('\n');
 
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
   [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--sequence FILE] [--all]

@@ -67,7 +67,13 @@ describe('a kubeconfig shared with the user', () => {
     const serving = await share();
     expect(serving.kubeconfig).toBe(file);
     const during = readFileSync(file, 'utf8');
-    for (const part of ['token: secret', '# careful', 'current-context: kubernetes-admin@kubelab\n', 'name: kubelab-admin', lab.server])
+    for (const part of [
+      'token: secret',
+      '# careful',
+      'current-context: kubernetes-admin@kubelab\n',
+      'name: kubelab-admin',
+      lab.server,
+    ])
       expect(during).toContain(part);
     expectMode(file, 0o640);
     await serving.close();
@@ -109,7 +115,8 @@ describe('a kubeconfig shared with the user', () => {
       writeFileSync(file, OWN);
       const [one, two] = await Promise.all([share(), share(other.kubeconfig)]);
       const both = readFileSync(file, 'utf8');
-      for (const part of [lab.server, other.server, 'name: kubelab\n', 'name: kubelab-2\n']) expect(both).toContain(part);
+      for (const part of [lab.server, other.server, 'name: kubelab\n', 'name: kubelab-2\n'])
+        expect(both).toContain(part);
       await (firstEnds ? one : two).close();
       const rest = readFileSync(file, 'utf8');
       expect([rest.includes(lab.server), rest.includes(other.server)]).toEqual([!firstEnds, firstEnds]);
@@ -138,8 +145,16 @@ describe('a kubeconfig shared with the user', () => {
 describe('a kubeconfig that cannot be changed', () => {
   test.each([
     ['damaged text', Buffer.from('clusters: [\n'), /config is damaged: .*The file was not changed$/],
-    ['another manifest', Buffer.from('kind: Pod\n'), /config is not a kubeconfig: its kind is Pod, not Config\. The file/],
-    ['bytes that are no text', Buffer.from([0x61, 0xff, 0xfe, 0x00]), /config cannot be read: line 1 .*Windows-1252.*\. The file/],
+    [
+      'another manifest',
+      Buffer.from('kind: Pod\n'),
+      /config is not a kubeconfig: its kind is Pod, not Config\. The file/,
+    ],
+    [
+      'bytes that are no text',
+      Buffer.from([0x61, 0xff, 0xfe, 0x00]),
+      /config cannot be read: line 1 .*Windows-1252.*\. The file/,
+    ],
   ])('is left as it was and named in the error: %s', async (_what, content, problem) => {
     writeFileSync(file, content);
     await expect(share()).rejects.toThrow(problem);
@@ -150,7 +165,9 @@ describe('a kubeconfig that cannot be changed', () => {
   test('causes an error when another program’s lock stays, and is changed when the lock is removed in time', async () => {
     writeFileSync(file, OWN);
     writeFileSync(`${file}.lock`, '', { mode: 0 });
-    await expect(share()).rejects.toThrow(`${file} is locked by another program. If none is changing it, remove ${file}.lock`);
+    await expect(share()).rejects.toThrow(
+      `${file} is locked by another program. If none is changing it, remove ${file}.lock`,
+    );
     expect(readFileSync(file, 'utf8')).toBe(OWN);
     const waiting = share();
     await new Promise((resolve) => setTimeout(resolve, 50));
@@ -158,7 +175,9 @@ describe('a kubeconfig that cannot be changed', () => {
     const serving = await waiting;
     writeFileSync(`${file}.lock`, '');
     await serving.close();
-    expect(complaints).toEqual([expect.stringMatching(/is locked by another program.*; the entries of this cluster are still in it$/)]);
+    expect(complaints).toEqual([
+      expect.stringMatching(/is locked by another program.*; the entries of this cluster are still in it$/),
+    ]);
   });
 
   test('is not changed when it is the server’s own kubeconfig', async () => {
@@ -183,12 +202,16 @@ describe('a kubeconfig that cannot be changed', () => {
     socket.close();
   });
 
-  test('is an error when its user made it read-only', needs({ 'a user other than root': process.getuid?.() !== 0 }), async () => {
-    writeFileSync(file, OWN);
-    chmodSync(file, 0o400);
-    await expect(share()).rejects.toThrow(/EACCES|EPERM/);
-    expect(readFileSync(file, 'utf8')).toBe(OWN);
-  });
+  test(
+    'is an error when its user made it read-only',
+    needs({ 'a user other than root': process.getuid?.() !== 0 }),
+    async () => {
+      writeFileSync(file, OWN);
+      chmodSync(file, 0o400);
+      await expect(share()).rejects.toThrow(/EACCES|EPERM/);
+      expect(readFileSync(file, 'utf8')).toBe(OWN);
+    },
+  );
 });
 
 describe('kubectl with a shared kubeconfig', () => {
@@ -199,7 +222,10 @@ describe('kubectl with a shared kubeconfig', () => {
     needs({ kubectl }),
     async () => {
       const run = async (...args: readonly string[]): Promise<string> => {
-        const { code, out, err } = await runKubectl(kubectl ?? '', args, { kubeconfig: file, cacheDir: path.join(folder, 'cache') });
+        const { code, out, err } = await runKubectl(kubectl ?? '', args, {
+          kubeconfig: file,
+          cacheDir: path.join(folder, 'cache'),
+        });
         return code === 0 ? out : `${code}: ${err}`;
       };
       writeFileSync(file, OWN);
@@ -207,10 +233,17 @@ describe('kubectl with a shared kubeconfig', () => {
       expect(await run('config', 'get-contexts', '-o', 'name')).toBe('kubernetes-admin@kubelab\nprod\n');
       expect(await run('get', 'nodes')).toMatch(/^node-1 +Ready/m);
       // kubectl writes the whole file again.
-      expect(await run('config', 'set-context', '--current', '--namespace=shop')).toBe('Context "kubernetes-admin@kubelab" modified.\n');
-      expect(await run('config', 'view', '-o', 'jsonpath={.clusters[?(@.name=="kubelab")].cluster.extensions[0].extension.pid}')).toBe(
-        `${process.pid}`,
+      expect(await run('config', 'set-context', '--current', '--namespace=shop')).toBe(
+        'Context "kubernetes-admin@kubelab" modified.\n',
       );
+      expect(
+        await run(
+          'config',
+          'view',
+          '-o',
+          'jsonpath={.clusters[?(@.name=="kubelab")].cluster.extensions[0].extension.pid}',
+        ),
+      ).toBe(`${process.pid}`);
       await serving.close();
       expect(await run('config', 'get-contexts', '-o', 'name')).toBe('prod\n');
       expect(await run('config', 'current-context')).toMatch('current-context is not set');

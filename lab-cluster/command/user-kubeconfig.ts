@@ -10,8 +10,8 @@ import { addCluster, hasNoEntries, type ClusterAccess, type Owner, removeCluster
 import { changeLocked } from './locked-file.ts';
 
 /**
- * Authorities of the clusters that this process serves. The process number alone cannot tell whether an entry of this process is
- * stale.
+ * Authorities of the clusters that this process serves. The process number alone cannot tell whether an entry of this
+ * process is stale.
  */
 const served = new Set<string>();
 
@@ -25,7 +25,9 @@ export interface KubeconfigEntries {
   readonly afterwards: Uint8Array | 'remove';
 }
 
-/** Adds the server's entries to `file`. Closing the server removes them. `complain` receives the reason if that fails. */
+/**
+ * Adds the server's entries to `file`. Closing the server removes them. `complain` receives the reason if that fails.
+ */
 export async function shareKubeconfig(
   serving: Serving,
   file: string,
@@ -33,7 +35,8 @@ export async function shareKubeconfig(
   onAdded?: (entries: KubeconfigEntries) => void,
 ): Promise<Serving> {
   const shared = path.resolve(file);
-  // With `--data DIR --kubeconfig DIR/kubeconfig`, the requested file is the server's own kubeconfig, which is already complete.
+  // With `--data DIR --kubeconfig DIR/kubeconfig`, the requested file is the server's own kubeconfig, which is already
+  // complete.
   if (shared === serving.kubeconfig) return serving;
   const entries = await addTo(shared, accessIn(serving.kubeconfig)).catch(async (error: unknown) => {
     await serving.close();
@@ -44,7 +47,9 @@ export async function shareKubeconfig(
     ...serving,
     kubeconfig: shared,
     close: async () => {
-      await removeEntries(entries).catch((error: Error) => complain(`${error.message}; the entries of this cluster are still in it`));
+      await removeEntries(entries).catch((error: Error) =>
+        complain(`${error.message}; the entries of this cluster are still in it`),
+      );
       await serving.close();
     },
   };
@@ -111,13 +116,17 @@ function accessIn(file: string): ClusterAccess {
 }
 
 interface OwnKubeconfig {
-  readonly clusters: readonly [{ readonly cluster: { readonly server: string; readonly 'certificate-authority-data': string } }];
-  readonly users: readonly [{ readonly user: { readonly 'client-certificate-data': string; readonly 'client-key-data': string } }];
+  readonly clusters: readonly [
+    { readonly cluster: { readonly server: string; readonly 'certificate-authority-data': string } },
+  ];
+  readonly users: readonly [
+    { readonly user: { readonly 'client-certificate-data': string; readonly 'client-key-data': string } },
+  ];
 }
 
 /**
- * True if the process that owns an entry still runs. Processes of another host or container cannot be checked, so they count as
- * running.
+ * True if the process that owns an entry still runs. Processes of another host or container cannot be checked, so they
+ * count as running.
  */
 function isRunning({ pid, host }: Owner, authority: string): boolean {
   if (host !== hostname()) return true;

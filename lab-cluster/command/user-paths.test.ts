@@ -56,19 +56,26 @@ describe('the home folder', () => {
     expect(expandPath(`${word}\\.kube\\config`, path.win32)).toBe(path.win32.join(home, '.kube', 'config'));
   });
 
-  test.each(['~ada/.kube/config', '/home/$USER/.kube/config', '%KUBECONFIG%', '~/${DIR}/config'])('%s is rejected', (file) => {
-    expect(parseArguments(['serve', '--kubeconfig', file])).toMatchObject({ problem: expect.stringContaining('has not expanded') });
-  });
+  test.each(['~ada/.kube/config', '/home/$USER/.kube/config', '%KUBECONFIG%', '~/${DIR}/config'])(
+    '%s is rejected',
+    (file) => {
+      expect(parseArguments(['serve', '--kubeconfig', file])).toMatchObject({
+        problem: expect.stringContaining('has not expanded'),
+      });
+    },
+  );
 
   test('a backslash after ~ is rejected outside Windows, and other names stay', () => {
     expect(() => expandPath('~\\.kube\\config', path.posix)).toThrow('has not expanded ~');
-    for (const file of ['~draft.yaml', './~/a', 'PROGRA~1/a', '100%.yaml', save('$DIR/a')]) expect(expandPath(file)).toBe(file);
+    for (const file of ['~draft.yaml', './~/a', 'PROGRA~1/a', '100%.yaml', save('$DIR/a')])
+      expect(expandPath(file)).toBe(file);
   });
 });
 
 test('patterns match files in order, without hidden ones, and fail if nothing matches', () => {
   const [b, a, deep] = ['b.yaml', 'a (1).yaml', 'sub/deep/c.yaml', '.hidden.yaml', 'ayaml'].map((name) => save(name));
-  for (const command of ['check', 'run']) expect(parseArguments([command, '~/*.yaml'])).toMatchObject({ files: [a, b] });
+  for (const command of ['check', 'run'])
+    expect(parseArguments([command, '~/*.yaml'])).toMatchObject({ files: [a, b] });
   expect(expandPattern('~/?.yaml')).toEqual([b]);
   expect(expandPattern('~/*/deep/*')).toEqual([deep]);
   expect(expandPattern('~/**/*.yaml')).toEqual([a, b, deep]);
@@ -95,7 +102,10 @@ describe('serve --kubeconfig', () => {
     const work = save('work', 'current-context: prod');
     for (const files of [[work], [work, usual()]]) {
       listed(...files);
-      expect(kubectlMismatch(usual())).toMatchObject({ severity: 'error', message: expect.stringContaining('stay on the context "prod"') });
+      expect(kubectlMismatch(usual())).toMatchObject({
+        severity: 'error',
+        message: expect.stringContaining('stay on the context "prod"'),
+      });
     }
   });
 

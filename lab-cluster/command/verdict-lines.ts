@@ -43,7 +43,8 @@ export function showVerdicts(screen: RunScreen, cluster: Cluster, applied: reado
   const working = judged.filter(({ why, isWorkload }) => isWorkload && why.verdict === 'works' && why.hasRisk !== true);
   for (const { why } of working.slice(0, MAX_PROBLEMS))
     screen.say(why.text, why.next === '' ? 'good' : 'plain', why.next === '' ? '✓' : '·');
-  if (working.length > MAX_PROBLEMS) screen.say(`  ${counted(working.length - MAX_PROBLEMS, 'more workload')} without a problem`);
+  if (working.length > MAX_PROBLEMS)
+    screen.say(`  ${counted(working.length - MAX_PROBLEMS, 'more workload')} without a problem`);
   const problems = problemsIn(cluster, judged);
   for (const problem of problems.slice(0, MAX_PROBLEMS)) {
     const [first = '', ...details] = problemLines({ ...problem, why: { ...problem.why, next: '' } });
@@ -71,7 +72,10 @@ function judge(cluster: Cluster, applied: readonly KubeObject[]): readonly Judge
 
 function problemsIn(cluster: Cluster, judged: readonly Judged[]): readonly Problem[] {
   const broken = judged.filter(({ why }) => why.isProblem);
-  const causes = rootCauses([...broken, ...judged.filter(({ why }) => why.hasRisk === true)], cluster.parts.application.at());
+  const causes = rootCauses(
+    [...broken, ...judged.filter(({ why }) => why.hasRisk === true)],
+    cluster.parts.application.at(),
+  );
   return causes.map(({ root, affected }) => ({ ...root, affected: affected.map(({ name }) => name) }));
 }
 
@@ -89,9 +93,12 @@ export function lacksSomething(cluster: Cluster, applied: readonly KubeObject[])
       const mistakes = application.mistakesOf(object);
       const isLocal = workloadOf(object)?.containers.some(({ container: { image = '', imagePullPolicy } }) => {
         const found = cluster.parts.images.find(image);
-        return imagePullPolicy === 'Never' || (found !== undefined && 'missing' in found && found.missing === 'repository');
+        return (
+          imagePullPolicy === 'Never' || (found !== undefined && 'missing' in found && found.missing === 'repository')
+        );
       });
-      if (isLocal === true) return !mistakes.some(({ note, path }) => path.at(-1) === 'image' && note?.near !== undefined);
+      if (isLocal === true)
+        return !mistakes.some(({ note, path }) => path.at(-1) === 'image' && note?.near !== undefined);
       return mistakes.some(({ name, repair }) => MAY_EXIST.test(name) && repair.edits === undefined);
     });
 }
@@ -101,8 +108,12 @@ function restLines({ length }: readonly Judged[]): readonly string[] {
 }
 
 function notRunLines(judged: readonly Judged[]): readonly string[] {
-  const names = judged.flatMap(({ name, why }) => (why.assumptions?.some((each) => each.name === 'not-run') ? [name] : []));
-  return names.length === 0 ? [] : [`Not run, so not verified: ${listed(names)}. To wait for the schedule, give --until a duration.`];
+  const names = judged.flatMap(({ name, why }) =>
+    why.assumptions?.some((each) => each.name === 'not-run') ? [name] : [],
+  );
+  return names.length === 0
+    ? []
+    : [`Not run, so not verified: ${listed(names)}. To wait for the schedule, give --until a duration.`];
 }
 
 function pathOf(cluster: Cluster, { apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
@@ -114,13 +125,18 @@ function pathOf(cluster: Cluster, { apiVersion, kind, metadata: { namespace, nam
 function concernedObjects(cluster: Cluster, applied: readonly KubeObject[]): readonly KubeObject[] {
   const application = cluster.parts.application.at();
   const found = new Map(
-    applied.flatMap((object) => cluster.objectAt(pathOf(cluster, object)) ?? []).map((object) => [object.metadata.uid, object]),
+    applied
+      .flatMap((object) => cluster.objectAt(pathOf(cluster, object)) ?? [])
+      .map((object) => [object.metadata.uid, object]),
   );
-  const made = grouped(application.around.objects, ({ metadata }) => (metadata.ownerReferences ?? []).map(({ uid }) => uid));
+  const made = grouped(application.around.objects, ({ metadata }) =>
+    (metadata.ownerReferences ?? []).map(({ uid }) => uid),
+  );
   // A map's iterator also visits the entries that are added on the way.
   for (const object of found.values()) {
     // The answers of workloads and Services include what they make.
-    const own = workloadOf(object) === undefined && object.kind !== 'Service' ? (made.get(object.metadata.uid) ?? []) : [];
+    const own =
+      workloadOf(object) === undefined && object.kind !== 'Service' ? (made.get(object.metadata.uid) ?? []) : [];
     const linked = application.linksOf(object).flatMap(({ role, targets }) => (role === 'governs' ? [] : targets));
     for (const other of [...own, ...linked]) if (!found.has(other.metadata.uid)) found.set(other.metadata.uid, other);
   }
@@ -129,16 +145,24 @@ function concernedObjects(cluster: Cluster, applied: readonly KubeObject[]): rea
 
 /** One line for each assumption, with the objects whose result rests on it. */
 function assumedLines(judged: readonly Judged[], most: number): readonly string[] {
-  const assumed = judged.filter(({ why }) => why.verdict === 'assumed' && why.assumptions?.some(({ name }) => name !== 'not-run'));
+  const assumed = judged.filter(
+    ({ why }) => why.verdict === 'assumed' && why.assumptions?.some(({ name }) => name !== 'not-run'),
+  );
   // A risk has its own line.
-  const groups = sharedAssumptions(assumed, ({ name }, why) => name !== 'not-run' && (!why.hasRisk || name !== 'despite-risk'));
+  const groups = sharedAssumptions(
+    assumed,
+    ({ name }, why) => name !== 'not-run' && (!why.hasRisk || name !== 'despite-risk'),
+  );
   if (groups.length === 0) return [];
   const lines = groups.map(
-    ({ assumption: { text, summary }, answers }) => `  ${listed(answers.map(({ name }) => name))}: ${answers.length > 1 ? summary : text}`,
+    ({ assumption: { text, summary }, answers }) =>
+      `  ${listed(answers.map(({ name }) => name))}: ${answers.length > 1 ? summary : text}`,
   );
   const rest = lines.length - most;
   const advice = new Set(
-    groups.flatMap(({ assumption: { name, next } }) => (name === 'unknown-image' || name === 'unknown-program' ? next || [] : [])),
+    groups.flatMap(({ assumption: { name, next } }) =>
+      name === 'unknown-image' || name === 'unknown-program' ? next || [] : [],
+    ),
   );
   return [
     `${counted(assumed.length, 'object')} ${assumed.length === 1 ? 'is' : 'are'} only assumed to work:`,

@@ -37,7 +37,9 @@ async function kubelab(line: string, folder: string): Promise<readonly [number, 
   const lines: string[] = [];
   const print = (text: string): void => void lines.push(text);
   const output = { out: print, err: print };
-  const code = await (args.command === 'serve' ? serve(args, output, { onEnd: (end) => (end(), end) }) : runCommand(args, output));
+  const code = await (args.command === 'serve'
+    ? serve(args, output, { onEnd: (end) => (end(), end) })
+    : runCommand(args, output));
   return [code, lines.join('\n')];
 }
 
@@ -51,20 +53,45 @@ test.each([
   ['check @/a.yaml --kubernetes 1.33', '', 1, `--kubernetes takes ${VERSION_WORDS}, not "1.33"`],
   ['check @/a.yaml', 'kubernetes: 1.30', 1, `config.yaml:1: kubernetes: must be ${VERSION_WORDS}`],
   ['check @/a.yaml', `kubernetes: 1.34\nfeatureGates: {${RELAXED}: true}`, 0, 'no mistakes'],
-  [`check @/a.yaml --feature-gates ${RELAXED}=false`, `kubernetes: 1.34\nfeatureGates: {${RELAXED}: true}`, 1, '1 error'],
+  [
+    `check @/a.yaml --feature-gates ${RELAXED}=false`,
+    `kubernetes: 1.34\nfeatureGates: {${RELAXED}: true}`,
+    1,
+    '1 error',
+  ],
   ['check @/a.yaml --kubernetes 1.36', 'featureGates: {ImageVolume: false}', 0, 'no mistakes'],
-  ['check @/a.yaml', 'featureGates: {ImageVolum: true}', 1, 'has no feature gate ImageVolum. Did you mean ImageVolume?'],
+  [
+    'check @/a.yaml',
+    'featureGates: {ImageVolum: true}',
+    1,
+    'has no feature gate ImageVolum. Did you mean ImageVolume?',
+  ],
   ['check @/a.yaml --feature-gates NodeDeclaredFeatures=true', 'kubernetes: 1.34', 1, 'It exists in 1.35, 1.36'],
-  ['check @/a.yaml --feature-gates ImageVolume=false', 'kubernetes: 1.36', 1, 'ImageVolume is locked to true in Kubernetes 1.36'],
+  [
+    'check @/a.yaml --feature-gates ImageVolume=false',
+    'kubernetes: 1.36',
+    1,
+    'ImageVolume is locked to true in Kubernetes 1.36',
+  ],
   ['check @/a.yaml --feature-gates ImageVolume', '', 1, '--feature-gates takes NAME=true or NAME=false'],
-  ['check @/a.yaml --feature-gates EventedPLEG=true', 'kubernetes: 1.36', 0, 'The feature gate EventedPLEG is not simulated'],
+  [
+    'check @/a.yaml --feature-gates EventedPLEG=true',
+    'kubernetes: 1.36',
+    0,
+    'The feature gate EventedPLEG is not simulated',
+  ],
   ['check @/chart', 'kubernetes: 1.34', 1, 'v1.34.0'],
   ['check @/chart', 'kubernetes: 1.35', 0, 'no mistakes'],
   ['draw @/a.yaml --kubernetes 1.36', '', 0, '1st'],
   ['run @/a.yaml --nodes 1', 'kubernetes: 1.36', 0, 'seed 1, Kubernetes 1.36'],
   ['try @/a.yaml --format json', 'kubernetes: 1.36', 2, '"kubernetes": "v1.36.3"'],
   ['test @/a.yaml --only start', 'kubernetes: 1.36', 2, 'The cluster runs Kubernetes 1.36.'],
-  ['shell @/a.sh --feature-gates No=true', '', 1, `--feature-gates: Kubernetes ${NEWEST_RELEASE.minor} has no feature gate No`],
+  [
+    'shell @/a.sh --feature-gates No=true',
+    '',
+    1,
+    `--feature-gates: Kubernetes ${NEWEST_RELEASE.minor} has no feature gate No`,
+  ],
   ['serve --session a --kubernetes 1.35', '', 1, 'leave out --kubernetes'],
 ])('kubelab %s, with the config "%s"', async (line, config, code, text) => {
   expect(await kubelab(line, folderWith(config))).toEqual([code, expect.stringContaining(text)]);
@@ -85,7 +112,12 @@ test('the library starts the chosen version, and reports wrong and unsimulated g
   await expect(startCluster({ featureGates: { No: true } })).rejects.toThrow('has no feature gate No');
   const warnings: string[] = [];
   const featureGates = { [RELAXED]: true, EventedPLEG: true, MemoryQoS: true };
-  const cluster = await startCluster({ nodes: 1, kubernetes: '1.35', featureGates, onWarning: (text) => warnings.push(text) });
+  const cluster = await startCluster({
+    nodes: 1,
+    kubernetes: '1.35',
+    featureGates,
+    onWarning: (text) => warnings.push(text),
+  });
   onTestFinished(cluster.stop);
   await cluster.apply(SERVICE);
   expect([cluster.kubernetes, ...warnings]).toEqual([
@@ -96,6 +128,9 @@ test('the library starts the chosen version, and reports wrong and unsimulated g
 
 test('each help and the types of the library list the versions, and name those that were not compared', () => {
   const commands = ['check', 'run', 'try', 'test', 'draw', 'serve', 'shell', 'envtest', 'grade', 'lesson'] as const;
-  const texts = [...commands.map((name) => USAGE[name]), readFileSync(path.join(import.meta.dirname, 'library/public-types.ts'), 'utf8')];
+  const texts = [
+    ...commands.map((name) => USAGE[name]),
+    readFileSync(path.join(import.meta.dirname, 'library/public-types.ts'), 'utf8'),
+  ];
   expect(texts.filter((text) => !text.includes(VERSION_WORDS) || !text.includes(COMPARISON_NOTE))).toEqual([]);
 });

@@ -38,7 +38,10 @@ test('a served cluster tries a file and a repair on copies, and exits with 0, 1 
     0,
     { result: 'passed', ending: 'healthy', fields: [{ name: 'image', before: 'nginx:1.277', after: 'nginx:1.27' }] },
   ]);
-  expect(await whatIf(fileWith('nginx:1.288'))).toMatchObject({ exitCode: 1, text: expect.stringContaining('cannot be pulled') });
+  expect(await whatIf(fileWith('nginx:1.288'))).toMatchObject({
+    exitCode: 1,
+    text: expect.stringContaining('cannot be pulled'),
+  });
   fileWith('shop/web:2');
   expect(await whatIf(folder)).toMatchObject({ exitCode: 2, text: expect.stringContaining('does not know the image') });
   expect((await lab.request('GET', '/apis/apps/v1/namespaces/default/deployments/web')).code).toBe(404);
@@ -46,7 +49,10 @@ test('a served cluster tries a file and a repair on copies, and exits with 0, 1 
 
 test('the simulated shell tries a file, names wrong input, and leaves the cluster alone', async () => {
   const cluster = bootedCluster({ workers: 1 });
-  const runner = new ScriptRunner(cluster, { files: { 'web.yaml': web('nginx:1.27'), 'bad.yaml': 'a: [' }, canWait: true });
+  const runner = new ScriptRunner(cluster, {
+    files: { 'web.yaml': web('nginx:1.27'), 'bad.yaml': 'a: [' },
+    canWait: true,
+  });
   expect(await runner.runWaiting('kubelab what-if web.yaml')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringContaining('Deployment web is new'),

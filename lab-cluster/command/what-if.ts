@@ -1,6 +1,11 @@
 // `kubelab what-if`: sends the edited files to a served cluster, which tries them on copies of itself.
 import { randomUUID } from 'node:crypto';
-import { progressText, type WhatIfArguments, whatIfQuestion, whatIfReport } from '../features/cluster-commands/what-if.ts';
+import {
+  progressText,
+  type WhatIfArguments,
+  whatIfQuestion,
+  whatIfReport,
+} from '../features/cluster-commands/what-if.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { diskFiles } from '../manifests/sources/disk-files.node.ts';
 import type { WhatIfState } from '../pictures/inside/what-if/what-if-types.ts';
@@ -12,7 +17,8 @@ export function runWhatIf(args: WhatIfArguments, output: Output): Promise<number
   return withServedCluster(args, output, async (askCluster, namespace) => {
     const question = whatIfQuestion(args, args.namespace ?? namespace, diskFiles(), keyOf);
     const run = randomUUID();
-    const ask = async (params: object): Promise<WhatIfState> => (await askCluster({ method: 'whatIfCommand', params })) as WhatIfState;
+    const ask = async (params: object): Promise<WhatIfState> =>
+      (await askCluster({ method: 'whatIfCommand', params })) as WhatIfState;
     let state = await ask({ run, question });
     try {
       while (state.stage === 'running' || state.stage === 'checking') {

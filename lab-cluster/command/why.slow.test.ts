@@ -14,7 +14,12 @@ beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'kubelab-why-'));
   await lab.start();
   const containers = [{ name: 'app', image: 'busybox', command: ['sh', '-c', 'echo no database; exit 3'] }];
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'crash', labels: { app: 'shop' } }, spec: { containers } };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'crash', labels: { app: 'shop' } },
+    spec: { containers },
+  };
   const service = {
     apiVersion: 'v1',
     kind: 'Service',
@@ -39,13 +44,23 @@ interface Ended {
 }
 
 /** Every call names a kubeconfig, so that no test reads the user's own. A list goes into KUBECONFIG. */
-async function kubelabWhy(words: readonly string[], kubeconfig: string | readonly string[] = lab.kubeconfig): Promise<Ended> {
+async function kubelabWhy(
+  words: readonly string[],
+  kubeconfig: string | readonly string[] = lab.kubeconfig,
+): Promise<Ended> {
   if (typeof kubeconfig !== 'string') vi.stubEnv('KUBECONFIG', kubeconfig.join(path.delimiter));
-  const args = parseArguments(['why', ...words, ...(typeof kubeconfig === 'string' ? ['--kubeconfig', kubeconfig] : [])]);
+  const args = parseArguments([
+    'why',
+    ...words,
+    ...(typeof kubeconfig === 'string' ? ['--kubeconfig', kubeconfig] : []),
+  ]);
   if (args.command !== 'why') return { code: 1, out: '', err: args.command === 'wrong' ? args.problem : '' };
   const out: string[] = [];
   const err: string[] = [];
-  const code = await runOnServedCluster(args, { out: (line) => void out.push(line), err: (line) => void err.push(line) });
+  const code = await runOnServedCluster(args, {
+    out: (line) => void out.push(line),
+    err: (line) => void err.push(line),
+  });
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
@@ -59,7 +74,9 @@ describe('kubelab why', () => {
   test('names the cause and the last words of a container', async () => {
     expect(await kubelabWhy(['service/shop'])).toMatchObject({
       code: 0,
-      out: expect.stringContaining('Service shop has no endpoints: no pod has the label app=shoop, but there is app=shop.'),
+      out: expect.stringContaining(
+        'Service shop has no endpoints: no pod has the label app=shoop, but there is app=shop.',
+      ),
     });
     const { out } = await kubelabWhy(['po/default/crash']);
     expect(out).toContain('container app ended with exit code 3. The last thing it printed was “no database”.');
@@ -73,7 +90,9 @@ describe('kubelab why', () => {
   });
 
   test('looks in the namespace of the context, unless the command names another', async () => {
-    const file = kubeconfigWith(readFileSync(lab.kubeconfig, 'utf8').replace('  context:\n', '  context:\n    namespace: kube-system\n'));
+    const file = kubeconfigWith(
+      readFileSync(lab.kubeconfig, 'utf8').replace('  context:\n', '  context:\n    namespace: kube-system\n'),
+    );
     expect(await kubelabWhy(['serviceaccount/coredns'], file)).toMatchObject({ code: 0 });
     expect(await kubelabWhy(['pod/crash'], file)).toMatchObject({ code: 1 });
     expect(await kubelabWhy(['pod/crash', '-n', 'default'], file)).toMatchObject({ code: 0 });
@@ -126,7 +145,8 @@ users: [{name: a, user: {}}]`;
       ['explains only clusters on this computer', config('http://127.0.0.1:1')],
       ['leads to no server', config('')],
     ];
-    for (const [words, text] of texts) expect((await kubelabWhy(['pod/crash'], kubeconfigWith(text))).err).toContain(words);
+    for (const [words, text] of texts)
+      expect((await kubelabWhy(['pod/crash'], kubeconfigWith(text))).err).toContain(words);
   });
 });
 
@@ -136,6 +156,10 @@ test('advises a file in place of the made-up address of Traefik, and counts the 
   for (const name of ['front', 'back'])
     await lab.request('POST', path, { body: { metadata: { name }, spec: { rules: [{ host: `${name}.example` }] } } });
   await lab.call('skip', { ms: 60_000 });
-  const { problems } = JSON.parse((await kubelabWhy(['-n', 'doors', '--format', 'json'])).out) as { problems: { commands: string[] }[] };
-  expect(problems.map(({ commands }) => commands)).toEqual([[expect.stringMatching(/^kubectl apply -f .*samples.traefik\.yaml'?$/)]]);
+  const { problems } = JSON.parse((await kubelabWhy(['-n', 'doors', '--format', 'json'])).out) as {
+    problems: { commands: string[] }[];
+  };
+  expect(problems.map(({ commands }) => commands)).toEqual([
+    [expect.stringMatching(/^kubectl apply -f .*samples.traefik\.yaml'?$/)],
+  ]);
 });

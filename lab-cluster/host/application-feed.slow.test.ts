@@ -26,7 +26,11 @@ test('the feed costs nothing without a follower, and then sends only changes, fo
   expect(titles()).toEqual(['The selector matches no pod.']);
   const { timeUs } = lab.state;
   await lab.platform.advance(500);
-  await lab.ask('api', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: deploymentManifest('web', 1) });
+  await lab.ask('api', {
+    method: 'POST',
+    path: '/apis/apps/v1/namespaces/default/deployments',
+    body: deploymentManifest('web', 1),
+  });
   await lab.platform.advance(10_000);
   expect(shown()).toEqual((await lab.ask('application', {})).diagram);
   expect(shown()?.cards.find(({ key }) => key === 'deployments/default/web')).toMatchObject({
@@ -34,7 +38,9 @@ test('the feed costs nothing without a follower, and then sends only changes, fo
     workload: { count: '1/1' },
   });
   const last = lab.events('application').findLast(({ delta }) => delta.cards !== undefined);
-  expect(last?.delta.cards?.flatMap((card) => (typeof card === 'string' ? [] : [card.key]))).toEqual(['deployments/default/web']);
+  expect(last?.delta.cards?.flatMap((card) => (typeof card === 'string' ? [] : [card.key]))).toEqual([
+    'deployments/default/web',
+  ]);
 
   const count = lab.events('application').length;
   await lab.platform.advance(5000);
@@ -45,7 +51,10 @@ test('the feed costs nothing without a follower, and then sends only changes, fo
   await lab.ask('followApplication', { on: true });
   await lab.ask('rewind', { timeUs: lab.state.timeUs - 1_000_000 });
   await lab.platform.advance(200);
-  expect(shown()?.cards.find(({ key }) => key === 'deployments/default/web')?.look, 'after a rewind').toEqual({ colour: 5, symbol: 'X' });
+  expect(shown()?.cards.find(({ key }) => key === 'deployments/default/web')?.look, 'after a rewind').toEqual({
+    colour: 5,
+    symbol: 'X',
+  });
 
   await lab.ask('followApplication', { on: false });
   made.mockClear();
@@ -59,8 +68,14 @@ test('a follower of failures costs nothing until a call fails, and learns when n
   const lab = new HostedLab();
   await lab.ask('start', { workers: 1 });
   const made = vi.spyOn(DiagramObserver.prototype, 'at');
-  const failures = (): unknown => Object.values(lab.events('application').at(-1)?.traffic ?? {}).map(({ failure }) => failure);
-  const body = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec: { type: 'NodePort', ports: [{ port: 80 }] } };
+  const failures = (): unknown =>
+    Object.values(lab.events('application').at(-1)?.traffic ?? {}).map(({ failure }) => failure);
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'web' },
+    spec: { type: 'NodePort', ports: [{ port: 80 }] },
+  };
   await lab.ask('followApplication', { on: true, onlyForFailures: true });
   await lab.ask('api', { method: 'POST', path: '/api/v1/namespaces/default/services', body });
   await lab.platform.advance(3000);

@@ -1,5 +1,5 @@
-// Sends the changes of the Application picture while the cluster view shows it. Links, pods and traffic each have their own pace,
-// so that together they take a small share of the time, whatever the size of the cluster.
+// Sends the changes of the Application picture while the cluster view shows it. Links, pods and traffic each have their
+// own pace, so that together they take a small share of the time, whatever the size of the cluster.
 import { deepEqual } from '../api/shared/object/equal-and-clone.ts';
 import type { Diagram, Traffic } from '../pictures/diagram-types.ts';
 import { deltaOf } from '../pictures/diagram-delta.ts';
@@ -35,7 +35,10 @@ export class ApplicationFeed implements LabFeature {
     this.#lab = lab;
   }
 
-  /** The first event follows at once, and has the whole diagram. With `onlyForFailures`, events come only while calls fail, and once after. */
+  /**
+   * The first event follows at once, and has the whole diagram. With `onlyForFailures`, events come only while calls
+   * fail, and once after.
+   */
   follow(on: boolean, cursor: Cursor, { onlyForFailures }: { readonly onlyForFailures: boolean }): void {
     this.#isOn = on;
     this.#isOnlyForFailures = onlyForFailures;
@@ -92,7 +95,8 @@ export class ApplicationFeed implements LabFeature {
     const stored = isLive ? `${cluster.revision} ${cluster.lifeCount}` : timeUs;
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);
     // The verdicts have just built the model, so a basis costs little now. It must not be older than they are.
-    if (verdicts !== this.#verdicts || cluster.faults.hidesCauses !== stages.basis.value?.hidesCauses) stages.basis.expire();
+    if (verdicts !== this.#verdicts || cluster.faults.hidesCauses !== stages.basis.value?.hidesCauses)
+      stages.basis.expire();
     this.#verdicts = verdicts;
     const calls = isLive ? cluster.parts.application.callsVersion : 0;
     const basis = stages.basis.get(
@@ -111,8 +115,14 @@ export class ApplicationFeed implements LabFeature {
       isCounting ? cluster.nowUs : undefined,
     );
     this.#send(diagram, traffic);
-    const ticks = isLive && !this.#lab.pace.paused && (basis.dependsOnTime || isCounting || Object.keys(traffic).length > 0);
-    this.#askAgain(Math.min(...Object.values(stages).map(({ dueMs }) => dueMs), ticks ? nowMs() + TICK_MS : Number.POSITIVE_INFINITY));
+    const ticks =
+      isLive && !this.#lab.pace.paused && (basis.dependsOnTime || isCounting || Object.keys(traffic).length > 0);
+    this.#askAgain(
+      Math.min(
+        ...Object.values(stages).map(({ dueMs }) => dueMs),
+        ticks ? nowMs() + TICK_MS : Number.POSITIVE_INFINITY,
+      ),
+    );
   }
 
   #send(diagram: Diagram, traffic: Traffic): void {

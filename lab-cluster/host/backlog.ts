@@ -1,4 +1,5 @@
-// Counts the events that the extension has not handled yet. While it is behind, the feeds wait, and then send only the newest state.
+// Counts the events that the extension has not handled yet. While it is behind, the feeds wait, and then send only the
+// newest state.
 import type { LabFeature } from './lab-feature.ts';
 import type { LabMessage } from './lab-messages.ts';
 

@@ -86,7 +86,11 @@ test('of the bookmarks on disk, the newest 30 restarts and all others are taken,
 
 describe('after a rewind, a bookmark at 30 with inputs at 10 and 20', () => {
   const options: ClusterOptions = {};
-  const logged = (atUs: number): LoggedInput => ({ atUs, eventCount: atUs, input: { type: 'kill', process: `at ${atUs}` } });
+  const logged = (atUs: number): LoggedInput => ({
+    atUs,
+    eventCount: atUs,
+    input: { type: 'kill', process: `at ${atUs}` },
+  });
   const [first, second] = [logged(10), logged(20)];
   const restored = { resume: { timeUs: 7 } as SavedState };
 

@@ -43,7 +43,8 @@ export class Bookmarks {
 
   add(fields: Omit<Bookmark, 'id' | 'isExact'>, { isSaved = true } = {}): BookmarkRow {
     const alike = this.#all.filter(({ isFork, isRestart }) => isFork === fields.isFork && isRestart !== true);
-    if (!fields.isFork && this.room === 0) throw new Error(`there are already ${MAX_NAMED} bookmarks: remove one first`);
+    if (!fields.isFork && this.room === 0)
+      throw new Error(`there are already ${MAX_NAMED} bookmarks: remove one first`);
     const dropped = fields.isFork && alike.length >= MAX_FORKS ? alike[0] : undefined;
     const bookmark = { ...fields, id: this.#nextId++, isExact: fields.recording !== undefined };
     this.#set([...this.#all.filter((other) => other !== dropped), bookmark]);
@@ -95,11 +96,20 @@ export class Bookmarks {
   }
 }
 
-function rowOf({ options: _options, recording: _recording, snapshot: _snapshot, dateMs: _date, ...row }: Bookmark): BookmarkRow {
+function rowOf({
+  options: _options,
+  recording: _recording,
+  snapshot: _snapshot,
+  dateMs: _date,
+  ...row
+}: Bookmark): BookmarkRow {
   return row;
 }
 
-/** The instant up to which the timeline of a bookmark and that of the cluster are the same. A restore parts two timelines. */
+/**
+ * The instant up to which the timeline of a bookmark and that of the cluster are the same. A restore parts two
+ * timelines.
+ */
 function partingUs({ options: own, recording, timeUs }: Bookmark, cluster: Cluster, options: ClusterOptions): Micros {
   if (own === undefined) return Math.min(timeUs, options.resume?.timeUs ?? 0);
   if (own !== options) return Math.max(own.resume?.timeUs ?? 0, options.resume?.timeUs ?? 0);
@@ -115,6 +125,7 @@ function isInPast({ recording, timeUs }: Bookmark, cluster: Cluster): boolean {
   const { inputs, end } = recording;
   const [last, next] = [cluster.inputs[inputs.length - 1], cluster.inputs[inputs.length]];
   if (last?.input !== inputs.at(-1)?.input || last?.eventCount !== inputs.at(-1)?.eventCount) return false;
-  const isBefore = (eventCount: number, atUs: Micros): boolean => atUs < timeUs || ('eventCount' in end && eventCount < end.eventCount);
+  const isBefore = (eventCount: number, atUs: Micros): boolean =>
+    atUs < timeUs || ('eventCount' in end && eventCount < end.eventCount);
   return !isBefore(cluster.eventCount, cluster.nowUs) && (next === undefined || !isBefore(next.eventCount, next.atUs));
 }

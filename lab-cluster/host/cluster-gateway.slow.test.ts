@@ -9,7 +9,9 @@ import type { Platform } from './pace.ts';
 import type { LabMessage, LabMethod, LabMethods, LabState } from './protocol.ts';
 import type { Saver } from './saver.ts';
 
-/** A platform whose real time stands still. `turn` runs the callbacks without a delay; callbacks with a delay never run. */
+/**
+ * A platform whose real time stands still. `turn` runs the callbacks without a delay; callbacks with a delay never run.
+ */
 class FakePlatform implements Platform {
   dateMs(): number {
     return 0;
@@ -152,7 +154,9 @@ describe('the gateway', () => {
     const list = lab.send(read(CONFIG_MAPS));
     expect(((list as { body: ObjectList }).body.items ?? []).map(({ metadata }) => metadata.name)).toContain('one');
     expect(lab.send({ method: 'GET', path: CONFIG_MAPS })).toMatchObject({ code: 403 });
-    expect(lab.send({ method: 'GET', path: CONFIG_MAPS, headers: { authorization: 'Bearer none' } })).toMatchObject({ code: 401 });
+    expect(lab.send({ method: 'GET', path: CONFIG_MAPS, headers: { authorization: 'Bearer none' } })).toMatchObject({
+      code: 401,
+    });
     expect(lab.send({ ...create('two'), headers: { 'user-agent': 'kubectl/v1.33.0 (linux/amd64)' } })).toBeUndefined();
     const { log } = lab.watch(CONFIG_MAPS);
     expect(log).toEqual([]);
@@ -203,7 +207,9 @@ describe('the gateway', () => {
     const lab = new Setup({ historyLimits: { inputLimit: { count: 0, bytes: 0 } } });
     await lab.call('start', { seed: 1 });
     lab.send(create('one'));
-    await expect(lab.call('rewind', { timeUs: 1e9 })).rejects.toThrow('time cannot go back: this cluster does not log its inputs');
+    await expect(lab.call('rewind', { timeUs: 1e9 })).rejects.toThrow(
+      'time cannot go back: this cluster does not log its inputs',
+    );
     expect(lab.send(read(`${CONFIG_MAPS}/one`))).toMatchObject({ code: 200 });
   });
 

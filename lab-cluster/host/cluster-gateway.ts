@@ -1,5 +1,6 @@
-// Applies the requests of external clients to the running cluster as logged inputs. While the cluster is paused, it answers reads from
-// the frozen state. If the cluster is saved to disk, responses and watch events wait until the state that they show is saved.
+// Applies the requests of external clients to the running cluster as logged inputs. While the cluster is paused, it
+// answers reads from the frozen state. If the cluster is saved to disk, responses and watch events wait until the state
+// that they show is saved.
 import {
   type ApiRequest,
   type ApiResponse,
@@ -10,7 +11,14 @@ import {
   type AnyVisit,
   type Login,
 } from '../index.ts';
-import { type RequestResult, type Gateway, LAB_PATH, type SessionLink, type SessionReceiver, type StreamReceiver } from './gateway.ts';
+import {
+  type RequestResult,
+  type Gateway,
+  LAB_PATH,
+  type SessionLink,
+  type SessionReceiver,
+  type StreamReceiver,
+} from './gateway.ts';
 import { GatewayEtcd } from './gateway-etcd.ts';
 import { type CurrentCluster, GatewaySessions } from './gateway-sessions.ts';
 import { BrowserCredentials } from './real-browsers/browser-credentials.ts';
@@ -30,8 +38,8 @@ interface OpenStream {
 }
 
 /**
- * Sent to open watches when the cluster is replaced. Revisions of the new one mean something else, so clients must list again, as after
- * a compaction.
+ * Sent to open watches when the cluster is replaced. Revisions of the new one mean something else, so clients must list
+ * again, as after a compaction.
  */
 const EXPIRED: StreamFrame = {
   type: 'ERROR',
@@ -114,11 +122,16 @@ export class ClusterGateway implements Gateway {
       if (!this.#pending.delete(settle)) return;
       answered();
       noteApiAnswer(this.credentials, request, result);
-      this.#saver.afterSave((failure) => done(failure !== undefined && isChange(request, result) ? refusal(failure) : result));
+      this.#saver.afterSave((failure) =>
+        done(failure !== undefined && isChange(request, result) ? refusal(failure) : result),
+      );
     };
     this.#pending.add(settle);
     this.#guard(() =>
-      cluster.apply({ type: 'api', request, bare: true }, (output) => output.type === 'api' && settle(output.fault ?? output.response)),
+      cluster.apply(
+        { type: 'api', request, bare: true },
+        (output) => output.type === 'api' && settle(output.fault ?? output.response),
+      ),
     );
   }
 
@@ -163,7 +176,9 @@ export class ClusterGateway implements Gateway {
       stream.isOpen = output.fault === undefined && output.response.code === 200 && output.response.body === undefined;
       stream.receiver.opened(output.fault ?? output.response);
     };
-    this.#guard(() => cluster.apply({ type: 'open', stream: stream.number, request: { ...request, canStream: true } }, take));
+    this.#guard(() =>
+      cluster.apply({ type: 'open', stream: stream.number, request: { ...request, canStream: true } }, take),
+    );
     return () => this.#close(stream, cluster);
   }
 
@@ -181,12 +196,18 @@ export class ClusterGateway implements Gateway {
     return request.path.endsWith('/portforward') ? openFiltered(this.credentials, open, receiver) : open(receiver);
   }
 
-  /** For the programs of the simulated computer. They have no credentials but those that the user types, so their bytes pass unchanged. */
+  /**
+   * For the programs of the simulated computer. They have no credentials but those that the user types, so their bytes
+   * pass unchanged.
+   */
   get simulatedSessions(): Pick<GatewaySessions, 'connect' | 'visit'> {
     return this.#sessions;
   }
 
-  /** Call this when the cluster is replaced or stopped. Resets the connections of pending requests, and ends all streams. */
+  /**
+   * Call this when the cluster is replaced or stopped. Resets the connections of pending requests, and ends all
+   * streams.
+   */
   endAll(): void {
     for (const stream of this.#streams) {
       if (stream.isWatch && stream.isJson && stream.isOpen) stream.receiver.frame(EXPIRED);

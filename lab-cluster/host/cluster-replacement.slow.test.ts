@@ -29,10 +29,13 @@ async function openTerminal(lab: HostedLab): Promise<(text: string) => Promise<s
 
 async function openWindow(lists: Map<string, unknown[]>) {
   const write = async (changes: readonly ListChange[]): Promise<void> => {
-    for (const { name, from, values } of changes) lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
+    for (const { name, from, values } of changes)
+      lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
   };
   const folder = { read: async (name: string) => lists.get(name) ?? [], write, close: async () => {} };
-  const lab = new HostedLab({ openSaved: storedClusters(async () => folder, { nowMs: () => 0, dateMs: () => 0, after: () => () => {} }) });
+  const lab = new HostedLab({
+    openSaved: storedClusters(async () => folder, { nowMs: () => 0, dateMs: () => 0, after: () => () => {} }),
+  });
   await lab.ask('keep', { dir: 'a', holder: 'tab', afresh: false });
   await lab.ask('start', { workers: 1, timeOfDay: true });
   return { lab, type: await openTerminal(lab) };
@@ -79,7 +82,9 @@ test('leaves the cluster of a lesson alone, also with --yes', async () => {
   const type = await openTerminal(lab);
   for (const line of ['minikube start --yes', 'kind create cluster --yes'])
     expect(await type(line)).toContain('the lesson needs its cluster');
-  expect(await type('minikube stop --all; minikube delete --all --yes; kubectl create cm a')).toContain('configmap/a created');
+  expect(await type('minikube stop --all; minikube delete --all --yes; kubectl create cm a')).toContain(
+    'configmap/a created',
+  );
   expect(lab.events('lesson').at(-1)?.state?.tasks[0]?.status).toBe('done');
 }, 60_000);
 
@@ -114,15 +119,25 @@ test.each([
   'says whether the cluster of "minikube start %s" ignores a NetworkPolicy',
   async (flag, isIgnored) => {
     const { lab, type } = await openWindow(new Map());
-    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec: { podSelector: {} } };
+    const policy = {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'closed' },
+      spec: { podSelector: {} },
+    };
     await type(`minikube start ${flag}; kubectl run web --image=nginx`);
     for (const line of [`echo '${JSON.stringify(policy)}' | kubectl apply -f -`, 'kubelab why netpol/closed'])
       expect((await type(line)).includes('does not enforce'), line).toBe(isIgnored);
     expect(await type('sleep 5; kubelab why pod/web')).not.toContain('may fail');
     const objects = JSON.parse((await lab.ask('objectsAround', {})).objects ?? '') as KubeObject[];
     const own = objects.filter(({ metadata }) => metadata.name === 'closed' || metadata.name === 'web');
-    const model = createApplication({ scope: 'files', objects: [...own, ...objectsBeside({ objects, namespace: 'default' }, own, [])] });
-    expect(own.flatMap((object) => model.mistakesOf(object)).map(({ name }) => name)).toEqual(isIgnored ? ['policy-not-enforced'] : []);
+    const model = createApplication({
+      scope: 'files',
+      objects: [...own, ...objectsBeside({ objects, namespace: 'default' }, own, [])],
+    });
+    expect(own.flatMap((object) => model.mistakesOf(object)).map(({ name }) => name)).toEqual(
+      isIgnored ? ['policy-not-enforced'] : [],
+    );
     const live = createApplication({ scope: 'cluster', objects });
     expect(JSON.stringify(diagramOf(live, { hidesCauses: true }))).not.toContain('not enforced');
     expect(JSON.stringify(diagramOf(live))).toContain(isIgnored ? '"not enforced"' : '"no calls in"');

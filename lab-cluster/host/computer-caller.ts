@@ -15,7 +15,9 @@ export class ComputerCaller implements LabFeature {
   readonly #open = new Map<number, Cancellation>();
   readonly #unanswered = new Set<number>();
   readonly #reported = new Set<number>();
-  /** Undefined: every port. It outlasts rewinds and forks, because a bookmark can lead back to the objects of a file. */
+  /**
+   * Undefined: every port. It outlasts rewinds and forks, because a bookmark can lead back to the objects of a file.
+   */
   #allowed: Set<number> | undefined;
   #cluster: Cluster | undefined;
 
@@ -50,7 +52,8 @@ export class ComputerCaller implements LabFeature {
     const send = lab.extras.callLoopback;
     if (send === undefined) return;
     cluster.computerCalls.caller = (call, request) => {
-      if (!this.isOn || lab.isIsolated || lab.isPreparing || lab.feature(LessonFeed).running !== undefined) return false;
+      if (!this.isOn || lab.isIsolated || lab.isPreparing || lab.feature(LessonFeed).running !== undefined)
+        return false;
       if (this.#allowed?.has(request.port) === false) return this.#refuse(request.port);
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
       this.#open.set(call, signal);

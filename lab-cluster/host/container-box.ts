@@ -9,7 +9,12 @@ const LOG_LINES = 6;
 const MAX_LANES = 4;
 
 /** Without a name in the address, it is the container that has started or ended last. `all` is oldest first. */
-export function containerBox(all: readonly ContainerRun[], address: BoxAddress, nowUs: number, timeUs?: number): ContainerBox {
+export function containerBox(
+  all: readonly ContainerRun[],
+  address: BoxAddress,
+  nowUs: number,
+  timeUs?: number,
+): ContainerBox {
   const atUs = timeUs ?? nowUs;
   // A rewind of the cluster leaves the computer as it is.
   const runs = all.map((run) => ({
@@ -34,7 +39,16 @@ export function containerBox(all: readonly ContainerRun[], address: BoxAddress, 
   };
   const title = run === undefined ? 'Your computer' : `Container ${run.name}`;
   const lanes = lanesOfRuns(runs.slice(-MAX_LANES), atUs, nowUs);
-  return { kind: 'container', address, atUs, title, subject: { component: 'kubectl' }, point: pointOf(run), container, lanes };
+  return {
+    kind: 'container',
+    address,
+    atUs,
+    title,
+    subject: { component: 'kubectl' },
+    point: pointOf(run),
+    container,
+    lanes,
+  };
 }
 
 function stateOf({ end, isAssumed }: ContainerRun): ShownContainer['state'] {
@@ -67,13 +81,25 @@ function pointOf(run: ContainerRun | undefined): Point {
       'It appears here when you run one in the terminal.',
     );
   const { name, end } = run;
-  if (end !== undefined && end.code === undefined) return point('bad', `${name} `, 'could not start', 'The terminal shows why.');
-  if (run.isAssumed) return point('assumed', `The program of ${name} is `, 'not simulated', 'kubelab assumes that it works.');
+  if (end !== undefined && end.code === undefined)
+    return point('bad', `${name} `, 'could not start', 'The terminal shows why.');
+  if (run.isAssumed)
+    return point('assumed', `The program of ${name} is `, 'not simulated', 'kubelab assumes that it works.');
   if (end === undefined)
-    return point('plain', `${name} is `, 'one program with its own files and network', 'It runs on your computer, outside the cluster.');
+    return point(
+      'plain',
+      `${name} is `,
+      'one program with its own files and network',
+      'It runs on your computer, outside the cluster.',
+    );
   return end.code === 0
     ? point('plain', 'The program has ended, and ', 'so has its container', 'The exit code 0 means that all went well.')
-    : point('bad', `The program of ${name} has ended with `, `exit code ${end.code}`, 'Any code but 0 reports a failure, or a signal.');
+    : point(
+        'bad',
+        `The program of ${name} has ended with `,
+        `exit code ${end.code}`,
+        'Any code but 0 reports a failure, or a signal.',
+      );
 }
 
 function lanesOfRuns(runs: readonly ContainerRun[], atUs: number, nowUs: number): Lanes {
@@ -89,6 +115,8 @@ function lanesOfRuns(runs: readonly ContainerRun[], atUs: number, nowUs: number)
       marks: end && [{ atUs: end.atUs, kind: end.code === 0 ? 'event' : 'kill', label: stateOf(run).words }],
     };
   });
-  const moments = runs.map(({ fromUs, image }): LaneMoment => ({ atUs: fromUs, words: [`run ${image}`, 'run'], tone: 'store' }));
+  const moments = runs.map(
+    ({ fromUs, image }): LaneMoment => ({ atUs: fromUs, words: [`run ${image}`, 'run'], tone: 'store' }),
+  );
   return { fromUs: Math.max(0, firstUs - spanUs * 0.03), toUs: firstUs + spanUs * 1.08, atUs, nowUs, lanes, moments };
 }

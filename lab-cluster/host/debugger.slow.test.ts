@@ -6,7 +6,12 @@ import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const labels = { app: 'web' };
 const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
-const web = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: { selector: { matchLabels: labels }, template } };
+const web = {
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'web' },
+  spec: { selector: { matchLabels: labels }, template },
+};
 
 async function deployed(texts: readonly string[], options = {}): Promise<HostedLab> {
   const lab = new HostedLab();
@@ -39,7 +44,11 @@ test('pauses exactly at the writes that hit breakpoints, and leaves the history 
     'change po/web-* status.conditions[type=Ready].status = True',
   ]);
   expect(await top(lab)).toMatch(new RegExp(`^Deployment controller .* \\(revision ${lab.state.revision}\\)$`));
-  const texts = ['write kube-scheduler', 'event pulling pod/web-*', 'change po/web-* status.conditions[type=Ready].status = True'];
+  const texts = [
+    'write kube-scheduler',
+    'event pulling pod/web-*',
+    'change po/web-* status.conditions[type=Ready].status = True',
+  ];
   await lab.call('setBreakpoints', { texts });
   expect(await resume(lab)).toMatch(/^Scheduler changed Pod web-/);
   const { hits, frames } = await stack(lab, true);
@@ -53,7 +62,8 @@ test('pauses exactly at the writes that hit breakpoints, and leaves the history 
   expect(await resume(lab)).toMatch(/^kubelet on node-1 created Event web-/);
   expect(await resume(lab)).toMatch(/^kubelet on node-1 changed Pod web-/);
   expect(await resume(lab)).toBe('running');
-  const spans = (of: HostedLab) => of.call('spans', { fromUs: 0, toUs: plain.state.timeUs, limit: 100_000, background: false });
+  const spans = (of: HostedLab) =>
+    of.call('spans', { fromUs: 0, toUs: plain.state.timeUs, limit: 100_000, background: false });
   expect(JSON.stringify(await spans(lab))).toBe(JSON.stringify(await spans(plain)));
 });
 
@@ -73,13 +83,20 @@ test('steps forwards and backwards through the same writes, and runs back to the
   expect(await lab.call('debugMove', { how: 'idle' }, 100)).toMatchObject({ idle: true, paused: true });
   await lab.call('debugMove', { how: 'breakpointBack' }, 100);
   expect(await top(lab)).toBe(titles[0]);
-  expect((await lab.call('debugMove', { how: 'breakpointBack' }, 100)).notice).toBe('No earlier write hits a breakpoint.');
+  expect((await lab.call('debugMove', { how: 'breakpointBack' }, 100)).notice).toBe(
+    'No earlier write hits a breakpoint.',
+  );
 });
 
 test('finds the writer and its causes with three API servers and three members of etcd', async () => {
-  const lab = await deployed(['write kube-scheduler', 'change pod/web-* status.phase = Running'], { preset: 'stacked' });
+  const lab = await deployed(['write kube-scheduler', 'change pod/web-* status.phase = Running'], {
+    preset: 'stacked',
+  });
   const { frames } = await stack(lab);
-  expect([frames[0]?.title, frames.at(-1)?.component]).toEqual([expect.stringMatching(/^Scheduler.* changed Pod web-/), 'You']);
+  expect([frames[0]?.title, frames.at(-1)?.component]).toEqual([
+    expect.stringMatching(/^Scheduler.* changed Pod web-/),
+    'You',
+  ]);
   await lab.call('setBreakpoints', { texts: ['write kube-controller-manager'] });
   await lab.call('debugMove', { how: 'breakpointBack' }, 100);
   expect(await top(lab)).toMatch(/^\w+ controller/);
@@ -100,13 +117,19 @@ test.each([
 });
 
 test('runs back to the write of a value, and keeps later actions in a bookmark', async () => {
-  const { items } = (await plain.call('api', { method: 'GET', path: '/api/v1/namespaces/default/pods' })).body as ObjectList;
+  const { items } = (await plain.call('api', { method: 'GET', path: '/api/v1/namespaces/default/pods' }))
+    .body as ObjectList;
   const object = `pods/default/${items[0]?.metadata.name}`;
   await plain.call('kill', { process: 'kube-scheduler' });
-  await expect(plain.call('runBack', { object, field: 'spec.hostname' })).rejects.toThrow('has never had a value in spec.hostname');
+  await expect(plain.call('runBack', { object, field: 'spec.hostname' })).rejects.toThrow(
+    'has never had a value in spec.hostname',
+  );
   const state = await plain.call('runBack', { object, field: 'spec.nodeName' }, 100);
   expect(await top(plain)).toMatch(/^Scheduler changed Pod web-/);
-  const pod = await plain.call('api', { method: 'GET', path: `/api/v1/namespaces/default/pods/${items[0]?.metadata.name}` });
+  const pod = await plain.call('api', {
+    method: 'GET',
+    path: `/api/v1/namespaces/default/pods/${items[0]?.metadata.name}`,
+  });
   expect(pod.body).toMatchObject({ spec: { nodeName: 'node-1' }, status: { phase: 'Pending' } });
   expect([state.paused, state.past?.bookmarks.length]).toEqual([true, 1]);
 });

@@ -1,4 +1,5 @@
-// Pauses a lab's cluster at breakpoints, and moves it forwards and backwards by writes. Breakpoints only read, so they change no history.
+// Pauses a lab's cluster at breakpoints, and moves it forwards and backwards by writes. Breakpoints only read, so they
+// change no history.
 import {
   type Breakpoint,
   type Cluster,
@@ -39,7 +40,12 @@ export class Debugger implements LabFeature {
   #revision = 0;
   /** The write at which the cluster has paused. It counts until the cluster runs on. */
   #paused:
-    | { readonly cluster: WeakRef<Cluster>; readonly eventCount: number; readonly revision: number; readonly object: string }
+    | {
+        readonly cluster: WeakRef<Cluster>;
+        readonly eventCount: number;
+        readonly revision: number;
+        readonly object: string;
+      }
     | undefined;
 
   constructor(lab: Lab) {
@@ -66,7 +72,9 @@ export class Debugger implements LabFeature {
     this.#revision = cluster.revision;
     if (this.#revision <= since || isBooting) return false;
     const writes = writesSince(cluster, since);
-    const write = writes.find((each) => this.#hits(each).length > 0) ?? writes.find((each) => this.#isStepping && !each.isHeartbeat);
+    const write =
+      writes.find((each) => this.#hits(each).length > 0) ??
+      writes.find((each) => this.#isStepping && !each.isHeartbeat);
     if (write !== undefined) this.#pauseAt(write);
     return write !== undefined;
   }
@@ -130,7 +138,9 @@ export class Debugger implements LabFeature {
     const { cluster } = this.#lab;
     const at = this.#paused;
     if (at?.cluster.deref() !== cluster || at.eventCount !== cluster.eventCount) return undefined;
-    return writesSince(cluster, at.revision - 1).find(({ object, revision }) => object === at.object && revision === at.revision);
+    return writesSince(cluster, at.revision - 1).find(
+      ({ object, revision }) => object === at.object && revision === at.revision,
+    );
   }
 
   get #firstRevision(): number {
@@ -160,7 +170,8 @@ export class Debugger implements LabFeature {
     const { trace } = this.#lab.cluster.parts.kernel;
     const { count, nextForeground } = trace;
     this.#isStepping = true;
-    const hasNewStep = ({ idle }: Cluster): boolean => trace.nextForeground > nextForeground || (idle && trace.count > count);
+    const hasNewStep = ({ idle }: Cluster): boolean =>
+      trace.nextForeground > nextForeground || (idle && trace.count > count);
     await this.#lab.runFast(STEP_LIMIT_MS, hasNewStep).finally(() => (this.#isStepping = false));
   }
 

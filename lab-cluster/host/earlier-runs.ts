@@ -1,4 +1,5 @@
-// Builds clusters from the kept past: the timelines that ran before the cluster was last restarted from its saved state.
+// Builds clusters from the kept past: the timelines that ran before the cluster was last restarted from its saved
+// state.
 import { otherReleaseReason } from '../cluster/time/session-format.ts';
 import {
   type ClusterOptions,
@@ -36,8 +37,14 @@ export interface Surroundings {
   readonly eventCount: number;
 }
 
-/** Replays the bookmark's timeline if it can. Otherwise it repeats the timeline or starts the stored state, and `note` says so. */
-export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): Promise<Arrival & { readonly note?: string }> {
+/**
+ * Replays the bookmark's timeline if it can. Otherwise it repeats the timeline or starts the stored state, and `note`
+ * says so.
+ */
+export async function arriveAtSaved(
+  around: Surroundings,
+  bookmark: Bookmark,
+): Promise<Arrival & { readonly note?: string }> {
   const { time, past, options, eventCount } = around;
   let reason: string;
   try {
@@ -51,7 +58,10 @@ export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): P
   const settings = { ...withOptionsOf(kept, options), eventsBefore: eventCount };
   const opened = await time.inSlices(reopen(historyUpTo(around, bookmark, kept.state), { snapshot, settings }));
   const missing = opened.way === 'stored' ? [...opened.missing, ...missingAt(bookmark, kept.state)] : [];
-  return { ...opened, note: `Its history does not replay exactly, because ${reason}. ${reopenedText(outcomeOf(opened), missing)}` };
+  return {
+    ...opened,
+    note: `Its history does not replay exactly, because ${reason}. ${reopenedText(outcomeOf(opened), missing)}`,
+  };
 }
 
 /** Undefined unless the log leads exactly to the state that was saved at the restart, within about two seconds. */
@@ -73,7 +83,11 @@ export async function keptSnapshot(around: Surroundings, bookmark: Bookmark): Pr
 }
 
 /** Undefined if the inputs are not kept. */
-function historyUpTo(around: Surroundings, { id, timeUs, isRestart }: Bookmark, state: SavedState): SavedHistory | undefined {
+function historyUpTo(
+  around: Surroundings,
+  { id, timeUs, isRestart }: Bookmark,
+  state: SavedState,
+): SavedHistory | undefined {
   try {
     const { release, options, inputs, points } = recordingOf(around, id);
     const point = points.get(id);
@@ -90,23 +104,31 @@ export function isBefore(goal: Goal, { timeUs, revision }: Bookmark): boolean {
   return 'timeUs' in goal ? goal.timeUs < timeUs : goal.revision < revision;
 }
 
-/** Where a replay reaches the goal, in a timeline that ends at `lastUs`. Throws an error if the timeline begins later. */
+/**
+ * Where a replay reaches the goal, in a timeline that ends at `lastUs`. Throws an error if the timeline begins later.
+ */
 export function endAt(goal: Goal, { resume }: ClusterOptions, lastUs: Micros): ReplayEnd {
   const fromUs = resume?.timeUs ?? 0;
   if ('timeUs' in goal) return { timeUs: Math.max(fromUs, Math.round(goal.timeUs)) };
   const oldest = resume?.etcd.revision ?? 0;
-  if (goal.revision < oldest) throw new Error(`revision ${goal.revision} is no longer kept: the oldest one is ${oldest}`);
+  if (goal.revision < oldest)
+    throw new Error(`revision ${goal.revision} is no longer kept: the oldest one is ${oldest}`);
   return { ...goal, fromUs, toUs: lastUs };
 }
 
-/** The bookmark of the restart that ended the timeline with the goal. Undefined if the goal is in the running timeline. */
+/**
+ * The bookmark of the restart that ended the timeline with the goal. Undefined if the goal is in the running timeline.
+ */
 export function restartAfter({ time, past }: Surroundings, goal: Goal): Bookmark | undefined {
   const restarts = past.restarts.map((id) => time.bookmarks.get(id));
   const later = restarts.findIndex((restart) => !isBefore(goal, restart));
   return later < 0 ? restarts.at(-1) : restarts[later - 1];
 }
 
-/** Replays the timeline that `restart` ended, up to the goal. That of another release is repeated if it does not replay exactly. */
+/**
+ * Replays the timeline that `restart` ended, up to the goal. That of another release is repeated if it does not replay
+ * exactly.
+ */
 export async function arriveBefore(around: Surroundings, restart: Bookmark, goal: Goal): Promise<Arrival> {
   const lastState = `The bookmark “${restart.name}” has the last state before the restart`;
   const unlessBroken = async <Result>(work: () => Result | Promise<Result>): Promise<Result> => {
@@ -114,7 +136,9 @@ export async function arriveBefore(around: Surroundings, restart: Bookmark, goal
       return await work();
     } catch (error) {
       if (error instanceof Cancelled) throw error;
-      throw new Error(`that period cannot be replayed, because ${error instanceof Error ? error.message : String(error)}. ${lastState}`);
+      throw new Error(
+        `that period cannot be replayed, because ${error instanceof Error ? error.message : String(error)}. ${lastState}`,
+      );
     }
   };
   const recording = await unlessBroken(() => recordingOf(around, restart.id));
@@ -138,7 +162,8 @@ async function replaySaved(around: Surroundings, { id, revision, isRestart }: Bo
   const point = recording.points.get(id);
   if (point === undefined) throw new Error('the log of inputs ends earlier');
   const { release } = recording;
-  if (point.hash === undefined && !(await isReplayable(around, recording))) throw new Error(otherReleaseReason(release));
+  if (point.hash === undefined && !(await isReplayable(around, recording)))
+    throw new Error(otherReleaseReason(release));
   const arrival = await replayTo(around, recording, point, revision);
   if (release !== RELEASE) {
     const { state, activeFaults: faults } = around.past.readState(id);
@@ -146,13 +171,17 @@ async function replaySaved(around: Surroundings, { id, revision, isRestart }: Bo
     if (!hasStoredState(arrival.cluster, { state, faults }, atUs)) throw new Error(otherReleaseReason(release));
   }
   // The history of another release may differ after this point, so its later bookmarks need their own check.
-  const isChecked = (other: number): boolean => other === id || around.time.bookmarks.get(other).timeUs < arrival.cluster.nowUs;
+  const isChecked = (other: number): boolean =>
+    other === id || around.time.bookmarks.get(other).timeUs < arrival.cluster.nowUs;
   const points = [...recording.points].filter(([other]) => release === RELEASE || isChecked(other));
   loadBookmarks(around, { ...recording, points: new Map(points) });
   return arrival;
 }
 
-/** Most instants have no recorded hash. So the timeline of another release must first replay to the last hash that it has. */
+/**
+ * Most instants have no recorded hash. So the timeline of another release must first replay to the last hash that it
+ * has.
+ */
 async function isReplayable(around: Surroundings, recording: SavedRecording): Promise<boolean> {
   const { release, lastHashed } = recording;
   if (release === RELEASE || lastHashed === undefined) return release === RELEASE;
@@ -166,7 +195,12 @@ async function isReplayable(around: Surroundings, recording: SavedRecording): Pr
 }
 
 /** Throws an error unless the replay reaches the hash of the point, or `revision` if the point has no hash. */
-async function replayTo({ time }: Surroundings, recording: SavedRecording, point: SavedPoint, revision?: number): Promise<Arrival> {
+async function replayTo(
+  { time }: Surroundings,
+  recording: SavedRecording,
+  point: SavedPoint,
+  revision?: number,
+): Promise<Arrival> {
   const { release, options, inputs } = recording;
   const failure = (reason: string): Error => new Error(release === RELEASE ? reason : otherReleaseReason(release));
   const arrival = await time.replay(options, inputs.slice(0, point.inputs), point.end).catch((error: unknown) => {
@@ -178,7 +212,9 @@ async function replayTo({ time }: Surroundings, recording: SavedRecording, point
   return arrival;
 }
 
-/** Timelines with a common past share their options and first inputs, because `Bookmarks` compares these by identity. */
+/**
+ * Timelines with a common past share their options and first inputs, because `Bookmarks` compares these by identity.
+ */
 function recordingOf({ past, time, options }: Surroundings, bookmark: number): SavedRecording {
   const read = past.readRecording(bookmark);
   const loaded = time.bookmarks.all.filter(({ id, recording }) => read.points.has(id) && recording !== undefined);
@@ -190,5 +226,6 @@ function recordingOf({ past, time, options }: Surroundings, bookmark: number): S
 
 /** Gives the bookmarks of the timeline their recordings, so that they are found in the past of the new cluster. */
 function loadBookmarks({ time }: Surroundings, { options, inputs, points }: SavedRecording): void {
-  for (const [id, { inputs: count, end }] of points) time.bookmarks.load(id, options, { inputs: inputs.slice(0, count), end });
+  for (const [id, { inputs: count, end }] of points)
+    time.bookmarks.load(id, options, { inputs: inputs.slice(0, count), end });
 }

@@ -1,4 +1,5 @@
-// Sits mock exams through the messages of the lab: separate tasks, a continued sitting, the clock, and what an exam does not allow.
+// Sits mock exams through the messages of the lab: separate tasks, a continued sitting, the clock, and what an exam
+// does not allow.
 import { expect, test } from 'vitest';
 import { screenAfter } from '../base/text/alternate-screen.ts';
 import type { SavedDesks } from '../features/exam/exam-run.ts';
@@ -24,7 +25,8 @@ async function sit(params: LabMethods['startExam']['params'], sleptMs = 0) {
     lab,
     shown,
     sitting: (): Sitting => lab.events('exam').at(-1)?.sitting as Sitting,
-    desks: (): SavedDesks => Object.fromEntries(lab.events('exam').flatMap(({ desk }) => (desk ? [[desk.task, desk.text]] : []))),
+    desks: (): SavedDesks =>
+      Object.fromEntries(lab.events('exam').flatMap(({ desk }) => (desk ? [[desk.task, desk.text]] : []))),
     /** Returns the lines between the typed one and the next prompt. */
     async type(line: string): Promise<readonly string[]> {
       const before = shown().length;
@@ -36,9 +38,14 @@ async function sit(params: LabMethods['startExam']['params'], sleptMs = 0) {
 
 test('each task has its own cluster and files, which continue in another worker until the time is up', async () => {
   const first = await sit({ from: { exam: 'CKA', seed: 3, tasks } });
-  expect(await first.type('cat given.txt; k create configmap wall --from-literal=colour=red')).toEqual(['mine', 'configmap/wall created']);
+  expect(await first.type('cat given.txt; k create configmap wall --from-literal=colour=red')).toEqual([
+    'mine',
+    'configmap/wall created',
+  ]);
   expect(await first.type('kubelab why')).toEqual(['bash: kubelab: command not found']);
-  await expect(first.lab.ask('why', { object: 'configmaps/default/wall' })).rejects.toThrow('this is not available during a mock exam');
+  await expect(first.lab.ask('why', { object: 'configmaps/default/wall' })).rejects.toThrow(
+    'this is not available during a mock exam',
+  );
   await expect(first.lab.ask('actInExam', { action: 'check' })).rejects.toThrow('an exam is graded only at its end');
   await first.lab.ask('actInExam', { action: 'flag', task: 0 });
   await first.lab.ask('actInExam', { action: 'show', task: 1 });
@@ -50,7 +57,10 @@ test('each task has its own cluster and files, which continue in another worker 
   await first.type('seq -f %090g 29 > wide; vi wide');
   for (let frame = 0; frame < 80; frame++) await first.lab.call('typeInTerminal', { terminal: 1, text: '\f' }, 20);
   for (const task of [1, 0]) await first.lab.ask('actInExam', { action: 'show', task });
-  expect([first.shown().length > 300_000, screenAfter(first.shown().split('\x1bc').at(-1) ?? '')]).toEqual([true, 'alternate']);
+  expect([first.shown().length > 300_000, screenAfter(first.shown().split('\x1bc').at(-1) ?? '')]).toEqual([
+    true,
+    'alternate',
+  ]);
   expect(first.sitting().tasks.map(({ results }) => results)).toEqual([undefined, undefined]);
 
   const second = await sit({ from: first.sitting(), desks: first.desks() }, 60_000);
@@ -64,12 +74,15 @@ test('each task has its own cluster and files, which continue in another worker 
   const { end, startedMs, tasks: graded } = second.sitting();
   expect(end).toEqual({ atMs: first.sitting().startedMs + TWO_HOURS_MS, reason: 'time is up' });
   expect(startedMs).toBe(first.sitting().startedMs);
-  expect(graded.map(({ isFlagged, results }) => [isFlagged, ...(results ?? []).map(({ isMet, found }) => isMet || found)])).toEqual([
+  expect(
+    graded.map(({ isFlagged, results }) => [isFlagged, ...(results ?? []).map(({ isMet, found }) => isMet || found)]),
+  ).toEqual([
     [true, true, true],
     [false, true, 'There is no file /opt/answers/name.'],
   ]);
 
-  // In a later release, the inputs may lead to another hash. Their repetition still reaches the stored state, so nothing restarts.
+  // In a later release, the inputs may lead to another hash. Their repetition still reaches the stored state, so
+  // nothing restarts.
   const desks = { 0: (first.desks()[0] ?? '').replace(/(?<="hash":")[^"]+/, 'other'), 1: '{' };
   expect(desks[0]).toContain('"hash":"other"');
   const updated = await sit({ from: first.sitting(), desks }, 60_000);

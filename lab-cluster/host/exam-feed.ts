@@ -1,4 +1,5 @@
-// Runs a mock exam in the lab: makes the cluster of the current task the running one, ends the exam on time, and sends what must be saved.
+// Runs a mock exam in the lab: makes the cluster of the current task the running one, ends the exam on time, and sends
+// what must be saved.
 import type { ExamOrder, ExamRun, ExamSources } from '../features/exam/exam-run.ts';
 import { loadExams } from '../features/exam/load-exams.ts';
 import type { Sitting } from '../features/exam/sitting.ts';
@@ -9,7 +10,10 @@ import type { LabMessage } from './lab-messages.ts';
 import type { Lab } from './lab.ts';
 import { closeLeftClients } from './time-travel.ts';
 
-/** The terminal, the lists of objects, and what ends the cluster. Everything else would explain, repair or rewind for the candidate. */
+/**
+ * The terminal, the lists of objects, and what ends the cluster. Everything else would explain, repair or rewind for
+ * the candidate.
+ */
 const IN_EXAM: ReadonlySet<string> = new Set([
   ...['openTerminal', 'closeTerminal', 'typeInTerminal', 'resizeTerminal', 'answerTerminal'],
   ...['api', 'watch', 'unwatch', 'confirmEvents', 'followVerdicts', 'reachServices', 'callComputer'],
@@ -42,7 +46,8 @@ export class ExamFeed implements LabFeature {
   /** Throws an error if the running exam does not allow the method. */
   admit(method: string): void {
     const sitting = this.#running?.run.sitting;
-    if (sitting === undefined || (sitting.exam === undefined ? !NOT_IN_PRACTICE.has(method) : IN_EXAM.has(method))) return;
+    if (sitting === undefined || (sitting.exam === undefined ? !NOT_IN_PRACTICE.has(method) : IN_EXAM.has(method)))
+      return;
     throw new Error(`this is not available ${sitting.exam === undefined ? 'in an exam task' : 'during a mock exam'}`);
   }
 
@@ -127,7 +132,9 @@ export class ExamFeed implements LabFeature {
     this.#post();
     this.#cancelPreparing?.();
     const isNextNew = run.sitting.tasks[task + 1]?.isSeen === false;
-    this.#cancelPreparing = isNextNew ? this.#lab.platform.after(PREPARE_NEXT_MS, () => void run.desk(task + 1)) : undefined;
+    this.#cancelPreparing = isNextNew
+      ? this.#lab.platform.after(PREPARE_NEXT_MS, () => void run.desk(task + 1))
+      : undefined;
   }
 
   /** It reads the date each time, because timers stand still while the computer sleeps. */
@@ -160,14 +167,19 @@ export class ExamFeed implements LabFeature {
     try {
       this.#post({ task: run.sitting.current, text: run.save() });
     } catch (error) {
-      this.#lab.post({ event: 'saving', works: false, text: `the cluster of this task is not saved: ${(error as Error).message}` });
+      this.#lab.post({
+        event: 'saving',
+        works: false,
+        text: `the cluster of this task is not saved: ${(error as Error).message}`,
+      });
     }
   }
 
   #post(desk?: { readonly task: number; readonly text: string }): void {
     const run = this.#running?.run;
     const work = run?.takeGradedWork();
-    if (run !== undefined) this.#lab.post({ event: 'exam', sitting: run.sitting, ...(desk && { desk }), ...(work && { work }) });
+    if (run !== undefined)
+      this.#lab.post({ event: 'exam', sitting: run.sitting, ...(desk && { desk }), ...(work && { work }) });
   }
 
   #stop(): void {

@@ -1,4 +1,5 @@
-// Gives each task of a mock exam a computer of its own. The editor's terminals show the shells of the current task, and the others wait.
+// Gives each task of a mock exam a computer of its own. The editor's terminals show the shells of the current task, and
+// the others wait.
 import { latestOutput, screenAfter } from '../base/text/alternate-screen.ts';
 import type { LiveComputer } from '../features/computer/live-computer.ts';
 import { copyUserFiles, writeUserFiles } from '../features/computer/user-files.ts';
@@ -47,7 +48,8 @@ export class ExamTerminals {
       const [screen = '', known] = [screens.get(terminal), computer.terminal(terminal)];
       this.#lab.post({ event: 'terminal', terminal, change: { type: 'output', text: RESET_SCREEN + screen } });
       if (known === undefined) open(terminal, size);
-      // An editor draws only the rows that change, and the kept output may lack the others. A change of the size makes it draw all.
+      // An editor draws only the rows that change, and the kept output may lack the others. A change of the size makes
+      // it draw all.
       if (screenAfter(screen) === 'alternate') known?.resize(size.columns + 1, size.rows);
       known?.resize(size.columns, size.rows);
     }
@@ -66,7 +68,8 @@ export class ExamTerminals {
 
   /** The terminals of the editor end with the exam. */
   close(): void {
-    for (const terminal of this.#sizes.keys()) this.#lab.post({ event: 'terminal', terminal, change: { type: 'exit' } });
+    for (const terminal of this.#sizes.keys())
+      this.#lab.post({ event: 'terminal', terminal, change: { type: 'exit' } });
     this.#lab.feature(TerminalFeed).useOnly(undefined);
   }
 
@@ -87,7 +90,10 @@ export class ExamTerminals {
     };
     const live = this.#lab.feature(TerminalFeed).createComputer({ note, mayDownload: false });
     const { computer } = live;
-    computer.writeText('/root/.bashrc', `alias k=kubectl\nalias ll='ls -l'\nPS1='\\[\\e[1m\\]${prompt}\\[\\e[0m\\] \\w $ '\n`);
+    computer.writeText(
+      '/root/.bashrc',
+      `alias k=kubectl\nalias ll='ls -l'\nPS1='\\[\\e[1m\\]${prompt}\\[\\e[0m\\] \\w $ '\n`,
+    );
     writeUserFiles(computer.files, desk.files);
     for (const path of REMOVED_PROGRAMS) computer.files.remove(path);
     const seat = { desk, computer: live, screens };

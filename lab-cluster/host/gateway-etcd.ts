@@ -1,4 +1,5 @@
-// Passes the calls of etcd's clients to the running cluster as logged inputs. Responses wait until the cluster is saved.
+// Passes the calls of etcd's clients to the running cluster as logged inputs. Responses wait until the cluster is
+// saved.
 import {
   type CallEvent,
   type CallStart,
@@ -14,7 +15,15 @@ import type { SessionHooks } from './gateway-sessions.ts';
 
 const CLOSED: EtcdCall = { send: () => {}, close: () => {} };
 /** While the cluster cannot be saved, only these are answered. */
-const READS: ReadonlySet<CallStart['method']> = new Set(['Range', 'Watch', 'Status', 'MemberList', 'Snapshot', 'Hash', 'HashKV']);
+const READS: ReadonlySet<CallStart['method']> = new Set([
+  'Range',
+  'Watch',
+  'Status',
+  'MemberList',
+  'Snapshot',
+  'Hash',
+  'HashKV',
+]);
 /** These change what is saved, but need not create a revision. */
 const WITHOUT_REVISION = /^(LeaseGrant|LeaseRevoke|MemberAdd|MemberRemove|MemberPromote)$/;
 
@@ -64,7 +73,9 @@ export class GatewayEtcd {
       if (current()?.cluster === cluster) put(() => cluster.apply({ type: 'etcd', call, step }));
     };
     this.#open.add(deliver);
-    put(() => cluster.apply({ type: 'etcd', call, start }, (output) => output.type === 'etcd' && deliver(output.event)));
+    put(() =>
+      cluster.apply({ type: 'etcd', call, start }, (output) => output.type === 'etcd' && deliver(output.event)),
+    );
     return {
       send: (step) => {
         if (!this.#open.has(deliver)) return;

@@ -1,5 +1,5 @@
-// Passes the sessions of clients to the running cluster: exec, attach, port-forward and connections to Services. Everything that a client
-// sends is a logged input.
+// Passes the sessions of clients to the running cluster: exec, attach, port-forward and connections to Services.
+// Everything that a client sends is a logged input.
 import type { AnyVisit, ApiRequest, ClientMessage, Cluster, Input, Login } from '../index.ts';
 import type { SessionLink, SessionReceiver } from './gateway.ts';
 import type { Pace } from './pace.ts';
@@ -38,7 +38,10 @@ export class GatewaySessions {
   }
 
   connect(request: ApiRequest, receiver: SessionReceiver): SessionLink {
-    return this.#begin((session) => ({ type: 'connect', session, request: { ...request, canUpgrade: true } }), receiver);
+    return this.#begin(
+      (session) => ({ type: 'connect', session, request: { ...request, canUpgrade: true } }),
+      receiver,
+    );
   }
 
   visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink {

@@ -1,7 +1,15 @@
-// The interface between the HTTPS server in serve/ and the cluster that it serves. The host implements `Gateway`, and the server sends
-// its requests through it, so that neither imports the other.
+// The interface between the HTTPS server in serve/ and the cluster that it serves. The host implements `Gateway`, and
+// the server sends its requests through it, so that neither imports the other.
 import type { OpenCall } from '../components/etcd-api/call-types.ts';
-import type { ApiRequest, ApiResponse, ClusterLink, RequestResult, SessionLink, SessionReceiver, StreamReceiver } from '../index.ts';
+import type {
+  ApiRequest,
+  ApiResponse,
+  ClusterLink,
+  RequestResult,
+  SessionLink,
+  SessionReceiver,
+  StreamReceiver,
+} from '../index.ts';
 
 export type { RequestResult, SessionLink, SessionReceiver, StreamReceiver };
 
@@ -29,13 +37,13 @@ export type ServedMethod = (typeof SERVED_METHODS)[number];
 /** Here, requests without credentials are anonymous. */
 export interface Gateway extends Omit<ClusterLink, 'handshake'> {
   /**
-   * PEM certificate of the cluster's own authority. The server accepts its client certificates, in addition to those of its own
-   * authority. Undefined while no cluster is running.
+   * PEM certificate of the cluster's own authority. The server accepts its client certificates, in addition to those of
+   * its own authority. Undefined while no cluster is running.
    */
   readonly signerCertificate: string | undefined;
   /**
-   * Answers a request that is not sent to the API server. Returns `refusal`, or 401 or 403 if the API server would reject the caller
-   * first. The request appears in the audit log.
+   * Answers a request that is not sent to the API server. Returns `refusal`, or 401 or 403 if the API server would
+   * reject the caller first. The request appears in the audit log.
    */
   reject(request: ApiRequest, refusal: ApiResponse): ApiResponse;
   readonly etcd: OpenCall;
@@ -84,8 +92,8 @@ export interface ServeRequest {
   /** The directory for the certificates and the kubeconfig. */
   readonly dir: string;
   /**
-   * A name for the caller. A worker thread that was terminated leaves the directory locked, and a caller with the same name can take
-   * over the lock.
+   * A name for the caller. A worker thread that was terminated leaves the directory locked, and a caller with the same
+   * name can take over the lock.
    */
   readonly holder?: string;
 }

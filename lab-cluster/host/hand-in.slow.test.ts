@@ -27,5 +27,9 @@ test.each(sliceOf('hand-ins', steps))('a random learner in $name, with seed $see
   const folder = lessonFiles(COURSE_FOLDER + name);
   const { learner, moves } = await randomLearner(folder, seed);
   const grade = gradeHandIn(await learner.handIn(name.replace(/s\/\d+-/, '/')), [{ folder }]);
-  expect({ moves, marks: marksIn(grade), notes: grade.notes }).toEqual({ moves, marks: learner.seen.filter(Boolean), notes: [] });
+  expect({ moves, marks: marksIn(grade), notes: grade.notes }).toEqual({
+    moves,
+    marks: learner.seen.filter(Boolean),
+    notes: [],
+  });
 });

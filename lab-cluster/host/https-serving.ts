@@ -19,7 +19,8 @@ export class HttpsServing implements LabFeature {
   async start(options: ServeRequest): Promise<Serving> {
     const { serve } = this.#lab.extras;
     if (serve === undefined) throw new Error('the cluster cannot be served in a browser');
-    if (this.#lab.isIsolated) throw new Error('a cluster from a link cannot open ports on this computer. Use the Kubelab terminal');
+    if (this.#lab.isIsolated)
+      throw new Error('a cluster from a link cannot open ports on this computer. Use the Kubelab terminal');
     await this.end();
     const serving = await serve(this.#lab.gateway, options);
     this.#serving = serving;

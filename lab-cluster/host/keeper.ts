@@ -1,4 +1,5 @@
-// Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
+// Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no
+// files itself.
 import { applyLasting, type Cluster, type ClusterOptions, type SavedState } from '../index.ts';
 import { applyEarly, delaysResume } from '../cluster/faults/lasting-faults.ts';
 import { saveLogs } from '../cluster/saved/saved-logs.ts';
@@ -15,7 +16,10 @@ import { LocalPorts } from './local-ports.ts';
 import type { KeepRequest, KeepResult, SavedFile } from './saved-folder-types.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 
-/** Logs change all the time, so they are read only at the end and after the user has done something, and then at most this often. */
+/**
+ * Logs change all the time, so they are read only at the end and after the user has done something, and then at most
+ * this often.
+ */
 const LOGS_EVERY_MS = 10_000;
 
 export class Keeper implements LabFeature, Saver {
@@ -69,7 +73,9 @@ export class Keeper implements LabFeature, Saver {
     const open = extras.openSaved;
     if (open === undefined) return { outcome: 'off', problem: 'this host keeps no cluster' };
     await this.close();
-    const { result, file, kept, past } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
+    const { result, file, kept, past } = await open(request, (text) =>
+      post({ event: 'saving', works: this.problem === undefined, text }),
+    );
     this.#file = file;
     this.#kept = kept;
     this.#past = past;
@@ -88,7 +94,8 @@ export class Keeper implements LabFeature, Saver {
   /** The options that continue `kept`. The next cluster gets its faults. */
   continue(kept: NotedState, wanted: LabOptions): LabOptions {
     // Hand-ins replay the reloads of a lesson, in which a restore stays but cannot be undone any more.
-    const restores = kept.lesson === undefined ? (kept.activeFaults ?? []).filter(({ fault }) => fault === 'restore-backup') : [];
+    const restores =
+      kept.lesson === undefined ? (kept.activeFaults ?? []).filter(({ fault }) => fault === 'restore-backup') : [];
     this.#savedFaults = [...restores.map((order) => ({ type: 'fault', order }) as const), ...kept.faults];
     this.#savedLooks = keptLooks(kept);
     this.#continued = kept;

@@ -1,4 +1,5 @@
-// Tests which saves of a lab hold the newest logs: those for a reload and links, but not the routine saves of a running cluster.
+// Tests which saves of a lab hold the newest logs: those for a reload and links, but not the routine saves of a running
+// cluster.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -24,7 +25,9 @@ test('a reload keeps the logs, although not every write saves them again', async
   const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-logs-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const open = async (): Promise<ServedLab> => {
-    const lab = new ServedLab(undefined, { openSaved: (wanted, report) => Promise.resolve(openSavedFolder(wanted, report)) });
+    const lab = new ServedLab(undefined, {
+      openSaved: (wanted, report) => Promise.resolve(openSavedFolder(wanted, report)),
+    });
     await lab.call('keep', { dir, holder: 'test' });
     onTestFinished(() => lab.stop());
     return lab.start({ workers: 1 });
@@ -37,7 +40,11 @@ test('a reload keeps the logs, although not every write saves them again', async
   const versions = new Set<string>();
   for (let round = 0; round < ROUNDS; round++) {
     await first.request('GET', `${HERE}/pods/web/proxy/request-${round}`);
-    await first.call('api', { method: 'POST', path: `${HERE}/configmaps`, body: { metadata: { name: `write-${round}` } } });
+    await first.call('api', {
+      method: 'POST',
+      path: `${HERE}/configmaps`,
+      body: { metadata: { name: `write-${round}` } },
+    });
     versions.add(savedLogs());
   }
   expect(versions.size).toBeLessThan(ROUNDS / 2);
@@ -50,7 +57,11 @@ test('a reload keeps the logs, although not every write saves them again', async
 
 test.each([
   ['holds a short log, and warns that it mentions a password', 'echo my password', true],
-  ['leaves out logs that would make it much longer', 'echo my password; for i in $(seq 190); do echo $i | sha256sum; done', false],
+  [
+    'leaves out logs that would make it much longer',
+    'echo my password; for i in $(seq 190); do echo $i | sha256sum; done',
+    false,
+  ],
 ])('a link %s', (_, command, hasLogs) => {
   const options = { seed: 1, workers: 1, addons: false };
   const cluster = bootedCluster(options);

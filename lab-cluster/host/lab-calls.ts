@@ -1,4 +1,5 @@
-// Turns the messages to and from a lab host into calls that return promises. Each request has a number, and its answer has the same one.
+// Turns the messages to and from a lab host into calls that return promises. Each request has a number, and its answer
+// has the same one.
 import type { LabMessage, LabMethod, LabMethods, LabRequest } from './protocol.ts';
 
 export class LabCalls {

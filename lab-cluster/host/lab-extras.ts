@@ -12,7 +12,10 @@ import type { LabFeature } from './lab-feature.ts';
 export interface LabExtras {
   /** The state leaves out the progress of a start, if nobody shows it. */
   readonly hidesBoot?: boolean;
-  /** A new cluster runs on until its add-ons are ready. Its date is then ahead of the real one, so this is for hosts without real clients. */
+  /**
+   * A new cluster runs on until its add-ons are ready. Its date is then ahead of the real one, so this is for hosts
+   * without real clients.
+   */
   readonly waitsForAddons?: boolean;
   /** Starts an HTTPS server. Absent in browsers. */
   readonly serve?: Serve;
@@ -28,7 +31,10 @@ export interface LabExtras {
   readonly resume?: SavedState;
   /** How much history a cluster keeps, instead of what follows from `historyMegabytes`. */
   readonly historyLimits?: Pick<ClusterOptions, 'inputLimit' | 'compactionIntervalMs' | 'archiveBytes'>;
-  /** Whether spare clusters follow the running one, so that going back in time is fast. For hosts whose users can go back. */
+  /**
+   * Whether spare clusters follow the running one, so that going back in time is fast. For hosts whose users can go
+   * back.
+   */
   readonly keepsSpares?: boolean;
   /** Once it returns true, a cluster loses its spares. Files in containers can be large, and each spare has its own. */
   readonly isMemoryScarce?: () => boolean;
@@ -36,7 +42,10 @@ export interface LabExtras {
   readonly processes?: ClusterOptions['processes'];
   /** These replace the options of each new cluster. */
   readonly clusterOptions?: Pick<ClusterOptions, 'calendarMs' | 'chosenParts' | 'rootCertificate'>;
-  /** A feature that only this program has. An answer of `hasStarted` replaces the usual check between the events of a start. */
+  /**
+   * A feature that only this program has. An answer of `hasStarted` replaces the usual check between the events of a
+   * start.
+   */
   readonly feature?: LabFeature & { hasStarted(): boolean | undefined };
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;

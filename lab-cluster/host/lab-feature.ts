@@ -1,4 +1,5 @@
-// What a feature of the lab can take part in. A feature is a class in `feature-registry.ts`, and has only the hooks that it needs.
+// What a feature of the lab can take part in. A feature is a class in `feature-registry.ts`, and has only the hooks
+// that it needs.
 import type { Cluster, ClusterOptions, SavedState } from '../index.ts';
 import type { LabMessage, LabState } from './lab-messages.ts';
 import type { Saver } from './saver.ts';

@@ -24,7 +24,8 @@ describe('a cluster controlled with messages', () => {
     const lab = await startedLab();
     expect((await apply(lab, DEPLOYMENTS, deploymentManifest('web', 3), 100)).code).toBe(201);
     await lab.platform.advance(200);
-    const early = (await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/pods' })).body as ObjectList;
+    const early = (await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/pods' }))
+      .body as ObjectList;
     expect(early.items).toHaveLength(3);
     expect((await lab.call('picture', { cursor: { at: 'live' } })).loops[0]?.actual).toBe(0);
     await lab.platform.advance(6_000);
@@ -101,7 +102,8 @@ describe('a cluster controlled with messages', () => {
 
   test('a client that falls behind gets no updates until it confirms, and then only the newest objects', async () => {
     const lab = await startedLab();
-    const confirm = () => lab.call('confirmEvents', { count: lab.messages.filter((message) => 'event' in message).length }, 200);
+    const confirm = () =>
+      lab.call('confirmEvents', { count: lab.messages.filter((message) => 'event' in message).length }, 200);
     await lab.call('watch', { watch: 7, path: '/api/v1/namespaces/default/pods' }, 10);
     await lab.call('follow', { on: true }, 10);
     await confirm();
@@ -149,7 +151,14 @@ describe('a cluster controlled with messages', () => {
       step = episode.spans.find((span) => span.id === cause);
     }
     expect(path.at(-1)).toBe('outside');
-    for (const component of ['kubectl', 'kube-apiserver', 'etcd-0', 'deployment-controller', 'replicaset-controller', 'kube-scheduler'])
+    for (const component of [
+      'kubectl',
+      'kube-apiserver',
+      'etcd-0',
+      'deployment-controller',
+      'replicaset-controller',
+      'kube-scheduler',
+    ])
       expect(path).toContain(component);
   });
 
@@ -172,7 +181,9 @@ describe('a cluster controlled with messages', () => {
     const { newest } = await lab.call('kill', { process: 'kube-scheduler' });
     expect(lab.state).toMatchObject({ newest, revision: before.revision });
     expect(newest).toBeGreaterThan(before.newest);
-    const down = (await lab.call('picture', { cursor: { at: 'live' } })).components.find(({ name }) => name === 'kube-scheduler');
+    const down = (await lab.call('picture', { cursor: { at: 'live' } })).components.find(
+      ({ name }) => name === 'kube-scheduler',
+    );
     expect(down?.up).toBe(false);
     await lab.call('restart', { process: 'kube-scheduler' });
     await expect(lab.call('kill', { process: 'absent' })).rejects.toThrow('no running process is named absent');
@@ -186,7 +197,9 @@ describe('a cluster controlled with messages', () => {
     const { components } = await lab.call('picture', { cursor: { at: 'live' } });
     expect(components.filter(({ host, up }) => host === 'node-1' && up)).toEqual([]);
     expect(await lab.call('changeMachine', { machine: 'node-1', part: 'power' })).toEqual({ change: 'switchOn' });
-    await expect(lab.call('changeMachine', { machine: 'laptop', part: 'power' })).rejects.toThrow('no node is named laptop');
+    await expect(lab.call('changeMachine', { machine: 'laptop', part: 'power' })).rejects.toThrow(
+      'no node is named laptop',
+    );
   });
 
   test('answers every invalid request with an error message, and keeps running', async () => {
@@ -205,7 +218,8 @@ describe('a cluster controlled with messages', () => {
     expect(demanding.length).toBeGreaterThan(12);
     const unknown = ['', 'toString', 'constructor', '__proto__', 'hasOwnProperty'];
     for (const method of [...demanding.map(({ name }) => name), ...unknown])
-      for (const params of junk) expect(await lab.raw({ id: 1000, method, params }), method).toMatch(/must be|unknown method/);
+      for (const params of junk)
+        expect(await lab.raw({ id: 1000, method, params }), method).toMatch(/must be|unknown method/);
     for (const request of [null, undefined, 5, 'text', [], {}, { id: 'a', method: 'pause' }])
       expect(await lab.raw(request)).toMatch(/a request is an object|id must be a whole number/);
     expect(await lab.call('pause', null)).toMatchObject({ phase: 'running', waiting: [], failure: '' });
@@ -232,7 +246,8 @@ describe('a cluster controlled with messages', () => {
     const write = { method: 'POST', path: DEPLOYMENTS, body: deploymentManifest('web', 1) } as const;
     const rewound = [lab.send('api', write), lab.send('api', { ...write, body: deploymentManifest('other', 1) })];
     await lab.call('rewind', { timeUs: 1_000_000 });
-    for (const answer of rewound) await expect(answer).rejects.toThrow('the cluster was rewound before the answer came');
+    for (const answer of rewound)
+      await expect(answer).rejects.toThrow('the cluster was rewound before the answer came');
     expect(lab.state.waiting).toEqual([]);
     const waiting = lab.send('api', write);
     const skipping = lab.send('skip', { ms: 60_000 });
@@ -274,7 +289,9 @@ describe('a cluster whose date follows the real one', () => {
   async function rows(lab: HostedLab, path: string): Promise<readonly (readonly unknown[])[]> {
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
     const { body } = await lab.call('api', { method: 'GET', path, headers }, 100);
-    return (body as unknown as { readonly rows: readonly { readonly cells: readonly unknown[] }[] }).rows.map(({ cells }) => cells);
+    return (body as unknown as { readonly rows: readonly { readonly cells: readonly unknown[] }[] }).rows.map(
+      ({ cells }) => cells,
+    );
   }
 
   test.each([

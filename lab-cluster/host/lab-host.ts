@@ -1,5 +1,6 @@
-// The worker's end of the connection to the editor. Each message names a method, such as `api` for a request to the API server. The host
-// calls that method on the cluster, and posts the result back. Worker threads and web workers both use it.
+// The worker's end of the connection to the editor. Each message names a method, such as `api` for a request to the API
+// server. The host calls that method on the cluster, and posts the result back. Worker threads and web workers both use
+// it.
 import type { Gateway } from './gateway.ts';
 import { features } from './feature-registry.ts';
 import { Keeper } from './keeper.ts';
@@ -21,7 +22,10 @@ export class LabHost {
     this.#lab = new Lab({ post, platform, callMethod, features, extras });
   }
 
-  /** For callers in the same thread, which need no messages. After each input they must call `afterChange`, which lets the cluster run. */
+  /**
+   * For callers in the same thread, which need no messages. After each input they must call `afterChange`, which lets
+   * the cluster run.
+   */
   get lab(): Lab {
     return this.#lab;
   }
@@ -31,7 +35,10 @@ export class LabHost {
     return this.#lab.gateway;
   }
 
-  /** Answers a request. An invalid request or an error of its method is answered with an error; this function never throws. */
+  /**
+   * Answers a request. An invalid request or an error of its method is answered with an error; this function never
+   * throws.
+   */
   async receive(request: LabRequest): Promise<void> {
     const call = callOf(request);
     if (typeof call === 'string') {
@@ -43,7 +50,8 @@ export class LabHost {
       const changesBefore = this.#lab.changeCount;
       const keeper = this.#lab.feature(Keeper);
       const result = await this.#start(call);
-      // If the keeper saves this cluster, a change is saved before it is confirmed, so that a confirmed write survives a crash.
+      // If the keeper saves this cluster, a change is saved before it is confirmed, so that a confirmed write survives
+      // a crash.
       if (keeper.isKeeping && this.#lab.changeCount !== changesBefore) {
         const problem = await keeper.save();
         // Only a write to the API fails if saving does. Other changes, such as killing a process, still take effect.
@@ -56,11 +64,14 @@ export class LabHost {
     this.#lab.afterChange();
   }
 
-  /** Calls the method, and lets the cluster run. `callOf` returns a text for an invalid request, which is thrown here. */
+  /**
+   * Calls the method, and lets the cluster run. `callOf` returns a text for an invalid request, which is thrown here.
+   */
   #start(call: ReturnType<typeof callOf>): unknown {
     if (typeof call === 'string') throw new Error(call);
     const pending = call(this.#lab);
-    // The cluster must run before the result is awaited, because the result usually depends on work that it has yet to do.
+    // The cluster must run before the result is awaited, because the result usually depends on work that it has yet to
+    // do.
     this.#lab.afterChange();
     return pending;
   }

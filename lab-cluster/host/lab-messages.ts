@@ -60,7 +60,10 @@ export interface RunningRelease extends Pick<ReleaseChoice, 'featureGates'> {
 }
 
 export interface Past {
-  /** Grows whenever another cluster replaces the running one, as in a rewind. What observers know of the history is then outdated. */
+  /**
+   * Grows whenever another cluster replaces the running one, as in a rewind. What observers know of the history is then
+   * outdated.
+   */
   readonly timeline: number;
   /** In the order of their instants. */
   readonly bookmarks: readonly BookmarkRow[];
@@ -96,7 +99,12 @@ export type LabMessage =
   | { readonly event: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly event: 'application'; readonly delta: DiagramDelta; readonly traffic: Traffic; readonly cursor: Cursor }
   | { readonly event: 'verdicts'; readonly verdicts: Verdicts }
-  | { readonly event: 'watch'; readonly watch: number; readonly frames: readonly WatchEvent[]; readonly closed: boolean }
+  | {
+      readonly event: 'watch';
+      readonly watch: number;
+      readonly frames: readonly WatchEvent[];
+      readonly closed: boolean;
+    }
   /** The path of the newest request that a user has sent, from a shell or from this computer. */
   | { readonly event: 'packet'; readonly walk: PacketWalk }
   /** Undefined: the lesson has ended. */
@@ -127,7 +135,9 @@ export interface ServicePort {
   readonly port: number;
   /** The address in the simulated network: `198.51.100.1:80`. No packet to it ever leaves this computer. */
   readonly address: string;
-  /** `http://127.0.0.1:8080`, or `127.0.0.1:5432` if the port is not for HTTP. Empty until the user opens the Service. */
+  /**
+   * `http://127.0.0.1:8080`, or `127.0.0.1:5432` if the port is not for HTTP. Empty until the user opens the Service.
+   */
   readonly local: string;
 }
 

@@ -26,7 +26,10 @@ import { trafficState } from './traffic-state.ts';
 
 /** A saved cluster may have broken parts that never start. It counts as started after this time. */
 const RESUME_LIMIT_US = 30_000_000;
-/** The start runs faster than real time. The cluster's date begins this much earlier, so that it is not ahead after the start. */
+/**
+ * The start runs faster than real time. The cluster's date begins this much earlier, so that it is not ahead after the
+ * start.
+ */
 const BOOT_MS = 5_000;
 const STATE_EVERY_MS = 250;
 const NO_CLUSTER = 'no cluster is running: start one first';
@@ -57,7 +60,10 @@ export class Lab {
   readonly extras: LabExtras;
   /** The way in for clients outside the simulation. */
   readonly gateway: ClusterGateway;
-  /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until the cluster is saved. */
+  /**
+   * Grows with each input, rewind and change of a bookmark. The answer to such a request waits until the cluster is
+   * saved.
+   */
   changeCount = 0;
   /** An isolated lab opens no port of this computer, and calls none. */
   isIsolated = false;
@@ -70,7 +76,10 @@ export class Lab {
   #isPreparing = false;
   /** Whether the date in the cluster follows the real one. */
   #followsDate = false;
-  /** How long the cluster has waited for its start. Its date stays that far behind, because a jump would change its history. */
+  /**
+   * How long the cluster has waited for its start. Its date stays that far behind, because a jump would change its
+   * history.
+   */
   #dateLagMs = 0;
   #failure = '';
   /** Functions that reject the pending answers, with the reason. */
@@ -88,7 +97,12 @@ export class Lab {
     this.#resume = extras.resume;
     this.#features = [...features.map((Feature) => new Feature(this)), ...(extras.feature ? [extras.feature] : [])];
     this.gateway = new ClusterGateway(
-      { current: () => this.current(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
+      {
+        current: () => this.current(),
+        onInput: () => this.#afterInput(),
+        onBug: (error) => this.#fail(error),
+        callMethod,
+      },
       extras.saver ?? this.#features.find(({ saver }) => saver !== undefined)?.saver,
     );
   }
@@ -133,7 +147,8 @@ export class Lab {
   clusterOptionsFor(options: LabOptions, resume?: LabExtras['resume']): ClusterOptions {
     const todayMs = this.platform.dateMs() - BOOT_MS - (resume?.timeUs ?? 0) / 1000;
     // The date of a saved cluster may be ahead of the real one, and never goes back.
-    const calendarMs = options.timeOfDay === true ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
+    const calendarMs =
+      options.timeOfDay === true ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
     const keySecret = resume === undefined ? this.extras.createSecret?.() : undefined;
     return withExactRelease<ClusterOptions>({
       ...choiceIn(options),
@@ -159,7 +174,9 @@ export class Lab {
     });
   }
 
-  /** `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue. */
+  /**
+   * `prepare` runs the new cluster itself, before the start counts as complete. `resume`: the saved state to continue.
+   */
   async start(options: LabOptions, prepare?: (cluster: Cluster) => void, resume = this.#resume): Promise<LabState> {
     this.#beginStart(options, { isLesson: prepare !== undefined, resume });
     this.#options = this.clusterOptionsFor(options, resume);
@@ -168,8 +185,12 @@ export class Lab {
     this.afterChange();
     const isBooted = createBootCheck(cluster);
     const isStarted = (): boolean =>
-      this.extras.feature?.hasStarted() ?? (isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster)));
-    await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? bootLimitUs(cluster) : RESUME_LIMIT_US), isStarted);
+      this.extras.feature?.hasStarted() ??
+      (isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster)));
+    await this.#pace?.runFast(
+      cluster.nowUs + (resume === undefined ? bootLimitUs(cluster) : RESUME_LIMIT_US),
+      isStarted,
+    );
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();
     if (this.#failure === '' && resume === undefined && !cluster.boot().every((step) => step.done))
@@ -218,7 +239,10 @@ export class Lab {
     this.#cancelPending(reason);
   }
 
-  /** Applies an input with `put` and waits for its answer. The promise is rejected if the cluster is replaced or fails before. */
+  /**
+   * Applies an input with `put` and waits for its answer. The promise is rejected if the cluster is replaced or fails
+   * before.
+   */
   waitForAnswer<T>(put: (cluster: Cluster, resolve: (answer: T) => void) => void): Promise<T> {
     const cluster = this.#input();
     return new Promise((resolve, reject) => {
@@ -242,7 +266,18 @@ export class Lab {
   applyFault(
     fault: Extract<
       Input,
-      { readonly type: 'fault' | 'repair' | 'backup' | 'kill' | 'restart' | 'machine' | 'controlPlane' | 'worker' | 'registry' }
+      {
+        readonly type:
+          | 'fault'
+          | 'repair'
+          | 'backup'
+          | 'kill'
+          | 'restart'
+          | 'machine'
+          | 'controlPlane'
+          | 'worker'
+          | 'registry';
+      }
     >,
   ): boolean {
     let changed = false;
@@ -317,7 +352,10 @@ export class Lab {
     this.#pace?.wake();
   }
 
-  /** Applies the reply of a server on this computer. The rest of its request runs ahead of real time, like its beginning. */
+  /**
+   * Applies the reply of a server on this computer. The rest of its request runs ahead of real time, like its
+   * beginning.
+   */
   putReply(apply: () => void): void {
     try {
       this.#pace?.catchUp();
@@ -360,8 +398,8 @@ export class Lab {
   }
 
   /**
-   * Called after a request of an external client. While the cluster is paused or in slow motion, the next slice brings no answer. So the
-   * state shows the pending request at once.
+   * Called after a request of an external client. While the cluster is paused or in slow motion, the next slice brings
+   * no answer. So the state shows the pending request at once.
    */
   #afterInput(): void {
     const { paused = true, speed = 1 } = this.#pace ?? {};
@@ -396,7 +434,8 @@ export class Lab {
     this.#pace.awaitsReply = () => callers.some((feature) => feature.awaitsReply?.());
     const observers = this.#features.filter(({ afterEvent }) => afterEvent !== undefined);
     // Each of them must see the event, also when another one pauses the cluster.
-    this.#pace.afterEvent = () => observers.reduce((pauses, feature) => feature.afterEvent?.() === true || pauses, false);
+    this.#pace.afterEvent = () =>
+      observers.reduce((pauses, feature) => feature.afterEvent?.() === true || pauses, false);
   }
 
   #cancelPending(reason: string): void {
@@ -413,7 +452,11 @@ export class Lab {
 }
 
 function withDateLag(platform: Platform, lagMs: number): Platform {
-  return { nowMs: () => platform.nowMs(), dateMs: () => platform.dateMs() - lagMs, after: (ms, act) => platform.after(ms, act) };
+  return {
+    nowMs: () => platform.nowMs(),
+    dateMs: () => platform.dateMs() - lagMs,
+    after: (ms, act) => platform.after(ms, act),
+  };
 }
 
 const descriptions = new WeakMap<Release, RunningRelease>();
@@ -427,8 +470,8 @@ function described(release: Release): RunningRelease {
 }
 
 /**
- * Compares all fields except the times and the revision. It runs after every slice. So it compares the fields first that change most
- * often, and formats no text before the last one.
+ * Compares all fields except the times and the revision. It runs after every slice. So it compares the fields first
+ * that change most often, and formats no text before the last one.
  */
 function isUnchanged(state: LabState, other: LabState | undefined): boolean {
   return (

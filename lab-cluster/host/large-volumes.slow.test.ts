@@ -1,4 +1,5 @@
-// Tests that 100 MiB in a volume survive in the editor's folder, the browser's storage and a session file, and are not saved twice.
+// Tests that 100 MiB in a volume survive in the editor's folder, the browser's storage and a session file, and are not
+// saved twice.
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -63,7 +64,11 @@ function indexedDatabase(): Storage {
     };
     return folder && { ...folder, write };
   };
-  return { open: storedClusters(hold, stoppedPlatform), writtenBytes: () => bytes, crash: () => Promise.resolve(locks.clear()) };
+  return {
+    open: storedClusters(hold, stoppedPlatform),
+    writtenBytes: () => bytes,
+    crash: () => Promise.resolve(locks.clear()),
+  };
 }
 
 async function openWindow(storage: Storage) {
@@ -76,7 +81,8 @@ async function openWindow(storage: Storage) {
   return {
     lab,
     save,
-    inPod: (script: string) => lab.type(`until kubectl exec a -- true 2> /dev/null; do sleep 1; done; kubectl exec a -- sh -c '${script}'`),
+    inPod: (script: string) =>
+      lab.type(`until kubectl exec a -- true 2> /dev/null; do sleep 1; done; kubectl exec a -- sh -c '${script}'`),
     contents: () => claimContents(lab.cluster.save()),
     async bytesOf(act: () => unknown): Promise<number> {
       const before = storage.writtenBytes();
@@ -92,39 +98,45 @@ describe.each([
   ["the editor's folder", editorFolder],
   ["the browser's IndexedDB", indexedDatabase],
 ])('in %s', (_, createStorage) => {
-  test.each(Object.entries(FILLS))('%s and a bookmark survive a crash and a restart, and are saved once', SLOW, async (_name, fill) => {
-    const storage: Storage = createStorage();
-    const first = await openWindow(storage);
-    first.lab.type(createScript(podWithClaim('a')));
-    expect(await first.bytesOf(() => first.inPod(fill))).toBeGreaterThan(100 * MIB);
-    expect(await first.bytesOf(() => first.inPod('echo first > /data/note'))).toBeLessThan(0.1 * MIB);
-    expect(await first.bytesOf(() => first.inPod('mv /data/large /data/moved'))).toBeLessThan(2 * MIB);
-    await first.bytesOf(() => first.lab.call('addBookmark', { name: 'first' }));
-    first.inPod('echo second > /data/note');
-    expect(await first.bytesOf(() => first.lab.call('addBookmark', { name: 'second' }))).toBeLessThan(0.5 * MIB);
-    const contents = first.contents();
-    expect(contents.mib).toBe(100);
+  test.each(Object.entries(FILLS))(
+    '%s and a bookmark survive a crash and a restart, and are saved once',
+    SLOW,
+    async (_name, fill) => {
+      const storage: Storage = createStorage();
+      const first = await openWindow(storage);
+      first.lab.type(createScript(podWithClaim('a')));
+      expect(await first.bytesOf(() => first.inPod(fill))).toBeGreaterThan(100 * MIB);
+      expect(await first.bytesOf(() => first.inPod('echo first > /data/note'))).toBeLessThan(0.1 * MIB);
+      expect(await first.bytesOf(() => first.inPod('mv /data/large /data/moved'))).toBeLessThan(2 * MIB);
+      await first.bytesOf(() => first.lab.call('addBookmark', { name: 'first' }));
+      first.inPod('echo second > /data/note');
+      expect(await first.bytesOf(() => first.lab.call('addBookmark', { name: 'second' }))).toBeLessThan(0.5 * MIB);
+      const contents = first.contents();
+      expect(contents.mib).toBe(100);
 
-    await storage.crash();
-    const second = await openWindow(storage);
-    expect([second.contents(), second.inPod('cat /data/note')]).toEqual([contents, 'second']);
-    second.inPod('echo third > /data/note');
-    expect(await second.bytesOf(() => second.lab.call('addBookmark', { name: 'third' }))).toBeLessThan(0.5 * MIB);
-    const later = second.contents();
-    await second.lab.call('unkeep', null);
+      await storage.crash();
+      const second = await openWindow(storage);
+      expect([second.contents(), second.inPod('cat /data/note')]).toEqual([contents, 'second']);
+      second.inPod('echo third > /data/note');
+      expect(await second.bytesOf(() => second.lab.call('addBookmark', { name: 'third' }))).toBeLessThan(0.5 * MIB);
+      const later = second.contents();
+      await second.lab.call('unkeep', null);
 
-    const third = await openWindow(storage);
-    expect(third.contents()).toEqual(later);
-    const { past } = third.lab.host.lab.feature(Keeper);
-    const stored = (name: string) => past?.readState(third.lab.bookmarks.find((each) => each.name === name)?.id ?? 0).state;
-    expect([claimContents(stored('second')), claimContents(stored('Before restart 2'))]).toEqual([contents, later]);
-    await third.lab.call('unkeep', null);
-  });
+      const third = await openWindow(storage);
+      expect(third.contents()).toEqual(later);
+      const { past } = third.lab.host.lab.feature(Keeper);
+      const stored = (name: string) =>
+        past?.readState(third.lab.bookmarks.find((each) => each.name === name)?.id ?? 0).state;
+      expect([claimContents(stored('second')), claimContents(stored('Before restart 2'))]).toEqual([contents, later]);
+      await third.lab.call('unkeep', null);
+    },
+  );
 });
 
 describe("the editor's folder with a few megabytes", () => {
   const FILL = 'head -c 9000000 /dev/urandom > /data/large';
-  const logsIn = (dir: string): string[] => readdirSync(path.join(dir, 'past')).filter((name) => name.startsWith('volumes-'));
+  const logsIn = (dir: string): string[] =>
+    readdirSync(path.join(dir, 'past')).filter((name) => name.startsWith('volumes-'));
 
   test('shrinks again after a large file is deleted', async () => {
     const storage = editorFolder();
@@ -134,7 +146,9 @@ describe("the editor's folder with a few megabytes", () => {
     await save();
     inPod('rm /data/large; echo kept > /data/note');
     await save();
-    await expect.poll(() => statSync(path.join(storage.dir, 'state.jsonl')).size, { timeout: 60_000 }).toBeLessThan(MIB);
+    await expect
+      .poll(() => statSync(path.join(storage.dir, 'state.jsonl')).size, { timeout: 60_000 })
+      .toBeLessThan(MIB);
     await lab.call('unkeep', null);
     expect((await openWindow(storage)).inPod('ls /data')).toBe('lost+found\nnote');
   });
@@ -152,7 +166,9 @@ describe("the editor's folder with a few megabytes", () => {
       window.inPod(`echo ${note} > /data/note`);
       await window.lab.call('unkeep', null);
     }
-    const past = readdirSync(path.join(storage.dir, 'past')).map((name) => statSync(path.join(storage.dir, 'past', name)).size);
+    const past = readdirSync(path.join(storage.dir, 'past')).map(
+      (name) => statSync(path.join(storage.dir, 'past', name)).size,
+    );
     expect(past.reduce((sum, size) => sum + size, 0)).toBeLessThan(14 * MIB);
     window = await openWindow(storage);
     await window.goTo('before one');
@@ -192,8 +208,12 @@ describe.each(Object.entries(FILLS))('a cluster with %s and no log of inputs', (
     const { missing } = await other.call('openSessionFile', { text: await readSessionFile(file) });
     expect([missing, claimContents(other.cluster.save())]).toEqual([[], claimContents(lab.cluster.save())]);
     await other.call('goToBookmark', { id: other.bookmarks.find(({ name }) => name === 'before the note')?.id ?? 0 });
-    const paths = (state: SavedState | undefined) => Object.values(state?.volumes ?? {}).flatMap((files) => files.map(([name]) => name));
-    expect([claimContents(other.cluster.save()).mib, paths(other.cluster.save()).includes('/note')]).toEqual([100, false]);
+    const paths = (state: SavedState | undefined) =>
+      Object.values(state?.volumes ?? {}).flatMap((files) => files.map(([name]) => name));
+    expect([claimContents(other.cluster.save()).mib, paths(other.cluster.save()).includes('/note')]).toEqual([
+      100,
+      false,
+    ]);
   });
 
   test('says that it is too large for a link', async () => {
@@ -210,7 +230,9 @@ test('several disks that together exceed a session file are refused with the lar
     ['a', 60],
     ['b', 50],
   ] as const)
-    lab.type(`kubectl exec ${pod} -- sh -c 'cd /data; head -c 2000000 /dev/urandom > 0; for n in $(seq ${copies}); do cp 0 $n; done'`);
+    lab.type(
+      `kubectl exec ${pod} -- sh -c 'cd /data; head -c 2000000 /dev/urandom > 0; for n in $(seq ${copies}); do cp 0 $n; done'`,
+    );
   await expect(lab.call('saveSessionFile', null)).rejects.toThrow(
     /too large for a session file.* have 214 MiB of files, and the largest is disk\/pvc-\S+ with 116 MiB/,
   );

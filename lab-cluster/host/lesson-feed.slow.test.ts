@@ -1,4 +1,5 @@
-// Tests a lesson in a cluster that is controlled with messages: progress, questions, undo, skip, reset and "Try on a copy".
+// Tests a lesson in a cluster that is controlled with messages: progress, questions, undo, skip, reset and "Try on a
+// copy".
 import { expect, test } from 'vitest';
 import type { LessonState } from '../index.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
@@ -31,11 +32,13 @@ async function inLesson(task = 0): Promise<HostedLab> {
 
 const progressOf = (lab: HostedLab): LessonState | undefined =>
   lab.messages.filter((each) => 'event' in each && each.event === 'lesson').at(-1)?.state;
-const statusesOf = (lab: HostedLab): readonly string[] | undefined => progressOf(lab)?.tasks.map(({ status }) => status);
+const statusesOf = (lab: HostedLab): readonly string[] | undefined =>
+  progressOf(lab)?.tasks.map(({ status }) => status);
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const create = (lab: HostedLab, name: string): Promise<unknown> =>
   lab.call('api', { method: 'POST', path: DEPLOYMENTS, body: deploymentManifest(name, 1) }, 5_000);
-const exists = async (lab: HostedLab, path: string): Promise<boolean> => (await lab.call('api', { method: 'GET', path })).code === 200;
+const exists = async (lab: HostedLab, path: string): Promise<boolean> =>
+  (await lab.call('api', { method: 'GET', path })).code === 200;
 
 test('starts where the lesson that it continues ends, and shows none of the requests on the way there', async () => {
   const earlier = `title: E
@@ -47,7 +50,10 @@ tasks:
   const later = 'title: L\ncontinues: earlier\ntasks: [{ title: A, goals: [{ title: G, object: cm/never }] }]';
   const lab = new HostedLab();
   await lab.call('startLesson', { folder: { 'lesson.yaml': later, 'before/lesson.yaml': earlier } }, 1_000);
-  expect([await exists(lab, `${DEPLOYMENTS}/web`), await exists(lab, '/api/v1/namespaces/default/configmaps/more')]).toEqual([true, false]);
+  expect([
+    await exists(lab, `${DEPLOYMENTS}/web`),
+    await exists(lab, '/api/v1/namespaces/default/configmaps/more'),
+  ]).toEqual([true, false]);
   expect(lab.messages.filter((each) => 'event' in each && each.event === 'packet')).toEqual([]);
 });
 
@@ -62,7 +68,10 @@ test('pauses at the write that finishes a task, and continues after the answer',
   expect(progressOf(lab)?.tasks[0]?.trace[0]?.text).toMatch(/^You created Deployment web/);
   await expect(lab.call('answerQuestion', { choice: 2 })).rejects.toThrow('the question has no choice 2');
   await lab.call('answerQuestion', { choice: 0 }, 10_000);
-  expect(progressOf(lab)).toMatchObject({ current: 2, tasks: [{}, { status: 'done', answer: 0, outcome: 'shown\n' }, {}] });
+  expect(progressOf(lab)).toMatchObject({
+    current: 2,
+    tasks: [{}, { status: 'done', answer: 0, outcome: 'shown\n' }, {}],
+  });
 });
 
 test('puts the hint for a mistake first, and undoes changes one by one, but not the starting state', async () => {
@@ -72,11 +81,11 @@ test('puts the hint for a mistake first, and undoes changes one by one, but not 
   await create(lab, 'web');
   expect(await lab.call('undoInLesson', null)).toBe(true);
   expect(statusesOf(lab)).toEqual(['current', 'ahead', 'ahead']);
-  expect([lab.state.paused, await exists(lab, `${DEPLOYMENTS}/web`), await exists(lab, `${DEPLOYMENTS}/other`)]).toEqual([
-    false,
-    false,
-    true,
-  ]);
+  expect([
+    lab.state.paused,
+    await exists(lab, `${DEPLOYMENTS}/web`),
+    await exists(lab, `${DEPLOYMENTS}/other`),
+  ]).toEqual([false, false, true]);
   expect(await lab.call('undoInLesson', null)).toBe(true);
   expect(progressOf(lab)?.tasks[0]?.hints).toEqual([0]);
   expect(await lab.call('undoInLesson', null)).toBe(false);
@@ -125,7 +134,9 @@ test('tries a script on a copy, which leaves the cluster and the progress as the
 test('says why a lesson cannot start, and keeps its cluster running', async () => {
   const lab = new HostedLab();
   const broken = { 'lesson.yaml': folder['lesson.yaml'].replace('kubectl create configmap given', 'cat absent') };
-  await expect(lab.call('startLesson', { folder: broken }, 1)).rejects.toThrow('start: ends with exit code 1: cat: absent: No such file');
+  await expect(lab.call('startLesson', { folder: broken }, 1)).rejects.toThrow(
+    'start: ends with exit code 1: cat: absent: No such file',
+  );
   expect(lab.state).toMatchObject({ phase: 'running', paused: false });
 });
 
@@ -140,7 +151,8 @@ test('says what the cluster has instead of a goal in a lesson, but not in a dril
 
 test("counts a text in the editor's terminal if kubectl printed it, and not if echo did", async () => {
   const lab = new HostedLab();
-  const text = "title: T\ntasks: [{ title: A, goals: [{ title: G, printed: 'node-1 +Ready' }], solution: kubectl get nodes }]";
+  const text =
+    "title: T\ntasks: [{ title: A, goals: [{ title: G, printed: 'node-1 +Ready' }], solution: kubectl get nodes }]";
   await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
   await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: [] });
   const type = async (line: string): Promise<void> => {
@@ -158,7 +170,8 @@ test("applies a diff that Run types into the learner's terminal", async () => {
   const text = 'title: T\ntasks: [{ title: A, goals: [{ title: G, object: cm/a, has: { data: { size: large } } }] }]';
   await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
   await lab.call('openTerminal', { terminal: 1, columns: 80, rows: 24, history: [] });
-  const script = "kubectl create cm a --from-literal=size=small\nkubectl edit cm a <<'DIFF'\n-size: small\n+size: large\nDIFF";
+  const script =
+    "kubectl create cm a --from-literal=size=small\nkubectl edit cm a <<'DIFF'\n-size: small\n+size: large\nDIFF";
   await lab.call('typeInTerminal', { terminal: 1, text: script, isScript: true });
   for (let round = 0; round < 40; round++) await lab.platform.advance(50);
   expect(statusesOf(lab)).toEqual(['done']);
@@ -186,7 +199,9 @@ tasks: [{ title: A, goals: [{ title: G, object: cm/a }] }]`;
       terminal: lab.events('terminal'),
     };
     return Object.entries(told).flatMap(([place, value]) =>
-      ['app=web', 'ABSENT', 'A drill hides'].flatMap((words) => (JSON.stringify(value).includes(words) ? [`${place}: ${words}`] : [])),
+      ['app=web', 'ABSENT', 'A drill hides'].flatMap((words) =>
+        JSON.stringify(value).includes(words) ? [`${place}: ${words}`] : [],
+      ),
     );
   };
   expect(await causes()).toEqual(['why: A drill hides', 'terminal: A drill hides']);
@@ -208,7 +223,8 @@ test('a drill can be rewound, but not to before its fault', async () => {
   await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
   const fault = await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/fault' });
   const revision = Number(/resourceVersion\D+(\d+)/.exec(JSON.stringify(fault))?.[1]) - 1;
-  for (const method of ['rewind', 'restore'] as const) await expect(lab.ask(method, { revision })).rejects.toThrow('before its start');
+  for (const method of ['rewind', 'restore'] as const)
+    await expect(lab.ask(method, { revision })).rejects.toThrow('before its start');
   await create(lab, 'other');
   const later = lab.state.revision;
   await create(lab, 'web');

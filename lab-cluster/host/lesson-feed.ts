@@ -1,4 +1,5 @@
-// Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
+// Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an
+// answer.
 import { LessonRecorder, type LessonRecording } from '../features/hand-in/record/lesson-recorder.ts';
 import { asksForRewind } from '../features/hand-in/asks-for-rewind.ts';
 import type { Begin } from '../features/hand-in/work.ts';
@@ -54,10 +55,14 @@ export class LessonFeed implements LabFeature {
     this.#recorder = new LessonRecorder(this.progress, this.#lab.options, begin, earlier);
   }
 
-  /** Throws an error if this cluster is from before the start of an open drill. The grader of hand-ins rejects such work too. */
+  /**
+   * Throws an error if this cluster is from before the start of an open drill. The grader of hand-ins rejects such work
+   * too.
+   */
   expectAfterDrillStart(cluster: Cluster, options: ClusterOptions): void {
     const progress = this.#progress;
-    if (progress?.lesson.kind !== 'drill' || !progress.cluster.faults.hidesCauses || asksForRewind(progress.lesson)) return;
+    if (progress?.lesson.kind !== 'drill' || !progress.cluster.faults.hidesCauses || asksForRewind(progress.lesson))
+      return;
     if (this.#recorder?.undoesStart(cluster, options) === true)
       throw new Error(
         'a drill cannot go back to before its start or into a reload, because that could remove its fault: choose a later point',
@@ -102,7 +107,8 @@ export class LessonFeed implements LabFeature {
     if (progress === undefined) return false;
     progress.observe();
     // The request that finished the last task still gets its answer.
-    if (!progress.waitsForAnswer || this.#pausedFor === progress.current || progress.cluster.waiting.length > 0) return false;
+    if (!progress.waitsForAnswer || this.#pausedFor === progress.current || progress.cluster.waiting.length > 0)
+      return false;
     this.#pausedFor = progress.current;
     return true;
   }

@@ -23,7 +23,10 @@ export class LocalPorts implements LabFeature {
     return this.#open;
   }
 
-  /** Makes the cluster's Services available on ports of this computer, or ends that. With `onDemand`, only the opened ones. */
+  /**
+   * Makes the cluster's Services available on ports of this computer, or ends that. With `onDemand`, only the opened
+   * ones.
+   */
   reachServices(on: boolean, { onDemand = false } = {}): void {
     this.#open?.services.close();
     this.#open = undefined;

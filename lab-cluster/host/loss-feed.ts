@@ -1,4 +1,5 @@
-// Tells the lesson's feed what the learner has destroyed. The search for it runs in the time that the running cluster leaves.
+// Tells the lesson's feed what the learner has destroyed. The search for it runs in the time that the running cluster
+// leaves.
 import { LossWatch } from '../features/course/losses/loss-watch.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';

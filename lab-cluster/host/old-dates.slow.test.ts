@@ -1,4 +1,5 @@
-// Tests that a session, a link and a bookmark give a working cluster long after they were made, in every host of the editor.
+// Tests that a session, a link and a bookmark give a working cluster long after they were made, in every host of the
+// editor.
 import { beforeAll, expect, test } from 'vitest';
 import { DAY_MS } from '../components/kubeadm/pki/certify.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
@@ -17,7 +18,9 @@ async function expectWorking(lab: HostedLab, daysBehind: number): Promise<void> 
   await lab.ask('resume', null);
   await lab.platform.advance(30_000);
   const body = { metadata: { generateName: 'new-' } };
-  expect(await lab.ask('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body })).toMatchObject({ code: 201 });
+  expect(await lab.ask('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body })).toMatchObject({
+    code: 201,
+  });
   expect((lab.platform.dateMs() - lab.state.dateMs) / DAY_MS).toBeCloseTo(daysBehind);
 }
 
@@ -32,18 +35,23 @@ test.each([
   [300, 0],
   [364, 364],
   [400, 400],
-])('a session and its bookmark open after %i days with their history, %i days behind the real date', async (days, daysBehind) => {
-  const lab = await labAfter(days);
-  const opened = await lab.ask('openSessionFile', { text });
-  expect([opened.outcome, opened.text.includes('keeps its old date')]).toEqual(['replayed', daysBehind > 0]);
-  await expectWorking(lab, daysBehind);
-  await lab.ask('goToBookmark', { id: lab.state.past?.bookmarks.find(({ name }) => name === 'started')?.id ?? 0 });
-  await expectWorking(lab, daysBehind);
-});
+])(
+  'a session and its bookmark open after %i days with their history, %i days behind the real date',
+  async (days, daysBehind) => {
+    const lab = await labAfter(days);
+    const opened = await lab.ask('openSessionFile', { text });
+    expect([opened.outcome, opened.text.includes('keeps its old date')]).toEqual(['replayed', daysBehind > 0]);
+    await expectWorking(lab, daysBehind);
+    await lab.ask('goToBookmark', { id: lab.state.past?.bookmarks.find(({ name }) => name === 'started')?.id ?? 0 });
+    await expectWorking(lab, daysBehind);
+  },
+);
 
 test("a session without a history opens after eleven years with new certificates, at today's date", async () => {
   const lab = await labAfter(11 * 365);
-  const opened = await lab.ask('openSessionFile', { text: JSON.stringify({ ...JSON.parse(text), recording: 'its log was full' }) });
+  const opened = await lab.ask('openSessionFile', {
+    text: JSON.stringify({ ...JSON.parse(text), recording: 'its log was full' }),
+  });
   expect(opened.text).toContain('restarted with new ones');
   await expectWorking(lab, 0);
 });

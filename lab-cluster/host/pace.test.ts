@@ -1,4 +1,5 @@
-// Tests how a fast run treats a server on this computer that has not replied yet, and how far the clock runs ahead for clients.
+// Tests how a fast run treats a server on this computer that has not replied yet, and how far the clock runs ahead for
+// clients.
 import { expect, test, vi } from 'vitest';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { Pace } from './pace.ts';

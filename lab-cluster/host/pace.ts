@@ -1,5 +1,5 @@
-// Controls how fast a cluster runs, and is the only file that compares virtual with real time. It runs the cluster in short slices, so
-// that the thread can answer messages between them.
+// Controls how fast a cluster runs, and is the only file that compares virtual with real time. It runs the cluster in
+// short slices, so that the thread can answer messages between them.
 import { isRenewalDue } from '../cluster/saved/saved-certificates.ts';
 import { DAY_MS } from '../components/kubeadm/pki/certify.ts';
 import type { Cluster } from '../index.ts';
@@ -25,7 +25,10 @@ const MISSED_MS = 1_000;
 const AHEAD_US = 100_000;
 /** Watch events follow an answer within this time. */
 const SETTLE_US = 2_000;
-/** For this long, a fast run stops its clock while a server on this computer has not replied. A server that hangs delays it no further. */
+/**
+ * For this long, a fast run stops its clock while a server on this computer has not replied. A server that hangs delays
+ * it no further.
+ */
 const PATIENCE_MS = 5_000;
 const REPLY_POLL_MS = 5;
 /** A busy cluster keeps a caller of `runAhead` waiting for at most this real time. */
@@ -38,8 +41,8 @@ export class Pace {
   /** Whether a server on this computer has yet to reply. */
   awaitsReply: (() => boolean) | undefined;
   /**
-   * The time by which the clock runs ahead for clients usually adds up. With this, the lead over real time stays within `AHEAD_US`:
-   * the clock waits afterwards, and a long series of requests takes its virtual time.
+   * The time by which the clock runs ahead for clients usually adds up. With this, the lead over real time stays within
+   * `AHEAD_US`: the clock waits afterwards, and a long series of requests takes its virtual time.
    */
   staysOnTime = false;
   readonly #platform: Platform;
@@ -53,7 +56,9 @@ export class Pace {
   #anchorUs = 0;
   #cancelTimer: (() => void) | undefined;
   /** While set, the cluster runs as fast as it can to this instant, even if it is paused. Then `done` is called. */
-  #fastRun: { untilUs: number; stop: (cluster: Cluster) => boolean; done: () => void; patientUntilMs: number } | undefined;
+  #fastRun:
+    | { untilUs: number; stop: (cluster: Cluster) => boolean; done: () => void; patientUntilMs: number }
+    | undefined;
 
   /** The number of clients that wait for an answer. */
   #waiting = 0;
@@ -63,7 +68,13 @@ export class Pace {
   readonly #leads: { readonly untilUs: number; readonly limitMs: number; readonly done: () => void }[] = [];
 
   /** `followsDate`: the date in the cluster follows the real one. */
-  constructor(cluster: Cluster, platform: Platform, onSlice: () => void, onBug: (error: unknown) => void, followsDate = false) {
+  constructor(
+    cluster: Cluster,
+    platform: Platform,
+    onSlice: () => void,
+    onBug: (error: unknown) => void,
+    followsDate = false,
+  ) {
     this.#cluster = cluster;
     this.#followsDate = followsDate;
     this.#platform = platform;
@@ -84,8 +95,9 @@ export class Pace {
   }
 
   /**
-   * Whether the date stays behind the real one, as in last year's session, link or bookmark. Setting it forward would expire the
-   * cluster's certificates, now or soon. Shorter gaps are those of a cluster that has been running, and count as usual.
+   * Whether the date stays behind the real one, as in last year's session, link or bookmark. Setting it forward would
+   * expire the cluster's certificates, now or soon. Shorter gaps are those of a cluster that has been running, and
+   * count as usual.
    */
   get keepsOldDate(): boolean {
     if (!this.#followsDate) return false;
@@ -111,8 +123,9 @@ export class Pace {
   }
 
   /**
-   * Call this when a client begins to wait for an answer, and the returned function when it has one. At ×1 or faster, the clock may run
-   * ahead meanwhile. So the client does not wait in real time for the few virtual milliseconds of its request.
+   * Call this when a client begins to wait for an answer, and the returned function when it has one. At ×1 or faster,
+   * the clock may run ahead meanwhile. So the client does not wait in real time for the few virtual milliseconds of its
+   * request.
    */
   addWaitingClient(): () => void {
     this.#waiting++;
@@ -126,7 +139,10 @@ export class Pace {
     };
   }
 
-  /** Lets virtual time pass without waiting for it. None passes while the cluster is paused or in slow motion, or after a breakpoint. */
+  /**
+   * Lets virtual time pass without waiting for it. None passes while the cluster is paused or in slow motion, or after
+   * a breakpoint.
+   */
   runAhead(us: number, done: () => void): void {
     if (!this.#canRunAhead) return done();
     this.#leads.push({ untilUs: this.#cluster.nowUs + us, limitMs: this.#platform.nowMs() + LEAD_LIMIT_MS, done });
@@ -198,7 +214,10 @@ export class Pace {
     });
   }
 
-  /** Otherwise a webhook's reply would come many virtual seconds late. A waiting client needs the clock: it may be that webhook. */
+  /**
+   * Otherwise a webhook's reply would come many virtual seconds late. A waiting client needs the clock: it may be that
+   * webhook.
+   */
   #isHeld(): boolean {
     if (this.#fastRun === undefined || this.#waiting > 0) return false;
     return this.awaitsReply?.() === true && this.#platform.nowMs() < this.#fastRun.patientUntilMs;
@@ -230,7 +249,8 @@ export class Pace {
     const cluster = this.#cluster;
     if (fastRun === undefined && this.#paused) return;
     if (fastRun === undefined) this.#skipMissedTime();
-    const pacedUs = this.#speed === 'max' ? Number.POSITIVE_INFINITY : Math.max(this.#targetUs(), this.#leads[0]?.untilUs ?? 0);
+    const pacedUs =
+      this.#speed === 'max' ? Number.POSITIVE_INFINITY : Math.max(this.#targetUs(), this.#leads[0]?.untilUs ?? 0);
     const targetUs = fastRun?.untilUs ?? pacedUs;
     for (let events = 1; ; events++) {
       if (fastRun === undefined ? this.#speed === 'max' && cluster.idle : fastRun.stop(cluster)) break;
@@ -257,8 +277,9 @@ export class Pace {
   }
 
   /**
-   * Skips the time in which the cluster could not run, instead of simulating it. With `followsDate`, it also sets the cluster's date
-   * forward to the real one. It never sets the date back, and changes nothing in slow motion, where the date is always behind.
+   * Skips the time in which the cluster could not run, instead of simulating it. With `followsDate`, it also sets the
+   * cluster's date forward to the real one. It never sets the date back, and changes nothing in slow motion, where the
+   * date is always behind.
    */
   #skipMissedTime(): void {
     const speed = this.#speed === 'max' ? 0 : this.#speed;
@@ -270,7 +291,8 @@ export class Pace {
     if (!this.#followsDate || (speed > 0 && speed < 1)) return;
     const dueMs = speed === 0 ? 0 : Math.max(0, this.#targetUs() - this.#cluster.nowUs) / 1000;
     const behindMs = this.#platform.dateMs() - this.#cluster.dateMs - dueMs;
-    if (behindMs >= 1000 && !this.keepsOldDate) this.#cluster.apply({ type: 'clock', forwardSeconds: Math.floor(behindMs / 1000) });
+    if (behindMs >= 1000 && !this.keepsOldDate)
+      this.#cluster.apply({ type: 'clock', forwardSeconds: Math.floor(behindMs / 1000) });
   }
 
   /** The computer is too slow for the chosen speed. The clock then falls behind, so that no events pile up. */

@@ -1,4 +1,5 @@
-// Sends the paths of the requests that users send from shells and from this computer, at a limited rate. Only the newest one matters.
+// Sends the paths of the requests that users send from shells and from this computer, at a limited rate. Only the
+// newest one matters.
 import type { Cluster, PacketWalk } from '../index.ts';
 import { completeWalk } from '../cluster/observe/observe-request.ts';
 import type { LabMessage } from './lab-messages.ts';

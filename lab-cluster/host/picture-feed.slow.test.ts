@@ -8,7 +8,11 @@ test('sends a large picture less often than a small one, and always its last sta
   await lab.ask('start', { workers: 2 });
   await lab.ask('follow', { on: true });
   const create = (name: string, replicas: number) =>
-    lab.ask('api', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: deploymentManifest(name, replicas) });
+    lab.ask('api', {
+      method: 'POST',
+      path: '/apis/apps/v1/namespaces/default/deployments',
+      body: deploymentManifest(name, replicas),
+    });
   const picturesOfChanges = async (name: string): Promise<number> => {
     const before = lab.events('picture').length;
     for (let index = 1; index <= 10; index++) {

@@ -17,8 +17,22 @@ test.each<[method: string, others: object, field: string, words: string, valid: 
   ['start', {}, 'images', 'a list of images', [[], [{ repository: 'a' }]], [{}, [null], [{ repository: 'a' }, {}]]],
   ['skip', {}, 'ms', 'between 0 and 86,400,000', [0, 86_400_000], [-1, 86_400_001, undefined]],
   ['api', { path: '/' }, 'method', 'GET, POST, PUT, PATCH or DELETE', ['GET', 'DELETE'], ['get', 'GETS', ['GET']]],
-  ['api', { method: 'GET', path: '/' }, 'user', 'a name with groups', [{ name: 'a', groups: [] }], [{ name: 'a' }, { groups: [] }, null]],
-  ['api', { method: 'GET', path: '/' }, 'query', 'a map of texts', [{ a: 'b', c: ['d'] }], [{ a: 'b', c: 1 }, { a: ['b', 1] }, []]],
+  [
+    'api',
+    { method: 'GET', path: '/' },
+    'user',
+    'a name with groups',
+    [{ name: 'a', groups: [] }],
+    [{ name: 'a' }, { groups: [] }, null],
+  ],
+  [
+    'api',
+    { method: 'GET', path: '/' },
+    'query',
+    'a map of texts',
+    [{ a: 'b', c: ['d'] }],
+    [{ a: 'b', c: 1 }, { a: ['b', 1] }, []],
+  ],
   ['api', { method: 'GET', path: '/' }, 'canStream', 'true', [true], [false]],
   [
     'picture',
@@ -28,7 +42,14 @@ test.each<[method: string, others: object, field: string, words: string, valid: 
     [{ at: 'live' }, { at: 'past', timeUs: 0 }],
     [{ at: 'past' }, { at: 'soon', timeUs: 0 }, null],
   ],
-  ['addBookmark', {}, 'name', 'one line of 1 to 80 characters', ['a', 'a'.repeat(80)], [' ', 'a'.repeat(81), 'a\nb', 1]],
+  [
+    'addBookmark',
+    {},
+    'name',
+    'one line of 1 to 80 characters',
+    ['a', 'a'.repeat(80)],
+    [' ', 'a'.repeat(81), 'a\nb', 1],
+  ],
   ['changeMachine', { machine: 'a' }, 'part', 'power, network or disk', ['power', 'network', 'disk'], ['fan']],
   ['fault', { action: 'list' }, 'parameters', 'a map of texts', [{ for: '1s' }], [{ for: '1s', by: 1 }, 'for']],
   [
@@ -94,7 +115,12 @@ test.each([
 });
 
 test('only a method without parameters may be called without an object', () => {
-  expect([problemOf('pause', null), problemOf('pause', undefined), problemOf('pause', 1), problemOf('start', null)]).toEqual([
+  expect([
+    problemOf('pause', null),
+    problemOf('pause', undefined),
+    problemOf('pause', 1),
+    problemOf('start', null),
+  ]).toEqual([
     undefined,
     undefined,
     'pause: params must be an object, not 1',

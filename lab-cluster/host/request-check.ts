@@ -1,5 +1,5 @@
-// Finds the method of a request and checks its parameters. It rejects invalid ones before the method runs, because a rewind would apply
-// them again.
+// Finds the method of a request and checks its parameters. It rejects invalid ones before the method runs, because a
+// rewind would apply them again.
 import { ExamFeed } from './exam-feed.ts';
 import type { Lab } from './lab.ts';
 import { isMap } from './methods/checks.ts';

@@ -27,7 +27,10 @@ export type KeepResult =
     }
   /** The storage stays unchanged, and nothing is saved. With `options`, the next start continues the readable part. */
   | { readonly outcome: 'unreadable'; readonly problem: string; readonly options?: LabOptions }
-  /** `held`: another process uses the folder. `newer`: a newer release wrote the file. `off`: as in an embedded page. Nothing is saved then. */
+  /**
+   * `held`: another process uses the folder. `newer`: a newer release wrote the file. `off`: as in an embedded page.
+   * Nothing is saved then.
+   */
   | { readonly outcome: 'held' | 'newer' | 'failed' | 'off'; readonly problem: string };
 
 export interface SavedFile extends Saver {
@@ -41,4 +44,9 @@ export interface SavedFile extends Saver {
 export type OpenSaved = (
   request: KeepRequest,
   report: (message: string) => void,
-) => Promise<{ readonly result: KeepResult; readonly file?: SavedFile; readonly kept?: NotedState; readonly past?: SavedPast }>;
+) => Promise<{
+  readonly result: KeepResult;
+  readonly file?: SavedFile;
+  readonly kept?: NotedState;
+  readonly past?: SavedPast;
+}>;

@@ -1,5 +1,6 @@
-// What the editor saves with a cluster besides its state: options, date, faults, looks, a lesson's progress and private data.
-// It is one of the state's texts. Reading takes it out of the state, so that it reaches no session file and no link.
+// What the editor saves with a cluster besides its state: options, date, faults, looks, a lesson's progress and private
+// data. It is one of the state's texts. Reading takes it out of the state, so that it reaches no session file and no
+// link.
 import type { Look } from '../pictures/diagram-types.ts';
 import type { Cluster, ClusterOptions, LastingFault, Progress, SavedAttempts, SavedState } from '../index.ts';
 import { lastingFaults, savedRelease, withExactRelease } from '../index.ts';
@@ -17,7 +18,14 @@ const VERSION = 1;
 /** Simplified: with more workloads, the oldest ones get new looks after a restart. */
 const MAX_LOOKS = 1000;
 /** These options come from the window that starts the cluster. All others belong to the cluster. */
-const OF_THE_WINDOW: ReadonlySet<string> = new Set(['images', 'speed', 'paused', 'timeOfDay', 'calendarMs', 'historyMegabytes']);
+const OF_THE_WINDOW: ReadonlySet<string> = new Set([
+  'images',
+  'speed',
+  'paused',
+  'timeOfDay',
+  'calendarMs',
+  'historyMegabytes',
+]);
 
 /** What belongs to the user's work with a cluster. Earlier releases saved none of it. */
 export interface UserNotes {
@@ -73,8 +81,17 @@ export function withNotes(
 }
 
 /** For the stored state of a bookmark. */
-export function withOptions({ state, faults }: Omit<Snapshot, 'dateMs'>, options: ClusterOptions | LabOptions): SavedState {
-  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [], activeFaults: faults };
+export function withOptions(
+  { state, faults }: Omit<Snapshot, 'dateMs'>,
+  options: ClusterOptions | LabOptions,
+): SavedState {
+  const notes: Notes = {
+    version: VERSION,
+    options: ownOptions(options, state),
+    calendarMs: 0,
+    faults: [],
+    activeFaults: faults,
+  };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
 
@@ -86,17 +103,23 @@ export function withOptionsOf(kept: NotedState, running: ClusterOptions): Cluste
 
 /** They name the release of the state, whichever one the given options ask for. */
 function ownOptions(options: ClusterOptions | LabOptions, resume: SavedState): LabOptions {
-  return Object.fromEntries(Object.entries(withExactRelease({ ...(options as ClusterOptions), resume })).filter(([name]) => isOwn(name)));
+  return Object.fromEntries(
+    Object.entries(withExactRelease({ ...(options as ClusterOptions), resume })).filter(([name]) => isOwn(name)),
+  );
 }
 
 function isOwn(option: string): boolean {
   return Object.hasOwn(params, option) && !OF_THE_WINDOW.has(option);
 }
 
-/** Returns a text that names the unknown part if a newer release wrote the notes. `options` are for a state without notes. */
+/**
+ * Returns a text that names the unknown part if a newer release wrote the notes. `options` are for a state without
+ * notes.
+ */
 export function readNotes(state: SavedState, options: LabOptions): NotedState | string {
   const { [NOTES]: text, ...files } = state.files;
-  const { version, ...notes } = text === undefined ? { version: VERSION, options, calendarMs: 0, faults: [] } : (JSON.parse(text) as Notes);
+  const { version, ...notes } =
+    text === undefined ? { version: VERSION, options, calendarMs: 0, faults: [] } : (JSON.parse(text) as Notes);
   if (version !== VERSION) return `notes of version ${version}`;
   const release = savedRelease(state);
   if (typeof release === 'string') return release;

@@ -1,4 +1,5 @@
-// The interface that keeps the bookmarks and timelines of a cluster on disk. Their content is read only when a user goes there.
+// The interface that keeps the bookmarks and timelines of a cluster on disk. Their content is read only when a user
+// goes there.
 import type { Cluster, ClusterOptions, LoggedInput, ReplayEnd } from '../index.ts';
 import type { Bookmarks } from './bookmarks.ts';
 import type { NotedState } from './saved-notes.ts';
@@ -32,7 +33,10 @@ export interface SavedPoint {
 export interface SavedPast {
   /** Whether the user's own bookmarks fill the budget of the disk. */
   readonly isFull: boolean;
-  /** For the bookmarks of a session file. They get half of the budget, so that they do not displace the cluster that ran before. */
+  /**
+   * For the bookmarks of a session file. They get half of the budget, so that they do not displace the cluster that ran
+   * before.
+   */
   readonly importBytes: number;
   /** The bookmarks of the restarts that have led to the running cluster, newest first. */
   readonly restarts: readonly number[];

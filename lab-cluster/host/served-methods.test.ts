@@ -13,12 +13,20 @@ const why: ApiRequest = {
 const echo = (method: string, params: unknown): unknown => [method, params];
 
 test('the administrator gets the result of the method as JSON', async () => {
-  expect((await answerMethod(why, echo)).raw).toEqual({ contentType: 'application/json', text: '{"result":["why",{"object":"etcd"}]}' });
+  expect((await answerMethod(why, echo)).raw).toEqual({
+    contentType: 'application/json',
+    text: '{"result":["why",{"object":"etcd"}]}',
+  });
   expect((await answerMethod({ ...why, body: undefined }, echo)).raw?.text).toBe('{"result":["why",null]}');
 });
 
 test.each<[string, Partial<ApiRequest>, number, string]>([
-  ['another user', { user: { name: 'system:masters', groups: ['b'] } }, 403, 'only the administrator of the cluster may do this'],
+  [
+    'another user',
+    { user: { name: 'system:masters', groups: ['b'] } },
+    403,
+    'only the administrator of the cluster may do this',
+  ],
   ['a method of the editor', { path: `${LAB_PATH}start` }, 404, `the methods are ${SERVED_METHODS.join(', ')}`],
   ['a GET', { method: 'GET' }, 405, `${LAB_PATH}why takes only POST`],
   ['a body that is not JSON', { body: '{' }, 400, 'JSON'],

@@ -1,16 +1,21 @@
-// Lets the administrator of a served cluster call some lab methods over HTTPS. They need what the API does not have: the trace and the
-// machines. These requests do not pass the API server.
+// Lets the administrator of a served cluster call some lab methods over HTTPS. They need what the API does not have:
+// the trace and the machines. These requests do not pass the API server.
 import type { ApiRequest, ApiResponse, Status } from '../index.ts';
 import { LAB_PATH, SERVED_METHODS, type ServedMethod } from './gateway.ts';
 import { textToSend } from '../base/text/internal-error.ts';
 
-/** The groups that may do everything in a new cluster. Only a certificate counts, because the API server checks tokens. */
+/**
+ * The groups that may do everything in a new cluster. Only a certificate counts, because the API server checks tokens.
+ */
 const ADMINISTRATORS: readonly string[] = ['kubeadm:cluster-admins', 'system:masters'];
 
 /** Returns the result of the method, or a promise of it. */
 export type CallMethod = (method: ServedMethod, params: unknown) => unknown;
 
-export async function answerMethod({ method: verb, path, body, user }: ApiRequest, call: CallMethod): Promise<ApiResponse> {
+export async function answerMethod(
+  { method: verb, path, body, user }: ApiRequest,
+  call: CallMethod,
+): Promise<ApiResponse> {
   if (user?.groups.some((group) => ADMINISTRATORS.includes(group)) !== true)
     return failure(
       403,

@@ -1,5 +1,6 @@
-// Listens on ports of this computer for the Services that clients outside the cluster can reach, as long as these Services exist.
-// A Service keeps its simulated address in its status, because 127.0.0.1 would mean the pod itself to the programs in pods.
+// Listens on ports of this computer for the Services that clients outside the cluster can reach, as long as these
+// Services exist. A Service keeps its simulated address in its status, because 127.0.0.1 would mean the pod itself to
+// the programs in pods.
 import { type Cluster, outsidePorts, schemeOf, type Scheme, type Visit } from '../index.ts';
 import type { ListenLocally, LocalPort, SessionLink, SessionReceiver } from './gateway.ts';
 import type { LabMessage, ServicePort } from './lab-messages.ts';
@@ -93,7 +94,8 @@ export class ServicePorts {
       const scheme = schemeOf(cluster.parts, visit);
       if (known === undefined && this.#open.size >= MAX_PORTS) continue;
       const isWanted = this.#options.isWanted(visit.service);
-      hasChanged ||= known === undefined ? !isWanted : addressOf(known.visit) !== addressOf(visit) || known.scheme !== scheme;
+      hasChanged ||=
+        known === undefined ? !isWanted : addressOf(known.visit) !== addressOf(visit) || known.scheme !== scheme;
       const port: OpenPort = Object.assign(known ?? { local: undefined }, { visit, scheme });
       this.#open.set(key, port);
       if (isWanted) port.opening ??= this.#listen(key, port);

@@ -22,7 +22,11 @@ export async function bookmarksToSave(lab: Lab): Promise<readonly SessionBookmar
 }
 
 /** `repetition` is that of the session's history. Returns the bookmarks that cannot be added or saved. */
-export function addSessionBookmarks(lab: Lab, session: SessionFile, repetition: Repetition | undefined): readonly Missing[] {
+export function addSessionBookmarks(
+  lab: Lab,
+  session: SessionFile,
+  repetition: Repetition | undefined,
+): readonly Missing[] {
   const { bookmarks } = lab.feature(TimeTravel);
   const { past } = lab.feature(Keeper);
   let roomBytes = past?.importBytes ?? 0;
@@ -35,13 +39,27 @@ export function addSessionBookmarks(lab: Lab, session: SessionFile, repetition: 
     const snapshot = stored && { ...stored, state: withSharedKeys(stored.state) };
     if (bookmarks.room === 0 || (recording ?? snapshot) === undefined) return [{ type: 'bookmark', name }];
     const isHere = recording !== undefined && options === lab.options;
-    const place = { ...(recording && { recording }), ...(!isHere && { leftUs: Math.min(timeUs, lab.options.resume?.timeUs ?? 0) }) };
+    const place = {
+      ...(recording && { recording }),
+      ...(!isHere && { leftUs: Math.min(timeUs, lab.options.resume?.timeUs ?? 0) }),
+    };
     // Each is saved as a whole state, but large volumes are shared.
     const { state } = snapshot ?? session;
-    if (past !== undefined && roomBytes >= 0) roomBytes -= taggedJson(hasLargeVolumes(state) ? { ...state, volumes: {} } : state).length;
+    if (past !== undefined && roomBytes >= 0)
+      roomBytes -= taggedJson(hasLargeVolumes(state) ? { ...state, volumes: {} } : state).length;
     const isSaved = roomBytes >= 0;
     bookmarks.add(
-      { name, timeUs, revision, options, snapshot, dateMs: (snapshot ?? session).dateMs, isFork: false, isHere, ...place },
+      {
+        name,
+        timeUs,
+        revision,
+        options,
+        snapshot,
+        dateMs: (snapshot ?? session).dateMs,
+        isFork: false,
+        isHere,
+        ...place,
+      },
       { isSaved },
     );
     return isSaved ? [] : [{ type: 'room', name }];

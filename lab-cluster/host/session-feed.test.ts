@@ -5,7 +5,12 @@ import { LabHost } from './lab-host.ts';
 import type { SessionChange } from './lab-messages.ts';
 import { nodePlatform } from './node/platform.ts';
 
-const POD = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
+const POD = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'web' },
+  spec: { containers: [{ name: 'c', image: 'nginx' }] },
+};
 const PODS = '/api/v1/namespaces/default/pods';
 
 test('a session passes typed text to a shell, reports its output and its end, and returns a log', async () => {
@@ -20,7 +25,10 @@ test('a session passes typed text to a shell, reports its output and its end, an
   await calls.call('api', { method: 'POST', path: PODS, body: POD });
   await calls.call('skip', { ms: 10_000 });
 
-  const { session } = await calls.call('openSession', { path: `${PODS}/web/exec`, query: { command: ['sh'], stdin: 'true' } });
+  const { session } = await calls.call('openSession', {
+    path: `${PODS}/web/exec`,
+    query: { command: ['sh'], stdin: 'true' },
+  });
   await calls.call('sendToSession', {
     session,
     messages: [
@@ -38,7 +46,9 @@ test('a session passes typed text to a shell, reports its output and its end, an
 
   changes.length = 0;
   await calls.call('openSession', { path: `${PODS}/none/exec` });
-  await expect.poll(() => changes).toEqual([{ type: 'opened', code: 404, problem: 'pods "none" not found' }, { type: 'closed' }]);
+  await expect
+    .poll(() => changes)
+    .toEqual([{ type: 'opened', code: 404, problem: 'pods "none" not found' }, { type: 'closed' }]);
 
   changes.length = 0;
   await calls.call('openLog', { path: `${PODS}/web/log`, query: { tailLines: '1' } });
@@ -46,9 +56,13 @@ test('a session passes typed text to a shell, reports its output and its end, an
   await expect.poll(() => changes).toEqual([{ type: 'opened', code: 200 }, log, { type: 'closed' }]);
   changes.length = 0;
   await calls.call('openLog', { path: `${PODS}/none/log`, query: { follow: 'true' } });
-  await expect.poll(() => changes).toEqual([{ type: 'opened', code: 404, problem: 'pods "none" not found' }, { type: 'closed' }]);
+  await expect
+    .poll(() => changes)
+    .toEqual([{ type: 'opened', code: 404, problem: 'pods "none" not found' }, { type: 'closed' }]);
 
   const invalid = [{ type: 'data', stream: 0, bytes: '€' }];
-  await expect(calls.call('sendToSession', { session, messages: invalid as never })).rejects.toThrow('messages must be a list of messages');
+  await expect(calls.call('sendToSession', { session, messages: invalid as never })).rejects.toThrow(
+    'messages must be a list of messages',
+  );
   await calls.call('pause', null);
 });

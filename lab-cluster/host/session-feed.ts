@@ -1,5 +1,5 @@
-// The sessions that the owner of a cluster opens with pods, for example for a terminal of the editor. They use the same gateway as
-// clients over HTTPS.
+// The sessions that the owner of a cluster opens with pods, for example for a terminal of the editor. They use the same
+// gateway as clients over HTTPS.
 import type { ApiRequest, ClientMessage } from '../index.ts';
 import type { RequestResult, SessionLink } from './gateway.ts';
 import type { SessionChange } from './lab-messages.ts';
@@ -17,7 +17,11 @@ export class SessionFeed {
   /** Returns the number of the session. What happens in it follows as events with this number. */
   open(request: ApiRequest): number {
     return this.#begin((post, end) =>
-      this.#lab.gateway.connect(request, { opened: (result) => post({ type: 'opened', ...answerOf(result) }), message: post, end }),
+      this.#lab.gateway.connect(request, {
+        opened: (result) => post({ type: 'opened', ...answerOf(result) }),
+        message: post,
+        end,
+      }),
     );
   }
 
@@ -27,7 +31,8 @@ export class SessionFeed {
       const close = this.#lab.gateway.open(request, {
         opened: (result) => {
           post({ type: 'opened', ...answerOf(result) });
-          if (typeof result !== 'string' && result.code === 200 && result.raw !== undefined) post({ type: 'log', text: result.raw.text });
+          if (typeof result !== 'string' && result.code === 200 && result.raw !== undefined)
+            post({ type: 'log', text: result.raw.text });
         },
         frame: (frame) => {
           if ('text' in frame) post({ type: 'log', text: frame.text });

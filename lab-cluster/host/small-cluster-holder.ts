@@ -1,4 +1,5 @@
-// Holds Home's small cluster in a worker that waits for its first start. It is not the lab's cluster, so it is never saved or served.
+// Holds Home's small cluster in a worker that waits for its first start. It is not the lab's cluster, so it is never
+// saved or served.
 import { SmallCluster } from '../features/small-cluster/small-cluster.ts';
 import type { LabFeature } from './lab-feature.ts';
 

@@ -25,11 +25,16 @@ export class StateSum {
   }
 }
 
-/** Undefined unless every batch has one. A batch that left out old versions names a later compaction than the batches after it. */
+/**
+ * Undefined unless every batch has one. A batch that left out old versions names a later compaction than the batches
+ * after it.
+ */
 export function historyOf(records: readonly Batch[]): SavedHistory | undefined {
   const all = records.flatMap(({ history }) => history ?? []);
   const last = all.at(-1);
   if (last === undefined || all.length < records.length) return undefined;
-  const { compactRevision, compactUs } = all.reduce((one, other) => (other.compactRevision > one.compactRevision ? other : one));
+  const { compactRevision, compactUs } = all.reduce((one, other) =>
+    other.compactRevision > one.compactRevision ? other : one,
+  );
   return { ...last, compactRevision, compactUs, versions: records.flatMap(({ keys }) => keys) };
 }

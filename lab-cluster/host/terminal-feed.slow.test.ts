@@ -28,7 +28,8 @@ async function pass(ms: number): Promise<string> {
       const { change } = message;
       if (change.type === 'output') screen += change.text;
       else if (change.type === 'line') lines.push(change);
-      else if (change.type === 'question') await lab.call('answerTerminal', { question: change.number, ...answerTo(change.question) });
+      else if (change.type === 'question')
+        await lab.call('answerTerminal', { question: change.number, ...answerTo(change.question) });
     }
   }
   return screen.slice(before).replaceAll('\r', '');
@@ -44,7 +45,13 @@ beforeEach(async () => {
   for (const list of [updates, written, lines]) list.length = 0;
   updates.push({ path: 'pod.yaml', entry: POD });
   await lab.call('start', { seed: 1 }, 1);
-  await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: ['echo earlier'], folder: { key: 'a', name: 'shop' } });
+  await lab.call('openTerminal', {
+    terminal: 1,
+    columns: 200,
+    rows: 24,
+    history: ['echo earlier'],
+    folder: { key: 'a', name: 'shop' },
+  });
   await pass(100);
   const body = { metadata: { name: 'web' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
   await lab.call('api', { method: 'POST', path: '/api/v1/namespaces/default/pods', body }, 30_000);
@@ -68,13 +75,19 @@ test('reads the files of the editor, and sends back what the shell changes', asy
     { path: 'old', before: false, entry: true },
     { path: 'old/pod.yaml', before: false, entry: POD },
   ]);
-  updates.push({ path: 'note', entry: 'edited\n' }, { path: 'old/pod.yaml', entry: false }, { path: 'old', entry: false });
+  updates.push(
+    { path: 'note', entry: 'edited\n' },
+    { path: 'old/pod.yaml', entry: false },
+    { path: 'old', entry: false },
+  );
   expect(await type('cat note; ls\r')).toContain('\nedited\nnote\n');
   expect(written).toEqual([]);
 });
 
 test('saves a snapshot of etcd in the workspace, and releases a lock after Ctrl-C', async () => {
-  expect(await type('etcdctl put a b; etcdctl snapshot save b.db; etcdctl lock m\r')).toMatch(/\nSnapshot saved at b\.db\n.*\nm\/\w+\n/s);
+  expect(await type('etcdctl put a b; etcdctl snapshot save b.db; etcdctl lock m\r')).toMatch(
+    /\nSnapshot saved at b\.db\n.*\nm\/\w+\n/s,
+  );
   await type('\x03');
   expect(written.splice(0).map(({ path }) => path)).toEqual(['b.db']);
   expect(await type('etcdctl get m --prefix -w json | jq .count; rm b.db\r')).toContain('\nnull\n');
@@ -115,7 +128,13 @@ test('runs a pod with a shell, and deletes it afterwards', async () => {
 });
 
 test('drops the folder of a closed terminal, and leaves its real files alone', async () => {
-  await lab.call('openTerminal', { terminal: 2, columns: 80, rows: 24, history: [], folder: { key: 'b', name: 'other' } });
+  await lab.call('openTerminal', {
+    terminal: 2,
+    columns: 80,
+    rows: 24,
+    history: [],
+    folder: { key: 'b', name: 'other' },
+  });
   await lab.call('typeInTerminal', { terminal: 2, text: 'printf a > last; sleep 100\r' });
   await pass(1000);
   await lab.call('closeTerminal', { terminal: 2 });

@@ -1,5 +1,6 @@
-// The terminals that the editor shows of the user's computer. A computer runs while one of its terminals is open, between the
-// slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
+// The terminals that the editor shows of the user's computer. A computer runs while one of its terminals is open,
+// between the slices of the cluster. The folders of the user share one computer. Each lesson has another, which has
+// only the lesson's folder.
 import type { LiveComputer, LiveHost, Needs } from '../features/computer/live-computer.ts';
 import { loadComputer } from '../features/computer/load-computer.ts';
 import type { SavedDisk } from '../features/computer/saved-disk.ts';
@@ -18,7 +19,10 @@ const MAX_TURNS = 200;
 /** The editor gets the output of a program that prints without end at this interval. */
 const FLOOD_MS = 10;
 const MAX_WAIT_MS = 60_000;
-/** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
+/**
+ * At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of
+ * this size.
+ */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
 const AFTER_RESTART = 'Files and settings are back, but not variables or running commands.\n';
 /** The key of the computer that the user's own folders share. */
@@ -58,7 +62,9 @@ export class TerminalFeed implements LabFeature {
 
   /** Those of all computers, oldest first. */
   get containerRuns(): readonly ContainerRun[] {
-    return [...this.#computers.values()].flatMap(({ computer }) => computer.containerRuns).sort((a, b) => a.fromUs - b.fromUs);
+    return [...this.#computers.values()]
+      .flatMap(({ computer }) => computer.containerRuns)
+      .sort((a, b) => a.fromUs - b.fromUs);
   }
 
   /** The files of all computers, by their keys. An exam saves its own. */
@@ -118,7 +124,13 @@ export class TerminalFeed implements LabFeature {
   }
 
   /** `note` sees each change of a terminal before the editor does. */
-  createComputer({ note, mayDownload }: { readonly note?: LiveHost['post']; readonly mayDownload: boolean }): LiveComputer {
+  createComputer({
+    note,
+    mayDownload,
+  }: {
+    readonly note?: LiveHost['post'];
+    readonly mayDownload: boolean;
+  }): LiveComputer {
     return new (loadComputer().LiveComputer)({
       link: createTerminalLink(this.#lab, () => this.createOwner?.()),
       post: (terminal, change) => {
@@ -131,7 +143,10 @@ export class TerminalFeed implements LabFeature {
     });
   }
 
-  /** Ends the user's own computers, and runs only this one. Without `only`, new terminals get the user's computers again. */
+  /**
+   * Ends the user's own computers, and runs only this one. Without `only`, new terminals get the user's computers
+   * again.
+   */
   useOnly(only: OnlyComputer | undefined): void {
     if (this.#only === undefined) for (const computer of this.#computers.values()) computer.switchOff();
     this.#only = only;
@@ -184,7 +199,8 @@ export class TerminalFeed implements LabFeature {
     const waits = needs.flatMap(({ waitUs }) => waitUs ?? []);
     if (needs.some(({ work }) => work === 'flood')) this.#schedule(FLOOD_MS, true);
     else if (needs.some(({ work }) => work === 'now')) this.#schedule(0, true);
-    else if (this.#timer === undefined && waits.length > 0 && current !== undefined) this.#wait(Math.min(...waits), current);
+    else if (this.#timer === undefined && waits.length > 0 && current !== undefined)
+      this.#wait(Math.min(...waits), current);
   }
 
   #runSlice(computer: LiveComputer): Needs {
@@ -194,15 +210,18 @@ export class TerminalFeed implements LabFeature {
     const endMs = platform.nowMs() + SLICE_MS;
     let turns = 0;
     const needs = computer.run(() => ++turns >= MAX_TURNS || platform.nowMs() >= endMs);
-    if (current?.pace.paused === true && !current.pace.runsFast && current.cluster.waiting.length > 0) computer.notePause();
+    if (current?.pace.paused === true && !current.pace.runsFast && current.cluster.waiting.length > 0)
+      computer.notePause();
     return needs;
   }
 
   /** The cluster wakes only for its own events. */
   #wait(waitUs: number, { cluster, pace }: { readonly cluster: Cluster; readonly pace: Pace }): void {
     if (pace.paused || pace.runsFast) return;
-    if (pace.speed !== 'max') return this.#schedule(Math.min(Math.ceil(waitUs / 1000 / pace.speed), MAX_WAIT_MS), false);
-    const runOn = (): void => void (cluster.idle && pace.runFast(cluster.nowUs + Math.min(waitUs, IDLE_STEP.us), () => false));
+    if (pace.speed !== 'max')
+      return this.#schedule(Math.min(Math.ceil(waitUs / 1000 / pace.speed), MAX_WAIT_MS), false);
+    const runOn = (): void =>
+      void (cluster.idle && pace.runFast(cluster.nowUs + Math.min(waitUs, IDLE_STEP.us), () => false));
     this.#schedule(IDLE_STEP.everyMs, false, runOn);
   }
 

@@ -1,5 +1,11 @@
 // Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
-import { type ComputerLink, handshakeOfComputer, isUnknownImage, releaseOfComputer, withUser } from '../features/computer/computer-link.ts';
+import {
+  type ComputerLink,
+  handshakeOfComputer,
+  isUnknownImage,
+  releaseOfComputer,
+  withUser,
+} from '../features/computer/computer-link.ts';
 import { type ClientMessage, CONNECTION_STREAM, type RealForward, type SessionLink } from '../index.ts';
 import type { Lab } from './lab.ts';
 import { LocalPorts } from './local-ports.ts';
@@ -53,7 +59,11 @@ export function createTerminalLink(lab: Lab, owner: () => ComputerLink['owner'])
   };
 }
 
-function forwardRealPort(lab: Lab, { request, local, remote }: RealForward, opened: (port: number) => void): () => void {
+function forwardRealPort(
+  lab: Lab,
+  { request, local, remote }: RealForward,
+  opened: (port: number) => void,
+): () => void {
   const listening = lab
     .feature(LocalPorts)
     .open?.listen({
@@ -65,8 +75,10 @@ function forwardRealPort(lab: Lab, { request, local, remote }: RealForward, open
         const session: SessionLink = lab.gateway.connect(withUser(request), {
           opened(result) {
             isOpen = typeof result !== 'string' && result.code === 101;
-            // The API server takes messages only after it has opened the session. No input may begin inside an event of the cluster.
-            if (isOpen) void Promise.resolve().then(() => early.splice(0).forEach((messages) => session.send(messages)));
+            // The API server takes messages only after it has opened the session. No input may begin inside an event of
+            // the cluster.
+            if (isOpen)
+              void Promise.resolve().then(() => early.splice(0).forEach((messages) => session.send(messages)));
             receiver.opened(result);
           },
           message: (message) => receiver.message(message),

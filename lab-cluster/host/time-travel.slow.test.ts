@@ -63,9 +63,9 @@ describe.each([{}, { preset: 'external' }, { preset: 'stacked' }])('a cluster wi
     expect(frames.slice(-2)).toEqual([expect.stringContaining('"code":410'), 'end']);
     expect(lab.cluster.dateMs - dateMs).toBeCloseTo((lab.cluster.nowUs - nowUs) / 1000, 1);
     expect(lab.type(NAMES)).toBe('configmap/kept');
-    expect(lab.type('sleep 20; kubectl scale deployment web --replicas=3; kubectl rollout status deployment/web')).toContain(
-      'successfully',
-    );
+    expect(
+      lab.type('sleep 20; kubectl scale deployment web --replicas=3; kubectl rollout status deployment/web'),
+    ).toContain('successfully');
     await lab.call('goToBookmark', { id: left?.id ?? 0 });
     expect(lab.cluster.inputs.at(-1)?.input.type, 'the watch of the client that is gone is closed').toBe('close');
     expect((await lab.call('rewind', { revision })).revision).toBe(revision);
@@ -80,12 +80,16 @@ describe('the past', () => {
     const { revision, nowUs } = lab.cluster;
     const then = await lab.call('picture', { cursor: { at: 'live' } });
     lab.type('kubectl delete deployment web; sleep 20');
-    expect(() => lab.type(`kubectl get --raw '/api/v1/pods?resourceVersion=${revision}&resourceVersionMatch=Exact'`)).toThrow(/too old/);
+    expect(() =>
+      lab.type(`kubectl get --raw '/api/v1/pods?resourceVersion=${revision}&resourceVersionMatch=Exact'`),
+    ).toThrow(/too old/);
     expect((await lab.call('picture', { cursor: { at: 'past', timeUs: nowUs } })).pods).toEqual(then.pods);
     expect((await lab.call('deletedObjects', null)).map(({ object }) => object)).toContain('deployments/default/web');
     await lab.call('restore', { revision, fork: false });
     expect([lab.cluster.objectAt('deployments/default/web')?.kind, lab.bookmarks]).toEqual(['Deployment', []]);
-    expect((await lab.call('rewind', { timeUs: 0 })).revision, 'a restored timeline begins with its restore').toBe(revision);
+    expect((await lab.call('rewind', { timeUs: 0 })).revision, 'a restored timeline begins with its restore').toBe(
+      revision,
+    );
   });
 
   test('beyond the budget has keyframes, and a rewind still reaches the revisions between them', async () => {
@@ -106,7 +110,9 @@ describe('the past', () => {
     const lab = await TypedLab.start();
     await expect(lab.call('restore', {})).rejects.toThrow('name either timeUs or revision');
     await expect(lab.call('restore', { revision: 1e6 })).rejects.toThrow('revision 1000000 is in the future');
-    await expect(lab.call('fork', { revision: 1e6 })).rejects.toThrow(/this timeline has the revisions 1 to \d+, not 1000000/);
+    await expect(lab.call('fork', { revision: 1e6 })).rejects.toThrow(
+      /this timeline has the revisions 1 to \d+, not 1000000/,
+    );
     await expect(lab.call('goToBookmark', { id: 9 })).rejects.toThrow('there is no bookmark with the number 9');
     await expect(lab.call('addBookmark', { name: ' ' })).rejects.toThrow('name must be one line of 1 to 80 characters');
     expect(lab.bookmarks).toEqual([]);
@@ -127,7 +133,8 @@ describe('the history of an object', () => {
     ]);
     expect(versions[0]).toMatchObject({ who: expect.stringMatching(/Deployment/i), isStatusOnly: true });
     expect(versions[0]?.why.at(-1)).toMatch(/^You /);
-    const image = "kubectl rollout status deployment/web >/dev/null; kubectl get deployment web -o jsonpath='{..image}'";
+    const image =
+      "kubectl rollout status deployment/web >/dev/null; kubectl get deployment web -o jsonpath='{..image}'";
     const undo = async (revision = 0): Promise<number> => {
       const answer = lab.call('undoObject', { object, revision });
       lab.wait(1);

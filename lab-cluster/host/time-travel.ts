@@ -1,5 +1,5 @@
-// Takes a lab to another point of history: by an exact replay, or by a start from a stored state. The new cluster is built in slices
-// beside the paused one, and replaces it only when it is complete. So a failure loses nothing.
+// Takes a lab to another point of history: by an exact replay, or by a start from a stored state. The new cluster is
+// built in slices beside the paused one, and replaces it only when it is complete. So a failure loses nothing.
 import {
   clockOf,
   type Cluster,
@@ -78,7 +78,9 @@ export class TimeTravel implements LabFeature {
     this.bookmarks.follow(cluster, options);
     const { timeline, bookmarks } = this.#past;
     // What the user does after a rewind is no repetition.
-    const repeated = options.repeatedUntilUs !== undefined && { repeatedUntilUs: Math.min(options.repeatedUntilUs, cluster.nowUs) };
+    const repeated = options.repeatedUntilUs !== undefined && {
+      repeatedUntilUs: Math.min(options.repeatedUntilUs, cluster.nowUs),
+    };
     this.#past = { timeline: timeline + 1, bookmarks, ...repeated };
     closeLeftClients(cluster);
   }
@@ -100,7 +102,11 @@ export class TimeTravel implements LabFeature {
     const { cluster, options } = this.#started();
     const earlier = this.#earlier(goal);
     const state = this.#stateAt(
-      earlier !== undefined ? cluster.revision : 'revision' in goal ? goal.revision : cluster.parts.store.revisionAt(goal.timeUs),
+      earlier !== undefined
+        ? cluster.revision
+        : 'revision' in goal
+          ? goal.revision
+          : cluster.parts.store.revisionAt(goal.timeUs),
     );
     const build = async (): Promise<Arrival> => {
       const etcd = earlier && (await earlier()).cluster.save()?.etcd;
@@ -123,9 +129,12 @@ export class TimeTravel implements LabFeature {
     const { options, recording, snapshot } = bookmark;
     let note: string | undefined;
     const build = async (): Promise<Arrival> => {
-      if (options !== undefined && recording !== undefined) return this.replay(options, recording.inputs, recording.end);
+      if (options !== undefined && recording !== undefined)
+        return this.replay(options, recording.inputs, recording.end);
       if (options !== undefined && snapshot !== undefined) {
-        const started = await this.inSlices(startSnapshot({ ...options, eventsBefore: this.#lab.cluster.eventCount }, snapshot));
+        const started = await this.inSlices(
+          startSnapshot({ ...options, eventsBefore: this.#lab.cluster.eventCount }, snapshot),
+        );
         note = `Its stored state was opened without its history. ${missingText([...started.missing, ...missingAt(bookmark, snapshot.state)])}`;
         return started;
       }
@@ -139,7 +148,9 @@ export class TimeTravel implements LabFeature {
     return { left, note };
   }
 
-  /** Replaces a cluster that has just continued from its saved state with the history that led to that state, if it can. */
+  /**
+   * Replaces a cluster that has just continued from its saved state with the history that led to that state, if it can.
+   */
   async undoRestart(): Promise<void> {
     const [around, { cluster }] = [this.#surroundings(), this.#lab];
     const [id] = around?.past.restarts ?? [];
@@ -161,7 +172,8 @@ export class TimeTravel implements LabFeature {
   async snapshotOf(bookmark: Bookmark): Promise<Snapshot | undefined> {
     const { options, recording, snapshot } = bookmark;
     if (snapshot !== undefined) return snapshot;
-    if (options && recording) return takeSnapshot((await this.replay(options, recording.inputs, recording.end)).cluster);
+    if (options && recording)
+      return takeSnapshot((await this.replay(options, recording.inputs, recording.end)).cluster);
     const around = this.#surroundings();
     return around && keptSnapshot(around, bookmark).catch(() => undefined);
   }
@@ -188,7 +200,10 @@ export class TimeTravel implements LabFeature {
     this.#isCancelled = this.#isTravelling;
   }
 
-  /** Replaces the cluster with the one that `build` returns. With `cause`, the present gets a bookmark, which is the result. */
+  /**
+   * Replaces the cluster with the one that `build` returns. With `cause`, the present gets a bookmark, which is the
+   * result.
+   */
   async travel(build: () => Promise<Arrival>, cause: Cause | undefined): Promise<BookmarkRow | undefined> {
     const { cluster, pace } = this.#lab;
     return this.alone(async () => {
@@ -264,7 +279,9 @@ export class TimeTravel implements LabFeature {
     const around = this.#surroundings();
     const restart = around && restartAfter(around, goal);
     const { resume } = this.#lab.options;
-    const repeated = this.bookmarks.all.find(({ isRestart, snapshot }) => isRestart && resume !== undefined && snapshot?.state === resume);
+    const repeated = this.bookmarks.all.find(
+      ({ isRestart, snapshot }) => isRestart && resume !== undefined && snapshot?.state === resume,
+    );
     if (repeated !== undefined && isBefore(goal, repeated) && (restart ?? repeated) === repeated)
       return () => this.#replayBefore(repeated, goal);
     return around && restart && (() => arriveBefore(around, restart, goal));
@@ -292,9 +309,14 @@ export class TimeTravel implements LabFeature {
     const first = options.resume?.etcd.revision ?? 1;
     const segment = cluster.parts.store.archive?.holding(revision);
     // The archive also has the revisions that a saved cluster has brought along.
-    const isOwn = segment !== undefined && revision >= segment.first.revision && segment.timeOf(revision) >= (options.resume?.timeUs ?? 0);
+    const isOwn =
+      segment !== undefined &&
+      revision >= segment.first.revision &&
+      segment.timeOf(revision) >= (options.resume?.timeUs ?? 0);
     if (revision > cluster.revision || (revision < first && !isOwn))
-      throw new Error(`this timeline has the revisions ${Math.min(first, cluster.revision)} to ${cluster.revision}, not ${revision}`);
+      throw new Error(
+        `this timeline has the revisions ${Math.min(first, cluster.revision)} to ${cluster.revision}, not ${revision}`,
+      );
     const fromUs = segment === undefined || revision < segment.first.revision ? 0 : segment.nearest(revision).timeUs;
     return { revision, fromUs, toUs: segment?.timeOf(revision) ?? cluster.nowUs };
   }
@@ -311,7 +333,8 @@ export class TimeTravel implements LabFeature {
 
   #stateAt(revision: number): SavedState {
     const { cluster } = this.#lab;
-    if (revision > cluster.revision) throw new Error(`revision ${revision} is in the future: the newest is ${cluster.revision}`);
+    if (revision > cluster.revision)
+      throw new Error(`revision ${revision} is in the future: the newest is ${cluster.revision}`);
     const state = stateAtRevision(cluster, revision);
     if (state !== undefined) return state;
     const nearest = cluster.parts.store.archive?.holding(revision)?.nearest(revision).revision ?? cluster.revision;
@@ -327,7 +350,11 @@ export class TimeTravel implements LabFeature {
       const present = pastUs === undefined ? takeSnapshot(cluster) : undefined;
       return {
         ...facts,
-        snapshot: present ?? { state: this.#stateAt(revision), dateMs: cluster.dateMs, faults: savedFaults(cluster, timeUs) },
+        snapshot: present ?? {
+          state: this.#stateAt(revision),
+          dateMs: cluster.dateMs,
+          faults: savedFaults(cluster, timeUs),
+        },
       };
     }
     const end = pastUs === undefined ? { eventCount: cluster.eventCount, atUs: timeUs } : { timeUs };
@@ -348,7 +375,10 @@ export class TimeTravel implements LabFeature {
   #markLeft(cause: Cause): BookmarkRow {
     const mark = this.#mark(undefined);
     const isSame = ({ isHere, timeUs, revision, recording }: Bookmark): boolean =>
-      isHere && timeUs === mark.timeUs && revision === mark.revision && recording?.inputs.length === mark.recording?.inputs.length;
+      isHere &&
+      timeUs === mark.timeUs &&
+      revision === mark.revision &&
+      recording?.inputs.length === mark.recording?.inputs.length;
     const numbers = this.bookmarks.all.map((each) =>
       Number(/^Before (?:fork|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ?? 0),
     );
@@ -363,7 +393,10 @@ function* bootSteps(cluster: Cluster): Generator<void, void> {
   while (!isBooted() && cluster.nowUs < limitUs && cluster.step()) if (cluster.eventCount % 256 === 0) yield;
 }
 
-/** The clients of the streams and sessions that a replay has left open are gone. Negative numbers are those of a lesson's scripts. */
+/**
+ * The clients of the streams and sessions that a replay has left open are gone. Negative numbers are those of a
+ * lesson's scripts.
+ */
 export function closeLeftClients(cluster: Cluster): void {
   const streams = new Set<number>();
   const sessions = new Set<number>();

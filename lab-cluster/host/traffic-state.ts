@@ -5,11 +5,14 @@ import { runningTraffic } from '../cluster/traffic/traffic-action.ts';
 
 const known = new WeakMap<Cluster, { readonly moment: string; readonly trafficTo: readonly string[] }>();
 
-/** The state is read after every slice, so the senders inside the cluster are looked up only once in a virtual second. */
+/**
+ * The state is read after every slice, so the senders inside the cluster are looked up only once in a virtual second.
+ */
 export function trafficState(cluster: Cluster): { readonly trafficTo?: readonly string[] } {
   const moment = `${outsideSenders(cluster.parts.machines).changes} ${Math.floor(cluster.nowUs / 1_000_000)}`;
   const last = known.get(cluster);
-  const trafficTo = last?.moment === moment ? last.trafficTo : runningTraffic(cluster.parts).map(({ target }) => target);
+  const trafficTo =
+    last?.moment === moment ? last.trafficTo : runningTraffic(cluster.parts).map(({ target }) => target);
   known.set(cluster, { moment, trafficTo });
   return trafficTo.length === 0 ? {} : { trafficTo };
 }

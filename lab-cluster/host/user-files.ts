@@ -1,5 +1,5 @@
-// The files that the user names in the editor's commands for sessions and imports. The worker reads and writes them itself, so that
-// large texts do not pass through the editor's thread.
+// The files that the user names in the editor's commands for sessions and imports. The worker reads and writes them
+// itself, so that large texts do not pass through the editor's thread.
 import type { WrittenSession } from '../index.ts';
 import { listed } from '../base/text/phrases.ts';
 
@@ -16,7 +16,8 @@ export function savedSentences(
   bytes: number,
   { hash, inputs, secrets, whyNoInputs, leftOut }: WrittenSession,
 ): readonly string[] {
-  const content = whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
+  const content =
+    whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
   return [
     `Saved ${path} (${Math.ceil(bytes / 1024)} KiB): ${content}.`,
     `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care: ` +

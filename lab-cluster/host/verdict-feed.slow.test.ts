@@ -1,4 +1,5 @@
-// Tests when the lab computes and sends problems and assumptions: for the present, for the past, and for a file that arrives in order.
+// Tests when the lab computes and sends problems and assumptions: for the present, for the past, and for a file that
+// arrives in order.
 import { afterEach, expect, test, vi } from 'vitest';
 import { ApplicationObserver } from '../cluster/observe/observe-application.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
@@ -54,7 +55,9 @@ test('a broken link is a problem from two seconds on until its repair, and the p
   const deltas = lab.events('picture').map(({ delta }) => delta);
   expect(deltas.filter(({ assumptions }) => assumptions !== undefined)).toHaveLength(1);
   await lab.ask('follow', { on: true, cursor: { at: 'past', timeUs } });
-  expect(lab.events('picture').at(-1)?.delta.problems).toMatchObject([{ object: 'services/default/web', isNew: false }]);
+  expect(lab.events('picture').at(-1)?.delta.problems).toMatchObject([
+    { object: 'services/default/web', isNew: false },
+  ]);
   expect(history(lab).at(-1)).toBe('');
 });
 
@@ -72,7 +75,9 @@ test('a Service that arrives before its Deployment is never a problem, also in a
 test('a slow computation is repeated only after a long pause, and then without a further change', async () => {
   const lab = await started();
   const { at } = ApplicationObserver.prototype;
-  const built = vi.spyOn(ApplicationObserver.prototype, 'at').mockImplementationOnce(function (this: ApplicationObserver) {
+  const built = vi.spyOn(ApplicationObserver.prototype, 'at').mockImplementationOnce(function (
+    this: ApplicationObserver,
+  ) {
     lab.platform.ms += 200;
     return at.call(this);
   });

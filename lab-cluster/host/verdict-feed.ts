@@ -1,15 +1,21 @@
-// Keeps the problems and assumptions for the screens that show them. They need the model of all objects, so they are computed only while a
-// screen asks, and less often in a large cluster.
+// Keeps the problems and assumptions for the screens that show them. They need the model of all objects, so they are
+// computed only while a screen asks, and less often in a large cluster.
 import { keepUnchanged, problemKey } from '../explain/view-model/verdict-rows.ts';
 import type { Cluster, Micros, Verdicts } from '../index.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 
-/** The pause after a computation is this many times as long as the computation, so it takes at most a twentieth of the time. */
+/**
+ * The pause after a computation is this many times as long as the computation, so it takes at most a twentieth of the
+ * time.
+ */
 const PAUSE_FACTOR = 19;
 const MIN_LIVE_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 5_000;
-/** In a fast cluster, much virtual time passes between two writes of a client. So a problem also stays new for this much real time. */
+/**
+ * In a fast cluster, much virtual time passes between two writes of a client. So a problem also stays new for this much
+ * real time.
+ */
 const SETTLE_MS = 1_000;
 
 const NONE: Verdicts = { problems: [], assumptions: [] };
@@ -65,7 +71,10 @@ export class VerdictFeed implements LabFeature {
     this.#lab.post({ event: 'verdicts', verdicts });
   }
 
-  /** The same value until a row changes. If it is too early to compute them, it returns the last ones, and the lab asks again later. */
+  /**
+   * The same value until a row changes. If it is too early to compute them, it returns the last ones, and the lab asks
+   * again later.
+   */
   at(cluster: Cluster, timeUs: Micros | undefined): Verdicts {
     if (this.#lab.isBooting || this.#lab.isPreparing) return NONE;
     const { platform } = this.#lab;
@@ -79,7 +88,10 @@ export class VerdictFeed implements LabFeature {
     if (signature() === kept.signature) return kept.verdicts;
     const startMs = platform.nowMs();
     if (startMs >= kept.nextMs) {
-      kept.verdicts = keepUnchanged(kept.verdicts, timeUs === undefined ? this.#now(cluster, startMs) : cluster.verdicts(timeUs));
+      kept.verdicts = keepUnchanged(
+        kept.verdicts,
+        timeUs === undefined ? this.#now(cluster, startMs) : cluster.verdicts(timeUs),
+      );
       kept.signature = signature();
       const endMs = platform.nowMs();
       const leastMs = timeUs === undefined ? MIN_LIVE_PAUSE_MS : 0;
@@ -110,7 +122,10 @@ export class VerdictFeed implements LabFeature {
     const { speed, paused } = this.#lab.pace;
     if (paused || (speed !== 'max' && speed <= 1)) return found;
     const isEarly = (key: string): boolean => !settled.has(key) && nowMs - (seenMs.get(key) ?? 0) < SETTLE_MS;
-    return { ...found, problems: found.problems.map((row) => (isEarly(problemKey(row)) ? { ...row, isNew: true } : row)) };
+    return {
+      ...found,
+      problems: found.problems.map((row) => (isEarly(problemKey(row)) ? { ...row, isNew: true } : row)),
+    };
   }
 }
 

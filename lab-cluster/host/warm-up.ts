@@ -1,4 +1,5 @@
-// Runs a throwaway cluster, so that V8 has compiled the code of a start and of kubectl before the user's cluster needs it.
+// Runs a throwaway cluster, so that V8 has compiled the code of a start and of kubectl before the user's cluster needs
+// it.
 import { bootLimitUs, createBootCheck, createCluster, ScriptRunner } from '../index.ts';
 import type { Platform } from './pace.ts';
 import type { LabRequest } from './protocol.ts';
@@ -22,7 +23,12 @@ const LESSON_START: readonly LabRequest[] = [
   { id: 4, method: 'follow', params: { on: true } },
   { id: 5, method: 'followApplication', params: { on: true } },
 ];
-const BEFORE_A_CLICK: readonly (LabRequest['method'] | undefined)[] = ['readLesson', 'prepareLesson', 'prepareCheck', 'referenceFigures'];
+const BEFORE_A_CLICK: readonly (LabRequest['method'] | undefined)[] = [
+  'readLesson',
+  'prepareLesson',
+  'prepareCheck',
+  'referenceFigures',
+];
 const EVENTS_BETWEEN_PAUSES = 64;
 
 /** Returns a function to call with each request. It ends the warm-up, except while the user only reads or types. */
@@ -54,7 +60,8 @@ export function* warmUp(): Generator<void, readonly number[]> {
   const cluster = createCluster();
   const isBooted = createBootCheck(cluster);
   const limitUs = bootLimitUs(cluster);
-  while (!isBooted() && cluster.nowUs < limitUs && cluster.step()) if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
+  while (!isBooted() && cluster.nowUs < limitUs && cluster.step())
+    if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
   const runner = new ScriptRunner(cluster);
   const exitCodes: number[] = [];
   for (const command of COMMANDS) {

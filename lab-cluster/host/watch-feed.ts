@@ -44,7 +44,10 @@ export class WatchFeed implements LabFeature {
     this.#open.delete(id);
   }
 
-  /** After a rewind or a restore, tells observers that the earlier events are no longer valid, and sends all objects again. */
+  /**
+   * After a rewind or a restore, tells observers that the earlier events are no longer valid, and sends all objects
+   * again.
+   */
   afterReplace(cluster: Cluster): void {
     this.#generation = cluster.parts.store.generation;
     for (const watch of this.#open.values()) {
@@ -63,7 +66,12 @@ export class WatchFeed implements LabFeature {
       const frames = watch.sentRevision < 0 ? this.#everything(cluster, watch) : this.#changes(cluster, watch);
       watch.sentRevision = cluster.revision;
       for (let from = 0; from < frames.length; from += FRAMES_A_MESSAGE) {
-        this.#lab.post({ event: 'watch', watch: watch.id, frames: frames.slice(from, from + FRAMES_A_MESSAGE), closed: false });
+        this.#lab.post({
+          event: 'watch',
+          watch: watch.id,
+          frames: frames.slice(from, from + FRAMES_A_MESSAGE),
+          closed: false,
+        });
       }
     }
   }
@@ -73,7 +81,10 @@ export class WatchFeed implements LabFeature {
     const { items = [] } = cluster.read({ method: 'GET', path: watch.path }).body as Partial<ObjectList>;
     return items.map((object) => {
       const { namespace, name } = object.metadata;
-      watch.sent.set(namespace === undefined ? `${watch.plural}/${name}` : `${watch.plural}/${namespace}/${name}`, object);
+      watch.sent.set(
+        namespace === undefined ? `${watch.plural}/${name}` : `${watch.plural}/${namespace}/${name}`,
+        object,
+      );
       return { type: 'ADDED', object };
     });
   }
@@ -81,7 +92,8 @@ export class WatchFeed implements LabFeature {
   /** Several writes to one object in a slice become one event, because observers need only the newest version. */
   #changes(cluster: Cluster, watch: OpenWatch): WatchEvent[] {
     const latest = new Map<string, KubeObject | undefined>();
-    for (const { object, next } of cluster.changesSince(watch.sentRevision)) if (object.startsWith(watch.prefix)) latest.set(object, next);
+    for (const { object, next } of cluster.changesSince(watch.sentRevision))
+      if (object.startsWith(watch.prefix)) latest.set(object, next);
     const frames: WatchEvent[] = [];
     for (const [name, next] of latest) {
       const before = watch.sent.get(name);
@@ -100,5 +112,6 @@ export class WatchFeed implements LabFeature {
 function checkCollection(cluster: Cluster, path: string): void {
   const response = cluster.read({ method: 'GET', path });
   if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
-  if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
+  if (!Array.isArray((response.body as Partial<ObjectList>).items))
+    throw new Error(`cannot watch ${path}: it is not a collection`);
 }

@@ -10,7 +10,10 @@ import { storedClusters } from './stored/stored-cluster.ts';
 import { startWarmUp } from './warm-up.ts';
 import type { WorkerSetup } from './worker-start.ts';
 
-/** Runs callbacks without a delay. Browsers delay timers, but not messages, and messages that are already waiting come first. */
+/**
+ * Runs callbacks without a delay. Browsers delay timers, but not messages, and messages that are already waiting come
+ * first.
+ */
 const soon = new MessageChannel();
 const queue: (() => void)[] = [];
 soon.port1.onmessage = () => queue.shift()?.();

@@ -1,4 +1,5 @@
-// Holds the running What ifs: that of the view, and those of commands. Each works only while its caller asks, so a closed view costs no time.
+// Holds the running What ifs: that of the view, and those of commands. Each works only while its caller asks, so a
+// closed view costs no time.
 import type { Experiment } from '../features/what-if/experiment.ts';
 import { loadWhatIfs } from '../features/what-if/load-what-if.ts';
 import type { Steps } from '../features/what-if/run/copy-run.ts';

@@ -1,4 +1,5 @@
-// The messages with which a page or VS Code for the web hands a new web worker its code. Paths are below the extension's folder.
+// The messages with which a page or VS Code for the web hands a new web worker its code. Paths are below the
+// extension's folder.
 
 export type WorkerKind = 'cluster' | 'manifests';
 
@@ -18,8 +19,14 @@ export interface WorkerScript<Content> {
 
 export interface CodeMessage<Content> {
   readonly code: Readonly<Record<string, WorkerScript<Content>>>;
-  /** Only in the first message. `gzipUrls` are for the files that the worker needs before a message has brought them. */
-  readonly start?: { readonly program: string; readonly setup: WorkerSetup; readonly gzipUrls: Readonly<Record<string, string>> };
+  /**
+   * Only in the first message. `gzipUrls` are for the files that the worker needs before a message has brought them.
+   */
+  readonly start?: {
+    readonly program: string;
+    readonly setup: WorkerSetup;
+    readonly gzipUrls: Readonly<Record<string, string>>;
+  };
 }
 
 /** The parts of a script that gives a bundle or a JSON file to the worker's loader. */

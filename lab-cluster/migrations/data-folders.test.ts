@@ -21,6 +21,10 @@ test.each([
 });
 
 test('MariaDB finds its earlier tables, although its image file has no section on data', () => {
-  const { options } = settingsForEarlierData({ server: ['mariadbd'] }, undefined, listing({ '/var/lib/mysql': [TABLES] }));
+  const { options } = settingsForEarlierData(
+    { server: ['mariadbd'] },
+    undefined,
+    listing({ '/var/lib/mysql': [TABLES] }),
+  );
   expect(options).toEqual(['--datadir=/var/lib/mysql']);
 });

@@ -1,5 +1,6 @@
-// In the first releases, MySQL ignored --datadir, PostgreSQL 18 used the folder of its older versions, and neither recorded its first start.
-// This finds such data when a server starts. It can't be moved earlier, because a volume doesn't say where a later pod will look.
+// In the first releases, MySQL ignored --datadir, PostgreSQL 18 used the folder of its older versions, and neither
+// recorded its first start. This finds such data when a server starts. It can't be moved earlier, because a volume
+// doesn't say where a later pod will look.
 
 /** What this migration reads of an image file. */
 interface Image {
@@ -19,7 +20,10 @@ export interface ServerSettings {
 const RECORD = 'kubelab-setup.json';
 const MYSQL_FOLDER = '/var/lib/mysql';
 
-/** Takes the names in a data folder. Nothing says which version or password such data began with, so it must not get a record later. */
+/**
+ * Takes the names in a data folder. Nothing says which version or password such data began with, so it must not get a
+ * record later.
+ */
 export function isEarlierData(names: readonly string[]): boolean {
   return hasData(names) && !names.includes(RECORD);
 }
@@ -35,7 +39,10 @@ export function settingsForEarlierData(image: Image, chosen: string | undefined,
   const folder = earlierDataFolder(image, list);
   if (folder === undefined || (chosen !== undefined && hasData(list(chosen)))) return { variables: {}, options: [] };
   const names = image.data?.folder.match(/\b[A-Z][A-Z_]+\b/g) ?? [];
-  return { variables: Object.fromEntries(names.map((name) => [name, folder])), options: isMysql(image) ? [`--datadir=${folder}`] : [] };
+  return {
+    variables: Object.fromEntries(names.map((name) => [name, folder])),
+    options: isMysql(image) ? [`--datadir=${folder}`] : [],
+  };
 }
 
 /** The simulated servers keep their tables or documents in one file, such as `kubelab-tables.json`. */

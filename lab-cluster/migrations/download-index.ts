@@ -1,4 +1,5 @@
-// Before 0.10, the editor kept a whole cache file, with the bodies of its downloads, where it now keeps only their index.
+// Before 0.10, the editor kept a whole cache file, with the bodies of its downloads, where it now keeps only their
+// index.
 
 /** kubelab wrote these files itself, so each begins with its format. */
 const CACHE_FILE_START = '{"format":"kubelab-downloads/1"';

@@ -14,7 +14,9 @@ function markOf(entry: unknown) {
 
 test('the five deletions of one command in a hand-in of 0.9.0 have the same mark', () => {
   const { parts } = JSON.parse(sampleText('hand-ins/lesson.kubelab-hand-in', '0.9.0')) as {
-    readonly parts: readonly { readonly work: { readonly runs: readonly { readonly entries: readonly unknown[] }[] } }[];
+    readonly parts: readonly {
+      readonly work: { readonly runs: readonly { readonly entries: readonly unknown[] }[] };
+    }[];
   };
   const entries = parts.flatMap(({ work }) => work.runs).flatMap((run) => run.entries);
   const marks = entries.filter((entry) => JSON.stringify(entry).includes('kubelab-file')).map(markOf);
@@ -25,5 +27,7 @@ test.each([
   ['7 2 web.yaml', { id: '7', command: '', subject: 'web.yaml', objects: 2 }],
   ['malformed', undefined],
 ])('the header %s gives the mark %j', (header, mark) => {
-  expect(markOf([1, 1, { type: 'api', request: { method: 'POST', path: '/', headers: { 'kubelab-file': header } } }])).toEqual(mark);
+  expect(
+    markOf([1, 1, { type: 'api', request: { method: 'POST', path: '/', headers: { 'kubelab-file': header } } }]),
+  ).toEqual(mark);
 });

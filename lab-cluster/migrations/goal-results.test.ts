@@ -6,9 +6,14 @@ import { migrateGoalResults } from './goal-results.ts';
 test.each([
   ['The test command failed.', ''],
   ['The output of the test command has "1" instead of "2".', 'The result has "1" instead of "2".'],
-  ['Service a has no {"port":80,"name":"b"} in spec.ports.', 'Service a has no item with port 80, name b in spec.ports.'],
+  [
+    'Service a has no {"port":80,"name":"b"} in spec.ports.',
+    'Service a has no item with port 80, name b in spec.ports.',
+  ],
 ])('rewords %s', (saved, shown) => {
-  expect(migrateGoalResults({ tasks: [{ results: [{ found: saved }] }] })).toEqual({ tasks: [{ results: [{ found: shown }] }] });
+  expect(migrateGoalResults({ tasks: [{ results: [{ found: saved }] }] })).toEqual({
+    tasks: [{ results: [{ found: shown }] }],
+  });
 });
 
 test('leaves the exams that 0.39.0 exported as they are', () => {

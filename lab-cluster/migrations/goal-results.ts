@@ -1,13 +1,18 @@
-// Before 0.6, a goal's result in a saved exam spoke of a command that the learner never saw, and quoted JSON. This rewords it.
+// Before 0.6, a goal's result in a saved exam spoke of a command that the learner never saw, and quoted JSON. This
+// rewords it.
 
 interface SavedSitting {
-  readonly tasks: readonly { readonly results?: readonly { readonly found: string; readonly miss?: unknown }[] | undefined }[];
+  readonly tasks: readonly {
+    readonly results?: readonly { readonly found: string; readonly miss?: unknown }[] | undefined;
+  }[];
 }
 
 /** Later releases save the facts of a miss beside its sentence, so such a result stays as it is. */
 export function migrateGoalResults<Sitting extends SavedSitting>(sitting: Sitting): Sitting {
   const tasks = sitting.tasks.map((task) => {
-    const results = task.results?.map((result) => (result.miss === undefined ? { ...result, found: reworded(result.found) } : result));
+    const results = task.results?.map((result) =>
+      result.miss === undefined ? { ...result, found: reworded(result.found) } : result,
+    );
     return results === undefined ? task : { ...task, results };
   });
   return { ...sitting, tasks };

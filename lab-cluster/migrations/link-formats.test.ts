@@ -9,7 +9,10 @@ test('the disks that a link of format 3 left out become the lost files of its st
 
 test('a link of format 2 that has only a state gets it as its result', () => {
   const [options, start] = [{ calendarMs: 1000 }, { timeUs: 2_000_000 }];
-  expect(migrateLink({ options, history: { start, inputs: [] } }, 2)).toEqual({ options, result: { state: start, dateMs: 3000 } });
+  expect(migrateLink({ options, history: { start, inputs: [] } }, 2)).toEqual({
+    options,
+    result: { state: start, dateMs: 3000 },
+  });
 });
 
 test('a link of format 4 stays as it is', () => {

@@ -24,5 +24,7 @@ test('a new task keeps the mark that it earned in release 0.26.0', () => {
 });
 
 test('a saved question that needs the timeline does not return', () => {
-  expect(fitted('lessons/time', { missed: [{ ask: 'How many pods did it have at first?' }] })).toMatchObject({ missed: [] });
+  expect(fitted('lessons/time', { missed: [{ ask: 'How many pods did it have at first?' }] })).toMatchObject({
+    missed: [],
+  });
 });

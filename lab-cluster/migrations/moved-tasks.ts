@@ -11,15 +11,18 @@ interface SavedRecord {
 
 /** What it reads of an attempt. */
 interface Attempt {
-  readonly results: readonly { readonly step: string; readonly goals: readonly { readonly title: string; readonly isMet: boolean }[] }[];
+  readonly results: readonly {
+    readonly step: string;
+    readonly goals: readonly { readonly title: string; readonly isMet: boolean }[];
+  }[];
 }
 
 /** By the id of the lesson. */
 type Records<Saved extends SavedRecord = SavedRecord> = ReadonlyMap<string, Saved>;
 
 /**
- * Release 0.26.0 put new tasks before the optional task that ended these lessons. `revision` is the one before that, and `newGoal` is
- * a goal of the task that took the index `from`.
+ * Release 0.26.0 put new tasks before the optional task that ended these lessons. `revision` is the one before that,
+ * and `newGoal` is a goal of the task that took the index `from`.
  */
 const MOVES = [
   { name: 'first-pod', revision: '535ac1f9', from: 6, to: 8, newGoal: 'Redis in the pod cart answers on port 7000' },
@@ -31,31 +34,39 @@ const MOVES = [
 const WITHDRAWN = { id: 'lessons/time', ask: 'How many pods did it have at first?' };
 
 /** `attempts` is called only for a record that needs it. */
-export function fittedRecords<Saved extends SavedRecord>(saved: Records<Saved>, attempts: () => readonly Attempt[]): Records<Saved> {
+export function fittedRecords<Saved extends SavedRecord>(
+  saved: Records<Saved>,
+  attempts: () => readonly Attempt[],
+): Records<Saved> {
   const records = new Map(saved);
   for (const move of MOVES) {
     const id = `lessons/${move.name}`;
     const record = records.get(id);
     // A record that was finished later, or is fitted already, has this number.
-    if (record?.isFinished === true && record.requiredTasks === undefined) records.set(id, withMovedMark(record, move, attempts));
+    if (record?.isFinished === true && record.requiredTasks === undefined)
+      records.set(id, withMovedMark(record, move, attempts));
   }
   const asking = records.get(WITHDRAWN.id);
-  if (asking?.missed) records.set(WITHDRAWN.id, { ...asking, missed: asking.missed.filter(({ ask }) => ask !== WITHDRAWN.ask) });
+  if (asking?.missed)
+    records.set(WITHDRAWN.id, { ...asking, missed: asking.missed.filter(({ ask }) => ask !== WITHDRAWN.ask) });
   return records;
 }
 
 /** The index under which the progress saves a task, also of a lesson that continues in an earlier revision. */
 export function savedIndex(id: string, { revision }: { readonly revision: string }, task: number): number {
-  return MOVES.find((move) => id === `lessons/${move.name}` && move.revision === revision && move.from === task)?.to ?? task;
+  return (
+    MOVES.find((move) => id === `lessons/${move.name}` && move.revision === revision && move.from === task)?.to ?? task
+  );
 }
 
 /** The indexes of tasks, by the lesson's step. */
 export type OpenedTasks = Readonly<Record<string, readonly number[]>>;
 
 /**
- * Moves the opened solution of an optional task with that task. `records` are fitted. Call it only once for a profile, before a lesson
- * runs: afterwards, the new task's solution has the same index.
- * In an unfinished lesson the solution stays where it is, because the saved index doesn't say which revision it belongs to.
+ * Moves the opened solution of an optional task with that task. `records` are fitted. Call it only once for a profile,
+ * before a lesson runs: afterwards, the new task's solution has the same index.
+ * In an unfinished lesson the solution stays where it is, because the saved index doesn't say which revision it belongs
+ * to.
  */
 export function fittedSolutions(opened: OpenedTasks, records: Records, attempts: readonly Attempt[]): OpenedTasks {
   const fitted = { ...opened };
@@ -65,14 +76,22 @@ export function fittedSolutions(opened: OpenedTasks, records: Records, attempts:
     // Only a learner who finished the earlier revision has this number.
     if (record?.requiredTasks !== from || !tasks.includes(from)) continue;
     // That learner may have come back in release 0.26.0 or 0.27.0, and reached the new task.
-    const hasGoneFurther = Math.max(record.task, ...tasks) > from || record.doneTasks.some((task) => task >= from && task < to);
-    const goals = attempts.flatMap(({ results }) => results.flatMap((result) => (result.step === step ? result.goals : [])));
-    if (!hasGoneFurther && !goals.some(({ title }) => title === newGoal)) fitted[step] = tasks.map((task) => (task === from ? to : task));
+    const hasGoneFurther =
+      Math.max(record.task, ...tasks) > from || record.doneTasks.some((task) => task >= from && task < to);
+    const goals = attempts.flatMap(({ results }) =>
+      results.flatMap((result) => (result.step === step ? result.goals : [])),
+    );
+    if (!hasGoneFurther && !goals.some(({ title }) => title === newGoal))
+      fitted[step] = tasks.map((task) => (task === from ? to : task));
   }
   return fitted;
 }
 
-function withMovedMark<Saved extends SavedRecord>(record: Saved, move: (typeof MOVES)[number], attempts: () => readonly Attempt[]): Saved {
+function withMovedMark<Saved extends SavedRecord>(
+  record: Saved,
+  move: (typeof MOVES)[number],
+  attempts: () => readonly Attempt[],
+): Saved {
   const { name, from, to, newGoal } = move;
   const fitted = { ...record, requiredTasks: from };
   // The learner may have come back in release 0.26.0, and done the new task.

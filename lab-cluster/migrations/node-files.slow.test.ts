@@ -14,7 +14,8 @@ interface OldSession {
 
 const NODE = 'node/control-plane';
 const sample = gunzipSync(readFileSync(samplePath('other-history.kubelab'))).toString();
-const filesIn = (session: string): SavedFiles => JSON.parse((JSON.parse(session) as OldSession).state.files[NODE] ?? '') as SavedFiles;
+const filesIn = (session: string): SavedFiles =>
+  JSON.parse((JSON.parse(session) as OldSession).state.files[NODE] ?? '') as SavedFiles;
 
 /** Without its history, only the stored files can make the cluster work. */
 async function openStoredState(files: SavedFiles): Promise<TypedLab> {
@@ -27,13 +28,17 @@ async function openStoredState(files: SavedFiles): Promise<TypedLab> {
 
 test('the controller manager of 0.1.0 creates pods, and the API server reaches the kubelet beside it', async () => {
   const lab = await openStoredState(filesIn(sample));
-  expect(lab.type('kubectl create deployment new --image=nginx; kubectl rollout status deployment/new')).toContain('successfully');
+  expect(lab.type('kubectl create deployment new --image=nginx; kubectl rollout status deployment/new')).toContain(
+    'successfully',
+  );
   expect(lab.type('kubectl -n kube-system logs kube-scheduler-control-plane')).not.toBe('');
 });
 
 test('a control-plane node that was saved without etcdctl and etcdutl gets them', async () => {
   const lab = await openStoredState(filesIn(sample).filter(([path]) => !path.includes('/bin/etcd')));
-  expect(lab.type('ssh control-plane "etcdctl version; etcdutl version"')).toMatch(/^etcdctl version[^]*etcdutl version/);
+  expect(lab.type('ssh control-plane "etcdctl version; etcdutl version"')).toMatch(
+    /^etcdctl version[^]*etcdutl version/,
+  );
 });
 
 test('settings that are complete stay as they are', () => {

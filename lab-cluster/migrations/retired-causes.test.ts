@@ -9,5 +9,8 @@ test.each([
   ['may-fail,misspelt', 'may-fail,misspelt'],
 ])('ignore: %j becomes %j', (written, migrated) => {
   const others = { check: { strict: true } };
-  expect(migrateIgnoredCauses({ try: { ignore: written }, ...others })).toEqual({ try: { ignore: migrated }, ...others });
+  expect(migrateIgnoredCauses({ try: { ignore: written }, ...others })).toEqual({
+    try: { ignore: migrated },
+    ...others,
+  });
 });

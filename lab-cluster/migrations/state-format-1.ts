@@ -14,7 +14,10 @@ interface SavedData {
   readonly revision: number;
   readonly term: number;
   readonly index: number;
-  readonly leases: { readonly lastId: number; readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[] };
+  readonly leases: {
+    readonly lastId: number;
+    readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[];
+  };
   /** False if `keys` has only the changes since the batch before. */
   readonly whole: boolean;
   readonly keys: readonly SavedKey[];
@@ -45,7 +48,9 @@ type Reading<Line> =
 /** Seed and number of nodes, if this is the first line of a file in format 1. */
 export function readHead1(line: TextLine): { readonly seed: number; readonly nodes: number } | undefined {
   const head = parsed<{ kubelab?: number; seed?: number; nodes?: number }>(line);
-  return head?.kubelab === 1 && head.seed !== undefined && head.nodes !== undefined ? { seed: head.seed, nodes: head.nodes } : undefined;
+  return head?.kubelab === 1 && head.seed !== undefined && head.nodes !== undefined
+    ? { seed: head.seed, nodes: head.nodes }
+    : undefined;
 }
 
 /** Reads the lines after the head, and gives the state after the last complete batch. */

@@ -18,7 +18,12 @@ test('takes the files out of the texts of disks, emptyDirs and nodes, and leaves
     other: 'stays',
   };
   expect(migrateVolumeTexts({ files, lostFiles: [] })).toEqual({
-    files: { 'disk/used': '{"zone":"a"}', 'disk/unused': '{"zone":"b"}', 'emptyDir/uid/cache': '{"node":"node-1"}', other: 'stays' },
+    files: {
+      'disk/used': '{"zone":"a"}',
+      'disk/unused': '{"zone":"b"}',
+      'emptyDir/uid/cache': '{"node":"node-1"}',
+      other: 'stays',
+    },
     volumes: { 'disk/used': [ROOT, file('/a')], 'emptyDir/uid/cache': [ROOT, file('/b')], 'node/node-1': [file('/c')] },
     lostFiles: [],
   });

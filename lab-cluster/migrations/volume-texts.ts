@@ -2,7 +2,13 @@
 // This takes the files out of those texts, and notes which ones are known to be lost.
 import { isPlainObject } from '../api/shared/object/plain-object.ts';
 import { base64OfLatin } from '../base/text/base64.ts';
-import { inTreeOrder, type LostFiles, type SavedEntry, type SavedFiles, type SavedVolumes } from '../unix/files/saved-entries.ts';
+import {
+  inTreeOrder,
+  type LostFiles,
+  type SavedEntry,
+  type SavedFiles,
+  type SavedVolumes,
+} from '../unix/files/saved-entries.ts';
 import { migrateNodeSettings, withEtcdTools } from './node-files.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -38,10 +44,15 @@ export function migrateVolumeTexts(state: OldState): MigratedTexts {
   return { files, volumes, lostFiles: state.lostFiles ?? lostInNotes(state) ?? 'unknown' };
 }
 
-/** A snapshot listed the disks that it had left out in `tooLarge`. Without that list, it also lacked all emptyDir volumes. */
+/**
+ * A snapshot listed the disks that it had left out in `tooLarge`. Without that list, it also lacked all emptyDir
+ * volumes.
+ */
 export function withLostFiles({ tooLarge, ...snapshot }: Fields): Fields {
   const { state } = snapshot;
-  return tooLarge !== undefined && isPlainObject(state) ? { ...snapshot, state: { ...state, lostFiles: tooLarge } } : snapshot;
+  return tooLarge !== undefined && isPlainObject(state)
+    ? { ...snapshot, state: { ...state, lostFiles: tooLarge } }
+    : snapshot;
 }
 
 /** The stored state of a bookmark had that list in the editor's notes. */
@@ -61,7 +72,9 @@ function nodeFiles(entries: SavedFiles, { files }: OldState): SavedFiles {
 }
 
 function entriesIn(value: unknown): SavedFiles {
-  const isEntry = (entry: unknown): boolean => Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[6] === 'string';
-  if (!Array.isArray(value) || !value.every(isEntry)) throw new Error('it is damaged: the files of a volume must be a list of entries');
+  const isEntry = (entry: unknown): boolean =>
+    Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[6] === 'string';
+  if (!Array.isArray(value) || !value.every(isEntry))
+    throw new Error('it is damaged: the files of a volume must be a list of entries');
   return value as SavedFiles;
 }

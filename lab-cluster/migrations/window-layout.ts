@@ -1,7 +1,10 @@
-// Gives what earlier releases remembered about the window today's shape: the maximised editor group, and the selected component.
+// Gives what earlier releases remembered about the window today's shape: the maximised editor group, and the selected
+// component.
 
 /** They saved no column, because they maximised only the first group. */
-export function migrateMaximisedGrid<Grid extends { readonly column?: number }>(saved: Grid): Grid & { readonly column: number } {
+export function migrateMaximisedGrid<Grid extends { readonly column?: number }>(
+  saved: Grid,
+): Grid & { readonly column: number } {
   return { ...saved, column: saved.column ?? 1 };
 }
 

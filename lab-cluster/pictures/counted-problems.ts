@@ -1,4 +1,5 @@
-// Chooses the problems that the tree, the Problems view, the pictures and `kubelab why` count and list, and the field that each one blames.
+// Chooses the problems that the tree, the Problems view, the pictures and `kubelab why` count and list, and the field
+// that each one blames.
 
 interface Field {
   /** `plural/namespace/name` or `plural/name`. */
@@ -8,12 +9,19 @@ interface Field {
 
 interface Row extends Field {
   readonly elsewhere?: Field;
-  readonly since?: { readonly object: string; readonly fields: readonly Field['path'][]; readonly isOtherSide: boolean };
+  readonly since?: {
+    readonly object: string;
+    readonly fields: readonly Field['path'][];
+    readonly isOtherSide: boolean;
+  };
   readonly isNew: boolean;
   readonly follows?: string | undefined;
 }
 
-/** Returns one row for each root cause. A problem counts once it has lasted, because the next object of a file may still repair it. */
+/**
+ * Returns one row for each root cause. A problem counts once it has lasted, because the next object of a file may still
+ * repair it.
+ */
 export function countedProblems<T extends Row>(rows: readonly T[]): readonly T[] {
   return rows.filter(({ isNew, follows }) => !isNew && follows === undefined);
 }

@@ -31,8 +31,15 @@ const presences: Readonly<Record<Card['presence'], string>> = {
 };
 const order: readonly Card['role'][] = ['outside', 'route', 'workload', 'service', 'custom', 'data'];
 
-/** Problems come first, then one section for each namespace, then assumptions. With `hidesCauses`, nothing tells where a link breaks. */
-export function describeDiagram(diagram: Diagram, traffic: Traffic, { hidesCauses = false } = {}): readonly Description[] {
+/**
+ * Problems come first, then one section for each namespace, then assumptions. With `hidesCauses`, nothing tells where a
+ * link breaks.
+ */
+export function describeDiagram(
+  diagram: Diagram,
+  traffic: Traffic,
+  { hidesCauses = false } = {},
+): readonly Description[] {
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
   const broken = new Set(diagram.problems.map(({ line }) => line));
   const links = new Map<string, string[]>();
@@ -46,9 +53,14 @@ export function describeDiagram(diagram: Diagram, traffic: Traffic, { hidesCause
     if (links.get(line.from)?.push(text) === undefined) links.set(line.from, [text]);
   }
   const sections = new Map<string, Entry[]>([['', []]]);
-  for (const { name } of diagram.namespaces.toSorted((a, b) => Number(a.isSystem) - Number(b.isSystem))) sections.set(name, []);
+  for (const { name } of diagram.namespaces.toSorted((a, b) => Number(a.isSystem) - Number(b.isSystem)))
+    sections.set(name, []);
   for (const card of diagram.cards.toSorted((a, b) => order.indexOf(a.role) - order.indexOf(b.role))) {
-    const sentences = [...factsOf(card), ...(links.get(card.key) ?? []), ...(card.assumed.length > 0 ? ['Assumed.'] : [])];
+    const sentences = [
+      ...factsOf(card),
+      ...(links.get(card.key) ?? []),
+      ...(card.assumed.length > 0 ? ['Assumed.'] : []),
+    ];
     sections.get(card.namespace)?.push({ key: card.key, name: titleOf(card), sentences });
   }
   const problems = (hidesCauses ? [] : diagram.problems).map(({ object, title, sentence, repair, place }) => {
@@ -62,7 +74,10 @@ export function describeDiagram(diagram: Diagram, traffic: Traffic, { hidesCause
   );
   return [
     { title: diagram.source === 'files' ? 'Likely to break' : 'Broken', entries: problems },
-    ...[...sections].map(([name, entries]) => ({ title: name === '' ? 'Cluster-scoped' : `Namespace ${name}`, entries })),
+    ...[...sections].map(([name, entries]) => ({
+      title: name === '' ? 'Cluster-scoped' : `Namespace ${name}`,
+      entries,
+    })),
     { title: 'Assumed', entries: assumed },
   ].filter(({ entries }) => entries.length > 0);
 }
@@ -89,15 +104,26 @@ function podsText(pods: readonly PodTile[], podCount: number): string {
     counts.set(words, (counts.get(words) ?? 0) + 1);
   }
   const parts = [...counts].map(([words, count]) => `${count} ${words}`);
-  return parts.length === 0 ? '' : `Pods: ${parts.join(', ')}${podCount > pods.length ? `, and ${podCount - pods.length} more` : ''}.`;
+  return parts.length === 0
+    ? ''
+    : `Pods: ${parts.join(', ')}${podCount > pods.length ? `, and ${podCount - pods.length} more` : ''}.`;
 }
 
-function lineText(line: Line, target: string, traffic: LineTraffic | undefined, { isBroken }: { readonly isBroken: boolean }): string {
+function lineText(
+  line: Line,
+  target: string,
+  traffic: LineTraffic | undefined,
+  { isBroken }: { readonly isBroken: boolean },
+): string {
   if (isBroken && line.role === 'selects') return `Its link to ${target} is broken.`;
   const isOnlyNamed = line.evidence === 'named' && line.role === 'calls' && traffic === undefined;
   const guess = line.isAssumed ? 'Is assumed to call' : isOnlyNamed ? 'May call' : undefined;
-  const link = guess === undefined ? `${verbs[line.role]} ${target}` : `${guess} ${target}, because ${line.label || 'a setting'} names it`;
-  const failed = traffic === undefined || traffic.failed === 0 ? 'none failed' : `${traffic.failed} failed (${traffic.failure})`;
+  const link =
+    guess === undefined
+      ? `${verbs[line.role]} ${target}`
+      : `${guess} ${target}, because ${line.label || 'a setting'} names it`;
+  const failed =
+    traffic === undefined || traffic.failed === 0 ? 'none failed' : `${traffic.failed} failed (${traffic.failure})`;
   const early = traffic?.early ? `, not counting ${traffic.early} refused while its pods were starting` : '';
   const counted = traffic === undefined ? '' : `: ${traffic.total} in the last 60 s, ${failed}${early}`;
   return `${link}${counted}.${isBroken ? ' This link is broken.' : ''}`;

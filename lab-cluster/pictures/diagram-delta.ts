@@ -1,4 +1,5 @@
-// Sends a diagram as its changes. After a patch, each card, line and problem that has not changed is the same value as before.
+// Sends a diagram as its changes. After a patch, each card, line and problem that has not changed is the same value as
+// before.
 import type { Card, Diagram, Line, Problem } from './diagram-types.ts';
 
 /** A list that has not changed is absent. In the others, the key of an unchanged item stands for it. */
@@ -45,7 +46,9 @@ function changes<Item extends { readonly key: string }>(
 ): readonly (Item | string)[] | undefined {
   const known = new Map(before.map((item) => [item.key, item]));
   const items = next.map((item) => (isEqual(known.get(item.key), item) ? item.key : item));
-  return items.length === before.length && items.every((item, index) => item === before[index]?.key) ? undefined : items;
+  return items.length === before.length && items.every((item, index) => item === before[index]?.key)
+    ? undefined
+    : items;
 }
 
 function applied<Item extends { readonly key: string }>(

@@ -17,7 +17,9 @@ export interface DiagramNamespace {
   readonly isSystem: boolean;
 }
 
-/** `plural/namespace/name`, as everywhere in the view, or `outside`. A missing object has the key that it would have. */
+/**
+ * `plural/namespace/name`, as everywhere in the view, or `outside`. A missing object has the key that it would have.
+ */
 export type CardKey = string;
 
 export interface Card {
@@ -27,11 +29,16 @@ export interface Card {
   /** Empty for Outside and for cluster-wide objects. */
   readonly namespace: string;
   readonly name: string;
-  /** `planned`: only in files. `missing`: something names it, but it does not exist. `elsewhere`: files name it, and it may exist. */
+  /**
+   * `planned`: only in files. `missing`: something names it, but it does not exist. `elsewhere`: files name it, and it
+   * may exist.
+   */
   readonly presence: 'exists' | 'planned' | 'missing' | 'elsewhere';
   /** A Service has the look of the workload that it selects. */
   readonly look?: Look | undefined;
-  /** Short texts from the manifest, never from the status: `shop.example.com /`, `port 80 → 8080`, `10 Gi`, a schedule. */
+  /**
+   * Short texts from the manifest, never from the status: `shop.example.com /`, `port 80 → 8080`, `10 Gi`, a schedule.
+   */
   readonly facts: readonly string[];
   /** Of a Service: its ports, such as `80`. */
   readonly ports?: readonly string[] | undefined;
@@ -39,7 +46,9 @@ export interface Card {
   readonly serviceType?: string | undefined;
   /** Of a workload: the images of its containers, without init containers. */
   readonly images?: readonly string[] | undefined;
-  /** `app=web`: the selector of a Service, or the labels of a workload's pods, with those first that a Service asks for. */
+  /**
+   * `app=web`: the selector of a Service, or the labels of a workload's pods, with those first that a Service asks for.
+   */
   readonly labels: readonly string[];
   readonly workload?: WorkloadFacts | undefined;
   readonly tags: readonly Tag[];
@@ -53,7 +62,10 @@ export interface Card {
   readonly isForProblem?: true | undefined;
 }
 
-/** `route`: an Ingress, Gateway or route. `data`: a ConfigMap, Secret or claim. `custom`: a custom object. A bare pod is a workload. */
+/**
+ * `route`: an Ingress, Gateway or route. `data`: a ConfigMap, Secret or claim. `custom`: a custom object. A bare pod is
+ * a workload.
+ */
 export type CardRole = 'outside' | 'route' | 'service' | 'workload' | 'data' | 'custom';
 
 /** Both pictures draw the pods of a workload with it. */
@@ -66,7 +78,9 @@ export interface Look {
 export interface WorkloadFacts {
   /** Replicas plus surge. */
   readonly room: number;
-  /** In a preview, a planned workload has one planned pod for each replica. A long list is cut, with failing pods first. */
+  /**
+   * In a preview, a planned workload has one planned pod for each replica. A long list is cut, with failing pods first.
+   */
   readonly pods: readonly PodTile[];
   /** The number of all pods, with those that the list leaves out. */
   readonly podCount: number;
@@ -118,9 +132,9 @@ export interface Line {
 }
 
 /**
- * `enters`: from Outside. `routes`: from a controller or Gateway to its route, and from a route to a Service. `selects`: from a Service
- * to a workload; if the selector matches nothing, to the workload of its near miss. `calls`: from a workload. `needs`: to data.
- * `owns`: from a custom object.
+ * `enters`: from Outside. `routes`: from a controller or Gateway to its route, and from a route to a Service.
+ * `selects`: from a Service to a workload; if the selector matches nothing, to the workload of its near miss. `calls`:
+ * from a workload. `needs`: to data. `owns`: from a custom object.
  */
 export type LineRole = 'enters' | 'routes' | 'selects' | 'calls' | 'needs' | 'owns';
 
@@ -145,7 +159,10 @@ export interface Problem {
   readonly repair: string;
   /** The workloads that fail because of it. They have no problem of their own. */
   readonly effects?: readonly CardKey[] | undefined;
-  /** It has a cross, but is not one of the root causes that all screens count. An example is a call that a policy may be meant to stop. */
+  /**
+   * It has a cross, but is not one of the root causes that all screens count. An example is a call that a policy may be
+   * meant to stop.
+   */
   readonly isUncounted?: true;
   /** The code that knows the files sets it. */
   readonly place?: Place | undefined;
@@ -155,8 +172,16 @@ export interface Problem {
 export interface Place {
   readonly file: string;
   readonly line: number;
-  /** The lines around it. `start` and `end` are the columns of the faulty text in its line, from 0. A Secret has no excerpt. */
-  readonly excerpt?: { readonly firstLine: number; readonly lines: readonly string[]; readonly start: number; readonly end: number };
+  /**
+   * The lines around it. `start` and `end` are the columns of the faulty text in its line, from 0. A Secret has no
+   * excerpt.
+   */
+  readonly excerpt?: {
+    readonly firstLine: number;
+    readonly lines: readonly string[];
+    readonly start: number;
+    readonly end: number;
+  };
 }
 
 export interface NoteRow {
@@ -173,6 +198,8 @@ export interface LineTraffic {
   readonly perSecond: number;
   /** What most failed requests got: `refused`, `timed out`, `status 503`. Empty if none failed. */
   readonly failure: string;
-  /** Calls that a new Service refused before its first pod was ready. After a retry, the other numbers leave them out. */
+  /**
+   * Calls that a new Service refused before its first pod was ready. After a retry, the other numbers leave them out.
+   */
   readonly early?: number;
 }

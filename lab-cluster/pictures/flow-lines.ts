@@ -68,7 +68,9 @@ export function evidenceLines(evidence: Evidence): readonly string[] {
   const rows: readonly (readonly EvidenceCell[])[] =
     'cells' in evidence
       ? [evidence.cells]
-      : evidence.rows.map(({ cells }) => cells.map((cell, index) => ({ ...cell, title: evidence.columns[index] ?? '' })));
+      : evidence.rows.map(({ cells }) =>
+          cells.map((cell, index) => ({ ...cell, title: evidence.columns[index] ?? '' })),
+        );
   const textsOf = ({ title, count, value, mark }: EvidenceCell): readonly string[] => {
     const text = `${count ?? ''} ${sentenceText(value)}`.trim();
     return text === '' && mark === undefined ? [] : [MARKS[mark ?? 'none'] + [title, text].filter(Boolean).join(': ')];
@@ -82,5 +84,8 @@ function piecesOf(
 ): readonly Piece[] {
   const phrase = hasNote ? sentence : summary;
   if (isFailed) return [{ text: `✗ ${sentenceText(phrase)}`, tone: 'bad' }];
-  return phrase.map((part) => ({ text: sentenceText([part]), tone: typeof part === 'object' && 'strong' in part ? 'actor' : 'plain' }));
+  return phrase.map((part) => ({
+    text: sentenceText([part]),
+    tone: typeof part === 'object' && 'strong' in part ? 'actor' : 'plain',
+  }));
 }

@@ -1,6 +1,8 @@
 // The types that flows, boxes and the paths of requests share.
 
-/** What can act in a step. A custom controller, a webhook, CoreDNS, MetalLB and an Ingress controller are each a `pod`. */
+/**
+ * What can act in a step. A custom controller, a webhook, CoreDNS, MetalLB and an Ingress controller are each a `pod`.
+ */
 export type PartKind =
   | 'you'
   | 'kubectl'

@@ -54,7 +54,8 @@ export interface EvidenceRow {
 
 /** At most four cells, or three rows. */
 export type Evidence =
-  { readonly cells: readonly EvidenceCell[] } | { readonly columns: readonly string[]; readonly rows: readonly EvidenceRow[] };
+  | { readonly cells: readonly EvidenceCell[] }
+  | { readonly columns: readonly string[]; readonly rows: readonly EvidenceRow[] };
 
 export interface FlowStep {
   /** From 1. */
@@ -157,11 +158,16 @@ export interface Flow {
   readonly opening?: FlowStep;
   /** It creates the sample, which shows the way of a request step by step. */
   readonly isSample?: true;
-  /** The replay opens the box of this workload. It plays from the first step of a controller, or stands at the deciding step. */
+  /**
+   * The replay opens the box of this workload. It plays from the first step of a controller, or stands at the deciding
+   * step.
+   */
   readonly workload?: { readonly object: string; readonly firstStep: number; readonly decidingStep: number };
   /** Of a request. */
   readonly path?: RequestPath;
-  /** In the order of time, with nothing folded. Only on request. `step` is 0 for a message outside the numbered steps. */
+  /**
+   * In the order of time, with nothing folded. Only on request. `step` is 0 for a message outside the numbered steps.
+   */
   readonly everyMessage?: readonly (Message & { readonly step: number })[];
   /** The trace has dropped the action, or `everyMessage` has only the first messages. Steps are never cut. */
   readonly isTruncated: boolean;

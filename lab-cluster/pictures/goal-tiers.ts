@@ -1,4 +1,5 @@
-// Reduces the diagram of an application to what the small picture of a goal shows: its workloads, in the order in which a request passes them.
+// Reduces the diagram of an application to what the small picture of a goal shows: its workloads, in the order in which
+// a request passes them.
 import type { Card, Diagram, LineRole } from './diagram-types.ts';
 
 export interface GoalTier {
@@ -25,7 +26,8 @@ export function goalGroups({ cards, lines }: Diagram): readonly GoalGroup[] {
     lines.some((line) => line.from === from.key && line.role === role && line.to === to.key);
   const before = (card: Card, role: LineRole): readonly Card[] => existing.filter((other) => has(other, role, card));
   const calls = (from: Card, to: Card): boolean => before(to, 'selects').some((service) => has(from, 'calls', service));
-  const routesTo = (card: Card): readonly Card[] => before(card, 'routes').flatMap((route) => [...before(route, 'routes'), route]);
+  const routesTo = (card: Card): readonly Card[] =>
+    before(card, 'routes').flatMap((route) => [...before(route, 'routes'), route]);
   const workloads = existing.filter(({ role }) => role === 'workload');
   return [...new Set(workloads.map(({ namespace }) => namespace))].map((namespace) => {
     const left = workloads.filter((card) => card.namespace === namespace);
@@ -42,7 +44,8 @@ export function goalGroups({ cards, lines }: Diagram): readonly GoalGroup[] {
     }));
     const front = tiers[0]?.services ?? [];
     const routes = [...new Set(front.flatMap(routesTo))];
-    const isOpen = routes.length > 0 || front.some(({ key }) => lines.some(({ role, to }) => role === 'enters' && to === key));
+    const isOpen =
+      routes.length > 0 || front.some(({ key }) => lines.some(({ role, to }) => role === 'enters' && to === key));
     return { namespace, isOpen, routes, tiers };
   });
 }

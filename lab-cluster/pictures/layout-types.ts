@@ -46,7 +46,10 @@ export interface Layout {
 
 export interface PlacedCard extends Box {
   readonly key: CardKey;
-  /** A Service is a `pill`, or a `small-pill` with its name beside it. `row` is 28 high. `card` is the form of the level. */
+  /**
+   * A Service is a `pill`, or a `small-pill` with its name beside it. `row` is 28 high. `card` is the form of the
+   * level.
+   */
   readonly form: 'small-pill' | 'pill' | 'row' | 'card';
   /** Of data or a Service whose lines are quiet: how many cards need or call it. */
   readonly users?: number | undefined;
@@ -57,7 +60,9 @@ export interface Frame extends Box {
   readonly isFolded: boolean;
 }
 
-/** A `selects` line ends at the border of its workload. At the level Labels, the painter adds the branches to the pods. */
+/**
+ * A `selects` line ends at the border of its workload. At the level Labels, the painter adds the branches to the pods.
+ */
 export interface RoutedLine {
   readonly key: string;
   /** Corners of an orthogonal path, from border to border. Lines of one caller share their trunk. */
@@ -66,6 +71,8 @@ export interface RoutedLine {
   readonly gaps: readonly Point[];
   /** Where the cross sits if the line breaks. There is always room for it. */
   readonly breakAt: Point;
-  /** Many cards need or call its target. It is drawn only while it is broken or fails, or one of its ends is selected. */
+  /**
+   * Many cards need or call its target. It is drawn only while it is broken or fails, or one of its ends is selected.
+   */
   readonly isQuiet?: boolean | undefined;
 }

@@ -1,4 +1,5 @@
-// Names the line between two cards, and tells calls from other lines. Two cards have at most one line in each direction.
+// Names the line between two cards, and tells calls from other lines. Two cards have at most one line in each
+// direction.
 import type { CardKey, Line } from './diagram-types.ts';
 
 export const OUTSIDE: CardKey = 'outside';

@@ -1,4 +1,5 @@
-// The colour, names and job of each kind of component. All diagrams and cards take them from here. A kind is also the name of its icon.
+// The colour, names and job of each kind of component. All diagrams and cards take them from here. A kind is also the
+// name of its icon.
 import type { Gate, PartKind } from './flow-types.ts';
 import type { Role } from './paint/inks.ts';
 
@@ -12,7 +13,11 @@ interface PartFacts {
 export const PARTS: Readonly<Record<PartKind, PartFacts>> = {
   you: { role: 'human', names: ['You'], jobs: [] },
   kubectl: { role: 'human', names: ['kubectl'], jobs: ['sends your requests'] },
-  api: { role: 'store', names: ['API server'], jobs: ['the hub: every change passes here', 'the hub for every change', 'the hub'] },
+  api: {
+    role: 'store',
+    names: ['API server'],
+    jobs: ['the hub: every change passes here', 'the hub for every change', 'the hub'],
+  },
   etcd: { role: 'store', names: ['etcd'], jobs: ['stores every object', 'stores state'] },
   controllers: {
     role: 'decide',

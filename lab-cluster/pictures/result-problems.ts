@@ -9,7 +9,9 @@ interface LiveProblem {
 
 /** A warning covers only the same mistake, because its object can also fail for another reason. */
 export function isNamedBy(findings: readonly ResultFinding[], { object, mistake }: LiveProblem): boolean {
-  return findings.some((finding) => (finding.type !== 'warning' || finding.name === mistake) && isAbout(finding, object));
+  return findings.some(
+    (finding) => (finding.type !== 'warning' || finding.name === mistake) && isAbout(finding, object),
+  );
 }
 
 export function isAbout({ objects }: ResultFinding, object: string): boolean {

@@ -40,7 +40,11 @@ export interface ResultFinding {
   readonly text: string;
   readonly advice: string;
   readonly places: readonly ResultPlace[];
-  readonly objects: readonly { readonly kind: string; readonly namespace?: string | undefined; readonly name: string }[];
+  readonly objects: readonly {
+    readonly kind: string;
+    readonly namespace?: string | undefined;
+    readonly name: string;
+  }[];
   /** Only if the mistake has just one repair, and that repair does no harm. */
   readonly fix?: (LineEdit & { readonly title: string }) | undefined;
   /** If "My cluster has it" answers the question: the key to set under `needs`, and the top of the repository. */

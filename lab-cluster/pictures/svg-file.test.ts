@@ -12,7 +12,8 @@ describe('a saved picture', () => {
   test('has a title, a description, the legend and each note', () => {
     const svg = svgFile(diagram, { title: 'The shop' });
     expect(svg).toContain('<title id="title">The shop</title>');
-    for (const text of ['Service db selects no pod.', '>failing<', '>db.yaml, line 7<', '>smtp-password<']) expect(svg).toContain(text);
+    for (const text of ['Service db selects no pod.', '>failing<', '>db.yaml, line 7<', '>smtp-password<'])
+      expect(svg).toContain(text);
     expect(svg).not.toContain('Open YAML');
   });
 
@@ -42,7 +43,8 @@ describe('a saved picture', () => {
 
   test('turns no text into markup, and has no character that XML forbids', () => {
     const odd = '<i>"&\u0001\ud800\u202e';
-    const texts = /^(?:key|from|to|object|line|name|namespace|title|sentence|repair|value|label|text|note|status|file|symbol|kind)$/;
+    const texts =
+      /^(?:key|from|to|object|line|name|namespace|title|sentence|repair|value|label|text|note|status|file|symbol|kind)$/;
     const changed: Diagram = JSON.parse(JSON.stringify(diagram), (key, value: unknown) =>
       typeof value === 'string' && (texts.test(key) || /^\d+$/.test(key)) ? odd + value : value,
     );
@@ -52,13 +54,17 @@ describe('a saved picture', () => {
   });
 
   test('has a place for each of 16 notes about one line', () => {
-    const problems = Array.from({ length: 8 }, (_, index) => diagram.problems.map((one) => ({ ...one, key: one.key + index }))).flat();
+    const problems = Array.from({ length: 8 }, (_, index) =>
+      diagram.problems.map((one) => ({ ...one, key: one.key + index })),
+    ).flat();
     const parts = paint(savedScene({ ...diagram, problems }, {}));
     expect(parts.filter(({ role }) => role === 'note')).toHaveLength(16);
     expect(audit(parts)).toEqual([]);
   });
 
   test('is valid without any object', () => {
-    expect(svgFile({ ...diagram, cards: [], lines: [], problems: [], namespaces: [] })).not.toMatch(/NaN|Infinity|undefined/);
+    expect(svgFile({ ...diagram, cards: [], lines: [], problems: [], namespaces: [] })).not.toMatch(
+      /NaN|Infinity|undefined/,
+    );
   });
 });

@@ -67,10 +67,19 @@ export function savedScene(diagram: Diagram, options: SvgFileOptions): Scene {
     ({ name, isSystem }) => isSystem && !diagram.problems.some(({ namespace }) => namespace === name),
   );
   const isAllSystem = quiet.length === diagram.namespaces.length;
-  const wish = { width, height, level, focus, folded: folded ?? (isAllSystem ? [] : quiet.map(({ name }) => name)), measure: tableMeasure };
+  const wish = {
+    width,
+    height,
+    level,
+    focus,
+    folded: folded ?? (isAllSystem ? [] : quiet.map(({ name }) => name)),
+    measure: tableMeasure,
+  };
   const fitted = layOut(diagram, wish);
   const layout =
-    level === 'fit' && options.width === undefined && fitted.level === 'names' ? layOut(diagram, { ...wish, level: 'pods' }) : fitted;
+    level === 'fit' && options.width === undefined && fitted.level === 'names'
+      ? layOut(diagram, { ...wish, level: 'pods' })
+      : fitted;
   return { diagram, layout, measure: tableMeasure, traffic, isSaved: true };
 }
 
@@ -88,6 +97,9 @@ function paintPaper(pen: Pen, { source }: Diagram, width: number, height: number
 function descriptionOf({ diagram, layout, traffic = {} }: Scene): string {
   const shown = new Set(layout.cards.map(({ key }) => key));
   return describeDiagram({ ...diagram, cards: diagram.cards.filter(({ key }) => shown.has(key)) }, traffic)
-    .flatMap(({ title, entries }) => [title, ...entries.map(({ name, sentences }) => `${name}: ${sentences.join(' ')}`)])
+    .flatMap(({ title, entries }) => [
+      title,
+      ...entries.map(({ name, sentences }) => `${name}: ${sentences.join(' ')}`),
+    ])
     .join('\n');
 }

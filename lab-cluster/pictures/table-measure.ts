@@ -16,7 +16,9 @@ const WIDTHS: readonly (readonly [string, number])[] = [
   ['mM…', 90],
   ['W@%→', 99],
 ];
-const WIDTH_OF = new Map(WIDTHS.flatMap(([letters, width]) => Array.from(letters, (letter) => [letter, width] as const)));
+const WIDTH_OF = new Map(
+  WIDTHS.flatMap(([letters, width]) => Array.from(letters, (letter) => [letter, width] as const)),
+);
 const FIRST_WIDE_CODE = 0x2e80;
 
 export const tableMeasure: Measure = (text, size, face) => {

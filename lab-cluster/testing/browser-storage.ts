@@ -30,7 +30,11 @@ export function useBrowserStorage({ hasLocks = true } = {}) {
     request.addEventListener('success', () => connections.push(request.result));
     return request;
   };
-  const request = async (name: string, { signal }: LockOptions, use: (lock: object | null) => unknown): Promise<unknown> => {
+  const request = async (
+    name: string,
+    { signal }: LockOptions,
+    use: (lock: object | null) => unknown,
+  ): Promise<unknown> => {
     while (locks.has(name)) {
       if (signal === undefined) return use(null);
       await new Promise((resolve) => setTimeout(resolve, 10));
@@ -78,7 +82,11 @@ export function useBrowserStorage({ hasLocks = true } = {}) {
 }
 
 function webStorage(items: Map<string, string>) {
-  return { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items), removeItem: items.delete.bind(items) };
+  return {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+    removeItem: items.delete.bind(items),
+  };
 }
 
 /** fake-indexeddb has no public way to fail a request, so this wraps the one that it has just queued. */
@@ -121,6 +129,8 @@ function replace(target: object, members: object): void {
   for (const [name, value] of Object.entries(members)) {
     const before = Object.getOwnPropertyDescriptor(target, name);
     Object.defineProperty(target, name, { value, configurable: true, writable: true });
-    onTestFinished(() => void (before ? Object.defineProperty(target, name, before) : Reflect.deleteProperty(target, name)));
+    onTestFinished(
+      () => void (before ? Object.defineProperty(target, name, before) : Reflect.deleteProperty(target, name)),
+    );
   }
 }

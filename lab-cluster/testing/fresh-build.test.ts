@@ -8,7 +8,8 @@ import { requireFreshBuild } from './fresh-build.ts';
 test('a build is old after a change to the product, but not after a change to a test', () => {
   const root = mkdtempSync(path.join(tmpdir(), 'kubelab-build-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const folder of ['container-images', 'extension', 'lab-cluster', 'walkthroughs', 'webview']) mkdirSync(path.join(root, folder));
+  for (const folder of ['container-images', 'extension', 'lab-cluster', 'walkthroughs', 'webview'])
+    mkdirSync(path.join(root, folder));
   const save = (file: string, seconds: number): void => {
     writeFileSync(path.join(root, file), '');
     utimesSync(path.join(root, file), seconds, seconds);

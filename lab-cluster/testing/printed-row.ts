@@ -14,9 +14,16 @@ export function secondsAgo(seconds: number): string {
 }
 
 /** Adds no defaults to `fields`, so columns can be tested with missing fields. */
-export function printedRow<T extends KubeObject>(kind: Kind<T>, fields: object, release = BASE_RELEASE): Readonly<Record<string, unknown>> {
+export function printedRow<T extends KubeObject>(
+  kind: Kind<T>,
+  fields: object,
+  release = BASE_RELEASE,
+): Readonly<Record<string, unknown>> {
   const object = { metadata: { name: 'x' }, spec: {}, status: {}, ...fields } as unknown as T;
   return Object.fromEntries(
-    columnsOf(kind, release).map(({ name, ...column }) => [name, column.cell(object, calendar.dateUs(NOW_US), release)]),
+    columnsOf(kind, release).map(({ name, ...column }) => [
+      name,
+      column.cell(object, calendar.dateUs(NOW_US), release),
+    ]),
   );
 }

@@ -12,7 +12,8 @@ export interface EditedApplication {
   readonly works: boolean;
 }
 
-const CONTROLLER = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
+const CONTROLLER =
+  'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
 export const INSTALL_INGRESS = `kubectl apply -f ${CONTROLLER}; kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller`;
 
 /** In a template, `«title|old|new»` is an edit that breaks the application, and `‹title|old|new›` a harmless one. */
@@ -28,7 +29,10 @@ const UNKNOWN = 'ports: [{ containerPort: 80 }]';
 /** Each has a Service `app` on port 80. */
 const BACKENDS: Readonly<Record<string, readonly string[]>> = {
   echo: [
-    flowWorkload('app', { image: 'hashicorp/http-echo', container: 'args: ["-listen=:«echo port|80|81»", "-text=‹text|hello|welcome›"]' }),
+    flowWorkload('app', {
+      image: 'hashicorp/http-echo',
+      container: 'args: ["-listen=:«echo port|80|81»", "-text=‹text|hello|welcome›"]',
+    }),
     flowService('app'),
   ],
   'WordPress, MySQL': [
@@ -42,7 +46,10 @@ const BACKENDS: Readonly<Record<string, readonly string[]>> = {
       }),
     }),
     flowService('app'),
-    flowWorkload('db', { image: 'mysql:8.0', container: variables({ MYSQL_ROOT_PASSWORD: 'first123', MYSQL_DATABASE: 'blog' }) }),
+    flowWorkload('db', {
+      image: 'mysql:8.0',
+      container: variables({ MYSQL_ROOT_PASSWORD: 'first123', MYSQL_DATABASE: 'blog' }),
+    }),
     flowService('db', 'db', 'ports: [{ port: 3306, targetPort: «database port|3306|3307» }]'),
   ],
   'API, PostgreSQL': [
@@ -51,13 +58,22 @@ const BACKENDS: Readonly<Record<string, readonly string[]>> = {
       container: `${UNKNOWN}, ${variables({ DATABASE_URL: 'postgres://«user|shop|store»:«password|first123|other456»@db:5432/shop' })}`,
     }),
     flowService('app'),
-    flowWorkload('db', { image: 'postgres:16', container: variables({ POSTGRES_USER: 'shop', POSTGRES_PASSWORD: 'first123' }) }),
+    flowWorkload('db', {
+      image: 'postgres:16',
+      container: variables({ POSTGRES_USER: 'shop', POSTGRES_PASSWORD: 'first123' }),
+    }),
     flowService('db', 'db', 'ports: [{ port: 5432 }]'),
   ],
   'API, Redis': [
-    flowWorkload('app', { image: 'acme/api:1', container: `${UNKNOWN}, ${variables({ REDIS_URL: 'redis://db:6379/0' })}` }),
+    flowWorkload('app', {
+      image: 'acme/api:1',
+      container: `${UNKNOWN}, ${variables({ REDIS_URL: 'redis://db:6379/0' })}`,
+    }),
     flowService('app'),
-    flowWorkload('db', { image: 'redis:7', container: 'args: [--maxmemory, ‹memory|64mb|96mb›«password||, --requirepass, first123»]' }),
+    flowWorkload('db', {
+      image: 'redis:7',
+      container: 'args: [--maxmemory, ‹memory|64mb|96mb›«password||, --requirepass, first123»]',
+    }),
     flowService('db', 'db', 'ports: [{ port: 6379 }]'),
   ],
 };
@@ -71,14 +87,22 @@ function proxy(name: string, next: string, service: string, header: string): rea
     `resources: { «${name} field|requests|request»: { cpu: ‹${name} CPU|50m|80m› } }`,
   ];
   return [
-    flowManifest('ConfigMap', name, `data: { default.conf: "server { listen 80; location / { ${header}${action} } }" }`),
+    flowManifest(
+      'ConfigMap',
+      name,
+      `data: { default.conf: "server { listen 80; location / { ${header}${action} } }" }`,
+    ),
     flowWorkload(name, {
       image: `nginx:«${name} image|1.27|1.277»`,
       spec: `replicas: ‹${name} replicas|1|2›,`,
       container: container.join(', '),
       pod: `volumes: [{ name: settings, configMap: { name: «${name} ConfigMap|${name}|${name}s» } }]`,
     }),
-    flowService(name, `«${name} selector|${name}|${name}x»`, `${service} ports: [{ port: 80, targetPort: «${name} targetPort|80|8080» }]`),
+    flowService(
+      name,
+      `«${name} selector|${name}|${name}x»`,
+      `${service} ports: [{ port: 80, targetPort: «${name} targetPort|80|8080» }]`,
+    ),
   ];
 }
 
@@ -110,7 +134,9 @@ export function randomApplication(rng: Rng): EditedApplication {
   const edits = [...template.matchAll(EDIT)];
   const chosen = pick(pick([edits, edits, edits.slice(0, own)]));
   const textWith = (edit: RegExpExecArray | undefined): string =>
-    template.replace(EDIT, (_, _title, old: string, edited: string, index: number) => (index === edit?.index ? edited : old));
+    template.replace(EDIT, (_, _title, old: string, edited: string, index: number) =>
+      index === edit?.index ? edited : old,
+    );
   const tiers = [hasIngress ? 'Ingress' : 'load balancer', 'nginx', ...(hasMiddle ? ['nginx'] : []), backend];
   return {
     title: `${tiers.join(', ')}, with an edit of the ${chosen[1]}`,

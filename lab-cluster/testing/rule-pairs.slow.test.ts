@@ -1,5 +1,5 @@
-// Holds each warning against a cluster: its manifest must fail there, and the twin must work. Only the states of objects and real
-// requests count, and no verdict of the application model.
+// Holds each warning against a cluster: its manifest must fail there, and the twin must work. Only the states of
+// objects and real requests count, and no verdict of the application model.
 import { BASE_RELEASE, NEWEST_RELEASE } from '../api/shared/releases/release.ts';
 import { beforeAll, expect, test } from 'vitest';
 import type { Pod } from '../api/core/pod/types.ts';
@@ -45,8 +45,13 @@ function startCluster(release = installed): void {
   client = new ClusterClient(bootedCluster({ seed: 1, addons: true, kubernetes: release.version }));
   runner = new ScriptRunner(client.cluster);
   const downloads = loadDownloads();
-  const traefik = downloads.ingressController('Traefik').replace('is-default-class: "true"', 'is-default-class: "false"');
-  runner.writeFile('first.yaml', [downloads.ingressController('ingress-nginx'), traefik, downloads.gatewayKinds()].join('\n---\n'));
+  const traefik = downloads
+    .ingressController('Traefik')
+    .replace('is-default-class: "true"', 'is-default-class: "false"');
+  runner.writeFile(
+    'first.yaml',
+    [downloads.ingressController('ingress-nginx'), traefik, downloads.gatewayKinds()].join('\n---\n'),
+  );
 
   runner.writeFile('second.yaml', [downloads.gatewayController(), yamlOf(ADDITIONS)].join('\n---\n'));
   const setup = runner.run(`for file in first second; do kubectl apply --server-side -f $file.yaml; sleep 20; done
@@ -58,17 +63,25 @@ const pairs = readPairs().filter(({ exception }) => exception === '');
 
 test.each(pairs)('$title', ({ failing, working, test: script, shows, release }) => {
   if (release !== installed) startCluster(release);
-  expect([failureOf(yamlOf(failing), script), failureOf(yamlOf(working), script)]).toEqual([expect.stringContaining(shows), undefined]);
+  expect([failureOf(yamlOf(failing), script), failureOf(yamlOf(working), script)]).toEqual([
+    expect.stringContaining(shows),
+    undefined,
+  ]);
 });
 
 const repairs = pairs.map((pair) => ({ ...pair, ...repairOf(pair) }));
 const safeRepairs = [BASE_RELEASE, NEWEST_RELEASE].flatMap((release) =>
-  repairs.filter((pair) => pair.harm === 'none' && release.tables.includes(pair.release.table)).map((pair) => ({ ...pair, release })),
+  repairs
+    .filter((pair) => pair.harm === 'none' && release.tables.includes(pair.release.table))
+    .map((pair) => ({ ...pair, release })),
 );
 
-test.each(sliceOf('safe repairs', safeRepairs, 7))('the safe repair of $title works and loses nothing on $release.minor', (pair) => {
-  expect(afterRepair(pair)).toEqual({ failure: undefined, lost: [] });
-});
+test.each(sliceOf('safe repairs', safeRepairs, 7))(
+  'the safe repair of $title works and loses nothing on $release.minor',
+  (pair) => {
+    expect(afterRepair(pair)).toEqual({ failure: undefined, lost: [] });
+  },
+);
 
 test.each([
   ['data-outside-volume', 'deletes-data', '/var/lib/redis/kept'],
@@ -80,7 +93,10 @@ test.each([
   expect(results).toEqual([{ harm, failure: undefined, lost: [expect.stringContaining(lost)] }]);
 });
 
-/** Repairs the running application. `--force` deletes an object whose field cannot be changed, as its user would have to. */
+/**
+ * Repairs the running application. `--force` deletes an object whose field cannot be changed, as its user would have
+ * to.
+ */
 function afterRepair({ failing, repaired, test: script, release }: (typeof repairs)[number]) {
   if (release !== installed) startCluster(release);
   runner.writeFile('broken.yaml', yamlOf(failing));
@@ -102,14 +118,18 @@ function afterRepair({ failing, repaired, test: script, release }: (typeof repai
 
 /** The volumes, the workloads that serve, and a file in each mounted claim on which the command succeeds. */
 function belongings(command: string): readonly string[] {
-  const files = client.list<Pod>('/api/v1/namespaces/shop/pods').flatMap(({ metadata, spec: { containers, volumes } }) =>
-    containers.flatMap(({ name, volumeMounts = [] }) =>
-      volumeMounts
-        .filter((mount) => volumes?.some((volume) => volume.name === mount.name && volume.persistentVolumeClaim))
-        .map(({ mountPath }) => `${mountPath}/kept`)
-        .filter((file) => runner.run(`kubectl exec ${metadata.name} -c ${name} -- ${command} ${file}`).exitCode === 0),
-    ),
-  );
+  const files = client
+    .list<Pod>('/api/v1/namespaces/shop/pods')
+    .flatMap(({ metadata, spec: { containers, volumes } }) =>
+      containers.flatMap(({ name, volumeMounts = [] }) =>
+        volumeMounts
+          .filter((mount) => volumes?.some((volume) => volume.name === mount.name && volume.persistentVolumeClaim))
+          .map(({ mountPath }) => `${mountPath}/kept`)
+          .filter(
+            (file) => runner.run(`kubectl exec ${metadata.name} -c ${name} -- ${command} ${file}`).exitCode === 0,
+          ),
+      ),
+    );
   const objects = ['persistentvolumeclaims', 'deployments', 'statefulsets']
     .flatMap((plural) => client.cluster.parts.store.listAt(plural))
     .filter((each) => valueAt(each, ['status', 'phase']) === 'Bound' || valueAt(each, ['status', 'readyReplicas']));
@@ -139,10 +159,13 @@ function failureOf(manifests: string, script: string, whenSettled?: () => void):
 function areAllPodsWell(): boolean {
   const list = (group: string, plural: string) => client.list(`/apis/${group}/v1/namespaces/shop/${plural}`);
   const isWell = ({ status }: Pod): boolean =>
-    status?.phase === 'Succeeded' || status?.containerStatuses?.every(({ ready, restartCount }) => ready && restartCount === 0) === true;
+    status?.phase === 'Succeeded' ||
+    status?.containerStatuses?.every(({ ready, restartCount }) => ready && restartCount === 0) === true;
   return (
     client.list<Pod>('/api/v1/namespaces/shop/pods').every(isWell) &&
-    list('batch', 'jobs').every((job) => job.metadata.ownerReferences !== undefined || valueAt(job, ['status', 'succeeded']) === 1) &&
+    list('batch', 'jobs').every(
+      (job) => job.metadata.ownerReferences !== undefined || valueAt(job, ['status', 'succeeded']) === 1,
+    ) &&
     [...list('apps', 'deployments'), ...list('apps', 'statefulsets')].every(
       (each) => valueAt(each, ['status', 'readyReplicas']) === valueAt(each, ['spec', 'replicas']),
     )

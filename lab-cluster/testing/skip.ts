@@ -5,7 +5,10 @@ interface SkipOptions {
   readonly meta?: object;
 }
 
-/** The options of a test that needs these things, for example `needs({ 'kubectl 1.34': binary })`. Undefined and false mean missing. */
+/**
+ * The options of a test that needs these things, for example `needs({ 'kubectl 1.34': binary })`. Undefined and false
+ * mean missing.
+ */
 export function needs(things: Readonly<Record<string, unknown>>): SkipOptions {
   const missing = Object.keys(things).filter((name) => things[name] === undefined || things[name] === false);
   return missing.length === 0 ? {} : { skip: true, meta: { skipReason: `need ${missing.join(' and ')}` } };

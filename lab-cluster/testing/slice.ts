@@ -1,4 +1,5 @@
-// Samples generated inputs and combinations, never written cases. The choice changes with each release, or with KUBELAB_SEED.
+// Samples generated inputs and combinations, never written cases. The choice changes with each release, or with
+// KUBELAB_SEED.
 import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
 import { RELEASE } from '../base/release.ts';
 import { createRng } from '../base/sim/rng.ts';

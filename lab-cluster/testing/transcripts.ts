@@ -1,8 +1,11 @@
-// Turns transcripts of shell sessions into tests. A transcript is a `.txt` file, in which each line `### name` begins a session in a new
-// container. A line `$ command` is followed by what the command prints. A command that contains `<<'EOF'` continues to the line `EOF`.
+// Turns transcripts of shell sessions into tests. A transcript is a `.txt` file, in which each line `### name` begins a
+// session in a new container. A line `$ command` is followed by what the command prints. A command that contains
+// `<<'EOF'` continues to the line `EOF`.
 //
-// To add a test, write its name and commands, and run it with one of these variables. Then read the changes of the file.
-//   TRANSCRIPTS=real  writes what this computer's programs print, into the transcripts that are recordings of real programs
+// To add a test, write its name and commands, and run it with one of these variables. Then read the changes of the
+// file.
+//   TRANSCRIPTS=real  writes what this computer's programs print, into the transcripts that are recordings of real
+//                     programs
 //   TRANSCRIPTS=lab   writes what the lab prints, into all others
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -39,7 +42,10 @@ export function testTranscripts(place: string, options: TranscriptOptions = {}):
   for (const file of files) {
     if (process.env['TRANSCRIPTS'] === (isRecorded ? 'real' : 'lab')) {
       const [start, ...sessions] = partsOf(file);
-      writeFileSync(file, start + sessions.map((session) => play(session, isRecorded ? realShell : shell, options)).join(''));
+      writeFileSync(
+        file,
+        start + sessions.map((session) => play(session, isRecorded ? realShell : shell, options)).join(''),
+      );
     }
     describe(path.basename(file, '.txt'), () => {
       for (const session of partsOf(file).slice(1))
@@ -67,7 +73,9 @@ function play(session: string, shell: Shell, { setUp = '', mask = (output) => ou
   const script = commands.map((command) => `${command}\nprintf '\\036%s\\036' $?\n`).join('');
   const printed = toText(shell(toBytes(`exec 2>&1\n${setUp}\n${script}`))).split(SEPARATOR);
   const steps = commands.map((command, at) => {
-    const output = mask(printed[2 * at] ?? '').replace(/[\0-\x08\x0b-\x1f\x7f]/g, (sign) => JSON.stringify(sign).slice(1, -1));
+    const output = mask(printed[2 * at] ?? '').replace(/[\0-\x08\x0b-\x1f\x7f]/g, (sign) =>
+      JSON.stringify(sign).slice(1, -1),
+    );
     const code = printed[2 * at + 1] ?? 'of the shell';
     return `$ ${command}\n${output}${/[^\n]$/.test(output) ? '[no newline]\n' : ''}${code === '0' ? '' : `[exit ${code}]\n`}`;
   });

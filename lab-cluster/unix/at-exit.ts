@@ -5,8 +5,8 @@ import type { Process } from './program.ts';
 const FIRST_DESCRIPTOR = 100;
 
 /**
- * Calls `act` once: at the end of the process, or earlier through the returned function. A killed program runs no more code, but its
- * descriptors are released. So the action is a descriptor.
+ * Calls `act` once: at the end of the process, or earlier through the returned function. A killed program runs no more
+ * code, but its descriptors are released. So the action is a descriptor.
  */
 export function atExit(process: Process, act: () => void): () => void {
   let number = FIRST_DESCRIPTOR;

@@ -3,7 +3,14 @@ import { expect, test } from 'vitest';
 import { fromByteArray, toByteArray } from '../base/text/byte-text.ts';
 import { toBytes, toText } from './bytes.ts';
 
-const samples = ['', 'plain', 'Grüße', '日本語 🚀', 'lone \ud800 surrogate', '\0\x7f\u0080\u07ff\u0800\uffff\u{10000}\u{10ffff}'];
+const samples = [
+  '',
+  'plain',
+  'Grüße',
+  '日本語 🚀',
+  'lone \ud800 surrogate',
+  '\0\x7f\u0080\u07ff\u0800\uffff\u{10000}\u{10ffff}',
+];
 
 test.each(samples)('%j becomes UTF-8 and back', (text) => {
   const bytes = toBytes(text);

@@ -1,7 +1,14 @@
-// Runs a program with subcommands as spf13/cobra does by default: help, completion, suggestions, and `Error: ` before a message.
+// Runs a program with subcommands as spf13/cobra does by default: help, completion, suggestions, and `Error: ` before a
+// message.
 import type { Task } from '../base/sim/sim.ts';
 import { CommandError } from '../base/text/commands/command-error.ts';
-import { completionScript, completionText, type Offers, SHELLS, type UnfinishedWord } from '../base/text/commands/completion.ts';
+import {
+  completionScript,
+  completionText,
+  type Offers,
+  SHELLS,
+  type UnfinishedWord,
+} from '../base/text/commands/completion.ts';
 import { commandHelp } from '../base/text/commands/help.ts';
 import { unknownCommandText } from '../base/text/commands/suggestions.ts';
 import {
@@ -19,7 +26,10 @@ import { noteOnUnlisted } from './unsimulated.ts';
 
 export interface ProgramCommand<Context, F extends Flags = Flags> extends CommandNode<ProgramCommand<Context>> {
   readonly flags?: F;
-  /** Returns the exit code, or nothing for 0. It fails by throwing a `CommandError`. Without it, the command shows its help. */
+  /**
+   * Returns the exit code, or nothing for 0. It fails by throwing a `CommandError`. Without it, the command shows its
+   * help.
+   */
   run?(ctx: Context, line: CommandLine<F>): Task<number | void>;
 }
 
@@ -41,7 +51,13 @@ export function commandDefiner<Context>(): <const F extends Flags = Record<never
 
 export function* runCommandProgram<Context>(process: Process, program: CommandProgram<Context>): Task<number> {
   try {
-    return (yield* runLine(process, { ...program, root: withBuiltIns(process, program.root) }, process.argv.slice(1).map(toText))) ?? 0;
+    return (
+      (yield* runLine(
+        process,
+        { ...program, root: withBuiltIns(process, program.root) },
+        process.argv.slice(1).map(toText),
+      )) ?? 0
+    );
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     yield* process.complain(toBytes(`${program.errorPrefix ?? 'Error: '}${error.message}\n`));
@@ -49,8 +65,13 @@ export function* runCommandProgram<Context>(process: Process, program: CommandPr
   }
 }
 
-function* runLine<Context>(process: Process, program: CommandProgram<Context>, words: readonly string[]): Task<number | void> {
-  if (words[0] === '__complete') return yield* print(process, yield* completionText(program, words.slice(1), program.complete));
+function* runLine<Context>(
+  process: Process,
+  program: CommandProgram<Context>,
+  words: readonly string[],
+): Task<number | void> {
+  if (words[0] === '__complete')
+    return yield* print(process, yield* completionText(program, words.slice(1), program.complete));
   const found = findCommand(program, program.root.subcommands === undefined ? words : withHelpFlag(words));
   const { command } = found;
   rejectGaps(program, found);
@@ -70,7 +91,9 @@ function withBuiltIns<Context>(process: Process, root: ProgramCommand<Context>):
   const completion: ProgramCommand<Context> = {
     name: 'completion',
     summary: 'Print the script that lets Tab complete this program',
-    sharedFlags: { 'no-descriptions': { type: 'boolean', help: 'Has no effect: this terminal shows no descriptions.' } },
+    sharedFlags: {
+      'no-descriptions': { type: 'boolean', help: 'Has no effect: this terminal shows no descriptions.' },
+    },
     subcommands: SHELLS.map((name) => ({
       name,
       summary: `Print the script for ${name}`,

@@ -16,7 +16,11 @@ export function* download(process: Process, request: DownloadRequest): Task<Down
 }
 
 /** The address that a download uses. The user reads that it differs. */
-export function* overHttps(process: Process, url: string, program = process.argv[0]?.replace(/.*\//, '') ?? ''): Task<string> {
+export function* overHttps(
+  process: Process,
+  url: string,
+  program = process.argv[0]?.replace(/.*\//, '') ?? '',
+): Task<string> {
   const secure = httpsFormOf(url);
   if (secure !== url) yield* process.complain(`kubelab: ${noteOnHttpsForm(program)}\n`);
   return secure;

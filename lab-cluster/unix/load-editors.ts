@@ -1,4 +1,5 @@
-// Loads vi, nano and yq. The build replaces this file for Node, where they stand in a file of their own (`scripts/lib/lazy-bundles.mjs`).
+// Loads vi, nano and yq. The build replaces this file for Node, where they stand in a file of their own
+// (`scripts/lib/lazy-bundles.mjs`).
 import { editors } from './editors/programs.ts';
 
 export function loadEditors(): typeof editors {

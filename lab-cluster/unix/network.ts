@@ -9,12 +9,13 @@ export interface Network {
   /** The pod's addresses. */
   readonly addresses: readonly Bytes[];
   /**
-   * Sends one query to a DNS server, for a full name. `type` is A, AAAA, PTR, SRV, CNAME … `sockets/resolver.ts` resolves names as
-   * programs do it, with /etc/hosts and the search list.
+   * Sends one query to a DNS server, for a full name. `type` is A, AAAA, PTR, SRV, CNAME … `sockets/resolver.ts`
+   * resolves names as programs do it, with /etc/hosts and the search list.
    */
   lookUp(name: Bytes, type: Bytes, server: Bytes): Task<DnsReply>;
   /**
-   * Opens a TCP connection through the simulated network, with kube-proxy's rules. Waits as long as Linux does if nothing answers.
+   * Opens a TCP connection through the simulated network, with kube-proxy's rules. Waits as long as Linux does if
+   * nothing answers.
    * Simplified: the datagrams of a UDP client are a connection, too. If they get lost, the result is ETIMEDOUT at once.
    */
   connect(address: Bytes, port: number, protocol?: Protocol, purpose?: Purpose): Task<Attempt<Connection>>;
@@ -80,7 +81,10 @@ export interface Purpose {
   readonly isUpkeep?: boolean;
 }
 
-/** Links the server's end of a connection to the client's request, so that observers can follow the request through the server. */
+/**
+ * Links the server's end of a connection to the client's request, so that observers can follow the request through the
+ * server.
+ */
 export interface CarriedRequest {
   /** Undefined for a connection that only a record follows. It must not change how the server's own calls are sent. */
   readonly isSteady: boolean | undefined;
@@ -101,7 +105,10 @@ export interface DatabaseLogin {
   readonly database: string;
 }
 
-/** Why a server gave a bad answer. It has no password, but its names may come from a Secret, so only the judge may show them. */
+/**
+ * Why a server gave a bad answer. It has no password, but its names may come from a Secret, so only the judge may show
+ * them.
+ */
 export type ServerFault =
   | {
       readonly type: 'login';
@@ -111,7 +118,12 @@ export type ServerFault =
     }
   | { readonly type: 'database'; readonly product: DatabaseProduct; readonly name: string }
   /** The server looked for `file` to answer a request for `path`. */
-  | { readonly type: 'file'; readonly path: string; readonly file: string; readonly reason: 'missing' | 'no index' | 'unreadable' }
+  | {
+      readonly type: 'file';
+      readonly path: string;
+      readonly file: string;
+      readonly reason: 'missing' | 'no index' | 'unreadable';
+    }
   /** A program without files has no page at this path. */
   | { readonly type: 'page'; readonly path: string }
   | { readonly type: 'protocol'; readonly expected: 'HTTP' | 'HTTPS' | DatabaseProduct; readonly got: 'HTTP' | 'HTTPS' }
@@ -138,8 +150,8 @@ export interface ProxyChoice {
   /** Absent if no rule matches. The configuration of a Gateway's proxy has no UIDs. */
   readonly route?: { readonly kind: 'Ingress' | 'HTTPRoute'; readonly key: string; readonly uid?: string | undefined };
   /**
-   * `namespace/name` of a Service. The proxy of a Gateway knows only the backend's place in the route. Absent if the proxy answers by
-   * itself, for example with a redirect.
+   * `namespace/name` of a Service. The proxy of a Gateway knows only the backend's place in the route. Absent if the
+   * proxy answers by itself, for example with a redirect.
    */
   readonly backend?: string | { readonly rule: number; readonly index: number } | undefined;
   readonly asked?: { readonly host: string; readonly path: string };
@@ -173,7 +185,10 @@ export interface Connection extends OpenFile {
   close(): void;
   /** The process that uses it, for `ss` and `netstat`. */
   pid: number;
-  /** On the client's end of a connection between machines. Data in both directions waits for the task that it returns, if any. */
+  /**
+   * On the client's end of a connection between machines. Data in both directions waits for the task that it returns,
+   * if any.
+   */
   gate?: (() => Task<void> | undefined) | undefined;
   observer?: ConnectionObserver | undefined;
   /** On the server's end. */
@@ -209,7 +224,9 @@ export interface Listener extends OpenFile {
 export interface DnsReply {
   readonly code: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'timeout';
   readonly records: readonly DnsRecord[];
-  /** The code `timeout` means that no server has answered. This is true if the reason is a closed port, and not silence. */
+  /**
+   * The code `timeout` means that no server has answered. This is true if the reason is a closed port, and not silence.
+   */
   readonly isPortClosed?: boolean;
 }
 

@@ -2,8 +2,9 @@
 import type { Task } from '../base/sim/sim.ts';
 
 /**
- * Data as programs read and write it: each character is one byte, from 0 to 255. Text is UTF-8 in this form. V8 stores such strings
- * with one byte for each character, and string functions and regular expressions work on them. `bytes.ts` converts.
+ * Data as programs read and write it: each character is one byte, from 0 to 255. Text is UTF-8 in this form. V8 stores
+ * such strings with one byte for each character, and string functions and regular expressions work on them. `bytes.ts`
+ * converts.
  */
 export type Bytes = string;
 
@@ -45,7 +46,10 @@ export type Attempt<T> = { readonly ok: true; readonly value: T } | { readonly o
 export interface TerminalControl {
   readonly columns: number;
   readonly rows: number;
-  /** Typed characters arrive at once and unchanged, also Ctrl-C, and the terminal does not print them: the program edits the line itself. */
+  /**
+   * Typed characters arrive at once and unchanged, also Ctrl-C, and the terminal does not print them: the program edits
+   * the line itself.
+   */
   isRaw: boolean;
   /** The process group that gets the signals of Ctrl-C and of a changed size. */
   foreground: number;
@@ -91,7 +95,10 @@ export interface OpenFile {
   write(bytes: Bytes): Task<Attempt<number>>;
   /** Moves the position. Absent for pipes and terminals. */
   readonly seek?: (offset: number) => void;
-  /** Called when a descriptor of a process begins to refer to the file, and when one stops. A pipe ends with its last writer. */
+  /**
+   * Called when a descriptor of a process begins to refer to the file, and when one stops. A pipe ends with its last
+   * writer.
+   */
   readonly retain?: () => void;
   readonly release?: () => void;
 }

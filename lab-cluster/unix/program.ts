@@ -8,8 +8,9 @@ import type { Limit, Unsimulated } from './unsimulated.ts';
 export type { Bytes, OpenFile } from './open-file.ts';
 
 /**
- * Runs until it returns its exit code. It waits only with `yield*`. A program that loops calls `yield* process.work(steps)` in the
- * loop: this takes virtual CPU time, so that an endless loop cannot stop the simulation.
+ * Runs until it returns its exit code. It waits only with `yield*`. A program that loops calls
+ * `yield* process.work(steps)` in the loop: this takes virtual CPU time, so that an endless loop cannot stop the
+ * simulation.
  */
 export type Program = (process: Process) => Task<number>;
 
@@ -44,30 +45,38 @@ export interface Process extends Credentials {
   serves?: CarriedRequest | undefined;
 
   /**
-   * Uses CPU time. A step is about a microsecond of a real CPU: a command of a script, a line of text, 16 kB that are copied. Returns at
-   * once, most of the time.
+   * Uses CPU time. A step is about a microsecond of a real CPU: a command of a script, a line of text, 16 kB that are
+   * copied. Returns at once, most of the time.
    */
   work(steps: number): Task<void>;
   /** Uses this much CPU time, in few events: for programs whose computations are not simulated. */
   compute(ms: number): Task<void>;
-  /** Makes the container's metrics count at least this much CPU time for the process. It does not wait for that time. */
+  /**
+   * Makes the container's metrics count at least this much CPU time for the process. It does not wait for that time.
+   */
   countAtLeast(us: number): void;
   /** Waits. Ends early when a signal arrives that the process handles. */
   sleep(ms: number): Task<void>;
   /** Reads up to `maxBytes` bytes of standard input. `''`: the end, or no standard input. */
   read(maxBytes?: number): Task<Bytes>;
   /**
-   * Writes to standard output. If nothing reads it any more, SIGPIPE ends the process, and this never returns. Returns another error, for
-   * example of a full disk.
+   * Writes to standard output. If nothing reads it any more, SIGPIPE ends the process, and this never returns. Returns
+   * another error, for example of a full disk.
    */
   print(text: Bytes): Task<Errno | undefined>;
-  /** Why `print` lost output on a full disk. The process then fails at its end, unless its program deals with the error and clears this. */
+  /**
+   * Why `print` lost output on a full disk. The process then fails at its end, unless its program deals with the error
+   * and clears this.
+   */
   lostOutput: Errno | undefined;
   /** Writes to standard error. */
   complain(text: Bytes): Task<void>;
   /** Tells the user about a limit of the simulation on standard error, and records it. */
   notSimulated(limit: Limit, prefix?: Bytes): Task<void>;
-  /** For a program that misses a file without an error message. If a real system may have the file, it says so, once in each process. */
+  /**
+   * For a program that misses a file without an error message. If a real system may have the file, it says so, once in
+   * each process.
+   */
   noteIfUnknown(path: Bytes): Task<void>;
   /** Whether a user has started it or an ancestor in a container, as with `kubectl exec`. */
   readonly isOfSession: boolean;

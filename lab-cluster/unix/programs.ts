@@ -1,5 +1,5 @@
-// All programs of containers: the shell, the tools and the servers. They are a quarter of the lab's code. So the build gives them a
-// file of their own, and `load-programs.ts` loads it when a cluster first needs it.
+// All programs of containers: the shell, the tools and the servers. They are a quarter of the lab's code. So the build
+// gives them a file of their own, and `load-programs.ts` loads it when a cluster first needs it.
 import { deflate } from './compress/deflate.ts';
 import { inflate } from './compress/inflate.ts';
 import { logIn } from './servers/database-login.ts';

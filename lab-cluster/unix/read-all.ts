@@ -4,7 +4,9 @@ import type { Bytes, OpenFile, Process } from './program.ts';
 
 /** Collected bytes count as memory in steps of this size. */
 export const REPORTED_AT_ONCE = 1 << 20;
-/** Larger content could exceed the longest text of JavaScript, so the process ends as if the machine had no more memory. */
+/**
+ * Larger content could exceed the longest text of JavaScript, so the process ends as if the machine had no more memory.
+ */
 const MAX_BYTES = 256 * 1024 * 1024;
 
 /** Counts the bytes that a process has collected as its memory. */

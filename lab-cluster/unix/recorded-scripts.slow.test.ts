@@ -8,6 +8,8 @@ describe.each(listTopics())('scripts, %s', (topic) => {
   test.each(readScripts(topic))('$title', ({ title, text }) => {
     const result = runSimulated(text, settingOf(topic));
     // One script switches on bash's POSIX mode, which is not simulated.
-    expect({ ...result, errors: result.errors.replace(/^kubelab: set -o posix .*\n/m, '') }).toEqual(results.get(title));
+    expect({ ...result, errors: result.errors.replace(/^kubelab: set -o posix .*\n/m, '') }).toEqual(
+      results.get(title),
+    );
   });
 });

@@ -1,4 +1,5 @@
-// Tests that no built-in can take the simulation's thread with a huge size: it works in small steps, or ends with a message about the limit.
+// Tests that no built-in can take the simulation's thread with a huge size: it works in small steps, or ends with a
+// message about the limit.
 import { expect, test } from 'vitest';
 import { contentFile } from './files/open-regular-file.ts';
 import { servers } from './servers/registry.ts';
@@ -14,10 +15,16 @@ const ENGINE = 'values that are this large';
 
 const python = (code: string): string => `python3 -c '${code}'`;
 const node = (code: string): string => `node -e '${code}'`;
-const sql = (query: string): string => `POSTGRES_PASSWORD=demo postgres > /dev/null 2>&1 & sleep 3; psql -U postgres -c "${query}"`;
+const sql = (query: string): string =>
+  `POSTGRES_PASSWORD=demo postgres > /dev/null 2>&1 & sleep 3; psql -U postgres -c "${query}"`;
 
 function run(script: string, system: RunOptions['system'] = {}) {
-  const options = { tools: servers, toolkit: 'gnu', folder: '/tmp', system: { memoryLimitBytes: 64 * GIB, ...system } } as const;
+  const options = {
+    tools: servers,
+    toolkit: 'gnu',
+    folder: '/tmp',
+    system: { memoryLimitBytes: 64 * GIB, ...system },
+  } as const;
   return runCommand(['bash', '-c', script], options);
 }
 
@@ -136,7 +143,10 @@ test.each([
   [python(`print([] * ${HUGE})`), '[]'],
   [python('import random; print(len(set(random.sample(range(300000), 5))))'), '5'],
   [python('items = [1, 0] * 100000; items.sort(); print(items[0], items[-1])'), '0 1'],
-  [python('print(len((" " * 10**6 + "x ").rstrip()), len(("x" + "ab" * 10**6 + "xa").strip("ab")))'), '1000001 2000002'],
+  [
+    python('print(len((" " * 10**6 + "x ").rstrip()), len(("x" + "ab" * 10**6 + "xa").strip("ab")))'),
+    '1000001 2000002',
+  ],
   [python('import os; print(os.path.dirname("x" * 10**6 + "//y")[-2:])'), 'xx'],
   [node('console.log(require("path").dirname("x".repeat(1e6) + "/y").length)'), '1000000'],
   [`text=$(${python('print("\\n" * 10**6 + "x")')}); echo \${#text}`, '1000001'],

@@ -1,4 +1,5 @@
-// The limits on the size of a program's values. All containers share one thread and one heap, so a huge value would stop the cluster.
+// The limits on the size of a program's values. All containers share one thread and one heap, so a huge value would
+// stop the cluster.
 import { ToolFailure } from './text/tool-failure.ts';
 import { limitError } from './unsimulated.ts';
 

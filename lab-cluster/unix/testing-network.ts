@@ -1,4 +1,5 @@
-// A network for tests of tools and servers: the container's own ports, and names that lead to it or to hosts that do not answer.
+// A network for tests of tools and servers: the container's own ports, and names that lead to it or to hosts that do
+// not answer.
 import type { Task } from '../base/sim/sim.ts';
 import type { Connection, DnsRecord, DnsReply, Network } from './network.ts';
 import type { Attempt, Bytes, Errno } from './open-file.ts';
@@ -16,7 +17,12 @@ export interface TestNetworkOptions {
   readonly dns?: 'up' | 'down';
 }
 
-export function createTestNetwork({ names = {}, records = [], unreachable = {}, dns = 'up' }: TestNetworkOptions = {}): Network {
+export function createTestNetwork({
+  names = {},
+  records = [],
+  unreachable = {},
+  dns = 'up',
+}: TestNetworkOptions = {}): Network {
   const own = new NetworkNamespace(OWN_ADDRESS);
   const addresses = Object.entries(names).map(([name, data]) => ({ name, type: 'A', ttl: 30, data }));
   const known = [...addresses, ...records];
@@ -28,7 +34,10 @@ export function createTestNetwork({ names = {}, records = [], unreachable = {}, 
     *lookUp(name, type): Task<DnsReply> {
       if (dns === 'down') return { code: 'timeout', records: [] };
       const ofName = known.filter((record) => record.name === name);
-      return { code: ofName.length === 0 ? 'NXDOMAIN' : 'NOERROR', records: ofName.filter((record) => record.type === type) };
+      return {
+        code: ofName.length === 0 ? 'NXDOMAIN' : 'NOERROR',
+        records: ofName.filter((record) => record.type === type),
+      };
     },
     *connect(address, port, protocol): Task<Attempt<Connection>> {
       const error = unreachable[address];

@@ -43,7 +43,10 @@ export interface RunResult {
 }
 
 const HOUR_MS = 3_600_000;
-const baseImages = { busybox: new Map<readonly Tool[] | undefined, Volume>(), gnu: new Map<readonly Tool[] | undefined, Volume>() };
+const baseImages = {
+  busybox: new Map<readonly Tool[] | undefined, Volume>(),
+  gnu: new Map<readonly Tool[] | undefined, Volume>(),
+};
 
 /** Runs a command to its end. It fails if the command cannot start, or does not end. */
 export function runCommand(argv: readonly Bytes[], options: RunOptions = {}): RunResult {
@@ -56,20 +59,37 @@ export function runCommand(argv: readonly Bytes[], options: RunOptions = {}): Ru
       [1, outputTo((bytes) => (output.stdout += bytes))],
       [2, outputTo((bytes) => (output.stderr += bytes))],
     ]);
-    const environment = new Map(Object.entries({ PATH: '/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.environment }));
+    const environment = new Map(
+      Object.entries({ PATH: '/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.environment }),
+    );
     const { uid = 0, gid = 0, groups = [gid], folder = '/' } = options;
     if (options.isInit !== true) system.launch({ argv: ['/bin/sleep', 'infinity'] });
-    const started = system.launch({ argv, environment, folder, descriptors, uid, gid, groups, onEnd: (code) => (exitCode = code) });
+    const started = system.launch({
+      argv,
+      environment,
+      folder,
+      descriptors,
+      uid,
+      gid,
+      groups,
+      onEnd: (code) => (exitCode = code),
+    });
     invariant(started.ok, () => `${argv[0]} does not start`);
   });
   const endUs = (options.timeoutMs ?? HOUR_MS) * 1000;
   while (exitCode === undefined && (kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs) kernel.step();
-  invariant(exitCode !== undefined, () => `${argv.join(' ')} does not end. Output: ${output.stdout.slice(0, 1000)} ${output.stderr}`);
+  invariant(
+    exitCode !== undefined,
+    () => `${argv.join(' ')} does not end. Output: ${output.stdout.slice(0, 1000)} ${output.stderr}`,
+  );
   return { ...output, exitCode, durationMs: kernel.nowUs / 1000, system };
 }
 
 /** A container without processes, and the simulation in which it runs. */
-export function createTestSystem(options: RunOptions = {}): { kernel: ReturnType<typeof createKernel>; system: ContainerSystem } {
+export function createTestSystem(options: RunOptions = {}): {
+  kernel: ReturnType<typeof createKernel>;
+  system: ContainerSystem;
+} {
   const kernel = createKernel({ seed: 1, traceLimit: 1 });
   let system: ContainerSystem | undefined;
   const run = (sim: Sim): void => {
@@ -85,7 +105,15 @@ export function createTestSystem(options: RunOptions = {}): { kernel: ReturnType
   };
   kernel.start(kernel.machine('node', '10.0.0.1'), { name: 'container', run });
   invariant(system !== undefined, () => 'the container did not start');
-  const files = new ProcessFiles(system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
+  const files = new ProcessFiles(system, {
+    pid: 0,
+    uid: 0,
+    gid: 0,
+    groups: [],
+    folder: '/',
+    umask: 0o022,
+    descriptors: new Map(),
+  });
   for (const [path, content] of Object.entries(options.files ?? {})) {
     for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at));
     const written = files.writeFile(path, content);

@@ -6,7 +6,10 @@ export interface Tool {
   readonly names: readonly string[];
   /** What its program files contain, if another program has the same name. */
   readonly program?: string;
-  /** Whether it understands a command line. Without it, all. Only scripting languages have it, because the lab knows little of them. */
+  /**
+   * Whether it understands a command line. Without it, all. Only scripting languages have it, because the lab knows
+   * little of them.
+   */
   readonly understands?: (argv: readonly Bytes[]) => boolean;
   /** Its folder. Without it, /bin. */
   readonly folder?: '/bin' | '/sbin' | '/usr/bin' | '/usr/sbin' | '/usr/local/bin';
@@ -17,7 +20,9 @@ export interface Tool {
 
 /** The programs by what program files contain. */
 export function programsOf(tools: readonly Tool[]): ReadonlyMap<Bytes, Program> {
-  return new Map(tools.flatMap(({ names, program, run }) => (program === undefined ? names : [program]).map((name) => [name, run])));
+  return new Map(
+    tools.flatMap(({ names, program, run }) => (program === undefined ? names : [program]).map((name) => [name, run])),
+  );
 }
 
 /** For tools that have little in common in busybox and in the GNU system. */

@@ -24,13 +24,23 @@ test('keeps eight short facts, each once, and a placeholder', () => {
 test.each([
   ['mysqld', 'mysql -pa -e', 'OPTIMIZE TABLE a', 'SELECT `kubelab does not simulate tea`'],
   ['postgres', 'psql -U postgres -c', 'SELECT 1 UNION SELECT 2', 'SELECT "kubelab does not simulate tea"'],
-  ['mongod', 'mongosh --eval', 'rs.status()', 'if (!db.a.findOne()) { throw new Error("kubelab does not simulate tea") }'],
+  [
+    'mongod',
+    'mongosh --eval',
+    'rs.status()',
+    'if (!db.a.findOne()) { throw new Error("kubelab does not simulate tea") }',
+  ],
 ])('the client of %s records a limit, but not an error with the same words', (server, client, limit, mistake) => {
-  const { system, stderr } = runCommand(['sh', '-c', `${server} & sleep 1; ${client} '${mistake}'; ${client} '${limit}'`], {
-    tools: servers,
-    environment: { MYSQL_ROOT_PASSWORD: 'a', POSTGRES_PASSWORD: 'a' },
-    files: { '/var/lib/mysql/.keep': '', '/var/lib/postgresql/data/.keep': '' },
-  });
+  const { system, stderr } = runCommand(
+    ['sh', '-c', `${server} & sleep 1; ${client} '${mistake}'; ${client} '${limit}'`],
+    {
+      tools: servers,
+      environment: { MYSQL_ROOT_PASSWORD: 'a', POSTGRES_PASSWORD: 'a' },
+      files: { '/var/lib/mysql/.keep': '', '/var/lib/postgresql/data/.keep': '' },
+    },
+  );
   expect(stderr).toContain('simulate tea');
-  expect(system.unsimulated).toMatchObject([{ text: expect.stringMatching(/^kubelab does not simulate (?!tea)/) as unknown }]);
+  expect(system.unsimulated).toMatchObject([
+    { text: expect.stringMatching(/^kubelab does not simulate (?!tea)/) as unknown },
+  ]);
 });

@@ -1,4 +1,5 @@
-// What a container did not really run. Verdicts read these facts and never the log, which a script can redirect or imitate.
+// What a container did not really run. Verdicts read these facts and never the log, which a script can redirect or
+// imitate.
 import type { Task } from '../base/sim/sim.ts';
 import { noteOnIgnored } from '../base/text/commands/ignored-note.ts';
 
@@ -7,7 +8,9 @@ export type Unsimulated =
   | { readonly type: 'placeholder'; readonly listens?: PlaceholderPorts }
   /** A simulated program lacks a feature. `text` says which. */
   | { readonly type: 'feature'; readonly text: string }
-  /** A program runs without some of its options, so nothing has checked their values. `text` is the note for the user. */
+  /**
+   * A program runs without some of its options, so nothing has checked their values. `text` is the note for the user.
+   */
   | { readonly type: 'options'; readonly names: readonly string[]; readonly text: string };
 
 /**
@@ -74,14 +77,21 @@ export function ignoredOptionLimit(written: string): Limit {
   return `the option ${written}, so it has no effect.`;
 }
 
-/** The line for an option or subcommand that is on none of our lists. It may be a typing mistake, so no container records it. */
+/**
+ * The line for an option or subcommand that is on none of our lists. It may be a typing mistake, so no container
+ * records it.
+ */
 export function noteOnUnlisted(program: string, word: string): string {
   const [kind, advice] = /^[-+]/.test(word) ? ['option', 'try without it'] : ['command', 'skip this step'];
   return `kubelab: if the real ${program} has the ${kind} ${word.replace(/=.*/s, '')}, it is not simulated. Check the spelling, or ${advice}.\n`;
 }
 
 /** Names the options that a program accepts and ignores, if there are any. */
-export function* noteIgnored(process: Speaker, options: readonly string[], program = process.argv[0] ?? ''): Task<void> {
+export function* noteIgnored(
+  process: Speaker,
+  options: readonly string[],
+  program = process.argv[0] ?? '',
+): Task<void> {
   if (options.length > 0) yield* process.complain(noteOnIgnored(program.replace(/^.*\/|^-/, ''), options));
 }
 

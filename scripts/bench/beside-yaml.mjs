@@ -1,6 +1,7 @@
 // Compares completion and errors with those of yaml-language-server, on the manifests of a folder.
-// For completion, it hides up to eight keys of a manifest, except their first letter, and eight values of each sort. An answer is right
-// if it offers the author's text at any rank. kubelab also sees the manifest's folder, and the other tool gets a strict schema.
+// For completion, it hides up to eight keys of a manifest, except their first letter, and eight values of each sort. An
+// answer is right if it offers the author's text at any rank. kubelab also sees the manifest's folder, and the other
+// tool gets a strict schema.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -29,7 +30,8 @@ export async function compareWithLanguageServer(folder, openApiFile) {
   try {
     await server.begin();
     const tallies = [];
-    for (const editor of [ourEditor(), editorOf(server)]) tallies.push(await examine(editor, manifests, api, (line) => lines.push(line)));
+    for (const editor of [ourEditor(), editorOf(server)])
+      tallies.push(await examine(editor, manifests, api, (line) => lines.push(line)));
     console.log(`${manifests.length} manifests of ${Object.keys(schemas).length} kinds. Right / missed / false:\n`);
     console.log('| | kubelab | yaml-language-server |\n|---|---|---|');
     for (const what of [...tallies[0].keys()].sort()) {
@@ -65,7 +67,9 @@ function editorOf(server) {
         server.request('textDocument/completion', { textDocument: { uri }, position }),
       );
       // Kinds 7 and 9 are skeletons of a whole map. They are neither keys nor values.
-      return (list?.items ?? []).filter(({ kind }) => kind !== 7 && kind !== 9).map(({ label }) => label.replace(/^"(.*)"$/, '$1'));
+      return (list?.items ?? [])
+        .filter(({ kind }) => kind !== 7 && kind !== 9)
+        .map(({ label }) => label.replace(/^"(.*)"$/, '$1'));
     },
     async errors(manifest, text) {
       const found = await withDocument(manifest, text, (uri) => server.diagnostics(uri));

@@ -45,16 +45,26 @@ export async function measureChange({ quick, before }) {
     const ofEarlier = () => ({ ...row('', 'plain', 'the other version', 'earlier'), what: 'kubelab try, CPU' });
     return [
       ...(before ? [{ ...ofEarlier(), aim: '≤ 1.05', met: cpu('plain') <= 1.05 * cpu('earlier') }] : []),
-      { ...row('a new image in the sample', 'one', 'kubelab try', 'plain'), aim: '≤ 1.8', met: cpu('one') <= 1.8 * cpu('plain') },
+      {
+        ...row('a new image in the sample', 'one', 'kubelab try', 'plain'),
+        aim: '≤ 1.8',
+        met: cpu('one') <= 1.8 * cpu('plain'),
+      },
       { ...row('no object changes', 'comment', 'kubelab try', 'plain'), aim: 'no cluster', met: startsNone },
-      { ...row('one changed application among 50', 'fifty', 'among 5', 'five'), aim: '≤ 3', met: cpu('fifty') <= 3 * cpu('five') },
+      {
+        ...row('one changed application among 50', 'fifty', 'among 5', 'five'),
+        aim: '≤ 3',
+        met: cpu('fifty') <= 3 * cpu('five'),
+      },
     ];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-/** Each application is the sample, as an overlay with its own namespace. `change` edits the first one after the commit. */
+/**
+ * Each application is the sample, as an overlay with its own namespace. `change` edits the first one after the commit.
+ */
 async function repository(parent, count, change) {
   const cwd = mkdtempSync(path.join(parent, 'repository-'));
   const sample = readFileSync(path.join(samples, 'my-app.yaml'), 'utf8');
@@ -64,7 +74,10 @@ async function repository(parent, count, change) {
     writeFileSync(path.join(folder, 'app.yaml'), sample);
     writeFileSync(path.join(folder, 'kustomization.yaml'), `namespace: app-${index}\nresources: [app.yaml]\n`);
   }
-  const settings = ['user.name=bench', 'user.email=bench@example.com', 'commit.gpgSign=false'].flatMap((each) => ['-c', each]);
+  const settings = ['user.name=bench', 'user.email=bench@example.com', 'commit.gpgSign=false'].flatMap((each) => [
+    '-c',
+    each,
+  ]);
   for (const line of ['init --initial-branch=main', 'add --all', 'commit --message old'])
     await mustRun('git', [...settings, ...line.split(' ')], { cwd });
   writeFileSync(path.join(cwd, 'apps/app-0/app.yaml'), change(sample));

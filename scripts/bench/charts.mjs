@@ -1,4 +1,5 @@
-// Measures the rendering of generated charts beside a real `helm template`. The variable HELM names that program, if it is not on the PATH.
+// Measures the rendering of generated charts beside a real `helm template`. The variable HELM names that program, if it
+// is not on the PATH.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -77,7 +78,13 @@ export async function measureCharts({ quick, say }) {
     const rows = [];
     for (const services of [1, 100]) {
       say(`a chart with ${services * OBJECTS_OF_SERVICE} objects …`);
-      rows.push(...(await besideHelm(chartOf(home, services), services * OBJECTS_OF_SERVICE, { helm, home, rounds: quick ? 3 : 9 })));
+      rows.push(
+        ...(await besideHelm(chartOf(home, services), services * OBJECTS_OF_SERVICE, {
+          helm,
+          home,
+          rounds: quick ? 3 : 9,
+        })),
+      );
     }
     const [small, large] = [
       await measureJson([RENDER, chartOf(home, 100), 'cpu']),

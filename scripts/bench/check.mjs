@@ -1,4 +1,5 @@
-// Measures `kubelab check` of 1,200 objects beside another version, and beside kubeconform if the PATH or the variable KUBECONFORM has it.
+// Measures `kubelab check` of 1,200 objects beside another version, and beside kubeconform if the PATH or the variable
+// KUBECONFORM has it.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -22,12 +23,22 @@ export async function measureCheck({ quick, other }) {
   const [manifests, rounds] = [path.join(folder, 'manifests'), quick ? 3 : 7];
   try {
     mkdirSync(manifests);
-    for (const [index, text] of manifestFiles(120).entries()) writeFileSync(path.join(manifests, `${index}.yaml`), text);
-    const [ours, before] = (await commandUsages([root, other ?? []].flat(), ['check', manifests], rounds)).map(({ cpuS }) => cpuS);
+    for (const [index, text] of manifestFiles(120).entries())
+      writeFileSync(path.join(manifests, `${index}.yaml`), text);
+    const [ours, before] = (await commandUsages([root, other ?? []].flat(), ['check', manifests], rounds)).map(
+      ({ cpuS }) => cpuS,
+    );
     const peer = await kubeconformSeconds(folder, manifests, rounds);
-    const beside = peer && { against: `kubeconform: ${seconds(peer)}`, ratio: (ours / peer).toFixed(2), aim: '≤ 1', met: ours <= peer };
+    const beside = peer && {
+      against: `kubeconform: ${seconds(peer)}`,
+      ratio: (ours / peer).toFixed(2),
+      aim: '≤ 1',
+      met: ours <= peer,
+    };
     return [
-      ...(before === undefined ? [] : [{ what: WHAT, ...compared(ours, before, seconds), aim: '≤ 1', met: ours <= before }]),
+      ...(before === undefined
+        ? []
+        : [{ what: WHAT, ...compared(ours, before, seconds), aim: '≤ 1', met: ours <= before }]),
       { what: WHAT, measured: seconds(ours), against: 'skipped: needs kubeconform and bash', ...beside },
     ];
   } finally {
@@ -41,13 +52,21 @@ async function kubeconformSeconds(folder, manifests, rounds) {
   if (program === undefined || findProgram('bash') === undefined) return undefined;
   const modules = path.join(root, 'node_modules');
   const read = (file) => readValidator(readFileSync(file, 'utf8'), (name) => read(fileOfImport(name, file, modules)));
-  const strict = (_, value) => (value?.type === 'object' && value.properties ? { ...value, additionalProperties: false } : value);
+  const strict = (_, value) =>
+    value?.type === 'object' && value.properties ? { ...value, additionalProperties: false } : value;
   for (const [kind, type] of Object.entries(TYPES))
     writeFileSync(
       path.join(folder, `${kind}.json`),
       JSON.stringify(read(path.join(modules, `kubernetes-models/_schemas/IoK8sApi${type}.js`)), strict),
     );
-  const words = [program, '-strict', '-summary', '-schema-location', path.join(folder, '{{.ResourceKind}}.json'), manifests];
+  const words = [
+    program,
+    '-strict',
+    '-summary',
+    '-schema-location',
+    path.join(folder, '{{.ResourceKind}}.json'),
+    manifests,
+  ];
   const samples = [];
   for (let round = 0; round < rounds; round++) {
     const { output } = await mustRun('bash', ['-c', 'LC_ALL=C; TIMEFORMAT="cpu %U %S"; time "$@"', 'bash', ...words]);

@@ -10,9 +10,16 @@ export async function measureCustom({ quick, say }) {
   const program = await bundleForNode('lab-cluster/testing/bench/custom.ts');
   say('custom objects beside PodTemplates …');
   const count = quick ? 1000 : 4000;
-  const [builtIn, custom] = await inTurns(quick, [program, 'objects', 'built-in', `${count}`], [program, 'objects', 'custom', `${count}`]);
+  const [builtIn, custom] = await inTurns(
+    quick,
+    [program, 'objects', 'built-in', `${count}`],
+    [program, 'objects', 'custom', `${count}`],
+  );
   say('100 and 200 definitions …');
-  const [none, half, all] = await inTurns(quick, ...['0', '100', '200'].map((definitions) => [program, 'definitions', definitions]));
+  const [none, half, all] = await inTurns(
+    quick,
+    ...['0', '100', '200'].map((definitions) => [program, 'definitions', definitions]),
+  );
   const beside = (what, measured, against, aim) => ({
     what: `${count} custom objects: ${what}, CPU`,
     measured: time(measured),
@@ -44,5 +51,7 @@ async function inTurns(quick, ...commands) {
   for (let round = 0; round < (quick ? 1 : 3); round++) {
     for (const [at, command] of commands.entries()) runs[at].push(await measureJson(command));
   }
-  return runs.map((all) => Object.fromEntries(Object.keys(all[0]).map((figure) => [figure, median(all.map((run) => run[figure]))])));
+  return runs.map((all) =>
+    Object.fromEntries(Object.keys(all[0]).map((figure) => [figure, median(all.map((run) => run[figure]))])),
+  );
 }

@@ -1,4 +1,5 @@
-// Measures the Application picture: its layout for 30, 300 and 3,000 cards, and what the lab spends on it while the view is hidden.
+// Measures the Application picture: its layout for 30, 300 and 3,000 cards, and what the lab spends on it while the
+// view is hidden.
 import { bundleForNode } from '../lib/bundle.mjs';
 import { root } from '../lib/paths.mjs';
 import { measureJson } from './lab.mjs';
@@ -26,7 +27,11 @@ export async function measureDrawing({ quick, say, other }) {
   const growth = ({ huge, large }) => huge.fresh / large.fresh;
   return [
     row('layout of 30 cards, CPU', ({ small }) => small.fresh),
-    { ...row('layout of 300 cards, CPU', ({ large }) => large.fresh), aim: '≤ 100 ms', met: medians(({ large }) => large.fresh)[0] <= 0.1 },
+    {
+      ...row('layout of 300 cards, CPU', ({ large }) => large.fresh),
+      aim: '≤ 100 ms',
+      met: medians(({ large }) => large.fresh)[0] <= 0.1,
+    },
     row('layout of 300 cards after a change of pods, CPU', ({ large }) => large.unchanged),
     row('layout of 3,000 cards, CPU', ({ huge }) => huge.fresh),
     {

@@ -1,5 +1,5 @@
-// Compares the editor's check with yaml-language-server. Measures the time from a keystroke to its diagnostics in 1,000 documents.
-// Counts the errors that both report for manifests that a real API server accepted or rejected.
+// Compares the editor's check with yaml-language-server. Measures the time from a keystroke to its diagnostics in 1,000
+// documents. Counts the errors that both report for manifests that a real API server accepted or rejected.
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -50,7 +50,10 @@ export async function measureKeystrokes({ quick, say, other }) {
   }
   const [own, before] = samples.map((times) => median(times));
   const what = `keystroke to diagnostics, ${documentCount} documents, median of ${samples[0].length}`;
-  return [{ what, ...compared(own, before, (ms) => `${ms.toFixed(1)} ms`), aim: '≤ 50 ms', met: own <= 50 }, ...(await measureLens(say))];
+  return [
+    { what, ...compared(own, before, (ms) => `${ms.toFixed(1)} ms`), aim: '≤ 50 ms', met: own <= 50 },
+    ...(await measureLens(say)),
+  ];
 }
 
 async function measureLens(say) {
@@ -135,7 +138,9 @@ async function typingInLanguageServer({ file, schemaFile, program, rounds }) {
   const times = [];
   for (let round = 0; round < rounds; round += 1) {
     const breaks = round % 2 === 0;
-    const published = server.diagnostics(uri, (diagnostics) => (breaks ? diagnostics.length !== before : diagnostics.length === before));
+    const published = server.diagnostics(uri, (diagnostics) =>
+      breaks ? diagnostics.length !== before : diagnostics.length === before,
+    );
     const begun = performance.now();
     const range = { start: { line, character }, end: { line, character: character + (breaks ? 0 : 1) } };
     server.notify('textDocument/didChange', {
@@ -187,7 +192,8 @@ function manyDocuments() {
   const documents = Array.from({ length: documentCount }, (_, index) => {
     if (index % 3 === 1)
       return `apiVersion: v1\nkind: Service\nmetadata:\n  name: web-${index}\nspec:\n  selector:\n    app: web-${index - 1}\n  ports:\n    - port: 80\n      targetPort: 80\n`;
-    if (index % 3 === 2) return `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings-${index}\ndata:\n  level: "${index}"\n`;
+    if (index % 3 === 2)
+      return `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings-${index}\ndata:\n  level: "${index}"\n`;
     return `apiVersion: apps/v1
 kind: Deployment
 metadata:

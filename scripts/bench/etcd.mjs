@@ -24,7 +24,10 @@ export async function measureEtcd({ quick, say }) {
     for (let round = 0; round < (quick ? 1 : rounds); round++) {
       for (const members of ['1', '3']) runs[members].push(await measureJson([program, name, members]));
     }
-    const [one, three] = Object.values(runs).map((all) => ({ writes: all[0].writes, cpuS: median(all.map(({ cpuS }) => cpuS)) }));
+    const [one, three] = Object.values(runs).map((all) => ({
+      writes: all[0].writes,
+      cpuS: median(all.map(({ cpuS }) => cpuS)),
+    }));
     const ratio = three.cpuS / one.cpuS;
     rows.push({
       what: `three etcd members: ${what}`,

@@ -14,7 +14,11 @@ const MIN_FRAMES = 50;
 export async function measureFilm({ quick, say }) {
   say('the check with and without its film …');
   const lesson = path.join(root, 'walkthroughs/lessons/79-cafe-opening-day');
-  const rounds = await measureJson([await bundleForNode('lab-cluster/testing/bench/film.ts'), lesson, quick ? '4' : '12']);
+  const rounds = await measureJson([
+    await bundleForNode('lab-cluster/testing/bench/film.ts'),
+    lesson,
+    quick ? '4' : '12',
+  ]);
   const [filmedS, plainS] = ['filmedS', 'plainS'].map((key) => median(rounds.map((round) => round[key])));
   say('the film in Chromium …');
   const { firstActMs, checkMs, perSecond } = await watchInChromium();
@@ -35,7 +39,12 @@ export async function measureFilm({ quick, say }) {
       aim: '< 1×',
       met: firstActMs < checkMs,
     },
-    { what: 'frames a second of the film', measured: perSecond.toFixed(0), aim: `≥ ${MIN_FRAMES}`, met: perSecond >= MIN_FRAMES },
+    {
+      what: 'frames a second of the film',
+      measured: perSecond.toFixed(0),
+      aim: `≥ ${MIN_FRAMES}`,
+      met: perSecond >= MIN_FRAMES,
+    },
   ];
 }
 

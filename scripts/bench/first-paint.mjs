@@ -22,7 +22,10 @@ export async function measureFirstPaint({ quick, say, other }) {
   }
   return Object.entries({ clockMs: 'time', cpuMs: 'CPU time of the page' }).map(([key, what]) => {
     const [own, before] = samples.map((each) => median(each.map((sample) => sample[key])));
-    const beside = before && { against: `the other version: ${before.toFixed(0)} ms`, ratio: `${(own / before).toFixed(2)}×` };
+    const beside = before && {
+      against: `the other version: ${before.toFixed(0)} ms`,
+      ratio: `${(own / before).toFixed(2)}×`,
+    };
     return { what: `first paint of the cluster view, ${what}`, measured: `${own.toFixed(0)} ms`, ...beside };
   });
 }
@@ -38,13 +41,18 @@ async function paint(browser, body) {
   await page.route('**/*', (route) => route.fulfill({ contentType: 'text/html', body }));
   await browser.startTracing(page, { categories: ['devtools.timeline'] });
   await page.goto('http://localhost/');
-  const painted = await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
+  const painted = await page.waitForFunction(
+    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+  );
   const clockMs = await painted.jsonValue();
   const events = JSON.parse(await browser.stopTracing()).traceEvents.sort((a, b) => a.ts - b.ts);
   await page.close();
   // `tts` is the CPU time of the thread, in µs. Other programs disturb it less than the clock.
   const script = events.filter(({ name }) => name === 'EvaluateScript').reduce((a, b) => (a.tdur > b.tdur ? a : b));
   const own = events.filter(({ pid, tid }) => pid === script.pid && tid === script.tid);
-  const [start, end] = [own.find(({ name }) => name === 'CommitLoad'), own.find(({ name, ts }) => name === 'Paint' && ts > script.ts)];
+  const [start, end] = [
+    own.find(({ name }) => name === 'CommitLoad'),
+    own.find(({ name, ts }) => name === 'Paint' && ts > script.ts),
+  ];
   return { clockMs, cpuMs: (end.tts - start.tts) / 1000 };
 }

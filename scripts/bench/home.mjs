@@ -16,9 +16,14 @@ export async function measureHome({ quick, olderSite }) {
   await writePage();
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/first-visit.ts')).href);
   const browser = await launchChromium();
-  const [own, older] = await Promise.all([pageFolder, olderSite].map((folder) => folder && drive.serveSite(path.resolve(folder))));
+  const [own, older] = await Promise.all(
+    [pageFolder, olderSite].map((folder) => folder && drive.serveSite(path.resolve(folder))),
+  );
   const visit = async (act) => {
-    const profile = await drive.newProfile(browser, { viewport: { width: 1400, height: 900 }, reducedMotion: 'reduce' });
+    const profile = await drive.newProfile(browser, {
+      viewport: { width: 1400, height: 900 },
+      reducedMotion: 'reduce',
+    });
     return act(await profile.newPage()).finally(() => profile.close());
   };
   const timeAt = (url, measure) => visit((page) => page.goto(url, { waitUntil: 'commit' }).then(() => measure(page)));
@@ -32,7 +37,10 @@ export async function measureHome({ quick, olderSite }) {
   const roundOf = async (site) => ({
     usable: await timeAt(site.url, drive.usableMs),
     sample: (await timeAt(`${site.url}#/playground`, (page) => drive.firstPod(page, '.lenses button'))).podMs,
-    ...(site === own && { home: await timeAt(site.url, drive.homePodMs), file: await timeAt(site.singleFileUrl, drive.homePodMs) }),
+    ...(site === own && {
+      home: await timeAt(site.url, drive.homePodMs),
+      file: await timeAt(site.singleFileUrl, drive.homePodMs),
+    }),
   });
   try {
     const bytes = [await bytesOf(own), older && (await bytesOf(older))];
@@ -53,7 +61,8 @@ function rowsOf(bytes, rounds) {
     ...(older && { against: `--site: ${format(older)}`, ratio: `${(own / older).toFixed(2)}×` }),
   });
   const seconds = (ms) => `${(ms / 1000).toFixed(2)} s`;
-  const medians = (...keys) => keys.map((key, side) => rounds[0][side] && median(rounds.map((round) => round[side][key])));
+  const medians = (...keys) =>
+    keys.map((key, side) => rounds[0][side] && median(rounds.map((round) => round[side][key])));
   // A release without Home has its first pod in the playground.
   const pod = (what, key, share) => {
     const [own, older] = medians(key, 'sample');

@@ -1,4 +1,5 @@
-// Measures the API server over HTTPS (`kubelab serve` in a separate process), compared with a real 1.34 API server on a similar machine.
+// Measures the API server over HTTPS (`kubelab serve` in a separate process), compared with a real 1.34 API server on a
+// similar machine.
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
@@ -9,9 +10,17 @@ export async function measureHttps({ quick, say }) {
   const count = quick ? 300 : 1000;
   say('five starts, then requests one at a time …');
   const { output } = await mustRun(process.execPath, [program, path.join(dist, 'serve/kubelab.cjs'), String(count)]);
-  const { readyMs, floorPerSecond, postsPerSecond, warmPostsPerSecond, listMs, listFloorMs, watchMs, idleBytes, fullBytes } = JSON.parse(
-    output.trimEnd().split('\n').at(-1),
-  );
+  const {
+    readyMs,
+    floorPerSecond,
+    postsPerSecond,
+    warmPostsPerSecond,
+    listMs,
+    listFloorMs,
+    watchMs,
+    idleBytes,
+    fullBytes,
+  } = JSON.parse(output.trimEnd().split('\n').at(-1));
   const section = 'API server over HTTPS';
   return [
     {
@@ -33,7 +42,13 @@ export async function measureHttps({ quick, say }) {
       measured: `${warmPostsPerSecond.toFixed(0)}/s`,
       against: `minimal Node HTTPS server: ${floorPerSecond.toFixed(0)}/s`,
     },
-    { what: `${section}: PATCH → watch event, median`, measured: ms(watchMs), against: 'real: 1.93 ms', aim: '≤ 1 ms', met: watchMs <= 1 },
+    {
+      what: `${section}: PATCH → watch event, median`,
+      measured: ms(watchMs),
+      against: 'real: 1.93 ms',
+      aim: '≤ 1 ms',
+      met: watchMs <= 1,
+    },
     {
       what: `${section}: start of the process until it is ready, median`,
       measured: ms(readyMs),

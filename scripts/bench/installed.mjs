@@ -1,4 +1,5 @@
-// Measures `kubelab try` and `test` as they are installed: a package has no V8 code cache, and a checkout's build would hide that.
+// Measures `kubelab try` and `test` as they are installed: a package has no V8 code cache, and a checkout's build would
+// hide that.
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -14,13 +15,16 @@ const seconds = (value) => `${value.toFixed(2)} s`;
 export async function measureInstalled({ quick, other }) {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-installed-'));
   try {
-    const copies = [root, other ?? []].flat().map((checkout, index) => copyOf(checkout, path.join(folder, String(index))));
+    const copies = [root, other ?? []]
+      .flat()
+      .map((checkout, index) => copyOf(checkout, path.join(folder, String(index))));
     const rows = [];
     for (const command of ['try', 'test --only start']) {
       const rounds = [];
       for (let round = 0; round < (quick ? 3 : 7); round++) {
         const calls = [];
-        for (const copy of copies) calls.push(await twoCalls(copy, [...command.split(' '), path.join(samples, 'my-app.yaml')]));
+        for (const copy of copies)
+          calls.push(await twoCalls(copy, [...command.split(' '), path.join(samples, 'my-app.yaml')]));
         rounds.push({ ours: calls[0].second, theirs: calls[1]?.second ?? calls[0].first });
       }
       for (const [figure, name] of Object.entries(FIGURES)) {

@@ -54,9 +54,15 @@ export async function measureScheduling({ quick, say }) {
   const pods = 5000;
   const nodes = quick ? 200 : 1000;
   say(`${pods} pods for ${nodes} nodes …`);
-  const { podsPerS } = await measureJson([await bundleForNode('lab-cluster/testing/bench/scheduling.ts'), String(pods), String(nodes)]);
+  const { podsPerS } = await measureJson([
+    await bundleForNode('lab-cluster/testing/bench/scheduling.ts'),
+    String(pods),
+    String(nodes),
+  ]);
   const measured = `${Math.round(podsPerS)} pods per second of CPU time`;
-  return [{ what: `scheduling decisions, ${pods} pods on ${nodes} nodes`, measured, aim: '≥ 5,000', met: podsPerS >= 5000 }];
+  return [
+    { what: `scheduling decisions, ${pods} pods on ${nodes} nodes`, measured, aim: '≥ 5,000', met: podsPerS >= 5000 },
+  ];
 }
 
 /** The CPU time of running containers: servers without requests, and scripts that wake up every five seconds. */
@@ -79,7 +85,10 @@ export async function measureContainers({ quick, say, other }) {
         times[at].push((await measureJson(['--expose-gc', program, name, String(pods), '20', quick ? '2' : '5'])).cpuS);
     }
     const [ours, theirs] = times.map(median);
-    rows.push({ what: `20 nodes with ${what}, CPU for a virtual minute`, ...compared(ours, theirs, (s) => `${(s * 1000).toFixed(1)} ms`) });
+    rows.push({
+      what: `20 nodes with ${what}, CPU for a virtual minute`,
+      ...compared(ours, theirs, (s) => `${(s * 1000).toFixed(1)} ms`),
+    });
   }
   return rows;
 }
@@ -162,11 +171,17 @@ export async function measureTraffic({ quick, other }) {
 
 /** The heap falls whenever the archive thins out, so the peaks are compared. */
 export async function measureTrafficHeap() {
-  const { hourlyMiB } = await measureJson(['--expose-gc', await bundleForNode('lab-cluster/testing/bench/traffic.ts'), 'heap', '48']);
+  const { hourlyMiB } = await measureJson([
+    '--expose-gc',
+    await bundleForNode('lab-cluster/testing/bench/traffic.ts'),
+    'heap',
+    '48',
+  ]);
   const peaks = [0, 12, 24, 36].map((hour) => Math.max(...hourlyMiB.slice(hour, hour + 12)) - hourlyMiB[0]);
   const ratio = peaks[3] / peaks[2];
   const measured = `${peaks.map((peak) => peak.toFixed(0)).join(', ')} MiB`;
-  const what = 'heap beyond that of the first hour: its peak in each 12 of 48 busy hours, and the ratio of the last two';
+  const what =
+    'heap beyond that of the first hour: its peak in each 12 of 48 busy hours, and the ratio of the last two';
   return [{ what, measured, ratio: ratio.toFixed(2), aim: '≤ 1.05', met: ratio <= 1.05 }];
 }
 
@@ -188,7 +203,9 @@ export async function measureGrowth({ say }) {
 export async function measurePods({ pods, nodes }, say, other) {
   say(`${pods} pods on ${nodes} nodes …`);
   const programs = await bundleEach('lab-cluster/testing/bench/pods.ts', other);
-  return jsonSideBySide(programs.map((program) => ['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]));
+  return jsonSideBySide(
+    programs.map((program) => ['--expose-gc', '--max-old-space-size=8192', program, String(pods), String(nodes)]),
+  );
 }
 
 function bundleEach(entry, other) {

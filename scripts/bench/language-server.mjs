@@ -1,4 +1,5 @@
-// Installs yaml-language-server into .cache for the benchmarks, and communicates with it over standard input and output.
+// Installs yaml-language-server into .cache for the benchmarks, and communicates with it over standard input and
+// output.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -16,11 +17,17 @@ export async function ensureLanguageServer(say) {
   say(`fetching yaml-language-server ${version} …`);
   await mkdir(folder, { recursive: true });
   await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
-  await mustRun('npm', ['install', '--no-save', '--ignore-scripts', `yaml-language-server@${version}`], { cwd: folder, env: cleanEnv() });
+  await mustRun('npm', ['install', '--no-save', '--ignore-scripts', `yaml-language-server@${version}`], {
+    cwd: folder,
+    env: cleanEnv(),
+  });
   return program;
 }
 
-/** Starts a server that checks YAML files. `schemas` is the file of one schema for all, or maps the URLs of schemas to patterns. */
+/**
+ * Starts a server that checks YAML files. `schemas` is the file of one schema for all, or maps the URLs of schemas to
+ * patterns.
+ */
 export function startLanguageServer(program, schemas) {
   const child = spawn(process.execPath, [program, '--stdio'], { stdio: ['pipe', 'pipe', 'ignore'] });
   const answers = new Map();
@@ -38,7 +45,8 @@ export function startLanguageServer(program, schemas) {
     child.stdin.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
   };
   const receive = (message) => {
-    if (message.method === 'textDocument/publishDiagnostics') waiting.get(message.params.uri)?.(message.params.diagnostics);
+    if (message.method === 'textDocument/publishDiagnostics')
+      waiting.get(message.params.uri)?.(message.params.diagnostics);
     else if (message.method === 'workspace/configuration')
       send({ id: message.id, result: message.params.items.map(({ section }) => (section === 'yaml' ? settings : {})) });
     else if (message.id !== undefined && message.method !== undefined) send({ id: message.id, result: null });

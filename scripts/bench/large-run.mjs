@@ -13,7 +13,11 @@ export async function measureLargeRun({ quick, say, other }) {
   for (const pods of quick ? [1000] : [1000, 5000]) {
     say(`kubelab run with ${pods} pods …`);
     await writeFile(file, JSON.stringify(deployment(pods)));
-    const [own, before] = await commandUsages([root, other].filter(Boolean), ['run', file, '--nodes', `${pods / PODS_PER_NODE}`], 3);
+    const [own, before] = await commandUsages(
+      [root, other].filter(Boolean),
+      ['run', file, '--nodes', `${pods / PODS_PER_NODE}`],
+      3,
+    );
     const row = (what, figure, text) => ({
       what: `kubelab run with ${pods} pods, ${what}`,
       ...compared(own[figure], before?.[figure], text),
@@ -32,16 +36,22 @@ export async function measureReleases({ quick, say, other }) {
   await mkdir(out, { recursive: true });
   await writeFile(file, JSON.stringify(deployment(1000)));
   const runs = [
-    { what: 'the start and the sample', words: [path.join(root, 'walkthroughs/samples/my-app.yaml')], rounds: quick ? 5 : 15 },
+    {
+      what: 'the start and the sample',
+      words: [path.join(root, 'walkthroughs/samples/my-app.yaml')],
+      rounds: quick ? 5 : 15,
+    },
     { what: '1,000 pods', words: [file, '--nodes', `${1000 / PODS_PER_NODE}`], rounds: quick ? 1 : 3 },
   ];
   const rows = [];
   for (const { what, words, rounds } of runs) {
     say(`${what} on two releases of Kubernetes …`);
-    const [usual, newest, before] = await commandUsages([root, root, other].filter(Boolean), ['run', ...words], rounds, [
-      [],
-      ['--kubernetes', 'latest'],
-    ]);
+    const [usual, newest, before] = await commandUsages(
+      [root, root, other].filter(Boolean),
+      ['run', ...words],
+      rounds,
+      [[], ['--kubernetes', 'latest']],
+    );
     for (const [name, { cpuS }] of Object.entries({ default: usual, newest }))
       rows.push({
         what: `${what} on the ${name} Kubernetes, CPU`,

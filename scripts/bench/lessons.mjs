@@ -1,4 +1,5 @@
-// Measures the web app's waits for lessons and the CPU time of drawn traffic, in turns with an older build. Each visit has a new browser.
+// Measures the web app's waits for lessons and the CPU time of drawn traffic, in turns with an older build. Each visit
+// has a new browser.
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -20,10 +21,13 @@ const FIGURES = [
 const THROTTLE = { runsMs: 5, pausesMs: 15 };
 
 export async function measureLessons({ quick, say, olderSite }) {
-  if (olderSite !== undefined && !existsSync(path.join(olderSite, 'index.html'))) throw new Error(`"${olderSite}" has no index.html`);
+  if (olderSite !== undefined && !existsSync(path.join(olderSite, 'index.html')))
+    throw new Error(`"${olderSite}" has no index.html`);
   await writePage();
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/lesson-waits.ts')).href);
-  const sites = await Promise.all([pageFolder, olderSite].filter(Boolean).map((folder) => drive.serveSite(path.resolve(folder))));
+  const sites = await Promise.all(
+    [pageFolder, olderSite].filter(Boolean).map((folder) => drive.serveSite(path.resolve(folder))),
+  );
   const rows = [];
   try {
     for (const isThrottled of process.platform === 'win32' ? [false] : [false, true]) {

@@ -1,4 +1,5 @@
-// Measures the CPU time of `startCluster` and `stop` of the npm package: the first cluster of a process, and further ones.
+// Measures the CPU time of `startCluster` and `stop` of the npm package: the first cluster of a process, and further
+// ones.
 import { median } from './median.mjs';
 import { jsonSideBySide } from './side-by-side.mjs';
 
@@ -17,15 +18,23 @@ while (times.length <= ${FURTHER}) {
 console.log(JSON.stringify(times));`;
 
 export async function measureLibrary({ quick }) {
-  return [...(await measure(quick, 'the default of three nodes', {})), ...(await measure(quick, 'one node', { nodes: 1 }))];
+  return [
+    ...(await measure(quick, 'the default of three nodes', {})),
+    ...(await measure(quick, 'one node', { nodes: 1 })),
+  ];
 }
 
 async function measure(quick, size, options) {
   const runs = [];
-  while (runs.length < (quick ? 1 : 5)) runs.push(...(await jsonSideBySide([['--input-type=module', '--eval', program(options)]])));
+  while (runs.length < (quick ? 1 : 5))
+    runs.push(...(await jsonSideBySide([['--input-type=module', '--eval', program(options)]])));
   const [firstS, secondS] = [0, 1].map((index) => median(runs.map((times) => times[index])));
-  const meanOfNext = (count) => median(runs.map((times) => times.slice(1, 1 + count).reduce((sum, each) => sum + each) / count));
-  const row = (what, s) => ({ what: `the library starts and stops ${what} with ${size}, CPU`, measured: `${s.toFixed(3)} s` });
+  const meanOfNext = (count) =>
+    median(runs.map((times) => times.slice(1, 1 + count).reduce((sum, each) => sum + each) / count));
+  const row = (what, s) => ({
+    what: `the library starts and stops ${what} with ${size}, CPU`,
+    measured: `${s.toFixed(3)} s`,
+  });
   return [
     row('the first cluster of a process', firstS),
     row('the second cluster', secondS),

@@ -1,4 +1,5 @@
-// Measures the model of an application for 10,000 objects beside 1,000, and the links of a few objects as the editor asks for them.
+// Measures the model of an application for 10,000 objects beside 1,000, and the links of a few objects as the editor
+// asks for them.
 import { bundleForNode } from '../lib/bundle.mjs';
 import { measureJson } from './lab.mjs';
 
@@ -6,7 +7,10 @@ const time = (seconds) => `${(seconds * 1000).toFixed(seconds < 0.01 ? 1 : 0)} m
 
 export async function measureLinks({ quick, say }) {
   say('the model of 1,000 and 10,000 objects …');
-  const figures = await measureJson([await bundleForNode('lab-cluster/testing/bench/links.ts'), quick ? 'quick' : 'all']);
+  const figures = await measureJson([
+    await bundleForNode('lab-cluster/testing/bench/links.ts'),
+    quick ? 'quick' : 'all',
+  ]);
   return Object.entries(figures).flatMap(([references, { small, large, few }]) => [
     {
       what: `model of 10,000 objects, references ${references}, CPU`,

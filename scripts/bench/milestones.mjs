@@ -41,7 +41,12 @@ async function cpuSeconds(words) {
 }
 
 async function measureOnce(words) {
-  const { output, code } = await run(process.execPath, ['--import', printUsage, path.join(root, 'dist/serve/kubelab.cjs'), ...words]);
+  const { output, code } = await run(process.execPath, [
+    '--import',
+    printUsage,
+    path.join(root, 'dist/serve/kubelab.cjs'),
+    ...words,
+  ]);
   if (code !== 0) throw new Error(output);
   const { userCPUTime, systemCPUTime } = JSON.parse(/^usage (.*)$/m.exec(output)[1]);
   return (userCPUTime + systemCPUTime) / 1e6;

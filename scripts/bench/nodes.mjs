@@ -9,13 +9,21 @@ const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 
 /** `other` is the checkout of another version, to measure too. */
 export async function measureNodes({ quick, say, other }) {
-  return [...(await measureStart(quick ? 200 : 1000, say, other)), ...(await measureManyNodes(quick ? 500 : 5000, say))];
+  return [
+    ...(await measureStart(quick ? 200 : 1000, say, other)),
+    ...(await measureManyNodes(quick ? 500 : 5000, say)),
+  ];
 }
 
 async function measureStart(nodes, say, other) {
   say(`the start of ${nodes} nodes …`);
   const [own, before] = await measurePods({ pods: 1, nodes }, say, other);
-  const [ownRun, runBefore] = await commandUsages([root, other].filter(Boolean), ['run', sample, '--nodes', `${nodes}`]);
+  const [ownRun, runBefore] = await commandUsages([root, other].filter(Boolean), [
+    'run',
+    sample,
+    '--nodes',
+    `${nodes}`,
+  ]);
   const seconds = (s) => `${s.toFixed(1)} s`;
   return [
     {
@@ -23,14 +31,21 @@ async function measureStart(nodes, say, other) {
       ...compared(own.bootCpuS, before?.bootCpuS, seconds),
       ...(before && { aim: '≤ 0.6×, aim 0.3×', met: own.bootCpuS <= 0.6 * before.bootCpuS }),
     },
-    { what: `a whole kubelab run of the sample on ${nodes} nodes, CPU`, ...compared(ownRun.cpuS, runBefore?.cpuS, seconds) },
+    {
+      what: `a whole kubelab run of the sample on ${nodes} nodes, CPU`,
+      ...compared(ownRun.cpuS, runBefore?.cpuS, seconds),
+    },
   ];
 }
 
 async function measureManyNodes(nodes, say) {
   say(`${nodes} nodes, each with a pod …`);
   const program = await bundleForNode('lab-cluster/testing/bench/nodes.ts');
-  const { readyNodes, ranges, nodesWithReadyPod, cpuS, peakBytes } = await measureJson(['--max-old-space-size=8192', program, `${nodes}`]);
+  const { readyNodes, ranges, nodesWithReadyPod, cpuS, peakBytes } = await measureJson([
+    '--max-old-space-size=8192',
+    program,
+    `${nodes}`,
+  ]);
   return [
     {
       what: `${nodes} nodes, each with the pod of kube-proxy`,
@@ -48,11 +63,21 @@ export async function measureLargest({ quick, say }) {
   const [pods, nodes] = quick ? [3000, 100] : [150_000, 5000];
   say(`${pods} pods on ${nodes} nodes …`);
   const program = await bundleForNode('lab-cluster/testing/bench/largest.ts');
-  const { ready, virtualS, cpuS, peakBytes } = await measureJson(['--max-old-space-size=8500', program, `${pods}`, `${nodes}`]);
+  const { ready, virtualS, cpuS, peakBytes } = await measureJson([
+    '--max-old-space-size=8500',
+    program,
+    `${pods}`,
+    `${nodes}`,
+  ]);
   const what = `${pods} pods on ${nodes} nodes`;
   return [
     { what, measured: `${ready} Ready after ${virtualS.toFixed(0)} virtual seconds`, aim: 'all', met: ready === pods },
     { what: `${what}, CPU`, measured: `${cpuS.toFixed(0)} s` },
-    { what: `${what}, peak memory`, measured: `${(peakBytes / 2 ** 20).toFixed(0)} MiB`, aim: '≤ 4 GB', met: peakBytes <= 4e9 },
+    {
+      what: `${what}, peak memory`,
+      measured: `${(peakBytes / 2 ** 20).toFixed(0)} MiB`,
+      aim: '≤ 4 GB',
+      met: peakBytes <= 4e9,
+    },
   ];
 }

@@ -1,4 +1,5 @@
-// Measures the page: its bytes, and the time from opening to the first running pod, beside the extension. Each visit has a new profile.
+// Measures the page: its bytes, and the time from opening to the first running pod, beside the extension. Each visit
+// has a new profile.
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -28,15 +29,30 @@ export async function measurePage({ quick, say }) {
   }
   const middle = (pick) => median(rounds.map(pick));
   const seconds = (ms) => `${(ms / 1000).toFixed(2)} s`;
-  const size = (what, bytes, aim) => ({ what, measured: `${(bytes / 1e6).toFixed(2)} MB`, aim: `≤ ${aim} MB`, met: bytes <= aim * 1e6 });
+  const size = (what, bytes, aim) => ({
+    what,
+    measured: `${(bytes / 1e6).toFixed(2)} MB`,
+    aim: `≤ ${aim} MB`,
+    met: bytes <= aim * 1e6,
+  });
   const beside = (what, form, key) => {
     const [own, other] = [form, 'extension'].map((name) => middle((round) => round[name][key]));
     const aim = key === 'podMs' && { aim: '≤ 3 s', met: own <= 3000 };
-    return { what, measured: seconds(own), against: `the extension: ${seconds(other)}`, ratio: `${(own / other).toFixed(2)}×`, ...aim };
+    return {
+      what,
+      measured: seconds(own),
+      against: `the extension: ${seconds(other)}`,
+      ratio: `${(own / other).toFixed(2)}×`,
+      ...aim,
+    };
   };
   return [
     // In a slow round, the page may already fetch the other parts in the background.
-    size('page, gzipped bytes until the first command of lesson 1 has answered', Math.min(...rounds.map(({ bytes }) => bytes)), 2),
+    size(
+      'page, gzipped bytes until the first command of lesson 1 has answered',
+      Math.min(...rounds.map(({ bytes }) => bytes)),
+      2,
+    ),
     size('page, size of kubelab.html', statSync(path.join(pageFolder, 'kubelab.html')).size, 4),
     { what: 'page, from opening until lesson 1 is usable', measured: seconds(middle(({ lessonMs }) => lessonMs)) },
     beside('page, from opening until the sample offers Apply', 'served', 'applyMs'),
@@ -47,7 +63,10 @@ export async function measurePage({ quick, say }) {
 
 async function measureRound(browser, drive, site) {
   const visit = async (act) => {
-    const profile = await drive.newProfile(browser, { viewport: { width: 1400, height: 900 }, reducedMotion: 'reduce' });
+    const profile = await drive.newProfile(browser, {
+      viewport: { width: 1400, height: 900 },
+      reducedMotion: 'reduce',
+    });
     return act(await profile.newPage()).finally(() => profile.close());
   };
   const firstPod = (url) =>
@@ -58,7 +77,10 @@ async function measureRound(browser, drive, site) {
   site.sent.length = 0;
   const lessonMs = await visit((page) => drive.firstLesson(page, `${site.url}#/lesson/what-a-cluster-is`));
   // The packs are gzipped already.
-  const bytes = site.sent.reduce((sum, sent) => sum + (sent.name.endsWith('.html') ? gzipSync(sent.bytes) : sent.bytes).length, 0);
+  const bytes = site.sent.reduce(
+    (sum, sent) => sum + (sent.name.endsWith('.html') ? gzipSync(sent.bytes) : sent.bytes).length,
+    0,
+  );
   const [served, file] = [await firstPod(site.url), await firstPod(site.singleFileUrl)];
   const extension = await withVscode({}, async ({ folder, server }) => {
     const payload = [['openFile', remoteUri(server, path.join(folder, 'first-app.yaml'))]];

@@ -1,4 +1,5 @@
-// Measures the requests per second through `kubectl port-forward`, and large files through it and `kubectl cp`. Without a kubectl in PATH, there is nothing to measure.
+// Measures the requests per second through `kubectl port-forward`, and large files through it and `kubectl cp`. Without
+// a kubectl in PATH, there is nothing to measure.
 import { accessSync, constants } from 'node:fs';
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
@@ -13,7 +14,12 @@ export async function measurePortForward({ quick, say }) {
   }
   const program = await bundleForNode('lab-cluster/testing/bench/port-forward.ts');
   say('HTTP requests through kubectl port-forward and to a bare server …');
-  const { output } = await mustRun(process.execPath, [program, path.join(dist, 'serve/kubelab.cjs'), kubectl, quick ? '2000' : '8000']);
+  const { output } = await mustRun(process.execPath, [
+    program,
+    path.join(dist, 'serve/kubelab.cjs'),
+    kubectl,
+    quick ? '2000' : '8000',
+  ]);
   const { forwardedPerSecond, barePerSecond, connections } = JSON.parse(output.trimEnd().split('\n').at(-1));
   const transfers = await bundleForNode('lab-cluster/testing/bench/transfers.ts');
   say('100 MiB through kubectl cp and port-forward …');

@@ -1,4 +1,5 @@
-// Measures the CPU time and the elapsed time of a whole `kubelab run` of the sample with each preset, beside those of another version.
+// Measures the CPU time and the elapsed time of a whole `kubelab run` of the sample with each preset, beside those of
+// another version.
 import path from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { median } from './median.mjs';
@@ -7,7 +8,10 @@ import { commandUsages, compared } from './side-by-side.mjs';
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 const milliseconds = (s) => `${(s * 1000).toFixed(0)} ms`;
 
-/** The first is the command as users type it. The others end at a fixed time, so that both versions simulate equally long. */
+/**
+ * The first is the command as users type it. The others end at a fixed time, so that both versions simulate equally
+ * long.
+ */
 const runs = [
   { preset: 'managed', flags: [], aim: 'under 1×, aim 0.5×' },
   { preset: 'kubeadm', flags: ['--preset', 'kubeadm', '--until', '20s'] },
@@ -39,6 +43,7 @@ export async function measurePresets({ quick, say, other }) {
 async function elapsedInTurns(checkouts, words, rounds) {
   const times = checkouts.map(() => []);
   for (let round = 0; round < rounds; round++)
-    for (const [index, checkout] of checkouts.entries()) times[index].push((await commandUsages([checkout], words))[0].elapsedS);
+    for (const [index, checkout] of checkouts.entries())
+      times[index].push((await commandUsages([checkout], words))[0].elapsedS);
   return times.map(median);
 }

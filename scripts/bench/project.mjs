@@ -34,7 +34,8 @@ function readingSeconds({ serviceFiles, readRepository }, services) {
     const before = process.cpuUsage();
     const found = readRepository(folder.replaceAll(path.sep, '/'));
     const { user, system } = process.cpuUsage(before);
-    if (found !== services * 3 + 1) throw new Error(`the reader found ${found} applications instead of ${services * 3 + 1}`);
+    if (found !== services * 3 + 1)
+      throw new Error(`the reader found ${found} applications instead of ${services * 3 + 1}`);
     return (user + system) / 1e6;
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -9,7 +9,15 @@ import { inCopyOf } from '../lib/manifest.mjs';
 import { root } from '../lib/paths.mjs';
 import { median } from './median.mjs';
 
-const SOURCES = ['extension', 'lab-cluster', 'webview', 'walkthroughs', 'container-images', 'scripts', 'tsconfig.base.json'];
+const SOURCES = [
+  'extension',
+  'lab-cluster',
+  'webview',
+  'walkthroughs',
+  'container-images',
+  'scripts',
+  'tsconfig.base.json',
+];
 const EDITS = [
   ['the extension', 'extension/explorer/explorer.ts', 'dist/extension/main.cjs'],
   ['the cluster view', 'webview/main.ts', 'dist/webview/main.js'],
@@ -53,7 +61,8 @@ async function save(lines, { folder, source, bundle }) {
   const mark = `saved at ${started}`;
   appendFileSync(path.join(folder, source), `console.log('${mark}');\n`);
   const [ms, allMs] = [(await untilLine(lines, bundle)) - started, (await untilLine(lines, 'Done.')) - started];
-  if (!readFileSync(path.join(folder, bundle), 'utf8').includes(mark)) throw new Error(`${bundle} lacks the change to ${source}`);
+  if (!readFileSync(path.join(folder, bundle), 'utf8').includes(mark))
+    throw new Error(`${bundle} lacks the change to ${source}`);
   return { ms, allMs };
 }
 

@@ -5,7 +5,9 @@ import { withManifestWorker } from './manifest-worker.mjs';
 import { median } from './median.mjs';
 
 export async function measureReferences() {
-  const { searchInFolder } = await import(pathToFileURL(await bundleForNode('extension/test/bench/references.ts')).href);
+  const { searchInFolder } = await import(
+    pathToFileURL(await bundleForNode('extension/test/bench/references.ts')).href
+  );
   const searches = await withManifestWorker((call) => searchInFolder(call, 11));
   return searches.map(({ what, places, times: [first, ...warm] }) => {
     const ms = median(warm);

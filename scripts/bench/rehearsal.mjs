@@ -15,7 +15,8 @@ export async function measureRehearsal({ quick, say, before, application }) {
     say(`  kubelab test: ${name} …`);
     const results = [];
     // One after the other, because each may use all cores.
-    for (const program of programs) results.push(await rehearse(program, [file, ...(quick ? ['--only', 'scale,restart'] : [])]));
+    for (const program of programs)
+      results.push(await rehearse(program, [file, ...(quick ? ['--only', 'scale,restart'] : [])]));
     rows.push(...rowsOf(`kubelab test${quick ? ' with two scenarios' : ''}, ${name}`, [results[0], results[1]]));
     return results;
   };
@@ -28,7 +29,11 @@ export async function measureRehearsal({ quick, say, before, application }) {
   const one = await measure('1 workload', applicationFile(1));
   const many = await measure(`${most} workloads`, applicationFile(most));
   const [ours, theirs] = many.map(({ cpuS }, index) => cpuS / one[index].cpuS);
-  const growth = { ...compared(ours, theirs, (factor) => `× ${factor.toFixed(1)}`), aim: `≤ × ${most}`, met: ours <= most };
+  const growth = {
+    ...compared(ours, theirs, (factor) => `× ${factor.toFixed(1)}`),
+    aim: `≤ × ${most}`,
+    met: ours <= most,
+  };
   return [...rows, { what: `kubelab test, CPU from 1 to ${most} workloads`, ...growth }];
 }
 
@@ -38,12 +43,25 @@ function rowsOf(name, [ours, theirs]) {
     { what: `${name}: CPU`, ...compared(ours.cpuS, theirs?.cpuS, seconds) },
     { what: `${name}: elapsed`, ...compared(ours.elapsedS, theirs?.elapsedS, seconds) },
     { what: `${name}: peak memory`, ...compared(ours.peakMiB, theirs?.peakMiB, (value) => `${value.toFixed(0)} MiB`) },
-    { what: `${name}: findings and gaps`, ...compared(ours.findings.length, theirs?.findings.length, String), ratio: '', ...sameness },
+    {
+      what: `${name}: findings and gaps`,
+      ...compared(ours.findings.length, theirs?.findings.length, String),
+      ratio: '',
+      ...sameness,
+    },
   ];
 }
 
 async function rehearse(program, words) {
-  const { output } = await run(process.execPath, ['--import', printUsage, program, 'test', ...words, '--format', 'json']);
+  const { output } = await run(process.execPath, [
+    '--import',
+    printUsage,
+    program,
+    'test',
+    ...words,
+    '--format',
+    'json',
+  ]);
   // A finding and an error have the same exit code. The output also has the lines of progress.
   const [json] = /^\{$[^]*^\}$/m.exec(output) ?? [];
   if (json === undefined) throw new Error(output);

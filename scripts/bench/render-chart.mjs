@@ -1,4 +1,5 @@
-// Renders the chart in a folder with the built bundle of helm, and prints it. With `elapsed` or `cpu`, it prints those times instead.
+// Renders the chart in a folder with the built bundle of helm, and prints it. With `elapsed` or `cpu`, it prints those
+// times instead.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
@@ -9,7 +10,8 @@ const files = {
   bytes: (path) => (kindOf(path)?.isFile() ? readFileSync(path) : undefined),
   names: (path) => (kindOf(path)?.isDirectory() ? readdirSync(path) : undefined),
 };
-const nowMs = () => (clock === 'cpu' ? (process.cpuUsage().user + process.cpuUsage().system) / 1000 : performance.now());
+const nowMs = () =>
+  clock === 'cpu' ? (process.cpuUsage().user + process.cpuUsage().system) / 1000 : performance.now();
 
 let helm;
 let round = 0;
@@ -37,5 +39,11 @@ if (clock === undefined)
   );
 else {
   const [firstMs, againMs] = [meanMs(1, render), meanMs(3, render)];
-  console.log(JSON.stringify({ firstMs, againMs, originMs: clock === 'cpu' ? meanMs(2, () => render()[0].originOf(0, 1)) : undefined }));
+  console.log(
+    JSON.stringify({
+      firstMs,
+      againMs,
+      originMs: clock === 'cpu' ? meanMs(2, () => render()[0].originOf(0, 1)) : undefined,
+    }),
+  );
 }

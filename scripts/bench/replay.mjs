@@ -1,4 +1,5 @@
-// Measures in Chromium how long the Architecture picture takes for all steps of a replay among 1,000 pods. Two versions take turns.
+// Measures in Chromium how long the Architecture picture takes for all steps of a replay among 1,000 pods. Two versions
+// take turns.
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { hashOf, reach, shell } from '../../webview/dev/cluster-stories.mjs';

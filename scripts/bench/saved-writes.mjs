@@ -1,4 +1,5 @@
-// Measures the writes per second of `kubelab serve --data`, which saves each write before it responds, and of a server without --data.
+// Measures the writes per second of `kubelab serve --data`, which saves each write before it responds, and of a server
+// without --data.
 import path from 'node:path';
 import { bundleForNode } from '../lib/bundle.mjs';
 import { mustRun } from '../lib/exec.mjs';
@@ -8,7 +9,12 @@ import { dist } from '../lib/paths.mjs';
 export async function measureSavedWrites({ quick, say, before }) {
   const program = await bundleForNode('lab-cluster/testing/bench/saved-writes.ts');
   say('ConfigMaps of one client and of many, with and without --data …');
-  const command = [program, path.join(dist, 'serve/kubelab.cjs'), quick ? '100' : '300', ...(before === undefined ? [] : [before])];
+  const command = [
+    program,
+    path.join(dist, 'serve/kubelab.cjs'),
+    quick ? '100' : '300',
+    ...(before === undefined ? [] : [before]),
+  ];
   const { output } = await mustRun(process.execPath, command);
   const { clients, flushMs, ...rates } = JSON.parse(output.trimEnd().split('\n').at(-1));
   const row = (clientsText, of) => ({

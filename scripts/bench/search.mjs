@@ -25,7 +25,9 @@ export async function measureSearch({ quick, other }) {
 }
 
 async function queryRows(checkouts) {
-  const texts = ['questions', 'product-questions'].map((name) => readFileSync(path.join(root, FOLDER, `testdata/${name}.txt`), 'utf8'));
+  const texts = ['questions', 'product-questions'].map((name) =>
+    readFileSync(path.join(root, FOLDER, `testdata/${name}.txt`), 'utf8'),
+  );
   const queries = texts.join('').match(/^.*(?= =>)/gm);
   const sides = await Promise.all(checkouts.map(sideOf));
   for (let round = 0; round < 3; round++)
@@ -70,7 +72,9 @@ function cpuMs() {
 
 async function exampleRow(rounds) {
   await writePage(QUICK_QUALITY);
-  const { serveSite, newProfile, PageTab } = await import(pathToFileURL(await bundleForNode('extension/test/web-app/driver.ts')).href);
+  const { serveSite, newProfile, PageTab } = await import(
+    pathToFileURL(await bundleForNode('extension/test/web-app/driver.ts')).href
+  );
   const [site, browser] = await Promise.all([serveSite(), launchChromium()]);
   const [examples, lessons] = [[], []];
   try {

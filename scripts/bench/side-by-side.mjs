@@ -1,5 +1,5 @@
-// Runs the programs of two versions at the same time, on one core if Linux's taskset exists. Then a slow moment of the computer hits
-// both, and the ratio of their CPU times varies by about 1 % instead of 10 %.
+// Runs the programs of two versions at the same time, on one core if Linux's taskset exists. Then a slow moment of the
+// computer hits both, and the ratio of their CPU times varies by about 1 % instead of 10 %.
 import path from 'node:path';
 import { mustRun, run } from '../lib/exec.mjs';
 import { median } from './median.mjs';
@@ -10,7 +10,8 @@ export const printUsage =
 /** `argLists` has the arguments of Node for each version. Returns the output of each. */
 async function sideBySide(argLists) {
   const isPinned = argLists.length > 1 && (await run('taskset', ['-c', '0', 'true'])).code === 0;
-  const start = (args) => (isPinned ? mustRun('taskset', ['-c', '0', process.execPath, ...args]) : mustRun(process.execPath, args));
+  const start = (args) =>
+    isPinned ? mustRun('taskset', ['-c', '0', process.execPath, ...args]) : mustRun(process.execPath, args);
   return (await Promise.all(argLists.map(start))).map(({ output }) => output);
 }
 
@@ -19,7 +20,10 @@ export async function jsonSideBySide(argLists) {
   return (await sideBySide(argLists)).map((output) => JSON.parse(output.trimEnd().split('\n').at(-1)));
 }
 
-/** What a whole `kubelab` with these words uses, in each checkout: the medians of some rounds. `flags` has more words for each. */
+/**
+ * What a whole `kubelab` with these words uses, in each checkout: the medians of some rounds. `flags` has more words
+ * for each.
+ */
 export async function commandUsages(checkouts, words, rounds = 1, flags = []) {
   const argLists = checkouts.map((checkout, index) => [
     '--import',

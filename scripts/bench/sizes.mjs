@@ -11,8 +11,14 @@ export async function measureSizes({ other }) {
   const rows = sizesIn(out)
     .filter(({ file }) => !file.startsWith('test/'))
     .map(({ file, bytes, gzipped }) => {
-      const earlier = before.filter((each) => each.file === file).map((each) => `the other version: ${kilobytes(each.bytes)}`);
-      return { what: `size of ${file}`, measured: kilobytes(bytes), against: [`${kilobytes(gzipped)} gzipped`, ...earlier].join(' · ') };
+      const earlier = before
+        .filter((each) => each.file === file)
+        .map((each) => `the other version: ${kilobytes(each.bytes)}`);
+      return {
+        what: `size of ${file}`,
+        measured: kilobytes(bytes),
+        against: [`${kilobytes(gzipped)} gzipped`, ...earlier].join(' · '),
+      };
     });
   if (existsSync(vsixFile)) rows.push({ what: 'size of the .vsix', measured: kilobytes(statSync(vsixFile).size) });
   const { size } = await packCommand(out);

@@ -48,7 +48,11 @@ export async function measureTime({ quick, say }) {
       ratio: (long.runMs / long.replayMs).toFixed(2),
     },
     { what: 'restore of one of these revisions', measured: ms(long.restoreMs) },
-    { what: 'replay of an idle hour with 30 pods', measured: ms(hour.replayMs), against: `its revisions: ${mb(hour.archiveBytes / 1e6)}` },
+    {
+      what: 'replay of an idle hour with 30 pods',
+      measured: ms(hour.replayMs),
+      against: `its revisions: ${mb(hour.archiveBytes / 1e6)}`,
+    },
     {
       what: `memory after ${budget.revision} revisions, with a budget of 16 MiB and ${budget.keyframes} keyframes`,
       measured: mb(budget.laterMb),
@@ -82,24 +86,34 @@ async function measureUndo() {
     row('a second Undo at once', 'secondUndoMs'),
     row('"Try on a copy"', 'whatIfMs'),
     row('a rewind by a minute', 'rewindMs'),
-    { what: 'heap of that lesson with its spare clusters', measured: mb(hour.heapMb), against: `without them: ${mb(without.heapMb)}` },
+    {
+      what: 'heap of that lesson with its spare clusters',
+      measured: mb(hour.heapMb),
+      against: `without them: ${mb(without.heapMb)}`,
+    },
   ];
 }
 
 async function resultOf(program, ...args) {
-  return JSON.parse((await mustRun(process.execPath, ['--expose-gc', program, ...args])).output.trimEnd().split('\n').at(-1));
+  return JSON.parse(
+    (await mustRun(process.execPath, ['--expose-gc', program, ...args])).output.trimEnd().split('\n').at(-1),
+  );
 }
 
 async function measureStarts() {
   const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-bench-'));
   try {
     const [full, empty, objects] = ['full', 'empty', 'objects.json'].map((name) => path.join(dir, name));
-    const items = Array.from({ length: OBJECTS }, (_, at) => ({ metadata: { name: `c-${at}` }, data: { text: `${at} `.repeat(40) } }));
+    const items = Array.from({ length: OBJECTS }, (_, at) => ({
+      metadata: { name: `c-${at}` },
+      data: { text: `${at} `.repeat(40) },
+    }));
     writeFileSync(objects, JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMapList', items }));
     await timeToReady('--data', full, '--import', objects);
     await timeToReady('--data', empty);
     const times = [];
-    for (let start = 0; start < STARTS; start++) times.push([await timeToReady('--data', full), await timeToReady('--data', empty)]);
+    for (let start = 0; start < STARTS; start++)
+      times.push([await timeToReady('--data', full), await timeToReady('--data', empty)]);
     return { fullMs: median(times.map(([time]) => time)), emptyMs: median(times.map(([, time]) => time)) };
   } finally {
     rmSync(dir, { recursive: true, force: true });
@@ -108,7 +122,9 @@ async function measureStarts() {
 
 async function timeToReady(...flags) {
   const started = performance.now();
-  const child = spawn(process.execPath, [path.join(dist, 'serve/kubelab.cjs'), 'serve', ...flags], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(process.execPath, [path.join(dist, 'serve/kubelab.cjs'), 'serve', ...flags], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
   const exit = once(child, 'exit');
   const [line] = await Promise.race([once(child.stdout, 'data'), exit]);
   const readyMs = performance.now() - started;

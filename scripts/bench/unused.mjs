@@ -1,4 +1,5 @@
-// Measures the memory of VS Code's extension host in a project that has YAML files but no manifest, with and without the extension.
+// Measures the memory of VS Code's extension host in a project that has YAML files but no manifest, with and without
+// the extension.
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { ensureChromium } from '../lib/chromium.mjs';
@@ -19,7 +20,9 @@ const OPENED = {
 };
 const CLOSED = Array.from({ length: 150 }, (_, index) => [`texts-${index}.yaml`, '- greeting: Hello\n'.repeat(100)]);
 
-/** It runs in the same process, with and without us. It collects the garbage, which otherwise moves the figure by 20 MB. */
+/**
+ * It runs in the same process, with and without us. It collects the garbage, which otherwise moves the figure by 20 MB.
+ */
 const PROBE = `const vscode = require('vscode');
 exports.activate = async () => {
   for (const name of ${JSON.stringify(Object.keys(OPENED))}) {
@@ -43,7 +46,8 @@ export async function measureUnused({ quick, say }) {
   const browser = await launchBrowser(await ensureChromium(say));
   const rounds = [];
   try {
-    while (rounds.length < (quick ? 1 : 5)) rounds.push([await megabytes(browser, [probe, vsixFile]), await megabytes(browser, [probe])]);
+    while (rounds.length < (quick ? 1 : 5))
+      rounds.push([await megabytes(browser, [probe, vsixFile]), await megabytes(browser, [probe])]);
   } finally {
     await browser.close();
     await rm(path.dirname(probe), { recursive: true, force: true });

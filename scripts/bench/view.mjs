@@ -1,5 +1,5 @@
-// Measures the cluster view in VS Code: its first paint, and the frame rate of the Architecture tab while 1,000 pods start.
-// Two versions take turns.
+// Measures the cluster view in VS Code: its first paint, and the frame rate of the Architecture tab while 1,000 pods
+// start. Two versions take turns.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -24,7 +24,8 @@ export async function measureView({ quick, say, other }) {
   const rounds = quick ? 1 : 3;
   await installCodeServer(say);
   for (const cwd of checkouts)
-    if (cwd === root || !existsSync(vsixOf(cwd))) await mustRun(process.execPath, ['scripts/package.mjs', '--built'], { cwd });
+    if (cwd === root || !existsSync(vsixOf(cwd)))
+      await mustRun(process.execPath, ['scripts/package.mjs', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   const browser = await launchBrowser(await ensureChromium(say));
   const samples = checkouts.map(() => []);

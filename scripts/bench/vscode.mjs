@@ -1,5 +1,5 @@
-// Measures the extension in VS Code: its activation time, compared with an empty extension. During a rollout of 1,000 pods it measures
-// how long the extension host is blocked.
+// Measures the extension in VS Code: its activation time, compared with an empty extension. During a rollout of 1,000
+// pods it measures how long the extension host is blocked.
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -24,7 +24,10 @@ export async function measureVscode({ quick, say }) {
   const browser = await launchBrowser(await ensureChromium(say));
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   try {
-    return [...(await measureBlocking({ browser, say })), ...(await measureActivation({ browser, drive, say, rounds: quick ? 3 : 7 }))];
+    return [
+      ...(await measureBlocking({ browser, say })),
+      ...(await measureActivation({ browser, drive, say, rounds: quick ? 3 : 7 })),
+    ];
   } finally {
     await browser.close();
   }
@@ -77,7 +80,9 @@ export async function packSmallExtension(code = 'exports.activate = () => {};\n'
   await writeFile(path.join(folder, 'main.cjs'), code);
   const file = path.join(folder, 'empty.vsix');
   const vsce = packageProgram('@vscode/vsce', 'vsce');
-  await mustRun(vsce, ['package', '--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', file], { cwd: folder });
+  await mustRun(vsce, ['package', '--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', file], {
+    cwd: folder,
+  });
   return file;
 }
 

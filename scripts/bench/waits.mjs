@@ -13,7 +13,10 @@ import { median } from './median.mjs';
 
 /** Wide enough for the side bar beside the columns of a lesson. */
 const viewport = { width: 1920, height: 1080 };
-/** Single rounds differ by up to a factor of 2. If the versions are equal, one of them wins ten rounds once in 500 tries. */
+/**
+ * Single rounds differ by up to a factor of 2. If the versions are equal, one of them wins ten rounds once in 500
+ * tries.
+ */
 const COMPARED_ROUNDS = 10;
 /** What the work before a click may add while the window is idle. */
 const MAX_PREPARED_MIB = 150;
@@ -33,7 +36,9 @@ export async function measureWaits({ quick, say, other, part = 'all' }) {
       const turns = [...checkouts.entries()];
       for (const [index, checkout] of round % 2 === 1 ? turns : turns.toReversed()) {
         const { waits, memory } = await measureOnce(browser, drive, checkout, part);
-        say(`round ${round} of ${rounds}, ${index === 0 ? 'this' : 'the other'} version: ${[...waits.values()].join(', ')} ms`);
+        say(
+          `round ${round} of ${rounds}, ${index === 0 ? 'this' : 'the other'} version: ${[...waits.values()].join(', ')} ms`,
+        );
         samples[index].push(waits);
         memories[index].push(memory);
       }

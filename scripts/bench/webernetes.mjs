@@ -15,8 +15,19 @@ export async function ensureWebernetes(say) {
   say(`fetching @ngrok/webernetes ${version} …`);
   await mkdir(folder, { recursive: true });
   await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
-  await mustRun('npm', ['install', '--no-save', '--ignore-scripts', `@ngrok/webernetes@${version}`], { cwd: folder, env: cleanEnv() });
+  await mustRun('npm', ['install', '--no-save', '--ignore-scripts', `@ngrok/webernetes@${version}`], {
+    cwd: folder,
+    env: cleanEnv(),
+  });
   const entry = path.join(folder, 'node_modules/@ngrok/webernetes/dist/index.js');
-  await build({ entryPoints: [entry], outfile: file, bundle: true, platform: 'node', format: 'esm', target: 'node26', logLevel: 'error' });
+  await build({
+    entryPoints: [entry],
+    outfile: file,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: 'node26',
+    logLevel: 'error',
+  });
   return file;
 }

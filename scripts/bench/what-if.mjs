@@ -1,4 +1,5 @@
-// Measures a What if: after long traffic beside another version, and in Chromium with the sample beside the start of a cluster.
+// Measures a What if: after long traffic beside another version, and in Chromium with the sample beside the start of a
+// cluster.
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { hashOf, reach, shell } from '../../webview/dev/cluster-stories.mjs';
@@ -24,17 +25,27 @@ export async function measureWhatIf({ quick, say, other }) {
 async function measureAfterTraffic({ quick, say, other }) {
   const entry = 'lab-cluster/testing/bench/what-if.ts';
   const [own, older] = [await bundleForNode(entry), other && (await bundleForNode(entry, other))];
-  const run = (program, ...args) => JSON.parse(execFileSync(process.execPath, [program, ...args], { encoding: 'utf8' }));
+  const run = (program, ...args) =>
+    JSON.parse(execFileSync(process.execPath, [program, ...args], { encoding: 'utf8' }));
   const ms = (value) => `${Math.round(value)} ms`;
   const rowOf = (type) => {
     say(`What if after ten minutes of traffic to a ${type} Service …`);
     const timeOf = (program) => program && run(program, '10', 'checking', type).shownMs;
     const rounds = Array.from({ length: quick ? 1 : 3 }, () => [timeOf(own), timeOf(older)]);
     const [ownMs, olderMs] = [0, 1].map((index) => median(rounds.map((round) => round[index] || 0)));
-    const row = { what: `What if after ten minutes with 10 requests a second to a ${type} Service`, measured: ms(ownMs) };
+    const row = {
+      what: `What if after ten minutes with 10 requests a second to a ${type} Service`,
+      measured: ms(ownMs),
+    };
     const met = ownMs <= MAX_SHARE_OF_BEFORE * olderMs;
     return older
-      ? { ...row, against: `--before: ${ms(olderMs)}`, ratio: (ownMs / olderMs).toFixed(2), aim: `≤ ${MAX_SHARE_OF_BEFORE}×`, met }
+      ? {
+          ...row,
+          against: `--before: ${ms(olderMs)}`,
+          ratio: (ownMs / olderMs).toFixed(2),
+          aim: `≤ ${MAX_SHARE_OF_BEFORE}×`,
+          met,
+        }
       : row;
   };
   const rows = ['LoadBalancer', 'ClusterIP'].map(rowOf);
@@ -42,8 +53,17 @@ async function measureAfterTraffic({ quick, say, other }) {
   const laterMs = run(own, '25').shownMs;
   return [
     ...rows,
-    { what: 'the same after 25 minutes', measured: ms(laterMs), against: 'ten minutes', ratio: (laterMs / shownMs).toFixed(2) },
-    { what: 'until the long watch and three more seeds have checked it', measured: ms(doneMs), ratio: (doneMs / shownMs).toFixed(2) },
+    {
+      what: 'the same after 25 minutes',
+      measured: ms(laterMs),
+      against: 'ten minutes',
+      ratio: (laterMs / shownMs).toFixed(2),
+    },
+    {
+      what: 'until the long watch and three more seeds have checked it',
+      measured: ms(doneMs),
+      ratio: (doneMs / shownMs).toFixed(2),
+    },
     { what: "its longest step, for which the user's cluster waits", measured: ms(longestStepMs) },
   ];
 }
@@ -56,7 +76,9 @@ async function measureInPage({ quick, say }) {
   } finally {
     await site.close();
   }
-  const [startMs, shownMs, checkedMs] = ['startMs', 'shownMs', 'checkedMs'].map((key) => median(rounds.map((round) => round[key])));
+  const [startMs, shownMs, checkedMs] = ['startMs', 'shownMs', 'checkedMs'].map((key) =>
+    median(rounds.map((round) => round[key])),
+  );
   const row = (what, ms) => ({
     what,
     measured: `${Math.round(ms)} ms`,
@@ -64,7 +86,11 @@ async function measureInPage({ quick, say }) {
     ratio: (ms / startMs).toFixed(2),
   });
   return [
-    { ...row('What if after ten minutes: both runs on screen', shownMs), aim: `≤ ${MAX_RATIO}×`, met: shownMs <= MAX_RATIO * startMs },
+    {
+      ...row('What if after ten minutes: both runs on screen', shownMs),
+      aim: `≤ ${MAX_RATIO}×`,
+      met: shownMs <= MAX_RATIO * startMs,
+    },
     row('the same, until it is checked', checkedMs),
   ];
 }
@@ -73,7 +99,10 @@ async function measureOnce(site) {
   const { page } = await site.open(hashOf('workers=3'), { width: 510, height: 660 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await reach(page, story);
-  const times = { ...(await page.evaluate(timeWhatIf)), startMs: await page.evaluate(timeStart, page.workers()[0].url()) };
+  const times = {
+    ...(await page.evaluate(timeWhatIf)),
+    startMs: await page.evaluate(timeStart, page.workers()[0].url()),
+  };
   await page.close();
   return times;
 }
@@ -83,7 +112,9 @@ async function timeStart(workerUrl) {
   const beganMs = performance.now();
   const worker = new Worker(workerUrl);
   worker.postMessage({ id: 1, method: 'start', params: { workers: 3 } });
-  await new Promise((resolve) => worker.addEventListener('message', ({ data }) => data.state?.phase === 'running' && resolve(undefined)));
+  await new Promise((resolve) =>
+    worker.addEventListener('message', ({ data }) => data.state?.phase === 'running' && resolve(undefined)),
+  );
   worker.terminate();
   return performance.now() - beganMs;
 }
@@ -96,5 +127,8 @@ async function timeWhatIf() {
     return performance.now() - beganMs;
   };
   /** @type {HTMLElement} */ (document.querySelector('.main-button')).click();
-  return { shownMs: await until('.what-if-paper'), checkedMs: await until('.panel:has(.clock-chip.copy) .card:not(:has(progress))') };
+  return {
+    shownMs: await until('.what-if-paper'),
+    checkedMs: await until('.panel:has(.clock-chip.copy) .card:not(:has(progress))'),
+  };
 }

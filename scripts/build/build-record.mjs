@@ -3,7 +3,10 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** A change to any of the `sources`, which are files or folders, or to the `settings` makes every file in `folder` stale. */
+/**
+ * A change to any of the `sources`, which are files or folders, or to the `settings` makes every file in `folder`
+ * stale.
+ */
 export function openBuildRecord(folder, sources, settings) {
   const recordFile = path.join(folder, 'build-record.json');
   const stamps = JSON.stringify([settings, sources.map(stampOf)]);
@@ -11,7 +14,10 @@ export function openBuildRecord(folder, sources, settings) {
   const steps = readRecord(recordFile)[digest] ?? {};
   mkdirSync(folder, { recursive: true });
   return {
-    /** Calls `make`, unless `file` is still as an earlier call left it. Returns the result of that call, which must be JSON. */
+    /**
+     * Calls `make`, unless `file` is still as an earlier call left it. Returns the result of that call, which must be
+     * JSON.
+     */
     async once(file, make) {
       const stamp = () => stampOf(path.join(folder, file));
       if (stamp() === '' || steps[file]?.stamp !== stamp()) {

@@ -50,7 +50,13 @@ test.each([
     'b.ts': 'export const b = 2;',
   });
   const plugins = [narrowIndex(at('index.ts'))];
-  const { metafile } = await build({ entryPoints: [at('main.ts')], bundle: true, write: false, metafile: true, plugins });
+  const { metafile } = await build({
+    entryPoints: [at('main.ts')],
+    bundle: true,
+    write: false,
+    metafile: true,
+    plugins,
+  });
   const names = Object.keys(metafile.inputs).map((file) => path.basename(file));
   expect(names.filter((name) => /^[ab]\.ts$/.test(name))).toEqual(read);
 });
@@ -58,9 +64,16 @@ test.each([
 test('a live bundle depends on its sources and on the bundles that it loads, and after an error on every file', async () => {
   const at = folderWith({ 'main.ts': "import './a.ts';\nrequire('../lazy.cjs');", 'a.ts': '', 'b.ts': '' });
   const places = { absWorkingDir: at('.'), entryPoints: ['main.ts'], outfile: at('dist/one/main.cjs') };
-  const bundle = await createLiveBundle({ ...places, bundle: true, metafile: true, external: ['*.cjs'], logLevel: 'silent' });
+  const bundle = await createLiveBundle({
+    ...places,
+    bundle: true,
+    metafile: true,
+    external: ['*.cjs'],
+    logLevel: 'silent',
+  });
   onTestFinished(bundle.dispose);
-  const dependencies = (): readonly string[] => ['a.ts', 'b.ts', 'dist/lazy.cjs'].filter((name) => bundle.dependsOn(at(name)));
+  const dependencies = (): readonly string[] =>
+    ['a.ts', 'b.ts', 'dist/lazy.cjs'].filter((name) => bundle.dependsOn(at(name)));
   await bundle.rebuild();
   expect(dependencies()).toEqual(['a.ts', 'dist/lazy.cjs']);
   writeFileSync(at('main.ts'), "import './missing.ts';");

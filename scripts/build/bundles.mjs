@@ -8,7 +8,10 @@ import { root } from '../lib/paths.mjs';
 const node = { platform: 'node', target: NODE_OF_VS_CODE };
 const browser = { platform: 'browser', target: 'es2022' };
 
-/** One file serves Node's worker and both web workers, because they share almost all code. A browser never runs the modules for Node. */
+/**
+ * One file serves Node's worker and both web workers, because they share almost all code. A browser never runs the
+ * modules for Node.
+ */
 const WORKER_ENTRY = `'use strict';
 const kind = globalThis.kubelabWorker?.kind;
 if (kind === undefined) require('./lab-cluster/host/node/worker.ts');
@@ -17,8 +20,10 @@ if (kind === 'manifests') require('./extension/editor/manifest-web-worker.ts');
 `;
 
 /**
- * Users get the `shipped` bundles in the extension or the web app. `shared` has the modules that a lazy bundle takes from its program.
- * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, loaders?: { source: string }[], options: object }[]}
+ * Users get the `shipped` bundles in the extension or the web app. `shared` has the modules that a lazy bundle takes
+ * from its program.
+ * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, loaders?: { source: string }[],
+ * options: object }[]}
  */
 const bundles = [
   // First, because the others provide the modules that they share.
@@ -29,7 +34,12 @@ const bundles = [
     shared,
     options: { ...node, format: 'cjs', ...options },
   })),
-  { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
+  {
+    entry: 'extension/main.ts',
+    file: 'extension/main.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
   // VS Code's web extension host loads one file, and has no `require` for others.
   {
     entry: 'extension/web-main.ts',
@@ -49,23 +59,48 @@ const bundles = [
     shipped: true,
     options: { ...node, format: 'cjs' },
   },
-  { entry: 'lab-cluster/host/node/worker-launcher.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
+  {
+    entry: 'lab-cluster/host/node/worker-launcher.ts',
+    file: 'host/node.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs' },
+  },
   {
     entry: 'lab-cluster/host/node/worker.ts',
     file: 'host/worker.cjs',
     shipped: true,
     options: { ...node, format: 'cjs', entryPoints: [], stdin: { contents: WORKER_ENTRY, resolveDir: root } },
   },
-  { entry: 'lab-cluster/host/browser/loader.ts', file: 'web/loader.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'lab-cluster/host/browser/loader.ts',
+    file: 'web/loader.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
   {
     entry: 'lab-cluster/command/kubelab.ts',
     file: 'serve/kubelab.cjs',
     shipped: false,
     options: { ...node, format: 'cjs', banner: { js: '#!/usr/bin/env node' } },
   },
-  { entry: 'lab-cluster/command/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
-  { entry: 'lab-cluster/command/rehearsal/thread-entry.ts', file: 'serve/thread.cjs', shipped: false, options: { ...node, format: 'cjs' } },
-  { entry: 'lab-cluster/command/library/entry.ts', file: 'serve/library.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  {
+    entry: 'lab-cluster/command/program.ts',
+    file: 'serve/program.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs' },
+  },
+  {
+    entry: 'lab-cluster/command/rehearsal/thread-entry.ts',
+    file: 'serve/thread.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs' },
+  },
+  {
+    entry: 'lab-cluster/command/library/entry.ts',
+    file: 'serve/library.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs' },
+  },
   { ...boxesOfView, options: { ...browser, format: 'cjs', ...boxesOfView.options } },
   {
     entry: 'webview/main.ts',
@@ -73,15 +108,45 @@ const bundles = [
     shipped: true,
     options: { ...browser, format: 'iife', plugins: [boxesOfView.viewLoader] },
   },
-  { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'webview/lesson/main.ts',
+    file: 'webview/lesson.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
   { entry: 'webview/tour/main.ts', file: 'webview/tour.js', shipped: true, options: { ...browser, format: 'iife' } },
-  { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
-  { entry: 'webview/app-page/main.ts', file: 'webview/app-page.js', shipped: true, options: { ...browser, format: 'iife' } },
-  { entry: 'webview/events/main.ts', file: 'webview/events.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'webview/rehearsal/main.ts',
+    file: 'webview/rehearsal.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
+  {
+    entry: 'webview/app-page/main.ts',
+    file: 'webview/app-page.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
+  {
+    entry: 'webview/events/main.ts',
+    file: 'webview/events.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
   { entry: 'webview/home/main.ts', file: 'webview/home.js', shipped: true, options: { ...browser, format: 'iife' } },
-  { entry: 'webview/manual/main.ts', file: 'webview/manual.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'webview/manual/main.ts',
+    file: 'webview/manual.js',
+    shipped: true,
+    options: { ...browser, format: 'iife' },
+  },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
-  { entry: 'lab-cluster/command/demo/show-flow.ts', file: 'demo/show-flow.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  {
+    entry: 'lab-cluster/command/demo/show-flow.ts',
+    file: 'demo/show-flow.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs' },
+  },
   ...pageBundles,
   {
     entry: 'extension/test/suite/index.ts',

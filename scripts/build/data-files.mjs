@@ -26,7 +26,10 @@ export function finishBundle(file, metafile) {
   if (file === 'host/worker.cjs') writeWorkerParts(metafile.outputs[`dist/${file}`].imports);
 }
 
-/** With one character outside Latin-1, a browser reads the whole page with two bytes for each. esbuild leaves those in Lit's templates. */
+/**
+ * With one character outside Latin-1, a browser reads the whole page with two bytes for each. esbuild leaves those in
+ * Lit's templates.
+ */
 function escapeToAscii(file) {
   const escape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   writeGenerated(file, readFileSync(file, 'utf8').replaceAll(/[\u0080-\uffff]/g, escape));

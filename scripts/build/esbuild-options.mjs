@@ -12,7 +12,9 @@ export const LARGE_PROGRAMS = ['serve/program.cjs', 'host/worker.cjs'];
 /** Upstream's description of each field. It would be a quarter of each bundle, and most runs do not need it. */
 export const descriptions = { data: 'lab-cluster/api/generated/descriptions.json', file: 'api/descriptions.json' };
 
-/** Bundles for Node share the descriptions in a separate file, which is read on first use. Browser bundles contain them. */
+/**
+ * Bundles for Node share the descriptions in a separate file, which is read on first use. Browser bundles contain them.
+ */
 const sharedDescriptions = {
   name: 'shared-descriptions',
   setup(build) {
@@ -35,11 +37,16 @@ const sharedManual = {
   },
 };
 
-/** The engine for Go's regular expressions is large, and few clusters use it. In this form, V8 compiles it at its first use. */
+/**
+ * The engine for Go's regular expressions is large, and few clusters use it. In this form, V8 compiles it at its first
+ * use.
+ */
 const lateRegexEngine = {
   name: 'late-regex-engine',
   setup(build) {
-    build.onResolve({ filter: /^re2js$/ }, ({ namespace }) => (namespace === 'late' ? undefined : { path: 're2js', namespace: 'late' }));
+    build.onResolve({ filter: /^re2js$/ }, ({ namespace }) =>
+      namespace === 'late' ? undefined : { path: 're2js', namespace: 'late' },
+    );
     build.onLoad({ filter: /./, namespace: 'late' }, () => ({
       contents: `module.exports = { get RE2JS() { return require('re2js').RE2JS; }, get RE2JSException() { return require('re2js').RE2JSException; } };`,
       resolveDir: root,

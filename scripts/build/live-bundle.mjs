@@ -14,7 +14,9 @@ export async function createLiveBundle(options) {
     async rebuild() {
       files = undefined;
       const { metafile } = await builder.rebuild();
-      const sources = Object.keys(metafile.inputs).map((name) => path.resolve(options.absWorkingDir, name.replace(/\?.*/, '')));
+      const sources = Object.keys(metafile.inputs).map((name) =>
+        path.resolve(options.absWorkingDir, name.replace(/\?.*/, '')),
+      );
       const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
       files = new Set([...sources, ...imports.map(({ path: name }) => path.resolve(options.outfile, '..', name))]);
       return metafile;

@@ -2,7 +2,9 @@
 import { readdirSync, statSync, watch } from 'node:fs';
 import path from 'node:path';
 
-/** Calls `changed` with the path of each file that is written, added or removed. Returns a function that ends the watch. */
+/**
+ * Calls `changed` with the path of each file that is written, added or removed. Returns a function that ends the watch.
+ */
 export function watchFolders(folders, changed) {
   // On Linux, Node's recursive mode watches each file, and loses one that an editor replaces.
   const recursive = process.platform !== 'linux';
@@ -20,7 +22,8 @@ export function watchFolders(folders, changed) {
     watchers.get(folder)?.close();
     watchers.set(folder, watcher);
     if (recursive) return;
-    for (const entry of readdirSync(folder, { withFileTypes: true })) if (entry.isDirectory()) add(path.join(folder, entry.name));
+    for (const entry of readdirSync(folder, { withFileTypes: true }))
+      if (entry.isDirectory()) add(path.join(folder, entry.name));
   };
   for (const folder of folders) add(folder);
   return () => watchers.forEach((watcher) => watcher.close());

@@ -1,4 +1,5 @@
-// Corrects the models where they differ from the real definitions. Most models come from Go types, without defaults and custom decoders.
+// Corrects the models where they differ from the real definitions. Most models come from Go types, without defaults and
+// custom decoders.
 
 const PAIRS = { type: 'object', additionalProperties: { type: 'string' } };
 
@@ -35,20 +36,26 @@ export function correctedType(name, schema) {
   const replace = TYPES.find(([type]) => type.test(name))?.[1];
   const optional = OPTIONAL.find(([type]) => type.test(name))?.[1];
   if (replace !== undefined) return replace(schema);
-  if (optional !== undefined) return { ...schema, required: schema.required?.filter((field) => !optional.includes(field)) };
+  if (optional !== undefined)
+    return { ...schema, required: schema.required?.filter((field) => !optional.includes(field)) };
   // The editor finds the descriptions of Kubernetes' own types by their title.
   const [, title] = /^IoK8sApi[A-Za-z]+V\d(\w+)$/.exec(name) ?? [];
   return title === undefined ? schema : { ...schema, title };
 }
 
 function withAnyType({ properties }) {
-  return { type: 'object', properties: { ...properties, apiVersion: { type: 'string' }, kind: { type: 'string' }, status: {} } };
+  return {
+    type: 'object',
+    properties: { ...properties, apiVersion: { type: 'string' }, kind: { type: 'string' }, status: {} },
+  };
 }
 
 /** Of Kubernetes' types, only a container is written in part. */
 function withoutRequired({ required: _, ...schema }) {
   const { container } = schema.properties ?? {};
-  return container === undefined ? schema : { ...schema, properties: { ...schema.properties, container: withoutRequired(container) } };
+  return container === undefined
+    ? schema
+    : { ...schema, properties: { ...schema.properties, container: withoutRequired(container) } };
 }
 
 const RULES = ['default', 'x-kubernetes-validations', 'x-kubernetes-list-type', 'x-kubernetes-list-map-keys'];
@@ -56,7 +63,10 @@ const RULES = ['default', 'x-kubernetes-validations', 'x-kubernetes-list-type', 
 /** Adds the defaults and CEL rules that the schema `real` has for the same fields. */
 export function withRulesOf(real, schema) {
   if (real === undefined) return schema;
-  const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [name, withRulesOf(real.properties?.[name], field)]);
+  const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [
+    name,
+    withRulesOf(real.properties?.[name], field),
+  ]);
   return {
     ...schema,
     ...Object.fromEntries(Object.entries(real).filter(([keyword]) => RULES.includes(keyword))),

@@ -1,6 +1,9 @@
-// Makes the schemas structural, and packs them into the table that lab-cluster/api/known/known-kinds.ts reads. Equal parts occur once.
+// Makes the schemas structural, and packs them into the table that lab-cluster/api/known/known-kinds.ts reads. Equal
+// parts occur once.
 
-/** All descriptions would double the size. Fields below this depth keep theirs only if their type also occurs higher up. */
+/**
+ * All descriptions would double the size. Fields below this depth keep theirs only if their type also occurs higher up.
+ */
 const MAX_DESCRIBED_DEPTH = 4;
 const MAX_DESCRIPTION_LENGTH = 200;
 
@@ -21,7 +24,8 @@ export function packSchemas(kinds, isDescribed) {
       const text = described.has(properties) ? firstSentence(field.description) : undefined;
       return [name, text === undefined ? indexOf(field) : [indexOf(field), text]];
     };
-    if (!packedFields.has(properties)) packedFields.set(properties, Object.fromEntries(Object.entries(properties).map(entryOf)));
+    if (!packedFields.has(properties))
+      packedFields.set(properties, Object.fromEntries(Object.entries(properties).map(entryOf)));
     return packedFields.get(properties);
   };
   const indexOf = ({ description: _, ...schema }, description) => {
@@ -45,7 +49,8 @@ export function packSchemas(kinds, isDescribed) {
 /** Formats are left out, because the models have some that the real definitions lack. */
 function structural({ isOpen = false, format: _format = '', allowsAnything: _any = false, ...schema }) {
   const { type, oneOf, anyOf, ...rest } = schema;
-  if ((oneOf ?? anyOf)?.some((choice) => choice.type !== undefined)) return { ...rest, 'x-kubernetes-int-or-string': true };
+  if ((oneOf ?? anyOf)?.some((choice) => choice.type !== undefined))
+    return { ...rest, 'x-kubernetes-int-or-string': true };
   const hasNoFields = type === undefined || (type === 'object' && !schema.properties && !schema.additionalProperties);
   return isOpen || hasNoFields ? { ...schema, 'x-kubernetes-preserve-unknown-fields': true } : schema;
 }

@@ -1,10 +1,14 @@
-// Reads the kinds of the @kubernetes-models packages: each schema from its validator, and the descriptions from its type declaration.
+// Reads the kinds of the @kubernetes-models packages: each schema from its validator, and the descriptions from its
+// type declaration.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { correctedType } from './corrections.mjs';
 import { readValidator } from './read-validators.mjs';
 
-/** Returns `{ group, version, kind, schema }` for each version of each kind. `modules` is the folder that has the packages. */
+/**
+ * Returns `{ group, version, kind, schema }` for each version of each kind. `modules` is the folder that has the
+ * packages.
+ */
 export function readModels(modules, packages) {
   const declarations = new Map(packages.flatMap((name) => declarationsIn(path.join(modules, name))));
   const schemas = new Map();
@@ -35,13 +39,18 @@ function declarationsIn(folder) {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.d.ts'));
   return files.sort().flatMap((file) => {
     const text = readFileSync(path.join(folder, file), 'utf8');
-    const code = text.includes('export interface') ? readFileSync(path.join(folder, file.replace(/d\.ts$/, 'js')), 'utf8') : '';
+    const code = text.includes('export interface')
+      ? readFileSync(path.join(folder, file.replace(/d\.ts$/, 'js')), 'utf8')
+      : '';
     const [validator] = /_schemas\/\w+\.js/.exec(code) ?? [];
     return validator === undefined ? [] : [[path.join(folder, validator), text.split('export declare class')[0]]];
   });
 }
 
-/** The path of a field, such as `.spec.hosts` → its comment `text` and its own `fields`. The type itself has the empty path. */
+/**
+ * The path of a field, such as `.spec.hosts` → its comment `text` and its own `fields`. The type itself has the empty
+ * path.
+ */
 function commentsOf(declaration) {
   const comments = new Map();
   const open = [];
@@ -64,7 +73,14 @@ function described(schema, comments, at) {
       name,
       described(field, comments, `${at}.${name}`),
     ]);
-    return { ...part, ...(part.properties && { properties: Object.fromEntries(fields) }), ...(part.items && { items: inner(part.items) }) };
+    return {
+      ...part,
+      ...(part.properties && { properties: Object.fromEntries(fields) }),
+      ...(part.items && { items: inner(part.items) }),
+    };
   };
-  return { ...(declared.length > 0 ? inner(schema) : schema), description: comments.get(at)?.text ?? schema.description };
+  return {
+    ...(declared.length > 0 ? inner(schema) : schema),
+    description: comments.get(at)?.text ?? schema.description,
+  };
 }

@@ -5,11 +5,18 @@ import { parse } from 'yaml';
 import { root } from './paths.mjs';
 
 const FOLDER = path.join(root, 'walkthroughs/answers');
-const TOPICS = { concepts: 'What is it?', choices: 'Which one do I need?', problems: 'What went wrong?', tasks: 'How do I…?' };
+const TOPICS = {
+  concepts: 'What is it?',
+  choices: 'Which one do I need?',
+  problems: 'What went wrong?',
+  tasks: 'How do I…?',
+};
 
 export function answerFiles() {
   const files = readdirSync(FOLDER).filter((file) => file.endsWith('.yaml'));
-  return files.sort().map((file) => ({ name: path.basename(file, '.yaml'), source: readFileSync(path.join(FOLDER, file), 'utf8') }));
+  return files
+    .sort()
+    .map((file) => ({ name: path.basename(file, '.yaml'), source: readFileSync(path.join(FOLDER, file), 'utf8') }));
 }
 
 export function readAnswers() {
@@ -24,24 +31,50 @@ export function answerPage({ name, title, text, asked, docs, lesson, example }) 
 /** The answers in the manual's contents. */
 export function answersPart(answers) {
   const entriesOf = (topic) =>
-    answers.filter((answer) => answer.topic === topic).map(({ name, title }) => ({ place: `answers/${name}`, label: title }));
-  return { title: 'Answers', topics: Object.entries(TOPICS).map(([topic, title]) => ({ title, entries: entriesOf(topic) })) };
+    answers
+      .filter((answer) => answer.topic === topic)
+      .map(({ name, title }) => ({ place: `answers/${name}`, label: title }));
+  return {
+    title: 'Answers',
+    topics: Object.entries(TOPICS).map(([topic, title]) => ({ title, entries: entriesOf(topic) })),
+  };
 }
 
 /** The files of the example's lesson. */
 export function exampleFolder({ title, docs, example }) {
-  const { cluster, picture = 'application', inside, files = {}, start, situation, look, change, goal, explanation } = example;
+  const {
+    cluster,
+    picture = 'application',
+    inside,
+    files = {},
+    start,
+    situation,
+    look,
+    change,
+    goal,
+    explanation,
+  } = example;
   const [open] = Object.keys(files);
   const task = {
     title,
     open,
     inside,
-    ...(change.run === undefined ? editTask(change, open) : { text: `${change.say}\n\n${block(change.run)}`, solution: change.run }),
+    ...(change.run === undefined
+      ? editTask(change, open)
+      : { text: `${change.say}\n\n${block(change.run)}`, solution: change.run }),
     goals: [lessonGoal(goal)],
     explanation: `${explanation}\n\n${block(look)}`,
   };
   const problem = `${situation}\n\n${block(look)}`;
-  const lesson = { title, problem, docs, cluster: { kubernetes: 'latest', workers: 2, ...cluster }, picture, start, tasks: [task] };
+  const lesson = {
+    title,
+    problem,
+    docs,
+    cluster: { kubernetes: 'latest', workers: 2, ...cluster },
+    picture,
+    start,
+    tasks: [task],
+  };
   const placed = Object.entries(files).map(([name, text]) => [`files/${name}`, text]);
   return { 'lesson.yaml': JSON.stringify(lesson), ...Object.fromEntries(placed) };
 }
@@ -49,8 +82,14 @@ export function exampleFolder({ title, docs, example }) {
 /** With `rolledOut`, the Deployment has pods, and all of them are ready and of its newest template. */
 function lessonGoal({ title, rolledOut, ...check }) {
   if (rolledOut !== true) return { title, ...check };
-  const counts = ['replicas', 'updatedReplicas', 'readyReplicas'].map((count) => `object.status.${count} == object.spec.replicas`);
-  const where = ['object.spec.replicas > 0', 'object.status.observedGeneration == object.metadata.generation', ...counts].join(' && ');
+  const counts = ['replicas', 'updatedReplicas', 'readyReplicas'].map(
+    (count) => `object.status.${count} == object.spec.replicas`,
+  );
+  const where = [
+    'object.spec.replicas > 0',
+    'object.status.observedGeneration == object.metadata.generation',
+    ...counts,
+  ].join(' && ');
   return { title, all: [check, { object: check.object, where, wanted: 'a finished rollout' }] };
 }
 

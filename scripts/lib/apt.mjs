@@ -11,6 +11,10 @@ export async function installWithApt(packages, say) {
   // Another update may hold the lock on a new machine, and the network may fail temporarily.
   const retryOptions = ['-qq', '-o', 'DPkg::Lock::Timeout=600', '-o', 'Acquire::Retries=3'];
   await run('apt-get', ['update', ...retryOptions], { env });
-  const { code, output } = await run('apt-get', ['install', '-y', ...retryOptions, '--no-install-recommends', ...packages], { env });
+  const { code, output } = await run(
+    'apt-get',
+    ['install', '-y', ...retryOptions, '--no-install-recommends', ...packages],
+    { env },
+  );
   return code === 0 ? '' : `apt-get failed:\n${output.slice(-2000)}`;
 }

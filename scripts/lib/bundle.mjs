@@ -9,8 +9,8 @@ import { dist, root } from './paths.mjs';
 export const NODE_OF_VS_CODE = 'node20';
 
 /**
- * Bundles `entry` into dist/ under the same path, and returns the path of the bundle. With another `checkout`, the file of this one
- * imports the code of the other, and the bundle is written there.
+ * Bundles `entry` into dist/ under the same path, and returns the path of the bundle. With another `checkout`, the file
+ * of this one imports the code of the other, and the bundle is written there.
  */
 export async function bundleForNode(entry, checkout = root) {
   const outfile = path.join(checkout, 'dist', entry.replace(/\.ts$/, '.mjs'));
@@ -30,11 +30,17 @@ export async function bundleForNode(entry, checkout = root) {
   return outfile;
 }
 
-/** Commit 4d571cf, which the benchmarks compare with, has them in `lab-cluster/bench/` and their fixtures in `lab-cluster/testing/`. */
+/**
+ * Commit 4d571cf, which the benchmarks compare with, has them in `lab-cluster/bench/` and their fixtures in
+ * `lab-cluster/testing/`.
+ */
 function placedIn(checkout, entry, contents) {
   const earlier = path.join(checkout, 'lab-cluster/bench');
   if (!existsSync(earlier)) return { contents, resolveDir: path.dirname(path.join(checkout, entry)) };
-  return { contents: contents.replaceAll("'../../", "'../").replaceAll("'../fixtures/", "'../testing/"), resolveDir: earlier };
+  return {
+    contents: contents.replaceAll("'../../", "'../").replaceAll("'../fixtures/", "'../testing/"),
+    resolveDir: earlier,
+  };
 }
 
 /** Bundles a program that runs inside the extension host. */

@@ -1,5 +1,5 @@
-// Bundles test files before vitest runs them. Vitest alone loads each of their thousand modules one by one, which takes three times
-// as long as most tests.
+// Bundles test files before vitest runs them. Vitest alone loads each of their thousand modules one by one, which takes
+// three times as long as most tests.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
@@ -21,7 +21,8 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
   process.env.GOGC ??= '400';
   const loaders = files.map((file) => `'${file}': () => import('./${file}')`);
   const preloaded = new Set();
-  // In one file, each module still runs at its first import. With shared chunks, Node would resolve over 200,000 imports.
+  // In one file, each module still runs at its first import. With shared chunks, Node would resolve over 200,000
+  // imports.
   await build({
     absWorkingDir: root,
     stdin: { contents: `export default { ${loaders.join(',\n')} };`, resolveDir: root },
@@ -60,7 +61,10 @@ const keepPlaces = (rewrite) => ({
   },
 });
 
-/** test-window.mjs sets a browser's globals while it loads, so it must finish before the bundle imports any other package. */
+/**
+ * test-window.mjs sets a browser's globals while it loads, so it must finish before the bundle imports any other
+ * package.
+ */
 const preloadWindow = (preloaded) => ({
   name: 'preload-window',
   setup({ onResolve }) {

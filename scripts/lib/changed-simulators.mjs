@@ -1,4 +1,5 @@
-// Builds programs with a simulator that differs slightly, as that of a later release will. No recorded history replays exactly in them.
+// Builds programs with a simulator that differs slightly, as that of a later release will. No recorded history replays
+// exactly in them.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
@@ -21,7 +22,10 @@ const PATCHES = {
 
 export const SIMULATOR_CHANGES = Object.keys(PATCHES);
 
-/** Bundles `entry` as CommonJS for Node, and returns `outfile`. `change` is one of `SIMULATOR_CHANGES`, or undefined for none. */
+/**
+ * Bundles `entry` as CommonJS for Node, and returns `outfile`. `change` is one of `SIMULATOR_CHANGES`, or undefined for
+ * none.
+ */
 export async function bundleWithSimulator(entry, outfile, change) {
   const plugins = change === undefined ? [] : [changedSimulator(change)];
   await build({
@@ -50,7 +54,9 @@ function changedSimulator(change) {
         isApplied = parts.length === 2;
         return { contents: parts.join(to), loader: 'ts' };
       });
-      onEnd(() => ({ errors: isApplied ? [] : [{ text: `the program must contain ${file}, with "${from}" exactly once` }] }));
+      onEnd(() => ({
+        errors: isApplied ? [] : [{ text: `the program must contain ${file}, with "${from}" exactly once` }],
+      }));
     },
   };
 }

@@ -21,7 +21,12 @@ const applications = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   ...[process.env.ProgramFiles, process.env['ProgramFiles(x86)']].flatMap((folder) =>
-    folder ? [path.join(folder, 'Google/Chrome/Application/chrome.exe'), path.join(folder, 'Microsoft/Edge/Application/msedge.exe')] : [],
+    folder
+      ? [
+          path.join(folder, 'Google/Chrome/Application/chrome.exe'),
+          path.join(folder, 'Microsoft/Edge/Application/msedge.exe'),
+        ]
+      : [],
   ),
 ];
 
@@ -47,7 +52,10 @@ async function findPlaywrightChromium() {
   return builds.length > 0 && existsSync(file) ? file : undefined;
 }
 
-/** Like findChromium, but installs the distribution's package if there is no browser. Throws an error if that is not possible. */
+/**
+ * Like findChromium, but installs the distribution's package if there is no browser. Throws an error if that is not
+ * possible.
+ */
 export async function ensureChromium(say) {
   const found = await findChromium();
   if (found) return found;
@@ -69,6 +77,11 @@ export async function launchChromium() {
 /** Returns a `BrowserContext` of Playwright for the ordinary profile in `folder`. */
 export async function openChromiumProfile(folder, args = ['--no-sandbox', '--disable-gpu']) {
   const { chromium } = await import('playwright-core');
-  const options = { executablePath: await findChromium(), timeout: 180_000, args, viewport: { width: 1366, height: 768 } };
+  const options = {
+    executablePath: await findChromium(),
+    timeout: 180_000,
+    args,
+    viewport: { width: 1366, height: 768 },
+  };
   return chromium.launchPersistentContext(folder, { ...options, reducedMotion: 'reduce' });
 }

@@ -1,6 +1,16 @@
 // Starts VS Code for the browser with a new profile, and stops all processes that it started.
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeServerEntry, codeServerNode, isOldestVscode } from './code-server-install.mjs';
@@ -14,7 +24,9 @@ export function makeProfile(settings = {}) {
   return profileIn(mkdtempSync(path.join(tmpdir(), 'vscode-profile-')), { ...quietSettings, ...settings });
 }
 
-/** A profile that is already in the folder keeps its settings. Its course projects stay out of the user's home folder. */
+/**
+ * A profile that is already in the folder keeps its settings. Its course projects stay out of the user's home folder.
+ */
 export function profileIn(folder, settings) {
   const profile = {
     folder,
@@ -29,10 +41,12 @@ export function profileIn(folder, settings) {
   const settingsFile = path.join(profile.userData, 'User/settings.json');
   const all = { 'kubelab.projectsFolder': path.join(folder, 'projects'), ...settings };
   if (!existsSync(settingsFile)) writeFileSync(settingsFile, JSON.stringify(all, null, 2));
-  // A server takes a setting of the machine from this file. Without it, tests would write projects into the real home folder.
+  // A server takes a setting of the machine from this file. Without it, tests would write projects into the real home
+  // folder.
   const machineFile = path.join(profile.userData, 'Machine/settings.json');
   mkdirSync(path.dirname(machineFile), { recursive: true });
-  if (!existsSync(machineFile)) writeFileSync(machineFile, JSON.stringify({ 'kubelab.projectsFolder': all['kubelab.projectsFolder'] }));
+  if (!existsSync(machineFile))
+    writeFileSync(machineFile, JSON.stringify({ 'kubelab.projectsFolder': all['kubelab.projectsFolder'] }));
   return profile;
 }
 
@@ -43,12 +57,23 @@ export function removeProfile(profile) {
 /** What the extension hosts have logged about their start, their end and the lock of their storage. */
 export function lastHostLines({ userData }) {
   const folder = path.join(userData, 'logs');
-  const logs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('remoteexthost.log'));
-  const lines = logs.flatMap((file) => readFileSync(path.join(folder, file), 'utf8').match(/.*\] (Extension host|Lock) .*/g) ?? []);
+  const logs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    file.endsWith('remoteexthost.log'),
+  );
+  const lines = logs.flatMap(
+    (file) => readFileSync(path.join(folder, file), 'utf8').match(/.*\] (Extension host|Lock) .*/g) ?? [],
+  );
   return lines.sort().slice(-8);
 }
 
-const profileFlags = (profile) => ['--config', profile.config, '--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
+const profileFlags = (profile) => [
+  '--config',
+  profile.config,
+  '--user-data-dir',
+  profile.userData,
+  '--extensions-dir',
+  profile.extensions,
+];
 
 /** For each .vsix, a profile in which VS Code has installed it, and which no window uses. */
 const installations = new Map();
@@ -66,17 +91,22 @@ export async function installVsix(profile, vsix) {
 }
 
 async function runInstaller(profile, vsix) {
-  await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--install-extension', vsix, '--force'], { env: serverEnv() });
+  await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--install-extension', vsix, '--force'], {
+    env: serverEnv(),
+  });
 }
 
 export async function uninstallExtension(profile, id) {
-  await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--uninstall-extension', id], { env: serverEnv() });
+  await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--uninstall-extension', id], {
+    env: serverEnv(),
+  });
 }
 
 /**
- * Resolves when the server responds. `password` protects it. Without a password, every user of this computer can connect.
- * `allowExtensionTests` lets a page start tests in the extension host, with an extension from a folder. It also hides notifications.
- * `startsUntrusted`: folders are untrusted until the user trusts them. `home` replaces the user's home folder.
+ * Resolves when the server responds. `password` protects it. Without a password, every user of this computer can
+ * connect. `allowExtensionTests` lets a page start tests in the extension host, with an extension from a folder. It
+ * also hides notifications. `startsUntrusted`: folders are untrusted until the user trusts them. `home` replaces the
+ * user's home folder.
  */
 export async function startCodeServer(profile, options = {}) {
   if (options.port) return startOn(options.port, profile, options);
@@ -90,7 +120,11 @@ export async function startCodeServer(profile, options = {}) {
   }
 }
 
-async function startOn(listening, profile, { allowExtensionTests = false, startsUntrusted = false, password = '', home = '', flags = [] }) {
+async function startOn(
+  listening,
+  profile,
+  { allowExtensionTests = false, startsUntrusted = false, password = '', home = '', flags = [] },
+) {
   const log = openSync(profile.log, 'a');
   const args = [
     codeServerEntry,

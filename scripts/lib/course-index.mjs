@@ -1,4 +1,5 @@
-// Lists the lessons, drills and exam tasks in walkthroughs/, so that the extension can show them without reading each one.
+// Lists the lessons, drills and exam tasks in walkthroughs/, so that the extension can show them without reading each
+// one.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
@@ -8,11 +9,17 @@ import { root } from './paths.mjs';
 export function courseIndex() {
   return ['lessons', 'drills'].flatMap((part) => {
     const parent = path.join(root, 'walkthroughs', part);
-    const names = existsSync(parent) ? readdirSync(parent).filter((name) => existsSync(path.join(parent, name, 'lesson.yaml'))) : [];
+    const names = existsSync(parent)
+      ? readdirSync(parent).filter((name) => existsSync(path.join(parent, name, 'lesson.yaml')))
+      : [];
     return names.sort().map((name, index) => {
       const lesson = parse(readFileSync(path.join(parent, name, 'lesson.yaml'), 'utf8'));
       const { kind = 'lesson', title, chapter = '', summary = '', minutes = 10, exams = [], tasks } = lesson;
-      const place = { id: `${part}/${name.replace(/^\d+-/, '')}`, folder: `walkthroughs/${part}/${name}`, number: index + 1 };
+      const place = {
+        id: `${part}/${name.replace(/^\d+-/, '')}`,
+        folder: `walkthroughs/${part}/${name}`,
+        number: index + 1,
+      };
       const optionalTasks = tasks.filter((task) => task.optional).length || undefined;
       const taskTitles = tasks.map((task) => task.title);
       return {
@@ -66,10 +73,15 @@ export function pathIndex() {
   return [...ordered].map((name) => ({ name, ...parse(readFileSync(path.join(folder, `${name}.yaml`), 'utf8')) }));
 }
 
-/** The size of each file of the lessons, drills and samples. VS Code for the web cannot list the folders of an extension. */
+/**
+ * The size of each file of the lessons, drills and samples. VS Code for the web cannot list the folders of an
+ * extension.
+ */
 export function walkthroughSizes() {
   const folder = path.join(root, 'walkthroughs');
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll(path.sep, '/'));
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) =>
+    name.replaceAll(path.sep, '/'),
+  );
   const sizes = names.sort().flatMap((name) => {
     const facts = statSync(path.join(folder, name));
     return facts.isFile() && /^(lessons|drills|samples)\//.test(name) ? [[name, facts.size]] : [];

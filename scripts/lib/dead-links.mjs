@@ -1,5 +1,5 @@
-// Finds the links in a package that lead to a file which the package lacks. scripts/manual.test.ts checks those inside the manual.
-// It doesn't open addresses on the internet, so a release can still have dead links to those.
+// Finds the links in a package that lead to a file which the package lacks. scripts/manual.test.ts checks those inside
+// the manual. It doesn't open addresses on the internet, so a release can still have dead links to those.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, unzipSync } from 'fflate';
@@ -28,7 +28,8 @@ export function deadLinks(files) {
 
 function targetsOf(name, read) {
   const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, target]) => target);
-  const inHtml = (html) => matches(html.replace(/(<script\b[^>]*>)[^]*?<\/script>/g, '$1'), /<[^<>]* (?:href|src)="([^"]+)"/g);
+  const inHtml = (html) =>
+    matches(html.replace(/(<script\b[^>]*>)[^]*?<\/script>/g, '$1'), /<[^<>]* (?:href|src)="([^"]+)"/g);
   if (name.endsWith('.md')) return inHtml(new MarkdownIt({ html: true }).render(read()));
   if (name.endsWith('.html')) return [...inHtml(read()), ...matches(read(), /"(packs\/[\w.-]+)"/g)];
   return path.posix.basename(name) === 'package.json' ? matches(read(), /: "((?:\.\/)?(?:dist|media)\/[^"*]+)"/g) : [];

@@ -4,15 +4,23 @@ import path from 'node:path';
 import { findProgram } from './programs.mjs';
 
 /** The command of each editor and its application on macOS, in the order of preference. */
-const EDITORS = { code: 'Visual Studio Code', 'code-insiders': 'Visual Studio Code - Insiders', codium: 'VSCodium', cursor: 'Cursor' };
+const EDITORS = {
+  code: 'Visual Studio Code',
+  'code-insiders': 'Visual Studio Code - Insiders',
+  codium: 'VSCodium',
+  cursor: 'Cursor',
+};
 
 /** Path of the command of VS Code or a fork, or '' without such an editor or a display. */
 export function desktopCommand(env = process.env, platform = process.platform) {
   const [command = ''] = Object.entries(EDITORS).flatMap(
-    ([name, application]) => findProgram(name, env) ?? (platform === 'darwin' ? macCommands(name, application, env) : []),
+    ([name, application]) =>
+      findProgram(name, env) ?? (platform === 'darwin' ? macCommands(name, application, env) : []),
   );
-  // In a remote window and in WSL, `code` only sends files to another computer's VS Code. It ignores the flags that load an extension.
-  const isRemote = env.VSCODE_IPC_HOOK_CLI || env.WSL_DISTRO_NAME || path.basename(path.dirname(command)) === 'remote-cli';
+  // In a remote window and in WSL, `code` only sends files to another computer's VS Code. It ignores the flags that
+  // load an extension.
+  const isRemote =
+    env.VSCODE_IPC_HOOK_CLI || env.WSL_DISTRO_NAME || path.basename(path.dirname(command)) === 'remote-cli';
   return hasDisplay(env, platform) && !isRemote ? command : '';
 }
 

@@ -1,8 +1,11 @@
-// Turns media/details.md into the page that VS Code's Extensions view shows. That view loads pictures only from https addresses: it
-// removes relative and data: sources, and it cannot open relative links.
+// Turns media/details.md into the page that VS Code's Extensions view shows. That view loads pictures only from https
+// addresses: it removes relative and data: sources, and it cannot open relative links.
 import path from 'node:path';
 
-/** The addresses under which a repository's files can be read as pictures and as pages. Throws an error for an unusable address. */
+/**
+ * The addresses under which a repository's files can be read as pictures and as pages. Throws an error for an unusable
+ * address.
+ */
 export function publicAddresses(text) {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url?.protocol !== 'https:' || url.href !== url.origin + url.pathname) {
@@ -11,7 +14,9 @@ export function publicAddresses(text) {
   // A parenthesis would end a Markdown link.
   const base = url.href.replace(/\/+$/, '').replaceAll('(', '%28').replaceAll(')', '%29');
   const repository = /^(https:\/\/github\.com\/[^/]+\/[^/]+?)(?:\.git)?$/.exec(base)?.[1];
-  return repository ? { pictures: `${repository}/raw/HEAD`, pages: `${repository}/blob/HEAD` } : { pictures: base, pages: base };
+  return repository
+    ? { pictures: `${repository}/raw/HEAD`, pages: `${repository}/blob/HEAD` }
+    : { pictures: base, pages: base };
 }
 
 /** For package.json. Only on GitHub does the address of the bug reports follow from that of the repository. */
@@ -26,9 +31,11 @@ export function repositoryFields(publicUrl) {
 
 /** Without `addresses`, pictures are left out and links become text. */
 export function detailsPage(source, addresses) {
-  const page = source.replaceAll('\r\n', '\n').replace(/(!?)\[([^\]]+)\]\((?!https:)([^)]+)\)/g, (_, isPicture, text, target) => {
-    if (addresses === undefined) return isPicture ? '' : text;
-    return `${isPicture}[${text}](${isPicture ? addresses.pictures : addresses.pages}/${path.posix.join('media', target)})`;
-  });
+  const page = source
+    .replaceAll('\r\n', '\n')
+    .replace(/(!?)\[([^\]]+)\]\((?!https:)([^)]+)\)/g, (_, isPicture, text, target) => {
+      if (addresses === undefined) return isPicture ? '' : text;
+      return `${isPicture}[${text}](${isPicture ? addresses.pictures : addresses.pages}/${path.posix.join('media', target)})`;
+    });
   return page.replace(/\n{3,}/g, '\n\n');
 }

@@ -8,11 +8,20 @@ import { launchOf } from './programs.mjs';
  * Runs a program to its end and returns its output. `show` also prints the output, and `logFile` gets it as it comes.
  * `onStart` gets the ID of the process. Resolves to `{ code, output, ms }`, also if the program fails.
  */
-export function run(command, args, { cwd = root, env = process.env, show = false, logFile = '', onStart = (_pid) => {} } = {}) {
+export function run(
+  command,
+  args,
+  { cwd = root, env = process.env, show = false, logFile = '', onStart = (_pid) => {} } = {},
+) {
   const started = performance.now();
   return new Promise((resolve) => {
     const { file, words, isVerbatim } = launchOf(command, args, env);
-    const child = spawn(file, words, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], windowsVerbatimArguments: isVerbatim });
+    const child = spawn(file, words, {
+      cwd,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      windowsVerbatimArguments: isVerbatim,
+    });
     onStart(child.pid);
     const chunks = [];
     const keep = (chunk, to) => {
@@ -22,7 +31,8 @@ export function run(command, args, { cwd = root, env = process.env, show = false
     };
     child.stdout.on('data', (chunk) => keep(chunk, process.stdout));
     child.stderr.on('data', (chunk) => keep(chunk, process.stderr));
-    const end = (code, note = '') => resolve({ code, output: Buffer.concat(chunks).toString() + note, ms: performance.now() - started });
+    const end = (code, note = '') =>
+      resolve({ code, output: Buffer.concat(chunks).toString() + note, ms: performance.now() - started });
     child.once('error', (error) => end(127, `${error.message}\n`));
     child.once('close', (code, signal) => end(code ?? 1, signal ? `ended by ${signal}\n` : ''));
   });
@@ -45,7 +55,8 @@ export async function mustRun(command, args, { attempts = 1, ...options } = {}) 
 }
 
 /**
- * Returns the environment without variables of an outer npm, VS Code or code-server, which would change the programs started here.
+ * Returns the environment without variables of an outer npm, VS Code or code-server, which would change the programs
+ * started here.
  * @returns {NodeJS.ProcessEnv}
  */
 export function cleanEnv(extra = {}) {

@@ -50,7 +50,8 @@ async function ensureFirefox(say) {
 
 /** Returns a `Browser` of Playwright, with a new profile. */
 export async function launchFirefox() {
-  // Playwright 1.65 sends `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 rejects. So this is an earlier release.
+  // Playwright 1.65 sends `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 rejects. So this is an earlier
+  // release.
   const { firefox } = await import('playwright-for-firefox');
   /** @type {unknown} */
   const browser = await firefox.launch(await launchOptions());

@@ -3,7 +3,8 @@ import { parseArgs } from 'node:util';
 
 /**
  * `switches` take no value. `valued` has a function for each other flag, which throws an error for a wrong value.
- * A wrong argument ends the process with exit code 2. With `allowsWords`, the arguments that are not flags are returned as `words`.
+ * A wrong argument ends the process with exit code 2. With `allowsWords`, the arguments that are not flags are returned
+ * as `words`.
  * @returns {Record<string, any>}
  */
 export function readFlags(switches, valued = {}, { allowsWords = false } = {}) {

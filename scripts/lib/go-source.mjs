@@ -1,8 +1,12 @@
-// Reads the type definitions of a Go package: structs with their tags and markers, and named types with their constants.
+// Reads the type definitions of a Go package: structs with their tags and markers, and named types with their
+// constants.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** `constants` have a type and a `text`, or `same`: the name of another constant. `imports` has the path of each package by its name. */
+/**
+ * `constants` have a type and a `text`, or `same`: the name of another constant. `imports` has the path of each package
+ * by its name.
+ */
 export function readGoPackage(folder) {
   const found = { structs: new Map(), named: new Map(), constants: new Map(), imports: new Map() };
   for (const file of readdirSync(folder).sort()) {
@@ -15,7 +19,8 @@ export function readGoPackage(folder) {
 const CONSTANT = /^\s*(?:const )?(\w+)(?: +(\w+))? +(?:\w+ +)?= (?:(\w+)\()?(?:"([^"]*)"|([\w.]+))\)?(?: *\/\/.*)?$/;
 
 function readFile(source, { structs, named, constants, imports }) {
-  for (const [, alias, path] of source.matchAll(/^\t(?:(\w+) )?"(k8s\.io\/[^"]+)"$/gm)) imports.set(alias ?? path.split('/').at(-1), path);
+  for (const [, alias, path] of source.matchAll(/^\t(?:(\w+) )?"(k8s\.io\/[^"]+)"$/gm))
+    imports.set(alias ?? path.split('/').at(-1), path);
   let markers = [];
   let struct;
   for (const line of source.split('\n')) {
@@ -34,7 +39,8 @@ function readFile(source, { structs, named, constants, imports }) {
       structs.set(opened, { markers, fields: [] });
       struct = empty === undefined ? structs.get(opened) : undefined;
     } else if (name !== undefined) named.set(name, { underlying, markers });
-    else if (constant !== undefined && struct === undefined) constants.set(constant, { type: type ?? convertedTo, text, same });
+    else if (constant !== undefined && struct === undefined)
+      constants.set(constant, { type: type ?? convertedTo, text, same });
     else if (line === '}') struct = undefined;
     else if (field !== undefined) struct.fields.push(field);
     markers = [];

@@ -12,8 +12,8 @@ import { copySamples } from './workspace.mjs';
 const suite = path.join(dist, 'test/suite.cjs');
 
 /**
- * Runs a bundled `run()` in the extension host of code-server. `files` (name → text) are added to the workspace with the samples.
- * Resolves to `{ code, lines }`, with code 124 if no test ends within `timeoutMs`.
+ * Runs a bundled `run()` in the extension host of code-server. `files` (name → text) are added to the workspace with
+ * the samples. Resolves to `{ code, lines }`, with code 124 if no test ends within `timeoutMs`.
  */
 export async function runInCodeServer(
   browser,

@@ -1,5 +1,16 @@
-// Tests all ways to install the project, outside the checkout: the npm package, the repository's Git URL and the extension.
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+// Tests all ways to install the project, outside the checkout: the npm package, the repository's Git URL and the
+// extension.
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -79,9 +90,13 @@ async function installAndRun(folder, source, env) {
   writeFileSync(path.join(folder, 'package.json'), '{ "private": true }\n');
   await mustRun('npm', ['install', source], { cwd: folder, env });
   expectFiles(path.join(folder, 'node_modules/kubelab'), ['LICENSE', 'CHANGELOG.md', ...NOTICES]);
-  const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
+  const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], {
+    cwd: folder,
+    env,
+  });
   if (!/^trace hash: [0-9a-f]{16}$/m.test(output)) throw new Error(`kubelab run did not print a history:\n${output}`);
-  if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/run.v8'))) throw new Error('kubelab run saved no compiled code');
+  if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/run.v8')))
+    throw new Error('kubelab run saved no compiled code');
   if (existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/programs.v8')))
     throw new Error('kubelab run loaded the programs of containers, which the sample does not need');
 }
@@ -90,17 +105,29 @@ async function installAndRun(folder, source, env) {
 async function useCommands(folder, env) {
   const manifest = path.join(folder, 'shell.yaml');
   writeFileSync(manifest, POD_WITH_SHELL);
-  const { output: steps } = await mustRun(installedCommand(folder), ['run', manifest, '--until', '30s'], { cwd: folder, env });
+  const { output: steps } = await mustRun(installedCommand(folder), ['run', manifest, '--until', '30s'], {
+    cwd: folder,
+    env,
+  });
   if (!steps.includes('exit code 42')) throw new Error(`the container of a pod did not run its shell:\n${steps}`);
   const submission = path.join(folder, 'submission');
   mkdirSync(submission);
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
-  await mustRun(installedCommand(folder), ['grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
-  await mustRun(installedCommand(folder), ['test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
+  await mustRun(installedCommand(folder), ['grade', 'shop-does-not-start', '--submission', submission], {
+    cwd: folder,
+    env,
+  });
+  await mustRun(installedCommand(folder), ['test', path.join(samples, 'my-app.yaml'), '--only', 'start'], {
+    cwd: folder,
+    env,
+  });
   expectFiles(path.join(folder, 'node_modules/kubelab/dist/serve'), ['test.v8']);
   const changed = path.join(folder, 'changed.yaml');
   writeFileSync(changed, readFileSync(path.join(samples, 'my-app.yaml'), 'utf8').replace('replicas: 3', 'replicas: 4'));
-  await mustRun(installedCommand(folder), ['try', changed, '--from', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
+  await mustRun(installedCommand(folder), ['try', changed, '--from', path.join(samples, 'my-app.yaml')], {
+    cwd: folder,
+    env,
+  });
   expectFiles(path.join(folder, 'node_modules/kubelab/dist/serve'), ['change.v8']);
   await mustRun(installedCommand(folder), ['page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
     cwd: folder,
@@ -130,16 +157,21 @@ async function useLibrary(folder, env) {
   await compile('common.cts');
   await mustRun(packageProgram('vitest'), ['run'], { cwd: folder, env });
   await mustRun(process.execPath, ['common.cjs'], { cwd: folder, env });
-  await mustRun(process.execPath, ['--input-type=module', '--eval', "import { startCluster } from 'kubelab'"], { cwd: folder, env });
+  await mustRun(process.execPath, ['--input-type=module', '--eval', "import { startCluster } from 'kubelab'"], {
+    cwd: folder,
+    env,
+  });
   const { resolve } = createRequire(path.join(folder, 'package.json'));
-  for (const file of ['package.json', 'package', 'dist/serve/kubelab.cjs', 'dist/api/descriptions']) resolve(`kubelab/${file}`);
+  for (const file of ['package.json', 'package', 'dist/serve/kubelab.cjs', 'dist/api/descriptions'])
+    resolve(`kubelab/${file}`);
 }
 
 async function useEnvtest(folder, env) {
   await mustRun(installedCommand(folder), ['envtest', 'assets'], { cwd: folder, env });
   const script = path.join(folder, 'assets', process.platform === 'win32' ? 'kube-apiserver.cmd' : 'kube-apiserver');
   const { output } = await mustRun(script, ['--version'], { env });
-  if (!output.startsWith('Kubernetes v1.')) throw new Error(`the script of kubelab envtest printed no version:\n${output}`);
+  if (!output.startsWith('Kubernetes v1.'))
+    throw new Error(`the script of kubelab envtest printed no version:\n${output}`);
 }
 
 /** Uses the VS Code of the tests instead of the `code` command. */
@@ -148,8 +180,17 @@ async function checkExtension() {
   const profile = makeProfile();
   try {
     await installVsix(profile, vsixFile);
-    const places = ['--config', profile.config, '--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
-    const { output } = await mustRun(codeServerNode, [codeServerEntry, ...places, '--list-extensions'], { env: cleanEnv() });
+    const places = [
+      '--config',
+      profile.config,
+      '--user-data-dir',
+      profile.userData,
+      '--extensions-dir',
+      profile.extensions,
+    ];
+    const { output } = await mustRun(codeServerNode, [codeServerEntry, ...places, '--list-extensions'], {
+      env: cleanEnv(),
+    });
     if (!output.split('\n').includes(extensionId)) throw new Error(`VS Code lists other extensions:\n${output}`);
     const installed = readdirSync(profile.extensions).find((name) => name.startsWith(extensionId));
     const extension = path.join(profile.extensions, installed);

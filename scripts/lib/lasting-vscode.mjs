@@ -1,4 +1,5 @@
-// A VS Code that can be ended and started again with the same profile. A part of that profile is in the browser's storage.
+// A VS Code that can be ended and started again with the same profile. A part of that profile is in the browser's
+// storage.
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { openChromiumProfile } from './chromium.mjs';
@@ -10,8 +11,9 @@ import { browserFlags, openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
 
 /**
- * Calls `act` with `{ folder, otherFolder, home, storage, openWindow, quit, install, uninstall }`. A second window gets the other folder.
- * VS Code has a home folder of its own, so projects can have their default place. A failure writes `screenshot`.
+ * Calls `act` with `{ folder, otherFolder, home, storage, openWindow, quit, install, uninstall }`. A second window gets
+ * the other folder. VS Code has a home folder of its own, so projects can have their default place. A failure writes
+ * `screenshot`.
  */
 export async function withLastingVscode(screenshot, act) {
   const profile = makeProfile({ 'kubelab.projectsFolder': undefined });
@@ -40,7 +42,16 @@ export async function withLastingVscode(screenshot, act) {
   const install = () => installVsix(profile, vsixFile);
   try {
     await install();
-    await act({ folder, otherFolder, home, storage, openWindow, quit, install, uninstall: () => uninstallExtension(profile, id) });
+    await act({
+      folder,
+      otherFolder,
+      home,
+      storage,
+      openWindow,
+      quit,
+      install,
+      uninstall: () => uninstallExtension(profile, id),
+    });
   } catch (error) {
     const page = context?.pages().at(-1);
     if (page !== undefined) await shootWindow(page, screenshot);

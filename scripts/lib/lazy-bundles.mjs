@@ -1,5 +1,5 @@
-// Builds large parts of the lab into files of their own, which Node loads when they are first needed. Such a file takes all other modules
-// from the program that loads it, so that their state exists only once.
+// Builds large parts of the lab into files of their own, which Node loads when they are first needed. Such a file takes
+// all other modules from the program that loads it, so that their state exists only once.
 import { accessSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
@@ -29,7 +29,11 @@ export const lazyBundles = [
     loaders: [
       { source: 'lab-cluster/features/computer/load-computer.ts', load: 'loadComputer', exported: 'computers' },
       { source: 'lab-cluster/clients/ssh/load-ssh.ts', load: 'loadSsh', exported: 'computers.runSshClient' },
-      { source: 'lab-cluster/clients/kubectl/load-in-cluster.ts', load: 'loadKubectlOfPods', exported: 'computers.runKubectlInPod' },
+      {
+        source: 'lab-cluster/clients/kubectl/load-in-cluster.ts',
+        load: 'loadKubectlOfPods',
+        exported: 'computers.runKubectlInPod',
+      },
     ],
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(
@@ -61,7 +65,9 @@ export const lazyBundles = [
     what: 'The schemas of common custom kinds',
     entry: 'lab-cluster/api/known/known-kinds.ts',
     file: 'api/known-kinds.cjs',
-    loaders: [{ source: 'lab-cluster/api/known/load-known-kinds.ts', load: 'loadKnownKinds', exported: 'knownDefinitions' }],
+    loaders: [
+      { source: 'lab-cluster/api/known/load-known-kinds.ts', load: 'loadKnownKinds', exported: 'knownDefinitions' },
+    ],
   }),
   lazyBundle({
     what: 'docker and podman',
@@ -69,31 +75,51 @@ export const lazyBundles = [
     file: 'computer/docker.cjs',
     loaders: [
       { source: 'lab-cluster/clients/docker/load-docker.ts', load: 'loadDocker', exported: 'docker.createEngine' },
-      { source: 'lab-cluster/clients/docker/load-project-builder.ts', load: 'loadProjectBuilder', exported: 'docker.buildProjectImage' },
+      {
+        source: 'lab-cluster/clients/docker/load-project-builder.ts',
+        load: 'loadProjectBuilder',
+        exported: 'docker.buildProjectImage',
+      },
     ],
-    ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast|^vscode-languageserver-`),
+    ownModules: new RegExp(
+      `^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast|^vscode-languageserver-`,
+    ),
   }),
   lazyBundle({
     what: 'minikube and kind',
     entry: 'lab-cluster/features/computer/local-clusters/programs.ts',
     file: 'computer/local-clusters.cjs',
     loaders: [
-      { source: 'lab-cluster/features/computer/local-clusters/load-local-clusters.ts', load: 'loadLocalClusters', exported: 'programs' },
+      {
+        source: 'lab-cluster/features/computer/local-clusters/load-local-clusters.ts',
+        load: 'loadLocalClusters',
+        exported: 'programs',
+      },
     ],
-    ownModules: new RegExp(`^lab-cluster/(features/computer|clients/(kubectl|ssh)|${UNIX_PROGRAMS})/|/addons/local-storage`),
+    ownModules: new RegExp(
+      `^lab-cluster/(features/computer|clients/(kubectl|ssh)|${UNIX_PROGRAMS})/|/addons/local-storage`,
+    ),
   }),
   lazyBundle({
     what: 'The presets of minikube and kind',
     entry: 'lab-cluster/cluster/presets/local-parts.ts',
     file: 'computer/local-parts.cjs',
-    loaders: [{ source: 'lab-cluster/cluster/presets/load-local-parts.ts', load: 'loadLocalParts', exported: 'localParts' }],
+    loaders: [
+      { source: 'lab-cluster/cluster/presets/load-local-parts.ts', load: 'loadLocalParts', exported: 'localParts' },
+    ],
     ownModules: /\/(presets\/local-preset|addons\/local-storage|node\/folder-provisioner)\.ts$/,
   }),
   lazyBundle({
     what: 'The code that replaces a cluster',
     entry: 'lab-cluster/host/cluster-replacement.ts',
     file: 'computer/replacement.cjs',
-    loaders: [{ source: 'lab-cluster/host/load-cluster-replacement.ts', load: 'loadClusterReplacement', exported: 'ClusterReplacement' }],
+    loaders: [
+      {
+        source: 'lab-cluster/host/load-cluster-replacement.ts',
+        load: 'loadClusterReplacement',
+        exported: 'ClusterReplacement',
+      },
+    ],
     ownModules: /^lab-cluster\/host\/cluster-replacement/,
   }),
   lazyBundle({
@@ -108,7 +134,13 @@ export const lazyBundles = [
     what: 'kustomize',
     entry: 'lab-cluster/clients/kubectl/kustomize/kustomize.ts',
     file: 'computer/kustomize.cjs',
-    loaders: [{ source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts', load: 'loadKustomize', exported: 'kustomize' }],
+    loaders: [
+      {
+        source: 'lab-cluster/clients/kubectl/kustomize/load-kustomize.ts',
+        load: 'loadKustomize',
+        exported: 'kustomize',
+      },
+    ],
     ownModules: /^lab-cluster\/(clients\/kubectl|unix)\//,
   }),
   lazyBundle({
@@ -122,14 +154,27 @@ export const lazyBundles = [
     what: 'The tools of nodes',
     entry: 'lab-cluster/components/node/commands/system-tools.ts',
     file: 'node/tools.cjs',
-    loaders: [{ source: 'lab-cluster/components/node/commands/load-system-tools.ts', load: 'loadSystemTools', exported: 'systemTools' }],
-    ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\/|\/configz-page\.ts$/,
+    loaders: [
+      {
+        source: 'lab-cluster/components/node/commands/load-system-tools.ts',
+        load: 'loadSystemTools',
+        exported: 'systemTools',
+      },
+    ],
+    ownModules:
+      /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\/|\/configz-page\.ts$/,
   }),
   lazyBundle({
     what: 'The TOML reader',
     entry: 'lab-cluster/components/node/runtime/toml-keys.ts',
     file: 'node/toml.cjs',
-    loaders: [{ source: 'lab-cluster/components/node/runtime/load-toml-keys.ts', load: 'loadTomlKeys', exported: 'readTomlKeys' }],
+    loaders: [
+      {
+        source: 'lab-cluster/components/node/runtime/load-toml-keys.ts',
+        load: 'loadTomlKeys',
+        exported: 'readTomlKeys',
+      },
+    ],
   }),
   lazyBundle({
     what: 'openssl',
@@ -151,13 +196,20 @@ export const lazyBundles = [
     file: 'kubeadm/programs.cjs',
     loaders: [{ source: 'lab-cluster/components/kubeadm/load-kubeadm.ts', load: 'loadKubeadm', exported: 'programs' }],
     // The presets also use the files that kubeadm leaves on a machine.
-    ownModules: /^lab-cluster\/(components\/(kubeadm\/(?!pki\/|installed\/)|node\/packages\/tools\/)|unix\/tools\/text\/diff\/)/,
+    ownModules:
+      /^lab-cluster\/(components\/(kubeadm\/(?!pki\/|installed\/)|node\/packages\/tools\/)|unix\/tools\/text\/diff\/)/,
   }),
   lazyBundle({
     what: 'The reader of the flags of the control plane',
     entry: 'lab-cluster/components/control-plane/programs.ts',
     file: 'kubeadm/control-plane.cjs',
-    loaders: [{ source: 'lab-cluster/components/control-plane/load-control-plane.ts', load: 'loadControlPlane', exported: 'programs' }],
+    loaders: [
+      {
+        source: 'lab-cluster/components/control-plane/load-control-plane.ts',
+        load: 'loadControlPlane',
+        exported: 'programs',
+      },
+    ],
     // Every static pod uses running/.
     ownModules: /^lab-cluster\/components\/control-plane\/(?!running\/)/,
   }),
@@ -200,15 +252,24 @@ export const lazyBundles = [
     what: 'The code of rehearsals',
     entry: 'lab-cluster/features/rehearsal/rehearsal.ts',
     file: 'rehearsal/rehearsal.cjs',
-    loaders: [{ source: 'lab-cluster/features/rehearsal/load-rehearsal.ts', load: 'loadRehearsal', exported: 'rehearsal' }],
+    loaders: [
+      { source: 'lab-cluster/features/rehearsal/load-rehearsal.ts', load: 'loadRehearsal', exported: 'rehearsal' },
+    ],
     ownModules: /^lab-cluster\/(features\/(rehearsal|runner|try|change)|manifests\/project\/needs)\/(?!load-)/,
   }),
   lazyBundle({
     what: 'The check of milestones',
     entry: 'lab-cluster/features/course/milestone/run/milestones.ts',
     file: 'rehearsal/milestones.cjs',
-    loaders: [{ source: 'lab-cluster/features/course/milestone/load-milestones.ts', load: 'loadMilestones', exported: 'milestones' }],
-    ownModules: /^lab-cluster\/(features\/(course\/milestone|rehearsal|runner|try|change)|manifests\/project\/needs)\/(?!load-)/,
+    loaders: [
+      {
+        source: 'lab-cluster/features/course/milestone/load-milestones.ts',
+        load: 'loadMilestones',
+        exported: 'milestones',
+      },
+    ],
+    ownModules:
+      /^lab-cluster\/(features\/(course\/milestone|rehearsal|runner|try|change)|manifests\/project\/needs)\/(?!load-)/,
   }),
   lazyBundle({
     what: 'The code of kubelab try',
@@ -228,7 +289,9 @@ export const lazyBundles = [
     what: 'The forecasts of Apply',
     entry: 'lab-cluster/features/forecast/forecasts.ts',
     file: 'host/forecasts.cjs',
-    loaders: [{ source: 'lab-cluster/features/forecast/load-forecasts.ts', load: 'loadForecasts', exported: 'forecasts' }],
+    loaders: [
+      { source: 'lab-cluster/features/forecast/load-forecasts.ts', load: 'loadForecasts', exported: 'forecasts' },
+    ],
     ownModules:
       /^lab-cluster\/(features\/forecast\/|manifests\/validation\/field-ranges|clients\/kubectl\/(apply|json-merge|kubectl-words|manifest-names|merge-keys|three-way))/,
   }),
@@ -244,14 +307,26 @@ export const lazyBundles = [
     what: 'The manifests of add-ons',
     entry: 'lab-cluster/components/network/downloads/downloads.ts',
     file: 'internet/downloads.cjs',
-    loaders: [{ source: 'lab-cluster/components/network/downloads/load-downloads.ts', load: 'loadDownloads', exported: 'downloads' }],
+    loaders: [
+      {
+        source: 'lab-cluster/components/network/downloads/load-downloads.ts',
+        load: 'loadDownloads',
+        exported: 'downloads',
+      },
+    ],
     ownModules: /^lab-cluster\/(components\/network\/(downloads|generated)|unix\/(archive|compress))\//,
   }),
   lazyBundle({
     what: 'The code of downloads',
     entry: 'lab-cluster/host/node/downloads/node-downloads.ts',
     file: 'host/downloads.cjs',
-    loaders: [{ source: 'lab-cluster/host/node/downloads/load-node-downloads.ts', load: 'loadNodeDownloads', exported: 'nodeDownloads' }],
+    loaders: [
+      {
+        source: 'lab-cluster/host/node/downloads/load-node-downloads.ts',
+        load: 'loadNodeDownloads',
+        exported: 'nodeDownloads',
+      },
+    ],
   }),
   lazyBundle({
     what: 'gRPC',
@@ -266,7 +341,9 @@ export const lazyBundles = [
     what: 'The commands of kubelab',
     entry: 'lab-cluster/command/other-commands.ts',
     file: 'serve/commands.cjs',
-    loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
+    loaders: [
+      { source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' },
+    ],
     ownModules:
       /^lab-cluster\/(command|host|features\/(links|hand-in|change\/report)|unix\/compress|pictures\/(paint|layout|svg-file)|manifests\/(sources\/git|project\/project-(picture|notes)|validation\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,
@@ -281,22 +358,35 @@ export const lazyBundles = [
     what: 'The support for charts and overlays',
     entry: 'extension/sources/source-editor.ts',
     file: 'extension/source-editor.cjs',
-    loaders: [{ source: 'extension/sources/load-source-editor.ts', load: 'loadSourceEditor', exported: 'SourceEditor' }],
+    loaders: [
+      { source: 'extension/sources/load-source-editor.ts', load: 'loadSourceEditor', exported: 'SourceEditor' },
+    ],
     ownModules: /^(extension\/sources|lab-cluster\/(api|manifests\/application))\//,
   }),
   lazyBundle({
     what: 'The checks of charts and overlays',
     entry: 'extension/sources/worker/source-server.ts',
     file: 'extension/source-server.cjs',
-    loaders: [{ source: 'extension/sources/worker/load-source-server.ts', load: 'loadSourceServer', exported: 'createSourceHandlers' }],
-    ownModules: /^extension\/(sources|kube)\/|^lab-cluster\/(manifests\/project\/(?!values\/)|clients\/helm\/chart\/glob)/,
+    loaders: [
+      {
+        source: 'extension/sources/worker/load-source-server.ts',
+        load: 'loadSourceServer',
+        exported: 'createSourceHandlers',
+      },
+    ],
+    ownModules:
+      /^extension\/(sources|kube)\/|^lab-cluster\/(manifests\/project\/(?!values\/)|clients\/helm\/chart\/glob)/,
   }),
   lazyBundle({
     what: 'The code that renames and rewrites manifests',
     entry: 'extension/editor/refactor/refactor-server.ts',
     file: 'extension/refactor-server.cjs',
     loaders: [
-      { source: 'extension/editor/refactor/load-refactor-server.ts', load: 'loadRefactorServer', exported: 'createRefactorHandlers' },
+      {
+        source: 'extension/editor/refactor/load-refactor-server.ts',
+        load: 'loadRefactorServer',
+        exported: 'createRefactorHandlers',
+      },
     ],
     ownModules:
       /^extension\/editor\/refactor\/|^lab-cluster\/manifests\/validation\/(references|saving)\/|\/(as-manifest|typed-object)\.ts$/,
@@ -306,7 +396,8 @@ export const lazyBundles = [
     entry: 'extension/rehearsal/rehearsals.ts',
     file: 'extension/rehearsals.cjs',
     loaders: [{ source: 'extension/rehearsal/load-rehearsals.ts', load: 'loadRehearsals', exported: 'Rehearsals' }],
-    ownModules: /^(?!extension\/|#host)|^extension\/(rehearsal\/|lessons\/page-panel|sources\/file-names|window\/registry)/,
+    ownModules:
+      /^(?!extension\/|#host)|^extension\/(rehearsal\/|lessons\/page-panel|sources\/file-names|window\/registry)/,
   }),
   lazyBundle({
     what: 'The layout of the tour and the course',
@@ -326,7 +417,13 @@ export const lazyBundles = [
     what: 'The support for downloads',
     entry: 'extension/downloads/editor-downloads.ts',
     file: 'extension/downloads.cjs',
-    loaders: [{ source: 'extension/downloads/load-editor-downloads.ts', load: 'loadEditorDownloads', exported: 'EditorDownloads' }],
+    loaders: [
+      {
+        source: 'extension/downloads/load-editor-downloads.ts',
+        load: 'loadEditorDownloads',
+        exported: 'EditorDownloads',
+      },
+    ],
     ownModules: /^(?!extension\/|#host)|^extension\/downloads\//,
   }),
   lazyBundle({
@@ -349,7 +446,13 @@ export const lazyBundles = [
     what: 'The reader of zip archives',
     entry: 'lab-cluster/features/hand-in/class/zip-entries.ts',
     file: 'host/zip.cjs',
-    loaders: [{ source: 'lab-cluster/features/hand-in/class/load-zip-entries.ts', load: 'loadZipEntries', exported: 'zipEntries' }],
+    loaders: [
+      {
+        source: 'lab-cluster/features/hand-in/class/load-zip-entries.ts',
+        load: 'loadZipEntries',
+        exported: 'zipEntries',
+      },
+    ],
   }),
   lazyBundle({
     what: 'The describer of objects',
@@ -374,12 +477,20 @@ export const boxesOfView = lazyBundle({
 });
 
 /**
- * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares none.
- * `loader` is a plugin for the programs that load it. `browserLoader` is one for the extension in browsers, which must await the part.
- * `viewLoader` is one for a webview.
+ * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares
+ * none. `loader` is a plugin for the programs that load it. `browserLoader` is one for the extension in browsers, which
+ * must await the part. `viewLoader` is one for a webview.
  */
 function lazyBundle(part) {
-  const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false, exportsTo = 'module.exports' } = part;
+  const {
+    entry,
+    file,
+    loaders,
+    ownModules,
+    external = [],
+    isOnlyForCommand = false,
+    exportsTo = 'module.exports',
+  } = part;
   // Without its loader, a part would silently be built into every program.
   for (const { source } of loaders) accessSync(path.join(root, source));
   /** Known when the file is built: paths, and names of packages. */
@@ -389,8 +500,15 @@ function lazyBundle(part) {
     setup(build) {
       build.onStart(() => shared.clear());
       build.onResolve({ filter: /./ }, ({ path: name, resolveDir, kind }) => {
-        const module = name.startsWith('.') ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/') : name;
-        if (kind === 'entry-point' || ownModules.test(module) || COMMAND_TREE.test(module) || module.includes('node_modules/'))
+        const module = name.startsWith('.')
+          ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/')
+          : name;
+        if (
+          kind === 'entry-point' ||
+          ownModules.test(module) ||
+          COMMAND_TREE.test(module) ||
+          module.includes('node_modules/')
+        )
           return undefined;
         shared.add(module);
         return { path: module, namespace: 'shared' };
@@ -403,7 +521,9 @@ function lazyBundle(part) {
   const loaderWith = (codeOf) => ({
     name: `loads ${file}`,
     setup(build) {
-      build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
+      build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) =>
+        name === `../${file}` ? { path: name, external: true } : undefined,
+      );
       build.onLoad({ filter: /[\\/]load-[\w-]+\.ts$/ }, ({ path: name }) => {
         const names = loaders.find(({ source }) => path.join(root, source) === name);
         return (
@@ -449,9 +569,13 @@ export async function ${names.load}() {
 }`;
 }
 
-/** A webview runs only scripts with its nonce. With static imports, the shared modules would run before its first paint. */
+/**
+ * A webview runs only scripts with its nonce. With static imports, the shared modules would run before its first paint.
+ */
 function viewLoaderCode({ file }, names, modules) {
-  const entries = modules.map((module) => `${JSON.stringify(module)}: await import(${JSON.stringify(fromRoot(module))})`);
+  const entries = modules.map(
+    (module) => `${JSON.stringify(module)}: await import(${JSON.stringify(fromRoot(module))})`,
+  );
   return `export async function ${names.load}(readScript) {
   const script = document.createElement('script');
   script.nonce = document.querySelector('script[nonce]').nonce;

@@ -1,4 +1,5 @@
-// Spares VS Code the work that no test looks at, in a script that is started with --lean. Benchmarks and pictures use the whole VS Code.
+// Spares VS Code the work that no test looks at, in a script that is started with --lean. Benchmarks and pictures use
+// the whole VS Code.
 import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { codeServerEntry } from './code-server-install.mjs';
@@ -20,7 +21,10 @@ export function leanServerFlags(profile) {
   return ['--vscode-option', `builtin-extensions-dir=${used}`];
 }
 
-/** Chromium lays out a transparent window and takes its clicks, but computes no pixels. axe runs inside the webviews, which keep their styles. */
+/**
+ * Chromium lays out a transparent window and takes its clicks, but computes no pixels. axe runs inside the webviews,
+ * which keep their styles.
+ */
 export async function makeLean(context) {
   if (!isLean) return;
   await context.setExtraHTTPHeaders({ 'accept-encoding': 'identity' });

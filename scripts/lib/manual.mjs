@@ -29,7 +29,10 @@ export async function writeManual() {
   for (const [file, name] of pictures)
     writeGenerated(file, `data:${mediaTypeOf(name)};base64,${readInRepository(`media/${name}`).toString('base64')}`);
   writeGenerated(path.join(dist, 'manual/manual.json'), JSON.stringify(withTeaching(manual, answers)));
-  const examples = answers.map((answer) => [`answer/${answer.name}`, { title: answer.title, folder: exampleFolder(answer) }]);
+  const examples = answers.map((answer) => [
+    `answer/${answer.name}`,
+    { title: answer.title, folder: exampleFolder(answer) },
+  ]);
   writeGenerated(path.join(dist, 'manual/examples.json'), JSON.stringify(Object.fromEntries(examples)));
 }
 
@@ -39,12 +42,18 @@ export function withTeaching(manual, answers = readAnswers()) {
   const places = part.topics.flatMap(({ entries }) => entries.map(({ place }) => place));
   const pages = answers.map(answerPage).sort((a, b) => places.indexOf(a.id) - places.indexOf(b.id));
   const questions = parse(readInRepository(QUESTIONS).toString());
-  return { ...manual, parts: [...manual.parts, part], pages: [...manual.pages, ...pages], steps: searchedSteps(), questions };
+  return {
+    ...manual,
+    parts: [...manual.parts, part],
+    pages: [...manual.pages, ...pages],
+    steps: searchedSteps(),
+    questions,
+  };
 }
 
 /**
- * Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. It takes the functions of `sections.ts`, because Node doesn't
- * import TypeScript below node_modules. `read` gets a path in the repository, and returns its bytes.
+ * Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. It takes the functions of `sections.ts`, because
+ * Node doesn't import TypeScript below node_modules. `read` gets a path in the repository, and returns its bytes.
  */
 export function compileManual({ linksIn, replaceLinks }, read = readInRepository) {
   const pictures = {};

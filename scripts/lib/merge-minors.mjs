@@ -1,4 +1,5 @@
-// Merges the Go types of several minor releases. A field or a definition that not all of them have gets `since=` or `until=`.
+// Merges the Go types of several minor releases. A field or a definition that not all of them have gets `since=` or
+// `until=`.
 
 /** `described` has the packages of each minor, oldest first. */
 export function mergeMinors(minors, described) {
@@ -11,12 +12,20 @@ export function mergeMinors(minors, described) {
       return Object.fromEntries(names.map((name) => [name, mergeParts(minors, partsOf(name))]));
     };
     const marked = (sort) => [...new Set(entries.flatMap((entry) => entry?.[sort] ?? []))].sort();
-    merged[path] = { structs: types('structs'), named: types('named'), atomic: marked('atomic'), unions: marked('unions') };
+    merged[path] = {
+      structs: types('structs'),
+      named: types('named'),
+      atomic: marked('atomic'),
+      unions: marked('unions'),
+    };
   }
   return merged;
 }
 
-/** `lists` has the parts of one type in each minor, or undefined where the type is absent. A changed field follows its older form. */
+/**
+ * `lists` has the parts of one type in each minor, or undefined where the type is absent. A changed field follows its
+ * older form.
+ */
 function mergeParts(minors, lists) {
   const parts = [];
   for (const [index, texts = []] of lists.entries()) {
@@ -37,7 +46,8 @@ function mergeParts(minors, lists) {
   }
   const marked = parts.map(({ text, first, last }) => {
     // Only a kind says when it appears itself. Other types are reached through marked fields.
-    const [from, to] = text === '+TypeMeta' ? [0, lists.length - 1] : [lists.findIndex(Boolean), lists.findLastIndex(Boolean)];
+    const [from, to] =
+      text === '+TypeMeta' ? [0, lists.length - 1] : [lists.findIndex(Boolean), lists.findLastIndex(Boolean)];
     return `${text}${first > from ? ` since=${minors[first]}` : ''}${last < to ? ` until=${minors[last]}` : ''}`;
   });
   return marked.join('; ');

@@ -2,7 +2,10 @@
 
 const gated = (text, gate) => `${text} This field needs the feature gate ${gate}.`;
 const FILE_OWNER = gated('The ID of the user who owns the file.', 'AtomicWriteVolumeUserFields');
-const DEFAULT_OWNER = gated('The ID of the user who owns the files, unless an item names another.', 'AtomicWriteVolumeUserFields');
+const DEFAULT_OWNER = gated(
+  'The ID of the user who owns the files, unless an item names another.',
+  'AtomicWriteVolumeUserFields',
+);
 
 /** By type.field. */
 export const NEWER_FIELDS = {
@@ -15,7 +18,8 @@ export const NEWER_FIELDS = {
   'NodeSystemInfo.swap': 'The swap space of the node.',
   'PodSpec.resources':
     'The CPU and memory that all containers of the pod have together. It supports requests and limits for cpu, memory and hugepages. This field needs the feature gate PodLevelResources.',
-  'PodStatus.extendedResourceClaimStatus': 'The state of the ResourceClaim that provides the extended resources of the pod.',
+  'PodStatus.extendedResourceClaimStatus':
+    'The state of the ResourceClaim that provides the extended resources of the pod.',
   'ResourceAttributes.fieldSelector': 'Limits the request to objects with these fields.',
   'ResourceAttributes.labelSelector': 'Limits the request to objects with these labels.',
   'Volume.image':
@@ -33,7 +37,8 @@ export const NEWER_FIELDS = {
   'SecretVolumeSource.defaultUser': DEFAULT_OWNER,
   'DeviceTaintRule.spec': 'The devices to taint, and their taint.',
   'DeviceTaintRule.status': 'What the rule has caused so far.',
-  'DeviceTaintRuleSpec.deviceSelector': 'Selects the devices. An empty selector matches all devices, and an absent one matches none.',
+  'DeviceTaintRuleSpec.deviceSelector':
+    'Selects the devices. An empty selector matches all devices, and an absent one matches none.',
   'DeviceTaintRuleSpec.taint': 'The taint that the selected devices get.',
   'DeviceTaintRuleStatus.conditions': 'The state of the rule, such as whether pods are still being evicted.',
   'EmptyDirVolumeSource.mode': gated('The permission bits of the directory.', 'EmptyDirVolumeMode'),
@@ -44,11 +49,16 @@ export const NEWER_FIELDS = {
   'JobSpec.scheduling': gated('How the pods of the Job are scheduled as a group.', 'WorkloadWithJob'),
   'PodCertificateRequest.spec': 'The pod that needs a certificate, and its signer.',
   'PodCertificateRequest.status': 'The issued certificate, or the reason why there is none.',
-  'PodCertificateRequestSpec.stubPKCS10Request': "A certificate signing request in DER, which the kubelet makes with the pod's key.",
+  'PodCertificateRequestSpec.stubPKCS10Request':
+    "A certificate signing request in DER, which the kubelet makes with the pod's key.",
   'PodCertificateRequestSpec.unverifiedUserAnnotations':
     "Values that the pod's author passes to the signer. Kubernetes does not verify them.",
-  'PodSpec.evictionResponders': gated('The controllers that respond to a request to evict the pod.', 'EvictionRequestAPI'),
+  'PodSpec.evictionResponders': gated(
+    'The controllers that respond to a request to evict the pod.',
+    'EvictionRequestAPI',
+  ),
   'PodSpec.workloadRef': gated('The Workload that the pod belongs to.', 'GenericWorkload'),
   'VolumeMount.bindMountOptions': gated('Further options of the mount, such as noexec.', 'VolumeBindMountOptions'),
-  'v2.HorizontalPodAutoscalerCondition.observedGeneration': 'The generation of the autoscaler for which the condition was set.',
+  'v2.HorizontalPodAutoscalerCondition.observedGeneration':
+    'The generation of the autoscaler for which the condition was set.',
 };

@@ -25,7 +25,9 @@ export async function bundleWithNonsense(entry, outfile, rewrite) {
     setup({ onLoad }) {
       onLoad({ filter: /[\\/](judge|application|features|command|text)[\\/].*\.ts$/ }, ({ path: whole }) => {
         const file = path.relative(root, whole).replaceAll(path.sep, '/');
-        return WRITERS.test(file) ? { contents: rewrite(file, scrambled(file, readFileSync(whole, 'utf8'))), loader: 'ts' } : undefined;
+        return WRITERS.test(file)
+          ? { contents: rewrite(file, scrambled(file, readFileSync(whole, 'utf8'))), loader: 'ts' }
+          : undefined;
       });
     },
   };
@@ -40,16 +42,27 @@ export async function bundleWithNonsense(entry, outfile, rewrite) {
   });
 }
 
-/** Shifts the letters of each literal that is a phrase. A text that the code looks for stays, so that such a search fails. */
+/**
+ * Shifts the letters of each literal that is a phrase. A text that the code looks for stays, so that such a search
+ * fails.
+ */
 function scrambled(file, text) {
   const letters = text.split('');
   const visit = (node, parent) => {
     if (!node || isSought(node, parent)) return;
-    const parts = node.type === 'TemplateLiteral' ? node.quasis : node.type === 'Literal' && typeof node.value === 'string' ? [node] : [];
-    const words = parts.flatMap(({ start, end }) => [...text.slice(start, end).matchAll(WORD)].map((word) => ({ word, start })));
+    const parts =
+      node.type === 'TemplateLiteral'
+        ? node.quasis
+        : node.type === 'Literal' && typeof node.value === 'string'
+          ? [node]
+          : [];
+    const words = parts.flatMap(({ start, end }) =>
+      [...text.slice(start, end).matchAll(WORD)].map((word) => ({ word, start })),
+    );
     const isPhrase = words.length > 1 || words.some(({ word }) => LONE_VERB.test(word[0]));
     if (isPhrase && parts.some(({ start, end }) => text.slice(start, end).includes(' ')))
-      for (const { word, start } of words) letters.splice(start + word.index, word[0].length, ...word[0].split('').map(shifted));
+      for (const { word, start } of words)
+        letters.splice(start + word.index, word[0].length, ...word[0].split('').map(shifted));
     for (const key of visitorKeys[node.type] ?? []) for (const child of [node[key]].flat()) visit(child, node);
   };
   visit(parseSync(file, text, { astType: 'js' }).program, {});

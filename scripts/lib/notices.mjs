@@ -1,4 +1,5 @@
-// Writes THIRD-PARTY-NOTICES.md: the npm packages whose code esbuild has put into the bundles, and the data and samples of other projects.
+// Writes THIRD-PARTY-NOTICES.md: the npm packages whose code esbuild has put into the bundles, and the data and samples
+// of other projects.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './paths.mjs';
@@ -17,9 +18,15 @@ const MATERIAL = [
     'The schemas of common custom kinds (`dist/api/known-kinds.cjs`)',
     'The Gateway API, cert-manager, the Prometheus Operator, Argo, Flux, External Secrets, Sealed Secrets, Istio and KEDA, copyright their authors. Those of Traefik are under the MIT licence, copyright Containous SAS and Traefik Labs. Generated from the npm packages `@kubernetes-models/*`, whose MIT licence is that of `kubernetes-models` below',
   ],
-  ['Messages, default roles and other built-in objects of the simulated cluster', 'Kubernetes, copyright The Kubernetes Authors'],
+  [
+    'Messages, default roles and other built-in objects of the simulated cluster',
+    'Kubernetes, copyright The Kubernetes Authors',
+  ],
   ['Messages and the API of the simulated etcd', 'etcd, copyright The etcd Authors'],
-  ['Messages, flags and rules of the simulated helm, and the chart of `helm create`', 'Helm, copyright The Helm Authors'],
+  [
+    'Messages, flags and rules of the simulated helm, and the chart of `helm create`',
+    'Helm, copyright The Helm Authors',
+  ],
   ['Messages and cost rules of CEL', 'cel-go, copyright Google LLC'],
   ['The decoder in the package `brotli`, which unpacks `kubelab.html`', 'Brotli, copyright 2013 Google Inc.'],
   [
@@ -28,13 +35,20 @@ const MATERIAL = [
   ],
   ['`walkthroughs/samples/ingress-nginx.yaml`', 'ingress-nginx, copyright The Kubernetes Authors. Shortened'],
   ['`walkthroughs/samples/own-machines/metallb.yaml`', 'MetalLB, copyright its authors. Shortened'],
-  ['`walkthroughs/samples/own-machines/local-path-storage.yaml`', "Rancher's Local Path Provisioner, copyright its authors. Shortened"],
+  [
+    '`walkthroughs/samples/own-machines/local-path-storage.yaml`',
+    "Rancher's Local Path Provisioner, copyright its authors. Shortened",
+  ],
 ];
 
-/** The folders of the packages that have code in a bundle. A package whose code was removed as unused does not count. */
+/**
+ * The folders of the packages that have code in a bundle. A package whose code was removed as unused does not count.
+ */
 export function bundledPackages(metafile) {
   const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
-  return inputs.flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 && /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)) || []);
+  return inputs.flatMap(
+    ([file, { bytesInOutput }]) => (bytesInOutput > 0 && /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)) || [],
+  );
 }
 
 /** Leaves an up-to-date file untouched. */
@@ -47,7 +61,9 @@ export function writeNotices(folders) {
 
 /** Throws an error for a package without a licence text. */
 export function noticesText(folders) {
-  const byId = new Map([...new Set(folders)].map(readPackage).map((found) => [`${found.name} ${found.version}`, found]));
+  const byId = new Map(
+    [...new Set(folders)].map(readPackage).map((found) => [`${found.name} ${found.version}`, found]),
+  );
   const packages = [...byId.keys()].sort().map((id) => byId.get(id));
   return `# Third-party notices
 
@@ -82,14 +98,18 @@ function readPackage(folder) {
   const { name, version, license, author } = JSON.parse(readText(path.join(folder, 'package.json')));
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
   const texts = files.sort().map((file) => readText(path.join(folder, file)));
-  if (texts.length === 0 && license === 'MIT' && author !== undefined) texts.push(mitText(folder, author.name ?? author));
-  if (typeof license !== 'string' || texts.length === 0) throw new Error(`${name} ${version} is bundled, but has no licence text or name.`);
+  if (texts.length === 0 && license === 'MIT' && author !== undefined)
+    texts.push(mitText(folder, author.name ?? author));
+  if (typeof license !== 'string' || texts.length === 0)
+    throw new Error(`${name} ${version} is bundled, but has no licence text or name.`);
   // Where a package offers a choice, we take our own licence.
   const chosen = /^\(\S+ OR Apache-2\.0\)$/.test(license) ? 'Apache-2.0' : license;
   return { name, version, license: chosen, text: texts.map((text) => text.trimEnd()).join('\n\n') };
 }
 
-/** Some packages name the MIT licence without its text. Their README or their author gives the holder of the copyright. */
+/**
+ * Some packages name the MIT licence without its text. Their README or their author gives the holder of the copyright.
+ */
 function mitText(folder, author) {
   const readme = path.join(folder, 'README.md');
   const copyright = (existsSync(readme) && /^Copyright .*/m.exec(readText(readme))?.[0]) || `Copyright (c) ${author}`;

@@ -16,7 +16,10 @@ export async function packCommand(folder, publicUrl) {
   const included = listed.filter((name) => !listed.some((other) => other.startsWith(`${name}/`)));
   const names = included.map((pattern) => pattern.replace(/\/[^/]*\*.*/, ''));
   return inCopyOf(['.npmignore', 'LICENSE', ...names], commandManifest(manifest, publicUrl), async (cwd) => {
-    writeFileSync(path.join(cwd, 'README.md'), detailsPage(read('media/npm-readme.md'), publicUrl && publicAddresses(publicUrl)));
+    writeFileSync(
+      path.join(cwd, 'README.md'),
+      detailsPage(read('media/npm-readme.md'), publicUrl && publicAddresses(publicUrl)),
+    );
     const { output } = await mustRun('npm', ['pack', '--json', '--pack-destination', folder], { cwd, env: cleanEnv() });
     return Object.values(JSON.parse(/^[[{]$.*^[\]}]$/ms.exec(output)[0]))[0];
   });

@@ -1,5 +1,16 @@
-// Installs the npm packages of this repository if they are missing or older than the lock file. Uses only built-in modules of Node.
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+// Installs the npm packages of this repository if they are missing or older than the lock file. Uses only built-in
+// modules of Node.
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { cleanEnv, duration, mustRun } from './exec.mjs';
 import { manifest } from './manifest.mjs';
@@ -20,7 +31,9 @@ const lockFile = path.join(root, 'package-lock.json');
 /** With `isOnlyForBuild`, a new clone gets no tools. The next call without it installs everything. */
 export async function ensurePackages(say, { isOnlyForBuild = false } = {}) {
   const marker = path.join(modules, '.package-lock.json');
-  const isComplete = (isOnlyForBuild ? buildPackages : allPackages).every((name) => existsSync(path.join(modules, name)));
+  const isComplete = (isOnlyForBuild ? buildPackages : allPackages).every((name) =>
+    existsSync(path.join(modules, name)),
+  );
   if (isComplete && existsSync(marker) && statSync(marker).mtimeMs >= statSync(lockFile).mtimeMs - 1000) return;
   const isPartial = isOnlyForBuild && !existsSync(modules);
   say(`Installing the npm packages${isPartial ? ' for the build (npm test adds the rest)' : ''} …`);
@@ -46,7 +59,8 @@ async function installBuildPackages() {
   const devDependencies = Object.fromEntries(buildPackages.map((name) => [name, manifest.devDependencies[name]]));
   const lock = JSON.parse(readFileSync(lockFile, 'utf8'));
   // The build only reads the files of these packages, and runs none of their code.
-  for (const name of ['@kubernetes/client-node', '@kubernetes-models/validate']) delete lock.packages[`node_modules/${name}`].dependencies;
+  for (const name of ['@kubernetes/client-node', '@kubernetes-models/validate'])
+    delete lock.packages[`node_modules/${name}`].dependencies;
   try {
     copyFileSync(path.join(root, '.npmrc'), path.join(folder, '.npmrc'));
     writeFileSync(path.join(folder, 'package.json'), JSON.stringify({ ...manifest, devDependencies }));

@@ -1,4 +1,5 @@
-// Says what the page consists of. It writes dist/page/, and the kit from which an installed `kubelab page` makes the same.
+// Says what the page consists of. It writes dist/page/, and the kit from which an installed `kubelab page` makes the
+// same.
 import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -24,12 +25,32 @@ export const pageBundles = [
     options: { ...browser, alias: { vscode: './extension/web-app/vscode.ts' } },
   },
   { entry: 'extension/web-app/early/main.ts', file: 'page-code/early.js', shipped: true, options: browser },
-  { entry: 'extension/web-app/offline/service-worker.ts', file: 'page-code/service-worker.js', shipped: true, options: browser },
+  {
+    entry: 'extension/web-app/offline/service-worker.ts',
+    file: 'page-code/service-worker.js',
+    shipped: true,
+    options: browser,
+  },
   { entry: 'extension/web-app/loader/served.ts', file: 'page-code/served.js', shipped: true, options: browser },
-  { entry: 'extension/web-app/loader/single-file.ts', file: 'page-code/single-file.js', shipped: true, options: browser },
-  { entry: 'webview/lesson/markdown.ts', file: 'page-code/markdown.js', shipped: true, options: { ...browser, format: 'esm' } },
+  {
+    entry: 'extension/web-app/loader/single-file.ts',
+    file: 'page-code/single-file.js',
+    shipped: true,
+    options: browser,
+  },
+  {
+    entry: 'webview/lesson/markdown.ts',
+    file: 'page-code/markdown.js',
+    shipped: true,
+    options: { ...browser, format: 'esm' },
+  },
   { entry: 'lab-cluster/command/page/site.ts', file: 'page-code/site.mjs', shipped: false, options: forThisScript },
-  { entry: 'extension/web-app/frame/outline.ts', file: 'page-code/outline.mjs', shipped: false, options: forThisScript },
+  {
+    entry: 'extension/web-app/frame/outline.ts',
+    file: 'page-code/outline.mjs',
+    shipped: false,
+    options: forThisScript,
+  },
 ];
 
 const FOLDERS = ['lessons', 'drills', 'exam-tasks', 'samples'].map((name) => `walkthroughs/${name}`);
@@ -57,7 +78,10 @@ export async function writePage(quality) {
   return files;
 }
 
-/** The kit only names the files that the npm package has anyway. It lacks the manual's pictures, which would add a quarter to it. */
+/**
+ * The kit only names the files that the npm package has anyway. It lacks the manual's pictures, which would add a
+ * quarter to it.
+ */
 export async function writePageKit(quality) {
   const { files, ...parts } = await pageParts();
   const packed = read('.npmignore').split(/\r?\n/);
@@ -76,7 +100,10 @@ async function pageParts(pictures = []) {
   const shipped = [...FILES, ...pictures, ...JSON.parse(read('dist/web/parts.json')), ...FOLDERS.flatMap(filesBelow)];
   const files = Object.fromEntries([
     ...shipped.map((file) => [file, read(file)]),
-    ...['early.js', 'early.css', 'main.js', 'main.css', 'markdown.js'].map((name) => [`page/${name}`, read(`dist/page-code/${name}`)]),
+    ...['early.js', 'early.css', 'main.js', 'main.css', 'markdown.js'].map((name) => [
+      `page/${name}`,
+      read(`dist/page-code/${name}`),
+    ]),
     ['licences.txt', ['NOTICE', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].map(read).join('\n\n')],
   ]);
   const { outlineHtml } = await importBuilt('outline.mjs');

@@ -10,18 +10,23 @@ export function findProgram(name, env = process.env) {
   // A copy of the environment keeps Windows' spelling `Path`.
   const folders = (env.PATH ?? env.Path ?? '').split(path.delimiter).filter((folder) => folder !== '');
   const endings = isWindows ? ['.exe', '.cmd', '.bat'] : [''];
-  return folders.flatMap((folder) => endings.map((ending) => path.join(folder.replaceAll('"', ''), name + ending))).find(isFile);
+  return folders
+    .flatMap((folder) => endings.map((ending) => path.join(folder.replaceAll('"', ''), name + ending)))
+    .find(isFile);
 }
 
 /** The script of an installed npm package's command. `run` starts it with this Node. */
 export function packageProgram(name, command = name) {
   const folder = path.join(root, 'node_modules', name);
-  return { script: path.join(folder, JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')).bin[command]) };
+  return {
+    script: path.join(folder, JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')).bin[command]),
+  };
 }
 
 /** What `spawn` needs for a command: a name, a path or the result of `packageProgram`. */
 export function launchOf(command, args, env) {
-  if (typeof command !== 'string') return { file: process.execPath, words: [command.script, ...args], isVerbatim: false };
+  if (typeof command !== 'string')
+    return { file: process.execPath, words: [command.script, ...args], isVerbatim: false };
   if (!isWindows) return { file: command, words: args, isVerbatim: false };
   const file = path.isAbsolute(command) ? command : (findProgram(command, env) ?? command);
   if (!/\.(cmd|bat)$/i.test(file)) return { file, words: args, isVerbatim: false };

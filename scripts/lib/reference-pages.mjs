@@ -16,7 +16,9 @@ export function referencePages({ contributes, capabilities }, commandSections) {
   };
 }
 
-/** The pages of warnings and of causes. Each keeps its introduction, and gets new tables from the catalogue's `topics`. */
+/**
+ * The pages of warnings and of causes. Each keeps its introduction, and gets new tables from the catalogue's `topics`.
+ */
 export function causePages(topics) {
   const introduction = (file, end) => readFileSync(path.join(root, file), 'utf8').split(end)[0];
   const warnings = Object.values(topics)
@@ -25,7 +27,8 @@ export function causePages(topics) {
     .sort(([left], [right]) => (left < right ? -1 : 1))
     .map(([name, { meaning }]) => [`\`${name}\``, meaning]);
   const sections = Object.entries(topics).map(
-    ([heading, causes]) => `## ${heading}\n\n${table(['cause', 'appears in', 'meaning'], Object.entries(causes).flatMap(causeRows))}`,
+    ([heading, causes]) =>
+      `## ${heading}\n\n${table(['cause', 'appears in', 'meaning'], Object.entries(causes).flatMap(causeRows))}`,
   );
   const [warningsFile, causesFile] = ['docs/reference/warnings.md', 'docs/reference/cause-names.md'];
   return {
@@ -52,7 +55,9 @@ function settingsPage(settings, restricted) {
 
 function valuesOf({ type, minimum, maximum, enum: values, enumDescriptions = [] }) {
   if (values !== undefined)
-    return values.map((value, at) => `\`${value}\`${enumDescriptions[at] ? `: ${enumDescriptions[at]}` : ''}`).join('<br>');
+    return values
+      .map((value, at) => `\`${value}\`${enumDescriptions[at] ? `: ${enumDescriptions[at]}` : ''}`)
+      .join('<br>');
   if (minimum !== undefined) return maximum === undefined ? `${minimum} or more` : `${minimum} to ${maximum}`;
   return { boolean: '`true` or `false`', string: 'text', array: 'a list' }[type] ?? type;
 }
@@ -61,7 +66,10 @@ function commandsPage(sections) {
   const descriptions = commandDescriptions();
   const rowOf = ({ id, title }) => {
     if (!descriptions.has(id)) throw new Error(`no file in extension/commands/ defines ${id}`);
-    return [`**${title}**<br>\`${id}\``, id.endsWith('Picker') ? 'Lists the commands of this topic.' : descriptions.get(id)];
+    return [
+      `**${title}**<br>\`${id}\``,
+      id.endsWith('Picker') ? 'Lists the commands of this topic.' : descriptions.get(id),
+    ];
   };
   const opening = [
     'Press `F1`, and type what you want to do, such as `describe` or `scale`. A command asks for its object, and offers to start a cluster if it needs one.',
@@ -77,7 +85,9 @@ function commandsPage(sections) {
 /** The opening comment of a command's file describes it. */
 function commandDescriptions() {
   const files = ['extension/commands', 'extension/ports'].flatMap((folder) =>
-    readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => path.join(root, folder, name)),
+    readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+      path.join(root, folder, name),
+    ),
   );
   const texts = files.flatMap((file) => (/(?<!\.test)\.ts$/.test(file) ? readFileSync(file, 'utf8') : []));
   return new Map(

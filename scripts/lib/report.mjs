@@ -1,5 +1,5 @@
-// Reports test results. The last line of every test script is `N passed, N failed, N skipped`, and its exit code is 1 after a failure.
-// Above it, a line `N skipped: REASON` gives each reason.
+// Reports test results. The last line of every test script is `N passed, N failed, N skipped`, and its exit code is 1
+// after a failure. Above it, a line `N skipped: REASON` gives each reason.
 
 /** Prints and counts results. */
 export function createReport() {
@@ -29,7 +29,9 @@ export function createReport() {
     /** Prints the last lines and ends the process. */
     end() {
       for (const [reason, count] of skipped) console.log(`${count} skipped: ${reason}`);
-      console.log(`${passed} passed, ${failed} failed, ${[...skipped.values()].reduce((sum, count) => sum + count, 0)} skipped`);
+      console.log(
+        `${passed} passed, ${failed} failed, ${[...skipped.values()].reduce((sum, count) => sum + count, 0)} skipped`,
+      );
       process.exit(failed === 0 ? 0 : 1);
     },
   };

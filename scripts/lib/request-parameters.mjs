@@ -14,7 +14,10 @@ export function readRequestParameters(file) {
   const entries = Object.entries(METHODS).flatMap(([options, method]) => {
     const end = text.indexOf(`\n    ${method}(`);
     const comment = text.slice(text.lastIndexOf('/**', end), end);
-    return [...comment.matchAll(/@param _?(\w+) (.+)/g)].map(([, name, description]) => [`${options}.${name}`, restored(description)]);
+    return [...comment.matchAll(/@param _?(\w+) (.+)/g)].map(([, name, description]) => [
+      `${options}.${name}`,
+      restored(description),
+    ]);
   });
   return Object.fromEntries(entries);
 }

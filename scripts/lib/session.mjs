@@ -3,8 +3,14 @@ import { installVsix, makeProfile, removeProfile, startCodeServer } from './code
 import { vsixFile } from './paths.mjs';
 import { copySamples } from './workspace.mjs';
 
-/** Installs the extensions `vsixFiles`, starts VS Code with a copy of the samples, and calls `act` with `{ profile, folder, server }`. */
-export async function withVscode({ vsixFiles = [vsixFile], settings = {}, allowExtensionTests = false, startsUntrusted = false }, act) {
+/**
+ * Installs the extensions `vsixFiles`, starts VS Code with a copy of the samples, and calls `act` with
+ * `{ profile, folder, server }`.
+ */
+export async function withVscode(
+  { vsixFiles = [vsixFile], settings = {}, allowExtensionTests = false, startsUntrusted = false },
+  act,
+) {
   const profile = makeProfile(settings);
   try {
     const folder = copySamples(profile.folder);

@@ -25,7 +25,8 @@ export const quietSettings = {
   // Settings, shortcuts and running extensions open as ordinary editors.
   'workbench.editor.useModal': 'off',
   'workbench.reduceMotion': 'on',
-  // In a busy window, the tooltip under the resting mouse would open and cover the next row. Playwright then never clicks that row.
+  // In a busy window, the tooltip under the resting mouse would open and cover the next row. Playwright then never
+  // clicks that row.
   'workbench.hover.delay': 3_600_000,
   // A webview takes the focus when it has loaded. A test is faster than a person, and may have opened a list by then.
   'workbench.quickOpen.closeOnFocusLost': false,

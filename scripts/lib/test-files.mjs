@@ -52,5 +52,9 @@ export function readChoice(args) {
   const firstFlag = words.findIndex((word) => word.startsWith('-'));
   const paths = firstFlag < 0 ? words : words.slice(0, firstFlag);
   const leftOut = exceptions.flatMap((word) => testFiles([word.replace('--except=', '')], []));
-  return { paths, files: testFiles(paths, kinds).filter((file) => !leftOut.includes(file)), flags: words.slice(paths.length) };
+  return {
+    paths,
+    files: testFiles(paths, kinds).filter((file) => !leftOut.includes(file)),
+    flags: words.slice(paths.length),
+  };
 }

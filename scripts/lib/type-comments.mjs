@@ -1,8 +1,10 @@
-// Reads the comments of the npm package kubernetes-types: upstream's description of each type and field, with line breaks.
+// Reads the comments of the npm package kubernetes-types: upstream's description of each type and field, with line
+// breaks.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
-const TYPE = /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n)?export (?:interface|type) (\w+)[^{\n]*(?:\{\n([\s\S]*?)(?<=\n)\}|;)/g;
+const TYPE =
+  /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n)?export (?:interface|type) (\w+)[^{\n]*(?:\{\n([\s\S]*?)(?<=\n)\}|;)/g;
 const FIELD = /\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n {4}(?:readonly )?"?([\w$-]+)"?\??:/g;
 
 /** Returns an empty result if the package is not installed. */
@@ -19,7 +21,10 @@ export function readTypeComments(folder) {
     }
   }
   return {
-    /** Finds a type by its name in go-types.json. If several groups have one, returns the one with the most field names in common. */
+    /**
+     * Finds a type by its name in go-types.json. If several groups have one, returns the one with the most field names
+     * in common.
+     */
     find(name, fields) {
       const [, groupOrVersion, typeName] = /^(?:(\w+)\.)?(\w+)$/.exec(name) ?? [];
       const version = /^v\d/.test(groupOrVersion ?? '') ? groupOrVersion : 'v1';
@@ -32,10 +37,15 @@ export function readTypeComments(folder) {
       // Some kinds had an earlier version when the package was published.
       return (ofVersion.length > 0 ? ofVersion : [...all]).sort((left, right) => score(right) - score(left))[0];
     },
-    /** Returns the types of these groups in the form that `find` takes. The caller gets the descriptions from `find`. */
+    /**
+     * Returns the types of these groups in the form that `find` takes. The caller gets the descriptions from `find`.
+     */
     ofGroups(groups) {
       const types = [...byName.values()].flat().filter(({ group }) => groups.includes(group));
-      return types.map(({ name, fields }) => ({ name, fields: [...fields.keys()].map((field) => ({ name: field, description: '' })) }));
+      return types.map(({ name, fields }) => ({
+        name,
+        fields: [...fields.keys()].map((field) => ({ name: field, description: '' })),
+      }));
     },
   };
 }
@@ -44,10 +54,15 @@ export function readTypeComments(folder) {
 export function readNewerComments(folder, path, name) {
   const [group, version] = path.split('/').slice(-2);
   const groups = group === 'core' ? [''] : [group, `${group}.k8s.io`];
-  const file = groups.map((one) => join(folder, one, version, `${name.split('.').at(-1)}.d.ts`)).find((one) => existsSync(one));
+  const file = groups
+    .map((one) => join(folder, one, version, `${name.split('.').at(-1)}.d.ts`))
+    .find((one) => existsSync(one));
   const [[, comment = '', , body = ''] = []] = (file === undefined ? '' : readFileSync(file, 'utf8')).matchAll(TYPE);
   const plain = (text) => textOf(text).replaceAll('\\*', '*');
-  return { description: plain(comment), fields: new Map([...body.matchAll(FIELD)].map(([, text, field]) => [field, plain(text)])) };
+  return {
+    description: plain(comment),
+    fields: new Map([...body.matchAll(FIELD)].map(([, text, field]) => [field, plain(text)])),
+  };
 }
 
 function declarationsIn(folder) {

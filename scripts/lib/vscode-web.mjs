@@ -1,4 +1,5 @@
-// Serves VS Code as static files, as vscode.dev does. No server stands behind the window, so an extension can run only in a web worker.
+// Serves VS Code as static files, as vscode.dev does. No server stands behind the window, so an extension can run only
+// in a web worker.
 import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -10,7 +11,13 @@ import { quietSettings } from './settings.mjs';
 
 const vscodeFolder = path.join(codeServerEntry, '../../../lib/vscode');
 const WORKBENCH = 'out/vs/code/browser/workbench/workbench';
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml', '.wasm': 'application/wasm' };
+const TYPES = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+  '.wasm': 'application/wasm',
+};
 
 /** Calls `act` with the address of a window that has the extension of the .vsix, and an empty virtual workspace. */
 export async function withVscodeWeb(act) {

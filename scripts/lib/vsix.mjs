@@ -10,10 +10,23 @@ import { packageProgram } from './programs.mjs';
 
 export async function packExtension(file, publicUrl) {
   const read = (name) => readFileSync(path.join(root, name), 'utf8');
-  writeFileSync(path.join(dist, 'details.md'), detailsPage(read('media/details.md'), publicUrl && publicAddresses(publicUrl)));
+  writeFileSync(
+    path.join(dist, 'details.md'),
+    detailsPage(read('media/details.md'), publicUrl && publicAddresses(publicUrl)),
+  );
   // In the checkout, vsce would test each file against each pattern, also the whole VS Code in .cache.
-  const included = [...read('.vscodeignore').matchAll(/^!(.+)/gm)].map(([, pattern]) => pattern.replace(/\/[^/]*\*.*/, ''));
-  const words = ['package', '--no-dependencies', '--readme-path', 'dist/details.md', '--allow-missing-repository', '--out', file];
+  const included = [...read('.vscodeignore').matchAll(/^!(.+)/gm)].map(([, pattern]) =>
+    pattern.replace(/\/[^/]*\*.*/, ''),
+  );
+  const words = [
+    'package',
+    '--no-dependencies',
+    '--readme-path',
+    'dist/details.md',
+    '--allow-missing-repository',
+    '--out',
+    file,
+  ];
   await inCopyOf(['.vscodeignore', ...included], extensionManifest(manifest, publicUrl), (cwd) =>
     mustRun(packageProgram('@vscode/vsce', 'vsce'), words, { cwd }),
   );

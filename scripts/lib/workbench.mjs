@@ -47,7 +47,9 @@ export async function openWorkbench(
     ['skipWelcome', 'true'],
     ['skipReleaseNotes', 'true'],
   ];
-  await page.goto(folder === '' ? server.url : workbenchUrl(server, folder, [...quiet, ...payload]), { waitUntil: 'domcontentloaded' });
+  await page.goto(folder === '' ? server.url : workbenchUrl(server, folder, [...quiet, ...payload]), {
+    waitUntil: 'domcontentloaded',
+  });
   await page.locator('.monaco-workbench').waitFor();
   await page.locator('.part.statusbar .statusbar-item').first().waitFor();
   return { context, page, problems };

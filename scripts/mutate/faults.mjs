@@ -1,4 +1,5 @@
-// Finds the possible faults in TypeScript source, draws a sample, and plants it behind the switch of switch.mjs. Reads no files.
+// Finds the possible faults in TypeScript source, draws a sample, and plants it behind the switch of switch.mjs. Reads
+// no files.
 // @ts-check
 import { createHash } from 'node:crypto';
 import { parseSync, visitorKeys } from 'oxc-parser';
@@ -13,7 +14,8 @@ import { parseSync, visitorKeys } from 'oxc-parser';
  * @property {{ start: number, end: number, code: string }} [swap] Code that replaces a part of the node.
  *
  * @typedef {Change & { file: string, line: number, start: number, end: number, before: string, place: string }} Fault
- * `place` names the code by its file and text, so it stays the same when lines move. The two faults of a condition share a place.
+ * `place` names the code by its file and text, so it stays the same when lines move. The two faults of a condition
+ * share a place.
  */
 
 const swaps = new Map(
@@ -41,7 +43,8 @@ export function findFaults(file, text) {
     const before = oneLine(text.slice(start, end));
     const name = `${file} ${changes[0].operator} ${before}`;
     seen.set(name, (seen.get(name) ?? 0) + 1);
-    for (const change of changes) faults.push({ ...change, file, line, start, end, before, place: `${name} ${seen.get(name)}` });
+    for (const change of changes)
+      faults.push({ ...change, file, line, start, end, before, place: `${name} ${seen.get(name)}` });
   };
   /** @type {(node: Node, role: string, isInFunction: boolean) => void} */
   const visit = (node, role, isInFunction) => {
@@ -60,7 +63,10 @@ export function findFaults(file, text) {
   return faults;
 }
 
-/** @type {(faults: Fault[], seed: number, count: number) => Fault[]} Every place is equally likely, and gives at most one fault. */
+/**
+ * @type {(faults: Fault[], seed: number, count: number) => Fault[]} Every place is equally likely, and gives at most
+ * one fault.
+ */
 export function drawFaults(faults, seed, count) {
   /** @type {(name: string) => string} */
   const lot = (name) => createHash('sha256').update(`${seed} ${name}`).digest('hex');
@@ -77,7 +83,8 @@ export function drawFaults(faults, seed, count) {
 
 /**
  * Plants the faults of `file`, in the order of `findFaults`. The number of a fault is its index in `faults`.
- * No operand is copied or moved into a function, so faults can nest, and `await`, `yield` and `this` keep their meaning.
+ * No operand is copied or moved into a function, so faults can nest, and `await`, `yield` and `this` keep their
+ * meaning.
  * @type {(file: string, text: string, faults: Fault[]) => string}
  */
 export function plantFaults(file, text, faults) {
@@ -102,7 +109,12 @@ export function plantFaults(file, text, faults) {
 const removedCall = { operator: 'call', after: '(removed)', open: '(__fault.isOn(ID) || (', close: '))' };
 
 /** @type {(value: string) => Change} */
-const fixedCondition = (value) => ({ operator: 'condition', after: value, open: `(__fault.isOn(ID) ? ${value} : (`, close: '))' });
+const fixedCondition = (value) => ({
+  operator: 'condition',
+  after: value,
+  open: `(__fault.isOn(ID) ? ${value} : (`,
+  close: '))',
+});
 
 /** @type {(node: Node, role: string, text: string) => Change[]} */
 function changesOf(node, role, text) {
@@ -115,7 +127,13 @@ function changesOf(node, role, text) {
     const [open, code, close] =
       node.type === 'LogicalExpression'
         ? [`(__fault.needsRight(ID, '${operator}', `, ') ? ', ' : __fault.left)']
-        : [operator === '+' ? '__fault.add(ID, ' : `(__fault.isOn(ID) ? (a, b) => a ${other} b : (a, b) => a ${operator} b)(`, ', ', ')'];
+        : [
+            operator === '+'
+              ? '__fault.add(ID, '
+              : `(__fault.isOn(ID) ? (a, b) => a ${other} b : (a, b) => a ${operator} b)(`,
+            ', ',
+            ')',
+          ];
     return [{ operator, after, open, close, swap: { start: left.end, end: right.start, code } }];
   }
   if (node.type === 'UnaryExpression' && node.operator === '!') {
@@ -126,23 +144,41 @@ function changesOf(node, role, text) {
     const swap = { start, end, code: `(__fault.isOn(ID) !== ${node.value})` };
     return [{ operator: 'boolean', after: String(!node.value), swap }];
   }
-  if (node.type === 'MemberExpression' && role === 'CallExpression.callee' && !node.computed && node.property.type === 'Identifier') {
+  if (
+    node.type === 'MemberExpression' &&
+    role === 'CallExpression.callee' &&
+    !node.computed &&
+    node.property.type === 'Identifier'
+  ) {
     const [{ name }, object] = [node.property, text.slice(start, node.object.end)];
     const other = swaps.get(name);
     if (!other || (object === 'Math') !== (name === 'min' || name === 'max')) return [];
-    const swap = { start: node.object.end, end, code: `${node.optional ? '?.' : ''}[__fault.isOn(ID) ? '${other}' : '${name}']` };
+    const swap = {
+      start: node.object.end,
+      end,
+      code: `${node.optional ? '?.' : ''}[__fault.isOn(ID) ? '${other}' : '${name}']`,
+    };
     return [{ operator: name, after: oneLine(text.slice(start, node.property.start) + other), swap }];
   }
   return [];
 }
 
-/** @type {(node: Node) => boolean} The parser knows no types. The baseline finds the other sums of strings, see switch.mjs. */
+/**
+ * @type {(node: Node) => boolean} The parser knows no types. The baseline finds the other sums of strings, see
+ * switch.mjs.
+ */
 function isText(node) {
   if (node.type === 'ParenthesizedExpression') return isText(node.expression);
   if (node.type === 'ConditionalExpression') return isText(node.consequent) || isText(node.alternate);
   if (node.type === 'BinaryExpression') return node.operator === '+' && (isText(node.left) || isText(node.right));
-  if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression' && node.callee.property.type === 'Identifier')
-    return /^(join|slice|repeat|pad(Start|End)|replace(All)?|trim\w*|to(String|\w+Case))$/.test(node.callee.property.name);
+  if (
+    node.type === 'CallExpression' &&
+    node.callee.type === 'MemberExpression' &&
+    node.callee.property.type === 'Identifier'
+  )
+    return /^(join|slice|repeat|pad(Start|End)|replace(All)?|trim\w*|to(String|\w+Case))$/.test(
+      node.callee.property.name,
+    );
   return node.type === 'TemplateLiteral' || (node.type === 'Literal' && typeof node.value === 'string');
 }
 
@@ -156,7 +192,9 @@ function isCall(node) {
 
 /** @type {(node: Node) => boolean} */
 const isAssertion = (node) =>
-  node.type === 'CallExpression' && node.callee.type === 'Identifier' && ['invariant', 'unreachable'].includes(node.callee.name);
+  node.type === 'CallExpression' &&
+  node.callee.type === 'Identifier' &&
+  ['invariant', 'unreachable'].includes(node.callee.name);
 
 /** @type {(code: string) => string} */
 const oneLine = (code) => code.replace(/\s+/g, ' ');

@@ -10,7 +10,9 @@ async function outcomes(code: string): Promise<readonly string[]> {
   const faults = findFaults('a.ts', code);
   const planted = plantFaults('a.ts', code, faults);
   const run = async (active: number): Promise<string> =>
-    String(await runInNewContext(`(${planted})()`, { __fault: Object.assign(new FaultSwitch(faults.length), { active }) }));
+    String(
+      await runInNewContext(`(${planted})()`, { __fault: Object.assign(new FaultSwitch(faults.length), { active }) }),
+    );
   return Promise.all([run(-1), ...faults.map(async ({ after }, id) => `${after}: ${await run(id)}`)]);
 }
 
@@ -19,7 +21,10 @@ describe('planting', () => {
     ['() => (1 + 2) * 3 < 9', ['false', '(1 + 2) * 3 <= 9: true', '(1 + 2) / 3: true', '1 - 2: true']],
     ["() => ('ü' && 0) || 7", ['7', "('ü' && 0) && 7: 0", "'ü' || 0: ü"]],
     ['() => (!true ? 1 : 2)', ['2', 'false: 2', 'true: 1', 'true: 1', 'false: 1']],
-    ['() => [0, Math.min(1, 0) ** 2, 1]?.some(Boolean)', ['true', '[0, Math.min(1, 0) ** 2, 1]?.every: false', 'Math.max: true']],
+    [
+      '() => [0, Math.min(1, 0) ** 2, 1]?.some(Boolean)',
+      ['true', '[0, Math.min(1, 0) ** 2, 1]?.every: false', 'Math.max: true'],
+    ],
     ['async () => { const a = []; await a.push((await 4) - 1); return a; }', ['3', '(removed): ', '(await 4) + 1: 5']],
     ['() => [...{ n: 2, *all() { yield this.n * (yield 5, 4); } }.all()].length', ['2', 'this.n / (yield 5, 4): 2']],
   ])('each fault of %s changes only its own place', async (code, expected) => {
@@ -33,7 +38,9 @@ describe('planting', () => {
 });
 
 describe('drawing', () => {
-  const code = Array.from({ length: 50 }, (_, index) => `function f${index}(a) { if (a[${index}]) return 1; }`).join('\n');
+  const code = Array.from({ length: 50 }, (_, index) => `function f${index}(a) { if (a[${index}]) return 1; }`).join(
+    '\n',
+  );
   const draw = (text: string, seed: number) => drawFaults(findFaults('a.ts', text), seed, 20);
   const names = (text: string, seed: number) => draw(text, seed).map(({ before, after }) => `${before} ${after}`);
 

@@ -31,7 +31,13 @@ export function printResults(results) {
     const own = results.filter(({ file }) => folder === 'total' || ownFolder(file) === folder);
     /** @type {(verdict: string) => number} */
     const count = (verdict) => own.filter((result) => result.verdict === verdict).length;
-    return { folder, drawn: own.length, caught: count('caught'), survived: count('survived'), notReached: count('not reached') };
+    return {
+      folder,
+      drawn: own.length,
+      caught: count('caught'),
+      survived: count('survived'),
+      notReached: count('not reached'),
+    };
   });
   console.log();
   const cells = rows.map((row) => [...Object.values(row), percent(row.caught, row.drawn)]);

@@ -1,4 +1,5 @@
-// Bundles the tests of one folder with planted faults, records which tests reach each fault, and runs those tests with the fault on.
+// Bundles the tests of one folder with planted faults, records which tests reach each fault, and runs those tests with
+// the fault on.
 // @ts-check
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +17,10 @@ import { plantFaults } from './faults.mjs';
  * @typedef {{ jobs: number, reach: boolean, wholeFiles: boolean }} Options
  */
 
-/** A test file below this time runs as a whole, which costs about as much as checking that one of its tests passes alone. */
+/**
+ * A test file below this time runs as a whole, which costs about as much as checking that one of its tests passes
+ * alone.
+ */
 const MAX_WHOLE_FILE_CPU_MS = 1500;
 
 const IS_NO_ASSERTION = /^crashed with|: timed out$/;
@@ -41,19 +45,26 @@ export async function runFaults(faults, tests, { jobs, reach, wholeFiles }) {
   const baselines = await inParallel(tests, jobs, async (file) => {
     const { baseline, failure } = await run(-1, [{ file }]);
     if (!baseline)
-      console.log(`  left out, because it fails without a fault: ${failure?.startsWith(file) ? failure : `${file}: ${failure}`}`);
+      console.log(
+        `  left out, because it fails without a fault: ${failure?.startsWith(file) ? failure : `${file}: ${failure}`}`,
+      );
     for (const { name, error } of Object.values(baseline?.steps ?? {}))
       if (error) console.log(`  left out, because it fails without a fault: ${file} > ${name}: ${error}`);
     return baseline ? [baseline] : [];
   });
   const joinsText = new Set(baselines.flatMap((baseline) => baseline.joinsText));
-  const reached = new Set(baselines.flatMap(({ steps }) => Object.values(steps).flatMap((step) => (step.error ? [] : step.reached))));
+  const reached = new Set(
+    baselines.flatMap(({ steps }) => Object.values(steps).flatMap((step) => (step.error ? [] : step.reached))),
+  );
 
   let done = 0;
   return inParallel([...faults.entries()], jobs, async ([id, fault]) => {
     if (joinsText.has(id)) return [];
-    if (reach || !reached.has(id)) return [/** @type {Result} */ ({ ...fault, verdict: reached.has(id) ? 'reached' : 'not reached' })];
-    const parts = baselines.flatMap((baseline) => partFor(id, baseline, { wholeFiles })).sort((a, b) => a.cpuMs - b.cpuMs);
+    if (reach || !reached.has(id))
+      return [/** @type {Result} */ ({ ...fault, verdict: reached.has(id) ? 'reached' : 'not reached' })];
+    const parts = baselines
+      .flatMap((baseline) => partFor(id, baseline, { wholeFiles }))
+      .sort((a, b) => a.cpuMs - b.cpuMs);
     let outcome = await run(id, parts);
     const { file, test } = outcome;
     const failed = parts.find((part) => part.file === file && part.only);
@@ -63,7 +74,8 @@ export async function runFaults(faults, tests, { jobs, reach, wholeFiles }) {
         id,
         parts.slice(parts.indexOf(failed)).map(({ file, baseline }) => ({ file, baseline })),
       );
-    // A busy computer can also kill a process or make it late. So these count only if the same tests end well without the fault.
+    // A busy computer can also kill a process or make it late. So these count only if the same tests end well without
+    // the fault.
     if (outcome.failure && IS_NO_ASSERTION.test(outcome.failure) && (await run(-1, parts)).failure) outcome = {};
     const verdict = outcome.failure ? 'caught' : 'survived';
     console.log(`  ${++done}/${reached.size - joinsText.size} ${verdict} ${fault.file}:${fault.line}`);
@@ -71,7 +83,10 @@ export async function runFaults(faults, tests, { jobs, reach, wholeFiles }) {
   });
 }
 
-/** @type {(id: number, baseline: Baseline, options: { wholeFiles: boolean }) => (Part & { baseline: Baseline, cpuMs: number })[]} */
+/**
+ * @type {(id: number, baseline: Baseline, options: { wholeFiles: boolean }) => (Part & { baseline: Baseline, cpuMs:
+ * number })[]}
+ */
 function partFor(id, baseline, { wholeFiles }) {
   const { file, steps } = baseline;
   const tests = Object.keys(steps).filter((step) => step !== 'setup');
@@ -93,7 +108,12 @@ async function runProcess(order) {
   const env = { ...process.env, ...Object.fromEntries(folders.map((name) => [name, home])), NODE_ENV: 'test' };
   const [orderFile, outcomeFile] = [path.join(home, 'order.json'), path.join(home, 'outcome.json')];
   writeFileSync(orderFile, JSON.stringify(order));
-  const words = ['--max-old-space-size=2048', path.join(root, 'scripts/mutate/test-process.mjs'), orderFile, outcomeFile];
+  const words = [
+    '--max-old-space-size=2048',
+    path.join(root, 'scripts/mutate/test-process.mjs'),
+    orderFile,
+    outcomeFile,
+  ];
   // A process group also ends the programs that a test started. On Windows they end with their parent.
   const detached = process.platform !== 'win32';
   const child = spawn(process.execPath, words, { cwd: root, env, detached, stdio: 'ignore' });
@@ -109,12 +129,16 @@ async function runProcess(order) {
   };
   cleanUps.add(cleanUp);
   const [code, signal] = await once(child, 'exit');
-  const outcome = existsSync(outcomeFile) ? JSON.parse(readFileSync(outcomeFile, 'utf8')) : { failure: `crashed with ${code ?? signal}` };
+  const outcome = existsSync(outcomeFile)
+    ? JSON.parse(readFileSync(outcomeFile, 'utf8'))
+    : { failure: `crashed with ${code ?? signal}` };
   cleanUp();
   return outcome;
 }
 
-/** @type {<T, R>(items: T[], jobs: number, work: (item: T) => Promise<R[]>) => Promise<R[]>} Keeps the order of `items`. */
+/**
+ * @type {<T, R>(items: T[], jobs: number, work: (item: T) => Promise<R[]>) => Promise<R[]>} Keeps the order of `items`.
+ */
 async function inParallel(items, jobs, work) {
   const queue = items.entries();
   const results = Array(items.length);

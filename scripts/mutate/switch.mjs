@@ -1,4 +1,5 @@
-// The switch that planted code calls as the global `__fault`. It turns one fault on, and counts how often each fault is reached.
+// The switch that planted code calls as the global `__fault`. It turns one fault on, and counts how often each fault is
+// reached.
 // @ts-check
 
 export class FaultSwitch {

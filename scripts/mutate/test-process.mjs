@@ -13,7 +13,8 @@ import { FaultSwitch } from './switch.mjs';
 /**
  * @typedef {{ name: string, ms: number, cpuMs: number, error?: string | undefined, reached: number[] }} Step
  * @typedef {{ file: string, steps: Record<string, Step>, hits: number[], joinsText: number[] }} Baseline
- * `steps` has the tests by vitest's id, and as `setup` all that ran outside of a test. `hits` has a number for each fault.
+ * `steps` has the tests by vitest's id, and as `setup` all that ran outside of a test. `hits` has a number for each
+ * fault.
  * @typedef {{ file: string, baseline?: Baseline, only?: string[] }} Part A test file, and the ids of the tests to run.
  * @typedef {{ bundle: string, count: number, active: number, parts: Part[] }} Order
  * @typedef {{ failure?: string, file?: string, test?: string, baseline?: Baseline }} Outcome
@@ -24,14 +25,22 @@ const [orderFile = '', outcomeFile = ''] = process.argv.slice(2);
 const order = JSON.parse(readFileSync(orderFile, 'utf8'));
 const faultSwitch = Object.assign(new FaultSwitch(order.count), { active: order.active });
 // `expect.poll`, `vi.useFakeTimers` and `vi.stubEnv` read the state of vitest's worker.
-const worker = { config: { expect: { poll: { timeout: 120_000, interval: 50 } }, fakeTimers: {} }, metaEnv: process.env };
+const worker = {
+  config: { expect: { poll: { timeout: 120_000, interval: 50 } }, fakeTimers: {} },
+  metaEnv: process.env,
+};
 Object.assign(globalThis, { __fault: faultSwitch, __vitest_worker__: worker });
 expect.extend({
-  toMatchFileSnapshot: (text, file) => ({ pass: text.trim() === readFileSync(file, 'utf8').trim(), message: () => `differs from ${file}` }),
+  toMatchFileSnapshot: (text, file) => ({
+    pass: text.trim() === readFileSync(file, 'utf8').trim(),
+    message: () => `differs from ${file}`,
+  }),
 });
 
 // A fault may remove the check that keeps a test from connecting to another computer.
-const ownAddresses = Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.map(({ address }) => address));
+const ownAddresses = Object.values(networkInterfaces()).flatMap((addresses = []) =>
+  addresses.map(({ address }) => address),
+);
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (/** @type {unknown[]} */ ...words) {
   const [first, second] = words.flat();
@@ -64,13 +73,20 @@ function end(outcome) {
 
 const now = () => ({ ms: process.uptime() * 1000, cpuMs: process.cpuUsage().user / 1000 });
 
-/** @type {(part: Part) => Promise<Baseline>} Without a baseline, it records one. With one, the first new failure ends the process. */
+/**
+ * @type {(part: Part) => Promise<Baseline>} Without a baseline, it records one. With one, the first new failure ends
+ * the process.
+ */
 async function runFile({ file, baseline, only }) {
   /** @type {Baseline} */
   const record = { file, steps: {}, hits: Array(order.count).fill(0), joinsText: [] };
   let current = { id: 'setup', name: 'setup', ...now() };
   /** @type {(reason: string) => Outcome} */
-  const failure = (reason) => ({ failure: `${file} > ${current.name}: ${reason.split('\n')[0]}`, file, test: current.id });
+  const failure = (reason) => ({
+    failure: `${file} > ${current.name}: ${reason.split('\n')[0]}`,
+    file,
+    test: current.id,
+  });
   /** @type {(id: string, name: string, error?: string) => void} Closes the current step and begins the next. */
   const begin = (id, name, error) => {
     const [time, known] = [now(), baseline?.steps[id]];
@@ -91,7 +107,15 @@ async function runFile({ file, baseline, only }) {
   faultSwitch.onEndlessLoop = () => end(failure('endless loop'));
   const sequence = { seed: 0, hooks: 'stack', setupFiles: 'list' };
   // Without timeouts there is no timer, so Node exits at once when a test waits for something that can never happen.
-  const config = { root: order.bundle, setupFiles: [], sequence, maxConcurrency: 1, testTimeout: 0, hookTimeout: 0, tags: [] };
+  const config = {
+    root: order.bundle,
+    setupFiles: [],
+    sequence,
+    maxConcurrency: 1,
+    testTimeout: 0,
+    hookTimeout: 0,
+    tags: [],
+  };
   await startTests([`${order.bundle}/${file}`], {
     config: /** @type {Parameters<typeof startTests>[1]['config']} */ (/** @type {unknown} */ (config)),
     importFile: async () => (await import(pathToFileURL(`${order.bundle}/loaders.mjs`).href)).default[file](),

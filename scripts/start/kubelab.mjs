@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The `kubelab` command of a checkout, or of an installation from Git. Without it, npm would silently leave out a command that is not built.
+// The `kubelab` command of a checkout, or of an installation from Git. Without it, npm would silently leave out a
+// command that is not built.
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -24,12 +24,14 @@ export async function openDesktop(command, folder = startFolder, say = console.l
   const flags = ['--new-window', '--skip-welcome', '--disable-workspace-trust', `--extensionDevelopmentPath=${root}`];
   const places = ['--user-data-dir', shortDataPath(profile.userData), '--extensions-dir', profile.extensions];
   const { code } = await run(command, [...flags, ...places, sampleWorkspace(folder)], { env: cleanEnv(), show: true });
-  if (code === 0) say(`\n${FIRST_STEPS}\nYour files and progress are kept in ${folder}\nFor the web app, run: npm start -- --web`);
+  if (code === 0)
+    say(`\n${FIRST_STEPS}\nYour files and progress are kept in ${folder}\nFor the web app, run: npm start -- --web`);
   return code === 0;
 }
 
 export async function openCodeServer() {
-  if (!isCodeServerInstalled()) console.log('Installing VS Code for the browser into .cache/code-server (0.8 GB, only this once).');
+  if (!isCodeServerInstalled())
+    console.log('Installing VS Code for the browser into .cache/code-server (0.8 GB, only this once).');
   await installCodeServer(console.log);
   await runStep('Packaging the extension', ['scripts/package.mjs', '--built']);
   const profile = profileIn(path.join(startFolder, 'browser'), SETTINGS);
@@ -37,7 +39,10 @@ export async function openCodeServer() {
   const texts = path.join(profile.folder, 'login.json');
   writeFileSync(
     texts,
-    JSON.stringify({ WELCOME: 'Welcome to Kubelab', LOGIN_USING_ENV_PASSWORD: 'The password is in the terminal where you ran npm start.' }),
+    JSON.stringify({
+      WELCOME: 'Welcome to Kubelab',
+      LOGIN_USING_ENV_PASSWORD: 'The password is in the terminal where you ran npm start.',
+    }),
   );
   // VS Code has a terminal, and other users of this computer can reach its port.
   const password = randomBytes(9).toString('base64url');

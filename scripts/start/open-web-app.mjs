@@ -17,7 +17,9 @@ export async function openWebApp() {
   const { showFlow } = createRequire(import.meta.url)(path.join(dist, 'demo/show-flow.cjs'));
   await showFlow(path.basename(sample), readFileSync(sample, 'utf8'));
   if (!process.stdout.isTTY) {
-    console.log(`For the course and a cluster of your own, open this file in a browser:\n${path.join(pageFolder, 'kubelab.html')}`);
+    console.log(
+      `For the course and a cluster of your own, open this file in a browser:\n${path.join(pageFolder, 'kubelab.html')}`,
+    );
     return;
   }
   const site = await serveSite((url) => files.get(url.split('?')[0].slice(1) || 'index.html'), await lastingPort(PORT));

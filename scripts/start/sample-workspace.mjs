@@ -12,7 +12,10 @@ export const startFolder = path.join(root, '.start');
 /** Keeps the user's changes. extension/window/welcome.node.ts looks for both files. */
 export function sampleWorkspace(parent = startFolder) {
   const folder = path.join(parent, 'playground');
-  writeGenerated(path.join(folder, '.vscode/kubelab-welcome'), 'Because of this file, Kubelab starts a cluster when the folder opens.\n');
+  writeGenerated(
+    path.join(folder, '.vscode/kubelab-welcome'),
+    'Because of this file, Kubelab starts a cluster when the folder opens.\n',
+  );
   cpSync(sample, path.join(folder, path.basename(sample)), { force: false });
   return folder;
 }

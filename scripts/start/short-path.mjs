@@ -7,7 +7,10 @@ import path from 'node:path';
 const MAX_SOCKET_BYTES = 103;
 const LONGEST_SOCKET = '1.100.0-insider-main.sock';
 
-/** The folder itself, or else a link to it in a private temporary folder. The link is reused, so that the storage keeps its path. */
+/**
+ * The folder itself, or else a link to it in a private temporary folder. The link is reused, so that the storage keeps
+ * its path.
+ */
 export function shortDataPath(folder) {
   if (process.platform === 'win32' || fits(folder)) return folder;
   const note = `${folder}-link.txt`;

@@ -41,9 +41,13 @@ test('VS Code gets the extension and one sample, and the next start keeps what t
   writeFileSync(code.script, "require('fs').writeFileSync(__dirname + '/words', process.argv.slice(2).join('\\n'))");
   expect(await openDesktop(code, folder, quiet)).toBe(true);
   const words = readFileSync(at('words'), 'utf8').split('\n');
-  expect(words).toEqual(expect.arrayContaining([`--extensionDevelopmentPath=${root}`, shortDataPath(at('user-data')), at('playground')]));
+  expect(words).toEqual(
+    expect.arrayContaining([`--extensionDevelopmentPath=${root}`, shortDataPath(at('user-data')), at('playground')]),
+  );
   expect(readdirSync(at('playground'))).toEqual(['.vscode', 'first-app.yaml']);
-  expect(readSource('package.json').text).toContain(`"workspaceContains:.vscode/${readdirSync(at('playground/.vscode')).join()}"`);
+  expect(readSource('package.json').text).toContain(
+    `"workspaceContains:.vscode/${readdirSync(at('playground/.vscode')).join()}"`,
+  );
 
   const changed = [at('playground/first-app.yaml'), at('user-data/User/settings.json')];
   for (const file of changed) writeFileSync(file, 'mine');
@@ -90,7 +94,9 @@ test.each(['scripts/start.mjs', 'scripts/package.mjs'])('%s loads before the npm
 test('the short installation has each package that the bundles contain, and no test runner', () => {
   const { devDependencies } = JSON.parse(readSource('package.json').text) as { readonly devDependencies: object };
   const notices = readSource('THIRD-PARTY-NOTICES.md').text;
-  const bundled = Object.keys(devDependencies).filter((name) => notices.includes(`| ${name} |`) || notices.includes(`\`${name}\``));
+  const bundled = Object.keys(devDependencies).filter(
+    (name) => notices.includes(`| ${name} |`) || notices.includes(`\`${name}\``),
+  );
   expect(bundled).toContain('yaml');
   expect(buildPackages).toEqual(expect.arrayContaining(['esbuild', ...bundled]));
   expect(buildPackages).not.toContain('vitest');

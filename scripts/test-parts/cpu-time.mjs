@@ -8,8 +8,8 @@ const WITH_TIMES = '"$@"; code=$?; times >"$0"; exit $code';
 const MS_PER_TICK = 10;
 
 /**
- * Like `run`. The shell's `times` misses each process that no parent waits for, such as the tabs of Chromium. Readings of Linux's /proc
- * miss the last second of each process. So `cpuMs` is the larger of the two. Windows has neither.
+ * Like `run`. The shell's `times` misses each process that no parent waits for, such as the tabs of Chromium. Readings
+ * of Linux's /proc miss the last second of each process. So `cpuMs` is the larger of the two. Windows has neither.
  * @param {readonly string[]} args
  * @param {Parameters<typeof run>[2]} options
  * @returns {Promise<{ code: number, output: string, ms: number, cpuMs?: number }>}
@@ -32,7 +32,9 @@ export async function runWithCpuTime(args, options) {
 /** The second line of `times` has the user and the system time of the shell's children, such as `1m2.50s 0m0.31s`. */
 function childrenMs(times) {
   const line = times.split('\n')[1].replaceAll(',', '.');
-  const [user, system] = [...line.matchAll(/(\d+)m([\d.]+)s/g)].map(([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds));
+  const [user, system] = [...line.matchAll(/(\d+)m([\d.]+)s/g)].map(
+    ([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds),
+  );
   return (user + system) * 1000;
 }
 

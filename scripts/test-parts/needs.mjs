@@ -27,8 +27,8 @@ const PROVIDERS = {
 };
 
 /**
- * Provides one need after the other, because Debian's installer runs only once at a time. Returns those that it could not provide.
- * A missing program is a failure only in CI.
+ * Provides one need after the other, because Debian's installer runs only once at a time. Returns those that it could
+ * not provide. A missing program is a failure only in CI.
  * @param {readonly Need[]} needs
  */
 export async function provide(needs) {
@@ -36,7 +36,9 @@ export async function provide(needs) {
   const obstacles = new Map();
   for (const need of new Set(needs)) {
     console.log(`preparing: ${need}`);
-    await PROVIDERS[need]().catch((error) => obstacles.set(need, { reason: error.message, isFailure: isCi || need === 'build' }));
+    await PROVIDERS[need]().catch((error) =>
+      obstacles.set(need, { reason: error.message, isFailure: isCi || need === 'build' }),
+    );
   }
   return obstacles;
 }

@@ -36,7 +36,12 @@ export const PARTS = [
   part('vscode-course', 'test:all', ['build', 'VS Code'], vscode('lesson,home,project,exam')),
   part('vscode-screens', 'test:all', ['build', 'VS Code'], vscode('screens')),
   part('vscode-reloads', 'test:all', ['build', 'VS Code'], vscode('keep,life,reinstall')),
-  part('web-screens', 'test:all', ['build', 'Chromium'], unit('browser', [], [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING])),
+  part(
+    'web-screens',
+    'test:all',
+    ['build', 'Chromium'],
+    unit('browser', [], [...WEB_JOURNEY, ...WEB_STORAGE, ...WEB_SHARING]),
+  ),
   part('web-storage', 'test:all', ['build', 'Chromium'], unit('browser', WEB_STORAGE, [...WEB_JOURNEY, ...WEB_LIFE])),
   part('web-life', 'test:all', ['build', 'Chromium'], unit('browser', WEB_LIFE)),
   part('web-sharing', 'test:all', ['build', 'Chromium', 'WebKit'], unit('browser', WEB_SHARING)),

@@ -12,7 +12,8 @@ function askGit(checkout, ...words) {
 
 /** A result holds for one commit, seed and version of Node. With uncommitted changes, none is read or saved. */
 export function openPassedParts(checkout, seed) {
-  const cleanCommit = () => (askGit(checkout, 'status', '--porcelain') === '' ? askGit(checkout, 'rev-parse', 'HEAD') : undefined);
+  const cleanCommit = () =>
+    askGit(checkout, 'status', '--porcelain') === '' ? askGit(checkout, 'rev-parse', 'HEAD') : undefined;
   const commit = cleanCommit();
   const folder = path.join(checkout, 'out/passed', `${commit}-${seed}-${process.version}`);
   const fileOf = (name) => path.join(folder, `${name}.json`);

@@ -9,7 +9,10 @@ import { findProgram } from '../lib/programs.mjs';
 import { openPassedParts } from './passed-parts.mjs';
 
 const needsGit = needs({ Git: Boolean(findProgram('git')) });
-const SETTINGS = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'].flatMap((setting) => ['-c', setting]);
+const SETTINGS = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'].flatMap((setting) => [
+  '-c',
+  setting,
+]);
 
 function repository() {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-parts-'));
@@ -22,13 +25,21 @@ function repository() {
   git('init');
   writeFileSync(path.join(folder, '.gitignore'), 'out\n');
   commit();
-  return { commit, edit: () => writeFileSync(path.join(folder, 'new.ts'), ''), open: (seed = 1) => openPassedParts(folder, seed) };
+  return {
+    commit,
+    edit: () => writeFileSync(path.join(folder, 'new.ts'), ''),
+    open: (seed = 1) => openPassedParts(folder, seed),
+  };
 }
 
 test('a result holds only for the same commit and seed, without changes', needsGit, () => {
   const { commit, edit, open } = repository();
   open().save('quick', { ms: 5 });
-  expect([open().read('quick'), open().read('check'), open(2).read('quick')]).toEqual([{ ms: 5 }, undefined, undefined]);
+  expect([open().read('quick'), open().read('check'), open(2).read('quick')]).toEqual([
+    { ms: 5 },
+    undefined,
+    undefined,
+  ]);
   edit();
   open().save('quick', { ms: 6 });
   expect(open().read('quick')).toBeUndefined();

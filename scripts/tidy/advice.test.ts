@@ -8,9 +8,21 @@ const CHANGING = `${DESTRUCTIVE}|Add|Allow|Apply|Change|Correct|Create|Edit|Give
 
 /** The first entry that matches a file says which verbs count there. Elsewhere, all do. */
 const EXCEPTIONS: readonly (readonly [files: RegExp, verbs: string | undefined, reason: string])[] = [
-  [/^lab-cluster\/(api|unix|clients|base\/text\/commands|features\/computer)\//, undefined, 'They print the words of the real programs.'],
-  [/^lab-cluster\/components\//, undefined, 'Their imperatives are the words of Kubernetes, or what a component has decided to do.'],
-  [/\/(source-lenses|object-actions|workload-actions|notices\/machinery)\.ts$/, undefined, 'They say what a button or a controller does.'],
+  [
+    /^lab-cluster\/(api|unix|clients|base\/text\/commands|features\/computer)\//,
+    undefined,
+    'They print the words of the real programs.',
+  ],
+  [
+    /^lab-cluster\/components\//,
+    undefined,
+    'Their imperatives are the words of Kubernetes, or what a component has decided to do.',
+  ],
+  [
+    /\/(source-lenses|object-actions|workload-actions|notices\/machinery)\.ts$/,
+    undefined,
+    'They say what a button or a controller does.',
+  ],
   [/^lab-cluster\/base\/text\/immutable-field/, undefined, 'Its table of Advice shares parts of sentences.'],
   [
     /^lab-cluster\/manifests\/(validation|sources|project)\//,
@@ -36,7 +48,9 @@ const DELETES_DATA = /\bdelete (?:the |this |its )?(?:claim|pvc|PersistentVolume
 
 /** An imperative begins a sentence, or follows a condition or another imperative. */
 function imperative(verbs: string): RegExp {
-  return new RegExp(`(?:^|['"\`]|\\. )(?:${verbs}) |(?:\\b(?:To|If) [^,.\\n]+,|, or|, so| and then) (?:${verbs.toLowerCase()}) `);
+  return new RegExp(
+    `(?:^|['"\`]|\\. )(?:${verbs}) |(?:\\b(?:To|If) [^,.\\n]+,|, or|, so| and then) (?:${verbs.toLowerCase()}) `,
+  );
 }
 
 function bareAdvice(file: string, text: string): readonly string[] {
@@ -52,7 +66,9 @@ function bareAdvice(file: string, text: string): readonly string[] {
     if (holder?.type === 'Identifier' && CAPTIONS.test(holder.name)) return [];
     const words = wordsOf(node);
     if (pattern.test(words) && !isCaptionOrQuestion(words)) return [words];
-    return (visitorKeys[node.type] ?? []).flatMap((key) => [(node as unknown as Record<string, Node>)[key]].flat().flatMap(search));
+    return (visitorKeys[node.type] ?? []).flatMap((key) =>
+      [(node as unknown as Record<string, Node>)[key]].flat().flatMap(search),
+    );
   };
   return search(parseSync(file, text, { astType: 'js' }).program).map((words) => `${file}: ${words.slice(0, 120)}`);
 }
@@ -67,7 +83,9 @@ function isCaptionOrQuestion(words: string): boolean {
 }
 
 test('each sentence that tells the user to change something declares its harm', () => {
-  const sources = typescriptSources().filter(({ file, isTest }) => !isTest && !/\/(testing\.ts|generated\/|dev\/)/.test(file));
+  const sources = typescriptSources().filter(
+    ({ file, isTest }) => !isTest && !/\/(testing\.ts|generated\/|dev\/)/.test(file),
+  );
   expect(sources.flatMap(({ file, text }) => bareAdvice(file, text))).toEqual([]);
 });
 

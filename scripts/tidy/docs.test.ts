@@ -1,4 +1,5 @@
-// Checks that the links and paths in the manual lead somewhere, and that ARCHITECTURE.md agrees with the rules of imports.
+// Checks that the links and paths in the manual lead somewhere, and that ARCHITECTURE.md agrees with the rules of
+// imports.
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { TOOLS } from '../lib/tools.mjs';
@@ -18,14 +19,18 @@ const MAX_ARCHITECTURE_BYTES = 15_000;
 
 const files = listFiles();
 const pages = files
-  .filter((file) => /^(docs\/.*|media\/details|walkthroughs\/SOURCES|README|ARCHITECTURE|CONTRIBUTING|SECURITY)\.md$/.test(file))
+  .filter((file) =>
+    /^(docs\/.*|media\/details|walkthroughs\/SOURCES|README|ARCHITECTURE|CONTRIBUTING|SECURITY)\.md$/.test(file),
+  )
   .map(readSource);
 const architecture = readSource('ARCHITECTURE.md').text;
 const internals = pages.filter(({ file }) => file.startsWith('docs/internals/'));
 
 const prose = (text: string): string => text.replace(/^```[^]*?^```/gm, '');
-const matches = (text: string, pattern: RegExp): readonly string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
-const exists = (file: string): boolean => files.some((each) => each === file || each.startsWith(`${file.replace(/\/$/, '')}/`));
+const matches = (text: string, pattern: RegExp): readonly string[] =>
+  [...text.matchAll(pattern)].map((match) => match[1] ?? '');
+const exists = (file: string): boolean =>
+  files.some((each) => each === file || each.startsWith(`${file.replace(/\/$/, '')}/`));
 
 function linksOf({ file, text }: { readonly file: string; readonly text: string }): readonly string[] {
   const links = matches(prose(text), /\]\((?!https?:)([^)]+)\)/g);
@@ -46,7 +51,9 @@ describe('the manual', () => {
   test('has no broken link or picture', () => {
     const isBroken = ([file = '', anchor]: readonly string[]): boolean =>
       !exists(file) || (anchor !== undefined && !anchorsOf(file).includes(anchor));
-    const broken = pages.flatMap((page) => linksOf(page).flatMap((link) => (isBroken(link.split('#')) ? `${page.file}: ${link}` : [])));
+    const broken = pages.flatMap((page) =>
+      linksOf(page).flatMap((link) => (isBroken(link.split('#')) ? `${page.file}: ${link}` : [])),
+    );
     expect(broken).toEqual([]);
     expect(pages.flatMap(linksOf).length).toBeGreaterThan(100);
   });
@@ -74,7 +81,9 @@ describe('the manual', () => {
   });
 
   test('lists only folders that exist on the pages on internals', () => {
-    const sections = internals.flatMap(({ text }) => text.split(/^## /m).filter((section) => section.startsWith('Folders')));
+    const sections = internals.flatMap(({ text }) =>
+      text.split(/^## /m).filter((section) => section.startsWith('Folders')),
+    );
     const folders = matches(sections.join(''), /`([\w-]+\/[\w/-]+\/)`/g);
     expect(folders.filter((folder) => !exists(folder) && !exists(`lab-cluster/${folder}`))).toEqual([]);
     expect(folders.length).toBeGreaterThan(30);
@@ -99,7 +108,9 @@ describe('the manual', () => {
     );
     const help = sources.map((file) => readSource(file).text).join('');
     const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx --no )?(kubelab [^`]*)`/g));
-    expect(commands.filter((command) => !matches(command, / (--[\w-]+)/g).every((flag) => help.includes(flag)))).toEqual([]);
+    expect(
+      commands.filter((command) => !matches(command, / (--[\w-]+)/g).every((flag) => help.includes(flag))),
+    ).toEqual([]);
     expect(commands.length).toBeGreaterThan(50);
   });
 
@@ -111,7 +122,9 @@ describe('the manual', () => {
 });
 
 describe('ARCHITECTURE.md', () => {
-  const mapped = matches(architecture, /^\| `([\w/-]+)\/` \|/gm).map((folder) => (exists(folder) ? folder : `lab-cluster/${folder}`));
+  const mapped = matches(architecture, /^\| `([\w/-]+)\/` \|/gm).map((folder) =>
+    exists(folder) ? folder : `lab-cluster/${folder}`,
+  );
 
   test('is short enough to be read at once', () => {
     expect(Buffer.byteLength(architecture)).toBeLessThanOrEqual(MAX_ARCHITECTURE_BYTES);
@@ -129,7 +142,10 @@ describe('ARCHITECTURE.md', () => {
 
   test('names each component, client and feature, or a page on internals does', () => {
     const text = [architecture, ...internals.map((page) => page.text)].join('\n');
-    const parts = matches(Object.keys(importRules).join('\n'), /^lab-cluster\/((?:components|clients|manifests|features)\/[\w-]+)$/gm);
+    const parts = matches(
+      Object.keys(importRules).join('\n'),
+      /^lab-cluster\/((?:components|clients|manifests|features)\/[\w-]+)$/gm,
+    );
     expect(parts.filter((folder) => !text.includes(`${folder}/`))).toEqual([]);
     expect(parts.length).toBeGreaterThan(30);
   });

@@ -35,12 +35,18 @@ const lab = (...paths: readonly string[]): readonly string[] => paths.map((path)
 const pure = ['yaml', 'sorted-btree', 'pure-rand', 'rfc6902', 're2js'];
 
 /** A component reaches the others through the API server, with the client. */
-const component = (...more: readonly string[]): ImportRule => ({ ours: lab('base', 'api', 'components/client', ...more), packages: pure });
+const component = (...more: readonly string[]): ImportRule => ({
+  ours: lab('base', 'api', 'components/client', ...more),
+  packages: pure,
+});
 
 /** The layers that work without a cluster. The command and the extension use them directly. */
 const clientSide = ['clients', 'pictures', 'manifests'];
 const belowCluster = ['base', 'unix', 'api', 'components', ...clientSide, 'explain', 'migrations'];
-const feature = (...more: readonly string[]): ImportRule => ({ ours: lab(...belowCluster, 'cluster', ...more), packages: pure });
+const feature = (...more: readonly string[]): ImportRule => ({
+  ours: lab(...belowCluster, 'cluster', ...more),
+  packages: pure,
+});
 
 const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
 
@@ -81,7 +87,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/components/etcd': { ours: lab('base'), packages: pure },
   'lab-cluster/components/etcd/raft': { ours: lab('base/sim/invariant.ts'), packages: pure },
   // Translates etcd's public API for the members. It decodes Kubernetes' objects as the API server does.
-  'lab-cluster/components/etcd-api': { ours: lab('base', 'unix', 'api', 'components/etcd', 'components/apiserver'), packages: [] },
+  'lab-cluster/components/etcd-api': {
+    ours: lab('base', 'unix', 'api', 'components/etcd', 'components/apiserver'),
+    packages: [],
+  },
   // It installs a node, and adds and removes members of etcd.
   'lab-cluster/components/kubeadm': component('unix', 'components/node', 'components/addons', 'components/etcd'),
   'lab-cluster/components/network': component('unix'),
@@ -100,7 +109,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/components/operators': component(),
   'lab-cluster/components/scheduler': component(),
 
-  // The model of an application reads image files and the rules of the ingress controllers, and nothing else of the components.
+  // The model of an application reads image files and the rules of the ingress controllers, and nothing else of the
+  // components.
   'lab-cluster/manifests/application': {
     ours: lab(
       'base',
@@ -147,7 +157,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab('base', 'api', 'manifests/application', 'pictures', 'clients/kubectl', 'clients/rendering'),
     packages: ['yaml'],
   },
-  'lab-cluster/manifests/validation/manifest-file.node.ts': { ours: lab('base/text', 'manifests/validation'), packages: ['node:*'] },
+  'lab-cluster/manifests/validation/manifest-file.node.ts': {
+    ours: lab('base/text', 'manifests/validation'),
+    packages: ['node:*'],
+  },
   'lab-cluster/manifests/project': {
     ours: lab('base', 'api', 'components/node/images', 'migrations', ...clientSide),
     packages: ['yaml', 'ignore'],
@@ -160,7 +173,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/migrations': { ours: lab('base', 'unix', 'api'), packages: pure },
 
   'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
-  // Explanations are pure functions of objects and spans. Of a component, they use the decisions with their words, and a few pure readers.
+  // Explanations are pure functions of objects and spans. Of a component, they use the decisions with their words, and
+  // a few pure readers.
   'lab-cluster/explain': {
     ours: [
       ...lab('base', 'api', 'manifests/application', 'pictures', 'clients/kubectl/revisions.ts'),
@@ -169,7 +183,9 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       ...lab('components/apiserver/authz/covers.ts', 'components/apiserver/authz/subject-index.ts'),
       ...lab('components/network/policy/peer-matches.ts', 'components/network/policy/policy-rules.ts'),
       ...lab('components/network/current-failures.ts'),
-      ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map((name) => `lab-cluster/components/network/${name}.ts`),
+      ...['dns', 'dns-records', 'name-servers', 'policy/policy-state'].map(
+        (name) => `lab-cluster/components/network/${name}.ts`,
+      ),
       // The box of a workload draws limits, names and waits by the controllers' own arithmetic.
       ...[
         'cron-job/cron-job-due',
@@ -210,7 +226,12 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     'features/what-if/experiment.ts',
   ),
   'lab-cluster/features/course': feature('features/paths/milestone-chain.ts', 'features/computer'),
-  'lab-cluster/features/course/milestone': feature('features/computer', 'features/course', 'features/rehearsal', 'features/runner'),
+  'lab-cluster/features/course/milestone': feature(
+    'features/computer',
+    'features/course',
+    'features/rehearsal',
+    'features/runner',
+  ),
   'lab-cluster/features/exam': feature('features/computer', 'features/course', 'features/hand-in/record'),
   'lab-cluster/features/hand-in': feature('features/paths', 'features/computer', 'features/course', 'features/exam'),
   'lab-cluster/features/hand-in/class/zip-entries.ts': { ours: [], packages: ['@zip.js/zip.js'] },
@@ -223,7 +244,11 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/try': feature('features/runner'),
   'lab-cluster/features/runner': feature(),
   'lab-cluster/features/links': feature('features/computer'),
-  'lab-cluster/features/what-if': feature('features/runner', 'features/rehearsal/variations.ts', 'features/forecast/changed-fields.ts'),
+  'lab-cluster/features/what-if': feature(
+    'features/runner',
+    'features/rehearsal/variations.ts',
+    'features/forecast/changed-fields.ts',
+  ),
   'lab-cluster/features/debug': feature(),
   'lab-cluster/features/manual': { ours: [], packages: ['minisearch', 'stemmer'] },
 
@@ -232,9 +257,20 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // The host also runs in browsers, so only one of its folders knows Node.
   'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
   // It knows no cluster, and gets its network from its caller.
-  'lab-cluster/host/downloads': { ours: lab('base/text', 'migrations'), types: lab('unix/download-types.ts'), packages: [] },
+  'lab-cluster/host/downloads': {
+    ours: lab('base/text', 'migrations'),
+    types: lab('unix/download-types.ts'),
+    packages: [],
+  },
   'lab-cluster/host/node': {
-    ours: lab('base', 'migrations', 'index.ts', 'host', 'manifests/sources/disk-files.node.ts', 'manifests/sources/git'),
+    ours: lab(
+      'base',
+      'migrations',
+      'index.ts',
+      'host',
+      'manifests/sources/disk-files.node.ts',
+      'manifests/sources/git',
+    ),
     packages: ['node:*', 'yaml'],
   },
   'lab-cluster/host/node/grpc': {
@@ -313,7 +349,13 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
         'host/node/disk/directory-lock.ts',
         'host/node/disk/error-code.ts',
       ),
-      ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
+      ...lab(
+        'host/browser/cluster-database.ts',
+        'host/browser/web-lock.ts',
+        'host/worker-start.ts',
+        'features/links',
+        'base/release.ts',
+      ),
       ...lab('features/paths', 'features/hand-in', 'host/browser/indexed-database.ts'),
       ...lab('host/downloads', 'host/node/downloads/load-node-downloads.ts', 'host/browser/stored-text.ts'),
       'webview/home/teach/protocol.ts',
@@ -336,7 +378,14 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/web-app': {
     ours: [
-      ...lab('base/text', 'migrations', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
+      ...lab(
+        'base/text',
+        'migrations',
+        'index.ts',
+        'host/browser/web-lock.ts',
+        'host/browser/indexed-database.ts',
+        'features/paths',
+      ),
       ...lab('host/stored/record-folder.ts', 'features/manual/manual-types.ts'),
       'extension',
       'webview/home/routes.ts',
@@ -346,7 +395,12 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/home/routes.ts',
       'webview/lesson/protocol.ts',
     ],
-    types: ['webview/lesson/markdown.ts', 'webview/exam/protocol.ts', 'webview/home/protocol.ts', 'webview/manual/protocol.ts'],
+    types: [
+      'webview/lesson/markdown.ts',
+      'webview/exam/protocol.ts',
+      'webview/home/protocol.ts',
+      'webview/manual/protocol.ts',
+    ],
     packages: [
       'vscode',
       '@vscode/debugprotocol',
@@ -356,12 +410,18 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'fflate',
       '@xterm/xterm',
       '@xterm/addon-fit',
-      ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map((name) => `@codemirror/${name}`),
+      ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map(
+        (name) => `@codemirror/${name}`,
+      ),
       '@lezer/highlight',
     ],
   },
   // The development page applies files as the editor does.
-  'webview/dev/apply-file.ts': { ours: lab(...clientSide), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },
+  'webview/dev/apply-file.ts': {
+    ours: lab(...clientSide),
+    types: [...lab('index.ts'), 'webview/protocol.ts'],
+    packages: ['yaml'],
+  },
   'webview/dev/apply-folder.ts': { ours: lab(...clientSide, 'host/project'), types: ['webview/dev'], packages: [] },
   'webview/dev/play-lesson.ts': { ours: lab('features/course', 'base/text'), types: ['webview/dev'], packages: [] },
   'webview/app-page': {
@@ -378,7 +438,9 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'pictures',
       'migrations/window-layout.ts',
       'explain/judge/machinery.ts',
-      ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map((name) => `explain/view-model/${name}`),
+      ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map(
+        (name) => `explain/view-model/${name}`,
+      ),
       'features/paths',
       'features/hand-in/class',
       'base/text/answer-links.ts',

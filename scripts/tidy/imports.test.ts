@@ -27,7 +27,8 @@ describe('imports', () => {
   test('never point to a higher layer, whatever the rules say', () => {
     const inLayers = product.filter(({ file }) => layerOf(file) >= 0);
     // The lab's door exports parts of all layers below the host.
-    const heightOf = (target: string): number => (target === 'lab-cluster/index.ts' ? LAYERS.indexOf('host') : layerOf(target));
+    const heightOf = (target: string): number =>
+      target === 'lab-cluster/index.ts' ? LAYERS.indexOf('host') : layerOf(target);
     const upward = inLayers.flatMap((source) =>
       importsOf(source)
         .filter(({ target }) => heightOf(target) > layerOf(source.file) || isIn(target, 'lab-cluster/testing'))
@@ -49,7 +50,9 @@ describe('imports', () => {
   });
 
   test('of the webview toolkit occur in one file only', () => {
-    const importers = sources.filter((source) => importsOf(source).some(({ target }) => target === '@vscode/webview-ui-toolkit'));
+    const importers = sources.filter((source) =>
+      importsOf(source).some(({ target }) => target === '@vscode/webview-ui-toolkit'),
+    );
     expect(importers.map(({ file }) => file).filter((file) => !file.startsWith('webview/theme/'))).toEqual([]);
     expect(importers.length).toBeLessThanOrEqual(1);
   });

@@ -27,7 +27,8 @@ describe('lab-cluster/api', () => {
 
   test(`has at most ${MAX_FILES} files in a folder`, () => {
     const counts = new Map<string, number>();
-    for (const { file } of sources) counts.set(path.posix.dirname(file), (counts.get(path.posix.dirname(file)) ?? 0) + 1);
+    for (const { file } of sources)
+      counts.set(path.posix.dirname(file), (counts.get(path.posix.dirname(file)) ?? 0) + 1);
     expect([...counts].filter(([, count]) => count > MAX_FILES)).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
-// Checks that a user without a chart, an overlay or a download loads none of their code. The build cuts the imports of each loader.
+// Checks that a user without a chart, an overlay or a download loads none of their code. The build cuts the imports of
+// each loader.
 import { expect, test } from 'vitest';
 import { importsOf, typescriptSources } from './sources.ts';
 
@@ -9,7 +10,8 @@ const PROGRAMS = [
   'lab-cluster/host/node/worker.ts',
   'lab-cluster/command/program.ts',
 ];
-const LAZY = /^lab-cluster\/(?:clients\/(?:helm|go-template)\/|manifests\/sources\/(?:chart\/|source-reader|checked-source))/;
+const LAZY =
+  /^lab-cluster\/(?:clients\/(?:helm|go-template)\/|manifests\/sources\/(?:chart\/|source-reader|checked-source))/;
 const DOWNLOADS = /^(?:extension|lab-cluster\/host(?:\/node)?)\/downloads\/(?!load-)/;
 const LOADER = /\/load-[\w-]+\.ts$/;
 
@@ -18,7 +20,8 @@ test('no program imports Helm, the checks of charts or downloads, except through
   const reached = new Set(PROGRAMS);
   for (const file of reached) {
     const source = LOADER.test(file) ? undefined : sources.get(file);
-    for (const { target, isTypeOnly } of source === undefined ? [] : importsOf(source)) if (!isTypeOnly) reached.add(target);
+    for (const { target, isTypeOnly } of source === undefined ? [] : importsOf(source))
+      if (!isTypeOnly) reached.add(target);
   }
   expect([...reached].filter((file) => LAZY.test(file))).toEqual(['lab-cluster/clients/helm/load-helm.ts']);
   expect([...reached].filter((file) => DOWNLOADS.test(file))).toEqual([]);

@@ -1,4 +1,5 @@
-// Checks that each format has one parser or encoder. A rule knows the typical traces of a copy, and names what to use instead.
+// Checks that each format has one parser or encoder. A rule knows the typical traces of a copy, and names what to use
+// instead.
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readSource, type Source, typescriptSources } from './sources.ts';
@@ -36,7 +37,10 @@ const RULES: readonly Rule[] = [
     use: 'base64Of',
     home: 'base/text/base64.ts',
     traces: [
-      [/wxyz0123456789(?:\+\/|-_)/, "const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';"],
+      [
+        /wxyz0123456789(?:\+\/|-_)/,
+        "const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';",
+      ],
       [/\[A-Za-z0-9\+\/\]\{4\}/, 'const SHAPE = /^(?:[A-Za-z0-9+/]{4})*$/;'],
     ],
   },
@@ -82,7 +86,12 @@ const RULES: readonly Rule[] = [
     thing: 'line diffs',
     use: 'findEdits',
     home: 'base/text/line-edits.ts',
-    traces: [[/Myers|[lL]ongest common subsequence|\blcs\b|SequenceMatcher/, '/** Fills the table of the longest common subsequence. */']],
+    traces: [
+      [
+        /Myers|[lL]ongest common subsequence|\blcs\b|SequenceMatcher/,
+        '/** Fills the table of the longest common subsequence. */',
+      ],
+    ],
     except: {
       'api/shared/go/line-diff.ts':
         "go-difflib looks for the longest blocks instead of the fewest changes. Its hunks differ, and the API server's messages show them.",
@@ -94,7 +103,10 @@ const RULES: readonly Rule[] = [
     use: 'parseIp',
     home: 'base/text/ip.ts',
     traces: [
-      [/\^\(?\\d(?:\+|\{1,3\})\)?(?:\\\.\(?\\d(?:\+|\{1,3\})\)?){3}\$/, 'if (/^\\d+\\.\\d+\\.\\d+\\.\\d+$/.test(host)) return host;'],
+      [
+        /\^\(?\\d(?:\+|\{1,3\})\)?(?:\\\.\(?\\d(?:\+|\{1,3\})\)?){3}\$/,
+        'if (/^\\d+\\.\\d+\\.\\d+\\.\\d+$/.test(host)) return host;',
+      ],
       [/\\\.\\d(?:\+|\{1,3\})\)\{3\}\$/, 'const isAddress = /^\\d{1,3}(?:\\.\\d{1,3}){3}$/.test(host);'],
       [/split\('\.'\).*\b25[56]\b/, "address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);"],
       [/split\('::'\)/, "const halves = text.split('::');"],
@@ -112,10 +124,14 @@ const RULES: readonly Rule[] = [
     except: {
       'base/text/quoted-input.ts': 'it only hides a value in the error of a parser',
       'unix/openssl/command.ts': "openssl's long options have one dash, and end at the first operand.",
-      'unix/servers/redis/directives.ts': 'Redis has no flags. It turns each option into a line of its configuration file.',
-      'unix/servers/option-values.ts': 'It looks up one option of a server, whose other options are not simulated and so are unknown.',
-      'unix/shell/program.ts': "The shell's own options also begin with `+`, and `-c` takes the first operand instead of a value.",
-      'unix/tools/gnu/ps.ts': 'ps mixes three styles, and its letters without a dash mean other things than those with one.',
+      'unix/servers/redis/directives.ts':
+        'Redis has no flags. It turns each option into a line of its configuration file.',
+      'unix/servers/option-values.ts':
+        'It looks up one option of a server, whose other options are not simulated and so are unknown.',
+      'unix/shell/program.ts':
+        "The shell's own options also begin with `+`, and `-c` takes the first operand instead of a value.",
+      'unix/tools/gnu/ps.ts':
+        'ps mixes three styles, and its letters without a dash mean other things than those with one.',
       'unix/tools/network/iptables-listing.ts': 'It prints the words of a stored rule, and reads no command line.',
     },
   },
@@ -144,13 +160,20 @@ const RULES: readonly Rule[] = [
     thing: "writing protobuf's wire format",
     use: 'WireWriter',
     home: 'base/protobuf/wire-writer.ts',
-    traces: [[/>>>?= 7n?\b|(?:function |const )varint\b/, 'for (; rest >= 0x80; rest >>= 7) bytes.push((rest & 0x7f) | 0x80);']],
+    traces: [
+      [
+        />>>?= 7n?\b|(?:function |const )varint\b/,
+        'for (; rest >= 0x80; rest >>= 7) bytes.push((rest & 0x7f) | 0x80);',
+      ],
+    ],
   },
   {
     thing: 'chunked bodies',
     use: 'ChunkReader',
     home: 'base/text/chunk-reader.ts',
-    traces: [[/\b(?:size|length|chunk\w*) = (?:Number\.)?parseInt\(.*, 16\)/, 'const size = Number.parseInt(line, 16);']],
+    traces: [
+      [/\b(?:size|length|chunk\w*) = (?:Number\.)?parseInt\(.*, 16\)/, 'const size = Number.parseInt(line, 16);'],
+    ],
   },
 ];
 
@@ -183,7 +206,9 @@ describe.each(RULES)('the rule for $thing', (rule) => {
 
   test('names a replacement that exists, and only exceptions that are needed', () => {
     expect(readSource(inLab(home)).text).toMatch(new RegExp(`^export (?:function\\*?|class) ${use}\\b`, 'm'));
-    const needless = Object.keys(except).filter((file) => copiesIn([readSource(inLab(file))], { ...rule, except: {} }).length === 0);
+    const needless = Object.keys(except).filter(
+      (file) => copiesIn([readSource(inLab(file))], { ...rule, except: {} }).length === 0,
+    );
     expect(needless).toEqual([]);
   });
 });

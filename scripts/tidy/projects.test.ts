@@ -1,4 +1,5 @@
-// Checks the TypeScript projects. An editor shows false errors in a file without a project, and a file in two is checked twice.
+// Checks the TypeScript projects. An editor shows false errors in a file without a project, and a file in two is
+// checked twice.
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,10 +15,13 @@ test('every code file belongs to exactly one of the projects in tsconfig.json', 
   const counts = new Map<string, number>();
   for (const { path: place } of readProject('.').references) {
     const folder = place.endsWith('.json') ? path.posix.dirname(place) : place;
-    for (const file of readProject(place).files.map((name) => path.posix.join(folder, name))) counts.set(file, (counts.get(file) ?? 0) + 1);
+    for (const file of readProject(place).files.map((name) => path.posix.join(folder, name)))
+      counts.set(file, (counts.get(file) ?? 0) + 1);
   }
   const code = listFiles().filter((file) => /\.(ts|mjs)$/.test(file));
-  expect(code.filter((file) => counts.get(file) !== 1).map((file) => `${file}: ${counts.get(file) ?? 0} projects`)).toEqual([]);
+  expect(
+    code.filter((file) => counts.get(file) !== 1).map((file) => `${file}: ${counts.get(file) ?? 0} projects`),
+  ).toEqual([]);
   expect(code.length).toBeGreaterThan(1000);
 });
 

@@ -46,7 +46,11 @@ const registries: readonly Registry[] = [
     mark: /: AdmissionPlugin = /,
   },
   { folder: 'lab-cluster/cluster/presets', registry: 'lab-cluster/cluster/presets/registry.ts', mark: /: Preset = / },
-  { folder: 'lab-cluster/testing/checkers', registry: 'lab-cluster/testing/checkers/registry.ts', mark: /: CheckerFactory = / },
+  {
+    folder: 'lab-cluster/testing/checkers',
+    registry: 'lab-cluster/testing/checkers/registry.ts',
+    mark: /: CheckerFactory = /,
+  },
   { folder: 'lab-cluster/host', registry: 'lab-cluster/host/feature-registry.ts', mark: / implements LabFeature\b/ },
   { folder: 'lab-cluster/host/methods', registry: 'lab-cluster/host/methods/registry.ts', mark: /= defineMethod\s*\(/ },
   {
@@ -61,8 +65,16 @@ const registries: readonly Registry[] = [
     registry: 'lab-cluster/features/course/checks/registry.ts',
     mark: /= defineCheck\s*[<(]/,
   },
-  { folder: 'lab-cluster/cluster/faults/kinds', registry: 'lab-cluster/cluster/faults/registry.ts', mark: /= defineFault\s*\(/ },
-  { folder: 'lab-cluster/explain/judge', registry: 'lab-cluster/explain/judge/facts/registry.ts', mark: /= defineQuestion\s*[<(]/ },
+  {
+    folder: 'lab-cluster/cluster/faults/kinds',
+    registry: 'lab-cluster/cluster/faults/registry.ts',
+    mark: /= defineFault\s*\(/,
+  },
+  {
+    folder: 'lab-cluster/explain/judge',
+    registry: 'lab-cluster/explain/judge/facts/registry.ts',
+    mark: /= defineQuestion\s*[<(]/,
+  },
   ...['links', 'hazards', 'assumptions'].map((name) => ({
     folder: `lab-cluster/manifests/application/${name}`,
     registry: `lab-cluster/manifests/application/${name}/registry.ts`,
@@ -76,7 +88,9 @@ const registries: readonly Registry[] = [
 const sources = typescriptSources();
 
 describe.each(registries)('$registry', ({ folder, registry, mark }) => {
-  const defining = sources.filter(({ file, text }) => file.startsWith(`${folder}/`) && !file.endsWith('.test.ts') && mark.test(text));
+  const defining = sources.filter(
+    ({ file, text }) => file.startsWith(`${folder}/`) && !file.endsWith('.test.ts') && mark.test(text),
+  );
 
   test(`lists everything that is defined in ${folder}`, () => {
     const listed = new Set(importsOf(readSource(registry)).map(({ target }) => target));

@@ -5,7 +5,10 @@ import { listFiles, typescriptSources } from './sources.ts';
 
 const SAMPLES = 'lab-cluster/migrations/testdata/';
 /** The helpers of `earlier-release.node.ts` that read a sample without being told its name. */
-const READERS: Readonly<Record<string, string>> = { 'browser-storage': 'browserStorage(', 'long-histories': 'longHistories(' };
+const READERS: Readonly<Record<string, string>> = {
+  'browser-storage': 'browserStorage(',
+  'long-histories': 'longHistories(',
+};
 /** Those helpers take this release unless they get another. */
 const DEFAULT_RELEASE = '0.1.0';
 
@@ -20,9 +23,13 @@ function isOpened(sample: string): boolean {
   if (name.startsWith('hand-ins/')) return tests.some((text) => text.includes(`['${stem}', '${release}',`));
   const mentions = [`${name}'`, `unpack('${stem}'`, READERS[stem]].filter((each) => each !== undefined);
   const hasRelease = (text: string): boolean =>
-    release === undefined || release === DEFAULT_RELEASE || text.includes(`'${release}'`) || text.includes(`saved-by-${release}/${name}`);
+    release === undefined ||
+    release === DEFAULT_RELEASE ||
+    text.includes(`'${release}'`) ||
+    text.includes(`saved-by-${release}/${name}`);
   return tests.some(
-    (text) => text.includes(`releasesWith('${name}')`) || (mentions.some((each) => text.includes(each)) && hasRelease(text)),
+    (text) =>
+      text.includes(`releasesWith('${name}')`) || (mentions.some((each) => text.includes(each)) && hasRelease(text)),
   );
 }
 
@@ -32,7 +39,8 @@ test('each sample of saved data is opened by a test', () => {
   expect(samples.length).toBeGreaterThan(50);
 });
 
-test.each(['saved-by-9.9.9/links-and-sessions.json.br', 'saved-by-0.39.0/hand-ins/task.kubelab-hand-in', 'saved-by-0.1.0/unknown.json'])(
-  'a new sample %s would need a test',
-  (sample) => expect(isOpened(sample)).toBe(false),
-);
+test.each([
+  'saved-by-9.9.9/links-and-sessions.json.br',
+  'saved-by-0.39.0/hand-ins/task.kubelab-hand-in',
+  'saved-by-0.1.0/unknown.json',
+])('a new sample %s would need a test', (sample) => expect(isOpened(sample)).toBe(false));

@@ -1,4 +1,5 @@
-// Our sentences quote the user's names, paths and logs, and we reword them. So code only shows them, and decides from typed facts.
+// Our sentences quote the user's names, paths and logs, and we reword them. So code only shows them, and decides from
+// typed facts.
 import path from 'node:path';
 import { isObjectBindingPattern, type Node } from 'typescript/ast';
 import { createFileSystemLayer } from 'typescript/fs';
@@ -7,7 +8,10 @@ import { expect, test } from 'vitest';
 import { root, typescriptSources } from './sources.ts';
 import { type Search, TextFlow } from './text-flow.ts';
 
-/** A field holds sentences if it has one of these names, and its declaration `FILE TYPE.FIELD` matches none of `EXCEPTIONS`. */
+/**
+ * A field holds sentences if it has one of these names, and its declaration `FILE TYPE.FIELD` matches none of
+ * `EXCEPTIONS`.
+ */
 const TEXTS = [
   'text',
   'because',
@@ -136,15 +140,19 @@ test('no code searches, cuts or compares the sentences of answers, mistakes, dec
   const readers = [...texts].filter(([file]) => !NOT_READERS.test(file));
   const searches = [...TEXTS, ...LISTS].flatMap((field) => {
     const read = new RegExp(`\\.${field}\\b|[{,]\\s+${field}(,| [}=]|: \\w+(,| [}=]))`);
-    return readers.flatMap(([file, text]) => (read.test(text) ? flow.searchesOf(file, field, LISTS.includes(field) ? 1 : 0) : []));
+    return readers.flatMap(([file, text]) =>
+      read.test(text) ? flow.searchesOf(file, field, LISTS.includes(field) ? 1 : 0) : [],
+    );
   });
   const found = ofSentences(searches, planted);
-  const places = new Map(found.map(({ place, read }) => [place, `${place} (${read.field} in ${path.basename(read.file)})`]));
+  const places = new Map(
+    found.map(({ place, read }) => [place, `${place} (${read.field} in ${path.basename(read.file)})`]),
+  );
   const lines = [...places.values()].sort();
   expect.soft(lines.filter((line) => !line.startsWith(PLANTED))).toEqual([]);
-  expect([...SEARCHING, ...SHOWING].filter((_, index) => lines.some((line) => line.startsWith(`${PLANTED}:${index + 1}:`)))).toEqual(
-    SEARCHING,
-  );
+  expect(
+    [...SEARCHING, ...SHOWING].filter((_, index) => lines.some((line) => line.startsWith(`${PLANTED}:${index + 1}:`))),
+  ).toEqual(SEARCHING);
 });
 
 /** Asks the compiler which type declares each field. */
@@ -158,7 +166,9 @@ function ofSentences(searches: readonly Search[], planted: string): readonly Sea
   const compiler = new API({ cwd: root });
   try {
     const projects = compiler.createSnapshot({ openProjects: [config], fileSystem }).getProjects();
-    const reads = new Set([...new Set(searches.map(({ read }) => read))].filter((read) => projects.some((each) => isSentence(each, read))));
+    const reads = new Set(
+      [...new Set(searches.map(({ read }) => read))].filter((read) => projects.some((each) => isSentence(each, read))),
+    );
     return searches.filter(({ read }) => reads.has(read));
   } finally {
     compiler.close();
@@ -170,7 +180,9 @@ function isSentence({ checker, program }: Project, { file, offset, field, isUnpa
     node.pos <= offset && offset < node.end ? (node.forEachChild(innermost) ?? node) : undefined;
   const pattern = isUnpacked ? program.getSourceFile(path.join(root, file))?.forEachChild(innermost) : undefined;
   const owner = pattern && isObjectBindingPattern(pattern) ? checker.getTypeAtLocation(pattern) : undefined;
-  const symbol = owner ? checker.getPropertyOfType(owner, field) : checker.getSymbolAtPosition(path.join(root, file), offset);
+  const symbol = owner
+    ? checker.getPropertyOfType(owner, field)
+    : checker.getSymbolAtPosition(path.join(root, file), offset);
   const declarations = symbol?.declarations.map((each) => `${each.path} ${symbol.getParent()?.name}.${field}`) ?? [];
   const type = declarations.some((each) => !EXCEPTIONS.some((other) => other.test(each)))
     ? symbol && checker.getTypeOfSymbol(symbol)

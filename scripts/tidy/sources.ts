@@ -36,7 +36,9 @@ export function listFiles(): readonly string[] {
 
 export function readSource(file: string): Source {
   const isTest =
-    file.endsWith('.test.ts') || /^(extension\/test|lab-cluster\/testing|webview\/testing)\//.test(file) || file.startsWith('scripts/');
+    file.endsWith('.test.ts') ||
+    /^(extension\/test|lab-cluster\/testing|webview\/testing)\//.test(file) ||
+    file.startsWith('scripts/');
   return { file, text: readFileSync(path.join(root, file), 'utf8'), isTest };
 }
 
@@ -50,13 +52,18 @@ export function typescriptSources(): readonly Source[] {
 const importStatement =
   /^\s*(?:import|export)\s+(type\s+)?(?:[^'"`;]*?\sfrom\s+)?['"]([^'"]+)['"]|\b(?:import|require)\(\s*['"]([^'"]+)['"]\s*\)/gm;
 
-/** Static imports, re-exports and dynamic imports of a file. Uses regular expressions, so unusual comments or strings may match too. */
+/**
+ * Static imports, re-exports and dynamic imports of a file. Uses regular expressions, so unusual comments or strings
+ * may match too.
+ */
 export function importsOf(source: Source): readonly Import[] {
   const imports: Import[] = [];
   for (const match of source.text.matchAll(importStatement)) {
     const specifier = match[2] ?? match[3] ?? '';
     const isOurs = specifier.startsWith('.');
-    const target = isOurs ? path.posix.normalize(path.posix.join(path.posix.dirname(source.file), specifier)) : packageName(specifier);
+    const target = isOurs
+      ? path.posix.normalize(path.posix.join(path.posix.dirname(source.file), specifier))
+      : packageName(specifier);
     imports.push({ target, isOurs, isTypeOnly: match[1] !== undefined });
   }
   return imports;

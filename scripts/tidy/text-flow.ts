@@ -1,5 +1,6 @@
-// Follows the text in a field through variables, lists and functions, and finds the code that searches, cuts or compares it.
-// It does not follow a text into a field of another object, or into a function that is passed as a parameter.
+// Follows the text in a field through variables, lists and functions, and finds the code that searches, cuts or
+// compares it. It does not follow a text into a field of another object, or into a function that is passed as a
+// parameter.
 import path from 'node:path';
 import {
   type ArrowFunctionExpression,
@@ -12,7 +13,12 @@ import {
 
 export interface Search {
   /** Where the field is read: the offset of its name, or that of the pattern which unpacks it. */
-  readonly read: { readonly file: string; readonly offset: number; readonly field: string; readonly isUnpacked: boolean };
+  readonly read: {
+    readonly file: string;
+    readonly offset: number;
+    readonly field: string;
+    readonly isUnpacked: boolean;
+  };
   /** `FILE:LINE: CODE` */
   readonly place: string;
 }
@@ -33,10 +39,13 @@ const WRAPS = /^((Chain|Await|TSNonNull|TSAs|TSSatisfies)Expression|TemplateLite
 const SCOPES = /^(Program|BlockStatement|ClassBody|For\w*Statement)$|Function/;
 
 const isCallable = (node: Node | null | undefined): node is Callable => /^(Arrow)?Function/.test(node?.type ?? '');
-const nameOf = (node: Node | null): string => (node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : '');
-const isNothing = (node: Node): boolean => nameOf(node) === 'undefined' || (node.type === 'Literal' && node.value === '');
+const nameOf = (node: Node | null): string =>
+  node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : '';
+const isNothing = (node: Node): boolean =>
+  nameOf(node) === 'undefined' || (node.type === 'Literal' && node.value === '');
 /** Adds or removes the full stop, as a clause becomes a sentence. */
-const isAboutStop = (node: Node | undefined): boolean => node?.type === 'Literal' && /^\/[\\[\].!?”]+\$\/$/.test(node.raw ?? '');
+const isAboutStop = (node: Node | undefined): boolean =>
+  node?.type === 'Literal' && /^\/[\\[\].!?”]+\$\/$/.test(node.raw ?? '');
 const around = (node: Node, type: RegExp): Node =>
   !node.parent ? node : type.test(node.parent.type) ? node.parent : around(node.parent, type);
 
@@ -63,7 +72,8 @@ export class TextFlow {
       this.#seen.clear();
       this.#found.clear();
       if (parent?.type === 'MemberExpression' && parent.property === name) this.#follow(parent, { depth, calls: [] });
-      else if (parent?.type === 'Property' && parent.key === name && pattern) this.#bind(parent.value, { depth, calls: [] });
+      else if (parent?.type === 'Property' && parent.key === name && pattern)
+        this.#bind(parent.value, { depth, calls: [] });
       const read = { file, field, offset: (pattern ?? name).start, isUnpacked: pattern !== undefined };
       return [...this.#found].map((node) => ({ read, place: this.#placeOf(node) }));
     });
@@ -98,11 +108,16 @@ export class TextFlow {
       case 'AssignmentPattern':
         return parent.right === node ? this.#bind(parent.left, value) : undefined;
       case 'ForOfStatement':
-        return this.#bind(parent.left.type === 'VariableDeclaration' ? parent.left.declarations[0]?.id : parent.left, item);
+        return this.#bind(
+          parent.left.type === 'VariableDeclaration' ? parent.left.declarations[0]?.id : parent.left,
+          item,
+        );
       case 'MemberExpression':
         if (parent.object !== node) return;
         if (parent.computed) return this.#follow(parent, item);
-        return parent.parent?.type === 'CallExpression' ? this.#method(parent.parent, nameOf(parent.property), value) : undefined;
+        return parent.parent?.type === 'CallExpression'
+          ? this.#method(parent.parent, nameOf(parent.property), value)
+          : undefined;
       case 'CallExpression':
         return this.#argument(parent, node, value);
       case 'ArrowFunctionExpression':
@@ -131,7 +146,8 @@ export class TextFlow {
     const method = callee.type === 'MemberExpression' ? nameOf(callee.property) : '';
     if (index < 0 || (callee.type === 'MemberExpression' && isAboutStop(callee.object))) return;
     if (SEARCHES.test(method) || (index === 0 && CUTS.test(method))) this.#found.add(call);
-    else if (method === 'push' && callee.type === 'MemberExpression') this.#bind(callee.object, { ...value, depth: value.depth + 1 });
+    else if (method === 'push' && callee.type === 'MemberExpression')
+      this.#bind(callee.object, { ...value, depth: value.depth + 1 });
     else if (nameOf(callee) === 'String') this.#follow(call, value);
     else this.#enter(callee, index, value);
   }
@@ -150,12 +166,21 @@ export class TextFlow {
   #return(from: Node, value: Value): void {
     const [callee, ...calls] = value.calls;
     if (callee && this.#functionOf(callee) === from) return this.#result(callee, { ...value, calls });
-    const name = nameOf(from.type === 'FunctionDeclaration' ? from.id : from.parent?.type === 'VariableDeclarator' ? from.parent.id : null);
+    const name = nameOf(
+      from.type === 'FunctionDeclaration'
+        ? from.id
+        : from.parent?.type === 'VariableDeclarator'
+          ? from.parent.id
+          : null,
+    );
     if (name === '') return this.#result(from, value);
     const file = this.#fileOf(from);
     const isExported = around(from, /^Export|Function/).type === 'ExportNamedDeclaration';
-    const users = isExported ? [...this.#texts].flatMap(([other, text]) => (text.includes(name) ? [other] : [])) : [file];
-    for (const use of users.flatMap((user) => this.#named(user, name))) if (this.#functionOf(use) === from) this.#result(use, value);
+    const users = isExported
+      ? [...this.#texts].flatMap(([other, text]) => (text.includes(name) ? [other] : []))
+      : [file];
+    for (const use of users.flatMap((user) => this.#named(user, name)))
+      if (this.#functionOf(use) === from) this.#result(use, value);
   }
 
   /** `callee` is called, or is the callback of a call. */
@@ -237,7 +262,8 @@ export class TextFlow {
 /** Where a name is visible. Undefined if this is not its declaration. */
 function scopeOf(name: Node): Node | undefined {
   const { parent } = name;
-  if (isCallable(parent)) return parent.id === name ? around(parent, SCOPES) : parent.body === name ? undefined : parent;
+  if (isCallable(parent))
+    return parent.id === name ? around(parent, SCOPES) : parent.body === name ? undefined : parent;
   switch (parent?.type) {
     case 'VariableDeclarator':
       return parent.id === name ? around(parent, SCOPES) : undefined;

@@ -15,11 +15,16 @@ const files = new Set(['extension/web-app/main.ts']);
 for (const file of files) {
   const source = readSource(file);
   programs.set(file, transformSync(source.text, { loader: 'ts' }).code);
-  for (const { target, isTypeOnly } of importsOf(source)) if (!isTypeOnly && /^extension\/.*\.ts$/.test(target)) files.add(target);
+  for (const { target, isTypeOnly } of importsOf(source))
+    if (!isTypeOnly && /^extension\/.*\.ts$/.test(target)) files.add(target);
 }
 
 const uses = [...programs].flatMap(([file, code]) => [
-  ...[...code.matchAll(/(?<![/"\w.])vscode\.(\w+)(?:\.(\w+))?/g)].map(([, space = '', member]) => ({ file, space, member })),
+  ...[...code.matchAll(/(?<![/"\w.])vscode\.(\w+)(?:\.(\w+))?/g)].map(([, space = '', member]) => ({
+    file,
+    space,
+    member,
+  })),
   ...[...code.matchAll(/\{([\w\s,]+)\} = vscode\.(\w+);/g)].flatMap(([, names = '', space = '']) =>
     names.split(',').map((name) => ({ file, space, member: name.trim() })),
   ),
@@ -29,7 +34,8 @@ const stated: Readonly<Record<string, readonly string[]>> = workbenchMembers;
 test('the page has every function, class and constant of VS Code that its code uses', () => {
   const exported: Readonly<Record<string, unknown>> = standIn;
   const isThere = (space: string, member: string | undefined): boolean =>
-    space in exported && (member === undefined || (stated[space]?.includes(member) ?? member in Object(exported[space])));
+    space in exported &&
+    (member === undefined || (stated[space]?.includes(member) ?? member in Object(exported[space])));
   expect(uses.length).toBeGreaterThan(500);
   expect(uses.filter(({ space, member }) => !isThere(space, member))).toEqual([]);
 });
@@ -41,7 +47,9 @@ test('no member is stated without being used', () => {
 });
 
 test('the page has every command of VS Code that its code runs', () => {
-  const ofPage = [...programs].flatMap(([file, code]) => (file.startsWith('extension/web-app/') ? [code] : [])).join('\n');
+  const ofPage = [...programs]
+    .flatMap(([file, code]) => (file.startsWith('extension/web-app/') ? [code] : []))
+    .join('\n');
   const run = [...programs]
     .filter(([file]) => !ARRANGING.test(file))
     .flatMap(([, code]) => [...code.matchAll(/executeCommand\("((?!kubelab\.)[^"]+)"/g)].map(([, id]) => id));
@@ -54,7 +62,9 @@ test('the page has every command that a lesson names', () => {
   const titles = lessons.flatMap((file) =>
     [...readSource(file).text.matchAll(/\*\*Kubelab: (?:[^*]+ > )?([^*]+)\*\*/g)].map(([, title]) => title),
   );
-  const commands = [...files].filter((file) => file.startsWith('extension/commands/')).map((file) => readSource(file).text);
+  const commands = [...files]
+    .filter((file) => file.startsWith('extension/commands/'))
+    .map((file) => readSource(file).text);
   expect(titles).toContain('Rewind Time');
   expect(
     titles.filter(

@@ -21,12 +21,17 @@ export function answererOf(path: RequestPath): string | undefined {
 
 export function isAssumed({ walk }: PageAnswer): boolean {
   const calls = walk?.flow?.path?.calls ?? [];
-  return walk?.assumed !== undefined || calls.some(({ answer, assumedFrom }) => answer.kind === 'assumed' && assumedFrom === undefined);
+  return (
+    walk?.assumed !== undefined ||
+    calls.some(({ answer, assumedFrom }) => answer.kind === 'assumed' && assumedFrom === undefined)
+  );
 }
 
 /** Empty if the request did not come from outside. */
 export function entryText({ calls: [{ entry }] }: RequestPath): string {
-  return entry === undefined || entry.address === '' ? '' : `through ${ENTRIES[entry.kind]}, ${entry.address}:${entry.port}`;
+  return entry === undefined || entry.address === ''
+    ? ''
+    : `through ${ENTRIES[entry.kind]}, ${entry.address}:${entry.port}`;
 }
 
 /** Set if a real browser could not have sent this request. */
@@ -35,10 +40,12 @@ export function detourText(
   { isProject }: { readonly isProject?: boolean | undefined } = {},
 ): string | undefined {
   if (detour === 'pending') return 'The load balancer has no address yet, so the request used the node port.';
-  if (isProject === true) return detour && 'This is a preview, just for you. Customers outside the cluster can’t reach this Service.';
+  if (isProject === true)
+    return detour && 'This is a preview, just for you. Customers outside the cluster can’t reach this Service.';
   const { pod, node = 'a node' } = walk?.flow?.path?.client ?? {};
   const sender = pod === undefined ? node : `pod ${pod.object.split('/').at(-1)}`;
-  const isOwnNode = pod === undefined && walk?.flow?.path?.calls[0].pods.some((each) => each.role === 'chosen' && each.node === node);
+  const isOwnNode =
+    pod === undefined && walk?.flow?.path?.calls[0].pods.some((each) => each.role === 'chosen' && each.node === node);
   const caveat = isOwnNode ? ' NetworkPolicies never block a pod’s own node.' : '';
   return detour && `Sent from ${sender}: this Service is not reachable from outside the cluster.${caveat}`;
 }

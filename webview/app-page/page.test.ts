@@ -15,7 +15,11 @@ async function show(given: Partial<Surroundings>, act?: (visit: Visit) => void, 
   // Lit needs the browser when it loads.
   const { appPage } = await import('./page.ts');
   const ignore = (): void => undefined;
-  const visit = new Visit(async () => answer, { object: '', label: '', detail: '', canOpen: true, request: {} }, ignore);
+  const visit = new Visit(
+    async () => answer,
+    { object: '', label: '', detail: '', canOpen: true, request: {} },
+    ignore,
+  );
   await visit.go({});
   act?.(visit);
   const surroundings: Surroundings = { cluster: 'running', hidesCauses: false, hasRealBrowser: false, ...given };

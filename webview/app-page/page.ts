@@ -24,7 +24,10 @@ const SILENCES: Readonly<Record<string, string>> = {
 
 export function appPage(tab: Tab): TemplateResult {
   const { page, loading } = tab.visit;
-  const cause = tab.surroundings.hidesCauses || page?.isStale === true ? undefined : page?.arrival?.walk?.flow?.path?.failure?.cause;
+  const cause =
+    tab.surroundings.hidesCauses || page?.isStale === true
+      ? undefined
+      : page?.arrival?.walk?.flow?.path?.failure?.cause;
   return html`<div class="app-page" data-loading=${loading !== undefined}>
     <header>
       <h1 class="screen-reader">${(page?.content?.kind === 'page' && page.content.title) || 'Your application'}</h1>
@@ -64,7 +67,9 @@ function answerLine({ visit: { page, loading }, surroundings, post }: Tab): Temp
   const answerer = response && path && answererOf(path);
   const [tone, shape] = page.isStale === true ? (['', 'clock'] as const) : toneOf(page.arrival);
   const label = answerer === undefined ? 'Show the path' : html`answered by <b>${answerer}</b>`;
-  const way = [path && entryText(path), redirects > 0 && `after ${counted(redirects, 'redirect')}`].filter(Boolean).join(', ');
+  const way = [path && entryText(path), redirects > 0 && `after ${counted(redirects, 'redirect')}`]
+    .filter(Boolean)
+    .join(', ');
   const link =
     walk &&
     html`<button class="link" title="Show the path of this request" @click=${() => post({ type: 'showPath', walk })}>
@@ -92,16 +97,24 @@ function statusOf(arrival: PageAnswer): string {
 }
 
 function note(shape: IconName, text: string, action?: { readonly label: string; act(): unknown }): TemplateResult {
-  const button = action && html`<button class="bar-button filled" @click=${() => action.act()}>${action.label}</button>`;
+  const button =
+    action && html`<button class="bar-button filled" @click=${() => action.act()}>${action.label}</button>`;
   return html`<p class="note">${icon(shape, 'size-14')}<span class="grow">${text}</span>${button}</p>`;
 }
 
 function clusterNote({ visit, surroundings: { cluster }, post }: Tab): TemplateResult | undefined {
-  if (cluster === 'stopped') return note('power', 'The cluster is not running.', { label: 'Start', act: () => post({ type: 'start' }) });
+  if (cluster === 'stopped')
+    return note('power', 'The cluster is not running.', { label: 'Start', act: () => post({ type: 'start' }) });
   if (cluster === 'paused' && visit.loading !== undefined)
-    return note('pause', 'The cluster is paused, so the request waits.', { label: 'Resume', act: () => post({ type: 'resume' }) });
+    return note('pause', 'The cluster is paused, so the request waits.', {
+      label: 'Resume',
+      act: () => post({ type: 'resume' }),
+    });
   if (visit.page?.isStale !== true || visit.loading !== undefined) return undefined;
-  return note('clock', 'The cluster was rewound or restarted after this answer.', { label: 'Load again', act: () => visit.reload() });
+  return note('clock', 'The cluster was rewound or restarted after this answer.', {
+    label: 'Load again',
+    act: () => visit.reload(),
+  });
 }
 
 function answerNotes(arrival: PageAnswer, { isProject }: Surroundings): readonly TemplateResult[] {
@@ -114,7 +127,9 @@ function answerNotes(arrival: PageAnswer, { isProject }: Surroundings): readonly
       ? note('shield', 'The certificate was not checked. A real browser may warn about it.')
       : [],
     isAssumed(arrival) ? note('assumed', `This answer is assumed. ${assumption}`) : [],
-    response?.isComplete === false && !response.isTooLarge ? note('warning', 'The connection ended before the answer was complete.') : [],
+    response?.isComplete === false && !response.isTooLarge
+      ? note('warning', 'The connection ended before the answer was complete.')
+      : [],
   ].flat();
 }
 
@@ -135,7 +150,8 @@ function shownContent({ content, url, arrival }: VisitedPage, { frame }: Tab): T
           'This port has no pages',
           'It is open, but seems to use another protocol than HTTP. To try anyway, begin the address with http://.',
         );
-      const kind = arrival?.walk?.hops.length === 0 ? 'unresolved' : (arrival?.walk?.flow?.path?.calls[0].answer.kind ?? '');
+      const kind =
+        arrival?.walk?.hops.length === 0 ? 'unresolved' : (arrival?.walk?.flow?.path?.calls[0].answer.kind ?? '');
       return messageBox('globe', 'No page arrived', SILENCES[kind] ?? 'The server sent no HTTP answer.');
     }
   }

@@ -1,4 +1,5 @@
-// The explanation of the live cluster in the Application tab: the current problem with its file and its effects, or the state at rest.
+// The explanation of the live cluster in the Application tab: the current problem with its file and its effects, or the
+// state at rest.
 import { nothing } from 'lit';
 import { objectActions } from '../explanation/about-object.ts';
 import { explainedColumns } from '../explanation/explained-columns.ts';
@@ -19,7 +20,11 @@ interface Shown {
 }
 
 /** Undefined if the explanation of the Architecture picture applies. */
-export function applicationColumns(view: ViewData, { problems, index }: Shown, context: ExplanationContext): Columns | undefined {
+export function applicationColumns(
+  view: ViewData,
+  { problems, index }: Shown,
+  context: ExplanationContext,
+): Columns | undefined {
   const application = shownApplication(view);
   const problem = problems[index];
   if (application === undefined || (problem !== undefined && isMachinery(problem.object))) return undefined;

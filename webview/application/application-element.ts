@@ -1,4 +1,5 @@
-// The Application picture with its tools and its foot. It arranges and paints the diagram, and turns clicks and keys into actions.
+// The Application picture with its tools and its foot. It arranges and paints the diagram, and turns clicks and keys
+// into actions.
 import { html, nothing } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
@@ -45,8 +46,9 @@ export class ApplicationElement extends ViewElement {
   @query('kl-picture-tools') private readonly tools!: PictureTools | null;
 
   readonly #layer = new PartLayer();
-  readonly #described = memo((...[diagram, traffic, hidesCauses]: [Scene['diagram'], Scene['traffic'], boolean | undefined]) =>
-    describeDiagram(diagram, traffic ?? {}, { hidesCauses: hidesCauses === true }),
+  readonly #described = memo(
+    (...[diagram, traffic, hidesCauses]: [Scene['diagram'], Scene['traffic'], boolean | undefined]) =>
+      describeDiagram(diagram, traffic ?? {}, { hidesCauses: hidesCauses === true }),
   );
   readonly #keepSight = keepEqual<Box>();
   /** Reading it from the element would make the browser lay out the page. */
@@ -76,8 +78,11 @@ export class ApplicationElement extends ViewElement {
     if (drawing === undefined) return html`<div class="paper kl-dotted"></div>`;
     const { scene, hidden, view, scale, isEmpty } = drawing;
     if (state.textView) return textView(this.#described(scene.diagram, scene.traffic, scene.hidesCauses));
-    const isStill = state.lab?.paused === true || isPast(state) || reducedMotion() || scene.layout.cards.length > maxMovingCards;
-    const isFolded = state.drawing.toggled.some((name) => hidden.namespaces.some((row) => row.name === name && row.isFolded));
+    const isStill =
+      state.lab?.paused === true || isPast(state) || reducedMotion() || scene.layout.cards.length > maxMovingCards;
+    const isFolded = state.drawing.toggled.some((name) =>
+      hidden.namespaces.some((row) => row.name === name && row.isFolded),
+    );
     // The diagram of another instant is on its way.
     const isStale = state.preview === undefined && state.application?.isPast !== (state.cursor.at === 'past');
     const picture = html`<svg class="kl-picture" role="application" aria-label="Application picture" aria-description=${keyHelp} width=${Math.floor(view.width * scale)}
@@ -146,7 +151,8 @@ export class ApplicationElement extends ViewElement {
   #show(note: string): void {
     const index = this.#drawing?.troubles.findIndex((trouble) => trouble.note === note) ?? -1;
     // The answer lists only the problems of the live cluster.
-    if (index >= 0 && !isPast(this.state) && shownReport(this.state) === undefined) return this.conductor.showProblem(index);
+    if (index >= 0 && !isPast(this.state) && shownReport(this.state) === undefined)
+      return this.conductor.showProblem(index);
     const problem = this.#drawing?.scene.diagram.problems.find(({ key }) => key === note);
     if (problem !== undefined) this.conductor.selectObject(problem.object);
   }
@@ -179,7 +185,8 @@ export class ApplicationElement extends ViewElement {
 
   readonly #key = (event: KeyboardEvent): void => {
     const part = this.#layer.partAt(event.target);
-    const act = event.ctrlKey || event.metaKey ? this.#copy(event, part) : event.altKey ? undefined : this.#actionOf(event, part);
+    const act =
+      event.ctrlKey || event.metaKey ? this.#copy(event, part) : event.altKey ? undefined : this.#actionOf(event, part);
     if (act === undefined) return;
     event.preventDefault();
     act();

@@ -21,7 +21,8 @@ async function open(scene: Scene, width = 1400): Promise<View> {
 
 const answer = () => texts('.card-sentence')[0];
 const card = (object: string) => find<SVGElement>(`g[data-part][data-object="${object}"]`);
-const cards = () => values('g[data-part][data-object]', 'data-object').toSorted((a, b) => String(a).localeCompare(String(b)));
+const cards = () =>
+  values('g[data-part][data-object]', 'data-object').toSorted((a, b) => String(a).localeCompare(String(b)));
 const excerpt = { firstLine: 8, lines: ['  selector:', '    app: bd'], start: 9, end: 11 };
 const placed = (diagram: Diagram): Diagram => ({
   ...diagram,
@@ -54,12 +55,18 @@ describe('the answer', () => {
     ],
     [
       'does not say "ready" while a setting names a call that may fail',
-      shopScene({ ...shop, lines: shop.lines.map((line) => (line.role === 'calls' ? { ...line, isBroken: true } : line)) }),
+      shopScene({
+        ...shop,
+        lines: shop.lines.map((line) => (line.role === 'calls' ? { ...line, isBroken: true } : line)),
+      }),
       'The pods are running, but calls from web to db may fail: a setting does not match the Service.',
     ],
     [
       'does not say "ready" while a port is in doubt',
-      shopScene({ ...shop, cards: shop.cards.map((each) => (each.key === DB ? { ...each, doubt: 'it sends to port 81' } : each)) }),
+      shopScene({
+        ...shop,
+        cards: shop.cards.map((each) => (each.key === DB ? { ...each, doubt: 'it sends to port 81' } : each)),
+      }),
       'Service db may fail: it sends to port 81.',
     ],
     [
@@ -67,10 +74,18 @@ describe('the answer', () => {
       shopScene(shop, callsToDb(60, 2)),
       'In the last 60 s, 2 of 60 calls from web to db were refused.',
     ],
-    ['names a broken link', shopScene(brokenShop), 'Service db has no endpoints: no pod has the label app=bd, but there is app=db.'],
+    [
+      'names a broken link',
+      shopScene(brokenShop),
+      'Service db has no endpoints: no pod has the label app=bd, but there is app=db.',
+    ],
     [
       'leaves a long cause to the facts',
-      shopScene(brokenShop, {}, { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), because: 'long '.repeat(20) })) }),
+      shopScene(
+        brokenShop,
+        {},
+        { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), because: 'long '.repeat(20) })) },
+      ),
       'Service db has no endpoints. The selector matches no pod.',
     ],
     [
@@ -89,7 +104,11 @@ describe('the answer', () => {
       ),
       'Service db has no endpoints. No port has the name sql.',
     ],
-    ['names the callers of a broken link', shopScene(brokenShop, callsToDb(60, 60)), 'Service db has no endpoints. Calls from web fail.'],
+    [
+      'names the callers of a broken link',
+      shopScene(brokenShop, callsToDb(60, 60)),
+      'Service db has no endpoints. Calls from web fail.',
+    ],
     [
       'names a problem that only the diagram has',
       shopScene(brokenShop, {}, { problems: [] }),
@@ -103,7 +122,11 @@ describe('the answer', () => {
   test('has the lines of the file and the affected calls under Explain, and opens the faulty line', async () => {
     const view = await open(shopScene(placed(brokenShop), callsToDb(60, 60)));
     await click(button('Explain'));
-    expect(texts('.excerpt .faulty b,.item .item-title,.item .muted')).toEqual(['bd', 'web → db', 'All 60 calls were refused.']);
+    expect(texts('.excerpt .faulty b,.item .item-title,.item .muted')).toEqual([
+      'bd',
+      'web → db',
+      'All 60 calls were refused.',
+    ]);
     await click(button('Edit db.yaml', '.card'));
     expect(view.sent()).toEqual([{ type: 'openSource', object: DB, file: 'db.yaml', line: 9 }]);
   });
@@ -131,8 +154,15 @@ describe('the picture', () => {
     const view = await open(shopScene(shop));
     const contents = () => ['web', 'mailer'].map((name) => card(`deployments/shop/${name}`).firstElementChild);
     const before = contents();
-    const changed = shop.cards.map((each) => (each.name === 'web' ? { ...each, assumed: ['Its image is unknown.'] } : each.key));
-    await view.receive({ type: 'application', delta: { source: 'cluster', cards: changed }, traffic: {}, cursor: { at: 'live' } });
+    const changed = shop.cards.map((each) =>
+      each.name === 'web' ? { ...each, assumed: ['Its image is unknown.'] } : each.key,
+    );
+    await view.receive({
+      type: 'application',
+      delta: { source: 'cluster', cards: changed },
+      traffic: {},
+      cursor: { at: 'live' },
+    });
     expect(contents().map((element, index) => element === before[index])).toEqual([false, true]);
   });
 
@@ -152,7 +182,9 @@ describe('the picture', () => {
   });
 
   test('has no note for a link that the next object of a file may repair', async () => {
-    await open(shopScene(brokenShop, {}, { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), isNew: true })) }));
+    await open(
+      shopScene(brokenShop, {}, { problems: brokenShop.problems.map((note) => ({ ...rowOf(note), isNew: true })) }),
+    );
     expect([answer(), texts('[data-problem]')]).toEqual(['So far, Service db has no endpoints.', []]);
   });
 
@@ -162,7 +194,9 @@ describe('the picture', () => {
     const hide = [
       async () => (await click(button('Filter (/)')), enter('.filter input', 'mailer', 'input')),
       async () => (
-        await fire(card('deployments/shop/mailer'), 'contextmenu'), await click(button('More…')), click(button('Focus on mailer'))
+        await fire(card('deployments/shop/mailer'), 'contextmenu'),
+        await click(button('More…')),
+        click(button('Focus on mailer'))
       ),
       async () => (await click(button('shop')), click(button('Fold shop'))),
     ];
@@ -184,11 +218,15 @@ describe('the picture', () => {
     for (let turn = 0; turn < 3; turn++) selected.push((await press('Enter'), selectedName(view.state)));
     expect(selected).toEqual([web, shop.cards.find(({ key }) => key === web)?.workload?.pods[0]?.key, web]);
     await press('c', { ctrlKey: true });
-    expect([view.sent().at(-1), values('.paper [tabindex="0"]', 'data-object')]).toEqual([{ type: 'copy', text: 'web' }, [web]]);
+    expect([view.sent().at(-1), values('.paper [tabindex="0"]', 'data-object')]).toEqual([
+      { type: 'copy', text: 'web' },
+      [web],
+    ]);
     view.conductor.setDrawing({ level: 'names' });
     await pass();
     const zooms = [];
-    for (const key of '-+++--0') zooms.push((await press(key), `${view.state.drawing.level} ${view.state.drawing.zoom}`));
+    for (const key of '-+++--0')
+      zooms.push((await press(key), `${view.state.drawing.level} ${view.state.drawing.zoom}`));
     expect(zooms).toEqual(['names 1', 'pods 1', 'labels 1', 'labels 1.25', 'labels 1', 'pods 1', 'fit 1']);
     await press('/');
     expect(focused()).toBe('Filter by name or label');
@@ -199,12 +237,17 @@ describe('the picture', () => {
     await press('t');
     const about = (words: RegExp) => texts('.text-view li').filter((text) => words.test(text));
     expect(texts('.text-view h2')).toEqual(['Broken', 'Namespace shop']);
-    expect(about(/^(Service db|Deployment web):/).map((text) => text.split('. ').at(text.includes('matches') ? 1 : -1))).toEqual([
+    expect(
+      about(/^(Service db|Deployment web):/).map((text) => text.split('. ').at(text.includes('matches') ? 1 : -1)),
+    ).toEqual([
       'It has no endpoints: no pod has the label app=bd, but there is app=db',
       'Calls Service db: 60 in the last 60 s, 60 failed (refused).',
       'Its link to Deployment db is broken.',
     ]);
-    await view.receive({ type: 'lesson', strip: { place: 'Drill', title: 'Drill', hidesCauses: true, isPageVisible: true } });
+    await view.receive({
+      type: 'lesson',
+      strip: { place: 'Drill', title: 'Drill', hidesCauses: true, isPageVisible: true },
+    });
     expect([texts('.text-view h2,.lesson-strip'), about(/broken|Selects/)]).toEqual([['Namespace shop'], []]);
   });
 
@@ -290,7 +333,10 @@ describe('a preview', () => {
   test('claims nothing about files that are too large to check', async () => {
     const view = await open(empty);
     const notice = 'These files have 2500 objects.';
-    await view.receive({ type: 'preview', preview: { ...preview('db'), diagram: previewOf(''), objectCount: 2500, notice } });
+    await view.receive({
+      type: 'preview',
+      preview: { ...preview('db'), diagram: previewOf(''), objectCount: 2500, notice },
+    });
     expect(answer()).toBe(notice);
   });
 
@@ -300,6 +346,9 @@ describe('a preview', () => {
     expect(view.sent()).toEqual([]);
     await view.receive({ type: 'preview', preview: preview('db') });
     await click(button('Back'));
-    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([[{ type: 'closePreview' }], ['Application']]);
+    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([
+      [{ type: 'closePreview' }],
+      ['Application'],
+    ]);
   });
 });

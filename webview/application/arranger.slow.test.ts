@@ -22,12 +22,22 @@ test('a visit to the past leaves the live layout as it was', () => {
 test('a picture that began small above a terminal is arranged anew when the terminal closes', () => {
   const [arranger, boutique] = [new Arranger(), diagramFor(BOUTIQUE)];
   expect(arranger.arrange(boutique, { ...wish, width: 504, height: 190 }, live).layout.scale).toBeLessThan(1);
-  expect(arranger.arrange(boutique, { ...wish, width: 504, height: 464 }, live).layout).toMatchObject({ scale: 1, width: 504 });
+  expect(arranger.arrange(boutique, { ...wish, width: 504, height: 464 }, live).layout).toMatchObject({
+    scale: 1,
+    width: 504,
+  });
 });
 
 test('only a level, the focus and Fit give a fresh layout, and not news or another size', () => {
   const arranger = new Arranger();
-  const parts: Partial<LayoutWish>[] = [{}, {}, { width: 990 }, { level: 'names' }, { level: 'names', focus: 'deployments/shop/web' }, {}];
+  const parts: Partial<LayoutWish>[] = [
+    {},
+    {},
+    { width: 990 },
+    { level: 'names' },
+    { level: 'names', focus: 'deployments/shop/web' },
+    {},
+  ];
   const versions = parts.map((part) => arranger.arrange({ ...shop }, { ...wish, ...part }, live).version);
   arranger.forget();
   expect([...versions, arranger.arrange(shop, wish, live).version]).toEqual([1, 1, 1, 2, 3, 4, 5]);
@@ -68,7 +78,11 @@ test('a card that the user adds to a full picture is in view', () => {
   const outOfView = ['mailer', 'web'].flatMap((last) => {
     const arranger = new Arranger();
     const cards = shop.cards.filter(({ name }) => name !== last);
-    arranger.arrange({ ...shop, cards, lines: shop.lines.filter(({ from }) => cards.some(({ key }) => key === from)) }, small, live);
+    arranger.arrange(
+      { ...shop, cards, lines: shop.lines.filter(({ from }) => cards.some(({ key }) => key === from)) },
+      small,
+      live,
+    );
     vi.advanceTimersByTime(10_000);
     const { cards: placed, scale } = arranger.arrange(shop, small, live).layout;
     return placed.filter(({ x, y, width, height }) => (x + width) * scale > 497 || (y + height) * scale > 211);
@@ -87,7 +101,11 @@ test('a Job that the user adds to a full picture is in view', () => {
   const arranger = new Arranger();
   arranger.arrange(jobs('hello'), small, live);
   const { cards, scale } = arranger.arrange(jobs('hello', 'invoices', 'import'), small, live).layout;
-  expect(cards.map(({ x, y, width, height }) => (x + width) * scale <= 497 && (y + height) * scale <= 211)).toEqual([true, true, true]);
+  expect(cards.map(({ x, y, width, height }) => (x + width) * scale <= 497 && (y + height) * scale <= 211)).toEqual([
+    true,
+    true,
+    true,
+  ]);
 });
 
 test.each([

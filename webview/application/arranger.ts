@@ -1,4 +1,5 @@
-// Keeps the layout of the picture. Cards get new places only on request, when most of the application is new, or to stay in view.
+// Keeps the layout of the picture. Cards get new places only on request, when most of the application is new, or to
+// stay in view.
 import type { Card, Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import { isAuthored, isFreshLayoutDue, layOut } from '../../lab-cluster/pictures/layout/lay-out.ts';
 import type { Box, Layout, LayoutWish } from '../../lab-cluster/pictures/layout-types.ts';
@@ -18,7 +19,9 @@ const arrivalMs = 4000;
 
 export class Arranger {
   #live: Arrangement | undefined;
-  /** The past starts from the live layout and never changes it, so a replay ends with the picture that it began with. */
+  /**
+   * The past starts from the live layout and never changes it, so a replay ends with the picture that it began with.
+   */
   #past: Arrangement | undefined;
   #version = 0;
   /** When objects last arrived, and the layout before the first of them. */
@@ -45,24 +48,31 @@ export class Arranger {
     const known = new Set(this.#live?.diagram.cards.filter(isApplied).map(({ key }) => key));
     if (diagram.cards.every((card) => !isApplied(card) || known.has(card.key))) return this.#live;
     const nowMs = performance.now();
-    const before = this.#arrival !== undefined && nowMs - this.#arrival.atMs < arrivalMs ? this.#arrival.before : this.#live;
+    const before =
+      this.#arrival !== undefined && nowMs - this.#arrival.atMs < arrivalMs ? this.#arrival.before : this.#live;
     this.#arrival = { before, atMs: nowMs };
     return before;
   }
 
   #after(last: Arrangement | undefined, diagram: Diagram, wish: LayoutWish): Arrangement {
-    const isKept = last !== undefined && hasSameChoices(last.wish, wish) && !isFreshLayoutDue(diagram, wish, last.layout);
+    const isKept =
+      last !== undefined && hasSameChoices(last.wish, wish) && !isFreshLayoutDue(diagram, wish, last.layout);
     const layout = layOut(diagram, wish, isKept ? last.layout : undefined);
     if (isKept && hidesNewCard(last.layout, layout, diagram, wish)) return this.#after(undefined, diagram, wish);
     if (!isKept) return { diagram, wish, layout, version: ++this.#version };
     return this.#refitted(last, { ...last, diagram, wish, layout });
   }
 
-  /** A panel that shrinks gets a fresh layout if that shows more cards. The detail returns when the panel grows again. */
+  /**
+   * A panel that shrinks gets a fresh layout if that shows more cards. The detail returns when the panel grows again.
+   */
   #refitted(last: Arrangement, kept: Arrangement): Arrangement {
     const { diagram, wish, layout, shrunkFrom } = kept;
     if (shrunkFrom !== undefined && isSmaller(last.wish, wish)) {
-      return { ...this.#after(undefined, diagram, wish), shrunkFrom: isSmaller(wish, shrunkFrom) ? shrunkFrom : undefined };
+      return {
+        ...this.#after(undefined, diagram, wish),
+        shrunkFrom: isSmaller(wish, shrunkFrom) ? shrunkFrom : undefined,
+      };
     }
     if (last.layout.scale < 1 && isSmaller(last.wish, wish)) return this.#after(undefined, diagram, wish);
     const isCutBy = (side: 'width' | 'height'): boolean =>
@@ -78,12 +88,16 @@ export class Arranger {
 /** True if the picture had all its cards in view, and an object that the user has just added would be out of view. */
 function hidesNewCard(before: Layout, layout: Layout, { cards }: Diagram, { width, height }: LayoutWish): boolean {
   if (layout === before) return false;
-  const isOut = (box: Box, { scale }: Layout) => (box.x + box.width) * scale > width + 1 || (box.y + box.height) * scale > height + 1;
+  const isOut = (box: Box, { scale }: Layout) =>
+    (box.x + box.width) * scale > width + 1 || (box.y + box.height) * scale > height + 1;
   const known = new Set(before.cards.map(({ key }) => key));
   const isAdded = (card: Card) =>
     !known.has(card.key) && (isApplied(card) || card.presence === 'planned' || ['Pod', 'Job'].includes(card.kind));
   const added = new Set(cards.filter(isAdded).map(({ key }) => key));
-  return layout.cards.some((box) => added.has(box.key) && isOut(box, layout)) && !before.cards.some((box) => isOut(box, before));
+  return (
+    layout.cards.some((box) => added.has(box.key) && isOut(box, layout)) &&
+    !before.cards.some((box) => isOut(box, before))
+  );
 }
 
 /** How many cards reach beyond the right or the bottom edge. */

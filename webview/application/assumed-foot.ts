@@ -18,7 +18,9 @@ export function assumedCards(state: ViewState): readonly Card[] {
   const folded = new Set(foldedNamespaces(diagram, state.drawing.toggled));
   const marked = diagram.cards.filter(({ assumed, namespace }) => assumed.length > 0 && !folded.has(namespace));
   const keys = new Set(marked.map(({ key }) => key));
-  const sharing = new Set(diagram.lines.filter(({ role, to }) => role === 'selects' && keys.has(to)).map(({ from }) => from));
+  const sharing = new Set(
+    diagram.lines.filter(({ role, to }) => role === 'selects' && keys.has(to)).map(({ from }) => from),
+  );
   return marked.filter(({ key }) => !sharing.has(key));
 }
 

@@ -21,5 +21,8 @@ export function cardChoices(view: ViewData, object: string, conductor: Conductor
     view.drawing.focus === card.key
       ? { label: 'Show all', act: () => conductor.setDrawing({ focus: '' }) }
       : { label: `Focus on ${card.name}`, act: () => conductor.setDrawing({ focus: card.key }) };
-  return { own: card.role === 'workload' ? [focus, copy] : [copy], isStored: view.preview === undefined && card.presence === 'exists' };
+  return {
+    own: card.role === 'workload' ? [focus, copy] : [copy],
+    isStored: view.preview === undefined && card.presence === 'exists',
+  };
 }

@@ -1,4 +1,5 @@
-// What the explanation shows about the application: the lines of a file, the affected calls, all problems, and assumptions.
+// What the explanation shows about the application: the lines of a file, the affected calls, all problems, and
+// assumptions.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Card, Diagram, Problem } from '../../lab-cluster/pictures/diagram-types.ts';
 import { isCall } from '../../lab-cluster/pictures/line-key.ts';
@@ -31,12 +32,18 @@ export function callsPart(title: string, calls: readonly FailingCall[], select: 
   if (calls.length === 0) return nothing;
   const items = calls
     .slice(0, most)
-    .map((call) => item(symbolOf(call.from), `${call.from.name} → ${call.to.name}`, failureText(call), () => select(call.to.key)));
+    .map((call) =>
+      item(symbolOf(call.from), `${call.from.name} → ${call.to.name}`, failureText(call), () => select(call.to.key)),
+    );
   return section(title, html`${items}${rest(calls.length, 'more link')}`);
 }
 
 /** The calls to a card, also through its Services, and the calls from it. */
-export function linksPart(application: Application | undefined, object: string, select: (object: string) => void): Part {
+export function linksPart(
+  application: Application | undefined,
+  object: string,
+  select: (object: string) => void,
+): Part {
   if (application === undefined) return nothing;
   const { diagram, traffic } = application;
   const ends = withServices(diagram, object);
@@ -46,9 +53,13 @@ export function linksPart(application: Application | undefined, object: string, 
     const [from, to] = [cards.get(line.from), cards.get(line.to)];
     if (from === undefined || to === undefined) return nothing;
     const other = from.key === object || from.role === 'outside' ? to : from;
-    return item(symbolOf(from), `${from.name} → ${to.name}`, callText(line, traffic[line.key]), () => select(other.key));
+    return item(symbolOf(from), `${from.name} → ${to.name}`, callText(line, traffic[line.key]), () =>
+      select(other.key),
+    );
   });
-  return calls.length === 0 ? nothing : section('Calls, last 60 s', html`${items}${rest(calls.length - most, 'more link')}`);
+  return calls.length === 0
+    ? nothing
+    : section('Calls, last 60 s', html`${items}${rest(calls.length - most, 'more link')}`);
 }
 
 interface ListedProblem {
@@ -63,7 +74,9 @@ export function problemsPart(problems: readonly ListedProblem[], current: number
   const first = Math.max(0, Math.min(current - most / 2, problems.length - most));
   const items = problems
     .slice(first, first + most)
-    .map(({ text, detail }, at) => item(icon('broken'), text.replaceAll('**', ''), detail, () => show(first + at), first + at === current));
+    .map(({ text, detail }, at) =>
+      item(icon('broken'), text.replaceAll('**', ''), detail, () => show(first + at), first + at === current),
+    );
   return section('Problems', html`${items}${rest(problems.length, 'more problem')}`);
 }
 
@@ -74,7 +87,9 @@ export function assumptionsPart({ cards, namespaces }: Diagram, select: (object:
   // A Service only repeats what is assumed about its pods.
   const named = all.some(({ role }) => role !== 'service') ? all.filter(({ role }) => role !== 'service') : all;
   if (named.length === 0) return nothing;
-  const links = named.slice(0, 2 * most).map(({ key, name }) => html`<button class="link" @click=${() => select(key)}>${name}</button>`);
+  const links = named
+    .slice(0, 2 * most)
+    .map(({ key, name }) => html`<button class="link" @click=${() => select(key)}>${name}</button>`);
   const calls = named.some(({ role }) => role === 'workload')
     ? 'It sees only calls that are named in a setting, or that actually happen.'
     : '';

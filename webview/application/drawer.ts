@@ -47,7 +47,8 @@ class Drawer {
     const diagram = preview?.diagram ?? application?.diagram;
     if (diagram === undefined) return undefined;
     const report = shownReport(state);
-    if (report !== undefined) return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
+    if (report !== undefined)
+      return this.#overview.draw(diagram, { ...size, measure }, report === 'known' ? state.known : undefined);
     const source = JSON.stringify([preview?.title, choices.toggled, state.endedClusters]);
     if (source !== this.#source) this.forget();
     this.#source = source;
@@ -56,7 +57,8 @@ class Drawer {
     const arrangement = this.#arranger.arrange(diagram, wish, { isPast: application?.isPast === true });
     const troubles = this.#keepTroubles(troublesOf(state, diagram));
     const current = troubles[currentProblem(state, troubles)];
-    const selected = subject.kind === 'preview' ? subject.selected : selectedName(state) || objectOfStep(state, diagram);
+    const selected =
+      subject.kind === 'preview' ? subject.selected : selectedName(state) || objectOfStep(state, diagram);
     const outlined = selected || (subject.kind === 'cluster-now' ? state.underCursor : '');
     const marks = [outlined, current?.note, choices.filter.trim(), hidesExplanations(state)] as const;
     const picture = this.#painted(arrangement, application?.traffic, choices.zoom, ...marks);
@@ -86,11 +88,22 @@ function painted(arrangement: Arrangement, traffic: Traffic | undefined, zoom: n
   const [selected, currentProblem, filter, hidesCauses] = marks;
   const scale = layout.scale * zoom;
   const room = { x: 0, y: 0, width: wish.width / scale, height: wish.height / scale };
-  const scene: Scene = { diagram, layout, measure: wish.measure, traffic, selected, currentProblem, filter, hidesCauses, room };
+  const scene: Scene = {
+    diagram,
+    layout,
+    measure: wish.measure,
+    traffic,
+    selected,
+    currentProblem,
+    filter,
+    hidesCauses,
+    room,
+  };
   const parts = paint(scene);
   const used = boundsOf(parts.filter(({ role }) => role !== 'decoration').map(({ box }) => box));
   // Empty paper and a shadow at the edge must not make a picture scroll that fits.
-  const extent = (visible: number, end: number) => (end < visible + margin ? Math.min(visible, end + margin / 2) : end + margin);
+  const extent = (visible: number, end: number) =>
+    end < visible + margin ? Math.min(visible, end + margin / 2) : end + margin;
   const view = { width: extent(room.width, used.x + used.width), height: extent(room.height, used.y + used.height) };
   return { scene, parts, view, scale };
 }
@@ -100,12 +113,17 @@ interface Subject {
   readonly current: Trouble | undefined;
 }
 
-function subjectBoxes({ parts, scene }: Pick<Drawing, 'parts' | 'scene'>, { selected, current }: Subject): readonly Box[] {
+function subjectBoxes(
+  { parts, scene }: Pick<Drawing, 'parts' | 'scene'>,
+  { selected, current }: Subject,
+): readonly Box[] {
   const around = (found: readonly Part[]) => (found.length === 0 ? [] : [boundsOf(found.map(({ box }) => box))]);
   const holding = (keys: readonly (string | undefined)[]) =>
     around(
       parts.filter(
-        (part) => part.role === 'card' && [part.object ?? '', ...part.targets.map(({ key }) => key)].some((key) => keys.includes(key)),
+        (part) =>
+          part.role === 'card' &&
+          [part.object ?? '', ...part.targets.map(({ key }) => key)].some((key) => keys.includes(key)),
       ),
     );
   if (selected !== '') return holding([cardOf(scene.diagram, selected)?.key]);

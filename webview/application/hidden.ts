@@ -24,7 +24,12 @@ export interface Hidden {
   readonly reveal: Partial<DrawingChoices>;
 }
 
-export function hiddenOf(diagram: Diagram, layout: Layout, choices: DrawingChoices, troubles: readonly Trouble[]): Hidden {
+export function hiddenOf(
+  diagram: Diagram,
+  layout: Layout,
+  choices: DrawingChoices,
+  troubles: readonly Trouble[],
+): Hidden {
   const folded = new Set(foldedNamespaces(diagram, choices.toggled));
   const placed = new Set(layout.cards.map(({ key }) => key));
   const cards = new Map(diagram.cards.map((card) => [card.key, card]));
@@ -54,7 +59,11 @@ export function hiddenOf(diagram: Diagram, layout: Layout, choices: DrawingChoic
     focus: cards.get(choices.focus)?.name ?? '',
     workloads: workloads.filter(({ key, namespace }) => !placed.has(key) && !folded.has(namespace)).length,
     problems: hidden.length,
-    reveal: { filter: '', ...(hidden.some(({ key }) => !placed.has(key)) && { focus: '' }), ...(toUnfold.size > 0 && { toggled }) },
+    reveal: {
+      filter: '',
+      ...(hidden.some(({ key }) => !placed.has(key)) && { focus: '' }),
+      ...(toUnfold.size > 0 && { toggled }),
+    },
   };
 }
 

@@ -1,4 +1,5 @@
-// The Legend page: the states, shapes and short names of all pictures. It is ordinary text with small drawings, so screen readers can read it.
+// The Legend page: the states, shapes and short names of all pictures. It is ordinary text with small drawings, so
+// screen readers can read it.
 import { html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
@@ -34,7 +35,9 @@ export class LegendElement extends ViewElement {
 
 function legendPage(chipOf: (kind: ClockKind) => unknown): TemplateResult {
   const clocks = Object.entries(clockMeanings).map(([kind, text]) => [chipOf(kind as ClockKind), text] as const);
-  const lines = lineSamples(drawingMeasure()).map(({ title, text, svg }) => [html`${unsafeHTML(svg)}${title}`, text] as const);
+  const lines = lineSamples(drawingMeasure()).map(
+    ({ title, text, svg }) => [html`${unsafeHTML(svg)}${title}`, text] as const,
+  );
   const assumed = html`<p class="sample">${unsafeHTML(stateMarkSvg('assumed', 14))}${assumedWords({ programs: ['web', 'orders'] })[0]}</p>`;
   return html`<div class="legend-page" tabindex="0" role="document" aria-label="Legend"><div class="legend-columns">
     <div>
@@ -69,7 +72,9 @@ function states(): TemplateResult {
 }
 
 function names(): TemplateResult {
-  const forms = nameForms(SAMPLE_POD, 'in-workload').map((form, index) => [html`<code>${form}</code>`, nameUses[index]] as const);
+  const forms = nameForms(SAMPLE_POD, 'in-workload').map(
+    (form, index) => [html`<code>${form}</code>`, nameUses[index]] as const,
+  );
   return pairs([
     ...forms,
     [html`<code>pvc-8eb2…</code>`, 'other names lose their end'],

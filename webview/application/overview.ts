@@ -1,4 +1,5 @@
-// Draws the Application picture beside a report: the user's own objects, whole and without notes, because the card has the words.
+// Draws the Application picture beside a report: the user's own objects, whole and without notes, because the card has
+// the words.
 import type { Card, Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import { boundsOf } from '../../lab-cluster/pictures/layout/boxes.ts';
 import { layOut } from '../../lab-cluster/pictures/layout/lay-out.ts';
@@ -23,10 +24,12 @@ const SHOWN_ROLES: ReadonlySet<Part['role']> = new Set(['decoration', 'frame', '
 
 export class Overview {
   #last: { readonly key: string; readonly measure: Measure; readonly layout: Layout } | undefined;
-  readonly #drawn = memo((diagram: Diagram, width: number, height: number, measure: Measure, known: KnownPage | undefined) => {
-    const own = ownParts(diagram, height < LOW_BELOW);
-    return drawingOf(own, this.#layoutOf(own, { width, height, measure }), { width, height, measure }, known);
-  });
+  readonly #drawn = memo(
+    (diagram: Diagram, width: number, height: number, measure: Measure, known: KnownPage | undefined) => {
+      const own = ownParts(diagram, height < LOW_BELOW);
+      return drawingOf(own, this.#layoutOf(own, { width, height, measure }), { width, height, measure }, known);
+    },
+  );
 
   draw(diagram: Diagram, { width, height, measure }: Room, known: KnownPage | undefined): Drawing {
     return this.#drawn(diagram, width, height, measure, known);
@@ -36,13 +39,20 @@ export class Overview {
   #layoutOf(diagram: Diagram, room: Room): Layout {
     const key = JSON.stringify([room.width, room.height, diagram.cards.map((card) => card.key)]);
     const before = this.#last?.key === key && this.#last.measure === room.measure ? this.#last.layout : undefined;
-    const layout = layOut(diagram, { ...room, width: room.width - MARGIN, height: room.height - MARGIN, level: 'fit', folded: [] }, before);
+    const layout = layOut(
+      diagram,
+      { ...room, width: room.width - MARGIN, height: room.height - MARGIN, level: 'fit', folded: [] },
+      before,
+    );
     this.#last = { key, measure: room.measure, layout };
     return layout;
   }
 }
 
-/** Without the namespaces of the cluster and its add-ons. A low picture also leaves out the configuration and storage that are in order. */
+/**
+ * Without the namespaces of the cluster and its add-ons. A low picture also leaves out the configuration and storage
+ * that are in order.
+ */
 function ownParts(diagram: Diagram, isLow: boolean): Diagram {
   const system = new Set(diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name));
   const troubled = new Set([
@@ -53,7 +63,9 @@ function ownParts(diagram: Diagram, isLow: boolean): Diagram {
   const cards = diagram.cards.filter((card) => !system.has(card.namespace) && !isDetail(card));
   const keys = new Set(cards.map(({ key }) => key));
   // Visitors reach an Ingress through its controller, which is left out.
-  const entered = new Set(diagram.lines.filter(({ from, to }) => from === 'outside' && !keys.has(to)).map(({ to }) => to));
+  const entered = new Set(
+    diagram.lines.filter(({ from, to }) => from === 'outside' && !keys.has(to)).map(({ to }) => to),
+  );
   const lines = diagram.lines.map((line) => (entered.has(line.from) ? { ...line, from: 'outside' } : line));
   return {
     ...diagram,
@@ -64,7 +76,12 @@ function ownParts(diagram: Diagram, isLow: boolean): Diagram {
   };
 }
 
-function drawingOf(diagram: Diagram, layout: Layout, { width, height, measure }: Room, known: KnownPage | undefined): Drawing {
+function drawingOf(
+  diagram: Diagram,
+  layout: Layout,
+  { width, height, measure }: Room,
+  known: KnownPage | undefined,
+): Drawing {
   const scene: Scene = { diagram, layout, measure };
   const painted = paint(scene).filter(({ role }) => SHOWN_ROLES.has(role));
   const used = boundsOf(painted.filter(({ role }) => role !== 'decoration').map(({ box }) => box));

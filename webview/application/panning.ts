@@ -15,7 +15,8 @@ export function startDrag(down: PointerEvent): void {
   const dragging = new AbortController();
   const move = ({ clientX, clientY, pointerId, buttons }: PointerEvent): void => {
     if (buttons === 0) return dragging.abort();
-    if (Math.hypot(clientX - down.clientX, clientY - down.clientY) < leastDrag && !port.hasPointerCapture(pointerId)) return;
+    if (Math.hypot(clientX - down.clientX, clientY - down.clientY) < leastDrag && !port.hasPointerCapture(pointerId))
+      return;
     // The port then gets the click that ends the drag, so no card is selected.
     port.setPointerCapture(pointerId);
     port.scrollTo(from.x - clientX, from.y - clientY);

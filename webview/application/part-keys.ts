@@ -2,7 +2,12 @@
 import type { Part } from '../../lab-cluster/pictures/paint/scene.ts';
 import { type Direction, nextBox } from '../layout/next-box.ts';
 
-const directions: Readonly<Record<string, Direction>> = { ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' };
+const directions: Readonly<Record<string, Direction>> = {
+  ArrowUp: 'up',
+  ArrowDown: 'down',
+  ArrowLeft: 'left',
+  ArrowRight: 'right',
+};
 
 export function neighbourOf(stops: readonly Part[], from: Part, key: string): Part | undefined {
   const direction = directions[key];
@@ -10,7 +15,9 @@ export function neighbourOf(stops: readonly Part[], from: Part, key: string): Pa
   return direction === undefined ? undefined : others[nextBox(others.map(handleOf), handleOf(from), direction)];
 }
 
-/** A frame is reached at its title. The box of a part includes its shadow and its tags, so the keys use its middle half. */
+/**
+ * A frame is reached at its title. The box of a part includes its shadow and its tags, so the keys use its middle half.
+ */
 function handleOf(part: Part) {
   const { x, y, width, height } = part.targets.find(({ kind }) => kind === 'fold')?.box ?? part.box;
   return { x: x + width / 4, y: y + height / 4, w: width / 2, h: height / 2 };

@@ -7,7 +7,16 @@ import { PartLayer } from './part-layer.ts';
 
 const parts = Array.from({ length: 300 }, (_, row): Part => {
   const box = { x: 0, y: 200 * row, width: 100, height: 50 };
-  return { key: `${row}`, role: 'card', markup: `<text>${row}</text>`, box, label: `Card ${row}`, targets: [], texts: [], solids: [] };
+  return {
+    key: `${row}`,
+    role: 'card',
+    markup: `<text>${row}</text>`,
+    box,
+    label: `Card ${row}`,
+    targets: [],
+    texts: [],
+    solids: [],
+  };
 });
 
 test('a large picture draws only the parts in sight, and the keyboard reaches all', () => {

@@ -1,4 +1,5 @@
-// Puts the parts of the picture into an SVG element, and touches only those that have changed. The picture is one tab stop.
+// Puts the parts of the picture into an SVG element, and touches only those that have changed. The picture is one tab
+// stop.
 import { overlaps } from '../../lab-cluster/pictures/layout/boxes.ts';
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
 import type { Part } from '../../lab-cluster/pictures/paint/scene.ts';
@@ -38,10 +39,12 @@ export class PartLayer {
     for (const part of parts) {
       const old = before.get(part.key);
       const group = old?.group ?? document.createElementNS('http://www.w3.org/2000/svg', 'g');
-      const markup = parts.length <= maxWholeParts || part.role === 'decoration' || overlaps(part.box, sight) ? part.markup : '';
+      const markup =
+        parts.length <= maxWholeParts || part.role === 'decoration' || overlaps(part.box, sight) ? part.markup : '';
       // The painter escapes all texts.
       if ((old?.markup ?? '') !== markup) group.innerHTML = markup;
-      if (old?.part.label !== part.label || old.part.object !== part.object || old.part.component !== part.component) describe(group, part);
+      if (old?.part.label !== part.label || old.part.object !== part.object || old.part.component !== part.component)
+        describe(group, part);
       // The menu key opens the menu of the selected pod.
       if (part.targets.some(({ key }) => key === selected)) group.setAttribute('data-inner', selected);
       else group.removeAttribute('data-inner');
@@ -50,7 +53,8 @@ export class PartLayer {
       this.#drawn.set(part.key, { group, part, markup });
     }
     const { stops } = this;
-    const stop = stops.find(({ key }) => key === this.#stop) ?? stops.find(({ object }) => object !== undefined) ?? stops[0];
+    const stop =
+      stops.find(({ key }) => key === this.#stop) ?? stops.find(({ object }) => object !== undefined) ?? stops[0];
     if (stop === undefined) return;
     this.setStop(stop.key);
     if (hadFocus && !root.contains(document.activeElement)) this.focus(stop.key);

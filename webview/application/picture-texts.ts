@@ -7,12 +7,18 @@ import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';
 import { button } from '../theme/toolkit.ts';
 
-export function emptyPicture(view: ViewData, { isFolded }: { readonly isFolded: boolean }, conductor: Conductor): TemplateResult {
+export function emptyPicture(
+  view: ViewData,
+  { isFolded }: { readonly isFolded: boolean },
+  conductor: Conductor,
+): TemplateResult {
   const box = (title: string, text: string, actions: unknown = nothing) =>
     html`<div class="no-application"><b>${title}</b><p class="muted">${text}</p>${actions}</div>`;
   if (isFolded) return box('All namespaces are collapsed', 'Expand one in the menu at the top left.');
-  if (view.preview !== undefined) return box('Nothing to draw yet', 'Workloads, Services and routes appear here as you type.');
-  if (isPast(view)) return box('No application at this time', 'Its objects did not exist yet. The next steps may create them.');
+  if (view.preview !== undefined)
+    return box('Nothing to draw yet', 'Workloads, Services and routes appear here as you type.');
+  if (isPast(view))
+    return box('No application at this time', 'Its objects did not exist yet. The next steps may create them.');
   const isOwn = view.lesson === undefined;
   const first = isOwn ? button({ label: firstOffer(view.firstStep).label, act: conductor.takeFirstStep }) : nothing;
   const cluster = button({ label: 'See the cluster', act: () => conductor.chooseTab('cluster'), secondary: true });

@@ -1,4 +1,5 @@
-// The row above the Application picture: namespaces, focus and hidden problems at the left; filter and zoom at the right.
+// The row above the Application picture: namespaces, focus and hidden problems at the left; filter and zoom at the
+// right.
 import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -64,7 +65,8 @@ export class PictureTools extends ViewElement {
   #namespaces() {
     const { namespaces } = this.hiddenParts;
     const shown = namespaces.filter(({ isFolded }) => !isFolded);
-    const label = shown.length === 1 ? shown[0]?.name : shown.length === 0 ? 'Namespaces' : plural(shown.length, 'namespace');
+    const label =
+      shown.length === 1 ? shown[0]?.name : shown.length === 0 ? 'Namespaces' : plural(shown.length, 'namespace');
     const items = namespaces.map(({ name, isFolded, problems }) => ({
       label: `${isFolded ? 'Unfold' : 'Fold'} ${name}`,
       keys: problems === 0 ? '' : plural(problems, 'problem'),
@@ -87,7 +89,8 @@ export class PictureTools extends ViewElement {
   #chips(room: number) {
     const { namespaces, focus, workloads, problems, reveal } = this.hiddenParts;
     const { conductor } = this;
-    const folded = focus !== '' || (problems > 0 && room < 2) ? [] : namespaces.filter(({ isFolded }) => isFolded).slice(0, room);
+    const folded =
+      focus !== '' || (problems > 0 && room < 2) ? [] : namespaces.filter(({ isFolded }) => isFolded).slice(0, room);
     const focused = html`<button class="chip focus" title="Show all" @click=${() => conductor.setDrawing({ focus: '' })}>
       <span class="muted">Focus</span> <span class="ellipsis">${focus}</span>${icon('close', 'size-14')}</button>
       ${workloads > 0 && room > 0 && (problems === 0 || room > 1) ? html`<span class="muted">${workloads} hidden</span>` : nothing}`;

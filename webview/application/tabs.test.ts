@@ -13,7 +13,12 @@ import { connect } from '../testing/open-view.ts';
 import { nodes, scaling, smallScene } from '../testing/pictures.ts';
 import { brokenShop, callsToDb, DB, rowOf, shop, shopScene } from '../testing/shop.ts';
 
-const task = (title: string, part: Partial<LessonStrip> = {}): LessonStrip => ({ place: 'Lesson 1', title, hidesCauses: false, ...part });
+const task = (title: string, part: Partial<LessonStrip> = {}): LessonStrip => ({
+  place: 'Lesson 1',
+  title,
+  hidesCauses: false,
+  ...part,
+});
 
 test('the replay of Apply visits the Architecture picture, and ends with the application', async () => {
   const view = await connect(smallScene, { tab: 'none' });
@@ -21,19 +26,27 @@ test('the replay of Apply visits the Architecture picture, and ends with the app
   await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
   tabs.push(shownTab(view.state));
   await pass(13_000);
-  expect([...tabs, shownTab(view.state), view.state.goal.at]).toEqual(['application', 'cluster', 'application', 'live']);
+  expect([...tabs, shownTab(view.state), view.state.goal.at]).toEqual([
+    'application',
+    'cluster',
+    'application',
+    'live',
+  ]);
 });
 
-test.each(['application', 'cluster'] as const)('after a click on %s during a replay, this and later replays stay there', async (tab) => {
-  const view = await connect(smallScene, { tab: 'none' });
-  await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
-  view.conductor.chooseTab(tab);
-  const during = [shownTab(view.state), view.state.playing];
-  await pass(13_000);
-  const after = shownTab(view.state);
-  await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
-  expect([during, after, shownTab(view.state)]).toEqual([[tab, true], tab, tab]);
-});
+test.each(['application', 'cluster'] as const)(
+  'after a click on %s during a replay, this and later replays stay there',
+  async (tab) => {
+    const view = await connect(smallScene, { tab: 'none' });
+    await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
+    view.conductor.chooseTab(tab);
+    const during = [shownTab(view.state), view.state.playing];
+    await pass(13_000);
+    const after = shownTab(view.state);
+    await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
+    expect([during, after, shownTab(view.state)]).toEqual([[tab, true], tab, tab]);
+  },
+);
 
 test('a task chooses its tab once, also across a reload of the page', async () => {
   const view = await connect(smallScene, { tab: 'none' });
@@ -42,12 +55,20 @@ test('a task chooses its tab once, also across a reload of the page', async () =
   view.conductor.chooseTab('application');
   const { tabs } = loadSaved(JSON.parse(JSON.stringify(toSaved(view.state)))).part;
   expect(tabs).toEqual(view.state.tabs);
-  const later = [await after(task('One', { picture: 'cluster', isPageVisible: true })), await after(task('Two', { picture: 'cluster' }))];
+  const later = [
+    await after(task('One', { picture: 'cluster', isPageVisible: true })),
+    await after(task('Two', { picture: 'cluster' })),
+  ];
   expect([first, ...later]).toEqual(['cluster', 'application', 'cluster']);
 });
 
 test('saved tabs and choices of a wrong type are left out', () => {
-  expect(loadSaved({ tabs: { tab: 'other', task: '' }, drawing: { level: 'pods', zoom: 0, toggled: [], focus: '', filter: '' } })).toEqual({
+  expect(
+    loadSaved({
+      tabs: { tab: 'other', task: '' },
+      drawing: { level: 'pods', zoom: 0, toggled: [], focus: '', filter: '' },
+    }),
+  ).toEqual({
     part: {},
   });
 });
@@ -62,12 +83,17 @@ test('a selected node is shown in the Architecture picture until the selection e
   expect([...tabs, shownTab(view.state)]).toEqual(['application', 'cluster', 'application']);
 });
 
-test.each(['application', 'cluster'] as const)('the cursor in a manifest selects only what the tab %s has', async (tab) => {
-  const view = await connect(shopScene(shop), { tab });
-  const web = 'deployments/shop/web';
-  const after = async (object: string) => (await view.receive({ type: 'highlight', object }), selectedName(view.state));
-  expect([await after('deployments/shop/unapplied'), await after(web)]).toEqual(['', web]);
-});
+test.each(['application', 'cluster'] as const)(
+  'the cursor in a manifest selects only what the tab %s has',
+  async (tab) => {
+    const view = await connect(shopScene(shop), { tab });
+    const web = 'deployments/shop/web';
+    const after = async (object: string) => (
+      await view.receive({ type: 'highlight', object }), selectedName(view.state)
+    );
+    expect([await after('deployments/shop/unapplied'), await after(web)]).toEqual(['', web]);
+  },
+);
 
 test('the cursor in a manifest leaves the caption about the cluster, but moves a selection', async () => {
   const view = await connect(shopScene(shop), { tab: 'application' });
@@ -91,9 +117,12 @@ test('the choices in the picture outlast a reload while a cluster starts, but no
 });
 
 test('each tab has a dot for its own problems, except in a drill, and a stopped component offers the Architecture picture', async () => {
-  const view = await connect(shopScene(brokenShop, {}, { nodes: nodes(1).nodes.map((row) => ({ ...row, ready: 'Unknown' })) }), {
-    tab: 'application',
-  });
+  const view = await connect(
+    shopScene(brokenShop, {}, { nodes: nodes(1).nodes.map((row) => ({ ...row, ready: 'Unknown' })) }),
+    {
+      tab: 'application',
+    },
+  );
   expect([troubledTabs(view.state), captionOf(view.state).offer]).toEqual([
     ['cluster', 'application'],
     { label: 'Show in Architecture', tab: 'cluster' },
@@ -117,7 +146,9 @@ test('the view follows every change of the diagram only while it is on screen, a
   expect(await askedAfter(() => conductor.setVisible(false))).toEqual([off]);
   expect(await askedAfter(() => conductor.setVisible(true))).toEqual([on]);
   expect(await askedAfter(conductor.returnToLive)).toEqual(['{"on":true,"cursor":{"at":"live"}}']);
-  expect(await askedAfter(() => conductor.chooseTab('cluster'))).toEqual([forFailures('{"on":true,"cursor":{"at":"live"}}')]);
+  expect(await askedAfter(() => conductor.chooseTab('cluster'))).toEqual([
+    forFailures('{"on":true,"cursor":{"at":"live"}}'),
+  ]);
   expect(shownApplication(view.state)).toBeUndefined();
 });
 

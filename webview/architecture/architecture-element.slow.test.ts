@@ -3,7 +3,17 @@ import { expect, test } from 'vitest';
 import type { Flow, Message } from '../../lab-cluster/pictures/flow-types.ts';
 import type { DueRow } from '../../lab-cluster/index.ts';
 import { click, find, focused, openBrowser, pass, press, texts, values } from '../testing/browser.ts';
-import { crashing, fault, nodes, noQuorum, pictureWith, service, unschedulable, webPod, webPods } from '../testing/pictures.ts';
+import {
+  crashing,
+  fault,
+  nodes,
+  noQuorum,
+  pictureWith,
+  service,
+  unschedulable,
+  webPod,
+  webPods,
+} from '../testing/pictures.ts';
 import type { ArchitectureElement } from './architecture-element.ts';
 import { architectureFile } from '../../lab-cluster/explain/view-model/architecture/architecture-file.ts';
 
@@ -21,8 +31,24 @@ const switchedOff = { faults: [fault(1, 'switch-off', { machines: ['node-2'], ba
 function flowTo(machine: string): Flow {
   const to = { part: 'kubelet', machine } as const;
   const messages = [{ span: 7, timeUs: 0, kind: 'watch', from: { part: 'api' }, to, labels: ['new pod'] }] as const;
-  const step = { number: 1, span: 7, spans: [7], atUs: 0, name: 'kubelet', sentence: ['<b>Started'], evidence: { cells: [] }, objects: [] };
-  return { kind: 'action', root: 1, title: 'apply', startUs: 0, isTruncated: false, steps: [{ ...step, actors: [to], messages }] };
+  const step = {
+    number: 1,
+    span: 7,
+    spans: [7],
+    atUs: 0,
+    name: 'kubelet',
+    sentence: ['<b>Started'],
+    evidence: { cells: [] },
+    objects: [],
+  };
+  return {
+    kind: 'action',
+    root: 1,
+    title: 'apply',
+    startUs: 0,
+    isTruncated: false,
+    steps: [{ ...step, actors: [to], messages }],
+  };
 }
 
 async function show(first: Partial<ArchitectureElement>) {
@@ -54,7 +80,13 @@ test('has one tab stop, and the arrow keys follow a request', async () => {
     await press(key);
     visited.push(focused());
   }
-  expect(visited).toEqual(['kube-apiserver', expect.stringMatching(/^etcd/), 'kube-controller-manager', 'load-balancer', 'kubectl']);
+  expect(visited).toEqual([
+    'kube-apiserver',
+    expect.stringMatching(/^etcd/),
+    'kube-controller-manager',
+    'load-balancer',
+    'kubectl',
+  ]);
 });
 
 test('counts down at a node that is off, and Enter skips ahead', async () => {
@@ -72,7 +104,8 @@ test('with a subject, the acting part keeps its bar in the strip, and Enter unfo
   const mostOnNode = { own: 1, others: 0, all: 1 };
   const subject = { kind: 'rollout', key: 'web', sets: [], replacesPods: true, mostOnNode, nodes: [] } as const;
   await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, subject })) }, step: 1 });
-  const names = () => texts('[data-part$=" node-1"][data-component] text').filter((text) => /^(?:kube|Container)/.test(text));
+  const names = () =>
+    texts('[data-part$=" node-1"][data-component] text').filter((text) => /^(?:kube|Container)/.test(text));
   expect(names()).toEqual(['kubelet']);
   expect(values('[data-component="load-balancer"]', 'data-part')).toEqual([]);
   find('[data-part="fold node-1"]').focus();
@@ -100,8 +133,17 @@ test('a drill shows the arrows of a step without their texts', async () => {
 test('the verdict on a workload points at what holds it up, and not at a controller manager that works', async () => {
   const flow = flowTo('node-1');
   const late = webPod('late', '', unschedulable);
-  const verdict = { actors: [{ part: 'controllers' }], messages: [], objects: [late.workload], isVerdict: true, isFailed: true } as const;
-  const { set } = await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, ...verdict })) }, step: 1 });
+  const verdict = {
+    actors: [{ part: 'controllers' }],
+    messages: [],
+    objects: [late.workload],
+    isVerdict: true,
+    isFailed: true,
+  } as const;
+  const { set } = await show({
+    flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, ...verdict })) },
+    step: 1,
+  });
   const acting = () => values('[aria-label$="acts now"]', 'data-component');
   expect(acting()).toEqual([]);
   await set({ picture: pictureWith({ pods: [late] }) });
@@ -122,7 +164,10 @@ test('nodes say how much CPU is free while a pod lacks it', async () => {
   const reason = '0/3 nodes are available: 3 Insufficient cpu.';
   const picture = pictureWith({ pods: [{ ...webPod('late', '', unschedulable), reason }] });
   await set({
-    picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested: 3010 } })) },
+    picture: {
+      ...picture,
+      nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested: 3010 } })),
+    },
   });
   expect(labelOf('node node-1')).toContain('0.9 CPU free');
 });
@@ -132,15 +177,26 @@ test.each([
   [3500, true],
 ])('before the scheduler decides, nodes with %i m requested say what is free: %s', async (requested, isShown) => {
   const picture = pictureWith({ pods: [{ ...webPod('new', ''), health: 'waiting' }] });
-  await show({ picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested } })) } });
+  await show({
+    picture: {
+      ...picture,
+      nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested } })),
+    },
+  });
   expect(labelOf('node node-1')?.includes('CPU free')).toBe(isShown);
 });
 
 test('only the member of etcd that is cut off carries the fault of its links', async () => {
   const member = (name: string) => ({ name, host: name, role: 'follower', term: 2, index: 1, log: [] }) as const;
-  const etcd = [{ ...member('etcd-0'), absence: 'cut off' }, { ...member('etcd-1'), role: 'leader' }, member('etcd-2')] as const;
+  const etcd = [
+    { ...member('etcd-0'), absence: 'cut off' },
+    { ...member('etcd-1'), role: 'leader' },
+    member('etcd-2'),
+  ] as const;
   const faults = [1, 2].map((id) => fault(id, 'cut-link', { machines: ['etcd-0', `etcd-${id}`], badge: 'link cut' }));
-  await show({ picture: { ...pictureWith({ faults }), etcd, machines: etcd.map(({ name }) => ({ name, role: 'etcd' })) } });
+  await show({
+    picture: { ...pictureWith({ faults }), etcd, machines: etcd.map(({ name }) => ({ name, role: 'etcd' })) },
+  });
   expect(etcd.map(({ name }) => labelOf(`instance ${name}`)?.includes('link cut'))).toEqual([true, false, false]);
 });
 
@@ -161,7 +217,11 @@ test('a failing, acting or selected node takes an open place', async () => {
 });
 
 test('failing pods come first, and an opened node has all pods while one of them is selected', async () => {
-  const rows = [...webPods(20, 'node-1'), webPod('zzzzz', 'node-1', crashing), { ...webPod('dns', 'node-1'), namespace: 'kube-system' }];
+  const rows = [
+    ...webPods(20, 'node-1'),
+    webPod('zzzzz', 'node-1', crashing),
+    { ...webPod('dns', 'node-1'), namespace: 'kube-system' },
+  ];
   const { set, events } = await show({ picture: pictureWith({ pods: rows }) });
   expect(pods()[0]).toContain('CrashLoopBackOff');
   expect(find('[data-part="count node-1"]').textContent).toBe(`+${21 - pods().length}`);
@@ -195,7 +255,9 @@ test('a saved picture has the sentence of its step as text, plain colours, and n
 
 test('folded nodes name the pressure that they share', async () => {
   const picture = pictureWith(nodes(30));
-  await show({ picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, state: 'Ready, DiskPressure' })) } });
+  await show({
+    picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, state: 'Ready, DiskPressure' })) },
+  });
   expect(labelOf('fold')).toBe('29 more nodes: 29 DiskPressure');
 });
 
@@ -210,7 +272,9 @@ test('the revision of etcd never decreases from step to step', async () => {
 
 test('a request from the user straight to etcd has an arrow', async () => {
   const flow = flowTo('node-1');
-  const messages = [{ span: 8, timeUs: 0, kind: 'request', from: { part: 'you' }, to: { part: 'etcd' }, labels: ['put'] }] as const;
+  const messages = [
+    { span: 8, timeUs: 0, kind: 'request', from: { part: 'you' }, to: { part: 'etcd' }, labels: ['put'] },
+  ] as const;
   await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, messages })) }, step: 1 });
   expect(values('[data-span]', 'data-span')).toContain('8');
 });
@@ -235,7 +299,11 @@ test('the cloud controller has an arrow to the load balancer, whether it calls i
 
 test('the load balancer gets its address only in the step of the cloud controller', async () => {
   const services = [{ ...service('web', 1), type: 'LoadBalancer', externalIp: '198.51.100.1' }];
-  const { element, set } = await show({ picture: pictureWith({ services }), flow: cloudFlow({ part: 'api' }, '198.51.100.1'), step: 1 });
+  const { element, set } = await show({
+    picture: pictureWith({ services }),
+    flow: cloudFlow({ part: 'api' }, '198.51.100.1'),
+    step: 1,
+  });
   expect(element.innerHTML).not.toContain('198.51.100.1');
   await set({ step: 2 });
   expect(element.innerHTML).toContain('198.51.100.1');

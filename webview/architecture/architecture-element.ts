@@ -1,9 +1,13 @@
-// The architecture diagram in the view. It takes plain properties and sends events, and knows neither the store nor the conductor.
+// The architecture diagram in the view. It takes plain properties and sends events, and knows neither the store nor the
+// conductor.
 import { html, type PropertyValues } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Architecture } from '../../lab-cluster/pictures/architecture/architecture-types.ts';
 import { mainCountdown } from '../../lab-cluster/pictures/architecture/countdown.ts';
-import { type PaintedArchitecture, paintArchitecture } from '../../lab-cluster/pictures/architecture/paint-architecture.ts';
+import {
+  type PaintedArchitecture,
+  paintArchitecture,
+} from '../../lab-cluster/pictures/architecture/paint-architecture.ts';
 import { holds } from '../../lab-cluster/pictures/architecture/seating.ts';
 import type { Flow, PartKind } from '../../lab-cluster/pictures/flow-types.ts';
 import { PartLayer } from '../application/part-layer.ts';
@@ -45,7 +49,15 @@ export class ArchitectureElement extends ViewElement {
     // A node stays opened while the user selects what is in it.
     const machine = [...cluster.planes, ...cluster.workers].find((each) => holds(each, selected))?.name;
     this.#opened = selected === `nodes/${machine}` || machine === this.#opened ? machine : undefined;
-    const choices = { flow, step, selected, taught, opened: this.#opened, isUnfolded: this.isUnfolded, canSkip: isLive };
+    const choices = {
+      flow,
+      step,
+      selected,
+      taught,
+      opened: this.#opened,
+      isUnfolded: this.isUnfolded,
+      canSkip: isLive,
+    };
     return paintArchitecture({ cluster, width, height, nowUs, measure: drawingMeasure(), ...choices });
   });
 
@@ -53,7 +65,9 @@ export class ArchitectureElement extends ViewElement {
     // Time and heartbeats alone change nothing that is painted.
     const { revision: _revision, heartbeats: _heartbeats, timeUs, ...lists } = this.picture;
     const cluster = this.#cluster(...Object.values(lists), this.hidesCauses, this.hidesNext, this.showsSystemPods);
-    const seconds = cluster.countdowns.slice(0, 3).map(({ atUs }) => Math.ceil((atUs - (this.nowUs ?? timeUs)) / 1_000_000));
+    const seconds = cluster.countdowns
+      .slice(0, 3)
+      .map(({ atUs }) => Math.ceil((atUs - (this.nowUs ?? timeUs)) / 1_000_000));
     const choices = [this.step, this.step > 0 && this.flow, this.selected, this.taught, this.isLive, this.isUnfolded];
     this.#painted = this.#paint(cluster, this.width, this.height, drawingMeasure(), seconds.join(), ...choices);
     const { width, height, scale } = this.#painted.plan;
@@ -68,7 +82,11 @@ export class ArchitectureElement extends ViewElement {
   }
 
   protected override updated(changed: PropertyValues<this>): void {
-    const [root, beads, painted] = [this.querySelector('svg'), this.querySelector('.architecture-beads'), this.#painted];
+    const [root, beads, painted] = [
+      this.querySelector('svg'),
+      this.querySelector('.architecture-beads'),
+      this.#painted,
+    ];
     if (root === null || beads === null || painted === undefined) return;
     const isFirst = root.firstChild === null;
     this.#layer.draw(root, painted.parts, this.selected, EVERYWHERE);
@@ -81,15 +99,23 @@ export class ArchitectureElement extends ViewElement {
     if (current && (changed.has('step') || before?.root !== flow?.root)) {
       runBeads(beads, painted.pathsOf(current), scale, 'order');
     }
-    if (current && (changed.has('step') || changed.has('height') || before?.root !== flow?.root)) this.#reveal(painted, step);
+    if (current && (changed.has('step') || changed.has('height') || before?.root !== flow?.root))
+      this.#reveal(painted, step);
     if (step > 0 || !this.isLive || this.hidesCauses || changed.has('isLive')) return;
     if (flow !== before) {
       const seen = new Set(before?.steps.map(({ span }) => span));
-      runBeads(beads, (flow?.steps ?? []).filter(({ span }) => !seen.has(span)).flatMap(painted.pathsOf), scale, 'order');
+      runBeads(
+        beads,
+        (flow?.steps ?? []).filter(({ span }) => !seen.has(span)).flatMap(painted.pathsOf),
+        scale,
+        'order',
+      );
     }
     const earlier = changed.get('picture')?.heartbeats;
     if (earlier === undefined || earlier === picture.heartbeats || beads.childElementCount > 5) return;
-    const beating = Object.entries(picture.heartbeats ?? {}).flatMap(([node, revision]) => (earlier[node] === revision ? [] : [node]));
+    const beating = Object.entries(picture.heartbeats ?? {}).flatMap(([node, revision]) =>
+      earlier[node] === revision ? [] : [node],
+    );
     runBeads(beads, beating.map(painted.heartbeatPath), scale, 'heartbeat');
   }
 
@@ -107,7 +133,8 @@ export class ArchitectureElement extends ViewElement {
     if (part && this.#painted?.stops.includes(part)) this.#layer.setStop(part.key);
     const control = part && this.#layer.groupOf(part.key)?.querySelector('[data-step],[data-action]');
     const [number, action] = [control?.getAttribute('data-step'), control?.getAttribute('data-action')];
-    const send = (type: string, detail?: object) => this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
+    const send = (type: string, detail?: object) =>
+      this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
     if (number) send('kl-step', { number: Number(number) });
     else if (action === 'skip') send('kl-skip', { atUs: mainCountdown(this.picture.due ?? [])?.atUs });
     else if (action === 'close') send('kl-deselect');
@@ -121,13 +148,20 @@ export class ArchitectureElement extends ViewElement {
     const index = stops.findIndex(({ key }) => key === own);
     // In a replay, left and right belong to the timeline.
     const sideways = this.step === 0 ? { ArrowRight: index + 1, ArrowLeft: index - 1 } : {};
-    const goals: Readonly<Record<string, number | undefined>> = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1, ...sideways };
+    const goals: Readonly<Record<string, number | undefined>> = {
+      ArrowDown: index + 1,
+      ArrowUp: index - 1,
+      Home: 0,
+      End: -1,
+      ...sideways,
+    };
     const goal = goals[event.key];
     if (goal !== undefined) {
       const key = stops.at(goal % stops.length)?.key ?? own;
       this.#layer.setStop(key);
       this.#layer.groupOf(key)?.focus();
-    } else if (event.key === 'Enter' || event.key === ' ') event.target?.dispatchEvent(new CustomEvent('click', { bubbles: true }));
+    } else if (event.key === 'Enter' || event.key === ' ')
+      event.target?.dispatchEvent(new CustomEvent('click', { bubbles: true }));
     else return;
     event.preventDefault();
     event.stopPropagation();

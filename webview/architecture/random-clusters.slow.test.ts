@@ -1,4 +1,5 @@
-// Paints real actions and faults in random clusters at random sizes, and checks the promises of the architecture diagram.
+// Paints real actions and faults in random clusters at random sizes, and checks the promises of the architecture
+// diagram.
 import { expect, test } from 'vitest';
 import { paintArchitecture } from '../../lab-cluster/pictures/architecture/paint-architecture.ts';
 import { arrowSpans, flawsOf } from '../../lab-cluster/pictures/architecture/testing.ts';
@@ -36,7 +37,11 @@ const shown = (picture: ClusterPicture) => architectureOf(applyDelta(emptyPictur
 const wideMeasure: Measure = (text, size, face) => tableMeasure(text, size, face) * (face === 'strong' ? 1.2 : 1.06);
 
 function sizesOf(roll: (sides: number) => number) {
-  const sizes = [SMALLEST, { width: 500 + roll(400), height: 264 + roll(400) }, { width: 960 + roll(900), height: 490 + roll(500) }];
+  const sizes = [
+    SMALLEST,
+    { width: 500 + roll(400), height: 264 + roll(400) },
+    { width: 960 + roll(900), height: 490 + roll(500) },
+  ];
   return sizes.map((size) => ({ ...size, measure: roll(2) === 0 ? tableMeasure : wideMeasure }));
 }
 
@@ -46,7 +51,12 @@ test.each(SEEDS)(
     const roll = diceOf(seed * 7919);
     const pick = <Item>(items: readonly Item[]) => items[roll(items.length)] as Item;
     const action = ACTIONS[(seed * 5) % ACTIONS.length] as string;
-    const options = { seed, preset: PRESETS[seed % PRESETS.length] as string, workers: 2 + roll(6), runtime: pick(runtimeNames) };
+    const options = {
+      seed,
+      preset: PRESETS[seed % PRESETS.length] as string,
+      workers: 2 + roll(6),
+      runtime: pick(runtimeNames),
+    };
     const { cluster, root } = playScenario({ action: '', ...FLOW_SCENARIOS[action], options });
     const flow = flowOf(cluster, root);
     const stills = flow.steps.map(({ atUs }) => shown(cluster.picture(atUs)));
@@ -105,7 +115,8 @@ test.each(SEEDS.flatMap((seed) => [seed, seed + 5]))(
     const roll = diceOf(seed * 15_485_863);
     const options = { seed, addons: false, preset: PRESETS[roll(PRESETS.length)] as string, workers: 1 + roll(6) };
     const others = ['nginx', 'nginx', 'redis:7', 'busybox:1.36'].map(
-      (image, index) => `kubectl create deployment other${index} --image=${image} --replicas=${roll(index === 3 ? 2 : 8)}`,
+      (image, index) =>
+        `kubectl create deployment other${index} --image=${image} --replicas=${roll(index === 3 ? 2 : 8)}`,
     );
     const setup = [`REPLICAS=${1 + roll(5)}`, ...others, OWN_WORKLOADS].join('\n');
     const action = `kubectl ${CHANGES[seed % CHANGES.length]}`;
@@ -116,7 +127,14 @@ test.each(SEEDS.flatMap((seed) => [seed, seed + 5]))(
       const picture = cluster.picture(atUs);
       const tables = tablesAt(cluster, picture.revision);
       for (const size of sizes) {
-        const scene = { ...size, cluster: shown(picture), nowUs: atUs, flow, step, isUnfolded: size !== sizes[0] && roll(4) === 0 };
+        const scene = {
+          ...size,
+          cluster: shown(picture),
+          nowUs: atUs,
+          flow,
+          step,
+          isUnfolded: size !== sizes[0] && roll(4) === 0,
+        };
         const painted = paintArchitecture(scene);
         const where = JSON.stringify({ action, step, ...options, ...size });
         expect([...flawsOf(scene, painted), ...untruthsOf(painted.parts, tables)], where).toEqual([]);
@@ -130,8 +148,17 @@ test.each(SEEDS)('each of 0 to 200 nodes is drawn, and an opened node has all it
   const roll = diceOf(seed * 104_729);
   for (const count of [seed % 4, 4 + roll(30), 200 - roll(2) * roll(160)]) {
     const own = webPods(roll(2) === 0 ? roll(12) : 110 - roll(90), 'node-1', roll(3) === 0 ? crashing : {});
-    const waiting = webPods(roll(9), '', unschedulable).map((pod) => ({ ...pod, uid: `w${pod.uid}`, name: `w${pod.name}` }));
-    const cluster = shown({ ...small, ...nodes(count), machines: [{ name: 'cloud', role: 'cloud' }], pods: [...own, ...waiting] });
+    const waiting = webPods(roll(9), '', unschedulable).map((pod) => ({
+      ...pod,
+      uid: `w${pod.uid}`,
+      name: `w${pod.name}`,
+    }));
+    const cluster = shown({
+      ...small,
+      ...nodes(count),
+      machines: [{ name: 'cloud', role: 'cloud' }],
+      pods: [...own, ...waiting],
+    });
     for (const size of sizesOf(roll)) {
       const scene = { ...size, cluster, nowUs: 0, opened: count > 0 && roll(2) === 0 ? 'node-1' : undefined };
       const painted = paintArchitecture(scene);

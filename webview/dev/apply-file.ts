@@ -27,7 +27,12 @@ export async function applyFile(cluster: Cluster, name: string): Promise<void> {
       return { cancel: () => undefined };
     },
   };
-  const file = apiForAction(api, { id: String(++applied), command: 'kubectl apply', objects: manifests.length, subject: name });
+  const file = apiForAction(api, {
+    id: String(++applied),
+    command: 'kubectl apply',
+    objects: manifests.length,
+    subject: name,
+  });
   const outcomes = await applyManifests(file, new RestMapper(api), manifests, { source: name, namespace: 'default' });
   for (const { ok, lines } of outcomes) {
     if (!ok) reportError(new Error(lines.join(' ')));
@@ -36,10 +41,17 @@ export async function applyFile(cluster: Cluster, name: string): Promise<void> {
 
 export async function previewOf(name: string): Promise<Preview> {
   const objects = (await manifestsOf(name)).flatMap((manifest) => objectOfManifest(manifest, undefined) ?? []);
-  return { title: name, files: [name], objectCount: objects.length, diagram: diagramOf(createApplication({ objects, scope: 'files' })) };
+  return {
+    title: name,
+    files: [name],
+    objectCount: objects.length,
+    diagram: diagramOf(createApplication({ objects, scope: 'files' })),
+  };
 }
 
 async function manifestsOf(name: string): Promise<readonly unknown[]> {
-  const documents = parseAllDocuments(await (await fetch(name)).text(), { version: '1.1' }).map((document) => document.toJS() as unknown);
+  const documents = parseAllDocuments(await (await fetch(name)).text(), { version: '1.1' }).map(
+    (document) => document.toJS() as unknown,
+  );
   return flattenLists(documents.filter((document) => document !== null));
 }

@@ -7,20 +7,31 @@ export async function axeFindings(page) {
   const { violations } = await page.evaluate(() =>
     globalThis.axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } }),
   );
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ target, any }) => `axe ${id}: ${target.join(' ')} ${any[0]?.message ?? ''}`));
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, any }) => `axe ${id}: ${target.join(' ')} ${any[0]?.message ?? ''}`),
+  );
 }
 
 /** Runs in the page. Returns the font size of each visible text, and the size of each target. */
 export function sizesOnPage() {
-  const isShown = (element) => element.checkVisibility() && !element.closest('.screen-reader, .left-out, title, [inert]');
+  const isShown = (element) =>
+    element.checkVisibility() && !element.closest('.screen-reader, .left-out, title, [inert]');
   const nameOf = (element) => (element.getAttribute('aria-label') ?? element.textContent).trim().slice(0, 28);
-  const hasText = (element) => [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== '');
+  const hasText = (element) =>
+    [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== '');
   const texts = [...document.querySelectorAll('kl-cluster-view *')]
     .filter((element) => hasText(element) && isShown(element))
-    .map((element) => ({ name: nameOf(element), size: Number.parseFloat(getComputedStyle(element.assignedSlot ?? element).fontSize) }));
+    .map((element) => ({
+      name: nameOf(element),
+      size: Number.parseFloat(getComputedStyle(element.assignedSlot ?? element).fontSize),
+    }));
   const targets = [...document.querySelectorAll('button, input, summary, vscode-button, select, [role=slider]')]
     .filter(isShown)
-    .map((/** @type {HTMLElement} */ element) => ({ name: nameOf(element), width: element.offsetWidth, height: element.offsetHeight }));
+    .map((/** @type {HTMLElement} */ element) => ({
+      name: nameOf(element),
+      width: element.offsetWidth,
+      height: element.offsetHeight,
+    }));
   return { texts, targets };
 }
 
@@ -41,12 +52,14 @@ export function overlapsOnPage() {
     const clip = element.closest('.ellipsis, .card-sentence, .report-body')?.getBoundingClientRect();
     const right = clip ? Math.min(own.right, clip.right) : own.right;
     const bottom = clip ? Math.min(own.bottom, clip.bottom) : own.bottom;
-    if (own.width > 0) boxes.push({ left: own.left, right, top: own.top, bottom, text: element.textContent.trim().slice(0, 28) });
+    if (own.width > 0)
+      boxes.push({ left: own.left, right, top: own.top, bottom, text: element.textContent.trim().slice(0, 28) });
     if (own.right > innerWidth + 1 && !clip) boxes.push({ bad: `outside: ${element.textContent.trim().slice(0, 28)}` });
   }
   const found = boxes.filter((box) => box.bad).map((box) => box.bad);
   const card = document.querySelector('.card');
-  if (card && (card.scrollHeight > card.clientHeight + 1 || card.scrollWidth > card.clientWidth)) found.push('the card is clipped');
+  if (card && (card.scrollHeight > card.clientHeight + 1 || card.scrollWidth > card.clientWidth))
+    found.push('the card is clipped');
   const real = boxes.filter((box) => !box.bad);
   for (let a = 0; a < real.length; a++) {
     for (let b = a + 1; b < real.length; b++) {

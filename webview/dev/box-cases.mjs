@@ -68,9 +68,18 @@ export const inBoxes = [
     box: { kind: 'container', name: '' },
     async use(page) {
       // The computer and its containers end with the last terminal.
-      const terminal = { terminal: 1000, columns: 80, rows: 9, history: [], folder: { key: 'page', name: 'page', isLesson: true } };
+      const terminal = {
+        terminal: 1000,
+        columns: 80,
+        rows: 9,
+        history: [],
+        folder: { key: 'page', name: 'page', isLesson: true },
+      };
       await page.evaluate((params) => globalThis.live.call('openTerminal', params), terminal);
-      await page.evaluate((words) => globalThis.perform(words), ['resume', shell('docker run -d -p 8080:80 nginx:1.27'), 'pause']);
+      await page.evaluate(
+        (words) => globalThis.perform(words),
+        ['resume', shell('docker run -d -p 8080:80 nginx:1.27'), 'pause'],
+      );
       await page.locator('kl-box text', { hasText: '172.17.0.2' }).first().waitFor();
     },
   },

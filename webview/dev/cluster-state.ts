@@ -6,7 +6,12 @@ import { labState } from './scene.ts';
 
 /** The state of the view for this cluster, with its newest request. */
 export function viewOf(cluster: Cluster, spanLimit = 2000): ViewState {
-  const lab = labState({ timeUs: cluster.nowUs, revision: cluster.revision, newest: cluster.newestEpisode, idle: cluster.idle });
+  const lab = labState({
+    timeUs: cluster.nowUs,
+    revision: cluster.revision,
+    newest: cluster.newestEpisode,
+    idle: cluster.idle,
+  });
   const episode = cluster.episode(cluster.newestEpisode, spanLimit);
   const withLab = reduce(initialState, { do: 'lab', state: lab });
   const withPicture = reduce(withLab, {

@@ -1,5 +1,5 @@
-// The typical states of the Architecture tab. One live cluster goes through all states of a story, because starting a cluster costs most.
-// `do` has actions of live-lab.ts, and the other fields are a `Wish` of show.ts.
+// The typical states of the Architecture tab. One live cluster goes through all states of a story, because starting a
+// cluster costs most. `do` has actions of live-lab.ts, and the other fields are a `Wish` of show.ts.
 
 export const shell = (text) => `shell~${encodeURIComponent(text)}`;
 
@@ -71,7 +71,9 @@ export const stories = [
       {
         name: 'rollout',
         do: [
-          shell('for app in cart pay search mail admin; do kubectl create deployment $app --image=nginx --replicas=6; done'),
+          shell(
+            'for app in cart pay search mail admin; do kubectl create deployment $app --image=nginx --replicas=6; done',
+          ),
           shell('kubectl create deployment web --image=nginx:1.27 --replicas=4'),
           'skip~30000',
           shell('kubectl set image deployment/web nginx=nginx:1.28'),
@@ -96,7 +98,10 @@ export const stories = [
       { name: 'build-network', do: [phases(`addon kube-proxy ${POD_RANGE}`), 'skip~30000'] },
       { name: 'build-dns', do: [shell(`kubectl apply -f ${FLANNEL}`), 'skip~60000'] },
       { name: 'build-done', do: [phases('addon coredns'), 'skip~30000'] },
-      { name: 'build-balancer', do: [shell('kubectl expose deployment web --name=shop --port=80 --type=LoadBalancer'), 'skip~30000'] },
+      {
+        name: 'build-balancer',
+        do: [shell('kubectl expose deployment web --name=shop --port=80 --type=LoadBalancer'), 'skip~30000'],
+      },
     ],
   },
 ];
@@ -115,6 +120,9 @@ export function reach(page, state) {
 export async function setLook(page, theme, size) {
   await page.setViewportSize(size);
   await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
-  await page.waitForFunction((width) => /** @type {HTMLElement} */ (document.querySelector('.panel'))?.offsetWidth === width, size.width);
+  await page.waitForFunction(
+    (width) => /** @type {HTMLElement} */ (document.querySelector('.panel'))?.offsetWidth === width,
+    size.width,
+  );
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
 }

@@ -1,6 +1,7 @@
-// Shows the cluster view without VS Code. The hash of the URL selects the state and the theme: #state=follow&step=3&theme=light&font=1.15
-// With state=lab, a real cluster runs: #state=lab&preset=kubeadm&workers=2&do=deploy,idle
-// The page shows the Architecture picture, unless it has tab=application. preview=shop.yaml previews a file.
+// Shows the cluster view without VS Code. The hash of the URL selects the state and the theme:
+// #state=follow&step=3&theme=light&font=1.15 With state=lab, a real cluster runs:
+// #state=lab&preset=kubeadm&workers=2&do=deploy,idle The page shows the Architecture picture, unless it has
+// tab=application. preview=shop.yaml previews a file.
 import type { EditorApi } from '../store/host-link.ts';
 import { createFakeEditor } from './fake-editor.ts';
 import { createLiveLab, perform } from './live-lab.ts';
@@ -52,10 +53,12 @@ if (live !== undefined) {
     ...etcd,
   });
 }
-const sendBoxScript = async (id: number) => editor.send({ type: 'result', id, result: await (await fetch('boxes.js')).text() });
+const sendBoxScript = async (id: number) =>
+  editor.send({ type: 'result', id, result: await (await fetch('boxes.js')).text() });
 const api: EditorApi = {
   ...editor,
-  postMessage: (message) => (message.type === 'readBoxScript' ? void sendBoxScript(message.id) : editor.postMessage(message)),
+  postMessage: (message) =>
+    message.type === 'readBoxScript' ? void sendBoxScript(message.id) : editor.postMessage(message),
 };
 Object.assign(globalThis, { acquireVsCodeApi: () => api });
 const { view } = await import('../main.ts');
@@ -90,7 +93,8 @@ if (state === 'roll') {
   rollPods(scene, editor);
 }
 // Last, because tests begin as soon as `view` exists.
-const playLesson = async (folder: Record<string, string>) => live && (await import('./play-lesson.ts')).playLesson(live, folder);
+const playLesson = async (folder: Record<string, string>) =>
+  live && (await import('./play-lesson.ts')).playLesson(live, folder);
 Object.assign(globalThis, {
   view,
   live,

@@ -11,7 +11,8 @@ export const examUses = [
     async use(page) {
       for (const name of ['task', 'practice']) await audit(page, name, [420, 304]);
       await page.evaluate(() => globalThis.showExam('task'));
-      for (const name of ['Flag', 'harbor', 'Next']) await page.getByRole('button', { name, exact: true }).press('Enter');
+      for (const name of ['Flag', 'harbor', 'Next'])
+        await page.getByRole('button', { name, exact: true }).press('Enter');
       assert.deepEqual(await page.evaluate(() => globalThis.sent), [
         { type: 'flag', task: 6, isFlagged: false },
         { type: 'copy', text: 'harbor', toTerminal: false },
@@ -37,7 +38,11 @@ async function audit(page, name, widths) {
     await page.setViewportSize({ width: widths[index % 2], height: 680 });
     await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
     assert.deepEqual(await axeFindings(page), [], `${name}, ${theme}`);
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} scrolls sideways`);
-    if (process.argv.includes('--keep')) await page.screenshot({ path: `out/view/exam-${name}-${theme}.png`, fullPage: true });
+    assert.ok(
+      await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth),
+      `${name} scrolls sideways`,
+    );
+    if (process.argv.includes('--keep'))
+      await page.screenshot({ path: `out/view/exam-${name}-${theme}.png`, fullPage: true });
   }
 }

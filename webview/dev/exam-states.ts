@@ -39,14 +39,19 @@ function taskOf(points: number, index: number): GradedTask {
     points,
     maxPoints: 5,
     problem: undefined,
-    solution: 'kubectl scale deployment/billing -n harbor --replicas=4\nkubectl rollout status deployment/billing -n harbor',
+    solution:
+      'kubectl scale deployment/billing -n harbor --replicas=4\nkubectl rollout status deployment/billing -n harbor',
     explanation: 'A new image replaces every pod, so the names are final only after the rollout.',
     lesson: { id: 'lessons/deployments', title: 'Lesson: Deployments' },
   };
 }
 
 const common = { exam: 'CKA', seed: 48_213, minutes: 120, passPercent: 66, isBusy: false, notice: '' } as const;
-const marks = Array.from({ length: 17 }, (_, index) => ({ isSeen: index < 8, isFlagged: index === 2 || index === 6, weight: 6 }));
+const marks = Array.from({ length: 17 }, (_, index) => ({
+  isSeen: index < 8,
+  isFlagged: index === 2 || index === 6,
+  weight: 6,
+}));
 const pages: Readonly<Record<string, ExamPage>> = {
   intro: {
     ...common,

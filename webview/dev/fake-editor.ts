@@ -6,7 +6,10 @@ import type { EditorApi } from '../store/host-link.ts';
 import { nothing } from './rows.ts';
 import type { Scene } from './scene.ts';
 
-const noApplication = { diagram: { source: 'cluster', cards: [], lines: [], problems: [], namespaces: [] }, traffic: {} } as const;
+const noApplication = {
+  diagram: { source: 'cluster', cards: [], lines: [], problems: [], namespaces: [] },
+  traffic: {},
+} as const;
 
 export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToView): void } {
   let lab: LabState | null = scene.lab;
@@ -51,7 +54,8 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
       case 'explain':
         return explanationOf(scene, message.params as LabMethods['explain']['params']);
       case 'followApplication':
-        if (params['on'] === true) send({ type: 'application', delta: diagram, traffic, cursor: params['cursor'] as Cursor });
+        if (params['on'] === true)
+          send({ type: 'application', delta: diagram, traffic, cursor: params['cursor'] as Cursor });
         return null;
       case 'application':
         return { diagram, traffic };
@@ -82,7 +86,9 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
 }
 
 function pictureAt(scene: Scene, cursor: Cursor): ClusterPicture | undefined {
-  return cursor.at === 'live' ? scene.live : (scene.pasts.filter((past) => past.timeUs <= cursor.timeUs).at(-1)?.picture ?? scene.live);
+  return cursor.at === 'live'
+    ? scene.live
+    : (scene.pasts.filter((past) => past.timeUs <= cursor.timeUs).at(-1)?.picture ?? scene.live);
 }
 
 function explanationOf({ explanations }: Scene, { span, object }: LabMethods['explain']['params']): Explanation {

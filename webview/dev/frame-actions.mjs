@@ -1,6 +1,8 @@
 // Uses the frame of the cluster view in Chromium.
 
-/** Presses the card's main button if it has this name, and otherwise the item of the ⋯ menu. It uses only the keyboard. */
+/**
+ * Presses the card's main button if it has this name, and otherwise the item of the ⋯ menu. It uses only the keyboard.
+ */
 export async function choose(page, name) {
   const main = page.locator('.main-button', { hasText: name });
   if (await main.isVisible()) return main.press('Enter');

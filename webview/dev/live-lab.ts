@@ -6,7 +6,10 @@ import type { LabEvent, LiveLab } from './live-lab-types.ts';
 
 export function createLiveLab(workerUrl: string): LiveLab {
   const worker = new Worker(workerUrl);
-  const waiting = new Map<number, { readonly resolve: (value: never) => void; readonly reject: (error: Error) => void }>();
+  const waiting = new Map<
+    number,
+    { readonly resolve: (value: never) => void; readonly reject: (error: Error) => void }
+  >();
   let lastId = 0;
   let state: LabState | null = null;
   let ready = false;
@@ -61,7 +64,11 @@ export function createLiveLab(workerUrl: string): LiveLab {
         commands.push(`${message.command} ${message.object}`);
       } else if (message.type === 'changeFile') {
         commands.push(`${message.operation} ${message.changes[0]?.path.at(-1)}`);
-        send({ type: 'result', id: message.id, result: message.operation === 'find' ? 'web.yaml' : 'This page has no files.' });
+        send({
+          type: 'result',
+          id: message.id,
+          result: message.operation === 'find' ? 'web.yaml' : 'This page has no files.',
+        });
       } else if (message.type === 'call') {
         call(message.method, message.params).then(
           (result) => send({ type: 'result', id: message.id, result }),
@@ -86,7 +93,11 @@ export function deploymentRequest(name: string, replicas: number, image = 'nginx
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name, labels },
-    spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [container] } } },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [container] } },
+    },
   };
   return {
     method: 'POST',
@@ -107,7 +118,12 @@ export function serviceRequest(name: string, type = 'LoadBalancer'): ApiRequest 
     metadata: { name },
     spec: { type, selector: { app: name }, ports: [{ name: 'http', port: 80, targetPort: 'http' }] },
   };
-  return { method: 'POST', path: '/api/v1/namespaces/default/services', query: { fieldManager: 'kubectl-client-side-apply' }, body };
+  return {
+    method: 'POST',
+    path: '/api/v1/namespaces/default/services',
+    query: { fieldManager: 'kubectl-client-side-apply' },
+    body,
+  };
 }
 
 function scaleRequest(name: string, replicas: number): ApiRequest {
@@ -141,13 +157,20 @@ async function applyFault(lab: LiveLab, words: string): Promise<void> {
 
 /** `target` is the name of a Service, or a whole order as JSON. */
 async function sendRequest(lab: LiveLab, target: string): Promise<void> {
-  const order = target.startsWith('{') ? (JSON.parse(target) as PacketOrder) : { service: `default/${target || 'web'}` };
+  const order = target.startsWith('{')
+    ? (JSON.parse(target) as PacketOrder)
+    : { service: `default/${target || 'web'}` };
   lab.send({ type: 'showPacket', walk: await lab.call('packet', order) });
 }
 
 async function fillStore(lab: LiveLab, configMaps: number): Promise<void> {
   for (let index = 0; index < configMaps; index++) {
-    const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `large-${index}` }, data: { text: 'x'.repeat(500_000) } };
+    const body = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: `large-${index}` },
+      data: { text: 'x'.repeat(500_000) },
+    };
     await lab.call('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body });
   }
 }
@@ -179,7 +202,10 @@ const requests: Readonly<Record<string, (argument: string) => ApiRequest>> = {
   serviceOf: (name) => serviceRequest(name, 'LoadBalancer'),
   roll: () => rollRequest,
   namespace: (name) => ({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } }),
-  deployIn: (namespace) => ({ ...deploymentRequest('web', 1), path: `/apis/apps/v1/namespaces/${namespace}/deployments` }),
+  deployIn: (namespace) => ({
+    ...deploymentRequest('web', 1),
+    path: `/apis/apps/v1/namespaces/${namespace}/deployments`,
+  }),
 };
 
 /** Performs actions in the cluster. `words` is a list such as `deploy,service,idle,packet`. */
@@ -194,7 +220,10 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         await applyNamedFile(lab, argument);
         break;
       case 'preview':
-        lab.send({ type: 'preview', preview: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument) });
+        lab.send({
+          type: 'preview',
+          preview: argument === '' ? undefined : await (await import('./apply-file.ts')).previewOf(argument),
+        });
         break;
       case 'shell':
         await (await import('./type-commands.ts')).typeCommands(lab, decodeURIComponent(argument));

@@ -1,4 +1,5 @@
-// An application of 100 workloads with 2,000 pods and steady traffic, in which pods start all the time. It measures the frame rate.
+// An application of 100 workloads with 2,000 pods and steady traffic, in which pods start all the time. It measures the
+// frame rate.
 import { deltaOf } from '../../lab-cluster/pictures/diagram-delta.ts';
 import type { Card, Diagram, Line, PodTile, Traffic } from '../../lab-cluster/pictures/diagram-types.ts';
 import { lineKey } from '../../lab-cluster/pictures/line-key.ts';
@@ -51,7 +52,9 @@ function linesOf(number: number): readonly Line[] {
     label: '',
   });
   const selects = line(serviceKey(number), workloadKey(number), 'selects');
-  return number === 0 ? [selects] : [selects, line(workloadKey(Math.floor((number - 1) / 3)), serviceKey(number), 'calls')];
+  return number === 0
+    ? [selects]
+    : [selects, line(workloadKey(Math.floor((number - 1) / 3)), serviceKey(number), 'calls')];
 }
 
 function cardsOf(number: number, starting: number): readonly Card[] {

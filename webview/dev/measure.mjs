@@ -1,5 +1,6 @@
-// Measures the view in Chromium during a rolling update of 1000 pods, and with an application of 100 workloads: first paint, frame rate and script time.
-// node webview/dev/measure.mjs OUT [WORD]: WORD selects the scenes whose name contains it.
+// Measures the view in Chromium during a rolling update of 1000 pods, and with an application of 100 workloads: first
+// paint, frame rate and script time. node webview/dev/measure.mjs OUT [WORD]: WORD selects the scenes whose name
+// contains it.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
@@ -35,7 +36,10 @@ const server = createServer((request, response) => {
 await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 const origin = `http://127.0.0.1:${port}`;
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+  args: ['--no-sandbox'],
+});
 
 for (const [label, address] of [
   ['empty page', 'empty.html'],
@@ -58,7 +62,9 @@ for (const [label, address] of [
   // Time on the CPU depends less on other programs than time on the clock.
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const read = async () =>
-    Object.fromEntries((await session.send('Performance.getMetrics')).metrics.map((metric) => [metric.name, metric.value]));
+    Object.fromEntries(
+      (await session.send('Performance.getMetrics')).metrics.map((metric) => [metric.name, metric.value]),
+    );
   const before = await read();
   const frames = await page.evaluate(
     () =>

@@ -1,4 +1,5 @@
-// Plays a lesson in the live lab of the development page as a learner does: answers its questions, and types its solutions.
+// Plays a lesson in the live lab of the development page as a learner does: answers its questions, and types its
+// solutions.
 import { utf8ByteText } from '../../lab-cluster/base/text/utf8.ts';
 import type { Lesson, LessonFolder } from '../../lab-cluster/features/course/lesson.ts';
 import type { LessonState } from '../../lab-cluster/features/course/lesson-state.ts';
@@ -66,14 +67,22 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
     },
     async solve(index) {
       const { question, solution = '' } = lesson.tasks[index] ?? {};
-      if (question !== undefined) await lab.call('answerQuestion', { choice: question.choices.findIndex(({ isRight }) => isRight) });
+      if (question !== undefined)
+        await lab.call('answerQuestion', { choice: question.choices.findIndex(({ isRight }) => isRight) });
       isTyping = solution !== '';
-      // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
-      if (isTyping) await lab.call('typeInTerminal', { terminal, text: `{\n${runnable(solution).trimEnd()}\n:\n}\n`, isScript: true });
+      // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its
+      // input.
+      if (isTyping)
+        await lab.call('typeInTerminal', {
+          terminal,
+          text: `{\n${runnable(solution).trimEnd()}\n:\n}\n`,
+          isScript: true,
+        });
       const isDone = () => (state?.current ?? 0) > index && (!isTyping || state?.waitsForAnswer === true);
       // A skip could run past the instant at which the next question pauses the cluster.
       if (lesson.tasks[index + 1]?.question?.pauses) await new Promise((resolve) => setTimeout(resolve, 3 * stepMs));
-      for (let step = 0; step < maxSteps && !isDone(); step++) await lab.call('skip', { ms: step < 15 ? stepMs : 5 * stepMs });
+      for (let step = 0; step < maxSteps && !isDone(); step++)
+        await lab.call('skip', { ms: step < 15 ? stepMs : 5 * stepMs });
       return isDone();
     },
   };
@@ -81,7 +90,9 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
 
 /** The learner's files, each after its folder. */
 function entriesOf({ files }: Lesson) {
-  const folders = new Set(Object.keys(files).flatMap((path) => (path.includes('/') ? [path.slice(0, path.lastIndexOf('/'))] : [])));
+  const folders = new Set(
+    Object.keys(files).flatMap((path) => (path.includes('/') ? [path.slice(0, path.lastIndexOf('/'))] : [])),
+  );
   return [
     ...[...folders].map((path) => ({ path, entry: true })),
     ...Object.entries(files).map(([path, text]) => ({ path, entry: utf8ByteText(text) })),

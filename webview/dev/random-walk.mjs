@@ -5,7 +5,24 @@ import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
 import { shell } from './cluster-stories.mjs';
 
 const moves = 200;
-const keys = ['ArrowLeft', 'ArrowRight', 'ArrowDown', 'Enter', 'Escape', 'Escape', 'End', 'Tab', 'w', 'w', 'w', 't', 'o', 'r', 'f', '/'];
+const keys = [
+  'ArrowLeft',
+  'ArrowRight',
+  'ArrowDown',
+  'Enter',
+  'Escape',
+  'Escape',
+  'End',
+  'Tab',
+  'w',
+  'w',
+  'w',
+  't',
+  'o',
+  'r',
+  'f',
+  '/',
+];
 /** A move first chooses one of these groups, so that the many parts of a picture do not crowd out the frame. */
 const targets = [
   '.in-picture :is([data-object],[data-component],.box-part)',
@@ -62,7 +79,10 @@ async function walk(page) {
     seen.clocks.add(now.chip.split(' ')[0]);
     before = move % 25 === 0 ? await goToTop(page, where) : now;
   }
-  assert.ok(seen.explained > 5 && seen.deepest > 0 && seen.clocks.has('Replay'), `the walk saw too little: ${JSON.stringify(seen)}`);
+  assert.ok(
+    seen.explained > 5 && seen.deepest > 0 && seen.clocks.has('Replay'),
+    `the walk saw too little: ${JSON.stringify(seen)}`,
+  );
 }
 
 async function act(page, random, pick) {
@@ -77,7 +97,9 @@ async function act(page, random, pick) {
   const all = await page.locator(`${selector}:visible`).all();
   if (all.length === 0) return act(page, random, pick);
   const target = pick(all);
-  const name = (await target.evaluate((each) => each.getAttribute('aria-label') ?? each.textContent)).trim().slice(0, 40);
+  const name = (await target.evaluate((each) => each.getAttribute('aria-label') ?? each.textContent))
+    .trim()
+    .slice(0, 40);
   const box = await target.boundingBox();
   if (box !== null && !leftOut.test(name)) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   return `${selector.split(' ')[0]} "${name}"`;
@@ -116,16 +138,22 @@ async function observe(page) {
     const { goal, cursor, lab, opened, subject, flow, picture, showsLegend, requests } = store.state;
     const isLoading = opened !== undefined && opened.box?.address.kind !== opened.address.kind;
     if (isUpdatePending || isLoading || JSON.stringify(goal) !== JSON.stringify(cursor)) return undefined;
-    const all = (selector) => [...document.querySelectorAll(selector)].filter((each) => each.getClientRects().length > 0);
+    const all = (selector) =>
+      [...document.querySelectorAll(selector)].filter((each) => each.getClientRects().length > 0);
     const textOf = (selector) => all(selector).map((each) => each.textContent.replace(/\s+/g, ' ').trim());
     const scene = subject.scene ?? subject;
     const request = opened === undefined && (scene.walk?.flow ?? (scene.kind === 'step' && flow?.path && flow));
     const shownStep = Number(document.querySelector('.step[aria-current]')?.getAttribute('data-number'));
-    const pastUs = request ? request.steps[shownStep - 1]?.atUs : cursor.at === 'past' && Math.max(cursor.timeUs, picture.timeUs);
+    const pastUs = request
+      ? request.steps[shownStep - 1]?.atUs
+      : cursor.at === 'past' && Math.max(cursor.timeUs, picture.timeUs);
     const present = { kind: opened?.whatIf?.state?.comparison ? 'A copy' : 'Now' };
-    const [area, explain] = ['.in-picture', '.explain'].map((selector) => document.querySelector(selector)?.getBoundingClientRect());
+    const [area, explain] = ['.in-picture', '.explain'].map((selector) =>
+      document.querySelector(selector)?.getBoundingClientRect(),
+    );
     const selected = subject.object ?? subject.component ?? subject.span;
-    const moment = opened !== undefined || request || selected !== undefined ? '' : [scene.number, scene.timeUs, scene.problem];
+    const moment =
+      opened !== undefined || request || selected !== undefined ? '' : [scene.number, scene.timeUs, scene.problem];
     return {
       counts: {
         header: all('.header').length,

@@ -37,7 +37,11 @@ export function lookOf(workload: string): PodRow['look'] {
   return { colour, symbol: workload.slice(0, 1).toUpperCase() };
 }
 
-export function pod(name: string, on: string, part: Partial<PodRow> & { readonly dots?: readonly ContainerDot['state'][] } = {}): PodRow {
+export function pod(
+  name: string,
+  on: string,
+  part: Partial<PodRow> & { readonly dots?: readonly ContainerDot['state'][] } = {},
+): PodRow {
   const { dots = ['ready'], ...rest } = part;
   const isReady = dots.every((dot) => dot === 'ready');
   const health = isReady ? 'ready' : dots.includes('crashing') ? 'broken' : 'waiting';
@@ -67,7 +71,13 @@ export function members(...etcd: readonly EtcdMemberRow[]): Pick<ClusterPicture,
   return { etcd, etcdStatus: { voters: etcd.length, quorum: (etcd.length >> 1) + 1, available, alarms: [] } };
 }
 
-export function member(name: string, role: EtcdMemberRow['role'], term: number, index: number, head = index): EtcdMemberRow {
+export function member(
+  name: string,
+  role: EtcdMemberRow['role'],
+  term: number,
+  index: number,
+  head = index,
+): EtcdMemberRow {
   const log = Array.from({ length: 14 }, (_, at) => head - 13 + at <= index || (head > index + 20 && at < 7));
   return { name, host: name, role, term, index, log };
 }
@@ -84,7 +94,12 @@ const controllers: readonly (readonly [string, readonly string[]])[] = [
 ];
 
 export function components(nodes: readonly string[], down: readonly string[] = []): readonly ComponentRow[] {
-  const row = (name: string, host: string, watches: readonly string[], part: Partial<ComponentRow> = {}): ComponentRow => ({
+  const row = (
+    name: string,
+    host: string,
+    watches: readonly string[],
+    part: Partial<ComponentRow> = {},
+  ): ComponentRow => ({
     name,
     host,
     up: !down.includes(name),
@@ -97,7 +112,9 @@ export function components(nodes: readonly string[], down: readonly string[] = [
     row('etcd-0', 'control-plane', []),
     row('kube-apiserver', 'control-plane', []),
     row('kube-scheduler', 'control-plane', ['pods', 'nodes']),
-    row('kube-controller-manager', 'control-plane', [], { controllers: controllers.map(([name, watches]) => ({ name, watches })) }),
+    row('kube-controller-manager', 'control-plane', [], {
+      controllers: controllers.map(([name, watches]) => ({ name, watches })),
+    }),
     row('cloud-controller-manager', 'control-plane', ['services', 'nodes']),
     ...nodes.flatMap((name) => [
       row(`kubelet/${name}`, name, ['pods', 'nodes']),

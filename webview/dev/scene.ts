@@ -1,4 +1,5 @@
-// The data that the development page shows instead of a cluster: pictures, a request and explanations, hand-written or recorded.
+// The data that the development page shows instead of a cluster: pictures, a request and explanations, hand-written or
+// recorded.
 import type { ClusterPicture, Episode, Explanation, Micros, PacketWalk } from '../../lab-cluster/index.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Application, Timeline } from '../store/view-data.ts';

@@ -17,7 +17,13 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
   /** @type {import('esbuild').BuildOptions} */
   const options = { bundle: true, target: 'es2022', logLevel: 'error' };
   const boxes = path.join(here, '../..', boxesOfView.entry);
-  await build({ ...options, ...boxesOfView.options, entryPoints: [boxes], format: 'cjs', outfile: path.join(work, 'boxes.js') });
+  await build({
+    ...options,
+    ...boxesOfView.options,
+    entryPoints: [boxes],
+    format: 'cjs',
+    outfile: path.join(work, 'boxes.js'),
+  });
   await build({
     ...options,
     plugins: [boxesOfView.viewLoader],

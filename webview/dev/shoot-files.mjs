@@ -1,6 +1,7 @@
-// Applies YAML files to a live cluster, and takes screenshots of the view. One cluster serves all themes and sizes of a file.
-// node webview/dev/shoot-files.mjs OUT [--themes=dark,light] [--sizes=530x400,1000x700] [--do=skip~60000] [--hash=tab=cluster] FILE|FOLDER …
-// FILE+FILE applies several to one cluster. --do: the actions after Apply (live-lab.ts). --hash: more settings of the page (dev.ts).
+// Applies YAML files to a live cluster, and takes screenshots of the view. One cluster serves all themes and sizes of a
+// file. node webview/dev/shoot-files.mjs OUT [--themes=dark,light] [--sizes=530x400,1000x700] [--do=skip~60000]
+// [--hash=tab=cluster] FILE|FOLDER … FILE+FILE applies several to one cluster. --do: the actions after Apply
+// (live-lab.ts). --hash: more settings of the page (dev.ts).
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { servePage } from './serve-page.mjs';
@@ -23,7 +24,9 @@ for (const wish of rest.filter((word) => !word.startsWith('--'))) {
     await page.setViewportSize({ width, height });
     await page.waitForTimeout(300);
     // Cards keep their places when the panel changes its size.
-    await page.evaluate(() => /** @type {Element & { fit(): void }} */ (document.querySelector('kl-application'))?.fit());
+    await page.evaluate(() =>
+      /** @type {Element & { fit(): void }} */ (document.querySelector('kl-application'))?.fit(),
+    );
     for (const theme of option('themes', 'dark').split(',')) {
       await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
       await page.waitForTimeout(300);

@@ -1,6 +1,7 @@
-// Plays lessons with their own solutions, and makes contact sheets with the picture of each task. Sheets take the themes and sizes in turn.
-// A lesson's task is shown when it is solved, a drill at its start. Names choose folders: lessons/06, drills.
-// node webview/dev/shoot-lessons.mjs OUT [--tab cluster] [--themes dark,light] [--sizes 510x660,940x440] [--wait MS] [NAME …]
+// Plays lessons with their own solutions, and makes contact sheets with the picture of each task. Sheets take the
+// themes and sizes in turn. A lesson's task is shown when it is solved, a drill at its start. Names choose folders:
+// lessons/06, drills. node webview/dev/shoot-lessons.mjs OUT [--tab cluster] [--themes dark,light] [--sizes
+// 510x660,940x440] [--wait MS] [NAME …]
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -49,7 +50,11 @@ async function shootLesson(name) {
   const played = tasks.slice(0, tasks.findLastIndex(isWanted) + 1);
   if (played.length === 0) return;
   const isDrill = name.startsWith('drills');
-  const usualSize = isDrill ? usualSizes.drill : tasks.some(({ open }) => open) ? usualSizes.withFile : usualSizes.lesson;
+  const usualSize = isDrill
+    ? usualSizes.drill
+    : tasks.some(({ open }) => open)
+      ? usualSizes.withFile
+      : usualSizes.lesson;
   await page.evaluate(async (files) => void (globalThis.played = await globalThis.playLesson(files)), folder);
   for (const [index, task] of played.entries()) {
     await page.evaluate((number) => globalThis.played.show(number), index);
@@ -73,7 +78,9 @@ async function shoot(caption, sizes) {
 function folderOf(root) {
   const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const paths = files.map((entry) => path.join(entry.parentPath, entry.name));
-  const own = Object.fromEntries(paths.map((file) => [path.relative(root, file).replaceAll(path.sep, '/'), readFileSync(file, 'utf8')]));
+  const own = Object.fromEntries(
+    paths.map((file) => [path.relative(root, file).replaceAll(path.sep, '/'), readFileSync(file, 'utf8')]),
+  );
   const { continues } = parse(own['lesson.yaml']);
   const before = continues === undefined ? {} : folderOf(path.join(root, '..', continues));
   return { ...own, ...Object.fromEntries(Object.entries(before).map(([file, text]) => [`before/${file}`, text])) };
@@ -91,7 +98,9 @@ async function saveSheet() {
       ({ caption, width, png }) =>
         `<div style="width:${width}px">${caption}<br><img src="data:image/png;base64,${png.toString('base64')}"></div>`,
     );
-  await board.setContent(`<body style="display:flex;flex-wrap:wrap;gap:8px;font:12px sans-serif">${figures.join('')}</body>`);
+  await board.setContent(
+    `<body style="display:flex;flex-wrap:wrap;gap:8px;font:12px sans-serif">${figures.join('')}</body>`,
+  );
   await board.screenshot({ path: path.join(out, `sheet-${String(++sheets).padStart(2, '0')}.png`), fullPage: true });
   await board.close();
 }

@@ -1,6 +1,6 @@
-// Brings live clusters into the typical states of the Application picture, with real traffic, and shoots each in all four themes.
-// node webview/dev/shoot-states.mjs OUT [--boutique=FILE] [--themes=dark,light] [STATE …]
-// FILE holds the manifests of Google's Online Boutique. Without it, the states boutique, cluster, broken and focus are left out.
+// Brings live clusters into the typical states of the Application picture, with real traffic, and shoots each in all
+// four themes. node webview/dev/shoot-states.mjs OUT [--boutique=FILE] [--themes=dark,light] [STATE …] FILE holds the
+// manifests of Google's Online Boutique. Without it, the states boutique, cluster, broken and focus are left out.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { servePage } from './serve-page.mjs';
@@ -35,7 +35,11 @@ const stories = [
         'skip~4000',
       ],
     },
-    { name: 'selector', sizes: [small], do: [shell('kubectl expose deployment web --port=80 --selector=app=wbe'), 'skip~15000'] },
+    {
+      name: 'selector',
+      sizes: [small],
+      do: [shell('kubectl expose deployment web --port=80 --selector=app=wbe'), 'skip~15000'],
+    },
   ],
   [
     { name: 'preview', sizes: ['1000x700'], do: ['file~ingress-nginx.yaml', 'skip~60000', 'preview~store.yaml'] },
@@ -46,7 +50,9 @@ const stories = [
         'preview',
         'file~store.yaml',
         'skip~60000',
-        shell('kubelab traffic start ingress/shop -n shop --rate 20; kubectl set image -n shop deployment/web web=example/web:1.5'),
+        shell(
+          'kubelab traffic start ingress/shop -n shop --rate 20; kubectl set image -n shop deployment/web web=example/web:1.5',
+        ),
         'skip~44000',
       ],
     },

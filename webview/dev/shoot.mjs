@@ -1,6 +1,6 @@
 // Takes screenshots of the development page in states, themes and sizes. --audit also finds texts that overlap.
-// --all checks all states and widths, also with a wide font and an open explanation. It saves faulty pictures; with --keep, all.
-// node webview/dev/shoot.mjs OUT [--audit | --all [--keep]] [state:theme:WIDTHxHEIGHT[:extra] …]
+// --all checks all states and widths, also with a wide font and an open explanation. It saves faulty pictures; with
+// --keep, all. node webview/dev/shoot.mjs OUT [--audit | --all [--keep]] [state:theme:WIDTHxHEIGHT[:extra] …]
 import path from 'node:path';
 import { overlapsOnPage } from './audit.mjs';
 import { servePage } from './serve-page.mjs';
@@ -30,7 +30,19 @@ const standard = [
   'failure:light:510x640',
   'ordinary:dark:510x400',
 ];
-const states = ['ordinary', 'follow', 'past', 'failure', 'quorum', 'middle', 'many', 'empty', 'loading', 'failed', 'text'];
+const states = [
+  'ordinary',
+  'follow',
+  'past',
+  'failure',
+  'quorum',
+  'middle',
+  'many',
+  'empty',
+  'loading',
+  'failed',
+  'text',
+];
 const panels = ['430x590', '510x400', '510x640', '690x670', '900x700', '1000x850', '1400x900'];
 const themes = ['dark', 'light', 'hc', 'hclight'];
 const opened = ['follow', 'failure'];

@@ -40,7 +40,8 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   const { step = 0, select, taught, drill = false } = wish;
   if (wish.packet !== true) conductor.returnToLive();
   if (wish.report === 'result') conductor.showResult();
-  else if (wish.report === undefined && shownRequest(store.state) === undefined) conductor.chooseTab(wish.tab ?? 'cluster');
+  else if (wish.report === undefined && shownRequest(store.state) === undefined)
+    conductor.chooseTab(wish.tab ?? 'cluster');
   conductor.setTextView(wish.text === true);
   conductor.setSwitches({ showsSequence: wish.sequence === true });
   const strip = { place: '', title: '', hidesCauses: drill, isPageVisible: true, ...(taught && { taught }) };
@@ -48,12 +49,16 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   conductor.setSwitches({ showsLegend: wish.legend === true });
   if (store.state.lab?.phase !== 'running') return 0;
   await until(() =>
-    shownRequest(store.state) ? document.querySelector('kl-box,.box-text,kl-sequence') !== null : hasNewestFlow(view, live),
+    shownRequest(store.state)
+      ? document.querySelector('kl-box,.box-text,kl-sequence') !== null
+      : hasNewestFlow(view, live),
   );
   if (wish.refused === true) await showRefused(view, live);
   const steps = shownFlow(store.state)?.steps ?? [];
   const number =
-    typeof step === 'number' ? step : steps.find(({ actors: [{ part, name }] }) => part === step || name?.startsWith(step))?.number;
+    typeof step === 'number'
+      ? step
+      : steps.find(({ actors: [{ part, name }] }) => part === step || name?.startsWith(step))?.number;
   if (number === undefined) throw new Error(`the replay has no step of ${step}`);
   if (number > 0) conductor.goToStep(number);
   if (wish.place !== undefined) conductor.replays.goToPlace(wish.place);
@@ -61,11 +66,17 @@ export async function show(view: ClusterView, live: LiveLab | undefined, wish: W
   if (select !== undefined) (/^[a-z]+s\//.test(select) ? conductor.selectObject : conductor.selectComponent)(select);
   await until(() => {
     const { state } = store;
-    const isCurrent = state.goal.at === 'past' || state.lab?.paused !== true || state.picture.revision >= state.lab.revision;
+    const isCurrent =
+      state.goal.at === 'past' || state.lab?.paused !== true || state.picture.revision >= state.lab.revision;
     const hasData =
       (select !== 'etcd' || state.keys.listing !== undefined) &&
       ((wish.tab !== 'application' && !wish.report) || state.application !== undefined);
-    return isCurrent && hasData && JSON.stringify(state.goal) === JSON.stringify(state.cursor) && state.explained === subjectKey(state);
+    return (
+      isCurrent &&
+      hasData &&
+      JSON.stringify(state.goal) === JSON.stringify(state.cursor) &&
+      state.explained === subjectKey(state)
+    );
   });
   if (wish.box !== undefined) {
     conductor.boxes.open(wish.box);
@@ -91,7 +102,10 @@ async function showEdit({ conductor, store }: ClusterView, question: EditQuestio
   await until(() => store.state.triedEdit?.file !== undefined);
 }
 
-async function showWhatIf({ conductor, store }: ClusterView, { field, value }: NonNullable<Wish['whatIf']>): Promise<void> {
+async function showWhatIf(
+  { conductor, store }: ClusterView,
+  { field, value }: NonNullable<Wish['whatIf']>,
+): Promise<void> {
   const { whatIfs } = conductor.boxes;
   const open = () => store.state.opened?.whatIf;
   await until(() => store.state.opened?.isMissing === false);

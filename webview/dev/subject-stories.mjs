@@ -2,10 +2,12 @@
 import { shell } from './cluster-stories.mjs';
 
 const apply = (...documents) => shell(`kubectl apply -f - <<'END'\n${documents.join('\n---\n')}\nEND\n`);
-const container = (cpu, memory) => `{name: main, image: nginx, resources: {requests: {cpu: "${cpu}", memory: ${memory}}}}`;
+const container = (cpu, memory) =>
+  `{name: main, image: nginx, resources: {requests: {cpu: "${cpu}", memory: ${memory}}}}`;
 const deployment = (name, spec) => `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}
 spec: {selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}}, spec: {${spec}}}}`;
-const resident = (name, node, cpu, memory) => deployment(name, `nodeName: node-${node}, containers: [${container(cpu, memory)}]`);
+const resident = (name, node, cpu, memory) =>
+  deployment(name, `nodeName: node-${node}, containers: [${container(cpu, memory)}]`);
 const report = (name, cpu) => apply(deployment(name, `containers: [${container(cpu, '2Gi')}]`));
 const claim = (name, rest = '') => `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: ${name}}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, ${rest}}`;
@@ -40,7 +42,11 @@ export const subjectStories = [
         do: [shell('kubectl delete deployment export'), 'skip~5000', report('report', 1.5), 'skip~20000'],
         step: 'scheduler',
       },
-      { name: 'tainted', do: [shell('kubectl taint node node-3 gpu=yes:NoSchedule'), report('huge', 64), 'skip~20000'], step: 'scheduler' },
+      {
+        name: 'tainted',
+        do: [shell('kubectl taint node node-3 gpu=yes:NoSchedule'), report('huge', 64), 'skip~20000'],
+        step: 'scheduler',
+      },
     ],
   },
   {
@@ -53,7 +59,11 @@ export const subjectStories = [
       { name: 'storage-created', step: 'Disk driver' },
       { name: 'storage-mounted', step: 'kubelet' },
       { name: 'storage-waits', do: [apply(claim('later')), 'skip~20000'], step: 'Volume binder' },
-      { name: 'storage-no-class', do: [apply(claim('fast', 'storageClassName: ssd')), 'skip~20000'], step: 'Volume binder' },
+      {
+        name: 'storage-no-class',
+        do: [apply(claim('fast', 'storageClassName: ssd')), 'skip~20000'],
+        step: 'Volume binder',
+      },
       {
         name: 'storage-static',
         do: [apply(folder, claim('old', 'storageClassName: manual'), userOf('reader', 'old')), 'skip~20000'],

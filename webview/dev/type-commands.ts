@@ -12,9 +12,16 @@ export async function typeCommands(lab: LiveLab, text: string): Promise<void> {
     if (message.event === 'packet') lab.send({ type: 'packetSeen', walk: message.walk });
     if (message.event !== 'terminal' || message.terminal !== terminal) return;
     if (message.change.type === 'line') shell.isTyping = false;
-    if (message.change.type === 'question') void lab.call('answerTerminal', { question: message.change.number, updates: [] });
+    if (message.change.type === 'question')
+      void lab.call('answerTerminal', { question: message.change.number, updates: [] });
   });
-  await lab.call('openTerminal', { terminal, columns: 100, rows: 14, history: [], folder: { key: 'page', name: 'page', isLesson: true } });
+  await lab.call('openTerminal', {
+    terminal,
+    columns: 100,
+    rows: 14,
+    history: [],
+    folder: { key: 'page', name: 'page', isLesson: true },
+  });
   await lab.call('typeInTerminal', { terminal, text: `{\n${text}\n:\n}\n`, isScript: true });
   for (let second = 0; second < maxSeconds && shell.isTyping; second++) await lab.call('skip', { ms: 1000 });
   if (shell.isTyping) throw new Error(`the commands did not end: ${text}`);

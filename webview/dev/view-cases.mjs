@@ -110,7 +110,10 @@ const inRunningCluster = [
         .filter({ hasText: /^\d requests/ })
         .waitFor();
       const row = page.locator('.requests li button').last();
-      assert.match(await row.innerText(), /ReplicaSet controller: delete Pod web-.*First cause: You .* Deployment web/s);
+      assert.match(
+        await row.innerText(),
+        /ReplicaSet controller: delete Pod web-.*First cause: You .* Deployment web/s,
+      );
       await row.press('Enter');
       await answer(page, /ReplicaSet controller.* delet/);
       await page.keyboard.press('ArrowLeft');
@@ -199,7 +202,8 @@ const inApplication = [
       assert.equal(await page.locator('.paper [tabindex="0"]:focus').count(), 1);
       await page.locator('g[data-part][data-object="services/default/web"]').focus();
       for (const key of ['ArrowRight', 'ArrowLeft', 'ArrowDown']) {
-        if ((await at()) !== 'deployments/default/web') await page.locator('g[data-part][data-object="services/default/web"]').press(key);
+        if ((await at()) !== 'deployments/default/web')
+          await page.locator('g[data-part][data-object="services/default/web"]').press(key);
       }
       assert.equal(await at(), 'deployments/default/web');
       await keys('Enter');
@@ -225,7 +229,10 @@ const inApplication = [
 const alike = /^(step-(you|deployment|replicaset|cloud|endpoints)|build-(api|controllers|proxy|network|dns|done))$/;
 
 export const cases = [
-  ...stories.map(({ cluster, states }) => ({ hash: hashOf(cluster), states: states.filter(({ name }) => !alike.test(name)) })),
+  ...stories.map(({ cluster, states }) => ({
+    hash: hashOf(cluster),
+    states: states.filter(({ name }) => !alike.test(name)),
+  })),
   ...['many', 'empty', 'failed'].map((name) => ({ hash: `state=${name}`, states: [{ name }] })),
   { hash: 'state=empty&preview=shop.yaml', states: [{ name: 'application-preview' }] },
   { hash: hashOf('workers=3'), states: inRunningCluster },

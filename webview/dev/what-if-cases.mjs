@@ -10,9 +10,14 @@ const template = (name, more) =>
 const create = (kind, name, spec) =>
   shell(`echo '{apiVersion: apps/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}' | kubectl apply -f -
 kubectl create service loadbalancer ${name} --tcp=80:80`);
-const slowStart = 'command: [sh, -c, "sleep 4; exec nginx -g \\"daemon off;\\""], lifecycle: {preStop: {sleep: {seconds: 5}}}';
+const slowStart =
+  'command: [sh, -c, "sleep 4; exec nginx -g \\"daemon off;\\""], lifecycle: {preStop: {sleep: {seconds: 5}}}';
 const rollout = [
-  create('Deployment', 'web', `replicas: 4, strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 1}}, ${template('web', slowStart)}`),
+  create(
+    'Deployment',
+    'web',
+    `replicas: 4, strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 1}}, ${template('web', slowStart)}`,
+  ),
   'skip~30000',
   shell('kubelab traffic start service/web --rate 3'),
   'skip~20000',
@@ -56,7 +61,9 @@ const states = [
       await page.locator('.panel:has(.clock-chip.copy) .card:not(:has(progress))').waitFor();
       await focused(page, '.what-if-paper');
       await page.getByRole('slider').press('Home');
-      await page.locator('[aria-valuetext$="As it ran: 4 of 4 ready. What if: 4 of 4 ready"][aria-valuenow="0"]').waitFor();
+      await page
+        .locator('[aria-valuetext$="As it ran: 4 of 4 ready. What if: 4 of 4 ready"][aria-valuenow="0"]')
+        .waitFor();
       await choose(page, 'Write to web.yaml');
       await keyboard.press('w');
       await page.getByRole('rowheader', { name: 'Failed requests' }).waitFor();
@@ -82,7 +89,11 @@ const states = [
   },
   { name: 'what-if-link', do: deletion, box: pod },
   { name: 'what-if-pod', box: pod, whatIf: { field: 'preStop' } },
-  { name: 'what-if-leak', do: [shell(`echo '${leaking('16Mi')}' | kubectl apply -f -`), 'skip~120000'], tryEdit: edited(leaking('60Mi')) },
+  {
+    name: 'what-if-leak',
+    do: [shell(`echo '${leaking('16Mi')}' | kubectl apply -f -`), 'skip~120000'],
+    tryEdit: edited(leaking('60Mi')),
+  },
   { name: 'what-if-rejected', tryEdit: edited(leaking('lots')) },
   { name: 'what-if-repair', do: wrongProbe, tryEdit: { broken: 'deployments/default/docs' } },
   {

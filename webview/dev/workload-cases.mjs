@@ -21,7 +21,11 @@ function stateOf(key, name = key) {
       : inNamespace(`kubectl apply -f - <<'END'\n${JSON.stringify(step)}\nEND`);
   };
   const prepare = `kubectl delete namespace -l state --wait=false; kubectl create namespace ${name}; kubectl label namespace ${name} state=shown`;
-  return { name: `workload-${name}`, do: ['no-traffic', shell(prepare), ...steps.map(actionOf)], box: { kind: 'workload', name: object } };
+  return {
+    name: `workload-${name}`,
+    do: ['no-traffic', shell(prepare), ...steps.map(actionOf)],
+    box: { kind: 'workload', name: object },
+  };
 }
 
 const recreate = stateOf('recreate');
@@ -72,9 +76,15 @@ const uses = [
 
 const typical = ['rollout', 'stuck', 'stateful', 'job', 'autoscaler', 'daemon', 'cron'];
 
-export const workloadStory = { cluster: 'workers=3', states: [...typical.map((key) => stateOf(key)), recreate, ...uses] };
+export const workloadStory = {
+  cluster: 'workers=3',
+  states: [...typical.map((key) => stateOf(key)), recreate, ...uses],
+};
 
 const replay = { ...stateOf('rollout', 'replay'), step: 'Deployment' };
 
 /** For screenshots. No state needs the ones before it. */
-export const allWorkloadStates = { cluster: 'workers=3', states: [...Object.keys(written).map((key) => stateOf(key)), replay] };
+export const allWorkloadStates = {
+  cluster: 'workers=3',
+  states: [...Object.keys(written).map((key) => stateOf(key)), replay],
+};

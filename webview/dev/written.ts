@@ -1,5 +1,13 @@
 // Hand-written scenes: an applied Deployment, a lost node, a packet, many pods.
-import type { ClusterPicture, Episode, Explanation, LoopRow, PacketWalk, PodRow, SpanRow } from '../../lab-cluster/index.ts';
+import type {
+  ClusterPicture,
+  Episode,
+  Explanation,
+  LoopRow,
+  PacketWalk,
+  PodRow,
+  SpanRow,
+} from '../../lab-cluster/index.ts';
 import { components, lookOf, member, members, node, nothing, origin, pod, span } from './rows.ts';
 import { labState, type Scene } from './scene.ts';
 import { packetFlow, scalingFlow } from './written-flows.ts';
@@ -10,7 +18,12 @@ const web = (suffix: string, on: string, ip: string, part: Parameters<typeof pod
 const api = (suffix: string, on: string, ip: string, part: Parameters<typeof pod>[2] = {}) =>
   pod(`api-6c5f8d9bb-${suffix}`, on, { ip, workload: 'deployments/shop/api', dots: ['ready', 'ready'], ...part });
 const dns = (suffix: string, on: string, ip: string, part: Parameters<typeof pod>[2] = {}) =>
-  pod(`coredns-668d6bf9bc-${suffix}`, on, { namespace: 'kube-system', ip, workload: 'deployments/kube-system/coredns', ...part });
+  pod(`coredns-668d6bf9bc-${suffix}`, on, {
+    namespace: 'kube-system',
+    ip,
+    workload: 'deployments/kube-system/coredns',
+    ...part,
+  });
 const log = (suffix: string, on: string, ip: string, part: Parameters<typeof pod>[2] = {}) =>
   pod(`log-agent-${suffix}`, on, { namespace: 'logging', ip, workload: 'daemonsets/logging/log-agent', ...part });
 
@@ -29,7 +42,15 @@ const pods: readonly PodRow[] = [
   log('c4tgn', 'node-3', '10.244.3.2'),
 ];
 
-function loop(kind: string, namespace: string, name: string, desired: number, actual: number, reason = '', healthReason = ''): LoopRow {
+function loop(
+  kind: string,
+  namespace: string,
+  name: string,
+  desired: number,
+  actual: number,
+  reason = '',
+  healthReason = '',
+): LoopRow {
   const health = actual === desired ? 'ready' : healthReason === '' ? 'waiting' : 'broken';
   const key = `${kind.toLowerCase()}s/${namespace}/${name}`;
   return { key, kind, namespace, name, desired, actual, health, healthReason, reason, look: lookOf(name) };
@@ -55,7 +76,11 @@ const picture: ClusterPicture = {
   services: [],
 };
 
-const threeMembers = [member('etcd-0', 'follower', 4, 421), member('etcd-1', 'leader', 4, 421), member('etcd-2', 'follower', 4, 421)];
+const threeMembers = [
+  member('etcd-0', 'follower', 4, 421),
+  member('etcd-1', 'leader', 4, 421),
+  member('etcd-2', 'follower', 4, 421),
+];
 
 /** The spans of a write: request, serve and commit. `id` is that of the request. */
 function write(
@@ -205,9 +230,11 @@ function pictureAt(revision: number, timeUs: number): ClusterPicture {
 }
 
 const schedulerRoleTexts = {
-  plain: 'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
+  plain:
+    'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
   port: 'The berth planner: rules out berths that are too shallow or full, ranks the rest, writes one berth number. Never touches a crane.',
-  office: 'The person who assigns desks: checks who fits where, writes a name on the plan, and does not carry the boxes.',
+  office:
+    'The person who assigns desks: checks who fits where, writes a name on the plan, and does not carry the boxes.',
 };
 
 function scoreRow(node: string, feasible: boolean, scores: readonly number[]) {
@@ -218,8 +245,15 @@ function scoreRow(node: string, feasible: boolean, scores: readonly number[]) {
     total: scores.reduce((sum, score) => sum + score, 0),
     verdicts: [
       { plugin: 'TaintToleration', phase: 'Filter' as const, passed: true },
-      { plugin: 'NodeResourcesFit', phase: 'Filter' as const, passed: feasible, ...(feasible ? {} : { reason: 'Insufficient cpu' }) },
-      ...(feasible ? plugins.map((plugin, index) => ({ plugin, phase: 'Score' as const, score: scores[index] ?? 0 })) : []),
+      {
+        plugin: 'NodeResourcesFit',
+        phase: 'Filter' as const,
+        passed: feasible,
+        ...(feasible ? {} : { reason: 'Insufficient cpu' }),
+      },
+      ...(feasible
+        ? plugins.map((plugin, index) => ({ plugin, phase: 'Score' as const, score: scores[index] ?? 0 }))
+        : []),
     ],
   };
 }
@@ -264,7 +298,11 @@ explanations['span 16'] = {
     pod: 'shop/web-x2kqp',
     chosen: 'node-2',
     message: '',
-    nodes: [scoreRow('node-1', true, [300, 200, 46, 86]), scoreRow('node-2', true, [300, 200, 56, 87]), scoreRow('node-3', false, [])],
+    nodes: [
+      scoreRow('node-1', true, [300, 200, 46, 86]),
+      scoreRow('node-2', true, [300, 200, 56, 87]),
+      scoreRow('node-3', false, []),
+    ],
   },
 };
 explanations['span 41'] = {
@@ -285,14 +323,17 @@ explanations['object deployments/shop/web'] = {
   command: 'kubectl get deploy web -o yaml',
   role: 'Deployment',
   roleTexts: {
-    plain: 'A Deployment describes the pods that you want. Controllers compare it with the existing pods, and correct the difference.',
+    plain:
+      'A Deployment describes the pods that you want. Controllers compare it with the existing pods, and correct the difference.',
     port: 'A standing order: four ships of this kind on the route, always.',
     office: 'A headcount plan: four people in this role.',
   },
-  diff: ['kind: Deployment', 'spec:', '  replicas: 4', 'status:', '  readyReplicas: 4', '  observedGeneration: 3'].map((text) => ({
-    mark: ' ' as const,
-    text,
-  })),
+  diff: ['kind: Deployment', 'spec:', '  replicas: 4', 'status:', '  readyReplicas: 4', '  observedGeneration: 3'].map(
+    (text) => ({
+      mark: ' ' as const,
+      text,
+    }),
+  ),
 };
 explanations['object pods/shop/api-6c5f8d9bb-h9t2x'] = {
   ...nothing,
@@ -318,7 +359,9 @@ explanations['object pods/shop/api-6c5f8d9bb-h9t2x'] = {
         node: 'node-3',
         feasible: false,
         total: 0,
-        verdicts: [{ plugin: 'TaintToleration', phase: 'Filter', passed: false, reason: 'untolerated taint unreachable' }],
+        verdicts: [
+          { plugin: 'TaintToleration', phase: 'Filter', passed: false, reason: 'untolerated taint unreachable' },
+        ],
       },
     ],
   },
@@ -327,7 +370,10 @@ explanations['object pods/shop/api-6c5f8d9bb-h9t2x'] = {
 const lab = labState({ timeUs: picture.timeUs, revision: 421 });
 const stops = spans.filter((row) => row.endUs > 0).map((row) => row.endUs);
 const revisionAt = (timeUs: number) =>
-  spans.reduce((revision, row) => (row.kind === 'commit' && row.endUs <= timeUs ? Math.max(revision, row.revision) : revision), 414);
+  spans.reduce(
+    (revision, row) => (row.kind === 'commit' && row.endUs <= timeUs ? Math.max(revision, row.revision) : revision),
+    414,
+  );
 
 export const ordinary: Scene = {
   lab,
@@ -336,14 +382,20 @@ export const ordinary: Scene = {
   flow: scalingFlow,
   timeline,
   explanations,
-  pasts: [origin - 1000, ...stops].sort((a, b) => a - b).map((timeUs) => ({ timeUs, picture: pictureAt(revisionAt(timeUs), timeUs) })),
+  pasts: [origin - 1000, ...stops]
+    .sort((a, b) => a - b)
+    .map((timeUs) => ({ timeUs, picture: pictureAt(revisionAt(timeUs), timeUs) })),
 };
 export const threeEtcd: Scene = { ...ordinary, live: { ...picture, ...members(...threeMembers) } };
 
 const failurePods: readonly PodRow[] = [
   ...pods.filter((row) => row.node !== 'node-3'),
   dns('w4z8r', 'node-1', '10.244.1.14'),
-  web('d6fjn', 'node-2', '10.244.2.21', { status: 'CrashLoopBackOff', dots: ['crashing'], reason: 'exit 1, back-off 40 s' }),
+  web('d6fjn', 'node-2', '10.244.2.21', {
+    status: 'CrashLoopBackOff',
+    dots: ['crashing'],
+    reason: 'exit 1, back-off 40 s',
+  }),
   web('lz6rd', 'node-3', '10.244.3.8', { terminating: true, dots: ['running'], status: 'Terminating' }),
   api('7bqsw', 'node-3', '10.244.3.5', { terminating: true, dots: ['running', 'running'] }),
   dns('vp49m', 'node-3', '10.244.3.3', { terminating: true, dots: ['running'] }),
@@ -406,7 +458,11 @@ export const failure: Scene = {
     timeUs: 728_204_000,
     pods: failurePods,
     components: components(names, ['kubelet/node-3', 'kube-proxy/node-3']),
-    ...members(member('etcd-0', 'follower', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'leader', 5, 476)),
+    ...members(
+      member('etcd-0', 'follower', 5, 476),
+      member('etcd-1', 'down', 4, 451, 476),
+      member('etcd-2', 'leader', 5, 476),
+    ),
     nodes: [
       node('node-1', 94, 48),
       node('node-2', 88, 41),
@@ -431,7 +487,11 @@ export const quorum: Scene = {
   ...failure,
   live: {
     ...(failure.live ?? picture),
-    ...members(member('etcd-0', 'candidate', 5, 476), member('etcd-1', 'down', 4, 451, 476), member('etcd-2', 'down', 5, 476)),
+    ...members(
+      member('etcd-0', 'candidate', 5, 476),
+      member('etcd-1', 'down', 4, 451, 476),
+      member('etcd-2', 'down', 5, 476),
+    ),
   },
 };
 
@@ -441,16 +501,35 @@ const walk: PacketWalk = {
   title: 'GET / from an internet client',
   outcome: 'answered',
   verdict: 'web-x2kqp on node-2 answered 200.',
-  chain: { ...chain, rows: chain.rows.map((row, index) => (index < 3 ? { ...row, drawn: [0.71, 0.58, 0.31][index] ?? 0 } : row)) },
+  chain: {
+    ...chain,
+    rows: chain.rows.map((row, index) => (index < 3 ? { ...row, drawn: [0.71, 0.58, 0.31][index] ?? 0 } : row)),
+  },
   hops: (
     [
       ['client', '', 'Client 203.0.113.7', 'asks 198.51.100.20:80', '203.0.113.7:41822', '198.51.100.20:80', 'out'],
       ['load balancer', '', 'Load balancer', 'picks node-1, port 30080', '203.0.113.7:41822', '10.0.0.1:30080', 'out'],
       ['node-1', 'node-1', 'KUBE-NODEPORTS', 'port 30080 is web; KUBE-EXT marks it to masquerade', '', '', 'out'],
-      ['node-1', 'node-1', 'KUBE-SVC-LOLE4ISW44XBNF3G', 'third rule matches: drew 0.310, below its probability 0.500', '', '', 'out'],
+      [
+        'node-1',
+        'node-1',
+        'KUBE-SVC-LOLE4ISW44XBNF3G',
+        'third rule matches: drew 0.310, below its probability 0.500',
+        '',
+        '',
+        'out',
+      ],
       ['node-1', 'node-1', 'KUBE-SEP-6E7XQMQ4RAYOWTTM', 'rewrites the destination to 10.244.2.17:8080', '', '', 'out'],
       ['shop/web-7d9f8c6b5-x2kqp', 'node-2', 'web', 'answers 200', '10.0.0.1:41822', '10.244.2.17:8080', 'out'],
-      ['client', '', 'Client 203.0.113.7', 'the reply retraces the path', '198.51.100.20:80', '203.0.113.7:41822', 'back'],
+      [
+        'client',
+        '',
+        'Client 203.0.113.7',
+        'the reply retraces the path',
+        '198.51.100.20:80',
+        '203.0.113.7:41822',
+        'back',
+      ],
     ] as const
   ).map(([place, on, title, text, source, destination, direction]) => ({
     place,
@@ -481,9 +560,19 @@ function chance(seed: number): () => number {
 
 export function manyScene(nodeCount: number, podsPerNode: number): Scene {
   const random = chance(7);
-  const workloads = ['deployments/shop/checkout', 'statefulsets/shop/search-index', 'deployments/shop/web', 'deployments/shop/catalog'];
+  const workloads = [
+    'deployments/shop/checkout',
+    'statefulsets/shop/search-index',
+    'deployments/shop/web',
+    'deployments/shop/catalog',
+  ];
   const nodes = Array.from({ length: nodeCount }, (_, index) =>
-    node(`node-${index + 1}`, 40 + Math.floor(random() * 50), 55, index === 33 ? { ready: 'Unknown', state: 'NotReady' } : {}),
+    node(
+      `node-${index + 1}`,
+      40 + Math.floor(random() * 50),
+      55,
+      index === 33 ? { ready: 'Unknown', state: 'NotReady' } : {},
+    ),
   );
   const rows = nodes.flatMap((on, index) =>
     Array.from({ length: podsPerNode }, (_, at) => {

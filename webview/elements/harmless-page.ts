@@ -3,7 +3,8 @@
 const PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
 /**
- * The frame runs no script, takes no click and loads nothing. It inherits the view's policy, so its style sheets need the nonce.
+ * The frame runs no script, takes no click and loads nothing. It inherits the view's policy, so its style sheets need
+ * the nonce.
  * Simplified: attributes named `style`, and files that the page links to, have no effect.
  */
 export function harmlessPage(page: string): string {

@@ -1,4 +1,5 @@
-// The strip under the header while a lesson runs: the progress, the current task, and its question while the lesson page is hidden.
+// The strip under the header while a lesson runs: the progress, the current task, and its question while the lesson
+// page is hidden.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonStrip } from '../protocol.ts';

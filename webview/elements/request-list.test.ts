@@ -9,7 +9,17 @@ import { smallScene } from '../testing/pictures.ts';
 
 function request(span: number, part: Partial<PastRequest> = {}): PastRequest {
   const what = { verb: 'create', object: 'pods/default/web', title: 'Pod web' };
-  return { span, timeUs: 61_234_000, who: 'You', user: 'admin', ...what, code: 201, result: 'done', firstCause: '', ...part };
+  return {
+    span,
+    timeUs: 61_234_000,
+    who: 'You',
+    user: 'admin',
+    ...what,
+    code: 201,
+    result: 'done',
+    firstCause: '',
+    ...part,
+  };
 }
 
 const show = ({ conductor }: View, search = '', news = '') =>
@@ -27,8 +37,20 @@ async function open(requests: NonNullable<Answers['requests']>): Promise<View> {
 test('a row says who asked for what, with which result, and what caused it', async () => {
   const rows = [
     request(1),
-    request(2, { who: 'kubelet on node-1', verb: 'delete', object: 'pods/shop/web', firstCause: 'You deleted web-7d9f8c6b5-x2kqp' }),
-    request(3, { verb: 'delete', object: 'nodes/node-1', title: 'Node node-1', result: 'rejected', code: 403, user: '' }),
+    request(2, {
+      who: 'kubelet on node-1',
+      verb: 'delete',
+      object: 'pods/shop/web',
+      firstCause: 'You deleted web-7d9f8c6b5-x2kqp',
+    }),
+    request(3, {
+      verb: 'delete',
+      object: 'nodes/node-1',
+      title: 'Node node-1',
+      result: 'rejected',
+      code: 403,
+      user: '',
+    }),
     request(4, { who: 'kubelet on node-1', result: 'pending', code: 0 }),
   ];
   const view = await connect(smallScene, { answers: { requests: ({ search }) => (search === '' ? rows : []) } });
@@ -73,7 +95,9 @@ test('loads new requests after 2 s, but not while the user is in the list or aft
   const query = list.querySelector.bind(list);
   list.querySelector = (selector: string) =>
     selector.includes(':focus-within') ? (document.activeElement?.closest('ol') ?? null) : query(selector);
-  const loads = async (news: string, ms: number) => (await show(view, '', news), await pass(ms), view.asked('requests').length);
+  const loads = async (news: string, ms: number) => (
+    await show(view, '', news), await pass(ms), view.asked('requests').length
+  );
   expect([await loads('a', 1000), await loads('b', 1000), await loads('b', 5000)]).toEqual([0, 1, 0]);
   await press('ArrowDown');
   expect(await loads('c', 5000)).toBe(0);
@@ -92,7 +116,13 @@ test('the arrow keys move between the field and the rows, and Enter in the field
     expect(await press(key)).toBe(true);
     seen.push(focused());
   }
-  expect(seen.map((text) => text.split(':')[0])).toEqual(['Search past requests', 'First', 'Second', 'Second', 'First']);
+  expect(seen.map((text) => text.split(':')[0])).toEqual([
+    'Search past requests',
+    'First',
+    'Second',
+    'Second',
+    'First',
+  ]);
   expect([await press('Enter'), await press('a'), view.asked('episode')]).toEqual([false, false, []]);
   await click(find('li:last-child button'));
   await press('ArrowUp');
@@ -104,7 +134,9 @@ test('selects the last search when it opens, and Escape closes it', async () => 
   const view = await connect(smallScene);
   view.conductor.showRequests('web');
   await show(view, 'web');
-  expect([find<HTMLInputElement>('input').selectionStart, find<HTMLInputElement>('input').selectionEnd]).toEqual([0, 3]);
+  expect([find<HTMLInputElement>('input').selectionStart, find<HTMLInputElement>('input').selectionEnd]).toEqual([
+    0, 3,
+  ]);
   await press('Escape');
   expect(view.state.requests).toEqual({ isOpen: false, search: 'web' });
 });

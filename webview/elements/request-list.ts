@@ -75,7 +75,8 @@ export class RequestList extends ViewElement {
   #row({ span, timeUs, who, user, verb, object, title, code, result, firstCause }: PastRequest, index: number) {
     const [, namespace, name] = object.split('/');
     const place = name === undefined || namespace === 'default' ? '' : ` in ${namespace}`;
-    const origin = firstCause === '' ? `As ${user || 'an unknown user'}` : html`First cause: ${shortNamesIn(firstCause)}`;
+    const origin =
+      firstCause === '' ? `As ${user || 'an unknown user'}` : html`First cause: ${shortNamesIn(firstCause)}`;
     // Without this note, the kubelet would seem to be the one that wanted the pod gone.
     const note = verb === 'delete' && who.startsWith('kubelet') ? 'Removes the stopped pod. ' : '';
     return html`<li><button tabindex=${index === 0 ? 0 : -1} title="Open its replay" @click=${() => this.conductor.showTrace(span)}>

@@ -1,4 +1,5 @@
-// Draws a name with "…" for a part of it. That part stays in the page without a size, so copying and screen readers get the whole name.
+// Draws a name with "…" for a part of it. That part stays in the page without a size, so copying and screen readers get
+// the whole name.
 import { html } from 'lit';
 import { nameOf } from '../store/format.ts';
 import { type ShortName, shortName } from '../../lab-cluster/pictures/legend/short-names.ts';

@@ -11,7 +11,8 @@ import { Story } from '../testing/outline.ts';
 import * as the from '../testing/pictures.ts';
 import { scalingFlow } from '../dev/written-flows.ts';
 
-const show = ({ conductor }: View, state: ViewState) => draw(html`<kl-text .conductor=${conductor} .state=${state}></kl-text>`);
+const show = ({ conductor }: View, state: ViewState) =>
+  draw(html`<kl-text .conductor=${conductor} .state=${state}></kl-text>`);
 
 test('has everything that the picture shows', async () => {
   const view = await connect(the.smallScene);
@@ -34,7 +35,10 @@ test('has everything that the picture shows', async () => {
   const step = { kind: 'step', number: 2, timeUs: 0, walk: undefined } as const;
   const scenes: Record<string, ViewState> = {
     calm: the.stateWith(),
-    'a step of a request': the.stateWith({}, { ...the.inThePast, subject: step, episode: the.scaling, flow: scalingFlow }),
+    'a step of a request': the.stateWith(
+      {},
+      { ...the.inThePast, subject: step, episode: the.scaling, flow: scalingFlow },
+    ),
     'failures, a rejected request and a client that waits': the.stateWith(troubled, { lab, episode: rejected }),
     'the same in the past': the.stateWith(troubled, { lab, episode: rejected, ...the.inThePast }),
     'no answer': the.stateWith(troubled, { lab, episode: { ...rejected, spans: rejected.spans.slice(0, 2) } }),
@@ -58,9 +62,15 @@ test('a click on a step shows it', async () => {
 test('of more than 40 pods on a node it lists those that are not ready, and the others on request', async () => {
   const view = await connect(the.smallScene);
   const pods = (ready: number) =>
-    the.stateWith({ ...the.nodes(1), pods: [...the.webPods(ready, 'node-1'), the.webPod('z', 'node-1', the.starting)] });
+    the.stateWith({
+      ...the.nodes(1),
+      pods: [...the.webPods(ready, 'node-1'), the.webPod('z', 'node-1', the.starting)],
+    });
   await show(view, pods(40));
-  expect(texts('li li')).toEqual(['Wweb-7d9f8c6b5-z, 0 of 1 container ready, starting: ContainerCreating', '40 other pods']);
+  expect(texts('li li')).toEqual([
+    'Wweb-7d9f8c6b5-z, 0 of 1 container ready, starting: ContainerCreating',
+    '40 other pods',
+  ]);
   await show(view, pods(39));
   expect(texts('li li')).toHaveLength(40);
   await show(view, pods(40));

@@ -99,7 +99,10 @@ function now(state: ViewState): TemplateResult {
   const text = `Virtual time ${shownClock(state)}, revision ${count(picture.revision)}, ${place}.`;
   const items = pending
     .slice(0, maxPods)
-    .map((pod) => html`<li>${podTile(pod)}${objectLink(podObject(pod))}: ${pod.reason || 'waiting for the scheduler'}</li>`);
+    .map(
+      (pod) =>
+        html`<li>${podTile(pod)}${objectLink(podObject(pod))}: ${pod.reason || 'waiting for the scheduler'}</li>`,
+    );
   const marks = bookmarks
     .map((mark) => `${mark.name} (revision ${count(mark.revision)}${mark.isHere ? '' : ' of another timeline'})`)
     .join(', ');
@@ -113,7 +116,8 @@ function now(state: ViewState): TemplateResult {
 /** The problems, and what the simulation only assumes. */
 function verdicts(state: ViewState): TemplateResult {
   const links = shownProblems(state).map(
-    (link) => html`<li>${objectLink(link.object)}: ${link.title} ${link.state}: ${sentence(link.because)} ${link.repair}</li>`,
+    (link) =>
+      html`<li>${objectLink(link.object)}: ${link.title} ${link.state}: ${sentence(link.because)} ${link.repair}</li>`,
   );
   const assumed = ownAssumptions(state.picture).map(
     ({ object, title, texts }) => html`<li>${objectLink(object)} (${title.split(' ')[0]}): ${texts.join(' ')}</li>`,
@@ -124,7 +128,9 @@ function verdicts(state: ViewState): TemplateResult {
 /** Clients that wait for an answer, and the newest request if it was refused. */
 function requests(state: ViewState): TemplateResult {
   const refusal = lastRefusal(state);
-  const waiting = waitingClients(state).map(({ client, request }) => html`<p>${client} is waiting for a response to ${request}.</p>`);
+  const waiting = waitingClients(state).map(
+    ({ client, request }) => html`<p>${client} is waiting for a response to ${request}.</p>`,
+  );
   if (refusal === undefined) {
     return html`${waiting}`;
   }
@@ -135,14 +141,17 @@ function requests(state: ViewState): TemplateResult {
 
 function evidenceText(evidence: Evidence): string {
   const fact = ({ title, count: amount, value, mark }: EvidenceCell) =>
-    [title && `${title}:`, amount ?? '', plainText(value), mark === undefined ? '' : `(${mark})`].filter((word) => word !== '').join(' ');
+    [title && `${title}:`, amount ?? '', plainText(value), mark === undefined ? '' : `(${mark})`]
+      .filter((word) => word !== '')
+      .join(' ');
   const facts =
     'cells' in evidence
       ? evidence.cells.map(fact)
       : evidence.rows.map(({ cells, isChosen }) =>
-          [...cells.map((cell, index) => fact({ ...cell, title: evidence.columns[index] ?? '' })), ...(isChosen ? ['chosen'] : [])].join(
-            ', ',
-          ),
+          [
+            ...cells.map((cell, index) => fact({ ...cell, title: evidence.columns[index] ?? '' })),
+            ...(isChosen ? ['chosen'] : []),
+          ].join(', '),
         );
   return facts.map(sentence).join(' ');
 }
@@ -153,7 +162,8 @@ function due(state: ViewState): TemplateResult {
   const rows = dueOf(state)
     .slice(0, maxPods)
     .map(({ title, atUs, effect, objects, node }) => {
-      const place = objects.length > 1 ? `${plural(objects.length, 'pod')} on ${node}` : nameOf(objects[0] ?? 'a fault');
+      const place =
+        objects.length > 1 ? `${plural(objects.length, 'pod')} on ${node}` : nameOf(objects[0] ?? 'a fault');
       return html`<li>${title} in ${countdown(atUs - nowOf(state))}, for ${place}. ${sentence(effect)}</li>`;
     });
   const active = faults.map(({ title }) => html`<li>${sentence(title)}</li>`);
@@ -182,7 +192,15 @@ function workload(loop: LoopRow, rollout: string | undefined): TemplateResult {
   return html`<li>${workloadTile(loop)}${objectLink(loopObject(loop))} (${kind}, namespace ${namespace}): wants ${desired}, has ${actual}${problem}${rest}</li>`;
 }
 
-function service({ namespace, name, type, clusterIp, externalIp, readyEndpoints, isAssumed }: ServiceRow): TemplateResult {
+function service({
+  namespace,
+  name,
+  type,
+  clusterIp,
+  externalIp,
+  readyEndpoints,
+  isAssumed,
+}: ServiceRow): TemplateResult {
   const facts = [clusterIp, externalIp, plural(readyEndpoints, 'ready endpoint'), isAssumed === true ? 'assumed' : '']
     .filter((fact) => fact !== '')
     .join(', ');
@@ -200,7 +218,8 @@ function node(
   const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${lesson?.hidesCauses === true ? '' : downOn(picture, name)}`;
   const agents = ['kubelet', runtime, 'kube-proxy'].map((agent) => html` ${componentLink(`${agent}/${name}`, agent)}`);
   const pods = podsOn(picture, name);
-  const shown = listAll && pods.length > maxPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, maxPods) : pods;
+  const shown =
+    listAll && pods.length > maxPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, maxPods) : pods;
   const items = shown.map(
     (pod) =>
       html`<li>${podTile(pod)}${objectLink(podObject(pod))}${podLabel(pod).slice(pod.name.length)}${pod.ip === '' ? '' : `, ${pod.ip}`}</li>`,
@@ -215,7 +234,9 @@ function componentLink(component: string, title: string): TemplateResult {
 }
 
 function downOn(picture: Picture, node: string): string {
-  const down = picture.components.filter((row) => placeOf(row.name).node === node && !row.up).map((row) => row.name.split('/')[0]);
+  const down = picture.components
+    .filter((row) => placeOf(row.name).node === node && !row.up)
+    .map((row) => row.name.split('/')[0]);
   return down.length === 0 ? '' : ` Down: ${down.join(', ')}.`;
 }
 

@@ -26,7 +26,10 @@ export function eventsPage(state: TableState, actions: TableActions): TemplateRe
     </div></main>`;
 }
 
-function filters({ namespace, namespaces, search, onlyWarnings, rows }: TableState, { change, post }: TableActions): TemplateResult {
+function filters(
+  { namespace, namespaces, search, onlyWarnings, rows }: TableState,
+  { change, post }: TableActions,
+): TemplateResult {
   const valueOf = ({ target }: Event): string => (target as HTMLInputElement).value;
   const names = [...new Set(['', namespace, ...namespaces])].sort();
   const options = repeat(
@@ -42,7 +45,11 @@ function filters({ namespace, namespaces, search, onlyWarnings, rows }: TableSta
   </div>`;
 }
 
-function columnHead(column: EventColumn, { sortedBy, isReversed }: TableState, { change }: TableActions): TemplateResult {
+function columnHead(
+  column: EventColumn,
+  { sortedBy, isReversed }: TableState,
+  { change }: TableActions,
+): TemplateResult {
   const isSorted = column === sortedBy;
   const direction = isReversed ? 'descending' : 'ascending';
   return html`<th scope="col" aria-sort=${isSorted ? direction : nothing}>

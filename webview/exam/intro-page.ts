@@ -6,10 +6,22 @@ import { bar, type Send } from './parts.ts';
 import type { IntroPage } from './protocol.ts';
 
 const RULES: readonly (readonly [IconName, string, string])[] = [
-  ['node', 'One cluster for each task', 'Work in the terminal, with kubectl, ssh and vi. Click a name in the task to copy it.'],
+  [
+    'node',
+    'One cluster for each task',
+    'Work in the terminal, with kubectl, ssh and vi. Click a name in the task to copy it.',
+  ],
   ['flag', 'Any order', 'Flag a task, and return to it. Its cluster and files are kept, but its ssh sessions end.'],
-  ['clock', 'The clock does not stop', 'It keeps running while the window is closed. A reload keeps your clusters and files.'],
-  ['check', 'Results come at the end', 'There are no hints. Only the final state counts, and each part of a task earns points.'],
+  [
+    'clock',
+    'The clock does not stop',
+    'It keeps running while the window is closed. A reload keeps your clusters and files.',
+  ],
+  [
+    'check',
+    'Results come at the end',
+    'There are no hints. Only the final state counts, and each part of a task earns points.',
+  ],
 ];
 
 export function introPage(page: IntroPage, send: Send): TemplateResult {

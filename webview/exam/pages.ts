@@ -46,7 +46,9 @@ function content(page: ExamPage, passedMs: number, send: Send): TemplateResult {
 function spoken(page: ExamPage, passedMs: number): string {
   if (page.kind === 'review') return `${page.score.isPassed ? 'Passed' : 'Not passed'}, with ${page.score.percent} %.`;
   if (page.kind === 'practice')
-    return page.isBusy || page.task.results === undefined ? '' : `${page.task.points} of ${page.task.maxPoints} points.`;
+    return page.isBusy || page.task.results === undefined
+      ? ''
+      : `${page.task.points} of ${page.task.maxPoints} points.`;
   if (page.kind !== 'task') return '';
   const late = page.leftMs - passedMs <= LATE_MS ? ` Less than ${LATE_MS / 60_000} minutes are left.` : '';
   return `Task ${page.current + 1} of ${page.tasks.length}.${late}`;

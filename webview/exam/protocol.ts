@@ -1,4 +1,5 @@
-// The messages between the page of mock exams and the extension. While an exam runs, the page gets no title, goal or solution.
+// The messages between the page of mock exams and the extension. While an exam runs, the page gets no title, goal or
+// solution.
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { ExamName, ExamScore, GoalResult } from '../../lab-cluster/index.ts';
 import type { MissingTerminal } from '../lesson/protocol.ts';
@@ -102,7 +103,10 @@ export type ExamPage =
   /** No cluster runs for the exam or the task. */
   | { readonly kind: 'stopped'; readonly problem: string };
 
-/** With `toTerminal`, the keyboard goes to the terminal afterwards. That is for clicks, and would confuse a user of the keyboard. */
+/**
+ * With `toTerminal`, the keyboard goes to the terminal afterwards. That is for clicks, and would confuse a user of the
+ * keyboard.
+ */
 export type FromExamPage =
   | { readonly type: 'intro'; readonly exam: ExamName }
   | { readonly type: 'start'; readonly exam: ExamName; readonly seed: number }

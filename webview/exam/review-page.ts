@@ -19,7 +19,9 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     </div>
     <h2 class="ruled">Domains</h2><ul class="domains marked" .style=${`--mark:${passPercent}%`}>${score.domains.map(domain)}</ul>
     ${footer(
-      button('Review my tasks', () => send({ type: 'go', route: `#/review/${page.attempt}${missed < 0 ? '' : `/${missed + 1}`}` })),
+      button('Review my tasks', () =>
+        send({ type: 'go', route: `#/review/${page.attempt}${missed < 0 ? '' : `/${missed + 1}`}` }),
+      ),
       button('Take another exam', () => send({ type: 'intro', exam }), 'link'),
       handInLink(page, page.attempt, send),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),

@@ -19,7 +19,9 @@ export function taskPage(page: TaskPage, passedMs: number, send: Send): Template
   const show = (task: number) => (event: MouseEvent) => send({ type: 'show', task, toTerminal: isPointer(event) });
   const flagged = tasks.filter((task) => task.isFlagged).length;
   const unseen = tasks.filter(({ isSeen }, index) => !isSeen && index !== current).length;
-  const tally = [flagged > 0 && `${flagged} flagged`, unseen > 0 && `${counted(unseen, 'task')} not opened`].filter(Boolean).join(', ');
+  const tally = [flagged > 0 && `${flagged} flagged`, unseen > 0 && `${counted(unseen, 'task')} not opened`]
+    .filter(Boolean)
+    .join(', ');
   const chip = (task: TaskPage['tasks'][number], index: number): TemplateResult => {
     const label = `Task ${index + 1}, ${task.weight} %${task.isFlagged ? ', flagged' : ''}${task.isSeen ? '' : ', not opened'}`;
     return html`<button class=${task.isSeen ? 'seen' : ''} aria-label=${label} title=${label} aria-current=${index === current ? 'step' : 'false'}

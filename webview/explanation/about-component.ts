@@ -5,7 +5,14 @@ import type { ViewData } from '../store/view-data.ts';
 import { button } from '../theme/toolkit.ts';
 import { type Part, section } from './inspector-parts.ts';
 import { flowOf } from '../store/data-flow.ts';
-import { actingRow, apiLoadBalancer, apiServer, instancesOf, isStaticInstance, standingOf } from '../store/instances.ts';
+import {
+  actingRow,
+  apiLoadBalancer,
+  apiServer,
+  instancesOf,
+  isStaticInstance,
+  standingOf,
+} from '../store/instances.ts';
 import { controllerTitle } from '../store/places.ts';
 import { flowList } from './flow-list.ts';
 
@@ -24,7 +31,8 @@ export function aboutComponent(view: ViewData, component: string, actions: UserA
 function instances({ picture }: ViewData, component: string, actions: UserActions): Part {
   const balancer = picture.components.filter(({ name }) => component === apiServer && name === apiLoadBalancer);
   const rows = [...balancer, ...instancesOf(picture.components, component)].map(
-    (row) => html`<button class="link" @click=${() => actions.selectComponent(row.name)}>${row.host}: ${standingOf(row)}</button>`,
+    (row) =>
+      html`<button class="link" @click=${() => actions.selectComponent(row.name)}>${row.host}: ${standingOf(row)}</button>`,
   );
   return rows.length === 0 ? nothing : section('Machines', html`<div class="links">${rows}</div>`);
 }
@@ -41,7 +49,8 @@ function controllersOf({ picture }: ViewData, component: string, actions: UserAc
   }
   const controllers = actingRow(picture.components, manager)?.controllers ?? [];
   const links = controllers.map(
-    ({ name }) => html`<button class="link" @click=${() => actions.selectComponent(name)}>${controllerTitle(name)}</button>`,
+    ({ name }) =>
+      html`<button class="link" @click=${() => actions.selectComponent(name)}>${controllerTitle(name)}</button>`,
   );
   return section('Controllers in this process', html`<div class="links">${links}</div>`);
 }
@@ -54,7 +63,10 @@ export function processActions({ picture, goal }: ViewData, component: string, a
   }
   const { up, restarts } = row;
   if (!up && isStaticInstance(picture.components, component)) {
-    return section('', html`<span class="muted">It is a static pod, so only the kubelet on ${row.host} can restart it.</span>`);
+    return section(
+      '',
+      html`<span class="muted">It is a static pod, so only the kubelet on ${row.host} can restart it.</span>`,
+    );
   }
   const act = up
     ? button({ label: 'Stop this process', act: () => actions.kill(component), secondary: true })

@@ -1,4 +1,5 @@
-// What the explanation shows about etcd or one of its members: the table of members, the log with its holders, and log lines.
+// What the explanation shows about etcd or one of its members: the table of members, the log with its holders, and log
+// lines.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EntryDetails, EtcdDetails, EtcdMemberRow, MemberDetails } from '../../lab-cluster/index.ts';
 import { count } from '../store/format.ts';
@@ -15,7 +16,11 @@ const pastNote =
   'These are the members at that instant, without those removed since. Cut links, pauses, alarms, sizes and logs are shown only in the live view.';
 
 /** `subject`: `etcd`, or the name of a member. */
-export function etcdColumns(view: ViewData, subject: string, { explanation, isWaiting, actions }: ExplanationContext): Columns {
+export function etcdColumns(
+  view: ViewData,
+  subject: string,
+  { explanation, isWaiting, actions }: ExplanationContext,
+): Columns {
   const members = view.picture.etcd;
   const details = explanation?.etcd;
   const own = details?.members.find(({ name }) => name === subject || members.length === 1);
@@ -59,7 +64,12 @@ function keysPart({ keys: { prefix, listing }, goal, explained }: ViewData, acti
   );
 }
 
-function memberTable(members: readonly EtcdMemberRow[], details: EtcdDetails | undefined, subject: string, actions: UserActions) {
+function memberTable(
+  members: readonly EtcdMemberRow[],
+  details: EtcdDetails | undefined,
+  subject: string,
+  actions: UserActions,
+) {
   const rows = members.map(({ name, role, term, index }) => {
     const now = details?.members.find((member) => member.name === name);
     return html`<tr>
@@ -69,7 +79,8 @@ function memberTable(members: readonly EtcdMemberRow[], details: EtcdDetails | u
       ${now === undefined ? html`<td>${count(index)}</td>` : html`<td>${count(now.lastIndex)}</td><td>${sizeText(now.sizeBytes)}</td>`}
     </tr>`;
   });
-  const last = details === undefined ? html`<th>Revision</th>` : html`<th title="Its newest log entry">Entry</th><th>Size</th>`;
+  const last =
+    details === undefined ? html`<th>Revision</th>` : html`<th title="Its newest log entry">Entry</th><th>Size</th>`;
   return html`<table class="etcd-table"><tr><th>Member</th><th class="words">Role</th><th>Term</th>${last}</tr>${rows}</table>`;
 }
 
@@ -102,8 +113,12 @@ function logPart({ entries, members }: EtcdDetails): Part {
   );
 }
 
-function entryRow({ index, term, verb, object, isCommitted, holders }: EntryDetails, names: readonly string[]): TemplateResult {
-  const command = verb === 'elect' ? 'new leader' : `${verb} ${object.replace(/^\/registry\/([^/]+)\/(?:.*\/)?/, '$1/')}`;
+function entryRow(
+  { index, term, verb, object, isCommitted, holders }: EntryDetails,
+  names: readonly string[],
+): TemplateResult {
+  const command =
+    verb === 'elect' ? 'new leader' : `${verb} ${object.replace(/^\/registry\/([^/]+)\/(?:.*\/)?/, '$1/')}`;
   const held = holders.join(', ');
   const cells = logCells(names.map((name) => holders.includes(name)));
   return html`<tr>
@@ -123,7 +138,9 @@ function linesPart({ name, logLines }: MemberDetails): Part {
     return html`<li title=${line}><span class="muted">${ts?.slice(11, 23)}</span>
       ${level === 'info' ? nothing : html`<span class="refused">${level}</span>`} ${msg}<span class="muted">${rest}</span></li>`;
   });
-  return lines.length === 0 ? nothing : section(`Log of ${name}, newest first`, html`<ul class="log-lines monospace">${lines}</ul>`);
+  return lines.length === 0
+    ? nothing
+    : section(`Log of ${name}, newest first`, html`<ul class="log-lines monospace">${lines}</ul>`);
 }
 
 addStyles(`

@@ -1,4 +1,5 @@
-// What the explanation shows about a selected object: the data of a pod or node, and what the user can do with the object.
+// What the explanation shows about a selected object: the data of a pod or node, and what the user can do with the
+// object.
 import { html, nothing } from 'lit';
 import type { PodRow } from '../../lab-cluster/index.ts';
 import type { UserActions } from '../store/user-actions.ts';
@@ -21,7 +22,10 @@ function nodePart({ picture }: ViewData, object: string): Part {
 
 function podFacts({ picture }: ViewData, object: string): Part {
   const [kind, namespace, name] = object.split('/');
-  const pod = kind === 'pods' ? [...picture.pods.values()].find((row) => row.namespace === namespace && row.name === name) : undefined;
+  const pod =
+    kind === 'pods'
+      ? [...picture.pods.values()].find((row) => row.namespace === namespace && row.name === name)
+      : undefined;
   if (pod === undefined) {
     return nothing;
   }
@@ -41,7 +45,13 @@ function podFacts({ picture }: ViewData, object: string): Part {
   );
 }
 
-const containerWords = { ready: 'ready', running: 'running, not ready', waiting: 'waiting', crashing: 'failing', ended: 'ended' } as const;
+const containerWords = {
+  ready: 'ready',
+  running: 'running, not ready',
+  waiting: 'waiting',
+  crashing: 'failing',
+  ended: 'ended',
+} as const;
 
 function containerRow({ name, state }: PodRow['containers'][number]) {
   return html`<tr><td><span class="muted">container</span> ${name}</td><td>${containerWords[state]}</td></tr>`;

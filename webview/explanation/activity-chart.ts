@@ -20,7 +20,8 @@ export class ActivityChart extends ViewElement {
   protected override updated(changed: PropertyValues): void {
     if (!this.isOpen) return;
     if (changed.has('isOpen')) void this.#load();
-    else if (changed.has('timeUs') && this.#timer === undefined) this.#timer = setTimeout(() => void this.#load(), refreshMs);
+    else if (changed.has('timeUs') && this.#timer === undefined)
+      this.#timer = setTimeout(() => void this.#load(), refreshMs);
   }
 
   async #load(): Promise<void> {
@@ -48,14 +49,20 @@ function byTitle(activity: Activity) {
     const known = sums.get(title);
     sums.set(title, known?.map((count, second) => count + (counts[second] ?? 0)) ?? counts);
   }
-  const rows = [...sums].map(([title, counts]) => ({ title, counts, total: counts.reduce((sum, count) => sum + count, 0) }));
+  const rows = [...sums].map(([title, counts]) => ({
+    title,
+    counts,
+    total: counts.reduce((sum, count) => sum + count, 0),
+  }));
   return rows.sort((a, b) => b.total - a.total);
 }
 
 /** The scale is a square root, so that low bars stay visible. */
 function bars(counts: readonly number[]): string {
   const most = Math.max(...counts);
-  return counts.map((count, second) => (count === 0 ? '' : `M${second} 1h.8v-${Math.sqrt(count / most).toFixed(2)}h-.8z`)).join('');
+  return counts
+    .map((count, second) => (count === 0 ? '' : `M${second} 1h.8v-${Math.sqrt(count / most).toFixed(2)}h-.8z`))
+    .join('');
 }
 
 addStyles(`

@@ -13,7 +13,10 @@ const most = 5;
 export function assumedPart(texts: readonly string[] = [], next = ''): Part {
   if (texts.length === 0) return nothing;
   const lines = texts.slice(0, most).map((text) => html`<p class="sentence assumption">${prose(text)}</p>`);
-  return section(title, html`${lines}${rest(texts.length)}${next === '' ? nothing : html`<p class="muted note">${prose(next)}</p>`}`);
+  return section(
+    title,
+    html`${lines}${rest(texts.length)}${next === '' ? nothing : html`<p class="muted note">${prose(next)}</p>`}`,
+  );
 }
 
 /** For the whole cluster. Objects with the same first assumption share a paragraph. */
@@ -30,7 +33,10 @@ export function assumedList(rows: readonly AssumptionRow[], { selectObject }: Us
     .slice(0, most)
     .map(([text, objects]) => html`<p class="sentence assumption">${objects.map(link)}<br>${prose(text)}</p>`);
   const next = rows.find((row) => row.next !== '')?.next;
-  return section(title, html`${items}${rest(groups.size)}${next === undefined ? nothing : html`<p class="muted note">${prose(next)}</p>`}`);
+  return section(
+    title,
+    html`${items}${rest(groups.size)}${next === undefined ? nothing : html`<p class="muted note">${prose(next)}</p>`}`,
+  );
 }
 
 function rest(count: number): Part {

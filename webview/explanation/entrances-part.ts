@@ -1,4 +1,5 @@
-// Open My App and Send Request for each entrance of a Service, an Ingress or a route: on its card, and in its explanation.
+// Open My App and Send Request for each entrance of a Service, an Ingress or a route: on its card, and in its
+// explanation.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { html, nothing } from 'lit';
 import type { Entrance } from '../../lab-cluster/pictures/request/entrance-types.ts';
@@ -14,10 +15,13 @@ export function entranceOffers(entrances: readonly Entrance[]): readonly Offer[]
   if (first === undefined) return [];
   if (entrances.length === 1) return offersFor(first, ACTION_NAMES.openApp, ACTION_NAMES.sendPacket);
   const fits = entrances.length === 2 && entrances.map(({ label }) => label).join('').length <= maxLetters;
-  if (fits) return entrances.flatMap((entrance) => offersFor(entrance, `Open ${entrance.label}`, `Send to ${entrance.label}`));
+  if (fits)
+    return entrances.flatMap((entrance) => offersFor(entrance, `Open ${entrance.label}`, `Send to ${entrance.label}`));
   const { object } = first;
   const send = { label: `${ACTION_NAMES.sendPacket}…`, command: 'sendPacket', object } as const;
-  return entrances.some(({ canOpen }) => canOpen) ? [{ label: `${ACTION_NAMES.openApp}…`, command: 'openApp', object }, send] : [send];
+  return entrances.some(({ canOpen }) => canOpen)
+    ? [{ label: `${ACTION_NAMES.openApp}…`, command: 'openApp', object }, send]
+    : [send];
 }
 
 export function entrancesPart(entrances: readonly Entrance[], actions: UserActions): Part {

@@ -1,11 +1,21 @@
-// The parts of the cluster's explanation in the same order for every subject: causes, role and command, and then tables and changes.
+// The parts of the cluster's explanation in the same order for every subject: causes, role and command, and then tables
+// and changes.
 import { nothing } from 'lit';
 import type { Explanation, Reason } from '../../lab-cluster/index.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { progress } from '../theme/toolkit.ts';
 import { assumedPart } from './assumed-part.ts';
-import { causePart, commandPart, diffPart, nextPart, type Part, pipelinePart, reasonsPart, rolePart } from './inspector-parts.ts';
+import {
+  causePart,
+  commandPart,
+  diffPart,
+  nextPart,
+  type Part,
+  pipelinePart,
+  reasonsPart,
+  rolePart,
+} from './inspector-parts.ts';
 import { chainPart, schedulerPart } from './inspector-tables.ts';
 import { isolationParts } from './isolation-part.ts';
 

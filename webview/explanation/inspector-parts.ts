@@ -24,14 +24,17 @@ type NameForm = 'whole' | 'short';
 /** A sentence, with names and addresses in the font of the editor. */
 export function prose(text: string, names: NameForm = 'whole'): unknown {
   const link = ({ page, label }: Reference) => html`<button class="link" data-manual=${page}>${label}</button>`;
-  return splitAtReferences(sentence(text), link).map((piece) => (typeof piece === 'string' ? withNames(piece, names) : piece));
+  return splitAtReferences(sentence(text), link).map((piece) =>
+    typeof piece === 'string' ? withNames(piece, names) : piece,
+  );
 }
 
 /** The same for a part of a sentence. */
 export function withNames(text: string, names: NameForm = 'whole'): unknown {
   // The quoted characters of a rule, such as '-', stay on one line.
   const pieces = splitAtCode(text.replace(/-(?=['"”])/g, '-\u2060'));
-  const code = (piece: string) => (names === 'short' && !piece.startsWith('`') ? shortNamesIn(piece) : piece.replaceAll('`', ''));
+  const code = (piece: string) =>
+    names === 'short' && !piece.startsWith('`') ? shortNamesIn(piece) : piece.replaceAll('`', '');
   return pieces.map((piece, index) => (index % 2 === 1 ? html`<span class="monospace">${code(piece)}</span>` : piece));
 }
 
@@ -60,17 +63,23 @@ export function pipelinePart(pipeline: Explanation['pipeline']): Part {
 
 /** What is wrong, the most important statement first. */
 export function causePart(reasons: readonly Reason[], open: (reason: Reason) => void): Part {
-  const items = reasons.filter(({ isCause }) => isCause).map((reason, index) => reasonItem(reason, index === 0 ? 'on root' : '', open));
+  const items = reasons
+    .filter(({ isCause }) => isCause)
+    .map((reason, index) => reasonItem(reason, index === 0 ? 'on root' : '', open));
   return items.length === 0 ? nothing : section('Cause', html`<ol class="steps chain cause">${items}</ol>`);
 }
 
 const brokenWords = /\b(down|killed?|failed|NotReady|unreachable|crash\w*|no heartbeat)\b/i;
 
-/** The steps that led here, from the first to the nearest. With `isTrouble`, the first failure and the nearest step have colours. */
+/**
+ * The steps that led here, from the first to the nearest. With `isTrouble`, the first failure and the nearest step have
+ * colours.
+ */
 export function reasonsPart(reasons: readonly Reason[], isTrouble: boolean, open: (reason: Reason) => void): Part {
   const ordered = reasons.filter(({ isCause }) => !isCause).reverse();
   const root = ordered.findIndex((reason) => brokenWords.test(reason.text));
-  const toneOf = (index: number) => (!isTrouble ? '' : index === root ? 'on root' : index === ordered.length - 1 ? 'on last' : '');
+  const toneOf = (index: number) =>
+    !isTrouble ? '' : index === root ? 'on root' : index === ordered.length - 1 ? 'on last' : '';
   const items = ordered.map((reason, index) => reasonItem(reason, toneOf(index), open));
   const title = ordered.length < reasons.length ? 'What led to this' : 'Because';
   return items.length === 0 ? nothing : section(title, html`<ol class="steps chain">${items}</ol>`);
@@ -98,7 +107,10 @@ export function diffPart(diff: readonly DiffLine[]): Part {
   }
   const rest = diff.length - maxDiffLines;
   const more = html`<div class="muted">${rest} more ${rest === 1 ? 'line' : 'lines'} in the editor</div>`;
-  return foldedPart('The object', html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
+  return foldedPart(
+    'The object',
+    html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`,
+  );
 }
 
 /** Spaces are visible in the code, so there are none between these tags. */

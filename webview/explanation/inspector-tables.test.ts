@@ -1,4 +1,5 @@
-// Tests the tables and lists of an explanation: the scheduler's verdicts, the rules of a Service, isolation, the pipeline and the diff.
+// Tests the tables and lists of an explanation: the scheduler's verdicts, the rules of a Service, isolation, the
+// pipeline and the diff.
 import { expect, test } from 'vitest';
 import type { ChainTable, Explanation, SchedulerTable } from '../../lab-cluster/index.ts';
 import { texts } from '../testing/browser.ts';
@@ -25,7 +26,11 @@ const scored = (node: string, score: number): Row => ({
   node,
   feasible: true,
   total: score,
-  verdicts: [passed('NodeName'), passed('NodeResourcesFit'), { plugin: 'NodeResourcesBalancedAllocation', phase: 'Score', score }],
+  verdicts: [
+    passed('NodeName'),
+    passed('NodeResourcesFit'),
+    { plugin: 'NodeResourcesBalancedAllocation', phase: 'Score', score },
+  ],
 });
 const refused = (node: string, reason: string, ...more: Row['verdicts']): Row => ({
   node,
@@ -33,17 +38,27 @@ const refused = (node: string, reason: string, ...more: Row['verdicts']): Row =>
   total: 0,
   verdicts: [{ plugin: 'NodeResourcesFit', phase: 'Filter', passed: false, reason }, ...more],
 });
-const table = (chosen: string, nodes: readonly Row[], message = '') => ({ scheduler: { pod: 'shop/web', chosen, message, nodes } });
+const table = (chosen: string, nodes: readonly Row[], message = '') => ({
+  scheduler: { pod: 'shop/web', chosen, message, nodes },
+});
 
 test('the table of the scheduler has the plugins that reject a node, the scores and the totals', async () => {
-  const preemption = (isPassed: boolean) => ({ plugin: 'NodeResourcesPreempt', phase: 'PostFilter' as const, passed: isPassed });
+  const preemption = (isPassed: boolean) => ({
+    plugin: 'NodeResourcesPreempt',
+    phase: 'PostFilter' as const,
+    passed: isPassed,
+  });
   const reasons = [
     refused('a', 'Too many pods', preemption(true)),
     refused('b', 'fourteen chars', preemption(false)),
     refused('c', 'fifteen letters'),
   ];
   await tell('tables-scheduler', {
-    'one node lacks CPU': table('node-2', [scored('node-10', 20), scored('node-2', 80), refused('node-3', 'Insufficient cpu')]),
+    'one node lacks CPU': table('node-2', [
+      scored('node-10', 20),
+      scored('node-2', 80),
+      refused('node-3', 'Insufficient cpu'),
+    ]),
     'every node passes': table('node-1', [scored('node-1', 0)]),
     'no node fits': table('', reasons, '0/3 nodes are available'),
     'three plugins': table('', [refused('a', 'no', passed('NodeName'), passed('NodePorts'))]),
@@ -83,7 +98,10 @@ test('the rules of a Service have their chances, and what a packet drew or the s
 });
 
 test('an explanation has the isolation of containers, the steps in the API server, the change and the command', async () => {
-  const isolation = (...containers: readonly string[]) => ({ containers, rows: [{ name: 'network', text: 'its own' }] });
+  const isolation = (...containers: readonly string[]) => ({
+    containers,
+    rows: [{ name: 'network', text: 'its own' }],
+  });
   const diff = (['+', '-', ' '] as const).map((mark) => ({ mark, text: 'replicas: 3' }));
   await tell('tables-others', {
     'equal containers': { isolation: [isolation('app', 'log')] },
@@ -96,7 +114,9 @@ test('a diff has at most 60 lines', async () => {
   const view = await connect(smallScene);
   const ends = [];
   for (const length of [60, 62]) {
-    await inspect(view, state, { diff: Array.from({ length }, (_, index) => ({ mark: ' ', text: `line ${index + 1}` })) });
+    await inspect(view, state, {
+      diff: Array.from({ length }, (_, index) => ({ mark: ' ', text: `line ${index + 1}` })),
+    });
     ends.push(texts('.code>div').slice(59));
   }
   expect(ends).toEqual([['line 60'], ['line 60', '2 more lines in the editor']]);

@@ -38,10 +38,16 @@ function pluginsOf(table: SchedulerTable, phase: Phase): readonly string[] {
 /** A row for each plugin that rejects a node, and one for all others. */
 function filterRows(table: SchedulerTable, nodes: readonly NodeVerdicts[]): TemplateResult {
   const plugins = pluginsOf(table, 'Filter');
-  const rejecting = plugins.filter((plugin) => table.nodes.some((node) => find(node, plugin, 'Filter')?.passed === false));
+  const rejecting = plugins.filter((plugin) =>
+    table.nodes.some((node) => find(node, plugin, 'Filter')?.passed === false),
+  );
   const rest = plugins.length - rejecting.length;
   const label =
-    rejecting.length > 0 ? `${rest} ${rest === 1 ? 'other' : 'others'}` : rest === 1 ? 'The only plugin' : `All ${rest} plugins`;
+    rejecting.length > 0
+      ? `${rest} ${rest === 1 ? 'other' : 'others'}`
+      : rest === 1
+        ? 'The only plugin'
+        : `All ${rest} plugins`;
   const others = html`<tr><td class="muted">${label}</td>${nodes.map(() => html`<td>pass</td>`)}</tr>`;
   return html`${rejecting.map((plugin) =>
     pluginRow(
@@ -96,7 +102,9 @@ function shownNodes(table: SchedulerTable, most: number): readonly NodeVerdicts[
   }
   const ranked = [...table.nodes].sort(
     (a, b) =>
-      Number(b.node === table.chosen) - Number(a.node === table.chosen) || Number(b.feasible) - Number(a.feasible) || b.total - a.total,
+      Number(b.node === table.chosen) - Number(a.node === table.chosen) ||
+      Number(b.feasible) - Number(a.feasible) ||
+      b.total - a.total,
   );
   return ranked.slice(0, most);
 }
@@ -141,7 +149,11 @@ export function chainPart(chain: ChainTable | undefined, command: Part = nothing
   const hasBefore = !isDrawn && rows.some((row) => row.shareBefore !== undefined);
   const extraHead = isDrawn ? html`<th>drawn</th>` : hasBefore ? html`<th>share before</th>` : nothing;
   const extraCell = (row: ChainRow) => {
-    const text = isDrawn ? (row.drawn?.toFixed(2) ?? '') : row.shareBefore === undefined ? '–' : percentText(row.shareBefore);
+    const text = isDrawn
+      ? (row.drawn?.toFixed(2) ?? '')
+      : row.shareBefore === undefined
+        ? '–'
+        : percentText(row.shareBefore);
     return isDrawn || hasBefore ? html`<td class="muted">${text}</td>` : nothing;
   };
   return foldedPart(

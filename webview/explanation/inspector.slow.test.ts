@@ -14,7 +14,11 @@ import { scalingFlow } from '../dev/written-flows.ts';
 
 type Scenes = Readonly<Record<string, readonly [ViewState, Partial<Explanation>?]>>;
 
-async function tell(name: string, scenes: Scenes, selector = '.card-head,.card-body>*,.explanation>div>*'): Promise<void> {
+async function tell(
+  name: string,
+  scenes: Scenes,
+  selector = '.card-head,.card-body>*,.explanation>div>*',
+): Promise<void> {
   const view = await connect(the.smallScene);
   const story = new Story('.cells,.role-mark,.kl-tile');
   for (const [title, [state, explanation]] of Object.entries(scenes)) {
@@ -26,7 +30,15 @@ async function tell(name: string, scenes: Scenes, selector = '.card-head,.card-b
 
 const past = { goal: the.inThePast.goal };
 const roleTexts = { plain: 'It picks nodes.', port: 'It plans berths.' };
-const mark = (id: number, isHere = true) => ({ id, name: `mark ${id}`, timeUs: id, revision: id, isHere, isFork: false, isExact: true });
+const mark = (id: number, isHere = true) => ({
+  id,
+  name: `mark ${id}`,
+  timeUs: id,
+  revision: id,
+  isHere,
+  isFork: false,
+  isExact: true,
+});
 const withMarks = (amount: number) =>
   labState({
     ...the.smallScene.lab,
@@ -75,7 +87,8 @@ describe('the cluster', () => {
 
   test('has its place in time and its bookmarks in the past', async () => {
     const { episode, ...lab } = { ...refusal, lab: withMarks(0) };
-    const at = (timeUs: number) => ({ subject: { kind: 'cluster-past', timeUs }, goal: { at: 'past', timeUs } }) as const;
+    const at = (timeUs: number) =>
+      ({ subject: { kind: 'cluster-past', timeUs }, goal: { at: 'past', timeUs } }) as const;
     await tell('past', {
       'without a request': [the.stateWith({ loops: [] }, { ...lab, ...the.inThePast })],
       'eight bookmarks': [the.stateWith({}, { lab: withMarks(8), episode, ...at(origin - 1) })],
@@ -86,11 +99,15 @@ describe('the cluster', () => {
   test('links to its problems, their causes and their files', async () => {
     const view = await connect(the.smallScene);
     const subjects = [];
-    await inspect(view, the.stateWith(broken, { ...secondProblem, sources: [source], faultyLines: { [`${the.WEB} spec`]: 19 } }), {
-      title: 'Pod web',
-      reasons,
-      command: 'kubectl logs web',
-    });
+    await inspect(
+      view,
+      the.stateWith(broken, { ...secondProblem, sources: [source], faultyLines: { [`${the.WEB} spec`]: 19 } }),
+      {
+        title: 'Pod web',
+        reasons,
+        command: 'kubectl logs web',
+      },
+    );
     for (const name of ['Next', 'Scheduler', 'web', 'The container', 'Its database']) {
       await click(button(name));
       subjects.push(selectedName(view.state) || view.state.subject);
@@ -103,7 +120,10 @@ describe('the cluster', () => {
     await click(button('Open YAML'));
     await inspect(view, the.stateWith(broken));
     for (const name of ['Restart', 'Next']) await click(button(name));
-    expect([view.state.requests, view.state.subject]).toEqual([{ isOpen: false, search: 'Pod web' }, secondProblem.subject]);
+    expect([view.state.requests, view.state.subject]).toEqual([
+      { isOpen: false, search: 'Pod web' },
+      secondProblem.subject,
+    ]);
     expect([view.sent(), view.asked()]).toEqual([
       [
         { type: 'openSource', object: the.WEB, file: 'web.yaml', line: 19 },
@@ -117,9 +137,15 @@ describe('the cluster', () => {
   test('links to bookmarks and to the request, and continues from the past', async () => {
     const arrived = () => ({ state: the.smallScene.lab });
     const view = await connect(the.smallScene, { answers: { fork: arrived, restore: arrived, goToBookmark: arrived } });
-    await inspect(view, the.stateWith({}, { lab: withMarks(2), episode: the.scaling, flow: scalingFlow, ...the.inThePast }));
+    await inspect(
+      view,
+      the.stateWith({}, { lab: withMarks(2), episode: the.scaling, flow: scalingFlow, ...the.inThePast }),
+    );
     for (const name of ['mark 1', 'Continue from here', 'Restore this revision', 'mark 2']) await click(button(name));
-    expect([view.asked(), pictureOf(view.state).step]).toEqual([['fork {"timeUs":1}', 'restore {"timeUs":1}', 'goToBookmark {"id":2}'], 0]);
+    expect([view.asked(), pictureOf(view.state).step]).toEqual([
+      ['fork {"timeUs":1}', 'restore {"timeUs":1}', 'goToBookmark {"id":2}'],
+      0,
+    ]);
     await inspect(view, the.stateWith({}, refusal));
     await click(button('apply Deployment web'));
     expect(view.asked('flow')).toContain('flow {"root":3}');
@@ -138,7 +164,10 @@ describe('an object', () => {
     const svc = { services: [the.service('web', 2)] };
     await tell('objects', {
       'a pod, before the answer': [the.stateWith({}, objectSubject(the.NEW_POD))],
-      'a pod that crashes': [the.stateWith(broken, objectSubject(the.NEW_POD)), { title: 'Pod web-x2kqp', why, reasons: reasons.slice(1) }],
+      'a pod that crashes': [
+        the.stateWith(broken, objectSubject(the.NEW_POD)),
+        { title: 'Pod web-x2kqp', why, reasons: reasons.slice(1) },
+      ],
       'a pod without a node, in the past': [
         the.stateWith(rows, { ...objectSubject('pods/shop/web-7d9f8c6b5-z'), ...past }),
         { saw: 'It waits' },
@@ -160,7 +189,11 @@ describe('an object', () => {
 
   test('opens a problem with its cause, and folds the scores of the node that it got', async () => {
     const view = await connect(the.smallScene);
-    const scheduler = { chosen: 'node-1', message: '', nodes: [{ node: 'node-1', feasible: true, total: 1, verdicts: [] }] };
+    const scheduler = {
+      chosen: 'node-1',
+      message: '',
+      nodes: [{ node: 'node-1', feasible: true, total: 1, verdicts: [] }],
+    };
     const causes = [{ text: 'the image does not exist', span: 0, isCause: true as const }, ...reasons.slice(2)];
     const headings = async (chosen: string) => {
       await inspect(view, the.stateWith(broken, objectSubject(the.NEW_POD)), {
@@ -194,15 +227,26 @@ describe('a component', () => {
     const scheduler = componentSubject('kube-scheduler');
     await tell('components', {
       'the scheduler': [the.stateWith({}, scheduler), { roleTexts }],
-      'down, with another analogy': [the.stateWith(restarted(1, ['kube-scheduler']), { ...scheduler, analogy: 'port' }), { roleTexts }],
+      'down, with another analogy': [
+        the.stateWith(restarted(1, ['kube-scheduler']), { ...scheduler, analogy: 'port' }),
+        { roleTexts },
+      ],
       'down in the past, without a text for the analogy': [
         the.stateWith(restarted(2, ['kube-scheduler']), { ...scheduler, ...past, analogy: 'office' }),
         { roleTexts },
       ],
-      'the controller manager, before the answer': [the.stateWith(restarted(2), componentSubject('kube-controller-manager'))],
-      'three API servers': [the.stateWith(three('kube-apiserver/control-plane-2'), componentSubject('kube-apiserver')), {}],
+      'the controller manager, before the answer': [
+        the.stateWith(restarted(2), componentSubject('kube-controller-manager')),
+      ],
+      'three API servers': [
+        the.stateWith(three('kube-apiserver/control-plane-2'), componentSubject('kube-apiserver')),
+        {},
+      ],
       'three schedulers': [the.stateWith(three(), scheduler), { roleTexts }],
-      'one of them is down': [the.stateWith(three('kube-scheduler/control-plane'), componentSubject('kube-scheduler/control-plane')), {}],
+      'one of them is down': [
+        the.stateWith(three('kube-scheduler/control-plane'), componentSubject('kube-scheduler/control-plane')),
+        {},
+      ],
       'the internet client': [the.stateWith({}, componentSubject('internet')), {}],
     });
   });
@@ -239,7 +283,8 @@ describe('a component', () => {
 });
 
 describe('etcd', () => {
-  const line = (level: string, msg: string) => JSON.stringify({ level, ts: '2026-06-01T12:00:01.250Z', logger: 'raft', msg, term: '4' });
+  const line = (level: string, msg: string) =>
+    JSON.stringify({ level, ts: '2026-06-01T12:00:01.250Z', logger: 'raft', msg, term: '4' });
   const details = (name: string, sizeBytes: number, logLines: readonly string[] = []) => ({
     name,
     id: `id-of-${name}`,
@@ -254,7 +299,10 @@ describe('etcd', () => {
     { index: 1204, term: 4, verb: 'put', object: '/registry/pods/shop/web', isCommitted: false, holders: ['etcd-1'] },
   ];
   const etcd: EtcdDetails = {
-    members: [details('etcd-0', 999_499), details('etcd-1', 999_500, [line('info', 'became leader'), line('warn', 'lost a peer')])],
+    members: [
+      details('etcd-0', 999_499),
+      details('etcd-1', 999_500, [line('info', 'became leader'), line('warn', 'lost a peer')]),
+    ],
     entries,
     troubles: ['etcd-2 is down.'],
   };
@@ -267,13 +315,19 @@ describe('etcd', () => {
     };
     const alarm = { etcdStatus: { ...the.small.etcdStatus, alarms: ['NOSPACE' as const] } };
     await tell('etcd', {
-      'a single member': [the.stateWith({}, componentSubject('etcd')), { etcd: single, roleTexts: { plain: 'It stores.' } }],
+      'a single member': [
+        the.stateWith({}, componentSubject('etcd')),
+        { etcd: single, roleTexts: { plain: 'It stores.' } },
+      ],
       'its alarm, before the answer': [the.stateWith(alarm, componentSubject('etcd-0'))],
       'the leader of three': [
         the.stateWith(stopped, componentSubject('etcd-1')),
         { etcd, why: { text: '', next: 'kubelab restart etcd-2' } },
       ],
-      'a member that is down': [the.stateWith(stopped, componentSubject('etcd-2')), { etcd: { ...etcd, entries: [], troubles: [] } }],
+      'a member that is down': [
+        the.stateWith(stopped, componentSubject('etcd-2')),
+        { etcd: { ...etcd, entries: [], troubles: [] } },
+      ],
       'the same in the past': [the.stateWith(stopped, { ...componentSubject('etcd-2'), ...past }), {}],
       'all three': [the.stateWith(the.threeMembers, componentSubject('etcd')), {}],
       'a member without quorum': [the.stateWith(the.noQuorum, componentSubject('etcd-0')), {}],
@@ -292,12 +346,16 @@ describe('etcd', () => {
 
 describe('a step, a cause and a packet', () => {
   const step = (number: number) =>
-    the.stateWith({}, { subject: { kind: 'step', number, timeUs: origin, walk: undefined }, ...past, flow: scalingFlow });
+    the.stateWith(
+      {},
+      { subject: { kind: 'step', number, timeUs: origin, walk: undefined }, ...past, flow: scalingFlow },
+    );
   const cause = the.stateWith(
     {},
     { subject: { kind: 'cause', span: 16, text: 'It bound web-7d9f8c6b5-x2kqp', scene: secondProblem.subject } },
   );
-  const packet = (walk: ReturnType<typeof the.walkOf>) => the.stateWith({}, { subject: { kind: 'packet', walk }, localPorts });
+  const packet = (walk: ReturnType<typeof the.walkOf>) =>
+    the.stateWith({}, { subject: { kind: 'packet', walk }, localPorts });
   const walk = the.walkOf(['client', 'load balancer', 'node-1', 'x2kqp@node-2'], { sent: { service: 'shop/web' } });
 
   test('have an answer with what was observed, decided and written', async () => {
@@ -305,9 +363,11 @@ describe('a step, a cause and a packet', () => {
     const rows = [{ endpoint: '10.244.2.17:80', probability: 1, share: 1, chosen: true }];
     const hops = walk.hops.slice(0, 3).map((hop, index) => ({
       ...hop,
-      ...[{ title: 'Client 203.0.113.7', source: '203.0.113.7:4000' }, { title: 'forwards' }, { title: 'KUBE-SVC', rule: '-j KUBE-SEP' }][
-        index
-      ],
+      ...[
+        { title: 'Client 203.0.113.7', source: '203.0.113.7:4000' },
+        { title: 'forwards' },
+        { title: 'KUBE-SVC', rule: '-j KUBE-SEP' },
+      ][index],
     }));
     const back = hops.slice(0, 1).map((hop) => ({ ...hop, place: '', direction: 'back' as const }));
     const namedBy = [{ address: '10.96.0.7', what: 'Service', by: 'API server' }];
@@ -325,7 +385,9 @@ describe('a step, a cause and a packet', () => {
         }),
       ],
       'a packet to a pod': [packet(toPod)],
-      'a lost packet': [packet({ ...toPod, outcome: 'dropped', verdict: 'A NetworkPolicy of default/web dropped it.', hops: [] })],
+      'a lost packet': [
+        packet({ ...toPod, outcome: 'dropped', verdict: 'A NetworkPolicy of default/web dropped it.', hops: [] }),
+      ],
     });
   });
 

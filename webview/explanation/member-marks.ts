@@ -15,7 +15,8 @@ export function roleMark(role: EtcdMemberRow['role']): TemplateResult {
 /** A cell for each member: filled if it has the log entry, otherwise hollow. */
 export function logCells(log: readonly boolean[]): TemplateResult {
   const cells = log.map(
-    (isHeld, index) => svg`<rect class=${isHeld ? 'full' : 'empty'} x=${index * cellPitch + 0.5} y="0.5" width="5" height="7"/>`,
+    (isHeld, index) =>
+      svg`<rect class=${isHeld ? 'full' : 'empty'} x=${index * cellPitch + 0.5} y="0.5" width="5" height="7"/>`,
   );
   return html`<svg class="cells" width=${log.length * cellPitch} height="8" aria-hidden="true">${cells}</svg>`;
 }

@@ -46,11 +46,16 @@ function bookmarksPart(view: ViewData, actions: UserActions): TemplateResult | t
   const all = bookmarksOf(view);
   const rows = all.slice(-most).map((mark) => {
     const { name, revision, timeUs, isHere } = mark;
-    const [title, act] = isHere ? ['Look at it', () => actions.lookAt(timeUs)] : ['Continue from it', () => actions.goToBookmark(mark)];
+    const [title, act] = isHere
+      ? ['Look at it', () => actions.lookAt(timeUs)]
+      : ['Continue from it', () => actions.goToBookmark(mark)];
     return html`<tr><td><button class="link" title=${title} @click=${act}>${name}</button></td>
       <td>revision ${count(revision)}${isHere ? '' : ', other timeline'}</td></tr>`;
   });
-  const more = all.length > most ? html`<p class="muted note">and ${plural(all.length - most, 'earlier one')}, under More</p>` : nothing;
+  const more =
+    all.length > most
+      ? html`<p class="muted note">and ${plural(all.length - most, 'earlier one')}, under More</p>`
+      : nothing;
   return all.length === 0 ? nothing : section('Bookmarks', html`<table class="needs">${rows}</table>${more}`);
 }
 

@@ -33,7 +33,9 @@ export function failurePart(cause: RequestCause | undefined, actions: UserAction
   const { advice, object, alternative } = cause;
   const button = (text: string, act: () => void) => html`<button class="text-button" @click=${act}>${text}</button>`;
   const fields = mismatchOf(cause) === undefined ? (cause.fields ?? []) : [];
-  const cited = fields.map(({ title, name, value }) => html`<p class="note">${title} <span class="monospace">${name}: ${value}</span></p>`);
+  const cited = fields.map(
+    ({ title, name, value }) => html`<p class="note">${title} <span class="monospace">${name}: ${value}</span></p>`,
+  );
   const links = html`<div class="links">${alternative && button(alternative.label, () => actions.sendPacket(alternative.order))}
     ${object && button(`Explain ${nameOf(object)}`, () => actions.selectObject(object))}</div>`;
   return html`${cited.length > 0 ? section('Evidence', cited) : nothing}${nextPart(advice?.text ?? '')}${links}`;
@@ -58,12 +60,17 @@ function hopItem({ place, title, text, source, destination, rule }: PacketHop): 
 
 /** Names of nodes and pods do not change. */
 function capital(place: string): string {
-  return ['client', 'load balancer', 'router', 'internet'].includes(place) ? place.slice(0, 1).toUpperCase() + place.slice(1) : place;
+  return ['client', 'load balancer', 'router', 'internet'].includes(place)
+    ? place.slice(0, 1).toUpperCase() + place.slice(1)
+    : place;
 }
 
 /** Sending a packet involves no request to the API server. */
 function silentServerPart(): TemplateResult {
-  return section('', html`<p class="sentence muted">The API server is not involved: kube-proxy wrote these rules earlier.</p>`);
+  return section(
+    '',
+    html`<p class="sentence muted">The API server is not involved: kube-proxy wrote these rules earlier.</p>`,
+  );
 }
 
 function addressesPart(walk: PacketWalk): TemplateResult | typeof nothing {

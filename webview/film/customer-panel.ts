@@ -1,4 +1,5 @@
-// What the customers of a film have experienced so far: their counts, whether their data is safe, and the last thing they got.
+// What the customers of a film have experienced so far: their counts, whether their data is safe, and the last thing
+// they got.
 import { html, nothing, type TemplateResult } from 'lit';
 import { beatAt, tallyOf } from '../../lab-cluster/pictures/film/film-time.ts';
 import type { Film, FilmRequest } from '../../lab-cluster/pictures/film/film-types.ts';
@@ -17,7 +18,10 @@ export function customerPanel(player: FilmPlayer, film: Film, shape: 'beside' | 
   const earlier = player.acts.slice(0, player.index).map(({ act }) => act);
   const ended = endedRequests(player);
   const { served, turnedAway } = tallyOf([...earlier.flatMap(({ requests }) => requests), ...ended]);
-  const judged = [...earlier, ...(ended.some(({ isServed }) => !isServed) && player.current ? [player.current.act] : [])];
+  const judged = [
+    ...earlier,
+    ...(ended.some(({ isServed }) => !isServed) && player.current ? [player.current.act] : []),
+  ];
   const isBad = judged.some(({ verdict }) => verdict.type === 'failed' && verdict.blames === 'requests');
   return html`<section class="customers ${shape}" aria-label="Customers">
     <h2>Customers so far</h2>
@@ -48,7 +52,9 @@ export function lastAnswer(player: FilmPlayer, { pages }: Film): unknown {
   const isTurnedAway = last?.isServed === false && last.page === undefined;
   const answer = last !== undefined && last.page === undefined ? last : undefined;
   const words =
-    answer?.isServed && answer.text ? answer.text : html`<b>${answer?.status}</b> ${answer?.text?.replace(`${answer.status}: `, '')}`;
+    answer?.isServed && answer.text
+      ? answer.text
+      : html`<b>${answer?.status}</b> ${answer?.text?.replace(`${answer.status}: `, '')}`;
   return html`<h2>What they last got</h2><div class="browser ${isTurnedAway ? 'is-refused' : ''}">
     <p class="browser-bar">${icon('globe', 'size-14')}<span class="monospace ellipsis">${act?.entrance?.host || act?.workloads[0]?.service || act?.workloads[0]?.name}</span></p>
     <div class="browser-page">${page === undefined ? nothing : html`<iframe inert sandbox="" title="The page that customers last got" .srcdoc=${harmlessPage(page)}></iframe>`}

@@ -38,12 +38,16 @@ export class FilmPicture extends ViewElement {
   protected override firstUpdated(): void {
     // Space must reach the frame, and not press the button that was used last.
     if (document.hasFocus())
-      this.querySelector<HTMLElement>('[tabindex]')?.focus({ preventScroll: true, focusVisible: false } as FocusOptions);
+      this.querySelector<HTMLElement>('[tabindex]')?.focus({
+        preventScroll: true,
+        focusVisible: false,
+      } as FocusOptions);
   }
 
   protected override updated(changed: PropertyValues<this>): void {
     const act = this.player.current?.act;
-    if (changed.has('plan') && act !== undefined) this.#routes = act.requests.map((request) => routeOf(this.plan, act, request));
+    if (changed.has('plan') && act !== undefined)
+      this.#routes = act.requests.map((request) => routeOf(this.plan, act, request));
     this.#drawDots();
     if (this.player.mode !== 'playing' || this.#frame !== undefined) return;
     this.#lastMs = performance.now();
@@ -71,7 +75,9 @@ export class FilmPicture extends ViewElement {
     const { act, timing } = player.current;
     const second = player.pictureSecond;
     const share = player.showsStills ? 1 : second / timing.seconds;
-    this.closest('.panel')?.querySelector<HTMLElement>('.act[aria-current=step]')?.style.setProperty('--played', String(share));
+    this.closest('.panel')
+      ?.querySelector<HTMLElement>('.act[aria-current=step]')
+      ?.style.setProperty('--played', String(share));
     if (layer === null) return;
     const dots = timing.arrivals.flatMap((arrival, index) => {
       const [route = [], left] = [this.#routes[index], arrival - second];

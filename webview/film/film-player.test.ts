@@ -4,9 +4,30 @@ import type { FilmAct } from '../../lab-cluster/pictures/film/film-types.ts';
 import type { ShownFilm } from '../protocol.ts';
 import { FilmPlayer } from './film-player.ts';
 
-const footage = { fromUs: 0, toUs: 9_000_000, nodes: [], workloads: [], entrance: undefined, pods: [], pageBefore: undefined };
-const requests = [1, 2, 3].map((second) => ({ startUs: 0, endUs: second * 1_000_000, isServed: second !== 2, way: [], status: '' }));
-const met: FilmAct = { ...footage, requests, title: 'Rush', demand: '', event: { type: 'rush' }, verdict: { type: 'met' } };
+const footage = {
+  fromUs: 0,
+  toUs: 9_000_000,
+  nodes: [],
+  workloads: [],
+  entrance: undefined,
+  pods: [],
+  pageBefore: undefined,
+};
+const requests = [1, 2, 3].map((second) => ({
+  startUs: 0,
+  endUs: second * 1_000_000,
+  isServed: second !== 2,
+  way: [],
+  status: '',
+}));
+const met: FilmAct = {
+  ...footage,
+  requests,
+  title: 'Rush',
+  demand: '',
+  event: { type: 'rush' },
+  verdict: { type: 'met' },
+};
 const failed: FilmAct = { ...met, verdict: { type: 'failed', text: 'Why', atUs: 2_000_000, blames: 'requests' } };
 
 function shown(acts: readonly FilmAct[], state: ShownFilm['state'], firstAct = 0): ShownFilm {
@@ -15,7 +36,11 @@ function shown(acts: readonly FilmAct[], state: ShownFilm['state'], firstAct = 0
 
 function watching(film: ShownFilm, { hasStills = false } = {}) {
   const ends: number[] = [];
-  const player = new FilmPlayer({ showsStills: () => hasStills, onChange: () => undefined, onEnd: () => ends.push(player.index) });
+  const player = new FilmPlayer({
+    showsStills: () => hasStills,
+    onChange: () => undefined,
+    onEnd: () => ends.push(player.index),
+  });
   player.load(film);
   const play = (seconds: number): void => {
     for (let step = 0; step < seconds * 10; step++) player.advance(0.1);
@@ -26,7 +51,12 @@ function watching(film: ShownFilm, { hasStills = false } = {}) {
 test('a failure pauses the film, and Play carries on to an end that does not leave it', () => {
   const { player, play, ends } = watching(shown([met, failed, met], 'failed'));
   play(60);
-  expect(player).toMatchObject({ index: 1, second: player.current?.timing.arrivals[1], mode: 'paused', hasReachedFailure: true });
+  expect(player).toMatchObject({
+    index: 1,
+    second: player.current?.timing.arrivals[1],
+    mode: 'paused',
+    hasReachedFailure: true,
+  });
   player.playOrPause();
   play(60);
   expect([player.index, player.mode, ends]).toEqual([2, 'ended', []]);

@@ -79,11 +79,13 @@ export class FilmPlayer {
     const { timing } = current;
     const [second, failure] = [before + seconds, this.#failureSecond];
     if (before < failure && second >= failure) return this.#move(this.index, failure, 'paused');
-    if (second >= timing.seconds && (this.index < this.acts.length - 1 || this.#shown?.state !== 'recording')) return this.next();
+    if (second >= timing.seconds && (this.index < this.acts.length - 1 || this.#shown?.state !== 'recording'))
+      return this.next();
     this.second = Math.min(second, timing.seconds);
     const hasRunOut = before < timing.seconds && second >= timing.seconds;
     const isNewSecond = Math.floor(before) !== Math.floor(this.second);
-    if (hasRunOut || isNewSecond || beatAt(timing, before) !== beatAt(timing, this.second)) this.#surroundings.onChange();
+    if (hasRunOut || isNewSecond || beatAt(timing, before) !== beatAt(timing, this.second))
+      this.#surroundings.onChange();
   }
 
   readonly playOrPause = (): void => {

@@ -30,9 +30,12 @@ export class FilmScreens {
   readonly #conductor: Conductor;
   readonly #player: FilmPlayer;
   #version = 0;
-  readonly #plan = memo((act: FilmAct, acts: readonly FilmAct[], width: number, height: number) => planFilm(act, acts, { width, height }));
-  readonly #paint = memo((act: FilmAct, atUs: number, plan: ReturnType<typeof planFilm>, measure: Measure, noun: string) =>
-    paintFilm(act, atUs, plan, { measure, noun }),
+  readonly #plan = memo((act: FilmAct, acts: readonly FilmAct[], width: number, height: number) =>
+    planFilm(act, acts, { width, height }),
+  );
+  readonly #paint = memo(
+    (act: FilmAct, atUs: number, plan: ReturnType<typeof planFilm>, measure: Measure, noun: string) =>
+      paintFilm(act, atUs, plan, { measure, noun }),
   );
 
   constructor(conductor: Conductor, onChange: () => void) {
@@ -53,19 +56,35 @@ export class FilmScreens {
     const { act, timing } = player.current;
     const isBeside = size.width >= PANEL.besideFrom;
     const panel = size.width >= PANEL.wideFrom ? PANEL.wide : PANEL.narrow;
-    const plan = this.#plan(act, film.acts, size.width - (isBeside ? panel : 0), size.height - (isBeside ? 0 : PANEL.above));
-    const painted = this.#paint(act, beatAt(timing, player.pictureSecond).atUs, plan, drawingMeasure(), film.noun ?? 'request');
+    const plan = this.#plan(
+      act,
+      film.acts,
+      size.width - (isBeside ? panel : 0),
+      size.height - (isBeside ? 0 : PANEL.above),
+    );
+    const painted = this.#paint(
+      act,
+      beatAt(timing, player.pictureSecond).atUs,
+      plan,
+      drawingMeasure(),
+      film.noun ?? 'request',
+    );
     const follow: Follow = (...place) => this.#follow(shown, ...place);
     const details = () =>
       html`<h3>Pods and nodes</h3><ul>${painted.lines.map((line) => html`<li>${line}</li>`)}</ul>${requestList(player, follow)}`;
     const failure = act.verdict.type === 'failed' ? html`<p>${act.verdict.text}</p>` : nothing;
-    const text = () => html`<div class="box-text"><div class="text-view" tabindex="0" role="region" aria-label="The film as text">
+    const text =
+      () => html`<div class="box-text"><div class="text-view" tabindex="0" role="region" aria-label="The film as text">
       <h2>${act.title}</h2><p>${actSentence(act, film.noun)}</p>${failure}${details()}</div></div>`;
     const told = () =>
       html`<section class="section film-details"><p class="muted">${plain(act.demand)}</p><p>${actSentence(act, film.noun)}</p>${failure}${isBeside ? nothing : lastAnswer(player, film)}${details()}</section>`;
     return {
       trail: [{ label: title, leave: this.#conductor.films.hide }],
-      clock: { kind: 'replay', agoUs: Math.max(0, (view.lab?.timeUs ?? 0) - act.toUs), ...(state !== 'traffic' && { of: 'the check' }) },
+      clock: {
+        kind: 'replay',
+        agoUs: Math.max(0, (view.lab?.timeUs ?? 0) - act.toUs),
+        ...(state !== 'traffic' && { of: 'the check' }),
+      },
       picture: html`<div class="film ${isBeside ? '' : 'is-narrow'}" .style=${`--panel:${panel}px`}>
         <kl-film .player=${player} .plan=${plan} .painted=${painted} .text=${view.textView ? text() : undefined} .version=${++this.#version}></kl-film>
         ${customerPanel(player, film, isBeside ? 'beside' : 'above')}</div>`,
@@ -98,16 +117,24 @@ function storyOf(player: FilmPlayer, { film, state }: ShownFilm, act: FilmAct, f
   const improve: Offer = { label: 'Improve my files', icon: 'edit', film: 'edit' };
   if (verdict.type === 'failed' && player.hasReachedFailure) {
     const heading = `**Act ${index + 1} didn’t pass.**${demand}`;
-    const sentence = form === 'full' || verdict.blames === 'settings' ? plain(verdict.text) : actSentence(act, film.noun);
+    const sentence =
+      form === 'full' || verdict.blames === 'settings' ? plain(verdict.text) : actSentence(act, film.noun);
     return { tone: 'bad', sign: { icon: 'warning' }, heading, sentence, offers: [improve] };
   }
   const place = `Act ${index + 1}${state === 'recording' ? '' : ` of ${acts.length}`}: `;
   const heading = `**${state === 'traffic' ? '' : place}${plain(act.title)}.**${demand}`;
   const told = { tone: 'plain', sign: { icon: 'play' }, heading, sentence: actSentence(act, film.noun) } as const;
   if (mode === 'ended')
-    return { ...told, offers: [state === 'failed' ? improve : { label: 'Watch again', icon: 'replay', film: 'again' }] };
+    return {
+      ...told,
+      offers: [state === 'failed' ? improve : { label: 'Watch again', icon: 'replay', film: 'again' }],
+    };
   const skip: Offer = { label: form === 'full' ? 'Skip to the result' : 'Skip', icon: 'skip', film: 'skip' };
-  return { ...told, note: player.isWaiting ? 'The check is still running…' : undefined, offers: state === 'traffic' ? [] : [skip] };
+  return {
+    ...told,
+    note: player.isWaiting ? 'The check is still running…' : undefined,
+    offers: state === 'traffic' ? [] : [skip],
+  };
 }
 
 /** The card reads two asterisks as a mark, and shows no code spans. */
@@ -119,7 +146,9 @@ function requestList(player: FilmPlayer, follow: Follow): TemplateResult | typeo
   const ended = endedRequests(player);
   const item = (text: string, index: number) =>
     html`<li><button class="link" @click=${() => follow(player.index, index)}>Customer ${index + 1} was ${text}</button></li>`;
-  return ended.length === 0 ? nothing : html`<h3>${tallyText(ended, 'In this act')}</h3><ul>${ended.map(requestText).map(item)}</ul>`;
+  return ended.length === 0
+    ? nothing
+    : html`<h3>${tallyText(ended, 'In this act')}</h3><ul>${ended.map(requestText).map(item)}</ul>`;
 }
 
 function timeText({ acts, index, second, showsStills }: FilmPlayer): string {

@@ -1,5 +1,6 @@
 // Places the user's actions, bookmarks and deadlines on the timeline, and converts between its pixels and instants.
-// Marks get the room that their labels need. Between two marks, each revision gets the same room, so that idle time takes none.
+// Marks get the room that their labels need. Between two marks, each revision gets the same room, so that idle time
+// takes none.
 import type { ActionRow, FaultMark, Micros } from '../../lab-cluster/index.ts';
 import { clamp } from '../layout/boxes.ts';
 import { bookmarksOf, dueOf, type Timeline, type ViewData } from '../store/view-data.ts';
@@ -45,7 +46,8 @@ export function marksOf(view: ViewData): readonly Mark[] {
     // Several actions can share an instant, and each fault marks only one of them.
     const place = index - dots.findIndex((other) => other.timeUs === timeUs);
     const fault = kind === 'own' ? undefined : faults.filter(({ beganUs }) => beganUs === timeUs)[place];
-    if (fault !== undefined) return { kind: 'fault', timeUs, root, labels: faultLabels(fault, faults, [first, ...shorter]) };
+    if (fault !== undefined)
+      return { kind: 'fault', timeUs, root, labels: faultLabels(fault, faults, [first, ...shorter]) };
     // The user's actions need the room more.
     const rest = kind === 'own' ? [...shorter, firstWord(title)] : shorter;
     const count = times === undefined ? '' : ` ×${times}`;
@@ -94,18 +96,24 @@ function dotsOf({ actions, allActions, lesson }: ViewData): readonly Dot[] {
   const changes = actions
     .filter(({ root }) => !replaced.has(root))
     .map(({ root, title, startUs: timeUs }): Dot => {
-      return refused.has(root) ? { kind: 'failure', root, timeUs, title: `refused ${title}` } : { kind: 'action', root, timeUs, title };
+      return refused.has(root)
+        ? { kind: 'failure', root, timeUs, title: `refused ${title}` }
+        : { kind: 'action', root, timeUs, title };
     });
   const ofCluster = rows.filter(({ kind }) => kind === 'cluster');
   // A pod that keeps crashing would get a dot after each of the user's actions.
-  const own = ofCluster.filter((row) => row === ofCluster.find(({ title }) => title === row.title)).slice(0, maxOwnDots);
+  const own = ofCluster
+    .filter((row) => row === ofCluster.find(({ title }) => title === row.title))
+    .slice(0, maxOwnDots);
   const others = rows.filter((row) => row.kind === 'refused' || row.kind === 'packet' || own.includes(row));
   return [...changes, ...others.reverse().map(otherDot)];
 }
 
 function otherDot({ kind, root, title, label = title, startUs: timeUs, times, hasFailed }: ActionRow): Dot {
   if (kind === 'packet') return { kind: hasFailed ? 'failure' : 'action', root, timeUs, title: label };
-  return kind === 'refused' ? { kind: 'failure', root, timeUs, title: `refused ${title}` } : { kind: 'own', root, timeUs, title, times };
+  return kind === 'refused'
+    ? { kind: 'failure', root, timeUs, title: `refused ${title}` }
+    : { kind: 'own', root, timeUs, title, times };
 }
 
 /** The next deadline and the newest marks stay if not all have room. */

@@ -10,20 +10,31 @@ import { instantAt, layOutAxis, type Mark, marksOf, xOf } from './axis.ts';
 import { distinctWordings } from './mark-names.ts';
 import { stepTrack } from './step-track.ts';
 
-const open = (answers: Answers = {}) => openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
+const open = (answers: Answers = {}) =>
+  openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
 
 test('marks never overlap or leave the track, and a drag to the right never goes back in time', async () => {
   const labels = fc.array(fc.string({ minLength: 1, maxLength: 40 }), { minLength: 1, maxLength: 30 });
-  const timeline = { fromUs: 0, toUs: 300, revisions: Array.from({ length: 100 }, (_, revision) => ({ revision, timeUs: revision * 3 })) };
+  const timeline = {
+    fromUs: 0,
+    toUs: 300,
+    revisions: Array.from({ length: 100 }, (_, revision) => ({ revision, timeUs: revision * 3 })),
+  };
   await fc.assert(
     fc.property(labels, fc.nat(3), fc.integer({ min: 200, max: 1500 }), (names, due, width) => {
       const all = names.map(
-        (name, at): Mark => ({ kind: at < names.length - due ? 'action' : 'due', timeUs: at * 10, labels: [name, name.slice(0, 8)] }),
+        (name, at): Mark => ({
+          kind: at < names.length - due ? 'action' : 'due',
+          timeUs: at * 10,
+          labels: [name, name.slice(0, 8)],
+        }),
       );
       const axis = layOutAxis(all, width, (text) => text.length * 7);
       const edges = [0, ...axis.marks.flatMap((mark) => [mark.x - mark.width / 2, mark.x + mark.width / 2]), width];
       expect(edges.every((edge, at) => edge > (edges[at - 1] ?? 0) - 0.01)).toBe(true);
-      expect(axis.marks.every(({ kind, x, timeUs }) => (kind === 'due' ? x > axis.nowX : xOf(axis, timeline, timeUs) === x))).toBe(true);
+      expect(
+        axis.marks.every(({ kind, x, timeUs }) => (kind === 'due' ? x > axis.nowX : xOf(axis, timeline, timeUs) === x)),
+      ).toBe(true);
       const instants = Array.from({ length: 21 }, (_, at) => instantAt(axis, timeline, (at * width) / 20) ?? 999);
       expect([instants[0], instants.at(-1), instants]).toEqual([0, 999, instants.toSorted((a, b) => a - b)]);
     }),
@@ -61,7 +72,10 @@ test('an action opens its steps, Continue from here forks at a step, and the men
   await click('.mark.action');
   await click(button('Step 3'));
   await press('ArrowRight');
-  expect([values('.step[aria-current]', 'data-number'), texts('.crumb-here')]).toEqual([['4'], ['apply Deployment web']]);
+  expect([values('.step[aria-current]', 'data-number'), texts('.crumb-here')]).toEqual([
+    ['4'],
+    ['apply Deployment web'],
+  ]);
   for (const name of ['Continue from here', 'Return to the timeline you left']) await choose(name);
   expect([view.asked(), texts('.clock-chip')]).toEqual([
     [`fork {"timeUs":${scalingFlow.steps[3]?.atUs}}`, 'goToBookmark {"id":7}'],
@@ -105,7 +119,14 @@ test('skips one day towards a deadline that is a week away', async () => {
 });
 
 test('dots of different actions differ without a number', () => {
-  const titles = ['apply a.yaml', 'apply b.yaml', 'apply b.yaml', 'scale Deployment web', 'create Service web', 'create Deployment web'];
+  const titles = [
+    'apply a.yaml',
+    'apply b.yaml',
+    'apply b.yaml',
+    'scale Deployment web',
+    'create Service web',
+    'create Deployment web',
+  ];
   const all = distinctWordings(titles);
   expect(all.map((names) => names.at(-1))).toEqual([
     'apply a.yaml',
@@ -115,7 +136,10 @@ test('dots of different actions differ without a number', () => {
     'create Service web',
     'create Deployment web',
   ]);
-  expect(distinctWordings(['set image web', 'rollout undo web']).map((names) => names.at(-1))).toEqual(['set image', 'rollout undo']);
+  expect(distinctWordings(['set image web', 'rollout undo web']).map((names) => names.at(-1))).toEqual([
+    'set image',
+    'rollout undo',
+  ]);
   expect(distinctWordings(['failed to http://web/: 502'])[0]?.[1]).toBe('failed to web/: 502');
 });
 
@@ -128,7 +152,10 @@ test("a refused read and the cluster's own work get dots without taking the view
   ].map((row) => ({ ...row, startUs: the.scaling.startUs + row.root }));
   const answers: Answers = { actions: () => rows, flow: ({ root }) => ({ ...scalingFlow, root }) };
   const view = await openView(the.smallScene, { width: 1000, height: 400, answers });
-  expect([texts('.mark').slice(2), view.state.flow?.root]).toEqual([['refused list nodes', 'restart Pod web ×3'], the.scaling.root]);
+  expect([texts('.mark').slice(2), view.state.flow?.root]).toEqual([
+    ['refused list nodes', 'restart Pod web ×3'],
+    the.scaling.root,
+  ]);
   await enter('.action-list select', '90');
   expect([view.state.flow?.root, view.state.subject.kind]).toEqual([90, 'step']);
 });

@@ -13,7 +13,10 @@ import type { Screen, Track, Transport } from './screen.ts';
 import { stepTrack } from './step-track.ts';
 import './time-track.ts';
 
-/** The room of the buttons before and after the track. The track keeps its width, so that it stays in place during a drag. */
+/**
+ * The room of the buttons before and after the track. The track keeps its width, so that it stays in place during a
+ * drag.
+ */
 const buttonsWidth = { start: 84, end: 112, time: 92 };
 const narrowPadding = 7;
 
@@ -26,7 +29,8 @@ export class Bar extends ViewElement {
 
   protected override render() {
     const { clock, track, transport } = this.screen;
-    if (track.kind === 'files') return html`<div class="time-bar files" role="group" aria-label="Files">${this.#files(track)}</div>`;
+    if (track.kind === 'files')
+      return html`<div class="time-bar files" role="group" aria-label="Files">${this.#files(track)}</div>`;
     const isNarrow = this.width < narrowBelow;
     const left = isNarrow ? narrowPadding : buttonsWidth.start;
     const right = track.kind === 'acts' ? buttonsWidth.time : buttonsWidth.end;
@@ -42,8 +46,11 @@ export class Bar extends ViewElement {
     const { view, conductor } = this;
     if (track.kind === 'acts') return track.acts;
     if (track.kind === 'steps') return stepTrack(track, width, conductor.goToStep);
-    if (track.kind === 'time') return html`<kl-time-track .track=${track} .left=${left} .width=${width}></kl-time-track>`;
-    return track.kind === 'history' ? html`<kl-history .conductor=${conductor} .view=${view} .width=${width}></kl-history>` : nothing;
+    if (track.kind === 'time')
+      return html`<kl-time-track .track=${track} .left=${left} .width=${width}></kl-time-track>`;
+    return track.kind === 'history'
+      ? html`<kl-history .conductor=${conductor} .view=${view} .width=${width}></kl-history>`
+      : nothing;
   }
 
   /** Lessons also wait for things without a deadline, such as new metrics. */
@@ -63,8 +70,11 @@ export class Bar extends ViewElement {
   }
 
   #files({ files, notice }: Extract<Track, { readonly kind: 'files' }>) {
-    if (notice !== undefined) return html`${icon('warning', 'bad')}<span class="ellipsis" title=${notice} role="status">${notice}</span>`;
-    const links = files.map((file) => html`<button class="link" @click=${() => this.conductor.openFile(file, 1)}>${file}</button>`);
+    if (notice !== undefined)
+      return html`${icon('warning', 'bad')}<span class="ellipsis" title=${notice} role="status">${notice}</span>`;
+    const links = files.map(
+      (file) => html`<button class="link" @click=${() => this.conductor.openFile(file, 1)}>${file}</button>`,
+    );
     return html`<span class="muted">Drawn from</span><span class="file-links">${links}</span><span class="muted while-typing">Updates as you type</span>`;
   }
 }

@@ -17,9 +17,14 @@ const card = () => [...texts('.card-sentence'), ...evidence()];
 const entrance = { object: 'ingresses/default/web', label: '/', detail: 'web', canOpen: true, request: { path: '/' } };
 
 test('at rest it offers a replay, a request and a fault', async () => {
-  const view = await open({ services: [the.service('web', 2)] }, { packet: () => the.walkOf([], { flow: packetFlow }) });
+  const view = await open(
+    { services: [the.service('web', 2)] },
+    { packet: () => the.walkOf([], { flow: packetFlow }) },
+  );
   await choose('Switch off a node');
-  expect(view.sent()).toEqual([{ type: 'applyFault', wish: { fault: 'switch-off', target: 'node-2', parameters: {} } }]);
+  expect(view.sent()).toEqual([
+    { type: 'applyFault', wish: { fault: 'switch-off', target: 'node-2', parameters: {} } },
+  ]);
   for (const [offer, first] of [
     [() => click(button('Replay your apply')), 'kubectl sent your change.'],
     [() => choose('Send Request'), 'Client sent a request.'],
@@ -34,7 +39,10 @@ test('a step has its number, and the chosen row of its table comes first', async
   const view = await open();
   view.conductor.goToStep(4);
   await pass();
-  expect([values('.card [role=img]', 'aria-label'), texts('.card dt')]).toEqual([['Step 4 of 5'], ['node-2', 'node-3']]);
+  expect([values('.card [role=img]', 'aria-label'), texts('.card dt')]).toEqual([
+    ['Step 4 of 5'],
+    ['node-2', 'node-3'],
+  ]);
 });
 
 test('asterisks of the user mark nothing', () => {
@@ -57,7 +65,11 @@ test('a fault replaces a selection, counts down by the clock of the cluster, and
     { type: 'repairFault', id: 1 },
   ]);
   await view.lab({ timeUs: the.small.timeUs + 40_000_000 });
-  await view.picture({ ...the.small, ...the.nodeOff, nodes: [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)] });
+  await view.picture({
+    ...the.small,
+    ...the.nodeOff,
+    nodes: [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)],
+  });
   expect([card()[0], card().at(-1), texts('.card-place')]).toEqual([
     'node-2 is NotReady.',
     expect.stringMatching(/^Eviction: in 4:52/),
@@ -81,8 +93,12 @@ test('a workload has recovered from a lost node only when all of its pods are re
 test('the problem of a later action comes before a fault', () => {
   const pods = [the.webPod('a', 'node-1', { ...the.crashing, workload: '' })];
   const rows = { ...the.nodeOff, pods, problems: pods.map(crashOf) };
-  const after = (startUs: number) => captionOf(the.stateWith(rows, { actions: [{ root: 1, title: '', startUs }] })).text;
-  expect([after(0), after(the.small.timeUs)]).toEqual([expect.stringContaining('is off'), expect.stringContaining('keeps restarting')]);
+  const after = (startUs: number) =>
+    captionOf(the.stateWith(rows, { actions: [{ root: 1, title: '', startUs }] })).text;
+  expect([after(0), after(the.small.timeUs)]).toEqual([
+    expect.stringContaining('is off'),
+    expect.stringContaining('keeps restarting'),
+  ]);
 });
 
 test('a countdown that began long after the fault does not claim a heartbeat', async () => {
@@ -107,10 +123,17 @@ test('does not ask for a first file while the diagram already has a workload', (
   const state = the.stateWith({ loops: [], pods: [], services: [] });
   const textWith = (namespace: string): string => {
     const cards = [{ key: the.WEB, kind: 'Deployment', namespace, presence: 'exists', tags: [] }];
-    const application = { diagram: { cards, lines: [], problems: [] }, traffic: {}, isPast: false } as unknown as typeof state.application;
+    const application = {
+      diagram: { cards, lines: [], problems: [] },
+      traffic: {},
+      isPast: false,
+    } as unknown as typeof state.application;
     return captionOf({ ...state, application, tabs: { ...state.tabs, tab: 'application' } }).text;
   };
-  expect(['shop', 'kube-system'].map(textWith)).toEqual(['Reading the state of your workloads…', expect.stringContaining('Apply a file')]);
+  expect(['shop', 'kube-system'].map(textWith)).toEqual([
+    'Reading the state of your workloads…',
+    expect.stringContaining('Apply a file'),
+  ]);
 });
 
 test('a load balancer without an address gets no tick', () => {
@@ -121,12 +144,16 @@ test('a load balancer without an address gets no tick', () => {
 test('a forecast leaves the card after the next action', () => {
   const faults = [the.fault(1, 'pause', { forecast: [{ text: 'Writes fail.' }] })];
   const isShown = (startUs: number) =>
-    JSON.stringify(captionOf(the.stateWith({ faults }, { actions: [{ root: 1, title: '', startUs }] }))).includes('Writes fail.');
+    JSON.stringify(captionOf(the.stateWith({ faults }, { actions: [{ root: 1, title: '', startUs }] }))).includes(
+      'Writes fail.',
+    );
   expect([0, the.small.timeUs].map(isShown)).toEqual([true, false]);
 });
 
 test('a control plane can lose a node only if all API servers are ready and etcd has a member to spare', () => {
-  const ready = the.threeControlPlanes().map((row) => (row.standing === 'not ready' ? { ...row, standing: 'ready' as const } : row));
+  const ready = the
+    .threeControlPlanes()
+    .map((row) => (row.standing === 'not ready' ? { ...row, standing: 'ready' as const } : row));
   const etcd = (size: number) =>
     members(...Array.from({ length: size }, (_, at) => member(`etcd-${at}`, at === 0 ? 'leader' : 'follower', 1, 1)));
   const tabs = { ...the.stateWith().tabs, tab: 'cluster' } as const;
@@ -157,7 +184,9 @@ test('a pod has two facts on its card, and its commands under ⋯', async () => 
 test('etcd lists its keys, folder by folder', async () => {
   const view = await open(
     {},
-    { etcdKeys: ({ prefix }) => ({ rows: [{ path: `${prefix}pods/`, name: 'pods/', count: 2, revision: 7 }], more: 0 }) },
+    {
+      etcdKeys: ({ prefix }) => ({ rows: [{ path: `${prefix}pods/`, name: 'pods/', count: 2, revision: 7 }], more: 0 }),
+    },
   );
   view.conductor.selectComponent('etcd');
   const seen = [];
@@ -216,9 +245,19 @@ test('the caveat of a step stands beside its sentence, where a small card keeps 
 });
 
 test('a problem and a reminder have their remedy as a button, and a served Ingress offers traffic', async () => {
-  const remedy = { label: 'Restart web', steps: [{ do: 'restart', target: { plural: 'deployments', name: 'web' } }] } as const;
+  const remedy = {
+    label: 'Restart web',
+    steps: [{ do: 'restart', target: { plural: 'deployments', name: 'web' } }],
+  } as const;
   const words = { title: 'Deployment web', state: 'fails', because: 'it is old', repair: '' };
-  const row = { ...words, object: 'deployments/default/web', mistake: 'observed', path: ['spec'], isNew: false, remedy };
+  const row = {
+    ...words,
+    object: 'deployments/default/web',
+    mistake: 'observed',
+    path: ['spec'],
+    isNew: false,
+    remedy,
+  };
   const view = await open({ entrance });
   await choose('Send Traffic');
   expect(view.sent()).toEqual([{ type: 'enter', command: 'sendTraffic', object: 'ingresses/default/web' }]);
@@ -256,7 +295,13 @@ test('a rejected Apply has its plain sentence until the file is edited, and goes
 test('neither the list of requests nor a waiting client hides a rejected Apply', async () => {
   const view = await open();
   await view.lab({ paused: true, waiting: ['GET /api from helm'] });
-  const rejection = { source: 'web.yaml', line: 7, sentence: 'Indent it.', after: view.state.lab?.newest ?? 0, isEdited: false };
+  const rejection = {
+    source: 'web.yaml',
+    line: 7,
+    sentence: 'Indent it.',
+    after: view.state.lab?.newest ?? 0,
+    isEdited: false,
+  };
   await view.receive({ type: 'showRequests', search: '' });
   await view.receive({ type: 'rejection', rejection });
   expect(card()[0]).toBe('Apply failed for web.yaml, line 7: Indent it.');

@@ -1,4 +1,5 @@
-// The one card: a sentence, at most two rows of evidence, one main button, and Explain. A report lists more, and scrolls.
+// The one card: a sentence, at most two rows of evidence, one main button, and Explain. A report lists more, and
+// scrolls.
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -17,7 +18,10 @@ import type { CardShape } from './frame-layout.ts';
 import { iconOf } from './offer-icons.ts';
 import type { Sign, Story } from './story.ts';
 
-/** The card takes the first form in which its content fits, and Explain has what that form leaves out. `tall` takes room from the picture. */
+/**
+ * The card takes the first form in which its content fits, and Explain has what that form leaves out. `tall` takes room
+ * from the picture.
+ */
 const forms = [
   '',
   'small',
@@ -72,7 +76,8 @@ export class CardElement extends ViewElement {
     const parts = [
       progress !== undefined && html`<progress aria-label="Progress" .value=${progress}></progress>`,
       problem && problem.of > 1 && this.#pager(problem),
-      isSelection && html`<button class="link" title="Clear the selection (Esc)" @click=${conductor.clear}>Clear selection</button>`,
+      isSelection &&
+        html`<button class="link" title="Clear the selection (Esc)" @click=${conductor.clear}>Clear selection</button>`,
       note && html`<p class="card-note">${phrase([note])}</p>`,
     ].filter(Boolean);
     return parts.length === 0 ? nothing : html`<div class="card-foot">${parts}</div>`;
@@ -111,9 +116,11 @@ export class CardElement extends ViewElement {
 
 function signOf(sign: Sign): unknown {
   if ('icon' in sign) return icon(sign.icon);
-  if ('state' in sign) return html`<span role="img" aria-label=${sign.state}>${unsafeHTML(stateMarkSvg(sign.state))}</span>`;
+  if ('state' in sign)
+    return html`<span role="img" aria-label=${sign.state}>${unsafeHTML(stateMarkSvg(sign.state))}</span>`;
   if ('hexagon' in sign) return unsafeHTML(hexagonSvg(sign.hexagon, sign.ink));
   const { step, from, of } = sign;
-  if (from === step) return html`<span class="card-number" role="img" aria-label="Step ${step} of ${of}">${step}</span>`;
+  if (from === step)
+    return html`<span class="card-number" role="img" aria-label="Step ${step} of ${of}">${step}</span>`;
   return html`<span class="card-number folded" role="img" aria-label="Steps ${from} to ${step} of ${of}">${from}–${step}</span>`;
 }

@@ -6,9 +6,17 @@ import type { ViewState } from '../store/view-state.ts';
 import { speeds, speedText } from './speeds.ts';
 
 /** `showMenu` replaces the open menu with another. */
-export function commonItems(view: ViewState, act: Conductor, showMenu: (items: readonly MenuItem[]) => void): readonly MenuItem[] {
+export function commonItems(
+  view: ViewState,
+  act: Conductor,
+  showMenu: (items: readonly MenuItem[]) => void,
+): readonly MenuItem[] {
   const legend = { label: 'Legend', act: () => act.setSwitches({ showsLegend: true }) };
-  const text = { label: view.textView ? 'Picture' : 'Text view', keys: 'T', act: () => act.setTextView(!view.textView) };
+  const text = {
+    label: view.textView ? 'Picture' : 'Text view',
+    keys: 'T',
+    act: () => act.setTextView(!view.textView),
+  };
   const save = { label: 'Save picture…', act: act.savePicture };
   if (view.showsFilm === true) return [legend, text];
   if (view.preview !== undefined) return [legend, text, save];
@@ -31,9 +39,14 @@ export function commonItems(view: ViewState, act: Conductor, showMenu: (items: r
 function timeItems(view: ViewState, act: Conductor): readonly MenuItem[] {
   // “All bookmarks” has the older timelines, and those before a restart.
   const left = bookmarksOf(view).findLast(({ isHere, isFork, isRestart }) => !isHere && isFork && isRestart !== true);
-  const back = left === undefined ? [] : [{ label: 'Return to the timeline you left', act: () => act.goToBookmark(left) }];
+  const back =
+    left === undefined ? [] : [{ label: 'Return to the timeline you left', act: () => act.goToBookmark(left) }];
   if (isPast(view))
-    return [{ label: 'Continue from here', act: act.forkHere }, { label: 'Restore etcd to this revision', act: act.restoreHere }, ...back];
+    return [
+      { label: 'Continue from here', act: act.forkHere },
+      { label: 'Restore etcd to this revision', act: act.restoreHere },
+      ...back,
+    ];
   const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
   return [
     ...faults.map(({ id, repair }) => ({ label: repair, act: () => act.repairFault(id) })),

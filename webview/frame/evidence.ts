@@ -31,10 +31,18 @@ function urgencyOf({ highlight, title, time, mark }: Cell): number {
 /** The first cell of a table's row becomes its label. The chosen row leads. */
 function tableRows({ columns, rows }: Table): readonly Cell[] {
   const asCell = ({ cells: [first, ...others] }: EvidenceRow): Cell => {
-    const parts = others.flatMap(({ value, mark }, index) => (value.length === 0 ? [] : [named(columns[index + 1], value, mark)]));
+    const parts = others.flatMap(({ value, mark }, index) =>
+      value.length === 0 ? [] : [named(columns[index + 1], value, mark)],
+    );
     const mark = others.find((cell) => cell.mark === 'failed')?.mark;
-    const title = (first?.value ?? []).map((piece) => (typeof piece === 'string' ? piece : Object.values(piece).join(''))).join('');
-    return { title, value: parts.flatMap((part, index) => (index === 0 ? part : [' · ', ...part])), ...(mark && { mark }) };
+    const title = (first?.value ?? [])
+      .map((piece) => (typeof piece === 'string' ? piece : Object.values(piece).join('')))
+      .join('');
+    return {
+      title,
+      value: parts.flatMap((part, index) => (index === 0 ? part : [' · ', ...part])),
+      ...(mark && { mark }),
+    };
   };
   return rows.toSorted((a, b) => Number(b.isChosen === true) - Number(a.isChosen === true)).map(asCell);
 }
@@ -53,7 +61,8 @@ export function evidenceBlock(rows: readonly RankedRow[], source?: string): Temp
 
 function row({ title, value, count, mark, time, highlight, rank }: RankedRow): TemplateResult {
   // A screen reader would read the card again every second.
-  const clock = time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
+  const clock =
+    time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
   const marked = highlight && html`<mark class="monospace ${highlight.tone}">${breakable(highlight.text)}</mark>`;
   const amount = count === undefined ? nothing : html`<b>${count}</b> `;
   return html`<div class="evidence-row ${title === '' ? 'untitled' : ''}" data-rank=${rank}>
@@ -70,7 +79,9 @@ export function phrase(pieces: Phrase): unknown {
   return pieces.map((piece) => {
     // A number stays on the line of its unit.
     if (typeof piece === 'string') return shortNamesIn(piece.replace(/(?<=\d) (?=(?:m?s|[kMG]B)\b)/g, '\u00a0'));
-    return 'code' in piece ? html`<span class="monospace">${breakable(piece.code)}</span>` : html`<b>${shortNamesIn(piece.strong)}</b>`;
+    return 'code' in piece
+      ? html`<span class="monospace">${breakable(piece.code)}</span>`
+      : html`<b>${shortNamesIn(piece.strong)}</b>`;
   });
 }
 

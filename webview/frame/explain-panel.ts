@@ -27,7 +27,8 @@ export class ExplainPanel extends ViewElement {
     const [sentences, raw] = content.parts();
     const { evidence, source, note, reading } = this.story;
     const page =
-      reading && html`<button class="text-button reading" data-manual=${reading.place}>${icon('book')}Read: ${reading.title}</button>`;
+      reading &&
+      html`<button class="text-button reading" data-manual=${reading.place}>${icon('book')}Read: ${reading.title}</button>`;
     return html`<section class="explain" aria-label="Explanation">
       <div class="explain-head"><h2>${phrase([content.title])}</h2>
         <button class="bar-button" aria-label="Close the explanation" title="Close (Esc)" @click=${conductor.toggleExplain}>${icon('close', 'size-14')}</button></div>

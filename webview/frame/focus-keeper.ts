@@ -15,7 +15,8 @@ export class FocusKeeper {
   /** Call it before the page changes. */
   remember(): void {
     const focused = document.activeElement;
-    if (focused !== null && focused !== document.body) this.#part = Object.keys(successors).find((part) => focused.closest(part));
+    if (focused !== null && focused !== document.body)
+      this.#part = Object.keys(successors).find((part) => focused.closest(part));
   }
 
   /** Call it when all elements are drawn. `preferred` is the part of the picture from which the user has come back. */

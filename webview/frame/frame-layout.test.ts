@@ -18,6 +18,10 @@ test.each<[number, number, Partial<FrameInput>, string]>([
   [1920, 1000, { isExplained: true }, 'row card, 1460×846, Explain beside'],
 ])('%i×%i with %j has: %s', (width, height, part, expected) => {
   const { card, picture, explain } = layOutFrame({ ...usual, width, height, ...part });
-  const parts = [`${card} card`, `${picture.width}×${picture.height}`, ...(part.isExplained ? [`Explain ${explain.place}`] : [])];
+  const parts = [
+    `${card} card`,
+    `${picture.width}×${picture.height}`,
+    ...(part.isExplained ? [`Explain ${explain.place}`] : []),
+  ];
   expect(parts.join(', ')).toBe(expected);
 });

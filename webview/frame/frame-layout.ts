@@ -1,11 +1,14 @@
-// The rows and columns of the frame. They depend on its size, on Explain and on the kind of card, never on the picture or the story.
+// The rows and columns of the frame. They depend on its size, on Explain and on the kind of card, never on the picture
+// or the story.
 
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** `stacked`: sentence, evidence and buttons in three rows. `row`: side by side. `low`: a thinner row. A report scrolls. */
+/**
+ * `stacked`: sentence, evidence and buttons in three rows. `row`: side by side. `low`: a thinner row. A report scrolls.
+ */
 export type CardShape = RowShape | 'report below' | 'report beside';
 type RowShape = 'stacked' | 'row' | 'low';
 
@@ -53,7 +56,9 @@ export function layOutFrame(input: FrameInput): FrameLayout {
   if (input.isReport === true) return layOutReport(input, headerHeight);
   const card = cardShapeOf(input);
   const cardHeight =
-    cardHeights[card] + (input.isFilm === true && card !== 'stacked' ? filmCardExtra : 0) + (width < narrowBelow ? narrowCardExtra : 0);
+    cardHeights[card] +
+    (input.isFilm === true && card !== 'stacked' ? filmCardExtra : 0) +
+    (width < narrowBelow ? narrowCardExtra : 0);
   const barHeight = barHeightOf(input);
   const room = { width, height: Math.max(0, height - headerHeight - cardHeight - barHeight) };
   const explain = explainIn(room);
@@ -82,7 +87,11 @@ function layOutReport(input: FrameInput, headerHeight: number): FrameLayout {
   const isBeside = input.width >= reportBesideFrom;
   const width = input.width - (isBeside ? reportWidth : 0);
   const above = Math.round(Math.min(reportPicture.most, Math.max(reportPicture.least, reportPicture.share * height)));
-  const explain = { place: 'below', width, height: Math.round(isBeside ? explainShare * height : (height - above) * 0.6) } as const;
+  const explain = {
+    place: 'below',
+    width,
+    height: Math.round(isBeside ? explainShare * height : (height - above) * 0.6),
+  } as const;
   const below = input.isExplained ? explain.height : 0;
   const rows = isBeside
     ? `"header header" max-content "picture card" minmax(0,1fr) "below card" ${below}px "bar bar" ${barHeight}px / ${width}px ${reportWidth}px`
@@ -104,7 +113,8 @@ function barHeightOf({ width, height, isFilm }: FrameInput): number {
 
 function explainIn({ width, height }: Size): FrameLayout['explain'] {
   const { least, most, share } = explainWidths;
-  if (width >= wideFrom) return { place: 'beside', width: Math.round(Math.min(most, Math.max(least, share * width))), height };
+  if (width >= wideFrom)
+    return { place: 'beside', width: Math.round(Math.min(most, Math.max(least, share * width))), height };
   const wanted = Math.min(Math.round(explainShare * height), height - leastPicture);
   return { place: 'below', width, height: Math.min(height, Math.max(leastExplain, wanted)) };
 }

@@ -22,7 +22,9 @@ export function header(screen: Screen, view: ViewState, conductor: Conductor): T
 
 /** The chip has the cluster's own time only in its tooltip. */
 function spokenClock({ lab }: ViewState) {
-  return lab?.phase === 'running' ? html`<span class="screen-reader clock">Cluster time ${minutes(lab.timeUs)}</span>` : nothing;
+  return lab?.phase === 'running'
+    ? html`<span class="screen-reader clock">Cluster time ${minutes(lab.timeUs)}</span>`
+    : nothing;
 }
 
 function tabs(view: ViewState, conductor: Conductor): TemplateResult {
@@ -46,7 +48,9 @@ function currentCrumb({ label, choices = [] }: Crumb): TemplateResult {
   // The end tells the pods of a workload apart, so the start gives way.
   const [start, end] = withShortNames(label).split(/(?=-\w{1,5}$)/);
   const pick = ({ target }: Event) => choices[Number((target as HTMLSelectElement).value)]?.show();
-  const options = choices.map((choice, index) => html`<option value=${index} .selected=${live(choice.isShown)}>${choice.label}</option>`);
+  const options = choices.map(
+    (choice, index) => html`<option value=${index} .selected=${live(choice.isShown)}>${choice.label}</option>`,
+  );
   const menu = html`${icon('down', 'size-12')}<select aria-label="Show another in place of ${label}" @change=${pick}>${options}</select>`;
   return html`<span class="crumb-here ${choices.length > 1 ? 'drop-down' : ''}" aria-current="location" title=${label}>
     <b><span class="ellipsis">${start}</span>${end}</b>${choices.length > 1 ? menu : nothing}</span>`;

@@ -41,7 +41,10 @@ export class HistoryTrack extends ViewElement {
 
   #axis(): Axis {
     const font = measuredFont();
-    return this.drag?.axis ?? layOutAxis(marksOf(this.view), this.width - (this.#hasList ? listWidth : 0), (text) => font.width(text, 11));
+    return (
+      this.drag?.axis ??
+      layOutAxis(marksOf(this.view), this.width - (this.#hasList ? listWidth : 0), (text) => font.width(text, 11))
+    );
   }
 
   protected override render() {
@@ -49,7 +52,8 @@ export class HistoryTrack extends ViewElement {
     const axis = this.#axis();
     const x = goal.at === 'past' ? xOf(axis, timeline, goal.timeUs) : axis.nowX;
     const place = goal.at === 'past' ? `${minutes(goal.timeUs)}, revision ${picture.revision}` : 'Now';
-    const percent = goal.at === 'past' ? Math.floor((100 * goal.timeUs) / Math.max(1, goal.timeUs, lab?.timeUs ?? 0)) : 100;
+    const percent =
+      goal.at === 'past' ? Math.floor((100 * goal.timeUs) / Math.max(1, goal.timeUs, lab?.timeUs ?? 0)) : 100;
     return html`<div class="history ${axis.marks.at(-1)?.kind === 'due' ? 'has-future' : ''}" .style=${`--now:${axis.nowX}px;--at:${x}px`} @pointerdown=${this.#down} @pointermove=${this.#move}
       @pointerup=${this.#up} @pointercancel=${this.#up} @pointerleave=${this.#up}>
       <div class="rail" role="slider" tabindex="0" aria-label="Time" aria-valuenow=${percent} aria-valuetext=${place}
@@ -88,7 +92,11 @@ export class HistoryTrack extends ViewElement {
 
   readonly #down = (event: PointerEvent): void => {
     if (event.button !== 0) return;
-    this.drag = { axis: this.#axis(), fromX: event.clientX, hasMoved: (event.target as Element).closest('.mark') === null };
+    this.drag = {
+      axis: this.#axis(),
+      fromX: event.clientX,
+      hasMoved: (event.target as Element).closest('.mark') === null,
+    };
     this.#move(event);
   };
 

@@ -7,7 +7,15 @@ import { openView } from '../testing/open-view.ts';
 import { NEW_POD, smallScene } from '../testing/pictures.ts';
 
 async function bench() {
-  const bookmarks = [1, 2].map((id) => ({ id, name: '', timeUs: id * 1000, revision: id, isHere: true, isFork: false, isExact: true }));
+  const bookmarks = [1, 2].map((id) => ({
+    id,
+    name: '',
+    timeUs: id * 1000,
+    revision: id,
+    isHere: true,
+    isFork: false,
+    isExact: true,
+  }));
   const scene = { ...smallScene, lab: { ...smallScene.lab, past: { timeline: 1, bookmarks } } };
   const view = await openView(scene, { width: 600, height: 400, answers: { addBookmark: () => bookmarks[0] } });
   const press = (key: string, fields = {}, tag = 'div') =>
@@ -47,7 +55,12 @@ test.each([
 test('leaves keys to the editor, to fields, to buttons and to parts that have handled them', async () => {
   const { view, press } = await bench();
   await view.receive({ type: 'lesson', strip: { place: '', title: '', hidesCauses: true } });
-  const taken = [await press('x'), await press('w'), await press(' ', {}, 'button'), await press(' ', {}, 'vscode-button')];
+  const taken = [
+    await press('x'),
+    await press('w'),
+    await press(' ', {}, 'button'),
+    await press(' ', {}, 'vscode-button'),
+  ];
   for (const modifier of ['ctrlKey', 'metaKey', 'altKey']) taken.push(await press('r', { [modifier]: true }));
   for (const tag of ['input', 'select', 'vscode-text-field']) taken.push(await press('r', {}, tag));
   await press('r', { defaultPrevented: true });

@@ -7,7 +7,8 @@ type Shown = Pick<Screen, 'trail' | 'story' | 'explanation' | 'transport'>;
 type Shortcuts = Readonly<Record<string, (() => void) | undefined>>;
 
 export function handleKey(event: KeyboardEvent, screen: Shown, view: ViewState, conductor: Conductor): void {
-  const isLeavingList = event.key === 'Escape' && !event.defaultPrevented && (event.target as Element).tagName === 'SELECT';
+  const isLeavingList =
+    event.key === 'Escape' && !event.defaultPrevented && (event.target as Element).tagName === 'SELECT';
   if (!isShortcut(event) && !isLeavingList) return;
   const shortcuts = { ...shortcutsOfFrame(screen, view, conductor), ...shortcutsOfCluster(event, screen, conductor) };
   const act = shortcuts[event.key.toLowerCase()];
@@ -34,14 +35,24 @@ function shortcutsOfFrame(screen: Shown, view: ViewState, conductor: Conductor):
   };
 }
 
-/** Esc closes Explain, then clears the selection, then goes up one level. At the top level it returns to the present. */
-function escapeOf({ trail, story, explanation, transport }: Shown, view: ViewState, conductor: Conductor): (() => void) | undefined {
+/**
+ * Esc closes Explain, then clears the selection, then goes up one level. At the top level it returns to the present.
+ */
+function escapeOf(
+  { trail, story, explanation, transport }: Shown,
+  view: ViewState,
+  conductor: Conductor,
+): (() => void) | undefined {
   if (view.isExplained && explanation !== undefined) return conductor.toggleExplain;
   if (story.isSelection) return conductor.clear;
   return trail.at(-1)?.leave ?? (transport && conductor.clear);
 }
 
-function shortcutsOfCluster({ shiftKey, target }: KeyboardEvent, { transport }: Shown, conductor: Conductor): Shortcuts {
+function shortcutsOfCluster(
+  { shiftKey, target }: KeyboardEvent,
+  { transport }: Shown,
+  conductor: Conductor,
+): Shortcuts {
   if (transport === undefined) return {};
   const ofBar = {
     ' ': isButton(target) ? undefined : transport.playOrPause,

@@ -14,7 +14,8 @@ export function distinctWordings(titles: readonly string[]): readonly Wordings[]
     return { title, whole, brief, verb: verbs.exec(whole)?.[0] ?? whole };
   });
   return all.map(({ title, whole, brief, verb }): Wordings => {
-    const isFree = (text: string) => all.every((other) => other.title === title || (other.brief !== text && other.verb !== text));
+    const isFree = (text: string) =>
+      all.every((other) => other.title === title || (other.brief !== text && other.verb !== text));
     const named = cut(isFree(brief) ? brief : whole);
     return isFree(verb) ? [title, named, verb] : [title, named];
   });

@@ -43,7 +43,9 @@ export class MoreMenu extends ViewElement {
   #allItems(): readonly MenuItem[] {
     const { conductor, view, screen } = this;
     const { offers, menuOf } = screen.story;
-    const ofStory = offers.slice(1).map((offer) => ({ label: withShortNames(offer.label), act: () => conductor.accept(offer) }));
+    const ofStory = offers
+      .slice(1)
+      .map((offer) => ({ label: withShortNames(offer.label), act: () => conductor.accept(offer) }));
     const commands = menuOf === undefined ? [] : objectItems(view, menuOf, conductor);
     const ofObject = { label: `Actions for ${withShortNames(nameOf(menuOf ?? ''))}…`, act: () => this.#show(commands) };
     const own = [...ofStory, ...(commands.length > 0 ? [ofObject] : []), ...screen.menu];

@@ -17,7 +17,11 @@ const rangeWidth = 12;
 type Steps = Extract<Track, { readonly kind: 'steps' }>;
 
 /** With too many steps, it shows those around the current one. With 0 as `current`, all steps are done. */
-export function stepTrack({ flow, current, opening }: Steps, width: number, goTo: (step: number) => void): TemplateResult {
+export function stepTrack(
+  { flow, current, opening }: Steps,
+  width: number,
+  goTo: (step: number) => void,
+): TemplateResult {
   const start = opening?.number ?? 1;
   const steps = opening ? [opening, ...flow.steps.slice(start)] : flow.steps;
   const free = width - (opening ? rangeWidth : 0);

@@ -5,9 +5,18 @@ import { addStyles } from '../theme/styles.ts';
 
 type Name = Tab | 'file';
 
-export const tabTitles: Readonly<Record<Name, string>> = { file: 'YAML', application: 'Application', cluster: 'Architecture' };
+export const tabTitles: Readonly<Record<Name, string>> = {
+  file: 'YAML',
+  application: 'Application',
+  cluster: 'Architecture',
+};
 
-export function tabList(shown: Name, troubled: readonly Name[], choose: (tab: Name) => void, { hasFile = false } = {}): TemplateResult {
+export function tabList(
+  shown: Name,
+  troubled: readonly Name[],
+  choose: (tab: Name) => void,
+  { hasFile = false } = {},
+): TemplateResult {
   const names: readonly Name[] = hasFile ? ['application', 'cluster', 'file'] : ['application', 'cluster'];
   const move = (event: KeyboardEvent): void => {
     if (event.shiftKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;

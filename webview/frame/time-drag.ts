@@ -25,7 +25,9 @@ export class TimeDrag {
   readonly move = ({ clientX }: PointerEvent): void => {
     if (!this.#isDragging) return;
     const { scale, moments, moveTo } = this.#track();
-    const named = moments.findLast(({ atUs }) => atUs >= scale.fromUs && Math.abs(xOfTime(scale, atUs) - clientX) <= nearPx);
+    const named = moments.findLast(
+      ({ atUs }) => atUs >= scale.fromUs && Math.abs(xOfTime(scale, atUs) - clientX) <= nearPx,
+    );
     const share = Math.max(0, (clientX - scale.left) / (scale.right - scale.left));
     const timeUs = named?.atUs ?? scale.fromUs + share * (scale.toUs - scale.fromUs);
     moveTo(share > 1 ? undefined : Math.max(0, Math.ceil(timeUs)));

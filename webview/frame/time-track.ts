@@ -24,12 +24,15 @@ export class TimeTrackElement extends ViewElement {
     const xOf = (timeUs: number) => xOfTime(scale, timeUs) - this.left;
     const moments = this.track.moments.filter((moment) => moment.atUs >= scale.fromUs && moment.atUs <= scale.toUs);
     const percent =
-      this.track.atUs === undefined ? 100 : Math.round((100 * (xOfTime(scale, atUs) - scale.left)) / (scale.right - scale.left));
+      this.track.atUs === undefined
+        ? 100
+        : Math.round((100 * (xOfTime(scale, atUs) - scale.left)) / (scale.right - scale.left));
     const places = `--from:${xOf(scale.fromUs)}px;--now:${xOf(nowUs)}px;--at:${xOf(atUs)}px;--rest:${this.width - xOf(scale.toUs)}px`;
     const dot = (moment: LaneMoment) =>
       html`<span class="mark ${kindOf(moment, nowUs)}" .style=${`left:${xOf(moment.atUs) - 7}px;width:14px`}></span>`;
     const names = placeMomentNames(measuredNames(), moments, scale).map(
-      ({ text, left }) => html`<span class="moment-name" aria-hidden="true" .style=${`left:${left - this.left}px`}>${text}</span>`,
+      ({ text, left }) =>
+        html`<span class="moment-name" aria-hidden="true" .style=${`left:${left - this.left}px`}>${text}</span>`,
     );
     return html`<div class="history has-future" .style=${places}>
       <div class="rail" role="slider" tabindex="0" aria-label=${label} aria-valuenow=${percent} aria-valuetext=${valueText}

@@ -1,4 +1,5 @@
-// The look that the tracks of the history and of a stretch of time share: a rail, dots with labels below them, and a handle.
+// The look that the tracks of the history and of a stretch of time share: a rail, dots with labels below them, and a
+// handle.
 import { addStyles } from '../theme/styles.ts';
 
 addStyles(`

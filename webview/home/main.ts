@@ -5,5 +5,7 @@ import type { FromHome, ToHome } from './protocol.ts';
 declare function acquireVsCodeApi(): { postMessage(message: FromHome): void };
 
 const host = acquireVsCodeApi();
-const app = new HomeApp(document.body.appendChild(document.createElement('div')), (message) => host.postMessage(message));
+const app = new HomeApp(document.body.appendChild(document.createElement('div')), (message) =>
+  host.postMessage(message),
+);
 addEventListener('message', ({ data }: MessageEvent<ToHome>) => app.receive(data));

@@ -6,7 +6,13 @@ import { gradeWith } from '../../lab-cluster/testing/hand-in/samples.ts';
 import { needs } from '../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
 import { axeFindings } from '../dev/audit.mjs';
-import { candidate, learnerBefore, newLearner, teachersCourse, wholeCourse as course } from '../testing/home-learners.ts';
+import {
+  candidate,
+  learnerBefore,
+  newLearner,
+  teachersCourse,
+  wholeCourse as course,
+} from '../testing/home-learners.ts';
 import { openHome } from '../testing/open-home.ts';
 import type { FromHome, ToHome } from './protocol.ts';
 
@@ -15,7 +21,8 @@ const installed = needs({ Chromium: await findChromium() });
 let browser: Browser;
 let page: Page;
 
-const texts = async (selector: string) => (await page.locator(selector).allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' ').trim());
+const texts = async (selector: string) =>
+  (await page.locator(selector).allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' ').trim());
 const opened = (sent: readonly FromHome[]) => expect.poll(() => sent.findLast(({ type }) => type !== 'smallCluster'));
 
 describe('in a browser', installed, () => {
@@ -25,7 +32,12 @@ describe('in a browser', installed, () => {
   afterEach(() => page.close());
 
   test('the first button works before the small cluster has answered', async () => {
-    const { sent } = await openHome(page, { course, memory: newLearner, host: 'web', address: 'https://example.com/lab/' });
+    const { sent } = await openHome(page, {
+      course,
+      memory: newLearner,
+      host: 'web',
+      address: 'https://example.com/lab/',
+    });
     expect(await page.getAttribute(BLUE, 'href')).toBe('https://example.com/lab/#/lesson/what-a-cluster-is');
     await page.click(BLUE);
     await opened(sent).toEqual({ type: 'open', route: '#/lesson/what-a-cluster-is' });
@@ -40,25 +52,53 @@ describe('in a browser', installed, () => {
 
   test.each([
     ['only its progress while it grades', undefined, {}, /^Grading… 1 of 2 done\.$/, 0],
-    ['the same while learners of the example are to come', gradeWith('++'), { expectedRows: 8 }, /^Grading… 2 of 8 done\.$/, 0],
+    [
+      'the same while learners of the example are to come',
+      gradeWith('++'),
+      { expectedRows: 8 },
+      /^Grading… 2 of 8 done\.$/,
+      0,
+    ],
     ['its conclusions at the end', gradeWith('++'), {}, /^2 hand-ins, replayed/, 1],
   ])('the class page shows %s', async (_, last, more, status, conclusions) => {
-    const rows = [gradeWith('+x'), last].map((grade, id) => ({ id, file: `${id}`, name: `Ada ${id}`, step: 'lesson/services', grade }));
+    const rows = [gradeWith('+x'), last].map((grade, id) => ({
+      id,
+      file: `${id}`,
+      name: `Ada ${id}`,
+      step: 'lesson/services',
+      grade,
+    }));
     await openHome(page, { course, memory: newLearner, route: '#/teach', teach: { rows, ...more } });
     await expect.poll(() => texts('.page-head [role=status]')).toEqual([expect.stringMatching(status)]);
     expect(await page.locator('.most-missed').count()).toBe(conclusions);
   });
 
   test('a missed question returns with its Show me, and a right answer puts it off for a week', async () => {
-    const choices = [false, true].map((isRight) => ({ text: isRight ? 'Nothing' : '<b>A restart</b>', why: 'It runs.', isRight }));
-    const question = { task: 2, attempt: 'a', given: 'A probe fails.', ask: 'What happens?', choices, atMs: 0, round: 0 };
+    const choices = [false, true].map((isRight) => ({
+      text: isRight ? 'Nothing' : '<b>A restart</b>',
+      why: 'It runs.',
+      isRight,
+    }));
+    const question = {
+      task: 2,
+      attempt: 'a',
+      given: 'A probe fails.',
+      ask: 'What happens?',
+      choices,
+      atMs: 0,
+      round: 0,
+    };
     const records = { 'lessons/probes': { isFinished: true, task: 0, doneTasks: [], missed: [question] } };
     const { sent } = await openHome(page, { course, memory: { records, attempts: [] } });
     expect(await texts('.again-choice')).toEqual(['<b>A restart</b>', 'Nothing']);
     expect(await page.getAttribute('.again a', 'href')).toMatch(/^#\/example\/lesson\/probes\//);
     await page.getByRole('button', { name: 'Nothing' }).press('Enter');
     expect(await texts(':focus')).toEqual(['Right: Nothing It runs. We’ll ask you again in 7 days.']);
-    await opened(sent).toMatchObject({ type: 'answerAgain', recordId: 'lessons/probes', question: { task: 2, round: 1 } });
+    await opened(sent).toMatchObject({
+      type: 'answerAgain',
+      recordId: 'lessons/probes',
+      question: { task: 2, round: 1 },
+    });
     expect(await axeFindings(page)).toEqual([]);
   });
 
@@ -81,9 +121,11 @@ describe('in a browser', installed, () => {
     await page.locator('.small-pod').first().press('Enter');
     await expect.poll(() => texts('.caption')).toEqual(['5 again. Kubernetes keeps what you asked for.']);
     await page.getByLabel('Run the cluster').waitFor();
-    expect(await Promise.all(['[data-state=ready]', '.small-pod:focus', '.beads i'].map((each) => page.locator(each).count()))).toEqual([
-      5, 1, 0,
-    ]);
+    expect(
+      await Promise.all(
+        ['[data-state=ready]', '.small-pod:focus', '.beads i'].map((each) => page.locator(each).count()),
+      ),
+    ).toEqual([5, 1, 0]);
     expect(await axeFindings(page)).toEqual([]);
   });
 
@@ -104,7 +146,14 @@ describe('in a browser', installed, () => {
     await page.getByRole('link', { name: 'Ask a question' }).press('Enter');
     await page.keyboard.type('metallb');
     await expect.poll(() => sent).toContainEqual({ type: 'search', query: 'metallb' });
-    const hit = { kind: 'Lesson', place: 'lesson/metallb', step: 'lesson/metallb', title: 'MetalLB', heading: '', excerpt: [] } as const;
+    const hit = {
+      kind: 'Lesson',
+      place: 'lesson/metallb',
+      step: 'lesson/metallb',
+      title: 'MetalLB',
+      heading: '',
+      excerpt: [],
+    } as const;
     await post({ course, route: '#/ask', found: { query: 'metallb', hits: [hit] } });
     await page.getByRole('listitem').waitFor();
     for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
@@ -121,11 +170,21 @@ describe('in a browser', installed, () => {
 
   test.each<[string, string, number, ToHome]>([
     ['Start lesson 1', 'dark', 360, { memory: newLearner }],
-    ['Continue', 'dark', 1280, { leftCluster: { step: 'lesson/network-policy', nodes: [{ name: 'node-1', isReady: false }] } }],
+    [
+      'Continue',
+      'dark',
+      1280,
+      { leftCluster: { step: 'lesson/network-policy', nodes: [{ name: 'node-1', isReady: false }] } },
+    ],
     ['Start a mock exam', 'light', 360, { memory: learnerBefore('ckad') }],
     ['Continue', 'light', 1280, { route: '#/paths' }],
     ['Start', 'hc', 360, { route: '#/paths/gone', memory: newLearner }],
-    ['Continue your CKAD mock exam', 'hclight', 800, { route: '#/exams', memory: { ...candidate, runningExam: 'CKAD' } }],
+    [
+      'Continue your CKAD mock exam',
+      'hclight',
+      800,
+      { route: '#/exams', memory: { ...candidate, runningExam: 'CKAD' } },
+    ],
   ])('a page shows only the blue button "%s", fits and passes axe (%s, %i px)', async (label, theme, width, state) => {
     await page.setViewportSize({ width, height: 640 });
     await (await openHome(page, { course, memory: candidate, ...state })).paint(theme);

@@ -42,14 +42,20 @@ export type SmallClusterFrame = LabMethods['smallCluster']['result'];
 export type FrameRequest = LabMethods['smallCluster']['params'];
 
 /** The last picture of a step's cluster: its application with the calls that fail, or else its nodes. */
-export type LeftCluster = { readonly step: string } & ({ readonly diagram: Diagram; readonly traffic: Traffic } | Pick<Overview, 'nodes'>);
+export type LeftCluster = { readonly step: string } & (
+  | { readonly diagram: Diagram; readonly traffic: Traffic }
+  | Pick<Overview, 'nodes'>
+);
 
 /** Home merges each message into its state. `null` removes a member. Send `route` only to change the page. */
 export type ToHome = { readonly [Name in keyof HomeState]?: HomeState[Name] | null };
 
 export type FromHome =
   | FromHomework
-  /** The user followed a link. Home has already changed to a page of its own. `path`: the path in which the user chose this step. */
+  /**
+   * The user followed a link. Home has already changed to a page of its own. `path`: the path in which the user chose
+   * this step.
+   */
   | { readonly type: 'open'; readonly route: string; readonly path?: string | undefined }
   | { readonly type: 'smallCluster'; readonly request: FrameRequest }
   /** Shows the page with the rules and the seed of a new mock exam. */

@@ -1,4 +1,5 @@
-// Reads and writes the addresses of Home's pages, of the course's steps and of the manual. Pure, and shared with the hosts.
+// Reads and writes the addresses of Home's pages, of the course's steps and of the manual. Pure, and shared with the
+// hosts.
 import type { Hit } from '../../lab-cluster/features/manual/manual-types.ts';
 
 export type Route =
@@ -26,8 +27,10 @@ export function readRoute(hash: string): Route | undefined {
   if (page === 'hand-in') return { page, subject: parts.slice(1).join('/') };
   if (page === 'manual') return { page, place: [parts.slice(1, 3).join('/'), ...parts.slice(3, 4)].join('#') };
   if (parts.length > 3) return undefined;
-  if (page === 'paths') return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
-  if (first === undefined) return page === 'ask' || page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
+  if (page === 'paths')
+    return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
+  if (first === undefined)
+    return page === 'ask' || page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
   return page === 'review' ? { page, attempt: first, task: second } : undefined;
 }
 
@@ -58,7 +61,11 @@ export function isLookUp(hash: string): boolean {
 
 function exampleRoute(parts: readonly string[]): Route {
   const hasTask = /^[1-9]\d?$/.test(parts.at(-1) ?? '');
-  return { page: 'example', subject: (hasTask ? parts.slice(0, -1) : parts).join('/'), task: hasTask ? Number(parts.at(-1)) - 1 : 0 };
+  return {
+    page: 'example',
+    subject: (hasTask ? parts.slice(0, -1) : parts).join('/'),
+    task: hasTask ? Number(parts.at(-1)) - 1 : 0,
+  };
 }
 
 function joined(...parts: readonly (string | number | undefined)[]): string {

@@ -1,4 +1,5 @@
-// Entry of the code that draws open boxes. It is a script of its own, so that the first paint of the view does not wait for it.
+// Entry of the code that draws open boxes. It is a script of its own, so that the first paint of the view does not wait
+// for it.
 export { boxFile } from '../../lab-cluster/pictures/inside/box-file.ts';
 export { whatIfFile } from '../../lab-cluster/pictures/inside/what-if/what-if-file.ts';
 export { FilmScreens } from '../film/film-screen.ts';

@@ -1,4 +1,5 @@
-// The lanes below the picture of an open box. They have the scale of the bar's track, and a drag in them moves its handle.
+// The lanes below the picture of an open box. They have the scale of the bar's track, and a drag in them moves its
+// handle.
 import { html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { Lanes } from '../../lab-cluster/pictures/inside/lane-types.ts';
@@ -60,7 +61,8 @@ export class BoxLanes extends ViewElement {
     const { parts, scale } = this.painted;
     const { failuresAt, id, marks = [] } = this.lanes.lanes.find((lane) => lane.failuresAt !== undefined) ?? {};
     const row = parts.find((part) => part.id === `lane/${id}`)?.box;
-    if (failuresAt === undefined || row === undefined || offsetY < row.y || offsetY > row.y + row.height) return undefined;
+    if (failuresAt === undefined || row === undefined || offsetY < row.y || offsetY > row.y + row.height)
+      return undefined;
     const x = clientX - this.getBoundingClientRect().left + this.scrollLeft;
     const mark = marks.find(({ kind, atUs }) => kind === 'kill' && Math.abs(xOfTime(scale, atUs) - x) <= nearPx + 1);
     return mark && { failedAt: failuresAt, nearUs: mark.atUs };

@@ -1,4 +1,5 @@
-// The picture of an open box. It is painted anew several times a second, so the pointer and the keys use lasting elements above it.
+// The picture of an open box. It is painted anew several times a second, so the pointer and the keys use lasting
+// elements above it.
 import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -28,7 +29,8 @@ export class BoxPicture extends ViewElement {
 
   protected override render() {
     const { parts } = this.painted;
-    this.#hadFocus = this.contains(document.activeElement) || (!this.hasUpdated && document.activeElement === document.body);
+    this.#hadFocus =
+      this.contains(document.activeElement) || (!this.hasUpdated && document.activeElement === document.body);
     const stop = parts.find(({ id }) => id === this.stop) ?? parts[0];
     // A small part may lie on a large one.
     const layers = parts.toSorted((a, b) => b.box.width * b.box.height - a.box.width * a.box.height);
@@ -82,7 +84,11 @@ export class BoxPicture extends ViewElement {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const { parts } = this.painted;
     const index = parts.indexOf(part);
-    const goals: Readonly<Record<string, number>> = { ArrowDown: (index + 1) % parts.length, ArrowUp: index - 1, Home: 0 };
+    const goals: Readonly<Record<string, number>> = {
+      ArrowDown: (index + 1) % parts.length,
+      ArrowUp: index - 1,
+      Home: 0,
+    };
     const goal = goals[event.key];
     if (goal !== undefined) [...this.querySelectorAll<HTMLElement>('.box-part')].at(goal)?.focus();
     else if (event.key === 'Enter') this.#press(part, event);

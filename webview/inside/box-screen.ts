@@ -36,8 +36,9 @@ export class BoxScreens {
   readonly #player: InstantPlayer;
   readonly #results: ResultScreens;
   readonly #lanesOf = memo(lanesOf);
-  readonly #paint = memo((box: Box, measure: Measure, selected: string | undefined, ...[width, height]: [number, number]) =>
-    paintBox(box, { width, height, measure, selected }),
+  readonly #paint = memo(
+    (box: Box, measure: Measure, selected: string | undefined, ...[width, height]: [number, number]) =>
+      paintBox(box, { width, height, measure, selected }),
   );
 
   /** `update` draws the view again. */
@@ -46,7 +47,8 @@ export class BoxScreens {
     this.#results = new ResultScreens(store, update);
     store.subscribe(() => {
       const { opened, goal, requests } = store.state;
-      if (opened?.box === undefined || requests.isOpen || opened.whatIf !== undefined || goal.at === 'live') this.#player.stop();
+      if (opened?.box === undefined || requests.isOpen || opened.whatIf !== undefined || goal.at === 'live')
+        this.#player.stop();
     });
   }
 
@@ -65,7 +67,11 @@ export class BoxScreens {
         whatIf,
         comparison,
       });
-    const lanes = { ...this.#lanesOf(box), ...opened.heldScale, ...(view.goal.at === 'past' && { atUs: view.goal.timeUs }) };
+    const lanes = {
+      ...this.#lanesOf(box),
+      ...opened.heldScale,
+      ...(view.goal.at === 'past' && { atUs: view.goal.timeUs }),
+    };
     const { picture, time } = this.#picture(context, box, opened, lanes);
     return {
       trail,
@@ -99,7 +105,10 @@ export class BoxScreens {
     const shownLanes = html`<kl-lanes .style=${`height:${lanesHeight}px`} .conductor=${conductor} .view=${view} .lanes=${lanes}
       .painted=${paintedLanes} .track=${time}></kl-lanes>`;
     const form = whatIf && fieldForm(conductor.boxes.whatIfs, whatIf, size);
-    return { time, picture: html`<div class="box-screen">${main()}${form}${lanesHeight > 0 ? shownLanes : nothing}</div>` };
+    return {
+      time,
+      picture: html`<div class="box-screen">${main()}${form}${lanesHeight > 0 ? shownLanes : nothing}</div>`,
+    };
   }
 
   #timeTrack({ view, conductor }: ScreenContext, { moments, nowUs, fromUs, toUs }: Lanes, scale: TimeScale): TimeTrack {
@@ -131,7 +140,8 @@ export class BoxScreens {
       else if (view.opened?.isMissing !== true) conductor.replays.moveByRevision(-1);
     };
     if (view.goal.at === 'live') return { ...transportOf(context), previous };
-    player.advance = () => conductor.lookAt(instantsOf(lanes).find((atUs) => atUs > lanes.atUs) ?? Number.POSITIVE_INFINITY);
+    player.advance = () =>
+      conductor.lookAt(instantsOf(lanes).find((atUs) => atUs > lanes.atUs) ?? Number.POSITIVE_INFINITY);
     const next = () => {
       player.stop();
       player.advance();
@@ -152,7 +162,10 @@ function boxExplanation(context: ScreenContext, { kind, title, point, subject }:
   // A link in the explanation can lead to something else.
   const isOwn = selectedName(context.view) === ('object' in subject ? subject.object : subject.component);
   if (kind !== 'container') return explanationOf(context, (!isOwn && selectionTitle(context.view)) || `About ${title}`);
-  return { title: `About ${title}`, parts: () => [html`<p class="sentence">${phrase(point.sentence)} ${point.note}</p>`, nothing] };
+  return {
+    title: `About ${title}`,
+    parts: () => [html`<p class="sentence">${phrase(point.sentence)} ${point.note}</p>`, nothing],
+  };
 }
 
 /** A replay that has opened its workload keeps its numbered steps. */

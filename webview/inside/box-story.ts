@@ -17,7 +17,13 @@ export function boxStory(view: ViewState, box: Box): Story {
   const { icon, ink } = badgeOf(point);
   if (view.opened?.isMissing === true) {
     const sentence = markedText(['The cluster has no record of ', { strong: title }, ' at this moment.']);
-    return { tone: 'plain', sign: { hexagon: icon, ink: 'edge' }, sentence, note: 'Move the handle, or go back.', offers: [] };
+    return {
+      tone: 'plain',
+      sign: { hexagon: icon, ink: 'edge' },
+      sentence,
+      note: 'Move the handle, or go back.',
+      offers: [],
+    };
   }
   const step = replayedStep(view);
   if (step !== undefined) return { ...stepStory(view, step), offers: whatIfOffers(box) };
@@ -62,5 +68,7 @@ function offerOf(cardAction: CardAction): Offer {
 
 function whatIfOffers(box: Box): readonly Offer[] {
   const hasFields = box.kind === 'pod' || (box.kind === 'workload' && box.object !== box.autoscaler);
-  return hasFields ? [{ label: 'What if…', tooltip: 'Run this again on a copy, with one field changed', whatIf: 'choose' }] : [];
+  return hasFields
+    ? [{ label: 'What if…', tooltip: 'Run this again on a copy, with one field changed', whatIf: 'choose' }]
+    : [];
 }

@@ -18,7 +18,9 @@ export function requestText(title: string, steps: readonly FlowStep[], picture: 
 }
 
 function list(heading: string, items: readonly unknown[]) {
-  return items.length === 0 ? nothing : html`<h2>${heading}</h2><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+  return items.length === 0
+    ? nothing
+    : html`<h2>${heading}</h2><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
 }
 
 function textPage(title: string, content: TemplateResult, picture: Painted, boxes: Boxes): TemplateResult {

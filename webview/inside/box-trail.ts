@@ -10,7 +10,11 @@ export function boxTrail(context: ScreenContext, { title, address, choices = [] 
   const own: Crumb = {
     label: title,
     leave: via === undefined ? boxes.close : () => boxes.open(via.address),
-    choices: choices.map(({ label, address: other }) => ({ label, isShown: other.name === address.name, show: () => boxes.open(other) })),
+    choices: choices.map(({ label, address: other }) => ({
+      label,
+      isShown: other.name === address.name,
+      show: () => boxes.open(other),
+    })),
   };
   return [
     ...replayCrumbs(context),

@@ -1,4 +1,5 @@
-// Gives access to the code of open boxes. The build replaces this file with one that runs their script (scripts/lib/lazy-bundles.mjs).
+// Gives access to the code of open boxes. The build replaces this file with one that runs their script
+// (scripts/lib/lazy-bundles.mjs).
 import type * as code from './box-code.ts';
 
 type BoxCode = typeof code;

@@ -3,6 +3,8 @@
 export function partNamed(name: string): SVGElement | undefined {
   const value = JSON.stringify(name);
   return (
-    document.querySelector<SVGElement>(`.in-picture svg [data-object=${value}],.in-picture svg [data-component=${value}]`) ?? undefined
+    document.querySelector<SVGElement>(
+      `.in-picture svg [data-object=${value}],.in-picture svg [data-component=${value}]`,
+    ) ?? undefined
   );
 }

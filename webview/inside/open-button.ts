@@ -1,4 +1,5 @@
-// The button Look Inside on the pod, workload, node or controller that has the pointer, the focus or the selection. The key O presses it.
+// The button Look Inside on the pod, workload, node or controller that has the pointer, the focus or the selection. The
+// key O presses it.
 import { html, nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { ViewElement } from '../elements/view-element.ts';
@@ -67,9 +68,17 @@ export class OpenButton extends ViewElement {
     if (button === null) return;
     const part = partNamed(this.#name);
     const [own, room] = [part && bodyOf(part), part?.closest('.in-picture')?.getBoundingClientRect()];
-    button.hidden = !own || !room || own.bottom <= room.top || own.top >= room.bottom || own.right <= room.left || own.left >= room.right;
+    button.hidden =
+      !own ||
+      !room ||
+      own.bottom <= room.top ||
+      own.top >= room.bottom ||
+      own.right <= room.left ||
+      own.left >= room.right;
     if (!own || !room) return;
-    const others = [...document.querySelectorAll('.in-picture svg [data-object^="pods/"]')].filter((other) => other !== part);
+    const others = [...document.querySelectorAll('.in-picture svg [data-object^="pods/"]')].filter(
+      (other) => other !== part,
+    );
     const { x, y } = placeOpenButton(own, room, others.map(bodyOf), this.#name.startsWith('nodes/'));
     button.style.left = `${x}px`;
     button.style.top = `${y}px`;

@@ -13,7 +13,9 @@ test('covers no tile of three full rows', () => {
   }));
   for (const own of tiles) {
     const { x, y, width, height } = placeOpenButton(own, room, tiles, false);
-    expect(tiles.filter((tile) => tile.x < x + width && x < tile.x + 22 && tile.y < y + height && y < tile.y + 22)).toEqual([]);
+    expect(
+      tiles.filter((tile) => tile.x < x + width && x < tile.x + 22 && tile.y < y + height && y < tile.y + 22),
+    ).toEqual([]);
   }
 });
 

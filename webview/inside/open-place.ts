@@ -18,7 +18,8 @@ export function placeOpenButton(own: Box, room: Box, pods: readonly Box[], prefe
   });
   // On a larger part it straddles an edge, so that the part itself still takes clicks.
   const edges = [at(right - width + 4, prefersTop ? own.y - 18 : bottom - 4), at(right - width + 4, own.y - 20)];
-  if (!isTile) return edges.find((place) => pods.every((pod) => sharedArea(place, pod) === 0)) ?? at(right - width + 4, own.y);
+  if (!isTile)
+    return edges.find((place) => pods.every((pod) => sharedArea(place, pod) === 0)) ?? at(right - width + 4, own.y);
   const [x, y] = [own.x + (own.width - width) / 2, own.y + (own.height - height) / 2];
   const places = [
     at(x, bottom),
@@ -28,7 +29,8 @@ export function placeOpenButton(own: Box, room: Box, pods: readonly Box[], prefe
     at(x, bottom + tileRow),
     at(x, own.y - height - tileRow),
   ];
-  const covered = (place: Box): number => Math.round(pods.reduce((sum, pod) => sum + sharedArea(place, pod), 10 * sharedArea(place, own)));
+  const covered = (place: Box): number =>
+    Math.round(pods.reduce((sum, pod) => sum + sharedArea(place, pod), 10 * sharedArea(place, own)));
   // In a crowd, a distant place would cover pods too.
   return (
     places.find((place) => covered(place) === 0) ??

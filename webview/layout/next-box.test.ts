@@ -7,7 +7,10 @@ const named = [
   { name: 'bar', box: { x: 0, y: 60, w: 400, h: 30 } },
   { name: 'etcd', box: { x: 420, y: 60, w: 60, h: 30 } },
   ...[0, 1, 2].flatMap((at) =>
-    [`node ${at}`, `pod ${at}/0`, `pod ${at}/1`].map((name, row) => ({ name, box: { x: at * 160, y: 120 + row * 30, w: 150, h: 24 } })),
+    [`node ${at}`, `pod ${at}/0`, `pod ${at}/1`].map((name, row) => ({
+      name,
+      box: { x: at * 160, y: 120 + row * 30, w: 150, h: 24 },
+    })),
   ),
 ];
 

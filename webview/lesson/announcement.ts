@@ -14,7 +14,8 @@ export function announcement(before: Page | undefined, now: Page): string | unde
   if (now.state.loss !== undefined && before.state.loss === undefined) return now.state.loss.text;
   if (now.notice !== before.notice && now.notice !== '') return now.notice;
   const [check, wasChecking] = [now.milestone?.check, before.milestone?.check.progress !== undefined];
-  if (check && wasChecking !== (check.progress !== undefined)) return wasChecking ? checkSummary(check) : 'The check is running.';
+  if (check && wasChecking !== (check.progress !== undefined))
+    return wasChecking ? checkSummary(check) : 'The check is running.';
   const task = now.lesson.tasks[current];
   const earlier = before.state.tasks[current];
   const progress = now.state.tasks[current];
@@ -24,11 +25,15 @@ export function announcement(before: Page | undefined, now: Page): string | unde
     const end = now.state.current > current ? ` Task ${current + 1} ${progress.status}.` : '';
     return `${choice?.isRight === true ? 'Right.' : 'Not quite.'} ${choice?.why ?? ''}${end}`;
   }
-  if (progress.answer !== undefined && earlier.answer === undefined) return 'We’ve noted your prediction. Now let’s see what happens.';
+  if (progress.answer !== undefined && earlier.answer === undefined)
+    return 'We’ve noted your prediction. Now let’s see what happens.';
   if (now.state.current > current) return `Task ${current + 1} ${progress.status}.`;
   const hint =
-    now.drill?.hints[before.drill?.hints.length ?? 0] ?? (now.unfoldedHint === before.unfoldedHint ? undefined : now.unfoldedHint);
+    now.drill?.hints[before.drill?.hints.length ?? 0] ??
+    (now.unfoldedHint === before.unfoldedHint ? undefined : now.unfoldedHint);
   if (hint !== undefined) return task.hints[hint]?.say;
-  const met = task.goals.filter((_, goal) => progress.goals[goal]?.isMet === true && earlier.goals[goal]?.isMet !== true);
+  const met = task.goals.filter(
+    (_, goal) => progress.goals[goal]?.isMet === true && earlier.goals[goal]?.isMet !== true,
+  );
   return met.length === 0 ? undefined : `Goal met: ${met.map(({ title }) => title).join('. ')}`;
 }

@@ -34,7 +34,8 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
   if (drill.end !== undefined) return postMortem(page, drill, task, progress, send);
   const { question } = task;
   const { points, maxPoints } = drill.score;
-  const asked = question && (progress.answer === undefined ? openQuestion(question, send) : answeredQuestion(question, progress));
+  const asked =
+    question && (progress.answer === undefined ? openQuestion(question, send) : answeredQuestion(question, progress));
   const hasMoreHints = progress.hints.some((hint) => !drill.hints.includes(hint));
   return html`${topLine(placeOf(entry), entryName(entry), send)}${clock(page, drill, ageMs, send)}
     ${heading(entry.title)}${notices(page, send)}${text(task.text, send)}${asked}${fileLink(task, send)}
@@ -66,15 +67,30 @@ function clock({ entry }: RunningPage, { leftMs }: DrillState, ageMs: number, se
   return html`<p class="split timing">${time}${toggle}</p>`;
 }
 
-function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
+function postMortem(
+  page: RunningPage,
+  drill: DrillState,
+  task: LessonTask,
+  progress: TaskState,
+  send: Send,
+): TemplateResult {
   const { entry, lesson, next } = page;
   const isSolved = drill.end === 'solved';
-  const again = button('Try again', () => send({ type: 'start', id: entry.id, task: 0 }), isSolved && next ? 'second' : 'main');
+  const again = button(
+    'Try again',
+    () => send({ type: 'start', id: entry.id, task: 0 }),
+    isSolved && next ? 'second' : 'main',
+  );
   const onwards =
     next === undefined
       ? button('Go to Home', () => send({ type: 'go', route: '#/' }), 'second')
-      : button(`Next ${entryName(next).toLowerCase()}: ${next.title}`, () => send(goTo(next)), isSolved ? 'main' : 'second');
-  const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
+      : button(
+          `Next ${entryName(next).toLowerCase()}: ${next.title}`,
+          () => send(goTo(next)),
+          isSolved ? 'main' : 'second',
+        );
+  const cost =
+    drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
     ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}
     ${isSolved ? [onwards, again] : [again, button('Review my attempt', () => send({ type: 'review' }), 'second'), onwards]}

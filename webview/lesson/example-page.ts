@@ -8,7 +8,10 @@ import { notices, taskPage, versionMark } from './task-page.ts';
 export function examplePage(page: RunningPage, { subject, interrupted }: Example, send: Send): TemplateResult {
   const { entry, lesson, state } = page;
   const [task] = lesson.tasks;
-  const homework = page.hasClass === true ? ' If you see the solution of a task that you have not done yet, your hand-in says so.' : '';
+  const homework =
+    page.hasClass === true
+      ? ' If you see the solution of a task that you have not done yet, your hand-in says so.'
+      : '';
   if (!subject.startsWith('answer/') || task === undefined)
     return html`<p class="note">This is only an example. Your own cluster and progress stay as they are.${homework}</p>${taskPage(page, send)}`;
   const isEdit = task.reveal !== undefined;

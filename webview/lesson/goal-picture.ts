@@ -19,9 +19,12 @@ const DRAWN = new Set([
 
 export function goalPicture({ goal }: RunningPage, { goals, solution }: LessonTask, send: Send): Part {
   const isDrawn = goals.some(({ check }) => {
-    const { selection } = (check.fields ?? {}) as { readonly selection?: Readonly<Record<'plural' | 'namespace', string>> };
+    const { selection } = (check.fields ?? {}) as {
+      readonly selection?: Readonly<Record<'plural' | 'namespace', string>>;
+    };
     return (
-      check.key === 'reach' || (check.key === 'object' && DRAWN.has(selection?.plural ?? '') && selection?.namespace !== 'kube-system')
+      check.key === 'reach' ||
+      (check.key === 'object' && DRAWN.has(selection?.plural ?? '') && selection?.namespace !== 'kube-system')
     );
   });
   const onOpen = (): void => {
@@ -32,7 +35,9 @@ export function goalPicture({ goal }: RunningPage, { goals, solution }: LessonTa
 }
 
 function drawing(diagram: RunningPage['goal']): TemplateResult {
-  if (typeof diagram !== 'object') return html`<p class="muted">${diagram ?? 'Solving the task in another cluster…'}</p>`;
-  if (diagram.cards.every(({ role }) => role === 'outside')) return html`<p class="muted">No application is left in the cluster.</p>`;
+  if (typeof diagram !== 'object')
+    return html`<p class="muted">${diagram ?? 'Solving the task in another cluster…'}</p>`;
+  if (diagram.cards.every(({ role }) => role === 'outside'))
+    return html`<p class="muted">No application is left in the cluster.</p>`;
   return html`<kl-left-cluster caption="After the lesson’s solution" .picture=${{ step: '', diagram, traffic: {} }}></kl-left-cluster>`;
 }

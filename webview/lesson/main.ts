@@ -33,7 +33,8 @@ addEventListener('message', ({ data }: MessageEvent<Page>) => {
   draw();
   const now = data.kind === 'running' ? data : undefined;
   const hasLostTerminal = now?.missingTerminal !== undefined && before?.missingTerminal === undefined;
-  if (isNewPage || hasLostTerminal || (now !== undefined && now.notice !== '' && now.notice !== before?.notice)) scrollTo(0, 0);
+  if (isNewPage || hasLostTerminal || (now !== undefined && now.notice !== '' && now.notice !== before?.notice))
+    scrollTo(0, 0);
   if (now?.whatIf !== undefined && JSON.stringify(now.whatIf) !== JSON.stringify(before?.whatIf)) {
     document.querySelector('.what-if')?.scrollIntoView({ block: 'nearest' });
   }
@@ -43,18 +44,24 @@ addEventListener('message', ({ data }: MessageEvent<Page>) => {
     (next ?? document.querySelector('h1'))?.focus({ preventScroll: next === null });
   }
   // The focus may just have moved past the reply.
-  if (now !== undefined && hasNewReply(before, now)) document.querySelector('.reply, .prediction')?.scrollIntoView({ block: 'nearest' });
+  if (now !== undefined && hasNewReply(before, now))
+    document.querySelector('.reply, .prediction')?.scrollIntoView({ block: 'nearest' });
   showNewHelp(before, now);
   if (now?.milestone && now.shown === now.taskCount - 1 && now.goal === undefined) send({ type: 'drawGoal' });
-  if (now?.milestone?.differences && !before?.milestone?.differences) document.querySelector('.comparison')?.scrollIntoView();
-  if (hasResult(now) && !hasResult(before)) document.querySelector('.requirements .failed')?.scrollIntoView({ block: 'nearest' });
+  if (now?.milestone?.differences && !before?.milestone?.differences)
+    document.querySelector('.comparison')?.scrollIntoView();
+  if (hasResult(now) && !hasResult(before))
+    document.querySelector('.requirements .failed')?.scrollIntoView({ block: 'nearest' });
   unfoldRequestedHint(isNewPage ? undefined : before, now);
   clearInterval(clockTimer);
   if (data.kind === 'running' && data.drill?.leftMs !== undefined) clockTimer = setInterval(draw, 250);
 });
 // The files of a project can change where the extension does not see it.
 for (const event of ['pointerenter', 'focusin'])
-  document.documentElement.addEventListener(event, () => page?.kind === 'running' && page.milestone && send({ type: 'lookAtFiles' }));
+  document.documentElement.addEventListener(
+    event,
+    () => page?.kind === 'running' && page.milestone && send({ type: 'lookAtFiles' }),
+  );
 send({ type: 'ready' });
 
 function draw(): void {
@@ -79,7 +86,8 @@ function showNewHelp(before: RunningPage | undefined, now: RunningPage | undefin
 }
 
 function unfoldRequestedHint(before: RunningPage | undefined, now: RunningPage | undefined): void {
-  if ((now?.hintRequests ?? 0) > (before?.hintRequests ?? 0)) document.querySelector('[data-hint]:not([open])')?.setAttribute('open', '');
+  if ((now?.hintRequests ?? 0) > (before?.hintRequests ?? 0))
+    document.querySelector('[data-hint]:not([open])')?.setAttribute('open', '');
 }
 
 /** The learner has just answered, or the task has ended and its page has the verdict. */
@@ -105,7 +113,9 @@ function content(shown: Page): TemplateResult {
       return readingPage(shown, send);
     case 'running':
       if (shown.entry.example !== undefined) return examplePage(shown, shown.entry.example, send);
-      return shown.drill === undefined ? taskPage(shown, send) : drillPage(shown, shown.drill, performance.now() - receivedMs, send);
+      return shown.drill === undefined
+        ? taskPage(shown, send)
+        : drillPage(shown, shown.drill, performance.now() - receivedMs, send);
     case 'moment':
       return momentPage(shown, send);
     case 'end':

@@ -11,7 +11,12 @@ test('shows HTML as text', () => {
 
 test('makes links only to web pages, and loads no images', () => {
   expect(block('[docs](https://kubernetes.io/docs)')).toContain('href="https://kubernetes.io/docs"');
-  for (const link of ['[a](command:kubelab.stop)', '<vscode://a/b>', '[a](file:///etc/hosts)', '[a][b]\n\n[b]: javascript:x']) {
+  for (const link of [
+    '[a](command:kubelab.stop)',
+    '<vscode://a/b>',
+    '[a](file:///etc/hosts)',
+    '[a][b]\n\n[b]: javascript:x',
+  ]) {
     expect(block(link)).not.toContain('href');
   }
   expect(block('![a](https://example.com/a.png)')).not.toContain('<img');

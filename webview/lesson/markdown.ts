@@ -1,4 +1,5 @@
-// Turns the Markdown of a lesson into HTML. Lessons of a workspace are untrusted, so it allows no HTML, no images and only web links.
+// Turns the Markdown of a lesson into HTML. Lessons of a workspace are untrusted, so it allows no HTML, no images and
+// only web links.
 import MarkdownIt, { type Env } from 'markdown-it';
 
 const parser = new MarkdownIt({ html: false }).disable('image');
@@ -21,7 +22,10 @@ parser.renderer.rules['fence'] = (tokens, index, _options, env) => {
   const code = escapeHtml(content.trimEnd());
   const isCommand = info.trim() === 'sh';
   const note = isCommand && waitsForAnswer ? '<span class="small waits">Answer first</span>' : '';
-  const button = isCommand && canRun ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>` : note;
+  const button =
+    isCommand && canRun
+      ? `<button class="run" aria-label="Run ${code}" title="Run in the terminal">Run</button>`
+      : note;
   return `<div class="block"><pre><code>${linesHtml(content)}</code></pre>${button}</div>\n`;
 };
 
@@ -41,7 +45,9 @@ export function blockHtml(text: string, options: BlockOptions): string {
   return parser.render(text, options).replace(COPY_WITH_PUNCTUATION, '<span class="unbroken">$&</span>');
 }
 
-/** Each line is an element, so that the styles can mark where it wraps. The text stays the same for Run and for copying. */
+/**
+ * Each line is an element, so that the styles can mark where it wraps. The text stays the same for Run and for copying.
+ */
 export function linesHtml(text: string): string {
   return codeHtml(text).replace(/[^\n]*\n|[^\n]+/g, '<span class="line">$&</span>');
 }

@@ -1,8 +1,19 @@
-// Tests the pages of the course: what each one shows, what its buttons send, and what happens to focus, scrolling and screen readers.
+// Tests the pages of the course: what each one shows, what its buttons send, and what happens to focus, scrolling and
+// screen readers.
 import { describe, expect, test, vi } from 'vitest';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
 import { button, click, enter, find, fire, focused, pass, texts, textOf } from '../testing/browser.ts';
-import { drillEntry, entry, goal, lessonOf, openLesson, progress, running, stepOf, task } from '../testing/open-lesson.ts';
+import {
+  drillEntry,
+  entry,
+  goal,
+  lessonOf,
+  openLesson,
+  progress,
+  running,
+  stepOf,
+  task,
+} from '../testing/open-lesson.ts';
 import { Story } from '../testing/outline.ts';
 import { announcement } from './announcement.ts';
 import type { DrillState, Page, ReadingPage, RunningPage } from './protocol.ts';
@@ -42,7 +53,12 @@ const question = {
   outcome: '',
 };
 const hint = (say: string, when?: LessonTask['hints'][number]['when']) => ({ say, when, mistake: undefined });
-const state = (isMet: boolean, part: Partial<TaskState['goals'][number]> = {}) => ({ isMet, found: '', isLost: false, ...part });
+const state = (isMet: boolean, part: Partial<TaskState['goals'][number]> = {}) => ({
+  isMet,
+  found: '',
+  isLost: false,
+  ...part,
+});
 const look = 'Then **Apply** it.\n\n```sh\nkubectl get pods\n```';
 const full = task({
   text: look,
@@ -58,7 +74,8 @@ const trace = [
   { text: 'A pod began', span: 2 },
 ];
 const role = { role: { plain: 'It counts.' }, roleTitle: 'ReplicaSet' };
-const one = (own: LessonTask, taskState: TaskState, part: Partial<RunningPage> = {}) => running([[own, taskState]], part);
+const one = (own: LessonTask, taskState: TaskState, part: Partial<RunningPage> = {}) =>
+  running([[own, taskState]], part);
 
 test('the page tells the extension once that it is ready', async () => {
   expect((await openLesson()).greeting).toEqual([{ type: 'ready' }]);
@@ -76,7 +93,11 @@ describe('without a cluster', () => {
   const record = { isFinished: false, task: 0, doneTasks: [] };
   const lesson = lessonOf([full, task({ title: 'Look' })], { review: ['Pods come from controllers.'] });
   const reading: ReadingPage = { kind: 'reading', entry, lesson, record, hasClock: false, running: undefined };
-  const drill = { ...reading, entry: drillEntry, lesson: { ...lesson, kind: 'drill' as const, tasks: [task({ solution: 'fix' })] } };
+  const drill = {
+    ...reading,
+    entry: drillEntry,
+    lesson: { ...lesson, kind: 'drill' as const, tasks: [task({ solution: 'fix' })] },
+  };
 
   test('a lesson has an overview, and its whole text once it is finished', async () => {
     await tell('reading', {
@@ -134,15 +155,22 @@ describe('a running lesson', () => {
       );
     const done = progress('done', { answer: 1, goals: [state(true, { found: 'all' })] });
     const paused = two({ ...full, question: { ...question, pauses: true } }, done);
-    const tried = (outcome: string) => two({ ...full, question: { ...question, outcome } }, { ...done, outcome: 'pod deleted' });
+    const tried = (outcome: string) =>
+      two({ ...full, question: { ...question, outcome } }, { ...done, outcome: 'pod deleted' });
     await tell('other-tasks', {
       done: two(full, { ...done, trace }, role),
       'before a question that pauses the cluster': { ...paused, state: { ...paused.state, waitsForAnswer: true } },
       'the lesson tried the case with commands': tried('# wait\nkubectl delete pod web\nsleep 5\nkubectl get pods'),
       'the same with a loop': tried('kubectl get pods\nfor i in 1 2; do echo $i; done'),
       'a question without goals': two({ ...full, goals: [], solution: '' }, done),
-      'skipped, with looking as a goal': two({ ...full, goals: [goal('a'), goal('Look', 1, 'printed')] }, progress('skipped')),
-      'with a request as a goal': two({ ...full, question: undefined, goals: [goal('Ask', 1, 'requested')] }, progress('skipped')),
+      'skipped, with looking as a goal': two(
+        { ...full, goals: [goal('a'), goal('Look', 1, 'printed')] },
+        progress('skipped'),
+      ),
+      'with a request as a goal': two(
+        { ...full, question: undefined, goals: [goal('Ask', 1, 'requested')] },
+        progress('skipped'),
+      ),
       ahead: two(full, done, { shown: 2 }),
     });
   });
@@ -164,10 +192,16 @@ describe('a running lesson', () => {
   test('opens with its problem, helps after a mistake, and ends with an optional task and the docs', async () => {
     const plain = { ...full, question: undefined, open: undefined, text: '' };
     const docs = { title: 'Pods', url: 'https://kubernetes.io/docs/pods/' };
-    const lesson = lessonOf([plain, task({ title: 'More', isOptional: true })], { problem: 'One pod is too few.', docs });
+    const lesson = lessonOf([plain, task({ title: 'More', isOptional: true })], {
+      problem: 'One pod is too few.',
+      docs,
+    });
     const goals = [state(false, { found: 'It has 3.', miss: { about: 'spec.replicas', wanted: '4', actual: '3' } })];
     const begun = one(plain, progress('current', { goals, hints: [1, 0] }), { lesson });
-    const lost = (canUndo: boolean) => ({ ...begun, state: { ...begun.state, loss: { text: 'web was deleted.', canUndo } } });
+    const lost = (canUndo: boolean) => ({
+      ...begun,
+      state: { ...begun.state, loss: { text: 'web was deleted.', canUndo } },
+    });
     await tell('help', {
       begun,
       'after a known mistake': { ...begun, unfoldedHint: 1 },
@@ -179,7 +213,12 @@ describe('a running lesson', () => {
 
   test('shows the facts of a question, then the task, and only then the verdict and the fold for the exam', async () => {
     const page = await openLesson();
-    const asking = { ...full, text: 'The repair', exam: 'A flag', question: full.question && { ...full.question, given: 'The facts' } };
+    const asking = {
+      ...full,
+      text: 'The repair',
+      exam: 'A flag',
+      question: full.question && { ...full.question, given: 'The facts' },
+    };
     const shownAt = async (taskState: TaskState): Promise<readonly string[]> => {
       await page.show(one(asking, taskState, role));
       return ['The facts', 'The repair', 'Analogy', 'Not quite', 'For the exam'].filter((words) =>
@@ -260,7 +299,12 @@ describe('a drill', () => {
     const reviewed = drillPage({ end: 'time is up', hints: [0] }, { trace }, { next: stepOf(entry) });
     await tell('drill', {
       begun: drillPage({}),
-      'with a hint, a clock and a question': drillPage({ hints: [1], leftMs: 65_000 }, {}, {}, { question, open: 'web.yaml' }),
+      'with a hint, a clock and a question': drillPage(
+        { hints: [1], leftMs: 65_000 },
+        {},
+        {},
+        { question, open: 'web.yaml' },
+      ),
       'with all hints and the answer': drillPage({ hints: [1, 0] }, { answer: 1 }, {}, { question }),
       solved: drillPage({ end: 'solved' }, {}, { next: stepOf({ ...drillEntry, id: 'drills/next', title: 'DNS' }) }),
       'solved, as the last one': drillPage({ end: 'solved' }),
@@ -292,7 +336,17 @@ describe('when the page changes', () => {
   test('it scrolls to the top for a new page or notice, and to the result of "Try on a copy" and to a fold that opens', async () => {
     const page = await openLesson();
     const whatIf = { output: '', changes: [], goals: [] };
-    const parts = [{}, {}, { notice: 'Undone.' }, { notice: 'Undone.' }, {}, { whatIf }, { whatIf: { ...whatIf } }, {}, { attempt: 2 }];
+    const parts = [
+      {},
+      {},
+      { notice: 'Undone.' },
+      { notice: 'Undone.' },
+      {},
+      { whatIf },
+      { whatIf: { ...whatIf } },
+      {},
+      { attempt: 2 },
+    ];
     const scrolls = [];
     for (const part of parts) {
       await page.show(plain(part));
@@ -339,9 +393,17 @@ describe('when the page changes', () => {
     const page = await openLesson();
     const start = { kind: 'start' } as const;
     const seen = [];
-    for (const next of [start, { kind: 'starting', entry } as const, plain({ isBusy: true }), plain({ notice: 'Undone.' }), plain()]) {
+    for (const next of [
+      start,
+      { kind: 'starting', entry } as const,
+      plain({ isBusy: true }),
+      plain({ notice: 'Undone.' }),
+      plain(),
+    ]) {
       await page.show(next);
-      seen.push([find('main').className, find('main').getAttribute('aria-busy'), ...texts('body>[role=status]')].join(' | '));
+      seen.push(
+        [find('main').className, find('main').getAttribute('aria-busy'), ...texts('body>[role=status]')].join(' | '),
+      );
     }
     expect(seen).toEqual([
       'page | false | ',
@@ -390,7 +452,9 @@ test('each request for a hint unfolds one more, and never the solution', async (
   const lesson = await openLesson();
   const counts = [];
   for (const hintRequests of [0, 1, 1, 2, 3]) {
-    await lesson.show(running([[{ ...full, question: undefined }, progress('current', { hints: [1, 0] })]], { hintRequests }));
+    await lesson.show(
+      running([[{ ...full, question: undefined }, progress('current', { hints: [1, 0] })]], { hintRequests }),
+    );
     counts.push(document.querySelectorAll('details[open]').length);
   }
   expect(counts).toEqual([0, 1, 1, 2, 2]);
@@ -440,10 +504,15 @@ test.each([
 test.each([
   ['lesson/scaling', undefined, 'your own cluster', 'Reset lesson', 1],
   ['answer/ports', '“Services”', '“Services”', 'Start again', 0],
-])('in the example of %s, Leave says that it ends, and a reset returns to its task', async (subject, interrupted, place, reset, first) => {
-  const lesson = await openLesson();
-  await lesson.show(one(task(), progress('current'), { entry: { ...entry, example: { subject, task: first, interrupted } } }));
-  expect(find('.top button').getAttribute('title')).toBe(`End the example, and return to ${place}.`);
-  await click(button(reset));
-  expect(lesson.sent()).toEqual([{ type: 'start', id: entry.id, task: first }]);
-});
+])(
+  'in the example of %s, Leave says that it ends, and a reset returns to its task',
+  async (subject, interrupted, place, reset, first) => {
+    const lesson = await openLesson();
+    await lesson.show(
+      one(task(), progress('current'), { entry: { ...entry, example: { subject, task: first, interrupted } } }),
+    );
+    expect(find('.top button').getAttribute('title')).toBe(`End the example, and return to ${place}.`);
+    await click(button(reset));
+    expect(lesson.sent()).toEqual([{ type: 'start', id: entry.id, task: first }]);
+  },
+);

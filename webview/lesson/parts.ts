@@ -1,4 +1,5 @@
-// Small parts that several pages of the course use: texts, buttons, folds, goals, the causal trace and the card of the next lesson.
+// Small parts that several pages of the course use: texts, buttons, folds, goals, the causal trace and the card of the
+// next lesson.
 import { html, nothing, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { Learner, Step } from '../../lab-cluster/features/paths/course-types.ts';
@@ -77,11 +78,16 @@ export function goalList(
   if (goals.length === 0) return nothing;
   return html`<ul class="goals" aria-label="Goals">${goals.map(({ title, points }, index) => {
     const { isMet = false, isLost = false, isDoubted = false, found = '', miss } = states[index] ?? {};
-    const mark = isMet ? icon('check', 'met') : isLost || isFinal ? icon('close', 'lost') : html`<span class="open"></span>`;
+    const mark = isMet
+      ? icon('check', 'met')
+      : isLost || isFinal
+        ? icon('close', 'lost')
+        : html`<span class="open"></span>`;
     const isCompared = showsFound && !isMet && !isDoubted && !isLost && miss !== undefined;
     const isTold = (showsFound || isDoubted) && found !== '' && (isFinal || !isCompared);
     const detail = `${isTold ? `${isFinal ? '' : 'Now: '}${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
-    const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
+    const worth =
+      points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}
         ${isMet || detail === '' ? nothing : html`<span class="found">${withPathBreaks(detail)}</span>`}
@@ -102,7 +108,9 @@ function withPathBreaks(sentence: string): readonly TemplateResult[] {
 }
 
 export function numbered(items: readonly unknown[]): Part {
-  return items.length === 0 ? nothing : html`<ol class="numbered">${items.map((item) => html`<li><div>${item}</div></li>`)}</ol>`;
+  return items.length === 0
+    ? nothing
+    : html`<ol class="numbered">${items.map((item) => html`<li><div>${item}</div></li>`)}</ol>`;
 }
 
 /** Each step opens in the cluster view. */
@@ -132,7 +140,9 @@ export function examFold({ exam }: LessonTask): Part {
 }
 
 export function problemOf({ problem = '' }: Lesson): Part {
-  return problem.trim() === '' ? nothing : html`<section class="problem" aria-label="The problem">${text(problem)}</section>`;
+  return problem.trim() === ''
+    ? nothing
+    : html`<section class="problem" aria-label="The problem">${text(problem)}</section>`;
 }
 
 export function docsLink({ docs }: Lesson): Part {

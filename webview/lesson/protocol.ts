@@ -1,5 +1,14 @@
-// The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of it at every change.
-import type { Analogy, CheckProgress, Lesson, LessonState, MilestoneResult, Role, WhatIf } from '../../lab-cluster/index.ts';
+// The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of
+// it at every change.
+import type {
+  Analogy,
+  CheckProgress,
+  Lesson,
+  LessonState,
+  MilestoneResult,
+  Role,
+  WhatIf,
+} from '../../lab-cluster/index.ts';
 import type { LessonRecord, Score, Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Diagram } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Edit } from '../../lab-cluster/features/course/solution/solution-parts.ts';
@@ -32,7 +41,9 @@ export interface CourseEntry {
   /** `lessons/deployments`, `drills/wrong-port` or `workspace/PATH`. Saved progress uses it. */
   readonly id: string;
   readonly kind: Lesson['kind'];
-  /** Its position among the lessons or among the drills, from 1. Users never see it. A lesson of the workspace has 0. */
+  /**
+   * Its position among the lessons or among the drills, from 1. Users never see it. A lesson of the workspace has 0.
+   */
   readonly number: number;
   readonly title: string;
   readonly chapter: string;
@@ -110,7 +121,10 @@ export interface Difference {
   readonly hunks: Edit['hunks'];
 }
 
-/** The cluster of a check runs in place of the milestone's, paused where a requirement failed, or at a request of its film. */
+/**
+ * The cluster of a check runs in place of the milestone's, paused where a requirement failed, or at a request of its
+ * film.
+ */
 export interface MomentPage {
   readonly kind: 'moment';
   readonly entry: CourseEntry;
@@ -217,7 +231,9 @@ export interface RunningPage {
   /** All files that have a copy, also from earlier attempts. */
   readonly copies: readonly string[];
   readonly whatIf: WhatIf | undefined;
-  /** What the cluster looks like after the shown task, once the learner has asked. A text says why it cannot be drawn. */
+  /**
+   * What the cluster looks like after the shown task, once the learner has asked. A text says why it cannot be drawn.
+   */
   readonly goal?: Diagram | string | undefined;
   readonly isBusy: boolean;
   /** How often the learner has run Show a Hint for the shown task. Each time, the page unfolds one more. */
@@ -260,7 +276,11 @@ export type FromPage =
   | { readonly type: 'ready' | 'open' | 'openTerminal' | 'review' | 'report' | 'leave' };
 
 /** It has no number, because each path has its own order. */
-export function entryName({ kind, project, example }: Pick<Step, 'kind' | 'project'> & Pick<CourseEntry, 'example'>): string {
+export function entryName({
+  kind,
+  project,
+  example,
+}: Pick<Step, 'kind' | 'project'> & Pick<CourseEntry, 'example'>): string {
   if (example !== undefined) return 'Example';
   if (project !== undefined) return 'Milestone';
   return { lesson: 'Lesson', drill: 'Drill', task: 'Exam task' }[kind];
@@ -275,9 +295,12 @@ export function counted(count: number, word: string): string {
 export function resultText({ entry, skipped, drill }: Pick<RunningPage, 'entry' | 'skipped' | 'drill'>): string {
   if (entry.example !== undefined) return 'Example finished';
   if (drill === undefined) {
-    return skipped === 0 ? `${entryName(entry)} passed` : `${entryName(entry)} finished, ${counted(skipped, 'task')} skipped`;
+    return skipped === 0
+      ? `${entryName(entry)} passed`
+      : `${entryName(entry)} finished, ${counted(skipped, 'task')} skipped`;
   }
-  const end = drill.end === 'solved' ? `${entryName(entry)} passed` : drill.end === 'time is up' ? 'Time is up' : 'Drill ended';
+  const end =
+    drill.end === 'solved' ? `${entryName(entry)} passed` : drill.end === 'time is up' ? 'Time is up' : 'Drill ended';
   return `${end}: ${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
 }
 

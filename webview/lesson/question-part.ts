@@ -19,7 +19,10 @@ export function prediction({ ask, choices }: Question, answer: number): Template
 }
 
 /** Without `answer`, the learner has skipped the question. */
-export function answeredQuestion({ ask, choices, outcome: script }: Question, { answer, outcome }: TaskState): TemplateResult {
+export function answeredQuestion(
+  { ask, choices, outcome: script }: Question,
+  { answer, outcome }: TaskState,
+): TemplateResult {
   const chosen = answer === undefined ? undefined : choices[answer];
   const right = choices.find(({ isRight }) => isRight);
   const wrong =
@@ -30,7 +33,9 @@ export function answeredQuestion({ ask, choices, outcome: script }: Question, { 
     <div class="note right"><p><b>${chosen === right ? 'Right:' : 'The answer:'}</b> ${inline(right?.text ?? '')}</p>${text(right?.why ?? '')}</div></div>`;
 }
 
-/** Shows the commands of the script, but not how it waits. Of a script with loops or variables it shows only the output. */
+/**
+ * Shows the commands of the script, but not how it waits. Of a script with loops or variables it shows only the output.
+ */
 function triedCase(script: string, output: string): TemplateResult {
   const commands = script.split('\n').filter((line) => !/^(?:sleep \d+|#.*)?$/.test(line));
   return commands.every((line) => /^(?:kubectl|kubelab|curl|etcdctl) [^$]*$/.test(line))

@@ -1,4 +1,5 @@
-// A lesson without a cluster: an overview before the learner has finished it, and the whole text as a reference afterwards.
+// A lesson without a cluster: an overview before the learner has finished it, and the whole text as a reference
+// afterwards.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask } from '../../lab-cluster/index.ts';
 import {
@@ -25,7 +26,8 @@ export function readingPage(page: ReadingPage, send: Send): TemplateResult {
   const { entry, lesson, record, running } = page;
   const isDrill = entry.kind === 'drill';
   const place = isDrill ? placeOf(entry) : [entry.chapter, entryName(entry)].filter((part) => part !== '').join(' › ');
-  const best = record.score && `Your best result: ${record.score.points} of ${counted(record.score.maxPoints, 'point')}.`;
+  const best =
+    record.score && `Your best result: ${record.score.points} of ${counted(record.score.maxPoints, 'point')}.`;
   const overview = isDrill
     ? nothing
     : numbered(lesson.tasks.map(({ title, isOptional }) => inline(isOptional ? `${title} (optional)` : title)));

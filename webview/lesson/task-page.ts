@@ -37,7 +37,12 @@ import { openAppButton } from './milestone/check-part.ts';
 import { filesFold, stageNote } from './milestone/files-part.ts';
 import { afterPass, backToMilestone, requirementsTask, takeAlongCard, workLinks } from './milestone/milestone-page.ts';
 
-const statusWords: Readonly<Record<TaskState['status'], string>> = { ahead: 'ahead', current: 'current', done: 'done', skipped: 'skipped' };
+const statusWords: Readonly<Record<TaskState['status'], string>> = {
+  ahead: 'ahead',
+  current: 'current',
+  done: 'done',
+  skipped: 'skipped',
+};
 
 export function taskPage(page: RunningPage, send: Send): TemplateResult {
   const { entry, lesson, state, shown } = page;
@@ -96,7 +101,9 @@ export function notices(page: RunningPage, send: Send): TemplateResult {
 export function earlierFiles({ copies, replaced, milestone }: RunningPage, send: Send): Part {
   if (milestone !== undefined) return filesFold(milestone, send);
   const earlier = copies.filter((file) => !replaced.includes(file));
-  return earlier.length === 0 ? nothing : fold('Your earlier files', html`<p class="copies">${compareLinks(earlier, send)}</p>`);
+  return earlier.length === 0
+    ? nothing
+    : fold('Your earlier files', html`<p class="copies">${compareLinks(earlier, send)}</p>`);
 }
 
 function compareLinks(files: readonly string[], send: Send): readonly TemplateResult[] {
@@ -110,7 +117,8 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   // Commands, goals, hints and the analogy would all give the answer away.
   if (question !== undefined && progress.answer === undefined)
     return html`${textBeforeAnswer(question.given ?? task.text)}${openQuestion(question, send)}${milestone?.paths.includes(task.open ?? '') === false ? nothing : fileLink(task, send)}`;
-  if (milestone && shown === taskCount - 1) return html`${reply(task, progress)}${requirementsTask(page, milestone, task, progress, send)}`;
+  if (milestone && shown === taskCount - 1)
+    return html`${reply(task, progress)}${requirementsTask(page, milestone, task, progress, send)}`;
   return html`${reply(task, progress)}${text(task.text, send)}${links}${applyButton(task, send)}
     ${goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(page, task, progress, send)}${milestone ? nothing : goalPicture(page, task, send)}
     ${solution.trim() === '' ? nothing : fold('Solution', solutionView(solution), { onOpen: () => send({ type: 'opened' }) })}${analogy(page, send)}
@@ -119,7 +127,9 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
 
 function reply(task: LessonTask, progress: TaskState): Part {
   if (task.question === undefined) return nothing;
-  return hasVerdict(task, progress) ? answeredQuestion(task.question, progress) : prediction(task.question, progress.answer ?? 0);
+  return hasVerdict(task, progress)
+    ? answeredQuestion(task.question, progress)
+    : prediction(task.question, progress.answer ?? 0);
 }
 
 export function fileLink({ open }: LessonTask, send: Send): Part {
@@ -130,7 +140,8 @@ export function fileLink({ open }: LessonTask, send: Send): Part {
 
 /** The CodeLens that the text names scrolls out of sight in a long file. */
 function applyButton({ open, text: instruction }: LessonTask, send: Send): Part {
-  if (open === undefined || !/\.ya?ml$/.test(open) || !/\*\*Apply\*\*|\bapply (?:it|the file)\b/i.test(instruction)) return nothing;
+  if (open === undefined || !/\.ya?ml$/.test(open) || !/\*\*Apply\*\*|\bapply (?:it|the file)\b/i.test(instruction))
+    return nothing;
   return button(`Apply ${open}`, () => send({ type: 'applyFile', file: open }), 'second');
 }
 
@@ -154,7 +165,12 @@ function analogy({ role, roleTitle, analogy: chosen }: RunningPage, send: Send):
   );
 }
 
-function taskAhead({ entry, lesson, state, shown }: RunningPage, task: LessonTask, _progress: TaskState, send: Send): TemplateResult {
+function taskAhead(
+  { entry, lesson, state, shown }: RunningPage,
+  task: LessonTask,
+  _progress: TaskState,
+  send: Send,
+): TemplateResult {
   const preview = hidesTitle({ lesson, state }, shown)
     ? html`<p>This task would give the answer away, so it stays hidden until you’ve answered the question.</p>`
     : text(task.question?.given ?? task.text);
@@ -188,7 +204,9 @@ function outcome(task: LessonTask, progress: TaskState): TemplateResult {
 
 /** A task can pass before the learner has looked at its result. Not if looking is a goal. */
 function lookAgain({ text: markdown, goals }: LessonTask, send: Send): Part {
-  return goals.some(({ check }) => check.key === 'printed' || check.key === 'requested') ? nothing : text(lastLook(markdown), send);
+  return goals.some(({ check }) => check.key === 'printed' || check.key === 'requested')
+    ? nothing
+    : text(lastLook(markdown), send);
 }
 
 function trace({ trace: steps }: TaskState, task: number, send: Send): Part {

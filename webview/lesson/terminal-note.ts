@@ -12,7 +12,10 @@ const TEXTS: Readonly<Record<MissingTerminal, readonly [string, string]>> = {
   ended: ['No terminal is open', 'You need one to run commands.'],
 };
 
-export function terminalNote(reason: MissingTerminal | undefined, send: (message: { readonly type: 'openTerminal' }) => void): Part {
+export function terminalNote(
+  reason: MissingTerminal | undefined,
+  send: (message: { readonly type: 'openTerminal' }) => void,
+): Part {
   if (reason === undefined) return nothing;
   const [title, detail] = TEXTS[reason];
   return html`<div class="note terminal-note" role="status"><p class="strong">${title}</p><p>${detail}</p>

@@ -26,7 +26,9 @@ export function whatIfPart(page: RunningPage, send: Send): TemplateResult {
 function result({ lesson, state }: RunningPage, { output, changes, goals }: WhatIf): TemplateResult {
   const task = lesson.tasks[state.current];
   const groups = changeOrder.map((kind) => changes.filter(({ change }) => change === kind));
-  const summary = groups.flatMap(({ length }, index) => (length === 0 ? [] : [`${length} ${changeOrder[index]}`])).join(', ');
+  const summary = groups
+    .flatMap(({ length }, index) => (length === 0 ? [] : [`${length} ${changeOrder[index]}`]))
+    .join(', ');
   const rows = groups
     .flat()
     .slice(0, maxChanges)

@@ -8,7 +8,10 @@ import { addStyles } from '../theme/styles.ts';
 import type { Reading } from './contents.ts';
 import { pageHtml } from './page-html.ts';
 
-export function answerPart({ manual, page, href }: Reading, start: (route: Route) => void): TemplateResult | typeof nothing {
+export function answerPart(
+  { manual, page, href }: Reading,
+  start: (route: Route) => void,
+): TemplateResult | typeof nothing {
   if (page?.answer === undefined) return nothing;
   const { docs, lesson: step, situation } = page.answer;
   const lesson = manual.steps?.find(({ id }) => id === step);

@@ -34,7 +34,8 @@ export function partCards(reading: Reading): TemplateResult {
 export function pageList(reading: Reading): TemplateResult {
   const { manual, page, href } = reading;
   const [first, ...parts] = manual.parts;
-  const topic = (each: Topic) => html`${each.title === '' ? nothing : html`<p>${each.title}</p>`}${pageLinks(reading, each)}`;
+  const topic = (each: Topic) =>
+    html`${each.title === '' ? nothing : html`<p>${each.title}</p>`}${pageLinks(reading, each)}`;
   const current = partOf(manual, page) ?? parts[0];
   const folded = (part: ManualPart) =>
     html`<details .open=${live(part === current)}><summary>${part.title}${icon('next')}</summary>${part.topics.map(topic)}</details>`;
@@ -43,7 +44,9 @@ export function pageList(reading: Reading): TemplateResult {
 }
 
 export function partOf({ parts }: Manual, page: ManualPage | undefined): ManualPart | undefined {
-  return parts.slice(1).find(({ topics }) => topics.some(({ entries }) => entries.some(({ place }) => place === page?.id)));
+  return parts
+    .slice(1)
+    .find(({ topics }) => topics.some(({ entries }) => entries.some(({ place }) => place === page?.id)));
 }
 
 /** `current`: the anchor of the section that the user reads. */
@@ -59,7 +62,8 @@ export function outline({ page, href }: Reading, current: string): TemplateResul
 export function neighbours({ manual: { pages }, page, href }: Reading): TemplateResult {
   const at = pages.findIndex((each) => each === page);
   const link = (other: ManualPage | undefined, word: string) =>
-    other && html`<a class=${word.toLowerCase()} href=${href(other.id)} data-place=${other.id}><small>${word}</small>${other.title}</a>`;
+    other &&
+    html`<a class=${word.toLowerCase()} href=${href(other.id)} data-place=${other.id}><small>${word}</small>${other.title}</a>`;
   return html`<nav class="neighbours" aria-label="Previous and next page">${link(pages[at - 1], 'Previous')}${link(pages[at + 1], 'Next')}</nav>`;
 }
 

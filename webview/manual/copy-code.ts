@@ -17,6 +17,8 @@ export function copyCode(button: HTMLElement): void {
 
 /** The commands of a transcript, without their prompts and their output. */
 export function commandsIn(transcript: string): string {
-  const commands = [...transcript.matchAll(/^\S* ?\$ (.*<<-? ?['"]?(\w+)[^]*?^\2$|(?:.*\\\n)*.*)/gm)].map(([, command]) => command);
+  const commands = [...transcript.matchAll(/^\S* ?\$ (.*<<-? ?['"]?(\w+)[^]*?^\2$|(?:.*\\\n)*.*)/gm)].map(
+    ([, command]) => command,
+  );
   return commands.length === 0 ? transcript : commands.join('\n');
 }

@@ -9,7 +9,12 @@ test('shows a place that the host has already named before it sent the pages', (
   const root = document.createElement('div');
   const send = vi.fn();
   const app = new ManualApp(root, send);
-  const manual = { introduction: '', parts: [], pictures: {}, pages: [{ id: 'use/keys', title: 'Keys', markdown: 'Text' }] };
+  const manual = {
+    introduction: '',
+    parts: [],
+    pictures: {},
+    pages: [{ id: 'use/keys', title: 'Keys', markdown: 'Text' }],
+  };
   app.receive({ type: 'show', place: 'use/keys' });
   app.receive({ type: 'manual', manual, host: 'web' });
   app.receive({ type: 'show', place: 'use/keys' });

@@ -2,7 +2,12 @@
 import './styles.ts';
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { ANSWERS_WAIT, type Hit, type ManualPage, withoutTeaching } from '../../lab-cluster/features/manual/manual-types.ts';
+import {
+  ANSWERS_WAIT,
+  type Hit,
+  type ManualPage,
+  withoutTeaching,
+} from '../../lab-cluster/features/manual/manual-types.ts';
 import { hashOf, type Route } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
 import { answerPart } from './answer-part.ts';
@@ -49,7 +54,8 @@ export class ManualApp {
 
   #renewSearch(): void {
     const manual = this.#start?.manual;
-    this.#search = manual && new SearchDialog(this.#isExamRunning ? withoutTeaching(manual) : manual, (hit) => this.#openHit(hit));
+    this.#search =
+      manual && new SearchDialog(this.#isExamRunning ? withoutTeaching(manual) : manual, (hit) => this.#openHit(hit));
   }
 
   /** A browser does not say that Back or Forward was pressed, so a neighbour in the trail counts as that. */
@@ -79,9 +85,12 @@ export class ManualApp {
     const wanted = letters(excerpt.join(''));
     const blocks = [...this.#root.querySelectorAll('article :is(.is-target, p, li, tr, pre):not(.folded-outline *)')];
     const start = blocks.findIndex((block) => block.matches('.is-target'));
-    const found = blocks.slice(start + 1).find(({ textContent }) => wanted !== '' && letters(textContent).includes(wanted));
+    const found = blocks
+      .slice(start + 1)
+      .find(({ textContent }) => wanted !== '' && letters(textContent).includes(wanted));
     found?.classList.add('is-found');
-    if (found !== undefined && found.getBoundingClientRect().top > innerHeight * 0.75) found.scrollIntoView({ block: 'center' });
+    if (found !== undefined && found.getBoundingClientRect().top > innerHeight * 0.75)
+      found.scrollIntoView({ block: 'center' });
   }
 
   #go(target: string | -1 | 1): void {
@@ -105,7 +114,8 @@ export class ManualApp {
     const { place = '', scrollPx } = this.#trail.current ?? {};
     const name = CSS.escape(place.split('#')[1] ?? '');
     const target = this.#root.querySelector<HTMLElement>(`article :is([id="${name}"], [data-name="${name}"])`);
-    for (const { classList } of this.#root.querySelectorAll('.is-target, .is-found')) classList.remove('is-target', 'is-found');
+    for (const { classList } of this.#root.querySelectorAll('.is-target, .is-found'))
+      classList.remove('is-target', 'is-found');
     target?.classList.add('is-target');
     if (scrollPx !== undefined || target === null) scrollTo(0, scrollPx ?? 0);
     else target.scrollIntoView();
@@ -117,13 +127,18 @@ export class ManualApp {
     if (this.#start === undefined) return undefined;
     const { manual, address = '' } = this.#start;
     const [id] = this.#trail.current?.place.split('#') ?? [];
-    return { manual, page: manual.pages.find((page) => page.id === id), href: (place) => address + hashOf({ page: 'manual', place }) };
+    return {
+      manual,
+      page: manual.pages.find((page) => page.id === id),
+      href: (place) => address + hashOf({ page: 'manual', place }),
+    };
   }
 
   #click(event: MouseEvent): void {
     const target = event.target as HTMLElement;
     // Only the backdrop is the dialog itself. An enlarged picture closes at any click.
-    if (target instanceof HTMLDialogElement || target.closest('dialog.enlarged')) return target.closest('dialog')?.close();
+    if (target instanceof HTMLDialogElement || target.closest('dialog.enlarged'))
+      return target.closest('dialog')?.close();
     if (target.matches('.copy')) return copyCode(target);
     const picture = target.closest('.picture')?.querySelector('img');
     if (picture) return this.#enlarge(picture);
@@ -137,7 +152,8 @@ export class ManualApp {
 
   /** In VS Code, Ctrl+K begins the editor's own shortcuts. */
   #press(event: KeyboardEvent): void {
-    const isShortcut = event.ctrlKey || event.metaKey ? event.key === 'k' && this.#start?.host === 'web' : event.key === '/';
+    const isShortcut =
+      event.ctrlKey || event.metaKey ? event.key === 'k' && this.#start?.host === 'web' : event.key === '/';
     if (!isShortcut || this.#root.querySelector('dialog[open]') !== null) return;
     event.preventDefault();
     this.#search?.show();
@@ -199,7 +215,10 @@ export class ManualApp {
   #front(reading: Reading): TemplateResult {
     const { manual, href } = reading;
     const place = this.#trail.current?.place ?? '';
-    const introduction = pageHtml({ id: '', title: '', markdown: manual.introduction }, { pictures: manual.pictures, href });
+    const introduction = pageHtml(
+      { id: '', title: '', markdown: manual.introduction },
+      { pictures: manual.pictures, href },
+    );
     return html`${place === '' ? nothing : html`<p class="notice" role="alert">The manual has no page “${place.slice(0, 100)}”. Try the search.</p>`}
       <h1 tabindex="-1">The manual</h1>
       <div class="prose lead">${unsafeHTML(introduction)}</div>

@@ -1,4 +1,5 @@
-// Turns the Markdown of a page into HTML: headings with their addresses, coloured code, and tables that also fit a phone.
+// Turns the Markdown of a page into HTML: headings with their addresses, coloured code, and tables that also fit a
+// phone.
 import highlighter from 'highlight.js/lib/core';
 import bash from 'highlight.js/lib/languages/bash';
 import javascript from 'highlight.js/lib/languages/javascript';
@@ -27,7 +28,8 @@ interface Rendering extends Surroundings, Env {
 /** A longer piece of code may break across lines. */
 const MAX_UNBROKEN_LENGTH = 28;
 
-for (const [name, language] of Object.entries({ bash, javascript, json, shell, yaml })) highlighter.registerLanguage(name, language);
+for (const [name, language] of Object.entries({ bash, javascript, json, shell, yaml }))
+  highlighter.registerLanguage(name, language);
 highlighter.registerAliases('ts', { languageName: 'javascript' });
 
 const parser = new MarkdownIt({ html: false });
@@ -75,7 +77,10 @@ rules['image'] = rule((tokens, index, { pictures }) => {
 rules['fence'] = (tokens, index) => {
   const { content = '', info: language = '' } = tokens[index] ?? {};
   const text = content.trimEnd();
-  const code = highlighter.getLanguage(language) === undefined ? escapeHtml(text) : highlighter.highlight(text, { language }).value;
+  const code =
+    highlighter.getLanguage(language) === undefined
+      ? escapeHtml(text)
+      : highlighter.highlight(text, { language }).value;
   const copy = ['', 'text'].includes(language) ? '' : '<button class="copy" aria-live="polite">Copy</button>';
   // A long sentence of a program wraps, as in a terminal. Columns and files scroll.
   const wraps = ['', 'text', 'console'].includes(language) && !/^(?=.{80}).*\S {2,}\S/m.test(text);
@@ -108,4 +113,6 @@ rules['tr_open'] = rule((tokens, index, rendering) => {
 });
 rules['th_open'] = (tokens, index) => (tokens[index + 1]?.content === '' ? '<td>' : '<th>');
 rules['th_close'] = (tokens, index) => (tokens[index - 1]?.content === '' ? '</td>' : '</th>');
-rules['td_open'] = rule((_tokens, _index, rendering) => `<td data-column="${escapeHtml(rendering.columns[rendering.cell++] ?? '')}">`);
+rules['td_open'] = rule(
+  (_tokens, _index, rendering) => `<td data-column="${escapeHtml(rendering.columns[rendering.cell++] ?? '')}">`,
+);

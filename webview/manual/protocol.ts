@@ -3,7 +3,12 @@ import type { Manual } from '../../lab-cluster/features/manual/manual-types.ts';
 
 export type ToManual =
   /** The web app keeps the history in the browser. `address` is its own, without a fragment. */
-  | { readonly type: 'manual'; readonly manual: Manual; readonly host: 'web' | 'vscode'; readonly address?: string | undefined }
+  | {
+      readonly type: 'manual';
+      readonly manual: Manual;
+      readonly host: 'web' | 'vscode';
+      readonly address?: string | undefined;
+    }
   | { readonly type: 'show'; readonly place: string }
   /** A mock exam closes the answers. */
   | { readonly type: 'exam'; readonly isRunning: boolean }

@@ -7,7 +7,10 @@ import { icon } from '../theme/icons.ts';
 import { titleParts } from './contents.ts';
 
 export class SearchDialog {
-  readonly element = Object.assign(document.createElement('dialog'), { className: 'search', ariaLabel: 'Search the manual' });
+  readonly element = Object.assign(document.createElement('dialog'), {
+    className: 'search',
+    ariaLabel: 'Search the manual',
+  });
   readonly #manual: Manual;
   readonly #open: (hit: Hit) => void;
   #search: Search | undefined;

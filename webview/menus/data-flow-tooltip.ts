@@ -26,9 +26,12 @@ export class DataFlowTooltip extends ViewElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    const partOf = ({ target }: Event) => (target as Element).closest<HTMLElement>('kl-architecture [data-component]') ?? undefined;
+    const partOf = ({ target }: Event) =>
+      (target as Element).closest<HTMLElement>('kl-architecture [data-component]') ?? undefined;
     this.listen('pointerover', (event) => this.#point(partOf(event)));
-    this.listen('focusin', (event) => this.#point((event.target as Element).matches(':focus-visible') ? partOf(event) : undefined));
+    this.listen('focusin', (event) =>
+      this.#point((event.target as Element).matches(':focus-visible') ? partOf(event) : undefined),
+    );
     this.listen('pointerout', ({ relatedTarget }) => relatedTarget === null && this.#point(undefined));
     this.listen('click', () => this.#point(undefined));
     this.listen('keydown', ({ key }) => !key.startsWith('Arrow') && this.#point(undefined));

@@ -26,7 +26,10 @@ export function menuList(label: string, items: readonly MenuItem[], close: () =>
   </div>`;
 }
 
-/** While a menu is open, the parts that it may cover take neither clicks nor the focus. `owner` is undefined when it closes. */
+/**
+ * While a menu is open, the parts that it may cover take neither clicks nor the focus. `owner` is undefined when it
+ * closes.
+ */
 export function setOpenMenu(owner: Element | undefined): void {
   for (const part of document.querySelectorAll<HTMLElement>('.panel>:not(.screen-reader)')) {
     part.inert = owner !== undefined && !part.contains(owner);
@@ -39,7 +42,12 @@ function move(event: KeyboardEvent, close: () => void): void {
   if (!event.ctrlKey && !event.metaKey && event.key !== 'F1') event.stopPropagation();
   const items = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('[role=menuitem]')];
   const at = items.indexOf(event.target as HTMLElement);
-  const targets: Readonly<Record<string, number>> = { ArrowDown: (at + 1) % items.length, ArrowUp: at - 1, Home: 0, End: -1 };
+  const targets: Readonly<Record<string, number>> = {
+    ArrowDown: (at + 1) % items.length,
+    ArrowUp: at - 1,
+    Home: 0,
+    End: -1,
+  };
   const target = targets[event.key];
   if (target !== undefined) {
     items.at(target)?.focus();

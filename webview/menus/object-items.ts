@@ -8,5 +8,7 @@ import type { MenuItem } from './menu-list.ts';
 export function objectItems(view: ViewState, object: string, conductor: Conductor): readonly MenuItem[] {
   if (object === '') return [];
   const { own, isStored } = cardChoices(view, object, conductor);
-  return isStored ? [...objectChoices(view, object, conductor), ...own.map((item) => ({ ...item, isRare: true }))] : own;
+  return isStored
+    ? [...objectChoices(view, object, conductor), ...own.map((item) => ({ ...item, isRare: true }))]
+    : own;
 }

@@ -1,5 +1,5 @@
-// The menu of an object or a component in the picture. A right click opens it, and so do the menu key and M while it has the focus.
-// A button with `data-menu-of` opens the menu of that object.
+// The menu of an object or a component in the picture. A right click opens it, and so do the menu key and M while it
+// has the focus. A button with `data-menu-of` opens the menu of that object.
 import { nothing } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Conductor } from '../store/conductor.ts';
@@ -44,7 +44,10 @@ export class ObjectMenu extends ViewElement {
   protected override render() {
     const { opened } = this;
     if (opened === undefined) return nothing;
-    const shown = shortMenu(opened.items, (label, items) => ({ label, act: () => void (this.opened = { ...opened, items }) }));
+    const shown = shortMenu(opened.items, (label, items) => ({
+      label,
+      act: () => void (this.opened = { ...opened, items }),
+    }));
     return menuList(opened.name, shown, () => this.#close());
   }
 

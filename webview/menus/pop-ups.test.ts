@@ -1,4 +1,5 @@
-// Tests what opens above the picture: the menu of an object or component, and the card with the data flow of a component.
+// Tests what opens above the picture: the menu of an object or component, and the card with the data flow of a
+// component.
 import { html } from 'lit';
 import { describe, expect, test } from 'vitest';
 import { button, click, draw, find, fire, focused, measure, pass, press, texts, values } from '../testing/browser.ts';
@@ -6,7 +7,11 @@ import { connect, type View } from '../testing/open-view.ts';
 import { outline } from '../testing/outline.ts';
 import { NEW_POD, smallScene } from '../testing/pictures.ts';
 
-const writes = ['pods', 'a', 'b', 'c', 'd', 'e', 'f'].map((resource) => ({ component: 'kube-scheduler', resource, verbs: ['create'] }));
+const writes = ['pods', 'a', 'b', 'c', 'd', 'e', 'f'].map((resource) => ({
+  component: 'kube-scheduler',
+  resource,
+  verbs: ['create'],
+}));
 
 async function open(): Promise<View> {
   const view = await connect(smallScene, { width: 800, height: 600, answers: { flows: () => writes } });
@@ -14,7 +19,10 @@ async function open(): Promise<View> {
     <kl-flow .conductor=${view.conductor} .store=${view}></kl-flow>
     <kl-object-menu .conductor=${view.conductor} .store=${view}></kl-object-menu></div>`);
   // A picture that never renders, with only the parts that these elements look at.
-  const stage = Object.assign(document.createElement('kl-architecture'), { className: 'stage', shouldUpdate: () => false });
+  const stage = Object.assign(document.createElement('kl-architecture'), {
+    className: 'stage',
+    shouldUpdate: () => false,
+  });
   const part = (name: string) => `<button id="${name}" data-component="${name}"></button><i data-edge="${name}"></i>`;
   const components = ['kube-scheduler', 'kubectl', 'kube-apiserver', 'internet'].map(part).join('');
   stage.innerHTML = `${components}<button id="pod" data-object="${NEW_POD}"></button>`;
@@ -66,12 +74,17 @@ describe('the menu of an object', () => {
     await press('n');
     expect(texts('.menu')).toEqual([]);
     await press('M');
-    expect([values('.menu', 'aria-label'), place(), focused()]).toEqual([['kube-scheduler'], ['16px', '115px'], 'Kill kube-scheduler']);
+    expect([values('.menu', 'aria-label'), place(), focused()]).toEqual([
+      ['kube-scheduler'],
+      ['16px', '115px'],
+      'Kill kube-scheduler',
+    ]);
   });
 
   test('explains the pod, and leaves the menu of the editor to parts without actions', async () => {
     const view = await open();
-    for (const target of ['#internet', '.panel']) expect(await fire(target, 'contextmenu', { clientX: 0, clientY: 0 })).toBe(false);
+    for (const target of ['#internet', '.panel'])
+      expect(await fire(target, 'contextmenu', { clientX: 0, clientY: 0 })).toBe(false);
     await fire('#pod', 'contextmenu', { clientX: 0, clientY: 0 });
     await click(button('Why?'));
     expect(view.state).toMatchObject({ isExplained: true, subject: { kind: 'object', object: NEW_POD } });

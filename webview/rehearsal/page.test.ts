@@ -12,7 +12,10 @@ const remark = {
   place: 'a.yaml:3',
   repair: undefined,
 };
-const finding = { ...remark, repair: { text: 'Sleep', proof: 'Proven with others.', state: 'offered', lines: ['+ sleep'] } } as const;
+const finding = {
+  ...remark,
+  repair: { text: 'Sleep', proof: 'Proven with others.', state: 'offered', lines: ['+ sleep'] },
+} as const;
 
 beforeEach(() => void openBrowser());
 
@@ -33,8 +36,9 @@ async function show(page: Partial<ReportPage>): Promise<readonly FromRehearsalPa
   };
   const scenarios = [{ name: 'rollout', summary: '', outcome, runs: 3, seconds: 90 }];
   await draw(
-    rehearsalPage({ kind: 'report', title: 'a', outcome, state, scenarios, openRepairs: 0, ...lists, ...page }, (message) =>
-      sent.push(message),
+    rehearsalPage(
+      { kind: 'report', title: 'a', outcome, state, scenarios, openRepairs: 0, ...lists, ...page },
+      (message) => sent.push(message),
     ),
   );
   return sent;
@@ -45,7 +49,11 @@ test.each<[Partial<ReportPage>, string]>([
   [{ state: 'stale' }, 'Out of date'],
   [{ outcome: 'not-judged', notJudged: [remark] }, 'Open questions'],
   [
-    { outcome: 'failed', state: 'repaired', findings: [{ ...finding, repair: { ...finding.repair, state: 'applied' } }] },
+    {
+      outcome: 'failed',
+      state: 'repaired',
+      findings: [{ ...finding, repair: { ...finding.repair, state: 'applied' } }],
+    },
     '1 repair applied',
   ],
 ])('is green only for a current result that has passed: %#', async (page, title) => {
@@ -82,7 +90,15 @@ test('groups the effects of an upgrade, each as text with its line and its repla
   ] as const;
   const sent = await show({
     outcome: 'failed',
-    change: { tools: ['Flux'], effects, sharedMistakes: 0, shared: [], sharedLosses: [], sharedWeaknesses: [], notRun: [] },
+    change: {
+      tools: ['Flux'],
+      effects,
+      sharedMistakes: 0,
+      shared: [],
+      sharedLosses: [],
+      sharedWeaknesses: [],
+      notRun: [],
+    },
   });
   expect([texts('h1'), texts('.effects h2'), texts('#effect-0')]).toEqual([
     ['1 harmful effect'],
@@ -101,7 +117,16 @@ test.each([
   ['passed', 'may-fail', '.risky', 'Passed, with effects to review'],
   ['not-judged', 'may-fail', '.risky', 'Open questions, with effects to review'],
 ] as const)('words the outcome %s of an upgrade with an effect of the kind %s', async (outcome, kind, tone, title) => {
-  const effect = { id: 0, kind, text: '', advice: '', fails: false, isAccepted: false, environment: undefined, place: undefined };
+  const effect = {
+    id: 0,
+    kind,
+    text: '',
+    advice: '',
+    fails: false,
+    isAccepted: false,
+    environment: undefined,
+    place: undefined,
+  };
   await show({
     outcome,
     change: {

@@ -39,8 +39,18 @@ export function rehearsalPage(page: RehearsalPage, send: Send): TemplateResult {
 function verdictOf(page: RehearsalPage): Verdict {
   if (page.kind === 'running')
     return isProving(page)
-      ? { tone: 'busy', mark: 'replay', title: 'Proving the repairs', text: 'The scenarios run again, with a repaired copy of your files.' }
-      : { tone: 'busy', mark: 'play', title: 'Rehearsing', text: 'Each run uses a separate cluster. Yours is not affected.' };
+      ? {
+          tone: 'busy',
+          mark: 'replay',
+          title: 'Proving the repairs',
+          text: 'The scenarios run again, with a repaired copy of your files.',
+        }
+      : {
+          tone: 'busy',
+          mark: 'play',
+          title: 'Rehearsing',
+          text: 'Each run uses a separate cluster. Yours is not affected.',
+        };
   if (page.kind === 'ended')
     return page.errors.length === 0
       ? { tone: 'skipped', mark: 'minus', title: 'Cancelled', text: 'Nothing was judged.' }

@@ -1,4 +1,5 @@
-// The messages between the extension and the page of a rehearsal. No timeline reaches the page, because it contains the user's Secrets.
+// The messages between the extension and the page of a rehearsal. No timeline reaches the page, because it contains the
+// user's Secrets.
 import type { RehearsalProgress, RehearsalReport, RehearsedEffect, Remark } from '../../lab-cluster/index.ts';
 
 export type RehearsalPage = { readonly title: string } & (
@@ -41,7 +42,8 @@ export interface ShownEffect
   readonly place: string | undefined;
 }
 
-export interface ShownRemark extends Pick<Remark, 'cause' | 'scenarios' | 'what' | 'because' | 'advice' | 'isOfChange'> {
+export interface ShownRemark
+  extends Pick<Remark, 'cause' | 'scenarios' | 'what' | 'because' | 'advice' | 'isOfChange'> {
   readonly id: number;
   /** `web.yaml:12` */
   readonly place: string | undefined;

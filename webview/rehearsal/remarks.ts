@@ -31,7 +31,11 @@ function titleOf({ id, what, cause }: ShownRemark, all: readonly ShownRemark[]):
   return others.has(what) ? `${what} (${cause})` : what;
 }
 
-export function sentenceOf({ what, because, isOfChange }: Pick<ShownRemark, 'what' | 'because' | 'isOfChange'>): TemplateResult {
+export function sentenceOf({
+  what,
+  because,
+  isOfChange,
+}: Pick<ShownRemark, 'what' | 'because' | 'isOfChange'>): TemplateResult {
   return isOfChange ? html`${because}.` : html`<b>${what}</b>, because ${because}.`;
 }
 
@@ -49,7 +53,8 @@ function facts({ id, place, scenarios, cause }: ShownRemark, send: Send): Templa
 
 function repairPart({ text, lines, state, proof }: ShownRepair): TemplateResult {
   const rows = lines.map(
-    (line) => html`<code class=${line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : ''}>${line}</code>`,
+    (line) =>
+      html`<code class=${line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : ''}>${line}</code>`,
   );
   return html`<div class="repair">
     <p><b>${text}.</b></p>

@@ -1,4 +1,5 @@
-// The card after Open for an image that the simulation cannot run: the route, the port and the databases, each with its line.
+// The card after Open for an image that the simulation cannot run: the route, the port and the databases, each with its
+// line.
 import { html, nothing } from 'lit';
 import type { KnownFact } from '../../lab-cluster/pictures/result-types.ts';
 import type { Story } from '../frame/story.ts';
@@ -16,7 +17,10 @@ export function knownStory({ route: { workload, port } }: KnownPage): Story {
   };
 }
 
-export function knownBody({ route: { image, hops, databases }, lines, walk }: KnownPage, conductor: Conductor): unknown {
+export function knownBody(
+  { route: { image, hops, databases }, lines, walk }: KnownPage,
+  conductor: Conductor,
+): unknown {
   const row = (sign: unknown, { text, field }: KnownFact, line = '') => {
     const link = lineLink(line, () => conductor.accept({ ask: { type: 'showField', place: field, purpose: 'look' } }));
     return html`<li>${sign}<div class="report-row"><p>${rich(text)}</p>${link}</div></li>`;
@@ -24,7 +28,9 @@ export function knownBody({ route: { image, hops, databases }, lines, walk }: Kn
   const ofHops = hops.map((hop, index) =>
     row(html`<span class="card-number" aria-hidden="true">${index + 1}</span>`, hop, lines.hops[index]),
   );
-  const ofDatabases = databases.map((fact, index) => row(icon(fact.isFailure ? 'broken' : 'store'), fact, lines.databases[index]));
+  const ofDatabases = databases.map((fact, index) =>
+    row(icon(fact.isFailure ? 'broken' : 'store'), fact, lines.databases[index]),
+  );
   const named = html`<div class="report-section"><h2>The ${databases.length === 1 ? 'database' : 'databases'} that your files name</h2>
     <ul class="report-facts">${ofDatabases}</ul></div>`;
   return html`<p class="report-lead report-quiet">We can’t run <code>${image}</code>, so there’s no page to show you. Here’s what we do know.</p>

@@ -20,7 +20,9 @@ export function reportButton(label: string, isMain: boolean, act: () => void): T
 }
 
 export function lineLink(text: string, open: () => void): TemplateResult | typeof nothing {
-  return text === '' ? nothing : html`<button class="link report-line" title="Open ${text}" @click=${open}>${text}</button>`;
+  return text === ''
+    ? nothing
+    : html`<button class="link report-line" title="Open ${text}" @click=${open}>${text}</button>`;
 }
 
 addStyles(`

@@ -1,4 +1,5 @@
-// What the card lists below a result's sentence, always in this order: address, mistakes, questions, warnings, needs, and what we assume.
+// What the card lists below a result's sentence, always in this order: address, mistakes, questions, warnings, needs,
+// and what we assume.
 import { html, nothing, type TemplateResult } from 'lit';
 import { listed, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { LineEdit, ProjectResult, ResultAddress, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
@@ -20,7 +21,11 @@ export interface ResultContext {
   readonly isTall: boolean;
 }
 
-const SIGNS: Readonly<Record<ResultFinding['type'], IconName>> = { mistake: 'broken', limit: 'half', warning: 'warning' };
+const SIGNS: Readonly<Record<ResultFinding['type'], IconName>> = {
+  mistake: 'broken',
+  limit: 'half',
+  warning: 'warning',
+};
 const MAX_OTHER_ADDRESSES = 4;
 const MAX_OTHER_PROBLEMS = 5;
 /** A larger edit would push the rest of the result out of sight. */
@@ -33,12 +38,15 @@ export function resultBody({ state, isOutdated, isDeleted, command }: FolderResu
   if (isDeleted) return againRow('Apply the folder again to bring it back.', context.conductor);
   const again = isOutdated ? againRow('This result is for the files as they were before.', context.conductor) : nothing;
   if (state.type === 'checking') return again;
-  if (state.type === 'untried') return html`${again}<p class="report-lead report-quiet">${prose(state.reason)}</p>${otherParts(context)}`;
+  if (state.type === 'untried')
+    return html`${again}<p class="report-lead report-quiet">${prose(state.reason)}</p>${otherParts(context)}`;
   const { result } = state;
   const { findings } = result;
   const isSettled = findings.every(({ type }) => type === 'warning');
   const findingsOf = (isWanted: (type: ResultFinding['type']) => boolean) =>
-    findings.map((finding, index) => (isWanted(finding.type) ? findingPart(finding, index, isOutdated, context.conductor) : nothing));
+    findings.map((finding, index) =>
+      isWanted(finding.type) ? findingPart(finding, index, isOutdated, context.conductor) : nothing,
+    );
   const isShort = !context.isTall && findings.length + context.others.length > 0;
   const same = html`<p><code>${command}</code> runs the same check in a terminal.</p>`;
   return html`${again}${addressRows(result.addresses, isSettled && !isOutdated, context)}
@@ -51,7 +59,11 @@ function againRow(text: string, conductor: Conductor): TemplateResult {
   return html`<div class="report-box"><p>${text}</p>${button}</div>`;
 }
 
-function addressRows([main, ...rest]: readonly ResultAddress[], isMain: boolean, { conductor, waiting }: ResultContext): unknown {
+function addressRows(
+  [main, ...rest]: readonly ResultAddress[],
+  isMain: boolean,
+  { conductor, waiting }: ResultContext,
+): unknown {
   if (main === undefined) return nothing;
   const open = ({ entrance }: ResultAddress) => conductor.enter(entrance.object, 'openApp', entrance);
   const others = rest.filter(({ isBroken }) => !isBroken).slice(0, MAX_OTHER_ADDRESSES);
@@ -67,7 +79,8 @@ function addressRows([main, ...rest]: readonly ResultAddress[], isMain: boolean,
 function findingPart(finding: ResultFinding, index: number, isOutdated: boolean, conductor: Conductor): TemplateResult {
   const { type, text, advice, places, fix, need } = finding;
   const colon = text.indexOf(': ');
-  const [heading, rest] = colon > 0 && colon <= MAX_HEADING ? [text.slice(0, colon), text.slice(colon + 2)] : ['', text];
+  const [heading, rest] =
+    colon > 0 && colon <= MAX_HEADING ? [text.slice(0, colon), text.slice(colon + 2)] : ['', text];
   const showLine = (place: number) => () => conductor.actOnResult({ do: 'showLine', finding: index, place });
   const links = places.map(({ file, line }, place) => lineLink(`${file}:${line}`, showLine(place)));
   const isFirst = index === 0 && type !== 'warning' && !isOutdated;
@@ -77,7 +90,9 @@ function findingPart(finding: ResultFinding, index: number, isOutdated: boolean,
       return html`<div class="report-box"><p>${prose(fix.title)}${changedLines(fix)}</p>${button}</div>`;
     }
     if (need !== undefined && !isOutdated) {
-      const button = reportButton('My cluster has it', isFirst, () => conductor.actOnResult({ do: 'confirm', finding: index }));
+      const button = reportButton('My cluster has it', isFirst, () =>
+        conductor.actOnResult({ do: 'confirm', finding: index }),
+      );
       return html`<div class="report-box"><p>${prose(advice)}</p>${button}</div>`;
     }
     if (!isFirst || places.length === 0) return advice === '' ? nothing : html`<p>${prose(advice)}</p>`;
@@ -106,7 +121,10 @@ function changedLines({ before, after }: LineEdit): unknown {
 
 function otherParts({ others, conductor }: ResultContext): unknown {
   return others.slice(0, MAX_OTHER_PROBLEMS).map(({ text, object }) => {
-    const link = object === '' ? nothing : html`<button class="link report-line" @click=${() => conductor.explain(object)}>Why?</button>`;
+    const link =
+      object === ''
+        ? nothing
+        : html`<button class="link report-line" @click=${() => conductor.explain(object)}>Why?</button>`;
     return reportPart('broken', html`<div class="report-row"><p>${marked(text)}</p>${link}</div>`, 'live');
   });
 }
@@ -117,7 +135,9 @@ function needsPart({ needs, caveats }: ProjectResult, isShort: boolean): unknown
   if (things.length === 0) return nothing;
   const all = things.flatMap(({ texts }) => texts);
   const rows = needs.map(({ label, texts }) => html`<dt>${label}</dt><dd>${rich(listed(texts, 6))}</dd>`);
-  const list = isShort ? html`<p>${rich(upperFirst(listed(all, 6)))}.</p>` : html`<dl class="report-needs">${rows}</dl>`;
+  const list = isShort
+    ? html`<p>${rich(upperFirst(listed(all, 6)))}.</p>`
+    : html`<dl class="report-needs">${rows}</dl>`;
   const notes = caveats.map((text) => html`<p class="report-quiet">${text}</p>`);
   return reportPart('cloud', html`<h2>Your real cluster must provide</h2>${list}${notes}`, 'needs');
 }
@@ -130,7 +150,9 @@ function assumedPart({ assumedImages: images, assumptions, leftOut }: ProjectRes
       : `We can’t run ${images.length} of your images, so we assume they start and answer.`;
   const sentences = [
     ...(only === undefined ? [] : [ofImages]),
-    ...(only === undefined && assumptions.length > 0 ? ['This result rests on some assumptions. Explain lists them.'] : []),
+    ...(only === undefined && assumptions.length > 0
+      ? ['This result rests on some assumptions. Explain lists them.']
+      : []),
     ...(leftOut.length > 0 ? ['We left some parts out. Explain names them.'] : []),
   ];
   return sentences.length === 0 ? nothing : reportPart('assumed', html`<p>${rich(sentences.join(' '))}</p>`, 'quiet');

@@ -7,7 +7,13 @@ import { button, click, pass, texts } from '../testing/browser.ts';
 import { openView, type ViewOptions, withPicture } from '../testing/open-view.ts';
 import { smallScene, walkOf } from '../testing/pictures.ts';
 
-const entrance = { object: 'ingresses/shop/web', label: 'shop.example/', detail: 'web', canOpen: true, request: { path: '/' } };
+const entrance = {
+  object: 'ingresses/shop/web',
+  label: 'shop.example/',
+  detail: 'web',
+  canOpen: true,
+  request: { path: '/' },
+};
 const healthy: ProjectResult = {
   outcome: 'passed',
   title: 'The wiring holds',
@@ -28,7 +34,13 @@ const mistake: ResultFinding = {
   places: [{ path: '/app/web.yaml', file: 'web.yaml', line: 7, columns: [4, 12] }],
   objects: [{ kind: 'Service', namespace: 'shop', name: 'web' }],
 };
-const fix = { title: 'Correct the selector', path: '/app/web.yaml', line: 7, before: ['    app: wbe'], after: ['    app: web'] };
+const fix = {
+  title: 'Correct the selector',
+  path: '/app/web.yaml',
+  line: 7,
+  before: ['    app: wbe'],
+  after: ['    app: web'],
+};
 const question: ResultFinding = { ...mistake, type: 'limit', need: { key: 'Secret/shop/db', root: '/app' } };
 const problem: ProblemRow = {
   object: 'services/shop/web',
@@ -42,7 +54,13 @@ const problem: ProblemRow = {
 };
 
 function folderWith(part: Partial<ProjectResult>, isOutdated = false): FolderResult {
-  return { title: 'k8s/', command: 'kubelab try k8s', cluster: [], isOutdated, state: { type: 'done', result: { ...healthy, ...part } } };
+  return {
+    title: 'k8s/',
+    command: 'kubelab try k8s',
+    cluster: [],
+    isOutdated,
+    state: { type: 'done', result: { ...healthy, ...part } },
+  };
 }
 
 async function open(result: FolderResult, rows: Partial<ClusterPicture> = {}, options: ViewOptions = {}) {
@@ -69,18 +87,31 @@ test('without findings, Open has the blue button, and the card names the retired
 test.each([
   ['a certain fix', { ...mistake, fix }, 'Fix and apply', { do: 'fix', finding: 0 }],
   ['no certain fix', mistake, 'Go to line', { do: 'showLine', finding: 0, place: 0 }],
-])('a mistake with %s has the blue button, and appears once although the cluster has it too', async (_, finding, label, action) => {
-  const view = await open(folderWith({ outcome: 'failed', findings: [finding] }), { problems: [problem] });
-  expect([sentence(), blueButtons()]).toEqual(['Broken: we found one mistake.', [label]]);
-  expect(texts('.report-part:is(.mistake,.live)')).toEqual([expect.stringContaining('app=<b>wbe</b>')]);
-  await click(button(label));
-  expect(view.sent()).toEqual([{ type: 'resultAction', action }]);
-});
+])(
+  'a mistake with %s has the blue button, and appears once although the cluster has it too',
+  async (_, finding, label, action) => {
+    const view = await open(folderWith({ outcome: 'failed', findings: [finding] }), { problems: [problem] });
+    expect([sentence(), blueButtons()]).toEqual(['Broken: we found one mistake.', [label]]);
+    expect(texts('.report-part:is(.mistake,.live)')).toEqual([expect.stringContaining('app=<b>wbe</b>')]);
+    await click(button(label));
+    expect(view.sent()).toEqual([{ type: 'resultAction', action }]);
+  },
+);
 
 test.each<[string, Partial<ProjectResult>, readonly ProblemRow[], string]>([
-  ['one warning', { findings: [{ ...mistake, type: 'warning' }] }, [problem], 'The wiring holds, but one warning needs a look.'],
+  [
+    'one warning',
+    { findings: [{ ...mistake, type: 'warning' }] },
+    [problem],
+    'The wiring holds, but one warning needs a look.',
+  ],
   ['a problem that only the cluster has', {}, [problem], 'Something in your cluster isn’t working right now.'],
-  ['two questions', { outcome: 'not-judged', findings: [question, question] }, [], '2 open questions need your answer.'],
+  [
+    'two questions',
+    { outcome: 'not-judged', findings: [question, question] },
+    [],
+    '2 open questions need your answer.',
+  ],
   ['two mistakes', { findings: [mistake, mistake] }, [], 'Broken: we found 2 mistakes.'],
 ])('with %s, the sentence does not say that all is well', async (_, part, problems, expected) => {
   await open(folderWith(part), { problems });
@@ -104,7 +135,10 @@ test('after an edit it offers Apply again, and no longer the fix', async () => {
 
 test('once a workload is deleted, it offers Apply again, and no longer Open', async () => {
   await open({ ...folderWith({}), isDeleted: true });
-  expect([sentence(), texts('.report-button')]).toEqual(['Your app, or a part of it, is no longer in the cluster.', ['Apply again']]);
+  expect([sentence(), texts('.report-button')]).toEqual([
+    'Your app, or a part of it, is no longer in the cluster.',
+    ['Apply again'],
+  ]);
 });
 
 test('Back leads from a selection to the result, and the resting card leads there again', async () => {
@@ -130,6 +164,9 @@ test.each([
 ])('a page that is loaded again shows the known route only if it did before: %s', async (showsKnown, expected) => {
   const view = await open(folderWith({}), {}, { saved: { showsResult: true, showsKnown } });
   const route = { workload: 'web', image: 'shop/web:1', port: 3000, hops: [], databases: [] };
-  await view.receive({ type: 'known', known: { title: 'web', route, lines: { hops: [], databases: [] }, walk: walkOf([]) } });
+  await view.receive({
+    type: 'known',
+    known: { title: 'web', route, lines: { hops: [], databases: [] }, walk: walkOf([]) },
+  });
   expect(sentence()).toBe(expected);
 });

@@ -25,14 +25,25 @@ export function withResult(screen: Screen, context: ScreenContext, isTall: boole
     };
   if (shown === 'result' && result !== undefined) {
     const others =
-      result.state.type === 'checking' ? [] : otherProblems(view, result.state.type === 'done' ? result.state.result.findings : []);
+      result.state.type === 'checking'
+        ? []
+        : otherProblems(view, result.state.type === 'done' ? result.state.result.findings : []);
     const report = resultBody(result, { conductor, others, waiting, isTall });
-    return { ...screen, trail: crumbs, story: resultStory(result, others), report, explanation: resultExplanation(result) };
+    return {
+      ...screen,
+      trail: crumbs,
+      story: resultStory(result, others),
+      report,
+      explanation: resultExplanation(result),
+    };
   }
   if (crumbs.length === 0) return result === undefined ? screen : withWayBack(screen, context, result.title);
   // Back must lead to the result, and not past it.
   const label = selectionOf(view) === undefined ? 'Earlier' : nameOf(selectedName(view)) || 'Selection';
-  return { ...screen, trail: [...crumbs, ...(screen.trail.length > 0 ? screen.trail : [{ label, leave: conductor.clear }])] };
+  return {
+    ...screen,
+    trail: [...crumbs, ...(screen.trail.length > 0 ? screen.trail : [{ label, leave: conductor.clear }])],
+  };
 }
 
 function crumbsOf({ view, conductor }: ScreenContext): readonly Crumb[] {

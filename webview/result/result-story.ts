@@ -16,21 +16,26 @@ export function otherProblems(view: ViewData, findings: readonly ResultFinding[]
     link?.note?.isUncounted === true &&
     findings.some((finding) => [link.note?.object, link.note?.card].some((key) => key && isAbout(finding, key)));
   return noticesOf(view).filter(
-    (notice) => notice.isRefusal !== true && !named.has(notice.object) && !named.has(notice.manifest) && !isWarnedOf(notice),
+    (notice) =>
+      notice.isRefusal !== true && !named.has(notice.object) && !named.has(notice.manifest) && !isWarnedOf(notice),
   );
 }
 
 export function resultStory({ state, isOutdated, isDeleted }: FolderResult, others: readonly Notice[]): Story {
   if (isOutdated) return story('plain', { icon: 'edit' }, 'Your files have changed.');
   if (isDeleted) return story('plain', { icon: 'file' }, 'Your app, or a part of it, is no longer in the cluster.');
-  if (state.type === 'checking') return story('plain', { icon: 'clock' }, 'Your files are applied. We’re checking whether they work…');
-  if (state.type === 'untried') return story('waiting', { icon: 'warning' }, 'Your files are applied, but we couldn’t check them.');
+  if (state.type === 'checking')
+    return story('plain', { icon: 'clock' }, 'Your files are applied. We’re checking whether they work…');
+  if (state.type === 'untried')
+    return story('waiting', { icon: 'warning' }, 'Your files are applied, but we couldn’t check them.');
   const { result } = state;
   const count = (wanted: ResultFinding['type']): number => result.findings.filter(({ type }) => type === wanted).length;
   const doubt = (sentence: string): Story => story('waiting', { icon: 'warning' }, sentence);
-  if (count('mistake') > 0) return story('bad', { icon: 'broken' }, `Broken: ${mistakeClause(count('mistake'), result)}.`);
+  if (count('mistake') > 0)
+    return story('bad', { icon: 'broken' }, `Broken: ${mistakeClause(count('mistake'), result)}.`);
   if (others.length > 0) return story('bad', { icon: 'broken' }, 'Something in your cluster isn’t working right now.');
-  if (result.workloads.all === 0) return story('plain', { icon: 'file' }, 'Your files are applied, but they have no workload to run.');
+  if (result.workloads.all === 0)
+    return story('plain', { icon: 'file' }, 'Your files are applied, but they have no workload to run.');
   if (result.outcome !== 'passed') return doubt(questionSentence(count('limit')));
   const warnings = count('warning') === 1 ? 'one warning needs' : `${count('warning')} warnings need`;
   // A result that an earlier release has saved has no title.
@@ -50,7 +55,9 @@ function mistakeClause(count: number, { addresses }: ProjectResult): string {
   if (broken === undefined) return 'we found one mistake';
   const { path = '/' } = broken.entrance.request;
   if (addresses.every(({ isBroken }) => isBroken)) return 'one mistake keeps your app from working';
-  return second === undefined && path !== '/' ? `one mistake keeps ${path} from working` : 'one mistake stops a part of your app';
+  return second === undefined && path !== '/'
+    ? `one mistake keeps ${path} from working`
+    : 'one mistake stops a part of your app';
 }
 
 function story(tone: Story['tone'], sign: Story['sign'], sentence: string): Story {

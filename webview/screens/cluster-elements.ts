@@ -1,4 +1,5 @@
-// Defines the elements of the cluster view. Its first paint shows only the header and the card, and does not wait for them.
+// Defines the elements of the cluster view. Its first paint shows only the header and the card, and does not wait for
+// them.
 import '../explanation/activity-chart.ts';
 import '../architecture/architecture-element.ts';
 import '../elements/request-list.ts';

@@ -1,4 +1,5 @@
-// Tests the whole view as a user operates it: which parts each size has, the mouse, the keys, lessons, faults and errors.
+// Tests the whole view as a user operates it: which parts each size has, the mouse, the keys, lessons, faults and
+// errors.
 import { describe, expect, test, vi } from 'vitest';
 import { labState } from '../dev/scene.ts';
 import { pictureOf, selectedName } from '../store/subject.ts';
@@ -76,13 +77,19 @@ describe('a lesson', () => {
 
   test('has a strip that opens it and takes the answer to its question', async () => {
     const view = await openView(the.smallScene, LOW);
-    await view.receive({ type: 'lesson', strip: { ...strip, question: { ask: 'Who creates `pods`?', choices: ['You', 'A controller'] } } });
+    await view.receive({
+      type: 'lesson',
+      strip: { ...strip, question: { ask: 'Who creates `pods`?', choices: ['You', 'A controller'] } },
+    });
     expect(texts('.lesson-strip legend,.lesson-strip label')).toEqual(['Who creates pods?', 'You', 'A controller']);
     await click('.lesson-task');
     find<HTMLInputElement>('input[value="1"]').checked = true;
     await fire('.lesson-strip button:not(.lesson-task)', 'keydown', { key: 'ArrowLeft' });
     expect(await fire('form', 'submit')).toBe(true);
-    expect([view.sent(), pictureOf(view.state).step]).toEqual([[{ type: 'openLesson' }, { type: 'answerLesson', choice: 1 }], 0]);
+    expect([view.sent(), pictureOf(view.state).step]).toEqual([
+      [{ type: 'openLesson' }, { type: 'answerLesson', choice: 1 }],
+      0,
+    ]);
     measure(find('.lesson-room'), { offsetHeight: 100 });
     await view.receive({ type: 'lesson', strip });
     await view.resize(600, 400);
@@ -90,11 +97,18 @@ describe('a lesson', () => {
   });
 
   test('hides faults and causes during a drill', async () => {
-    const view = await openView(withPicture(the.smallScene, { faults: [the.fault(1, 'slow', { machines: ['node-1'] })] }), LOW);
+    const view = await openView(
+      withPicture(the.smallScene, { faults: [the.fault(1, 'slow', { machines: ['node-1'] })] }),
+      LOW,
+    );
     await view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } });
     await press('w');
     await click(button('More'));
-    expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual(['architecture card', true, false]);
+    expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual([
+      'architecture card',
+      true,
+      false,
+    ]);
   });
 
   test('hides the sequence diagram and the texts of steps during a drill', async () => {
@@ -158,7 +172,11 @@ test('a view that was removed no longer reacts', async () => {
   await view.resize(700, 400);
   view.conductor.setTextView(true);
   await pass();
-  expect([await press('t'), element.querySelector('kl-text'), element.querySelector('main')?.style.width]).toEqual([false, null, '600px']);
+  expect([await press('t'), element.querySelector('kl-text'), element.querySelector('main')?.style.width]).toEqual([
+    false,
+    null,
+    '600px',
+  ]);
 });
 
 test('a hidden view renders without waiting for a frame, and a visible one waits', async () => {

@@ -29,7 +29,10 @@ async function openOnCluster() {
     if (message.type === 'ready') passOn();
     if (message.type === 'call') void answer(message.id, lab.send(message.method, message.params));
   };
-  const view = await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), { width: 600, height: 700 });
+  const view = await openViewOf(() => ({ postMessage, getState: () => undefined, setState: () => undefined }), {
+    width: 600,
+    height: 700,
+  });
   /** Lets time pass for the cluster, and then for the view. */
   const wait = async (ms = 300) => {
     await lab.platform.advance(ms);
@@ -64,7 +67,15 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Unfold'));
   await wait();
   const pods = [];
-  for (const actor of ['kubectl', 'API server', 'etcd', 'Deployment controller', 'ReplicaSet controller', 'scheduler', 'kubelet']) {
+  for (const actor of [
+    'kubectl',
+    'API server',
+    'etcd',
+    'Deployment controller',
+    'ReplicaSet controller',
+    'scheduler',
+    'kubelet',
+  ]) {
     expect(texts('.card-sentence b')[0]).toBe(actor);
     pods.push(texts('kl-architecture [data-object^="pods/default/web-"]').length);
     await press('ArrowRight');
@@ -101,7 +112,11 @@ async function withPod() {
     await opened.wait();
     return texts('.crumb-here b').join();
   };
-  return { ...opened, crumb, name: [...opened.view.state.picture.pods.values()].find(({ namespace }) => namespace === 'default')?.name };
+  return {
+    ...opened,
+    crumb,
+    name: [...opened.view.state.picture.pods.values()].find(({ namespace }) => namespace === 'default')?.name,
+  };
 }
 
 test('a pod opens, shows the line of a part, runs an action, stays open after its deletion, and closes at the same moment', async () => {
@@ -112,7 +127,10 @@ test('a pod opens, shows the line of a part, runs an action, stays open after it
   await click('.box-part[data-id="container/main"]');
   expect(view.sent()).toMatchObject([
     { type: 'boxShown', address: { kind: 'pod', name: `default/${name}` } },
-    { type: 'showField', place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] } },
+    {
+      type: 'showField',
+      place: { object: 'deployments/default/web', path: ['spec', 'template', 'spec', 'containers', 0] },
+    },
   ]);
   button('Kill', '.card').click();
   await click(button('Kill', '.card'));

@@ -41,7 +41,9 @@ export class ClusterView extends ViewElement {
   @state() private height = innerHeight;
   @state() private themeVersion = 0;
   @state() private hasElements = customElements.get('kl-bar') !== undefined;
-  @state() private screens: { readonly box: BoxScreens; readonly request: RequestScreens; readonly film: FilmScreens } | undefined;
+  @state() private screens:
+    | { readonly box: BoxScreens; readonly request: RequestScreens; readonly film: FilmScreens }
+    | undefined;
   @query('.lesson-room') private readonly lessonRoom!: HTMLElement | null;
 
   readonly #keepStory = keepEqual<Story>();
@@ -130,7 +132,9 @@ export class ClusterView extends ViewElement {
     const { subject } = this.store.state.opened?.box ?? {};
     const left = subject === undefined ? this.#boxSubject : undefined;
     this.#boxSubject = subject && ('object' in subject ? subject.object : subject.component);
-    setTimeout(() => this.#focus.restore(left === undefined ? undefined : partNamed(left)?.closest<SVGElement>('[tabindex]')));
+    setTimeout(() =>
+      this.#focus.restore(left === undefined ? undefined : partNamed(left)?.closest<SVGElement>('[tabindex]')),
+    );
   }
 
   #layOut() {
@@ -157,11 +161,16 @@ export class ClusterView extends ViewElement {
 
   #screenOf(context: ScreenContext): Screen {
     const { view, size } = context;
-    const film = view.showsFilm === true && view.film ? this.#loadedScreens()?.film.screenOf(context, view.film) : undefined;
+    const film =
+      view.showsFilm === true && view.film ? this.#loadedScreens()?.film.screenOf(context, view.film) : undefined;
     if (film !== undefined) return film;
     if (view.preview !== undefined) return previewScreen(context, view.preview, this.themeVersion);
-    if (view.lab?.phase === 'running' && view.hasPicture) return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
-    return startScreen(startStory(view), this.hasElements && tabBeforePicture(view) === 'cluster' ? architecture(view, size) : nothing);
+    if (view.lab?.phase === 'running' && view.hasPicture)
+      return this.#innerScreen(context) ?? tabScreen(context, this.themeVersion);
+    return startScreen(
+      startStory(view),
+      this.hasElements && tabBeforePicture(view) === 'cluster' ? architecture(view, size) : nothing,
+    );
   }
 
   #innerScreen(context: ScreenContext): Screen | undefined {
@@ -196,7 +205,9 @@ export class ClusterView extends ViewElement {
 
   readonly #message = ({ detail: { span, step } }: CustomEvent<{ span: number; step: number }>) => {
     const flow = shownFlow(this.store.state);
-    const message = (flow?.everyMessage ?? flow?.steps.flatMap(({ messages }) => messages))?.find((each) => each.span === span);
+    const message = (flow?.everyMessage ?? flow?.steps.flatMap(({ messages }) => messages))?.find(
+      (each) => each.span === span,
+    );
     if (step > 0) this.conductor.goToStep(step);
     if (message !== undefined) this.conductor.selectCause(span, messageText(message));
   };
@@ -216,7 +227,8 @@ export class ClusterView extends ViewElement {
   }
 
   #open(event: MouseEvent): void {
-    const object = this.#clickedNode ?? (event.target as Element).closest<HTMLElement>('[data-object]')?.dataset['object'];
+    const object =
+      this.#clickedNode ?? (event.target as Element).closest<HTMLElement>('[data-object]')?.dataset['object'];
     if (object !== undefined) {
       this.conductor.openYaml(object);
     }

@@ -33,7 +33,12 @@ export function withPage(screen: Screen, { view, conductor }: ScreenContext): Sc
   if (view.showsLegend) {
     if (customElements.get('kl-legend') === undefined) void import('../application/legend-page.ts');
     const legend = html`<kl-legend .chipOf=${sampleChip}></kl-legend>`;
-    return page('Legend', () => conductor.setSwitches({ showsLegend: false }), legend, 'All pictures use these words, marks and shapes.');
+    return page(
+      'Legend',
+      () => conductor.setSwitches({ showsLegend: false }),
+      legend,
+      'All pictures use these words, marks and shapes.',
+    );
   }
   if (!requests.isOpen) return screen;
   const list = html`<kl-requests .conductor=${conductor} .search=${requests.search} .news=${`${lab?.revision} ${lab?.newest}`}></kl-requests>`;

@@ -1,4 +1,5 @@
-// What the screens of the map, the boxes and the requests have in common: the clock, the buttons of the bar, and the explanation.
+// What the screens of the map, the boxes and the requests have in common: the clock, the buttons of the bar, and the
+// explanation.
 import { html } from 'lit';
 import type { Size } from '../frame/frame-layout.ts';
 import type { Clock, Crumb, ExplainContent, Transport } from '../frame/screen.ts';
@@ -47,7 +48,11 @@ export function replayCrumbs({ view, conductor }: ScreenContext): readonly Crumb
 }
 
 /** What the subject's definition in subjects/ says. `lead` comes before it. */
-export function explanationOf({ view, conductor, explainWidth }: ScreenContext, title: string, lead?: () => unknown): ExplainContent {
+export function explanationOf(
+  { view, conductor, explainWidth }: ScreenContext,
+  title: string,
+  lead?: () => unknown,
+): ExplainContent {
   const parts = () => {
     const [sentences, raw] = explanationColumns(view, { actions: conductor.inExplanation, width: explainWidth });
     return [[lead?.(), sentences], raw] as const;

@@ -14,7 +14,15 @@ import { hidesExplanations } from '../store/hidden-explanations.ts';
 import { boxFor } from '../store/opened-box.ts';
 import { shownOpening } from '../store/opening.ts';
 import { shownReport } from '../store/shown-result.ts';
-import { captionOf, boxOfCard, currentStep, pictureOf, selectedName, selectionOf, shownFlow } from '../store/subject.ts';
+import {
+  captionOf,
+  boxOfCard,
+  currentStep,
+  pictureOf,
+  selectedName,
+  selectionOf,
+  shownFlow,
+} from '../store/subject.ts';
 import { shownFile, shownTab } from '../store/tabs.ts';
 import { isPast, nowOf } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
@@ -45,7 +53,10 @@ export function tabScreen(context: ScreenContext, themeVersion: number): Screen 
   const sequence = hasSequence ? sequenceLevel(context) : undefined;
   const story = isHidden ? hiddenStory(view) : withFaultyField(context, subjectStory(view));
   const replay = replayCrumbs(context);
-  const opener = isHidden || shownReport(view) !== undefined ? nothing : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
+  const opener =
+    isHidden || shownReport(view) !== undefined
+      ? nothing
+      : html`<kl-open .conductor=${conductor} .view=${view}></kl-open>`;
   return {
     trail: [...replay, ...(sequence?.crumbs ?? [])],
     clock: clockOf(view),
@@ -58,10 +69,18 @@ export function tabScreen(context: ScreenContext, themeVersion: number): Screen 
   };
 }
 
-export function previewScreen(context: ScreenContext, { title, objectCount, files, notice }: Preview, themeVersion: number): Screen {
+export function previewScreen(
+  context: ScreenContext,
+  { title, objectCount, files, notice }: Preview,
+  themeVersion: number,
+): Screen {
   const { view, conductor } = context;
   const story = storyOf(captionOf(view));
-  const apply: Offer = { label: objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`, icon: 'play', run: 'applyPreview' };
+  const apply: Offer = {
+    label: objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`,
+    icon: 'play',
+    run: 'applyPreview',
+  };
   const isSelection = view.subject.kind === 'preview' && view.subject.selected !== '';
   return {
     trail: [{ label: `Preview of ${title}`, leave: conductor.closePreview }],
@@ -104,12 +123,20 @@ function withSequence({ view, size }: ScreenContext): unknown {
 /** The story is the selection, else the current step, else the worst problem. */
 function subjectStory(view: ViewState): Story {
   const selected = selectedName(view);
-  const inside = selected === '' ? [insideOffer(boxOfCard(view))] : [insideOffer(boxFor(selected)), workloadOffer(view, selected)];
+  const inside =
+    selected === '' ? [insideOffer(boxOfCard(view))] : [insideOffer(boxFor(selected)), workloadOffer(view, selected)];
   const story = storyOf(captionOf(view), inside[0]);
-  return { ...story, isSelection: selectionOf(view) !== undefined, offers: [...story.offers, ...(inside[1] ? [inside[1]] : [])] };
+  return {
+    ...story,
+    isSelection: selectionOf(view) !== undefined,
+    offers: [...story.offers, ...(inside[1] ? [inside[1]] : [])],
+  };
 }
 
-/** A step that fails because of a line in the user's file offers to edit it. Built-in objects have no file, and stay as they are. */
+/**
+ * A step that fails because of a line in the user's file offers to edit it. Built-in objects have no file, and stay as
+ * they are.
+ */
 function withFaultyField({ view, conductor }: ScreenContext, story: Story): Story {
   const step = story.isSelection ? undefined : currentStep(view);
   const place = step && faultyFieldOf(step, view.picture);

@@ -28,7 +28,8 @@ test('a click or a key selects a step, and Enter asks why', async () => {
   const events = await show({ flow, step: 2 });
   expect(texts('[aria-selected=true] .screen-reader')).toEqual([expect.stringMatching(/^Step 2\. /)]);
   await click('#sequence-row-3');
-  for (const key of ['ArrowDown', 'ArrowUp', 'End', 'ArrowRight', 'Enter']) await fire('[role=listbox]', 'keydown', { key });
+  for (const key of ['ArrowDown', 'ArrowUp', 'End', 'ArrowRight', 'Enter'])
+    await fire('[role=listbox]', 'keydown', { key });
   await click(button('Show every message'));
   expect(events).toEqual([
     ...[4, 3, 1, 5].map((number) => ({ number })),

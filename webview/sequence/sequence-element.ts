@@ -1,4 +1,5 @@
-// The sequence diagram of a flow. It is a list box whose options are the steps, or all messages. Only the rows in sight are painted.
+// The sequence diagram of a flow. It is a list box whose options are the steps, or all messages. Only the rows in sight
+// are painted.
 import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
@@ -7,7 +8,11 @@ import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import type { Measure } from '../../lab-cluster/pictures/layout-types.ts';
 import type { Part } from '../../lab-cluster/pictures/paint/scene.ts';
-import { type Band, layOutSequence, type SequenceLayout } from '../../lab-cluster/pictures/sequence/lay-out-sequence.ts';
+import {
+  type Band,
+  layOutSequence,
+  type SequenceLayout,
+} from '../../lab-cluster/pictures/sequence/lay-out-sequence.ts';
 import { paintBand, paintHead, paintLegend } from '../../lab-cluster/pictures/sequence/paint-sequence.ts';
 import { TRUNCATED_TEXT } from '../../lab-cluster/pictures/sequence/texts.ts';
 import { ViewElement } from '../elements/view-element.ts';
@@ -47,7 +52,13 @@ export class SequenceElement extends ViewElement {
 
   get #layout(): SequenceLayout | undefined {
     if (this.flow === undefined || this.flow.steps.length === 0) return undefined;
-    return this.#layOut(this.flow, this.showsEveryMessage, Math.max(this.width, minWidth), this.height, drawingMeasure());
+    return this.#layOut(
+      this.flow,
+      this.showsEveryMessage,
+      Math.max(this.width, minWidth),
+      this.height,
+      drawingMeasure(),
+    );
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -66,7 +77,9 @@ export class SequenceElement extends ViewElement {
     const { flow, bands, isUnfolded } = layout;
     const current = this.#currentIn(layout);
     const [top, bottom] = [(this.block - 1) * blockHeight, (this.block + 2) * blockHeight + this.height];
-    const shown = [...bands.entries()].filter(([index, { y }]) => !isUnfolded || index === current || (y >= top && y < bottom));
+    const shown = [...bands.entries()].filter(
+      ([index, { y }]) => !isUnfolded || index === current || (y >= top && y < bottom),
+    );
     return html`<div class="sequence" .style=${size}>
       ${guard([layout], () => drawn(paintHead(layout)))}
       <div class="sequence-rows" role="listbox" tabindex="0" .style=${`min-width:${layout.width}px`}
@@ -76,7 +89,8 @@ export class SequenceElement extends ViewElement {
         ${repeat(
           shown,
           ([index]) => index,
-          ([index, band]) => guard([layout, this.step, index === current], () => this.#option(layout, band, index, current)),
+          ([index, band]) =>
+            guard([layout, this.step, index === current], () => this.#option(layout, band, index, current)),
         )}
       </div>
       <div class="sequence-foot">
@@ -121,7 +135,9 @@ export class SequenceElement extends ViewElement {
   #currentIn({ bands, isUnfolded }: SequenceLayout): number {
     if (isUnfolded && this.selectedSpan !== undefined) {
       const selected =
-        bands[this.chosen]?.span === this.selectedSpan ? this.chosen : bands.findIndex(({ span }) => span === this.selectedSpan);
+        bands[this.chosen]?.span === this.selectedSpan
+          ? this.chosen
+          : bands.findIndex(({ span }) => span === this.selectedSpan);
       if (selected >= 0) return selected;
     }
     return this.step === 0 ? -1 : bands.findIndex(({ number }) => number === this.step);
@@ -154,7 +170,8 @@ export class SequenceElement extends ViewElement {
     event.preventDefault();
     event.stopPropagation();
     const band = bands[current];
-    if (move === 0 && band !== undefined) this.#send('kl-message', { span: band.messages.at(-1)?.span ?? band.span, step: band.number });
+    if (move === 0 && band !== undefined)
+      this.#send('kl-message', { span: band.messages.at(-1)?.span ?? band.span, step: band.number });
     else this.#choose(Math.max(0, Math.min(current + move, bands.length - 1)));
   };
 

@@ -1,4 +1,5 @@
-// Draws the diagrams of the Architecture tab as SVG files. It reads their elements, so the files have what is on screen.
+// Draws the diagrams of the Architecture tab as SVG files. It reads their elements, so the files have what is on
+// screen.
 import { sequenceFile } from '../../lab-cluster/pictures/sequence/sequence-file.ts';
 import type { ArchitectureElement } from '../architecture/architecture-element.ts';
 import { architectureFile } from '../../lab-cluster/explain/view-model/architecture/architecture-file.ts';
@@ -12,7 +13,10 @@ export function shownDiagrams(cluster: ArchitectureElement['picture']): readonly
   const pictures: SavedPicture[] = [];
   if (architecture !== null || sequence === null) {
     const { flow, step, nowUs, isUnfolded, showsSystemPods = false } = architecture ?? {};
-    pictures.push({ kind: 'architecture', svg: architectureFile({ picture: cluster, flow, step, nowUs, isUnfolded, showsSystemPods }) });
+    pictures.push({
+      kind: 'architecture',
+      svg: architectureFile({ picture: cluster, flow, step, nowUs, isUnfolded, showsSystemPods }),
+    });
   }
   if (sequence?.flow?.steps.length) pictures.push({ kind: 'sequence', svg: sequenceFile([sequence.flow], sequence) });
   if (pictures.length === 0) throw new Error('There is no sequence to save yet. Apply a manifest first.');

@@ -1,6 +1,11 @@
 // Shows a solution as a person would follow it: comments, commands, and each edit as a coloured diff.
 import { html, type TemplateResult } from 'lit';
-import { type DiffLine, type Edit, type SolutionPart, solutionParts } from '../../lab-cluster/features/course/solution/solution-parts.ts';
+import {
+  type DiffLine,
+  type Edit,
+  type SolutionPart,
+  solutionParts,
+} from '../../lab-cluster/features/course/solution/solution-parts.ts';
 import './styles.ts';
 
 export function solutionView(solution: string): TemplateResult {
@@ -30,7 +35,9 @@ export function diffView(hunks: Edit['hunks']): TemplateResult {
 /** The styles add the signs, so that a copy of the lines has none. */
 function lineView({ change, text }: DiffLine, other: string | undefined): TemplateResult {
   const known = other?.split(/([\s=,]+)/);
-  const marked = text.split(/([\s=,]+)/).map((word) => (known === undefined || known.includes(word) ? word : html`<b>${word}</b>`));
+  const marked = text
+    .split(/([\s=,]+)/)
+    .map((word) => (known === undefined || known.includes(word) ? word : html`<b>${word}</b>`));
   if (change === 'kept') return html`<span>${text}${'\n'}</span>`;
   return change === 'added' ? html`<ins>${marked}${'\n'}</ins>` : html`<del>${marked}${'\n'}</del>`;
 }
@@ -39,6 +46,10 @@ function lineView({ change, text }: DiffLine, other: string | undefined): Templa
 function counterpart(hunk: readonly DiffLine[], index: number): string | undefined {
   const first = hunk[index]?.change === 'added' ? index - 1 : index;
   const [before, removed, added, after] = [-1, 0, 1, 2].map((offset) => hunk[first + offset]);
-  const isPair = removed?.change === 'removed' && added?.change === 'added' && before?.change !== 'removed' && after?.change !== 'added';
+  const isPair =
+    removed?.change === 'removed' &&
+    added?.change === 'added' &&
+    before?.change !== 'removed' &&
+    after?.change !== 'added';
   return isPair ? (first === index ? added : removed).text : undefined;
 }

@@ -1,4 +1,5 @@
-// What the caption says about the application beyond the cluster's objects: the calls that fail, and what a broken link does to them.
+// What the caption says about the application beyond the cluster's objects: the calls that fail, and what a broken link
+// does to them.
 import type { Diagram, Problem as Note, NoteRow } from '../../lab-cluster/pictures/diagram-types.ts';
 import type { Caption, Cell, Offer } from './caption.ts';
 import { knownApplication, noteOf, shownApplication } from './application.ts';
@@ -37,7 +38,9 @@ function failureOffer({ picture }: ViewData, call: FailingCall | undefined): Off
   return call && picture.trafficTo?.length ? { label: 'Show a failed request', failedAt: call.to.key } : undefined;
 }
 
-/** A setting with a wrong host or port becomes a problem only when a call fails. Until then, nothing may say "ready". */
+/**
+ * A setting with a wrong host or port becomes a problem only when a call fails. Until then, nothing may say "ready".
+ */
 export function doubtText(view: ViewData): string | undefined {
   const { cards = [], lines = [] } = shownApplication(view)?.diagram ?? {};
   const doubted = cards.find(({ doubt }) => doubt !== undefined);
@@ -50,16 +53,28 @@ export function doubtText(view: ViewData): string | undefined {
   return `The pods are running, but calls from **${from.name}** to **${to.name}** may fail: ${why}.${more}`;
 }
 
-/** The sentence while all workloads are ready. It mentions calls only if there were some. Undefined in the Architecture picture. */
-export function calmText(view: ViewData, own: readonly { readonly name: string }[], assumed: number): string | undefined {
+/**
+ * The sentence while all workloads are ready. It mentions calls only if there were some. Undefined in the Architecture
+ * picture.
+ */
+export function calmText(
+  view: ViewData,
+  own: readonly { readonly name: string }[],
+  assumed: number,
+): string | undefined {
   const application = shownApplication(view);
   if (application === undefined || own[0] === undefined) return undefined;
   const { diagram, traffic } = application;
   const ready = own.length === 1 ? `**${own[0].name}** is ready` : `${allWorkloads(own.length)} are ready`;
   const calls = Object.values(traffic).some(({ total }) => total > 0) ? ' and no calls are failing' : '';
   const who =
-    own.length === 1 ? 'it behaves' : assumed === own.length ? 'they behave' : `${assumed} of them behave${assumed === 1 ? 's' : ''}`;
-  const unseen = own.length > 1 && lacksCalls(diagram) ? `, and cannot see what ${assumed === 1 ? 'it calls' : 'they call'}` : '';
+    own.length === 1
+      ? 'it behaves'
+      : assumed === own.length
+        ? 'they behave'
+        : `${assumed} of them behave${assumed === 1 ? 's' : ''}`;
+  const unseen =
+    own.length > 1 && lacksCalls(diagram) ? `, and cannot see what ${assumed === 1 ? 'it calls' : 'they call'}` : '';
   return `${ready}${calls}.${assumed === 0 ? '' : ` The simulation **assumes** how ${who}${unseen}.`}`;
 }
 
@@ -83,7 +98,8 @@ export function withApplication(view: ViewData, problem: Notice, caption: Captio
     return { ...caption, offer: caption.offer ?? { label: 'Show in Architecture', tab: 'cluster' } };
   }
   const note = noteOf(application.diagram, problem);
-  const repair = note?.place === undefined ? caption.repair : { object: note.object, source: note.place, line: note.place.line };
+  const repair =
+    note?.place === undefined ? caption.repair : { object: note.object, source: note.place, line: note.place.line };
   const marked = { ...caption, icon: 'broken', repair, values: note && valueCells(note) } as const;
   if (note === undefined || problem.link === undefined) return marked;
   const { direct } = affectedCalls(application.diagram, application.traffic, note);
@@ -128,10 +144,13 @@ function titleWithName({ title, wrong }: Note): string {
   );
 }
 
-/** Only the Application picture shows traffic, so only there a selected Service or route offers it beside the caption. */
+/**
+ * Only the Application picture shows traffic, so only there a selected Service or route offers it beside the caption.
+ */
 export function trafficOffer(view: ViewData, object: string): Offer | undefined {
   const card = shownApplication(view)?.diagram.cards.find(({ key }) => key === object);
-  if (card?.presence !== 'exists' || view.goal.at !== 'live' || !TRAFFIC_TARGETS.includes(object.split('/')[0] ?? '')) return undefined;
+  if (card?.presence !== 'exists' || view.goal.at !== 'live' || !TRAFFIC_TARGETS.includes(object.split('/')[0] ?? ''))
+    return undefined;
   const isRunning = view.picture.trafficTo?.includes(object) === true;
   return isRunning
     ? { label: ACTION_NAMES.stopTraffic, command: 'stopTraffic', object }

@@ -19,16 +19,29 @@ export function knownApplication(view: ViewData): Application | undefined {
   if (application === undefined) return undefined;
   const diagram = lasting(application.diagram, picture.problems, sources, faultyLines);
   // The two answers arrive one after the other. Calls of another instant must not explain this one.
-  return { ...application, diagram, traffic: application.isPast === (cursor.at === 'past') ? application.traffic : noTraffic };
+  return {
+    ...application,
+    diagram,
+    traffic: application.isPast === (cursor.at === 'past') ? application.traffic : noTraffic,
+  };
 }
 
 const noTraffic: Traffic = {};
 
-/** Leaves out the problems that the next object of a file may still repair, and gives the others their line in the file. */
+/**
+ * Leaves out the problems that the next object of a file may still repair, and gives the others their line in the file.
+ */
 const lasting = memo(
-  (diagram: Diagram, rows: ViewData['picture']['problems'], sources: ViewData['sources'], lines: ViewData['faultyLines']): Diagram => {
+  (
+    diagram: Diagram,
+    rows: ViewData['picture']['problems'],
+    sources: ViewData['sources'],
+    lines: ViewData['faultyLines'],
+  ): Diagram => {
     if (diagram.problems.length === 0) return diagram;
-    const unsettled = new Set(rows?.filter(({ isNew }) => isNew).map((row) => noteOf(diagram, { manifest: row.object, link: { row } })));
+    const unsettled = new Set(
+      rows?.filter(({ isNew }) => isNew).map((row) => noteOf(diagram, { manifest: row.object, link: { row } })),
+    );
     const files = new Map(sources.map(({ object, file }) => [object, file]));
     const placed = (problem: Problem): Problem => {
       const [file, line] = [files.get(problem.object), lines[faultyField(problem)]];
@@ -47,7 +60,10 @@ interface Told {
   readonly link?: { readonly row?: ProblemRow; readonly note?: Problem };
 }
 
-/** The note in the picture that belongs to a problem of the answer. A note may blame a field of another object than its link does. */
+/**
+ * The note in the picture that belongs to a problem of the answer. A note may blame a field of another object than its
+ * link does.
+ */
 export function noteOf(diagram: Diagram, { manifest, link }: Told): Problem | undefined {
   const row = link?.row;
   const notes = notesByName(diagram);
@@ -56,7 +72,11 @@ export function noteOf(diagram: Diagram, { manifest, link }: Told): Problem | un
 }
 
 const notesByName = memo(({ problems }: Diagram): ReadonlyMap<string, Problem> => {
-  return new Map(problems.toReversed().flatMap((note) => [note.object, faultyField(note), note.key].map((name) => [name, note] as const)));
+  return new Map(
+    problems
+      .toReversed()
+      .flatMap((note) => [note.object, faultyField(note), note.key].map((name) => [name, note] as const)),
+  );
 });
 
 /** The card of an object, or the card that has the object as a pod or a tag, or stands for it. */
@@ -64,7 +84,10 @@ export function cardOf({ cards }: Diagram, object: string): Card | undefined {
   const has = ({ key }: { readonly key: string }) => key === object;
   return (
     cards.find(has) ??
-    cards.find(({ workload, tags, standsFor = [] }) => workload?.pods.some(has) === true || tags.some(has) || standsFor.includes(object))
+    cards.find(
+      ({ workload, tags, standsFor = [] }) =>
+        workload?.pods.some(has) === true || tags.some(has) || standsFor.includes(object),
+    )
   );
 }
 

@@ -51,7 +51,12 @@ export function needsAttention(picture: Picture): readonly Attention[] {
   const listed = new Set(found.map(({ object }) => object));
   for (const loop of picture.loops.filter((row) => !listed.has(loopObject(row)))) {
     if (loop.actual < loop.desired && !(isSystem(loop) && loop.health === 'waiting')) {
-      found.push({ object: loopObject(loop), process: '', name: loop.name, text: loop.reason || `${loop.desired - loop.actual} to go` });
+      found.push({
+        object: loopObject(loop),
+        process: '',
+        name: loop.name,
+        text: loop.reason || `${loop.desired - loop.actual} to go`,
+      });
     }
   }
   const said = new Set<string>();
@@ -59,9 +64,19 @@ export function needsAttention(picture: Picture): readonly Attention[] {
     const look = podLook(pod);
     // Of several pods of a workload in the same state for the same reason, only the first is listed.
     const same = `${pod.workload} ${look} ${pod.reason}`;
-    if (found.length < maxPods && (look === 'broken' || look === 'pending') && !said.has(same) && !listed.has(podObject(pod))) {
+    if (
+      found.length < maxPods &&
+      (look === 'broken' || look === 'pending') &&
+      !said.has(same) &&
+      !listed.has(podObject(pod))
+    ) {
       said.add(same);
-      found.push({ object: podObject(pod), process: '', name: pod.name, text: pod.reason || pod.healthReason || pod.status });
+      found.push({
+        object: podObject(pod),
+        process: '',
+        name: pod.name,
+        text: pod.reason || pod.healthReason || pod.status,
+      });
     }
   }
   return found;

@@ -64,7 +64,9 @@ export class Boxes {
       this.whatIfs.closeEdit();
       this.close();
       if (shownRequest(this.#store.state)) this.#store.dispatch({ do: 'scene', scene: clusterNow });
-      throw new Error(`The inside did not load. Check the network, and open it again. ${(error as Error).message}`, { cause: error });
+      throw new Error(`The inside did not load. Check the network, and open it again. ${(error as Error).message}`, {
+        cause: error,
+      });
     }
   }
 
@@ -86,11 +88,13 @@ export class Boxes {
     if ('skipToUs' in cardAction) this.#effects.skipTo(cardAction.skipToUs);
     else if ('open' in cardAction) this.open(cardAction.open);
     else if ('edit' in cardAction) this.#host.send({ type: 'showField', place: cardAction.edit, purpose: 'edit' });
-    else if ('command' in cardAction) this.#host.send({ type: 'enter', object: cardAction.object, command: cardAction.command });
+    else if ('command' in cardAction)
+      this.#host.send({ type: 'enter', object: cardAction.object, command: cardAction.command });
     else if ('describeImage' in cardAction) this.#host.send({ type: 'describeImage', image: cardAction.describeImage });
     else if (box !== undefined && !this.#isPoking) {
       // The action is for the object on screen, also if the controller has moved on to another.
-      const address = 'follows' in box && box.follows !== undefined ? { ...box.address, follows: box.follows } : box.address;
+      const address =
+        'follows' in box && box.follows !== undefined ? { ...box.address, follows: box.follows } : box.address;
       this.#isPoking = true;
       // The user wants to see what happens to this pod, also if a lesson would move on to its successor.
       if (address.kind === 'pod') this.#store.dispatch({ do: 'box', part: { address } });

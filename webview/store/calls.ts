@@ -8,7 +8,10 @@ export interface FailingCall extends LineTraffic {
   readonly to: Card;
 }
 
-/** The calls with most failures come first. A Service only passes calls on, so its line to the pods does not count again. */
+/**
+ * The calls with most failures come first. A Service only passes calls on, so its line to the pods does not count
+ * again.
+ */
 export function failingCalls({ cards, lines }: Diagram, traffic: Traffic): readonly FailingCall[] {
   const byKey = new Map(cards.map((card) => [card.key, card]));
   return lines
@@ -25,7 +28,9 @@ export function affectedCalls(diagram: Diagram, traffic: Traffic, problem: Pick<
   const line = diagram.lines.find(({ key }) => key === problem.line);
   const targets = line?.role === 'selects' ? [line.from] : withServices(diagram, line?.from ?? problem.card ?? '');
   const isOnLine = line !== undefined && isCall(line);
-  const direct = failing.filter(({ from, to }) => (isOnLine ? from.key === line.from && to.key === line.to : targets.includes(to.key)));
+  const direct = failing.filter(({ from, to }) =>
+    isOnLine ? from.key === line.from && to.key === line.to : targets.includes(to.key),
+  );
   const all = new Set(direct);
   const visited = new Set<string>();
   // A set also iterates over what is added meanwhile.
@@ -48,18 +53,28 @@ export function callText({ evidence, label, isAssumed }: Line, counts: LineTraff
   if (counts !== undefined) {
     const { total, failed, early } = counts;
     const start = early ? `The Service refused ${plural(early, 'call')} while its pods were starting.` : '';
-    const rest = failed > 0 ? failureText(counts) : `${plural(total, 'call')}${early ? ' since then' : ''}, none failed.`;
+    const rest =
+      failed > 0 ? failureText(counts) : `${plural(total, 'call')}${early ? ' since then' : ''}, none failed.`;
     return `${start} ${total > 0 ? rest : ''}`.trim() + why;
   }
   return evidence === 'named' ? `No calls. Only ${label || 'a setting'} names it.` : 'No calls.';
 }
 
 /** `All 600 calls were refused.` */
-export function failureText({ total, failed, failure }: Pick<LineTraffic, 'total' | 'failed' | 'failure'>, between = ''): string {
+export function failureText(
+  { total, failed, failure }: Pick<LineTraffic, 'total' | 'failed' | 'failure'>,
+  between = '',
+): string {
   const calls =
-    total === 1 ? 'The only call' : failed === total ? `All ${count(total)} calls` : `${count(failed)} of ${count(total)} calls`;
+    total === 1
+      ? 'The only call'
+      : failed === total
+        ? `All ${count(total)} calls`
+        : `${count(failed)} of ${count(total)} calls`;
   const subject = between === '' ? calls : `${calls} ${between}`;
   if (failure === 'refused') return `${subject} ${failed === 1 ? 'was' : 'were'} refused.`;
   if (failure === 'timed out') return `${subject} timed out.`;
-  return failure.startsWith('status ') ? `${subject} got ${failure}.` : `${subject} failed${failure === '' ? '' : `: ${failure}`}.`;
+  return failure.startsWith('status ')
+    ? `${subject} got ${failure}.`
+    : `${subject} failed${failure === '' ? '' : `: ${failure}`}.`;
 }

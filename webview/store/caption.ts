@@ -1,4 +1,5 @@
-// The caption, which the card shows: one sentence about what happened, its evidence, and what the user can do from there.
+// The caption, which the card shows: one sentence about what happened, its evidence, and what the user can do from
+// there.
 import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { FaultWish, FromView, ObjectCommand, Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
@@ -20,7 +21,12 @@ export interface Caption {
   /** A component's hexagon replaces the icon. */
   readonly badge?: PartKind | 'power' | 'bolt' | undefined;
   /** So does the number of a step. */
-  readonly step?: { readonly isFolded?: boolean; readonly number: number; readonly of: number; readonly kind: Flow['kind'] };
+  readonly step?: {
+    readonly isFolded?: boolean;
+    readonly number: number;
+    readonly of: number;
+    readonly kind: Flow['kind'];
+  };
   /** Its place among the problems. The index counts from 0. */
   readonly problem?: { readonly index: number; readonly of: number };
   /** That place in words, such as `Problem 2 of 3`. Default: from `problem`. */
@@ -80,7 +86,12 @@ export type Operation =
   | { readonly tab: 'cluster' }
   | { readonly manifest: Repair }
   /** The editor does it. */
-  | { readonly ask: Extract<FromView, { readonly type: 'remedy' | 'applyAgain' | 'openRejected' | 'showField' | 'addPart' }> }
+  | {
+      readonly ask: Extract<
+        FromView,
+        { readonly type: 'remedy' | 'applyAgain' | 'openRejected' | 'showField' | 'addPart' }
+      >;
+    }
   | { readonly fault: FaultWish }
   /** These two take the id of a fault. */
   | { readonly repair: number | 'all' }
@@ -120,5 +131,10 @@ export function withRemedy(caption: Caption, remedy: Remedy | undefined): Captio
 }
 
 export function remedyOffer(remedy: Remedy): Offer {
-  return { label: remedy.label, tooltip: remedy.steps.map(stepCommand).join('\n'), icon: 'bolt', ask: { type: 'remedy', remedy } };
+  return {
+    label: remedy.label,
+    tooltip: remedy.steps.map(stepCommand).join('\n'),
+    icon: 'bolt',
+    ask: { type: 'remedy', remedy },
+  };
 }

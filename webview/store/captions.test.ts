@@ -1,4 +1,5 @@
-// Tests the sentences about the live cluster: its problems, what a request led to, what needs attention, and who is at work.
+// Tests the sentences about the live cluster: its problems, what a request led to, what needs attention, and who is at
+// work.
 import { expect, test } from 'vitest';
 import type { ClusterPicture, Episode } from '../../lab-cluster/index.ts';
 import { crashOf, member, members, node, origin, pod, span } from '../dev/rows.ts';
@@ -26,25 +27,43 @@ function lastStepOf({ spans }: Episode): typeof scalingFlow {
 }
 
 const after = (episode: Episode, rows: Partial<ClusterPicture> = {}, lab: Parameters<typeof labState>[0] = {}) =>
-  the.stateWith(rows, { episode, flow: lastStepOf(episode), lab: labState({ newest: 1, timeUs: origin + 6_000_000, ...lab }) });
+  the.stateWith(rows, {
+    episode,
+    flow: lastStepOf(episode),
+    lab: labState({ newest: 1, timeUs: origin + 6_000_000, ...lab }),
+  });
 const down = (...names: string[]) => ({ components: the.nodes(2, names).components });
 const machine = ['kubelet/node-2', 'containerd/node-2', 'kube-proxy/node-2'];
 const lost = { nodes: [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)] };
-const status = (part: Partial<ClusterPicture['etcdStatus']>) => ({ etcdStatus: { ...the.threeMembers.etcdStatus, ...part } });
-const healthy = members(member('etcd-0', 'follower', 4, 421), member('etcd-1', 'leader', 4, 421), member('etcd-2', 'follower', 4, 421));
+const status = (part: Partial<ClusterPicture['etcdStatus']>) => ({
+  etcdStatus: { ...the.threeMembers.etcdStatus, ...part },
+});
+const healthy = members(
+  member('etcd-0', 'follower', 4, 421),
+  member('etcd-1', 'leader', 4, 421),
+  member('etcd-2', 'follower', 4, 421),
+);
 
 test('each problem has a sentence, its facts, and the object or process that can solve it', async () => {
   const rows = (part: Partial<ClusterPicture>) => the.stateWith(part);
   const unanswered = the.rejected('connection refused', 503);
   const pods = [the.webPod('a', 'node-1', the.crashing), pod('solo', 'node-1', the.crashing)];
-  const crashes = { pods, loops: [the.loop('web', 0, 1, { health: 'broken', healthReason: 'Error' })], problems: pods.map(crashOf) };
+  const crashes = {
+    pods,
+    loops: [the.loop('web', 0, 1, { health: 'broken', healthReason: 'Error' })],
+    problems: pods.map(crashOf),
+  };
   const cutOff = healthy.etcd.map((row, index) => (index === 0 ? { ...row, absence: 'cut off' as const } : row));
   const process = (name: string) => ({ name, host: name, up: false, restarts: 0, watches: [], controllers: [] });
   const schedulers = ['control-plane', 'control-plane-2', 'control-plane-3'].map((host) => `kube-scheduler/${host}`);
   const scenes: Readonly<Record<string, ViewState>> = {
-    'a refused request': after(the.rejected('Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1: must be positive')),
+    'a refused request': after(
+      the.rejected('Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1: must be positive'),
+    ),
     'a short name of a pod': after(the.rejected('pods "web-x2kqp" not found', 404, 'delete Pod web-x2kqp')),
-    'a pod that does not exist': after(the.rejected('pods "solo" not found', 404, 'delete Pod solo'), { pods: [pod('solo', 'node-1')] }),
+    'a pod that does not exist': after(the.rejected('pods "solo" not found', 404, 'delete Pod solo'), {
+      pods: [pod('solo', 'node-1')],
+    }),
     'a timeout of etcd': after(the.rejected('etcdserver: request timed out', 500)),
     'no answer': after({ ...unanswered, spans: unanswered.spans.slice(0, 2) }),
     'a refused request, seen from the past': { ...after(unanswered), ...the.inThePast },
@@ -66,14 +85,18 @@ test('each problem has a sentence, its facts, and the object or process that can
     'its kubelet is down': rows({ ...lost, ...down('kubelet/node-2') }),
     'its node is off': rows({ ...lost, ...down(...machine), pods: [] }),
     'its machine is off, and it is still Ready': rows(down(...machine)),
-    'a node without processes is not ready': rows({ nodes: [node('node-9', 0, 0, { ready: 'False', state: 'NotReady' })] }),
+    'a node without processes is not ready': rows({
+      nodes: [node('node-9', 0, 0, { ready: 'False', state: 'NotReady' })],
+    }),
     'a node has no network plugin, and a machine has not joined': rows({
       nodes: [node('node-1', 0, 0, { ready: 'False', state: 'NotReady', lacksNetwork: true })],
       ...down('kubelet/node-2'),
     }),
     'a machine that is no node is off': rows({ components: [process('cloud-controller-manager'), process('dns')] }),
     'one of three schedulers is down': rows({ components: the.threeControlPlanes(schedulers.slice(0, 1)) }),
-    'all of them, and the load balancer': rows({ components: the.threeControlPlanes([...schedulers, 'api-load-balancer']) }),
+    'all of them, and the load balancer': rows({
+      components: the.threeControlPlanes([...schedulers, 'api-load-balancer']),
+    }),
     'a workload and a single pod crash': rows(crashes),
     'the same during a drill': the.stateWith(crashes, { lesson: { place: '', title: '', hidesCauses: true } }),
     'the same status without a verdict': rows({ ...crashes, problems: [] }),
@@ -120,12 +143,18 @@ test('without a problem, the caption says what the newest request led to, or how
   const site = 'websites.lab.example/shop/a';
   const two = loops(the.loop('web', 2, 2), the.loop('api', 1, 1));
   const scenes: Readonly<Record<string, ViewState>> = {
-    'no workload of the user': the.stateWith({ pods: rolling, ...loops(the.loop('dns', 0, 1, { namespace: 'kube-system' })) }),
+    'no workload of the user': the.stateWith({
+      pods: rolling,
+      ...loops(the.loop('dns', 0, 1, { namespace: 'kube-system' })),
+    }),
     'the same during a lesson': the.stateWith(loops(), { lesson: { place: '', title: '', hidesCauses: false } }),
     'two workloads, at work': the.stateWith(two, { lab: labState({ idle: false }) }),
     'a rollout': the.stateWith({ pods: rolling, ...two }),
     'a rollout that lacks a pod': the.stateWith({ pods: rolling, ...loops(the.loop('web', 1, 2)) }),
-    'a rollout while another workload starts': the.stateWith({ pods: rolling, ...loops(the.loop('web', 2, 2), the.loop('api', 1, 2)) }),
+    'a rollout while another workload starts': the.stateWith({
+      pods: rolling,
+      ...loops(the.loop('web', 2, 2), the.loop('api', 1, 2)),
+    }),
     'its only pod starts': the.stateWith(loops(the.loop('web', 0, 1))),
     'three pods start': the.stateWith(loops(the.loop('web', 2, 3))),
     'a workload is ready': after(web),
@@ -134,11 +163,24 @@ test('without a problem, the caption says what the newest request led to, or how
         'apply',
         [the.WEB],
         span(5, 1, 'sync', 'kubelet/node-1', 'sync', fresh, 11, 800),
-        span(6, 5, 'reconcile', 'horizontal-pod-autoscaler', 'reconcile', 'horizontalpodautoscalers/shop/api', 900, 5000),
+        span(
+          6,
+          5,
+          'reconcile',
+          'horizontal-pod-autoscaler',
+          'reconcile',
+          'horizontalpodautoscalers/shop/api',
+          900,
+          5000,
+        ),
       ),
     ),
     'a custom object is stored': after(
-      request('apply', [site], span(5, 1, 'serve', 'kube-apiserver', 'create', site, 1, 9, { code: 201, did: 'stored Website a' })),
+      request(
+        'apply',
+        [site],
+        span(5, 1, 'serve', 'kube-apiserver', 'create', site, 1, 9, { code: 201, did: 'stored Website a' }),
+      ),
       { assumptions: [{ object: site, title: 'Website a', texts: ['No controller is known.'], next: '' }] },
     ),
     'with one pod': after(web, loops(the.loop('web', 1, 1))),
@@ -152,13 +194,18 @@ test('without a problem, the caption says what the newest request led to, or how
     ),
     'after a newer request': after(web, {}, { newest: 2 }),
     'a Job': after(request('apply', ['jobs/shop/a']), loops(the.loop('a', 1, 1, { kind: 'Job' }))),
-    'a CronJob': after(request('apply', ['cronjobs/shop/a']), loops(the.loop('a', 0, 0, { kind: 'CronJob', key: 'a' }))),
+    'a CronJob': after(
+      request('apply', ['cronjobs/shop/a']),
+      loops(the.loop('a', 0, 0, { kind: 'CronJob', key: 'a' })),
+    ),
     'a dry run': after(request('diff web', [the.WEB], span(9, 0, 'input', 'outside', 'dry-run', the.WEB, 0, 0))),
     'a file with one workload': after(request('apply', ['secrets/shop/a', the.WEB]), two),
     'the same, cut short': after({ ...request('apply', ['secrets/shop/a', the.WEB]), truncated: true }),
     'one object, cut short': after({ ...web, truncated: true }),
     'a file with two workloads': after(request('apply', ['deployments/shop/api', the.WEB]), two),
-    'a Service with pods': after(request('apply', ['services/shop/web']), { services: [the.service('api', 0), the.service('web', 1)] }),
+    'a Service with pods': after(request('apply', ['services/shop/web']), {
+      services: [the.service('api', 0), the.service('web', 1)],
+    }),
     'a Service without': after(request('apply', ['services/shop/web']), { services: [the.service('web', 0)] }),
     'a Service without an address': after(request('apply', ['services/shop/web']), {
       services: [{ ...the.service('web', 1), type: 'LoadBalancer', externalIp: '' }],
@@ -167,7 +214,9 @@ test('without a problem, the caption says what the newest request led to, or how
       entrance: { object: 'ingresses/shop/web', label: '/', detail: 'web', canOpen: true, request: { path: '/' } },
     }),
     'a workload is scaled': after(request('patch', [`${the.WEB}/scale`])),
-    'a pod without a workload starts': after(request('apply', [the.NEW_POD]), { pods: [the.webPod('x2kqp', 'node-2', the.starting)] }),
+    'a pod without a workload starts': after(request('apply', [the.NEW_POD]), {
+      pods: [the.webPod('x2kqp', 'node-2', the.starting)],
+    }),
     'a deleted pod is replaced': after(replaced('delete Pod')),
     'its replacement starts': after(replaced('delete Pod'), { pods: [the.webPod('x2kqp', 'node-2', the.starting)] }),
     'its replacement is gone': after(replaced('delete Pod'), { pods: [] }),
@@ -206,13 +255,19 @@ test('shows no green tick while the last step is waiting', () => {
 test('a client that waits comes before all problems, and says why it waits', () => {
   const waits = (lab: Parameters<typeof labState>[0]) =>
     the.stateWith(down('kube-scheduler'), { lab: labState({ waiting: ['GET /a from b from helm'], ...lab }) });
-  expect([{ paused: true }, { speed: 0.1 }, { speed: 1 }, { speed: 'max' as const }].map((lab) => captionOf(waits(lab)).text)).toEqual([
+  expect(
+    [{ paused: true }, { speed: 0.1 }, { speed: 1 }, { speed: 'max' as const }].map(
+      (lab) => captionOf(waits(lab)).text,
+    ),
+  ).toEqual([
     '**helm** is waiting for a response to GET /a from b. The cluster is paused.',
     '**helm** is waiting for a response to GET /a from b. The cluster is running slowly.',
     'You stopped the **Scheduler**: new pods get no node.',
     'You stopped the **Scheduler**: new pods get no node.',
   ]);
-  expect(waitingClients(waits({ paused: true, waiting: ['GET /a'] }))).toEqual([{ client: 'A client', request: 'GET /a' }]);
+  expect(waitingClients(waits({ paused: true, waiting: ['GET /a'] }))).toEqual([
+    { client: 'A client', request: 'GET /a' },
+  ]);
   expect([waitingClients({ lab: null }), waitingClients({ lab: undefined })]).toEqual([[], []]);
 });
 
@@ -242,13 +297,17 @@ test.each([
 ])('with %i open steps the state is: %s', (open, text) => {
   const steps = 'abc'
     .split('')
-    .map((name, index) => span(index + 5, 1, 'decide', `${name}-controller`, 'work', '', 1, 2, index < open ? { endUs: -1 } : {}));
+    .map((name, index) =>
+      span(index + 5, 1, 'decide', `${name}-controller`, 'work', '', 1, 2, index < open ? { endUs: -1 } : {}),
+    );
   expect(stateText(after(request('apply', [the.WEB], ...steps), {}, { idle: false }))).toBe(text);
 });
 
 test('a request is refused from code 400 on, once it has ended, and a retry that succeeds ends the refusal', () => {
-  const sent = (id: number, code: number, part = {}) => span(id, 0, 'request', 'kubectl', 'create', the.WEB, id, id + 1, { code, ...part });
-  const code = (spans: Episode['spans'], part: Partial<Episode> = {}) => lastRefusal(after(the.episodeOf('', spans, part)))?.code;
+  const sent = (id: number, code: number, part = {}) =>
+    span(id, 0, 'request', 'kubectl', 'create', the.WEB, id, id + 1, { code, ...part });
+  const code = (spans: Episode['spans'], part: Partial<Episode> = {}) =>
+    lastRefusal(after(the.episodeOf('', spans, part)))?.code;
   const file = { writes: [] };
   expect([code([sent(1, 400)]), code([sent(1, 399)]), code([sent(1, 400, { endUs: -1 })]), code([])]).toEqual([
     400,
@@ -256,10 +315,10 @@ test('a request is refused from code 400 on, once it has ended, and a retry that
     undefined,
     undefined,
   ]);
-  expect([code([sent(1, 409), sent(2, 200)], file), code([sent(1, 409), sent(2, 200, { object: 'other' })], file)]).toEqual([
-    undefined,
-    409,
-  ]);
+  expect([
+    code([sent(1, 409), sent(2, 200)], file),
+    code([sent(1, 409), sent(2, 200, { object: 'other' })], file),
+  ]).toEqual([undefined, 409]);
 });
 
 test('etcd says who leads and how many members it can lose', () => {
@@ -286,7 +345,8 @@ test('etcd says who leads and how many members it can lose', () => {
 });
 
 test('what needs attention is etcd, nodes, processes, workloads and one pod for each reason, in this order', () => {
-  const listed = (rows: Partial<ClusterPicture>) => needsAttention(the.pictureWith(rows)).map(({ name, text }) => `${name}: ${text}`);
+  const listed = (rows: Partial<ClusterPicture>) =>
+    needsAttention(the.pictureWith(rows)).map(({ name, text }) => `${name}: ${text}`);
   const system = { namespace: 'kube-system' };
   const loops = [
     the.loop('web', 1, 3),
@@ -309,10 +369,12 @@ test('what needs attention is etcd, nodes, processes, workloads and one pod for 
     'web-7d9f8c6b5-late: Pending',
   ]);
   expect(listed({ ...members(member('etcd-0', 'down', 2, 421)), ...down('etcd-0') })).toEqual(['etcd: down']);
-  expect(listed({ pods: the.webPods(20, 'node-1', the.crashing).map((row) => ({ ...row, reason: row.name })) })).toHaveLength(16);
-  expect(overviewText(the.pictureWith({ pods: [pod('done', 'node-1', { status: 'Completed', dots: ['ended'] })] }))).toBe(
-    '2 of 2 nodes ready, no pods.',
-  );
+  expect(
+    listed({ pods: the.webPods(20, 'node-1', the.crashing).map((row) => ({ ...row, reason: row.name })) }),
+  ).toHaveLength(16);
+  expect(
+    overviewText(the.pictureWith({ pods: [pod('done', 'node-1', { status: 'Completed', dots: ['ended'] })] })),
+  ).toBe('2 of 2 nodes ready, no pods.');
 });
 
 test('an assumed workload gets no green after a scale or a deleted pod', () => {
@@ -320,7 +382,11 @@ test('an assumed workload gets no green after a scale or a deleted pod', () => {
   const pods = the.small.pods.map((row) => ({ ...row, isAssumed: true as const }));
   const episodes = [
     request('scale', [`${the.WEB}/scale`]),
-    request('delete Pod old', ['pods/shop/old'], span(5, 1, 'decide', 'kube-scheduler', 'schedule', the.NEW_POD, 11, 12)),
+    request(
+      'delete Pod old',
+      ['pods/shop/old'],
+      span(5, 1, 'decide', 'kube-scheduler', 'schedule', the.NEW_POD, 11, 12),
+    ),
   ];
   const tones = (rows: Partial<ClusterPicture>) => episodes.map((episode) => outcomeCaption(after(episode, rows)).tone);
   expect([...tones({}), ...tones({ assumptions, pods })]).toEqual(['ok', 'ok', '', '']);
@@ -334,7 +400,11 @@ test('a result with a caveat shows it, and has no tick', () => {
   const caveat = 'The claim is still Pending.';
   const steps = flow.steps.map((step) => ({ ...step, caveat }));
   expect(outcomeCaption(after(episode))).toMatchObject({ icon: 'check', tone: 'ok' });
-  expect(outcomeCaption({ ...after(episode), flow: { ...flow, steps } })).toMatchObject({ icon: 'half', tone: '', caveat });
+  expect(outcomeCaption({ ...after(episode), flow: { ...flow, steps } })).toMatchObject({
+    icon: 'half',
+    tone: '',
+    caveat,
+  });
 });
 
 test('a flow that recovered from a failed step shows its verdict, and has no tick', () => {

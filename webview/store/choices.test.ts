@@ -1,4 +1,5 @@
-// Tests the actions that objects and components offer, the faults in the picture's data, and the data flow of components.
+// Tests the actions that objects and components offer, the faults in the picture's data, and the data flow of
+// components.
 import { expect, test } from 'vitest';
 import { node, pod } from '../dev/rows.ts';
 import { connect } from '../testing/open-view.ts';
@@ -60,8 +61,14 @@ test('each action of an object or a component sends its command to the extension
   await story.matches(import.meta.dirname, 'choices');
   expect(component('kubelet/node-1', drill)).toHaveLength(component('kube-proxy/node-1', drill).length);
   const past = { ...state, ...the.inThePast };
-  const user = the.stateWith({ components: [{ name: 'kubectl', host: 'laptop', up: true, restarts: 0, watches: [], controllers: [] }] });
-  expect([component('kube-scheduler', past), component('etcd', past), component('kubectl', user)]).toEqual([[], [], []]);
+  const user = the.stateWith({
+    components: [{ name: 'kubectl', host: 'laptop', up: true, restarts: 0, watches: [], controllers: [] }],
+  });
+  expect([component('kube-scheduler', past), component('etcd', past), component('kubectl', user)]).toEqual([
+    [],
+    [],
+    [],
+  ]);
 });
 
 test('a node names its newest fault, and its pods are lost when its machine is off or they are not ready', () => {
@@ -80,7 +87,9 @@ test('a node names its newest fault, and its pods are lost when its machine is o
   const picture = withFaults(the.pictureWith({ nodes, pods }), faults);
   expect(picture.nodes.map(({ state }) => state)).toEqual(['off, Ready', the.lostNode.state, 'Ready, paused', 'Ready']);
   expect(
-    [...picture.podsByNode.values()].flat().map(({ lost = 'not lost', ready, containers }) => `${lost} ${ready} ${containers[0]?.state}`),
+    [...picture.podsByNode.values()]
+      .flat()
+      .map(({ lost = 'not lost', ready, containers }) => `${lost} ${ready} ${containers[0]?.state}`),
   ).toEqual([
     'machine false ended',
     'machine false ended',

@@ -17,9 +17,19 @@ function episodeOf(code: number, served = true) {
   const object = 'deployments/shop/web';
   const spans = [
     span(1, 0, 'input', 'outside', 'apply', object, 0, 0),
-    span(2, 1, 'request', 'kubectl', 'patch', object, 0, 2, { code, saw: `the server refused (${code}): ${why}`, refusal: why }),
+    span(2, 1, 'request', 'kubectl', 'patch', object, 0, 2, {
+      code,
+      saw: `the server refused (${code}): ${why}`,
+      refusal: why,
+    }),
     ...(served
-      ? [span(3, 2, 'serve', 'kube-apiserver', 'patch', object, 0.2, 1.4, { code, refusal: why, decided: `Refused: ${why}` })]
+      ? [
+          span(3, 2, 'serve', 'kube-apiserver', 'patch', object, 0.2, 1.4, {
+            code,
+            refusal: why,
+            decided: `Refused: ${why}`,
+          }),
+        ]
       : []),
   ];
   return { root: 1, title: 'apply Deployment web', startUs: origin, spans, truncated: false };
@@ -45,17 +55,30 @@ describe('the state of the cluster in words', () => {
   it('names the component that refused the last request, and its reason', () => {
     const state = stateWith({ episode: episodeOf(422) });
     expect(stateText(state)).toBe('Desired state reached.');
-    expect(lastRefusal(state)).toMatchObject({ title: 'apply Deployment web', by: 'API server', why, code: 422, span: 3 });
+    expect(lastRefusal(state)).toMatchObject({
+      title: 'apply Deployment web',
+      by: 'API server',
+      why,
+      code: 422,
+      span: 3,
+    });
   });
 
   it('drops a refusal once a later Apply was accepted without a write', () => {
     const rejection = { source: 'web.yaml', line: 7, sentence: why, after: 1, isEdited: true };
     const rejected = { ...initialState, ...stateWith({ episode: episodeOf(422), rejection }) };
-    expect([rejected, reduce(rejected, { do: 'rejection', rejection: undefined })].map((state) => refusals(state).length)).toEqual([1, 0]);
+    expect(
+      [rejected, reduce(rejected, { do: 'rejection', rejection: undefined })].map((state) => refusals(state).length),
+    ).toEqual([1, 0]);
   });
 
   it('names no component for a request without an answer', () => {
-    expect(lastRefusal(stateWith({ episode: episodeOf(503, false) }))).toMatchObject({ by: '', why, code: 503, span: 2 });
+    expect(lastRefusal(stateWith({ episode: episodeOf(503, false) }))).toMatchObject({
+      by: '',
+      why,
+      code: 503,
+      span: 2,
+    });
   });
 
   it('says nothing about the newest request until its trace has arrived', () => {
@@ -65,8 +88,14 @@ describe('the state of the cluster in words', () => {
   });
 
   it('names only the clients that wait while the cluster is paused', () => {
-    const lab = labState({ newest: 1, paused: true, waiting: ['POST /api/v1/namespaces/default/configmaps from suite'] });
-    expect(waitingClients({ lab })).toEqual([{ client: 'suite', request: 'POST /api/v1/namespaces/default/configmaps' }]);
+    const lab = labState({
+      newest: 1,
+      paused: true,
+      waiting: ['POST /api/v1/namespaces/default/configmaps from suite'],
+    });
+    expect(waitingClients({ lab })).toEqual([
+      { client: 'suite', request: 'POST /api/v1/namespaces/default/configmaps' },
+    ]);
     expect(stateText(stateWith({ lab }))).toBe('');
     expect(waitingClients({ lab: { ...lab, paused: false } })).toEqual([]);
   });
@@ -75,8 +104,12 @@ describe('the state of the cluster in words', () => {
     const { episode } = ordinary;
     const spans = episode?.spans.map((row) => (row.kind === 'decide' ? { ...row, endUs: -1 } : row)) ?? [];
     const open = { root: 1, title: '', startUs: origin, truncated: false, spans };
-    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: open }))).toBe('Scheduler is at work.');
-    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: undefined }))).toBe('Work is still pending.');
+    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: open }))).toBe(
+      'Scheduler is at work.',
+    );
+    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: undefined }))).toBe(
+      'Work is still pending.',
+    );
   });
 
   it('uses the past tense in the past, and names no component that works', () => {

@@ -1,4 +1,5 @@
-// Describes the state of the cluster: clients that wait, components that work, and the newest request if it was refused.
+// Describes the state of the cluster: clients that wait, components that work, and the newest request if it was
+// refused.
 import type { Episode, Micros, SpanId } from '../../lab-cluster/index.ts';
 import { needsAttention } from './attention.ts';
 import { placeOf } from './places.ts';
@@ -52,7 +53,9 @@ export function waitingClients({ lab }: Pick<ViewData, 'lab'>): readonly Waiter[
   }
   return lab.waiting.map((text) => {
     const at = text.lastIndexOf(' from ');
-    return at < 0 ? { client: 'A client', request: text } : { client: text.slice(at + ' from '.length), request: text.slice(0, at) };
+    return at < 0
+      ? { client: 'A client', request: text }
+      : { client: text.slice(at + ' from '.length), request: text.slice(0, at) };
   });
 }
 

@@ -1,4 +1,5 @@
-// Tests what the view asks of the extension and what it shows next, for each action of the user and each message of the extension.
+// Tests what the view asks of the extension and what it shows next, for each action of the user and each message of the
+// extension.
 import { describe, expect, test } from 'vitest';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import { nothing, origin, span } from '../dev/rows.ts';
@@ -55,7 +56,9 @@ describe('steps', () => {
   test('tell the extension when their replay begins and ends', async () => {
     const view = await open();
     await after(view, view.conductor.replay, view.conductor.stepForward);
-    expect(view.sent().filter(({ type }) => type === 'replay')).toEqual([true, false].map((isPlaying) => ({ type: 'replay', isPlaying })));
+    expect(view.sent().filter(({ type }) => type === 'replay')).toEqual(
+      [true, false].map((isPlaying) => ({ type: 'replay', isPlaying })),
+    );
   });
 
   test('do not exist without a request', async () => {
@@ -225,7 +228,11 @@ describe('the cluster', () => {
     view.asked();
     await view.lab({ phase: 'running' });
     await pass(1000);
-    expect([view.state.episode?.root, view.state.hasPicture, view.asked('timeline')]).toEqual([1, true, ['timeline {"since":0}']]);
+    expect([view.state.episode?.root, view.state.hasPicture, view.asked('timeline')]).toEqual([
+      1,
+      true,
+      ['timeline {"since":0}'],
+    ]);
   });
 });
 
@@ -278,19 +285,33 @@ describe('the history', () => {
       heard.push(view.state.announcement);
     }
     expect(view.asked()).toEqual(['addBookmark {"timeUs":5}', 'changeBookmark {"id":2}', 'changeBookmark {"id":3}']);
-    expect(heard).toEqual(['Bookmark at revision 4, 00:01:01.500', 'Bookmark removed: mark 2', 'Bookmark removed: mark 3']);
+    expect(heard).toEqual([
+      'Bookmark at revision 4, 00:01:01.500',
+      'Bookmark removed: mark 2',
+      'Bookmark removed: mark 3',
+    ]);
   });
 
   test('the next bookmark is one of this timeline, and the search stops at the first and the last', async () => {
     const view = await open({}, onTimeline(1, mark(1, 10), mark(2, 20, false), mark(3, 30)));
-    const instants = ([1, -1, -1, -1, 1, 1] as const).map((direction) => (view.conductor.nextBookmark(direction), view.state.goal));
+    const instants = ([1, -1, -1, -1, 1, 1] as const).map(
+      (direction) => (view.conductor.nextBookmark(direction), view.state.goal),
+    );
     expect(instants).toEqual([{ at: 'live' }, ...[30, 10, 10, 30, 30].map((timeUs) => ({ at: 'past', timeUs }))]);
   });
 });
 
 describe('following', () => {
-  const other = { ...rejected('no'), root: 50, spans: [span(50, 0, 'request', 'kubectl', 'create', `${NEW_POD}x`, 0, 1)] };
-  const binding = { ...other, root: 60, spans: [span(60, 0, 'request', 'kubectl', 'create', 'pods/shop/a/binding', 0, 1)] };
+  const other = {
+    ...rejected('no'),
+    root: 50,
+    spans: [span(50, 0, 'request', 'kubectl', 'create', `${NEW_POD}x`, 0, 1)],
+  };
+  const binding = {
+    ...other,
+    root: 60,
+    spans: [span(60, 0, 'request', 'kubectl', 'create', 'pods/shop/a/binding', 0, 1)],
+  };
   const all = [other, binding, scaling];
   const answers: Answers = {
     flow: ({ root }) => ({ ...scalingFlow, root }),
@@ -372,7 +393,8 @@ describe('messages of the extension', () => {
 });
 
 describe('pictures', () => {
-  const follows = (view: View) => view.asked('follow').map((text) => /"timeUs":(\d+)|live|false/.exec(text)?.findLast(Boolean));
+  const follows = (view: View) =>
+    view.asked('follow').map((text) => /"timeUs":(\d+)|live|false/.exec(text)?.findLast(Boolean));
 
   test('are requested once for each instant, and a drag skips instants while one is pending', async () => {
     const view = await open({ follow: () => new Promise((resolve) => setTimeout(resolve, 100)) });

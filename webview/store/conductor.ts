@@ -1,4 +1,5 @@
-// The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of the state.
+// The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of
+// the state.
 import type { Analogy, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { BookmarkRow, LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Problem as Note } from '../../lab-cluster/pictures/diagram-types.ts';
@@ -64,7 +65,11 @@ export class Conductor implements UserActions {
     this.#explainer = createExplainer(store, host);
     this.#poller = new Poller(store, host);
     this.replays = new Replays(store, host, this.#fail);
-    this.boxes = new Boxes(store, host, { fail: this.#fail, stopReplay: () => this.replays.stop(), skipTo: this.skipTo });
+    this.boxes = new Boxes(store, host, {
+      fail: this.#fail,
+      stopReplay: () => this.replays.stop(),
+      skipTo: this.skipTo,
+    });
     this.fieldLines = new FieldLines(host, () => store.dispatch({ do: 'switch', part: {} }));
     this.films = new FilmLink(store, host);
     this.#cursor = new CursorMover(store, clusterFeed(host), this.#fail);
@@ -253,7 +258,10 @@ export class Conductor implements UserActions {
 
   readonly showProblem = (problem: number): void => {
     const isPreview = this.#store.state.preview !== undefined;
-    this.#store.dispatch({ do: 'scene', scene: isPreview ? { kind: 'preview', problem, selected: '' } : { kind: 'cluster-now', problem } });
+    this.#store.dispatch({
+      do: 'scene',
+      scene: isPreview ? { kind: 'preview', problem, selected: '' } : { kind: 'cluster-now', problem },
+    });
   };
 
   /** The user selected it in a picture, so the tree and the editor follow. */
@@ -264,7 +272,10 @@ export class Conductor implements UserActions {
     this.#host.send({ type: 'selected', object });
   };
 
-  /** Only a view at rest follows the tree and the editor, and it keeps its tab. A manifest that is not applied yet selects nothing. */
+  /**
+   * Only a view at rest follows the tree and the editor, and it keeps its tab. A manifest that is not applied yet
+   * selects nothing.
+   */
   #highlight(object: string, isCursor: boolean): void {
     const { subject, requests } = this.#store.state;
     const { kind } = sceneOf(subject);
@@ -295,7 +306,8 @@ export class Conductor implements UserActions {
   /** The fault outlasts a visit, so the Architecture tab stays. */
   #showForecast(): void {
     const { tabs, opened } = this.#store.state;
-    if (mayReplayVisit(tabs) && opened === undefined) this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
+    if (mayReplayVisit(tabs) && opened === undefined)
+      this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
   }
 
   readonly goToStep = (step: number): void => this.replays.goToStep(step);
@@ -383,7 +395,8 @@ export class Conductor implements UserActions {
     const { lab, goal } = this.#store.state;
     const bookmarks = bookmarksOf(this.#store.state).filter(({ isHere }) => isHere);
     const here = goal.at === 'past' ? goal.timeUs : (lab?.timeUs ?? 0) + 1;
-    const target = direction > 0 ? bookmarks.find((mark) => mark.timeUs > here) : bookmarks.findLast((mark) => mark.timeUs < here);
+    const target =
+      direction > 0 ? bookmarks.find((mark) => mark.timeUs > here) : bookmarks.findLast((mark) => mark.timeUs < here);
     if (target !== undefined) {
       this.lookAt(target.timeUs);
     }
@@ -409,7 +422,8 @@ export class Conductor implements UserActions {
     this.replays.stop();
     const { isExplained, opened, triedEdit } = this.#store.state;
     const subject = isExplained || (triedEdit ?? opened?.whatIf) !== undefined ? undefined : opened?.box?.subject;
-    if (subject !== undefined) this.select('object' in subject ? { kind: 'object', ...subject } : { kind: 'component', ...subject });
+    if (subject !== undefined)
+      this.select('object' in subject ? { kind: 'object', ...subject } : { kind: 'component', ...subject });
     this.#store.dispatch({ do: 'explain', on: !isExplained });
   };
 
@@ -423,7 +437,8 @@ export class Conductor implements UserActions {
     // Only that picture counts the answers.
     if ('command' in offer && offer.command === 'sendTraffic') this.chooseTab('application');
     if ('packet' in offer) this.sendPacket(offer.packet);
-    else if ('tour' in offer) this.#host.call('packet', offer.tour).then(this.#showPacket).then(this.replay).catch(this.#fail);
+    else if ('tour' in offer)
+      this.#host.call('packet', offer.tour).then(this.#showPacket).then(this.replay).catch(this.#fail);
     else if ('trace' in offer) this.showTrace(offer.trace);
     else if ('replay' in offer) this.replays.play(offer.replay);
     else if ('opening' in offer) this.replays.toggleOpening();
@@ -461,7 +476,10 @@ export class Conductor implements UserActions {
 
   showFilmedRequest({ startUs, endUs }: FilmRequest): void {
     const show = (walk: PacketWalk | undefined): void => {
-      if (!walk) throw new Error('Steady traffic keeps the paths of only a few failed requests. Send a request to see its path.');
+      if (!walk)
+        throw new Error(
+          'Steady traffic keeps the paths of only a few failed requests. Send a request to see its path.',
+        );
       this.setSwitches({ showsFilm: false, followsFilm: true });
       this.#showPacket(walk);
     };
@@ -473,7 +491,8 @@ export class Conductor implements UserActions {
   readonly setSwitches = (part: Switches): void => this.#store.dispatch({ do: 'switch', part });
   readonly openKeys = (prefix: string): void => this.#store.dispatch({ do: 'keys', keys: { prefix } });
   readonly setTextView = (on: boolean): void => this.#store.dispatch({ do: 'textView', on });
-  readonly scrolled = (place: keyof Scroll, key: string, top: number): void => this.#store.dispatch({ do: 'scroll', place, key, top });
+  readonly scrolled = (place: keyof Scroll, key: string, top: number): void =>
+    this.#store.dispatch({ do: 'scroll', place, key, top });
   readonly setAnalogy = (analogy: Analogy): void => {
     this.#store.dispatch({ do: 'analogy', analogy });
     this.#host.send({ type: 'analogy', analogy: analogy });

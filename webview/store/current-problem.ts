@@ -8,7 +8,9 @@ import { isMachinery } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
 import { hidesExplanations } from './hidden-explanations.ts';
 
-/** During a drill the learner must find the problems. A rejected request is news of the answer, and of neither picture. */
+/**
+ * During a drill the learner must find the problems. A rejected request is news of the answer, and of neither picture.
+ */
 export function troubledTabs(view: ViewState): readonly Tab[] {
   const problems = hidesExplanations(view) ? [] : noticesOf(view).filter(({ isRefusal }) => isRefusal !== true);
   return [...new Set(problems.map(({ object }): Tab => (isMachinery(object) ? 'cluster' : 'application')))];
@@ -39,15 +41,21 @@ export function troublesOf(view: ViewState, diagram: Diagram): readonly Trouble[
     const note = noteOf(diagram, problem);
     const card = note === undefined && !isMachinery(problem.object) ? cardOf(diagram, problem.manifest) : undefined;
     const trouble =
-      note === undefined ? { note: undefined, object: problem.manifest, card: card?.key, namespace: card?.namespace ?? '' } : ofNote(note);
+      note === undefined
+        ? { note: undefined, object: problem.manifest, card: card?.key, namespace: card?.namespace ?? '' }
+        : ofNote(note);
     return problem.isCounted ? trouble : { ...trouble, isUncounted: true };
   });
 }
 
-/** The index of the problem that the answer describes, or -1. A selected card keeps its note, because the user may be repairing it. */
+/**
+ * The index of the problem that the answer describes, or -1. A selected card keeps its note, because the user may be
+ * repairing it.
+ */
 export function currentProblem(view: ViewState, troubles: readonly Trouble[]): number {
   const { subject } = view;
   if (subject.kind === 'preview') return partsOf(subject, view).index;
-  if (subject.kind === 'object') return troubles.findIndex(({ card, object }) => [card, object].includes(subject.object));
+  if (subject.kind === 'object')
+    return troubles.findIndex(({ card, object }) => [card, object].includes(subject.object));
   return subject.kind === 'cluster-now' ? Math.min(subject.problem, troubles.length - 1) : -1;
 }

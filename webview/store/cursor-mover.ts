@@ -1,4 +1,5 @@
-// Asks for the picture of the instant that the subject needs. While one request is pending, a drag changes only the next one.
+// Asks for the picture of the instant that the subject needs. While one request is pending, a drag changes only the
+// next one.
 import type { Cursor } from '../../lab-cluster/host/protocol.ts';
 import type { HostLink } from './host-link.ts';
 import { needsDiagram } from './tabs.ts';
@@ -10,7 +11,8 @@ const picturesPerSecond = 10;
 /** The answer always needs the objects of the Architecture picture. */
 export function clusterFeed(host: HostLink): Feed {
   return {
-    follow: (cursor) => host.call('follow', cursor === undefined ? { on: false } : { on: true, cursor, maxPerSecond: picturesPerSecond }),
+    follow: (cursor) =>
+      host.call('follow', cursor === undefined ? { on: false } : { on: true, cursor, maxPerSecond: picturesPerSecond }),
     needOf: () => 'all',
   };
 }
@@ -21,7 +23,9 @@ export function applicationFeed(host: HostLink): Feed {
     follow: (cursor, need) =>
       host.call(
         'followApplication',
-        cursor === undefined ? { on: false } : { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) },
+        cursor === undefined
+          ? { on: false }
+          : { on: true, cursor, ...(need === 'failures' && { onlyForFailures: true }) },
       ),
     needOf: (state) => (needsDiagram(state) ? 'all' : state.preview === undefined ? 'failures' : 'nothing'),
   };

@@ -27,7 +27,10 @@ export function createFlowLoader(host: HostLink, take: (flows: readonly FlowRow[
 }
 
 /** Empty for a part of the picture that is no component. */
-export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, component: string): readonly FlowLine[] {
+export function flowOf(
+  { picture, flows }: Pick<ViewData, 'picture' | 'flows'>,
+  component: string,
+): readonly FlowLine[] {
   const { key, kind } = placeOf(component);
   if (kind === 'etcd') {
     return [{ title: 'Stores', items: ['every object, only for the API server'] }];
@@ -35,7 +38,10 @@ export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, 
   if (kind === 'apiserver') {
     const senders = flows.filter((row) => placeOf(row.component).kind !== 'runtime' && row.resource !== 'packet rules');
     return lines([
-      ['Takes writes from', senders.map((row) => titleOf(row.component)).filter((title) => title !== titleOf(component))],
+      [
+        'Takes writes from',
+        senders.map((row) => titleOf(row.component)).filter((title) => title !== titleOf(component)),
+      ],
       ['Writes', ['every object, to etcd']],
       ['Sends changes to', watchers(picture).map(({ name }) => titleOf(name))],
     ]);
@@ -46,13 +52,23 @@ export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, 
   };
   const watched = watchers(picture).flatMap(({ name, watches }) => (isOwn(name) ? watches : []));
   const own = flows.filter((row) => isOwn(row.component));
-  const written = [...own.filter(({ resource }) => !routine.test(resource)), ...own.filter(({ resource }) => routine.test(resource))];
-  const changed = new Set(own.map(({ resource }) => resource.split('/')[0] ?? '').filter((plural) => !routine.test(plural)));
-  const readers = watchers(picture).filter(({ name, watches }) => !isOwn(name) && watches.some((plural) => changed.has(plural)));
+  const written = [
+    ...own.filter(({ resource }) => !routine.test(resource)),
+    ...own.filter(({ resource }) => routine.test(resource)),
+  ];
+  const changed = new Set(
+    own.map(({ resource }) => resource.split('/')[0] ?? '').filter((plural) => !routine.test(plural)),
+  );
+  const readers = watchers(picture).filter(
+    ({ name, watches }) => !isOwn(name) && watches.some((plural) => changed.has(plural)),
+  );
   const isComponent = kind === 'client' || watched.length > 0 || picture.components.some(({ name }) => isOwn(name));
   return lines([
     ['Watches', watched],
-    [kind === 'runtime' ? 'Manages' : 'Writes', written.length === 0 && isComponent ? ['nothing recently'] : writeTexts(written)],
+    [
+      kind === 'runtime' ? 'Manages' : 'Writes',
+      written.length === 0 && isComponent ? ['nothing recently'] : writeTexts(written),
+    ],
     ['Seen by', readers.map(({ name }) => titleOf(name))],
   ]);
 }

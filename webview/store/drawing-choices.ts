@@ -22,7 +22,9 @@ const mostZoom = 2;
 /** Zooming changes the level first. It never makes a text smaller than 12 px. */
 export function zoomed(shown: Level, zoom: number, direction: 1 | -1): Pick<DrawingChoices, 'level' | 'zoom'> {
   const level = zoom > 1 ? undefined : levels[levels.indexOf(shown) + direction];
-  return level === undefined ? { level: shown, zoom: Math.min(mostZoom, Math.max(1, zoom + direction * zoomStep)) } : { level, zoom: 1 };
+  return level === undefined
+    ? { level: shown, zoom: Math.min(mostZoom, Math.max(1, zoom + direction * zoomStep)) }
+    : { level, zoom: 1 };
 }
 
 export function foldedNamespaces({ namespaces }: Diagram, toggled: readonly string[]): readonly string[] {
@@ -30,7 +32,9 @@ export function foldedNamespaces({ namespaces }: Diagram, toggled: readonly stri
 }
 
 export function withToggled({ toggled }: DrawingChoices, namespace: string): Pick<DrawingChoices, 'toggled'> {
-  return { toggled: toggled.includes(namespace) ? toggled.filter((name) => name !== namespace) : [...toggled, namespace] };
+  return {
+    toggled: toggled.includes(namespace) ? toggled.filter((name) => name !== namespace) : [...toggled, namespace],
+  };
 }
 
 export function areChoices(value: unknown): value is DrawingChoices {

@@ -14,6 +14,10 @@ test('the path of a test pod stays open when --rm deletes that pod', () => {
     state = reduce(state, { do: 'episode', episode: cluster.episode(cluster.newestEpisode, 100) });
     return state.subject.kind;
   };
-  const commands = ['true', 'kubectl run test --rm -i --restart=Never --image=busybox -- wget -qO- web', 'kubectl delete pod web'];
+  const commands = [
+    'true',
+    'kubectl run test --rm -i --restart=Never --image=busybox -- wget -qO- web',
+    'kubectl delete pod web',
+  ];
   expect(commands.map(subjectAfter)).toEqual(['cluster-now', 'packet', 'cluster-now']);
 });

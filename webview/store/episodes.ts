@@ -4,7 +4,10 @@ import type { HostLink } from './host-link.ts';
 import type { Flow } from '../../lab-cluster/pictures/flow-types.ts';
 import { placeOf } from './places.ts';
 
-/** A request with more spans is cut short, because users cannot follow so many steps and they take time in the extension host. */
+/**
+ * A request with more spans is cut short, because users cannot follow so many steps and they take time in the extension
+ * host.
+ */
 export const spanLimit = 600;
 /** How many of the newest requests are searched for the selected object. */
 const episodesSearched = 20;
@@ -24,7 +27,11 @@ export async function episodeAbout(host: HostLink, object: string): Promise<Epis
 export function stepOfRoot({ root, spans }: Episode, { steps }: Flow): number {
   const byId = new Map(spans.map((span) => [span.id, span]));
   const first = byId.get(root);
-  for (let id: SpanId | undefined = first?.kind === 'serve' ? first.cause : root; id !== undefined; id = byId.get(id)?.cause) {
+  for (
+    let id: SpanId | undefined = first?.kind === 'serve' ? first.cause : root;
+    id !== undefined;
+    id = byId.get(id)?.cause
+  ) {
     const step = steps.find((each) => each.spans.some((span) => span === id));
     if (step !== undefined) {
       return step.number;
@@ -37,7 +44,8 @@ export function stepOfRoot({ root, spans }: Episode, { steps }: Flow): number {
 export function sentRequests({ spans }: Episode): readonly SpanRow[] {
   const inputs = new Set(spans.filter(({ kind }) => kind === 'input').map(({ id }) => id));
   return spans.filter(
-    ({ kind, cause, component }) => kind === 'request' && (cause === 0 || inputs.has(cause)) && placeOf(component).kind !== 'kubelet',
+    ({ kind, cause, component }) =>
+      kind === 'request' && (cause === 0 || inputs.has(cause)) && placeOf(component).kind !== 'kubelet',
   );
 }
 
@@ -57,5 +65,8 @@ export function isOpen({ spans }: Episode): boolean {
 }
 
 export function endOf({ spans, startUs }: Episode): Micros {
-  return spans.reduce((latest, span) => (span.background ? latest : Math.max(latest, span.startUs, span.endUs)), startUs);
+  return spans.reduce(
+    (latest, span) => (span.background ? latest : Math.max(latest, span.startUs, span.endUs)),
+    startUs,
+  );
 }

@@ -14,7 +14,9 @@ export function hasLostQuorum(picture: Etcd): boolean {
 
 /** A leader that is cut off keeps its role for a moment, but leads no majority. */
 export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
-  return etcd.filter(({ role, absence }) => role === 'leader' && absence === undefined).sort((a, b) => b.term - a.term)[0];
+  return etcd
+    .filter(({ role, absence }) => role === 'leader' && absence === undefined)
+    .sort((a, b) => b.term - a.term)[0];
 }
 
 /** `2 of 3 members are available`. */
@@ -35,7 +37,9 @@ export function etcdText(picture: Etcd): string {
     return '**etcd** has no leader. Writes wait until its members have elected one.';
   }
   if (alarms.length > 0) {
-    const cause = alarms.includes('NOSPACE') ? 'Its database has reached the quota.' : 'Its members have inconsistent data.';
+    const cause = alarms.includes('NOSPACE')
+      ? 'Its database has reached the quota.'
+      : 'Its members have inconsistent data.';
     const named = alarms.length === 1 ? `alarm ${alarms[0]} is` : `alarms ${alarms.join(' and ')} are`;
     return `**etcd** rejects writes: the ${named} active. ${cause}`;
   }

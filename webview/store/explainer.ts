@@ -1,4 +1,5 @@
-// Asks the cluster to explain the subject, again when a live object may have changed, and ignores answers about an earlier subject.
+// Asks the cluster to explain the subject, again when a live object may have changed, and ignores answers about an
+// earlier subject.
 import type { Explanation } from '../../lab-cluster/index.ts';
 import type { HostLink } from './host-link.ts';
 import { questionOf, subjectKey } from './subject.ts';

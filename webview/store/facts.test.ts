@@ -13,9 +13,18 @@ describe('the reason of a rejected request', () => {
       'spec.template.metadata.labels is invalid: `selector` does not match template `labels`',
     ],
     ['spec.domain: Invalid value: "string": cannot be changed', 'spec.domain is invalid: cannot be changed'],
-    ['Pod "a" is invalid: [spec.containers[0].image: Required value, spec.…', 'spec.containers[0].image: Required value, spec.…'],
-    [' "" is invalid: patch: Invalid value: "map[spec:map[x:1]]": strict decoding error: unknown field "spec.x"', 'unknown field "spec.x"'],
-    [' "" is invalid: patch: Invalid value: "map[metadata:…', 'a field is unknown, in the wrong place or of the wrong type'],
+    [
+      'Pod "a" is invalid: [spec.containers[0].image: Required value, spec.…',
+      'spec.containers[0].image: Required value, spec.…',
+    ],
+    [
+      ' "" is invalid: patch: Invalid value: "map[spec:map[x:1]]": strict decoding error: unknown field "spec.x"',
+      'unknown field "spec.x"',
+    ],
+    [
+      ' "" is invalid: patch: Invalid value: "map[metadata:…',
+      'a field is unknown, in the wrong place or of the wrong type',
+    ],
     ['pods "a" is forbidden: exceeded quota: small', 'exceeded quota: small'],
     ["Node didn't have enough resource: cpu", "Node didn't have enough resource: cpu"],
   ])('names the field and the rule: %s', (said, reason) => {

@@ -27,11 +27,13 @@ export function rejection(text: string): string {
     .replace(/^\[(.*)\]$/, '$1')
     .replace(/^\[(?=\w+\.\S+: )/, '')
     .replace(/,? \(e\.g\. .*$/, '')
-    .replace(/(^|\[)([\w.[\]-]+): Invalid value: (?:"([^"]{0,20})"|\{.*?\}+|"[^"]*"|[^:]*): /, (_, start, field, value) =>
-      // For a rule in CEL, the API server names the type in place of the value.
-      value === undefined || /^(?:string|integer|number|boolean|object|array)$/.test(value)
-        ? `${start}${field} is invalid: `
-        : `${start}${field} “${value}” is invalid: `,
+    .replace(
+      /(^|\[)([\w.[\]-]+): Invalid value: (?:"([^"]{0,20})"|\{.*?\}+|"[^"]*"|[^:]*): /,
+      (_, start, field, value) =>
+        // For a rule in CEL, the API server names the type in place of the value.
+        value === undefined || /^(?:string|integer|number|boolean|object|array)$/.test(value)
+          ? `${start}${field} is invalid: `
+          : `${start}${field} “${value}” is invalid: `,
     );
 }
 

@@ -1,10 +1,15 @@
-// The faults and repairs that the menus of machines, components and etcd offer. The editor shows the forecast before a fault begins.
+// The faults and repairs that the menus of machines, components and etcd offer. The editor shows the forecast before a
+// fault begins.
 import { faultsAt } from './faults.ts';
 import { placeOf } from './places.ts';
 import type { ObjectChoice, UserActions } from './user-actions.ts';
 import type { ViewData } from './view-data.ts';
 
-export function repairChoices({ picture, lesson }: ViewData, place: string, actions: UserActions): readonly ObjectChoice[] {
+export function repairChoices(
+  { picture, lesson }: ViewData,
+  place: string,
+  actions: UserActions,
+): readonly ObjectChoice[] {
   const faults = lesson?.hidesCauses === true ? [] : faultsAt(picture, place);
   return faults.map(({ id, repair }) => ({ label: repair, act: () => actions.repairFault(id) }));
 }
@@ -14,16 +19,25 @@ export function componentChoices(view: ViewData, component: string, actions: Use
   const { components } = view.picture;
   const row =
     components.find(({ name }) => name === component) ??
-    components.find(({ name, controllers }) => name.startsWith(`${component}/`) || controllers.some((each) => each.name === component));
+    components.find(
+      ({ name, controllers }) =>
+        name.startsWith(`${component}/`) || controllers.some((each) => each.name === component),
+    );
   // All of etcd has no process, and neither has a stopped member in a static pod.
   if (row === undefined && placeOf(component).kind === 'etcd' && view.goal.at === 'live') {
-    return [...repairChoices(view, component, actions), { label: 'etcd faults…', act: () => actions.applyFault({ target: 'etcd' }) }];
+    return [
+      ...repairChoices(view, component, actions),
+      { label: 'etcd faults…', act: () => actions.applyFault({ target: 'etcd' }) },
+    ];
   }
   if (row === undefined || row.name === 'kubectl' || view.goal.at !== 'live') {
     return [];
   }
   const { name, host, up } = row;
-  const offer = (label: string, fault: string) => ({ label, act: () => actions.applyFault({ fault, target: name, parameters: {} }) });
+  const offer = (label: string, fault: string) => ({
+    label,
+    act: () => actions.applyFault({ fault, target: name, parameters: {} }),
+  });
   const more = (label: string, target: string) => ({ label, act: () => actions.applyFault({ target }) });
   const own = [
     offer(`Kill ${name}`, 'kill'),

@@ -18,7 +18,11 @@ const off: FaultMark = {
 };
 
 function pictureOf(isReady: boolean): Picture {
-  const node = { name: 'node-1', ready: isReady ? 'True' : 'Unknown', state: isReady ? 'Ready' : 'NotReady' } as NodeRow;
+  const node = {
+    name: 'node-1',
+    ready: isReady ? 'True' : 'Unknown',
+    state: isReady ? 'Ready' : 'NotReady',
+  } as NodeRow;
   const containers: PodRow['containers'] = [{ name: 'c', state: 'ready' }];
   const pod = {
     namespace: 'kube-system',
@@ -43,7 +47,10 @@ test('does not call a pod of the system starting when its node is lost', () => {
 
 test('does not call the pods of a node lost that only has no network plugin', () => {
   const lost = pictureOf(false);
-  const picture = { ...lost, nodes: lost.nodes.map((node): NodeRow => ({ ...node, ready: 'False', lacksNetwork: true })) };
+  const picture = {
+    ...lost,
+    nodes: lost.nodes.map((node): NodeRow => ({ ...node, ready: 'False', lacksNetwork: true })),
+  };
   expect(withFaults(picture, [])).toBe(picture);
 });
 

@@ -1,4 +1,5 @@
-// Asks the editor in which file and line the field on the card stands. The answer is kept until the card shows another field.
+// Asks the editor in which file and line the field on the card stands. The answer is kept until the card shows another
+// field.
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { HostLink } from './host-link.ts';
 

@@ -15,7 +15,8 @@ const deployment = (name: string, replicas = 1): Write => [
 ];
 const service = (name: string): Write => ['/api/v1/namespaces/default/services', serviceManifest(name)];
 const configMap = (name: string): Write => ['/api/v1/namespaces/default/configmaps', { metadata: { name } }];
-const names = (prefix: string, count: number): readonly string[] => Array.from({ length: count }, (_, index) => `${prefix}-${index}`);
+const names = (prefix: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => `${prefix}-${index}`);
 
 describe('a file with several objects', () => {
   let cluster: Cluster;
@@ -28,7 +29,10 @@ describe('a file with several objects', () => {
     const file = { id: String(++files), command: 'kubectl apply', objects, subject: name };
     for (const [path, body] of writes) {
       let isAnswered = false;
-      const request = withActionMark({ method: 'POST', path, query: { fieldManager: 'kubectl-client-side-apply' }, body }, file);
+      const request = withActionMark(
+        { method: 'POST', path, query: { fieldManager: 'kubectl-client-side-apply' }, body },
+        file,
+      );
       cluster.apply({ type: 'api', request }, () => (isAnswered = true));
       while (!isAnswered) cluster.step();
     }
@@ -54,7 +58,9 @@ describe('a file with several objects', () => {
 
   it('shows which object was rejected, although later ones were accepted', () => {
     applyFile('mixed.yaml', [configMap('good'), configMap('Bad'), ...names('late', 6).map((name) => deployment(name))]);
-    expect(captionOf(viewOf(cluster, 300)).text).toMatch(/^\*\*API server\*\* refused \*\*ConfigMap Bad\*\*: .*RFC 1123/);
+    expect(captionOf(viewOf(cluster, 300)).text).toMatch(
+      /^\*\*API server\*\* refused \*\*ConfigMap Bad\*\*: .*RFC 1123/,
+    );
   });
 
   it('is a new request each time, and keeps its name if only one object has changed', () => {

@@ -38,14 +38,17 @@ export class FilmLink {
 
   /** Every message of the extension passes here. */
   take(message: ToView): void {
-    if (message.type === 'film') this.#store.dispatch({ do: 'switch', part: { film: message.film, ...(!message.film && HIDDEN) } });
+    if (message.type === 'film')
+      this.#store.dispatch({ do: 'switch', part: { film: message.film, ...(!message.film && HIDDEN) } });
     else if (message.type === 'showFilm') this.#store.dispatch({ do: 'switch', part: SHOWN });
     else if (message.type === 'followsFilm') this.#store.dispatch({ do: 'switch', part: { followsFilm: true } });
-    else if (this.#isShown && (REPLACING.has(message.type) || (message.type === 'preview' && message.preview))) this.hide();
+    else if (this.#isShown && (REPLACING.has(message.type) || (message.type === 'preview' && message.preview)))
+      this.hide();
   }
 
   /** The extension also gives the film its room again. */
-  readonly show = (): void => (this.#store.state.film?.state === 'traffic' ? this.take({ type: 'showFilm' }) : this.ask({ do: 'resume' }));
+  readonly show = (): void =>
+    this.#store.state.film?.state === 'traffic' ? this.take({ type: 'showFilm' }) : this.ask({ do: 'resume' });
   readonly hide = (): void => this.#store.dispatch({ do: 'switch', part: HIDDEN });
 
   readonly leaveToEdit = (): void => {
@@ -59,8 +62,18 @@ export class FilmLink {
 
   readonly watchTraffic = async (): Promise<void> => {
     const film = await this.#host.call('trafficFilm', null).catch(() => undefined);
-    if (!film) return this.#store.dispatch({ do: 'problem', text: 'No request has ended in the last minute. Send some traffic first.' });
-    const shown = { id: `traffic ${++this.#trafficFilms}`, title: 'Traffic', film, state: 'traffic', firstAct: 0 } as const;
+    if (!film)
+      return this.#store.dispatch({
+        do: 'problem',
+        text: 'No request has ended in the last minute. Send some traffic first.',
+      });
+    const shown = {
+      id: `traffic ${++this.#trafficFilms}`,
+      title: 'Traffic',
+      film,
+      state: 'traffic',
+      firstAct: 0,
+    } as const;
     this.#store.dispatch({ do: 'switch', part: { film: shown, ...SHOWN } });
   };
 }

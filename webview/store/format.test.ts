@@ -12,10 +12,14 @@ describe('words', () => {
     const web = ['deployments/default/web', 'deployments/default/web/status'];
     expect(begun('status: 3 pods', web)).toBe('Status: 3 pods');
     expect(begun('docker.io/library/nginx:1.27 to the disk', web)).toBe('docker.io/library/nginx:1.27 to the disk');
-    expect(begun('binding of pod web-1 to node-2', ['pods/default/web-1/binding'])).toBe('Binding of pod web-1 to node-2');
+    expect(begun('binding of pod web-1 to node-2', ['pods/default/web-1/binding'])).toBe(
+      'Binding of pod web-1 to node-2',
+    );
     expect(begun('make ReplicaSet web-7dc896cb6f', web)).toBe('Make ReplicaSet web-7dc896cb6f');
     expect(
-      ['web is gone', 'web-7dc896cb6f 3/3', '3 wanted', 'kubelet started', 'nodeName: node-2', ''].map((text) => begun(text, web)),
+      ['web is gone', 'web-7dc896cb6f 3/3', '3 wanted', 'kubelet started', 'nodeName: node-2', ''].map((text) =>
+        begun(text, web),
+      ),
     ).toEqual(['web is gone', 'web-7dc896cb6f 3/3', '3 wanted', 'kubelet started', 'nodeName: node-2', '']);
   });
 
@@ -35,6 +39,12 @@ describe('words', () => {
   });
 
   it('writes a countdown that reaches 0:00 only at the deadline', () => {
-    expect([0, 1, 32_000_000, 600_000_000, 3_723_000_000].map(countdown)).toEqual(['0:00', '0:01', '0:32', '10:00', '1:02:03']);
+    expect([0, 1, 32_000_000, 600_000_000, 3_723_000_000].map(countdown)).toEqual([
+      '0:00',
+      '0:01',
+      '0:32',
+      '10:00',
+      '1:02:03',
+    ]);
   });
 });

@@ -40,12 +40,23 @@ export function sentence(text: string): string {
 }
 
 /** Programs whose names begin with a small letter, also at the start of a sentence. */
-const smallNames: ReadonlySet<string> = new Set(['kubectl', 'kubelab', 'etcdctl', 'kubeadm', 'kubelet', 'etcd', 'containerd', 'iptables']);
+const smallNames: ReadonlySet<string> = new Set([
+  'kubectl',
+  'kubelab',
+  'etcdctl',
+  'kubeadm',
+  'kubelet',
+  'etcd',
+  'containerd',
+  'iptables',
+]);
 
 /** Begins with a capital letter, unless the first word is a name in one of `objects`. */
 export function begun(text: string, objects: readonly string[]): string {
   const first = /^[a-z]+(?=[\s,:;]|$)/.exec(text)?.[0] ?? '';
-  const isName = smallNames.has(first) || (first !== 'status' && objects.some((object) => object.split('/').slice(1, 3).includes(first)));
+  const isName =
+    smallNames.has(first) ||
+    (first !== 'status' && objects.some((object) => object.split('/').slice(1, 3).includes(first)));
   return first === '' || isName ? text : text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 

@@ -12,7 +12,8 @@ export interface History {
   readonly takeLab: (state: LabState) => void;
 }
 
-const NOTHING_TO_UNDO = 'You haven’t changed anything since the cluster started. To go back before a reload, run “Kubelab: Rewind Time”.';
+const NOTHING_TO_UNDO =
+  'You haven’t changed anything since the cluster started. To go back before a reload, run “Kubelab: Rewind Time”.';
 
 /** Goes back to the instant before the last request or action of a user. */
 export async function undo({ store, host, takeLab }: History): Promise<void> {
@@ -26,7 +27,11 @@ export async function undo({ store, host, takeLab }: History): Promise<void> {
 export async function continueFromHere(history: History, way: 'fork' | 'restore'): Promise<void> {
   const { goal, picture } = history.store.state;
   if (goal.at === 'past') {
-    arrive(history, `The cluster continues from revision ${picture.revision}.`, await history.host.call(way, { timeUs: goal.timeUs }));
+    arrive(
+      history,
+      `The cluster continues from revision ${picture.revision}.`,
+      await history.host.call(way, { timeUs: goal.timeUs }),
+    );
   }
 }
 

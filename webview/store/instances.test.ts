@@ -5,7 +5,15 @@ import { actingRow, instancesText, isComponentDown } from './instances.ts';
 
 function row(name: string, state: ComponentRow['standing'] | 'up' | 'down'): ComponentRow {
   const standing = state === 'up' || state === 'down' || state === undefined ? {} : { standing: state };
-  return { name, host: name.split('/')[1] ?? '', up: state !== 'down', restarts: 0, watches: [], controllers: [], ...standing };
+  return {
+    name,
+    host: name.split('/')[1] ?? '',
+    up: state !== 'down',
+    restarts: 0,
+    watches: [],
+    controllers: [],
+    ...standing,
+  };
 }
 
 test('the leader acts for a component, which is down only without any instance', () => {
@@ -15,8 +23,14 @@ test('the leader acts for a component, which is down only without any instance',
     row('kube-scheduler/control-plane-3', 'leader'),
   ];
   expect(actingRow(rows, 'kube-scheduler')?.host).toBe('control-plane-3');
-  expect(instancesText(rows, 'kube-scheduler')).toBe('control-plane down, control-plane-2 stands by, control-plane-3 leads');
-  expect([3, 2, 1].map((count) => isComponentDown(rows.slice(0, count), 'kube-scheduler'))).toEqual([false, false, true]);
+  expect(instancesText(rows, 'kube-scheduler')).toBe(
+    'control-plane down, control-plane-2 stands by, control-plane-3 leads',
+  );
+  expect([3, 2, 1].map((count) => isComponentDown(rows.slice(0, count), 'kube-scheduler'))).toEqual([
+    false,
+    false,
+    true,
+  ]);
 });
 
 test('running API servers count as down without their load balancer', () => {

@@ -25,17 +25,28 @@ export function actingRow(components: readonly ComponentRow[], component: string
 
 /** For their clients, the API servers are also down without their load balancer. */
 export function isComponentDown(components: readonly ComponentRow[], component: string): boolean {
-  return actingRow(components, component)?.up === false || (component === apiServer && isComponentDown(components, apiLoadBalancer));
+  return (
+    actingRow(components, component)?.up === false ||
+    (component === apiServer && isComponentDown(components, apiLoadBalancer))
+  );
 }
 
 export function standingOf({ up, standing }: ComponentRow): string {
-  return !up ? 'down' : standing === 'standby' ? 'stands by' : standing === 'leader' ? 'leads' : (standing ?? 'running');
+  return !up
+    ? 'down'
+    : standing === 'standby'
+      ? 'stands by'
+      : standing === 'leader'
+        ? 'leads'
+        : (standing ?? 'running');
 }
 
 /** `control-plane leads, control-plane-2 stands by`. Empty for a single process. */
 export function instancesText(components: readonly ComponentRow[], component: string): string {
   const each = instancesOf(components, component).map((row) => `${row.host} ${standingOf(row)}`);
-  const balancer = isComponentDown(components, apiLoadBalancer) ? 'but their load balancer is down' : 'behind a load balancer';
+  const balancer = isComponentDown(components, apiLoadBalancer)
+    ? 'but their load balancer is down'
+    : 'behind a load balancer';
   return (component === apiServer && each.length > 0 ? [...each, balancer] : each).join(', ');
 }
 

@@ -8,7 +8,9 @@ type PodPart = Parameters<typeof the.webPod>[2];
 
 const noImage: PodPart = { status: 'ImagePullBackOff', dots: ['crashing'] };
 const labels = (part: PodPart, object = the.NEW_POD, rest = {}) =>
-  leadingChoices(the.stateWith({ pods: [the.webPod('x2kqp', 'node-1', part)] }, rest), object, {} as UserActions).map(({ label }) => label);
+  leadingChoices(the.stateWith({ pods: [the.webPod('x2kqp', 'node-1', part)] }, rest), object, {} as UserActions).map(
+    ({ label }) => label,
+  );
 
 test.each<[string, PodPart, string[]]>([
   ['is ready', {}, ['Follow Logs', 'Open Shell (exec)', 'Port Forward']],

@@ -1,6 +1,8 @@
 // Remembers the last result of a pure function. Equal inputs return the identical value, so that nothing renders again.
 
-export function memo<Inputs extends readonly unknown[], Result>(compute: (...inputs: Inputs) => Result): (...inputs: Inputs) => Result {
+export function memo<Inputs extends readonly unknown[], Result>(
+  compute: (...inputs: Inputs) => Result,
+): (...inputs: Inputs) => Result {
   let last: { readonly inputs: Inputs; readonly result: Result } | undefined;
   return (...inputs) => {
     if (

@@ -1,6 +1,12 @@
-// The actions of an object in the cluster view. Its menu offers the whole list. The explanation leads with the few that fit its state.
+// The actions of an object in the cluster view. Its menu offers the whole list. The explanation leads with the few that
+// fit its state.
 import { hasOnlyDatabasePorts } from '../../lab-cluster/base/text/database-ports.ts';
-import { type ActionCommand, type ObjectAction, objectActionsIn, type ObjectState } from '../../lab-cluster/base/text/object-actions.ts';
+import {
+  type ActionCommand,
+  type ObjectAction,
+  objectActionsIn,
+  type ObjectState,
+} from '../../lab-cluster/base/text/object-actions.ts';
 import type { PodRow } from '../../lab-cluster/index.ts';
 import { repairChoices } from './fault-choices.ts';
 import { nameOf } from './format.ts';
@@ -21,14 +27,20 @@ const MAX_LEADING = 3;
 export function objectChoices(view: ViewData, object: string, actions: UserActions): readonly ActionChoice[] {
   const [plural = ''] = object.split('/');
   const hidesCauses = view.lesson?.hidesCauses === true;
-  const { usual, rare } = objectActionsIn({ plural, state: stateOf(view, object), hasPorts: view.hasPorts, hidesCauses });
+  const { usual, rare } = objectActionsIn({
+    plural,
+    state: stateOf(view, object),
+    hasPorts: view.hasPorts,
+    hidesCauses,
+  });
   const choiceOf = ({ label, command }: ObjectAction): ActionChoice => ({
     label,
     command,
     act: () => perform(view, command, object, actions),
   });
   const isGone = plural === 'pods' && podNamed(view, object) === undefined;
-  if (view.goal.at !== 'live' || isGone) return [...usual, ...rare].filter(({ command }) => READS.includes(command)).map(choiceOf);
+  if (view.goal.at !== 'live' || isGone)
+    return [...usual, ...rare].filter(({ command }) => READS.includes(command)).map(choiceOf);
   const repairs = plural === 'nodes' ? repairChoices(view, nameOf(object), actions) : [];
   return [...repairs, ...usual.map(choiceOf), ...rare.map((action) => ({ ...choiceOf(action), isRare: true }))];
 }
@@ -36,7 +48,9 @@ export function objectChoices(view: ViewData, object: string, actions: UserActio
 /** The two or three choices that fit the state of the object. */
 export function leadingChoices(view: ViewData, object: string, actions: UserActions): readonly ObjectChoice[] {
   // The explanation is the answer to Why?, and has its own way inside.
-  const own = objectChoices(view, object, actions).filter(({ command }) => command !== 'why' && command !== 'lookInside');
+  const own = objectChoices(view, object, actions).filter(
+    ({ command }) => command !== 'why' && command !== 'lookInside',
+  );
   const workload = podNamed(view, object)?.workload || object;
   const repairs =
     workload === object
@@ -52,7 +66,10 @@ export function leadingChoices(view: ViewData, object: string, actions: UserActi
   return (fitting.length > 1 ? [...ofFaults, ...fitting] : own).slice(0, MAX_LEADING);
 }
 
-/** Only the view knows the instant that it shows. A machine goes off as a fault, so that the editor shows its forecast first. */
+/**
+ * Only the view knows the instant that it shows. A machine goes off as a fault, so that the editor shows its forecast
+ * first.
+ */
 function perform({ picture }: ViewData, command: ActionCommand, object: string, actions: UserActions): void {
   const target = nameOf(object);
   const switchesOff = command === 'switchMachine' && picture.components.some(({ host, up }) => host === target && up);
@@ -64,8 +81,11 @@ function perform({ picture }: ViewData, command: ActionCommand, object: string, 
 
 function stateOf({ picture }: ViewData, object: string): ObjectState | undefined {
   if (picture.trafficTo?.includes(object)) return 'traffic';
-  if (picture.services.some(({ key, ports }) => object === `services/${key}` && hasOnlyDatabasePorts(ports))) return 'database';
-  return picture.nodes.some(({ name, unschedulable }) => unschedulable && object === `nodes/${name}`) ? 'cordoned' : undefined;
+  if (picture.services.some(({ key, ports }) => object === `services/${key}` && hasOnlyDatabasePorts(ports)))
+    return 'database';
+  return picture.nodes.some(({ name, unschedulable }) => unschedulable && object === `nodes/${name}`)
+    ? 'cordoned'
+    : undefined;
 }
 
 function podNamed({ picture }: ViewData, object: string): PodRow | undefined {
@@ -75,7 +95,9 @@ function podNamed({ picture }: ViewData, object: string): PodRow | undefined {
 /** The most useful first. */
 function wishesOf(view: ViewData, object: string): readonly ActionCommand[] {
   const { pods, loops } = view.picture;
-  const pod = podNamed(view, object) ?? [...pods.values()].find(({ workload, health }) => workload === object && health === 'broken');
+  const pod =
+    podNamed(view, object) ??
+    [...pods.values()].find(({ workload, health }) => workload === object && health === 'broken');
   if (pod !== undefined) return podWishes(pod);
   if (object.startsWith('nodes/')) return ['uncordon', 'drain', 'applyFault', 'switchMachine'];
   return loops.some(({ key }) => key === object) ? ['scale', 'restartWorkload', 'followLogs', 'openYaml'] : [];

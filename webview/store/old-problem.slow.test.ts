@@ -11,7 +11,9 @@ import { captionOf, boxOfCard } from './subject.ts';
 
 test('the card of an old problem opens its pod and replays the newest action, whose steps open their own subjects', () => {
   const cluster = bootedCluster();
-  new ScriptRunner(cluster).run(`kubectl run old --image=nginx:nope; kubectl create deployment web --image=nginx --replicas=3
+  new ScriptRunner(
+    cluster,
+  ).run(`kubectl run old --image=nginx:nope; kubectl create deployment web --image=nginx --replicas=3
     kubectl expose deployment web --port=80; sleep 60; kubectl scale deployment web --replicas=4; sleep 20`);
   const flow = flowOf(cluster, cluster.newestEpisode);
   const view = { ...viewOf(cluster), flow };
@@ -27,7 +29,10 @@ test('the card of an old problem opens its pod and replays the newest action, wh
     return address && boxOf(cluster, address, step.atUs);
   };
   expect(opened('ReplicaSet controller')).toMatchObject({ compare: { tally: { want: 4, have: 3 } } });
-  expect(opened('proxy')).toMatchObject({ point: { badge: 'proxy' }, rules: { example: { service: 'default/web', endpoints: 4 } } });
+  expect(opened('proxy')).toMatchObject({
+    point: { badge: 'proxy' },
+    rules: { example: { service: 'default/web', endpoints: 4 } },
+  });
 });
 
 test('the card of a stuck rollout says that the old pods are still ready', () => {
@@ -39,7 +44,9 @@ test('the card of a stuck rollout says that the old pods are still ready', () =>
 
 test('the stopped component on which the newest action is stuck is listed beside an old problem', () => {
   const cluster = bootedCluster();
-  new ScriptRunner(cluster).run(`kubectl run old --image=nginx:nope; sleep 30; kubelab fault apply kill kube-scheduler; sleep 5
+  new ScriptRunner(
+    cluster,
+  ).run(`kubectl run old --image=nginx:nope; sleep 30; kubelab fault apply kill kube-scheduler; sleep 5
     kubectl create deployment web --image=nginx; sleep 30`);
   const flow = flowOf(cluster, cluster.newestEpisode);
   const actions = [{ root: flow.root, title: flow.title, startUs: flow.startUs }];

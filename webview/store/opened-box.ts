@@ -73,7 +73,9 @@ export function boxFor(name: string): BoxAddress | undefined {
   if (node !== '') return { kind: 'node', name: node };
   if (kind === 'scheduler') return { kind, name: '' };
   if (kind === 'manager') return { kind: 'controller', name: '' };
-  return (kind === 'controller' && key === name) || kind === 'cloud' || kind === 'driver' ? { kind: 'controller', name } : undefined;
+  return (kind === 'controller' && key === name) || kind === 'cloud' || kind === 'driver'
+    ? { kind: 'controller', name }
+    : undefined;
 }
 
 /** The box in which the step happens, with its subject. Undefined if no box would show that subject. */
@@ -84,12 +86,14 @@ export function boxOfStep({ actors: [actor], objects, isVerdict, span, atUs }: F
   if (isVerdict === true) return boxOfObject(pod ?? objects[0] ?? '');
   if (part === 'scheduler') return { kind: part, name: '', ...follows };
   if (actor.controller !== undefined) return { kind: 'controller', name: actor.controller, step: { span, atUs } };
-  if (part === 'controllers' || part === 'cloud') return { kind: 'controller', name: actor.name ?? '', step: { span, atUs } };
+  if (part === 'controllers' || part === 'cloud')
+    return { kind: 'controller', name: actor.name ?? '', step: { span, atUs } };
   if ((part === 'pod' || part === 'kubelet') && pod !== undefined) return boxOfObject(pod);
   if (machine === undefined) return undefined;
   const node = { kind: 'node', name: machine } as const;
   if (part === 'kubelet' || part === 'runtime') return { ...node, ...follows };
   // A named actor here is the network plugin, whose policies no box draws.
-  const service = part === 'proxy' && actor.name === undefined ? objects.find((object) => object.startsWith('services/')) : undefined;
+  const service =
+    part === 'proxy' && actor.name === undefined ? objects.find((object) => object.startsWith('services/')) : undefined;
   return service === undefined ? undefined : { ...node, follows: service };
 }

@@ -18,8 +18,12 @@ export function firstStep(view: View, flow: Flow | undefined): number {
   return shownOpening(view, flow)?.number ?? 1;
 }
 
-/** The headline, on the step with which the replay of an action begins. Once the user has unfolded the opening, its steps get the room. */
+/**
+ * The headline, on the step with which the replay of an action begins. Once the user has unfolded the opening, its
+ * steps get the room.
+ */
 export function leadOf(view: View, flow: Flow | undefined, step: number): Flow['headline'] {
-  if (flow?.kind !== 'action' || flow.steps.length === 1 || teachesOpening(view, flow) || view.unfolded === flow.root) return undefined;
+  if (flow?.kind !== 'action' || flow.steps.length === 1 || teachesOpening(view, flow) || view.unfolded === flow.root)
+    return undefined;
   return step === firstStep(view, flow) ? flow.headline : undefined;
 }

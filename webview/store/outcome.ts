@@ -23,12 +23,16 @@ export function outcomeCaption(view: ViewData): Caption {
   // A status shows a failure, but no verdict does: the failure is new, may pass, or is a limit of the simulation.
   const failing =
     own.find(({ healthReason }) => healthReason !== '') ??
-    [...picture.pods.values()].find((pod) => pod.health === 'broken' && !isSystem(pod) && !own.some(({ key }) => key === pod.workload));
+    [...picture.pods.values()].find(
+      (pod) => pod.health === 'broken' && !isSystem(pod) && !own.some(({ key }) => key === pod.workload),
+    );
   if (failing !== undefined) {
     const text = `So far, **${failing.name}** has the status ${failing.healthReason}.`;
     return { ...plainCaption, icon: failing.isAssumed ? 'assumed' : 'clock', text };
   }
-  const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) => own.some(({ key }) => key === workload));
+  const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) =>
+    own.some(({ key }) => key === workload),
+  );
   if (rollout !== undefined && (waiting === undefined || waiting.key === rollout[0])) {
     const text = `**${nameOf(rollout[0])}** is rolling out: ${rollout[1]}. Pods of the old version are round.`;
     return { ...plainCaption, icon: 'clock', text };
@@ -44,14 +48,18 @@ export function outcomeCaption(view: ViewData): Caption {
   const doubt = doubtText(view);
   if (doubt !== undefined) return { ...plainCaption, icon: 'warning', text: doubt };
   // After a repair, the state of the application matters more than the last step of a controller.
-  const outcome = episode !== undefined && hasNews(view) && episode.root !== view.repaired?.root ? outcomeOf(view, episode) : undefined;
+  const outcome =
+    episode !== undefined && hasNews(view) && episode.root !== view.repaired?.root
+      ? outcomeOf(view, episode)
+      : undefined;
   if (outcome === undefined || episode === undefined) {
     return summary(view, withoutSupporting(own));
   }
   const written = new Set(sentRequests(episode).map(({ object }) => withoutScale(object)));
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
   // etcd has really stored the object.
-  const lastStep = view.flow?.root === episode.root ? view.flow.steps.findLast(({ isVerdict }) => !isVerdict) : undefined;
+  const lastStep =
+    view.flow?.root === episode.root ? view.flow.steps.findLast(({ isVerdict }) => !isVerdict) : undefined;
   const isStored = lastStep?.actors[0].part === 'etcd';
   if (isAssumed) return asAssumed({ ...outcome, caveat: undefined }, isStored ? 'Its effect' : 'This');
   return outcome.tone === 'ok' && outcome.caveat !== undefined ? { ...outcome, icon: 'half', tone: '' } : outcome;
@@ -59,7 +67,9 @@ export function outcomeCaption(view: ViewData): Caption {
 
 export function hasNews({ episode, lab, withdrawn }: ViewData): boolean {
   if (episode?.root === withdrawn) return false;
-  return episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs);
+  return (
+    episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs)
+  );
 }
 
 /** An ingress controller is no part of the user's application, unless the cluster runs nothing else. */
@@ -68,7 +78,10 @@ function withoutSupporting(rows: readonly LoopRow[]): readonly LoopRow[] {
   return own.length > 0 ? own : rows;
 }
 
-/** All of the user's workloads are ready. The tick also needs endpoints and an address for every Service, and a result without assumptions. */
+/**
+ * All of the user's workloads are ready. The tick also needs endpoints and an address for every Service, and a result
+ * without assumptions.
+ */
 function summary(view: ViewData, own: readonly LoopRow[]): Caption {
   const { lab, picture, lesson } = view;
   // The diagram arrives on its own, and may be ahead of the picture.
@@ -77,28 +90,45 @@ function summary(view: ViewData, own: readonly LoopRow[]): Caption {
     return { ...plainCaption, icon: 'clock', text: 'Reading the state of your workloads…' };
   const assumed = own.filter(({ isAssumed }) => isAssumed).length;
   const others = assumed > 0 ? [] : ownAssumptions(picture);
-  const empty = picture.services.filter((row) => !isSystem(row) && row.type !== 'ExternalName' && row.readyEndpoints === 0);
-  const pending = picture.services.filter((row) => row.type === 'LoadBalancer' && row.externalIp === '' && !empty.includes(row));
+  const empty = picture.services.filter(
+    (row) => !isSystem(row) && row.type !== 'ExternalName' && row.readyEndpoints === 0,
+  );
+  const pending = picture.services.filter(
+    (row) => row.type === 'LoadBalancer' && row.externalIp === '' && !empty.includes(row),
+  );
   const notes = [
-    ...(pending[0] === undefined ? [] : [`${named(`Service ${pending[0].name}`, pending.length, 'has', 'have')} no external address yet.`]),
-    ...(empty[0] === undefined ? [] : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
+    ...(pending[0] === undefined
+      ? []
+      : [`${named(`Service ${pending[0].name}`, pending.length, 'has', 'have')} no external address yet.`]),
+    ...(empty[0] === undefined
+      ? []
+      : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
     ...(others[0] === undefined ? [] : [`${named(others[0].title, others.length, 'is', 'are')} only assumed to work.`]),
   ];
-  const calm = lab?.idle !== true ? 'The cluster is still working.' : assumed > 0 ? '' : 'The cluster has what you asked for.';
+  const calm =
+    lab?.idle !== true ? 'The cluster is still working.' : assumed > 0 ? '' : 'The cluster has what you asked for.';
   const usual = own.length > 0 ? calm : lesson === undefined ? 'Apply a file to see what happens.' : '';
   const inApplication = calmText(view, own, assumed);
-  const text = (inApplication === undefined ? [readyText(own, assumed), notes.join(' ') || usual] : [inApplication, ...notes])
+  const text = (
+    inApplication === undefined ? [readyText(own, assumed), notes.join(' ') || usual] : [inApplication, ...notes]
+  )
     .join(' ')
     .trim();
   if (assumed > 0 || others.length > 0) {
     return { ...plainCaption, icon: 'assumed', text };
   }
-  return { ...plainCaption, ...(empty.length + pending.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }), text };
+  return {
+    ...plainCaption,
+    ...(empty.length + pending.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }),
+    text,
+  };
 }
 
 function readyText(own: readonly LoopRow[], assumed: number): string {
   if (own.length <= 1) {
-    return own[0] === undefined ? 'The cluster is ready.' : `**${own[0].name}** is ready${assumed > 0 ? ', but that is **assumed**' : ''}.`;
+    return own[0] === undefined
+      ? 'The cluster is ready.'
+      : `**${own[0].name}** is ready${assumed > 0 ? ', but that is **assumed**' : ''}.`;
   }
   return `${allWorkloads(own.length)} are ready${assumed === 0 ? '' : `, **${assumed === own.length ? 'all' : assumed} of them assumed**`}.`;
 }
@@ -156,8 +186,12 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Caption | und
   const isStarting = [...picture.pods.values()].some(
     (pod) => podObject(pod) === object && podLook(pod) !== 'ready' && podLook(pod) !== 'ended',
   );
-  const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
-  const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
+  const unfailed =
+    isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
+  const look =
+    last.isFailed === true || episode.spans.some(isFailedCommand)
+      ? ({ icon: 'terminal', tone: 'bad' } as const)
+      : unfailed;
   return {
     ...plainCaption,
     ...look,
@@ -168,7 +202,8 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Caption | und
 
 /** Ready pods do not show that their data is gone. */
 function lossOutcome(flow: ViewData['flow'], episode: Episode): Caption | undefined {
-  const hasLoss = flow?.root === episode.root && flow.changes?.some(({ about, type }) => about === 'data' && type === 'lost');
+  const hasLoss =
+    flow?.root === episode.root && flow.changes?.some(({ about, type }) => about === 'data' && type === 'lost');
   const headline = hasLoss ? flow.headline : undefined;
   return headline && { ...plainCaption, icon: 'warning', text: markedText(headline.sentence), caveat: headline.caveat };
 }
@@ -188,17 +223,27 @@ function workloadOutcome({ loops }: Picture, episode: Episode, object: string): 
     return undefined;
   }
   const { name, desired } = loop;
-  const pods = desired === 1 ? 'Its pod is running' : desired === 2 ? 'Both pods are running' : `All ${plural(desired, 'pod')} are running`;
+  const pods =
+    desired === 1
+      ? 'Its pod is running'
+      : desired === 2
+        ? 'Both pods are running'
+        : `All ${plural(desired, 'pod')} are running`;
   const later = delayText(episode, loop);
   const texts: Readonly<Record<string, string>> = {
     Job: `Job **${name}** is complete${later}.`,
     CronJob: `CronJob **${name}** is stored. It creates Jobs on schedule.`,
   };
-  const text = texts[loop.kind] ?? (desired === 0 ? `**${name}** is scaled to zero pods.` : `**${name}** is ready. ${pods}${later}.`);
+  const text =
+    texts[loop.kind] ??
+    (desired === 0 ? `**${name}** is scaled to zero pods.` : `**${name}** is ready. ${pods}${later}.`);
   return { ...plainCaption, icon: 'check', tone: 'ok', text };
 }
 
-/** The time until the last step about a pod of the workload. Empty if the request left its pods alone, or its last steps are missing. */
+/**
+ * The time until the last step about a pod of the workload. Empty if the request left its pods alone, or its last steps
+ * are missing.
+ */
 function delayText({ spans, startUs, truncated }: Episode, { namespace, name }: LoopRow): string {
   if (truncated) return '';
   const ends = spans
@@ -231,7 +276,12 @@ function replacementOutcome({ pods }: Picture, episode: Episode, object: string)
 
 function entranceOutcome({ entrance }: Picture, object: string): Caption | undefined {
   if (!object.startsWith('ingresses/') || object !== entrance?.object) return undefined;
-  return { ...plainCaption, icon: 'balancer', tone: 'ok', text: `**Ingress ${nameOf(object)}** has an address from its controller.` };
+  return {
+    ...plainCaption,
+    icon: 'balancer',
+    tone: 'ok',
+    text: `**Ingress ${nameOf(object)}** has an address from its controller.`,
+  };
 }
 
 function serviceOutcome({ services }: Picture, object: string): Caption | undefined {
@@ -241,7 +291,8 @@ function serviceOutcome({ services }: Picture, object: string): Caption | undefi
   }
   const { namespace, name, readyEndpoints } = service;
   const isPending = service.type === 'LoadBalancer' && service.externalIp === '';
-  const text = readyEndpoints > 0 ? `sends its traffic to ${plural(readyEndpoints, 'pod')}.` : 'has no ready pod behind it.';
+  const text =
+    readyEndpoints > 0 ? `sends its traffic to ${plural(readyEndpoints, 'pod')}.` : 'has no ready pod behind it.';
   return {
     ...plainCaption,
     icon: 'balancer',

@@ -6,16 +6,16 @@ import { pictureWith, small } from '../testing/pictures.ts';
 import { applyDelta, type Picture, podsOn } from './picture.ts';
 import { compareNames } from '../../lab-cluster/explain/view-model/row-order.ts';
 
-const change = (picture: Picture, part: Partial<PictureDelta>) => applyDelta(picture, { revision: 500, timeUs: 0, reset: false, ...part });
+const change = (picture: Picture, part: Partial<PictureDelta>) =>
+  applyDelta(picture, { revision: 500, timeUs: 0, reset: false, ...part });
 const names = (picture: Picture, on: string) => podsOn(picture, on).map(({ name }) => name);
 
 test('nodes come and go, sorted by name with numbers in numerical order', () => {
   const before = pictureWith();
   const nodes = (part: Partial<PictureDelta>) => change(before, part).nodes.map(({ name }) => name);
-  expect([nodes({ nodesGone: ['uid-node-1'] }), nodes({ nodes: [node('node-10', 0, 0), node('main', 0, 0)] })]).toEqual([
-    ['node-2'],
-    ['main', 'node-1', 'node-2', 'node-10'],
-  ]);
+  expect([nodes({ nodesGone: ['uid-node-1'] }), nodes({ nodes: [node('node-10', 0, 0), node('main', 0, 0)] })]).toEqual(
+    [['node-2'], ['main', 'node-1', 'node-2', 'node-10']],
+  );
   const same = change(before, {});
   expect([same.nodes === before.nodes, same.pods === before.pods]).toEqual([true, true]);
   expect(['b', 'a1', 'a01', 'a', 'a0'].sort(compareNames)).toEqual(['a', 'a0', 'a01', 'a1', 'b']);
@@ -60,6 +60,10 @@ test.each<[Partial<PodRow>, boolean]>([
 ])('after a whole picture in which a pod has %j, the list of its node is identical: %s', (part, isIdentical) => {
   const pods = [pod('a', 'node-1'), pod('b', 'node-1', dots('ready', 'ready'))];
   const before = pictureWith({ pods });
-  const next = applyDelta(before, { ...small, reset: true, pods: pods.map((row) => ({ ...row, ...(row.name === 'b' && part) })) });
+  const next = applyDelta(before, {
+    ...small,
+    reset: true,
+    pods: pods.map((row) => ({ ...row, ...(row.name === 'b' && part) })),
+  });
   expect(podsOn(next, 'node-1') === podsOn(before, 'node-1')).toBe(isIdentical);
 });

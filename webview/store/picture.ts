@@ -136,7 +136,8 @@ function keepIdentical(before: ReadonlyMap<string, readonly PodRow[]>, after: Re
   const kept = new Map<string, readonly PodRow[]>();
   for (const [node, pods] of after) {
     const old = before.get(node);
-    const same = old !== undefined && old.length === pods.length && pods.every((pod, index) => samePod(pod, old[index]));
+    const same =
+      old !== undefined && old.length === pods.length && pods.every((pod, index) => samePod(pod, old[index]));
     kept.set(node, same ? old : pods);
   }
   return kept;

@@ -8,7 +8,11 @@ import { captionOf, pictureOf } from './subject.ts';
 import { createViewStore } from './view-store.ts';
 
 const headline = { sentence: ['Deployment web went from 3 pods to 5. Service web now leads to 5 pods.'] };
-const flow: Flow = { ...scalingFlow, headline, opening: { ...(scalingFlow.steps[2] as FlowStep), sentence: ['All as usual.'] } };
+const flow: Flow = {
+  ...scalingFlow,
+  headline,
+  opening: { ...(scalingFlow.steps[2] as FlowStep), sentence: ['All as usual.'] },
+};
 
 afterEach(() => void vi.useRealTimers());
 

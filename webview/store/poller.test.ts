@@ -24,7 +24,9 @@ function bench(episode = ordinary.episode) {
     readBoxScript: async () => '',
     call: (method, params) => {
       asked.push(method);
-      return Promise.resolve((method === 'flow' ? { ...ordinary.flow, ...(params as object) } : answers[method]) as never);
+      return Promise.resolve(
+        (method === 'flow' ? { ...ordinary.flow, ...(params as object) } : answers[method]) as never,
+      );
     },
     send: () => undefined,
     take: () => false,

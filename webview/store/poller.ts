@@ -1,4 +1,5 @@
-// Updates steps and timeline when the cluster has changed, at most four times a second, and never while it is paused or the view is hidden.
+// Updates steps and timeline when the cluster has changed, at most four times a second, and never while it is paused or
+// the view is hidden.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { SpanId } from '../../lab-cluster/index.ts';
 import type { HostLink } from './host-link.ts';
@@ -77,7 +78,8 @@ export class Poller {
       return;
     }
     const isLarge = episode?.truncated === true && episode.root === lab.newest && !lab.idle && goal.at === 'live';
-    const due = mark === this.#seenTrace || isLarge ? this.#lastTimeline + longPauseMs : this.#lastPoll + shortestPauseMs;
+    const due =
+      mark === this.#seenTrace || isLarge ? this.#lastTimeline + longPauseMs : this.#lastPoll + shortestPauseMs;
     this.#timer = setTimeout(
       () => {
         this.#timer = undefined;
@@ -165,14 +167,16 @@ export class Poller {
     const { goal } = this.#store.state;
     // A restarted cluster numbers its spans from the start, but its clock goes on.
     const isRestored = known === undefined && root === this.#restored && root === this.#followed();
-    if (isRestored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs)) return this.#onReplayLost?.();
+    if (isRestored && goal.at === 'past' && flow.steps.every(({ atUs }) => atUs > goal.timeUs))
+      return this.#onReplayLost?.();
     if (differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
   }
 
   async #pollAllActions(): Promise<void> {
     const epoch = this.#epoch;
     const actions = await this.#host.call('actions', { limit: maxActions });
-    if (epoch === this.#epoch && differ(actions, this.#store.state.allActions)) this.#store.dispatch({ do: 'allActions', actions });
+    if (epoch === this.#epoch && differ(actions, this.#store.state.allActions))
+      this.#store.dispatch({ do: 'allActions', actions });
   }
 
   async #pollKeys(): Promise<void> {

@@ -16,7 +16,12 @@ describe('the trace', () => {
     ['an older picture', (view) => view.picture({ ...small, revision: 400 }), false],
     [
       'a picture of the past',
-      (view) => view.receive({ type: 'picture', delta: { ...small, revision: 999, reset: true }, cursor: { at: 'past', timeUs: 1 } }),
+      (view) =>
+        view.receive({
+          type: 'picture',
+          delta: { ...small, revision: 999, reset: true },
+          cursor: { at: 'past', timeUs: 1 },
+        }),
       false,
     ],
     ['a cluster that has failed', (view) => view.lab({ phase: 'failed', revision: 500 }), false],
@@ -36,7 +41,8 @@ describe('the trace', () => {
       {
         answers: {
           async episodes() {
-            if (note('trace') < 7) view.conductor.take({ type: 'state', state: { ...smallScene.lab, revision: 500 + times.length } });
+            if (note('trace') < 7)
+              view.conductor.take({ type: 'state', state: { ...smallScene.lab, revision: 500 + times.length } });
             if (times.length === 3) await new Promise((resolve) => setTimeout(resolve, 600));
             return [];
           },
@@ -72,7 +78,14 @@ describe('the trace', () => {
       Array.from({ length }, (_, id) => span(id + 1, 0, 'input', 'outside', 'kill', '', 0, 1, { endUs }));
     const [ended, running] = [episodeOf('', spans(600, origin)), episodeOf('', spans(600, -1))];
     const seen = [];
-    for (const next of [scaling, { ...scaling, root: 2 }, running, ended, episodeOf('', spans(5, origin)), { ...ended, root: 3 }])
+    for (const next of [
+      scaling,
+      { ...scaling, root: 2 },
+      running,
+      ended,
+      episodeOf('', spans(5, origin)),
+      { ...ended, root: 3 },
+    ])
       seen.push(await changes(next));
     // A request that is cut short and has ended is not loaded again.
     expect(seen).toEqual([false, true, true, true, false, true]);
@@ -80,7 +93,9 @@ describe('the trace', () => {
 
   test('is requested again after an error', async () => {
     let isStopped = true;
-    const view = await connect(smallScene, { answers: { episodes: () => (isStopped ? Promise.reject(new Error('stopped')) : [scaling]) } });
+    const view = await connect(smallScene, {
+      answers: { episodes: () => (isStopped ? Promise.reject(new Error('stopped')) : [scaling]) },
+    });
     isStopped = false;
     await view.lab({ revision: 500 });
     await pass(300);
@@ -111,7 +126,10 @@ describe('the timeline', () => {
 
   test('grows by its newer revisions, and is loaded whole when the cluster has dropped old ones', async () => {
     let whole = { shape: 'a', revisions: revisions(1, 2) };
-    const timeline = ({ since = 0 }) => ({ ...whole, revisions: whole.revisions.filter(({ revision }) => revision > since) });
+    const timeline = ({ since = 0 }) => ({
+      ...whole,
+      revisions: whole.revisions.filter(({ revision }) => revision > since),
+    });
     const view = await connect(smallScene, { answers: { timeline } });
     const seen = [];
     for (const [shape, ...numbers] of [

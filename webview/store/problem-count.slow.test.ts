@@ -1,4 +1,5 @@
-// Tests that both pictures count the root causes that `kubelab why` lists. The tests of the Problems view compare the tree with it too.
+// Tests that both pictures count the root causes that `kubelab why` lists. The tests of the Problems view compare the
+// tree with it too.
 import { beforeAll, expect, test } from 'vitest';
 import type { Cluster } from '../../lab-cluster/cluster/cluster-types.ts';
 import { ScriptRunner } from '../../lab-cluster/features/computer/script-runner.ts';
@@ -30,12 +31,16 @@ test.each([
 ] as const)('the card of the %s picture numbers the root causes apart from its %i other notices', (tab, others) => {
   const notices = noticesOf(viewWith(tab));
   const places = notices.map((_, index) => placeAmong(notices, index));
-  const numbered = (word: string, count: number) => Array.from({ length: count }, (_, index) => `${word} ${index + 1} of ${count}`);
+  const numbered = (word: string, count: number) =>
+    Array.from({ length: count }, (_, index) => `${word} ${index + 1} of ${count}`);
   expect(cluster.problemReport()?.problems).toHaveLength(MESSY_PROBLEMS);
   expect(places.toSorted()).toEqual([...numbered('Notice', others), ...numbered('Problem', MESSY_PROBLEMS)]);
 });
 
 test('a folded namespace does not count the cross on a call that may never be made', () => {
   const { problems } = diagramNow();
-  expect([problems.length, problems.filter(({ isUncounted }) => !isUncounted).length]).toEqual([MESSY_PROBLEMS + 1, MESSY_PROBLEMS]);
+  expect([problems.length, problems.filter(({ isUncounted }) => !isUncounted).length]).toEqual([
+    MESSY_PROBLEMS + 1,
+    MESSY_PROBLEMS,
+  ]);
 });

@@ -12,13 +12,18 @@ export type BoxAction =
 
 export function reduceBox(state: ViewState, action: BoxAction): ViewState {
   const { opened, lesson, requests } = state;
-  if (action.do === 'triedEdit') return { ...state, triedEdit: action.edit, showsLegend: false, requests: { ...requests, isOpen: false } };
+  if (action.do === 'triedEdit')
+    return { ...state, triedEdit: action.edit, showsLegend: false, requests: { ...requests, isOpen: false } };
   if (action.do === 'box') return opened === undefined ? state : { ...state, opened: { ...opened, ...action.part } };
   const { address } = action;
   if (address === undefined) return opened === undefined ? state : { ...state, opened: undefined };
   if (lesson?.hidesCauses === true) return state;
   // The old box stays on screen until the new one has arrived.
-  const next = { address, box: opened?.box, selected: address.name === opened?.address.name ? opened.selected : undefined };
+  const next = {
+    address,
+    box: opened?.box,
+    selected: address.name === opened?.address.name ? opened.selected : undefined,
+  };
   return {
     ...state,
     triedEdit: undefined,
@@ -28,7 +33,10 @@ export function reduceBox(state: ViewState, action: BoxAction): ViewState {
   };
 }
 
-/** The way only leads inward: from a workload to any other box, and from any box to a pod. So Back never goes in circles. */
+/**
+ * The way only leads inward: from a workload to any other box, and from any box to a pod. So Back never goes in
+ * circles.
+ */
 function viaOf(opened: OpenedBox | undefined, { kind, name }: BoxAddress): OpenedBox['via'] {
   if (name === opened?.address.name) return opened.via;
   const from = opened?.box;
@@ -41,7 +49,9 @@ export function lessonBox(strip: LessonStrip | undefined): OpenedBox | undefined
   return strip?.box && { address: strip.box, isOfLesson: true };
 }
 
-/** A task opens its box once, so the user can close it. The next task shows its own picture, and a drill has no boxes. */
+/**
+ * A task opens its box once, so the user can close it. The next task shows its own picture, and a drill has no boxes.
+ */
 export function withLessonBox(state: ViewState, strip: LessonStrip | undefined): ViewState {
   const { opened, lesson } = state;
   if (strip?.hidesCauses === true) return { ...state, opened: undefined, triedEdit: undefined };

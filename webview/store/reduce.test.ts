@@ -79,7 +79,9 @@ describe('a packet', () => {
 
   it('is the subject until the trace of another request arrives', () => {
     expect(traced.subject).toEqual({ kind: 'packet', walk });
-    expect(reduce(traced, { do: 'episode', episode: { ...episode, root: 950, startUs: live.timeUs } }).subject.kind).toBe('cluster-now');
+    expect(
+      reduce(traced, { do: 'episode', episode: { ...episode, root: 950, startUs: live.timeUs } }).subject.kind,
+    ).toBe('cluster-now');
   });
 
   it('replaces a selected object when the user sends it from a shell', () => {

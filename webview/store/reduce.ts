@@ -69,7 +69,9 @@ export type Action =
 
 export function reduce(state: ViewState, action: Action): ViewState {
   const changed =
-    action.do === 'box' || action.do === 'openBox' || action.do === 'triedEdit' ? reduceBox(state, action) : applyAction(state, action);
+    action.do === 'box' || action.do === 'openBox' || action.do === 'triedEdit'
+      ? reduceBox(state, action)
+      : applyAction(state, action);
   // Explain never outlives its subject.
   const next = state.isExplained && topicOf(changed) !== topicOf(state) ? { ...changed, isExplained: false } : changed;
   // An old diagram must not appear when the user returns to its tab.
@@ -92,7 +94,10 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'flow':
       return applyFlow(state, action.flow);
     case 'replay':
-      return applyStep({ ...withoutPages(state), flow: action.flow, subject: clusterNow, ...withoutInside }, action.step);
+      return applyStep(
+        { ...withoutPages(state), flow: action.flow, subject: clusterNow, ...withoutInside },
+        action.step,
+      );
     case 'scene':
       // A box is explained through its selection, and stays the subject while the user moves through its time.
       return (state.isExplained && state.opened?.box ? withScene : withSubject)(withoutPages(state), action.scene);
@@ -110,7 +115,15 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
       return { ...state, timeline: action.timeline };
     case 'rewound':
       return withSubject(
-        { ...state, actions: [], allActions: [], episode: undefined, flow: undefined, repaired: undefined, known: undefined },
+        {
+          ...state,
+          actions: [],
+          allActions: [],
+          episode: undefined,
+          flow: undefined,
+          repaired: undefined,
+          known: undefined,
+        },
         state.preview === undefined ? clusterNow : state.subject,
       );
     case 'keys':
@@ -118,7 +131,11 @@ function applyAction(state: ViewState, action: Exclude<Action, BoxAction>): View
     case 'flows':
       return { ...state, flows: action.flows };
     case 'requests':
-      return { ...state, showsLegend: false, requests: { isOpen: action.isOpen, search: action.search ?? state.requests.search } };
+      return {
+        ...state,
+        showsLegend: false,
+        requests: { isOpen: action.isOpen, search: action.search ?? state.requests.search },
+      };
     case 'sources':
       return { ...state, sources: action.sources };
     case 'services':
@@ -188,7 +205,10 @@ function reduceApplication(state: ViewState, action: ApplicationAction): ViewSta
   }
 }
 
-/** Only the Architecture picture shows a cluster under construction, so that opens it, unless the user or a lesson has chosen a tab. */
+/**
+ * Only the Architecture picture shows a cluster under construction, so that opens it, unless the user or a lesson has
+ * chosen a tab.
+ */
 function withPicture(state: ViewState, picture: ViewState['picture']): ViewState {
   const isBegun = picture.construction !== undefined && state.picture.construction === undefined;
   const tabs = isBegun && mayReplayVisit(state.tabs) ? ({ ...state.tabs, tab: 'cluster' } as const) : state.tabs;
@@ -200,7 +220,10 @@ function firstDrawing(strip: LessonStrip | undefined): ViewState['drawing'] {
 }
 
 /** Changes that were on their way while the tab was left have no diagram to change. */
-function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, { readonly type: 'application' }>): ViewState {
+function withNews(
+  state: ViewState,
+  { delta, traffic, cursor }: Extract<ToView, { readonly type: 'application' }>,
+): ViewState {
   const before = state.application?.diagram;
   if (before === undefined && delta.namespaces === undefined) return state;
   const isSame = (delta.cards ?? delta.lines ?? delta.problems ?? delta.namespaces) === undefined;
@@ -211,15 +234,21 @@ function withNews(state: ViewState, { delta, traffic, cursor }: Extract<ToView, 
 /** A new one takes the card from a selection or a replay, because no notification may tell of it. */
 function withRejection(state: ViewState, rejection: ViewState['rejection']): ViewState {
   if (rejection === undefined) return { ...state, rejection, withdrawn: state.rejection?.after };
-  const isNews = rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
-  return isNews ? withSubject({ ...withoutPages(state), ...withoutReports, rejection }, clusterNow) : { ...state, rejection };
+  const isNews =
+    rejection.isEdited === false && rejection.after >= (state.lab?.newest ?? 0) && state.preview === undefined;
+  return isNews
+    ? withSubject({ ...withoutPages(state), ...withoutReports, rejection }, clusterNow)
+    : { ...state, rejection };
 }
 
 function visiting(state: ViewState): ViewState {
   return state.tabs.tab === 'cluster' ? state : { ...state, tabs: { ...state.tabs, isVisiting: true } };
 }
 
-/** A new version of the same files keeps the current problem and the selection, unless the user has just typed a new problem. */
+/**
+ * A new version of the same files keeps the current problem and the selection, unless the user has just typed a new
+ * problem.
+ */
 function withPreview(state: ViewState, preview: Preview | undefined): ViewState {
   if (preview === undefined) return state.preview === undefined ? state : withSubject(state, clusterNow);
   const isSame = state.preview?.title === preview.title;
@@ -227,7 +256,10 @@ function withPreview(state: ViewState, preview: Preview | undefined): ViewState 
   const added = preview.diagram.problems.findIndex(({ key }) => !known.has(key));
   return isSame && added < 0
     ? { ...state, preview }
-    : withSubject({ ...withoutPages(state), preview, ...withoutInside }, { kind: 'preview', problem: Math.max(0, added), selected: '' });
+    : withSubject(
+        { ...withoutPages(state), preview, ...withoutInside },
+        { kind: 'preview', problem: Math.max(0, added), selected: '' },
+      );
 }
 
 /** Leaves an open box, and the What if of an edit. */
@@ -241,7 +273,8 @@ export const clusterNow = { kind: 'cluster-now', problem: 0 } as const;
 /** Only this function changes the subject. The instant of the picture follows from it. Only steps can be replayed. */
 function withSubject(state: ViewState, subject: Subject): ViewState {
   const { at, step } = pictureOf({ subject });
-  const tabs = state.tabs.isVisiting && subject.kind === 'cluster-now' ? { ...state.tabs, isVisiting: false } : state.tabs;
+  const tabs =
+    state.tabs.isVisiting && subject.kind === 'cluster-now' ? { ...state.tabs, isVisiting: false } : state.tabs;
   const preview = subject.kind === 'preview' ? state.preview : undefined;
   return { ...state, subject, tabs, preview, goal: at, playing: state.playing && step > 0 };
 }
@@ -282,7 +315,8 @@ function select(before: ViewState, selection: Selection | undefined): ViewState 
   if (scene.kind === 'preview') {
     return withSubject(state, { ...scene, selected: selection?.kind === 'object' ? selection.object : '' });
   }
-  const needsCluster = selection?.kind === 'component' || (selection?.kind === 'object' && isMachinery(selection.object));
+  const needsCluster =
+    selection?.kind === 'component' || (selection?.kind === 'object' && isMachinery(selection.object));
   return withSubject(
     needsCluster && state.opened?.box === undefined ? visiting(state) : state,
     selection === undefined ? scene : { ...selection, scene },
@@ -318,14 +352,19 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       triedEdit: hasEnded ? undefined : state.triedEdit,
       showsSequence: state.showsSequence,
       // The film of a check outlives the clusters that replay its moments.
-      ...(state.film !== undefined && state.film.state !== 'traffic' && { film: state.film, showsFilm: state.showsFilm }),
+      ...(state.film !== undefined &&
+        state.film.state !== 'traffic' && { film: state.film, showsFilm: state.showsFilm }),
       result: state.result,
       showsResult: state.showsResult && !hasEnded,
       showsKnown: state.showsKnown && !hasEnded,
       hasPorts: state.hasPorts,
       firstStep: state.firstStep,
       isClusterExpected: state.isClusterExpected,
-      ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
+      ...(state.preview !== undefined && {
+        preview: state.preview,
+        subject: state.subject,
+        isExplained: state.isExplained,
+      }),
       textView: state.textView,
       showsSystemPods: state.showsSystemPods,
       analogy: state.analogy,
@@ -355,10 +394,14 @@ function applyFlow(state: ViewState, flow: Flow): ViewState {
   if (state.flow !== undefined && state.flow.root !== flow.root) return state;
   const { span, isVerdict } = state.flow?.steps[scene.number - 1] ?? {};
   const step =
-    flow.steps.find((each) => each.span === span && each.isVerdict === isVerdict) ?? flow.steps[scene.number - 1] ?? flow.steps.at(-1);
+    flow.steps.find((each) => each.span === span && each.isVerdict === isVerdict) ??
+    flow.steps[scene.number - 1] ??
+    flow.steps.at(-1);
   return withScene(
     { ...state, flow },
-    step === undefined ? { kind: 'cluster-past', timeUs: scene.timeUs } : { ...scene, number: step.number, timeUs: step.atUs },
+    step === undefined
+      ? { kind: 'cluster-past', timeUs: scene.timeUs }
+      : { ...scene, number: step.number, timeUs: step.atUs },
   );
 }
 

@@ -39,10 +39,18 @@ export class Replays {
     this.#player.stop();
   }
 
-  /** Plays the user's first action in the Architecture tab once it has all its steps. A lesson keeps the tab that it chose. */
+  /**
+   * Plays the user's first action in the Architecture tab once it has all its steps. A lesson keeps the tab that it
+   * chose.
+   */
   introduce(root: SpanId): void {
     const { tabs, lesson, opened, triedEdit } = this.#store.state;
-    if (lesson?.hidesCauses === true || (opened ?? triedEdit) !== undefined || (tabs.task !== '' && tabs.tab !== 'cluster')) return;
+    if (
+      lesson?.hidesCauses === true ||
+      (opened ?? triedEdit) !== undefined ||
+      (tabs.task !== '' && tabs.tab !== 'cluster')
+    )
+      return;
     this.#awaited = root;
     this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
   }
@@ -94,7 +102,10 @@ export class Replays {
     this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs } });
   }
 
-  /** In a replay it moves by one step, elsewhere in the past by one revision. From the present it goes back to the newest step. */
+  /**
+   * In a replay it moves by one step, elsewhere in the past by one revision. From the present it goes back to the
+   * newest step.
+   */
   move(direction: 1 | -1): void {
     const request = shownRequest(this.#store.state);
     if (request !== undefined) return this.goToStep(request.step.number + direction);
@@ -110,12 +121,18 @@ export class Replays {
     const { goal, lab, timeline } = this.#store.state;
     const hereUs = goal.at === 'past' ? goal.timeUs : (lab?.timeUs ?? 0);
     const { revisions } = timeline;
-    const target = direction > 0 ? revisions.find(({ timeUs }) => timeUs > hereUs) : revisions.findLast(({ timeUs }) => timeUs < hereUs);
+    const target =
+      direction > 0
+        ? revisions.find(({ timeUs }) => timeUs > hereUs)
+        : revisions.findLast(({ timeUs }) => timeUs < hereUs);
     if (target !== undefined) this.lookAt(target.timeUs);
     else if (direction > 0) this.returnToLive();
   }
 
-  /** Plays from the current step, or from the first. At an instant without a step, it plays the action before that instant. */
+  /**
+   * Plays from the current step, or from the first. At an instant without a step, it plays the action before that
+   * instant.
+   */
   playOrPause(): void {
     const { state } = this.#store;
     if (state.playing) return this.stop();
@@ -143,12 +160,18 @@ export class Replays {
   showAction(root: SpanId): void {
     this.#open(
       root,
-      (flow) => (flow.path && decidingStep(flow)?.number) ?? this.#workloadOf(flow)?.decidingStep ?? firstStep(this.#store.state, flow),
+      (flow) =>
+        (flow.path && decidingStep(flow)?.number) ??
+        this.#workloadOf(flow)?.decidingStep ??
+        firstStep(this.#store.state, flow),
       (flow) => this.#openWorkload(flow),
     );
   }
 
-  /** The Architecture picture draws a rollout itself. The sequence diagram stays too, and so does the picture of a lesson about something else. */
+  /**
+   * The Architecture picture draws a rollout itself. The sequence diagram stays too, and so does the picture of a
+   * lesson about something else.
+   */
   #workloadOf({ workload }: Flow): Flow['workload'] {
     const { showsSequence, lesson, tabs } = this.#store.state;
     const hasOwnPicture = tabs.task !== '' || lesson?.taught !== undefined || tabs.tab === 'cluster';
@@ -170,8 +193,12 @@ export class Replays {
     const selection = selectionOf(this.#store.state);
     if (selection?.kind !== 'object') return this.goToStep(Number.POSITIVE_INFINITY);
     const episode = await episodeAbout(this.#host, selection.object);
-    if (episode === undefined) return this.#store.dispatch({ do: 'announce', text: 'No request in the trace touched it' });
-    this.#open(episode.root, ({ steps }) => steps.findLast(({ objects }) => objects.includes(selection.object))?.number ?? steps.length);
+    if (episode === undefined)
+      return this.#store.dispatch({ do: 'announce', text: 'No request in the trace touched it' });
+    this.#open(
+      episode.root,
+      ({ steps }) => steps.findLast(({ objects }) => objects.includes(selection.object))?.number ?? steps.length,
+    );
   }
 
   #open(root: SpanId, stepOf: (flow: Flow) => number | Promise<number>, opened?: (flow: Flow) => void): void {
@@ -179,7 +206,9 @@ export class Replays {
     const moves = this.#moves;
     const show = async (flow: Flow): Promise<void> => {
       if (flow.steps.length === 0)
-        throw new Error(flow.isTruncated ? 'The trace no longer contains these steps.' : 'This action has no steps yet.');
+        throw new Error(
+          flow.isTruncated ? 'The trace no longer contains these steps.' : 'This action has no steps yet.',
+        );
       const step = await stepOf(flow);
       if (moves !== this.#moves) return;
       this.#store.dispatch({ do: 'replay', flow, step });

@@ -25,17 +25,22 @@ export async function savedPicture(
   const { preview, goal, drawing, lesson } = view;
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
-  if (lesson?.hidesCauses === true) throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
+  if (lesson?.hidesCauses === true)
+    throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
   const { opened } = view;
   const comparison = shownComparison(view);
   if (comparison !== undefined) return [{ kind: 'inside', svg: (await loadPainter()).whatIfFile(comparison) }];
-  if (opened?.box !== undefined && opened.isMissing) throw new Error(`The cluster has no record of ${opened.box.title} at this moment.`);
+  if (opened?.box !== undefined && opened.isMissing)
+    throw new Error(`The cluster has no record of ${opened.box.title} at this moment.`);
   const box =
-    opened && (opened.box ?? (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
+    opened &&
+    (opened.box ??
+      (await host.call('box', { address: opened.address, ...(goal.at === 'past' && { timeUs: goal.timeUs }) })));
   if (box) return [{ kind: 'inside', svg: (await loadPainter()).boxFile(box, opened?.selected) }];
   const request = shownRequest(view);
   const isSequence = view.showsSequence && !view.textView && !view.isExplained;
-  if (request && !isSequence) return [{ kind: 'request', svg: (await loadPainter()).requestFile(request.path, request.place) }];
+  if (request && !isSequence)
+    return [{ kind: 'request', svg: (await loadPainter()).requestFile(request.path, request.place) }];
   if ((request || shownTab(view) === 'cluster') && view.hasPicture)
     return (await import('../sequence/shown-diagrams.ts')).shownDiagrams(view.picture);
   const { diagram, traffic } =

@@ -26,7 +26,10 @@ test.each<[unknown, object, number?]>([
   [{ goal, flowStep: 2, root: 1, showsSequence: true }, { subject: step, showsSequence: true }, 1],
   [{ selection: { kind: 'object', object: 7, component: 'a' } }, {}],
   [{ selection: { kind: 'component', component: 7, object: 'a' } }, {}],
-  [{ selection: { kind: 'component', component: 'a' } }, { subject: { kind: 'component', component: 'a', scene: now } }],
+  [
+    { selection: { kind: 'component', component: 'a' } },
+    { subject: { kind: 'component', component: 'a', scene: now } },
+  ],
   [{ goal, selection: { kind: 'object', object: 'a' } }, { subject: { kind: 'object', object: 'a', scene: past } }],
   [
     { selection: { kind: 'component', component: 'more' } },
@@ -48,24 +51,39 @@ test('the view saves its instant, its step, its request and its preferences', ()
   const { scroll, tabs, drawing } = stateWith();
   const usual = { goal: { at: 'live' }, flowStep: 0, textView: false, telling: 'plain', scroll, tabs, drawing };
   expect(toSaved(stateWith())).toStrictEqual(usual);
-  expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toStrictEqual({ ...usual, flowStep: 2, root: 1 });
+  expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toStrictEqual({
+    ...usual,
+    flowStep: 2,
+    root: 1,
+  });
 });
 
 const walk = walkOf(['client'], { flow: packetFlow });
 const packet = { kind: 'packet', walk } as const;
 const packetTrace = episodeOf('packet', [span(7, 0, 'packet', 'Client', 'send', '', 0, 1)], { root: 7 });
-const shortened = (steps: number): Action => ({ do: 'flow', flow: { ...scalingFlow, steps: scalingFlow.steps.slice(0, steps) } });
+const shortened = (steps: number): Action => ({
+  do: 'flow',
+  flow: { ...scalingFlow, steps: scalingFlow.steps.slice(0, steps) },
+});
 const trace = (episode: typeof scaling): Action => ({ do: 'episode', episode });
 
 test.each<[string, readonly Action[], object]>([
   ['a step stays within a shorter trace', [{ do: 'step', step: 5 }, shortened(2)], { kind: 'step', number: 2 }],
-  ['a step gives way to its instant if its trace has none', [{ do: 'step', step: 2 }, shortened(0)], { kind: 'cluster-past' }],
+  [
+    'a step gives way to its instant if its trace has none',
+    [{ do: 'step', step: 2 }, shortened(0)],
+    { kind: 'cluster-past' },
+  ],
   ['a step number is at least 1', [{ do: 'step', step: -3 }], { kind: 'step', number: 1 }],
   ['a step number is at most the last one', [{ do: 'step', step: 9 }], { kind: 'step', number: 5 }],
   ['there is no step without a trace', [{ do: 'rewound' }, { do: 'step', step: 1 }], now],
   ['a packet stays while the same trace grows', [{ do: 'scene', scene: packet }, trace(scaling)], packet],
   ['a packet stays when its own trace arrives', [{ do: 'scene', scene: packet }, trace(packetTrace)], packet],
-  ['a packet ends with the next request', [{ do: 'scene', scene: packet }, trace({ ...scaling, root: 9, startUs: origin + 1 })], now],
+  [
+    'a packet ends with the next request',
+    [{ do: 'scene', scene: packet }, trace({ ...scaling, root: 9, startUs: origin + 1 })],
+    now,
+  ],
   [
     'the steps of another request have no packet',
     [{ do: 'scene', scene: packet }, { do: 'replay', flow: scalingFlow, step: 1 }, { do: 'live' }],
@@ -95,13 +113,18 @@ test.each<[string, readonly Action[], object]>([
 });
 
 test('the caption describes the instant on screen until the trace of a step or the live picture has arrived', () => {
-  const waiting = [stateWith({}, { subject: { ...step, timeUs: origin } }), stateWith({}, { cursor: { at: 'past', timeUs: origin } })];
+  const waiting = [
+    stateWith({}, { subject: { ...step, timeUs: origin } }),
+    stateWith({}, { cursor: { at: 'past', timeUs: origin } }),
+  ];
   expect(waiting.map((state) => captionOf(state).text)).toEqual(
     Array(2).fill('This is the cluster as it was 6 s ago, at revision **421**.'),
   );
 });
 
 test('a cluster that starts keeps the last picture, and without a cluster it is empty', () => {
-  const nodes = [labState({ phase: 'starting' }), null].map((state) => reduce(stateWith(), { do: 'lab', state }).picture.nodes.length);
+  const nodes = [labState({ phase: 'starting' }), null].map(
+    (state) => reduce(stateWith(), { do: 'lab', state }).picture.nodes.length,
+  );
   expect(nodes).toEqual([2, 0]);
 });

@@ -25,7 +25,11 @@ describe('the saved view', () => {
   });
 
   it('leaves out values of a wrong type', () => {
-    const wrong = { selection: { kind: 'object' }, scroll: { inspector: { key: 1, top: 'far' } }, goal: { at: 'past' } };
+    const wrong = {
+      selection: { kind: 'object' },
+      scroll: { inspector: { key: 1, top: 'far' } },
+      goal: { at: 'past' },
+    };
     expect(loadSaved(wrong)).toEqual({ part: {} });
     expect(loadSaved('nothing')).toEqual({ part: {} });
   });

@@ -1,4 +1,5 @@
-// Saves what the user chose and looked at, so that it is the same after the page was hidden or reloaded. The cluster is not saved.
+// Saves what the user chose and looked at, so that it is the same after the page was hidden or reloaded. The cluster is
+// not saved.
 import { migrateComponentName } from '../../lab-cluster/migrations/window-layout.ts';
 import type { Analogy, SpanId } from '../../lab-cluster/index.ts';
 import { analogies } from '../lesson/protocol.ts';
@@ -13,10 +14,15 @@ import type { BoxAddress } from '../../lab-cluster/pictures/inside/box-types.ts'
 import { isBoxAddress } from '../../lab-cluster/pictures/inside/box-address.ts';
 
 interface SavedView {
-  readonly selection?: { readonly kind: 'object'; readonly object: string } | { readonly kind: 'component'; readonly component: string };
+  readonly selection?:
+    | { readonly kind: 'object'; readonly object: string }
+    | { readonly kind: 'component'; readonly component: string };
   /** The instant of the picture. */
   readonly goal?: ViewData['goal'];
-  /** Number of the highlighted step, or 0. Earlier versions saved `step`, which counted other steps, so only their instant is restored. */
+  /**
+   * Number of the highlighted step, or 0. Earlier versions saved `step`, which counted other steps, so only their
+   * instant is restored.
+   */
   readonly flowStep?: number;
   /** The action of the replay. */
   readonly root?: SpanId;
@@ -72,7 +78,9 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
     ...(saved.showsSequence === true && { showsSequence: true }),
     ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
-    ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { analogy: saved.telling } : {}),
+    ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling)
+      ? { analogy: saved.telling }
+      : {}),
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
     ...(areTabs(saved.tabs) ? { tabs: saved.tabs } : {}),
     ...(areChoices(saved.drawing) ? { drawing: saved.drawing } : {}),
@@ -123,7 +131,8 @@ export function saveChanges(store: ViewStore, host: HostLink): void {
   };
   store.subscribe(() => {
     if (timer !== undefined) return;
-    // The first change is saved at once, because the page may be hidden in the next moment. Later changes wait for the timer.
+    // The first change is saved at once, because the page may be hidden in the next moment. Later changes wait for the
+    // timer.
     save();
     timer = setTimeout(() => {
       timer = undefined;

@@ -1,11 +1,15 @@
-// Tells when the result of Apply Folder, or what Open knows, is on screen. Both lie one level below the Application tab.
+// Tells when the result of Apply Folder, or what Open knows, is on screen. Both lie one level below the Application
+// tab.
 import { shownTab } from './tabs.ts';
 import type { ViewState } from './view-state.ts';
 
 /** Undefined while something below them is open, such as a selection, a box or a replay. */
 export function shownReport(view: ViewState): 'result' | 'known' | undefined {
   const isCovered =
-    view.subject.kind !== 'cluster-now' || (view.opened ?? view.triedEdit) !== undefined || view.showsLegend || view.requests.isOpen;
+    view.subject.kind !== 'cluster-now' ||
+    (view.opened ?? view.triedEdit) !== undefined ||
+    view.showsLegend ||
+    view.requests.isOpen;
   return isCovered || view.showsFilm === true || !view.hasPicture ? undefined : openReports(view).at(-1);
 }
 

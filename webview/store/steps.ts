@@ -21,14 +21,21 @@ export function decidingStep(flow: Flow): FlowStep | undefined {
 export function stepAt({ steps }: Flow, { call, station }: PathPlace): FlowStep | undefined {
   const own = steps.filter(({ place }) => place?.call === call);
   const before = own.filter(({ place }) => place?.station !== 'answer');
-  return own.find(({ place }) => place?.station === station) ?? before.find(({ isFailed }) => isFailed) ?? before.at(-1);
+  return (
+    own.find(({ place }) => place?.station === station) ?? before.find(({ isFailed }) => isFailed) ?? before.at(-1)
+  );
 }
 
 export function plainText(phrase: Phrase): string {
-  return phrase.map((piece) => (typeof piece === 'string' ? piece : 'code' in piece ? piece.code : piece.strong)).join('');
+  return phrase
+    .map((piece) => (typeof piece === 'string' ? piece : 'code' in piece ? piece.code : piece.strong))
+    .join('');
 }
 
-/** The form of an answer's text: names stand between two asterisks. A word joiner keeps the user's own asterisks from marking anything. */
+/**
+ * The form of an answer's text: names stand between two asterisks. A word joiner keeps the user's own asterisks from
+ * marking anything.
+ */
 export function markedText(phrase: Phrase): string {
   const marked = phrase.map((piece) => {
     const text = plainText([piece]).replace(/\*/g, '\u2060*\u2060');
@@ -39,5 +46,9 @@ export function markedText(phrase: Phrase): string {
 
 export function messageText({ from, to, labels }: Message): string {
   const nameOf = ({ name, part }: Actor) => name ?? PARTS[part].names[0];
-  return markedText([{ strong: nameOf(from) }, nameOf(from) === nameOf(to) ? '' : ` to ${nameOf(to)}`, `: ${labels[0] ?? 'a message'}`]);
+  return markedText([
+    { strong: nameOf(from) },
+    nameOf(from) === nameOf(to) ? '' : ` to ${nameOf(to)}`,
+    `: ${labels[0] ?? 'a message'}`,
+  ]);
 }

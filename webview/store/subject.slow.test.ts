@@ -39,7 +39,12 @@ describe('the caption', () => {
   });
 
   it('says after a dry run that nothing changed', () => {
-    const request = { method: 'POST', path: deployments, query: { dryRun: 'All' }, body: deploymentManifest('trial', 3) } as const;
+    const request = {
+      method: 'POST',
+      path: deployments,
+      query: { dryRun: 'All' },
+      body: deploymentManifest('trial', 3),
+    } as const;
     const tried = bootedCluster({ seed: 4 });
     tried.apply({ type: 'api', request });
     tried.runToIdle(60_000_000);
@@ -51,7 +56,10 @@ describe('the caption', () => {
     const served = bootedCluster({ seed: 3 });
     apply(served, deploymentManifest('shop', 0));
     served.runToIdle(60_000_000);
-    const body = { metadata: { name: 'shop' }, spec: { type: 'NodePort', selector: { app: 'shop' }, ports: [{ port: 80 }] } };
+    const body = {
+      metadata: { name: 'shop' },
+      spec: { type: 'NodePort', selector: { app: 'shop' }, ports: [{ port: 80 }] },
+    };
     served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body } });
     served.runToIdle(60_000_000);
     const order = { service: 'default/shop', browser: 'page' };
@@ -82,7 +90,10 @@ describe('the caption', () => {
     const served = bootedCluster({ seed: 3 });
     apply(served, deploymentManifest('shop', 0));
     served.runToIdle(60_000_000);
-    served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body: serviceManifest('shop') } });
+    served.apply({
+      type: 'api',
+      request: { method: 'POST', path: '/api/v1/namespaces/default/services', body: serviceManifest('shop') },
+    });
     served.runToIdle(60_000_000);
     expect(captionOf(viewOf(served)).text).toBe('**Service shop** has no ready pod behind it.');
   });
@@ -114,7 +125,10 @@ describe('the caption', () => {
     broken.runToIdle(60_000_000);
     const state = viewOf(broken);
     const offer = { label: expect.stringContaining('kube-scheduler'), repair: 1 };
-    expect(captionOf(state)).toMatchObject({ text: 'You stopped the **Scheduler**: new pods get no node.', links: [offer, { report: 1 }] });
+    expect(captionOf(state)).toMatchObject({
+      text: 'You stopped the **Scheduler**: new pods get no node.',
+      links: [offer, { report: 1 }],
+    });
     const selection = { kind: 'component', component: 'kube-scheduler' } as const;
     expect(captionOf(reduce(state, { do: 'select', selection })).offer).toEqual(offer);
   });
@@ -133,7 +147,10 @@ describe('the caption', () => {
     apply(replaced, deploymentManifest('shop', 1));
     replaced.runToIdle(60_000_000);
     const [pod] = replaced.picture().pods;
-    replaced.apply({ type: 'api', request: { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${pod?.name}` } });
+    replaced.apply({
+      type: 'api',
+      request: { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${pod?.name}` },
+    });
     replaced.runToIdle(60_000_000);
     expect(captionOf(viewOf(replaced)).text).toMatch(
       /^You deleted \*\*shop-\w+-\w{5}\*\*\. A controller created \*\*shop-\w+-\w{5}\*\* in its place\.$/,
@@ -153,7 +170,9 @@ describe('the caption', () => {
     apply(failing, deploymentManifest('Web', 1));
     failing.runToIdle(60_000_000);
     const caption = captionOf(viewOf(failing));
-    expect(caption.text).toMatch(/^\*\*API server\*\* refused \*\*Deployment Web\*\*: metadata\.name “Web” is invalid: a lowercase/);
+    expect(caption.text).toMatch(
+      /^\*\*API server\*\* refused \*\*Deployment Web\*\*: metadata\.name “Web” is invalid: a lowercase/,
+    );
     expect(caption.problem).toEqual({ index: 0, of: 2 });
   });
 });

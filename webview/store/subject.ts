@@ -1,6 +1,13 @@
 // Reads the definition of the view's subject, so that other files need not distinguish the kinds of subjects.
 import type { Explanation } from '../../lab-cluster/index.ts';
-import { type Scene, sceneKind, type Selection, selectionKind, type Subject, subjectKind } from '../subjects/registry.ts';
+import {
+  type Scene,
+  sceneKind,
+  type Selection,
+  selectionKind,
+  type Subject,
+  subjectKind,
+} from '../subjects/registry.ts';
 import type { Columns, ExplanationContext, PictureSubject, Question } from '../subjects/subject-kind.ts';
 import type { Caption } from './caption.ts';
 import type { ViewState } from './view-state.ts';
@@ -40,15 +47,17 @@ export function currentStep(state: Pick<ViewState, 'subject' | 'flow'>): FlowSte
 }
 
 /**
- * The subject of the texts. Until the flow of a step or the picture of the live cluster has arrived, they describe the instant
- * that is on screen.
+ * The subject of the texts. Until the flow of a step or the picture of the live cluster has arrived, they describe the
+ * instant that is on screen.
  */
 function describedSubject(state: ViewState): Subject {
   const { subject, cursor } = state;
   if (subject.kind === 'step' && currentStep(state) === undefined) {
     return { kind: 'cluster-past', timeUs: subject.timeUs };
   }
-  return subject.kind === 'cluster-now' && cursor.at === 'past' ? { kind: 'cluster-past', timeUs: cursor.timeUs } : subject;
+  return subject.kind === 'cluster-now' && cursor.at === 'past'
+    ? { kind: 'cluster-past', timeUs: cursor.timeUs }
+    : subject;
 }
 
 export function subjectKey(state: ViewState): string {

@@ -20,15 +20,23 @@ export function shownTab({ tabs, preview }: { readonly tabs: Tabs; readonly prev
   return preview !== undefined ? 'application' : tabs.isVisiting ? 'cluster' : tabs.tab;
 }
 
-/** A cluster that the user starts here comes up in the Architecture picture. Otherwise the tab that will follow is shown at once. */
+/**
+ * A cluster that the user starts here comes up in the Architecture picture. Otherwise the tab that will follow is shown
+ * at once.
+ */
 export function tabBeforePicture(
-  view: Parameters<typeof shownTab>[0] & { readonly lab: LabState | null | undefined; readonly isClusterExpected: boolean },
+  view: Parameters<typeof shownTab>[0] & {
+    readonly lab: LabState | null | undefined;
+    readonly isClusterExpected: boolean;
+  },
 ): Tab {
   const { lab, isClusterExpected } = view;
   return isClusterExpected || lab === undefined || lab?.phase === 'running' ? shownTab(view) : 'cluster';
 }
 
-export function shownFile(view: Parameters<typeof shownTab>[0] & { readonly lesson: LessonStrip | undefined }): FileShape | undefined {
+export function shownFile(
+  view: Parameters<typeof shownTab>[0] & { readonly lesson: LessonStrip | undefined },
+): FileShape | undefined {
   const { tabs, preview, lesson } = view;
   return preview !== undefined || tabs.isVisiting || tabs.leftFileIn === tabs.task ? undefined : lesson?.file;
 }
@@ -49,7 +57,10 @@ export function withLesson(tabs: Tabs, strip: LessonStrip | undefined): Tabs {
   return task === tabs.task ? tabs : { ...tabs, tab: strip.picture, isVisiting: false, task };
 }
 
-/** A request travels through the components, so its replay visits the Architecture picture, unless the user or a lesson chose the tab. */
+/**
+ * A request travels through the components, so its replay visits the Architecture picture, unless the user or a lesson
+ * chose the tab.
+ */
 export function mayReplayVisit({ isChosen, task }: Tabs): boolean {
   return !isChosen && task === '';
 }

@@ -20,8 +20,19 @@ const link: ProblemRow = {
   repair: 'Set app to web.',
   isNew: false,
 };
-const ofWorkload = { ...link, object: the.WEB, title: 'Deployment web', state: 'cannot start', because: 'ConfigMap a is missing' };
-const assumption: AssumptionRow = { object: the.WEB, title: 'Deployment web', texts: ['The image starts.'], next: 'Describe it.' };
+const ofWorkload = {
+  ...link,
+  object: the.WEB,
+  title: 'Deployment web',
+  state: 'cannot start',
+  because: 'ConfigMap a is missing',
+};
+const assumption: AssumptionRow = {
+  object: the.WEB,
+  title: 'Deployment web',
+  texts: ['The image starts.'],
+  next: 'Describe it.',
+};
 const assumedLoop = the.loop('web', 2, 2, { isAssumed: true });
 const CALM = 'The cluster has what you asked for.';
 
@@ -33,13 +44,21 @@ function headline(rows: Partial<ClusterPicture>, rest: Partial<ViewState> = {}):
 test.each<[string, Partial<ClusterPicture>, string]>([
   ['nothing special', {}, `check ok: web is ready. ${CALM}`],
   ['a broken link', { problems: [link] }, 'warning bad: Service web has no endpoints: no pod has app=wbe.'],
-  ['a link that has just broken', { problems: [{ ...link, isNew: true }] }, 'clock : So far, Service web has no endpoints.'],
+  [
+    'a link that has just broken',
+    { problems: [{ ...link, isNew: true }] },
+    'clock : So far, Service web has no endpoints.',
+  ],
   [
     'Services whose workloads have no pods',
     { services: [the.service('a', 0), the.service('b', 0), { ...the.service('c', 0), type: 'ExternalName' }] },
     'balancer : web is ready. Service a and 1 more have no ready endpoints.',
   ],
-  ['an assumed workload', { loops: [assumedLoop], assumptions: [assumption] }, 'assumed : web is ready, but that is assumed.'],
+  [
+    'an assumed workload',
+    { loops: [assumedLoop], assumptions: [assumption] },
+    'assumed : web is ready, but that is assumed.',
+  ],
   [
     'one assumed workload of two',
     { loops: [assumedLoop, the.loop('db', 1, 1)], assumptions: [assumption] },
@@ -50,7 +69,11 @@ test.each<[string, Partial<ClusterPicture>, string]>([
     { assumptions: [{ ...assumption, object: 'ingresses/shop/door', title: 'Ingress door' }] },
     'assumed : web is ready. Ingress door is only assumed to work.',
   ],
-  ['an assumed part of the cluster', { assumptions: [{ ...assumption, object: 'pods/kube-system/a' }] }, `check ok: web is ready. ${CALM}`],
+  [
+    'an assumed part of the cluster',
+    { assumptions: [{ ...assumption, object: 'pods/kube-system/a' }] },
+    `check ok: web is ready. ${CALM}`,
+  ],
 ])('the headline for %s', (_, rows, expected) => {
   expect(headline(rows)).toBe(expected);
 });
@@ -95,7 +118,9 @@ test('pods and the text view have words for both verdicts, and a drill hides onl
 
 test('an open question hides the mark on the tab with a problem', () => {
   const tabsWith = (hidesAnswer: boolean) =>
-    troubledTabs(the.stateWith({ problems: [link] }, { lesson: { place: '', title: '', hidesCauses: false, hidesAnswer } }));
+    troubledTabs(
+      the.stateWith({ problems: [link] }, { lesson: { place: '', title: '', hidesCauses: false, hidesAnswer } }),
+    );
   expect([tabsWith(false), tabsWith(true)]).toEqual([['application'], []]);
 });
 

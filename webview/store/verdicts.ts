@@ -38,7 +38,10 @@ export function ownAssumptions({ assumptions = [] }: Picture): readonly Assumpti
   return assumptions.filter(({ object }) => !/^[^/]+\/kube-[^/]*\//.test(object));
 }
 
-/** An assumed result is neither good nor bad, so it loses the tick. A failure keeps its look. The explanation says what is assumed. */
+/**
+ * An assumed result is neither good nor bad, so it loses the tick. A failure keeps its look. The explanation says what
+ * is assumed.
+ */
 export function asAssumed(caption: Caption, subject = 'That it works'): Caption {
   return caption.tone === 'bad'
     ? caption

@@ -65,7 +65,10 @@ export interface ViewData {
   readonly goal: Cursor;
   /** What the user has done, oldest first. */
   readonly actions: LabMethods['episodes']['result'];
-  /** All that has a flow, newest first: also reads, and what the cluster did by itself. Those never become the subject by themselves. */
+  /**
+   * All that has a flow, newest first: also reads, and what the cluster did by itself. Those never become the subject
+   * by themselves.
+   */
   readonly allActions: readonly ActionRow[];
   /** The root of the replay whose routine opening the user has unfolded, or 0. */
   readonly unfolded: number;
@@ -100,7 +103,9 @@ export interface ViewData {
   /** Files that objects were applied from. */
   readonly sources: readonly Source[];
   readonly repaired?: RepairedFault | undefined;
-  /** The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change. */
+  /**
+   * The rejected action that a later Apply has made obsolete. That Apply is not an action if it had nothing to change.
+   */
   readonly withdrawn?: RejectedApply['after'] | undefined;
   readonly rejection?: RejectedApply | undefined;
   /** The result of the newest Apply Folder, and whether the user is on its level or below it. */

@@ -1,4 +1,5 @@
-// Leads through a What if: the choice of a field in the open box, or an edit of the present, the runs in the worker, and the edit of the file.
+// Leads through a What if: the choice of a field in the open box, or an edit of the present, the runs in the worker,
+// and the edit of the file.
 import type { ManifestPlace } from '../../lab-cluster/pictures/inside/box-types.ts';
 import type { EditQuestion } from '../../lab-cluster/pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
@@ -81,7 +82,8 @@ export class WhatIfs {
     const { state } = this.#store;
     const changes = shownComparison(state)?.changes ?? [];
     const operation = (state.triedEdit ?? this.#open)?.file ? 'write' : 'copy';
-    if (changes.length > 0) this.#host.changeFile(changes, operation).then((done) => this.setRun({ done }), this.#effects.fail);
+    if (changes.length > 0)
+      this.#host.changeFile(changes, operation).then((done) => this.setRun({ done }), this.#effects.fail);
   };
 
   get #open(): OpenWhatIf | undefined {

@@ -14,7 +14,9 @@ test('each component has a place, a title and a part of the diagram', async () =
     `you kube-apiserver kube-apiserver/control-plane-2 kube-scheduler/control-plane kube-scheduler/other api-load-balancer etcd etcd-2
     etcdctl kube-controller-manager kube-controller-manager/ttl-controller cloud-controller-manager service-lb-controller csi-attacher
     attachdetach horizontal-pod-autoscaler-controller kubelet/node-1 crio/node-1 kube-proxy/node-1 network-agent/node-1 coredns/coredns-x2kqp
-    webhook/policy.example.com webhook/ operator/db-7d9f8c6b5-x2kqp metallb-controller/controller-x2kqp some-process`.split(/\s+/);
+    webhook/policy.example.com webhook/ operator/db-7d9f8c6b5-x2kqp metallb-controller/controller-x2kqp some-process`.split(
+      /\s+/,
+    );
   const story = new Story();
   const lines = names.map((name) => {
     const { key, kind, node, title } = placeOf(name);
@@ -56,14 +58,9 @@ test.each([
 
 test('texts keep names small, and shorten only what has a known form', () => {
   const objects = ['nodes/other', 'pods/shop/web/status', 'pods/status/x'];
-  expect(['web runs', 'shop: yes', 'status ok', 'etcd is up', 'pods run', 'web-1 runs'].map((text) => begun(text, objects))).toEqual([
-    'web runs',
-    'shop: yes',
-    'Status ok',
-    'etcd is up',
-    'Pods run',
-    'web-1 runs',
-  ]);
+  expect(
+    ['web runs', 'shop: yes', 'status ok', 'etcd is up', 'pods run', 'web-1 runs'].map((text) => begun(text, objects)),
+  ).toEqual(['web runs', 'shop: yes', 'Status ok', 'etcd is up', 'Pods run', 'web-1 runs']);
   expect(['', 'a', 'a?', '“a.”'].map(sentence)).toEqual(['', 'a.', 'a?', '“a.”']);
   expect([percent(1, 0), percent(1, 3), forkMeans(5, 4)]).toEqual([
     0,

@@ -10,8 +10,16 @@ const replay = { label: 'Replay', replay: 1 };
 const inside = insideOffer({ kind: 'pod', name: 'shop/web' });
 
 test.each<[string, Partial<Caption>, readonly string[]]>([
-  ['a repair that kubelab can make', { repair: inFile, links: [replay, remedy] }, ['Roll back', 'Edit web.yaml', 'Look Inside', 'Replay']],
-  ['the faulty line', { repair: inFile, offer: { label: 'Show', failedAt: '' } }, ['Edit web.yaml', 'Show', 'Look Inside']],
+  [
+    'a repair that kubelab can make',
+    { repair: inFile, links: [replay, remedy] },
+    ['Roll back', 'Edit web.yaml', 'Look Inside', 'Replay'],
+  ],
+  [
+    'the faulty line',
+    { repair: inFile, offer: { label: 'Show', failedAt: '' } },
+    ['Edit web.yaml', 'Show', 'Look Inside'],
+  ],
   [
     'the repair of a fault',
     {
@@ -32,5 +40,8 @@ test('a replay begins with one sentence, and the folded steps become its evidenc
   const step = { number: 3, of: 8, kind: 'action', isFolded: true } as const;
   const lead = { sentence: ['web has 2 pods.'] };
   const { sentence, evidence } = storyOf({ ...plainCaption, icon: 'clock', text: '**etcd** stored it.', step, lead });
-  expect([sentence, evidence]).toEqual(['web has 2 pods.', { cells: [{ title: 'Steps 1–3', value: ['etcd stored it.'] }] }]);
+  expect([sentence, evidence]).toEqual([
+    'web has 2 pods.',
+    { cells: [{ title: 'Steps 1–3', value: ['etcd stored it.'] }] },
+  ]);
 });

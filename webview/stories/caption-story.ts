@@ -49,7 +49,8 @@ function withLead(story: Story, lead: NonNullable<Caption['lead']>): Story {
 
 function signOf({ step, badge, icon, tone }: Caption): Sign {
   if (step !== undefined) return { step: step.number, from: step.isFolded ? 1 : step.number, of: step.of };
-  if (badge !== undefined) return { hexagon: badge, ink: badge === 'power' || badge === 'bolt' ? 'bad' : PARTS[badge].role };
+  if (badge !== undefined)
+    return { hexagon: badge, ink: badge === 'power' || badge === 'bolt' ? 'bad' : PARTS[badge].role };
   if (tone !== '') return { state: states[tone] };
   return icon === 'assumed' ? { state: icon } : { icon };
 }

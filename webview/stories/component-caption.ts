@@ -1,4 +1,5 @@
-// The card of a selected component: what it does, its analogy, what it did last, and Stop or Restart. etcd shows its keys.
+// The card of a selected component: what it does, its analogy, what it did last, and Stop or Restart. etcd shows its
+// keys.
 import type { Explanation } from '../../lab-cluster/index.ts';
 import { analogyLabels } from '../lesson/protocol.ts';
 import { type Caption, type Cell, type Offer, plainCaption, restartOffer } from '../store/caption.ts';
@@ -25,13 +26,26 @@ export function componentCaption(view: ViewData, name: string, explanation: Expl
     icon: 'gear',
     badge: partOf(name),
     tone: isBroken ? 'bad' : '',
-    text: isBroken ? `**${title}** ${sentence(row.problem ?? (row.up ? 'is not ready' : 'is down'))}` : withBoldName(role, title),
-    evidence: { cells: [...analogyCells(view, explanation), ...(kind === 'etcd' ? keyCells(view) : lastCells(view, name, explanation))] },
+    text: isBroken
+      ? `**${title}** ${sentence(row.problem ?? (row.up ? 'is not ready' : 'is down'))}`
+      : withBoldName(role, title),
+    evidence: {
+      cells: [
+        ...analogyCells(view, explanation),
+        ...(kind === 'etcd' ? keyCells(view) : lastCells(view, name, explanation)),
+      ],
+    },
     note: sentence(
       fault?.title ??
-        (instancesText(components, name) || (node === '' ? firstSentence(plain.slice(role.length + 1)) : `This one belongs to ${node}`)),
+        (instancesText(components, name) ||
+          (node === '' ? firstSentence(plain.slice(role.length + 1)) : `This one belongs to ${node}`)),
     ),
-    offer: view.goal.at === 'past' ? undefined : fault === undefined ? processOffer(view, row) : { label: fault.repair, repair: fault.id },
+    offer:
+      view.goal.at === 'past'
+        ? undefined
+        : fault === undefined
+          ? processOffer(view, row)
+          : { label: fault.repair, repair: fault.id },
   };
   return kind === 'etcd' ? { ...caption, ...etcdState(view, name) } : caption;
 }
@@ -50,7 +64,9 @@ function withBoldName(role: string, title: string): string {
 function analogyCells({ analogy: chosen }: ViewData, explanation: Explanation | undefined): readonly Cell[] {
   const analogy = chosen !== 'plain' && explanation?.roleTexts?.[chosen] !== undefined ? chosen : 'port';
   const text = explanation?.roleTexts?.[analogy];
-  return text === undefined ? [] : [{ title: `Analogy: ${analogyLabels[analogy].toLowerCase()}`, value: [firstSentence(text)] }];
+  return text === undefined
+    ? []
+    : [{ title: `Analogy: ${analogyLabels[analogy].toLowerCase()}`, value: [firstSentence(text)] }];
 }
 
 /** Its step in the user's action says more than its routine work since. */
@@ -61,7 +77,10 @@ function lastCells(view: ViewData, name: string, explanation: Explanation | unde
     ({ atUs, actors }) =>
       atUs <= nowOf(view) &&
       actors.some(
-        (actor) => actor.part === partOf(name) && (node === '' || actor.machine === node) && (!isOneOfMany || actor.name === title),
+        (actor) =>
+          actor.part === partOf(name) &&
+          (node === '' || actor.machine === node) &&
+          (!isOneOfMany || actor.name === title),
       ),
   );
   if (step !== undefined) return [{ title: 'Its last step for you', value: [plainText(step.sentence)] }];
@@ -77,7 +96,12 @@ function keyCells({ keys: { prefix, listing }, goal }: ViewData): readonly Cell[
     .filter(({ name }) => !/^(?:\w*leases|events|minions)\/$/.test(name))
     .toSorted((a, b) => b.revision - a.revision);
   const names = [...newest.slice(0, 3).map(({ name }) => name), ...(listing.rows.length > 3 ? ['…'] : [])];
-  return [{ title: `${count(total)} ${total === 1 ? 'key' : 'keys'} in ${prefix || 'etcd'}`, value: [{ code: names.join(' ') }] }];
+  return [
+    {
+      title: `${count(total)} ${total === 1 ? 'key' : 'keys'} in ${prefix || 'etcd'}`,
+      value: [{ code: names.join(' ') }],
+    },
+  ];
 }
 
 function etcdState({ picture }: ViewData, name: string): Partial<Caption> {

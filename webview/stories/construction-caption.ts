@@ -9,7 +9,9 @@ import { noticesOf } from './notices/notices.ts';
 
 const LACK_OF_PART: ReadonlySet<string | undefined> = new Set(['component-down', 'no-load-balancer']);
 
-/** A refused request comes first. So does any problem once pods can run, because the missing part may not be its cause. */
+/**
+ * A refused request comes first. So does any problem once pods can run, because the missing part may not be its cause.
+ */
 export function shownConstruction(view: ViewData): Construction | undefined {
   const { construction } = view.picture;
   if (construction === undefined) return undefined;
@@ -18,7 +20,8 @@ export function shownConstruction(view: ViewData): Construction | undefined {
   const waitsForPart = (object: string): boolean =>
     object === chain?.service?.object &&
     (view.picture.problems ?? []).some((row) => row.object === object && LACK_OF_PART.has(row.cause?.name));
-  const comesFirst = ({ isRefusal, object }: Notice): boolean => isRefusal === true || (canRunPods && !waitsForPart(object));
+  const comesFirst = ({ isRefusal, object }: Notice): boolean =>
+    isRefusal === true || (canRunPods && !waitsForPart(object));
   return noticesOf(view).some(comesFirst) ? undefined : construction;
 }
 

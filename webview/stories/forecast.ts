@@ -1,4 +1,5 @@
-// Adds to the card of a problem what will happen next: countdowns, and for a fault its forecast, its report and its repair.
+// Adds to the card of a problem what will happen next: countdowns, and for a fault its forecast, its report and its
+// repair.
 import type { DueRow, FaultMark } from '../../lab-cluster/index.ts';
 import type { Caption, Cell } from '../store/caption.ts';
 import { countdown, minutes, plural } from '../store/format.ts';
@@ -50,16 +51,24 @@ function faultCaption(view: ViewData, fault: FaultMark, caption: Caption): Capti
   const lost = view.picture.nodes.find(({ name, ready }) => ready === 'Unknown' && isAt(fault, name));
   if (lost !== undefined) {
     const { cells, ...words } = lostNode(view.picture, lost.name);
-    return { ...common, ...words, evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]) };
+    return {
+      ...common,
+      ...words,
+      evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]),
+    };
   }
   // A later action, such as the repair of another fault, may have made the forecast wrong.
   if (!isNewestAction(view, fault))
     return {
       ...common,
-      evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: ['The report shows what has happened since'] }]),
+      evidence: withCells([
+        { title: 'Fault', time: ago(fault.beganUs), value: ['The report shows what has happened since'] },
+      ]),
     };
   // A countdown replaces the sentences that name a time.
-  const forecast = fault.forecast.filter(({ afterS }) => afterS === undefined || due.length === 0).slice(0, due.length === 0 ? 2 : 1);
+  const forecast = fault.forecast
+    .filter(({ afterS }) => afterS === undefined || due.length === 0)
+    .slice(0, due.length === 0 ? 2 : 1);
   return {
     ...common,
     evidence: withCells([
@@ -72,7 +81,10 @@ function faultCaption(view: ViewData, fault: FaultMark, caption: Caption): Capti
   };
 }
 
-function lostNode(picture: Picture, node: string): { readonly text: string; readonly tone?: ''; readonly cells: readonly Cell[] } {
+function lostNode(
+  picture: Picture,
+  node: string,
+): { readonly text: string; readonly tone?: ''; readonly cells: readonly Cell[] } {
   const pods = podsOn(picture, node).filter((pod) => !isSystem(pod) && (pod.terminating || pod.health !== 'ended'));
   const leaving = pods.filter(({ terminating }) => terminating);
   const notReady: Cell = { title: 'NotReady', mark: 'failed', value: ['It gets no new pods'] };
@@ -88,12 +100,16 @@ function lostNode(picture: Picture, node: string): { readonly text: string; read
     picture.loops.some(({ key, actual, desired }) => key === workload && desired > 0 && actual >= desired),
   );
   const deleted = `${plural(leaving.length, 'pod')} on ${node} ${isOne ? 'is' : 'are'} being deleted.`;
-  const cells: readonly Cell[] = [notReady, { title: 'Terminating', mark: 'failed', value: ['Until its kubelet answers'] }];
+  const cells: readonly Cell[] = [
+    notReady,
+    { title: 'Terminating', mark: 'failed', value: ['Until its kubelet answers'] },
+  ];
   if (!isReplaced) return { text: `**${deleted}**`, cells };
   const [first, ...others] = picture.loops.filter(({ key }) => leaving.some(({ workload }) => workload === key));
   const subject = others.length === 0 ? `${first?.name} has` : `${others.length + 1} workloads have`;
   // The node is still lost, so the card is at best neutral.
-  const isCalm = leaving.length === pods.length && picture.loops.every((loop) => isSystem(loop) || loop.health === 'ready');
+  const isCalm =
+    leaving.length === pods.length && picture.loops.every((loop) => isSystem(loop) || loop.health === 'ready');
   return { text: `**${subject} recovered** on other nodes. ${deleted}`, cells, ...(isCalm && { tone: '' }) };
 }
 
@@ -101,16 +117,26 @@ function isAt({ machines, processes }: FaultMark, node: string): boolean {
   return machines.includes(node) || processes.includes(`kubelet/${node}`);
 }
 
-function follows({ kind, node = '', process = '', sinceUs }: DueRow, fault: FaultMark, { components }: Picture): boolean {
+function follows(
+  { kind, node = '', process = '', sinceUs }: DueRow,
+  fault: FaultMark,
+  { components }: Picture,
+): boolean {
   if (kind === 'repair') return sinceUs === fault.beganUs;
   if (kind !== 'election') return kind !== 'retry' && isAt(fault, node);
   // A leader that is down has only the name of its program.
-  return components.some(({ name, host }) => name.startsWith(process) && (fault.processes.includes(name) || fault.machines.includes(host)));
+  return components.some(
+    ({ name, host }) => name.startsWith(process) && (fault.processes.includes(name) || fault.machines.includes(host)),
+  );
 }
 
 /** The earliest of each kind. */
 function dueCells(view: ViewData, rows: readonly DueRow[]): readonly Cell[] {
   return rows
     .filter((row) => row === rows.find(({ kind }) => kind === row.kind))
-    .map(({ title, effect, atUs }) => ({ title, time: { text: `in ${countdown(atUs - nowOf(view))}`, isDue: true }, value: [effect] }));
+    .map(({ title, effect, atUs }) => ({
+      title,
+      time: { text: `in ${countdown(atUs - nowOf(view))}`, isDue: true },
+      value: [effect],
+    }));
 }

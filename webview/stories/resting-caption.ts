@@ -1,4 +1,5 @@
-// The card of a cluster without problems: things to try, the parts that a lesson has taught, or what a control plane can survive.
+// The card of a cluster without problems: things to try, the parts that a lesson has taught, or what a control plane
+// can survive.
 import { ACTION_NAMES } from '../../lab-cluster/base/text/object-actions.ts';
 import { PARTS } from '../../lab-cluster/pictures/part-table.ts';
 import type { Caption, Cell, Offer } from '../store/caption.ts';
@@ -22,14 +23,21 @@ export function restingCaption(view: ViewData, caption: Caption): Caption {
   if (special !== undefined) return special;
   const replay = replayOffer(view);
   const requests = entranceOffers(view, caption);
-  // The Architecture picture and the lessons are about the way of a change. Otherwise the goal is an application that answers.
+  // The Architecture picture and the lessons are about the way of a change. Otherwise the goal is an application that
+  // answers.
   const [offer, ...others] = (
     isCluster || view.lesson !== undefined ? [replay, ...requests, nodeOffer(view)] : [...requests, replay]
   ).filter((each) => each !== undefined);
   return {
     ...caption,
     offer,
-    links: [...new Set([...others, ...(caption.offer && caption.offer !== offer ? [caption.offer] : []), ...(caption.links ?? [])])],
+    links: [
+      ...new Set([
+        ...others,
+        ...(caption.offer && caption.offer !== offer ? [caption.offer] : []),
+        ...(caption.links ?? []),
+      ]),
+    ],
     evidence: { cells: stateCells(view) },
     note: isCluster ? 'Select any part to see what it does.' : undefined,
   };
@@ -38,7 +46,10 @@ export function restingCaption(view: ViewData, caption: Caption): Caption {
 /** For the card of a problem, which may be much older than the user's action. */
 export function withReplay({ flow }: ViewData, caption: Caption): Caption {
   if (flow === undefined || flow.steps.length < 2) return caption;
-  return { ...caption, links: [...(caption.links ?? []), { label: replayLabel(flow), tooltip: flow.title, replay: flow.root }] };
+  return {
+    ...caption,
+    links: [...(caption.links ?? []), { label: replayLabel(flow), tooltip: flow.title, replay: flow.root }],
+  };
 }
 
 function stateCells({ picture }: ViewData): readonly Cell[] {
@@ -64,7 +75,9 @@ function taughtCaption({ lesson, showsAllParts, flow }: ViewData, caption: Capti
   });
   return {
     ...caption,
-    ...(caption.tone === 'ok' && parts[0] === 'kubectl' && parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
+    ...(caption.tone === 'ok' &&
+      parts[0] === 'kubectl' &&
+      parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
     evidence: { cells },
     note: 'The faint parts are at work too. Later lessons explain them.',
     ...(flow?.steps.length && { offer: { label: 'Replay', tooltip: flow.title, replay: flow.root } }),
@@ -83,7 +96,13 @@ function redundantCaption(view: ViewData, caption: Caption): Caption | undefined
     servers.every(({ standing }) => standing === 'ready') &&
     etcdStatus.available > etcdStatus.quorum &&
     leaderOf(view.picture) !== undefined;
-  if (!isWhole || leader?.standing !== 'leader' || ![manager, 'kube-scheduler'].every(hasStandby) || caption.tone !== 'ok' || hasNews(view))
+  if (
+    !isWhole ||
+    leader?.standing !== 'leader' ||
+    ![manager, 'kube-scheduler'].every(hasStandby) ||
+    caption.tone !== 'ok' ||
+    hasNews(view)
+  )
     return undefined;
   const cells: readonly Cell[] = [
     { title: plural(servers.length, 'API server'), value: ['All share one address'] },
@@ -103,7 +122,11 @@ function redundantCaption(view: ViewData, caption: Caption): Caption | undefined
 function replayOffer(view: ViewData): Offer | undefined {
   const { flow, lesson, picture } = view;
   if (flow !== undefined && flow.steps.length > 1)
-    return { label: replayLabel(flow), tooltip: `Follow the ${flow.steps.length} steps of ${flow.title}`, replay: flow.root };
+    return {
+      label: replayLabel(flow),
+      tooltip: `Follow the ${flow.steps.length} steps of ${flow.title}`,
+      replay: flow.root,
+    };
   const isNew = lesson === undefined && !picture.loops.some(isOwn);
   // The empty Application picture has this button itself.
   return isNew && shownTab(view) === 'cluster' ? firstOffer(view.firstStep) : undefined;
@@ -119,7 +142,8 @@ function entranceOffers(view: ViewData, caption: Caption): readonly (Offer | und
   const tooltip = `Through ${isService ? 'Service' : routeKindOf(object)} ${nameOf(object)}`;
   const page: Offer = { label: ACTION_NAMES.openApp, tooltip, icon: 'external', command: 'openApp', object, entrance };
   if (isService) return [request, page];
-  if (trafficTo?.includes(object)) return [{ label: ACTION_NAMES.stopTraffic, tooltip, command: 'stopTraffic', object }, page];
+  if (trafficTo?.includes(object))
+    return [{ label: ACTION_NAMES.stopTraffic, tooltip, command: 'stopTraffic', object }, page];
   return [page, { label: ACTION_NAMES.sendTraffic, tooltip, command: 'sendTraffic', object }];
 }
 
@@ -130,7 +154,9 @@ function routeKindOf(object: string): string {
 /** To the Service with the main address. Otherwise one that clients reach from outside, which shows most of the way. */
 export function requestOffer(view: ViewData): Offer | undefined {
   const { services, entrance } = view.picture;
-  const own = services.filter((row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None');
+  const own = services.filter(
+    (row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None',
+  );
   const main = own.find(({ namespace, name }) => entrance?.object === `services/${namespace}/${name}`);
   const service = main ?? own.find(({ externalIp }) => externalIp !== '') ?? own[0];
   if (service === undefined || view.goal.at === 'past') return undefined;
@@ -141,8 +167,12 @@ export function requestOffer(view: ViewData): Offer | undefined {
 
 /** A lesson has its own plan for the cluster. Only pods that a controller replaces recover. */
 function nodeOffer({ picture, lesson }: ViewData): Offer | undefined {
-  const workers = picture.nodes.filter(({ name }) => picture.machines?.find((machine) => machine.name === name)?.role !== 'control-plane');
-  const busy = workers.filter(({ name }) => podsOn(picture, name).some((pod) => !isSystem(pod) && pod.workload.startsWith('deployments/')));
+  const workers = picture.nodes.filter(
+    ({ name }) => picture.machines?.find((machine) => machine.name === name)?.role !== 'control-plane',
+  );
+  const busy = workers.filter(({ name }) =>
+    podsOn(picture, name).some((pod) => !isSystem(pod) && pod.workload.startsWith('deployments/')),
+  );
   const node = busy[1] ?? busy[0];
   if (lesson !== undefined || node === undefined || workers.length < 2) return undefined;
   return { label: 'Switch off a node', ...switchOff(node.name) };

@@ -16,7 +16,10 @@ test.each([
   [null, ['No cluster is running. Start one, and watch each component come up.']],
   [labState({ phase: 'starting', boot: [] }), ['Your cluster is starting.']],
   [labState({ phase: 'starting', boot }), ['Your cluster is starting.', ...progress]],
-  [labState({ phase: 'failed', failure: 'The disk is full.', boot }), ['The cluster could not start. The disk is full.', ...progress]],
+  [
+    labState({ phase: 'failed', failure: 'The disk is full.', boot }),
+    ['The cluster could not start. The disk is full.', ...progress],
+  ],
 ])('the card says how far the start has come (%#)', async (state, expected) => {
   const view = await openView(empty, { width: 600, height: 600 });
   await view.receive({ type: 'state', state });
@@ -35,7 +38,10 @@ test('its buttons start a cluster and open the sample, below the diagram', async
 
 test('with a manifest on screen, the main button applies it', async () => {
   const view = await openView(empty, { width: 600, height: 600 });
-  await view.receive({ type: 'emptyState', state: { firstStep: { kind: 'applyFile', name: 'web.yaml' }, isClusterExpected: false } });
+  await view.receive({
+    type: 'emptyState',
+    state: { firstStep: { kind: 'applyFile', name: 'web.yaml' }, isClusterExpected: false },
+  });
   await view.receive({ type: 'state', state: null });
   await click(button('Apply File'));
   expect(texts('.card-sentence')).toEqual(['No cluster is running. Apply web.yaml, and one starts for you.']);

@@ -7,7 +7,8 @@ import { viewOf } from '../dev/cluster-state.ts';
 import { faultyFieldOf } from './step-field.ts';
 
 const BIND = 'kubectl create rolebinding reads --role=reader --user=jane';
-const RULES = '[{apiGroups: [""], resources: [secrets], verbs: [get]}, {apiGroups: [""], resources: [pods], verbs: [get]}]';
+const RULES =
+  '[{apiGroups: [""], resources: [secrets], verbs: [get]}, {apiGroups: [""], resources: [pods], verbs: [get]}]';
 const ROLE = `echo '{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader}, rules: ${RULES}}' | kubectl apply -f -`;
 const deployment = (spec: string) =>
   `echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {${spec}}}}}' | kubectl apply -f -`;

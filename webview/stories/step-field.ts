@@ -22,7 +22,9 @@ function accessField({ gap, grant }: AccessSubject): ManifestPlace | undefined {
   if (gap === 'subject') return at(grant.binding, 'subjects');
   if (gap === 'namespace') return at(grant.binding, 'metadata', 'namespace');
   if (gap === 'role') return at(grant.binding, 'roleRef', 'name');
-  return gap === 'rule' || grant.nearestRule === undefined ? at(grant.role, 'rules') : at(grant.role, 'rules', grant.nearestRule, gap);
+  return gap === 'rule' || grant.nearestRule === undefined
+    ? at(grant.role, 'rules')
+    : at(grant.role, 'rules', grant.nearestRule, gap);
 }
 
 /** Only if room is all that the pod lacks on some node. With several containers, any of them may ask for too much. */
@@ -30,7 +32,13 @@ function requestsField({ key, nodes }: SchedulingSubject, { pods }: Picture): Ma
   const pod = [...pods.values()].find((row) => podObject(row) === key);
   if (pod === undefined || !nodes.some(({ fit }) => fit.type === 'lacks')) return undefined;
   const object = pod.workload || key;
-  const templates: Readonly<Record<string, readonly string[]>> = { pods: [], cronjobs: ['spec', 'jobTemplate', 'spec', 'template'] };
+  const templates: Readonly<Record<string, readonly string[]>> = {
+    pods: [],
+    cronjobs: ['spec', 'jobTemplate', 'spec', 'template'],
+  };
   const template = templates[object.split('/')[0] ?? ''] ?? ['spec', 'template'];
-  return { object, path: [...template, 'spec', 'containers', ...(pod.containers.length > 1 ? [] : [0, 'resources', 'requests'])] };
+  return {
+    object,
+    path: [...template, 'spec', 'containers', ...(pod.containers.length > 1 ? [] : [0, 'resources', 'requests'])],
+  };
 }

@@ -1,4 +1,5 @@
-// A step that the user opened from a list of causes. It may belong to an earlier request than the one that the view traces.
+// A step that the user opened from a list of causes. It may belong to an earlier request than the one that the view
+// traces.
 import type { SpanId } from '../../lab-cluster/index.ts';
 import { explainedColumns, waitingPart } from '../explanation/explained-columns.ts';
 import { plainCaption } from '../store/caption.ts';

@@ -78,7 +78,10 @@ export const clusterNow = defineScene<ClusterNowSubject>({
 type ProblemNumber = Pick<ClusterNowSubject, 'problem'>;
 
 /** Solved problems leave the list, so the number may be too high. */
-function shownProblem({ problem }: ProblemNumber, view: ViewData): { readonly index: number; readonly problems: readonly Notice[] } {
+function shownProblem(
+  { problem }: ProblemNumber,
+  view: ViewData,
+): { readonly index: number; readonly problems: readonly Notice[] } {
   const problems = noticesOf(view);
   return { problems, index: Math.min(problem, problems.length - 1) };
 }
@@ -122,7 +125,12 @@ export function boxOfProblem(subject: ProblemNumber, view: ViewData): BoxAddress
 /** The repair matters more than what the component decided. A broken link has its own. */
 function withAdvice(caption: Caption, next = ''): Caption {
   if (next === '' || caption.factTitles !== undefined) return caption;
-  return { ...caption, factTitles: [ADVICE, 'Observed'], saw: factText(withPageLabels(next), []), decided: caption.saw };
+  return {
+    ...caption,
+    factTitles: [ADVICE, 'Observed'],
+    saw: factText(withPageLabels(next), []),
+    decided: caption.saw,
+  };
 }
 
 function outcomeOrWaiting(view: ViewData): Caption {
@@ -130,7 +138,10 @@ function outcomeOrWaiting(view: ViewData): Caption {
   if (waiter === undefined) {
     const outcome = withFailingCalls(view, outcomeCaption(view));
     const reminder = reminderCaption(view, outcome);
-    return withTrafficStop(view, withRepaired(view, reminder ? withReplay(view, reminder) : restingCaption(view, outcome)));
+    return withTrafficStop(
+      view,
+      withRepaired(view, reminder ? withReplay(view, reminder) : restingCaption(view, outcome)),
+    );
   }
   const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster is running slowly.';
   const text = `**${waiter.client}** is waiting for a response to ${waiter.request}. ${reason}`;
@@ -139,7 +150,11 @@ function outcomeOrWaiting(view: ViewData): Caption {
 
 function withRepaired({ repaired, lab }: ViewData, caption: Caption): Caption {
   if (repaired === undefined || repaired.root !== lab?.newest) return caption;
-  return { ...caption, note: repaired.text, links: [...(caption.links ?? []), { label: 'Show the report', report: repaired.id }] };
+  return {
+    ...caption,
+    note: repaired.text,
+    links: [...(caption.links ?? []), { label: 'Show the report', report: repaired.id }],
+  };
 }
 
 /** The traffic of a lesson is part of its task. */
@@ -150,7 +165,10 @@ function withTrafficStop({ picture, lesson }: ViewData, caption: Caption): Capti
     );
   const object = picture.trafficTo?.findLast((each) => !isOffered(each));
   if (object === undefined || lesson !== undefined) return caption;
-  return { ...caption, links: [...(caption.links ?? []), { label: `Stop Traffic to ${nameOf(object)}`, command: 'stopTraffic', object }] };
+  return {
+    ...caption,
+    links: [...(caption.links ?? []), { label: `Stop Traffic to ${nameOf(object)}`, command: 'stopTraffic', object }],
+  };
 }
 
 /** Work in progress and failures come first. A lesson asks the learner to find this out. */
@@ -188,10 +206,16 @@ function problemCaption(view: ViewData, problem: Notice, index: number, count: n
       label: applied.line === undefined ? 'Show output' : `Open line ${applied.line}`,
       ask: { type: 'openRejected' },
     } as const;
-    return { ...caption, links: applied.isEdited ? links : [open, ...links], ...(applied.isEdited && { icon: 'file', tone: '' }) };
+    return {
+      ...caption,
+      links: applied.isEdited ? links : [open, ...links],
+      ...(applied.isEdited && { icon: 'file', tone: '' }),
+    };
   }
   const refused =
-    problem.isRefusal === true && view.flow?.root === view.episode?.root ? view.flow?.steps.find(({ isFailed }) => isFailed) : undefined;
+    problem.isRefusal === true && view.flow?.root === view.episode?.root
+      ? view.flow?.steps.find(({ isFailed }) => isFailed)
+      : undefined;
   if (refused !== undefined) return { ...caption, evidence: refused.evidence, note: refused.note };
   return process === '' ? caption : { ...caption, offer: restartOffer(process) };
 }
@@ -200,13 +224,19 @@ function repairOf({ sources, faultyLines }: ViewData, { manifest, field = '' }: 
   if (manifest === '') return undefined;
   const line = faultyLines[field];
   if (typeof line === 'object') return { object: manifest, source: line, line: line.line };
-  return { object: manifest, source: line === undefined ? undefined : sources.find(({ object }) => object === manifest), line: line ?? 1 };
+  return {
+    object: manifest,
+    source: line === undefined ? undefined : sources.find(({ object }) => object === manifest),
+    line: line ?? 1,
+  };
 }
 
 /** The last result of a component's work on the object, if the newest request led to it. */
 function lastResult(episode: Episode | undefined, object: string): string {
   const spans = object === '' ? [] : (episode?.spans ?? []);
   return (
-    spans.findLast((span) => span.object === object && span.wrote !== '' && /^(?:reconcile|decide|sync)$/.test(span.kind))?.wrote ?? ''
+    spans.findLast(
+      (span) => span.object === object && span.wrote !== '' && /^(?:reconcile|decide|sync)$/.test(span.kind),
+    )?.wrote ?? ''
   );
 }

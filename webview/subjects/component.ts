@@ -17,8 +17,14 @@ export interface ComponentSubject {
 /** Parts of the picture that the cluster cannot explain. */
 const noProcesses: Readonly<Record<string, Pick<Caption, 'badge' | 'text'>>> = {
   internet: { badge: 'client', text: 'The **client** sends requests to Services from outside the cluster.' },
-  'load-balancer': { badge: 'balancer', text: 'The **load balancer** belongs to the cloud, and passes requests on to the nodes.' },
-  router: { badge: 'balancer', text: 'The **router** belongs to your own network, and passes packets on to the nodes.' },
+  'load-balancer': {
+    badge: 'balancer',
+    text: 'The **load balancer** belongs to the cloud, and passes requests on to the nodes.',
+  },
+  router: {
+    badge: 'balancer',
+    text: 'The **router** belongs to your own network, and passes packets on to the nodes.',
+  },
 };
 
 export const component = defineSelection<ComponentSubject>({
@@ -27,7 +33,10 @@ export const component = defineSelection<ComponentSubject>({
   key: (subject) => `component ${subject.component}`,
   question({ component: name }, { goal, picture }) {
     if (noProcesses[name] !== undefined) return undefined;
-    return { object: actingRow(picture.components, name)?.name ?? name, ...(goal.at === 'past' && { timeUs: goal.timeUs }) };
+    return {
+      object: actingRow(picture.components, name)?.name ?? name,
+      ...(goal.at === 'past' && { timeUs: goal.timeUs }),
+    };
   },
   caption({ component: name }, view, explanation) {
     const part = noProcesses[name];
@@ -38,5 +47,8 @@ export const component = defineSelection<ComponentSubject>({
   explanation: ({ component: name }, view, context) =>
     placeOf(name).kind === 'etcd'
       ? etcdColumns(view, name, context)
-      : explainedColumns(view, context, [waitingPart(context.isWaiting), ...aboutComponent(view, name, context.actions)]),
+      : explainedColumns(view, context, [
+          waitingPart(context.isWaiting),
+          ...aboutComponent(view, name, context.actions),
+        ]),
 });

@@ -24,7 +24,13 @@ test.each([
     ['Open My App…', 'Send Request…'],
   ],
 ])('the entrances %j have their buttons, except in the past', (labels, expected) => {
-  const entrances = labels.map((label) => ({ object: subject.object, label, detail: '', canOpen: label !== 'port 53', request: {} }));
+  const entrances = labels.map((label) => ({
+    object: subject.object,
+    label,
+    detail: '',
+    canOpen: label !== 'port 53',
+    request: {},
+  }));
   const explanation = { ...nothing, entrances };
   expect(object.caption(subject, view, explanation).links?.map(({ label }) => label)).toEqual(expected);
   expect(object.caption(subject, { ...view, goal: { at: 'past', timeUs: 1 } }, explanation).links).toEqual([]);

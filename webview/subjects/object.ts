@@ -50,7 +50,8 @@ export const object = defineSelection<ObjectSubject>({
     const remedy = goal.at === 'live' && view.lesson?.hidesCauses !== true ? explanation?.remedy : undefined;
     const marked = (caption: Caption): Caption =>
       withWhatIf(view, subject.object, withRemedy(isAssumed ? asAssumed(caption) : caption, remedy));
-    const port = goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;
+    const port =
+      goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;
     if (port === undefined || port.local === '') return marked(plain);
     // A short panel cuts the end off.
     const healthy = explanation === undefined ? '' : (summary ?? ` ${sentence(explanation.saw)}`);

@@ -27,7 +27,10 @@ export const packet = defineScene<PacketSubject>({
   explanation: ({ walk }, _view, { actions }) => packetColumns(walk, walk.flow && decidingStep(walk.flow), actions),
 });
 
-/** Another request from outside would fail in the same way. Only a pod can resolve the name of a Service without an address. */
+/**
+ * Another request from outside would fail in the same way. Only a pod can resolve the name of a Service without an
+ * address.
+ */
 export function insideOffer({ end, sent }: PacketWalk, { picture }: ViewData): Offer | undefined {
   if (end?.type !== 'internal') return undefined;
   const node = picture.nodes.findLast(({ ready, isBroken }) => ready === 'True' && isBroken !== true);

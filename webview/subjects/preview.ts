@@ -51,7 +51,11 @@ export const preview = defineScene<PreviewSubject>({
       detail: place === undefined ? '' : `${place.file}, line ${place.line}`,
     }));
     const assumed =
-      card !== undefined ? assumedPart(card.assumed) : view.preview ? assumptionsPart(view.preview.diagram, actions.selectObject) : nothing;
+      card !== undefined
+        ? assumedPart(card.assumed)
+        : view.preview
+          ? assumptionsPart(view.preview.diagram, actions.selectObject)
+          : nothing;
     return [
       [
         problem === undefined ? nothing : filePart(problem, () => actions.openNote(problem)),
@@ -87,6 +91,12 @@ const presences: Readonly<Record<Card['presence'], string>> = {
 };
 
 function cardCaption({ kind, name, presence, facts, workload }: Card): Caption {
-  const details = [...(workload === undefined ? [] : [workload.count]), ...facts].filter((text) => text !== '').join(', ');
-  return { ...plainCaption, icon: 'file', text: `**${kind} ${name}** ${presences[presence]}${details === '' ? '' : `: ${details}`}.` };
+  const details = [...(workload === undefined ? [] : [workload.count]), ...facts]
+    .filter((text) => text !== '')
+    .join(', ');
+  return {
+    ...plainCaption,
+    icon: 'file',
+    text: `**${kind} ${name}** ${presences[presence]}${details === '' ? '' : `: ${details}`}.`,
+  };
 }

@@ -1,4 +1,5 @@
-// What each kind of subject defines: what it needs from the cluster, and what the caption, the explanation and the picture show.
+// What each kind of subject defines: what it needs from the cluster, and what the caption, the explanation and the
+// picture show.
 import type { Explanation, PacketWalk } from '../../lab-cluster/index.ts';
 import type { Cursor, LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Part } from '../explanation/inspector-parts.ts';

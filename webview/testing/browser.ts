@@ -1,4 +1,5 @@
-// Gives one test the globals of a browser, with a clock that the test advances. It has no layout: all measured sizes are 0.
+// Gives one test the globals of a browser, with a clock that the test advances. It has no layout: all measured sizes
+// are 0.
 import { render } from 'lit';
 import { onTestFinished, vi } from 'vitest';
 import { testWindow } from '../../scripts/lib/test-window.mjs';
@@ -50,7 +51,8 @@ export function openBrowser(width = 1200, height = 800): Browser {
     innerWidth: width,
     innerHeight: height,
     devicePixelRatio: 2,
-    addEventListener: (type: string, listener: EventListener) => page.addEventListener(type, listener, { signal: listening.signal }),
+    addEventListener: (type: string, listener: EventListener) =>
+      page.addEventListener(type, listener, { signal: listening.signal }),
     removeEventListener: (type: string, listener: EventListener) => page.removeEventListener(type, listener),
     dispatchEvent: (event: Event) => page.dispatchEvent(event),
     requestAnimationFrame: (act: () => void) => setTimeout(act, 0),
@@ -123,7 +125,10 @@ export function button(name: string, inside = 'body'): HTMLElement {
   return found;
 }
 
-/** Sends an event that bubbles, with these fields, and lets the page render. Returns true if the page prevented its default action. */
+/**
+ * Sends an event that bubbles, with these fields, and lets the page render. Returns true if the page prevented its
+ * default action.
+ */
 export async function fire(target: Element | string, type: string, fields: object = {}): Promise<boolean> {
   const event = new page.Event(type, { bubbles: true, cancelable: true });
   for (const [name, value] of Object.entries(fields)) Object.defineProperty(event, name, { value });
@@ -149,14 +154,17 @@ export async function enter(selector: string, value: string, type: 'input' | 'ch
 
 /** Lets an element report a size or place, as if the browser had laid it out. */
 export function measure(element: object, sizes: Readonly<Record<string, number>>): void {
-  for (const [name, value] of Object.entries(sizes)) Object.defineProperty(element, name, { value, configurable: true });
+  for (const [name, value] of Object.entries(sizes))
+    Object.defineProperty(element, name, { value, configurable: true });
   Object.assign(element, { getBoundingClientRect: () => sizes });
 }
 
 /** The object, component or text of the element with the focus. */
 export function focused(): string {
   const element = document.activeElement ?? document.body;
-  const name = ['data-object', 'data-component', 'aria-label'].map((attribute) => element.getAttribute(attribute)).find(Boolean);
+  const name = ['data-object', 'data-component', 'aria-label']
+    .map((attribute) => element.getAttribute(attribute))
+    .find(Boolean);
   return element === document.body ? 'nothing' : (name ?? textOf(element));
 }
 
@@ -172,7 +180,10 @@ function startMotion(running: Motion[], motion: Motion): Pick<Animation, 'cancel
   return animation;
 }
 
-/** A canvas that only measures. Its font has narrow characters of 0.3 em, and others of 0.55 em, or 0.6 em if they are bold. */
+/**
+ * A canvas that only measures. Its font has narrow characters of 0.3 em, and others of 0.55 em, or 0.6 em if they are
+ * bold.
+ */
 function createPen(): object {
   const pen = {
     font: '',

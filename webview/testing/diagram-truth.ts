@@ -6,13 +6,18 @@ type Row = Readonly<Record<string, string>>;
 
 /** The columns of `kubectl get -o wide` in the namespace default, by `plural/namespace/name` or `nodes/name`. */
 export function tablesAt(cluster: Cluster, revision: number): ReadonlyMap<string, Row> {
-  const apps = ['replicasets', 'statefulsets', 'daemonsets'].map((plural) => `apis/apps/v1/namespaces/default/${plural}`);
+  const apps = ['replicasets', 'statefulsets', 'daemonsets'].map(
+    (plural) => `apis/apps/v1/namespaces/default/${plural}`,
+  );
   const paths = ['api/v1/nodes', 'api/v1/namespaces/default/pods', 'apis/batch/v1/namespaces/default/jobs', ...apps];
   const entries = paths.flatMap((path) => {
     const query = { resourceVersion: String(revision), resourceVersionMatch: 'Exact' };
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
     const { body } = cluster.read({ method: 'GET', path: `/${path}`, query, headers });
-    const { columnDefinitions, rows } = body as unknown as { columnDefinitions: { name: string }[]; rows: { cells: unknown[] }[] };
+    const { columnDefinitions, rows } = body as unknown as {
+      columnDefinitions: { name: string }[];
+      rows: { cells: unknown[] }[];
+    };
     const plural = path.slice(path.lastIndexOf('/') + 1);
     return rows.map(({ cells }): [string, Row] => [
       `${plural}/${plural === 'nodes' ? '' : 'default/'}${cells[0]}`,
@@ -26,7 +31,8 @@ export function tablesAt(cluster: Cluster, revision: number): ReadonlyMap<string
 export function untruthsOf(parts: readonly Part[], tables: ReadonlyMap<string, Row>): readonly string[] {
   const pods = [...tables].filter(([object]) => object.startsWith('pods/')).map(([, row]) => row);
   const sets = parts.flatMap(({ key }) => (key.startsWith('set ') ? [key.slice(key.lastIndexOf('/') + 1)] : []));
-  const isIn = (set: string, { Name: name = '' }: Row): boolean => name === set || new RegExp(`^${set}-[a-z0-9]+$`).test(name);
+  const isIn = (set: string, { Name: name = '' }: Row): boolean =>
+    name === set || new RegExp(`^${set}-[a-z0-9]+$`).test(name);
   return parts.flatMap((part) => {
     const { key, object = '', label } = part;
     const row = tables.get(object);
@@ -45,7 +51,12 @@ export function untruthsOf(parts: readonly Part[], tables: ReadonlyMap<string, R
             );
       if (object.startsWith('pods/')) return ofPod(part, row);
       if (!key.startsWith('node ')) return [];
-      return ofNode(part, row, onNode, sets.length > 0 ? onNode.filter((pod) => !sets.some((set) => isIn(set, pod))) : undefined);
+      return ofNode(
+        part,
+        row,
+        onNode,
+        sets.length > 0 ? onNode.filter((pod) => !sets.some((set) => isIn(set, pod))) : undefined,
+      );
     };
     return found().map((untruth) => `${key} (${label}) ${untruth}, but kubectl has ${JSON.stringify(row)}`);
   });
@@ -64,11 +75,16 @@ function statesOf({ Status: status = '', Ready: ready = '' }: Row): readonly str
 function ofPod({ label, texts }: Part, row: Row): readonly string[] {
   const name = row['Name'] ?? '';
   const written = texts.map(({ text }) => text).filter((text) => text.length > 2);
-  const shownName = written.find((text) => text.startsWith('Pod ') || text.includes('…') || text.includes('-'))?.replace(/^Pod /, '');
-  const stateIn = (text: string): string | undefined => /(?:^|[,·]\s)(ready|starting|waiting|failing|stopping|done)\b/.exec(text)?.[1];
+  const shownName = written
+    .find((text) => text.startsWith('Pod ') || text.includes('…') || text.includes('-'))
+    ?.replace(/^Pod /, '');
+  const stateIn = (text: string): string | undefined =>
+    /(?:^|[,·]\s)(ready|starting|waiting|failing|stopping|done)\b/.exec(text)?.[1];
   const states = [stateIn(label) ?? 'ready', ...written.flatMap((text) => stateIn(text) ?? [])];
   return [
-    ...(shownName === undefined || new RegExp(`^${shownName.replace('…', '.*')}$`).test(name) ? [] : [`is named ${shownName}`]),
+    ...(shownName === undefined || new RegExp(`^${shownName.replace('…', '.*')}$`).test(name)
+      ? []
+      : [`is named ${shownName}`]),
     ...(label.includes(`, ${row['Ready']?.replace('/', ' of ')} container`) ? [] : ['counts other containers']),
     ...states.flatMap((state) => (statesOf(row).includes(state) ? [] : [`is ${state}`])),
   ];
@@ -87,7 +103,12 @@ function ofSet({ label, texts }: Part, row: Row, pods: readonly Row[]): readonly
 }
 
 /** `others` are the pods that do not belong to the rollout, if the diagram shows one. */
-function ofNode({ label, texts }: Part, row: Row, pods: readonly Row[], others: readonly Row[] | undefined): readonly string[] {
+function ofNode(
+  { label, texts }: Part,
+  row: Row,
+  pods: readonly Row[],
+  others: readonly Row[] | undefined,
+): readonly string[] {
   const written = texts.map(({ text }) => text).join('; ');
   const isReady = row['Status']?.startsWith('Ready') === true;
   const isOpen = texts.some(({ box }) => box.height === 12);
@@ -95,7 +116,9 @@ function ofNode({ label, texts }: Part, row: Row, pods: readonly Row[], others: 
     ...(label.includes('NotReady') === isReady ? ['has another state'] : []),
     ...differences(label, /, (\d+) pods?\b/g, pods.length),
     ...differences(written, /(?:(\d+) other|\+(\d+))/g, others?.length ?? 0),
-    ...(isOpen && others?.length && !/other|\+\d|failing|cordoned|NotReady/.test(written) ? ['does not count its other pods'] : []),
+    ...(isOpen && others?.length && !/other|\+\d|failing|cordoned|NotReady/.test(written)
+      ? ['does not count its other pods']
+      : []),
   ];
 }
 

@@ -9,10 +9,18 @@ import { draw } from './browser.ts';
 import type { View } from './open-view.ts';
 
 /** Without `explanation`, the cluster has not answered yet. */
-export function inspect({ conductor }: View, state: ViewState, explanation?: Partial<Explanation>, width = 340): Promise<void> {
+export function inspect(
+  { conductor }: View,
+  state: ViewState,
+  explanation?: Partial<Explanation>,
+  width = 340,
+): Promise<void> {
   const explained = explanation && { explained: subjectKey(state), explanation: { ...nothing, ...explanation } };
   const shown = { ...state, ...explained };
-  const { story, explanation: content } = tabScreen({ view: shown, conductor, size: { width: 600, height: 400 }, explainWidth: width }, 0);
+  const { story, explanation: content } = tabScreen(
+    { view: shown, conductor, size: { width: 600, height: 400 }, explainWidth: width },
+    0,
+  );
   return draw(html`<kl-card .conductor=${conductor} .story=${story}></kl-card>
     ${content && html`<kl-explain .conductor=${conductor} .view=${shown} .content=${content} .story=${story}></kl-explain>`}`);
 }

@@ -26,8 +26,14 @@ export const newLearner: Learner = { records: {}, attempts: [] };
 /** Has done all steps of the path before `step`, or else the whole path. */
 export function learnerBefore(path: string, step = ''): Learner {
   const ids = stepsIn(wholeCourse.paths.find(({ name }) => name === path)?.stages ?? []);
-  const done = ids.slice(0, step === '' ? undefined : ids.indexOf(step)).flatMap((id) => findStep(wholeCourse, id)?.recordId ?? []);
-  return { path, attempts: [], records: Object.fromEntries(done.map((id) => [id, { isFinished: true, task: 0, doneTasks: [] }])) };
+  const done = ids
+    .slice(0, step === '' ? undefined : ids.indexOf(step))
+    .flatMap((id) => findStep(wholeCourse, id)?.recordId ?? []);
+  return {
+    path,
+    attempts: [],
+    records: Object.fromEntries(done.map((id) => [id, { isFinished: true, task: 0, doneTasks: [] }])),
+  };
 }
 
 function resultOf(step: string, reached: number): StepResult {

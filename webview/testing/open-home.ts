@@ -11,7 +11,9 @@ import { defaultTheme } from '../theme/default-themes.ts';
 let script: string | undefined;
 
 export async function openHome(page: Page, state: ToHome, answer?: (message: FromHome) => ToHome | undefined) {
-  script ??= buildSync({ entryPoints: [path.join(root, 'webview/home/main.ts')], bundle: true, write: false }).outputFiles[0]?.text ?? '';
+  script ??=
+    buildSync({ entryPoints: [path.join(root, 'webview/home/main.ts')], bundle: true, write: false }).outputFiles[0]
+      ?.text ?? '';
   const sent: FromHome[] = [];
   const post = (changes: object): Promise<unknown> =>
     page.evaluate(`dispatchEvent(new MessageEvent('message', { source: window, data: ${JSON.stringify(changes)} }))`);
@@ -23,5 +25,9 @@ export async function openHome(page: Page, state: ToHome, answer?: (message: Fro
   const html = pageHtml({ title: 'Home', nonce: 'test', cspSource: 'data:', script: host + script });
   await page.setContent(withBridge(html, { theme: defaultTheme('light'), state: undefined }));
   await post({ host: 'vscode', route: '#/', ...state });
-  return { sent, post: (changes: ToHome) => post(changes), paint: (theme: string) => post({ pageTheme: defaultTheme(theme) }) };
+  return {
+    sent,
+    post: (changes: ToHome) => post(changes),
+    paint: (theme: string) => post({ pageTheme: defaultTheme(theme) }),
+  };
 }

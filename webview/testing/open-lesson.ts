@@ -13,7 +13,9 @@ export interface LessonPage extends Browser {
 
 const messages: FromPage[] = [];
 /** The script of the page runs once in a process, so all tests share its listener. */
-let script: Promise<{ readonly receive: (event: { data: Page }) => void; readonly first: readonly FromPage[] }> | undefined;
+let script:
+  | Promise<{ readonly receive: (event: { data: Page }) => void; readonly first: readonly FromPage[] }>
+  | undefined;
 
 async function loadScript(): NonNullable<typeof script> {
   let receive = (_event: { data: Page }): void => undefined;
@@ -68,7 +70,15 @@ export function goal(title: string, points = 1, key = 'ready'): LessonTask['goal
 }
 
 export function task(part: Partial<LessonTask> = {}): LessonTask {
-  const empty = { open: undefined, analogy: undefined, question: undefined, trace: undefined, goals: [], hints: [], solution: '' };
+  const empty = {
+    open: undefined,
+    analogy: undefined,
+    question: undefined,
+    trace: undefined,
+    goals: [],
+    hints: [],
+    solution: '',
+  };
   return { title: 'Scale web', text: 'Add a pod.', explanation: '', ...empty, ...part };
 }
 
@@ -78,11 +88,25 @@ export function progress(status: TaskState['status'], part: Partial<TaskState> =
 
 export function lessonOf(tasks: readonly LessonTask[], part: Partial<Lesson> = {}): Lesson {
   const { project: _, ...head } = entry;
-  return { ...head, revision: '', cluster: {}, start: '', tasks, review: [], files: {}, setup: {}, images: {}, ...part };
+  return {
+    ...head,
+    revision: '',
+    cluster: {},
+    start: '',
+    tasks,
+    review: [],
+    files: {},
+    setup: {},
+    images: {},
+    ...part,
+  };
 }
 
 /** The page shows the first task. The current one is the first that is not done or skipped. */
-export function running(tasks: readonly (readonly [LessonTask, TaskState])[], part: Partial<RunningPage> = {}): RunningPage {
+export function running(
+  tasks: readonly (readonly [LessonTask, TaskState])[],
+  part: Partial<RunningPage> = {},
+): RunningPage {
   const states = tasks.map(([, state]) => state);
   const current = states.filter(({ status }) => status === 'done' || status === 'skipped').length;
   return {

@@ -33,7 +33,10 @@ export interface Connection extends Browser {
   receive(message: ToView): Promise<void>;
   /** The messages to the extension since the last call, without requests to the cluster. */
   sent(): readonly FromView[];
-  /** The requests to the cluster since the last call, as `METHOD PARAMETERS`. Without `methods`, all that change the cluster. */
+  /**
+   * The requests to the cluster since the last call, as `METHOD PARAMETERS`. Without `methods`, all that change the
+   * cluster.
+   */
   asked(...methods: readonly ViewMethod[]): readonly string[];
 }
 

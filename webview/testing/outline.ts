@@ -1,4 +1,5 @@
-// Writes a part of the page as short text for golden files: `tag.class attribute=value @left,top widthxheight (content)`.
+// Writes a part of the page as short text for golden files: `tag.class attribute=value @left,top widthxheight
+// (content)`.
 import path from 'node:path';
 import { render } from 'lit';
 import { expect } from 'vitest';
@@ -6,7 +7,8 @@ import { icon, type IconName } from '../theme/icons.ts';
 
 const MAX_LINE = 230;
 const HIDDEN = /^(class|style|aria-hidden|viewBox|preserveAspectRatio|appearance|rx|spellcheck)$/i;
-const ICONS = `play pause undo text copy more warning terminal api store scheduler hook gear cloud node balancer globe previous next clock
+const ICONS =
+  `play pause undo text copy more warning terminal api store scheduler hook gear cloud node balancer globe previous next clock
   history pod check down up close`.split(/\s+/) as readonly IconName[];
 
 /** The story of a test: the outline of a part, and after each action only the lines that are new. */
@@ -63,12 +65,14 @@ function linesOf(node: Node, folded: string): readonly string[] {
     return text === '' ? [] : [text];
   }
   const element = node as HTMLElement;
-  if (element.classList.contains('icon')) return [`<${[iconName(element), ...[...element.classList].slice(1)].join(' ')}>`];
+  if (element.classList.contains('icon'))
+    return [`<${[iconName(element), ...[...element.classList].slice(1)].join(' ')}>`];
   const head = headOf(element);
   const children = element.matches(folded) ? [] : joinedChildren(element).flatMap((child) => linesOf(child, folded));
   if (head === '' || children.length === 0) return head === '' ? children : [head];
   const line = `${head} (${children.join(' ')})`;
-  const isList = children.some((child) => child.startsWith(' ')) || children.filter((child) => / @-?\d/.test(child)).length > 1;
+  const isList =
+    children.some((child) => child.startsWith(' ')) || children.filter((child) => / @-?\d/.test(child)).length > 1;
   return line.length <= MAX_LINE && !isList ? [line] : [head, ...children.map((child) => ` ${child}`)];
 }
 
@@ -93,8 +97,12 @@ function headOf(element: HTMLElement): string {
   const box = boxOf(element.getAttribute('style') ?? '');
   const said = new Set<string>();
   const attributes = [...element.attributes].flatMap(({ name, value }) => {
-    const text = plain(/^(d|[xy]|c[xy]|r|width|height|data-[axy]t?|stroke-dasharray|transform)$/.test(name) ? short(value) : value);
-    const isRepeated = /^(title|aria-label|aria-description)$/.test(name) && (said.has(text) || text === plain(element.textContent ?? ''));
+    const text = plain(
+      /^(d|[xy]|c[xy]|r|width|height|data-[axy]t?|stroke-dasharray|transform)$/.test(name) ? short(value) : value,
+    );
+    const isRepeated =
+      /^(title|aria-label|aria-description)$/.test(name) &&
+      (said.has(text) || text === plain(element.textContent ?? ''));
     said.add(text);
     if (HIDDEN.test(name) || (name === 'tabindex' && value === '-1') || isRepeated) return [];
     if (name === 'data-at' && box === `@${text.replace(/,([^,]*),([^,]*)$/, ' $1x$2')}`) return [];
@@ -106,7 +114,10 @@ function headOf(element: HTMLElement): string {
 
 function boxOf(style: string): string {
   const text = short(style).replace(/px|;$|(?<=[:;]) /g, '');
-  const fields = Object.fromEntries(text.split(';').map((field) => field.split(':'))) as Record<string, string | undefined>;
+  const fields = Object.fromEntries(text.split(';').map((field) => field.split(':'))) as Record<
+    string,
+    string | undefined
+  >;
   const { left, top, width, height, ...others } = fields;
   const place = (left ?? top) === undefined ? '' : `@${left ?? '_'},${top ?? '_'}`;
   const size = (width ?? height) === undefined ? '' : `${width ?? '_'}x${height ?? '_'}`;
@@ -115,7 +126,8 @@ function boxOf(style: string): string {
 }
 
 const plain = (text: string): string => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
-const short = (text: string): string => text.replace(/\d*\.\d+/g, (number) => String(Number(Number(number).toFixed(1))));
+const short = (text: string): string =>
+  text.replace(/\d*\.\d+/g, (number) => String(Number(Number(number).toFixed(1))));
 
 const drawing = (shape: Element): string => [...shape.children].map((part) => part.getAttribute('d')).join();
 const iconNames = new Map<string, string>();

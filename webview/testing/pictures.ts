@@ -1,5 +1,13 @@
 // Small pictures, requests and packets for tests, so that their golden files stay short.
-import type { ClusterPicture, ComponentRow, Episode, FaultMark, LoopRow, PacketWalk, PodRow } from '../../lab-cluster/index.ts';
+import type {
+  ClusterPicture,
+  ComponentRow,
+  Episode,
+  FaultMark,
+  LoopRow,
+  PacketWalk,
+  PodRow,
+} from '../../lab-cluster/index.ts';
 import { components, lookOf, member, members, node, origin, pod, span } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
 import { ordinary } from '../dev/written.ts';
@@ -17,7 +25,9 @@ export function webPod(suffix: string, on: string, part: PodPart = {}): PodRow {
 }
 
 export function webPods(amount: number, on: string, part: PodPart = {}): readonly PodRow[] {
-  return Array.from({ length: amount }, (_, index) => webPod(`${on.slice(-1)}p${String(index).padStart(3, '0')}`, on, part));
+  return Array.from({ length: amount }, (_, index) =>
+    webPod(`${on.slice(-1)}p${String(index).padStart(3, '0')}`, on, part),
+  );
 }
 
 export const starting: PodPart = { status: 'ContainerCreating', dots: ['waiting'] };
@@ -35,7 +45,19 @@ export function loop(name: string, actual: number, desired: number, part: Partia
   const { kind = 'Deployment', namespace = 'shop' } = part;
   const health = actual >= desired ? 'ready' : 'waiting';
   const key = `${kind.toLowerCase()}s/${namespace}/${name}`;
-  return { key, kind, namespace, name, desired, actual, health, healthReason: '', reason: '', look: lookOf(name), ...part };
+  return {
+    key,
+    kind,
+    namespace,
+    name,
+    desired,
+    actual,
+    health,
+    healthReason: '',
+    reason: '',
+    look: lookOf(name),
+    ...part,
+  };
 }
 
 export function service(name: string, readyEndpoints: number): ClusterPicture['services'][number] {
@@ -72,7 +94,14 @@ export const nodeOff: Required<Pick<ClusterPicture, 'faults' | 'due'>> = {
       atUs: origin + 38_000_000,
       objects: ['nodes/node-2'],
     },
-    { ...silence, kind: 'eviction', title: 'Eviction', effect: 'New pods replace them', atUs: origin + 338_000_000, objects: [NEW_POD] },
+    {
+      ...silence,
+      kind: 'eviction',
+      title: 'Eviction',
+      effect: 'New pods replace them',
+      atUs: origin + 338_000_000,
+      objects: [NEW_POD],
+    },
   ],
 };
 
@@ -87,7 +116,8 @@ export function threeControlPlanes(down: readonly string[] = []): readonly Compo
   const single = components(['node-1', 'node-2']);
   const instances = single.slice(1, 4).flatMap((row) =>
     ['control-plane', 'control-plane-2', 'control-plane-3'].map((host, index): ComponentRow => {
-      const standing = row.name === 'kube-apiserver' ? (index < 2 ? 'ready' : 'not ready') : index === 1 ? 'leader' : 'standby';
+      const standing =
+        row.name === 'kube-apiserver' ? (index < 2 ? 'ready' : 'not ready') : index === 1 ? 'leader' : 'standby';
       return { ...row, name: `${row.name}/${host}`, host, standing };
     }),
   );
@@ -100,7 +130,11 @@ export const threeMembers = members(
   member('etcd-1', 'leader', 4, 421),
   member('etcd-2', 'down', 3, 380, 421),
 );
-export const noQuorum = members(member('etcd-0', 'candidate', 5, 421), member('etcd-1', 'down', 4, 421), member('etcd-2', 'down', 4, 421));
+export const noQuorum = members(
+  member('etcd-0', 'candidate', 5, 421),
+  member('etcd-1', 'down', 4, 421),
+  member('etcd-2', 'down', 4, 421),
+);
 
 /** Two nodes, with one pod of the Deployment web each. */
 export const small: ClusterPicture = {
@@ -114,7 +148,12 @@ export const small: ClusterPicture = {
   services: [],
 };
 
-export const smallScene = { ...ordinary, live: small, pasts: [], lab: labState({ timeUs: small.timeUs, revision: 421, newest: 1 }) };
+export const smallScene = {
+  ...ordinary,
+  live: small,
+  pasts: [],
+  lab: labState({ timeUs: small.timeUs, revision: 421, newest: 1 }),
+};
 
 export function pictureWith(part: Partial<ClusterPicture> = {}): Picture {
   return applyDelta(emptyPicture, { ...small, ...part, reset: true });
@@ -122,7 +161,13 @@ export function pictureWith(part: Partial<ClusterPicture> = {}): Picture {
 
 /** The state of a view that shows the small picture with these changes. */
 export function stateWith(part: Partial<ClusterPicture> = {}, rest: Partial<ViewState> = {}): ViewState {
-  return { ...initialState, lab: labState({ timeUs: small.timeUs, revision: 421 }), picture: pictureWith(part), hasPicture: true, ...rest };
+  return {
+    ...initialState,
+    lab: labState({ timeUs: small.timeUs, revision: 421 }),
+    picture: pictureWith(part),
+    hasPicture: true,
+    ...rest,
+  };
 }
 
 /** For `stateWith`: the view shows an instant one second ago. */
@@ -142,7 +187,11 @@ export const scaling = ordinary.episode ?? episodeOf('', []);
 export function rejected(why: string, code = 422, title = 'apply Deployment web'): Episode {
   return episodeOf(title, [
     span(1, 0, 'input', 'outside', 'apply', WEB, 0, 0.1),
-    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 8, { code, saw: `the server refused (${code}): ${why}`, refusal: why }),
+    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 8, {
+      code,
+      saw: `the server refused (${code}): ${why}`,
+      refusal: why,
+    }),
     span(3, 2, 'serve', 'kube-apiserver', 'create', WEB, 2, 6, {
       code,
       refusal: why,
@@ -159,7 +208,17 @@ export function walkOf(places: readonly string[], part: Partial<PacketWalk> = {}
     const own = words.includes('@') ? small.pods.find((row) => row.name.endsWith(name)) : undefined;
     const place = own === undefined ? name : `shop/${own.name}`;
     const destination = `${own?.ip ?? '10.96.0.7'}:80`;
-    return { place, node: on, title: name, text: 'passes it on', rule: '', source: '', destination, assignedBy: '', direction: 'out' };
+    return {
+      place,
+      node: on,
+      title: name,
+      text: 'passes it on',
+      rule: '',
+      source: '',
+      destination,
+      assignedBy: '',
+      direction: 'out',
+    };
   });
   const chain = { service: 'shop/web', chain: 'KUBE-SVC-WEB', rows: [] };
   return {

@@ -25,7 +25,12 @@ kind: Service
 metadata: { name: db, namespace: shop }
 spec: { selector: { app: ${selector} }, ports: [{ port: 80 }] }
 `;
-  return [deployment('web', "[{ name: DB_URL, value: 'http://db' }]"), deployment('db'), deployment('mailer'), service].join('---');
+  return [
+    deployment('web', "[{ name: DB_URL, value: 'http://db' }]"),
+    deployment('db'),
+    deployment('mailer'),
+    service,
+  ].join('---');
 }
 
 export const shop = runningDiagramOf(shopYaml());
@@ -34,7 +39,14 @@ export const brokenShop = runningDiagramOf(shopYaml('bd'));
 export const DB = 'services/shop/db';
 
 export function callsToDb(total: number, failed: number): Traffic {
-  return { [lineKey('deployments/shop/web', DB)]: { total, failed, perSecond: total / 60, failure: failed === 0 ? '' : 'refused' } };
+  return {
+    [lineKey('deployments/shop/web', DB)]: {
+      total,
+      failed,
+      perSecond: total / 60,
+      failure: failed === 0 ? '' : 'refused',
+    },
+  };
 }
 
 export function shopScene(
@@ -43,7 +55,10 @@ export function shopScene(
   part: Partial<ClusterPicture> = {},
 ): Scene & { readonly live: ClusterPicture } {
   const loops = ['web', 'db', 'mailer'].map((name) => loop(name, 1, 1));
-  const scene = withPicture({ ...smallScene, episode: undefined }, { loops, problems: diagram.problems.map(rowOf), ...part });
+  const scene = withPicture(
+    { ...smallScene, episode: undefined },
+    { loops, problems: diagram.problems.map(rowOf), ...part },
+  );
   return { ...scene, application: { diagram, traffic } };
 }
 

@@ -15,7 +15,10 @@ export function terminalFile(commands: readonly TypedCommand[], theme: FileTheme
   const rows = commands
     .flatMap(({ line, output }) => ['', `$ ${line}`, ...output.trimEnd().split('\n')])
     .slice(1)
-    .map((text) => ({ text, style: text.startsWith('$ ') ? `fill="${link}" font-weight="600"` : `fill="${foreground}"` }));
+    .map((text) => ({
+      text,
+      style: text.startsWith('$ ') ? `fill="${link}" font-weight="600"` : `fill="${foreground}"`,
+    }));
   const width = Math.round(Math.max(...rows.map(({ text }) => text.length)) * PX.character) + 2 * PX.margin;
   const height = rows.length * PX.line + 2 * PX.margin;
   const texts = rows.map(

@@ -29,11 +29,18 @@ export function walkthroughPainters(): Readonly<Record<string, Painter>> {
   if (path === undefined) throw new Error('the request has no path');
   const failure = playScenario({ setup: APPLY, action: 'kubelab fault apply switch-off node-1', seconds: 70 }, files);
   const recovery = playScenario(
-    { setup: `${APPLY}; sleep 10; kubelab fault apply switch-off node-1; sleep 380`, action: 'kubelab fault repair all', seconds: 60 },
+    {
+      setup: `${APPLY}; sleep 10; kubelab fault apply switch-off node-1; sleep 380`,
+      action: 'kubelab fault repair all',
+      seconds: 60,
+    },
     files,
   );
   const shell = new ScriptRunner(request.cluster, { files });
-  const typed = ['kubectl get deployments', 'kubectl get pods'].map((line) => ({ line, output: shell.run(line).output }));
+  const typed = ['kubectl get deployments', 'kubectl get pods'].map((line) => ({
+    line,
+    output: shell.run(line).output,
+  }));
   return {
     kubectl: (theme) => terminalFile(typed, theme),
     sample: (theme) => svgFile(application, { theme, title: 'first-app.yaml', width: 440, height: 520 }),

@@ -1,4 +1,5 @@
-// The theme variables of VS Code's default themes: dark, light and high contrast. They stand in where the views run without VS Code.
+// The theme variables of VS Code's default themes: dark, light and high contrast. They stand in where the views run
+// without VS Code.
 import { WORKLOAD_COLOURS } from '../../lab-cluster/pictures/paint/inks.ts';
 
 export interface Theme {

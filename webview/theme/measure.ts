@@ -10,7 +10,10 @@ export function measuredFont(): Font {
   return fontOf('--vscode-font-family', 'sans-serif');
 }
 
-/** The same for the Application picture, which also uses the font of the editor. It is the same function while the fonts are. */
+/**
+ * The same for the Application picture, which also uses the font of the editor. It is the same function while the fonts
+ * are.
+ */
 export function drawingMeasure(): Measure {
   return measureWith(measuredFont(), fontOf('--vscode-editor-font-family', 'monospace'));
 }

@@ -8,6 +8,9 @@ export function shortMenu<Item extends { readonly label: string; readonly isRare
   more: (label: string, rest: readonly Item[]) => Item,
 ): readonly Item[] {
   const rare = items.filter(({ isRare }) => isRare);
-  if (rare.length > 0 && rare.length < items.length) return [...items.filter(({ isRare }) => !isRare), more('More…', rare)];
-  return items.length <= MAX_ENTRIES ? items : [...items.slice(0, MAX_ENTRIES - 1), more('More…', items.slice(MAX_ENTRIES - 1))];
+  if (rare.length > 0 && rare.length < items.length)
+    return [...items.filter(({ isRare }) => !isRare), more('More…', rare)];
+  return items.length <= MAX_ENTRIES
+    ? items
+    : [...items.slice(0, MAX_ENTRIES - 1), more('More…', items.slice(MAX_ENTRIES - 1))];
 }

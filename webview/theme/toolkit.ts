@@ -1,4 +1,5 @@
-// Buttons and the progress ring as templates. To replace the archived webview toolkit, change this file and toolkit-elements.ts.
+// Buttons and the progress ring as templates. To replace the archived webview toolkit, change this file and
+// toolkit-elements.ts.
 import { html, nothing, type TemplateResult } from 'lit';
 import { addStyles } from './styles.ts';
 

@@ -28,7 +28,8 @@ addEventListener('message', ({ data: page }: MessageEvent<TourPage>) => {
   const focused = document.activeElement;
   render(tourPage(page), document.body);
   document.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
-  if (document.hasFocus() && focused?.isConnected === false) document.querySelector<HTMLElement>('[aria-current] .title')?.focus();
+  if (document.hasFocus() && focused?.isConnected === false)
+    document.querySelector<HTMLElement>('[aria-current] .title')?.focus();
 });
 editor.postMessage({ type: 'ready' });
 
@@ -48,7 +49,10 @@ function tourPage(page: TourPage): TemplateResult {
 }
 
 function openStep({ text, action, isDone, current, steps }: TourPage): TemplateResult {
-  const next = button(isDone ? 'Next Step' : 'Skip This Step', isDone ? 'main' : 'second', { type: 'go', step: current + 1 });
+  const next = button(isDone ? 'Next Step' : 'Skip This Step', isDone ? 'main' : 'second', {
+    type: 'go',
+    step: current + 1,
+  });
   return html`<div role="status">${text.map(paragraph)}</div>
     ${action === undefined ? nothing : button(action, isDone ? 'second' : 'main', { type: 'act', label: action })}
     ${current + 1 < steps.length ? next : nothing}`;

@@ -10,6 +10,7 @@ export const applyDocument = defineCommand({
   palette: false,
   async run(app, target) {
     const found = await lensText(app, target);
-    if (found !== undefined) await applyText(app, { text: found.text, source: sourceName(found.document), document: found.document });
+    if (found !== undefined)
+      await applyText(app, { text: found.text, source: sourceName(found.document), document: found.document });
   },
 });

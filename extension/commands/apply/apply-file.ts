@@ -1,5 +1,5 @@
-// Applies a whole file: the one in the active editor, or the one that the user chose in the file explorer. A part of a chart or an overlay
-// applies the whole.
+// Applies a whole file: the one in the active editor, or the one that the user chose in the file explorer. A part of a
+// chart or an overlay applies the whole.
 import { showInformation } from '../../notifications.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand, when } from '../command.ts';

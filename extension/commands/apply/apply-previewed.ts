@@ -17,9 +17,13 @@ export async function applyPreviewed(
   { title, manifests, files, built, leftOut }: PreviewManifests,
   looks: LabMethods['keepLooks']['params']['looks'],
 ): Promise<boolean> {
-  if (!(await app.chooseClusterFor(files[0] && vscode.Uri.parse(files[0].uri))) || !(await app.ensureCluster())) return false;
+  if (!(await app.chooseClusterFor(files[0] && vscode.Uri.parse(files[0].uri))) || !(await app.ensureCluster()))
+    return false;
   await app.lab.call('keepLooks', { looks });
-  app.log('', `$ kubectl apply ${built === undefined ? files.map(({ name }) => `-f ${name}`).join(' ') : `-k ${title}`}`);
+  app.log(
+    '',
+    `$ kubectl apply ${built === undefined ? files.map(({ name }) => `-f ${name}`).join(' ') : `-k ${title}`}`,
+  );
   const api = apiForAction(app.api, fileAction('apply', title, manifests.length));
   const uris = files.map(({ uri }) => vscode.Uri.parse(uri));
   const namespace = app.namespaces.of(uris.find((uri) => app.namespaces.wasApplied(uri)) ?? uris[0]);
@@ -33,7 +37,8 @@ export async function applyPreviewed(
   for (const { uri: file, name, text, outlines } of files) {
     const uri = vscode.Uri.parse(file);
     app.clusterView.noteSources({ uri, text }, outlines, refs);
-    if (built === undefined) app.sentManifests.fire({ ...sent, text, source: name.slice(name.lastIndexOf('/') + 1), uri });
+    if (built === undefined)
+      app.sentManifests.fire({ ...sent, text, source: name.slice(name.lastIndexOf('/') + 1), uri });
     const document = vscode.workspace.textDocuments.find((each) => each.uri.toString() === file);
     await app.refusals.show(document, outcomes);
     // An invalid manifest was not sent, so its error is not the cause.
@@ -41,11 +46,17 @@ export async function applyPreviewed(
   }
   const [first] = files;
   if (built !== undefined)
-    app.sentManifests.fire({ ...sent, text: built, source: 'kustomized.yaml', uri: first && vscode.Uri.parse(first.uri) });
+    app.sentManifests.fire({
+      ...sent,
+      text: built,
+      source: 'kustomized.yaml',
+      uri: first && vscode.Uri.parse(first.uri),
+    });
   const again = async (): Promise<void> => {
     const rejected = outcomes.flatMap(({ ok, ref }) => (ok ? [] : [ref?.name]));
     const failed = files.filter(
-      ({ outlines }) => rejected.includes(undefined) || outlines.some(({ name }) => name === '' || rejected.includes(name)),
+      ({ outlines }) =>
+        rejected.includes(undefined) || outlines.some(({ name }) => name === '' || rejected.includes(name)),
     );
     for (const { uri } of built === undefined ? failed : files.slice(0, 1))
       await vscode.commands.executeCommand('kubelab.applyFile', vscode.Uri.parse(uri));

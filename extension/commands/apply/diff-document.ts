@@ -1,4 +1,5 @@
-// Runs when the user clicks the CodeLens Diff: sends the manifest as a dry run, and shows the present and the future objects side by side.
+// Runs when the user clicks the CodeLens Diff: sends the manifest as a dry run, and shows the present and the future
+// objects side by side.
 import { underlinedError } from '../../editor/refusals.ts';
 import type { App } from '../../app.ts';
 import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
@@ -16,7 +17,13 @@ import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 export const diffDocument = defineCommand({
   id: 'kubelab.diffDocument',
   title: 'Diff',
-  menus: [{ menu: 'editor/context', when: `${when.running} && ${when.manifest} && !(${whenSource.open})`, group: '7_kubelab@2' }],
+  menus: [
+    {
+      menu: 'editor/context',
+      when: `${when.running} && ${when.manifest} && !(${whenSource.open})`,
+      group: '7_kubelab@2',
+    },
+  ],
   picker: { name: 'files', hint: 'a dry run that shows what Apply would change' },
   async run(app, target) {
     const sources = target === undefined ? await app.sources.editorFor(chosenUri(target)) : undefined;

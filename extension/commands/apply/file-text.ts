@@ -5,7 +5,9 @@ import type { ManifestText } from './manifest-text.ts';
 
 export async function fileText(argument: unknown): Promise<ManifestText | undefined> {
   const document =
-    argument instanceof vscode.Uri ? await vscode.workspace.openTextDocument(argument) : vscode.window.activeTextEditor?.document;
+    argument instanceof vscode.Uri
+      ? await vscode.workspace.openTextDocument(argument)
+      : vscode.window.activeTextEditor?.document;
   return document && { text: document.getText(), source: sourceName(document), document };
 }
 

@@ -16,7 +16,9 @@ export const installGatewayApi = defineCommand({
     const hasCrds = (await app.api.request({ method: 'GET', path })).code === 200;
     const folder = vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', 'gateway-api');
     const files = hasCrds ? ['controller.yaml'] : ['crds.yaml', 'controller.yaml'];
-    const contents = await Promise.all(files.map(async (file) => await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, file))));
+    const contents = await Promise.all(
+      files.map(async (file) => await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, file))),
+    );
     await applyText(app, { text: contents.map((bytes) => decodeText(bytes)).join('---\n'), source: 'gateway-api' });
   },
 });

@@ -23,11 +23,21 @@ const files = {
 function lensAt(user: User, text: string): object {
   const { document } = user.editor;
   const start = document.getText().indexOf(text);
-  return { uri: String(document.uri), start: user.app.manifests.of(document as never)?.documents.find(({ end }) => end > start)?.start };
+  return {
+    uri: String(document.uri),
+    start: user.app.manifests.of(document as never)?.documents.find(({ end }) => end > start)?.start,
+  };
 }
 
 scenario('nothing-to-send', 'a text without objects starts no cluster', { files, hasCluster: false }, async (user) => {
-  for (const command of ['applyFile', 'deleteFile', 'applySelection', 'diffDocument', 'applyDocument', 'deleteDocument'])
+  for (const command of [
+    'applyFile',
+    'deleteFile',
+    'applySelection',
+    'diffDocument',
+    'applyDocument',
+    'deleteDocument',
+  ])
     await user.runs(command);
   await user.opens('empty.yaml');
   await user.runs('applySelection');
@@ -44,64 +54,79 @@ scenario('nothing-to-send', 'a text without objects starts no cluster', { files,
   expect(user.app.lab.state).toBeNull();
 });
 
-scenario('apply', 'Apply starts a cluster, sends the manifests, and shows the request', { files, hasCluster: false }, async (user) => {
-  await user.opens('shop.yaml');
-  user.movesCursorTo('colour');
-  await user.runs('applySelection');
-  await user.closesTab('Cluster view');
-  await user.runs('applyDocument', lensAt(user, 'colour'));
-  user.window.changeSetting('kubelab.openClusterViewOnApply', false);
-  await user.runs('applyDocument', lensAt(user, 'replicas'));
-  await user.runs('applyDocument', { uri: String(user.uri('shop.yaml')), start: 3 });
-  await user.runs('openClusterView');
-  await user.opens('paint.yaml', 1);
-  await user.replaces('red', 'blue');
-  await user.runs('applyDocument', { uri: String(user.uri('paint.yaml')), start: 3 });
-  await user.runs('applyFile', user.uri('half.yaml'));
-  await user.runs('applyFile', user.uri('boat.yaml'));
-  user.window.changeSetting('kubelab.namespace', 'kube-public');
-  const { start, end } = user.rangeOf(configMapText('paint', 'blue'));
-  user.editor.selection = new Selection(start, end);
-  await user.runs('applySelection');
-  expect(valueAt(await user.get('/api/v1/namespaces/kube-public/configmaps/paint'), ['data'])).toEqual({ colour: 'blue' });
-  user.thread('The cluster').hold();
-  await user.begins('applyFile');
-  await user.begins('stop');
-  await user.does('lets the cluster work again', () => user.thread('The cluster').release());
-});
+scenario(
+  'apply',
+  'Apply starts a cluster, sends the manifests, and shows the request',
+  { files, hasCluster: false },
+  async (user) => {
+    await user.opens('shop.yaml');
+    user.movesCursorTo('colour');
+    await user.runs('applySelection');
+    await user.closesTab('Cluster view');
+    await user.runs('applyDocument', lensAt(user, 'colour'));
+    user.window.changeSetting('kubelab.openClusterViewOnApply', false);
+    await user.runs('applyDocument', lensAt(user, 'replicas'));
+    await user.runs('applyDocument', { uri: String(user.uri('shop.yaml')), start: 3 });
+    await user.runs('openClusterView');
+    await user.opens('paint.yaml', 1);
+    await user.replaces('red', 'blue');
+    await user.runs('applyDocument', { uri: String(user.uri('paint.yaml')), start: 3 });
+    await user.runs('applyFile', user.uri('half.yaml'));
+    await user.runs('applyFile', user.uri('boat.yaml'));
+    user.window.changeSetting('kubelab.namespace', 'kube-public');
+    const { start, end } = user.rangeOf(configMapText('paint', 'blue'));
+    user.editor.selection = new Selection(start, end);
+    await user.runs('applySelection');
+    expect(valueAt(await user.get('/api/v1/namespaces/kube-public/configmaps/paint'), ['data'])).toEqual({
+      colour: 'blue',
+    });
+    user.thread('The cluster').hold();
+    await user.begins('applyFile');
+    await user.begins('stop');
+    await user.does('lets the cluster work again', () => user.thread('The cluster').release());
+  },
+);
 
-scenario('rejected', 'errors of the server are underlined until the text changes', { files, settings }, async (user) => {
-  await user.opens('shop.yaml');
-  await user.runs('applyFile');
-  await user.replaces('matchLabels:\n      app: web', 'matchLabels: {}\n    matchExpressions: [{ key: app, operator: Exists }]');
-  await user.runs('applyFile');
-  user.seesProblems();
-  await user.clicks('Show Problems');
-  await user.saves();
-  user.seesProblems();
-  await user.runs('diffDocument', lensAt(user, 'replicas'));
-  await user.dismissesMessages();
-  await user.runs('openClusterView');
-  await user.runs('applyFile', user.uri('shop.yaml'));
-  await user.closesTab('Cluster view');
-  await user.replaces('replicas: 1', 'replicas: -1');
-  user.seesProblems();
-  await user.runs('applyDocument', lensAt(user, 'replicas'));
-  user.seesProblems();
-  await user.replaces('replicas: -1', 'replicas: many');
-  await user.runs('applyFile');
-  user.seesProblems();
-  await user.opens('far.yaml');
-  await user.runs('applyFile');
-  user.seesProblems();
-  await user.has('{ apiVersion: v1, kind: Namespace, metadata: { name: nowhere } }', 1);
-  await user.runs('applyFile');
-  user.seesProblems();
-  await user.runs('deleteFile');
-  await user.runs('deleteFile');
-  await user.closesTab();
-  user.seesProblems(user.uri('far.yaml'));
-});
+scenario(
+  'rejected',
+  'errors of the server are underlined until the text changes',
+  { files, settings },
+  async (user) => {
+    await user.opens('shop.yaml');
+    await user.runs('applyFile');
+    await user.replaces(
+      'matchLabels:\n      app: web',
+      'matchLabels: {}\n    matchExpressions: [{ key: app, operator: Exists }]',
+    );
+    await user.runs('applyFile');
+    user.seesProblems();
+    await user.clicks('Show Problems');
+    await user.saves();
+    user.seesProblems();
+    await user.runs('diffDocument', lensAt(user, 'replicas'));
+    await user.dismissesMessages();
+    await user.runs('openClusterView');
+    await user.runs('applyFile', user.uri('shop.yaml'));
+    await user.closesTab('Cluster view');
+    await user.replaces('replicas: 1', 'replicas: -1');
+    user.seesProblems();
+    await user.runs('applyDocument', lensAt(user, 'replicas'));
+    user.seesProblems();
+    await user.replaces('replicas: -1', 'replicas: many');
+    await user.runs('applyFile');
+    user.seesProblems();
+    await user.opens('far.yaml');
+    await user.runs('applyFile');
+    user.seesProblems();
+    await user.has('{ apiVersion: v1, kind: Namespace, metadata: { name: nowhere } }', 1);
+    await user.runs('applyFile');
+    user.seesProblems();
+    await user.runs('deleteFile');
+    await user.runs('deleteFile');
+    await user.closesTab();
+    user.seesProblems(user.uri('far.yaml'));
+  },
+);
 
 scenario('diff', 'Diff shows what Apply would change, and changes nothing', { files, settings }, async (user) => {
   await user.opens('paint.yaml');
@@ -153,9 +178,13 @@ scenario(
   'a sample opens as a copy, unless the workspace has the same file',
   { hasSamples: true, hasCluster: false },
   async (user) => {
-    const sample = (name: string): string => readFileSync(user.installation.path(`extension/walkthroughs/samples/${name}`), 'utf8');
+    const sample = (name: string): string =>
+      readFileSync(user.installation.path(`extension/walkthroughs/samples/${name}`), 'utf8');
     await user.runs('openSample');
-    expect([user.editor.document.languageId, user.editor.document.getText()]).toEqual(['yaml', sample('first-app.yaml')]);
+    expect([user.editor.document.languageId, user.editor.document.getText()]).toEqual([
+      'yaml',
+      sample('first-app.yaml'),
+    ]);
     await user.writes('first-app.yaml', sample('first-app.yaml'));
     await user.runs('openSample');
     await user.writes('deployment.yaml', '# My own\n');
@@ -164,7 +193,12 @@ scenario(
   },
 );
 
-scenario('gateway-api', 'the Gateway API is installed with its CRDs only once', { hasSamples: true, settings }, async (user) => {
-  await user.runs('installGatewayApi');
-  await user.runs('installGatewayApi');
-});
+scenario(
+  'gateway-api',
+  'the Gateway API is installed with its CRDs only once',
+  { hasSamples: true, settings },
+  async (user) => {
+    await user.runs('installGatewayApi');
+    await user.runs('installGatewayApi');
+  },
+);

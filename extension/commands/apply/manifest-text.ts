@@ -45,7 +45,10 @@ type Verb = 'apply' | 'delete';
 const KUBECTL = { apply: applyManifests, delete: deleteManifests };
 const NO_OBJECTS = 'error: no objects passed to apply';
 
-/** Parses the text. If it has no objects, this reports why and returns undefined. The caller decides where a syntax error is shown. */
+/**
+ * Parses the text. If it has no objects, this reports why and returns undefined. The caller decides where a syntax
+ * error is shown.
+ */
 export async function readManifests(
   app: App,
   { text, source, document }: ManifestText,
@@ -67,7 +70,10 @@ export async function readManifests(
   return undefined;
 }
 
-/** Parses the text for a command that needs all of it. If it has an error or no objects, this reports that and returns undefined. */
+/**
+ * Parses the text for a command that needs all of it. If it has an error or no objects, this reports that and returns
+ * undefined.
+ */
 export async function readTarget(app: App, { text, source }: ManifestText): Promise<readonly unknown[] | undefined> {
   const { objects, errors } = await app.reader.call('objects', { text, source });
   if (errors.length === 0 && objects.length > 0) return objects;
@@ -76,7 +82,12 @@ export async function readTarget(app: App, { text, source }: ManifestText): Prom
 }
 
 /** Runs `kubectl apply` or `kubectl delete`, and prints the command and its output in the output channel. */
-export async function runKubectl(app: App, verb: Verb, { source, document }: ManifestText, request: Request): Promise<readonly Outcome[]> {
+export async function runKubectl(
+  app: App,
+  verb: Verb,
+  { source, document }: ManifestText,
+  request: Request,
+): Promise<readonly Outcome[]> {
   const { objects, unreadable, namespace, action } = request;
   await app.debug.attachFor(document);
   const namespaceFlag = namespace === app.namespace ? '' : ` -n ${namespace}`;

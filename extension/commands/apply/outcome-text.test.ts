@@ -9,7 +9,14 @@ const done = (name: string): Outcome => ({ ok: true, lines: [`configmap/${name} 
 
 function refused(...causes: readonly (readonly [field: string, message: string])[]): Outcome {
   const details = { kind: 'Deployment', name: 'web', causes: causes.map(([field, message]) => ({ field, message })) };
-  const status = { kind: 'Status', status: 'Failure', code: 422, reason: 'Invalid', message: 'whole', details } as unknown as Status;
+  const status = {
+    kind: 'Status',
+    status: 'Failure',
+    code: 422,
+    reason: 'Invalid',
+    message: 'whole',
+    details,
+  } as unknown as Status;
   return { ok: false, lines: [refusal(status)], change: 'failed', status };
 }
 
@@ -17,7 +24,9 @@ describe('a message', () => {
   const immutable = ['spec.selector', 'Invalid value: {}: field is immutable'] as const;
 
   test('quotes the first error of the server, and counts the others', () => {
-    expect(outcomeText([refused(immutable)])).toBe('The Deployment "web" is invalid: spec.selector: Invalid value: {}: field is immutable');
+    expect(outcomeText([refused(immutable)])).toBe(
+      'The Deployment "web" is invalid: spec.selector: Invalid value: {}: field is immutable',
+    );
     const two = refused(immutable, ['spec.replicas', 'Invalid value: -1: must be greater than or equal to 0']);
     expect(outcomeText([two])).toBe(
       'The Deployment "web" is invalid: spec.selector: Invalid value: {}: field is immutable (and 1 more reason)',
@@ -29,7 +38,9 @@ describe('a message', () => {
   });
 
   test('keeps the field and the rule of an error that quotes a whole object', () => {
-    const text = outcomeText([refused(['spec', `Forbidden: may not change fields other than image ${'x'.repeat(5000)} end of the rule`])]);
+    const text = outcomeText([
+      refused(['spec', `Forbidden: may not change fields other than image ${'x'.repeat(5000)} end of the rule`]),
+    ]);
     expect(text).toMatch(
       /^The Deployment "web" is invalid: spec: Forbidden: may not change fields other than image x+ … x+ end of the rule$/,
     );
@@ -63,7 +74,8 @@ test('only applied objects without a problem or an assumption get the tick, and 
 });
 
 test('the short error of a template begins with its action', () => {
-  const message = 'Error: a/templates/b.yaml:10:22\n  executing "a/templates/b.yaml" at <.Values.c.port>:\n    nil pointer';
+  const message =
+    'Error: a/templates/b.yaml:10:22\n  executing "a/templates/b.yaml" at <.Values.c.port>:\n    nil pointer';
   expect(shortError(message)).toBe('`.Values.c.port`: nil pointer');
 });
 

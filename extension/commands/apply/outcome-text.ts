@@ -20,8 +20,16 @@ export function outcomeText(outcomes: readonly Outcome[]): string {
   return `${lines.slice(0, maxQuoted).join(' · ')}${more}`;
 }
 
-/** The message for the status bar if the server accepted all objects. Only objects without a problem or an assumption get the tick. */
-export function acceptedText(outcomes: readonly Outcome[], verdicts?: Verdicts, text = outcomeText(outcomes), tick = '$(check)'): string {
+/**
+ * The message for the status bar if the server accepted all objects. Only objects without a problem or an assumption
+ * get the tick.
+ */
+export function acceptedText(
+  outcomes: readonly Outcome[],
+  verdicts?: Verdicts,
+  text = outcomeText(outcomes),
+  tick = '$(check)',
+): string {
   const applied = new Set(outcomes.flatMap(({ ref }) => (ref === undefined ? [] : [refText(ref)])));
   const isApplied = ({ object }: { readonly object: string }): boolean => applied.has(object);
   // The status bar cuts the end off, so the verdict comes first.
@@ -36,7 +44,9 @@ export function acceptedText(outcomes: readonly Outcome[], verdicts?: Verdicts, 
 
 function shortLines({ lines, status }: Outcome): readonly string[] {
   const [, head] = /^(.*? is invalid): /s.exec(lines[0] ?? '') ?? [];
-  const causes = [...new Set((status?.details?.causes ?? []).map(({ field, message }) => (field ? `${field}: ${message}` : message)))];
+  const causes = [
+    ...new Set((status?.details?.causes ?? []).map(({ field, message }) => (field ? `${field}: ${message}` : message))),
+  ];
   const [first, ...others] = causes;
   if (head === undefined || first === undefined) return lines.map((line) => withoutMiddle(line, 2 * maxReason));
   const more = others.length === 0 ? '' : ` (and ${others.length} more ${others.length === 1 ? 'reason' : 'reasons'})`;

@@ -23,7 +23,9 @@ export async function showDifference(app: App, outcomes: readonly Outcome[], sou
 /** Returns the YAML of all objects on one side of the diff. */
 async function sideOf(app: App, outcomes: readonly Outcome[], side: 'before' | 'after'): Promise<string> {
   const objects = outcomes.flatMap((outcome) => outcome[side] ?? []);
-  return (await Promise.all(objects.map((object) => app.reader.call('render', { object: withoutLastApplied(object) })))).join('---\n');
+  return (
+    await Promise.all(objects.map((object) => app.reader.call('render', { object: withoutLastApplied(object) })))
+  ).join('---\n');
 }
 
 /** Like kubectl diff, it leaves out the annotation in which kubectl stores the last applied manifest. */

@@ -1,4 +1,5 @@
-// Tells the user how an Apply or a Delete ended: in the status bar, on the card of the cluster view, or in a notification.
+// Tells the user how an Apply or a Delete ended: in the status bar, on the card of the cluster view, or in a
+// notification.
 import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import type { Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
@@ -40,7 +41,10 @@ export async function showApplied(app: App, outcomes: readonly Outcome[], file: 
   showOutcomes(app, outcomes, { cause, underlinedIn, verdicts: await verdictsOf(app) });
 }
 
-/** Failures appear as warnings, because VS Code hides those by itself. An error message would stay after the mistake is fixed. */
+/**
+ * Failures appear as warnings, because VS Code hides those by itself. An error message would stay after the mistake is
+ * fixed.
+ */
 export function showOutcomes(
   app: App,
   outcomes: readonly Outcome[],
@@ -61,7 +65,9 @@ export function showOutcomes(
   }
 }
 
-/** Undefined if the cluster has stopped. During a drill the problems are left out, because the learner must find them. */
+/**
+ * Undefined if the cluster has stopped. During a drill the problems are left out, because the learner must find them.
+ */
 export async function verdictsOf({ lab, clusterView }: App): Promise<Verdicts | undefined> {
   const verdicts = await lab.call('verdicts', null).catch(() => undefined);
   return verdicts && clusterView.hidesCauses ? { ...verdicts, problems: [] } : verdicts;

@@ -1,4 +1,5 @@
-// Installs or upgrades the Helm chart that a file belongs to, or applies its Kustomize overlay. From any other file, it asks which.
+// Installs or upgrades the Helm chart that a file belongs to, or applies its Kustomize overlay. From any other file, it
+// asks which.
 import { defineCommand } from '../command.ts';
 import { chosenUri, whenSource } from './source-commands.ts';
 

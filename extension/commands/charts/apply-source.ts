@@ -1,4 +1,5 @@
-// Applies a folder with its images, and simulates what it needs. From any file of a chart or an overlay, it applies the whole.
+// Applies a folder with its images, and simulates what it needs. From any file of a chart or an overlay, it applies the
+// whole.
 import { defineCommand } from '../command.ts';
 import { chosenUri, whenSource } from './source-commands.ts';
 
@@ -8,5 +9,6 @@ export const applySource = defineCommand({
   icon: '$(play)',
   picker: { name: 'files', hint: 'try your repository, helm install, kubectl apply -k' },
   menus: [{ menu: 'explorer/context', when: whenSource.inExplorerNotYaml, group: '7_kubelab@1' }],
-  run: (app, uri) => (uri === 'workspace' ? app.sources.load().applyWorkspace() : app.sources.load().send('apply', chosenUri(uri))),
+  run: (app, uri) =>
+    uri === 'workspace' ? app.sources.load().applyWorkspace() : app.sources.load().send('apply', chosenUri(uri)),
 });

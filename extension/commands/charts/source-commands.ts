@@ -7,7 +7,8 @@ const isOpenPart = 'resourcePath in kubelab.sourceFiles';
 const looksLikePart =
   'resourceFilename =~ /^(Chart\\.yaml|kustomization\\.ya?ml|Kustomization|.*values.*\\.ya?ml)$/ || resourceLangId == helm || resourceExtname == .tpl';
 /** The menu of every folder in every project is no place for them. */
-const isFolder = 'explorerResourceIsFolder && (kubelab.hasSources || kubelab.hasManifestFiles || kubelab.hasManifests || kubelab.active)';
+const isFolder =
+  'explorerResourceIsFolder && (kubelab.hasSources || kubelab.hasManifestFiles || kubelab.hasManifests || kubelab.active)';
 const isOtherLanguage = `!(${when.yaml}) && !(${when.manifest})`;
 
 export const whenSource = {

@@ -9,7 +9,13 @@ export const addControlPlane = defineCommand({
   palette: false,
   icon: '$(add)',
   picker: { name: 'cluster', hint: 'in a highly available cluster', when: hasCluster },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@1' }],
+  menus: [
+    {
+      menu: 'view/item/context',
+      when: 'view == kubelab.explorer && viewItem == section.replicated',
+      group: '1_nodes@1',
+    },
+  ],
   async run(app) {
     if (!(await app.ensureCluster())) return;
     const { node } = await app.lab.call('changeControlPlane', {});

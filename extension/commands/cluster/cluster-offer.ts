@@ -1,9 +1,16 @@
 // Offers to start a cluster for a command that needs one.
 import type { App } from '../../app.ts';
 
-/** Returns true if a cluster runs, or if the user has chosen to start one. A cluster that is on its way needs no question. */
+/**
+ * Returns true if a cluster runs, or if the user has chosen to start one. A cluster that is on its way needs no
+ * question.
+ */
 export async function offerCluster(app: App, title: string): Promise<boolean> {
   if (app.lab.state !== null) return true;
-  const question = { message: 'No cluster is running. Start one?', detail: `“${title}” needs a cluster.`, action: 'Start Cluster' };
+  const question = {
+    message: 'No cluster is running. Start one?',
+    detail: `“${title}” needs a cluster.`,
+    action: 'Start Cluster',
+  };
   return (app.keeper.running !== undefined || (await app.confirm(question))) && app.ensureCluster();
 }

@@ -12,7 +12,13 @@ export const removeControlPlane = defineCommand({
   title,
   palette: false,
   picker: { name: 'cluster', hint: 'with its etcd member', when: hasCluster },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@2' }],
+  menus: [
+    {
+      menu: 'view/item/context',
+      when: 'view == kubelab.explorer && viewItem == section.replicated',
+      group: '1_nodes@2',
+    },
+  ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     // Another extension or a link may name the node.

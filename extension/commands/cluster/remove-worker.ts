@@ -14,7 +14,9 @@ export const removeWorker = defineCommand({
   title,
   needsCluster: true,
   picker: { name: 'cluster', hint: 'delete the node and its disk', when: hasCluster },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: '1_nodes@2' }],
+  menus: [
+    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: '1_nodes@2' },
+  ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const remove = await workerOf(app, argument);
@@ -27,7 +29,8 @@ export const removeWorker = defineCommand({
 async function workerOf(app: App, argument: unknown): Promise<string | undefined> {
   // Another extension or a link may name the node.
   if (typeof argument === 'string' && parseNodeId(argument) === undefined) return argument;
-  if (argument !== undefined && argument !== null && argument !== nodesId) return (await objectTarget(app, argument, title))?.name;
+  if (argument !== undefined && argument !== null && argument !== nodesId)
+    return (await objectTarget(app, argument, title))?.name;
   // A machine that has not joined has no Node.
   const { machines = [] } = await app.lab.call('picture', { cursor: { at: 'live' } });
   const workers = machines.flatMap(({ name, role }) => (role === 'worker' ? name : []));

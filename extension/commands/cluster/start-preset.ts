@@ -43,13 +43,20 @@ async function pickCluster(
 ): Promise<{ readonly name: string; readonly version: string | undefined } | undefined> {
   const release = chosenRelease(version === undefined ? wanted.choice : { kubernetes: version });
   const items = [
-    ...presets.map(({ name, summary }) => ({ label: `${name === present ? '$(check) ' : ''}${name}`, detail: summary, name })),
+    ...presets.map(({ name, summary }) => ({
+      label: `${name === present ? '$(check) ' : ''}${name}`,
+      detail: summary,
+      name,
+    })),
     { label: 'Change the version…', detail: `The new cluster gets ${releaseTitle(release)}`, name: undefined },
   ];
-  const chosen = await vscode.window.showQuickPick(items, { title: `Preset for the new Kubernetes ${release.minor} cluster` });
+  const chosen = await vscode.window.showQuickPick(items, {
+    title: `Preset for the new Kubernetes ${release.minor} cluster`,
+  });
   if (chosen === undefined) return undefined;
   if (chosen.name !== undefined) return { name: chosen.name, version };
-  if (wanted.isFromConfig) return void showInformation('This folder sets the version. Change “kubernetes” in .kubelab/config.yaml.');
+  if (wanted.isFromConfig)
+    return void showInformation('This folder sets the version. Change “kubernetes” in .kubelab/config.yaml.');
   const versions = RELEASES.toReversed().map((each) => ({
     label: `${each.minor === release.minor ? '$(check) ' : ''}${releaseTitle(each)}`,
     name: each === NEWEST_RELEASE ? 'latest' : each.minor,

@@ -1,4 +1,5 @@
-// Makes a namespace the default for the terminal and for Apply, by running `kubectl config set-context` in the terminal.
+// Makes a namespace the default for the terminal and for Apply, by running `kubectl config set-context` in the
+// terminal.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { shellLine } from '../../../lab-cluster/base/text/shell-word.ts';
 import { defineCommand } from '../command.ts';
@@ -12,6 +13,7 @@ export const useNamespace = defineCommand({
     if (!(await app.ensureCluster())) return;
     const given = refOfArgument(argument);
     const ref = given?.plural === 'namespaces' ? given : await pickObject(app, 'Use a namespace', ['namespaces']);
-    if (ref !== undefined) app.terminals.run(shellLine(['kubectl', 'config', 'set-context', '--current', `--namespace=${ref.name}`]));
+    if (ref !== undefined)
+      app.terminals.run(shellLine(['kubectl', 'config', 'set-context', '--current', `--namespace=${ref.name}`]));
   },
 });

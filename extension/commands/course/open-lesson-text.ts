@@ -1,4 +1,5 @@
-// Shows the text of the lesson with this id, without starting a cluster. Other arguments lead to the running lesson, or to Home.
+// Shows the text of the lesson with this id, without starting a cluster. Other arguments lead to the running lesson, or
+// to Home.
 import { defineCommand } from '../command.ts';
 
 export const openLessonText = defineCommand({

@@ -8,13 +8,20 @@ export const openLesson = defineCommand({
   keywords: 'Lessons, Drills, Tutorial, Progress',
   menus: [
     // While time is paused, Step takes its room. One more button would cut off the title.
-    { menu: 'view/title', when: 'view == kubelab.explorer && !(kubelab.active && kubelab.paused)', group: 'navigation@8' },
+    {
+      menu: 'view/title',
+      when: 'view == kubelab.explorer && !(kubelab.active && kubelab.paused)',
+      group: 'navigation@8',
+    },
     { menu: 'view/title', when: 'view == kubelab.lessons', group: 'navigation@1' },
   ],
   async run(app, id, task) {
     const course = app.course.load();
     if (typeof id === 'string') course.home.noteGivenLink(id);
     if (typeof id !== 'string') await course.openFront();
-    else await (id.startsWith('#/') ? course.home.openLink(id) : course.open(id, typeof task === 'number' ? task : undefined));
+    else
+      await (id.startsWith('#/')
+        ? course.home.openLink(id)
+        : course.open(id, typeof task === 'number' ? task : undefined));
   },
 });

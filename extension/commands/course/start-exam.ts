@@ -1,4 +1,5 @@
-// Opens the page that starts a mock exam, or the exam that is running. A link or a row of the Lessons view may name the exam and a seed.
+// Opens the page that starts a mock exam, or the exam that is running. A link or a row of the Lessons view may name the
+// exam and a seed.
 import { vscode } from '../../vscode.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
 import { defineCommand } from '../command.ts';
@@ -14,8 +15,11 @@ export const startExam = defineCommand({
   picker: { name: 'lessons', hint: 'CKA or CKAD, with a clock' },
   isForExams: true,
   async run(app, name, seed) {
-    const named = sittingKindOf(app.keeper.running?.lesson) === 'exam' ? exams[0] : exams.find(({ label }) => label === name);
-    const exam = named ?? (await vscode.window.showQuickPick(exams, { placeHolder: 'Which exam are you preparing for?' }));
-    if (exam !== undefined) await app.course.load().exams.open(exam.label, Number.isSafeInteger(seed) ? Number(seed) : undefined);
+    const named =
+      sittingKindOf(app.keeper.running?.lesson) === 'exam' ? exams[0] : exams.find(({ label }) => label === name);
+    const exam =
+      named ?? (await vscode.window.showQuickPick(exams, { placeHolder: 'Which exam are you preparing for?' }));
+    if (exam !== undefined)
+      await app.course.load().exams.open(exam.label, Number.isSafeInteger(seed) ? Number(seed) : undefined);
   },
 });

@@ -1,4 +1,5 @@
-// Defines the commands that change the machine of a node. They are in a picker, in the menu of the node's row and in the cluster view.
+// Defines the commands that change the machine of a node. They are in a picker, in the menu of the node's row and in
+// the cluster view.
 import { vscode } from '../../vscode.ts';
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../../webview/protocol.ts';
@@ -42,7 +43,9 @@ export function defineMachineCommand({ part, ...described }: MachineCommand): Co
       if (!(await mayApply(app, argument, faults[part], node.name))) return;
       const { change } = await app.lab.call('changeMachine', { machine: node.name, part });
       const { due = [] } = await app.lab.call('picture', { cursor: { at: 'live' } });
-      const next = repairs.has(change) ? undefined : due.find((row) => row.node === node.name && row.kind === 'not-ready');
+      const next = repairs.has(change)
+        ? undefined
+        : due.find((row) => row.node === node.name && row.kind === 'not-ready');
       // The message does not tick, so it names the time on the clock beside it.
       const forecast = next === undefined ? '' : `. ${next.title} at ${clockText(next.atUs)}`;
       vscode.window.setStatusBarMessage(`$(server) ${node.name} ${outcomes[change]}${forecast}`, 8000);

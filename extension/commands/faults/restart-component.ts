@@ -9,7 +9,9 @@ export const restartComponent = defineCommand({
   palette: false,
   icon: '$(debug-restart)',
   picker: { name: 'faults', hint: 'bring a killed component back' },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.down', group: 'inline' }],
+  menus: [
+    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.down', group: 'inline' },
+  ],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const process = await componentTarget(app, argument, false);

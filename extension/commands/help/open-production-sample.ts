@@ -1,4 +1,5 @@
-// Opens the first sample with what production needs: a probe, a preStop hook, spreading over zones and a PodDisruptionBudget.
+// Opens the first sample with what production needs: a probe, a preStop hook, spreading over zones and a
+// PodDisruptionBudget.
 import { defineCommand } from '../command.ts';
 import { openSample } from './open-sample.ts';
 

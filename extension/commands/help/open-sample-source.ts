@@ -25,7 +25,10 @@ export const openSampleOverlay = defineCommand({
 async function openCopy({ extension, columns }: App, folder: string, file: string): Promise<void> {
   const copy = host.path.join(globalStorage(extension), 'samples', folder);
   await copyMissing(shippedPath(extension, `walkthroughs/samples/${folder}`), copy);
-  await vscode.window.showTextDocument(host.uriOf(host.path.join(copy, file)), { viewColumn: await columns.forFiles(), preview: false });
+  await vscode.window.showTextDocument(host.uriOf(host.path.join(copy, file)), {
+    viewColumn: await columns.forFiles(),
+    preview: false,
+  });
 }
 
 async function copyMissing(from: string, to: string): Promise<void> {

@@ -23,7 +23,9 @@ export function sampleText({ extension }: App, name: string): Promise<string> {
 
 async function sampleDocument(app: App, name: string): Promise<vscode.TextDocument> {
   const content = await sampleText(app, name);
-  const open = vscode.workspace.textDocuments.find((each) => each.uri.path.endsWith(`/${name}`) && each.getText() === content);
+  const open = vscode.workspace.textDocuments.find(
+    (each) => each.uri.path.endsWith(`/${name}`) && each.getText() === content,
+  );
   if (open !== undefined) return open;
   const [namesake] = await host.findFiles(name, undefined, 1);
   // The user's own file may have the same name.

@@ -8,6 +8,8 @@ export const browseEtcd = defineCommand({
   picker: { name: 'inspect', hint: 'see what the cluster stores' },
   async run(app, folder) {
     if (await app.ensureCluster())
-      await (await import('../../etcd/key-browser.ts')).keyBrowser(app).show(typeof folder === 'string' ? folder : undefined);
+      await (await import('../../etcd/key-browser.ts'))
+        .keyBrowser(app)
+        .show(typeof folder === 'string' ? folder : undefined);
   },
 });

@@ -28,7 +28,10 @@ export async function containerTarget(
   const pod = (await podTarget(app, argument, title))?.pod;
   if (pod === undefined) return undefined;
   const { initContainers = [], containers = [] } = pod.spec ?? {};
-  const offered = [...containers, ...initContainers.filter((container) => withInit || container.restartPolicy === 'Always')];
+  const offered = [
+    ...containers,
+    ...initContainers.filter((container) => withInit || container.restartPolicy === 'Always'),
+  ];
   const container = offered.length > 1 ? await pickContainer(offered, title) : offered[0]?.name;
   const { namespace = app.namespace, name } = pod.metadata;
   return container === undefined ? undefined : { namespace, pod: name, container };

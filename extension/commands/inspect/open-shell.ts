@@ -15,6 +15,8 @@ export const openShell = defineTerminalCommand({
   kubectl: { verb: 'exec -it', end: ' -- sh' },
   open({ lab, api }, container) {
     const pty = new PodTerminal({ lab, api, container, hasShell: true }, startShell);
-    vscode.window.createTerminal({ name: containerTitle(container), pty, iconPath: new vscode.ThemeIcon('terminal') }).show();
+    vscode.window
+      .createTerminal({ name: containerTitle(container), pty, iconPath: new vscode.ThemeIcon('terminal') })
+      .show();
   },
 });

@@ -12,10 +12,15 @@ export const showEvents = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const row = typeof argument === 'string' ? parseNodeId(argument) : undefined;
-    const ref = refOfArgument(argument) ?? { plural: 'namespaces', name: row?.type === 'group' ? row.namespace : app.namespace };
+    const ref = refOfArgument(argument) ?? {
+      plural: 'namespaces',
+      name: row?.type === 'group' ? row.namespace : app.namespace,
+    };
     // The events of cluster-wide objects are in `default`. The name of a workload also finds its pods.
     const scope =
-      ref.plural === 'namespaces' ? { namespace: ref.name, search: '' } : { namespace: ref.namespace ?? 'default', search: ref.name };
+      ref.plural === 'namespaces'
+        ? { namespace: ref.name, search: '' }
+        : { namespace: ref.namespace ?? 'default', search: ref.name };
     showKubectl(app, `kubectl events -n ${scope.namespace}`);
     await (await import('../../events/events-panel.ts')).showEventTable(app, scope);
   },

@@ -25,7 +25,10 @@ export function defineTerminalCommand({ icon, withInit, open, kubectl, ...descri
       if (!(await app.ensureCluster())) return;
       const container = await containerTarget(app, argument, { title, withInit });
       if (container === undefined) return;
-      showKubectl(app, `kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`);
+      showKubectl(
+        app,
+        `kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`,
+      );
       open(app, container);
     },
   });

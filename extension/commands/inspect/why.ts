@@ -35,7 +35,11 @@ const insideButton = ACTION_NAMES.lookInside;
 const manualButton = 'Open the Manual';
 const copyButton = 'Copy Command';
 
-async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, faults = [], ...answer }: Why): Promise<void> {
+async function show(
+  app: App,
+  ref: ObjectRef,
+  { isProblem, text, steps, next, faults = [], ...answer }: Why,
+): Promise<void> {
   const command = answer.remedy?.steps.map(stepCommand).join('\n') ?? answer.repair?.command;
   const [reference] = referencesIn(next);
   const cause = isProblem && !app.clusterView.hidesCauses ? await app.sources.loaded?.causeOf(ref) : undefined;
@@ -55,10 +59,14 @@ async function show(app: App, ref: ObjectRef, { isProblem, text, steps, next, fa
     reference && manualButton,
   ].filter((button) => button !== undefined);
   const others = furtherAssumptions(answer).map((each) => `≈ Assumed: ${each}`);
-  const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)].filter((part) => part !== '').join(' ');
+  const message = [text, ...(isProblem ? faults : steps), ...others, withPageLabels(next)]
+    .filter((part) => part !== '')
+    .join(' ');
   const picked = await (isProblem ? showWarning : showInformation)(message, ...buttons);
-  if (cause !== undefined && picked === openButton) await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
-  if (picked !== undefined && picked === answer.remedy?.label) await vscode.commands.executeCommand('kubelab.repair', answer.remedy);
+  if (cause !== undefined && picked === openButton)
+    await showLine(cause.uri, cause.range.start.line + 1, await app.columns.forFiles());
+  if (picked !== undefined && picked === answer.remedy?.label)
+    await vscode.commands.executeCommand('kubelab.repair', answer.remedy);
   if (picked === explainButton) await app.clusterView.select(refText(ref));
   if (picked === insideButton) app.clusterView.showBox(refText(ref));
   if (picked === manualButton) app.manual.show(reference?.page);

@@ -1,4 +1,5 @@
-// Shows the documentation of the field at the cursor. Without one, it asks for a field, and runs `kubectl explain` in the terminal.
+// Shows the documentation of the field at the cursor. Without one, it asks for a field, and runs `kubectl explain` in
+// the terminal.
 import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import { shellLine } from '../../../lab-cluster/base/text/shell-word.ts';
@@ -25,7 +26,8 @@ export const explainField = defineCommand({
       validateInput: (text) =>
         /^[a-z][\w.]*$/i.test(text.trim()) ? undefined : 'Type a kind and its fields, such as pod.spec.containers.',
     });
-    if (field !== undefined && (await offerCluster(app, title))) app.terminals.run(shellLine(['kubectl', 'explain', field.trim()]));
+    if (field !== undefined && (await offerCluster(app, title)))
+      app.terminals.run(shellLine(['kubectl', 'explain', field.trim()]));
   },
 });
 
@@ -34,7 +36,11 @@ async function keyAtCursor(app: App, { document, selection }: vscode.TextEditor)
   if (!app.manifests.hasManifests(document) || document.languageId === 'json') return undefined;
   const { line } = selection.active;
   const indent = /^\s*(?:- +)*/.exec(document.lineAt(line).text)?.[0].length ?? 0;
-  const question = { text: document.getText(), file: document.uri.toString(), namespace: app.namespaces.of(document.uri) };
+  const question = {
+    text: document.getText(),
+    file: document.uri.toString(),
+    namespace: app.namespaces.of(document.uri),
+  };
   for (const position of [selection.active, new vscode.Position(line, indent + 1)]) {
     const answer = await app.reader.call('help', { ...question, offset: document.offsetAt(position) });
     // The hover itself fetches the definition of a custom kind.

@@ -1,4 +1,5 @@
-// Asks for a name, and opens a new manifest that the API server accepts. Completion offers the same examples in an empty file.
+// Asks for a name, and opens a new manifest that the API server accepts. Completion offers the same examples in an
+// empty file.
 import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import { type Command, defineCommand } from '../command.ts';
@@ -23,11 +24,17 @@ function forKind(kind: string, { id }: Pick<Command, 'id'>): Command {
 
 /** Without a kind, the user picks one. */
 async function openNew(app: App, kind: string | undefined): Promise<void> {
-  const { objectSnippets, proposedName, namedText } = await import('../../../lab-cluster/manifests/validation/assist/snippets.ts');
+  const { objectSnippets, proposedName, namedText } = await import(
+    '../../../lab-cluster/manifests/validation/assist/snippets.ts'
+  );
   const items = objectSnippets.map(({ name, purpose, body }) => ({ label: name, description: purpose, body }));
   const chosen =
     items.find(({ label }) => label === kind) ??
-    (await vscode.window.showQuickPick(items, { title: 'New Manifest', placeHolder: 'Which kind?', matchOnDescription: true }));
+    (await vscode.window.showQuickPick(items, {
+      title: 'New Manifest',
+      placeHolder: 'Which kind?',
+      matchOnDescription: true,
+    }));
   if (chosen === undefined) return;
   const name = await vscode.window.showInputBox({
     title: `New ${chosen.label}`,
@@ -42,7 +49,8 @@ async function openNew(app: App, kind: string | undefined): Promise<void> {
 
 /** The name also goes into labels and containers, so it follows the strictest rule, that of a Service. */
 function nameProblem(name: string): string | undefined {
-  if (/^(?:true|false|null|yes|no|on|off|y|n)$/.test(name)) return `YAML does not read “${name}” as text. Choose another name.`;
+  if (/^(?:true|false|null|yes|no|on|off|y|n)$/.test(name))
+    return `YAML does not read “${name}” as text. Choose another name.`;
   return /^[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?$/.test(name)
     ? undefined
     : 'Use up to 63 lowercase letters, digits and hyphens. Begin with a letter, and end with a letter or a digit.';

@@ -15,16 +15,24 @@ export const previewApplication = defineCommand({
   picker: { name: 'files', hint: 'draw your files and check their references, without a cluster' },
   menus: [
     { menu: 'editor/title', when: inFile, group: 'navigation@5' },
-    { menu: 'explorer/context', when: `${when.maybeManifest} || ${whenSource.inExplorerNotYaml}`, group: '7_kubelab@0' },
+    {
+      menu: 'explorer/context',
+      when: `${when.maybeManifest} || ${whenSource.inExplorerNotYaml}`,
+      group: '7_kubelab@0',
+    },
     { menu: 'editor/context', when: inFile, group: '7_kubelab@0' },
   ],
   async run(app, uri) {
-    if (app.warnings.isHidden) return void showInformation('The preview is not available in a drill, because it would reveal the causes.');
+    if (app.warnings.isHidden)
+      return void showInformation('The preview is not available in a drill, because it would reveal the causes.');
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
-    const visible = editors.map((each) => each.document).find((each) => app.manifests.mayHaveManifests(each) || app.sources.claims(each));
+    const visible = editors
+      .map((each) => each.document)
+      .find((each) => app.manifests.mayHaveManifests(each) || app.sources.claims(each));
     const chosen = uri instanceof vscode.Uri ? uri : visible?.uri;
-    const sources = uri instanceof vscode.Uri && (await isFolder(uri)) ? app.sources.load() : await app.sources.editorFor(chosen);
+    const sources =
+      uri instanceof vscode.Uri && (await isFolder(uri)) ? app.sources.load() : await app.sources.editorFor(chosen);
     if (sources !== undefined && chosen !== undefined) return sources.showPicture(chosen);
     const document = uri instanceof vscode.Uri ? await vscode.workspace.openTextDocument(uri) : visible;
     if (document === undefined || vscode.languages.match(manifestFiles(), document) === 0)

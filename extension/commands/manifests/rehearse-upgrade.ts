@@ -1,4 +1,5 @@
-// Shows what a change does to a running application. The older version is the last commit, the main branch, a folder or files.
+// Shows what a change does to a running application. The older version is the last commit, the main branch, a folder or
+// files.
 import { defineCommand, when } from '../command.ts';
 import { whenSource } from '../charts/source-commands.ts';
 

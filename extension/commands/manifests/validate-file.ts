@@ -1,4 +1,5 @@
-// Checks the open manifest, and lists its errors and warnings under Problems. It needs no cluster, and the same checks run while you type.
+// Checks the open manifest, and lists its errors and warnings under Problems. It needs no cluster, and the same checks
+// run while you type.
 import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
@@ -35,7 +36,9 @@ export const validateFile = defineCommand({
   },
 });
 
-/** The active file that may have manifests, or else a visible one: the cluster view or the terminal may have the focus. */
+/**
+ * The active file that may have manifests, or else a visible one: the cluster view or the terminal may have the focus.
+ */
 function shownManifest({ manifests }: App): vscode.TextDocument | undefined {
   const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
   return editors.map(({ document }) => document).find((document) => manifests.mayHaveManifests(document));

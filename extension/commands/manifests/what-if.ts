@@ -8,7 +8,13 @@ export const whatIf = defineCommand({
   id: 'kubelab.whatIf',
   title: 'What if?',
   palette: false,
-  menus: [{ menu: 'editor/context', when: `${when.running} && ${when.manifest} && !(${whenSource.open})`, group: '7_kubelab@2' }],
+  menus: [
+    {
+      menu: 'editor/context',
+      when: `${when.running} && ${when.manifest} && !(${whenSource.open})`,
+      group: '7_kubelab@2',
+    },
+  ],
   picker: { name: 'files', hint: 'try the edited file on a copy of the cluster, before you apply it' },
   async run(app, uri) {
     const isPartOfSource = (await app.sources.editorFor(chosenUri(uri))) !== undefined;
@@ -16,6 +22,9 @@ export const whatIf = defineCommand({
     if (file === undefined)
       return void showInformation('Open the manifest that you have edited. What if cannot try a chart or an overlay.');
     if (!(await app.ensureCluster())) return;
-    app.clusterView.tryEdit({ files: [{ name: file.source, text: file.text }], namespace: app.namespaces.of(file.document?.uri) });
+    app.clusterView.tryEdit({
+      files: [{ name: file.source, text: file.text }],
+      namespace: app.namespaces.of(file.document?.uri),
+    });
   },
 });

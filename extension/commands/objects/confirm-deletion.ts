@@ -22,7 +22,11 @@ export async function confirmPickedDeletion(app: App, ref: ObjectRef): Promise<b
   return app.confirm(dependents.length > 0 ? question : { ...question, detail: `It will be removed from ${place}.` });
 }
 
-export function deletionQuestion(refs: readonly ObjectRef[], dependents: readonly ObjectRef[], source?: string): Question {
+export function deletionQuestion(
+  refs: readonly ObjectRef[],
+  dependents: readonly ObjectRef[],
+  source?: string,
+): Question {
   const [only] = refs;
   const isOne = only !== undefined && refs.length === 1;
   const what = isOne ? title(only) : `${refs.length} objects`;

@@ -1,4 +1,5 @@
-// Deletes an object of the cluster. It asks first if you have picked the object from a list, or if others would be deleted with it.
+// Deletes an object of the cluster. It asks first if you have picked the object from a list, or if others would be
+// deleted with it.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { isFailure } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import { refusal } from '../../../lab-cluster/clients/kubectl/kubectl-words.ts';

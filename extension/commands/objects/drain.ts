@@ -1,4 +1,5 @@
-// Runs `kubectl drain` in the terminal, which shows each eviction and what it waits for. It asks first if pods or data would be lost.
+// Runs `kubectl drain` in the terminal, which shows each eviction and what it waits for. It asks first if pods or data
+// would be lost.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { BASE_RELEASE, type ObjectList } from '../../../lab-cluster/index.ts';
 import { shellLine } from '../../../lab-cluster/base/text/shell-word.ts';
@@ -23,7 +24,11 @@ export const drain = defineCommand({
   async run(app, argument) {
     const node = await nodeTarget(app, argument, 'Drain a node');
     if (node === undefined) return;
-    const response = await app.api.request({ method: 'GET', path: '/api/v1/pods', query: { fieldSelector: `spec.nodeName=${node.name}` } });
+    const response = await app.api.request({
+      method: 'GET',
+      path: '/api/v1/pods',
+      query: { fieldSelector: `spec.nodeName=${node.name}` },
+    });
     if (isFailure(response)) throw new Error(refusal(response.body));
     const losses = lossesOf((response.body as ObjectList<Pods[number]>).items);
     const line = shellLine(['kubectl', 'drain', node.name, '--ignore-daemonsets', ...losses.map(({ flag }) => flag)]);
@@ -37,8 +42,12 @@ export const drain = defineCommand({
 function lossesOf(pods: Pods): readonly { readonly flag: string; readonly sentence: string }[] {
   return Object.entries(LOSSES).flatMap(([flag, loss]) => {
     const rules = { force: true, 'ignore-daemonsets': true, 'delete-emptydir-data': true, [flag]: false };
-    const names = pods.filter((pod) => planDrain([pod], rules, BASE_RELEASE).errors.length > 0).map(({ metadata }) => metadata.name);
+    const names = pods
+      .filter((pod) => planDrain([pod], rules, BASE_RELEASE).errors.length > 0)
+      .map(({ metadata }) => metadata.name);
     const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
-    return names.length === 0 ? [] : [{ flag: `--${flag}`, sentence: `${loss}: ${names.slice(0, MAX_NAMED).join(', ')}${more}.` }];
+    return names.length === 0
+      ? []
+      : [{ flag: `--${flag}`, sentence: `${loss}: ${names.slice(0, MAX_NAMED).join(', ')}${more}.` }];
   });
 }

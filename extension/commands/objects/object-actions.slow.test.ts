@@ -26,7 +26,10 @@ test('the logs of a workload have all its pods, also later ones, and its faults 
 
 test('a Secret shows its values on request, and points out a final line break', () =>
   withUser({}, async (user) => {
-    await user.has('{ apiVersion: v1, kind: Secret, metadata: { name: web }, data: { a: w6Q=, b: YWJjCg==, c: AP8=, d: eAp5 } }', 0.1);
+    await user.has(
+      '{ apiVersion: v1, kind: Secret, metadata: { name: web }, data: { a: w6Q=, b: YWJjCg==, c: AP8=, d: eAp5 } }',
+      0.1,
+    );
     await user.runs('revealSecret', refTo('secrets'));
     expect(user.editor.document.getText()).toContain(
       'a: ä\nb: "abc\\n" (ends with a line break)\nc: (2 bytes of binary data)\nd:\n  x\n  y\n',
@@ -54,7 +57,8 @@ test('a row offers to stop traffic or a load only while it runs', () =>
   }));
 
 test('the button of a faulty field offers its fix and applies it, and an edited Service keeps Open', () => {
-  const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: wbe\n';
+  const service =
+    'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: wbe\n';
   return withUser({ files: { 'web.yaml': together(deploymentText('web', 1), service) } }, async (user) => {
     await user.opens('web.yaml');
     await user.runs('applyFile');
@@ -62,18 +66,24 @@ test('the button of a faulty field offers its fix and applies it, and an edited 
     const place = { object: 'services/default/web', path: ['spec', 'selector'] };
     await user
       .answers('web')
-      .does('clicks Edit selector', () => user.app.clusterView.showField({ type: 'showField', purpose: 'edit', place }));
+      .does('clicks Edit selector', () =>
+        user.app.clusterView.showField({ type: 'showField', purpose: 'edit', place }),
+      );
     await user.waits(2);
     expect(user.transcript).toContain('service/web configured');
     await user.replaces('{ port: 80 }', '{ port: 81 }');
     await user.waits(2);
     const row = [...lensRowsOf(user).values()].at(-1);
-    expect(row?.map(({ command }) => command)).toEqual(expect.arrayContaining(['kubelab.diffDocument', 'kubelab.openApp']));
+    expect(row?.map(({ command }) => command)).toEqual(
+      expect.arrayContaining(['kubelab.diffDocument', 'kubelab.openApp']),
+    );
   });
 });
 
 test('a memory limit of 128m gets one warning', () => {
-  const files = { 'pod.yaml': podText('a', '{ containers: [{ name: a, image: nginx, resources: { limits: { memory: 128m } } }] }') };
+  const files = {
+    'pod.yaml': podText('a', '{ containers: [{ name: a, image: nginx, resources: { limits: { memory: 128m } } }] }'),
+  };
   return withUser({ files, hasCluster: false }, async (user) => {
     await user.opens('pod.yaml');
     await user.waits(2);

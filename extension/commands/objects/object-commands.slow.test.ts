@@ -35,9 +35,35 @@ const needCluster = [
     'restartWorkload',
     'undoRollout',
   ],
-  ...['addControlPlane', 'removeControlPlane', 'killComponent', 'restartComponent', 'switchMachine', 'takeBackup', 'installGatewayApi'],
-  ...['applyFault', 'repairFault', 'repairAllFaults', 'showFaultReport', 'browseEtcd', 'openEtcdKey', 'addBreakpoint', 'runBack'],
-  ...['sendPacket', 'sendPacketFrom', 'openService', 'openShell', 'forwardPort', 'openTerminal', 'serve', 'replaceKeys'],
+  ...[
+    'addControlPlane',
+    'removeControlPlane',
+    'killComponent',
+    'restartComponent',
+    'switchMachine',
+    'takeBackup',
+    'installGatewayApi',
+  ],
+  ...[
+    'applyFault',
+    'repairFault',
+    'repairAllFaults',
+    'showFaultReport',
+    'browseEtcd',
+    'openEtcdKey',
+    'addBreakpoint',
+    'runBack',
+  ],
+  ...[
+    'sendPacket',
+    'sendPacketFrom',
+    'openService',
+    'openShell',
+    'forwardPort',
+    'openTerminal',
+    'serve',
+    'replaceKeys',
+  ],
   ...['cordon', 'uncordon', 'drain', 'useNamespace', 'showEvents'],
   ...['sendTraffic', 'stopTraffic', 'applyFile', 'deleteFile', 'diffDocument', 'openSession', 'importObjects'],
 ];
@@ -64,7 +90,11 @@ test('a command that needs a cluster starts one or offers to, and does nothing m
           );
         });
       }
-      const failure = ['progress: Starting the cluster', 'output: The cluster did not start', 'error: The cluster did not start'];
+      const failure = [
+        'progress: Starting the cluster',
+        'output: The cluster did not start',
+        'error: The cluster did not start',
+      ];
       expect(Object.fromEntries(seen)).toEqual(Object.fromEntries(needCluster.map((command) => [command, failure])));
     },
   );
@@ -86,7 +116,10 @@ scenario(
     await user.runs('describe', { plural: 'pods', labelSelector: '(' });
     await user.runs('why', web);
     await user.has(
-      together(deploymentText('web', 1), podText('typo', '{ containers: [{ name: c, image: busybox, command: ["false"] }] }')),
+      together(
+        deploymentText('web', 1),
+        podText('typo', '{ containers: [{ name: c, image: busybox, command: ["false"] }] }'),
+      ),
     );
     await user.answers('web-').runs('describe', { plural: 'pods', labelSelector: 'app=web' });
     user.seesText(/^(?:Name|Node|Status):/);
@@ -155,7 +188,11 @@ scenario('workers', 'a worker is added, and removed from its row or from a list'
 
 scenario('packets', 'a packet is sent to a chosen Service or pod, and its path is shown', {}, async (user) => {
   await user.has(
-    together(deploymentText('web', 1), serviceText('web', 'LoadBalancer'), serviceText('idle', 'NodePort', '[{ port: 80 }]', 'none')),
+    together(
+      deploymentText('web', 1),
+      serviceText('web', 'LoadBalancer'),
+      serviceText('idle', 'NodePort', '[{ port: 80 }]', 'none'),
+    ),
     20,
   );
   await user.runs('sendPacket');
@@ -172,7 +209,10 @@ scenario('packets', 'a packet is sent to a chosen Service or pod, and its path i
 });
 
 scenario('traffic', 'steady traffic starts, says which client sends it, and stops', {}, async (user) => {
-  await user.has(together(deploymentText('web', 1), serviceText('web', 'LoadBalancer'), serviceText('inner', 'ClusterIP')), 20);
+  await user.has(
+    together(deploymentText('web', 1), serviceText('web', 'LoadBalancer'), serviceText('inner', 'ClusterIP')),
+    20,
+  );
   await user.runs('stopTraffic');
   await user.runs('sendTraffic', 'object::services/default/web');
   await user.answers('inner').runs('sendTraffic');
@@ -182,47 +222,54 @@ scenario('traffic', 'steady traffic starts, says which client sends it, and stop
   await user.runs('stopTraffic');
 });
 
-scenario('time', 'time is paused, stepped, skipped and sped up, and the status bar follows', { hasCluster: false }, async (user) => {
-  const glances = async (): Promise<void> => {
-    await user.waits(0.5);
-    user.seesStatusBar();
-    const { state } = user.app.lab;
-    if (state !== null) user.sees('clock', `${labClock(state)} at speed ${state.speed}`);
-  };
-  await user.runs('pause');
-  await glances();
-  await user.runs('start');
-  await glances();
-  await user.runs('pause');
-  await glances();
-  for (const command of ['step', 'skip']) {
-    await user.runs(command);
+scenario(
+  'time',
+  'time is paused, stepped, skipped and sped up, and the status bar follows',
+  { hasCluster: false },
+  async (user) => {
+    const glances = async (): Promise<void> => {
+      await user.waits(0.5);
+      user.seesStatusBar();
+      const { state } = user.app.lab;
+      if (state !== null) user.sees('clock', `${labClock(state)} at speed ${state.speed}`);
+    };
+    await user.runs('pause');
     await glances();
-  }
-  await user.runs('speed');
-  await user.answers('one minute per second').runs('speed', 0);
-  await user.answers('slow motion').runs('speed', 'fast');
-  await user.runs('speed', 'max');
-  await user.runs('resume');
-  await glances();
-  await user.runs('speed', 1);
-  await user.runs('pause');
-  const write = (name: string): void => {
-    const body = { metadata: { name } };
-    user.app.api.request({ method: 'POST', path: '/api/v1/namespaces/default/configmaps', body }).catch(() => undefined);
-  };
-  await user.does('writes an object', () => write('a'));
-  await glances();
-  await user.does('writes another one', () => write('b'));
-  await user.clicks('Step');
-  await glances();
-  await user.runs('resume');
-  await user.runs('pause');
-  await user.does('writes an object', () => write('c'));
-  await user.clicks('Resume');
-  await user.runs('openClusterView');
-  await user.runs('pause');
-  await user.does('writes an object beside the cluster view', () => write('e'));
-  await user.runs('stop');
-  await glances();
-});
+    await user.runs('start');
+    await glances();
+    await user.runs('pause');
+    await glances();
+    for (const command of ['step', 'skip']) {
+      await user.runs(command);
+      await glances();
+    }
+    await user.runs('speed');
+    await user.answers('one minute per second').runs('speed', 0);
+    await user.answers('slow motion').runs('speed', 'fast');
+    await user.runs('speed', 'max');
+    await user.runs('resume');
+    await glances();
+    await user.runs('speed', 1);
+    await user.runs('pause');
+    const write = (name: string): void => {
+      const body = { metadata: { name } };
+      user.app.api
+        .request({ method: 'POST', path: '/api/v1/namespaces/default/configmaps', body })
+        .catch(() => undefined);
+    };
+    await user.does('writes an object', () => write('a'));
+    await glances();
+    await user.does('writes another one', () => write('b'));
+    await user.clicks('Step');
+    await glances();
+    await user.runs('resume');
+    await user.runs('pause');
+    await user.does('writes an object', () => write('c'));
+    await user.clicks('Resume');
+    await user.runs('openClusterView');
+    await user.runs('pause');
+    await user.does('writes an object beside the cluster view', () => write('e'));
+    await user.runs('stop');
+    await glances();
+  },
+);

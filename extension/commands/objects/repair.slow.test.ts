@@ -1,4 +1,5 @@
-// Tests that the editor always shows a way on: the quick fixes that repair the cluster, stand-ins for a file, and a rejected Apply.
+// Tests that the editor always shows a way on: the quick fixes that repair the cluster, stand-ins for a file, and a
+// rejected Apply.
 import { expect, test, vi } from 'vitest';
 import type * as api from 'vscode';
 import { configMapText, deploymentText, serviceText, together } from '../../test/manifests.ts';
@@ -55,7 +56,9 @@ test('quick fixes roll a bad release back, install the ingress controller and re
     await user.call('api', { method: 'DELETE', path: '/api/v1/namespaces/default/services/lost' });
     await fixes(user, 'Roll back to revision 1');
     await fixes(user, 'Install Traefik');
-    expect((await user.call('why', { object: 'ingresses/default/web' }))?.verdict, 'while the controller starts').toBe('waiting');
+    expect((await user.call('why', { object: 'ingresses/default/web' }))?.verdict, 'while the controller starts').toBe(
+      'waiting',
+    );
     expect(await problems(user)).toEqual([]);
     expect((await user.call('verdicts', null)).entrance?.object).toBe('ingresses/default/web');
     await user.has(configMapText('paint', 'blue'));
@@ -108,7 +111,13 @@ test.each([
 test('on minikube, a request succeeds after the quick fix has installed the ingress controller', () =>
   withUser({ files: { 'shop.yaml': shop }, settings }, async (user) => {
     await user.has(configMapText('paint'));
-    const local = { tool: 'minikube', name: 'minikube', runtime: 'containerd', controlPlanes: [{}], workers: [] } as const;
+    const local = {
+      tool: 'minikube',
+      name: 'minikube',
+      runtime: 'containerd',
+      controlPlanes: [{}],
+      workers: [],
+    } as const;
     await user.call('start', { local });
     await user.call('skip', { ms: 60_000 });
     await user.opens('shop.yaml');
@@ -117,7 +126,10 @@ test('on minikube, a request succeeds after the quick fix has installed the ingr
     await fixes(user, 'Install Traefik');
     expect(await problems(user)).toEqual([]);
     const { flow } = await user.call('packet', { entrance: 'ingresses/default/web' });
-    expect(flow?.path?.calls[0]).toMatchObject({ entry: { node: 'minikube', port: 80 }, answer: { kind: 'answered', status: '200 OK' } });
+    expect(flow?.path?.calls[0]).toMatchObject({
+      entry: { node: 'minikube', port: 80 },
+      answer: { kind: 'answered', status: '200 OK' },
+    });
   }));
 
 test('repairs give an Ingress its class, resume a rollout, a Job and a CronJob, and uncordon a node', () =>
@@ -142,14 +154,17 @@ test('repairs give an Ingress its class, resume a rollout, a Job and a CronJob, 
       const { remedy } = (await user.call('why', { object: group ? `${plural}/default/web` : 'nodes/node-1' })) ?? {};
       expect(remedy?.label).toBe(label);
       await user.runs('repair', remedy);
-      const stored = await user.get(group ? `/apis/${group}/v1/namespaces/default/${plural}/web` : '/api/v1/nodes/node-1');
+      const stored = await user.get(
+        group ? `/apis/${group}/v1/namespaces/default/${plural}/web` : '/api/v1/nodes/node-1',
+      );
       expect((stored as { spec: Record<string, unknown> }).spec[field], label).toBe(value);
     }
   }));
 
 test('a repair lowers the request of one container, and keeps the others', () =>
   withUser({ settings }, async (user) => {
-    const containers = '[{ name: logs, image: redis }, { name: app, image: nginx, resources: { requests: { cpu: 9, memory: 1Gi } } }]';
+    const containers =
+      '[{ name: logs, image: redis }, { name: app, image: nginx, resources: { requests: { cpu: 9, memory: 1Gi } } }]';
     const template = `{ metadata: { labels: { app: web } }, spec: { containers: ${containers} } }`;
     const spec = `{ selector: { matchLabels: { app: web } }, template: ${template} }`;
     await user.has(`{ apiVersion: apps/v1, kind: Deployment, metadata: { name: web }, spec: ${spec} }\n`);
@@ -210,9 +225,15 @@ test('the view gets a rejection of a file, an overlay or a chart in plain words,
     user.app.rejections.onOutdated((text) => outdated.push(text));
     await user.opens('far.yaml');
     await user.runs('applyFile');
-    expect(shown()).toMatchObject({ sentence: 'The namespace `far` does not exist. Create it first.', after: user.app.lab.state?.newest });
+    expect(shown()).toMatchObject({
+      sentence: 'The namespace `far` does not exist. Create it first.',
+      after: user.app.lab.state?.newest,
+    });
     await fixes(user, 'Create namespace far');
-    expect([shown(), await user.get(PAINT.replace('default', 'far'))]).toMatchObject([undefined, { kind: 'ConfigMap' }]);
+    expect([shown(), await user.get(PAINT.replace('default', 'far'))]).toMatchObject([
+      undefined,
+      { kind: 'ConfigMap' },
+    ]);
 
     await user.replaces('kind: ConfigMap', 'kind: [ConfigMap');
     await user.waits(1);
@@ -221,11 +242,16 @@ test('the view gets a rejection of a file, an overlay or a chart in plain words,
     expect([shown()?.isEdited, outdated.at(-1)]).toEqual([true, expect.stringMatching(/^Nothing was sent/)]);
 
     await user.runs('applyFile', user.uri('dev/kustomization.yaml'));
-    expect([shown(), await user.get(PAINT.replace('default', 'dev'))]).toMatchObject([undefined, { kind: 'ConfigMap' }]);
+    expect([shown(), await user.get(PAINT.replace('default', 'dev'))]).toMatchObject([
+      undefined,
+      { kind: 'ConfigMap' },
+    ]);
 
     await user.has(configMapText('paint'), 1);
     await user.runs('applySource', user.uri('chart'));
-    expect(shown()?.sentence, user.transcript).toMatch(/^ConfigMap paint already exists, and is not part of this release/);
+    expect(shown()?.sentence, user.transcript).toMatch(
+      /^ConfigMap paint already exists, and is not part of this release/,
+    );
     expect(shown()?.after).toBe(user.app.lab.state?.newest);
     await user.call('restore', { revision: user.app.lab.state?.revision ?? 0 });
     expect(shown()).toBeUndefined();
@@ -236,13 +262,18 @@ test('an autoscaler that loses a write conflict on 1.37 is never blamed', () =>
   withUser({ settings: { 'kubelab.kubernetes': '1.37' } }, async (user) => {
     const scaler = `{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: web },
   spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }, minReplicas: 2, maxReplicas: 4 } }`;
-    await user.has(together(deploymentText('web', 1, 'nginx:1.27', '          resources: { requests: { cpu: 100m } }\n'), scaler), 1);
+    await user.has(
+      together(deploymentText('web', 1, 'nginx:1.27', '          resources: { requests: { cpu: 100m } }\n'), scaler),
+      1,
+    );
     const conflict =
       'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again';
     const conditions = [{ type: 'AbleToScale', status: 'False', reason: 'FailedUpdateScale', message: conflict }];
     const path = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers/web/status';
     const headers = { 'content-type': 'application/merge-patch+json' };
-    expect((await user.call('api', { method: 'PATCH', path, headers, body: { status: { conditions } } })).code).toBe(200);
+    expect((await user.call('api', { method: 'PATCH', path, headers, body: { status: { conditions } } })).code).toBe(
+      200,
+    );
     expect((await user.call('why', { object: 'horizontalpodautoscalers/default/web' }))?.verdict).toBe('works');
   }));
 
@@ -262,7 +293,10 @@ test('a workload with a new selector is created again, if the text is valid and 
     expect(await stored()).toMatchObject({ spec: { selector: { matchLabels: { app: 'web' } } } });
     await fixes(user.answers('Delete and Create'), 'Delete web and create it again');
     expect(await problems(user)).toEqual([]);
-    expect(await stored()).toMatchObject({ spec: { selector: { matchLabels: { app: 'shop' } } }, status: { readyReplicas: 1 } });
+    expect(await stored()).toMatchObject({
+      spec: { selector: { matchLabels: { app: 'shop' } } },
+      status: { readyReplicas: 1 },
+    });
   }));
 
 test('the metrics API only waits while its server starts, and is broken without a server', () =>
@@ -275,7 +309,10 @@ test('the metrics API only waits while its server starts, and is broken without 
     });
     await user.call('skip', { ms: 10_000 });
     expect((await user.call('verdicts', null)).problems).toEqual([]);
-    await user.call('api', { method: 'DELETE', path: '/apis/apps/v1/namespaces/kube-system/deployments/metrics-server' });
+    await user.call('api', {
+      method: 'DELETE',
+      path: '/apis/apps/v1/namespaces/kube-system/deployments/metrics-server',
+    });
     expect(await problems(user)).toEqual(['Service metrics-server']);
     expect((await user.call('why', { object: 'apiservices/v1beta1.metrics.k8s.io' }))?.verdict).toBe('broken');
   }));
@@ -294,7 +331,9 @@ test('repairs give a release the strategy Recreate and take a field back from ku
     await user.runs('applyFile');
     await user.runs('repair', noted.mock.lastCall?.[0]?.remedy);
     expect(noted.mock.lastCall).toEqual([undefined]);
-    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({ spec: { strategy: { type: 'Recreate' } } });
+    expect(await user.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({
+      spec: { strategy: { type: 'Recreate' } },
+    });
     await user.opens('chart/values.yaml');
     await user.replaces('Recreate', 'RollingUpdate');
     await user.runs('applyFile');
@@ -309,14 +348,17 @@ test('repairs give a release the strategy Recreate and take a field back from ku
 });
 
 test('the undo of an edit in the terminal repairs a Service', () =>
-  withUser({ files: { 'shop.yaml': together(deploymentText('web', 1), serviceText('web', 'ClusterIP')) }, settings }, async (user) => {
-    await user.opens('shop.yaml');
-    await appliesWithoutController(user);
-    expect(await problems(user)).toEqual([]);
-    await user.types('kubectl set selector service web app=wbe');
-    expect(await problems(user)).toEqual(['Service web']);
-    const remedy = user.app.verdicts.problems[0]?.remedy;
-    expect(remedy?.label).toBe('Undo the change');
-    await user.runs('repair', remedy);
-    expect(await problems(user)).toEqual([]);
-  }));
+  withUser(
+    { files: { 'shop.yaml': together(deploymentText('web', 1), serviceText('web', 'ClusterIP')) }, settings },
+    async (user) => {
+      await user.opens('shop.yaml');
+      await appliesWithoutController(user);
+      expect(await problems(user)).toEqual([]);
+      await user.types('kubectl set selector service web app=wbe');
+      expect(await problems(user)).toEqual(['Service web']);
+      const remedy = user.app.verdicts.problems[0]?.remedy;
+      expect(remedy?.label).toBe('Undo the change');
+      await user.runs('repair', remedy);
+      expect(await problems(user)).toEqual([]);
+    },
+  ));

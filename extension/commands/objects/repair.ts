@@ -1,4 +1,5 @@
-// Carries out the repair of a card or a quick fix, such as installing an ingress controller. The output channel shows its commands.
+// Carries out the repair of a card or a quick fix, such as installing an ingress controller. The output channel shows
+// its commands.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../../vscode.ts';
 import { jsonPatchOf, type Remedy, type RemedyStep, stepCommand } from '../../../lab-cluster/base/text/remedy.ts';
@@ -12,7 +13,10 @@ import type { App } from '../../app.ts';
 import { defineCommand } from '../command.ts';
 import { newAction } from '../../kube/editor-action.ts';
 
-const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = { 'roll-back': ACTION_NAMES.undoRollout, undo: 'Undo' };
+const CONFIRMATIONS: Partial<Record<RemedyStep['do'], string>> = {
+  'roll-back': ACTION_NAMES.undoRollout,
+  undo: 'Undo',
+};
 
 export const repair = defineCommand({
   id: 'kubelab.repair',
@@ -53,7 +57,12 @@ async function carryOut(app: App, api: KubeApi, step: RemedyStep): Promise<unkno
   if (resource === undefined) throw new Error(`The cluster has no ${plural}.`);
   const path = objectPath(resource, namespace, name);
   const patch = (body: unknown, type = 'merge-patch'): Promise<unknown> =>
-    send(api, { method: 'PATCH', path, body, headers: { 'user-agent': 'kubectl', 'content-type': `application/${type}+json` } });
+    send(api, {
+      method: 'PATCH',
+      path,
+      body,
+      headers: { 'user-agent': 'kubectl', 'content-type': `application/${type}+json` },
+    });
   if (step.do === 'delete') return send(api, { method: 'DELETE', path });
   if (step.do === 'patch') return patch(step.patch);
   if (step.do === 'undo') return patch(jsonPatchOf(step.values), 'json-patch');
@@ -64,7 +73,9 @@ async function carryOut(app: App, api: KubeApi, step: RemedyStep): Promise<unkno
   if (step.do !== 'roll-back') return patch({ spec: { [step.do === 'resume' ? 'paused' : 'unschedulable']: null } });
   const records = `/apis/apps/v1/namespaces/${namespace}/${plural === 'deployments' ? 'replicasets' : 'controllerrevisions'}`;
   const { items } = (await send(api, { method: 'GET', path: records })) as ObjectList;
-  const goal = revisionsOf((await send(api, { method: 'GET', path })) as KubeObject, items).find(({ number }) => number === step.revision);
+  const goal = revisionsOf((await send(api, { method: 'GET', path })) as KubeObject, items).find(
+    ({ number }) => number === step.revision,
+  );
   if (goal === undefined) throw new Error(`${name} no longer has revision ${step.revision}.`);
   return patch(goal.patch, goal.patchType);
 }

@@ -1,4 +1,5 @@
-// Replaces all pods of a workload, as `kubectl rollout restart` does: a new annotation in the template starts a rollout.
+// Replaces all pods of a workload, as `kubectl rollout restart` does: a new annotation in the template starts a
+// rollout.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { defineCommand } from '../command.ts';
@@ -14,7 +15,8 @@ export const restartWorkload = defineCommand({
     const target = await workloadTarget(app, argument, 'Restart a workload', rollingWorkloads);
     if (target === undefined) return;
     const { object, ref } = target;
-    if (valueAt(object, ['spec', 'paused']) === true) throw new Error("can't restart paused deployment (run rollout resume first)");
+    if (valueAt(object, ['spec', 'paused']) === true)
+      throw new Error("can't restart paused deployment (run rollout resume first)");
     const now = new Date(app.lab.nowMs()).toISOString().replace(/\.\d+Z$/, 'Z');
     if (object.spec?.template?.metadata?.annotations?.[restartedAt] === now) {
       throw new Error(`${ref.name} was already restarted in this second of virtual time.`);

@@ -13,7 +13,8 @@ export const revealSecret = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const given = refOfArgument(argument);
-    const ref = given?.plural === 'secrets' ? given : await pickObject(app, 'Reveal the values of a Secret', ['secrets']);
+    const ref =
+      given?.plural === 'secrets' ? given : await pickObject(app, 'Reveal the values of a Secret', ['secrets']);
     if (ref === undefined) return;
     showKubectl(app, kubectlLine('get', ref, '-o', `go-template=${TEMPLATE}`));
     await app.documents.openValues(ref);

@@ -24,7 +24,9 @@ export const runCronJob = defineCommand({
     if (ref === undefined) return;
     const { namespace = app.namespace } = ref;
     const { metadata, spec } = manualJobOf(await readObject<KubeObject>(app.api, ref));
-    const jobs = (await listAll(app, 'jobs', '')).flatMap((job) => (job.ref.namespace === namespace ? [job.ref.name] : []));
+    const jobs = (await listAll(app, 'jobs', '')).flatMap((job) =>
+      job.ref.namespace === namespace ? [job.ref.name] : [],
+    );
     const name = freeName(ref.name, jobs);
     const line = shellLine(['kubectl', 'create', 'job', name, `--from=cronjob/${ref.name}`, '-n', namespace]);
     app.log('', `$ ${line}`);
@@ -35,7 +37,9 @@ export const runCronJob = defineCommand({
       headers: { 'user-agent': 'kubectl', 'content-type': 'application/json' },
       body: JSON.stringify({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name, ...metadata }, spec }),
     });
-    const answer = isFailure(response) ? `error: failed to create job: ${response.body.message}` : `job.batch/${name} created`;
+    const answer = isFailure(response)
+      ? `error: failed to create job: ${response.body.message}`
+      : `job.batch/${name} created`;
     app.log(answer);
     if (isFailure(response)) throw new Error(answer);
     flashKubectl(line, 'check');

@@ -1,4 +1,5 @@
-// Changes the number of a workload's pods, as `kubectl scale` does. A second argument is the number; without it the user types one.
+// Changes the number of a workload's pods, as `kubectl scale` does. A second argument is the number; without it the
+// user types one.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../../vscode.ts';
 import { defineCommand } from '../command.ts';
@@ -29,7 +30,8 @@ async function askForReplicas({ ref, resource, object }: WorkloadTarget): Promis
     title: `Scale ${resource.kind} ${ref.name}`,
     prompt: 'How many pods should it have?',
     value: String(object.spec?.replicas ?? 1),
-    validateInput: (value) => (/^\d{1,9}$/.test(value.trim()) ? undefined : 'replicas must be a whole number, 0 or greater'),
+    validateInput: (value) =>
+      /^\d{1,9}$/.test(value.trim()) ? undefined : 'replicas must be a whole number, 0 or greater',
   });
   return text === undefined ? undefined : Number(text);
 }

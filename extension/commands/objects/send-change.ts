@@ -20,7 +20,12 @@ export interface PatchOrder {
 export async function sendChange(app: App, { line, verb, printed, path, patchType, patch }: PatchOrder): Promise<void> {
   app.log('', `$ ${line}`);
   const headers = { 'user-agent': 'kubectl', 'content-type': `application/${patchType}+json` };
-  const response = await apiForAction(app.api, newAction(`kubectl ${verb}`)).request({ method: 'PATCH', path, headers, body: patch });
+  const response = await apiForAction(app.api, newAction(`kubectl ${verb}`)).request({
+    method: 'PATCH',
+    path,
+    headers,
+    body: patch,
+  });
   const answer = isFailure(response) ? refusal(response.body) : printed;
   app.log(answer);
   if (isFailure(response)) throw new Error(answer);

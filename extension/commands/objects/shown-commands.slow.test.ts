@@ -2,7 +2,14 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
-import { boatDefinitionText, boatText, configMapText, deploymentText, podText, together } from '../../test/manifests.ts';
+import {
+  boatDefinitionText,
+  boatText,
+  configMapText,
+  deploymentText,
+  podText,
+  together,
+} from '../../test/manifests.ts';
 import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import type { ToEventsPage } from '../../../webview/events/protocol.ts';
@@ -79,7 +86,9 @@ test('the command of a look prints what the click shows', () =>
       }
     const events = (await printedBy(user, await shownBy(user, 'showEvents'))).trim().split('\n').slice(1);
     const posted = (user.window.panels.find('kubelab.events')?.received ?? []) as readonly ToEventsPage[];
-    const table = posted.findLast(({ rows }) => rows)?.rows?.map(({ kind, name, message }) => `${kind}/${name} ${message}`);
+    const table = posted
+      .findLast(({ rows }) => rows)
+      ?.rows?.map(({ kind, name, message }) => `${kind}/${name} ${message}`);
     expect(table?.sort()).toEqual(events.map((event) => event.split(/ {3,}/).slice(3).join(' ')).sort());
     const edit = await shownBy(user, 'editObject', 'object::configmaps/default/paint');
     expect(await printedBy(user, `KUBE_EDITOR=cat ${edit}`)).toContain('name: paint');
@@ -89,15 +98,22 @@ test('the command of a look prints what the click shows', () =>
     const host = await printedBy(user, `echo hostname | ${await shownBy(user, 'openShell', WEB)}`, terminal);
     expect(user.terminal.name).toBe(`${host.trim()} (web)`);
     await user.withoutTime(() => user.answers('80').runs('forwardPort', WEB));
-    const forward = user.window.screen.lines.findLast((line) => line.includes('$ kubectl port-forward'))?.replace(/.*\$ /, '');
+    const forward = user.window.screen.lines
+      .findLast((line) => line.includes('$ kubectl port-forward'))
+      ?.replace(/.*\$ /, '');
     await user.types(`${forward} &`, terminal);
     await user.waits(1);
-    expect(await printedBy(user, `curl -s 127.0.0.1:${user.app.forwards.list[0]?.localPort}`, terminal)).toContain('Welcome to nginx');
+    expect(await printedBy(user, `curl -s 127.0.0.1:${user.app.forwards.list[0]?.localPort}`, terminal)).toContain(
+      'Welcome to nginx',
+    );
   }));
 
 test('Drain runs kubectl in the terminal, and asks only if a pod or its data would be lost', () =>
   withUser({ settings: { 'kubelab.workers': 2 } }, async (user) => {
-    const bare = podText('bare', '{ nodeName: node-2, volumes: [{ name: v, emptyDir: {} }], containers: [{ name: c, image: nginx }] }');
+    const bare = podText(
+      'bare',
+      '{ nodeName: node-2, volumes: [{ name: v, emptyDir: {} }], containers: [{ name: c, image: nginx }] }',
+    );
     await user.has(together(deploymentText('web', 2), bare));
     await user.showsTree('explorer');
     await user.expands('explorer', 'Nodes');

@@ -1,4 +1,5 @@
-// Returns a workload to an earlier template, as `kubectl rollout undo` does. The list says what each revision would change.
+// Returns a workload to an earlier template, as `kubectl rollout undo` does. The list says what each revision would
+// change.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
 import { vscode } from '../../vscode.ts';
 import type { ObjectList } from '../../../lab-cluster/index.ts';
@@ -24,14 +25,21 @@ export const undoRollout = defineCommand({
     if (target === undefined) return;
     const { ref, resource, object } = target;
     if (valueAt(object, ['spec', 'paused']) === true) {
-      throw new Error("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
+      throw new Error(
+        "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+      );
     }
     const records = ref.plural === 'deployments' ? 'replicasets' : 'controllerrevisions';
-    const response = await app.api.request({ method: 'GET', path: `/apis/apps/v1/namespaces/${ref.namespace}/${records}` });
+    const response = await app.api.request({
+      method: 'GET',
+      path: `/apis/apps/v1/namespaces/${ref.namespace}/${records}`,
+    });
     if (isFailure(response)) throw new Error(refusal(response.body));
     const revisions = revisionsOf(object, (response.body as ObjectList).items).slice(1);
     if (revisions.length === 0) {
-      void showInformation(`${resource.kind} ${ref.name} has no earlier revision. Changing its pod template creates one.`);
+      void showInformation(
+        `${resource.kind} ${ref.name} has no earlier revision. Changing its pod template creates one.`,
+      );
       return;
     }
     const changesOf = ({ template }: Revision): string => templateChanges(object.spec?.template, template);
@@ -61,5 +69,7 @@ async function pickRevision(
     revision,
   }));
   const placeHolder = `Roll ${ref.name} back to which revision? Each says what it would change.`;
-  return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.revision;
+  return (
+    await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true })
+  )?.revision;
 }

@@ -1,6 +1,12 @@
-// What the commands that change a workload have in common: finding the workload, sending a patch, and reporting the result.
+// What the commands that change a workload have in common: finding the workload, sending a patch, and reporting the
+// result.
 import { objectName } from '../../../lab-cluster/clients/kubectl/kubectl-words.ts';
-import { type ObjectRef, objectPath, type Resource, resourceByPlural } from '../../../lab-cluster/clients/kubectl/resources.ts';
+import {
+  type ObjectRef,
+  objectPath,
+  type Resource,
+  resourceByPlural,
+} from '../../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../../app.ts';
 import { keyText, ownersOf } from '../../kube/owners.ts';
 import type { Workload } from '../../kube/shapes.ts';
@@ -18,7 +24,9 @@ export interface WorkloadTarget {
   readonly object: Workload;
 }
 
-/** The workload of the argument, or the outermost owner of a pod or ReplicaSet. Without an argument, the user picks one. */
+/**
+ * The workload of the argument, or the outermost owner of a pod or ReplicaSet. Without an argument, the user picks one.
+ */
 export async function workloadTarget(
   app: App,
   argument: unknown,
@@ -26,12 +34,16 @@ export async function workloadTarget(
   plurals: readonly string[],
 ): Promise<WorkloadTarget | undefined> {
   if (!(await app.ensureCluster())) return undefined;
-  const chosen = argument === undefined ? await pickObject(app, title, plurals) : await objectTarget(app, argument, title);
+  const chosen =
+    argument === undefined ? await pickObject(app, title, plurals) : await objectTarget(app, argument, title);
   if (chosen === undefined) return undefined;
   const known = app.store.get(chosen.plural, keyText(chosen));
-  const ref = [chosen, ...(known === undefined ? [] : ownersOf(known, app.store))].findLast(({ plural }) => plurals.includes(plural));
+  const ref = [chosen, ...(known === undefined ? [] : ownersOf(known, app.store))].findLast(({ plural }) =>
+    plurals.includes(plural),
+  );
   const resource = ref && resourceByPlural(ref.plural);
-  if (ref === undefined || resource === undefined) throw new Error(`${chosen.name} does not belong to ${plurals.join(' or ')}.`);
+  if (ref === undefined || resource === undefined)
+    throw new Error(`${chosen.name} does not belong to ${plurals.join(' or ')}.`);
   return { ref, resource, object: await readObject<Workload>(app.api, ref) };
 }
 
@@ -44,7 +56,11 @@ interface WorkloadChange extends Pick<PatchOrder, 'patchType' | 'patch'> {
 }
 
 /** Rejects with the words of kubectl if the API server refuses the change. */
-export async function changeWorkload(app: App, { ref, resource }: WorkloadTarget, change: WorkloadChange): Promise<void> {
+export async function changeWorkload(
+  app: App,
+  { ref, resource }: WorkloadTarget,
+  change: WorkloadChange,
+): Promise<void> {
   const { verb, flags } = change.kubectl;
   await sendChange(app, {
     ...change,

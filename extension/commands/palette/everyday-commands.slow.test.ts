@@ -35,7 +35,8 @@ test('the list of objects begins with the one at the cursor, and then has the cu
 test.each(['delete', 'deletePod'])('%s deletes a picked pod only after a confirmation', (command) =>
   withUser({}, async (user) => {
     await user.has(podText('single', '{ containers: [{ name: c, image: nginx }] }'));
-    const deletedAt = async () => valueAt(await user.get('/api/v1/namespaces/default/pods/single'), ['metadata', 'deletionTimestamp']);
+    const deletedAt = async () =>
+      valueAt(await user.get('/api/v1/namespaces/default/pods/single'), ['metadata', 'deletionTimestamp']);
     expect(await shownBy(user, command, 'single')).toContain('dialog: Delete Pod single? [Delete Pod]');
     expect(await deletedAt()).toBeUndefined();
     expect(await shownBy(user, command, 'single', 'Delete Pod')).toContain('pod "single" deleted');
@@ -61,7 +62,10 @@ test('New Manifest… opens each kind without an error, and takes only a valid n
     for (const { name, purpose } of objectSnippets) {
       await shownBy(user, 'newManifest', purpose, 'shops');
       const { documents = [], problems = [] } = user.app.manifests.of(user.editor.document as never) ?? {};
-      expect([documents[0]?.kind, problems.filter(({ severity }) => severity === 'error')]).toEqual([name.split(' ')[0], []]);
+      expect([documents[0]?.kind, problems.filter(({ severity }) => severity === 'error')]).toEqual([
+        name.split(' ')[0],
+        [],
+      ]);
     }
   }));
 
@@ -74,7 +78,10 @@ test('Show Resource Usage and Get Pods run kubectl in the current namespace', ()
   }));
 
 const PROBLEMS = 'workbench: workbench.actions.view.problems';
-const needsSettings = podText('a', '{ containers: [{ name: c, image: nginx, envFrom: [{ configMapRef: { name: pain } }] }] }');
+const needsSettings = podText(
+  'a',
+  '{ containers: [{ name: c, image: nginx, envFrom: [{ configMapRef: { name: pain } }] }] }',
+);
 
 test.each([
   ['a valid file', deploymentText('web', 1), 'information: No problems found in a.yaml.'],

@@ -32,14 +32,19 @@ const palette = contributes.commands
 
 const ORDINARY: Context = { 'kubelab.active': true, resourceFilename: 'web.yaml' };
 
-function shown<Item extends { readonly when?: string | undefined }>(entries: readonly Item[], context: Context): readonly Item[] {
+function shown<Item extends { readonly when?: string | undefined }>(
+  entries: readonly Item[],
+  context: Context,
+): readonly Item[] {
   return entries.filter(({ when }) => holds(when, (key) => context[key]));
 }
 
 const titlesIn = (context: Context): readonly string[] => shown(palette, context).map(({ title }) => title);
 
 test('the palette lists the everyday commands while a cluster runs', () =>
-  expect(`${titlesIn(ORDINARY).join('\n')}\n`).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'palette.txt')));
+  expect(`${titlesIn(ORDINARY).join('\n')}\n`).toMatchFileSnapshot(
+    path.join(import.meta.dirname, 'testdata', 'palette.txt'),
+  ));
 
 test.each<[Context, readonly string[]]>([
   [{ 'kubelab.active': false }, ['Start Cluster']],
@@ -53,7 +58,10 @@ test.each<[Context, readonly string[]]>([
   expect(titlesIn({ ...ORDINARY, ...state }).filter((title) => !titlesIn(ORDINARY).includes(title))).toEqual(added);
 });
 
-/** Simpler than VS Code's filter, and never more generous: the wish is a part of the title, or its words begin words of it in order. */
+/**
+ * Simpler than VS Code's filter, and never more generous: the wish is a part of the title, or its words begin words of
+ * it in order.
+ */
 function found(wish: string): readonly string[] {
   const words = new RegExp(`\\b${wish.split(' ').join('.*\\b')}`, 'i');
   return titlesIn(ORDINARY).filter((title) => title.toLowerCase().includes(wish) || words.test(title));
@@ -90,8 +98,11 @@ test('the palette of the web app lists the same commands, and its search also fi
     const table = new CommandTable(commands);
     for (const { id } of commands) table.register(id, () => undefined);
     await table.execute('setContext', 'kubelab.active', true);
-    const labels = (text: string) => matchingItems(paletteItems(table, app), text, { matchOnDescription: true }).map(({ label }) => label);
-    expect(labels('')).toEqual(titlesIn(ORDINARY).filter((title) => portCommands.every((command) => command.title !== title)));
+    const labels = (text: string) =>
+      matchingItems(paletteItems(table, app), text, { matchOnDescription: true }).map(({ label }) => label);
+    expect(labels('')).toEqual(
+      titlesIn(ORDINARY).filter((title) => portCommands.every((command) => command.title !== title)),
+    );
     expect(labels('kubeadm')).toEqual(['Create Cluster from a Preset…']);
     expect(labels('rotate certificates')).toEqual(['Replace the Cluster’s Keys']);
     expect(paletteItems(table, app).filter(({ label }) => labels(label)[0] !== label)).toEqual([]);
@@ -119,32 +130,43 @@ test('a command that is in no palette, picker or menu has a CodeLens, a row or a
   const unlisted = Object.values(commandSections())
     .at(-1)
     ?.filter((command) => command.menus === undefined && !pickerCommands.includes(command));
-  const lost = unlisted?.map(({ id }) => id).filter((id) => !callers.some((text) => text.includes(id.replace('kubelab.', ''))));
+  const lost = unlisted
+    ?.map(({ id }) => id)
+    .filter((id) => !callers.some((text) => text.includes(id.replace('kubelab.', ''))));
   // The timeline and Get Started have replaced these. They stay for the key bindings of users.
   expect(lost?.filter((id) => !/\.(?:fork|restore|applySample)$/.test(id))).toEqual([]);
 });
 
 test('every id in the manual is registered, and takes its arguments without a picker', () =>
   withUser({}, async (user) => {
-    const documented = [...read('../../../docs/reference/editor-commands.md').matchAll(/<br>`(kubelab\.\w+)`/g)].map(([, id]) => id);
+    const documented = [...read('../../../docs/reference/editor-commands.md').matchAll(/<br>`(kubelab\.\w+)`/g)].map(
+      ([, id]) => id,
+    );
     expect(documented.length).toBeGreaterThan(100);
     expect(user.app.commands.map(({ id }) => id)).toEqual(expect.arrayContaining(documented));
     // An `enablement` would also disable the user's key bindings.
-    expect(new Set(contributes.commands.map(({ enablement }) => enablement))).toEqual(new Set([undefined, 'isWorkspaceTrusted']));
+    expect(new Set(contributes.commands.map(({ enablement }) => enablement))).toEqual(
+      new Set([undefined, 'isWorkspaceTrusted']),
+    );
     await user.runs('speed', 10);
     await user.runs('addBookmark', 'by key');
     expect(user.app.lab.state).toMatchObject({ speed: 10, past: { bookmarks: [{ name: 'by key' }] } });
     expect(user.transcript).not.toContain('pick:');
   }));
 
-scenario('pickers', 'the lists have the commands that can run now, and run the chosen one', { hasCluster: false }, async (user) => {
-  await user.runs('clusterPicker');
-  await user.runs('sharePicker');
-  await user.answers('Start Cluster', 'Set Simulation Speed', 'slow motion').runs('timePicker');
-  expect(user.app.lab.state?.speed).toBe(0.1);
-  user.app.sources.load();
-  for (const { id } of pickerCommands) await user.runs(id.replace('kubelab.', ''));
-  await user.answers('Back Up etcd').runs('moreCommands');
-  user.window.isTrusted = false;
-  expect(rareItems(user.app).map(({ id }) => id)).not.toContain('kubelab.allowPort');
-});
+scenario(
+  'pickers',
+  'the lists have the commands that can run now, and run the chosen one',
+  { hasCluster: false },
+  async (user) => {
+    await user.runs('clusterPicker');
+    await user.runs('sharePicker');
+    await user.answers('Start Cluster', 'Set Simulation Speed', 'slow motion').runs('timePicker');
+    expect(user.app.lab.state?.speed).toBe(0.1);
+    user.app.sources.load();
+    for (const { id } of pickerCommands) await user.runs(id.replace('kubelab.', ''));
+    await user.answers('Back Up etcd').runs('moreCommands');
+    user.window.isTrusted = false;
+    expect(rareItems(user.app).map(({ id }) => id)).not.toContain('kubelab.allowPort');
+  },
+);

@@ -1,6 +1,7 @@
 // The part of a command that pickers read.
 
-export type PickerName = 'faults' | 'time' | 'inspect' | 'change' | 'network' | 'files' | 'share' | 'cluster' | 'lessons' | 'samples';
+export type PickerName =
+  'faults' | 'time' | 'inspect' | 'change' | 'network' | 'files' | 'share' | 'cluster' | 'lessons' | 'samples';
 
 export interface PickerPlace<Services> {
   readonly name: PickerName;

@@ -1,4 +1,5 @@
-// The lists of commands. More Commands… in the palette has the rare ones. The menu of the tree's title has a list for each topic.
+// The lists of commands. More Commands… in the palette has the rare ones. The menu of the tree's title has a list for
+// each topic.
 import { vscode } from '../../vscode.ts';
 import type { App } from '../../app.ts';
 import { type Command, when } from '../command.ts';
@@ -37,7 +38,13 @@ export const pickerCommands = Object.entries(pickers).map(
     menus:
       group === undefined
         ? []
-        : [{ menu: 'view/title', when: `view == kubelab.explorer${described.needsCluster ? ` && ${when.running}` : ''}`, group }],
+        : [
+            {
+              menu: 'view/title',
+              when: `view == kubelab.explorer${described.needsCluster ? ` && ${when.running}` : ''}`,
+              group,
+            },
+          ],
     run: (app) =>
       pickCommand(
         described.title,

@@ -1,10 +1,14 @@
-// Tests that the tree's menus, which VS Code builds from conditions, equal the list that the CodeLens and the cluster view use.
+// Tests that the tree's menus, which VS Code builds from conditions, equal the list that the CodeLens and the cluster
+// view use.
 import { expect, test } from 'vitest';
 import { type ObjectState, objectActionsIn } from '../../../lab-cluster/base/text/object-actions.ts';
 import { contributes } from '../../../package.json';
 import { holds } from '../../web-app/commands/when-clause.ts';
 
-function labelsIn(menu: readonly { command?: string; when: string; group: string }[], viewItem: string): readonly string[] {
+function labelsIn(
+  menu: readonly { command?: string; when: string; group: string }[],
+  viewItem: string,
+): readonly string[] {
   const keys: Readonly<Record<string, string>> = { view: 'kubelab.explorer', viewItem };
   return menu
     .filter(({ when, group }) => !group.startsWith('inline') && holds(when, (key) => keys[key]))

@@ -4,7 +4,9 @@ import { type Command, type MenuPlace, moreActions } from '../command.ts';
 
 const places = new Map<string, readonly MenuPlace[]>(
   ACTION_GROUPS.flatMap((actions, group) =>
-    actions.map((action, index) => [`kubelab.${action.command}`, placesOf(action, `${group + 1}_object@${index}`)] as const),
+    actions.map(
+      (action, index) => [`kubelab.${action.command}`, placesOf(action, `${group + 1}_object@${index}`)] as const,
+    ),
   ),
 );
 
@@ -14,7 +16,9 @@ export function menusOf({ id, menus = [] }: Pick<Command<never>, 'id' | 'menus'>
 }
 
 function placesOf({ usual, rare, only, unless }: ObjectAction, group: string): readonly MenuPlace[] {
-  const state = [only && `viewItem =~ /_${only}$/`, unless && `viewItem =~ /^(?!.*_${unless}$)/`].filter((each) => each !== undefined);
+  const state = [only && `viewItem =~ /_${only}$/`, unless && `viewItem =~ /^(?!.*_${unless}$)/`].filter(
+    (each) => each !== undefined,
+  );
   const place = (menu: string, pattern: string): MenuPlace => {
     const when = ['view == kubelab.explorer', `viewItem =~ /^object\\.${pattern}/`, ...state].join(' && ');
     return { menu, group, when };

@@ -1,4 +1,5 @@
-// Saves what the cluster view shows as an SVG file: the application, the architecture diagram, the sequence diagram or an open box.
+// Saves what the cluster view shows as an SVG file: the application, the architecture diagram, the sequence diagram or
+// an open box.
 import { vscode } from '../../vscode.ts';
 import { host } from '#host';
 import type { SavedPicture } from '../../../webview/protocol.ts';
@@ -28,12 +29,18 @@ export const savePicture = defineCommand({
     }
     const items = (drawn as readonly SavedPicture[]).map((picture) => ({ label: labels[picture.kind], picture }));
     const picked =
-      items.length > 1 ? await vscode.window.showQuickPick(items, { title: 'Save Picture', placeHolder: 'Which diagram?' }) : items[0];
+      items.length > 1
+        ? await vscode.window.showQuickPick(items, { title: 'Save Picture', placeHolder: 'Which diagram?' })
+        : items[0];
     if (picked === undefined) return;
     const { kind, svg } = picked.picture;
     const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
     const defaultUri = vscode.Uri.joinPath(folder, `${kind}.svg`);
-    const uri = await vscode.window.showSaveDialog({ title: 'Save the picture', defaultUri, filters: { 'SVG images': ['svg'] } });
+    const uri = await vscode.window.showSaveDialog({
+      title: 'Save the picture',
+      defaultUri,
+      filters: { 'SVG images': ['svg'] },
+    });
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(svg));
     vscode.window.setStatusBarMessage(`$(check) Saved ${uri.path.slice(uri.path.lastIndexOf('/') + 1)}`, 8000);

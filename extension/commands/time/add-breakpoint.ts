@@ -6,7 +6,9 @@ export const addBreakpoint = defineCommand({
   title: 'Add a Breakpoint…',
   icon: '$(debug-breakpoint)',
   picker: { name: 'inspect', hint: 'pause at an event, or when a field changes' },
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^component\\./', group: '6_debug@1' }],
+  menus: [
+    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^component\\./', group: '6_debug@1' },
+  ],
   async run(app, argument) {
     if (await app.ensureCluster()) await (await import('../../debug/questions.ts')).addBreakpoint(app, argument);
   },

@@ -1,4 +1,5 @@
-// Continues from an earlier point, and keeps the present timeline as a bookmark. For key bindings: the timeline does the same.
+// Continues from an earlier point, and keeps the present timeline as a bookmark. For key bindings: the timeline does
+// the same.
 import { loadTime } from '../../time/load-time.ts';
 import { defineCommand } from '../command.ts';
 

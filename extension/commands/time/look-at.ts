@@ -1,4 +1,5 @@
-// Shows the cluster as it was at a revision or an instant. Nothing changes. For key bindings: the timeline does the same.
+// Shows the cluster as it was at a revision or an instant. Nothing changes. For key bindings: the timeline does the
+// same.
 import { loadTime } from '../../time/load-time.ts';
 import { defineCommand } from '../command.ts';
 

@@ -28,7 +28,10 @@ export const addLoad = defineCommand({
     const ref = refOfArgument(argument) ?? (await pickObject(app, ACTION_NAMES.addLoad, [PLURAL]));
     if (ref === undefined) return;
     const { kind, name } = (await readObject<Autoscaler>(app.api, ref)).spec.scaleTargetRef;
-    const workload = refOfManifest({ apiVersion: 'apps/v1', kind, name, namespace: ref.namespace ?? '' }, app.namespace);
+    const workload = refOfManifest(
+      { apiVersion: 'apps/v1', kind, name, namespace: ref.namespace ?? '' },
+      app.namespace,
+    );
     if (workload === undefined) return void showWarning(`The simulation cannot put a load on ${kind} ${name}.`);
     const { lines, isRejected } = await app.lab.call('addLoad', { target: refText(workload) });
     app.log('', ...lines.map((line) => `# ${line}`));

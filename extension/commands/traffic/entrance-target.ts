@@ -18,18 +18,30 @@ interface EntranceItem extends vscode.QuickPickItem {
   readonly rank: number;
 }
 
-/** `open` asks only if two addresses rank alike. `send` always lists them all, because any of them may be the one to test. */
+/**
+ * `open` asks only if two addresses rank alike. `send` always lists them all, because any of them may be the one to
+ * test.
+ */
 type Purpose = 'open' | 'send';
 
 const TITLES: Readonly<Record<Purpose, string>> = { open: ACTION_NAMES.openApp, send: ACTION_NAMES.sendPacket };
 
 export function entranceButton(place: number, unless?: ObjectState): MenuPlace {
-  const when = 'view == kubelab.explorer && viewItem =~ /^object\\.(services|ingresses|httproutes\\.gateway\\.networking\\.k8s\\.io)(_|$)/';
-  return { menu: 'view/item/context', when: unless ? `${when} && viewItem =~ /^(?!.*_${unless}$)/` : when, group: `inline@${place}` };
+  const when =
+    'view == kubelab.explorer && viewItem =~ /^object\\.(services|ingresses|httproutes\\.gateway\\.networking\\.k8s\\.io)(_|$)/';
+  return {
+    menu: 'view/item/context',
+    when: unless ? `${when} && viewItem =~ /^(?!.*_${unless}$)/` : when,
+    group: `inline@${place}`,
+  };
 }
 
 /** The arguments of the command are an object and one of its entrances. Both are optional. */
-export async function entranceTarget(app: App, [argument, given]: readonly unknown[], purpose: Purpose): Promise<Entrance | undefined> {
+export async function entranceTarget(
+  app: App,
+  [argument, given]: readonly unknown[],
+  purpose: Purpose,
+): Promise<Entrance | undefined> {
   if (isMap(given) && isMap(given['request'])) return given as unknown as Entrance;
   const ref = refOfArgument(argument);
   const all = await entranceItems(app, ref !== undefined && PLURALS.includes(ref.plural) ? [ref.plural] : PLURALS, ref);
@@ -57,13 +69,31 @@ export async function entranceItems(
     .map(({ entrance, kind, name, namespace, type, serves, rank }) => {
       const { label, detail } = entrance;
       return kind === 'Service'
-        ? { entrance, serves, rank, label: name, description: `${label}${detail && ` (${detail})`}, ${type} in ${namespace}` }
-        : { entrance, serves, rank, label, description: `${detail && `to ${detail}, `}${kind} ${name} in ${namespace}` };
+        ? {
+            entrance,
+            serves,
+            rank,
+            label: name,
+            description: `${label}${detail && ` (${detail})`}, ${type} in ${namespace}`,
+          }
+        : {
+            entrance,
+            serves,
+            rank,
+            label,
+            description: `${detail && `to ${detail}, `}${kind} ${name} in ${namespace}`,
+          };
     });
 }
 
-/** Two addresses of the same rank may belong to two applications, unless the result of a folder has chosen between them. */
-function isClearlyMain({ results }: App, { entrance, serves, rank }: EntranceItem, next: EntranceItem | undefined): boolean {
+/**
+ * Two addresses of the same rank may belong to two applications, unless the result of a folder has chosen between them.
+ */
+function isClearlyMain(
+  { results }: App,
+  { entrance, serves, rank }: EntranceItem,
+  next: EntranceItem | undefined,
+): boolean {
   const { state } = results.current ?? {};
   const isOfResult = state?.type === 'done' && state.result.addresses[0]?.entrance.object === entrance.object;
   return serves === 'page' && (isOfResult || next === undefined || Math.floor(rank) < Math.floor(next.rank));
@@ -76,6 +106,7 @@ function withPages(items: readonly EntranceItem[], isNamed: boolean): readonly E
 
 function lackText(all: readonly EntranceItem[], name: string | undefined): string {
   const database = all.find(({ serves }) => serves === 'database');
-  if (database !== undefined) return `Service ${database.label} leads to a database, which has no page to open. Send a request to test it.`;
+  if (database !== undefined)
+    return `Service ${database.label} leads to a database, which has no page to open. Send a request to test it.`;
   return `The cluster has no Service, Ingress or route${name === undefined ? '' : ` ${name}`} yet. Apply one first.`;
 }

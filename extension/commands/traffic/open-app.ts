@@ -15,7 +15,8 @@ export const openApp = defineCommand({
     if (!(await app.ensureCluster())) return;
     const entrance = await entranceTarget(app, args, 'open');
     if (entrance === undefined) return;
-    if (!entrance.canOpen) return void showInformation(`A browser needs TCP, so it cannot open ${entrance.label}. Send a request instead.`);
+    if (!entrance.canOpen)
+      return void showInformation(`A browser needs TCP, so it cannot open ${entrance.label}. Send a request instead.`);
     await (await import('../../app-page/open-entrance.ts')).openEntrance(app, entrance);
   },
 });

@@ -14,7 +14,10 @@ export const sendPacketFrom = defineCommand({
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const given = argument === undefined ? undefined : await objectTarget(app, argument, title);
-    const sender = given !== undefined && isSender.test(given.plural) ? given : await pickObject(app, `${title}: from`, ['pods', 'nodes']);
+    const sender =
+      given !== undefined && isSender.test(given.plural)
+        ? given
+        : await pickObject(app, `${title}: from`, ['pods', 'nodes']);
     if (sender === undefined) return;
     const target = await pickObject(app, `Send a request from ${sender.name} to`, ['services', 'pods']);
     if (target === undefined) return;

@@ -13,6 +13,7 @@ export const sendPacket = defineCommand({
   async run(app, ...args) {
     if (!(await app.ensureCluster())) return;
     const entrance = await entranceTarget(app, args, 'send');
-    if (entrance !== undefined) await showPacketPath(app, { entrance: entrance.object, ...entrance.request, browser: 'page' });
+    if (entrance !== undefined)
+      await showPacketPath(app, { entrance: entrance.object, ...entrance.request, browser: 'page' });
   },
 });

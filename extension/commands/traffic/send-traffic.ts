@@ -20,7 +20,8 @@ export const sendTraffic = defineCommand({
     app.log('', ...lines.map((line) => `# ${line}`));
     if (isRejected) return void showWarning(lines.join(' '));
     if (picture === 'show') app.clusterView.showTab('Application');
-    if (picture === 'show' || app.clusterView.showsLiveCard) return void vscode.window.setStatusBarMessage(lines.join(' '), 12_000);
+    if (picture === 'show' || app.clusterView.showsLiveCard)
+      return void vscode.window.setStatusBarMessage(lines.join(' '), 12_000);
     // The message may outlast the cluster, and its button must not start a new one.
     void showInformation(lines.join(' '), stopTraffic.title).then((button) =>
       button === undefined || !app.lab.isRunning ? undefined : stopTraffic.run(app, ref),

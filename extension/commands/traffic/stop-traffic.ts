@@ -35,5 +35,6 @@ async function pickRunning(app: App): Promise<{ readonly target?: string } | und
     { label: 'All traffic', order: {} },
     ...rows.map(({ target, text }) => ({ label: target, detail: text, order: { target } })),
   ];
-  return (await vscode.window.showQuickPick(items, { title: ACTION_NAMES.stopTraffic, placeHolder: 'Which traffic?' }))?.order;
+  return (await vscode.window.showQuickPick(items, { title: ACTION_NAMES.stopTraffic, placeHolder: 'Which traffic?' }))
+    ?.order;
 }

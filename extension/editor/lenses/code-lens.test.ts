@@ -20,7 +20,10 @@ async function seesLenses(user: User, seconds = 2): Promise<void> {
 const item = (name: string): string => `  - { apiVersion: v1, kind: ConfigMap, metadata: { name: ${name} } }\n`;
 const texts = {
   'one.yaml': configMapText('paint'),
-  'several.yaml': together(`# Colours\n${configMapText('paint')}`, `apiVersion: v1\nkind: List\nitems:\n${item('a')}${item('b')}`),
+  'several.yaml': together(
+    `# Colours\n${configMapText('paint')}`,
+    `apiVersion: v1\nkind: List\nitems:\n${item('a')}${item('b')}`,
+  ),
   'noted.yaml': '{ apiVersion: flowcontrol.apiserver.k8s.io/v1, kind: FlowSchema, metadata: { name: calm } }',
   'template.yaml': together(configMapText('paint'), configMapText('{{ .Release.Name }}')),
   'other.yaml': 'colour: red\n',
@@ -38,7 +41,10 @@ scenario(
     const counts = [];
     for (const count of [200, 201]) {
       await user.quietly(async () => {
-        await user.writes('other.yaml', together(...Array.from({ length: count }, (_, index) => configMapText(`c${index}`))));
+        await user.writes(
+          'other.yaml',
+          together(...Array.from({ length: count }, (_, index) => configMapText(`c${index}`))),
+        );
         await user.waits(0.3);
       });
       counts.push(user.window.languages.lenses.get(user.editor.document)?.length);
@@ -50,8 +56,18 @@ scenario(
 const job =
   '{ apiVersion: batch/v1, kind: Job, metadata: { name: once }, spec: { template: { spec: { restartPolicy: Never, containers: [{ name: c, image: busybox }] } } } }\n';
 const role = '{ apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: { name: reader } }\n';
-const huge = podText('huge', '{ containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99, memory: 999Gi } } }] }');
-const shop = together(deploymentText('web', 1), serviceText('web', 'NodePort'), configMapText('paint'), job, role, huge);
+const huge = podText(
+  'huge',
+  '{ containers: [{ name: c, image: nginx, resources: { requests: { cpu: 99, memory: 999Gi } } }] }',
+);
+const shop = together(
+  deploymentText('web', 1),
+  serviceText('web', 'NodePort'),
+  configMapText('paint'),
+  job,
+  role,
+  huge,
+);
 const files = {
   'shop.yaml': together(shop, 'apiVersion: example.com/v1\nkind: Boat\nmetadata: { name: ark }\n'),
   'paint.yaml': configMapText('paint'),
@@ -102,14 +118,19 @@ scenario(
 
 const served = { 'web.yaml': together(serviceText('web', 'ClusterIP'), deploymentText('web', 1, 'ngnix')) };
 
-scenario('service-lens', 'a Service has a tick only while it has a ready pod, and its menu deletes it', { files: served }, async (user) => {
-  await user.opens('web.yaml');
-  await user.has(served['web.yaml'], 5);
-  await seesLenses(user);
-  for (const replicas of [1, 0]) {
-    await user.has(deploymentText('web', replicas), 8);
+scenario(
+  'service-lens',
+  'a Service has a tick only while it has a ready pod, and its menu deletes it',
+  { files: served },
+  async (user) => {
+    await user.opens('web.yaml');
+    await user.has(served['web.yaml'], 5);
     await seesLenses(user);
-  }
-  await clicksLens(user.answers('Delete'), 'More…');
-  await seesLenses(user);
-});
+    for (const replicas of [1, 0]) {
+      await user.has(deploymentText('web', replicas), 8);
+      await seesLenses(user);
+    }
+    await clicksLens(user.answers('Delete'), 'More…');
+    await seesLenses(user);
+  },
+);

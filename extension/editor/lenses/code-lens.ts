@@ -1,4 +1,5 @@
-// Shows one row of CodeLenses above each manifest, and keeps it up to date. A file with several manifests begins with "Apply File".
+// Shows one row of CodeLenses above each manifest, and keeps it up to date. A file with several manifests begins with
+// "Apply File".
 import { vscode } from '../../vscode.ts';
 import { host } from '#host';
 import { changedService, withEndpoints } from '../../kube/endpoints.ts';
@@ -26,15 +27,25 @@ import { type Action, createAction, lensesOfRow, MORE_COMMAND, type Row } from '
 import { applyAction, objectRow, type Presence, withPods } from './object-row.ts';
 import { adoptNamesakes, followAppliedFiles } from '../../project/applied-files.ts';
 
-/** VS Code requests CodeLenses 250 ms after the last change event, or later if it is busy. More frequent events would delay them forever. */
+/**
+ * VS Code requests CodeLenses 250 ms after the last change event, or later if it is busy. More frequent events would
+ * delay them forever.
+ */
 const refreshMs = 500;
-/** In files with more manifests, only those that differ have more than Apply, because thousands of them would slow down typing. */
+/**
+ * In files with more manifests, only those that differ have more than Apply, because thousands of them would slow down
+ * typing.
+ */
 const maxStates = 200;
 
 const emptyRow: Row = { subject: '', apply: undefined, state: undefined, suggested: undefined, menu: [] };
 const templateRow: Row = {
   ...emptyRow,
-  state: { mark: 'absent', text: 'Helm template outside a chart', tooltip: 'A chart has a Chart.yaml beside its templates folder.' },
+  state: {
+    mark: 'absent',
+    text: 'Helm template outside a chart',
+    tooltip: 'A chart has a Chart.yaml beside its templates folder.',
+  },
 };
 
 export function createCodeLenses(app: App, files: WorkspaceFiles): vscode.Disposable {
@@ -106,7 +117,10 @@ class LensProvider implements vscode.CodeLensProvider {
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
-  /** Returns complete CodeLenses with their commands. If commands are added later by `resolveCodeLens`, VS Code loses them. */
+  /**
+   * Returns complete CodeLenses with their commands. If commands are added later by `resolveCodeLens`, VS Code loses
+   * them.
+   */
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     const { uri, version } = document;
     this.#requests.noteRequest(uri.toString());
@@ -138,7 +152,10 @@ class LensProvider implements vscode.CodeLensProvider {
     vscode.Disposable.from(...this.#subscriptions, this.#changed).dispose();
   }
 
-  async #forecastsOf(document: vscode.TextDocument, outlines: readonly ManifestOutline[]): Promise<readonly (TextForecast | undefined)[]> {
+  async #forecastsOf(
+    document: vscode.TextDocument,
+    outlines: readonly ManifestOutline[],
+  ): Promise<readonly (TextForecast | undefined)[]> {
     const { lab, store, namespaces } = this.#app;
     const namespace = namespaces.of(document.uri);
     void adoptNamesakes(this.#app, document);
@@ -168,25 +185,37 @@ class LensProvider implements vscode.CodeLensProvider {
     const { showsPast, hidesExplanations: hidesCauses } = this.#app.clusterView;
     const hidesEffects = hidesCauses || this.#app.lab.hasExam;
     const trafficTo = this.#trafficTo;
-    const context = { uri, trafficTo, showsPast, hidesCauses, hidesEffects, canOpenPorts: host.hasPorts && vscode.workspace.isTrusted };
+    const context = {
+      uri,
+      trafficTo,
+      showsPast,
+      hidesCauses,
+      hidesEffects,
+      canOpenPorts: host.hasPorts && vscode.workspace.isTrusted,
+    };
     // Each use reads the settings.
     const [namespace, current] = [this.#app.namespaces.of(uri), this.#app.namespace];
     const placed = (row: Row, outline: ManifestOutline): Row => {
-      const isElsewhere = namespace !== current && !outline.namespace && refOfManifest(outline, namespace)?.namespace !== undefined;
+      const isElsewhere =
+        namespace !== current && !outline.namespace && refOfManifest(outline, namespace)?.namespace !== undefined;
       return isElsewhere ? inOtherNamespace(row, uri, { namespace, current }) : row;
     };
     let states = 0;
     const rowOf = (outline: ManifestOutline, forecast: TextForecast | undefined): Row => {
       if (outline.isTemplate) return templateRow;
       const hasState =
-        outlines.length <= maxStates || (forecast?.objects.some(({ relation }) => relation !== 'same') && states++ < maxStates);
+        outlines.length <= maxStates ||
+        (forecast?.objects.some(({ relation }) => relation !== 'same') && states++ < maxStates);
       return hasState
         ? placed(objectRow(outline, this.#presenceOf(outline, namespace), context, forecast), outline)
         : { ...emptyRow, apply: applyAction(outline, uri) };
     };
     // "Apply File" is on the first line, so that a long comment at the top does not hide it.
-    const ofFile = outlines.length > 1 && !outlines.some(({ isTemplate }) => isTemplate) && { applyFile: applyFileAction(uri, outlines) };
-    const own = outlines.map((outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const);
+    const ofFile = outlines.length > 1 &&
+      !outlines.some(({ isTemplate }) => isTemplate) && { applyFile: applyFileAction(uri, outlines) };
+    const own = outlines.map(
+      (outline, index) => [document.positionAt(outline.start).line, rowOf(outline, forecasts[index])] as const,
+    );
     return [...new Map([[0, emptyRow], ...own])].flatMap(([line, row]) =>
       lensesAt(line, lensesOfRow(line === 0 ? { ...row, ...ofFile } : row)),
     );
@@ -197,7 +226,10 @@ class LensProvider implements vscode.CodeLensProvider {
     const ref = refOfManifest(outline, namespace);
     if (ref === undefined) return outline.items > 0 ? 'unknown' : 'none';
     if (this.#phase === 'starting') return 'starting';
-    this.#watch(ref, withPods.has(ref.plural) ? [ref.plural, 'replicasets', 'pods', 'events'] : withEndpoints(ref.plural));
+    this.#watch(
+      ref,
+      withPods.has(ref.plural) ? [ref.plural, 'replicasets', 'pods', 'events'] : withEndpoints(ref.plural),
+    );
     // Until the objects are listed, it is not known whether this one exists.
     if (!withEndpoints(ref.plural).every((plural) => this.#app.store.isListed(plural))) return 'loading';
     const object = this.#app.store.get(ref.plural, keyText(ref));
@@ -242,7 +274,11 @@ class LensProvider implements vscode.CodeLensProvider {
       const service = changedService(change);
       if (service !== undefined && this.#shown.has(refText(service))) return true;
       if (!this.#shown.has(refText(refOf(plural, object)))) return false;
-      return type !== 'changed' || previous === undefined || JSON.stringify(summarize(previous)) !== JSON.stringify(summarize(object));
+      return (
+        type !== 'changed' ||
+        previous === undefined ||
+        JSON.stringify(summarize(previous)) !== JSON.stringify(summarize(object))
+      );
     });
     if (touched) this.#refresh();
   }
@@ -251,13 +287,17 @@ class LensProvider implements vscode.CodeLensProvider {
   #breaksOwner({ object, previous, type }: Change): boolean {
     const wasBroken = previous !== undefined && isBroken(previous);
     const isBrokenNow = type !== 'deleted' && isBroken(object);
-    return wasBroken !== isBrokenNow && ownersOf(object, this.#app.store).some((owner) => this.#shown.has(refText(owner)));
+    return (
+      wasBroken !== isBrokenNow && ownersOf(object, this.#app.store).some((owner) => this.#shown.has(refText(owner)))
+    );
   }
 
   /** Ends the watches for the CodeLenses when no manifest is open any more. */
   #forgetClosed(): void {
     this.#shown = new Set();
-    const open = vscode.workspace.textDocuments.some((document) => (this.#app.manifests.of(document)?.documents.length ?? 0) > 0);
+    const open = vscode.workspace.textDocuments.some(
+      (document) => (this.#app.manifests.of(document)?.documents.length ?? 0) > 0,
+    );
     if (open) {
       this.#refresh();
       return;
@@ -268,7 +308,11 @@ class LensProvider implements vscode.CodeLensProvider {
 }
 
 /** Apply says where it goes, and the menu has the way to a second copy. */
-function inOtherNamespace(row: Row, uri: vscode.Uri, { namespace, current }: Readonly<Record<'namespace' | 'current', string>>): Row {
+function inOtherNamespace(
+  row: Row,
+  uri: vscode.Uri,
+  { namespace, current }: Readonly<Record<'namespace' | 'current', string>>,
+): Row {
   const tooltip = `Its objects in ${namespace} stay as they are`;
   return {
     ...row,

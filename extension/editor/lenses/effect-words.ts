@@ -76,7 +76,9 @@ function endingsOf(objects: readonly Forecast[], hasWebhooks: boolean): readonly
   const { obstacle, effects: stopped = [] } = objects.find((each) => each.obstacle) ?? {};
   if (obstacle !== undefined && !hasWebhooks) return [`: ${obstacleWords(obstacle, stopped).texts[0]}`];
   const all = merged(objects.flatMap(({ effects }) => effects));
-  const [first, ...others] = all.filter(({ type }, index) => index === 0 || type !== 'changes').map((effect) => wordsOf(effect).texts);
+  const [first, ...others] = all
+    .filter(({ type }, index) => index === 0 || type !== 'changes')
+    .map((effect) => wordsOf(effect).texts);
   if (first === undefined) return [];
   const [whole, gist = whole] = first;
   if (hasWebhooks) return [whole, gist].map((text) => `: ${text} if webhooks agree`);
@@ -98,7 +100,10 @@ function reasonOf(obstacle: Obstacle): readonly [reason: string, note: string] {
   if (obstacle.type === 'tag') return ['no such tag', `The simulated registry has no image ${obstacle.image}.`];
   if (obstacle.type === 'mistake') return [obstacle.name.replaceAll('-', ' '), `The cause: ${obstacle.because}.`];
   const resource = obstacle.resource === 'cpu' ? 'CPU' : 'memory';
-  return [`too much ${resource}`, `Each pod requests ${obstacle.wanted}, and the largest node offers ${obstacle.most}.`];
+  return [
+    `too much ${resource}`,
+    `Each pod requests ${obstacle.wanted}, and the largest node offers ${obstacle.most}.`,
+  ];
 }
 
 function rejectedEndings({ cause, subject }: Rejection, verb: 'will' | 'may'): readonly string[] {
@@ -122,7 +127,8 @@ function merged(effects: readonly Effect[]): readonly Effect[] {
     const [first] = all;
     if (first === undefined) return [];
     if ('users' in first) return [{ ...first, users: all.flatMap((each) => ('users' in each ? each.users : [])) }];
-    if (first.type === 'changes') return [{ ...first, fields: all.flatMap((each) => ('fields' in each ? each.fields : [])) }];
+    if (first.type === 'changes')
+      return [{ ...first, fields: all.flatMap((each) => ('fields' in each ? each.fields : [])) }];
     if (first.type !== 'replacesPods' && first.type !== 'addsPods' && first.type !== 'removesPods') return all;
     const count = all.reduce((sum, each) => sum + (('count' in each ? each.count : undefined) ?? Number.NaN), 0);
     const isAtOnce = all.some((each) => 'isAtOnce' in each && each.isAtOnce);
@@ -135,9 +141,14 @@ function wordsOf(effect: Effect): Words {
 }
 
 const pods = (count: number): string => counted(count, 'pod');
-const namesOf = (users: readonly { readonly name: string }[]): readonly string[] => [...new Set(users.map(({ name }) => name))];
+const namesOf = (users: readonly { readonly name: string }[]): readonly string[] => [
+  ...new Set(users.map(({ name }) => name)),
+];
 const fieldNames = (fields: readonly FieldPath[]): string =>
-  listed([...new Set(fields.map((field) => String(field.findLast((step) => typeof step === 'string') ?? 'the object')))], 3);
+  listed(
+    [...new Set(fields.map((field) => String(field.findLast((step) => typeof step === 'string') ?? 'the object')))],
+    3,
+  );
 const fieldList = (fields: readonly FieldPath[]): string =>
   listed(
     fields.map((field) => field.join('.').replace(/\.(\d+)(?=\.|$)/g, '[$1]')),
@@ -167,7 +178,10 @@ const WORDS: { readonly [Type in Effect['type']]: (effect: Effect & { readonly t
     texts: ['the autoscaler may undo that'],
     note: `HorizontalPodAutoscaler ${autoscaler} also sets the replicas.`,
   }),
-  restartsContainers: ({ containers }) => ({ texts: [`restarts ${counted(containers.length, 'container')}`], note: 'The pod stays.' }),
+  restartsContainers: ({ containers }) => ({
+    texts: [`restarts ${counted(containers.length, 'container')}`],
+    note: 'The pod stays.',
+  }),
   changesNextJobs: () => ({ texts: ['changes only future Jobs'] }),
   changes: ({ fields }) => ({ texts: [`changes ${fieldNames(fields)}`] }),
   suspends: () => ({ texts: ['suspends it'] }),

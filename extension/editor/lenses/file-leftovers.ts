@@ -25,7 +25,9 @@ export async function leftoversOf(
     file,
     forecasts.flatMap((forecast) => forecast?.objects ?? []),
   );
-  const written = reading.documents.map((each, index) => (each.items > 0 ? forecasts[index]?.objects.map(({ names }) => names) : [each]));
+  const written = reading.documents.map((each, index) =>
+    each.items > 0 ? forecasts[index]?.objects.map(({ names }) => names) : [each],
+  );
   const found = written.includes(undefined)
     ? []
     : leftovers.find(
@@ -35,7 +37,9 @@ export async function leftoversOf(
       );
   if (found.length === 0 || !isComplete(document.getText(), reading)) return [];
   await files.send();
-  const onDisk = await reader.call('namesElsewhere', { file, kinds: found.map(({ names }) => names.kind) }).catch(() => undefined);
+  const onDisk = await reader
+    .call('namesElsewhere', { file, kinds: found.map(({ names }) => names.kind) })
+    .catch(() => undefined);
   const others = vscode.workspace.textDocuments.filter((each) => each !== document && manifests.mayHaveManifests(each));
   return onDisk === undefined
     ? []
@@ -44,18 +48,26 @@ export async function leftoversOf(
 
 /** False while the user types: a manifest has an error, or a part of the text is not recognised as a manifest. */
 function isComplete(text: string, { documents, problems }: Reading): boolean {
-  const gaps = [...documents, { start: text.length }].map(({ start }, index) => text.slice(documents[index - 1]?.end ?? 0, start));
+  const gaps = [...documents, { start: text.length }].map(({ start }, index) =>
+    text.slice(documents[index - 1]?.end ?? 0, start),
+  );
   return (
-    documents.every(({ isReadable, isTemplate, name, items }) => isReadable && !isTemplate && (name !== '' || items > 0)) &&
+    documents.every(
+      ({ isReadable, isTemplate, name, items }) => isReadable && !isTemplate && (name !== '' || items > 0),
+    ) &&
     !problems.some(({ severity, isNearMiss }) => severity === 'error' || isNearMiss) &&
     gaps.every((gap) => gap.replace(/#.*|^(?:---|\.\.\.)/gm, '').trim() === '')
   );
 }
 
 /** Above the new name of a renamed object. Otherwise between the first two manifests, or at the end of the file. */
-export function leftoverLine({ document, reading: { documents }, forecasts }: ComparedFile, [first]: readonly AppliedObject[]): number {
+export function leftoverLine(
+  { document, reading: { documents }, forecasts }: ComparedFile,
+  [first]: readonly AppliedObject[],
+): number {
   const ofKind = documents.filter(({ kind }) => kind === first?.names.kind);
-  const renamed = ofKind.find((each) => forecasts[documents.indexOf(each)]?.objects[0]?.stored === undefined) ?? ofKind[0];
+  const renamed =
+    ofKind.find((each) => forecasts[documents.indexOf(each)]?.objects[0]?.stored === undefined) ?? ofKind[0];
   const name =
     renamed === undefined
       ? -1

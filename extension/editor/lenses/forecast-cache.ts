@@ -1,5 +1,5 @@
-// Keeps the forecasts of each document while they hold, and asks the cluster for the others. It works only when the editor requests
-// CodeLenses, so a keystroke does not wait for it.
+// Keeps the forecasts of each document while they hold, and asks the cluster for the others. It works only when the
+// editor requests CodeLenses, so a keystroke does not wait for it.
 import { vscode } from '../../vscode.ts';
 import type { ApplyForecast } from '../../../lab-cluster/index.ts';
 import type { App } from '../../app.ts';
@@ -34,7 +34,9 @@ export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable
       onStale();
     };
     this.#subscriptions = vscode.Disposable.from(
-      store.onChange((changes) => changes.some(({ plural }) => plural !== 'events' && plural !== 'leases') && this.#noteChange()),
+      store.onChange(
+        (changes) => changes.some(({ plural }) => plural !== 'events' && plural !== 'leases') && this.#noteChange(),
+      ),
       // Admission also depends on objects that the store does not watch, such as namespaces and quotas.
       lab.onState((state) => {
         const before = activity;
@@ -97,7 +99,11 @@ export class ForecastCache<T extends ApplyForecast> implements vscode.Disposable
   #noteChange(): void {
     this.#changes += 1;
     for (const document of vscode.workspace.textDocuments) {
-      if (this.#reported.has(document) || [...(this.#entries.get(document)?.values() ?? [])].every((entry) => this.#holds(entry))) continue;
+      if (
+        this.#reported.has(document) ||
+        [...(this.#entries.get(document)?.values() ?? [])].every((entry) => this.#holds(entry))
+      )
+        continue;
       this.#reported.add(document);
       this.#onStale();
     }
@@ -115,6 +121,8 @@ function withoutTick<T extends ApplyForecast>(old: T | undefined): T | undefined
 function fill<T>(entries: readonly Entry<T>[], answer: Promise<readonly T[]>): void {
   const pending = answer
     .catch(() => [])
-    .then((values) => entries.forEach((entry, index) => Object.assign(entry, { value: values[index], pending: undefined })));
+    .then((values) =>
+      entries.forEach((entry, index) => Object.assign(entry, { value: values[index], pending: undefined })),
+    );
   for (const entry of entries) entry.pending = pending;
 }

@@ -1,4 +1,5 @@
-// Adds to a row of CodeLenses how its text relates to the cluster, and what Apply would do. Only a text that runs keeps its tick. Pure.
+// Adds to a row of CodeLenses how its text relates to the cluster, and what Apply would do. Only a text that runs keeps
+// its tick. Pure.
 import type { ApplyForecast, Relation } from '../../../lab-cluster/index.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import { announcementOf } from './effect-words.ts';
@@ -19,12 +20,16 @@ const UNREADABLE: State = { mark: 'differs', text: 'cannot be compared' };
 const DIFFERENCES: readonly (readonly [Relation, Difference])[] = [
   ['edited', EDITED],
   ['drifted', { text: 'changed in the cluster', tooltip: 'This text was applied, and then the cluster changed.' }],
-  ['differs', { text: 'differs from the cluster', tooltip: 'The object in the cluster was not applied from this text.' }],
+  [
+    'differs',
+    { text: 'differs from the cluster', tooltip: 'The object in the cluster was not applied from this text.' },
+  ],
   [
     'standIn',
     {
       text: 'differs, adapted to this cluster',
-      tooltip: 'kubelab has changed the object in the cluster, because it needs something that only a real cluster has.',
+      tooltip:
+        'kubelab has changed the object in the cluster, because it needs something that only a real cluster has.',
     },
   ],
   ['random', { text: 'has random values', tooltip: 'The chart makes some values anew at each upgrade.' }],
@@ -55,7 +60,10 @@ export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, c
   const isAccepted = objects.every(({ rejection, hasStandIns }) => rejection === undefined && !hasStandIns);
   const whatIf = isAccepted && !context.hidesEffects ? context.whatIf : undefined;
   if (found !== undefined)
-    return withWhatIf(withDifference(announced, context.hasOtherValues === true ? OTHER_VALUES : found, context.diff), whatIf);
+    return withWhatIf(
+      withDifference(announced, context.hasOtherValues === true ? OTHER_VALUES : found, context.diff),
+      whatIf,
+    );
   const outdated = objects.reduce((sum, { outdatedPods }) => sum + outdatedPods, 0);
   if (!isGreen || outdated === 0) return announced;
   const text = `${counted(outdated, 'pod')} ${outdated === 1 ? 'runs' : 'run'} an older version`;
@@ -64,7 +72,11 @@ export function rowWithForecast(row: Row, forecast: ApplyForecast | undefined, c
 
 /** Diff would show nothing. */
 export function isSame(forecast: ApplyForecast | undefined): boolean {
-  return forecast !== undefined && forecast.failure === undefined && forecast.objects.every(({ relation }) => relation === 'same');
+  return (
+    forecast !== undefined &&
+    forecast.failure === undefined &&
+    forecast.objects.every(({ relation }) => relation === 'same')
+  );
 }
 
 function withEffects(row: Row, { objects }: ApplyForecast): Row {
@@ -88,7 +100,9 @@ function withDifference(row: Row, { text, tooltip }: Difference, diff: Action): 
       isProblem: isBad,
       text: isBad ? `${text}, ${state.gist ?? state.text}` : text,
       gist: text,
-      tooltip: [tooltip, ...(state ? [`In the cluster: ${state.text}`] : []), 'Click to see the difference.'].join('\n'),
+      tooltip: [tooltip, ...(state ? [`In the cluster: ${state.text}`] : []), 'Click to see the difference.'].join(
+        '\n',
+      ),
       command: diff.command,
       arguments: diff.arguments ?? [],
     },

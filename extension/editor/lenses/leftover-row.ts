@@ -1,4 +1,5 @@
-// Offers to delete the objects that a file or an overlay no longer describes. `kubectl apply` leaves them in the cluster.
+// Offers to delete the objects that a file or an overlay no longer describes. `kubectl apply` leaves them in the
+// cluster.
 import { vscode } from '../../vscode.ts';
 import { counted, listed } from '../../../lab-cluster/base/text/phrases.ts';
 import { deleteManifests, type Outcome } from '../../../lab-cluster/clients/kubectl/apply.ts';
@@ -13,17 +14,25 @@ import { newAction } from '../../kube/editor-action.ts';
 
 export function followLeftovers(app: App): vscode.Disposable {
   return vscode.Disposable.from(
-    vscode.commands.registerCommand('kubelab.deleteLeftovers', (objects: readonly AppliedObject[]) => deleteLeftovers(app, objects)),
+    vscode.commands.registerCommand('kubelab.deleteLeftovers', (objects: readonly AppliedObject[]) =>
+      deleteLeftovers(app, objects),
+    ),
     vscode.commands.registerCommand('kubelab.keepLeftovers', (source: string, objects: readonly AppliedObject[]) =>
       app.leftovers.keep(source, objects),
     ),
     // The next new file gets the same name.
-    vscode.workspace.onDidCloseTextDocument(({ uri }) => uri.scheme === 'untitled' && app.leftovers.forget(String(uri))),
+    vscode.workspace.onDidCloseTextDocument(
+      ({ uri }) => uri.scheme === 'untitled' && app.leftovers.forget(String(uri)),
+    ),
   );
 }
 
 async function deleteLeftovers(app: App, objects: readonly AppliedObject[]): Promise<void> {
-  const question = { message: `Delete ${objects.length} objects?`, detail: listed(objects.map(titleOf), 12), action: 'Delete' };
+  const question = {
+    message: `Delete ${objects.length} objects?`,
+    detail: listed(objects.map(titleOf), 12),
+    action: 'Delete',
+  };
   if (objects.length > 1 && !(await app.confirm(question))) return;
   if (
     !(await confirmDeletion(
@@ -63,8 +72,21 @@ export function leftoverLenses(source: string, objects: readonly AppliedObject[]
       text: `${what} ${second === undefined ? 'is' : 'are'} still in the cluster`,
       tooltip: 'Apply does not delete an object that you have renamed or removed.',
     },
-    suggested: createAction('trash', 'Delete', 'deleteLeftovers', `Remove ${all} from the cluster (kubectl delete)`, objects),
-    last: createAction('close', 'Keep', 'keepLeftovers', `Leave ${all} in the cluster, and hide this offer`, source, objects),
+    suggested: createAction(
+      'trash',
+      'Delete',
+      'deleteLeftovers',
+      `Remove ${all} from the cluster (kubectl delete)`,
+      objects,
+    ),
+    last: createAction(
+      'close',
+      'Keep',
+      'keepLeftovers',
+      `Leave ${all} in the cluster, and hide this offer`,
+      source,
+      objects,
+    ),
     menu: [],
   });
 }

@@ -13,8 +13,14 @@ function forecastOf(name: string, relation: Relation = 'same', digest = 1): Fore
 /** The file has applied the ConfigMaps a and b. `metadata` changes both in the cluster. */
 function afterApply(metadata: object = {}) {
   const update = vi.fn<(key: string, sources: readonly (readonly [string, unknown])[]) => void>();
-  const store = { get: (_plural: string, key: string) => ({ metadata: { uid: key.replace('default/', ''), ...metadata } }) };
-  const app = { extension: { workspaceState: { get: () => [], update } }, store, namespace: 'default' } as unknown as App;
+  const store = {
+    get: (_plural: string, key: string) => ({ metadata: { uid: key.replace('default/', ''), ...metadata } }),
+  };
+  const app = {
+    extension: { workspaceState: { get: () => [], update } },
+    store,
+    namespace: 'default',
+  } as unknown as App;
   const leftovers = new Leftovers(() => app);
   leftovers.note('file', [forecastOf('a'), forecastOf('b', 'drifted'), forecastOf('typed', 'differs')]);
   const hold = vi.fn();
@@ -73,6 +79,8 @@ test.each<[string, Relation, number, Relation]>([
   ['a', 'standIn', 1, 'standIn'],
   ['typed', 'differs', 1, 'differs'],
 ])('%s with the relation %s and the digest %i counts as %s', (name, relation, digest, expected) => {
-  const corrected = afterApply().leftovers.withHistory('file', { objects: [forecastOf('b'), forecastOf(name, relation, digest)] });
+  const corrected = afterApply().leftovers.withHistory('file', {
+    objects: [forecastOf('b'), forecastOf(name, relation, digest)],
+  });
   expect(corrected?.objects.map((each) => each.relation)).toEqual(['same', expected]);
 });

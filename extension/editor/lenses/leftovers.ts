@@ -52,23 +52,33 @@ export class Leftovers {
     this.#sources.delete(source);
   }
 
-  /** An object comes from a source if it was applied with that text. The same name is not enough, because it may be half typed. */
+  /**
+   * An object comes from a source if it was applied with that text. The same name is not enough, because it may be half
+   * typed.
+   */
   note(source: string, forecasts: readonly Forecast[], applied = APPLIED): void {
     const known = this.#of(source);
     const digests = new Map(known.map(({ uid, digest }) => [uid, digest]));
     const added = forecasts.flatMap(({ names, ref, stored, relation, digest }) =>
-      ref && stored && digests.get(stored.uid) !== digest && applied.includes(relation) ? [{ names, ref, uid: stored.uid, digest }] : [],
+      ref && stored && digests.get(stored.uid) !== digest && applied.includes(relation)
+        ? [{ names, ref, uid: stored.uid, digest }]
+        : [],
     );
     const uids = new Set(added.map(({ uid }) => uid));
-    if (added.length > 0) this.#save(source, [...known.filter(({ uid }) => !uids.has(uid)), ...added].slice(-MAX_OBJECTS));
+    if (added.length > 0)
+      this.#save(source, [...known.filter(({ uid }) => !uids.has(uid)), ...added].slice(-MAX_OBJECTS));
   }
 
-  /** kubectl's record does not show whether the user has edited this text after an Apply of another file, a rewind, or stand-ins. */
+  /**
+   * kubectl's record does not show whether the user has edited this text after an Apply of another file, a rewind, or
+   * stand-ins.
+   */
   withHistory<T extends ApplyForecast>(source: string, forecast: T | undefined): T | undefined {
     if (forecast === undefined || forecast.objects.every(({ relation }) => APPLIED.includes(relation))) return forecast;
     const corrected = (object: Forecast): Forecast => {
       const { relation, stored, digest } = object;
-      const known = stored && !APPLIED.includes(relation) ? this.#of(source).find(({ uid }) => uid === stored.uid) : undefined;
+      const known =
+        stored && !APPLIED.includes(relation) ? this.#of(source).find(({ uid }) => uid === stored.uid) : undefined;
       if (known === undefined) return object;
       if (known.digest !== digest) return { ...object, relation: 'edited' };
       return relation === 'standIn' ? object : { ...object, relation: 'drifted' };
@@ -102,7 +112,9 @@ export class Leftovers {
   /** The other sources that have applied one of these objects. */
   sharers(source: string, objects: readonly AppliedObject[]): readonly string[] {
     const uids = new Set(objects.map(({ uid }) => uid));
-    return [...this.#sources].flatMap(([other, own]) => (other !== source && own.some(({ uid }) => uids.has(uid)) ? [other] : []));
+    return [...this.#sources].flatMap(([other, own]) =>
+      other !== source && own.some(({ uid }) => uids.has(uid)) ? [other] : [],
+    );
   }
 
   get #sources(): Map<string, readonly AppliedObject[]> {

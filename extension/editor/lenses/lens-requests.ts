@@ -1,9 +1,13 @@
-// Announces changed CodeLenses until VS Code has requested them. VS Code requests them some time after an announcement, and drops that
-// request if the editor loses the focus meanwhile. Without another announcement, the old state would stay on the screen.
+// Announces changed CodeLenses until VS Code has requested them. VS Code requests them some time after an announcement,
+// and drops that request if the editor loses the focus meanwhile. Without another announcement, the old state would
+// stay on the screen.
 
 /** Longer than VS Code's usual delay, because each announcement restarts that delay. */
 const firstRepeatMs = 2000;
-/** Each pause is twice the one before. VS Code never requests CodeLenses if the user has switched them off, so there is a limit. */
+/**
+ * Each pause is twice the one before. VS Code never requests CodeLenses if the user has switched them off, so there is
+ * a limit.
+ */
 const maxRepeats = 5;
 
 export class LensRequests {
@@ -34,7 +38,10 @@ export class LensRequests {
     this.#stale.delete(uri);
   }
 
-  /** VS Code drops a slow answer at its next request. So all providers that share `answers` announce nothing until it is there. */
+  /**
+   * VS Code drops a slow answer at its next request. So all providers that share `answers` announce nothing until it is
+   * there.
+   */
   protect<T>(answer: Promise<T>): Promise<T> {
     this.#answers.add(answer);
     return answer.finally(() => this.#answers.delete(answer));

@@ -6,7 +6,9 @@ import type { ProblemRow } from '../../../lab-cluster/index.ts';
 import { rollbackGoal } from '../../../lab-cluster/base/text/remedy.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
 
-/** About what fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
+/**
+ * About what fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row.
+ */
 const ROOM_CHARACTERS = 68;
 
 /** Its arguments are the title of the menu and the actions. */
@@ -94,15 +96,23 @@ function lensesWith(row: Row, has: (detail: (typeof DETAILS)[number]) => boolean
     });
   const menu = isApplyInMenu && apply !== undefined ? [apply, ...row.menu] : row.menu;
   const tooltip = menu.flatMap(({ title, isRare }) => (isRare ? [] : title)).join(', ');
-  const more = menu.length === 0 ? undefined : { title: `${MORE_ACTIONS}…`, command: MORE_COMMAND, arguments: [subject, menu], tooltip };
+  const more =
+    menu.length === 0
+      ? undefined
+      : { title: `${MORE_ACTIONS}…`, command: MORE_COMMAND, arguments: [subject, menu], tooltip };
   // A problem keeps its Why?, and a row without a menu has no other place for its action.
   const isSuggested = has('suggestion') || state?.isProblem === true || more === undefined;
   const shownRequests = has('second request') ? requests : requests.slice(0, 1);
   const actions = new Set([has('trial') ? trial : undefined, isSuggested ? suggested : undefined, ...shownRequests]);
-  return [...first, state && stateLens(state, has('state')), ...actions, last ?? more].filter((lens) => lens !== undefined);
+  return [...first, state && stateLens(state, has('state')), ...actions, last ?? more].filter(
+    (lens) => lens !== undefined,
+  );
 }
 
-function stateLens({ mark, text, gist = text, isProblem: _isProblem, ...link }: State, isWhole: boolean): vscode.Command {
+function stateLens(
+  { mark, text, gist = text, isProblem: _isProblem, ...link }: State,
+  isWhole: boolean,
+): vscode.Command {
   const shown = isWhole ? text : gist;
   const tooltip = [shown === text ? [] : text, link.tooltip ?? []].flat().join('\n');
   return { command: '', ...link, title: MARKS[mark] + GAP + plain(shown), tooltip };
@@ -118,19 +128,37 @@ function widthOf(lenses: readonly vscode.Command[]): number {
   return lenses.map(({ title }) => title.replace(/^\$\(.*?\)/, '  ')).join(' | ').length;
 }
 
-export function createAction(icon: string, title: string, command: string, tooltip: string, ...values: unknown[]): Action {
+export function createAction(
+  icon: string,
+  title: string,
+  command: string,
+  tooltip: string,
+  ...values: unknown[]
+): Action {
   return { icon, title, command: `kubelab.${command}`, tooltip, arguments: values };
 }
 
 export function rehearseAction(uri: vscode.Uri): Action {
-  return createAction('beaker', 'Rehearse', 'rehearse', 'Test rollouts, drains and node failures for downtime (kubelab test)', uri);
+  return createAction(
+    'beaker',
+    'Rehearse',
+    'rehearse',
+    'Test rollouts, drains and node failures for downtime (kubelab test)',
+    uri,
+  );
 }
 
 /** Beside a problem, it reads as the repair. So there it needs a revision that has worked. */
 export function undoAction(ref: ObjectRef, problem: ProblemRow | undefined): Action | undefined {
   if (problem !== undefined && rollbackGoal(problem.remedy) === undefined) return undefined;
   if (!['deployments', 'statefulsets', 'daemonsets'].includes(ref.plural)) return undefined;
-  return createAction('discard', ACTION_NAMES.undoRollout, 'undoRollout', `Roll ${ref.name} back (kubectl rollout undo)`, ref);
+  return createAction(
+    'discard',
+    ACTION_NAMES.undoRollout,
+    'undoRollout',
+    `Roll ${ref.name} back (kubectl rollout undo)`,
+    ref,
+  );
 }
 
 export function whyAction(ref: ObjectRef, problem: ProblemRow): Action {

@@ -1,4 +1,5 @@
-// Tests the row of CodeLenses for each state of an object, and for each forecast of its Apply. The answers are model-labelled.
+// Tests the row of CodeLenses for each state of an object, and for each forecast of its Apply. The answers are
+// model-labelled.
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Forecast } from '../../../lab-cluster/index.ts';
@@ -23,10 +24,15 @@ interface Case extends Partial<RowContext> {
 }
 
 const OUTLINE = fromYaml<ManifestOutline>('start: 0, name: web, items: 0, note: "", isTemplate: false');
-const CONTEXT = fromYaml<RowContext>('uri: web.yaml, showsPast: false, hidesCauses: false, hidesEffects: false, canOpenPorts: false');
-const SAME = fromYaml<Forecast>('names: {kind: Deployment, name: web}, relation: same, effects: [], webhooks: [], outdatedPods: 0');
+const CONTEXT = fromYaml<RowContext>(
+  'uri: web.yaml, showsPast: false, hidesCauses: false, hidesEffects: false, canOpenPorts: false',
+);
+const SAME = fromYaml<Forecast>(
+  'names: {kind: Deployment, name: web}, relation: same, effects: [], webhooks: [], outdatedPods: 0',
+);
 
-const completed = (forecasts: readonly Partial<Forecast>[]): readonly Forecast[] => forecasts.map((each) => ({ ...SAME, ...each }));
+const completed = (forecasts: readonly Partial<Forecast>[]): readonly Forecast[] =>
+  forecasts.map((each) => ({ ...SAME, ...each }));
 
 /** A line has the object, and then the fields of `Case`. */
 function rowFacts(line: string): NamedFacts {
@@ -35,7 +41,8 @@ function rowFacts(line: string): NamedFacts {
   const { outline, presence, stored, forecasts = [{}], failure, ...context } = fromYaml<Case>(fields);
   const ref = { plural: `${object.kind.toLowerCase().replace(/s$/, 'se')}s`, namespace: 'default', name: 'web' };
   const found = presence ?? { ref, object, problem: undefined, assumption: undefined, ...stored };
-  const forecast = forecasts === null ? undefined : { objects: completed(forecasts), ...(failure !== undefined && { failure }) };
+  const forecast =
+    forecasts === null ? undefined : { objects: completed(forecasts), ...(failure !== undefined && { failure }) };
   const row = objectRow({ ...OUTLINE, kind: object.kind, ...outline }, found, { ...CONTEXT, ...context }, forecast);
   const lenses = lensesOfRow(row);
   expect(row.state?.text ?? '').toContain(row.state?.gist?.replace(/ now$/, '') ?? '');
@@ -78,14 +85,29 @@ const titlesOf = (row: Parameters<typeof lensesOfRow>[0]): string =>
 test.each<[State, string]>([
   [{ mark: 'plain', text: 'edited' }, 'Apply File (2 objects) | Apply | edited | Diff | More…'],
   [{ mark: 'plain', text: 'not in the cluster' }, 'Apply File (2 objects) | Apply | not in the cluster | More…'],
-  [{ mark: 'plain', text: '12 pods run an older version' }, 'Apply File (2 objects) | 12 pods run an older version | More…'],
   [
-    { mark: 'failing', isProblem: true, text: '0/3 ready, failing: CreateContainerError', gist: 'failing: CreateContainerError' },
+    { mark: 'plain', text: '12 pods run an older version' },
+    'Apply File (2 objects) | 12 pods run an older version | More…',
+  ],
+  [
+    {
+      mark: 'failing',
+      isProblem: true,
+      text: '0/3 ready, failing: CreateContainerError',
+      gist: 'failing: CreateContainerError',
+    },
     'Apply File | failing: CreateContainerError | Diff | More…',
   ],
 ])('a crowded first row drops details, and changes no word: %j', (state, expected) => {
   const applyFile = { ...action('Apply File'), detail: ' (2 objects)' };
-  const row = { subject: '', applyFile, apply: action('Apply'), state, suggested: action('Diff'), menu: [action('Diff')] };
+  const row = {
+    subject: '',
+    applyFile,
+    apply: action('Apply'),
+    state,
+    suggested: action('Diff'),
+    menu: [action('Diff')],
+  };
   expect(titlesOf(row)).toBe(expected);
   const menu = lensesOfRow(row).at(-1)?.arguments?.[1];
   expect(menu).toEqual(expected.includes('| Apply |') ? row.menu : [row.apply, ...row.menu]);
@@ -96,5 +118,7 @@ test.each([
   ['has no external address', action('Why?'), 'Apply | has no external address | Why? | Open My App | More…'],
 ])('the row of a Service with the state "%s" keeps Open My App', (text, why, expected) => {
   const state = { mark: 'plain', isProblem: why !== undefined, text } as const;
-  expect(titlesOf({ subject: '', apply: action('Apply'), state, suggested: why ?? requests[0], requests, menu: requests })).toBe(expected);
+  expect(
+    titlesOf({ subject: '', apply: action('Apply'), state, suggested: why ?? requests[0], requests, menu: requests }),
+  ).toBe(expected);
 });

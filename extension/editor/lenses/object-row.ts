@@ -9,8 +9,22 @@ import { refOf } from '../../kube/owners.ts';
 import { shownState, summarize, type Surroundings, withoutServiceType } from '../../kube/summary.ts';
 import { assumedLines, problemLines } from '../../kube/verdict-texts.ts';
 import { isSame, rowWithForecast } from './forecast-row.ts';
-import { type Action, createAction, LOADING, type Row, rehearseAction, type State, undoAction, whyAction } from './lens-row.ts';
-import { ACTION_NAMES, type ActionCommand, type ObjectAction, objectActionsIn } from '../../../lab-cluster/base/text/object-actions.ts';
+import {
+  type Action,
+  createAction,
+  LOADING,
+  type Row,
+  rehearseAction,
+  type State,
+  undoAction,
+  whyAction,
+} from './lens-row.ts';
+import {
+  ACTION_NAMES,
+  type ActionCommand,
+  type ObjectAction,
+  objectActionsIn,
+} from '../../../lab-cluster/base/text/object-actions.ts';
 import { actionStateOf } from '../../kube/action-state.ts';
 
 /** Resources whose state depends on their pods. */
@@ -49,7 +63,12 @@ export interface RowContext {
   readonly trafficTo?: readonly string[] | undefined;
 }
 
-export function objectRow(outline: ManifestOutline, presence: Presence, context: RowContext, forecast?: ApplyForecast): Row {
+export function objectRow(
+  outline: ManifestOutline,
+  presence: Presence,
+  context: RowContext,
+  forecast?: ApplyForecast,
+): Row {
   const { uri, hidesCauses } = context;
   const target: LensTarget = { uri: uri.toString(), start: outline.start };
   const stored = typeof presence === 'string' ? undefined : presence;
@@ -62,8 +81,20 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
   const among = (...names: readonly ActionCommand[]) =>
     actions.filter(({ command }) => names.some((name) => command === `kubelab.${name}`));
   const [main] = among('openApp', 'revealSecret', 'addLoad', 'followLogs');
-  const preview = createAction('eye', 'Preview Application', 'previewApplication', 'Draw the application without applying it', uri);
-  const remove = createAction('trash', 'Delete', 'deleteDocument', 'Remove it from the cluster (kubectl delete)', target);
+  const preview = createAction(
+    'eye',
+    'Preview Application',
+    'previewApplication',
+    'Draw the application without applying it',
+    uri,
+  );
+  const remove = createAction(
+    'trash',
+    'Delete',
+    'deleteDocument',
+    'Remove it from the cluster (kubectl delete)',
+    target,
+  );
   const isUnchanged = isSame(forecast);
   const ofManifest = [isUnchanged ? undefined : diff, stored ? undefined : preview, rehearse, note];
   // Above a manifest, this action edits the file and not the stored Secret.
@@ -86,7 +117,13 @@ export function objectRow(outline: ManifestOutline, presence: Presence, context:
     requests: among('openApp', 'sendPacket'),
     menu: menu.filter((action) => action !== undefined),
   };
-  const whatIf = createAction('git-compare', 'What if?', 'whatIf', 'Try this file on a copy of the cluster, before you apply it', uri);
+  const whatIf = createAction(
+    'git-compare',
+    'What if?',
+    'whatIf',
+    'Try this file on a copy of the cluster, before you apply it',
+    uri,
+  );
   return rowWithForecast(row, forecast, { diff, whatIf, hidesEffects: context.hidesEffects });
 }
 
@@ -138,7 +175,8 @@ function stateOf(presence: Exclude<Presence, 'none'>, context: RowContext): Stat
   if (presence === 'unknown') return undefined;
   if (presence === 'starting') return { mark: 'loading', text: 'the cluster is starting' };
   if (presence === 'loading') return LOADING;
-  const state: State = presence === 'absent' ? { mark: 'absent', text: 'not in the cluster' } : storedState(presence, context);
+  const state: State =
+    presence === 'absent' ? { mark: 'absent', text: 'not in the cluster' } : storedState(presence, context);
   // The CodeLens shows the present, even while the cluster view shows the past.
   return context.showsPast ? { ...state, text: `${state.text} now`, gist: `${state.gist ?? state.text} now` } : state;
 }

@@ -1,5 +1,5 @@
-// Makes random edits, applies, rollbacks and terminal commands. The CodeLens must announce what Apply then does, and must have no tick
-// while `kubectl diff` shows a difference. KUBELAB_SEED chooses other runs.
+// Makes random edits, applies, rollbacks and terminal commands. The CodeLens must announce what Apply then does, and
+// must have no tick while `kubectl diff` shows a difference. KUBELAB_SEED chooses other runs.
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../lab-cluster/index.ts';
 import { sampleRng, sliceOf } from '../../../lab-cluster/testing/slice.ts';
@@ -73,19 +73,24 @@ async function runsLine(user: User, line: string): Promise<string> {
 }
 
 async function podsOf(user: User): Promise<readonly string[]> {
-  return ((await user.get('/api/v1/namespaces/default/pods')) as { items: KubeObject[] }).items.map(({ metadata }) => metadata.uid);
+  return ((await user.get('/api/v1/namespaces/default/pods')) as { items: KubeObject[] }).items.map(
+    ({ metadata }) => metadata.uid,
+  );
 }
 
 /** Clicks the Apply of one row, and compares what happens with its announcement. */
 async function checksApply(user: User, row: number, kind: Kind, values: Values): Promise<void> {
   const lens =
-    [...lensRowsOf(user).values()][row]?.find(({ command }) => /applyDocument|applySource/.test(command)) ?? expect.fail('no Apply');
+    [...lensRowsOf(user).values()][row]?.find(({ command }) => /applyDocument|applySource/.test(command)) ??
+    expect.fail('no Apply');
   const words = `${lens.title}\n${lens.tooltip}`;
   const before = await podsOf(user);
   const accepted: boolean[] = [];
   const listener = user.app.sentManifests.event(({ isAccepted }) => accepted.push(isAccepted));
   const shown = user.editor.document.uri;
-  await user.does(`clicks ${words}`, () => user.window.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])));
+  await user.does(`clicks ${words}`, () =>
+    user.window.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])),
+  );
   listener.dispose();
   await user.does('returns to the file', () => user.window.window.showTextDocument(shown));
   await settles(user);
@@ -95,67 +100,86 @@ async function checksApply(user: User, row: number, kind: Kind, values: Values):
   const after = await podsOf(user);
   const count = (verb: string): number => Number(new RegExp(`${verb} (\\d+) pod`).exec(words)?.[1] ?? 0);
   expect(
-    { gone: before.filter((uid) => !after.includes(uid)).length, come: after.filter((uid) => !before.includes(uid)).length },
+    {
+      gone: before.filter((uid) => !after.includes(uid)).length,
+      come: after.filter((uid) => !before.includes(uid)).length,
+    },
     words,
   ).toEqual({
     gone: count('Replaces') + count('Removes'),
     come: count('Replaces') + count('Adds'),
   });
   if (words.includes('keeps the old value') && count('Replaces') + count('Adds') === 0 && after.length > 0)
-    expect(await runsLine(user, `kubectl exec ${kind.toLowerCase()}/web -- printenv colour | grep -x ${values.colour}`)).toBe('1');
+    expect(
+      await runsLine(user, `kubectl exec ${kind.toLowerCase()}/web -- printenv colour | grep -x ${values.colour}`),
+    ).toBe('1');
 }
 
-const cases = ['1.34', 'latest'].flatMap((release) => (['file', 'overlay', 'chart'] as const).map((form) => ({ release, form })));
+const cases = ['1.34', 'latest'].flatMap((release) =>
+  (['file', 'overlay', 'chart'] as const).map((form) => ({ release, form })),
+);
 
-test.for(sliceOf('applies', cases, 2))('the CodeLens of a $form is true on $release', { timeout: 300_000 }, async ({ release, form }) => {
-  const rng = sampleRng(`applies ${release} ${form}`);
-  const pick = <T>(all: readonly T[]): T => all[rng.below(all.length)] as T;
-  const kind = pick<Kind>(['Deployment', 'Deployment', 'StatefulSet', 'DaemonSet']);
-  const { edited, textOf, others, diff, command } = FORMS[form];
-  const workload = `${kind.toLowerCase()}/web`;
-  const files = { ...others(kind), [edited]: textOf(kind, FIRST) };
-  const settings = { 'kubelab.kubernetes': release, 'kubelab.openClusterViewOnApply': false };
-  await withUser({ files, settings }, async (user) => {
-    const checksTick = async (): Promise<boolean> => {
-      const isReady = [...lensRowsOf(user).values()].every((row) => row.some(({ title }) => /\$\(circle-filled\)|1 key/.test(title)));
-      if (isReady) expect(await runsLine(user, diff)).toBe('0');
-      return isReady;
-    };
-    await user.runs('openKubelabTerminal');
-    await user.opens(edited);
-    await user.waits(1);
-    await clicksLens(user, form === 'chart' ? 'Install' : 'Apply');
-    await settles(user);
-    expect(await checksTick()).toBe(true);
-    let values = FIRST;
-    for (let round = 0; round < ROUNDS; round++) {
-      const line = pick([
-        `kubectl scale ${workload} --replicas=${rng.below(4)}`,
-        `kubectl set image ${workload} web=nginx:1.26`,
-        `kubectl rollout ${pick(['undo', 'undo', 'restart'])} ${workload}`,
-        `kubectl label ${workload} round=${round} --overwrite`,
-        command,
-      ]);
-      if (rng.below(2) === 0) {
-        await runsLine(user, line);
-        await settles(user);
+test.for(sliceOf('applies', cases, 2))(
+  'the CodeLens of a $form is true on $release',
+  { timeout: 300_000 },
+  async ({ release, form }) => {
+    const rng = sampleRng(`applies ${release} ${form}`);
+    const pick = <T>(all: readonly T[]): T => all[rng.below(all.length)] as T;
+    const kind = pick<Kind>(['Deployment', 'Deployment', 'StatefulSet', 'DaemonSet']);
+    const { edited, textOf, others, diff, command } = FORMS[form];
+    const workload = `${kind.toLowerCase()}/web`;
+    const files = { ...others(kind), [edited]: textOf(kind, FIRST) };
+    const settings = { 'kubelab.kubernetes': release, 'kubelab.openClusterViewOnApply': false };
+    await withUser({ files, settings }, async (user) => {
+      const checksTick = async (): Promise<boolean> => {
+        const isReady = [...lensRowsOf(user).values()].every((row) =>
+          row.some(({ title }) => /\$\(circle-filled\)|1 key/.test(title)),
+        );
+        if (isReady) expect(await runsLine(user, diff)).toBe('0');
+        return isReady;
+      };
+      await user.runs('openKubelabTerminal');
+      await user.opens(edited);
+      await user.waits(1);
+      await clicksLens(user, form === 'chart' ? 'Install' : 'Apply');
+      await settles(user);
+      expect(await checksTick()).toBe(true);
+      let values = FIRST;
+      for (let round = 0; round < ROUNDS; round++) {
+        const line = pick([
+          `kubectl scale ${workload} --replicas=${rng.below(4)}`,
+          `kubectl set image ${workload} web=nginx:1.26`,
+          `kubectl rollout ${pick(['undo', 'undo', 'restart'])} ${workload}`,
+          `kubectl label ${workload} round=${round} --overwrite`,
+          command,
+        ]);
+        if (rng.below(2) === 0) {
+          await runsLine(user, line);
+          await settles(user);
+          await checksTick();
+        }
+        const edit = (): Partial<Values> =>
+          pick([
+            { replicas: String(rng.below(4)) },
+            { image: pick(['nginx:1.26', 'nginx:1.27', 'nginx:1.28', BROKEN]) },
+            { colour: `tone${round}` },
+            { extra: pick(['', '', 'revisionHistoryLimit: 10', ...HOLDS[kind]]) },
+            { app: pick(['web', 'web', 'shop']) },
+          ]);
+        values = {
+          ...values,
+          app: 'web',
+          ...(values.image === BROKEN && { image: FIRST.image }),
+          ...edit(),
+          ...edit(),
+        };
+        await user.replaces(user.editor.document.getText(), textOf(kind, values));
+        await user.waits(1);
+        await user.saves();
+        await checksTick();
+        for (let row = 0; row < lensRowsOf(user).size; row++) await checksApply(user, row, kind, values);
         await checksTick();
       }
-      const edit = (): Partial<Values> =>
-        pick([
-          { replicas: String(rng.below(4)) },
-          { image: pick(['nginx:1.26', 'nginx:1.27', 'nginx:1.28', BROKEN]) },
-          { colour: `tone${round}` },
-          { extra: pick(['', '', 'revisionHistoryLimit: 10', ...HOLDS[kind]]) },
-          { app: pick(['web', 'web', 'shop']) },
-        ]);
-      values = { ...values, app: 'web', ...(values.image === BROKEN && { image: FIRST.image }), ...edit(), ...edit() };
-      await user.replaces(user.editor.document.getText(), textOf(kind, values));
-      await user.waits(1);
-      await user.saves();
-      await checksTick();
-      for (let row = 0; row < lensRowsOf(user).size; row++) await checksApply(user, row, kind, values);
-      await checksTick();
-    }
-  });
-});
+    });
+  },
+);

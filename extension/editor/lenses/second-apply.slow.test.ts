@@ -12,7 +12,8 @@ const scenario = scenariosIn(import.meta.dirname, OTHER_LINES);
 const web = deploymentText('web', 3, 'nginx:1.27', '          envFrom: [{ configMapRef: { name: paint } }]\n');
 
 const overlays = {
-  'base/kustomization.yaml': 'resources: [web.yaml]\nconfigMapGenerator:\n  - name: paint\n    literals:\n      - colour=red\n',
+  'base/kustomization.yaml':
+    'resources: [web.yaml]\nconfigMapGenerator:\n  - name: paint\n    literals:\n      - colour=red\n',
   'base/web.yaml': web,
   'dev/kustomization.yaml': 'resources: [../base, space.yaml]\nnamespace: dev\nnamePrefix: dev-\n',
   'dev/space.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: { name: dev }\n',
@@ -36,17 +37,26 @@ scenario('base', 'a base speaks for the overlay that was applied', { files: over
   await edits(user, 'web.ya', '');
 });
 
-const many = { 'many.yaml': together(...Array.from({ length: 201 }, (_, index) => configMapText(`c${index}`, `tone${index}.`))) };
+const many = {
+  'many.yaml': together(...Array.from({ length: 201 }, (_, index) => configMapText(`c${index}`, `tone${index}.`))),
+};
 
-scenario('large-file', 'in a large file, an edit sends only its manifest to the cluster', { files: many, settings }, async (user) => {
-  await user.has(many['many.yaml'], 1);
-  await user.opens('many.yaml');
-  await looks(user, 2);
-  const calls = vi.spyOn(user.app.lab, 'call');
-  await edits(user, 'tone100.', 'blue');
-  const asked = calls.mock.calls.flatMap(([method, params]) => (method === 'forecastTexts' ? (params as { texts: string[] }).texts : []));
-  expect(new Set(asked)).toEqual(new Set([configMapText('c100', 'blue')]));
-});
+scenario(
+  'large-file',
+  'in a large file, an edit sends only its manifest to the cluster',
+  { files: many, settings },
+  async (user) => {
+    await user.has(many['many.yaml'], 1);
+    await user.opens('many.yaml');
+    await looks(user, 2);
+    const calls = vi.spyOn(user.app.lab, 'call');
+    await edits(user, 'tone100.', 'blue');
+    const asked = calls.mock.calls.flatMap(([method, params]) =>
+      method === 'forecastTexts' ? (params as { texts: string[] }).texts : [],
+    );
+    expect(new Set(asked)).toEqual(new Set([configMapText('c100', 'blue')]));
+  },
+);
 
 test('compares again in another timeline, where the same resourceVersion has other values', () =>
   withUser({ files: { 'paint.yaml': configMapText('paint', 'blue') }, settings }, async (user) => {
@@ -73,17 +83,22 @@ metadata: { name: web }
 spec: { defaultBackend: { service: { name: web, port: { number: 80 } } } }
 `;
 
-scenario('ingress', 'a working Ingress shows its address, and offers its page', { files: { 'in.yaml': oldIngress } }, async (user) => {
-  await user.has(together(deploymentText('web', 1), serviceText('web', 'ClusterIP')));
-  await user.quietly(() => user.runs('openClusterView'));
-  await user.opens('in.yaml');
-  await user.runs('applyFile');
-  await user.replaces('extensions/v1beta1', 'networking.k8s.io/v1');
-  await applies(user);
-  await user.call('skip', { ms: 70_000 });
-  await looks(user, 2);
-  await clicksLens(user, 'Open My App');
-});
+scenario(
+  'ingress',
+  'a working Ingress shows its address, and offers its page',
+  { files: { 'in.yaml': oldIngress } },
+  async (user) => {
+    await user.has(together(deploymentText('web', 1), serviceText('web', 'ClusterIP')));
+    await user.quietly(() => user.runs('openClusterView'));
+    await user.opens('in.yaml');
+    await user.runs('applyFile');
+    await user.replaces('extensions/v1beta1', 'networking.k8s.io/v1');
+    await applies(user);
+    await user.call('skip', { ms: 70_000 });
+    await looks(user, 2);
+    await clicksLens(user, 'Open My App');
+  },
+);
 
 test('announces the rejection of a removed API version', () =>
   withUser({ files: { 'in.yaml': oldIngress }, settings }, async (user) => {
@@ -94,7 +109,10 @@ test('announces the rejection of a removed API version', () =>
 test('keeps an object that another overlay uses, and asks before a manifest deletes its whole overlay', () => {
   const files = Object.fromEntries(
     ['dev', 'prod', 'common'].flatMap((name) => [
-      [`${name}/kustomization.yaml`, `namespace: default\nresources: [own.yaml${name === 'common' ? '' : ', ../common'}]\n`],
+      [
+        `${name}/kustomization.yaml`,
+        `namespace: default\nresources: [own.yaml${name === 'common' ? '' : ', ../common'}]\n`,
+      ],
       [`${name}/own.yaml`, configMapText(name)],
     ]),
   );
@@ -119,14 +137,19 @@ const demanding = {
   ),
 };
 
-scenario('made-up', 'compares and upgrades a release with a made-up value', { files: demanding, settings }, async (user) => {
-  await user.quietly(() => user.runs('applySource', user.uri('notes')));
-  await user.opens('notes/values.yaml');
-  await looks(user, 10);
-  await edits(user, 'replicas: 1', 'replicas: 2');
-  await applies(user);
-  await edits(user, '""', 'Kim');
-});
+scenario(
+  'made-up',
+  'compares and upgrades a release with a made-up value',
+  { files: demanding, settings },
+  async (user) => {
+    await user.quietly(() => user.runs('applySource', user.uri('notes')));
+    await user.opens('notes/values.yaml');
+    await looks(user, 10);
+    await edits(user, 'replicas: 1', 'replicas: 2');
+    await applies(user);
+    await edits(user, '""', 'Kim');
+  },
+);
 
 const outdated = {
   'k8s/note.yaml': configMapText('note'),
@@ -135,11 +158,16 @@ const outdated = {
   'k8s/app/blue.yaml': configMapText('paint', 'blue'),
 };
 
-scenario('old-patch', 'a folder leads to the line of an outdated patch', { files: outdated, settings }, async (user) => {
-  await user.runs('applySource', user.uri('k8s'));
-  await user.clicks('Open the Line');
-  await looks(user);
-});
+scenario(
+  'old-patch',
+  'a folder leads to the line of an outdated patch',
+  { files: outdated, settings },
+  async (user) => {
+    await user.runs('applySource', user.uri('k8s'));
+    await user.clicks('Open the Line');
+    await looks(user);
+  },
+);
 
 /** Makes each call of the method take a second, and counts them. */
 function slowDown(worker: object, slow: string): { calls: number } {
@@ -208,6 +236,8 @@ test.each([
     expect(await titles(user)).toContain(forecast);
     await applies(user);
     await user.call('skip', { ms: 60_000 });
-    expect((await user.call('why', { object: 'deployments/default/web' }))?.verdict).toBe(forecast.includes('will') ? 'broken' : 'works');
+    expect((await user.call('why', { object: 'deployments/default/web' }))?.verdict).toBe(
+      forecast.includes('will') ? 'broken' : 'works',
+    );
   }),
 );

@@ -11,4 +11,6 @@ test.each([
   ['PersistentVolumeClaim', 'data', 'data-pvc.yaml'],
   ['Pod', 'podinfo', 'podinfo-pod.yaml'],
   ['ClusterRole', 'system:node', 'system_node-clusterrole.yaml'],
-])('the %s %s is saved as %s', (kind, name, file) => expect(manifestFileName({ kind, metadata: { name } } as never)).toBe(file));
+])('the %s %s is saved as %s', (kind, name, file) =>
+  expect(manifestFileName({ kind, metadata: { name } } as never)).toBe(file),
+);

@@ -18,7 +18,11 @@ const KIND_WORDS: Readonly<Record<string, readonly string[]>> = {
 
 /** `web-service.yaml`, both for the Service `web` and for the Service `web-service`. */
 export function manifestFileName({ kind, metadata: { name } }: Pick<KubeObject, 'kind' | 'metadata'>): string {
-  const words = [...(KIND_WORDS[kind] ?? []), kind.toLowerCase(), kind.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase()];
+  const words = [
+    ...(KIND_WORDS[kind] ?? []),
+    kind.toLowerCase(),
+    kind.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase(),
+  ];
   const hasKind = words.some((word) => new RegExp(`(?:^|-)${word}s?(?:-|$)`).test(name));
   return portableName(`${hasKind ? name : `${name}-${words[0]}`}.yaml`);
 }

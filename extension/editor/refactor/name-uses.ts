@@ -1,4 +1,5 @@
-// Find All References and Rename: sends the question with the files that count to the manifest worker, and converts its answer.
+// Find All References and Rename: sends the question with the files that count to the manifest worker, and converts its
+// answer.
 import { vscode } from '../../vscode.ts';
 import { maxCheckedCharacters } from '../../../lab-cluster/clients/kubectl/yaml-text.ts';
 import { liveScheme } from '../../../lab-cluster/manifests/validation/live-edit.ts';
@@ -24,10 +25,18 @@ export async function findReferences(cursor: Cursor, includeDeclaration: boolean
     .map((place) => new vscode.Location(vscode.Uri.parse(place.file), rangeOfPlace(place)));
 }
 
-export async function prepareRename({ app, document, position }: Cursor): Promise<{ range: vscode.Range; placeholder: string }> {
+export async function prepareRename({
+  app,
+  document,
+  position,
+}: Cursor): Promise<{ range: vscode.Range; placeholder: string }> {
   const text = document.getText();
   if (text.length > maxCheckedCharacters) throw new Error('This file is too large to rename anything in it.');
-  const found = await app.reader.call('renamable', { file: document.uri.toString(), text, offset: document.offsetAt(position) });
+  const found = await app.reader.call('renamable', {
+    file: document.uri.toString(),
+    text,
+    offset: document.offsetAt(position),
+  });
   if ('problem' in found) throw new Error(found.problem);
   return { range: rangeOfPlace(found), placeholder: found.name };
 }
@@ -40,15 +49,24 @@ export async function renameEdits(cursor: Cursor, name: string): Promise<vscode.
   if (document.uri.scheme === liveScheme && renaming.kind !== 'label')
     throw new Error(`A ${renaming.kind} in the cluster can’t be renamed. Rename it in its file, and apply that.`);
   const edit = new vscode.WorkspaceEdit();
-  for (const change of renaming.changes) edit.replace(await uriIfUnchanged(change), rangeOfPlace(change), change.newText);
+  for (const change of renaming.changes)
+    edit.replace(await uriIfUnchanged(change), rangeOfPlace(change), change.newText);
   const elsewhere = renaming.kind === 'label' ? [] : await mentionsBeside(renaming);
-  void reportRename({ ...renaming, left: [...renaming.left, ...elsewhere] }, question.isInWorkspace && files.isIncomplete);
+  void reportRename(
+    { ...renaming, left: [...renaming.left, ...elsewhere] },
+    question.isInWorkspace && files.isIncomplete,
+  );
   return edit;
 }
 
 async function questionAt({ app, files, document, position }: Cursor): Promise<NameQuestion> {
   const { uri } = document;
-  const at = { file: uri.toString(), text: document.getText(), offset: document.offsetAt(position), namespace: app.namespaces.of(uri) };
+  const at = {
+    file: uri.toString(),
+    text: document.getText(),
+    offset: document.offsetAt(position),
+    namespace: app.namespaces.of(uri),
+  };
   if (vscode.workspace.getWorkspaceFolder(uri) === undefined)
     return { ...at, isInWorkspace: false, others: await textsInFolderOf(uri, (name) => /\.ya?ml$/.test(name)) };
   await files.send();

@@ -1,4 +1,5 @@
-// Registers Find All References, Rename and the outline for manifests. The code of the first two loads at their first use.
+// Registers Find All References, Rename and the outline for manifests. The code of the first two loads at their first
+// use.
 import { vscode } from '../../vscode.ts';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import type { ManifestOutline } from '../../../lab-cluster/manifests/validation/manifest-types.ts';
@@ -14,11 +15,14 @@ export function createRefactorProviders(app: App, files: WorkspaceFiles): vscode
   return vscode.Disposable.from(
     vscode.languages.registerReferenceProvider(yamlDocuments(), {
       provideReferences: async (document, position, { includeDeclaration }) =>
-        isForeign(document) ? [] : (await load()).findReferences({ app, files, document, position }, includeDeclaration),
+        isForeign(document)
+          ? []
+          : (await load()).findReferences({ app, files, document, position }, includeDeclaration),
     }),
     vscode.languages.registerRenameProvider(yamlDocuments(), {
       prepareRename: async (document, position) => (await load()).prepareRename({ app, files, document, position }),
-      provideRenameEdits: async (document, position, name) => (await load()).renameEdits({ app, files, document, position }, name),
+      provideRenameEdits: async (document, position, name) =>
+        (await load()).renameEdits({ app, files, document, position }, name),
     }),
     vscode.languages.registerDocumentSymbolProvider(
       manifestDocuments(),
@@ -39,5 +43,11 @@ function symbolOf(document: vscode.TextDocument, outline: ManifestOutline): vsco
   const range = rangeIn(document, outline);
   const title = `${kind} ${name}`.trim() || 'Object';
   const detail = items > 0 ? counted(items, 'object') : namespace;
-  return new vscode.DocumentSymbol(title, detail, vscode.SymbolKind.Class, range, new vscode.Range(range.start, range.start));
+  return new vscode.DocumentSymbol(
+    title,
+    detail,
+    vscode.SymbolKind.Class,
+    range,
+    new vscode.Range(range.start, range.start),
+  );
 }

@@ -21,14 +21,27 @@ export interface NameQuestion extends FileText {
 
 export interface RefactorMethods {
   references: { params: NameQuestion; result: readonly (Place & { readonly isDeclaration: boolean })[] };
-  renamable: { params: FileText & { readonly offset: number }; result: (Place & { readonly name: string }) | { readonly problem: string } };
+  renamable: {
+    params: FileText & { readonly offset: number };
+    result: (Place & { readonly name: string }) | { readonly problem: string };
+  };
   rename: { params: NameQuestion & { readonly name: string }; result: Renaming };
   secretsIn: { params: { readonly text: string }; result: readonly WrittenSecret[] };
-  /** `index` counts the Secrets of the text. Without `encoded`, the key is removed. A text says why there is no change. */
+  /**
+   * `index` counts the Secrets of the text. Without `encoded`, the key is removed. A text says why there is no change.
+   */
   changeSecret: {
-    params: { readonly text: string; readonly index: number; readonly key: string; readonly encoded: string | undefined };
+    params: {
+      readonly text: string;
+      readonly index: number;
+      readonly key: string;
+      readonly encoded: string | undefined;
+    };
     result: TextChange | string;
   };
   /** A custom resource needs its definition, which has its defaults. */
-  cleanManifest: { params: { readonly object: KubeObject; readonly definitions: readonly CustomResourceDefinition[] }; result: string };
+  cleanManifest: {
+    params: { readonly object: KubeObject; readonly definitions: readonly CustomResourceDefinition[] };
+    result: string;
+  };
 }

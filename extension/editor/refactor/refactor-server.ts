@@ -7,7 +7,9 @@ import { cleanManifestText } from '../../../lab-cluster/manifests/validation/sav
 import { changeSecret, secretsIn } from '../../../lab-cluster/manifests/validation/saving/written-secrets.ts';
 import type { FileText, NameQuestion, RefactorMethods } from './refactor-protocol.ts';
 
-type Handlers = { readonly [M in keyof RefactorMethods]: (params: RefactorMethods[M]['params']) => RefactorMethods[M]['result'] };
+type Handlers = {
+  readonly [M in keyof RefactorMethods]: (params: RefactorMethods[M]['params']) => RefactorMethods[M]['result'];
+};
 
 interface Sources {
   readonly workspace: ReadonlyMap<string, FileObjects>;

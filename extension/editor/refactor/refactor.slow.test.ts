@@ -35,22 +35,29 @@ test('a rename reaches closed and git-ignored files of the application, and none
       'shop/web.yaml 18:42-18:47',
     ]);
     const edit = await ask<WorkspaceEdit>(user, 'provideRenameEdits', start, 'account');
-    expect([...(edit?.edits.keys() ?? [])]).toEqual(['shop/secret.yaml', 'shop/web.yaml'].map((name) => String(user.uri(name))));
-    expect(user.transcript).toContain('The rename leaves login unchanged in 1 line. Check shop/deploy.sh:1. [Show Lines]');
+    expect([...(edit?.edits.keys() ?? [])]).toEqual(
+      ['shop/secret.yaml', 'shop/web.yaml'].map((name) => String(user.uri(name))),
+    );
+    expect(user.transcript).toContain(
+      'The rename leaves login unchanged in 1 line. Check shop/deploy.sh:1. [Show Lines]',
+    );
     await user.answers('deploy.sh').clicks('Show Lines');
     expect(user.editor.document.getText(user.editor.selection)).toBe('login');
   });
 });
 
 test('the outline has each object of the file', () =>
-  withUser({ hasCluster: false, files: { 'a.yaml': together(configMapText('paint'), serviceText('web', 'ClusterIP')) } }, async (user) => {
-    await user.opens('a.yaml');
-    const symbols = await ask<api.DocumentSymbol[]>(user, 'provideDocumentSymbols');
-    expect(symbols?.map(({ name, range }) => [name, range.start.line, range.end.line])).toEqual([
-      ['ConfigMap paint', 0, 5],
-      ['Service web', 7, 10],
-    ]);
-  }));
+  withUser(
+    { hasCluster: false, files: { 'a.yaml': together(configMapText('paint'), serviceText('web', 'ClusterIP')) } },
+    async (user) => {
+      await user.opens('a.yaml');
+      const symbols = await ask<api.DocumentSymbol[]>(user, 'provideDocumentSymbols');
+      expect(symbols?.map(({ name, range }) => [name, range.start.line, range.end.line])).toEqual([
+        ['ConfigMap paint', 0, 5],
+        ['Service web', 7, 10],
+      ]);
+    },
+  ));
 
 test('a Secret in a file gets only base64, and keeps its binary value', () =>
   withUser({ hasCluster: false, files: { 's.yaml': secretText('  a: YWJjCg==\n  b: AP8=\n') } }, async (user) => {
@@ -68,10 +75,15 @@ test('a Secret in the cluster is patched, and the output has no value in either 
   withUser({}, async (user) => {
     await user.has(secretText('  a: eA==\n  b: AP8=\n  c: eA==\n'), 0.1);
     await user.answers('a', 'blue-tulip', 'Remove a key', 'c').runs('editSecret', login);
-    expect(await user.get('/api/v1/namespaces/default/secrets/login')).toHaveProperty('data', { a: encodeBase64('blue-tulip'), b: 'AP8=' });
+    expect(await user.get('/api/v1/namespaces/default/secrets/login')).toHaveProperty('data', {
+      a: encodeBase64('blue-tulip'),
+      b: 'AP8=',
+    });
     const shown = user.transcript.split('\n').filter((line) => !line.includes('←'));
     expect(shown.join('\n')).toContain('secret/login patched');
-    expect(shown.filter((line) => line.includes('blue-tulip') || line.includes(encodeBase64('blue-tulip')))).toEqual([]);
+    expect(shown.filter((line) => line.includes('blue-tulip') || line.includes(encodeBase64('blue-tulip')))).toEqual(
+      [],
+    );
   }));
 
 test('Save as Manifest writes what the user applied, and a Secret’s values only on request', () =>
@@ -79,7 +91,9 @@ test('Save as Manifest writes what the user applied, and a Secret’s values onl
     await user.has(together(deploymentText('web', 2), secretText('  a: eA==\n')), 5);
     const file = user.uri('saved.yaml').fsPath;
     await user.answers(file).runs('saveManifest', { plural: 'deployments', namespace: 'default', name: 'web' });
-    expect(user.read('saved.yaml')).toBe(deploymentText('web', 2).replace('name: web\n', 'name: web\n  namespace: default\n'));
+    expect(user.read('saved.yaml')).toBe(
+      deploymentText('web', 2).replace('name: web\n', 'name: web\n  namespace: default\n'),
+    );
     await user.answers('Save Only the Keys', file).runs('saveManifest', login);
     expect(user.read('saved.yaml')).toMatch(/^# The values were left out[^]*\ndata:\n {2}a: ""\n$/);
     await user.answers('Save the Values', file).runs('saveManifest', login);
@@ -101,7 +115,10 @@ test('Run CronJob Now creates the same Job as kubectl, under a free name', () =>
     ]);
     expect(user.transcript).toContain('$ kubectl create job backup-manual-2 --from=cronjob/backup -n default');
     expect(await user.get('/apis/batch/v1/namespaces/default/jobs/backup-manual-1')).toMatchObject({
-      metadata: { annotations: { 'cronjob.kubernetes.io/instantiate': 'manual' }, ownerReferences: [{ kind: 'CronJob', name: 'backup' }] },
+      metadata: {
+        annotations: { 'cronjob.kubernetes.io/instantiate': 'manual' },
+        ownerReferences: [{ kind: 'CronJob', name: 'backup' }],
+      },
       status: { succeeded: 1 },
     });
   }));

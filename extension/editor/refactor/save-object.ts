@@ -10,7 +10,8 @@ import { manifestFileName } from './manifest-file-name.ts';
 
 type Stored = KubeObject & { readonly type?: string; readonly data?: Readonly<Record<string, string>> };
 
-const WITHOUT_VALUES = '# The values were left out. Fill them in with Edit Secret as Text before you apply this file.\n';
+const WITHOUT_VALUES =
+  '# The values were left out. Fill them in with Edit Secret as Text before you apply this file.\n';
 
 export async function saveObject(app: App, ref: ObjectRef): Promise<void> {
   const stored = await readObject<Stored>(app.api, ref);
@@ -21,14 +22,19 @@ export async function saveObject(app: App, ref: ObjectRef): Promise<void> {
   const found = ref.plural.includes('.')
     ? await readObject<CustomResourceDefinition>(app.api, definition).catch(() => undefined)
     : undefined;
-  const text = await app.reader.call('cleanManifest', { object: chosen, definitions: found === undefined ? [] : [found] });
+  const text = await app.reader.call('cleanManifest', {
+    object: chosen,
+    definitions: found === undefined ? [] : [found],
+  });
   const uri = await askForFile(manifestFileName(stored));
   if (uri === undefined) return;
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(chosen === stored ? text : WITHOUT_VALUES + text));
   await vscode.window.showTextDocument(uri, { preview: false, viewColumn: await app.columns.forFiles() });
   const owner = stored.metadata.ownerReferences?.find(({ controller }) => controller === true);
   if (owner !== undefined)
-    void showInformation(`${owner.kind} ${owner.name} manages this ${stored.kind}. The file describes a copy without that owner.`);
+    void showInformation(
+      `${owner.kind} ${owner.name} manages this ${stored.kind}. The file describes a copy without that owner.`,
+    );
 }
 
 /** The web app's dialog would download the file, but the manifest belongs among the user's files. */
@@ -46,14 +52,20 @@ async function askForFile(name: string): Promise<vscode.Uri | undefined> {
       () => undefined,
     );
   };
-  const typed = await vscode.window.showInputBox({ title, prompt: 'The name of the new file.', value: name, validateInput });
+  const typed = await vscode.window.showInputBox({
+    title,
+    prompt: 'The name of the new file.',
+    value: name,
+    validateInput,
+  });
   return typed === undefined ? undefined : vscode.Uri.joinPath(folder, typed);
 }
 
 /** Undefined after Cancel. The token of a service account is never saved, because each cluster issues its own. */
 async function withChosenValues(object: Stored): Promise<Stored | undefined> {
   const keys = Object.keys(object.data ?? {});
-  if (object.kind !== 'Secret' || object.type === 'kubernetes.io/service-account-token' || keys.length === 0) return object;
+  if (object.kind !== 'Secret' || object.type === 'kubernetes.io/service-account-token' || keys.length === 0)
+    return object;
   const question = {
     message: `Save the values of Secret ${object.metadata.name} too?`,
     detail:

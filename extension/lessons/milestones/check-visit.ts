@@ -1,4 +1,5 @@
-// A visit to the cluster of a check: at the moment of a failure or of a request, or at the end of the project's last day.
+// A visit to the cluster of a check: at the moment of a failure or of a request, or at the end of the project's last
+// day.
 import { host } from '#host';
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { Lesson, MilestoneResult, Moment } from '../../../lab-cluster/index.ts';
@@ -38,7 +39,12 @@ export class CheckVisit {
     const { services, lesson, result } = this.#parts;
     const { film, hasPassed } = result;
     if (film !== undefined)
-      services.clusterView.films.play({ title: filmTitle(lesson.title), film, state: hasPassed ? 'passed' : 'failed', firstAct });
+      services.clusterView.films.play({
+        title: filmTitle(lesson.title),
+        film,
+        state: hasPassed ? 'passed' : 'failed',
+        firstAct,
+      });
   }
 
   async showFailure(requirement: number): Promise<void> {
@@ -93,7 +99,10 @@ export class CheckVisit {
   #showMoment(moment: Moment, words: Pick<MomentPage, 'title' | 'text' | 'isOfFilm'>): Promise<void> {
     const { services, entry } = this.#parts;
     const { clusterView } = services;
-    const request = moment.type === 'request' && { requestUs: moment.startUs, ...(moment.endUs && { requestEndUs: moment.endUs }) };
+    const request = moment.type === 'request' && {
+      requestUs: moment.startUs,
+      ...(moment.endUs && { requestEndUs: moment.endUs }),
+    };
     const page = { kind: 'moment', entry, ...words, shows: moment.type, isBusy: false } as const;
     return this.#replay(page, { timeUs: moment.timeUs, ...request }, (lost) => {
       clusterView.showTab('Application');

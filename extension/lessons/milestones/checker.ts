@@ -1,5 +1,5 @@
-// Runs the checks of milestones in the worker that waits for the next start, so that the learner's cluster keeps running and Cancel
-// works at once. A third worker would need 150 MiB more.
+// Runs the checks of milestones in the worker that waits for the next start, so that the learner's cluster keeps
+// running and Cancel works at once. A third worker would need 150 MiB more.
 import { host } from '#host';
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { CheckProgress, Figures, Lesson, LessonFolder, MilestoneResult } from '../../../lab-cluster/index.ts';
@@ -19,7 +19,10 @@ export class Checker {
     this.#lab = lab;
   }
 
-  /** Does the part of the next check that needs none of the learner's files. A failure shows when the check repeats that part. */
+  /**
+   * Does the part of the next check that needs none of the learner's files. A failure shows when the check repeats that
+   * part.
+   */
   prepare(lesson: Lesson): void {
     const worker = this.#lab.borrowWorker();
     if (this.#prepared?.worker === worker && this.#prepared.lesson === lesson) return;
@@ -32,7 +35,11 @@ export class Checker {
   }
 
   /** The same files always get the same result, so the last one is kept with its history. */
-  async check(lesson: Lesson, files: LessonFolder, onProgress: (progress: CheckProgress) => void): Promise<MilestoneResult> {
+  async check(
+    lesson: Lesson,
+    files: LessonFolder,
+    onProgress: (progress: CheckProgress) => void,
+  ): Promise<MilestoneResult> {
     const key = { lesson: host.sha256(JSON.stringify(lesson)), files: fingerprintOf(files) };
     if (this.#last?.lesson === key.lesson && this.#last.files === key.files) return this.#last.result;
     this.#prepared = undefined;
@@ -40,8 +47,11 @@ export class Checker {
     const events = worker.onEvent((message) => message.event === 'check' && onProgress(message.progress));
     const found = await call(worker, 'checkMilestone', { lesson, files }).finally(() => events.dispose());
     const isOursMissing = found.figures !== undefined && this.#ours?.lesson !== lesson;
-    if (isOursMissing) onProgress({ requirements: found.requirements, film: found.film, text: 'Running our solution for comparison' });
-    const result = found.figures ? { ...found, figures: { ...found.figures, ours: await this.#figuresOfOurs(worker, lesson) } } : found;
+    if (isOursMissing)
+      onProgress({ requirements: found.requirements, film: found.film, text: 'Running our solution for comparison' });
+    const result = found.figures
+      ? { ...found, figures: { ...found.figures, ours: await this.#figuresOfOurs(worker, lesson) } }
+      : found;
     this.#last = { ...key, result };
     return result;
   }
@@ -66,6 +76,10 @@ export class Checker {
   }
 }
 
-function call<M extends CheckMethod>(worker: WaitingWorker, method: M, params: LabMethods[M]['params']): Promise<LabMethods[M]['result']> {
+function call<M extends CheckMethod>(
+  worker: WaitingWorker,
+  method: M,
+  params: LabMethods[M]['params'],
+): Promise<LabMethods[M]['result']> {
   return worker.call(method, params) as Promise<LabMethods[M]['result']>;
 }

@@ -1,4 +1,5 @@
-// The buttons of a milestone that replace its cluster: a visit to a lesson or to the cluster of its check, and a start with other files.
+// The buttons of a milestone that replace its cluster: a visit to a lesson or to the cluster of its check, and a start
+// with other files.
 import { nameOf } from '../../../lab-cluster/features/paths/course-index.ts';
 import type { Detour, EndPage, MomentPage } from '../../../webview/lesson/protocol.ts';
 import type { FilmWish } from '../../../webview/protocol.ts';
@@ -44,13 +45,15 @@ export class Detours {
 
   async take(detour: Detour): Promise<void> {
     // A page shows its way back before the editors are arranged, and that click must not get lost.
-    if (detour.to === 'milestone' && this.#current?.to !== 'milestone') await Promise.allSettled([this.#current?.ended]);
+    if (detour.to === 'milestone' && this.#current?.to !== 'milestone')
+      await Promise.allSettled([this.#current?.ended]);
     return this.#alone(detour.to, () => this.#take(detour));
   }
 
   async takeFilmWish(wish: FilmWish): Promise<void> {
     if (wish.do === 'edit') return this.#parts.services.layout().uncoverFiles();
-    if (wish.do === 'follow') return this.#alone('moment', async () => (await this.#checkVisit())?.followRequest(wish.act, wish.request));
+    if (wish.do === 'follow')
+      return this.#alone('moment', async () => (await this.#checkVisit())?.followRequest(wish.act, wish.request));
     // Files that have changed since the check haven't passed.
     if (wish.do === 'result' && this.#parts.running()?.milestone?.check.state.isStale !== true)
       return this.take({ type: 'detour', to: 'end' });
@@ -96,7 +99,15 @@ export class Detours {
     running.tell('');
     if (result === undefined || this.#parts.running() !== running) return undefined;
     const isVisiting = (): boolean => this.checked !== undefined;
-    return (this.#visit = new CheckVisit({ services, entry, lesson, folder: milestone.folder, result, show, isVisiting }));
+    return (this.#visit = new CheckVisit({
+      services,
+      entry,
+      lesson,
+      folder: milestone.folder,
+      result,
+      show,
+      isVisiting,
+    }));
   }
 
   async #alone(to: Detour['to'], act: () => Promise<unknown>): Promise<void> {

@@ -25,7 +25,10 @@ export function importProblem(path: string, text: string): string | undefined {
   return path.split('/').flatMap((each) => nameProblem(each, 'linux') ?? [])[0] ?? contentProblem(path, text);
 }
 
-/** Returns the project, or what is wrong with it. The file may be a stranger's, and its names become real paths on `platform`. */
+/**
+ * Returns the project, or what is wrong with it. The file may be a stranger's, and its names become real paths on
+ * `platform`.
+ */
 export function readProject(data: unknown, platform: string): ImportedProject | string {
   if (!isMap(data)) return ' must be a map';
   const { key, name, files } = data;

@@ -1,4 +1,5 @@
-// Creates, renames and deletes the files and folders of a project. No Explorer shows them in a browser, or in a window with another workspace.
+// Creates, renames and deletes the files and folders of a project. No Explorer shows them in a browser, or in a window
+// with another workspace.
 import { host } from '#host';
 import { folded, nameProblem } from '../../terminal/file-names.ts';
 import { vscode } from '../../vscode.ts';
@@ -35,7 +36,12 @@ export async function renamePath(folder: ProjectFolder, path: string): Promise<s
     if (bare(text).startsWith(`${old}/`)) return `${old} cannot move into itself.`;
     return bare(text) === old ? undefined : pathProblem(bare(text), paths);
   };
-  const typed = await vscode.window.showInputBox({ title: `Rename or move ${old}`, prompt: 'Its new path', value: old, validateInput });
+  const typed = await vscode.window.showInputBox({
+    title: `Rename or move ${old}`,
+    prompt: 'Its new path',
+    value: old,
+    validateInput,
+  });
   if (typed === undefined || bare(typed) === old) return undefined;
   const target = files.pathOf(bare(typed));
   await saveFiles(files.folder);
@@ -46,7 +52,8 @@ export async function renamePath(folder: ProjectFolder, path: string): Promise<s
 
 export async function deletePath(folder: ProjectFolder, path: string, services: CourseServices): Promise<void> {
   const message = path.endsWith('/') ? `Delete the folder ${bare(path)} with all its files?` : `Delete ${path}?`;
-  const detail = 'Objects in the cluster stay as they are. If you have edited the project, a copy is kept under “Your files”.';
+  const detail =
+    'Objects in the cluster stay as they are. If you have edited the project, a copy is kept under “Your files”.';
   if (!(await services.confirm({ message, detail, action: 'Delete' }))) return;
   await folder.keepCopy(`you deleted ${path}`);
   await vscode.workspace.fs.delete(host.uriOf(folder.files.pathOf(bare(path))), { recursive: true });
@@ -62,7 +69,8 @@ function pathProblem(path: string, paths: readonly string[]): string | undefined
   if (path === '') return 'Type a name.';
   if (path.length > MAX_PATH_LENGTH) return `A path can have at most ${MAX_PATH_LENGTH} characters.`;
   const wrong = path.split('/').find((name) => nameProblem(name, 'win32') !== undefined);
-  if (wrong !== undefined) return wrong === '' ? 'A slash needs a name before it.' : `A file or folder cannot be named “${wrong}”.`;
+  if (wrong !== undefined)
+    return wrong === '' ? 'A slash needs a name before it.' : `A file or folder cannot be named “${wrong}”.`;
   const file = paths.find((other) => path.startsWith(`${other}/`));
   if (file !== undefined) return `${file} is a file, not a folder.`;
   return paths.some((other) => folded(bare(other)) === folded(path)) ? `${path} already exists.` : undefined;

@@ -66,10 +66,17 @@ test('the learner’s files pass, go on to the next milestone and its cluster, a
 
     await opens(user, 'hand-in/lesson/reach');
     const { handIn } = await onHome(user, { type: 'ready' });
-    expect(handIn?.summary?.files).toEqual({ paths: ['k8s/mine.yaml', 'service.yaml'], hidden: [], inImages: [], leftOut: ['.env'] });
+    expect(handIn?.summary?.files).toEqual({
+      paths: ['k8s/mine.yaml', 'service.yaml'],
+      hidden: [],
+      inImages: [],
+      leftOut: ['.env'],
+    });
     await onHome(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Ann' });
     const grade = async (text: string) =>
-      (await onHome(user, { type: 'teach', action: 'add', given: { file: String(text.length), text } })).teach?.rows.at(-1)?.grade;
+      (await onHome(user, { type: 'teach', action: 'add', given: { file: String(text.length), text } })).teach?.rows.at(
+        -1,
+      )?.grade;
     expect(await grade(user.read('work'))).toMatchObject({ points: 1, notes: [] });
     const edited = user.read('work').replaceAll('targetPort: 80', 'targetPort: 8080').replace('"Ann"', '"Bob"');
     expect(await grade(edited)).toMatchObject({ points: 0 });
@@ -106,7 +113,10 @@ test('a reset, a jump and going back keep the files, and a skip, the reference f
     const replacements = [
       [() => presses(user, { type: 'skip' }, 2), ['base/site.yaml', 'service.yaml']],
       [() => presses(user, { type: 'detour', to: 'reference' }, 2), ['service.yaml', 'site.yaml']],
-      [() => presses(user.answers('Delete'), { type: 'milestone', act: 'delete', path: 'service.yaml' }, 1), ['.env', 'site.yaml']],
+      [
+        () => presses(user.answers('Delete'), { type: 'milestone', act: 'delete', path: 'service.yaml' }, 1),
+        ['.env', 'site.yaml'],
+      ],
     ] as const;
     for (const [replace, paths] of replacements) {
       await replace();
@@ -130,7 +140,10 @@ test('a check does not pass the milestone if a file changes while it runs', () =
     await user.replaces('replicas: 1', 'replicas: 0');
     checker?.release();
     await user.waits(1);
-    expect(pageOf(user)).toMatchObject({ state: { current: 0 }, milestone: { check: { isStale: true, result: { hasPassed: true } } } });
+    expect(pageOf(user)).toMatchObject({
+      state: { current: 0 },
+      milestone: { check: { isStale: true, result: { hasPassed: true } } },
+    });
     await user.replaces('replicas: 0', 'replicas: 1');
     await checks(user);
     expect(pageOf(user).state.current).toBe(1);
@@ -141,6 +154,13 @@ test('the result of a check leads to the line of a refused file', () =>
     await opens(user, 'lesson/run');
     await writes(user, 'site.yaml', `# My site\n\`\`\`yaml\n${siteText('mine')}`);
     await checks(user);
-    await presses(user, { type: 'milestone', act: 'showLine', requirement: statuses(user)?.indexOf('failed') ?? -1 }, 1);
-    expect([user.editor.document.uri.path, user.editor.selection.start.line]).toEqual([expect.stringMatching(/site\.yaml$/), 1]);
+    await presses(
+      user,
+      { type: 'milestone', act: 'showLine', requirement: statuses(user)?.indexOf('failed') ?? -1 },
+      1,
+    );
+    expect([user.editor.document.uri.path, user.editor.selection.start.line]).toEqual([
+      expect.stringMatching(/site\.yaml$/),
+      1,
+    ]);
   }));

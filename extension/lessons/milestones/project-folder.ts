@@ -1,4 +1,5 @@
-// The learner's folder of a project, which all its milestones share. Before anything replaces their work, it copies the whole folder.
+// The learner's folder of a project, which all its milestones share. Before anything replaces their work, it copies the
+// whole folder.
 import { host } from '#host';
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
@@ -29,11 +30,18 @@ export class ProjectFolder {
   }
 
   /** What `texts` would return after `enter`, without unsaved edits. It writes nothing. */
-  static async textsAtStart(extension: vscode.ExtensionContext, id: string, name: string, lesson: Lesson): Promise<LessonFolder> {
+  static async textsAtStart(
+    extension: vscode.ExtensionContext,
+    id: string,
+    name: string,
+    lesson: Lesson,
+  ): Promise<LessonFolder> {
     const { folder, notesPrefix } = await presentPlaceOf(extension, projectName(id, name));
     const project = new ProjectFolder(LearnerFiles.at(folder, notesPrefix));
     const [notes, present] = [await project.notes(), await bytesIn(folder)];
-    const texts = holdsWork(present, notes) ? { ...textsOf(present), ...handedOut(lesson, notes, await project.paths()) } : lesson.files;
+    const texts = holdsWork(present, notes)
+      ? { ...textsOf(present), ...handedOut(lesson, notes, await project.paths()) }
+      : lesson.files;
     return Object.fromEntries(sortedByPath(texts));
   }
 
@@ -47,7 +55,10 @@ export class ProjectFolder {
     this.#notesFile = files.notesPrefix + NOTES_SUFFIX;
   }
 
-  /** Read each time, because another window may work on the project too. Without notes, every file counts as the learner's work. */
+  /**
+   * Read each time, because another window may work on the project too. Without notes, every file counts as the
+   * learner's work.
+   */
   async notes(): Promise<ProjectNotes> {
     return readNotes(await readJson(this.#notesFile));
   }
@@ -72,7 +83,10 @@ export class ProjectFolder {
     return textsOf(await bytesIn(this.files.folder));
   }
 
-  /** Prepares the folder for a milestone. The learner's own files stay, and only get what is handed out for the first time. */
+  /**
+   * Prepares the folder for a milestone. The learner's own files stay, and only get what is handed out for the first
+   * time.
+   */
   async enter(lesson: Lesson): Promise<void> {
     const [notes, present, number] = [await this.notes(), await this.bytes(), lesson.project?.number ?? 1];
     if (!holdsWork(present, notes)) return void (await this.giveReference(lesson, 'start'));
@@ -93,7 +107,12 @@ export class ProjectFolder {
     await this.files.write(reference);
     await this.#followInEditors();
     const given = fingerprintOf(await this.savedTexts());
-    await this.#note({ begun: number, passed: end === 'start' ? number - 1 : number, given, isOwnWork: end === 'start' && number === 1 });
+    await this.#note({
+      begun: number,
+      passed: end === 'start' ? number - 1 : number,
+      given,
+      isOwnWork: end === 'start' && number === 1,
+    });
     return hasCopy;
   }
 
@@ -123,7 +142,9 @@ export class ProjectFolder {
     return hasCopy;
   }
 
-  /** An import only adds. If the folder has other work, the imported files become a copy that the learner can restore. */
+  /**
+   * An import only adds. If the folder has other work, the imported files become a copy that the learner can restore.
+   */
   async import({ files, begun, passed }: ExportedProject): Promise<'in the folder' | 'as a copy'> {
     const [notes, present] = [await this.notes(), await this.bytes()];
     if (files.size === 0 || isExportOf(present, files)) return 'in the folder';
@@ -143,7 +164,8 @@ export class ProjectFolder {
   }
 
   async #hasCopyOf(exported: FolderBytes): Promise<boolean> {
-    for (const { id } of (await this.notes()).copies) if (isExportOf(await bytesIn(this.#copyFolder(id)), exported)) return true;
+    for (const { id } of (await this.notes()).copies)
+      if (isExportOf(await bytesIn(this.#copyFolder(id)), exported)) return true;
     return false;
   }
 
@@ -198,7 +220,9 @@ export function projectName(id: string, name: string): ProjectName {
 /** The files of the milestones that the learner has not begun, unless one of `paths` is in their way. */
 function handedOut(lesson: Lesson, { begun }: ProjectNotes, paths: readonly string[]): LessonFolder {
   const isFree = (name: string): boolean =>
-    !paths.some((path) => path.toLowerCase() === name.toLowerCase() || path === `${name}/` || name.startsWith(`${path}/`));
+    !paths.some(
+      (path) => path.toLowerCase() === name.toLowerCase() || path === `${name}/` || name.startsWith(`${path}/`),
+    );
   const added: Record<string, string> = {};
   for (let project = lesson.project; project !== undefined && project.number > begun; project = project.before?.project)
     Object.assign(added, project.added);
@@ -237,11 +261,14 @@ function isExportOf(folder: FolderBytes, exported: FolderBytes): boolean {
 
 function textsOf(content: FolderBytes): LessonFolder {
   const small = [...content].filter(([, bytes]) => bytes.length <= MAX_TEXT_BYTES);
-  return Object.fromEntries(small.map(([path, bytes]) => [path, decodeText(bytes)] as const).filter(([, text]) => !text.includes('\0')));
+  return Object.fromEntries(
+    small.map(([path, bytes]) => [path, decodeText(bytes)] as const).filter(([, text]) => !text.includes('\0')),
+  );
 }
 
 async function bytesIn(folder: string): Promise<FolderBytes> {
-  const read = async (path: string) => [path, await vscode.workspace.fs.readFile(host.uriOf(host.path.join(folder, path)))] as const;
+  const read = async (path: string) =>
+    [path, await vscode.workspace.fs.readFile(host.uriOf(host.path.join(folder, path)))] as const;
   return new Map(await Promise.all((await pathsIn(folder)).filter((path) => !path.endsWith('/')).map(read)));
 }
 

@@ -24,19 +24,33 @@ export function notesText(notes: ProjectNotes): string {
   return JSON.stringify({ format: FORMAT, ...notes });
 }
 
-/** Damaged fields count as missing, and then every file counts as the learner's work. Throws an error for a later format. */
+/**
+ * Damaged fields count as missing, and then every file counts as the learner's work. Throws an error for a later
+ * format.
+ */
 export function readNotes(data: unknown): ProjectNotes {
   if (!isMap(data)) return NO_NOTES;
   const { format, given, copies, isOwnWork } = data;
   if (typeof format === 'number' && format > FORMAT)
-    throw new Error(`Your project’s notes have format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to go on.`);
+    throw new Error(
+      `Your project’s notes have format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to go on.`,
+    );
   const { begun, passed } = isStage(data) ? data : NO_NOTES;
   const kept = Array.isArray(copies) ? copies.filter(isCopy) : [];
-  return { begun, passed, given: typeof given === 'string' ? given : '', copies: kept, ...(isOwnWork === true && { isOwnWork }) };
+  return {
+    begun,
+    passed,
+    given: typeof given === 'string' ? given : '',
+    copies: kept,
+    ...(isOwnWork === true && { isOwnWork }),
+  };
 }
 
 export function isStage<Value>(value: Value): value is Value & Stage {
-  return isMap(value) && [value['begun'], value['passed']].every((number) => Number.isSafeInteger(number) && Number(number) >= 0);
+  return (
+    isMap(value) &&
+    [value['begun'], value['passed']].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)
+  );
 }
 
 function isCopy(value: unknown): value is FolderCopy & Stage {

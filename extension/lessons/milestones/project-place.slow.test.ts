@@ -16,7 +16,10 @@ import { ProjectFolder } from './project-folder.ts';
 import { importProject } from './project-transfer.ts';
 
 const options = { course: { ...smallCourse, ...smallProject }, hasCluster: false };
-const sample = path.join(import.meta.dirname, '../../../lab-cluster/migrations/testdata/saved-by-0.27.0/project-folder.json');
+const sample = path.join(
+  import.meta.dirname,
+  '../../../lab-cluster/migrations/testdata/saved-by-0.27.0/project-folder.json',
+);
 const NOTES = 'projects/.kubelab/40e370b1-site/site.project.json';
 const read = (user: User, name: string): string => readFileSync(user.installation.path(name), 'utf8');
 
@@ -55,7 +58,8 @@ test('the project of 0.27.0 moves when the extension is activated, and opens who
     await presses(user, { type: 'detour', to: 'copy', id: 1 }, 2);
     expect(read(user, 'projects/site/notes.txt')).toBe('Ask about ports.\n');
     expect(JSON.parse(read(user, NOTES))).toMatchObject({ format: 1 });
-    const isOurs = (name: string): boolean => isOfCourse(user.app.extension, user.installation.path(`projects/${name}`));
+    const isOurs = (name: string): boolean =>
+      isOfCourse(user.app.extension, user.installation.path(`projects/${name}`));
     expect(['site', 'site/site.yaml', 'cloned/site.yaml'].map(isOurs)).toEqual([true, true, false]);
   }));
 
@@ -63,7 +67,10 @@ test('notes of a later format stay as they are, and the page asks for an update'
   withUser(options, async (user) => {
     write(user, NOTES, '{"format":2}');
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({ kind: 'broken', problems: [expect.stringContaining('Update Kubelab')] });
+    expect(user.app.course.load().page).toMatchObject({
+      kind: 'broken',
+      problems: [expect.stringContaining('Update Kubelab')],
+    });
     expect(read(user, NOTES)).toBe('{"format":2}');
   }));
 
@@ -80,7 +87,10 @@ test('a project that cannot move stays usable, and travels in the progress file,
   });
   await withUser({ ...options, files: { 'in.json': exported } }, async (user) => {
     await user.runs('importProgress', user.uri('in.json'));
-    expect([read(user, 'projects/site/site.yaml'), read(user, 'projects/site/.env')]).toEqual([siteText('mine'), 'GREETING=Grüß dich\n']);
+    expect([read(user, 'projects/site/site.yaml'), read(user, 'projects/site/.env')]).toEqual([
+      siteText('mine'),
+      'GREETING=Grüß dich\n',
+    ]);
     expect(JSON.parse(read(user, NOTES))).toMatchObject({ begun: 2, passed: 1 });
     write(user, 'projects/site/site.yaml', '# Newer');
     await user.runs('importProgress', user.uri('in.json'));
@@ -92,7 +102,9 @@ test('a project that cannot move stays usable, and travels in the progress file,
 test('a relative path in the setting gets an error that names the setting', () =>
   withUser({ ...options, settings: { 'kubelab.projectsFolder': 'my-projects' } }, async (user) => {
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({ problems: [expect.stringMatching(/not absolute.*kubelab\.projectsFolder/)] });
+    expect(user.app.course.load().page).toMatchObject({
+      problems: [expect.stringMatching(/not absolute.*kubelab\.projectsFolder/)],
+    });
     expect(existsSync('my-projects')).toBe(false);
   }));
 
@@ -113,18 +125,22 @@ test('the leftovers of a moved project are not offered when its new folder fails
     write(user, 'global-storage/course/40e370b1.moved', '');
     await updatesFromRelease(user);
     await opensMilestone(user);
-    expect(user.app.course.load().page).toMatchObject({ problems: [expect.stringContaining('Your project cannot be saved')] });
+    expect(user.app.course.load().page).toMatchObject({
+      problems: [expect.stringContaining('Your project cannot be saved')],
+    });
   }));
 
-test.skipIf(process.platform === 'win32')('a link in the way of a restored copy is found before any file is deleted', () =>
-  withUser(options, async (user) => {
-    await updatesFromRelease(user);
-    write(user, 'projects/site/new.yaml', '# New');
-    symlinkSync('new.yaml', user.installation.path('projects/site/notes.txt'));
-    const folder = await ProjectFolder.named(user.app.extension, { key: '40e370b1', name: 'site' });
-    await expect(folder.restore(1)).rejects.toThrow('notes.txt is a symbolic link');
-    expect(read(user, 'projects/site/new.yaml')).toBe('# New');
-  }),
+test.skipIf(process.platform === 'win32')(
+  'a link in the way of a restored copy is found before any file is deleted',
+  () =>
+    withUser(options, async (user) => {
+      await updatesFromRelease(user);
+      write(user, 'projects/site/new.yaml', '# New');
+      symlinkSync('new.yaml', user.installation.path('projects/site/notes.txt'));
+      const folder = await ProjectFolder.named(user.app.extension, { key: '40e370b1', name: 'site' });
+      await expect(folder.restore(1)).rejects.toThrow('notes.txt is a symbolic link');
+      expect(read(user, 'projects/site/new.yaml')).toBe('# New');
+    }),
 );
 
 const files = { 'App.yaml': '', 'app.yaml': '', 'pods-12:30.txt': '' };
@@ -142,6 +158,8 @@ test('an import names the files that it skips, and writes the others', () =>
   withUser(options, async (user) => {
     const project = readProject(unportable, 'win32');
     if (typeof project === 'string') throw new Error(project);
-    expect(await importProject(user.app.extension, project)).toContain('Kubelab skipped app.yaml, pods-12:30.txt, because');
+    expect(await importProject(user.app.extension, project)).toContain(
+      'Kubelab skipped app.yaml, pods-12:30.txt, because',
+    );
     expect(read(user, 'projects/site/App.yaml')).toBe('');
   }));

@@ -1,4 +1,5 @@
-// Says where a project's files are. With a disk, they are in a folder that the learner owns, because an uninstall deletes the extension's storage.
+// Says where a project's files are. With a disk, they are in a folder that the learner owns, because an uninstall
+// deletes the extension's storage.
 import { host } from '#host';
 import type * as api from 'vscode';
 import { movedText, storedProjectKeys } from '../../../lab-cluster/migrations/stored-projects.ts';
@@ -29,13 +30,16 @@ export async function placeOf(extension: api.ExtensionContext, project: ProjectN
   let movedTo: string | undefined;
   try {
     await saveFiles(stored);
-    if (await isStored(extension, project)) movedTo = await host.moveProject?.(projectsFolder(), { ...project, stored });
+    if (await isStored(extension, project))
+      movedTo = await host.moveProject?.(projectsFolder(), { ...project, stored });
     own = await host.ownProject(projectsFolder(), project);
   } catch (error) {
     const problem = `because ${textOf(error).replace(/\.$/, '')}. Repair that, or choose another folder in the setting ${SETTING}.`;
     if (!(await isStored(extension, project)))
       throw new Error(`Your project cannot be saved in ${shownRoot()}, ${problem}`, { cause: error });
-    void showWarning(`Your project could not be moved to ${shownRoot()}, ${problem} Until then, uninstalling Kubelab would delete it.`);
+    void showWarning(
+      `Your project could not be moved to ${shownRoot()}, ${problem} Until then, uninstalling Kubelab would delete it.`,
+    );
     return storedPlace;
   }
   noteProjectFolder(extension, own.folder);
@@ -74,7 +78,10 @@ export async function storedProjects(extension: api.ExtensionContext): Promise<r
   return projects;
 }
 
-/** Runs when the extension is activated, because the learner may uninstall the extension without opening a milestone again. */
+/**
+ * Runs when the extension is activated, because the learner may uninstall the extension without opening a milestone
+ * again.
+ */
 export async function moveStoredProjects(extension: api.ExtensionContext): Promise<void> {
   for (const project of await storedProjects(extension)) await placeOf(extension, project);
 }

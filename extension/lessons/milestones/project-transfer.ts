@@ -6,19 +6,25 @@ import { type ExportedProject, type ImportedProject, importProblem } from './exp
 import { ProjectFolder } from './project-folder.ts';
 import { presentPlaceOf, storedProjects } from './project-place.ts';
 
-/** The projects in the extension's storage, and those of `listed` that the learner has begun. Their safety copies stay behind. */
+/**
+ * The projects in the extension's storage, and those of `listed` that the learner has begun. Their safety copies stay
+ * behind.
+ */
 export async function exportProjects(
   extension: vscode.ExtensionContext,
   listed: readonly ProjectName[],
 ): Promise<readonly ExportedProject[]> {
   const names = new Map((await storedProjects(extension)).map(({ key, name }) => [key, name]));
-  for (const { key, name } of listed) if (!names.has(key) && (await isBegun(extension, { key, name }))) names.set(key, name);
+  for (const { key, name } of listed)
+    if (!names.has(key) && (await isBegun(extension, { key, name }))) names.set(key, name);
   const projects: ExportedProject[] = [];
   for (const [key, name] of names) {
     const folder = await ProjectFolder.named(extension, { key, name });
     const { begun, passed } = await folder.notes();
     // One such file would make the other computer reject all of the progress.
-    const files = [...(await folder.bytes())].filter(([path, bytes]) => importProblem(path, host.byteText(bytes)) === undefined);
+    const files = [...(await folder.bytes())].filter(
+      ([path, bytes]) => importProblem(path, host.byteText(bytes)) === undefined,
+    );
     projects.push({ key, name, begun, passed, files: new Map(files) });
   }
   return projects;

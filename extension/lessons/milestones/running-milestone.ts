@@ -1,4 +1,5 @@
-// What a running lesson has in addition if it is a milestone: the learner's folder, the check, and the difference from our solution.
+// What a running lesson has in addition if it is a milestone: the learner's folder, the check, and the difference from
+// our solution.
 import { host } from '#host';
 import { type Lesson, type LessonFolder, type LessonProject, untriedRequirements } from '../../../lab-cluster/index.ts';
 import type { Difference, MilestoneAction, MilestoneState } from '../../../webview/lesson/protocol.ts';
@@ -62,7 +63,9 @@ export class RunningMilestone implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       look,
       services.terminals.onLine(() => look()),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => documentsIn(folder.files.folder).includes(document) && look()),
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document }) => documentsIn(folder.files.folder).includes(document) && look(),
+      ),
       vscode.window.onDidChangeActiveTextEditor(() => look()),
       // The learner may have changed the folder in another window, or with Git.
       vscode.window.onDidChangeWindowState(() => look()),
@@ -104,7 +107,9 @@ export class RunningMilestone implements vscode.Disposable {
     const { lesson, project, onChange } = this.#parts;
     const look = ++this.#looks;
     // A command may move a file meanwhile. Its end causes the next look.
-    const found = await Promise.all([this.folder.notes(), this.folder.paths(), this.#typedTexts()]).catch(() => undefined);
+    const found = await Promise.all([this.folder.notes(), this.folder.paths(), this.#typedTexts()]).catch(
+      () => undefined,
+    );
     if (found === undefined || look !== this.#looks) return;
     const [[notes, paths, texts], before] = [found, JSON.stringify(this.state)];
     this.#notes = notes;
@@ -198,15 +203,21 @@ export class RunningMilestone implements vscode.Disposable {
     await vscode.workspace.applyEdit(edit);
   }
 
-  async #open(path: string | undefined, options: { readonly preserveFocus: boolean; readonly line?: number | undefined }): Promise<void> {
+  async #open(
+    path: string | undefined,
+    options: { readonly preserveFocus: boolean; readonly line?: number | undefined },
+  ): Promise<void> {
     if (path !== undefined) await showLessonFile(this.#parts.services, this.folder.files.pathOf(path), options);
   }
 
   /** It saves nothing, because a save may format the file while the learner types. */
   async #typedTexts(): Promise<LessonFolder> {
     const root = this.folder.files.folder;
-    const pathOf = (uri: vscode.Uri): string => host.path.relative(root, host.pathOf(uri)).replaceAll(host.path.sep, '/');
-    const typed = documentsIn(root).flatMap((document) => (document.isDirty ? [[pathOf(document.uri), document.getText()] as const] : []));
+    const pathOf = (uri: vscode.Uri): string =>
+      host.path.relative(root, host.pathOf(uri)).replaceAll(host.path.sep, '/');
+    const typed = documentsIn(root).flatMap((document) =>
+      document.isDirty ? [[pathOf(document.uri), document.getText()] as const] : [],
+    );
     return { ...(await this.folder.savedTexts()), ...Object.fromEntries(typed) };
   }
 }

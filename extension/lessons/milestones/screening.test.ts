@@ -3,7 +3,16 @@ import { expect, test } from 'vitest';
 import type { FilmAct } from '../../../lab-cluster/pictures/film/film-types.ts';
 import { actResult, Screening } from './screening.ts';
 
-const footage = { fromUs: 0, toUs: 1, nodes: [], workloads: [], entrance: undefined, pods: [], requests: [], pageBefore: undefined };
+const footage = {
+  fromUs: 0,
+  toUs: 1,
+  nodes: [],
+  workloads: [],
+  entrance: undefined,
+  pods: [],
+  requests: [],
+  pageBefore: undefined,
+};
 
 function actsOf(results: readonly boolean[]): readonly FilmAct[] {
   return results.map((isMet, index) => ({
@@ -16,12 +25,20 @@ test.each([
   ['a first check starts with its first act', [], [true, false, true], 'act 0 with 1 recorded'],
   ['a repeat starts at the act that was repaired', [true, false, true], [true, true, true], 'act 1 with 2 recorded'],
   ['a repeat starts at the act that broke', [true, false, true], [true, false, false], 'act 2 with 3 recorded'],
-  ['without a change, it starts at the first failure', [true, false, true], [true, false, true], 'act 1 with 3 recorded'],
+  [
+    'without a change, it starts at the first failure',
+    [true, false, true],
+    [true, false, true],
+    'act 1 with 3 recorded',
+  ],
   ['without a change or a failure, it starts at the beginning', [true, true], [true, true], 'act 0 with 2 recorded'],
 ])('%s', (_, before, now, expected) => {
   const starts: string[] = [];
   const screening = new Screening(
-    { play: ({ firstAct, film }) => starts.push(`act ${firstAct} with ${film.acts.length} recorded`), extend: () => undefined },
+    {
+      play: ({ firstAct, film }) => starts.push(`act ${firstAct} with ${film.acts.length} recorded`),
+      extend: () => undefined,
+    },
     'Day',
     actsOf(before).map(actResult),
   );

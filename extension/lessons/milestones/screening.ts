@@ -17,7 +17,10 @@ export class Screening {
     this.#earlier = earlier;
   }
 
-  /** The film starts at the first act whose result has changed. If none has, it starts at the first failure, or else at the beginning. */
+  /**
+   * The film starts at the first act whose result has changed. If none has, it starts at the first failure, or else at
+   * the beginning.
+   */
   take(film: Film | undefined, state: ShownFilm['state']): void {
     if (film === undefined || (state === 'recording' && film.acts.length === this.#shownActs)) return;
     if (this.#shownActs > 0) {

@@ -7,14 +7,22 @@ import { solutionDifference } from './solution-difference.ts';
 const start = { 'site.yaml': siteText('site'), 'service.yaml': serviceText('site') };
 
 test('file names, comments, layout and notes make no difference', () => {
-  const own = { 'all.yml': `# Mine\n${stringify(parse(serviceText('site')))}---\r\n${siteText('site')}---\n`, 'notes.txt': 'Hello' };
+  const own = {
+    'all.yml': `# Mine\n${stringify(parse(serviceText('site')))}---\r\n${siteText('site')}---\n`,
+    'notes.txt': 'Hello',
+  };
   expect(solutionDifference(own, {}, start)).toEqual([]);
 });
 
 test('a change is shown in the learner’s own file, apart from the differences of earlier milestones', () => {
   const own = { 'all.yaml': `${siteText('mine')}---\n${serviceText('site')}` };
   const [earlier, asked] = solutionDifference(own, start, { ...start, 'service.yaml': serviceText('site', 81) });
-  expect(earlier).toMatchObject({ change: 'change', path: 'all.yaml', object: 'Deployment mine', isOfMilestone: false });
+  expect(earlier).toMatchObject({
+    change: 'change',
+    path: 'all.yaml',
+    object: 'Deployment mine',
+    isOfMilestone: false,
+  });
   expect(asked).toMatchObject({ path: 'all.yaml', object: 'Service site', isOfMilestone: true });
   expect(asked?.hunks.flat().map(({ change }) => change)).toEqual(['kept', 'kept', 'kept', 'removed', 'added']);
 });

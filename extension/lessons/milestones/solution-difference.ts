@@ -1,4 +1,5 @@
-// Says how the reference solution differs from the learner's files. It pairs objects, because file names are the learner's choice. Pure.
+// Says how the reference solution differs from the learner's files. It pairs objects, because file names are the
+// learner's choice. Pure.
 import { parse } from 'yaml';
 import { findEdits } from '../../../lab-cluster/base/text/line-edits.ts';
 import { sortedJson, stringAt, valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
@@ -32,7 +33,11 @@ const PAIRINGS: readonly ((a: Piece, b: Piece) => boolean)[] = [
 ];
 
 /** `start` and `solved`: the reference files at both ends of the milestone. */
-export function solutionDifference(own: LessonFolder, start: LessonFolder, solved: LessonFolder): readonly Difference[] {
+export function solutionDifference(
+  own: LessonFolder,
+  start: LessonFolder,
+  solved: LessonFolder,
+): readonly Difference[] {
   const [yours, before, ours] = [piecesOf(own), piecesOf(start), piecesOf(solved)];
   const [yoursOf, beforeOf] = [pairs(ours, yours), pairs(ours, before)];
   const changed = ours.flatMap((piece): Difference[] => {
@@ -48,7 +53,9 @@ export function solutionDifference(own: LessonFolder, start: LessonFolder, solve
   const removed = unpaired(yours, yoursOf).flatMap((piece): Difference[] => {
     const isOfMilestone = dropped.some((other) => isSameKind(other, piece) || other.path === piece.path);
     // The learner's notes and scripts are no difference.
-    return piece.kind === '' && !isOfMilestone ? [] : [{ ...placeOf(piece), change: 'remove', isOfMilestone, hunks: [] }];
+    return piece.kind === '' && !isOfMilestone
+      ? []
+      : [{ ...placeOf(piece), change: 'remove', isOfMilestone, hunks: [] }];
   });
   return [...changed, ...removed];
 }
@@ -93,7 +100,9 @@ function piecesOf(files: LessonFolder): readonly Piece[] {
       const value = isYaml ? valueIn(text) : text;
       const name = stringAt(valueAt(value, ['metadata']), 'name') ?? '';
       const kind = name === '' ? '' : (stringAt(value, 'kind') ?? '');
-      return text === '' || value === null ? [] : [{ path, lines: text.split('\n'), kind, name, meaning: sortedJson(value) }];
+      return text === '' || value === null
+        ? []
+        : [{ path, lines: text.split('\n'), kind, name, meaning: sortedJson(value) }];
     });
   });
 }
@@ -118,7 +127,9 @@ function hunksOf(before: readonly string[], after: readonly string[]): Differenc
     if (index === 0 || first > shownTo) hunks.push([]);
     shownTo = Math.min(to + CONTEXT_LINES, edits[index + 1]?.from ?? before.length);
     const edit = [...marked('removed', before.slice(from, to)), ...marked('added', after.slice(newFrom, newTo))];
-    hunks.at(-1)?.push(...marked('kept', before.slice(first, from)), ...edit, ...marked('kept', before.slice(to, shownTo)));
+    hunks
+      .at(-1)
+      ?.push(...marked('kept', before.slice(first, from)), ...edit, ...marked('kept', before.slice(to, shownTo)));
   }
   return hunks;
 }

@@ -19,7 +19,9 @@ export async function takeAlong(folder: ProjectFolder, { name, solved }: LessonP
   }
   if (!hasReadme) content.set(README, new TextEncoder().encode(readme));
   const place = await saveZip(name, content);
-  return place === undefined ? '' : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${README}.`;
+  return place === undefined
+    ? ''
+    : `A copy of your project is in ${place}. To run it on a real cluster, start with its ${README}.`;
 }
 
 async function saveZip(name: string, content: ReadonlyMap<string, Uint8Array>): Promise<string | undefined> {

@@ -47,7 +47,9 @@ interface SharedText {
   readonly isUnchecked: boolean;
 }
 
-/** The attempts that are intact and have no hidden file to remove. The next backup needn't parse their recordings again. */
+/**
+ * The attempts that are intact and have no hidden file to remove. The next backup needn't parse their recordings again.
+ */
 const sharedAsTheyAre = new WeakSet<KeptWork>();
 
 /** Everything but the projects. An attempt whose review cannot be read keeps its results. */
@@ -81,7 +83,10 @@ export function hiddenFilesInSentImages({ works }: CollectedProgress['file']): r
 
 /** The id of the lesson or drill, by its step. A teacher's lesson is in the catalog only while its folder is open. */
 export function knownSteps(catalog: Catalog, { records }: ProgressStore): ReadonlyMap<string, string> {
-  const recorded = [...records.keys()].flatMap((id) => [{ id, kind: 'lesson' } as const, { id, kind: 'drill' } as const]);
+  const recorded = [...records.keys()].flatMap((id) => [
+    { id, kind: 'lesson' } as const,
+    { id, kind: 'drill' } as const,
+  ]);
   return new Map([...catalog.all, ...recorded].map((entry) => [stepIdOf(entry), entry.id]));
 }
 
@@ -107,13 +112,19 @@ export async function collectProjects(
 
 async function unreadFilesOf(
   { files }: ExportedProject,
-  { catalog, entries, works }: { readonly catalog: Catalog; readonly entries: readonly CatalogEntry[]; readonly works: Works },
+  {
+    catalog,
+    entries,
+    works,
+  }: { readonly catalog: Catalog; readonly entries: readonly CatalogEntry[]; readonly works: Works },
 ): Promise<readonly string[]> {
   if ([...files.keys()].every((path) => !isHidden(path) || isNameList(path))) return [];
   const texts = Object.fromEntries([...files].map(([path, bytes]) => [path, decodeText(bytes)]));
   const attempts = entries.flatMap((entry) => works.get(stepIdOf(entry)) ?? []);
   const commands = attempts.flatMap(({ text }) => commandsOf(readWork(text))).map(({ line }) => line);
-  return unreadHiddenFiles(texts, { lessons: await lessonsOf(catalog, entries), commands }).filter((path) => !isNameList(path));
+  return unreadHiddenFiles(texts, { lessons: await lessonsOf(catalog, entries), commands }).filter(
+    (path) => !isNameList(path),
+  );
 }
 
 /** The work of an exam task has only simulated files. Rejects if the details cannot be read. */
@@ -136,7 +147,12 @@ async function sharedTextOf(catalog: Catalog, step: string, work: KeptWork): Pro
 }
 
 /** Undefined if the text is damaged. Most work has no hidden file, so its lesson isn't loaded. */
-async function shared(catalog: Catalog, step: string, text: string, lessonFiles: NeededPaths | undefined): Promise<SharedText | undefined> {
+async function shared(
+  catalog: Catalog,
+  step: string,
+  text: string,
+  lessonFiles: NeededPaths | undefined,
+): Promise<SharedText | undefined> {
   try {
     // One damaged text would make the whole file unreadable.
     readWork(text);
@@ -144,7 +160,10 @@ async function shared(catalog: Catalog, step: string, text: string, lessonFiles:
     const entries = catalog.all.filter((entry) => stepIdOf(entry) === step);
     const lessons = await lessonsOf(catalog, entries);
     const result = sharedWorkText(text, lessons, lessons.length > 0 ? undefined : (lessonFiles ?? USUAL_LESSON_FILES));
-    return { text: result.text, isUnchecked: lessons.length === 0 && lessonFiles === undefined && result.removed.length > 0 };
+    return {
+      text: result.text,
+      isUnchecked: lessons.length === 0 && lessonFiles === undefined && result.removed.length > 0,
+    };
   } catch {
     return undefined;
   }

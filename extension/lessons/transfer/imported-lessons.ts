@@ -6,7 +6,13 @@ import { nameOf, stepIdOf } from '../../../lab-cluster/features/paths/course-ind
 import type { LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import { attemptIdOf } from '../../exams/sitting-attempt.ts';
 import { countActions } from '../../hand-in/collect-unfinished.ts';
-import { type ContinuableWork, type KeptWork, type PendingImport, unfinishedAt, type Works } from '../../hand-in/kept-work.ts';
+import {
+  type ContinuableWork,
+  type KeptWork,
+  type PendingImport,
+  unfinishedAt,
+  type Works,
+} from '../../hand-in/kept-work.ts';
 import type { WorkStore } from '../../hand-in/work-store.ts';
 import type { CatalogEntry } from '../catalog.ts';
 import type { NotedLesson } from '../noted-lesson.ts';
@@ -15,8 +21,8 @@ import { knownSteps } from './collect-progress.ts';
 import type { TransferParts } from './transfer-parts.ts';
 
 /**
- * Makes each lesson continue from its imported work, unless the learner has got further here. Returns the number of such lessons.
- * Call it after the progress has been joined. `own`: the work that this computer had before.
+ * Makes each lesson continue from its imported work, unless the learner has got further here. Returns the number of
+ * such lessons. Call it after the progress has been joined. `own`: the work that this computer had before.
  */
 export async function keepImportedLessons(parts: TransferParts, imported: Works, own: Works): Promise<number> {
   const { catalog, progress, handIns, services } = parts;
@@ -33,8 +39,15 @@ export async function keepImportedLessons(parts: TransferParts, imported: Works,
   return count;
 }
 
-/** The imported work from which a lesson continues. Undefined if there is none, or the learner has got further here since the import. */
-export async function importedWork(works: WorkStore, progress: ProgressStore, entry: CatalogEntry): Promise<PendingImport | undefined> {
+/**
+ * The imported work from which a lesson continues. Undefined if there is none, or the learner has got further here
+ * since the import.
+ */
+export async function importedWork(
+  works: WorkStore,
+  progress: ProgressStore,
+  entry: CatalogEntry,
+): Promise<PendingImport | undefined> {
   const work = await works.imported(stepIdOf(entry));
   if (work === undefined) return undefined;
   // The lesson may have been running during the import, and has then noted its own task again.
@@ -42,7 +55,10 @@ export async function importedWork(works: WorkStore, progress: ProgressStore, en
   return work.unfinished.task === task || (work.unfinished.task > task && !isFinished) ? work : undefined;
 }
 
-/** Asks if the learner has worked on the same task here since the import. If they keep that work, the import no longer waits. */
+/**
+ * Asks if the learner has worked on the same task here since the import. If they keep that work, the import no longer
+ * waits.
+ */
 export async function mayContinueImported(
   { services, handIns }: Pick<TransferParts, 'services' | 'handIns'>,
   entry: CatalogEntry,
@@ -59,7 +75,9 @@ export async function mayContinueImported(
 
 /** A recording that was cut short would rebuild an earlier cluster than the one that the learner left. */
 export function importParams(work: ContinuableWork | undefined): Pick<LabMethods['startLesson']['params'], 'imported'> {
-  return work === undefined || work.cut !== undefined ? {} : { imported: { work: work.text, disk: work.unfinished.disk } };
+  return work === undefined || work.cut !== undefined
+    ? {}
+    : { imported: { work: work.text, disk: work.unfinished.disk } };
 }
 
 /** The attempt gets a new id, because the learner may also continue it on the first computer. */
@@ -73,14 +91,19 @@ export function importNotice({ cut, unfinished }: ContinuableWork, replayProblem
   const leftOut = unfinished.folder?.leftOut ?? [];
   const sentences: string[] = [];
   if (problem !== undefined)
-    sentences.push('Kubelab couldn’t rebuild the cluster from your other computer, so it has prepared a new one for this task.', problem);
+    sentences.push(
+      'Kubelab couldn’t rebuild the cluster from your other computer, so it has prepared a new one for this task.',
+      problem,
+    );
   if (leftOut.length > 0)
     sentences.push(
       `Copy ${listed(leftOut)} from your other computer if you need to, because a progress file leaves out hidden, binary and very large files.`,
     );
   const { leftOutOfDisk = [] } = unfinished;
   if (leftOutOfDisk.length > 0)
-    sentences.push(`You’ll need to create ${listed(leftOutOfDisk)} again, because a progress file leaves out copies of hidden files.`);
+    sentences.push(
+      `You’ll need to create ${listed(leftOutOfDisk)} again, because a progress file leaves out copies of hidden files.`,
+    );
   return sentences.join(' ');
 }
 
@@ -90,7 +113,10 @@ function otherWork(works: readonly KeptWork[], { attempt, unfinished }: Continua
   return unfinishedAt(others, unfinished.task);
 }
 
-/** It changes when the learner does something or edits a file. `savedMs` can't tell that, because a running lesson always has the present time. */
+/**
+ * It changes when the learner does something or edits a file. `savedMs` can't tell that, because a running lesson
+ * always has the present time.
+ */
 function hashOf(work: ContinuableWork | undefined): string | undefined {
   if (work === undefined) return undefined;
   try {

@@ -3,7 +3,15 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { globalKeys } from '../../home/saved-learner.ts';
 import { handsIn, opens, sends } from '../../test/stand-in/homework.ts';
-import { backupsOf, doesLesson, FULL_MARKS, options, reinstalls, storedFilesOf, workFilesOf } from '../../test/stand-in/progress.ts';
+import {
+  backupsOf,
+  doesLesson,
+  FULL_MARKS,
+  options,
+  reinstalls,
+  storedFilesOf,
+  workFilesOf,
+} from '../../test/stand-in/progress.ts';
 import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import { readProgressFile } from './progress-file.ts';
@@ -20,7 +28,10 @@ test('after an uninstall, Home offers the backup until the learner answers, and 
     await user.waits(1);
     await user.reload();
     expect((await opens(user, '#/')).backupFolder).toBe(user.installation.path('projects'));
-    expect(await sends(user, { type: 'backup', choice: 'restore' })).toMatchObject({ backupFolder: null, notice: null });
+    expect(await sends(user, { type: 'backup', choice: 'restore' })).toMatchObject({
+      backupFolder: null,
+      notice: null,
+    });
     await doesLesson(user, 'black');
     expect(await handsIn(user, 'lesson/paint')).toMatchObject(FULL_MARKS);
     expect(await handsIn(user, 'lesson/brush')).toMatchObject({ grade: { points: 1 } });
@@ -73,9 +84,14 @@ test('large unfinished lessons give up their files before a finished lesson lose
     const folder = { changed: {}, removed: [], leftOut: ['x'.repeat(7_000_000)] };
     const unfinished = { task: 0, savedMs: 1, notes: { hints: [], usedSolution: false }, folder };
     const steps = ['lesson/a', 'lesson/b', 'lesson/c'];
-    for (const step of steps) await works.add(step, Promise.resolve({ attempt: '1-1', text: '{}', hints: 0, marks: [], unfinished }));
+    for (const step of steps)
+      await works.add(step, Promise.resolve({ attempt: '1-1', text: '{}', hints: 0, marks: [], unfinished }));
     const kept = await Promise.all(steps.map((step) => works.of(step)));
-    expect(kept.map((attempts) => attempts.map((work) => work.unfinished !== undefined))).toEqual([[false], [true], [true]]);
+    expect(kept.map((attempts) => attempts.map((work) => work.unfinished !== undefined))).toEqual([
+      [false],
+      [true],
+      [true],
+    ]);
     expect((await works.of('lesson/paint')).map(({ attempt }) => attempt)).toEqual([finished?.attempt]);
   }));
 
@@ -87,7 +103,10 @@ test('the backup keeps the results that the saved state has lost', () =>
     await opens(user, '#/lesson/brush');
     await user.types('kubectl create configmap brush');
     await user.waits(12);
-    expect(JSON.parse(backupsOf(user)[0] ?? '').lessons).toMatchObject({ 'lessons/paint': { isFinished: true }, 'lessons/brush': {} });
+    expect(JSON.parse(backupsOf(user)[0] ?? '').lessons).toMatchObject({
+      'lessons/paint': { isFinished: true },
+      'lessons/brush': {},
+    });
   }));
 
 test.each([
@@ -115,7 +134,10 @@ test('a damaged backup is named, and a declined one stays on the disk and is not
     writeFileSync(user.installation.path('projects/progress-0123abcd.json'), '{"format":');
     await opens(user, '#/');
     const { notice, backupFolder } = await sends(user, { type: 'backup', choice: 'restore' });
-    expect([notice, backupFolder]).toEqual([expect.stringMatching(/progress-0123abcd.*not a progress file/), expect.any(String)]);
+    expect([notice, backupFolder]).toEqual([
+      expect.stringMatching(/progress-0123abcd.*not a progress file/),
+      expect.any(String),
+    ]);
     await sends(user, { type: 'backup', choice: 'decline' });
     await user.reload();
     expect([(await opens(user, '#/')).backupFolder, backupsOf(user)]).toEqual([null, ['{"format":']]);
@@ -124,7 +146,9 @@ test('a damaged backup is named, and a declined one stays on the disk and is not
 const withDamagedRecording = (text: string): string => text.replace('\\"runs\\"', '\\"other\\"');
 
 function ownBackupOf(user: User): string {
-  return user.installation.path(`projects/progress-${String(user.globalState.get('kubelab.course.installation'))}.json`);
+  return user.installation.path(
+    `projects/progress-${String(user.globalState.get('kubelab.course.installation'))}.json`,
+  );
 }
 
 test('a backup with one damaged recording stays under another name, and a damaged step doesn’t spoil the new one', () =>
@@ -132,7 +156,8 @@ test('a backup with one damaged recording stays under another name, and a damage
     await doesLesson(user, 'blue', 'green');
     await opens(user, '#/lesson/brush');
     await user.waits(12);
-    for (const file of [ownBackupOf(user), ...workFilesOf(user)]) writeFileSync(file, withDamagedRecording(readFileSync(file, 'utf8')));
+    for (const file of [ownBackupOf(user), ...workFilesOf(user)])
+      writeFileSync(file, withDamagedRecording(readFileSync(file, 'utf8')));
     const damaged = readFileSync(ownBackupOf(user), 'utf8');
     await user.types('kubectl create configmap brush');
     await user.waits(12);
@@ -151,7 +176,10 @@ test('the backup keeps what another window has written to it', () =>
     await user.types('kubectl create configmap later');
     await user.waits(12);
     const { work } = JSON.parse(readFileSync(ownBackupOf(user), 'utf8'));
-    expect(work).toMatchObject({ 'lesson/other': [{}], 'lesson/paint': [{ text: expect.stringContaining('configmap later') }] });
+    expect(work).toMatchObject({
+      'lesson/other': [{}],
+      'lesson/paint': [{ text: expect.stringContaining('configmap later') }],
+    });
   }));
 
 test('a backup that cannot be written causes one warning', () =>

@@ -1,5 +1,5 @@
-// Keeps a progress file in the learner's projects folder, because an uninstall deletes the extension's storage. Home offers it afterwards.
-// Each installation has a file of its own, so a new one never overwrites what it should restore.
+// Keeps a progress file in the learner's projects folder, because an uninstall deletes the extension's storage. Home
+// offers it afterwards. Each installation has a file of its own, so a new one never overwrites what it should restore.
 import { host } from '#host';
 import { utf8Length } from '../../../lab-cluster/base/text/utf8.ts';
 import { globalStorage } from '../../host/places.ts';
@@ -27,7 +27,9 @@ export class ProgressBackup implements vscode.Disposable {
   readonly #id: Promise<string>;
   readonly #subscriptions: vscode.Disposable;
   #saving: Promise<void> = Promise.resolve();
-  /** It saves parsing the file again. Other windows write that file too, so it counts only while the text is the same. */
+  /**
+   * It saves parsing the file again. Other windows write that file too, so it counts only while the text is the same.
+   */
   #written: { readonly text: string; readonly content: ProgressFile } | undefined;
   #hasWarned = false;
   #isDisposed = false;
@@ -48,10 +50,13 @@ export class ProgressBackup implements vscode.Disposable {
       progress.attempts.onSave(save),
       handIns.works.onSave(saveWork),
       home.panel.onMessage((message) => {
-        if (message.type === 'backup') this.#answer(message.choice).catch((error: unknown) => home.post({ notice: textOf(error) }));
+        if (message.type === 'backup')
+          this.#answer(message.choice).catch((error: unknown) => home.post({ notice: textOf(error) }));
       }),
     );
-    this.#offer().catch((error: unknown) => services.log(`Kubelab could not look for a backup of your progress: ${textOf(error)}`));
+    this.#offer().catch((error: unknown) =>
+      services.log(`Kubelab could not look for a backup of your progress: ${textOf(error)}`),
+    );
     // The last window may have closed before it could save.
     save();
   }
@@ -61,7 +66,10 @@ export class ProgressBackup implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  /** VS Code can lose the saved state and the storage folder separately. After either, this counts as a new installation. */
+  /**
+   * VS Code can lose the saved state and the storage folder separately. After either, this counts as a new
+   * installation.
+   */
   async #identify(): Promise<string> {
     const { globalState } = this.#parts.services.extension;
     const known = globalState.get<string>(idKey);
@@ -74,18 +82,27 @@ export class ProgressBackup implements vscode.Disposable {
 
   async #save(): Promise<void> {
     const { progress, handIns } = this.#parts;
-    if (this.#isDisposed || (progress.records.size === 0 && progress.attempts.all.length === 0 && handIns.works.isEmpty)) return;
+    if (
+      this.#isDisposed ||
+      (progress.records.size === 0 && progress.attempts.all.length === 0 && handIns.works.isEmpty)
+    )
+      return;
     try {
       await this.#write((await collectProgress(this.#parts)).file);
     } catch (error) {
       if (this.#hasWarned || this.#isDisposed) return;
       this.#hasWarned = true;
       const advice = 'Check the setting kubelab.projectsFolder, or save a copy on Home before you uninstall.';
-      void showWarning(`Your progress could not be backed up in your projects folder: ${textOf(error).replace(/\.$/, '')}. ${advice}`);
+      void showWarning(
+        `Your progress could not be backed up in your projects folder: ${textOf(error).replace(/\.$/, '')}. ${advice}`,
+      );
     }
   }
 
-  /** The new backup has all that the last one had, or that one stays under another name. Rejects if the disk can't be read now. */
+  /**
+   * The new backup has all that the last one had, or that one stays under another name. Rejects if the disk can't be
+   * read now.
+   */
   async #write(present: ProgressFile): Promise<void> {
     const file = host.path.join(projectsFolder(), fileNameOf(await this.#id));
     const lastText = (await host.files.exists(file)) ? await host.files.readText(file) : '';
@@ -132,7 +149,9 @@ export class ProgressBackup implements vscode.Disposable {
   async #unanswered(): Promise<readonly string[]> {
     const known = [fileNameOf(await this.#id), ...(await this.#answered())];
     const entries = (await host.files.exists(projectsFolder())) ? await host.files.list(projectsFolder()) : [];
-    return entries.flatMap(({ name, type }) => (type === 'file' && FILE_NAME.test(name) && !known.includes(name) ? name : []));
+    return entries.flatMap(({ name, type }) =>
+      type === 'file' && FILE_NAME.test(name) && !known.includes(name) ? name : [],
+    );
   }
 
   async #noteAnswer(name: string): Promise<void> {

@@ -1,4 +1,5 @@
-// The file that carries progress, work, attempts and projects to another computer. Earlier releases read the parts that they know.
+// The file that carries progress, work, attempts and projects to another computer. Earlier releases read the parts that
+// they know.
 import { isMap, valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { readWork } from '../../../lab-cluster/features/hand-in/read-work.ts';
 import type { Attempt } from '../../../lab-cluster/features/paths/course-types.ts';
@@ -25,7 +26,15 @@ export interface ProgressFile {
   readonly projects: readonly ImportedProject[];
 }
 
-export function progressFileText({ records, path, hasClass, attempts, works, solutions, projects }: ProgressFile): string {
+export function progressFileText({
+  records,
+  path,
+  hasClass,
+  attempts,
+  works,
+  solutions,
+  projects,
+}: ProgressFile): string {
   const listed = attempts.map(({ attempt, details }) => ({ ...attempt, details }));
   const carried = projects.length > 0 && { projects: projects.map(projectData) };
   const homework = { hasClass, work: Object.fromEntries(works), solutions };
@@ -62,7 +71,8 @@ function readWorks(data: unknown): Works | string {
   const works = new Map<string, readonly KeptWork[]>();
   for (const [step, listed] of Object.entries(data)) {
     const field = `work[${JSON.stringify(step)}]`;
-    if (!Array.isArray(listed) || listed.length > MAX_WORKS_OF_A_STEP) return `${field} must be a list of at most ${MAX_WORKS_OF_A_STEP}`;
+    if (!Array.isArray(listed) || listed.length > MAX_WORKS_OF_A_STEP)
+      return `${field} must be a list of at most ${MAX_WORKS_OF_A_STEP}`;
     const damaged = listed.findIndex((work) => !isKeptWork(work) || !isWorkText(work.text));
     if (damaged >= 0) return `${field}[${damaged}] is damaged`;
     works.set(step, listed as readonly KeptWork[]);
@@ -88,7 +98,8 @@ function isSeenSolutions(value: unknown): value is SeenSolutions {
 }
 
 function readProjects(listed: unknown, platform: string): readonly ImportedProject[] | string {
-  if (!Array.isArray(listed) || listed.length > MAX_PROJECTS) return `"projects" must be a list of at most ${MAX_PROJECTS}`;
+  if (!Array.isArray(listed) || listed.length > MAX_PROJECTS)
+    return `"projects" must be a list of at most ${MAX_PROJECTS}`;
   const projects: ImportedProject[] = [];
   for (const [index, each] of listed.entries()) {
     const project = readProject(each, platform);

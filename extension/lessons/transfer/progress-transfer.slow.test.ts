@@ -57,7 +57,10 @@ test('a finished lesson hands in with full marks, also after it is opened again,
 test('a half-finished lesson continues on the second computer, and a second import changes nothing', async () => {
   const exported = await exportAfter((user) => doesLesson(user, 'blue', 'green'));
   await afterImport(exported, async (user) => {
-    expect(await handsIn(user, 'lesson/paint')).toMatchObject({ score: '2 of 3 goals.', grade: { points: 2, notes: [] } });
+    expect(await handsIn(user, 'lesson/paint')).toMatchObject({
+      score: '2 of 3 goals.',
+      grade: { points: 2, notes: [] },
+    });
     await doesLesson(user, 'black');
     const { progress } = user.app.course.load();
     const before = progress.learner;
@@ -76,7 +79,9 @@ function lessonFolder(user: User): string {
 /** Finishes the first task, and then makes things that no solution makes. */
 async function leavesOwnWork(user: User): Promise<void> {
   await doesLesson(user, 'blue');
-  await user.types('echo "# my note" >> paint.yaml; echo mine > extra.txt; rm notes.txt; echo TOKEN=$((6 * 7))x > .env');
+  await user.types(
+    'echo "# my note" >> paint.yaml; echo mine > extra.txt; rm notes.txt; echo TOKEN=$((6 * 7))x > .env',
+  );
   await user.types('kubectl create namespace mine; kubectl create deployment web --image=nginx -n mine');
   await user.types('kubectl config set-context --current --namespace=mine');
   await user.waits(2);
@@ -93,21 +98,28 @@ async function expectOwnWork(user: User): Promise<void> {
 test.each([
   ['is running', async () => undefined],
   ['was left for another one', (user: User) => opens(user, '#/lesson/brush')],
-])('a lesson that %s continues elsewhere with its own files, objects and kubeconfig, and keeps its marks', async (_, leave) => {
-  const exported = await exportAfter((user) => leavesOwnWork(user).then(() => leave(user)));
-  expect([exported.includes('TOKEN=42x'), exported.length < 50_000]).toEqual([false, true]);
-  await afterImport(exported, async (user) => {
-    expect(user.transcript).toContain('Your unfinished lesson continues where you left it');
-    await doesLesson(user);
-    expect(pageOf(user)).toMatchObject({ state: { current: 1 }, replaced: [], notice: expect.stringContaining('Copy .env from') });
-    await user.reload();
-    await doesLesson(user);
-    await presses(user, { type: 'openTerminal' });
-    await expectOwnWork(user);
-    await paints(user, 'green', 'black');
-    expect(await handsIn(user, 'lesson/paint')).toMatchObject(FULL_MARKS);
-  });
-});
+])(
+  'a lesson that %s continues elsewhere with its own files, objects and kubeconfig, and keeps its marks',
+  async (_, leave) => {
+    const exported = await exportAfter((user) => leavesOwnWork(user).then(() => leave(user)));
+    expect([exported.includes('TOKEN=42x'), exported.length < 50_000]).toEqual([false, true]);
+    await afterImport(exported, async (user) => {
+      expect(user.transcript).toContain('Your unfinished lesson continues where you left it');
+      await doesLesson(user);
+      expect(pageOf(user)).toMatchObject({
+        state: { current: 1 },
+        replaced: [],
+        notice: expect.stringContaining('Copy .env from'),
+      });
+      await user.reload();
+      await doesLesson(user);
+      await presses(user, { type: 'openTerminal' });
+      await expectOwnWork(user);
+      await paints(user, 'green', 'black');
+      expect(await handsIn(user, 'lesson/paint')).toMatchObject(FULL_MARKS);
+    });
+  },
+);
 
 test('an image, an archive or a copy that holds an unread hidden file stays behind, and the lesson names it', async () => {
   const exported = await exportAfter(async (user) => {
@@ -131,7 +143,8 @@ test('a milestone’s image with an unread hidden file is in no progress file, b
   withUser(options, async (user) => {
     await opens(user, '#/lesson/run');
     const files = { Dockerfile: 'FROM busybox\nCOPY . .\n', '.env': 'TOKEN=hunter2\n' };
-    for (const [name, text] of Object.entries(files)) writeFileSync(user.installation.path(`projects/site/${name}`), text);
+    for (const [name, text] of Object.entries(files))
+      writeFileSync(user.installation.path(`projects/site/${name}`), text);
     await presses(user, { type: 'openTerminal' });
     await user.types('docker build -q -t web .');
     await user.waits(12);
@@ -225,7 +238,11 @@ test('an unfinished drill continues with its objects, and its hints still cost p
   await afterImport(exported, async (user) => {
     await opens(user, '#/drill/repair');
     await paints(user, 'blue');
-    expect(await handsIn(user, 'drill/repair')).toMatchObject({ score: '4 of 5 points.', hints: 1, grade: { points: 4, notes: [] } });
+    expect(await handsIn(user, 'drill/repair')).toMatchObject({
+      score: '4 of 5 points.',
+      hints: 1,
+      grade: { points: 4, notes: [] },
+    });
   });
 });
 
@@ -235,18 +252,24 @@ test('if the work cannot be replayed, the learner gets their files, a new cluste
   work.text = work.text.replace(/("to":\[\d+),\d+/, '$1,9000000000000');
   await afterImport(JSON.stringify(file), async (user) => {
     await doesLesson(user);
-    expect(pageOf(user)).toMatchObject({ state: { current: 1 }, notice: expect.stringMatching(/couldn’t rebuild.*30 simulated days/) });
+    expect(pageOf(user)).toMatchObject({
+      state: { current: 1 },
+      notice: expect.stringMatching(/couldn’t rebuild.*30 simulated days/),
+    });
     expect(readFileSync(lessonFile(user, 'extra.txt'), 'utf8')).toBe('mine\n');
   });
 });
 
 test('a progress file cannot put a file outside the lesson’s folder', async () => {
   const exported = await exportAfter(leavesOwnWork);
-  await withUser({ ...options, files: { 'in.json': exported.replace('"extra.txt"', '"../extra.txt"') } }, async (user) => {
-    await opens(user, '#/');
-    const { notice } = await sends(user.answers(user.uri('in.json').fsPath), { type: 'importProgress' });
-    expect(notice).toContain('work["lesson/paint"][0] is damaged');
-  });
+  await withUser(
+    { ...options, files: { 'in.json': exported.replace('"extra.txt"', '"../extra.txt"') } },
+    async (user) => {
+      await opens(user, '#/');
+      const { notice } = await sends(user.answers(user.uri('in.json').fsPath), { type: 'importProgress' });
+      expect(notice).toContain('work["lesson/paint"][0] is damaged');
+    },
+  );
 });
 
 test('after an older export, the page names the tasks to repeat, and the later task still counts', async () => {
@@ -255,7 +278,10 @@ test('after an older export, the page names the tasks to repeat, and the later t
     const repeat = { title: 'Please repeat tasks 1 and 2.', button: 'Start again at task 1', task: 0 };
     expect((await opens(user, '#/hand-in/lesson/paint')).handIn).toMatchObject({ summary: undefined, repeat });
     await doesLesson(user, 'black');
-    expect((await opens(user, '#/hand-in/lesson/paint')).handIn).toMatchObject({ summary: { score: '1 of 3 goals.' }, repeat });
+    expect((await opens(user, '#/hand-in/lesson/paint')).handIn).toMatchObject({
+      summary: { score: '1 of 3 goals.' },
+      repeat,
+    });
     await sends(user, { type: 'repeatTasks', task: 0 });
     await paints(user, 'blue');
     expect((await opens(user, '#/hand-in/lesson/paint')).handIn?.repeat?.title).toBe('Please repeat task 2.');
@@ -273,7 +299,9 @@ test('the export of release 0.39.0 hands in its finished steps, and names the ta
       expect(score).toContain(`${grade?.maxPoints} of ${grade?.maxPoints} `);
       expect([grade?.points, grade?.claim]).toEqual([grade?.maxPoints, undefined]);
     }
-    expect((await opens(user, '#/hand-in/lesson/deployments')).handIn?.repeat?.title).toBe('Please repeat tasks 1 and 2.');
+    expect((await opens(user, '#/hand-in/lesson/deployments')).handIn?.repeat?.title).toBe(
+      'Please repeat tasks 1 and 2.',
+    );
   }));
 
 test('an import into a profile with work of its own keeps the tasks of both computers, and the opened solutions', async () => {
@@ -289,7 +317,10 @@ test('an import into a profile with work of its own keeps the tasks of both comp
     expect(await handsIn(user, 'lesson/paint')).toMatchObject({ score: '2 of 3 goals.', grade: { points: 2 } });
     expect(await handsIn(user, 'lesson/brush')).toMatchObject({ score: '1 of 2 goals.', grade: { points: 1 } });
     await doesLesson(user, 'green', 'black');
-    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 3, notes: ['Opened the solution of task 3.'] });
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({
+      points: 3,
+      notes: ['Opened the solution of task 3.'],
+    });
   });
 });
 
@@ -315,16 +346,25 @@ test('a drill, an exam task and a mock exam keep their points, also if the drill
       expect(await handsIn(user, task?.id ?? '')).toMatchObject({ grade: { points: 2, notes: [] } });
       expect(await handsIn(user, exam?.id ?? '')).toMatchObject({ score: '100 %.', grade: { points: 100 } });
       await opens(user, '#/drill/repair');
-      expect(await handsIn(user, 'drill/repair')).toMatchObject({ score: '4 of 5 points.', hints: 1, grade: { points: 4, notes: [] } });
+      expect(await handsIn(user, 'drill/repair')).toMatchObject({
+        score: '4 of 5 points.',
+        hints: 1,
+        grade: { points: 4, notes: [] },
+      });
     });
 });
 
 test('a hidden file that stays in an image is named, and is not called left out', async () => {
-  const files = { Dockerfile: 'FROM busybox\nCOPY . .\nCMD ["node", "app.js"]\n', 'app.js': "load('.env');\n", '.env': 'TOKEN=hunter2\n' };
+  const files = {
+    Dockerfile: 'FROM busybox\nCOPY . .\nCMD ["node", "app.js"]\n',
+    'app.js': "load('.env');\n",
+    '.env': 'TOKEN=hunter2\n',
+  };
   const image = 'registry.lab.example/public/site:1';
   await withUser(options, async (user) => {
     await opens(user, '#/lesson/run');
-    for (const [name, text] of Object.entries(files)) writeFileSync(user.installation.path(`projects/site/${name}`), text);
+    for (const [name, text] of Object.entries(files))
+      writeFileSync(user.installation.path(`projects/site/${name}`), text);
     await user.types(`docker build -q -t ${image} . && docker push -q ${image}`);
     await presses(user, { type: 'milestone', act: 'check' }, 2);
     const { handIn } = await opens(user, '#/hand-in/lesson/run');
@@ -346,7 +386,8 @@ test('a milestone travels with its project, and neither file has the hidden file
   const hasPassword = (text: string): boolean => text.includes('hunter2') || text.includes(btoa(files['.env']));
   const exported = await withUser(options, async (user) => {
     await opens(user, '#/lesson/run');
-    for (const [name, text] of Object.entries(files)) writeFileSync(user.installation.path(`projects/site/${name}`), text);
+    for (const [name, text] of Object.entries(files))
+      writeFileSync(user.installation.path(`projects/site/${name}`), text);
     await presses(user, { type: 'milestone', act: 'check' }, 2);
     expect(pageOf(user).state.current).toBe(1);
     expect(await handsIn(user, 'lesson/run')).toMatchObject({ grade: { points: 1, notes: [] } });
@@ -354,7 +395,11 @@ test('a milestone travels with its project, and neither file has the hidden file
     expect(handIn?.summary?.files).toMatchObject({ hidden: ['.site.env'], leftOut: ['.env', '.gitignore'] });
     await user.runs('exportProgress', user.uri('out.json'));
     expect(user.transcript).toContain('It leaves out site/.env, because hidden files can hold passwords.');
-    expect([user.read('work'), user.read('out.json'), ...backupsOf(user)].map(hasPassword)).toEqual([false, false, false]);
+    expect([user.read('work'), user.read('out.json'), ...backupsOf(user)].map(hasPassword)).toEqual([
+      false,
+      false,
+      false,
+    ]);
     await imports(user, user.read('out.json'));
     expect(readFileSync(user.installation.path('projects/site/.env'), 'utf8')).toBe(files['.env']);
     expect(user.transcript).toContain('Your project site is in ~/projects/site.');
@@ -392,7 +437,8 @@ async function doesTeachersLesson(user: User): Promise<void> {
   await opens(user, `#/${SCRIPTED}`);
   const files = { '.site.yaml': siteText('site'), '.env': 'TOKEN=hunter2', '.kubelab/config.yaml': '# my settings' };
   mkdirSync(user.installation.path('projects/site/.kubelab'));
-  for (const [name, text] of Object.entries(files)) writeFileSync(user.installation.path(`projects/site/${name}`), text);
+  for (const [name, text] of Object.entries(files))
+    writeFileSync(user.installation.path(`projects/site/${name}`), text);
   await presses(user, { type: 'milestone', act: 'check' }, 2);
   expect(pageOf(user).state.current).toBe(1);
   await doesLesson(user, 'blue');
@@ -421,7 +467,8 @@ test('the work of a teacher’s lesson keeps the hidden files that the lesson re
 test('work of release 0.39.0 whose lesson is closed keeps the settings file, and the export says what may be missing', () =>
   withUser({ ...options, files: teacherFiles }, async (user) => {
     await doesTeachersLesson(user);
-    for (const file of workFilesOf(user)) writeFileSync(file, readFileSync(file, 'utf8').replace(/"lessonFiles":\{.*?\},/g, ''));
+    for (const file of workFilesOf(user))
+      writeFileSync(file, readFileSync(file, 'utf8').replace(/"lessonFiles":\{.*?\},/g, ''));
     const exported = await exportWithoutLesson(user);
     expect([exported.includes('my settings'), exported.includes('hunter2')]).toEqual([true, false]);
     expect(user.transcript).toContain('Your work on run may lack hidden files');
@@ -429,13 +476,23 @@ test('work of release 0.39.0 whose lesson is closed keeps the settings file, and
 
 test('the error of a failed import goes away after a successful one', async () => {
   const exported = await exportAfter((user) => doesLesson(user, 'blue'));
-  const files = { 'wrong.json': '{}', 'damaged.json': exported.replace('\\"runs\\"', '\\"other\\"'), 'right.json': exported };
+  const files = {
+    'wrong.json': '{}',
+    'damaged.json': exported.replace('\\"runs\\"', '\\"other\\"'),
+    'right.json': exported,
+  };
   await withUser({ ...options, files }, async (user) => {
     const loads = (name: string) => sends(user.answers(user.uri(name).fsPath), { type: 'importProgress' });
     await opens(user, '#/');
     expect((await loads('wrong.json')).notice).toContain('it is not a progress file');
     const afterDamaged = await loads('damaged.json');
-    expect([afterDamaged.notice, afterDamaged.memory.records]).toEqual([expect.stringContaining('work["lesson/paint"][0] is damaged'), {}]);
-    expect(await loads('right.json')).toMatchObject({ notice: null, memory: { records: { 'lessons/paint': { doneTasks: [0] } } } });
+    expect([afterDamaged.notice, afterDamaged.memory.records]).toEqual([
+      expect.stringContaining('work["lesson/paint"][0] is damaged'),
+      {},
+    ]);
+    expect(await loads('right.json')).toMatchObject({
+      notice: null,
+      memory: { records: { 'lessons/paint': { doneTasks: [0] } } },
+    });
   });
 });

@@ -1,4 +1,5 @@
-// Carries the learner's progress and work to another computer as a file. An import only adds, so importing a file twice changes nothing.
+// Carries the learner's progress and work to another computer as a file. An import only adds, so importing a file twice
+// changes nothing.
 import { host } from '#host';
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
 import { counted, listed } from '../../../lab-cluster/base/text/phrases.ts';
@@ -17,7 +18,8 @@ const MAX_FILE_MEGABYTES = 100;
 export const MAX_FILE_BYTES = MAX_FILE_MEGABYTES * 1_000_000;
 const filters = { 'Course progress': ['json'] };
 const HOW_TO_LOAD = 'On the other computer, click “Load your progress” at the bottom of Home.';
-const KEEP_PRIVATE = 'Keep the file private, because it holds your commands and any Secrets that you created in the course.';
+const KEEP_PRIVATE =
+  'Keep the file private, because it holds your commands and any Secrets that you created in the course.';
 const INCLUDE_HIDDEN = 'Include Hidden Files';
 const TOO_LARGE = 'Your project is too large for it, so get that under “Your files” in a milestone.';
 
@@ -38,7 +40,8 @@ export class ProgressTransfer implements vscode.Disposable {
   /** Without `target`, asks the user for the file. */
   async exportFile(target?: vscode.Uri): Promise<void> {
     const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');
-    const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
+    const uri =
+      target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri !== undefined) await this.#export(uri, 'leave out');
   }
 
@@ -82,15 +85,22 @@ export class ProgressTransfer implements vscode.Disposable {
     const whole = new TextEncoder().encode(progressFileText({ ...file, projects }));
     const fits = projects.length === 0 || whole.length <= MAX_FILE_BYTES;
     await vscode.workspace.fs.writeFile(uri, fits ? whole : new TextEncoder().encode(progressFileText(file)));
-    const saved = projects.length > 0 && fits ? 'Your progress is saved, with the files of your project.' : 'Your progress is saved.';
+    const saved =
+      projects.length > 0 && fits
+        ? 'Your progress is saved, with the files of your project.'
+        : 'Your progress is saved.';
     const inImages = hiddenFilesInSentImages(file);
     const absent = withoutCopied(unreadPaths, inImages);
     const hasLeftOut = fits && unreadPaths.length > 0;
     const gaps = [
       ...(fits ? [] : [TOO_LARGE]),
-      ...(fits && absent.length > 0 ? [`It leaves out ${listed(absent)}, because hidden files can hold passwords.`] : []),
+      ...(fits && absent.length > 0
+        ? [`It leaves out ${listed(absent)}, because hidden files can hold passwords.`]
+        : []),
       ...(inImages.length > 0 ? [`An image in it still contains ${listed(inImages)}, which your work may read.`] : []),
-      ...(unreadableSteps.length > 0 ? [`It lacks your work on ${counted(unreadableSteps.length, 'step')}, which could not be read.`] : []),
+      ...(unreadableSteps.length > 0
+        ? [`It lacks your work on ${counted(unreadableSteps.length, 'step')}, which could not be read.`]
+        : []),
       ...(uncheckedSteps.length > 0 ? [uncheckedText(uncheckedSteps)] : []),
     ];
     const show = gaps.length === 0 ? showInformation : showWarning;

@@ -22,7 +22,9 @@ export async function printsOf(read: readonly string[], manifests: readonly stri
 
 /** The keys of `prints` that a change of this file or folder can affect. */
 export function affectedBy(path: string, prints: FilePrints): readonly string[] {
-  return Object.keys(prints).filter((key) => key === path || key.startsWith(`${path}/`) || (YAML.test(path) && key === folderOf(path)));
+  return Object.keys(prints).filter(
+    (key) => key === path || key.startsWith(`${path}/`) || (YAML.test(path) && key === folderOf(path)),
+  );
 }
 
 /** The text of an open editor counts, as it does for Apply. */

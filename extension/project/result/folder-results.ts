@@ -1,4 +1,5 @@
-// Keeps the result of the newest Apply Folder with its cluster. It feeds the card and Problems, and notices when the files change.
+// Keeps the result of the newest Apply Folder with its cluster. It feeds the card and Problems, and notices when the
+// files change.
 import { host } from '#host';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
 import type { ResultFinding } from '../../../lab-cluster/pictures/result-types.ts';
@@ -55,7 +56,9 @@ export class FolderResults implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       // A call fails only if the cluster has ended.
       services.lab.onOtherHistory(() => void this.#restore().catch(() => undefined)),
-      services.clusterView.results.onAction((action) => void this.#follow(action).catch((error: unknown) => showError(textOf(error)))),
+      services.clusterView.results.onAction(
+        (action) => void this.#follow(action).catch((error: unknown) => showError(textOf(error))),
+      ),
     );
   }
 
@@ -100,16 +103,28 @@ export class FolderResults implements vscode.Disposable {
     const { clusterView, store } = this.#services;
     if (this.#kept === undefined) return clusterView.results.note(undefined);
     const { title, command, cluster, state } = this.#kept;
-    (this.#diagnostics ??= new ResultDiagnostics()).show(state.type === 'done' ? state.result.findings : [], this.#changed);
+    (this.#diagnostics ??= new ResultDiagnostics()).show(
+      state.type === 'done' ? state.result.findings : [],
+      this.#changed,
+    );
     this.#isDeleted = isDeleted(state, store);
-    clusterView.results.note({ title, command, cluster, state, isOutdated: this.#changed.size > 0, isDeleted: this.#isDeleted });
+    clusterView.results.note({
+      title,
+      command,
+      cluster,
+      state,
+      isOutdated: this.#changed.size > 0,
+      isDeleted: this.#isDeleted,
+    });
   }
 
   #watch(): vscode.Disposable {
-    const note = (uri: vscode.Uri): void => void (hasPath(uri) && this.#compare(affectedBy(pathOf(uri), this.#kept?.prints ?? {})));
+    const note = (uri: vscode.Uri): void =>
+      void (hasPath(uri) && this.#compare(affectedBy(pathOf(uri), this.#kept?.prints ?? {})));
     const watcher = vscode.workspace.createFileSystemWatcher('**');
     const { store } = this.#services;
-    const noteObjects = (): void => void (this.#kept && isDeleted(this.#kept.state, store) !== this.#isDeleted && this.#publish());
+    const noteObjects = (): void =>
+      void (this.#kept && isDeleted(this.#kept.state, store) !== this.#isDeleted && this.#publish());
     return vscode.Disposable.from(
       store.hold(...RUNNING_PLURALS.values()),
       store.onChange(noteObjects),

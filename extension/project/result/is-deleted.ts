@@ -14,6 +14,8 @@ export function isDeleted(state: ResultState, store: LiveStore): boolean {
   if (state.type !== 'done' || state.result.outcome === 'failed') return false;
   return state.result.workloads.names.some(({ kind, namespace = 'default', name }) => {
     const plural = RUNNING_PLURALS.get(kind);
-    return plural !== undefined && store.isListed(plural) && store.get(plural, keyText({ namespace, name })) === undefined;
+    return (
+      plural !== undefined && store.isListed(plural) && store.get(plural, keyText({ namespace, name })) === undefined
+    );
   });
 }

@@ -1,4 +1,5 @@
-// Puts the findings of a folder's result into Problems, also for closed files. It leaves out what the editor underlines anyway.
+// Puts the findings of a folder's result into Problems, also for closed files. It leaves out what the editor underlines
+// anyway.
 import { host } from '#host';
 import type { ResultFinding, ResultPlace } from '../../../lab-cluster/pictures/result-types.ts';
 import { vscode } from '../../vscode.ts';
@@ -17,7 +18,9 @@ interface Placed {
 
 export class ResultDiagnostics implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection('kubelab-result');
-  readonly #subscription = vscode.languages.onDidChangeDiagnostics(({ uris }) => uris.forEach((uri) => this.#update(uri)));
+  readonly #subscription = vscode.languages.onDidChangeDiagnostics(({ uris }) =>
+    uris.forEach((uri) => this.#update(uri)),
+  );
   /** By URI. `shown` lets the listener above ignore this collection's own changes. */
   #files = new Map<string, { readonly all: Placed[]; shown: string }>();
 
@@ -53,13 +56,21 @@ export class ResultDiagnostics implements vscode.Disposable {
 }
 
 function meansTheSame({ range, code, severity }: vscode.Diagnostic, { finding, place }: Placed): boolean {
-  if (place.line < range.start.line + 1 || place.line > range.end.line + 1 || severity === vscode.DiagnosticSeverity.Information)
+  if (
+    place.line < range.start.line + 1 ||
+    place.line > range.end.line + 1 ||
+    severity === vscode.DiagnosticSeverity.Information
+  )
     return false;
   return UNNAMED.includes(finding.name) || (typeof code === 'object' ? code.value : code) === finding.name;
 }
 
 function diagnosticOf({ finding: { type, name, text, advice }, place: { line, columns } }: Placed): vscode.Diagnostic {
   const range = new vscode.Range(line - 1, columns[0], line - 1, columns[1]);
-  const diagnostic = new vscode.Diagnostic(range, advice === '' ? text : `${text} ${advice}`, vscode.DiagnosticSeverity[SEVERITIES[type]]);
+  const diagnostic = new vscode.Diagnostic(
+    range,
+    advice === '' ? text : `${text} ${advice}`,
+    vscode.DiagnosticSeverity[SEVERITIES[type]],
+  );
   return Object.assign(diagnostic, { source: SOURCE, code: name });
 }

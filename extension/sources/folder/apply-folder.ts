@@ -34,7 +34,11 @@ interface Options {
 const SHOW_OUTPUT = 'Show Output';
 
 /** Returns whether the cluster has accepted everything. */
-export async function applyFolder(services: FolderServices, request: ProjectRequest, options: Options): Promise<boolean> {
+export async function applyFolder(
+  services: FolderServices,
+  request: ProjectRequest,
+  options: Options,
+): Promise<boolean> {
   const { app } = services;
   const title = folderTitle(request);
   if (!(await app.chooseClusterFor(request.paths.map((path) => host.uriOf(path))[0]))) return false;
@@ -57,16 +61,19 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
   for (const need of needs) app.standInChoices.delete(needKey(need));
   const changesManifests = needs.some(({ neededBy }) => neededBy.some(({ edits }) => edits !== undefined));
   const notes = [...plan.notes, ...(hasStandIns ? webhookNotes(plan) : [])];
-  const alone = plan.isAsWritten && !hasOnlyErrors && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
+  const alone =
+    plan.isAsWritten && !hasOnlyErrors && !changesManifests && notes.length === 0 ? options.applyAlone : undefined;
   if (alone === undefined && !(await confirmUpgrades(services, plan, options))) return false;
   const lines = [...(isBare ? [] : plan.matches), ...notes, ...offered.map(({ line }) => `Supplied: ${line}`)];
-  if (alone === undefined || lines.length > 0) app.log('', `# ${title}`, ...lines.map((line) => `# ${line}`), ...plan.failures);
+  if (alone === undefined || lines.length > 0)
+    app.log('', `# ${title}`, ...lines.map((line) => `# ${line}`), ...plan.failures);
   const action = app.rejections.repair ?? newAction('kubectl apply', title);
   const refused = await app.lab.call('supplyProject', { needs, images: isBare ? [] : plan.images, action });
   const failures = refused.map((message) => `An object that kubelab supplied was rejected: ${message}`);
   app.log(...failures);
   const finish = (isAccepted: boolean): boolean => {
-    // In a lesson, finding the mistakes is the learner's task. The CodeLenses of a chart or an overlay show how its later changes end.
+    // In a lesson, finding the mistakes is the learner's task. The CodeLenses of a chart or an overlay show how its
+    // later changes end.
     if (isBare || (!isFirst && options.applyAlone !== undefined && earlier === undefined)) return isAccepted;
     const folder = { request, earlierNamespace: plan === read ? undefined : plan.namespace, unsaved, prints, cluster };
     void (isAccepted ? showResult : showResultIfInvalid)(app, folder);
@@ -89,14 +96,21 @@ export async function applyFolder(services: FolderServices, request: ProjectRequ
     await showRequest(app, isBare ? 'request' : 'application');
   const place = plan.cause && { ...plan.cause, uri: host.uriOf(plan.cause.path) };
   const unsent = [...plan.failures, ...failures].map(
-    (line, index): PlacedOutcome => ({ ok: false, lines: [line], change: 'failed', ...(index === 0 && place && { place }) }),
+    (line, index): PlacedOutcome => ({
+      ok: false,
+      lines: [line],
+      change: 'failed',
+      ...(index === 0 && place && { place }),
+    }),
   );
   return finish(await showOutcomes(app, request, [...unsent, ...sent], notes));
 }
 
 export async function planFor({ projects }: App, request: ProjectRequest): Promise<FolderPlan> {
   const { images } = await readUserImages();
-  return whileReading(request.paths[0] ?? '', () => projects.call('projectPlan', { request, images, unsaved: unsavedTexts() }));
+  return whileReading(request.paths[0] ?? '', () =>
+    projects.call('projectPlan', { request, images, unsaved: unsavedTexts() }),
+  );
 }
 
 /** A folder stays where its files were applied, as with `kubectl apply -n` in the terminal. */
@@ -116,22 +130,38 @@ function canSend({ errors, steps }: FolderPlan): boolean {
   return errors.length === 0 && steps.length > 0;
 }
 
-async function confirmUpgrades({ releases }: FolderServices, { steps }: FolderPlan, { confirmUpgrade }: Options): Promise<boolean> {
+async function confirmUpgrades(
+  { releases }: FolderServices,
+  { steps }: FolderPlan,
+  { confirmUpgrade }: Options,
+): Promise<boolean> {
   for (const { request } of steps.filter((step) => step.type === 'chart')) {
     const { chart: path, valueFiles, name: release, namespace } = request;
     await releases.refresh();
     const installed = releases.installed.find((each) => each.folder === path && isSameRelease(each, request));
-    if (!(await confirmUpgrade({ target: { source: { type: 'chart', path, valueFiles }, release, namespace }, installed }))) return false;
+    if (
+      !(await confirmUpgrade({
+        target: { source: { type: 'chart', path, valueFiles }, release, namespace },
+        installed,
+      }))
+    )
+      return false;
   }
   return true;
 }
 
 function webhookNotes({ steps }: FolderPlan): readonly string[] {
   const hasOne = steps.some((step) => step.type !== 'chart' && step.manifests.some(({ stage }) => stage === 'dry-run'));
-  return hasOne ? ['Webhooks and APIServices are left out, because their servers may not run here. To add one, apply its file.'] : [];
+  return hasOne
+    ? ['Webhooks and APIServices are left out, because their servers may not run here. To add one, apply its file.']
+    : [];
 }
 
-async function showRefusal(app: App, request: ProjectRequest, { errors, failures, notes, cause }: FolderPlan): Promise<false> {
+async function showRefusal(
+  app: App,
+  request: ProjectRequest,
+  { errors, failures, notes, cause }: FolderPlan,
+): Promise<false> {
   const reasons = [...errors, ...failures, ...notes];
   app.log(...reasons);
   const place = errors.length === 0 && cause !== undefined ? { ...cause, uri: host.uriOf(cause.path) } : undefined;
@@ -148,14 +178,22 @@ interface Rejected {
   readonly remedy?: ReturnType<typeof refusalRemedy>;
 }
 
-async function showRejection(app: App, request: ProjectRequest, { result, sentence, place, remedy }: Rejected): Promise<void> {
+async function showRejection(
+  app: App,
+  request: ProjectRequest,
+  { result, sentence, place, remedy }: Rejected,
+): Promise<void> {
   const message = `${result}. ${place ? `${place.name}, line ${place.line}: ` : ''}${sentence}`;
-  const again = (): unknown => vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
-  if (await app.rejections.show({ sentence, source: place?.name ?? folderTitle(request), place, remedy, message, again }))
+  const again = (): unknown =>
+    vscode.commands.executeCommand('kubelab.applySource', host.uriOf(request.paths[0] ?? ''));
+  if (
+    await app.rejections.show({ sentence, source: place?.name ?? folderTitle(request), place, remedy, message, again })
+  )
     return void vscode.window.setStatusBarMessage(`$(error) ${result}`, 12_000);
   void showWarning(message, ...(place ? ['Open the Line'] : []), SHOW_OUTPUT).then(async (choice) => {
     if (choice === SHOW_OUTPUT) app.showLog();
-    else if (choice !== undefined && place !== undefined) await showLine(place.uri, place.line, await app.columns.forFiles());
+    else if (choice !== undefined && place !== undefined)
+      await showLine(place.uri, place.line, await app.columns.forFiles());
   });
 }
 

@@ -20,7 +20,11 @@ export async function confirmNeed(root: string, need: string): Promise<void> {
   const { isDirty } = document;
   const text = document.getText();
   const edit = new vscode.WorkspaceEdit();
-  edit.replace(uri, new vscode.Range(document.positionAt(0), document.positionAt(text.length)), confirmedIn(text, need));
+  edit.replace(
+    uri,
+    new vscode.Range(document.positionAt(0), document.positionAt(text.length)),
+    confirmedIn(text, need),
+  );
   if (!(await vscode.workspace.applyEdit(edit))) throw new Error(`${CONFIG_FILE} could not be edited.`);
   if (!isDirty && !(await document.save())) throw new Error(`${CONFIG_FILE} could not be saved.`);
 }

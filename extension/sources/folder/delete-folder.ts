@@ -1,4 +1,5 @@
-// Deletes the objects of a folder of plain manifests from the cluster. Stand-ins and add-ons stay, because other folders may need them.
+// Deletes the objects of a folder of plain manifests from the cluster. Stand-ins and add-ons stay, because other
+// folders may need them.
 import { deleteManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import { apiForAction } from '../../../lab-cluster/clients/kubectl/kube-api.ts';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
@@ -21,7 +22,9 @@ export async function deleteFolder(app: App, request: ProjectRequest): Promise<v
   if (errors.length > 0) return void showWarning(`Nothing was deleted. ${errors[0]}`);
   const refs = objects.flatMap((names) => refOfManifest(names, namespace) ?? []);
   if (!(await confirmDeletion(app, refs, source))) return;
-  const manifests = steps.flatMap((step) => (step.type === 'chart' ? [] : step.manifests.map(({ written }) => written)));
+  const manifests = steps.flatMap((step) =>
+    step.type === 'chart' ? [] : step.manifests.map(({ written }) => written),
+  );
   const api = apiForAction(app.api, fileAction('delete', source, manifests.length));
   const sent = await deleteManifests(api, app.mapper, manifests, { source, namespace });
   if (app.results.current?.request.paths[0] === request.paths[0]) app.results.keep(undefined);

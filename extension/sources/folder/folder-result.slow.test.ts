@@ -11,14 +11,16 @@ import { withUser } from '../../test/stand-in/scenario.ts';
 import type { User } from '../../test/stand-in/user.ts';
 import { appPageType, clusterViewType } from '../../window/registry.ts';
 
-const path = (prefix: string): string => `{ path: ${prefix}, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }`;
+const path = (prefix: string): string =>
+  `{ path: ${prefix}, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }`;
 const ingress = (spec = '', metadata = ''): string => `apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: { name: web, ${metadata} }
 spec: { rules: [{ host: shop.example, http: { paths: [${path('/api')}, ${path('/')}] } }], ${spec} }
 `;
 const REWRITE = 'annotations: { nginx.ingress.kubernetes.io/rewrite-target: / }';
-const web = (image?: string, fields?: string): string => together(deploymentText('web', 1, image, fields), serviceText('web', 'ClusterIP'));
+const web = (image?: string, fields?: string): string =>
+  together(deploymentText('web', 1, image, fields), serviceText('web', 'ClusterIP'));
 const shop = { 'k8s/web.yaml': web(), 'k8s/ingress.yaml': ingress() };
 const database = `${deploymentText('db', 1, 'postgres:16')}          env: [{ name: POSTGRES_PASSWORD, value: pw }]
           volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }]
@@ -61,15 +63,20 @@ async function clicksInView(user: User, message: FromView): Promise<void> {
 async function clicksOpen(user: User, { addresses: [main] }: ProjectResult): Promise<void> {
   const { entrance } = main ?? expect.fail('The card has no address.');
   await clicksInView(user, { type: 'enter', command: 'openApp', object: entrance.object, entrance });
-  for (let turn = 0; turn < 50 && !(openedPage(user) ?? lastToView(user, 'showKnown')); turn++) await user.quietly(() => user.waits(2));
+  for (let turn = 0; turn < 50 && !(openedPage(user) ?? lastToView(user, 'showKnown')); turn++)
+    await user.quietly(() => user.waits(2));
 }
 
 function openedPage(user: User) {
-  return ((user.window.panels.find(appPageType)?.received ?? []) as ToAppPage[]).find((message) => message.type === 'open')?.entrance;
+  return ((user.window.panels.find(appPageType)?.received ?? []) as ToAppPage[]).find(
+    (message) => message.type === 'open',
+  )?.entrance;
 }
 
 function problemsIn(user: User, file: string): readonly string[] {
-  return user.window.languages.api.getDiagnostics(user.uri(file)).map(({ range, source }) => `${source}, line ${range.start.line + 1}`);
+  return user.window.languages.api
+    .getDiagnostics(user.uri(file))
+    .map(({ range, source }) => `${source}, line ${range.start.line + 1}`);
 }
 
 const isOutdated = (user: User) => lastToView(user, 'folderResult')?.result?.isOutdated;
@@ -101,7 +108,11 @@ test.each<[string, Record<string, string>, RegExp]>([
     },
     /the Service `console-web`/,
   ],
-  ['a database for minikube', { 'k8s/db.yaml': database }, /We chose a simulated kind cluster, because Deployment db may not start/],
+  [
+    'a database for minikube',
+    { 'k8s/db.yaml': database },
+    /We chose a simulated kind cluster, because Deployment db may not start/,
+  ],
   ['an invalid kind configuration', { 'kind.yaml': `${kind}nodez: []\n` }, /couldn’t create the kind cluster.*nodez/],
   [
     'one namespace and a kind configuration',
@@ -113,19 +124,24 @@ test.each<[string, Record<string, string>, RegExp]>([
     },
     /cluster\/kind\.yaml.*add -n shop/s,
   ],
-])('a project with %s ends on a card whose Open gets through at once, without any message or question', (_, files, told) =>
-  withUser({ files: { ...shop, ...files }, hasCluster: false }, async (user) => {
-    await user.runs('applySource', 'workspace');
-    const result = await shownResult(user);
-    expect(JSON.stringify(lastToView(user, 'folderResult'))).toMatch(told);
-    expect(result.addresses[0]?.text).toMatch(/^https?:\/\/shop\.example\/$/);
-    await clicksOpen(user, result);
-    expect(user.transcript).not.toMatch(NOTIFICATIONS);
-    expect(lastToView(user, 'waitingToOpen')).toEqual({ type: 'waitingToOpen', text: undefined });
-    const { object = '', request } = openedPage(user) ?? {};
-    if (files['k8s/web.yaml']?.includes('my-shop')) expect(lastToView(user, 'showKnown')?.known.route.port).toBe(80);
-    else expect((await user.call('loadPage', { entrance: object, ...request, browser: 'page' })).response?.status).toBe(200);
-  }),
+])(
+  'a project with %s ends on a card whose Open gets through at once, without any message or question',
+  (_, files, told) =>
+    withUser({ files: { ...shop, ...files }, hasCluster: false }, async (user) => {
+      await user.runs('applySource', 'workspace');
+      const result = await shownResult(user);
+      expect(JSON.stringify(lastToView(user, 'folderResult'))).toMatch(told);
+      expect(result.addresses[0]?.text).toMatch(/^https?:\/\/shop\.example\/$/);
+      await clicksOpen(user, result);
+      expect(user.transcript).not.toMatch(NOTIFICATIONS);
+      expect(lastToView(user, 'waitingToOpen')).toEqual({ type: 'waitingToOpen', text: undefined });
+      const { object = '', request } = openedPage(user) ?? {};
+      if (files['k8s/web.yaml']?.includes('my-shop')) expect(lastToView(user, 'showKnown')?.known.route.port).toBe(80);
+      else
+        expect((await user.call('loadPage', { entrance: object, ...request, browser: 'page' })).response?.status).toBe(
+          200,
+        );
+    }),
 );
 
 const postgres = (password: string): string =>
@@ -168,7 +184,12 @@ test.each<[string, Record<string, string>]>([
     const report = await triedFiles(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, [text]])));
     const questions = report.questions.map((question) => ({ ...question, type: 'limit' }));
     const causes = [...report.causes.filter(({ question }) => question === undefined), ...questions];
-    const wordsOf = ({ type, text, advice, places }: Pick<(typeof causes)[number], 'type' | 'text' | 'advice' | 'places'>): string =>
+    const wordsOf = ({
+      type,
+      text,
+      advice,
+      places,
+    }: Pick<(typeof causes)[number], 'type' | 'text' | 'advice' | 'places'>): string =>
       [type, text, advice, ...places.map(({ file, line }) => `${file}:${line}`)].join(' ');
     expect(causes).not.toEqual([]);
     expect(findings.map(wordsOf).toSorted()).toEqual(causes.map(wordsOf).toSorted());
@@ -200,7 +221,11 @@ test('Fix and apply edits the file in an editor, saves it, and ends on a result 
     await untilEnd(user);
     expect(user.editor.document.uri.path).toMatch(/web\.yaml$/);
     expect(user.read('k8s/web.yaml')).toBe(wrongSelector.replace('wbe', 'web').replaceAll('\n', '\r\n'));
-    expect([(await shownResult(user)).findings, isOutdated(user), problemsIn(user, 'k8s/web.yaml')]).toEqual([[], false, []]);
+    expect([(await shownResult(user)).findings, isOutdated(user), problemsIn(user, 'k8s/web.yaml')]).toEqual([
+      [],
+      false,
+      [],
+    ]);
   }));
 
 test('a double click on Fix and apply edits the file once', () =>
@@ -208,7 +233,9 @@ test('a double click on Fix and apply edits the file once', () =>
     await user.runs('applySource', 'workspace');
     await shownResult(user);
     const click = () =>
-      user.window.panels.find(clusterViewType)?.fromPage.fire({ type: 'resultAction', action: { do: 'fix', finding: 0 } });
+      user.window.panels
+        .find(clusterViewType)
+        ?.fromPage.fire({ type: 'resultAction', action: { do: 'fix', finding: 0 } });
     await user.does('clicks twice', () => [click(), click()]);
     await untilEnd(user);
     expect(user.read('k8s/web.yaml')).toBe(wrongSelector.replace('wbe', 'web'));
@@ -216,19 +243,24 @@ test('a double click on Fix and apply edits the file once', () =>
   }));
 
 test('a folder whose only file has a syntax error ends on a result too', () =>
-  withUser({ files: { 'k8s/web.yaml': deploymentText('web', 1).replace('  replicas', '\treplicas') }, hasCluster: false }, async (user) => {
-    await user.runs('applySource', 'workspace');
-    expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([expect.stringContaining('tabs')]);
-    expect(problemsIn(user, 'k8s/web.yaml')).toHaveLength(1);
-    expect(user.transcript).not.toMatch(NOTIFICATIONS);
-  }));
+  withUser(
+    { files: { 'k8s/web.yaml': deploymentText('web', 1).replace('  replicas', '\treplicas') }, hasCluster: false },
+    async (user) => {
+      await user.runs('applySource', 'workspace');
+      expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([expect.stringContaining('tabs')]);
+      expect(problemsIn(user, 'k8s/web.yaml')).toHaveLength(1);
+      expect(user.transcript).not.toMatch(NOTIFICATIONS);
+    },
+  ));
 
 test('a kustomization that names a missing file ends on a result too', () =>
   withUser(
     { files: { 'kustomization.yaml': 'resources: [web.yaml, gone.yaml]\n', 'web.yaml': web() }, hasCluster: false },
     async (user) => {
       await user.runs('applySource', 'workspace');
-      expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([expect.stringContaining('gone.yaml')]);
+      expect((await shownResult(user)).findings.map(({ text }) => text)).toEqual([
+        expect.stringContaining('gone.yaml'),
+      ]);
       expect(user.transcript).not.toMatch(NOTIFICATIONS);
     },
   ));
@@ -238,11 +270,16 @@ test('Open waits for a database that is ready, but does not listen yet', () => {
     `${deploymentText('db', 1, 'mysql:8')}          env: [{ name: MYSQL_ROOT_PASSWORD, value: pw }]\n`,
     flowService('db', 'db', 'ports: [{ port: 3306 }]'),
   );
-  return withUser({ files: { ...withDatabase('mysql://root:pw@db:3306/mysql'), 'k8s/db.yaml': mysql } }, async (user) => {
-    await user.runs('applySource', 'workspace');
-    await clicksOpen(user, await shownResult(user));
-    expect(lastToView(user, 'showKnown')?.known.route.databases.map(({ text }) => text)).toEqual([expect.stringContaining('it’s open')]);
-  });
+  return withUser(
+    { files: { ...withDatabase('mysql://root:pw@db:3306/mysql'), 'k8s/db.yaml': mysql } },
+    async (user) => {
+      await user.runs('applySource', 'workspace');
+      await clicksOpen(user, await shownResult(user));
+      expect(lastToView(user, 'showKnown')?.known.route.databases.map(({ text }) => text)).toEqual([
+        expect.stringContaining('it’s open'),
+      ]);
+    },
+  );
 });
 
 test('the result notices that its workload was deleted, and that it is back', () =>
@@ -265,7 +302,9 @@ test('a cluster to which the user has added a node is kept, although a kind clus
     await user.waits(5);
     await user.runs('applySource', 'workspace');
     await shownResult(user);
-    expect(lastToView(user, 'folderResult')?.result?.cluster.join(' ')).toContain('since it has the nodes that you chose');
+    expect(lastToView(user, 'folderResult')?.result?.cluster.join(' ')).toContain(
+      'since it has the nodes that you chose',
+    );
   }));
 
 test('the result lasts over a reload, and says whether the files have changed since', () =>
@@ -335,20 +374,22 @@ test.each<[string, Record<string, string>, string, readonly string[]]>([
     'Ingress web path / on any host',
     ['Ingress **web** matched `/`.', 'Service **web** passed it from port 80 to port 3000.'],
   ],
-])('behind %s, an image that cannot run opens no tab, but its route and its database without the password', (_, files, address, hops) =>
-  withUser({ files: { ...withDatabase(rightUrl), ...files } }, async (user) => {
-    await user.runs('applySource', 'workspace');
-    const result = await shownResult(user);
-    expect(`${result.addresses[0]?.text} ${result.addresses[0]?.note}`).toBe(address);
-    await clicksOpen(user, result);
-    const { route, lines } = lastToView(user, 'showKnown')?.known ?? expect.fail('The card has no route.');
-    expect(route.hops.map(({ text }) => text)).toEqual([...hops, 'We assume your program is listening there.']);
-    expect(route.databases.map(({ text }) => text)).toEqual([
-      '**web** is set to use `postgres://postgres:***@db:5432/postgres`. We tried that port from its pod, and it’s open.',
-    ]);
-    expect([...lines.hops.slice(-2), ...lines.databases]).toEqual(['web.yaml:24', 'web.yaml:18', 'web.yaml:19']);
-    expect(user.window.panels.find(appPageType)).toBeUndefined();
-  }),
+])(
+  'behind %s, an image that cannot run opens no tab, but its route and its database without the password',
+  (_, files, address, hops) =>
+    withUser({ files: { ...withDatabase(rightUrl), ...files } }, async (user) => {
+      await user.runs('applySource', 'workspace');
+      const result = await shownResult(user);
+      expect(`${result.addresses[0]?.text} ${result.addresses[0]?.note}`).toBe(address);
+      await clicksOpen(user, result);
+      const { route, lines } = lastToView(user, 'showKnown')?.known ?? expect.fail('The card has no route.');
+      expect(route.hops.map(({ text }) => text)).toEqual([...hops, 'We assume your program is listening there.']);
+      expect(route.databases.map(({ text }) => text)).toEqual([
+        '**web** is set to use `postgres://postgres:***@db:5432/postgres`. We tried that port from its pod, and it’s open.',
+      ]);
+      expect([...lines.hops.slice(-2), ...lines.databases]).toEqual(['web.yaml:24', 'web.yaml:18', 'web.yaml:19']);
+      expect(user.window.panels.find(appPageType)).toBeUndefined();
+    }),
 );
 
 test.each([
@@ -359,11 +400,14 @@ test.each([
   ],
   ['a site that is copied as it is', 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/\n', true],
 ])('for %s, Open shows a tab only if the page is real', (_, dockerfile, isReal) =>
-  withUser({ files: { 'k8s/web.yaml': web('shop-web'), 'web/Dockerfile': dockerfile, 'web/index.html': '<h1>Tea</h1>' } }, async (user) => {
-    await user.runs('applySource', 'workspace');
-    await clicksOpen(user, await shownResult(user));
-    expect([openedPage(user) !== undefined, lastToView(user, 'showKnown') === undefined]).toEqual([isReal, isReal]);
-  }),
+  withUser(
+    { files: { 'k8s/web.yaml': web('shop-web'), 'web/Dockerfile': dockerfile, 'web/index.html': '<h1>Tea</h1>' } },
+    async (user) => {
+      await user.runs('applySource', 'workspace');
+      await clicksOpen(user, await shownResult(user));
+      expect([openedPage(user) !== undefined, lastToView(user, 'showKnown') === undefined]).toEqual([isReal, isReal]);
+    },
+  ),
 );
 
 test('Open My App takes the main address without asking, and never opens a database', () =>

@@ -1,4 +1,5 @@
-// Ends Apply Folder on its result: tries the same files as `kubelab try` does, and gives the outcome to the card and to Problems.
+// Ends Apply Folder on its result: tries the same files as `kubelab try` does, and gives the outcome to the card and to
+// Problems.
 import { host } from '#host';
 import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
@@ -41,14 +42,16 @@ export async function showResult(app: App, folder: AppliedFolder): Promise<void>
 }
 
 /**
- * For an Apply that the cluster has partly rejected, which has a card of its own. The result replaces that card only if the files
- * explain the rejection. Otherwise the cause lies in this cluster, and a try in a fresh one would say that all is well.
+ * For an Apply that the cluster has partly rejected, which has a card of its own. The result replaces that card only if
+ * the files explain the rejection. Otherwise the cause lies in this cluster, and a try in a fresh one would say that
+ * all is well.
  */
 export async function showResultIfInvalid(app: App, folder: AppliedFolder): Promise<void> {
   app.results.keep(undefined);
   const { newest } = app.lab.state ?? {};
   const state = await tryFolder(app, folder);
-  const isInvalid = state.type === 'done' && state.result.findings.some(({ name }) => name === 'invalid' || name === 'rejected');
+  const isInvalid =
+    state.type === 'done' && state.result.findings.some(({ name }) => name === 'invalid' || name === 'rejected');
   if (!isInvalid || !app.lab.isRunning || app.results.current !== undefined || app.lab.state?.newest !== newest) return;
   app.rejections.clear();
   app.results.keep(keptResult(app, folder, state));
@@ -74,13 +77,17 @@ function keptResult({ lab }: App, { request, prints, cluster }: AppliedFolder, s
 
 /** Returns false if the user wants no cluster view after an Apply, or is stepping through the cluster. */
 function reveal({ clusterView, debug }: App): boolean {
-  const isWanted = clusterView.isOpen || readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
+  const isWanted =
+    clusterView.isOpen || readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
   if (!isWanted || debug.isAttached) return false;
   clusterView.results.show();
   return true;
 }
 
-async function tryFolder(app: App, { request, earlierNamespace: namespace, unsaved }: AppliedFolder): Promise<ResultState> {
+async function tryFolder(
+  app: App,
+  { request, earlierNamespace: namespace, unsaved }: AppliedFolder,
+): Promise<ResultState> {
   const { images } = await readUserImages();
   const tried = await app.projects
     .call('projectTry', { request: { ...request, ...(namespace && { namespace }) }, images, unsaved })

@@ -20,7 +20,10 @@ async function seesState(user: User, file: string): Promise<void> {
   const lenses = user.window.languages.lenses.get(user.editor.document) ?? [];
   user.sees('CodeLenses', lenses.map(({ command }) => command?.title).join(' | '));
   user.sees('broken', ...problems.map(({ title }) => title));
-  user.sees('assumed', ...assumptions.filter(({ object }) => object.startsWith('deployments/')).flatMap(({ texts }) => texts));
+  user.sees(
+    'assumed',
+    ...assumptions.filter(({ object }) => object.startsWith('deployments/')).flatMap(({ texts }) => texts),
+  );
 }
 
 const application = {
@@ -36,7 +39,10 @@ scenario(
   async (user) => {
     const earlier = await user.call('episodes', { limit: 100 });
     await user.runs('applySource');
-    expect(await user.call('episodes', { limit: 100 })).toMatchObject([{ title: expect.stringMatching(/^apply \S+\/$/) }, ...earlier]);
+    expect(await user.call('episodes', { limit: 100 })).toMatchObject([
+      { title: expect.stringMatching(/^apply \S+\/$/) },
+      ...earlier,
+    ]);
     const revision = user.app.lab.state?.revision ?? 0;
     await seesState(user, 'k8s/web.yaml');
     await user.runs('rewind', { revision });
@@ -66,33 +72,40 @@ const versions = {
   'notes/todo.txt': '',
 };
 
-scenario('versions', 'asks which version to draw and apply, and nothing else if it needs nothing', { files: versions }, async (user) => {
-  const sends = (message: FromView): Promise<unknown> =>
-    user.does(`the page sends ${message.type}`, () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
-  await user.runs('applySource', user.uri('notes'));
-  await user.answers('the whole folder').runs('applySource');
-  await user.answers('prod').runs('previewApplication', user.uri(''));
-  await sends({ type: 'ready' });
-  await user.waits(1);
-  const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as ToView[];
-  const { title, diagram, files } = messages.findLast((message) => message.type === 'preview')?.preview ?? {};
-  user.sees(
-    `picture of ${title}`,
-    diagram?.cards.map(({ key }) => key),
-    files,
-  );
-  await sends({ type: 'applyPreview' });
-  await user.waits(1);
-  await user.runs('rehearse', user.uri(''));
-  await user.writes('.kubelab/config.yaml', 'prefers: [dev]\n');
-  await user.runs('applySource', user.uri(''));
-  await user.writes('.kubelab/config.yaml', 'prefer: [dev]\n');
-  await user.writes('broken.yaml', `${configMapText('broken')}\t[\n`);
-  await user.runs('applySource', user.uri(''));
-  await user.does('follows the link on the card', () =>
-    user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'openRejected' }),
-  );
-});
+scenario(
+  'versions',
+  'asks which version to draw and apply, and nothing else if it needs nothing',
+  { files: versions },
+  async (user) => {
+    const sends = (message: FromView): Promise<unknown> =>
+      user.does(`the page sends ${message.type}`, () =>
+        user.window.panels.find('kubelab.cluster')?.fromPage.fire(message),
+      );
+    await user.runs('applySource', user.uri('notes'));
+    await user.answers('the whole folder').runs('applySource');
+    await user.answers('prod').runs('previewApplication', user.uri(''));
+    await sends({ type: 'ready' });
+    await user.waits(1);
+    const messages = (user.window.panels.find('kubelab.cluster')?.received ?? []) as ToView[];
+    const { title, diagram, files } = messages.findLast((message) => message.type === 'preview')?.preview ?? {};
+    user.sees(
+      `picture of ${title}`,
+      diagram?.cards.map(({ key }) => key),
+      files,
+    );
+    await sends({ type: 'applyPreview' });
+    await user.waits(1);
+    await user.runs('rehearse', user.uri(''));
+    await user.writes('.kubelab/config.yaml', 'prefers: [dev]\n');
+    await user.runs('applySource', user.uri(''));
+    await user.writes('.kubelab/config.yaml', 'prefer: [dev]\n');
+    await user.writes('broken.yaml', `${configMapText('broken')}\t[\n`);
+    await user.runs('applySource', user.uri(''));
+    await user.does('follows the link on the card', () =>
+      user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'openRejected' }),
+    );
+  },
+);
 
 const withWebhook = {
   'hook/kustomization.yaml': 'resources: [all.yaml]\n',
@@ -126,16 +139,23 @@ scenario('flux', 'applies what Flux would, and tells only once of a SOPS file', 
 const chart = {
   'notes/Chart.yaml': chartWithDependency,
   'notes/values.yaml': 'owner: ""\n',
-  'notes/templates/web.yaml': webText({ container: 'env: [{name: OWNER, value: {{ required "set owner" .Values.owner }} }]' }),
+  'notes/templates/web.yaml': webText({
+    container: 'env: [{name: OWNER, value: {{ required "set owner" .Values.owner }} }]',
+  }),
 };
 
-scenario('chart', 'installs a chart without its dependency, and says which value it has made up', { files: chart }, async (user) => {
-  await user.runs('applySource', user.uri('notes'));
-  await seesState(user, 'notes/values.yaml');
-  await user.replaces('""', 'Kim');
-  await user.runs('applyFile');
-  await seesState(user, 'notes/values.yaml');
-});
+scenario(
+  'chart',
+  'installs a chart without its dependency, and says which value it has made up',
+  { files: chart },
+  async (user) => {
+    await user.runs('applySource', user.uri('notes'));
+    await seesState(user, 'notes/values.yaml');
+    await user.replaces('""', 'Kim');
+    await user.runs('applyFile');
+    await seesState(user, 'notes/values.yaml');
+  },
+);
 
 scenario(
   'lesson',

@@ -33,7 +33,12 @@ interface Sending extends FolderServices {
 
 export interface PlacedOutcome extends Outcome {
   /** For a rejected object, or a source that cannot be rendered. The line counts from 1. */
-  readonly place?: { readonly uri: vscode.Uri; readonly name: string; readonly line: number; readonly sentence?: string | undefined };
+  readonly place?: {
+    readonly uri: vscode.Uri;
+    readonly name: string;
+    readonly line: number;
+    readonly sentence?: string | undefined;
+  };
 }
 
 /** Other objects need these, so they go first. */
@@ -44,16 +49,23 @@ export async function sendPlan(sending: Sending): Promise<readonly PlacedOutcome
   // A webhook whose server is only a placeholder would reject other objects.
   const late: readonly Stage[] = ['settings', 'workloads', 'after-start', ...(hasStandIns ? [] : ['dry-run' as const])];
   const unpacked = plan.steps.filter((step) => step.type !== 'chart');
-  const objects = unpacked.flatMap(({ manifests }) => manifests).filter(({ stage }) => [...EARLY, ...late].includes(stage)).length;
+  const objects = unpacked
+    .flatMap(({ manifests }) => manifests)
+    .filter(({ stage }) => [...EARLY, ...late].includes(stage)).length;
   const api = apiForAction(app.api, { ...action, objects });
   const early = new Map<Step, readonly Outcome[]>();
   for (const step of unpacked) early.set(step, await apply(sending, api, step, EARLY));
   const outcomes: PlacedOutcome[] = [];
   // Pods should find their claims and Services at once. With a chart the order stays, because it may bring definitions.
   const hasPods = ({ manifests }: ManifestStep): number => Number(manifests.some(({ stage }) => stage === 'workloads'));
-  for (const step of unpacked.length < plan.steps.length ? plan.steps : unpacked.toSorted((a, b) => hasPods(a) - hasPods(b))) {
+  for (const step of unpacked.length < plan.steps.length
+    ? plan.steps
+    : unpacked.toSorted((a, b) => hasPods(a) - hasPods(b))) {
     if (step.type === 'chart') outcomes.push(...(await install(sending, step)));
-    else outcomes.push(...(await noted(sending, step, [...(early.get(step) ?? []), ...(await apply(sending, api, step, late))])));
+    else
+      outcomes.push(
+        ...(await noted(sending, step, [...(early.get(step) ?? []), ...(await apply(sending, api, step, late))])),
+      );
   }
   return outcomes;
 }
@@ -76,7 +88,11 @@ async function apply(
   return outcomes;
 }
 
-async function noted({ app, choices, plan }: Sending, step: ManifestStep, outcomes: readonly Outcome[]): Promise<readonly PlacedOutcome[]> {
+async function noted(
+  { app, choices, plan }: Sending,
+  step: ManifestStep,
+  outcomes: readonly Outcome[],
+): Promise<readonly PlacedOutcome[]> {
   const { path, name, text, outlines } = step;
   const [uri, refs] = [host.uriOf(path), outcomes.flatMap(({ ref }) => ref ?? [])];
   announce(
@@ -101,7 +117,10 @@ async function noted({ app, choices, plan }: Sending, step: ManifestStep, outcom
       (each) => each.name === outcome.ref?.name && pluralOfKind(each.apiVersion, each.kind) === outcome.ref.plural,
     );
     const { status } = outcome;
-    const [problem] = outline && status ? await app.reader.call('refused', { text: text.slice(outline.start, outline.end), status }) : [];
+    const [problem] =
+      outline && status
+        ? await app.reader.call('refused', { text: text.slice(outline.start, outline.end), status })
+        : [];
     const line = lineAt(text, (outline?.start ?? 0) + (problem?.start ?? 0));
     return { ...outcome, place: { uri, name, line, sentence: problem?.explanation } };
   });
@@ -128,7 +147,9 @@ async function install(
     ...(hasStandIns && { needs: plan.needs }),
   };
   const origin = { name, namespace, folder: chart, valueFiles, otherKeys: [] };
-  const { ok, lines, outcomes, manifest } = await releases.whileWriting(origin, () => app.lab.call('installRelease', params));
+  const { ok, lines, outcomes, manifest } = await releases.whileWriting(origin, () =>
+    app.lab.call('installRelease', params),
+  );
   app.log(...lines);
   app.clusterView.forgetSources(outcomes.flatMap(({ ref }) => ref ?? []));
   announce(app, step, manifest, ok);
@@ -140,18 +161,29 @@ async function install(
     ...(preparation && { preparation }),
   };
   if (ok || outcomes.some((outcome) => !outcome.ok)) return placedInSource(app, target, outcomes);
-  return [...outcomes, { ok, change: 'failed', lines: lines.slice(lines.findLastIndex((line) => line.startsWith('Error: '))) }];
+  return [
+    ...outcomes,
+    { ok, change: 'failed', lines: lines.slice(lines.findLastIndex((line) => line.startsWith('Error: '))) },
+  ];
 }
 
 /** Finds the line of a patch, a template or a values file that has caused the first rejection. */
-async function placedInSource({ reader }: App, target: Target, outcomes: readonly Outcome[]): Promise<readonly PlacedOutcome[]> {
+async function placedInSource(
+  { reader }: App,
+  target: Target,
+  outcomes: readonly Outcome[],
+): Promise<readonly PlacedOutcome[]> {
   const failed = outcomes.find(({ ok }) => !ok);
   if (failed?.ref === undefined || failed.status === undefined) return outcomes;
   const { ref, status } = failed;
   const question = { target: withProject(target), unsaved: unsavedTexts() };
   const { objects } = await reader.call('checkSource', question);
-  const object = objects.find((each) => each.name === ref.name && pluralOfKind(each.apiVersion, each.kind) === ref.plural);
-  const [problem] = object ? (await reader.call('refusedInSource', { ...question, refusals: [{ object, status }] })).flat() : [];
+  const object = objects.find(
+    (each) => each.name === ref.name && pluralOfKind(each.apiVersion, each.kind) === ref.plural,
+  );
+  const [problem] = object
+    ? (await reader.call('refusedInSource', { ...question, refusals: [{ object, status }] })).flat()
+    : [];
   if (problem === undefined) return outcomes;
   const { path, start, explanation: sentence } = problem;
   const place = { uri: host.uriOf(path), name: nameIn(target.source, path), line: start[0] + 1, sentence };

@@ -4,12 +4,20 @@ import type { OfferedNeed } from '../../../lab-cluster/manifests/project/needs/n
 import { suppliedSentences } from './supplied-text.ts';
 
 const traefik: OfferedNeed = { kind: 'IngressClass', name: '', line: '', controller: { name: 'Traefik' } };
-const nginx: OfferedNeed = { ...traefik, name: 'nginx', controller: { name: 'ingress-nginx', caveat: 'It was retired' } };
+const nginx: OfferedNeed = {
+  ...traefik,
+  name: 'nginx',
+  controller: { name: 'ingress-nginx', caveat: 'It was retired' },
+};
 const secret: OfferedNeed = { kind: 'Secret', name: 'db', line: 'the Secret db' };
 
 test.each<[string, OfferedNeed[], string[]]>([
   ['nothing if nothing was added', [], []],
-  ['a controller once, also if two classes need it', [traefik, traefik], ['Installed Traefik, because an Ingress needs a controller.']],
+  [
+    'a controller once, also if two classes need it',
+    [traefik, traefik],
+    ['Installed Traefik, because an Ingress needs a controller.'],
+  ],
   [
     'the caveat of a controller, and then the stand-ins',
     [secret, nginx],

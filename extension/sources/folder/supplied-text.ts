@@ -7,9 +7,13 @@ const MAX_LISTED = 4;
 
 export function suppliedSentences(supplied: readonly OfferedNeed[]): readonly string[] {
   const standIns = supplied.filter(({ controller }) => controller === undefined);
-  const caveats = new Map(supplied.flatMap(({ controller }) => (controller ? [[controller.name, controller.caveat]] : [])));
+  const caveats = new Map(
+    supplied.flatMap(({ controller }) => (controller ? [[controller.name, controller.caveat]] : [])),
+  );
   return [
-    ...[...caveats].map(([name, caveat]) => `Installed ${name}, because an Ingress needs a controller.${caveat ? ` ${caveat}.` : ''}`),
+    ...[...caveats].map(
+      ([name, caveat]) => `Installed ${name}, because an Ingress needs a controller.${caveat ? ` ${caveat}.` : ''}`,
+    ),
     ...(standIns.length > 0 ? [`kubelab simulates (≈) what a real cluster must provide: ${needList(standIns)}.`] : []),
   ];
 }

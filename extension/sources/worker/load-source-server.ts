@@ -1,5 +1,5 @@
-// Gives access to the worker's answers about charts and overlays. The build replaces this file with one that loads them at the first
-// call (scripts/lib/lazy-bundles.mjs).
+// Gives access to the worker's answers about charts and overlays. The build replaces this file with one that loads them
+// at the first call (scripts/lib/lazy-bundles.mjs).
 import { createSourceHandlers } from './source-server.ts';
 
 export function loadSourceServer(): typeof createSourceHandlers {

@@ -1,5 +1,5 @@
-// Renders an open chart or overlay as the reader of projects does. It keeps the last renderings, because underlines, previews and
-// hovers all ask about the same state of the files.
+// Renders an open chart or overlay as the reader of projects does. It keeps the last renderings, because underlines,
+// previews and hovers all ask about the same state of the files.
 import { chartPart } from '../../../lab-cluster/manifests/project/applications/chart-part.ts';
 import { overlayPart } from '../../../lab-cluster/manifests/project/applications/parts.ts';
 import type { Reading } from '../../../lab-cluster/manifests/project/applications/reading.ts';
@@ -12,7 +12,10 @@ import type { Target } from '../source-protocol.ts';
 
 const MAX_KEPT = 8;
 
-/** It reads the files again for each question. That is much faster than rendering, and also right for folders that nothing watches. */
+/**
+ * It reads the files again for each question. That is much faster than rendering, and also right for folders that
+ * nothing watches.
+ */
 export class Renderings {
   readonly #reader: SourceReader;
   readonly #kept = new Map<string, { readonly part: RenderedPart; readonly noted: NotedFiles }>();
@@ -35,7 +38,11 @@ export class Renderings {
     return kept.part;
   }
 
-  #render({ source, project, isLiteral, ...options }: Target, files: SourceFiles, { variables, isDelivered }: FileSettings): RenderedPart {
+  #render(
+    { source, project, isLiteral, ...options }: Target,
+    files: SourceFiles,
+    { variables, isDelivered }: FileSettings,
+  ): RenderedPart {
     if (project === undefined || isLiteral || options.preparation !== undefined)
       return { files, rendered: this.#reader.render(source, files, options) };
     // Nothing is searched, so that a keystroke costs one rendering.
@@ -54,7 +61,12 @@ export class Renderings {
       pathsBelow: () => [],
       yamlBelow: () => [],
     };
-    if (source.type === 'chart') return chartPart(reading, { ...options, source, hasAllValues: true, ...(variables && { variables }) });
-    return overlayPart(reading, source.path, { ...options, variables, ...(isDelivered && { build: { readsAnyFile: true } }) });
+    if (source.type === 'chart')
+      return chartPart(reading, { ...options, source, hasAllValues: true, ...(variables && { variables }) });
+    return overlayPart(reading, source.path, {
+      ...options,
+      variables,
+      ...(isDelivered && { build: { readsAnyFile: true } }),
+    });
   }
 }

@@ -1,4 +1,5 @@
-// Answers the requests about charts and overlays in the manifest worker, from the disk and the unsaved texts. It loads on first use.
+// Answers the requests about charts and overlays in the manifest worker, from the disk and the unsaved texts. It loads
+// on first use.
 import { nextTurn } from '../../editor/next-turn.ts';
 import { readDocument } from '../../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
@@ -50,8 +51,16 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
     // The user has picked the values files from other folders. Those of the project may be links.
     const chosen = source.type === 'chart' ? source.valueFiles.filter((path) => !isBelow(path, project)) : [];
     const disk = diskFiles((path) => unsaved[path]);
-    const files = projectFiles(target.isSealed && source.type === 'overlay' ? sealedFiles(disk, project) : disk, project, chosen);
-    const { rendered, leftOut = [] } = renderings.of(target, files, settingsOf(source.path, settings()?.projects ?? []));
+    const files = projectFiles(
+      target.isSealed && source.type === 'overlay' ? sealedFiles(disk, project) : disk,
+      project,
+      chosen,
+    );
+    const { rendered, leftOut = [] } = renderings.of(
+      target,
+      files,
+      settingsOf(source.path, settings()?.projects ?? []),
+    );
     return { files, rendered, leftOut, spots: new Spots(files) };
   };
   return {
@@ -72,11 +81,15 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
     },
     chartFiles(question) {
       const { files, rendered } = open(question);
-      return Object.fromEntries(rendered.paths.flatMap((path) => [files.bytes(path) ?? []].flat().map((bytes) => [path, bytes])));
+      return Object.fromEntries(
+        rendered.paths.flatMap((path) => [files.bytes(path) ?? []].flat().map((bytes) => [path, bytes])),
+      );
     },
     refusedInSource(question) {
       const { rendered, spots } = open(question);
-      return question.refusals.map(({ object, status }) => rendered.refused(object, status).map((problem) => spots.problem(problem)));
+      return question.refusals.map(({ object, status }) =>
+        rendered.refused(object, status).map((problem) => spots.problem(problem)),
+      );
     },
     fieldsInSource: (question) => spotsOfFields(open(question), question.fields),
     drawSource(question) {
@@ -84,13 +97,25 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
       if (given === undefined) return null;
       const opened = open(question);
       const { ignored, images, objects: stored } = given;
-      const { preview, paths } = picture.draw(opened.rendered, failureOf(opened), { ignored, images, stored, cluster: question.cluster });
+      const { preview, paths } = picture.draw(opened.rendered, failureOf(opened), {
+        ignored,
+        images,
+        stored,
+        cluster: question.cluster,
+      });
       return { paths, preview: { notice: opened.leftOut[0]?.text, ...preview } };
     },
     helpInRendered(question) {
       const { rendered, spots } = open(question);
       const help = rendered.helpInText(question.offset);
-      return help && { markdown: help.markdown, start: help.start, end: help.end, spots: help.places.map((place) => spots.of(place)) };
+      return (
+        help && {
+          markdown: help.markdown,
+          start: help.start,
+          end: help.end,
+          spots: help.places.map((place) => spots.of(place)),
+        }
+      );
     },
     helpInSource(question) {
       const help = open(question).rendered.helpAt(question.path, question.offset);
@@ -109,7 +134,10 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
   };
 }
 
-function explained({ values, candidates }: SourceMethods['explainValues']['params'], files: SourceFiles): ReturnType<typeof explainValues> {
+function explained(
+  { values, candidates }: SourceMethods['explainValues']['params'],
+  files: SourceFiles,
+): ReturnType<typeof explainValues> {
   const leavesIn = (path: string): ReturnType<typeof leavesOf> => {
     const read = readDocument(files.text(path) ?? '');
     return leavesOf(read.ok ? read.value : undefined);
@@ -119,14 +147,23 @@ function explained({ values, candidates }: SourceMethods['explainValues']['param
 
 async function check(opened: Opened, namespace: string, settings: Settings | undefined): Promise<SourceCheck> {
   const { rendered, spots, leftOut } = opened;
-  const around = settings && { ignored: settings.ignored, images: settings.images, cluster: { namespace, objects: settings.objects } };
+  const around = settings && {
+    ignored: settings.ignored,
+    images: settings.images,
+    cluster: { namespace, objects: settings.objects },
+  };
   const found = await inSlices(rendered.problems({ purpose: 'editor', ignored: [], ...around }));
   const isOnStandIn = createStandInTest(leftOut);
-  const all = [...found.filter((problem) => !isOnStandIn(problem)), ...problemsOfGaps(leftOut).map((note) => ({ ...note, related: [] }))];
+  const all = [
+    ...found.filter((problem) => !isOnStandIn(problem)),
+    ...problemsOfGaps(leftOut).map((note) => ({ ...note, related: [] })),
+  ];
   // Without the cluster's objects and the user's images, a warning about the application may be wrong.
   const problems = all
     .filter(({ outcome }) => outcome === undefined || settings !== undefined)
-    .map((problem) => spots.problem({ ...problem, message: (STOPS.has(problem.code) && linkMessage(opened)) || problem.message }));
+    .map((problem) =>
+      spots.problem({ ...problem, message: (STOPS.has(problem.code) && linkMessage(opened)) || problem.message }),
+    );
   const hasWarnings = settings !== undefined;
   const { isLoaded, paths } = rendered;
   return {
@@ -156,7 +193,12 @@ async function inSlices(steps: Generator<void, readonly SourceProblem[]>): Promi
 function failureOf(opened: Opened): Failure | undefined {
   const { failures, unknown } = opened.rendered.rendering;
   const [first] = [...failures, ...unknown];
-  return first && { message: linkMessage(opened) ?? first.message, spot: first.origin && opened.spots.of(first.origin.place) };
+  return (
+    first && {
+      message: linkMessage(opened) ?? first.message,
+      spot: first.origin && opened.spots.of(first.origin.place),
+    }
+  );
 }
 
 /** The codes of the problems that end a rendering. */
@@ -166,14 +208,22 @@ const STOPS = new Set(['helm', 'kustomize']);
 function linkMessage({ files, rendered }: Opened): string | undefined {
   const [link] = files.linksOut;
   const advice = 'Open a folder that contains the link and its target.';
-  return link && `"${relativePath(rendered.source.path, link)}" is a link out of the workspace folder, so it is not read. ${advice}`;
+  return (
+    link &&
+    `"${relativePath(rendered.source.path, link)}" is a link out of the workspace folder, so it is not read. ${advice}`
+  );
 }
 
 function spotsOfFields({ rendered, spots }: Opened, fields: readonly Field[]): readonly (Spot | null)[] {
-  const manifests = new Map(objectsIn(rendered).map((object) => [`${namesOf(object).kind}/${namesOf(object).name}`, object]));
+  const manifests = new Map(
+    objectsIn(rendered).map((object) => [`${namesOf(object).kind}/${namesOf(object).name}`, object]),
+  );
   return fields.map(({ object, paths }) => {
     const manifest = manifests.get(`${object.kind}/${object.name}`);
-    const place = rendered.sourceOfField(object, paths.find((path) => valueAt(manifest, path) !== undefined) ?? paths[0] ?? []);
+    const place = rendered.sourceOfField(
+      object,
+      paths.find((path) => valueAt(manifest, path) !== undefined) ?? paths[0] ?? [],
+    );
     return place === undefined ? null : spots.of(place);
   });
 }

@@ -35,7 +35,10 @@ export class Spots {
   }
 
   #pointAt(path: string, offset: number): Point {
-    const starts = this.#lineStarts.get(path) ?? [0, ...[...(this.#files.text(path) ?? '').matchAll(/\n/g)].map(({ index }) => index + 1)];
+    const starts = this.#lineStarts.get(path) ?? [
+      0,
+      ...[...(this.#files.text(path) ?? '').matchAll(/\n/g)].map(({ index }) => index + 1),
+    ];
     this.#lineStarts.set(path, starts);
     const line = starts.findLastIndex((start) => start <= offset);
     return [line, offset - (starts[line] ?? 0)];

@@ -7,7 +7,10 @@ export { serveSite } from '../web-app/driver.ts';
 /** The rush and the release, which are the acts with the most dots and the most changes. */
 const WATCHED_MS = 22_000;
 
-export async function watchFilm(page: Page, url: string): Promise<Record<'firstActMs' | 'checkMs' | 'perSecond', number>> {
+export async function watchFilm(
+  page: Page,
+  url: string,
+): Promise<Record<'firstActMs' | 'checkMs' | 'perSecond', number>> {
   const tab = new PageTab(page);
   await page.goto(`${url}#/lesson/cafe-opening-day`);
   await tab.lesson.getByRole('radio').first().check();

@@ -1,9 +1,13 @@
-// Measures how long the extension host is blocked: in real time, which is longer on a busy computer, and in CPU time of its own thread.
+// Measures how long the extension host is blocked: in real time, which is longer on a busy computer, and in CPU time of
+// its own thread.
 
 export interface Blocked {
   readonly maxMs: number;
   readonly p99Ms: number;
-  /** The longest CPU time between two ticks. Equal to maxMs if this version of Node cannot measure the CPU time of a thread. */
+  /**
+   * The longest CPU time between two ticks. Equal to maxMs if this version of Node cannot measure the CPU time of a
+   * thread.
+   */
   readonly maxCpuMs: number;
 }
 
@@ -33,6 +37,8 @@ export function watchHost(): { end(): Blocked } {
 
 /** Needs Node 22.19 or 23.9, and is undefined in older versions. */
 function cpuMs(): number | undefined {
-  const usage = (process as { threadCpuUsage?: () => { readonly user: number; readonly system: number } }).threadCpuUsage?.();
+  const usage = (
+    process as { threadCpuUsage?: () => { readonly user: number; readonly system: number } }
+  ).threadCpuUsage?.();
   return usage === undefined ? undefined : (usage.user + usage.system) / 1000;
 }

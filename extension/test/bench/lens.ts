@@ -1,5 +1,5 @@
-// Measures the time from an edit to the CodeLens that names its effect, and from a keystroke to its diagnostic in the same applied file.
-// Both end in the extension host, before VS Code's own delays. Prints `typing {…}`.
+// Measures the time from an edit to the CodeLens that names its effect, and from a keystroke to its diagnostic in the
+// same applied file. Both end in the extension host, before VS Code's own delays. Prints `typing {…}`.
 import * as vscode from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
 import { configMapText, deploymentText, together } from '../manifests.ts';

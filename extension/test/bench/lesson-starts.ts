@@ -1,4 +1,5 @@
-// Starts a light lesson and the heaviest one in a new window, and checks the last milestone. It uses only what earlier versions have, too.
+// Starts a light lesson and the heaviest one in a new window, and checks the last milestone. It uses only what earlier
+// versions have, too.
 import { cpSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
@@ -15,8 +16,20 @@ export interface Surroundings {
 }
 
 const LESSONS = [
-  { name: 'a light lesson', id: 'lessons/desired-state', key: 'f8', folder: 'desired-state', picture: '[data-object="nodes/node-3"]' },
-  { name: 'the heaviest lesson', id: 'lessons/cafe-opening-day', key: 'f9', folder: 'cafe', picture: '[data-object*="/production/"]' },
+  {
+    name: 'a light lesson',
+    id: 'lessons/desired-state',
+    key: 'f8',
+    folder: 'desired-state',
+    picture: '[data-object="nodes/node-3"]',
+  },
+  {
+    name: 'the heaviest lesson',
+    id: 'lessons/cafe-opening-day',
+    key: 'f9',
+    folder: 'cafe',
+    picture: '[data-object*="/production/"]',
+  },
 ] as const;
 const SOLUTION = 'walkthroughs/lessons/79-cafe-opening-day/solution';
 /** A learner reads the lesson's overview for this long. */
@@ -27,7 +40,10 @@ const TYPING_MS = 30_000;
 export const keybindings = LESSONS.map(({ key, id }) => ({ key, command: 'kubelab.openLesson', args: id }));
 
 /** Returns the milliseconds of each wait, by its title. */
-export async function measureLessonStarts(page: Page, surroundings: Surroundings): Promise<ReadonlyMap<string, number>> {
+export async function measureLessonStarts(
+  page: Page,
+  surroundings: Surroundings,
+): Promise<ReadonlyMap<string, number>> {
   const watch = new Watch(page);
   await openSideBar(page, 'Lessons');
   for (const { name, key, folder, picture } of LESSONS) {
@@ -63,7 +79,9 @@ async function checkMilestone(page: Page, watch: Watch, { profileFolder, onIdle 
 /** Earlier versions keep the project in the extension's storage, and don't name the folder on the page. */
 function projectIn(profileFolder: string): string {
   const ending = path.join('cafe', 'k8s', 'budgets.yaml');
-  const file = readdirSync(profileFolder, { recursive: true, encoding: 'utf8' }).find((each) => each.endsWith(path.sep + ending));
+  const file = readdirSync(profileFolder, { recursive: true, encoding: 'utf8' }).find((each) =>
+    each.endsWith(path.sep + ending),
+  );
   if (file === undefined) throw new Error(`${profileFolder} has no ${ending}`);
   return path.join(profileFolder, file, '../..');
 }

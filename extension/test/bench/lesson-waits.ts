@@ -37,7 +37,10 @@ export async function lessonWaits(
   for (const name of ['Submit answer', 'Run kubectl scale']) await tab.press(name);
   await reading;
   // Before release 0.36.0, the second lesson was `containers`.
-  return { first, next: await waitAfter(tab.lesson.getByRole('button', { name: 'Start next lesson' }), '(?:tour|containers)') };
+  return {
+    first,
+    next: await waitAfter(tab.lesson.getByRole('button', { name: 'Start next lesson' }), '(?:tour|containers)'),
+  };
 }
 
 export async function startTraffic(page: Page, url: string): Promise<void> {

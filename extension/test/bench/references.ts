@@ -1,4 +1,5 @@
-// Asks the manifest worker for references in a folder of 1,000 objects, whose 300 Deployments share a ConfigMap and a label.
+// Asks the manifest worker for references in a folder of 1,000 objects, whose 300 Deployments share a ConfigMap and a
+// label.
 import { configMapText, together } from '../manifests.ts';
 import { type Call, manifestFiles } from './warnings.ts';
 
@@ -18,7 +19,10 @@ export async function searchInFolder(call: Call, rounds: number): Promise<readon
       .replaceAll('envFrom: [', 'envFrom: [{ configMapRef: { name: shared } }, ')
       .replaceAll('      labels:\n', '      labels:\n        team: red\n')
       .replaceAll('          ports:', '          env: [{ name: MAIL_HOST, value: mail-0 }]\n          ports:');
-    return { file: `bench:/folder/${index}.yaml`, text: index === 0 ? together(text, configMapText('shared'), POLICY) : text };
+    return {
+      file: `bench:/folder/${index}.yaml`,
+      text: index === 0 ? together(text, configMapText('shared'), POLICY) : text,
+    };
   });
   await call('index', { files });
   const { file = '', text = '' } = files[0] ?? {};

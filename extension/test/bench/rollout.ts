@@ -1,4 +1,5 @@
-// Measures how long the extension host is blocked at most while 1,000 pods start. Runs inside the extension host, and prints `blocked {…}`.
+// Measures how long the extension host is blocked at most while 1,000 pods start. Runs inside the extension host, and
+// prints `blocked {…}`.
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import * as vscode from 'vscode';
 import { lensesOf, openText, until } from '../suite/editor.ts';

@@ -1,6 +1,6 @@
-// Measures the time from a keystroke to its diagnostic in a file with many manifests, and how long the extension host is blocked meanwhile.
-// For comparison, it also types in a plain text, which only VS Code itself processes. Runs inside the extension host, and prints
-// `typing {…}`.
+// Measures the time from a keystroke to its diagnostic in a file with many manifests, and how long the extension host
+// is blocked meanwhile. For comparison, it also types in a plain text, which only VS Code itself processes. Runs inside
+// the extension host, and prints `typing {…}`.
 import * as vscode from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
 import { exported, until } from '../suite/editor.ts';
@@ -19,7 +19,10 @@ export async function run(): Promise<void> {
   const documents = document.getText().split('\n---\n').length;
   await until(
     'the documents are read',
-    () => (vscode.extensions.getExtension(EXTENSION_ID)?.isActive === true ? exported().app.manifests.of(document) : undefined),
+    () =>
+      vscode.extensions.getExtension(EXTENSION_ID)?.isActive === true
+        ? exported().app.manifests.of(document)
+        : undefined,
     (reading) => reading !== undefined,
     20,
   );
@@ -67,7 +70,10 @@ export async function spinUntil(what: string, isDone: () => boolean | Promise<bo
   }
 }
 
-/** Resolves to the time at which the change reached the extension host. The measurement begins there, as for a language server. */
+/**
+ * Resolves to the time at which the change reached the extension host. The measurement begins there, as for a language
+ * server.
+ */
 export async function edit(document: vscode.TextDocument, breaks: boolean, after = 'imagePullPolicy'): Promise<number> {
   const text = document.getText();
   const at = text.indexOf(after, text.length / 2) + after.length;

@@ -91,7 +91,11 @@ async function startLesson(page: Page, watch: Watch): Promise<void> {
   await expandRow(page, new RegExp(`${stageOf(LESSON)}|${lesson.chapter}`));
   await watch.click('opening a lesson', treeRow(page, lesson.title), [onPage('Start lesson')]);
   const start = (await lessonPage(page)).getByRole('button', { name: 'Start lesson' });
-  await watch.click('starting it', start, [onPage('Task 1 of'), nodes, { ...prompt, selector: `.part.editor ${prompt.selector}` }]);
+  await watch.click('starting it', start, [
+    onPage('Task 1 of'),
+    nodes,
+    { ...prompt, selector: `.part.editor ${prompt.selector}` },
+  ]);
 }
 
 async function moveInLesson(page: Page, watch: Watch): Promise<void> {
@@ -125,7 +129,9 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   await undo('Undo after an hour', 'second');
   await unfold(frame, 'Try on a copy');
   await frame.getByRole('textbox').fill('kubectl apply -f web.yaml');
-  await watch.click('"Try on a copy" after an hour', frame.getByRole('button', { name: 'Run on the copy' }), [onPage('In the copy')]);
+  await watch.click('"Try on a copy" after an hour', frame.getByRole('button', { name: 'Run on the copy' }), [
+    onPage('In the copy'),
+  ]);
   const beforeChange = await change('third');
   await page.waitForTimeout(READ_MS);
   await leaveWebview(page);
@@ -134,6 +140,10 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   await watch.enter('a rewind to before the last change, after an hour', [...beforeChange, inStatusBar('Rewound to')]);
   await leaveWebview(page);
   await runCommand(page, 'Kubelab: Rewind Time', 'Another instant');
-  await page.locator('.quick-input-widget').filter({ hasText: 'A time before' }).locator('.quick-input-box input').fill('30:00');
+  await page
+    .locator('.quick-input-widget')
+    .filter({ hasText: 'A time before' })
+    .locator('.quick-input-box input')
+    .fill('30:00');
   await watch.enter('a rewind to the middle of that hour', [nodes, onClock('30:0\\d')]);
 }

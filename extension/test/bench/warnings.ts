@@ -2,7 +2,10 @@
 import type { ManifestMethod, ManifestMethods, SentText } from '../../editor/manifest-protocol.ts';
 import { configMapText, deploymentText, serviceText, together } from '../manifests.ts';
 
-export type Call = <M extends ManifestMethod>(method: M, params: ManifestMethods[M]['params']) => Promise<ManifestMethods[M]['result']>;
+export type Call = <M extends ManifestMethod>(
+  method: M,
+  params: ManifestMethods[M]['params'],
+) => Promise<ManifestMethods[M]['result']>;
 
 /** CPU time counts all threads of the process, and does not depend on other programs. */
 interface Time {
@@ -27,8 +30,15 @@ export function manifestFiles(count: number): readonly string[] {
   });
 }
 
-/** Removes and types a letter of a reference in turn. `first` is the time until the first warnings, for which all files are parsed. */
-export async function typeInFolder(call: Call, texts: readonly string[], rounds: number): Promise<{ first: Time; times: Time[] }> {
+/**
+ * Removes and types a letter of a reference in turn. `first` is the time until the first warnings, for which all files
+ * are parsed.
+ */
+export async function typeInFolder(
+  call: Call,
+  texts: readonly string[],
+  rounds: number,
+): Promise<{ first: Time; times: Time[] }> {
   const files = texts.map((text, index) => ({ file: `bench:/folder/${index}.yaml`, text }));
   const { file = '', text = '' } = files[0] ?? {};
   const timed = async (sent: SentText, expected: number): Promise<Time> => {
@@ -47,7 +57,10 @@ export async function typeInFolder(call: Call, texts: readonly string[], rounds:
   for (let round = 0; round < rounds; round++) {
     const removed = 1 - (round % 2);
     times.push(
-      await timed({ edits: [{ start, end: start + removed, text: removed === 1 ? '' : 't' }], length: text.length - removed }, removed),
+      await timed(
+        { edits: [{ start, end: start + removed, text: removed === 1 ? '' : 't' }], length: text.length - removed },
+        removed,
+      ),
     );
   }
   return { first, times };

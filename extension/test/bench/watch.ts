@@ -58,7 +58,10 @@ export class Watch {
 
   async #measure(act: () => Promise<void>, waits: Waits): Promise<void> {
     const startMs = Date.now();
-    const [, ...ends] = await Promise.all([act(), ...Object.values(waits).map((signs) => whenShown(this.#page, signs))]);
+    const [, ...ends] = await Promise.all([
+      act(),
+      ...Object.values(waits).map((signs) => whenShown(this.#page, signs)),
+    ]);
     Object.keys(waits).forEach((what, index) => this.waits.set(what, Number(ends[index]) - startMs));
   }
 }

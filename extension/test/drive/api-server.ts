@@ -1,4 +1,5 @@
-// Steps with information from the API server: descriptions of fields, rejected manifests, missing features, and requests of kubectl.
+// Steps with information from the API server: descriptions of fields, rejected manifests, missing features, and
+// requests of kubectl.
 import { readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -51,7 +52,8 @@ export const apiServer: readonly Step[] = [
         await card(frame, /Apply failed for deployment\.yaml, line \d+/).waitFor();
       };
       await takeScreenshots(context, '14-refused', applyRejected);
-      if ((await toast(page, 'Rejected').count()) > 0) throw new Error('a notification repeats the error that the cluster view shows');
+      if ((await toast(page, 'Rejected').count()) > 0)
+        throw new Error('a notification repeats the error that the cluster view shows');
       await runCommand(page, 'Notifications: Clear All Notifications');
       await editorTab(page, 'deployment.yaml').click();
       await typeOver(page, 'web-other', 'app: web');
@@ -128,7 +130,9 @@ spec:
 /** Finds the kubeconfig in the profile of VS Code, which is in the same parent folder as the workspace. */
 function findKubeconfig(folder: string): string {
   const storage = path.join(path.dirname(folder), 'user-data/User/workspaceStorage');
-  const found = readdirSync(storage, { recursive: true, encoding: 'utf8' }).find((file) => file.endsWith('/serve/kubeconfig'));
+  const found = readdirSync(storage, { recursive: true, encoding: 'utf8' }).find((file) =>
+    file.endsWith('/serve/kubeconfig'),
+  );
   if (found === undefined) throw new Error(`there is no kubeconfig in ${storage}`);
   return path.join(storage, found);
 }

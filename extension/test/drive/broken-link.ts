@@ -4,9 +4,19 @@ import path from 'node:path';
 import { deploymentText, together } from '../manifests.ts';
 import { clusterPage } from './cluster-page.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { clickLens, codeLens, expandRow, openFile, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
+import {
+  clickLens,
+  codeLens,
+  expandRow,
+  openFile,
+  openSideBar,
+  runCommand,
+  treeRow,
+  typeOver,
+} from './workbench-actions.ts';
 
-const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: cart\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: crat\n';
+const service =
+  'apiVersion: v1\nkind: Service\nmetadata:\n  name: cart\nspec:\n  ports: [{ port: 80 }]\n  selector:\n    app: crat\n';
 
 export const brokenLink: readonly Step[] = [
   {

@@ -1,4 +1,5 @@
-// A step with the sample chart and the sample overlay: an underline in the values, the previews, Apply, "Why?" and Delete.
+// A step with the sample chart and the sample overlay: an underline in the values, the previews, Apply, "Why?" and
+// Delete.
 import { clusterView } from './cluster-page.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import {

@@ -19,14 +19,23 @@ export async function showTab(view: Locator, name: 'Application' | 'Architecture
   // The tabs show only at the top level, and the replay of the first Apply can begin at any moment.
   const choose = async (): Promise<boolean> => {
     if (name === 'Application' && (await view.locator('.clock-chip.files').isVisible())) return true;
-    await view.locator('.crumb').evaluateAll((crumbs) => crumbs[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+    await view
+      .locator('.crumb')
+      .evaluateAll((crumbs) => crumbs[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
     return tab.evaluateAll((tabs) => tabs[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })) === true);
   };
   await until(`the tab ${name}`, choose, (isChosen) => isChosen);
 }
 
-/** Presses the card's main button if it has this name, and otherwise the item of the ⋯ menu. Further names are those of a submenu. */
-export async function chooseAction(view: Pick<Frame, 'getByRole' | 'locator'>, name: string, ...further: readonly string[]): Promise<void> {
+/**
+ * Presses the card's main button if it has this name, and otherwise the item of the ⋯ menu. Further names are those of
+ * a submenu.
+ */
+export async function chooseAction(
+  view: Pick<Frame, 'getByRole' | 'locator'>,
+  name: string,
+  ...further: readonly string[]
+): Promise<void> {
   const main = view.locator('.main-button', { hasText: name });
   const more = view.locator('.header').getByRole('button', { name: 'More', exact: true });
   const item = (label: string) => view.getByRole('menuitem', { name: label }).first();

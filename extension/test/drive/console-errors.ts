@@ -1,5 +1,5 @@
-// The last step of the session: it checks the errors that the window has logged. No folder of the profile has `kubelab` in its path, so
-// every error with that name comes from the extension.
+// The last step of the session: it checks the errors that the window has logged. No folder of the profile has `kubelab`
+// in its path, so every error with that name comes from the extension.
 import type { Step } from './step.ts';
 
 export const consoleErrors: readonly Step[] = [

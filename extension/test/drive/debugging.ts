@@ -5,13 +5,15 @@ import { clickLens, clickText, codeLens, openFile, runCommand, typeOver, untilOf
 
 const topFrame = (page: Page, text: RegExp): Locator =>
   page.locator('.debug-call-stack .monaco-list-row[data-index="0"]').filter({ hasText: text });
-const press = (page: Page, title: string): Promise<void> => page.locator(`.debug-toolbar [aria-label^="${title}"]`).first().click();
+const press = (page: Page, title: string): Promise<void> =>
+  page.locator(`.debug-toolbar [aria-label^="${title}"]`).first().click();
 
 export const debugging: readonly Step[] = [
   {
     name: 'a breakpoint on a line of a manifest pauses the cluster at the write of its field, without a launch.json',
     async act({ page, shoot }) {
-      // VS Code can open the sources of a debugger only after the last phase of its start, which a busy computer reaches late.
+      // VS Code can open the sources of a debugger only after the last phase of its start, which a busy computer
+      // reaches late.
       await page.waitForFunction("performance.getEntriesByName('code/didCreateWorkbenchContributions/4').length > 0");
       await openFile(page, 'kept.yaml');
       await typeOver(page, 'replicas', 'replicas: 4');
@@ -27,11 +29,20 @@ export const debugging: readonly Step[] = [
   {
     name: 'a breakpoint from the palette pauses at a write of the scheduler, with its causes and its decision',
     async act({ page, shoot }) {
-      await runCommand(page, 'Kubelab: Add a Breakpoint', 'A component writes', { search: 'kube-scheduler' }, 'kube-scheduler');
+      await runCommand(
+        page,
+        'Kubelab: Add a Breakpoint',
+        'A component writes',
+        { search: 'kube-scheduler' },
+        'kube-scheduler',
+      );
       await page.locator('.debug-breakpoints .monaco-list-row').filter({ hasText: 'write kube-scheduler' }).waitFor();
       await press(page, 'Continue');
       await topFrame(page, /Scheduler changed Pod web-/).waitFor();
-      await page.locator('.debug-call-stack .monaco-list-row').filter({ hasText: 'ReplicaSet controller created Pod' }).waitFor();
+      await page
+        .locator('.debug-call-stack .monaco-list-row')
+        .filter({ hasText: 'ReplicaSet controller created Pod' })
+        .waitFor();
       const variables = page.locator('.debug-variables .monaco-list-row');
       // VS Code expands the first scope only if the view was open before the pause.
       await untilOffered(variables.filter({ hasText: /decided.*node-\d/ }), async () => {

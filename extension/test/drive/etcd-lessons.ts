@@ -1,4 +1,5 @@
-// Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
+// Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in
+// time.
 import type { Frame, Page } from 'playwright-core';
 import { clusterPage, clusterView, pastBar, podLabels, returnToLive, chooseAction } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
@@ -29,7 +30,10 @@ const quorum: readonly Step[] = [
     name: 'one member brings the quorum back, and no confirmed write is lost',
     async act(context) {
       const { page } = context;
-      await typeInTerminal(page, 'clear; kubelab component etcd-1 start; sleep 3; kubectl create configmap again; kubectl get configmaps');
+      await typeInTerminal(
+        page,
+        'clear; kubelab component etcd-1 start; sleep 3; kubectl create configmap again; kubectl get configmaps',
+      );
       await untilPrinted(page, /again created.*^menu\s.*^today\s/ms);
       await inspect(context, '14-quorum-back');
       await nextTask(page);
@@ -43,7 +47,10 @@ const quorum: readonly Step[] = [
       await untilPrinted(page, /"menu" deleted/);
       await runCommand(page, 'Kubelab: Inject a Fault', { search: 'Restore an etcd backup' }, 'Restore an etcd backup');
       await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Inject Fault' }).click();
-      await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
+      await typeInTerminal(
+        page,
+        'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list',
+      );
       const text = await untilPrinted(page, /^menu\s.*end of list/ms);
       if (/^(?:today|again)\s/m.test(text)) throw new Error(`the restore kept a later ConfigMap:\n${text}`);
       await untilText(await lessonPage(page), 'Lesson passed');
@@ -141,6 +148,8 @@ async function untilPods(page: Page, count: number): Promise<void> {
 
 function untilPrinted(page: Page, pattern: RegExp): Promise<string> {
   const read = async (): Promise<string> =>
-    (await page.locator('.editor-group-container .xterm-rows > div').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
+    (await page.locator('.editor-group-container .xterm-rows > div').allTextContents())
+      .join('\n')
+      .replaceAll('\u00a0', ' ');
   return until(`the terminal shows ${pattern}`, read, (text) => pattern.test(text));
 }

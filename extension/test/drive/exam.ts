@@ -1,4 +1,5 @@
-// Sits a mock exam at 1366 × 768 as a candidate would: types solutions, flags a task, returns to it, ends, and reads the score.
+// Sits a mock exam at 1366 × 768 as a candidate would: types solutions, flags a task, returns to it, ends, and reads
+// the score.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -80,7 +81,10 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
       name: `the candidate types the solution of task ${index + 1}, ${sitting.tasks[index]?.name}`,
       act: ({ page }: StepContext) => show(page, index).then(() => solve(page, index)),
     })),
-    { name: 'the end of the exam shows its score, with every solved task', act: (context) => end(context, sitting, solved) },
+    {
+      name: 'the end of the exam shows its score, with every solved task',
+      act: (context) => end(context, sitting, solved),
+    },
   ];
 }
 
@@ -94,11 +98,15 @@ async function end(context: StepContext, { exam = 'CKA', tasks }: Sitting, solve
   await press(frame, 'Review my tasks');
   const home = await homePage(context.page);
   const missed: string[] = [];
-  for (const index of solved) missed.push(...(await missedGoals(home, index)).map((goal) => `${tasks[index]?.name}: ${goal}`));
+  for (const index of solved)
+    missed.push(...(await missedGoals(home, index)).map((goal) => `${tasks[index]?.name}: ${goal}`));
   assert.deepEqual(missed, []);
   await untilText(home, 'You met every goal.');
   await inspectHome(context, 'review');
-  const graded = tasks.map((task, index) => ({ ...task, results: task.goals.map(() => ({ isMet: solved.includes(index), found: '' })) }));
+  const graded = tasks.map((task, index) => ({
+    ...task,
+    results: task.goals.map(() => ({ isMet: solved.includes(index), found: '' })),
+  }));
   assert.equal(percent, String(scoreOf(exam, graded).percent));
   assert.match(summary, new RegExp(`You solved ${solved.length} of ${tasks.length} tasks`));
 }
@@ -114,14 +122,20 @@ async function missedGoals(home: Frame, index: number): Promise<readonly string[
 
 /** The indexes of all tasks. A solution that waits takes real time, and comes last. */
 export function quickestTasks({ tasks }: Sitting): readonly number[] {
-  const waits = (index: number): number => tasks[index]?.solution.match(/sleep|wait|rollout|ssh|until|exec|--rm|logs|delete/g)?.length ?? 0;
+  const waits = (index: number): number =>
+    tasks[index]?.solution.match(/sleep|wait|rollout|ssh|until|exec|--rm|logs|delete/g)?.length ?? 0;
   return [...tasks.keys()].sort((a, b) => waits(a) - waits(b));
 }
 
 export function drawnSitting(exam: ExamName, seed: number): Sitting {
-  const files = new Map(readdirSync(FOLDER).map((name) => [path.basename(name, '.yaml'), readFileSync(path.join(FOLDER, name), 'utf8')]));
+  const files = new Map(
+    readdirSync(FOLDER).map((name) => [path.basename(name, '.yaml'), readFileSync(path.join(FOLDER, name), 'utf8')]),
+  );
   const entries = [...files].map(([name, file]) => ({ minutes: 6, ...(parse(file) as object), name }) as TaskEntry);
-  return createSitting({ exam, seed, tasks: drawExam(exam, entries, seed).map(({ name }) => ({ name, file: files.get(name) ?? '' })) }, 0);
+  return createSitting(
+    { exam, seed, tasks: drawExam(exam, entries, seed).map(({ name }) => ({ name, file: files.get(name) ?? '' })) },
+    0,
+  );
 }
 
 function examPage(page: Page): Promise<Frame> {
@@ -140,13 +154,17 @@ async function show(page: Page, index: number): Promise<Frame> {
 }
 
 function untilPrompt(page: Page, index: number): Promise<unknown> {
-  const read = async (): Promise<string> => (await page.locator('.editor-group-container .xterm-rows').allInnerTexts()).join('').trim();
-  return until(`the prompt of task ${index + 1}`, read, (text) => new RegExp(`task-${index + 1}\\s\\S+\\s\\$$`).test(text));
+  const read = async (): Promise<string> =>
+    (await page.locator('.editor-group-container .xterm-rows').allInnerTexts()).join('').trim();
+  return until(`the prompt of task ${index + 1}`, read, (text) =>
+    new RegExp(`task-${index + 1}\\s\\S+\\s\\$$`).test(text),
+  );
 }
 
 /** A text that begins with a capital letter names a key. The pauses let VS Code pass a key on before the next one. */
 async function pressKeys(page: Page, keys: readonly string[]): Promise<void> {
-  for (const key of keys) await (/^[A-Z]/.test(key) ? page.keyboard.press(key, { delay: 100 }) : page.keyboard.type(key));
+  for (const key of keys)
+    await (/^[A-Z]/.test(key) ? page.keyboard.press(key, { delay: 100 }) : page.keyboard.type(key));
 }
 
 let scripts = 0;
@@ -158,6 +176,8 @@ async function type(page: Page, script: string): Promise<void> {
 
 async function inspect(context: StepContext, name: string): Promise<void> {
   const findings: string[] = [];
-  await takeScreenshots(context, `exam-${name}`, async () => findings.push(...(await axeFindings(await examPage(context.page)))));
+  await takeScreenshots(context, `exam-${name}`, async () =>
+    findings.push(...(await axeFindings(await examPage(context.page)))),
+  );
   assert.deepEqual(findings, []);
 }

@@ -3,7 +3,15 @@
 import assert from 'node:assert/strict';
 import { card, clusterPage, clusterView, pastBar, barButton, chooseAction } from './cluster-page.ts';
 import type { Step } from './step.ts';
-import { giveAnswer, chooseInMenu, expandRow, openSideBar, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
+import {
+  giveAnswer,
+  chooseInMenu,
+  expandRow,
+  openSideBar,
+  runCommand,
+  treeRow,
+  treeRowNamed,
+} from './workbench-actions.ts';
 
 export const faults: readonly Step[] = [
   {

@@ -22,14 +22,19 @@ export class Film {
     await takePicture(this.#context, name);
     this.#entries.push(`file ${name}.png\nduration ${seconds}\n`);
     // ffmpeg ignores the duration of the last file.
-    writeFileSync(path.join(this.#context.screenshots, `${this.#name}.txt`), `${this.#entries.join('')}file ${name}.png\n`);
+    writeFileSync(
+      path.join(this.#context.screenshots, `${this.#name}.txt`),
+      `${this.#entries.join('')}file ${name}.png\n`,
+    );
   }
 
   /** Screenshots have no mouse pointer, so a ring marks the button before the click. */
   async click(button: Locator, seconds: number): Promise<void> {
     await button.scrollIntoViewIfNeeded();
     await this.frame(seconds);
-    await button.evaluate(({ style }) => void Object.assign(style, { outline: '3px solid #f9c74f', outlineOffset: '2px' }));
+    await button.evaluate(
+      ({ style }) => void Object.assign(style, { outline: '3px solid #f9c74f', outlineOffset: '2px' }),
+    );
     await this.frame(0.6);
     await button.evaluate(({ style }) => void Object.assign(style, { outline: '', outlineOffset: '' }));
     await button.click();
@@ -44,9 +49,9 @@ export class Film {
       await cluster.locator(`.card[data-number="${step}"]`).waitFor();
       // The pods of a step arrive after its card.
       await cluster.waitForFunction(() => {
-        const view = document.querySelector<Element & { store: { state: Record<'cursor' | 'goal', { timeUs?: number }> } }>(
-          'kl-cluster-view',
-        );
+        const view = document.querySelector<
+          Element & { store: { state: Record<'cursor' | 'goal', { timeUs?: number }> } }
+        >('kl-cluster-view');
         return view?.store.state.cursor.timeUs === view?.store.state.goal.timeUs;
       });
       await this.frame(seconds);

@@ -1,8 +1,18 @@
-// Steps with the two samples: from an empty cluster view to a running application, and a misspelt field with its quick fix.
+// Steps with the two samples: from an empty cluster view to a running application, and a misspelt field with its quick
+// fix.
 import assert from 'node:assert/strict';
 import { card, clusterView, currentStep, pastBar, readyPods } from './cluster-page.ts';
 import { untilDrawn } from './drawn.ts';
-import { clickLens, clickText, codeLens, editorTab, hoverText, quickFix, runCommand, until } from './workbench-actions.ts';
+import {
+  clickLens,
+  clickText,
+  codeLens,
+  editorTab,
+  hoverText,
+  quickFix,
+  runCommand,
+  until,
+} from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 export const firstApply: readonly Step[] = [

@@ -1,4 +1,5 @@
-// Takes the course as a learner does: from the details page through the first lesson, a lesson with a file, a drill, and lessons on etcd.
+// Takes the course as a learner does: from the details page through the first lesson, a lesson with a file, a drill,
+// and lessons on etcd.
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
 import { firstPages } from './first-pages.ts';

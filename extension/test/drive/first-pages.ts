@@ -45,7 +45,10 @@ export const firstPages: readonly Step[] = [
 function untilLoaded(pictures: Locator): Promise<unknown> {
   return until(
     'no broken picture',
-    () => pictures.evaluateAll((all: HTMLImageElement[]) => all.filter(({ naturalWidth }) => naturalWidth === 0).map(({ alt }) => alt)),
+    () =>
+      pictures.evaluateAll((all: HTMLImageElement[]) =>
+        all.filter(({ naturalWidth }) => naturalWidth === 0).map(({ alt }) => alt),
+      ),
     (broken) => broken.length === 0,
   );
 }

@@ -1,4 +1,5 @@
-// Applies a beginner's folder from the welcome view, fixes its mistake on the card, opens its address, and reloads the window.
+// Applies a beginner's folder from the welcome view, fixes its mistake on the card, opens its address, and reloads the
+// window.
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,7 +1,17 @@
 // Opens Home in VS Code, and takes a learner from it into a lesson, through a mistake, and back.
 import { zipSync } from 'fflate';
 import type { Frame, Page } from 'playwright-core';
-import { answer, axeFindings, inspect, lessonPage, press, typeInTerminal, untilTabs, untilTerminalHas, untilText } from './lesson.ts';
+import {
+  answer,
+  axeFindings,
+  inspect,
+  lessonPage,
+  press,
+  typeInTerminal,
+  untilTabs,
+  untilTerminalHas,
+  untilText,
+} from './lesson.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { runCommand, until, webview } from './workbench-actions.ts';
 
@@ -39,7 +49,8 @@ export const home: readonly Step[] = [
     name: 'during a lesson Home gets the whole editor area, and Continue brings the lesson back',
     async act(context) {
       const { page } = context;
-      for (const button of [/^Run/, 'Next task', /^Run.*create/, 'Next task']) await press(await lessonPage(page), button);
+      for (const button of [/^Run/, 'Next task', /^Run.*create/, 'Next task'])
+        await press(await lessonPage(page), button);
       await runCommand(page, 'Open the Course');
       const frame = await homePage(page);
       await untilText(frame, 'Task 3 of 3');

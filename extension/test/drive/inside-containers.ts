@@ -1,5 +1,5 @@
-// Looks into containers as a user does it: the address of a Service on this computer, a shell, a log, and forwarded ports. It takes
-// screenshots in three themes and at a small size.
+// Looks into containers as a user does it: the address of a Service on this computer, a shell, a log, and forwarded
+// ports. It takes screenshots in three themes and at a small size.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';

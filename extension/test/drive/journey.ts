@@ -1,5 +1,5 @@
-// The one journey that every CI run makes: from the icon of a new installation through Get Started, a lesson and the café. It clicks only
-// what is visible, and checks the layout after each step.
+// The one journey that every CI run makes: from the icon of a new installation through Get Started, a lesson and the
+// café. It clicks only what is visible, and checks the layout after each step.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -27,7 +27,8 @@ export function journey({ look }: { readonly look: string }): readonly Step[] {
     act: ({ page, folder, shoot, themes }) =>
       act(
         page,
-        async () => themes !== 'none' && untilDrawn(page).then(() => shoot(`start-${look}-${String(++shots).padStart(2, '0')}`)),
+        async () =>
+          themes !== 'none' && untilDrawn(page).then(() => shoot(`start-${look}-${String(++shots).padStart(2, '0')}`)),
         folder,
       ),
   }));
@@ -150,7 +151,8 @@ const STEPS: Readonly<Record<string, (page: Page, shoot: () => Promise<unknown>,
     await inSight(page.locator('.tab.dirty'));
     await untilLayout(page, OWN_FILES);
     await runCommand(page, 'Open the Course');
-    for (const route of ['paths/project', 'lesson/cafe-pod']) await (await homePage(page)).locator(`a[href$="#/${route}"]`).first().click();
+    for (const route of ['paths/project', 'lesson/cafe-pod'])
+      await (await homePage(page)).locator(`a[href$="#/${route}"]`).first().click();
     await untilText(await lessonPage(page), 'Task 1 of');
     await untilLayout(page, CAFE);
     await shoot();
@@ -174,8 +176,8 @@ async function leave(page: Page, layout: readonly string[]): Promise<void> {
 }
 
 /**
- * Waits for one of the layouts. Each lists the groups from left to right, and each group its tabs in alphabetical order. The tab in front
- * has a star, and a lesson's number is left out.
+ * Waits for one of the layouts. Each lists the groups from left to right, and each group its tabs in alphabetical
+ * order. The tab in front has a star, and a lesson's number is left out.
  */
 function untilLayout(page: Page, ...layouts: readonly (readonly string[])[]): Promise<unknown> {
   const read = (groups: readonly Element[]): readonly string[] =>

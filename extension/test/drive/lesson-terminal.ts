@@ -1,7 +1,16 @@
 // Starts a lesson in an untrusted folder, trusts the folder, and uses the keys and the tab of the lesson's terminal.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { inspect, lessonPage, press, startLesson, typeInTerminal, untilTabs, untilTerminalHas, untilText } from './lesson.ts';
+import {
+  inspect,
+  lessonPage,
+  press,
+  startLesson,
+  typeInTerminal,
+  untilTabs,
+  untilTerminalHas,
+  untilText,
+} from './lesson.ts';
 import type { Step, VscodeRelease } from './step.ts';
 import { closeTab, runCommand } from './workbench-actions.ts';
 
@@ -43,7 +52,8 @@ export function lessonTerminal({ asksForTrust }: VscodeRelease): readonly Step[]
         await typeInTerminal(page, 'ssh node-1');
         await untilRow(page, /@node-1/);
         for (const [keys, output] of EDITS) {
-          for (const key of [...keys, 'Enter']) await (/^[A-Z]/.test(key) ? page.keyboard.press(key) : page.keyboard.type(key));
+          for (const key of [...keys, 'Enter'])
+            await (/^[A-Z]/.test(key) ? page.keyboard.press(key) : page.keyboard.type(key));
           await page
             .locator('.editor-group-container .xterm-rows')
             .filter({ hasText: new RegExp(`(?:${output.replaceAll(' ', '\\s')}\\s*){2}\\w+@node-1`) })

@@ -25,10 +25,15 @@ export interface TaskText {
 
 export type CoursePart = 'lessons' | 'drills';
 
-/** The lesson.yaml of a lesson or drill of the course, by its number. The tests take titles from it, so that authors can change them. */
+/**
+ * The lesson.yaml of a lesson or drill of the course, by its number. The tests take titles from it, so that authors can
+ * change them.
+ */
 export function lessonText(part: CoursePart, number: number): LessonText {
   const folder = path.join('walkthroughs', part);
-  return parse(readFileSync(path.join(folder, readdirSync(folder).sort()[number - 1] ?? '', 'lesson.yaml'), 'utf8')) as LessonText;
+  return parse(
+    readFileSync(path.join(folder, readdirSync(folder).sort()[number - 1] ?? '', 'lesson.yaml'), 'utf8'),
+  ) as LessonText;
 }
 
 /** The group of a lesson in the Lessons view, while the learner has chosen no path. */
@@ -55,7 +60,9 @@ export async function clickLessonRow(page: Page, part: CoursePart, number: numbe
     await rows.last().locator('.monaco-tl-twistie.collapsed').click();
   }
   // A lesson may have the title of its stage.
-  const row = page.locator(`.part.sidebar .monaco-list-row:not([aria-level="1"]):is([aria-label="${title}"], [aria-label^="${title},"])`);
+  const row = page.locator(
+    `.part.sidebar .monaco-list-row:not([aria-level="1"]):is([aria-label="${title}"], [aria-label^="${title},"])`,
+  );
   for (let turns = 0; turns < 20 && (await row.count()) === 0; turns++) await page.mouse.wheel(0, 200);
   await row.first().click();
 }
@@ -72,7 +79,10 @@ export async function startLesson(page: Page, part: CoursePart, number: number):
 /** `choice`: its text, or its place. */
 export async function answer(page: Page, choice: string | number): Promise<void> {
   const frame = await lessonPage(page);
-  await (typeof choice === 'string' ? frame.getByRole('radio', { name: choice }) : frame.getByRole('radio').nth(choice)).check();
+  await (typeof choice === 'string'
+    ? frame.getByRole('radio', { name: choice })
+    : frame.getByRole('radio').nth(choice)
+  ).check();
   await press(frame, 'Submit answer');
   await untilText(frame, /Right:|Your prediction:/);
 }
@@ -94,7 +104,9 @@ export async function typeInTerminal(page: Page, script: string): Promise<void> 
   await page.keyboard.type(`${script.trimEnd()}\n`);
 }
 
-/** Enters whole lines, because the script of a diff has thousands of characters. `ending` follows it on its last line. */
+/**
+ * Enters whole lines, because the script of a diff has thousands of characters. `ending` follows it on its last line.
+ */
 export async function enterScript(page: Page, script: string, ending = ''): Promise<void> {
   await page.locator('.editor-group-container .xterm-screen').click();
   // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
@@ -105,7 +117,10 @@ export async function enterScript(page: Page, script: string, ending = ''): Prom
 }
 
 /** Waits until the terminal of the lesson has at least this size. */
-export function untilTerminalHas(page: Page, least: { readonly rows: number; readonly widthPx: number }): Promise<unknown> {
+export function untilTerminalHas(
+  page: Page,
+  least: { readonly rows: number; readonly widthPx: number },
+): Promise<unknown> {
   const terminal = page.locator('.editor-group-container .xterm-rows');
   return until(
     `a terminal of ${least.rows} rows and ${least.widthPx} px`,
@@ -132,7 +147,10 @@ export function untilTabs(page: Page, expected: readonly string[]): Promise<unkn
   );
 }
 
-/** Fails if axe finds a fault on the lesson page, or if the page scrolls sideways. Then takes a screenshot of the window. */
+/**
+ * Fails if axe finds a fault on the lesson page, or if the page scrolls sideways. Then takes a screenshot of the
+ * window.
+ */
 export async function inspect({ page, shoot }: StepContext, name: string): Promise<void> {
   const frame = await lessonPage(page);
   await untilDrawn(page);
@@ -150,6 +168,7 @@ export async function axeFindings(frame: Frame): Promise<readonly string[]> {
   const findings = violations.flatMap(({ id, nodes }) =>
     nodes.map(({ html, any }) => `${id}: ${html.slice(0, 100)} ${any[0]?.message ?? ''}`),
   );
-  if (await frame.evaluate('document.documentElement.scrollWidth > innerWidth')) findings.push('the page scrolls sideways');
+  if (await frame.evaluate('document.documentElement.scrollWidth > innerWidth'))
+    findings.push('the page scrolls sideways');
   return findings;
 }

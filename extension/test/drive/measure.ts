@@ -1,5 +1,5 @@
-// Measures for the benchmarks, in the browser: the activation time that VS Code reports, and first paint and frame rate of the cluster
-// view. It also knows the selectors of earlier versions.
+// Measures for the benchmarks, in the browser: the activation time that VS Code reports, and first paint and frame rate
+// of the cluster view. It also knows the selectors of earlier versions.
 import type { Frame, Page } from 'playwright-core';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -16,7 +16,9 @@ export async function activationTimes(page: Page, names: readonly string[]): Pro
   await runCommand(page, 'Developer: Show Running Extensions');
   const rows = page.locator('.runtime-extensions-editor .monaco-list-row');
   const read = async (): Promise<readonly number[]> => {
-    const texts = await rows.evaluateAll((all) => all.map((row) => `${row.querySelector('.name')?.textContent}|${row.textContent}`));
+    const texts = await rows.evaluateAll((all) =>
+      all.map((row) => `${row.querySelector('.name')?.textContent}|${row.textContent}`),
+    );
     return names.map((name) =>
       Number(/Activation: (\d+)ms/.exec(texts.find((text) => text.startsWith(`${name}|`)) ?? '')?.[1] ?? Number.NaN),
     );
@@ -25,7 +27,10 @@ export async function activationTimes(page: Page, names: readonly string[]): Pro
 }
 
 /** Opens the cluster view while the cluster starts, and measures the time until its first paint. */
-export async function measureFirstPaint(page: Page, folder: string): Promise<Record<'fromPageMs' | 'fromCommandMs', number>> {
+export async function measureFirstPaint(
+  page: Page,
+  folder: string,
+): Promise<Record<'fromPageMs' | 'fromCommandMs', number>> {
   writeFileSync(path.join(folder, 'first.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n');
   writeFileSync(
     path.join(folder, 'many.yaml'),

@@ -5,7 +5,16 @@ import { card, clusterPage } from './cluster-page.ts';
 import { axeFindings } from './lesson.ts';
 import { reload } from './saved-cluster.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { chooseInMenu, expandRow, openSideBar, runCommand, treeRow, treeRowNamed, treeRows, webview } from './workbench-actions.ts';
+import {
+  chooseInMenu,
+  expandRow,
+  openSideBar,
+  runCommand,
+  treeRow,
+  treeRowNamed,
+  treeRows,
+  webview,
+} from './workbench-actions.ts';
 
 const SETUP = [
   `kubectl apply -f ${INGRESS_NGINX}`,
@@ -24,7 +33,17 @@ const WITHOUT_CONTROLLER = [
   `kubectl delete -f ${INGRESS_NGINX}`,
   "kubectl -n shop create ingress gate --rule='shop.example/*=web:80'",
 ].join(' && ');
-const DEPLOYMENT_MENU = ['Why?', 'Look Inside', 'Follow Logs', 'Edit', 'Scale', 'Restart', 'Inject a Fault…', 'Delete', 'More'];
+const DEPLOYMENT_MENU = [
+  'Why?',
+  'Look Inside',
+  'Follow Logs',
+  'Edit',
+  'Scale',
+  'Restart',
+  'Inject a Fault…',
+  'Delete',
+  'More',
+];
 const TERMINAL = '.part.panel .terminal-wrapper.active .xterm';
 
 export const objectActions: readonly Step[] = [

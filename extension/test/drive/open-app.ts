@@ -1,4 +1,5 @@
-// Opens the page of an Ingress rule in a tab, and uses it. The step needs no disk, so it also runs in VS Code for the web.
+// Opens the page of an Ingress rule in a tab, and uses it. The step needs no disk, so it also runs in VS Code for the
+// web.
 import assert from 'node:assert/strict';
 import { INGRESS_NGINX } from '../shop-site.ts';
 import { clusterView } from './cluster-page.ts';
@@ -35,7 +36,10 @@ export function openApp({ hasPorts }: { readonly hasPorts: boolean }): readonly 
     const app = await webview(page, '.app-page');
     const shown = app.frameLocator('iframe');
     assert.equal(await shown.locator('h1').evaluate((heading) => getComputedStyle(heading).color), 'rgb(0, 128, 0)');
-    assert.deepEqual(await shown.locator('body').evaluate((body) => [origin, body.textContent?.trim()]), ['null', 'Tea']);
+    assert.deepEqual(await shown.locator('body').evaluate((body) => [origin, body.textContent?.trim()]), [
+      'null',
+      'Tea',
+    ]);
     assert.deepEqual(await axeFindings(app), []);
     await app.getByRole('button', { name: 'answered by tea' }).click();
     await (await clusterView(page)).getByText('200 OK').filter({ visible: true }).first().waitFor();
@@ -56,5 +60,10 @@ export function openApp({ hasPorts }: { readonly hasPorts: boolean }): readonly 
     await closeList(page);
     await runCommand(page, 'View: Close All Editors');
   };
-  return [{ name: 'Open My App shows the page of an Ingress rule without its script, sends its form, and leads to its path', act }];
+  return [
+    {
+      name: 'Open My App shows the page of an Ingress rule without its script, sends its form, and leads to its path',
+      act,
+    },
+  ];
 }

@@ -1,4 +1,5 @@
-// Uses the extension as a learner does, and takes the screenshots and the frames of the moving pictures that media/ has.
+// Uses the extension as a learner does, and takes the screenshots and the frames of the moving pictures that media/
+// has.
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -137,7 +138,8 @@ export const pictures: readonly Step[] = [
 
 async function recordFirstLesson(page: Page, film: Film): Promise<void> {
   const [lesson, cluster] = [await lessonPage(page), await clusterPage(page)];
-  const button = (name: string | RegExp): Locator => lesson.locator('main[aria-busy=false]').getByRole('button', { name }).first();
+  const button = (name: string | RegExp): Locator =>
+    lesson.locator('main[aria-busy=false]').getByRole('button', { name }).first();
   await film.click(button(/^Run/), 2.5);
   await film.click(button('Next task'), 2.5);
   await untilText(lesson, 'Task 2 of');

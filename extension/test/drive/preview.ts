@@ -1,4 +1,5 @@
-// A step with the preview of two files: a wrong selector appears while the user types, and Apply leads to the live picture.
+// A step with the preview of two files: a wrong selector appears while the user types, and Apply leads to the live
+// picture.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
@@ -6,7 +7,8 @@ import { clusterPage, pastBar } from './cluster-page.ts';
 import type { Step } from './step.ts';
 import { editorTab, openFile, typeOver } from './workbench-actions.ts';
 
-const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: books\nspec:\n  selector:\n    app: "books"\n  ports: [{ port: 80 }]\n';
+const service =
+  'apiVersion: v1\nkind: Service\nmetadata:\n  name: books\nspec:\n  selector:\n    app: "books"\n  ports: [{ port: 80 }]\n';
 
 export const preview: readonly Step[] = [
   {
@@ -33,7 +35,10 @@ export const preview: readonly Step[] = [
       await page.keyboard.press('Control+s');
       await frame.getByRole('button', { name: 'Apply 2 objects' }).click();
       await frame.getByText('Preview of books/').waitFor({ state: 'hidden' });
-      const live = frame.locator('kl-application [data-object="deployments/default/books"]').filter({ hasText: '2/2' }).first();
+      const live = frame
+        .locator('kl-application [data-object="deployments/default/books"]')
+        .filter({ hasText: '2/2' })
+        .first();
       await live.or(pastBar(frame)).waitFor();
       // If this step runs alone, it has the first Apply of the profile, which plays in the other tab.
       if (await pastBar(frame).isVisible()) await clusterPage(page, 'Application');

@@ -1,5 +1,5 @@
-// Takes the first milestone of the café in VS Code with a file of the learner's own, and goes on to the next one after a reload.
-// Then it watches the opening day.
+// Takes the first milestone of the café in VS Code with a file of the learner's own, and goes on to the next one after
+// a reload. Then it watches the opening day.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
@@ -234,7 +234,11 @@ function closeTab(page: Page, title: string): Promise<void> {
 }
 
 /** Waits until the editor group with this tab has the expected size. A hidden group has none. */
-function untilGroup(page: Page, tab: string, isExpected: (size: { width: number; height: number }) => boolean): Promise<unknown> {
+function untilGroup(
+  page: Page,
+  tab: string,
+  isExpected: (size: { width: number; height: number }) => boolean,
+): Promise<unknown> {
   const group = page.locator('.editor-group-container').filter({ has: page.locator('.tab', { hasText: tab }) });
   return until(
     `the size of the group with ${tab}`,

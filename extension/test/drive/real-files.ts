@@ -15,7 +15,10 @@ export function untrustedFiles({ asksForTrust }: VscodeRelease): Step {
       if (asksForTrust) await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Cancel' }).click();
       await untilTerminal(page, '$');
       await typeInTerminal(page, 'echo new > new.txt; rm pod.yaml\n', 'not trusted this folder');
-      assert.deepEqual([existsSync(path.join(folder, 'new.txt')), existsSync(path.join(folder, 'pod.yaml'))], [false, true]);
+      assert.deepEqual(
+        [existsSync(path.join(folder, 'new.txt')), existsSync(path.join(folder, 'pod.yaml'))],
+        [false, true],
+      );
       await shoot('22-files-untrusted');
     },
   };

@@ -4,9 +4,19 @@ import path from 'node:path';
 import { commitAll } from '../commit-all.ts';
 import { deploymentText } from '../manifests.ts';
 import { type Step, takeScreenshots } from './step.ts';
-import { clickLens, clickText, editorTab, openFile, quickFix, runCommand, statusItem, webview } from './workbench-actions.ts';
+import {
+  clickLens,
+  clickText,
+  editorTab,
+  openFile,
+  quickFix,
+  runCommand,
+  statusItem,
+  webview,
+} from './workbench-actions.ts';
 
-const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: till\nspec:\n  selector:\n    app: till\n  ports: [{ port: 80 }]\n';
+const service =
+  'apiVersion: v1\nkind: Service\nmetadata:\n  name: till\nspec:\n  selector:\n    app: till\n  ports: [{ port: 80 }]\n';
 const timeout = 240_000;
 
 export const rehearsal: readonly Step[] = [
@@ -21,12 +31,17 @@ export const rehearsal: readonly Step[] = [
       await clickLens(page, 'Rehearse');
       await editorTab(page, 'Rehears').waitFor();
       const report = await webview(page, '.rehearsal');
-      const heading = (name: RegExp): Promise<void> => report.getByRole('heading', { level: 1, name }).waitFor({ timeout });
+      const heading = (name: RegExp): Promise<void> =>
+        report.getByRole('heading', { level: 1, name }).waitFor({ timeout });
       await heading(/Proving|findings/);
       await shoot('rehearsal-running-dark');
       await heading(/\d findings/);
       await takeScreenshots(context, 'rehearsal-findings');
-      await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the moment it fails' }).click();
+      await report
+        .locator('article')
+        .filter({ hasText: 'no-prestop' })
+        .getByRole('button', { name: 'Show the moment it fails' })
+        .click();
       await editorTab(page, 'Cluster view').waitFor({ timeout });
       const picture = await webview(page, '.kl-picture [data-object="deployments/default/till"]');
       await picture
@@ -67,7 +82,10 @@ export const rehearsal: readonly Step[] = [
       await openFile(page, 'kiosk/kiosk.yaml');
       await runCommand(page, 'Kubelab: Rehearse an Upgrade…', 'The last commit');
       const report = await webview(page, '.rehearsal');
-      await report.locator('.effect-group', { hasText: 'Pods replaced' }).getByRole('button', { name: 'Replay' }).click({ timeout });
+      await report
+        .locator('.effect-group', { hasText: 'Pods replaced' })
+        .getByRole('button', { name: 'Replay' })
+        .click({ timeout });
       const picture = await webview(page, '.kl-picture [data-object="deployments/default/kiosk"]');
       await picture.locator('.card', { hasText: 'kiosk' }).waitFor();
       await shoot('rehearsal-effect-dark');

@@ -1,5 +1,5 @@
-// Tests a folder that the user has not trusted: the editor checks manifests and the simulated cluster works, but the extension runs no
-// other programs. As on a new desktop, files are not saved automatically.
+// Tests a folder that the user has not trusted: the editor checks manifests and the simulated cluster works, but the
+// extension runs no other programs. As on a new desktop, files are not saved automatically.
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,17 @@ import { faults } from './faults.ts';
 import { lessonTerminal } from './lesson-terminal.ts';
 import { downloadQuestion } from './download-question.ts';
 import { trustedFiles, untrustedFiles } from './real-files.ts';
-import { clickLens, clickText, closeList, findInPalette, codeLens, openFile, quickFix, runCommand, until } from './workbench-actions.ts';
+import {
+  clickLens,
+  clickText,
+  closeList,
+  findInPalette,
+  codeLens,
+  openFile,
+  quickFix,
+  runCommand,
+  until,
+} from './workbench-actions.ts';
 import type { Step, VscodeRelease } from './step.ts';
 
 const restricted: readonly Step[] = [

@@ -46,7 +46,8 @@ export const runningDeployment: readonly Step[] = [
       const victim = /web-[\w-]+/.exec(before[0] ?? '')?.[0] ?? '';
       await chooseInMenu(page, treeRowNamed(page, victim), 'Delete');
       await statusItem(page, `kubectl delete pod/${victim}`).waitFor();
-      const isReplaced = (labels: readonly string[]): boolean => labels.length === 3 && !labels.some((label) => label.includes(victim));
+      const isReplaced = (labels: readonly string[]): boolean =>
+        labels.length === 3 && !labels.some((label) => label.includes(victim));
       await until(`${victim} replaced`, () => podLabels(frame, 'web'), isReplaced);
       await readyPods(frame, 'web', 3);
       await takeScreenshots(context, '10-replaced');

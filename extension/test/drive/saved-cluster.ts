@@ -7,7 +7,16 @@ import { deploymentText, serviceText } from '../manifests.ts';
 import { startFirstLesson } from './home.ts';
 import { press, untilTabs } from './lesson.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
-import { clickLens, codeLens, editorTab, openFile, runCommand, statusItem, until, webview } from './workbench-actions.ts';
+import {
+  clickLens,
+  codeLens,
+  editorTab,
+  openFile,
+  runCommand,
+  statusItem,
+  until,
+  webview,
+} from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -35,7 +44,8 @@ export const keptCluster: readonly Step[] = [
     name: 'the App, Describe and Edit tabs and a log terminal come back after a reload, and an unsaved edit can be saved',
     async act(context) {
       const { page, folder } = context;
-      const editorWith = (text: string) => page.locator('.editor-group-container .view-lines').filter({ hasText: text }).first().waitFor();
+      const editorWith = (text: string) =>
+        page.locator('.editor-group-container .view-lines').filter({ hasText: text }).first().waitFor();
       writeFileSync(path.join(folder, 'door.yaml'), serviceText('web', 'LoadBalancer'));
       await openFile(page, 'door.yaml');
       await clickLens(page, 'Apply');
@@ -91,7 +101,10 @@ export const keptPast: readonly Step[] = [
   {
     name: 'a Markdown link in a name stays text in a notification',
     async act({ page }) {
-      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'Bookmark name', text: '[stop](command:kubelab.stop)' });
+      await runCommand(page, 'Kubelab: Add Bookmark', {
+        prompt: 'Bookmark name',
+        text: '[stop](command:kubelab.stop)',
+      });
       await continueFrom(page, '[stop]');
       const links = await page.locator('.notification-list-item-message a').filter({ hasText: 'stop' }).count();
       if (links > 0) throw new Error('the notification has a link');
@@ -115,7 +128,10 @@ export const leftLesson: Step = {
   },
 };
 
-/** VS Code writes its backup of an unsaved text after a delay. Until then it asks before a reload, and Playwright always agrees. */
+/**
+ * VS Code writes its backup of an unsaved text after a delay. Until then it asks before a reload, and Playwright always
+ * agrees.
+ */
 async function untilBackupHas({ userData = '' }: StepContext, text: string): Promise<void> {
   const folder = path.join(userData, 'User', 'Backups');
   const backups = (): readonly string[] =>

@@ -1,5 +1,6 @@
-// Takes screenshots of the whole window in each state, size and theme, and checks the pages of the extension with axe in each theme.
-// It takes minutes, so only `npm run tool -- e2e --only matrix` runs it. Each contact sheet has the four themes of one state and size.
+// Takes screenshots of the whole window in each state, size and theme, and checks the pages of the extension with axe
+// in each theme. It takes minutes, so only `npm run tool -- e2e --only matrix` runs it. Each contact sheet has the four
+// themes of one state and size.
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import axe from 'axe-core';
@@ -37,7 +38,8 @@ async function takeMatrix(context: StepContext, state: string): Promise<void> {
       const shot = await page.screenshot({ path: path.join(folder, `${state}-${name}-${theme}.png`) });
       shots.set(name, [...(shots.get(name) ?? []), shot]);
     }
-    for (const frame of page.frames()) for (const line of await axeFindings(frame)) findings.add(`${state}, ${theme}: ${line}`);
+    for (const frame of page.frames())
+      for (const line of await axeFindings(frame)) findings.add(`${state}, ${theme}: ${line}`);
   }
   for (const [name, images] of shots) await contactSheet(page, images, path.join(folder, `sheet-${state}-${name}.png`));
 }
@@ -46,15 +48,21 @@ async function takeMatrix(context: StepContext, state: string): Promise<void> {
 async function axeFindings(frame: Frame): Promise<readonly string[]> {
   if (frame.parentFrame() === null || (await frame.locator('main').count()) === 0) return [];
   await frame.evaluate(axe.source);
-  const { violations } = await frame.evaluate<axe.AxeResults>("axe.run({ preload: false, rules: { 'target-size': { enabled: true } } })");
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ target, any }) => `${id} ${target.join(' ')} ${any[0]?.message ?? ''}`));
+  const { violations } = await frame.evaluate<axe.AxeResults>(
+    "axe.run({ preload: false, rules: { 'target-size': { enabled: true } } })",
+  );
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, any }) => `${id} ${target.join(' ')} ${any[0]?.message ?? ''}`),
+  );
 }
 
 async function contactSheet(page: Page, images: readonly Buffer[], file: string): Promise<void> {
   const sheet = await page.context().newPage();
   await sheet.setViewportSize({ width: 2000, height: 600 });
   const cells = images.map((image) => `<img width="996" src="data:image/png;base64,${image.toString('base64')}">`);
-  await sheet.setContent(`<body style="margin:0;display:flex;flex-wrap:wrap;gap:8px;background:gray">${cells.join('')}`);
+  await sheet.setContent(
+    `<body style="margin:0;display:flex;flex-wrap:wrap;gap:8px;background:gray">${cells.join('')}`,
+  );
   await sheet.screenshot({ path: file, fullPage: true });
   await sheet.close();
 }

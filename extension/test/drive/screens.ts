@@ -1,5 +1,6 @@
-// Tests at common screen sizes that the cluster view shows its sentence about what happened: after Apply, and for a packet, a rejected
-// manifest, a missing image and a crash loop. Then searches past requests, and looks into containers.
+// Tests at common screen sizes that the cluster view shows its sentence about what happened: after Apply, and for a
+// packet, a rejected manifest, a missing image and a crash loop. Then searches past requests, and looks into
+// containers.
 import { sliceOf } from '../../../lab-cluster/testing/slice.ts';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -47,7 +48,8 @@ async function takeScreens(context: StepContext, state: string): Promise<void> {
 
 async function setPanel(page: Page, state: 'visible' | 'hidden'): Promise<void> {
   const panel = page.locator('.part.panel');
-  if ((await panel.isVisible()) !== (state === 'visible')) await page.locator('.part.titlebar [aria-label^="Toggle Panel"]').click();
+  if ((await panel.isVisible()) !== (state === 'visible'))
+    await page.locator('.part.titlebar [aria-label^="Toggle Panel"]').click();
   await panel.waitFor({ state });
 }
 
@@ -59,7 +61,9 @@ export async function applyNew(context: StepContext, file: string, text: string)
 }
 
 export function untilAnswer(page: Page, words: RegExp): Promise<void> {
-  return clusterPage(page).then((frame) => frame.locator('.card-sentence').filter({ hasText: words }).first().waitFor());
+  return clusterPage(page).then((frame) =>
+    frame.locator('.card-sentence').filter({ hasText: words }).first().waitFor(),
+  );
 }
 
 export const screenSizes: readonly Step[] = [
@@ -93,7 +97,11 @@ export const screenSizes: readonly Step[] = [
   {
     name: 'the cluster view explains why a manifest was rejected, at every screen size',
     async act(context) {
-      await applyNew(context, 'other.yaml', deploymentText('other', 1).replace('      app: other', '      app: another'));
+      await applyNew(
+        context,
+        'other.yaml',
+        deploymentText('other', 1).replace('      app: other', '      app: another'),
+      );
       await untilAnswer(context.page, /Apply failed/);
       await takeScreens(context, 'refused');
     },
@@ -110,7 +118,11 @@ export const screenSizes: readonly Step[] = [
     name: 'the cluster view shows that a container crashes repeatedly, at every screen size',
     async act(context) {
       const { page } = context;
-      await applyNew(context, 'crash.yaml', deploymentText('crash', 1, 'busybox:1.36', "          command: ['sh', '-c', 'exit 1']\n"));
+      await applyNew(
+        context,
+        'crash.yaml',
+        deploymentText('crash', 1, 'busybox:1.36', "          command: ['sh', '-c', 'exit 1']\n"),
+      );
       const frame = await clusterPage(page);
       const pod = frame.locator('[data-object^="pods/default/crash-"]');
       await pod.waitFor();

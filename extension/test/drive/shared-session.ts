@@ -5,7 +5,17 @@ import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
-import { chooseInMenu, clickLens, codeLens, openFile, openSideBar, runCommand, treeRow, until, untilOffered } from './workbench-actions.ts';
+import {
+  chooseInMenu,
+  clickLens,
+  codeLens,
+  openFile,
+  openSideBar,
+  runCommand,
+  treeRow,
+  until,
+  untilOffered,
+} from './workbench-actions.ts';
 
 const sample = 'lab-cluster/migrations/testdata/saved-by-0.1.0/session.kubelab';
 
@@ -66,7 +76,8 @@ function notice(page: Page, text: string): Locator {
 /** A toast disappears after a few seconds, but the list of notifications keeps it. */
 function untilListed(page: Page, message: Locator): Promise<void> {
   return untilOffered(message, async () => {
-    if (!(await page.locator('.notifications-center').isVisible())) await page.locator('[id="status.notifications"]').click();
+    if (!(await page.locator('.notifications-center').isVisible()))
+      await page.locator('[id="status.notifications"]').click();
   });
 }
 

@@ -1,4 +1,5 @@
-// Solves any lesson or drill in VS Code: answers its questions, types its solutions, and inspects the page after each task.
+// Solves any lesson or drill in VS Code: answers its questions, types its solutions, and inspects the page after each
+// task.
 import { answer, type CoursePart, enterScript, inspect, lessonPage, lessonText, press, startLesson } from './lesson.ts';
 import { changeTheme, type Step } from './step.ts';
 
@@ -22,7 +23,9 @@ export function solving(part: CoursePart, number: number): Step {
         if (right !== undefined) await answer(page, right);
         if (solution !== '') await enterScript(page, solution);
         const isLast = index === tasks.length - 1;
-        await (isLast ? frame.getByText(/^(?:Lesson|Drill) passed/) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
+        await (isLast ? frame.getByText(/^(?:Lesson|Drill) passed/) : frame.getByRole('button', { name: 'Next task' }))
+          .first()
+          .waitFor();
         await inspect(context, `${part}-${number}-${index + 1}`);
         if (!isLast) await press(frame, 'Next task');
       }

@@ -39,8 +39,8 @@ const themes = {
 } as const;
 
 /**
- * Takes screenshots in the light, high contrast and dark theme, as NAME-light.png and so on, and leaves the dark theme on. `prepare` runs
- * before each screenshot. It restores what a change of theme closes, such as a hover.
+ * Takes screenshots in the light, high contrast and dark theme, as NAME-light.png and so on, and leaves the dark theme
+ * on. `prepare` runs before each screenshot. It restores what a change of theme closes, such as a hover.
  */
 export async function takeScreenshots(
   context: StepContext,
@@ -62,7 +62,9 @@ async function keepTheme({ page }: StepContext): Promise<void> {
   await untilDrawn(page);
 }
 
-/** Uses the command palette, because the workbench in the browser does not always notice a change of its settings file. */
+/**
+ * Uses the command palette, because the workbench in the browser does not always notice a change of its settings file.
+ */
 export async function changeTheme({ page }: StepContext, theme: keyof typeof themes): Promise<void> {
   const { label, className } = themes[theme];
   await runCommand(page, 'Preferences: Color Theme');

@@ -1,4 +1,5 @@
-// Tests two windows of VS Code on the same folder. Each has a separate cluster, also for clients outside VS Code and in terminals.
+// Tests two windows of VS Code on the same folder. Each has a separate cluster, also for clients outside VS Code and in
+// terminals.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -17,13 +18,17 @@ export const twoWindows: readonly Step[] = [
         await runCommand(other, 'Serve the Cluster to kubectl');
         const ports = await Promise.all([page, other].map(portOf));
         if (ports[0] === ports[1]) throw new Error(`both are served on port ${ports[0]}`);
-        const [one = '', two = ''] = [await kubeconfigInTerminal(context, page, 'one'), await kubeconfigInTerminal(context, other, 'two')];
+        const [one = '', two = ''] = [
+          await kubeconfigInTerminal(context, page, 'one'),
+          await kubeconfigInTerminal(context, other, 'two'),
+        ];
         await context.shoot('18-second-window-dark', other);
         for (const [file, port] of [
           [one, ports[0]],
           [two, ports[1]],
         ] as const) {
-          if (!readFileSync(file, 'utf8').includes(`https://127.0.0.1:${port}`)) throw new Error(`${file} does not contain port ${port}`);
+          if (!readFileSync(file, 'utf8').includes(`https://127.0.0.1:${port}`))
+            throw new Error(`${file} does not contain port ${port}`);
         }
         const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'only-in-two' } };
         const { status } = await ask(two, configMaps, object);
@@ -86,5 +91,6 @@ function checkFolderIsLocked(kubeconfig: string): void {
       timeout: 300_000,
     },
   );
-  if (status === 0 || !/is held by process \d+/.test(stderr)) throw new Error(`kubelab serve ended with ${status} and printed: ${stderr}`);
+  if (status === 0 || !/is held by process \d+/.test(stderr))
+    throw new Error(`kubelab serve ended with ${status} and printed: ${stderr}`);
 }

@@ -1,9 +1,19 @@
-// Steps with less common states: a lost node, a Deployment with 250 pods, a reset of the cluster, and a file with 35 objects.
+// Steps with less common states: a lost node, a Deployment with 250 pods, a reset of the cluster, and a file with 35
+// objects.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
 import { card, clusterPage, pauseAtStep, returnToLive } from './cluster-page.ts';
-import { clickLens, codeLens, editorTab, expandRow, openFile, runCommand, treeRows, until } from './workbench-actions.ts';
+import {
+  clickLens,
+  codeLens,
+  editorTab,
+  expandRow,
+  openFile,
+  runCommand,
+  treeRows,
+  until,
+} from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 export const unusualStates: readonly Step[] = [
@@ -21,7 +31,8 @@ export const unusualStates: readonly Step[] = [
       );
       await expandRow(page, 'Nodes');
       const showsNotReady = (rows: readonly string[]): boolean =>
-        rows.some((row) => row.startsWith('node-1 Node, NotReady')) && rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1/.test(row));
+        rows.some((row) => row.startsWith('node-1 Node, NotReady')) &&
+        rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1/.test(row));
       await until('node-1 and its pod are NotReady', () => treeRows(page), showsNotReady);
       await takeScreenshots(context, '20-failure');
       await runCommand(page, 'Restart a Component', 'kubelet/node-1');
@@ -100,9 +111,13 @@ export const unusualStates: readonly Step[] = [
 /** 11 ConfigMaps, and 12 Deployments with a Service each. */
 function shop(): string {
   const head = (kind: string, name: string): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
-  const service = (name: string): string => `${head('Service', name)}spec:\n  selector: { app: ${name} }\n  ports: [{ port: 80 }]\n`;
+  const service = (name: string): string =>
+    `${head('Service', name)}spec:\n  selector: { app: ${name} }\n  ports: [{ port: 80 }]\n`;
   const settings = Array.from({ length: 11 }, (_, index) => head('ConfigMap', `settings-${index}`));
-  const parts = Array.from({ length: 12 }, (_, index) => [deploymentText(`shop-${index}`, 1), service(`shop-${index}`)]);
+  const parts = Array.from({ length: 12 }, (_, index) => [
+    deploymentText(`shop-${index}`, 1),
+    service(`shop-${index}`),
+  ]);
   return [...settings, ...parts.flat()].join('---\n');
 }
 

@@ -1,4 +1,5 @@
-// Lists the steps of a user's session, from the first manifest to a reset of the cluster. They take screenshots of each state.
+// Lists the steps of a user's session, from the first manifest to a reset of the cluster. They take screenshots of each
+// state.
 import { runningDeployment } from './running-deployment.ts';
 import { firstApply, sampleWithTypo } from './first-apply.ts';
 import { unusualStates } from './unusual-states.ts';

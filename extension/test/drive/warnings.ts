@@ -1,4 +1,5 @@
-// A step with two files that have five wrong references: their warnings, a quick fix, and a comment that switches one off.
+// A step with two files that have five wrong references: their warnings, a quick fix, and a comment that switches one
+// off.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText, together } from '../manifests.ts';

@@ -1,4 +1,5 @@
-// Uses the extension in VS Code for the web, without a server: lessons, a reload, a virtual workspace, a chart, a session and a rehearsal.
+// Uses the extension in VS Code for the web, without a server: lessons, a reload, a virtual workspace, a chart, a
+// session and a rehearsal.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { clusterPage } from './cluster-page.ts';
@@ -27,7 +28,15 @@ export function inWebHost({ isWhole }: { readonly isWhole: boolean }): readonly 
   const lessons = isWhole ? [1, 2, 3, 4, 5, 6] : [3];
   const exam = (): readonly Step[] => sitExam({ exam: 'CKA', seed: 1, isWhole: false });
   const rest = isWhole
-    ? [solving('drills', 1), virtualWorkspace, downloadQuestion('Trust and Download'), session, chart, rehearsal, ...exam()]
+    ? [
+        solving('drills', 1),
+        virtualWorkspace,
+        downloadQuestion('Trust and Download'),
+        session,
+        chart,
+        rehearsal,
+        ...exam(),
+      ]
     : [virtualWorkspace, downloadQuestion('Trust and Download'), ...openApp({ hasPorts: false })];
   return [...lessons.map((number) => solving('lessons', number)), withoutPorts, afterReload(lessons), ...rest];
 }
@@ -35,7 +44,9 @@ export function inWebHost({ isWhole }: { readonly isWhole: boolean }): readonly 
 const withoutPorts: Step = {
   name: 'on the web, the extension and the cluster run in web workers, and the palette offers no real port',
   async act({ page }) {
-    const names = await Promise.all(page.workers().map((worker) => worker.evaluate<string>('self.name').catch(() => '')));
+    const names = await Promise.all(
+      page.workers().map((worker) => worker.evaluate<string>('self.name').catch(() => '')),
+    );
     for (const name of [/ExtensionHostWorker/, /The cluster/]) assert.match(names.join(), name);
     await page.locator('.editor-group-container .xterm').click();
     await findInPalette(page, '>Kubelab: Open', 'Open Cluster View');

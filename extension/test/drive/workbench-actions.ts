@@ -9,8 +9,8 @@ const TIMEOUT_MS = 180_000;
 const FIRST_LOOK_MS = 2_000;
 
 /**
- * Waits for an entry of the palette, a menu or a hover. VS Code fills these only when they open, so waiting means opening them again.
- * `look` must change nothing else. What the test then does with the entry, it does once.
+ * Waits for an entry of the palette, a menu or a hover. VS Code fills these only when they open, so waiting means
+ * opening them again. `look` must change nothing else. What the test then does with the entry, it does once.
  */
 export async function untilOffered(entry: Locator, look: (isFirst: boolean) => Promise<unknown>): Promise<void> {
   for (let timeout = FIRST_LOOK_MS; ; timeout *= 2) {
@@ -166,7 +166,10 @@ export async function quickFix(page: Page, text: string): Promise<void> {
   await row.click();
 }
 
-/** Opens the side bar's view container with this title, or the Lessons view. Of the two trees of Kubelab, the other one is collapsed. */
+/**
+ * Opens the side bar's view container with this title, or the Lessons view. Of the two trees of Kubelab, the other one
+ * is collapsed.
+ */
 export async function openSideBar(page: Page, title: string): Promise<void> {
   const iconOf = (name: string): Locator =>
     page
@@ -174,10 +177,13 @@ export async function openSideBar(page: Page, title: string): Promise<void> {
       .filter({ has: page.locator(`[aria-label^="${name}"]`) })
       .first();
   const paneOf = (name: string): Locator =>
-    page.locator('.part.sidebar .pane').filter({ has: page.locator('.pane-header:visible .title').filter({ hasText: name }) });
+    page
+      .locator('.part.sidebar .pane')
+      .filter({ has: page.locator('.pane-header:visible .title').filter({ hasText: name }) });
   const turn = async (name: string, isOpen: boolean): Promise<void> => {
     const header = paneOf(name).locator('.pane-header');
-    if ((await header.getAttribute('aria-expanded')) !== String(isOpen)) await header.click({ position: { x: 10, y: 10 } });
+    if ((await header.getAttribute('aria-expanded')) !== String(isOpen))
+      await header.click({ position: { x: 10, y: 10 } });
     await paneOf(name)
       .locator('.pane-body')
       .waitFor({ state: isOpen ? 'attached' : 'detached' });
@@ -190,7 +196,8 @@ export async function openSideBar(page: Page, title: string): Promise<void> {
     await paneOf('Lessons').locator('.monaco-list-row').first().waitFor();
     return turn('Resources', false);
   }
-  if (!(await item.evaluate((element) => element.classList.contains('checked')))) await item.locator('a').first().click();
+  if (!(await item.evaluate((element) => element.classList.contains('checked'))))
+    await item.locator('a').first().click();
   if (title !== 'Kubelab') return;
   await page.locator('.part.sidebar > .title h2').filter({ hasText: title }).waitFor();
   if ((await paneOf('Lessons').count()) === 0) return;
@@ -204,7 +211,9 @@ export function statusItem(page: Page, text: string | RegExp): Locator {
 
 /** The ARIA labels of all visible rows in the trees of the side bar. */
 export async function treeRows(page: Page): Promise<readonly string[]> {
-  return page.locator('.part.sidebar .monaco-list-row').evaluateAll((rows) => rows.map((row) => row.getAttribute('aria-label') ?? ''));
+  return page
+    .locator('.part.sidebar .monaco-list-row')
+    .evaluateAll((rows) => rows.map((row) => row.getAttribute('aria-label') ?? ''));
 }
 
 export function treeRow(page: Page, text: string | RegExp): Locator {
@@ -258,7 +267,10 @@ export function webviews(page: Page): readonly Frame[] {
   return page.frames().filter((frame) => frame.name() === 'active-frame' || frame.url().includes('fake.html'));
 }
 
-/** Waits until `isExpected` accepts the value that `read` returns. After a timeout, the error names `what` and shows the last value. */
+/**
+ * Waits until `isExpected` accepts the value that `read` returns. After a timeout, the error names `what` and shows the
+ * last value.
+ */
 export async function until<T>(
   what: string,
   read: () => T | Promise<T>,
@@ -269,7 +281,8 @@ export async function until<T>(
   for (;;) {
     const value = await read();
     if (isExpected(value)) return value;
-    if (Date.now() > deadline) throw new Error(`${what}: not within ${timeoutMs} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
+    if (Date.now() > deadline)
+      throw new Error(`${what}: not within ${timeoutMs} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

@@ -36,7 +36,15 @@ const PLACES: Readonly<Record<string, readonly [stage: string, lesson?: string]>
 };
 
 export function emptyModel(workspace: string): Model {
-  return { steps: {}, playground: { prompt: workspace, notes: [] }, files: {}, exams: [], isExamRunning: false, desk: undefined, notes: 0 };
+  return {
+    steps: {},
+    playground: { prompt: workspace, notes: [] },
+    files: {},
+    exams: [],
+    isExamRunning: false,
+    desk: undefined,
+    notes: 0,
+  };
 }
 
 export class Learner {
@@ -91,7 +99,10 @@ export class Learner {
     this.model.files[name] = createHash('md5').update(text).digest('hex');
   }
 
-  /** Saves the hand-in of a finished lesson or drill, or of the last mock exam. The class page must give it the model's mark. */
+  /**
+   * Saves the hand-in of a finished lesson or drill, or of the last mock exam. The class page must give it the model's
+   * mark.
+   */
   async handIn(step: string): Promise<void> {
     const { screen } = this;
     const name = `Ada ${step.replace(/\W/g, ' ')}`;
@@ -111,7 +122,8 @@ export class Learner {
     const [, points, maxPoints] = /(\d+)\/(\d+)/.exec(row) ?? [];
     assert.equal(points, step === 'exam' ? String(this.model.exams.at(-1)) : maxPoints, row);
     // Only the work of an earlier release may replay differently.
-    const isExpected = (note: string): boolean => /^The replay differed .* The marks are the same\.$/.test(note) && !note.includes(RELEASE);
+    const isExpected = (note: string): boolean =>
+      /^The replay differed .* The marks are the same\.$/.test(note) && !note.includes(RELEASE);
     const notes = (await screen.texts('home', '.marks .has-note + tr')).filter((note) => !isExpected(note));
     assert.deepEqual(notes, []);
     await screen.click('home', 'button', 'Clear the table');

@@ -1,4 +1,5 @@
-// A long life in one profile that is never reset. The seed draws the order of its parts, and the places of reloads and restarts.
+// A long life in one profile that is never reset. The seed draws the order of its parts, and the places of reloads and
+// restarts.
 import { createRng } from '../../../lab-cluster/base/sim/rng.ts';
 import { emptyModel, Learner } from './learner.ts';
 import { DRILL, drill, examTask, LESSON, largeFiles, leftLesson, lesson, mockExam, secondWindow } from './parts.ts';
@@ -17,7 +18,9 @@ export async function liveLong(profile: Profile, { seed, workspace, interruption
   const drawn = <T>(items: T[], count = items.length): T[] =>
     Array.from({ length: count }).flatMap(() => items.splice(rng.below(items.length), 1));
   const exam = mockExam();
-  const actions = drawn([lesson, leftLesson, drill, examTask, exam, largeFiles(rng), secondWindow]).flatMap((part) => Object.entries(part));
+  const actions = drawn([lesson, leftLesson, drill, examTask, exam, largeFiles(rng), secondWindow]).flatMap((part) =>
+    Object.entries(part),
+  );
   const inExam = drawn(Object.keys(exam).slice(0, -1), 1);
   const others = actions.map(([name]) => name).filter((name) => !inExam.includes(name));
   const interrupted = [...inExam, ...drawn(others, interruptions)];

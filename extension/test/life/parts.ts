@@ -133,7 +133,10 @@ export async function endExam({ screen, model }: Learner): Promise<void> {
   await screen.click('exam', 'button', 'End the exam');
   await screen.click('window', 'button, .monaco-button', 'End Exam');
   await screen.see('exam', 'main', 'You solved 1 of');
-  const graded = sitting.tasks.map((task, at) => ({ ...task, results: task.goals.map(() => ({ isMet: at === solved, found: '' })) }));
+  const graded = sitting.tasks.map((task, at) => ({
+    ...task,
+    results: task.goals.map(() => ({ isMet: at === solved, found: '' })),
+  }));
   model.exams.push(scoreOf('CKAD', graded).percent);
   model.isExamRunning = false;
   model.desk = undefined;

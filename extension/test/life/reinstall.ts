@@ -1,4 +1,5 @@
-// A learner passes a milestone and half a lesson in a real VS Code, uninstalls the extension, installs it again, and goes on with both.
+// A learner passes a milestone and half a lesson in a real VS Code, uninstalls the extension, installs it again, and
+// goes on with both.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -79,8 +80,12 @@ async function doHalfALesson(page: Page, projects: string): Promise<void> {
   const frame = await openStep(page, LESSON, 1);
   for (const button of [/^Run/, 'Next task', /^Run.*create/, 'Next task']) await press(frame, button);
   const backups = async (): Promise<readonly string[]> =>
-    readdirSync(projects).flatMap((name) => (name.endsWith('.json') ? readFileSync(path.join(projects, name), 'utf8') : []));
-  await until('a backup with the second task', backups, (texts) => texts.some((text) => text.includes('kubectl create deployment')));
+    readdirSync(projects).flatMap((name) =>
+      name.endsWith('.json') ? readFileSync(path.join(projects, name), 'utf8') : [],
+    );
+  await until('a backup with the second task', backups, (texts) =>
+    texts.some((text) => text.includes('kubectl create deployment')),
+  );
 }
 
 async function restoreProgress(page: Page, shoot: (page: Page, name: string) => unknown): Promise<void> {

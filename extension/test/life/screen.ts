@@ -29,7 +29,12 @@ export abstract class Screen {
   abstract close(): Promise<void>;
 
   /** Calls `use` in the page with the visible elements that match. Undefined while the view is missing. */
-  withElements<T>(view: View, css: string, use: (found: HTMLElement[], text: string) => T, text = ''): Promise<T | undefined> {
+  withElements<T>(
+    view: View,
+    css: string,
+    use: (found: HTMLElement[], text: string) => T,
+    text = '',
+  ): Promise<T | undefined> {
     const found = `[...document.querySelectorAll(${JSON.stringify(css)})].filter((element) => element.getClientRects().length > 0)`;
     return this.evaluate<T>(view, `(${String(use)})(${found}, ${JSON.stringify(text)})`).catch(() => undefined);
   }
@@ -42,17 +47,25 @@ export abstract class Screen {
   async see(view: View, css: string, wanted: string | RegExp = ''): Promise<string> {
     const matches = (text: string): boolean => (typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text));
     const read = (): Promise<readonly string[]> => this.texts(view, css);
-    return (await this.#until(`${view}: ${css} with "${wanted}"`, read, (texts) => texts.some(matches))).find(matches) ?? '';
+    return (
+      (await this.#until(`${view}: ${css} with "${wanted}"`, read, (texts) => texts.some(matches))).find(matches) ?? ''
+    );
   }
 
   /** Waits for the element, and repeats `use` until it returns true. */
   async use(view: View, css: string, use: (found: HTMLElement[], text: string) => boolean, text = ''): Promise<void> {
-    await this.#until(`${view}: ${css} for "${text.slice(0, 80)}"`, () => this.withElements(view, css, use, text), Boolean);
+    await this.#until(
+      `${view}: ${css} for "${text.slice(0, 80)}"`,
+      () => this.withElements(view, css, use, text),
+      Boolean,
+    );
   }
 
   click(view: View, css: string, text = ''): Promise<void> {
     const click = (found: HTMLElement[], part: string): boolean => {
-      const element = found.find((each) => each.textContent?.includes(part) && !each.closest(':disabled, main[aria-busy=true]'));
+      const element = found.find(
+        (each) => each.textContent?.includes(part) && !each.closest(':disabled, main[aria-busy=true]'),
+      );
       element?.click();
       return element !== undefined;
     };
@@ -96,7 +109,9 @@ export abstract class Screen {
 /** VS Code may show several terminals, so `text` has a prompt before the line. */
 function pasteLine(terminals: HTMLElement[], text: string): boolean {
   const [prompt = '', line] = text.split('\n');
-  const input = (terminals.find(({ textContent }) => textContent?.includes(prompt)) ?? terminals[0])?.querySelector('textarea');
+  const input = (terminals.find(({ textContent }) => textContent?.includes(prompt)) ?? terminals[0])?.querySelector(
+    'textarea',
+  );
   input?.dispatchEvent(Object.assign(new Event('paste'), { clipboardData: { getData: () => line } }));
   input?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13 }));
   return input !== undefined;

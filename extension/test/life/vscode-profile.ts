@@ -34,7 +34,10 @@ export function liveInVscode({ folder, openWindow, quit }: Vscode): Promise<void
   return liveLong(profile, { seed, workspace: path.basename(folder), interruptions: 2 });
 }
 
-/** A desktop saves its tabs before it quits. In a browser, VS Code waits for that only before a reload, so this reloads into an empty page. */
+/**
+ * A desktop saves its tabs before it quits. In a browser, VS Code waits for that only before a reload, so this reloads
+ * into an empty page.
+ */
 async function shutDown(page: Page): Promise<void> {
   await page.route(
     ({ pathname }) => pathname === '/',
@@ -56,12 +59,14 @@ export class VscodeScreen extends Screen {
   async evaluate<T>(view: View, expression: string): Promise<T> {
     if (view === 'window') return this.#page.evaluate<T>(expression);
     for (const frame of webviews(this.#page))
-      if (await frame.evaluate(`document.querySelector('${MARKS[view]}') !== null`)) return frame.evaluate<T>(expression);
+      if (await frame.evaluate(`document.querySelector('${MARKS[view]}') !== null`))
+        return frame.evaluate<T>(expression);
     throw new Error(`the window shows no ${view}`);
   }
 
   async openHome(page: string): Promise<void> {
-    const hasTab = async (css: string) => (await this.texts('window', css)).some((title) => title.includes('Learn Kubernetes'));
+    const hasTab = async (css: string) =>
+      (await this.texts('window', css)).some((title) => title.includes('Learn Kubernetes'));
     if (!(await hasTab('.tab.active'))) {
       // A hidden Home would take the next click before the command has turned it to its first page.
       if (await hasTab('.tab')) await this.leaveHome();

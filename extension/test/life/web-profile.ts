@@ -1,4 +1,5 @@
-// The web app in an ordinary browser profile. A private profile keeps IndexedDB in memory, where large values behave differently.
+// The web app in an ordinary browser profile. A private profile keeps IndexedDB in memory, where large values behave
+// differently.
 import type { BrowserContext } from 'playwright-core';
 import { TIMEOUT_MS } from '../web-app/driver.ts';
 import { type Profile, Screen, type View } from './screen.ts';
@@ -31,7 +32,9 @@ export class WebProfile implements Profile {
 
   async openWindow(): Promise<WebScreen> {
     this.#browser ??= await this.#launch();
-    const screen = new WebScreen(await this.#browser.openTab(this.#url + (this.#first === undefined ? this.#hash : '')));
+    const screen = new WebScreen(
+      await this.#browser.openTab(this.#url + (this.#first === undefined ? this.#hash : '')),
+    );
     this.#first ??= screen;
     return screen;
   }
@@ -60,7 +63,8 @@ export function playwrightBrowser(context: BrowserContext): RunningBrowser {
       await page.goto(url);
       return {
         async evaluate<T>(selector: string | undefined, expression: string) {
-          const frame = selector === undefined ? page.mainFrame() : await (await page.$(`${selector}:visible`))?.contentFrame();
+          const frame =
+            selector === undefined ? page.mainFrame() : await (await page.$(`${selector}:visible`))?.contentFrame();
           if (!frame) throw new Error(`the page shows no ${selector}`);
           return frame.evaluate<T>(expression);
         },
@@ -108,7 +112,10 @@ class WebScreen extends Screen {
     return this.texts('window', '.top-problem, .message:is([data-level=warning], [data-level=error])');
   }
 
-  /** A browser may drop a write that it has only begun. This waits for those, but not for any write that the page puts off. */
+  /**
+   * A browser may drop a write that it has only begun. This waits for those, but not for any write that the page puts
+   * off.
+   */
   finishWrites(): Promise<unknown> {
     return this.evaluate('window', `(${String(readEachDatabase)})()`);
   }
@@ -145,7 +152,9 @@ async function readEachDatabase(): Promise<void> {
     const opening = indexedDB.open(name);
     await new Promise((resolve) => (opening.onsuccess = resolve));
     for (const store of opening.result.objectStoreNames)
-      await new Promise((resolve) => (opening.result.transaction(store).objectStore(store).count().onsuccess = resolve));
+      await new Promise(
+        (resolve) => (opening.result.transaction(store).objectStore(store).count().onsuccess = resolve),
+      );
     opening.result.close();
   }
 }

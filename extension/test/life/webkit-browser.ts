@@ -10,13 +10,16 @@ export async function launchWebKit(driver: string, folder: string): Promise<Runn
   const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': browser, timeouts: { script: TIMEOUT_MS } } };
   const session = `${driver}/session/${(await send<{ sessionId: string }>('POST', `${driver}/session`, { capabilities })).sessionId}`;
   const post = <T>(command: string, body: object = {}): Promise<T> => send<T>('POST', `${session}/${command}`, body);
-  const evaluate = <T>(expression: string): Promise<T> => post('execute/sync', { script: `return ${expression}`, args: [] });
+  const evaluate = <T>(expression: string): Promise<T> =>
+    post('execute/sync', { script: `return ${expression}`, args: [] });
   let current: string | undefined;
   return {
     quit: () => send('DELETE', session),
     async openTab(url) {
       const handle =
-        current === undefined ? await send<string>('GET', `${session}/window`) : (await post<{ handle: string }>('window/new')).handle;
+        current === undefined
+          ? await send<string>('GET', `${session}/window`)
+          : (await post<{ handle: string }>('window/new')).handle;
       const enter = (): Promise<unknown> =>
         current === handle ? post('frame', { id: null }) : post('window', { handle: (current = handle) });
       await enter();

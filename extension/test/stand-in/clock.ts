@@ -26,7 +26,10 @@ function tracked(start: (...parameters: never[]) => Promise<unknown>): typeof st
 export function startClock(): void {
   for (const [name, start] of Object.entries(UNLISTED)) Object.assign(files, { [name]: tracked(start) });
   syncBuiltinESMExports();
-  vi.useFakeTimers({ now: NOON_MS, toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'] });
+  vi.useFakeTimers({
+    now: NOON_MS,
+    toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
+  });
 }
 
 export function stopClock(): void {
@@ -65,7 +68,10 @@ export function passTime(ms: number): Promise<void> {
   return finish(new Promise((resolve) => setTimeout(resolve, ms)));
 }
 
-/** For work that waits for a socket or for the thread pool, which `untilIdle` cannot see. The time stands still meanwhile. */
+/**
+ * For work that waits for a socket or for the thread pool, which `untilIdle` cannot see. The time stands still
+ * meanwhile.
+ */
 export async function finishOutside<T>(work: PromiseLike<T>): Promise<T> {
   const result = await work;
   await untilIdle();

@@ -1,4 +1,5 @@
-// VS Code's side of the Debug Adapter Protocol: it starts a session, sends the breakpoints, and writes the conversation down.
+// VS Code's side of the Debug Adapter Protocol: it starts a session, sends the breakpoints, and writes the conversation
+// down.
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type * as api from 'vscode';
 import { later, type Screen } from './screen.ts';
@@ -35,7 +36,9 @@ export class Debugger {
     if (adapter === undefined) throw new Error('No debug session runs');
     const seq = ++this.#lastSeq;
     void later(() => adapter.handleMessage({ seq, type: 'request', command, arguments: args }));
-    return new Promise((resolve) => this.#pending.set(seq, (response) => resolve({ ...response, body: response.body as Body })));
+    return new Promise((resolve) =>
+      this.#pending.set(seq, (response) => resolve({ ...response, body: response.body as Body })),
+    );
   }
 
   async request(command: string, args?: object): Promise<void> {
@@ -58,15 +61,19 @@ export class Debugger {
     if (configuration === undefined || descriptor === undefined) return false;
     this.#adapter = descriptor.adapter;
     this.#lastAdapterSeq = 0;
-    this.#adapter.onDidSendMessage((message) => void later(() => this.#receive(message as DebugProtocol.ProtocolMessage)));
+    this.#adapter.onDidSendMessage(
+      (message) => void later(() => this.#receive(message as DebugProtocol.ProtocolMessage)),
+    );
     await this.request('initialize');
     await this.request(configuration.request);
     return true;
   }
 
   readonly api = {
-    registerDebugConfigurationProvider: (type: string, resolver: Resolver) => this.#screen.register(this.#resolvers, type, resolver),
-    registerDebugAdapterDescriptorFactory: (type: string, factory: Factory) => this.#screen.register(this.#factories, type, factory),
+    registerDebugConfigurationProvider: (type: string, resolver: Resolver) =>
+      this.#screen.register(this.#resolvers, type, resolver),
+    registerDebugAdapterDescriptorFactory: (type: string, factory: Factory) =>
+      this.#screen.register(this.#factories, type, factory),
     startDebugging: (_folder: undefined, configuration: api.DebugConfiguration, options: api.DebugSessionOptions) => {
       if (options.suppressSaveBeforeStart !== true) this.#screen.show('debugger: saves all files');
       return this.start(configuration.type, configuration);
@@ -88,7 +95,8 @@ export class Debugger {
 
   async #sendBreakpoints(touched: readonly Breakpoint[]): Promise<void> {
     const enabled = this.breakpoints.filter((each) => each.enabled);
-    const pathOf = ({ location: { uri } }: SourceBreakpoint): string => (uri.scheme === 'file' ? uri.fsPath : String(uri));
+    const pathOf = ({ location: { uri } }: SourceBreakpoint): string =>
+      uri.scheme === 'file' ? uri.fsPath : String(uri);
     for (const path of new Set(touched.filter((each) => each instanceof SourceBreakpoint).map(pathOf))) {
       const own = enabled.filter((each) => each instanceof SourceBreakpoint).filter((each) => pathOf(each) === path);
       const breakpoints = own.map(({ location, condition }) => ({ line: location.range.start.line + 1, condition }));
@@ -96,7 +104,9 @@ export class Debugger {
     }
     if (!touched.some((each) => each instanceof FunctionBreakpoint)) return;
     const typed = enabled.filter((each) => each instanceof FunctionBreakpoint);
-    await this.request('setFunctionBreakpoints', { breakpoints: typed.map(({ functionName: name, condition }) => ({ name, condition })) });
+    await this.request('setFunctionBreakpoints', {
+      breakpoints: typed.map(({ functionName: name, condition }) => ({ name, condition })),
+    });
   }
 
   async #receive(message: DebugProtocol.ProtocolMessage): Promise<void> {

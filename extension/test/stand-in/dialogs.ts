@@ -1,4 +1,5 @@
-// Messages, quick picks, input boxes, file dialogs, progress and the status bar. A question takes the next scripted answer.
+// Messages, quick picks, input boxes, file dialogs, progress and the status bar. A question takes the next scripted
+// answer.
 import type * as api from 'vscode';
 import { flags, joined, later, type Screen } from './screen.ts';
 import { EventEmitter, ProgressLocation, Uri } from './values.ts';
@@ -12,7 +13,8 @@ export class Dialogs {
   /** Without an answer, the user presses Escape. */
   readonly answers: string[] = [];
   readonly #screen: Screen;
-  readonly #messages: { readonly buttons: readonly string[]; readonly close: (button: string | undefined) => void }[] = [];
+  readonly #messages: { readonly buttons: readonly string[]; readonly close: (button: string | undefined) => void }[] =
+    [];
   readonly #statusItems = new Set<StatusItem>();
   /** The items of the last quick pick with each title. */
   readonly #lists = new Map<string, string>();
@@ -46,8 +48,10 @@ export class Dialogs {
   }
 
   readonly window = {
-    showInformationMessage: (text: string, ...rest: (string | api.MessageOptions)[]) => this.#message('information', text, rest),
-    showWarningMessage: (text: string, ...rest: (string | api.MessageOptions)[]) => this.#message('warning', text, rest),
+    showInformationMessage: (text: string, ...rest: (string | api.MessageOptions)[]) =>
+      this.#message('information', text, rest),
+    showWarningMessage: (text: string, ...rest: (string | api.MessageOptions)[]) =>
+      this.#message('warning', text, rest),
     showErrorMessage: (text: string, ...rest: (string | api.MessageOptions)[]) => this.#message('error', text, rest),
     setStatusBarMessage: (text: string, ms: number) => {
       this.#screen.show(`status for ${ms / 1000} s: ${text}`);
@@ -57,7 +61,8 @@ export class Dialogs {
     createQuickPick: () => this.#createQuickPick(),
     showInputBox: (options: api.InputBoxOptions) => later(() => this.#input(options)),
     showSaveDialog: (options: api.SaveDialogOptions) => later(() => this.#file('save', options)),
-    showOpenDialog: (options: api.OpenDialogOptions) => later(() => this.#file('open', options)).then((uri) => uri && [uri]),
+    showOpenDialog: (options: api.OpenDialogOptions) =>
+      later(() => this.#file('open', options)).then((uri) => uri && [uri]),
     withProgress: this.#withProgress.bind(this),
     createStatusBarItem: (id: string, _alignment: number, priority: number) => {
       const item: StatusItem = {
@@ -75,7 +80,8 @@ export class Dialogs {
       const tracked = this.#screen.track(`output ${name}`);
       return {
         appendLine: (line: string) => this.#screen.show(`output: ${line}`),
-        show: (preserveFocus: boolean) => this.#screen.show(`the output ${name} appears${flags({ 'without focus': preserveFocus })}`),
+        show: (preserveFocus: boolean) =>
+          this.#screen.show(`the output ${name} appears${flags({ 'without focus': preserveFocus })}`),
         dispose: () => tracked.dispose(),
       };
     },
@@ -87,7 +93,11 @@ export class Dialogs {
     return answer;
   }
 
-  #message(severity: string, text: string, rest: readonly (string | api.MessageOptions)[]): Promise<string | undefined> {
+  #message(
+    severity: string,
+    text: string,
+    rest: readonly (string | api.MessageOptions)[],
+  ): Promise<string | undefined> {
     const buttons = rest.filter((each) => typeof each === 'string');
     const { modal = false, detail = '' } = rest.find((each) => typeof each !== 'string') ?? {};
     const line = `${text}${buttons.map((button) => ` [${button}]`).join('')}`;
@@ -146,8 +156,16 @@ export class Dialogs {
     return pick;
   }
 
-  async #input({ title, prompt, value, validateInput, ignoreFocusOut }: api.InputBoxOptions): Promise<string | undefined> {
-    this.#screen.show(`input: ${joined(title, prompt, value && `with "${value}"`)}${flags({ 'stays open': ignoreFocusOut })}`);
+  async #input({
+    title,
+    prompt,
+    value,
+    validateInput,
+    ignoreFocusOut,
+  }: api.InputBoxOptions): Promise<string | undefined> {
+    this.#screen.show(
+      `input: ${joined(title, prompt, value && `with "${value}"`)}${flags({ 'stays open': ignoreFocusOut })}`,
+    );
     for (;;) {
       const answer = this.#take();
       const problem = answer === undefined ? undefined : await validateInput?.(answer);
@@ -166,7 +184,9 @@ export class Dialogs {
     { location, title, cancellable }: api.ProgressOptions,
     work: (progress: api.Progress<{ message: string }>, token: api.CancellationToken) => Thenable<T>,
   ): Promise<T> {
-    this.#screen.show(`progress: ${title}${flags({ notification: location === ProgressLocation.Notification, cancellable })}`);
+    this.#screen.show(
+      `progress: ${title}${flags({ notification: location === ProgressLocation.Notification, cancellable })}`,
+    );
     const cancelled = new EventEmitter<void>();
     const token = { isCancellationRequested: false, onCancellationRequested: cancelled.event };
     if (cancellable === true)
@@ -193,6 +213,7 @@ function itemText(item: Item): string {
 /** The item with this label, else the first one whose line contains the text. */
 function itemFor(items: readonly Item[], text: string): Item | undefined {
   return (
-    items.find((item) => (typeof item === 'string' ? item : item.label) === text) ?? items.find((item) => itemText(item).includes(text))
+    items.find((item) => (typeof item === 'string' ? item : item.label) === text) ??
+    items.find((item) => itemText(item).includes(text))
   );
 }

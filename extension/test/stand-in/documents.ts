@@ -4,7 +4,15 @@ import type * as api from 'vscode';
 import type { Files } from './files.ts';
 import { later, type Screen } from './screen.ts';
 import { type DocumentChange, TextDocument } from '../../web-app/values/text-document.ts';
-import { Disposable, EndOfLine, EventEmitter, NO_CANCELLATION, TextDocumentSaveReason, Uri, type WorkspaceEdit } from './values.ts';
+import {
+  Disposable,
+  EndOfLine,
+  EventEmitter,
+  NO_CANCELLATION,
+  TextDocumentSaveReason,
+  Uri,
+  type WorkspaceEdit,
+} from './values.ts';
 
 export class Documents {
   /** That of a text without a line break. On Windows it is CRLF. */
@@ -43,7 +51,11 @@ export class Documents {
 
   async open(source: Uri | { readonly language: string; readonly content: string }): Promise<TextDocument> {
     if (!(source instanceof Uri))
-      return this.#add(Uri.from({ scheme: 'untitled', path: `Untitled-${++this.#untitled}` }), source.language, source.content);
+      return this.#add(
+        Uri.from({ scheme: 'untitled', path: `Untitled-${++this.#untitled}` }),
+        source.language,
+        source.content,
+      );
     const text = this.find(source)?.getText() ?? (await later(() => this.#read(source)));
     return this.find(source) ?? this.#add(source, languageOf(source), text);
   }
@@ -91,7 +103,10 @@ export class Documents {
       }),
     registerTextDocumentContentProvider: (scheme: string, provider: api.TextDocumentContentProvider) => {
       const subscription = provider.onDidChange?.((uri) => void this.#reload(uri));
-      return Disposable.from(this.#screen.register(this.#contents, scheme, provider), ...(subscription ? [subscription] : []));
+      return Disposable.from(
+        this.#screen.register(this.#contents, scheme, provider),
+        ...(subscription ? [subscription] : []),
+      );
     },
     registerFileSystemProvider: (scheme: string, provider: api.FileSystemProvider) =>
       Disposable.from(
@@ -101,7 +116,10 @@ export class Documents {
   };
 
   #add(uri: Uri, language: string, text: string): TextDocument {
-    const owner = { changed: (change: DocumentChange) => this.changed.fire(change), save: (each: TextDocument) => this.save(each) };
+    const owner = {
+      changed: (change: DocumentChange) => this.changed.fire(change),
+      save: (each: TextDocument) => this.save(each),
+    };
     const document = new TextDocument(uri, language, text, this.defaultEol, owner);
     this.#open.set(String(uri), document);
     this.opened.fire(document);
@@ -132,5 +150,11 @@ export class Documents {
 function languageOf({ path }: Uri): string {
   if (/^\/in the cluster\/.*\.yaml$/.test(path)) return 'kubelab-yaml';
   if (/\/global-storage\/course\/.*\.yaml$/.test(path)) return 'kubelab-lesson-yaml';
-  return /\.ya?ml$/.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : path.endsWith('.json') ? 'json' : 'plaintext';
+  return /\.ya?ml$/.test(path)
+    ? 'yaml'
+    : path.endsWith('.md')
+      ? 'markdown'
+      : path.endsWith('.json')
+        ? 'json'
+        : 'plaintext';
 }

@@ -1,5 +1,15 @@
 // The folders of the workspace, `workspace.fs` and the file watchers. The files are real ones in a temporary folder.
-import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { matchesGlob } from '../../host/glob.ts';
 import { later, type Screen } from './screen.ts';
@@ -40,7 +50,8 @@ export class Files {
     delete: (uri: Uri, options?: { recursive?: boolean; useTrash?: boolean }) => later(() => this.delete(uri, options)),
     rename: (from: Uri, to: Uri) => later(() => renameSync(from.fsPath, to.fsPath)),
     createDirectory: (uri: Uri) => later(() => void mkdirSync(uri.fsPath, { recursive: true })),
-    readDirectory: (uri: Uri) => later(() => readdirSync(uri.fsPath, { withFileTypes: true }).map((entry) => [entry.name, typeOf(entry)])),
+    readDirectory: (uri: Uri) =>
+      later(() => readdirSync(uri.fsPath, { withFileTypes: true }).map((entry) => [entry.name, typeOf(entry)])),
     stat: (uri: Uri) =>
       later(() => {
         const stats = lstatSync(uri.fsPath);
@@ -74,16 +85,26 @@ export class Files {
           .slice(0, limit),
       ),
     createFileSystemWatcher: (pattern: string, ignoresCreate = false, ignoresChange = false, ignoresDelete = false) => {
-      const events = { created: new EventEmitter<Uri>(), changed: new EventEmitter<Uri>(), deleted: new EventEmitter<Uri>() };
+      const events = {
+        created: new EventEmitter<Uri>(),
+        changed: new EventEmitter<Uri>(),
+        deleted: new EventEmitter<Uri>(),
+      };
       const ignored = { created: ignoresCreate, changed: ignoresChange, deleted: ignoresDelete };
       const subscription = this.#screen.event(
         `watcher of ${pattern}`,
         this.changes,
       )(({ change, uri }) => {
-        if (!ignored[change] && this.#folderOf(uri) !== undefined && matchesGlob(pattern, uri.path)) events[change].fire(uri);
+        if (!ignored[change] && this.#folderOf(uri) !== undefined && matchesGlob(pattern, uri.path))
+          events[change].fire(uri);
       });
       const { created, changed, deleted } = events;
-      return { onDidCreate: created.event, onDidChange: changed.event, onDidDelete: deleted.event, dispose: () => subscription.dispose() };
+      return {
+        onDidCreate: created.event,
+        onDidChange: changed.event,
+        onDidDelete: deleted.event,
+        dispose: () => subscription.dispose(),
+      };
     },
   };
 

@@ -32,7 +32,8 @@ export class Grid<Group> {
 
   /** In the order of their columns. */
   get groups(): readonly Group[] {
-    const below = ({ group, cells }: Cell<Group>): readonly Group[] => (group === undefined ? cells.flatMap(below) : [group]);
+    const below = ({ group, cells }: Cell<Group>): readonly Group[] =>
+      group === undefined ? cells.flatMap(below) : [group];
     return below(this.#root);
   }
 
@@ -71,7 +72,11 @@ export class Grid<Group> {
     if (cell === undefined || parent === undefined) return;
     const isInRow = (trail.length + this.#orientation) % 2 === 0;
     const share = isInRow ? cell.share / 2 : 0.5;
-    const halves = (side === 'left' ? [group, beside] : [beside, group]).map((each) => ({ share, group: each, cells: [] }));
+    const halves = (side === 'left' ? [group, beside] : [beside, group]).map((each) => ({
+      share,
+      group: each,
+      cells: [],
+    }));
     if (isInRow) parent.cells.splice(parent.cells.indexOf(cell), 1, ...halves);
     else Object.assign(cell, { group: undefined, cells: halves });
   }
@@ -79,11 +84,16 @@ export class Grid<Group> {
   remove(group: Group): void {
     const [cell, parent, above] = this.#trail(group);
     if (cell === undefined || parent === undefined) return;
-    parent.cells = parent.cells.filter((each) => each !== cell).map((each) => ({ ...each, share: each.share / (1 - cell.share) }));
+    parent.cells = parent.cells
+      .filter((each) => each !== cell)
+      .map((each) => ({ ...each, share: each.share / (1 - cell.share) }));
     const [only, other] = parent.cells;
     if (only === undefined || other !== undefined) return;
     if (above !== undefined) {
-      const lifted = (only.cells.length === 0 ? [only] : only.cells).map((each) => ({ ...each, share: each.share * parent.share }));
+      const lifted = (only.cells.length === 0 ? [only] : only.cells).map((each) => ({
+        ...each,
+        share: each.share * parent.share,
+      }));
       above.cells.splice(above.cells.indexOf(parent), 1, ...lifted);
     } else if (only.cells.length > 0) {
       parent.cells = only.cells;

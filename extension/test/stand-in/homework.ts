@@ -24,6 +24,10 @@ export async function handsIn(user: User, subject: string) {
   expect((await sends(user, { type: 'saveHandIn', name: ' ' })).handIn?.problem).toContain('Enter your name');
   const { handIn } = await sends(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Learner 1' });
   await sends(user, { type: 'teach', action: 'clear' });
-  const { teach } = await sends(user, { type: 'teach', action: 'add', given: { file: 'work', text: user.read('work') } });
+  const { teach } = await sends(user, {
+    type: 'teach',
+    action: 'add',
+    given: { file: 'work', text: user.read('work') },
+  });
   return { score: handIn?.summary?.score, ...teach?.rows.at(-1) };
 }

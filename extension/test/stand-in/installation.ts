@@ -41,10 +41,19 @@ export class Installation {
       'webview/manual.js': 'manualPage()',
       'webview/rehearsal.js': 'rehearsalPage()',
     };
-    this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });
+    this.#write('extension/dist', {
+      ...pages,
+      'extension/course.cjs': '',
+      'extension/course.json': JSON.stringify(indexOf(course)),
+    });
     this.#write('extension/dist', { 'extension/exam-tasks.json': JSON.stringify(examIndexOf(course)) });
     this.#write('extension/dist', { 'extension/paths.json': JSON.stringify(pathIndexOf(course)) });
-    const manual = JSON.stringify({ introduction: '', parts: [], pages: [], pictures: { 'a.png': { width: 1, height: 1 } } });
+    const manual = JSON.stringify({
+      introduction: '',
+      parts: [],
+      pages: [],
+      pictures: { 'a.png': { width: 1, height: 1 } },
+    });
     this.#write('extension/dist/manual', { 'manual.json': manual, 'pictures/a.png.txt': 'data:a' });
     const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');
     if (hasSamples) cpSync(samples, this.path('extension/walkthroughs/samples'), { recursive: true });
@@ -60,7 +69,14 @@ export class Installation {
   /** Makes the paths in a text the same on every computer. */
   withoutPaths(text: string): string {
     const uri = Uri.file(this.root);
-    const forms = [String(uri), uri.toString(true), JSON.stringify(uri.fsPath).slice(1, -1), uri.path, uri.fsPath, this.root];
+    const forms = [
+      String(uri),
+      uri.toString(true),
+      JSON.stringify(uri.fsPath).slice(1, -1),
+      uri.path,
+      uri.fsPath,
+      this.root,
+    ];
     const home = Uri.file(homedir()).fsPath + path.sep;
     return forms
       .reduce((rest, form) => rest.replaceAll(form, '~'), text)
@@ -74,7 +90,9 @@ export class Installation {
   }
 
   #installRealCourse(): void {
-    cpSync(path.join(import.meta.dirname, '../../../walkthroughs'), this.path('extension/walkthroughs'), { recursive: true });
+    cpSync(path.join(import.meta.dirname, '../../../walkthroughs'), this.path('extension/walkthroughs'), {
+      recursive: true,
+    });
     this.#write('extension/dist/extension', {
       'course.json': JSON.stringify(courseIndex()),
       'exam-tasks.json': JSON.stringify(examIndex()),
@@ -99,7 +117,15 @@ function indexOf(course: Texts): readonly object[] {
         const { tasks, ...head } = parse(text) as { readonly tasks: readonly { readonly title: string }[] };
         const id = path.posix.dirname(name);
         const place = { id, folder: `walkthroughs/${id}`, number: index + 1 };
-        return { kind: 'lesson', chapter: '', summary: '', exams: [], ...head, ...place, taskTitles: tasks.map(({ title }) => title) };
+        return {
+          kind: 'lesson',
+          chapter: '',
+          summary: '',
+          exams: [],
+          ...head,
+          ...place,
+          taskTitles: tasks.map(({ title }) => title),
+        };
       }),
   );
 }
@@ -111,5 +137,9 @@ function pathIndexOf(course: Texts): readonly object[] {
 
 function examIndexOf(course: Texts): readonly object[] {
   const files = Object.entries(course).filter(([name]) => name.startsWith('exam-tasks/'));
-  return files.map(([name, text]) => ({ minutes: 6, ...(parse(text) as object), name: path.posix.basename(name, '.yaml') }));
+  return files.map(([name, text]) => ({
+    minutes: 6,
+    ...(parse(text) as object),
+    name: path.posix.basename(name, '.yaml'),
+  }));
 }

@@ -1,4 +1,5 @@
-// Diagnostics, and the providers of language features. Like VS Code, it asks for CodeLenses shortly after a change, and keeps them.
+// Diagnostics, and the providers of language features. Like VS Code, it asks for CodeLenses shortly after a change, and
+// keeps them.
 import type * as api from 'vscode';
 import type { Documents } from './documents.ts';
 import type { Screen } from './screen.ts';
@@ -74,7 +75,11 @@ export class Languages {
     registerDocumentSymbolProvider: this.#register,
     registerRenameProvider: this.#register,
     match: (selector: Selector, { languageId, uri }: TextDocument): number =>
-      selector.some(({ language = languageId, scheme = uri.scheme }) => language === languageId && scheme === uri.scheme) ? 10 : 0,
+      selector.some(
+        ({ language = languageId, scheme = uri.scheme }) => language === languageId && scheme === uri.scheme,
+      )
+        ? 10
+        : 0,
     setTextDocumentLanguage: (document: TextDocument, languageId: string): Promise<TextDocument> => {
       this.#screen.show(`the language becomes ${languageId}`);
       this.#documents.closed.fire(document);
@@ -82,18 +87,22 @@ export class Languages {
       return Promise.resolve(document);
     },
     onDidChangeDiagnostics: this.#diagnosticChanges.event,
-    getDiagnostics: (uri: Uri): readonly api.Diagnostic[] => [...this.#collections].flatMap((each) => each.get(String(uri)) ?? []),
+    getDiagnostics: (uri: Uri): readonly api.Diagnostic[] =>
+      [...this.#collections].flatMap((each) => each.get(String(uri)) ?? []),
     createDiagnosticCollection: (name: string) => {
       const collection = new Map<string, readonly api.Diagnostic[]>();
       this.#collections.add(collection);
-      return Object.assign(Disposable.from(this.#screen.track(`diagnostics ${name}`, () => this.#collections.delete(collection))), {
-        set: (uri: Uri, diagnostics: readonly api.Diagnostic[]) => {
-          collection.set(String(uri), diagnostics);
-          this.#diagnosticChanges.fire({ uris: [uri] });
+      return Object.assign(
+        Disposable.from(this.#screen.track(`diagnostics ${name}`, () => this.#collections.delete(collection))),
+        {
+          set: (uri: Uri, diagnostics: readonly api.Diagnostic[]) => {
+            collection.set(String(uri), diagnostics);
+            this.#diagnosticChanges.fire({ uris: [uri] });
+          },
+          delete: (uri: Uri) => collection.delete(String(uri)) && this.#diagnosticChanges.fire({ uris: [uri] }),
+          clear: () => collection.clear(),
         },
-        delete: (uri: Uri) => collection.delete(String(uri)) && this.#diagnosticChanges.fire({ uris: [uri] }),
-        clear: () => collection.clear(),
-      });
+      );
     },
   };
 

@@ -9,7 +9,10 @@ export const settings = { 'kubelab.openClusterViewOnApply': false };
 export async function looks(user: User, seconds = 1): Promise<void> {
   await user.waits(seconds);
   const rows = [...lensRowsOf(user)].filter(([, row]) => row.length > 1);
-  user.sees('CodeLenses', ...rows.map(([line, row]) => `line ${line + 1}: ${row.map(({ title }) => title).join(' | ')}`));
+  user.sees(
+    'CodeLenses',
+    ...rows.map(([line, row]) => `line ${line + 1}: ${row.map(({ title }) => title).join(' | ')}`),
+  );
 }
 
 export async function edits(user: User, text: string, newText: string): Promise<void> {

@@ -23,6 +23,10 @@ export function lensRowsOf(user: User): ReadonlyMap<number, readonly api.Command
 }
 
 export async function clicksLens(user: User, title: string): Promise<void> {
-  const lens = [...lensRowsOf(user).values()].flat().find((each) => each.title.includes(title)) ?? expect.fail(`no CodeLens says ${title}`);
-  await user.does(`clicks ${title}`, () => user.window.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])));
+  const lens =
+    [...lensRowsOf(user).values()].flat().find((each) => each.title.includes(title)) ??
+    expect.fail(`no CodeLens says ${title}`);
+  await user.does(`clicks ${title}`, () =>
+    user.window.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])),
+  );
 }

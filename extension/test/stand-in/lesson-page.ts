@@ -55,9 +55,23 @@ function linesOf(page: Page): readonly string[] {
   }
 }
 
-function runningLines({ entry, attempt, state, shown, skipped, next, isBusy, ...page }: RunningPage): readonly string[] {
-  const tasks = state.tasks.map(({ status, answer }) => (answer === undefined ? status : `${status} (answer ${answer})`)).join(', ');
-  const drill = page.drill && { ...page.drill, leftMs: page.drill.leftMs && Math.round(page.drill.leftMs / 1000) * 1000 };
+function runningLines({
+  entry,
+  attempt,
+  state,
+  shown,
+  skipped,
+  next,
+  isBusy,
+  ...page
+}: RunningPage): readonly string[] {
+  const tasks = state.tasks
+    .map(({ status, answer }) => (answer === undefined ? status : `${status} (answer ${answer})`))
+    .join(', ');
+  const drill = page.drill && {
+    ...page.drill,
+    leftMs: page.drill.leftMs && Math.round(page.drill.leftMs / 1000) * 1000,
+  };
   return [
     joined(
       `${entry.id}, attempt ${attempt}, shows task ${shown}${flags({ busy: isBusy })}`,

@@ -1,4 +1,5 @@
-// Webview panels. Their pages run no code: each sends `ready` when it is loaded, answers `sync`, and keeps the other messages.
+// Webview panels. Their pages run no code: each sends `ready` when it is loaded, answers `sync`, and keeps the other
+// messages.
 import type * as api from 'vscode';
 import { flags, later, type Screen } from './screen.ts';
 import type { Placement, Tab, Tabs } from './tabs.ts';
@@ -85,7 +86,8 @@ export class Panel {
     this.#isLoaded &&= visible || this.#isRetained;
     this.#stateChanges.fire();
     void later(() => {
-      if (this.#isLoaded || !this.visible || this.webview.options.enableScripts !== true || this.webview.html === '') return;
+      if (this.#isLoaded || !this.visible || this.webview.options.enableScripts !== true || this.webview.html === '')
+        return;
       this.#isLoaded = true;
       this.fromPage.fire({ type: 'ready' });
     });
@@ -117,11 +119,18 @@ export class Panels {
 
   /** As VS Code does with a panel of the earlier window. */
   async restore(viewType: string, state?: unknown): Promise<void> {
-    await this.#serializers.get(viewType)?.deserializeWebviewPanel(this.window.createWebviewPanel(viewType, 'Restored', 1, {}), state);
+    await this.#serializers
+      .get(viewType)
+      ?.deserializeWebviewPanel(this.window.createWebviewPanel(viewType, 'Restored', 1, {}), state);
   }
 
   readonly window = {
-    createWebviewPanel: (viewType: string, title: string, place: number | Placement, options: api.WebviewPanelOptions): Panel => {
+    createWebviewPanel: (
+      viewType: string,
+      title: string,
+      place: number | Placement,
+      options: api.WebviewPanelOptions,
+    ): Panel => {
       const placement = typeof place === 'number' ? { viewColumn: place } : place;
       const panel = new Panel(this.#screen, this.#tabs, {
         viewType,
@@ -133,7 +142,9 @@ export class Panels {
       this.created.fire(panel);
       return panel;
     },
-    registerWebviewPanelSerializer: (viewType: string, serializer: { deserializeWebviewPanel(panel: Panel): unknown }) =>
-      this.#screen.register(this.#serializers, viewType, serializer),
+    registerWebviewPanelSerializer: (
+      viewType: string,
+      serializer: { deserializeWebviewPanel(panel: Panel): unknown },
+    ) => this.#screen.register(this.#serializers, viewType, serializer),
   };
 }

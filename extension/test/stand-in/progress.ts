@@ -43,7 +43,8 @@ export function backupsOf(user: User): readonly string[] {
 
 export function reinstalls(user: User): Promise<void> {
   return user.reload(() => {
-    for (const name of ['global-storage', 'workspace-storage']) rmSync(user.installation.path(name), { recursive: true, force: true });
+    for (const name of ['global-storage', 'workspace-storage'])
+      rmSync(user.installation.path(name), { recursive: true, force: true });
     user.globalState.clear();
     user.workspaceState.clear();
   });

@@ -9,7 +9,10 @@ import { User, type WindowOptions } from './user.ts';
 /** `file` is the name of the transcript, without its extension. */
 type Scenario = (file: string, name: string, options: WindowOptions, act: (user: User) => Promise<void>) => void;
 
-/** `folder` has the folder testdata/. `npm run unit -- PATH -u` writes the transcripts anew. They lack what `unordered` matches. */
+/**
+ * `folder` has the folder testdata/. `npm run unit -- PATH -u` writes the transcripts anew. They lack what `unordered`
+ * matches.
+ */
 export function scenariosIn(folder: string, unordered?: RegExp): Scenario {
   return (file, name, options, act) =>
     test(name, async () => {
@@ -68,7 +71,10 @@ function loadLazyParts(): Promise<unknown> {
   ]);
 }
 
-/** Replaces what the computer chooses: free ports, the process ID, the names of temporary folders, and facts of compressed files. */
+/**
+ * Replaces what the computer chooses: free ports, the process ID, the names of temporary folders, and facts of
+ * compressed files.
+ */
 function withoutChance(text: string): string {
   return text
     .replace(/(127\.0\.0\.1|localhost|kubectl |here ):\d{4,5}\b/g, '$1:PORT')

@@ -1,4 +1,5 @@
-// What all parts of the stand-in share: the transcript of what the user sees, and the list of what the extension has not disposed.
+// What all parts of the stand-in share: the transcript of what the user sees, and the list of what the extension has
+// not disposed.
 import { Disposable, type EventEmitter } from './values.ts';
 
 export class Screen {
@@ -32,7 +33,9 @@ export class Screen {
     };
   }
 
-  /** Keeps `value` in `registry` until the result is disposed. Like VS Code, it rejects a second value of the same name. */
+  /**
+   * Keeps `value` in `registry` until the result is disposed. Like VS Code, it rejects a second value of the same name.
+   */
   register<T>(registry: Map<string, T>, name: string, value: T): Disposable {
     if (registry.has(name)) throw new Error(`${name} is already registered`);
     registry.set(name, value);

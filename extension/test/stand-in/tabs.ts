@@ -46,7 +46,11 @@ export class Tabs {
   readonly changes = new EventEmitter<{ readonly opened: readonly Tab[] }>();
   readonly groupChanges = new EventEmitter<void>();
   readonly editorChanges = new EventEmitter<TextEditor | undefined>();
-  readonly selectionChanges = new EventEmitter<{ textEditor: TextEditor; selections: readonly Selection[]; kind: number | undefined }>();
+  readonly selectionChanges = new EventEmitter<{
+    textEditor: TextEditor;
+    selections: readonly Selection[];
+    kind: number | undefined;
+  }>();
   readonly grid: Grid<TabGroup>;
   #active: TabGroup;
   #activeEditor: TextEditor | undefined;
@@ -86,7 +90,11 @@ export class Tabs {
   }
 
   /** `create` gets the group. If the group has a tab with the same input, that one comes to the front instead. */
-  open(input: unknown, { viewColumn, preserveFocus = false, preview = false }: Placement, create: (group: TabGroup) => Tab): Tab {
+  open(
+    input: unknown,
+    { viewColumn, preserveFocus = false, preview = false }: Placement,
+    create: (group: TabGroup) => Tab,
+  ): Tab {
     const group = this.#groupAt(viewColumn ?? ViewColumn.Active);
     const isText = input instanceof TabInputText || input instanceof TabInputTextDiff;
     const known = group.tabs.find((tab) => isText && JSON.stringify(tab.input) === JSON.stringify(input));
@@ -115,7 +123,8 @@ export class Tabs {
     this.#takeOut(tab);
     tab.onClose?.();
     const document = tab.editor?.document;
-    if (document !== undefined && !this.all.some(({ editor }) => editor?.document === document)) this.#documents.close(document);
+    if (document !== undefined && !this.all.some(({ editor }) => editor?.document === document))
+      this.#documents.close(document);
     this.#announce([]);
   }
 
@@ -126,7 +135,10 @@ export class Tabs {
 
   readonly window = {
     createTextEditorDecorationType: () => ({ dispose: () => this.#screen.show('the mark in the editor goes') }),
-    showTextDocument: async (source: Uri | TextDocument, placement: Placement = {}): Promise<TextEditor | undefined> => {
+    showTextDocument: async (
+      source: Uri | TextDocument,
+      placement: Placement = {},
+    ): Promise<TextEditor | undefined> => {
       const document = source instanceof Uri ? await this.#documents.open(source) : source;
       const label = posix.basename(document.uri.path);
       return later(() => this.#openText(label, new TabInputText(document.uri), document, placement).editor);
@@ -142,7 +154,8 @@ export class Tabs {
     'vscode.setEditorLayout': (layout: Layout) => this.#arrange(layout),
     'workbench.action.editorLayoutSingle': () => this.#arrange({ orientation: 0, groups: [{}] }),
     'workbench.action.focusFirstEditorGroup': () => this.#focus(this.grid.groups[0]),
-    'workbench.action.toggleMaximizeEditorGroup': () => void (this.grid.maximised = this.grid.maximised ? undefined : this.#active),
+    'workbench.action.toggleMaximizeEditorGroup': () =>
+      void (this.grid.maximised = this.grid.maximised ? undefined : this.#active),
     'workbench.action.focusSecondEditorGroup': () => this.#focus(this.grid.groups[1]),
     'workbench.action.focusThirdEditorGroup': () => this.#focus(this.grid.groups[2]),
     'workbench.action.focusFourthEditorGroup': () => this.#focus(this.grid.groups[3]),
@@ -156,7 +169,8 @@ export class Tabs {
       const left = this.grid.groups[viewColumn - 2] ?? this.#split(this.#active, 'left');
       if (activeTab !== undefined) this.reveal(activeTab, { viewColumn: left.viewColumn });
     },
-    'workbench.action.moveEditorToFirstGroup': () => this.#active.activeTab && this.reveal(this.#active.activeTab, { viewColumn: 1 }),
+    'workbench.action.moveEditorToFirstGroup': () =>
+      this.#active.activeTab && this.reveal(this.#active.activeTab, { viewColumn: 1 }),
     'workbench.action.closePanel': () => {
       this.grid.heightPx += this.panelPx;
       this.panelPx = 0;
@@ -189,7 +203,9 @@ export class Tabs {
           },
           visibleRanges: [new Range(0, 0, VISIBLE_LINES - 1, 0)],
           setDecorations: (_, ranges) =>
-            ranges.forEach(({ start, end }) => this.#screen.show(`${label} marks lines ${start.line + 1} to ${end.line + 1}`)),
+            ranges.forEach(({ start, end }) =>
+              this.#screen.show(`${label} marks lines ${start.line + 1} to ${end.line + 1}`),
+            ),
           revealRange: ({ start }) => this.#screen.show(`${label} scrolls to line ${start.line + 1}`),
           edit: (build) => later(() => (build({ setEndOfLine: (newEol) => document.edit([{ newEol }]) }), true)),
         },
@@ -197,9 +213,12 @@ export class Tabs {
       return created;
     });
     const { selection } = placement;
-    if (selection !== undefined && tab.editor !== undefined) tab.editor.selection = new Selection(selection.start, selection.end);
+    if (selection !== undefined && tab.editor !== undefined)
+      tab.editor.selection = new Selection(selection.start, selection.end);
     const name = input instanceof TabInputText ? document.uri.toString(true) : label;
-    this.#screen.show(`editor in column ${tab.group.viewColumn}: ${name}${flags({ preview, 'without focus': placement.preserveFocus })}`);
+    this.#screen.show(
+      `editor in column ${tab.group.viewColumn}: ${name}${flags({ preview, 'without focus': placement.preserveFocus })}`,
+    );
     return tab;
   }
 

@@ -45,7 +45,9 @@ export class Terminal {
   }
 
   show(preserveFocus = false): void {
-    void later(() => this.#screen.show(`terminal ${this.name} comes to the front${flags({ 'without focus': preserveFocus })}`));
+    void later(() =>
+      this.#screen.show(`terminal ${this.name} comes to the front${flags({ 'without focus': preserveFocus })}`),
+    );
   }
 
   sendText(text: string): void {
@@ -150,7 +152,10 @@ export class Terminals {
     }
     const place = terminal.tab === undefined ? 'the panel' : `column ${terminal.tab.group.viewColumn}`;
     const traits = flags({ transient: options.isTransient, 'without focus': placement?.preserveFocus });
-    const shell = 'pty' in options ? [] : [options.message ?? '', ...Object.entries(options.env ?? {}).map((entry) => entry.join('='))];
+    const shell =
+      'pty' in options
+        ? []
+        : [options.message ?? '', ...Object.entries(options.env ?? {}).map((entry) => entry.join('='))];
     this.#screen.show(
       `terminal in ${place}: ${joined(terminal.name, (options.iconPath as api.ThemeIcon | undefined)?.id)}${traits}`,
       ...shell,

@@ -1,4 +1,5 @@
-// Runs the workers of the extension in the test's own thread, with the test's clock. Starting a real thread would take most of its time.
+// Runs the workers of the extension in the test's own thread, with the test's clock. Starting a real thread would take
+// most of its time.
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads from 'node:worker_threads';
@@ -31,7 +32,9 @@ export class Thread extends EventEmitter {
     super();
     this.name = name;
     const post = (message: unknown): void => this.#pass(message, (copy) => this.emit('message', copy));
-    this.#receive = file.endsWith('manifest-worker.cjs') ? createManifestServer(post, workerDisk) : this.#createHost(post);
+    this.#receive = file.endsWith('manifest-worker.cjs')
+      ? createManifestServer(post, workerDisk)
+      : this.#createHost(post);
   }
 
   postMessage(request: { readonly id: number; readonly method: string; readonly params: unknown }): void {
@@ -95,7 +98,8 @@ export class Thread extends EventEmitter {
       git: () => Promise.resolve(gitReader),
       userFiles: () => Promise.resolve(userFiles),
       listen: async (options) => {
-        // Any free port, because other programs may need the usual ones. After a reload, the one that the system chose before.
+        // Any free port, because other programs may need the usual ones. After a reload, the one that the system chose
+        // before.
         const local = await listenLocally({ ...options, ports: options.ports.filter((port) => chosenPorts.has(port)) });
         chosenPorts.add(local.port);
         this.#listeners.push(local);

@@ -1,4 +1,5 @@
-// Tree views. Like VS Code, each keeps the rows that it has read, and reads a row again only when its provider reports a change.
+// Tree views. Like VS Code, each keeps the rows that it has read, and reads a row again only when its provider reports
+// a change.
 import type * as api from 'vscode';
 import { joined, later, type Screen } from './screen.ts';
 import { Disposable, EventEmitter, TreeItemCollapsibleState } from './values.ts';
@@ -21,7 +22,11 @@ export class Tree {
   readonly #expansions = new EventEmitter<{ readonly element: unknown }>();
   readonly #collapses = new EventEmitter<{ readonly element: unknown }>();
   readonly #selections = new EventEmitter<{ readonly selection: readonly unknown[] }>();
-  readonly #root: Row = { element: undefined, item: { collapsibleState: TreeItemCollapsibleState.Expanded }, children: undefined };
+  readonly #root: Row = {
+    element: undefined,
+    item: { collapsibleState: TreeItemCollapsibleState.Expanded },
+    children: undefined,
+  };
   /** The ids of the rows that the user has opened or closed. */
   readonly #isOpen = new Map<string | undefined, boolean>();
   readonly #screen: Screen;
@@ -39,7 +44,9 @@ export class Tree {
     this.provider = provider;
     provider.onDidChangeTreeData?.((changed) => {
       if (!this.visible) this.#isStale = true;
-      else for (const element of [changed].flat()) this.#read(() => this.#rows(this.#root).find((row) => row.element === element));
+      else
+        for (const element of [changed].flat())
+          this.#read(() => this.#rows(this.#root).find((row) => row.element === element));
     });
   }
 
@@ -74,7 +81,10 @@ export class Tree {
       const { id: icon, color } = (iconPath ?? {}) as Partial<api.ThemeIcon>;
       const fold = collapsibleState ? (child.children === undefined ? '+' : '-') : ' ';
       const looks = joined(icon, color?.id, contextValue, command?.command);
-      return [`${indent}${fold} ${joined(labelOf(child), description)}${looks && `   {${looks}}`}`, ...this.lines(child, `${indent}  `)];
+      return [
+        `${indent}${fold} ${joined(labelOf(child), description)}${looks && `   {${looks}}`}`,
+        ...this.lines(child, `${indent}  `),
+      ];
     });
   }
 

@@ -1,4 +1,5 @@
-// A user at a window with the real extension and the real cluster. Each action, and all that the user then sees, goes into a transcript.
+// A user at a window with the real extension and the real cluster. Each action, and all that the user then sees, goes
+// into a transcript.
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import type * as api from 'vscode';
@@ -51,7 +52,9 @@ export class User {
     const cluster = { 'kubelab.workers': 1, 'kubelab.kubernetes': '1.34' };
     this.#settings = {
       // By default, projects would be written to the real home folder.
-      user: new Map(Object.entries({ ...cluster, 'kubelab.projectsFolder': installation.path('projects'), ...options.settings })),
+      user: new Map(
+        Object.entries({ ...cluster, 'kubelab.projectsFolder': installation.path('projects'), ...options.settings }),
+      ),
       workspace: new Map(),
     };
   }
@@ -85,7 +88,9 @@ export class User {
     await passTime(1000);
     for (const subscription of this.app.extension.subscriptions) subscription.dispose();
     await passTime(1);
-    expect([...screen.undisposed, ...this.threads.filter(({ hasEnded }) => !hasEnded).map(({ name }) => name)]).toEqual([]);
+    expect([...screen.undisposed, ...this.threads.filter(({ hasEnded }) => !hasEnded).map(({ name }) => name)]).toEqual(
+      [],
+    );
     this.#earlierLines.push(...screen.lines.splice(0).slice(0, shown));
   }
 
@@ -106,7 +111,9 @@ export class User {
     return result;
   }
 
-  /** For actions that use a socket or compress a file. Their duration on this computer must not change the transcript. */
+  /**
+   * For actions that use a socket or compress a file. Their duration on this computer must not change the transcript.
+   */
   async withoutTime<T>(act: () => Promise<T>): Promise<T> {
     this.#finish = finishOutside;
     return act().finally(() => (this.#finish = finish));
@@ -130,7 +137,9 @@ export class User {
 
   /** `command` is without `kubelab.`. */
   async runs(command: string, ...args: readonly unknown[]): Promise<void> {
-    const action = [command, ...args.map((each) => (each instanceof Uri ? each.fsPath : JSON.stringify(each)))].join(' ');
+    const action = [command, ...args.map((each) => (each instanceof Uri ? each.fsPath : JSON.stringify(each)))].join(
+      ' ',
+    );
     await this.does(`runs ${action}`, () => this.window.commands.executeCommand(`kubelab.${command}`, ...args));
     expect(this.window.dialogs.answers, `unused answers after ${action}`).toEqual([]);
   }
@@ -154,7 +163,9 @@ export class User {
 
   /** Adds a fact to the transcript. */
   sees(what: string, ...values: readonly unknown[]): void {
-    const texts = values.map((value) => (typeof value === 'string' ? value.trimEnd() : (JSON.stringify(value) ?? 'nothing')));
+    const texts = values.map((value) =>
+      typeof value === 'string' ? value.trimEnd() : (JSON.stringify(value) ?? 'nothing'),
+    );
     if (texts.length === 1 && !texts[0]?.includes('\n')) this.window.screen.show(`${what}: ${texts[0]}`);
     else this.window.screen.show(texts.length === 0 ? `${what}: nothing` : `${what}:`, ...texts);
   }
@@ -184,15 +195,17 @@ export class User {
   }
 
   seesProblems(uri = this.editor.document.uri): void {
-    const lines = this.window.languages.api.getDiagnostics(uri).map(({ range, severity = 0, source, code, message }) => {
-      return joined(
-        rangeText(range),
-        ['error', 'warning', 'information'][severity],
-        source,
-        typeof code === 'object' ? code.value : code,
-        message,
-      );
-    });
+    const lines = this.window.languages.api
+      .getDiagnostics(uri)
+      .map(({ range, severity = 0, source, code, message }) => {
+        return joined(
+          rangeText(range),
+          ['error', 'warning', 'information'][severity],
+          source,
+          typeof code === 'object' ? code.value : code,
+          message,
+        );
+      });
     this.sees('problems', ...lines);
   }
 
@@ -217,7 +230,9 @@ export class User {
 
   async clicksRow(id: string, ...labels: readonly string[]): Promise<void> {
     const { command, arguments: args = [] } = found(this.tree(id).row(...labels).item.command, 'command of the row');
-    await this.does(`clicks the row ${labels.join(' > ')}`, () => this.window.commands.executeCommand(command, ...args));
+    await this.does(`clicks the row ${labels.join(' > ')}`, () =>
+      this.window.commands.executeCommand(command, ...args),
+    );
   }
 
   /** A file of the workspace. */
@@ -238,7 +253,9 @@ export class User {
   }
 
   async opens(name: string, viewColumn?: number): Promise<void> {
-    await this.does(`opens ${name}`, () => this.window.window.showTextDocument(this.uri(name), { preview: false, viewColumn }));
+    await this.does(`opens ${name}`, () =>
+      this.window.window.showTextDocument(this.uri(name), { preview: false, viewColumn }),
+    );
   }
 
   /** Where the active editor first has this text. */
@@ -266,7 +283,10 @@ export class User {
   /** Without a label, the active tab. */
   async closesTab(label?: string): Promise<void> {
     const { tabs } = this.window;
-    const tab = found(label === undefined ? tabs.activeGroup.activeTab : tabs.all.find((each) => each.label === label), 'such tab');
+    const tab = found(
+      label === undefined ? tabs.activeGroup.activeTab : tabs.all.find((each) => each.label === label),
+      'such tab',
+    );
     await this.does(`closes the tab ${tab.label}`, () => tabs.close(tab));
   }
 
@@ -296,7 +316,9 @@ export class User {
   /** Applies manifests past the user interface, and lets the cluster work on them. */
   async has(manifests: string, seconds = 10): Promise<void> {
     const objects = parseAllDocuments(manifests).map((document) => document.toJS() as unknown);
-    const outcomes = await finish(applyManifests(this.app.api, this.app.mapper, objects, { source: 'test', namespace: 'default' }));
+    const outcomes = await finish(
+      applyManifests(this.app.api, this.app.mapper, objects, { source: 'test', namespace: 'default' }),
+    );
     expect(outcomes.flatMap(({ ok, lines }) => (ok ? [] : lines))).toEqual([]);
     await this.call('skip', { ms: seconds * 1000 });
   }
@@ -329,7 +351,10 @@ export class User {
       storageUri: this.#options.hasFolder === false ? undefined : folder('workspace-storage'),
       globalStorageUri: folder('global-storage'),
       workspaceState: mementoOf(this.workspaceState),
-      globalState: { ...mementoOf(this.globalState), setKeysForSync: (keys: readonly string[]) => this.globalState.set('synced', keys) },
+      globalState: {
+        ...mementoOf(this.globalState),
+        setKeysForSync: (keys: readonly string[]) => this.globalState.set('synced', keys),
+      },
       environmentVariableCollection: {
         replace: (name: string, value: string, options: object) => show(`${name}=${value} ${JSON.stringify(options)}`),
         append: () => undefined,
@@ -361,7 +386,9 @@ function viewText(message: ToView): string | undefined {
     case 'showEpisode':
       return message.episode.title;
     case 'rejection':
-      return message.rejection?.isEdited === false ? `${message.rejection.source}: ${message.rejection.sentence}` : undefined;
+      return message.rejection?.isEdited === false
+        ? `${message.rejection.source}: ${message.rejection.sentence}`
+        : undefined;
     case 'showResult':
       return 'of the folder';
     case 'showKnown':

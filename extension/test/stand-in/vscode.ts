@@ -1,4 +1,5 @@
-// The module `vscode` of the unit tests (scripts/lib/bundled-tests.mjs). Its namespaces are those of the window that was opened last.
+// The module `vscode` of the unit tests (scripts/lib/bundled-tests.mjs). Its namespaces are those of the window that
+// was opened last.
 import type { Workbench } from './workbench.ts';
 
 export * from './values.ts';

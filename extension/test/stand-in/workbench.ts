@@ -1,4 +1,5 @@
-// One window of the stand-in for VS Code: it joins the parts into the namespaces of the API, and has the commands and settings.
+// One window of the stand-in for VS Code: it joins the parts into the namespaces of the API, and has the commands and
+// settings.
 import type * as api from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
 import { Debugger } from './debugger.ts';
@@ -14,7 +15,8 @@ import { Trees } from './trees.ts';
 import { EventEmitter, Uri } from './values.ts';
 
 /** Commands of VS Code whose effect the stand-in leaves out. The transcript names them. */
-const SHOWN_COMMANDS = /^(?:workbench\.actions?\.|vscode\.open(?:Folder)?$|revealInExplorer$|editor\.action\.showHover$)/;
+const SHOWN_COMMANDS =
+  /^(?:workbench\.actions?\.|vscode\.open(?:Folder)?$|revealInExplorer$|editor\.action\.showHover$)/;
 
 export interface Settings {
   readonly user: Map<string, unknown>;
@@ -55,7 +57,8 @@ export class Workbench {
   }
 
   readonly commands = {
-    registerCommand: (id: string, run: (...args: unknown[]) => unknown) => this.screen.register(this.#commands, id, run),
+    registerCommand: (id: string, run: (...args: unknown[]) => unknown) =>
+      this.screen.register(this.#commands, id, run),
     executeCommand: async (id: string, ...args: unknown[]): Promise<unknown> => {
       const own = this.#commands.get(id);
       return await (own === undefined ? later(() => this.#runBuiltIn(id, args)) : own(...args));
@@ -70,12 +73,16 @@ export class Workbench {
       writeText: (text: string) => later(() => this.screen.show(`clipboard: ${text}`)),
       readText: () => later(() => 'copied text'),
     },
-    asExternalUri: (uri: Uri) => later(() => (this.env.remoteName === undefined ? uri : uri.with({ authority: 'proxy.example.com:8443' }))),
+    asExternalUri: (uri: Uri) =>
+      later(() => (this.env.remoteName === undefined ? uri : uri.with({ authority: 'proxy.example.com:8443' }))),
     openExternal: (uri: Uri) => later(() => this.screen.show(`browser: ${uri.toString(true)}`)),
   } satisfies Part<typeof api.env>;
 
   readonly debug = withGetters(
-    { ...this.debugger.api, onDidChangeBreakpoints: this.screen.event('onDidChangeBreakpoints', this.debugger.changes) },
+    {
+      ...this.debugger.api,
+      onDidChangeBreakpoints: this.screen.event('onDidChangeBreakpoints', this.debugger.changes),
+    },
     { breakpoints: () => this.debugger.breakpoints },
   ) satisfies Part<typeof api.debug>;
 
@@ -104,7 +111,11 @@ export class Workbench {
         {
           ...this.#events({ onDidChangeTabs: this.tabs.changes, onDidChangeTabGroups: this.tabs.groupChanges }),
           close: (closing: Tab | Tab[] | TabGroup) =>
-            later(() => ('tabs' in closing ? this.tabs.closeGroup(closing) : [closing].flat().forEach((tab) => this.tabs.close(tab)))),
+            later(() =>
+              'tabs' in closing
+                ? this.tabs.closeGroup(closing)
+                : [closing].flat().forEach((tab) => this.tabs.close(tab)),
+            ),
         },
         // VS Code lists the groups in the order of their creation, which need not be that of the columns.
         { all: () => this.tabs.grid.groups.toReversed(), activeTabGroup: () => this.tabs.activeGroup },
@@ -138,11 +149,14 @@ export class Workbench {
     {
       isTrusted: () => this.isTrusted,
       textDocuments: () => this.documents.all,
-      workspaceFolders: () => (this.files.folders.length === 0 ? undefined : this.files.folders.map((uri) => ({ uri }))),
+      workspaceFolders: () =>
+        this.files.folders.length === 0 ? undefined : this.files.folders.map((uri) => ({ uri })),
     },
   ) satisfies Part<typeof api.workspace>;
 
-  #events<Name extends string>(emitters: Record<Name, Pick<EventEmitter<unknown>, 'event'>>): Record<Name, api.Event<unknown>> {
+  #events<Name extends string>(
+    emitters: Record<Name, Pick<EventEmitter<unknown>, 'event'>>,
+  ): Record<Name, api.Event<unknown>> {
     const events = Object.entries<Pick<EventEmitter<unknown>, 'event'>>(emitters).map(([name, emitter]) => [
       name,
       this.screen.event(name, emitter),
@@ -154,32 +168,42 @@ export class Workbench {
     const { user, workspace } = this.settings;
     return {
       get: (name: string) => workspace.get(prefix + name) ?? user.get(prefix + name),
-      inspect: (name: string) => ({ globalValue: user.get(prefix + name), workspaceValue: workspace.get(prefix + name) }),
+      inspect: (name: string) => ({
+        globalValue: user.get(prefix + name),
+        workspaceValue: workspace.get(prefix + name),
+      }),
       update: (name: string, value: unknown, isGlobal: boolean) =>
         later(() => {
           if (!isGlobal && this.files.folders.length === 0) throw new Error('Unable to write to Workspace Settings');
-          this.screen.show(`setting of the ${isGlobal ? 'user' : 'workspace'}: ${prefix}${name} = ${JSON.stringify(value)}`);
+          this.screen.show(
+            `setting of the ${isGlobal ? 'user' : 'workspace'}: ${prefix}${name} = ${JSON.stringify(value)}`,
+          );
           this.changeSetting(prefix + name, value, isGlobal ? 'user' : 'workspace');
         }),
     };
   }
 
   #runBuiltIn(id: string, args: readonly unknown[]): unknown {
-    if (id === 'runCommands') return (args[0] as { commands: string[] }).commands.forEach((each) => this.#runBuiltIn(each, []));
+    if (id === 'runCommands')
+      return (args[0] as { commands: string[] }).commands.forEach((each) => this.#runBuiltIn(each, []));
     // The progress of the walkthrough would be in most transcripts.
-    if (id === 'setContext' && String(args[0]).startsWith('kubelab.tried.')) return this.context.set(String(args[0]), args[1]);
+    if (id === 'setContext' && String(args[0]).startsWith('kubelab.tried.'))
+      return this.context.set(String(args[0]), args[1]);
     if (id === 'setContext') {
       const [key, value] = args as [string, unknown];
-      // Nearly every transcript would have the keys for manifests. The places of `otherCluster` and `traffic` would vary with the timing.
+      // Nearly every transcript would have the keys for manifests. The places of `otherCluster` and `traffic` would
+      // vary with the timing.
       if (this.context.get(key) !== value && !/manifest|otherCluster|traffic/i.test(key))
         this.screen.show(`context: ${key} = ${JSON.stringify(value)}`);
       return this.context.set(key, value);
     }
     const tree = id.endsWith('.focus') ? this.trees.all.get(id.slice(0, -'.focus'.length)) : undefined;
     const act = this.tabs.commands[id];
-    if (tree === undefined && act === undefined && !SHOWN_COMMANDS.test(id)) throw new Error(`command '${id}' not found`);
+    if (tree === undefined && act === undefined && !SHOWN_COMMANDS.test(id))
+      throw new Error(`command '${id}' not found`);
     const shown = args.map((each) => (each instanceof Uri ? each.fsPath : JSON.stringify(each)));
-    if (id !== 'vscode.getEditorLayout' && id !== 'vscode.diff') this.screen.show(`workbench: ${[id, ...shown].join(' ')}`);
+    if (id !== 'vscode.getEditorLayout' && id !== 'vscode.diff')
+      this.screen.show(`workbench: ${[id, ...shown].join(' ')}`);
     tree?.setVisible(true);
     return act?.(...(args as never[]));
   }

@@ -10,7 +10,8 @@ const { executeCommand } = vscode.commands;
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const shop = { plural: 'deployments', namespace: 'default', name: 'shop' };
 const image = ['spec', 'template', 'spec', 'containers', 0, 'image'];
-const envFrom = (name: string): string => `          envFrom:\n            - configMapRef:\n                name: ${name}\n`;
+const envFrom = (name: string): string =>
+  `          envFrom:\n            - configMapRef:\n                name: ${name}\n`;
 
 export function endOf(document: vscode.TextDocument, text: string): vscode.Position {
   assert.ok(document.getText().includes(text), `“${text}” is not in\n${document.getText()}`);
@@ -28,7 +29,11 @@ export async function offers(
   document: vscode.TextDocument,
   position: vscode.Position,
 ): Promise<ReadonlyMap<string, vscode.CompletionItem>> {
-  const { items } = await executeCommand<vscode.CompletionList>('vscode.executeCompletionItemProvider', document.uri, position);
+  const { items } = await executeCommand<vscode.CompletionList>(
+    'vscode.executeCompletionItemProvider',
+    document.uri,
+    position,
+  );
   return new Map(items.flatMap((item) => (typeof item.label === 'string' ? [] : [[item.label.label, item] as const])));
 }
 
@@ -74,7 +79,10 @@ export const assistance: readonly SuiteTest[] = [
     name: 'completion and Go to Definition find ConfigMaps in the workspace and in the cluster',
     async run() {
       const file = vscode.Uri.joinPath(vscode.workspace.workspaceFolders?.[0]?.uri ?? assert.fail(), 'colours.yaml');
-      await vscode.workspace.fs.writeFile(file, Buffer.from('apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: colours\n'));
+      await vscode.workspace.fs.writeFile(
+        file,
+        Buffer.from('apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: colours\n'),
+      );
       const document = await openText(deploymentText('user', 1, 'nginx', envFrom('colours')));
       const names = await until(
         'the file',
@@ -83,11 +91,20 @@ export const assistance: readonly SuiteTest[] = [
       );
       assert.ok(names.has('kube-root-ca.crt'));
       const definition = async (text: string) =>
-        (await executeCommand<vscode.Location[]>('vscode.executeDefinitionProvider', document.uri, endOf(document, text)))[0];
+        (
+          await executeCommand<vscode.Location[]>(
+            'vscode.executeDefinitionProvider',
+            document.uri,
+            endOf(document, text),
+          )
+        )[0];
       const written = await definition('name: col');
       assert.deepEqual([written?.uri.path, written?.range.start.line], [file.path, 3]);
       await replace(document, 'colours', 'kube-root-ca.crt');
-      assert.equal((await definition('name: kube'))?.uri.path, '/in the cluster/default/kube-root-ca.crt.configmap.yaml');
+      assert.equal(
+        (await definition('name: kube'))?.uri.path,
+        '/in the cluster/default/kube-root-ca.crt.configmap.yaml',
+      );
       await vscode.workspace.fs.delete(file);
     },
   },
@@ -120,7 +137,10 @@ export const assistance: readonly SuiteTest[] = [
       await replace(document, 'replicas: -1', 'replicas: 1');
       const headers = { 'content-type': 'application/merge-patch+json' };
       const body = { status: { collisionCount: 1 } };
-      assert.equal((await exported().app.api.request({ method: 'PATCH', path: `${deployments}/shop/status`, headers, body })).code, 200);
+      assert.equal(
+        (await exported().app.api.request({ method: 'PATCH', path: `${deployments}/shop/status`, headers, body })).code,
+        200,
+      );
       assert.equal(await document.save(), true);
       assert.equal(await live(['spec', 'replicas']), 1);
       await untilShown(document, 'generation: 2');

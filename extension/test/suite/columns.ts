@@ -1,4 +1,5 @@
-// Tests that lesson page, file and cluster view get separate columns, in whatever order the user or the extension opens them.
+// Tests that lesson page, file and cluster view get separate columns, in whatever order the user or the extension opens
+// them.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { exported, openSample, until } from './editor.ts';

@@ -38,9 +38,12 @@ export const consequences: readonly SuiteTest[] = [
     name: 'a click that kills a component or switches a machine off shows the forecast first, and a repair asks nothing',
     async run() {
       const { app } = exported();
-      const click = (command: string, row: string) => async () => void (await vscode.commands.executeCommand(`kubelab.${command}`, row));
+      const click = (command: string, row: string) => async () =>
+        void (await vscode.commands.executeCommand(`kubelab.${command}`, row));
       const stopped = async (): Promise<readonly string[]> =>
-        (await app.lab.call('picture', { cursor: { at: 'live' } })).components.filter(({ up }) => !up).map(({ name }) => name);
+        (await app.lab.call('picture', { cursor: { at: 'live' } })).components
+          .filter(({ up }) => !up)
+          .map(({ name }) => name);
       for (const [fault, repair, row, process, forecast] of [
         ['killComponent', 'restartComponent', 'component:kube-scheduler', 'kube-scheduler', /Pending/],
         ['switchMachine', 'switchMachine', 'node:node-3', 'kubelet/node-3', /node-3 is NotReady/],
@@ -80,10 +83,16 @@ export const consequences: readonly SuiteTest[] = [
     async run() {
       const { app } = exported();
       const column = (): vscode.TabGroup | undefined =>
-        vscode.window.tabGroups.all.find((group) => group.tabs.some(({ input }) => input instanceof vscode.TabInputWebview));
+        vscode.window.tabGroups.all.find((group) =>
+          group.tabs.some(({ input }) => input instanceof vscode.TabInputWebview),
+        );
       app.clusterView.show();
       await until('the cluster view', column, (group) => group?.isActive === true && app.clusterView.isVisible);
-      await vscode.commands.executeCommand('kubelab.describe', { plural: 'deployments', namespace: 'default', name: 'web' });
+      await vscode.commands.executeCommand('kubelab.describe', {
+        plural: 'deployments',
+        namespace: 'default',
+        name: 'web',
+      });
       assert.equal(column()?.tabs.length, 1);
       app.clusterView.show();
       await until('its focus', column, (group) => group?.isActive === true);
@@ -112,7 +121,10 @@ export const consequences: readonly SuiteTest[] = [
         await vscode.commands.executeCommand('kubelab.delete', ref);
       };
       await answering('no', remove);
-      const present = await app.api.request({ method: 'GET', path: '/apis/apps/v1/namespaces/default/deployments/typo' });
+      const present = await app.api.request({
+        method: 'GET',
+        path: '/apis/apps/v1/namespaces/default/deployments/typo',
+      });
       assert.equal(present.code, 200, 'the Deployment exists after the user cancelled');
       const [question] = await agreeing(remove);
       assert.match(question?.message ?? '', /^Delete Deployment typo\?$/);

@@ -13,7 +13,10 @@ const containers = [
 ];
 
 /** Runs a command that opens a terminal, and returns the terminal with a function that reads its output. */
-async function terminalOf(command: string, name: string): Promise<{ readonly terminal: vscode.Terminal; readonly text: () => string }> {
+async function terminalOf(
+  command: string,
+  name: string,
+): Promise<{ readonly terminal: vscode.Terminal; readonly text: () => string }> {
   await vscode.commands.executeCommand(command, { ...pod, name });
   const terminal = vscode.window.terminals.at(-1);
   assert.ok(terminal !== undefined && 'pty' in terminal.creationOptions);
@@ -31,7 +34,12 @@ export const inContainers: readonly SuiteTest[] = [
       await vscode.commands.executeCommand('kubelab.start');
       const { app } = exported();
       for (const container of containers) {
-        const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name: container.name }, spec: { containers: [container] } };
+        const body = {
+          apiVersion: 'v1',
+          kind: 'Pod',
+          metadata: { name: container.name },
+          spec: { containers: [container] },
+        };
         await app.api.request({ method: 'POST', path: '/api/v1/namespaces/default/pods', body });
         await app.lab.call('skip', { ms: 20_000 });
       }

@@ -1,4 +1,5 @@
-// Tests the parts of the course that are commands: saved progress, the report of a broken lesson, and the tools for teachers.
+// Tests the parts of the course that are commands: saved progress, the report of a broken lesson, and the tools for
+// teachers.
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -15,7 +16,11 @@ const lessonId = (folder: string): string => `workspace/${vscode.workspace.works
 async function replaceIn(document: vscode.TextDocument, text: string, replacement: string): Promise<void> {
   const start = document.getText().indexOf(text);
   const edit = new vscode.WorkspaceEdit();
-  edit.replace(document.uri, new vscode.Range(document.positionAt(start), document.positionAt(start + text.length)), replacement);
+  edit.replace(
+    document.uri,
+    new vscode.Range(document.positionAt(start), document.positionAt(start + text.length)),
+    replacement,
+  );
   await vscode.workspace.applyEdit(edit);
   await document.save();
 }
@@ -88,7 +93,10 @@ export const courseCommands: readonly SuiteTest[] = [
       await run('kubelab.importProgress', vscode.Uri.file(file));
       await vscode.workspace.fs.delete(vscode.Uri.file(file));
       const { progress } = course();
-      assert.deepEqual([progress.of('lessons/desired-state').isFinished, progress.of(lessonId('my-lesson-one')).isFinished], [true, true]);
+      assert.deepEqual(
+        [progress.of('lessons/desired-state').isFinished, progress.of(lessonId('my-lesson-one')).isFinished],
+        [true, true],
+      );
     },
   },
   {

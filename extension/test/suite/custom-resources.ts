@@ -1,4 +1,5 @@
-// Tests the editor with a custom resource, whose definition is first in the workspace, then in the same file, then only in the cluster.
+// Tests the editor with a custom resource, whose definition is first in the workspace, then in the same file, then only
+// in the cluster.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
@@ -55,7 +56,10 @@ export const customResources: readonly SuiteTest[] = [
       await replace(live, 'crew: 5', 'crew: 6');
       assert.ok(await live.save());
       const { api } = exported().app;
-      const { body } = await api.request({ method: 'GET', path: '/apis/harbor.example/v1/namespaces/default/boats/ada' });
+      const { body } = await api.request({
+        method: 'GET',
+        path: '/apis/harbor.example/v1/namespaces/default/boats/ada',
+      });
       assert.equal(valueAt(body, ['spec', 'crew']), 6);
     },
   },

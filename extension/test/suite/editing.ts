@@ -1,4 +1,5 @@
-// Tests the extension before a cluster starts: its activation, the underlined errors, the quick fixes and the CodeLenses.
+// Tests the extension before a cluster starts: its activation, the underlined errors, the quick fixes and the
+// CodeLenses.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
@@ -25,7 +26,10 @@ export const editing: readonly SuiteTest[] = [
       );
       assert.deepEqual(others, []);
       assert.match(problem?.message ?? '', /has no `\w+`\. Write `/);
-      assert.ok(problem?.message.includes(problem.text), `“${problem?.text}” is underlined, but the message is “${problem?.message}”`);
+      assert.ok(
+        problem?.message.includes(problem.text),
+        `“${problem?.text}” is underlined, but the message is “${problem?.message}”`,
+      );
     },
   },
   {

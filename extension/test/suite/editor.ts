@@ -25,7 +25,9 @@ async function open(document: vscode.TextDocument): Promise<vscode.TextDocument>
 export function problemsOf(
   document: vscode.TextDocument,
 ): readonly { readonly text: string; readonly message: string; readonly range: vscode.Range }[] {
-  return vscode.languages.getDiagnostics(document.uri).map(({ range, message }) => ({ text: document.getText(range), message, range }));
+  return vscode.languages
+    .getDiagnostics(document.uri)
+    .map(({ range, message }) => ({ text: document.getText(range), message, range }));
 }
 
 /** VS Code resolves at most this many CodeLenses. No test needs more. */
@@ -33,15 +35,25 @@ const maxLenses = 5000;
 
 /** The titles of a document's CodeLenses, without icons. */
 export async function lensesOf(document: vscode.TextDocument): Promise<readonly string[]> {
-  const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri, maxLenses);
+  const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
+    'vscode.executeCodeLensProvider',
+    document.uri,
+    maxLenses,
+  );
   return lenses.map(({ command }) => (command?.title ?? '').replaceAll(/\$\([a-z~-]+\)\s*/g, '').replace(/\s/, ' '));
 }
 
 /** Runs the command of the CodeLens with this text, or of such an action in its menu. */
 export async function clickLens(document: vscode.TextDocument, text: string): Promise<void> {
-  const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri, maxLenses);
+  const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
+    'vscode.executeCodeLensProvider',
+    document.uri,
+    maxLenses,
+  );
   const shown = lenses.flatMap((lens) => lens.command ?? []);
-  const inMenus = shown.flatMap((each) => (each.command === MORE_COMMAND ? (each.arguments?.[1] as readonly vscode.Command[]) : []));
+  const inMenus = shown.flatMap((each) =>
+    each.command === MORE_COMMAND ? (each.arguments?.[1] as readonly vscode.Command[]) : [],
+  );
   const command = [...shown, ...inMenus].find(({ title }) => title.includes(text));
   if (command === undefined) throw new Error(`there is no lens “${text}”`);
   await vscode.commands.executeCommand(command.command, ...((command.arguments ?? []) as unknown[]));
@@ -51,12 +63,18 @@ export async function clickLens(document: vscode.TextDocument, text: string): Pr
 const timeoutMs = 180_000;
 
 /** Waits until `isExpected` accepts the value that `read` returns. `what` names it in the error after a timeout. */
-export async function until<T>(what: string, read: () => T | Promise<T>, isExpected: (value: T) => boolean, pollMs = 100): Promise<T> {
+export async function until<T>(
+  what: string,
+  read: () => T | Promise<T>,
+  isExpected: (value: T) => boolean,
+  pollMs = 100,
+): Promise<T> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const value = await read();
     if (isExpected(value)) return value;
-    if (Date.now() > deadline) throw new Error(`${what}: not within ${timeoutMs} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
+    if (Date.now() > deadline)
+      throw new Error(`${what}: not within ${timeoutMs} ms; it was ${JSON.stringify(value)?.slice(0, 1500)}`);
     await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
 }

@@ -12,7 +12,11 @@ export const etcdKeys: readonly SuiteTest[] = [
     async run() {
       const { app } = exported();
       await vscode.commands.executeCommand('kubelab.browseEtcd');
-      await app.api.request({ method: 'POST', path: configMaps, body: { metadata: { name: 'in-etcd' }, data: { colour: 'blue' } } });
+      await app.api.request({
+        method: 'POST',
+        path: configMaps,
+        body: { metadata: { name: 'in-etcd' }, data: { colour: 'blue' } },
+      });
       await vscode.commands.executeCommand('kubelab.openEtcdKey', '/registry/configmaps/default/in-etcd');
       const { document } = vscode.window.activeTextEditor ?? assert.fail('no editor');
       assert.equal(document.languageId, 'yaml');

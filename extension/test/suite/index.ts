@@ -1,7 +1,9 @@
 // Runs the tests inside the extension host, in desktop VS Code and in code-server.
 import { tests } from './all-tests.ts';
 
-/** VS Code's test runner calls this. It prints a line with `ok` or `FAIL` for each test, and throws if a test failed. */
+/**
+ * VS Code's test runner calls this. It prints a line with `ok` or `FAIL` for each test, and throws if a test failed.
+ */
 export async function run(): Promise<void> {
   let failed = 0;
   for (const { name, run: runTest } of tests) {

@@ -10,7 +10,8 @@ import type { SuiteTest } from './suite-test.ts';
 
 const run = vscode.commands.executeCommand;
 const configMaps = '/api/v1/namespaces/default/configmaps';
-const create = (name: string) => exported().app.api.request({ method: 'POST', path: configMaps, body: { metadata: { name } } });
+const create = (name: string) =>
+  exported().app.api.request({ method: 'POST', path: configMaps, body: { metadata: { name } } });
 const has = async (name: string): Promise<boolean> =>
   (await exported().app.lab.call('api', { method: 'GET', path: `${configMaps}/${name}` })).code === 200;
 
@@ -41,7 +42,8 @@ export const keeping: readonly SuiteTest[] = [
   {
     name: 'a lesson leaves the cluster of the workspace as it is',
     async run() {
-      // An earlier test used the last lesson's cluster from another folder, so the course may ask before it replaces that cluster.
+      // An earlier test used the last lesson's cluster from another folder, so the course may ask before it replaces
+      // that cluster.
       await agreeing(() => exported().app.course.load().start('lessons/desired-state', 0));
       assert.equal(await has('before-kill'), false);
       await run('kubelab.stop');

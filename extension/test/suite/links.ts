@@ -11,11 +11,16 @@ export const links: SuiteTest = {
     await vscode.commands.executeCommand('kubelab.start');
     const { app } = exported();
     const { confirm, lab } = app;
-    const statusOfObject = async (): Promise<number> => (await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/linked' })).code;
+    const statusOfObject = async (): Promise<number> =>
+      (await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/linked' })).code;
     const text = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: linked\n';
     Object.assign(app, { confirm: () => Promise.resolve(true) });
     try {
-      assert.ok(await app.links().open(linkWith({ files: { 'a.yaml': text }, commands: ['kubectl apply -f a.yaml'], instantUs: 20e6 })));
+      assert.ok(
+        await app
+          .links()
+          .open(linkWith({ files: { 'a.yaml': text }, commands: ['kubectl apply -f a.yaml'], instantUs: 20e6 })),
+      );
       assert.ok(vscode.window.visibleTextEditors.some(({ document }) => document.getText() === text));
       const made = await app.links().make();
       assert.deepEqual(made?.files, ['a.yaml']);

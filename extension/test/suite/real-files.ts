@@ -45,7 +45,12 @@ export const realFiles: readonly SuiteTest[] = [
       exported().app.terminals.close();
       await vscode.commands.executeCommand('kubelab.stop');
       mkdirSync(file('foreign/files'), { recursive: true });
-      const texts = { '.env': 'TOKEN=1', 'notes.md': 'mine', 'foreign/lesson.yaml': LESSON, 'foreign/files/check.sh': SCRIPT };
+      const texts = {
+        '.env': 'TOKEN=1',
+        'notes.md': 'mine',
+        'foreign/lesson.yaml': LESSON,
+        'foreign/files/check.sh': SCRIPT,
+      };
       for (const [name, text] of Object.entries(texts)) writeFileSync(file(name), text);
       await type('echo private-word');
       const course = exported().app.course.load();
@@ -54,7 +59,10 @@ export const realFiles: readonly SuiteTest[] = [
       const own = await untilCommand(() => course.act({ type: 'run', script: 'source check.sh' }));
       await type('true');
       assert.deepEqual([read('notes.md'), existsSync(file('.envrc'))], ['mine', false]);
-      assert.deepEqual([readdirSync(own).sort(), readFileSync(path.join(own, 'history.txt'), 'utf8')], [['check.sh', 'history.txt'], '']);
+      assert.deepEqual(
+        [readdirSync(own).sort(), readFileSync(path.join(own, 'history.txt'), 'utf8')],
+        [['check.sh', 'history.txt'], ''],
+      );
     },
   },
   {
@@ -67,9 +75,15 @@ export const realFiles: readonly SuiteTest[] = [
       await type('echo shell > notes.md');
       assert.equal(document.getText(), 'shell\n');
       const asked = await agreeing(() => type('rm -rf ~'));
-      assert.deepEqual([asked.map(({ message }) => message), existsSync(file('foreign'))], [['Remove 4 real files in scratch?'], false]);
+      assert.deepEqual(
+        [asked.map(({ message }) => message), existsSync(file('foreign'))],
+        [['Remove 4 real files in scratch?'], false],
+      );
       await vscode.commands.executeCommand('kubelab.undoFileChanges');
-      assert.deepEqual([readdirSync(file('')).sort(), read('foreign/files/check.sh')], [['.env', 'foreign', 'notes.md'], SCRIPT]);
+      assert.deepEqual(
+        [readdirSync(file('')).sort(), read('foreign/files/check.sh')],
+        [['.env', 'foreign', 'notes.md'], SCRIPT],
+      );
       await vscode.commands.executeCommand('kubelab.undoFileChanges');
       assert.equal(read('notes.md'), 'unsaved\nmine');
       exported().app.terminals.close();

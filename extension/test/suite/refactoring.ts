@@ -8,10 +8,12 @@ import type { SuiteTest } from './suite-test.ts';
 
 const { executeCommand } = vscode.commands;
 const caller = (host: string): string =>
-  deploymentText('caller', 1, 'nginx:1.27', `          env: [{ name: URL, value: 'http://${host}:80' }] # stock\n`).replaceAll(
-    '\n',
-    '\r\n',
-  );
+  deploymentText(
+    'caller',
+    1,
+    'nginx:1.27',
+    `          env: [{ name: URL, value: 'http://${host}:80' }] # stock\n`,
+  ).replaceAll('\n', '\r\n');
 const service = together(serviceText('stock', 'ClusterIP', undefined, 'store'), deploymentText('store', 1));
 
 export const refactoring: readonly SuiteTest[] = [
@@ -36,7 +38,10 @@ export const refactoring: readonly SuiteTest[] = [
         (locations) => locations.length > 1,
       );
       assert.deepEqual(found.map(({ uri }) => uri.path).sort(), [uriOf('a/caller.yaml').path, document.uri.path]);
-      const symbols = await executeCommand<vscode.DocumentSymbol[]>('vscode.executeDocumentSymbolProvider', document.uri);
+      const symbols = await executeCommand<vscode.DocumentSymbol[]>(
+        'vscode.executeDocumentSymbolProvider',
+        document.uri,
+      );
       assert.deepEqual(
         symbols.map(({ name }) => name),
         ['Service stock', 'Deployment store'],

@@ -6,7 +6,8 @@ import { agreeing } from './consequences.ts';
 import { deploymentText } from '../manifests.ts';
 import type { SuiteTest } from './suite-test.ts';
 
-const isReady = (count: string) => (lenses: readonly string[]) => lenses.some((lens) => lens.startsWith(`${count} ready`));
+const isReady = (count: string) => (lenses: readonly string[]) =>
+  lenses.some((lens) => lens.startsWith(`${count} ready`));
 
 export const running: readonly SuiteTest[] = [
   {
@@ -33,7 +34,9 @@ export const running: readonly SuiteTest[] = [
         (input) => input instanceof vscode.TabInputTextDiff,
       );
       assert.ok(diff instanceof vscode.TabInputTextDiff);
-      const [before, after] = await Promise.all([diff.original, diff.modified].map((uri) => vscode.workspace.openTextDocument(uri)));
+      const [before, after] = await Promise.all(
+        [diff.original, diff.modified].map((uri) => vscode.workspace.openTextDocument(uri)),
+      );
       assert.match(before?.getText() ?? '', /^ {2}replicas: 3$/m);
       assert.match(after?.getText() ?? '', /^ {2}replicas: 5$/m);
       assert.doesNotMatch(after?.getText() ?? '', /managedFields/);

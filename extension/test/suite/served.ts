@@ -5,8 +5,12 @@ import * as https from 'node:https';
 import { parse } from 'yaml';
 
 interface Kubeconfig {
-  readonly clusters: readonly { readonly cluster: { readonly server: string; readonly 'certificate-authority-data': string } }[];
-  readonly users: readonly { readonly user: { readonly 'client-certificate-data': string; readonly 'client-key-data': string } }[];
+  readonly clusters: readonly {
+    readonly cluster: { readonly server: string; readonly 'certificate-authority-data': string };
+  }[];
+  readonly users: readonly {
+    readonly user: { readonly 'client-certificate-data': string; readonly 'client-key-data': string };
+  }[];
 }
 
 export interface Answer {
@@ -21,14 +25,18 @@ export function ask(kubeconfig: string, path: string, sent?: unknown): Promise<A
   return new Promise((resolve, reject) => {
     const method = sent === undefined ? 'GET' : 'POST';
     const headers = { 'content-type': 'application/json', 'user-agent': 'suite/1.0' };
-    const request = https.request(serverOf(kubeconfig) + path, { ...credentials(kubeconfig), method, headers }, (response) => {
-      let body = '';
-      response.setEncoding('utf8').on('data', (chunk: string) => {
-        body += chunk;
-      });
-      response.on('end', () => resolve({ status: response.statusCode, body }));
-      response.on('error', reject);
-    });
+    const request = https.request(
+      serverOf(kubeconfig) + path,
+      { ...credentials(kubeconfig), method, headers },
+      (response) => {
+        let body = '';
+        response.setEncoding('utf8').on('data', (chunk: string) => {
+          body += chunk;
+        });
+        response.on('end', () => resolve({ status: response.statusCode, body }));
+        response.on('error', reject);
+      },
+    );
     request.on('error', reject);
     request.end(sent === undefined ? undefined : JSON.stringify(sent));
   });
@@ -68,7 +76,9 @@ export interface Kubectl {
 
 export function kubectl(kubeconfig: string, ...args: readonly string[]): Kubectl {
   let text = '';
-  const child: ChildProcess = spawn('kubectl', ['--kubeconfig', kubeconfig, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child: ChildProcess = spawn('kubectl', ['--kubeconfig', kubeconfig, ...args], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   for (const stream of [child.stdout, child.stderr])
     stream?.on('data', (chunk: Buffer) => {
       text += chunk.toString('utf8');

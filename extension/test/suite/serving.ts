@@ -25,7 +25,9 @@ export const serving: readonly SuiteTest[] = [
       assert.equal(statSync(file).mode & 0o077, 0, 'the kubeconfig can be read by others');
       const { status, body } = await ask(file, '/api/v1/nodes');
       assert.equal(status, 200);
-      const { items } = JSON.parse(body) as { readonly items: readonly { readonly metadata: { readonly name: string } }[] };
+      const { items } = JSON.parse(body) as {
+        readonly items: readonly { readonly metadata: { readonly name: string } }[];
+      };
       assert.ok(items.some(({ metadata }) => metadata.name === 'node-1'));
     },
   },
@@ -33,7 +35,8 @@ export const serving: readonly SuiteTest[] = [
     name: 'a new terminal uses the cluster, although a shell start-up file exports another KUBECONFIG',
     async run() {
       const home = mkdtempSync(path.join(tmpdir(), 'home-'));
-      for (const file of ['.bashrc', '.zshrc']) writeFileSync(path.join(home, file), 'export KUBECONFIG=/home/user/.kube/production\n');
+      for (const file of ['.bashrc', '.zshrc'])
+        writeFileSync(path.join(home, file), 'export KUBECONFIG=/home/user/.kube/production\n');
       const settings = vscode.workspace.getConfiguration('terminal.integrated.env');
       const system = process.platform === 'darwin' ? 'osx' : 'linux';
       await settings.update(system, { HOME: home }, vscode.ConfigurationTarget.Global);
@@ -155,7 +158,9 @@ export const serving: readonly SuiteTest[] = [
       const { createServer } = await import('node:net');
       await app.lab.stop();
       const other = createServer();
-      await new Promise<void>((resolve) => other.listen(Number(new URL(before?.server ?? '').port), '127.0.0.1', resolve));
+      await new Promise<void>((resolve) =>
+        other.listen(Number(new URL(before?.server ?? '').port), '127.0.0.1', resolve),
+      );
       // After 300 ms, the extension has tried the port once.
       const subscription = app.lab.onNewCluster(() => setTimeout(() => other.close(), 300));
       await vscode.commands.executeCommand('kubelab.start');
@@ -178,7 +183,10 @@ export const serving: readonly SuiteTest[] = [
       await app.kubectl.stop();
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
       const { port: takenPort } = server.address() as { port: number };
-      await assert.rejects(app.kubectl.start(takenPort), new RegExp(`port ${takenPort} on 127\\.0\\.0\\.1 is taken by another program`));
+      await assert.rejects(
+        app.kubectl.start(takenPort),
+        new RegExp(`port ${takenPort} on 127\\.0\\.0\\.1 is taken by another program`),
+      );
       assert.equal(app.kubectl.served, undefined);
       server.close();
       writeFileSync(path.join(shared, 'holder.pid'), '');
@@ -200,7 +208,11 @@ export const serving: readonly SuiteTest[] = [
       await assert.rejects(ask(file, '/version'), /ECONNREFUSED/);
       assert.equal(app.lab.isRunning, true);
       await vscode.commands.executeCommand('kubelab.reset');
-      assert.equal(app.kubectl.served, undefined, 'a reset must not serve the cluster again after the user stopped that');
+      assert.equal(
+        app.kubectl.served,
+        undefined,
+        'a reset must not serve the cluster again after the user stopped that',
+      );
     },
   },
 ];

@@ -1,6 +1,15 @@
 // Tests the terminal of the simulated computer: its kubectl, and the files that it shares with the workspace.
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -30,7 +39,8 @@ function type(line: string): Promise<string> {
 /** Waits until the terminal has opened a file, and replaces a text in it. */
 async function editOpened(name: string, from: string, to: string): Promise<vscode.TextDocument> {
   const find = (): vscode.TextDocument | undefined =>
-    vscode.window.visibleTextEditors.find(({ document }) => path.basename(document.uri.path).startsWith(name))?.document;
+    vscode.window.visibleTextEditors.find(({ document }) => path.basename(document.uri.path).startsWith(name))
+      ?.document;
   const document = await until(`the tab of ${name}`, find, Boolean);
   assert.ok(document !== undefined);
   const edit = new vscode.WorkspaceEdit();
@@ -105,7 +115,10 @@ export const simulatedTerminal: readonly SuiteTest[] = [
       writeFileSync(file('large.bin'), Buffer.alloc(2_000_000));
       const shown = await type('mkdir up .git; echo x | tee up/a .git/config ../b large.bin');
       assert.match(shown, /leaves out files over 1 MB: large\.bin[^]*up is a symbolic link/);
-      assert.deepEqual([readdirSync(outside), existsSync(file('.git')), read('large.bin').length], [['shop'], false, 2_000_000]);
+      assert.deepEqual(
+        [readdirSync(outside), existsSync(file('.git')), read('large.bin').length],
+        [['shop'], false, 2_000_000],
+      );
 
       const removed = await type('rm name.txt');
       assert.equal(existsSync(file('name.txt')), false);
@@ -117,7 +130,10 @@ export const simulatedTerminal: readonly SuiteTest[] = [
     async run() {
       const port = await freePort();
       await type('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
-      assert.match(await type(`kubectl port-forward web ${port}:80 & sleep 2; curl -s localhost:${port}`), /^0 [^]*Welcome to nginx/);
+      assert.match(
+        await type(`kubectl port-forward web ${port}:80 & sleep 2; curl -s localhost:${port}`),
+        /^0 [^]*Welcome to nginx/,
+      );
       assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /Welcome to nginx/);
     },
   },
@@ -126,7 +142,10 @@ export const simulatedTerminal: readonly SuiteTest[] = [
     async run() {
       const { terminals } = exported().app;
       await vscode.commands.executeCommand('kubelab.reset');
-      assert.match(await type('history | grep -c "k appl[y]"; kubectl get -f map.yaml'), /^1 [^]*\n1\n.*"shop" not found/);
+      assert.match(
+        await type('history | grep -c "k appl[y]"; kubectl get -f map.yaml'),
+        /^1 [^]*\n1\n.*"shop" not found/,
+      );
       terminals.close();
       rmSync(outside, { recursive: true, force: true });
     },
@@ -137,7 +156,11 @@ export const simulatedTerminal: readonly SuiteTest[] = [
       const earlier = [...vscode.window.terminals];
       const config = { extensionIdentifier: EXTENSION_ID, id: 'kubelab.terminal', title: 'Kubelab' };
       await vscode.commands.executeCommand('workbench.action.terminal.newWithProfile', { config });
-      const terminal = await until('the terminal', () => vscode.window.terminals.find((each) => !earlier.includes(each)), Boolean);
+      const terminal = await until(
+        'the terminal',
+        () => vscode.window.terminals.find((each) => !earlier.includes(each)),
+        Boolean,
+      );
       assert.match(await type('test -f my-app.yaml'), /^0 /);
       terminal?.sendText('exit');
       await until('the end', () => terminal?.exitStatus, Boolean);

@@ -9,13 +9,20 @@ import type { SuiteTest } from './suite-test.ts';
 
 const collection = '/api/v1/namespaces/default/configmaps';
 const ref = { plural: 'configmaps', namespace: 'default', name: 'colour' };
-const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(`kubelab.${command}`, ...args);
+const run = (command: string, ...args: readonly unknown[]) =>
+  vscode.commands.executeCommand(`kubelab.${command}`, ...args);
 
 async function setColour(colour: string): Promise<number> {
   const headers = { 'content-type': 'application/apply-patch+yaml' };
   const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ref.name }, data: { colour } });
   const query = { fieldManager: 'test', force: 'true' };
-  const response = await exported().app.lab.call('api', { method: 'PATCH', path: `${collection}/${ref.name}`, query, headers, body });
+  const response = await exported().app.lab.call('api', {
+    method: 'PATCH',
+    path: `${collection}/${ref.name}`,
+    query,
+    headers,
+    body,
+  });
   return Number((response.body as { metadata: { resourceVersion: string } }).metadata.resourceVersion);
 }
 
@@ -46,8 +53,13 @@ export const time: readonly SuiteTest[] = [
       const green = await setColour('green');
       await setColour('blue');
       await acceptAll(run('showHistory', ref));
-      const sides = vscode.workspace.textDocuments.filter(({ uri }) => uri.scheme === 'kubelab-diff' && uri.path.includes('/colour'));
-      assert.deepEqual(sides.map((side) => /changed by you[^]*colour: (\w+)/.exec(side.getText())?.[1]).sort(), ['blue', 'green']);
+      const sides = vscode.workspace.textDocuments.filter(
+        ({ uri }) => uri.scheme === 'kubelab-diff' && uri.path.includes('/colour'),
+      );
+      assert.deepEqual(sides.map((side) => /changed by you[^]*colour: (\w+)/.exec(side.getText())?.[1]).sort(), [
+        'blue',
+        'green',
+      ]);
       await run('fork', { revision: green });
       assert.equal(await colour(), 'green');
       assert.deepEqual(

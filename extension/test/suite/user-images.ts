@@ -25,7 +25,10 @@ export const userImages: readonly SuiteTest[] = [
       const problem = '.kubelab/images/worker.yaml: startTime: must be a duration such as 150ms, 2s or 5m, not 3';
       await until(
         'the error in the output',
-        () => vscode.workspace.textDocuments.filter(({ uri }) => uri.scheme === 'output').map((document) => document.getText()),
+        () =>
+          vscode.workspace.textDocuments
+            .filter(({ uri }) => uri.scheme === 'output')
+            .map((document) => document.getText()),
         (texts) => texts.some((text) => text.includes(problem)),
       );
       // Without its file, this image could not be pulled.

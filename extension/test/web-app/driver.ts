@@ -1,11 +1,19 @@
-// Opens the built page in a browser, and uses its lesson, terminal and editor. `npm run tool -- page` must have run before.
+// Opens the built page in a browser, and uses its lesson, terminal and editor. `npm run tool -- page` must have run
+// before.
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, type BrowserContext, type BrowserContextOptions, type FrameLocator, type Locator, type Page } from 'playwright-core';
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type FrameLocator,
+  type Locator,
+  type Page,
+} from 'playwright-core';
 
 /** Scripts and tests run in the root of the checkout. */
 export const PAGE_FOLDER = path.resolve(process.env['KUBELAB_PAGE'] ?? 'dist/page');
@@ -32,7 +40,11 @@ export async function serveSite(folder = PAGE_FOLDER, caching = 'max-age=600'): 
     readFile(path.join(folder, name)).then(
       (bytes) => {
         sent.push({ name, bytes });
-        const type = name.endsWith('.html') ? 'text/html' : name.endsWith('.js') ? 'text/javascript' : 'application/octet-stream';
+        const type = name.endsWith('.html')
+          ? 'text/html'
+          : name.endsWith('.js')
+            ? 'text/javascript'
+            : 'application/octet-stream';
         response.writeHead(200, { 'content-type': type, 'cache-control': caching }).end(bytes);
       },
       () => response.writeHead(404).end(),
@@ -47,9 +59,15 @@ export async function serveSite(folder = PAGE_FOLDER, caching = 'max-age=600'): 
   };
 }
 
-/** A browser profile with empty storage. Its tabs share that storage. Animations are off, because they cost CPU time. */
+/**
+ * A browser profile with empty storage. Its tabs share that storage. Animations are off, because they cost CPU time.
+ */
 export async function newProfile(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
-  const profile = await browser.newContext({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', ...options });
+  const profile = await browser.newContext({
+    viewport: { width: 1366, height: 768 },
+    reducedMotion: 'reduce',
+    ...options,
+  });
   profile.setDefaultTimeout(TIMEOUT_MS);
   return profile;
 }

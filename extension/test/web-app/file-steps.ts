@@ -21,7 +21,9 @@ export function message({ page }: PageTab, text: string): Locator {
 }
 
 export function fileNames({ page }: PageTab): Promise<string[]> {
-  return page.locator('.files-tab .file-name[title]').evaluateAll((rows) => rows.map((row) => row.getAttribute('title') ?? ''));
+  return page
+    .locator('.files-tab .file-name[title]')
+    .evaluateAll((rows) => rows.map((row) => row.getAttribute('title') ?? ''));
 }
 
 /** Types into the open dialog, and presses Enter. */
@@ -48,7 +50,9 @@ export async function upload(
   open = () => button(tab, 'Upload').click(),
 ): Promise<void> {
   const [chooser] = await Promise.all([tab.page.waitForEvent('filechooser'), open()]);
-  await chooser.setFiles(Object.entries(files).map(([name, content]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })));
+  await chooser.setFiles(
+    Object.entries(files).map(([name, content]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })),
+  );
 }
 
 /** Uploads a manifest, and waits until the editor shows it. */
@@ -57,7 +61,10 @@ export async function openText(tab: PageTab, name: string, text: string): Promis
   await tab.page.getByRole('textbox', { name: `Text of ${name}` }).waitFor();
 }
 
-export async function downloaded({ page }: PageTab, start: () => Promise<void>): Promise<{ name: string; text: string }> {
+export async function downloaded(
+  { page }: PageTab,
+  start: () => Promise<void>,
+): Promise<{ name: string; text: string }> {
   const [file] = await Promise.all([page.waitForEvent('download'), start()]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
 }

@@ -1,4 +1,5 @@
-// Gives a test file Chromium and a server for the built page, and each of its tests a new profile. A failure leaves screenshots in out/.
+// Gives a test file Chromium and a server for the built page, and each of its tests a new profile. A failure leaves
+// screenshots in out/.
 import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core';
 import { afterAll, afterEach, beforeAll } from 'vitest';
 import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';

@@ -33,7 +33,11 @@ export function solutionSteps(solution: string, files: readonly string[]): reado
 /** What the script makes of the text. */
 export function editedText(script: string, file: string, text: string): string {
   const files = { [`/lesson/${file}`]: Buffer.from(text).toString('latin1') };
-  const { stdout, stderr } = runCommand(['sh', '-c', `${runnable(script)}\ncat ${file}`], { files, folder: '/lesson', toolkit: 'gnu' });
+  const { stdout, stderr } = runCommand(['sh', '-c', `${runnable(script)}\ncat ${file}`], {
+    files,
+    folder: '/lesson',
+    toolkit: 'gnu',
+  });
   if (stderr !== '') throw new Error(`${script}: ${stderr}`);
   return Buffer.from(stdout, 'latin1').toString();
 }

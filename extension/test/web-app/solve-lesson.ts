@@ -35,7 +35,10 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
       counts.answers += 1;
     }
     const isLast = index === tasks.length - 1;
-    const passed = isLast || index === lastRequired ? lesson.locator('.banner.passed') : lesson.getByRole('button', { name: 'Next task' });
+    const passed =
+      isLast || index === lastRequired
+        ? lesson.locator('.banner.passed')
+        : lesson.getByRole('button', { name: 'Next task' });
     if (isLast && project !== undefined) await writeSolution(tab, files, project.solved, counts);
     const steps = solutionSteps(solution, Object.keys(files));
     const runButton = lesson.getByRole('button', { name: `Run ${solution.trim()}`, exact: true });
@@ -45,11 +48,14 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
     } else {
       for (const step of steps) {
         counts[step.in] += 1;
-        if (step.in === 'terminal') await runScript(tab, step.script, counts.terminal, step === steps.at(-1) ? passed : undefined);
+        if (step.in === 'terminal')
+          await runScript(tab, step.script, counts.terminal, step === steps.at(-1) ? passed : undefined);
         else {
           await tab.openFile(step.file);
           await page.getByRole('tab').first().click();
-          await (step.in === 'apply' ? tab.apply() : tab.replaceText(editedText(step.script, step.file, await tab.copyText())));
+          await (step.in === 'apply'
+            ? tab.apply()
+            : tab.replaceText(editedText(step.script, step.file, await tab.copyText())));
         }
       }
     }
@@ -63,7 +69,9 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
 /** Turns the reference files at the start of a milestone into those at its end. */
 async function writeSolution(tab: PageTab, start: LessonFolder, solved: LessonFolder, counts: Counts): Promise<void> {
   const removals = Object.keys(start).flatMap((file) => (file in solved ? [] : [`rm ${file}`]));
-  const additions = Object.keys(solved).flatMap((file) => (file in start ? [] : [`mkdir -p $(dirname ${file}); touch ${file}`]));
+  const additions = Object.keys(solved).flatMap((file) =>
+    file in start ? [] : [`mkdir -p $(dirname ${file}); touch ${file}`],
+  );
   const script = [...removals, ...additions].join('\n');
   if (script !== '') await runScript(tab, script, ++counts.terminal, undefined);
   for (const [file, text] of Object.entries(solved)) {
@@ -85,7 +93,10 @@ async function runScript(tab: PageTab, script: string, number: number, passed: L
   const ended = tab.untilTerminalShows(`step ${number} ended`);
   await hurry(
     tab,
-    Promise.race([ended, passed?.waitFor().then(() => tab.lesson.getByText('The cluster is paused for').waitFor()) ?? ended]),
+    Promise.race([
+      ended,
+      passed?.waitFor().then(() => tab.lesson.getByText('The cluster is paused for').waitFor()) ?? ended,
+    ]),
   );
 }
 

@@ -52,7 +52,8 @@ export async function openWebKit(url: string, screenshot: string) {
     if (found === null) throw new Error(`the page shows no ${css} with the text "${text}"`);
     return found;
   };
-  const until = (target: Target): Promise<string> => vi.waitFor(async () => Object.values(await find(target)).join(), PATIENCE);
+  const until = (target: Target): Promise<string> =>
+    vi.waitFor(async () => Object.values(await find(target)).join(), PATIENCE);
   return {
     until,
     run: (inPage: () => void) => post<null>('execute/sync', { script: `(${String(inPage)})()`, args: [] }),
@@ -86,7 +87,11 @@ export async function startDriver(): Promise<string> {
 }
 
 export async function send<T>(method: string, url: string, body?: object): Promise<T> {
-  const response = await fetch(url, { method, signal: AbortSignal.timeout(TIMEOUT_MS), ...(body && { body: JSON.stringify(body) }) });
+  const response = await fetch(url, {
+    method,
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+    ...(body && { body: JSON.stringify(body) }),
+  });
   const { value } = (await response.json()) as { value: T };
   if (!response.ok) throw new Error(`${method} ${url}: ${JSON.stringify(value)}`);
   return value;

@@ -18,7 +18,9 @@ export function untilAddress({ page }: PageTab, address: string): Promise<void> 
 }
 
 function hasFocus(target: Locator): Promise<boolean> {
-  return target.evaluate((element) => element.ownerDocument.hasFocus() && element.contains(element.ownerDocument.activeElement));
+  return target.evaluate(
+    (element) => element.ownerDocument.hasFocus() && element.contains(element.ownerDocument.activeElement),
+  );
 }
 
 export function untilFocused(target: Locator): Promise<void> {

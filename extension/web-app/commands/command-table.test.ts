@@ -33,7 +33,8 @@ test.each(['', 'on &&', '(on', 'count > 1', 'path not in paths', 'on & on'])('re
 test('reads every condition of the extension', () => {
   const clauses = [...JSON.stringify(contributes).matchAll(/"(?:when|enablement)":("(?:\\.|[^"\\])*")/g)];
   expect(clauses.length).toBeGreaterThan(100);
-  for (const [, clause = ''] of clauses) expect(() => holds(JSON.parse(clause) as string, () => undefined)).not.toThrow();
+  for (const [, clause = ''] of clauses)
+    expect(() => holds(JSON.parse(clause) as string, () => undefined)).not.toThrow();
 });
 
 function createTable(): CommandTable {

@@ -1,4 +1,5 @@
-// The commands and context keys of the page, and the choice of commands that a menu or the list on F1 offers now. It draws nothing.
+// The commands and context keys of the page, and the choice of commands that a menu or the list on F1 offers now. It
+// draws nothing.
 import { type Command, moreActions } from '../../commands/command.ts';
 import { Disposable, EventEmitter } from '../values/api-values.ts';
 import { holds } from './when-clause.ts';
@@ -65,7 +66,9 @@ export class CommandTable {
 
   palette(keys: Keys): readonly PaletteItem[] {
     return this.#enabled(keys).flatMap(({ id, title, palette, picker, keywords = '' }) =>
-      palette !== false && this.holds(palette, keys) ? [{ id, label: title, description: picker?.hint ?? '', keywords }] : [],
+      palette !== false && this.holds(palette, keys)
+        ? [{ id, label: title, description: picker?.hint ?? '', keywords }]
+        : [],
     );
   }
 
@@ -75,7 +78,9 @@ export class CommandTable {
       const { id, title } = command;
       const place = menusOf(command).findLast(({ menu, when }) => menu === name && this.holds(when, keys));
       const [group = '', order = '0'] = (place?.group ?? '').replace(/^(navigation|inline)/, '0').split('@');
-      return place === undefined ? [] : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
+      return place === undefined
+        ? []
+        : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
     });
     choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
     const more = name === 'view/item/context' ? this.menu(moreActions.id, keys, ...args) : [];
@@ -85,7 +90,8 @@ export class CommandTable {
   #enabled(keys: Keys): readonly Described[] {
     const isExam = this.holds('kubelab.exam == exam');
     return this.#described.filter(
-      ({ id, enablement, isForExams }) => this.#handlers.has(id) && this.holds(enablement, keys) && (!isExam || isForExams),
+      ({ id, enablement, isForExams }) =>
+        this.#handlers.has(id) && this.holds(enablement, keys) && (!isExam || isForExams),
     );
   }
 }

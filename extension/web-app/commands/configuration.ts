@@ -33,14 +33,19 @@ export async function changeSetting(configuration: api.WorkspaceConfiguration): 
   }));
   const picked = await showQuickPick(items, { title: 'Settings', placeHolder: 'Which setting?', matchOnDetail: true });
   const value = picked && (await askValue(picked.label, settings[picked.label], picked.description));
-  if (picked !== undefined && value !== undefined) await configuration.update(picked.label, value === '' ? undefined : value);
+  if (picked !== undefined && value !== undefined)
+    await configuration.update(picked.label, value === '' ? undefined : value);
 }
 
 async function askValue(title: string, setting: Setting, value: string): Promise<unknown> {
   const { type, description: prompt, enumDescriptions, minimum = 0, maximum = Number.MAX_SAFE_INTEGER } = setting;
   const choices = type === 'boolean' ? [true, false] : setting.enum;
   if (choices !== undefined) {
-    const items = choices.map((choice, index) => ({ label: String(choice), detail: enumDescriptions?.[index] ?? '', choice }));
+    const items = choices.map((choice, index) => ({
+      label: String(choice),
+      detail: enumDescriptions?.[index] ?? '',
+      choice,
+    }));
     return (await showQuickPick(items, { title }))?.choice;
   }
   if (type === 'string')
@@ -51,8 +56,11 @@ async function askValue(title: string, setting: Setting, value: string): Promise
       validateInput: (text) => (/^\S*$/.test(text) ? '' : `${title} must be one word.`),
     });
   if (type === 'array')
-    return (await showInputBox({ title, prompt: `${prompt} Separate them with commas.`, value }))?.split(/[\s,]+/).filter(Boolean);
-  const isAllowed = (number: number): boolean => number >= minimum && number <= maximum && (type === 'number' || Number.isInteger(number));
+    return (await showInputBox({ title, prompt: `${prompt} Separate them with commas.`, value }))
+      ?.split(/[\s,]+/)
+      .filter(Boolean);
+  const isAllowed = (number: number): boolean =>
+    number >= minimum && number <= maximum && (type === 'number' || Number.isInteger(number));
   const rule = `${title} must be a ${type === 'integer' ? 'whole ' : ''}number from ${minimum} to ${maximum}.`;
   const text = await showInputBox({
     title,

@@ -36,13 +36,17 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   commands.offer('kubelab.page.openPlayground', 'Open the Playground', () => places.openPlayground());
   commands.offer('kubelab.page.newTerminal', 'New Terminal', () => places.addTerminal());
   commands.offer('kubelab.page.showOutput', 'Show the Output', () => app.showLog());
-  commands.offer('kubelab.page.showProblems', 'Show Problems', () => commands.execute('workbench.actions.view.problems'));
+  commands.offer('kubelab.page.showProblems', 'Show Problems', () =>
+    commands.execute('workbench.actions.view.problems'),
+  );
   commands.offer('kubelab.page.changeSetting', 'Settings…', () => changeSetting(shell.configuration));
   commands.offer('kubelab.page.switchColours', 'Toggle Light or Dark Theme', () => themes.toggle());
   commands.offer('kubelab.page.switchScreenReader', 'Toggle Screen Reader Mode in the Terminal', () =>
     status.show(`The terminal’s screen reader mode is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
   );
-  commands.offer('kubelab.page.showLicences', 'Show Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
+  commands.offer('kubelab.page.showLicences', 'Show Licences', () =>
+    shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)),
+  );
   askBeforeControlW(frame.terminals.body, (text) => void messages.show('warning', text));
   const wordHint = isMac ? '' : html` · Use <kbd>Ctrl+Backspace</kbd> instead of Ctrl+W`;
   render(
@@ -57,7 +61,12 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
     event.stopPropagation();
     if (document.querySelector('dialog[open]') !== null) return;
     if (event.key === 'F1') run('kubelab.page.showCommands');
-    else frame.cycleFocus(event.shiftKey ? -1 : 1, [debug.element, messages.element, header.element], home.isShown ? home : undefined);
+    else
+      frame.cycleFocus(
+        event.shiftKey ? -1 : 1,
+        [debug.element, messages.element, header.element],
+        home.isShown ? home : undefined,
+      );
   };
   addEventListener('keydown', press, { capture: true });
 }

@@ -1,4 +1,5 @@
-// The list of commands on F1. It has the entries of VS Code's palette and those of the page. Its search also finds the rare commands.
+// The list of commands on F1. It has the entries of VS Code's palette and those of the page. Its search also finds the
+// rare commands.
 import type { App } from '../../app.ts';
 import { rareItems } from '../../commands/palette/pickers.ts';
 import type { SearchedItem } from '../dialogs/matching-items.ts';

@@ -1,4 +1,5 @@
-// Stands for VS Code's debugger, beside the terminal: its toolbar, the typed breakpoints and the Call Stack. Lines have no breakpoints.
+// Stands for VS Code's debugger, beside the terminal: its toolbar, the typed breakpoints and the Call Stack. Lines have
+// no breakpoints.
 import { html, render, type TemplateResult } from 'lit';
 import type * as api from 'vscode';
 import { icon } from '../../../webview/theme/icons.ts';
@@ -81,7 +82,9 @@ export class Debugger {
   async #setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
     this.breakpoints = breakpoints;
     this.#draw();
-    await this.#session?.request('setFunctionBreakpoints', { breakpoints: breakpoints.map(({ functionName: name }) => ({ name })) });
+    await this.#session?.request('setFunctionBreakpoints', {
+      breakpoints: breakpoints.map(({ functionName: name }) => ({ name })),
+    });
   }
 
   #take(event: string): void {

@@ -1,4 +1,5 @@
-// Copies text. A page from plain http or in a frame may lack the clipboard's API; if the older way fails too, the user copies by hand.
+// Copies text. A page from plain http or in a frame may lack the clipboard's API; if the older way fails too, the user
+// copies by hand.
 import { showInputBox } from './input-box.ts';
 
 export const clipboard = {
@@ -13,7 +14,12 @@ export const clipboard = {
       addEventListener('copy', fill);
       const isCopied = document.execCommand('copy');
       removeEventListener('copy', fill);
-      if (!isCopied) await showInputBox({ title: 'Copy this text', prompt: 'The browser does not let the page copy it.', value: text });
+      if (!isCopied)
+        await showInputBox({
+          title: 'Copy this text',
+          prompt: 'The browser does not let the page copy it.',
+          value: text,
+        });
     }
   },
 };

@@ -31,7 +31,10 @@ export function showDialog<Result>(
       resolve(result);
     };
     const draw = (): void =>
-      void render(html`<div class="dialog-body">${at === undefined ? html`<h2>${title}</h2>` : ''}${content(close, draw)}</div>`, dialog);
+      void render(
+        html`<div class="dialog-body">${at === undefined ? html`<h2>${title}</h2>` : ''}${content(close, draw)}</div>`,
+        dialog,
+      );
     dialog.addEventListener('close', () => close());
     dialog.addEventListener('mousedown', (event) => {
       if (event.target !== dialog) return;
@@ -71,8 +74,13 @@ export function cancelOnControlC(close: () => void): (event: KeyboardEvent) => v
 }
 
 function place(dialog: HTMLElement, at: Anchor): void {
-  const { x, y } = at instanceof HTMLElement ? { x: at.getBoundingClientRect().left, y: at.getBoundingClientRect().bottom + 4 } : at;
-  const within = (wanted: number, free: number): string => `${Math.max(MARGIN_PX, Math.min(wanted, free - MARGIN_PX))}px`;
+  const { x, y } =
+    at instanceof HTMLElement ? { x: at.getBoundingClientRect().left, y: at.getBoundingClientRect().bottom + 4 } : at;
+  const within = (wanted: number, free: number): string =>
+    `${Math.max(MARGIN_PX, Math.min(wanted, free - MARGIN_PX))}px`;
   dialog.classList.add('anchored');
-  Object.assign(dialog.style, { left: within(x, innerWidth - dialog.offsetWidth), top: within(y, innerHeight - dialog.offsetHeight) });
+  Object.assign(dialog.style, {
+    left: within(x, innerWidth - dialog.offsetWidth),
+    top: within(y, innerHeight - dialog.offsetHeight),
+  });
 }

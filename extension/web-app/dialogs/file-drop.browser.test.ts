@@ -1,4 +1,5 @@
-// Tests downloads in Chromium, from a server on loopback: the question, and the drop of a file that the browser cannot get.
+// Tests downloads in Chromium, from a server on loopback: the question, and the drop of a file that the browser cannot
+// get.
 import type { IncomingHttpHeaders } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
@@ -13,8 +14,19 @@ const { openPage, profile } = usePage();
 const manifest = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
 
 function tar(files: Readonly<Record<string, string>>): string {
-  const facts = { type: 'file', mode: 0o644, uid: 0, gid: 0, userName: '', groupName: '', target: '', modifiedAt: 0 } as const;
-  const entries = Object.entries(files).map(([name, text]) => writeHeader({ ...facts, name, sizeBytes: text.length }) + padded(text));
+  const facts = {
+    type: 'file',
+    mode: 0o644,
+    uid: 0,
+    gid: 0,
+    userName: '',
+    groupName: '',
+    target: '',
+    modifiedAt: 0,
+  } as const;
+  const entries = Object.entries(files).map(
+    ([name, text]) => writeHeader({ ...facts, name, sizeBytes: text.length }) + padded(text),
+  );
   return entries.join('') + '\0'.repeat(2 * BLOCK_BYTES);
 }
 
@@ -28,7 +40,10 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   const received: IncomingHttpHeaders[] = [];
   const internet = await startLoopbackInternet(({ url, headers }, response) => {
     received.push(headers);
-    response.writeHead(200, { 'set-cookie': 'a=b; Secure; SameSite=None', ...(url === '/open' && { 'access-control-allow-origin': '*' }) });
+    response.writeHead(200, {
+      'set-cookie': 'a=b; Secure; SameSite=None',
+      ...(url === '/open' && { 'access-control-allow-origin': '*' }),
+    });
     response.end(manifest('served'));
   });
   onTestFinished(() => internet.close());
@@ -66,7 +81,10 @@ test('clones from a dropped archive, and installs a chart from a trusted name', 
     tar({ 'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n', 'web/templates/a.yaml': manifest('chart') }),
   );
   const urls = ['https://github.com/me/charts/releases/download/v1/web-1.0.0.tgz'];
-  const index = JSON.stringify({ apiVersion: 'v1', entries: { web: [{ apiVersion: 'v2', name: 'web', version: '1.0.0', urls }] } });
+  const index = JSON.stringify({
+    apiVersion: 'v1',
+    entries: { web: [{ apiVersion: 'v2', name: 'web', version: '1.0.0', urls }] },
+  });
   const requested: string[] = [];
   await (await profile({ serviceWorkers: 'block' })).route(/^https:/, (route) => {
     requested.push(route.request().url());

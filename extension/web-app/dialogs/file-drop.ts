@@ -36,7 +36,10 @@ export async function askForFile(wanted: WantedFile): Promise<Uint8Array | undef
 }
 
 /** A text says what is wrong. */
-async function readOne([file, other]: readonly File[], { maxMegabytes, check }: WantedFile): Promise<Uint8Array | string> {
+async function readOne(
+  [file, other]: readonly File[],
+  { maxMegabytes, check }: WantedFile,
+): Promise<Uint8Array | string> {
   if (file === undefined || other !== undefined) return 'Drop exactly one file from your computer.';
   if (file.size > maxMegabytes * 1e6) return `${file.name} is larger than ${maxMegabytes} MB.`;
   const buffer = await file.arrayBuffer().catch(() => undefined);

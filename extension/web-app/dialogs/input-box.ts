@@ -5,7 +5,14 @@ import type * as api from 'vscode';
 import { showDialog } from './dialog.ts';
 
 export function showInputBox(options: api.InputBoxOptions = {}): Promise<string | undefined> {
-  const { title = 'Type a value', prompt = '', placeHolder = '', value = '', valueSelection = [0, value.length], validateInput } = options;
+  const {
+    title = 'Type a value',
+    prompt = '',
+    placeHolder = '',
+    value = '',
+    valueSelection = [0, value.length],
+    validateInput,
+  } = options;
   let text = value;
   let problem = '';
   const select = (field?: Element): void =>

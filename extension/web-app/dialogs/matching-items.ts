@@ -8,7 +8,10 @@ export interface SearchedItem extends api.QuickPickItem {
   readonly keywords?: string;
 }
 
-/** An item must contain all words. The exact label comes first, then labels that begin with the text, then those that contain it. */
+/**
+ * An item must contain all words. The exact label comes first, then labels that begin with the text, then those that
+ * contain it.
+ */
 export function matchingItems<Item extends SearchedItem>(
   items: readonly Item[],
   typed: string,
@@ -24,7 +27,9 @@ export function matchingItems<Item extends SearchedItem>(
     .trim();
   if (text === '') return items.filter(({ needsSearch }) => needsSearch !== true);
   const matches = ({ label, description, detail, keywords, alwaysShow }: Item): boolean => {
-    const searched = [label, keywords, matchOnDescription ? description : '', matchOnDetail ? detail : ''].join(' ').toLowerCase();
+    const searched = [label, keywords, matchOnDescription ? description : '', matchOnDetail ? detail : '']
+      .join(' ')
+      .toLowerCase();
     return alwaysShow === true || text.split(/\s+/).every((word) => searched.includes(word));
   };
   const rank = (item: Item): number => {

@@ -10,7 +10,9 @@ export async function showMenu(title: string, all: readonly Choice[], at: Anchor
   const choices = shortMenu(all, (label, rest) => ({ label, group: label, run: () => showMenu(title, rest, at) }));
   const chosen = await showDialog<Choice>(
     title,
-    (close) => html`<div role="menu" aria-label=${title} @keydown=${move} @contextmenu=${(event: Event) => event.preventDefault()}>
+    (
+      close,
+    ) => html`<div role="menu" aria-label=${title} @keydown=${move} @contextmenu=${(event: Event) => event.preventDefault()}>
       ${choices.map(
         (choice, index) => html`${index > 0 && choice.group !== choices[index - 1]?.group ? html`<hr>` : ''}
           <button role="menuitem" ?autofocus=${index === 0} @click=${() => close(choice)}>${choice.label}</button>`,

@@ -29,7 +29,8 @@ export class Messages {
     this.element.setAttribute('aria-label', 'Messages');
     this.element.setAttribute('aria-live', 'polite');
     this.element.addEventListener('focusin', ({ relatedTarget }) => {
-      if (relatedTarget instanceof HTMLElement && !this.element.contains(relatedTarget)) this.#focusedBefore = relatedTarget;
+      if (relatedTarget instanceof HTMLElement && !this.element.contains(relatedTarget))
+        this.#focusedBefore = relatedTarget;
     });
   }
 
@@ -40,7 +41,8 @@ export class Messages {
     if (options?.modal === true) return askQuestion(text, options.detail ?? '', buttons);
     return new Promise((answer) => {
       const message = { level, text, buttons, answer };
-      const expire = (): void => (this.element.matches(':hover, :focus-within') ? void setTimeout(expire, INFO_MS) : this.#close(message));
+      const expire = (): void =>
+        this.element.matches(':hover, :focus-within') ? void setTimeout(expire, INFO_MS) : this.#close(message);
       this.#add(message);
       if (level === 'info') setTimeout(expire, buttons.length === 0 ? INFO_MS : 3 * INFO_MS);
       // The editor goes on showing these problems, and knows when they are corrected.
@@ -52,7 +54,12 @@ export class Messages {
 
   /** Shows that work goes on, until it is disposed. */
   showWork(text: string, cancel: (() => void) | undefined): { update(text: string): void; dispose(): void } {
-    const message: Message = { level: 'loading', text, buttons: cancel ? ['Cancel'] : [], answer: (button) => button && cancel?.() };
+    const message: Message = {
+      level: 'loading',
+      text,
+      buttons: cancel ? ['Cancel'] : [],
+      answer: (button) => button && cancel?.(),
+    };
     this.#add(message);
     return {
       update: (next) => {
@@ -65,7 +72,8 @@ export class Messages {
 
   /** Closes the errors with buttons, such as Restart. In another place, those would act on the wrong cluster. */
   closeErrors(): void {
-    for (const message of this.#messages) if (message.level === 'error' && message.buttons.length > 0) this.#close(message);
+    for (const message of this.#messages)
+      if (message.level === 'error' && message.buttons.length > 0) this.#close(message);
   }
 
   withdraw(text: string): void {
@@ -82,7 +90,8 @@ export class Messages {
     const hadFocus = this.element.contains(document.activeElement);
     this.#messages = this.#messages.filter((other) => other !== message);
     this.#draw();
-    if (hadFocus && !this.element.contains(document.activeElement)) (this.element.querySelector('button') ?? this.#focusedBefore)?.focus();
+    if (hadFocus && !this.element.contains(document.activeElement))
+      (this.element.querySelector('button') ?? this.#focusedBefore)?.focus();
     message.answer(button);
   }
 

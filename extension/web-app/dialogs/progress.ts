@@ -13,7 +13,9 @@ export function createProgress(messages: Messages, status: StatusLine): typeof a
       cancels.fire();
     };
     const shown =
-      location === ProgressLocation.Notification ? messages.showWork(title, cancellable ? cancel : undefined) : status.showWork(title);
+      location === ProgressLocation.Notification
+        ? messages.showWork(title, cancellable ? cancel : undefined)
+        : status.showWork(title);
     try {
       return await task({ report: ({ message }) => shown.update(message ? `${title}: ${message}` : title) }, token);
     } finally {

@@ -32,7 +32,12 @@ export async function startEarly() {
   const header = new Header({ run: (...call) => run(...call), themes, isEmbedded: isEmbedded() });
   header.update({ problem: store.problem });
   store.onDidChangeProblem(() => header.update({ problem: store.problem }));
-  const html = pageHtml({ title: 'Home', nonce: hexOf(crypto.getRandomValues(new Uint8Array(16))), cspSource: 'data:', script });
+  const html = pageHtml({
+    title: 'Home',
+    nonce: hexOf(crypto.getRandomValues(new Uint8Array(16))),
+    cspSource: 'data:',
+    script,
+  });
   const hasUnreadWork = (): boolean =>
     store.unreadableKeys.length > 0 || (!store.isConnected && !['blocked', undefined].includes(store.problem?.type));
   const savedState = (): ToHome => ({

@@ -1,4 +1,5 @@
-// The bar at the top of the page: Home's pages, the user's current work, and the buttons for commands, colours and sharing.
+// The bar at the top of the page: Home's pages, the user's current work, and the buttons for commands, colours and
+// sharing.
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { hashOf, readRoute } from '../../../webview/home/routes.ts';
 import { icon } from '../../../webview/theme/icons.ts';

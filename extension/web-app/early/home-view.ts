@@ -1,4 +1,5 @@
-// Home and the manual in the web app: frames that cover the workbench. They work before the extension has loaded, and other wishes wait.
+// Home and the manual in the web app: frames that cover the workbench. They work before the extension has loaded, and
+// other wishes wait.
 import type { FromHome, ToHome } from '../../../webview/home/protocol.ts';
 import { Emitter } from '../../lab/emitter.ts';
 import { homePageType } from '../../window/registry.ts';

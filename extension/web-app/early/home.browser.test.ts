@@ -1,4 +1,5 @@
-// Tests Home in the built page in Chromium: its first bytes, its addresses, lasting storage, and reloads without a server.
+// Tests Home in the built page in Chromium: its first bytes, its addresses, lasting storage, and reloads without a
+// server.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -19,47 +20,51 @@ async function holdPacks({ page }: PageTab): Promise<() => void> {
   return release;
 }
 
-test('Home works within 400 KB for a new and a returning learner, and an early click opens its step', needsPage, async () => {
-  const { url, sent } = await site();
-  const tab = new PageTab(await (await profile({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage());
-  const { page, home } = tab;
-  await page.addInitScript('StorageManager.prototype.persist = async () => !(window.hasAsked = true);');
-  let release = await holdPacks(tab);
-  await page.goto(url);
-  await home.getByRole('link', { name: /^CKAD/ }).click();
-  await untilAddress(tab, '#/paths/ckad');
-  await audit(tab, 'a path');
-  await page.goBack();
-  await home.getByRole('link', { name: 'Start lesson 1' }).click();
-  await page.getByText('Loading…').waitFor();
-  await audit(tab, 'the first visit');
-  expect(sent.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(400_000);
-  release();
-  await tab.untilTerminalShows('what-a-cluster-is $');
-  await page.goBack();
-  await home.getByRole('heading', { level: 1 }).waitFor();
-  await page.goForward();
-  await untilAddress(tab, LESSON_1);
-  expect(await page.evaluate('window.hasAsked')).toBeUndefined();
-  await solveLesson(tab, 'walkthroughs/lessons/01-what-a-cluster-is');
-  expect((await downloaded(tab, () => button(tab, 'Save a Copy').click())).text).toContain('what-a-cluster-is');
-  expect(await page.evaluate('window.hasAsked')).toBe(true);
-  await tab.press(/^Start next/);
-  await untilAddress(tab, '#/lesson/tour');
-  await tab.untilTerminalShows('tour $');
-  await tab.type('kubectl create configmap kept');
-  await tab.untilTerminalShows('kept created');
+test(
+  'Home works within 400 KB for a new and a returning learner, and an early click opens its step',
+  needsPage,
+  async () => {
+    const { url, sent } = await site();
+    const tab = new PageTab(await (await profile({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage());
+    const { page, home } = tab;
+    await page.addInitScript('StorageManager.prototype.persist = async () => !(window.hasAsked = true);');
+    let release = await holdPacks(tab);
+    await page.goto(url);
+    await home.getByRole('link', { name: /^CKAD/ }).click();
+    await untilAddress(tab, '#/paths/ckad');
+    await audit(tab, 'a path');
+    await page.goBack();
+    await home.getByRole('link', { name: 'Start lesson 1' }).click();
+    await page.getByText('Loading…').waitFor();
+    await audit(tab, 'the first visit');
+    expect(sent.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(400_000);
+    release();
+    await tab.untilTerminalShows('what-a-cluster-is $');
+    await page.goBack();
+    await home.getByRole('heading', { level: 1 }).waitFor();
+    await page.goForward();
+    await untilAddress(tab, LESSON_1);
+    expect(await page.evaluate('window.hasAsked')).toBeUndefined();
+    await solveLesson(tab, 'walkthroughs/lessons/01-what-a-cluster-is');
+    expect((await downloaded(tab, () => button(tab, 'Save a Copy').click())).text).toContain('what-a-cluster-is');
+    expect(await page.evaluate('window.hasAsked')).toBe(true);
+    await tab.press(/^Start next/);
+    await untilAddress(tab, '#/lesson/tour');
+    await tab.untilTerminalShows('tour $');
+    await tab.type('kubectl create configmap kept');
+    await tab.untilTerminalShows('kept created');
 
-  await goTo(tab, 'Home');
-  release = await holdPacks(tab);
-  await page.reload();
-  await home.locator('.continue-box .button').click();
-  await audit(tab, 'a later visit');
-  release();
-  await tab.type('kubectl get configmaps -o name');
-  await tab.untilTerminalShows('configmap/kept');
-  expect(tab.errors).toEqual([]);
-});
+    await goTo(tab, 'Home');
+    release = await holdPacks(tab);
+    await page.reload();
+    await home.locator('.continue-box .button').click();
+    await audit(tab, 'a later visit');
+    release();
+    await tab.type('kubectl get configmaps -o name');
+    await tab.untilTerminalShows('configmap/kept');
+    expect(tab.errors).toEqual([]);
+  },
+);
 
 test('after an update, the newest complete release opens a new lesson without its server', needsPage, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-offline-'));
@@ -72,7 +77,9 @@ test('after an update, the newest complete release opens a new lesson without it
     await openPage(`${server.url}other/index.html#/exams`),
   ];
   for (const { page } of [tab, other])
-    await page.waitForFunction(() => navigator.serviceWorker.controller?.scriptURL === new URL('kubelab-offline.js', location.href).href);
+    await page.waitForFunction(
+      () => navigator.serviceWorker.controller?.scriptURL === new URL('kubelab-offline.js', location.href).href,
+    );
   const publish = (before: string, after: string): Promise<unknown> => {
     for (const file of ['index.html', 'kubelab-offline.js'].map((name) => path.join(folder, name)))
       writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));

@@ -47,7 +47,12 @@ export class ManualView {
       // A teacher's page has no pictures.
       const pictures = Object.entries(manual.pictures).filter(([name]) => shippedFiles().sizes.has(pictureFile(name)));
       this.#manual = { ...manual, pictures: Object.fromEntries(pictures) };
-      frame.html = pageHtml({ title: 'Manual', nonce: hexOf(crypto.getRandomValues(new Uint8Array(16))), cspSource: 'data:', script });
+      frame.html = pageHtml({
+        title: 'Manual',
+        nonce: hexOf(crypto.getRandomValues(new Uint8Array(16))),
+        cspSource: 'data:',
+        script,
+      });
       frame.element.replaceChildren();
       frame.load();
       if (frame.element.offsetParent !== null) frame.focus();
@@ -62,7 +67,8 @@ export class ManualView {
     if (message.type === 'open') this.#onOpen(hashOf({ page: 'manual', place: message.place }));
     if (message.type === 'start') this.#onOpen(message.route);
     if (message.type === 'title') this.#header.update({ manualTitle: message.title });
-    if (message.type === 'picture') this.#post({ ...message, url: await shippedText(pictureFile(message.name)).catch(() => undefined) });
+    if (message.type === 'picture')
+      this.#post({ ...message, url: await shippedText(pictureFile(message.name)).catch(() => undefined) });
     if (message.type !== 'ready' || this.#manual === undefined) return;
     this.#post({ type: 'manual', manual: this.#manual, host: 'web', address: servedAddress() });
     this.#postPlace();

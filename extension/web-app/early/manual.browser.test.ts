@@ -1,4 +1,5 @@
-// Tests the manual in the built page in Chromium: what it loads, its search, its addresses, and the single file on a phone.
+// Tests the manual in the built page in Chromium: what it loads, its search, its addresses, and the single file on a
+// phone.
 import { expect, test } from 'vitest';
 import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 import { audit, goTo, untilAddress, untilFocused } from '../../test/web-app/window.ts';

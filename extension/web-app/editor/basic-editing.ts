@@ -27,7 +27,15 @@ const caretOnFocus = EditorView.domEventObservers({
   },
 });
 
-export function basicEditing({ name, languageId, isEditable }: { name: string; languageId: string; isEditable: boolean }): Extension {
+export function basicEditing({
+  name,
+  languageId,
+  isEditable,
+}: {
+  name: string;
+  languageId: string;
+  isEditable: boolean;
+}): Extension {
   const keys = isEditable ? 'Tab indents. To leave the editor, press Escape and then Tab.' : 'Read-only.';
   return [
     lineNumbers(),

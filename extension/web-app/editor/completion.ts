@@ -18,11 +18,17 @@ export function completion(context: EditorContext): Extension {
   return autocompletion({ override: [(question) => complete(context, question)], icons: false });
 }
 
-async function complete({ languages, document }: EditorContext, question: CompletionContext): Promise<CompletionResult | null> {
+async function complete(
+  { languages, document }: EditorContext,
+  question: CompletionContext,
+): Promise<CompletionResult | null> {
   const { state, pos, explicit } = question;
   if (!explicit && question.matchBefore(/[\w.]/) === null) return null;
   const answers = await languages.ask('completion', document, (provider, asked) =>
-    provider.provideCompletionItems(asked, positionIn(state.doc, pos), NO_CANCELLATION, { triggerKind: 0, triggerCharacter: undefined }),
+    provider.provideCompletionItems(asked, positionIn(state.doc, pos), NO_CANCELLATION, {
+      triggerKind: 0,
+      triggerCharacter: undefined,
+    }),
   );
   const items = answers.flatMap((answer) => (Array.isArray(answer) ? answer : answer.items));
   const range = items[0]?.range;
@@ -51,10 +57,22 @@ function optionOf(item: api.CompletionItem, rest: number): Completion {
 }
 
 /** Like VS Code, it indents further lines as far as the line of the cursor. */
-function insert(view: EditorView, item: api.CompletionItem, change: { from: number; to: number; insert: string }): void {
+function insert(
+  view: EditorView,
+  item: api.CompletionItem,
+  change: { from: number; to: number; insert: string },
+): void {
   const { doc } = view.state;
   const indent = /^ */.exec(doc.sliceString(doc.lineAt(change.from).from, change.from))?.[0] ?? '';
-  const others = (item.additionalTextEdits ?? []).map(({ range, newText }) => ({ ...offsetsIn(doc, range), insert: newText }));
+  const others = (item.additionalTextEdits ?? []).map(({ range, newText }) => ({
+    ...offsetsIn(doc, range),
+    insert: newText,
+  }));
   const changes = view.state.changes([...others, { ...change, insert: change.insert.replaceAll('\n', `\n${indent}`) }]);
-  view.dispatch({ changes, selection: { anchor: changes.mapPos(change.to, 1) }, scrollIntoView: true, userEvent: 'input.complete' });
+  view.dispatch({
+    changes,
+    selection: { anchor: changes.mapPos(change.to, 1) },
+    scrollIntoView: true,
+    userEvent: 'input.complete',
+  });
 }

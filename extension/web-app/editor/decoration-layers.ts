@@ -1,4 +1,5 @@
-// Decorations that arrive from outside the editor's state, each set under a key. They move with the text until they are replaced.
+// Decorations that arrive from outside the editor's state, each set under a key. They move with the text until they are
+// replaced.
 import { type Range, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 

@@ -15,7 +15,11 @@ export function showDifferences(view: EditorView, before: readonly string[]): nu
   const edits = findEdits(before, doc.toJSON());
   const decorations = edits.flatMap(({ from, to, newFrom, newTo }) => {
     const isAtEnd = newFrom >= doc.lines;
-    const removed = Decoration.widget({ widget: new RemovedLines(before.slice(from, to)), block: true, side: isAtEnd ? 1 : -1 });
+    const removed = Decoration.widget({
+      widget: new RemovedLines(before.slice(from, to)),
+      block: true,
+      side: isAtEnd ? 1 : -1,
+    });
     const added = Array.from({ length: newTo - newFrom }, (_, index) => doc.line(newFrom + index + 1));
     return [
       ...(to > from ? [removed.range(isAtEnd ? doc.length : doc.line(newFrom + 1).from)] : []),
@@ -24,7 +28,9 @@ export function showDifferences(view: EditorView, before: readonly string[]): nu
     ];
   });
   setLayer(view, 'differences', decorations);
-  const telling = edits.find(({ from, to }) => from === to || !before.slice(from, to).every((line) => COUNTER.test(line)));
+  const telling = edits.find(
+    ({ from, to }) => from === to || !before.slice(from, to).every((line) => COUNTER.test(line)),
+  );
   return (telling ?? edits[0])?.newFrom;
 }
 
@@ -38,7 +44,8 @@ class RemovedLines extends WidgetType {
 
   toDOM(): HTMLElement {
     const block = elementWith('removed-lines');
-    for (const line of this.#lines) block.append(Object.assign(document.createElement('del'), { textContent: line || ' ' }));
+    for (const line of this.#lines)
+      block.append(Object.assign(document.createElement('del'), { textContent: line || ' ' }));
     return block;
   }
 }

@@ -47,7 +47,8 @@ export function editorPane(pane: Pane): TemplateResult {
   const keys = {
     capture: true,
     handleEvent(event: KeyboardEvent): void {
-      const act = event.key === 'Enter' ? main?.run : event.key === 's' ? () => activeTab.editor.document.save() : undefined;
+      const act =
+        event.key === 'Enter' ? main?.run : event.key === 's' ? () => activeTab.editor.document.save() : undefined;
       if (act === undefined || !(event.ctrlKey || event.metaKey) || event.altKey) return;
       event.preventDefault();
       attempt(host, act);
@@ -82,14 +83,21 @@ function tabName({ tabs, activeTab, select, close }: Pane, tab: EditorTab): Temp
   </span>`;
 }
 
-function mainAction({ activeTab, documents, host, close }: Pane): { label: string; icon: 'play' | 'check'; run(): unknown } | undefined {
+function mainAction({
+  activeTab,
+  documents,
+  host,
+  close,
+}: Pane): { label: string; icon: 'play' | 'check'; run(): unknown } | undefined {
   const { document } = activeTab.editor;
   const { uri } = document;
   if (!documents.isEditable(document) || document.isUntitled) return undefined;
   if (isEditedCopy(uri.path)) return { label: 'Save and close', icon: 'check', run: () => close(activeTab) };
   if (uri.scheme !== 'file') return { label: 'Save', icon: 'check', run: () => document.save() };
   const isManifest = host.holds(CAN_APPLY, menuKeys(uri)) && activeTab.original === undefined;
-  return isManifest ? { label: 'Apply', icon: 'play', run: () => host.executeCommand('kubelab.applyFile', uri) } : undefined;
+  return isManifest
+    ? { label: 'Apply', icon: 'play', run: () => host.executeCommand('kubelab.applyFile', uri) }
+    : undefined;
 }
 
 function note({ activeTab, documents, close }: Pane): TemplateResult | undefined {
@@ -100,7 +108,8 @@ function note({ activeTab, documents, close }: Pane): TemplateResult | undefined
     label,
   } = activeTab;
   const line = (content: unknown) => html`<p class="editor-note">${content}</p>`;
-  if (original !== undefined) return line(original.getText() === document.getText() ? 'There are no differences.' : legendOf(label));
+  if (original !== undefined)
+    return line(original.getText() === document.getText() ? 'There are no differences.' : legendOf(label));
   if (!documents.isEditable(document)) return line('Read-only');
   if (document.uri.scheme !== 'file' && !document.isUntitled)
     return line(document.isDirty ? 'Your changes are not in the cluster yet.' : 'This text updates with the cluster.');
@@ -109,7 +118,9 @@ function note({ activeTab, documents, close }: Pane): TemplateResult | undefined
     document.edit([{ range: new Range(0, 0, document.lineCount, 0), newText: firstText }]);
     return close(activeTab);
   };
-  return line(html`The terminal is waiting for this file. <button class="link" @click=${cancel}>Cancel the edit</button>`);
+  return line(
+    html`The terminal is waiting for this file. <button class="link" @click=${cancel}>Cancel the edit</button>`,
+  );
 }
 
 /** The title of a comparison names its sides, as in `web: in the cluster ↔ after Apply`. */
@@ -129,5 +140,8 @@ function showActions({ host, activeTab: { editor } }: Pane, { currentTarget }: E
   }));
   const save = (): void => download(nameOf(document.uri.path), new TextEncoder().encode(document.getText()));
   const keys = { ...menuKeys(document.uri), editorHasSelection: !selection.isEmpty };
-  host.showMenu('editor/context', currentTarget as HTMLElement, keys, document.uri, [...own, { label: 'Download', run: save }]);
+  host.showMenu('editor/context', currentTarget as HTMLElement, keys, document.uri, [
+    ...own,
+    { label: 'Download', run: save },
+  ]);
 }

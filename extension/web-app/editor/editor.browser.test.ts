@@ -8,7 +8,8 @@ import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 
 const { openPage } = usePage();
 const withTypo = readFileSync(new URL('../../../walkthroughs/samples/deployment.yaml', import.meta.url), 'utf8');
-const paint = (colour: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: paint\ndata:\n  colour: ${colour}\n`;
+const paint = (colour: string): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: paint\ndata:\n  colour: ${colour}\n`;
 
 async function expectAccessible({ page }: PageTab): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -57,45 +58,50 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   expect(tab.errors).toEqual([]);
 });
 
-test('finds and renames a Secret in a closed file, edits its value, and saves it from the cluster', needsPage, async () => {
-  const tab = await ready(openPage('#/playground'));
-  const { keyboard } = tab.page;
-  const pod = 'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
-  await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
-  await openText(
-    tab,
-    'login.yaml',
-    `${paint('red')}---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: login\ndata:\n  password: eA==\n`,
-  );
-  const rows = tab.page.locator('dialog[open]').getByRole('option');
-  await tab.editor.press('ControlOrMeta+Shift+O');
-  await expect.poll(() => rows.allInnerTexts()).toEqual(['ConfigMap paint', 'Secret login']);
-  await answer(tab, 'Secret');
-  await runCommand(tab, 'Edit Secret as Text');
-  await rows.filter({ hasText: 'password' }).click();
-  await tab.page.getByText('The value of password').waitFor();
-  await answer(tab, 'tulip');
-  await rows.filter({ hasText: '5 characters' }).waitFor();
-  await keyboard.press('Escape');
-  expect(await tab.editorText()).toContain('password: dHVsaXA=');
-  await tab.editor.getByText('name: login').click();
-  await keyboard.press('End');
-  await keyboard.press('F2');
-  await answer(tab, 'account');
-  await expect.poll(() => tab.editorText()).toContain('name: account');
-  await keyboard.press('ControlOrMeta+Enter');
-  await tab.editor.getByText('name: account').click();
-  await keyboard.press('End');
-  await keyboard.press('Shift+F12');
-  await rows.filter({ hasText: 'reader.yaml:11' }).click();
-  await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
-  await runCommand(tab, 'Save as Manifest');
-  await rows.filter({ hasText: 'paint' }).click();
-  await tab.page.getByText('The name of the new file.').waitFor();
-  await keyboard.press('Enter');
-  await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();
-  expect(tab.errors).toEqual([]);
-});
+test(
+  'finds and renames a Secret in a closed file, edits its value, and saves it from the cluster',
+  needsPage,
+  async () => {
+    const tab = await ready(openPage('#/playground'));
+    const { keyboard } = tab.page;
+    const pod =
+      'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
+    await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
+    await openText(
+      tab,
+      'login.yaml',
+      `${paint('red')}---\napiVersion: v1\nkind: Secret\nmetadata:\n  name: login\ndata:\n  password: eA==\n`,
+    );
+    const rows = tab.page.locator('dialog[open]').getByRole('option');
+    await tab.editor.press('ControlOrMeta+Shift+O');
+    await expect.poll(() => rows.allInnerTexts()).toEqual(['ConfigMap paint', 'Secret login']);
+    await answer(tab, 'Secret');
+    await runCommand(tab, 'Edit Secret as Text');
+    await rows.filter({ hasText: 'password' }).click();
+    await tab.page.getByText('The value of password').waitFor();
+    await answer(tab, 'tulip');
+    await rows.filter({ hasText: '5 characters' }).waitFor();
+    await keyboard.press('Escape');
+    expect(await tab.editorText()).toContain('password: dHVsaXA=');
+    await tab.editor.getByText('name: login').click();
+    await keyboard.press('End');
+    await keyboard.press('F2');
+    await answer(tab, 'account');
+    await expect.poll(() => tab.editorText()).toContain('name: account');
+    await keyboard.press('ControlOrMeta+Enter');
+    await tab.editor.getByText('name: account').click();
+    await keyboard.press('End');
+    await keyboard.press('Shift+F12');
+    await rows.filter({ hasText: 'reader.yaml:11' }).click();
+    await expect.poll(() => tab.editorText()).toMatch(/kind: Pod[^]*name: account/);
+    await runCommand(tab, 'Save as Manifest');
+    await rows.filter({ hasText: 'paint' }).click();
+    await tab.page.getByText('The name of the new file.').waitFor();
+    await keyboard.press('Enter');
+    await tab.page.getByRole('textbox', { name: 'Text of paint-configmap.yaml' }).waitFor();
+    expect(tab.errors).toEqual([]);
+  },
+);
 
 test('inserts a whole object with linked names, and renames its label', needsPage, async () => {
   const tab = await ready(openPage('#/playground'));
@@ -129,7 +135,10 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   expect(await tab.editorText()).not.toContain('typed');
   await expectAccessible(tab);
 
-  for (const [end, printed] of Object.entries({ 'Cancel the edit': 'Edit cancelled', 'Save and close': 'configmap/paint edited' })) {
+  for (const [end, printed] of Object.entries({
+    'Cancel the edit': 'Edit cancelled',
+    'Save and close': 'configmap/paint edited',
+  })) {
     await tab.type('kubectl edit cm paint');
     await button(tab, end).waitFor();
     await edit('red', 'green');

@@ -26,7 +26,11 @@ export class Editors {
   readonly #tabChanges = new EventEmitter<TabChange>();
   readonly #shows = new EventEmitter<{ readonly preserveFocus: boolean }>();
   readonly #editorChanges = new EventEmitter<TextEditor | undefined>();
-  readonly #selectionChanges = new EventEmitter<{ textEditor: TextEditor; selections: readonly Selection[]; kind: number }>();
+  readonly #selectionChanges = new EventEmitter<{
+    textEditor: TextEditor;
+    selections: readonly Selection[];
+    kind: number;
+  }>();
   #tabs: readonly EditorTab[] = [];
   /** The same tabs. The last one is in front. */
   #byUse: readonly EditorTab[] = [];
@@ -81,7 +85,8 @@ export class Editors {
     } of closing) {
       if (!document.isDirty || this.#tabsOf(document).some((tab) => !closing.includes(tab))) continue;
       const isSaved = document.uri.scheme === 'file' && (await document.save());
-      if (!isSaved && !(await this.#services.host.confirm(`Your changes to ${label} are not saved.`, 'Discard Them'))) return false;
+      if (!isSaved && !(await this.#services.host.confirm(`Your changes to ${label} are not saved.`, 'Discard Them')))
+        return false;
     }
     this.#remove(closing);
     return true;
@@ -137,7 +142,9 @@ export class Editors {
   #createTab(label: string, document: TextDocument, original: TextDocument | undefined): EditorTab {
     const showPlace = (uri: Uri, selection: Range) => this.show(uri, { selection });
     const editor = new TextEditor({ ...this.#services, document, showPlace }, original);
-    editor.onDidChangeSelection((kind) => this.#selectionChanges.fire({ textEditor: editor, selections: [editor.selection], kind }));
+    editor.onDidChangeSelection((kind) =>
+      this.#selectionChanges.fire({ textEditor: editor, selections: [editor.selection], kind }),
+    );
     return {
       label,
       editor,
@@ -170,7 +177,8 @@ export class Editors {
     const used = this.#tabs.flatMap(({ editor, original }) => [editor.document, original]);
     for (const { editor, original } of closed) {
       editor.dispose();
-      for (const each of [editor.document, original]) if (each !== undefined && !used.includes(each)) this.#services.documents.close(each);
+      for (const each of [editor.document, original])
+        if (each !== undefined && !used.includes(each)) this.#services.documents.close(each);
     }
     if (hadFocus) this.focus();
   }
@@ -187,7 +195,10 @@ export class Editors {
     const select = (tab: EditorTab): void => this.#bringToFront(tab, { changed: [tab] });
     this.element.style.setProperty('--editor-lines', String(this.active?.document.lineCount ?? 0));
     const { tabs, activeTab } = this;
-    render(activeTab && editorPane({ ...this.#services, tabs, activeTab, select, close: (tab) => this.close(tab) }), this.element);
+    render(
+      activeTab && editorPane({ ...this.#services, tabs, activeTab, select, close: (tab) => this.close(tab) }),
+      this.element,
+    );
     requestAnimationFrame(() => revealName(this.element));
   }
 

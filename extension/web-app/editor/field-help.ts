@@ -6,12 +6,18 @@ import { type EditorContext, offsetsIn, positionIn } from './editor-context.ts';
 import { markdownElement } from './markdown-view.ts';
 
 /** The tooltip for the mouse, and `explain`, which shows it at the cursor. */
-export function fieldHover(context: EditorContext): { readonly extension: Extension; explain(view: EditorView): Promise<void> } {
+export function fieldHover(context: EditorContext): {
+  readonly extension: Extension;
+  explain(view: EditorView): Promise<void>;
+} {
   let prepared: Tooltip | null = null;
   return {
-    extension: hoverTooltip((view, offset) => prepared ?? (isOverLenses(view) ? null : tooltipAt(context, view.state, offset)), {
-      hideOnChange: true,
-    }),
+    extension: hoverTooltip(
+      (view, offset) => prepared ?? (isOverLenses(view) ? null : tooltipAt(context, view.state, offset)),
+      {
+        hideOnChange: true,
+      },
+    ),
     // CodeMirror drops a pending tooltip at any update, such as new CodeLenses. So it gets one that is complete.
     async explain(view) {
       const { state } = view;
@@ -30,13 +36,19 @@ function isOverLenses({ contentDOM }: EditorView): boolean {
   return contentDOM.querySelector('.lenses:hover') !== null;
 }
 
-async function tooltipAt({ languages, document, host }: EditorContext, { doc }: EditorState, offset: number): Promise<Tooltip | null> {
+async function tooltipAt(
+  { languages, document, host }: EditorContext,
+  { doc }: EditorState,
+  offset: number,
+): Promise<Tooltip | null> {
   const hovers = await languages.ask('hover', document, (provider, asked) =>
     provider.provideHover(asked, positionIn(doc, offset), NO_CANCELLATION),
   );
   const [found] = hovers;
   if (found === undefined) return null;
-  const parts = hovers.flatMap(({ contents }) => contents).map((part) => (typeof part === 'string' ? { value: part } : part));
+  const parts = hovers
+    .flatMap(({ contents }) => contents)
+    .map((part) => (typeof part === 'string' ? { value: part } : part));
   const links = parts.filter((part) => 'isTrusted' in part);
   const texts = parts.filter((part) => !('isTrusted' in part));
   const dom = await markdownElement(texts.map(({ value }) => value).join('\n\n'));
@@ -49,7 +61,9 @@ async function tooltipAt({ languages, document, host }: EditorContext, { doc }: 
 function commandLink(markdown: string, host: EditorContext['host']): HTMLElement {
   const [, label = '', command = '', args = '[]'] = /^\[(.*)\]\(command:([\w.]+)\?(.*)\)$/.exec(markdown) ?? [];
   const paragraph = document.createElement('p');
-  const link = paragraph.appendChild(Object.assign(document.createElement('a'), { href: '#/manual', textContent: label }));
+  const link = paragraph.appendChild(
+    Object.assign(document.createElement('a'), { href: '#/manual', textContent: label }),
+  );
   link.addEventListener('click', (event) => {
     event.preventDefault();
     void host.executeCommand(command, ...(JSON.parse(decodeURIComponent(args)) as unknown[]));

@@ -1,4 +1,5 @@
-// The namespace `languages` of VS Code's API: it keeps the extension's diagnostics and providers, and asks them for the editor.
+// The namespace `languages` of VS Code's API: it keeps the extension's diagnostics and providers, and asks them for the
+// editor.
 import type * as api from 'vscode';
 import type { Documents } from '../files/documents.ts';
 import { Disposable, EventEmitter, Uri } from '../values/api-values.ts';
@@ -20,7 +21,11 @@ type Feature = keyof Providers;
 
 export class Languages {
   readonly #documents: Documents;
-  readonly #providers = new Set<{ readonly feature: Feature; readonly selector: api.DocumentSelector; readonly provider: unknown }>();
+  readonly #providers = new Set<{
+    readonly feature: Feature;
+    readonly selector: api.DocumentSelector;
+    readonly provider: unknown;
+  }>();
   readonly #collections = new Set<Map<string, readonly api.Diagnostic[]>>();
   readonly #diagnosticChanges = new EventEmitter<string>();
   readonly #lensChanges = new EventEmitter<void>();
@@ -44,9 +49,13 @@ export class Languages {
     document: TextDocument,
     question: (provider: Providers[Name], document: api.TextDocument) => api.ProviderResult<Answer>,
   ): Promise<Answer[]> {
-    const serving = [...this.#providers].filter((each) => each.feature === feature && match(each.selector, document) > 0);
+    const serving = [...this.#providers].filter(
+      (each) => each.feature === feature && match(each.selector, document) > 0,
+    );
     const answers = await Promise.all(
-      serving.map(async ({ provider }) => question(provider as Providers[Name], document as unknown as api.TextDocument)),
+      serving.map(async ({ provider }) =>
+        question(provider as Providers[Name], document as unknown as api.TextDocument),
+      ),
     );
     return answers.filter((answer) => answer !== undefined && answer !== null);
   }
@@ -54,7 +63,10 @@ export class Languages {
   readonly api = {
     match,
     registerCodeLensProvider: (selector: api.DocumentSelector, provider: api.CodeLensProvider): Disposable => {
-      const parts = [this.#registrar('lenses')(selector, provider), provider.onDidChangeCodeLenses?.(() => this.#lensChanges.fire())];
+      const parts = [
+        this.#registrar('lenses')(selector, provider),
+        provider.onDidChangeCodeLenses?.(() => this.#lensChanges.fire()),
+      ];
       this.#lensChanges.fire();
       return new Disposable(() => parts.forEach((part) => part?.dispose()));
     },
@@ -71,7 +83,8 @@ export class Languages {
     },
     onDidChangeDiagnostics: (listener: (change: { readonly uris: readonly Uri[] }) => void): api.Disposable =>
       this.onDidChangeDiagnostics((uri) => listener({ uris: [Uri.parse(uri)] })),
-    getDiagnostics: (uri: Uri): api.Diagnostic[] => [...this.#collections].flatMap((collection) => collection.get(String(uri)) ?? []),
+    getDiagnostics: (uri: Uri): api.Diagnostic[] =>
+      [...this.#collections].flatMap((collection) => collection.get(String(uri)) ?? []),
     createDiagnosticCollection: (_name?: string) => {
       const collection = new Map<string, readonly api.Diagnostic[]>();
       this.#collections.add(collection);
@@ -99,7 +112,9 @@ export class Languages {
 }
 
 function match(selector: api.DocumentSelector, { languageId, uri }: Pick<TextDocument, 'languageId' | 'uri'>): number {
-  const filters = [selector].flat().map((filter): api.DocumentFilter => (typeof filter === 'string' ? { language: filter } : filter));
+  const filters = [selector]
+    .flat()
+    .map((filter): api.DocumentFilter => (typeof filter === 'string' ? { language: filter } : filter));
   const fits = ({ language = languageId, scheme = uri.scheme, pattern = '**' }: api.DocumentFilter): boolean =>
     language === languageId && scheme === uri.scheme && typeof pattern === 'string' && matchesGlob(pattern, uri.path);
   return filters.some(fits) ? 10 : 0;

@@ -25,14 +25,18 @@ const ICONS: Readonly<Record<string, IconName>> = {
 
 export async function showLenses(view: EditorView, { document, languages, host }: EditorContext): Promise<void> {
   const { doc } = view.state;
-  const lenses = await languages.ask('lenses', document, (provider, asked) => provider.provideCodeLenses(asked, NO_CANCELLATION));
+  const lenses = await languages.ask('lenses', document, (provider, asked) =>
+    provider.provideCodeLenses(asked, NO_CANCELLATION),
+  );
   if (view.state.doc !== doc) return;
   const rows = new Map<number, api.Command[]>();
   for (const { range, command } of lenses.flat()) {
     const { from } = doc.lineAt(offsetIn(doc, range.start));
     if (command?.title) rows.set(from, [...(rows.get(from) ?? []), command]);
   }
-  const widgets = [...rows].map(([from, row]) => Decoration.widget({ widget: new LensRow(row, host), block: true, side: -1 }).range(from));
+  const widgets = [...rows].map(([from, row]) =>
+    Decoration.widget({ widget: new LensRow(row, host), block: true, side: -1 }).range(from),
+  );
   setLayer(view, 'lenses', widgets);
 }
 
@@ -49,7 +53,10 @@ class LensRow extends WidgetType {
   toDOM(view: EditorView): HTMLElement {
     const row = elementWith('lenses');
     // CodeMirror would keep the help of the first word below the row.
-    row.addEventListener('mousemove', () => hasHoverTooltips(view.state) && view.dispatch({ effects: closeHoverTooltips }));
+    row.addEventListener(
+      'mousemove',
+      () => hasHoverTooltips(view.state) && view.dispatch({ effects: closeHoverTooltips }),
+    );
     this.updateDOM(row);
     return row;
   }
@@ -60,7 +67,9 @@ class LensRow extends WidgetType {
       const name = ICONS[/^\$\(([\w~-]+)\)/.exec(title)?.[1] ?? ''];
       const label = html`${name && icon(name, name)}${title.replace(/\$\([\w~-]+\)\s?/g, '')}`;
       const run = (): void => attempt(this.#host, () => this.#host.executeCommand(command, ...values));
-      return command === '' ? html`<span title=${tooltip}>${label}</span>` : html`<button title=${tooltip} @click=${run}>${label}</button>`;
+      return command === ''
+        ? html`<span title=${tooltip}>${label}</span>`
+        : html`<button title=${tooltip} @click=${run}>${label}</button>`;
     });
     render(parts, row);
     return true;

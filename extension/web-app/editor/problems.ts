@@ -1,4 +1,5 @@
-// Underlines the extension's diagnostics, and counts them below the text. On request it shows one there, with its quick fixes.
+// Underlines the extension's diagnostics, and counts them below the text. On request it shows one there, with its quick
+// fixes.
 import { setDiagnostics } from '@codemirror/lint';
 import { Decoration, type EditorView } from '@codemirror/view';
 import { html, nothing, render } from 'lit';
@@ -40,7 +41,9 @@ export class Problems {
       severity: severityName(severity),
     }));
     this.#view.dispatch(setDiagnostics(state, marks));
-    const lines = marks.map(({ from, severity }) => Decoration.line({ class: `${severity}-line` }).range(state.doc.lineAt(from).from));
+    const lines = marks.map(({ from, severity }) =>
+      Decoration.line({ class: `${severity}-line` }).range(state.doc.lineAt(from).from),
+    );
     setLayer(this.#view, 'problems', lines);
     this.followCursor();
   }
@@ -55,7 +58,10 @@ export class Problems {
   }
 
   goToNext(): void {
-    const isAtShown = this.#isUnfolded && this.#shown !== undefined && this.#startOf(this.#shown) === this.#view.state.selection.main.head;
+    const isAtShown =
+      this.#isUnfolded &&
+      this.#shown !== undefined &&
+      this.#startOf(this.#shown) === this.#view.state.selection.main.head;
     const index = this.#all.findIndex((problem) => problem === this.#shown);
     this.#goTo(Math.max(0, index + Number(isAtShown)));
   }
@@ -76,7 +82,8 @@ export class Problems {
   #goTo(index: number): void {
     this.#isUnfolded = true;
     this.#shown = this.#all[index % this.#all.length];
-    if (this.#shown !== undefined) this.#view.dispatch({ selection: { anchor: this.#startOf(this.#shown) }, scrollIntoView: true });
+    if (this.#shown !== undefined)
+      this.#view.dispatch({ selection: { anchor: this.#startOf(this.#shown) }, scrollIntoView: true });
     this.#view.focus();
   }
 
@@ -97,7 +104,9 @@ export class Problems {
     const buttons = this.#isUnfolded
       ? [
           ...fixes.map(({ title }) => link(messageElement(title), () => this.#apply(problem, title))),
-          typeof problem.code === 'object' ? link('Explain', () => this.#follow(problem.code as { readonly target: api.Uri })) : '',
+          typeof problem.code === 'object'
+            ? link('Explain', () => this.#follow(problem.code as { readonly target: api.Uri }))
+            : '',
           count > 1 ? link('Next problem', () => this.#goTo(index + 1)) : '',
           link('Hide', fold),
         ]

@@ -1,4 +1,5 @@
-// Scrolls the row of open files by whole names. The end of a name alone, such as ".yaml ×", would tell the user nothing.
+// Scrolls the row of open files by whole names. The end of a name alone, such as ".yaml ×", would tell the user
+// nothing.
 
 /** The user must see which file Apply sends. `scrollIntoView` would also scroll an article that embeds the page. */
 export function revealName(pane: HTMLElement): void {

@@ -21,7 +21,15 @@ import { basicEditing } from './basic-editing.ts';
 import { completion } from './completion.ts';
 import { decorationLayers, setLayer } from './decoration-layers.ts';
 import { showDifferences } from './differences.ts';
-import { type EditorContext, elementWith, linesOf, offsetIn, offsetsIn, positionIn, rangeBetween } from './editor-context.ts';
+import {
+  type EditorContext,
+  elementWith,
+  linesOf,
+  offsetIn,
+  offsetsIn,
+  positionIn,
+  rangeBetween,
+} from './editor-context.ts';
 import { fieldHover } from './field-help.ts';
 import { showLenses } from './lenses.ts';
 import { findReferences, goToDefinition, goToObject, renameSymbol } from './navigation.ts';
@@ -83,12 +91,16 @@ export class TextEditor {
     for (const type of ['wheel', 'pointerdown', 'keydown'])
       this.element.addEventListener(type, () => (this.#revealed = undefined), { capture: true, passive: true });
     const decorate = throttle(LENS_DELAY_MS, () =>
-      attempt(host, () => (original === undefined ? showLenses(view, context) : showDifferences(view, linesOf(original)))),
+      attempt(host, () =>
+        original === undefined ? showLenses(view, context) : showDifferences(view, linesOf(original)),
+      ),
     );
     this.#subscriptions = Disposable.from(
       decorate,
       languages.onDidChangeLenses(decorate),
-      languages.onDidChangeDiagnostics((uri) => uri === String(document.uri) && queueMicrotask(() => this.#problems.update())),
+      languages.onDidChangeDiagnostics(
+        (uri) => uri === String(document.uri) && queueMicrotask(() => this.#problems.update()),
+      ),
       documents.workspace.onDidChangeTextDocument(({ document: changed, contentChanges }) => {
         if (contentChanges.length === 0) return;
         if (changed === document && !this.#isTyping) this.#takeText();
@@ -117,14 +129,22 @@ export class TextEditor {
   get visibleRanges(): readonly Range[] {
     const view = this.#view;
     const { scrollTop, clientHeight } = view.scrollDOM;
-    return [rangeBetween(view.state.doc, view.lineBlockAtHeight(scrollTop).from, view.lineBlockAtHeight(scrollTop + clientHeight).to)];
+    return [
+      rangeBetween(
+        view.state.doc,
+        view.lineBlockAtHeight(scrollTop).from,
+        view.lineBlockAtHeight(scrollTop + clientHeight).to,
+      ),
+    ];
   }
 
   revealRange(range: Range, type?: number): void {
     const unlessAtTop = type === TextEditorRevealType.InCenter ? 'center' : 'nearest';
     const y = type === TextEditorRevealType.AtTop ? 'start' : unlessAtTop;
     this.#revealed = y === 'start' ? undefined : range;
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(offsetIn(this.#view.state.doc, range.start), { y, yMargin: 48 }) });
+    this.#view.dispatch({
+      effects: EditorView.scrollIntoView(offsetIn(this.#view.state.doc, range.start), { y, yMargin: 48 }),
+    });
   }
 
   /** The extension decorates only whole lines. */

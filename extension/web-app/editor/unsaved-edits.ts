@@ -1,4 +1,5 @@
-// Keeps the unsaved texts of Edit tabs through a reload, as VS Code's backups do. Files need none, because they are saved at once.
+// Keeps the unsaved texts of Edit tabs through a reload, as VS Code's backups do. Files need none, because they are
+// saved at once.
 import type * as api from 'vscode';
 import type { Documents } from '../files/documents.ts';
 import { Uri } from '../values/api-values.ts';

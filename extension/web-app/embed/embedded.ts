@@ -11,7 +11,8 @@ const STYLES = `.start button{padding:12px 24px;border:1px solid #0000;border-ra
 /** Shows a button in the outline of the page, and resolves when the reader has clicked it. */
 export async function waitForStart(): Promise<void> {
   const loading = document.querySelector('#loading main');
-  const create = (tag: string, textContent = ''): HTMLElement => Object.assign(document.createElement(tag), { textContent });
+  const create = (tag: string, textContent = ''): HTMLElement =>
+    Object.assign(document.createElement(tag), { textContent });
   const button = create('button', 'Start the cluster');
   const start = Object.assign(create('main'), { className: 'start' });
   start.append(

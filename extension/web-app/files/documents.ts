@@ -64,7 +64,10 @@ export class Documents {
     return this.#open.get(key) ?? this.#add(source, languageOf(source), text);
   }
 
-  /** Opens an unsaved text from before a reload, without reading the file. A document that the user has changed since keeps its text. */
+  /**
+   * Opens an unsaved text from before a reload, without reading the file. A document that the user has changed since
+   * keeps its text.
+   */
   restore(uri: Uri, text: string): TextDocument {
     const document = this.#open.get(String(uri)) ?? this.#add(uri, languageOf(uri), '');
     if (!document.isDirty) document.edit([{ range: new Range(0, 0, document.lineCount, 0), newText: text }]);
@@ -89,7 +92,8 @@ export class Documents {
   /** The files have the edits when this returns. An object of the cluster is saved only on request. */
   saveFiles(): void {
     this.#isSavePlanned = false;
-    for (const each of this.all) if (each.isDirty && each.uri.scheme === 'file') void this.#save(each, TextDocumentSaveReason.AfterDelay);
+    for (const each of this.all)
+      if (each.isDirty && each.uri.scheme === 'file') void this.#save(each, TextDocumentSaveReason.AfterDelay);
   }
 
   readonly workspace = {
@@ -100,7 +104,9 @@ export class Documents {
     onWillSaveTextDocument: this.#willSave.event,
     onDidSaveTextDocument: this.#saved.event,
     applyEdit: async ({ edits }: WorkspaceEdit): Promise<boolean> => {
-      const documents = await Promise.all([...edits.keys()].map((uri) => this.open(Uri.parse(uri)))).catch(() => undefined);
+      const documents = await Promise.all([...edits.keys()].map((uri) => this.open(Uri.parse(uri)))).catch(
+        () => undefined,
+      );
       if (!documents?.every((document) => this.isEditable(document))) return false;
       for (const document of documents) document.edit(edits.get(String(document.uri)) ?? []);
       return true;
@@ -117,11 +123,13 @@ export class Documents {
 
   /** A new manifest becomes a file of the playground, so that it survives a reload. */
   async #create({ language = 'plaintext', content = '' }: NewDocument): Promise<TextDocument> {
-    if (language !== 'yaml') return this.#add(Uri.from({ scheme: 'untitled', path: `Untitled-${++this.#untitled}` }), language, content);
+    if (language !== 'yaml')
+      return this.#add(Uri.from({ scheme: 'untitled', path: `Untitled-${++this.#untitled}` }), language, content);
     const { saved } = this.#files;
     const bytes = new TextEncoder().encode(content);
     const path =
-      saved.filesBelow(WORKSPACE).find((each) => this.#files.hasContent(each, bytes)) ?? saved.freePath(`${WORKSPACE}/manifest.yaml`);
+      saved.filesBelow(WORKSPACE).find((each) => this.#files.hasContent(each, bytes)) ??
+      saved.freePath(`${WORKSPACE}/manifest.yaml`);
     saved.write(path, bytes);
     return this.open(Uri.file(path));
   }
@@ -160,7 +168,9 @@ export class Documents {
     const text = decodeText(await this.#files.fs.readFile(uri));
     const invalid = encodingProblem(text);
     if (invalid === undefined) return text;
-    throw new Error(`${nameOf(uri.path)} cannot be opened, because ${text.includes('\0') ? 'it is not a text file' : invalid.message}.`);
+    throw new Error(
+      `${nameOf(uri.path)} cannot be opened, because ${text.includes('\0') ? 'it is not a text file' : invalid.message}.`,
+    );
   }
 
   async #reload(uri: Uri): Promise<void> {

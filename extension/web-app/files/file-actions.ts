@@ -47,20 +47,27 @@ export async function createFile({ host, files, editors }: FileServices, folder:
   await editors.show(Uri.file(path), { preview: false });
 }
 
-export async function renameFile({ host, files, documents, editors }: FileServices, folder: string, path: string): Promise<void> {
+export async function renameFile(
+  { host, files, documents, editors }: FileServices,
+  folder: string,
+  path: string,
+): Promise<void> {
   const value = path.slice(folder.length + 1);
-  const validateInput = (typed: string) => (typed.trim() === value ? undefined : newNameProblem(files, folder, typed.trim()));
+  const validateInput = (typed: string) =>
+    typed.trim() === value ? undefined : newNameProblem(files, folder, typed.trim());
   const name = await host.showInputBox({ title: `Rename ${nameOf(path)}`, prompt: 'New name', value, validateInput });
   if (name === undefined) return;
   const [shown, target] = [editors.active?.document.uri.path ?? '', `${folder}/${name.trim()}`];
   documents.saveFiles();
   files.saved.rename(path, target);
   files.renames.fire({ files: [{ oldUri: Uri.file(path), newUri: Uri.file(target) }] });
-  if (isWithin(path, shown)) await editors.show(Uri.file(target + shown.slice(path.length)), { preview: false, preserveFocus: true });
+  if (isWithin(path, shown))
+    await editors.show(Uri.file(target + shown.slice(path.length)), { preview: false, preserveFocus: true });
 }
 
 export async function deleteFile({ host, files }: FileServices, path: string): Promise<void> {
-  const what = files.saved.stat(path).type === FileType.File ? nameOf(path) : `the folder ${nameOf(path)} with all its files`;
+  const what =
+    files.saved.stat(path).type === FileType.File ? nameOf(path) : `the folder ${nameOf(path)} with all its files`;
   const question = `Delete ${what}? This cannot be undone. Objects in the cluster stay as they are.`;
   if (await host.confirm(question, 'Delete')) files.saved.delete(path, { recursive: true });
 }
@@ -71,7 +78,11 @@ export function downloadFile({ files, documents }: FileServices, path: string): 
 }
 
 /** Adds all files or none. */
-export async function uploadFiles({ host, files, editors }: FileServices, folder: string, chosen: readonly File[]): Promise<void> {
+export async function uploadFiles(
+  { host, files, editors }: FileServices,
+  folder: string,
+  chosen: readonly File[],
+): Promise<void> {
   const read = new Map<string, Uint8Array>();
   for (const { file, name } of nameUploads(chosen)) {
     const problem = pathProblem(files, folder, name);
@@ -94,15 +105,21 @@ export async function addSample({ host, files, editors }: FileServices, folder: 
   if (sample === undefined) return;
   const [source, first = ''] = [`${SAMPLE_FOLDER}/${sample[0]}`, sample[1]];
   const paths = [...shippedFiles().sizes.keys()].filter((path) => isWithin(source, path));
-  const read = await Promise.all(paths.map(async (path) => [path.slice(source.length), await shippedFiles().read(path)] as const));
+  const read = await Promise.all(
+    paths.map(async (path) => [path.slice(source.length), await shippedFiles().read(path)] as const),
+  );
   const usual = `${folder}/${nameOf(source)}`;
-  const target = read.every(([rest, bytes]) => files.hasContent(usual + rest, bytes)) ? usual : files.saved.freePath(usual);
+  const target = read.every(([rest, bytes]) => files.hasContent(usual + rest, bytes))
+    ? usual
+    : files.saved.freePath(usual);
   for (const [rest, bytes] of read) files.saved.write(target + rest, bytes);
   await editors.show(Uri.file(`${target}/${first}`), { preview: false });
 }
 
 function newNameProblem(files: FileSystem, folder: string, name: string): string | undefined {
-  return pathProblem(files, folder, name) ?? (files.saved.has(`${folder}/${name}`) ? `${name} already exists.` : undefined);
+  return (
+    pathProblem(files, folder, name) ?? (files.saved.has(`${folder}/${name}`) ? `${name} already exists.` : undefined)
+  );
 }
 
 function pathProblem({ saved }: FileSystem, folder: string, name: string): string | undefined {

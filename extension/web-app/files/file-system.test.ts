@@ -44,7 +44,9 @@ test('lists saved and shipped files, and finds only those of the workspace', asy
 
 test('the dialog for a folder uploads it with its files, and returns the folder', async () => {
   const { fs, showOpenDialog } = await workspaceWith({});
-  const files = ['old/a.yaml', 'old/b/c.yaml', 'old/.git/d'].map((path) => Object.assign(new File([], 'x'), { webkitRelativePath: path }));
+  const files = ['old/a.yaml', 'old/b/c.yaml', 'old/.git/d'].map((path) =>
+    Object.assign(new File([], 'x'), { webkitRelativePath: path }),
+  );
   const input = { files, onchange: () => undefined, remove: () => undefined, click: () => input.onchange() };
   vi.stubGlobal('document', { createElement: () => input, body: { append: () => undefined } });
   onTestFinished(() => void vi.unstubAllGlobals());
@@ -63,7 +65,9 @@ test('rejects what a disk would reject, and changes nothing then', async () => {
   await expect(fs.rename(at('a'), at('b/c'))).rejects.toMatchObject({ code: 'FileExists' });
   await expect(fs.rename(at('b'), at('b/d'))).rejects.toThrow('one contains the other');
   await expect(fs.delete(at('b'))).rejects.toThrow('not empty');
-  await expect(fs.readFile(Uri.parse('https://example.com/workspace/a'))).rejects.toMatchObject({ code: 'Unavailable' });
+  await expect(fs.readFile(Uri.parse('https://example.com/workspace/a'))).rejects.toMatchObject({
+    code: 'Unavailable',
+  });
   expect(await findFiles('**')).toEqual([at('a'), at('b/c')]);
 });
 
@@ -71,7 +75,8 @@ test('a watcher reports the matching files of the workspace until it is disposed
   const { fs, write, createFileSystemWatcher } = await workspaceWith({});
   const watcher = createFileSystemWatcher('**/*.yaml');
   const seen: string[] = [];
-  for (const event of ['onDidCreate', 'onDidChange', 'onDidDelete'] as const) watcher[event](({ path }) => seen.push(`${event} ${path}`));
+  for (const event of ['onDidCreate', 'onDidChange', 'onDidDelete'] as const)
+    watcher[event](({ path }) => seen.push(`${event} ${path}`));
   for (const name of ['a/x.yaml', 'a/x.yaml', 'a/x.txt', '../storage/x.yaml']) await write(name, '');
   await fs.rename(at('a'), at('b'));
   watcher.dispose();
@@ -111,11 +116,18 @@ test('keeps both versions of a file that changes during an edit', async () => {
 test('a provided document follows its provider, and an edit that includes it changes no document', async () => {
   const { registerTextDocumentContentProvider, openTextDocument, applyEdit } = await workspaceWith({ a: 'kept' });
   const [uri, changes, texts] = [Uri.parse('report:/one'), new EventEmitter<Uri>(), ['first', 'second']];
-  registerTextDocumentContentProvider('report', { onDidChange: changes.event, provideTextDocumentContent: () => texts.shift() });
+  registerTextDocumentContentProvider('report', {
+    onDidChange: changes.event,
+    provideTextDocumentContent: () => texts.shift(),
+  });
   const document = await openTextDocument(uri);
   const edit = new WorkspaceEdit();
   for (const each of [at('a'), uri]) edit.set(each, typed('x'));
-  expect([await applyEdit(edit), document.getText(), (await openTextDocument(at('a'))).getText()]).toEqual([false, 'first', 'kept']);
+  expect([await applyEdit(edit), document.getText(), (await openTextDocument(at('a'))).getText()]).toEqual([
+    false,
+    'first',
+    'kept',
+  ]);
   changes.fire(uri);
   await expect.poll(() => document.getText()).toBe('second');
 });

@@ -1,4 +1,5 @@
-// `workspace.fs`, the search, the watchers and the dialogs for files. It sends each path to saved, temporary or shipped files.
+// `workspace.fs`, the search, the watchers and the dialogs for files. It sends each path to saved, temporary or shipped
+// files.
 import type * as api from 'vscode';
 import { Store } from '../storage/store.ts';
 import { Disposable, EventEmitter, FileSystemError, FileType, Uri } from '../values/api-values.ts';
@@ -25,11 +26,14 @@ export class FileSystem {
     this.#shipped = shipped;
     this.#warn = warn;
     this.saved.createFolder(WORKSPACE);
-    for (const tree of [this.saved, this.#temporary]) tree.onDidChange(({ path }) => this.#changes.fire(Uri.file(path)));
+    for (const tree of [this.saved, this.#temporary])
+      tree.onDidChange(({ path }) => this.#changes.fire(Uri.file(path)));
     store.onConflict(({ key, before }) => {
       // All tabs share the playground and the folders of projects.
       const bytes =
-        isWithin(WORKSPACE, key) || /^\/storage\/shared\/[^/]+\/course\/\w+\/[\w-]+\//.test(key) ? (before as Entry).bytes : undefined;
+        isWithin(WORKSPACE, key) || /^\/storage\/shared\/[^/]+\/course\/\w+\/[\w-]+\//.test(key)
+          ? (before as Entry).bytes
+          : undefined;
       if (bytes !== undefined && !this.hasContent(key, bytes)) this.keepOtherVersion(key, bytes);
     });
   }
@@ -47,16 +51,21 @@ export class FileSystem {
   keepOtherVersion(path: string, bytes: Uint8Array): void {
     const copy = this.saved.freePath(withSuffix(path, 'other'));
     this.saved.write(copy, bytes);
-    this.#warn(`${nameOf(path)} was also changed elsewhere, for example in another tab. That version is now in ${nameOf(copy)}.`);
+    this.#warn(
+      `${nameOf(path)} was also changed elsewhere, for example in another tab. That version is now in ${nameOf(copy)}.`,
+    );
   }
 
   isWritable({ scheme, path }: Uri): boolean {
-    return scheme === 'file' ? !isWithin(SHIPPED, path) : this.#providers.has(scheme) && !this.#readOnlySchemes.has(scheme);
+    return scheme === 'file'
+      ? !isWithin(SHIPPED, path)
+      : this.#providers.has(scheme) && !this.#readOnlySchemes.has(scheme);
   }
 
   readonly fs = {
     stat: async (uri: Uri): Promise<api.FileStat> => await (this.#providerOf(uri)?.stat(uri) ?? this.#stat(uri.path)),
-    readFile: async (uri: Uri): Promise<Uint8Array> => await (this.#providerOf(uri)?.readFile(uri) ?? this.#read(uri.path)),
+    readFile: async (uri: Uri): Promise<Uint8Array> =>
+      await (this.#providerOf(uri)?.readFile(uri) ?? this.#read(uri.path)),
     readDirectory: async (uri: Uri): Promise<[string, api.FileType][]> =>
       await (this.#providerOf(uri)?.readDirectory(uri) ?? this.#list(uri.path)),
     writeFile: async (uri: Uri, bytes: Uint8Array): Promise<void> => {
@@ -80,7 +89,8 @@ export class FileSystem {
     fs: this.fs,
     workspaceFolders: [folder] as readonly api.WorkspaceFolder[],
     onDidRenameFiles: this.renames.event,
-    getWorkspaceFolder: ({ scheme, path }: Uri) => (scheme === 'file' && isWithin(WORKSPACE, path) ? folder : undefined),
+    getWorkspaceFolder: ({ scheme, path }: Uri) =>
+      scheme === 'file' && isWithin(WORKSPACE, path) ? folder : undefined,
     asRelativePath: (file: Uri | string, withFolder = false): string => {
       const path = typeof file === 'string' ? file : file.path;
       return path.startsWith(`${WORKSPACE}/`) ? path.slice(withFolder ? 1 : WORKSPACE.length + 1) : path;
@@ -88,14 +98,27 @@ export class FileSystem {
     findFiles: async (include: string, exclude?: string | null, limit?: number): Promise<Uri[]> =>
       this.saved
         .filesBelow(WORKSPACE)
-        .filter((path) => matchesGlob(`${WORKSPACE}/${include}`, path) && !(exclude && matchesGlob(`${WORKSPACE}/${exclude}`, path)))
+        .filter(
+          (path) =>
+            matchesGlob(`${WORKSPACE}/${include}`, path) && !(exclude && matchesGlob(`${WORKSPACE}/${exclude}`, path)),
+        )
         .slice(0, limit)
         .map(Uri.file),
-    createFileSystemWatcher: (pattern: string, ignoreCreateEvents = false, ignoreChangeEvents = false, ignoreDeleteEvents = false) => {
-      const events = { created: new EventEmitter<Uri>(), changed: new EventEmitter<Uri>(), deleted: new EventEmitter<Uri>() };
+    createFileSystemWatcher: (
+      pattern: string,
+      ignoreCreateEvents = false,
+      ignoreChangeEvents = false,
+      ignoreDeleteEvents = false,
+    ) => {
+      const events = {
+        created: new EventEmitter<Uri>(),
+        changed: new EventEmitter<Uri>(),
+        deleted: new EventEmitter<Uri>(),
+      };
       const ignored = { created: ignoreCreateEvents, changed: ignoreChangeEvents, deleted: ignoreDeleteEvents };
       const subscription = this.saved.onDidChange(({ change, path }) => {
-        if (!ignored[change] && isWithin(WORKSPACE, path) && matchesGlob(pattern, path)) events[change].fire(Uri.file(path));
+        if (!ignored[change] && isWithin(WORKSPACE, path) && matchesGlob(pattern, path))
+          events[change].fire(Uri.file(path));
       });
       return Object.assign(subscription, {
         onDidCreate: events.created.event,
@@ -126,7 +149,9 @@ export class FileSystem {
     }: api.OpenDialogOptions = {}): Promise<Uri[] | undefined> => {
       const accept = Object.values(filters).flatMap((endings) => endings.map((ending) => `.${ending}`));
       const files = nameUploads(
-        await chooseFiles(canSelectFolders ? { webkitdirectory: true } : { multiple: canSelectMany, accept: accept.join(',') }),
+        await chooseFiles(
+          canSelectFolders ? { webkitdirectory: true } : { multiple: canSelectMany, accept: accept.join(',') },
+        ),
       );
       const place = this.#temporary.freePath(`${UPLOADS}/upload`);
       for (const { file, name } of files) this.#temporary.write(`${place}/${name}`, await readUpload(file));
@@ -152,7 +177,9 @@ export class FileSystem {
 
   #pathsBelow(path: string): string[] {
     if (!isWithin(SHIPPED, path)) return this.#treeOf(path).pathsBelow(path);
-    return [...this.#shipped.sizes.keys()].map((name) => `${SHIPPED}/${name}`).filter((each) => each.startsWith(`${path}/`));
+    return [...this.#shipped.sizes.keys()]
+      .map((name) => `${SHIPPED}/${name}`)
+      .filter((each) => each.startsWith(`${path}/`));
   }
 
   #stat(path: string): api.FileStat {

@@ -86,7 +86,8 @@ export class FileTree {
 
   delete(path: string, { recursive = false } = {}): void {
     // If this fails, the banner goes on naming the file.
-    if (!this.has(path) && this.#store.unreadableKeys.includes(path)) return void this.#store.discard([path]).catch(() => undefined);
+    if (!this.has(path) && this.#store.unreadableKeys.includes(path))
+      return void this.#store.discard([path]).catch(() => undefined);
     this.#entry(path);
     const below = this.pathsBelow(path);
     if (below.length > 0 && !recursive) throw new FileSystemError(`The folder ${path} is not empty.`);
@@ -94,7 +95,9 @@ export class FileTree {
   }
 
   rename(from: string, to: string, { overwrite = false } = {}): void {
-    const moved = [from, ...this.pathsBelow(from)].map((path) => [to + path.slice(from.length), this.#entry(path)] as const);
+    const moved = [from, ...this.pathsBelow(from)].map(
+      (path) => [to + path.slice(from.length), this.#entry(path)] as const,
+    );
     if (from === to) return;
     if (isWithin(from, to) || isWithin(to, from))
       throw new FileSystemError(`${from} cannot be moved to ${to}, because one contains the other.`);
@@ -107,7 +110,10 @@ export class FileTree {
 
   /** A folder has no entry if one tab has deleted it while another wrote into it. */
   #find(path: string): Entry | undefined {
-    return (this.#store.get(path) as Entry | undefined) ?? (this.#store.keys(`${path}/`).length > 0 ? { modifiedMs: 0 } : undefined);
+    return (
+      (this.#store.get(path) as Entry | undefined) ??
+      (this.#store.keys(`${path}/`).length > 0 ? { modifiedMs: 0 } : undefined)
+    );
   }
 
   #entry(path: string): Entry {

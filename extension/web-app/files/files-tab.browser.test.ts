@@ -1,7 +1,17 @@
 // Tests the tab Files in Chromium.
 import { expect, test } from 'vitest';
 import { axeFindings } from '../../test/drive/lesson.ts';
-import { answer, button, chooseForFile, downloaded, fileNames, message, openText, ready, upload } from '../../test/web-app/file-steps.ts';
+import {
+  answer,
+  button,
+  chooseForFile,
+  downloaded,
+  fileNames,
+  message,
+  openText,
+  ready,
+  upload,
+} from '../../test/web-app/file-steps.ts';
 import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 
 const { openPage } = usePage();
@@ -51,7 +61,10 @@ test('uploads and downloads files with their line ends, and replaces none withou
   await tab.editor.press('ControlOrMeta+End');
   await tab.page.keyboard.type('# c\n');
   await upload(tab, { 'windows.yaml': 'other' });
-  await tab.page.getByRole('dialog', { name: 'The upload replaces windows.yaml.' }).locator(button(tab, 'Cancel')).click();
+  await tab.page
+    .getByRole('dialog', { name: 'The upload replaces windows.yaml.' })
+    .locator(button(tab, 'Cancel'))
+    .click();
   const file = await downloaded(tab, () => chooseForFile(tab, 'windows.yaml', 'Download'));
   expect(file).toEqual({ name: 'windows.yaml', text: 'a: 1\r\nb: ä\r\n# c\r\n' });
 
@@ -78,20 +91,29 @@ test('opens, applies and shares a manifest that PowerShell has written in UTF-16
   expect(await tab.page.locator('dialog details', { hasText: 'Files' }).textContent()).toContain('words.yaml');
 });
 
-test('keeps the name of the shown file in view among many open files, and starts their row with a whole name', needsPage, async () => {
-  const tab = await ready(openPage('#/playground'));
-  for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
-  const endOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
-  await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
-  for (const name of ['service.yml', 'web.yaml']) await openText(tab, name, '');
-  const cutPx = () =>
-    tab.pane.locator('.editor-names').evaluate((row) => {
-      const { left } = row.getBoundingClientRect();
-      return Math.min(...[...row.children].map((name) => Math.abs(name.getBoundingClientRect().left - left)));
-    });
-  for (const width of [1366, 1024]) {
-    await tab.page.setViewportSize({ width, height: 768 });
-    await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
-    await expect.poll(cutPx).toBeLessThan(1);
-  }
-});
+test(
+  'keeps the name of the shown file in view among many open files, and starts their row with a whole name',
+  needsPage,
+  async () => {
+    const tab = await ready(openPage('#/playground'));
+    for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
+    const endOf = (selector: string) =>
+      tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
+    await expect
+      .poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names')))
+      .toBeLessThan(1);
+    for (const name of ['service.yml', 'web.yaml']) await openText(tab, name, '');
+    const cutPx = () =>
+      tab.pane.locator('.editor-names').evaluate((row) => {
+        const { left } = row.getBoundingClientRect();
+        return Math.min(...[...row.children].map((name) => Math.abs(name.getBoundingClientRect().left - left)));
+      });
+    for (const width of [1366, 1024]) {
+      await tab.page.setViewportSize({ width, height: 768 });
+      await expect
+        .poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names')))
+        .toBeLessThan(1);
+      await expect.poll(cutPx).toBeLessThan(1);
+    }
+  },
+);

@@ -3,7 +3,15 @@ import { html, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icon } from '../../../webview/theme/icons.ts';
 import { FileType, Uri } from '../values/api-values.ts';
-import { addSample, createFile, deleteFile, downloadFile, type FileServices, renameFile, uploadFiles } from './file-actions.ts';
+import {
+  addSample,
+  createFile,
+  deleteFile,
+  downloadFile,
+  type FileServices,
+  renameFile,
+  uploadFiles,
+} from './file-actions.ts';
 import './files-tab.css';
 import { isWithin, menuKeys, nameOf, parentOf, WORKSPACE } from './paths.ts';
 import { chooseFiles } from './transfers.ts';
@@ -18,7 +26,9 @@ export class FilesTab {
 
   constructor(services: FileServices) {
     this.#services = services;
-    services.files.saved.onDidChange(({ change, path }) => change !== 'changed' && isWithin(this.#folder, path) && this.#update());
+    services.files.saved.onDidChange(
+      ({ change, path }) => change !== 'changed' && isWithin(this.#folder, path) && this.#update(),
+    );
     services.editors.onDidChangeTabs(() => this.#update());
     this.element.addEventListener('dragover', (event) => event.preventDefault());
     this.element.addEventListener('drop', (event) => {

@@ -33,9 +33,18 @@ export function isEditedCopy(path: string): boolean {
 
 export function languageOf({ path }: Uri): string {
   if (matchesGlob('/in the cluster/**/*.yaml', path)) return 'kubelab-yaml';
-  const ofLesson = lessonLanguages.languages.find(({ filenamePatterns }) => filenamePatterns.some((glob) => matchesGlob(glob, path)));
+  const ofLesson = lessonLanguages.languages.find(({ filenamePatterns }) =>
+    filenamePatterns.some((glob) => matchesGlob(glob, path)),
+  );
   return (
-    ofLesson?.id ?? (/\.ya?ml$/i.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : path.endsWith('.json') ? 'json' : 'plaintext')
+    ofLesson?.id ??
+    (/\.ya?ml$/i.test(path)
+      ? 'yaml'
+      : path.endsWith('.md')
+        ? 'markdown'
+        : path.endsWith('.json')
+          ? 'json'
+          : 'plaintext')
   );
 }
 

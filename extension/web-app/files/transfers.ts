@@ -13,7 +13,9 @@ export function download(name: string, bytes: Uint8Array): void {
 }
 
 /** Opens the browser's dialog. The result is empty if the user cancels. */
-export function chooseFiles(options: Partial<Pick<HTMLInputElement, 'accept' | 'multiple' | 'webkitdirectory'>>): Promise<readonly File[]> {
+export function chooseFiles(
+  options: Partial<Pick<HTMLInputElement, 'accept' | 'multiple' | 'webkitdirectory'>>,
+): Promise<readonly File[]> {
   const input = Object.assign(document.createElement('input'), { type: 'file', hidden: true }, options);
   document.body.append(input);
   return new Promise((resolve) => {
@@ -36,6 +38,7 @@ export function nameUploads(chosen: readonly File[]): readonly { readonly file: 
 }
 
 export async function readUpload(file: File, maxMib = MAX_UPLOAD_MIB): Promise<Uint8Array> {
-  if (file.size > maxMib * 2 ** 20) throw new Error(`${file.name} is too large. A file can have at most ${maxMib} MiB.`);
+  if (file.size > maxMib * 2 ** 20)
+    throw new Error(`${file.name} is too large. A file can have at most ${maxMib} MiB.`);
   return new Uint8Array(await file.arrayBuffer());
 }

@@ -23,5 +23,7 @@ export interface WorkspaceHost {
 
 /** Runs an action of the user, and shows why it has failed. */
 export function attempt(host: WorkspaceHost, act: () => unknown): void {
-  new Promise((resolve) => resolve(act())).catch((error: unknown) => host.warn(error instanceof Error ? error.message : String(error)));
+  new Promise((resolve) => resolve(act())).catch((error: unknown) =>
+    host.warn(error instanceof Error ? error.message : String(error)),
+  );
 }

@@ -1,4 +1,5 @@
-// Joins storage, files, documents and editors into the parts of VS Code's API that the page's frame hands to the extension.
+// Joins storage, files, documents and editors into the parts of VS Code's API that the page's frame hands to the
+// extension.
 import { EXTENSION_ID } from '../../extension-id.ts';
 import { Editors } from '../editor/editors.ts';
 import { Languages } from '../editor/languages.ts';

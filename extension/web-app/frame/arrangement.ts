@@ -1,4 +1,5 @@
-// Answers the extension's wishes for columns and layouts. In the page each kind of content has its own area, so nothing has to move.
+// Answers the extension's wishes for columns and layouts. In the page each kind of content has its own area, so nothing
+// has to move.
 import type { Layout, Scene } from '../../layout/layout.ts';
 import type { Arrangement } from '../../lessons/course-loader.ts';
 import type { CourseServices } from '../../lessons/services.ts';

@@ -1,5 +1,5 @@
-// The four areas of the page: lesson and files, the editor, the picture and the terminals. An empty one gives its room to the others.
-// A phone shows one at a time, with the terminal below the picture, and after Run also below the lesson.
+// The four areas of the page: lesson and files, the editor, the picture and the terminals. An empty one gives its room
+// to the others. A phone shows one at a time, with the terminal below the picture, and after Run also below the lesson.
 import { html, render, type TemplateResult } from 'lit';
 import type * as api from 'vscode';
 import { icon, type IconName } from '../../../webview/theme/icons.ts';
@@ -66,7 +66,8 @@ export class Frame {
       this.milestone.front = 'editor';
       return preserveFocus ? this.#update() : this.bringToFront(this.#editor);
     });
-    for (const { media } of [this.#phone, this.#wide, this.#low]) matchMedia(media).addEventListener('change', () => this.#update());
+    for (const { media } of [this.#phone, this.#wide, this.#low])
+      matchMedia(media).addEventListener('change', () => this.#update());
     this.#update();
   }
 
@@ -123,14 +124,21 @@ export class Frame {
     this.#update();
   }
 
-  /** Moves the keyboard to the next area or the one before. `others` follow the areas, if they have a button. `cover` replaces the areas. */
+  /**
+   * Moves the keyboard to the next area or the one before. `others` follow the areas, if they have a button. `cover`
+   * replaces the areas.
+   */
   cycleFocus(step: 1 | -1, others: readonly HTMLElement[], cover: Area | undefined): void {
     const outside = others.flatMap((element) => {
       const button = element.querySelector<HTMLElement>('a, button:not([hidden])');
       return button === null ? [] : [{ element, focus: () => button.focus() }];
     });
-    const stops = [...(cover === undefined ? this.#areas : [cover]), ...outside].filter(({ element }) => !element.hidden);
-    const next = stops.at((stops.findLastIndex(({ element }) => element.contains(document.activeElement)) + step) % stops.length);
+    const stops = [...(cover === undefined ? this.#areas : [cover]), ...outside].filter(
+      ({ element }) => !element.hidden,
+    );
+    const next = stops.at(
+      (stops.findLastIndex(({ element }) => element.contains(document.activeElement)) + step) % stops.length,
+    );
     if (next === this.#editor) this.bringToFront(next);
     next?.focus();
     // A frame has no ring of its own.
@@ -155,7 +163,10 @@ export class Frame {
     });
     const hidden = behind && { editor: this.#editor, picture }[behind];
     const wantsColumn = isMilestone || this.#wide.matches || (this.#low.matches && this.purpose !== 'playground');
-    this.element.classList.toggle('has-editor-column', wantsColumn && !this.#editor.element.hidden && !picture.element.hidden);
+    this.element.classList.toggle(
+      'has-editor-column',
+      wantsColumn && !this.#editor.element.hidden && !picture.element.hidden,
+    );
     if (this.#front.element.hidden) this.#front = side;
     this.element.classList.toggle(
       'edits-object',

@@ -14,7 +14,8 @@ const screens = [
 test('the areas fill each screen, and follow the colours of the system or the switch', needsPage, async () => {
   const tab = await openPage('#/lesson/services', { reducedMotion: 'reduce' });
   const { page, lesson, cluster } = tab;
-  const untilTheme = (theme: string) => Promise.all([lesson, cluster].map((frame) => frame.locator(`body.${theme}`).waitFor()));
+  const untilTheme = (theme: string) =>
+    Promise.all([lesson, cluster].map((frame) => frame.locator(`body.${theme}`).waitFor()));
   await tab.untilTerminalShows('services $');
   for (const { width, height, theme, ...media } of screens) {
     await page.setViewportSize({ width, height });

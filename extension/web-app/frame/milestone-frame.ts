@@ -1,4 +1,5 @@
-// What a milestone adds to the frame: a terminal that folds into a bar, and tabs for when editor and picture share a column.
+// What a milestone adds to the frame: a terminal that folds into a bar, and tabs for when editor and picture share a
+// column.
 import { html, render, type TemplateResult } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import type { Pane } from './pane.ts';

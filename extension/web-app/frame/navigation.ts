@@ -1,4 +1,5 @@
-// Keeps the address and the screen in step: it opens what an address names, and writes the address of what the extension shows.
+// Keeps the address and the screen in step: it opens what an address names, and writes the address of what the
+// extension shows.
 import { EXAM_NAMES } from '../../../lab-cluster/index.ts';
 import type { FromHome } from '../../../webview/home/protocol.ts';
 import { hashOf, isLookUp } from '../../../webview/home/routes.ts';
@@ -67,13 +68,15 @@ export class Navigation {
     // The clock of an exam keeps running, so a visit without an address returns to it.
     const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
     const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-    if (arrival?.type === 'navigate' && !isEmbedded()) this.#app.course.load().home.noteGivenLink(arrival.name.replace(/^[^#]*/, ''));
+    if (arrival?.type === 'navigate' && !isEmbedded())
+      this.#app.course.load().home.noteGivenLink(arrival.name.replace(/^[^#]*/, ''));
     this.#hasStarted = true;
     this.#isBehind = home.isShown;
     this.open(() => this.#places.restore());
     if (openLink !== undefined) this.open(() => this.#startWithLink(openLink));
     else if (isExam) this.open(async () => this.showWork());
-    else if (isEmbedded() && location.hash === '') this.#follow(hashOf({ page: 'step', step: course.steps[0]?.id ?? '' }));
+    else if (isEmbedded() && location.hash === '')
+      this.#follow(hashOf({ page: 'step', step: course.steps[0]?.id ?? '' }));
     else this.#follow(readAddress());
   }
 
@@ -153,7 +156,9 @@ export class Navigation {
     if (manualPlaceOf(address) === undefined) this.#passOn({ type: 'open', route: address });
   }
 
-  /** Back returns to a finished step as the user has left it. After a click, the course decides whether it starts again. */
+  /**
+   * Back returns to a finished step as the user has left it. After a click, the course decides whether it starts again.
+   */
   async #openWork(address: string, { isClicked }: { readonly isClicked: boolean }): Promise<unknown> {
     const places = this.#places;
     const { home, exams } = this.#app.course.load();

@@ -111,7 +111,8 @@ export class Pane {
     const tabs = [...this.#panels.keys()].sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
     const button = (tab: Tab, index: number): TemplateResult => {
       const press = (event: KeyboardEvent): void => {
-        const next = tabs[indexAfter(event.key.replace('Right', 'Down').replace('Left', 'Up'), index, tabs.length) ?? -1];
+        const next =
+          tabs[indexAfter(event.key.replace('Right', 'Down').replace('Left', 'Up'), index, tabs.length) ?? -1];
         if (next === undefined) return;
         event.preventDefault();
         this.show(next, { preserveFocus: true });

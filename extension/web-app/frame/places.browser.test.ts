@@ -84,7 +84,10 @@ test('a mock exam runs from its start to its grade, which a reload keeps', needs
   await exam.getByText(`You solved 1 of ${sitting.tasks.length} tasks`).waitFor();
   await audit(tab, 'the score');
   expect(await page.getByRole('button', { name: 'Share' }).count()).toBe(0);
-  const graded = sitting.tasks.map((task, index) => ({ ...task, results: task.goals.map(() => ({ isMet: index === solved, found: '' })) }));
+  const graded = sitting.tasks.map((task, index) => ({
+    ...task,
+    results: task.goals.map(() => ({ isMet: index === solved, found: '' })),
+  }));
   const { percent } = scoreOf('CKAD', graded);
   await page.reload();
   expect(await exam.locator('.ring b').innerText()).toBe(String(percent));

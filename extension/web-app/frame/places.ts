@@ -1,11 +1,19 @@
-// The places of the page: the course, an exam, a link and the playground. It fills the areas for each, and returns there after a reload.
+// The places of the page: the course, an exam, a link and the playground. It fills the areas for each, and returns
+// there after a reload.
 import type * as api from 'vscode';
 import type { App } from '../../app.ts';
 import { EXAM_RUNS } from '../../exams/mock-exams.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
 import type { TourScene } from '../../layout/layout.ts';
 import { showsObject } from '../../window/object-documents.ts';
-import { appPageType, eventsPageType, examPageType, lessonPageType, rehearsalPageType, tourPageType } from '../../window/registry.ts';
+import {
+  appPageType,
+  eventsPageType,
+  examPageType,
+  lessonPageType,
+  rehearsalPageType,
+  tourPageType,
+} from '../../window/registry.ts';
 import { vscode } from '../../vscode.ts';
 import { OPENED_LINK, PLAYGROUND } from '../early/address.ts';
 import type { Work } from '../early/header.ts';
@@ -52,7 +60,9 @@ export class Places {
     this.#memory = context.workspaceState;
     this.#files = { label: 'Files', rank: 1, element: filesTab.element };
     shell.frame.side.add(this.#files);
-    shell.panels.onClose((type) => type === examPageType && queueMicrotask(() => void this.leave('exam').catch(shell.report)));
+    shell.panels.onClose(
+      (type) => type === examPageType && queueMicrotask(() => void this.leave('exam').catch(shell.report)),
+    );
     shell.panels.onClose(() => setTimeout(() => this.isEmpty && !this.#isLinkOpening && this.#emptied.fire()));
     shell.panels.onWork(() => this.#changes.fire());
     editors.onDidChangeTabs(() => this.#noteOpenFiles());
@@ -68,7 +78,9 @@ export class Places {
     if (panels.hasPage) return panels.work;
     const isCopy = this.#app().keeper.running?.link?.isCopy === true;
     if (this.#place === 'link') return { address: OPENED_LINK, title: isCopy ? 'Replayed copy' : 'Shared link' };
-    return this.#place === 'playground' || this.#place === undefined ? { address: PLAYGROUND, title: 'Playground' } : undefined;
+    return this.#place === 'playground' || this.#place === undefined
+      ? { address: PLAYGROUND, title: 'Playground' }
+      : undefined;
   }
 
   /** The pages before and after a mock exam have no cluster, and the exam itself allows no link. */
@@ -97,7 +109,9 @@ export class Places {
     return true;
   }
 
-  /** After a reload the playground's cluster continues by itself. Another one can replace it only when it has started. */
+  /**
+   * After a reload the playground's cluster continues by itself. Another one can replace it only when it has started.
+   */
   async untilOwnClusterRuns(): Promise<void> {
     const { keeper, ensureCluster } = this.#app();
     if (keeper.running !== undefined && keeper.running.lesson === undefined) await ensureCluster();
@@ -126,7 +140,9 @@ export class Places {
     const { keeper, confirm } = this.#app();
     if (keeper.running?.link?.isCopy === true) return true;
     const detail = 'Opening this address stops the cluster of the link. Its objects will be lost.';
-    return keeper.linkFolder === undefined || confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' });
+    return (
+      keeper.linkFolder === undefined || confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' })
+    );
   }
 
   async showLesson(folder: Uri, file: Uri | undefined, kind: 'lesson' | 'drill' | 'milestone'): Promise<void> {
@@ -249,7 +265,8 @@ export class Places {
     const isBack = this.#place === undefined && this.#memory.get<Place>(PLACE) === 'playground';
     await this.#enterPlayground();
     if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
-    if (this.#memory.get(HAS_TOUR) === true) await this.#enterTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
+    if (this.#memory.get(HAS_TOUR) === true)
+      await this.#enterTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
     if (isBack) await this.#shell.panels.restoreAppPage();
     await terminals.open({ folder: Uri.file(WORKSPACE), preserveFocus: true });
     void prepareApply(this.#app());
@@ -310,13 +327,17 @@ export class Places {
     for (const type of [rehearsalPageType, appPageType, eventsPageType]) panels.get(type)?.dispose();
     this.#app().terminals.close();
     for (const terminal of terminals.all) terminal.dispose();
-    await workspace.editors.close(workspace.editors.tabs.filter(({ editor }) => !editor.document.uri.path.startsWith(`${folder.path}/`)));
+    await workspace.editors.close(
+      workspace.editors.tabs.filter(({ editor }) => !editor.document.uri.path.startsWith(`${folder.path}/`)),
+    );
   }
 
   async #addSample(): Promise<readonly string[]> {
     const { fs } = vscode.workspace;
     if ((await fs.readDirectory(Uri.file(WORKSPACE))).length > 0) return [];
-    const sample = await fs.readFile(Uri.joinPath(this.#shell.workspace.context.extensionUri, 'walkthroughs', 'samples', SAMPLE));
+    const sample = await fs.readFile(
+      Uri.joinPath(this.#shell.workspace.context.extensionUri, 'walkthroughs', 'samples', SAMPLE),
+    );
     await fs.writeFile(Uri.file(`${WORKSPACE}/${SAMPLE}`), sample);
     return [`${WORKSPACE}/${SAMPLE}`];
   }
@@ -329,7 +350,10 @@ export class Places {
       OPEN_FILES,
       uris.filter(({ scheme, path }) => scheme === 'file' && path.startsWith(`${WORKSPACE}/`)).map(({ path }) => path),
     );
-    const objects: OpenObjects = { uris: uris.filter(showsObject).map(String), isInFront: uris.slice(-1).some(showsObject) };
+    const objects: OpenObjects = {
+      uris: uris.filter(showsObject).map(String),
+      isInFront: uris.slice(-1).some(showsObject),
+    };
     void this.#memory.update(OPEN_OBJECTS, objects);
   }
 }

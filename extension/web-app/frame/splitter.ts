@@ -1,4 +1,5 @@
-// The line at the edge of a pane, which the user moves with the pointer or the arrow keys. A double click gives the pane its size back.
+// The line at the edge of a pane, which the user moves with the pointer or the arrow keys. A double click gives the
+// pane its size back.
 import type * as api from 'vscode';
 
 interface Split {
@@ -44,7 +45,8 @@ export function addSplitter(grid: HTMLElement, memory: api.Memento, { variable, 
     save();
   });
   line.addEventListener('keydown', (event) => {
-    const direction = (isTop ? ['ArrowDown', 'Enter', 'ArrowUp'] : ['ArrowLeft', 'Enter', 'ArrowRight']).indexOf(event.key) - 1;
+    const direction =
+      (isTop ? ['ArrowDown', 'Enter', 'ArrowUp'] : ['ArrowLeft', 'Enter', 'ArrowRight']).indexOf(event.key) - 1;
     if (direction < -1) return;
     event.preventDefault();
     resize(direction === 0 ? undefined : current() + direction * STEP_PERCENT);

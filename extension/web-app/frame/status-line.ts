@@ -55,7 +55,9 @@ export class StatusLine {
       hide,
       dispose: hide,
     };
-    return id === ownerItemId ? Object.assign(item, { show: () => this.#showOwner(item), hide: () => this.#showOwner(undefined) }) : item;
+    return id === ownerItemId
+      ? Object.assign(item, { show: () => this.#showOwner(item), hide: () => this.#showOwner(undefined) })
+      : item;
   }
 
   #add(message: { text: string }): Disposable {
@@ -72,7 +74,10 @@ export class StatusLine {
     const { icon, text } = splitIcon([...this.#messages].at(-1)?.text ?? '');
     const button = ({ text: label, tooltip = '', command }: StatusItem): TemplateResult =>
       html`<button class="button" title=${tooltip} @click=${() => command && this.#execute(command)}>${splitIcon(label).text}</button>`;
-    render(html`${icon}<span class="ellipsis" role="status" title=${text}>${text}</span>${[...this.#items].map(button)}`, this.element);
+    render(
+      html`${icon}<span class="ellipsis" role="status" title=${text}>${text}</span>${[...this.#items].map(button)}`,
+      this.element,
+    );
     this.element.classList.toggle('is-empty', text === '' && this.#items.size === 0);
   }
 }

@@ -45,7 +45,9 @@ test('carries the licences of the product, the editor and the terminal', needsPa
 });
 
 test('says why a cut or changed file, or an index.html without its packs, does not start', needsPage, async () => {
-  const [index = '', single = ''] = ['index.html', 'kubelab.html'].map((name) => readFileSync(path.join(PAGE_FOLDER, name), 'utf8'));
+  const [index = '', single = ''] = ['index.html', 'kubelab.html'].map((name) =>
+    readFileSync(path.join(PAGE_FOLDER, name), 'utf8'),
+  );
   const folder = folderWith({
     'index.html': index,
     'cut.html': single.slice(0, 1e6),
@@ -54,7 +56,8 @@ test('says why a cut or changed file, or an index.html without its packs, does n
   const site = await serveSite(folder);
   onTestFinished(() => site.close());
   const alertAt = async (url: string) => (await openPage(url)).page.getByRole('alert').innerText();
-  for (const name of ['cut.html', 'changed.html']) expect(await alertAt(site.url + name)).toContain('incomplete or damaged');
+  for (const name of ['cut.html', 'changed.html'])
+    expect(await alertAt(site.url + name)).toContain('incomplete or damaged');
   expect(await alertAt(site.url)).toContain('A part of the page could not be loaded');
   expect(await alertAt(pathToFileURL(path.join(folder, 'index.html')).href)).toContain('Open kubelab.html instead');
 });
@@ -70,7 +73,9 @@ test(
         .replace('Paint', title)
         .replace('again.', 'again.\n    explanation: Done.'),
     });
-    execFileSync(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'page', '--lessons', 'lessons/paint'], { cwd: folder });
+    execFileSync(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'page', '--lessons', 'lessons/paint'], {
+      cwd: folder,
+    });
     const tab = await openPage(pathToFileURL(path.join(PAGE_FOLDER, 'kubelab.html')).href + LESSON_1);
     await tab.untilTerminalShows('$');
     await tab.page.goto(pathToFileURL(path.join(folder, 'kubelab-page/kubelab.html')).href);

@@ -13,7 +13,9 @@ async function unpack(pack: string): Promise<Uint8Array> {
     if (!response.ok) throw new Error(`status ${response.status}`);
     return await gunzip(response);
   } catch (cause) {
-    throw new Error(`A part of the page could not be loaded (${pack}). Check your connection, and reload the page.`, { cause });
+    throw new Error(`A part of the page could not be loaded (${pack}). Check your connection, and reload the page.`, {
+      cause,
+    });
   }
 }
 
@@ -21,8 +23,11 @@ async function saveForOfflineUse(): Promise<void> {
   try {
     await navigator.serviceWorker.register(SERVICE_WORKER);
   } catch {
-    // Plain HTTP, a sandbox and some private windows have no service workers. The page then needs its server for a reload.
+    // Plain HTTP, a sandbox and some private windows have no service workers. The page then needs its server for a
+    // reload.
   }
 }
 
-void loadPage(unpack).then((hasLoaded) => hasLoaded && !isEmbedded() && setTimeout(() => void saveForOfflineUse(), SAVE_AFTER_MS));
+void loadPage(unpack).then(
+  (hasLoaded) => hasLoaded && !isEmbedded() && setTimeout(() => void saveForOfflineUse(), SAVE_AFTER_MS),
+);

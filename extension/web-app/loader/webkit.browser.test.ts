@@ -1,14 +1,22 @@
-// Tests the built web app in WebKit, the engine of Safari. In a page from the disk, its workers may do less than those of other browsers.
+// Tests the built web app in WebKit, the engine of Safari. In a page from the disk, its workers may do less than those
+// of other browsers.
 import { onTestFinished, test } from 'vitest';
 import { serveSite } from '../../test/web-app/driver.ts';
 import { ENTER, F1, needsWebKit, openWebKit } from '../../test/web-app/webkit.ts';
 
-const inLesson = (css: string, text = '') => ({ frame: 'iframe[data-view="kubelab.lesson"]', css: `main[aria-busy=false] ${css}`, text });
+const inLesson = (css: string, text = '') => ({
+  frame: 'iframe[data-view="kubelab.lesson"]',
+  css: `main[aria-busy=false] ${css}`,
+  text,
+});
 
 test.each(['server', 'disk'])('lesson 1 passes in WebKit, with the page from a %s', needsWebKit, async (source) => {
   const site = await serveSite();
   onTestFinished(() => site.close());
-  const tab = await openWebKit(source === 'disk' ? site.singleFileUrl : site.url, `out/screenshots/webkit/${source}.png`);
+  const tab = await openWebKit(
+    source === 'disk' ? site.singleFileUrl : site.url,
+    `out/screenshots/webkit/${source}.png`,
+  );
   await tab.click({ frame: 'iframe[data-view="kubelab.home"]', css: 'a.button', text: 'Start lesson 1' });
   await tab.until({ css: '.xterm-rows', text: '$' });
   // `explain` loads the worker's only JSON file.
@@ -29,7 +37,10 @@ test('the page from a disk saves a session in WebKit, and opens it again', needs
   const tab = await openWebKit(`${site.singleFileUrl}#/playground`, 'out/screenshots/webkit/session.png');
   await tab.until({ css: '.xterm-rows', text: '$' });
   await tab.run(uploadLastDownload);
-  for (const [command, text] of Object.entries({ 'Save Session': 'session.kubelab', 'Open a Session': 'matches its recorded hash' })) {
+  for (const [command, text] of Object.entries({
+    'Save Session': 'session.kubelab',
+    'Open a Session': 'matches its recorded hash',
+  })) {
     await tab.type({ css: '.xterm textarea' }, F1);
     await tab.type({ css: 'dialog[open] input' }, command + ENTER);
     await tab.until({ css: '.message', text });
@@ -41,7 +52,8 @@ function uploadLastDownload(): void {
   const transfer = new DataTransfer();
   const createUrl = URL.createObjectURL.bind(URL);
   URL.createObjectURL = (blob) => {
-    if (blob instanceof Blob && blob.type === 'application/octet-stream') transfer.items.add(new File([blob], 'saved.kubelab'));
+    if (blob instanceof Blob && blob.type === 'application/octet-stream')
+      transfer.items.add(new File([blob], 'saved.kubelab'));
     return createUrl(blob);
   };
   addEventListener('click', (event) => {

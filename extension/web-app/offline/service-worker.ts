@@ -1,14 +1,21 @@
-// The service worker of the served page. It keeps a complete copy of its own site, and answers no request for another one.
+// The service worker of the served page. It keeps a complete copy of its own site, and answers no request for another
+// one.
 import type { OfflinePacks } from '../../../lab-cluster/base/text/page-packs.ts';
 
-/** `command/page/site.ts` defines it above this code. So each release has another script, which the browser then installs. */
+/**
+ * `command/page/site.ts` defines it above this code. So each release has another script, which the browser then
+ * installs.
+ */
 declare const kubelabPacks: OfflinePacks;
 
 /** The page's project has the globals of a window. */
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { claim(): Promise<void> };
-  addEventListener(type: 'install' | 'activate', listener: (event: { waitUntil(work: Promise<unknown>): void }) => void): void;
+  addEventListener(
+    type: 'install' | 'activate',
+    listener: (event: { waitUntil(work: Promise<unknown>): void }) => void,
+  ): void;
   addEventListener(
     type: 'fetch',
     listener: (event: { readonly request: Request; respondWith(answer: Promise<Response>): void }) => void,
@@ -22,8 +29,11 @@ const cacheName = `kubelab ${scope}`;
 const indexUrl = `${scope}index.html`;
 
 self.addEventListener('install', (event) => event.waitUntil(saveSite().catch(freeFullStorage)));
-// The browser activates a new release when the last tab of the earlier one has closed. Until then, those tabs find their packs.
-self.addEventListener('activate', (event) => event.waitUntil(Promise.all([self.clients.claim(), removeEarlierPacks()])));
+// The browser activates a new release when the last tab of the earlier one has closed. Until then, those tabs find
+// their packs.
+self.addEventListener('activate', (event) =>
+  event.waitUntil(Promise.all([self.clients.claim(), removeEarlierPacks()])),
+);
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = request.url.replace(/[?#].*/s, '');
@@ -40,7 +50,8 @@ async function saveSite(): Promise<void> {
   }
   const response = await fetch(indexUrl, { cache: 'no-cache' });
   const html = await response.text();
-  if (!Object.keys(kubelabPacks).every((name) => html.includes(name))) throw new Error('index.html belongs to another release.');
+  if (!Object.keys(kubelabPacks).every((name) => html.includes(name)))
+    throw new Error('index.html belongs to another release.');
   // Some servers redirect index.html to its folder, and a browser does not navigate to a response that was redirected.
   await cache.put(indexUrl, new Response(html, { headers: response.headers }));
 }
@@ -56,7 +67,8 @@ async function removeEarlierPacks(): Promise<void> {
   const requests = await cache.keys();
   // An even newer release may be saving its packs.
   if (self.registration.installing !== null || self.registration.waiting !== null) return;
-  for (const { url } of requests) if (url !== indexUrl && !Object.hasOwn(kubelabPacks, url.slice(scope.length))) await cache.delete(url);
+  for (const { url } of requests)
+    if (url !== indexUrl && !Object.hasOwn(kubelabPacks, url.slice(scope.length))) await cache.delete(url);
 }
 
 /** The server comes first, so that an update shows at the next reload. */

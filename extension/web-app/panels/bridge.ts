@@ -1,4 +1,5 @@
-// Gives the page in a frame what VS Code gives a webview: `acquireVsCodeApi`, the theme, and the keys and links that the window handles.
+// Gives the page in a frame what VS Code gives a webview: `acquireVsCodeApi`, the theme, and the keys and links that
+// the window handles.
 import type { Theme } from '../../../webview/theme/default-themes.ts';
 
 export type FromFrame =
@@ -63,12 +64,14 @@ function bridge(start: Start): void {
     event.preventDefault();
     send({ type: 'link', url });
   });
-  // A sandbox without forms fires no `submit`, and a site that embeds the page chooses its sandbox. Enter in a field also clicks the button.
+  // A sandbox without forms fires no `submit`, and a site that embeds the page chooses its sandbox. Enter in a field
+  // also clicks the button.
   addEventListener('click', (event) => {
     const submitter = (event.target as Element).closest('button');
     if (submitter?.type !== 'submit' || submitter.form === null) return;
     event.preventDefault();
-    if (submitter.form.reportValidity()) submitter.form.dispatchEvent(new SubmitEvent('submit', { submitter, cancelable: true }));
+    if (submitter.form.reportValidity())
+      submitter.form.dispatchEvent(new SubmitEvent('submit', { submitter, cancelable: true }));
   });
   const editor = {
     postMessage: (message: unknown) => send({ type: 'message', message }),

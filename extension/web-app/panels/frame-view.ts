@@ -1,4 +1,5 @@
-// A webview in a sandboxed frame. The frame has no origin, so it reaches neither the page nor its storage, and needs no address.
+// A webview in a sandboxed frame. The frame has no origin, so it reaches neither the page nor its storage, and needs no
+// address.
 import type { Theme } from '../../../webview/theme/default-themes.ts';
 import { EventEmitter } from '../values/api-values.ts';
 import { type FromFrame, withBridge } from './bridge.ts';

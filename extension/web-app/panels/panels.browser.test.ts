@@ -32,7 +32,10 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
 
   await run(/^Open the Playground/);
   // A click on Apply would bring the picture to the front a moment later, and might cover the report.
-  await page.locator('.xterm', { hasText: 'workspace $' }).locator('textarea').pressSequentially('kubectl apply -f first-app.yaml\n');
+  await page
+    .locator('.xterm', { hasText: 'workspace $' })
+    .locator('textarea')
+    .pressSequentially('kubectl apply -f first-app.yaml\n');
   await page.getByText('service/web created').waitFor();
   for (const name of ['Architecture', 'Application']) {
     await panel('cluster').getByRole('tab', { name }).press('Enter');

@@ -1,4 +1,5 @@
-// The webview panels of the extension as tabs: lessons and exams at the left, the cluster view and reports at the right.
+// The webview panels of the extension as tabs: lessons and exams at the left, the cluster view and reports at the
+// right.
 import type * as api from 'vscode';
 import type { ExamPage } from '../../../webview/exam/protocol.ts';
 import type { Page } from '../../../webview/lesson/protocol.ts';
@@ -42,7 +43,9 @@ export class Panels {
   readonly create = (type: string, title: string, place: Place): Panel => {
     const isWork = type === lessonPageType || type === examPageType;
     const isAtSide = isWork || type === tourPageType;
-    const webview = new FrameView(type, title, () => (type === clusterViewType ? this.#themes.current : this.#textTheme(isAtSide)));
+    const webview = new FrameView(type, title, () =>
+      type === clusterViewType ? this.#themes.current : this.#textTheme(isAtSide),
+    );
     if (type === clusterViewType) this.#keepState(webview);
     // Get Started keeps the picture in sight.
     const area = type === appPageType && this.#frame.purpose === 'tour' ? 'terminals' : 'picture';
@@ -84,7 +87,9 @@ export class Panels {
   /** Opens a panel that was open before a reload. */
   async restore(type: string, title: string): Promise<void> {
     if (this.#open.has(type)) return;
-    await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
+    await this.#serializers
+      .get(type)
+      ?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
   }
 
   /** Opens the application's page again if it was open before a reload. */
@@ -117,12 +122,16 @@ export class Panels {
     });
   }
 
-  /** The tab and the selection outlast a reload. An instant of the past does not, because the continued cluster has a new history. */
+  /**
+   * The tab and the selection outlast a reload. An instant of the past does not, because the continued cluster has a
+   * new history.
+   */
   #keepState(webview: FrameView): void {
     webview.state = this.#memory.get(VIEW_STATE);
     webview.onState = () => {
       const lasting = { ...(webview.state as object), goal: undefined, flowStep: undefined, root: undefined };
-      if (JSON.stringify(lasting) !== JSON.stringify(this.#memory.get(VIEW_STATE))) void this.#memory.update(VIEW_STATE, lasting);
+      if (JSON.stringify(lasting) !== JSON.stringify(this.#memory.get(VIEW_STATE)))
+        void this.#memory.update(VIEW_STATE, lasting);
     };
   }
 

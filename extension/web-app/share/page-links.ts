@@ -12,12 +12,18 @@ import { offerForEditor, offerLink, offerRoute } from './share-dialog.ts';
 const PUBLIC_ROUTE = /^#\/(?:paths|exams|teach)/;
 const AGAIN = {
   message: 'Open the link again?',
-  detail: 'The page was reloaded before the link had opened. If the tab has crashed, the link may need too much memory.',
+  detail:
+    'The page was reloaded before the link had opened. If the tab has crashed, the link may need too much memory.',
   action: 'Open Link',
 };
 
 /** Returns the function that opens the link with which the page was loaded, if there is one. */
-export function addLinks({ commands, home }: Shell, app: App, places: Places, navigation: Navigation): (() => Promise<void>) | undefined {
+export function addLinks(
+  { commands, home }: Shell,
+  app: App,
+  places: Places,
+  navigation: Navigation,
+): (() => Promise<void>) | undefined {
   const links = app.links();
   let offer = offerLink;
   links.screen = {
@@ -56,7 +62,10 @@ export function addLinks({ commands, home }: Shell, app: App, places: Places, na
   };
 }
 
-/** The link leaves the address, so that a reload continues the saved cluster. An embedded page has none, and opens the link again. */
+/**
+ * The link leaves the address, so that a reload continues the saved cluster. An embedded page has none, and opens the
+ * link again.
+ */
 function takeLink(): string | undefined {
   const fragment = location.hash.slice(1);
   if (!hasLink()) return undefined;

@@ -1,4 +1,5 @@
-// Tests that the links of random sessions open in the page to the state that was shared. `npm run tool -- links` tries 100.
+// Tests that the links of random sessions open in the page to the state that was shared. `npm run tool -- links` tries
+// 100.
 import { expect, test } from 'vitest';
 import { createRng } from '../../../lab-cluster/base/sim/rng.ts';
 import { readSession } from '../../../lab-cluster/cluster/time/session-format.ts';
@@ -10,7 +11,8 @@ import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
 
 const { openPage, profile } = usePage();
 const count = process.env['KUBELAB_LINKS'];
-const seeds = count === undefined ? sampleSeeds('links', 1) : Array.from({ length: Number(count) }, (_, index) => index + 1);
+const seeds =
+  count === undefined ? sampleSeeds('links', 1) : Array.from({ length: Number(count) }, (_, index) => index + 1);
 
 /** It runs in the page, and lets the test read the cluster of the worker that has opened the link. */
 const OBSERVER = `const post = Worker.prototype.postMessage;
@@ -35,12 +37,15 @@ for (const seed of seeds) {
     const files = Object.fromEntries(names.map((name) => [name, `# ${rng.suffix(rng.below(200))} 😀\n`]));
     const work = { files, commands: names.map((name) => `cat '${name}'`) };
     const { fragment } = await lab.call('makeLink', work);
-    if (count !== undefined) console.log(`${fragment.length} characters, ${lab.options.resume ? 'with' : 'without'} a stored state`);
+    if (count !== undefined)
+      console.log(`${fragment.length} characters, ${lab.options.resume ? 'with' : 'without'} a stored state`);
     await (await profile()).addInitScript(OBSERVER);
     const tab = await openPage(`#${fragment}`);
     const opened = tab.page.locator('.message', { hasText: /cluster is paused|cannot/ });
     expect(await opened.textContent()).toContain('exactly as it was shared');
-    expect(stateOf(await tab.page.evaluate('readCluster()'))).toEqual(stateOf((await lab.call('saveSessionFile', null)).text));
+    expect(stateOf(await tab.page.evaluate('readCluster()'))).toEqual(
+      stateOf((await lab.call('saveSessionFile', null)).text),
+    );
     await button(tab, 'Share').click();
     const again = readLink(await tab.page.getByRole('textbox', { name: 'The link' }).inputValue());
     expect([again.files, again.commands, tab.errors]).toEqual([files, work.commands, []]);

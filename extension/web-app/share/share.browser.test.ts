@@ -1,18 +1,37 @@
 // Tests links in the page in Chromium: Share, a reader with saved work, the embedded form, and hostile links.
 import { expect, onTestFinished, test } from 'vitest';
 import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
-import { linksThatDoNotRun, linksWithBadFiles, linkWith, unreadableLinks } from '../../../lab-cluster/testing/sessions/bad-links.node.ts';
+import {
+  linksThatDoNotRun,
+  linksWithBadFiles,
+  linkWith,
+  unreadableLinks,
+} from '../../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { TypedLab } from '../../../lab-cluster/testing/sessions/typed-lab.ts';
 import { serveSite } from '../../../scripts/lib/local-site.mjs';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/web-app/driver.ts';
-import { answer, button, chooseForFile, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/web-app/file-steps.ts';
+import {
+  answer,
+  button,
+  chooseForFile,
+  downloaded,
+  fileNames,
+  message,
+  ready,
+  runCommand,
+  upload,
+} from '../../test/web-app/file-steps.ts';
 import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 import { LESSON_1, untilAddress } from '../../test/web-app/window.ts';
 import { embedSnippet } from '../embed/embedded.ts';
 
 const { openPage, site } = usePage();
-const small = linkWith({ options: { workers: 1 }, files: { 'theirs.yaml': '' }, commands: ['kubectl create configmap theirs'] });
+const small = linkWith({
+  options: { workers: 1 },
+  files: { 'theirs.yaml': '' },
+  commands: ['kubectl create configmap theirs'],
+});
 const follow = ({ page }: PageTab, fragment: string) => page.evaluate((text) => void (location.hash = text), fragment);
 const shoot = ({ page }: PageTab, name: string) => page.screenshot({ path: `out/screenshots/links/${name}.png` });
 
@@ -35,7 +54,10 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   const { name, text } = await downloaded(tab, () => button(tab, 'Save as file').click());
   expect(text).toContain(`${(await site()).url}#link=`);
-  expect(readLink(text).commands).toEqual(['kubectl apply -f first-app.yaml', expect.stringContaining('create secret')]);
+  expect(readLink(text).commands).toEqual([
+    'kubectl apply -f first-app.yaml',
+    expect.stringContaining('create secret'),
+  ]);
   await runCommand(tab, 'Open a Link');
   await tab.page.getByText('Paste the link').waitFor();
   await upload(tab, { [name]: text }, () => answer(tab, ''));
@@ -45,7 +67,9 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await shoot(tab, 'opened');
   await button(tab, 'Menu').click();
   await tab.page.getByRole('menuitem', { name: 'Open in VS Code' }).click();
-  expect(await tab.page.getByRole('link', { name: 'Open VS Code' }).getAttribute('href')).toMatch(/^vscode:\/\/kubelab\.kubelab\/open/);
+  expect(await tab.page.getByRole('link', { name: 'Open VS Code' }).getAttribute('href')).toMatch(
+    /^vscode:\/\/kubelab\.kubelab\/open/,
+  );
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await tab.page.keyboard.press('Escape');
 
@@ -124,7 +148,9 @@ test('an embedded link loads nothing before the click, and stores nothing', need
   await run(/^Create Cluster from a Preset/, /^managed/);
   await frame.getByRole('button', { name: 'New terminal' }).click();
   await frame.locator('.xterm-rows').filter({ hasText: 'workspace $' }).waitFor();
-  const stored = frame.locator('body').evaluate(async () => [await indexedDB.databases(), localStorage.length, sessionStorage.length]);
+  const stored = frame
+    .locator('body')
+    .evaluate(async () => [await indexedDB.databases(), localStorage.length, sessionStorage.length]);
   expect([await stored, await frame.locator('.message').count(), tab.errors]).toEqual([[[], 0, 0], 1, []]);
 });
 
@@ -137,11 +163,14 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
   const files = { 'a&lt;b.yaml': 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: aqqq\n  aqqq: 1\n' };
   const { fragment } = await author.call('makeLink', { files, commands: ['qqq'] });
   // A stored state passes no API server, so it can have any name.
-  const tab = await openPage(`#${linkWith(JSON.stringify(readLink(fragment)).replaceAll('qqq', JSON.stringify(markup).slice(1, -1)))}`);
+  const tab = await openPage(
+    `#${linkWith(JSON.stringify(readLink(fragment)).replaceAll('qqq', JSON.stringify(markup).slice(1, -1)))}`,
+  );
   const { page, cluster } = tab;
   page.on('dialog', (dialog) => void tab.errors.push(dialog.message()));
   const expectText = async (): Promise<void> => {
-    for (const frame of page.frames()) expect(await frame.locator('[data-planted], a[href*="kubelab.reset"]').count()).toBe(0);
+    for (const frame of page.frames())
+      expect(await frame.locator('[data-planted], a[href*="kubelab.reset"]').count()).toBe(0);
   };
   await message(tab, 'stored state').getByRole('button', { name: 'Resume' }).click();
   await tab.type('until kubectl logs log | grep script; do sleep 1; done');

@@ -15,7 +15,9 @@ export function pageTable(): Table {
 
 /** Without `keys`, all rows. An error stands for a row that cannot be read. */
 export async function readRows(table: Table, keys?: readonly string[]): Promise<ReadonlyMap<string, Row | Error>> {
-  return new Map((await table.entries(keys ?? [undefined])).map(({ key, value, error }) => [key as string, error ?? (value as Row)]));
+  return new Map(
+    (await table.entries(keys ?? [undefined])).map(({ key, value, error }) => [key as string, error ?? (value as Row)]),
+  );
 }
 
 /** Writes all rows or none, and returns those that they have replaced. */

@@ -15,7 +15,11 @@ import { goTo } from '../../test/web-app/window.ts';
 
 const { openPage, profile, site } = usePage();
 
-async function fillProfile(context: BrowserContext, url: string, sample: ReturnType<typeof browserStorage>): Promise<void> {
+async function fillProfile(
+  context: BrowserContext,
+  url: string,
+  sample: ReturnType<typeof browserStorage>,
+): Promise<void> {
   const blank = await context.newPage();
   await blank.route('**/*', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await blank.goto(url);
@@ -29,26 +33,33 @@ async function continueWithHistory(tab: PageTab, bookmark: string): Promise<void
   expect(await message(tab, `continues from “${bookmark}”`).innerText()).not.toMatch(/stored state|Missing/);
 }
 
-test.for(['0.9.0', '0.39.0'])('all that %s stored opens: progress, a running exam, hand-ins and bookmarks', needsPage, async (release) => {
-  // The parts of the long life made this sample, and `model` is what they expected then.
-  const sample = browserStorage(release) as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
-  const { folder, url } = await testProfile();
-  const context = await openChromiumProfile(folder);
-  onTestFinished(() => context.close());
-  await fillProfile(context, url, sample);
-  const learner = new Learner(await new WebProfile(async () => playwrightBrowser(context), url).openWindow(), sample.model);
-  await learner.compareDesk();
-  await endExam(learner);
-  await learner.compareHome();
-  for (const step of [LESSON, DRILL, 'exam']) await learner.handIn(step);
-  await learner.openStep('lesson/first-pod');
-  learner.model.desk = sample.leftLesson;
-  await learner.compareDesk();
-  await learner.openPlayground();
-  const tab = new PageTab(context.pages()[0] as Page);
-  await continueWithHistory(tab, 'between');
-  expect(await learner.run('kubectl get configmaps -o name | grep note')).toEqual(['configmap/note-100']);
-});
+test.for(['0.9.0', '0.39.0'])(
+  'all that %s stored opens: progress, a running exam, hand-ins and bookmarks',
+  needsPage,
+  async (release) => {
+    // The parts of the long life made this sample, and `model` is what they expected then.
+    const sample = browserStorage(release) as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
+    const { folder, url } = await testProfile();
+    const context = await openChromiumProfile(folder);
+    onTestFinished(() => context.close());
+    await fillProfile(context, url, sample);
+    const learner = new Learner(
+      await new WebProfile(async () => playwrightBrowser(context), url).openWindow(),
+      sample.model,
+    );
+    await learner.compareDesk();
+    await endExam(learner);
+    await learner.compareHome();
+    for (const step of [LESSON, DRILL, 'exam']) await learner.handIn(step);
+    await learner.openStep('lesson/first-pod');
+    learner.model.desk = sample.leftLesson;
+    await learner.compareDesk();
+    await learner.openPlayground();
+    const tab = new PageTab(context.pages()[0] as Page);
+    await continueWithHistory(tab, 'between');
+    expect(await learner.run('kubectl get configmaps -o name | grep note')).toEqual(['configmap/note-100']);
+  },
+);
 
 test('a running exam, the playground with its bookmark, and a lesson continue after an update', needsPage, async () => {
   await fillProfile(await profile(), (await site()).url, browserStorage());
@@ -79,7 +90,9 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
 
 test('a session from over a year ago opens as a working cluster, and can be saved again', needsPage, async () => {
   const tab = await ready(openPage('#/playground', { reducedMotion: 'reduce' }));
-  await upload(tab, { 'old.kubelab': readFileSync(samplePath('old-certificates.kubelab')) }, () => runCommand(tab, 'Open a Session File'));
+  await upload(tab, { 'old.kubelab': readFileSync(samplePath('old-certificates.kubelab')) }, () =>
+    runCommand(tab, 'Open a Session File'),
+  );
   await message(tab, 'certificates').waitFor();
   await tab.type('ssh control-plane kubectl create configmap new');
   await tab.untilTerminalShows('configmap/new created');

@@ -18,7 +18,9 @@ test('a lost file and a lost cluster are named, and the other work opens and can
   await learner.openPlayground();
   await learner.run('echo kept > note; seq 1 50000 > large.txt');
   await profile.quit();
-  const blobs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.indexeddb.blob'));
+  const blobs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.indexeddb.blob'),
+  );
   expect(blobs).toHaveLength(1);
   for (const name of blobs) rmSync(path.join(folder, name), { recursive: true });
 
@@ -34,7 +36,9 @@ test('a lost file and a lost cluster are named, and the other work opens and can
   await audit(tab, 'unreadable work');
   const [zip] = await Promise.all([tab.page.waitForEvent('download'), button(tab, 'Export My Work').click()]);
   const files = unzipSync(readFileSync(await zip.path()));
-  const [note, progress = ''] = ['workspace/note', 'kubelab-progress.json'].map((name) => files[name] && strFromU8(files[name]));
+  const [note, progress = ''] = ['workspace/note', 'kubelab-progress.json'].map(
+    (name) => files[name] && strFromU8(files[name]),
+  );
   expect([note, readProgressFile(progress)]).toMatchObject(['kept\n', { attempts: [] }]);
   for (const name of ['Discard…', 'Discard']) await button(tab, name).click();
   await banner.waitFor({ state: 'detached' });

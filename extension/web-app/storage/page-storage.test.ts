@@ -36,7 +36,8 @@ test('saves changes by itself, and another tab follows them without a conflict',
   useBrowserStorage();
   const [first, second] = [await newTab({ a: 1, b: 2 }), await newTab()];
   const events: unknown[] = [];
-  for (const store of [first, second]) for (const on of [store.onConflict, store.onDidChangeProblem]) on((event) => events.push(event));
+  for (const store of [first, second])
+    for (const on of [store.onConflict, store.onDidChangeProblem]) on((event) => events.push(event));
   first.set('a', undefined);
   first.set('b', 3);
   expect([await nextChange(second), contentOf(second)]).toEqual([{ key: 'a', before: 1 }, { b: 3 }]);
@@ -84,7 +85,10 @@ test('an unreadable row is named, hides no other, and is replaced only after it 
   dropMessages();
   faults.lostText = 'large';
   const tab = await newTab();
-  expect([contentOf(tab), bannerOf(tab)]).toEqual([{ b: 1 }, expect.stringContaining('could not read the file a (Cannot read).')]);
+  expect([contentOf(tab), bannerOf(tab)]).toEqual([
+    { b: 1 },
+    expect.stringContaining('could not read the file a (Cannot read).'),
+  ]);
   expect(() => new FileTree(tab).read('/workspace/a')).toThrow('cannot read /workspace/a');
   faults.lostText = undefined;
   await save(tab, { '/workspace/a': 'new', b: 2 });
@@ -153,7 +157,13 @@ test.each([
 });
 
 test('names rows in the words of a learner', () => {
-  const keys = ['global:kubelab.course.progress.v1', '/storage/1/workspace/exam/task-3.json', 'settings:x', 'settings:y', 'tab 1:z'];
+  const keys = [
+    'global:kubelab.course.progress.v1',
+    '/storage/1/workspace/exam/task-3.json',
+    'settings:x',
+    'settings:y',
+    'tab 1:z',
+  ];
   expect(namesOf(keys)).toBe('your progress, task 3 of your mock exam, a setting and 1 more');
 });
 
@@ -182,7 +192,11 @@ test('without Web Locks, a busy tab keeps its number, and a closed one lets no t
 test('a new visit finds the mock exam of a closed second tab, and a reloaded tab keeps its number', async () => {
   const { locks, session } = useBrowserStorage();
   const open = async (): Promise<string> => (await openStorage('browser', '')).tab;
-  await newTab({ 'tab 2:other': 1, [`tab 3:${workspaceKeys.runningExam}`]: 'CKA', [`tab mine-2:${workspaceKeys.runningExam}`]: 'CKA' });
+  await newTab({
+    'tab 2:other': 1,
+    [`tab 3:${workspaceKeys.runningExam}`]: 'CKA',
+    [`tab mine-2:${workspaceKeys.runningExam}`]: 'CKA',
+  });
   expect(await open()).toBe('3');
   session.clear();
   expect(await open()).toBe('1');

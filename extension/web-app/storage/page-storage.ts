@@ -7,7 +7,10 @@ import { claimTabNumber } from './tab-number.ts';
 
 export type PageStorage = Awaited<ReturnType<typeof openStorage>>;
 
-/** With `memory`, the page neither reads nor changes what the browser has saved. `lessonId`: that of any lesson of the course. */
+/**
+ * With `memory`, the page neither reads nor changes what the browser has saved. `lessonId`: that of any lesson of the
+ * course.
+ */
 export async function openStorage(kind: 'browser' | 'memory', lessonId: string) {
   const store = new Store();
   if (kind === 'browser') await store.connect();
@@ -23,7 +26,10 @@ export async function openStorage(kind: 'browser' | 'memory', lessonId: string) 
   };
 }
 
-/** Several courses may share one host, and none can continue the lesson of another. A teacher's lessons have ids with the course's name. */
+/**
+ * Several courses may share one host, and none can continue the lesson of another. A teacher's lessons have ids with
+ * the course's name.
+ */
 async function claimTabName(store: Store, lessonId: string): Promise<string> {
   const name = /^workspace\/([^/]+)/.exec(lessonId)?.[1];
   const course = name === undefined ? '' : `${portableName(name)}-`;

@@ -7,7 +7,10 @@ import { download } from '../files/transfers.ts';
 import type { Shell } from '../shell.ts';
 import { namesOf } from './storage-problem.ts';
 
-export function addRescueCommands({ commands, messages, workspace, storage: { store } }: Shell, transfer: ProgressTransfer): void {
+export function addRescueCommands(
+  { commands, messages, workspace, storage: { store } }: Shell,
+  transfer: ProgressTransfer,
+): void {
   commands.register('kubelab.page.exportWork', async () => {
     workspace.documents.saveFiles();
     const files: Record<string, Uint8Array> = { 'kubelab-progress.json': strToU8(await transfer.fileText()) };
@@ -16,11 +19,15 @@ export function addRescueCommands({ commands, messages, workspace, storage: { st
       if (bytes !== undefined) files[path.slice(1)] = bytes;
     }
     download('kubelab-work.zip', zipSync(files));
-    void messages.show('info', 'The zip has your files, and kubelab-progress.json for Import Progress. For a cluster, use Save Session.');
+    void messages.show(
+      'info',
+      'The zip has your files, and kubelab-progress.json for Import Progress. For a cluster, use Save Session.',
+    );
   });
   commands.register('kubelab.page.discardUnreadable', async () => {
     const keys = store.unreadableKeys;
-    const detail = 'This cannot be undone, so restart the browser and try again first. Afterwards, all changes are saved again.';
+    const detail =
+      'This cannot be undone, so restart the browser and try again first. Afterwards, all changes are saved again.';
     if ((await askQuestion(`Discard ${namesOf(keys)}?`, detail, ['Discard'])) !== undefined) await store.discard(keys);
   });
 }

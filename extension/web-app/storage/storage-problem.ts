@@ -22,7 +22,10 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 ];
 
 export function problemOf(error: unknown, otherwise: 'notRead' | 'notWritten'): StorageProblem {
-  return { type: isStorageFull(error) ? 'full' : isStorageBlocked(error) ? 'blocked' : otherwise, cause: (error as Error).message };
+  return {
+    type: isStorageFull(error) ? 'full' : isStorageBlocked(error) ? 'blocked' : otherwise,
+    cause: (error as Error).message,
+  };
 }
 
 export function problemText(problem: StorageProblem): string {

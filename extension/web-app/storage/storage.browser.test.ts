@@ -6,7 +6,16 @@ import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { progressData, readProgress, type Records } from '../../lessons/saved-progress.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
 import { PageTab, TIMEOUT_MS } from '../../test/web-app/driver.ts';
-import { button, chooseForFile, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/web-app/file-steps.ts';
+import {
+  button,
+  chooseForFile,
+  downloaded,
+  fileNames,
+  message,
+  ready,
+  runCommand,
+  upload,
+} from '../../test/web-app/file-steps.ts';
 import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 
 const { openPage, profile, site } = usePage();
@@ -114,40 +123,50 @@ test('a restored edit conflicts with a newer object, and both changes can be kep
   expect(tab.errors).toEqual([]);
 });
 
-test('an unsaved edit comes back although its object is gone, and stays closed once it is discarded', needsPage, async () => {
-  const tab = await ready(openPage('#/playground'));
-  await editPaint(tab);
-  await tab.type('kubectl delete configmap paint');
-  await tab.untilTerminalShows('deleted');
-  await reloadWithEdit(tab);
-  await button(tab, 'Close paint.configmap.yaml').click();
-  await button(tab, 'Discard Them').click();
-  await unsavedMark(tab).waitFor({ state: 'detached' });
-  await tab.page.reload();
-  await ready(tab);
-  expect(await tab.pane.locator('.file-name').allInnerTexts()).toEqual(['first-app.yaml']);
-});
+test(
+  'an unsaved edit comes back although its object is gone, and stays closed once it is discarded',
+  needsPage,
+  async () => {
+    const tab = await ready(openPage('#/playground'));
+    await editPaint(tab);
+    await tab.type('kubectl delete configmap paint');
+    await tab.untilTerminalShows('deleted');
+    await reloadWithEdit(tab);
+    await button(tab, 'Close paint.configmap.yaml').click();
+    await button(tab, 'Discard Them').click();
+    await unsavedMark(tab).waitFor({ state: 'detached' });
+    await tab.page.reload();
+    await ready(tab);
+    expect(await tab.pane.locator('.file-name').allInnerTexts()).toEqual(['first-app.yaml']);
+  },
+);
 
-test('two tabs see the edits of each other, and lose neither a file nor progress when they write at once', needsPage, async () => {
-  const first = await ready(openPage('#/playground'));
-  const second = await openPage('#/playground');
-  await second.openFile('first-app.yaml');
-  await first.replaceText('# shared');
-  await expect.poll(() => second.editorText()).toBe('# shared');
+test(
+  'two tabs see the edits of each other, and lose neither a file nor progress when they write at once',
+  needsPage,
+  async () => {
+    const first = await ready(openPage('#/playground'));
+    const second = await openPage('#/playground');
+    await second.openFile('first-app.yaml');
+    await first.replaceText('# shared');
+    await expect.poll(() => second.editorText()).toBe('# shared');
 
-  // The second tab now writes as if the news of the first one were still on its way.
-  await first.page.evaluate('BroadcastChannel.prototype.postMessage = () => {}');
-  await first.replaceText('# first');
-  await importProgress(first, 'lessons/one');
-  await second.replaceText('# second');
-  await message(second, 'That version is now in first-app-other.yaml').waitFor();
-  await importProgress(second, 'lessons/two');
+    // The second tab now writes as if the news of the first one were still on its way.
+    await first.page.evaluate('BroadcastChannel.prototype.postMessage = () => {}');
+    await first.replaceText('# first');
+    await importProgress(first, 'lessons/one');
+    await second.replaceText('# second');
+    await message(second, 'That version is now in first-app-other.yaml').waitFor();
+    await importProgress(second, 'lessons/two');
 
-  await expect.poll(() => first.editorText()).toBe('# second');
-  await first.openFile('first-app-other.yaml');
-  expect(await first.editorText()).toBe('# first');
-  await expect.poll(async () => [...(await exportProgress(first)).keys()].sort()).toEqual(['lessons/one', 'lessons/two']);
-});
+    await expect.poll(() => first.editorText()).toBe('# second');
+    await first.openFile('first-app-other.yaml');
+    expect(await first.editorText()).toBe('# first');
+    await expect
+      .poll(async () => [...(await exportProgress(first)).keys()].sort())
+      .toEqual(['lessons/one', 'lessons/two']);
+  },
+);
 
 test.each([
   ['with locks', ''],
@@ -169,9 +188,13 @@ test.each([
 });
 
 test('says that the storage is blocked, and works in memory', needsPage, async () => {
-  await (await profile()).addInitScript("IDBFactory.prototype.open = () => { throw new DOMException('denied', 'SecurityError') };");
+  await (await profile()).addInitScript(
+    "IDBFactory.prototype.open = () => { throw new DOMException('denied', 'SecurityError') };",
+  );
   const tab = await ready(openPage('#/playground'));
-  expect(await tab.page.locator('.top-problem').innerText()).toContain('This browser does not let the page save anything');
+  expect(await tab.page.locator('.top-problem').innerText()).toContain(
+    'This browser does not let the page save anything',
+  );
   await tab.replaceText('kept in memory\n');
   await tab.type('cat first-app.yaml');
   await tab.untilTerminalShows('kept in memory');

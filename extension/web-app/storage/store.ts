@@ -1,4 +1,5 @@
-// Values by key, in memory. With a database it saves each change in the background, and takes over the changes of other tabs.
+// Values by key, in memory. With a database it saves each change in the background, and takes over the changes of other
+// tabs.
 import type { Table } from '../../../lab-cluster/host/browser/indexed-database.ts';
 import { EventEmitter } from '../values/api-values.ts';
 import { pageTable, type Row, readRows, swapRows } from './database.ts';
@@ -18,9 +19,14 @@ export class Store {
   readonly #unsaved = new Set<string>();
   /** Those of the unsaved keys that have changed since the last write began. */
   readonly #changed = new Set<string>();
-  /** The browser's message for each row that it cannot read. Such a row is never replaced, because a later read may succeed. */
+  /**
+   * The browser's message for each row that it cannot read. Such a row is never replaced, because a later read may
+   * succeed.
+   */
   readonly #unreadable = new Map<string, string>();
-  /** When the latest read or write of each key began. The result of a large or repeated read can come after later ones. */
+  /**
+   * When the latest read or write of each key began. The result of a large or repeated read can come after later ones.
+   */
   readonly #knownAt = new Map<string, number>();
   readonly #writes = new Map<Promise<void>, readonly Row[]>();
   readonly #changes = new EventEmitter<StoreChange>();
@@ -58,7 +64,8 @@ export class Store {
       this.#otherTabs = new BroadcastChannel('kubelab-page-changes');
       const loading = this.#read(database);
       // After a failed read, the next write of that key reports the conflict.
-      this.#otherTabs.onmessage = ({ data }) => void loading.then(() => this.#read(database, data as string[])).catch(() => undefined);
+      this.#otherTabs.onmessage = ({ data }) =>
+        void loading.then(() => this.#read(database, data as string[])).catch(() => undefined);
       await loading;
       this.#database = database;
     } catch (error) {
@@ -111,7 +118,8 @@ export class Store {
 
   #startWrite(): void {
     if (this.#database === undefined) return;
-    // A full storage rejects each transaction that adds something. So a deletion must not wait for the changes that have failed.
+    // A full storage rejects each transaction that adds something. So a deletion must not wait for the changes that
+    // have failed.
     const isDeletion = this.#changed.size > 0 && [...this.#changed].every((key) => !this.#values.has(key));
     const keys = this.#writable(isDeletion ? this.#changed : this.#unsaved);
     this.#changed.clear();
@@ -129,7 +137,8 @@ export class Store {
     const keys = rows.map(({ key }) => key);
     const earlierWrites = [...this.#writes.keys()];
     const replaced = await swapRows(database, rows).catch((error: unknown) => problemOf(error, 'notWritten'));
-    // The result of a write that replaced a large value can come late. This tab would take its own stamp for that of another one.
+    // The result of a write that replaced a large value can come late. This tab would take its own stamp for that of
+    // another one.
     await Promise.all(earlierWrites);
     if ('type' in replaced) {
       // The next change tries these again, and so does a timer: the deletion that makes room may already have happened.
@@ -181,7 +190,9 @@ export class Store {
   #report(): void {
     const [cause] = this.#unreadable.values();
     const failure = !this.isConnected || this.#writable(this.#unsaved).length > 0 ? this.#failure : undefined;
-    const problem = failure ?? (cause === undefined ? undefined : ({ type: 'unreadableRows', cause, keys: this.unreadableKeys } as const));
+    const problem =
+      failure ??
+      (cause === undefined ? undefined : ({ type: 'unreadableRows', cause, keys: this.unreadableKeys } as const));
     if (JSON.stringify(problem) === JSON.stringify(this.#problem)) return;
     this.#problem = problem;
     this.#problems.fire();

@@ -1,4 +1,5 @@
-// Gives each open tab a number that no other one has. The number names the storage of its lesson, its exam and its cluster.
+// Gives each open tab a number that no other one has. The number names the storage of its lesson, its exam and its
+// cluster.
 import { holdLock } from '../../../lab-cluster/host/browser/web-lock.ts';
 
 /** After a reload, the earlier document may hold its number for a moment. A duplicated tab waits this long in vain. */
@@ -8,7 +9,10 @@ const ANSWER_MS = 300;
 /** How long it waits for a tab that has not said that it closed. That tab is busy, or has crashed. */
 const BUSY_MS = 10_000;
 
-/** A reloaded tab keeps its number. A new one takes a `preferred` one, or else the lowest that is free. Each `course` counts its own tabs. */
+/**
+ * A reloaded tab keeps its number. A new one takes a `preferred` one, or else the lowest that is free. Each `course`
+ * counts its own tabs.
+ */
 export async function claimTabNumber(course: string, preferred: readonly number[]): Promise<number> {
   const key = `kubelab-${course}tab`;
   let number = Number(unlessBlocked(() => sessionStorage.getItem(key)));

@@ -14,7 +14,10 @@ export function sequenceOf({ key, code, ctrlKey, altKey, shiftKey, metaKey }: Ke
   return MAC_ALT_KEYS.includes(letter) ? `\x1b${letter}` : undefined;
 }
 
-/** Ctrl+W deletes a word in a shell, but closes the tab of a browser. A page cannot take that key, and only sees that Ctrl is down. */
+/**
+ * Ctrl+W deletes a word in a shell, but closes the tab of a browser. A page cannot take that key, and only sees that
+ * Ctrl is down.
+ */
 export function askBeforeControlW(terminals: HTMLElement, explain: (text: string) => void): void {
   let isControlDown = false;
   for (const type of ['keydown', 'keyup'] as const)

@@ -4,7 +4,9 @@ import type { Pane, Tab } from '../frame/pane.ts';
 
 const MAX_LINES = 5000;
 
-export function createOutput(pane: Pane): Pick<api.OutputChannel, 'appendLine' | 'dispose'> & { show(preserveFocus?: boolean): void } {
+export function createOutput(
+  pane: Pane,
+): Pick<api.OutputChannel, 'appendLine' | 'dispose'> & { show(preserveFocus?: boolean): void } {
   const element = Object.assign(document.createElement('pre'), { className: 'output', tabIndex: 0 });
   const close = (): void => pane.remove(tab);
   const tab: Tab = { label: 'Output', rank: 1, element, close, focus: () => element.focus() };

@@ -1,4 +1,5 @@
-// The screen and keyboard of one terminal, with xterm.js: its colours, its size, and the keys that belong to the browser.
+// The screen and keyboard of one terminal, with xterm.js: its colours, its size, and the keys that belong to the
+// browser.
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
@@ -40,7 +41,9 @@ export class Screen {
   }
 
   paint({ current: { properties }, textPx }: Themes): void {
-    const colours: ITheme = Object.fromEntries(Object.entries(inks).map(([ink, name]) => [ink, properties[`--vscode-${name}`]]));
+    const colours: ITheme = Object.fromEntries(
+      Object.entries(inks).map(([ink, name]) => [ink, properties[`--vscode-${name}`]]),
+    );
     this.terminal.options = {
       theme: { ...colours, selectionBackground: '#3794ff55' },
       fontFamily: properties['--vscode-editor-font-family'] ?? 'monospace',

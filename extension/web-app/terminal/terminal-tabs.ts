@@ -50,7 +50,9 @@ export class TerminalTabs {
     const screen = new Screen();
     const { terminal } = screen;
     for (const provider of this.#linkProviders)
-      terminal.registerLinkProvider({ provideLinks: (row, answer) => void linksInRow(terminal, row, provider).then(answer) });
+      terminal.registerLinkProvider({
+        provideLinks: (row, answer) => void linksInRow(terminal, row, provider).then(answer),
+      });
     const dispose = (): void => {
       if (!this.#screens.delete(created)) return;
       subscriptions.dispose();

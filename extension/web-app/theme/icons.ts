@@ -1,4 +1,5 @@
-// Draws the icons that the extension names as in VS Code, such as `$(check)`, with the outlines of the cluster view and a few more.
+// Draws the icons that the extension names as in VS Code, such as `$(check)`, with the outlines of the cluster view and
+// a few more.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { icon, type IconName } from '../../../webview/theme/icons.ts';
 
@@ -68,11 +69,18 @@ export function namedIcon(name: string, classes = ''): TemplateResult | undefine
 export function splitIcon(label: string): { readonly icon: TemplateResult | typeof nothing; readonly text: string } {
   const found = NAMED.exec(label);
   if (found?.index !== 0) return { icon: nothing, text: label };
-  return { icon: namedIcon(found[1] ?? '', found[2] === undefined ? '' : 'spin') ?? nothing, text: label.slice(found[0].length) };
+  return {
+    icon: namedIcon(found[1] ?? '', found[2] === undefined ? '' : 'spin') ?? nothing,
+    text: label.slice(found[0].length),
+  };
 }
 
 /** A button that shows only an icon. */
-export function toolButton(label: string, shape: TemplateResult | undefined, act: (button: HTMLElement) => unknown): TemplateResult {
+export function toolButton(
+  label: string,
+  shape: TemplateResult | undefined,
+  act: (button: HTMLElement) => unknown,
+): TemplateResult {
   const click = (event: Event): void => void act(event.currentTarget as HTMLElement);
   return html`<button class="tool" aria-label=${label} title=${label} @click=${click}>${shape}</button>`;
 }

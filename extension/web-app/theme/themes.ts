@@ -1,4 +1,5 @@
-// Chooses the colours of the page and its frames: those of the system, unless the user has switched. Forced colours always win.
+// Chooses the colours of the page and its frames: those of the system, unless the user has switched. Forced colours
+// always win.
 import type * as api from 'vscode';
 import { defaultTheme, type Theme } from '../../../webview/theme/default-themes.ts';
 import { EventEmitter } from '../values/api-values.ts';

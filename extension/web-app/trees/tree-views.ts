@@ -26,9 +26,12 @@ export class TreeViews {
     const { commands, run } = this.#parts;
     const actions: RowActions<unknown> = {
       run: ({ command, arguments: args = [] }) => run(command, ...(args as unknown[])),
-      menuOf: ({ contextValue }, node) => commands.menu('view/item/context', { view: id, viewItem: contextValue }, node),
+      menuOf: ({ contextValue }, node) =>
+        commands.menu('view/item/context', { view: id, viewItem: contextValue }, node),
     };
-    const view: { readonly name: string; readonly when?: string } = views.find((each) => each.id === id) ?? { name: id };
+    const view: { readonly name: string; readonly when?: string } = views.find((each) => each.id === id) ?? {
+      name: id,
+    };
     const tree = new Tree<Node>(view.name, provider, actions);
     if (id !== lessonsViewId) commands.register(`${id}.focus`, this.#addTab(id, tree, view.when));
     return tree;

@@ -1,4 +1,5 @@
-// The classes and enums of VS Code's API that hold values and need no window. The page and the stand-in of the tests share them.
+// The classes and enums of VS Code's API that hold values and need no window. The page and the stand-in of the tests
+// share them.
 import type * as api from 'vscode';
 import { Uri } from './uri.ts';
 
@@ -28,7 +29,8 @@ export class Range {
   readonly end: Position;
 
   constructor(...ends: [Position, Position] | [number, number, number, number]) {
-    [this.start, this.end] = ends.length === 2 ? ends : [new Position(ends[0], ends[1]), new Position(ends[2], ends[3])];
+    [this.start, this.end] =
+      ends.length === 2 ? ends : [new Position(ends[0], ends[1]), new Position(ends[2], ends[3])];
   }
 
   get isEmpty(): boolean {
@@ -87,7 +89,8 @@ export class EventEmitter<T> implements api.EventEmitter<T> {
 export function record<Fields>(...names: readonly (keyof Fields)[]): new (...values: readonly unknown[]) => Fields {
   return class {
     constructor(...values: readonly unknown[]) {
-      for (const [index, name] of names.entries()) if (values[index] !== undefined) Reflect.set(this, name, values[index]);
+      for (const [index, name] of names.entries())
+        if (values[index] !== undefined) Reflect.set(this, name, values[index]);
     }
   } as new () => Fields;
 }
@@ -151,7 +154,10 @@ function fileError(code: string): (what: string | Uri) => FileSystemError {
   return (what) => new FileSystemError(`${code}: ${String(what)}`, code);
 }
 
-export const NO_CANCELLATION: api.CancellationToken = { isCancellationRequested: false, onCancellationRequested: new EventEmitter().event };
+export const NO_CANCELLATION: api.CancellationToken = {
+  isCancellationRequested: false,
+  onCancellationRequested: new EventEmitter().event,
+};
 
 export const CodeActionKind = { QuickFix: { value: 'quickfix' }, SourceFixAll: { value: 'source.fixAll' } };
 export const CompletionItemKind = { Class: 6, Property: 9, Value: 11, Snippet: 14, Reference: 17 };

@@ -20,7 +20,11 @@ export interface ParamRef {
 }
 
 export interface PolicyBinding extends KubeObject {
-  readonly spec: { readonly policyName?: string; readonly paramRef?: ParamRef; readonly matchResources?: MatchResources };
+  readonly spec: {
+    readonly policyName?: string;
+    readonly paramRef?: ParamRef;
+    readonly matchResources?: MatchResources;
+  };
 }
 
 /** The definition of both kinds, without their names and rules. */
@@ -62,7 +66,11 @@ export function bindingErrors(spec: PolicyBinding['spec']): FieldError[] {
   return errors;
 }
 
-function validateParamRef(errors: Errors, at: string, { name = '', selector, parameterNotFoundAction = '' }: ParamRef): void {
+function validateParamRef(
+  errors: Errors,
+  at: string,
+  { name = '', selector, parameterNotFoundAction = '' }: ParamRef,
+): void {
   if (name !== '') {
     follow(errors, `${at}.name`, name, pathSegment);
     if (selector !== undefined) errors.push(forbidden(`${at}.name`, EXCLUSIVE));

@@ -1,4 +1,5 @@
-// The rules that select the requests for a webhook or policy. Their kinds share these fields. Models admissionregistration/v1.
+// The rules that select the requests for a webhook or policy. Their kinds share these fields. Models
+// admissionregistration/v1.
 import type { Editable } from '../shared/object/writable.ts';
 import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 

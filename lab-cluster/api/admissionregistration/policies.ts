@@ -1,4 +1,5 @@
-// Fields, defaults and validation that both kinds of admission policies share. Models pkg/apis/admissionregistration/validation.
+// Fields, defaults and validation that both kinds of admission policies share. Models
+// pkg/apis/admissionregistration/validation.
 import { type CelScope, checkExpression, conditionScope, isCelIdentifier } from '../cel/environment.ts';
 import { policyScope } from '../cel/policy-scope.ts';
 import { BOOL, type CelType } from '../cel/types.ts';
@@ -25,8 +26,11 @@ export interface AdmissionPolicy extends KubeObject {
   readonly spec: SharedPolicySpec;
 }
 
-export const paramKindColumn: Column<AdmissionPolicy> = column('ParamKind', 'The kind of the objects with its parameters.', ({ spec }) =>
-  spec.paramKind === undefined ? '<unset>' : `${spec.paramKind.apiVersion ?? ''}/${spec.paramKind.kind ?? ''}`,
+export const paramKindColumn: Column<AdmissionPolicy> = column(
+  'ParamKind',
+  'The kind of the objects with its parameters.',
+  ({ spec }) =>
+    spec.paramKind === undefined ? '<unset>' : `${spec.paramKind.apiVersion ?? ''}/${spec.paramKind.kind ?? ''}`,
 );
 
 export function completePolicy(policy: { spec?: SharedPolicySpec }): void {
@@ -35,14 +39,19 @@ export function completePolicy(policy: { spec?: SharedPolicySpec }): void {
   if (spec.matchConstraints !== undefined) completeMatch(spec.matchConstraints);
 }
 
-export function validateConstraints(errors: Errors, { failurePolicy, paramKind, matchConstraints }: SharedPolicySpec): void {
+export function validateConstraints(
+  errors: Errors,
+  { failurePolicy, paramKind, matchConstraints }: SharedPolicySpec,
+): void {
   if (failurePolicy === undefined) errors.push(required('spec.failurePolicy'));
-  else if (!FAILURE_POLICIES.includes(failurePolicy)) errors.push(notSupported('spec.failurePolicy', failurePolicy, FAILURE_POLICIES));
+  else if (!FAILURE_POLICIES.includes(failurePolicy))
+    errors.push(notSupported('spec.failurePolicy', failurePolicy, FAILURE_POLICIES));
   if (paramKind !== undefined) validateParamKind(errors, 'spec.paramKind', paramKind);
   if (matchConstraints === undefined) errors.push(required('spec.matchConstraints'));
   else {
     validateMatchResources(errors, 'spec.matchConstraints', matchConstraints);
-    if ((matchConstraints.resourceRules ?? []).length === 0) errors.push(required('spec.matchConstraints.resourceRules'));
+    if ((matchConstraints.resourceRules ?? []).length === 0)
+      errors.push(required('spec.matchConstraints.resourceRules'));
   }
 }
 
@@ -55,7 +64,11 @@ export function validateConditionsAndVariables(errors: Errors, spec: SharedPolic
   }
 }
 
-function validateParamKind(errors: Errors, at: string, { apiVersion = '', kind = '' }: NonNullable<SharedPolicySpec['paramKind']>): void {
+function validateParamKind(
+  errors: Errors,
+  at: string,
+  { apiVersion = '', kind = '' }: NonNullable<SharedPolicySpec['paramKind']>,
+): void {
   if (apiVersion === '') errors.push(required(`${at}.apiVersion`));
   else if (apiVersion.split('/').length > 2) {
     errors.push(invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
@@ -72,7 +85,9 @@ function validateParamKind(errors: Errors, at: string, { apiVersion = '', kind =
   else {
     const problems = dns1035Label(kind.toLowerCase());
     if (problems.length > 0) {
-      errors.push(invalid(`${at}.kind`, kind, `may have mixed case, but should otherwise match: ${problems.join(',')}`));
+      errors.push(
+        invalid(`${at}.kind`, kind, `may have mixed case, but should otherwise match: ${problems.join(',')}`),
+      );
     }
   }
 }
@@ -88,7 +103,13 @@ function validateVariable(
   validateExpression(errors, `${at}.expression`, expression, [], scope);
 }
 
-export function validateExpression(errors: Errors, at: string, expression: string, types: readonly CelType[], scope: CelScope): void {
+export function validateExpression(
+  errors: Errors,
+  at: string,
+  expression: string,
+  types: readonly CelType[],
+  scope: CelScope,
+): void {
   if (expression.trim() === '') {
     errors.push(required(at, 'expression is not specified'));
     return;

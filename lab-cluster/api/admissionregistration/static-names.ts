@@ -19,6 +19,7 @@ export function withReservedNames<T extends KubeObject>(
         ? [...rules(object, release), invalid('metadata.name', object.metadata.name, RESERVED)]
         : rules(object, release),
     validateUpdate: (next, _, release) => rules(next, release),
-    warnings: (object, _, release) => (isReserved(object) && release.has('ReservedStaticNames') ? [`metadata.name: ${RESERVED}`] : []),
+    warnings: (object, _, release) =>
+      isReserved(object) && release.has('ReservedStaticNames') ? [`metadata.name: ${RESERVED}`] : [],
   };
 }

@@ -20,14 +20,16 @@ export function validateRule(errors: Errors, at: string, rule: Rule): void {
   }
   onlyOne(errors, `${at}.apiGroups`, apiGroups, 'API groups');
   onlyOne(errors, `${at}.apiVersions`, apiVersions, 'API versions');
-  for (const [index, version] of apiVersions.entries()) if (version === '') errors.push(required(`${at}.apiVersions[${index}]`));
+  for (const [index, version] of apiVersions.entries())
+    if (version === '') errors.push(required(`${at}.apiVersions[${index}]`));
   validateResources(errors, `${at}.resources`, resources);
   if (scope !== undefined && !SCOPES.includes(scope)) errors.push(notSupported(`${at}.scope`, scope, SCOPES));
 }
 
 function onlyOne(errors: Errors, at: string, values: readonly string[], what: string): void {
   if (values.length === 0) errors.push(required(at));
-  else if (values.length > 1 && values.includes('*')) errors.push(invalid(at, values, `if '*' is present, must not specify other ${what}`));
+  else if (values.length > 1 && values.includes('*'))
+    errors.push(invalid(at, values, `if '*' is present, must not specify other ${what}`));
 }
 
 function validateResources(errors: Errors, at: string, resources: readonly string[]): void {
@@ -44,7 +46,8 @@ function validateResources(errors: Errors, at: string, resources: readonly strin
     if (slash < 0) continue;
     const resource = text.slice(0, slash);
     const sub = text.slice(slash + 1);
-    if (everySub.has(resource)) errors.push(invalid(here, text, `if '${resource}/*' is present, must not specify ${text}`));
+    if (everySub.has(resource))
+      errors.push(invalid(here, text, `if '${resource}/*' is present, must not specify ${text}`));
     if (everyResource.has(sub)) errors.push(invalid(here, text, `if '*/${sub}' is present, must not specify ${text}`));
     if (sub === '*') everySub.add(resource);
     if (resource === '*') everyResource.add(sub);
@@ -65,7 +68,8 @@ export function validateMatchResources(errors: Errors, at: string, match: MatchR
   validateSelector(errors, `${at}.namespaceSelector`, match.namespaceSelector);
   validateSelector(errors, `${at}.objectSelector`, match.objectSelector);
   for (const field of ['resourceRules', 'excludeResourceRules'] as const) {
-    for (const [index, rule] of (match[field] ?? []).entries()) validateNamedRule(errors, `${at}.${field}[${index}]`, rule);
+    for (const [index, rule] of (match[field] ?? []).entries())
+      validateNamedRule(errors, `${at}.${field}[${index}]`, rule);
   }
 }
 
@@ -73,7 +77,8 @@ export function validateMatchResources(errors: Errors, at: string, match: MatchR
 export function validateMutatingOperations(errors: Errors, at: string, { resourceRules = [] }: MatchResources): void {
   const supported = OPERATIONS.filter((operation) => operation !== 'DELETE');
   for (const operation of resourceRules.flatMap(({ operations = [] }) => operations))
-    if (!supported.includes(operation)) errors.push(notSupported(`${at}.resourceRules.operations`, operation, supported));
+    if (!supported.includes(operation))
+      errors.push(notSupported(`${at}.resourceRules.operations`, operation, supported));
 }
 
 function validateNamedRule(errors: Errors, at: string, rule: Rule): void {

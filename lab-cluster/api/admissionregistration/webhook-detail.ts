@@ -7,7 +7,10 @@ export interface WebhookDetail {
   readonly configuration: string;
   readonly type: 'mutating' | 'validating' | 'conversion';
   readonly url: string;
-  /** `address`: another host in the simulation. `service`: the call went nowhere, because the Service has no ready endpoint. */
+  /**
+   * `address`: another host in the simulation. `service`: the call went nowhere, because the Service has no ready
+   * endpoint.
+   */
   readonly where: 'computer' | 'pod' | 'address' | 'service';
   /** `namespace/name` */
   readonly pod?: string;

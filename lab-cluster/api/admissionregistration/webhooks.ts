@@ -13,13 +13,24 @@ import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 import { type Errors, follow, validateSelector } from '../shared/validation/common-rules.ts';
 import { validateWebhookClient } from '../shared/validation/webhook-client.ts';
 import { completeRules, type MatchCondition, type Rule } from './match-rules.ts';
-import { FAILURE_POLICIES, MATCH_POLICIES, REINVOCATION_POLICIES, validateMatchConditions, validateRule } from './validate-match-rules.ts';
+import {
+  FAILURE_POLICIES,
+  MATCH_POLICIES,
+  REINVOCATION_POLICIES,
+  validateMatchConditions,
+  validateRule,
+} from './validate-match-rules.ts';
 import { withReservedNames } from './static-names.ts';
 import type { Release } from '../shared/releases/release.ts';
 
 export interface ClientConfig {
   readonly url?: string;
-  readonly service?: { readonly namespace?: string; readonly name?: string; readonly path?: string; readonly port?: number };
+  readonly service?: {
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly path?: string;
+    readonly port?: number;
+  };
   readonly caBundle?: string;
 }
 
@@ -105,7 +116,8 @@ function validateWebhook(errors: Errors, at: string, webhook: Webhook, release: 
   for (const [index, rule] of (webhook.rules ?? []).entries()) validateRule(errors, `${at}.rules[${index}]`, rule);
   oneOf(errors, `${at}.failurePolicy`, failurePolicy, FAILURE_POLICIES);
   oneOf(errors, `${at}.matchPolicy`, matchPolicy, MATCH_POLICIES);
-  if (sideEffects === undefined) errors.push(required(`${at}.sideEffects`, `must specify one of ${SIDE_EFFECTS.join(', ')}`));
+  if (sideEffects === undefined)
+    errors.push(required(`${at}.sideEffects`, `must specify one of ${SIDE_EFFECTS.join(', ')}`));
   oneOf(errors, `${at}.sideEffects`, sideEffects, SIDE_EFFECTS);
   if (timeoutSeconds !== undefined && (timeoutSeconds > MAX_TIMEOUT_SECONDS || timeoutSeconds < 1)) {
     errors.push(invalid(`${at}.timeoutSeconds`, timeoutSeconds, 'the timeout value must be between 1 and 30 seconds'));
@@ -130,7 +142,8 @@ function validateFullName(errors: Errors, at: string, name: string): void {
   }
   const problems = dns1123Subdomain(name);
   if (problems.length > 0) errors.push(invalid(at, name, problems.join(',')));
-  else if (name.split('.').length < 3) errors.push(invalid(at, name, 'should be a domain with at least three segments separated by dots'));
+  else if (name.split('.').length < 3)
+    errors.push(invalid(at, name, 'should be a domain with at least three segments separated by dots'));
 }
 
 function validateReviewVersions(errors: Errors, at: string, versions: readonly string[]): void {

@@ -8,10 +8,20 @@ import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 import { type Errors, immutableSelector } from '../shared/validation/common-rules.ts';
 
 /** The status of a workload, as far as it counts pods. */
-type Counts<Part extends string> = { readonly [Key in Part | 'replicas' | 'readyReplicas' | 'availableReplicas']?: number };
+type Counts<Part extends string> = {
+  readonly [Key in Part | 'replicas' | 'readyReplicas' | 'availableReplicas']?: number;
+};
 
-/** Each of `parts` must be at most `replicas`, and `availableReplicas` at most `readyReplicas`. Upstream calls the latter `readyName`. */
-export function countsWithin<Part extends string>(errors: Errors, counts: Counts<Part>, parts: readonly Part[], readyName: string): void {
+/**
+ * Each of `parts` must be at most `replicas`, and `availableReplicas` at most `readyReplicas`. Upstream calls the
+ * latter `readyName`.
+ */
+export function countsWithin<Part extends string>(
+  errors: Errors,
+  counts: Counts<Part>,
+  parts: readonly Part[],
+  readyName: string,
+): void {
   const total = counts.replicas ?? 0;
   for (const part of parts) {
     const count = counts[part] ?? 0;
@@ -42,5 +52,6 @@ export function updateErrors<T extends KubeObject & { readonly spec: { readonly 
 }
 
 export function dropTerminating(next: KubeObject, previous: KubeObject, release: Release): void {
-  if (!release.has('DeploymentReplicaSetTerminatingReplicas')) dropUnlessStored(next, previous, ['status', 'terminatingReplicas']);
+  if (!release.has('DeploymentReplicaSetTerminatingReplicas'))
+    dropUnlessStored(next, previous, ['status', 'terminatingReplicas']);
 }

@@ -1,4 +1,5 @@
-// Tests the validation of Deployments, ReplicaSets, DaemonSets and StatefulSets. Expected: pkg/apis/apps/validation/validation.go.
+// Tests the validation of Deployments, ReplicaSets, DaemonSets and StatefulSets. Expected:
+// pkg/apis/apps/validation/validation.go.
 import { describe, expect, it } from 'vitest';
 import { causesOf, container } from '../../testing/fixtures/admission-lab.ts';
 import { createApiLab } from '../../testing/fixtures/api-lab.ts';
@@ -8,7 +9,13 @@ const lab = createApiLab();
 const selector = { matchLabels: { a: 'b' } };
 const template = { metadata: { labels: { a: 'b' } }, spec: container() };
 const causes = (plural: string, spec: object): readonly string[] =>
-  causesOf(lab.post(`${APPS}/${plural}`, { metadata: { name: 'x' }, spec: { selector, template, ...spec } }, { dryRun: 'All' }));
+  causesOf(
+    lab.post(
+      `${APPS}/${plural}`,
+      { metadata: { name: 'x' }, spec: { selector, template, ...spec } },
+      { dryRun: 'All' },
+    ),
+  );
 
 describe('a selector', () => {
   const LABEL_VALUE =
@@ -22,9 +29,12 @@ describe('a selector', () => {
     ['replicasets', [first, `spec.selector: Invalid value: ${printed}: invalid label selector`]],
     ['statefulsets', [first, `spec.selector: Invalid value: ${printed}`]],
     ['daemonsets', [first]],
-  ])('of %s with an invalid label value gives only that error, none about unmatched template labels', (plural, expected) => {
-    expect(causes(plural, { selector: broken }).map((text) => text.replace(/: $/, ''))).toEqual(expected);
-  });
+  ])(
+    'of %s with an invalid label value gives only that error, none about unmatched template labels',
+    (plural, expected) => {
+      expect(causes(plural, { selector: broken }).map((text) => text.replace(/: $/, ''))).toEqual(expected);
+    },
+  );
 
   it('with an invalid value in an expression is rejected', () => {
     const matchExpressions = [{ key: 'a', operator: 'In', values: ['b', 'no!'] }];
@@ -40,7 +50,9 @@ describe('a selector', () => {
     ['daemonsets', 'daemonset'],
     ['statefulsets', 'statefulset'],
   ])('of %s is rejected when empty', (plural, name) => {
-    expect(causes(plural, { selector: {} })).toEqual([`spec.selector: Invalid value: {}: empty selector is invalid for ${name}`]);
+    expect(causes(plural, { selector: {} })).toEqual([
+      `spec.selector: Invalid value: {}: empty selector is invalid for ${name}`,
+    ]);
   });
 
   it('cannot be changed, and the error prints its labels in sorted order', () => {
@@ -71,7 +83,10 @@ describe('a rolling update', () => {
     [{ maxSurge: 0, maxUnavailable: '2' }, [`maxUnavailable: Invalid value: "2": ${PERCENT}`]],
     [
       { maxSurge: 0, maxUnavailable: 'two' },
-      [`maxUnavailable: Invalid value: "two": ${PERCENT}`, 'maxUnavailable: Invalid value: "two": may not be 0 when `maxSurge` is 0'],
+      [
+        `maxUnavailable: Invalid value: "two": ${PERCENT}`,
+        'maxUnavailable: Invalid value: "two": may not be 0 when `maxSurge` is 0',
+      ],
     ],
     [{ maxSurge: -1 }, ['maxSurge: Invalid value: -1: must be greater than or equal to 0']],
   ])('of a Deployment with %j gives the errors %j', (rollingUpdate, expected) => {
@@ -89,7 +104,9 @@ describe('a rolling update', () => {
   });
 
   it('of a StatefulSet rejects a negative partition', () => {
-    expect(of('statefulsets', { partition: -1 })).toEqual(['partition: Invalid value: -1: must be greater than or equal to 0']);
+    expect(of('statefulsets', { partition: -1 })).toEqual([
+      'partition: Invalid value: -1: must be greater than or equal to 0',
+    ]);
     // `maxUnavailable` is off in 1.34, so its value is not checked.
     expect(of('statefulsets', { maxUnavailable: '101%' })).toEqual([]);
   });
@@ -98,10 +115,15 @@ describe('a rolling update', () => {
 describe('a StatefulSet', () => {
   it.each<[object, readonly string[]]>([
     [{ ordinals: { start: -1 } }, ['spec.ordinals.start: Invalid value: -1: must be greater than or equal to 0']],
-    [{ podManagementPolicy: 'Any' }, ["spec.podManagementPolicy: Invalid value: \"Any\": must be 'OrderedReady' or 'Parallel'"]],
+    [
+      { podManagementPolicy: 'Any' },
+      ["spec.podManagementPolicy: Invalid value: \"Any\": must be 'OrderedReady' or 'Parallel'"],
+    ],
     [
       { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Keep' } },
-      ['spec.persistentVolumeClaimRetentionPolicy.whenScaled: Unsupported value: "Keep": supported values: "Retain", "Delete"'],
+      [
+        'spec.persistentVolumeClaimRetentionPolicy.whenScaled: Unsupported value: "Keep": supported values: "Retain", "Delete"',
+      ],
     ],
     [
       { updateStrategy: { type: 'OnDelete', rollingUpdate: { partition: 1 } } },
@@ -111,7 +133,9 @@ describe('a StatefulSet', () => {
     ],
     [
       { updateStrategy: { type: 'Recreate' } },
-      ['spec.updateStrategy: Invalid value: {"Type":"Recreate","RollingUpdate":null}: must be \'RollingUpdate\' or \'OnDelete\''],
+      [
+        'spec.updateStrategy: Invalid value: {"Type":"Recreate","RollingUpdate":null}: must be \'RollingUpdate\' or \'OnDelete\'',
+      ],
     ],
   ])('with %j gives the errors %j', (spec, expected) => {
     expect(causes('statefulsets', spec)).toEqual(expected);
@@ -128,7 +152,9 @@ describe('a StatefulSet', () => {
       { updateStrategy: { type: 'OnDelete', rollingUpdate: null } },
     ];
     expect(allowed.map(change)).toEqual(allowed.map(() => 200));
-    expect([{ podManagementPolicy: 'Parallel' }, { selector: { matchLabels: { a: 'c' } } }].map(change)).toEqual([422, 422]);
+    expect([{ podManagementPolicy: 'Parallel' }, { selector: { matchLabels: { a: 'c' } } }].map(change)).toEqual([
+      422, 422,
+    ]);
   });
 });
 
@@ -138,8 +164,14 @@ describe('a Deployment', () => {
       { strategy: { type: 'Recreate', rollingUpdate: { maxSurge: 1 } } },
       ["spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is 'Recreate'"],
     ],
-    [{ minReadySeconds: 600 }, ['spec.progressDeadlineSeconds: Invalid value: 600: must be greater than minReadySeconds']],
-    [{ revisionHistoryLimit: -1 }, ['spec.revisionHistoryLimit: Invalid value: -1: must be greater than or equal to 0']],
+    [
+      { minReadySeconds: 600 },
+      ['spec.progressDeadlineSeconds: Invalid value: 600: must be greater than minReadySeconds'],
+    ],
+    [
+      { revisionHistoryLimit: -1 },
+      ['spec.revisionHistoryLimit: Invalid value: -1: must be greater than or equal to 0'],
+    ],
     [
       { template: { ...template, spec: { ...container(), restartPolicy: 'Never', activeDeadlineSeconds: 5 } } },
       [

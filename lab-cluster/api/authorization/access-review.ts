@@ -14,7 +14,11 @@ export interface ResourceAttributes {
 
 export interface SelectorAttributes {
   readonly rawSelector?: string;
-  readonly requirements?: readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[];
+  readonly requirements?: readonly {
+    readonly key: string;
+    readonly operator: string;
+    readonly values?: readonly string[];
+  }[];
 }
 
 export interface AccessReviewSpec {

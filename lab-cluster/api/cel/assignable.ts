@@ -1,4 +1,5 @@
-// Checks whether one type can be used in place of another, and infers type parameters. Models cel-go's checker/types.go.
+// Checks whether one type can be used in place of another, and infers type parameters. Models cel-go's
+// checker/types.go.
 import { type CelType, DYN, isDyn, isDynOrError, paramType, sameType } from './types.ts';
 
 /** The inferred types of the type parameters. A failed attempt restores the previous map. */

@@ -1,4 +1,5 @@
-// The type checker: checks an expression against the declared variables and functions, and selects the overloads of its calls.
+// The type checker: checks an expression against the declared variables and functions, and selects the overloads of its
+// calls.
 // Models cel-go's checker/checker.go.
 import { moreGeneral, Unifier } from './assignable.ts';
 import type { FunctionTable, Overload } from './overload.ts';
@@ -228,7 +229,10 @@ class Checker {
       const given = field.isOptional ? this.#unwrapped(field.value, whole) : whole;
       const wanted = this.#structField(struct, field.name, field.at);
       if (!this.#unifier.assign(wanted, given))
-        this.#report(field.at, `expected type of field '${field.name}' is '${typeText(wanted)}' but provided type is '${typeText(given)}'`);
+        this.#report(
+          field.at,
+          `expected type of field '${field.name}' is '${typeText(wanted)}' but provided type is '${typeText(given)}'`,
+        );
     }
     return struct;
   }
@@ -267,7 +271,10 @@ class Checker {
       this.#unifier.assign(DYN, range);
       return [DYN, DYN];
     }
-    this.#report(at, `expression of type '${typeText(range)}' cannot be range of a comprehension (must be list, map, or dynamic)`);
+    this.#report(
+      at,
+      `expression of type '${typeText(range)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
+    );
     return [ERROR, ERROR];
   }
 

@@ -1,4 +1,5 @@
-// The cost of evaluating an expression, in upstream's unit. So a policy exceeds its limit here exactly when it does upstream.
+// The cost of evaluating an expression, in upstream's unit. So a policy exceeds its limit here exactly when it does
+// upstream.
 // Models cel-go's interpreter/runtimecost.go and apiserver/pkg/cel/library/cost.go.
 import { type Cost } from './overload.ts';
 import { CelMap, isList, sizeOf, type Value } from './values.ts';

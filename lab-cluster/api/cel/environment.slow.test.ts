@@ -127,7 +127,10 @@ describe('expressions of CEL', () => {
     ["cidr('10.0.0.0/8').containsIP('10.1.2.3') && cidr('10.0.0.0/8').containsIP(ip('10.1.2.3'))", true],
     ["cidr('10.0.0.0/8').containsCIDR('10.0.0.0/7')", false],
     ["string(cidr('192.168.1.5/24').masked()) + string(cidr('192.168.1.5/24').ip())", '192.168.1.0/24192.168.1.5'],
-    ["url('https://example.com:80/a/b?c=d').getHostname() + url('https://example.com:80/a/b?c=d').getPort()", 'example.com80'],
+    [
+      "url('https://example.com:80/a/b?c=d').getHostname() + url('https://example.com:80/a/b?c=d').getPort()",
+      'example.com80',
+    ],
     ["url('https://example.com/p?k1=a&k2=b&k2=c').getQuery() == {'k1': ['a'], 'k2': ['b', 'c']}", true],
     ["isURL('../relative') || isURL('ht tp://x')", false],
     ["url('/a b').getEscapedPath()", '/a%20b'],
@@ -162,10 +165,14 @@ describe('expressions of CEL', () => {
 });
 
 describe('compilation errors', () => {
-  const PRIMARY = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
+  const PRIMARY =
+    "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
   it.each<[string, string]>([
-    ['object.x in [1, 2, ', "ERROR: <input>:1:20: Syntax error: missing ']' at '<EOF>'\n | object.x in [1, 2, \n | ...................^"],
+    [
+      'object.x in [1, 2, ',
+      "ERROR: <input>:1:20: Syntax error: missing ']' at '<EOF>'\n | object.x in [1, 2, \n | ...................^",
+    ],
     [
       '1 + $',
       `ERROR: <input>:1:5: Syntax error: token recognition error at: '$'\n | 1 + $\n | ....^\nERROR: <input>:1:6: Syntax error: mismatched input '<EOF>' expecting ${PRIMARY}\n | 1 + $\n | .....^`,
@@ -185,7 +192,10 @@ describe('compilation errors', () => {
     ['params.x == 1', "ERROR: <input>:1:1: undeclared reference to 'params' (in container '')\n | params.x == 1\n | ^"],
     ['variables.x', "ERROR: <input>:1:10: undefined field 'x'\n | variables.x\n | .........^"],
     ['request.usr', "ERROR: <input>:1:8: undefined field 'usr'\n | request.usr\n | .......^"],
-    ["1 + 'a'", "ERROR: <input>:1:3: found no matching overload for '_+_' applied to '(int, string)'\n | 1 + 'a'\n | ..^"],
+    [
+      "1 + 'a'",
+      "ERROR: <input>:1:3: found no matching overload for '_+_' applied to '(int, string)'\n | 1 + 'a'\n | ..^",
+    ],
     [
       "'a'.startsWith(1)",
       "ERROR: <input>:1:15: found no matching overload for 'startsWith' applied to 'string.(int)'\n | 'a'.startsWith(1)\n | ..............^",
@@ -200,7 +210,10 @@ describe('compilation errors', () => {
     ['request.operation.x', "ERROR: <input>:1:18: type 'string' does not support field selection"],
     ["'a'.matches('[a')", 'ERROR: <input>:1:13: invalid matches argument'],
     ["duration('1x')", 'ERROR: <input>:1:10: invalid duration argument'],
-    ["'%d'.format(['a'])", 'ERROR: <input>:1:14: error during formatting: decimal clause can only be used on integers, was given string'],
+    [
+      "'%d'.format(['a'])",
+      'ERROR: <input>:1:14: error during formatting: decimal clause can only be used on integers, was given string',
+    ],
   ])('%s', (expression, expected) => {
     expect(String(run(expression).value).slice(0, expected.length)).toBe(expected);
   });
@@ -208,7 +221,9 @@ describe('compilation errors', () => {
   it('reports expressions whose type does not fit the field', () => {
     expect(checkExpression('size(object)', [BOOL], SCOPE)).toBe('must evaluate to bool but got int');
     expect(checkExpression('object.x', [BOOL], SCOPE)).toBe('must evaluate to bool but got dyn');
-    expect(checkExpression('true', [STRING, NULL], SCOPE)).toBe('must evaluate to one of [string null_type] but got bool');
+    expect(checkExpression('true', [STRING, NULL], SCOPE)).toBe(
+      'must evaluate to one of [string null_type] but got bool',
+    );
     expect(checkExpression('[1]', [BOOL], SCOPE)).toBe('must evaluate to bool but got list(int)');
     expect(checkExpression("'x'", [STRING, NULL], SCOPE)).toBeUndefined();
   });
@@ -230,7 +245,9 @@ describe('cost', () => {
 
   it('stops an expression that exceeds the cost limit', () => {
     const check = "authorizer.group('').resource('pods').check('get').allowed()";
-    expect(run(`${check} && ${check} && ${check}`).value).toBe('error: operation cancelled: actual cost limit exceeded');
+    expect(run(`${check} && ${check} && ${check}`).value).toBe(
+      'error: operation cancelled: actual cost limit exceeded',
+    );
     const digits = '[0, 1, 2, 3, 4, 5, 6, 7, 8, 9]';
     const loops = `${digits}.all(a, ${digits}.all(b, ${digits}.all(c, ${digits}.all(d, ${digits}.all(e, ${digits}.all(f, a >= 0))))))`;
     expect(run(loops).value).toBe('error: operation cancelled: actual cost limit exceeded');
@@ -271,7 +288,8 @@ describe('expressions that could overload the server', () => {
   it('trims and parses long texts in linear time', () => {
     const long = (sign: string): string => `'${sign.repeat(500)}'.replace('${sign}', '${sign.repeat(600)}')`;
     expect(run(`(' a' + ${long(' ')} + 'b ').trim().size()`).value).toBe(300_002n);
-    for (const type of ['duration', 'double']) expect(run(`${type}(${long('1')} + 'x')`).value).toContain('type conversion error');
+    for (const type of ['duration', 'double'])
+      expect(run(`${type}(${long('1')} + 'x')`).value).toContain('type conversion error');
   });
 
   it('limits the precision of formatted numbers', () => {
@@ -290,7 +308,9 @@ describe('the cache of compiled expressions', () => {
   it('distinguishes scopes in which a variable has different types', () => {
     const withItems = (type: CelType): CelScope => ({ ...SCOPE, variables: new Map([['items', listType(type)]]) });
     expect(checkExpression('variables.items.sum() == 3', [BOOL], withItems(INT))).toBeUndefined();
-    expect(checkExpression('variables.items.sum() == 3', [BOOL], withItems(STRING))).toContain('found no matching overload');
+    expect(checkExpression('variables.items.sum() == 3', [BOOL], withItems(STRING))).toContain(
+      'found no matching overload',
+    );
   });
 
   it('distinguishes scopes with and without requestResource', () => {

@@ -67,12 +67,19 @@ interface Libraries extends Omit<Declarations, 'names'> {
 const LIST_WORDS = /\b(?:distinct|flatten|lists|reverse|slice|sort|sortBy)\b/;
 const libraries = new Map<string, Libraries>();
 
-function librariesOf({ release, isMutation = false }: Pick<CelScope, 'release' | 'isMutation'>, expression: string): Libraries {
+function librariesOf(
+  { release, isMutation = false }: Pick<CelScope, 'release' | 'isMutation'>,
+  expression: string,
+): Libraries {
   const hasLists = LIST_WORDS.test(expression) && (release?.has('CelListExtensions') ?? true);
   const key = `${hasLists} ${isMutation}`;
   const chosen = libraries.get(key) ?? {
     key,
-    functions: functionTable([...FUNCTIONS, ...(hasLists ? LIST_EXTENSIONS : []), ...(isMutation ? MUTATION_FUNCTIONS : [])]),
+    functions: functionTable([
+      ...FUNCTIONS,
+      ...(hasLists ? LIST_EXTENSIONS : []),
+      ...(isMutation ? MUTATION_FUNCTIONS : []),
+    ]),
     macros: hasLists ? LIST_MACROS : {},
     ...(isMutation && { structOf: mutationType }),
   };
@@ -82,7 +89,9 @@ function librariesOf({ release, isMutation = false }: Pick<CelScope, 'release' |
 
 const TYPES = Object.entries(TYPE_NAMES).map(([name, type]) => [name, typeType(type)] as const);
 const RESERVED = new Set(
-  'as break const continue else false for function if import in let loop namespace null package return true var void while'.split(' '),
+  'as break const continue else false for function if import in let loop namespace null package return true var void while'.split(
+    ' ',
+  ),
 );
 const PROGRAM_LIMIT = 1000;
 const programs = new Map<string, Compiled>();
@@ -104,9 +113,11 @@ function namesOf(scope: CelScope): ReadonlyMap<string, CelType> {
   if (scope.params) names.set('params', scope.paramsType ?? DYN);
   if (scope.authorizer) {
     names.set('authorizer', structType('kubernetes.authorization.Authorizer'));
-    if (scope.requestResource !== false) names.set('authorizer.requestResource', structType('kubernetes.authorization.ResourceCheck'));
+    if (scope.requestResource !== false)
+      names.set('authorizer.requestResource', structType('kubernetes.authorization.ResourceCheck'));
   }
-  if (scope.variables !== undefined) names.set('variables', recordType('kubernetes.variables', Object.fromEntries(scope.variables)));
+  if (scope.variables !== undefined)
+    names.set('variables', recordType('kubernetes.variables', Object.fromEntries(scope.variables)));
   return names;
 }
 
@@ -132,7 +143,12 @@ function compile(expression: string, scope: CelScope): Compiled {
 type Read = { readonly expr: Expr; readonly checked: Checked } | { readonly problem: string };
 
 /** Parses and type-checks an expression that can use these variables. Pass the release for a new expression. */
-export function readExpression(expression: string, variables: ReadonlyMap<string, CelType>, release?: Release, more: Macros = {}): Read {
+export function readExpression(
+  expression: string,
+  variables: ReadonlyMap<string, CelType>,
+  release?: Release,
+  more: Macros = {},
+): Read {
   const chosen = librariesOf({ release }, expression);
   return readWith({ ...chosen, macros: { ...chosen.macros, ...more } }, expression, variables);
 }
@@ -151,12 +167,15 @@ export function plainTypeText({ name, params }: CelType): string {
   return params.length === 0 ? name : `${name}(${params.map(plainTypeText).join(', ')})`;
 }
 
-/** Returns the problem of an expression, or undefined. Its type must be one of `wanted`; an empty list allows all types. */
+/**
+ * Returns the problem of an expression, or undefined. Its type must be one of `wanted`; an empty list allows all types.
+ */
 export function checkExpression(expression: string, wanted: readonly CelType[], scope: CelScope): string | undefined {
   const compiled = compileExpression(expression, scope);
   if ('problem' in compiled) return `compilation failed: ${compiled.problem}`;
   if (wanted.length === 0 || wanted.some((type) => sameType(type, compiled.type))) return undefined;
   const [only] = wanted;
-  const list = wanted.length === 1 && only !== undefined ? plainTypeText(only) : `one of [${wanted.map(plainTypeText).join(' ')}]`;
+  const list =
+    wanted.length === 1 && only !== undefined ? plainTypeText(only) : `one of [${wanted.map(plainTypeText).join(' ')}]`;
   return `must evaluate to ${list} but got ${plainTypeText(compiled.type)}`;
 }

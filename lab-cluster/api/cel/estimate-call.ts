@@ -94,7 +94,8 @@ const replaces: Rule = ([{ size }, old, fresh]) => {
 const splits: Rule = (inputs) => {
   const [{ size }] = inputs;
   const limit = inputs.at(2)?.expr;
-  const count = limit?.kind === 'literal' && typeof limit.value === 'bigint' ? Number(BigInt.asUintN(64, limit.value)) : size.max;
+  const count =
+    limit?.kind === 'literal' && typeof limit.value === 'bigint' ? Number(BigInt.asUintN(64, limit.value)) : size.max;
   return { cost: characters(size.max * 2), size: { min: 0, max: count } };
 };
 
@@ -145,12 +146,18 @@ const BY_NAMES: Readonly<Record<string, Rule>> = {
   bytes: ([{ size }], { args }) =>
     args[0]?.kind === 'string' ? { cost: characters(size.max), size: { min: size.min, max: size.max * 4 } } : undefined,
   string: ([{ size }], { args }) =>
-    args[0]?.kind === 'bytes' ? { cost: characters(size.max), size: { min: Math.floor(size.min / 4), max: size.max } } : undefined,
+    args[0]?.kind === 'bytes'
+      ? { cost: characters(size.max), size: { min: Math.floor(size.min / 4), max: size.max } }
+      : undefined,
   'strings.quote': ([{ size }]) => ({ cost: characters(size.max), size: { min: size.min + 2, max: size.max * 2 + 2 } }),
   'startsWith endsWith': ([, part]) => ({ cost: characters(part.size.max) }),
   contains: ([text, part]) => ({ cost: times(characters(text.size.max), characters(part.size.max)) }),
-  matches: ([text, pattern], { isMember }) => (isMember ? { cost: patternCost(text.size.max, pattern.size.max) } : undefined),
-  'find findAll': ([{ size }, pattern]) => ({ cost: patternCost(size.max, pattern.size.max), size: { min: 0, max: size.max } }),
+  matches: ([text, pattern], { isMember }) =>
+    isMember ? { cost: patternCost(text.size.max, pattern.size.max) } : undefined,
+  'find findAll': ([{ size }, pattern]) => ({
+    cost: patternCost(size.max, pattern.size.max),
+    size: { min: 0, max: size.max },
+  }),
   'isSorted sum max min indexOf lastIndexOf': visitsItems,
   'url lowerAscii upperAscii substring trim': readsAndKeeps,
   'format cidr isIP isCIDR quantity isQuantity semver isSemver': reads,
@@ -168,4 +175,6 @@ const BY_NAMES: Readonly<Record<string, Rule>> = {
   'fieldSelector labelSelector': ([, selector]) => ({ cost: selectorCost(selector.size.max) }),
 };
 
-const RULES = new Map(Object.entries(BY_NAMES).flatMap(([names, rule]) => names.split(' ').map((name) => [name, rule] as const)));
+const RULES = new Map(
+  Object.entries(BY_NAMES).flatMap(([names, rule]) => names.split(' ').map((name) => [name, rule] as const)),
+);

@@ -124,11 +124,20 @@ describe('functions, for a text of at most 100 characters', () => {
 
 function estimateOf(expression: string): number | string {
   const numbers = listType(INT);
-  const self = { n: INT, name: STRING, numbers, unbounded: numbers, words: listType(STRING), labels: mapType(STRING, STRING) };
+  const self = {
+    n: INT,
+    name: STRING,
+    numbers,
+    unbounded: numbers,
+    words: listType(STRING),
+    labels: mapType(STRING, STRING),
+  };
   const authorizer = structType('kubernetes.authorization.Authorizer');
   const read = readExpression(
     expression,
     new Map(Object.entries({ n: INT, s: STRING, any: DYN, self: recordType('Self', self), authorizer })),
   );
-  return 'problem' in read ? read.problem : estimateCost(read.expr, read.checked, (steps) => MAX_SIZES[steps.join('.')]);
+  return 'problem' in read
+    ? read.problem
+    : estimateCost(read.expr, read.checked, (steps) => MAX_SIZES[steps.join('.')]);
 }

@@ -8,7 +8,10 @@ import type { Call, Expr, Fold, Select } from './syntax.ts';
 import { type CelType, DYN, insideOptional } from './types.ts';
 import { sizeOf } from './values.ts';
 
-/** The largest size of a part of a variable, if it is known. Steps are field names, `@items`, `@keys`, `@values` and `@indices`. */
+/**
+ * The largest size of a part of a variable, if it is known. Steps are field names, `@items`, `@keys`, `@values` and
+ * `@indices`.
+ */
 export type SizeAt = (steps: readonly string[]) => number | undefined;
 
 export function estimateCost(expr: Expr, checked: Checked, sizeAt: SizeAt): number {
@@ -39,8 +42,9 @@ const SCALARS = new Set(['bool', 'double', 'duration', 'int', 'timestamp', 'uint
 const NOTHING: Size = { min: UNKNOWN.max, max: 0 };
 
 /**
- * Upstream appends in place while the slice has room, and its capacity is a power of two. So a later path can overwrite the last step
- * of an earlier one. That changes the estimate of nested loops, and with it which definitions are accepted.
+ * Upstream appends in place while the slice has room, and its capacity is a power of two. So a later path can overwrite
+ * the last step of an earlier one. That changes the estimate of nested loops, and with it which definitions are
+ * accepted.
  */
 function extended(path: Path | undefined, step: string): Path {
   const length = path?.length ?? 0;
@@ -169,8 +173,9 @@ class Estimator {
       type: this.#type(expr),
       size: this.#size(expr) ?? UNKNOWN,
       itemSize: () =>
-        (isInput ? this.#sizeOfPath({ steps: [...path.steps.slice(0, path.length), '@items'], length: path.length + 1 }) : undefined) ??
-        UNKNOWN,
+        (isInput
+          ? this.#sizeOfPath({ steps: [...path.steps.slice(0, path.length), '@items'], length: path.length + 1 })
+          : undefined) ?? UNKNOWN,
     };
   }
 
@@ -191,7 +196,11 @@ class Estimator {
     for (const [index, name] of variables.entries()) {
       const isKey = variables.length === 2 ? index === 0 : !isList;
       const step = isKey ? (isList ? '@indices' : '@keys') : isList ? '@items' : '@values';
-      this.#locals.push({ name, path: extended(this.#paths.get(range), step), size: isKey ? entries?.key : entries?.value });
+      this.#locals.push({
+        name,
+        path: extended(this.#paths.get(range), step),
+        size: isKey ? entries?.key : entries?.value,
+      });
     }
     const round = this.cost(expr.condition) + this.cost(expr.step);
     this.#locals.length = depth + 1;
@@ -215,7 +224,12 @@ class Estimator {
   /** Declares the accumulator, and returns the cost of its first value. */
   #declare({ accumulator, start }: Fold): number {
     const cost = this.cost(start);
-    this.#locals.push({ name: accumulator, path: this.#paths.get(start), size: this.#size(start), entries: this.#entriesOf(start) });
+    this.#locals.push({
+      name: accumulator,
+      path: this.#paths.get(start),
+      size: this.#size(start),
+      entries: this.#entriesOf(start),
+    });
     return cost;
   }
 

@@ -15,7 +15,10 @@ const SYMBOL = /==|!=|<=|>=|&&|\|\||[<>[\]{}().,\-!?:+*/%]/y;
 const NUMBER = /0x[0-9a-fA-F]+[uU]?|\d+\.\d+(?:[eE][+-]?\d+)?|\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\d+[uU]?/y;
 const IDENTIFIER = /[A-Za-z_][A-Za-z0-9_]*/y;
 const ESCAPED = /`[A-Za-z0-9_.\-/ ]+`/y;
-const ESCAPE = String.raw`\\(?:[abfnrtv"'\\?` + '`' + String.raw`]|[0-3][0-7][0-7]|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})`;
+const ESCAPE =
+  String.raw`\\(?:[abfnrtv"'\\?` +
+  '`' +
+  String.raw`]|[0-3][0-7][0-7]|[xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})`;
 const TEXT = new RegExp(
   [
     `[rR]"""[\\s\\S]*?"""`,
@@ -71,7 +74,9 @@ export function tokenize(source: string): { readonly tokens: readonly Token[]; r
   return { tokens, issues };
 }
 
-function firstMatch(match: (pattern: RegExp) => string | undefined): { readonly kind: TokenKind; readonly text: string } | undefined {
+function firstMatch(
+  match: (pattern: RegExp) => string | undefined,
+): { readonly kind: TokenKind; readonly text: string } | undefined {
   const text = match(TEXT);
   if (text !== undefined) return { kind: 'string', text };
   const number = match(NUMBER);
@@ -82,7 +87,10 @@ function firstMatch(match: (pattern: RegExp) => string | undefined): { readonly 
   if (escaped !== undefined) return { kind: 'escaped', text: escaped };
   const word = match(IDENTIFIER);
   if (word === undefined) return undefined;
-  return { kind: word === 'in' || word === 'true' || word === 'false' || word === 'null' ? 'symbol' : 'identifier', text: word };
+  return {
+    kind: word === 'in' || word === 'true' || word === 'false' || word === 'null' ? 'symbol' : 'identifier',
+    text: word,
+  };
 }
 
 function numberKind(text: string): TokenKind {

@@ -36,11 +36,17 @@ export function literalIssues(root: Expr, checked: Checked): readonly CelIssue[]
 function callIssues(call: Call, { types }: Checked): readonly CelIssue[] {
   const rule = Object.hasOwn(RULES, call.name) ? RULES[call.name] : undefined;
   const [argument] = call.args;
-  if (rule !== undefined && argument?.kind === 'literal' && typeof argument.value === 'string' && !rule(argument.value)) {
+  if (
+    rule !== undefined &&
+    argument?.kind === 'literal' &&
+    typeof argument.value === 'string' &&
+    !rule(argument.value)
+  ) {
     return [{ at: argument.at, message: `invalid ${call.name} argument` }];
   }
   const { name, target } = call;
-  if (name !== 'format' || target?.kind !== 'literal' || typeof target.value !== 'string' || argument?.kind !== 'list') return [];
+  if (name !== 'format' || target?.kind !== 'literal' || typeof target.value !== 'string' || argument?.kind !== 'list')
+    return [];
   const values = argument.items.map(({ value }) => ({ at: value.at, type: types.get(value) ?? DYN }));
   const issue = formatIssue(target.value, values, call.at);
   return issue === undefined ? [] : [issue];
@@ -52,6 +58,8 @@ function mixedTypes(items: readonly ListItem[], { types }: Checked): readonly Ce
     const whole = types.get(value) ?? DYN;
     const type = (isOptional ? insideOptional(whole) : undefined) ?? whole;
     first ??= type;
-    return sameType(first, type) ? [] : [{ at: value.at, message: `expected type '${typeText(first)}' but found '${typeText(type)}'` }];
+    return sameType(first, type)
+      ? []
+      : [{ at: value.at, message: `expected type '${typeText(first)}' but found '${typeText(type)}'` }];
   });
 }

@@ -1,5 +1,5 @@
-// Converts CEL literals to values: checks the range of numbers, and resolves escapes in strings and bytes. Models cel-go's
-// parser/unescape.go.
+// Converts CEL literals to values: checks the range of numbers, and resolves escapes in strings and bytes. Models
+// cel-go's parser/unescape.go.
 import { append } from '../shared/append.ts';
 import { utf8Bytes } from '../../base/text/utf8.ts';
 
@@ -26,12 +26,15 @@ export function stringLiteral(token: string): { readonly text: string } | { read
   const { body, isRaw } = unquoted(token);
   if (isRaw) return { text: body };
   let problem: string | undefined;
-  const text = body.replace(ESCAPES, (_, named: string | undefined, octal: string | undefined, hex: string | undefined) => {
-    if (named !== undefined) return NAMED[named] ?? named;
-    const code = octal === undefined ? Number.parseInt((hex ?? '').slice(1), 16) : Number.parseInt(octal, 8);
-    if (code > 0x10ffff || (code >= 0xd800 && code < 0xe000)) problem = 'invalid unicode code point';
-    return problem === undefined ? String.fromCodePoint(code) : '';
-  });
+  const text = body.replace(
+    ESCAPES,
+    (_, named: string | undefined, octal: string | undefined, hex: string | undefined) => {
+      if (named !== undefined) return NAMED[named] ?? named;
+      const code = octal === undefined ? Number.parseInt((hex ?? '').slice(1), 16) : Number.parseInt(octal, 8);
+      if (code > 0x10ffff || (code >= 0xd800 && code < 0xe000)) problem = 'invalid unicode code point';
+      return problem === undefined ? String.fromCodePoint(code) : '';
+    },
+  );
   return problem === undefined ? { text } : { problem };
 }
 

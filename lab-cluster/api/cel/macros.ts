@@ -40,7 +40,8 @@ export function expandMacro(call: MacroCall, more: Macros): Expansion {
 }
 
 function has(argument: Expr, at: number): Expansion {
-  if (argument.kind !== 'select' || argument.mode !== 'plain') return new MacroError(argument.at, 'invalid argument to has() macro');
+  if (argument.kind !== 'select' || argument.mode !== 'plain')
+    return new MacroError(argument.at, 'invalid argument to has() macro');
   return { ...argument, mode: 'test', at };
 }
 
@@ -91,7 +92,17 @@ class Builder {
     const { at } = this;
     const condition = this.bool(false);
     const step = this.ident(name);
-    return { kind: 'fold', range: this.list(), variables: [UNUSED], accumulator: name, start: value, condition, step, result, at };
+    return {
+      kind: 'fold',
+      range: this.list(),
+      variables: [UNUSED],
+      accumulator: name,
+      start: value,
+      condition,
+      step,
+      result,
+      at,
+    };
   }
 }
 
@@ -117,7 +128,10 @@ function variablesOf(args: readonly Expr[]): Variables | MacroError {
 }
 
 /** A macro with one or two variable names, followed by the predicate. */
-function quantifier(names: 1 | 2, body: (make: Builder, range: Expr, variables: Variables, predicate: Expr) => Expr): Macro {
+function quantifier(
+  names: 1 | 2,
+  body: (make: Builder, range: Expr, variables: Variables, predicate: Expr) => Expr,
+): Macro {
   return (make, target, args) => {
     const variables = names === 1 ? variableOf(args, 'argument must be a simple name') : variablesOf(args);
     return variables instanceof MacroError ? variables : body(make, target, variables, args[names] as Expr);
@@ -192,11 +206,20 @@ function optionalMap(name: string, wrap: (make: Builder, inner: Expr) => Expr): 
 
 const sortBy: Macro = (make, target, args) => {
   if (target.kind === 'literal' || target.kind === 'map' || target.kind === 'struct')
-    return new MacroError(target.at, 'sortBy can only be applied to a list, identifier, comprehension, call or select expression');
+    return new MacroError(
+      target.at,
+      'sortBy can only be applied to a list, identifier, comprehension, call or select expression',
+    );
   const input = '@input';
   const keys = collect(1)(make, make.ident(input), args);
   if (keys === undefined || keys instanceof MacroError) return keys;
-  return make.bind(input, target, { kind: 'call', name: '@sortByAssociatedKeys', target: make.ident(input), args: [keys], at: make.at });
+  return make.bind(input, target, {
+    kind: 'call',
+    name: '@sortByAssociatedKeys',
+    target: make.ident(input),
+    args: [keys],
+    at: make.at,
+  });
 };
 
 /** By name and number of arguments. */
@@ -209,7 +232,8 @@ export const BIND_MACRO: Macros = {
   'bind/3': (make, target, [variable, value, result]) => {
     if (simpleName(target) !== 'cel') return undefined;
     const name = simpleName(variable);
-    if (name === undefined) return new MacroError(variable?.at ?? 0, 'cel.bind() variable names must be simple identifiers');
+    if (name === undefined)
+      return new MacroError(variable?.at ?? 0, 'cel.bind() variable names must be simple identifiers');
     return make.bind(name, value as Expr, result as Expr);
   },
 };

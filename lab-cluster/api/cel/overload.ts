@@ -1,5 +1,5 @@
-// An overload of a CEL function, declared by a signature like `(list<T>).indexOf(T): int`. The type in front, in brackets, is the
-// receiver.
+// An overload of a CEL function, declared by a signature like `(list<T>).indexOf(T): int`. The type in front, in
+// brackets, is the receiver.
 import {
   BOOL,
   BYTES,
@@ -163,7 +163,10 @@ function readType(text: string): CelType {
   return NAMED[name] ?? (name.startsWith('net.') ? opaqueType(name) : structType(name));
 }
 
-/** Whether a value has a type, as far as calls check it: they look only at the first element of a list, and not into maps. */
+/**
+ * Whether a value has a type, as far as calls check it: they look only at the first element of a list, and not into
+ * maps.
+ */
 export function accepts(type: CelType, value: Value): boolean {
   switch (type.kind) {
     case 'int':
@@ -191,7 +194,9 @@ export function accepts(type: CelType, value: Value): boolean {
     case 'type':
       return value instanceof CelTypeValue;
     case 'opaque':
-      return value instanceof CelOptional ? type.name === 'optional_type' : value instanceof CelObject && value.typeName === type.name;
+      return value instanceof CelOptional
+        ? type.name === 'optional_type'
+        : value instanceof CelObject && value.typeName === type.name;
     case 'struct':
       return value instanceof CelObject && value.typeName === type.name;
     default:

@@ -107,7 +107,10 @@ test.each([
   ['a sum', (count: number) => `0${'+1'.repeat(count)}`],
   ['fields', (count: number) => `pod${'.a'.repeat(count)}`],
 ])('accepts 249 levels of %s and rejects 250', (_name, nested) => {
-  expect([249, 250].map((count) => valueOf(nested(count)).includes('recursion limit exceeded: 250'))).toEqual([false, true]);
+  expect([249, 250].map((count) => valueOf(nested(count)).includes('recursion limit exceeded: 250'))).toEqual([
+    false,
+    true,
+  ]);
 });
 
 test('does not add up the depth of chains that stand side by side', () => {

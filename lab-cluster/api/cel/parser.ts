@@ -17,8 +17,11 @@ export function parseCel(source: string, macros: Macros = {}): Parsed {
   return expr === undefined || parser.issues.length > 0 ? { issues: parser.issues } : { expr };
 }
 
-const RESERVED = new Set('as break const continue else for function if import let loop package namespace return var void while'.split(' '));
-const STARTS = "'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER";
+const RESERVED = new Set(
+  'as break const continue else for function if import let loop package namespace return var void while'.split(' '),
+);
+const STARTS =
+  "'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER";
 const IN_LIST = `{'[', '{', '(', ']', '.', ',', '-', '!', '?', ${STARTS.slice(STARTS.indexOf("'true'"))}}`;
 const IN_MAP = `{'[', '{', '}', '(', '.', ',', '-', '!', '?', ${STARTS.slice(STARTS.indexOf("'true'"))}}`;
 const IN_CALL = `{'[', '{', '(', ')', '.', '-', '!', ${STARTS.slice(STARTS.indexOf("'true'"))}}`;
@@ -26,13 +29,13 @@ const RELATIONS = new Set(['<', '<=', '>=', '>', '==', '!=', 'in']);
 const PRODUCTS = new Set(['*', '/', '%']);
 const SUMS = new Set(['+', '-']);
 /**
- * Limit for nested expressions. Each step of a chain such as `a.b.c` or `1 + 2 + 3` also counts, because the grammar is recursive
- * there.
+ * Limit for nested expressions. Each step of a chain such as `a.b.c` or `1 + 2 + 3` also counts, because the grammar is
+ * recursive there.
  */
 const MAX_DEPTH = 250;
 /**
- * Limit for the depth of the tree. Each pair of parentheses can contain a chain, and recursive functions must not overflow the
- * stack.
+ * Limit for the depth of the tree. Each pair of parentheses can contain a chain, and recursive functions must not
+ * overflow the stack.
  */
 const MAX_TREE_DEPTH = 1000;
 type Chain = 'relation' | 'calc' | 'member';
@@ -103,7 +106,10 @@ class Parser {
     if (this.#takeIf(symbol) !== undefined) return;
     const token = this.#peek();
     if (token.kind === 'end' && symbol !== ':') this.#fail(token, `missing '${symbol}' at '<EOF>'`);
-    this.#fail(token, `${this.#isNext(symbol, 1) ? 'extraneous' : 'mismatched'} input '${token.text}' expecting '${symbol}'`);
+    this.#fail(
+      token,
+      `${this.#isNext(symbol, 1) ? 'extraneous' : 'mismatched'} input '${token.text}' expecting '${symbol}'`,
+    );
   }
 
   #expr(expected: string = `{${STARTS}}`): Expr {
@@ -184,7 +190,13 @@ class Parser {
         const isOptional = this.#takeIf('?') !== undefined;
         const index = this.#expr();
         this.#close(']');
-        expr = { kind: 'call', name: isOptional ? '_[?_]' : '_[_]', target: undefined, args: [expr, index], at: open.at };
+        expr = {
+          kind: 'call',
+          name: isOptional ? '_[?_]' : '_[_]',
+          target: undefined,
+          args: [expr, index],
+          at: open.at,
+        };
       }
     }
     this.#chained.member = before;

@@ -6,9 +6,28 @@ import { noSuchOperator } from './functions/operators.ts';
 import { ACCUMULATOR } from './macros.ts';
 import { accepts, type Overload } from './overload.ts';
 import { goRegex } from './regex.ts';
-import { type Call, type Expr, type Fold, type ListLiteral, type MapEntry, partsOf, type Select, type StructLiteral } from './syntax.ts';
+import {
+  type Call,
+  type Expr,
+  type Fold,
+  type ListLiteral,
+  type MapEntry,
+  partsOf,
+  type Select,
+  type StructLiteral,
+} from './syntax.ts';
 import { STRING, TYPE_NAMES } from './types.ts';
-import { CelError, CelOptional, CelStruct, CelTypeValue, KeyedMap, keyName, NONE, typeNameOf, type Value } from './values.ts';
+import {
+  CelError,
+  CelOptional,
+  CelStruct,
+  CelTypeValue,
+  KeyedMap,
+  keyName,
+  NONE,
+  typeNameOf,
+  type Value,
+} from './values.ts';
 
 /** One evaluation: its variables, and the cost so far. */
 interface Run {
@@ -34,8 +53,14 @@ const NO_OVERLOAD = new CelError('no such overload');
 
 const PATTERN_FUNCTIONS = new Set(['matches', 'find', 'findAll']);
 
-/** `problem` is the first error of a constant part, such as `int('x')`. The program also returns it when it reaches that part. */
-export function programOf(expr: Expr, checked: Checked): { readonly program: Program; readonly problem: string | undefined } {
+/**
+ * `problem` is the first error of a constant part, such as `int('x')`. The program also returns it when it reaches that
+ * part.
+ */
+export function programOf(
+  expr: Expr,
+  checked: Checked,
+): { readonly program: Program; readonly problem: string | undefined } {
   const compiler = new Compiler(checked);
   const step = compiler.compile(expr);
   const program: Program = (variables, limit) => {
@@ -93,7 +118,8 @@ class Compiler {
       const value = operand(run);
       if (value instanceof CelError) return value;
       if (mode === 'test') return charge(run, extra) ?? isPresent(value, field);
-      const element = mode === 'optional' || value instanceof CelOptional ? optionalElement(value, field) : elementAt(value, field);
+      const element =
+        mode === 'optional' || value instanceof CelOptional ? optionalElement(value, field) : elementAt(value, field);
       return charge(run, element === NONE ? extra : extra + 1) ?? element;
     };
   }
@@ -294,7 +320,11 @@ class Compiler {
   }
 
   #entries(entries: readonly MapEntry[], cost: number, create: () => KeyedMap): Step {
-    const steps = entries.map(({ key, value, isOptional }) => ({ key: this.compile(key), value: this.compile(value), isOptional }));
+    const steps = entries.map(({ key, value, isOptional }) => ({
+      key: this.compile(key),
+      value: this.compile(value),
+      isOptional,
+    }));
     return (run) => {
       const map = create();
       for (const { key, value, isOptional } of steps) {
@@ -304,7 +334,9 @@ class Compiler {
         if (content instanceof CelError) return content;
         if (isOptional) {
           if (!(content instanceof CelOptional))
-            return new CelError(`cannot initialize optional entry '${keyName(name)}' from non-optional value ${keyName(content)}`);
+            return new CelError(
+              `cannot initialize optional entry '${keyName(name)}' from non-optional value ${keyName(content)}`,
+            );
           if (content.value === undefined) continue;
           content = content.value;
         }
@@ -316,9 +348,13 @@ class Compiler {
   }
 
   #fold(expr: Fold): Step {
-    const [range, start, condition, step, result] = [expr.range, expr.start, expr.condition, expr.step, expr.result].map((part) =>
-      this.compile(part),
-    ) as [Step, Step, Step, Step, Step];
+    const [range, start, condition, step, result] = [
+      expr.range,
+      expr.start,
+      expr.condition,
+      expr.step,
+      expr.result,
+    ].map((part) => this.compile(part)) as [Step, Step, Step, Step, Step];
     const { variables, accumulator } = expr;
     return (run) => {
       const elements = range(run);

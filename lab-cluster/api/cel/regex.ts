@@ -1,5 +1,5 @@
-// Regular expressions with Go's syntax and engine (RE2). The time for a match grows only linearly with the text, so no pattern can
-// block the server.
+// Regular expressions with Go's syntax and engine (RE2). The time for a match grows only linearly with the text, so no
+// pattern can block the server.
 import { RE2JS, RE2JSException } from 're2js';
 
 const LIMIT = 500;

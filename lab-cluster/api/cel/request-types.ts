@@ -5,7 +5,11 @@ const TEXTS = listType(STRING);
 const LABELS = mapType(STRING, STRING);
 
 const kindName = recordType('kubernetes.GroupVersionKind', { group: STRING, version: STRING, kind: STRING });
-const resourceName = recordType('kubernetes.GroupVersionResource', { group: STRING, version: STRING, resource: STRING });
+const resourceName = recordType('kubernetes.GroupVersionResource', {
+  group: STRING,
+  version: STRING,
+  resource: STRING,
+});
 const userInfo = recordType('kubernetes.UserInfo', {
   username: STRING,
   uid: STRING,

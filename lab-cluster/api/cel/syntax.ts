@@ -1,4 +1,5 @@
-// The syntax tree of a CEL expression, and the text of its errors with their line and a mark below. Models cel-go's common/ast.
+// The syntax tree of a CEL expression, and the text of its errors with their line and a mark below. Models cel-go's
+// common/ast.
 import type { CelType } from './types.ts';
 import type { Value } from './values.ts';
 

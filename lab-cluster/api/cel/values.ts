@@ -281,13 +281,17 @@ export function isEqual(left: Value, right: Value): boolean {
   }
   if (left instanceof CelMap) return right instanceof CelMap && left.equals(right);
   if (left instanceof Uint8Array) {
-    return right instanceof Uint8Array && left.length === right.length && left.every((byte, index) => byte === right[index]);
+    return (
+      right instanceof Uint8Array && left.length === right.length && left.every((byte, index) => byte === right[index])
+    );
   }
   if (left instanceof CelTimestamp) return right instanceof CelTimestamp && left.nanos === right.nanos;
   if (left instanceof CelDuration) return right instanceof CelDuration && left.nanos === right.nanos;
   if (left instanceof CelTypeValue) return right instanceof CelTypeValue && left.name === right.name;
   if (left instanceof CelOptional) return right instanceof CelOptional && sameOptional(left, right);
-  return left instanceof CelObject && right instanceof CelObject && left.typeName === right.typeName && left.equals(right);
+  return (
+    left instanceof CelObject && right instanceof CelObject && left.typeName === right.typeName && left.equals(right)
+  );
 }
 
 function sameOptional({ value: left }: CelOptional, { value: right }: CelOptional): boolean {
@@ -298,7 +302,13 @@ function sameOptional({ value: left }: CelOptional, { value: right }: CelOptiona
 export function compareValues(left: Value, right: Value): number | undefined {
   const [leftNumber, rightNumber] = [numberOf(left), numberOf(right)];
   if (leftNumber !== undefined && rightNumber !== undefined) {
-    return leftNumber < rightNumber ? -1 : leftNumber > rightNumber ? 1 : isSameNumber(leftNumber, rightNumber) ? 0 : undefined;
+    return leftNumber < rightNumber
+      ? -1
+      : leftNumber > rightNumber
+        ? 1
+        : isSameNumber(leftNumber, rightNumber)
+          ? 0
+          : undefined;
   }
   if (typeof left === 'string') return typeof right === 'string' ? order(left, right) : undefined;
   if (typeof left === 'boolean') return typeof right === 'boolean' ? Number(left) - Number(right) : undefined;

@@ -1,4 +1,5 @@
-// Finds kinds without a server. Reading definitions from files is slow, so callers ask only for those that concern one type.
+// Finds kinds without a server. Reading definitions from files is slow, so callers ask only for those that concern one
+// type.
 import { builtInCatalogOf, type Catalog } from '../catalog.ts';
 import type { Kind } from '../kind.ts';
 import { BASE_RELEASE, type Release } from '../shared/releases/release.ts';

@@ -1,6 +1,9 @@
 // The printer columns and selectable fields of a custom kind. Both read objects with JSONPath.
 // Models apiextensions-apiserver/pkg/registry/customresource/tableconvertor, and selectableFields of its strategy.
-import type { CustomResourceColumnDefinition, CustomResourceDefinitionVersion } from '../apiextensions/custom-resource-definition/types.ts';
+import type {
+  CustomResourceColumnDefinition,
+  CustomResourceDefinitionVersion,
+} from '../apiextensions/custom-resource-definition/types.ts';
 import type { Column } from '../kind.ts';
 import { nameColumn } from '../shared/columns.ts';
 import { goFloat } from '../shared/go/go-float.ts';
@@ -19,11 +22,14 @@ export const AGE: Column<KubeObject> = {
   type: 'date',
   description: '',
   priority: 0,
-  cell: ({ metadata }, dateUs) => (metadata.creationTimestamp === undefined ? null : ageOf(metadata.creationTimestamp, dateUs)),
+  cell: ({ metadata }, dateUs) =>
+    metadata.creationTimestamp === undefined ? null : ageOf(metadata.creationTimestamp, dateUs),
 };
 
 /** As upstream, the table ends before the first column whose path is invalid. */
-export function columnsOf({ additionalPrinterColumns = [] }: CustomResourceDefinitionVersion): readonly Column<KubeObject>[] {
+export function columnsOf({
+  additionalPrinterColumns = [],
+}: CustomResourceDefinitionVersion): readonly Column<KubeObject>[] {
   if (additionalPrinterColumns.length === 0) return [NAME, AGE];
   const columns = [NAME];
   for (const { name, type, format = '', description = '', priority = 0, jsonPath } of additionalPrinterColumns) {
@@ -43,7 +49,8 @@ export function selectableFieldsOf({
   selectableFields = [],
 }: CustomResourceDefinitionVersion): (object: KubeObject) => Record<string, string> {
   const fields = selectableFields.map(({ jsonPath }) => [jsonPath.replace(/^\./, ''), parsed(jsonPath) ?? []] as const);
-  return (object) => Object.fromEntries(fields.map(([name, path]) => [name, plainText(firstResult(path, object) ?? '')]));
+  return (object) =>
+    Object.fromEntries(fields.map(([name, path]) => [name, plainText(firstResult(path, object) ?? '')]));
 }
 
 function parsed(jsonPath: string): JsonPath | undefined {
@@ -55,7 +62,11 @@ function firstResult(path: JsonPath, object: KubeObject): unknown {
 }
 
 /** A value of another type than the column's gives an empty cell, but every value can be printed as a string. */
-function cellOf(type: CustomResourceColumnDefinition['type'], value: unknown, dateUs: number): string | number | boolean | null {
+function cellOf(
+  type: CustomResourceColumnDefinition['type'],
+  value: unknown,
+  dateUs: number,
+): string | number | boolean | null {
   if (value === undefined) return null;
   switch (type) {
     case 'string':

@@ -19,17 +19,27 @@ export function isReported(definition: CustomResourceDefinition, { type, status,
 }
 
 /** The time of a condition changes only with its status. `now` is a timestamp. */
-export function withCondition(conditions: readonly Condition[] | null | undefined, finding: Finding, now: string): readonly Condition[] {
+export function withCondition(
+  conditions: readonly Condition[] | null | undefined,
+  finding: Finding,
+  now: string,
+): readonly Condition[] {
   const all = conditions ?? [];
   const known = all.find(({ type }) => type === finding.type);
-  const next = { ...finding, lastTransitionTime: known?.status === finding.status ? (known.lastTransitionTime ?? now) : now };
+  const next = {
+    ...finding,
+    lastTransitionTime: known?.status === finding.status ? (known.lastTransitionTime ?? now) : now,
+  };
   return known === undefined ? [...all, next] : all.map((condition) => (condition === known ? next : condition));
 }
 
 /** Keeps a definition until its objects are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
-/** What the first delete makes of a definition. Models REST.Delete of apiextensions-apiserver/pkg/registry/customresourcedefinition. */
+/**
+ * What the first delete makes of a definition. Models REST.Delete of
+ * apiextensions-apiserver/pkg/registry/customresourcedefinition.
+ */
 export function markedForDeletion(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
   const { metadata, status } = definition;
   const finalizers = [...new Set([...(metadata.finalizers ?? []), CLEANUP_FINALIZER])];
@@ -39,5 +49,9 @@ export function markedForDeletion(definition: CustomResourceDefinition, now: str
     { type: 'Terminating', status: 'True', reason: 'InstanceDeletionPending', message },
     now,
   );
-  return { ...definition, metadata: { ...metadata, deletionTimestamp: now, finalizers }, status: { ...status, conditions } };
+  return {
+    ...definition,
+    metadata: { ...metadata, deletionTimestamp: now, finalizers },
+    status: { ...status, conditions },
+  };
 }

@@ -14,7 +14,10 @@ import { columnsOf, selectableFieldsOf } from './columns.ts';
 import { strategyOf } from './strategy.ts';
 import { schemaOf } from './versions.ts';
 
-/** Versions of a definition share their spec until it changes. So its kinds stay the same values, and what is cached for them stays. */
+/**
+ * Versions of a definition share their spec until it changes. So its kinds stay the same values, and what is cached for
+ * them stays.
+ */
 const made = new WeakMap<
   CustomResourceDefinitionSpec,
   { readonly names: CustomResourceDefinitionNames; readonly kinds: readonly Kind[] }
@@ -37,15 +40,31 @@ export function storageKindOf(definition: CustomResourceDefinition): Kind | unde
   return version && kindOfVersion(definition.spec, namesOf(definition), version);
 }
 
-/** A kind that accepts any content, for an object whose definition is not at hand. Undefined if the object is of another group. */
-export function schemalessKind(resource: string, { apiVersion, kind, metadata }: Readonly<Record<string, unknown>>): Kind | undefined {
+/**
+ * A kind that accepts any content, for an object whose definition is not at hand. Undefined if the object is of another
+ * group.
+ */
+export function schemalessKind(
+  resource: string,
+  { apiVersion, kind, metadata }: Readonly<Record<string, unknown>>,
+): Kind | undefined {
   const [group = '', name = ''] = String(apiVersion).split('/');
   const [plural = ''] = resource.split('.');
-  if (typeof kind !== 'string' || kind === '' || name === '' || resource !== `${plural}.${group}` || !isPlainObject(metadata))
+  if (
+    typeof kind !== 'string' ||
+    kind === '' ||
+    name === '' ||
+    resource !== `${plural}.${group}` ||
+    !isPlainObject(metadata)
+  )
     return undefined;
   const names = { plural, kind };
   const version = { name, served: true, storage: true };
-  return kindOfVersion({ group, names, scope: metadata['namespace'] ? 'Namespaced' : 'Cluster', versions: [version] }, names, version);
+  return kindOfVersion(
+    { group, names, scope: metadata['namespace'] ? 'Namespaced' : 'Cluster', versions: [version] },
+    names,
+    version,
+  );
 }
 
 function servedVersions({ versions }: CustomResourceDefinitionSpec): readonly CustomResourceDefinitionVersion[] {

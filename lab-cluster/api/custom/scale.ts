@@ -1,5 +1,6 @@
 // Reads, validates and sets the fields that a definition names for the scale subresource.
-// Models apiextensions-apiserver/pkg/registry/customresource: scaleFromCustomResource, ValidateScaleSpec and ValidateScaleStatus.
+// Models apiextensions-apiserver/pkg/registry/customresource: scaleFromCustomResource, ValidateScaleSpec and
+// ValidateScaleStatus.
 import type { CustomResourceSubresources } from '../apiextensions/custom-resource-definition/types.ts';
 import { type FieldError, invalid } from '../shared/errors/field-errors.ts';
 import { plainText, typeName } from '../shared/go/go-values.ts';
@@ -55,7 +56,10 @@ export function scaleSpecErrors(object: object, { specReplicasPath }: ScalePaths
   return replicasErrors(object, specReplicasPath);
 }
 
-export function scaleStatusErrors(object: object, { statusReplicasPath, labelSelectorPath }: ScalePaths): readonly FieldError[] {
+export function scaleStatusErrors(
+  object: object,
+  { statusReplicasPath, labelSelectorPath }: ScalePaths,
+): readonly FieldError[] {
   const { problem } = selectorAt(object, labelSelectorPath);
   const errors = replicasErrors(object, statusReplicasPath);
   return problem === undefined ? errors : [...errors, invalid(labelSelectorPath ?? '', '', problem)];

@@ -1,11 +1,16 @@
-// What a write of a custom object keeps, counts and validates. Models apiextensions-apiserver/pkg/registry/customresource.
+// What a write of a custom object keeps, counts and validates. Models
+// apiextensions-apiserver/pkg/registry/customresource.
 import type { CustomKind, KindDefinition } from '../kind.ts';
 import { type FieldError, goQuote, invalid } from '../shared/errors/field-errors.ts';
 import { qualifiedName } from '../shared/names/names.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../shared/object/object.ts';
-import { STANDARD_FINALIZERS, validateObjectMeta, validateObjectMetaUpdate } from '../shared/object/validate-metadata.ts';
+import {
+  STANDARD_FINALIZERS,
+  validateObjectMeta,
+  validateObjectMetaUpdate,
+} from '../shared/object/validate-metadata.ts';
 import type { Release } from '../shared/releases/release.ts';
 import { runRules } from './rules/run-rules.ts';
 import { scaleSpecErrors, scaleStatusErrors } from './scale.ts';
@@ -44,9 +49,13 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
     const mistyped = typeErrors(object, apiVersion, kind);
     if (mistyped.length > 0) return mistyped;
     const metadata =
-      previous === undefined ? validateObjectMeta(scope, object.metadata) : validateObjectMetaUpdate(object.metadata, previous.metadata);
+      previous === undefined
+        ? validateObjectMeta(scope, object.metadata)
+        : validateObjectMetaUpdate(object.metadata, previous.metadata);
     const between =
-      scale === undefined ? [] : [...(part === 'whole' ? scaleSpecErrors(object, scale) : []), ...scaleStatusErrors(object, scale)];
+      scale === undefined
+        ? []
+        : [...(part === 'whole' ? scaleSpecErrors(object, scale) : []), ...scaleStatusErrors(object, scale)];
     const values = validateCustomObject(schema, object, previous, { between, release, ofStatus: part === 'status' });
     const errorsSoFar = metadata.length === 0 ? values : [...metadata, ...values];
     const { errors, warnings } = runRules(schema, object, previous, { errorsSoFar, release });
@@ -64,7 +73,8 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
       countGeneration(next, previous, hasOtherContent(next, previous));
     },
     prepareForStatusUpdate(next, previous) {
-      for (const field of Object.keys({ ...next, ...previous })) if (field !== 'status') copyField(field, previous, next);
+      for (const field of Object.keys({ ...next, ...previous }))
+        if (field !== 'status') copyField(field, previous, next);
     },
     validate: (object, release) => errorsOf(object, undefined, 'whole', release),
     validateUpdate: (next, previous, release) => errorsOf(next, previous, 'whole', release),
@@ -91,7 +101,8 @@ function hasOtherContent(next: object, previous: object): boolean {
 function typeErrors(object: KubeObject, apiVersion: string, kind: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (object.kind !== kind) errors.push(invalid('kind', object.kind, `must be ${kind}`));
-  if (object.apiVersion !== apiVersion) errors.push(invalid('apiVersion', object.apiVersion ?? '', `must be ${apiVersion}`));
+  if (object.apiVersion !== apiVersion)
+    errors.push(invalid('apiVersion', object.apiVersion ?? '', `must be ${apiVersion}`));
   return errors;
 }
 

@@ -1,5 +1,6 @@
-// Moves custom objects between their versions, as far as that needs no webhook. Each version prunes what its schema does not know, but
-// only the version in which an object is stored gives it defaults. Models crdConversionRESTOptionsGetter of apiextensions-apiserver.
+// Moves custom objects between their versions, as far as that needs no webhook. Each version prunes what its schema
+// does not know, but only the version in which an object is stored gives it defaults. Models
+// crdConversionRESTOptionsGetter of apiextensions-apiserver.
 import type {
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
@@ -28,7 +29,11 @@ export function versionNamed(
 const NO_FIELDS: JSONSchemaProps = { type: 'object' };
 
 /** A body is pruned by the version that it names, and not at all if it names another kind. Later steps reject both. */
-export function claimedSchema(kind: Kind, { spec, schema }: CustomKind, body: Readonly<Record<string, unknown>>): JSONSchemaProps {
+export function claimedSchema(
+  kind: Kind,
+  { spec, schema }: CustomKind,
+  body: Readonly<Record<string, unknown>>,
+): JSONSchemaProps {
   const { apiVersion = kind.apiVersion, kind: name = kind.kind } = body;
   if (apiVersion === kind.apiVersion && name === kind.kind) return schema;
   if (name !== kind.kind || typeof apiVersion !== 'string' || !apiVersion.startsWith(`${kind.group}/`)) return ANYTHING;
@@ -58,7 +63,9 @@ export function renamed(spec: CustomResourceDefinitionSpec, object: KubeObject, 
 /** Stored objects and kinds never change, so each pair needs one conversion. */
 const read = new WeakMap<Kind, WeakMap<KubeObject, KubeObject>>();
 
-/** A stored object as clients of this kind read it, with the strategy None. Objects of built-in kinds stay as they are. */
+/**
+ * A stored object as clients of this kind read it, with the strategy None. Objects of built-in kinds stay as they are.
+ */
 export function readAs(kind: Kind, stored: KubeObject): KubeObject {
   const { custom, apiVersion } = kind;
   if (custom === undefined) return stored;
@@ -67,7 +74,9 @@ export function readAs(kind: Kind, stored: KubeObject): KubeObject {
   let object = known.get(stored);
   if (object === undefined) {
     object =
-      stored.apiVersion === apiVersion ? asRead(custom.schema, stored) : renamed(custom.spec, refreshed(custom.spec, stored), apiVersion);
+      stored.apiVersion === apiVersion
+        ? asRead(custom.schema, stored)
+        : renamed(custom.spec, refreshed(custom.spec, stored), apiVersion);
     known.set(stored, object);
   }
   return object;

@@ -1,4 +1,5 @@
-// The fields of the Gateway API's kinds. They are custom resources, so a cluster has them only after their CRDs are installed.
+// The fields of the Gateway API's kinds. They are custom resources, so a cluster has them only after their CRDs are
+// installed.
 import type { Condition, KubeObject } from '../shared/object/object.ts';
 import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 

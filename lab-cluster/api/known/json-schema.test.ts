@@ -31,7 +31,8 @@ test.each<[object, unknown, unknown]>([
   const schema = schemaOfJson({ properties: { spec }, definitions: { tree } });
   const catalog = catalogOf([], [definitionOfKind('a.example', 'Boat', ['v1'], () => schema)]);
   const isValid = (value: unknown): boolean =>
-    checkManifest({ apiVersion: 'a.example/v1', kind: 'Boat', metadata: { name: 'a' }, spec: value }, () => catalog).length === 0;
+    checkManifest({ apiVersion: 'a.example/v1', kind: 'Boat', metadata: { name: 'a' }, spec: value }, () => catalog)
+      .length === 0;
   expect([valid, invalid].map(isValid)).toEqual([true, false]);
 });
 

@@ -21,15 +21,21 @@ export function schemaOfJson(root: Json): JSONSchemaProps {
     if (!isPlainObject(json) || around.includes(json)) return ANYTHING;
     const inner = (part: unknown): JSONSchemaProps => convert(part, [...around, json]);
     const { $ref } = json;
-    if (typeof $ref === 'string') return inner($ref.startsWith('#/') ? valueAt(root, $ref.split('/').slice(1)) : undefined);
-    return { ...Object.fromEntries(Object.entries(json).filter(isPlainRule)), ...typeOf(json), ...childrenOf(json, inner) };
+    if (typeof $ref === 'string')
+      return inner($ref.startsWith('#/') ? valueAt(root, $ref.split('/').slice(1)) : undefined);
+    return {
+      ...Object.fromEntries(Object.entries(json).filter(isPlainRule)),
+      ...typeOf(json),
+      ...childrenOf(json, inner),
+    };
   };
   return convert(root, []);
 }
 
 function isPlainRule([keyword, value]: readonly [string, unknown]): boolean {
   if (keyword === 'default') return true;
-  if (Array.isArray(value)) return keyword === 'enum' || (keyword === 'required' && value.every((name) => typeof name === 'string'));
+  if (Array.isArray(value))
+    return keyword === 'enum' || (keyword === 'required' && value.every((name) => typeof name === 'string'));
   if (typeof value === 'string') return keyword === 'pattern' || keyword === 'description';
   return typeof value === 'number' ? NUMBERS.test(keyword) : value === true && FLAGS.test(keyword);
 }
@@ -51,9 +57,12 @@ function childrenOf(json: Json, inner: (part: unknown) => JSONSchemaProps): JSON
     return Array.isArray(list) ? [[keyword, list.map(inner)]] : [];
   });
   // Unlike a definition, a JSON Schema allows unknown fields unless it forbids them.
-  const isClosed = additionalProperties === false && !json['patternProperties'] && !json['x-kubernetes-preserve-unknown-fields'];
+  const isClosed =
+    additionalProperties === false && !json['patternProperties'] && !json['x-kubernetes-preserve-unknown-fields'];
   return {
-    ...(isPlainObject(properties) && { properties: Object.fromEntries(Object.entries(properties).map(([key, one]) => [key, inner(one)])) }),
+    ...(isPlainObject(properties) && {
+      properties: Object.fromEntries(Object.entries(properties).map(([key, one]) => [key, inner(one)])),
+    }),
     ...(isPlainObject(additionalProperties) && { additionalProperties: inner(additionalProperties) }),
     ...(items === undefined ? !isClosed && ANYTHING : { items: inner(items) }),
     ...(not !== undefined && { not: inner(not) }),

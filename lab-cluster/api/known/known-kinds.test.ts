@@ -26,16 +26,34 @@ function findings(type: string, spec: string, rest = 'metadata: {name: a}'): str
 
 test.each([
   [CERTIFICATE, `${ISSUED}, duration: 2160h, secretTemplate: {labels: {a: b}}`],
-  [ROUTE, 'hostnames: ["a.${DOMAIN}", "<path:a#b>"], rules: [{backendRefs: [{name: a, port: 80}], matches: [{path: {value: /a}}]}]'],
+  [
+    ROUTE,
+    'hostnames: ["a.${DOMAIN}", "<path:a#b>"], rules: [{backendRefs: [{name: a, port: 80}], matches: [{path: {value: /a}}]}]',
+  ],
   ['gateway.networking.k8s.io/v1 GatewayClass', 'controllerName: example.com/a, description: b'],
-  ['monitoring.coreos.com/v1 PrometheusRule', 'groups: [{name: a, rules: [{alert: b, expr: 1, for: 5m}, {record: c, expr: up}]}]'],
-  ['argoproj.io/v1alpha1 Application', 'project: a, destination: {}, source: {repoURL: b, helm: {valuesObject: {c: [{d: 1}]}}}'],
-  ['argoproj.io/v1alpha1 Rollout', 'template: {metadata: {name: a}, spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}'],
-  [WORKFLOW, 'templates: [{steps: [[{name: a, withItems: [1, {b: c}], arguments: {parameters: [{name: d, value: 1}]}}]]}]'],
+  [
+    'monitoring.coreos.com/v1 PrometheusRule',
+    'groups: [{name: a, rules: [{alert: b, expr: 1, for: 5m}, {record: c, expr: up}]}]',
+  ],
+  [
+    'argoproj.io/v1alpha1 Application',
+    'project: a, destination: {}, source: {repoURL: b, helm: {valuesObject: {c: [{d: 1}]}}}',
+  ],
+  [
+    'argoproj.io/v1alpha1 Rollout',
+    'template: {metadata: {name: a}, spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}',
+  ],
+  [
+    WORKFLOW,
+    'templates: [{steps: [[{name: a, withItems: [1, {b: c}], arguments: {parameters: [{name: d, value: 1}]}}]]}]',
+  ],
   [WORKFLOW, 'templates: [{container: {image: a, imagePullPolicy: "{{b}}"}}, {script: {image: a, source: b}}]'],
   ['helm.toolkit.fluxcd.io/v2beta1 HelmRelease', 'interval: 5m, values: {a: {b: null}}'],
   [STORE, 'provider: {vault: {server: a, auth: {kubernetes: {role: b}}}}'],
-  ['bitnami.com/v1alpha1 SealedSecret', 'encryptedData: {a: b}, template: {data: null, metadata: {creationTimestamp: null}}'],
+  [
+    'bitnami.com/v1alpha1 SealedSecret',
+    'encryptedData: {a: b}, template: {data: null, metadata: {creationTimestamp: null}}',
+  ],
   ['networking.istio.io/v1 VirtualService', 'http: [{match: [{uri: {prefix: /}}], route: [{destination: {host: a}}]}]'],
   ['traefik.containo.us/v1alpha1 IngressRoute', 'routes: [{match: a, kind: Rule, services: [{name: a, port: web}]}]'],
   ['keda.sh/v1alpha1 ScaledObject', 'scaleTargetRef: {name: a}, triggers: [{type: cpu, metadata: {value: "50"}}]'],
@@ -88,7 +106,9 @@ test.each([
 test('describes fields, also those of embedded Kubernetes types', () => {
   const rollout = catalog.kindOf('argoproj.io/v1alpha1', 'Rollout') as Kind;
   expect(describeField(rollout, ['spec', 'replicas'])?.description).toBe('Number of desired pods.');
-  expect(describeField(rollout, ['spec', 'template', 'spec', 'containers', 0, 'image'])?.description).toMatch(/^Container image name/);
+  expect(describeField(rollout, ['spec', 'template', 'spec', 'containers', 0, 'image'])?.description).toMatch(
+    /^Container image name/,
+  );
 });
 
 test('each bundled group has a project, and is unpacked once', () => {
@@ -110,5 +130,9 @@ test.each([
   expect(`${definition.spec.names.plural} ${definition.spec.scope} ${projectOf(group, kind)}`).toBe(expected);
   expect(definition.spec.versions.map(({ storage }) => storage)).toEqual([true, false]);
   expect(checkManifest(definition)).toEqual([]);
-  expect(checkManifest({ apiVersion: `${group}/v2`, kind, metadata: { name: 'a' }, b: 1 }, () => catalogOf([], [definition]))).toEqual([]);
+  expect(
+    checkManifest({ apiVersion: `${group}/v2`, kind, metadata: { name: 'a' }, b: 1 }, () =>
+      catalogOf([], [definition]),
+    ),
+  ).toEqual([]);
 });

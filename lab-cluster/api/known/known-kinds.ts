@@ -1,4 +1,5 @@
-// The definitions of common custom kinds, unpacked from the table that scripts/generate-known-kinds.mjs writes. Load it with its loader.
+// The definitions of common custom kinds, unpacked from the table that scripts/generate-known-kinds.mjs writes. Load it
+// with its loader.
 import type { CustomResourceDefinition, JSONSchemaProps } from '../apiextensions/custom-resource-definition/types.ts';
 import { knownKindsJson } from '../generated/known-kinds.ts';
 import { definitionOfKind } from './projects.ts';
@@ -27,7 +28,9 @@ export function knownDefinitions(group?: string): readonly CustomResourceDefinit
   const found =
     definitions.get(group) ??
     Object.entries(table.groups[group] ?? {}).map(([kind, versions]) => {
-      const definition = definitionOfKind(group, kind, Object.keys(versions), (version) => schemaAt(versions[version] as number, table));
+      const definition = definitionOfKind(group, kind, Object.keys(versions), (version) =>
+        schemaAt(versions[version] as number, table),
+      );
       return { ...definition, spec: { ...definition.spec, isBundled: true } };
     });
   definitions.set(group, found);

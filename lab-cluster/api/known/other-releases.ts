@@ -1,4 +1,5 @@
-// Decides what another release of a project may accept. A bundled schema shows one release, and the user's cluster can have any.
+// Decides what another release of a project may accept. A bundled schema shows one release, and the user's cluster can
+// have any.
 import { fieldAt } from '../field-lookup.ts';
 import type { Kind } from '../kind.ts';
 import { editDistance } from '../shared/names/nearest-name.ts';
@@ -19,7 +20,10 @@ export function isSureTypo(written: string, known: string | undefined): boolean 
   if (known === undefined) return false;
   const [left = '', right = ''] = [written, known].map((word) => word.toLowerCase().replace(/[-_ ]/g, ''));
   const stem = (word: string): string => word.replace(/s$|\d/g, '');
-  return left === right || (right.length >= MIN_TYPO_LENGTH && stem(left) !== stem(right) && editDistance(left, right, 1) === 1);
+  return (
+    left === right ||
+    (right.length >= MIN_TYPO_LENGTH && stem(left) !== stem(right) && editDistance(left, right, 1) === 1)
+  );
 }
 
 /** For an unknown field. Releases differ only below `spec`, and none replaces a required field with a similar one. */
@@ -28,7 +32,10 @@ export function mayBeFieldElsewhere(kind: Kind, { path, suggestion }: ShapeProbl
   return suggestion === undefined || fieldAt(kind, [...path.slice(0, -1), suggestion])?.required !== true;
 }
 
-/** Flux replaces `${NAME}` and Argo CD's plug-ins replace `<path:…>` before a cluster gets the object. Workflows replace `{{name}}` later. */
+/**
+ * Flux replaces `${NAME}` and Argo CD's plug-ins replace `<path:…>` before a cluster gets the object. Workflows replace
+ * `{{name}}` later.
+ */
 export function isSetLater(kind: Kind, path: Path, value: unknown): boolean {
   // istioctl reads this kind itself, and needs no name.
   if (kind.kind === 'IstioOperator' && value === undefined) return true;

@@ -1,4 +1,5 @@
-// The projects whose custom kinds kubelab knows, with the names and scopes that their schemas do not state. It loads no schema.
+// The projects whose custom kinds kubelab knows, with the names and scopes that their schemas do not state. It loads no
+// schema.
 import type { CustomResourceDefinition, JSONSchemaProps } from '../apiextensions/custom-resource-definition/types.ts';
 
 const PROJECTS: readonly (readonly [group: RegExp, name: string])[] = [
@@ -22,7 +23,10 @@ const ARGO: readonly (readonly [kind: RegExp, name: string])[] = [
   [/Rollout|Analysis|Experiment/, 'Argo Rollouts'],
 ];
 
-/** What a cluster must have installed, as a sentence names it: `cert-manager`, `the Gateway API`. Undefined for other groups. */
+/**
+ * What a cluster must have installed, as a sentence names it: `cert-manager`, `the Gateway API`. Undefined for other
+ * groups.
+ */
 export function projectOf(group: string, kind: string): string | undefined {
   const name = PROJECTS.find(([groups]) => groups.test(group))?.[1];
   return (name === 'Argo' && ARGO.find(([kinds]) => kinds.test(kind))?.[1]) || name;
@@ -30,12 +34,17 @@ export function projectOf(group: string, kind: string): string | undefined {
 
 /** Exact for the kinds of these projects, and a guess for others. */
 export function isClusterScoped(group: string, kind: string): boolean {
-  return /^Cluster[A-Z]/.test(kind) || (projectOf(group, kind) !== undefined && /^(?:GatewayClass|XMesh|Bundle)$/.test(kind));
+  return (
+    /^Cluster[A-Z]/.test(kind) || (projectOf(group, kind) !== undefined && /^(?:GatewayClass|XMesh|Bundle)$/.test(kind))
+  );
 }
 
 const ANY_OBJECT: JSONSchemaProps = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
-/** A definition that a cluster accepts, for any custom kind. The first version is stored. Without `schemaOf`, it allows all fields. */
+/**
+ * A definition that a cluster accepts, for any custom kind. The first version is stored. Without `schemaOf`, it allows
+ * all fields.
+ */
 export function definitionOfKind(
   group: string,
   kind: string,
@@ -45,7 +54,9 @@ export function definitionOfKind(
   const singular = kind.toLowerCase();
   const plural = `${singular.replace(/(?<=[^aeiou])y$/, 'ie').replace(/(?:s|x|[cs]h)$/, '$&e')}s`;
   // The API server protects the groups of the Kubernetes project.
-  const annotations = /(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group) && { annotations: { 'api-approved.kubernetes.io': 'unapproved' } };
+  const annotations = /(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group) && {
+    annotations: { 'api-approved.kubernetes.io': 'unapproved' },
+  };
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',

@@ -3,5 +3,6 @@
 export const STABLE_VERSION = {
   version: 'v1',
   needs: 'MetricsV1',
-  simplified: 'The same figures as in v1beta1; it has no APIService of its own, and a real cluster needs a metrics server that serves v1.',
+  simplified:
+    'The same figures as in v1beta1; it has no APIService of its own, and a real cluster needs a metrics server that serves v1.',
 } as const;

@@ -1,4 +1,5 @@
-// Table columns of NodeMetrics and PodMetrics. They have no age, because they are never stored. Models metrics-server's pkg/api/table.go.
+// Table columns of NodeMetrics and PodMetrics. They have no age, because they are never stored. Models metrics-server's
+// pkg/api/table.go.
 import type { Column } from '../kind.ts';
 import { column } from '../shared/columns.ts';
 import type { KubeObject } from '../shared/object/object.ts';
@@ -10,6 +11,10 @@ export const windowColumn: Column<Measured> = {
   format: 'duration',
 };
 
-export function usageColumn<T extends KubeObject>(name: string, description: string, cell: (object: T) => string | undefined): Column<T> {
+export function usageColumn<T extends KubeObject>(
+  name: string,
+  description: string,
+  cell: (object: T) => string | undefined,
+): Column<T> {
   return { ...column<T>(name, description, (object) => cell(object) ?? '0'), format: 'quantity' };
 }

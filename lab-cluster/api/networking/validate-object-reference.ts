@@ -1,4 +1,5 @@
-// Validates references from Ingresses and IngressClasses to other objects. Models pkg/apis/networking/validation/validation.go.
+// Validates references from Ingresses and IngressClasses to other objects. Models
+// pkg/apis/networking/validation/validation.go.
 import { required } from '../shared/errors/field-errors.ts';
 import { dns1123Subdomain, pathSegment } from '../shared/names/names.ts';
 import type { TypedObjectReference } from '../shared/object/object-reference.ts';

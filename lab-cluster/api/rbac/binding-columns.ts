@@ -10,5 +10,7 @@ export const bindingColumns: readonly Column<KubeObject & BindingParts>[] = [
   ageColumn,
   wideColumn('Users', 'The users in this binding.', (binding) => subjectNames(binding, 'User')),
   wideColumn('Groups', 'The groups in this binding.', (binding) => subjectNames(binding, 'Group')),
-  wideColumn('ServiceAccounts', 'The service accounts in this binding.', (binding) => subjectNames(binding, 'ServiceAccount')),
+  wideColumn('ServiceAccounts', 'The service accounts in this binding.', (binding) =>
+    subjectNames(binding, 'ServiceAccount'),
+  ),
 ];

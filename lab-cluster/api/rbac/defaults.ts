@@ -1,4 +1,5 @@
-// Default values for roles and bindings. Users, groups and roles belong to the RBAC group by default. Models pkg/apis/rbac/v1/defaults.go.
+// Default values for roles and bindings. Users, groups and roles belong to the RBAC group by default. Models
+// pkg/apis/rbac/v1/defaults.go.
 import { writable } from '../shared/object/writable.ts';
 import { type BindingParts, type PolicyRule, RBAC_GROUP, type Subject } from './rules-and-subjects.ts';
 

@@ -3,7 +3,14 @@ import { type FieldError, invalid, notSupported, required } from '../shared/erro
 import { dns1123Subdomain, pathSegment } from '../shared/names/names.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import { type Errors, follow, validateSelector } from '../shared/validation/common-rules.ts';
-import { type AggregationRule, type BindingParts, type PolicyRule, RBAC_GROUP, type RoleRef, type Subject } from './rules-and-subjects.ts';
+import {
+  type AggregationRule,
+  type BindingParts,
+  type PolicyRule,
+  RBAC_GROUP,
+  type RoleRef,
+  type Subject,
+} from './rules-and-subjects.ts';
 
 /** For Roles. */
 export function validateRole({ rules }: { readonly rules?: readonly PolicyRule[] | null }): readonly FieldError[] {
@@ -18,7 +25,8 @@ export function validateClusterRole(role: {
   if (role.aggregationRule === undefined) return errors;
   const at = 'aggregationRule.clusterRoleSelectors';
   const selectors = role.aggregationRule.clusterRoleSelectors ?? [];
-  if (selectors.length === 0) errors.push(required(at, 'at least one clusterRoleSelector required if aggregationRule is non-nil'));
+  if (selectors.length === 0)
+    errors.push(required(at, 'at least one clusterRoleSelector required if aggregationRule is non-nil'));
   for (const [index, selector] of selectors.entries()) {
     const before = errors.length;
     validateSelector(errors, `${at}[${index}]`, selector);
@@ -41,12 +49,16 @@ function validateRule(errors: Errors, at: string, rule: PolicyRule, namespaced: 
     const field = `${at}.nonResourceURLs`;
     if (namespaced) errors.push(invalid(field, nonResourceURLs, 'namespaced rules cannot apply to non-resource URLs'));
     if (apiGroups.length > 0 || resources.length > 0 || resourceNames.length > 0) {
-      errors.push(invalid(field, nonResourceURLs, 'rules cannot apply to both regular resources and non-resource URLs'));
+      errors.push(
+        invalid(field, nonResourceURLs, 'rules cannot apply to both regular resources and non-resource URLs'),
+      );
     }
     return;
   }
-  if (apiGroups.length === 0) errors.push(required(`${at}.apiGroups`, 'resource rules must supply at least one api group'));
-  if (resources.length === 0) errors.push(required(`${at}.resources`, 'resource rules must supply at least one resource'));
+  if (apiGroups.length === 0)
+    errors.push(required(`${at}.apiGroups`, 'resource rules must supply at least one api group'));
+  if (resources.length === 0)
+    errors.push(required(`${at}.resources`, 'resource rules must supply at least one resource'));
 }
 
 export function validateRoleBinding(binding: BindingParts): readonly FieldError[] {
@@ -69,7 +81,13 @@ export function validateClusterRoleBindingUpdate(next: BindingParts, previous: B
 function sameRole(next: RoleRef, previous: RoleRef): readonly FieldError[] {
   if (deepEqual(next, previous)) return [];
   // Upstream's message prints its internal struct, so the field names start with capital letters.
-  return [invalid('roleRef', { APIGroup: next.apiGroup ?? '', Kind: next.kind ?? '', Name: next.name ?? '' }, 'cannot change roleRef')];
+  return [
+    invalid(
+      'roleRef',
+      { APIGroup: next.apiGroup ?? '', Kind: next.kind ?? '', Name: next.name ?? '' },
+      'cannot change roleRef',
+    ),
+  ];
 }
 
 function validateBinding({ roleRef, subjects }: BindingParts, namespaced: boolean): readonly FieldError[] {
@@ -79,7 +97,8 @@ function validateBinding({ roleRef, subjects }: BindingParts, namespaced: boolea
   if (!roles.includes(roleRef.kind)) errors.push(notSupported('roleRef.kind', roleRef.kind ?? '', roles));
   if (!roleRef.name) errors.push(required('roleRef.name'));
   else follow(errors, 'roleRef.name', roleRef.name, pathSegment);
-  for (const [index, subject] of (subjects ?? []).entries()) validateSubject(errors, `subjects[${index}]`, subject, namespaced);
+  for (const [index, subject] of (subjects ?? []).entries())
+    validateSubject(errors, `subjects[${index}]`, subject, namespaced);
   return errors;
 }
 

@@ -3,7 +3,10 @@ import type { Path } from '../shared/schema/field-path.ts';
 
 type Parts = Readonly<Record<string, unknown>>;
 
-/** The server replaces a request's user, and keeps only the names of an account's secrets. Manifests lose nothing by that. */
+/**
+ * The server replaces a request's user, and keeps only the names of an account's secrets. Manifests lose nothing by
+ * that.
+ */
 const REWRITTEN: readonly unknown[] = ['CertificateSigningRequest', 'ServiceAccount'];
 
 /** The server owns the status and parts of the metadata. Null, false and empty texts do not count. */

@@ -1,4 +1,5 @@
-// Checks one manifest with several releases. It repeats the check only for a release that differs in a feature that the rules asked for.
+// Checks one manifest with several releases. It repeats the check only for a release that differs in a feature that the
+// rules asked for.
 import type { ManifestProblem } from '../manifest-problem.ts';
 import { perRelease } from '../shared/releases/per-release.ts';
 import { type Feature, Release } from '../shared/releases/release.ts';
@@ -52,7 +53,10 @@ export class ReleaseChecks {
   }
 }
 
-/** Schemas differ too, but each new field has a gate. So a field that some releases lack is unknown, dropped, or was asked about. */
+/**
+ * Schemas differ too, but each new field has a gate. So a field that some releases lack is unknown, dropped, or was
+ * asked about.
+ */
 function holdsFor({ release, asked, problems }: Run, other: Release): boolean {
   return (
     asked.every((feature) => release.has(feature) === other.has(feature)) &&

@@ -8,7 +8,8 @@ import { ReleaseChecks } from './release-checks.ts';
 
 const object = (type: string, fields = '', name = 'a'): unknown =>
   parse(`{apiVersion: ${type.replace(' ', ', kind: ')}, metadata: {name: ${name}}, ${fields}}`);
-const podSpec = (spec: string, container = ''): string => `spec: {containers: [{name: a, image: nginx, ${container}}], ${spec}}`;
+const podSpec = (spec: string, container = ''): string =>
+  `spec: {containers: [{name: a, image: nginx, ${container}}], ${spec}}`;
 const pod = (spec: string, container = ''): unknown => object('v1 Pod', podSpec(spec, container));
 const policy = (cidr: string): unknown =>
   object('networking.k8s.io/v1 NetworkPolicy', `spec: {ingress: [{from: [{ipBlock: {cidr: ${cidr}}}]}]}`);
@@ -24,9 +25,15 @@ const CASES: readonly (readonly [title: string, manifest: unknown, gates?: GateS
   ['its gate is off', pod('hostnameOverride: a.example'), { HostnameOverride: false }],
   [
     'dropped items',
-    pod('volumes: [{name: a, image: {reference: a}}, {name: b, emptyDir: {}}]', 'volumeMounts: [{name: a, mountPath: /a}]'),
+    pod(
+      'volumes: [{name: a, image: {reference: a}}, {name: b, emptyDir: {}}]',
+      'volumeMounts: [{name: a, mountPath: /a}]',
+    ),
   ],
-  ['restart rules', pod('', 'restartPolicy: Never, restartPolicyRules: [{action: Restart, exitCodes: {operator: In, values: [42]}}]')],
+  [
+    'restart rules',
+    pod('', 'restartPolicy: Never, restartPolicyRules: [{action: Restart, exitCodes: {operator: In, values: [42]}}]'),
+  ],
   [
     'a dropped field with a later value',
     pod('', 'restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In}}]'),
@@ -50,9 +57,18 @@ const CASES: readonly (readonly [title: string, manifest: unknown, gates?: GateS
     'a drop in all releases, without a gate',
     object('v1 PersistentVolumeClaim', `spec: {${CLAIM}, dataSource: {kind: VolumeSnapshot, name: a}}`),
   ],
-  ['the rules of the stored version', object('autoscaling/v1 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, minReplicas: 6}`)],
-  ['tolerance', object('autoscaling/v2 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, behavior: {scaleUp: {tolerance: 50m}}}`)],
-  ['an error after a drop', pod('volumes: [{name: a}]', 'env: [{name: A, valueFrom: {fileKeyRef: {volumeName: a, path: a, key: A}}}]')],
+  [
+    'the rules of the stored version',
+    object('autoscaling/v1 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, minReplicas: 6}`),
+  ],
+  [
+    'tolerance',
+    object('autoscaling/v2 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, behavior: {scaleUp: {tolerance: 50m}}}`),
+  ],
+  [
+    'an error after a drop',
+    pod('volumes: [{name: a}]', 'env: [{name: A, valueFrom: {fileKeyRef: {volumeName: a, path: a, key: A}}}]'),
+  ],
   ['a gate that is off in all releases', pod('', 'lifecycle: {stopSignal: SIGUSR1}')],
   ['a new field that is off', pod('schedulingGroup: {podGroupName: a}')],
   ['a removed field', pod('workloadRef: {name: a}')],

@@ -1,4 +1,5 @@
-// Says "works from 1.35", "dropped in 1.34" and "rejected from 1.36" about the parts of a manifest, by checking it with each release.
+// Says "works from 1.35", "dropped in 1.34" and "rejected from 1.36" about the parts of a manifest, by checking it with
+// each release.
 import { isServedBy } from '../catalog.ts';
 import type { Kind } from '../kind.ts';
 import { type ManifestProblem, ofOtherVersion, problem } from '../manifest-problem.ts';
@@ -11,7 +12,9 @@ import { during, KUBERNETES, releasesWithField } from './schema-notes.ts';
 type Problems = readonly ManifestProblem[];
 
 /** One for each minor, with the same switches as the chosen one. */
-const peersOf = perRelease((chosen) => RELEASES.map((one) => (one.minor === chosen.minor ? chosen : one.withGates(chosen.switches))));
+const peersOf = perRelease((chosen) =>
+  RELEASES.map((one) => (one.minor === chosen.minor ? chosen : one.withGates(chosen.switches))),
+);
 
 /** Each problem is compared with all others, so more would take too long. */
 const MAX_COMPARED = 200;
@@ -20,12 +23,16 @@ const OFF_BY_DEFAULT = 'a feature gate that is off by default';
 const UNKNOWN_DATA_SOURCE =
   '`dataSource` is dropped, so the volume starts empty. Name a PersistentVolumeClaim, or a VolumeSnapshot with `apiGroup: snapshot.storage.k8s.io`. Use `dataSourceRef` for other kinds.';
 
-/** The problems with the chosen release, and notes about the others. An object with errors gets hints at these, and no notes. */
+/**
+ * The problems with the chosen release, and notes about the others. An object with errors gets hints at these, and no
+ * notes.
+ */
 export function withReleaseNotes(kind: Kind, chosen: Release, check: CheckWith): Problems {
   const checks = new ReleaseChecks(check);
   const own = checks.with(chosen).problems;
   const releases = peersOf(chosen).filter((release) => isServedBy(kind, release));
-  if (releases.length === RELEASES.length && releases.every((release) => checks.with(release).problems === own)) return own;
+  if (releases.length === RELEASES.length && releases.every((release) => checks.with(release).problems === own))
+    return own;
   const comparison = new Comparison(kind, chosen, releases, checks);
   return own.some(isError) ? comparison.ownProblems() : [...comparison.ownProblems(), ...comparison.notes()];
 }
@@ -48,8 +55,11 @@ class Comparison {
 
   ownProblems(): Problems {
     const own = this.#own;
-    if (own.length > MAX_COMPARED) return own.map((one) => (isDrop(one) ? ofOtherVersion(one, `${this.#dropSentence(one)}.`) : one));
-    const causes = new Map(own.filter((one) => isError(one) && this.#accepting(one).length > 0).map((one) => [one, causeOf(one, own)]));
+    if (own.length > MAX_COMPARED)
+      return own.map((one) => (isDrop(one) ? ofOtherVersion(one, `${this.#dropSentence(one)}.`) : one));
+    const causes = new Map(
+      own.filter((one) => isError(one) && this.#accepting(one).length > 0).map((one) => [one, causeOf(one, own)]),
+    );
     return own.flatMap((one) => {
       const cause = causes.get(one);
       if (cause !== undefined)
@@ -59,7 +69,9 @@ class Comparison {
         );
       if (!isDrop(one)) return isError(one) ? this.#withHint(one) : one;
       if (one.field === 'spec.dataSource') return ofOtherVersion(one, UNKNOWN_DATA_SOURCE);
-      return [...causes.values()].includes(one) ? [] : ofOtherVersion(one, `${this.#dropSentence(one)}. ${this.#remedy(one)}`);
+      return [...causes.values()].includes(one)
+        ? []
+        : ofOtherVersion(one, `${this.#dropSentence(one)}. ${this.#remedy(one)}`);
     });
   }
 
@@ -72,7 +84,8 @@ class Comparison {
     // A drop names the field better than the error that follows from it.
     for (const found of [...all.filter(isDrop), ...all.filter(isError)].slice(0, MAX_COMPARED)) {
       // What is dropped today may be invalid once it is kept.
-      const isLaterError = isError(found) && !found.isOfOtherVersion && later.some((release) => this.#problems(release).includes(found));
+      const isLaterError =
+        isError(found) && !found.isOfOtherVersion && later.some((release) => this.#problems(release).includes(found));
       const known = isLaterError ? notes : [...notes, ...this.#own.filter(isDrop)];
       if (found.path[0] === 'status' || known.some((other) => overlaps(found, other))) continue;
       notes.push(noteAt(found.path, this.#noteOn(found, later)));
@@ -81,7 +94,12 @@ class Comparison {
       const isSame = ({ field }: ManifestProblem): boolean => field === found.field;
       if (this.#own.some(isSame) || notes.some(isSame)) continue;
       const warning = later.filter((release) => this.#problems(release).some(isSame));
-      notes.push(noteAt(found.path, `The API server warns ${during(warning, KUBERNETES)}: ${found.message.replace(/\.?$/, '.')}`));
+      notes.push(
+        noteAt(
+          found.path,
+          `The API server warns ${during(warning, KUBERNETES)}: ${found.message.replace(/\.?$/, '.')}`,
+        ),
+      );
     }
     return notes;
   }
@@ -91,7 +109,9 @@ class Comparison {
   }
 
   #finding(isOfSort: (one: ManifestProblem) => boolean, place: ManifestProblem): readonly Release[] {
-    return this.#releases.filter((release) => this.#problems(release).some((one) => isOfSort(one) && overlaps(one, place)));
+    return this.#releases.filter((release) =>
+      this.#problems(release).some((one) => isOfSort(one) && overlaps(one, place)),
+    );
   }
 
   /** A release with an error at a new place may only report the same mistake differently. */
@@ -110,22 +130,29 @@ class Comparison {
 
   #remedy(drop: ManifestProblem): string {
     const keeps = (release: Release): boolean =>
-      !this.#problems(release).some((one) => (isDrop(one) || one.reason === 'UnknownField') && isInside(drop.path, one.path));
+      !this.#problems(release).some(
+        (one) => (isDrop(one) || one.reason === 'UnknownField') && isInside(drop.path, one.path),
+      );
     const works = (release: Release): boolean =>
       keeps(release) && !this.#problems(release).some((one) => isError(one) && isInside(one.path, drop.path));
     const [working, keeping] = [this.#waysTo(works), this.#waysTo(keeps)];
     if (working !== '') return `It works ${working}.`;
-    return keeping === '' ? `No version up to ${NEWEST_RELEASE.minor} keeps it by default.` : `The field is supported ${keeping}.`;
+    return keeping === ''
+      ? `No version up to ${NEWEST_RELEASE.minor} keeps it by default.`
+      : `The field is supported ${keeping}.`;
   }
 
   /** Such as `from 1.35, or with the feature gate …`. Empty if nothing helps. */
   #waysTo(helps: (release: Release) => boolean): string {
     const chosen = this.#chosen;
-    const gate = this.#checks.with(chosen).asked.find((name) => chosen.gates.get(name)?.isOn === false && helps(withGate(chosen, name)));
+    const gate = this.#checks
+      .with(chosen)
+      .asked.find((name) => chosen.gates.get(name)?.isOn === false && helps(withGate(chosen, name)));
     const helping = this.#releases.filter(helps);
-    return [...(helping.length > 0 ? [during(helping)] : []), ...(gate === undefined ? [] : [`with the feature gate \`${gate}\``])].join(
-      ', or ',
-    );
+    return [
+      ...(helping.length > 0 ? [during(helping)] : []),
+      ...(gate === undefined ? [] : [`with the feature gate \`${gate}\``]),
+    ].join(', or ');
   }
 
   #withHint(error: ManifestProblem): ManifestProblem {
@@ -135,8 +162,12 @@ class Comparison {
       const [first] = accepting;
       if (first === undefined) return error;
       const isLater = this.#releases.indexOf(first) > this.#releases.indexOf(this.#chosen);
-      const rejecting = this.#releases.slice(this.#releases.indexOf(first)).filter((release) => !accepting.includes(release));
-      const verdict = isLater ? `works ${during(accepting, KUBERNETES)}` : `is rejected ${during(rejecting, KUBERNETES)}`;
+      const rejecting = this.#releases
+        .slice(this.#releases.indexOf(first))
+        .filter((release) => !accepting.includes(release));
+      const verdict = isLater
+        ? `works ${during(accepting, KUBERNETES)}`
+        : `is rejected ${during(rejecting, KUBERNETES)}`;
       return { ...error, releaseNote: `As written, it ${verdict}.` };
     }
     const isField = error.reason === 'UnknownField';
@@ -145,7 +176,11 @@ class Comparison {
     const isDecoded = !this.#own.some(({ reason }) => reason === 'TypeMismatch' || reason === 'Malformed');
     if (accepting.length > 0 && isDecoded)
       return ofOtherVersion(error, `${subject} works ${during(accepting, KUBERNETES)}. It is rejected in ${minor}.`);
-    if (!isField) return ofOtherVersion(error, `This value is rejected in Kubernetes ${minor}. It is new, and needs ${OFF_BY_DEFAULT}.`);
+    if (!isField)
+      return ofOtherVersion(
+        error,
+        `This value is rejected in Kubernetes ${minor}. It is new, and needs ${OFF_BY_DEFAULT}.`,
+      );
     const having = releasesWithField(this.#kind, error.path);
     const gate = this.#finding(isDrop, error).length >= having.length ? `, behind ${OFF_BY_DEFAULT}` : '';
     return ofOtherVersion(error, `${subject} is rejected in Kubernetes ${minor}. It exists ${during(having)}${gate}.`);
@@ -156,11 +191,15 @@ class Comparison {
     const rejecting = this.#finding(isError, found);
     const dropping = this.#finding(isDrop, found).filter((release) => isDrop(found) && !rejecting.includes(release));
     const working = this.#releases.filter((release) => !rejecting.includes(release) && !dropping.includes(release));
-    const fates = Object.entries({ rejected: rejecting, dropped: dropping }).filter(([, releases]) => releases.length > 0);
-    const fate = (product?: string): string => fates.map(([verb, releases]) => `${verb} ${during(releases, product)}`).join(', and ');
+    const fates = Object.entries({ rejected: rejecting, dropped: dropping }).filter(
+      ([, releases]) => releases.length > 0,
+    );
+    const fate = (product?: string): string =>
+      fates.map(([verb, releases]) => `${verb} ${during(releases, product)}`).join(', and ');
     const isField = isDrop(found) || found.reason === 'UnknownField';
     const subject = isField ? subjectOf(found.path) : found.reason === 'FieldValueRequired' ? 'This' : 'This value';
-    if (later.every((release) => working.includes(release))) return `${subject} works ${during(working, KUBERNETES)}. It is ${fate()}.`;
+    if (later.every((release) => working.includes(release)))
+      return `${subject} works ${during(working, KUBERNETES)}. It is ${fate()}.`;
     const rule = found.message.replace(/^[\w ]+: (?:(?:".*?"|\S+): )?| \(e\.g\. .*|\.$/g, '');
     const why = isField ? '' : `: ${rule === 'Required value' ? `${subjectOf(found.path)} is required` : rule}`;
     return `${subject} is ${fate(KUBERNETES)}${why}.`;

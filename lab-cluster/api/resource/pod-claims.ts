@@ -13,13 +13,17 @@ export function usesDevices({ spec, status }: Pod): boolean {
 
 /** Undefined until the claim for a template exists. */
 export function resourceClaimName({ status }: Pod, entry: PodResourceClaim): string | undefined {
-  return entry.resourceClaimName ?? status.resourceClaimStatuses?.find(({ name }) => name === entry.name)?.resourceClaimName;
+  return (
+    entry.resourceClaimName ?? status.resourceClaimStatuses?.find(({ name }) => name === entry.name)?.resourceClaimName
+  );
 }
 
 /** Each name once, with that of the claim for extended resources. */
 export function resourceClaimNames(pod: Pod): readonly string[] {
   const named = (pod.spec.resourceClaims ?? []).map((entry) => resourceClaimName(pod, entry));
-  return [...new Set([...named, pod.status.extendedResourceClaimStatus?.resourceClaimName])].filter((name) => name !== undefined);
+  return [...new Set([...named, pod.status.extendedResourceClaimStatus?.resourceClaimName])].filter(
+    (name) => name !== undefined,
+  );
 }
 
 export function resourceClaimKeys(pod: Pod): readonly string[] {
@@ -27,7 +31,10 @@ export function resourceClaimKeys(pod: Pod): readonly string[] {
 }
 
 /** The claims in the pod's spec, or why the scheduler cannot use them yet. */
-export function usableClaims(pod: Pod, get: (key: string) => ResourceClaim | undefined): readonly ResourceClaim[] | string {
+export function usableClaims(
+  pod: Pod,
+  get: (key: string) => ResourceClaim | undefined,
+): readonly ResourceClaim[] | string {
   const { namespace, name: podName, uid } = pod.metadata;
   const claims = new Set<ResourceClaim>();
   for (const entry of pod.spec.resourceClaims ?? []) {

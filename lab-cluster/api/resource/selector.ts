@@ -16,7 +16,10 @@ const ANY: CelType = { ...DYN, name: 'any' };
 type Selector = { readonly problem: string } | { readonly program: Program; readonly maxCost: number };
 type Verdict = boolean | { readonly error: string };
 
-const evaluated = new Map<string, { readonly selector: Selector; readonly verdicts: WeakMap<Device, Map<string, Verdict>> }>();
+const evaluated = new Map<
+  string,
+  { readonly selector: Selector; readonly verdicts: WeakMap<Device, Map<string, Verdict>> }
+>();
 
 /** Without a release, the expression is a stored one, which may use everything. */
 export function compileSelector(expression: string, release?: Release): Selector {
@@ -68,7 +71,12 @@ function evaluate(selector: Selector, driver: string, device: Device): Verdict {
   );
   const { value } = selector.program((name) => (name === 'device' ? variable : undefined), MAX_SELECTOR_COST);
   if (typeof value === 'boolean') return value;
-  return { error: value instanceof CelError ? value.message : `CEL result of type ${typeNameOf(value)} could not be converted to bool` };
+  return {
+    error:
+      value instanceof CelError
+        ? value.message
+        : `CEL result of type ${typeNameOf(value)} could not be converted to bool`,
+  };
 }
 
 function attributeValue({ int, bool, string, version = '' }: DeviceAttribute): Value {
@@ -82,7 +90,11 @@ class Domains extends KeyedMap {
   }
 }
 
-function byDomain<T>(driver: string, entries: Readonly<Record<string, T>> | undefined, convert: (entry: T) => Value): Domains {
+function byDomain<T>(
+  driver: string,
+  entries: Readonly<Record<string, T>> | undefined,
+  convert: (entry: T) => Value,
+): Domains {
   const domains = new Domains();
   for (const [name, entry] of Object.entries(entries ?? {})) {
     const slash = name.indexOf('/');

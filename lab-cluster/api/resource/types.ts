@@ -158,7 +158,11 @@ export interface Allocation {
 export interface DeviceStatus extends DeviceId {
   readonly conditions?: readonly Condition[] | null;
   readonly data?: unknown;
-  readonly networkData?: { readonly interfaceName?: string; readonly ips?: readonly string[]; readonly hardwareAddress?: string };
+  readonly networkData?: {
+    readonly interfaceName?: string;
+    readonly ips?: readonly string[];
+    readonly hardwareAddress?: string;
+  };
 }
 
 export interface ClaimConsumer {

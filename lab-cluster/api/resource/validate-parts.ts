@@ -1,7 +1,15 @@
 // Validates the parts that several kinds of DRA have. Models pkg/apis/resource/validation/validation.go.
 import { utf8Length } from '../../base/text/utf8.ts';
 import { validateDriverName } from '../core/pod/validate/volume-sources.ts';
-import { duplicate, forbidden, invalid, notSupported, required, tooLong, tooMany } from '../shared/errors/field-errors.ts';
+import {
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+  tooMany,
+} from '../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../shared/names/names.ts';
 import type { Release } from '../shared/releases/release.ts';
 import { type Errors, follow } from '../shared/validation/common-rules.ts';
@@ -48,7 +56,8 @@ export function validateList<T>(
   const seen = new Set<string>();
   for (const [index, value] of checked.map((item) => key(item)).entries()) {
     const text = JSON.stringify(value);
-    if (seen.has(text)) errors.push(duplicate(`${at}[${index}]${isReworded || field === undefined ? '' : `.${field}`}`, value));
+    if (seen.has(text))
+      errors.push(duplicate(`${at}[${index}]${isReworded || field === undefined ? '' : `.${field}`}`, value));
     seen.add(text);
   }
 }
@@ -92,7 +101,8 @@ export function validateOpaque(check: Check, at: string, { opaque }: DeviceConfi
 export function validateDriverData({ errors }: Check, at: string, data: unknown): void {
   if (data === undefined || data === null) errors.push(required(at));
   else if (utf8Length(JSON.stringify(data)) > MAX_TEXT_BYTES) errors.push(tooLong(at, MAX_TEXT_BYTES));
-  else if (typeof data !== 'object' || Array.isArray(data)) errors.push(invalid(at, '<value omitted>', 'must be a valid JSON object'));
+  else if (typeof data !== 'object' || Array.isArray(data))
+    errors.push(invalid(at, '<value omitted>', 'must be a valid JSON object'));
 }
 
 /** The name of an attribute or a capacity: `model` or `gpu.example.com/model`. */
@@ -110,7 +120,11 @@ export function validateAttributeName(check: Check, at: string, name: string): v
   if (!/^[A-Za-z_]\w*$/.test(id)) errors.push(invalid(at, id, C_IDENTIFIER));
 }
 
-export function validateDeviceTaint(check: Check, at: string, { key = '', value = '', effect = '' }: DeviceTaint): void {
+export function validateDeviceTaint(
+  check: Check,
+  at: string,
+  { key = '', value = '', effect = '' }: DeviceTaint,
+): void {
   follow(check.errors, `${at}.key`, key, qualifiedName);
   follow(check.errors, `${at}.value`, value, labelValue);
   if (effect === '') check.errors.push(required(`${at}.effect`));
@@ -126,12 +140,15 @@ export function validateBindingConditions(check: Check, at: string, device: Bind
   const { errors } = check;
   const [good, bad] = ['bindingConditions', 'bindingFailureConditions'] as const;
   for (const field of [good, bad])
-    validateList(check, `${at}.${field}`, device[field], { max: 4 }, (here, type) => follow(errors, here, type, qualifiedName));
+    validateList(check, `${at}.${field}`, device[field], { max: 4 }, (here, type) =>
+      follow(errors, here, type, qualifiedName),
+    );
   for (const field of [good, bad]) {
     for (const [index, type] of (device[field] ?? []).entries()) {
       const here = `${at}.${field}[${index}]`;
       if (device[field]?.indexOf(type) !== index) errors.push(duplicate(here, type));
-      if (field === bad && device[good]?.includes(type) === true) errors.push(invalid(here, type, `${bad} must not overlap with ${good}`));
+      if (field === bad && device[good]?.includes(type) === true)
+        errors.push(invalid(here, type, `${bad} must not overlap with ${good}`));
     }
   }
   const [absent, present] = device[good] === undefined ? [good, bad] : [bad, good];

@@ -18,11 +18,19 @@ export function wideColumn<T extends KubeObject>(name: string, description: stri
 }
 
 /** A column with true or false. */
-export function booleanColumn<T extends KubeObject>(name: string, description: string, cell: (object: T) => boolean): Column<T> {
+export function booleanColumn<T extends KubeObject>(
+  name: string,
+  description: string,
+  cell: (object: T) => boolean,
+): Column<T> {
   return { name, type: 'boolean', format: '', description, priority: 0, cell };
 }
 
-export function integerColumn<T extends KubeObject>(name: string, description: string, cell: (object: T) => number): Column<T> {
+export function integerColumn<T extends KubeObject>(
+  name: string,
+  description: string,
+  cell: (object: T) => number,
+): Column<T> {
   return { name, type: 'integer', format: '', description, priority: 0, cell };
 }
 
@@ -35,8 +43,10 @@ export const nameColumn: Column<KubeObject> = {
   cell: (object) => object.metadata.name,
 };
 
-export const ageColumn: Column<KubeObject> = column('Age', 'Time since the API server stored the object.', (object, dateUs) =>
-  ageOf(object.metadata.creationTimestamp, dateUs),
+export const ageColumn: Column<KubeObject> = column(
+  'Age',
+  'Time since the API server stored the object.',
+  (object, dateUs) => ageOf(object.metadata.creationTimestamp, dateUs),
 );
 
 /** For kinds without their own printer upstream. They show the creation time instead of the age. */
@@ -53,7 +63,8 @@ export const createdAtColumn: Column<KubeObject> = {
 const NEVER = '0001-01-01T00:00:00Z';
 
 /**
- * Prints `key=value` pairs, like selectors of Services. The pairs are sorted as whole texts, so `a.b=1` comes before `a=1`.
+ * Prints `key=value` pairs, like selectors of Services. The pairs are sorted as whole texts, so `a.b=1` comes before
+ * `a=1`.
  * Models labels.FormatLabels.
  */
 export function joinLabels(labels: Readonly<Record<string, string>> | undefined): string {

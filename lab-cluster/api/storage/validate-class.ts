@@ -26,5 +26,6 @@ export function validateParameters(errors: Errors, parameters: Parameters | unde
     size += utf8Length(key) + utf8Length(value);
   }
   if (size > MAX_PARAMETERS_BYTES) errors.push(tooLong('parameters', MAX_PARAMETERS_BYTES));
-  if (entries.length === 0 && !mayBeEmpty) errors.push(required('parameters', 'must contain at least one key/value pair'));
+  if (entries.length === 0 && !mayBeEmpty)
+    errors.push(required('parameters', 'must contain at least one key/value pair'));
 }

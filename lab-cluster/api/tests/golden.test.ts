@@ -1,4 +1,5 @@
-// Compares creates with the recorded answers of a real API server: errors word for word, accepted objects field by field.
+// Compares creates with the recorded answers of a real API server: errors word for word, accepted objects field by
+// field.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -45,7 +46,9 @@ describe('creates, compared with a real API server', () => {
   });
 
   it.each(cases.map((one) => [one.id, one] as const))('%s', (_id, one) => {
-    const recorded = JSON.parse(readFileSync(join(golden, `${one.id}.response.json`), 'utf8')) as { response: Record<string, unknown> };
+    const recorded = JSON.parse(readFileSync(join(golden, `${one.id}.response.json`), 'utf8')) as {
+      response: Record<string, unknown>;
+    };
     const answer = create(one);
     if (one.status >= 300) {
       expect(answer).toEqual(recorded.response);
@@ -62,7 +65,11 @@ function kindOfPath(path: string): Kind | undefined {
 
 function isOurs(one: Case): boolean {
   if (one.status === 404) return false;
-  return one.method === 'POST' && kindOfPath(one.path) !== undefined && !NEEDS_A_SERVER.some((pattern) => pattern.test(one.id));
+  return (
+    one.method === 'POST' &&
+    kindOfPath(one.path) !== undefined &&
+    !NEEDS_A_SERVER.some((pattern) => pattern.test(one.id))
+  );
 }
 
 /** The steps of a create that need no server: decode, set defaults, prepare, validate. */
@@ -74,7 +81,8 @@ function create(one: Case): Status | KubeObject {
   const namespace = /\/namespaces\/([^/]+)\//.exec(one.path)?.[1];
   const shaped = conformToKind(kind, { ...value, apiVersion: kind.apiVersion, kind: kind.kind }, BASE_RELEASE);
   if (!shaped.ok) return cannotDecode(kind, shaped.problem);
-  if (shaped.value.unknown.length > 0) return cannotDecode(kind, `strict decoding error: ${shaped.value.unknown.join(', ')}`);
+  if (shaped.value.unknown.length > 0)
+    return cannotDecode(kind, `strict decoding error: ${shaped.value.unknown.join(', ')}`);
   const { object } = shaped.value;
   const draft = object as unknown as { metadata: Record<string, unknown> };
   draft.metadata ??= {};
@@ -93,7 +101,8 @@ function withoutServerFields(object: unknown): unknown {
     metadataSpec?: unknown;
     status?: Record<string, unknown>;
   };
-  for (const field of ['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'selfLink']) delete copy.metadata[field];
+  for (const field of ['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'selfLink'])
+    delete copy.metadata[field];
   // An admission plugin adds finalizers to volumes and claims.
   if (copy.kind.startsWith('PersistentVolume')) delete copy.metadata['finalizers'];
   delete copy.status?.['lastPhaseTransitionTime'];
@@ -101,7 +110,8 @@ function withoutServerFields(object: unknown): unknown {
   if (copy.kind === 'Service')
     for (const field of ['clusterIP', 'clusterIPs', 'healthCheckNodePort'])
       if (copy.spec?.['clusterIP'] !== 'None') delete copy.spec?.[field];
-  if (copy.kind === 'Service') for (const port of (copy.spec?.['ports'] ?? []) as Record<string, unknown>[]) delete port['nodePort'];
+  if (copy.kind === 'Service')
+    for (const port of (copy.spec?.['ports'] ?? []) as Record<string, unknown>[]) delete port['nodePort'];
   return copy;
 }
 
@@ -124,5 +134,6 @@ function stripPod(spec: Record<string, unknown>): void {
   }));
   without(spec, 'tolerations', (one) => added.some((toleration) => deepEqual(toleration, one)));
   for (const field of ['priority', 'preemptionPolicy']) delete spec[field];
-  if (spec['serviceAccountName'] === 'default') for (const field of ['serviceAccountName', 'serviceAccount']) delete spec[field];
+  if (spec['serviceAccountName'] === 'default')
+    for (const field of ['serviceAccountName', 'serviceAccount']) delete spec[field];
 }

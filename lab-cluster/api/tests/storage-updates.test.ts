@@ -14,7 +14,10 @@ describe('an invalid update of storage', () => {
     lab.post('/api/v1/persistentvolumes', { metadata: { name: 'v' }, spec: volume });
     const mode =
       'spec.accessModes: Unsupported value: "Never": supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"';
-    expect(causesOf(lab.patch('/api/v1/persistentvolumes/v', { spec: { accessModes: ['Never'] } }, 'merge'))).toEqual([mode, mode]);
+    expect(causesOf(lab.patch('/api/v1/persistentvolumes/v', { spec: { accessModes: ['Never'] } }, 'merge'))).toEqual([
+      mode,
+      mode,
+    ]);
     lab.post(CLASSES, { metadata: { name: 'c' }, provisioner: 'x.y/z' });
     expect(causesOf(lab.patch(`${CLASSES}/c`, { provisioner: '' }, 'merge'))).toEqual([
       'provisioner: Required value',
@@ -33,8 +36,14 @@ describe('a StorageClass', () => {
   });
 
   it('rejects duplicate labels and terms in allowedTopologies', () => {
-    const topology = (...keys: string[]): object => ({ matchLabelExpressions: keys.map((key) => ({ key, values: ['a'] })) });
-    const allowedTopologies = [topology('constructor', 'zone'), topology('zone', 'zone'), topology('zone', 'constructor')];
+    const topology = (...keys: string[]): object => ({
+      matchLabelExpressions: keys.map((key) => ({ key, values: ['a'] })),
+    });
+    const allowedTopologies = [
+      topology('constructor', 'zone'),
+      topology('zone', 'zone'),
+      topology('zone', 'constructor'),
+    ];
     expect(causesOf(lab.post(CLASSES, { metadata: { name: 'p' }, provisioner: 'x.y/z', allowedTopologies }))).toEqual([
       'allowedTopologies[1].matchLabelExpressions[1].key: Duplicate value: "zone"',
       'allowedTopologies[2].matchLabelExpressions: Duplicate value: ""',
@@ -57,7 +66,11 @@ describe('volumes and claims', () => {
 
   it('a claim cannot change its access modes, and a class needs a provisioner', () => {
     lab.post(CLASSES, { metadata: { name: 'fixed' }, provisioner: 'x.y/z' });
-    const spec = { storageClassName: 'fixed', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const spec = {
+      storageClassName: 'fixed',
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+    };
     const created = lab.post(CLAIMS, { metadata: { name: 'data' }, spec });
     expect(created.code).toBe(201);
     const refused = lab.patch(`${CLAIMS}/data`, { spec: { accessModes: ['ReadOnlyMany'] } }, 'merge');
@@ -97,18 +110,23 @@ describe('a CSIStorageCapacity', () => {
     const changes = { storageClassName: null, nodeTopology: { matchExpressions: [{ key: 'a' }] } };
     const causes = causesOf(lab.patch(`${path}/c`, changes, 'merge'));
     expect(causes).toContain('storageClassName: Invalid value: "": field is immutable');
-    expect(causes).toContain('nodeTopology: Invalid value: {"matchExpressions":[{"key":"a","operator":""}]}: field is immutable');
+    expect(causes).toContain(
+      'nodeTopology: Invalid value: {"matchExpressions":[{"key":"a","operator":""}]}: field is immutable',
+    );
   });
 });
 
 describe('the status of a PersistentVolume', () => {
   it('keeps its phase Pending and the time of its last change when a client removes them', () => {
     const volume = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/a' } };
-    const { status } = lab.post('/api/v1/persistentvolumes', { metadata: { name: 'timed' }, spec: volume }).body as unknown as {
+    const { status } = lab.post('/api/v1/persistentvolumes', { metadata: { name: 'timed' }, spec: volume })
+      .body as unknown as {
       readonly status: object;
     };
     expect(status).toMatchObject({ phase: 'Pending' });
     expect(status).toHaveProperty('lastPhaseTransitionTime');
-    expect(lab.patch('/api/v1/persistentvolumes/timed/status', { status: null }, 'merge').body).toMatchObject({ status });
+    expect(lab.patch('/api/v1/persistentvolumes/timed/status', { status: null }, 'merge').body).toMatchObject({
+      status,
+    });
   });
 });

@@ -1,4 +1,5 @@
-// Tests the table rows of configuration, identities, permissions, quotas and events. Expected: printers.go of pkg/printers/internalversion.
+// Tests the table rows of configuration, identities, permissions, quotas and events. Expected: printers.go of
+// pkg/printers/internalversion.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../testing/printed-row.ts';
 import { tokenReviews } from '../authentication/token-review/kind.ts';
@@ -43,37 +44,59 @@ describe('the table row', () => {
     });
   });
 
-  it.each([limitRanges, roles, clusterRoles, tokenReviews] as const)('of a $kind shows the name and the time of creation', (kind) => {
-    expect(printedRow(kind as typeof roles, { metadata })).toEqual({ Name: 'x', 'Created At': creationTimestamp });
-    expect(printedRow(kind as typeof roles, {})).toEqual({ Name: 'x', 'Created At': '0001-01-01T00:00:00Z' });
-  });
+  it.each([limitRanges, roles, clusterRoles, tokenReviews] as const)(
+    'of a $kind shows the name and the time of creation',
+    (kind) => {
+      expect(printedRow(kind as typeof roles, { metadata })).toEqual({ Name: 'x', 'Created At': creationTimestamp });
+      expect(printedRow(kind as typeof roles, {})).toEqual({ Name: 'x', 'Created At': '0001-01-01T00:00:00Z' });
+    },
+  );
 
-  it.each([roleBindings, clusterRoleBindings] as const)('of a $kind lists its subjects by kind, also if there are none', (kind) => {
-    const subjects = [
-      { kind: 'User', name: 'ada' },
-      { kind: 'ServiceAccount', name: 'bot', namespace: 'shop' },
-      { kind: 'Group', name: 'dev' },
-      { kind: 'User', name: 'bob' },
-      { kind: 'Robot', name: 'r2' },
-      { kind: 'ServiceAccount', name: 'nobody' },
-    ];
-    const roleRef = { kind: 'ClusterRole', name: 'view' };
-    expect(printedRow(kind as typeof roleBindings, { metadata, roleRef, subjects })).toEqual({
-      ...{ Name: 'x', Role: 'ClusterRole/view', Age: '90s', Users: 'ada, bob', Groups: 'dev', ServiceAccounts: 'shop/bot, /nobody' },
-    });
-    const empty = { Users: '', Groups: '', ServiceAccounts: '' };
-    expect(printedRow(kind as typeof roleBindings, { roleRef })).toMatchObject(empty);
-  });
+  it.each([roleBindings, clusterRoleBindings] as const)(
+    'of a $kind lists its subjects by kind, also if there are none',
+    (kind) => {
+      const subjects = [
+        { kind: 'User', name: 'ada' },
+        { kind: 'ServiceAccount', name: 'bot', namespace: 'shop' },
+        { kind: 'Group', name: 'dev' },
+        { kind: 'User', name: 'bob' },
+        { kind: 'Robot', name: 'r2' },
+        { kind: 'ServiceAccount', name: 'nobody' },
+      ];
+      const roleRef = { kind: 'ClusterRole', name: 'view' };
+      expect(printedRow(kind as typeof roleBindings, { metadata, roleRef, subjects })).toEqual({
+        ...{
+          Name: 'x',
+          Role: 'ClusterRole/view',
+          Age: '90s',
+          Users: 'ada, bob',
+          Groups: 'dev',
+          ServiceAccounts: 'shop/bot, /nobody',
+        },
+      });
+      const empty = { Users: '', Groups: '', ServiceAccounts: '' };
+      expect(printedRow(kind as typeof roleBindings, { roleRef })).toMatchObject(empty);
+    },
+  );
 
   it('of a ResourceQuota shows used and allowed amounts, also if fields are absent', () => {
-    const hard = { pods: '5', 'limits.cpu': '2', 'requests.cpu': '1', 'limits.memory': '4Gi', limitsome: '1', cpu: '3' };
+    const hard = {
+      pods: '5',
+      'limits.cpu': '2',
+      'requests.cpu': '1',
+      'limits.memory': '4Gi',
+      limitsome: '1',
+      cpu: '3',
+    };
     const used = { pods: '2', 'limits.cpu': '500m', 'requests.cpu': '0' };
-    expect(printedRow(resourceQuotas, { metadata, spec: { hard: { services: '9' } }, status: { hard, used } })).toEqual({
-      Name: 'x',
-      Request: 'cpu: 0/3, limitsome: 0/1, pods: 2/5, requests.cpu: 0/1',
-      Limit: 'limits.cpu: 500m/2, limits.memory: 0/4Gi',
-      Age: '90s',
-    });
+    expect(printedRow(resourceQuotas, { metadata, spec: { hard: { services: '9' } }, status: { hard, used } })).toEqual(
+      {
+        Name: 'x',
+        Request: 'cpu: 0/3, limitsome: 0/1, pods: 2/5, requests.cpu: 0/1',
+        Limit: 'limits.cpu: 500m/2, limits.memory: 0/4Gi',
+        Age: '90s',
+      },
+    );
     expect(printedRow(resourceQuotas, {})).toMatchObject({ Request: '', Limit: '' });
   });
 });
@@ -86,7 +109,13 @@ describe('the table row of an Event', () => {
     const seen = { firstTimestamp: secondsAgo(300), lastTimestamp: secondsAgo(20), count: 4 };
     const source = { component: 'kubelet', host: 'node-1' };
     expect(row({ type: 'Warning', reason: 'BackOff', message: ' Back-off.\n', source, ...seen })).toEqual({
-      ...{ 'Last Seen': '20s', Type: 'Warning', Reason: 'BackOff', Object: 'pod/web-1', Subobject: 'spec.containers{web}' },
+      ...{
+        'Last Seen': '20s',
+        Type: 'Warning',
+        Reason: 'BackOff',
+        Object: 'pod/web-1',
+        Subobject: 'spec.containers{web}',
+      },
       ...{ Source: 'kubelet, node-1', Message: 'Back-off.', 'First Seen': '5m', Count: 4, Name: 'x' },
     });
   });
@@ -99,7 +128,12 @@ describe('the table row of an Event', () => {
       '7s',
       '5m',
       9,
-      { firstTimestamp: secondsAgo(300), lastTimestamp: secondsAgo(1), count: 2, series: { count: 9, lastObservedTime: secondsAgo(7) } },
+      {
+        firstTimestamp: secondsAgo(300),
+        lastTimestamp: secondsAgo(1),
+        count: 2,
+        series: { count: 9, lastObservedTime: secondsAgo(7) },
+      },
     ],
     ['<unknown>', '5m', 0, { firstTimestamp: secondsAgo(300), lastTimestamp: secondsAgo(1), count: 2, series: {} }],
     ['1s', '<unknown>', 2, { lastTimestamp: secondsAgo(1), count: 2 }],
@@ -111,7 +145,10 @@ describe('the table row of an Event', () => {
   it.each([
     ['', {}],
     ['kubelet', { source: { component: 'kubelet' }, reportingComponent: 'other' }],
-    ['default-scheduler, scheduler-0', { source: {}, reportingComponent: 'default-scheduler', reportingInstance: 'scheduler-0' }],
+    [
+      'default-scheduler, scheduler-0',
+      { source: {}, reportingComponent: 'default-scheduler', reportingInstance: 'scheduler-0' },
+    ],
     [', node-1', { source: { host: 'node-1' } }],
   ])('comes from %j', (text, fields) => {
     expect(row(fields)['Source']).toBe(text);

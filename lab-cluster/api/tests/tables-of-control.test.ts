@@ -1,5 +1,5 @@
-// Tests the table rows of kinds that configure the API server and the cluster. Expected: printers.go of pkg/printers/internalversion,
-// and the tables of kube-aggregator and metrics-server.
+// Tests the table rows of kinds that configure the API server and the cluster. Expected: printers.go of
+// pkg/printers/internalversion, and the tables of kube-aggregator and metrics-server.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../testing/printed-row.ts';
 import { mutatingWebhookConfigurations } from '../admissionregistration/mutating-webhook-configuration/kind.ts';
@@ -25,9 +25,20 @@ describe('the table row of a CertificateSigningRequest', () => {
   it('has a value in every column', () => {
     const spec = { signerName: 'example.com/s', username: 'ada', expirationSeconds: 86_400 };
     expect(printedRow(certificateSigningRequests, { metadata, spec })).toEqual({
-      ...{ Name: 'x', Age: '90s', SignerName: 'example.com/s', Requestor: 'ada', RequestedDuration: '24h', Condition: 'Pending' },
+      ...{
+        Name: 'x',
+        Age: '90s',
+        SignerName: 'example.com/s',
+        Requestor: 'ada',
+        RequestedDuration: '24h',
+        Condition: 'Pending',
+      },
     });
-    expect(printedRow(certificateSigningRequests, {})).toMatchObject({ SignerName: '<none>', Requestor: '', RequestedDuration: '<none>' });
+    expect(printedRow(certificateSigningRequests, {})).toMatchObject({
+      SignerName: '<none>',
+      Requestor: '',
+      RequestedDuration: '<none>',
+    });
   });
 
   it.each([
@@ -72,7 +83,9 @@ describe('the table row of a ValidatingAdmissionPolicyBinding', () => {
     ],
   ])('has the parameters %s', (text, paramRef) => {
     const row = { Name: 'x', PolicyName: 'pol', ParamRef: text, Age: '90s' };
-    expect(printedRow(validatingAdmissionPolicyBindings, { metadata, spec: { policyName: 'pol', paramRef } })).toEqual(row);
+    expect(printedRow(validatingAdmissionPolicyBindings, { metadata, spec: { policyName: 'pol', paramRef } })).toEqual(
+      row,
+    );
   });
 });
 
@@ -105,23 +118,53 @@ describe('the table row', () => {
   });
 
   it('of a FlowSchema has every column, also if fields are absent', () => {
-    const spec = { priorityLevelConfiguration: { name: 'p' }, matchingPrecedence: 500, distinguisherMethod: { type: 'ByUser' } };
+    const spec = {
+      priorityLevelConfiguration: { name: 'p' },
+      matchingPrecedence: 500,
+      distinguisherMethod: { type: 'ByUser' },
+    };
     expect(printedRow(flowSchemas, { metadata, spec, status: { conditions: being(['Dangling', 'False']) } })).toEqual({
-      ...{ Name: 'x', PriorityLevel: 'p', MatchingPrecedence: 500, DistinguisherMethod: 'ByUser', Age: '90s', MissingPL: 'False' },
+      ...{
+        Name: 'x',
+        PriorityLevel: 'p',
+        MatchingPrecedence: 500,
+        DistinguisherMethod: 'ByUser',
+        Age: '90s',
+        MissingPL: 'False',
+      },
     });
-    expect(printedRow(flowSchemas, { spec: { matchingPrecedence: 1 } })).toMatchObject({ DistinguisherMethod: '<none>', MissingPL: '?' });
+    expect(printedRow(flowSchemas, { spec: { matchingPrecedence: 1 } })).toMatchObject({
+      DistinguisherMethod: '<none>',
+      MissingPL: '?',
+    });
   });
 
   it('of a PriorityLevelConfiguration has every column, also if fields are absent', () => {
     const queuing = { queues: 64, handSize: 6, queueLengthLimit: 50 };
     const limited = { nominalConcurrencyShares: 0, limitResponse: { type: 'Queue', queuing } };
     expect(printedRow(priorityLevelConfigurations, { metadata, spec: { type: 'Limited', limited } })).toEqual({
-      ...{ Name: 'x', Type: 'Limited', NominalConcurrencyShares: 0, Queues: 64, HandSize: 6, QueueLengthLimit: 50, Age: '90s' },
+      ...{
+        Name: 'x',
+        Type: 'Limited',
+        NominalConcurrencyShares: 0,
+        Queues: 64,
+        HandSize: 6,
+        QueueLengthLimit: 50,
+        Age: '90s',
+      },
     });
-    const none = { NominalConcurrencyShares: '<none>', Queues: '<none>', HandSize: '<none>', QueueLengthLimit: '<none>' };
+    const none = {
+      NominalConcurrencyShares: '<none>',
+      Queues: '<none>',
+      HandSize: '<none>',
+      QueueLengthLimit: '<none>',
+    };
     expect(printedRow(priorityLevelConfigurations, { spec: { type: 'Exempt', exempt: {} } })).toMatchObject(none);
     const rejecting = { type: 'Limited', limited: { nominalConcurrencyShares: 5, limitResponse: { type: 'Reject' } } };
-    expect(printedRow(priorityLevelConfigurations, { spec: rejecting })).toMatchObject({ ...none, NominalConcurrencyShares: 5 });
+    expect(printedRow(priorityLevelConfigurations, { spec: rejecting })).toMatchObject({
+      ...none,
+      NominalConcurrencyShares: 5,
+    });
   });
 
   it.each([
@@ -149,18 +192,36 @@ describe('the table row', () => {
       ...{ Name: 'x', Value: -5, 'Global-Default': true, Age: '90s', PreemptionPolicy: 'Never' },
     });
     expect(printedRow(priorityClasses, {})).toMatchObject({ Value: 0, 'Global-Default': false, PreemptionPolicy: '' });
-    expect(printedRow(runtimeClasses, { metadata, handler: 'runsc' })).toEqual({ Name: 'x', Handler: 'runsc', Age: '90s' });
-    expect(printedRow(leases, { metadata, spec: { holderIdentity: 'node-1' } })).toEqual({ Name: 'x', Holder: 'node-1', Age: '90s' });
+    expect(printedRow(runtimeClasses, { metadata, handler: 'runsc' })).toEqual({
+      Name: 'x',
+      Handler: 'runsc',
+      Age: '90s',
+    });
+    expect(printedRow(leases, { metadata, spec: { holderIdentity: 'node-1' } })).toEqual({
+      Name: 'x',
+      Holder: 'node-1',
+      Age: '90s',
+    });
     expect(printedRow(leases, {})['Holder']).toBe('');
   });
 
   it('of NodeMetrics and PodMetrics shows the usage but no age', () => {
     const usage = { cpu: '120m', memory: '300Mi' };
-    expect(printedRow(nodeMetrics, { window: '20s', usage })).toEqual({ Name: 'x', cpu: '120m', memory: '300Mi', Window: '20s' });
+    expect(printedRow(nodeMetrics, { window: '20s', usage })).toEqual({
+      Name: 'x',
+      cpu: '120m',
+      memory: '300Mi',
+      Window: '20s',
+    });
     const containers = [
       { name: 'a', usage },
       { name: 'b', usage: { cpu: '1', memory: '724Mi' } },
     ];
-    expect(printedRow(podMetrics, { window: '15s', containers })).toEqual({ Name: 'x', cpu: '1120m', memory: '1Gi', Window: '15s' });
+    expect(printedRow(podMetrics, { window: '15s', containers })).toEqual({
+      Name: 'x',
+      cpu: '1120m',
+      memory: '1Gi',
+      Window: '15s',
+    });
   });
 });

@@ -1,4 +1,5 @@
-// Tests the table rows of nodes and pods, with sidecars and restarts. Expected: printNode and printPod of pkg/printers/internalversion.
+// Tests the table rows of nodes and pods, with sidecars and restarts. Expected: printNode and printPod of
+// pkg/printers/internalversion.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../testing/printed-row.ts';
 import { nodes } from '../core/node/kind.ts';
@@ -8,7 +9,12 @@ const metadata = { name: 'x', creationTimestamp: secondsAgo(90) };
 
 describe('the table row of a Node', () => {
   it('has a value in every column', () => {
-    const labels = { 'node-role.kubernetes.io/worker': '', 'node-role.kubernetes.io/': '', 'kubernetes.io/role': 'edge', other: 'x' };
+    const labels = {
+      'node-role.kubernetes.io/worker': '',
+      'node-role.kubernetes.io/': '',
+      'kubernetes.io/role': 'edge',
+      other: 'x',
+    };
     const status = {
       conditions: [
         { type: 'MemoryPressure', status: 'False' },
@@ -20,7 +26,12 @@ describe('the table row of a Node', () => {
         { type: 'InternalIP', address: 'fd00::1' },
         { type: 'ExternalIP', address: '203.0.113.1' },
       ],
-      nodeInfo: { kubeletVersion: 'v1.34.0', osImage: 'Linux', kernelVersion: '6.1', containerRuntimeVersion: 'containerd://2' },
+      nodeInfo: {
+        kubeletVersion: 'v1.34.0',
+        osImage: 'Linux',
+        kernelVersion: '6.1',
+        containerRuntimeVersion: 'containerd://2',
+      },
     };
     expect(printedRow(nodes, { metadata: { ...metadata, labels }, spec: { unschedulable: true }, status })).toEqual({
       ...{ Name: 'x', Status: 'Ready,SchedulingDisabled', Roles: 'edge,worker', Age: '90s', Version: 'v1.34.0' },
@@ -44,7 +55,13 @@ const waiting = (reason?: string) => ({ waiting: reason === undefined ? {} : { r
 const ended = (exitCode: number, more: object = {}) => ({ terminated: { exitCode, ...more } });
 /** `ago` is the number of seconds since the container last exited. */
 const crashed = (ago: number) => ({ terminated: { exitCode: 1, finishedAt: secondsAgo(ago) } });
-const container = (name: string, state: object, more: object = {}) => ({ name, state, ready: false, restartCount: 0, ...more });
+const container = (name: string, state: object, more: object = {}) => ({
+  name,
+  state,
+  ready: false,
+  restartCount: 0,
+  ...more,
+});
 const up = (name: string, more: object = {}) => container(name, running, { ready: true, started: true, ...more });
 const sidecar = (name: string) => ({ name, restartPolicy: 'Always' });
 const INITIALIZED = [{ type: 'Initialized', status: 'True' }];
@@ -62,7 +79,13 @@ describe('the table row of a Pod', () => {
       { type: 'a', status: 'True' },
       { type: 'b', status: 'False' },
     ];
-    const status = { phase: 'Running', podIP: '10.1.0.1', nominatedNodeName: 'node-2', conditions, containerStatuses: [up('c')] };
+    const status = {
+      phase: 'Running',
+      podIP: '10.1.0.1',
+      nominatedNodeName: 'node-2',
+      conditions,
+      containerStatuses: [up('c')],
+    };
     expect(row(status, spec)).toEqual({
       ...{ Name: 'x', Ready: '1/1', Status: 'Running', Restarts: '0', Age: '90s', IP: '10.1.0.1', Node: 'node-1' },
       ...{ 'Nominated Node': 'node-2', 'Readiness Gates': '1/2' },
@@ -77,7 +100,10 @@ describe('the table row of a Pod', () => {
   });
 
   it.each([
-    ['SchedulingGated', { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] }],
+    [
+      'SchedulingGated',
+      { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] },
+    ],
     ['Evicted', { phase: 'Failed', reason: 'Evicted' }],
     ['NodeAffinity', { phase: 'Failed', reason: 'NodeAffinity' }],
     ['PodInitializing', { phase: 'Pending', containerStatuses: [container('c', waiting('PodInitializing'))] }],
@@ -88,7 +114,10 @@ describe('the table row of a Pod', () => {
     // The first container with a reason decides.
     [
       'ErrImagePull',
-      { phase: 'Pending', containerStatuses: [container('a', waiting('ErrImagePull')), container('b', ended(1, { reason: 'Error' }))] },
+      {
+        phase: 'Pending',
+        containerStatuses: [container('a', waiting('ErrImagePull')), container('b', ended(1, { reason: 'Error' }))],
+      },
     ],
     ['NotReady', { phase: 'Running', containerStatuses: [up('a'), container('b', ended(0, { reason: 'Completed' }))] }],
     [
@@ -129,22 +158,44 @@ describe('the table row of a Pod', () => {
   });
 
   it.each([
-    ['1/2', 'Running', { initContainerStatuses: [up('s', { ready: false })], containerStatuses: [up('c')], conditions: INITIALIZED }],
+    [
+      '1/2',
+      'Running',
+      { initContainerStatuses: [up('s', { ready: false })], containerStatuses: [up('c')], conditions: INITIALIZED },
+    ],
     ['2/2', 'Running', { initContainerStatuses: [up('s')], containerStatuses: [up('c')], conditions: INITIALIZED }],
     [
       '0/2',
       'Init:0/1',
-      { initContainerStatuses: [container('s', running, { started: false, ready: true })], containerStatuses: [up('c')] },
+      {
+        initContainerStatuses: [container('s', running, { started: false, ready: true })],
+        containerStatuses: [up('c')],
+      },
     ],
-    // Once the pod is initialized, a crashed sidecar does not lower the count of the others. Their status takes precedence over its own.
+    // Once the pod is initialized, a crashed sidecar does not lower the count of the others. Their status takes
+    // precedence over its own.
     [
       '1/2',
       'Init:Error',
-      { initContainerStatuses: [container('s', ended(1, { reason: 'Error' }))], containerStatuses: [up('c')], conditions: INITIALIZED },
+      {
+        initContainerStatuses: [container('s', ended(1, { reason: 'Error' }))],
+        containerStatuses: [up('c')],
+        conditions: INITIALIZED,
+      },
     ],
-    ['1/2', 'Running', { initContainerStatuses: [container('s', ended(0), { started: true, ready: true })], containerStatuses: [up('c')] }],
+    [
+      '1/2',
+      'Running',
+      {
+        initContainerStatuses: [container('s', ended(0), { started: true, ready: true })],
+        containerStatuses: [up('c')],
+      },
+    ],
   ])('with a sidecar has the readiness %s and the status %s', (ready, word, status) => {
-    expect(row({ phase: 'Running', ...status }, { initContainers: [sidecar('s')] })).toMatchObject({ Ready: ready, Status: word });
+    expect(row({ phase: 'Running', ...status }, { initContainers: [sidecar('s')] })).toMatchObject({
+      Ready: ready,
+      Status: word,
+    });
   });
 
   it('counts the restarts of init containers up to the running one', () => {
@@ -157,12 +208,17 @@ describe('the table row of a Pod', () => {
     expect(row({ phase: 'Pending', initContainerStatuses }, { initContainers }).Restarts).toBe('3 (60s ago)');
     // After initialization, only containers and sidecars count.
     const containerStatuses = [up('c', { restartCount: 5, lastState: crashed(20) })];
-    expect(row({ initContainerStatuses, containerStatuses, conditions: INITIALIZED }, { initContainers }).Restarts).toBe('5 (20s ago)');
+    expect(
+      row({ initContainerStatuses, containerStatuses, conditions: INITIALIZED }, { initContainers }).Restarts,
+    ).toBe('5 (20s ago)');
   });
 
   it('counts the restarts of sidecars, with the time of the last one', () => {
     const initContainers = [sidecar('s'), { name: 'i' }];
-    const initContainerStatuses = [up('s', { restartCount: 1, lastState: crashed(10) }), container('i', ended(0), { restartCount: 7 })];
+    const initContainerStatuses = [
+      up('s', { restartCount: 1, lastState: crashed(10) }),
+      container('i', ended(0), { restartCount: 7 }),
+    ];
     const containerStatuses = [up('c', { restartCount: 2, lastState: crashed(300) })];
     expect(row({ initContainerStatuses, containerStatuses }, { initContainers }).Restarts).toBe('3 (10s ago)');
   });

@@ -1,4 +1,5 @@
-// Tests the table rows of Services, endpoints, Ingresses and other network kinds. Expected: printers.go of pkg/printers/internalversion.
+// Tests the table rows of Services, endpoints, Ingresses and other network kinds. Expected: printers.go of
+// pkg/printers/internalversion.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../testing/printed-row.ts';
 import { endpoints } from '../core/endpoints/kind.ts';
@@ -23,15 +24,29 @@ describe('the table row of a Service', () => {
       { port: 53, protocol: 'UDP' },
     ];
     const selector = { app: 'web', 'app.kubernetes.io/name': 'shop' };
-    expect(row({ type: 'NodePort', clusterIP: '10.96.0.7', clusterIPs: ['10.96.0.7', 'fd00::7'], ports, selector })).toEqual({
-      ...{ Name: 'x', Type: 'NodePort', 'Cluster-IP': '10.96.0.7', 'External-IP': '<none>', 'Port(s)': '80:30080/TCP,53/UDP', Age: '90s' },
+    expect(
+      row({ type: 'NodePort', clusterIP: '10.96.0.7', clusterIPs: ['10.96.0.7', 'fd00::7'], ports, selector }),
+    ).toEqual({
+      ...{
+        Name: 'x',
+        Type: 'NodePort',
+        'Cluster-IP': '10.96.0.7',
+        'External-IP': '<none>',
+        'Port(s)': '80:30080/TCP,53/UDP',
+        Age: '90s',
+      },
       Selector: 'app.kubernetes.io/name=shop,app=web',
     });
   });
 
   it('has placeholders for absent values', () => {
     const headless = row({ type: 'ClusterIP', clusterIP: 'None', clusterIPs: ['None'] });
-    expect(headless).toMatchObject({ 'Cluster-IP': 'None', 'External-IP': '<none>', 'Port(s)': '<none>', Selector: '<none>' });
+    expect(headless).toMatchObject({
+      'Cluster-IP': 'None',
+      'External-IP': '<none>',
+      'Port(s)': '<none>',
+      Selector: '<none>',
+    });
     expect(row({ type: 'ExternalName', externalName: 'db.example.com' })).toMatchObject({
       'Cluster-IP': '<none>',
       'External-IP': 'db.example.com',
@@ -70,7 +85,14 @@ describe('the table row of an Ingress', () => {
     expect(printedRow(ingresses, { metadata, spec, status })).toEqual({
       ...{ Name: 'x', Class: 'nginx', Hosts: 'a.example.com', Address, Ports: '80, 443', Age: '90s' },
     });
-    expect(printedRow(ingresses, {})).toEqual({ Name: 'x', Class: '<none>', Hosts: '*', Address: '', Ports: '80', Age: '<unknown>' });
+    expect(printedRow(ingresses, {})).toEqual({
+      Name: 'x',
+      Class: '<none>',
+      Hosts: '*',
+      Address: '',
+      Ports: '80',
+      Age: '<unknown>',
+    });
   });
 
   it('shows three hosts and the number of the others', () => {
@@ -87,10 +109,15 @@ describe('the table row', () => {
   it.each([
     ['<none>', undefined],
     ['IngressParameters/p', { kind: 'IngressParameters', name: 'p' }],
-    ['Gateway.example.com/p', { apiGroup: 'example.com', kind: 'Gateway', name: 'p', scope: 'Namespace', namespace: 'n' }],
+    [
+      'Gateway.example.com/p',
+      { apiGroup: 'example.com', kind: 'Gateway', name: 'p', scope: 'Namespace', namespace: 'n' },
+    ],
   ])('of an IngressClass shows the parameters %s', (Parameters, parameters) => {
     const row = { Name: 'x', Controller: 'example.com/ingress', Parameters, Age: '90s' };
-    expect(printedRow(ingressClasses, { metadata, spec: { controller: 'example.com/ingress', parameters } })).toEqual(row);
+    expect(printedRow(ingressClasses, { metadata, spec: { controller: 'example.com/ingress', parameters } })).toEqual(
+      row,
+    );
   });
 
   it.each([
@@ -101,7 +128,10 @@ describe('the table row', () => {
     ['[fd00::1]:80', [{ addresses: [{ ip: 'fd00::1' }], ports: [{ port: 80 }] }]],
     [
       '10.0.0.1:80,10.0.0.2:80,10.0.0.1:443 + 2 more...',
-      [{ addresses: [{ ip: '10.0.0.1' }, { ip: '10.0.0.2' }], ports: [{ port: 80 }, { port: 443 }] }, { addresses: [{ ip: 'fd00::1' }] }],
+      [
+        { addresses: [{ ip: '10.0.0.1' }, { ip: '10.0.0.2' }], ports: [{ port: 80 }, { port: 443 }] },
+        { addresses: [{ ip: 'fd00::1' }] },
+      ],
     ],
   ])('of Endpoints shows the addresses %j', (text, subsets) => {
     expect(printedRow(endpoints, { metadata, subsets })).toEqual({ Name: 'x', Endpoints: text, Age: '90s' });
@@ -109,7 +139,11 @@ describe('the table row', () => {
 
   it.each([
     [{}, '<unset>', '<unset>'],
-    [{ ports: [{ port: 80 }, { name: 'http' }, {}], endpoints: [{ addresses: ['10.0.0.1'] }] }, '80,http,*', '10.0.0.1'],
+    [
+      { ports: [{ port: 80 }, { name: 'http' }, {}], endpoints: [{ addresses: ['10.0.0.1'] }] },
+      '80,http,*',
+      '10.0.0.1',
+    ],
     [{ ports: [{ name: '' }], endpoints: [{ addresses: [] }] }, '<unset>', '<unset>'],
     [
       {
@@ -129,12 +163,20 @@ describe('the table row', () => {
     ['app=web', { matchLabels: { app: 'web' } }],
     ['app in (api,web)', { matchExpressions: [{ key: 'app', operator: 'In', values: ['web', 'api'] }] }],
   ])('of a NetworkPolicy shows the pod selector %s', (text, podSelector) => {
-    expect(printedRow(networkPolicies, { metadata, spec: { podSelector } })).toEqual({ Name: 'x', 'Pod-Selector': text, Age: '90s' });
+    expect(printedRow(networkPolicies, { metadata, spec: { podSelector } })).toEqual({
+      Name: 'x',
+      'Pod-Selector': text,
+      Age: '90s',
+    });
   });
 
   it('of a ServiceCIDR has every column, also if fields are absent', () => {
     const spec = { cidrs: ['10.96.0.0/12', 'fd00::/108'] };
-    expect(printedRow(serviceCidrs, { metadata, spec })).toEqual({ Name: 'x', CIDRs: '10.96.0.0/12,fd00::/108', Age: '90s' });
+    expect(printedRow(serviceCidrs, { metadata, spec })).toEqual({
+      Name: 'x',
+      CIDRs: '10.96.0.0/12,fd00::/108',
+      Age: '90s',
+    });
     expect(printedRow(serviceCidrs, {})['CIDRs']).toBe('');
   });
 

@@ -20,21 +20,48 @@ describe('the table row of a PersistentVolume', () => {
     const spec = {
       capacity: { storage: '5Gi' },
       accessModes: ['ReadWriteMany', 'ReadWriteOncePod', 'ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteOnce'],
-      ...{ persistentVolumeReclaimPolicy: 'Retain', claimRef: { namespace: 'shop', name: 'data' }, storageClassName: 'fast' },
+      ...{
+        persistentVolumeReclaimPolicy: 'Retain',
+        claimRef: { namespace: 'shop', name: 'data' },
+        storageClassName: 'fast',
+      },
       ...{ volumeAttributesClassName: 'gold', volumeMode: 'Block' },
     };
     expect(printedRow(persistentVolumes, { metadata, spec, status: { phase: 'Bound', reason: 'why' } })).toEqual({
-      ...{ Name: 'x', Capacity: '5Gi', 'Access Modes': 'RWO,ROX,RWX,RWOP', 'Reclaim Policy': 'Retain', Status: 'Bound' },
-      ...{ Claim: 'shop/data', StorageClass: 'fast', VolumeAttributesClass: 'gold', Reason: 'why', Age: '90s', VolumeMode: 'Block' },
+      ...{
+        Name: 'x',
+        Capacity: '5Gi',
+        'Access Modes': 'RWO,ROX,RWX,RWOP',
+        'Reclaim Policy': 'Retain',
+        Status: 'Bound',
+      },
+      ...{
+        Claim: 'shop/data',
+        StorageClass: 'fast',
+        VolumeAttributesClass: 'gold',
+        Reason: 'why',
+        Age: '90s',
+        VolumeMode: 'Block',
+      },
     });
   });
 
   it('has placeholders for absent values', () => {
     expect(printedRow(persistentVolumes, {})).toEqual({
-      ...{ Name: 'x', Capacity: '0', 'Access Modes': '', 'Reclaim Policy': '', Status: '', Claim: '', StorageClass: '' },
+      ...{
+        Name: 'x',
+        Capacity: '0',
+        'Access Modes': '',
+        'Reclaim Policy': '',
+        Status: '',
+        Claim: '',
+        StorageClass: '',
+      },
       ...{ VolumeAttributesClass: '<unset>', Reason: '', Age: '<unknown>', VolumeMode: '<unset>' },
     });
-    expect(printedRow(persistentVolumes, { metadata: deleted, status: { phase: 'Bound' } })['Status']).toBe('Terminating');
+    expect(printedRow(persistentVolumes, { metadata: deleted, status: { phase: 'Bound' } })['Status']).toBe(
+      'Terminating',
+    );
     const old = { metadata: marked(OLD_CLASS, 'old'), spec: { storageClassName: 'new' } };
     expect(printedRow(persistentVolumes, old)['StorageClass']).toBe('old');
   });
@@ -51,7 +78,10 @@ describe('the table row of a PersistentVolumeClaim', () => {
       ...{ Name: 'x', Status: 'Bound', Volume: 'pv-1', Capacity: '5Gi', 'Access Modes': 'RWO', StorageClass: 'fast' },
       ...{ VolumeAttributesClass: 'gold', Age: '90s', VolumeMode: 'Filesystem' },
     });
-    expect(printedRow(persistentVolumeClaims, { spec, status: { phase: 'Pending' } })).toMatchObject({ Capacity: '0', 'Access Modes': '' });
+    expect(printedRow(persistentVolumeClaims, { spec, status: { phase: 'Pending' } })).toMatchObject({
+      Capacity: '0',
+      'Access Modes': '',
+    });
   });
 
   it('shows no capacity or access modes while it is not bound', () => {
@@ -67,13 +97,22 @@ describe('the table row of a PersistentVolumeClaim', () => {
 
 describe('the table row of a StorageClass', () => {
   it('has a value in every column', () => {
-    const fields = { provisioner: 'p', reclaimPolicy: 'Retain', volumeBindingMode: 'WaitForFirstConsumer', allowVolumeExpansion: true };
+    const fields = {
+      provisioner: 'p',
+      reclaimPolicy: 'Retain',
+      volumeBindingMode: 'WaitForFirstConsumer',
+      allowVolumeExpansion: true,
+    };
     expect(printedRow(storageClasses, { metadata, ...fields })).toEqual({
       ...{ Name: 'x', Provisioner: 'p', ReclaimPolicy: 'Retain', VolumeBindingMode: 'WaitForFirstConsumer' },
       ...{ AllowVolumeExpansion: true, Age: '90s' },
     });
     const bare = printedRow(storageClasses, { provisioner: 'p' });
-    expect(bare).toMatchObject({ ReclaimPolicy: 'Delete', VolumeBindingMode: 'Immediate', AllowVolumeExpansion: false });
+    expect(bare).toMatchObject({
+      ReclaimPolicy: 'Delete',
+      VolumeBindingMode: 'Immediate',
+      AllowVolumeExpansion: false,
+    });
   });
 
   it.each([
@@ -88,7 +127,11 @@ describe('the table row of a StorageClass', () => {
 
 describe('the table row', () => {
   it('of a VolumeAttributesClass has every column, and marks the default class', () => {
-    expect(printedRow(volumeAttributesClasses, { metadata, driverName: 'd' })).toEqual({ Name: 'x', DriverName: 'd', Age: '90s' });
+    expect(printedRow(volumeAttributesClasses, { metadata, driverName: 'd' })).toEqual({
+      Name: 'x',
+      DriverName: 'd',
+      Age: '90s',
+    });
     const mark = 'volumeattributesclass.alpha.kubernetes.io/is-default-class';
     expect(printedRow(volumeAttributesClasses, { metadata: marked(mark, 'true') })['Name']).toBe('x (default)');
   });
@@ -104,7 +147,10 @@ describe('the table row', () => {
   it('of a CSIDriver has every column, also if fields are absent', () => {
     const spec = {
       ...{ attachRequired: false, podInfoOnMount: true, storageCapacity: true, requiresRepublish: true },
-      ...{ tokenRequests: [{ audience: '' }, { audience: 'vault' }], volumeLifecycleModes: ['Persistent', 'Ephemeral'] },
+      ...{
+        tokenRequests: [{ audience: '' }, { audience: 'vault' }],
+        volumeLifecycleModes: ['Persistent', 'Ephemeral'],
+      },
     };
     expect(printedRow(csiDrivers, { metadata, spec })).toEqual({
       ...{ Name: 'x', AttachRequired: false, PodInfoOnMount: true, StorageCapacity: true, TokenRequests: ',vault' },
@@ -117,7 +163,11 @@ describe('the table row', () => {
   });
 
   it('of a CSINode and a CSIStorageCapacity has every column, also if fields are absent', () => {
-    expect(printedRow(csiNodes, { metadata, spec: { drivers: [{}, {}] } })).toEqual({ Name: 'x', Drivers: 2, Age: '90s' });
+    expect(printedRow(csiNodes, { metadata, spec: { drivers: [{}, {}] } })).toEqual({
+      Name: 'x',
+      Drivers: 2,
+      Age: '90s',
+    });
     expect(printedRow(csiNodes, {})['Drivers']).toBe(0);
     const fields = { storageClassName: 'fast', capacity: '9Gi' };
     expect(printedRow(csiStorageCapacities, fields)).toEqual({ Name: 'x', StorageClassName: 'fast', Capacity: '9Gi' });

@@ -1,4 +1,5 @@
-// Tests the table rows of workloads, complete and with absent fields. Expected: printers.go of pkg/printers/internalversion.
+// Tests the table rows of workloads, complete and with absent fields. Expected: printers.go of
+// pkg/printers/internalversion.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../testing/printed-row.ts';
 import { controllerRevisions } from '../apps/controller-revision/kind.ts';
@@ -41,7 +42,14 @@ describe('the table row', () => {
     });
     // Deployments print an empty selector as an empty text. Other kinds print <none>.
     const odd = printedRow(deployments, { spec: { replicas: 0, selector: {}, template: bare } });
-    expect(odd).toMatchObject({ Ready: '0/0', 'Up-to-date': 0, Available: 0, Age: '<unknown>', Images: '', Selector: '' });
+    expect(odd).toMatchObject({
+      Ready: '0/0',
+      'Up-to-date': 0,
+      Available: 0,
+      Age: '<unknown>',
+      Images: '',
+      Selector: '',
+    });
   });
 
   it('of a ReplicaSet has every column, also if fields are absent', () => {
@@ -65,17 +73,35 @@ describe('the table row', () => {
   });
 
   it('of a StatefulSet has every column, also if fields are absent', () => {
-    const row = printedRow(statefulSets, { metadata, spec: { replicas: 3, template }, status: { replicas: 3, readyReplicas: 2 } });
+    const row = printedRow(statefulSets, {
+      metadata,
+      spec: { replicas: 3, template },
+      status: { replicas: 3, readyReplicas: 2 },
+    });
     expect(row).toEqual({ Name: 'x', Ready: '2/3', Age: '90s', ...containers });
     expect(printedRow(statefulSets, { spec: { replicas: 3, template }, status: { replicas: 0 } })['Ready']).toBe('0/3');
   });
 
   it('of a DaemonSet has every column, also if fields are absent', () => {
     const nodeSelector = { 'kubernetes.io/os': 'linux', disk: 'ssd' };
-    const status = { desiredNumberScheduled: 5, currentNumberScheduled: 4, numberReady: 3, updatedNumberScheduled: 2, numberAvailable: 1 };
+    const status = {
+      desiredNumberScheduled: 5,
+      currentNumberScheduled: 4,
+      numberReady: 3,
+      updatedNumberScheduled: 2,
+      numberAvailable: 1,
+    };
     const spec = { selector, template: { spec: { containers: two, nodeSelector } } };
     expect(printedRow(daemonSets, { metadata, spec, status })).toEqual({
-      ...{ Name: 'x', Desired: 5, Current: 4, Ready: 3, 'Up-to-date': 2, Available: 1, 'Node Selector': 'disk=ssd,kubernetes.io/os=linux' },
+      ...{
+        Name: 'x',
+        Desired: 5,
+        Current: 4,
+        Ready: 3,
+        'Up-to-date': 2,
+        Available: 1,
+        'Node Selector': 'disk=ssd,kubernetes.io/os=linux',
+      },
       ...{ Age: '90s', Selector: selected },
       ...containers,
     });
@@ -86,7 +112,12 @@ describe('the table row', () => {
 
   it('of a PodTemplate has every column, also if fields are absent', () => {
     expect(printedRow(podTemplates, { template })).toEqual({ Name: 'x', 'Pod Labels': 'app=web', ...containers });
-    expect(printedRow(podTemplates, { template: bare })).toEqual({ Name: 'x', 'Pod Labels': '<none>', Containers: 'c', Images: '' });
+    expect(printedRow(podTemplates, { template: bare })).toEqual({
+      Name: 'x',
+      'Pod Labels': '<none>',
+      Containers: 'c',
+      Images: '',
+    });
   });
 
   it.each([
@@ -95,7 +126,12 @@ describe('the table row', () => {
     [{ kind: 'Thing', apiVersion: 'v1', name: 't' }, '<none>'],
   ])('of a ControllerRevision with the owner %j names the controller %s', (owner, Controller) => {
     const own = { ...metadata, ownerReferences: [owner] };
-    expect(printedRow(controllerRevisions, { metadata: own, revision: 7 })).toEqual({ Name: 'x', Controller, Revision: 7, Age: '90s' });
+    expect(printedRow(controllerRevisions, { metadata: own, revision: 7 })).toEqual({
+      Name: 'x',
+      Controller,
+      Revision: 7,
+      Age: '90s',
+    });
   });
 
   it.each([
@@ -103,10 +139,13 @@ describe('the table row', () => {
     [{ maxUnavailable: '50%' }, 0, ['N/A', '50%', 0]],
     [{ minAvailable: 0 }, 0, ['0', 'N/A', 0]],
     [{}, 1, ['N/A', 'N/A', 1]],
-  ])('of a PodDisruptionBudget with the spec %j and %d allowed disruptions has the cells %j', (spec, disruptionsAllowed, cells) => {
-    const row = printedRow(podDisruptionBudgets, { spec, status: { disruptionsAllowed } });
-    expect([row['Min Available'], row['Max Unavailable'], row['Allowed Disruptions']]).toEqual(cells);
-  });
+  ])(
+    'of a PodDisruptionBudget with the spec %j and %d allowed disruptions has the cells %j',
+    (spec, disruptionsAllowed, cells) => {
+      const row = printedRow(podDisruptionBudgets, { spec, status: { disruptionsAllowed } });
+      expect([row['Min Available'], row['Max Unavailable'], row['Allowed Disruptions']]).toEqual(cells);
+    },
+  );
 });
 
 describe('the table row of a Job', () => {
@@ -166,10 +205,23 @@ describe('the table row of a CronJob', () => {
   const jobTemplate = { spec: { template } };
 
   it('has a value in every column', () => {
-    const spec = { schedule: '*/5 * * * *', timeZone: 'Etc/UTC', suspend: true, jobTemplate: { spec: { template, selector } } };
+    const spec = {
+      schedule: '*/5 * * * *',
+      timeZone: 'Etc/UTC',
+      suspend: true,
+      jobTemplate: { spec: { template, selector } },
+    };
     const status = { active: [{}, {}], lastScheduleTime: secondsAgo(130) };
     expect(printedRow(cronJobs, { metadata, spec, status })).toEqual({
-      ...{ Name: 'x', Schedule: '*/5 * * * *', Timezone: 'Etc/UTC', Suspend: 'True', Active: 2, 'Last Schedule': '2m10s', Age: '90s' },
+      ...{
+        Name: 'x',
+        Schedule: '*/5 * * * *',
+        Timezone: 'Etc/UTC',
+        Suspend: 'True',
+        Active: 2,
+        'Last Schedule': '2m10s',
+        Age: '90s',
+      },
       ...{ Selector: selected, ...containers },
     });
   });

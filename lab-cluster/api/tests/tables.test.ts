@@ -31,7 +31,17 @@ describe('tables, compared with a real API server', () => {
 
   it.each(recorded.map((kind) => [kind.plural, kind] as const))('%s have the same columns', (plural, kind) => {
     const table = read(`${plural}.json`) as Table;
-    const shape = ({ name, type, format = '', priority }: { name: string; type: string; format?: string; priority: number }) => ({
+    const shape = ({
+      name,
+      type,
+      format = '',
+      priority,
+    }: {
+      name: string;
+      type: string;
+      format?: string;
+      priority: number;
+    }) => ({
       name,
       type,
       format,
@@ -49,7 +59,9 @@ describe('tables, compared with a real API server', () => {
     for (const [index, item] of items.entries()) {
       const cells = rows[index]?.cells ?? [];
       expect(
-        columnsOf(kind, BASE_RELEASE).map((column, place) => (column.name === 'Age' ? cells[place] : column.cell(item, 0, BASE_RELEASE))),
+        columnsOf(kind, BASE_RELEASE).map((column, place) =>
+          column.name === 'Age' ? cells[place] : column.cell(item, 0, BASE_RELEASE),
+        ),
       ).toEqual(cells);
     }
   });
@@ -57,7 +69,8 @@ describe('tables, compared with a real API server', () => {
   it('pods have the same cells, including ages', () => {
     const { rows } = read('pods-includeobject.json') as Table;
     const kind = kinds.find((one) => one.plural === 'pods') as Kind;
-    const youngest = rows.map((row) => dateOf(row.object.metadata.creationTimestamp)).sort((left, right) => right - left)[0] ?? 0;
+    const youngest =
+      rows.map((row) => dateOf(row.object.metadata.creationTimestamp)).sort((left, right) => right - left)[0] ?? 0;
     // The time of the recording is unknown. Within 100 seconds there must be one at which all cells agree.
     const nows = Array.from({ length: 200 }, (_, half) => youngest + half * 500_000);
     const print = (dateUs: number) =>

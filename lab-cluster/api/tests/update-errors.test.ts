@@ -25,7 +25,10 @@ describe('an EndpointSlice', () => {
 });
 
 it('a ServiceAccount keeps only the names of its secrets', () => {
-  const made = lab.post(`${CORE}/serviceaccounts`, { metadata: { name: 'a' }, secrets: [{ name: 's', kind: 'Secret' }] });
+  const made = lab.post(`${CORE}/serviceaccounts`, {
+    metadata: { name: 'a' },
+    secrets: [{ name: 's', kind: 'Secret' }],
+  });
   expect(made.body).toHaveProperty('secrets', [{ name: 's' }]);
   const changed = lab.patch(`${CORE}/serviceaccounts/a`, { secrets: [{ name: 't', namespace: 'n' }] }, 'merge');
   expect(changed.body).toHaveProperty('secrets', [{ name: 't' }]);
@@ -57,9 +60,9 @@ describe('a ResourceQuota', () => {
   const QUOTAS = `${CORE}/resourcequotas`;
 
   it('gives one error for an unknown scope, whatever resources it limits', () => {
-    expect(causesOf(lab.post(QUOTAS, { metadata: { name: 'q' }, spec: { scopes: ['x'], hard: { cpu: '1' } } }))).toEqual([
-      'spec.scopes: Invalid value: ["x"]: unsupported scope',
-    ]);
+    expect(
+      causesOf(lab.post(QUOTAS, { metadata: { name: 'q' }, spec: { scopes: ['x'], hard: { cpu: '1' } } })),
+    ).toEqual(['spec.scopes: Invalid value: ["x"]: unsupported scope']);
   });
 
   it('cannot get scopes later, not even an empty one', () => {
@@ -73,7 +76,9 @@ describe('a ResourceQuota', () => {
 it('a ControllerRevision prints empty data as it was sent', () => {
   const path = '/apis/apps/v1/namespaces/default/controllerrevisions';
   lab.post(path, { metadata: { name: 'r' }, revision: 1, data: { a: 1 } });
-  expect(causesOf(lab.patch(`${path}/r`, { data: '' }, 'merge'))).toEqual(['data: Invalid value: "": field is immutable']);
+  expect(causesOf(lab.patch(`${path}/r`, { data: '' }, 'merge'))).toEqual([
+    'data: Invalid value: "": field is immutable',
+  ]);
 });
 
 describe('a status update', () => {
@@ -100,6 +105,9 @@ describe('a status update', () => {
   it('of a ReplicationController without labels gives it the default ones', () => {
     const path = `${CORE}/replicationcontrollers`;
     lab.post(path, { metadata: { name: 'r' }, spec: { template: { ...template, spec: container() } } });
-    expect(lab.patch(`${path}/r/status`, { metadata: { labels: null } }, 'merge').body).toHaveProperty('metadata.labels', { a: 'b' });
+    expect(lab.patch(`${path}/r/status`, { metadata: { labels: null } }, 'merge').body).toHaveProperty(
+      'metadata.labels',
+      { a: 'b' },
+    );
   });
 });

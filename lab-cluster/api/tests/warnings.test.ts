@@ -31,7 +31,10 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
             nodeSelectorTerms: [{ matchExpressions: [{ key: 'beta.kubernetes.io/arch', operator: 'Exists' }] }],
           },
           preferredDuringSchedulingIgnoredDuringExecution: [
-            { weight: 1, preference: { matchExpressions: [{ key: 'beta.kubernetes.io/instance-type', operator: 'Exists' }] } },
+            {
+              weight: 1,
+              preference: { matchExpressions: [{ key: 'beta.kubernetes.io/instance-type', operator: 'Exists' }] },
+            },
           ],
         },
       },
@@ -58,7 +61,9 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
     spec({
       affinity: {
         podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'k' }] },
-        podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { topologyKey: 'k' } }] },
+        podAntiAffinity: {
+          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { topologyKey: 'k' } }],
+        },
       },
     }),
     [
@@ -99,7 +104,11 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
   [
     'a name with dots',
     spec({}),
-    [expect.stringMatching(/^metadata\.name: this is used in the Pod's hostname, .* recommended: \[must not/) as string],
+    [
+      expect.stringMatching(
+        /^metadata\.name: this is used in the Pod's hostname, .* recommended: \[must not/,
+      ) as string,
+    ],
     { name: 'a.b' },
   ],
   [
@@ -124,7 +133,11 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
   [
     'a claim with a fractional number of bytes',
     twice({
-      ephemeral: { volumeClaimTemplate: { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1500m' } } } } },
+      ephemeral: {
+        volumeClaimTemplate: {
+          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1500m' } } },
+        },
+      },
     }),
     [
       'spec.volumes[0].ephemeral.volumeClaimTemplate.spec.resources.requests[storage]: fractional byte value "1500m" is invalid, must be an integer',
@@ -177,7 +190,9 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
   ],
   [
     'fractional numbers of bytes',
-    inContainer({ resources: { requests: { memory: '500m', 'ephemeral-storage': '100m' }, limits: { memory: '1500m' } } }),
+    inContainer({
+      resources: { requests: { memory: '500m', 'ephemeral-storage': '100m' }, limits: { memory: '1500m' } },
+    }),
     [
       'spec.containers[0].resources.limits[memory]: fractional byte value "1500m" is invalid, must be an integer',
       'spec.containers[0].resources.requests[memory]: fractional byte value "500m" is invalid, must be an integer',
@@ -234,7 +249,11 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
   ],
   [
     'IP addresses that are not canonical',
-    spec({ dnsPolicy: 'None', dnsConfig: { nameservers: ['010.0.0.1'] }, hostAliases: [{ ip: '2001:DB8::1', hostnames: ['h'] }] }),
+    spec({
+      dnsPolicy: 'None',
+      dnsConfig: { nameservers: ['010.0.0.1'] },
+      hostAliases: [{ ip: '2001:DB8::1', hostnames: ['h'] }],
+    }),
     [
       'spec.dnsConfig.nameservers[0]: non-standard IP address "010.0.0.1" will be considered invalid in a future Kubernetes release: use "10.0.0.1"',
       'spec.hostAliases[0].ip: IPv6 address "2001:DB8::1" should be in RFC 5952 canonical format ("2001:db8::1")',
@@ -246,7 +265,11 @@ describe('a new pod causes warnings for', () => {
   const lab = admissionLab();
 
   it.each(OF_PODS)('%s', (_, podSpec, warnings, metadata = {}) => {
-    const answer = lab.post(path('pods'), { metadata: Object.assign({ name: 'p' }, metadata), spec: podSpec }, { dryRun: 'All' });
+    const answer = lab.post(
+      path('pods'),
+      { metadata: Object.assign({ name: 'p' }, metadata), spec: podSpec },
+      { dryRun: 'All' },
+    );
     expect(refusalOf(answer)).toBe('');
     expect(answer.warnings ?? []).toEqual(warnings);
   });
@@ -264,10 +287,15 @@ describe('a new pod causes warnings for', () => {
 describe('workloads', () => {
   const lab = createApiLab();
   const selector = { matchLabels: { a: 'b' } };
-  const templateWith = (more: object): object => ({ metadata: { labels: { a: 'b' } }, spec: spec({ imagePullSecrets: [{}], ...more }) });
+  const templateWith = (more: object): object => ({
+    metadata: { labels: { a: 'b' } },
+    spec: spec({ imagePullSecrets: [{}], ...more }),
+  });
   const template = templateWith({});
   const onceOnly = templateWith({ restartPolicy: 'Never' });
-  const claims = [{ metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '100m' } } } }];
+  const claims = [
+    { metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '100m' } } } },
+  ];
   const secret = (at: string): string => `${at}.spec.imagePullSecrets[0].name: invalid empty name ""`;
   const bytes = (inside: string): string =>
     `spec.volumeClaimTemplates[0]${inside}.resources.requests[storage]: fractional byte value "100m" is invalid, must be an integer`;
@@ -281,7 +309,12 @@ describe('workloads', () => {
       [secret('spec.template'), bytes('')],
       [secret('spec.template'), bytes('.Spec')],
     ],
-    [`${CORE}/replicationcontrollers`, { spec: { selector: { a: 'b' }, template } }, [secret('spec.template')], [secret('spec.template')]],
+    [
+      `${CORE}/replicationcontrollers`,
+      { spec: { selector: { a: 'b' }, template } },
+      [secret('spec.template')],
+      [secret('spec.template')],
+    ],
     [`${BATCH}/jobs`, { spec: { template: onceOnly } }, [secret('spec.template')], [secret('spec.template')]],
     [
       `${BATCH}/cronjobs`,
@@ -295,7 +328,9 @@ describe('workloads', () => {
     const warningsOf = ({ warnings = [] }: ApiResponse): readonly string[] => warnings;
     const change = (patch: object): readonly string[] => warningsOf(lab.patch(`${place}/w`, patch, 'merge'));
     expect(warningsOf(lab.post(place, { metadata: { name: 'w' }, ...object }))).toEqual(onCreate);
-    expect(change({ metadata: { labels: { a: 'b' } } })).toEqual(onUpdate.filter((text) => text.includes('volumeClaim')));
+    expect(change({ metadata: { labels: { a: 'b' } } })).toEqual(
+      onUpdate.filter((text) => text.includes('volumeClaim')),
+    );
     const changes = { parallelism: 2, suspend: true, revisionHistoryLimit: 3, minReadySeconds: 3, replicas: 3 };
     const known = place.includes('jobs') ? { suspend: changes.suspend } : { minReadySeconds: changes.minReadySeconds };
     expect(change({ spec: known })).toEqual(onUpdate);
@@ -303,11 +338,15 @@ describe('workloads', () => {
 
   it('an update through scale has the warnings of a changed spec', () => {
     lab.post(`${APPS}/deployments`, { metadata: { name: 'scaled' }, spec: { selector, template } });
-    expect(lab.patch(`${APPS}/deployments/scaled/scale`, { spec: { replicas: 4 } }, 'merge').warnings).toEqual([secret('spec.template')]);
+    expect(lab.patch(`${APPS}/deployments/scaled/scale`, { spec: { replicas: 4 } }, 'merge').warnings).toEqual([
+      secret('spec.template'),
+    ]);
   });
 
   it('a PodTemplate has the warnings with another path', () => {
-    expect(lab.post(`${CORE}/podtemplates`, { metadata: { name: 't' }, template }).warnings).toEqual([secret('template')]);
+    expect(lab.post(`${CORE}/podtemplates`, { metadata: { name: 't' }, template }).warnings).toEqual([
+      secret('template'),
+    ]);
   });
 });
 
@@ -320,7 +359,12 @@ describe('other kinds', () => {
   };
 
   it('a Service has warnings about ignored fields and ambiguous addresses', () => {
-    const headless = { clusterIP: 'None', sessionAffinity: 'ClientIP', externalIPs: ['2001:DB8::1'], ports: [{ port: 80 }] };
+    const headless = {
+      clusterIP: 'None',
+      sessionAffinity: 'ClientIP',
+      externalIPs: ['2001:DB8::1'],
+      ports: [{ port: 80 }],
+    };
     expect(post(`${CORE}/services`, { metadata: { name: 'h' }, spec: headless })).toEqual([
       'spec.externalIPs is ignored for headless services',
       'spec.SessionAffinity is ignored for headless services',
@@ -330,7 +374,12 @@ describe('other kinds', () => {
     expect(post(`${CORE}/services`, { metadata: { name: 'n' }, spec: named })).toEqual([
       'spec.externalName is ignored when spec.type is not "ExternalName"',
     ]);
-    const balanced = { type: 'LoadBalancer', loadBalancerIP: '10.9.9.9', ports: [{ port: 80 }], loadBalancerSourceRanges: ['10.0.0.1/8'] };
+    const balanced = {
+      type: 'LoadBalancer',
+      loadBalancerIP: '10.9.9.9',
+      ports: [{ port: 80 }],
+      loadBalancerSourceRanges: ['10.0.0.1/8'],
+    };
     expect(post(`${CORE}/services`, { metadata: { name: 'l' }, spec: balanced })).toEqual([
       'spec.loadBalancerSourceRanges[0]: CIDR value "10.0.0.1/8" is ambiguous in this context (should be "10.0.0.0/8" or "10.0.0.1/32"?)',
     ]);
@@ -358,16 +407,24 @@ describe('other kinds', () => {
     expect(post(`${CORE}/serviceaccounts`, { metadata: { name: 'a', annotations } })).toEqual([
       'metadata.annotations[kubernetes.io/enforce-mountable-secrets]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets',
     ]);
-    expect(lab.patch(`${CORE}/serviceaccounts/a`, { metadata: { labels: { a: 'b' } } }, 'merge').warnings).toBeUndefined();
+    expect(
+      lab.patch(`${CORE}/serviceaccounts/a`, { metadata: { labels: { a: 'b' } } }, 'merge').warnings,
+    ).toBeUndefined();
     expect(post('/api/v1/nodes', { metadata: { name: 'n' }, spec: { externalID: 'x' } })).toEqual([
       'spec.externalID: this field is deprecated, and is unused by Kubernetes',
     ]);
     const nodeSelector = { 'beta.kubernetes.io/os': 'linux' };
-    expect(post('/apis/node.k8s.io/v1/runtimeclasses', { metadata: { name: 'r' }, handler: 'h', scheduling: { nodeSelector } })).toEqual([
-      'scheduling.nodeSelector: deprecated since v1.14; use "kubernetes.io/os" instead',
-    ]);
+    expect(
+      post('/apis/node.k8s.io/v1/runtimeclasses', {
+        metadata: { name: 'r' },
+        handler: 'h',
+        scheduling: { nodeSelector },
+      }),
+    ).toEqual(['scheduling.nodeSelector: deprecated since v1.14; use "kubernetes.io/os" instead']);
     const capacities = '/apis/storage.k8s.io/v1/namespaces/default/csistoragecapacities';
-    expect(post(capacities, { metadata: { name: 'c' }, storageClassName: 's', nodeTopology: { matchLabels: nodeSelector } })).toEqual([
+    expect(
+      post(capacities, { metadata: { name: 'c' }, storageClassName: 's', nodeTopology: { matchLabels: nodeSelector } }),
+    ).toEqual([
       'nodeTopology.matchLabels.beta.kubernetes.io/os: deprecated since v1.14; use "kubernetes.io/os" instead',
     ]);
   });

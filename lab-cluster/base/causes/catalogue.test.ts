@@ -7,7 +7,9 @@ import type { CauseEntry, Report } from './entry.ts';
 import { migrateIgnoredCauses } from '../../migrations/retired-causes.ts';
 import { isIgnorable } from './ignored.ts';
 
-/** Each paragraph has a report, and the names that scripts and configs may rely on. Never remove a name from this file. */
+/**
+ * Each paragraph has a report, and the names that scripts and configs may rely on. Never remove a name from this file.
+ */
 const published = readFileSync(path.join(import.meta.dirname, 'testdata/published-names.txt'), 'utf8')
   .trim()
   .split('\n\n')
@@ -15,9 +17,12 @@ const published = readFileSync(path.join(import.meta.dirname, 'testdata/publishe
   .map(([report = '', ...names]) => ({ report, names }));
 const entries = Object.values(topics).flatMap((topic) => Object.entries<CauseEntry>(topic));
 
-test.each(published.filter(({ report }) => report !== 'retired'))('$report keeps its published names', ({ report, names }) => {
-  expect(namesIn(report as Report)).toEqual(expect.arrayContaining(names));
-});
+test.each(published.filter(({ report }) => report !== 'retired'))(
+  '$report keeps its published names',
+  ({ report, names }) => {
+    expect(namesIn(report as Report)).toEqual(expect.arrayContaining(names));
+  },
+);
 
 test('a config may still name each retired reason', () => {
   const retired = published.find(({ report }) => report === 'retired')?.names ?? [];
@@ -27,7 +32,9 @@ test('a config may still name each retired reason', () => {
 });
 
 test('no name belongs to two entries', () => {
-  const names = entries.flatMap(([key, entry]) => [...new Set([key, ...Object.values(entry.in).filter((name) => name !== true)])]);
+  const names = entries.flatMap(([key, entry]) => [
+    ...new Set([key, ...Object.values(entry.in).filter((name) => name !== true)]),
+  ]);
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
-// The one catalogue of causes: all that a warning, a verdict, a rehearsal or a change can name. To add one, add an entry in `topics/`.
+// The one catalogue of causes: all that a warning, a verdict, a rehearsal or a change can name. To add one, add an
+// entry in `topics/`.
 import type { CauseEntry, CauseOrigin, Report } from './entry.ts';
 import { accessCauses } from './topics/access.ts';
 import { containerCauses } from './topics/containers.ts';
@@ -32,7 +33,11 @@ type NamesOfTopic<T, R extends Report> = {
 }[keyof T];
 
 /** The names that a report can print. */
-export type NameIn<R extends Report, T = Topic> = R extends Report ? (T extends Topic ? NamesOfTopic<T, R> : never) : never;
+export type NameIn<R extends Report, T = Topic> = R extends Report
+  ? T extends Topic
+    ? NamesOfTopic<T, R>
+    : never
+  : never;
 
 export type MistakeName = NameIn<'check'>;
 export type ObservedName = NameIn<'why'>;

@@ -11,7 +11,8 @@ export type CauseOrigin = 'manifest' | 'program' | 'cluster' | 'gap';
 
 /**
  * The reports in which a cause can appear.
- * - `check`, `chart`, `gitops`: a warning about an application, about a chart, or about a repository with Flux or Argo CD.
+ * - `check`, `chart`, `gitops`: a warning about an application, about a chart, or about a repository with Flux or Argo
+ *   CD.
  * - `why`: the cause of an object's state.
  * - `request`: the cause of a failed request.
  * - `test`, `remark`: what a rehearsal finds, and what it only remarks on.
@@ -19,7 +20,10 @@ export type CauseOrigin = 'manifest' | 'program' | 'cluster' | 'gap';
  */
 export type Report = 'check' | 'chart' | 'gitops' | 'why' | 'request' | 'test' | 'remark' | 'effect' | 'change';
 
-/** `true` if the report prints the key of the entry, or else the name that it prints. Scripts read these, so a name never changes. */
+/**
+ * `true` if the report prints the key of the entry, or else the name that it prints. Scripts read these, so a name
+ * never changes.
+ */
 type Names = Readonly<Partial<Record<Report, true | string>>>;
 
 export interface CauseEntry {

@@ -20,7 +20,9 @@ test.each([
 
 test('a name covers only itself, its other name, and one narrower cause', () => {
   const pairs = ignorableNames.flatMap((written) =>
-    ignorableNames.filter((name) => name !== written && coversName(written, name)).map((name) => `${written} covers ${name}`),
+    ignorableNames
+      .filter((name) => name !== written && coversName(written, name))
+      .map((name) => `${written} covers ${name}`),
   );
   expect(pairs.toSorted()).toEqual([
     'budget-allows-no-eviction covers overlapping-budgets',

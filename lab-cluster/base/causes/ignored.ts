@@ -11,7 +11,9 @@ export function isIgnorable(name: string): boolean {
   return causeNamed(name, ...IGNORABLE, 'change') !== undefined;
 }
 
-/** Whether a user who ignores `written` means `name`, too. A cause can have one name in `check` and another in `test`. */
+/**
+ * Whether a user who ignores `written` means `name`, too. A cause can have one name in `check` and another in `test`.
+ */
 export function coversName(written: string, name: string): boolean {
   if (written === name) return true;
   const entry = causeNamed(written, ...IGNORABLE);

@@ -31,10 +31,14 @@ test.each([
 });
 
 test('any number of 64 bits is read back, in any field', async () => {
-  const readsBack = fc.property(fc.integer({ min: 1, max: 2 ** 29 - 1 }), fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), (field, value) => {
-    const fields = read(hexOf(new WireWriter().integer(field, value).bytes));
-    expect(fields.map(([number, , found]) => [number, BigInt(found)])).toEqual([[field, value]]);
-  });
+  const readsBack = fc.property(
+    fc.integer({ min: 1, max: 2 ** 29 - 1 }),
+    fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n),
+    (field, value) => {
+      const fields = read(hexOf(new WireWriter().integer(field, value).bytes));
+      expect(fields.map(([number, , found]) => [number, BigInt(found)])).toEqual([[field, value]]);
+    },
+  );
   await fc.assert(readsBack, { seed: 1 });
 });
 

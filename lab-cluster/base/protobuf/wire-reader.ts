@@ -13,7 +13,8 @@ export type Varint = number | bigint;
 type Source = Uint8Array | string;
 
 export type WireValue<Bytes extends Source = Uint8Array> =
-  { readonly wire: 'varint'; readonly value: Varint } | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Bytes };
+  | { readonly wire: 'varint'; readonly value: Varint }
+  | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Bytes };
 
 /** Calls `field` for every field of a message, in the order they came. `name` is that of the message, for errors. */
 export function readFields<Bytes extends Source>(
@@ -25,7 +26,10 @@ export function readFields<Bytes extends Source>(
   while (cursor.at < bytes.length) {
     const tag = Number(readVarint(bytes, cursor));
     const number = Math.floor(tag / 8);
-    if (number <= 0) throw new Malformed(`proto: ${name === undefined ? '' : `${name}: `}illegal tag ${number} (wire type ${tag % 8})`);
+    if (number <= 0)
+      throw new Malformed(
+        `proto: ${name === undefined ? '' : `${name}: `}illegal tag ${number} (wire type ${tag % 8})`,
+      );
     field(number, readValue(bytes, cursor, tag % 8));
   }
 }

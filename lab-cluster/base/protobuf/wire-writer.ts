@@ -1,4 +1,5 @@
-// Writes a message in protobuf's wire format, field by field. Nested messages are copied only once, when `bytes` is read.
+// Writes a message in protobuf's wire format, field by field. Nested messages are copied only once, when `bytes` is
+// read.
 import { fromByteArray, toByteArray } from '../text/byte-text.ts';
 import { utf8Bytes } from '../text/utf8.ts';
 import { WIRE_TYPES } from './wire-reader.ts';
@@ -39,7 +40,10 @@ export class WireWriter {
 
   /** Encodes negative numbers as the two's complement of 64 bits. */
   integer(field: number, value: number | bigint): this {
-    return this.#add([...tag(field, 'varint'), ...(typeof value === 'bigint' || value < 0 ? varint64(value) : varint(value))]);
+    return this.#add([
+      ...tag(field, 'varint'),
+      ...(typeof value === 'bigint' || value < 0 ? varint64(value) : varint(value)),
+    ]);
   }
 
   double(field: number, value: number): this {

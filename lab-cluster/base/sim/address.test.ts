@@ -3,7 +3,11 @@ import { expect, test } from 'vitest';
 import { formatAddress, isInRange, parseAddress, parseRange } from './address.ts';
 
 test('an address is an unsigned number', () => {
-  expect([parseAddress('255.1.2.3'), formatAddress(0xff010203), parseAddress('1.2.3')]).toEqual([0xff010203, '255.1.2.3', undefined]);
+  expect([parseAddress('255.1.2.3'), formatAddress(0xff010203), parseAddress('1.2.3')]).toEqual([
+    0xff010203,
+    '255.1.2.3',
+    undefined,
+  ]);
 });
 
 test.each<readonly [string, object | undefined]>([

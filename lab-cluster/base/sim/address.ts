@@ -1,4 +1,5 @@
-// Converts IPv4 addresses and ranges to numbers and compares them, for routing and packet rules. It allocates no addresses.
+// Converts IPv4 addresses and ranges to numbers and compares them, for routing and packet rules. It allocates no
+// addresses.
 import { parseIpv4 } from '../text/ip.ts';
 import { remembered } from '../text/remembered.ts';
 

@@ -1,5 +1,5 @@
-// A server's stream to another server, for answers that it passes on to its own client. What arrives early waits until the client is
-// ready.
+// A server's stream to another server, for answers that it passes on to its own client. What arrives early waits until
+// the client is ready.
 import type { Context, Net, NetFault, Stream, Task } from './sim.ts';
 
 /** Receives the frames of the other server. */

@@ -20,15 +20,18 @@ export class Calendar {
   /** The last text up to its seconds, because printing a Date is slow. */
   #minute = { number: 0, text: '1970-01-01T00:00:' };
 
-  /** `startMs`: the date at virtual time 0. It is cut to whole seconds, so that virtual seconds and those of the date begin together. */
+  /**
+   * `startMs`: the date at virtual time 0. It is cut to whole seconds, so that virtual seconds and those of the date
+   * begin together.
+   */
   constructor(startMs: number = DEFAULT_START_MS) {
     this.#latest = { fromUs: Number.NEGATIVE_INFINITY, originMs: Math.floor(startMs / 1000) * 1000 };
     this.#stretches = [this.#latest];
   }
 
   /**
-   * Sets the date forward, as after a pause. Earlier timestamps keep their virtual time, so the skipped seconds count towards no
-   * deadline. Only ages include them.
+   * Sets the date forward, as after a pause. Earlier timestamps keep their virtual time, so the skipped seconds count
+   * towards no deadline. Only ages include them.
    */
   setForward(nowUs: number, seconds: number): void {
     this.#latest = { fromUs: nowUs, originMs: this.#latest.originMs + seconds * 1000 };
@@ -48,7 +51,8 @@ export class Calendar {
 
   #print(second: number): string {
     const minute = Math.floor(second / 60);
-    if (minute !== this.#minute.number) this.#minute = { number: minute, text: new Date(minute * 60_000).toISOString().slice(0, 17) };
+    if (minute !== this.#minute.number)
+      this.#minute = { number: minute, text: new Date(minute * 60_000).toISOString().slice(0, 17) };
     const text = `${this.#minute.text}${String(second - minute * 60).padStart(2, '0')}Z`;
     if (this.#texts.size >= TEXT_LIMIT) this.#texts.clear();
     this.#texts.set(second, text);

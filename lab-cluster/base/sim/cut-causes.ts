@@ -1,4 +1,5 @@
-// Remembers which input silenced a process or a machine. That input is the cause of what others do when its messages stay away.
+// Remembers which input silenced a process or a machine. That input is the cause of what others do when its messages
+// stay away.
 import type { Context } from './sim.ts';
 
 export class CutCauses {

@@ -1,6 +1,9 @@
 // What a component decided in a step, as a typed value. Its words are made only when someone reads them.
 
-/** `acted`: it changed something. `waits`: it must act, but cannot yet. `failed`: it refused, gave up, or reported a failure. */
+/**
+ * `acted`: it changed something. `waits`: it must act, but cannot yet. `failed`: it refused, gave up, or reported a
+ * failure.
+ */
 export type DecisionOutcome = 'acted' | 'unchanged' | 'waits' | 'failed';
 
 /** Readers show each text whole, or leave it out. */
@@ -25,7 +28,10 @@ export interface Rule<Facts> {
   readonly name: string;
   outcome(facts: Facts): DecisionOutcome;
   words(facts: Facts): Words;
-  /** `minor`: a long flow leaves it out. `report`: only the last one on the user's object is a step. `stage`: it is never folded. */
+  /**
+   * `minor`: a long flow leaves it out. `report`: only the last one on the user's object is a step. `stage`: it is
+   * never folded.
+   */
   weight?(facts: Facts): 'minor' | 'report' | 'stage' | undefined;
 }
 
@@ -44,12 +50,17 @@ export interface DecisionType<Facts> {
 export function defineDecision<Facts>(rule: Rule<Facts>): DecisionType<Facts> {
   return Object.assign((facts: Facts) => ({ rule, facts }), {
     // Each bundle has its own copy of a rule, so the name identifies it.
-    factsOf: (decision: Partial<Decision> | undefined) => (decision?.rule?.name === rule.name ? (decision.facts as Facts) : undefined),
+    factsOf: (decision: Partial<Decision> | undefined) =>
+      decision?.rule?.name === rule.name ? (decision.facts as Facts) : undefined,
   });
 }
 
 /** Defines a decision whose outcome does not depend on its facts. */
-export function decisionType<Facts = void>(name: string, outcome: DecisionOutcome, words: (facts: Facts) => Words): DecisionType<Facts> {
+export function decisionType<Facts = void>(
+  name: string,
+  outcome: DecisionOutcome,
+  words: (facts: Facts) => Words,
+): DecisionType<Facts> {
   return defineDecision({ name, outcome: () => outcome, words });
 }
 

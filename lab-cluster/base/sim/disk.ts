@@ -9,7 +9,10 @@ export interface DiskCondition {
   readonly isFull: boolean;
   /** At the next crash, the last write reaches the disk only in part. The program that repairs its file resets this. */
   readonly tearsAtCrash: boolean;
-  /** A bad sector returns flipped bits from the middle of existing files. A program notices that when it reads them again. */
+  /**
+   * A bad sector returns flipped bits from the middle of existing files. A program notices that when it reads them
+   * again.
+   */
   readonly isCorrupt: boolean;
 }
 

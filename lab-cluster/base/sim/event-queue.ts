@@ -1,4 +1,5 @@
-// The queue of future events: a heap with four children for each parent, ordered by time, then by the order in which the events were added.
+// The queue of future events: a heap with four children for each parent, ordered by time, then by the order in which
+// the events were added.
 import type { Micros, Timer } from './sim.ts';
 
 /** The process run that set an event. When it ends, its events are dropped. */
@@ -22,7 +23,14 @@ export class SimEvent implements Timer {
   act: (() => void) | undefined;
   readonly #queue: EventQueue;
 
-  constructor(queue: EventQueue, atUs: Micros, sequence: number, owner: Owner | undefined, background: boolean, act: () => void) {
+  constructor(
+    queue: EventQueue,
+    atUs: Micros,
+    sequence: number,
+    owner: Owner | undefined,
+    background: boolean,
+    act: () => void,
+  ) {
     this.#queue = queue;
     this.atUs = atUs;
     this.sequence = sequence;
@@ -37,12 +45,14 @@ export class SimEvent implements Timer {
 }
 
 /**
- * A cancelled event stays in the heap without its action. It is removed when it reaches the top, or when more than half of the
- * heap is cancelled.
+ * A cancelled event stays in the heap without its action. It is removed when it reaches the top, or when more than half
+ * of the heap is cancelled.
  */
 export class EventQueue {
   #heap: SimEvent[] = [];
-  /** The time of each event of the heap. Comparing them here is faster than reading events that lie far apart in memory. */
+  /**
+   * The time of each event of the heap. Comparing them here is faster than reading events that lie far apart in memory.
+   */
   #times = new Float64Array(1024);
   #sequence = 0;
   #cancelled = 0;
@@ -154,7 +164,8 @@ export class EventQueue {
       let firstEvent = event;
       for (let child = 4 * i + 1; child <= 4 * i + 4 && child < heap.length; child++) {
         const childUs = times[child] as number;
-        if (childUs > firstUs || (childUs === firstUs && (heap[child] as SimEvent).sequence > firstEvent.sequence)) continue;
+        if (childUs > firstUs || (childUs === firstUs && (heap[child] as SimEvent).sequence > firstEvent.sequence))
+          continue;
         first = child;
         firstUs = childUs;
         firstEvent = heap[child] as SimEvent;

@@ -1,4 +1,5 @@
-// One exchange between a client and a server process. Messages arrive in order, and each side notices when the other dies.
+// One exchange between a client and a server process. Messages arrive in order, and each side notices when the other
+// dies.
 import { invariant } from './invariant.ts';
 import type { Life } from './process.ts';
 import type { Context, Exchange, Micros, NetFault, Rng, Stream, StreamHandlers } from './sim.ts';
@@ -10,7 +11,10 @@ export interface ExchangeNetwork {
   latencyUs(ends: Ends): Micros;
   /** Runs `act` for the process `to` at `atUs`. The message is dropped when that process has died by then. */
   send(ends: Ends, to: Life | undefined, atUs: Micros, background: boolean, act: () => void): void;
-  /** Passes the request to the process that listens at the address. False when there is none, or it does not accept this client. */
+  /**
+   * Passes the request to the process that listens at the address. False when there is none, or it does not accept this
+   * client.
+   */
   arrive(exchange: ExchangeState): boolean;
   /** Removes the exchange from those under way. */
   ended(exchange: ExchangeState): void;
@@ -43,7 +47,13 @@ export class ExchangeState implements Exchange, Stream {
   #earlyFrames: { readonly frame: unknown; readonly ctx: Context }[] | undefined = undefined;
   #replied = false;
 
-  constructor(network: ExchangeNetwork, ends: Ends, request: unknown, ctx: Context, handlers: StreamHandlers<unknown, unknown>) {
+  constructor(
+    network: ExchangeNetwork,
+    ends: Ends,
+    request: unknown,
+    ctx: Context,
+    handlers: StreamHandlers<unknown, unknown>,
+  ) {
     this.#network = network;
     this.ends = ends;
     this.request = request;

@@ -1,4 +1,5 @@
-// A span has one parent, but can have more causes: events that a queue merged, or the command that wrote a file which it read.
+// A span has one parent, but can have more causes: events that a queue merged, or the command that wrote a file which
+// it read.
 import type { Context, SpanId } from './sim.ts';
 
 /** A pass over a large workload merges thousands of events. The newest ones stand for all. */

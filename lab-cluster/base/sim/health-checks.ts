@@ -1,4 +1,5 @@
-// The health checks of a node: load balancers ask them which nodes have pods of a Service whose externalTrafficPolicy is Local.
+// The health checks of a node: load balancers ask them which nodes have pods of a Service whose externalTrafficPolicy
+// is Local.
 // Simplified: load balancers see the answers at once or after a fixed lag, not at their next check.
 import type { Machine } from './machine.ts';
 

@@ -24,7 +24,8 @@ const table = {
 
 function chooser(): (fields: Partial<VirtualServer>, client?: string, seconds?: number) => number | undefined {
   const machine = createKernel({ seed: 1 }).machine('m', '10.0.0.1');
-  return (fields, client = '10.0.0.2', seconds = 0) => chooseServer(machine, { ...web, ...fields }, client, seconds * 1_000_000)?.port;
+  return (fields, client = '10.0.0.2', seconds = 0) =>
+    chooseServer(machine, { ...web, ...fields }, client, seconds * 1_000_000)?.port;
 }
 
 test.each<[Packet['protocol'], string, number, number | undefined]>([
@@ -40,7 +41,14 @@ test.each<[Packet['protocol'], string, number, number | undefined]>([
 
 test('each virtual server takes its real servers in turn', () => {
   const choose = chooser();
-  expect([{}, {}, { port: 81 }, {}, {}, { servers: [] }].map((fields) => choose(fields))).toEqual([1, 2, 1, 3, 1, undefined]);
+  expect([{}, {}, { port: 81 }, {}, {}, { servers: [] }].map((fields) => choose(fields))).toEqual([
+    1,
+    2,
+    1,
+    3,
+    1,
+    undefined,
+  ]);
 });
 
 test('a client keeps its server while it comes back in time and the server exists', () => {
@@ -63,7 +71,8 @@ test.each([
   ['lblcr', 1],
 ])('the scheduler %s always gives a client the same server, and uses %i of them', (scheduler, count) => {
   const choose = chooser();
-  const round = (): readonly unknown[] => Array.from({ length: 20 }, (_, host) => choose({ scheduler }, `10.0.0.${host}`));
+  const round = (): readonly unknown[] =>
+    Array.from({ length: 20 }, (_, host) => choose({ scheduler }, `10.0.0.${host}`));
   expect(round()).toEqual(round());
   expect(new Set(round()).size).toBe(count);
 });

@@ -1,4 +1,5 @@
-// The kernel's load balancer IPVS: virtual servers with real servers, how it chooses one, and its text as `ipvsadm -Ln` prints it.
+// The kernel's load balancer IPVS: virtual servers with real servers, how it chooses one, and its text as `ipvsadm -Ln`
+// prints it.
 import { parseAddress } from './address.ts';
 import { type Machine, slot } from './machine.ts';
 import type { Packet } from './netfilter-walk.ts';
@@ -10,7 +11,11 @@ interface Memory {
   readonly clients: Map<string, { readonly server: RealServer; readonly untilUs: number }>;
 }
 
-export function virtualServerKey({ protocol, address, port }: Pick<VirtualServer, 'protocol' | 'address' | 'port'>): string {
+export function virtualServerKey({
+  protocol,
+  address,
+  port,
+}: Pick<VirtualServer, 'protocol' | 'address' | 'port'>): string {
   return `${protocol} ${address}:${port}`;
 }
 
@@ -21,11 +26,18 @@ export function virtualServerOf(
 ): VirtualServer | undefined {
   if (protocol === 'icmp') return undefined;
   const own = virtualServers.get(virtualServerKey({ protocol, address: destination, port }));
-  return own ?? (isLocal(destination) ? virtualServers.get(virtualServerKey({ protocol, address: '', port })) : undefined);
+  return (
+    own ?? (isLocal(destination) ? virtualServers.get(virtualServerKey({ protocol, address: '', port })) : undefined)
+  );
 }
 
 /** With persistence, a client keeps its server as long as it comes back in time. */
-export function chooseServer({ kernel }: Machine, virtual: VirtualServer, client: string, nowUs: number): RealServer | undefined {
+export function chooseServer(
+  { kernel }: Machine,
+  virtual: VirtualServer,
+  client: string,
+  nowUs: number,
+): RealServer | undefined {
   const memories = slot(kernel, 'ipvs-connections', () => new Map<string, Memory>());
   const key = virtualServerKey(virtual);
   const memory = memories.get(key) ?? { turn: 0, clients: new Map() };
@@ -42,7 +54,10 @@ export function chooseServer({ kernel }: Machine, virtual: VirtualServer, client
   return server;
 }
 
-/** Simplified: connections end at once and all weights are 1, so the schedulers that count connections take turns, as `rr` does. */
+/**
+ * Simplified: connections end at once and all weights are 1, so the schedulers that count connections take turns, as
+ * `rr` does.
+ */
 function draw({ scheduler, address }: VirtualServer, client: string, memory: Memory): number {
   if (scheduler === 'sh' || scheduler === 'mh') return hashOf(client);
   return scheduler === 'dh' || scheduler.startsWith('lblc') ? hashOf(address) : memory.turn++;

@@ -1,4 +1,5 @@
-// The interface of the simulator, for the code that composes, runs, observes and breaks a simulation. kernel.ts implements it.
+// The interface of the simulator, for the code that composes, runs, observes and breaks a simulation. kernel.ts
+// implements it.
 import type { Calendar } from './calendar.ts';
 import type { LinkDefect, Links } from './links.ts';
 import type { Machine } from './machine.ts';
@@ -52,7 +53,8 @@ export interface Kernel extends Now {
   /** Asks a process to end, like SIGTERM. False when it was not running. */
   terminate(name: string, cause?: Context): boolean;
   /**
-   * Starts an ended process again. Only its machine's disk and kernel state remain. False when it runs, does not exist or is supervised.
+   * Starts an ended process again. Only its machine's disk and kernel state remain. False when it runs, does not exist
+   * or is supervised.
    */
   restart(name: string, cause?: Context): boolean;
   /** Stops a process like SIGSTOP: its timers and messages wait. False when it does not run, or is paused. */
@@ -74,8 +76,8 @@ export interface Kernel extends Now {
   /** Connects a machine with all others, or with none. */
   setPlugged(machine: Machine, plugged: boolean): void;
   /**
-   * Ends everything on a machine at once, as when its power fails. Only its disk remains. False when it is off. `causeOf` returns the
-   * step that ends a running process.
+   * Ends everything on a machine at once, as when its power fails. Only its disk remains. False when it is off.
+   * `causeOf` returns the step that ends a running process.
    */
   switchOff(machine: Machine, causeOf?: (process: string) => Context): boolean;
   /** Starts all processes of a machine that is off. False when it is on. */

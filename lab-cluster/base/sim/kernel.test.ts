@@ -1,4 +1,5 @@
-// Tests the simulation kernel: the order of events, killed processes, network faults, and equal histories from equal seeds.
+// Tests the simulation kernel: the order of events, killed processes, network faults, and equal histories from equal
+// seeds.
 import { describe, expect, test } from 'vitest';
 import { createKernel, type Kernel } from './kernel.ts';
 import type { CallResult, Context, Sim } from './sim.ts';

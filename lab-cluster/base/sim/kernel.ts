@@ -103,7 +103,14 @@ class KernelState implements Kernel {
     const known = this.#processes.get(spec.name);
     const isNext = known?.life === undefined && known?.spec.onEnd !== undefined;
     invariant(known === undefined || isNext, () => `two processes named ${spec.name}`);
-    const entry: ProcessEntry = { spec, machine, life: undefined, lives: known?.lives ?? 0, changesUs: [], endedBy: undefined };
+    const entry: ProcessEntry = {
+      spec,
+      machine,
+      life: undefined,
+      lives: known?.lives ?? 0,
+      changesUs: [],
+      endedBy: undefined,
+    };
     this.#processes.set(spec.name, entry);
     if (spec.isWanted?.() !== false) this.#begin(entry, cause);
     entry.changesUs.length = 0;
@@ -173,7 +180,13 @@ class KernelState implements Kernel {
 
   restart(name: string, cause: Context = OUTSIDE): boolean {
     const entry = this.#processes.get(name);
-    if (entry === undefined || entry.life !== undefined || entry.spec.onEnd !== undefined || this.#off.has(entry.machine)) return false;
+    if (
+      entry === undefined ||
+      entry.life !== undefined ||
+      entry.spec.onEnd !== undefined ||
+      this.#off.has(entry.machine)
+    )
+      return false;
     this.#begin(entry, cause);
     this.settle();
     return true;
@@ -377,7 +390,10 @@ class KernelState implements Kernel {
     this.#ready.push({ run: () => life.alive && entry.spec.run(this.#sim(life, life.name, streamName)) });
   }
 
-  /** Each start of a process has a new random stream. Otherwise the process would generate the same names and uids again. */
+  /**
+   * Each start of a process has a new random stream. Otherwise the process would generate the same names and uids
+   * again.
+   */
   #newStream(process: string): string {
     const starts = (this.#starts.get(process) ?? 0) + 1;
     this.#starts.set(process, starts);
@@ -410,7 +426,8 @@ class KernelState implements Kernel {
       clock: new ProcessClock(this, this.#queue, life),
       net: {
         listen: (address, serve, onlyFrom) => this.#network.listen(life, address, serve, onlyFrom),
-        call: (address, request, ctx, timeoutMs) => this.#network.call(life, latencyRng, address, request, ctx, timeoutMs),
+        call: (address, request, ctx, timeoutMs) =>
+          this.#network.call(life, latencyRng, address, request, ctx, timeoutMs),
         stream: (address, request, ctx, handlers) =>
           this.#network.stream(life, latencyRng, address, request, ctx, handlers as StreamHandlers<unknown, unknown>),
       },

@@ -1,4 +1,5 @@
-// Who acts in a span, and how. Thousands of spans have the same component, machine and verb, so they share one record of these.
+// Who acts in a span, and how. Thousands of spans have the same component, machine and verb, so they share one record
+// of these.
 import { hashText } from '../text/hash-text.ts';
 import type { SpanEnd } from './sim.ts';
 
@@ -33,7 +34,13 @@ export class Lane {
 
   #add(verb: string): Activity {
     const component = this.#component;
-    const activity = { component, host: this.#host, verb, hash: hashText(component) ^ hashText(verb), lastEnd: undefined };
+    const activity = {
+      component,
+      host: this.#host,
+      verb,
+      hash: hashText(component) ^ hashText(verb),
+      lastEnd: undefined,
+    };
     if (this.#activities.size >= VERB_LIMIT) this.#activities.clear();
     this.#activities.set(verb, activity);
     return activity;

@@ -1,5 +1,5 @@
-// Remembers which span last changed something that has no revision. The work that reads it names that span as a further cause.
-// No decision may depend on these records, because a real component does not have them.
+// Remembers which span last changed something that has no revision. The work that reads it names that span as a further
+// cause. No decision may depend on these records, because a real component does not have them.
 import { alongWith } from './further-causes.ts';
 import { slot } from './machine.ts';
 import type { Context, Sim, SpanId } from './sim.ts';
@@ -18,7 +18,10 @@ type Changed =
   | 'changed name'
   /** The UID of a pod whose programs have read a changed file, or got an answer that they lacked before. */
   | 'new input'
-  /** The UID of a pod whose programs have read a refreshed file. Instead of a span, it has the revision of the file's source. */
+  /**
+   * The UID of a pod whose programs have read a refreshed file. Instead of a span, it has the revision of the file's
+   * source.
+   */
   | 'read revision'
   /** The UID of a pod whose latest write to a file came from a user's command. */
   | 'written file'
@@ -47,7 +50,10 @@ export function lastChange({ surroundings }: World, what: Changed, key: Key): Sp
 
 /** For work whose cause is older than the repair of its process or machine, so that it had to wait for the repair. */
 export function afterRepair(sim: Sim, ctx: Context): Context {
-  const repair = Math.max(lastChange(sim, 'repaired fault', sim.machine.name) ?? 0, lastChange(sim, 'repaired fault', sim.name) ?? 0);
+  const repair = Math.max(
+    lastChange(sim, 'repaired fault', sim.machine.name) ?? 0,
+    lastChange(sim, 'repaired fault', sim.name) ?? 0,
+  );
   // Background spans have odd numbers, and count separately.
   return repair > ctx.span && ctx.span % 2 === 0 ? alongWith(ctx, repair) : ctx;
 }

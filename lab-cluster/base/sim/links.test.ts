@@ -14,7 +14,9 @@ test.each<[Omit<LinkDefect, 'machine'>, number, string]>([
   const links = new Links(() => nowUs);
   links.add({ machine: 'a', ...defect });
   nowUs += laterUs;
-  expect(['aa', 'ab', 'ba', 'ac', 'ca', 'bc'].filter(([from = '', to = '']) => links.blocks(from, to)).join(' ')).toBe(blocked);
+  expect(['aa', 'ab', 'ba', 'ac', 'ca', 'bc'].filter(([from = '', to = '']) => links.blocks(from, to)).join(' ')).toBe(
+    blocked,
+  );
 });
 
 test.each([

@@ -58,7 +58,8 @@ export class Links {
   lateUs(a: string, b: string, rng: Rng): Micros {
     let lateUs = this.#between(a, b).reduce((sum, { delayUs = 0 }) => sum + delayUs, 0);
     const loss = this.loss(a, b);
-    for (let lost = 0; loss > 0 && lost < MAX_RETRANSMISSIONS && rng.unit() < loss; lost++) lateUs += RETRANSMISSION_US << lost;
+    for (let lost = 0; loss > 0 && lost < MAX_RETRANSMISSIONS && rng.unit() < loss; lost++)
+      lateUs += RETRANSMISSION_US << lost;
     return lateUs;
   }
 

@@ -1,4 +1,5 @@
-// A simulated machine, with the state that outlives its processes. The disk survives a reboot, the kernel state does not.
+// A simulated machine, with the state that outlives its processes. The disk survives a reboot, the kernel state does
+// not.
 
 export interface Machine {
   readonly name: string;

@@ -13,7 +13,12 @@ const packet: Packet = {
 };
 
 function host(...draws: number[]): RuleHost {
-  return { isLocal: (address) => address === '10.0.1.1', state: 'NEW', outgoingAddress: '10.0.1.1', draw: () => draws.shift() ?? 0 };
+  return {
+    isLocal: (address) => address === '10.0.1.1',
+    state: 'NEW',
+    outgoingAddress: '10.0.1.1',
+    draw: () => draws.shift() ?? 0,
+  };
 }
 
 function nat(...chains: readonly Chain[]): Ruleset {
@@ -34,10 +39,20 @@ describe('a rule', () => {
     ['does not match another port', { matches: [{ kind: 'port', destinationPort: 81 }] }, false],
     ['does not match an address of another machine as local', { matches: [{ kind: 'local', side: 'dst' }] }, false],
     ['matches the first packet of a connection', { matches: [{ kind: 'conntrack', states: ['NEW'] }] }, true],
-    ['matches a missing mark when negated', { matches: [{ kind: 'mark', value: 0x4000, mask: 0x4000, negated: true }] }, true],
+    [
+      'matches a missing mark when negated',
+      { matches: [{ kind: 'mark', value: 0x4000, mask: 0x4000, negated: true }] },
+      true,
+    ],
   ];
   test.each(cases)('%s', (_, rule, matched) => {
-    const verdict = evaluate(nat({ name: 'PREROUTING', rules: [{ ...rule, target: toAlpha }] }), 'nat', 'PREROUTING', packet, host());
+    const verdict = evaluate(
+      nat({ name: 'PREROUTING', rules: [{ ...rule, target: toAlpha }] }),
+      'nat',
+      'PREROUTING',
+      packet,
+      host(),
+    );
     expect(verdict.packet.destination === '10.244.2.2').toBe(matched);
     expect(verdict.tried[0]?.matched).toBe(matched);
   });
@@ -48,7 +63,13 @@ test('records the random number of each rule that matches at random', () => {
     { matches: [{ kind: 'random', probability: 0.5 }], target: accept },
     { matches: [{ kind: 'random', probability: 0.5 }], target: toAlpha },
   ];
-  const { tried, packet: after } = evaluate(nat({ name: 'PREROUTING', rules }), 'nat', 'PREROUTING', packet, host(0.7, 0.2));
+  const { tried, packet: after } = evaluate(
+    nat({ name: 'PREROUTING', rules }),
+    'nat',
+    'PREROUTING',
+    packet,
+    host(0.7, 0.2),
+  );
   expect(tried.map(({ matched, drawn }) => [matched, drawn])).toEqual([
     [false, 0.7],
     [true, 0.2],

@@ -1,6 +1,18 @@
-// Follows one packet through the chains of one table, rule by rule, like the Linux kernel. The caller supplies random numbers.
+// Follows one packet through the chains of one table, rule by rule, like the Linux kernel. The caller supplies random
+// numbers.
 import { isInRange } from './address.ts';
-import type { AddressSet, Chain, ConnectionState, Match, PacketProtocol, Rule, Ruleset, TableName, Target, Verdict } from './netfilter.ts';
+import type {
+  AddressSet,
+  Chain,
+  ConnectionState,
+  Match,
+  PacketProtocol,
+  Rule,
+  Ruleset,
+  TableName,
+  Target,
+  Verdict,
+} from './netfilter.ts';
 
 export interface Packet {
   readonly protocol: PacketProtocol;
@@ -51,11 +63,20 @@ export interface TableVerdict {
 const FIRST_PORT = 1024;
 const PORT_COUNT = 65536 - FIRST_PORT;
 
-/** Limit for nested jumps. Deeper nesting means that the rules jump in a circle, which is a bug in the component that wrote them. */
+/**
+ * Limit for nested jumps. Deeper nesting means that the rules jump in a circle, which is a bug in the component that
+ * wrote them.
+ */
 const MAX_DEPTH = 32;
 
 /** Runs the packet through a built-in chain. A missing chain accepts it. */
-export function evaluate(ruleset: Ruleset, table: TableName, chain: string, packet: Packet, host: RuleHost): TableVerdict {
+export function evaluate(
+  ruleset: Ruleset,
+  table: TableName,
+  chain: string,
+  packet: Packet,
+  host: RuleHost,
+): TableVerdict {
   const walk = new TableWalk(ruleset[table] ?? new Map(), packet, host);
   const verdict = walk.chain(chain, 0);
   return { verdict: verdict === 'return' ? 'accept' : verdict, packet: walk.packet, tried: walk.tried };
@@ -97,7 +118,12 @@ class TableWalk {
         : target.map.verdicts.get(target.map.by === 'port' ? key : `${destination} . ${key}`);
     const last = this.tried.pop();
     if (last !== undefined)
-      this.tried.push({ ...last, ...(verdict && { verdict }), ...(drawn === undefined ? {} : { drawn }), matched: verdict !== undefined });
+      this.tried.push({
+        ...last,
+        ...(verdict && { verdict }),
+        ...(drawn === undefined ? {} : { drawn }),
+        matched: verdict !== undefined,
+      });
     return verdict?.target;
   }
 
@@ -120,7 +146,9 @@ class TableWalk {
         this.packet = { ...this.packet, destination: target.address, destinationPort: target.port };
         return 'accept';
       case 'masquerade': {
-        const sourcePort = target.randomPort ? FIRST_PORT + Math.floor(this.#host.draw() * PORT_COUNT) : this.packet.sourcePort;
+        const sourcePort = target.randomPort
+          ? FIRST_PORT + Math.floor(this.#host.draw() * PORT_COUNT)
+          : this.packet.sourcePort;
         this.packet = { ...this.packet, source: this.#host.outgoingAddress, sourcePort };
         return 'accept';
       }
@@ -142,8 +170,12 @@ class TableWalk {
   #header(rule: Rule): boolean {
     const { protocol, source, destination } = this.packet;
     if (rule.protocol !== undefined && rule.protocol !== protocol) return false;
-    if (rule.source !== undefined && isInRange(source, rule.source.range) === (rule.source.negated ?? false)) return false;
-    return rule.destination === undefined || isInRange(destination, rule.destination.range) !== (rule.destination.negated ?? false);
+    if (rule.source !== undefined && isInRange(source, rule.source.range) === (rule.source.negated ?? false))
+      return false;
+    return (
+      rule.destination === undefined ||
+      isInRange(destination, rule.destination.range) !== (rule.destination.negated ?? false)
+    );
   }
 
   #match(match: Match, drawn: number[]): boolean {
@@ -156,7 +188,11 @@ class TableWalk {
       case 'set': {
         const { protocol, destinationPort, sourcePort, source, destination } = this.packet;
         const [address, port] = match.side === 'src' ? [source, sourcePort] : [destination, destinationPort];
-        const isIn = isInSet(match.set, match.by === 'port' ? '' : address, match.by === undefined ? '' : `,${protocol}:${port}`);
+        const isIn = isInSet(
+          match.set,
+          match.by === 'port' ? '' : address,
+          match.by === undefined ? '' : `,${protocol}:${port}`,
+        );
         return isIn !== (match.negated ?? false);
       }
       case 'recent': {

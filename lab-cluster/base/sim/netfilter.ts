@@ -29,7 +29,10 @@ export type Match =
     }
   /** `-m recent`: with `seconds`, the sender was added to the list that recently. Without, adds it and matches. */
   | { readonly kind: 'recent'; readonly list: string; readonly seconds?: number }
-  /** `-m addrtype --dst-type LOCAL`: the address belongs to this machine. `isPrimary`: it is the one that other machines use. */
+  /**
+   * `-m addrtype --dst-type LOCAL`: the address belongs to this machine. `isPrimary`: it is the one that other machines
+   * use.
+   */
   | { readonly kind: 'local'; readonly side: 'src' | 'dst'; readonly isPrimary?: boolean }
   /** `-m nfacct`: counts the packet, and always matches. */
   | { readonly kind: 'counter'; readonly name: string }
@@ -69,7 +72,14 @@ export type Target =
 
 /** Why kube-proxy wrote a rule. A real rule has this only in its comment. */
 export interface RulePurpose {
-  readonly type: 'cluster IP' | 'external IP' | 'loadbalancer IP' | 'node port' | 'endpoint' | 'no endpoints' | 'no local endpoints';
+  readonly type:
+    | 'cluster IP'
+    | 'external IP'
+    | 'loadbalancer IP'
+    | 'node port'
+    | 'endpoint'
+    | 'no endpoints'
+    | 'no local endpoints';
   /** `service` is `namespace/name`, and `text` adds the name of the port. */
   readonly name: { readonly service: string; readonly uid: string; readonly text: string };
 }
@@ -108,8 +118,8 @@ export interface Chain {
 }
 
 /**
- * The value of the slot `netfilter` in a machine's kernel state. The maps may compute a chain when it is first read. The chains of the
- * kernel's hooks have the names that iptables gives them.
+ * The value of the slot `netfilter` in a machine's kernel state. The maps may compute a chain when it is first read.
+ * The chains of the kernel's hooks have the names that iptables gives them.
  */
 export interface Ruleset {
   /** The program that lists the rules. Absent: iptables. */

@@ -1,4 +1,5 @@
-// Tests streams and calls between processes: their order, their ends, and what cuts, pauses and power failures do to them.
+// Tests streams and calls between processes: their order, their ends, and what cuts, pauses and power failures do to
+// them.
 import { describe, expect, test } from 'vitest';
 import { Backend } from './backend.ts';
 import { createKernel } from './kernel.ts';
@@ -72,7 +73,12 @@ describe('a stream', () => {
     const pair = new Pair();
     pair.open();
     const { exchange } = pair;
-    expect([exchange.from, exchange.fromAddress, exchange.request, exchange.open]).toEqual(['client/a', '10.0.0.1', 'request', true]);
+    expect([exchange.from, exchange.fromAddress, exchange.request, exchange.open]).toEqual([
+      'client/a',
+      '10.0.0.1',
+      'request',
+      true,
+    ]);
     expect([...pair.kernel.exchanges()].map(({ address }) => address)).toEqual(['server:1']);
     exchange.reply('ok', CTX);
     for (const number of NUMBERS) exchange.send(number, CTX);
@@ -125,7 +131,11 @@ describe('a stream', () => {
 
   test('is refused by a machine that has started again without its server', () => {
     const pair = new Pair();
-    pair.kernel.start(pair.there, { name: 'container', run: (sim) => sim.net.listen('container:1', () => {}), onEnd: () => {} });
+    pair.kernel.start(pair.there, {
+      name: 'container',
+      run: (sim) => sim.net.listen('container:1', () => {}),
+      onEnd: () => {},
+    });
     pair.kernel.switchOff(pair.there);
     pair.kernel.switchOn(pair.there);
     pair.stream('container:1');

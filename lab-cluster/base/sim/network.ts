@@ -1,9 +1,21 @@
-// The simulated network between processes: it delays messages, holds them while a link is cut, and ends the exchanges of dead processes.
+// The simulated network between processes: it delays messages, holds them while a link is cut, and ends the exchanges
+// of dead processes.
 import { type Ends, ExchangeState, type ExchangeNetwork } from './exchange.ts';
 import { type LinkDefect, Links } from './links.ts';
 import type { Machine } from './machine.ts';
 import type { Life } from './process.ts';
-import type { Callers, CallResult, Context, Exchange, Micros, NetFault, Rng, StreamHandlers, Task, Timer } from './sim.ts';
+import type {
+  Callers,
+  CallResult,
+  Context,
+  Exchange,
+  Micros,
+  NetFault,
+  Rng,
+  StreamHandlers,
+  Task,
+  Timer,
+} from './sim.ts';
 
 /** What the network needs of the kernel. */
 export interface NetKernel {
@@ -66,8 +78,8 @@ export class Network implements ExchangeNetwork {
   }
 
   /**
-   * Ends what a process without power had asked for. Nobody tells its own clients: their requests time out, as those to a machine
-   * without a network connection do.
+   * Ends what a process without power had asked for. Nobody tells its own clients: their requests time out, as those to
+   * a machine without a network connection do.
    */
   lostPower(life: Life): void {
     for (const exchange of [...this.#open]) if (exchange.ends.client === life) exchange.clientDied();
@@ -114,13 +126,20 @@ export class Network implements ExchangeNetwork {
     return !this.#blocks(a, b) && !this.#blocks(b, a);
   }
 
-  *call<Response>(life: Life, rng: Rng, address: string, request: unknown, ctx: Context, timeoutMs?: number): Task<CallResult<Response>> {
+  *call<Response>(
+    life: Life,
+    rng: Rng,
+    address: string,
+    request: unknown,
+    ctx: Context,
+    timeoutMs?: number,
+  ): Task<CallResult<Response>> {
     const result = yield (resume) => {
       const call = new UnaryCall(resume, timeoutMs ?? DEFAULT_TIMEOUT_MS);
       const exchange = this.stream(life, rng, address, request, ctx, call);
       call.exchange = exchange;
-      // Most calls need no timer, because a server answers or dies. Start one if the caller asked for it or no answer may come.
-      // `startTimeouts` starts the timers of calls that are already under way.
+      // Most calls need no timer, because a server answers or dies. Start one if the caller asked for it or no answer
+      // may come. `startTimeouts` starts the timers of calls that are already under way.
       if (timeoutMs !== undefined || this.#isUnreliable(exchange.ends)) call.arm(this.#kernel);
     };
     return result as CallResult<Response>;
@@ -139,7 +158,8 @@ export class Network implements ExchangeNetwork {
     const exchange = new ExchangeState(this, ends, request, ctx, handlers);
     this.#open.add(exchange);
     exchange.begin();
-    if (!(handlers instanceof UnaryCall) && this.#isSilent(ends)) this.#giveUpLater(exchange, DEFAULT_TIMEOUT_MS * 1000);
+    if (!(handlers instanceof UnaryCall) && this.#isSilent(ends))
+      this.#giveUpLater(exchange, DEFAULT_TIMEOUT_MS * 1000);
     return exchange;
   }
 
@@ -176,7 +196,11 @@ export class Network implements ExchangeNetwork {
     // Nobody will receive it.
     if (to?.alive === false) return;
     // On a slow link, earlier messages may still be under way when it is restored.
-    this.#held.push({ ends, to, send: () => this.#kernel.at(Math.max(atUs, this.#kernel.now() + REMOTE_US), to, background, act) });
+    this.#held.push({
+      ends,
+      to,
+      send: () => this.#kernel.at(Math.max(atUs, this.#kernel.now() + REMOTE_US), to, background, act),
+    });
   }
 
   /** For the exchanges whose messages may no longer arrive, or whose server is paused. */
@@ -208,7 +232,9 @@ export class Network implements ExchangeNetwork {
   #isUnreliable(ends: Ends): boolean {
     const { client, server } = ends;
     if (this.#isSilent(ends)) return true;
-    return !this.links.areSound && server !== undefined && this.links.loss(client.machine.name, server.machine.name) > 0;
+    return (
+      !this.links.areSound && server !== undefined && this.links.loss(client.machine.name, server.machine.name) > 0
+    );
   }
 
   #giveUpLater(exchange: ExchangeState, afterUs: Micros): void {
@@ -255,10 +281,15 @@ class UnaryCall implements StreamHandlers<unknown, unknown> {
   arm(kernel: NetKernel): void {
     const { exchange } = this;
     if (exchange === undefined || this.#timer !== undefined) return;
-    this.#timer = kernel.at(kernel.now() + this.#timeoutMs * 1000, exchange.ends.client, exchange.ctx.background, () => {
-      exchange.cancel();
-      this.#settle({ ok: false, fault: 'timeout' });
-    });
+    this.#timer = kernel.at(
+      kernel.now() + this.#timeoutMs * 1000,
+      exchange.ends.client,
+      exchange.ctx.background,
+      () => {
+        exchange.cancel();
+        this.#settle({ ok: false, fault: 'timeout' });
+      },
+    );
   }
 
   #settle(outcome: CallResult<unknown>): void {
@@ -269,7 +300,9 @@ class UnaryCall implements StreamHandlers<unknown, unknown> {
 
 /** The name `kubelet` also allows `kubelet/node-1`. */
 function isAllowed(callers: Callers, { name: caller, machine }: Life): boolean {
-  return typeof callers === 'function' ? callers(machine) : callers.some((name) => caller === name || caller.startsWith(`${name}/`));
+  return typeof callers === 'function'
+    ? callers(machine)
+    : callers.some((name) => caller === name || caller.startsWith(`${name}/`));
 }
 
 function isDeadOn(machine: Machine, life: Life | undefined): boolean {

@@ -1,5 +1,16 @@
 // Prints packet rules as `nft list ruleset` does.
-import type { AddressMatch, AddressSet, Chain, Match, Protocol, Rule, Ruleset, Target, Verdict, VerdictMap } from './netfilter.ts';
+import type {
+  AddressMatch,
+  AddressSet,
+  Chain,
+  Match,
+  Protocol,
+  Rule,
+  Ruleset,
+  Target,
+  Verdict,
+  VerdictMap,
+} from './netfilter.ts';
 
 /** The kernel's hooks, with the names, types and priorities of kube-proxy's base chains. */
 const HOOKS: Readonly<Record<string, string>> = {
@@ -31,7 +42,14 @@ export function nftText(ruleset: Ruleset, address: string): string {
       for (const rule of chain.rules) noteNames(named, rule);
       const hook = HOOKS[`${table} ${name}`];
       if (hook === undefined) others.push(...chainLines(name, chain));
-      else hooks.push(...chainLines(hook.slice(0, hook.indexOf(' ')), chain, `${hook.slice(hook.indexOf(' ') + 1)}; policy accept;`));
+      else
+        hooks.push(
+          ...chainLines(
+            hook.slice(0, hook.indexOf(' ')),
+            chain,
+            `${hook.slice(hook.indexOf(' ') + 1)}; policy accept;`,
+          ),
+        );
     }
   }
   const sets = [...named.sets.values()].flatMap((set) => setLines(set.name, 'Active ClusterIPs', [...set.members]));
@@ -127,9 +145,13 @@ function matchText(match: Match, protocol: Protocol = 'tcp'): readonly string[] 
     case 'counter':
       return [];
     case 'port':
-      return match.destinationPort === undefined ? [`meta l4proto ${protocol}`] : [`${protocol} dport ${match.destinationPort}`];
+      return match.destinationPort === undefined
+        ? [`meta l4proto ${protocol}`]
+        : [`${protocol} dport ${match.destinationPort}`];
     case 'set':
-      return [`ip ${match.side === 'src' ? 'saddr' : 'daddr'} ${match.negated === true ? '!= ' : ''}${setText(match.set)}`];
+      return [
+        `ip ${match.side === 'src' ? 'saddr' : 'daddr'} ${match.negated === true ? '!= ' : ''}${setText(match.set)}`,
+      ];
     case 'recent':
       return [match.seconds === undefined ? `update @${match.list} { ip saddr }` : `ip saddr @${match.list}`];
     case 'local':

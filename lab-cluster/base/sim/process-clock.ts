@@ -1,4 +1,5 @@
-// The clock of one run of a process. It is a class, because V8 reads getters of object literals slowly, and all code reads the time.
+// The clock of one run of a process. It is a class, because V8 reads getters of object literals slowly, and all code
+// reads the time.
 import type { Calendar } from './calendar.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Machine } from './machine.ts';

@@ -25,19 +25,33 @@ describe('a process', () => {
   test('ends once and restarts once, with their causes', () => {
     const { kernel, machine, sim, sims } = started();
     kernel.runUntil(5);
-    expect([kernel.restart('p'), kernel.kill('p', CAUSE), kernel.kill('p'), kernel.kill('q'), kernel.pause('p')]).toEqual([
+    expect([
+      kernel.restart('p'),
+      kernel.kill('p', CAUSE),
+      kernel.kill('p'),
+      kernel.kill('q'),
+      kernel.pause('p'),
+    ]).toEqual([false, true, false, false, false]);
+    expect([sim.isAlive(), sim.endedUs(), sim.trace.endOf('p'), kernel.isRunning('p')]).toEqual([
       false,
-      true,
-      false,
-      false,
+      5,
+      CAUSE,
       false,
     ]);
-    expect([sim.isAlive(), sim.endedUs(), sim.trace.endOf('p'), kernel.isRunning('p')]).toEqual([false, 5, CAUSE, false]);
     sim.clock.after(1, false, () => {});
     expect([kernel.idle, kernel.restart('q'), kernel.restart('p', CAUSE)]).toEqual([true, false, true]);
     expect([sims[1]?.startedBy, sim.trace.endOf('p')]).toEqual([CAUSE, undefined]);
     expect(kernel.processes()).toEqual([
-      { name: 'p', machine, up: true, isPaused: false, startedUs: 5, restarts: 1, changesUs: [5, 5], isSupervised: false },
+      {
+        name: 'p',
+        machine,
+        up: true,
+        isPaused: false,
+        startedUs: 5,
+        restarts: 1,
+        changesUs: [5, 5],
+        isSupervised: false,
+      },
     ]);
   });
 
@@ -81,7 +95,11 @@ describe('a process', () => {
     sim.clock.after(1, false, note('timer'));
     const cancelled = sim.clock.after(2, false, note('cancelled'));
     const input = kernel.input('pause', 'p', (ctx) => (kernel.pause('p') ? ctx : undefined));
-    expect([kernel.pause('p'), kernel.processes()[0]?.isPaused, sim.trace.cutOf('p')]).toEqual([false, true, { ...input, span: 2 }]);
+    expect([kernel.pause('p'), kernel.processes()[0]?.isPaused, sim.trace.cutOf('p')]).toEqual([
+      false,
+      true,
+      { ...input, span: 2 },
+    ]);
     kernel.runUntil(5);
     cancelled.cancel();
     kernel.terminate('p');
@@ -91,7 +109,12 @@ describe('a process', () => {
       })(),
     );
     kernel.settle();
-    expect([log.length, kernel.resume('p'), kernel.resume('p'), sim.trace.cutOf('p')]).toEqual([0, true, false, undefined]);
+    expect([log.length, kernel.resume('p'), kernel.resume('p'), sim.trace.cutOf('p')]).toEqual([
+      0,
+      true,
+      false,
+      undefined,
+    ]);
     kernel.runUntil(9);
     expect(log).toEqual(['5 timer', '5 signal', '5 task']);
   });
@@ -113,8 +136,14 @@ describe('a machine', () => {
     setDiskCondition(machine, { isFull: true });
     setDiskCondition(machine, { syncDelayUs: 5 });
     setHealthChecks(machine, new Map([[30000, 2]]));
-    expect([slot(machine.disk, 'a', () => 1), healthChecksOf(machine).get(30000), kernel.unchangedUs(machine)]).toEqual([1, 2, Infinity]);
-    expect([kernel.switchOn(machine), kernel.switchOff(machine, () => CAUSE), kernel.switchOff(machine)]).toEqual([false, true, false]);
+    expect([slot(machine.disk, 'a', () => 1), healthChecksOf(machine).get(30000), kernel.unchangedUs(machine)]).toEqual(
+      [1, 2, Infinity],
+    );
+    expect([kernel.switchOn(machine), kernel.switchOff(machine, () => CAUSE), kernel.switchOff(machine)]).toEqual([
+      false,
+      true,
+      false,
+    ]);
     kernel.runUntil(7);
     expect([kernel.isOn(machine), kernel.restart('p'), kernel.unchangedUs(machine), sim.trace.endOf('p')]).toEqual([
       false,
@@ -122,7 +151,12 @@ describe('a machine', () => {
       7,
       CAUSE,
     ]);
-    expect([kernel.switchOn(machine), sims.length, bootsOf(machine), kernel.unchangedUs(machine)]).toEqual([true, 2, 2, 0]);
+    expect([kernel.switchOn(machine), sims.length, bootsOf(machine), kernel.unchangedUs(machine)]).toEqual([
+      true,
+      2,
+      2,
+      0,
+    ]);
     expect([slot(machine.disk, 'a', () => 2), healthChecksOf(machine).size]).toEqual([1, 0]);
     expect(diskCondition(machine)).toEqual({ syncDelayUs: 5, isFull: true, tearsAtCrash: false, isCorrupt: false });
   });
@@ -130,7 +164,11 @@ describe('a machine', () => {
   test('connects to others only while it is on and plugged in', () => {
     const { kernel, machine, sim } = started();
     const other = kernel.machine('other', '10.0.0.2');
-    const state = (): readonly boolean[] => [kernel.connects(other, machine), kernel.connects(machine, machine), kernel.isPlugged(machine)];
+    const state = (): readonly boolean[] => [
+      kernel.connects(other, machine),
+      kernel.connects(machine, machine),
+      kernel.isPlugged(machine),
+    ];
     kernel.input('unplug', 'm', () => kernel.setPlugged(machine, false));
     kernel.switchOff(machine);
     kernel.switchOn(machine);
@@ -151,7 +189,11 @@ describe('a machine', () => {
     const other = kernel.machine('other', '10.0.0.2');
     kernel.start(other, { name: 'q', run: () => {} });
     kernel.remove(machine);
-    expect([kernel.machines, kernel.processes().map(({ name, up }) => [name, up]), sim.isAlive()]).toEqual([[other], [['q', true]], false]);
+    expect([kernel.machines, kernel.processes().map(({ name, up }) => [name, up]), sim.isAlive()]).toEqual([
+      [other],
+      [['q', true]],
+      false,
+    ]);
   });
 
   test('with a shifted clock writes and reads other dates from then on', () => {
@@ -160,7 +202,10 @@ describe('a machine', () => {
     kernel.shiftClock(machine, -60);
     const { calendar, timestamp } = sim.clock;
     expect([timestamp, calendar.timestamp(9_999_999)]).toEqual(['2025-12-31T23:59:10Z', '2026-01-01T00:00:09Z']);
-    expect([calendar.instantOf('2025-12-31T23:59:10.250000Z'), calendar.instantOf('never')]).toEqual([10_250_000, Number.NaN]);
+    expect([calendar.instantOf('2025-12-31T23:59:10.250000Z'), calendar.instantOf('never')]).toEqual([
+      10_250_000,
+      Number.NaN,
+    ]);
     expect(kernel.calendarOf(kernel.machine('other', '10.0.0.2'))).toBe(kernel.calendar);
     kernel.shiftClock(machine, 0);
     expect(sim.clock.timestamp).toBe('2026-01-01T00:00:10Z');

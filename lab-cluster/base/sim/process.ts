@@ -1,4 +1,5 @@
-// A process on a simulated machine, and how its tasks run. When a process ends, its tasks, timers and exchanges end too.
+// A process on a simulated machine, and how its tasks run. When a process ends, its tasks, timers and exchanges end
+// too.
 import type { Owner, Postponed } from './event-queue.ts';
 import type { Machine } from './machine.ts';
 import type { Context, Micros, Sim, Task } from './sim.ts';
@@ -11,8 +12,8 @@ export interface ProcessSpec {
   /** Whether it starts at once, and when its machine is switched on. Default: always. */
   readonly isWanted?: () => boolean;
   /**
-   * Present if something inside the cluster starts the process again, such as a container runtime. The kernel then never does it, and
-   * calls this when the process ends while its machine is on.
+   * Present if something inside the cluster starts the process again, such as a container runtime. The kernel then
+   * never does it, and calls this when the process ends while its machine is on.
    */
   readonly onEnd?: (cause: Context) => void;
 }
@@ -74,7 +75,8 @@ class RunningTask implements Runnable {
 
   run(): void {
     if (!this.#life.alive) return;
-    if (this.#life.postponed !== undefined) return void this.#life.postponed.push({ background: true, act: () => this.#later(this) });
+    if (this.#life.postponed !== undefined)
+      return void this.#life.postponed.push({ background: true, act: () => this.#later(this) });
     const value = this.#value;
     this.#value = undefined;
     const step = this.#task.next(value);

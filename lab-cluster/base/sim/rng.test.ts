@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { createRng } from './rng.ts';
 
 test('a stream depends on its seed and its name', () => {
-  const [first, ...others] = [createRng(1, 'a'), createRng(1, 'a'), createRng(2, 'a'), createRng(1, 'b')].map((rng) => rng.uuid());
+  const [first, ...others] = [createRng(1, 'a'), createRng(1, 'a'), createRng(2, 'a'), createRng(1, 'b')].map((rng) =>
+    rng.uuid(),
+  );
   expect(others.map((other) => other === first)).toEqual([true, false, false]);
 });
 
@@ -13,7 +15,9 @@ test('values have the forms that Kubernetes uses', () => {
   expect(many(() => rng.below(3))).toEqual([0, 1, 2]);
   expect(many(() => Math.floor(rng.unit() * 2))).toEqual([0, 1]);
   expect(many(() => rng.suffix(1)).join('')).toBe('2456789bcdfghjklmnpqrstvwxz');
-  expect(many(() => rng.uuid()).filter((uuid) => !/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/.test(uuid))).toEqual(
-    [],
-  );
+  expect(
+    many(() => rng.uuid()).filter(
+      (uuid) => !/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/.test(uuid),
+    ),
+  ).toEqual([]);
 });

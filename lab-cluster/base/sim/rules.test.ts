@@ -2,7 +2,15 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { chainShares } from './chain-shares.ts';
-import { type Match, type Rule, ruleText, type Ruleset, type Target, type Verdict, type VerdictMap } from './netfilter.ts';
+import {
+  type Match,
+  type Rule,
+  ruleText,
+  type Ruleset,
+  type Target,
+  type Verdict,
+  type VerdictMap,
+} from './netfilter.ts';
 import { evaluate, type Packet, type RuleHost } from './netfilter-walk.ts';
 import { nftRuleText, nftText } from './nftables-text.ts';
 
@@ -20,7 +28,12 @@ const services: VerdictMap = {
     ['10.96.0.11 . tcp . 80', { comment: '', label: 'empty', target: { kind: 'drop' } }],
   ]),
 };
-const ports: VerdictMap = { name: 'ports', comment: 'by port', by: 'port', verdicts: new Map([['tcp . 80', goto('B')]]) };
+const ports: VerdictMap = {
+  name: 'ports',
+  comment: 'by port',
+  by: 'port',
+  verdicts: new Map([['tcp . 80', goto('B')]]),
+};
 
 test.each<[Rule, string, string]>([
   [{ ...when({ kind: 'port', destinationPort: 53 }), protocol: 'udp' }, '-p udp -m udp --dport 53', 'udp dport 53'],
@@ -31,9 +44,17 @@ test.each<[Rule, string, string]>([
     '! -s 10.0.0.0/8 -d 10.96.0.1/32',
     'ip daddr 10.96.0.1 ip saddr != 10.0.0.0/8',
   ],
-  [does({ kind: 'jump', chain: 'B' }, { kind: 'comment', text: 'a b' }), '-m comment --comment "a b" -j B', 'jump B comment "a b"'],
+  [
+    does({ kind: 'jump', chain: 'B' }, { kind: 'comment', text: 'a b' }),
+    '-m comment --comment "a b" -j B',
+    'jump B comment "a b"',
+  ],
   [when({ kind: 'set', set, side: 'src' }), '-m set --match-set ips src', 'ip saddr @ips'],
-  [when({ kind: 'recent', list: 'l' }), '-m recent --set --name l --mask 255.255.255.255 --rsource', 'update @l { ip saddr }'],
+  [
+    when({ kind: 'recent', list: 'l' }),
+    '-m recent --set --name l --mask 255.255.255.255 --rsource',
+    'update @l { ip saddr }',
+  ],
   [
     when({ kind: 'recent', list: 'l', seconds: 9 }),
     '-m recent --rcheck --seconds 9 --reap --name l --mask 255.255.255.255 --rsource',
@@ -42,7 +63,11 @@ test.each<[Rule, string, string]>([
   [when({ kind: 'local', side: 'src' }), '-m addrtype --src-type LOCAL', 'fib saddr type local'],
   [when({ kind: 'local', side: 'dst', isPrimary: true }), '-m addrtype --dst-type LOCAL', 'ip daddr @nodeport-ips'],
   [when({ kind: 'mark', value: 16, mask: 48 }), '-m mark --mark 0x10/0x30', 'meta mark & 0x00000030 == 0x00000010'],
-  [when({ kind: 'mark', value: 16, mask: 48, negated: true }), '-m mark ! --mark 0x10/0x30', 'meta mark & 0x00000030 != 0x00000010'],
+  [
+    when({ kind: 'mark', value: 16, mask: 48, negated: true }),
+    '-m mark ! --mark 0x10/0x30',
+    'meta mark & 0x00000030 != 0x00000010',
+  ],
   [
     when({ kind: 'conntrack', states: ['RELATED', 'ESTABLISHED'] }),
     '-m conntrack --ctstate RELATED,ESTABLISHED',
@@ -52,8 +77,16 @@ test.each<[Rule, string, string]>([
   [does({ kind: 'reject' }), '-j REJECT --reject-with icmp-port-unreachable', 'reject'],
   [does({ kind: 'return' }), '-j RETURN', 'return'],
   [does({ kind: 'accept' }), '-j ACCEPT', 'accept'],
-  [does({ kind: 'mark', value: 16, mask: 16 }), '-j MARK --set-xmark 0x10/0x10', 'meta mark set meta mark | 0x00000010'],
-  [does({ kind: 'dnat', address: '10.244.1.5', port: 80 }), '-j DNAT --to-destination 10.244.1.5:80', 'dnat to 10.244.1.5:80'],
+  [
+    does({ kind: 'mark', value: 16, mask: 16 }),
+    '-j MARK --set-xmark 0x10/0x10',
+    'meta mark set meta mark | 0x00000010',
+  ],
+  [
+    does({ kind: 'dnat', address: '10.244.1.5', port: 80 }),
+    '-j DNAT --to-destination 10.244.1.5:80',
+    'dnat to 10.244.1.5:80',
+  ],
   [does({ kind: 'masquerade', randomPort: true }), '-j MASQUERADE --random-fully', 'masquerade fully-random'],
   [does({ kind: 'masquerade', randomPort: false }), '-j MASQUERADE', 'masquerade'],
 ])('rule %# has the texts of iptables and nft', (rule, iptables, nft) => {
@@ -66,14 +99,23 @@ test('iptables prints ranges of ports, sets with ports, and negated states', () 
     { kind: 'set', set, side: 'dst', by: 'address-port' },
     { kind: 'conntrack', states: ['DNAT'], negated: true },
   );
-  expect(ruleText('A', rule)).toBe('-A A -m tcp --dport 1:9 -m set --match-set ips dst,dst -m conntrack ! --ctstate DNAT');
+  expect(ruleText('A', rule)).toBe(
+    '-A A -m tcp --dport 1:9 -m set --match-set ips dst,dst -m conntrack ! --ctstate DNAT',
+  );
 });
 
 test('nft lists sets, maps, hooks and other chains', async () => {
   const ruleset: Ruleset = {
     raw: chains({ OUTPUT: [when({ kind: 'set', set, side: 'dst', negated: true })] }),
     filter: new Map([
-      ['firewall', { name: 'firewall', comment: 'sources', rules: [when({ kind: 'set', set: ranges('10.0.0.0/8'), side: 'src' })] }],
+      [
+        'firewall',
+        {
+          name: 'firewall',
+          comment: 'sources',
+          rules: [when({ kind: 'set', set: ranges('10.0.0.0/8'), side: 'src' })],
+        },
+      ],
     ]),
     nat: chains({
       PREROUTING: [does({ kind: 'lookup', map: services }), does({ kind: 'lookup', map: ports })],
@@ -90,7 +132,9 @@ test('nft lists sets, maps, hooks and other chains', async () => {
       ],
     }),
   };
-  await expect(nftText(ruleset, '10.0.0.1')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'ruleset.nft'));
+  await expect(nftText(ruleset, '10.0.0.1')).toMatchFileSnapshot(
+    path.join(import.meta.dirname, 'testdata', 'ruleset.nft'),
+  );
 });
 
 test('each rule of a chain gets its share of what the earlier ones have left', () => {
@@ -116,10 +160,29 @@ test('each rule of a chain gets its share of what the earlier ones have left', (
   ]);
 });
 
-const PACKET: Packet = { protocol: 'tcp', source: '10.0.0.2', sourcePort: 999, destination: '10.96.0.10', destinationPort: 80, mark: 0 };
-const HOST: RuleHost = { isLocal: () => true, state: 'NEW', outgoingAddress: '', primaryAddress: '10.0.0.2', draw: () => 0.5 };
+const PACKET: Packet = {
+  protocol: 'tcp',
+  source: '10.0.0.2',
+  sourcePort: 999,
+  destination: '10.96.0.10',
+  destinationPort: 80,
+  mark: 0,
+};
+const HOST: RuleHost = {
+  isLocal: () => true,
+  state: 'NEW',
+  outgoingAddress: '',
+  primaryAddress: '10.0.0.2',
+  draw: () => 0.5,
+};
 const walk = (rules: readonly Rule[], host = HOST, packet = PACKET) =>
-  evaluate({ nat: new Map(), filter: chains({ INPUT: rules, A: [], B: [does({ kind: 'reject' })] }) }, 'filter', 'INPUT', packet, host);
+  evaluate(
+    { nat: new Map(), filter: chains({ INPUT: rules, A: [], B: [does({ kind: 'reject' })] }) },
+    'filter',
+    'INPUT',
+    packet,
+    host,
+  );
 const members = (member: string) => ({ name: 's', members: new Set([member]) });
 
 test.each<[Match, boolean]>([
@@ -147,11 +210,9 @@ test('a list of recent clients has those that a rule has added', () => {
     add: (list: string, address: string) => added.add(list + address),
   };
   const check = when({ kind: 'recent', list: 'l', seconds: 1 });
-  expect(walk([check, when({ kind: 'recent', list: 'l' }), check], { ...HOST, recent }).tried.map(({ matched }) => matched)).toEqual([
-    false,
-    true,
-    true,
-  ]);
+  expect(
+    walk([check, when({ kind: 'recent', list: 'l' }), check], { ...HOST, recent }).tried.map(({ matched }) => matched),
+  ).toEqual([false, true, true]);
 });
 
 test('a verdict of a map or of a random choice does not come back, and a packet that is not in the map goes on', () => {
@@ -161,6 +222,12 @@ test('a verdict of a map or of a random choice does not come back, and a packet 
   };
   expect(outcome({ kind: 'lookup', map: services })).toEqual(['accept', 1, true, 'to A', undefined]);
   expect(outcome({ kind: 'lookup', map: ports })).toEqual(['reject', 2, true, 'to B', undefined]);
-  expect(outcome({ kind: 'lookup', map: ports }, { ...PACKET, protocol: 'udp' })).toEqual(['drop', 2, false, undefined, undefined]);
+  expect(outcome({ kind: 'lookup', map: ports }, { ...PACKET, protocol: 'udp' })).toEqual([
+    'drop',
+    2,
+    false,
+    undefined,
+    undefined,
+  ]);
   expect(outcome({ kind: 'choose', verdicts: [goto('A'), goto('B')] })).toEqual(['reject', 2, true, 'to B', 0.5]);
 });

@@ -1,4 +1,5 @@
-// The calendar of a machine whose clock is wrong. Its timers are not affected, because programs measure waits with a monotonic clock.
+// The calendar of a machine whose clock is wrong. Its timers are not affected, because programs measure waits with a
+// monotonic clock.
 import { Calendar, dateOf } from './calendar.ts';
 
 export class ShiftedCalendar extends Calendar {

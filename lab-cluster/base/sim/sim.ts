@@ -1,4 +1,5 @@
-// The interface between the simulation and its processes: clock, random numbers, network and trace. It has nothing of Kubernetes.
+// The interface between the simulation and its processes: clock, random numbers, network and trace. It has nothing of
+// Kubernetes.
 
 import type { Decision } from './decision.ts';
 import type { Calendar } from './calendar.ts';
@@ -7,7 +8,10 @@ import type { Machine } from './machine.ts';
 /** Virtual microseconds since the cluster was created. Always an integer. */
 export type Micros = number;
 
-/** Number of a span in the trace. 0 means "no known cause" and is allowed only for inputs and for what runs at the start. */
+/**
+ * Number of a span in the trace. 0 means "no known cause" and is allowed only for inputs and for what runs at the
+ * start.
+ */
 export type SpanId = number;
 
 /**
@@ -47,13 +51,15 @@ export interface Clock extends Now {
   /** The current date in RFC 3339: `2026-01-01T00:00:00Z`. */
   readonly timestamp: string;
   /**
-   * Calls `act` after `delayUs` (0 = later at the same virtual time). Timers marked `background` do not keep the cluster
-   * from being idle. The timer is cancelled when its process ends.
+   * Calls `act` after `delayUs` (0 = later at the same virtual time). Timers marked `background` do not keep the
+   * cluster from being idle. The timer is cancelled when its process ends.
    */
   after(delayUs: Micros, background: boolean, act: () => void): Timer;
 }
 
-/** A deterministic random stream. Each process has its own, so a new process does not change the numbers of the others. */
+/**
+ * A deterministic random stream. Each process has its own, so a new process does not change the numbers of the others.
+ */
 export interface Rng {
   /** Uniform integer in [0, bound). */
   below(bound: number): number;
@@ -69,9 +75,12 @@ export interface Rng {
 export type NetFault = 'refused' | 'reset' | 'timeout';
 
 /** The result of a call: the server's reply, or the network fault. */
-export type CallResult<Response> = { readonly ok: true; readonly value: Response } | { readonly ok: false; readonly fault: NetFault };
+export type CallResult<Response> =
+  { readonly ok: true; readonly value: Response } | { readonly ok: false; readonly fault: NetFault };
 
-/** The server's side of an exchange. The server sends one reply; on a stream, any number of frames and an end follow. */
+/**
+ * The server's side of an exchange. The server sends one reply; on a stream, any number of frames and an end follow.
+ */
 export interface Exchange<Request = unknown, Reply = unknown, Frame = unknown> {
   readonly request: Request;
   readonly ctx: Context;
@@ -94,8 +103,8 @@ export interface StreamHandlers<Reply, Frame> {
   reply(reply: Reply, ctx: Context): void;
   frame(frame: Frame, ctx: Context): void;
   /**
-   * Called once, when the server ends the stream or the network fails. `fault` is absent when the server ended the stream
-   * itself. `cause` is the step that killed the server.
+   * Called once, when the server ends the stream or the network fails. `fault` is absent when the server ended the
+   * stream itself. `cause` is the step that killed the server.
    */
   close(fault?: NetFault, cause?: Context): void;
 }
@@ -110,7 +119,10 @@ export interface Stream {
 export type Callers = readonly string[] | ((machine: Machine) => boolean);
 
 export interface Net {
-  /** Serves exchanges at `address` until this process ends. With `onlyFrom`, only the listed processes, or those of some machines, may call. */
+  /**
+   * Serves exchanges at `address` until this process ends. With `onlyFrom`, only the listed processes, or those of some
+   * machines, may call.
+   */
   listen(address: string, serve: (exchange: Exchange) => void, onlyFrom?: Callers): void;
   /** Sends a request and waits for the single reply. `timeoutMs` defaults to 30,000. */
   call<Response>(address: string, request: unknown, ctx: Context, timeoutMs?: number): Task<CallResult<Response>>;
@@ -119,11 +131,11 @@ export interface Net {
 }
 
 /**
- * input: an action from outside the cluster · request: a client's call, until its reply · serve: the API server's handling ·
- * commit: a write committed in etcd · watch: an event delivered to an informer · reconcile: a controller's pass over one key ·
- * decide: a scheduling decision · sync: a kubelet or kube-proxy pass · runtime: pull, start, stop of a container ·
- * packet: a hop of user traffic · life: a process or host started or ended · replicate: a follower in etcd stores an entry ·
- * webhook: the API server's call of a webhook.
+ * input: an action from outside the cluster · request: a client's call, until its reply · serve: the API server's
+ * handling · commit: a write committed in etcd · watch: an event delivered to an informer · reconcile: a controller's
+ * pass over one key · decide: a scheduling decision · sync: a kubelet or kube-proxy pass · runtime: pull, start, stop
+ * of a container · packet: a hop of user traffic · life: a process or host started or ended · replicate: a follower in
+ * etcd stores an entry · webhook: the API server's call of a webhook.
  */
 export type SpanKind =
   | 'input'
@@ -161,7 +173,10 @@ export interface SpanEnd extends Partial<Decision> {
   readonly code?: number;
   /** The etcd revision that this step created or read. */
   readonly revision?: number;
-  /** More data for the cluster view, for example a scheduler's snapshot. The trace stores the reference, so it must be immutable. */
+  /**
+   * More data for the cluster view, for example a scheduler's snapshot. The trace stores the reference, so it must be
+   * immutable.
+   */
   readonly detail?: unknown;
 }
 
@@ -171,8 +186,9 @@ export interface Trace {
   /** Ends a span at the current time. Ending a span twice is a bug. */
   end(span: Context, fields?: SpanEnd): void;
   /**
-   * The step that ended a process; undefined while the process runs. Use it only as the cause of a span, for example when a
-   * heartbeat is missing. No decision may depend on it, because a real component cannot know that a remote process has died.
+   * The step that ended a process; undefined while the process runs. Use it only as the cause of a span, for example
+   * when a heartbeat is missing. No decision may depend on it, because a real component cannot know that a remote
+   * process has died.
    */
   endOf(process: string): Context | undefined;
   /** Like `endOf`: the input that paused the process or damaged a link of its machine, until that is undone. */
@@ -197,15 +213,18 @@ export interface Sim {
   readonly rng: Rng;
   readonly net: Net;
   readonly trace: Trace;
-  /** Slots for what inputs have changed in the world of all processes, such as the outage of a registry, and for `deadlines.ts`. */
+  /**
+   * Slots for what inputs have changed in the world of all processes, such as the outage of a registry, and for
+   * `deadlines.ts`.
+   */
   readonly surroundings: Map<string, unknown>;
   /** Slots that the parts of this process share. They end with this run. */
   readonly memory: Map<string, unknown>;
   /** A part of this process with its own name in the trace and its own random stream. It ends with the process. */
   child(name: string): Sim;
   /**
-   * Runs on the machine without this process: its timers and tasks go on when the process ends, as containers do without their runtime.
-   * Like a child, it has its own name in the trace and its own random stream.
+   * Runs on the machine without this process: its timers and tasks go on when the process ends, as containers do
+   * without their runtime. Like a child, it has its own name in the trace and its own random stream.
    */
   onMachine(name: string): Sim;
   /** Runs a task concurrently with the caller, within this process. */

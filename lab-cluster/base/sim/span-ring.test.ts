@@ -86,10 +86,14 @@ test('the hash depends on each fact of an effect', () => {
   const hashes = changes.map((change) => {
     const { atUs, component, verb, object, endUs, code, revision } = { ...usual, ...change };
     const trace = new TraceStore(1, 1);
-    trace.end(endUs, trace.start(atUs, new Lane(component, ''), 'serve', { span: 0, background: false }, { verb, object }), {
-      code,
-      revision,
-    });
+    trace.end(
+      endUs,
+      trace.start(atUs, new Lane(component, ''), 'serve', { span: 0, background: false }, { verb, object }),
+      {
+        code,
+        revision,
+      },
+    );
     return trace.hash;
   });
   expect(new Set(hashes).size).toBe(changes.length);

@@ -29,7 +29,10 @@ export class SpanRing {
   readonly #activity: Activity[] = [];
   readonly #object: string[] = [];
   readonly #details: (SpanEnd | undefined)[] = [];
-  /** Code and revision of each span, 0 if absent. Most spans end with only these two, so they need no object in `#details`. */
+  /**
+   * Code and revision of each span, 0 if absent. Most spans end with only these two, so they need no object in
+   * `#details`.
+   */
   #code = new Int32Array(FIRST_CAPACITY);
   #revision = new Float64Array(FIRST_CAPACITY);
   /** Number of the next span. */
@@ -43,7 +46,14 @@ export class SpanRing {
     return Math.max(0, this.next - this.#capacity);
   }
 
-  append(nowUs: Micros, activity: Activity, kind: number, cause: SpanId, object: string, causes?: readonly SpanId[]): number {
+  append(
+    nowUs: Micros,
+    activity: Activity,
+    kind: number,
+    cause: SpanId,
+    object: string,
+    causes?: readonly SpanId[],
+  ): number {
     if (this.next === this.#capacity && this.#capacity < this.#limit) this.#grow();
     const number = this.next++;
     const i = number % this.#capacity;
@@ -66,7 +76,8 @@ export class SpanRing {
     this.#code[i] = fields.code ?? 0;
     this.#revision[i] = fields.revision ?? 0;
     const causes = this.#details[i]?.causes;
-    if (causes !== undefined) this.#details[i] = Object.assign({}, fields, { causes: fields.causes?.concat(causes) ?? causes });
+    if (causes !== undefined)
+      this.#details[i] = Object.assign({}, fields, { causes: fields.causes?.concat(causes) ?? causes });
     else if (saysMore(fields)) this.#details[i] = sharedEnd(this.#activity[i] as Activity, fields);
     return true;
   }
@@ -134,7 +145,9 @@ function saysMore({ detail, rule, uid, reads, causes, retryReason }: SpanEnd): b
   return (rule ?? detail ?? uid ?? reads ?? causes ?? retryReason) !== undefined;
 }
 
-/** Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself. */
+/**
+ * Returns the last end of the activity if only its revision differs, which has its own column. Otherwise `end` itself.
+ */
 function sharedEnd(activity: Activity, end: SpanEnd): SpanEnd {
   if ((end.detail ?? end.reads ?? end.causes ?? end.retryReason) !== undefined) return end;
   const last = activity.lastEnd;

@@ -14,7 +14,8 @@ export function spanTexts(end: SpanEnd): SpanTexts {
   return {
     did: did && because ? `${did}, because ${because}` : did,
     saw,
-    decided: end.retryReason === undefined ? decided : `${decided && `${decided}; `}try again, because ${end.retryReason}`,
+    decided:
+      end.retryReason === undefined ? decided : `${decided && `${decided}; `}try again, because ${end.retryReason}`,
     wrote,
   };
 }

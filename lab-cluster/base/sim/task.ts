@@ -9,14 +9,17 @@ export function* sleep(sim: Sim, ms: number, background = false): Task<void> {
   yield wait;
 }
 
-/** A task that returns `value` at once, for functions that otherwise return another task. This is cheaper than a generator of their own. */
+/**
+ * A task that returns `value` at once, for functions that otherwise return another task. This is cheaper than a
+ * generator of their own.
+ */
 export function* finished<T>(value: T): Task<T> {
   return value;
 }
 
 /**
- * A task that passes the result of another one to `use`. Frequent work uses this instead of a generator inside a function, for which V8
- * makes a new prototype at each call.
+ * A task that passes the result of another one to `use`. Frequent work uses this instead of a generator inside a
+ * function, for which V8 makes a new prototype at each call.
  */
 export function* withResult<T>(task: Task<T>, use: (result: T) => void): Task<void> {
   use(yield* task);

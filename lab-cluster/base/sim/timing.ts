@@ -7,7 +7,10 @@ export interface Timing {
   readonly stopMs: number;
   /** How much later the rules of kube-proxy take effect. */
   readonly rulesLagMs: number;
-  /** How much later than that a load balancer knows which nodes have pods of a Service whose externalTrafficPolicy is Local. */
+  /**
+   * How much later than that a load balancer knows which nodes have pods of a Service whose externalTrafficPolicy is
+   * Local.
+   */
   readonly balancerLagMs: number;
 }
 

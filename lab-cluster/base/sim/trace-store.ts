@@ -21,15 +21,18 @@ const KINDS: readonly SpanKind[] = [
   'webhook',
 ];
 
-/** What a cluster does: inputs, answered requests, writes to etcd, and the life of containers. All other spans only explain these. */
+/**
+ * What a cluster does: inputs, answered requests, writes to etcd, and the life of containers. All other spans only
+ * explain these.
+ */
 const EFFECTS: ReadonlySet<SpanKind> = new Set(['input', 'serve', 'commit', 'runtime']);
 
 /** A power of two. */
 const NAME_SLOTS = 8192;
 
 /**
- * Background spans (heartbeats) have a small ring of their own. Otherwise hours of heartbeats would push out the user's actions.
- * Foreground spans have even numbers, background spans odd ones.
+ * Background spans (heartbeats) have a small ring of their own. Otherwise hours of heartbeats would push out the user's
+ * actions. Foreground spans have even numbers, background spans odd ones.
  */
 export class TraceStore {
   /** The rings cannot tell the kind of a span that they have dropped, and their sizes must not change the hash. */
@@ -63,7 +66,14 @@ export class TraceStore {
     const { object = '' } = fields;
     const hash = hashText(object);
     const activity = lane.activity(fields.verb);
-    const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash), cause.causes);
+    const number = ring.append(
+      nowUs,
+      activity,
+      KINDS.indexOf(kind),
+      cause.span,
+      this.#sharedName(object, hash),
+      cause.causes,
+    );
     const span = number * 2 + (background ? 1 : 0) + 2;
     if (EFFECTS.has(kind)) {
       this.#openEffects.add(span);

@@ -1,4 +1,5 @@
-// The second screen of a terminal, on which editors draw: the sequences that switch it, and whether output has left it on.
+// The second screen of a terminal, on which editors draw: the sequences that switch it, and whether output has left it
+// on.
 
 /** Also asks for marks around pasted text. */
 export const ENTER_ALTERNATE_SCREEN = '\x1b[?1049h\x1b[?2004h';
@@ -12,7 +13,10 @@ export function screenAfter(output: string): 'alternate' | 'normal' | undefined 
 
 const MAX_KEPT_CHARACTERS = 200_000;
 
-/** The end of a long output, for drawing a terminal again. It begins on the screen that the omitted output has switched to. */
+/**
+ * The end of a long output, for drawing a terminal again. It begins on the screen that the omitted output has switched
+ * to.
+ */
 export function latestOutput(output: string): string {
   if (output.length <= MAX_KEPT_CHARACTERS) return output;
   const start = output.length - MAX_KEPT_CHARACTERS / 2;

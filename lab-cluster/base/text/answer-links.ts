@@ -1,4 +1,5 @@
-// Finds the answer in the manual that explains a problem or a field. A key such as `Service:targetPort` holds only for that kind.
+// Finds the answer in the manual that explains a problem or a field. A key such as `Service:targetPort` holds only for
+// that kind.
 import { BY_CAUSE, BY_FIELD } from './generated/answers.ts';
 
 export interface AnswerLink {
@@ -23,6 +24,8 @@ export function answerForField(kind: string, path: readonly (string | number)[])
 }
 
 function firstLink(table: typeof BY_CAUSE, kind: string, wanted: readonly string[]): AnswerLink | undefined {
-  const [row] = wanted.flatMap((key) => table.filter(([, , keys]) => keys.includes(key) || keys.includes(`${kind}:${key}`)));
+  const [row] = wanted.flatMap((key) =>
+    table.filter(([, , keys]) => keys.includes(key) || keys.includes(`${kind}:${key}`)),
+  );
   return row && { place: `answers/${row[0]}`, title: row[1] };
 }

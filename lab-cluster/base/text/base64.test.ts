@@ -33,7 +33,11 @@ describe('base64', () => {
     const agrees = fc.property(fc.uint8Array({ maxLength: 200, size: 'max' }), (bytes) => {
       const [encoded, latin] = [Buffer.from(bytes).toString('base64'), Buffer.from(bytes).toString('latin1')];
       expect([base64Of(bytes), base64Of([...bytes]), base64OfLatin(latin)]).toEqual([encoded, encoded, encoded]);
-      expect([bytesOfBase64(encoded), latinOfBase64(encoded), decodedLength(encoded)]).toEqual([[...bytes], latin, bytes.length]);
+      expect([bytesOfBase64(encoded), latinOfBase64(encoded), decodedLength(encoded)]).toEqual([
+        [...bytes],
+        latin,
+        bytes.length,
+      ]);
     });
     await fc.assert(agrees, { seed: 1 });
   });
@@ -49,7 +53,13 @@ describe('base64', () => {
   });
 
   test('skips other characters and an incomplete byte while it decodes', () => {
-    expect(['Zm\n9v', ' Z!m-9_vé', 'Zg', 'Zm9vY', undefined].map(latinOfBase64)).toEqual(['foo', 'foo', 'f', 'foo', '']);
+    expect(['Zm\n9v', ' Z!m-9_vé', 'Zg', 'Zm9vY', undefined].map(latinOfBase64)).toEqual([
+      'foo',
+      'foo',
+      'f',
+      'foo',
+      '',
+    ]);
     expect(base64Letters('a+/ 9=\n-Z')).toBe('a+/9Z');
   });
 
@@ -80,10 +90,13 @@ describe('base64', () => {
 
 describe('base64url', () => {
   test('agrees with Node for any text, and reads it back', async () => {
-    const agrees = fc.property(fc.string({ unit: fc.constantFrom('a', '?', '>', '~', '%', '\n', 'ü', '✓', '🚢') }), (text) => {
-      const encoded = Buffer.from(text).toString('base64url');
-      expect([base64Url(text), fromBase64Url(encoded)]).toEqual([encoded, text]);
-    });
+    const agrees = fc.property(
+      fc.string({ unit: fc.constantFrom('a', '?', '>', '~', '%', '\n', 'ü', '✓', '🚢') }),
+      (text) => {
+        const encoded = Buffer.from(text).toString('base64url');
+        expect([base64Url(text), fromBase64Url(encoded)]).toEqual([encoded, text]);
+      },
+    );
     await fc.assert(agrees, { seed: 1, examples: [['100% ???>>>']] });
   });
 

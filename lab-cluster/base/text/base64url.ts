@@ -12,7 +12,9 @@ export function fromBase64Url(encoded: string): string | undefined {
   try {
     return bytes === undefined
       ? undefined
-      : decodeURIComponent(bytes.replace(/[%\u0080-\u00ff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`));
+      : decodeURIComponent(
+          bytes.replace(/[%\u0080-\u00ff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`),
+        );
   } catch {
     return undefined;
   }

@@ -36,5 +36,9 @@ test.each([0, 32, 64, 65])('HMAC agrees with Node for a key of %d bytes', (lengt
 });
 
 test('only the three functions have a name', () => {
-  expect(['md5', 'sha1', 'sha256', 'sha512', 'toString', ['md5'], null].filter(isDigestName)).toEqual(['md5', 'sha1', 'sha256']);
+  expect(['md5', 'sha1', 'sha256', 'sha512', 'toString', ['md5'], null].filter(isDigestName)).toEqual([
+    'md5',
+    'sha1',
+    'sha256',
+  ]);
 });

@@ -1,4 +1,5 @@
-// Synchronous MD5, SHA-1, SHA-256 and HMAC. The platform's own functions return promises, which simulated processes cannot await.
+// Synchronous MD5, SHA-1, SHA-256 and HMAC. The platform's own functions return promises, which simulated processes
+// cannot await.
 import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 as sha2 } from '@noble/hashes/sha2.js';

@@ -64,7 +64,12 @@ describe('parseDuration', () => {
   });
 
   test('gives milliseconds without an error of rounding, or the same message', () => {
-    expect(['1.1s', '500us', '-2m', '5'].map(parseDurationMs)).toEqual([1100, 0.5, -120_000, 'time: missing unit in duration "5"']);
+    expect(['1.1s', '500us', '-2m', '5'].map(parseDurationMs)).toEqual([
+      1100,
+      0.5,
+      -120_000,
+      'time: missing unit in duration "5"',
+    ]);
   });
 });
 
@@ -99,7 +104,13 @@ describe('goDuration', () => {
 
 describe('parseDurationIn', () => {
   const single: DurationDialect = { units: ['', 's', 'm', 'h', 'd', 'y'], resultUnit: 's' };
-  const sums: DurationDialect = { units: ['ms', 's', 'm'], resultUnit: 'ms', number: /^\d{1,3}$/, maxParts: 2, isSigned: true };
+  const sums: DurationDialect = {
+    units: ['ms', 's', 'm'],
+    resultUnit: 'ms',
+    number: /^\d{1,3}$/,
+    maxParts: 2,
+    isSigned: true,
+  };
 
   test.each([
     ['5', 5],

@@ -1,4 +1,5 @@
-// Reads durations such as `1h30m`, in Go's grammar and in the simpler ones of other programs, and prints them as Go does.
+// Reads durations such as `1h30m`, in Go's grammar and in the simpler ones of other programs, and prints them as Go
+// does.
 import { utf8ByteText } from './utf8.ts';
 
 const GO_UNITS: ReadonlyMap<string, bigint> = new Map([

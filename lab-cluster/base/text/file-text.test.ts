@@ -4,12 +4,19 @@ import { hexOf } from './byte-text.ts';
 import { decodeText, encodeLike, encodingProblem, withReplacementCharacters } from './file-text.ts';
 
 // The second half of this emoji is among the surrogates that stand for invalid bytes.
-test.each(['c3a4f09f92a1', 'efbbbfc3a4f09f92a1', 'fffee4003dd8a1dc', 'feff00e4d83ddca1'])('%s is read and written as ä💡', (hex) => {
-  const bytes = Buffer.from(hex, 'hex');
-  const text = decodeText(bytes);
-  expect([text, decodeText(bytes.toString('latin1')), withReplacementCharacters(text)]).toEqual(['ä💡', 'ä💡', 'ä💡']);
-  expect([encodingProblem(text), hexOf(encodeLike(bytes, text))]).toEqual([undefined, hex]);
-});
+test.each(['c3a4f09f92a1', 'efbbbfc3a4f09f92a1', 'fffee4003dd8a1dc', 'feff00e4d83ddca1'])(
+  '%s is read and written as ä💡',
+  (hex) => {
+    const bytes = Buffer.from(hex, 'hex');
+    const text = decodeText(bytes);
+    expect([text, decodeText(bytes.toString('latin1')), withReplacementCharacters(text)]).toEqual([
+      'ä💡',
+      'ä💡',
+      'ä💡',
+    ]);
+    expect([encodingProblem(text), hexOf(encodeLike(bytes, text))]).toEqual([undefined, hex]);
+  },
+);
 
 test.each([
   ['a replacement character', '\xef\xbf\xbd', undefined],

@@ -1,5 +1,6 @@
-// Turns the bytes of a user's file into text. Decoding never fails and loses nothing: an invalid byte stays in the text, as
-// `stringOfBytes` writes it. So a file may pass through as data, and the code that parses it asks `encodingProblem`.
+// Turns the bytes of a user's file into text. Decoding never fails and loses nothing: an invalid byte stays in the
+// text, as `stringOfBytes` writes it. So a file may pass through as data, and the code that parses it asks
+// `encodingProblem`.
 import { fromByteArray, toByteArray } from './byte-text.ts';
 import { stringOfBytes, utf8ByteText } from './utf8.ts';
 
@@ -64,7 +65,8 @@ export function withReplacementCharacters(text: string): string {
 /** The bytes of a changed text, with the encoding and the mark of the original file. */
 export function encodeLike(original: FileBytes, text: string): Uint8Array {
   const encoding = encodingOf(original);
-  if (encoding === 'utf-8') return toByteArray((startOf(original, 3) === UTF8_MARK ? UTF8_MARK : '') + utf8ByteText(text));
+  if (encoding === 'utf-8')
+    return toByteArray((startOf(original, 3) === UTF8_MARK ? UTF8_MARK : '') + utf8ByteText(text));
   const marked = `\ufeff${text}`;
   const view = new DataView(new ArrayBuffer(marked.length * 2));
   for (let at = 0; at < marked.length; at++) view.setUint16(at * 2, marked.charCodeAt(at), encoding === 'utf-16le');

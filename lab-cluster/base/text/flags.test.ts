@@ -12,7 +12,11 @@ const KINDS: Readonly<Record<string, ValueKind>> = {
   '--color': 'optional',
 };
 
-function scan(line: string, style: FlagSyntax<string>['style'], options: { readonly stopsAtOperand?: boolean } = {}): FlagToken<string>[] {
+function scan(
+  line: string,
+  style: FlagSyntax<string>['style'],
+  options: { readonly stopsAtOperand?: boolean } = {},
+): FlagToken<string>[] {
   const find = (written: string): string | undefined => (Object.hasOwn(KINDS, written) ? written : undefined);
   return [...scanFlags(line.split(' '), { style, find, valueKind: (flag) => KINDS[flag] ?? 'none', ...options })];
 }
@@ -48,7 +52,13 @@ test.each([
 });
 
 test('the first operand ends the flags if the syntax says so', () => {
-  expect(scan('-n 5 x -a -- y', 'getopt', { stopsAtOperand: true }).map(show)).toEqual(['-n(5)', '<x>', '<-a>', '<-->', '<y>']);
+  expect(scan('-n 5 x -a -- y', 'getopt', { stopsAtOperand: true }).map(show)).toEqual([
+    '-n(5)',
+    '<x>',
+    '<-a>',
+    '<-->',
+    '<y>',
+  ]);
 });
 
 test.each([

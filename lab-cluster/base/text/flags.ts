@@ -45,7 +45,8 @@ export function* scanFlags<Flag>(words: readonly string[], syntax: FlagSyntax<Fl
     if (word.length < 2 || !word.startsWith('-')) {
       yield { type: 'operand', word };
       if (stopsAtOperand) break;
-    } else if (style === 'words' || style === 'go' || (word.startsWith('--') && style !== 'letters')) yield longFlag(word, rest, syntax);
+    } else if (style === 'words' || style === 'go' || (word.startsWith('--') && style !== 'letters'))
+      yield longFlag(word, rest, syntax);
     else yield* shortFlags(word, rest, syntax);
   }
   for (const word of rest.reverse()) yield { type: 'operand', word };
@@ -70,7 +71,11 @@ function longFlag<Flag>(word: string, rest: string[], { style, find, valueKind }
   return valueKind(flag) === 'required' ? withNextWord(flag, rest, written) : { type: 'flag', flag, value: undefined };
 }
 
-function* shortFlags<Flag>(word: string, rest: string[], { style, find, valueKind }: FlagSyntax<Flag>): Iterable<FlagToken<Flag>> {
+function* shortFlags<Flag>(
+  word: string,
+  rest: string[],
+  { style, find, valueKind }: FlagSyntax<Flag>,
+): Iterable<FlagToken<Flag>> {
   for (let at = 1; at < word.length; at++) {
     const written = `-${word.charAt(at)}`;
     const attached = word.slice(at + 1);

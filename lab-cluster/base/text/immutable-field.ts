@@ -20,17 +20,26 @@ const RECREATE = 'delete the object and create it again';
 const WAYS_OUT: readonly (readonly [RegExp, Advice])[] = [
   [/^persistentvolumeclaims?$/i, lastResort(`${KEEP}, or copy the data to a new claim`, 'deletes-data', RECREATE)],
   [/^persistentvolumes?$/i, safe(`${KEEP}, or create a volume with a new name`)],
-  [/^customresourcedefinitions?$/i, lastResort(KEEP, 'deletes-data', 'delete the definition with all its objects, and create it again')],
+  [
+    /^customresourcedefinitions?$/i,
+    lastResort(KEEP, 'deletes-data', 'delete the definition with all its objects, and create it again'),
+  ],
   [
     /^statefulsets?$/i,
     safe(
       `${KEEP}, or delete it with --cascade=orphan and create it again. That keeps its claims as they are, and its pods must match the new selector`,
     ),
   ],
-  [/^(?:deployment|daemonset|replicaset|pod)s?$/i, lastResort(KEEP, 'downtime', `${RECREATE}, which also empties emptyDir volumes`)],
+  [
+    /^(?:deployment|daemonset|replicaset|pod)s?$/i,
+    lastResort(KEEP, 'downtime', `${RECREATE}, which also empties emptyDir volumes`),
+  ],
   [/^jobs?$/i, safe('Give the Job a new name, so that it runs again')],
   [/^(?:configmap|secret|resourceclaim(?:template)?)s?$/i, safe('Give it a new name, also in the pods that use it')],
-  [/^(?:service|endpointslice|(?:cluster)?rolebinding|(?:ingress|gateway)class)(?:e?s)?$/i, lastResort(KEEP, 'downtime', RECREATE)],
+  [
+    /^(?:service|endpointslice|(?:cluster)?rolebinding|(?:ingress|gateway)class)(?:e?s)?$/i,
+    lastResort(KEEP, 'downtime', RECREATE),
+  ],
   [/^(?:(?:storage|priority|runtime)class|resourcequota|csidriver)(?:e?s)?$/i, safe(`${KEEP}, or ${RECREATE}`)],
 ];
 

@@ -1,6 +1,9 @@
 // Tells kubelab's own bugs from the mistakes of users and the problems of their computers.
 
-/** Begins the message of a broken invariant. It also marks a bug whose text has passed from a worker or a server to its client. */
+/**
+ * Begins the message of a broken invariant. It also marks a bug whose text has passed from a worker or a server to its
+ * client.
+ */
 export const BUG_MARK = 'bug in the lab: ';
 
 /** How JavaScript engines report wrong code. Node, browsers and parsers also use these error types for wrong input. */
@@ -10,7 +13,10 @@ const WRONG_CODE =
 const COMPUTER_PROBLEM =
   /[Oo]ut of memory|allocation failed|(?:^|: )E[A-Z]{2,}: |Install kubelab again|Cannot find module|NetworkError|Failed to (?:fetch|load)|Reload the page/;
 
-/** For a place that also catches expected errors. Returns the message and stack of a bug, and undefined for any other error. */
+/**
+ * For a place that also catches expected errors. Returns the message and stack of a bug, and undefined for any other
+ * error.
+ */
 export function bugIn(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const isWrongCode = (error instanceof TypeError || error instanceof ReferenceError) && WRONG_CODE.test(error.message);

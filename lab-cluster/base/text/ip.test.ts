@@ -42,7 +42,18 @@ describe('addresses', () => {
     expect([ip(text).family, printIp(ip(text))]).toEqual([family, printed]);
   });
 
-  const wrong4 = ['', '1.2.3', '1.2.3.4.5', '1.2.3.256', '1..3.4', ' 1.2.3.4', '1.2.3.4\n', '0x1.2.3.4', '1e1.2.3.4', '1.2.3.-4'];
+  const wrong4 = [
+    '',
+    '1.2.3',
+    '1.2.3.4.5',
+    '1.2.3.256',
+    '1..3.4',
+    ' 1.2.3.4',
+    '1.2.3.4\n',
+    '0x1.2.3.4',
+    '1e1.2.3.4',
+    '1.2.3.-4',
+  ];
   const wrong6 = [
     ':',
     ':::',
@@ -55,12 +66,19 @@ describe('addresses', () => {
     '::1:',
     'fe80::1%eth0',
   ];
-  test.each([...wrong4, ...wrong6, '::1.2.3', '1.2.3.4::', '1:1.2.3.4::1', '::1.2.3.4:1'])('%j is no address', (text) => {
-    expect([parseIp(text), isIpv4(text)]).toEqual([undefined, false]);
-  });
+  test.each([...wrong4, ...wrong6, '::1.2.3', '1.2.3.4::', '1:1.2.3.4::1', '::1.2.3.4:1'])(
+    '%j is no address',
+    (text) => {
+      expect([parseIp(text), isIpv4(text)]).toEqual([undefined, false]);
+    },
+  );
 
   test('only the form with dots counts as IPv4', () => {
-    expect([parseIpv4('10.20.30.40'), isIpv4('10.20.30.40'), isIpv4('::ffff:10.20.30.40')]).toEqual([[10, 20, 30, 40], true, false]);
+    expect([parseIpv4('10.20.30.40'), isIpv4('10.20.30.40'), isIpv4('::ffff:10.20.30.40')]).toEqual([
+      [10, 20, 30, 40],
+      true,
+      false,
+    ]);
   });
 
   test('any IPv6 address is printed as in a URL, and read back', async () => {
@@ -68,7 +86,11 @@ describe('addresses', () => {
     const agrees = fc.property(groups, (parts) => {
       const text = parts.join(':');
       const printed = printIp(ip(text));
-      expect([`[${printed}]`, isIPv6(printed), ip(printed)]).toEqual([new URL(`ws://[${text}]`).hostname, true, ip(text)]);
+      expect([`[${printed}]`, isIPv6(printed), ip(printed)]).toEqual([
+        new URL(`ws://[${text}]`).hostname,
+        true,
+        ip(text),
+      ]);
     });
     await fc.assert(agrees, { seed: 1 });
   });
@@ -87,7 +109,10 @@ describe('addresses', () => {
     ['isLoopback', ['127.0.0.1', '127.255.0.0', '::1']],
     ['isLinkLocalUnicast', ['169.254.1.1', 'fe80::1', 'febf::']],
     ['isLinkLocalMulticast', ['224.0.0.251', 'ff02::1', 'ff12::1']],
-    ['isGlobalUnicast', ['0.0.0.1', '10.0.0.1', '169.253.0.1', '168.254.0.1', '223.0.0.1', '240.0.0.1', '255.255.255.254']],
+    [
+      'isGlobalUnicast',
+      ['0.0.0.1', '10.0.0.1', '169.253.0.1', '168.254.0.1', '223.0.0.1', '240.0.0.1', '255.255.255.254'],
+    ],
     ['isGlobalUnicast', ['::2', '1::1', '7f00::', 'fd80::', 'fe02::', 'fec0::', 'e000::']],
     ['', ['224.0.1.1', '224.1.0.1', '239.0.0.1', '255.255.255.255', 'ff05::1', 'ff80::']],
   ])('exactly the class %j holds for %j', (name, addresses) => {

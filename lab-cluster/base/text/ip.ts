@@ -21,7 +21,9 @@ export function parseIp(text: string): Ip | undefined {
   }
   const bytes = parseGroups(text);
   if (bytes === undefined) return undefined;
-  return MAPPED_PREFIX.every((byte, index) => bytes[index] === byte) ? { family: 4, bytes: bytes.slice(12) } : { family: 6, bytes };
+  return MAPPED_PREFIX.every((byte, index) => bytes[index] === byte)
+    ? { family: 4, bytes: bytes.slice(12) }
+    : { family: 6, bytes };
 }
 
 export function parseCidr(text: string): Cidr | undefined {

@@ -5,7 +5,14 @@ import { junitXml } from './junit.ts';
 test('counts the results, escapes all texts, and keeps the tabs of the output', () => {
   const cases = [
     { className: 'a&b', name: '"one"', seconds: 2, properties: { points: 2 }, result: undefined },
-    { className: 'a', name: 'two', seconds: 3, file: 'a&b', line: 7, result: { type: 'error', message: '<', details: '\x1b]]>' } },
+    {
+      className: 'a',
+      name: 'two',
+      seconds: 3,
+      file: 'a&b',
+      line: 7,
+      result: { type: 'error', message: '<', details: '\x1b]]>' },
+    },
     { className: 'a', name: 'three', result: { type: 'skipped', message: 'later' } },
   ] as const;
   expect(

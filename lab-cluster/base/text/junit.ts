@@ -51,8 +51,18 @@ export function isJunitXml(start: string): boolean {
   return /^\s*(?:<[?!][^>]*>\s*)*<testsuites?\b/.test(start);
 }
 
-function caseLines({ className, name, seconds = 0, file, line, properties = {}, result }: JunitCase): readonly string[] {
-  const pairs = Object.entries(properties).map(([key, value]) => `<property name="${escapeXml(key)}" value="${value}"/>`);
+function caseLines({
+  className,
+  name,
+  seconds = 0,
+  file,
+  line,
+  properties = {},
+  result,
+}: JunitCase): readonly string[] {
+  const pairs = Object.entries(properties).map(
+    ([key, value]) => `<property name="${escapeXml(key)}" value="${value}"/>`,
+  );
   const place = `${file === undefined ? '' : ` file="${escapeXml(file)}"`}${line === undefined ? '' : ` line="${line}"`}`;
   const end = result?.details === undefined ? '/>' : `>${escapeXml(result.details)}</${result.type}>`;
   return [

@@ -26,7 +26,10 @@ test.each([
 function distance([first, ...before]: readonly string[], after: readonly string[]): number {
   if (first === undefined) return after.length;
   const at = after.indexOf(first);
-  return Math.min(1 + distance(before, after), at < 0 ? Number.POSITIVE_INFINITY : at + distance(before, after.slice(at + 1)));
+  return Math.min(
+    1 + distance(before, after),
+    at < 0 ? Number.POSITIVE_INFINITY : at + distance(before, after.slice(at + 1)),
+  );
 }
 
 test('the edits lead to the second list with the fewest changes', async () => {
@@ -38,7 +41,9 @@ test('the edits lead to the second list with the fewest changes', async () => {
       before,
     );
     expect(edited).toEqual(after);
-    expect(edits.reduce((sum, { from, to, newFrom, newTo }) => sum + to - from + newTo - newFrom, 0)).toBe(distance(before, after));
+    expect(edits.reduce((sum, { from, to, newFrom, newTo }) => sum + to - from + newTo - newFrom, 0)).toBe(
+      distance(before, after),
+    );
   });
   await fc.assert(isShortest, { seed: 1, numRuns: 300 });
 });

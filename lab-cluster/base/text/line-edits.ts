@@ -1,6 +1,9 @@
 // Finds the shortest way from one list of lines to another (the algorithm of Myers).
 
-/** Lines `from` to `to` of the first list become lines `newFrom` to `newTo` of the second. Counted from 0, ends excluded. */
+/**
+ * Lines `from` to `to` of the first list become lines `newFrom` to `newTo` of the second. Counted from 0, ends
+ * excluded.
+ */
 export interface Edit {
   readonly from: number;
   readonly to: number;
@@ -15,7 +18,8 @@ export function findEdits(before: readonly string[], after: readonly string[]): 
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start += 1;
   let end = 0;
-  while (end < before.length - start && end < after.length - start && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  while (end < before.length - start && end < after.length - start && before.at(-1 - end) === after.at(-1 - end))
+    end += 1;
   const inner = editsBetween(before.slice(start, before.length - end), after.slice(start, after.length - end));
   return inner.map(({ from, to, newFrom, newTo }) => ({
     from: from + start,
@@ -44,7 +48,12 @@ function searchRounds(before: readonly string[], after: readonly string[]): read
     rounds.push(next);
     for (let place = 0; place <= changes; place++) {
       const diagonal = 2 * place - changes;
-      let x = reached === undefined ? 0 : isInsertion(reached, place) ? (reached[place] as number) : (reached[place - 1] as number) + 1;
+      let x =
+        reached === undefined
+          ? 0
+          : isInsertion(reached, place)
+            ? (reached[place] as number)
+            : (reached[place - 1] as number) + 1;
       while (x < before.length && x - diagonal < after.length && before[x] === after[x - diagonal]) x += 1;
       next[place] = x;
       if (x >= before.length && x - diagonal >= after.length) return rounds;

@@ -1,4 +1,5 @@
-// How a message names a page of the manual. Each host replaces the reference with a link, or with the command that prints the page.
+// How a message names a page of the manual. Each host replaces the reference with a link, or with the command that
+// prints the page.
 
 /** What each page is about. */
 export const REFERRED_PAGES = {
@@ -29,15 +30,22 @@ export function manualReference(page: Page): string {
 }
 
 export function referencesIn(text: string): readonly Reference[] {
-  return [...text.matchAll(/(?<![\w./-])docs\/([\w/-]+)\.md(?![\w/])/g)].flatMap(({ 0: path, 1: page = '', index: start }) =>
-    isPage(page) ? [{ page, label: `the manual on ${REFERRED_PAGES[page]}`, start, end: start + path.length }] : [],
+  return [...text.matchAll(/(?<![\w./-])docs\/([\w/-]+)\.md(?![\w/])/g)].flatMap(
+    ({ 0: path, 1: page = '', index: start }) =>
+      isPage(page) ? [{ page, label: `the manual on ${REFERRED_PAGES[page]}`, start, end: start + path.length }] : [],
   );
 }
 
 /** The texts between the references, and what `replace` makes of each reference. */
-export function splitAtReferences<Piece>(text: string, replace: (reference: Reference) => Piece): readonly (string | Piece)[] {
+export function splitAtReferences<Piece>(
+  text: string,
+  replace: (reference: Reference) => Piece,
+): readonly (string | Piece)[] {
   const found = text.includes('docs/') ? referencesIn(text) : [];
-  return [text.slice(0, found[0]?.start), ...found.flatMap((each, at) => [replace(each), text.slice(each.end, found[at + 1]?.start)])];
+  return [
+    text.slice(0, found[0]?.start),
+    ...found.flatMap((each, at) => [replace(each), text.slice(each.end, found[at + 1]?.start)]),
+  ];
 }
 
 /** For a tooltip or another text that cannot have a link. No package has the paths. */

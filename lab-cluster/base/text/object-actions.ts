@@ -1,5 +1,5 @@
-// The one list of what a user can do with an object. The CodeLens, the tree and the cluster view build their menus from it.
-// It also owns the names of these actions, which are their titles in the palette too.
+// The one list of what a user can do with an object. The CodeLens, the tree and the cluster view build their menus from
+// it. It also owns the names of these actions, which are their titles in the palette too.
 
 export type ObjectAction = DefinedAction<ActionCommand>;
 
@@ -51,29 +51,55 @@ const USE = [
     unless: 'traffic',
   }),
   action('stopTraffic', 'Stop Traffic', 'debug-stop', 'End the steady requests', { usual: ALL, only: 'traffic' }),
-  action('addLoad', 'Add Load', 'pulse', 'Keep the pods busy, and watch them scale', { usual: ['horizontalpodautoscalers'] }),
+  action('addLoad', 'Add Load', 'pulse', 'Keep the pods busy, and watch them scale', {
+    usual: ['horizontalpodautoscalers'],
+  }),
   action('revealSecret', 'Reveal Secret', 'eye', 'Decode its values from base64', { usual: ['secrets'] }),
-  action('runCronJob', 'Run CronJob Now', 'play', 'Start a Job from it (kubectl create job --from)', { usual: ['cronjobs'] }),
-  action('useNamespace', 'Use Namespace', 'check', 'Make it the default for Apply and kubectl', { usual: ['namespaces'] }),
+  action('runCronJob', 'Run CronJob Now', 'play', 'Start a Job from it (kubectl create job --from)', {
+    usual: ['cronjobs'],
+  }),
+  action('useNamespace', 'Use Namespace', 'check', 'Make it the default for Apply and kubectl', {
+    usual: ['namespaces'],
+  }),
 ];
 
 const LOOK = [
-  action('why', 'Why?', 'question', 'Explain its state, and what to do about a problem', { usual: ALL, needs: 'causes' }),
+  action('why', 'Why?', 'question', 'Explain its state, and what to do about a problem', {
+    usual: ALL,
+    needs: 'causes',
+  }),
   action('lookInside', 'Look Inside', 'zoom-in', 'Open it in the cluster view', {
     usual: [...RUNNING, 'cronjobs', 'nodes'],
     needs: 'causes',
   }),
-  action('followLogs', 'Follow Logs', 'output', 'Show what its containers print (kubectl logs)', { usual: RUNNING, rare: ['services'] }),
-  action('openShell', 'Open Shell (exec)', 'terminal', 'Run commands in a container (kubectl exec)', { usual: ['pods'], rare: WORKLOADS }),
-  action('describe', 'Describe', 'list-flat', 'Show its details and events (kubectl describe)', { usual: { except: ROLLED }, rare: ALL }),
-  action('showEvents', 'Show Events', 'history', 'List what happened (kubectl events)', { usual: ['namespaces'], rare: ALL }),
+  action('followLogs', 'Follow Logs', 'output', 'Show what its containers print (kubectl logs)', {
+    usual: RUNNING,
+    rare: ['services'],
+  }),
+  action('openShell', 'Open Shell (exec)', 'terminal', 'Run commands in a container (kubectl exec)', {
+    usual: ['pods'],
+    rare: WORKLOADS,
+  }),
+  action('describe', 'Describe', 'list-flat', 'Show its details and events (kubectl describe)', {
+    usual: { except: ROLLED },
+    rare: ALL,
+  }),
+  action('showEvents', 'Show Events', 'history', 'List what happened (kubectl events)', {
+    usual: ['namespaces'],
+    rare: ALL,
+  }),
   action('openYaml', 'Open YAML', 'code', 'Show it as the cluster stores it (kubectl get -o yaml)', { rare: ALL }),
-  action('saveManifest', 'Save as Manifest', 'save', 'Write it to a file, without its status and defaults', { rare: ALL }),
+  action('saveManifest', 'Save as Manifest', 'save', 'Write it to a file, without its status and defaults', {
+    rare: ALL,
+  }),
   action('showHistory', 'Show History', 'versions', 'Compare its versions, or go back to one', { rare: ALL }),
 ];
 
 const CONNECT = [
-  action('openService', 'Open in Browser', 'link-external', 'Open its page on this computer', { rare: ENTRANCES, needs: 'ports' }),
+  action('openService', 'Open in Browser', 'link-external', 'Open its page on this computer', {
+    rare: ENTRANCES,
+    needs: 'ports',
+  }),
   action('forwardPort', 'Port Forward', 'radio-tower', 'Reach it from this computer (kubectl port-forward)', {
     rare: [...RUNNING, 'services'],
     needs: 'ports',
@@ -88,18 +114,32 @@ const CHANGE = [
     usual: { except: ['pods', 'nodes', 'namespaces'] },
     rare: ALL,
   }),
-  action('editSecret', 'Edit Secret as Text', 'key', 'Change its values without encoding them yourself', { usual: ['secrets'] }),
+  action('editSecret', 'Edit Secret as Text', 'key', 'Change its values without encoding them yourself', {
+    usual: ['secrets'],
+  }),
   action('scale', 'Scale', 'unfold', 'Change the number of pods (kubectl scale)', { usual: SCALED }),
-  action('restartWorkload', 'Restart', 'debug-restart', 'Replace all its pods (kubectl rollout restart)', { usual: ROLLED }),
-  action('undoRollout', 'Roll Back', 'discard', 'Return to an earlier revision (kubectl rollout undo)', { rare: ROLLED }),
-  action('cordon', 'Cordon Node', 'circle-slash', 'Keep new pods off it (kubectl cordon)', { usual: NODES, unless: 'cordoned' }),
-  action('uncordon', 'Uncordon Node', 'check', 'Allow new pods again (kubectl uncordon)', { usual: NODES, only: 'cordoned' }),
+  action('restartWorkload', 'Restart', 'debug-restart', 'Replace all its pods (kubectl rollout restart)', {
+    usual: ROLLED,
+  }),
+  action('undoRollout', 'Roll Back', 'discard', 'Return to an earlier revision (kubectl rollout undo)', {
+    rare: ROLLED,
+  }),
+  action('cordon', 'Cordon Node', 'circle-slash', 'Keep new pods off it (kubectl cordon)', {
+    usual: NODES,
+    unless: 'cordoned',
+  }),
+  action('uncordon', 'Uncordon Node', 'check', 'Allow new pods again (kubectl uncordon)', {
+    usual: NODES,
+    only: 'cordoned',
+  }),
   action('drain', 'Drain Node', 'sign-out', 'Evict its pods (kubectl drain)', { usual: NODES }),
 ];
 
 const BREAK = [
   action('switchMachine', 'Switch a Node Off or On', 'plug', 'Its pods stop at once', { usual: NODES }),
-  action('applyFault', 'Inject a Fault…', 'zap', 'Break it, and watch the cluster react', { usual: [...RUNNING, 'nodes'] }),
+  action('applyFault', 'Inject a Fault…', 'zap', 'Break it, and watch the cluster react', {
+    usual: [...RUNNING, 'nodes'],
+  }),
   action('removeWorker', 'Remove Node', 'trash', 'Delete a worker node and its disk', { rare: NODES }),
   action('delete', 'Delete', 'trash', 'Remove it from the cluster (kubectl delete)', { usual: { except: NODES } }),
 ];
@@ -110,9 +150,9 @@ const GROUPS = [USE, LOOK, CONNECT, CHANGE, BREAK] as const;
 export const ACTION_GROUPS: readonly (readonly ObjectAction[])[] = GROUPS;
 export const OBJECT_ACTIONS = ACTION_GROUPS.flat();
 
-export const ACTION_NAMES = Object.fromEntries(OBJECT_ACTIONS.map(({ command, label }) => [command, label])) as Readonly<
-  Record<ActionCommand, string>
->;
+export const ACTION_NAMES = Object.fromEntries(
+  OBJECT_ACTIONS.map(({ command, label }) => [command, label]),
+) as Readonly<Record<ActionCommand, string>>;
 
 export function objectActionsIn({
   plural,

@@ -11,5 +11,8 @@ test('any bytes come back from a text that cannot end its element, and has no li
     expect(text.length).toBe(1 + Math.ceil(bytes.length / 6) * 7);
     expect([...bytesOfPackText(text)]).toEqual([...bytes]);
   });
-  await fc.assert(property, { seed: 1, examples: [[new Uint8Array()], [new Uint8Array(13)], [new Uint8Array(12).fill(255)]] });
+  await fc.assert(property, {
+    seed: 1,
+    examples: [[new Uint8Array()], [new Uint8Array(13)], [new Uint8Array(12).fill(255)]],
+  });
 });

@@ -34,8 +34,13 @@ export function packIndexText(index: PackIndex): string {
 
 export function readPackIndex(text: string): PackIndex {
   let last = '';
-  const packs = JSON.parse(text) as readonly (Omit<PackIndex[number], 'files'> & { readonly files: readonly ShortFile[] })[];
-  return packs.map((pack) => ({ ...pack, files: pack.files.map(([shared, rest, size]) => [(last = last.slice(0, shared) + rest), size]) }));
+  const packs = JSON.parse(text) as readonly (Omit<PackIndex[number], 'files'> & {
+    readonly files: readonly ShortFile[];
+  })[];
+  return packs.map((pack) => ({
+    ...pack,
+    files: pack.files.map(([shared, rest, size]) => [(last = last.slice(0, shared) + rest), size]),
+  }));
 }
 
 /** Six bytes become seven digits. That adds a sixth to the size, where base64 would add a third. */

@@ -1,4 +1,5 @@
-// Errors quote input that could not be read. No list of Secrets has its values, so they are found by their place in the message.
+// Errors quote input that could not be read. No list of Secrets has its values, so they are found by their place in the
+// message.
 
 /** Where parsers and schemas quote a value. Such a file gives no objects, so any value may be that of a Secret. */
 const UNREAD_VALUE =

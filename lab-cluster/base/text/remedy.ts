@@ -1,4 +1,5 @@
-// A repair that kubelab can carry out in the running cluster, as plain data. Its button and its commands come from the same steps.
+// A repair that kubelab can carry out in the running cluster, as plain data. Its button and its commands come from the
+// same steps.
 import { jsonPointer } from './json-pointer.ts';
 import { shellWord } from './shell-word.ts';
 
@@ -49,7 +50,9 @@ export interface FieldValue {
   readonly value?: unknown;
 }
 
-/** How clients reach an ingress controller: through a load balancer, a node port, or the ports 80 and 443 of one node. */
+/**
+ * How clients reach an ingress controller: through a load balancer, a node port, or the ports 80 and 443 of one node.
+ */
 export interface IngressVariant {
   readonly provider: 'cloud' | 'baremetal' | 'kind' | 'minikube';
   /** The node on which it must run. */
@@ -87,7 +90,10 @@ export function jsonPatchOf(values: readonly FieldValue[]): readonly object[] {
   });
 }
 
-/** The API server copies a pod's serviceAccountName to the older field serviceAccount, and would bring it back from there. */
+/**
+ * The API server copies a pod's serviceAccountName to the older field serviceAccount, and would bring it back from
+ * there.
+ */
 function withAlias(field: FieldValue): readonly FieldValue[] {
   const isRemoval = field.value === undefined && field.path.slice(-3).join('.') === 'template.spec.serviceAccountName';
   return isRemoval ? [field, { path: field.path.with(-1, 'serviceAccount') }] : [field];

@@ -4,7 +4,11 @@ const MAX_TEXTS = 64;
 const MAX_LENGTH = 1024;
 
 /** Callers share the results, and must not change them. */
-export function remembered<T>(compute: (text: string) => T, maxTexts = MAX_TEXTS, maxLength = MAX_LENGTH): (text: string) => T {
+export function remembered<T>(
+  compute: (text: string) => T,
+  maxTexts = MAX_TEXTS,
+  maxLength = MAX_LENGTH,
+): (text: string) => T {
   const results = new Map<string, T>();
   return (text) => {
     const known = results.get(text);

@@ -1,4 +1,5 @@
-// Each repair declares whether it can lose data or cause downtime. If it can, its text warns before the harmful step, so no screen can cut the warning off.
+// Each repair declares whether it can lose data or cause downtime. If it can, its text warns before the harmful step,
+// so no screen can cut the warning off.
 import type { Remedy } from './remedy.ts';
 
 const WARNINGS = {
@@ -15,7 +16,10 @@ export const HARMS = Object.keys(WARNINGS) as readonly Harm[];
 type Warned = string & { readonly hasWarning: true };
 
 /** `text` says what the user does, as a sentence without an end: `Set targetPort to 80`. */
-export type Advice = ({ readonly harm: 'none'; readonly text: string } | { readonly harm: Harm; readonly text: Warned }) & {
+export type Advice = (
+  | { readonly harm: 'none'; readonly text: string }
+  | { readonly harm: Harm; readonly text: Warned }
+) & {
   /** The command that `text` quotes. */
   readonly command?: string;
   /** Replaces `text` in a report whose cluster is gone. Empty if the advice needs the running cluster. */
@@ -28,7 +32,9 @@ export const NO_ADVICE = safe('');
 
 /** It keeps the files in all volumes, and stops nothing that works. A rolling update counts as safe. */
 export function safe(text: string, command?: string): Advice {
-  return command === undefined ? { harm: 'none', text } : { harm: 'none', text: text === '' ? command : `${text}: ${command}`, command };
+  return command === undefined
+    ? { harm: 'none', text }
+    : { harm: 'none', text: text === '' ? command : `${text}: ${command}`, command };
 }
 
 /** Safe advice that is of use only while the cluster runs. */

@@ -4,7 +4,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { posix } from './slash-paths.ts';
 
-const paths = fc.array(fc.constantFrom('a', 'b.yaml', '.git', 'c.d.', '.', '..', ''), { maxLength: 5 }).map((names) => names.join('/'));
+const paths = fc
+  .array(fc.constantFrom('a', 'b.yaml', '.git', 'c.d.', '.', '..', ''), { maxLength: 5 })
+  .map((names) => names.join('/'));
 const clean = (path: string): string => real.normalize(path).replace(/(?<=.)\/$/, '');
 
 test('gives the results of node:path, in their clean form', async () => {

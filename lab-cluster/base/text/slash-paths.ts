@@ -9,7 +9,8 @@ export const posix = {
   sep: '/',
   basename,
   join: (...parts: string[]): string => cleanPath(parts.filter((part) => part !== '').join('/')),
-  dirname: (path: string): string => cleanPath((path.startsWith('/') ? '/' : '') + namesOf(path).slice(0, -1).join('/')),
+  dirname: (path: string): string =>
+    cleanPath((path.startsWith('/') ? '/' : '') + namesOf(path).slice(0, -1).join('/')),
   isAbsolute: (path: string): boolean => path.startsWith('/'),
   extname(path: string): string {
     const name = basename(path);

@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { parseToml } from './toml.ts';
 
 test('keeps integers exact and apart from floats', () => {
-  expect(parseToml('a = 1\nb = 1.0\nc = 9223372036854775807\nd = 1e3')).toEqual({ a: 1n, b: 1, c: 2n ** 63n - 1n, d: 1000 });
+  expect(parseToml('a = 1\nb = 1.0\nc = 9223372036854775807\nd = 1e3')).toEqual({
+    a: 1n,
+    b: 1,
+    c: 2n ** 63n - 1n,
+    d: 1000,
+  });
 });
 
 test.each([

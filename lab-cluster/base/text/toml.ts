@@ -29,7 +29,8 @@ export function isTomlTable(value: TomlValue): value is TomlTable {
 /** The library limits neither integers nor the depth of keys with dots. */
 function exceededLimit(value: TomlValue, depth: number): string | undefined {
   if (depth > MAX_DEPTH) return `toml: values are nested more than ${MAX_DEPTH} levels deep`;
-  if (typeof value === 'bigint' && BigInt.asIntN(64, value) !== value) return `toml: ${value} is out of range for int64`;
+  if (typeof value === 'bigint' && BigInt.asIntN(64, value) !== value)
+    return `toml: ${value} is out of range for int64`;
   const inner = Array.isArray(value) ? value : isTomlTable(value) ? Object.values(value) : [];
   return inner.map((each) => exceededLimit(each, depth + 1)).find((problem) => problem !== undefined);
 }

@@ -4,13 +4,29 @@ import { expect, test } from 'vitest';
 import { fromByteArray, hexOf, toByteArray } from './byte-text.ts';
 import { decodeUtf8, utf8Bytes, utf8ByteText, utf8Length, utf8Text } from './utf8.ts';
 
-const LIMITS = ['\0', '\x7f', '\x80', '\u07ff', '\u0800', '\ud7ff', '\ue000', '\uffff', '\u{10000}', '\u{10ffff}', '%41é'];
+const LIMITS = [
+  '\0',
+  '\x7f',
+  '\x80',
+  '\u07ff',
+  '\u0800',
+  '\ud7ff',
+  '\ue000',
+  '\uffff',
+  '\u{10000}',
+  '\u{10ffff}',
+  '%41é',
+];
 
 test('any text is encoded as Node does it, and decoded again', async () => {
   const code = fc.oneof(fc.nat(0x7f), fc.nat(0x7ff), fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }));
   const agrees = fc.property(fc.string({ unit: code.map((each) => String.fromCodePoint(each)) }), (text) => {
     const bytes = Buffer.from(text);
-    expect([utf8Bytes(text), utf8Length(text), utf8ByteText(text)]).toEqual([[...bytes], bytes.length, bytes.toString('latin1')]);
+    expect([utf8Bytes(text), utf8Length(text), utf8ByteText(text)]).toEqual([
+      [...bytes],
+      bytes.length,
+      bytes.toString('latin1'),
+    ]);
     expect([decodeUtf8(bytes), utf8Text(bytes.toString('latin1'))]).toEqual([text, text]);
   });
   await fc.assert(agrees, { seed: 1, examples: LIMITS.map((text): [string] => [text]) });
@@ -33,9 +49,16 @@ test.each([
   expect(utf8Text(bytes.toString('latin1'))).toBe(bytes.toString('latin1'));
 });
 
-test.each([0, 1, 256, 8192, 8193, 300_000])('%d bytes become a text and hexadecimal digits, and bytes again', (length) => {
-  const bytes = Buffer.from(Uint8Array.from({ length }, (_, at) => at % 257));
-  const text = bytes.toString('latin1');
-  expect([fromByteArray(bytes) === text, fromByteArray([...bytes]) === text, bytes.equals(toByteArray(text))]).toEqual([true, true, true]);
-  expect(hexOf(bytes.subarray(0, 256))).toBe(bytes.toString('hex', 0, 256));
-});
+test.each([0, 1, 256, 8192, 8193, 300_000])(
+  '%d bytes become a text and hexadecimal digits, and bytes again',
+  (length) => {
+    const bytes = Buffer.from(Uint8Array.from({ length }, (_, at) => at % 257));
+    const text = bytes.toString('latin1');
+    expect([
+      fromByteArray(bytes) === text,
+      fromByteArray([...bytes]) === text,
+      bytes.equals(toByteArray(text)),
+    ]).toEqual([true, true, true]);
+    expect(hexOf(bytes.subarray(0, 256))).toBe(bytes.toString('hex', 0, 256));
+  },
+);

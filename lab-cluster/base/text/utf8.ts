@@ -38,10 +38,14 @@ export function utf8Text(bytes: string): string {
   }
 }
 
-/** Decodes a text with one character for each byte. An invalid byte becomes one of the lone surrogates U+DC80 to U+DCFF. */
+/**
+ * Decodes a text with one character for each byte. An invalid byte becomes one of the lone surrogates U+DC80 to U+DCFF.
+ */
 export function stringOfBytes(bytes: string): string {
   if (!/[\x80-\xff]/.test(bytes)) return bytes;
-  return bytes.replace(CHARACTER_OR_BYTE, (part) => (part.length > 1 ? utf8Text(part) : String.fromCharCode(0xdc00 + part.charCodeAt(0))));
+  return bytes.replace(CHARACTER_OR_BYTE, (part) =>
+    part.length > 1 ? utf8Text(part) : String.fromCharCode(0xdc00 + part.charCodeAt(0)),
+  );
 }
 
 /** Decodes UTF-8. Invalid bytes become the replacement character, as in Go. */
@@ -51,13 +55,25 @@ export function decodeUtf8(bytes: Uint8Array): string {
   while (at < bytes.length) {
     const first = bytes[at] as number;
     const length =
-      first < 0x80 ? 1 : first >= 0xc2 && first < 0xe0 ? 2 : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
+      first < 0x80
+        ? 1
+        : first >= 0xc2 && first < 0xe0
+          ? 2
+          : first >= 0xe0 && first < 0xf0
+            ? 3
+            : first >= 0xf0 && first < 0xf5
+              ? 4
+              : 0;
     let code = length === 1 ? first : first & (0xff >> (length + 1));
     for (let index = 1; index < length; index++) {
       const next = bytes[at + index];
       code = next === undefined || (next & 0xc0) !== 0x80 ? Number.NaN : code * 64 + (next & 0x3f);
     }
-    const valid = length > 0 && code <= 0x10ffff && code >= ([0, 0, 0x80, 0x800, 0x10000][length] ?? 0) && (code < 0xd800 || code > 0xdfff);
+    const valid =
+      length > 0 &&
+      code <= 0x10ffff &&
+      code >= ([0, 0, 0x80, 0x800, 0x10000][length] ?? 0) &&
+      (code < 0xd800 || code > 0xdfff);
     text += valid ? String.fromCodePoint(code) : '\ufffd';
     at += valid ? length : 1;
   }

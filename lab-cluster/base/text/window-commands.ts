@@ -1,4 +1,5 @@
-// Removes the control sequences with which output commands the window (OSC). One of them reads and writes the user's clipboard. Pure.
+// Removes the control sequences with which output commands the window (OSC). One of them reads and writes the user's
+// clipboard. Pure.
 
 const ESCAPE = '\x1b';
 const BEGIN = '\x9d';

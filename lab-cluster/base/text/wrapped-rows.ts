@@ -21,6 +21,9 @@ export function wrappedRows<Piece extends { readonly text: string }>(
 }
 
 /** For a pipe, which gets neither looks nor rows. */
-export function plainLine({ lead, body }: Readonly<Record<'lead' | 'body', readonly { readonly text: string }[]>>): string {
+export function plainLine({
+  lead,
+  body,
+}: Readonly<Record<'lead' | 'body', readonly { readonly text: string }[]>>): string {
   return [...lead, ...body].reduce((line, { text }) => line + text, '').trimEnd();
 }

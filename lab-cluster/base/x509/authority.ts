@@ -1,9 +1,23 @@
-// The cluster's certificate authority, which signs CertificateSigningRequests. Its P-256 key depends only on the cluster's secret, or
-// on its seed if it has none. So its certificate is known before the cluster starts. Models pkg/controller/certificates/authority.
+// The cluster's certificate authority, which signs CertificateSigningRequests. Its P-256 key depends only on the
+// cluster's secret, or on its seed if it has none. So its certificate is known before the cluster starts. Models
+// pkg/controller/certificates/authority.
 import { sha256Of } from '../text/digest.ts';
 import { bytesOf } from './big-bytes.ts';
 import type { CertificateRequest } from './certificate-request.ts';
-import { bitString, type Bytes, integer, latin, octets, oid, sequence, tagged, TAG, time, trueValue, write } from './der.ts';
+import {
+  bitString,
+  type Bytes,
+  integer,
+  latin,
+  octets,
+  oid,
+  sequence,
+  tagged,
+  TAG,
+  time,
+  trueValue,
+  write,
+} from './der.ts';
 import { pointBytes, privateKeyFrom, publicKeyOf } from './p256.ts';
 import { pemOf } from './pem.ts';
 import { ellipticKey, ellipticKeyInfo, type PrivateKey } from './private-key.ts';
@@ -22,7 +36,9 @@ export interface SigningOptions {
   readonly notAfterMs: number;
 }
 
-/** The name that kubeadm uses. The authority that signs the API server's certificate has the same name but another key. */
+/**
+ * The name that kubeadm uses. The authority that signs the API server's certificate has the same name but another key.
+ */
 const NAME = 'kubernetes';
 /** Start of the certificate's validity. It is early enough for every start date that a cluster's calendar can have. */
 const BEGIN_MS = Date.UTC(2020, 0, 1);
@@ -61,8 +77,8 @@ function computeAuthority(seed: number | string): Authority {
 }
 
 /**
- * Returns the signed certificate as PEM. The authority alone decides some extensions and ignores the request's, for example whether
- * the certificate may sign others.
+ * Returns the signed certificate as PEM. The authority alone decides some extensions and ignores the request's, for
+ * example whether the certificate may sign others.
  */
 export function signRequest(authority: Authority, options: SigningOptions): string {
   const { request, usages, notBeforeMs, notAfterMs } = options;
@@ -75,11 +91,24 @@ export function signRequest(authority: Authority, options: SigningOptions): stri
   const { subject, publicKey } = request;
   const times = { from: notBeforeMs, to: Math.min(notAfterMs, END_MS) };
   const serial = serialOf(request, notBeforeMs);
-  return signedCertificate(ellipticKey(authority.key), { serial, issuer: nameOf(NAME), subject, publicKey, ...times, extensions });
+  return signedCertificate(ellipticKey(authority.key), {
+    serial,
+    issuer: nameOf(NAME),
+    subject,
+    publicKey,
+    ...times,
+    extensions,
+  });
 }
 
-/** Upstream uses a random serial number. Here it is derived from the signed data and the time, so that runs are reproducible. */
-export function serialOf({ subject, publicKey }: Pick<CertificateRequest, 'subject' | 'publicKey'>, notBeforeMs: number): Bytes {
+/**
+ * Upstream uses a random serial number. Here it is derived from the signed data and the time, so that runs are
+ * reproducible.
+ */
+export function serialOf(
+  { subject, publicKey }: Pick<CertificateRequest, 'subject' | 'publicKey'>,
+  notBeforeMs: number,
+): Bytes {
   const serial = [...sha256Of([...subject, ...publicKey, ...bytesOf(BigInt(notBeforeMs), 8)])].slice(0, 16);
   serial[0] = (serial[0] as number) & 0x7f;
   return serial;
@@ -103,7 +132,10 @@ interface CertificateParts {
   readonly extensions: readonly Bytes[];
 }
 
-export function signedCertificate(key: PrivateKey, { serial, issuer, subject, publicKey, from, to, extensions }: CertificateParts): string {
+export function signedCertificate(
+  key: PrivateKey,
+  { serial, issuer, subject, publicKey, from, to, extensions }: CertificateParts,
+): string {
   const body = sequence(
     // Without extensions, a certificate has version 1.
     extensions.length === 0 ? [] : tagged(0, integer([2])),
@@ -172,6 +204,7 @@ function usesOf(usages: readonly string[]): { readonly bits: Bytes | undefined; 
   if (places.size === 0) return { bits: undefined, purposes: [...purposes] };
   const last = Math.max(...places);
   const bytes = new Array<number>(Math.floor(last / 8) + 1).fill(0);
-  for (const place of places) bytes[Math.floor(place / 8)] = (bytes[Math.floor(place / 8)] as number) | (0x80 >> (place % 8));
+  for (const place of places)
+    bytes[Math.floor(place / 8)] = (bytes[Math.floor(place / 8)] as number) | (0x80 >> (place % 8));
   return { bits: bitString(bytes, 7 - (last % 8)), purposes: [...purposes] };
 }

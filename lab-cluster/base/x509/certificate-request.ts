@@ -1,4 +1,5 @@
-// Reads certificate requests (PKCS#10, RFC 2986): the names, the public key, and whether the signature was made with that key.
+// Reads certificate requests (PKCS#10, RFC 2986): the names, the public key, and whether the signature was made with
+// that key.
 import { type Bytes, type Element, elementsOf, oidText, TAG } from './der.ts';
 import { pemBlocks } from './pem.ts';
 import { failureOf, isSignedBy } from './signature.ts';
@@ -20,7 +21,8 @@ export interface CertificateRequest {
   readonly signatureProblem: string | undefined;
 }
 
-export type ParsedRequest = { readonly ok: true; readonly value: CertificateRequest } | { readonly ok: false; readonly why: string };
+export type ParsedRequest =
+  { readonly ok: true; readonly value: CertificateRequest } | { readonly ok: false; readonly why: string };
 
 const COMMON_NAME = '2.5.4.3';
 const ORGANIZATION = '2.5.4.10';
@@ -36,7 +38,9 @@ export function parseRequest(pem: string): ParsedRequest {
   if (outer === undefined) return { ok: false, why: TRUNCATED };
   if (outer.length !== 1) return { ok: false, why: 'asn1: syntax error: trailing data' };
   const request = readRequest(outer[0] as Element);
-  return request === undefined ? { ok: false, why: "asn1: structure error: tags don't match" } : { ok: true, value: request };
+  return request === undefined
+    ? { ok: false, why: "asn1: structure error: tags don't match" }
+    : { ok: true, value: request };
 }
 
 function readRequest(outer: Element): CertificateRequest | undefined {
@@ -46,7 +50,8 @@ function readRequest(outer: Element): CertificateRequest | undefined {
   if (subject?.tag !== TAG.sequence || publicKey?.tag !== TAG.sequence) return undefined;
   const alternativeNames = attributes === undefined ? undefined : alternativesIn(attributes);
   const names = elementsOf(partsOfBytes(alternativeNames)) ?? [];
-  const texts = (tag: number): readonly string[] => names.filter((name) => name.tag === tag).map((name) => textOf(name.content));
+  const texts = (tag: number): readonly string[] =>
+    names.filter((name) => name.tag === tag).map((name) => textOf(name.content));
   return {
     commonName: namesIn(subject, COMMON_NAME).at(-1) ?? '',
     organizations: namesIn(subject, ORGANIZATION),
@@ -110,6 +115,7 @@ function signatureProblemOf(body: Bytes, method: Element, signature: Element, pu
   const [id] = elementsOf(method.content) ?? [];
   if (id === undefined || (elementsOf(publicKey.content) ?? []).length < 2) return 'x509: malformed public key';
   const algorithm = oidText(id.content);
-  if (isSignedBy({ body, algorithm, signature: signature.content.slice(1) }, publicKey.whole) !== false) return undefined;
+  if (isSignedBy({ body, algorithm, signature: signature.content.slice(1) }, publicKey.whole) !== false)
+    return undefined;
   return failureOf(algorithm);
 }

@@ -56,7 +56,8 @@ export function parseCertificate(der: Bytes): Certificate | undefined {
   const hasVersion = parts[0]?.tag === 0xa0;
   const [serial, , issuer, validity, subject, publicKey] = parts.slice(hasVersion ? 1 : 0);
   const [notBeforeMs = Number.NaN, notAfterMs = Number.NaN] = (elementsOf(validity?.content ?? []) ?? []).map(dateMsOf);
-  if (!signed || !serial || !issuer || !subject || !publicKey || Number.isNaN(notBeforeMs + notAfterMs)) return undefined;
+  if (!signed || !serial || !issuer || !subject || !publicKey || Number.isNaN(notBeforeMs + notAfterMs))
+    return undefined;
   return {
     ...signed,
     der,
@@ -85,7 +86,10 @@ export function parseExtensions(list: Bytes): readonly Extension[] {
   });
 }
 
-export function extensionOf({ extensions }: Pick<Certificate, 'extensions'>, name: keyof typeof EXTENSION): Bytes | undefined {
+export function extensionOf(
+  { extensions }: Pick<Certificate, 'extensions'>,
+  name: keyof typeof EXTENSION,
+): Bytes | undefined {
   return extensions.find(({ id }) => id === EXTENSION[name])?.value;
 }
 
@@ -119,6 +123,8 @@ function isTrue(element: Element | undefined): boolean {
 function dateMsOf({ content }: Element): number {
   const text = fromByteArray(content.slice(0, 15));
   const full = text.length === 13 ? `${Number(text.slice(0, 2)) < 50 ? 20 : 19}${text}` : text;
-  const [year = Number.NaN, month = 1, ...rest] = (/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(full) ?? []).slice(1).map(Number);
+  const [year = Number.NaN, month = 1, ...rest] = (/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(full) ?? [])
+    .slice(1)
+    .map(Number);
   return Date.UTC(year, month - 1, ...rest);
 }

@@ -22,16 +22,28 @@ test.each([
   ]);
 });
 
-test.each([[[4]], [[4, 2, 0]], [[4, 0x80, 0, 0]], [[4, 0x84, 0, 0, 0, 0]], [[4, 0x81]]])('%j is no complete value', (bytes) => {
-  expect(elementsOf(bytes)).toBeUndefined();
-});
+test.each([[[4]], [[4, 2, 0]], [[4, 0x80, 0, 0]], [[4, 0x84, 0, 0, 0, 0]], [[4, 0x81]]])(
+  '%j is no complete value',
+  (bytes) => {
+    expect(elementsOf(bytes)).toBeUndefined();
+  },
+);
 
 test('whole numbers are as short as possible, and never negative', () => {
-  expect([[0, 0], [0, 0x7f], [0x80], [1, 0]].map((bytes) => hex(integer(bytes)))).toEqual(['020100', '02017f', '02020080', '02020100']);
+  expect([[0, 0], [0, 0x7f], [0x80], [1, 0]].map((bytes) => hex(integer(bytes)))).toEqual([
+    '020100',
+    '02017f',
+    '02020080',
+    '02020100',
+  ]);
 });
 
 test('tags, identifiers and times have their standard forms', () => {
-  expect([tagged(3, [1]), implicit(2, [1]), oid('1.2.840.113549')].map(hex)).toEqual(['a30101', '820101', '06062a864886f70d']);
+  expect([tagged(3, [1]), implicit(2, [1]), oid('1.2.840.113549')].map(hex)).toEqual([
+    'a30101',
+    '820101',
+    '06062a864886f70d',
+  ]);
   expect(oidText([0x88, 0x37, 0x81, 0])).toBe('2.999.128');
   expect(time(Date.UTC(2050, 0, 1) - 1000)).toEqual([0x17, 13, ...latin('491231235959Z')]);
   expect(time(Date.UTC(2050, 0, 1))).toEqual([0x18, 15, ...latin('20500101000000Z')]);
@@ -44,7 +56,9 @@ test.each([
   ['-----END A-----\n-----BEGIN A-----\nAQ==\n-----END B-----\n', []],
   ['-----BEGIN A-----\n!\n-----END A-----\n-----BEGIN B-----\nAg==\n-----END B-----\n', ['B 02']],
 ])('%j has the PEM blocks %j', (text, blocks) => {
-  expect(pemBlocks(text).map(({ type, bytes, hasHeaders }) => `${type} ${hex(bytes)}${hasHeaders ? ' with headers' : ''}`)).toEqual(blocks);
+  expect(
+    pemBlocks(text).map(({ type, bytes, hasHeaders }) => `${type} ${hex(bytes)}${hasHeaders ? ' with headers' : ''}`),
+  ).toEqual(blocks);
 });
 
 test('the lines of PEM have 64 characters', () => {
@@ -61,12 +75,22 @@ test('the lines of PEM have 64 characters', () => {
 });
 
 test('arithmetic modulo a number gives no negative results', () => {
-  expect([modulo(-1n, 7n), modulo(7n, 7n), power(-2n, 5n, 7n), power(3n, 0n, 7n), inverse(3n, 7n)]).toEqual([6n, 0n, 3n, 1n, 5n]);
+  expect([modulo(-1n, 7n), modulo(7n, 7n), power(-2n, 5n, 7n), power(3n, 0n, 7n), inverse(3n, 7n)]).toEqual([
+    6n,
+    0n,
+    3n,
+    1n,
+    5n,
+  ]);
 });
 
 test('only uncompressed points of the curve are keys, and no part of a signature is 0', () => {
   const point = publicKeyOf(2n);
   const bytes = pointBytes(point);
-  expect([bytes.with(0, 2), [...bytes, 0], bytes.with(64, 0)].map(pointFrom)).toEqual([undefined, undefined, undefined]);
+  expect([bytes.with(0, 2), [...bytes, 0], bytes.with(64, 0)].map(pointFrom)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
   expect([verify([], { r: 0n, s: 1n }, point), verify([], { r: 1n, s: 0n }, point)]).toEqual([false, false]);
 });

@@ -76,8 +76,8 @@ export const tagged = (tag: number, content: Bytes): Bytes => write(0xa0 + tag, 
 export const implicit = (tag: number, content: Bytes): Bytes => write(0x80 + tag, content);
 
 /**
- * Encodes a whole number of 0 or more, given as big-endian bytes. If the first bit is 1, a zero byte is added, because the number
- * would be negative.
+ * Encodes a whole number of 0 or more, given as big-endian bytes. If the first bit is 1, a zero byte is added, because
+ * the number would be negative.
  */
 export function integer(bytes: Bytes): Bytes {
   const start = bytes.findIndex((byte) => byte !== 0);

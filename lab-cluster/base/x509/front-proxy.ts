@@ -1,5 +1,5 @@
-// The certificate with which the API server identifies itself to aggregated servers, and its authority. They have kubeadm's names.
-// Their keys follow from the cluster's secret. All clusters without a secret have the same two.
+// The certificate with which the API server identifies itself to aggregated servers, and its authority. They have
+// kubeadm's names. Their keys follow from the cluster's secret. All clusters without a secret have the same two.
 import { certify, readCertificate, subjectOf } from './issue.ts';
 import { privateKeyFrom } from './p256.ts';
 import { ellipticKey, ellipticKeyPem } from './private-key.ts';
@@ -12,7 +12,10 @@ export interface ClientCertificate {
 
 export const FRONT_PROXY_CLIENT = 'front-proxy-client';
 
-/** The result of `createFrontProxyAuthority` without a secret. A cluster needs it at its start, and computing it would take 10 ms. */
+/**
+ * The result of `createFrontProxyAuthority` without a secret. A cluster needs it at its start, and computing it would
+ * take 10 ms.
+ */
 export const GUESSABLE_AUTHORITY = `-----BEGIN CERTIFICATE-----
 MIIBcjCCARigAwIBAgIQdNF4tTTkgXfxChbDXBGmlzAKBggqhkjOPQQDAjAZMRcw
 FQYDVQQDEw5mcm9udC1wcm94eS1jYTAeFw0yMDAxMDEwMDAwMDBaFw00OTEyMzEw
@@ -62,7 +65,10 @@ function keyOf(secret: string | undefined, name: string): bigint {
 }
 
 function issue(secret: string | undefined, commonName: string, usages: readonly string[], authority = ''): string {
-  const holder = { subject: subjectOf({ commonName, subject: {} }), publicKey: ellipticKey(keyOf(secret, commonName)).publicKeyInfo() };
+  const holder = {
+    subject: subjectOf({ commonName, subject: {} }),
+    publicKey: ellipticKey(keyOf(secret, commonName)).publicKeyInfo(),
+  };
   return certify(holder, ellipticKey(keyOf(secret, AUTHORITY)), readCertificate(authority), {
     ...VALIDITY,
     usages,

@@ -1,10 +1,22 @@
 // Tests requests, certificates and key pairs against Node's crypto module, and the messages for wrong input.
-import { createPrivateKey as nodeKey, createPublicKey, generateKeyPairSync, type KeyObject, verify, X509Certificate } from 'node:crypto';
+import {
+  createPrivateKey as nodeKey,
+  createPublicKey,
+  generateKeyPairSync,
+  type KeyObject,
+  verify,
+  X509Certificate,
+} from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { createAuthority, signRequest, usageExtensions } from './authority.ts';
 import { type CertificateRequest, parseRequest } from './certificate-request.ts';
 import { bitString, type Bytes, integer, oid, sequence } from './der.ts';
-import { createFrontProxyAuthority, frontProxyAuthority, frontProxyClient, GUESSABLE_AUTHORITY } from './front-proxy.ts';
+import {
+  createFrontProxyAuthority,
+  frontProxyAuthority,
+  frontProxyClient,
+  GUESSABLE_AUTHORITY,
+} from './front-proxy.ts';
 import { createRequest, issueCertificate, type IssueOptions, type Names, readCertificate } from './issue.ts';
 import { keyPairProblem } from './key-pair.ts';
 import { pemBlocks, pemOf } from './pem.ts';
@@ -13,7 +25,8 @@ import { createPrivateKey, readPrivateKey } from './private-key.ts';
 const NAMES: Names = { commonName: 'ca', subject: {}, dnsNames: [], ipAddresses: [], uris: [], emailAddresses: [] };
 const VALIDITY = { notBeforeMs: Date.UTC(1999, 0, 2), notAfterMs: Date.UTC(2060, 2, 4, 5, 6, 7) };
 const hex = (bytes: Bytes): string => Buffer.from(bytes).toString('hex');
-const pem = (key: KeyObject, type: 'pkcs1' | 'pkcs8' | 'sec1' = 'pkcs8'): string => key.export({ type, format: 'pem' }) as string;
+const pem = (key: KeyObject, type: 'pkcs1' | 'pkcs8' | 'sec1' = 'pkcs8'): string =>
+  key.export({ type, format: 'pem' }) as string;
 const newRsa = (): KeyObject => generateKeyPairSync('rsa', { modulusLength: 1024 }).privateKey;
 const newCurve = (namedCurve = 'P-256'): KeyObject => generateKeyPairSync('ec', { namedCurve }).privateKey;
 const [rsa, curve] = [newRsa(), newCurve()];
@@ -21,7 +34,15 @@ const edwards = pem(generateKeyPairSync('ed25519').privateKey);
 
 function selfSigned(key: string, options: Partial<IssueOptions> = {}) {
   const request = createRequest(key, NAMES).pem;
-  return issueCertificate({ request, issuerKey: key, issuerCertificate: '', isCA: true, usages: [], ...VALIDITY, ...options });
+  return issueCertificate({
+    request,
+    issuerKey: key,
+    issuerCertificate: '',
+    isCA: true,
+    usages: [],
+    ...VALIDITY,
+    ...options,
+  });
 }
 
 const [ofRsa, ofCurve] = [selfSigned(pem(rsa)).pem, selfSigned(pem(curve)).pem];
@@ -59,7 +80,12 @@ describe('private keys', () => {
 describe('a certificate', () => {
   test('of an authority signs itself, and is read back', () => {
     const theirs = new X509Certificate(ofRsa);
-    expect([theirs.subject, theirs.ca, theirs.verify(theirs.publicKey), theirs.subjectAltName]).toEqual(['CN=ca', true, true, undefined]);
+    expect([theirs.subject, theirs.ca, theirs.verify(theirs.publicKey), theirs.subjectAltName]).toEqual([
+      'CN=ca',
+      true,
+      true,
+      undefined,
+    ]);
     const { keyId, subject = [], ...facts } = readCertificate(ofRsa) ?? {};
     expect(facts).toEqual({ notBefore: '1999-01-02T00:00:00Z', notAfter: '2060-03-04T05:06:07Z', isCA: true });
     expect([keyId?.length, hex(subject)]).toEqual([20, '300d310b3009060355040313026361']);
@@ -77,10 +103,21 @@ describe('a certificate', () => {
       subject: { organizations: ['a', 'b'], countries: ['DE'] },
       ...alternatives,
     }).pem;
-    expect(parseRequest(request)).toMatchObject({ value: { commonName: 'Jörg', organizations: ['a', 'b'], ...alternatives } });
-    const issued = selfSigned(pem(rsa), { request, issuerCertificate: ofRsa, isCA: false, usages: ['server auth'] }).pem;
+    expect(parseRequest(request)).toMatchObject({
+      value: { commonName: 'Jörg', organizations: ['a', 'b'], ...alternatives },
+    });
+    const issued = selfSigned(pem(rsa), {
+      request,
+      issuerCertificate: ofRsa,
+      isCA: false,
+      usages: ['server auth'],
+    }).pem;
     const [leaf, root] = [new X509Certificate(issued), new X509Certificate(ofRsa)];
-    expect([leaf.subject, leaf.issuer, leaf.keyUsage]).toEqual(['C=DE\nO=a\nO=b\nCN=Jörg', 'CN=ca', ['1.3.6.1.5.5.7.3.1']]);
+    expect([leaf.subject, leaf.issuer, leaf.keyUsage]).toEqual([
+      'C=DE\nO=a\nO=b\nCN=Jörg',
+      'CN=ca',
+      ['1.3.6.1.5.5.7.3.1'],
+    ]);
     expect(leaf.subjectAltName).toBe('DNS:a.example, email:j@example.com, IP Address:10.0.0.1, URI:spiffe://a/b');
     expect([leaf.ca, leaf.checkIssued(root), leaf.verify(root.publicKey)]).toEqual([false, true, true]);
     expect(readCertificate(issued)).toMatchObject({ isCA: false, keyId: undefined });
@@ -92,7 +129,9 @@ describe('a certificate', () => {
     ['a', false],
   ])('with the name %j has critical alternative names: %s', (commonName, isCritical) => {
     const request = createRequest(pem(rsa), { ...NAMES, commonName, dnsNames: ['a'] }).pem;
-    expect(new X509Certificate(selfSigned(pem(rsa), { request }).pem).raw.toString('hex').includes('551d110101ff')).toBe(isCritical);
+    expect(
+      new X509Certificate(selfSigned(pem(rsa), { request }).pem).raw.toString('hex').includes('551d110101ff'),
+    ).toBe(isCritical);
   });
 
   test('is not issued from wrong input', () => {
@@ -107,7 +146,9 @@ describe('a certificate', () => {
       request([48, 5]),
     ];
     expect(
-      [createRequest('', NAMES), ...wrong.map((options) => selfSigned(pem(rsa), options))].map((each) => each.pem + each.error),
+      [createRequest('', NAMES), ...wrong.map((options) => selfSigned(pem(rsa), options))].map(
+        (each) => each.pem + each.error,
+      ),
     ).toEqual([
       'the private key must be an RSA key, or an ECDSA key of the curve P-256',
       'the private key must be an RSA key, or an ECDSA key of the curve P-256',
@@ -122,7 +163,8 @@ describe('a certificate', () => {
   test('of the cluster ends with its authority, and has a serial number that depends on the time', () => {
     const { value: request } = parseRequest(createRequest(pem(rsa), NAMES).pem) as { value: CertificateRequest };
     const [one, other] = [0, 1000].map(
-      (notBeforeMs) => new X509Certificate(signRequest(createAuthority(7), { ...VALIDITY, request, usages: [], notBeforeMs })),
+      (notBeforeMs) =>
+        new X509Certificate(signRequest(createAuthority(7), { ...VALIDITY, request, usages: [], notBeforeMs })),
     );
     expect([one?.validTo, one?.serialNumber === other?.serialNumber]).toEqual(['Dec 31 00:00:00 2049 GMT', false]);
   });
@@ -132,7 +174,9 @@ describe('a certificate', () => {
     [['signing', 'key encipherment'], ['300e0603551d0f0101ff0404030205a0']],
     [['decipher only', 'crl sign'], ['300f0603551d0f0101ff04050303070280']],
     [['s/mime', 'email protection'], ['30130603551d25040c300a06082b06010505070304']],
-  ])('with the usages %j has the extensions %j', (usages, extensions) => expect(usageExtensions(usages).map(hex)).toEqual(extensions));
+  ])('with the usages %j has the extensions %j', (usages, extensions) =>
+    expect(usageExtensions(usages).map(hex)).toEqual(extensions),
+  );
 });
 
 describe('a key pair', () => {
@@ -141,7 +185,13 @@ describe('a key pair', () => {
   const bare = (algorithm: string): string =>
     pemOf(
       'CERTIFICATE',
-      sequence(sequence(integer([1]), ...[1, 2, 3, 4].map(() => sequence()), sequence(sequence(oid(algorithm)), bitString([1])))),
+      sequence(
+        sequence(
+          integer([1]),
+          ...[1, 2, 3, 4].map(() => sequence()),
+          sequence(sequence(oid(algorithm)), bitString([1])),
+        ),
+      ),
     );
   const skipped = 'input after skipping PEM blocks of the following types:';
 
@@ -169,14 +219,24 @@ describe('a key pair', () => {
     [ofRsa, '', 'tls: failed to find any PEM data in key input'],
     [ofRsa, ofRsa, 'tls: found a certificate rather than a key in the PEM for the private key'],
     [ofRsa, other, `tls: failed to find PEM block with type ending in "PRIVATE KEY" in key ${skipped} [A]`],
-  ])('number %# gets the verdict of Go', (certificate, key, problem) => expect(keyPairProblem(certificate, key)).toBe(problem));
+  ])('number %# gets the verdict of Go', (certificate, key, problem) =>
+    expect(keyPairProblem(certificate, key)).toBe(problem),
+  );
 });
 
 test('the certificate of the front proxy is valid only for the authority of its own secret', () => {
-  expect([createFrontProxyAuthority(), frontProxyAuthority(undefined)]).toEqual([GUESSABLE_AUTHORITY, GUESSABLE_AUTHORITY]);
+  expect([createFrontProxyAuthority(), frontProxyAuthority(undefined)]).toEqual([
+    GUESSABLE_AUTHORITY,
+    GUESSABLE_AUTHORITY,
+  ]);
   const { certificate, key } = frontProxyClient('secret');
   const client = new X509Certificate(certificate);
-  expect([client.subject, client.ca, client.checkPrivateKey(nodeKey(key))]).toEqual(['CN=front-proxy-client', false, true]);
-  const verifies = (secret?: string): boolean => client.verify(new X509Certificate(frontProxyAuthority(secret)).publicKey);
+  expect([client.subject, client.ca, client.checkPrivateKey(nodeKey(key))]).toEqual([
+    'CN=front-proxy-client',
+    false,
+    true,
+  ]);
+  const verifies = (secret?: string): boolean =>
+    client.verify(new X509Certificate(frontProxyAuthority(secret)).publicKey);
   expect([verifies('secret'), verifies()]).toEqual([true, false]);
 });

@@ -3,7 +3,19 @@ import { utf8Bytes } from '../text/utf8.ts';
 import { extension, keyIdOf, serialOf, signedCertificate, usageExtensions } from './authority.ts';
 import { certificatesIn, extensionOf, isAuthority, secondText } from './certificate.ts';
 import { parseRequest } from './certificate-request.ts';
-import { bitString, type Bytes, elementsOf, integer, octets, oid, sequence, TAG, tagged, trueValue, write } from './der.ts';
+import {
+  bitString,
+  type Bytes,
+  elementsOf,
+  integer,
+  octets,
+  oid,
+  sequence,
+  TAG,
+  tagged,
+  trueValue,
+  write,
+} from './der.ts';
 import { pemOf } from './pem.ts';
 import { type PrivateKey, readPrivateKey } from './private-key.ts';
 
@@ -67,9 +79,14 @@ const BAD_KEY: Issued = { pem: '', error: 'the private key must be an RSA key, o
 
 export function subjectOf(names: Pick<Names, 'commonName' | 'subject'>): Bytes {
   const attribute = (id: number, text: string): Bytes =>
-    write(TAG.set, sequence(oid(`2.5.4.${id}`), write(/^[A-Za-z0-9 .-]*$/.test(text) ? PRINTABLE_TAG : TAG.utf8, utf8Bytes(text))));
+    write(
+      TAG.set,
+      sequence(oid(`2.5.4.${id}`), write(/^[A-Za-z0-9 .-]*$/.test(text) ? PRINTABLE_TAG : TAG.utf8, utf8Bytes(text))),
+    );
   return sequence(
-    ...Object.entries(SUBJECT_FIELDS).flatMap(([field, id]) => (names.subject[field] ?? []).map((text) => attribute(id, text))),
+    ...Object.entries(SUBJECT_FIELDS).flatMap(([field, id]) =>
+      (names.subject[field] ?? []).map((text) => attribute(id, text)),
+    ),
     names.commonName === '' ? [] : attribute(COMMON_NAME, names.commonName),
   );
 }
@@ -88,7 +105,12 @@ export function createRequest(keyPem: string, names: Names): Issued {
     oid('1.2.840.113549.1.9.14'),
     write(TAG.set, sequence(extension('2.5.29.17', false, sequence(...alternatives)))),
   );
-  const body = sequence(integer([0]), subject, key.publicKeyInfo(), tagged(0, alternatives.length === 0 ? [] : requested));
+  const body = sequence(
+    integer([0]),
+    subject,
+    key.publicKeyInfo(),
+    tagged(0, alternatives.length === 0 ? [] : requested),
+  );
   return { pem: pemOf('CERTIFICATE REQUEST', sequence(body, key.algorithm, bitString(key.sign(body)))), error: '' };
 }
 
@@ -98,14 +120,22 @@ export function issueCertificate(options: IssueOptions): Issued {
   const issuer = readCertificate(options.issuerCertificate);
   if (key === undefined) return BAD_KEY;
   if (!parsed.ok) return { pem: '', error: parsed.why };
-  if (issuer === undefined && options.issuerCertificate !== '') return { pem: '', error: 'x509: malformed certificate' };
+  if (issuer === undefined && options.issuerCertificate !== '')
+    return { pem: '', error: 'x509: malformed certificate' };
   const { signatureProblem } = parsed.value;
   if (signatureProblem !== undefined) return { pem: '', error: signatureProblem };
   return { pem: certify(parsed.value, key, issuer, options), error: '' };
 }
 
-/** For a holder whose key the caller trusts. `key` is the issuer's. Without an issuer, the certificate is self-signed. */
-export function certify(holder: Holder, key: PrivateKey, issuer: CertificateFacts | undefined, profile: Profile): string {
+/**
+ * For a holder whose key the caller trusts. `key` is the issuer's. Without an issuer, the certificate is self-signed.
+ */
+export function certify(
+  holder: Holder,
+  key: PrivateKey,
+  issuer: CertificateFacts | undefined,
+  profile: Profile,
+): string {
   const { subject, publicKey, alternativeNames } = holder;
   const { isCA, usages, notBeforeMs: from, notAfterMs: to } = profile;
   const extensions = [
@@ -117,7 +147,15 @@ export function certify(holder: Holder, key: PrivateKey, issuer: CertificateFact
     ...(alternativeNames === undefined ? [] : [extension('2.5.29.17', subject.length === 2, alternativeNames)]),
   ];
   const serial = serialOf(holder, from);
-  return signedCertificate(key, { serial, issuer: issuer?.subject ?? subject, subject, publicKey, from, to, extensions });
+  return signedCertificate(key, {
+    serial,
+    issuer: issuer?.subject ?? subject,
+    subject,
+    publicKey,
+    from,
+    to,
+    extensions,
+  });
 }
 
 /** Reads the first certificate. Undefined if there is none, or it is damaged. */
@@ -126,5 +164,11 @@ export function readCertificate(pem: string): CertificateFacts | undefined {
   if (certificate === undefined) return undefined;
   const { subject, notBeforeMs, notAfterMs } = certificate;
   const keyId = elementsOf(extensionOf(certificate, 'subjectKeyId') ?? [])?.[0]?.content;
-  return { subject, keyId, notBefore: secondText(notBeforeMs), notAfter: secondText(notAfterMs), isCA: isAuthority(certificate) };
+  return {
+    subject,
+    keyId,
+    notBefore: secondText(notBeforeMs),
+    notAfter: secondText(notAfterMs),
+    isCA: isAuthority(certificate),
+  };
 }

@@ -1,6 +1,7 @@
-// Checks whether a certificate and a private key belong together, with Go's error messages. Models crypto/tls X509KeyPair.
-// Simplified: for an ECDSA key, only the algorithm is compared if the key file lacks the public key. Ed25519 keys are not compared.
-// Of the certificate, only the parts up to the public key are read.
+// Checks whether a certificate and a private key belong together, with Go's error messages. Models crypto/tls
+// X509KeyPair.
+// Simplified: for an ECDSA key, only the algorithm is compared if the key file lacks the public key. Ed25519 keys are
+// not compared. Of the certificate, only the parts up to the public key are read.
 import { isSameBytes } from './certificate.ts';
 import { type Bytes, type Element, elementsOf, oidText, TAG } from './der.ts';
 import { type PemBlock, pemBlocks } from './pem.ts';
@@ -46,7 +47,8 @@ function certificateMissing(blocks: readonly PemBlock[]): string {
 function keyMissing(blocks: readonly PemBlock[]): string {
   const types = blocks.map(({ type }) => type);
   if (types.length === 0) return 'tls: failed to find any PEM data in key input';
-  if (types.length === 1 && types[0] === 'CERTIFICATE') return 'tls: found a certificate rather than a key in the PEM for the private key';
+  if (types.length === 1 && types[0] === 'CERTIFICATE')
+    return 'tls: found a certificate rather than a key in the PEM for the private key';
   return `tls: failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: [${types.join(' ')}]`;
 }
 

@@ -87,7 +87,8 @@ function* nonces(digest: Uint8Array, key: bigint): Generator<bigint> {
 }
 
 /**
- * A point in Jacobian coordinates, which need only one division at the end of a calculation. Undefined is the point at infinity.
+ * A point in Jacobian coordinates, which need only one division at the end of a calculation. Undefined is the point at
+ * infinity.
  */
 interface Jacobian {
   readonly x: bigint;

@@ -18,8 +18,8 @@ interface LastLines {
 }
 
 /**
- * Returns the PEM blocks of a text in order and ignores other text. It reads the text only once, because untrusted texts can be
- * long.
+ * Returns the PEM blocks of a text in order and ignores other text. It reads the text only once, because untrusted
+ * texts can be long.
  */
 export function pemBlocks(text: string): readonly PemBlock[] {
   const lastLines = lastLinesOf(text);

@@ -1,6 +1,19 @@
 // Creates and reads private keys as PEM, and signs with them: RSA, and ECDSA over P-256, both with SHA-256.
 import { bigOf, bytesOf, inverse } from './big-bytes.ts';
-import { bitString, type Bytes, type Element, elementsOf, integer, octets, oid, oidText, sequence, TAG, tagged, write } from './der.ts';
+import {
+  bitString,
+  type Bytes,
+  type Element,
+  elementsOf,
+  integer,
+  octets,
+  oid,
+  oidText,
+  sequence,
+  TAG,
+  tagged,
+  write,
+} from './der.ts';
 import { type Point, pointBytes, privateKeyFrom, publicKeyOf, sign } from './p256.ts';
 import { pemBlocks, pemOf } from './pem.ts';
 import { rsaKeyFrom, rsaSign } from './rsa.ts';
@@ -36,7 +49,10 @@ export function ellipticKeyPem(key: bigint): string {
 
 /** Converts the result of `ellipticKeyPem`. */
 export function ellipticKeyAsPkcs8(pem: string): string {
-  return pemOf('PRIVATE KEY', sequence(integer([0]), sequence(oid(ELLIPTIC), oid(P256)), octets(pemBlocks(pem)[0]?.bytes ?? [])));
+  return pemOf(
+    'PRIVATE KEY',
+    sequence(integer([0]), sequence(oid(ELLIPTIC), oid(P256)), octets(pemBlocks(pem)[0]?.bytes ?? [])),
+  );
 }
 
 /** Reads PKCS #1, PKCS #8 and SEC 1. Undefined for a damaged key, and for other algorithms and curves. */
@@ -80,12 +96,19 @@ function ellipticFrom(parts: readonly Element[], outerCurve: Element | undefined
 function rsaFrom(parts: readonly Element[]): PrivateKey | undefined {
   const [, ofModulus, ofExponent] = parts;
   if (parts.length !== 9 || ofModulus === undefined || ofExponent === undefined) return undefined;
-  if (ofModulus.content.length < MODULUS_BYTES.least || parts.some(({ content }) => content.length > MODULUS_BYTES.most)) return undefined;
-  const [, modulus = 0n, , , p = 0n, q = 0n, dp = 0n, dq = 0n, qInverse = 0n] = parts.map(({ content }) => bigOf(content));
+  if (
+    ofModulus.content.length < MODULUS_BYTES.least ||
+    parts.some(({ content }) => content.length > MODULUS_BYTES.most)
+  )
+    return undefined;
+  const [, modulus = 0n, , , p = 0n, q = 0n, dp = 0n, dq = 0n, qInverse = 0n] = parts.map(({ content }) =>
+    bigOf(content),
+  );
   if (p * q !== modulus || modulus === 0n) return undefined;
   return {
     algorithm: sequence(oid('1.2.840.113549.1.1.11'), write(NULL_TAG)),
-    publicKeyInfo: () => sequence(sequence(oid(RSA), write(NULL_TAG)), bitString(sequence(ofModulus.whole, ofExponent.whole))),
+    publicKeyInfo: () =>
+      sequence(sequence(oid(RSA), write(NULL_TAG)), bitString(sequence(ofModulus.whole, ofExponent.whole))),
     sign: (message) => rsaSign(message, { modulus, p, q, dp, dq, qInverse }),
   };
 }

@@ -1,6 +1,7 @@
-// RSA with SHA-256 and PKCS #1 v1.5 padding: a key of 2,048 bits that is derived from a text, signatures, and their verification.
-// It is slow and not protected against timing attacks. This is acceptable, because it only protects simulated clusters. Creating a
-// key takes a few tenths of a second, so callers create one only when they need a signature.
+// RSA with SHA-256 and PKCS #1 v1.5 padding: a key of 2,048 bits that is derived from a text, signatures, and their
+// verification. It is slow and not protected against timing attacks. This is acceptable, because it only protects
+// simulated clusters. Creating a key takes a few tenths of a second, so callers create one only when they need a
+// signature.
 import { sha256Of } from '../text/digest.ts';
 import { bigOf, bytesOf, inverse, modulo, power } from './big-bytes.ts';
 import { bitString, type Bytes, integer, latin, oid, sequence, write } from './der.ts';
@@ -41,14 +42,19 @@ export function rsaKeyFrom(text: string, bits = SIZE * 8): RsaKey {
 export function rsaSign(message: Bytes, { modulus, p, q, dp, dq, qInverse }: RsaKey): Bytes {
   const size = Math.ceil(modulus.toString(16).length / 2);
   const padded = bigOf(paddedDigest(message, size)) % modulus;
-  // Calculate modulo each prime and combine the results. This is four times as fast as calculating modulo their product.
+  // Calculate modulo each prime and combine the results. This is four times as fast as calculating modulo their
+  // product.
   const [left, right] = [power(padded % p, dp, p), power(padded % q, dq, q)];
   return bytesOf(right + q * modulo(qInverse * (left - right), p), size);
 }
 
 export function rsaVerify(message: Bytes, signature: Bytes, modulus: bigint): boolean {
   const value = bigOf(signature);
-  return signature.length === SIZE && value < modulus && power(value, PUBLIC_EXPONENT, modulus) === bigOf(paddedDigest(message, SIZE));
+  return (
+    signature.length === SIZE &&
+    value < modulus &&
+    power(value, PUBLIC_EXPONENT, modulus) === bigOf(paddedDigest(message, SIZE))
+  );
 }
 
 export function modulusBytes({ modulus }: RsaKey): Bytes {
@@ -77,7 +83,8 @@ function primeFrom(text: string, size: number): bigint {
   }
   const bytes: number[] = [];
   for (let part = 0; bytes.length < size; part++) bytes.push(...sha256Of(latin(`${text} ${part}`)));
-  // Set the two highest bits, so that the product of two primes has all its bits. Set the lowest bit, because primes are odd.
+  // Set the two highest bits, so that the product of two primes has all its bits. Set the lowest bit, because primes
+  // are odd.
   bytes[0] = (bytes[0] ?? 0) | 0xc0;
   bytes[size - 1] = (bytes[size - 1] ?? 0) | 1;
   const start = bigOf(bytes.slice(0, size));

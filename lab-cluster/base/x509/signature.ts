@@ -12,8 +12,8 @@ const RSA_SHA256 = '1.2.840.113549.1.1.11';
 const P256 = '1.2.840.10045.3.1.7';
 
 /**
- * Limits for RSA keys, because verifying with larger numbers could take hours. Go supports no larger exponents, and such keys are
- * not used.
+ * Limits for RSA keys, because verifying with larger numbers could take hours. Go supports no larger exponents, and
+ * such keys are not used.
  */
 const MAX_EXPONENT_BYTES = 4;
 const MAX_MODULUS_BYTES = 2049;
@@ -36,7 +36,12 @@ export function failureOf(algorithm: string): string {
 function isEcdsaSigned(signed: Bytes, signatureBytes: Bytes, key: Bytes): boolean {
   const [r, s] = partsOf(signatureBytes);
   const point = pointFrom(key);
-  return r !== undefined && s !== undefined && point !== undefined && verify(signed, { r: bigOf(r.content), s: bigOf(s.content) }, point);
+  return (
+    r !== undefined &&
+    s !== undefined &&
+    point !== undefined &&
+    verify(signed, { r: bigOf(r.content), s: bigOf(s.content) }, point)
+  );
 }
 
 function isRsaSigned(signed: Bytes, signatureBytes: Bytes, key: Bytes): boolean {
@@ -47,5 +52,8 @@ function isRsaSigned(signed: Bytes, signatureBytes: Bytes, key: Bytes): boolean 
   const length = modulus.content[0] === 0 ? modulus.content.length - 1 : modulus.content.length;
   if (signatureBytes.length !== length || length < expected.length + 11) return false;
   const padding = new Array<number>(length - expected.length - 3).fill(0xff);
-  return power(bigOf(signatureBytes), bigOf(exponent.content), bigOf(modulus.content)) === bigOf([0, 1, ...padding, 0, ...expected]);
+  return (
+    power(bigOf(signatureBytes), bigOf(exponent.content), bigOf(modulus.content)) ===
+    bigOf([0, 1, ...padding, 0, ...expected])
+  );
 }

@@ -31,7 +31,10 @@ const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';
 const MAX_CHAIN = 4;
 
 /** `chain`: PEM of the certificate, and of intermediate authorities. Undefined if it is valid. */
-export function certificateProblem(chain: string, { authorities, dateMs, use, host }: VerifyOptions): string | undefined {
+export function certificateProblem(
+  chain: string,
+  { authorities, dateMs, use, host }: VerifyOptions,
+): string | undefined {
   const [leaf, ...intermediates] = certificatesIn(chain);
   if (leaf === undefined) return 'x509: malformed certificate';
   const purposes = partsOf(extensionOf(leaf, 'extendedKeyUsage') ?? []).map(({ content }) => oidText(content));
@@ -64,7 +67,9 @@ export function commonNameOf(name: Bytes): string {
 function serverNamesOf(certificate: Certificate, type: 'dns' | 'ip'): readonly string[] {
   return partsOf(extensionOf(certificate, 'alternativeNames') ?? [])
     .filter(({ tag }) => tag === NAME_TAG[type])
-    .map(({ content: bytes }) => (type === 'dns' ? fromByteArray(bytes) : printIp({ family: bytes.length === 4 ? 4 : 6, bytes })));
+    .map(({ content: bytes }) =>
+      type === 'dns' ? fromByteArray(bytes) : printIp({ family: bytes.length === 4 ? 4 : 6, bytes }),
+    );
 }
 
 const MAX_CACHED = 200;
@@ -78,7 +83,12 @@ export function isIssuedBy(certificate: Certificate, issuer: Pick<Certificate, '
   return verdicts.get(key) === true;
 }
 
-function chainProblem(leaf: Certificate, sent: readonly Certificate[], roots: readonly Certificate[], dateMs: number): string | undefined {
+function chainProblem(
+  leaf: Certificate,
+  sent: readonly Certificate[],
+  roots: readonly Certificate[],
+  dateMs: number,
+): string | undefined {
   if (roots.some(({ der }) => isSameBytes(der, leaf.der))) return undefined;
   let problem = UNKNOWN_AUTHORITY;
   for (const issuer of [...roots, ...sent].filter(({ subject }) => isSameBytes(subject, leaf.issuer))) {
@@ -102,11 +112,14 @@ function chainProblem(leaf: Certificate, sent: readonly Certificate[], roots: re
 function hostProblem(certificate: Certificate, host: string): string | undefined {
   const address = parseIp(host);
   const names = serverNamesOf(certificate, address === undefined ? 'dns' : 'ip');
-  const wanted = address === undefined ? [host.toLowerCase(), host.toLowerCase().replace(/^[^.]+/, '*')] : [printIp(address)];
+  const wanted =
+    address === undefined ? [host.toLowerCase(), host.toLowerCase().replace(/^[^.]+/, '*')] : [printIp(address)];
   if (names.some((name) => wanted.includes(name.toLowerCase()))) return undefined;
   if (names.length > 0) return `x509: certificate is valid for ${names.join(', ')}, not ${host}`;
-  if (address !== undefined) return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
-  const isLegacy = extensionOf(certificate, 'alternativeNames') === undefined && wanted.includes(commonNameOf(certificate.subject));
+  if (address !== undefined)
+    return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+  const isLegacy =
+    extensionOf(certificate, 'alternativeNames') === undefined && wanted.includes(commonNameOf(certificate.subject));
   if (isLegacy) return 'x509: certificate relies on legacy Common Name field, use SANs instead';
   return `x509: certificate is not valid for any names, but wanted to match ${host}`;
 }

@@ -25,7 +25,9 @@ function issued(
   request: CertificateRequest,
   usages: readonly string[] = ['client auth', 'digital signature'],
 ): X509Certificate {
-  return new X509Certificate(signRequest(authority, { request, usages, notBeforeMs: NOW_MS, notAfterMs: NOW_MS + 86_400_000 }));
+  return new X509Certificate(
+    signRequest(authority, { request, usages, notBeforeMs: NOW_MS, notAfterMs: NOW_MS + 86_400_000 }),
+  );
 }
 
 describe('keys and signatures', () => {
@@ -35,7 +37,11 @@ describe('keys and signatures', () => {
     expect(pointFrom(pointBytes(point))).toEqual(point);
     const spki = sequence(sequence(oid('1.2.840.10045.2.1'), oid('1.2.840.10045.3.1.7')), bitString(pointBytes(point)));
     const theirs = createPublicKey({ key: Buffer.from(spki), format: 'der', type: 'spki' });
-    for (const text of ['', 'sample', 'a longer text, over more than one block of the hash, which has sixty-four bytes']) {
+    for (const text of [
+      '',
+      'sample',
+      'a longer text, over more than one block of the hash, which has sixty-four bytes',
+    ]) {
       const { r, s } = sign(latin(text), key);
       const der = sequence(integer(bytesOf(r, 32)), integer(bytesOf(s, 32)));
       expect(nodeVerify('sha256', Buffer.from(text), theirs, Uint8Array.from(der))).toBe(true);
@@ -54,7 +60,8 @@ describe('keys and signatures', () => {
   });
 
   it('reads the identifiers, PEM blocks and numbers that it wrote', () => {
-    for (const id of ['1.2.840.113549.1.9.14', '2.5.29.17', '2.16.840.1.113730.4.1']) expect(oidText(oid(id).slice(2))).toBe(id);
+    for (const id of ['1.2.840.113549.1.9.14', '2.5.29.17', '2.16.840.1.113730.4.1'])
+      expect(oidText(oid(id).slice(2))).toBe(id);
     const bytes = Array.from({ length: 100 }, (_, index) => index);
     expect(pemBlocks(`before\n${pemOf('A', bytes)}between\n${pemOf('B', [1])}`)).toEqual([
       { type: 'A', hasHeaders: false, bytes },
@@ -66,7 +73,9 @@ describe('keys and signatures', () => {
 
 describe('certificate requests', () => {
   it('are read with all names', () => {
-    const request = parsed(requestBy(ecKeys, 'ec', { dnsNames: ['a.example', 'b.example'], addresses: [[10, 0, 0, 1]] }));
+    const request = parsed(
+      requestBy(ecKeys, 'ec', { dnsNames: ['a.example', 'b.example'], addresses: [[10, 0, 0, 1]] }),
+    );
     expect(request).toMatchObject({
       commonName: 'jane',
       organizations: ['developers'],
@@ -91,10 +100,17 @@ describe('certificate requests', () => {
   it('are rejected if they are truncated or of another type, and damaged ones do not crash the reader', () => {
     const bytes = requestBy(ecKeys, 'ec');
     expect(parseRequest('nothing')).toEqual({ ok: false, why: 'PEM block type must be CERTIFICATE REQUEST' });
-    expect(parseRequest(pemOf('CERTIFICATE', bytes))).toEqual({ ok: false, why: 'PEM block type must be CERTIFICATE REQUEST' });
-    expect(parseRequest(pemOf('CERTIFICATE REQUEST', [...bytes, 5, 0]))).toEqual({ ok: false, why: 'asn1: syntax error: trailing data' });
+    expect(parseRequest(pemOf('CERTIFICATE', bytes))).toEqual({
+      ok: false,
+      why: 'PEM block type must be CERTIFICATE REQUEST',
+    });
+    expect(parseRequest(pemOf('CERTIFICATE REQUEST', [...bytes, 5, 0]))).toEqual({
+      ok: false,
+      why: 'asn1: syntax error: trailing data',
+    });
     let refused = 0;
-    for (let cut = 1; cut < bytes.length; cut += 7) if (!parseRequest(pemOf('CERTIFICATE REQUEST', bytes.slice(0, cut))).ok) refused++;
+    for (let cut = 1; cut < bytes.length; cut += 7)
+      if (!parseRequest(pemOf('CERTIFICATE REQUEST', bytes.slice(0, cut))).ok) refused++;
     expect(refused).toBeGreaterThan(20);
     for (let at = 0; at < bytes.length; at++) {
       const damaged = bytes.map((byte, index) => (index === at ? byte ^ 0x55 : byte));
@@ -117,7 +133,10 @@ describe('the certificate authority', () => {
   it('issues a certificate with the requested names and usages that cannot sign others', () => {
     const authority = createAuthority(7);
     const root = new X509Certificate(authority.certificate);
-    for (const bytes of [requestBy(ecKeys, 'ec', { dnsNames: ['a.example'], addresses: [[10, 0, 0, 1]] }), requestBy(rsaKeys, 'rsa')]) {
+    for (const bytes of [
+      requestBy(ecKeys, 'ec', { dnsNames: ['a.example'], addresses: [[10, 0, 0, 1]] }),
+      requestBy(rsaKeys, 'rsa'),
+    ]) {
       const certificate = issued(authority, parsed(bytes));
       expect(certificate.subject).toBe('O=developers\nCN=jane');
       expect(certificate.verify(root.publicKey)).toBe(true);
@@ -126,7 +145,10 @@ describe('the certificate authority', () => {
       expect(certificate.keyUsage).toEqual(['1.3.6.1.5.5.7.3.2']);
       expect(new Date(certificate.validTo).getTime()).toBe(NOW_MS + 86_400_000);
     }
-    const named = issued(authority, parsed(requestBy(ecKeys, 'ec', { dnsNames: ['a.example'], addresses: [[10, 0, 0, 1]] })));
+    const named = issued(
+      authority,
+      parsed(requestBy(ecKeys, 'ec', { dnsNames: ['a.example'], addresses: [[10, 0, 0, 1]] })),
+    );
     expect(named.subjectAltName).toBe('DNS:a.example, IP Address:10.0.0.1');
     expect(named.checkPrivateKey(ecKeys.privateKey)).toBe(true);
   });

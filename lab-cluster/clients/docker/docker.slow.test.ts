@@ -31,11 +31,15 @@ describe('on the computer', () => {
       docker ps --format '{{.Names}} {{.Ports}}'; docker logs -n 1 web | grep -o '"GET.*200'; docker exec web cat /usr/share/nginx/html/index.html
       docker run -d -p 8080:80 web 2>&1 | grep -o 'port is already allocated'
       docker rm web 2>/dev/null || docker stop web; curl -s localhost:8080; echo $?; docker rm web`);
-    expect(output).toBe('hello\nweb 0.0.0.0:8080->80/tcp\n"GET / HTTP/1.1" 200\nhello\nport is already allocated\nweb\n7\nweb\n');
+    expect(output).toBe(
+      'hello\nweb 0.0.0.0:8080->80/tcp\n"GET / HTTP/1.1" 200\nhello\nport is already allocated\nweb\n7\nweb\n',
+    );
   });
 
   test('run passes input, variables and the exit code, and --rm removes the container', () => {
-    const output = run(`build x busybox; echo a | docker run --rm -i -e B=b x sh -c 'read a; echo $a$B; exit 3'; echo $?; docker ps -aq`);
+    const output = run(
+      `build x busybox; echo a | docker run --rm -i -e B=b x sh -c 'read a; echo $a$B; exit 3'; echo $?; docker ps -aq`,
+    );
     expect(output).toBe('ab\n3\n');
   });
 
@@ -47,7 +51,8 @@ describe('on the computer', () => {
   });
 
   test('podman stops and removes everything with --all', () => {
-    const output = run(`TOOL=podman; build x busybox; podman tag x y; build z 'busybox\\nENV A=1'; build z 'busybox\\nENV A=2'
+    const output =
+      run(`TOOL=podman; build x busybox; podman tag x y; build z 'busybox\\nENV A=1'; build z 'busybox\\nENV A=2'
       podman run -d x sleep 99 >/dev/null; podman run z true; podman rm --all x; podman stop -a -t 0 | wc -l; podman rm --all | wc -l
       podman rmi --all | grep -c Deleted; podman ps -aq; podman images -q; podman rmi -a`);
     expect(output).toBe('Error: no arguments are needed with --all\n2\n2\n3\n');
@@ -63,7 +68,8 @@ describe('on the computer', () => {
   test.each(['docker save', 'podman save', 'podman save --format oci-archive'])(
     '%s writes files with their digests as names, which load reads',
     (save) => {
-      const output = run(`TOOL=${save.split(' ')[0]}; build a.io/x:1 'busybox\\nRUN echo é > /x; rm /bin/ls\\nCMD cat /x; which ls'
+      const output =
+        run(`TOOL=${save.split(' ')[0]}; build a.io/x:1 'busybox\\nRUN echo é > /x; rm /bin/ls\\nCMD cat /x; which ls'
       id=$($TOOL images -q); ${save} -o x.tar a.io/x:1; $TOOL rmi $id >/dev/null; mkdir t; tar xf x.tar -C t
       find t -type f | grep '[0-9a-f]\\{64\\}' | xargs sha256sum | awk '!index($2, $1) { wrong++ } END { print (NR >= 3), wrong + 0 }'
       gzip < x.tar | podman load; [ $(podman images -q) = $id ] && podman run a.io/x:1; head -c 3000 x.tar | docker load`);
@@ -87,13 +93,24 @@ describe('in the cluster', () => {
     run(
       `build team/local:1 busybox; kubectl run local --image=team/local:1; kubectl run never --image=team/local:1 --image-pull-policy=Never; sleep 3`,
     );
-    expect(run('kubectl get pods local never --no-headers | tr -s " " | cut -d" " -f3')).toBe('ErrImagePull\nErrImageNeverPull\n');
+    expect(run('kubectl get pods local never --no-headers | tr -s " " | cut -d" " -f3')).toBe(
+      'ErrImagePull\nErrImageNeverPull\n',
+    );
     for (const name of ['local', 'never'])
-      expect(run(`kubelab why pod/${name}`)).toContain(`team/local:1 of container ${name} exists only on your computer`);
+      expect(run(`kubelab why pod/${name}`)).toContain(
+        `team/local:1 of container ${name} exists only on your computer`,
+      );
   });
 
   test('a tag that the user gave is not assumed to exist in a public repository', () => {
-    const names = ['tomcat:mine', 'tomcat:1.0', 'grafana/grafana:mine', 'tomcat', 'grafana/grafana:11.1.0', 'nginx:1.27'];
+    const names = [
+      'tomcat:mine',
+      'tomcat:1.0',
+      'grafana/grafana:mine',
+      'tomcat',
+      'grafana/grafana:11.1.0',
+      'nginx:1.27',
+    ];
     run(`for name in ${names.join(' ')}; do build $name busybox; done`);
     expect(names.filter((name) => 'missing' in (cluster.parts.images.find(name) ?? {}))).toEqual(names.slice(0, 3));
   });
@@ -115,7 +132,8 @@ describe('in the cluster', () => {
   });
 
   test('a node keeps the old image of a tag, unless the policy is Always', () => {
-    const output = run(`start() { kubectl run $1 --image=$R/public/tag:1 --restart=Never $2 >/dev/null; sleep 3; kubectl logs $1; }
+    const output =
+      run(`start() { kubectl run $1 --image=$R/public/tag:1 --restart=Never $2 >/dev/null; sleep 3; kubectl logs $1; }
       push $R/public/tag:1 'busybox\\nCMD echo old'; start tag1; push $R/public/tag:1 'busybox\\nCMD echo new'; start tag2; start tag3 --image-pull-policy=Always`);
     expect(output).toBe('old\nold\nnew\n');
   });
@@ -139,16 +157,20 @@ describe('in the cluster', () => {
   });
 
   test('a placeholder listens on the port of EXPOSE, and its pod is only assumed to work', () => {
-    const output = run(`push $R/public/go 'golang\\nRUN go build -o /app\\nFROM busybox\\nCOPY --from=0 /app /\\nEXPOSE 9123\\nCMD ["/app"]'
+    const output =
+      run(`push $R/public/go 'golang\\nRUN go build -o /app\\nFROM busybox\\nCOPY --from=0 /app /\\nEXPOSE 9123\\nCMD ["/app"]'
       kubectl run go --image=$R/public/go >/dev/null; sleep 5; kubectl exec go -- netstat -ltn | grep -o ':9123\\|:80'; kubelab why pod/go | head -1`);
     expect(output).toBe(
       ':9123\nPod go is only assumed to work: kubelab built registry.lab.example/public/go without go build (line 2), does not run "/app", and assumes that the program of the image works.\n',
     );
-    expect(run('kubectl expose pod go --port=9123 >/dev/null; sleep 2; kubelab why service/go')).toMatch(/^Service go is only assumed/);
+    expect(run('kubectl expose pod go --port=9123 >/dev/null; sleep 2; kubelab why service/go')).toMatch(
+      /^Service go is only assumed/,
+    );
   });
 
   test('the kubelet has an archive that was loaded into the namespace k8s.io, but not one in another', () => {
-    const output = run(`build loaded:1 'busybox\\nCMD echo loaded'; docker save -o x.tar loaded:1; scp -q x.tar node-1:/tmp/
+    const output =
+      run(`build loaded:1 'busybox\\nCMD echo loaded'; docker save -o x.tar loaded:1; scp -q x.tar node-1:/tmp/
       start() { kubectl run $1 --image=loaded:1 --restart=Never --image-pull-policy=Never >/dev/null; sleep 3; }
       ssh node-1 ctr images import /tmp/x.tar; start l1; state l1; ssh node-1 ctr -n=k8s.io images import /tmp/x.tar >/dev/null; start l2; kubectl logs l2`);
     expect(output).toBe(

@@ -24,7 +24,14 @@ export function createEngine(tool: EngineName, host: EngineHost): Program {
   const builtIn = new ImageCatalogue();
   return function* run(process) {
     const store = new ImageStore(tool, process.files, known);
-    const call: Call = { ...lasting, process, store, catalogue: host.catalogue() ?? builtIn, flags: new Map(), operands: [] };
+    const call: Call = {
+      ...lasting,
+      process,
+      store,
+      catalogue: host.catalogue() ?? builtIn,
+      flags: new Map(),
+      operands: [],
+    };
     try {
       yield* restoreContainers(call);
       return yield* dispatch(call, process.argv.slice(1).map(toText));
@@ -62,7 +69,15 @@ function* dispatch(call: Call, words: readonly string[]): Task<number> {
     const flags = flagsOf(tool, command).map(
       ({ letter, long, hasValue }) => `  ${letter ? `-${letter},` : '   '} --${long}${hasValue ? ' VALUE' : ''}`,
     );
-    return yield* say(call, usageOf(tool, name, command), '', command.summary, '', 'kubelab simulates these options:', ...flags);
+    return yield* say(
+      call,
+      usageOf(tool, name, command),
+      '',
+      command.summary,
+      '',
+      'kubelab simulates these options:',
+      ...flags,
+    );
   }
   const given = { ...call, ...read };
   if (command.all !== undefined && hasFlag(given, 'all')) {
@@ -86,7 +101,12 @@ function flagsOf(tool: EngineName, { flags }: DockerCommand): readonly Flag[] {
   });
 }
 
-function readArguments(tool: EngineName, name: string, command: DockerCommand, words: readonly string[]): Pick<Call, 'flags' | 'operands'> {
+function readArguments(
+  tool: EngineName,
+  name: string,
+  command: DockerCommand,
+  words: readonly string[],
+): Pick<Call, 'flags' | 'operands'> {
   const known = flagsOf(tool, command);
   const flags = new Map<string, readonly string[]>();
   const operands: string[] = [];
@@ -98,7 +118,8 @@ function readArguments(tool: EngineName, name: string, command: DockerCommand, w
   });
   for (const token of tokens) {
     if (token.type === 'operand') operands.push(token.word);
-    else if (token.type === 'flag') flags.set(token.flag.long, [...(flags.get(token.flag.long) ?? []), valueOf(token.flag, token.value)]);
+    else if (token.type === 'flag')
+      flags.set(token.flag.long, [...(flags.get(token.flag.long) ?? []), valueOf(token.flag, token.value)]);
     else if (token.type !== 'dashes') {
       const list = known.map(({ long }) => `--${long}`).join(', ');
       const text =
@@ -128,7 +149,8 @@ function checkOperands(tool: EngineName, name: string, command: DockerCommand, c
   const most = command.operands.includes('...') ? Number.POSITIVE_INFINITY : words.length;
   if (count >= least && count <= most) return;
   const bound = least === most ? '' : count < least ? 'at least ' : 'at most ';
-  const needs = most === 0 ? 'accepts no arguments' : `requires ${bound}${counted(count < least ? least : most, 'argument')}`;
+  const needs =
+    most === 0 ? 'accepts no arguments' : `requires ${bound}${counted(count < least ? least : most, 'argument')}`;
   const docker = `docker: 'docker ${name}' ${needs}\n\n${usageOf(tool, name, command)}\n\nRun 'docker ${name} --help' for more information`;
   throw new EngineError(docker, `"podman ${name}" ${needs}`);
 }

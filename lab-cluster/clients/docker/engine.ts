@@ -1,11 +1,15 @@
-// What docker and podman get from the computer, and how they fail. The two programs share all code, and differ in their words.
+// What docker and podman get from the computer, and how they fail. The two programs share all code, and differ in their
+// words.
 import type { Sim } from '../../base/sim/sim.ts';
 import type { RegistryChange } from '../../components/node/images/built/image-registry.ts';
 import type { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 
 export type EngineName = 'docker' | 'podman';
 
-export const CONTAINER_LISTS = { docker: '/var/lib/docker/containers.json', podman: '/var/lib/containers/containers.json' } as const;
+export const CONTAINER_LISTS = {
+  docker: '/var/lib/docker/containers.json',
+  podman: '/var/lib/containers/containers.json',
+} as const;
 /** Each image is a file of this folder, named by its id. */
 export const IMAGE_FOLDERS = { docker: '/var/lib/docker/image', podman: '/var/lib/containers/storage' } as const;
 /** This file of the folder has the id for each full name. */

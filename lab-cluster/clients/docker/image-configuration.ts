@@ -16,7 +16,11 @@ export function plainRecipe(base: string): ImageRecipe {
 
 export function withDigests(recipe: ImageRecipe, catalogue: ImageCatalogue): BuiltImage {
   const configuration = configurationOf(recipe, catalogue);
-  return { ...recipe, id: digestOfBytes(configuration), digest: digestOfBytes(manifestOf(configuration, allLayers(recipe))) };
+  return {
+    ...recipe,
+    id: digestOfBytes(configuration),
+    digest: digestOfBytes(manifestOf(configuration, allLayers(recipe))),
+  };
 }
 
 export function createdMs({ history }: ImageRecipe): number {
@@ -26,7 +30,10 @@ export function createdMs({ history }: ImageRecipe): number {
 export function configurationOf(recipe: ImageRecipe, catalogue: ImageCatalogue): Bytes {
   const { base, settings, history, unknowns, account } = recipe;
   const layers = allLayers(recipe);
-  const ofBase = layers.length > recipe.layers.length ? [{ instruction: `FROM ${base}`, createdMs: BUILT_AT_S * 1000, sizeBytes: 0 }] : [];
+  const ofBase =
+    layers.length > recipe.layers.length
+      ? [{ instruction: `FROM ${base}`, createdMs: BUILT_AT_S * 1000, sizeBytes: 0 }]
+      : [];
   const document = {
     architecture: 'amd64',
     config: runSettings(recipe, catalogue.baseNamed(base).definition),

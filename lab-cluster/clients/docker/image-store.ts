@@ -1,4 +1,5 @@
-// The images of docker or podman, by name and id. They are files of the computer, so they last as long as its other files.
+// The images of docker or podman, by name and id. They are files of the computer, so they last as long as its other
+// files.
 import { imageNameProblem, splitRegistry } from '../../api/core/pod/image-reference.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { type BuiltImage, isBuiltImage } from '../../components/node/images/built/built-image.ts';
@@ -58,15 +59,22 @@ export class ImageStore {
     const found = this.find(word);
     if (found !== undefined) return found;
     const reference = parseImageReference(word);
-    throw new EngineError(`${DAEMON}No such image: ${reference ? shortImageName(reference.full) : word}`, `${word}: image not known`);
+    throw new EngineError(
+      `${DAEMON}No such image: ${reference ? shortImageName(reference.full) : word}`,
+      `${word}: image not known`,
+    );
   }
 
   /** The full name that `build` and `tag` give. */
   newName(word: string): ImageReference {
     const reference = this.#newName(word);
     if (reference?.digest === '') return reference;
-    const problem = reference === undefined ? imageNameProblem(word) : 'refusing to create a tag with a digest reference';
-    throw new EngineError(`error parsing reference: "${word}" is not a valid repository/tag: ${problem}`, `tag ${word}: ${problem}`);
+    const problem =
+      reference === undefined ? imageNameProblem(word) : 'refusing to create a tag with a digest reference';
+    throw new EngineError(
+      `error parsing reference: "${word}" is not a valid repository/tag: ${problem}`,
+      `tag ${word}: ${problem}`,
+    );
   }
 
   /** Docker leaves out the names of Docker Hub. */
@@ -81,7 +89,10 @@ export class ImageStore {
       this.#write(digits(image.id), image);
       this.#known.set(image.id, image);
     }
-    this.#write(IMAGE_NAMES_FILE, Object.fromEntries([...this.#names(), ...names.map((name) => [name, image.id] as const)]));
+    this.#write(
+      IMAGE_NAMES_FILE,
+      Object.fromEntries([...this.#names(), ...names.map((name) => [name, image.id] as const)]),
+    );
   }
 
   untag(name: string): void {

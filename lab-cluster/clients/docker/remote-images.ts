@@ -2,7 +2,12 @@
 import { imageNameProblem } from '../../api/core/pod/image-reference.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { BuiltImage } from '../../components/node/images/built/built-image.ts';
-import { isOnRegistry, loginsIn, parsed, type RegistryLogin } from '../../components/node/images/built/image-registry.ts';
+import {
+  isOnRegistry,
+  loginsIn,
+  parsed,
+  type RegistryLogin,
+} from '../../components/node/images/built/image-registry.ts';
 import { type ImageReference, parseImageReference } from '../../components/node/images/image-reference.ts';
 import { crio } from '../../components/node/runtime/products/cri-o.ts';
 import { docker } from '../../components/node/runtime/products/docker.ts';
@@ -23,7 +28,9 @@ export function fetchImage(call: Call, reference: ImageReference): BuiltImage {
   const found = catalogue.findInRegistry(reference.full) ?? { missing: 'tag' };
   const isDescribed = 'definition' in found && found.image === undefined;
   const denied =
-    isOnRegistry(reference) && !isDescribed ? catalogue.registry.accessProblem(reference, loginsFor(call, reference)) : undefined;
+    isOnRegistry(reference) && !isDescribed
+      ? catalogue.registry.accessProblem(reference, loginsFor(call, reference))
+      : undefined;
   if (denied !== undefined) throw pullError(reference, denied === 'forbidden' ? 'repository' : denied);
   if ('missing' in found) throw pullError(reference, found.missing);
   return found.image ?? withDigests(plainRecipe(reference.full), catalogue);
@@ -45,7 +52,10 @@ export function loginFileOf({ tool, process: { environment } }: Call): Bytes {
   const [ofDocker, runtime] = [environment.get('DOCKER_CONFIG'), environment.get('XDG_RUNTIME_DIR')];
   if (tool === 'docker') return `${ofDocker || `${environment.get('HOME') ?? '/root'}/.docker`}/config.json`;
   if (ofDocker) return environment.get('REGISTRY_AUTH_FILE') || `${ofDocker}/config.json`;
-  return environment.get('REGISTRY_AUTH_FILE') || (runtime ? `${runtime}/containers/auth.json` : '/run/containers/0/auth.json');
+  return (
+    environment.get('REGISTRY_AUTH_FILE') ||
+    (runtime ? `${runtime}/containers/auth.json` : '/run/containers/0/auth.json')
+  );
 }
 
 export function readLoginFile({ process }: Call, path: Bytes): { readonly auths: Readonly<Record<string, unknown>> } {

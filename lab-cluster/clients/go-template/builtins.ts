@@ -1,11 +1,30 @@
-// The functions that every Go template has, except `and` and `or`, which evaluate only some arguments. Models text/template/funcs.go.
+// The functions that every Go template has, except `and` and `or`, which evaluate only some arguments. Models
+// text/template/funcs.go.
 import { stringOfBytes } from '../../base/text/utf8.ts';
 import { sprint, sprintf, sprintln, textOf } from './format.ts';
 import { bytesOfString } from './strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from './template-function.ts';
-import { GoObject, type GoValue, integerOf, isList, isMap, isTrue, kindOf, typed, typeOf, underlyingOf } from './values.ts';
+import {
+  GoObject,
+  type GoValue,
+  integerOf,
+  isList,
+  isMap,
+  isTrue,
+  kindOf,
+  typed,
+  typeOf,
+  underlyingOf,
+} from './values.ts';
 
-const HTML: Readonly<Record<string, string>> = { '\0': '\ufffd', '"': '&#34;', "'": '&#39;', '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+const HTML: Readonly<Record<string, string>> = {
+  '\0': '\ufffd',
+  '"': '&#34;',
+  "'": '&#39;',
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+};
 
 export const BUILTINS: TemplateFunctions = {
   not: defineFunction(['any'], (value) => !isTrue(value)),
@@ -24,7 +43,9 @@ export const BUILTINS: TemplateFunctions = {
     whole === null ? failCall('index of untyped nil') : keys.reduce(indexed, whole),
   ),
   slice: defineFunction(['any', '...any'], sliced),
-  call: defineFunction(['any', '...any'], (value) => failCall(value === null ? 'call of nil' : `non-function of type ${typeOf(value)}`)),
+  call: defineFunction(['any', '...any'], (value) =>
+    failCall(value === null ? 'call of nil' : `non-function of type ${typeOf(value)}`),
+  ),
   print: defineFunction(['...any'], (...args) => sprint(args)),
   println: defineFunction(['...any'], (...args) => sprintln(args)),
   printf: defineFunction(['string', '...any'], (format, ...args) => sprintf(format, args)),
@@ -65,7 +86,8 @@ function equals(left: GoValue, right: GoValue): boolean {
   if (first !== undefined) return first === second;
   if (kindOf(left) !== kindOf(right))
     failCall(`non-comparable types ${sprintf('%s', [left])}: ${typeOf(left)}, ${typeOf(right)}: ${textOf(right)}`);
-  if (!(underlyingOf(right) instanceof GoObject)) failCall(`non-comparable type ${sprintf('%s', [right])}: ${typeOf(right)}`);
+  if (!(underlyingOf(right) instanceof GoObject))
+    failCall(`non-comparable type ${sprintf('%s', [right])}: ${typeOf(right)}`);
   return left === right || (kindOf(left) === 'struct' && textOf(left) === textOf(right));
 }
 
@@ -93,12 +115,17 @@ function indexed(given: GoValue, key: GoValue): GoValue {
   if (whole === null) failCall('index of nil pointer');
   if (isMap(whole)) {
     if (typeof key === 'string') return whole.get(key) ?? zeroOf(whole.goType);
-    failCall(key === null ? 'value is nil; should be of type string' : `value has type ${typeOf(key)}; should be string`);
+    failCall(
+      key === null ? 'value is nil; should be of type string' : `value has type ${typeOf(key)}; should be string`,
+    );
   }
-  if (!isList(whole) && typeof whole !== 'string' && !(whole instanceof Uint8Array)) failCall(`can't index item of type ${typeOf(whole)}`);
+  if (!isList(whole) && typeof whole !== 'string' && !(whole instanceof Uint8Array))
+    failCall(`can't index item of type ${typeOf(whole)}`);
   const at = indexOf(key, lengthOf(whole));
   if (at === lengthOf(whole)) failCall(`reflect: ${typeof whole === 'string' ? 'string' : 'slice'} index out of range`);
-  return isList(whole) ? (whole[at] ?? null) : BigInt(typeof whole === 'string' ? bytesOfString(whole).charCodeAt(at) : (whole[at] ?? 0));
+  return isList(whole)
+    ? (whole[at] ?? null)
+    : BigInt(typeof whole === 'string' ? bytesOfString(whole).charCodeAt(at) : (whole[at] ?? 0));
 }
 
 function sliced(given: GoValue, ...indexes: GoValue[]): GoValue {
@@ -109,10 +136,13 @@ function sliced(given: GoValue, ...indexes: GoValue[]): GoValue {
   if (typeof whole === 'string' && indexes.length === 3) failCall('cannot 3-index slice a string');
   const [start = 0, end = lengthOf(whole)] = indexes.map((index) => indexOf(index, lengthOf(whole)));
   if (start > end) failCall(`invalid slice index: ${start} > ${end}`);
-  return isList(whole) ? typed(typeOf(whole), whole.slice(start, end)) : stringOfBytes(bytesOfString(whole).slice(start, end));
+  return isList(whole)
+    ? typed(typeOf(whole), whole.slice(start, end))
+    : stringOfBytes(bytesOfString(whole).slice(start, end));
 }
 
 function indexOf(key: GoValue, length: number): number {
-  const index = integerOf(key) ?? failCall(`cannot index slice/array with ${key === null ? 'nil' : `type ${typeOf(key)}`}`);
+  const index =
+    integerOf(key) ?? failCall(`cannot index slice/array with ${key === null ? 'nil' : `type ${typeOf(key)}`}`);
   return index < 0 || index > length ? failCall(`index out of range: ${index}`) : Number(index);
 }

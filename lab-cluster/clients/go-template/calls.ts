@@ -1,4 +1,5 @@
-// Calls a function or a method: checks its arguments, and turns its failure into Go's error. Models evalCall of text/template/exec.go.
+// Calls a function or a method: checks its arguments, and turns its failure into Go's error. Models evalCall of
+// text/template/exec.go.
 import { ExecError, type Frame, type Value } from './frame.ts';
 import { MAX_TEXT_LENGTH } from './limits.ts';
 import { type Culprit, lastEvaluated, type Operand, type Range } from './syntax.ts';
@@ -45,8 +46,10 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
     const value = operand === undefined ? piped : (args[at] as Expression)(frame);
     inputs?.push({ value, trace: operand === undefined ? pipedTrace : tracer?.last });
     const type = parameters[at] ?? rest ?? 'any';
-    const converted = type === 'any' ? (value ?? null) : operand?.is === 'constant' ? constantAs(type, value) : valueAs(type, value);
-    if (converted === undefined && type !== 'reflect.Value') failType(frame, site, { at, type, value, input: inputs?.at(-1) });
+    const converted =
+      type === 'any' ? (value ?? null) : operand?.is === 'constant' ? constantAs(type, value) : valueAs(type, value);
+    if (converted === undefined && type !== 'reflect.Value')
+      failType(frame, site, { at, type, value, input: inputs?.at(-1) });
     values.push(converted);
     steps += stepsFor(value);
   }
@@ -55,12 +58,17 @@ export function callFunction(frame: Frame, site: CallSite, called: TemplateFunct
     result =
       tracer === undefined || inputs === undefined
         ? called.call(...(values as never[]))
-        : tracer.call({ is: 'call', name: site.name, site: frame.site(site.action), inputs }, () => called.call(...(values as never[])));
+        : tracer.call({ is: 'call', name: site.name, site: frame.site(site.action), inputs }, () =>
+            called.call(...(values as never[])),
+          );
   } catch (error) {
     failInside(frame, site, error, inputs);
   }
   if (typeof result === 'string' && result.length > MAX_TEXT_LENGTH)
-    frame.stop(`the simulation limits a text to ${MAX_TEXT_LENGTH} characters`, { action: site.action, culprit: site.command });
+    frame.stop(`the simulation limits a text to ${MAX_TEXT_LENGTH} characters`, {
+      action: site.action,
+      culprit: site.command,
+    });
   frame.spend(steps + stepsFor(result), site.action, site.command);
   return result;
 }
@@ -87,7 +95,9 @@ function valueAs(type: string, value: Value): unknown {
       return typeof value === 'number' ? value : undefined;
     case 'map':
       if (value === undefined) return nilIfEmpty(new Map());
-      return isMap(value) && (value.goType?.startsWith('map[') !== true || value.goType === TYPE_NAMES.map) ? value : undefined;
+      return isMap(value) && (value.goType?.startsWith('map[') !== true || value.goType === TYPE_NAMES.map)
+        ? value
+        : undefined;
     case 'list':
     case '[]string':
       return value === undefined ? [] : typeOf(value) === (TYPE_NAMES[type] ?? type) ? value : undefined;
@@ -102,12 +112,22 @@ function constantAs(type: string, value: Value): unknown {
   if (type === 'reflect.Value') return value;
   if (type === 'float64') return Number(value);
   if (!Number.isInteger(Number(value))) return undefined;
-  return type === 'int64' ? BigInt(value) : type === 'int' || (type === 'uint32' && value >= 0) ? Number(value) : undefined;
+  return type === 'int64'
+    ? BigInt(value)
+    : type === 'int' || (type === 'uint32' && value >= 0)
+      ? Number(value)
+      : undefined;
 }
 
-function failCount(frame: Frame, { name, action, callee, args, isPiped }: CallSite, { parameters, rest }: TemplateFunction): never {
+function failCount(
+  frame: Frame,
+  { name, action, callee, args, isPiped }: CallSite,
+  { parameters, rest }: TemplateFunction,
+): never {
   const counts =
-    rest === undefined ? `${parameters.length} got ${args.length + Number(isPiped)}` : `at least ${parameters.length} got ${args.length}`;
+    rest === undefined
+      ? `${parameters.length} got ${args.length + Number(isPiped)}`
+      : `at least ${parameters.length} got ${args.length}`;
   return frame.fail(`wrong number of args for ${name}: want ${counts}`, { action, culprit: callee });
 }
 
@@ -118,7 +138,11 @@ interface WrongArgument {
   readonly input: Traced | undefined;
 }
 
-function failType(frame: Frame, { action, callee, operands }: CallSite, { at, type, value, input }: WrongArgument): never {
+function failType(
+  frame: Frame,
+  { action, callee, operands }: CallSite,
+  { at, type, value, input }: WrongArgument,
+): never {
   const operand = operands[at];
   const failure = { action, culprit: lastEvaluated(operand ?? operands.at(-1) ?? callee), inputs: input && [input] };
   const wanted = TYPE_NAMES[type] ?? type;
@@ -126,19 +150,30 @@ function failType(frame: Frame, { action, callee, operands }: CallSite, { at, ty
     if (value === null) frame.fail(`cannot assign nil to ${wanted}`, failure);
     const word = CONSTANT_NAMES[type];
     frame.fail(
-      word === undefined ? `can't handle ${operand.text} for arg of type ${wanted}` : `expected ${word}; found ${operand.text}`,
+      word === undefined
+        ? `can't handle ${operand.text} for arg of type ${wanted}`
+        : `expected ${word}; found ${operand.text}`,
       failure,
     );
   }
   if (value === undefined) frame.fail(`invalid value; expected ${wanted}`, failure);
-  return frame.fail(`wrong type for value; expected ${wanted}; got ${value === null ? 'interface {}' : typeOf(value)}`, failure);
+  return frame.fail(
+    `wrong type for value; expected ${wanted}; got ${value === null ? 'interface {}' : typeOf(value)}`,
+    failure,
+  );
 }
 
-function failInside(frame: Frame, { name, action, command }: CallSite, error: unknown, inputs: readonly Traced[] | undefined): never {
+function failInside(
+  frame: Frame,
+  { name, action, command }: CallSite,
+  error: unknown,
+  inputs: readonly Traced[] | undefined,
+): never {
   const failure = { action, culprit: command, inputs };
   if (error instanceof ExecError && error.isLimit) throw error;
   // A map can contain itself, and a function that walks it overflows the stack.
-  if (error instanceof RangeError) frame.stop(`error calling ${name}: the simulation limits the size and the depth of a value`, failure);
+  if (error instanceof RangeError)
+    frame.stop(`error calling ${name}: the simulation limits the size and the depth of a value`, failure);
   if (!(error instanceof CallError || error instanceof ExecError)) throw error;
   if (error.message.startsWith('the simulation limits')) frame.stop(`error calling ${name}: ${error.message}`, failure);
   return frame.fail(`error calling ${name}: ${error.message}`, { ...failure, cause: error });

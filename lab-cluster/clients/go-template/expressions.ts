@@ -33,8 +33,12 @@ export function declare(scope: Scope, name: string, wholeSlot?: number): number 
 
 /** Also sets the pipeline's variables. */
 export function compilePipeline(pipeline: Pipeline, scope: Scope, action: Range): Expression {
-  const stages = pipeline.commands.map((command, at) => compileCommand(command, scope, action, at > 0 ? 'piped' : 'first'));
-  const slots = pipeline.variables.map((name) => (pipeline.isAssignment ? variableOf(scope, name)?.slot : declare(scope, name)));
+  const stages = pipeline.commands.map((command, at) =>
+    compileCommand(command, scope, action, at > 0 ? 'piped' : 'first'),
+  );
+  const slots = pipeline.variables.map((name) =>
+    pipeline.isAssignment ? variableOf(scope, name)?.slot : declare(scope, name),
+  );
   const [only] = stages;
   if (stages.length === 1 && only !== undefined && slots.length === 0) return (frame) => only(frame) ?? undefined;
   return (frame) => {
@@ -42,7 +46,10 @@ export function compilePipeline(pipeline: Pipeline, scope: Scope, action: Range)
     for (const stage of stages) value = stage(frame, value) ?? undefined;
     for (const slot of slots) {
       if (slot === undefined)
-        frame.fail(`undefined variable: ${pipeline.variables[slots.indexOf(slot)]}`, { action, culprit: lastEvaluated(pipeline) });
+        frame.fail(`undefined variable: ${pipeline.variables[slots.indexOf(slot)]}`, {
+          action,
+          culprit: lastEvaluated(pipeline),
+        });
       else frame.store(slot, value);
     }
     return value;
@@ -63,11 +70,20 @@ function compileCommand(command: Command, scope: Scope, action: Range, position:
         action,
         culprit: first.is === 'pipeline' ? command : first,
       });
-  if (first.is === 'constant' && first.value === null) return (frame) => frame.fail('nil is not a command', { action, culprit: first });
+  if (first.is === 'constant' && first.value === null)
+    return (frame) => frame.fail('nil is not a command', { action, culprit: first });
   if (!takesArguments) return compileOperand(first, scope, action);
   const args = operands.map((operand) => compileOperand(operand, scope, action));
   const name = first.is === 'function' ? first.name : (first.names.at(-1) ?? '');
-  const site: CallSite = { name, action, callee: first, command: first.is === 'function' ? command : first, operands, args, isPiped };
+  const site: CallSite = {
+    name,
+    action,
+    callee: first,
+    command: first.is === 'function' ? command : first,
+    operands,
+    args,
+    isPiped,
+  };
   return first.is === 'fields' ? compileFields(first, scope, site) : compileCall(site);
 }
 
@@ -91,7 +107,8 @@ function compileCall(site: CallSite): Stage {
   }
   const stopsAt = name === 'or';
   return (frame, piped) => {
-    if (args.length === 0 && !isPiped) frame.fail(`wrong number of args for ${name}: want at least 1 got 0`, { action, culprit: callee });
+    if (args.length === 0 && !isPiped)
+      frame.fail(`wrong number of args for ${name}: want at least 1 got 0`, { action, culprit: callee });
     const pipedTrace = frame.tracer?.last;
     let value: Value;
     for (const arg of args) {
@@ -106,7 +123,8 @@ function compileCall(site: CallSite): Stage {
 function compileFields(node: Fields, scope: Scope, site: CallSite): Stage {
   const { from, names } = node;
   const variable = typeof from === 'string' ? variableOf(scope, from) : undefined;
-  const start = typeof from === 'string' ? compileVariable(variable, node, site.action) : compileOperand(from, scope, site.action);
+  const start =
+    typeof from === 'string' ? compileVariable(variable, node, site.action) : compileOperand(from, scope, site.action);
   if (names.length === 0) return start;
   const last = names.length - 1;
   const hasArguments = site.isPiped || site.args.length > 0;
@@ -123,7 +141,12 @@ function compileFields(node: Fields, scope: Scope, site: CallSite): Stage {
         const method = methodOf(frame, whole, name);
         if (method !== undefined) {
           if (tracer !== undefined) tracer.last = pipedTrace;
-          value = callFunction(frame, at === last ? site : { ...site, name, operands: [], args: [], isPiped: false }, method, piped);
+          value = callFunction(
+            frame,
+            at === last ? site : { ...site, name, operands: [], args: [], isPiped: false },
+            method,
+            piped,
+          );
           holder = undefined;
           continue;
         }
@@ -137,7 +160,8 @@ function compileFields(node: Fields, scope: Scope, site: CallSite): Stage {
 }
 
 function compileVariable(variable: Variable | undefined, node: Fields, action: Range): Expression {
-  if (variable === undefined) return (frame) => frame.fail(`undefined variable: ${node.from as string}`, { action, culprit: node });
+  if (variable === undefined)
+    return (frame) => frame.fail(`undefined variable: ${node.from as string}`, { action, culprit: node });
   const { slot } = variable;
   return (frame) => {
     if (frame.tracer !== undefined) frame.tracer.last = frame.traces[slot];
@@ -162,8 +186,10 @@ interface Access {
 /** Everything but a method and a key that a map has. */
 function otherField(frame: Frame, { whole, name, holder, hasArguments }: Access, { action, callee }: CallSite): Value {
   const { missingKey } = frame.run;
-  const fail = (problem: string): never => frame.fail(problem, { action, culprit: callee, inputs: [frame.traced(whole)] });
-  if (whole === undefined) return missingKey === 'error' ? fail(`nil data; no entry for key ${quoted(name)}`) : undefined;
+  const fail = (problem: string): never =>
+    frame.fail(problem, { action, culprit: callee, inputs: [frame.traced(whole)] });
+  if (whole === undefined)
+    return missingKey === 'error' ? fail(`nil data; no entry for key ${quoted(name)}`) : undefined;
   if (whole === null) return fail(`nil pointer evaluating interface {}.${name}`);
   const map = underlyingOf(whole);
   if (isMap(map)) {
@@ -177,6 +203,7 @@ function otherField(frame: Frame, { whole, name, holder, hasArguments }: Access,
   }
   const field = whole instanceof GoObject ? whole.parts.fields?.get(name) : undefined;
   const isBoxed = (isMap(holder) || isList(holder)) && !/\](string|int)$/.test(typeOf(holder));
-  if (field === undefined) return fail(`can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : typeOf(whole)}`);
+  if (field === undefined)
+    return fail(`can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : typeOf(whole)}`);
   return hasArguments ? fail(`${name} has arguments but cannot be invoked as function`) : field;
 }

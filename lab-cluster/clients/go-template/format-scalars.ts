@@ -33,7 +33,9 @@ export function padded(text: string, { flags, width }: Format): string {
 export function stringText(value: string, format: Format): string | undefined {
   const { verb, flags, precision } = format;
   if (verb === 'x' || verb === 'X') {
-    const bytes = Array.from(bytesOfString(value).slice(0, precision), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
+    const bytes = Array.from(bytesOfString(value).slice(0, precision), (byte) =>
+      byte.charCodeAt(0).toString(16).padStart(2, '0'),
+    );
     const prefix = flags.includes('#') ? '0x' : '';
     const digits = prefix + bytes.join(flags.includes(' ') ? ` ${prefix}` : '');
     return padded(verb === 'X' ? digits.toUpperCase() : digits, format);
@@ -51,19 +53,28 @@ export function integerText(value: bigint, format: Format): string | undefined {
   if (verb === 'U') return padded(`U+${value.toString(16).toUpperCase().padStart(4, '0')}`, format);
   if (verb === 'c' || verb === 'q') {
     const sign = value >= 0n && value <= 0x10ffffn ? String.fromCodePoint(Number(value)) : '\ufffd';
-    return padded(verb === 'c' ? sign : `'${sign === '"' ? sign : sign === "'" ? "\\'" : quoted(sign).slice(1, -1)}'`, format);
+    return padded(
+      verb === 'c' ? sign : `'${sign === '"' ? sign : sign === "'" ? "\\'" : quoted(sign).slice(1, -1)}'`,
+      format,
+    );
   }
   const [base, prefix] = BASES[verb] ?? [];
   if (base === undefined) return undefined;
-  const digits = precision === 0 && value === 0n ? '' : (value < 0n ? -value : value).toString(base).padStart(precision ?? 0, '0');
+  const digits =
+    precision === 0 && value === 0n ? '' : (value < 0n ? -value : value).toString(base).padStart(precision ?? 0, '0');
   const head = signOf(value < 0n, format) + (flags.includes('#') || verb === 'O' ? prefix : '');
-  return numberPadded(head, verb === 'X' ? digits.toUpperCase() : digits, precision === undefined ? format : withoutZeros(format));
+  return numberPadded(
+    head,
+    verb === 'X' ? digits.toUpperCase() : digits,
+    precision === undefined ? format : withoutZeros(format),
+  );
 }
 
 export function floatText(value: number, format: Format): string | undefined {
   const { verb, precision } = format;
   if (!'vgGeEfF'.includes(verb)) return undefined;
-  if (!Number.isFinite(value)) return padded(Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf', withoutZeros(format));
+  if (!Number.isFinite(value))
+    return padded(Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf', withoutZeros(format));
   const size = Math.abs(value);
   const digits =
     verb === 'f' || verb === 'F'
@@ -71,13 +82,20 @@ export function floatText(value: number, format: Format): string | undefined {
       : verb === 'e' || verb === 'E'
         ? withExponent(size, precision ?? 6)
         : shortest(size, precision);
-  return numberPadded(signOf(value < 0 || Object.is(value, -0), format), 'EG'.includes(verb) ? digits.toUpperCase() : digits, format);
+  return numberPadded(
+    signOf(value < 0 || Object.is(value, -0), format),
+    'EG'.includes(verb) ? digits.toUpperCase() : digits,
+    format,
+  );
 }
 
 /** `%g`. From a million on, it has an exponent. */
 function shortest(size: number, precision: number | undefined): string {
   if (precision === undefined && (size === 0 || (size >= 1e-4 && size < 1e6))) return String(size);
-  const [mantissa = '', power = ''] = withExponent(size, precision === undefined ? undefined : Math.max(precision, 1) - 1).split('e');
+  const [mantissa = '', power = ''] = withExponent(
+    size,
+    precision === undefined ? undefined : Math.max(precision, 1) - 1,
+  ).split('e');
   const exponent = Number(power);
   const isPlain = precision !== undefined && exponent >= -4 && exponent < Math.max(precision, 1);
   const digits = isPlain ? fixed(size, Math.max(precision, 1) - 1 - exponent) : mantissa;
@@ -85,7 +103,9 @@ function shortest(size: number, precision: number | undefined): string {
 }
 
 function withExponent(size: number, precision: number | undefined): string {
-  return size.toExponential(precision === undefined ? undefined : Math.min(precision, MAX_DIGITS)).replace(/e([-+])(\d)$/, 'e$10$2');
+  return size
+    .toExponential(precision === undefined ? undefined : Math.min(precision, MAX_DIGITS))
+    .replace(/e([-+])(\d)$/, 'e$10$2');
 }
 
 /** Go rounds an exact half to the even digit, and JavaScript rounds it up. */

@@ -82,7 +82,12 @@ function directiveText(
   if (verb === '%') return `${cursor.problems}%`;
   if (cursor.isBadIndex) return `${cursor.problems}%!${verb}(BADINDEX)`;
   if (cursor.next >= cursor.args.length) return `${cursor.problems}%!${verb}(MISSING)`;
-  const format: Format = { verb, flags: (width ?? 0) < 0 ? `${flags}-` : flags, width: Math.abs(width ?? 0), precision };
+  const format: Format = {
+    verb,
+    flags: (width ?? 0) < 0 ? `${flags}-` : flags,
+    width: Math.abs(width ?? 0),
+    precision,
+  };
   const arg = cursor.args[cursor.next++] ?? null;
   if (verb === 'T') return cursor.problems + padded(typeOf(arg), format);
   if (arg === null) return cursor.problems + (verb === 'v' ? padded('<nil>', format) : `%!${verb}(<nil>)`);
@@ -109,7 +114,8 @@ function valueText(value: GoValue, format: Format): string {
   if (value === null) return isSyntax ? 'interface {}(nil)' : '<nil>';
   if (value instanceof GoObject) return objectText(value, format);
   if (isMap(value)) return mapText(value, format);
-  if (value instanceof Uint8Array && 'sqxX'.includes(format.verb)) return valueText(stringOfBytes(fromByteArray(value)), format);
+  if (value instanceof Uint8Array && 'sqxX'.includes(format.verb))
+    return valueText(stringOfBytes(fromByteArray(value)), format);
   if (Array.isArray(value) || value instanceof Uint8Array) {
     const items = (Array.isArray(value) ? value : Array.from(value, BigInt)).map((item) => valueText(item, format));
     return isSyntax ? `${typeOf(value)}{${joined(items, ', ')}}` : `[${joined(items, ' ')}]`;
@@ -129,7 +135,9 @@ function valueText(value: GoValue, format: Format): string {
 
 function mapText(map: GoMap, format: Format): string {
   const entries = sortedKeys(map).map((key) => `${valueText(key, format)}:${valueText(map.get(key) ?? null, format)}`);
-  return format.verb === 'v' && format.flags.includes('#') ? `${typeOf(map)}{${joined(entries, ', ')}}` : `map[${joined(entries, ' ')}]`;
+  return format.verb === 'v' && format.flags.includes('#')
+    ? `${typeOf(map)}{${joined(entries, ', ')}}`
+    : `map[${joined(entries, ' ')}]`;
 }
 
 function objectText({ parts: { text, underlying, fields, type } }: GoObject, format: Format): string {

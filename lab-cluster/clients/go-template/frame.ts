@@ -97,13 +97,15 @@ export class Frame {
   write(text: string, range: Range, printed?: Traced): void {
     const start = this.output.length;
     this.output += text;
-    if (this.tracer !== undefined) this.pieces.push({ start, end: this.output.length, site: this.site(range), printed });
+    if (this.tracer !== undefined)
+      this.pieces.push({ start, end: this.output.length, site: this.site(range), printed });
   }
 
   /** Counts work, and ends a template that does too much of it. */
   spend(steps: number, action: Range, culprit: Culprit): void {
     this.run.steps += steps;
-    if (this.run.steps > MAX_STEPS) this.stop(`the simulation limits a rendering to ${MAX_STEPS} steps`, { action, culprit });
+    if (this.run.steps > MAX_STEPS)
+      this.stop(`the simulation limits a rendering to ${MAX_STEPS} steps`, { action, culprit });
     if (this.output.length > MAX_TEXT_LENGTH)
       this.stop(`the simulation limits a text to ${MAX_TEXT_LENGTH} characters`, { action, culprit });
   }

@@ -26,7 +26,20 @@ export interface Token {
   readonly followsSpace: boolean;
 }
 
-const KEYWORDS = new Set(['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'template', 'with', 'nil', '.']);
+const KEYWORDS = new Set([
+  'block',
+  'break',
+  'continue',
+  'define',
+  'else',
+  'end',
+  'if',
+  'range',
+  'template',
+  'with',
+  'nil',
+  '.',
+]);
 const LETTERS = /[\p{L}\p{Nd}_]*/uy;
 const NUMBER =
   /[-+]?(?:0[xX][\da-fA-F_]*(?:\.[\da-fA-F_]*)?(?:[pP][-+]?[\d_]*)?|0[oO][0-7_]*|0[bB][01_]*|[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?[\d_]*)?)i?/y;
@@ -116,7 +129,10 @@ export class Lexer {
 
   #word(type: TokenType, from: number): Token {
     const end = this.#endOfLetters(from);
-    const isEnded = isSpace(this.#text.charCodeAt(end)) || '.,|:()'.includes(this.#text.charAt(end)) || this.#text.startsWith('}}', end);
+    const isEnded =
+      isSpace(this.#text.charCodeAt(end)) ||
+      '.,|:()'.includes(this.#text.charAt(end)) ||
+      this.#text.startsWith('}}', end);
     if (!isEnded) return this.#error(`bad character ${this.#nameOfCharacter(end)}`);
     const isKeyword = type === 'word' ? KEYWORDS.has(this.#text.slice(from, end)) : type === 'field' && end === from;
     return this.#token(isKeyword ? 'keyword' : type, end);
@@ -145,7 +161,8 @@ export class Lexer {
   #endOfLetters(from: number): number {
     for (let at = from; ; at++) {
       const code = this.#text.charCodeAt(at);
-      if ((code >= 97 && code <= 122) || (code >= 65 && code <= 90) || (code >= 48 && code <= 57) || code === 95) continue;
+      if ((code >= 97 && code <= 122) || (code >= 65 && code <= 90) || (code >= 48 && code <= 57) || code === 95)
+        continue;
       if (!(code > 127)) return at;
       LETTERS.lastIndex = at;
       LETTERS.test(this.#text);

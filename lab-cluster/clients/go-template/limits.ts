@@ -1,7 +1,9 @@
 // The limits of one rendering. Go has almost none, but a template must not freeze the editor or exhaust its memory.
 import { failCall } from './template-function.ts';
 
-/** Rounds of `range` and calls of functions and templates, together. A long argument or result counts as several steps. */
+/**
+ * Rounds of `range` and calls of functions and templates, together. A long argument or result counts as several steps.
+ */
 export const MAX_STEPS = 2_000_000;
 /** Calls of templates inside each other. */
 export const MAX_DEPTH = 300;

@@ -21,7 +21,9 @@ const MAX_NESTING = 500;
 export class ParseError extends Error {
   /** The line that Go reports, from 1. */
   readonly line: number;
-  /** What the user has to repair. For a missing `end`, Go reports the last line, and this is the block that lacks it. */
+  /**
+   * What the user has to repair. For a missing `end`, Go reports the last line, and this is the block that lacks it.
+   */
   readonly range: Range;
   /** The line of the action's start, if the lexer failed on a later line. */
   readonly startLine: number | undefined;
@@ -36,7 +38,9 @@ export class ParseError extends Error {
   /** Go's message for the template of that name. */
   textFor(name: string): string {
     const start =
-      this.startLine === undefined ? '' : `${this.message.endsWith(' action') ? '' : ' in action'} started at ${name}:${this.startLine}`;
+      this.startLine === undefined
+        ? ''
+        : `${this.message.endsWith(' action') ? '' : ' in action'} started at ${name}:${this.startLine}`;
     return `template: ${name}:${this.line}: ${this.message}${start}`;
   }
 }
@@ -195,7 +199,8 @@ class Parser {
       this.#variables.push(variable.text);
       if (sign !== ',') return sign === '=';
       if (context !== 'range' || variables.length > 1) this.#fail(`too many declarations in ${context}`);
-      if (this.#peek().type !== 'variable' && this.#peek().type !== 'close') this.#fail('range can only initialize variables');
+      if (this.#peek().type !== 'variable' && this.#peek().type !== 'close')
+        this.#fail('range can only initialize variables');
     }
     return false;
   }
@@ -230,13 +235,16 @@ class Parser {
   #term(): Operand {
     const { type, text, start: at } = this.#next();
     if (type === 'field') return { is: 'fields', at, from: '.', names: [text.slice(1)] };
-    if (type === 'keyword') return text === '.' ? { is: 'fields', at, from: '.', names: [] } : { is: 'constant', at, value: null, text };
+    if (type === 'keyword')
+      return text === '.' ? { is: 'fields', at, from: '.', names: [] } : { is: 'constant', at, value: null, text };
     if (type === 'variable')
       return this.#variables.includes(text)
         ? { is: 'fields', at, from: text, names: [] }
         : this.#fail(`undefined variable ${quoted(text)}`);
     if (type === 'word' && text !== 'true' && text !== 'false')
-      return this.#hasFunction(text) ? { is: 'function', at, name: text } : this.#fail(`function ${quoted(text)} not defined`);
+      return this.#hasFunction(text)
+        ? { is: 'function', at, name: text }
+        : this.#fail(`function ${quoted(text)} not defined`);
     if (type !== 'sign') return { is: 'constant', at, value: this.#constant(type, text), text };
     this.#descend();
     const pipeline = this.#pipeline('parenthesized pipeline');
@@ -248,12 +256,16 @@ class Parser {
     if (type === 'word') return text === 'true';
     if (type === 'number') {
       const number =
-        numberOfLiteral(text) ?? this.#fail(`${/^\d+$/.test(text) ? 'integer overflow' : 'illegal number syntax'}: ${quoted(text)}`);
-      return typeof number === 'bigint' && BigInt.asIntN(64, number) !== number ? this.#fail(`integer overflow: ${quoted(text)}`) : number;
+        numberOfLiteral(text) ??
+        this.#fail(`${/^\d+$/.test(text) ? 'integer overflow' : 'illegal number syntax'}: ${quoted(text)}`);
+      return typeof number === 'bigint' && BigInt.asIntN(64, number) !== number
+        ? this.#fail(`integer overflow: ${quoted(text)}`)
+        : number;
     }
     const value = stringOfLiteral(text) ?? this.#fail('invalid syntax');
     if (type === 'string') return value;
-    if (Array.from(value).length !== 1) this.#fail(value === '' ? 'invalid syntax' : `malformed character constant: ${text}`);
+    if (Array.from(value).length !== 1)
+      this.#fail(value === '' ? 'invalid syntax' : `malformed character constant: ${text}`);
     return BigInt(value.codePointAt(0) ?? 0);
   }
 
@@ -264,7 +276,8 @@ class Parser {
   }
 
   #descend(): void {
-    if (++this.#nesting > MAX_NESTING) this.#fail(`the simulation limits blocks and parentheses to a depth of ${MAX_NESTING}`);
+    if (++this.#nesting > MAX_NESTING)
+      this.#fail(`the simulation limits blocks and parentheses to a depth of ${MAX_NESTING}`);
   }
 
   #peek(): Token {
@@ -279,7 +292,11 @@ class Parser {
   #unexpected({ type, text, start }: Token, context: string): never {
     if (type !== 'error') {
       const shown =
-        type === 'keyword' ? `<${text}>` : text.length > 10 ? `${quoted(text.slice(0, 10))}...` : quoted(text.replace(/^\s-(?=\}\})/, ''));
+        type === 'keyword'
+          ? `<${text}>`
+          : text.length > 10
+            ? `${quoted(text.slice(0, 10))}...`
+            : quoted(text.replace(/^\s-(?=\}\})/, ''));
       this.#fail(`unexpected ${shown} in ${context}`);
     }
     const [line, startLine] = [this.#lineAt(start), this.#lineAt(this.#actionStart)];

@@ -3,7 +3,15 @@ import { compilePipeline, declare, type Scope, variableOf } from './expressions.
 import { textOf } from './format.ts';
 import { ExecError, type Frame, type Value } from './frame.ts';
 import { quoted } from './strings.ts';
-import { type Body, type Branch, lastEvaluated, type Pipeline, type Range, type Statement, type TemplateCall } from './syntax.ts';
+import {
+  type Body,
+  type Branch,
+  lastEvaluated,
+  type Pipeline,
+  type Range,
+  type Statement,
+  type TemplateCall,
+} from './syntax.ts';
 import { CallError } from './template-function.ts';
 import { Int64, integerOf, isList, isMap, isTrue, sortedKeys, underlyingOf } from './values.ts';
 
@@ -42,7 +50,10 @@ function compileBody(body: Body, scope: Scope): Step {
   };
 }
 
-/** Most branches of a large chart never run, so a block is compiled when it is first entered. Its slots are free again after it. */
+/**
+ * Most branches of a large chart never run, so a block is compiled when it is first entered. Its slots are free again
+ * after it.
+ */
 function compileBlock(body: Body, { variables, slots }: Scope): Step {
   if (body.length === 0) return () => undefined;
   const scope = { variables: [...variables], slots };
@@ -78,7 +89,8 @@ function compileAction(action: Range & { readonly pipeline: Pipeline }, scope: S
   if (pipeline.variables.length > 0) return (frame) => void evaluate(frame);
   return (frame) => {
     const value = evaluate(frame);
-    const text = typeof value === 'string' ? value : value === undefined ? '<no value>' : printable(frame, value, action);
+    const text =
+      typeof value === 'string' ? value : value === undefined ? '<no value>' : printable(frame, value, action);
     frame.write(text, action, frame.tracer && frame.traced(value));
     frame.spend(text.length >> 7, action, pipeline);
     return undefined;
@@ -97,7 +109,9 @@ function printable(frame: Frame, value: Value, action: Range & { readonly pipeli
 function compileTemplateCall(call: TemplateCall, scope: Scope): Step {
   const evaluate = call.pipeline && compilePipeline(call.pipeline, scope, call);
   return (frame) => {
-    const template = frame.run.find(call.name) ?? frame.fail(`template ${quoted(call.name)} not defined`, { action: call, culprit: call });
+    const template =
+      frame.run.find(call.name) ??
+      frame.fail(`template ${quoted(call.name)} not defined`, { action: call, culprit: call });
     const dot = evaluate?.(frame);
     try {
       const text = frame.run.execute(template, dot, evaluate && frame.tracer?.last);
@@ -173,6 +187,10 @@ function roundsOf(frame: Frame, given: Value, branch: Branch): Rounds {
   if (value instanceof Uint8Array) return { count: value.length, itemAt: (index) => BigInt(value[index] ?? 0) };
   const failure = { action: branch, culprit: lastEvaluated(branch.pipeline), inputs: [frame.traced(value)] };
   const count = integerOf(value) ?? frame.fail(`range can't iterate over ${textOf(value)}`, failure);
-  if (branch.pipeline.variables.length > 1) frame.fail(`can't use ${count} to iterate over more than one variable`, failure);
-  return { count: Number(count), itemAt: (index) => (value instanceof Int64 ? new Int64(BigInt(index)) : BigInt(index)) };
+  if (branch.pipeline.variables.length > 1)
+    frame.fail(`can't use ${count} to iterate over more than one variable`, failure);
+  return {
+    count: Number(count),
+    itemAt: (index) => (value instanceof Int64 ? new Int64(BigInt(index)) : BigInt(index)),
+  };
 }

@@ -1,4 +1,5 @@
-// Go's strings are bytes. Here they are texts, in which a byte that is no valid UTF-8 is one of the lone surrogates U+DC80 to U+DCFF.
+// Go's strings are bytes. Here they are texts, in which a byte that is no valid UTF-8 is one of the lone surrogates
+// U+DC80 to U+DCFF.
 import { fromByteArray } from '../../base/text/byte-text.ts';
 import { utf8Bytes } from '../../base/text/utf8.ts';
 

@@ -93,7 +93,12 @@ export function textOfNode(node: Culprit): string {
 
 /** Go blames a wrong type on the node that it evaluated last. */
 export function lastEvaluated(node: Operand | Command): Culprit {
-  const inner = node.is === 'pipeline' ? node.commands.at(-1) : node.is === 'command' ? (node.args.at(-1) ?? node.first) : undefined;
+  const inner =
+    node.is === 'pipeline'
+      ? node.commands.at(-1)
+      : node.is === 'command'
+        ? (node.args.at(-1) ?? node.first)
+        : undefined;
   return inner === undefined ? node : lastEvaluated(inner);
 }
 

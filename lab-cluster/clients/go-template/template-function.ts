@@ -25,7 +25,10 @@ type ParameterType = keyof Arguments | `${string}.${string}`;
 
 type ArgumentOf<Type> = Type extends keyof Arguments ? Arguments[Type] : GoObject;
 
-type ArgumentsOf<Types extends readonly string[]> = Types extends readonly [infer First, ...infer Others extends readonly string[]]
+type ArgumentsOf<Types extends readonly string[]> = Types extends readonly [
+  infer First,
+  ...infer Others extends readonly string[],
+]
   ? First extends `...${infer Rest}`
     ? ArgumentOf<Rest>[]
     : [ArgumentOf<First>, ...ArgumentsOf<Others>]

@@ -27,7 +27,11 @@ it.each([
     'a:1:25: executing "a" at <1000000>: the simulation limits a rendering to 2000000 steps',
   ],
   ['a recursion', '{{template "a"}}', 'the simulation limits templates to a depth of 300 calls, and "a" exceeds it'],
-  ['a text that doubles', '{{$a := "x"}}{{range 99}}{{$a = print $a $a}}{{end}}', 'the simulation limits a text to 16000000 characters'],
+  [
+    'a text that doubles',
+    '{{$a := "x"}}{{range 99}}{{$a = print $a $a}}{{end}}',
+    'the simulation limits a text to 16000000 characters',
+  ],
   ['a long output', `{{range 99999}}${'x'.repeat(1000)}{{end}}`, 'the simulation limits a text to 16000000 characters'],
   ['deep parentheses', `{{${'('.repeat(9999)}`, 'the simulation limits blocks and parentheses to a depth of 500'],
 ])('stops %s at its limit', (_, text, message) => {
@@ -35,7 +39,9 @@ it.each([
 });
 
 it('reads hexadecimal numbers as Go does', () => {
-  const printed = ['0x1p20', '0X1P-2', '0x1.8p1', '-0x.8p0', '0x_1p4', '0x1e', '-0x1e'].map((each) => run(`{{printf "%v %[1]T" ${each}}}`));
+  const printed = ['0x1p20', '0X1P-2', '0x1.8p1', '-0x.8p0', '0x_1p4', '0x1e', '-0x1e'].map((each) =>
+    run(`{{printf "%v %[1]T" ${each}}}`),
+  );
   expect(printed.join()).toBe('1.048576e+06 float64,0.25 float64,3 float64,-0.5 float64,16 float64,30 int,-30 float64');
   expect(['0x1.8', '0x1p', '0x.p1', '0x1p9999'].filter((each) => underlined(`{{${each}}}`) === 'nothing')).toEqual([]);
 });

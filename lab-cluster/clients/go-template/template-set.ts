@@ -43,7 +43,8 @@ export class TemplateSet implements Run {
     const parse = (text: string): ParsedTemplate =>
       parseTemplate(
         text,
-        (name) => Object.hasOwn(this.functions, name) || Object.hasOwn(BUILTINS, name) || name === 'and' || name === 'or',
+        (name) =>
+          Object.hasOwn(this.functions, name) || Object.hasOwn(BUILTINS, name) || name === 'and' || name === 'or',
       );
     const { body, definitions } = this.#cache?.get(source.text, parse) ?? parse(source.text);
     const define = (own: Body, name: string): void => {
@@ -72,7 +73,9 @@ export class TemplateSet implements Run {
   /** Throws an ExecError. In a traced run, the tracer's `last` is then the trace of the output. */
   execute(template: Template, dot: Value, trace?: Trace): string {
     if (this.#depth >= MAX_DEPTH)
-      failCall(`the simulation limits templates to a depth of ${MAX_DEPTH} calls, and ${quoted(template.name)} exceeds it`);
+      failCall(
+        `the simulation limits templates to a depth of ${MAX_DEPTH} calls, and ${quoted(template.name)} exceeds it`,
+      );
     const frame = new Frame(this, template, dot ?? undefined, trace);
     this.#depth++;
     try {

@@ -1,8 +1,9 @@
 // The values that Go templates compute with, and the names of their types.
 
 /**
- * `null` is nil, `number` is float64 (every number of a values file), `bigint` is int (a literal, `len`, `int`), `Int64` is int64
- * (`add`, `--set`) and `Uint8Array` is []byte. In a string, a byte that is no valid UTF-8 is a lone surrogate: see strings.ts.
+ * `null` is nil, `number` is float64 (every number of a values file), `bigint` is int (a literal, `len`, `int`),
+ * `Int64` is int64 (`add`, `--set`) and `Uint8Array` is []byte. In a string, a byte that is no valid UTF-8 is a lone
+ * surrogate: see strings.ts.
  */
 export type GoValue = null | boolean | string | number | bigint | Int64 | Uint8Array | GoList | GoMap | GoObject;
 
@@ -46,11 +47,15 @@ export interface GoObjectParts {
   readonly text?: () => string;
   /** What `toJson` and `toYaml` write. Without it, they write the fields. */
   readonly json?: () => GoValue;
-  /** For a named map, slice or number, such as `Files` or `time.Month`: what `range`, `len`, `index`, `eq` and `if` see. */
+  /**
+   * For a named map, slice or number, such as `Files` or `time.Month`: what `range`, `len`, `index`, `eq` and `if` see.
+   */
   readonly underlying?: GoValue;
 }
 
-/** A value of a named type: a struct, or anything with methods. A subclass can hold more, such as the instant of a time. */
+/**
+ * A value of a named type: a struct, or anything with methods. A subclass can hold more, such as the instant of a time.
+ */
 export class GoObject {
   readonly parts: GoObjectParts;
 
@@ -137,7 +142,9 @@ export function fromJson(data: unknown, wholeNumbers: 'float64' | 'int64' = 'flo
   if (typeof data === 'string' || typeof data === 'boolean') return data;
   if (typeof data === 'bigint') return wholeNumbers === 'int64' ? new Int64(data) : Number(data);
   if (typeof data === 'number')
-    return wholeNumbers === 'int64' && Number.isInteger(data) && Math.abs(data) < 2 ** 63 ? new Int64(BigInt(data)) : data;
+    return wholeNumbers === 'int64' && Number.isInteger(data) && Math.abs(data) < 2 ** 63
+      ? new Int64(BigInt(data))
+      : data;
   if (typeof data !== 'object' || data === null) return null;
   if (Array.isArray(data)) return data.map((item) => fromJson(item, wholeNumbers));
   const map: GoMap = new Map();

@@ -35,7 +35,12 @@ export function renderChartEntry(
     apiVersions: [...DEFAULT_CAPABILITIES.apiVersions, ...entry.apiVersions],
   };
   const release = { name: entry.releaseName, namespace: entry.namespace };
-  const { documents, hooks, crds, failures, unknown } = renderChart(loaded.chart, { ...chance, release, values, capabilities });
+  const { documents, hooks, crds, failures, unknown } = renderChart(loaded.chart, {
+    ...chance,
+    release,
+    values,
+    capabilities,
+  });
   const kept = hooks.filter(({ events }) => !entry.skipHooks && !(entry.skipTests && events.includes('test')));
   return { documents: [...(entry.includeCRDs ? crds : []), ...documents, ...kept], failures, unknown };
 }

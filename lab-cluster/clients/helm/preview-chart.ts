@@ -1,4 +1,5 @@
-// Renders a chart without a cluster, for the editor's checks and for `kubelab check`. It gives the values even if a template fails.
+// Renders a chart without a cluster, for the editor's checks and for `kubelab check`. It gives the values even if a
+// template fails.
 import { fromJson, type GoMap, type GoValue, Int64, isList, isMap } from '../go-template/values.ts';
 import { splitDocuments } from '../kubectl/yaml-text.ts';
 import type { Place, RenderedDocument, Rendering, RenderingFailure, SourceFiles } from '../rendering/rendering.ts';
@@ -54,7 +55,10 @@ const MAX_MEMORIES = 4;
 const memories = new Map<string, OutputMemory<TemplateOutput>>();
 
 export interface PreviewRequest extends ChartRequest {
-  /** What a cluster serves, such as `batch/v1` and `batch/v1/Job`. Without it, the versions that `helm template` assumes. */
+  /**
+   * What a cluster serves, such as `batch/v1` and `batch/v1/Job`. Without it, the versions that `helm template`
+   * assumes.
+   */
   readonly apiVersions?: readonly string[];
   readonly kubeVersion?: string;
 }
@@ -66,7 +70,10 @@ export function previewChart(files: SourceFiles, request: PreviewRequest, base?:
   const { chart } = loading;
   try {
     const values = userValuesOf(files, request, base);
-    const memory = memoryFor(chart, request, [JSON.stringify(base ?? {}), ...request.valueFiles.map((path) => files.text(path) ?? '')]);
+    const memory = memoryFor(chart, request, [
+      JSON.stringify(base ?? {}),
+      ...request.valueFiles.map((path) => files.text(path) ?? ''),
+    ]);
     const { kubeVersion, apiVersions } = { ...DEFAULT_CAPABILITIES, ...request };
     const rendering = renderChart(chart, {
       release: request.preparation?.isUpgrade ? { ...request, isUpgrade: true, revision: 2 } : request,
@@ -95,12 +102,18 @@ function memoryFor(chart: Chart, request: ChartRequest, valueTexts: readonly str
   memories.delete(key);
   memories.set(key, memory);
   if (memories.size > MAX_MEMORIES) memories.delete(memories.keys().next().value ?? '');
-  const templatesIn = ({ templates, dependencies }: Chart): readonly ChartFile[] => [...templates, ...dependencies.flatMap(templatesIn)];
+  const templatesIn = ({ templates, dependencies }: Chart): readonly ChartFile[] => [
+    ...templates,
+    ...dependencies.flatMap(templatesIn),
+  ];
   const templates = new Set(templatesIn(chart).flatMap(({ path, offset }) => (offset === undefined ? [] : [path])));
   // A `file://` dependency is not among the files of its parent.
   const filesIn = ({ raw, dependencies }: Chart): readonly ChartFile[] => [...raw, ...dependencies.flatMap(filesIn)];
   const all = request.preparation === undefined ? chart.raw : filesIn(chart);
-  memory.expect([...valueTexts, ...all.flatMap(({ path, offset, text }) => [`${offset} ${path}`, templates.has(path) ? '' : text])]);
+  memory.expect([
+    ...valueTexts,
+    ...all.flatMap(({ path, offset, text }) => [`${offset} ${path}`, templates.has(path) ? '' : text]),
+  ]);
   return memory;
 }
 
@@ -108,13 +121,22 @@ function failed(failure: RenderingFailure): ChartPreview {
   return { rendering: { documents: [], failures: [failure], unknown: [] } };
 }
 
-function userValuesOf(files: SourceFiles, { valueFiles, set = [], preparation }: ChartRequest, base: object | undefined): UserValues {
+function userValuesOf(
+  files: SourceFiles,
+  { valueFiles, set = [], preparation }: ChartRequest,
+  base: object | undefined,
+): UserValues {
   const read = valueFiles.map((path) => {
     const text = utf8OnlyText(files, path);
     if (text === undefined) throw new ValuesError(`open ${path}: no such file or directory`);
     return { path, text, name: path.slice(path.lastIndexOf('/') + 1) };
   });
-  return readUserValues({ files: read, inline: preparation?.values, flags: { set }, ...(base && { base: fromJson(base) as GoMap }) });
+  return readUserValues({
+    files: read,
+    inline: preparation?.values,
+    flags: { set },
+    ...(base && { base: fromJson(base) as GoMap }),
+  });
 }
 
 export function fixedRandom(): { below(limit: number): number } {
@@ -130,12 +152,22 @@ function documentsIn(file: ChartDocument): readonly RenderedDocument[] {
   }));
 }
 
-function previewed(chart: Chart, user: UserValues, rendering: ChartRendering, { preparation }: ChartRequest): PreviewedChart {
+function previewed(
+  chart: Chart,
+  user: UserValues,
+  rendering: ChartRendering,
+  { preparation }: ChartRequest,
+): PreviewedChart {
   const parts: ChartPart[] = [];
   const treeOf = (own: Chart, prefix: readonly string[]): ChartValues => {
     parts.push({ prefix, chart: own });
     const subcharts = own.dependencies.flatMap((sub) => keysOf(own, sub).map((key) => treeOf(sub, [...prefix, key])));
-    return { name: prefix.at(-1) ?? own.metadata.name, values: own.values, valuesFile: fileOf(own, 'values.yaml'), subcharts };
+    return {
+      name: prefix.at(-1) ?? own.metadata.name,
+      values: own.values,
+      valuesFile: fileOf(own, 'values.yaml'),
+      subcharts,
+    };
   };
   const tree = treeOf(chart, []);
   const hasAll = ({ metadata, dependencies }: Chart): boolean =>

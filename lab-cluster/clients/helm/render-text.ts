@@ -8,7 +8,10 @@ import { fixedRandom, PREVIEW_MS } from './preview-chart.ts';
 
 /** The result gives undefined for a template that fails. */
 export function createTextRenderer(): (text: string, data: unknown) => string | undefined {
-  const set = new TemplateSet({ functions: createHelmFunctions({ random: fixedRandom(), nowMs: PREVIEW_MS }), missingKey: 'invalid' });
+  const set = new TemplateSet({
+    functions: createHelmFunctions({ random: fixedRandom(), nowMs: PREVIEW_MS }),
+    missingKey: 'invalid',
+  });
   return (text, data) => {
     try {
       return set.temporarily(() => set.execute(set.add({ name: 'text', text }), fromJson(data)));

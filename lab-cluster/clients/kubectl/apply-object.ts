@@ -1,5 +1,5 @@
-// Client-side apply of one object. It yields its requests and sends none itself, so that the editor's promises and the generators of the
-// program `kubectl` run the same steps.
+// Client-side apply of one object. It yields its requests and sends none itself, so that the editor's promises and the
+// generators of the program `kubectl` run the same steps.
 // Models staging/src/k8s.io/kubectl/pkg/cmd/apply.
 import { escapedForHtml } from '../../api/shared/go/go-values.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -22,23 +22,40 @@ export interface ApplyTarget {
 }
 
 export type Applied =
-  | { readonly change: 'created' | 'configured' | 'unchanged'; readonly before?: KubeObject; readonly after: KubeObject }
-  | { readonly change: 'failed'; readonly doing: 'retrieving current configuration of' | 'creating'; readonly status: Status }
-  | { readonly change: 'failed'; readonly doing: 'applying patch of'; readonly status: Status; readonly patch: JsonMap };
+  | {
+      readonly change: 'created' | 'configured' | 'unchanged';
+      readonly before?: KubeObject;
+      readonly after: KubeObject;
+    }
+  | {
+      readonly change: 'failed';
+      readonly doing: 'retrieving current configuration of' | 'creating';
+      readonly status: Status;
+    }
+  | {
+      readonly change: 'failed';
+      readonly doing: 'applying patch of';
+      readonly status: Status;
+      readonly patch: JsonMap;
+    };
 
 /** Yields a request and expects its response, or yields a line of warning for the user. */
 export type ApplySteps = Generator<ApiRequest | string, Applied, ApiResponse | undefined>;
 
-/** kubectl creates an object without the resourceVersion of its manifest, so that the output of `get` can be created again. */
+/**
+ * kubectl creates an object without the resourceVersion of its manifest, so that the output of `get` can be created
+ * again.
+ */
 export function withoutVersion(manifest: object): object {
-  if (!isMap(manifest) || !isMap(manifest['metadata']) || manifest['metadata']['resourceVersion'] === undefined) return manifest;
+  if (!isMap(manifest) || !isMap(manifest['metadata']) || manifest['metadata']['resourceVersion'] === undefined)
+    return manifest;
   const { resourceVersion: _, ...metadata } = manifest['metadata'];
   return { ...manifest, metadata };
 }
 
 /**
- * `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`, and an existing object changes only
- * through `patchLocally`. `annotate` makes the object to send from the manifest.
+ * `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`, and an existing
+ * object changes only through `patchLocally`. `annotate` makes the object to send from the manifest.
  */
 export function* applyObject(
   target: ApplyTarget,
@@ -54,11 +71,18 @@ export function* applyObject(
     if (query === undefined) return { change: 'created', after: wanted as unknown as KubeObject };
     const headers = { 'content-type': 'application/json' };
     const body = withoutVersion(wanted);
-    const created = (yield { method: 'POST', path: collectionPath(resource, namespace), query, headers, body }) as ApiResponse;
+    const created = (yield {
+      method: 'POST',
+      path: collectionPath(resource, namespace),
+      query,
+      headers,
+      body,
+    }) as ApiResponse;
     if (isFailure(created)) return { change: 'failed', doing: 'creating', status: created.body };
     return { change: 'created', after: created.body as KubeObject };
   }
-  if (isFailure(present)) return { change: 'failed', doing: 'retrieving current configuration of', status: present.body };
+  if (isFailure(present))
+    return { change: 'failed', doing: 'retrieving current configuration of', status: present.body };
 
   const before = present.body as KubeObject;
   if (query === undefined && patchLocally === undefined) return { change: 'configured', before, after: before };
@@ -70,14 +94,18 @@ export function* applyObject(
   const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : threeWayMergePatch(...states);
   if (Object.keys(patch).length === 0) return { change: 'unchanged', before, after: before };
   const type = isStrategic ? 'strategic-merge' : 'merge';
-  if (query === undefined) return { change: 'configured', before, after: patchLocally?.(states[2], type, patch) as KubeObject };
+  if (query === undefined)
+    return { change: 'configured', before, after: patchLocally?.(states[2], type, patch) as KubeObject };
   const headers = { 'content-type': `application/${type}-patch+json` };
   const patched = (yield { method: 'PATCH', path, query, headers, body: patch }) as ApiResponse;
   if (isFailure(patched)) return { change: 'failed', doing: 'applying patch of', status: patched.body, patch };
   return { change: 'configured', before, after: patched.body as KubeObject };
 }
 
-/** Adds the annotation with the manifest's text. The next apply reads it to find fields that were removed from the manifest. */
+/**
+ * Adds the annotation with the manifest's text. The next apply reads it to find fields that were removed from the
+ * manifest.
+ */
 export function withLastApplied(manifest: JsonMap, encode: (manifest: JsonMap) => string = sortedJson): JsonMap {
   const metadata = isMap(manifest['metadata']) ? manifest['metadata'] : {};
   const { [lastApplied]: _old, ...annotations } = isMap(metadata['annotations']) ? metadata['annotations'] : {};

@@ -1,4 +1,5 @@
-// Tests apply and delete with a small API server in memory: the printed lines, and that errors do not stop the remaining objects.
+// Tests apply and delete with a small API server in memory: the printed lines, and that errors do not stop the
+// remaining objects.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
 import { lastApplied } from './apply-object.ts';
@@ -14,7 +15,9 @@ const status = (code: number, reason: string, message: string, details = {}): Ap
 });
 
 /** Stores posted objects. `first` can answer a request before the store does. */
-function memoryApi(first: Answer = () => undefined): KubeApi & { readonly requests: ApiRequest[]; readonly objects: Map<string, unknown> } {
+function memoryApi(
+  first: Answer = () => undefined,
+): KubeApi & { readonly requests: ApiRequest[]; readonly objects: Map<string, unknown> } {
   const objects = new Map<string, unknown>();
   const requests: ApiRequest[] = [];
   return {
@@ -43,7 +46,12 @@ function answer(objects: Map<string, unknown>, request: ApiRequest): ApiResponse
 }
 
 const options = { source: 'web.yaml', namespace: 'default' };
-const configMap = (name: string, data = {}): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data });
+const configMap = (name: string, data = {}): object => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name },
+  data,
+});
 const lines = (outcomes: readonly { readonly lines: readonly string[] }[]): readonly string[] =>
   outcomes.flatMap((outcome) => outcome.lines);
 
@@ -71,7 +79,11 @@ describe('apply', () => {
       before: { data: { x: '1' } },
     });
     expect(changed?.after).toBeDefined();
-    expect(api.requests.at(-1)?.query).toEqual({ fieldManager: 'kubectl-client-side-apply', fieldValidation: 'Strict', dryRun: 'All' });
+    expect(api.requests.at(-1)?.query).toEqual({
+      fieldManager: 'kubectl-client-side-apply',
+      fieldValidation: 'Strict',
+      dryRun: 'All',
+    });
   });
 
   test('stores the applied manifest in the annotation and asks for strict field validation', async () => {
@@ -89,7 +101,11 @@ describe('apply', () => {
   test('continues after a rejected object and prints the error like kubectl', async () => {
     const refuse: Answer = (request) =>
       request.method === 'POST' && (request.body as { metadata: { name: string } }).metadata.name === 'bad'
-        ? status(422, 'Invalid', 'ignored', { kind: 'ConfigMap', name: 'bad', causes: [{ field: 'data', message: 'Invalid value' }] })
+        ? status(422, 'Invalid', 'ignored', {
+            kind: 'ConfigMap',
+            name: 'bad',
+            causes: [{ field: 'data', message: 'Invalid value' }],
+          })
         : undefined;
     const api = memoryApi(refuse);
     const outcomes = await applyManifests(api, new RestMapper(api), [configMap('bad'), configMap('good')], options);
@@ -116,9 +132,14 @@ describe('apply', () => {
 
   test('warns when the object was not created by apply', async () => {
     const api = memoryApi();
-    api.objects.set('/api/v1/namespaces/default/configmaps/a', { ...configMap('a'), metadata: { name: 'a', namespace: 'default' } });
+    api.objects.set('/api/v1/namespaces/default/configmaps/a', {
+      ...configMap('a'),
+      metadata: { name: 'a', namespace: 'default' },
+    });
     const [outcome] = await applyManifests(api, new RestMapper(api), [configMap('a')], options);
-    expect(outcome?.lines[0]).toMatch(/^Warning: resource configmaps\/a is missing the kubectl\.kubernetes\.io\/last-applied/);
+    expect(outcome?.lines[0]).toMatch(
+      /^Warning: resource configmaps\/a is missing the kubectl\.kubernetes\.io\/last-applied/,
+    );
     expect(outcome?.lines[1]).toBe('configmap/a configured');
   });
 

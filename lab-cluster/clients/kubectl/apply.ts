@@ -1,5 +1,5 @@
-// Applies and deletes the objects of manifests like `kubectl apply -f` and `kubectl delete -f`: in order, and continuing after
-// errors.
+// Applies and deletes the objects of manifests like `kubectl apply -f` and `kubectl delete -f`: in order, and
+// continuing after errors.
 // Models staging/src/k8s.io/kubectl/pkg/cmd/apply.
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -10,7 +10,14 @@ import { neededDefinitions, untilEstablished } from './apply-definitions.ts';
 import { applyObject, type ApplyTarget, withoutVersion } from './apply-object.ts';
 import { isFailure, type KubeApi } from './kube-api.ts';
 import { objectName, refusal, warning } from './kubectl-words.ts';
-import { collectionName, collectionPath, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
+import {
+  collectionName,
+  collectionPath,
+  objectPath,
+  type ObjectRef,
+  type Resource,
+  type RestMapper,
+} from './resources.ts';
 import { isMap, stringAt } from './values.ts';
 
 const fieldManager = 'kubectl-client-side-apply';
@@ -52,8 +59,8 @@ export function flattenLists(manifests: readonly unknown[]): readonly unknown[] 
 }
 
 /**
- * Returns one outcome for each object. Unlike in the real kubectl, a CustomResourceDefinition goes first if other manifests use its kind,
- * because the server rejects those objects until it knows the kind.
+ * Returns one outcome for each object. Unlike in the real kubectl, a CustomResourceDefinition goes first if other
+ * manifests use its kind, because the server rejects those objects until it knows the kind.
  */
 export async function applyManifests(
   api: KubeApi,
@@ -76,7 +83,12 @@ export function inApplyOrder(manifests: readonly unknown[]): readonly unknown[] 
 }
 
 /** Like `kubectl create -f`, for one object. */
-export async function createManifest(api: KubeApi, mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<Outcome> {
+export async function createManifest(
+  api: KubeApi,
+  mapper: RestMapper,
+  manifest: unknown,
+  options: ApplyOptions,
+): Promise<Outcome> {
   const target = await resolveTarget(mapper, manifest, options);
   if (typeof target === 'string') return failed([target]);
   const response = await api.request({
@@ -86,7 +98,8 @@ export async function createManifest(api: KubeApi, mapper: RestMapper, manifest:
     headers: { ...headersOf(api), 'content-type': 'application/json' },
     body: JSON.stringify(withoutVersion(target.manifest)),
   });
-  if (isFailure(response)) return failed([refusal(response.body, 'creating', options.source)], refOf(target), response.body);
+  if (isFailure(response))
+    return failed([refusal(response.body, 'creating', options.source)], refOf(target), response.body);
   const after = response.body as KubeObject;
   const { name } = after.metadata;
   const lines = [`${objectName(target.resource, name)} ${changeText('created', options)}`];
@@ -105,13 +118,18 @@ export async function deleteManifests(
 }
 
 /** Separates the CustomResourceDefinitions that other manifests need from the rest. */
-function splitDefinitions(manifests: readonly unknown[]): readonly [definitions: readonly unknown[], others: readonly unknown[]] {
+function splitDefinitions(
+  manifests: readonly unknown[],
+): readonly [definitions: readonly unknown[], others: readonly unknown[]] {
   const all = flattenLists(manifests);
   const needed = neededDefinitions(all);
   return [[...needed], all.filter((manifest) => !needed.has(manifest))];
 }
 
-/** Acts on one object after another. A manifest that kubectl rejects by itself gets a failed outcome, and the next one still runs. */
+/**
+ * Acts on one object after another. A manifest that kubectl rejects by itself gets a failed outcome, and the next one
+ * still runs.
+ */
 async function forEachTarget(
   mapper: RestMapper,
   manifests: readonly unknown[],
@@ -154,13 +172,21 @@ function changeText(change: string, { dryRun }: ApplyOptions): string {
 }
 
 /** Finds the resource, namespace and name for a manifest. Returns kubectl's error text if that fails. */
-async function resolveTarget(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<ApplyTarget | string> {
+async function resolveTarget(
+  mapper: RestMapper,
+  manifest: unknown,
+  options: ApplyOptions,
+): Promise<ApplyTarget | string> {
   const [apiVersion, kind] = [stringAt(manifest, 'apiVersion'), stringAt(manifest, 'kind')];
   return targetOf(manifest, apiVersion && kind ? await mapper.find(apiVersion, kind) : undefined, options);
 }
 
 /** Like `resolveTarget`, for a caller that has already looked up the resource of the manifest's kind. */
-export function targetOf(manifest: unknown, resource: Resource | undefined, options: ApplyOptions): ApplyTarget | string {
+export function targetOf(
+  manifest: unknown,
+  resource: Resource | undefined,
+  options: ApplyOptions,
+): ApplyTarget | string {
   const file = JSON.stringify(options.source);
   if (!isMap(manifest)) return `error: error parsing ${file}: a manifest must be a map of fields`;
   const apiVersion = stringAt(manifest, 'apiVersion');
@@ -191,8 +217,8 @@ function refOf(target: ApplyTarget): ObjectRef {
 }
 
 /**
- * `applyObject` decides what to send: it reads the live object, and then creates or patches it. It yields each request, or a line to
- * print. This function sends the requests, and gives it the responses.
+ * `applyObject` decides what to send: it reads the live object, and then creates or patches it. It yields each request,
+ * or a line to print. This function sends the requests, and gives it the responses.
  */
 async function applyOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions): Promise<Outcome> {
   const lines: string[] = [];
@@ -223,7 +249,8 @@ async function deleteOne(api: KubeApi, target: ApplyTarget, options: ApplyOption
     headers: { ...headersOf(api), 'content-type': 'application/json' },
     body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
   });
-  if (isFailure(response)) return failed([refusal(response.body, 'deleting', options.source)], refOf(target), response.body);
+  if (isFailure(response))
+    return failed([refusal(response.body, 'deleting', options.source)], refOf(target), response.body);
   const where = namespace === undefined ? '' : ` from ${namespace} namespace`;
   const line = `${qualifiedKind(resource)} ${JSON.stringify(name)} deleted${where}`;
   return { ok: true, lines: [line], ref: refOf(target), change: 'deleted' };

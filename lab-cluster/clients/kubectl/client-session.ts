@@ -1,4 +1,5 @@
-// The client's end of a session, as a program of the user's computer uses it: streams to read and write, and how the command ended.
+// The client's end of a session, as a program of the user's computer uses it: streams to read and write, and how the
+// command ended.
 import { type ClientMessage, type SessionStatus, STDERR, STDIN, STDOUT } from '../../api/shared/requests/session.ts';
 import { SessionStream } from '../../components/client/session-stream.ts';
 import type { Task } from '../../base/sim/sim.ts';
@@ -28,7 +29,8 @@ export class ClientSession {
       message: (message) => {
         if (message.type === 'exit') {
           this.status = message.status;
-          // All output has arrived. The end of the connection is background work, which a cluster at full speed does not wait for.
+          // All output has arrived. The end of the connection is background work, which a cluster at full speed does
+          // not wait for.
           return this.#end();
         }
         const stream = this.#streams.get(message.stream);
@@ -103,7 +105,10 @@ export function* copyStreams(session: ClientSession, { input, output, errors }: 
   yield* group.run(receive(STDOUT, output));
 }
 
-/** Connects a remote command with the standard streams of a process. With `tty`, every key goes to the command, also Ctrl-C. */
+/**
+ * Connects a remote command with the standard streams of a process. With `tty`, every key goes to the command, also
+ * Ctrl-C.
+ */
 export function* joinProcess(
   process: Process,
   session: ClientSession,
@@ -126,7 +131,10 @@ export function* joinProcess(
   restore();
 }
 
-/** Copies both directions between a local connection and a stream, until the server ends the stream or the local program has left. */
+/**
+ * Copies both directions between a local connection and a stream, until the server ends the stream or the local program
+ * has left.
+ */
 export function* joinConnection(session: ClientSession, number: number, connection: Connection): Task<void> {
   const stream = session.stream(number);
   function* receive(): Task<void> {

@@ -1,4 +1,5 @@
-// How a program on the user's computer reaches the API server. Requests without credentials are those of the cluster's administrator.
+// How a program on the user's computer reaches the API server. Requests without credentials are those of the cluster's
+// administrator.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
@@ -58,7 +59,9 @@ export interface ClusterLink {
   noteOnServer?(container: Container, pod: Pod): string | undefined;
   /** The release of the kubectl at this end. The default is the oldest. */
   readonly release?: Release | undefined;
-  /** Reports a command that ends with an error of its own, or has nothing to change. Only the user's computer has it. */
+  /**
+   * Reports a command that ends with an error of its own, or has nothing to change. Only the user's computer has it.
+   */
   endAction?(end: { readonly mark: ActionMark; readonly error?: string }): void;
   /** Reports that an object of this file or overlay is stored. `namespace` is for the objects that name none. */
   noteApplied?(process: Process, source: string, namespace: string): void;
@@ -68,6 +71,9 @@ export interface ClusterLink {
   open(request: ApiRequest, receiver: StreamReceiver): () => void;
   /** Sends a request for exec, attach or port-forward, which opens a session. */
   connect(request: ApiRequest, receiver: SessionReceiver): SessionLink;
-  /** Also forwards a port of the real computer, if the link can. `opened` gets its number. The returned function closes it. */
+  /**
+   * Also forwards a port of the real computer, if the link can. `opened` gets its number. The returned function closes
+   * it.
+   */
   forwardRealPort?(forward: RealForward, opened: (port: number) => void): () => void;
 }

@@ -1,11 +1,20 @@
-// Tests the parts that the editor uses without the program kubectl: apply and delete with definitions, and the names of objects.
+// Tests the parts that the editor uses without the program kubectl: apply and delete with definitions, and the names of
+// objects.
 import { describe, expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../api/shared/requests/request.ts';
 import { definitionManifest } from '../../testing/fixtures/definitions.ts';
 import { applyManifests, deleteManifests, flattenLists } from './apply.ts';
 import type { KubeApi, WatchListener } from './kube-api.ts';
 import { kustomizeFiles } from './kustomize/from-texts.ts';
-import { isBuiltInKind, parseRef, refOfManifest, refText, RestMapper, storedResources, usualApiVersion } from './resources.ts';
+import {
+  isBuiltInKind,
+  parseRef,
+  refOfManifest,
+  refText,
+  RestMapper,
+  storedResources,
+  usualApiVersion,
+} from './resources.ts';
 
 const OPTIONS = { source: 'a.yaml', namespace: 'shop' };
 const DEFINITION = definitionManifest('Boat');
@@ -22,7 +31,9 @@ function emptyServer() {
   const answer = ({ method, path, body }: ApiRequest): object => {
     if (path === '/apis/harbor.example/v1') return { code: 200, body: { resources: BOATS } };
     if (path.endsWith('/v1')) return { code: 503 };
-    return method === 'GET' ? { code: 404 } : { code: 200, body: { ...(body as object), status: {} }, warnings: ['old'] };
+    return method === 'GET'
+      ? { code: 404 }
+      : { code: 200, body: { ...(body as object), status: {} }, warnings: ['old'] };
   };
   const api: KubeApi = {
     request(request) {
@@ -78,7 +89,9 @@ describe('a file with a definition and an object of its kind', () => {
 
   test('deletes the definition last', async () => {
     const { api, mapper } = emptyServer();
-    expect((await deleteManifests(api, mapper, [DEFINITION, BOAT], OPTIONS)).map(({ ok, lines }) => [ok, ...lines])).toEqual([
+    expect(
+      (await deleteManifests(api, mapper, [DEFINITION, BOAT], OPTIONS)).map(({ ok, lines }) => [ok, ...lines]),
+    ).toEqual([
       [true, 'boat.harbor.example "ada" deleted from shop namespace'],
       [true, 'customresourcedefinition.apiextensions.k8s.io "boats.harbor.example" deleted'],
     ]);
@@ -90,16 +103,26 @@ test.each([
   [['text'], 'error parsing "a.yaml": a manifest must be a map of fields'],
   [[{ kind: 'Pod' }], 'error validating "a.yaml": error validating data: apiVersion not set'],
   [[{ ...BOAT, metadata: { generateName: 'a-' } }], 'from a-: cannot use generate name with apply'],
-  [[{ ...BOAT, metadata: {} }], 'error when retrieving current configuration of: Boat from "a.yaml": resource name may not be empty'],
+  [
+    [{ ...BOAT, metadata: {} }],
+    'error when retrieving current configuration of: Boat from "a.yaml": resource name may not be empty',
+  ],
 ])('apply rejects %j', async (manifests, problem) => {
   const { api, mapper } = emptyServer();
-  expect(await applyManifests(api, mapper, manifests, OPTIONS)).toEqual([{ ok: false, change: 'failed', lines: [`error: ${problem}`] }]);
+  expect(await applyManifests(api, mapper, manifests, OPTIONS)).toEqual([
+    { ok: false, change: 'failed', lines: [`error: ${problem}`] },
+  ]);
 });
 
 test('a list stands for its items, but a custom kind may end in List', () => {
   const own = { kind: 'AllowList' };
   expect(
-    flattenLists([{ kind: 'List' }, { kind: 'List', items: null }, { kind: 'List', items: [{ kind: 'BoatList', items: [BOAT] }] }, own]),
+    flattenLists([
+      { kind: 'List' },
+      { kind: 'List', items: null },
+      { kind: 'List', items: [{ kind: 'BoatList', items: [BOAT] }] },
+      own,
+    ]),
   ).toEqual([BOAT, own]);
 });
 

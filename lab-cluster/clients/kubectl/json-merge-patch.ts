@@ -4,7 +4,10 @@ import { isEqual, isMap, type JsonMap } from './values.ts';
 
 /** Sets what differs from `live`, and removes what was applied and is no longer wanted. */
 export function threeWayMergePatch(applied: JsonMap, wanted: JsonMap, live: JsonMap): JsonMap {
-  return joined(partOf(mergePatchBetween(applied, wanted), 'removals'), partOf(mergePatchBetween(live, wanted), 'changes'));
+  return joined(
+    partOf(mergePatchBetween(applied, wanted), 'removals'),
+    partOf(mergePatchBetween(live, wanted), 'changes'),
+  );
 }
 
 export function mergePatchBetween(before: JsonMap, after: JsonMap): JsonMap {
@@ -21,7 +24,8 @@ export function mergePatchBetween(before: JsonMap, after: JsonMap): JsonMap {
 function partOf(patch: JsonMap, part: 'removals' | 'changes'): JsonMap {
   return Object.fromEntries(
     Object.entries(patch).flatMap(([key, value]): [string, unknown][] => {
-      if (!isMap(value) || Object.keys(value).length === 0) return (value === null) === (part === 'removals') ? [[key, value]] : [];
+      if (!isMap(value) || Object.keys(value).length === 0)
+        return (value === null) === (part === 'removals') ? [[key, value]] : [];
       const inner = partOf(value, part);
       return Object.keys(inner).length === 0 ? [] : [[key, inner]];
     }),

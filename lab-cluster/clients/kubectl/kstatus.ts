@@ -25,7 +25,8 @@ export function readinessOf(live: KubeObject | undefined, goal: WaitGoal, dateMs
   const type = `${live.apiVersion.replace(/\/?[^/]*$/, '')}/${live.kind}`;
   if (type === 'batch/Job' && goal !== 'ready') return endOfJob(object) ?? inProgress('Job in progress');
   if (goal === 'hook') return type === '/Pod' ? endOfPod(object) : CURRENT;
-  if (object.has('metadata.deletionTimestamp')) return { status: 'Terminating', message: 'Resource scheduled for deletion' };
+  if (object.has('metadata.deletionTimestamp'))
+    return { status: 'Terminating', message: 'Resource scheduled for deletion' };
   const [generation, observed] = [object.number('metadata.generation'), object.number('status.observedGeneration')];
   if (object.has('metadata.generation') && object.has('status.observedGeneration') && generation !== observed)
     return inProgress(`${live.kind} generation is ${generation}, but latest observed generation is ${observed}`);
@@ -66,10 +67,12 @@ function surplus(object: Fields): Readiness | undefined {
 }
 
 function deployment(object: Fields): Readiness | undefined {
-  if (condition(object, 'Progressing', 'False')?.text('reason') === 'ProgressDeadlineExceeded') return failed('Progress deadline exceeded');
+  if (condition(object, 'Progressing', 'False')?.text('reason') === 'ProgressDeadlineExceeded')
+    return failed('Progress deadline exceeded');
   const wanted = object.number('spec.replicas');
   const hasNoDeadline = object.number('spec.progressDeadlineSeconds') === 2 ** 31 - 1;
-  const isRolledOut = hasNoDeadline || condition(object, 'Progressing', 'True')?.text('reason') === 'NewReplicaSetAvailable';
+  const isRolledOut =
+    hasNoDeadline || condition(object, 'Progressing', 'True')?.text('reason') === 'NewReplicaSetAvailable';
   return (
     below(object, 'Replicas', 'replicas', wanted) ??
     below(object, 'Updated', 'updatedReplicas', wanted) ??
@@ -84,7 +87,8 @@ function deployment(object: Fields): Readiness | undefined {
 function statefulSet(object: Fields): Readiness | undefined {
   if (object.text('spec.updateStrategy.type') === 'OnDelete') return undefined;
   const wanted = object.number('spec.replicas');
-  const missing = below(object, 'Replicas', 'replicas', wanted) ?? below(object, 'Ready', 'readyReplicas', wanted) ?? surplus(object);
+  const missing =
+    below(object, 'Replicas', 'replicas', wanted) ?? below(object, 'Ready', 'readyReplicas', wanted) ?? surplus(object);
   const partition = 'spec.updateStrategy.rollingUpdate.partition';
   if (missing !== undefined || object.has(partition))
     return missing ?? below(object, 'updated', 'updatedReplicas', wanted - object.number(partition));
@@ -107,7 +111,8 @@ function daemonSet(object: Fields): Readiness | undefined {
 }
 
 function replicaSet(object: Fields): Readiness | undefined {
-  if (condition(object, 'ReplicaFailure', 'True')) return inProgress('Replica Failure condition. Check Replicaset status');
+  if (condition(object, 'ReplicaFailure', 'True'))
+    return inProgress('Replica Failure condition. Check Replicaset status');
   const wanted = object.number('spec.replicas');
   return (
     below(object, 'Labelled', 'fullyLabeledReplicas', wanted) ??
@@ -124,13 +129,17 @@ function claim(object: Fields): Readiness | undefined {
 
 function pod(object: Fields, dateMs: number): Readiness | undefined {
   const phase = object.text('status.phase');
-  if (phase === 'Succeeded' || phase === 'Failed' || (phase === 'Running' && condition(object, 'Ready', 'True'))) return undefined;
+  if (phase === 'Succeeded' || phase === 'Failed' || (phase === 'Running' && condition(object, 'Ready', 'True')))
+    return undefined;
   if (phase === 'Running') {
-    const crashing = object.list('status.containerStatuses').filter((one) => one.text('state.waiting.reason') === 'CrashLoopBackOff');
+    const crashing = object
+      .list('status.containerStatuses')
+      .filter((one) => one.text('state.waiting.reason') === 'CrashLoopBackOff');
     if (crashing.length === 0) return inProgress('Pod is running but is not Ready');
     return failed(`Containers in CrashLoop state: ${crashing.map((one) => one.text('name')).join(',')}`);
   }
-  if (condition(object, 'PodScheduled', 'False')?.text('reason') !== 'Unschedulable') return inProgress('Pod is in the Pending phase');
+  if (condition(object, 'PodScheduled', 'False')?.text('reason') !== 'Unschedulable')
+    return inProgress('Pod is in the Pending phase');
   const isLate = dateMs - parseDateMs(object.text('metadata.creationTimestamp')) > SCHEDULING_MS;
   return isLate ? failed('Pod could not be scheduled') : inProgress('Pod has not been scheduled');
 }
@@ -144,7 +153,9 @@ function definition(object: Fields): Readiness | undefined {
 function endOfJob(job: Fields): Readiness | undefined {
   if (condition(job, 'Complete', 'True')) return CURRENT;
   const completions = job.number(job.has('spec.completions') ? 'spec.completions' : 'spec.parallelism');
-  return condition(job, 'Failed', 'True') && failed(`Job Failed. failed: ${job.number('status.failed')}/${completions}`);
+  return (
+    condition(job, 'Failed', 'True') && failed(`Job Failed. failed: ${job.number('status.failed')}/${completions}`)
+  );
 }
 
 function endOfPod(object: Fields): Readiness {

@@ -17,7 +17,9 @@ export interface KubeApi {
   /** The cluster's release, which Apply names as the version of its kubectl. */
   readonly release?: { readonly version: string } | undefined;
   request(request: ApiRequest): Promise<ApiResponse>;
-  /** Watches a collection. The existing objects come first, in at least one call of `frames`, even if there are none. */
+  /**
+   * Watches a collection. The existing objects come first, in at least one call of `frames`, even if there are none.
+   */
   watch(path: string, listener: WatchListener): WatchSession;
 }
 

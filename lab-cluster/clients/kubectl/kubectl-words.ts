@@ -20,7 +20,9 @@ export function refusal(status: Status, doing?: string, source?: string): string
 function invalid(status: Status): string {
   const head = `The ${status.details?.kind ?? 'object'} ${JSON.stringify(status.details?.name ?? '')} is invalid`;
   const causes = [
-    ...new Set((status.details?.causes ?? []).map((cause) => (cause.field ? `${cause.field}: ${cause.message}` : cause.message))),
+    ...new Set(
+      (status.details?.causes ?? []).map((cause) => (cause.field ? `${cause.field}: ${cause.message}` : cause.message)),
+    ),
   ];
   if (causes.length === 0) return head;
   return causes.length === 1 ? `${head}: ${causes[0]}` : `${head}: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;

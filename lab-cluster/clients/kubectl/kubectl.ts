@@ -46,7 +46,12 @@ export function createKubectl(link: ClusterLink): Tool {
   });
 }
 
-function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[], action: TypedAction): Task<number> {
+function* runCommandLine(
+  process: Process,
+  link: ClusterLink,
+  words: readonly string[],
+  action: TypedAction,
+): Task<number> {
   const { release = BASE_RELEASE } = link;
   const tree = treeOf(release);
   const { root } = tree;
@@ -59,14 +64,16 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   const found = yield* findPreferredCommand(process, preferences, tree, withHelpFlag(words));
   const { command, path } = found;
   action.noteCommand(path, found.words);
-  if (found.argument !== undefined && (command === root || path === 'kubectl create')) yield* runPlugin(process, words, found.argument);
+  if (found.argument !== undefined && (command === root || path === 'kubectl create'))
+    yield* runPlugin(process, words, found.argument);
   rejectGaps(tree, found);
   if (command === root && found.argument !== undefined) {
     const note = `kubelab: if ${found.argument} is a plugin of kubectl, it is not simulated. Check the spelling, or skip this step.`;
     const text = unknownCommandText(found, synonymsIn(release));
     const typed = found.argument;
     // kubectl also suggests distant commands for short names of plugins, such as `ctx`.
-    const isNear = (name: string): boolean => name.startsWith(typed.slice(0, 2)) && Math.abs(name.length - typed.length) <= 1;
+    const isNear = (name: string): boolean =>
+      name.startsWith(typed.slice(0, 2)) && Math.abs(name.length - typed.length) <= 1;
     const isTypo = suggestedCommands(found, synonymsIn(release)).some(isNear);
     fail(isTypo ? text.trimEnd() : `${text.trimEnd()}\n${note}`);
   }
@@ -89,7 +96,12 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
 function treeOf(release: Release): CommandTree<Command> {
   const subcommands = commands.filter(({ isIn }) => isIn?.(release) !== false);
   return {
-    root: { name: 'kubectl', summary: 'kubectl controls the Kubernetes cluster manager', sharedFlags: globalFlags, subcommands },
+    root: {
+      name: 'kubectl',
+      summary: 'kubectl controls the Kubernetes cluster manager',
+      sharedFlags: globalFlags,
+      subcommands,
+    },
     gaps: kubectlGaps,
     acceptsUnderscores: true,
     adjustFlags: (flags) => flagsIn(release, flags),
@@ -103,7 +115,10 @@ function synonymsIn(release: Release): Readonly<Record<string, readonly string[]
 }
 
 /** A flag that the release lacks has its default. */
-function parseCommandLine(tree: CommandTree<Command>, { command, path, words, flags }: FoundCommand<Command>): CommandLine {
+function parseCommandLine(
+  tree: CommandTree<Command>,
+  { command, path, words, flags }: FoundCommand<Command>,
+): CommandLine {
   try {
     const line = parseFlags(flags, words, tree);
     return { ...line, flags: { ...parseFlags(command.flags ?? {}, []).flags, ...line.flags } };

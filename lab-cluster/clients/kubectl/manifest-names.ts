@@ -4,7 +4,9 @@ import { isMap, stringAt, valueAt } from './values.ts';
 
 /** Leaves out empty documents, and replaces each List by its items. */
 export function objectsOf(documents: readonly unknown[]): readonly unknown[] {
-  return documents.filter(isMap).flatMap((each) => (each['kind'] === 'List' && Array.isArray(each['items']) ? each['items'] : [each]));
+  return documents
+    .filter(isMap)
+    .flatMap((each) => (each['kind'] === 'List' && Array.isArray(each['items']) ? each['items'] : [each]));
 }
 
 /** `settings-` for each version of a ConfigMap or Secret `settings` that kustomize generates. Other names stay. */

@@ -1,5 +1,6 @@
-// How lists in built-in kinds are merged: the field that identifies an item, and the maps that keep only the keys of the patch.
-// These are the patchStrategy and patchMergeKey tags of the Kubernetes API. All other lists are replaced as a whole.
+// How lists in built-in kinds are merged: the field that identifies an item, and the maps that keep only the keys of
+// the patch. These are the patchStrategy and patchMergeKey tags of the Kubernetes API. All other lists are replaced as
+// a whole.
 
 /** For these, the field name is enough, apart from `replacedLists`. */
 const mergeKeyByField: Readonly<Record<string, string>> = {

@@ -17,14 +17,23 @@ describe('readObjects', () => {
 
   test('accepts a byte order mark, Windows line ends, and comments after a separator', () => {
     const text = `${configMap('a')}---\n${configMap('b')}`;
-    for (const form of [`\ufeff${text}`, `\ufeff# words\n---\n${text}`, text.replaceAll('\n', '\r\n'), text.replace('---', '--- # next')])
+    for (const form of [
+      `\ufeff${text}`,
+      `\ufeff# words\n---\n${text}`,
+      text.replaceAll('\n', '\r\n'),
+      text.replace('---', '--- # next'),
+    ])
       expect(names(form)).toEqual(['a', 'b']);
   });
 
   test('stops where kubectl stops: at `...`, at text after a separator, and at a directive', () => {
     expect(names(`${configMap('a')}...\nfoo: [\n`)).toEqual(['a']);
-    expect(readObjects(`${configMap('a')}--- x\n`).errors[0]).toContain('error parsing STDIN: invalid Yaml document separator: x');
-    expect(readObjects(`%YAML 1.1\n---\n${configMap('a')}`).errors[0]).toContain('did not find expected <document start>');
+    expect(readObjects(`${configMap('a')}--- x\n`).errors[0]).toContain(
+      'error parsing STDIN: invalid Yaml document separator: x',
+    );
+    expect(readObjects(`%YAML 1.1\n---\n${configMap('a')}`).errors[0]).toContain(
+      'did not find expected <document start>',
+    );
   });
 
   test('reads YAML 1.1 like Kubernetes, where `n` and `on` are booleans', () => {
@@ -44,7 +53,9 @@ describe('readObjects', () => {
 
   test('returns no objects for empty files, templates, binary data and values that are not maps', () => {
     for (const text of ['', '# words\n', '---\n---\n']) expect(readObjects(text)).toEqual({ objects: [], errors: [] });
-    expect(readObjects('a: {{ .Values.x }}\n').errors[0]).toMatch(/yaml: invalid map key: .*render it first \(helm template\)/);
+    expect(readObjects('a: {{ .Values.x }}\n').errors[0]).toMatch(
+      /yaml: invalid map key: .*render it first \(helm template\)/,
+    );
     expect(readObjects('a\0b').errors).toEqual(['error: error parsing STDIN: the file does not look like text']);
     expect(readObjects('- a\n').errors[0]).toMatch(/error validating data: invalid object to validate/);
   });

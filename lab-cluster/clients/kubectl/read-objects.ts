@@ -1,4 +1,5 @@
-// Reads the objects of a YAML text, and the error of the first document that cannot be read. The editor and the command use it.
+// Reads the objects of a YAML text, and the error of the first document that cannot be read. The editor and the command
+// use it.
 import { encodingProblem } from '../../base/text/file-text.ts';
 import { isMap } from './values.ts';
 import { isTemplate, readDocument } from './yaml-documents.ts';
@@ -6,11 +7,15 @@ import { isBinary, splitDocuments } from './yaml-text.ts';
 
 export interface ReadObjects {
   readonly objects: readonly unknown[];
-  /** In kubectl's words. There is at most one error, because kubectl reads nothing after a document that it cannot read. */
+  /**
+   * In kubectl's words. There is at most one error, because kubectl reads nothing after a document that it cannot read.
+   */
   readonly errors: readonly string[];
 }
 
-/** Returns the objects in order, up to the first document that cannot be read. `source` is the file's name in messages. */
+/**
+ * Returns the objects in order, up to the first document that cannot be read. `source` is the file's name in messages.
+ */
 export function readObjects(given: string, source = 'STDIN'): ReadObjects {
   const objects: unknown[] = [];
   if (isBinary(given)) return { objects, errors: [`error: error parsing ${source}: the file does not look like text`] };
@@ -21,20 +26,26 @@ export function readObjects(given: string, source = 'STDIN'): ReadObjects {
     const read = readDocument(segment.text);
     if (!read.ok) {
       const hint = isTemplate(segment.text, read) ? '. This is a Helm template: render it first (helm template)' : '';
-      return { objects, errors: [`error: error parsing ${source}: ${read.problem}${placeOf(text, segment.start, read.line)}${hint}`] };
+      return {
+        objects,
+        errors: [`error: error parsing ${source}: ${read.problem}${placeOf(text, segment.start, read.line)}${hint}`],
+      };
     }
     if (isMap(read.value)) objects.push(read.value);
     else if (read.value !== null) {
       const problem = `error validating ${JSON.stringify(source)}: error validating data: invalid object to validate`;
-      return { objects, errors: [`error: ${problem}${placeOf(text, segment.start, 0)}: a manifest is a map of fields`] };
+      return {
+        objects,
+        errors: [`error: ${problem}${placeOf(text, segment.start, 0)}: a manifest is a map of fields`],
+      };
     }
   }
   return { objects, errors: [] };
 }
 
 /**
- * kubectl counts lines from the start of a document, editors from the start of the file. So the message also names the line in the
- * file.
+ * kubectl counts lines from the start of a document, editors from the start of the file. So the message also names the
+ * line in the file.
  */
 function placeOf(text: string, start: number, line = 0): string {
   return start === 0 ? '' : ` (line ${lineOf(text, start) + line} of the file)`;

@@ -61,7 +61,10 @@ describe('get', () => {
     [`pods -o jsonpath='{range .items[?(@.metadata.labels.tier=="front")]}{.metadata.name}{"\\n"}{end}'`, 'web-9\n'],
     [`cm settings -o jsonpath='{.data}'`, '{"10":"ten","9":"grüße"}'],
     [`cm settings -o go-template='{{range $k, $v := .data}}{{printf "%3s" $k}}={{len $v}}{{end}}'`, ' 10=3  9=7'],
-    ['pods -o custom-columns=N:.metadata.name,TIER:.metadata.labels.tier', 'N        TIER\nweb-10   <none>\nweb-9    front\n'],
+    [
+      'pods -o custom-columns=N:.metadata.name,TIER:.metadata.labels.tier',
+      'N        TIER\nweb-10   <none>\nweb-9    front\n',
+    ],
     ['pods -n kube-public', 'No resources found in kube-public namespace.\n'],
   ])('prints %s', (line, expected) => {
     expect(output(`kubectl get ${line}`)).toBe(expected);
@@ -69,7 +72,8 @@ describe('get', () => {
 
   test('prints changes while it watches, and closes the watch when it is killed', () => {
     const cluster = bootedCluster();
-    const script = 'kubectl get secrets -w -o name & sleep 1; kubectl create secret generic a >/dev/null; sleep 1; kill $!; sleep 1';
+    const script =
+      'kubectl get secrets -w -o name & sleep 1; kubectl create secret generic a >/dev/null; sleep 1; kill $!; sleep 1';
     expect(new ScriptRunner(cluster).run(script).stdout).toBe('secret/a\n');
     expect(JSON.stringify(cluster.inputs.at(-1))).toContain('"type":"close"');
   });
@@ -79,12 +83,17 @@ describe('other reading commands', () => {
   test('describe finds an object by the beginning of its name, and lists its events with their ages', () => {
     const text = output('kubectl describe pod web-1');
     expect(text).toMatch(/^Name: {13}web-10\n/);
-    expect(text).toMatch(/\n {2}Normal {2}Scheduled +\d+s +default-scheduler +Successfully assigned default\/web-10 to node-\d\n/);
+    expect(text).toMatch(
+      /\n {2}Normal {2}Scheduled +\d+s +default-scheduler +Successfully assigned default\/web-10 to node-\d\n/,
+    );
   });
 
   test('describe adds up the requests of the pods on a node', () => {
-    const spec = '{"spec":{"nodeName":"node-1","containers":[{"name":"a","image":"nginx","resources":{"requests":{"memory":"64Mi"}}}]}}';
-    const text = output(`kubectl run sized --image=nginx -n kube-system --overrides='${spec}'; kubectl describe node node-1`);
+    const spec =
+      '{"spec":{"nodeName":"node-1","containers":[{"name":"a","image":"nginx","resources":{"requests":{"memory":"64Mi"}}}]}}';
+    const text = output(
+      `kubectl run sized --image=nginx -n kube-system --overrides='${spec}'; kubectl describe node node-1`,
+    );
     expect(text).toMatch(/\n {2}memory +64Mi \(0%\) +0 \(0%\)\n/);
   });
 
@@ -114,6 +123,8 @@ describe('other reading commands', () => {
       kubectl config use-context robot
       kubectl get pods`);
     expect(stdout).toBe('User "robot" set.\nContext "robot" created.\nSwitched to context "robot".\n');
-    expect(stderr).toMatch(/User "system:serviceaccount:default:default" cannot list resource "pods" .* namespace "kube-public"\n$/);
+    expect(stderr).toMatch(
+      /User "system:serviceaccount:default:default" cannot list resource "pods" .* namespace "kube-public"\n$/,
+    );
   });
 });

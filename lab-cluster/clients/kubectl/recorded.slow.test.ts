@@ -1,4 +1,5 @@
-// Types the commands of testing/kubectl-comparison/ into our kubectl, and compares with the recorded answers of a stock kubectl.
+// Types the commands of testing/kubectl-comparison/ into our kubectl, and compares with the recorded answers of a stock
+// kubectl.
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { listGroups, readGroup, readRecording } from '../../testing/kubectl-comparison/groups.ts';
@@ -24,5 +25,7 @@ test.each(listGroups())('answers the commands of %s.yaml as a stock kubectl does
   }
   // Where our kubectl differs for a known reason, a golden file holds its own answer.
   if (differences.length > 0)
-    await expect(differences.join('\n')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', `differences-${name}.txt`));
+    await expect(differences.join('\n')).toMatchFileSnapshot(
+      path.join(import.meta.dirname, 'testdata', `differences-${name}.txt`),
+    );
 });

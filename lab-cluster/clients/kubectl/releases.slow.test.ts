@@ -53,11 +53,15 @@ test('each release of kubectl has its own commands, flags and texts', async () =
   );
   const runners = ['1.34', '1.35', '1.36', '1.37'].map((minor) => ({
     minor,
-    runner: new ScriptRunner(cluster, { link: Object.create(createDirectLink(cluster), { release: { value: releaseNamed(minor) } }) }),
+    runner: new ScriptRunner(cluster, {
+      link: Object.create(createDirectLink(cluster), { release: { value: releaseNamed(minor) } }),
+    }),
   }));
   const sections = COMMANDS.split('\n').map((command) => {
     const outputs = runners.map(({ runner }) => runner.run(command).output);
-    const changes = runners.map(({ minor }, at) => (outputs[at] === outputs[at - 1] ? '' : `# from ${minor}\n${outputs[at]}`));
+    const changes = runners.map(({ minor }, at) =>
+      outputs[at] === outputs[at - 1] ? '' : `# from ${minor}\n${outputs[at]}`,
+    );
     return `$ ${command}\n${changes.join('')}`;
   });
   await expect(sections.join('\n')).toMatchFileSnapshot(`${import.meta.dirname}/testdata/releases.txt`);

@@ -6,11 +6,14 @@ import { resourceByKind, resourceByPlural, usualApiVersion } from './resources.t
 /** All kinds except metrics: users do not write them, and their plurals equal those of pods and nodes. */
 const writable = kinds.filter(({ group }) => group !== 'metrics.k8s.io');
 
-test.each(writable.map((kind) => [`${kind.apiVersion}/${kind.kind}`, kind] as const))('knows %s without discovery', (_, kind) => {
-  const { group, version, plural, namespaced } = kind;
-  expect(resourceByKind(kind.apiVersion, kind.kind)).toEqual({ group, version, kind: kind.kind, plural, namespaced });
-  expect(resourceByPlural(plural)?.kind).toBe(kind.kind);
-});
+test.each(writable.map((kind) => [`${kind.apiVersion}/${kind.kind}`, kind] as const))(
+  'knows %s without discovery',
+  (_, kind) => {
+    const { group, version, plural, namespaced } = kind;
+    expect(resourceByKind(kind.apiVersion, kind.kind)).toEqual({ group, version, kind: kind.kind, plural, namespaced });
+    expect(resourceByPlural(plural)?.kind).toBe(kind.kind);
+  },
+);
 
 test('prefers the usual version and group when several have the same name', () => {
   expect(kinds.length).toBeGreaterThan(50);

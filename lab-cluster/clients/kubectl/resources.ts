@@ -12,9 +12,9 @@ export interface Resource {
 }
 
 /**
- * Every built-in kind, by group version: first namespaced kinds, then cluster-scoped kinds. If several entries have the same kind
- * or plural, the most common one comes first. This table exists because the registry is too large for code that needs only the
- * names.
+ * Every built-in kind, by group version: first namespaced kinds, then cluster-scoped kinds. If several entries have the
+ * same kind or plural, the most common one comes first. This table exists because the registry is too large for code
+ * that needs only the names.
  */
 const table: readonly (readonly [apiVersion: string, namespaced: string, clusterWide: string])[] = [
   [
@@ -48,7 +48,11 @@ const table: readonly (readonly [apiVersion: string, namespaced: string, cluster
   ['apiextensions.k8s.io/v1', '', 'CustomResourceDefinition'],
   ['flowcontrol.apiserver.k8s.io/v1', '', 'FlowSchema PriorityLevelConfiguration'],
   ['authentication.k8s.io/v1', '', 'TokenReview SelfSubjectReview'],
-  ['authorization.k8s.io/v1', 'LocalSubjectAccessReview', 'SubjectAccessReview SelfSubjectAccessReview SelfSubjectRulesReview'],
+  [
+    'authorization.k8s.io/v1',
+    'LocalSubjectAccessReview',
+    'SubjectAccessReview SelfSubjectAccessReview SelfSubjectRulesReview',
+  ],
 ];
 
 const builtInResources: readonly Resource[] = table.flatMap(([apiVersion, namespaced, clusterWide]) => [
@@ -57,11 +61,13 @@ const builtInResources: readonly Resource[] = table.flatMap(([apiVersion, namesp
 ]);
 
 /**
- * Resources that can be listed and watched, because their objects are stored. If there are several versions, only the first one.
+ * Resources that can be listed and watched, because their objects are stored. If there are several versions, only the
+ * first one.
  */
 export const storedResources: readonly Resource[] = builtInResources.filter(
   ({ kind, plural }, index) =>
-    !/Review$|^Binding$|^ComponentStatus$/.test(kind) && builtInResources.findIndex((other) => other.plural === plural) === index,
+    !/Review$|^Binding$|^ComponentStatus$/.test(kind) &&
+    builtInResources.findIndex((other) => other.plural === plural) === index,
 );
 
 const byKind = new Map(builtInResources.map((resource) => [`${apiVersionOf(resource)}/${resource.kind}`, resource]));
@@ -83,7 +89,9 @@ function pluralOf(kind: string): string {
 
 function splitApiVersion(apiVersion: string): { readonly group: string; readonly version: string } {
   const slash = apiVersion.indexOf('/');
-  return slash < 0 ? { group: '', version: apiVersion } : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
+  return slash < 0
+    ? { group: '', version: apiVersion }
+    : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
 }
 
 export function apiVersionOf(resource: Resource): string {
@@ -130,7 +138,9 @@ export function qualified(name: string, resource: Resource): string {
 
 /** The `plural` of an `ObjectRef`. That of a custom kind includes its group. */
 export function collectionName(resource: Resource): string {
-  return resourceByKind(apiVersionOf(resource), resource.kind) === undefined ? qualified(resource.plural, resource) : resource.plural;
+  return resourceByKind(apiVersionOf(resource), resource.kind) === undefined
+    ? qualified(resource.plural, resource)
+    : resource.plural;
 }
 
 export function collectionPath(resource: Resource, namespace?: string): string {
@@ -160,7 +170,10 @@ export interface ManifestNames {
 }
 
 /** Undefined for kinds that are not built in, and for manifests without a name. */
-export function refOfManifest({ apiVersion, kind, namespace, name }: ManifestNames, defaultNamespace: string): ObjectRef | undefined {
+export function refOfManifest(
+  { apiVersion, kind, namespace, name }: ManifestNames,
+  defaultNamespace: string,
+): ObjectRef | undefined {
   const resource = resourceByKind(apiVersion, kind);
   if (resource === undefined || name === '') return undefined;
   const { plural, namespaced } = resource;
@@ -194,7 +207,8 @@ export class RestMapper {
 
   /** Custom kinds come and go. */
   forgetCustom(): void {
-    for (const apiVersion of this.#asked.keys()) if (!isBuiltInGroup(splitApiVersion(apiVersion).group)) this.#asked.delete(apiVersion);
+    for (const apiVersion of this.#asked.keys())
+      if (!isBuiltInGroup(splitApiVersion(apiVersion).group)) this.#asked.delete(apiVersion);
   }
 
   async find(apiVersion: string, kind: string): Promise<Resource | undefined> {
@@ -210,7 +224,11 @@ export function discoveryRequest(apiVersion: string): ApiRequest {
 }
 
 /** Finds a kind in the answer to `discoveryRequest`. If the server has no discovery, the built-in kinds count. */
-export function discoveredResource({ code, body }: ApiResponse, apiVersion: string, kind: string): Resource | undefined {
+export function discoveredResource(
+  { code, body }: ApiResponse,
+  apiVersion: string,
+  kind: string,
+): Resource | undefined {
   // The server does not serve this group version.
   if (code === 404) return undefined;
   const { resources } = (body ?? {}) as { readonly resources?: unknown };

@@ -1,4 +1,5 @@
-// Lists the revisions of a workload, each with the patch that returns to it, for `kubectl rollout` and the editor's menu. Pure.
+// Lists the revisions of a workload, each with the patch that returns to it, for `kubectl rollout` and the editor's
+// menu. Pure.
 // Models kubectl/pkg/polymorphichelpers/history.go and rollback.go.
 import type { PodTemplateSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
@@ -23,8 +24,14 @@ const OWN_ANNOTATION =
 export function revisionsOf(workload: KubeObject, records: readonly KubeObject[]): readonly Revision[] {
   return records
     .filter((record) => controllerOf(record)?.uid === workload.metadata.uid)
-    .map((record) => ({ record, ...(workload.kind === 'Deployment' ? ofReplicaSet(workload, record) : ofControllerRevision(record)) }))
-    .map((revision) => ({ ...revision, images: (revision.template.spec?.containers ?? []).map(({ image = '' }) => image) }))
+    .map((record) => ({
+      record,
+      ...(workload.kind === 'Deployment' ? ofReplicaSet(workload, record) : ofControllerRevision(record)),
+    }))
+    .map((revision) => ({
+      ...revision,
+      images: (revision.template.spec?.containers ?? []).map(({ image = '' }) => image),
+    }))
     .sort((a, b) => b.number - a.number);
 }
 

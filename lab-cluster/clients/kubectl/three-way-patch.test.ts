@@ -2,13 +2,21 @@
 import { describe, expect, test } from 'vitest';
 import { threeWayPatch } from './three-way-patch.ts';
 
-const container = (name: string, extra: object = {}): Record<string, unknown> => ({ name, image: `${name}:1`, ...extra });
-const podWith = (...containers: readonly object[]): Record<string, unknown> => ({ spec: { template: { spec: { containers } } } });
+const container = (name: string, extra: object = {}): Record<string, unknown> => ({
+  name,
+  image: `${name}:1`,
+  ...extra,
+});
+const podWith = (...containers: readonly object[]): Record<string, unknown> => ({
+  spec: { template: { spec: { containers } } },
+});
 
 describe('three-way patch', () => {
   test('is empty when the live object already matches the manifest', () => {
     const wanted = { spec: { replicas: 3 } };
-    expect(threeWayPatch('Deployment', wanted, wanted, { spec: { replicas: 3, paused: false }, status: { replicas: 3 } })).toEqual({});
+    expect(
+      threeWayPatch('Deployment', wanted, wanted, { spec: { replicas: 3, paused: false }, status: { replicas: 3 } }),
+    ).toEqual({});
   });
 
   test.each([
@@ -30,15 +38,29 @@ describe('three-way patch', () => {
   });
 
   test('deletes fields that were applied before and are missing in the manifest', () => {
-    const patch = threeWayPatch('ConfigMap', { data: { a: '1', b: '2' } }, { data: { a: '1' } }, { data: { a: '1', b: '2', c: '3' } });
+    const patch = threeWayPatch(
+      'ConfigMap',
+      { data: { a: '1', b: '2' } },
+      { data: { a: '1' } },
+      { data: { a: '1', b: '2', c: '3' } },
+    );
     expect(patch).toEqual({ data: { b: null } });
   });
 
   test('identifies a container by its name and keeps the other one', () => {
     const live = podWith(container('web'), container('proxy'));
-    const patch = threeWayPatch('Deployment', podWith(container('web')), podWith(container('web', { image: 'web:2' })), live);
+    const patch = threeWayPatch(
+      'Deployment',
+      podWith(container('web')),
+      podWith(container('web', { image: 'web:2' })),
+      live,
+    );
     expect(patch).toEqual({
-      spec: { template: { spec: { containers: [{ name: 'web', image: 'web:2' }], '$setElementOrder/containers': [{ name: 'web' }] } } },
+      spec: {
+        template: {
+          spec: { containers: [{ name: 'web', image: 'web:2' }], '$setElementOrder/containers': [{ name: 'web' }] },
+        },
+      },
     });
   });
 
@@ -46,7 +68,11 @@ describe('three-way patch', () => {
     const live = podWith(container('web'), container('old'));
     const patch = threeWayPatch('Deployment', live, podWith(container('web')), live);
     expect(patch).toEqual({
-      spec: { template: { spec: { containers: [{ $patch: 'delete', name: 'old' }], '$setElementOrder/containers': [{ name: 'web' }] } } },
+      spec: {
+        template: {
+          spec: { containers: [{ $patch: 'delete', name: 'old' }], '$setElementOrder/containers': [{ name: 'web' }] },
+        },
+      },
     });
   });
 
@@ -60,19 +86,29 @@ describe('three-way patch', () => {
     const live = { spec: { ports: [{ port: 80, protocol: 'TCP', nodePort: 30000 }], externalIPs: ['192.0.2.1'] } };
     const wanted = { spec: { ports: [{ port: 80, name: 'http' }], externalIPs: ['192.0.2.2'] } };
     expect(threeWayPatch('Service', {}, wanted, live)).toEqual({
-      spec: { ports: [{ port: 80, name: 'http' }], '$setElementOrder/ports': [{ port: 80 }], externalIPs: ['192.0.2.2'] },
+      spec: {
+        ports: [{ port: 80, name: 'http' }],
+        '$setElementOrder/ports': [{ port: 80 }],
+        externalIPs: ['192.0.2.2'],
+      },
     });
-    expect(threeWayPatch('EndpointSlice', {}, { ports: [{ port: 81 }] }, { ports: [{ port: 80 }] })).toEqual({ ports: [{ port: 81 }] });
+    expect(threeWayPatch('EndpointSlice', {}, { ports: [{ port: 81 }] }, { ports: [{ port: 80 }] })).toEqual({
+      ports: [{ port: 81 }],
+    });
   });
 
   test('removes a field that is null in the manifest', () => {
-    expect(threeWayPatch('Deployment', {}, { spec: { paused: null } }, { spec: { paused: true } })).toEqual({ spec: { paused: null } });
+    expect(threeWayPatch('Deployment', {}, { spec: { paused: null } }, { spec: { paused: true } })).toEqual({
+      spec: { paused: null },
+    });
     expect(threeWayPatch('Deployment', {}, { spec: { paused: null } }, { spec: {} })).toEqual({});
   });
 });
 
 test('leaves unchanged ports out of the patch if they share a number, as those of CoreDNS do', () => {
   const ports = ['UDP', 'TCP'].map((protocol) => ({ containerPort: 53, protocol }));
-  const dns = (replicas: number) => ({ spec: { replicas, template: { spec: { containers: [{ name: 'dns', ports }] } } } });
+  const dns = (replicas: number) => ({
+    spec: { replicas, template: { spec: { containers: [{ name: 'dns', ports }] } } },
+  });
   expect(threeWayPatch('Deployment', dns(1), dns(2), dns(1))).toEqual({ spec: { replicas: 2 } });
 });

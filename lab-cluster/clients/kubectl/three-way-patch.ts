@@ -1,4 +1,5 @@
-// Computes the patch of `kubectl apply`. Changes are relative to the live object, deletions relative to the last applied manifest.
+// Computes the patch of `kubectl apply`. Changes are relative to the live object, deletions relative to the last
+// applied manifest.
 // Models staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch).
 import { isMergingSet, keepsSentKeysOnly, mergeKeyOf } from './merge-keys.ts';
 import { isEqual, isMap, type JsonMap } from './values.ts';
@@ -6,8 +7,8 @@ import { isEqual, isMap, type JsonMap } from './values.ts';
 type Patch = Record<string, unknown>;
 
 /**
- * Returns the strategic merge patch that brings `live` to `wanted` and keeps fields that were never applied. Empty if nothing
- * differs.
+ * Returns the strategic merge patch that brings `live` to `wanted` and keeps fields that were never applied. Empty if
+ * nothing differs.
  */
 export function threeWayPatch(kind: string, applied: JsonMap, wanted: JsonMap, live: JsonMap): JsonMap {
   return diffMaps(kind, [], applied, wanted, live);
@@ -65,7 +66,9 @@ function diffLists(
     return;
   }
   const mergeKey = mergeKeyOf(kind, path);
-  const mergeable = mergeKey !== undefined && [...applied, ...wanted, ...live].every((item) => isMap(item) && item[mergeKey] !== undefined);
+  const mergeable =
+    mergeKey !== undefined &&
+    [...applied, ...wanted, ...live].every((item) => isMap(item) && item[mergeKey] !== undefined);
   if (!mergeable) {
     if (!isEqual(wanted, live)) patch[key] = wanted;
     return;
@@ -84,7 +87,8 @@ function diffKeyedLists(
   live: readonly JsonMap[],
 ): void {
   // As in the real tools, items with the same key are paired from the end, and the removal of one deletes all.
-  const alike = (items: readonly JsonMap[], item: JsonMap) => items.toReversed().filter((other) => other[mergeKey] === item[mergeKey]);
+  const alike = (items: readonly JsonMap[], item: JsonMap) =>
+    items.toReversed().filter((other) => other[mergeKey] === item[mergeKey]);
   const find = (items: readonly JsonMap[], item: JsonMap) => alike(items, item)[0];
   const changes: Patch[] = [];
   for (const [index, written] of wanted.entries()) {
@@ -111,7 +115,13 @@ function diffKeyedLists(
   patch[`$setElementOrder/${key}`] = order.map((value) => ({ [mergeKey]: value }));
 }
 
-function diffSets(patch: Patch, key: string, applied: readonly unknown[], wanted: readonly unknown[], live: readonly unknown[]): void {
+function diffSets(
+  patch: Patch,
+  key: string,
+  applied: readonly unknown[],
+  wanted: readonly unknown[],
+  live: readonly unknown[],
+): void {
   const added = wanted.filter((item) => !live.includes(item));
   const removed = applied.filter((item) => !wanted.includes(item) && live.includes(item));
   if (added.length > 0) patch[key] = added;

@@ -1,14 +1,24 @@
-// Reads single YAML documents and caches the results by text, so that an edit causes only the changed document to be read again.
-// The values come from the API server's YAML reader; the tree of the package `yaml` has the positions.
-import { type Document, isMap, isScalar, Lexer, parseDocument, type ParsedNode, type Pair, type Tags, type YAMLMap } from 'yaml';
+// Reads single YAML documents and caches the results by text, so that an edit causes only the changed document to be
+// read again. The values come from the API server's YAML reader; the tree of the package `yaml` has the positions.
+import {
+  type Document,
+  isMap,
+  isScalar,
+  Lexer,
+  parseDocument,
+  type ParsedNode,
+  type Pair,
+  type Tags,
+  type YAMLMap,
+} from 'yaml';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 import { startOfLine, withLastLineEnded } from './yaml-text.ts';
 
 export type YamlDocument = Document.Parsed<ParsedNode>;
 
 /**
- * Tags of YAML 1.1 that Kubernetes' parser does not support: times, binary data and sets. It also reads sexagesimal numbers as
- * strings.
+ * Tags of YAML 1.1 that Kubernetes' parser does not support: times, binary data and sets. It also reads sexagesimal
+ * numbers as strings.
  */
 const unknownToKubernetes = /timestamp|binary|:set$|omap|pairs/;
 
@@ -24,7 +34,10 @@ const options = {
     tags.filter((tag) => typeof tag === 'string' || !(unknownToKubernetes.test(tag.tag) || tag.format === 'TIME')),
 } as const;
 
-/** Parses a text into a tree with offsets. Returns an empty tree if the text is nested too deeply for the recursive parser. */
+/**
+ * Parses a text into a tree with offsets. Returns an empty tree if the text is nested too deeply for the recursive
+ * parser.
+ */
 export function parseYaml(text: string): YamlDocument {
   try {
     return parseDocument(text, options);
@@ -72,11 +85,16 @@ export function readDocument(text: string): ReadDocument {
     return { ok: false, problem: `invalid Yaml document separator: ${separator[1]?.trimEnd()}`, line };
   }
   const read = readYaml(withLastLineEnded(text));
-  return read.ok ? read : { ok: false, problem: `error converting YAML to JSON: yaml: ${read.problem}`, line: read.line };
+  return read.ok
+    ? read
+    : { ok: false, problem: `error converting YAML to JSON: yaml: ${read.problem}`, line: read.line };
 }
 
 /** True if the text cannot be read because it is a template of Helm or a similar tool. */
-export function isTemplate(text: string, { problem, line }: { readonly problem: string; readonly line?: number | undefined }): boolean {
+export function isTemplate(
+  text: string,
+  { problem, line }: { readonly problem: string; readonly line?: number | undefined },
+): boolean {
   if (!text.includes('{{') && !text.includes('{%')) return false;
   if (problem.includes('invalid map key: map[')) return true;
   const start = startOfLine(text, line ?? 0);
@@ -86,7 +104,9 @@ export function isTemplate(text: string, { problem, line }: { readonly problem: 
 
 /** Removes template actions that fill a whole line, and replaces the others by a word. */
 function withoutActions(text: string): string {
-  return text.replace(/^[ \t]*\{[{%][^\n]*[%}]\}[ \t]*(?=\r?$)/gm, '').replace(/\{[{%](?:(?!\{[{%]).){0,10000}?[%}]\}/gs, 'x');
+  return text
+    .replace(/^[ \t]*\{[{%][^\n]*[%}]\}[ \t]*(?=\r?$)/gm, '')
+    .replace(/\{[{%](?:(?!\{[{%]).){0,10000}?[%}]\}/gs, 'x');
 }
 
 /** Caches a result for each document text of a file, as long as the file contains that text. */
@@ -99,8 +119,8 @@ export class DocumentCache<T> {
   }
 
   /**
-   * Returns the results for all texts, in order. It yields after each new result, so that the caller can stop there; results
-   * computed so far stay cached. After the last text, results of texts that are not in the list are dropped.
+   * Returns the results for all texts, in order. It yields after each new result, so that the caller can stop there;
+   * results computed so far stay cached. After the last text, results of texts that are not in the list are dropped.
    */
   *resolve(texts: readonly string[]): Generator<void, readonly T[]> {
     const next = new Map<string, T>();

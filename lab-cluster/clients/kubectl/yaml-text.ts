@@ -30,12 +30,18 @@ export function splitDocuments(text: string): readonly Segment[] {
   return segments;
 }
 
-/** The reader that splits documents for kubectl and Helm ends every line, also the last. That changes only the value of a block scalar. */
+/**
+ * The reader that splits documents for kubectl and Helm ends every line, also the last. That changes only the value of
+ * a block scalar.
+ */
 export function withLastLineEnded(text: string): string {
   return !text.endsWith('\n') && /[|>][-+\d]*[ \t]*[#\r\n]/.test(text) ? `${text}\n` : text;
 }
 
-/** kubectl also reads JSON objects that follow each other, as jq prints them. Undefined if the text is not such a stream. */
+/**
+ * kubectl also reads JSON objects that follow each other, as jq prints them. Undefined if the text is not such a
+ * stream.
+ */
 function splitJsonStream(text: string): readonly Segment[] | undefined {
   if (!/^\s*\{\s*"/.test(text)) return undefined;
   const starts: number[] = [];
@@ -49,10 +55,14 @@ function splitJsonStream(text: string): readonly Segment[] | undefined {
     else if (!isInString && sign === '{' && depth++ === 0) starts.push(at);
     else if (!isInString && sign === '}') depth--;
   }
-  return starts.length < 2 ? undefined : starts.map((start, index) => ({ start, text: text.slice(start, starts[index + 1]) }));
+  return starts.length < 2
+    ? undefined
+    : starts.map((start, index) => ({ start, text: text.slice(start, starts[index + 1]) }));
 }
 
-/** True for text with only comments and white space. A line with a tab does not count, because YAML does not allow it. */
+/**
+ * True for text with only comments and white space. A line with a tab does not count, because YAML does not allow it.
+ */
 function isBlank(text: string): boolean {
   return !/(?:^|\n)[ ]*(?:[^ #\r\n]|\r(?!\n))/.test(text);
 }

@@ -1,4 +1,5 @@
-// Patterns of file names: those of .helmignore (Go's filepath.Match), and those of `.Files.Glob`, which add `**` and `{a,b}`.
+// Patterns of file names: those of .helmignore (Go's filepath.Match), and those of `.Files.Glob`, which add `**` and
+// `{a,b}`.
 
 type Step = { readonly repeats: boolean; readonly accepts: (sign: string) => boolean };
 
@@ -29,10 +30,14 @@ function expanded(pattern: string): readonly string[] {
 function stepOf(part: string, negation: string): Step {
   if (part === '**') return { repeats: true, accepts: () => true };
   if (part === '*' || part === '?') return { repeats: part === '*', accepts: (sign) => sign !== '/' };
-  if (!part.startsWith('[')) return { repeats: false, accepts: (sign) => sign === (part.startsWith('\\') ? part.slice(1) : part) };
+  if (!part.startsWith('['))
+    return { repeats: false, accepts: (sign) => sign === (part.startsWith('\\') ? part.slice(1) : part) };
   const isNegated = part[1] === negation;
   const ranges = [...part.slice(isNegated ? 2 : 1, -1).matchAll(/\\?(.)(?:-\\?(.))?/gsu)];
-  return { repeats: false, accepts: (sign) => ranges.some(([, low = '', high = low]) => sign >= low && sign <= high) !== isNegated };
+  return {
+    repeats: false,
+    accepts: (sign) => ranges.some(([, low = '', high = low]) => sign >= low && sign <= high) !== isNegated,
+  };
 }
 
 function matches(steps: readonly Step[], name: string): boolean {

@@ -28,7 +28,10 @@ export interface ValueOrigin {
 }
 
 export interface Origin {
-  /** What wrote the field: text or an action of a template, a field of a resource or a patch, or an entry of a kustomization. */
+  /**
+   * What wrote the field: text or an action of a template, a field of a resource or a patch, or an entry of a
+   * kustomization.
+   */
   readonly place: Place;
   /** The ways there, from the nearest: the `include` of a named template, or the entry that names a patch. */
   readonly through: readonly Place[];
@@ -54,7 +57,9 @@ export interface RenderingFailure {
 }
 
 export interface Rendering {
-  /** In the order in which they are applied. A template's text that is no valid YAML is among them, and also a failure. */
+  /**
+   * In the order in which they are applied. A template's text that is no valid YAML is among them, and also a failure.
+   */
   readonly documents: readonly RenderedDocument[];
   /** With one of them, helm or kustomize would refuse the whole. */
   readonly failures: readonly RenderingFailure[];

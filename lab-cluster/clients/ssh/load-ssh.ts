@@ -1,4 +1,5 @@
-// Loads ssh and scp for nodes. The build replaces this file for Node, where they stand in a file of their own (`scripts/lib/lazy-bundles.mjs`).
+// Loads ssh and scp for nodes. The build replaces this file for Node, where they stand in a file of their own
+// (`scripts/lib/lazy-bundles.mjs`).
 import { runSshClient } from './clients.ts';
 
 export function loadSsh(): typeof runSshClient {

@@ -1,4 +1,5 @@
-// scp: copies files between the machine that runs it and nodes. Simplified: both ends run a shell script, and tar carries the files.
+// scp: copies files between the machine that runs it and nodes. Simplified: both ends run a shell script, and tar
+// carries the files.
 import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Bytes, OpenFile, Process } from '../../unix/program.ts';
@@ -27,7 +28,9 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
   const sources = words.map(placeOf);
   const target = sources.pop();
   if (wrong !== undefined || target === undefined || sources.length === 0) {
-    const problem = /^[ADRsX]$/.test(wrong ?? '') ? `the option -${wrong} is not simulated` : `unknown option -- ${wrong}`;
+    const problem = /^[ADRsX]$/.test(wrong ?? '')
+      ? `the option -${wrong} is not simulated`
+      : `unknown option -- ${wrong}`;
     yield* process.complain(toBytes(`${wrong === undefined ? '' : `scp: ${problem}\n`}${USAGE}`));
     return 1;
   }
@@ -39,14 +42,23 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
     if (packed.code === SSH_FAILED) return SSH_FAILED;
     const needsFolder = source.isContent && sources.length === 1 && packed.code === 0;
     const prepare = needsFolder ? `[ -d ${target.path} ] || mkdir -- ${target.path} || exit\n` : '';
-    const unpacked = yield* runScript(process, open, target.host, prepare + unpackScript(target.path, copy, sources.length), packed.output);
+    const unpacked = yield* runScript(
+      process,
+      open,
+      target.host,
+      prepare + unpackScript(target.path, copy, sources.length),
+      packed.output,
+    );
     if (unpacked.code === SSH_FAILED) return SSH_FAILED;
     exitCode ||= packed.code || unpacked.code;
   }
   return exitCode;
 }
 
-/** A colon before the first slash ends the name of a host. A remote path may have wildcards, and begins in the home folder. */
+/**
+ * A colon before the first slash ends the name of a host. A remote path may have wildcards, and begins in the home
+ * folder.
+ */
 function placeOf(word: string): Place {
   const [, host, path = ''] = /^(?:[^/:@]+@)?([^/:]+):(.*)$/s.exec(word) ?? [];
   const plain = host === undefined ? word : path.replace(/^~(?:\/|$)/, '') || '.';
@@ -96,7 +108,9 @@ function* runScript(
     },
   };
   if (host === undefined) {
-    const child = process.start(['/bin/bash', '-c', toBytes(command)], { descriptors: new Map([file, file].entries()) });
+    const child = process.start(['/bin/bash', '-c', toBytes(command)], {
+      descriptors: new Map([file, file].entries()),
+    });
     const code = child.ok ? yield* child.value.wait() : 1;
     return { code, output };
   }
@@ -105,6 +119,8 @@ function* runScript(
     output: (bytes: Bytes) => file.write(bytes),
     errors: (bytes: Bytes) => process.complain(bytes),
   };
-  const code = yield* withSession(process, open, { host, command, stdin: true, tty: false }, (session) => copyStreams(session, streams));
+  const code = yield* withSession(process, open, { host, command, stdin: true, tty: false }, (session) =>
+    copyStreams(session, streams),
+  );
   return { code, output };
 }

@@ -34,7 +34,9 @@ export function* runSsh(process: Process, open: OpenLogin): Task<number> {
   const host = words.shift()?.replace(/^.*@/, '');
   const wrong = before ?? takeOptions(words, letters, OPTIONS);
   if (wrong !== undefined || host === undefined) {
-    yield* process.complain(toBytes(`${wrong === undefined ? '' : `ssh: the option -${wrong} is not simulated\n`}${USAGE}`));
+    yield* process.complain(
+      toBytes(`${wrong === undefined ? '' : `ssh: the option -${wrong} is not simulated\n`}${USAGE}`),
+    );
     return SSH_FAILED;
   }
   yield* noteIgnoredOptions(process, letters, /^(?:[6EJOQv]|p (?!22$))/);
@@ -47,14 +49,16 @@ export function* runSsh(process: Process, open: OpenLogin): Task<number> {
   const release = atExit(process, (command === '' ? undefined : terminal?.holdTypedAhead?.()) ?? (() => {}));
   const code = yield* runOnNode(process, open, { host, command, stdin, tty });
   release();
-  if (tty && code !== SSH_FAILED && !letters.includes('q')) yield* process.complain(toBytes(`Connection to ${host} closed.\n`));
+  if (tty && code !== SSH_FAILED && !letters.includes('q'))
+    yield* process.complain(toBytes(`Connection to ${host} closed.\n`));
   return code;
 }
 
 /** `visible` matches the options that would change the result. Settings for ports, proxies and commands always do. */
 export function noteIgnoredOptions(process: Process, letters: readonly string[], visible: RegExp): Task<void> {
   const ignored = letters.filter(
-    (option) => visible.test(option) || /^o (?:Port\W+(?!22$)\d|Proxy|\w+Forward\b|RemoteCommand|Se(?:t|nd)Env)/i.test(option),
+    (option) =>
+      visible.test(option) || /^o (?:Port\W+(?!22$)\d|Proxy|\w+Forward\b|RemoteCommand|Se(?:t|nd)Env)/i.test(option),
   );
   return noteIgnored(
     process,
@@ -63,7 +67,11 @@ export function noteIgnoredOptions(process: Process, letters: readonly string[],
 }
 
 /** Moves the options at the start of `words` to `letters`, as `q` or `p 22`. Returns the first unknown one. */
-export function takeOptions(words: string[], letters: string[], { withValue, withoutValue }: typeof OPTIONS): string | undefined {
+export function takeOptions(
+  words: string[],
+  letters: string[],
+  { withValue, withoutValue }: typeof OPTIONS,
+): string | undefined {
   while (/^-./.test(words[0] ?? '')) {
     const word = words.shift() ?? '';
     if (word === '--') break;
@@ -85,7 +93,12 @@ export function* runOnNode(process: Process, open: OpenLogin, login: Login): Tas
 }
 
 /** `use` copies the streams until the session ends. Returns the exit code of the command. */
-export function* withSession(process: Process, open: OpenLogin, login: Login, use: (session: ClientSession) => Task<void>): Task<number> {
+export function* withSession(
+  process: Process,
+  open: OpenLogin,
+  login: Login,
+  use: (session: ClientSession) => Task<void>,
+): Task<number> {
   const session = new ClientSession((receiver) => open(login, receiver));
   atExit(process, () => session.close());
   const answer = yield* session.answer.wait();
@@ -95,6 +108,7 @@ export function* withSession(process: Process, open: OpenLogin, login: Login, us
     return SSH_FAILED;
   }
   yield* use(session);
-  if (session.exitCode === undefined) yield* process.complain(toBytes(`Connection to ${login.host} closed by remote host.\n`));
+  if (session.exitCode === undefined)
+    yield* process.complain(toBytes(`Connection to ${login.host} closed by remote host.\n`));
   return session.exitCode ?? SSH_FAILED;
 }

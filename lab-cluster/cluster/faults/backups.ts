@@ -1,4 +1,5 @@
-// Backups of etcd that the user takes for the fault `restore-backup`. They are outside the cluster, so no fault can damage them.
+// Backups of etcd that the user takes for the fault `restore-backup`. They are outside the cluster, so no fault can
+// damage them.
 import type { KeyValue } from '../../components/etcd/api.ts';
 import { stateOf } from '../../components/etcd/data.ts';
 import { slot } from '../../base/sim/machine.ts';
@@ -44,16 +45,25 @@ export function snapshot({ kernel, machines }: World, name: string): Backup {
   const range = state?.store.range('', LAST_KEY);
   const keys = range?.ok === true ? range.value.items : [];
   const ttlSeconds = new Map(keys.map(({ lease }) => [lease, state?.lessor.get(lease)?.ttlSeconds ?? 0]));
-  return { name, revision: state?.store.revision ?? 0, date: kernel.calendar.timestamp(kernel.nowUs), keys, ttlSeconds };
+  return {
+    name,
+    revision: state?.store.revision ?? 0,
+    date: kernel.calendar.timestamp(kernel.nowUs),
+    keys,
+    ttlSeconds,
+  };
 }
 
 /** Undefined if the backup can be taken. */
 export function backupProblem(world: World, name: string): string | undefined {
   const backups = backupsOf(world);
-  if (!/^\w[\w.-]{0,62}$/.test(name)) return `a backup name can have up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
+  if (!/^\w[\w.-]{0,62}$/.test(name))
+    return `a backup name can have up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
   if (backups.some((backup) => backup.name === name)) return `a backup named "${name}" already exists`;
   if (backups.length >= MAX_BACKUPS) return `the cluster has ${MAX_BACKUPS} backups, which is the limit`;
-  return instancesOf(world, 'etcd').some(({ up }) => up) ? undefined : 'cannot take a backup, because no etcd member is running';
+  return instancesOf(world, 'etcd').some(({ up }) => up)
+    ? undefined
+    : 'cannot take a backup, because no etcd member is running';
 }
 
 export function takeBackup(world: World, name: string): boolean {
@@ -62,7 +72,9 @@ export function takeBackup(world: World, name: string): boolean {
   return true;
 }
 
-type SavedBackup = Omit<Backup, 'ttlSeconds'> & { readonly ttlSeconds: readonly (readonly [KeyValue['lease'], number])[] };
+type SavedBackup = Omit<Backup, 'ttlSeconds'> & {
+  readonly ttlSeconds: readonly (readonly [KeyValue['lease'], number])[];
+};
 
 /** A backup never changes, and a saved cluster asks for its text at each flush. */
 const texts = new WeakMap<Backup, string>();
@@ -73,7 +85,8 @@ export function saveBackups(kernel: Kernel): Readonly<Record<string, string>> {
 
 function fileOf(name: string, backups: readonly Backup[]): Readonly<Record<string, string>> {
   const saved = backups.map((backup) => {
-    const text = texts.get(backup) ?? JSON.stringify({ ...backup, ttlSeconds: [...backup.ttlSeconds] } satisfies SavedBackup);
+    const text =
+      texts.get(backup) ?? JSON.stringify({ ...backup, ttlSeconds: [...backup.ttlSeconds] } satisfies SavedBackup);
     texts.set(backup, text);
     return text;
   });
@@ -82,7 +95,10 @@ function fileOf(name: string, backups: readonly Backup[]): Readonly<Record<strin
 
 export function loadBackups(kernel: Kernel, files: Readonly<Record<string, string>>): void {
   const read = (text = '[]'): Backup[] =>
-    (JSON.parse(text) as readonly SavedBackup[]).map((backup) => ({ ...backup, ttlSeconds: new Map(backup.ttlSeconds) }));
+    (JSON.parse(text) as readonly SavedBackup[]).map((backup) => ({
+      ...backup,
+      ttlSeconds: new Map(backup.ttlSeconds),
+    }));
   kernel.surroundings.set(SLOT, read(files[BACKUPS]));
   kernel.surroundings.set(UNDOS, read(files[UNDOS]));
 }

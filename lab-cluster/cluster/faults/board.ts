@@ -1,4 +1,5 @@
-// Applies and repairs faults, and remembers them. The inputs `kill`, `restart` and `machine` are faults and repairs, too.
+// Applies and repairs faults, and remembers them. The inputs `kill`, `restart` and `machine` are faults and repairs,
+// too.
 import { recordChange } from '../../base/sim/last-changes.ts';
 import { type MachineChange, machineChanges } from './switches.ts';
 import type { Context, Micros, SpanId } from '../../base/sim/sim.ts';
@@ -81,7 +82,9 @@ export class FaultBoard {
 
   activeAt(timeUs: Micros | undefined): readonly FaultRecord[] {
     if (timeUs === undefined) return this.active;
-    return this.records.filter(({ beganUs, endedUs = Number.POSITIVE_INFINITY }) => beganUs <= timeUs && timeUs < endedUs);
+    return this.records.filter(
+      ({ beganUs, endedUs = Number.POSITIVE_INFINITY }) => beganUs <= timeUs && timeUs < endedUs,
+    );
   }
 
   /** For the picture at an instant (undefined: now). */
@@ -118,7 +121,10 @@ export class FaultBoard {
     const { calendar } = this.world.kernel;
     return this.known.some(
       ({ target, beganUs, endedUs = Infinity }) =>
-        target === name && endedUs <= timeUs && calendar.timestamp(beganUs) <= timestamp && timestamp <= calendar.timestamp(endedUs),
+        target === name &&
+        endedUs <= timeUs &&
+        calendar.timestamp(beganUs) <= timestamp &&
+        timestamp <= calendar.timestamp(endedUs),
     );
   }
 
@@ -140,11 +146,15 @@ export class FaultBoard {
       case 'backup':
         return this.#input(['back up', 'etcd'], () => takeBackup(this.world, input.name));
       case 'kill':
-        return this.#input(['kill', input.process], (ctx) => this.#try('kill', input.process, ctx, { signal: input.signal ?? 'SIGKILL' }));
+        return this.#input(['kill', input.process], (ctx) =>
+          this.#try('kill', input.process, ctx, { signal: input.signal ?? 'SIGKILL' }),
+        );
       case 'restart':
         return this.#input(['restart', input.process], (ctx) => switches.changeProcess('restart', input.process, ctx));
       case 'machine':
-        return this.#input([machineChanges[input.change], `nodes/${input.machine}`], (ctx) => this.#changeMachine(input, ctx));
+        return this.#input([machineChanges[input.change], `nodes/${input.machine}`], (ctx) =>
+          this.#changeMachine(input, ctx),
+        );
     }
   }
 
@@ -170,8 +180,15 @@ export class FaultBoard {
 
   #begin(planned: Planned, ctx: Context): true {
     const { kernel, switches } = this.world;
-    const record = { ...planned, id: ++this.#count, beganUs: kernel.nowUs, forecast: forecastOf(planned), endedUs: undefined };
-    const oldest = this.#records.length < MAX_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
+    const record = {
+      ...planned,
+      id: ++this.#count,
+      beganUs: kernel.nowUs,
+      forecast: forecastOf(planned),
+      endedUs: undefined,
+    };
+    const oldest =
+      this.#records.length < MAX_RECORDS ? undefined : this.#records.find(({ endedUs }) => endedUs !== undefined);
     this.#records = [...this.#records.filter((each) => each !== oldest), record];
     this.#reverses.set(record, planned.plan.begin(ctx));
     switches.lifeCount++;
@@ -185,7 +202,8 @@ export class FaultBoard {
     this.#reverses.delete(record);
     record.endedUs = this.world.kernel.nowUs;
     const { machines = [], processes = [] } = record.plan;
-    for (const name of [record.target, ...machines, ...processes]) recordChange(this.world.kernel, 'repaired fault', name, ctx.span);
+    for (const name of [record.target, ...machines, ...processes])
+      recordChange(this.world.kernel, 'repaired fault', name, ctx.span);
     reverse?.(ctx);
     this.world.switches.lifeCount++;
     return true;

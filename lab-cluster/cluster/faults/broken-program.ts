@@ -48,11 +48,18 @@ function probeForecast({ pod, spec }: TargetProgram, name: 'readiness' | 'livene
   const probe: Probe | undefined = spec[`${name}Probe`];
   const otherwise = name === 'readiness' ? 'Services keep sending requests to it' : 'nothing restarts it';
   if (probe === undefined) return { text: `It has no ${name} probe, so ${otherwise}.` };
-  if (probe.tcpSocket !== undefined) return { text: `Its ${name} probe only opens a connection, so it passes, and ${otherwise}.` };
-  if (probe.exec !== undefined && fault === 'hang') return { text: `Its ${name} probe fails only if its command needs the program.` };
+  if (probe.tcpSocket !== undefined)
+    return { text: `Its ${name} probe only opens a connection, so it passes, and ${otherwise}.` };
+  if (probe.exec !== undefined && fault === 'hang')
+    return { text: `Its ${name} probe fails only if its command needs the program.` };
   const after = `After ${counted(probe.failureThreshold ?? 3, `failed ${name} probe`)}`;
   const names = [pod.metadata.name];
-  if (name === 'readiness') return { text: `${after}, Services skip the pod.`, ...(isPodReady(pod) && { sign: 'podNotReady', names }) };
+  if (name === 'readiness')
+    return { text: `${after}, Services skip the pod.`, ...(isPodReady(pod) && { sign: 'podNotReady', names }) };
   if (!restartsAfter(pod.spec, spec, 137)) return { text: `${after}, the kubelet stops the container.` };
-  return { text: `${after}, the kubelet restarts the container. That ends the fault.`, sign: 'containerRestarted', names };
+  return {
+    text: `${after}, the kubelet restarts the container. That ends the fault.`,
+    sign: 'containerRestarted',
+    names,
+  };
 }

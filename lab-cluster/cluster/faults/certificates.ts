@@ -1,4 +1,5 @@
-// What happens to a request when a certificate is not valid at the time of the machine that checks it. Models crypto/x509.
+// What happens to a request when a certificate is not valid at the time of the machine that checks it. Models
+// crypto/x509.
 import { unauthorized } from '../../api/shared/errors/status-errors.ts';
 import { TLS_FAILURE } from '../../api/shared/requests/request.ts';
 import { type Hindrance, hindrancesOf, type Obstacle } from '../../components/apiserver/hindrance.ts';
@@ -57,8 +58,9 @@ export function failedHandshake(error: string | undefined): Obstacle | undefined
 }
 
 /**
- * A client checks the server's certificate only when it connects. Components keep their connection until one side starts again. Each
- * run of kubectl connects anew, and so do the programs in pods, whose requests the API server's own process passes on.
+ * A client checks the server's certificate only when it connects. Components keep their connection until one side
+ * starts again. Each run of kubectl connects anew, and so do the programs in pods, whose requests the API server's own
+ * process passes on.
  */
 export function connectsAfter(world: World, client: string, server: string, sinceUs: Micros): boolean {
   if (client === 'kubectl' || programOf(client) === 'kube-apiserver') return true;
@@ -71,7 +73,9 @@ export function hinder({ kernel }: World, hindrance: Hindrance): () => void {
   const withClient: Hindrance = (arriving) => {
     if (arriving.from !== LOAD_BALANCER) return hindrance(arriving);
     // The load balancer passes TLS through. Its own health checks verify no certificate, and are exempt from queues.
-    const client = [...kernel.exchanges()].find(({ from, request }) => request === arriving.request && from !== LOAD_BALANCER);
+    const client = [...kernel.exchanges()].find(
+      ({ from, request }) => request === arriving.request && from !== LOAD_BALANCER,
+    );
     return client && hindrance({ ...arriving, from: client.from });
   };
   hindrances.add(withClient);

@@ -28,8 +28,10 @@ export function setComponent(
     throw new Error(`no component is named "${process}". ${suggestion(process, names)}`);
   }
   const { up, isSupervised, machine } = found;
-  if (isRunning && !kernel.isOn(machine)) throw new Error(`${process} cannot start, because ${machine.name} is switched off`);
-  if (isRunning && !up && isSupervised) throw new Error(`${process} is in a container, which the kubelet restarts after a while`);
+  if (isRunning && !kernel.isOn(machine))
+    throw new Error(`${process} cannot start, because ${machine.name} is switched off`);
+  if (isRunning && !up && isSupervised)
+    throw new Error(`${process} is in a container, which the kubelet restarts after a while`);
   const refusal = isRunning && !up ? systemdOf(machine)?.refusalOfProcess(process) : undefined;
   if (refusal !== undefined) throw new Error(`${process} cannot start: ${refusal}`);
   return { isChanged: up !== isRunning && apply({ type: isRunning ? 'restart' : 'kill', process }), isSupervised };
@@ -47,7 +49,8 @@ export function checkMachineName({ machines }: ClusterParts, machine: string): v
 function suggestion(process: string, names: readonly string[]): string {
   const instances = names.filter((name) => /^kube-(?!proxy)/.test(name) && name.startsWith(`${process}/`));
   if (instances.length > 1) return `Name one of its instances: ${instances.join(', ')}`;
-  const near = names.find((name) => name.startsWith(`${process}/`) || name === `kube-${process}`) ?? nearestName(process, names);
+  const near =
+    names.find((name) => name.startsWith(`${process}/`) || name === `kube-${process}`) ?? nearestName(process, names);
   if (near !== undefined) return `Did you mean ${near}?`;
   return `The cluster has ${names.slice(0, MAX_LISTED).join(', ')}${names.length > MAX_LISTED ? ' and more' : ''}`;
 }

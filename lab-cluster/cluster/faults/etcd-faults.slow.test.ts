@@ -10,7 +10,11 @@ import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 import type { Sign } from './fault.ts';
 
 const write = (lab: FaultLab): number =>
-  lab.send({ method: 'POST', path: '/api/v1/namespaces/default/configmaps', body: { metadata: { generateName: 'probe-' } } }).code;
+  lab.send({
+    method: 'POST',
+    path: '/api/v1/namespaces/default/configmaps',
+    body: { metadata: { generateName: 'probe-' } },
+  }).code;
 
 describe('with three members on machines of their own', () => {
   const lab = new FaultLab({ etcdMembers: 3 });
@@ -48,7 +52,9 @@ describe('with three members on machines of their own', () => {
     const own = new FaultLab({ etcdMembers: 3 });
     const apps = (): readonly string[] => [
       ...new Set(
-        own.list<Pod>('/api/v1/namespaces/default/pods').flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || []),
+        own
+          .list<Pod>('/api/v1/namespaces/default/pods')
+          .flatMap((pod) => (isPodReady(pod) && pod.metadata.labels?.['app']) || []),
       ),
     ];
     own.ask({ action: 'backup', target: 'yesterday' });
@@ -57,7 +63,9 @@ describe('with three members on machines of their own', () => {
     own.run(40);
     const record = own.begin('restore-backup yesterday');
     expect(own.expectForecast(record, 30)).toEqual(['restored']);
-    expect(own.story(record)).toMatch(/disappear \(3\): deployments\/default\/today.*\n.*come back \(\d\): deployments\/default\/web/);
+    expect(own.story(record)).toMatch(
+      /disappear \(3\): deployments\/default\/today.*\n.*come back \(\d\): deployments\/default\/web/,
+    );
     expect(apps()).toEqual(['web']);
     own.ask({ action: 'repair', fault: 'restore-backup' });
     own.run(30);
@@ -79,7 +87,10 @@ describe('with three control-plane nodes', () => {
   });
 
   test('the certificate of a kubelet is checked behind the load balancer, too', () => {
-    expect(lab.expectForecast(lab.begin('expire-certificate kubelet/node-1 for=70s'))).toEqual(['certificateRejected', 'nodeNotReady']);
+    expect(lab.expectForecast(lab.begin('expire-certificate kubelet/node-1 for=70s'))).toEqual([
+      'certificateRejected',
+      'nodeNotReady',
+    ]);
     lab.expectRecovery();
   });
 });

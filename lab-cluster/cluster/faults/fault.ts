@@ -1,4 +1,5 @@
-// Defines a kind of fault: its targets, parameters, effect, reverse and forecast. Its file in `kinds/` stands in `registry.ts`.
+// Defines a kind of fault: its targets, parameters, effect, reverse and forecast. Its file in `kinds/` stands in
+// `registry.ts`.
 import type { NetworkSources } from '../wiring/cluster-network.ts';
 import type { Switches } from './switches.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';

@@ -1,4 +1,5 @@
-// Holds the forecast of each fault against what then happens, and checks that its reverse brings the cluster back to health.
+// Holds the forecast of each fault against what then happens, and checks that its reverse brings the cluster back to
+// health.
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { createCluster } from '../create-cluster.ts';
@@ -12,7 +13,8 @@ const NODE_LOST: readonly Sign[] = ['nodeNotReady', 'evicted', 'created'];
 
 describe('the forecast comes true, and the repair restores the cluster', () => {
   const lab = new FaultLab({ addons: true });
-  const busyNode = (): string => lab.list<Pod>(PODS).find(({ status }) => status.phase === 'Running')?.spec.nodeName ?? '';
+  const busyNode = (): string =>
+    lab.list<Pod>(PODS).find(({ status }) => status.phase === 'Running')?.spec.nodeName ?? '';
 
   test.each<[string, readonly Sign[]]>([
     ['switch-off NODE', NODE_LOST],
@@ -52,7 +54,9 @@ test('a paused leader loses its Lease, and ends when it continues', () => {
 
 test('the forecast follows the tolerations of pods, and spares them when all nodes fail', () => {
   const lab = new FaultLab({ workers: 2 });
-  const tolerations = [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 20 }];
+  const tolerations = [
+    { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 20 },
+  ];
   const spec = { nodeName: 'node-1', tolerations, containers: [{ name: 'c', image: 'nginx:1.27' }] };
   lab.post(PODS, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'hasty' }, spec });
   const record = lab.begin('unplug node-1');
@@ -70,7 +74,12 @@ test('an overload spares system:masters and the users of an exempt FlowSchema, a
   const lab = new FaultLab();
   const read = (name: string, ...groups: string[]): number =>
     lab.send({ method: 'GET', path: '/version', user: { name, groups: [...groups, 'system:authenticated'] } }).code;
-  const rules = [{ subjects: [{ kind: 'User', user: { name: 'vip' } }], nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }] }];
+  const rules = [
+    {
+      subjects: [{ kind: 'User', user: { name: 'vip' } }],
+      nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
+    },
+  ];
   const spec = { matchingPrecedence: 50, priorityLevelConfiguration: { name: 'exempt' }, rules };
   lab.post('/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas', { metadata: { name: 'vip' }, spec });
   const record = lab.begin('overload reject=100%');
@@ -111,7 +120,9 @@ test.each([
 
 test('a CronJob follows the shifted clock of the controller manager', () => {
   const lab = new FaultLab();
-  const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox:1.36', command: ['true'] }] } };
+  const template = {
+    spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox:1.36', command: ['true'] }] },
+  };
   const spec = { schedule: '* * * * *', jobTemplate: { spec: { template } } };
   lab.post('/apis/batch/v1/namespaces/default/cronjobs', { metadata: { name: 'tick' }, spec });
   lab.run(60);
@@ -128,7 +139,8 @@ test('the inputs kill and machine are faults too, and all faults replay to the s
   const { cluster } = lab;
   cluster.apply({ type: 'kill', process: 'kube-scheduler' });
   cluster.apply({ type: 'machine', machine: 'node-3', change: 'switchOff' });
-  for (const order of ['lose-packets node-1 for=20s', 'overload', 'pause kubelet/node-2', 'shift-clock node-1']) lab.begin(order);
+  for (const order of ['lose-packets node-1 for=20s', 'overload', 'pause kubelet/node-2', 'shift-clock node-1'])
+    lab.begin(order);
   expect(cluster.picture().faults?.map(({ badge }) => badge)).toEqual([
     'killed',
     'off',

@@ -1,5 +1,5 @@
-// Lists what the user has stopped or broken in a cluster, and does the same to a reloaded one. Hand-ins replay these steps, so they
-// must stay as they are. `saved-faults.ts` serves links, session files and bookmarks.
+// Lists what the user has stopped or broken in a cluster, and does the same to a reloaded one. Hand-ins replay these
+// steps, so they must stay as they are. `saved-faults.ts` serves links, session files and bookmarks.
 import { journalOf } from '../../components/etcd/server-log.ts';
 import type { FaultInput } from './board.ts';
 import { orderOf, planOrder } from './order.ts';
@@ -8,7 +8,10 @@ import { LOAD_BALANCER } from '../../components/network/api-load-balancer.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { viewEtcd } from '../observe/observe-etcd.ts';
 
-/** `isLate`: the fault is a part of an outage of the API. Kubelets need the API to start their containers, so it begins after that. */
+/**
+ * `isLate`: the fault is a part of an outage of the API. Kubelets need the API to start their containers, so it begins
+ * after that.
+ */
 export type LastingFault = FaultInput & { readonly isLate?: true };
 
 export const API_PROGRAMS = ['etcd', 'kube-apiserver', LOAD_BALANCER];
@@ -20,7 +23,9 @@ export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
   const isOutage = cluster.apiServer !== 'up' || !viewEtcd(parts).hasQuorum;
   const needed = isOutage ? kernel.processes().filter(({ name }) => API_PROGRAMS.includes(programOf(name))) : [];
   const timing = (processes: readonly string[] = [], machines: readonly string[] = []): Pick<LastingFault, 'isLate'> =>
-    needed.some(({ name, machine }) => processes.includes(name) || machines.includes(machine.name)) ? { isLate: true } : {};
+    needed.some(({ name, machine }) => processes.includes(name) || machines.includes(machine.name))
+      ? { isLate: true }
+      : {};
   const ordered = faults.active.flatMap((fault): readonly LastingFault[] => {
     const { kind, plan } = fault;
     // The saved state has the restored content already.
@@ -34,7 +39,10 @@ export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
       }));
     return [{ type: 'fault', order: orderOf(fault), ...timing(plan.processes, plan.machines) }];
   });
-  return [...ordered, ...stoppedProcesses(cluster).map((name) => ({ type: 'kill', process: name, ...timing([name]) }) as const)];
+  return [
+    ...ordered,
+    ...stoppedProcesses(cluster).map((name) => ({ type: 'kill', process: name, ...timing([name]) }) as const),
+  ];
 }
 
 /** `systemctl stop` ends a process without a fault. A member of etcd that has failed only waits for its next start. */
@@ -53,11 +61,18 @@ export function applyEarly(cluster: Cluster, faults: readonly LastingFault[]): r
   return faults.filter((fault) => fault.isLate === true || impossible.includes(fault));
 }
 
-/** Returns the faults that are impossible now, for example because their process runs in a container that has not started. */
+/**
+ * Returns the faults that are impossible now, for example because their process runs in a container that has not
+ * started.
+ */
 export function applyLasting(cluster: Cluster, faults: readonly LastingFault[]): readonly LastingFault[] {
   const left: LastingFault[] = [];
   for (const fault of faults) {
-    if (fault.type === 'fault' && typeof planOrder(cluster.faults.world, fault.order, cluster.faults.active) === 'string') left.push(fault);
+    if (
+      fault.type === 'fault' &&
+      typeof planOrder(cluster.faults.world, fault.order, cluster.faults.active) === 'string'
+    )
+      left.push(fault);
     else cluster.apply(fault);
   }
   if (left.length < faults.length) cluster.forgetEpisodes();
@@ -65,10 +80,13 @@ export function applyLasting(cluster: Cluster, faults: readonly LastingFault[]):
 }
 
 /**
- * A continued cluster runs only when its containers do, so that the user does not see them start again. That time would use up a fault
- * with a duration. But the containers must run first if one of the `waiting` faults begins an outage of the API.
+ * A continued cluster runs only when its containers do, so that the user does not see them start again. That time would
+ * use up a fault with a duration. But the containers must run first if one of the `waiting` faults begins an outage of
+ * the API.
  */
 export function delaysResume(cluster: Cluster, waiting: readonly LastingFault[]): boolean {
   if (cluster.idle) return false;
-  return waiting.some(({ isLate }) => isLate === true) || !cluster.faults.active.some(({ values }) => Boolean(values['for']));
+  return (
+    waiting.some(({ isLate }) => isLate === true) || !cluster.faults.active.some(({ values }) => Boolean(values['for']))
+  );
 }

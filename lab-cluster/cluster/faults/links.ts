@@ -45,7 +45,11 @@ export function linkPlan(
 export function kubeletsUsing(world: World, { joins }: Link): readonly string[] {
   const balancers = instancesOf(world, 'api-load-balancer');
   const servers = balancers.length > 0 ? balancers : instancesOf(world, 'kube-apiserver');
-  return namesOf(instancesOf(world, 'kubelet').filter(({ up, machine }) => up && servers.some((server) => joins(machine, server.machine))));
+  return namesOf(
+    instancesOf(world, 'kubelet').filter(
+      ({ up, machine }) => up && servers.some((server) => joins(machine, server.machine)),
+    ),
+  );
 }
 
 /** Whether members of etcd use the link. */

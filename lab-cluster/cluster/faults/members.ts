@@ -31,7 +31,9 @@ export function stopPlan(world: World, names: readonly string[]): Plan | string 
   const all = listed(names);
   const beganUs = kernel.nowUs;
   const hasStaticPods = names.some((name) => processNamed(world, name)?.isSupervised);
-  const how = hasStaticPods ? `The manifest of the static pod moves to ${PARKED}, so that the kubelet does not restart ${all}.` : '';
+  const how = hasStaticPods
+    ? `The manifest of the static pod moves to ${PARKED}, so that the kubelet does not restart ${all}.`
+    : '';
   return {
     title: `${all} ${names.length === 1 ? 'is' : 'are'} stopped`,
     badge: 'stopped',
@@ -41,20 +43,28 @@ export function stopPlan(world: World, names: readonly string[]): Plan | string 
     processes: names,
     variant: all,
     memory: names,
-    forecast: () => [{ text: `The data of ${all} stays on disk. ${how}`.trim() }, ...consequences(world, { stops: names })],
+    forecast: () => [
+      { text: `The data of ${all} stays on disk. ${how}`.trim() },
+      ...consequences(world, { stops: names }),
+    ],
     begin(ctx) {
       const starts = names.map((name) => stop(world, name, ctx));
       return (end) => starts.forEach((start) => start(end));
     },
     endedUs() {
       const members = memberNames(world);
-      const starts = names.map((name) => (members.includes(name) ? processNamed(world, name)?.startedUs : kernel.nowUs) ?? -1);
+      const starts = names.map(
+        (name) => (members.includes(name) ? processNamed(world, name)?.startedUs : kernel.nowUs) ?? -1,
+      );
       return starts.every((startUs) => startUs >= beganUs) ? Math.max(...starts) : undefined;
     },
   };
 }
 
-/** The machine of a member that was stopped when its cluster was saved. The fault begins again, so that it has its reverse. */
+/**
+ * The machine of a member that was stopped when its cluster was saved. The fault begins again, so that it has its
+ * reverse.
+ */
 function parkedOn(world: World, name: string): Machine | undefined {
   const machine = processNamed(world, name) === undefined ? machineOfMember(world, name) : undefined;
   return machine !== undefined && filesOf(hostFiles(machine), { nowS: 0 }).readFile(PARKED).ok ? machine : undefined;
@@ -72,12 +82,17 @@ function stop(world: World, name: string, ctx: Context): (ctx: Context) => void 
   };
   move(MANIFEST, PARKED, ctx);
   switches.changeProcess('SIGKILL', name, ctx);
-  return (end) => (node !== undefined ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end));
+  return (end) =>
+    node !== undefined ? move(PARKED, MANIFEST, end) : void switches.changeProcess('restart', name, end);
 }
 
-/** A saved cluster has the files of its machines but no faults. So nothing else would start a member that a fault has stopped. */
+/**
+ * A saved cluster has the files of its machines but no faults. So nothing else would start a member that a fault has
+ * stopped.
+ */
 export function putManifestsBack({ machines }: World): void {
-  for (const machine of machines.etcd) if (hasHostFiles(machine)) filesOf(hostFiles(machine), { nowS: 0 }).rename(PARKED, MANIFEST);
+  for (const machine of machines.etcd)
+    if (hasHostFiles(machine)) filesOf(hostFiles(machine), { nowS: 0 }).rename(PARKED, MANIFEST);
 }
 
 /** The elections that a member won, and the leaders that stepped down while they ran. */
@@ -89,7 +104,9 @@ export function observeElections(world: World, { beganUs, untilUs }: Window): re
     return (journalOf(machine)?.roles ?? []).flatMap(({ role, atUs, term }, index, roles): readonly Observation[] => {
       if (atUs < beganUs || atUs > untilUs) return [];
       if (role === 'leader')
-        return [{ sign: 'etcdLeaderChanged', atUs, names: [name], text: `${name} became the leader of etcd in term ${term}` }];
+        return [
+          { sign: 'etcdLeaderChanged', atUs, names: [name], text: `${name} became the leader of etcd in term ${term}` },
+        ];
       const before = roles[index - 1];
       return before?.role === 'leader' && before.atUs > startedUs
         ? [{ sign: 'logged', atUs, names: [], text: `${name} stepped down as the leader` }]
@@ -99,13 +116,25 @@ export function observeElections(world: World, { beganUs, untilUs }: Window): re
 }
 
 /** The first line of a member's log in the window that contains `words`. */
-export function observeLog({ kernel }: World, machine: Machine, words: string, { beganUs, untilUs }: Window): readonly Observation[] {
+export function observeLog(
+  { kernel }: World,
+  machine: Machine,
+  words: string,
+  { beganUs, untilUs }: Window,
+): readonly Observation[] {
   const name = memberName(machine);
   for (const line of journalOf(machine)?.lines.filter((each) => each.includes(words)) ?? []) {
     const { ts, msg, error } = JSON.parse(line) as { ts: string; msg: string; error?: string };
     const atUs = kernel.calendarOf(machine).instantOf(ts);
     if (atUs < beganUs || atUs > untilUs) continue;
-    return [{ sign: 'logged', atUs, names: [name], text: `${name} logged "${msg}${error === undefined ? '' : `: ${error}`}"` }];
+    return [
+      {
+        sign: 'logged',
+        atUs,
+        names: [name],
+        text: `${name} logged "${msg}${error === undefined ? '' : `: ${error}`}"`,
+      },
+    ];
   }
   return [];
 }

@@ -26,24 +26,36 @@ const MAX_LISTED = 12;
 
 /** The order that gives this fault again. */
 export function orderOf({ kind, target, values }: Planned): FaultOrder {
-  return { fault: kind.name, target, parameters: Object.fromEntries(Object.entries(values).filter(([, value]) => value !== '')) };
+  return {
+    fault: kind.name,
+    target,
+    parameters: Object.fromEntries(Object.entries(values).filter(([, value]) => value !== '')),
+  };
 }
 
 /** Returns a sentence if the order has an error, or if the fault is impossible now. */
-export function planOrder(world: World, order: FaultOrder, active: readonly (Planned & { readonly id: number })[]): Planned | string {
+export function planOrder(
+  world: World,
+  order: FaultOrder,
+  active: readonly (Planned & { readonly id: number })[],
+): Planned | string {
   const kind = faultKinds.find(({ name }) => name === order.fault);
   if (kind === undefined) return unknownFault(order.fault);
   const targets = kind.targets(world);
-  const given = order.target && (kind.fullTarget?.(order.target, targets) ?? order.target.replace(/^(?:no|nodes?)\//, ''));
+  const given =
+    order.target && (kind.fullTarget?.(order.target, targets) ?? order.target.replace(/^(?:no|nodes?)\//, ''));
   const target = given ?? (targets.length === 1 ? targets[0] : undefined);
-  if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
+  if (targets.length === 0)
+    return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
   if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MAX_LISTED)}`;
   if (!targets.includes(target)) return `"${target}" is not a target of ${kind.name}. ${suggestion(target, targets)}`;
   const values = valuesOf(world, kind, target, order.parameters ?? {});
   if (typeof values === 'string') return values;
   const plan = kind.plan(world, target, values, order.memory);
   if (typeof plan === 'string') return plan;
-  const same = active.find((each) => each.kind === kind && each.target === target && each.plan.variant === plan.variant);
+  const same = active.find(
+    (each) => each.kind === kind && each.target === target && each.plan.variant === plan.variant,
+  );
   return same === undefined ? { kind, target, values, plan } : `fault ${same.id} is already active: ${same.plan.title}`;
 }
 
@@ -69,13 +81,16 @@ export function forecastOf({ plan, values }: Planned): readonly Prediction[] {
 function valuesOf(world: World, kind: FaultKind, target: string, given: Values): Values | string {
   const parameters = [...(kind.parameters ?? []), FOR];
   const unknown = Object.keys(given).find((name) => !parameters.some((parameter) => parameter.name === name));
-  if (unknown !== undefined) return `${kind.name} has no parameter "${unknown}". It has ${listed(parameters.map(({ name }) => name))}`;
+  if (unknown !== undefined)
+    return `${kind.name} has no parameter "${unknown}". It has ${listed(parameters.map(({ name }) => name))}`;
   for (const { name, rule, choices } of parameters) {
     const value = given[name];
     if (value === undefined || (rule?.holds(value) ?? choices(world, target).includes(value))) continue;
     return `"${name}" of ${kind.name} must be ${rule?.words ?? `one of ${listed(choices(world, target), MAX_LISTED)}`}, not "${value}"`;
   }
-  return Object.fromEntries(parameters.map((parameter) => [parameter.name, given[parameter.name] ?? parameter.default]));
+  return Object.fromEntries(
+    parameters.map((parameter) => [parameter.name, given[parameter.name] ?? parameter.default]),
+  );
 }
 
 function suggestion(name: string, names: readonly string[]): string {

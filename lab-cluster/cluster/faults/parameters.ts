@@ -22,7 +22,12 @@ export function shareOf(text = ''): number {
 }
 
 /** The first example is the default. */
-export function duration(name: string, summary: string, [least, most]: readonly [string, string], examples: readonly string[]): Parameter {
+export function duration(
+  name: string,
+  summary: string,
+  [least, most]: readonly [string, string],
+  examples: readonly string[],
+): Parameter {
   const holds = (text: string): boolean => millisOf(text) >= millisOf(least) && millisOf(text) <= millisOf(most);
   const rule = { words: `a duration from ${least} to ${most}, such as ${examples[0]}`, holds };
   return { name, summary, default: examples[0] ?? '', choices: () => examples, rule };
@@ -30,7 +35,13 @@ export function duration(name: string, summary: string, [least, most]: readonly 
 
 export function percentage(name: string, summary: string, most: number, examples: readonly string[]): Parameter {
   const holds = (text: string): boolean => shareOf(text) > 0 && shareOf(text) <= most / 100;
-  return { name, summary, default: examples[0] ?? '', choices: () => examples, rule: { words: `a percentage from 1% to ${most}%`, holds } };
+  return {
+    name,
+    summary,
+    default: examples[0] ?? '',
+    choices: () => examples,
+    rule: { words: `a percentage from 1% to ${most}%`, holds },
+  };
 }
 
 export function choice(name: string, summary: string, choices: readonly string[]): Parameter {
@@ -38,4 +49,7 @@ export function choice(name: string, summary: string, choices: readonly string[]
 }
 
 /** Every fault takes it. Without it, the fault lasts until its repair. */
-export const FOR: Parameter = { ...duration('for', 'repairs the fault after this time', ['1s', '24h'], ['30s']), default: '' };
+export const FOR: Parameter = {
+  ...duration('for', 'repairs the fault after this time', ['1s', '24h'], ['30s']),
+  default: '',
+};

@@ -30,7 +30,9 @@ test.each(PROGRAMS)('each forecast comes true, the pod recovers, and the history
   }
   for (const record of cluster.faults.records.slice(1)) {
     const seen = observationsOf(cluster.faults.world, record);
-    expect(record.forecast.filter((prediction) => prediction.sign && !seen.some((each) => fulfils(each, prediction)))).toEqual([]);
+    expect(
+      record.forecast.filter((prediction) => prediction.sign && !seen.some((each) => fulfils(each, prediction))),
+    ).toEqual([]);
   }
   expect(lab.box().restarts).toBe(4);
   expect(replay(createCluster, OPTIONS, cluster.inputs, { timeUs: cluster.nowUs }).traceHash).toBe(cluster.traceHash);
@@ -43,14 +45,18 @@ test('a TCP probe misses a broken program, but clients and the judge do not', ()
     ['fail', '500'],
     ['hang', '000'],
   ]) {
-    expect(lab.run(`kubelab fault apply ${fault}-program web >/dev/null; sleep 40; ${ask}`)).toContain(`status ${status}`);
+    expect(lab.run(`kubelab fault apply ${fault}-program web >/dev/null; sleep 40; ${ask}`)).toContain(
+      `status ${status}`,
+    );
     expect(lab.cluster.why('pods/default/web')).toMatchObject({
       verdict: 'broken',
       cause: { name: 'program-fault' },
       next: 'Let app work again',
     });
     expect(lab.cluster.why('services/default/web')?.verdict).toBe('broken');
-    expect(lab.run('kubelab packet service/web || echo failed')).toMatch(/(?:answered 500|sent no answer)[^]*failed\n$/);
+    expect(lab.run('kubelab packet service/web || echo failed')).toMatch(
+      /(?:answered 500|sent no answer)[^]*failed\n$/,
+    );
     expect(lab.run(`kubelab fault repair all >/dev/null; ${ask}`)).toContain('status 200');
   }
   expect(lab.box()).toMatchObject({ restarts: 0, verdict: 'works' });
@@ -59,7 +65,9 @@ test('a TCP probe misses a broken program, but clients and the judge do not', ()
 test('kubectl top, the cgroup and the box show the same leak, and its repair frees the memory', () => {
   const lab = start(`${PROGRAMS[0]}, resources: {limits: {memory: 404Mi}}`);
   const used = (): number => Math.floor(Number(lab.box().containers[0]?.memory.used) / 2 ** 20);
-  expect(lab.run('kubelab fault apply leak-memory web --within 40m; sleep 170; kubectl top pod web')).toContain(' 24Mi');
+  expect(lab.run('kubelab fault apply leak-memory web --within 40m; sleep 170; kubectl top pod web')).toContain(
+    ' 24Mi',
+  );
   expect([used(), lab.cluster.runToIdle(5_000_000)]).toEqual([24, true]);
   // The processes that the exec starts add 1.6 MiB.
   expect(Number(lab.run('kubectl exec web -- cat /sys/fs/cgroup/memory.current')) / 2 ** 20).toBeCloseTo(25.6, 0);
@@ -69,7 +77,15 @@ test('kubectl top, the cgroup and the box show the same leak, and its repair fre
 });
 
 test('a short name stands for the first container of a pod or workload', () => {
-  const targets = ['a/web/x', 'default/web-admin-5d4f8b6c7-zzzzz/x', 'default/web-5d4f8b6c7-b2c4d/x', 'default/db-0/x', 'default/db-0/y'];
-  const found = ['a/web', 'default/web', 'web', 'pod/db-0', 'db/y', 'd', 'db/z'].map((name) => PROGRAM_TARGETS.fullTarget?.(name, targets));
+  const targets = [
+    'a/web/x',
+    'default/web-admin-5d4f8b6c7-zzzzz/x',
+    'default/web-5d4f8b6c7-b2c4d/x',
+    'default/db-0/x',
+    'default/db-0/y',
+  ];
+  const found = ['a/web', 'default/web', 'web', 'pod/db-0', 'db/y', 'd', 'db/z'].map((name) =>
+    PROGRAM_TARGETS.fullTarget?.(name, targets),
+  );
   expect(found.map((target) => targets.indexOf(target ?? ''))).toEqual([0, 2, 2, 3, 4, -1, -1]);
 });

@@ -43,7 +43,14 @@ export function programAt({ store, kernel }: World, target: string): TargetProgr
   const found = locate(kernel, pod, statusesOf(pod).find((each) => each.name === name)?.containerID);
   if (spec === undefined || found === undefined) return undefined;
   if ((found.record.definition.component ?? found.record.definition.operator) !== undefined) return undefined;
-  return { ...found, pod, spec, object, words: `container ${name} of pod ${podName}`, concerns: [`pod/${pod.metadata.uid}`] };
+  return {
+    ...found,
+    pod,
+    spec,
+    object,
+    words: `container ${name} of pod ${podName}`,
+    concerns: [`pod/${pod.metadata.uid}`],
+  };
 }
 
 export function siteOf({ kernel: { surroundings, nowUs } }: World, { machine }: TargetProgram): FaultSite {
@@ -51,15 +58,22 @@ export function siteOf({ kernel: { surroundings, nowUs } }: World, { machine }: 
 }
 
 /** When the run ended. Undefined while it lasts. */
-export function runEndedUs({ kernel }: World, { machine, record: { id, podUid, name, startedAtUs } }: TargetProgram): Micros | undefined {
+export function runEndedUs(
+  { kernel }: World,
+  { machine, record: { id, podUid, name, startedAtUs } }: TargetProgram,
+): Micros | undefined {
   if (containerTable(machine).containers.get(id)?.state === 'running') return undefined;
-  return findInPod(kernel, podUid, 'exit', (exit) => exit.name === name && exit.atUs - exit.ranUs === startedAtUs)?.atUs ?? kernel.nowUs;
+  return (
+    findInPod(kernel, podUid, 'exit', (exit) => exit.name === name && exit.atUs - exit.ranUs === startedAtUs)?.atUs ??
+    kernel.nowUs
+  );
 }
 
 /** Reads `POD`, `POD/CONTAINER` and `NAMESPACE/POD`. The name of a workload stands for its first pod. */
 function fullTarget(given: string, targets: readonly string[]): string | undefined {
   const words = given.replace(/^(?:po|pods?)\//, '').split('/');
-  const readings = words.length === 3 ? [words] : words.length < 3 ? [['default', ...words], words, [undefined, ...words]] : [];
+  const readings =
+    words.length === 3 ? [words] : words.length < 3 ? [['default', ...words], words, [undefined, ...words]] : [];
   for (const [namespace, pod, container] of readings)
     for (const suffix of [/^$/, /^-(?:\d+|(?:[b-df-hj-np-tv-z\d]+-)?[b-df-hj-np-tv-z\d]{5})$/]) {
       const found = targets.find((target) => {

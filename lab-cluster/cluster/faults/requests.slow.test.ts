@@ -1,4 +1,5 @@
-// Tests the whole texts of forecasts, reports and errors. Each file in testdata/ is a script for one cluster, with its answers.
+// Tests the whole texts of forecasts, reports and errors. Each file in testdata/ is a script for one cluster, with its
+// answers.
 import path from 'node:path';
 import { test } from 'vitest';
 import { expectCaseFile } from '../../testing/fixtures/case-file.ts';
@@ -14,9 +15,17 @@ import { answerFaults, type FaultRequest } from './requests.ts';
 /** `action FAULT TARGET name=value`, as for the command. */
 function requestLines({ cluster }: FaultLab, [action, ...words]: readonly string[]): readonly string[] {
   const [fault, target] = words.filter((word) => !word.includes('='));
-  const parameters = Object.fromEntries(words.filter((word) => word.includes('=')).map((word) => word.split('=') as [string, string]));
-  const request = { action, parameters, ...(action === 'backup' ? { target: fault } : { fault, target }) } as FaultRequest;
-  const { kinds, faults, note, staying, backup } = answerFaults(cluster.faults, request, (input) => cluster.apply(input));
+  const parameters = Object.fromEntries(
+    words.filter((word) => word.includes('=')).map((word) => word.split('=') as [string, string]),
+  );
+  const request = {
+    action,
+    parameters,
+    ...(action === 'backup' ? { target: fault } : { fault, target }),
+  } as FaultRequest;
+  const { kinds, faults, note, staying, backup } = answerFaults(cluster.faults, request, (input) =>
+    cluster.apply(input),
+  );
   return [
     ...(fault === undefined ? [] : kinds).flatMap(({ targets, parameters: all }) => [
       `targets: ${targets.join(' ')}`,
@@ -47,7 +56,9 @@ function answer(lab: FaultLab, line: string): readonly string[] {
       return [];
     case 'input': {
       const outputs: string[] = [];
-      cluster.apply(fromYaml<Input>(rest), (output) => outputs.push(output.type === 'process' && output.changed ? 'changed' : 'unchanged'));
+      cluster.apply(fromYaml<Input>(rest), (output) =>
+        outputs.push(output.type === 'process' && output.changed ? 'changed' : 'unchanged'),
+      );
       return outputs;
     }
     case 'component': {
@@ -59,8 +70,12 @@ function answer(lab: FaultLab, line: string): readonly string[] {
       return ['exists'];
     case 'why': {
       const why = whyAnything(cluster, first);
-      const steps = (why?.steps ?? []).filter((step) => !step.startsWith('{')).map((step) => `- ${step.replace(/entry \d+/, 'entry N')}`);
-      return why === undefined ? ['unknown'] : [why.text.replace(/entry \d+/, 'entry N'), ...steps, ...(why.next ? [`> ${why.next}`] : [])];
+      const steps = (why?.steps ?? [])
+        .filter((step) => !step.startsWith('{'))
+        .map((step) => `- ${step.replace(/entry \d+/, 'entry N')}`);
+      return why === undefined
+        ? ['unknown']
+        : [why.text.replace(/entry \d+/, 'entry N'), ...steps, ...(why.next ? [`> ${why.next}`] : [])];
     }
     case 'marks':
       return cluster.faults
@@ -85,7 +100,9 @@ test.each<[string, ClusterOptions]>([
   return expectCaseFile(path.join(import.meta.dirname, 'testdata', `${name}.txt`), (line) => {
     try {
       // The random parts of the names of pods say nothing about faults.
-      return answer(lab, line).map((text) => text.replace(/(?:-[b-df-hj-np-tv-z\d]{8,10})?-[b-df-hj-np-tv-z2-9]{5}\b/g, '-*'));
+      return answer(lab, line).map((text) =>
+        text.replace(/(?:-[b-df-hj-np-tv-z\d]{8,10})?-[b-df-hj-np-tv-z2-9]{5}\b/g, '-*'),
+      );
     } catch (error) {
       return [`error: ${(error as Error).message}`];
     }

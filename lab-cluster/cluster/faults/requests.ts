@@ -13,14 +13,18 @@ const DRILL_NOTE = 'A drill hides its faults. Name the one that you have found: 
 
 export interface FaultRequest extends Partial<FaultOrder> {
   readonly action: (typeof FAULT_ACTIONS)[number];
-  /** For `repair` and `report` also the number of a fault, or `all`. A report without it is that of the newest fault. */
+  /**
+   * For `repair` and `report` also the number of a fault, or `all`. A report without it is that of the newest fault.
+   */
   readonly fault?: string;
 }
 
 export interface FaultKindRow extends Pick<FaultKind, 'name' | 'title' | 'summary' | 'target'> {
   readonly targets: readonly string[];
   /** `choices` are those for the target of the request. `rule` is empty if no other value is valid. */
-  readonly parameters: readonly (Record<'name' | 'summary' | 'default' | 'rule', string> & { readonly choices: readonly string[] })[];
+  readonly parameters: readonly (Record<'name' | 'summary' | 'default' | 'rule', string> & {
+    readonly choices: readonly string[];
+  })[];
 }
 
 export interface FaultRow {
@@ -51,11 +55,19 @@ export interface FaultAnswer {
 }
 
 /** `apply` logs and applies an input. It may reject the plan by throwing. Throws an error if the request is wrong. */
-export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (input: FaultInput, planned?: Planned) => void): FaultAnswer {
+export function answerFaults(
+  board: FaultBoard,
+  request: FaultRequest,
+  apply: (input: FaultInput, planned?: Planned) => void,
+): FaultAnswer {
   const { action, ...order } = request;
   switch (action) {
     case 'list':
-      return { kinds: kindRows(board, request), faults: board.known.map((record) => rowOf(board, record)), ...drillNote(board) };
+      return {
+        kinds: kindRows(board, request),
+        faults: board.known.map((record) => rowOf(board, record)),
+        ...drillNote(board),
+      };
     case 'forecast':
     case 'apply': {
       const whole = { ...order, fault: order.fault ?? '' };
@@ -73,7 +85,12 @@ export function answerFaults(board: FaultBoard, request: FaultRequest, apply: (i
       if (request.fault === 'all' && active.length > 0 && board.hiddenUpTo === 0 && staying.length === 0)
         apply({ type: 'repair', id: 'all' });
       else for (const { id } of active.toReversed()) apply({ type: 'repair', id });
-      return { kinds: [], faults: active.map((record) => reported(board, record)), ...drillNote(board), ...restoreNote(staying) };
+      return {
+        kinds: [],
+        faults: active.map((record) => reported(board, record)),
+        ...drillNote(board),
+        ...restoreNote(staying),
+      };
     }
     case 'backup': {
       const name = request.target ?? `backup-${backupsOf(board.world).length + 1}`;
@@ -113,11 +130,17 @@ function named(board: FaultBoard, { fault = '', target }: FaultRequest): readonl
   const isKnown = (record: FaultRecord): boolean =>
     records.includes(record) || (!isNumber && (target !== undefined || record.kind.targets(board.world).length === 1));
   const found = board.records.filter(
-    (record) => isKnown(record) && (isNumber ? record.id === Number(fault) : record.kind.name === fault) && hasTarget(record, target),
+    (record) =>
+      isKnown(record) &&
+      (isNumber ? record.id === Number(fault) : record.kind.name === fault) &&
+      hasTarget(record, target),
   );
   if (found.length > 0) return found;
-  if (board.hiddenUpTo > 0) throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${DRILL_NOTE}`);
-  const active = records.filter(({ endedUs }) => endedUs === undefined).map(({ id, kind, target: its }) => `${id} (${kind.name} ${its})`);
+  if (board.hiddenUpTo > 0)
+    throw new Error(`found no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${DRILL_NOTE}`);
+  const active = records
+    .filter(({ endedUs }) => endedUs === undefined)
+    .map(({ id, kind, target: its }) => `${id} (${kind.name} ${its})`);
   const others = active.length === 0 ? 'No fault is active' : `Active: ${listed(active, 8)}`;
   throw new Error(`the cluster has had no fault ${fault}${target === undefined ? '' : ` ${target}`}. ${others}`);
 }
@@ -131,7 +154,11 @@ function kindRows({ world }: FaultBoard, { fault, target = '' }: FaultRequest): 
     summary: kind.summary,
     target: kind.target,
     targets: kind.targets(world),
-    parameters: (kind.parameters ?? []).map((each) => ({ ...each, choices: each.choices(world, target), rule: each.rule?.words ?? '' })),
+    parameters: (kind.parameters ?? []).map((each) => ({
+      ...each,
+      choices: each.choices(world, target),
+      rule: each.rule?.words ?? '',
+    })),
   }));
 }
 

@@ -12,7 +12,10 @@ export interface SavedFault extends FaultOrder {
   readonly title: string;
 }
 
-/** For a cluster that never becomes idle or whole. By then containers have started, and kubelets have looked at their disks. */
+/**
+ * For a cluster that never becomes idle or whole. By then containers have started, and kubelets have looked at their
+ * disks.
+ */
 const SETTLE_US = 12_500_000;
 const RETRY_US = 20_000;
 const NODE_PROGRAMS = ['kubelet', 'containerd', 'crio', 'cri-dockerd'];
@@ -20,9 +23,13 @@ const NODE_PROGRAMS = ['kubelet', 'containerd', 'crio', 'cri-dockerd'];
 /** Those of an earlier instant lack the processes that systemctl has stopped. */
 export function savedFaults(cluster: Cluster, timeUs?: Micros): readonly SavedFault[] {
   const active = cluster.faults.activeAt(timeUs);
-  const isExplained = (name: string): boolean => active.some(({ plan }) => (plan.ends ?? plan.processes)?.includes(name));
+  const isExplained = (name: string): boolean =>
+    active.some(({ plan }) => (plan.ends ?? plan.processes)?.includes(name));
   const stopped = timeUs === undefined ? stoppedProcesses(cluster).filter((name) => !isExplained(name)) : [];
-  return [...active.map(savedFault), ...stopped.map((target) => ({ fault: 'kill', target, title: `${target} is stopped` }))];
+  return [
+    ...active.map(savedFault),
+    ...stopped.map((target) => ({ fault: 'kill', target, title: `${target} is stopped` })),
+  ];
 }
 
 export function savedFault(planned: Planned): SavedFault {
@@ -31,8 +38,9 @@ export function savedFault(planned: Planned): SavedFault {
 }
 
 /**
- * A fault begins as soon as its target exists, so that no component repairs its consequences first. Faults that would keep the whole
- * cluster from starting begin at the end of the start. Simplified: a fault gets a new number and report, and its whole duration again.
+ * A fault begins as soon as its target exists, so that no component repairs its consequences first. Faults that would
+ * keep the whole cluster from starting begin at the end of the start. Simplified: a fault gets a new number and report,
+ * and its whole duration again.
  */
 export class ResumedFaults {
   readonly #cluster: Cluster;
@@ -67,7 +75,8 @@ export class ResumedFaults {
     const { faults } = this.#cluster;
     const impossible = this.#faults.filter((fault) => {
       if (faults.active.some((record) => record === this.#records.get(fault))) return false;
-      if (this.#plan(fault) === undefined) return fault.fault !== 'kill' || processNamed(faults.world, fault.target ?? '')?.up !== false;
+      if (this.#plan(fault) === undefined)
+        return fault.fault !== 'kill' || processNamed(faults.world, fault.target ?? '')?.up !== false;
       this.#begin(fault);
       return false;
     });
@@ -87,7 +96,8 @@ export class ResumedFaults {
   #isLate({ kind, target, plan }: Planned): boolean {
     const { world } = this.#cluster.faults;
     const { controlPlanes, etcd, loadBalancer } = world.machines;
-    const servesApi = (machine = ''): boolean => [...controlPlanes, ...etcd, loadBalancer].some((each) => each?.name === machine);
+    const servesApi = (machine = ''): boolean =>
+      [...controlPlanes, ...etcd, loadBalancer].some((each) => each?.name === machine);
     if (kind.target === 'machine') return servesApi(target);
     // These would be over before the start is.
     if (kind.name === 'restart' || plan.ends?.length === 0) return true;

@@ -2,7 +2,10 @@
 import type { FaultBoard } from './board.ts';
 import { type FaultRow, rowOf } from './requests.ts';
 
-export function withFault<Result extends object>(board: FaultBoard, change: () => Result): Result & { readonly fault?: FaultRow } {
+export function withFault<Result extends object>(
+  board: FaultBoard,
+  change: () => Result,
+): Result & { readonly fault?: FaultRow } {
   const before = board.records.at(-1);
   const result = change();
   const newest = board.records.at(-1);

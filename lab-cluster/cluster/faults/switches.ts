@@ -1,4 +1,5 @@
-// The switches of processes and machines, which the faults in `cluster/faults/` use. The trace gets a step for each process.
+// The switches of processes and machines, which the faults in `cluster/faults/` use. The trace gets a step for each
+// process.
 import { decisionType, type Decision } from '../../base/sim/decision.ts';
 import { podNetworkOf } from '../../components/network/cni.ts';
 import { restoreKubeletFile } from '../../components/node/kubelet/startup/kubelet-machine.ts';
@@ -36,9 +37,13 @@ const PROCESS_TEXTS: Readonly<Record<ProcessChange, string>> = {
   restart: "started again with nothing but its machine's disk",
 };
 
-const processChanged = decisionType<{ process: string; change: ProcessChange }>('switch.process', 'acted', ({ process, change }) => ({
-  wrote: `${process} ${PROCESS_TEXTS[change]}`,
-}));
+const processChanged = decisionType<{ process: string; change: ProcessChange }>(
+  'switch.process',
+  'acted',
+  ({ process, change }) => ({
+    wrote: `${process} ${PROCESS_TEXTS[change]}`,
+  }),
+);
 
 const machineSwitched = decisionType<{ process: string; machine: string; isOn: boolean }>(
   'switch.machine',
@@ -64,12 +69,19 @@ export class Switches {
     const kernel = this.#kernel;
     const found = kernel.processes().find(({ name }) => name === process);
     const isStart = change === 'restart' || change === 'start';
-    if (found === undefined || process === 'kubectl' || found.up === isStart || !kernel.isOn(found.machine)) return false;
+    if (found === undefined || process === 'kubectl' || found.up === isStart || !kernel.isOn(found.machine))
+      return false;
     if (change === 'SIGSTOP' || change === 'SIGCONT') {
       this.#note(change === 'SIGSTOP' ? 'pause' : 'continue', process, processChanged({ process, change }), ctx, true);
       return change === 'SIGSTOP' ? kernel.pause(process) : kernel.resume(process);
     }
-    const span = this.#note(isStart ? 'restart' : 'kill', process, processChanged({ process, change }), ctx, found.isSupervised);
+    const span = this.#note(
+      isStart ? 'restart' : 'kill',
+      process,
+      processChanged({ process, change }),
+      ctx,
+      found.isSupervised,
+    );
     if (change === 'SIGKILL' || change === 'stop') kernel.kill(process, span);
     else if (change === 'SIGTERM') kernel.terminate(process, span);
     else kernel.restart(process, span);
@@ -120,7 +132,8 @@ export class Switches {
     const span = trace.start(nowUs, lane, 'life', ctx, { verb, object: process });
     trace.end(nowUs, span, decision);
     this.lifeCount++;
-    // Simplified: pictures of the past show that a process in a container ran, also while its container waited for its restart.
+    // Simplified: pictures of the past show that a process in a container ran, also while its container waited for its
+    // restart.
     if (!isAlwaysShown) this.#pictures.noteLife(process, verb === 'restart', nowUs);
     return span;
   }

@@ -45,7 +45,9 @@ export function namesOf(things: readonly { readonly name: string }[]): readonly 
 export function startedAgainUs(world: World, { name, restarts, startedUs }: ProcessState): number | undefined {
   const now = processNamed(world, name);
   if (now === undefined) return world.kernel.nowUs;
-  return now.restarts === restarts && (!now.up || now.startedUs === startedUs) ? undefined : (now.startedUs ?? world.kernel.nowUs);
+  return now.restarts === restarts && (!now.up || now.startedUs === startedUs)
+    ? undefined
+    : (now.startedUs ?? world.kernel.nowUs);
 }
 
 /** Ends a process and starts it again, unless the kubelet does that. */

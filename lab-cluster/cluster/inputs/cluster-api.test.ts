@@ -11,13 +11,18 @@ test('applies a definition before its objects, and deletes it after them', async
   const mapper = new RestMapper(api);
   const options = { source: 'f', namespace: 'default' };
   const boat = { apiVersion: 'harbor.example/v1', kind: 'Boat', metadata: { name: 'ada' } };
-  expect((await applyManifests(api, mapper, [boat], options))[0]?.lines[0]).toContain('ensure CRDs are installed first');
+  expect((await applyManifests(api, mapper, [boat], options))[0]?.lines[0]).toContain(
+    'ensure CRDs are installed first',
+  );
   expect(await applyManifests(api, mapper, [boat, definitionManifest('Boat')], options)).toMatchObject([
     { change: 'created', ref: { plural: 'customresourcedefinitions' } },
     { change: 'created', ref: { plural: 'boats.harbor.example', namespace: 'default', name: 'ada' } },
   ]);
   const deleted = await deleteManifests(api, mapper, [definitionManifest('Boat'), boat], options);
-  expect(deleted.map(({ ref, change }) => `${ref?.name} ${change}`)).toEqual(['ada deleted', 'boats.harbor.example deleted']);
+  expect(deleted.map(({ ref, change }) => `${ref?.name} ${change}`)).toEqual([
+    'ada deleted',
+    'boats.harbor.example deleted',
+  ]);
 });
 
 test("names the cluster's release as the version of kubectl", async () => {

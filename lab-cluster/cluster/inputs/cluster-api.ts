@@ -26,7 +26,8 @@ export class ClusterApi implements BlockingApi {
 
   requestOrThrow(request: ApiRequest): ApiResponse {
     const response = this.requestNow(request);
-    if (response === undefined) throw new Error(`${request.method} ${request.path} was not answered within 60 virtual seconds`);
+    if (response === undefined)
+      throw new Error(`${request.method} ${request.path} was not answered within 60 virtual seconds`);
     return response;
   }
 
@@ -44,7 +45,10 @@ export class ClusterApi implements BlockingApi {
     return response;
   }
 
-  /** Runs the simulation until the caller cancels the watch. Simplified: each change reports all objects again, and deletions are left out. */
+  /**
+   * Runs the simulation until the caller cancels the watch. Simplified: each change reports all objects again, and
+   * deletions are left out.
+   */
   watch(path: string, listener: WatchListener): WatchSession {
     let isOpen = true;
     const limitUs = this.#cluster.nowUs + REQUEST_LIMIT_US;

@@ -1,5 +1,5 @@
-// The API server's requests to servers on the user's computer. The host of the cluster sends them, outside the simulation. Each reply
-// is an input, so a replay takes it from the log and sends nothing.
+// The API server's requests to servers on the user's computer. The host of the cluster sends them, outside the
+// simulation. Each reply is an input, so a replay takes it from the log and sends nothing.
 import type { Bytes } from '../../api/shared/requests/session.ts';
 import type { RestOfAnswer } from '../../components/apiserver/subresources/outbound.ts';
 import { type DialAnswer, type DialRequest, hostWithPort } from '../../components/apiserver/webhooks/dial.ts';
@@ -7,7 +7,10 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { Promised, sleep } from '../../base/sim/task.ts';
 
-/** The calls of a cluster are numbered from 1. If an answer `isOpen`, the parts of its body follow. An empty part ends it. */
+/**
+ * The calls of a cluster are numbered from 1. If an answer `isOpen`, the parts of its body follow. An empty part ends
+ * it.
+ */
 export type ReplyInput = { readonly type: 'reply'; readonly call: number } & (
   | { readonly answer: DialAnswer; readonly isOpen?: true }
   | { readonly part: Bytes }
@@ -22,7 +25,9 @@ interface OpenCall {
   arrival: Promised<void> | undefined;
 }
 
-/** Sends the request, and later applies a `ReplyInput`. Returns false, or a reason for the user, if it sends nothing. */
+/**
+ * Sends the request, and later applies a `ReplyInput`. Returns false, or a reason for the user, if it sends nothing.
+ */
 export type ComputerCaller = (call: number, request: DialRequest) => boolean | string;
 
 const WAY_MS = 0.2;
@@ -60,7 +65,8 @@ export class ComputerCalls {
       const outcome = this.caller?.(call, request) ?? false;
       open.isSent = outcome === true;
       const address = hostWithPort(request.host, request.port);
-      if (outcome !== true) this.#fail(call, `dial tcp ${address}: connect: connection refused (${outcome || NOT_CALLED})`);
+      if (outcome !== true)
+        this.#fail(call, `dial tcp ${address}: connect: connection refused (${outcome || NOT_CALLED})`);
     });
     const answer = yield* open.answer.wait();
     const isOpen = this.#open.has(call);

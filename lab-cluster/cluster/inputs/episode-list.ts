@@ -1,4 +1,5 @@
-// Remembers the inputs that begin an episode. The inputs of one command or click share an episode, whose root is the first of them.
+// Remembers the inputs that begin an episode. The inputs of one command or click share an episode, whose root is the
+// first of them.
 import { type ActionMark, checkedMark, shortLine } from '../../api/shared/requests/action-mark.ts';
 import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import { NewestEntries } from '../newest-entries.ts';
@@ -98,7 +99,8 @@ export class EpisodeList {
 
   /** The episode that has this input. */
   with(input: SpanId): Readonly<ListedEpisode> | undefined {
-    for (const entry of this.#entries.newestFirst()) if (entry.root === input || entry.roots.includes(input)) return entry;
+    for (const entry of this.#entries.newestFirst())
+      if (entry.root === input || entry.roots.includes(input)) return entry;
     return undefined;
   }
 

@@ -1,4 +1,5 @@
-// The calls of etcd's API that programs on the user's computer make. Their start, each later step and their end are inputs.
+// The calls of etcd's API that programs on the user's computer make. Their start, each later step and their end are
+// inputs.
 import type { CallEvent, CallStart, CallStep, EtcdCall } from '../../components/etcd-api/call-types.ts';
 import { loadEtcdApi } from '../../components/etcd-api/load-etcd-api.ts';
 import type { Method } from '../../components/etcd-api/messages.ts';

@@ -1,7 +1,14 @@
-// Tests requests of external clients. Like all inputs they travel over the simulated network, appear in the trace, and can be run
-// again.
+// Tests requests of external clients. Like all inputs they travel over the simulated network, appear in the trace, and
+// can be run again.
 import { describe, expect, test } from 'vitest';
-import { type ApiRequest, type ApiResponse, type Cluster, createCluster, replay, type WatchEvent } from '../../index.ts';
+import {
+  type ApiRequest,
+  type ApiResponse,
+  type Cluster,
+  createCluster,
+  replay,
+  type WatchEvent,
+} from '../../index.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { deploymentManifest } from '../../testing/fixtures/manifests.ts';
 
@@ -43,7 +50,10 @@ function open(cluster: Cluster, stream: number, request: ApiRequest): Watched {
 
 const run = (cluster: Cluster, ms: number): void => cluster.runUntil(cluster.nowUs + ms * 1000);
 
-/** Sends reads, a write, and three watches: the client closes the first, the second stays open, and the server rejects the third. */
+/**
+ * Sends reads, a write, and three watches: the client closes the first, the second stays open, and the server rejects
+ * the third.
+ */
 function session(): Cluster {
   const cluster = bootedCluster({ seed: 9 });
   open(cluster, 1, get(PODS, { watch: 'true' }));
@@ -87,7 +97,10 @@ describe('requests of external clients', () => {
   test('a request without credentials is anonymous', () => {
     const cluster = bootedCluster();
     const { user: _, ...anonymous } = get(PODS);
-    expect(ask(cluster, anonymous)).toMatchObject({ code: 403, body: { message: expect.stringContaining('"system:anonymous"') } });
+    expect(ask(cluster, anonymous)).toMatchObject({
+      code: 403,
+      body: { message: expect.stringContaining('"system:anonymous"') },
+    });
     expect(cluster.readAs(anonymous)).toMatchObject({ code: 403 });
     expect(cluster.readAs(get(PODS))).toMatchObject({ code: 200 });
   });

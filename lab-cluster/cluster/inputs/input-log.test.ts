@@ -3,7 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { InputLog } from './input-log.ts';
 import type { Input, LoggedInput } from '../cluster-types.ts';
 
-const write = (body: unknown): Input => ({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces', body } });
+const write = (body: unknown): Input => ({
+  type: 'api',
+  request: { method: 'POST', path: '/api/v1/namespaces', body },
+});
 const at = (atUs: number, input: Input = write('{}')): LoggedInput => ({ eventCount: atUs, atUs, input });
 
 describe('the input log', () => {

@@ -1,5 +1,5 @@
-// Logs the inputs of a cluster up to a limit, for a rewind. A rewind runs the inputs again from the first one on. So a full log keeps
-// its inputs and drops new ones: users can still go back to any instant before the first dropped input.
+// Logs the inputs of a cluster up to a limit, for a rewind. A rewind runs the inputs again from the first one on. So a
+// full log keeps its inputs and drops new ones: users can still go back to any instant before the first dropped input.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Input, InputLimit, LoggedInput } from '../cluster-types.ts';
 

@@ -1,5 +1,5 @@
-// The kubectl process on the simulated laptop. It sends the requests of users and external clients to the API server over the
-// simulated network.
+// The kubectl process on the simulated laptop. It sends the requests of users and external clients to the API server
+// over the simulated network.
 import { isServed } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame, UserInfo } from '../../api/shared/requests/request.ts';
@@ -55,8 +55,8 @@ export class KubectlProcess {
   }
 
   /**
-   * Sends a request. One without credentials is sent as the cluster's administrator. Calls `answer` with the response, or with an error
-   * Status if none arrives.
+   * Sends a request. One without credentials is sent as the cluster's administrator. Calls `answer` with the response,
+   * or with an error Status if none arrives.
    */
   send(ctx: Context, request: ApiRequest, answer: ResponseHandler): void {
     const authenticated = request.user !== undefined || request.headers?.['authorization'] !== undefined;
@@ -117,7 +117,11 @@ export class KubectlProcess {
     const sent = yield* this.#connection.send(request, span);
     const response = sent.ok ? sent.value : unreachable(sent.fault);
     const revision = Number((response.body as KubeObject | undefined)?.metadata?.resourceVersion);
-    sim.trace.end(span, { code: response.code, ...(revision > 0 ? { revision } : {}), ...decisionOf(request, response) });
+    sim.trace.end(span, {
+      code: response.code,
+      ...(revision > 0 ? { revision } : {}),
+      ...decisionOf(request, response),
+    });
     answer(response, sent.ok ? undefined : sent.fault);
   }
 }
@@ -187,8 +191,11 @@ export function describeRequest({ method, path, headers }: ApiRequest): string {
 }
 
 function nameIn(body: unknown): string[] {
-  if (typeof body === 'string') return body.length <= MAX_NAMED_BODY && body.startsWith('{') ? nameIn(parsed(body)) : [];
-  const metadata = (body as { readonly metadata?: { readonly name?: unknown; readonly generateName?: unknown } } | undefined)?.metadata;
+  if (typeof body === 'string')
+    return body.length <= MAX_NAMED_BODY && body.startsWith('{') ? nameIn(parsed(body)) : [];
+  const metadata = (
+    body as { readonly metadata?: { readonly name?: unknown; readonly generateName?: unknown } } | undefined
+  )?.metadata;
   if (typeof metadata?.name === 'string') return [metadata.name];
   return typeof metadata?.generateName === 'string' ? [`${metadata.generateName}*`] : [];
 }
@@ -202,7 +209,15 @@ function unreachable(fault: NetFault): ApiResponse {
   const message = FAULTS[fault];
   return {
     code: 503,
-    body: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason: 'ServiceUnavailable', message, code: 503 },
+    body: {
+      apiVersion: 'v1',
+      kind: 'Status',
+      metadata: {},
+      status: 'Failure',
+      reason: 'ServiceUnavailable',
+      message,
+      code: 503,
+    },
   };
 }
 

@@ -34,7 +34,8 @@ export class ReadList {
     const isRefused = code === 401 || code === 403;
     const command = commandOf(request);
     const session = command?.session;
-    const hasWritten = this.#writer !== undefined && this.#writer.session === session && nowUs - this.#writer.atUs <= RETRY_US;
+    const hasWritten =
+      this.#writer !== undefined && this.#writer.session === session && nowUs - this.#writer.atUs <= RETRY_US;
     if (command?.name === APPLY && !isRefused && (hasWritten || code === 404)) return this.noteWrite(request, nowUs);
     if (!isRefused && (session === undefined || DISCOVERY.test(request.path))) return;
     const sender = mark?.id ?? session ?? request.path;
@@ -61,10 +62,14 @@ export class ReadList {
     if (command?.name !== APPLY) return;
     this.#writer = { session: command.session, atUs: nowUs };
     for (const read of this.#entries.newestFirst())
-      if (read.command?.name === APPLY && read.command.session === command.session && !read.isRefused) read.isPreparation = true;
+      if (read.command?.name === APPLY && read.command.session === command.session && !read.isRefused)
+        read.isPreparation = true;
   }
 
-  /** Hides the reads of a command whose end says more. Returns false if one of them has failed, because its flow has the cause. */
+  /**
+   * Hides the reads of a command whose end says more. Returns false if one of them has failed, because its flow has the
+   * cause.
+   */
   giveWayTo({ id }: ActionMark): boolean {
     const own = [...this.#entries.newestFirst()].filter(({ mark, isPreparation }) => mark?.id === id && !isPreparation);
     if (own.some(({ isFailed }) => isFailed)) return false;

@@ -1,5 +1,5 @@
-// Right after a reload, kubelets excuse a container that exits because something is not back yet. That ends with the first input that
-// could be the real reason for an exit.
+// Right after a reload, kubelets excuse a container that exits because something is not back yet. That ends with the
+// first input that could be the real reason for an exit.
 import { endExcuses, SETTLING_US } from '../../components/node/kubelet/resumed-containers.ts';
 import type { Cluster, Input } from '../cluster-types.ts';
 

@@ -44,7 +44,11 @@ kubectl create ingress door --class=nginx --rule='site.test/shop*=web:80' --rule
 test.each<[PacketOrder, string, string | undefined]>([
   [{ entrance: 'ingresses/default/door' }, 'http://site.test/shop', 'GET site.test/shop'],
   [{ entrance: 'ingresses/default/door', host: 'www.safe.test' }, 'https://www.safe.test/', 'GET www.safe.test/'],
-  [{ url: 'https://a.safe.test/b?c=d', method: 'POST', body: 'x' }, 'https://a.safe.test/b?c=d', 'POST a.safe.test/b?c=d'],
+  [
+    { url: 'https://a.safe.test/b?c=d', method: 'POST', body: 'x' },
+    'https://a.safe.test/b?c=d',
+    'POST a.safe.test/b?c=d',
+  ],
   [{ url: 'http://web/a b', fromPod: 'default/box' }, 'http://web/a%20b', 'GET web/a%20b'],
   [{ entrance: 'services/default/web', browser: 'page' }, 'http://web.default/', 'GET web.default/'],
   [{ url: 'http://peers/a', browser: 'page' }, 'http://peers/a', 'GET peers/a'],
@@ -85,7 +89,11 @@ test('a drill shows what happened, without the cause or the name that was meant'
   cluster.faults.hidesCauses = true;
   const { path, flow } = send(order);
   cluster.faults.hidesCauses = false;
-  expect([path?.failure, path?.calls[0].lookup?.meant, flow?.steps.at(-1)?.isFailed]).toEqual([undefined, undefined, true]);
+  expect([path?.failure, path?.calls[0].lookup?.meant, flow?.steps.at(-1)?.isFailed]).toEqual([
+    undefined,
+    undefined,
+    true,
+  ]);
 });
 
 test('reports a lost request again when its command gives up', () => {
@@ -109,7 +117,12 @@ test.each([2, 20])('has the dropped DNS query of a server once, for a client tha
 
 test('finds a failed request of steady traffic by the objects on its way, and lists it', () => {
   const { stdout } = shell.run('kubelab traffic start ingress/door; sleep 1; kubelab traffic stop; kubelab flow list');
-  const objects = ['ingresses/default/door', 'deployments/default/front', 'services/default/orders', 'services/default/web'];
+  const objects = [
+    'ingresses/default/door',
+    'deployments/default/front',
+    'services/default/orders',
+    'services/default/web',
+  ];
   expect(objects.map((object) => failedWalk(cluster, object)?.flow?.path?.calls.at(-1)?.name)).toEqual([
     'orders',
     'orders',
@@ -145,7 +158,14 @@ test.each([
 });
 
 test('a saved order asks the server again', () => {
-  const action = requestAction({ toPod: 'default/web', fromNode: 'node-1', method: 'POST', body: '\xff', headers: [['A', 'b']], count: 2 });
+  const action = requestAction({
+    toPod: 'default/web',
+    fromNode: 'node-1',
+    method: 'POST',
+    body: '\xff',
+    headers: [['A', 'b']],
+    count: 2,
+  });
   const saved: unknown = JSON.parse(JSON.stringify(inputEntry({ eventCount: 0, atUs: 0, input: action })));
   const [first, second] = [action, inputIn(saved, 0).input].map((input) => {
     const own = bootedCluster({ workers: 1 });
@@ -159,7 +179,10 @@ test('a saved order asks the server again', () => {
 });
 
 test('a request to an Ingress on minikube takes the host port of the add-on, and names the pod', async () => {
-  const runner = new ScriptRunner(bootedCluster({ workers: 1 }), { canWait: true, clusterOptions: { workers: 1, addons: true } });
+  const runner = new ScriptRunner(bootedCluster({ workers: 1 }), {
+    canWait: true,
+    clusterOptions: { workers: 1, addons: true },
+  });
   const { exitCode, output } = await runner.runWaiting(`minikube start; minikube addons enable ingress
 kubectl create deployment site --image=nginx:1.27; kubectl expose deployment site --port 80; sleep 40
 kubectl create ingress door --class nginx --rule 'site.test/*=site:80'; sleep 20; kubelab packet ingress/door`);

@@ -34,7 +34,10 @@ export interface SentRequest {
   readonly response?: ClientResponse | undefined;
 }
 
-/** An HTTP server gets a request, and another server a connection. Of several requests, the result is the last of the worst. */
+/**
+ * An HTTP server gets a request, and another server a connection. Of several requests, the result is the last of the
+ * worst.
+ */
 export function requestAction(order: PacketOrder): Action<SentRequest> {
   return orderAction({ ...order, asksServer: true });
 }
@@ -98,7 +101,8 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   const { order, planned, detour } = plan;
   const { count = 1, asksServer = false, login, skipsPolicies: _skips, ...again } = order;
   const scheme =
-    plan.scheme ?? (delivery ? schemeAt(delivery.machine, delivery.packet.destination, delivery.packet.destinationPort) : 'http');
+    plan.scheme ??
+    (delivery ? schemeAt(delivery.machine, delivery.packet.destination, delivery.packet.destinationPort) : 'http');
   const protocol = planned.ok ? planned.request.protocol : 'tcp';
   const asks = asksServer && scheme !== 'other' && protocol === 'tcp';
   const url = asks ? `${scheme}://${plan.authority}${plan.path}` : `${protocol}://${plan.authority}`;
@@ -121,7 +125,8 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   if (order.browser === 'resource') packets.requests.records.remove(record);
   const request = (connection: Connection): Task<ClientResponse | undefined> => ask(connection, { ...plan, scheme });
   const response = asks && delivery ? yield* converse(kubectl.sim, watch, delivery, request) : undefined;
-  if (login && delivery) yield* converse(kubectl.sim, watch, delivery, (connection) => loadPrograms().logIn(connection, login));
+  if (login && delivery)
+    yield* converse(kubectl.sim, watch, delivery, (connection) => loadPrograms().logIn(connection, login));
   if (!asksServer) record.first.walk = changedWalk(recorded, { connection: record.connection });
   if (faulty !== undefined) {
     watch.end(faulty.failure);
@@ -131,7 +136,12 @@ function* send(parts: ClusterParts, ctx: Context, { plan, walk, delivery }: Prep
   return { walk: record.first.walk, url, record, response };
 }
 
-function* converse<T>(sim: Sim, watch: RequestWatch, delivery: Delivery, talk: (connection: Connection) => Task<T>): Task<T | undefined> {
+function* converse<T>(
+  sim: Sim,
+  watch: RequestWatch,
+  delivery: Delivery,
+  talk: (connection: Connection) => Task<T>,
+): Task<T | undefined> {
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, false, act) };
   const { address = '', port = 0 } = watch.record?.first.request ?? {};
   const opened = yield* withDeadline(timers, TIMEOUT_MS, openDelivered(delivery, { address, port }, watch));
@@ -145,7 +155,8 @@ function* converse<T>(sim: Sim, watch: RequestWatch, delivery: Delivery, talk: (
 /** Simplified: it accepts every certificate. */
 function* ask(connection: Connection, { scheme, authority, path, order }: OrderPlan): Task<ClientResponse | undefined> {
   const { method = 'GET', headers: own = [], body = '', maxBytes = DEFAULT_MAX_BYTES } = order;
-  if (scheme === 'https' && (yield* askForCertificate(connection, authority.replace(/:\d+$/, ''))) === undefined) return undefined;
+  if (scheme === 'https' && (yield* askForCertificate(connection, authority.replace(/:\d+$/, ''))) === undefined)
+    return undefined;
   const usual: Headers = [
     ['Host', authority],
     ['User-Agent', 'kubelab'],

@@ -1,4 +1,5 @@
-// Tests sessions of clients with pods: how they end, who may open them, what the audit log has, and that they can be run again.
+// Tests sessions of clients with pods: how they end, who may open them, what the audit log has, and that they can be
+// run again.
 import { describe, expect, test } from 'vitest';
 import {
   type ApiRequest,
@@ -62,8 +63,17 @@ function clusterWithPod(): Cluster {
   return cluster;
 }
 
-const exec = (cluster: Cluster, number: number, command: readonly string[], more: Partial<ApiRequest> = {}): Session => {
-  const session = new Session(cluster, number, { path: `${PODS}/web/exec`, query: { command, stdin: 'true' }, ...more });
+const exec = (
+  cluster: Cluster,
+  number: number,
+  command: readonly string[],
+  more: Partial<ApiRequest> = {},
+): Session => {
+  const session = new Session(cluster, number, {
+    path: `${PODS}/web/exec`,
+    query: { command, stdin: 'true' },
+    ...more,
+  });
   run(cluster, 20);
   return session;
 };
@@ -72,7 +82,11 @@ describe('a session', () => {
   test('runs again to the same hash, with everything that the client has sent', () => {
     const cluster = clusterWithPod();
     const shell = exec(cluster, 1, ['cat']).send(typed('one ')).send(typed('two'), { type: 'end', stream: 0 });
-    expect([shell.output, shell.status, shell.hasEnded]).toEqual(['one two', { metadata: {}, status: 'Success' }, true]);
+    expect([shell.output, shell.status, shell.hasEnded]).toEqual([
+      'one two',
+      { metadata: {}, status: 'Success' },
+      true,
+    ]);
     const forward = new Session(cluster, 2, { path: `${PODS}/web/portforward` });
     forward.send({ type: 'connect', stream: 1, port: 7 }, { type: 'data', stream: 1, bytes: 'echo' });
     expect(forward.output).toBe('echo');
@@ -103,7 +117,8 @@ describe('a session', () => {
     expect(exec(cluster, 1, ['cat'], guest).response).toMatchObject({
       code: 403,
       body: {
-        message: 'pods "web" is forbidden: User "guest" cannot create resource "pods/exec" in API group "" in the namespace "default"',
+        message:
+          'pods "web" is forbidden: User "guest" cannot create resource "pods/exec" in API group "" in the namespace "default"',
       },
     });
     expect(exec(cluster, 2, ['cat'], { ...guest, method: 'GET' }).response).toMatchObject({
@@ -115,14 +130,19 @@ describe('a session', () => {
     expect(events.map(({ stage }) => stage)).toEqual(['RequestReceived', 'ResponseStarted']);
     cluster.apply({ type: 'disconnect', session: 3 });
     run(cluster, 20);
-    expect(events.at(-1)).toMatchObject({ stage: 'ResponseComplete', responseStatus: { code: 101 }, objectRef: { subresource: 'exec' } });
+    expect(events.at(-1)).toMatchObject({
+      stage: 'ResponseComplete',
+      responseStatus: { code: 101 },
+      objectRef: { subresource: 'exec' },
+    });
   });
 
   test.each(['kubelet/node-1', 'kubelet/node-2', 'kubelet/node-3', 'kube-apiserver'])(
     'ends when %s is killed, if it passes through it',
     (process) => {
       const cluster = clusterWithPod();
-      const node = (cluster.objectAt('pods/default/web') as { spec?: { nodeName?: string } } | undefined)?.spec?.nodeName;
+      const node = (cluster.objectAt('pods/default/web') as { spec?: { nodeName?: string } } | undefined)?.spec
+        ?.nodeName;
       const session = exec(cluster, 1, ['cat']).send(typed('a'));
       cluster.apply({ type: 'kill', process });
       run(cluster, 20);
@@ -136,7 +156,10 @@ describe('a session', () => {
     const session = exec(cluster, 1, ['cat']);
     cluster.apply({ type: 'api', request: { method: 'DELETE', path: `${PODS}/web`, user: ADMIN } });
     run(cluster, 5_000);
-    expect(session.status).toMatchObject({ reason: 'NonZeroExitCode', details: { causes: [{ reason: 'ExitCode', message: '137' }] } });
+    expect(session.status).toMatchObject({
+      reason: 'NonZeroExitCode',
+      details: { causes: [{ reason: 'ExitCode', message: '137' }] },
+    });
   });
 
   test('lets a process wait while the client takes nothing', () => {
@@ -159,11 +182,16 @@ describe('a session', () => {
     const other = new Session(cluster, 2, { path: `${PODS}/none/attach` });
     run(cluster, 20);
     expect(other.response).toMatchObject({ code: 404, body: { message: 'pods "none" not found' } });
-    const node = (cluster.objectAt('pods/default/web') as { spec?: { nodeName?: string } } | undefined)?.spec?.nodeName ?? '';
+    const node =
+      (cluster.objectAt('pods/default/web') as { spec?: { nodeName?: string } } | undefined)?.spec?.nodeName ?? '';
     cluster.apply({ type: 'kill', process: `kubelet/${node}` });
     expect(exec(cluster, 3, ['ls']).response).toMatchObject({
       code: 500,
-      body: { message: expect.stringMatching(/^error dialing backend: dial tcp 10\.0\.1\.\d:10250: connect: connection refused$/) },
+      body: {
+        message: expect.stringMatching(
+          /^error dialing backend: dial tcp 10\.0\.1\.\d:10250: connect: connection refused$/,
+        ),
+      },
     });
   });
 });

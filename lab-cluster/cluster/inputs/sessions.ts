@@ -1,5 +1,5 @@
-// The open sessions of external clients: exec, attach and port-forward with pods, connections to Services, and logins to nodes. Each
-// message of a client is an input.
+// The open sessions of external clients: exec, attach and port-forward with pods, connections to Services, and logins
+// to nodes. Each message of a client is an input.
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import type { ClientMessage } from '../../api/shared/requests/session.ts';
 import { invariant } from '../../base/sim/invariant.ts';

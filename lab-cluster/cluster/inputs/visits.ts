@@ -1,5 +1,5 @@
-// Connects programs on the user's computer with Services. They are clients outside the cluster: their packets pass the load balancer or a
-// node port, then kube-proxy's rules.
+// Connects programs on the user's computer with Services. They are clients outside the cluster: their packets pass the
+// load balancer or a node port, then kube-proxy's rules.
 import type { Service } from '../../api/core/service/types.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../api/shared/requests/request.ts';
@@ -31,7 +31,8 @@ export interface Visit {
   readonly port: number;
   /**
    * The address that clients outside the cluster use, and its port: those of the load balancer, or of a node.
-   * `via`: the node that the computer has a route through. `from`: the name of a node that connects in the computer's place.
+   * `via`: the node that the computer has a route through. `from`: the name of a node that connects in the computer's
+   * place.
    */
   readonly to: { readonly address: string; readonly port: number; readonly via?: string; readonly from?: string };
 }
@@ -69,7 +70,9 @@ export function withService(store: StoreObserver, visit: AnyVisit): AnyVisit {
 }
 
 function targetOf(visit: AnyVisit): PacketTarget {
-  return 'service' in visit ? { kind: 'Service', name: visit.service } : { kind: 'host', name: `${visit.to.address}:${visit.to.port}` };
+  return 'service' in visit
+    ? { kind: 'Service', name: visit.service }
+    : { kind: 'host', name: `${visit.to.address}:${visit.to.port}` };
 }
 
 export function openVisit(sim: Sim, ctx: Context, visit: AnyVisit, handlers: SessionHandlers): Stream {
@@ -119,7 +122,12 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
 }
 
 /** The computer reaches the sites of the simulated internet without passing the cluster. */
-function* visitSite(sim: Sim, { machines }: NetworkSources, exchange: SessionExchange, { address, port }: Visit['to']): Task<void> {
+function* visitSite(
+  sim: Sim,
+  { machines }: NetworkSources,
+  exchange: SessionExchange,
+  { address, port }: Visit['to'],
+): Task<void> {
   const site = yield* awaken(machines.internet, address, port);
   const opened = site.open(port, { from: `${machines.laptop.address}:${site.nextPort()}`, to: `${address}:${port}` });
   if (opened.ok) return yield* converse(sim, exchange, opened.value);
@@ -143,7 +151,11 @@ export function* openDelivered(
   request: RequestWatch,
 ): Task<Attempt<Connection>> {
   const server = yield* awaken(machine, packet.destination, packet.destinationPort);
-  const opened = server.open(packet.destinationPort, { from: `${packet.source}:${packet.sourcePort}`, to: `${address}:${port}`, request });
+  const opened = server.open(packet.destinationPort, {
+    from: `${packet.source}:${packet.sourcePort}`,
+    to: `${address}:${port}`,
+    request,
+  });
   if (!opened.ok) request.unaccepted();
   return opened;
 }

@@ -12,7 +12,12 @@ import { flowOf } from './observe-flow.ts';
 const OPTIONS = { addons: false };
 const OLD = '{apiVersion: apps/v1beta2, kind: Deployment, metadata: {name: old}}';
 const settings = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
-const files = { 'shop/a.yaml': settings('a'), 'shop/b.yaml': settings('b'), 'old.yaml': OLD, 'mixed.yaml': `${settings('c')}---\n${OLD}` };
+const files = {
+  'shop/a.yaml': settings('a'),
+  'shop/b.yaml': settings('b'),
+  'old.yaml': OLD,
+  'mixed.yaml': `${settings('c')}---\n${OLD}`,
+};
 
 let cluster: Cluster;
 let shell: ScriptRunner;
@@ -95,7 +100,10 @@ describe('in one cluster', { shuffle: false }, () => {
     const path = '/api/v1/namespaces/default/configmaps';
     const added = addedBy(() => {
       for (const [index, own] of [headers, { 'kubelab-action': '' }, headers].entries())
-        cluster.apply({ type: 'api', request: { method: 'POST', path, headers: own, body: { metadata: { name: `${name}-${index}` } } } });
+        cluster.apply({
+          type: 'api',
+          request: { method: 'POST', path, headers: own, body: { metadata: { name: `${name}-${index}` } } },
+        });
     });
     expect(added.map((action) => action.title)).toEqual([`create ConfigMap ${name}-1`, title]);
   });
@@ -127,5 +135,9 @@ test('a write that the API server refuses is marked, and an accepted one is not'
   const own = createCluster(OPTIONS);
   bootToIdle(own);
   new ScriptRunner(own, { files }).run('for name in fine fine Bad_Name; do kubectl create configmap $name; done');
-  expect(own.actions(10).flatMap(({ kind, isRefused = false }) => (kind === 'change' ? isRefused : []))).toEqual([true, true, false]);
+  expect(own.actions(10).flatMap(({ kind, isRefused = false }) => (kind === 'change' ? isRefused : []))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });

@@ -49,7 +49,9 @@ export function actionName(sources: Sources, entry: ListedEpisode): string | und
   if (mark === undefined) return episodeTitle(first, store.catalog);
   const verb = verbOf(mark) || first.verb;
   const name =
-    mark.subject === undefined ? nameByObjects(verb, first, namedObjects(sources, entry), store.catalog) : `${verb} ${mark.subject}`;
+    mark.subject === undefined
+      ? nameByObjects(verb, first, namedObjects(sources, entry), store.catalog)
+      : `${verb} ${mark.subject}`;
   const isDryRun = verb !== 'diff' && roots.every((each) => kernel.trace.get(each)?.verb === 'dry-run');
   return isDryRun ? `${name} (dry run)` : name;
 }
@@ -62,7 +64,12 @@ export function typedName(mark: ActionMark): string {
 /** `curl orders`. A host that only a pod knows may come from a Secret, so it is left out. */
 export function requestLabel({ client, first: { walk, http, request } }: RequestRecord): string {
   const program = /^(?:curl|wget)\b/i.exec(http?.agent ?? '')?.[0].toLowerCase();
-  const verbs = { order: 'request', traffic: 'request', computer: program ?? 'open', command: client.command?.split(' ')[0] ?? 'request' };
+  const verbs = {
+    order: 'request',
+    traffic: 'request',
+    computer: program ?? 'open',
+    command: client.command?.split(' ')[0] ?? 'request',
+  };
   const host = client.kind === 'command' ? '' : (http?.host.replace(/:\d+$/, '') ?? '');
   const service = (walk.chain?.service ?? request.service).replace(/^.*\/|:.*$/g, '');
   return `${verbs[client.kind]} ${/^[a-z]/.test(host) && !host.includes('localhost') ? host : service}`.trim();
@@ -74,7 +81,8 @@ function verbOf({ command }: ActionMark): string {
 
 function nameByObjects(verb: string, { object: asked }: SpanRow, objects: readonly string[], catalog: Catalog): string {
   const [first, ...others] = objects;
-  if (first === undefined) return /^(?:get|describe|delete)$/.test(verb) ? `${verb} ${targetOf(asked, catalog).plural}`.trim() : verb;
+  if (first === undefined)
+    return /^(?:get|describe|delete)$/.test(verb) ? `${verb} ${targetOf(asked, catalog).plural}`.trim() : verb;
   const { plural, name } = targetOf(first, catalog);
   if (OF_ONE_OBJECT.test(verb) || verb === 'create token') return `${verb} ${name}`;
   const more = others.length === 0 ? '' : ` and ${others.length} more`;

@@ -1,4 +1,5 @@
-// A cheap check whether a cluster has started, for loops that ask after every event. `Cluster.boot()` costs more than an event.
+// A cheap check whether a cluster has started, for loops that ask after every event. `Cluster.boot()` costs more than
+// an event.
 import type { Cluster } from '../cluster-types.ts';
 import { waitsForNode } from './observe-boot.ts';
 
@@ -17,12 +18,16 @@ export function bootLimitUs(cluster: Cluster): number {
   return Math.max(MIN_LIMIT_US, cluster.parts.machines.nodes.length * LIMIT_PER_NODE_US);
 }
 
-/** Returns a function that is true once every boot step is done. It checks after some calls, and every 100 virtual milliseconds. */
+/**
+ * Returns a function that is true once every boot step is done. It checks after some calls, and every 100 virtual
+ * milliseconds.
+ */
 export function createBootCheck(cluster: Cluster): () => boolean {
   let callsLeft = 0;
   let checkedUs = 0;
   let callsBetween = 0;
-  // The parts that the last `boot()` found unfinished. While one of these nodes still waits, another `boot()` is needless.
+  // The parts that the last `boot()` found unfinished. While one of these nodes still waits, another `boot()` is
+  // needless.
   let unfinished: string[] = [];
   return () => {
     if (callsLeft-- > 0 && cluster.nowUs - checkedUs < US_BETWEEN_CHECKS) return false;

@@ -18,14 +18,20 @@ export function namedBox(cluster: Cluster, address: BoxAddress, timeUs: number |
   return { ...address, name: found?.name ?? own.name };
 }
 
-/** Among the pods of the current template, a broken one comes first, then one that is not ready, then one with restarts, then the newest. */
+/**
+ * Among the pods of the current template, a broken one comes first, then one that is not ready, then one with restarts,
+ * then the newest.
+ */
 function tellingPod(cluster: Cluster, workload: string, timeUs: number | undefined): string | undefined {
   const stored = new Map(cluster.parts.store.listAt<Pod>('pods', timeUs).map((pod) => [pod.metadata.uid, pod]));
   const owner = cluster.parts.store.objectAt(workload, timeUs)?.metadata.uid;
   const ranked = cluster.picture(timeUs).pods.flatMap((row) => {
     const pod = stored.get(row.uid);
-    if (pod === undefined || owner === undefined || (row.workload !== workload && controllerOf(pod)?.uid !== owner)) return [];
-    const merits = [!row.terminating, row.version !== 'old', row.health === 'broken', !row.ready, row.restarts > 0].map(Number).join('');
+    if (pod === undefined || owner === undefined || (row.workload !== workload && controllerOf(pod)?.uid !== owner))
+      return [];
+    const merits = [!row.terminating, row.version !== 'old', row.health === 'broken', !row.ready, row.restarts > 0]
+      .map(Number)
+      .join('');
     return [{ name: keyOf(pod), rank: `${merits} ${pod.metadata.creationTimestamp} ${row.name}` }];
   });
   return ranked.sort((a, b) => (a.rank < b.rank ? 1 : -1))[0]?.name;

@@ -33,10 +33,17 @@ export interface ChosenFlow {
 }
 
 export function chosenFlow(cluster: Cluster, { root, isList, stillOf }: FlowChoice): ChosenFlow {
-  if (cluster.faults.hidesCauses) throw new Error('drills and mock exams have no "kubelab flow", because it would show the causes');
+  if (cluster.faults.hidesCauses)
+    throw new Error('drills and mock exams have no "kubelab flow", because it would show the causes');
   const actions = cluster.actions(MAX_LISTED);
-  const answer = { actions, nowUs: cluster.nowUs, isBusy: !cluster.idle, missesRead: missesRead(cluster, latestAction(actions)) };
-  const action = root === undefined ? latestAction(actions) : cluster.actions(Infinity).find((each) => each.root === root);
+  const answer = {
+    actions,
+    nowUs: cluster.nowUs,
+    isBusy: !cluster.idle,
+    missesRead: missesRead(cluster, latestAction(actions)),
+  };
+  const action =
+    root === undefined ? latestAction(actions) : cluster.actions(Infinity).find((each) => each.root === root);
   if (action === undefined || isList === true) return answer;
   const flow = flowOf(cluster, action.root, { hasEnded: true });
   const step = stillOf === 0 ? mainStep(flow) : flow.steps.find(({ number }) => number === stillOf);
@@ -44,12 +51,18 @@ export function chosenFlow(cluster: Cluster, { root, isList, stillOf }: FlowChoi
   return { ...answer, chosen: { action, flow, ...(still && { still }) } };
 }
 
-/** The first failure, or else the last step with a special subject, or else the end. Almost any action on pods has a rollout as its subject. */
+/**
+ * The first failure, or else the last step with a special subject, or else the end. Almost any action on pods has a
+ * rollout as its subject.
+ */
 function mainStep({ steps }: Flow): FlowStep | undefined {
   const failed = steps.find(({ isFailed }) => isFailed);
   return failed ?? steps.findLast(({ subject }) => subject !== undefined && subject.kind !== 'rollout') ?? steps.at(-1);
 }
 
 function missesRead({ pausedRead, inputs }: Cluster, latest: ActionRow | undefined): boolean {
-  return pausedRead !== undefined && (latest === undefined || latest.startUs < pausedRead.atUs || inputs.length === pausedRead.inputs);
+  return (
+    pausedRead !== undefined &&
+    (latest === undefined || latest.startUs < pausedRead.atUs || inputs.length === pausedRead.inputs)
+  );
 }

@@ -11,5 +11,9 @@ test('the past shows that a kubelet was down, although no fault had stopped it',
     cluster.runUntil(cluster.nowUs + 1_000_000);
     return cluster.nowUs - 1;
   });
-  expect(instants.map((atUs) => cluster.picture(atUs).components.find(({ name }) => name === kubelet)?.up)).toEqual([true, false, true]);
+  expect(instants.map((atUs) => cluster.picture(atUs).components.find(({ name }) => name === kubelet)?.up)).toEqual([
+    true,
+    false,
+    true,
+  ]);
 });

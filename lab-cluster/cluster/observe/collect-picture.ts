@@ -1,4 +1,5 @@
-// Collects the data of the picture at an instant: the objects, etcd's log, and which processes ran. Watches are always the present ones.
+// Collects the data of the picture at an instant: the objects, etcd's log, and which processes ran. Watches are always
+// the present ones.
 import type { CronJob } from '../../api/batch/cron-job/types.ts';
 import type { Job } from '../../api/batch/job/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
@@ -24,7 +25,9 @@ import { processVersion } from './versions.ts';
 import { shownPod } from './shown-rows.ts';
 
 /** Manager process → its controllers, and the kinds that each of them watches. */
-export type WatchedControllers = Readonly<Record<string, readonly { readonly name: string; readonly watches: readonly string[] }[]>>;
+export type WatchedControllers = Readonly<
+  Record<string, readonly { readonly name: string; readonly watches: readonly string[] }[]>
+>;
 
 export interface PictureSources {
   readonly kernel: Kernel;
@@ -68,11 +71,13 @@ export class PictureMaker {
   }
 
   /**
-   * Whether a process, or an instance of it that stands by, ran at an instant (undefined: now). Undefined if the cluster has no such
-   * process.
+   * Whether a process, or an instance of it that stands by, ran at an instant (undefined: now). Undefined if the
+   * cluster has no such process.
    */
   isUp(process: string, timeUs: Micros | undefined): boolean | undefined {
-    const instances = this.#sources.kernel.processes().filter(({ name }) => name === process || name.startsWith(`${process}/`));
+    const instances = this.#sources.kernel
+      .processes()
+      .filter(({ name }) => name === process || name.startsWith(`${process}/`));
     if (instances.length === 0) return undefined;
     return instances.some(({ name, up }) => (timeUs === undefined ? up : this.#lifeAt(name, timeUs).up));
   }
@@ -89,7 +94,9 @@ export class PictureMaker {
       revision,
       timeUs: timeUs ?? kernel.nowUs,
       components,
-      ...(timeUs === undefined ? etcdNow(this.#sources, revision) : etcdAt(this.#sources, timeUs, (atUs) => observer.revisionAt(atUs))),
+      ...(timeUs === undefined
+        ? etcdNow(this.#sources, revision)
+        : etcdAt(this.#sources, timeUs, (atUs) => observer.revisionAt(atUs))),
       namespaces: observer.listAt('namespaces', timeUs),
       nodes: observer.listAt<KubeNode>('nodes', timeUs),
       pods,
@@ -107,10 +114,14 @@ export class PictureMaker {
     return painted;
   }
 
-  /** The rows of pods and loops, and the objects of those pods. They depend only on the revision, so the last picture often has them. */
+  /**
+   * The rows of pods and loops, and the objects of those pods. They depend only on the revision, so the last picture
+   * often has them.
+   */
   workloadsAt(timeUs: Micros | undefined): PictureOfPods {
     const { observer } = this.#sources;
-    const isKept = this.#last?.generation === observer.generation && this.#last.picture.revision === observer.revisionAt(timeUs);
+    const isKept =
+      this.#last?.generation === observer.generation && this.#last.picture.revision === observer.revisionAt(timeUs);
     if (!isKept) this.at(timeUs);
     return this.#last as PictureOfPods;
   }
@@ -119,7 +130,9 @@ export class PictureMaker {
     const { kernel, controllers } = this.#sources;
     const watches = openWatches(kernel);
     // A process in a container is absent while its container waits for a restart. The pod shows why.
-    const shown = kernel.processes().filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
+    const shown = kernel
+      .processes()
+      .filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
     return shown.map(({ name, machine, up, restarts, isSupervised, changesUs }) => {
       const past = timeUs === undefined ? { up, restarts } : this.#lifeAt(name, timeUs);
       return {
@@ -127,7 +140,8 @@ export class PictureMaker {
         host: machine.name,
         ...past,
         // Not only faults start and stop a daemon: systemctl and kubeadm do too.
-        ...(timeUs !== undefined && !isSupervised && { up: changesUs.filter((atUs) => atUs > timeUs).length % 2 === 0 ? up : !up }),
+        ...(timeUs !== undefined &&
+          !isSupervised && { up: changesUs.filter((atUs) => atUs > timeUs).length % 2 === 0 ? up : !up }),
         watches: watches.get(name) ?? [],
         controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
       };

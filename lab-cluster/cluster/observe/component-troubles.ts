@@ -1,4 +1,5 @@
-// Finds on the machines why a static pod of the control plane is down or useless. Its status cannot say that while the API server is down.
+// Finds on the machines why a static pod of the control plane is down or useless. Its status cannot say that while the
+// API server is down.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -29,13 +30,19 @@ export function componentTroubles(kernel: Kernel, systemPods: readonly Pod[]): r
   });
 }
 
-function containerProblem(kernel: Kernel, machine: Machine, component: string): Pick<ComponentTrouble, 'state' | 'problem'> | undefined {
+function containerProblem(
+  kernel: Kernel,
+  machine: Machine,
+  component: string,
+): Pick<ComponentTrouble, 'state' | 'problem'> | undefined {
   const { containers, sandboxes } = containerTable(machine);
   const all = [...containers.values()];
   const sandbox = [...sandboxes.values()].findLast(({ config }) => config.podName === `${component}-${machine.name}`);
   const last = all.findLast(({ sandboxId }) => sandboxId === sandbox?.id);
   if (last?.reason === 'StartError') return { state: 'does not start', problem: startErrorOf(last.message) };
-  const isSettled = all.some(({ state, startedAtUs }) => state === 'running' && kernel.nowUs > startedAtUs + SETTLED_US);
+  const isSettled = all.some(
+    ({ state, startedAtUs }) => state === 'running' && kernel.nowUs > startedAtUs + SETTLED_US,
+  );
   if (last !== undefined || !isSettled) return undefined;
   const problem =
     sandbox === undefined

@@ -28,18 +28,32 @@ export function optionNotesOf(kernel: Kernel, pod: Pod, name: string): readonly 
   return [...new Set(gaps.flatMap((gap) => (gap.type === 'options' ? [`${gap.text.trim()}\n`] : [])))];
 }
 
-function recordedRun(kernel: Kernel, pod: Pod, name: string, containerId: string | undefined): ContainerEvidence | undefined {
+function recordedRun(
+  kernel: Kernel,
+  pod: Pod,
+  name: string,
+  containerId: string | undefined,
+): ContainerEvidence | undefined {
   const found = locate(kernel, pod, containerId);
-  const run = findInPod(kernel, pod.metadata.uid, 'run', ({ container }) => containerId?.endsWith(`//${container.id}`) === true);
+  const run = findInPod(
+    kernel,
+    pod.metadata.uid,
+    'run',
+    ({ container }) => containerId?.endsWith(`//${container.id}`) === true,
+  );
   const record = found?.record ?? run?.container;
   if (record === undefined) return undefined;
-  const ofProcesses = found === undefined ? run?.unsimulated : containerTable(found.machine).logs.get(record.id)?.unsimulated;
+  const ofProcesses =
+    found === undefined ? run?.unsimulated : containerTable(found.machine).logs.get(record.id)?.unsimulated;
   // Beside a described program, only probes and the user's commands run processes.
   const gaps: readonly StartGap[] = record.isProcess ? [...record.gaps, ...(ofProcesses ?? [])] : record.gaps;
   return { name, isProcess: record.isProcess, gaps, isFromBeforeReload: false };
 }
 
-/** A container that had ended doesn't start again after a reload. So the runtime's choice is repeated here, from the same spec. */
+/**
+ * A container that had ended doesn't start again after a reload. So the runtime's choice is repeated here, from the
+ * same spec.
+ */
 function runBeforeReload(pod: Pod, name: string, images: ImageCatalogue): readonly ContainerEvidence[] {
   const container = containerNamed(pod, name);
   const found = images.find(container?.image ?? '');
@@ -48,5 +62,12 @@ function runBeforeReload(pod: Pod, name: string, images: ImageCatalogue): readon
   const env = new Map(container.env?.map((variable) => [variable.name, variable.value ?? '']));
   const config = withImageSettings(found.definition, containerConfig(pod, { container, init }, env, 0));
   const entry = plannedEntry(found.definition, config);
-  return [{ name, isProcess: entry.program === undefined, gaps: startGapsOf(found.definition, config, entry), isFromBeforeReload: true }];
+  return [
+    {
+      name,
+      isProcess: entry.program === undefined,
+      gaps: startGapsOf(found.definition, config, entry),
+      isFromBeforeReload: true,
+    },
+  ];
 }

@@ -42,9 +42,13 @@ test.each([
       [linux.securityLabel, memory?.limit ?? 'max', `${quota} 100000`, linux.cpuWeight].join('\n'),
     );
   }
-  expect(onNode(`cat ${outer}/cgroup /sys/fs/cgroup${linux.cgroup}/memory.current`)).toBe(`0::${linux.cgroup}\n${memory?.used}`);
+  expect(onNode(`cat ${outer}/cgroup /sys/fs/cgroup${linux.cgroup}/memory.current`)).toBe(
+    `0::${linux.cgroup}\n${memory?.used}`,
+  );
   for (const [name, owner] of Object.entries(linux.namespaces)) {
-    const [ofProcess, ofPause, ofNode] = [outer, pause, '/proc/1'].map((folder) => onNode(`readlink ${folder}/ns/${name}`));
+    const [ofProcess, ofPause, ofNode] = [outer, pause, '/proc/1'].map((folder) =>
+      onNode(`readlink ${folder}/ns/${name}`),
+    );
     expect(inside(`readlink ${own}/ns/${name}`)).toBe(ofProcess);
     expect(ofProcess === ofNode ? 'node' : ofProcess === ofPause ? 'pod' : 'container', name).toBe(owner);
   }
@@ -52,8 +56,10 @@ test.each([
     `pause\n${box.pause?.nodePid}`,
   );
   expect(/^ +1 .*init\n[^]*kubelet/m.test(inside('ps'))).toBe(linux.namespaces.pid === 'node');
-  if (linux.namespaces.pid === 'pod') expect(inside('readlink /proc/1/ns/mnt')).toBe(onNode(`readlink ${pause}/ns/mnt`));
-  const inspected = (verb: string, list: string): unknown => JSON.parse(onNode(`crictl ${verb} ${onNode(`crictl ${list} --name app -q`)}`));
+  if (linux.namespaces.pid === 'pod')
+    expect(inside('readlink /proc/1/ns/mnt')).toBe(onNode(`readlink ${pause}/ns/mnt`));
+  const inspected = (verb: string, list: string): unknown =>
+    JSON.parse(onNode(`crictl ${verb} ${onNode(`crictl ${list} --name app -q`)}`));
   const cgroupsPath = linux.cgroup.replace(/^.*\/(.*)\/(.*)-(\w+)\.scope$/, '$1:$2:$3');
   expect(inspected('inspect', 'ps')).toMatchObject({
     info: { pid: linux.nodePid, runtimeSpec: { linux: { cgroupsPath } } },

@@ -7,7 +7,10 @@ import { containerIsolation } from '../../components/node/runtime/isolation/cont
 import type { RunRecord } from '../../components/node/runtime/run-types.ts';
 import { type PodFacts, reportedResources } from '../../explain/boxes/pod/pod-facts.ts';
 
-export function firstProcessOf(pod: Pod, { container, sandbox, product, pid, nodePid }: RunRecord): ReturnType<PodFacts['processOf']> {
+export function firstProcessOf(
+  pod: Pod,
+  { container, sandbox, product, pid, nodePid }: RunRecord,
+): ReturnType<PodFacts['processOf']> {
   const { id, name, config, definition: image, argv } = container;
   // A resize changes the weight.
   const resources = reportedResources(pod, name);

@@ -1,4 +1,5 @@
-// Places the problems of the verdicts in the Application picture, and adds a cross to each call that a policy or a closed port stops.
+// Places the problems of the verdicts in the Application picture, and adds a cross to each call that a policy or a
+// closed port stops.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ObservedName } from '../../base/causes/catalogue.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -45,12 +46,16 @@ export function diagramProblems(sources: ProblemSources, timeUs: Micros | undefi
   const counted = new Set<Mistake | Failure>();
   const problems = placed.flatMap(({ row: { follows, cause }, found }): (Mistake | Failure)[] => {
     const isDropped = chainOf(cause).some(({ name }) => name === 'policy-drops-request');
-    const drop = isDropped ? dropped.problems.find(({ object, other }) => [object, other].includes(found.object)) : undefined;
+    const drop = isDropped
+      ? dropped.problems.find(({ object, other }) => [object, other].includes(found.object))
+      : undefined;
     if (follows === undefined) counted.add(found.name === OBSERVED ? (drop ?? found) : found);
     if (found.name !== OBSERVED) return [found];
     if (follows === undefined) return [drop === undefined ? found : { ...found, cause: drop }];
     // The lines show already what a Service or a route leads to.
-    return workloadOf(found.object) !== undefined && roots.has(follows) ? [{ ...found, cause: roots.get(follows) }] : [];
+    return workloadOf(found.object) !== undefined && roots.has(follows)
+      ? [{ ...found, cause: roots.get(follows) }]
+      : [];
   });
   const all = [...new Set([...problems, ...dropped.problems, ...refusingPorts(sources)])];
   return { ...dropped, problems: all, uncounted: new Set(all.filter((each) => !counted.has(each))) };
@@ -60,7 +65,9 @@ export function diagramProblems(sources: ProblemSources, timeUs: Micros | undefi
 function refusingPorts({ sketch, earlier }: ProblemSources): readonly Mistake[] {
   const { application } = sketch;
   const isUndeclared = ({ name }: Mistake | Failure): boolean => name === 'port-not-declared';
-  const called = application.around.calls.flatMap(({ to, hasFailed }) => (hasFailed ? application.around.named(to) : []));
+  const called = application.around.calls.flatMap(({ to, hasFailed }) =>
+    hasFailed ? application.around.named(to) : [],
+  );
   const known = earlier.filter(isUndeclared).flatMap(({ object }) => sketch.objects.get(sketch.keyOf(object)) ?? []);
   return [...new Set([...called, ...known])].flatMap((service) => application.mistakesOf(service).filter(isUndeclared));
 }
@@ -71,7 +78,9 @@ function ofRow(row: ProblemRow, sketch: Sketch): Mistake | Failure | undefined {
   if (object === undefined || object.kind === 'Node') return undefined;
   const mistakes = sketch.application.mistakesOf(object);
   const { path, state, because, repair, cause, note } = row;
-  const mistake = mistakes.find((each) => problemKey({ ...row, mistake: each.name, path: each.path }) === problemKey(row));
+  const mistake = mistakes.find(
+    (each) => problemKey({ ...row, mistake: each.name, path: each.path }) === problemKey(row),
+  );
   if (mistake !== undefined && row.since?.isOtherSide) return { ...mistake, repair: reworded(mistake.repair, repair) };
   if (mistake !== undefined || note === undefined) return mistake;
   // A mistake about the same value may know what was meant.
@@ -91,15 +100,19 @@ function ofRow(row: ProblemRow, sketch: Sketch): Mistake | Failure | undefined {
 /** Policies arrive one after the other, so a dropped call counts when it has lasted, as a broken link does. */
 function droppedCalls({ parts, sketch, earlier }: ProblemSources, timeUs: Micros | undefined): FoundProblems {
   if (sketch.application.around.ofKind('NetworkPolicy').length === 0) return { problems: [], dependsOnTime: false };
-  const isDrop = ({ name }: Mistake | Failure): boolean => name === 'policy-blocks-call' || name === 'egress-blocks-dns';
-  const idOf = ({ name, object, other }: Mistake | Failure): string => `${name} ${object.metadata.uid} ${other?.metadata.uid}`;
+  const isDrop = ({ name }: Mistake | Failure): boolean =>
+    name === 'policy-blocks-call' || name === 'egress-blocks-dns';
+  const idOf = ({ name, object, other }: Mistake | Failure): string =>
+    `${name} ${object.metadata.uid} ${other?.metadata.uid}`;
   const cardOf = (object: KubeObject): string => sketch.cardOf(sketch.keyOf(object)) ?? '';
   // A call that is too doubtful for a line gets no cross.
   const isDrawn = ({ name, object, other }: Mistake): boolean =>
     name !== 'policy-blocks-call' || other === undefined || sketch.lines.has(lineKey(cardOf(object), cardOf(other)));
   const all = [...sketch.objects.values()]
     .filter((object) => sketch.cards.has(sketch.keyOf(object)) || object.kind === 'NetworkPolicy')
-    .flatMap((object) => sketch.application.mistakesOf(object).filter((mistake) => isDrop(mistake) && isDrawn(mistake)));
+    .flatMap((object) =>
+      sketch.application.mistakesOf(object).filter((mistake) => isDrop(mistake) && isDrawn(mistake)),
+    );
   const lasting = new Set(earlier.filter(isDrop).map(idOf));
   const earlierUs = Math.max(0, (timeUs ?? parts.kernel.nowUs) - SETTLE_US);
   const problems = all.filter((mistake) => {

@@ -37,7 +37,8 @@ export function listKeys(machines: Machines, prefix: string, limit: number): Key
   const range = stateOf(machines.etcd)?.store.range(prefix, prefix + LAST_KEY);
   const rows = new Map<string, { count?: number; revision: number }>();
   for (const { key, modRevision } of range?.ok === true ? range.value.items : []) {
-    // A slash at the start of a name belongs to it, so the root has the folder `/registry/`. A key that ends with one is no folder.
+    // A slash at the start of a name belongs to it, so the root has the folder `/registry/`. A key that ends with one
+    // is no folder.
     const end = key.indexOf('/', prefix.length + 1) + 1;
     const isFolder = end > 0 && end < key.length;
     const id = isFolder ? `folder ${key.slice(0, end)}` : `key ${key}`;
@@ -46,7 +47,11 @@ export function listKeys(machines: Machines, prefix: string, limit: number): Key
   }
   const shown = [...rows].slice(0, limit).map(([id, facts]): KeyRow => {
     const path = id.slice(id.indexOf(' ') + 1);
-    return { ...facts, path, name: printable(loadEtcdApi().keyBytes(path).slice(loadEtcdApi().keyBytes(prefix).length) || '/') };
+    return {
+      ...facts,
+      path,
+      name: printable(loadEtcdApi().keyBytes(path).slice(loadEtcdApi().keyBytes(prefix).length) || '/'),
+    };
   });
   return { rows: shown, more: rows.size - shown.length };
 }
@@ -59,7 +64,9 @@ export function describeKey(machines: Machines, key: string): string {
   const version = state?.store.get(key);
   if (state === undefined || version === undefined) return `${name}# etcd does not have this key now.\n`;
   const bytes = valueBytes(version.value);
-  const all = state.store.history(key).filter((each) => !isDeletion(each) && each.createRevision === version.createRevision);
+  const all = state.store
+    .history(key)
+    .filter((each) => !isDeletion(each) && each.createRevision === version.createRevision);
   const kept = `${all.length > MAX_REVISIONS ? `the newest ${MAX_REVISIONS}` : 'all'} that compaction has left`;
   return [
     name,
@@ -92,15 +99,25 @@ function valueLines(version: KeyValue, bytes: string): string {
       return `encoding: encrypted  # begins with ${printable(seal.prefix)} and is decrypted below. etcd itself cannot do that\n${yamlText({ value: object })}`;
     return `encoding: ${bytes.startsWith('k8s\0') ? 'protobuf' : 'json'}  # decoded below\n${yamlText({ value: object })}`;
   }
-  const note = version.key.startsWith(REGISTRY) ? '# This is not a valid object for this key, so the API server ignores it.\n' : '';
+  const note = version.key.startsWith(REGISTRY)
+    ? '# This is not a valid object for this key, so the API server ignores it.\n'
+    : '';
   const isText = toBytes(toText(bytes)) === bytes && !/[\0-\x08\x0b-\x1f\x7f]/.test(bytes);
-  return note + yamlText(isText ? { encoding: 'text', value: toText(bytes) } : { encoding: 'base64', value: base64Of(toByteArray(bytes)) });
+  return (
+    note +
+    yamlText(
+      isText ? { encoding: 'text', value: toText(bytes) } : { encoding: 'base64', value: base64Of(toByteArray(bytes)) },
+    )
+  );
 }
 
 /** Bytes that are no text become `\xff`. */
 function printable(bytes: string): string {
   const start = bytes.slice(0, MAX_NAME_LENGTH);
   const escape = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
-  const text = toBytes(toText(start)) === start ? toText(start).replace(/[\0-\x1f\x7f]/g, escape) : start.replace(/[^ -~]/g, escape);
+  const text =
+    toBytes(toText(start)) === start
+      ? toText(start).replace(/[\0-\x1f\x7f]/g, escape)
+      : start.replace(/[^ -~]/g, escape);
   return bytes.length > start.length ? `${text}…` : text;
 }

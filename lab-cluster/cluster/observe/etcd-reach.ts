@@ -2,7 +2,10 @@
 import { dataOf, runningNode } from '../../components/etcd/data.ts';
 import type { NetworkSources } from '../wiring/cluster-network.ts';
 
-export function acceptsClients({ kernel, machines }: Pick<NetworkSources, 'kernel' | 'machines'>, member: string): boolean {
+export function acceptsClients(
+  { kernel, machines }: Pick<NetworkSources, 'kernel' | 'machines'>,
+  member: string,
+): boolean {
   const process = kernel.processes().find(({ name }) => name === member);
   if (process === undefined || process.isPaused) return false;
   const data = dataOf(process.machine);

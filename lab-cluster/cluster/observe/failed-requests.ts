@@ -1,4 +1,5 @@
-// Finds the failed requests to and from each object that are still current at an instant. It reads the log once for all objects.
+// Finds the failed requests to and from each object that are still current at an instant. It reads the log once for all
+// objects.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
@@ -55,7 +56,10 @@ class FailedRequests {
     this.#timeUs = timeUs;
     this.#ends = new RequestEnds(store, timeUs);
     const failures = currentFailures(requests.endedBy(timeUs ?? kernel.nowUs, LOOK_BACK_REQUESTS));
-    const dated = failures.map((failure) => ({ ...failure, dateMs: kernel.calendar.dateUs(failure.request.startUs) / 1000 }));
+    const dated = failures.map((failure) => ({
+      ...failure,
+      dateMs: kernel.calendar.dateUs(failure.request.startUs) / 1000,
+    }));
     this.#byObject = grouped(dated, ({ request }) => this.#objectsAtEnds(request));
   }
 
@@ -64,7 +68,8 @@ class FailedRequests {
     const key = `${object.kind}/${keyOf(object)}`;
     const failures = this.#byObject.get(key);
     if (failures === undefined) return [];
-    const isCurrent = ({ request }: FailedRequest): boolean => !this.#hasSenderChanged(request, object) && !this.#isOutdated(request);
+    const isCurrent = ({ request }: FailedRequest): boolean =>
+      !this.#hasSenderChanged(request, object) && !this.#isOutdated(request);
     return slot(this.#current, `${key} ${object.metadata.uid}`, () => failures.filter(isCurrent));
   }
 
@@ -86,7 +91,10 @@ class FailedRequests {
     const sinceUs = loss !== undefined && lacksEndpoints(loss) ? Math.max(0, startUs - PROXY_LAG_US) : startUs;
     return (
       (pod !== '' && this.#hasPodChanged(pod, startUs)) ||
-      services.some((key) => key !== undefined && (this.#hasChanged(`services/${key}`, startUs) || this.#hasNewEndpoints(key, sinceUs))) ||
+      services.some(
+        (key) =>
+          key !== undefined && (this.#hasChanged(`services/${key}`, startUs) || this.#hasNewEndpoints(key, sinceUs)),
+      ) ||
       (route !== undefined && this.#hasChanged(`${ROUTE_PLURALS[route.kind]}/${route.key}`, startUs)) ||
       this.#havePoliciesChanged(request) ||
       this.#hasPortOpened(request) ||
@@ -94,7 +102,9 @@ class FailedRequests {
     );
   }
 
-  /** A deleted sender still counts if it ran a user's test, or if the question is about that pod, as for a failed Job. */
+  /**
+   * A deleted sender still counts if it ran a user's test, or if the question is about that pod, as for a failed Job.
+   */
   #hasSenderChanged(request: LoggedRequest, asked?: KubeObject): boolean {
     const sender = senderOf(request);
     if (sender === undefined) return false;
@@ -105,12 +115,17 @@ class FailedRequests {
 
   #hasChanged(key: string, sinceUs: Micros): boolean {
     const { store } = this.#parts;
-    return store.objectAt(key, this.#timeUs)?.metadata.resourceVersion !== store.objectAt(key, sinceUs)?.metadata.resourceVersion;
+    return (
+      store.objectAt(key, this.#timeUs)?.metadata.resourceVersion !==
+      store.objectAt(key, sinceUs)?.metadata.resourceVersion
+    );
   }
 
   /** The status of a pod changes with each restart, so only its identity and its labels count. */
   #hasPodChanged(key: string, sinceUs: Micros): boolean {
-    const [then, now] = [sinceUs, this.#timeUs].map((timeUs) => this.#parts.store.objectAt(`pods/${key}`, timeUs)?.metadata);
+    const [then, now] = [sinceUs, this.#timeUs].map(
+      (timeUs) => this.#parts.store.objectAt(`pods/${key}`, timeUs)?.metadata,
+    );
     return now === undefined || now.uid !== then?.uid || !deepEqual(now.labels, then.labels);
   }
 
@@ -118,11 +133,16 @@ class FailedRequests {
     this.#slices ??= grouped(this.#list('endpointslices') as readonly EndpointSlice[], ({ metadata }) => [
       `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
     ]);
-    const serving = this.#slices.get(service)?.filter(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false));
+    const serving = this.#slices
+      .get(service)
+      ?.filter(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false));
     return this.#hasNewer(serving ?? [], sinceUs);
   }
 
-  /** A new policy beside the dropping ones may admit the connection, and so may a new label of a namespace at either end. */
+  /**
+   * A new policy beside the dropping ones may admit the connection, and so may a new label of a namespace at either
+   * end.
+   */
   #havePoliciesChanged(request: LoggedRequest): boolean {
     const { loss, pod, startUs } = request;
     if (loss?.type !== 'policy') return false;
@@ -130,7 +150,8 @@ class FailedRequests {
     const policies = this.#list('networkpolicies').filter(({ metadata }) => metadata.namespace === own);
     const namespaces = this.#list('namespaces').filter(({ metadata }) => ends.includes(metadata.name));
     return (
-      loss.policies.some((key) => !this.#ends.exists(`networkpolicies/${key}`)) || this.#hasNewer([...policies, ...namespaces], startUs)
+      loss.policies.some((key) => !this.#ends.exists(`networkpolicies/${key}`)) ||
+      this.#hasNewer([...policies, ...namespaces], startUs)
     );
   }
 

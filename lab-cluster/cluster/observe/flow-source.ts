@@ -23,7 +23,8 @@ export function flowSource(cluster: Cluster): FlowSource {
     endOf: (id) => kernel.trace.get(id)?.end ?? {},
     detail: (id) => kernel.trace.get(id)?.end.detail,
     *spansFrom(fromUs, ring) {
-      for (const record of kernel.trace.between(fromUs, cluster.nowUs, ring === 'background')) yield new LazyRow(record, record.end);
+      for (const record of kernel.trace.between(fromUs, cluster.nowUs, ring === 'background'))
+        yield new LazyRow(record, record.end);
     },
     application: (timeUs) => application.at(timeUs < cluster.nowUs ? timeUs : undefined),
     objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),
@@ -34,7 +35,8 @@ export function flowSource(cluster: Cluster): FlowSource {
     listAt: (plural, timeUs) => store.listAt(plural, timeUs),
     schedulerTable: explainDecision,
     nodeLoads,
-    why: (object, timeUs) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined)),
+    why: (object, timeUs) =>
+      cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined),
     isAssumed: (pod) =>
       application
         .at()

@@ -14,13 +14,25 @@ export function kubeletWaitAt(kernel: Kernel, { metadata }: Pod, timeUs: Micros)
     if (record.kind === 'exit') ended.add(name);
     if (record.kind === 'signal') return { ...since, for: 'exit', isSignalIgnored: record.isIgnored === true };
     if (record.kind === 'pull' && (record.untilUs ?? Infinity) > timeUs) return { ...since, for: 'pull' };
-    if (record.kind === 'hook' && (record.result === 'running' || atUs + record.tookUs > timeUs)) return { ...since, for: record.hook };
+    if (record.kind === 'hook' && (record.result === 'running' || atUs + record.tookUs > timeUs))
+      return { ...since, for: record.hook };
   }
   return undefined;
 }
 
 /** The output of a probe whose newest result is a failure. The kubelet leaves out events when a pod has had many. */
-export function probeFailureAt(kernel: Kernel, { metadata }: Pod, name: string, probe: ProbeKind, timeUs: Micros): string | undefined {
-  const newest = findInPod(kernel, metadata.uid, 'probe', (each) => each.name === name && each.probe === probe && each.atUs <= timeUs);
+export function probeFailureAt(
+  kernel: Kernel,
+  { metadata }: Pod,
+  name: string,
+  probe: ProbeKind,
+  timeUs: Micros,
+): string | undefined {
+  const newest = findInPod(
+    kernel,
+    metadata.uid,
+    'probe',
+    (each) => each.name === name && each.probe === probe && each.atUs <= timeUs,
+  );
   return newest?.result === 'failed' ? (newest.outputs.at(-1)?.value ?? '') : undefined;
 }

@@ -20,16 +20,27 @@ export class LookBook {
 
   /** Takes over looks, for example those of a preview. A workload that has a look keeps it. */
   keep(looks: Iterable<readonly [string, Look]>): void {
-    for (const [key, look] of looks) if (!this.#looks.has(key) && this.#looks.size < MAX_LOOKS) this.#looks.set(key, look);
+    for (const [key, look] of looks)
+      if (!this.#looks.has(key) && this.#looks.size < MAX_LOOKS) this.#looks.set(key, look);
   }
 
   /** `pods` are the objects of the picture's rows, in their order. The same row gives the same row again. */
-  painted(picture: ClusterPicture, pods: readonly Pod[], objectOf: (key: string) => KubeObject | undefined): ClusterPicture {
+  painted(
+    picture: ClusterPicture,
+    pods: readonly Pod[],
+    objectOf: (key: string) => KubeObject | undefined,
+  ): ClusterPicture {
     const names = picture.pods.map((row, index) => (this.#rows.has(row) ? '' : workloadName(row, pods[index] as Pod)));
     const isNew = (row: { readonly namespace: string }, name: string): boolean =>
       name !== '' && !this.#looks.has(lookKey(row.namespace, name));
-    if (picture.loops.some((row) => isNew(row, row.name)) || picture.pods.some((row, index) => isNew(row, names[index] ?? ''))) {
-      const ofPods = picture.pods.map((row, index) => ({ ...lookWishOf(pods[index] as Pod), name: workloadName(row, pods[index] as Pod) }));
+    if (
+      picture.loops.some((row) => isNew(row, row.name)) ||
+      picture.pods.some((row, index) => isNew(row, names[index] ?? ''))
+    ) {
+      const ofPods = picture.pods.map((row, index) => ({
+        ...lookWishOf(pods[index] as Pod),
+        name: workloadName(row, pods[index] as Pod),
+      }));
       const ofLoops = picture.loops.flatMap(({ key }) => objectOf(key) ?? []).map((object) => lookWishOf(object));
       this.#add([...ofPods, ...ofLoops]);
     }
@@ -50,7 +61,8 @@ export class LookBook {
 
   #withLook<Row extends { readonly namespace: string }>(row: Row, name: string): Row {
     let known = this.#rows.get(row) as Row | undefined;
-    if (known === undefined) this.#rows.set(row, (known = { ...row, look: this.#looks.get(lookKey(row.namespace, name)) }));
+    if (known === undefined)
+      this.#rows.set(row, (known = { ...row, look: this.#looks.get(lookKey(row.namespace, name)) }));
     return known;
   }
 }

@@ -5,7 +5,14 @@ import type { Machines } from '../wiring/machines.ts';
 import type { StoreObserver } from './observe-store.ts';
 
 /** Simplified: a picture of the past has the present machines. */
-export function machineRows({ controlPlanes, etcd, loadBalancer, workers, router, cloud }: Machines): readonly MachineRow[] {
+export function machineRows({
+  controlPlanes,
+  etcd,
+  loadBalancer,
+  workers,
+  router,
+  cloud,
+}: Machines): readonly MachineRow[] {
   const rows = (role: MachineRow['role'], machines: readonly Machine[]) => machines.map(({ name }) => ({ name, role }));
   const others = (machines: readonly Machine[]) => machines.filter((machine) => !controlPlanes.includes(machine));
   return [

@@ -1,9 +1,13 @@
-// Finds the spans of one node's runtime and kube-proxy. An open box asks often, so each call searches only the new part of the trace.
+// Finds the spans of one node's runtime and kube-proxy. An open box asks often, so each call searches only the new part
+// of the trace.
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros, SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
 
-const searches = new WeakMap<Kernel, { readonly node: string; readonly untilUs: Micros; readonly found: readonly SpanId[] }>();
+const searches = new WeakMap<
+  Kernel,
+  { readonly node: string; readonly untilUs: Micros; readonly found: readonly SpanId[] }
+>();
 
 /** Oldest first. */
 export function nodeSpans(kernel: Kernel, node: string): readonly SpanRecord[] {

@@ -30,7 +30,9 @@ export function listActions(parts: ClusterParts, list: EpisodeList, limit: numbe
     if (span === undefined || span.startUs < list.sinceUs) return;
     counts[kind]++;
     const named =
-      title ?? (isMetrics && mark === undefined ? metricsTitle(span) : actionName(parts, { ...known, root, roots, mark })) ?? '';
+      title ??
+      (isMetrics && mark === undefined ? metricsTitle(span) : actionName(parts, { ...known, root, roots, mark })) ??
+      '';
     rows.set(root, {
       root,
       kind,
@@ -55,7 +57,9 @@ export function listActions(parts: ClusterParts, list: EpisodeList, limit: numbe
   for (const entry of ownWork.newestFirst([list.sinceUs, ...changesUs])) add('cluster', entry.root, entry);
   // A command that sent nothing took no time, so a request at its instant came after it.
   const hasSpan = ({ root }: ActionRow): number => Number(list.unsentAt(root) === undefined);
-  return [...rows.values()].sort((one, other) => other.startUs - one.startUs || hasSpan(other) - hasSpan(one) || other.root - one.root);
+  return [...rows.values()].sort(
+    (one, other) => other.startUs - one.startUs || hasSpan(other) - hasSpan(one) || other.root - one.root,
+  );
 }
 
 /** Beside other writes, a 404 or 409 may only mean that the client made sure that an object is gone, or exists. */
@@ -78,7 +82,14 @@ function requestRows(parts: ClusterParts, list: EpisodeList): readonly ActionRow
     if (client.kind !== 'traffic') {
       const sent = shownTitle(parts.store, first).replace(/^\w/, (letter) => letter.toLowerCase());
       const result = failureKind(first) === undefined ? {} : ({ hasFailed: true } as const);
-      return { ...row, kind: 'packet', title: sent, label: requestLabel(record), ...result, ...sessionOf(parts, list, record) };
+      return {
+        ...row,
+        kind: 'packet',
+        title: sent,
+        label: requestLabel(record),
+        ...result,
+        ...sessionOf(parts, list, record),
+      };
     }
     const title = `failed request to ${client.url ?? (request.asked || request.address)}: ${request.result?.failure}`;
     return { ...row, kind: 'cluster', title, ...(times > 1 && { times }) };
@@ -103,6 +114,8 @@ function isIncidental({ verb, object, startUs }: SpanRow, store: ClusterParts['s
   // `kubectl run -i` attaches to the pod that it has just created.
   if (verb !== 'delete' && pod?.spec.containers.some(({ stdinOnce }) => stdinOnce)) return true;
   return (
-    pod?.spec.containers.some((container) => isTestCommand([...(container.command ?? []), ...(container.args ?? [])], container)) === true
+    pod?.spec.containers.some((container) =>
+      isTestCommand([...(container.command ?? []), ...(container.args ?? [])], container),
+    ) === true
   );
 }

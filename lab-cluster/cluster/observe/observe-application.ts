@@ -1,4 +1,5 @@
-// Builds the model of the stored objects, now or at an instant. It does so only when asked, so a write costs nothing more.
+// Builds the model of the stored objects, now or at an instant. It does so only when asked, so a write costs nothing
+// more.
 import { type Application, createApplication } from '../../manifests/application/application.ts';
 import type { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import type { RequestLog } from '../../components/network/request-log.ts';
@@ -46,11 +47,13 @@ export class ApplicationObserver {
     const { callsVersion } = this;
     if (timeUs !== undefined) {
       const isKept = this.#past?.generation === generation && this.#past.revision === revision;
-      if (this.#past === undefined || !isKept) this.#past = { application: this.#build(timeUs), generation, revision, callsVersion };
+      if (this.#past === undefined || !isKept)
+        this.#past = { application: this.#build(timeUs), generation, revision, callsVersion };
       return this.#past.application;
     }
     const kept = this.#present;
-    const application = kept?.callsVersion === callsVersion && this.#isCurrent(kept) ? kept.application : this.#build(undefined);
+    const application =
+      kept?.callsVersion === callsVersion && this.#isCurrent(kept) ? kept.application : this.#build(undefined);
     this.#present = { application, generation, revision, callsVersion };
     return application;
   }

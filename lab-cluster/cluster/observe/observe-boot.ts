@@ -1,4 +1,5 @@
-// Reports the progress of a starting cluster, part by part. A part is done when it does its work, not when its process runs.
+// Reports the progress of a starting cluster, part by part. A part is done when it does its work, not when its process
+// runs.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { backendsOf } from '../../components/network/api-load-balancer.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -13,7 +14,12 @@ import { hasControlPlane, hasJoined } from '../wiring/machine-roles.ts';
 
 const CLOUD_CONTROLLER = 'cloud-controller-manager';
 
-export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserver, chosen?: ChosenParts): readonly BootStep[] {
+export function bootSteps(
+  kernel: Kernel,
+  machines: Machines,
+  store: StoreObserver,
+  chosen?: ChosenParts,
+): readonly BootStep[] {
   if (!hasControlPlane(machines)) return [step('Machines', true, 'without a cluster', '')];
   const watches = openWatches(kernel);
   const isWatching = (process: string, plural: string): boolean => watches.get(process)?.includes(plural) ?? false;
@@ -25,18 +31,25 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   const controllers =
     chosen !== undefined
       ? (watches.get('kube-controller-manager') ?? []).length > 0
-      : isAnyWatching('kube-controller-manager', 'deployments') && isAnyWatching('kube-controller-manager', 'pods') && accounts;
+      : isAnyWatching('kube-controller-manager', 'deployments') &&
+        isAnyWatching('kube-controller-manager', 'pods') &&
+        accounts;
   // kube-proxy in a pod starts later, like all pods.
   const processes = kernel.processes();
   const ownProcesses = new Set(processes.filter(({ isSupervised }) => !isSupervised).map(({ name }) => name));
-  const hasProxy = (node: string): boolean => !ownProcesses.has(`kube-proxy/${node}`) || isWatching(`kube-proxy/${node}`, 'services');
+  const hasProxy = (node: string): boolean =>
+    !ownProcesses.has(`kube-proxy/${node}`) || isWatching(`kube-proxy/${node}`, 'services');
   const nodes = new Map(store.listAt<KubeNode>('nodes').map((node) => [node.metadata.name, node]));
   return [
     step('etcd', store.revision > 0, `serving, rev ${store.revision}`, 'opening its data'),
     step('API server', serving, 'serving', 'waiting for etcd'),
     ...(machines.loadBalancer === undefined ? [] : [loadBalancerStep(machines.loadBalancer)]),
-    ...(isChosen(chosen, 'kube-scheduler') ? [step('Scheduler', scheduler, 'watching', 'waiting for the API server')] : []),
-    ...(isChosen(chosen, 'kube-controller-manager') ? [step('Controllers', controllers, 'watching', 'waiting for the API server')] : []),
+    ...(isChosen(chosen, 'kube-scheduler')
+      ? [step('Scheduler', scheduler, 'watching', 'waiting for the API server')]
+      : []),
+    ...(isChosen(chosen, 'kube-controller-manager')
+      ? [step('Controllers', controllers, 'watching', 'waiting for the API server')]
+      : []),
     ...(processes.some(({ name }) => name === CLOUD_CONTROLLER)
       ? [step('Cloud controller', isWatching(CLOUD_CONTROLLER, 'services'), 'watching', 'waiting for the API server')]
       : []),
@@ -46,7 +59,9 @@ export function bootSteps(kernel: Kernel, machines: Machines, store: StoreObserv
   ];
 }
 
-/** Whether the Node object alone shows that the step of this machine is not done. It costs far less than `bootSteps`. */
+/**
+ * Whether the Node object alone shows that the step of this machine is not done. It costs far less than `bootSteps`.
+ */
 export function waitsForNode(machines: Machines, store: StoreObserver, name: string): boolean {
   const node = store.objectAt(`nodes/${name}`) as KubeNode | undefined;
   if (nodeStep(name, node, true, true).done) return false;
@@ -60,14 +75,22 @@ function hasStep(machines: Machines, machine: Machine): boolean {
 
 function loadBalancerStep(machine: Machine): BootStep {
   const healthy = backendsOf(machine).filter(({ isHealthy }) => isHealthy).length;
-  return step('Load balancer', healthy > 0, `${healthy} of ${backendsOf(machine).length} API servers ready`, 'checking the API servers');
+  return step(
+    'Load balancer',
+    healthy > 0,
+    `${healthy} of ${backendsOf(machine).length} API servers ready`,
+    'checking the API servers',
+  );
 }
 
 function nodeStep(name: string, node: KubeNode | undefined, kubelet: boolean, proxy: boolean): BootStep {
   if (node === undefined) return step(name, false, '', 'kubelet registering');
   const ready = node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
-  // Taints of other names are those of an installer, and stay. So does that of a node that was cordoned before it was saved.
-  const untainted = (node.spec?.taints ?? []).every(({ key }) => !key.startsWith('node.') || key.endsWith('/unschedulable'));
+  // Taints of other names are those of an installer, and stay. So does that of a node that was cordoned before it was
+  // saved.
+  const untainted = (node.spec?.taints ?? []).every(
+    ({ key }) => !key.startsWith('node.') || key.endsWith('/unschedulable'),
+  );
   const waitsFor = !ready
     ? 'not ready yet'
     : !untainted

@@ -22,11 +22,17 @@ function bareMachines() {
   const cluster = bootedCluster({ preset: 'bare', addons: true });
   const shell = new ScriptRunner(cluster, {});
   const type = (line: string): string => shell.run(line).output;
-  const now = (): Construction => cluster.picture().construction ?? expect.fail('the cluster is not under construction');
+  const now = (): Construction =>
+    cluster.picture().construction ?? expect.fail('the cluster is not under construction');
   /** The keys of the parts with an amber outline. */
   const amber = (): readonly string[] =>
     SIZES.map((size) => {
-      const scene = { ...size, cluster: architectureOf(drawnRows(cluster.picture())), measure: tableMeasure, nowUs: cluster.nowUs };
+      const scene = {
+        ...size,
+        cluster: architectureOf(drawnRows(cluster.picture())),
+        measure: tableMeasure,
+        nowUs: cluster.nowUs,
+      };
       const painted = paintArchitecture(scene);
       expect(flawsOf(scene, painted), JSON.stringify(size)).toEqual([]);
       expect(painted.plan.height * painted.plan.scale).toBeLessThanOrEqual(size.height + 0.01);
@@ -57,7 +63,10 @@ test('the offered commands add every part, and before each one the cluster reall
   expect(type('kubelab flow')).toContain('The API server does not know who is calling, so it answered 401');
   type('kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80; sleep 20');
   expect(type('kubectl get replicasets')).toContain('No resources found');
-  expect([sentence(), amber()]).toEqual(['Deployment web is stored, but nothing acts on it.', ['controllers', 'station 0']]);
+  expect([sentence(), amber()]).toEqual([
+    'Deployment web is stored, but nothing acts on it.',
+    ['controllers', 'station 0'],
+  ]);
   add('controllers');
   expect(type('kubectl get pods -o wide').match(/Pending .* <none> +<none>/g)).toHaveLength(3);
   expect(type('kubectl get events --field-selector involvedObject.kind=Pod')).toContain('No resources found');
@@ -65,7 +74,10 @@ test('the offered commands add every part, and before each one the cluster reall
   expect(constructionStory(now())).toMatchObject({ progress: '3 of 8 parts added', action: 'Add the scheduler' });
   add('scheduler');
   expect(type('kubectl get nodes -o name')).toBe('node/control-plane\n');
-  expect([sentence(), amber()]).toEqual(['3 pods wait: no worker has joined the cluster yet.', ['kubelet node-1', 'station 2']]);
+  expect([sentence(), amber()]).toEqual([
+    '3 pods wait: no worker has joined the cluster yet.',
+    ['kubelet node-1', 'station 2'],
+  ]);
   expect(type('kubelab why deployment/web')).toContain('The cluster has no worker');
   add('kubelet');
   expect(type('kubelab why deployment/web')).toContain('waiting for node node-1, which is NotReady: it has no network');
@@ -73,11 +85,19 @@ test('the offered commands add every part, and before each one the cluster reall
   expect(type('kubectl get node node-1')).toContain('NotReady');
   const callApi = (): string => type('ssh node-1 curl -ksS -m 5 https://10.96.0.1/livez');
   expect(callApi()).toContain('timed out');
-  expect([sentence(), amber()]).toEqual(['3 pods wait: the network plugin needs kube-proxy first.', ['proxy node-1', 'station 2']]);
-  expect(type('kubelab flow')).toContain('Service kubernetes has no rule on node-1, because kube-proxy does not run there');
+  expect([sentence(), amber()]).toEqual([
+    '3 pods wait: the network plugin needs kube-proxy first.',
+    ['proxy node-1', 'station 2'],
+  ]);
+  expect(type('kubelab flow')).toContain(
+    'Service kubernetes has no rule on node-1, because kube-proxy does not run there',
+  );
   add('proxy');
   expect(callApi()).toBe('ok');
-  expect([sentence(), amber()]).toEqual(['3 pods wait: no node is ready without a network plugin.', ['network node-1', 'station 2']]);
+  expect([sentence(), amber()]).toEqual([
+    '3 pods wait: no node is ready without a network plugin.',
+    ['network node-1', 'station 2'],
+  ]);
   add('network');
   const curl = (host: string): string => type(`kubectl exec deployment/web -- curl -sS -m 5 ${host}`);
   const address = type('kubectl get service web -o jsonpath={.spec.clusterIP}');
@@ -103,7 +123,9 @@ test('the offered commands add every part, and before each one the cluster reall
   ]);
   expect(type('kubelab why service/web')).not.toMatch(/Undo|worked until|back to/);
   const titles = cluster.actions(100).map(({ title }) => title);
-  expect(titles.filter((title) => title.startsWith('add '))).toEqual(expect.arrayContaining(['add etcd', 'add scheduler', 'add CoreDNS']));
+  expect(titles.filter((title) => title.startsWith('add '))).toEqual(
+    expect.arrayContaining(['add etcd', 'add scheduler', 'add CoreDNS']),
+  );
 });
 
 test('a pod that is bound by hand gets further, and the others still wait for the scheduler', () => {
@@ -124,18 +146,27 @@ test('a Service with a ready pod is broken if kube-proxy never ran, but not if i
   const spec = '{"spec": {"hostNetwork": true, "nodeName": "node-1"}}';
   type(`kubectl run web --image=nginx --overrides='${spec}'; kubectl expose pod web --port=80; sleep 90`);
   const call = (): string => type('ssh node-1 curl -sS -m 5 $(kubectl get service web -o jsonpath={.spec.clusterIP})');
-  expect(type('kubelab why service/web')).toContain('Service web does not answer at its cluster IP: kube-proxy is not installed');
+  expect(type('kubelab why service/web')).toContain(
+    'Service web does not answer at its cluster IP: kube-proxy is not installed',
+  );
   expect(call()).toContain('Failed to connect');
   add('proxy');
   type('kubectl -n kube-system delete daemonset kube-proxy; sleep 120');
   expect(call()).toContain('Welcome');
-  expect([type('kubelab why service/web').includes('not installed'), cluster.picture().construction]).toEqual([false, undefined]);
+  expect([type('kubelab why service/web').includes('not installed'), cluster.picture().construction]).toEqual([
+    false,
+    undefined,
+  ]);
 });
 
 test('after kubeadm init only a worker and a network are missing, and a fault or a drill hides the construction', () => {
   const { cluster, type, now } = bareMachines();
   type("ssh control-plane 'sysctl -w net.ipv4.ip_forward=1; kubeadm init --pod-network-cidr=10.244.0.0/16'; sleep 60");
-  expect(now()).toMatchObject({ missing: 'kubelet', added: 6, parts: { network: 'absent', proxy: 'running', dns: 'starting' } });
+  expect(now()).toMatchObject({
+    missing: 'kubelet',
+    added: 6,
+    parts: { network: 'absent', proxy: 'running', dns: 'starting' },
+  });
   type('kubectl taint node control-plane node-role.kubernetes.io/control-plane-');
   expect(now()).toMatchObject({ missing: 'network', machine: 'control-plane' });
   cluster.faults.hidesCauses = true;
@@ -148,7 +179,9 @@ test('after kubeadm init only a worker and a network are missing, and a fault or
 test('a part that fails is not shown as starting, and a preset with a cluster is never under construction', () => {
   const { cluster, type, add } = bareMachines();
   for (const part of ['etcd', 'api', 'controllers', 'scheduler'] as const) add(part);
-  type("ssh control-plane sed -i 's/--leader-elect=/--no-such-flag=/' /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 60");
+  type(
+    "ssh control-plane sed -i 's/--leader-elect=/--no-such-flag=/' /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 60",
+  );
   expect(cluster.picture().construction).toBeUndefined();
   expect(bootedCluster({ addons: false }).picture().construction).toBeUndefined();
 });
@@ -161,5 +194,8 @@ test('a part that will never start is not shown as starting', () => {
   type('kubectl -n kube-system scale deployment coredns --replicas=0; sleep 60');
   expect(cluster.picture().construction).toBeUndefined();
   type('ssh control-plane sed -i s/Pod$/Pood/ /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 120');
-  expect([type('kubectl get pods -n kube-system').includes('kube-scheduler'), cluster.picture().construction]).toEqual([false, undefined]);
+  expect([type('kubectl get pods -n kube-system').includes('kube-scheduler'), cluster.picture().construction]).toEqual([
+    false,
+    undefined,
+  ]);
 });

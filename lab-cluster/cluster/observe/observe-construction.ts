@@ -44,14 +44,18 @@ interface World {
 
 type Finding = PartState | 'failing';
 
-/** Undefined once all parts run. It is also undefined while something is broken, because the usual picture explains that. */
+/**
+ * Undefined once all parts run. It is also undefined while something is broken, because the usual picture explains
+ * that.
+ */
 export function constructionOf(
   kernel: Kernel,
   machines: Machines,
   store: StoreObserver,
   picture: ClusterPicture,
 ): Construction | undefined {
-  if (!machines.isBare || picture.faults?.length || picture.nodes.some(({ ready }) => ready === 'Unknown')) return undefined;
+  if (!machines.isBare || picture.faults?.length || picture.nodes.some(({ ready }) => ready === 'Unknown'))
+    return undefined;
   const accepting = store.listAt<KubeNode>('nodes').filter((node) => acceptsPods(machines, node));
   const networked = picture.nodes.flatMap(({ name, ready }) => (ready === 'True' ? [name] : []));
   const findings = findingsOf({ kernel, machines }, store, picture, accepting);
@@ -92,7 +96,8 @@ function findingsOf(
 ): Readonly<Record<BuildPart, Finding>> {
   const staticPod = (name: string, { needsWatch }: { readonly needsWatch: boolean }): Finding => {
     const rows = components.filter((row) => row.name.startsWith(name));
-    if (rows.some(({ up, problem, watches }) => up && problem === undefined && (!needsWatch || watches.length > 0))) return 'running';
+    if (rows.some(({ up, problem, watches }) => up && problem === undefined && (!needsWatch || watches.length > 0)))
+      return 'running';
     if (rows.some(({ problem }) => problem !== undefined)) return 'failing';
     return manifestFinding({ kernel, machines }, components, name);
   };
@@ -105,7 +110,9 @@ function findingsOf(
     return workloads.some((object) => store.objectAt(object) !== undefined) ? 'failing' : 'absent';
   };
   const plugins = store.listAt<DaemonSet>('daemonsets').filter(installsNetwork);
-  const balancers = store.listAt<Deployment>('deployments').filter(({ spec }) => isMetalLbController(spec.template.spec));
+  const balancers = store
+    .listAt<Deployment>('deployments')
+    .filter(({ spec }) => isMetalLbController(spec.template.spec));
   const isJoining = machines.workers.some((machine) => !machines.controlPlanes.includes(machine) && hasJoined(machine));
   const withoutNode: Finding = isJoining ? 'starting' : 'absent';
   // A kube-proxy that was removed leaves its rules behind, so Services may still answer.
@@ -118,7 +125,9 @@ function findingsOf(
     kubelet: accepting.length > 0 ? 'running' : withoutNode,
     network: addOn(
       plugins.map(({ metadata }) => `daemonsets/${metadata.namespace}/${metadata.name}`),
-      store.listAt<KubeNode>('nodes').some((node) => !lacksNetwork(node) && (accepting.length === 0 || accepting.includes(node))),
+      store
+        .listAt<KubeNode>('nodes')
+        .some((node) => !lacksNetwork(node) && (accepting.length === 0 || accepting.includes(node))),
     ),
     proxy: proxy === 'absent' && hasServiceRules(machines) ? 'failing' : proxy,
     dns: addOn(['deployments/kube-system/coredns']),
@@ -126,9 +135,14 @@ function findingsOf(
   };
 }
 
-/** A manifest counts only where a kubelet reads it. One that has led to nothing for this long is not starting, whatever is wrong with it. */
+/**
+ * A manifest counts only where a kubelet reads it. One that has led to nothing for this long is not starting, whatever
+ * is wrong with it.
+ */
 function manifestFinding({ kernel, machines }: World, components: ClusterPicture['components'], name: string): Finding {
-  const readers = machines.controlPlanes.filter((machine) => components.some((row) => row.up && row.name === `kubelet/${machine.name}`));
+  const readers = machines.controlPlanes.filter((machine) =>
+    components.some((row) => row.up && row.name === `kubelet/${machine.name}`),
+  );
   const ages = readers.flatMap((machine) => {
     const writtenS = changedAtS(machine, `${STATIC_POD_PATH}/${name}.yaml`);
     return writtenS === undefined ? [] : [kernel.calendarOf(machine).dateUs(kernel.nowUs) / 1_000_000 - writtenS];
@@ -172,11 +186,23 @@ function serviceOf(store: StoreObserver, picture: ClusterPicture, deployment: st
   const object = `services/${row.namespace}/${row.name}`;
   const [ingress] = (store.objectAt(object) as Service).status.loadBalancer.ingress ?? [];
   const { clusterIp, readyEndpoints } = row;
-  return { object, clusterIp, readyEndpoints, wantsBalancer: row.type === 'LoadBalancer', externalIp: ingress?.ip ?? ingress?.hostname };
+  return {
+    object,
+    clusterIp,
+    readyEndpoints,
+    wantsBalancer: row.type === 'LoadBalancer',
+    externalIp: ingress?.ip ?? ingress?.hostname,
+  };
 }
 
-function commandsFor(part: BuildPart, controlPlane: string, worker: string, nodes: readonly string[]): readonly string[] {
-  const phases = (...names: string[]): string[] => names.map((name) => `ssh ${controlPlane} kubeadm init phase ${name}`);
+function commandsFor(
+  part: BuildPart,
+  controlPlane: string,
+  worker: string,
+  nodes: readonly string[],
+): readonly string[] {
+  const phases = (...names: string[]): string[] =>
+    names.map((name) => `ssh ${controlPlane} kubeadm init phase ${name}`);
   const prepare = (machine: string): string[] => KERNEL_SETUP.map((command) => `ssh ${machine} ${command}`);
   switch (part) {
     case 'etcd':

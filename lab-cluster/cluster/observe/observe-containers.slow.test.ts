@@ -18,7 +18,8 @@ const PODS = [
 let runner: ScriptRunner;
 beforeAll(() => {
   runner = new ScriptRunner(bootedCluster({ addons: false, workers: 1 }));
-  for (const [name, image, script] of PODS) runner.run(`kubectl run ${name} --image=${image} --command -- sh -c '${script}'`);
+  for (const [name, image, script] of PODS)
+    runner.run(`kubectl run ${name} --image=${image} --command -- sh -c '${script}'`);
   runner.run('sleep 200; kubectl exec visited -- sh -c "pip install x; true"');
 });
 

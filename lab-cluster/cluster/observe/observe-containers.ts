@@ -1,4 +1,5 @@
-// Reads what the containers of a pod do on their machine: what they print, where they listen, and whether a placeholder runs.
+// Reads what the containers of a pod do on their machine: what they print, where they listen, and whether a placeholder
+// runs.
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import { loggedBetween } from '../../components/node/runtime/container-output.ts';
@@ -34,7 +35,10 @@ export function lastWords(kernel: Kernel, pod: Pod, name: string, untilUs: Micro
   const id = (state?.terminated ?? lastState?.terminated)?.containerID ?? containerID;
   const found = locate(kernel, pod, id);
   const log = found && containerTable(found.machine).logs.get(found.record.id);
-  const lines = found === undefined ? keptLines(kernel, pod, id) : printed(kernel, pod, found, log?.tailFromUs(untilUs) ?? -1, untilUs);
+  const lines =
+    found === undefined
+      ? keptLines(kernel, pod, id)
+      : printed(kernel, pod, found, log?.tailFromUs(untilUs) ?? -1, untilUs);
   return lines.filter((line) => !isNoteOnOption(line)).slice(-LAST_LINES);
 }
 
@@ -51,7 +55,9 @@ export function containersOf(kernel: Kernel, pod: Pod, untilUs: Micros): readonl
     const { isProcess, state } = found.record;
     // A restarted container may not have come as far yet.
     const runs = [found, locate(kernel, pod, lastState?.terminated?.containerID)];
-    const facts = runs.flatMap((run) => (run && containerTable(run.machine).logs.get(run.record.id)?.unsimulated) ?? []);
+    const facts = runs.flatMap(
+      (run) => (run && containerTable(run.machine).logs.get(run.record.id)?.unsimulated) ?? [],
+    );
     const limits = facts.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
     const isPlaceholder = runsPlaceholder(found.record, facts);
     const recent = isProcess && state === 'running' ? printed(kernel, pod, found, untilUs - RECENT_US, untilUs) : [];
@@ -71,7 +77,15 @@ function removedContainer(run: RunRecord | undefined): readonly RunningContainer
   if (run === undefined) return [];
   const { name, container, unsimulated = [] } = run;
   const limits = unsimulated.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
-  return [{ name, isPlaceholder: runsPlaceholder(container, unsimulated), limits, recentLines: [], env: variablesOf(container) }];
+  return [
+    {
+      name,
+      isPlaceholder: runsPlaceholder(container, unsimulated),
+      limits,
+      recentLines: [],
+      env: variablesOf(container),
+    },
+  ];
 }
 
 /** Each Service of the namespace adds several variables, and an answer reads only a few. So no map is built. */
@@ -83,7 +97,10 @@ function runOf(kernel: Kernel, { metadata }: Pod, containerId: string | undefine
   return findInPod(kernel, metadata.uid, 'run', ({ container }) => containerId?.endsWith(`//${container.id}`) === true);
 }
 
-export function runsPlaceholder({ definition, argv, program, isProcess }: ContainerRecord, facts: readonly Unsimulated[]): boolean {
+export function runsPlaceholder(
+  { definition, argv, program, isProcess }: ContainerRecord,
+  facts: readonly Unsimulated[],
+): boolean {
   if (definition.operator !== undefined) return rulesFor(definition.operator, argv).length === 0;
   // Beside a described program, only probes and hooks run processes.
   return isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
@@ -108,9 +125,13 @@ export function openPortsOf(kernel: Kernel, pod: Pod): OpenPorts | undefined {
   const [first] = running;
   if (first === undefined || pod.spec.hostNetwork === true) return undefined;
   const sockets = listeningSocketsAt(first.machine, pod.status.podIP ?? '').map(({ local }) => local.split(':'));
-  const at = (address: string): readonly number[] => sockets.flatMap(([own, port]) => (own === address ? [Number(port)] : []));
+  const at = (address: string): readonly number[] =>
+    sockets.flatMap(([own, port]) => (own === address ? [Number(port)] : []));
   const loopback = [...at('127.0.0.1'), ...running.flatMap(({ record }) => record.program.loopbackPorts ?? [])];
-  const computed = running.flatMap(({ machine, record }) => [...record.program.ports, ...portsForServices(machine, record)]);
+  const computed = running.flatMap(({ machine, record }) => [
+    ...record.program.ports,
+    ...portsForServices(machine, record),
+  ]);
   const open = [...new Set([...at('0.0.0.0'), ...computed])];
   const isStarting = running.some(({ record }) =>
     record.isProcess
@@ -136,7 +157,9 @@ export function pastPortsOf(kernel: Kernel, pod: Pod, timeUs: Micros): OpenPorts
   const ofServices = runs.flatMap(({ container }) =>
     machine ? portsForServices(machine, { ...container, podUid: pod.metadata.uid }) : [],
   );
-  const open = [...new Set([...listeners.flatMap(({ ports }) => ports), ...ofServices])].filter((port) => !loopback.includes(port));
+  const open = [...new Set([...listeners.flatMap(({ ports }) => ports), ...ofServices])].filter(
+    (port) => !loopback.includes(port),
+  );
   const isStarting = runs.some(({ container, atUs }) =>
     container.isProcess
       ? timeUs - atUs < STARTING_US && sockets.length < runs.length
@@ -155,7 +178,13 @@ export function locate(kernel: Kernel, { spec }: Pod, containerId: string | unde
   return machine && record && { machine, record };
 }
 
-function printed({ calendar }: Kernel, pod: Pod, { machine, record }: Located, fromUs: Micros, untilUs: Micros): readonly string[] {
+function printed(
+  { calendar }: Kernel,
+  pod: Pod,
+  { machine, record }: Located,
+  fromUs: Micros,
+  untilUs: Micros,
+): readonly string[] {
   const lines = loggedBetween(containerTable(machine), record, { name: pod.metadata.name, calendar }, fromUs, untilUs);
   return lines.flatMap(({ text }) => (text.trim() === '' ? [] : [text.trim()]));
 }

@@ -1,4 +1,5 @@
-// Tests the diagram of a running cluster: its pods, its problems over time, and its past. Each test has its own namespace.
+// Tests the diagram of a running cluster: its pods, its problems over time, and its past. Each test has its own
+// namespace.
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { builtInCatalog } from '../../api/catalog.ts';
@@ -51,9 +52,14 @@ test('a cluster has the keys and looks of its preview, and shows a stuck rollout
   expect(diagramIn('shop').problems).toEqual([]);
   lab.run(15);
   const running = diagramIn('shop');
-  const keysOf = ({ cards, lines }: Diagram): unknown => [cards.map(({ key, look }) => [key, look]), lines.map(({ key }) => key)];
+  const keysOf = ({ cards, lines }: Diagram): unknown => [
+    cards.map(({ key, look }) => [key, look]),
+    lines.map(({ key }) => key),
+  ];
   expect(keysOf(running)).toEqual(keysOf(preview));
-  expect(running.lines[0]?.endpoints?.toSorted()).toEqual(running.cards[0]?.workload?.pods.map(({ key }) => key).sort());
+  expect(running.lines[0]?.endpoints?.toSorted()).toEqual(
+    running.cards[0]?.workload?.pods.map(({ key }) => key).sort(),
+  );
   const { pods, loops } = lab.cluster.picture();
   expect([...pods, ...loops].flatMap(({ namespace, look }) => (namespace === 'shop' ? [look] : []))).toEqual(
     Array(3).fill({ colour: 1, symbol: 'W' }),
@@ -102,7 +108,10 @@ test('in a stuck rollout only the new pod is red, and the answer hides the Secre
   lab.patch('/apis/apps/v1/namespaces/stuck/deployments/web', { spec: { template: { spec: { containers: [main] } } } });
   lab.run(20);
   const why = lab.cluster.why('deployments/stuck/web');
-  expect(why).toMatchObject({ outcome: 'The rollout is stuck. The old pod still serves.', text: expect.stringContaining('wrong ***') });
+  expect(why).toMatchObject({
+    outcome: 'The rollout is stuck. The old pod still serves.',
+    text: expect.stringContaining('wrong ***'),
+  });
   expect(JSON.stringify([why, lab.cluster.verdicts()])).not.toContain('open-sesame');
   expect(
     diagramIn('stuck')
@@ -112,8 +121,13 @@ test('in a stuck rollout only the new pod is red, and the answer hides the Secre
 });
 
 test('a crash loop is one problem, also while the container runs', () => {
-  apply('crash', workload('web', 'image: "busybox:1.37", command: [sh, -c, "sleep 4; test -f /ready || exit 3; sleep 9999"]'));
-  lab.runUntil(() => lab.cluster.picture().pods.some(({ namespace, restarts }) => namespace === 'crash' && restarts > 0));
+  apply(
+    'crash',
+    workload('web', 'image: "busybox:1.37", command: [sh, -c, "sleep 4; test -f /ready || exit 3; sleep 9999"]'),
+  );
+  lab.runUntil(() =>
+    lab.cluster.picture().pods.some(({ namespace, restarts }) => namespace === 'crash' && restarts > 0),
+  );
   const [states, problems] = [new Set<unknown>(), new Set<string>()];
   for (let second = 0; second < 20; second += 2) {
     const diagram = diagramIn('crash');
@@ -128,7 +142,9 @@ test('a crash loop is one problem, also while the container runs', () => {
 test('a container that has ended once is not said to keep ending', () => {
   apply('once', workload('web', 'image: "busybox:1.37", command: [sleep, "8"]'));
   const titleAfter = (count: number): unknown => {
-    lab.runUntil(() => lab.cluster.picture().pods.some(({ namespace, restarts }) => namespace === 'once' && restarts === count));
+    lab.runUntil(() =>
+      lab.cluster.picture().pods.some(({ namespace, restarts }) => namespace === 'once' && restarts === count),
+    );
     lab.run(1);
     return diagramIn('once').problems.map(({ title }) => title);
   };
@@ -136,13 +152,19 @@ test('a container that has ended once is not said to keep ending', () => {
 });
 
 test('a drill shows that pods wait and that a rollout lags, but not why', () => {
-  apply('drill', workload('web', 'image: nginx, resources: {requests: {cpu: "500"}}'), workload('held', 'image: nginx'));
+  apply(
+    'drill',
+    workload('web', 'image: nginx, resources: {requests: {cpu: "500"}}'),
+    workload('held', 'image: nginx'),
+  );
   lab.run(10);
   lab.patch('/apis/apps/v1/namespaces/drill/deployments/held', { spec: { paused: true } });
   lab.run(1);
   const { cluster } = lab;
   const reasons = ({ pods, loops }: ClusterPicture): string[] =>
-    [...pods, ...loops].flatMap(({ namespace, reason }) => (namespace === 'drill' && reason !== '' ? [reason.slice(0, 13)] : [])).sort();
+    [...pods, ...loops]
+      .flatMap(({ namespace, reason }) => (namespace === 'drill' && reason !== '' ? [reason.slice(0, 13)] : []))
+      .sort();
   expect(reasons(cluster.picture())).toEqual(['0/1 nodes are', '1 Unschedulab', 'paused']);
   expect(reasons(withoutCauses(cluster.picture()))).toEqual(['1 Unschedulab']);
 });
@@ -157,7 +179,11 @@ test('a broken link and a dropped call are problems when they have lasted', () =
     // It has the address of db only in a list of all peers, so it gets no cross.
     workload('peer', 'image: nginx, envFrom: [{configMapRef: {name: peers}}]'),
     service('peer'),
-    manifest('ConfigMap', 'peers', 'data: {PEER_ADDR: "peer:80", STORE_ADDR: "db:80", MAIL_ADDR: "mail.example.com:25"}'),
+    manifest(
+      'ConfigMap',
+      'peers',
+      'data: {PEER_ADDR: "peer:80", STORE_ADDR: "db:80", MAIL_ADDR: "mail.example.com:25"}',
+    ),
     manifest('NetworkPolicy', 'deny', 'spec: {podSelector: {matchLabels: {app: db}}}'),
   );
   expect(diagramIn('links').problems).toEqual([]);
@@ -184,7 +210,8 @@ test('a port that an unknown image does not declare gets its cross when a call f
 });
 
 test('the runs of a CronJob are the pods of its card', () => {
-  const pod = 'template: {spec: {restartPolicy: Never, containers: [{name: c, image: "busybox:1.37", command: ["true"]}]}}';
+  const pod =
+    'template: {spec: {restartPolicy: Never, containers: [{name: c, image: "busybox:1.37", command: ["true"]}]}}';
   apply(
     'cron',
     `{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *", jobTemplate: {spec: {${pod}}}}}`,
@@ -192,7 +219,9 @@ test('the runs of a CronJob are the pods of its card', () => {
   expect(diagramIn('cron').cards[0]?.workload?.count).toBe('no run yet');
   lab.runUntil(() => lab.cluster.picture().loops.some(({ namespace, actual }) => namespace === 'cron' && actual === 1));
   lab.run(2);
-  expect(diagramIn('cron').cards).toMatchObject([{ facts: ['* * * * *'], workload: { count: 'done', pods: [{ state: 'done' }] } }]);
+  expect(diagramIn('cron').cards).toMatchObject([
+    { facts: ['* * * * *'], workload: { count: 'done', pods: [{ state: 'done' }] } },
+  ]);
 });
 
 test('a load balancer that gets no address breaks the line from outside after half a minute', () => {
@@ -204,12 +233,24 @@ test('a load balancer that gets no address breaks the line from outside after ha
   lab.run(20);
   expect(diagramIn('closed').problems).toEqual([]);
   lab.run(12);
-  expect(diagramIn('closed').problems).toMatchObject([{ line: 'outside>services/closed/web', title: 'The load balancer has no address.' }]);
+  expect(diagramIn('closed').problems).toMatchObject([
+    { line: 'outside>services/closed/web', title: 'The load balancer has no address.' },
+  ]);
 });
 
 test('a drill does not say that a workload is paused or suspended', () => {
-  apply('held', workload('job', 'image: nginx', { kind: 'Job', spec: 'suspend: true, manualSelector: true', pod: 'restartPolicy: Never' }));
-  lab.post('/apis/apps/v1/namespaces/held/deployments', parse(workload('web', 'image: nginx', { spec: 'paused: true, replicas: 0' })));
+  apply(
+    'held',
+    workload('job', 'image: nginx', {
+      kind: 'Job',
+      spec: 'suspend: true, manualSelector: true',
+      pod: 'restartPolicy: Never',
+    }),
+  );
+  lab.post(
+    '/apis/apps/v1/namespaces/held/deployments',
+    parse(workload('web', 'image: nginx', { spec: 'paused: true, replicas: 0' })),
+  );
   lab.run(2);
   const statuses = () => diagramIn('held').cards.map((card) => card.workload?.status);
   expect(statuses()).toEqual(['paused', 'suspended']);
@@ -227,12 +268,14 @@ test('the note of a crash quotes the error in the log', () => {
 });
 
 test('a crash counts with the problem that its failed call has met, and by itself otherwise', () => {
-  const crashing = (name: string, script: string) => workload(name, `image: "busybox:1.37", command: [sh, -c, "${script}; exit 1"]`);
+  const crashing = (name: string, script: string) =>
+    workload(name, `image: "busybox:1.37", command: [sh, -c, "${script}; exit 1"]`);
   const callers = [crashing('app', 'wget -T 2 $DB_SERVICE_HOST'), crashing('other', 'echo invalid licence')];
   apply('selector', ...callers, workload('db', 'image: nginx'), service('db', '{port: 80}', 'selector: {app: bd}'));
   apply('target', ...callers, workload('db', 'image: "nginx:nope"'), service('db'));
   lab.run(15);
-  const counted = (namespace: string) => diagramIn(namespace).problems.map(({ object, effects = [] }) => [object, ...effects].join(' > '));
+  const counted = (namespace: string) =>
+    diagramIn(namespace).problems.map(({ object, effects = [] }) => [object, ...effects].join(' > '));
   expect([...counted('selector'), ...counted('target')]).toEqual([
     'services/selector/db > deployments/selector/app',
     'deployments/selector/other',
@@ -242,9 +285,15 @@ test('a crash counts with the problem that its failed call has met, and by itsel
 });
 
 test('calls before the first ready pod stop counting as failures once it is ready, but those of a later outage count', () => {
-  const server = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
+  const server =
+    'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
   const client = 'image: busybox, command: [sh, -c, "while true; do wget -qO- -T 1 $WEB_SERVICE_HOST; sleep 2; done"]';
-  apply('early', service('web'), workload('web', server, { spec: 'strategy: {type: Recreate}' }), workload('client', client));
+  apply(
+    'early',
+    service('web'),
+    workload('web', server, { spec: 'strategy: {type: Recreate}' }),
+    workload('client', client),
+  );
   onTestFinished(() => lab.patch('/apis/apps/v1/namespaces/early/deployments/client', { spec: { replicas: 0 } }));
   const after = (seconds: number): readonly boolean[] => {
     lab.run(seconds);
@@ -269,11 +318,14 @@ test('calls before the first ready pod stop counting as failures once it is read
 });
 
 test('an early call stays a failure if its client never calls again', () => {
-  const server = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
+  const server =
+    'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
   const client = 'image: busybox, command: [sh, -c, "sleep 2; wget -qO- -T 1 $WEB_SERVICE_HOST; sleep 600"]';
   apply('abandoned', service('web'), workload('web', server), workload('client', client));
   lab.run(24);
   const diagram = diagramIn('abandoned');
   expect(diagram.lines.some(({ endpoints }) => endpoints?.length)).toBe(true);
-  expect(Object.values(trafficAt(lab.cluster.parts, diagram))).toContainEqual(expect.objectContaining({ total: 1, failed: 1 }));
+  expect(Object.values(trafficAt(lab.cluster.parts, diagram))).toContainEqual(
+    expect.objectContaining({ total: 1, failed: 1 }),
+  );
 });

@@ -1,5 +1,5 @@
-// Makes the diagram of the cluster, now or at an instant. Its links and problems cost much more than the states of its pods,
-// so a caller can renew the two apart.
+// Makes the diagram of the cluster, now or at an instant. Its links and problems cost much more than the states of its
+// pods, so a caller can renew the two apart.
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Application } from '../../manifests/application/application.ts';
@@ -8,7 +8,12 @@ import { wiringOf } from '../../manifests/application/diagram/wiring.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import type { Diagram } from '../../pictures/diagram-types.ts';
 import type { Verdicts } from '../../explain/view-model/picture-types.ts';
-import { podKey, runningFacts, type RunningWorkload, runningWorkloads } from '../../explain/view-model/running-workloads.ts';
+import {
+  podKey,
+  runningFacts,
+  type RunningWorkload,
+  runningWorkloads,
+} from '../../explain/view-model/running-workloads.ts';
 import type { PictureMaker } from './collect-picture.ts';
 import { diagramProblems, type FoundProblems } from './diagram-problems.ts';
 import type { LookBook } from './look-book.ts';
@@ -55,7 +60,10 @@ export class DiagramObserver {
   }
 
   /** The basis may be a little older than the instant. */
-  at(timeUs: Micros | undefined, { application, problems, uncounted, assumed, broken, hidesCauses }: DiagramBasis): Diagram {
+  at(
+    timeUs: Micros | undefined,
+    { application, problems, uncounted, assumed, broken, hidesCauses }: DiagramBasis,
+  ): Diagram {
     const { store } = this.#parts;
     const running = this.#running(timeUs, application, hidesCauses ? undefined : broken);
     const slices = grouped(store.listAt<EndpointSlice>('endpointslices', timeUs), ({ metadata }) => [
@@ -76,7 +84,11 @@ export class DiagramObserver {
     return diagramOf(application, { observed, hidesCauses, looks: this.looks.all });
   }
 
-  #running(timeUs: Micros | undefined, application: Application, broken: BrokenStates | undefined): (key: string) => RunningWorkload {
+  #running(
+    timeUs: Micros | undefined,
+    application: Application,
+    broken: BrokenStates | undefined,
+  ): (key: string) => RunningWorkload {
     const { picture, pods } = this.#pictures.workloadsAt(timeUs);
     return runningWorkloads(
       broken === undefined ? picture : judgedWorkloads(picture, broken),
@@ -87,5 +99,7 @@ export class DiagramObserver {
 }
 
 function readyPods({ endpoints }: EndpointSlice): readonly string[] {
-  return (endpoints ?? []).flatMap(({ conditions, targetRef }) => (conditions?.ready === false ? [] : (targetRef?.uid ?? [])));
+  return (endpoints ?? []).flatMap(({ conditions, targetRef }) =>
+    conditions?.ready === false ? [] : (targetRef?.uid ?? []),
+  );
 }

@@ -21,7 +21,8 @@ export function viewEtcd({ kernel, machines }: EtcdParts): EtcdView {
     machines: machines.etcd,
     nameOn: memberName,
     connects: (a, b) => kernel.connects(a, b),
-    isPaused: (process) => (paused ??= kernel.processes().flatMap(({ name, isPaused }) => (isPaused ? [name] : []))).includes(process),
+    isPaused: (process) =>
+      (paused ??= kernel.processes().flatMap(({ name, isPaused }) => (isPaused ? [name] : []))).includes(process),
   });
 }
 
@@ -60,9 +61,19 @@ export function etcdAt(parts: EtcdParts, timeUs: Micros, revisionAt: (timeUs: Mi
   const started = all.filter(({ past }) => past !== undefined);
   const members = started.length === 0 ? all : started;
   const etcd = members.map(({ member, past }): EtcdMemberRow => {
-    const index = Math.min(member.revision, past?.lacksFromUs === undefined ? revision : revisionAt(past.lacksFromUs - 1));
+    const index = Math.min(
+      member.revision,
+      past?.lacksFromUs === undefined ? revision : revisionAt(past.lacksFromUs - 1),
+    );
     const role = past?.isRunning === true ? past.role : 'down';
-    return { name: member.name, host: member.machine, role, term: past?.term ?? 0, index, log: logUpTo(index, revision) };
+    return {
+      name: member.name,
+      host: member.machine,
+      role,
+      term: past?.term ?? 0,
+      index,
+      log: logUpTo(index, revision),
+    };
   });
   const voters = members.filter(({ past }) => past?.role !== 'learner');
   const available = voters.filter(({ past }) => past?.isRunning).length;

@@ -10,7 +10,9 @@ import type { Cluster } from '../cluster-types.ts';
 /** A timestamp of the API, and what happened then. */
 type Stage = readonly [time: string | undefined, text: string];
 
-/** `offMs`: the date at which the machine was switched off. Each line has the seconds since the node's last heartbeat. */
+/**
+ * `offMs`: the date at which the machine was switched off. Each line has the seconds since the node's last heartbeat.
+ */
 export function failureLines({ parts: { store } }: Cluster, name: string, offMs: number): readonly string[] {
   const node = store.objectAt(`nodes/${name}`) as KubeNode | undefined;
   const heartbeat = (store.objectAt(`leases/kube-node-lease/${name}`) as Lease | undefined)?.spec.renewTime;
@@ -20,7 +22,9 @@ export function failureLines({ parts: { store } }: Cluster, name: string, offMs:
   const ready = node.status.conditions?.find(({ type, status }) => type === 'Ready' && status !== 'True');
   const taints = (node.spec.taints ?? []).filter(({ key }) => key.startsWith('node.kubernetes.io/'));
   const pods = store.listAt<Pod>('pods');
-  const evicted = pods.filter(({ spec, metadata }) => spec.nodeName === name && metadata.deletionTimestamp !== undefined);
+  const evicted = pods.filter(
+    ({ spec, metadata }) => spec.nodeName === name && metadata.deletionTimestamp !== undefined,
+  );
   const owners = new Set(evicted.map((pod) => controllerOf(pod)?.uid ?? ''));
   const isNew = (pod: Pod): boolean =>
     parseDateMs(pod.metadata.creationTimestamp) > offMs && owners.has(controllerOf(pod)?.uid ?? pod.kind);
@@ -28,7 +32,10 @@ export function failureLines({ parts: { store } }: Cluster, name: string, offMs:
   const places = replacements.map(({ metadata, spec }) => `${metadata.name} on ${spec.nodeName}`);
   const stages: readonly Stage[] = [
     [ready?.lastTransitionTime, `${name} is NotReady`],
-    [newest(taints.map(({ timeAdded }) => timeAdded)), `it has the taints ${listed(taints.map(({ key, effect }) => `${key}:${effect}`))}`],
+    [
+      newest(taints.map(({ timeAdded }) => timeAdded)),
+      `it has the taints ${listed(taints.map(({ key, effect }) => `${key}:${effect}`))}`,
+    ],
     [
       newest(evicted.map(evictionTime)),
       `${counted(evicted.length, 'pod')} evicted: ${listed(evicted.map(({ metadata }) => metadata.name))}`,

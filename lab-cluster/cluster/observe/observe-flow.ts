@@ -14,7 +14,9 @@ interface FlowOptions {
   readonly everyMessage?: boolean | undefined;
   /** The cluster will not run on, so the result is judged at once. */
   readonly hasEnded?: boolean;
-  /** Joins several inputs into one action. `roots` begins with the root. Default: the command or click that began there. */
+  /**
+   * Joins several inputs into one action. `roots` begins with the root. Default: the command or click that began there.
+   */
   readonly file?: { readonly name: string; readonly roots: readonly SpanId[] };
 }
 
@@ -36,7 +38,15 @@ export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file, has
   return { ...flow, root, title: ownTitle ?? readTitle ?? flow.title };
 }
 
-function applyOf({ parts }: Cluster, root: SpanId, { name, roots }: NonNullable<FlowOptions['file']>): UserAction | undefined {
-  const action = userActionOf(parts, { root, roots: [...roots], mark: { id: name, command: 'kubectl apply', subject: name } });
+function applyOf(
+  { parts }: Cluster,
+  root: SpanId,
+  { name, roots }: NonNullable<FlowOptions['file']>,
+): UserAction | undefined {
+  const action = userActionOf(parts, {
+    root,
+    roots: [...roots],
+    mark: { id: name, command: 'kubectl apply', subject: name },
+  });
   return action && { ...action, file: { name, objects: roots.length } };
 }

@@ -19,7 +19,8 @@ export function* gapsOf(kernel: Kernel, pod: Pod): Generator<ContainerGap> {
     const facts = containerTable(found.machine).logs.get(id)?.unsimulated ?? [];
     const isPlaceholder = isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
     if (config.assumedUid !== undefined) yield { type: 'assumed-user', image };
-    if (config.isRootReadOnly === true && isPlaceholder && definition.operator === undefined) yield { type: 'read-only-root', image };
+    if (config.isRootReadOnly === true && isPlaceholder && definition.operator === undefined)
+      yield { type: 'read-only-root', image };
     if (isPlaceholder && argv[0]?.split('/').at(-1) === 'kube-scheduler') yield { type: 'idle-scheduler', image };
     const lacking = facts.find((fact) => fact.type === 'feature');
     if (lacking !== undefined) yield { type: 'feature', image, text: toText(lacking.text) };

@@ -47,7 +47,10 @@ export function observeLoop(cluster: Cluster, address: BoxAddress, timeUs?: Micr
   };
   // In the present, the box follows the newest work again.
   const isFollowing = pass !== undefined && timeUs !== undefined;
-  return readLoop(source, address, { follows: address.follows ?? (isFollowing ? pass.object : undefined), pass: held?.id });
+  return readLoop(source, address, {
+    follows: address.follows ?? (isFollowing ? pass.object : undefined),
+    pass: held?.id,
+  });
 }
 
 /** The span of a step is a pass, or follows from one. */
@@ -74,7 +77,10 @@ export function observeNode(cluster: Cluster, address: BoxAddress, timeUs?: Micr
       rules: ruleset && { mode, blocks: ruleset.blocks },
       spans: nodeSpans(kernel, name),
       masked: (pod, text) =>
-        withoutValuesOf(secretsAround(store, store.objectAt(`pods/${pod}`, timeUs), store.listAt('secrets', timeUs)), text),
+        withoutValuesOf(
+          secretsAround(store, store.objectAt(`pods/${pod}`, timeUs), store.listAt('secrets', timeUs)),
+          text,
+        ),
     },
     address,
   );
@@ -89,11 +95,15 @@ function machineSource(cluster: Cluster, timeUs: Micros | undefined): MachineSou
   const stateOf: MachineSource['stateOf'] = (of, name) => {
     const next = runChanges(kernel, of, name).find((change) => change.atUs > atUs);
     if (next !== undefined) return next.from;
-    if (of === 'machine') return kernel.machines.some((machine) => machine.name === name && kernel.isOn(machine)) ? 'running' : 'stopped';
+    if (of === 'machine')
+      return kernel.machines.some((machine) => machine.name === name && kernel.isOn(machine)) ? 'running' : 'stopped';
     const process = processes.find((each) => each.name === name);
     return process?.isPaused ? 'paused' : process?.up ? 'running' : 'stopped';
   };
-  const apiServers = ['kube-apiserver', ...machines.controlPlanes.map((machine) => instanceName(machines, 'kube-apiserver', machine))];
+  const apiServers = [
+    'kube-apiserver',
+    ...machines.controlPlanes.map((machine) => instanceName(machines, 'kube-apiserver', machine)),
+  ];
   let picture: ClusterPicture | undefined;
   return {
     atUs,

@@ -1,4 +1,5 @@
-// Gives the box of a pod its facts, for any moment since its creation. A deleted pod stays until another one takes its name.
+// Gives the box of a pod its facts, for any moment since its creation. A deleted pod stays until another one takes its
+// name.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
 import { slot } from '../../base/sim/machine.ts';
@@ -33,7 +34,12 @@ const PROGRAM_FAULTS: Readonly<Record<string, ContainerFault['fault']>> = {
   'kill-program': 'kill',
 };
 
-export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number, scale?: PodFacts['scale']): PodBox | undefined {
+export function podBox(
+  cluster: Cluster,
+  address: BoxAddress,
+  timeUs?: number,
+  scale?: PodFacts['scale'],
+): PodBox | undefined {
   const {
     nowUs,
     parts: { store, kernel, application },
@@ -59,7 +65,9 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number, s
   const known = new Map<string, unknown>();
   const versionsOf = (object: string): readonly Version[] => slot(known, object, () => store.versionsOf(object));
   const list = <T extends KubeObject>(plural: string): readonly T[] =>
-    slot(known, plural, () => store.listAt<T>(plural, pastUs).filter(({ metadata }) => metadata.namespace === namespace));
+    slot(known, plural, () =>
+      store.listAt<T>(plural, pastUs).filter(({ metadata }) => metadata.namespace === namespace),
+    );
   const secrets = secretsAround(store, pod, list('secrets'));
   const facts: PodFacts = {
     ...lifetime,
@@ -69,14 +77,19 @@ export function podBox(cluster: Cluster, address: BoxAddress, timeUs?: number, s
     release: store.release,
     why: goneUs <= atUs || cluster.faults.hidesCauses ? undefined : cluster.why(`pods/${address.name}`, pastUs),
     whyOf: (object) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, pastUs)),
-    forgottenUs: forgottenUntil(kernel, uid) ?? (records.length === 0 && pod.status.podIP !== undefined ? lifetime.goneUs : undefined),
+    forgottenUs:
+      forgottenUntil(kernel, uid) ??
+      (records.length === 0 && pod.status.podIP !== undefined ? lifetime.goneUs : undefined),
     instantOf: (timestamp) => kernel.calendar.instantOf(timestamp),
     isAssumed(name) {
       const image = membersOf(pod).find(({ spec }) => spec.name === name)?.spec.image;
       const own = runs.filter((run) => run.name === name && run.container.config.image === image);
-      return unknown.includes(name) || own.some(({ container, unsimulated = [] }) => runsPlaceholder(container, unsimulated));
+      return (
+        unknown.includes(name) || own.some(({ container, unsimulated = [] }) => runsPlaceholder(container, unsimulated))
+      );
     },
-    isMemoryKnown: ({ container, sockets = [] }) => !isMemoryGuessed(container) && !(sockets.length > 0 && isServerUncounted(container)),
+    isMemoryKnown: ({ container, sockets = [] }) =>
+      !isMemoryGuessed(container) && !(sockets.length > 0 && isServerUncounted(container)),
     presentMemory({ container }) {
       const found = pastUs === undefined ? locate(kernel, pod, container.id) : undefined;
       return found && memoryRoom(found.machine, found.record).usedBytes;
@@ -96,7 +109,9 @@ function lifetimeAt({ parts: { store, kernel } }: Cluster, object: string, atUs:
   const versions = all.filter(isOwn);
   const [gone, next] = all.slice(all.findLastIndex(isOwn) + 1);
   const { isFirst = false, timeUs = 0 } = versions[0] ?? {};
-  const createdUs = isFirst ? timeUs : Math.min(timeUs, Math.max(0, kernel.calendar.instantOf(pod.metadata.creationTimestamp)));
+  const createdUs = isFirst
+    ? timeUs
+    : Math.min(timeUs, Math.max(0, kernel.calendar.instantOf(pod.metadata.creationTimestamp)));
   return {
     pod,
     versions: versions as readonly Version[] as readonly Version<Pod>[],
@@ -123,16 +138,25 @@ function faultsOf(
         ? [{ id, fault, container: target.slice(prefix.length), fromUs: beganUs, untilUs: endedUs }]
         : [];
     }),
-    powerCutsUs: during.filter(({ kind, target }) => kind.name === 'switch-off' && target === node).map(({ beganUs }) => beganUs),
-    isNodeLost: faults.activeAt(atUs).some((each) => known.includes(each) && silencing.includes(`${each.kind.name} ${each.target}`)),
+    powerCutsUs: during
+      .filter(({ kind, target }) => kind.name === 'switch-off' && target === node)
+      .map(({ beganUs }) => beganUs),
+    isNodeLost: faults
+      .activeAt(atUs)
+      .some((each) => known.includes(each) && silencing.includes(`${each.kind.name} ${each.target}`)),
   };
 }
 
-function trafficOf({ parts: { kernel, packets } }: Cluster, lifetime: Lifetime): Pick<PodFacts, 'isRoutedNow' | 'requestsBetween'> {
+function trafficOf(
+  { parts: { kernel, packets } }: Cluster,
+  lifetime: Lifetime,
+): Pick<PodFacts, 'isRoutedNow' | 'requestsBetween'> {
   const { pod, versions, createdUs, replacedUs } = lifetime;
   const key = keyOf(pod);
   const ip = versions.findLast(({ value }) => value.status.podIP)?.value.status.podIP;
-  const declared = pod.spec.containers.flatMap(({ ports = [] }) => ports.map(({ containerPort }) => `${ip}:${containerPort}`));
+  const declared = pod.spec.containers.flatMap(({ ports = [] }) =>
+    ports.map(({ containerPort }) => `${ip}:${containerPort}`),
+  );
   return {
     isRoutedNow(service) {
       const rules = kernel.machines.map((machine) => kernel.isPlugged(machine) && machine.kernel.get(NETFILTER_SLOT));
@@ -143,8 +167,11 @@ function trafficOf({ parts: { kernel, packets } }: Cluster, lifetime: Lifetime):
       for (const request of packets.requests.since(Math.max(fromUs, createdUs))) {
         if (request.startUs > untilUs) return;
         // A request names no pod if it went to a node's address, or if the sandbox was gone.
-        const isAtAddress = pod.spec.hostNetwork ? declared.includes(request.endpoint) : request.endpoint.startsWith(`${ip}:`);
-        const isOwn = request.pod === '' ? isAtAddress : request.pod === key && (isAtAddress || request.startUs < replacedUs);
+        const isAtAddress = pod.spec.hostNetwork
+          ? declared.includes(request.endpoint)
+          : request.endpoint.startsWith(`${ip}:`);
+        const isOwn =
+          request.pod === '' ? isAtAddress : request.pod === key && (isAtAddress || request.startUs < replacedUs);
         if (isOwn && !request.isReplaced && request.origin !== 'assumed') yield request;
       }
     },

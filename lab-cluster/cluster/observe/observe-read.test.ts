@@ -5,7 +5,12 @@ import { createCluster, type ObjectList } from '../../index.ts';
 describe('reading outside simulated time', () => {
   const lab = createCluster({ seed: 3 });
   while (!lab.boot().every((step) => step.done)) lab.step();
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'myapp' }, spec: { containers: [{ name: 'app', image: 'nginx' }] } };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'myapp' },
+    spec: { containers: [{ name: 'app', image: 'nginx' }] },
+  };
   lab.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/pods', body: pod } });
   lab.runToIdle(lab.nowUs + 60_000_000);
   const at = (resourceVersion: string) =>

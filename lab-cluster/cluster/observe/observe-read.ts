@@ -1,5 +1,6 @@
-// Answers a GET from the stored objects at once, without running the simulation. It uses the rules and messages of the API server.
-// The explorer, the editor and clients of a paused cluster read this way. Requests of kubectl travel over the simulated network.
+// Answers a GET from the stored objects at once, without running the simulation. It uses the rules and messages of the
+// API server. The explorer, the editor and clients of a paused cluster read this way. Requests of kubectl travel over
+// the simulated network.
 import { builtInCatalogOf, type Catalog } from '../../api/catalog.ts';
 import { hasConversionWebhook, readAs } from '../../api/custom/versions.ts';
 import { badRequest, expired, notFoundStatus } from '../../api/shared/errors/status-errors.ts';
@@ -26,13 +27,26 @@ export function isReadOfTheStore(request: ApiRequest, catalog: Catalog): boolean
   const target = route(request, catalog);
   if (target.type === 'refused') return request.method === 'GET';
   if (target.type === 'nonResource')
-    return target.verb === 'get' && (target.path.startsWith('apis/') || discover(target.path, {}, catalog) !== undefined);
+    return (
+      target.verb === 'get' && (target.path.startsWith('apis/') || discover(target.path, {}, catalog) !== undefined)
+    );
   const { verb, kind, subresource } = target;
-  return (verb === 'get' || verb === 'list') && kind.computed !== true && (subresource === undefined || subresource === 'status');
+  return (
+    (verb === 'get' || verb === 'list') &&
+    kind.computed !== true &&
+    (subresource === undefined || subresource === 'status')
+  );
 }
 
-/** How a client of a paused cluster gets its answer. Undefined if an aggregated server or a conversion webhook is needed. */
-export function frozenRead(server: Server, request: ApiRequest, ofStore: () => ApiResponse): (() => ApiResponse) | undefined {
+/**
+ * How a client of a paused cluster gets its answer. Undefined if an aggregated server or a conversion webhook is
+ * needed.
+ */
+export function frozenRead(
+  server: Server,
+  request: ApiRequest,
+  ofStore: () => ApiResponse,
+): (() => ApiResponse) | undefined {
   const target = route(request, server.cache.catalog);
   if (target.type === 'resource' && hasConversionWebhook(target.kind)) {
     const { kind } = target;
@@ -43,7 +57,9 @@ export function frozenRead(server: Server, request: ApiRequest, ofStore: () => A
     if (!isAvailable(remote.apiService)) return () => refused(UNAVAILABLE);
     if (!remote.isMetricsServer) return undefined;
   }
-  return target.type === 'nonResource' ? () => discoverAll(server, target.path, request) ?? refused(plainNotFound()) : ofStore;
+  return target.type === 'nonResource'
+    ? () => discoverAll(server, target.path, request) ?? refused(plainNotFound())
+    : ofStore;
 }
 
 export function answerRead(store: StoreObserver, request: ApiRequest, now: Now): ApiResponse {
@@ -61,7 +77,10 @@ export function answerRead(store: StoreObserver, request: ApiRequest, now: Now):
       : `${target.kind.collection}/${target.namespace}/${target.name}`,
   );
   if (object === undefined) return refused(notFoundStatus(target.kind, target.name));
-  return { code: 200, body: representObject(target.kind, readAs(target.kind, object), form.value, now, catalog.release) };
+  return {
+    code: 200,
+    body: representObject(target.kind, readAs(target.kind, object), form.value, now, catalog.release),
+  };
 }
 
 /** Most reads are of built-in kinds, and need not list the definitions. */
@@ -85,12 +104,17 @@ function list(
   const asked = start === undefined ? (match === 'Exact' ? resourceVersion : undefined) : start.revision;
   const revision = asked === undefined || asked < 0 ? store.revision : asked;
   if (revision > store.revision) return refused(tooLargeVersion(revision, store.revision));
-  const all = revision === store.revision ? store.listAt(kind.collection) : store.listAtRevision(kind.collection, revision);
+  const all =
+    revision === store.revision ? store.listAt(kind.collection) : store.listAtRevision(kind.collection, revision);
   if (all === undefined)
-    return refused(start === undefined ? expired('The resourceVersion for the provided list is too old.') : outdatedPage(start));
+    return refused(
+      start === undefined ? expired('The resourceVersion for the provided list is too old.') : outdatedPage(start),
+    );
   const matches = createMatcher(kind, { namespace, labels, fields });
   const from = start?.startKey ?? '';
-  const found = all.map((object) => readAs(kind, object)).filter((object) => matches(object) && keyBelow(kind, namespace, object) >= from);
+  const found = all
+    .map((object) => readAs(kind, object))
+    .filter((object) => matches(object) && keyBelow(kind, namespace, object) >= from);
   const items = limit > 0 && resourceVersion !== 0 ? found.slice(0, limit) : found;
   const last = items.at(-1);
   const next =

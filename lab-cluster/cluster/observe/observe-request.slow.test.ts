@@ -1,4 +1,5 @@
-// Tests that the path of a request claims no more than is known, hides Secrets, and blames nothing for a user's own test.
+// Tests that the path of a request claims no more than is known, hides Secrets, and blames nothing for a user's own
+// test.
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Flow } from '../../pictures/flow-types.ts';
@@ -47,7 +48,10 @@ beforeAll(() => {
       'volumes: [{name: v, emptyDir: {}}]',
     ),
     service('bare', 'port: 80', 'type: NodePort'),
-    ...['safe', 'fenced'].flatMap((name) => [workload('Deployment', name, 'image: nginx'), policy(name, 'policyTypes: [Ingress]')]),
+    ...['safe', 'fenced'].flatMap((name) => [
+      workload('Deployment', name, 'image: nginx'),
+      policy(name, 'policyTypes: [Ingress]'),
+    ]),
     policy('mute', 'policyTypes: [Egress]'),
   );
   const setup = `kubectl apply -f ingress-nginx.yaml; sleep 30
@@ -59,7 +63,9 @@ ${objects}kubectl run cache --image=redis --port=6379 --expose -- --requirepass 
 });
 
 test('a closed port of an unknown image is only assumed', () => {
-  const { path } = flowAfter(`kubectl expose deploy own --name=other-port --port=81; sleep 3; ${inBox('curl other-port:81')}`);
+  const { path } = flowAfter(
+    `kubectl expose deploy own --name=other-port --port=81; sleep 3; ${inBox('curl other-port:81')}`,
+  );
   expect(path?.failure?.cause.label).toBe('81 assumed closed');
 });
 
@@ -73,14 +79,24 @@ test.each([
 });
 
 test('the answer of a proxy is assumed if that of its backend is', () => {
-  expect(flowAfter('kubelab packet service/to-own').path?.calls.map(({ answer }) => answer.kind)).toEqual(['assumed', 'assumed']);
+  expect(flowAfter('kubelab packet service/to-own').path?.calls.map(({ answer }) => answer.kind)).toEqual([
+    'assumed',
+    'assumed',
+  ]);
 });
 
 test.each([
   'kubelab packet service/to-echo',
-  ...['curl box/$SHORT', 'curl box/$LONG', 'curl $SHORT', 'curl $URL', 'curl $PAGE', 'curl $HOOK', 'curl $HOOK/more', ...TO_INGRESS].map(
-    inBox,
-  ),
+  ...[
+    'curl box/$SHORT',
+    'curl box/$LONG',
+    'curl $SHORT',
+    'curl $URL',
+    'curl $PAGE',
+    'curl $HOOK',
+    'curl $HOOK/more',
+    ...TO_INGRESS,
+  ].map(inBox),
 ])('the flow of "%s" has no part of a Secret', (command) => {
   const text = JSON.stringify(flowAfter(command)) + shell.run('kubelab flow list').output;
   expect(text).toContain('***');
@@ -95,7 +111,8 @@ test.each(['kubectl exec cache -- redis-cli -h cache.default get a', inBox('curl
 );
 
 test('the request of a test pod is the user’s own', () => {
-  const fromTestPod = (host: string) => flowAfter(`kubectl run to-${host} -i --image=busybox --restart=Never -- wget -T2 -qO- ${host}`);
+  const fromTestPod = (host: string) =>
+    flowAfter(`kubectl run to-${host} -i --image=busybox --restart=Never -- wget -T2 -qO- ${host}`);
   expect(['sfae', 'safe'].map((host) => fromTestPod(host).path?.failure?.cause.blames)).toEqual(['request', 'policy']);
   expect(verdictOn('services/default/safe')).not.toBe('broken');
 });
@@ -135,7 +152,9 @@ test('in a drill, kubelab packet tells and draws no later tier', () => {
 });
 
 test('a batch counts only its own requests', () => {
-  const counts = [10, 1, 10, 10].map((count) => flowAfter(`kubelab packet service/to-echo --count ${count}`).path?.repeats?.count);
+  const counts = [10, 1, 10, 10].map(
+    (count) => flowAfter(`kubelab packet service/to-echo --count ${count}`).path?.repeats?.count,
+  );
   expect(counts).toEqual([10, undefined, 10, 10]);
 });
 
@@ -145,14 +164,19 @@ test.each([
   ["curl -H 'Host: rest.test' 198.51.100.1", 'kubectl label ingress rest edited=yes'],
 ])('the count of "%s" begins again after "%s"', (send, change) => {
   shell.run(inBox('true'));
-  const counts = [send, send, `kubectl get pods; ${send}`, `${change}; ${send}`, send].map((line) => flowAfter(line).path?.repeats?.count);
+  const counts = [send, send, `kubectl get pods; ${send}`, `${change}; ${send}`, send].map(
+    (line) => flowAfter(line).path?.repeats?.count,
+  );
   expect(counts).toEqual([undefined, 2, 3, undefined, 2]);
 });
 
-test.each([inBox('curl box'), inBox('curl absent'), 'ssh node-1 curl 198.51.100.1'])('the request of "%s" names its session', (command) => {
-  shell.run(command);
-  expect(cluster.actions(1).find(({ kind }) => kind === 'packet')?.session).toBe(cluster.newestEpisode);
-});
+test.each([inBox('curl box'), inBox('curl absent'), 'ssh node-1 curl 198.51.100.1'])(
+  'the request of "%s" names its session',
+  (command) => {
+    shell.run(command);
+    expect(cluster.actions(1).find(({ kind }) => kind === 'packet')?.session).toBe(cluster.newestEpisode);
+  },
+);
 
 test('a default backend is not drawn as a rule', () => {
   const pictures = ['other', 'app'].map((page) => {
@@ -179,5 +203,7 @@ test('the gateway of a pod answers a ping, and a node that is down does not', ()
 });
 
 test('the long status of a simulated site stays whole', () => {
-  expect(flowAfter(inBox('curl example.com/a')).path?.calls[0].answer.status).toBe('404 Not Found in the simulated internet of kubelab');
+  expect(flowAfter(inBox('curl example.com/a')).path?.calls[0].answer.status).toBe(
+    '404 Not Found in the simulated internet of kubelab',
+  );
 });

@@ -50,7 +50,10 @@ export function justLostWalk(cluster: Cluster): CompleteWalk | undefined {
   return lastFailed?.first.request.result?.endUs === cluster.nowUs ? shownRecord(cluster, lastFailed) : undefined;
 }
 
-/** The user's request that began at this instant. Of several, the one that ended at `endUs`, or else one that got no answer. */
+/**
+ * The user's request that began at this instant. Of several, the one that ended at `endUs`, or else one that got no
+ * answer.
+ */
 export function walkBegunAt(cluster: Cluster, startUs: number, endUs?: number): CompleteWalk | undefined {
   const begun = cluster.parts.packets.requests.records.ofUsers.filter(({ first }) => first.request.startUs === startUs);
   const ended = begun.find(({ first }) => endUs !== undefined && first.request.result?.endUs === endUs);
@@ -58,10 +61,14 @@ export function walkBegunAt(cluster: Cluster, startUs: number, endUs?: number): 
   return record && shownRecord(cluster, record);
 }
 
-/** The request with these times, if its record is still kept. Steady traffic keeps only the first and the newest of equal failures. */
+/**
+ * The request with these times, if its record is still kept. Steady traffic keeps only the first and the newest of
+ * equal failures.
+ */
 export function keptWalk(cluster: Cluster, startUs: number, endUs: number): CompleteWalk | undefined {
   const { ofUsers, failed, newestFailed } = cluster.parts.packets.requests.records;
-  const isIt = ({ first: { request } }: RequestRecord): boolean => request.startUs === startUs && request.result?.endUs === endUs;
+  const isIt = ({ first: { request } }: RequestRecord): boolean =>
+    request.startUs === startUs && request.result?.endUs === endUs;
   const record = [...ofUsers, ...failed, ...newestFailed].find(isIt);
   return record && shownRecord(cluster, record);
 }
@@ -105,7 +112,9 @@ function repeatsSinceChange(cluster: Cluster, record: RequestRecord): readonly R
   const repeats = repeatsOf(record, cluster.parts.packets.requests.records.ofUsers);
   if (repeats.length < 2 || record.client.batch !== undefined) return repeats;
   const senders = new Set(repeats.map((each) => inputOfRecord(cluster.parts, each)));
-  const change = cluster.episodes(MAX_ACTIONS).find(({ root, startUs }) => startUs < record.first.request.startUs && !senders.has(root));
+  const change = cluster
+    .episodes(MAX_ACTIONS)
+    .find(({ root, startUs }) => startUs < record.first.request.startUs && !senders.has(root));
   return change === undefined ? repeats : repeats.filter(({ first }) => first.request.startUs > change.startUs);
 }
 
@@ -119,29 +128,40 @@ function withOneRound(calls: RequestFacts['calls'], failure: RequestFailure | un
 export function failureOf(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
   const { loss, startUs } = request;
   const unserved = loss?.type === 'noController' ? cluster.objectAt(loss.route, startUs) : undefined;
-  return unserved ? { call: request, station: 'route', cause: judgeEntrance(unserved, source) } : judgeRequest(request, source);
+  return unserved
+    ? { call: request, station: 'route', cause: judgeEntrance(unserved, source) }
+    : judgeRequest(request, source);
 }
 
-/** `why` may know the edit at either end of the call. It counts if the answer rests on the same objects as the cause of the request. */
+/**
+ * `why` may know the edit at either end of the call. It counts if the answer rests on the same objects as the cause of
+ * the request.
+ */
 function failureWithEdit(cluster: Cluster, request: LoggedRequest, source: WhySource): RequestFailure | undefined {
   const failure = failureOf(cluster, request, source);
   if (failure === undefined || failure.cause.blames === 'request') return failure;
   const { cause, call } = failure;
   const stored = (key = ''): readonly KubeObject[] => [cluster.objectAt(key, request.startUs) ?? []].flat();
   const own = cause.blames === 'application' ? stored(cause.object) : [];
-  const cited = new Set((cause.fields ?? []).flatMap(({ place }) => stored(place?.object)).map(({ metadata }) => metadata.uid));
+  const cited = new Set(
+    (cause.fields ?? []).flatMap(({ place }) => stored(place?.object)).map(({ metadata }) => metadata.uid),
+  );
   for (const object of [...own, ...stored(`pods/${senderOf(call)}`)]) {
     const why = whyOf(source, object);
     const isSameCause =
-      own.includes(object) || chainOf(why.cause).some(({ checked }) => checked.some((each) => cited.has(each.object.uid)));
+      own.includes(object) ||
+      chainOf(why.cause).some(({ checked }) => checked.some((each) => cited.has(each.object.uid)));
     if (why.since !== undefined && isSameCause) return withBreakingEdit(failure, why);
   }
   // If an end has a second fault, its answer is about that one. The list of problems has both.
   const places = (cause.fields ?? []).flatMap(({ place }) => place ?? []);
   const isCited = ({ object, path }: CheckedField): boolean =>
-    path.length > 0 && places.some((place) => stored(place.object)[0]?.metadata.uid === object.uid && isBelow(place.path, path));
+    path.length > 0 &&
+    places.some((place) => stored(place.object)[0]?.metadata.uid === object.uid && isBelow(place.path, path));
   const rows = places.length === 0 ? [] : cluster.verdicts().problems;
-  const row = rows.find((each) => each.since !== undefined && chainOf(each.cause).some(({ checked }) => checked.some(isCited)));
+  const row = rows.find(
+    (each) => each.since !== undefined && chainOf(each.cause).some(({ checked }) => checked.some(isCited)),
+  );
   return row === undefined ? failure : withBreakingEdit(failure, { ...row, repair: safe(row.repair) });
 }
 
@@ -153,7 +173,8 @@ function assumptionsOf(cluster: Cluster, calls: readonly CallFacts[]): PacketWal
   });
   const images = served.flatMap((call) => imageWithAssumedPage(call) ?? []);
   const ofPages = images.map(
-    (image) => `the simulated ${image} answers every path. The real one may redirect, ask for a login or lack the page.`,
+    (image) =>
+      `the simulated ${image} answers every path. The real one may redirect, ask for a login or lack the page.`,
   );
   const texts = [...new Set([...ofPages, ...ofPods.flatMap((each) => each.texts)])];
   return texts.length === 0 ? undefined : { texts, next: ofPods.find(({ next }) => next !== '')?.next ?? '' };

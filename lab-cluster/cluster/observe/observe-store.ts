@@ -39,7 +39,9 @@ const prefixes = kinds
 /** Of two kinds with one plural, the first counts. */
 const kindsByPlural = new Map(kinds.toReversed().map((kind) => [kind.plural, kind]));
 
-/** Returns `pods/default/web` for `/registry/pods/default/web`, and undefined if the key does not belong to an object. */
+/**
+ * Returns `pods/default/web` for `/registry/pods/default/web`, and undefined if the key does not belong to an object.
+ */
 export function objectOfKey(key: string): { readonly object: string; readonly plural: string } | undefined {
   if (!key.startsWith(REGISTRY)) return undefined;
   const found = prefixes.find(({ prefix }) => key.startsWith(prefix));
@@ -63,18 +65,24 @@ export interface ObjectVersion {
 function keyOfObject(object: string): string | undefined {
   const [plural = '', second = '', third] = object.split('/');
   const kind = kindsByPlural.get(plural);
-  if (kind !== undefined) return third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third);
+  if (kind !== undefined)
+    return third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third);
   const prefix = customPrefix(plural);
   return prefix && prefix + object.slice(plural.length + 1);
 }
 
-/** It reads the present from etcd. It reads the past from the archive if the cluster has one, and otherwise from etcd, too. */
+/**
+ * It reads the present from etcd. It reads the past from the archive if the cluster has one, and otherwise from etcd,
+ * too.
+ */
 export class StoreObserver {
   readonly #store: () => StoreReader | undefined;
   readonly #archive: Archive | undefined;
   readonly #release: () => Release;
   #catalog = builtInCatalog;
-  #present: (Pick<StoreReader, 'revision' | 'generation'> & { readonly store: unknown; readonly catalog: Catalog }) | undefined;
+  #present:
+    | (Pick<StoreReader, 'revision' | 'generation'> & { readonly store: unknown; readonly catalog: Catalog })
+    | undefined;
 
   constructor(store: () => StoreReader | undefined, archive?: Archive, release = () => BASE_RELEASE) {
     this.#release = release;
@@ -106,7 +114,12 @@ export class StoreObserver {
     const store = this.#store();
     const { revision, generation } = this;
     const known = this.#present;
-    if (known?.catalog.release === this.release && known.store === store && known.revision === revision && known.generation === generation)
+    if (
+      known?.catalog.release === this.release &&
+      known.store === store &&
+      known.revision === revision &&
+      known.generation === generation
+    )
       return known.catalog;
     return (this.#present = { store, revision, generation, catalog: this.catalogAt(undefined) }).catalog;
   }
@@ -114,7 +127,8 @@ export class StoreObserver {
   catalogAt(timeUs: Micros | undefined): Catalog {
     const definitions = this.listAt<CustomResourceDefinition>(customResourceDefinitions.plural, timeUs);
     const { release } = this;
-    if (this.#catalog.release !== release || !this.#catalog.isOf(definitions)) this.#catalog = catalogOf(definitions, [], release);
+    if (this.#catalog.release !== release || !this.#catalog.isOf(definitions))
+      this.#catalog = catalogOf(definitions, [], release);
     return this.#catalog;
   }
 
@@ -138,7 +152,10 @@ export class StoreObserver {
   }
 
   /** The version of an object that `revision` wrote, and the one before it. */
-  versionsAround(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined } {
+  versionsAround(
+    object: string,
+    revision: number,
+  ): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined } {
     const history = (this.archive?.holding(revision) ?? this.#store())?.history(keyOfObject(object) ?? '') ?? [];
     const at = lastVersionAt(history, revision);
     return { before: objectIn(history[at - 1]), after: objectIn(history[at]) };
@@ -154,7 +171,10 @@ export class StoreObserver {
     );
   }
 
-  /** The kept versions under each name that has a wanted one, also of deleted objects. They are of the line of history that has the instant. */
+  /**
+   * The kept versions under each name that has a wanted one, also of deleted objects. They are of the line of history
+   * that has the instant.
+   */
   versionsIn(
     plural: string,
     namespace: string,
@@ -175,7 +195,8 @@ export class StoreObserver {
     if (prefix === undefined) return [];
     const segment = timeUs === undefined ? undefined : this.archive?.at(timeUs);
     const revision = timeUs === undefined ? undefined : Math.max(1, this.revisionAt(timeUs));
-    const items = segment?.range(prefix, prefixEnd(prefix), revision ?? 0) ?? this.#stored(prefix, prefixEnd(prefix), revision);
+    const items =
+      segment?.range(prefix, prefixEnd(prefix), revision ?? 0) ?? this.#stored(prefix, prefixEnd(prefix), revision);
     return items?.filter(holdsObject).map((item) => item.value as T) ?? [];
   }
 
@@ -197,12 +218,14 @@ export class StoreObserver {
   changesSince(revision: number): readonly StoredChange[] {
     const store = this.#store();
     if (store === undefined || revision >= store.revision) return [];
-    const archived = revision < store.compactRevision ? this.archive?.segments.at(-1)?.versionsAfter(revision) : undefined;
+    const archived =
+      revision < store.compactRevision ? this.archive?.segments.at(-1)?.versionsAfter(revision) : undefined;
     const events = store.eventsFrom(Math.max(revision, store.compactRevision) + 1);
     const changes: StoredChange[] = [];
     for (const event of archived ?? (events.ok ? events.value : [])) {
       const named = objectOfKey(event.key);
-      if (named !== undefined) changes.push({ ...named, revision: event.modRevision, next: objectIn(event), span: event.commit.span });
+      if (named !== undefined)
+        changes.push({ ...named, revision: event.modRevision, next: objectIn(event), span: event.commit.span });
     }
     return changes;
   }
@@ -232,8 +255,13 @@ export class StoreObserver {
     const store = this.#store();
     if (store === undefined) return [];
     const events = store.eventsFrom(store.compactRevision + 1);
-    const versions = [...(this.#stored(prefix, prefixEnd(prefix), undefined) ?? []), ...(events.ok ? events.value : [])];
-    return [...new Set(versions.map(({ key }) => key))].filter((key) => key.startsWith(prefix)).map((key) => store.history(key));
+    const versions = [
+      ...(this.#stored(prefix, prefixEnd(prefix), undefined) ?? []),
+      ...(events.ok ? events.value : []),
+    ];
+    return [...new Set(versions.map(({ key }) => key))]
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => store.history(key));
   }
 
   #kept(start: string, end: string, revision: number): readonly KeyValue[] | undefined {
@@ -245,7 +273,13 @@ export class StoreObserver {
 }
 
 function objectVersion(version: KeyValue, timeUs: Micros): ObjectVersion {
-  return { revision: version.modRevision, timeUs, value: objectIn(version), isFirst: version.version === 1, span: version.commit.span };
+  return {
+    revision: version.modRevision,
+    timeUs,
+    value: objectIn(version),
+    isFirst: version.version === 1,
+    span: version.commit.span,
+  };
 }
 
 function objectIn(version: KeyValue | undefined): KubeObject | undefined {

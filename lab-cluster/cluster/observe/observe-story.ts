@@ -18,12 +18,14 @@ export function storyOf(cluster: Cluster, object: string, newest: SpanRow, timeU
   const { trace } = cluster.parts.kernel;
   const ids = new Set<SpanId>([newest.id]);
   let first: Pick<SpanRecord, 'id' | 'cause' | 'kind' | 'startUs'> = newest;
-  for (let cause = trace.get(first.cause); cause && ids.size < MAX_CAUSES; cause = trace.get(cause.cause)) ids.add((first = cause).id);
+  for (let cause = trace.get(first.cause); cause && ids.size < MAX_CAUSES; cause = trace.get(cause.cause))
+    ids.add((first = cause).id);
   const untilUs = newest.endUs < 0 ? timeUs : Math.min(timeUs, newest.endUs + 1_000_000);
   const rows = { foreground: [] as SpanRow[], background: [] as SpanRow[] };
   for (const ring of ['foreground', 'background'] as const) {
     for (const span of trace.between(first.startUs, untilUs, ring === 'background')) {
-      if (!ids.has(span.id) && !(ids.has(span.cause) && (PARTS_OF_WORK.has(span.kind) || span.object === object))) continue;
+      if (!ids.has(span.id) && !(ids.has(span.cause) && (PARTS_OF_WORK.has(span.kind) || span.object === object)))
+        continue;
       ids.add(span.id);
       rows[ring].push(new LazyRow(span, span.end));
     }

@@ -1,4 +1,5 @@
-// Counts the requests of the last 60 seconds for each line of a diagram, now or at an instant. It reads their log only when asked.
+// Counts the requests of the last 60 seconds for each line of a diagram, now or at an instant. It reads their log only
+// when asked.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Diagram, LineTraffic, Traffic } from '../../pictures/diagram-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
@@ -22,7 +23,11 @@ interface Tally {
   readonly failures: Map<string, number>;
 }
 
-export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packets'>, diagram: Diagram, timeUs?: Micros): Traffic {
+export function trafficAt(
+  parts: Pick<ClusterParts, 'kernel' | 'store' | 'packets'>,
+  diagram: Diagram,
+  timeUs?: Micros,
+): Traffic {
   const nowUs = timeUs ?? parts.kernel.nowUs;
   const ends = new RequestEnds(parts.store, timeUs);
   const lines = new RequestLines(diagram, ends);
@@ -55,14 +60,19 @@ export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packet
   }
   const assumed = new Set(diagram.lines.filter(({ isAssumed }) => isAssumed).map(({ key }) => key));
   return Object.fromEntries(
-    [...tallies].map(([line, tally]) => [line, summaryOf(assumed.has(line) ? tally : withAbandonedCalls(tally), nowUs)]),
+    [...tallies].map(([line, tally]) => [
+      line,
+      summaryOf(assumed.has(line) ? tally : withAbandonedCalls(tally), nowUs),
+    ]),
   );
 }
 
 /** A program that has not called again may have given up, so its early calls still count as failures. */
 function withAbandonedCalls(tally: Tally): Tally {
   const { total, early, firstEarlyUs } = tally;
-  return total > 0 ? tally : { ...tally, total: early, early: 0, firstUs: firstEarlyUs, failures: new Map([['refused', early]]) };
+  return total > 0
+    ? tally
+    : { ...tally, total: early, early: 0, firstUs: firstEarlyUs, failures: new Map([['refused', early]]) };
 }
 
 /** Whether `trafficAt` may count a failure. It needs no diagram. */

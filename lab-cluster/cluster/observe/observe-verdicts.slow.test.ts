@@ -10,13 +10,17 @@ const SERVICES = '/api/v1/namespaces/default/services';
 test('ordinary work is never a problem, and a lost node is the one problem of all that ran on it', () => {
   const lab = new ClusterClient(bootedCluster({ workers: 1 }));
   const counted = (): readonly string[] =>
-    lab.cluster.verdicts().problems.flatMap(({ title, state, isNew, follows }) => (isNew || follows ? [] : [`${title} ${state}`]));
+    lab.cluster
+      .verdicts()
+      .problems.flatMap(({ title, state, isNew, follows }) => (isNew || follows ? [] : [`${title} ${state}`]));
   const seenWithin = (seconds: number): readonly string[] =>
     Array.from({ length: seconds * 2 }).flatMap(() => {
       lab.run(0.5);
       return counted();
     });
-  const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command: ['sleep', '2'] }] } };
+  const template = {
+    spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command: ['sleep', '2'] }] },
+  };
   lab.post('/apis/batch/v1/namespaces/default/jobs', {
     apiVersion: 'batch/v1',
     kind: 'Job',

@@ -1,5 +1,5 @@
-// Finds the problems and assumptions of the stored objects, now or at an instant. It tells a problem that has just appeared from one
-// that lasts, because the objects of a file arrive one after the other.
+// Finds the problems and assumptions of the stored objects, now or at an instant. It tells a problem that has just
+// appeared from one that lasts, because the objects of a file arrive one after the other.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -19,12 +19,16 @@ export const SETTLE_US = 2_000_000;
 /** A denied request or an error in a log changes no object, so kept rows expire. */
 const KEEP_US = 15_000_000;
 
-const rowsOfModel = new WeakMap<Application, { readonly rows: JudgedRows; readonly atUs: Micros; readonly outages: string }>();
+const rowsOfModel = new WeakMap<
+  Application,
+  { readonly rows: JudgedRows; readonly atUs: Micros; readonly outages: string }
+>();
 
 export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
   const model = parts.application.at(timeUs);
   // An assumption of "why?" may name a mistake, too.
-  if (parts.faults.hidesCauses) return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
+  if (parts.faults.hidesCauses)
+    return { problems: [], assumptions: verdictRows(model, parts.store.catalogAt(timeUs)).assumptions };
   const [kept, atUs] = [rowsOfModel.get(model), timeUs ?? parts.kernel.nowUs];
   // A process or a machine can fail without a change of any object.
   const outages = String([
@@ -34,7 +38,8 @@ export function verdictsAt(parts: WhyParts, timeUs?: Micros, settled?: ReadonlyS
   const isKept = kept?.outages === outages && Math.abs(atUs - kept.atUs) < KEEP_US;
   const rows = isKept ? kept.rows : verdictRows(model, parts.store.catalogAt(timeUs), createWhySource(parts, timeUs));
   // Without a change of any object, a program can recover, and a wait can become a failure.
-  if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake')) rowsOfModel.set(model, { rows, atUs, outages });
+  if (!isKept && rows.findings.every(({ why }) => why.cause?.name === 'mistake'))
+    rowsOfModel.set(model, { rows, atUs, outages });
   const { findings: _findings, risks: _risks, ...verdicts } = rows;
   return { ...verdicts, problems: markedProblems(rows, parts, timeUs, settled) };
 }
@@ -59,7 +64,8 @@ export function markedProblems(
     // No later object of the file takes back a crash.
     if (row.cause?.origin === 'program' || row.cause?.name === 'container-completes') return true;
     // The past lacks the facts of the machines, so it is asked only about an object that has changed since.
-    const isUnchanged = parts.store.objectAt(row.object, timeUs)?.metadata.resourceVersion === stored.metadata.resourceVersion;
+    const isUnchanged =
+      parts.store.objectAt(row.object, timeUs)?.metadata.resourceVersion === stored.metadata.resourceVersion;
     return isUnchanged || whyOf(earlier, stored).isProblem;
   };
   const young = new Set(rows.problems.filter((row) => !settled.has(problemKey(row)) && !hasLasted(row)));
@@ -74,13 +80,22 @@ export function markedProblems(
   return rows.problems.map((row) => {
     const leader = leaderOf(row);
     const follows = leader === undefined ? twins.get(row) : (twins.get(firstRows.get(leader)) ?? leader);
-    return { ...row, isNew: young.has(row) || !shown.has(follows ?? row.object), ...(follows !== undefined && { follows }) };
+    return {
+      ...row,
+      isNew: young.has(row) || !shown.has(follows ?? row.object),
+      ...(follows !== undefined && { follows }),
+    };
   });
 }
 
-/** One changed field can break two objects in different ways, such as a Service and its client. The edited object then leads. */
+/**
+ * One changed field can break two objects in different ways, such as a Service and its client. The edited object then
+ * leads.
+ */
 function rootsOfSameEdit(roots: readonly ProblemRow[]): ReadonlyMap<ProblemRow | undefined, string> {
-  const byField = grouped(roots, ({ since }) => (since ? [JSON.stringify([since.action, since.object, since.place.path])] : []));
+  const byField = grouped(roots, ({ since }) =>
+    since ? [JSON.stringify([since.action, since.object, since.place.path])] : [],
+  );
   const leaders = new Map<ProblemRow, string>();
   for (const same of byField.values()) {
     const leader = same.find(({ object, since }) => object === since?.object) ?? (same[0] as ProblemRow);
@@ -105,7 +120,9 @@ function leadersOf({ problems, findings }: JudgedRows, model: Application): Read
   return leaders;
 }
 
-/** Where a cause lies that no link of the manifests leads to: at a pod's node, or behind a call that only its log shows. */
+/**
+ * Where a cause lies that no link of the manifests leads to: at a pod's node, or behind a call that only its log shows.
+ */
 function originOf(cause: Cause | undefined, { around }: Application): KubeObject | undefined {
   const last = chainOf(cause).at(-1);
   const [object] = last === undefined ? [] : around.named(last.mistake?.object ?? last.object);

@@ -1,4 +1,5 @@
-// Gives explanations their data: the spans of the trace with their details, and the objects in the store, now and earlier.
+// Gives explanations their data: the spans of the trace with their details, and the objects in the store, now and
+// earlier.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { controllers } from '../../components/controllers/registry.ts';
 import { explainDecision } from '../../components/scheduler/explain.ts';

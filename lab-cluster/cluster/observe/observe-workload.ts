@@ -16,7 +16,12 @@ import type { RecordedCall } from '../../components/network/record/record-types.
 
 const AUTOSCALERS = 'horizontalpodautoscalers';
 
-export function workloadBox(cluster: Cluster, address: BoxAddress, timeUs?: number, window?: TimeWindow): WorkloadBox | undefined {
+export function workloadBox(
+  cluster: Cluster,
+  address: BoxAddress,
+  timeUs?: number,
+  window?: TimeWindow,
+): WorkloadBox | undefined {
   const { parts } = cluster;
   const named = workloadSource(cluster, address.name, timeUs);
   if (named === undefined) return undefined;
@@ -31,7 +36,8 @@ export function workloadBox(cluster: Cluster, address: BoxAddress, timeUs?: numb
     autoscaler,
     records: autoscalerRecords(parts.kernel, autoscaler.metadata.uid),
     loads: loadPeriods(parts.machines).filter((load) => load.target === target),
-    moreLoad: source.object === target && source.workload.apiVersion === 'apps/v1' ? moreLoad(parts, target) : undefined,
+    moreLoad:
+      source.object === target && source.workload.apiVersion === 'apps/v1' ? moreLoad(parts, target) : undefined,
   });
 }
 

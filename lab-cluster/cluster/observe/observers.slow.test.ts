@@ -1,4 +1,5 @@
-// Tests what observers read of one whole cluster: keys of etcd, ports, schemes, reads and explanations. The script is in testdata/.
+// Tests what observers read of one whole cluster: keys of etcd, ports, schemes, reads and explanations. The script is
+// in testdata/.
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -59,11 +60,15 @@ function answer(client: ClusterClient, line: string): readonly string[] {
         items?: KubeObject[];
         metadata?: { remainingItemCount?: number };
       };
-      const content = message ?? [kind, ...(items ?? []).map((item) => item.metadata.name), metadata?.remainingItemCount ?? ''].join(' ');
+      const content =
+        message ??
+        [kind, ...(items ?? []).map((item) => item.metadata.name), metadata?.remainingItemCount ?? ''].join(' ');
       return [`${code} ${content}`.trim()];
     }
     case 'frozen':
-      return [first, ...more].map((each) => `${each} ${isReadOfTheStore({ method: 'GET', path: each }, parts.store.catalog)}`);
+      return [first, ...more].map(
+        (each) => `${each} ${isReadOfTheStore({ method: 'GET', path: each }, parts.store.catalog)}`,
+      );
     case 'isolation':
       return (cluster.explain({ object: first }).isolation ?? []).flatMap(({ containers, rows }) => [
         `${containers.join(' ')}:`,

@@ -18,7 +18,10 @@ export function planOrder(parts: Parts, sent: PacketOrder): Planned {
   const object = parts.store.objectAt(`${plural}/${key}`);
   if (object === undefined) {
     const facts = { target: { kind: 'host', name: key }, ...endingIn({ type: 'noTarget', plural, key }) } as const;
-    return { ok: false, walk: wordedWalk({ span: 0, title: `Request to ${key}`, outcome: 'unroutable', ...facts, hops: [] }) };
+    return {
+      ok: false,
+      walk: wordedWalk({ span: 0, title: `Request to ${key}`, outcome: 'unroutable', ...facts, hops: [] }),
+    };
   }
   const options = { from: senderOf(parts, sent), ...(sent.port === undefined ? {} : { port: sent.port }) };
   return plural === 'pods'
@@ -31,7 +34,8 @@ export function senderOf({ store }: Parts, { fromPod, fromNode }: PacketOrder): 
   if (fromNode !== undefined) return { kind: 'node', node: fromNode };
   if (fromPod === undefined) return { kind: 'internet' };
   const spec = (store.objectAt(`pods/${fromPod}`) as Pod | undefined)?.spec;
-  if (spec?.hostNetwork === true && spec.nodeName !== undefined) return { kind: 'node', node: spec.nodeName, pod: fromPod };
+  if (spec?.hostNetwork === true && spec.nodeName !== undefined)
+    return { kind: 'node', node: spec.nodeName, pod: fromPod };
   return { kind: 'pod', pod: fromPod };
 }
 
@@ -40,7 +44,10 @@ export function outsidePorts(parts: Parts): readonly Visit[] {
   const addresses = nodeAddresses(parts);
   return parts.store.listAt<Service>('services').flatMap((service) =>
     (service.spec.ports ?? []).flatMap(({ port }) => {
-      const planned = planRequest(fromOutside(parts, service), { port, nodeAddresses: answeringNodes(parts, service) ?? addresses });
+      const planned = planRequest(fromOutside(parts, service), {
+        port,
+        nodeAddresses: answeringNodes(parts, service) ?? addresses,
+      });
       if (!planned.ok || planned.request.protocol !== 'tcp') return [];
       return [{ service: keyOf(service), port, to: { address: planned.request.to, port: planned.request.port } }];
     }),
@@ -49,11 +56,17 @@ export function outsidePorts(parts: Parts): readonly Visit[] {
 
 /** A request from outside to a node port of the Service, at a node that answers there. */
 export function planNodePort(parts: Parts, service: Service, port: number | undefined): Planned {
-  const options = { nodeAddresses: answeringNodes(parts, service) ?? nodeAddresses(parts), ...(port !== undefined && { port }) };
+  const options = {
+    nodeAddresses: answeringNodes(parts, service) ?? nodeAddresses(parts),
+    ...(port !== undefined && { port }),
+  };
   return planRequest({ ...service, spec: { ...service.spec, type: 'NodePort' } }, options);
 }
 
-/** With `externalTrafficPolicy: Local`, only the nodes with a ready pod answer at the node port. Undefined if it makes no difference. */
+/**
+ * With `externalTrafficPolicy: Local`, only the nodes with a ready pod answer at the node port. Undefined if it makes
+ * no difference.
+ */
 function answeringNodes({ store, machines }: Parts, service: Service): readonly string[] | undefined {
   if (service.spec.externalTrafficPolicy !== 'Local') return undefined;
   const { subsets = [] } = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined) ?? {};
@@ -71,7 +84,10 @@ function entryNodes({ local, nodes, workers }: Parts['machines']): Parts['machin
   return local === undefined ? workers : nodes;
 }
 
-/** Like `minikube service`, clients use the node port of a LoadBalancer. The address that a tunnel gives works only in the terminal. */
+/**
+ * Like `minikube service`, clients use the node port of a LoadBalancer. The address that a tunnel gives works only in
+ * the terminal.
+ */
 function fromOutside({ machines }: Parts, service: Service): Service {
   const { spec, status } = service;
   if (machines.local?.tool !== 'minikube' || spec.type !== 'LoadBalancer') return service;

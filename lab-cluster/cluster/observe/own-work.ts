@@ -45,9 +45,11 @@ export class OwnWork {
       const work = found && this.#decisive(this.#workBehind(change.span));
       if (found === undefined || work === undefined || work.kind === 'input') continue;
       const same = this.#entries.findLast(({ topic }) => topic === found.topic);
-      const isRepeat = same && this.#trace.get(same.root) && !changesUs.some((us) => us > same.startUs && us <= work.startUs);
+      const isRepeat =
+        same && this.#trace.get(same.root) && !changesUs.some((us) => us > same.startUs && us <= work.startUs);
       if (same && isRepeat) same.times++;
-      else if (this.#entries.push({ ...found, root: work.id, startUs: work.startUs, times: 1 }) > MAX_ENTRIES) this.#entries.shift();
+      else if (this.#entries.push({ ...found, root: work.id, startUs: work.startUs, times: 1 }) > MAX_ENTRIES)
+        this.#entries.shift();
     }
     this.#revision = this.#store.revision;
     return this.#entries.toReversed();
@@ -74,14 +76,20 @@ export class OwnWork {
     return { title: `autoscale ${next.kind} ${name} to ${replicas}`, topic: `${object} ${replicas}` };
   }
 
-  #podChange(object: string, pod: Pod, before: Pod | undefined, commit: SpanId): 'evict' | 'restart' | 'unready' | 'ready' | undefined {
+  #podChange(
+    object: string,
+    pod: Pod,
+    before: Pod | undefined,
+    commit: SpanId,
+  ): 'evict' | 'restart' | 'unready' | 'ready' | undefined {
     if (before === undefined || isEvicted(before)) return undefined;
     if (isEvicted(pod)) return this.#followsInput(commit) ? undefined : 'evict';
     if (pod.metadata.deletionTimestamp !== undefined) return undefined;
     if (restartsOf(pod) > restartsOf(before)) return 'restart';
     if (holds(pod, 'Ready')) return this.#unready.delete(object) ? 'ready' : undefined;
     // A container that has ended is told by its restart.
-    if (!holds(before, 'Ready') || pod.status?.containerStatuses?.some(({ state }) => state?.running === undefined)) return undefined;
+    if (!holds(before, 'Ready') || pod.status?.containerStatuses?.some(({ state }) => state?.running === undefined))
+      return undefined;
     // Pods also count as unready while their node is down or starting, although no probe has failed.
     const work = this.#decisive(this.#workBehind(commit));
     if (work?.kind !== 'sync' || podChangeOf(work.end) !== 'unready') return undefined;
@@ -93,7 +101,8 @@ export class OwnWork {
   #followsInput(commit: SpanId): boolean {
     let span = this.#trace.get(commit);
     const fromUs = (span?.startUs ?? 0) - AT_ONCE_US;
-    for (; span !== undefined && span.startUs >= fromUs; span = this.#trace.get(span.cause)) if (span.kind === 'input') return true;
+    for (; span !== undefined && span.startUs >= fromUs; span = this.#trace.get(span.cause))
+      if (span.kind === 'input') return true;
     return false;
   }
 

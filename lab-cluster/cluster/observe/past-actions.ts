@@ -1,4 +1,5 @@
-// Lists the user's latest actions with the objects that each one has edited, so that the judge can tell which one broke something.
+// Lists the user's latest actions with the objects that each one has edited, so that the judge can tell which one broke
+// something.
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { PastAction, StoredEdit, WhySource } from '../../explain/judge/question.ts';
@@ -20,14 +21,21 @@ interface KeptAction {
 
 /** Each action can cost a model of the cluster as it was then. */
 const MAX_ACTIONS = 20;
-/** An edit that has done no harm in this time is not blamed. A changed ConfigMap can take two minutes to make a pod unready. */
+/**
+ * An edit that has done no harm in this time is not blamed. A changed ConfigMap can take two minutes to make a pod
+ * unready.
+ */
 const TRIAL_US = 180_000_000;
 
 /** Screens ask at every change, and the past stays the same. */
 const keptActions = new WeakMap<EpisodeList, ReadonlyMap<ListedEpisode, KeptAction>>();
 
 /** Newest first, up to an instant (undefined: now). `sourceAt` must give a source without actions. */
-export function pastActions(sources: Sources, timeUs: Micros | undefined, sourceAt: (timeUs: Micros) => WhySource): readonly PastAction[] {
+export function pastActions(
+  sources: Sources,
+  timeUs: Micros | undefined,
+  sourceAt: (timeUs: Micros) => WhySource,
+): readonly PastAction[] {
   const { kernel, store, episodes } = sources;
   const known = keptActions.get(episodes);
   const kept = new Map<ListedEpisode, KeptAction>();
@@ -60,7 +68,12 @@ function viewsOf(
 }
 
 /** Simplified: what a controller writes to the same object before the next action counts as a part of the edit. */
-function editsOf(sources: Sources, entry: ListedEpisode, startUs: Micros, untilUs: Micros | undefined): Pick<PastAction, 'name' | 'edits'> {
+function editsOf(
+  sources: Sources,
+  entry: ListedEpisode,
+  startUs: Micros,
+  untilUs: Micros | undefined,
+): Pick<PastAction, 'name' | 'edits'> {
   const { store } = sources;
   const {
     name = actionName(sources, entry) ?? '',

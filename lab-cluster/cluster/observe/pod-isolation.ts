@@ -27,7 +27,10 @@ export function podIsolation(pod: Pod, product: RuntimeProduct): readonly Isolat
 }
 
 function containerRows(pod: Pod, container: Container, product: RuntimeProduct): IsolationTable['rows'] {
-  const sandbox = { id: pod.metadata.uid, config: sandboxConfig(pod, { nodeName: pod.spec.nodeName ?? '', settings: defaultSettings }, 0) };
+  const sandbox = {
+    id: pod.metadata.uid,
+    config: sandboxConfig(pod, { nodeName: pod.spec.nodeName ?? '', settings: defaultSettings }, 0),
+  };
   const security = containerSecurity(pod, container);
   const { capabilities, allowPrivilegeEscalation } = container.securityContext ?? {};
   const { cpuShares, cpuLimit, memoryLimitBytes } = containerResources(container);
@@ -37,8 +40,14 @@ function containerRows(pod: Pod, container: Container, product: RuntimeProduct):
     { name: 'Namespaces', text: namespacesOf(isolation, 'container') },
     { name: '… of the pod', text: namespacesOf(isolation, 'pod') },
     { name: '… of the node', text: namespacesOf(isolation, 'node') },
-    { name: 'Memory', text: memoryLimitBytes === undefined ? 'no limit' : `at most ${Math.round(memoryLimitBytes / 2 ** 20)} MiB` },
-    { name: 'CPU', text: `${cpuLimit === undefined ? 'no limit' : `at most ${cpuLimit}`}, weight ${isolation.cpuWeight}` },
+    {
+      name: 'Memory',
+      text: memoryLimitBytes === undefined ? 'no limit' : `at most ${Math.round(memoryLimitBytes / 2 ** 20)} MiB`,
+    },
+    {
+      name: 'CPU',
+      text: `${cpuLimit === undefined ? 'no limit' : `at most ${cpuLimit}`}, weight ${isolation.cpuWeight}`,
+    },
     { name: 'Capabilities', text: capabilityText(isolation.capabilities, product.capabilities) },
     { name: 'System calls', text: seccompText(isolation, security?.seccomp?.type) },
     { name: product.securityModule, text: isolation.securityLabel },
@@ -65,5 +74,7 @@ function capabilityText(names: readonly string[], usual: readonly string[]): str
 
 function seccompText({ hasSeccompFilter }: ContainerIsolation, type = ''): string {
   if (!hasSeccompFilter) return 'all are allowed (no seccomp profile)';
-  return type === 'RuntimeDefault' ? 'filtered by the runtime’s seccomp profile' : 'filtered by a seccomp profile of the node';
+  return type === 'RuntimeDefault'
+    ? 'filtered by the runtime’s seccomp profile'
+    : 'filtered by a seccomp profile of the node';
 }

@@ -10,18 +10,22 @@ const PROBE = 'Probe: {exec: {command: ["false"]}, periodSeconds: 1}';
 function play(setup: string, action: string) {
   const { cluster } = playScenario({ setup, action }, sampleFiles());
   const { kernel } = cluster.parts;
-  const pass = [...kernel.trace.newestFirst()].findLast(({ kind, object }) => kind === 'sync' && object === 'pods/default/app');
+  const pass = [...kernel.trace.newestFirst()].findLast(
+    ({ kind, object }) => kind === 'sync' && object === 'pods/default/app',
+  );
   return { cluster, records: () => podRecords(kernel, pass?.end.uid ?? '') };
 }
 
 test('the records of a deleted pod have its whole life, in order', () => {
   const container = `${SLEEPER}, readiness${PROBE}, lifecycle: {preStop: {sleep: {seconds: 5}}}, envFrom: [{configMapRef: {name: conf}}], volumeMounts: [{name: c, mountPath: /c}]`;
-  const rest = 'initContainers: [{name: first, image: busybox, command: ["true"]}], volumes: [{name: c, configMap: {name: conf}}]';
+  const rest =
+    'initContainers: [{name: first, image: busybox, command: ["true"]}], volumes: [{name: c, configMap: {name: conf}}]';
   const { cluster, records } = play(
     `kubectl create cm conf --from-literal=a=b\n${apply(pod('app', container, rest))}`,
     'kubectl delete pod app',
   );
-  const { uid, resourceVersion } = cluster.parts.store.objectAt('configmaps/default/conf', cluster.nowUs)?.metadata ?? {};
+  const { uid, resourceVersion } =
+    cluster.parts.store.objectAt('configmaps/default/conf', cluster.nowUs)?.metadata ?? {};
   const sources = [{ kind: 'configmap', name: 'conf', uid, revision: Number(resourceVersion) }];
   expect(records().filter(({ kind }) => kind !== 'run' && kind !== 'pull')).toMatchObject([
     { kind: 'mount', name: 'c', sources },

@@ -13,7 +13,10 @@ kubectl expose deployment books -n billing --port 5432
 kubectl create deployment mailer -n billing --image=ghcr.io/acme/mailer:3
 sleep 120`;
 
-function started(script: string): { readonly runner: ScriptRunner; readonly cluster: ReturnType<typeof bootedCluster> } {
+function started(script: string): {
+  readonly runner: ScriptRunner;
+  readonly cluster: ReturnType<typeof bootedCluster>;
+} {
   const cluster = bootedCluster();
   const runner = new ScriptRunner(cluster);
   expect(runner.run(script)).toMatchObject({ exitCode: 0, stderr: '' });
@@ -34,7 +37,9 @@ describe('with two independent problems', () => {
   });
 
   test('it has as many problems as the screens count', () => {
-    expect(lab.runner.run('kubelab why').stdout).toContain(`found ${countedProblems(lab.cluster.verdicts().problems).length} problems`);
+    expect(lab.runner.run('kubelab why').stdout).toContain(
+      `found ${countedProblems(lab.cluster.verdicts().problems).length} problems`,
+    );
   });
 
   test.each(['namespace/billing', '-n billing'])('why %s lists only the problems of that namespace', (words) => {
@@ -68,7 +73,10 @@ describe('with two independent problems', () => {
         name: 'image-not-pulled',
         checked: [{ object: { kind: 'Pod' }, field: ['spec', 'containers', 0, 'image'], value: 'httpd:2.44' }],
       },
-      place: { object: { kind: 'Deployment', name: 'typo' }, field: ['spec', 'template', 'spec', 'containers', 0, 'image'] },
+      place: {
+        object: { kind: 'Deployment', name: 'typo' },
+        field: ['spec', 'template', 'spec', 'containers', 0, 'image'],
+      },
     });
   });
 
@@ -82,7 +90,9 @@ describe('with two independent problems', () => {
 
 test('an object that was just created is listed as not working yet', () => {
   const { runner } = started('kubectl create service clusterip lonely --tcp 80');
-  expect(runner.run('kubelab why').stdout).toBe('kubelab found no broken object in this cluster.\nNot working yet: Service lonely.\n');
+  expect(runner.run('kubelab why').stdout).toBe(
+    'kubelab found no broken object in this cluster.\nNot working yet: Service lonely.\n',
+  );
 });
 
 test('a stopped component is named although no object is broken', () => {
@@ -127,7 +137,11 @@ kubectl create deployment books --image=postgres:16
 kubectl expose deployment books --port 5432
 kubectl create service nodeport shop --tcp 80
 sleep 120`);
-  expect(problemsIn(runner.run('kubelab why').stdout)).toEqual(['Service shop', 'Deployment books', 'Deployment aging']);
+  expect(problemsIn(runner.run('kubelab why').stdout)).toEqual([
+    'Service shop',
+    'Deployment books',
+    'Deployment aging',
+  ]);
 });
 
 test('a changed port that breaks a Service and its clients is one problem', () => {

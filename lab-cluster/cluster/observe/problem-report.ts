@@ -29,7 +29,10 @@ export interface ProblemReport {
   readonly problems: readonly RootProblem[];
   /** The objects that are not broken but may fail, or whose last request failed. Each cause is listed once. */
   readonly risks: readonly Risk[];
-  /** The processes of Kubernetes that don't run, such as `kube-scheduler`. Those of a broken node, or of a machine that has not joined, are left out. */
+  /**
+   * The processes of Kubernetes that don't run, such as `kube-scheduler`. Those of a broken node, or of a machine that
+   * has not joined, are left out.
+   */
   readonly down: readonly string[];
   /** The objects that don't work yet, but are not known to be broken. */
   readonly waiting: readonly ObjectIdentity[];
@@ -54,13 +57,17 @@ export interface RootProblem extends Pick<ProblemRow, 'since' | 'remedy'>, Pick<
   readonly affected: readonly ObjectIdentity[];
 }
 
-/** With a namespace, it also has the causes outside it that break one of its objects. Undefined while a drill hides the causes. */
+/**
+ * With a namespace, it also has the causes outside it that break one of its objects. Undefined while a drill hides the
+ * causes.
+ */
 export function problemReport(parts: WhyParts, namespace?: string): ProblemReport | undefined {
   if (parts.faults.hidesCauses) return undefined;
   const model = parts.application.at();
   const source = createWhySource(parts);
   const identityOf = (key: string): ObjectIdentity => objectIdentityOf(storedAt(key, parts));
-  const isInside = (object: Pick<ObjectIdentity, 'namespace'>): boolean => namespace === undefined || object.namespace === namespace;
+  const isInside = (object: Pick<ObjectIdentity, 'namespace'>): boolean =>
+    namespace === undefined || object.namespace === namespace;
   // Every cluster has stand-ins in kube-system, which say nothing about the user's objects.
   const isWanted = (object: ObjectIdentity): boolean => namespace !== undefined || object.namespace !== 'kube-system';
 
@@ -68,19 +75,27 @@ export function problemReport(parts: WhyParts, namespace?: string): ProblemRepor
   const rows = verdictRows(model, parts.store.catalog, source, ({ metadata }) => isInside(metadata));
   const problems = markedProblems(rows, parts);
   const broken = new Set(problems.filter(({ isNew }) => !isNew).map(({ object }) => object));
-  const unready = rows.findings.filter(({ why }) => why.verdict === 'waiting' || why.verdict === 'broken').map(({ key }) => key);
+  const unready = rows.findings
+    .filter(({ why }) => why.verdict === 'waiting' || why.verdict === 'broken')
+    .map(({ key }) => key);
   const waiting = new Set([...unready, ...problems.map(({ object }) => object)].filter((key) => !broken.has(key)));
   const assumed = rows.assumptions.map(({ object }) => object).filter((key) => !broken.has(key) && !waiting.has(key));
   const stated = new Set(problems.filter(({ isNew }) => !isNew).flatMap(causeIdsOf));
   const repeatsProblem = (why: Why): boolean => causeIdsOf(why).some((id) => stated.has(id));
-  const risky = rows.risks.filter(({ key, object, why }) => isInside(object.metadata) && !broken.has(key) && !repeatsProblem(why));
+  const risky = rows.risks.filter(
+    ({ key, object, why }) => isInside(object.metadata) && !broken.has(key) && !repeatsProblem(why),
+  );
   const isOutside = (machine: Machine): boolean =>
-    parts.machines.isBare && parts.store.objectAt(`nodes/${machine.name}`, undefined) === undefined && !hasJoined(machine);
+    parts.machines.isBare &&
+    parts.store.objectAt(`nodes/${machine.name}`, undefined) === undefined &&
+    !hasJoined(machine);
   const stopped = componentsOf(parts.kernel).filter(
     ({ up, machine }) => !up && !broken.has(`nodes/${machine.name}`) && !isOutside(machine),
   );
   const report: ProblemReport = {
-    problems: rootProblems(problems, rows, parts, source).filter(({ object, affected }) => [object, ...affected].some(isInside)),
+    problems: rootProblems(problems, rows, parts, source).filter(({ object, affected }) =>
+      [object, ...affected].some(isInside),
+    ),
     risks: rootCauses(risky, model).map(({ root }) => riskOf(root.object, root.why)),
     down: stopped.map(({ name }) => name),
     waiting: [...waiting].map(identityOf).filter(isInside),
@@ -90,7 +105,12 @@ export function problemReport(parts: WhyParts, namespace?: string): ProblemRepor
 }
 
 /** The most severe cause comes first. Among equal ones, it is the one that breaks the most objects. */
-function rootProblems(rows: readonly ProblemRow[], { findings }: JudgedRows, parts: WhyParts, source: WhySource): readonly RootProblem[] {
+function rootProblems(
+  rows: readonly ProblemRow[],
+  { findings }: JudgedRows,
+  parts: WhyParts,
+  source: WhySource,
+): readonly RootProblem[] {
   const identityOf = (key: string): ObjectIdentity => objectIdentityOf(storedAt(key, parts));
   const answers = new Map(findings.map(({ key, why }) => [key, why]));
   const followers = grouped(rows, ({ follows, isNew }) => (follows === undefined || isNew ? [] : [follows]));
@@ -115,9 +135,14 @@ function rootProblems(rows: readonly ProblemRow[], { findings }: JudgedRows, par
       place: { object: identityOf(place.object), path: isWholeSpec ? [] : place.path },
       affected: [...affected].map(identityOf),
     };
-    return { problem, severity: Math.max(...[object, ...affected].map((key) => severityOf(storedAt(key, parts), source))) };
+    return {
+      problem,
+      severity: Math.max(...[object, ...affected].map((key) => severityOf(storedAt(key, parts), source))),
+    };
   });
-  const sorted = roots.toSorted((a, b) => b.severity - a.severity || b.problem.affected.length - a.problem.affected.length);
+  const sorted = roots.toSorted(
+    (a, b) => b.severity - a.severity || b.problem.affected.length - a.problem.affected.length,
+  );
   return sorted.map(({ problem }) => problem);
 }
 

@@ -1,4 +1,5 @@
-// Groups broken objects by their cause: a Service in front of a failing Deployment only repeats the Deployment's problem.
+// Groups broken objects by their cause: a Service in front of a failing Deployment only repeats the Deployment's
+// problem.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -18,7 +19,10 @@ export interface RootCause<T> {
   readonly affected: readonly T[];
 }
 
-export function rootCauses<T extends Answered>(troubled: readonly T[], application: Application): readonly RootCause<T>[] {
+export function rootCauses<T extends Answered>(
+  troubled: readonly T[],
+  application: Application,
+): readonly RootCause<T>[] {
   const byUid = new Map(troubled.map((each) => [each.object.metadata.uid, each]));
   const leaders = new Map<T, T>();
   const rootOf = (each: T): T => {
@@ -35,13 +39,17 @@ export function rootCauses<T extends Answered>(troubled: readonly T[], applicati
     const hasOwnMistake = application.mistakesOf(from.object).some((mistake) => isCausedBy(from.why.cause, mistake));
     for (const { role, targets } of application.linksOf(from.object))
       for (const to of targets.flatMap(({ metadata }) => byUid.get(metadata.uid) ?? [])) {
-        const isUnusedClaim = to.object.kind === 'PersistentVolumeClaim' && application.mistakesOf(to.object).length === 0;
+        const isUnusedClaim =
+          to.object.kind === 'PersistentVolumeClaim' && application.mistakesOf(to.object).length === 0;
         if (repeats(from, to, application)) follow(from, to);
         else if (repeats(to, from, application) || isUnusedClaim) follow(to, from);
-        else if (!hasOwnMistake && role !== 'needs' && role !== 'calls' && !isOfIdlePod(to, application)) follow(from, to);
+        else if (!hasOwnMistake && role !== 'needs' && role !== 'calls' && !isOfIdlePod(to, application))
+          follow(from, to);
       }
     // An Ingress has no link to its controller, but fails with it.
-    for (const to of controllerWorkloads(from.object, application.around).flatMap(({ metadata }) => byUid.get(metadata.uid) ?? []))
+    for (const to of controllerWorkloads(from.object, application.around).flatMap(
+      ({ metadata }) => byUid.get(metadata.uid) ?? [],
+    ))
       if (!hasOwnMistake && from.why.cause?.name === to.why.cause?.name) follow(from, to);
   }
   const unserved = grouped(troubled, (each) => missingControllerOf(each, application));
@@ -70,7 +78,12 @@ function missingControllerOf({ object, why }: Answered, application: Application
 function repeats(follower: Answered, { why: { cause } }: Answered, application: Application): boolean {
   if (cause === undefined) return false;
   // A denied request shows in the pod and in its ServiceAccount.
-  if (cause.name === 'access-denied' && cause.object.kind === 'ServiceAccount' && follower.why.cause?.name === cause.name) return true;
+  if (
+    cause.name === 'access-denied' &&
+    cause.object.kind === 'ServiceAccount' &&
+    follower.why.cause?.name === cause.name
+  )
+    return true;
   const place = placeOf(cause, application);
   const isSame = (other: Cause): boolean =>
     cause.mistake === undefined

@@ -1,4 +1,5 @@
-// Collects which pods call which Services, from the log of requests. It reads only the new requests, and only when asked.
+// Collects which pods call which Services, from the log of requests. It reads only the new requests, and only when
+// asked.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { SeenCall } from '../../manifests/application/surroundings.ts';
 import type { LoggedRequest, RequestLog } from '../../components/network/request-log.ts';
@@ -36,7 +37,10 @@ export class SeenCalls {
     return this.#version + this.#requests.faults.version;
   }
 
-  /** The calls of the pods that exist at an instant (undefined: now). A new pod may have other settings than its predecessor. */
+  /**
+   * The calls of the pods that exist at an instant (undefined: now). A new pod may have other settings than its
+   * predecessor.
+   */
   at(timeUs: Micros | undefined): readonly SeenCall[] {
     if (this.version === 0) return [];
     const ends = new RequestEnds(this.#store, timeUs);
@@ -50,14 +54,23 @@ export class SeenCalls {
       const [namespace, name] = ends.serviceOf(request)?.split('/') ?? [];
       // A request that reached a Service says nothing once the Service is deleted.
       if (name === undefined || (request.address !== '' && !ends.exists(`services/${namespace}/${name}`))) continue;
-      const call = { from: objectNameOf(workload), to: { kind: 'Service', namespace, name }, hasFailed: request.outcome !== 'answered' };
+      const call = {
+        from: objectNameOf(workload),
+        to: { kind: 'Service', namespace, name },
+        hasFailed: request.outcome !== 'answered',
+      };
       // A name that a user has typed says nothing about the pod.
       const needsSetting = request.address === '';
       const isAssumed = request.origin === 'assumed';
-      found.push({ call: { ...call, ...(needsSetting && { needsSetting }), ...(isAssumed && { isAssumed }) }, sinceUs: request.startUs });
+      found.push({
+        call: { ...call, ...(needsSetting && { needsSetting }), ...(isAssumed && { isAssumed }) },
+        sinceUs: request.startUs,
+      });
     }
     // The last one counts: the newest, but a real call before any that is only assumed.
-    found.sort((a, b) => Number(b.call.isAssumed === true) - Number(a.call.isAssumed === true) || a.sinceUs - b.sinceUs);
+    found.sort(
+      (a, b) => Number(b.call.isAssumed === true) - Number(a.call.isAssumed === true) || a.sinceUs - b.sinceUs,
+    );
     return [...new Map(found.map(({ call }) => [JSON.stringify([call.from, call.to]), call])).values()];
   }
 

@@ -1,4 +1,5 @@
-// Decides how programs on this computer begin the URL of a Service's port: from what its servers speak, else from its names and numbers.
+// Decides how programs on this computer begin the URL of a Service's port: from what its servers speak, else from its
+// names and numbers.
 import type { Service, ServicePort } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -12,8 +13,8 @@ export type Scheme = 'http' | 'https' | 'other';
 const HTTPS_PORTS: ReadonlySet<number> = new Set([443, 6443, 8443, 9443]);
 /** Ports of well-known protocols that browsers do not speak. */
 const OTHER_PORTS: ReadonlySet<number> = new Set([
-  21, 22, 23, 25, 53, 110, 143, 389, 465, 587, 636, 993, 995, 1433, 1521, 1883, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 11211,
-  27017,
+  21, 22, 23, 25, 53, 110, 143, 389, 465, 587, 636, 993, 995, 1433, 1521, 1883, 2181, 2379, 3306, 4222, 5432, 5672,
+  6379, 9042, 9092, 11211, 27017,
 ]);
 const SCHEME_OF_PROTOCOL: Readonly<Record<string, Scheme>> = {
   http: 'http',
@@ -22,7 +23,10 @@ const SCHEME_OF_PROTOCOL: Readonly<Record<string, Scheme>> = {
   'kubernetes.io/wss': 'https',
 };
 
-export function schemeOf(parts: Pick<ClusterParts, 'store' | 'machines'>, { service, port }: Pick<Visit, 'service' | 'port'>): Scheme {
+export function schemeOf(
+  parts: Pick<ClusterParts, 'store' | 'machines'>,
+  { service, port }: Pick<Visit, 'service' | 'port'>,
+): Scheme {
   const found = parts.store.objectAt(`services/${service}`) as Service | undefined;
   const servicePort = found?.spec.ports?.find((each) => each.port === port) ?? { port };
   return spokenScheme(parts, service, servicePort) ?? declaredScheme(servicePort);

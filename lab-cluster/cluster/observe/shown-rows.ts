@@ -1,4 +1,5 @@
-// Hides the values of Secrets in the rows of steps and pods, which quote the errors of the runtime, of probes and of hooks.
+// Hides the values of Secrets in the rows of steps and pods, which quote the errors of the runtime, of probes and of
+// hooks.
 import { outcomeOf } from '../../base/sim/decision.ts';
 import { withoutValuesOf } from '../../explain/judge/hidden-secrets.ts';
 import type { PodRow, SpanRow } from '../../explain/view-model/picture-types.ts';
@@ -27,7 +28,10 @@ export function shownPod(store: StoreObserver, row: PodRow, timeUs: Micros | und
   if (row.reason === '' || row.node === '') return row;
   const known = shownPods.get(row);
   if (known !== undefined) return known;
-  const reason = withoutValuesOf(secretsAround(store, store.objectAt(`pods/${row.namespace}/${row.name}`, timeUs), []), row.reason);
+  const reason = withoutValuesOf(
+    secretsAround(store, store.objectAt(`pods/${row.namespace}/${row.name}`, timeUs), []),
+    row.reason,
+  );
   const shown = reason === row.reason ? row : { ...row, reason };
   shownPods.set(row, shown);
   return shown;

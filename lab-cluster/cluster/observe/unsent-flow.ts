@@ -25,9 +25,27 @@ export function unsentFlow({ root, startUs, mark, error }: UnsentAction, catalog
         : say`${strong(program)} stopped, and changed nothing: ${explained ? `${explained}.` : error}`,
     ...(explained && error && { note: error }),
     evidence: { cells: [cell('Command', mark.command), countCell('Sent', 0, 'write')] },
-    messages: [{ span: root, timeUs: startUs, kind: 'request', from: { part: 'you' }, to: client, labels: [title, 'command'], ...failure }],
+    messages: [
+      {
+        span: root,
+        timeUs: startUs,
+        kind: 'request',
+        from: { part: 'you' },
+        to: client,
+        labels: [title, 'command'],
+        ...failure,
+      },
+    ],
     objects: [],
     ...failure,
   };
-  return { kind: 'action', root, title, startUs, headline: { sentence: step.sentence, ...failure }, steps: [step], isTruncated: false };
+  return {
+    kind: 'action',
+    root,
+    title,
+    startUs,
+    headline: { sentence: step.sentence, ...failure },
+    steps: [step],
+    isTruncated: false,
+  };
 }

@@ -5,8 +5,17 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { instanceName, type Machines } from '../wiring/machines.ts';
 
-/** That of the API server, with its gates. Of several servers, the one with the oldest minor counts: any of them may get a request. */
-export function presentRelease({ kernel, machines }: { readonly kernel: Kernel; readonly machines: Machines }): Release {
+/**
+ * That of the API server, with its gates. Of several servers, the one with the oldest minor counts: any of them may get
+ * a request.
+ */
+export function presentRelease({
+  kernel,
+  machines,
+}: {
+  readonly kernel: Kernel;
+  readonly machines: Machines;
+}): Release {
   const all = machines.controlPlanes.flatMap(
     (machine) => releaseOfProcess(kernel, instanceName(machines, 'kube-apiserver', machine)) ?? [],
   );

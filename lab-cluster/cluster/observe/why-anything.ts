@@ -22,9 +22,9 @@ const HIDDEN: Why = {
 };
 
 /**
- * `subject`: `plural/namespace/name` or `plural/name`; also `etcd`, and `etcd/` with the name of a member. With `rejected:` before an
- * object, the answer is about the user's last write to it. With `deleted:`, it is about its end. With `itself:`, the answer
- * about a namespace leaves out the problems of its objects.
+ * `subject`: `plural/namespace/name` or `plural/name`; also `etcd`, and `etcd/` with the name of a member. With
+ * `rejected:` before an object, the answer is about the user's last write to it. With `deleted:`, it is about its end.
+ * With `itself:`, the answer about a namespace leaves out the problems of its objects.
  */
 export function whyAnything(cluster: Cluster, subject: string): Why | undefined {
   if (/^etcd(?:\/|$)/.test(subject) && cluster.faults.hidesCauses && hasRefusedMember(cluster)) return HIDDEN;
@@ -33,7 +33,11 @@ export function whyAnything(cluster: Cluster, subject: string): Why | undefined 
   if (subject.startsWith('rejected:')) {
     if (cluster.faults.hidesCauses) return undefined;
     const object = subject.slice('rejected:'.length);
-    return whyRejected(cluster.parts.kernel, object, cluster.parts.store.objectAt(object, undefined) === undefined ? 'absent' : 'stored');
+    return whyRejected(
+      cluster.parts.kernel,
+      object,
+      cluster.parts.store.objectAt(object, undefined) === undefined ? 'absent' : 'stored',
+    );
   }
   if (subject.startsWith('deleted:'))
     return cluster.faults.hidesCauses ? undefined : whyDeleted(cluster.parts.kernel, subject.slice('deleted:'.length));
@@ -62,8 +66,12 @@ function hasRefusedMember({ parts: { kernel } }: Cluster): boolean {
 /** While the only API server or its etcd is down, the stored state of every object is stale. */
 function withServerProblem({ parts: { kernel, machines, store } }: Cluster, why: Why): Why {
   if (machines.loadBalancer !== undefined) return why;
-  const systemPods = store.listAt<Pod>('pods', undefined).filter(({ metadata }) => metadata.namespace === 'kube-system');
-  const trouble = componentTroubles(kernel, systemPods).find(({ component }) => component === 'etcd' || component === 'kube-apiserver');
+  const systemPods = store
+    .listAt<Pod>('pods', undefined)
+    .filter(({ metadata }) => metadata.namespace === 'kube-system');
+  const trouble = componentTroubles(kernel, systemPods).find(
+    ({ component }) => component === 'etcd' || component === 'kube-apiserver',
+  );
   if (trouble === undefined || why.cause?.object.name === `${trouble.component}-${trouble.node}`) return why;
   const step = `${trouble.component} on ${trouble.node} ${trouble.state}: ${trouble.problem}. So the stored state of this object may be stale.`;
   const repair = inCluster(repairOf(trouble));

@@ -1,4 +1,5 @@
-// Tests a whole cluster with three members of etcd: what users see when it loses its quorum, and that a saved cluster keeps its members.
+// Tests a whole cluster with three members of etcd: what users see when it loses its quorum, and that a saved cluster
+// keeps its members.
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../index.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -15,9 +16,12 @@ function wait(cluster: Cluster, seconds: number): void {
 function create(cluster: Cluster, name: string): ApiResponse | undefined {
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } };
   let response: ApiResponse | undefined;
-  cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body } }, (output) => {
-    if (output.type === 'api') response = output.response;
-  });
+  cluster.apply(
+    { type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body } },
+    (output) => {
+      if (output.type === 'api') response = output.response;
+    },
+  );
   cluster.runToIdle(60 * SECOND_US);
   return response;
 }
@@ -47,7 +51,10 @@ describe('a cluster with three members of etcd', () => {
     cluster.apply({ type: 'restart', process: 'etcd-0' });
     wait(cluster, 5);
     expect(create(cluster, 'after')?.code).toBe(201);
-    expect(['before', 'with-two'].map((name) => cluster.objectAt(`configmaps/default/${name}`)?.kind)).toEqual(['ConfigMap', 'ConfigMap']);
+    expect(['before', 'with-two'].map((name) => cluster.objectAt(`configmaps/default/${name}`)?.kind)).toEqual([
+      'ConfigMap',
+      'ConfigMap',
+    ]);
   });
 
   test('continues from its saved state with the same members, also if one was down', () => {

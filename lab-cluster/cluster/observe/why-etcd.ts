@@ -1,4 +1,5 @@
-// Says why etcd, or one of its members, does not work: no quorum, no leader, an alarm, a member that is down or cut off.
+// Says why etcd, or one of its members, does not work: no quorum, no leader, an alarm, a member that is down or cut
+// off.
 import { diskCondition } from '../../base/sim/disk.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { type Advice, NO_ADVICE, safe } from '../../base/text/repair-harm.ts';
@@ -34,7 +35,12 @@ export function whyEtcd(parts: EtcdParts): Why {
     return problem('does not answer', 'its only voting member is not running', WITHOUT_QUORUM, next);
   if (cause === 'no-quorum') {
     const available = reachable === 0 ? 'none is' : `only ${reachable} ${reachable === 1 ? 'is' : 'are'}`;
-    return problem('has no quorum', `a write needs ${quorum} of its ${voters} members, but ${available} available`, WITHOUT_QUORUM, next);
+    return problem(
+      'has no quorum',
+      `a write needs ${quorum} of its ${voters} members, but ${available} available`,
+      WITHOUT_QUORUM,
+      next,
+    );
   }
   if (cause === 'no-leader') {
     const effect = 'Requests wait for the new leader, for up to 7 s.';
@@ -50,16 +56,28 @@ export function whyEtcd(parts: EtcdParts): Why {
     return problem('rejects writes', `the alarm ${alarms.join(' and ')} is active`, 'Reads still work.', safe(repair));
   }
   const spare = reachable - quorum;
-  const margin = spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
+  const margin =
+    spare === 0 ? 'It cannot lose another member.' : `It can lose ${spare} ${spare === 1 ? 'member' : 'members'}.`;
   const text = `etcd works: ${leader ?? members[0]?.name} leads, and ${reachable} of ${voters} voting members ${reachable === 1 ? 'is' : 'are'} available.`;
-  return { verdict: 'works', assumed: [], isProblem: false, text, because: '', steps: [...steps, margin], ...advising(next) };
+  return {
+    verdict: 'works',
+    assumed: [],
+    isProblem: false,
+    text,
+    because: '',
+    steps: [...steps, margin],
+    ...advising(next),
+  };
 }
 
 /** With the last lines of the member's log. Undefined if etcd has no such member, and no machine runs one. */
 export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const view = viewEtcd(parts);
   const member = view.members.find((each) => each.name === name);
-  const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
+  const machine =
+    member === undefined
+      ? parts.kernel.processes().find((each) => each.name === name)?.machine
+      : machineOf(parts, member);
   const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
   if (member === undefined && machine === undefined) return undefined;
   const trouble = wordsOf(member === undefined ? memberCauses.removed({ name }) : troubleOf(parts, view, member));
@@ -98,7 +116,8 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Diagno
   const machine = machineOf(parts, member);
   if (machine === undefined) {
     // A removal needs a quorum. A restore forms a new cluster of the members that have machines.
-    const canHaveQuorum = 2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
+    const canHaveQuorum =
+      2 * view.members.filter((each) => each.isVoter && machineOf(parts, each) !== undefined).length > view.voters;
     return memberCauses.noMachine({ id: member.id, canHaveQuorum });
   }
   if (!kernel.isOn(machine)) return memberCauses.machineOff({ host: machine.name });
@@ -107,9 +126,15 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Diagno
   const process = kernel.processes().find((each) => each.name === name);
   if (role === 'down' && process?.up === true) return memberCauses.starting();
   if (role === 'down')
-    return memberCauses.down({ member, error: problemsOn(machine).get(name)?.problem, isDaemon: process?.isSupervised === false });
+    return memberCauses.down({
+      member,
+      error: problemsOn(machine).get(name)?.problem,
+      isDaemon: process?.isSupervised === false,
+    });
   if (process?.isPaused === true) return memberCauses.paused();
-  const others = view.members.flatMap((other) => (other === member || other.role === 'down' ? [] : (machineOf(parts, other) ?? [])));
+  const others = view.members.flatMap((other) =>
+    other === member || other.role === 'down' ? [] : (machineOf(parts, other) ?? []),
+  );
   const unreached = others.filter((other) => !kernel.connects(machine, other));
   if (2 * unreached.length > others.length) return memberCauses.cutOff({ hosts: unreached.map((other) => other.name) });
   if (syncDelayUs === 0) return undefined;

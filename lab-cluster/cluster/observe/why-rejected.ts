@@ -13,7 +13,10 @@ const LOOK_BACK_SPANS = 20_000;
 /** A bad request, a denial and an invalid object. A conflict passes with the next try. */
 const REJECTIONS = [400, 403, 422];
 
-/** `object`: `plural/namespace/name` or `plural/name`. Undefined if no recent write of a user is known, or the last one succeeded. */
+/**
+ * `object`: `plural/namespace/name` or `plural/name`. Undefined if no recent write of a user is known, or the last one
+ * succeeded.
+ */
 export function whyRejected({ trace }: Kernel, object: string, state: 'stored' | 'absent'): Why | undefined {
   const collection = object.slice(0, object.lastIndexOf('/'));
   const name = object.slice(collection.length + 1);
@@ -43,7 +46,9 @@ function answerOf({ object, end }: SpanRecord, action: RejectedWrite['action']):
   const whole = collection === 'secrets' ? undefined : messageOf(end);
   const message = whole && firstLine(whole);
   const changesImmutable = action === 'change' && isImmutable({ message: message ?? '' });
-  const { state, because, next } = wordsOf(rejectionCauses.rejected({ action, collection, code: end.code, message, changesImmutable }));
+  const { state, because, next } = wordsOf(
+    rejectionCauses.rejected({ action, collection, code: end.code, message, changesImmutable }),
+  );
   const text = sentence(`${state}: ${because}`);
   return {
     verdict: 'broken',

@@ -1,4 +1,5 @@
-// Gives the questions of explain/judge/ their data from a running cluster: stored objects, processes, containers' logs and the trace.
+// Gives the questions of explain/judge/ their data from a running cluster: stored objects, processes, containers' logs
+// and the trace.
 import { findKind } from '../../api/registry.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { type KubeObject, keyOf } from '../../api/shared/object/object.ts';
@@ -80,7 +81,9 @@ function sourceWithoutActions(parts: WhyParts, timeUs: Micros | undefined): WhyS
     const sender = senderOf(request);
     const isSenderGone = sender !== undefined && parts.store.objectAt(`pods/${sender}`, timeUs) === undefined;
     if (!isSenderGone) return judgeRequest(request, source);
-    return judgedOnce(pastFailures, request, () => judgeRequest(request, sourceWithoutRequests(parts, request.startUs)));
+    return judgedOnce(pastFailures, request, () =>
+      judgeRequest(request, sourceWithoutRequests(parts, request.startUs)),
+    );
   };
   return {
     ...source,
@@ -110,7 +113,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
   const containers = new Map<KubeObject, readonly RunningContainer[]>();
   const evidence = new Map<KubeObject, readonly ContainerEvidence[]>();
   let troubles: readonly ComponentTrouble[] | undefined;
-  const systemPods = (): readonly Pod[] => listAll('pods').filter(({ metadata }) => metadata.namespace === 'kube-system') as Pod[];
+  const systemPods = (): readonly Pod[] =>
+    listAll('pods').filter(({ metadata }) => metadata.namespace === 'kube-system') as Pod[];
   let down: readonly string[] | undefined;
   let newest: ReadonlyMap<string, SpanRecord> | undefined;
   let model: Application | undefined;
@@ -126,7 +130,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
     lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
     startProblem: (pod, container) => startProblemOf(kernel, pod, container),
     containers: (pod) => slot(containers, pod, () => containersOf(kernel, pod, timeUs ?? kernel.nowUs)),
-    evidence: (pod) => slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around.images)),
+    evidence: (pod) =>
+      slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around.images)),
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : pastPortsOf(kernel, pod, timeUs)),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
@@ -137,7 +142,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
       return node !== undefined && continuesRun(node, metadata.uid, status);
     },
     wasEditedInFirstRun: ({ metadata }, name) =>
-      findInPod(kernel, metadata.uid, 'run', (run) => run.name === name && run.container.config.attempt === 0)?.hasSeenUserEdit === true,
+      findInPod(kernel, metadata.uid, 'run', (run) => run.name === name && run.container.config.attempt === 0)
+        ?.hasSeenUserEdit === true,
     isStopped(process) {
       // The screens ask about every node, and few processes are down.
       down ??= kernel.processes().flatMap(({ name, up }) => (up ? [] : [name]));
@@ -155,7 +161,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
       return machine === undefined || timeUs !== undefined ? undefined : troubleOf(machine);
     },
     componentTroubles: timeUs === undefined ? () => (troubles ??= componentTroubles(kernel, systemPods())) : undefined,
-    nodeWithout: (controller) => (timeUs === undefined ? machineWithout(kernel.machines, simulatedName(controller))?.name : undefined),
+    nodeWithout: (controller) =>
+      timeUs === undefined ? machineWithout(kernel.machines, simulatedName(controller))?.name : undefined,
     serverRelease: timeUs === undefined ? store.release : undefined,
     notSimulated(node) {
       const machine = timeUs === undefined ? kernel.machines.find(({ name }) => name === node) : undefined;
@@ -168,7 +175,8 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
       return !kernel.isOn(machine) ? 'off' : kernel.isPlugged(machine) ? undefined : 'unplugged';
     },
     rejectedNodes: (pod) => rejectionsIn(schedulingAttemptAt(kernel, pod, timeUs)),
-    refusal: (user, pod) => newestRefusal(requests(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
+    refusal: (user, pod) =>
+      newestRefusal(requests(), { user, pod }, (span) => permissionsChangedSince(store, span.startUs)),
   };
 }
 
@@ -205,7 +213,10 @@ function recordsAt({ kernel, requests }: WhyParts, timeUs: Micros | undefined): 
   };
 }
 
-/** The detail of the scheduler's newest decision about the pod. Only the trace has those that a later attempt has followed. */
+/**
+ * The detail of the scheduler's newest decision about the pod. Only the trace has those that a later attempt has
+ * followed.
+ */
 function schedulingAttemptAt(kernel: Kernel, { metadata: { uid } }: Pod, timeUs: Micros | undefined): unknown {
   const failed = failedAttempts(kernel).get(uid);
   if (failed !== undefined && failed.atUs <= (timeUs ?? kernel.nowUs)) return failed.detail;
@@ -235,7 +246,9 @@ function requestSpans(kernel: Kernel, timeUs: Micros | undefined): readonly Span
   if (kept?.eventCount === eventCount && kept.timeUs === timeUs) return kept.spans;
   // The requests of programs that run all the time are background work.
   const spans = [...recentSpans(kernel, timeUs), ...recentSpans(kernel, timeUs, 'background')]
-    .filter((span) => isRefusedEviction(span) || (span.kind === 'serve' && (span.end.code === 403 || isReadOfOperator(span))))
+    .filter(
+      (span) => isRefusedEviction(span) || (span.kind === 'serve' && (span.end.code === 403 || isReadOfOperator(span))),
+    )
     .sort((a, b) => b.startUs - a.startUs);
   keptSpans.set(kernel, { eventCount, timeUs, spans });
   return spans;
@@ -250,7 +263,11 @@ function* recentSpans({ trace }: Kernel, timeUs = Number.POSITIVE_INFINITY, work
   }
 }
 
-function newestRefusal(spans: Iterable<SpanRecord>, sender: Sender, isOutdated: (span: SpanRecord) => boolean): RefusedRequest | undefined {
+function newestRefusal(
+  spans: Iterable<SpanRecord>,
+  sender: Sender,
+  isOutdated: (span: SpanRecord) => boolean,
+): RefusedRequest | undefined {
   const readable = new Set<string>();
   for (const span of spans) {
     if (span.kind !== 'serve' || !isFrom(span, sender)) continue;
@@ -261,8 +278,10 @@ function newestRefusal(spans: Iterable<SpanRecord>, sender: Sender, isOutdated: 
       continue;
     }
     if (isOutdated(span)) return undefined;
-    // A simulated operator writes events of its own, and reads single objects if it may not list them. The real one needs neither right.
-    if (isFromSimulatedOperator(span) && (plural === 'events' || (span.verb === 'list' && readable.has(plural)))) continue;
+    // A simulated operator writes events of its own, and reads single objects if it may not list them. The real one
+    // needs neither right.
+    if (isFromSimulatedOperator(span) && (plural === 'events' || (span.verb === 'list' && readable.has(plural))))
+      continue;
     const kind = findKind(plural);
     const isNamespaced = kind?.namespaced === true;
     const subresource = names[isNamespaced ? 2 : 1];
@@ -296,9 +315,13 @@ const PERMISSIONS = ['rolebindings', 'clusterrolebindings', 'roles', 'clusterrol
 /** The user may have repaired the permissions after the refusal. */
 function permissionsChangedSince(store: StoreObserver, timeUs: Micros): boolean {
   const revision = store.revisionAt(timeUs);
-  return PERMISSIONS.some((plural) => store.listAt(plural).some(({ metadata }) => Number(metadata.resourceVersion) > revision));
+  return PERMISSIONS.some((plural) =>
+    store.listAt(plural).some(({ metadata }) => Number(metadata.resourceVersion) > revision),
+  );
 }
 
 function badAnswersAt({ requests, kernel }: WhyParts, timeUs: Micros): readonly BadAnswer[] {
-  return requests.faults.at(timeUs).map(({ pod, request }) => ({ pod, request, dateMs: kernel.calendar.dateUs(request.startUs) / 1000 }));
+  return requests.faults
+    .at(timeUs)
+    .map(({ pod, request }) => ({ pod, request, dateMs: kernel.calendar.dateUs(request.startUs) / 1000 }));
 }

@@ -44,7 +44,8 @@ export function workloadSource(cluster: Cluster, object: string, timeUs?: number
     why: (asked) => slot(known, asked, () => cluster.why(asked, pastUs)),
     isUsersWrite(commit) {
       let span = kernel.trace.get(commit);
-      while (span !== undefined && ['commit', 'serve', 'request'].includes(span.kind)) span = kernel.trace.get(span.cause);
+      while (span !== undefined && ['commit', 'serve', 'request'].includes(span.kind))
+        span = kernel.trace.get(span.cause);
       return span?.kind === 'input';
     },
     hasTraffic: (asked) => runningTraffic(cluster.parts).some(({ target }) => target === asked),
@@ -75,7 +76,12 @@ function lifetimesIn<T extends KubeObject>(all: readonly ObjectVersion[]): reado
     versions.push({ value: value as T, timeUs, span });
     const next = all[index + 1];
     if (next?.value?.metadata.uid === value.metadata.uid) continue;
-    lifetimes.push({ versions, last: value as T, createdUs: versions[0]?.timeUs ?? timeUs, goneUs: next?.timeUs ?? Infinity });
+    lifetimes.push({
+      versions,
+      last: value as T,
+      createdUs: versions[0]?.timeUs ?? timeUs,
+      goneUs: next?.timeUs ?? Infinity,
+    });
     versions = [];
   }
   return lifetimes;

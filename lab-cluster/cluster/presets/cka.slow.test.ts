@@ -10,5 +10,9 @@ test('replays a connection from the control plane exactly, and saves an added wo
   const { fragment } = await lab.call('makeLink', { files: {}, commands: [] });
   expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'replayed' });
   const { nodes } = createCluster({ preset: 'cka', resume: lab.cluster.save() ?? expect.unreachable() }).parts.machines;
-  expect(nodes.map(({ name, address }) => `${name} ${address}`)).toEqual(['controlplane 10.0.0.10', 'node01 10.0.1.1', 'node02 10.0.1.2']);
+  expect(nodes.map(({ name, address }) => `${name} ${address}`)).toEqual([
+    'controlplane 10.0.0.10',
+    'node01 10.0.1.1',
+    'node02 10.0.1.2',
+  ]);
 }, 60_000);

@@ -1,5 +1,6 @@
-// The cluster that many collections of CKA and CKAD exercises assume. In their labs, the user types on the control plane.
-// Our terminal stays on the user's computer, because nodes can't download files. Only its connections start on the control plane.
+// The cluster that many collections of CKA and CKAD exercises assume. In their labs, the user types on the control
+// plane. Our terminal stays on the user's computer, because nodes can't download files. Only its connections start on
+// the control plane.
 import { kubeadm } from './kubeadm.ts';
 import type { Preset } from './preset.ts';
 

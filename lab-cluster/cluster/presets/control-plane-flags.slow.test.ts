@@ -1,4 +1,5 @@
-// Tests what a user sees after changing the static pods of the control plane over ssh. All tests share a cluster, and restore its manifests.
+// Tests what a user sees after changing the static pods of the control plane over ssh. All tests share a cluster, and
+// restore its manifests.
 import { afterEach, expect, test } from 'vitest';
 import { invariant } from '../../base/sim/invariant.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
@@ -17,11 +18,14 @@ onNode(`cp -r ${MANIFESTS} /root/installed`);
 /** Starts from the installed manifest. A later flag replaces an earlier one, or adds to its list. */
 function restart(program: string, flags: readonly string[], edit = ''): void {
   const lines = flags.map((flag) => `    - ${flag}\\n`).join('');
-  onNode(`sed -e 's|^    image:|${lines}&|' -e '${edit}' /root/installed/${program}.yaml > ${MANIFESTS}/${program}.yaml; sleep 30`);
+  onNode(
+    `sed -e 's|^    image:|${lines}&|' -e '${edit}' /root/installed/${program}.yaml > ${MANIFESTS}/${program}.yaml; sleep 30`,
+  );
 }
 
 const lastLog = (program: string): string => onNode(`crictl logs $(crictl ps -a -q --name ${program} | head -1) 2>&1`);
-const problemOf = (process: string): string | undefined => cluster.picture().components.find(({ name }) => name === process)?.problem;
+const problemOf = (process: string): string | undefined =>
+  cluster.picture().components.find(({ name }) => name === process)?.problem;
 
 afterEach(() => void onNode(`cp /root/installed/* ${MANIFESTS}; sleep 45`));
 
@@ -30,11 +34,15 @@ test('an unknown flag or command stops the API server, and the log, the picture 
   expect(run('kubectl get nodes')).toContain('was refused');
   expect(lastLog('kube-apiserver')).toBe('Error: unknown flag: --colour');
   expect(problemOf('kube-apiserver')).toBe('does not start: unknown flag: --colour');
-  expect(run('kubelab why node/node-1')).toContain('kube-apiserver on control-plane does not start: unknown flag: --colour.');
+  expect(run('kubelab why node/node-1')).toContain(
+    'kube-apiserver on control-plane does not start: unknown flag: --colour.',
+  );
   restart('kube-apiserver', [], 's/- kube-apiserver$/- kube-api/');
   expect(problemOf('kube-apiserver')).toContain('"kube-api": executable file not found');
   restart('kube-apiserver', [], 's/:v1.34.*/:v1.34.99/');
-  expect(problemOf('kube-apiserver')).toBe('has no container: the kubelet cannot pull its image or create its container');
+  expect(problemOf('kube-apiserver')).toBe(
+    'has no container: the kubelet cannot pull its image or create its container',
+  );
   restart('kube-apiserver', []);
   expect([run('kubectl get --raw /readyz'), problemOf('kube-apiserver')]).toEqual(['ok', undefined]);
 });
@@ -53,13 +61,21 @@ FILE`);
     's|^    volumeMounts:|&\\n    - { name: a, mountPath: /a }|; s|^  volumes:|&\\n  - { name: a, hostPath: { path: /srv/audit } }|';
   restart(
     'kube-apiserver',
-    [...flags, '--audit-policy-file=/a/policy.yaml', '--audit-log-path=/a/log', '--anonymous-auth=false', '--event-ttl=2h'],
+    [
+      ...flags,
+      '--audit-policy-file=/a/policy.yaml',
+      '--audit-log-path=/a/log',
+      '--anonymous-auth=false',
+      '--event-ttl=2h',
+    ],
     mount,
   );
   expect(run('kubectl -n blue create service nodeport web --tcp=80 --node-port=30080')).toContain(
     'The range of valid ports is 31000-31010',
   );
-  expect(run('kubectl -n blue run bare --image=nginx --dry-run=server -o jsonpath={.spec.serviceAccountName}')).toBe('');
+  expect(run('kubectl -n blue run bare --image=nginx --dry-run=server -o jsonpath={.spec.serviceAccountName}')).toBe(
+    '',
+  );
   const [event, ...others] = onNode('cat /srv/audit/log').split('\n');
   expect(JSON.parse(event ?? '')).toMatchObject({
     level: 'Request',
@@ -67,9 +83,13 @@ FILE`);
     requestObject: { metadata: { name: 'web' } },
   });
   expect([others, event?.includes('responseObject')]).toEqual([[], false]);
-  expect(run('kubectl get events -n kube-system')).toContain('Startup probe failed: HTTP probe failed with statuscode: 401');
+  expect(run('kubectl get events -n kube-system')).toContain(
+    'Startup probe failed: HTTP probe failed with statuscode: 401',
+  );
   expect(lastLog('kube-apiserver')).toContain('kubelab: known but not simulated, so without effect here: --event-ttl');
-  expect(run('kubelab why node/control-plane')).toContain('kube-apiserver has settings that kubelab does not simulate: --event-ttl');
+  expect(run('kubelab why node/control-plane')).toContain(
+    'kube-apiserver has settings that kubelab does not simulate: --event-ttl',
+  );
 });
 
 test('Secrets are encrypted with the first key, also in a saved cluster, and are unreadable without theirs', () => {
@@ -82,11 +102,14 @@ test('Secrets are encrypted with the first key, also in a saved cluster, and are
     );
     restart('kube-apiserver', [`--encryption-provider-config=${path}`]);
   };
-  const stored = (name: string): string => `${ETCDCTL} get /registry/secrets/default/${name} | grep -ao 'k8s:enc:aescbc:v1:.\\|quince'`;
+  const stored = (name: string): string =>
+    `${ETCDCTL} get /registry/secrets/default/${name} | grep -ao 'k8s:enc:aescbc:v1:.\\|quince'`;
   run('for name in one two; do kubectl create secret generic $name --from-literal=word=quince; done');
   configure(['a']);
   expect(run(stored('one'))).toBe('quince');
-  expect(run('kubectl create secret generic new; kubelab flow; kubectl delete secret new')).toContain('encrypted it first');
+  expect(run('kubectl create secret generic new; kubelab flow; kubectl delete secret new')).toContain(
+    'encrypted it first',
+  );
   run('kubectl get secrets -o json | kubectl replace -f -');
   configure(['b', 'a']);
   run('kubectl get secret two -o json | kubectl replace -f -');
@@ -105,12 +128,18 @@ test('the controller manager runs only the chosen controllers, and the scheduler
   onNode('cp /etc/kubernetes/scheduler.conf /root/; sed -i s/:6443/:6444/ /root/scheduler.conf');
   restart('kube-scheduler', [], 's|^      path: /etc/kubernetes/scheduler.conf|      path: /root/scheduler.conf|');
   run('kubectl create job idle --image=busybox; kubectl create deployment web --image=nginx; sleep 5');
-  expect(run("kubectl get pods -o jsonpath='{.items[*].metadata.labels.app} {.items[*].status.phase}'")).toBe('web Pending');
+  expect(run("kubectl get pods -o jsonpath='{.items[*].metadata.labels.app} {.items[*].status.phase}'")).toBe(
+    'web Pending',
+  );
   expect(run('kubelab why deployment/web')).toContain(
     'the scheduler cannot reach the API server (dial tcp 10.0.0.10:6444: connect: connection refused)',
   );
-  expect(run('kubelab why job/idle')).toContain('the --controllers flag of the controller manager leaves out job-controller');
-  expect(run('kubectl -n kube-system exec kube-scheduler-control-plane -- kube-scheduler --version')).toBe('Kubernetes v1.34.9');
+  expect(run('kubelab why job/idle')).toContain(
+    'the --controllers flag of the controller manager leaves out job-controller',
+  );
+  expect(run('kubectl -n kube-system exec kube-scheduler-control-plane -- kube-scheduler --version')).toBe(
+    'Kubernetes v1.34.9',
+  );
 });
 
 test('why names the controller that a Deployment lacks', () => {
@@ -128,8 +157,11 @@ test('the default level of PodSecurity applies to namespaces without labels, exc
 FILE
 echo '{ apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{ name: PodSecurity, path: levels.yaml }] }' > ${PKI}/admission.yaml`);
   restart('kube-apiserver', [`--admission-control-config-file=${PKI}/admission.yaml`]);
-  run('kubectl create namespace open; kubectl label namespace open pod-security.kubernetes.io/enforce=privileged; sleep 1');
-  const create = (namespace: string): string => run(`kubectl -n ${namespace} run p --image=nginx --privileged --dry-run=server -o name`);
+  run(
+    'kubectl create namespace open; kubectl label namespace open pod-security.kubernetes.io/enforce=privileged; sleep 1',
+  );
+  const create = (namespace: string): string =>
+    run(`kubectl -n ${namespace} run p --image=nginx --privileged --dry-run=server -o name`);
   expect(create('default')).toContain('violates PodSecurity "baseline:latest": privileged');
   expect([create('kube-system'), create('open')]).toEqual(['pod/p', 'pod/p']);
 });
@@ -142,8 +174,12 @@ test('a new API server leaves the other servers of its machine alone', () => {
   restart('kube-apiserver', ['--v=1']);
   expect([restarts(), onNode(version), before[1]]).toEqual([...before, '200']);
   run(`kubectl -n kube-public run near --image=nginx --overrides='{"spec":{"nodeName":"control-plane"}}'`);
-  expect(run('kubectl -n kube-public wait pod near --for=condition=Ready --timeout=90s')).toBe('pod/near condition met');
-  expect(run('ssh control-plane curl -s $(kubectl -n kube-public get pod near -o jsonpath={.status.podIP})')).toContain('Welcome to nginx');
+  expect(run('kubectl -n kube-public wait pod near --for=condition=Ready --timeout=90s')).toBe(
+    'pod/near condition met',
+  );
+  expect(run('ssh control-plane curl -s $(kubectl -n kube-public get pod near -o jsonpath={.status.podIP})')).toContain(
+    'Welcome to nginx',
+  );
 });
 
 test('etcd that wants certificates of its clients accepts none without an authority', () => {

@@ -9,7 +9,9 @@ const TIMED_OUT = /^500 etcdserver: request timed out/;
 
 test('the control-plane nodes have no etcd, and writes go on without two of the five members', () => {
   const lab = new ReplicatedCluster({ preset: 'external' });
-  expect(lab.list('/api/v1/namespaces/kube-system/pods').filter(({ metadata }) => metadata.name.startsWith('etcd'))).toEqual([]);
+  expect(
+    lab.list('/api/v1/namespaces/kube-system/pods').filter(({ metadata }) => metadata.name.startsWith('etcd')),
+  ).toEqual([]);
   lab.cluster.apply({ type: 'kill', process: 'etcd-0' });
   lab.change('switchOff', 'etcd-1');
   lab.run(15);
@@ -67,7 +69,9 @@ test.each([
 test('the API server passes on that etcd has reached its quota, and still answers reads', () => {
   const lab = new ReplicatedCluster({ etcdMembers: 3, etcdQuotaBytes: 2_000_000 });
   const data = { text: 'x'.repeat(900_000) };
-  const outcomes = ['a', 'b', 'c'].map((name) => lab.outcome({ method: 'POST', path: CONFIG_MAPS, body: { metadata: { name }, data } }));
+  const outcomes = ['a', 'b', 'c'].map((name) =>
+    lab.outcome({ method: 'POST', path: CONFIG_MAPS, body: { metadata: { name }, data } }),
+  );
   expect([outcomes[0], outcomes[2]]).toEqual(['201', '500 etcdserver: mvcc: database space exceeded']);
   expect(lab.outcome({ method: 'GET', path: `${CONFIG_MAPS}/a` })).toBe('200');
 });

@@ -1,4 +1,5 @@
-// A highly available cluster with an external etcd: the control-plane nodes hold no data, and five members have machines of their own.
+// A highly available cluster with an external etcd: the control-plane nodes hold no data, and five members have
+// machines of their own.
 import type { Preset } from './preset.ts';
 import { stacked } from './stacked.ts';
 

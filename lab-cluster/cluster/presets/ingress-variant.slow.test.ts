@@ -1,4 +1,5 @@
-// Tests that an application answers through each ingress controller in each kind of cluster, after the offered repair and with the stand-in.
+// Tests that an application answers through each ingress controller in each kind of cluster, after the offered repair
+// and with the stand-in.
 import { describe, expect, test } from 'vitest';
 import { stepCommand } from '../../base/text/remedy.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
@@ -12,7 +13,10 @@ import { ClusterApi } from '../inputs/cluster-api.ts';
 import type { LocalCluster, LocalNode } from './local-cluster.ts';
 
 /** By the namespace of the controller that they get. */
-const INGRESSES = { traefik: flowIngress('door', 'site'), 'ingress-nginx': flowIngress('door', 'site', 'ingressClassName: nginx') };
+const INGRESSES = {
+  traefik: flowIngress('door', 'site'),
+  'ingress-nginx': flowIngress('door', 'site', 'ingressClassName: nginx'),
+};
 const WAYS = Object.entries(INGRESSES).flatMap((pair) => ['repair', 'stand-in'].map((way) => [way, ...pair] as const));
 const MAPPED = { ports: [{ containerPort: 80, hostPort: 80 }] };
 const LABELLED = { labels: { 'ingress-ready': 'true' } };
@@ -42,9 +46,9 @@ describe.each<readonly [string, ClusterOptions, string]>([
     runner.run('kubectl apply -f app.yaml; sleep 5');
     const steps = way === 'repair' ? cluster.why('ingresses/default/door')?.remedy?.steps : [];
     for (const step of steps ?? []) expect(runner.run(stepCommand(step))).toMatchObject({ exitCode: 0 });
-    expect(runner.run(`CONTROLLER=${controller}; sleep 60; curl -sS -m 5 -H 'Host: door.example.com' ${address}`).output).toContain(
-      'Welcome to nginx',
-    );
+    expect(
+      runner.run(`CONTROLLER=${controller}; sleep 60; curl -sS -m 5 -H 'Host: door.example.com' ${address}`).output,
+    ).toContain('Welcome to nginx');
     expect(cluster.why('ingresses/default/door')).toMatchObject({ isProblem: false });
   });
 });

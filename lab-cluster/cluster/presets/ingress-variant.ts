@@ -1,4 +1,5 @@
-// Chooses the variant of an ingress controller that clients can reach in this cluster. Repairs and stand-ins both install it.
+// Chooses the variant of an ingress controller that clients can reach in this cluster. Repairs and stand-ins both
+// install it.
 import type { IngressVariant } from '../../base/text/remedy.ts';
 import type { Machines } from '../wiring/machines.ts';
 import { localNode } from './local-cluster.ts';

@@ -1,4 +1,5 @@
-// What kubeadm does for the node of the control plane: it writes the manifests of the static pods, and marks the Node with its role.
+// What kubeadm does for the node of the control plane: it writes the manifests of the static pods, and marks the Node
+// with its role.
 import { nodes } from '../../api/core/node/kind.ts';
 import { ETCD_TOOLS, putProgram } from '../../components/node/runtime/image-files.ts';
 import { hasHostFiles, hostFiles } from '../../components/node/pod-volumes.ts';
@@ -30,7 +31,14 @@ export function* markNode(process: Sim, { labels }: ControlPlaneNode): Task<void
   const { disk, name } = sim.machine;
   const client = createClient(sim, createNetTransport(sim), { name: 'kubeadm', user: ADMIN });
   while (!disk.has(MARKED)) {
-    const marked = yield* client.patch(process.startedBy, nodes, undefined, name, { metadata: { labels } }, 'strategic');
+    const marked = yield* client.patch(
+      process.startedBy,
+      nodes,
+      undefined,
+      name,
+      { metadata: { labels } },
+      'strategic',
+    );
     if (marked.ok) disk.set(MARKED, 'yes');
     else yield* sleep(sim, RETRY_MS);
   }

@@ -23,7 +23,9 @@ export function kubeadmObjects(machines: Machines, release: Release): Addon {
       const server = `https://${(loadBalancer ?? controlPlane).address}:${API_PORT}`;
       return [
         ...configurationObjects(presetConfiguration(release, loadBalancer?.address, external)),
-        ...kubeletObjects(kubeletConfiguration({ socket: runtimeOf(controlPlane).socket, featureGates: release.switches })),
+        ...kubeletObjects(
+          kubeletConfiguration({ socket: runtimeOf(controlPlane).socket, featureGates: release.switches }),
+        ),
         ...joiningRights(release),
         ...clusterInfoObjects(server, clusterPkiOf(laptop).authority('ca').certificate),
       ];

@@ -15,7 +15,9 @@ beforeEach(() => void (client = new ClusterClient(bootedCluster({ preset: 'kubea
 
 const ROLE = 'node-role.kubernetes.io/control-plane';
 const SYSTEM_PODS = '/api/v1/namespaces/kube-system/pods';
-const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => `${name}-control-plane`);
+const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map(
+  (name) => `${name}-control-plane`,
+);
 
 const eventsOf = (name: string): readonly string[] =>
   client
@@ -47,7 +49,9 @@ test('a killed component starts again with its container, and stays away without
   client.cluster.apply({ type: 'kill', process: 'kube-scheduler' });
   client.run(5);
   expect(isRunning()).toBe(true);
-  expect(client.get<Pod>(`${SYSTEM_PODS}/kube-scheduler-control-plane`).status.containerStatuses?.[0]?.restartCount).toBe(1);
+  expect(
+    client.get<Pod>(`${SYSTEM_PODS}/kube-scheduler-control-plane`).status.containerStatuses?.[0]?.restartCount,
+  ).toBe(1);
 
   const moveManifest = (from: string, to: string, name: string): void => {
     const volumeMounts = [{ name: 'etc', mountPath: '/kubernetes' }];
@@ -65,7 +69,10 @@ test('a killed component starts again with its container, and stays away without
 });
 
 test('a Service gets no external address and a claim no volume, because no cloud provider is there', () => {
-  client.post('/api/v1/namespaces/default/services', { metadata: { name: 'web' }, spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } });
+  client.post('/api/v1/namespaces/default/services', {
+    metadata: { name: 'web' },
+    spec: { type: 'LoadBalancer', ports: [{ port: 80 }] },
+  });
   const resources = { requests: { storage: '1Gi' } };
   client.post('/api/v1/namespaces/default/persistentvolumeclaims', {
     metadata: { name: 'data' },
@@ -73,8 +80,12 @@ test('a Service gets no external address and a claim no volume, because no cloud
   });
   client.run(20);
   expect(client.get<Service>('/api/v1/namespaces/default/services/web').status.loadBalancer).toEqual({});
-  expect(client.get<PersistentVolumeClaim>('/api/v1/namespaces/default/persistentvolumeclaims/data').status.phase).toBe('Pending');
-  expect(eventsOf('data')).toEqual(['FailedBinding: no persistent volumes available for this claim and no storage class is set']);
+  expect(client.get<PersistentVolumeClaim>('/api/v1/namespaces/default/persistentvolumeclaims/data').status.phase).toBe(
+    'Pending',
+  );
+  expect(eventsOf('data')).toEqual([
+    'FailedBinding: no persistent volumes available for this claim and no storage class is set',
+  ]);
   expect(client.list('/apis/storage.k8s.io/v1/storageclasses')).toEqual([]);
   expect(client.cluster.why('services/default/web')?.text).toContain('the cluster has no cloud provider');
 });

@@ -1,4 +1,5 @@
-// Describes a cluster that `minikube start` or `kind create cluster` has made, and names its nodes. It is saved with the cluster's options.
+// Describes a cluster that `minikube start` or `kind create cluster` has made, and names its nodes. It is saved with
+// the cluster's options.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { isGateSwitches, type ReleaseChoice, versionIn } from '../../api/shared/releases/choice.ts';
 import { isRuntimeName, type RuntimeName } from '../../components/node/runtime/products/registry.ts';
@@ -25,7 +26,8 @@ export interface LocalNode {
 export const MAX_LOCAL_NODES = 20;
 export const MAX_LOCAL_CONTROL_PLANES = 7;
 /** Other machines of the simulation have these names. */
-const TAKEN_NAME = /^(?:laptop|cloud|router|internet|localhost|load-balancer|control-plane|(?:control-plane|node|etcd)-\d+)$/;
+const TAKEN_NAME =
+  /^(?:laptop|cloud|router|internet|localhost|load-balancer|control-plane|(?:control-plane|node|etcd)-\d+)$/;
 
 /** The rule that a name breaks. */
 export function localNameProblem(tool: LocalCluster['tool'], name: string): string | undefined {
@@ -60,20 +62,35 @@ export function localNode(local: LocalCluster | undefined, node: string): LocalN
 export function isLocalCluster(value: unknown): value is LocalCluster {
   if (!isPlainObject(value)) return false;
   const { tool, name, runtime, controlPlanes, workers, former = {} } = value;
-  if ((tool !== 'minikube' && tool !== 'kind') || typeof name !== 'string' || localNameProblem(tool, name) !== undefined) return false;
-  if (!isRuntimeName(runtime) || !Array.isArray(controlPlanes) || !Array.isArray(workers) || !isPlainObject(former)) return false;
+  if (
+    (tool !== 'minikube' && tool !== 'kind') ||
+    typeof name !== 'string' ||
+    localNameProblem(tool, name) !== undefined
+  )
+    return false;
+  if (!isRuntimeName(runtime) || !Array.isArray(controlPlanes) || !Array.isArray(workers) || !isPlainObject(former))
+    return false;
   const { kubernetes = 'latest', featureGates = {} } = former;
   if (versionIn(kubernetes) !== kubernetes || !isGateSwitches(featureGates)) return false;
   const nodes: readonly unknown[] = [...controlPlanes, ...workers];
   const most = tool === 'kind' ? MAX_LOCAL_CONTROL_PLANES : 1;
-  return controlPlanes.length > 0 && controlPlanes.length <= most && nodes.length <= MAX_LOCAL_NODES && nodes.every(isLocalNode);
+  return (
+    controlPlanes.length > 0 &&
+    controlPlanes.length <= most &&
+    nodes.length <= MAX_LOCAL_NODES &&
+    nodes.every(isLocalNode)
+  );
 }
 
 function isLocalNode(value: unknown): boolean {
   if (!isPlainObject(value)) return false;
   const { labels = {}, ports = [] } = value;
-  const isPort = (port: unknown): boolean => isPlainObject(port) && [port['hostPort'], port['containerPort']].every(Number.isInteger);
+  const isPort = (port: unknown): boolean =>
+    isPlainObject(port) && [port['hostPort'], port['containerPort']].every(Number.isInteger);
   return (
-    isPlainObject(labels) && Object.values(labels).every((text) => typeof text === 'string') && Array.isArray(ports) && ports.every(isPort)
+    isPlainObject(labels) &&
+    Object.values(labels).every((text) => typeof text === 'string') &&
+    Array.isArray(ports) &&
+    ports.every(isPort)
   );
 }

@@ -1,4 +1,5 @@
-// What only minikube, kind and the preset cka need. A saved cluster starts without a terminal, so this is not in the bundle of those programs.
+// What only minikube, kind and the preset cka need. A saved cluster starts without a terminal, so this is not in the
+// bundle of those programs.
 import { runFolderProvisioner } from '../../components/node/folder-provisioner.ts';
 import { localPreset, withLocalPath, withLocalShape } from './local-preset.ts';
 

@@ -1,4 +1,5 @@
-// The clusters of minikube and kind. Both tools run kubeadm, so these are its presets with other names and with local storage.
+// The clusters of minikube and kind. Both tools run kubeadm, so these are its presets with other names and with local
+// storage.
 import { kindStorage, localPathStorage, minikubeStorage } from '../../components/addons/local-storage.ts';
 import { CONTROL_PLANE_ROLE } from '../../components/kubeadm/installed/cluster-objects.ts';
 import type { ClusterOptions } from '../cluster-types.ts';

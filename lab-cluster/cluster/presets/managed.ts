@@ -1,4 +1,5 @@
-// A cluster of a cloud provider, such as EKS, GKE or AKS: the provider runs the control plane, and gives load balancers and disks.
+// A cluster of a cloud provider, such as EKS, GKE or AKS: the provider runs the control plane, and gives load balancers
+// and disks.
 import { addons } from '../../components/addons/registry.ts';
 import type { Preset } from './preset.ts';
 

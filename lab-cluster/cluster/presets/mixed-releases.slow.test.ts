@@ -24,8 +24,15 @@ const moveTo = (component: string, version: string): string => edit(component, `
 
 const DRIVER = 'kubectl apply -f driver.yaml; sleep 20';
 const RULE = create('DeviceTaintRule', 'deviceSelector: {}, taint: {key: broken, effect: NoExecute}');
-const TEMPLATE = create('ResourceClaimTemplate', 'spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu.example.com}}]}}');
-const POD = create('Pod', 'containers: [{name: a, image: nginx}], resourceClaims: [{name: a, resourceClaimTemplateName: a}]', 'v1');
+const TEMPLATE = create(
+  'ResourceClaimTemplate',
+  'spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu.example.com}}]}}',
+);
+const POD = create(
+  'Pod',
+  'containers: [{name: a, image: nginx}], resourceClaims: [{name: a, resourceClaimTemplateName: a}]',
+  'v1',
+);
 const PHASE = "sleep 20; kubectl get pods -o jsonpath='{.items[*].status.phase}'";
 
 test('a controller manager acts on a new kind only after its own upgrade, and keeps dependents when the API server goes back', () => {
@@ -44,9 +51,13 @@ test('a controller manager acts on a new kind only after its own upgrade, and ke
 test('a resumed scheduler ignores DeviceTaintRules without their gate', () => {
   const cluster = bootedCluster({ kubernetes: '1.37', featureGates: { DRADeviceTaintRules: false }, workers: 1 });
   expect(shellOf(cluster)(DRIVER, TEMPLATE, RULE)).toContain('created');
-  expect(shellOf(bootedCluster({ resume: cluster.save() ?? expect.fail('nothing was saved'), workers: 1 }))('sleep 30', POD, PHASE)).toBe(
-    'Running',
-  );
+  expect(
+    shellOf(bootedCluster({ resume: cluster.save() ?? expect.fail('nothing was saved'), workers: 1 }))(
+      'sleep 30',
+      POD,
+      PHASE,
+    ),
+  ).toBe('Running');
 });
 
 test('informers wake when a restored snapshot has the first object of their kind', () => {
@@ -67,7 +78,11 @@ test('informers wake with several API servers', () => {
 
 test('1.37 counts a pod with empty resources by its containers, and warns of ignored options', () => {
   const sh = shellOf(bootedCluster({ kubernetes: '1.37', workers: 1 }));
-  const pod = create('Pod', 'resources: {}, containers: [{name: a, image: nginx, resources: {requests: {cpu: 1m}}}]', 'v1');
+  const pod = create(
+    'Pod',
+    'resources: {}, containers: [{name: a, image: nginx, resources: {requests: {cpu: 1m}}}]',
+    'v1',
+  );
   expect(sh('kubectl create quota q --hard=pods=0 --scopes=BestEffort; sleep 5', pod)).toBe('pod/a created');
   const core = '/api/v1/namespaces/default';
   const token = `echo '{"spec":{"attestations":{"a":["b"]}}}' | kubectl create --raw ${core}/serviceaccounts/default/token -f -`;
@@ -111,7 +126,8 @@ test('an unsafe deletion removes a Secret that the server cannot decrypt, for a 
     `printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: EncryptionConfiguration\\nresources: [${rule}]' | ssh control-plane tee ${file}`,
     edit('kube-apiserver', `s,--allow-privileged=true,--encryption-provider-config=${file},`),
   );
-  const unsafe = "kubectl delete --raw '/api/v1/namespaces/default/secrets/a?ignoreStoreReadErrorWithClusterBreakingPotential=true'";
+  const unsafe =
+    "kubectl delete --raw '/api/v1/namespaces/default/secrets/a?ignoreStoreReadErrorWithClusterBreakingPotential=true'";
   expect(sh('kubectl delete secret a')).toContain('no matching prefix');
   expect(sh(`${unsafe} --as=a`)).toContain('not permitted to do "unsafe-delete-ignore-read-errors"');
   expect(sh(`${unsafe}'&gracePeriodSeconds=0'`)).toContain('cannot be set together with .gracePeriodSeconds');
@@ -140,6 +156,9 @@ test('a long migration reports its progress', () => {
   const sh = shellOf(bootedCluster({ kubernetes: '1.37', workers: 1 }));
   const migration = create('StorageVersionMigration', 'resource: {resource: secrets}', 'storagemigration.k8s.io/v1');
   const watch = "timeout 20 kubectl get storageversionmigrations -w -o jsonpath='{..message}'";
-  const messages = sh('for n in $(seq 120); do kubectl create secret generic s$n; done', `${watch} & sleep 1; ${migration}; wait`);
+  const messages = sh(
+    'for n in $(seq 120); do kubectl create secret generic s$n; done',
+    `${watch} & sleep 1; ${migration}; wait`,
+  );
   expect(messages).toMatch(/100 of 12\d objects processed.*Migration completed/s);
 });

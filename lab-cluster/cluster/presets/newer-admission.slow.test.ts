@@ -10,7 +10,8 @@ const runner = new ScriptRunner(cluster);
 const run = (script: string): string => runner.run(script).output.trim();
 const onNode = (script: string): string => run(`ssh control-plane <<'END'\n${script}\nEND`);
 const apply = (text: string): string => run(`kubectl apply -f - <<'END'\n${text}\nEND`);
-const teamOfNewMap = (): string => run('kubectl create configmap a --dry-run=server -o jsonpath={.metadata.labels.team}');
+const teamOfNewMap = (): string =>
+  run('kubectl create configmap a --dry-run=server -o jsonpath={.metadata.labels.team}');
 
 const policy = (name: string, team: string): string => `
 apiVersion: admissionregistration.k8s.io/v1
@@ -42,7 +43,8 @@ test('the trust bundle of the API server comes back, and service accounts can re
 test('a migration stores custom objects in the new version, and fails for an unknown resource', () => {
   const define = (stored: string): string => {
     const versions = ['v1', 'v2'].map(
-      (name) => `{ name: ${name}, served: true, storage: ${name === stored}, schema: { openAPIV3Schema: { type: object } } }`,
+      (name) =>
+        `{ name: ${name}, served: true, storage: ${name === stored}, schema: { openAPIV3Schema: { type: object } } }`,
     );
     return apply(`--- \n{ apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: { name: boats.example.com },
       spec: { group: example.com, scope: Cluster, names: { kind: Boat, plural: boats }, versions: [${versions.join()}] } }`);
@@ -88,7 +90,9 @@ test('the API server follows the policies in a folder, and does not start with a
 FILE
 sed -i -e 's|^    image:|    - --admission-control-config-file=/a/config.yaml\\n&|; s|^    volumeMounts:|&\\n    - { name: a, mountPath: /a }|' \\
   -e 's|^  volumes:|&\\n  - { name: a, hostPath: { path: /srv/a } }|' ${MANIFEST}; sleep 30`);
-  expect(onNode('crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1')).toContain('must have a name ending with');
+  expect(onNode('crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1')).toContain(
+    'must have a name ending with',
+  );
   write('team.static.k8s.io', 'one');
   run('sleep 90');
   expect(teamOfNewMap()).toBe('one');
@@ -113,7 +117,11 @@ test('1.37 serves the metrics in both versions, also after a user adds an APISer
     'sleep 90; kubectl get nodes.v1.metrics.k8s.io,nodes.v1beta1.metrics.k8s.io node-1 -o jsonpath={..apiVersion}',
   );
   expect(versions.output).toBe('v1 metrics.k8s.io/v1 metrics.k8s.io/v1beta1');
-  managed.run('kubectl get apiservice v1beta1.metrics.k8s.io -o yaml | sed s/v1beta1/v1/ | kubectl create -f -; sleep 10');
+  managed.run(
+    'kubectl get apiservice v1beta1.metrics.k8s.io -o yaml | sed s/v1beta1/v1/ | kubectl create -f -; sleep 10',
+  );
   expect(managed.run('kubectl get apiservice v1.metrics.k8s.io').output).toContain('True');
-  expect(managed.run('kubectl get --raw /apis/metrics.k8s.io/v1/nodes/node-1').output).toContain('"kind":"NodeMetrics"');
+  expect(managed.run('kubectl get --raw /apis/metrics.k8s.io/v1/nodes/node-1').output).toContain(
+    '"kind":"NodeMetrics"',
+  );
 });

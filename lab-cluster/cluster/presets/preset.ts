@@ -1,4 +1,5 @@
-// What a preset decides about a new cluster: whether a cloud provider is there, and whether the control plane is a node of its own.
+// What a preset decides about a new cluster: whether a cloud provider is there, and whether the control plane is a node
+// of its own.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import type { KubeletOptions } from '../../components/node/kubelet/options.ts';
@@ -9,7 +10,10 @@ export interface Preset {
   readonly name: string;
   /** One line, for the choice in the editor and the usage of the command. */
   readonly summary: string;
-  /** The provider has load balancers and disks, and the cluster has the controllers for them, with a default StorageClass. */
+  /**
+   * The provider has load balancers and disks, and the cluster has the controllers for them, with a default
+   * StorageClass.
+   */
   readonly hasCloud: boolean;
   /** What runs in kube-system of a new cluster. */
   readonly addons: (release: Release) => readonly Addon[];
@@ -17,7 +21,10 @@ export interface Preset {
   readonly controlPlane?: ControlPlaneNode;
   /** The machines have only their packages. Users run kubeadm, which also installs the add-ons. */
   readonly isBare?: boolean;
-  /** The number of control-plane nodes behind a load balancer in a new cluster. Absent: one machine, without a load balancer. */
+  /**
+   * The number of control-plane nodes behind a load balancer in a new cluster. Absent: one machine, without a load
+   * balancer.
+   */
   readonly controlPlaneNodes?: number;
   /** The number of etcd members on machines of their own. Absent: each machine of the control plane has one. */
   readonly etcdMembers?: number;
@@ -27,7 +34,10 @@ export interface Preset {
   readonly names?: { readonly controlPlane: string; readonly worker: (number: number) => string };
   /** The default StorageClass is `local-path`. Its provisioner loads on first use, so it is not among `addons`. */
   readonly hasLocalPath?: boolean;
-  /** The terminal's connections start on the control-plane node. Simplified: its files and processes are still the computer's. */
+  /**
+   * The terminal's connections start on the control-plane node. Simplified: its files and processes are still the
+   * computer's.
+   */
   readonly connectsFromControlPlane?: boolean;
   /** minikube or kind has made the cluster, and names its nodes. */
   readonly local?: LocalCluster;

@@ -14,8 +14,13 @@ const NODES = ['control-plane', 'control-plane-2', 'control-plane-3'];
 const ADDRESSES = ['10.0.0.10', '10.0.0.11', '10.0.0.12'];
 const SERVICES = '/api/v1/namespaces/default/services';
 
-const times = <T>(count: number, make: (index: number) => T): readonly T[] => Array.from({ length: count }, (_, index) => make(index));
-const service = (name: string, spec: object): ApiRequest => ({ method: 'POST', path: SERVICES, body: { metadata: { name }, spec } });
+const times = <T>(count: number, make: (index: number) => T): readonly T[] =>
+  Array.from({ length: count }, (_, index) => make(index));
+const service = (name: string, spec: object): ApiRequest => ({
+  method: 'POST',
+  path: SERVICES,
+  body: { metadata: { name }, spec },
+});
 const codesOf = (requests: readonly ApiRequest[]): readonly number[] =>
   lab
     .askAll(requests)
@@ -34,16 +39,18 @@ test('each node has the four static pods, an endpoint of the Service kubernetes 
 });
 
 test('requests take the API servers in turn, and each accepts the token that another one issued', () => {
-  const [issued] = lab.askAll([{ method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts/default/token', body: { spec: {} } }]);
+  const [issued] = lab.askAll([
+    { method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts/default/token', body: { spec: {} } },
+  ]);
   const { token } = (issued?.body as unknown as { status: { token: string } } | undefined)?.status ?? { token: '' };
   const sinceUs = lab.cluster.nowUs;
   const audited: string[] = [];
   const stop = lab.cluster.onAudit(({ requestURI, stage, user }) => {
     if (requestURI === '/api' && stage === 'ResponseComplete') audited.push(user?.username ?? '');
   });
-  expect(codesOf(times(3, () => ({ method: 'GET', path: '/api', headers: { authorization: `Bearer ${token}` } })))).toEqual([
-    200, 200, 200,
-  ]);
+  expect(
+    codesOf(times(3, () => ({ method: 'GET', path: '/api', headers: { authorization: `Bearer ${token}` } }))),
+  ).toEqual([200, 200, 200]);
   stop();
   const served = lab.cluster.spans(sinceUs, lab.cluster.nowUs, 100, false).filter(({ kind }) => kind === 'serve');
   expect(served.map(({ component }) => component).sort()).toEqual(NODES.map((node) => `kube-apiserver/${node}`));
@@ -53,7 +60,8 @@ test('requests take the API servers in turn, and each accepts the token that ano
 
 test('a read sees the last write, also on a server whose member lags', () => {
   const { kernel } = lab.cluster.parts;
-  const slowDown = (delayUs: number): void => NODES.slice(0, 2).forEach((node) => kernel.setLinkDelay(node, 'control-plane-3', delayUs));
+  const slowDown = (delayUs: number): void =>
+    NODES.slice(0, 2).forEach((node) => kernel.setLinkDelay(node, 'control-plane-3', delayUs));
   slowDown(40_000);
   for (let index = 0; index < 4; index++) {
     expect(lab.write(`seen-${index}`)).toBe('201');
@@ -67,13 +75,18 @@ test('of Services that ask for one node port or cluster IP at the same time, onl
   const ports = [{ port: 80, nodePort: 30_080 }];
   const answers = lab.askAll(times(3, (index) => service(`port-${index}`, { type: 'NodePort', ports })));
   expect(answers.filter(({ code }) => code === 201)).toHaveLength(1);
-  for (const { code, body } of answers) if (code !== 201) expect((body as Status).message).toContain('provided port is already allocated');
-  expect(codesOf(times(3, (index) => service(`ip-${index}`, { clusterIP: '10.96.0.77', ports: [{ port: 80 }] })))).toEqual([201, 422, 422]);
+  for (const { code, body } of answers)
+    if (code !== 201) expect((body as Status).message).toContain('provided port is already allocated');
+  expect(
+    codesOf(times(3, (index) => service(`ip-${index}`, { clusterIP: '10.96.0.77', ports: [{ port: 80 }] }))),
+  ).toEqual([201, 422, 422]);
 
   lab.askAll(times(3, (index) => service(`later-${index}`, { ports: [{ port: 80 }] })));
   const headers = { 'content-type': 'application/merge-patch+json' };
   const body = { spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30_081 }] } };
-  expect(codesOf(times(3, (index) => ({ method: 'PATCH', path: `${SERVICES}/later-${index}`, headers, body })))).toEqual([200, 422, 422]);
+  expect(
+    codesOf(times(3, (index) => ({ method: 'PATCH', path: `${SERVICES}/later-${index}`, headers, body }))),
+  ).toEqual([200, 422, 422]);
   const records = lab.list('/apis/networking.k8s.io/v1/ipaddresses').map(({ metadata }) => metadata.name);
   expect(records.sort()).toEqual(
     lab
@@ -84,10 +97,15 @@ test('of Services that ask for one node port or cluster IP at the same time, onl
 });
 
 test('a quota holds when all servers charge it at the same time', () => {
-  lab.post('/api/v1/namespaces/default/resourcequotas', { metadata: { name: 'few' }, spec: { hard: { secrets: '2' } } });
+  lab.post('/api/v1/namespaces/default/resourcequotas', {
+    metadata: { name: 'few' },
+    spec: { hard: { secrets: '2' } },
+  });
   lab.run(2);
   const path = '/api/v1/namespaces/default/secrets';
-  const codes = codesOf(times(6, (index) => ({ method: 'POST', path, body: { metadata: { name: `secret-${index}` } } })));
+  const codes = codesOf(
+    times(6, (index) => ({ method: 'POST', path, body: { metadata: { name: `secret-${index}` } } })),
+  );
   expect(codes).toEqual([201, 201, 403, 403, 403, 403]);
 });
 
@@ -96,7 +114,12 @@ test('a watch ends with its server, and continues on another one without a gap',
   let revision = String(lab.cluster.revision);
   let opened = 0;
   const open = (): void => {
-    const request = { method: 'GET', path: CONFIG_MAPS, query: { watch: 'true', resourceVersion: revision }, user: ADMIN } as const;
+    const request = {
+      method: 'GET',
+      path: CONFIG_MAPS,
+      query: { watch: 'true', resourceVersion: revision },
+      user: ADMIN,
+    } as const;
     lab.cluster.apply({ type: 'open', stream: ++opened, request }, (output) => {
       if (output.type === 'end') isOpen = false;
       if (output.type !== 'frame' || !('type' in output.frame) || output.frame.type !== 'ADDED') return;
@@ -109,7 +132,9 @@ test('a watch ends with its server, and continues on another one without a gap',
   const sinceUs = lab.cluster.nowUs;
   open();
   lab.run(0.1);
-  const server = lab.cluster.spans(sinceUs, lab.cluster.nowUs, 100, false).find(({ kind, verb }) => kind === 'serve' && verb === 'watch');
+  const server = lab.cluster
+    .spans(sinceUs, lab.cluster.nowUs, 100, false)
+    .find(({ kind, verb }) => kind === 'serve' && verb === 'watch');
   lab.write('before');
   lab.run(0.1);
   lab.cluster.apply({ type: 'kill', process: server?.component ?? '' });

@@ -1,4 +1,5 @@
-// A highly available cluster as kubeadm installs it: three control-plane nodes behind a load balancer, each with a member of etcd.
+// A highly available cluster as kubeadm installs it: three control-plane nodes behind a load balancer, each with a
+// member of etcd.
 import { coredns } from '../../components/addons/coredns.ts';
 import { kubeProxy } from '../../components/addons/kube-proxy.ts';
 import { LOAD_BALANCER_ADDRESS } from '../wiring/machines.ts';

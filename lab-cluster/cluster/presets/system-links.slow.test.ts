@@ -9,7 +9,11 @@ test.each(['managed', 'kubeadm'])('the objects of the preset %s have no mistake'
   const application = cluster.parts.application.at();
   const { objects } = application.around;
   const mistakes = objects.flatMap((object) => application.mistakesOf(object));
-  expect(mistakes.map(({ name, object, because }) => `${name} ${object.kind}/${object.metadata.name}: ${because}`)).toEqual([]);
+  expect(
+    mistakes.map(({ name, object, because }) => `${name} ${object.kind}/${object.metadata.name}: ${because}`),
+  ).toEqual([]);
   const dns = objects.filter(({ kind, metadata }) => kind === 'Service' && metadata.name === 'kube-dns');
-  expect(new Set(dns.flatMap((service) => application.linksOf(service)).map(({ state }) => state))).toEqual(new Set(['whole']));
+  expect(new Set(dns.flatMap((service) => application.linksOf(service)).map(({ state }) => state))).toEqual(
+    new Set(['whole']),
+  );
 });

@@ -1,4 +1,5 @@
-// A property of random applications with an entrance, a database and traffic: a reload changes no answer, count or verdict.
+// A property of random applications with an entrance, a database and traffic: a reload changes no answer, count or
+// verdict.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -41,7 +42,10 @@ const ENTRANCES: Readonly<Record<string, Entrance>> = {
     installs: ['gateway-api/crds.yaml', 'gateway-api/controller.yaml'],
     objects: [
       gatewayManifest('Gateway', 'gatewayClassName: CLASS, listeners: [{ name: http, port: 80, protocol: HTTP }]'),
-      gatewayManifest('HTTPRoute', 'parentRefs: [{ name: shop }], rules: [{ backendRefs: [{ name: front, port: 80 }] }]'),
+      gatewayManifest(
+        'HTTPRoute',
+        'parentRefs: [{ name: shop }], rules: [{ backendRefs: [{ name: front, port: 80 }] }]',
+      ),
     ],
     target: 'httproutes.gateway.networking.k8s.io/default/shop',
     address: "gateway shop -o jsonpath='{.status.addresses[0].value}'",
@@ -87,7 +91,11 @@ const DATABASES: Readonly<Record<string, Database>> = {
 
 function databaseObjects({ image, port, folder, env }: Database, probe: string): readonly string[] {
   return [
-    flowManifest('PersistentVolumeClaim', 'db', 'spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }'),
+    flowManifest(
+      'PersistentVolumeClaim',
+      'db',
+      'spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }',
+    ),
     flowWorkload('db', {
       image,
       container: `env: [${env}], volumeMounts: [{ name: data, mountPath: ${folder}, subPath: db }], ${probe}`,
@@ -97,7 +105,10 @@ function databaseObjects({ image, port, folder, env }: Database, probe: string):
   ];
 }
 
-/** The page of `app` is a row of the database, which an init container reads. `front` looks `app` up when it starts. Both exit if that fails. */
+/**
+ * The page of `app` is a row of the database, which an init container reads. `front` looks `app` up when it starts.
+ * Both exit if that fails.
+ */
 function tierObjects({ image, env, read }: Database, replicas: number, probe: string): readonly string[] {
   const page = 'volumeMounts: [{ name: page, mountPath: /usr/share/nginx/html }]';
   const command = JSON.stringify(['sh', '-c', `${read} >/usr/share/nginx/html/index.html`]);
@@ -109,7 +120,11 @@ function tierObjects({ image, env, read }: Database, replicas: number, probe: st
       pod: `initContainers: [${reader}], volumes: [{ name: page, emptyDir: {} }]`,
     }),
     flowService('app'),
-    flowManifest('ConfigMap', 'front', 'data: { default.conf: "server { listen 80; location / { proxy_pass http://app; } }" }'),
+    flowManifest(
+      'ConfigMap',
+      'front',
+      'data: { default.conf: "server { listen 80; location / { proxy_pass http://app; } }" }',
+    ),
     flowWorkload('front', {
       container: `volumeMounts: [{ name: settings, mountPath: /etc/nginx/conf.d }], ${probe}`,
       pod: 'volumes: [{ name: settings, configMap: { name: front } }]',
@@ -132,48 +147,62 @@ function restartCounts(cluster: Cluster): Readonly<Record<string, number>> {
     cluster.parts.store
       .listAt<Pod>('pods')
       .flatMap(({ metadata, status: { initContainerStatuses = [], containerStatuses = [] } }) =>
-        [...initContainerStatuses, ...containerStatuses].map(({ name, restartCount }) => [`${metadata.name}/${name}`, restartCount]),
+        [...initContainerStatuses, ...containerStatuses].map(({ name, restartCount }) => [
+          `${metadata.name}/${name}`,
+          restartCount,
+        ]),
       ),
   );
 }
 
-test.each(sliceOf('reloads', sampleSeeds('reloads', APPLICATIONS), 20))('application %i answers as before, 15 s after a reload', (seed) => {
-  const rng = createRng(0, createRng(seed, 'reload').uuid());
-  const pick = <T>(choices: Readonly<Record<string, T>>): [string, T] => Object.entries(choices)[rng.below(3)] as [string, T];
-  const [[entranceName, entrance], [databaseName, database]] = [pick(ENTRANCES), pick(DATABASES)];
-  const options = { seed, addons: true, workers: 1 + rng.below(3) };
-  const before = bootedCluster(options);
-  const shell = new ScriptRunner(before);
-  const run = (script: string): string => {
-    const { exitCode, stdout, output } = shell.run(script);
-    expect(exitCode, `${script}\n${output}`).toBe(0);
-    return stdout;
-  };
-  const apply = (objects: readonly string[], then: string): void => {
-    shell.writeFile('objects.yaml', objects.join('\n---\n'));
-    run(`kubectl apply --server-side -f objects.yaml && ${then}`);
-  };
-  for (const file of entrance.installs) apply([sample(file)], 'sleep 2');
-  apply(databaseObjects(database, randomProbe(rng, database.port)), 'sleep 75');
-  run(`kubectl exec deploy/db -- sh -c ${JSON.stringify(database.write)}`);
-  const gatewayClass = entranceName === 'Gateway' ? run("kubectl get gatewayclass -o jsonpath='{.items[0].metadata.name}'") : '';
-  const routes = entrance.objects.map((text) => text.replace('CLASS', gatewayClass));
-  apply([...tierObjects(database, 1 + rng.below(2), randomProbe(rng, 80)), ...routes], 'sleep 50');
-  if (rng.below(2) === 0) run('kubectl exec deploy/front -- nginx -s stop && sleep 130');
-  const traffic = new TrafficLab(before).order({ action: 'start', target: entrance.target, perSecond: 1 + rng.below(3) });
-  expect(traffic).toMatchObject({ isRejected: false });
-  before.runUntil(before.nowUs + rng.below(10_000_000));
-  const request = `curl -sS -m 1 -H 'Host: shop.example.com' ${run(`kubectl get ${entrance.address}`)}`;
-  expect(run(request)).toBe('green tea\n');
-  const [counts, savedUs] = [restartCounts(before), before.nowUs];
-  expect(before.problemReport()?.problems).toEqual([]);
+test.each(sliceOf('reloads', sampleSeeds('reloads', APPLICATIONS), 20))(
+  'application %i answers as before, 15 s after a reload',
+  (seed) => {
+    const rng = createRng(0, createRng(seed, 'reload').uuid());
+    const pick = <T>(choices: Readonly<Record<string, T>>): [string, T] =>
+      Object.entries(choices)[rng.below(3)] as [string, T];
+    const [[entranceName, entrance], [databaseName, database]] = [pick(ENTRANCES), pick(DATABASES)];
+    const options = { seed, addons: true, workers: 1 + rng.below(3) };
+    const before = bootedCluster(options);
+    const shell = new ScriptRunner(before);
+    const run = (script: string): string => {
+      const { exitCode, stdout, output } = shell.run(script);
+      expect(exitCode, `${script}\n${output}`).toBe(0);
+      return stdout;
+    };
+    const apply = (objects: readonly string[], then: string): void => {
+      shell.writeFile('objects.yaml', objects.join('\n---\n'));
+      run(`kubectl apply --server-side -f objects.yaml && ${then}`);
+    };
+    for (const file of entrance.installs) apply([sample(file)], 'sleep 2');
+    apply(databaseObjects(database, randomProbe(rng, database.port)), 'sleep 75');
+    run(`kubectl exec deploy/db -- sh -c ${JSON.stringify(database.write)}`);
+    const gatewayClass =
+      entranceName === 'Gateway' ? run("kubectl get gatewayclass -o jsonpath='{.items[0].metadata.name}'") : '';
+    const routes = entrance.objects.map((text) => text.replace('CLASS', gatewayClass));
+    apply([...tierObjects(database, 1 + rng.below(2), randomProbe(rng, 80)), ...routes], 'sleep 50');
+    if (rng.below(2) === 0) run('kubectl exec deploy/front -- nginx -s stop && sleep 130');
+    const traffic = new TrafficLab(before).order({
+      action: 'start',
+      target: entrance.target,
+      perSecond: 1 + rng.below(3),
+    });
+    expect(traffic).toMatchObject({ isRejected: false });
+    before.runUntil(before.nowUs + rng.below(10_000_000));
+    const request = `curl -sS -m 1 -H 'Host: shop.example.com' ${run(`kubectl get ${entrance.address}`)}`;
+    expect(run(request)).toBe('green tea\n');
+    const [counts, savedUs] = [restartCounts(before), before.nowUs];
+    expect(before.problemReport()?.problems).toEqual([]);
 
-  const after = finishReload(resumed(before, options, before.save(undefined, 'all')), { limitUs: BACK_WITHIN_US - 1_000_000 });
-  after.runUntil(savedUs + BACK_WITHIN_US - 1_000_000);
-  const title = `${entranceName} and ${databaseName}`;
-  expect(new ScriptRunner(after).run(request).output, title).toBe('green tea\n');
-  expect(after.problemReport()?.problems, title).toEqual([]);
-  after.runUntil(savedUs + 4 * BACK_WITHIN_US);
-  expect(restartCounts(after), title).toEqual(counts);
-  expect(after.problemReport()?.problems, title).toEqual([]);
-});
+    const after = finishReload(resumed(before, options, before.save(undefined, 'all')), {
+      limitUs: BACK_WITHIN_US - 1_000_000,
+    });
+    after.runUntil(savedUs + BACK_WITHIN_US - 1_000_000);
+    const title = `${entranceName} and ${databaseName}`;
+    expect(new ScriptRunner(after).run(request).output, title).toBe('green tea\n');
+    expect(after.problemReport()?.problems, title).toEqual([]);
+    after.runUntil(savedUs + 4 * BACK_WITHIN_US);
+    expect(restartCounts(after), title).toEqual(counts);
+    expect(after.problemReport()?.problems, title).toEqual([]);
+  },
+);

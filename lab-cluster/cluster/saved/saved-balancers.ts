@@ -7,7 +7,9 @@ export const BALANCERS = 'load balancers';
 
 export function saveBalancers({ cloud }: Machines): Readonly<Record<string, string>> {
   const balancers = cloud.kernel.get(loadBalancersSlot) as ReadonlyMap<string, LoadBalancer> | undefined;
-  return balancers === undefined || balancers.size === 0 ? {} : { [BALANCERS]: JSON.stringify([...balancers.values()]) };
+  return balancers === undefined || balancers.size === 0
+    ? {}
+    : { [BALANCERS]: JSON.stringify([...balancers.values()]) };
 }
 
 /** Call this before any process starts. */

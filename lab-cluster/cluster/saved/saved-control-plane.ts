@@ -1,4 +1,5 @@
-// Saves which control-plane nodes a highly available cluster has, and the change that is under way, and creates them again.
+// Saves which control-plane nodes a highly available cluster has, and the change that is under way, and creates them
+// again.
 import type { ControlPlaneChange } from '../wiring/control-plane-changes.ts';
 import { JOINS_ETCD, type Machines } from '../wiring/machines.ts';
 
@@ -24,7 +25,10 @@ export function setPendingChange({ laptop }: Machines, change: ControlPlaneChang
 
 export function saveControlPlane(machines: Machines): Readonly<Record<string, string>> {
   if (machines.loadBalancer === undefined) return {};
-  const saved: SavedControlPlane = { nodes: ownMachines(machines).map(({ name }) => name), pending: pendingChange(machines) };
+  const saved: SavedControlPlane = {
+    nodes: ownMachines(machines).map(({ name }) => name),
+    pending: pendingChange(machines),
+  };
   return { [CONTROL_PLANE_NODES]: JSON.stringify(saved) };
 }
 
@@ -48,9 +52,14 @@ interface SavedRole {
 export function saveRoles(machines: Machines): Readonly<Record<string, string>> {
   const { controlPlanes, nodes, isBare } = machines;
   const own = ownMachines(machines);
-  const isAsInstalled = controlPlanes.length === own.length && controlPlanes.every((machine, index) => machine === own[index]);
+  const isAsInstalled =
+    controlPlanes.length === own.length && controlPlanes.every((machine, index) => machine === own[index]);
   if (!nodes.includes(machines.controlPlane) || (isAsInstalled && !isBare)) return {};
-  return { [ROLES]: JSON.stringify(controlPlanes.map(({ name, disk }): SavedRole => ({ name, hasJoined: disk.has(JOINS_ETCD) }))) };
+  return {
+    [ROLES]: JSON.stringify(
+      controlPlanes.map(({ name, disk }): SavedRole => ({ name, hasJoined: disk.has(JOINS_ETCD) })),
+    ),
+  };
 }
 
 /** Call this once all machines exist. */

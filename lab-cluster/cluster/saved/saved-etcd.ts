@@ -20,9 +20,17 @@ interface SavedMembers {
 
 export function saveMembers({ etcd, controlPlanes }: Machines): Readonly<Record<string, string>> {
   const roster = newestData(etcd)?.roster;
-  const ownMachines = etcd.filter((machine) => !controlPlanes.includes(machine) && !machine.disk.has(JOINS_ETCD)).length;
-  if (roster === undefined || (ownMachines === 0 && etcd.length === 1 && roster.members.length === 1 && roster.generation === 0)) return {};
-  return { [ETCD_MEMBERS]: JSON.stringify({ ownMachines, processes: etcd.map(memberName), roster } satisfies SavedMembers) };
+  const ownMachines = etcd.filter(
+    (machine) => !controlPlanes.includes(machine) && !machine.disk.has(JOINS_ETCD),
+  ).length;
+  if (
+    roster === undefined ||
+    (ownMachines === 0 && etcd.length === 1 && roster.members.length === 1 && roster.generation === 0)
+  )
+    return {};
+  return {
+    [ETCD_MEMBERS]: JSON.stringify({ ownMachines, processes: etcd.map(memberName), roster } satisfies SavedMembers),
+  };
 }
 
 /** The `etcdMembers` with which a saved cluster ran. Undefined if etcd had no machines of its own. */
@@ -31,8 +39,8 @@ export function savedMemberCount(files: Readonly<Record<string, string>> | undef
 }
 
 /**
- * Call this before any process starts. With other machines than those that were saved, their members form a new cluster, as after a
- * restore. Simplified: every member gets all saved data, also one that lagged.
+ * Call this before any process starts. With other machines than those that were saved, their members form a new
+ * cluster, as after a restore. Simplified: every member gets all saved data, also one that lagged.
  */
 export function loadMembers(machines: Machines, saved: SavedData, text: string | undefined, nowUs: Micros): void {
   const { etcd } = machines;
@@ -40,7 +48,9 @@ export function loadMembers(machines: Machines, saved: SavedData, text: string |
   if (members?.ownMachines === etcd.length) for (const name of members.processes) addMemberMachine(machines, name);
   const names = etcd.map(memberName);
   const isSame = members?.processes.join() === names.join();
-  const roster = isSame ? members.roster : foundRoster(names, members === undefined ? 0 : members.roster.generation + 1);
+  const roster = isSame
+    ? members.roster
+    : foundRoster(names, members === undefined ? 0 : members.roster.generation + 1);
   const state = stateFrom(saved, stampResourceVersion, nowUs);
   const position = { term: Math.max(1, saved.term), index: Math.max(1, saved.index) };
   const last = etcd.at(-1);

@@ -1,4 +1,5 @@
-// Saves the images that the nodes have pulled, and loads them again. With them, containers also start while the registry is down.
+// Saves the images that the nodes have pulled, and loads them again. With them, containers also start while the
+// registry is down.
 import { imageStore } from '../../components/node/runtime/container-table.ts';
 import type { CriImage } from '../../components/node/runtime/cri.ts';
 import type { Machines } from '../wiring/machines.ts';
@@ -11,7 +12,9 @@ type SavedImages = Readonly<Record<string, readonly CriImage[]>>;
 /** `built`: only the images of users, which a node may have loaded, or whose tag may have moved on. */
 export function saveImages({ nodes }: Machines, which: 'all' | 'built'): Readonly<Record<string, string>> {
   const isKept = ({ builtId }: CriImage): boolean => which === 'all' || builtId !== undefined;
-  const saved: SavedImages = Object.fromEntries(nodes.map((node) => [node.name, [...imageStore(node).values()].filter(isKept)]));
+  const saved: SavedImages = Object.fromEntries(
+    nodes.map((node) => [node.name, [...imageStore(node).values()].filter(isKept)]),
+  );
   return which === 'built' && Object.values(saved).flat().length === 0 ? {} : { [IMAGES]: JSON.stringify(saved) };
 }
 

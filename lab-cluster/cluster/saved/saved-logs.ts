@@ -1,4 +1,5 @@
-// Saves the newest lines of the logs that `kubectl logs` can show, and loads them again. A state is complete without them.
+// Saves the newest lines of the logs that `kubectl logs` can show, and loads them again. A state is complete without
+// them.
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -29,7 +30,9 @@ type Texts = Readonly<Record<string, string>>;
 /** The third item marks a line without an end. */
 type SavedLine = readonly [atUs: Micros, text: string, isPartial?: true];
 
-/** One text for each log that has lines, so that a bookmark stores only the logs that differ from those of the present. */
+/**
+ * One text for each log that has lines, so that a bookmark stores only the logs that differ from those of the present.
+ */
 export function saveLogs({ machines, store, kernel }: LogSources): Texts {
   const nodes = new Map(machines.nodes.map((node) => [node.name, node]));
   const logs = store.listAt<Pod>('pods').flatMap((pod) => {
@@ -98,7 +101,8 @@ function tailOf(lines: readonly LogLine[], maxCharacters: number): readonly Save
 }
 
 function linesIn(text: string): readonly LogLine[] {
-  const isLine = (line: unknown): line is SavedLine => Array.isArray(line) && Number.isSafeInteger(line[0]) && typeof line[1] === 'string';
+  const isLine = (line: unknown): line is SavedLine =>
+    Array.isArray(line) && Number.isSafeInteger(line[0]) && typeof line[1] === 'string';
   try {
     const saved = (JSON.parse(text) as unknown[]).filter(isLine);
     return saved.map(([atUs, line, isPartial]) => ({ atUs, text: line, isPartial: isPartial === true }));

@@ -23,18 +23,21 @@ function clusterAfter(script: string): Cluster {
 const say = (text: string): string => `kubectl exec p -- sh -c 'echo ${text} >/proc/1/fd/1'`;
 const RESTARTED = `kubectl run p --image=nginx; sleep 10; ${say('first run')}; kubectl exec p -- nginx -s stop; sleep 40; ${say('second run')}`;
 
-test.each(['all', 'newest'] as const)('a running container keeps its count at every instant, and then its last state (%s)', (extent) => {
-  const before = clusterAfter(RESTARTED);
-  const after = resumed(before, OPTIONS, before.save(undefined, extent));
-  const counts = new Set<number | undefined>();
-  finishReload(after, { onStep: () => counts.add(statusOf(after)?.restartCount ?? 1) });
-  expect([...counts]).toEqual([1]);
-  const { state, lastState } = statusOf(before) ?? {};
-  expect(statusOf(after)).toMatchObject({ ready: true, restartCount: 1, state, lastState });
-  expect(after.problemReport()?.problems).toEqual([]);
-  run(after, 'kubectl exec p -- nginx -s stop; sleep 5');
-  expect(statusOf(after)?.restartCount).toBe(2);
-});
+test.each(['all', 'newest'] as const)(
+  'a running container keeps its count at every instant, and then its last state (%s)',
+  (extent) => {
+    const before = clusterAfter(RESTARTED);
+    const after = resumed(before, OPTIONS, before.save(undefined, extent));
+    const counts = new Set<number | undefined>();
+    finishReload(after, { onStep: () => counts.add(statusOf(after)?.restartCount ?? 1) });
+    expect([...counts]).toEqual([1]);
+    const { state, lastState } = statusOf(before) ?? {};
+    expect(statusOf(after)).toMatchObject({ ready: true, restartCount: 1, state, lastState });
+    expect(after.problemReport()?.problems).toEqual([]);
+    run(after, 'kubectl exec p -- nginx -s stop; sleep 5');
+    expect(statusOf(after)?.restartCount).toBe(2);
+  },
+);
 
 test('a second reload in the middle of the first loses no restart', () => {
   const middle = resumed(clusterAfter(RESTARTED), OPTIONS);
@@ -52,7 +55,9 @@ test('a crash loop goes on counting, and is still a problem', () => {
 
 test('a container that worked before is counted as crashing if it still fails 15 seconds after the reload', () => {
   const command = "sh -c 'test $MODE = good || exit 1; sleep 9999'";
-  const overrides = JSON.stringify([{ op: 'add', path: '/spec/containers/0/envFrom', value: [{ configMapRef: { name: 'c' } }] }]);
+  const overrides = JSON.stringify([
+    { op: 'add', path: '/spec/containers/0/envFrom', value: [{ configMapRef: { name: 'c' } }] },
+  ]);
   const after = reloaded(
     clusterAfter(`kubectl create configmap c --from-literal=MODE=good
       kubectl run p --image=busybox --override-type=json --overrides='${overrides}' -- ${command}; sleep 10
@@ -91,7 +96,9 @@ describe('an init container that has finished', () => {
     const before = clusterWith({});
     const after = reloaded(reloaded(before));
     expect(run(after, `sleep 5; ${READ}`)).toBe('hi\nseeded\n');
-    const [earlier, later] = [before, after].map((cluster) => (cluster.objectAt('pods/default/p') as Pod).status.initContainerStatuses);
+    const [earlier, later] = [before, after].map(
+      (cluster) => (cluster.objectAt('pods/default/p') as Pod).status.initContainerStatuses,
+    );
     expect([later, statusOf(after)?.ready, after.problemReport()?.problems]).toEqual([earlier, true, []]);
   });
 
@@ -104,7 +111,9 @@ describe('an init container that has finished', () => {
   });
 
   test('runs again if it may have changed the kernel', () => {
-    const after = reloaded(clusterWith({ command: ['sh', '-c', 'echo hi >> /w/runs'], securityContext: { privileged: true } }));
+    const after = reloaded(
+      clusterWith({ command: ['sh', '-c', 'echo hi >> /w/runs'], securityContext: { privileged: true } }),
+    );
     expect(run(after, 'sleep 5; kubectl exec p -c p -- cat /w/runs')).toBe('hi\nhi\n');
   });
 
@@ -129,7 +138,9 @@ test('a pod that has completed keeps the last 200 lines of its log', () => {
 });
 
 test('a saved log has at most 16 KiB, even if that is a part of one line', () => {
-  const cluster = clusterAfter('kubectl run p --image=busybox --restart=Never -- sh -c \'seq 100000 | tr -d "\\n"\'; sleep 10');
+  const cluster = clusterAfter(
+    'kubectl run p --image=busybox --restart=Never -- sh -c \'seq 100000 | tr -d "\\n"\'; sleep 10',
+  );
   const [log = ''] = Object.values(saveLogs(cluster.parts));
   expect(log).toContain('99999100000');
   expect(log.length).toBeLessThan(17 * 1024);
@@ -141,6 +152,8 @@ test('a cluster opens although its saved logs are damaged', () => {
   const damaged = Object.keys(saveLogs(before.parts))
     .filter(isSavedLog)
     .map((name, index) => [name, index === 0 ? '{' : '[[null], 7]']);
-  const after = finishReload(resumed(before, OPTIONS, { ...state, files: { ...state.files, ...Object.fromEntries(damaged) } }));
+  const after = finishReload(
+    resumed(before, OPTIONS, { ...state, files: { ...state.files, ...Object.fromEntries(damaged) } }),
+  );
   expect(run(after, 'kubectl logs p')).toContain('start worker process');
 });

@@ -32,7 +32,12 @@ export function loadPods({ nodes }: Machines, { etcd: { keys }, files, volumes, 
     if (status?.phase !== 'Running' && status?.phase !== 'Pending') continue;
     // The kubelet knows a static pod by another UID than its mirror pod has.
     const uid = metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;
-    resumeContainers(node, uid, { spec, status, hasFilesIn: (name) => `${EMPTY_DIR}${uid}/${name}` in volumes }, timeUs);
+    resumeContainers(
+      node,
+      uid,
+      { spec, status, hasFilesIn: (name) => `${EMPTY_DIR}${uid}/${name}` in volumes },
+      timeUs,
+    );
     if (keepsAddresses && status.podIP !== undefined && spec.hostNetwork !== true)
       reserveAddress(node, `${metadata.namespace}/${metadata.name}/${uid}`, status.podIP);
   }

@@ -21,13 +21,20 @@ test.each([
   ['{', 'the saved version of Kubernetes'],
   ['{"featureGates":[]}', 'these feature gates'],
   ['{"featureGates":{"Later":true}}', 'the feature gate Later of Kubernetes 1.34'],
-])('the saved text %s is rejected', (text, unknown) => expect(savedRelease({ files: { [INSTALLED_RELEASE]: text } })).toBe(unknown));
+])('the saved text %s is rejected', (text, unknown) =>
+  expect(savedRelease({ files: { [INSTALLED_RELEASE]: text } })).toBe(unknown),
+);
 
 test('a session has the exact release, which wins over the options of the next start', () => {
   const options = { kubernetes: '1.35', featureGates: { ImageVolume: false }, workers: 0, addons: false };
   const { text } = writeSession(bootedCluster(options), options, []);
-  expect(JSON.parse(text)).toMatchObject({ format: 4, options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } } });
+  expect(JSON.parse(text)).toMatchObject({
+    format: 4,
+    options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } },
+  });
   const release = presentRelease(createCluster({ kubernetes: 'latest', resume: readSession(text).state }).parts);
   expect([release.version, release.has('ImageVolume')]).toEqual(['v1.35.6', false]);
-  expect(() => readSession(text.replaceAll('1.35.6', '1.99.0'))).toThrow('does not simulate Kubernetes 1.99.0: install a newer one');
+  expect(() => readSession(text.replaceAll('1.35.6', '1.99.0'))).toThrow(
+    'does not simulate Kubernetes 1.99.0: install a newer one',
+  );
 });

@@ -1,5 +1,5 @@
-// The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are differences from
-// the installed files, so a cluster must continue with the same release. The default one is left out.
+// The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are
+// differences from the installed files, so a cluster must continue with the same release. The default one is left out.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { BASE_RELEASE, type GateSwitches, type Release, releaseNamed } from '../../api/shared/releases/release.ts';
@@ -45,7 +45,10 @@ export function saveRelease(release: Release): Saved['files'] {
 export function saveMachineReleases(nodes: readonly Machine[], installed: Release): Saved['files'] {
   const later = nodes.filter((machine) => machineRelease(machine) !== installed);
   return Object.fromEntries(
-    later.map((machine) => [`${INSTALLED_RELEASE}/${machine.name}`, JSON.stringify(optionsFor(machineRelease(machine)))]),
+    later.map((machine) => [
+      `${INSTALLED_RELEASE}/${machine.name}`,
+      JSON.stringify(optionsFor(machineRelease(machine))),
+    ]),
   );
 }
 
@@ -62,7 +65,9 @@ export function savedRelease({ files }: Saved): Release | string {
   } catch {
     // The next line reports it.
   }
-  return isPlainObject(options) && options['kubernetes'] !== 'latest' ? releaseIn(options) : 'the saved version of Kubernetes';
+  return isPlainObject(options) && options['kubernetes'] !== 'latest'
+    ? releaseIn(options)
+    : 'the saved version of Kubernetes';
 }
 
 function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: UncheckedOptions): Release | string {
@@ -74,7 +79,8 @@ function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: Unche
   if (release === undefined) return `Kubernetes ${printable(kubernetes)}`;
   if (!isPlainObject(featureGates)) return 'these feature gates';
   const isKnown = (name: string): boolean => release.gates.has(name) || name === 'AllAlpha' || name === 'AllBeta';
-  const [wrong] = Object.entries(featureGates).find(([name, isOn]) => typeof isOn !== 'boolean' || !isKnown(name)) ?? [];
+  const [wrong] =
+    Object.entries(featureGates).find(([name, isOn]) => typeof isOn !== 'boolean' || !isKnown(name)) ?? [];
   return wrong === undefined
     ? release.withGates(featureGates as GateSwitches)
     : `the feature gate ${printable(wrong)} of Kubernetes ${release.minor}`;

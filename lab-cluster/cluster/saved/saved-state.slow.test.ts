@@ -1,6 +1,14 @@
 // Tests that a saved cluster continues: all objects are there, and the containers run again.
 import { describe, expect, test } from 'vitest';
-import { type Cluster, createCluster, replay, type ApiResponse, type KubeObject, type ObjectList, type SavedState } from '../../index.ts';
+import {
+  type Cluster,
+  createCluster,
+  replay,
+  type ApiResponse,
+  type KubeObject,
+  type ObjectList,
+  type SavedState,
+} from '../../index.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../testing/fixtures/manifests.ts';
 import { StorageLab } from '../../testing/fixtures/storage-lab.ts';
@@ -16,7 +24,9 @@ function post(cluster: Cluster, path: string, body: unknown): ApiResponse {
   return response as ApiResponse;
 }
 
-type Pod = KubeObject & { status: { phase: string; podIP?: string; containerStatuses?: { restartCount: number; ready: boolean }[] } };
+type Pod = KubeObject & {
+  status: { phase: string; podIP?: string; containerStatuses?: { restartCount: number; ready: boolean }[] };
+};
 const items = <T extends KubeObject>(cluster: Cluster, path: string): readonly T[] =>
   (cluster.read({ method: 'GET', path }).body as ObjectList<T>).items;
 /** Converts the state to JSON and back, as a file does. */
@@ -50,8 +60,11 @@ describe('a cluster that was saved and loaded', () => {
       expect(status.containerStatuses?.every(({ ready }) => ready)).toBe(true);
     }
     expect(new Set(pods.map(({ status }) => status.podIP)).size).toBe(3);
-    const uid = (post(after, '/api/v1/namespaces/default/configmaps', { metadata: { name: 'new' } }).body as KubeObject).metadata.uid;
-    const other = (post(before, '/api/v1/namespaces/default/configmaps', { metadata: { name: 'new' } }).body as KubeObject).metadata.uid;
+    const uid = (post(after, '/api/v1/namespaces/default/configmaps', { metadata: { name: 'new' } }).body as KubeObject)
+      .metadata.uid;
+    const other = (
+      post(before, '/api/v1/namespaces/default/configmaps', { metadata: { name: 'new' } }).body as KubeObject
+    ).metadata.uid;
     expect(uid).not.toBe(other);
   });
 
@@ -96,7 +109,8 @@ describe('a cluster that was saved and loaded', () => {
     expect(change.etcd.keys.find(({ key }) => key.endsWith('/gone'))).toMatchObject({ version: 0 });
     const whole = savedToFile(before.save());
     const keys = new Map([...first.etcd.keys, ...change.etcd.keys].map((key) => [key.key, key]));
-    const inOrder = (all: Iterable<SavedState['etcd']['keys'][number]>): unknown[] => [...all].sort((a, b) => (a.key < b.key ? -1 : 1));
+    const inOrder = (all: Iterable<SavedState['etcd']['keys'][number]>): unknown[] =>
+      [...all].sort((a, b) => (a.key < b.key ? -1 : 1));
     expect(inOrder([...keys.values()].filter(({ version }) => version > 0))).toEqual(inOrder(whole.etcd.keys));
   });
 
@@ -104,7 +118,9 @@ describe('a cluster that was saved and loaded', () => {
     const options = { seed: 4, addons: false, resume: savedToFile(usedCluster().save()) };
     const cluster = bootedCluster(options);
     post(cluster, DEPLOYMENTS, deploymentManifest('more', 1));
-    expect(replay(createCluster, options, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(cluster.traceHash);
+    expect(replay(createCluster, options, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(
+      cluster.traceHash,
+    );
   });
 
   test('gets the add-ons that its release did not have, keeps its objects, and does not get a deleted add-on again', () => {
@@ -115,7 +131,9 @@ describe('a cluster that was saved and loaded', () => {
     const after = bootedCluster({ seed: 4, resume, addons: true });
     after.runUntil(after.nowUs + 20_000_000);
     expect(items(after, DEPLOYMENTS)).toHaveLength(1);
-    const pods = items<Pod>(after, '/api/v1/namespaces/kube-system/pods').filter(({ metadata }) => metadata.name.startsWith('coredns-'));
+    const pods = items<Pod>(after, '/api/v1/namespaces/kube-system/pods').filter(({ metadata }) =>
+      metadata.name.startsWith('coredns-'),
+    );
     expect(pods.map(({ status }) => status.phase)).toEqual(['Running', 'Running']);
     after.apply({ type: 'api', request: { method: 'DELETE', path: `${system}/coredns` } });
     after.runUntil(after.nowUs + 1_000_000);

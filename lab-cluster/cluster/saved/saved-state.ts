@@ -1,12 +1,20 @@
-// Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
-// behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
+// Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of
+// pods, and the clock. A loaded cluster behaves like a real one whose machines were all switched off and on: processes
+// start, and kubelets start the containers.
 import { installedRelease } from '../../api/shared/releases/process-release.ts';
 import { saveData, type SavedData, saveHistory } from '../../components/etcd/saved-data.ts';
 import { BACKUPS, loadBackups, saveBackups, UNDOS } from '../faults/backups.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Machines } from '../wiring/machines.ts';
-import { CONTROL_PLANE_NODES, loadControlPlane, loadRoles, ROLES, saveControlPlane, saveRoles } from './saved-control-plane.ts';
+import {
+  CONTROL_PLANE_NODES,
+  loadControlPlane,
+  loadRoles,
+  ROLES,
+  saveControlPlane,
+  saveRoles,
+} from './saved-control-plane.ts';
 import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { IMAGES, loadImages, saveImages } from './saved-images.ts';
@@ -24,7 +32,10 @@ export const PUSHED_IMAGES = 'pushed images';
 
 export interface SavedState {
   readonly timeUs: Micros;
-  /** How often the cluster has started, including the first time. Each start has its own seed; otherwise random names would repeat. */
+  /**
+   * How often the cluster has started, including the first time. Each start has its own seed; otherwise random names
+   * would repeat.
+   */
   readonly starts: number;
   readonly etcd: SavedData;
   /** Texts on the control plane's disk, such as the key that signs tokens, and facts about machines and disks. */
@@ -34,10 +45,16 @@ export interface SavedState {
   readonly lostFiles?: LostFiles;
 }
 
-/** `all` adds what a cluster can continue without: etcd's old revisions and alarms, pulled images, and the addresses of pods. */
+/**
+ * `all` adds what a cluster can continue without: etcd's old revisions and alarms, pulled images, and the addresses of
+ * pods.
+ */
 export type Extent = 'newest' | 'all';
 
-/** Returns all state, or with `since` only what has changed in etcd after that revision. Undefined before etcd has ever started. */
+/**
+ * Returns all state, or with `since` only what has changed in etcd after that revision. Undefined before etcd has ever
+ * started.
+ */
 export function saveState(
   kernel: Kernel,
   machines: Machines,
@@ -83,9 +100,19 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   const { controlPlane } = machines;
   for (const [name, content] of Object.entries(saved.files)) {
     if (
-      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, UNDOS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(
-        name,
-      ) &&
+      ![
+        MACHINES,
+        CONTROL_PLANE_NODES,
+        ROLES,
+        ETCD_MEMBERS,
+        BACKUPS,
+        UNDOS,
+        IMAGES,
+        PUSHED_IMAGES,
+        TRAFFIC,
+        BALANCERS,
+        SAME_PODS,
+      ].includes(name) &&
       !name.startsWith(INSTALLED_RELEASE) &&
       !isSavedLog(name) &&
       !isVolumeName(name)

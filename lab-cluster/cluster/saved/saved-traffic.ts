@@ -9,7 +9,10 @@ import { loadOfOrder, runningLoads, startLoad } from '../traffic/workload-load.t
 
 export function withTraffic(state: SavedState, machines: Machines): SavedState {
   const sent = [...outsideSenders(machines).byTarget.values()].map(({ order }) => order);
-  const orders = [...sent, ...runningLoads(machines).map(({ target, perSecond, cpuMs }) => ({ target, perSecond, cpuMs }))];
+  const orders = [
+    ...sent,
+    ...runningLoads(machines).map(({ target, perSecond, cpuMs }) => ({ target, perSecond, cpuMs })),
+  ];
   return orders.length === 0 ? state : { ...state, files: { ...state.files, [TRAFFIC]: JSON.stringify(orders) } };
 }
 

@@ -47,7 +47,9 @@ async function labWith(objects: readonly object[]): Promise<TypedLab> {
 }
 
 const inPod = (lab: TypedLab, script: string): string =>
-  lab.type(`until kubectl exec a -- true 2> /dev/null; do sleep 1; done; kubectl exec -i a -- sh 2>&1 <<'END'\n${script}\ntrue\nEND`);
+  lab.type(
+    `until kubectl exec a -- true 2> /dev/null; do sleep 1; done; kubectl exec -i a -- sh 2>&1 <<'END'\n${script}\ntrue\nEND`,
+  );
 
 /** Fills 1 GiB, and prints the error. */
 const fillUp = (folder: string): string =>
@@ -58,14 +60,20 @@ function restarted(state: SavedState | undefined): Promise<TypedLab> {
   return TypedLab.start({ workers: 1 }, { resume: unpackState(JSON.parse(json) as PackedState) });
 }
 
-test.each(Object.entries(KINDS))('a %s keeps 9 MiB and a note beside them, with owners and links', async (_, objects) => {
-  const lab = await labWith(objects);
-  inPod(lab, 'cd /data; head -c 9437184 /dev/urandom > big; echo keep > note; chown 5:6 note; ln note also; ln -s note link');
-  const listing = 'cd /data; md5sum big; cat link; stat -c "%n %u:%g %h %Y" note also';
-  const before = inPod(lab, listing);
-  expect(before).toMatch(/^[\da-f]{32} {2}big\nkeep\nnote 5:6 2 /);
-  expect(inPod(await restarted(lab.cluster.save()), listing)).toBe(before);
-});
+test.each(Object.entries(KINDS))(
+  'a %s keeps 9 MiB and a note beside them, with owners and links',
+  async (_, objects) => {
+    const lab = await labWith(objects);
+    inPod(
+      lab,
+      'cd /data; head -c 9437184 /dev/urandom > big; echo keep > note; chown 5:6 note; ln note also; ln -s note link',
+    );
+    const listing = 'cd /data; md5sum big; cat link; stat -c "%n %u:%g %h %Y" note also';
+    const before = inPod(lab, listing);
+    expect(before).toMatch(/^[\da-f]{32} {2}big\nkeep\nnote 5:6 2 /);
+    expect(inPod(await restarted(lab.cluster.save()), listing)).toBe(before);
+  },
+);
 
 test('a snapshot shares the list of an unchanged volume, so a bookmark takes no time for it', async () => {
   const lab = await labWith(KINDS.claim);
@@ -78,7 +86,11 @@ test('a snapshot shares the list of an unchanged volume, so a bookmark takes no 
 });
 
 test.each([
-  ['a claim of 10Gi', podWithClaim('a', '10Gi'), /10240 +1024 +0 100% \/data\ndf: kubelab limits the files on \/data to 1 GiB/],
+  [
+    'a claim of 10Gi',
+    podWithClaim('a', '10Gi'),
+    /10240 +1024 +0 100% \/data\ndf: kubelab limits the files on \/data to 1 GiB/,
+  ],
   ['the disk of a node', KINDS.hostPath, / +0 100% \/data/],
 ])('%s is full at 1 GiB: the write fails, df agrees, and the files stay', async (_, objects, df) => {
   const lab = await labWith(objects);
@@ -94,7 +106,8 @@ test('etcdctl cannot save a snapshot on the full disk of a node, and the cluster
   const save = `etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key snapshot save /srv/backup.db`;
   const printed = lab.type(`ssh control-plane sudo sh 2>&1 <<'END'\n${fillUp('/srv')}; ${save} || echo failed\nEND`);
   expect(printed).toMatch(/backup\.db\.part \(no space left on device\)\nfailed$/);
-  // Simplified: the limit is kubelab's, and etcd's own data does not count towards it. The fault `fill-disk` stops etcd.
+  // Simplified: the limit is kubelab's, and etcd's own data does not count towards it. The fault `fill-disk` stops
+  // etcd.
   lab.type('kubectl create configmap later');
   expect((await restarted(lab.cluster.save())).cluster.objectAt('configmaps/default/later')).toBeDefined();
 });
@@ -103,7 +116,8 @@ test('df shows the real free space of a large claim that is far from the limit',
   expect(inPod(await labWith(podWithClaim('a', '10Gi')), 'df -m /data')).toMatch(/10240 +0 +10240 +0% \/data$/);
 });
 
-const variables = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
+const variables = (values: Readonly<Record<string, string>>) =>
+  Object.entries(values).map(([name, value]) => ({ name, value }));
 const mountedAt = (mountPath: string) => [{ name: 'data', mountPath }];
 const TEXT = 'x'.repeat(3000);
 const sql = (client: string) => ({
@@ -139,25 +153,31 @@ const DATABASES = {
   },
 };
 
-test.each(Object.entries(DATABASES))('%s reports a write to a full disk, and keeps its earlier rows', async (_, database) => {
-  const { container, folder, first, large, count, error } = database;
-  const lab = await labWith([claimOf('1Gi'), podWith(CLAIM, container)]);
-  lab.wait(30);
-  inPod(lab, `${first}; ${fillUp(folder)}`);
-  expect(inPod(lab, large)).toContain(error);
-  expect(inPod(lab, count)).toBe('1');
-  inPod(lab, `rm ${folder}/filler-*`);
-  const next = await restarted(lab.cluster.save());
-  next.wait(60);
-  expect(inPod(next, `${count}; ${large} > /dev/null; ${count}`)).toBe('1\n2');
-});
+test.each(Object.entries(DATABASES))(
+  '%s reports a write to a full disk, and keeps its earlier rows',
+  async (_, database) => {
+    const { container, folder, first, large, count, error } = database;
+    const lab = await labWith([claimOf('1Gi'), podWith(CLAIM, container)]);
+    lab.wait(30);
+    inPod(lab, `${first}; ${fillUp(folder)}`);
+    expect(inPod(lab, large)).toContain(error);
+    expect(inPod(lab, count)).toBe('1');
+    inPod(lab, `rm ${folder}/filler-*`);
+    const next = await restarted(lab.cluster.save());
+    next.wait(60);
+    expect(inPod(next, `${count}; ${large} > /dev/null; ${count}`)).toBe('1\n2');
+  },
+);
 
 test('Redis refuses writes and SAVE on a full disk, and logs the rest when there is room again', async () => {
   const lab = await labWith([claimOf('1Gi'), podWith(CLAIM, { image: 'redis:7', args: ['--appendonly', 'yes'] })]);
   lab.wait(5);
   inPod(lab, `redis-cli set first 1; ${fillUp('/data')}`);
   const refusal = 'MISCONF Errors writing to the AOF file: No space left on device';
-  const answers = inPod(lab, `redis-cli set large ${TEXT}; redis-cli set refused 1; redis-cli save; redis-cli get first`);
+  const answers = inPod(
+    lab,
+    `redis-cli set large ${TEXT}; redis-cli set refused 1; redis-cli save; redis-cli get first`,
+  );
   expect(answers.split(/\n+/)).toEqual([refusal, refusal, 'ERR', '1']);
   expect(inPod(lab, 'rm /data/filler-*; redis-cli set last 1')).toBe('OK');
   const next = await restarted(lab.cluster.save());

@@ -65,19 +65,31 @@ export function loadVolumes(machines: Machines, { files, volumes }: VolumesAndFa
     if (saved !== undefined) node.disk.set(SAVED_SLOT, saved);
   }
   for (const [name, text] of Object.entries(files)) {
-    if (name.startsWith(DISK)) loadDisk(machines, name.slice(DISK.length), JSON.parse(text) as SavedDisk, volumes[name]);
-    if (name.startsWith(EMPTY_DIR)) loadEmptyDir(machines, name.slice(EMPTY_DIR.length), JSON.parse(text) as SavedEmptyDir, volumes[name]);
+    if (name.startsWith(DISK))
+      loadDisk(machines, name.slice(DISK.length), JSON.parse(text) as SavedDisk, volumes[name]);
+    if (name.startsWith(EMPTY_DIR))
+      loadEmptyDir(machines, name.slice(EMPTY_DIR.length), JSON.parse(text) as SavedEmptyDir, volumes[name]);
   }
 }
 
-function loadDisk({ cloud, workers }: Machines, name: string, { zone, sizeBytes, attachedTo }: SavedDisk, files?: SavedFiles): void {
+function loadDisk(
+  { cloud, workers }: Machines,
+  name: string,
+  { zone, sizeBytes, attachedTo }: SavedDisk,
+  files?: SavedFiles,
+): void {
   const disk: CloudDisk = { name, zone, sizeBytes, contents: new Map() };
   if (files !== undefined) loadFiles(disk.contents, files, sizeBytes);
   disksOf(cloud).set(name, disk);
   for (const worker of workers) if (attachedTo.includes(worker.name)) attachedDisks(worker).set(name, disk);
 }
 
-function loadEmptyDir({ nodes }: Machines, key: string, { node, options }: SavedEmptyDir, files: SavedFiles = []): void {
+function loadEmptyDir(
+  { nodes }: Machines,
+  key: string,
+  { node, options }: SavedEmptyDir,
+  files: SavedFiles = [],
+): void {
   const machine = nodes.find(({ name }) => name === node);
   if (machine === undefined) return;
   const dir = new EmptyDir(options);

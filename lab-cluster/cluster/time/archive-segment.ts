@@ -1,5 +1,5 @@
-// The versions of all keys over a stretch of history in which revisions follow each other. It shares the versions with etcd's store.
-// To save memory, it keeps only some of its oldest revisions: the keyframes.
+// The versions of all keys over a stretch of history in which revisions follow each other. It shares the versions with
+// etcd's store. To save memory, it keeps only some of its oldest revisions: the keyframes.
 import { isDeletion, type KeyValue } from '../../components/etcd/api.ts';
 import { OrderedMap } from '../../components/etcd/ordered-map.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -118,8 +118,8 @@ export class ArchiveSegment {
   }
 
   /**
-   * Turns the oldest complete revisions into keyframes, and drops keyframes until they take at most `keyframeBytes`. Returns false if
-   * there is nothing left to drop.
+   * Turns the oldest complete revisions into keyframes, and drops keyframes until they take at most `keyframeBytes`.
+   * Returns false if there is nothing left to drop.
    */
   thin(keyframeBytes: number): boolean {
     const complete = this.#revisions.length - this.#keyframes - 1;
@@ -132,12 +132,18 @@ export class ArchiveSegment {
     let bytes = this.#keep(this.#spread(places, complete === 0 ? places.length >> 1 : MAX_KEYFRAMES), firstComplete);
     while (bytes > keyframeBytes && this.#keyframes > 0) {
       const all = Array.from({ length: this.#keyframes }, (_, at) => at);
-      bytes = this.#keep(this.#spread(all, Math.floor(all.length * Math.max(0.5, (0.9 * keyframeBytes) / bytes))), this.#keyframes);
+      bytes = this.#keep(
+        this.#spread(all, Math.floor(all.length * Math.max(0.5, (0.9 * keyframeBytes) / bytes))),
+        this.#keyframes,
+      );
     }
     return true;
   }
 
-  /** Drops the keyframes whose neighbours are nearest in time, so that the others cover the past evenly. The first one goes last. */
+  /**
+   * Drops the keyframes whose neighbours are nearest in time, so that the others cover the past evenly. The first one
+   * goes last.
+   */
   #spread(places: number[], count: number): readonly number[] {
     const timeAt = (at: number): Micros => this.#timesUs[places[at] ?? (places.at(-1) as number) + 1] as number;
     while (places.length > count) {
@@ -150,9 +156,13 @@ export class ArchiveSegment {
     return places;
   }
 
-  /** Keeps the revisions at `places` and all from `firstComplete` on, with their versions. Returns the bytes of the keyframes. */
+  /**
+   * Keeps the revisions at `places` and all from `firstComplete` on, with their versions. Returns the bytes of the
+   * keyframes.
+   */
   #keep(places: readonly number[], firstComplete: number): number {
-    const kept = (all: readonly number[]): number[] => places.map((at) => all[at] as number).concat(all.slice(firstComplete));
+    const kept = (all: readonly number[]): number[] =>
+      places.map((at) => all[at] as number).concat(all.slice(firstComplete));
     this.#revisions = kept(this.#revisions);
     this.#timesUs = kept(this.#timesUs);
     this.#keyframes = places.length;

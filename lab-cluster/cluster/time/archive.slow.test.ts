@@ -86,7 +86,9 @@ describe('the archive', () => {
     const gaps = kept.slice(1).map(({ timeUs }, at) => timeUs - (kept[at]?.timeUs ?? 0));
     expect(Math.max(...gaps)).toBeLessThan(recorded.clock.nowUs / 3);
     expect(gaps.slice(-200).every((gap) => gap < 10_000)).toBe(true);
-    const held = Array.from({ length: 30 }, (_, key) => recorded.archive.history(`/k${key}`).length).reduce((sum, count) => sum + count);
+    const held = Array.from({ length: 30 }, (_, key) => recorded.archive.history(`/k${key}`).length).reduce(
+      (sum, count) => sum + count,
+    );
     expect(held * 300).toBeLessThan(budget);
   });
 

@@ -1,5 +1,5 @@
-// Keeps the old revisions of the store for observers, also after etcd has compacted them, within a budget of memory. It only reads the
-// store, and no component can read it. So it changes no history.
+// Keeps the old revisions of the store for observers, also after etcd has compacted them, within a budget of memory. It
+// only reads the store, and no component can read it. So it changes no history.
 import type { KeyValue } from '../../components/etcd/api.ts';
 import type { StoreReader } from '../../components/etcd/data.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -44,7 +44,8 @@ export class Archive {
     const newest = store.generation === this.#generation ? this.#segments.at(-1) : undefined;
     if (store.revision === newest?.revision) return;
     const { nowUs } = this.#clock;
-    const events = newest !== undefined && store.revision > newest.revision ? store.eventsFrom(newest.revision + 1) : undefined;
+    const events =
+      newest !== undefined && store.revision > newest.revision ? store.eventsFrom(newest.revision + 1) : undefined;
     if (newest === undefined || events?.ok !== true) return this.#beginSegment(store, nowUs);
     for (const version of events.value) newest.add(version, store.timeOf(version.modRevision) ?? nowUs);
     if (this.bytes > this.#budgetBytes) this.#thin();
@@ -101,7 +102,8 @@ export class Archive {
     const goalBytes = this.#budgetBytes * SHARE_AFTER_THINNING;
     const keyframeBytes = (this.#budgetBytes * KEYFRAME_SHARE) / this.#segments.length;
     while (this.bytes > goalBytes) {
-      const oldest = this.#segments.find((segment) => segment.firstComplete.revision < segment.revision) ?? this.#segments[0];
+      const oldest =
+        this.#segments.find((segment) => segment.firstComplete.revision < segment.revision) ?? this.#segments[0];
       if (oldest?.thin(keyframeBytes) !== true) {
         if (this.#segments.length === 1) return;
         this.#segments.shift();

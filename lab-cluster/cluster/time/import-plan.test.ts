@@ -27,5 +27,7 @@ test('an import adapts objects to this cluster, and creates them in waves', () =
 });
 
 test.each(['', 'a: b', '{kind: List, apiVersion: v1, items: [1, {kind: Pod}]}'])('%j has nothing to import', (text) => {
-  expect(() => planImport(text, 'file', new StoreObserver(() => undefined))).toThrow(/no Kubernetes objects|apiVersion not set/);
+  expect(() => planImport(text, 'file', new StoreObserver(() => undefined))).toThrow(
+    /no Kubernetes objects|apiVersion not set/,
+  );
 });

@@ -1,4 +1,5 @@
-// Reads the output of `kubectl get -o yaml` or `-o json`, and puts the objects to import into the order in which they can be created.
+// Reads the output of `kubectl get -o yaml` or `-o json`, and puts the objects to import into the order in which they
+// can be created.
 import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import { builtInCatalog, type Catalog, catalogOf } from '../../api/catalog.ts';
@@ -11,7 +12,16 @@ import { checkCreate, conformToKind } from '../../api/validate-object.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
 import { asManifest, type Fields, type Manifest } from '../../api/as-manifest.ts';
-import { ADOPTED, adapt, ownerKey, ownersOf, podSpecOf, type Source, type Surroundings, whyLeftOut } from './import-rules.ts';
+import {
+  ADOPTED,
+  adapt,
+  ownerKey,
+  ownersOf,
+  podSpecOf,
+  type Source,
+  type Surroundings,
+  whyLeftOut,
+} from './import-rules.ts';
 
 /** `object` is `plural/namespace/name`, or the kind with the name if this cluster does not know the kind. */
 export interface ImportRemark {
@@ -36,7 +46,12 @@ export interface ImportPlan {
 
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicationcontrollers', 'jobs', 'cronjobs', 'pods'];
 /** These could reject or change objects that the other cluster admitted before it had them. */
-const RESTRICTIONS = ['resourcequotas', 'limitranges', 'validatingadmissionpolicybindings', 'mutatingadmissionpolicybindings'];
+const RESTRICTIONS = [
+  'resourcequotas',
+  'limitranges',
+  'validatingadmissionpolicybindings',
+  'mutatingadmissionpolicybindings',
+];
 const MAX_OWNER_LEVELS = 8;
 const MAX_LIST_LEVELS = 4;
 
@@ -55,7 +70,8 @@ export function planImport(text: string, source: string, store: StoreObserver): 
     else if (file.has(found.path)) leftOut.push({ object: found.path, reason: 'it appears twice in the file' });
     else sources.push(remember(file, found));
   }
-  if (sources.length === 0 && leftOut.every(({ reason }) => reason === NO_OBJECT)) throw new Error(`${source} has no Kubernetes objects`);
+  if (sources.length === 0 && leftOut.every(({ reason }) => reason === NO_OBJECT))
+    throw new Error(`${source} has no Kubernetes objects`);
   const around = { store, file };
   const planned = sources.flatMap((each) => {
     const reason = whyLeftOut(each, around);
@@ -71,7 +87,9 @@ export function createRequest({ kind, manifest }: PlannedObject): ApiRequest {
   return { method: 'POST', path, query: { fieldManager: 'kubelab-import' }, headers, body: JSON.stringify(manifest) };
 }
 
-/** The kinds that the cluster has after the import. Its own definitions stay, and invalid ones of the file add nothing. */
+/**
+ * The kinds that the cluster has after the import. Its own definitions stay, and invalid ones of the file add nothing.
+ */
 function catalogWith(items: readonly unknown[], store: StoreObserver): Catalog {
   const { apiVersion, kind, plural } = customResourceDefinitions;
   const added = items.flatMap((item) => {
@@ -99,7 +117,12 @@ function remember(file: Map<string, Source>, source: Source): Source {
 
 /** The items of a PodList from the API have neither kind nor apiVersion. */
 function itemsOf(value: unknown, level: number): readonly unknown[] {
-  if (!isPlainObject(value) || typeof value['kind'] !== 'string' || !value['kind'].endsWith('List') || level > MAX_LIST_LEVELS)
+  if (
+    !isPlainObject(value) ||
+    typeof value['kind'] !== 'string' ||
+    !value['kind'].endsWith('List') ||
+    level > MAX_LIST_LEVELS
+  )
     return [value];
   const type = value['kind'] === 'List' ? {} : { apiVersion: value['apiVersion'], kind: value['kind'].slice(0, -4) };
   const items = Array.isArray(value['items']) ? (value['items'] as unknown[]) : [];
@@ -112,11 +135,13 @@ function sourceOf(item: unknown, catalog: Catalog): Source | ImportRemark {
   const { apiVersion, kind: named, metadata } = isPlainObject(item) ? item : ({} as Fields);
   const { name, namespace: given } = isPlainObject(metadata) ? metadata : ({} as Fields);
   const label = [named, given, name].filter((part) => typeof part === 'string').join('/') || 'a document';
-  if (typeof apiVersion !== 'string' || typeof named !== 'string' || typeof name !== 'string') return { object: label, reason: NO_OBJECT };
+  if (typeof apiVersion !== 'string' || typeof named !== 'string' || typeof name !== 'string')
+    return { object: label, reason: NO_OBJECT };
   const kind = catalog.kindOf(apiVersion, named);
   if (kind === undefined) return { object: label, reason: `this cluster does not serve ${named} in ${apiVersion}` };
   const namespace = kind.namespaced ? (typeof given === 'string' && given !== '' ? given : 'default') : undefined;
-  if (namespace !== undefined && !/^[a-z0-9-]+$/.test(namespace)) return { object: label, reason: 'its namespace is not a valid name' };
+  if (namespace !== undefined && !/^[a-z0-9-]+$/.test(namespace))
+    return { object: label, reason: 'its namespace is not a valid name' };
   const object = { ...(item as Manifest), metadata: { ...(metadata as Fields), name, namespace } } as Manifest;
   return { kind, object, path: [kind.collection, ...(namespace === undefined ? [] : [namespace]), name].join('/') };
 }
@@ -125,7 +150,13 @@ function plan(source: Source, around: Surroundings, isAdded: boolean): PlannedOb
   const manifest = asManifest(source.object as unknown as KubeObject);
   const notes = adapt(manifest, source, around);
   const owners = ADOPTED.includes(source.kind.collection) ? [] : ownersOf(source, around);
-  return { ...source, manifest, notes, isAdded, owners: owners.map(({ owner, reference }) => ({ path: owner.path, reference })) };
+  return {
+    ...source,
+    manifest,
+    notes,
+    isAdded,
+    owners: owners.map(({ owner, reference }) => ({ path: owner.path, reference })),
+  };
 }
 
 /** The namespaces and service accounts without which the API server would reject objects or their pods. */
@@ -134,7 +165,12 @@ function missingFor(planned: readonly PlannedObject[], around: Surroundings): re
   const paths = new Set(planned.map(({ path }) => path));
   const need = (kind: string, metadata: Fields): void => {
     const source = sourceOf({ apiVersion: 'v1', kind, metadata }, builtInCatalog);
-    if ('reason' in source || paths.has(source.path) || missing.has(source.path) || around.store.objectAt(source.path) !== undefined)
+    if (
+      'reason' in source ||
+      paths.has(source.path) ||
+      missing.has(source.path) ||
+      around.store.objectAt(source.path) !== undefined
+    )
       return;
     missing.set(source.path, { ...plan(source, around, true), notes: ['it was added, because other objects need it'] });
   };
@@ -153,7 +189,8 @@ function wavesOf(planned: readonly PlannedObject[]): readonly (readonly PlannedO
   const known = new Map<PlannedObject, number>();
   const waveOf = (each: PlannedObject, level: number): number => {
     const owners = level >= MAX_OWNER_LEVELS ? [] : each.owners.flatMap(({ path }) => byPath.get(path) ?? []);
-    if (!known.has(each)) known.set(each, Math.max(ownWave(each), ...owners.map((owner) => waveOf(owner, level + 1) + 1)));
+    if (!known.has(each))
+      known.set(each, Math.max(ownWave(each), ...owners.map((owner) => waveOf(owner, level + 1) + 1)));
     return known.get(each) as number;
   };
   const waves: PlannedObject[][] = [];

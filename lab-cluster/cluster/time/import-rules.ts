@@ -52,16 +52,21 @@ export function whyLeftOut(source: Source, around: Surroundings): string | undef
   if (Object.hasOwn(NEVER_IMPORTED, kind.collection)) return NEVER_IMPORTED[kind.collection];
   if (kind.computed === true) return 'the API server computes it';
   if (around.store.objectAt(path) !== undefined) return 'this cluster already has an object with that name';
-  if (SYSTEM_NAMESPACES.includes(metadata.namespace ?? '')) return 'it is part of the other cluster itself; this cluster has its own';
-  if (metadata['deletionTimestamp'] !== undefined && metadata['deletionTimestamp'] !== null) return 'it was being deleted';
+  if (SYSTEM_NAMESPACES.includes(metadata.namespace ?? ''))
+    return 'it is part of the other cluster itself; this cluster has its own';
+  if (metadata['deletionTimestamp'] !== undefined && metadata['deletionTimestamp'] !== null)
+    return 'it was being deleted';
   if ('kubernetes.io/config.mirror' in annotations) return 'it mirrors a static pod of a machine in the other cluster';
-  if (kind.collection === 'configmaps' && metadata.name === 'kube-root-ca.crt') return 'this cluster publishes its own certificate';
+  if (kind.collection === 'configmaps' && metadata.name === 'kube-root-ca.crt')
+    return 'this cluster publishes its own certificate';
   if (kind.collection === 'persistentvolumes' && 'pv.kubernetes.io/provisioned-by' in annotations)
     return 'its disk is in the other cluster; its claim gets a new, empty one';
   if (kind.collection === 'storageclasses' && !hasProvisioner(object))
     return 'its provisioner does not run here; claims get the default class';
-  if (isKeptByEndpointControllers(source, labels, around)) return 'it lists addresses of the other cluster; controllers write it again';
-  if (controllerOf(source, around) !== undefined && !ADOPTED.includes(kind.collection)) return 'its controller creates it again';
+  if (isKeptByEndpointControllers(source, labels, around))
+    return 'it lists addresses of the other cluster; controllers write it again';
+  if (controllerOf(source, around) !== undefined && !ADOPTED.includes(kind.collection))
+    return 'its controller creates it again';
   return undefined;
 }
 
@@ -70,17 +75,25 @@ function hasProvisioner({ provisioner }: Fields): boolean {
 }
 
 function isKeptByEndpointControllers({ kind, path }: Source, labels: Fields, { file }: Surroundings): boolean {
-  if (kind.collection === 'endpointslices') return String(labels['endpointslice.kubernetes.io/managed-by']).endsWith('.k8s.io');
+  if (kind.collection === 'endpointslices')
+    return String(labels['endpointslice.kubernetes.io/managed-by']).endsWith('.k8s.io');
   if (kind.collection !== 'endpoints') return false;
   const service = file.get(path.replace('endpoints', 'services'));
-  return 'endpoints.kubernetes.io/managed-by' in labels || Object.keys(fieldsAt(service?.object, 'spec', 'selector')).length > 0;
+  return (
+    'endpoints.kubernetes.io/managed-by' in labels ||
+    Object.keys(fieldsAt(service?.object, 'spec', 'selector')).length > 0
+  );
 }
 
 /** The objects of the file that own `source`, each with its reference. */
-export function ownersOf({ object }: Source, { file }: Surroundings): readonly { readonly owner: Source; readonly reference: Fields }[] {
+export function ownersOf(
+  { object }: Source,
+  { file }: Surroundings,
+): readonly { readonly owner: Source; readonly reference: Fields }[] {
   return mapsIn(object.metadata['ownerReferences']).flatMap((reference) => {
     const [kind, name] = [String(reference['kind']), String(reference['name'])];
-    const owner = file.get(ownerKey(kind, object.metadata.namespace, name)) ?? file.get(ownerKey(kind, undefined, name));
+    const owner =
+      file.get(ownerKey(kind, object.metadata.namespace, name)) ?? file.get(ownerKey(kind, undefined, name));
     return owner === undefined || owner.object === object ? [] : [{ owner, reference }];
   });
 }
@@ -93,14 +106,18 @@ export function ownerKey(kind: string, namespace: string | undefined, name: stri
 /** These create the objects that they control. Other owners, such as a ConfigMap, do not. */
 const CREATORS = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'];
 
-/** `kubectl get deployments,pods` has no ReplicaSets, and `kubectl get cronjobs,pods` no Jobs. Their names begin with that of the owner. */
+/**
+ * `kubectl get deployments,pods` has no ReplicaSets, and `kubectl get cronjobs,pods` no Jobs. Their names begin with
+ * that of the owner.
+ */
 function controllerOf(source: Source, around: Surroundings): Source | undefined {
   const { metadata } = source.object;
   const reference = mapsIn(metadata['ownerReferences']).find(({ controller }) => controller === true);
   const [kind, name] = [String(reference?.['kind']), String(reference?.['name'])];
   if (!CREATORS.includes(kind)) return undefined;
   const above = kind === 'ReplicaSet' ? 'Deployment' : kind === 'Job' ? 'CronJob' : '';
-  const find = (of: string, named: string): Source | undefined => around.file.get(ownerKey(of, metadata.namespace, named));
+  const find = (of: string, named: string): Source | undefined =>
+    around.file.get(ownerKey(of, metadata.namespace, named));
   return find(kind, name) ?? find(above, name.replace(/-[a-z0-9]+$/, ''));
 }
 
@@ -116,9 +133,12 @@ export function adapt(manifest: Manifest, { kind, object }: Source, around: Surr
   if (kind.collection === 'storageclasses') remove(fieldsAt(manifest.metadata, 'annotations'), DEFAULT_CLASS);
   if (kind.collection === 'secrets' && manifest['type'] === 'kubernetes.io/service-account-token')
     notes.push('it gets a token from this cluster');
-  if (kind.collection === 'jobs' && 'completionTime' in fieldsAt(object, 'status')) notes.push('it was complete, and runs again');
+  if (kind.collection === 'jobs' && 'completionTime' in fieldsAt(object, 'status'))
+    notes.push('it was complete, and runs again');
   const claims =
-    kind.collection === 'persistentvolumeclaims' ? [spec] : mapsIn(spec['volumeClaimTemplates']).map((claim) => fieldsAt(claim, 'spec'));
+    kind.collection === 'persistentvolumeclaims'
+      ? [spec]
+      : mapsIn(spec['volumeClaimTemplates']).map((claim) => fieldsAt(claim, 'spec'));
   if (
     kind.collection === 'persistentvolumeclaims' &&
     'volumeName' in spec &&
@@ -145,7 +165,9 @@ function neededBy(pod: Fields): readonly (readonly [string, string])[] {
   const named = (plural: string, holders: readonly Fields[], fields: readonly string[], nameField = 'name') =>
     holders
       .flatMap((holder) => fields.map((field) => fieldsAt(holder, field)))
-      .flatMap(({ optional, [nameField]: name }) => (optional === true || typeof name !== 'string' ? [] : [[plural, name] as const]));
+      .flatMap(({ optional, [nameField]: name }) =>
+        optional === true || typeof name !== 'string' ? [] : [[plural, name] as const],
+      );
   return [
     ...named('configmaps', [...volumes, ...sources], ['configMap', 'configMapRef', 'configMapKeyRef']),
     ...named('secrets', sources, ['secretRef', 'secretKeyRef']),
@@ -156,7 +178,9 @@ function neededBy(pod: Fields): readonly (readonly [string, string])[] {
 
 function isImported(path: string, around: Surroundings): boolean {
   const source = around.file.get(path);
-  return around.store.objectAt(path) !== undefined || (source !== undefined && whyLeftOut(source, around) === undefined);
+  return (
+    around.store.objectAt(path) !== undefined || (source !== undefined && whyLeftOut(source, around) === undefined)
+  );
 }
 
 function adaptClass(claim: Fields, around: Surroundings): readonly string[] {
@@ -164,7 +188,9 @@ function adaptClass(claim: Fields, around: Surroundings): readonly string[] {
   if (typeof name !== 'string' || name === '' || isImported(`storageclasses/${name}`, around)) return [];
   // Volumes and claims can match by the name of a class that does not exist.
   const isOfVolume = ({ kind, object, path }: Source): boolean =>
-    kind.collection === 'persistentvolumes' && fieldsAt(object, 'spec')['storageClassName'] === name && isImported(path, around);
+    kind.collection === 'persistentvolumes' &&
+    fieldsAt(object, 'spec')['storageClassName'] === name &&
+    isImported(path, around);
   if ([...around.file.values()].some(isOfVolume)) return [];
   remove(claim, 'storageClassName');
   return [`it gets the default storage class instead of ${name}`];
@@ -172,26 +198,40 @@ function adaptClass(claim: Fields, around: Surroundings): readonly string[] {
 
 export function podSpecOf(manifest: Manifest): Fields {
   if (manifest.kind === 'Pod') return fieldsAt(manifest, 'spec');
-  return fieldsAt(manifest, 'spec', ...(manifest.kind === 'CronJob' ? ['jobTemplate', 'spec'] : []), 'template', 'spec');
+  return fieldsAt(
+    manifest,
+    'spec',
+    ...(manifest.kind === 'CronJob' ? ['jobTemplate', 'spec'] : []),
+    'template',
+    'spec',
+  );
 }
 
 function adaptPlacement(pod: Fields, store: StoreObserver): readonly string[] {
   const selector = fieldsAt(pod, 'nodeSelector');
   const required = fieldsAt(pod, 'affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
-  const isForeign = (name: unknown): boolean => typeof name === 'string' && store.objectAt(`nodes/${name}`) === undefined;
+  const isForeign = (name: unknown): boolean =>
+    typeof name === 'string' && store.objectAt(`nodes/${name}`) === undefined;
   const namesForeignNode = (term: Fields): boolean =>
     [...mapsIn(term['matchFields']), ...mapsIn(term['matchExpressions']).filter(({ key }) => key === HOSTNAME)].some(
       ({ operator, values }) => operator === 'In' && Array.isArray(values) && values.every(isForeign),
     );
-  const ties = [isForeign(pod['nodeName']), isForeign(selector[HOSTNAME]), mapsIn(required['nodeSelectorTerms']).some(namesForeignNode)];
+  const ties = [
+    isForeign(pod['nodeName']),
+    isForeign(selector[HOSTNAME]),
+    mapsIn(required['nodeSelectorTerms']).some(namesForeignNode),
+  ];
   if (ties[0] === true) remove(pod, 'nodeName');
   if (ties[1] === true) remove(selector, HOSTNAME);
-  if (ties[2] === true) remove(fieldsAt(pod, 'affinity', 'nodeAffinity'), 'requiredDuringSchedulingIgnoredDuringExecution');
+  if (ties[2] === true)
+    remove(fieldsAt(pod, 'affinity', 'nodeAffinity'), 'requiredDuringSchedulingIgnoredDuringExecution');
   const wanted = Object.entries(selector);
   const hasNode = (): boolean =>
     store.listAt('nodes').some(({ metadata }) => wanted.every(([key, value]) => metadata.labels?.[key] === value));
   return [
     ...(ties.includes(true) ? ['it no longer asks for a node of the other cluster'] : []),
-    ...(wanted.length > 0 && !hasNode() ? ['no node matches its nodeSelector, so its pods wait until you label one'] : []),
+    ...(wanted.length > 0 && !hasNode()
+      ? ['no node matches its nodeSelector, so its pods wait until you label one']
+      : []),
   ];
 }

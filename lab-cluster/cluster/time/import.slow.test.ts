@@ -56,7 +56,9 @@ describe('an import', () => {
     lab.type('kubectl -n shop rollout status deployment/web; kubectl -n shop wait --for=condition=Complete job/once');
     expect(lab.type('kubectl -n shop get pods --no-headers | wc -l')).toBe('3');
     expect(
-      lab.type("kubectl -n shop rollout undo deployment/web >/dev/null; kubectl -n shop get deployment web -o jsonpath='{..image}'"),
+      lab.type(
+        "kubectl -n shop rollout undo deployment/web >/dev/null; kubectl -n shop get deployment web -o jsonpath='{..image}'",
+      ),
     ).toBe('nginx:1.26');
   });
 

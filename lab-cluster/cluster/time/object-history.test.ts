@@ -56,9 +56,14 @@ test('the history has each version with its writer and its changed lines, newest
     { mark: '-', text: '  a: one' },
     { mark: '+', text: '  a: two' },
   ]);
-  client.post('/api/v1/namespaces/default/pods', { metadata: { name: 'p' }, spec: { containers: [{ name: 'c', image: 'nginx' }] } });
+  client.post('/api/v1/namespaces/default/pods', {
+    metadata: { name: 'p' },
+    spec: { containers: [{ name: 'c', image: 'nginx' }] },
+  });
   client.run(10);
-  const ofPod = objectHistory(cluster.parts, 'pods/default/p', 99).versions.map(({ who, isStatusOnly }) => `${who} ${isStatusOnly}`);
+  const ofPod = objectHistory(cluster.parts, 'pods/default/p', 99).versions.map(
+    ({ who, isStatusOnly }) => `${who} ${isStatusOnly}`,
+  );
   expect([...new Set(ofPod)]).toEqual(['kubelet on node-1 true', 'Scheduler false', 'You false']);
 });
 
@@ -66,14 +71,20 @@ test('the store, a restore and a replay agree about an earlier version', () => {
   const { cluster, versions } = withVersions();
   const { store } = cluster.parts;
   const { revision, timeUs } = versions[1] ?? { revision: 0, timeUs: 0 };
-  expect([timeUs - 1, timeUs, undefined].map((atUs) => dataOf(store.objectAt(MAP, atUs)))).toEqual(['one', 'two', undefined]);
-  expect(Object.values(store.versionsAround(MAP, revision)).map(dataOf)).toEqual(['one', 'two']);
-  expect(cluster.changesSince(revision - 1).flatMap(({ object, next }) => (object === MAP ? [dataOf(next)] : []))).toEqual([
+  expect([timeUs - 1, timeUs, undefined].map((atUs) => dataOf(store.objectAt(MAP, atUs)))).toEqual([
+    'one',
     'two',
     undefined,
   ]);
+  expect(Object.values(store.versionsAround(MAP, revision)).map(dataOf)).toEqual(['one', 'two']);
+  expect(
+    cluster.changesSince(revision - 1).flatMap(({ object, next }) => (object === MAP ? [dataOf(next)] : [])),
+  ).toEqual(['two', undefined]);
   const { etcd } = stateAtRevision(cluster, revision) ?? {};
-  expect([etcd?.revision, dataOf(etcd?.keys.find(({ key }) => key === `/registry/${MAP}`)?.value)]).toEqual([revision, 'two']);
+  expect([etcd?.revision, dataOf(etcd?.keys.find(({ key }) => key === `/registry/${MAP}`)?.value)]).toEqual([
+    revision,
+    'two',
+  ]);
   expect(stateAtRevision(cluster, cluster.revision + 1)).toBeUndefined();
   const atRevision = replay(createCluster, OPTIONS, cluster.inputs, { revision, fromUs: timeUs, toUs: cluster.nowUs });
   expect([atRevision.revision, atRevision.nowUs, dataOf(atRevision.objectAt(MAP))]).toEqual([revision, timeUs, 'two']);
@@ -81,7 +92,12 @@ test('the store, a restore and a replay agree about an earlier version', () => {
   const beforeInput = replay(createCluster, OPTIONS, cluster.inputs, { eventCount });
   expect([beforeInput.eventCount, beforeInput.inputs.length]).toEqual([eventCount, 1]);
   const oldest = { revision, timeUs: timeUs + 1 };
-  expect(reachOf(cluster, timeUs + 1)).toMatchObject({ oldest, complete: oldest, keyframes: 0, rewindFromUs: timeUs + 1 });
+  expect(reachOf(cluster, timeUs + 1)).toMatchObject({
+    oldest,
+    complete: oldest,
+    keyframes: 0,
+    rewindFromUs: timeUs + 1,
+  });
 });
 
 test('a session file has the inputs, unless one is code or the log was full', () => {
@@ -108,9 +124,25 @@ test('an undo creates a deleted object again, and keeps the assigned fields of a
     const { metadata, spec } = JSON.parse(body as string) as typeof old;
     return [`${method} ${path}`, metadata.uid, metadata.resourceVersion, metadata.labels, spec.nodeName, spec.priority];
   };
-  const now = (uid: string): KubeObject => plainPod('p', { metadata: { uid, labels: { v: 'new' } }, spec: { nodeName: 'n', priority: 2 } });
-  expect(undo()).toEqual(['POST /api/v1/namespaces/default/pods', undefined, undefined, { v: 'old' }, undefined, undefined]);
+  const now = (uid: string): KubeObject =>
+    plainPod('p', { metadata: { uid, labels: { v: 'new' } }, spec: { nodeName: 'n', priority: 2 } });
+  expect(undo()).toEqual([
+    'POST /api/v1/namespaces/default/pods',
+    undefined,
+    undefined,
+    { v: 'old' },
+    undefined,
+    undefined,
+  ]);
   expect(undo(now('p')).toSpliced(2, 1)).toEqual(['PUT /api/v1/namespaces/default/pods/p', 'p', { v: 'old' }, 'n', 1]);
-  expect(undo(now('other')).toSpliced(2, 1)).toEqual(['PUT /api/v1/namespaces/default/pods/p', 'other', { v: 'old' }, 'n', undefined]);
-  expect(() => undoRequest(plainObject('Boat', 'b'), undefined, builtInCatalog)).toThrow('Boat of v1 cannot be written');
+  expect(undo(now('other')).toSpliced(2, 1)).toEqual([
+    'PUT /api/v1/namespaces/default/pods/p',
+    'other',
+    { v: 'old' },
+    'n',
+    undefined,
+  ]);
+  expect(() => undoRequest(plainObject('Boat', 'b'), undefined, builtInCatalog)).toThrow(
+    'Boat of v1 cannot be written',
+  );
 });

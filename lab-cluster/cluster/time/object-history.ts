@@ -36,11 +36,18 @@ export function objectHistory(
 ): { readonly versions: readonly VersionRow[]; readonly count: number } {
   const all = store.versionsOf(object);
   const from = Math.max(0, all.length - limit);
-  const versions = all.slice(from).map((version, at) => rowOf(kernel.trace, version, all[from + at - 1], store.catalog));
+  const versions = all
+    .slice(from)
+    .map((version, at) => rowOf(kernel.trace, version, all[from + at - 1], store.catalog));
   return { versions: versions.reverse(), count: all.length };
 }
 
-function rowOf(trace: TraceReader, version: ObjectVersion, previous: ObjectVersion | undefined, catalog: Catalog): VersionRow {
+function rowOf(
+  trace: TraceReader,
+  version: ObjectVersion,
+  previous: ObjectVersion | undefined,
+  catalog: Catalog,
+): VersionRow {
   const { revision, timeUs, value, isFirst } = version;
   const before = previous?.value;
   const commit = storedRow(trace, version.span);
@@ -50,7 +57,9 @@ function rowOf(trace: TraceReader, version: ObjectVersion, previous: ObjectVersi
     previous: previous?.revision ?? 0,
     timeUs,
     change,
-    isStatusOnly: change === 'changed' && diffObjects({ ...before, status: undefined }, { ...value, status: undefined }).length === 0,
+    isStatusOnly:
+      change === 'changed' &&
+      diffObjects({ ...before, status: undefined }, { ...value, status: undefined }).length === 0,
     who: (commit && writerOf(trace, commit)) ?? newestManager(value),
     why: commit === undefined ? [] : causesOf(commit, (id) => storedRow(trace, id), catalog).map(({ text }) => text),
     span: commit?.id ?? 0,
@@ -73,5 +82,8 @@ function writerOf(trace: TraceReader, commit: SpanRow): string | undefined {
 /** Without the trace, the newest entry of `managedFields` names the writer. */
 function newestManager(object: KubeObject | undefined): string {
   const entries = object?.metadata.managedFields ?? [];
-  return entries.reduce((newest, entry) => ((entry.time ?? '') >= (newest?.time ?? '') ? entry : newest), entries[0])?.manager ?? '';
+  return (
+    entries.reduce((newest, entry) => ((entry.time ?? '') >= (newest?.time ?? '') ? entry : newest), entries[0])
+      ?.manager ?? ''
+  );
 }

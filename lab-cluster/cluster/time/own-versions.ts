@@ -15,9 +15,13 @@ export function withOwnVersions(cluster: Cluster, input: Input): Input {
   if (input.type !== 'api') return input;
   const { method, path, body: sent } = input.request;
   const body = typeof sent === 'string' ? jsonIn(sent) : sent;
-  if (Array.isArray(body)) return { ...input, request: { ...input.request, body: body.filter((step) => !isPrecondition(step)) } };
+  if (Array.isArray(body))
+    return { ...input, request: { ...input.request, body: body.filter((step) => !isPrecondition(step)) } };
   if (!isPlainObject(body)) return input;
-  const changed = (fields: object): Input => ({ ...input, request: { ...input.request, body: { ...body, ...fields } } });
+  const changed = (fields: object): Input => ({
+    ...input,
+    request: { ...input.request, body: { ...body, ...fields } },
+  });
   if (method === 'DELETE') return changed({ preconditions: {} });
   const { metadata } = body;
   if (method === 'POST' || !isPlainObject(metadata)) return input;

@@ -10,7 +10,10 @@ test('names keyframes and a full log only if there are some', () => {
     rewindFromUs: 1_000_000,
     archiveBytes: 0,
   };
-  expect([...reachText({ ...reach, keyframes: 0 }), ...reachText({ ...reach, keyframes: 4, rewindBeforeUs: 60_000_000 })]).toEqual([
+  expect([
+    ...reachText({ ...reach, keyframes: 0 }),
+    ...reachText({ ...reach, keyframes: 4, rewindBeforeUs: 60_000_000 }),
+  ]).toEqual([
     'You can view or restore any revision since revision 9 (01:02:05).',
     'You can rewind to any moment from 00:00:01 to now.',
     'You can view or restore any revision since revision 9 (01:02:05). Before it, 4 keyframes go back to revision 1 (00:00:00).',

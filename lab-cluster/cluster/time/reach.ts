@@ -22,7 +22,8 @@ export function reachOf(cluster: Cluster, startUs: Micros): Reach {
   const { archive } = cluster.parts.store;
   const segments = archive?.segments ?? [];
   const present = { revision: cluster.revision, timeUs: cluster.nowUs };
-  // A cluster that continues with etcd's history has older revisions, but the picture lacks the processes and the trace of that time.
+  // A cluster that continues with etcd's history has older revisions, but the picture lacks the processes and the trace
+  // of that time.
   const sinceStart = (kept: KeptRevision): KeptRevision =>
     kept.timeUs >= startUs ? kept : { revision: cluster.parts.store.revisionAt(startUs), timeUs: startUs };
   const oldest = sinceStart(segments[0]?.first ?? present);
@@ -39,11 +40,19 @@ export function reachOf(cluster: Cluster, startUs: Micros): Reach {
 /** `00:04:26` */
 export function clockOf(timeUs: Micros): string {
   const seconds = Math.floor(timeUs / 1_000_000);
-  return [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60].map((part) => String(part).padStart(2, '0')).join(':');
+  return [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60]
+    .map((part) => String(part).padStart(2, '0'))
+    .join(':');
 }
 
 /** Two sentences for users. */
-export function reachText({ oldest, complete, keyframes, rewindFromUs, rewindBeforeUs }: Reach): readonly [string, string] {
+export function reachText({
+  oldest,
+  complete,
+  keyframes,
+  rewindFromUs,
+  rewindBeforeUs,
+}: Reach): readonly [string, string] {
   const since = ({ revision, timeUs }: KeptRevision): string => `revision ${revision} (${clockOf(timeUs)})`;
   const earlier = keyframes === 0 ? '' : ` Before it, ${keyframes} keyframes go back to ${since(oldest)}.`;
   const end = rewindBeforeUs === undefined ? 'now' : `${clockOf(rewindBeforeUs)}, when the log of inputs became full`;

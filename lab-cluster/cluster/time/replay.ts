@@ -1,4 +1,5 @@
-// Rebuilds an earlier state of a cluster by running its logged inputs again. Equal options and inputs give an equal history.
+// Rebuilds an earlier state of a cluster by running its logged inputs again. Equal options and inputs give an equal
+// history.
 import type { Cluster, ClusterOptions, LoggedInput } from '../cluster-types.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 
@@ -8,7 +9,9 @@ export type ReplayEnd =
   | { readonly timeUs: Micros }
   /** After that many events, before the inputs that came there. */
   | { readonly eventCount: number }
-  /** After the event that commits the revision. The instants tell it from an equal revision before a restored backup. */
+  /**
+   * After the event that commits the revision. The instants tell it from an equal revision before a restored backup.
+   */
   | { readonly revision: number; readonly fromUs: Micros; readonly toUs: Micros }
   /** Exactly where the log was taken: after all of its inputs. */
   | Place;
@@ -34,16 +37,26 @@ export function replay(
 }
 
 /** Whether a replay of `log` to `end` passes through the present state of `cluster`, which has run only as a replay. */
-export function canContinue({ inputs, eventCount, nowUs }: Cluster, log: readonly LoggedInput[], end: ReplayEnd): boolean {
+export function canContinue(
+  { inputs, eventCount, nowUs }: Cluster,
+  log: readonly LoggedInput[],
+  end: ReplayEnd,
+): boolean {
   if ('eventCount' in end && eventCount >= end.eventCount) return false;
-  if ('revision' in end ? nowUs >= end.fromUs : nowUs > ('timeUs' in end ? end.timeUs : 'atUs' in end ? end.atUs : nowUs)) return false;
+  if (
+    'revision' in end ? nowUs >= end.fromUs : nowUs > ('timeUs' in end ? end.timeUs : 'atUs' in end ? end.atUs : nowUs)
+  )
+    return false;
   const next = log[inputs.length];
   if (next !== undefined && (next.eventCount < eventCount || next.atUs < nowUs)) return false;
-  return inputs.every((own, at) => own.input === log[at]?.input && own.eventCount === log[at].eventCount && own.atUs === log[at].atUs);
+  return inputs.every(
+    (own, at) => own.input === log[at]?.input && own.eventCount === log[at].eventCount && own.atUs === log[at].atUs,
+  );
 }
 
 /**
- * Like `replay`, for a new cluster or one that `canContinue`. It yields after some events, so that the caller can do other work.
+ * Like `replay`, for a new cluster or one that `canContinue`. It yields after some events, so that the caller can do
+ * other work.
  */
 export function* replaySteps(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd): Generator<void, void> {
   cluster.computerCalls.isReplaying = true;
@@ -55,13 +68,19 @@ function* runLog(cluster: Cluster, log: readonly LoggedInput[], end: ReplayEnd):
   const isAtEnd = (): boolean => 'revision' in end && cluster.nowUs >= end.fromUs && cluster.revision >= end.revision;
   /** The log of another program may name events that never come. So both limits count. */
   function* runTo(eventCount: number, atUs: Micros): Generator<void, void> {
-    while (cluster.eventCount < eventCount && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= atUs && !isAtEnd() && cluster.step()) {
+    while (
+      cluster.eventCount < eventCount &&
+      (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= atUs &&
+      !isAtEnd() &&
+      cluster.step()
+    ) {
       if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
     }
   }
   for (let index = cluster.inputs.length; index < log.length; index++) {
     const { eventCount, atUs, input } = log[index] as LoggedInput;
-    if ('timeUs' in end ? atUs > end.timeUs : 'eventCount' in end && !('atUs' in end) && eventCount >= end.eventCount) break;
+    if ('timeUs' in end ? atUs > end.timeUs : 'eventCount' in end && !('atUs' in end) && eventCount >= end.eventCount)
+      break;
     yield* runTo(eventCount, atUs);
     if (isAtEnd()) return;
     advance(cluster, atUs);

@@ -16,7 +16,8 @@ export function runToBoot(cluster: Cluster): Generator<void, void> {
 
 export function* runTo(cluster: Cluster, untilUs: Micros, isDone = (): boolean => false): Generator<void, void> {
   while (!isDone()) {
-    if ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) > untilUs) return cluster.runUntil(Math.max(untilUs, cluster.nowUs));
+    if ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) > untilUs)
+      return cluster.runUntil(Math.max(untilUs, cluster.nowUs));
     cluster.step();
     if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
   }

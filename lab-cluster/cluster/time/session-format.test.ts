@@ -5,7 +5,13 @@ import type { ClusterOptions } from '../cluster-types.ts';
 import { historyOptionsOf, hostOptionsOf, inputEntry, readSession, type Recording } from './session-format.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
 
-const KEY = { key: '/registry/pods/a/b', value: { kind: 'Pod', metadata: {} }, createRevision: 2, modRevision: 2, version: 1 };
+const KEY = {
+  key: '/registry/pods/a/b',
+  value: { kind: 'Pod', metadata: {} },
+  createRevision: 2,
+  modRevision: 2,
+  version: 1,
+};
 const DELETION = { key: 'k', createRevision: 0, modRevision: 3, version: 0, timeUs: 0 };
 const HISTORY = { compactRevision: 2, compactUs: 0, alarms: [], versions: [KEY, DELETION] };
 const FILE = {
@@ -61,9 +67,15 @@ test('a bookmark of format 3 has the volumes of the state before it, with its ow
       ['', 0, 0, 0, 0, 'deleted', ''],
       ['/a', 0o644, 0, 0, 0, 'file', content],
     ]);
-  const state = { ...FILE.state, volumes: undefined, files: { 'node/same': node('1'), 'node/changed': node('2'), 'node/gone': node('3') } };
+  const state = {
+    ...FILE.state,
+    volumes: undefined,
+    files: { 'node/same': node('1'), 'node/changed': node('2'), 'node/gone': node('3') },
+  };
   const changes = { ...state, files: { 'node/changed': node('4') }, absentKeys: [], absentFiles: ['node/gone'] };
-  const bookmarks = [{ name: 'a', timeUs: 0, revision: 1, snapshot: { dateMs: 0, state: changes, tooLarge: ['pvc-1'] } }];
+  const bookmarks = [
+    { name: 'a', timeUs: 0, revision: 1, snapshot: { dateMs: 0, state: changes, tooLarge: ['pvc-1'] } },
+  ];
   const read = readSession(JSON.stringify({ ...FILE, format: 3, state, tooLarge: [], bookmarks }));
   const { volumes = {}, lostFiles } = read.bookmarks[0]?.snapshot?.state ?? {};
   const contents = Object.entries(volumes).map(([name, files]) => `${name} ${files[0]?.[6]}`);
@@ -72,7 +84,9 @@ test('a bookmark of format 3 has the volumes of the state before it, with its ow
 
 test('a file of format 3 is rejected if its list of left-out disks is damaged', () => {
   const state = { ...FILE.state, volumes: undefined };
-  expect(() => readSession(JSON.stringify({ ...FILE, format: 3, state, tooLarge: [1] }))).toThrow('lostFiles must be a list of names');
+  expect(() => readSession(JSON.stringify({ ...FILE, format: 3, state, tooLarge: [1] }))).toThrow(
+    'lostFiles must be a list of names',
+  );
 });
 
 test('a file without a usable recording says why', () => {
@@ -82,7 +96,9 @@ test('a file without a usable recording says why', () => {
 });
 
 const wrong = (named: string, fields: Readonly<Record<string, unknown>>) =>
-  Object.entries(fields).map(([field, value]) => [`${named.replace(/\[(\d)\]/, '.$1')}.${field}`, value, named] as const);
+  Object.entries(fields).map(
+    ([field, value]) => [`${named.replace(/\[(\d)\]/, '.$1')}.${field}`, value, named] as const,
+  );
 
 test.each<readonly [string, unknown, string]>([
   ...Object.entries({
@@ -110,8 +126,22 @@ test.each<readonly [string, unknown, string]>([
   ...wrong('bookmarks', { 0: null, '0.name': 1, '0.timeUs': -1, '0.inputs': 0.5, '0.eventCount': -1 }),
   ...wrong('recording.inputs[0]', { 0: -1, 1: -1, 2: null, '2.type': 'action' }),
   ...wrong('state.etcd', { revision: '3', term: -1, index: null }),
-  ...wrong('state.etcd.keys[0]', { key: 1, createRevision: -1, version: -1, modRevision: 4, value: null, 'value.metadata': 1 }),
-  ...wrong('state.etcd.history', { compactRevision: -1, compactUs: -1, peakBytes: -1, alarms: [1], versions: [KEY], 'versions.0': 1 }),
+  ...wrong('state.etcd.keys[0]', {
+    key: 1,
+    createRevision: -1,
+    version: -1,
+    modRevision: 4,
+    value: null,
+    'value.metadata': 1,
+  }),
+  ...wrong('state.etcd.history', {
+    compactRevision: -1,
+    compactUs: -1,
+    peakBytes: -1,
+    alarms: [1],
+    versions: [KEY],
+    'versions.0': 1,
+  }),
   ...wrong('state.etcd.history', { 'versions.1.modRevision': 4, 'versions.1.timeUs': -1, 'versions.1.version': 1 }),
 ])('%s = %j is named as damage in %s', (field, value, named) => {
   expect(() => readWith(field, value)).toThrow(`it is damaged: ${named} must be `);
@@ -127,7 +157,8 @@ test.each([
   ],
 ])('%s is rejected', (text, message) => expect(() => readSession(text)).toThrow(new Error(message)));
 
-test('more than 5,000 faults are rejected', () => expect(() => readWith('faults', Array(5001).fill(0))).toThrow('at most 5000'));
+test('more than 5,000 faults are rejected', () =>
+  expect(() => readWith('faults', Array(5001).fill(0))).toThrow('at most 5000'));
 
 test('bytes, big integers, infinite numbers and maps that look like their tags survive', () => {
   const value = {

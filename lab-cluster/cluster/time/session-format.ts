@@ -1,6 +1,6 @@
-// The content of a session file: the stored state, the options and inputs that led to it, and the release that wrote it.
-// Every later release must read this format. It is all plain data: nothing in it names a file, an address or code of the
-// computer that opens it.
+// The content of a session file: the stored state, the options and inputs that led to it, and the release that wrote
+// it. Every later release must read this format. It is all plain data: nothing in it names a file, an address or code
+// of the computer that opens it.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { REGISTRY } from '../../components/apiserver/storage/registry-key.ts';
 import type { Micros } from '../../base/sim/sim.ts';
@@ -80,7 +80,9 @@ export interface WrittenSession {
 }
 
 export function hostOptionsOf({ inputLimit, archiveBytes, traceLimit, processes }: ClusterOptions): HostOptions {
-  return Object.fromEntries(Object.entries({ inputLimit, archiveBytes, traceLimit, processes }).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(
+    Object.entries({ inputLimit, archiveBytes, traceLimit, processes }).filter(([, value]) => value !== undefined),
+  );
 }
 
 /** The options that a replay needs besides the state from which the cluster began. */
@@ -90,7 +92,11 @@ export function historyOptionsOf(options: ClusterOptions): ClusterOptions {
   return Object.fromEntries(Object.entries(all).filter(([name]) => !(name in own)));
 }
 
-export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
+export function writeSession(
+  cluster: Cluster,
+  all: ClusterOptions,
+  bookmarks: readonly SessionBookmark[],
+): WrittenSession {
   const snapshot = takeSnapshot(cluster);
   if (snapshot === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
   const head = {
@@ -115,8 +121,13 @@ export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: r
     const leftOut = bookmarks.filter((each) => !kept.includes(each)).map(({ name }) => name);
     for (const recording of recordings) {
       const text = textWithinLimit(() => {
-        const start = typeof recording !== 'string' && all.resume && packState(all.resume, { earlier: snapshot.state.volumes });
-        return { ...head, recording: start ? { start, ...whole } : recording, bookmarks: bookmarkEntries(snapshot.state, kept) };
+        const start =
+          typeof recording !== 'string' && all.resume && packState(all.resume, { earlier: snapshot.state.volumes });
+        return {
+          ...head,
+          recording: start ? { start, ...whole } : recording,
+          bookmarks: bookmarkEntries(snapshot.state, kept),
+        };
       });
       const history = typeof recording === 'string' ? { inputs: 0, whyNoInputs: recording } : { inputs: inputs.length };
       if (text !== undefined) return { ...facts, text, ...history, ...(leftOut.length > 0 && { leftOut }) };
@@ -135,7 +146,9 @@ function packedToFit(state: SavedState): PackedState {
 
 /** Clusters with the same seed have the same uids, so the date counts too. */
 function identityOf({ state }: Snapshot): string {
-  const system = state.etcd.keys.find(({ key }) => key === '/registry/namespaces/kube-system')?.value as Partial<KubeObject> | undefined;
+  const system = state.etcd.keys.find(({ key }) => key === '/registry/namespaces/kube-system')?.value as
+    | Partial<KubeObject>
+    | undefined;
   return `${system?.metadata?.uid} ${system?.metadata?.creationTimestamp}`;
 }
 
@@ -186,14 +199,19 @@ export function readSession(text: string): SessionFile {
   need(typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release), 'release', 'a version');
   need(isWhole(format), 'format', 'a whole number');
   if (format < 1 || format > FORMAT)
-    throw new Error(`kubelab ${release} wrote it in format ${format}, and this release reads formats 1 to ${FORMAT}: install a newer one`);
+    throw new Error(
+      `kubelab ${release} wrote it in format ${format}, and this release reads formats 1 to ${FORMAT}: install a newer one`,
+    );
   need(isPlainObject(options), 'options', 'a map');
   const migrated = migrateSession(file, format);
   const snapshot = snapshotIn(migrated, '');
   const bookmarks = bookmarksIn(migrated['bookmarks'] ?? [], 'bookmarks', snapshot.state);
   const head = { release, options, ...snapshot, bookmarks };
   try {
-    return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording, snapshot.state) };
+    return {
+      ...head,
+      recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording, snapshot.state),
+    };
   } catch (error) {
     if (release === RELEASE) throw error;
     return { ...head, recording: otherReleaseReason(release) };
@@ -209,7 +227,11 @@ function parse(text: string): unknown {
   try {
     return parseTaggedJson(text);
   } catch {
-    throw new Error(text.startsWith('{"kubelab":"session"') ? 'it is damaged: its JSON is not valid' : 'it is not a kubelab session file');
+    throw new Error(
+      text.startsWith('{"kubelab":"session"')
+        ? 'it is damaged: its JSON is not valid'
+        : 'it is not a kubelab session file',
+    );
   }
 }
 
@@ -217,7 +239,11 @@ function recordingIn(recording: unknown, final: SavedState): Recording {
   need(isPlainObject(recording), 'recording', 'a map or a text');
   const { start, inputs, end, hash } = recording;
   need(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash), 'recording.hash', '16 hex digits');
-  need(isPlainObject(end) && isWhole(end['eventCount']) && isInstant(end['atUs']), 'recording.end', 'a number of events with an instant');
+  need(
+    isPlainObject(end) && isWhole(end['eventCount']) && isInstant(end['atUs']),
+    'recording.end',
+    'a number of events with an instant',
+  );
   need(Array.isArray(inputs), 'recording.inputs', 'a list');
   return {
     ...(start !== undefined && { start: stateIn(start, 'recording.start', final) }),
@@ -230,8 +256,13 @@ function recordingIn(recording: unknown, final: SavedState): Recording {
 export function inputIn(entry: unknown, index: number): LoggedInput {
   const [eventCount, atUs, input] = Array.isArray(entry) ? (entry as unknown[]) : [];
   const isInput = isPlainObject(input) && typeof input['type'] === 'string' && input['type'] !== 'action';
-  need(isWhole(eventCount) && isInstant(atUs) && isInput, `recording.inputs[${index}]`, 'a number of events, an instant and an input');
-  if (input['type'] !== 'packet' && input['type'] !== 'traffic') return { eventCount, atUs, input: migrateFileMark(input) as Input };
+  need(
+    isWhole(eventCount) && isInstant(atUs) && isInput,
+    `recording.inputs[${index}]`,
+    'a number of events, an instant and an input',
+  );
+  if (input['type'] !== 'packet' && input['type'] !== 'traffic')
+    return { eventCount, atUs, input: migrateFileMark(input) as Input };
   need(isPlainObject(input['order']), `recording.inputs[${index}].order`, 'a map');
   const order: unknown = input['order'];
   return {
@@ -255,7 +286,11 @@ function bookmarksIn(entries: unknown, path: string, final: SavedState): readonl
     need(isPlainObject(entry), field, 'a map');
     const snapshot = snapshotIn(entry, `${field}.`, base);
     const changes = snapshot.state as StateChanges;
-    need(isTextList(changes.absentKeys) && isTextList(changes.absentFiles), `${field}.state`, 'a map with absentKeys and absentFiles');
+    need(
+      isTextList(changes.absentKeys) && isTextList(changes.absentFiles),
+      `${field}.state`,
+      'a map with absentKeys and absentFiles',
+    );
     base = withChanges(base, changes);
     checkState(base, `${field}.state`);
     return { ...bookmark, name, snapshot: { ...snapshot, state: base } };
@@ -263,7 +298,11 @@ function bookmarksIn(entries: unknown, path: string, final: SavedState): readonl
 }
 
 /** `prefix` comes before the name of a wrong field. */
-export function snapshotIn({ state, dateMs, faults }: Readonly<Record<string, unknown>>, prefix: string, earlier?: SavedState): Snapshot {
+export function snapshotIn(
+  { state, dateMs, faults }: Readonly<Record<string, unknown>>,
+  prefix: string,
+  earlier?: SavedState,
+): Snapshot {
   need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, `${prefix}dateMs`, 'a date');
   const active = faults === undefined ? undefined : faultsIn(faults, `${prefix}faults`);
   return { dateMs, state: stateIn(state, `${prefix}state`, earlier), faults: active };
@@ -273,8 +312,13 @@ export function faultsIn(faults: unknown, path: string): readonly SavedFault[] {
   need(Array.isArray(faults) && faults.length <= MAX_FAULTS, path, `a list of at most ${MAX_FAULTS}`);
   return faults.map((entry: unknown, index) => {
     const { fault, target = '', title, parameters = {}, memory = [] } = isPlainObject(entry) ? entry : {};
-    const hasTexts = isPlainObject(parameters) && isTextList([fault, target, ...Object.values(parameters)]) && isTextList(memory);
-    need(hasTexts && typeof title === 'string', `${path}[${index}]`, 'a fault whose name, target, title and parameters are texts');
+    const hasTexts =
+      isPlainObject(parameters) && isTextList([fault, target, ...Object.values(parameters)]) && isTextList(memory);
+    need(
+      hasTexts && typeof title === 'string',
+      `${path}[${index}]`,
+      'a fault whose name, target, title and parameters are texts',
+    );
     return { ...(entry as SavedFault), title: oneLine(title) };
   });
 }
@@ -305,7 +349,11 @@ function checkState(state: unknown, path: string): asserts state is Readonly<Rec
   const { timeUs, starts, etcd, files } = state;
   need(isInstant(timeUs), `${path}.timeUs`, 'an instant');
   need(isWhole(starts), `${path}.starts`, 'a whole number');
-  need(isPlainObject(files) && Object.values(files).every((text) => typeof text === 'string'), `${path}.files`, 'a map of texts');
+  need(
+    isPlainObject(files) && Object.values(files).every((text) => typeof text === 'string'),
+    `${path}.files`,
+    'a map of texts',
+  );
   need(isPlainObject(etcd), `${path}.etcd`, 'a map');
   const { revision, term, index, leases, keys, history } = etcd;
   need(isWhole(revision) && isWhole(term) && isWhole(index), `${path}.etcd`, 'a map with revision, term and index');
@@ -313,9 +361,14 @@ function checkState(state: unknown, path: string): asserts state is Readonly<Rec
   need(Array.isArray(keys), `${path}.etcd.keys`, 'a list');
   const wrong = keys.findIndex((key) => !isKey(key, revision));
   need(wrong < 0, `${path}.etcd.keys[${wrong}]`, 'a key with its value and revisions');
-  need(history === undefined || isHistory(history, revision), `${path}.etcd.history`, 'a compaction with the versions since then');
+  need(
+    history === undefined || isHistory(history, revision),
+    `${path}.etcd.history`,
+    'a compaction with the versions since then',
+  );
   const release = savedRelease(state as unknown as SavedState);
-  if (typeof release === 'string') throw new Error(`this version of kubelab does not simulate ${release}: install a newer one`);
+  if (typeof release === 'string')
+    throw new Error(`this version of kubelab does not simulate ${release}: install a newer one`);
 }
 
 function isHistory(history: unknown, newest: number): boolean {
@@ -326,7 +379,8 @@ function isHistory(history: unknown, newest: number): boolean {
   let revision = Math.max(1, compactRevision);
   const follows = (entry: unknown): boolean => {
     // A deletion has no value.
-    if (!isPlainObject(entry) || !isKey(entry['version'] === 0 ? { ...entry, value: '' } : entry, revision + 1)) return false;
+    if (!isPlainObject(entry) || !isKey(entry['version'] === 0 ? { ...entry, value: '' } : entry, revision + 1))
+      return false;
     const modRevision = entry['modRevision'] as number;
     if (modRevision <= compactRevision) return true;
     if (modRevision < revision || !isInstant(entry['timeUs'])) return false;
@@ -339,8 +393,16 @@ function isHistory(history: unknown, newest: number): boolean {
 function isKey(entry: unknown, newest: number): boolean {
   if (!isPlainObject(entry)) return false;
   const { key, value, createRevision, modRevision, version: count } = entry;
-  if (typeof key !== 'string' || !isWhole(createRevision) || !isWhole(count) || !isWhole(modRevision) || modRevision > newest) return false;
-  if (!key.startsWith(REGISTRY) || !isPlainObject(value) || !('kind' in value)) return value !== undefined && value !== null;
+  if (
+    typeof key !== 'string' ||
+    !isWhole(createRevision) ||
+    !isWhole(count) ||
+    !isWhole(modRevision) ||
+    modRevision > newest
+  )
+    return false;
+  if (!key.startsWith(REGISTRY) || !isPlainObject(value) || !('kind' in value))
+    return value !== undefined && value !== null;
   return isPlainObject(value['metadata']);
 }
 

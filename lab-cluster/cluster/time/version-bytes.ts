@@ -11,8 +11,8 @@ const SHARED_TEXT_LENGTH = 24;
 const SAMPLE_BITS = 3;
 
 /**
- * The bytes that `old` does not share with the `next` version. Only one version in eight is measured and counts eightfold, so that
- * writes stay cheap. The choice follows no pattern of writes, so sums over many versions are right.
+ * The bytes that `old` does not share with the `next` version. Only one version in eight is measured and counts
+ * eightfold, so that writes stay cheap. The choice follows no pattern of writes, so sums over many versions are right.
  */
 export function sampledBytes(old: KeyValue, next: KeyValue): number {
   const isSample = Math.imul(old.modRevision + old.key.length * 7919, 0x9e3779b1) >>> (32 - SAMPLE_BITS) === 0;
@@ -20,11 +20,13 @@ export function sampledBytes(old: KeyValue, next: KeyValue): number {
 }
 
 function ownBytes(value: unknown, other: unknown): number {
-  if (typeof value === 'string') return value.length <= SHARED_TEXT_LENGTH && value === other ? 0 : TEXT_BYTES + value.length;
+  if (typeof value === 'string')
+    return value.length <= SHARED_TEXT_LENGTH && value === other ? 0 : TEXT_BYTES + value.length;
   if (typeof value !== 'object' || value === null || value === other) return 0;
   if (value instanceof Uint8Array) return OBJECT_BYTES + value.length;
   const others = (typeof other === 'object' && other !== null ? other : {}) as Readonly<Record<string, unknown>>;
   let bytes = OBJECT_BYTES;
-  for (const name in value) bytes += FIELD_BYTES + ownBytes((value as Readonly<Record<string, unknown>>)[name], others[name]);
+  for (const name in value)
+    bytes += FIELD_BYTES + ownBytes((value as Readonly<Record<string, unknown>>)[name], others[name]);
   return bytes;
 }

@@ -1,4 +1,5 @@
-// Describes the Deployment that sends steady traffic inside the cluster. It is an ordinary workload: policies and quotas apply to it.
+// Describes the Deployment that sends steady traffic inside the cluster. It is an ordinary workload: policies and
+// quotas apply to it.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { steadyUrlText } from '../../unix/http/steady-request.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
@@ -28,7 +29,9 @@ export function insideSenders(store: StoreObserver): readonly InsideSender[] {
     const { name, labels, annotations, deletionTimestamp } = deployment.metadata;
     // A copy with another name is the user's own.
     const target = labels?.[SENDER_LABEL] === name ? annotations?.[TARGET] : undefined;
-    return target === undefined || deletionTimestamp !== undefined ? [] : [{ target, deployment, text: annotations?.[DESCRIPTION] ?? '' }];
+    return target === undefined || deletionTimestamp !== undefined
+      ? []
+      : [{ target, deployment, text: annotations?.[DESCRIPTION] ?? '' }];
   });
 }
 
@@ -37,11 +40,22 @@ export function senderName({ kind, metadata }: KubeObject): string {
   return name.replaceAll('.', '-').slice(0, MAX_NAME).replace(/-+$/, '');
 }
 
-/** The target owns it, so the garbage collector deletes it with the target. It passes the Pod Security level `restricted`. */
-export function senderManifest(target: KubeObject, order: StartOrder, { entry, urls }: TrafficPlan, text: string): SenderManifest {
+/**
+ * The target owns it, so the garbage collector deletes it with the target. It passes the Pod Security level
+ * `restricted`.
+ */
+export function senderManifest(
+  target: KubeObject,
+  order: StartOrder,
+  { entry, urls }: TrafficPlan,
+  text: string,
+): SenderManifest {
   const name = senderName(target);
   const labels = { [SENDER_LABEL]: name };
-  const server = entry === target || target.kind === 'Service' ? [] : [`--server=${entry.metadata.name}.${entry.metadata.namespace}`];
+  const server =
+    entry === target || target.kind === 'Service'
+      ? []
+      : [`--server=${entry.metadata.name}.${entry.metadata.namespace}`];
   const amounts = { cpu: '50m', memory: '16Mi' };
   const container = {
     name: 'traffic',
@@ -63,7 +77,10 @@ export function senderManifest(target: KubeObject, order: StartOrder, { entry, u
     },
     spec: {
       selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { automountServiceAccountToken: false, securityContext, containers: [container] } },
+      template: {
+        metadata: { labels },
+        spec: { automountServiceAccountToken: false, securityContext, containers: [container] },
+      },
     },
   };
 }

@@ -1,5 +1,5 @@
-// Sends steady traffic as a client outside the cluster: through the load balancer or a node port, like a program on the user's computer.
-// The client of a rehearsal can also send from the nodes.
+// Sends steady traffic as a client outside the cluster: through the load balancer or a node port, like a program on the
+// user's computer. The client of a rehearsal can also send from the nodes.
 import { keyOf } from '../../api/shared/object/object.ts';
 import { slot } from '../../base/sim/machine.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
@@ -62,7 +62,8 @@ function* keepSending(sim: Sim, parts: ClusterParts, sender: OutsideSender): Tas
   for (let turn = 0; outsideSenders(machines).byTarget.get(order.target) === sender; turn++) {
     const target = store.objectAt(order.target);
     uid ??= target?.metadata.uid;
-    if (store.revision > 0 && (target === undefined || target.metadata.uid !== uid)) return stopOutside(machines, order.target);
+    if (store.revision > 0 && (target === undefined || target.metadata.uid !== uid))
+      return stopOutside(machines, order.target);
     if (target !== undefined && sim.clock.nowUs - plannedUs >= PLAN_US) {
       const plan = planTraffic(parts, target, order);
       if (typeof plan !== 'string' && (plan.outside !== undefined || order.isRehearsal)) sender.plan = plan;
@@ -85,13 +86,25 @@ export function* sendOne(
 ): Task<void> {
   const url = plan.urls[index];
   if (url === undefined) return;
-  const { from, to }: Way = isRehearsal ? rehearsalWay(sim, parts, plan, index) : { from: { kind: 'internet' }, to: plan.outside?.[index] };
+  const { from, to }: Way = isRehearsal
+    ? rehearsalWay(sim, parts, plan, index)
+    : { from: { kind: 'internet' }, to: plan.outside?.[index] };
   const service = keyOf(plan.entry);
   const client = { kind: 'traffic', url: steadyUrlText(url) } as const;
-  const watch = new RequestWatch(parts.packets.requests, sim.clock, { from, origin: 'program', service, isSteady: true, client });
+  const watch = new RequestWatch(parts.packets.requests, sim.clock, {
+    from,
+    origin: 'program',
+    service,
+    isSteady: true,
+    client,
+  });
   if (to === undefined) return watch.unsent(lookupWalk('', url.host, { type: 'noReadyPod', service }));
   const network = { ...clusterNetwork(parts), skipsPolicies: from.kind === 'node' };
-  const { walk, delivery } = routePacket(network, { title: '', from, to: to.address, port: to.port, protocol: 'tcp' }, sim.rng);
+  const { walk, delivery } = routePacket(
+    network,
+    { title: '', from, to: to.address, port: to.port, protocol: 'tcp' },
+    sim.rng,
+  );
   watch.sent(yield* sendQuietly(sim, walk), network);
   const failure = isRehearsal && delivery ? evidentFailure(delivery, sim.clock.nowUs) : undefined;
   if (failure !== undefined) return watch.end(failure);

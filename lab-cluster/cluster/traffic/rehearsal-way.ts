@@ -1,4 +1,5 @@
-// Decides where a request of a rehearsal enters the cluster. Its client is no pod, so no drain, quota or policy affects it.
+// Decides where a request of a rehearsal enters the cluster. Its client is no pod, so no drain, quota or policy affects
+// it.
 import type { Endpoints } from '../../api/core/endpoints/kind.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
@@ -17,25 +18,38 @@ export interface Way {
 }
 
 /** Through the load balancer if the Service has an open one. Otherwise from a random node that runs. */
-export function rehearsalWay(sim: Sim, { kernel, machines, store }: ClusterParts, plan: TrafficPlan, index: number): Way {
+export function rehearsalWay(
+  sim: Sim,
+  { kernel, machines, store }: ClusterParts,
+  plan: TrafficPlan,
+  index: number,
+): Way {
   const { type, clusterIP = '', loadBalancerSourceRanges = [], ports = [] } = plan.entry.spec;
   const outside = plan.outside?.[index];
-  if (type === 'LoadBalancer' && loadBalancerSourceRanges.length === 0 && outside) return { from: { kind: 'internet' }, to: outside };
+  if (type === 'LoadBalancer' && loadBalancerSourceRanges.length === 0 && outside)
+    return { from: { kind: 'internet' }, to: outside };
   const pick = <T>(items: readonly T[]): T | undefined => items[sim.rng.below(Math.max(1, items.length))];
-  const from = { kind: 'node', node: pick(machines.workers.filter((machine) => kernel.isOn(machine)))?.name ?? '' } as const;
+  const from = {
+    kind: 'node',
+    node: pick(machines.workers.filter((machine) => kernel.isOn(machine)))?.name ?? '',
+  } as const;
   if (clusterIP !== 'None') return { from, to: { address: clusterIP, port: plan.urls[index]?.port ?? 0 } };
   // Simplified: the client sends no DNS query. It knows the ready pods as late as kube-proxy does.
-  const known = store.objectAt(`endpoints/${keyOf(plan.entry)}`, sim.clock.nowUs - lagUs(sim, 'rulesLagMs')) as Endpoints | undefined;
+  const known = store.objectAt(`endpoints/${keyOf(plan.entry)}`, sim.clock.nowUs - lagUs(sim, 'rulesLagMs')) as
+    | Endpoints
+    | undefined;
   const wanted = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP')?.name ?? '';
   const servers = (known?.subsets ?? []).flatMap(({ addresses = [], ports: open = [] }) =>
-    open.filter(({ name = '' }) => name === wanted).flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
+    open
+      .filter(({ name = '' }) => name === wanted)
+      .flatMap(({ port }) => addresses.map(({ ip }) => ({ address: ip, port }))),
   );
   return { from, to: pick(servers) };
 }
 
 /**
- * The failure of a request (empty: none) if the state of the container decides it. A program that starts or stops refuses it.
- * An unknown program would answer anything, so it needs no processes.
+ * The failure of a request (empty: none) if the state of the container decides it. A program that starts or stops
+ * refuses it. An unknown program would answer anything, so it needs no processes.
  */
 export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): string | undefined {
   const server = containersAt(machine, packet.destination).find(
@@ -50,7 +64,9 @@ export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): st
 /** Short losses happen only for so long after rules and load balancers have followed a change. */
 const BUSY_US = 3_000_000;
 
-/** Returns a test of whether the pods of a Service have not changed for a while. One request a second is enough then. */
+/**
+ * Returns a test of whether the pods of a Service have not changed for a while. One request a second is enough then.
+ */
 export function createCalmCheck(sim: Sim, { store }: ClusterParts): (plan: TrafficPlan) => boolean {
   let version: string | undefined;
   let changedUs = Number.NEGATIVE_INFINITY;

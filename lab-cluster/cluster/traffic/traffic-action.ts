@@ -1,4 +1,5 @@
-// The input that starts or stops steady traffic. A client outside the cluster sends it where it can, otherwise a new Deployment does.
+// The input that starts or stops steady traffic. A client outside the cluster sends it where it can, otherwise a new
+// Deployment does.
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
@@ -46,22 +47,36 @@ export function outcomeWithoutChange(parts: ClusterParts, order: TrafficOrder): 
     return 'lines' in checked ? checked : undefined;
   }
   if (runningTraffic(parts).some(({ target }) => target === (order.target ?? target))) return undefined;
-  return { lines: [`No traffic runs${order.target === undefined ? '' : ` to ${nameIn(order.target)}`}.`], isRejected: false };
+  return {
+    lines: [`No traffic runs${order.target === undefined ? '' : ` to ${nameIn(order.target)}`}.`],
+    isRejected: false,
+  };
 }
 
 export function runningTraffic({ machines, store }: Pick<ClusterParts, 'machines' | 'store'>): readonly TrafficRow[] {
   const outside = [...outsideSenders(machines).byTarget].map(([target, { order, plan }]) => ({
     target,
-    text: plan === undefined ? `A client outside the cluster waits for the address of ${nameIn(target)}.` : outsideText(order, plan),
+    text:
+      plan === undefined
+        ? `A client outside the cluster waits for the address of ${nameIn(target)}.`
+        : outsideText(order, plan),
   }));
   const loads = runningLoads(machines).map((load) => ({ target: load.target, text: loadText(load) }));
   return [...outside, ...loads, ...insideSenders(store).map(({ target, text }) => ({ target, text }))];
 }
 
 /** Returns a sentence if a field is wrong. Orders also come from files. */
-export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port, morePorts, isRehearsal }: TrafficOrder): StartOrder | string {
+export function startOrderOf({
+  target,
+  perSecond = DEFAULT_RATE,
+  path,
+  port,
+  morePorts,
+  isRehearsal,
+}: TrafficOrder): StartOrder | string {
   if (typeof target !== 'string') return 'Name a Service, an Ingress, a Gateway or an HTTPRoute.';
-  if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE) return `The rate is 1 to ${MAX_RATE} requests a second.`;
+  if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE)
+    return `The rate is 1 to ${MAX_RATE} requests a second.`;
   if (path !== undefined && (typeof path !== 'string' || !/^\/[!-~]{0,200}$/.test(path)))
     return 'The path begins with /, and has at most 200 ASCII characters without spaces.';
   return {
@@ -80,7 +95,9 @@ function checkLoad({ store, machines }: ClusterParts, given: TrafficOrder): Load
   if (typeof load === 'string') return rejected(load);
   if (store.objectAt(load.target) === undefined) return rejected(`The cluster has no ${load.target}.`);
   const others = runningLoads(machines).filter(({ target }) => target !== load.target);
-  return others.length < MAX_SENDERS ? load : rejected(`${MAX_SENDERS} workloads have a load, which is the limit. Stop one first.`);
+  return others.length < MAX_SENDERS
+    ? load
+    : rejected(`${MAX_SENDERS} workloads have a load, which is the limit. Stop one first.`);
 }
 
 function checkStart(parts: ClusterParts, given: TrafficOrder): Start | Load | TrafficOutcome {
@@ -91,7 +108,8 @@ function checkStart(parts: ClusterParts, given: TrafficOrder): Start | Load | Tr
   if (target === undefined) return rejected(`The cluster has no ${order.target}.`);
   const running = runningTraffic(parts);
   const same = running.find((row) => row.target === order.target);
-  if (same !== undefined) return { lines: [`Traffic to ${nameIn(order.target)} runs already.`, same.text], isRejected: false };
+  if (same !== undefined)
+    return { lines: [`Traffic to ${nameIn(order.target)} runs already.`, same.text], isRejected: false };
   const most = order.isRehearsal ? MAX_REHEARSED_TARGETS : MAX_SENDERS;
   if (running.length >= most) return rejected(`Traffic runs to ${most} targets, which is the limit. Stop one first.`);
   const plan = planTraffic(parts, target, order);
@@ -124,16 +142,29 @@ function start(parts: ClusterParts, ctx: Context, given: TrafficOrder, answer: A
   const manifest = senderManifest(target, order, plan, text);
   const create = (): void =>
     parts.kubectl.send(ctx, { method: 'POST', path: deploymentsIn(namespace), body: manifest }, ({ code, body }) =>
-      answer(code < 300 ? { lines, isRejected: false } : rejected(`Cannot create Deployment ${name}: ${(body as Status).message}`)),
+      answer(
+        code < 300
+          ? { lines, isRejected: false }
+          : rejected(`Cannot create Deployment ${name}: ${(body as Status).message}`),
+      ),
     );
   // Quotas, LimitRanges and admission policies accept a Deployment, and then reject its pod.
   const { metadata, spec } = manifest.spec.template;
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, generateName: `${name}-` }, spec };
-  const trial: ApiRequest = { method: 'POST', path: `/api/v1/namespaces/${namespace}/pods`, query: { dryRun: 'All' }, body: pod };
+  const trial: ApiRequest = {
+    method: 'POST',
+    path: `/api/v1/namespaces/${namespace}/pods`,
+    query: { dryRun: 'All' },
+    body: pod,
+  };
   parts.kubectl.send(ctx, trial, ({ code, body }) =>
     code < 300
       ? create()
-      : answer(rejected(`Traffic to ${nameIn(order.target)} needs a pod in the namespace ${namespace}, but: ${(body as Status).message}`)),
+      : answer(
+          rejected(
+            `Traffic to ${nameIn(order.target)} needs a pod in the namespace ${namespace}, but: ${(body as Status).message}`,
+          ),
+        ),
   );
 }
 

@@ -1,11 +1,19 @@
-// Decides where steady traffic for a Service, Ingress, Gateway or route enters, and which URLs it asks for. It only reads.
+// Decides where steady traffic for a Service, Ingress, Gateway or route enters, and which URLs it asks for. It only
+// reads.
 import type { Workload } from '../../manifests/application/workload.ts';
 import type { Surroundings } from '../../manifests/application/surroundings.ts';
 import { usesHttps } from '../../manifests/application/entrances/entrances-of.ts';
 import { servingController, workloadsOfController } from '../../manifests/application/ingress-controller.ts';
 import { controllerToInstall, INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
 import type { Service } from '../../api/core/service/types.ts';
-import { GATEWAY_GROUP, type Gateway, gatewayKeyOf, type HttpRoute, type Listener, PROXY_OF } from '../../api/gateway/types.ts';
+import {
+  GATEWAY_GROUP,
+  type Gateway,
+  gatewayKeyOf,
+  type HttpRoute,
+  type Listener,
+  PROXY_OF,
+} from '../../api/gateway/types.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { matchesLabels } from '../../api/shared/selectors/selector.ts';
@@ -72,7 +80,8 @@ function enterPorts(parts: Parts, entry: Service, { port, morePorts = [] }: Traf
 function enterService(parts: Parts, entry: Service, wanted: number | undefined): Entered | string {
   const { ports = [], clusterIP } = entry.spec;
   const found = ports.find(({ port, protocol = 'TCP' }) => protocol === 'TCP' && port === (wanted ?? port));
-  if (found === undefined) return `Service ${entry.metadata.name} has no TCP port${wanted === undefined ? '' : ` ${wanted}`}.`;
+  if (found === undefined)
+    return `Service ${entry.metadata.name} has no TCP port${wanted === undefined ? '' : ` ${wanted}`}.`;
   const scheme = schemeOf(parts, { service: keyOf(entry), port: found.port });
   // Clients of a headless Service connect directly to its pods.
   const port = clusterIP === 'None' && typeof found.targetPort === 'number' ? found.targetPort : found.port;
@@ -83,7 +92,8 @@ function enterIngress({ store, application }: Parts, ingress: Ingress): Entered 
   const { metadata, spec, status } = ingress;
   const services = store.listAt<Service>('services');
   // The controller writes the address only after some seconds, and never while its load balancer is pending.
-  const entry = serviceAt(services, status?.loadBalancer?.ingress?.[0]?.ip) ?? controllerService(ingress, application.at().around);
+  const entry =
+    serviceAt(services, status?.loadBalancer?.ingress?.[0]?.ip) ?? controllerService(ingress, application.at().around);
   if (entry === undefined) {
     const advice = safe(`Install ${controllerToInstall(ingress)?.name ?? 'the controller of its class'} first`);
     return `No controller serves Ingress ${metadata.name}, so it has no address. ${adviceSentence(advice)}`;
@@ -92,9 +102,16 @@ function enterIngress({ store, application }: Parts, ingress: Ingress): Entered 
     const host = hostFor(rule, entry);
     const isSecure = usesHttps(ingress, host);
     // The plain beginning of a regular expression.
-    return { scheme: isSecure ? 'https' : 'http', host, port: isSecure ? 443 : 80, path: /^\/[\w/%~-]*(?:\.\w+)*/.exec(path)?.[0] ?? '/' };
+    return {
+      scheme: isSecure ? 'https' : 'http',
+      host,
+      port: isSecure ? 443 : 80,
+      path: /^\/[\w/%~-]*(?:\.\w+)*/.exec(path)?.[0] ?? '/',
+    };
   };
-  const urls = (spec.rules ?? []).flatMap(({ host, http }) => (http?.paths ?? [{ path: '/' }]).map(({ path }) => urlOf(host, path)));
+  const urls = (spec.rules ?? []).flatMap(({ host, http }) =>
+    (http?.paths ?? [{ path: '/' }]).map(({ path }) => urlOf(host, path)),
+  );
   return { entry, urls: urls.length === 0 ? [urlOf(undefined)] : urls };
 }
 
@@ -103,8 +120,12 @@ function controllerService(ingress: Ingress, around: Surroundings): Service | un
   const controllers = [servingController(ingress, around) ?? [], INGRESS_CONTROLLERS].flat();
   const workloads = controllers.flatMap((each) => workloadsOfController(each, around));
   const selects = ({ metadata, spec: { selector, ports = [] } }: Service, { object, labels }: Workload): boolean =>
-    metadata.namespace === object.metadata.namespace && matchesLabels(selector, labels) && ports.some(({ port }) => port === 80);
-  return workloads.flatMap((workload) => around.ofKind<Service>('Service').filter((service) => selects(service, workload)))[0];
+    metadata.namespace === object.metadata.namespace &&
+    matchesLabels(selector, labels) &&
+    ports.some(({ port }) => port === 80);
+  return workloads.flatMap((workload) =>
+    around.ofKind<Service>('Service').filter((service) => selects(service, workload)),
+  )[0];
 }
 
 function enterRoute(parts: Parts, route: Route): Entered | string {
@@ -112,7 +133,11 @@ function enterRoute(parts: Parts, route: Route): Entered | string {
     (parent) => parts.store.objectAt(`gateways.${GATEWAY_GROUP}/${gatewayKeyOf(route, parent)}`) ?? [],
   );
   const entered = gateways.map((gateway) => enterGateway(parts, gateway as Gateway, [route]));
-  return entered.find((each) => typeof each !== 'string') ?? entered[0] ?? `HTTPRoute ${route.metadata.name} names no Gateway that exists.`;
+  return (
+    entered.find((each) => typeof each !== 'string') ??
+    entered[0] ??
+    `HTTPRoute ${route.metadata.name} names no Gateway that exists.`
+  );
 }
 
 function enterGateway({ store }: Parts, gateway: Gateway, routes: readonly Route[]): Entered | string {
@@ -125,7 +150,9 @@ function enterGateway({ store }: Parts, gateway: Gateway, routes: readonly Route
     if (listener === undefined) return [];
     const scheme = listener.protocol === 'HTTPS' ? 'https' : 'http';
     const ports = entry.spec.ports ?? [];
-    const port = ports.find((each) => [each.port, each.targetPort].includes(listener.port))?.port ?? (scheme === 'http' ? 80 : 443);
+    const port =
+      ports.find((each) => [each.port, each.targetPort].includes(listener.port))?.port ??
+      (scheme === 'http' ? 80 : 443);
     const host = hostFor(route.spec.hostnames?.[0] ?? listener.hostname, entry);
     return pathsOf(route).map((path) => ({ scheme, host, port, path }) as const);
   });
@@ -136,22 +163,31 @@ function listenerOf(gateway: Gateway, route: Route): Listener | undefined {
   const parents = (route.spec.parentRefs ?? []).filter((parent) => gatewayKeyOf(route, parent) === keyOf(gateway));
   const listeners = gateway.spec.listeners.filter(
     ({ name, port, protocol }) =>
-      protocol.startsWith('HTTP') && parents.some((parent) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port),
+      protocol.startsWith('HTTP') &&
+      parents.some((parent) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port),
   );
   const [host] = route.spec.hostnames ?? [];
-  return listeners.find(({ hostname }) => host === undefined || hostname === undefined || coversHost(hostname, host)) ?? listeners[0];
+  return (
+    listeners.find(({ hostname }) => host === undefined || hostname === undefined || coversHost(hostname, host)) ??
+    listeners[0]
+  );
 }
 
 function pathsOf({ spec: { rules = [{}] } }: Route): readonly string[] {
   return rules
     .flatMap(({ matches = [] }): readonly RouteMatch[] => (matches.length === 0 ? [{}] : matches))
-    .filter(({ method = 'GET', headers = [], queryParams = [] }) => method === 'GET' && headers.length + queryParams.length === 0)
+    .filter(
+      ({ method = 'GET', headers = [], queryParams = [] }) =>
+        method === 'GET' && headers.length + queryParams.length === 0,
+    )
     .flatMap(({ path }) => (path?.type === 'RegularExpression' ? [] : [path?.value ?? '/']));
 }
 
 function serviceAt(services: readonly Service[], address: string | undefined): Service | undefined {
   return services.find(({ spec, status }) =>
-    [spec.clusterIP, ...(status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip)].some((each) => each !== undefined && each === address),
+    [spec.clusterIP, ...(status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip)].some(
+      (each) => each !== undefined && each === address,
+    ),
   );
 }
 

@@ -1,4 +1,5 @@
-// Tests steady traffic on a whole cluster: what it shows of rollouts and failures, what it costs, and how it ends and returns.
+// Tests steady traffic on a whole cluster: what it shows of rollouts and failures, what it costs, and how it ends and
+// returns.
 import { beforeAll, expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { LineTraffic } from '../../pictures/diagram-types.ts';
@@ -22,11 +23,20 @@ const deployments = (namespace: string): string => `/apis/apps/v1/namespaces/${n
 const countsOf = ({ total, failed, failure }: LineTraffic): unknown => [total, failed, failure];
 
 /** A Deployment and a Service `web` in a new namespace. Returns the key of the Service. */
-function addWeb(to: TrafficLab, namespace: string, type: 'ClusterIP' | 'NodePort', container: object = {}, replicas = 3): string {
+function addWeb(
+  to: TrafficLab,
+  namespace: string,
+  type: 'ClusterIP' | 'NodePort',
+  container: object = {},
+  replicas = 3,
+): string {
   const labels = { app: 'web' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx:1.27', ...container }] } };
   to.post('/api/v1/namespaces', { metadata: { name: namespace } });
-  to.post(deployments(namespace), { metadata: { name: 'web' }, spec: { replicas, selector: { matchLabels: labels }, template } });
+  to.post(deployments(namespace), {
+    metadata: { name: 'web' },
+    spec: { replicas, selector: { matchLabels: labels }, template },
+  });
   to.post(`/api/v1/namespaces/${namespace}/services`, serviceManifest('web', type));
   to.run(10);
   return `services/${namespace}/web`;
@@ -40,11 +50,9 @@ function rollOut(namespace: string, container: object): LineTraffic | undefined 
   lab.run(25);
   lab.order({ action: 'stop', target });
   lab.run(1);
-  expect(lab.list(`/api/v1/namespaces/${namespace}/pods`).map(({ metadata }) => metadata.annotations?.['again'])).toEqual([
-    'yes',
-    'yes',
-    'yes',
-  ]);
+  expect(
+    lab.list(`/api/v1/namespaces/${namespace}/pods`).map(({ metadata }) => metadata.annotations?.['again']),
+  ).toEqual(['yes', 'yes', 'yes']);
   return lab.lines(namespace)['outside → services/web'];
 }
 
@@ -56,14 +64,19 @@ test('a rollout without readiness probe and preStop loses some requests', () => 
 });
 
 test('a rollout with readiness probe and preStop loses none', () => {
-  const careful = { readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }, lifecycle: { preStop: { sleep: { seconds: 5 } } } };
+  const careful = {
+    readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 },
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+  };
   expect(rollOut('careful', careful)).toMatchObject({ total: 261, failed: 0, failure: '' });
 });
 
 test('a Service without endpoints fails all requests, and the past keeps its counts', () => {
   const target = addWeb(lab, 'empty', 'NodePort', {}, 0);
   expect(lab.order({ action: 'start', target, perSecond: 5 }).lines).toEqual([
-    expect.stringMatching(/^A client outside the cluster sends 5 requests a second to http:\/\/web\/ at 10\.[\d.]+:3\d{4}\.$/),
+    expect.stringMatching(
+      /^A client outside the cluster sends 5 requests a second to http:\/\/web\/ at 10\.[\d.]+:3\d{4}\.$/,
+    ),
   ]);
   lab.run(3.9);
   const thenUs = lab.cluster.nowUs;
@@ -90,14 +103,20 @@ test('a Deployment sends to a Service without an outside address, obeys NetworkP
       [choice, 10, ''],
     ]),
   );
-  lab.post('/apis/networking.k8s.io/v1/namespaces/inner/networkpolicies', { metadata: { name: 'deny' }, spec: { podSelector: {} } });
+  lab.post('/apis/networking.k8s.io/v1/namespaces/inner/networkpolicies', {
+    metadata: { name: 'deny' },
+    spec: { podSelector: {} },
+  });
   lab.run(13);
   expect(lab.lines('inner')[call]?.failure).toBe('timed out');
   const pod = lab.list('/api/v1/namespaces/inner/pods')[0]?.metadata.name;
   let log = '';
-  lab.cluster.apply({ type: 'api', request: { method: 'GET', path: `/api/v1/namespaces/inner/pods/${pod}/log` } }, (output) => {
-    if (output.type === 'api') log = output.response.raw?.text ?? '';
-  });
+  lab.cluster.apply(
+    { type: 'api', request: { method: 'GET', path: `/api/v1/namespaces/inner/pods/${pod}/log` } },
+    (output) => {
+      if (output.type === 'api') log = output.response.raw?.text ?? '';
+    },
+  );
   lab.run(1);
   expect(log).toMatch(/ \d+ requests, none failed\n[^]* 50 requests, failed: 50 timed out\n$/);
   lab.delete('/api/v1/namespaces/inner/services/web');
@@ -109,12 +128,16 @@ test('the sender passes Pod Security, says why a quota rejects it, and leaves th
   const target = addWeb(lab, 'strict', 'ClusterIP', {}, 0);
   const names = (): readonly string[] => lab.list(deployments('strict')).map(({ metadata }) => metadata.name);
   const quotas = '/api/v1/namespaces/strict/resourcequotas';
-  lab.patch('/api/v1/namespaces/strict', { metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } } });
+  lab.patch('/api/v1/namespaces/strict', {
+    metadata: { labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
+  });
   lab.post(quotas, { metadata: { name: 'none' }, spec: { hard: { pods: '0' } } });
   lab.run(1);
   expect([lab.order({ action: 'start', target }), names()]).toEqual([
     {
-      lines: [expect.stringMatching(/^Traffic to web needs a pod in the namespace strict, but: .* exceeded quota: none/)],
+      lines: [
+        expect.stringMatching(/^Traffic to web needs a pod in the namespace strict, but: .* exceeded quota: none/),
+      ],
       isRejected: true,
     },
     ['web'],
@@ -146,7 +169,11 @@ test('traffic leaves the cluster idle, writes no spans and no episodes, and ends
   const [startUs, episode] = [cluster.nowUs, cluster.newestEpisode];
   lab.run(5);
   expect(countsOf(lab.lines('quiet')['services/web → deployments/web'] as LineTraffic)).toEqual([50, 0, '']);
-  expect([cluster.runToIdle(1_000_000), cluster.newestEpisode, cluster.picture().trafficTo]).toEqual([true, episode, [target]]);
+  expect([cluster.runToIdle(1_000_000), cluster.newestEpisode, cluster.picture().trafficTo]).toEqual([
+    true,
+    episode,
+    [target],
+  ]);
   const spans = [false, true].flatMap((isBackground) => cluster.spans(startUs, cluster.nowUs, 10_000, isBackground));
   expect(spans.filter(({ kind }) => kind === 'packet')).toEqual([]);
   lab.delete('/api/v1/namespaces/quiet/services/web');
@@ -156,13 +183,22 @@ test('traffic leaves the cluster idle, writes no spans and no episodes, and ends
 
 test.each([
   [{ target: 'services/default/gone' }, 'The cluster has no services/default/gone.'],
-  [{ target: 'namespaces/default' }, 'Traffic goes to a Service, an Ingress, a Gateway or an HTTPRoute, not to the kind Namespace.'],
+  [
+    { target: 'namespaces/default' },
+    'Traffic goes to a Service, an Ingress, a Gateway or an HTTPRoute, not to the kind Namespace.',
+  ],
   [{ target: 'services/default/kubernetes', port: 80 }, 'Service kubernetes has no TCP port 80.'],
   [{ target: 'services/default/kubernetes', perSecond: 51 }, 'The rate is 1 to 50 requests a second.'],
-  [{ target: 'services/default/kubernetes', path: '/a b' }, 'The path begins with /, and has at most 200 ASCII characters without spaces.'],
+  [
+    { target: 'services/default/kubernetes', path: '/a b' },
+    'The path begins with /, and has at most 200 ASCII characters without spaces.',
+  ],
   [{}, 'Name a Service, an Ingress, a Gateway or an HTTPRoute.'],
 ])('rejects %j', (order, sentence) => {
-  expect(outcomeWithoutChange(lab.cluster.parts, { action: 'start', ...order })).toEqual({ lines: [sentence], isRejected: true });
+  expect(outcomeWithoutChange(lab.cluster.parts, { action: 'start', ...order })).toEqual({
+    lines: [sentence],
+    isRejected: true,
+  });
 });
 
 test('a session file gives the same requests again, and a saved cluster goes on sending', () => {
@@ -199,7 +235,13 @@ test('the film of steady traffic shows a rollout with the same counts as the dia
   own.run(20);
   const { requests = [], pods = [], workloads = [] } = trafficFilm(own.cluster)?.acts[0] ?? {};
   const failed = requests.filter(({ isServed }) => !isServed);
-  expect(own.lines('filmed')['outside → services/web']).toMatchObject({ total: requests.length, failed: failed.length });
-  expect([pods.length, workloads.map(({ name, service, callers }) => [name, service, callers])]).toEqual([6, [['web', 'web', ['']]]]);
+  expect(own.lines('filmed')['outside → services/web']).toMatchObject({
+    total: requests.length,
+    failed: failed.length,
+  });
+  expect([pods.length, workloads.map(({ name, service, callers }) => [name, service, callers])]).toEqual([
+    6,
+    [['web', 'web', ['']]],
+  ]);
   expect(keptWalk(own.cluster, failed[0]?.startUs ?? 0, failed[0]?.endUs ?? 0)?.flow?.path?.failure).toBeDefined();
 });

@@ -13,7 +13,8 @@ const OPTIONS = { addons: true, workers: 2, timing: { startMs: 500, stopMs: 100,
 test('a load scales nginx up, doubles, replays, outlasts a restart, and ends', () => {
   const lab = new PodBoxLab(OPTIONS);
   const { cluster } = lab;
-  const replicasAfter = (seconds: number) => lab.run(`sleep ${seconds}; kubectl get deploy web -o jsonpath={.spec.replicas}`);
+  const replicasAfter = (seconds: number) =>
+    lab.run(`sleep ${seconds}; kubectl get deploy web -o jsonpath={.spec.replicas}`);
   lab.run(`kubectl create deploy web --image=nginx:1.27 --replicas=2; kubectl set resources deploy web --requests=cpu=200m
     kubectl autoscale deploy web --min=2 --max=10 --cpu-percent=50`);
   expect(replicasAfter(60)).toBe('2');
@@ -29,7 +30,10 @@ test('a load scales nginx up, doubles, replays, outlasts a restart, and ends', (
   expect(replay(createCluster, OPTIONS, cluster.inputs, end).traceHash).toBe(cluster.traceHash);
   const resume = cluster.save();
   expect(resume && runningTraffic(bootedCluster({ ...OPTIONS, resume }).parts)).toEqual([
-    { target: WEB, text: 'The ready pods of web share 144 requests a second. Each is assumed to cost 5 ms of CPU time.' },
+    {
+      target: WEB,
+      text: 'The ready pods of web share 144 requests a second. Each is assumed to cost 5 ms of CPU time.',
+    },
   ]);
   for (const wrong of [{ cpuMs: 0 }, { perSecond: 1e9 }, { target: 'nodes/node-1' }, { target: `${WEB}2` }])
     expect(outcomeWithoutChange(cluster.parts, { ...moreLoad(cluster.parts, WEB), ...wrong })?.isRejected).toBe(true);

@@ -1,5 +1,7 @@
-// A load on a workload: requests with an assumed cost, which its ready pods share. It moves an autoscaler, whatever the image is.
-// Simplified: only the CPU time of these requests is simulated. They do not pass the network, never fail, and slow nothing down.
+// A load on a workload: requests with an assumed cost, which its ready pods share. It moves an autoscaler, whatever the
+// image is.
+// Simplified: only the CPU time of these requests is simulated. They do not pass the network, never fail, and slow
+// nothing down.
 import type { HorizontalPodAutoscaler } from '../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { podRequests } from '../../api/core/pod/pod-resources.ts';
 import { isPodActive, isPodReady } from '../../api/core/pod/readiness.ts';
@@ -51,18 +53,24 @@ export function runningLoads(machines: Machines): readonly LoadPeriod[] {
 
 /** Without `atUs`, the present load. */
 export function loadOn(machines: Machines, workload: string, atUs = Number.MAX_VALUE): LoadPeriod | undefined {
-  return loadPeriods(machines).find(({ target, fromUs, untilUs = Infinity }) => target === workload && fromUs <= atUs && atUs < untilUs);
+  return loadPeriods(machines).find(
+    ({ target, fromUs, untilUs = Infinity }) => target === workload && fromUs <= atUs && atUs < untilUs,
+  );
 }
 
 /** The order that doubles the load. The first one is high enough to pass the target of the workload's autoscaler. */
 export function moreLoad(parts: Pick<ClusterParts, 'store' | 'machines'>, target: string): TrafficOrder & Load {
   const running = loadOn(parts.machines, target);
   const cpuMs = running?.cpuMs ?? ASSUMED_CPU_MS;
-  const perSecond = running === undefined ? Math.ceil((FIRST_EXCESS * allowedMilli(parts, target)) / cpuMs) : 2 * running.perSecond;
+  const perSecond =
+    running === undefined ? Math.ceil((FIRST_EXCESS * allowedMilli(parts, target)) / cpuMs) : 2 * running.perSecond;
   return { action: 'start', target, perSecond: Math.min(MAX_RATE, perSecond), cpuMs };
 }
 
-export function autoscalerOf({ store }: Pick<ClusterParts, 'store'>, { kind, metadata }: KubeObject): HorizontalPodAutoscaler | undefined {
+export function autoscalerOf(
+  { store }: Pick<ClusterParts, 'store'>,
+  { kind, metadata }: KubeObject,
+): HorizontalPodAutoscaler | undefined {
   return store
     .listAt<HorizontalPodAutoscaler>('horizontalpodautoscalers')
     .filter((each) => each.metadata.namespace === metadata.namespace)
@@ -73,8 +81,10 @@ export function autoscalerOf({ store }: Pick<ClusterParts, 'store'>, { kind, met
 export function loadOfOrder({ target, perSecond = 0, cpuMs = 0 }: TrafficOrder): Load | string {
   if (typeof target !== 'string' || !/^(?:deployments|statefulsets|daemonsets|replicasets)\//.test(target))
     return 'A load goes to a Deployment, a StatefulSet, a DaemonSet or a ReplicaSet.';
-  if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE) return `A load has 1 to ${MAX_RATE} requests a second.`;
-  if (!Number.isInteger(cpuMs) || cpuMs < 1 || cpuMs > MAX_CPU_MS) return `A request costs 1 to ${MAX_CPU_MS} ms of CPU time.`;
+  if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE)
+    return `A load has 1 to ${MAX_RATE} requests a second.`;
+  if (!Number.isInteger(cpuMs) || cpuMs < 1 || cpuMs > MAX_CPU_MS)
+    return `A request costs 1 to ${MAX_CPU_MS} ms of CPU time.`;
   return { target, perSecond, cpuMs };
 }
 
@@ -122,7 +132,10 @@ function activePods({ store }: Pick<ClusterParts, 'store'>, workload: KubeObject
   const selector = valueAt(workload, ['spec', 'selector']) as Parameters<typeof matchesSelector>[0];
   return store
     .listAt<Pod>('pods')
-    .filter(({ metadata }) => metadata.namespace === workload?.metadata.namespace && matchesSelector(selector, metadata.labels))
+    .filter(
+      ({ metadata }) =>
+        metadata.namespace === workload?.metadata.namespace && matchesSelector(selector, metadata.labels),
+    )
     .filter(isPodActive);
 }
 
@@ -131,7 +144,9 @@ function allowedMilli(parts: Pick<ClusterParts, 'store'>, key: string): number {
   const workload = parts.store.objectAt(key);
   const pods = activePods(parts, workload);
   if (workload === undefined || pods[0] === undefined) return USUAL_TARGET_MILLI;
-  const sources = autoscalerOf(parts, workload)?.spec.metrics?.map((metric) => metric.resource ?? metric.containerResource);
+  const sources = autoscalerOf(parts, workload)?.spec.metrics?.map(
+    (metric) => metric.resource ?? metric.containerResource,
+  );
   const { averageValue, averageUtilization = 100 } = sources?.find((source) => source?.name === 'cpu')?.target ?? {};
   const requested = podRequests(pods[0].spec)['cpu'] ?? 0;
   const eachMilli = averageValue === undefined ? (requested * averageUtilization) / 100 : milliValue(averageValue);

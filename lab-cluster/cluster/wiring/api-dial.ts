@@ -1,4 +1,5 @@
-// Connects the API server with webhooks and aggregated servers: in the simulation through its network, or on the user's computer.
+// Connects the API server with webhooks and aggregated servers: in the simulation through its network, or on the user's
+// computer.
 // Simplified: a simulated server is verified only if it shows its whole certificate. Most show none.
 import { latinOfBase64 } from '../../base/text/base64.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
@@ -33,7 +34,9 @@ export function dialOf(sources: NetworkSources, sim: Sim, computer: ComputerCall
   return function* dial(request, ctx) {
     if (isComputer(request.host)) return yield* computer.call(sim, request, ctx);
     const startUs = sim.clock.nowUs;
-    const timers = { after: (ms: number, act: () => void) => sim.clock.after(Math.round(ms * 1000), ctx.background, act) };
+    const timers = {
+      after: (ms: number, act: () => void) => sim.clock.after(Math.round(ms * 1000), ctx.background, act),
+    };
     const held: Held = {};
     const answer = yield* withDeadline(timers, request.timeoutMs, exchange(sources, sim, request, held, ctx));
     if (answer === undefined) held.connection?.close();
@@ -46,7 +49,13 @@ interface Held {
   connection?: Connection;
 }
 
-function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held: Held, ctx: Context): Task<OutboundAnswer> {
+function* exchange(
+  sources: NetworkSources,
+  sim: Sim,
+  request: DialRequest,
+  held: Held,
+  ctx: Context,
+): Task<OutboundAnswer> {
   const { host, port, body } = request;
   const fail = (problem: string): OutboundAnswer => ({ ok: false, problem });
   if (host.includes(':')) return fail(`dial tcp ${hostWithPort(host, port)}: connect: network is unreachable`);
@@ -68,12 +77,21 @@ function* exchange(sources: NetworkSources, sim: Sim, request: DialRequest, held
   return answer.ok && answer.body.length > MAX_ANSWER_BYTES ? fail(TOO_LARGE) : answer;
 }
 
-function* handshakeProblem({ clock }: Sim, connection: Connection, { serverName, caBundle }: DialRequest): Task<string | undefined> {
+function* handshakeProblem(
+  { clock }: Sim,
+  connection: Connection,
+  { serverName, caBundle }: DialRequest,
+): Task<string | undefined> {
   const shown = yield* askForCertificate(connection, serverName);
   if (shown === undefined) return 'http: server gave HTTP response to HTTPS client';
   const chain = shown.certificate?.chain;
   if (chain === undefined || caBundle === undefined) return undefined;
   const dateMs = clock.calendar.dateUs(clock.nowUs) / 1000;
-  const problem = certificateProblem(chain, { authorities: latinOfBase64(caBundle), dateMs, use: 'server', host: serverName });
+  const problem = certificateProblem(chain, {
+    authorities: latinOfBase64(caBundle),
+    dateMs,
+    use: 'server',
+    host: serverName,
+  });
   return problem && `tls: failed to verify certificate: ${problem}`;
 }

@@ -12,7 +12,9 @@ const WAY_MS = 0.2;
 /** The time until Linux notices that no machine has an address. */
 const ARP_MS = 3_070;
 
-/** Simplified: packets to a pod's own address pass no rules of kube-proxy, so they are not followed through the nodes. */
+/**
+ * Simplified: packets to a pod's own address pass no rules of kube-proxy, so they are not followed through the nodes.
+ */
 export function outboundOf(kernel: Kernel, sim: Sim): Outbound {
   return function* send({ scheme, address, port, method, target, headers, body, canStream }, ctx) {
     const { background } = ctx;

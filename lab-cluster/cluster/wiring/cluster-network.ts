@@ -17,7 +17,10 @@ export interface NetworkSources {
   readonly packets: PacketLog;
 }
 
-/** Tells an observer the paths of the requests that users send, from a shell or from their computer. Listening changes no history. */
+/**
+ * Tells an observer the paths of the requests that users send, from a shell or from their computer. Listening changes
+ * no history.
+ */
 export interface PacketLog {
   listener: ((walk: PacketWalk) => void) | undefined;
   /** For lessons. It also gets the packets that the user orders in the editor. */
@@ -56,7 +59,8 @@ export function clusterNetwork({ kernel, machines }: NetworkSources): ClusterNet
     unchangedUs: (machine) => kernel.unchangedUs(machine),
     listening: (machine, address) => openPortsOf(machine, address, kernel.nowUs),
     answers: (machine, question) => {
-      const server = question.ip === machine.address && question.port === API_SERVER_PORT ? serverOn(machine) : undefined;
+      const server =
+        question.ip === machine.address && question.port === API_SERVER_PORT ? serverOn(machine) : undefined;
       if (server !== undefined) return { kind: isUp(server) ? 'open' : 'closed' };
       const idle = question.protocol === 'udp' ? undefined : idlePortAt(machine, question.ip, question.port);
       if (idle !== undefined) return { kind: idle.isOpen() && !idle.isLocal ? 'open' : 'closed' };

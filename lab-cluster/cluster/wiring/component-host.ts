@@ -1,7 +1,12 @@
-// Runs the components that are in containers as processes of the simulation, so that views show them and users can kill them.
+// Runs the components that are in containers as processes of the simulation, so that views show them and users can kill
+// them.
 import { forgetProblem } from '../../components/client/settings/component-problems.ts';
 import type { ComponentName } from '../../components/node/images/image-definition.ts';
-import type { ComponentContainer, ComponentHost, ComponentProcess } from '../../components/node/runtime/component-types.ts';
+import type {
+  ComponentContainer,
+  ComponentHost,
+  ComponentProcess,
+} from '../../components/node/runtime/component-types.ts';
 import type { CriSandbox } from '../../components/node/runtime/cri.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -10,8 +15,8 @@ import { runPodKubectl } from './pod-kubectl.ts';
 
 export interface ContainerProgram {
   /**
-   * Only one process has the name at a time: `kube-proxy/node-1`, `coredns/coredns-66bc5c9577-4kx2p`. Undefined: the component has no
-   * task in this container.
+   * Only one process has the name at a time: `kube-proxy/node-1`, `coredns/coredns-66bc5c9577-4kx2p`. Undefined: the
+   * component has no task in this container.
    */
   readonly processName: (sandbox: CriSandbox, machine: Machine) => string | undefined;
   /** Several processes may want the same name. Later ones get a number behind it. */
@@ -44,7 +49,8 @@ export function componentHost(
         return noProcess;
       }
       let name = wanted;
-      for (let number = 2; program.isNumbered === true && kernel.isRunning(name); number++) name = `${wanted}.${number}`;
+      for (let number = 2; program.isNumbered === true && kernel.isRunning(name); number++)
+        name = `${wanted}.${number}`;
       if (kernel.isRunning(name)) return undefined;
       const { cause, startMs, ended } = container;
       kernel.start(

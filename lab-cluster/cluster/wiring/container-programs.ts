@@ -66,7 +66,8 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   },
   'metrics-server': {
     processName: ({ config }) => `metrics-server/${config.podName}`,
-    run: (sim, container) => startMetricsServer(sim, container, sources.machines.router === undefined ? [] : sources.machines.nodes),
+    run: (sim, container) =>
+      startMetricsServer(sim, container, sources.machines.router === undefined ? [] : sources.machines.nodes),
   },
   operator: { processName: ({ config }) => `operator/${config.podName}`, isNumbered: true, run: startOperator },
   'gateway-controller': {
@@ -74,7 +75,14 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
     run: (sim, container) => {
       const { ip: address, config } = container.sandbox;
       const pod = { key: `${config.namespace}/${config.podName}`, address };
-      sim.spawn(loadGatewayController()(sim, { ...container, ...podOptions(sim, container), pod, network: () => clusterNetwork(sources) }));
+      sim.spawn(
+        loadGatewayController()(sim, {
+          ...container,
+          ...podOptions(sim, container),
+          pod,
+          network: () => clusterNetwork(sources),
+        }),
+      );
     },
   },
   ...metalLbPrograms(sources),
@@ -116,7 +124,10 @@ function metalLbPrograms(sources: NetworkSources): ContainerPrograms {
         start(sim, podOptions(sim, container), isTagBefore(container.imageTag)),
       );
   return {
-    'metallb-controller': { processName: ({ config }) => `metallb-controller/${config.podName}`, run: runWith(startMetalLbController) },
+    'metallb-controller': {
+      processName: ({ config }) => `metallb-controller/${config.podName}`,
+      run: runWith(startMetalLbController),
+    },
     'metallb-speaker': { processName: (_, machine) => `metallb-speaker/${machine.name}`, run: runWith(startSpeaker) },
   };
 }
@@ -126,11 +137,18 @@ function networkPlugins(sources: NetworkSources): ContainerPrograms {
     processName: (_, machine) => `${name}/${machine.name}`,
     run(sim, container) {
       const { namespace, podName } = container.sandbox.config;
-      run(sim, { ...container, ...podOptions(sim, container), pod: { namespace, name: podName }, ...apiServiceFrom(sources, sim) });
+      run(sim, {
+        ...container,
+        ...podOptions(sim, container),
+        pod: { namespace, name: podName },
+        ...apiServiceFrom(sources, sim),
+      });
     },
   });
   return {
-    flannel: onEachNode('flannel', (sim, host) => sim.spawn(runFlannel(sim, host, (name) => linuxOf(sim.machine).modules.has(name)))),
+    flannel: onEachNode('flannel', (sim, host) =>
+      sim.spawn(runFlannel(sim, host, (name) => linuxOf(sim.machine).modules.has(name))),
+    ),
     'calico-cni': onEachNode('calico-cni', (sim, host) => sim.spawn(installCalico(sim, host))),
     'calico-node': onEachNode('calico-node', startCalicoNode),
     'tigera-operator': onEachNode('tigera-operator', (sim, host) => sim.spawn(runTigeraOperator(sim, host))),
@@ -154,7 +172,9 @@ function apiServiceFrom(sources: NetworkSources, { machine }: Sim): Omit<ApiServ
 }
 
 function kubeProxyFiles(sim: Sim): Readonly<Record<string, string>> {
-  return kubeProxy(installedRelease(sim)).objects.find(({ kind }) => kind === 'ConfigMap')?.['data'] as Readonly<Record<string, string>>;
+  return kubeProxy(installedRelease(sim)).objects.find(({ kind }) => kind === 'ConfigMap')?.['data'] as Readonly<
+    Record<string, string>
+  >;
 }
 
 function nameServersIn({ config }: CriSandbox): readonly string[] {
@@ -163,15 +183,24 @@ function nameServersIn({ config }: CriSandbox): readonly string[] {
 
 /**
  * Asks one server, over the network of CoreDNS's pod.
- * Simplified: it takes the first server that its node can reach. Upstream takes a random one that passes its health checks.
+ * Simplified: it takes the first server that its node can reach. Upstream takes a random one that passes its health
+ * checks.
  */
 function forwardFrom(sources: NetworkSources, sandbox: CriSandbox, sim: Sim): Forward {
   const isReachable = (to: string): boolean => {
-    const query = { title: '', from: { kind: 'node', node: sim.machine.name }, to, port: DNS_PORT, protocol: 'udp' } as const;
+    const query = {
+      title: '',
+      from: { kind: 'node', node: sim.machine.name },
+      to,
+      port: DNS_PORT,
+      protocol: 'udp',
+    } as const;
     return routePacket(clusterNetwork(sources), query, createRng(1, 'dns health')).walk.outcome === 'answered';
   };
   return function* forward({ name, type }, servers, ctx) {
-    const addresses = servers.flatMap((server) => (server === '/etc/resolv.conf' ? nameServersIn(sandbox) : server.replace('dns://', '')));
+    const addresses = servers.flatMap((server) =>
+      server === '/etc/resolv.conf' ? nameServersIn(sandbox) : server.replace('dns://', ''),
+    );
     const hasChoice = addresses.length > 1;
     const address = (hasChoice ? addresses.find(isReachable) : undefined) ?? addresses[0];
     const { code, records } = yield* podNetwork(sources, sandbox, sim, () => ctx).lookUp(name, type, address ?? '');
@@ -179,7 +208,10 @@ function forwardFrom(sources: NetworkSources, sandbox: CriSandbox, sim: Sim): Fo
   };
 }
 
-/** For the node of the control plane. Its static pods use the network of the node. Other pods with these images run nothing. */
+/**
+ * For the node of the control plane. Its static pods use the network of the node. Other pods with these images run
+ * nothing.
+ */
 export function staticPodPrograms(programs: ControlPlanePrograms): ContainerPrograms {
   return Object.fromEntries(
     Object.entries(programs).map(([component, { process, begin, run }]) => [
@@ -189,16 +221,27 @@ export function staticPodPrograms(programs: ControlPlanePrograms): ContainerProg
   );
 }
 
-function startOperator(sim: Sim, { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer): void {
+function startOperator(
+  sim: Sim,
+  { operator, sandbox, argv, print, readFile, variable, ended }: ComponentContainer,
+): void {
   const { podName: name, namespace } = sandbox.config;
-  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string => loadKustomize().kustomizeFiles(files, folder);
+  const kustomize = (files: Readonly<Record<string, string>>, folder: string): string =>
+    loadKustomize().kustomizeFiles(files, folder);
   const pod = { name, namespace, argv, rng: sim.rng, variable, kustomize };
   const user = accountOf(readFile(TOKEN_FILE) ?? '');
-  if (operator !== undefined) runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });
+  if (operator !== undefined)
+    runOperator(sim, operator, { transport: createNetTransport(sim), user, pod, print, exit: ended });
 }
 
-/** Simplified: these programs reach the API server also without the rules of kube-proxy. Only the network plugins and MetalLB check for them. */
-function podOptions(sim: Sim, { sandbox, argv, print, readFile, variable, checkReviews }: ComponentContainer): MetalLbOptions {
+/**
+ * Simplified: these programs reach the API server also without the rules of kube-proxy. Only the network plugins and
+ * MetalLB check for them.
+ */
+function podOptions(
+  sim: Sim,
+  { sandbox, argv, print, readFile, variable, checkReviews }: ComponentContainer,
+): MetalLbOptions {
   const token = readFile(TOKEN_FILE) ?? '';
   return {
     transport: createNetTransport(sim),

@@ -1,4 +1,5 @@
-// Decides whether a control-plane node can be added or removed now, and explains why not. installer.ts makes the change.
+// Decides whether a control-plane node can be added or removed now, and explains why not. installer.ts makes the
+// change.
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { NetworkSources } from './cluster-network.ts';
@@ -16,7 +17,10 @@ export interface ControlPlaneChange {
 const MAX_NODES = 7;
 const NODE_NAMES = Array.from({ length: MAX_NODES }, (_, index) => controlPlaneName(index + 1));
 
-/** Begins the change and returns the name of the node. Without `remove`, it adds one. Throws an error with the reason for a refusal. */
+/**
+ * Begins the change and returns the name of the node. Without `remove`, it adds one. Throws an error with the reason
+ * for a refusal.
+ */
 export function changeControlPlane(
   sources: NetworkSources,
   remove: string | undefined,
@@ -35,7 +39,8 @@ export function refusalOf(sources: NetworkSources, { change, node }: ControlPlan
     return `a cluster of ${sources.machines.local.tool} keeps the control-plane nodes that it was created with`;
   if (sources.machines.loadBalancer === undefined)
     return 'this cluster has no load balancer in front of its API server. Start one with the preset stacked or external';
-  if (sources.kernel.isRunning(INSTALLER)) return 'another control-plane node is being added or removed. Try again in a few seconds';
+  if (sources.kernel.isRunning(INSTALLER))
+    return 'another control-plane node is being added or removed. Try again in a few seconds';
   return change === 'add' ? refusalToAdd(sources, node) : refusalToRemove(sources, node);
 }
 
@@ -65,7 +70,8 @@ function refusalToRemove(sources: NetworkSources, node: string): string | undefi
   const remaining = machines.etcd.filter((each) => each !== machine);
   const wouldLose = quorumProblem(sources, remaining);
   if (wouldLose !== undefined) return `without ${node}, etcd would lose its quorum: ${wouldLose}`;
-  const serves = (other: Machine): boolean => kernel.isRunning(instanceName(machines, API_SERVER, other)) && kernel.isPlugged(other);
+  const serves = (other: Machine): boolean =>
+    kernel.isRunning(instanceName(machines, API_SERVER, other)) && kernel.isPlugged(other);
   return machines.controlPlanes.some((other) => other !== machine && serves(other))
     ? undefined
     : `${node} has the last API server that answers`;

@@ -78,7 +78,11 @@ export type ControlPlanePrograms = Readonly<
   Partial<Record<'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler', ControlPlaneProgram>>
 >;
 
-export function controlPlanePrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+export function controlPlanePrograms(
+  sources: NetworkSources,
+  machine: Machine,
+  options: ControlPlaneOptions,
+): ControlPlanePrograms {
   const { machines } = sources;
   const all = {
     ...(machines.etcd.includes(machine) && { etcd: etcdProgram(machines, machine, options) }),
@@ -102,7 +106,10 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
           problem,
         });
       }
-      sim.memory.set(VERSION_SLOT, /\d+\.\d+\.\d+/.exec(container?.imageTag ?? '')?.[0] ?? etcdVersionOf(releaseOf(sim)));
+      sim.memory.set(
+        VERSION_SLOT,
+        /\d+\.\d+\.\d+/.exec(container?.imageTag ?? '')?.[0] ?? etcdVersionOf(releaseOf(sim)),
+      );
       if (start !== undefined) announceEtcd(machine, start.serving);
       // Simplified: a member has one port for its clients.
       const ports = start?.serving.urls.map(({ port }) => port) ?? [ETCD_PORT];
@@ -126,12 +133,14 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
 }
 
 /**
- * Returns the new machine for a member, if the members have machines of their own and the name is one of `etcd-0` to `etcd-9`.
+ * Returns the new machine for a member, if the members have machines of their own and the name is one of `etcd-0` to
+ * `etcd-9`.
  * Simplified: an administrator installs that machine.
  */
 export function addMemberMachine(machines: Machines, name: string): Machine | undefined {
   const { etcd, controlPlanes } = machines;
-  if (!/^etcd-\d$/.test(name) || etcd.some((machine) => machine.name === name || controlPlanes.includes(machine))) return undefined;
+  if (!/^etcd-\d$/.test(name) || etcd.some((machine) => machine.name === name || controlPlanes.includes(machine)))
+    return undefined;
   const machine = machines.addEtcd(name);
   machine.disk.set(JOINS_ETCD, true);
   return machine;
@@ -142,13 +151,21 @@ export function memberAddress(machine: Machine): string {
 }
 
 /** As with kubeadm, the controller manager and the scheduler use the API server of their own machine. */
-function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: ControlPlaneOptions): ControlPlanePrograms {
+function kubernetesPrograms(
+  sources: NetworkSources,
+  machine: Machine,
+  options: ControlPlaneOptions,
+): ControlPlanePrograms {
   const { kernel, machines } = sources;
   const { addons, servers, audit, signing, compactionIntervalUs, contest, hasCloud, chosenParts } = options;
   const process = instanceName(machines, API_SERVER, machine);
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const address = process === API_SERVER ? API_ADDRESS : backendAddress(process);
-  const serve = (sim: Sim, flags: Partial<ApiServerOptions>, etcd: Omit<ApiServerOptions['etcd'], 'isReplicated'>): Server => {
+  const serve = (
+    sim: Sim,
+    flags: Partial<ApiServerOptions>,
+    etcd: Omit<ApiServerOptions['etcd'], 'isReplicated'>,
+  ): Server => {
     const server = startApiServer(sim, {
       ...flags,
       address,
@@ -160,7 +177,9 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
       outbound: outboundOf(kernel, sim),
       dial: dialOf(sources, sim, options.computerCalls),
       clientAuthority: () =>
-        chosenParts?.clientAuthority ?? signing.rootCertificate ?? createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
+        chosenParts?.clientAuthority ??
+        signing.rootCertificate ??
+        createAuthority(signing.keySecret ?? signing.signerSeed).certificate,
       keySecret: signing.keySecret,
       providerObjects: hasCloud ? storageObjects : [],
       addons: machine === machines.controlPlane ? addons : [],
@@ -174,7 +193,8 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
       process,
       begin: () => void servers.delete(process),
       run(sim, container) {
-        if (container === undefined) serve(sim, { settings: chosenParts?.settings }, { addresses: etcdServersOf(machines, machine) });
+        if (container === undefined)
+          serve(sim, { settings: chosenParts?.settings }, { addresses: etcdServersOf(machines, machine) });
         else runStaticApiServer(sim, machines, container, (flags, etcd) => serve(sim, flags, etcd));
       },
     },
@@ -185,7 +205,9 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
         const start = container && readStart(sim, machines, container, STATIC_PROGRAMS.scheduler);
         if (container !== undefined && start === undefined) return;
         const transport =
-          container && start ? apiConnection(sim, address, start.client, container.print) : createNetTransport(sim, address);
+          container && start
+            ? apiConnection(sim, address, start.client, container.print)
+            : createNetTransport(sim, address);
         const text = start?.configuration;
         startScheduler(sim, {
           transport,
@@ -197,7 +219,12 @@ function kubernetesPrograms(sources: NetworkSources, machine: Machine, options: 
   };
 }
 
-function managerProgram(machines: Machines, machine: Machine, address: string, options: ControlPlaneOptions): ControlPlaneProgram {
+function managerProgram(
+  machines: Machines,
+  machine: Machine,
+  address: string,
+  options: ControlPlaneOptions,
+): ControlPlaneProgram {
   const { signing, contest, chosenParts } = options;
   return {
     process: instanceName(machines, 'kube-controller-manager', machine),
@@ -234,13 +261,17 @@ function etcdServersOf({ etcd, controlPlanes }: Machines, machine: Machine): rea
 
 /** The program of `Machines.loadBalancer`. It takes the address at which clients expect the API server. */
 export function runLoadBalancer(sim: Sim, machines: Machines): void {
-  const servers = (): readonly string[] => machines.controlPlanes.map((machine) => instanceName(machines, API_SERVER, machine));
+  const servers = (): readonly string[] =>
+    machines.controlPlanes.map((machine) => instanceName(machines, API_SERVER, machine));
   startLoadBalancer(sim, { address: API_ADDRESS, servers });
   serveApiPort(sim, createNetTransport(sim));
 }
 
 /** The API server that answers for the cluster. `starting`: the port is open or will be, but no server answers yet. */
-export function answeringServer({ kernel, machines }: NetworkSources, servers: ApiServers): Server | 'starting' | undefined {
+export function answeringServer(
+  { kernel, machines }: NetworkSources,
+  servers: ApiServers,
+): Server | 'starting' | undefined {
   if (!kernel.isRunning(portOwner(machines))) return undefined;
   const running = [...servers].filter(([process]) => kernel.isRunning(process)).map(([, server]) => server);
   // A stale cache could allow what a newer one forbids.

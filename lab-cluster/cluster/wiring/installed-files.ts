@@ -1,4 +1,5 @@
-// The registry of the files that nodes have from their installation. `components/node/installed-files.ts` says how they are kept.
+// The registry of the files that nodes have from their installation. `components/node/installed-files.ts` says how they
+// are kept.
 import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { helmFiles, kubectlShellFiles } from '../../components/node/commands/kubectl.ts';
@@ -44,7 +45,9 @@ const OF_PACKAGES: readonly Provider[] = [
   shared(({ machine }) => runtimeFiles(runtimeOf(machine))),
   networkFiles,
   () => cniPrograms,
-  shared(({ machine, machines }) => packageFiles(runtimeOf(machine).process, machineRelease(machine), { isHeld: !machines.isBare })),
+  shared(({ machine, machines }) =>
+    packageFiles(runtimeOf(machine).process, machineRelease(machine), { isHeld: !machines.isBare }),
+  ),
   () => kubeletUnit,
   shared(() => enabledUnit('kubelet')),
   () => kubeadmDropIn,
@@ -71,13 +74,16 @@ function shared(provide: Provider): Provider {
   const known = new Map<string, InstalledFiles>();
   return (installation) => {
     const { machine, machines } = installation;
-    return slot(known, `${runtimeOf(machine).name} ${machineRelease(machine).version} ${machines.isBare}`, () => provide(installation));
+    return slot(known, `${runtimeOf(machine).name} ${machineRelease(machine).version} ${machines.isBare}`, () =>
+      provide(installation),
+    );
   };
 }
 
 /** Simplified: /etc/hosts names the nodes that the cluster has when a program first reads it. */
 function networkFiles({ machine, machines }: Installation): InstalledFiles {
-  const others = (): string => machines.nodes.map((other) => (other === machine ? '' : `${other.address}\t${other.name}\n`)).join('');
+  const others = (): string =>
+    machines.nodes.map((other) => (other === machine ? '' : `${other.address}\t${other.name}\n`)).join('');
   return {
     '/etc/hosts': { content: () => hostsOfMachine(machine) + others() },
     '/etc/resolv.conf': { content: `nameserver ${MACHINE_DNS}\n` },

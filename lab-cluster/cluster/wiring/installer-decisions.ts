@@ -10,8 +10,10 @@ const STAGES = {
   remove: (node: string) => ({ did: `removed the machine ${node} and its entry in the load balancer` }),
 };
 
-export const installerActed = decisionType<{ stage: keyof typeof STAGES; node: string }>('installer.stage', 'acted', ({ stage, node }) =>
-  STAGES[stage](node),
+export const installerActed = decisionType<{ stage: keyof typeof STAGES; node: string }>(
+  'installer.stage',
+  'acted',
+  ({ stage, node }) => STAGES[stage](node),
 );
 
 export const installerGaveUp = decisionType<string>('installer.give-up', 'failed', (error) => ({

@@ -17,7 +17,9 @@ function finish(lab: ReplicatedCluster): void {
 }
 
 function controlPlaneNodes(lab: ReplicatedCluster): readonly string[] {
-  const hasRole = lab.list('/api/v1/nodes').filter(({ metadata }) => 'node-role.kubernetes.io/control-plane' in (metadata.labels ?? {}));
+  const hasRole = lab
+    .list('/api/v1/nodes')
+    .filter(({ metadata }) => 'node-role.kubernetes.io/control-plane' in (metadata.labels ?? {}));
   return hasRole.map(({ metadata }) => metadata.name);
 }
 
@@ -34,8 +36,14 @@ test('a new node joins etcd as a learner, is promoted, and can replace the first
   expect(begin(lab)).toBe('control-plane-4');
   expect(() => begin(lab)).toThrow('another control-plane node is being added or removed');
   finish(lab);
-  const steps = lab.cluster.spans(sinceUs, lab.cluster.nowUs, 10_000, false).filter(({ component }) => component === 'kubeadm');
-  expect(steps.filter(({ kind }) => kind === 'sync').map(({ verb }) => verb)).toEqual(['memberAdd', 'add', 'memberPromote']);
+  const steps = lab.cluster
+    .spans(sinceUs, lab.cluster.nowUs, 10_000, false)
+    .filter(({ component }) => component === 'kubeadm');
+  expect(steps.filter(({ kind }) => kind === 'sync').map(({ verb }) => verb)).toEqual([
+    'memberAdd',
+    'add',
+    'memberPromote',
+  ]);
   expect(lab.apiAddresses()).toEqual(['10.0.0.10', '10.0.0.11', '10.0.0.12', '10.0.0.13']);
   begin(lab, 'control-plane');
   finish(lab);
@@ -93,5 +101,7 @@ test('with an external etcd only the API servers change, and other presets refus
   finish(lab);
   expect(lab.apiAddresses()).toEqual(['10.0.0.10', '10.0.0.12', '10.0.0.13']);
   expect(lab.cluster.parts.machines.etcd).toHaveLength(5);
-  expect(() => begin(new ReplicatedCluster({ preset: 'kubeadm' }))).toThrow('Start one with the preset stacked or external');
+  expect(() => begin(new ReplicatedCluster({ preset: 'kubeadm' }))).toThrow(
+    'Start one with the preset stacked or external',
+  );
 });

@@ -1,5 +1,7 @@
-// Adds and removes a control-plane node, as a process on the user's computer. Each step can be repeated, so a saved cluster continues it.
-// Models `kubeadm join --control-plane`, and `kubeadm reset` with `kubectl delete node`. Simplified: the node is not drained first.
+// Adds and removes a control-plane node, as a process on the user's computer. Each step can be repeated, so a saved
+// cluster continues it.
+// Models `kubeadm join --control-plane`, and `kubeadm reset` with `kubectl delete node`. Simplified: the node is not
+// drained first.
 import type { Decision } from '../../base/sim/decision.ts';
 import { installerActed, installerGaveUp } from './installer-decisions.ts';
 import { nodes } from '../../api/core/node/kind.ts';
@@ -134,7 +136,8 @@ class Installer {
 
   *#changeMember(change: MemberChange): Task<boolean> {
     if (!this.#isStacked) return true;
-    const others = (): readonly string[] => this.#tools.machines.etcd.filter(({ name }) => name !== this.#node).map(memberAddress);
+    const others = (): readonly string[] =>
+      this.#tools.machines.etcd.filter(({ name }) => name !== this.#node).map(memberAddress);
     const outcome = yield* changeMember(this.#sim, this.#ctx, change, {
       member: memberName({ name: this.#node }),
       others,

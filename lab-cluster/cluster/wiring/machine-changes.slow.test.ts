@@ -33,7 +33,11 @@ function reasonsOf(client: ClusterClient, name: string): readonly string[] {
 
 function logOf(cluster: Cluster, pod: string): string {
   let text = '';
-  const request: ApiRequest = { method: 'GET', path: `${PODS}/${pod}/log`, user: { name: 'admin', groups: ['system:masters'] } };
+  const request: ApiRequest = {
+    method: 'GET',
+    path: `${PODS}/${pod}/log`,
+    user: { name: 'admin', groups: ['system:masters'] },
+  };
   cluster.apply({ type: 'api', request }, (output) => {
     if (output.type === 'api') text = output.response.raw?.text ?? '';
   });
@@ -49,13 +53,20 @@ const onNode1 = (name: string, spec: object = {}): object => ({
 test('the pods of a machine restart after a short power failure, with their files on the disk', () => {
   const client = new ClusterClient(bootedCluster());
   const { cluster } = client;
-  const command = ['sh', '-c', 'echo started >> /disk/log; echo started >> /memory/log; cat /disk/log /memory/log; sleep 9999'];
+  const command = [
+    'sh',
+    '-c',
+    'echo started >> /disk/log; echo started >> /memory/log; cat /disk/log /memory/log; sleep 9999',
+  ];
   const volumes = [
     { name: 'disk', emptyDir: {} },
     { name: 'memory', emptyDir: { medium: 'Memory' } },
   ];
   const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
-  client.post(PODS, onNode1('writer', { volumes, containers: [{ name: 'c', image: 'busybox', command, volumeMounts }] }));
+  client.post(
+    PODS,
+    onNode1('writer', { volumes, containers: [{ name: 'c', image: 'busybox', command, volumeMounts }] }),
+  );
   client.post(PODS, onNode1('with-init', { initContainers: [{ name: 'i', image: 'busybox', command: ['true'] }] }));
   client.post(PODS, onNode1('once', { restartPolicy: 'Never' }));
   client.run(20);
@@ -101,7 +112,9 @@ test('a node without power is not ready after 50 s, its pods move 300 s later, a
   client.run(330);
   const pods = client.list<Pod>(PODS);
   expect(
-    pods.filter(({ status }) => status.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True')),
+    pods.filter(({ status }) =>
+      status.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True'),
+    ),
   ).toHaveLength(3);
   expect(pods.find(({ metadata }) => metadata.name === lost)?.metadata.deletionTimestamp).toBeDefined();
   change(cluster, 'node-1', 'switchOn');

@@ -16,7 +16,8 @@ import { JOINS_ETCD, type Machines, memberName } from './machines.ts';
 
 export function surroundingsFor(sources: NetworkSources, machine: Machine, cpus: number): Surroundings {
   const { machines } = sources;
-  const others = (): readonly Machine[] => machines.controlPlanes.filter((other) => other !== machine && isControlPlane(machines, other));
+  const others = (): readonly Machine[] =>
+    machines.controlPlanes.filter((other) => other !== machine && isControlPlane(machines, other));
   return {
     cpus,
     member: memberName(machine),
@@ -30,7 +31,9 @@ export function surroundingsFor(sources: NetworkSources, machine: Machine, cpus:
       const [other] = others();
       if (which === 'further') {
         const isPossible = machines.isBare || machines.loadBalancer !== undefined;
-        return isPossible ? undefined : 'kubelab simulates a further control-plane node only with the presets bare, stacked and external';
+        return isPossible
+          ? undefined
+          : 'kubelab simulates a further control-plane node only with the presets bare, stacked and external';
       }
       if (other === undefined || machines.controlPlanes.includes(machine)) return undefined;
       return `kubelab does not simulate a second cluster, and ${other.name} runs a control plane already. Use kubeadm join here, or start a cluster with the preset bare`;
@@ -38,11 +41,16 @@ export function surroundingsFor(sources: NetworkSources, machine: Machine, cpus:
   };
 }
 
-/** Whether the machine's files are those of a control plane. An administrator may have moved the manifests away for a while. */
+/**
+ * Whether the machine's files are those of a control plane. An administrator may have moved the manifests away for a
+ * while.
+ */
 function isControlPlane({ nodes }: Machines, machine: Machine): boolean {
   if (!nodes.includes(machine)) return true;
   const files = hostReader(machine);
-  const hasManifest = files.list(STATIC_POD_PATH).some((name) => name === 'kube-apiserver.yaml' || name === 'etcd.yaml');
+  const hasManifest = files
+    .list(STATIC_POD_PATH)
+    .some((name) => name === 'kube-apiserver.yaml' || name === 'etcd.yaml');
   return hasManifest || files.list('/etc/kubernetes').includes('controller-manager.conf');
 }
 
@@ -56,7 +64,8 @@ export function hasJoined(machine: Machine): boolean {
 }
 
 /**
- * Gives the machine an etcd without keys, as a new cluster. So observers and saves have a store also while no control plane exists.
+ * Gives the machine an etcd without keys, as a new cluster. So observers and saves have a store also while no control
+ * plane exists.
  * Simplified: the revision never goes back.
  */
 export function emptyEtcd({ etcd }: Machines, machine: Machine, nowUs: Micros): void {

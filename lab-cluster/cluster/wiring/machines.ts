@@ -73,21 +73,26 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     return machine;
   };
   const setControlPlanes = (chosen: readonly Machine[]): void => {
-    for (const list of etcdMembers === undefined ? [controlPlanes, etcd] : [controlPlanes]) list.splice(0, list.length, ...chosen);
+    for (const list of etcdMembers === undefined ? [controlPlanes, etcd] : [controlPlanes])
+      list.splice(0, list.length, ...chosen);
   };
   const remove = (machine: Machine): void => {
-    for (const list of [controlPlanes, etcd, workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
+    for (const list of [controlPlanes, etcd, workers, nodes])
+      if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
     kernel.remove(machine);
   };
   for (let number = 1; number <= (controlPlaneNodes ?? 1); number++)
-    addControlPlane(local ? localNodeName(local, CONTROL_PLANE, number) : (names?.controlPlane ?? controlPlaneName(number)));
+    addControlPlane(
+      local ? localNodeName(local, CONTROL_PLANE, number) : (names?.controlPlane ?? controlPlaneName(number)),
+    );
   const cloud = kernel.machine('cloud', '192.0.2.10');
   const internet = kernel.machine('internet', MACHINE_DNS);
   for (let number = 1; number <= count; number++) addWorker(workerName(preset, number));
   for (let index = 0; index < (etcdMembers ?? 0); index++) addEtcd(`etcd-${index}`);
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
-  const loadBalancer = controlPlaneNodes === undefined ? undefined : kernel.machine('load-balancer', LOAD_BALANCER_ADDRESS);
+  const loadBalancer =
+    controlPlaneNodes === undefined ? undefined : kernel.machine('load-balancer', LOAD_BALANCER_ADDRESS);
   return {
     get controlPlane() {
       return controlPlanes[0] as Machine;
@@ -126,7 +131,10 @@ function numberIn(name: string): number {
   return Number(/\d+$/.exec(name)?.[0] ?? 1);
 }
 
-/** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
+/**
+ * The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2`
+ * or `etcd-1`.
+ */
 export function memberName({ name, address = '' }: { readonly name: string; readonly address?: string }): string {
   // A control-plane node of minikube or kind can have any name.
   if (/^10\.0\.0\.1\d$/.test(address)) return `etcd-${address.slice(-1)}`;
@@ -135,7 +143,10 @@ export function memberName({ name, address = '' }: { readonly name: string; read
   return name.startsWith(CONTROL_PLANE) ? `etcd-${numberIn(name) - 1}` : name;
 }
 
-/** The process of a component on a machine of the control plane. It has the machine's name behind a load balancer, or if it has joined another one. */
+/**
+ * The process of a component on a machine of the control plane. It has the machine's name behind a load balancer, or if
+ * it has joined another one.
+ */
 export function instanceName({ loadBalancer }: Machines, component: string, machine: Machine): string {
   return loadBalancer === undefined && !machine.disk.has(JOINS_ETCD) ? component : `${component}/${machine.name}`;
 }

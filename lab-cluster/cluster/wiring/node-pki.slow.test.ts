@@ -1,4 +1,5 @@
-// Tests the certificates and kubeconfigs of a kubeadm cluster with the programs that use them: kubectl, curl, openssl and kubeadm.
+// Tests the certificates and kubeconfigs of a kubeadm cluster with the programs that use them: kubectl, curl, openssl
+// and kubeadm.
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
@@ -47,13 +48,19 @@ test("Node's OpenSSL reads the API server's certificate, with kubeadm's names an
     'Jan  1 00:00:00 2027 GMT',
     'Dec 30 00:00:00 2035 GMT',
   ]);
-  expect(own.subjectAltName).toContain('DNS:kubernetes.default.svc.cluster.local, IP Address:10.96.0.1, IP Address:10.0.0.10');
+  expect(own.subjectAltName).toContain(
+    'DNS:kubernetes.default.svc.cluster.local, IP Address:10.96.0.1, IP Address:10.0.0.10',
+  );
   expect([own.checkIssued(authority), own.verify(authority.publicKey)]).toEqual([true, true]);
 });
 
 test('a worker has no kubeconfig but that of its kubelet', () => {
-  expect(runner.run('ssh node-1 kubectl get nodes').output).toMatch(/^The connection to the server localhost:8080 was refused/);
-  expect(runner.run(`ssh node-1 KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl ${WHO}`).output).toBe('system:node:node-1');
+  expect(runner.run('ssh node-1 kubectl get nodes').output).toMatch(
+    /^The connection to the server localhost:8080 was refused/,
+  );
+  expect(runner.run(`ssh node-1 KUBECONFIG=/etc/kubernetes/kubelet.conf kubectl ${WHO}`).output).toBe(
+    'system:node:node-1',
+  );
 });
 
 test.each([
@@ -86,7 +93,8 @@ test('curl rejects the API server with another authority, and a key of another c
 });
 
 test('a certificate from an approved request logs in, and one from an authority of the same name does not', () => {
-  const { output } = runner.run(`openssl genrsa -out ann.key 1024; openssl req -new -key ann.key -subj /CN=ann/O=dev -out ann.csr
+  const { output } =
+    runner.run(`openssl genrsa -out ann.key 1024; openssl req -new -key ann.key -subj /CN=ann/O=dev -out ann.csr
     echo "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: ann}, spec:
       {signerName: kubernetes.io/kube-apiserver-client, usages: [client auth], request: $(base64 -w0 ann.csr)}}" | kubectl create -f - > log
     kubectl certificate approve ann > log; sleep 5; kubectl get csr ann -o jsonpath={.status.certificate} | base64 -d > ann.crt
@@ -99,9 +107,9 @@ test('a certificate from an approved request logs in, and one from an authority 
 
 test('the certificate of kubeadm kubeconfig user ends with its period', () => {
   const ask = `kubectl --kubeconfig /tmp/bob ${WHO}`;
-  expect(onNode(`kubeadm kubeconfig user --client-name bob --validity-period 5s > /tmp/bob; ${ask}; sleep 6; ${ask}`)).toBe(
-    `bob${UNAUTHORIZED}`,
-  );
+  expect(
+    onNode(`kubeadm kubeconfig user --client-name bob --validity-period 5s > /tmp/bob; ${ask}; sleep 6; ${ask}`),
+  ).toBe(`bob${UNAUTHORIZED}`);
 });
 
 test('the usual pipeline gives the hash of the authority', () => {
@@ -114,7 +122,8 @@ test('the usual pipeline gives the hash of the authority', () => {
 describe('kubeadm certs', () => {
   let own: ScriptRunner;
   let renewed: SavedState;
-  const row = (name: string, on: ScriptRunner): string => onNode(`kubeadm certs check-expiration | grep "^${name} " | tr -s " "`, on);
+  const row = (name: string, on: ScriptRunner): string =>
+    onNode(`kubeadm certs check-expiration | grep "^${name} " | tr -s " "`, on);
 
   beforeAll(() => {
     const cluster = bootedCluster(OPTIONS);
@@ -136,7 +145,9 @@ describe('kubeadm certs', () => {
     const later = new ScriptRunner(bootedCluster({ ...OPTIONS, resume: renewed, calendarMs: Date.UTC(2028, 0, 2) }));
     expect(row('scheduler.conf', later)).toBe('scheduler.conf Jan 01, 2029 00:00 UTC 364d ca no \n');
     expect(row('ca', later)).toBe('ca Dec 30, 2035 00:00 UTC 7y no \n');
-    expect(onNode(`kubectl ${WHO}; kubectl --kubeconfig /opt/old ${WHO}`, later)).toBe(`kubernetes-admin${UNAUTHORIZED}`);
+    expect(onNode(`kubectl ${WHO}; kubectl --kubeconfig /opt/old ${WHO}`, later)).toBe(
+      `kubernetes-admin${UNAUTHORIZED}`,
+    );
   });
 
   test('after the keys are replaced, renewed files work and a copy does not', () => {

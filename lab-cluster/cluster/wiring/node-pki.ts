@@ -1,11 +1,17 @@
-// Gives a cluster its authorities, and its nodes their certificates and kubeconfigs. It computes no key: that waits for a reader.
+// Gives a cluster its authorities, and its nodes their certificates and kubeconfigs. It computes no key: that waits for
+// a reader.
 import { KEY_SLOT } from '../../api/core/service-account/token.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import { setServerFinder, shareServerFinder } from '../../components/client/credentials/handshake.ts';
 import { API_PORT, PRESET_NETWORK } from '../../components/kubeadm/installed/cluster-configuration.ts';
 import { ClusterPki, clusterPkiOf, setClusterPki } from '../../components/kubeadm/pki/cluster-pki.ts';
-import { controlPlanePki, installedPair, kubeletPki, type PkiFiles } from '../../components/kubeadm/pki/installed-pki.ts';
+import {
+  controlPlanePki,
+  installedPair,
+  kubeletPki,
+  type PkiFiles,
+} from '../../components/kubeadm/pki/installed-pki.ts';
 import { certificateProfiles, type NodeNames } from '../../components/kubeadm/pki/profiles.ts';
 import { datesAt, PKI_DATES } from '../saved/saved-certificates.ts';
 import type { NetworkSources } from './cluster-network.ts';
@@ -14,8 +20,14 @@ import type { Machines } from './machines.ts';
 import { serverFinder } from './server-finder.ts';
 
 /** Call this after a saved state was loaded, and before any node starts. */
-export function setUpPki({ kernel, machines }: NetworkSources, { signerSeed, keySecret, rootCertificate }: Signing): void {
-  const { createdMs, renewedMs } = datesAt(machines.controlPlane.disk.get(PKI_DATES), kernel.calendar.dateUs(kernel.nowUs) / 1000);
+export function setUpPki(
+  { kernel, machines }: NetworkSources,
+  { signerSeed, keySecret, rootCertificate }: Signing,
+): void {
+  const { createdMs, renewedMs } = datesAt(
+    machines.controlPlane.disk.get(PKI_DATES),
+    kernel.calendar.dateUs(kernel.nowUs) / 1000,
+  );
   for (const { disk } of machines.controlPlanes) disk.set(PKI_DATES, `${createdMs} ${renewedMs}`);
   const tokenKey = (): string =>
     keySecret === undefined
@@ -48,5 +60,10 @@ export function pkiFiles(machines: Machines, machine: Machine): PkiFiles {
 function namesOf({ loadBalancer, controlPlane, workers }: Machines, machine: Machine): NodeNames {
   const front = loadBalancer ?? (workers.includes(machine) ? controlPlane : undefined);
   const { serviceSubnet } = PRESET_NETWORK;
-  return { nodeName: machine.name, advertiseAddress: machine.address, endpoint: front && `${front.address}:${API_PORT}`, serviceSubnet };
+  return {
+    nodeName: machine.name,
+    advertiseAddress: machine.address,
+    endpoint: front && `${front.address}:${API_PORT}`,
+    serviceSubnet,
+  };
 }

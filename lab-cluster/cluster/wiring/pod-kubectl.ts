@@ -1,4 +1,5 @@
-// Connects the kubectl of a container or a node with the API server. Its requests have only the credentials that it sends itself.
+// Connects the kubectl of a container or a node with the API server. Its requests have only the credentials that it
+// sends itself.
 import { installedRelease, releaseOfProcess } from '../../api/shared/releases/process-release.ts';
 import { releaseNamed } from '../../api/shared/releases/release.ts';
 import { loadHelm } from '../../clients/helm/load-helm.ts';
@@ -27,7 +28,12 @@ export function runPodKubectl(process: Process, sim: Sim, cause: () => Context):
 }
 
 /** A copy of the computer's kubeconfig also works on a node. */
-export function runNodeKubectl(process: Process, sim: Sim, cause: () => Context, program: 'kubectl' | 'helm'): Task<number> {
+export function runNodeKubectl(
+  process: Process,
+  sim: Sim,
+  cause: () => Context,
+  program: 'kubectl' | 'helm',
+): Task<number> {
   const asUser = (request: ApiRequest): ApiRequest =>
     request.headers?.['authorization'] === undefined ? { user: ADMIN, ...request } : request;
   const link = linkOf(sim, cause, (credentials) => credentials, asUser);
@@ -48,7 +54,10 @@ function linkOf(
   const transport = createNetTransport(sim);
   const dateMs = (): number => Math.floor(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1000);
   return {
-    release: releaseOfProcess(sim, 'kube-apiserver') ?? releaseOfProcess(sim, 'kube-apiserver/control-plane') ?? installedRelease(sim),
+    release:
+      releaseOfProcess(sim, 'kube-apiserver') ??
+      releaseOfProcess(sim, 'kube-apiserver/control-plane') ??
+      installedRelease(sim),
     get dateMs() {
       return dateMs();
     },
@@ -87,7 +96,10 @@ function linkOf(
           closed: () => receiver.end(),
         },
       );
-      return { send: (messages) => messages.forEach((message) => stream.write(message, ctx)), close: () => stream.cancel() };
+      return {
+        send: (messages) => messages.forEach((message) => stream.write(message, ctx)),
+        close: () => stream.cancel(),
+      };
     },
   };
 }

@@ -16,7 +16,12 @@ import { isTestCommand } from './test-pod.ts';
 const FOREGROUND_US = 60_000_000;
 
 /** The network of a process of the machine itself. Only a user's login has `current`. */
-export function nodeNetwork(sources: NetworkSources, sim: Sim, cause: Context, current?: RecorderOptions['current']): PodNetwork {
+export function nodeNetwork(
+  sources: NetworkSources,
+  sim: Sim,
+  cause: Context,
+  current?: RecorderOptions['current'],
+): PodNetwork {
   return new PodNetwork({
     sim,
     address: sim.machine.address,
@@ -27,7 +32,10 @@ export function nodeNetwork(sources: NetworkSources, sim: Sim, cause: Context, c
   });
 }
 
-/** `sim`: the part of the simulation in which the container runs. `client`: the request of the user whose command runs now. */
+/**
+ * `sim`: the part of the simulation in which the container runs. `client`: the request of the user whose command runs
+ * now.
+ */
 export function podNetwork(
   sources: NetworkSources,
   { id, ip, config }: CriSandbox,
@@ -50,12 +58,21 @@ export function podNetwork(
       if (container === undefined) return sim.startedBy;
       // The start of the container is the cause of what its programs do. No user waits for requests that never stop.
       const { cause, startedAtUs, attempt } = container;
-      return { span: cause.span, background: cause.background || attempt > 0 || sim.clock.nowUs - startedAtUs > FOREGROUND_US };
+      return {
+        span: cause.span,
+        background: cause.background || attempt > 0 || sim.clock.nowUs - startedAtUs > FOREGROUND_US,
+      };
     },
   });
 }
 
-export function watchForward(sources: NetworkSources, sim: Sim, { ip, config }: CriSandbox, port: number, { span }: Context): WatchOpening {
+export function watchForward(
+  sources: NetworkSources,
+  sim: Sim,
+  { ip, config }: CriSandbox,
+  port: number,
+  { span }: Context,
+): WatchOpening {
   const { packets } = sources;
   const receiver = { machine: sim.machine, address: ip, pod: `${config.namespace}/${config.podName}` };
   const local = { via: 'port-forward', receiver, address: '127.0.0.1', port } as const;

@@ -6,7 +6,9 @@ import type { NetworkSources } from './cluster-network.ts';
 export type PolicySources = Pick<NetworkSources, 'kernel' | 'machines'>;
 
 export function isEnforcingNode({ kernel, machines }: PolicySources, node: Machine): boolean {
-  return (machines.local?.ignoresPolicies !== true || kernel.isRunning(`calico-node/${node.name}`)) && enforcesPolicies(node);
+  return (
+    (machines.local?.ignoresPolicies !== true || kernel.isRunning(`calico-node/${node.name}`)) && enforcesPolicies(node)
+  );
 }
 
 export function hasNoEnforcingNode(sources: PolicySources): boolean {

@@ -1,7 +1,11 @@
-// Reads the answer of a server in a pod for the API server. An answer of unknown length, or one that changes the protocol,
-// stays connected with the client.
+// Reads the answer of a server in a pod for the API server. An answer of unknown length, or one that changes the
+// protocol, stays connected with the client.
 import { ChunkReader } from '../../base/text/chunk-reader.ts';
-import type { OutboundAnswer, OutboundRequest, RestOfAnswer } from '../../components/apiserver/subresources/outbound.ts';
+import type {
+  OutboundAnswer,
+  OutboundRequest,
+  RestOfAnswer,
+} from '../../components/apiserver/subresources/outbound.ts';
 import { SessionStream } from '../../components/client/session-stream.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { requestHead } from '../../unix/http/client.ts';
@@ -12,7 +16,13 @@ import type { Bytes } from '../../unix/program.ts';
 type Asked = Pick<OutboundRequest, 'method' | 'target' | 'headers' | 'body' | 'canStream'>;
 
 /** A body is cut after `maxBytes`. */
-export function* proxiedAnswer(sim: Sim, connection: Connection, request: Asked, ctx: Context, maxBytes?: number): Task<OutboundAnswer> {
+export function* proxiedAnswer(
+  sim: Sim,
+  connection: Connection,
+  request: Asked,
+  ctx: Context,
+  maxBytes?: number,
+): Task<OutboundAnswer> {
   yield* connection.write(requestHead(request) + request.body);
   const reader = new MessageReader(connection);
   for (;;) {
@@ -43,7 +53,11 @@ function problemOf(received: Bytes): string {
 
 /** Simplified: pages are never streamed, because the proxy changes their links when they are complete. */
 function isStream(code: number, headers: Headers): boolean {
-  return code === 200 && headerOf(headers, 'content-length') === undefined && !/^text\/html/i.test(headerOf(headers, 'content-type') ?? '');
+  return (
+    code === 200 &&
+    headerOf(headers, 'content-length') === undefined &&
+    !/^text\/html/i.test(headerOf(headers, 'content-type') ?? '')
+  );
 }
 
 function streamOf(sim: Sim, connection: Connection, received: Bytes, headers: Headers, ctx: Context): RestOfAnswer {
@@ -52,7 +66,11 @@ function streamOf(sim: Sim, connection: Connection, received: Bytes, headers: He
     type: 'stream',
     start: (client) => {
       const pass = function* (): Task<void> {
-        for (let part = received === '' ? yield* connection.read() : received; part !== ''; part = yield* connection.read()) {
+        for (
+          let part = received === '' ? yield* connection.read() : received;
+          part !== '';
+          part = yield* connection.read()
+        ) {
           const data = chunks === undefined ? part : chunks.take(part);
           if (data !== '') client.send({ bytes: Uint8Array.from(data, (character) => character.charCodeAt(0)) }, ctx);
           if (chunks?.hasEnded === true) break;
@@ -78,7 +96,11 @@ function sessionOn(sim: Sim, connection: Connection, received: Bytes): RestOfAns
         connection.endOutput();
       };
       const toClient = function* (): Task<void> {
-        for (let part = received === '' ? yield* connection.read() : received; part !== ''; part = yield* connection.read())
+        for (
+          let part = received === '' ? yield* connection.read() : received;
+          part !== '';
+          part = yield* connection.read()
+        )
           if (!(yield* stream.write(part))) break;
         connection.close();
         client.end(cause);

@@ -14,14 +14,19 @@ function restartScheduler(): void {
 
 function schedule(name: string, schedulerName: string): string | undefined {
   const resources = { requests: { cpu: '1' } };
-  client.post(PODS, { metadata: { name }, spec: { schedulerName, containers: [{ name: 'c', image: 'nginx:1.27', resources }] } });
+  client.post(PODS, {
+    metadata: { name },
+    spec: { schedulerName, containers: [{ name: 'c', image: 'nginx:1.27', resources }] },
+  });
   client.run(3);
   return client.get<Pod>(`${PODS}/${name}`).spec.nodeName;
 }
 
 const configuration = (profiles: string): object => ({
   metadata: { name: 'kube-scheduler' },
-  data: { 'config.yaml': `apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n${profiles}` },
+  data: {
+    'config.yaml': `apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n${profiles}`,
+  },
 });
 
 test('a second profile fills one node before it uses the next, and an invalid file stops the scheduler', () => {

@@ -1,4 +1,5 @@
-// Finds the configuration of the cluster's scheduler: a file on the machine of the control plane, or the ConfigMap kube-scheduler.
+// Finds the configuration of the cluster's scheduler: a file on the machine of the control plane, or the ConfigMap
+// kube-scheduler.
 // Simplified: the installer of a real cluster names the file in a flag, and reads no ConfigMap.
 import { configMaps } from '../../api/core/config-map/kind.ts';
 import { decodeText } from '../../base/text/file-text.ts';
@@ -23,7 +24,12 @@ export function* schedulerConfiguration(process: Sim): Task<string | undefined> 
   }
   const client = createClient(sim, createNetTransport(sim), { name: 'installer', user: ADMIN });
   for (;;) {
-    const found = yield* client.get({ ...process.startedBy, background: true }, configMaps, 'kube-system', 'kube-scheduler');
+    const found = yield* client.get(
+      { ...process.startedBy, background: true },
+      configMaps,
+      'kube-system',
+      'kube-scheduler',
+    );
     if (found.ok) return found.value.data?.[KEY];
     if (found.status.reason === 'NotFound') return undefined;
     yield* sleep(sim, RETRY_MS, true);

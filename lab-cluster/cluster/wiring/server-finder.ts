@@ -27,14 +27,20 @@ const LOOPBACK = /^(?:localhost|127\.\d+\.\d+\.\d+|::1)$/;
 export function serverFinder(machines: Machines, installed: InstalledCertificates): FindServer {
   return (from, host, port) => {
     const { controlPlane, controlPlanes, loadBalancer, nodes, etcd, laptop } = machines;
-    const refused = (address: string) => ({ ok: false, problem: `dial tcp ${address}:${port}: connect: connection refused` }) as const;
-    if (SERVICE.hosts.test(host) && port === SERVICE.port && from !== laptop) return { ok: true, value: serverOn(controlPlane, installed) };
+    const refused = (address: string) =>
+      ({ ok: false, problem: `dial tcp ${address}:${port}: connect: connection refused` }) as const;
+    if (SERVICE.hosts.test(host) && port === SERVICE.port && from !== laptop)
+      return { ok: true, value: serverOn(controlPlane, installed) };
     const all = [...controlPlanes, ...nodes, ...etcd, ...(loadBalancer ? [loadBalancer] : [])];
-    const find = (text: string | undefined): Machine | undefined => all.find(({ name, address }) => text === name || text === address);
+    const find = (text: string | undefined): Machine | undefined =>
+      all.find(({ name, address }) => text === name || text === address);
     const named = host === API_HOST ? (loadBalancer ?? controlPlane) : (find(host) ?? find(addressInHosts(from, host)));
     const machine = LOOPBACK.test(host) ? from : named;
     if (machine === undefined)
-      return { ok: false, problem: isIpv4(host) ? `dial tcp ${host}:${port}: i/o timeout` : `dial tcp: lookup ${host}: no such host` };
+      return {
+        ok: false,
+        problem: isIpv4(host) ? `dial tcp ${host}:${port}: i/o timeout` : `dial tcp: lookup ${host}: no such host`,
+      };
     const isBalancer = machine === loadBalancer;
     const server = serverOn(isBalancer ? controlPlane : machine, installed);
     const listens = isBalancer ? port === API_PORT : controlPlanes.includes(machine) && port === server.port;
@@ -45,7 +51,9 @@ export function serverFinder(machines: Machines, installed: InstalledCertificate
 /** Administrators often give the endpoint of the control plane a name in /etc/hosts. */
 function addressInHosts(machine: Machine, host: string): string | undefined {
   const hosts = hasHostFiles(machine) ? readHostFile(machine, '/etc/hosts') : undefined;
-  const lines = (hosts?.ok === true ? hosts.value : '').split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  const lines = (hosts?.ok === true ? hosts.value : '')
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
   return lines.find((words) => words.includes(host, 1))?.[0];
 }
 

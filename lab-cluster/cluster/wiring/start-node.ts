@@ -82,7 +82,9 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
   if (machines.isBare) machine.disk.set('bare', true);
   sharePki(machines, machine);
   setKubectl(machine, (process, ...rest) => namingNodes(process, machines, runNodeKubectl(process, ...rest)));
-  setMemberNodes(machine, (member) => machines.etcd.find((each) => memberName(each) === member && machines.nodes.includes(each)));
+  setMemberNodes(machine, (member) =>
+    machines.etcd.find((each) => memberName(each) === member && machines.nodes.includes(each)),
+  );
   installFiles(machine, () => filesOfInstallation({ machine, machines, preset, signing }));
   setSurroundings(machine, surroundingsFor(sources, machine, software.nodeCpus ?? DEFAULT_CPUS));
   const controlPlane = machines.isBare || machines.workers.includes(machine) ? undefined : preset.controlPlane;
@@ -106,12 +108,16 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
 }
 
 /** A bare machine gets them when its kubelet first starts. */
-function startAgents({ sources: { kernel, machines }, machine, software: { addons } }: Omit<Node, 'controlPlane'>, cause?: Context): void {
+function startAgents(
+  { sources: { kernel, machines }, machine, software: { addons } }: Omit<Node, 'controlPlane'>,
+  cause?: Context,
+): void {
   const nodeName = machine.name;
   if (machines.isBare && kernel.processes().some(({ name }) => name === `network-agent/${nodeName}`)) return;
   const start = (name: 'kube-proxy' | 'network-agent', run: (sim: Sim) => void): void =>
     kernel.start(machine, { name: `${name}/${nodeName}`, run: program(name, run) }, cause);
-  if (addons.length === 0) start('kube-proxy', (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) }));
+  if (addons.length === 0)
+    start('kube-proxy', (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) }));
   const isEnforcing = (): boolean => isEnforcingNode({ kernel, machines }, machine);
   start('network-agent', (sim) => startPolicyAgent(sim, { nodeName, transport: createNetTransport(sim), isEnforcing }));
 }
@@ -128,7 +134,8 @@ function runtimeDaemon({ sources, machine, software, controlPlane }: Node): Daem
   const { service, process } = runtimeOf(machine);
   const usual = containerPrograms(sources);
   // kubeadm changes which machines have the programs of the control plane.
-  const programOf = (name: ComponentName): ContainerProgram | undefined => usual[name] ?? staticPodPrograms(programs(machine))[name];
+  const programOf = (name: ComponentName): ContainerProgram | undefined =>
+    usual[name] ?? staticPodPrograms(programs(machine))[name];
   const start = (sim: Sim): void =>
     startRuntime(sim, {
       nodeName: machine.name,
@@ -170,7 +177,10 @@ function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daem
       network: (ctx) => nodeNetwork(sources, sim, ctx),
       reach: (host) =>
         sources.machines.nodes.find(
-          (other) => [other.name, other.address].includes(host) && sources.kernel.isOn(other) && sources.kernel.connects(machine, other),
+          (other) =>
+            [other.name, other.address].includes(host) &&
+            sources.kernel.isOn(other) &&
+            sources.kernel.connects(machine, other),
         ),
       runtimeAddress: runtimeAddress(nodeName),
       ...rented,
@@ -182,6 +192,7 @@ function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daem
   };
   const run: Daemon['run'] = (sim, launch) => program('kubelet', () => start(sim, launch))(sim);
   // Simplified: a real kubelet without its files fails every ten seconds.
-  const waitsAtBoot = (): boolean => sources.machines.isBare && !hostReader(machine).list('/var/lib/kubelet').includes('config.yaml');
+  const waitsAtBoot = (): boolean =>
+    sources.machines.isBare && !hostReader(machine).list('/var/lib/kubelet').includes('config.yaml');
   return { unit: 'kubelet', program: 'kubelet', process: `kubelet/${nodeName}`, firstPid: 731, run, waitsAtBoot };
 }

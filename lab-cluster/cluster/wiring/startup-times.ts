@@ -1,7 +1,10 @@
 // How long the programs of a cluster take to start.
 import type { Sim } from '../../base/sim/sim.ts';
 
-/** How long each program starts before it does any work, in ms: it reads its files and connects. A real cluster takes about 4 s in all. */
+/**
+ * How long each program starts before it does any work, in ms: it reads its files and connects. A real cluster takes
+ * about 4 s in all.
+ */
 const STARTUP_MS = {
   etcd: 250,
   'kube-apiserver': 1_400,

@@ -5,7 +5,12 @@ import type { Server } from '../../components/apiserver/server-state.ts';
 import type { ApiServerOptions } from '../../components/apiserver/server.ts';
 import { announceServing } from '../../components/client/credentials/handshake.ts';
 import { reportProblem } from '../../components/client/settings/component-problems.ts';
-import { announcedEtcd, type EtcdDial, etcdDialProblem, etcdUrlOf } from '../../components/control-plane/running/etcd-connection.ts';
+import {
+  announcedEtcd,
+  type EtcdDial,
+  etcdDialProblem,
+  etcdUrlOf,
+} from '../../components/control-plane/running/etcd-connection.ts';
 import { isInstalledAs } from '../../components/control-plane/running/program-files.ts';
 import { dateMsOf, klogLine } from '../../components/control-plane/running/program-log.ts';
 import type { ApiServerStart } from '../../components/control-plane/running/start-types.ts';
@@ -33,12 +38,15 @@ export function runStaticApiServer(sim: Sim, machines: Machines, container: Comp
   const dials = dialsOf(sim.machine, machines, start);
   const problemOf = dialChecker(sim, container, dials);
   const addresses = [...dials.keys()];
-  if (addresses.every((address) => problemOf(address) !== undefined)) return waitForEtcd(sim, container, problemOf(addresses[0] ?? ''));
+  if (addresses.every((address) => problemOf(address) !== undefined))
+    return waitForEtcd(sim, container, problemOf(addresses[0] ?? ''));
   const [{ address, port } = { address: '', port: API_PORT }] = sockets;
   announceServing(sim.machine, {
     port,
     ...(!isInstalledAs(certificate, 'pki/apiserver.crt') && { certificate: () => certificate?.text() ?? '' }),
-    ...(!isInstalledAs(clientAuthorities, 'pki/ca.crt') && { clientAuthorities: () => clientAuthorities?.text() ?? '' }),
+    ...(!isInstalledAs(clientAuthorities, 'pki/ca.crt') && {
+      clientAuthorities: () => clientAuthorities?.text() ?? '',
+    }),
   });
   const isLocal = address.startsWith('127.') || address === '::1';
   const isOpenTo = (client: Machine): boolean =>
@@ -50,7 +58,10 @@ export function runStaticApiServer(sim: Sim, machines: Machines, container: Comp
       problem: `it listens on ${address}:${port}, and they call ${sim.machine.address}:${API_PORT}`,
     });
   const route = (member: string): string => (problemOf(member) === undefined ? member : 'nowhere:0');
-  const server = run({ settings, release: container.imageTag, isOpenTo: isUsual ? undefined : isOpenTo }, { addresses, route });
+  const server = run(
+    { settings, release: container.imageTag, isOpenTo: isUsual ? undefined : isOpenTo },
+    { addresses, route },
+  );
   const reload = (): void => {
     server.encryption.rules = reloadEncryption?.() ?? server.encryption.rules;
     sim.clock.after(RELOAD_US, true, reload);
@@ -82,15 +93,20 @@ function dialChecker(
   { print }: ComponentContainer,
   dials: ReadonlyMap<string, EtcdDial>,
 ): (address: string) => string | undefined {
-  const known = new Map<string, { readonly dateMs: number; readonly serving: unknown; readonly problem: string | undefined }>();
+  const known = new Map<
+    string,
+    { readonly dateMs: number; readonly serving: unknown; readonly problem: string | undefined }
+  >();
   return (address) => {
     const [dateMs, last, dial] = [dateMsOf(sim), known.get(address), dials.get(address)];
     const serving = dial?.to && announcedEtcd(dial.to);
-    if (dial === undefined || (last !== undefined && last.serving === serving && dateMs < last.dateMs + CHECK_MS)) return last?.problem;
+    if (dial === undefined || (last !== undefined && last.serving === serving && dateMs < last.dateMs + CHECK_MS))
+      return last?.problem;
     const problem = etcdDialProblem(dial, dateMs);
     known.set(address, { dateMs, serving, problem });
     if (problem === last?.problem) return problem;
-    if (dials.size === 1) reportProblem(sim, problem === undefined ? undefined : { state: 'cannot reach etcd', problem });
+    if (dials.size === 1)
+      reportProblem(sim, problem === undefined ? undefined : { state: 'cannot reach etcd', problem });
     const target = `{Addr: "${dial.url.host}:${dial.url.port}", ServerName: "${dial.url.host}:${dial.url.port}", }`;
     const line = `[core] grpc: addrConn.createTransport failed to connect to ${target}. Err: connection error: desc = "${problem}"`;
     if (problem !== undefined) print(klogLine(sim, 'W', 'logging.go:55', line));
@@ -103,7 +119,12 @@ function waitForEtcd(sim: Sim, container: ComponentContainer, cause: string | un
   reportProblem(sim, { state: 'does not start', problem });
   container.listen([]);
   sim.clock.after(ETCD_WAIT_US, true, () => {
-    const line = klogLine(sim, 'F', 'instance.go:232', 'Error creating leases: error creating storage factory: context deadline exceeded');
+    const line = klogLine(
+      sim,
+      'F',
+      'instance.go:232',
+      'Error creating leases: error creating storage factory: context deadline exceeded',
+    );
     refuseStart(sim, container, { lines: [line], exitCode: 255, problem });
   });
 }

@@ -1,5 +1,6 @@
-// Gives wrong flags and files to the programs of the control plane, and compares their end with that of the real programs.
-// The recording is of Kubernetes 1.34.3 and etcd 3.4.16, each with the command line of kubeadm and the changes of the case.
+// Gives wrong flags and files to the programs of the control plane, and compares their end with that of the real
+// programs. The recording is of Kubernetes 1.34.3 and etcd 3.4.16, each with the command line of kubeadm and the
+// changes of the case.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
@@ -38,7 +39,12 @@ const cases = readFileSync(new URL('testdata/wrong-starts.jsonl', import.meta.ur
   .map((line) => JSON.parse(line) as Case);
 const { kernel, machines } = bootedCluster({ preset: 'kubeadm', workers: 1 }).parts;
 const machine = machines.controlPlane;
-const pods = controlPlaneComponents(presetConfiguration(BASE_RELEASE, undefined, []), machine, machines.etcd, BASE_RELEASE);
+const pods = controlPlaneComponents(
+  presetConfiguration(BASE_RELEASE, undefined, []),
+  machine,
+  machines.etcd,
+  BASE_RELEASE,
+);
 
 /** The whole disk is mounted, and timers fire at once. */
 function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'code' | 'message'> {
@@ -55,7 +61,11 @@ function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'c
     print: (line: string) => void lines.push(line),
     ended: (_: unknown, exitCode: number) => void (code = exitCode),
   } as Partial<ComponentContainer> as ComponentContainer;
-  const clock = { calendar: kernel.calendar, nowUs: kernel.nowUs, after: (_us: number, _background: boolean, act: () => void) => act() };
+  const clock = {
+    calendar: kernel.calendar,
+    nowUs: kernel.nowUs,
+    after: (_us: number, _background: boolean, act: () => void) => act(),
+  };
   const sim = { name: 'test', machine, clock, memory: new Map(), surroundings: new Map() } as unknown as Sim;
   const { etcd, controllerManager, scheduler } = STATIC_PROGRAMS;
   if (program === 'kube-apiserver') runStaticApiServer(sim, machines, container, () => ({}) as Server);
@@ -67,18 +77,21 @@ function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'c
       program === 'etcd' ? etcd : program === 'kube-scheduler' ? scheduler : controllerManager,
     );
   const last = lines.at(-1) ?? '';
-  const message = last.startsWith('{') ? (JSON.parse(last) as { readonly error: string }).error : last.replace(/^[EF]\d{4} [^\]]*\] /, '');
+  const message = last.startsWith('{')
+    ? (JSON.parse(last) as { readonly error: string }).error
+    : last.replace(/^[EF]\d{4} [^\]]*\] /, '');
   return { code, message: code === null ? '' : message };
 }
 
-test.each(cases.map((each, index) => [index, each.program, [...(each.add ?? []), ...(each.drop ?? [])].join(' '), each] as const))(
-  'case %i: %s ends as the real one with %s',
-  (_index, _program, _flags, recorded) => {
-    const { code, message } = endOf(recorded);
-    expect({ code, isSame: message === recorded.message, message }).toEqual(
-      recorded.differs === undefined
-        ? { code: recorded.code, isSame: true, message: recorded.message }
-        : { code: 'codeHere' in recorded ? recorded.codeHere : recorded.code, isSame: false, message },
-    );
-  },
-);
+test.each(
+  cases.map(
+    (each, index) => [index, each.program, [...(each.add ?? []), ...(each.drop ?? [])].join(' '), each] as const,
+  ),
+)('case %i: %s ends as the real one with %s', (_index, _program, _flags, recorded) => {
+  const { code, message } = endOf(recorded);
+  expect({ code, isSame: message === recorded.message, message }).toEqual(
+    recorded.differs === undefined
+      ? { code: recorded.code, isSame: true, message: recorded.message }
+      : { code: 'codeHere' in recorded ? recorded.codeHere : recorded.code, isSame: false, message },
+  );
+});

@@ -39,7 +39,9 @@ function program<T extends Started>(
 export const STATIC_PROGRAMS = {
   etcd: program('etcd', installedEtcd, (place) => loadControlPlane().etcd(place)),
   apiServer: program('kube-apiserver', installedApiServer, (place) => loadControlPlane().apiServer(place)),
-  controllerManager: program('kube-controller-manager', installedControllerManager, (place) => loadControlPlane().controllerManager(place)),
+  controllerManager: program('kube-controller-manager', installedControllerManager, (place) =>
+    loadControlPlane().controllerManager(place),
+  ),
   scheduler: program('kube-scheduler', installedScheduler, (place) => loadControlPlane().scheduler(place)),
 };
 
@@ -75,16 +77,20 @@ export function readStart<T extends Started>(
   container.listen(start.sockets);
   const [{ address, port } = { address: '', port: 0 }] = start.sockets;
   const serving = `Serving securely on ${address === '0.0.0.0' ? '[::]' : address}:${port}`;
-  if (name !== 'etcd') container.print(klogLine(sim, 'I', 'server.go:150', `"Version info" version="${container.imageTag}"`));
+  if (name !== 'etcd')
+    container.print(klogLine(sim, 'I', 'server.go:150', `"Version info" version="${container.imageTag}"`));
   container.print(
-    name === 'etcd' ? etcdLine(sim, 'info', 'ready to serve client requests') : klogLine(sim, 'I', 'secure_serving.go:211', serving),
+    name === 'etcd'
+      ? etcdLine(sim, 'info', 'ready to serve client requests')
+      : klogLine(sim, 'I', 'secure_serving.go:211', serving),
   );
   return start;
 }
 
 /** Simplified: all patch releases of etcd behave alike, and so do its minor releases. */
 function releaseWithEtcd(tag: string): Release | undefined {
-  const withStart = (start: string): Release | undefined => RELEASES.find(({ table }) => table.images.etcd.startsWith(start));
+  const withStart = (start: string): Release | undefined =>
+    RELEASES.find(({ table }) => table.images.etcd.startsWith(start));
   return withStart(tag) ?? withStart(/\d+\.\d+\./.exec(tag)?.[0] ?? tag);
 }
 

@@ -1,4 +1,5 @@
-// Recognises the pod of `kubectl run --rm -i … -- wget web`. Its request is the user's action, although no session sends it.
+// Recognises the pod of `kubectl run --rm -i … -- wget web`. Its request is the user's action, although no session
+// sends it.
 const CLIENTS = /(?:^|\/)(?:wget|curl|nc|nslookup|dig|host)$/;
 const SHELLS = /(?:^|\/)(?:ba|a|da)?sh$/;
 /** A script that loops makes load, which is no single request. */

@@ -30,7 +30,11 @@ const RETRY_MS = 2_000;
 const MAX_TRIES = 120;
 
 /** Without `remove`, it adds a worker. Throws an error with the reason for a refusal. */
-export function changeWorkers(sources: NetworkSources, remove: string | undefined, apply: (input: WorkerChange) => boolean): WorkerOutcome {
+export function changeWorkers(
+  sources: NetworkSources,
+  remove: string | undefined,
+  apply: (input: WorkerChange) => boolean,
+): WorkerOutcome {
   const node = remove ?? nextName(sources);
   const input: WorkerChange = { type: 'worker', change: remove === undefined ? 'add' : 'remove', node };
   const refusal = refusalOf(sources, input);
@@ -68,7 +72,8 @@ function refusalOf(sources: NetworkSources, { change, node }: WorkerChange): str
   }
   if (controlPlanes.some(({ name }) => name === node)) return `${node} is a part of the control plane`;
   const names = workers.map(({ name }) => name);
-  if (names.includes(node)) return names.length === 1 && sources.machines.local === undefined ? `${node} is the last worker` : undefined;
+  if (names.includes(node))
+    return names.length === 1 && sources.machines.local === undefined ? `${node} is the last worker` : undefined;
   const near = nearestName(node, names);
   return `no worker is named "${node}". ${near === undefined ? `The cluster has ${names.slice(0, 10).join(', ') || 'none'}` : `Did you mean ${near}?`}`;
 }

@@ -8,7 +8,11 @@ import { readPairs, yamlOf } from '../../testing/fixtures/rule-pairs.ts';
 import { sliceOf } from '../../testing/slice.ts';
 
 const map = (name: string, field = 'data'): string => manifest('v1 ConfigMap', name, `${field}: {a: b}`);
-const SHOP = { 'shop/Chart.yaml': CHART['Chart.yaml'], 'shop/templates/a.yaml': map('a'), 'shop/templates/data.yaml': claim('data') };
+const SHOP = {
+  'shop/Chart.yaml': CHART['Chart.yaml'],
+  'shop/templates/a.yaml': map('a'),
+  'shop/templates/data.yaml': claim('data'),
+};
 const script = (folder: string, end: string): RepositoryFiles => ({
   'kustomization.yaml': `configMapGenerator: [{name: s, files: [${folder}/run.sh]}]`,
   [`${folder}/run.sh`]: `set -e${end}sleep 9${end}`,
@@ -18,20 +22,27 @@ test('try runs the chart, and not its ignored rendering', async () => {
   enter({ ...SHOP, 'shop/templates/a.yaml': web({ image: 'ngnix:1.27' }), '.gitignore': 'rendered.yaml' }).write({
     'rendered.yaml': web(),
   });
-  expect(await kubelab('try --all')).toMatch(/^1 [^]*templates.a\.yaml[^]*Ignored by Git, so not searched: rendered\.yaml/);
+  expect(await kubelab('try --all')).toMatch(
+    /^1 [^]*templates.a\.yaml[^]*Ignored by Git, so not searched: rendered\.yaml/,
+  );
 });
 
 test('a search skips ignored files and other checkouts, and reads them when they are named', async () => {
   const repository = enter({ 'a.yaml': map('a'), '.gitignore': 'tmp/' }).write({ 'tmp/b.yaml': map('b', 'dta') });
   repository.git('worktree', 'add', 'second');
-  expect(await kubelab('check .')).toMatch(/^0 .*1 object[^]*not searched: tmp\.\nOther checkouts, so not searched: second/);
+  expect(await kubelab('check .')).toMatch(
+    /^0 .*1 object[^]*not searched: tmp\.\nOther checkouts, so not searched: second/,
+  );
   expect(await kubelab('try --from HEAD')).toMatch(/^0 [^]*not searched: second[^]*No object changes/);
   for (const named of ['tmp', 'tmp/b.yaml']) expect(await kubelab(`check ${named}`)).toMatch(/^1 .*dta/);
 });
 
 test('check asks Git what is ignored, starts no program of the repository, and reads the patterns itself without git', async () => {
   const broken = map('b', 'dta');
-  const repository = enter({ 'a.yaml': map('a'), '.gitignore': 'tmp/' }).write({ 'Tmp/b.yaml': broken, 'new/mine.yaml': broken });
+  const repository = enter({ 'a.yaml': map('a'), '.gitignore': 'tmp/' }).write({
+    'Tmp/b.yaml': broken,
+    'new/mine.yaml': broken,
+  });
   repository.write({ 'new/c.yaml': map('c'), '../my-ignores': 'mine.yaml' }).git('update-index', '--split-index');
   repository.git('config', 'core.ignorecase', 'true');
   repository.git('config', '--global', 'core.excludesFile', `${repository.top}/../my-ignores`);
@@ -46,7 +57,11 @@ test('in a fork, compares with the original repository, from which the branch ha
   const original = enter(SHOP);
   for (const line of ['clone --bare . ../fork.git', 'clone ../fork.git ../mine']) original.git(...line.split(' '));
   original.commit({ 'shop/templates/data.yaml': undefined });
-  for (const line of ['remote add upstream ../repository', 'fetch upstream', 'checkout --no-track -b notes upstream/main'])
+  for (const line of [
+    'remote add upstream ../repository',
+    'fetch upstream',
+    'checkout --no-track -b notes upstream/main',
+  ])
     original.git('-C', '../mine', ...line.split(' '));
   expect(await kubelab('try ../mine --from main')).toMatch(/^0 [^]*upstream\/main at \w+ \(your main is behind it\)/);
 });
@@ -139,7 +154,13 @@ test.each<[string, string, RepositoryFiles, RepositoryFiles, RegExp]>([
     script('a', '\r\n'),
     /"environments":\[\]/,
   ],
-  ['a folder with CRLF is renamed', 'true', script('a', '\r\n'), { a: undefined, ...script('b', '\r\n') }, /"environments":\[\]/],
+  [
+    'a folder with CRLF is renamed',
+    'true',
+    script('a', '\r\n'),
+    { a: undefined, ...script('b', '\r\n') },
+    /"environments":\[\]/,
+  ],
   [
     'values in UTF-16',
     'false',
@@ -165,14 +186,18 @@ test.each<[string, string, RepositoryFiles, RepositoryFiles, RegExp]>([
 test.each(sliceOf('committed pairs', readPairs(), 60))(
   'a commit does not alter the result for the pair $title',
   async ({ working, failing }) => {
-    const [edited, committed] = await resultsAroundCommit(enter({ 'a.yaml': yamlOf(working) }).write({ 'a.yaml': yamlOf(failing) }));
+    const [edited, committed] = await resultsAroundCommit(
+      enter({ 'a.yaml': yamlOf(working) }).write({ 'a.yaml': yamlOf(failing) }),
+    );
     expect(committed).toBe(edited);
   },
 );
 
 async function resultsAroundCommit(repository: GitRepository): Promise<readonly [string, string]> {
   const resultOf = async (from: string): Promise<string> => {
-    const { outcome, environments, notJudged } = JSON.parse((await kubelab(`try --from ${from} --format json`)).slice(2));
+    const { outcome, environments, notJudged } = JSON.parse(
+      (await kubelab(`try --from ${from} --format json`)).slice(2),
+    );
     return JSON.stringify({ outcome, environments, notJudged });
   };
   const edited = await resultOf('HEAD');

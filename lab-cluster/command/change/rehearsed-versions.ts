@@ -21,10 +21,15 @@ const NO_FUNCTIONS = { commandLine: undefined, askGit: undefined, isTracked: und
 /** Throws an error with a sentence for the user. */
 export function readRehearsed(args: RehearsalArguments): Rehearsed {
   const versions = args.from.length === 0 ? undefined : versionsOf(args);
-  const { request, files, shown } = versions === undefined ? requestOf(args) : { ...versions.next, shown: versions.shown };
+  const { request, files, shown } =
+    versions === undefined ? requestOf(args) : { ...versions.next, shown: versions.shown };
   const [reads, oldReads]: [Reads, Reads] = [new Map(), new Map()];
   const previous = versions && {
-    request: { ...versions.previous.request, paths: oldPaths(versions), ...recordedGit(oldReads, versions.previous.request) },
+    request: {
+      ...versions.previous.request,
+      paths: oldPaths(versions),
+      ...recordedGit(oldReads, versions.previous.request),
+    },
     files: recordedFiles(oldReads, versions.previous.files),
   };
   const images = args.images === undefined ? [] : readImageFolder(args.images);
@@ -33,7 +38,8 @@ export function readRehearsed(args: RehearsalArguments): Rehearsed {
   // The remarks must also cover the files that only other environments read.
   if (versions?.from.type === 'revision') loadChange().touchedBy(versions.previous, versions.next);
   const { missing = [], unknown = [], notes = [] } = versions?.remarks() ?? {};
-  const compared = versions?.from.type === 'revision' ? [`The previous version is ${baselineText(versions.from)}.`] : [];
+  const compared =
+    versions?.from.type === 'revision' ? [`The previous version is ${baselineText(versions.from)}.`] : [];
   return {
     application: {
       ...application,

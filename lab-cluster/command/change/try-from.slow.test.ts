@@ -17,9 +17,15 @@ test('each version has its own values, and an intended deletion can be accepted'
   enter(CHART).write({ 'prod.yaml': 'archive: false\n' });
   const command = 'try shop --from main --values prod.yaml';
   const failed = await kubelab(command);
-  expect(failed).toMatch(/^1 Data deleted\n.*archive\.yaml:\d+ \(old\)[^]*Applied with Helm 4[^]*Compared with main at \w{8}/);
-  expect(await kubelab(`${command} ${/--ignore \S+/.exec(failed)?.[0]} --tool helm3`)).toMatch(/^0 [^]*\[accepted\][^]*Helm 3/);
-  expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(/^1 [^]*archive[^]*previous version is main at/);
+  expect(failed).toMatch(
+    /^1 Data deleted\n.*archive\.yaml:\d+ \(old\)[^]*Applied with Helm 4[^]*Compared with main at \w{8}/,
+  );
+  expect(await kubelab(`${command} ${/--ignore \S+/.exec(failed)?.[0]} --tool helm3`)).toMatch(
+    /^0 [^]*\[accepted\][^]*Helm 3/,
+  );
+  expect(await kubelab('test shop --from main --values prod.yaml --only upgrade')).toMatch(
+    /^1 [^]*archive[^]*previous version is main at/,
+  );
 });
 
 test.skipIf(process.platform === 'win32').each([
@@ -57,7 +63,9 @@ test('a folder may be a copy of the whole repository, and lie inside it', async 
   const repository = enter(CHART);
   repository.git('worktree', 'add', 'old');
   expect(await kubelab('try --from ./old')).toMatch(/^0 ✓ No object changes/);
-  expect(await kubelab('try --from old')).toBe('1 error: "old" is both a path and a branch: use --from ./old or --from heads/old');
+  expect(await kubelab('try --from old')).toBe(
+    '1 error: "old" is both a path and a branch: use --from ./old or --from heads/old',
+  );
   repository.write({ 'prod.yaml': 'archive: false\n' });
   expect(await kubelab('try shop --from ./old --values prod.yaml')).toMatch(/^1 Data deleted\n.*old.shop.templates/);
 });
@@ -74,7 +82,13 @@ test('later commits of main, comments and local values are not changes', async (
   const text = await kubelab('try shop --from main --values local.yaml --format json');
   expect(JSON.parse(text.replace(/^0 /, ''))).toEqual({
     outcome: 'passed',
-    from: { type: 'revision', name: 'main', commit: repository.git('rev-parse', 'HEAD'), isMergeBase: true, isSame: true },
+    from: {
+      type: 'revision',
+      name: 'main',
+      commit: repository.git('rev-parse', 'HEAD'),
+      isMergeBase: true,
+      isSame: true,
+    },
     environments: [],
     notJudged: [],
     notes: ["Git does not track local.yaml, so both versions get today's content."],
@@ -104,25 +118,34 @@ test('wrong arguments get one sentence, and a comment that says so', async () =>
     'try --format markdown': 'add --from',
     'try --from master --format markdown': '\n<!-- kubelab-change -->\n.*could not be tried',
   };
-  for (const [line, error] of Object.entries(errors)) expect(await kubelab(line)).toMatch(new RegExp(`^1 error: .*${error}`));
+  for (const [line, error] of Object.entries(errors))
+    expect(await kubelab(line)).toMatch(new RegExp(`^1 error: .*${error}`));
 });
 
-test.each(['text --all', 'json', 'markdown', 'sarif', 'github'])('--format %s has no value of a Secret', async (format) => {
-  const version = (value: string, command: string): RepositoryFiles => ({
-    'login.yaml': flowManifest('Secret', 'login', `stringData: { PASSWORD: ${value} }`),
-    'fixed.yaml': flowManifest('Secret', 'fixed', `immutable: true\ndata: { token: ${btoa(value)} }`),
-    'web.yaml': flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }),
-    'api.yaml': flowWorkload('api', { container: `envFrom: [{ secretRef: { name: login } }], command: [sh, -c, '${command}']` }),
-  });
-  enter({ ...version('walrusTango', 'sleep 9999'), 'gone.yaml': flowManifest('Secret', 'gone', 'stringData: { a: badgerPolka }') }).write({
-    ...version('otterFoxtrot', 'echo error: $PASSWORD $(printf %s $PASSWORD | base64); exit 1'),
-    'gone.yaml': undefined,
-    'plain.yaml': flowManifest('Secret', 'plain', 'data: { a: heronSamba! }'),
-    'number.yaml': flowManifest('Secret', 'number', 'stringData: { pin: 73914628 }'),
-  });
-  const text = await kubelab(`try --from main --format ${format}`);
-  expect(text).toMatch(/^1 /);
-  for (const name of ['login', 'fixed', 'api', 'gone', 'plain', 'number']) expect(text).toContain(name);
-  for (const value of ['walrusTango', 'otterFoxtrot', 'badgerPolka', 'heronSamba', '73914628'])
-    for (const form of [value, btoa(value).slice(0, 10)]) expect(text).not.toContain(form);
-});
+test.each(['text --all', 'json', 'markdown', 'sarif', 'github'])(
+  '--format %s has no value of a Secret',
+  async (format) => {
+    const version = (value: string, command: string): RepositoryFiles => ({
+      'login.yaml': flowManifest('Secret', 'login', `stringData: { PASSWORD: ${value} }`),
+      'fixed.yaml': flowManifest('Secret', 'fixed', `immutable: true\ndata: { token: ${btoa(value)} }`),
+      'web.yaml': flowWorkload('web', { container: 'envFrom: [{ secretRef: { name: login } }]' }),
+      'api.yaml': flowWorkload('api', {
+        container: `envFrom: [{ secretRef: { name: login } }], command: [sh, -c, '${command}']`,
+      }),
+    });
+    enter({
+      ...version('walrusTango', 'sleep 9999'),
+      'gone.yaml': flowManifest('Secret', 'gone', 'stringData: { a: badgerPolka }'),
+    }).write({
+      ...version('otterFoxtrot', 'echo error: $PASSWORD $(printf %s $PASSWORD | base64); exit 1'),
+      'gone.yaml': undefined,
+      'plain.yaml': flowManifest('Secret', 'plain', 'data: { a: heronSamba! }'),
+      'number.yaml': flowManifest('Secret', 'number', 'stringData: { pin: 73914628 }'),
+    });
+    const text = await kubelab(`try --from main --format ${format}`);
+    expect(text).toMatch(/^1 /);
+    for (const name of ['login', 'fixed', 'api', 'gone', 'plain', 'number']) expect(text).toContain(name);
+    for (const value of ['walrusTango', 'otterFoxtrot', 'badgerPolka', 'heronSamba', '73914628'])
+      for (const form of [value, btoa(value).slice(0, 10)]) expect(text).not.toContain(form);
+  },
+);

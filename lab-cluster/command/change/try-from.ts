@@ -33,7 +33,10 @@ export async function tryFrom(args: TryArguments, output: Output): Promise<numbe
   return EXIT_CODES[report.outcome];
 }
 
-async function compare(args: TryArguments, output: Output): Promise<Comparison | { readonly errors: readonly string[] }> {
+async function compare(
+  args: TryArguments,
+  output: Output,
+): Promise<Comparison | { readonly errors: readonly string[] }> {
   const { resultOfChange, sideWithDependencies, tryChange } = loadChange();
   const progress = (text: string): undefined => {
     output.terminal?.showProgress(text);

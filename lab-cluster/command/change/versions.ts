@@ -21,7 +21,10 @@ import { keyOf, type NamedRequest, requestOf } from '../project-request.ts';
 export interface Versions extends Readonly<Record<Side, ChangeSide>>, Pick<NamedRequest, 'shown'> {
   readonly from: Baseline;
   isCurrentCommit?(): boolean;
-  /** Sentences about the files that were read so far. `missing`: the clone lacks their old content. `unknown`: it cannot be read. */
+  /**
+   * Sentences about the files that were read so far. `missing`: the clone lacks their old content. `unknown`: it cannot
+   * be read.
+   */
   remarks(): Readonly<Record<'missing' | 'unknown' | 'notes', readonly string[]>>;
 }
 
@@ -47,13 +50,15 @@ export function versionsOf(args: VersionArguments): Versions {
 }
 
 function besideRevision({ request, files, shown }: NamedRequest, name: string): Versions {
-  if (request.paths.includes('-')) throw new Error(`Git has no old version of standard input: give --from a file instead of "${name}"`);
+  if (request.paths.includes('-'))
+    throw new Error(`Git has no old version of standard input: give --from a file instead of "${name}"`);
   const revision = findRevision(request.paths[0] ?? '', name);
   if (typeof revision === 'string') throw new Error(revision);
   const { top, ...from } = revision;
   const stored = revisionFiles(revision);
   for (const path of request.paths) {
-    if ((files.realPath?.(path) ?? stored.realPath?.(path)) === undefined) throw new Error(`the path "${shown(path)}" does not exist`);
+    if ((files.realPath?.(path) ?? stored.realPath?.(path)) === undefined)
+      throw new Error(`the path "${shown(path)}" does not exist`);
     const status = stored.statusOf(path);
     const cause = status === 'ignored' ? `Git ignores "${shown(path)}"` : `"${shown(path)}" is outside the repository`;
     if (status === 'ignored' || status === 'outside')
@@ -61,8 +66,15 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
   }
   const local = request.chart?.valueFiles.filter((file) => stored.statusOf(file) !== 'tracked') ?? [];
   const ownerOf = (path: string): SourceFiles => (local.includes(path) ? files : stored);
-  const old: SourceFiles = { ...stored, text: (path) => ownerOf(path).text(path), bytes: (path) => ownerOf(path).bytes(path) };
-  const commandLine = { nameOf: shown, whyUnreadable: (path: string) => (old.realPath?.(path) ? undefined : `does not exist in ${name}`) };
+  const old: SourceFiles = {
+    ...stored,
+    text: (path) => ownerOf(path).text(path),
+    bytes: (path) => ownerOf(path).bytes(path),
+  };
+  const commandLine = {
+    nameOf: shown,
+    whyUnreadable: (path: string) => (old.realPath?.(path) ? undefined : `does not exist in ${name}`),
+  };
   const { isTracked } = stored;
   const [ignored, noted] = [stored.ignored(), notedFiles(files)];
   return {
@@ -78,14 +90,17 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
     shown,
     remarks() {
       const shared = [...local, ...stored.borrowed()];
-      const isLacking = (path: string): boolean => !shared.includes(path) && ['untracked', 'ignored'].includes(stored.statusOf(path));
+      const isLacking = (path: string): boolean =>
+        !shared.includes(path) && ['untracked', 'ignored'].includes(stored.statusOf(path));
       // The search also reads reports and other output.
       const isInput = (path: string): boolean =>
         path.endsWith('.json') ? looksLikeManifest(files.text(path) ?? '') : Boolean(files.text(path));
       const lacking = [...noted.paths].filter((path) => existsSync(path) && isLacking(path) && isInput(path));
       const unread = stored.unread(request.paths);
       const textsOf = (...reasons: readonly UnreadFile['reason'][]): readonly string[] =>
-        unread.flatMap(({ path, reason }) => (reasons.includes(reason) ? unreadText(shown(path), reason, revision) : []));
+        unread.flatMap(({ path, reason }) =>
+          reasons.includes(reason) ? unreadText(shown(path), reason, revision) : [],
+        );
       return {
         missing: textsOf('partial clone', 'submodule'),
         unknown: textsOf('filter', 'dependency', 'sparse'),
@@ -93,7 +108,9 @@ function besideRevision({ request, files, shown }: NamedRequest, name: string): 
           ...(lacking.length === 0
             ? []
             : [`Git does not track ${listed(lacking.map(shown))}. A merge has only what you add with git add.`]),
-          ...(shared.length === 0 ? [] : [`Git does not track ${listed(shared.map(shown))}, so both versions get today's content.`]),
+          ...(shared.length === 0
+            ? []
+            : [`Git does not track ${listed(shared.map(shown))}, so both versions get today's content.`]),
         ],
       };
     },
@@ -113,7 +130,11 @@ function besideFolder({ request, files, shown }: NamedRequest, { command, from }
 }
 
 /** `try deploy/prod --from ../old` means `../old/deploy/prod`, if that exists. */
-function insideCopy(request: ProjectRequest, [copy, another]: readonly string[], files: SourceFiles): readonly string[] | undefined {
+function insideCopy(
+  request: ProjectRequest,
+  [copy, another]: readonly string[],
+  files: SourceFiles,
+): readonly string[] | undefined {
   return (another === undefined ? [rootOf(request, files), keyOf('.')] : [])
     .filter((top) => top !== copy && request.paths.every((path) => path !== top && isBelow(path, top)))
     .map((top) => request.paths.map((path) => `${copy}${path.slice(top.length)}`))
@@ -128,5 +149,8 @@ function without(files: SourceFiles, others: readonly string[], own: readonly st
 }
 
 function withValues(request: ProjectRequest, replace: (file: string) => readonly string[]): ProjectRequest {
-  return { ...request, chart: request.chart && { ...request.chart, valueFiles: request.chart.valueFiles.flatMap(replace) } };
+  return {
+    ...request,
+    chart: request.chart && { ...request.chart, valueFiles: request.chart.valueFiles.flatMap(replace) },
+  };
 }

@@ -7,9 +7,14 @@ export function githubAnnotation({ severity, rule, message, related = [], ...pla
   const { file, line, column, endLine, endColumn } = place;
   // GitHub accepts columns only within one line.
   const columns = (endLine ?? line) === line && { col: column, endColumn };
-  const properties = Object.entries({ ...(file !== undefined && { file, line, endLine, ...columns }), title: `kubelab: ${rule}` })
+  const properties = Object.entries({
+    ...(file !== undefined && { file, line, endLine, ...columns }),
+    title: `kubelab: ${rule}`,
+  })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${name}=${String(value).replace(/[%\r\n:,]/g, encodeURIComponent)}`);
-  const others = related.map((other) => (other.file === undefined ? '' : `${other.file}:${other.line ?? 1}: `) + other.message);
+  const others = related.map(
+    (other) => (other.file === undefined ? '' : `${other.file}:${other.line ?? 1}: `) + other.message,
+  );
   return `::${COMMANDS[severity]} ${properties.join(',')}::${[message, ...others].join('\n').replace(/[%\r\n]/g, encodeURIComponent)}`;
 }

@@ -12,7 +12,17 @@ mkdirSync(path.join(top, '.git'));
 afterAll(() => rmSync(top, { recursive: true }));
 
 const FINDINGS: readonly CiFinding[] = [
-  { severity: 'error', rule: 'a', meaning: 'A.', message: '5%\n::b', file: 'a, b.yaml', line: 2, column: 3, endLine: 2, endColumn: 5 },
+  {
+    severity: 'error',
+    rule: 'a',
+    meaning: 'A.',
+    message: '5%\n::b',
+    file: 'a, b.yaml',
+    line: 2,
+    column: 3,
+    endLine: 2,
+    endColumn: 5,
+  },
   {
     severity: 'warning',
     rule: 'b',
@@ -52,8 +62,16 @@ test('writes a SARIF log with rules, results and notifications', () => {
     help: { text: expect.stringMatching(/\w/) },
   });
   const run = {
-    tool: { driver: { name: 'kubelab', version: RELEASE, rules: [rule('a', 'A.'), rule('b', expect.stringContaining('kind b'))] } },
-    invocations: [{ executionSuccessful: true, toolExecutionNotifications: [{ level: 'note', message: { text: 'f' } }] }],
+    tool: {
+      driver: {
+        name: 'kubelab',
+        version: RELEASE,
+        rules: [rule('a', 'A.'), rule('b', expect.stringContaining('kind b'))],
+      },
+    },
+    invocations: [
+      { executionSuccessful: true, toolExecutionNotifications: [{ level: 'note', message: { text: 'f' } }] },
+    ],
     columnKind: 'utf16CodeUnits',
     results: [
       { ruleId: 'a', ruleIndex: 0, level: 'error', message: { text: '5%\n::b' }, locations: [first] },
@@ -69,5 +87,7 @@ test('writes a SARIF log with rules, results and notifications', () => {
 
 test('an error without a file fails the run, and a file outside the repository gets a URL', () => {
   const error = { severity: 'error', rule: 'a', message: 'b' } as const;
-  expect(printed('sarif', [error, { ...error, file: '../../a.yaml' }])[0]).toMatch(/"executionSuccessful": false.*"uri": "file:/s);
+  expect(printed('sarif', [error, { ...error, file: '../../a.yaml' }])[0]).toMatch(
+    /"executionSuccessful": false.*"uri": "file:/s,
+  );
 });

@@ -7,7 +7,12 @@ import { githubAnnotation } from './github.ts';
 import { sarifLog } from './sarif.ts';
 
 /** `folder` is the working directory. */
-export function printForCi(format: 'sarif' | 'github', findings: readonly CiFinding[], output: Output, folder = process.cwd()): void {
+export function printForCi(
+  format: 'sarif' | 'github',
+  findings: readonly CiFinding[],
+  output: Output,
+  folder = process.cwd(),
+): void {
   const top = repositoryAround(folder) ?? folder;
   const moved = <T extends CiPlace>(place: T): T => {
     if (place.file === undefined || place.file === '-') return { ...place, file: undefined };

@@ -7,7 +7,10 @@ import type { CiFinding, CiPlace } from './ci-finding.ts';
 const SCHEMA = 'https://raw.githubusercontent.com/oasis-tcs/sarif-spec/main/sarif-2.1/schema/sarif-schema-2.1.0.json';
 const LEVELS = { error: 'error', warning: 'warning', information: 'note' } as const;
 
-/** A finding without a file is a notification of the run, because GitHub rejects a log in which a result has no location. */
+/**
+ * A finding without a file is a notification of the run, because GitHub rejects a log in which a result has no
+ * location.
+ */
 export function sarifLog(findings: readonly CiFinding[]): string {
   const placed = findings.filter(({ file }) => file !== undefined);
   const meanings = new Map(placed.map(({ rule, meaning }) => [rule, meaning]));
@@ -18,7 +21,11 @@ export function sarifLog(findings: readonly CiFinding[]): string {
     ruleIndex: ids.indexOf(finding.rule),
     ...reportOf(finding),
     locations: [locationOf(finding)],
-    relatedLocations: finding.related?.map((place, id) => ({ id, ...locationOf(place), message: messageOf(place.message) })),
+    relatedLocations: finding.related?.map((place, id) => ({
+      id,
+      ...locationOf(place),
+      message: messageOf(place.message),
+    })),
   }));
   const toolExecutionNotifications = findings.filter(({ file }) => file === undefined).map(reportOf);
   const executionSuccessful = toolExecutionNotifications.every(({ level }) => level !== 'error');
@@ -49,5 +56,10 @@ function messageOf(text: string): object {
 function locationOf({ file, line = 1, column, endLine, endColumn }: CiPlace): object {
   if (file === undefined) return {};
   const uri = path.isAbsolute(file) ? pathToFileURL(file).href : file.split('/').map(encodeURIComponent).join('/');
-  return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line, startColumn: column, endLine, endColumn } } };
+  return {
+    physicalLocation: {
+      artifactLocation: { uri },
+      region: { startLine: line, startColumn: column, endLine, endColumn },
+    },
+  };
 }

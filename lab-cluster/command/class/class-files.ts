@@ -35,7 +35,10 @@ export function listFiles(given: string): readonly ListedFile[] {
     .map((file) => ({ file, path: path.join(given, file) }));
 }
 
-/** One reader for each file, also in archives. Only the archives are read at once, because other files have no limit together. */
+/**
+ * One reader for each file, also in archives. Only the archives are read at once, because other files have no limit
+ * together.
+ */
 export async function readersOf(files: readonly ListedFile[]): Promise<readonly (() => GivenFile)[]> {
   const archives = new Archives();
   const readers: (() => GivenFile)[] = [];
@@ -58,13 +61,19 @@ function readOrRefuse<Content>({ file, path: place }: ListedFile, read: () => Co
   }
 }
 
-/** False for a submission of scripts or manifests. A link or a progress export alone must not be graded as one, with 0 points. */
+/**
+ * False for a submission of scripts or manifests. A link or a progress export alone must not be graded as one, with 0
+ * points.
+ */
 export function hasHandIns({ lesson, submission }: GradeArguments): boolean {
   if (lesson === undefined) return true;
   try {
     const files = listFiles(submission).map(({ file, path: place }) => {
       if (isArchive(file)) return { file, kind: 'archive' };
-      return { file, kind: file.endsWith(`.${HAND_IN_EXTENSION}`) ? 'hand-in' : kindOfFile(decodeText(startOf(place))) };
+      return {
+        file,
+        kind: file.endsWith(`.${HAND_IN_EXTENSION}`) ? 'hand-in' : kindOfFile(decodeText(startOf(place))),
+      };
     });
     if (files.some(({ file }) => /^(?:solution|task-\d+)\.sh$/.test(file))) return false;
     const hasOwnWork = files.some(({ file, kind }) => kind === undefined && /\.(?:sh|ya?ml|json)$/i.test(file));
@@ -77,8 +86,12 @@ export function hasHandIns({ lesson, submission }: GradeArguments): boolean {
 
 /** `course`: the folder `walkthroughs`. With `lesson`, hand-ins for any other step are not graded. */
 export function materialOf({ lesson, lessons }: GradeArguments, course: string): Material {
-  const entry = (step: string, folder: string): Material['lessons'][number] => ({ step, read: async () => lessonFiles(folder) });
-  const own = (folder: string, name = path.basename(path.resolve(folder))) => entry(`${lessonAt(folder).kind}/workspace/${name}`, folder);
+  const entry = (step: string, folder: string): Material['lessons'][number] => ({
+    step,
+    read: async () => lessonFiles(folder),
+  });
+  const own = (folder: string, name = path.basename(path.resolve(folder))) =>
+    entry(`${lessonAt(folder).kind}/workspace/${name}`, folder);
   const readTask: Material['readTask'] = async (name) => {
     return {
       name,
@@ -86,12 +99,17 @@ export function materialOf({ lesson, lessons }: GradeArguments, course: string):
       samples: readFolder(path.join(course, 'samples')).files,
     };
   };
-  if (lesson !== undefined) return { lessons: [own(folderOf(lesson))], tasks: [], readTask, advice: 'The command names another one.' };
+  if (lesson !== undefined)
+    return { lessons: [own(folderOf(lesson))], tasks: [], readTask, advice: 'The command names another one.' };
   const builtIn = ['lesson', 'drill'].flatMap((kind) =>
-    namesIn(path.join(course, `${kind}s`)).map((name) => entry(`${kind}/${nameOf(name)}`, path.join(course, `${kind}s`, name))),
+    namesIn(path.join(course, `${kind}s`)).map((name) =>
+      entry(`${kind}/${nameOf(name)}`, path.join(course, `${kind}s`, name)),
+    ),
   );
   const ownIn = (root: string): Material['lessons'] =>
-    lessonFolders(root).map((name) => own(path.join(root, name), path.posix.join(path.basename(path.resolve(root)), name)));
+    lessonFolders(root).map((name) =>
+      own(path.join(root, name), path.posix.join(path.basename(path.resolve(root)), name)),
+    );
   let tasks: readonly TaskEntry[] | undefined;
   return {
     lessons: [...builtIn, ...(lessons === undefined ? [] : ownIn(lessons))],
@@ -106,7 +124,11 @@ export function materialOf({ lesson, lessons }: GradeArguments, course: string):
 function tasksIn(folder: string): readonly TaskEntry[] {
   const files = namesIn(folder).filter((file) => file.endsWith('.yaml'));
   return files.map((file) => {
-    const { title = '', items = [], minutes = DEFAULT_TASK_MINUTES } = parse(readText(path.join(folder, file))) as Partial<TaskEntry>;
+    const {
+      title = '',
+      items = [],
+      minutes = DEFAULT_TASK_MINUTES,
+    } = parse(readText(path.join(folder, file))) as Partial<TaskEntry>;
     return { name: path.basename(file, '.yaml'), title, items, minutes };
   });
 }

@@ -21,7 +21,9 @@ export function tableLines(table: ClassTable): readonly string[] {
   const body = rows.map((row) => line(cellsOf(row), row.grade?.notes.join(' ') ?? `Not graded. ${row.problem}`));
   if (graded === 0) return [...body, summaryOf(table)];
   const optional = columns.some(({ isOptional }) => isOptional) ? '. * optional, and not in the total' : '';
-  const hasClaims = rows.some(({ grade }) => grade?.tasks.some(({ goals }) => goals.some(({ state }) => state === 'claimed')));
+  const hasClaims = rows.some(({ grade }) =>
+    grade?.tasks.some(({ goals }) => goals.some(({ state }) => state === 'claimed')),
+  );
   const legend = `Each number is a task, with a sign for each goal: + reached, x missed, ${hasClaims ? '? claimed, ' : ''}. not tried${optional}`;
   const tasks = table.unit === 'Percent' ? columns.map(({ title }, column) => `  ${numbers[column]}  ${title}`) : [];
   return [table.title, summaryOf(table), '', line(head), ...body, '', legend, ...tasks, ...missedLines(table)];
@@ -38,14 +40,21 @@ function missedLines(table: ClassTable): readonly string[] {
 export function classJunit(tables: readonly ClassTable[]): string {
   const suites = tables
     .flatMap(({ rows }) => rows)
-    .map((row) => ({ name: `${row.name} (${row.file})`, cases: casesOf(row), output: row.grade?.notes.join(' ') ?? '' }));
+    .map((row) => ({
+      name: `${row.name} (${row.file})`,
+      cases: casesOf(row),
+      output: row.grade?.notes.join(' ') ?? '',
+    }));
   return junitXml(tables.map(({ title }) => title).join(', '), suites, ['failure', 'error']);
 }
 
 function casesOf({ file, grade, problem = '' }: ClassRow): readonly JunitCase[] {
-  if (grade === undefined) return [{ className: file, name: 'The file can be graded', result: { type: 'error', message: problem } }];
+  if (grade === undefined)
+    return [{ className: file, name: 'The file can be graded', result: { type: 'error', message: problem } }];
   if (grade.claim !== undefined)
-    return [{ className: file, name: 'The marks can be verified', result: { type: 'error', message: scoreText(grade) } }];
+    return [
+      { className: file, name: 'The marks can be verified', result: { type: 'error', message: scoreText(grade) } },
+    ];
   return grade.tasks.flatMap(({ title, goals, isOptional }) =>
     (isOptional ? [] : goals).map(({ title: name, points, earned, state, found = state }): JunitCase => {
       const result = state === 'reached' ? undefined : ({ type: 'failure', message: found } as const);

@@ -1,4 +1,5 @@
-// Tests `kubelab grade` with hand-ins: one of each kind in format 1, files that cannot be graded, the CSV and a learner's cluster.
+// Tests `kubelab grade` with hand-ins: one of each kind in format 1, files that cannot be graded, the CSV and a
+// learner's cluster.
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -43,7 +44,10 @@ test('grades a lesson, a drill, an exam task and a mock exam of format 1', async
 test('grades the archive of a learning platform, and names each file by its path', async () => {
   const folder = folderWith({});
   const [archive, csv] = [path.join(folder, 'class.zip'), path.join(folder, 'marks.csv')];
-  writeFileSync(archive, zipSync({ Lee_7_assignsubmission_file: { 'a.kubelab-hand-in': Buffer.from(sampleHandIn('task')) } }));
+  writeFileSync(
+    archive,
+    zipSync({ Lee_7_assignsubmission_file: { 'a.kubelab-hand-in': Buffer.from(sampleHandIn('task')) } }),
+  );
   expect(await run(archive, '--csv', csv)).toEqual({ code: 0, text: expect.stringContaining('3/3') });
   expect(readFileSync(csv, 'utf8')).toContain('"class.zip/Lee_7_assignsubmission_file/a.kubelab-hand-in"');
   expect(hasHandIns(argumentsOf('pods', '--submission', archive))).toBe(true);
@@ -68,7 +72,9 @@ test('gives each other file a row with its reason and no points, and keeps names
   truncateSync(path.join(folder, 'huge'), 17 << 20);
   const csv = path.join(folder, 'marks.csv');
   const { code, text } = await run(folder, '--csv', csv);
-  await expect(text.replace(/(?<=cannot be replayed:).*/, '')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata/others.txt'));
+  await expect(text.replace(/(?<=cannot be replayed:).*/, '')).toMatchFileSnapshot(
+    path.join(import.meta.dirname, 'testdata/others.txt'),
+  );
   const [head, first, ...others] = readFileSync(csv, 'utf8').split('\r\n');
   expect([code, head?.split(',').slice(7)]).toEqual([1, ['"Task 1: wall is red"', '"Task 1: fence is gone"']]);
   expect(first).toMatch(/^"'=1\+1;'@x """,.*,3,3,0,.*,1,1$/);
@@ -79,20 +85,33 @@ test('a claim that is not verified fails the command, and is an error in JUnit',
   const [handIn, junit] = [JSON.parse(sampleHandIn('task')), path.join(root, 'claim.xml')];
   handIn.parts[0].work = undefined;
   const { code, text } = await run(folderWith({ a: JSON.stringify(handIn) }), '--junit', junit);
-  expect([code, text]).toEqual([1, expect.stringMatching(/1 is not verified.*claimed 3\/3, not verified +0 +\?\? .*\? claimed/s)]);
+  expect([code, text]).toEqual([
+    1,
+    expect.stringMatching(/1 is not verified.*claimed 3\/3, not verified +0 +\?\? .*\? claimed/s),
+  ]);
   expect(readFileSync(junit, 'utf8')).toContain('<error message="claimed 3/3, not verified"');
 });
 
 test('a mock exam without its missed task is not graded', async () => {
   const exam = JSON.parse(sampleHandIn('exam'));
   exam.parts.pop();
-  expect(await run(folderWith({ exam: JSON.stringify(exam) }))).toEqual({ code: 1, text: expect.stringContaining('too few tasks') });
+  expect(await run(folderWith({ exam: JSON.stringify(exam) }))).toEqual({
+    code: 1,
+    text: expect.stringContaining('too few tasks'),
+  });
 });
 
 test('takes a hand-in as the submission of a named lesson, and saves its cluster', async () => {
   const [session, junit] = [path.join(root, 'one.kubelab'), path.join(root, 'one.xml')];
-  const words = [`${SAMPLE_ROOT}walkthroughs/drills/stopped`, '--submission', folderWith({ work: sampleHandIn('drill') })];
-  expect([hasHandIns(argumentsOf(...words)), (await run(...words, '--cluster', session, '--junit', junit)).code]).toEqual([true, 1]);
+  const words = [
+    `${SAMPLE_ROOT}walkthroughs/drills/stopped`,
+    '--submission',
+    folderWith({ work: sampleHandIn('drill') }),
+  ];
+  expect([
+    hasHandIns(argumentsOf(...words)),
+    (await run(...words, '--cluster', session, '--junit', junit)).code,
+  ]).toEqual([true, 1]);
   expect(await readSessionFile(session)).toContain('/registry/configmaps/default/note');
   expect(readFileSync(junit, 'utf8').match(/<failure/g)).toHaveLength(2);
 });

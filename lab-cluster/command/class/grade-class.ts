@@ -33,8 +33,12 @@ export async function gradeClass(
     if (Object.keys(choiceIn(args)).length > 0)
       throw new Error('a hand-in is replayed on the version of its lesson: leave out --kubernetes and --feature-gates');
     const material = materialOf(args, path.join(root, 'walkthroughs'));
-    const written = [args.csv, args.junit, args.cluster].flatMap((file) => (file === undefined ? [] : [path.resolve(file)]));
-    const files = await readersOf(listFiles(args.submission).filter((file) => !written.includes(path.resolve(file.path))));
+    const written = [args.csv, args.junit, args.cluster].flatMap((file) =>
+      file === undefined ? [] : [path.resolve(file)],
+    );
+    const files = await readersOf(
+      listFiles(args.submission).filter((file) => !written.includes(path.resolve(file.path))),
+    );
     if (files.length === 0) throw new Error(`"${args.submission}" has no files`);
     for (const file of written) refuseLinks(args.submission, file);
     const csv = args.csv === undefined ? undefined : checkOutput(args.csv, 'csv');
@@ -45,9 +49,14 @@ export async function gradeClass(
     const wanted = Math.min(MAX_THREADS, Math.ceil(files.length / FILES_PER_THREAD));
     const length = Math.max(
       1,
-      helperCount({ worthwhile: wanted, usable: wanted }, availableParallelism(), [totalmem(), process.constrainedMemory()]),
+      helperCount({ worthwhile: wanted, usable: wanted }, availableParallelism(), [
+        totalmem(),
+        process.constrainedMemory(),
+      ]),
     );
-    const graders: readonly Grader[] = Array.from({ length }, () => createGrader(path.join(root, 'dist/serve/thread.cjs')));
+    const graders: readonly Grader[] = Array.from({ length }, () =>
+      createGrader(path.join(root, 'dist/serve/thread.cjs')),
+    );
     const book = new Gradebook(() => material, graders);
     await Promise.all(files.map((read) => book.add(read())));
     const tables = tablesOf(book.rows);
@@ -57,7 +66,8 @@ export async function gradeClass(
     junit?.write(classJunit(tables));
     if (session !== undefined && tables[0]?.graded === 1) print(await saveCluster(book, tables[0], args, session));
     return tables.every(
-      ({ rows, graded, unverified, complete }) => rows.length === (args.lesson === undefined ? graded - unverified : complete),
+      ({ rows, graded, unverified, complete }) =>
+        rows.length === (args.lesson === undefined ? graded - unverified : complete),
     )
       ? 0
       : 1;
@@ -68,7 +78,12 @@ export async function gradeClass(
 }
 
 /** Returns the sentence for the user. */
-async function saveCluster(book: Gradebook, table: ClassTable, { task, cluster: name }: GradeArguments, file: OutputFile): Promise<string> {
+async function saveCluster(
+  book: Gradebook,
+  table: ClassTable,
+  { task, cluster: name }: GradeArguments,
+  file: OutputFile,
+): Promise<string> {
   const column = table.columns.find((_, index) => taskNumber(table, index) === task);
   if (task !== undefined && column === undefined) throw new Error(`--task: the table has no task ${task}`);
   const { work, source, run } = (await book.clusterOf(0, column?.key)).fork;

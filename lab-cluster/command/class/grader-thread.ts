@@ -26,13 +26,18 @@ export function graderThread(script: string): Grader {
   let idle: Worker | undefined;
   return (order, limitMs) =>
     new Promise((resolve, reject) => {
-      const worker = idle ?? new Worker(script, { workerData: 'grader', resourceLimits: RESOURCE_LIMITS, execArgv: [] });
+      const worker =
+        idle ?? new Worker(script, { workerData: 'grader', resourceLimits: RESOURCE_LIMITS, execArgv: [] });
       idle = undefined;
       const fail = (error: Error & { readonly code?: string }): void => {
         clearTimeout(timer);
         worker.off('message', take);
         void worker.terminate();
-        reject(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? new Error('The replay was stopped, because it needs too much memory.') : error);
+        reject(
+          error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+            ? new Error('The replay was stopped, because it needs too much memory.')
+            : error,
+        );
       };
       const take = (answer: Answer): void => {
         clearTimeout(timer);

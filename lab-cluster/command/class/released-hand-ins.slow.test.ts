@@ -54,7 +54,9 @@ test('an answer of 0.7.0 keeps its points, although the task now asks for more',
   const text = saved('testing/hand-in/testdata/course/changed-goal');
   const notes = expect.arrayContaining(['Graded by an earlier revision of the task (0.7.0).']);
   expect(await rowsOf(text)).toMatchObject([{ grade: { points: 5, notes } }]);
-  expect(await rowsOf(text.replaceAll('"0.7.0"', '"0.8.0"'))).toMatchObject([{ grade: { points: 1, claim: { points: 5 } } }]);
+  expect(await rowsOf(text.replaceAll('"0.7.0"', '"0.8.0"'))).toMatchObject([
+    { grade: { points: 1, claim: { points: 5 } } },
+  ]);
 });
 
 test('a right answer with the container id of another history gets no lower mark', async () => {

@@ -29,5 +29,7 @@ test('the steps follow the manifest', async () => {
 });
 
 test('a request that no pod answers is an error', async () => {
-  await expect(screenOf(sample.replace('targetPort: 80', 'targetPort: 81'))).rejects.toThrow(/^the request to \S+ failed\. \w/);
+  await expect(screenOf(sample.replace('targetPort: 80', 'targetPort: 81'))).rejects.toThrow(
+    /^the request to \S+ failed\. \w/,
+  );
 });

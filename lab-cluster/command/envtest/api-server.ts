@@ -1,4 +1,5 @@
-// Stands in for envtest's kube-apiserver: serves a new cluster with the flags, certificates and port that envtest gives it.
+// Stands in for envtest's kube-apiserver: serves a new cluster with the flags, certificates and port that envtest gives
+// it.
 import { randomInt } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -19,7 +20,12 @@ import { checkOutput } from '../output-file.ts';
 const TOKEN_KEYS = ['--service-account-key-file', '--service-account-signing-key-file'];
 
 /** Resolves after `end`. Rejects if the flags have a mistake, or if the cluster fails. */
-export async function runApiServer(argv: readonly string[], choices: Choices, output: Output, end: Promise<void>): Promise<void> {
+export async function runApiServer(
+  argv: readonly string[],
+  choices: Choices,
+  output: Output,
+  end: Promise<void>,
+): Promise<void> {
   const computer = { dateMs: Date.now(), readFile, openLog, print: (line: string) => output.out(line) };
   const { flags, settings, ignored, featureGates } = loadControlPlane().standalone.apiServer(
     argv,
@@ -29,8 +35,10 @@ export async function runApiServer(argv: readonly string[], choices: Choices, ou
   const pair = servingPair((flag) => flags.text(flag));
   const clientAuthority = readFile(flags.text('client-ca-file') ?? '') ?? '';
   const unusual = ignored.filter((flag) => !TOKEN_KEYS.includes(flag));
-  if ((flags.text('bind-address') ?? '127.0.0.1') !== '127.0.0.1') unusual.push('--bind-address (it listens only on 127.0.0.1)');
-  if (!(await claimEtcd(flags.text('etcd-servers') ?? ''))) unusual.push('the data in --etcd-servers (each API server starts empty)');
+  if ((flags.text('bind-address') ?? '127.0.0.1') !== '127.0.0.1')
+    unusual.push('--bind-address (it listens only on 127.0.0.1)');
+  if (!(await claimEtcd(flags.text('etcd-servers') ?? '')))
+    unusual.push('the data in --etcd-servers (each API server starts empty)');
   const warnings = unusual.map((setting) => `kubelab's kube-apiserver ignores ${setting}`);
   output.err(`note: kubelab signs tokens with a key of its own, so it ignores ${TOKEN_KEYS.join(' and ')}`);
   for (const warning of warnings) output.err(`warning: ${warning}`);
@@ -70,7 +78,10 @@ function servingPair(valueOf: (flag: string) => string | undefined): KeyPair {
   return { certificate: read('tls-cert-file', 'apiserver.crt'), key: read('tls-private-key-file', 'apiserver.key') };
 }
 
-/** envtest hides the server's output, but client-go logs the warnings of a response. The health check has no credentials. */
+/**
+ * envtest hides the server's output, but client-go logs the warnings of a response. The health check has no
+ * credentials.
+ */
 function warnFirstUser(gateway: Gateway, warnings: readonly string[]): void {
   const send = gateway.send.bind(gateway);
   gateway.send = (request, done) => {

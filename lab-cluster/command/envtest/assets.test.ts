@@ -33,11 +33,15 @@ test('kubectl runs the one in PATH, and never itself', needsUnix, () => {
 
 test('a folder with a real program stays as it is', () => {
   writeFileSync(path.join(folder, 'etcd'), 'real');
-  expect(() => writeAssets(folder, { ...assets, platform: 'linux' })).toThrow('etcd exists, and kubelab did not write it');
+  expect(() => writeAssets(folder, { ...assets, platform: 'linux' })).toThrow(
+    'etcd exists, and kubelab did not write it',
+  );
   expect(readdirSync(folder)).toEqual(['etcd']);
 });
 
 test('Windows gets batch files, in which a percent sign stays text', () => {
   writeAssets(folder, { ...assets, command: ['C:\\100% & more\\node.exe'], platform: 'win32' });
-  expect(readFileSync(path.join(folder, 'etcd.cmd'), 'utf8')).toContain('\r\n"C:\\100%% & more\\node.exe" "--as" "etcd" "--" %*\r\n');
+  expect(readFileSync(path.join(folder, 'etcd.cmd'), 'utf8')).toContain(
+    '\r\n"C:\\100%% & more\\node.exe" "--as" "etcd" "--" %*\r\n',
+  );
 });

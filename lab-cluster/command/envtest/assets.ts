@@ -20,7 +20,8 @@ const NO_KUBECTL = 'kubelab found no kubectl in PATH. Install one, and run kubel
 const SHELL = {
   ending: '',
   head: `#!/bin/sh\n# ${MARK}\n`,
-  run: (words: readonly string[]) => `exec ${words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')} "$@"\n`,
+  run: (words: readonly string[]) =>
+    `exec ${words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')} "$@"\n`,
   fail: `echo ${NO_KUBECTL} >&2\nexit 1\n`,
 };
 const BATCH: typeof SHELL = {
@@ -34,7 +35,8 @@ const BATCH: typeof SHELL = {
 export function writeAssets(folder: string, assets: Assets): void {
   const { command, flags, platform = process.platform, searchPath = process.env['PATH'] ?? '' } = assets;
   const { ending, head, run, fail } = platform === 'win32' ? BATCH : SHELL;
-  const foreignFile = (name: string): string | undefined => [ending, '.exe'].map((end) => path.join(folder, name + end)).find(isForeign);
+  const foreignFile = (name: string): string | undefined =>
+    [ending, '.exe'].map((end) => path.join(folder, name + end)).find(isForeign);
   makeFolder(folder);
   const taken = foreignFile('kube-apiserver') ?? foreignFile('etcd');
   if (taken !== undefined) throw new Error(`${taken} exists, and kubelab did not write it. Name another folder`);
@@ -57,5 +59,8 @@ export function writeAssets(folder: string, assets: Assets): void {
 
 function isForeign(file: string): boolean {
   const found = lstatSync(file, { throwIfNoEntry: false });
-  return found !== undefined && !(found.isFile() && found.size < MAX_SCRIPT_BYTES && readFileSync(file, 'utf8').includes(MARK));
+  return (
+    found !== undefined &&
+    !(found.isFile() && found.size < MAX_SCRIPT_BYTES && readFileSync(file, 'utf8').includes(MARK))
+  );
 }

@@ -30,7 +30,8 @@ const FOR_NODES = ['nodeipam', 'nodelifecycle'];
 /** Throws an error that names the wrong flag. */
 export function readChoices(values: Values): Choices {
   const nodes = wholeNumber(values.get('--nodes') ?? '0');
-  if (nodes === undefined || nodes > MAX_NODES) throw new Error(`--nodes takes 0 to ${MAX_NODES}, not "${values.get('--nodes')}"`);
+  if (nodes === undefined || nodes > MAX_NODES)
+    throw new Error(`--nodes takes 0 to ${MAX_NODES}, not "${values.get('--nodes')}"`);
   const images = values.get('--images');
   if (images !== undefined && nodes === 0) throw new Error('--images needs --nodes, because only nodes run containers');
   const folder = images === undefined ? undefined : path.resolve(expandPath(images));
@@ -38,7 +39,10 @@ export function readChoices(values: Values): Choices {
   if (typeof named === 'string') throw new Error(named);
   const release = choiceOrUsual(named);
   const forNodes = nodes > 0 ? FOR_NODES : [];
-  const controllers = controllersNamed([...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes], release);
+  const controllers = controllersNamed(
+    [...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes],
+    release,
+  );
   if (!controllersNamed(forNodes, release).every((needed) => controllers.includes(needed)))
     throw new Error(`--nodes needs the controllers ${FOR_NODES.join(' and ')}, so --controllers cannot leave them out`);
   return {
@@ -48,7 +52,9 @@ export function readChoices(values: Values): Choices {
     controllers,
     hasScheduler: values.has('--scheduler'),
     images: folder === undefined ? [] : readImageFolder(folder),
-    words: [...values].map(([flag, value]) => (value === '' ? flag : `${flag}=${flag === '--images' ? folder : value}`)),
+    words: [...values].map(([flag, value]) =>
+      value === '' ? flag : `${flag}=${flag === '--images' ? folder : value}`,
+    ),
   };
 }
 

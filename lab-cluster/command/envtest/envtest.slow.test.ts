@@ -15,7 +15,11 @@ const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-envtest-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const [servers, clients] = [createAuthority(Date.now()), createAuthority(Date.now())];
-const serving = createSigned(servers, { subject: { commonName: 'localhost' }, use: 'server', altNames: ['127.0.0.1'] }, Date.now());
+const serving = createSigned(
+  servers,
+  { subject: { commonName: 'localhost' }, use: 'server', altNames: ['127.0.0.1'] },
+  Date.now(),
+);
 const DEFAULT = '/api/v1/namespaces/default';
 const POD = { metadata: { name: 'web' }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
 const FLAGS = [
@@ -51,8 +55,14 @@ test('users of the client authority get what RBAC allows, and other certificates
   const { admin, user } = await startServer();
   const ada = user('readers');
   expect((await ada('GET', `${DEFAULT}/pods`)).text).toContain('User \\"ada\\" cannot list resource');
-  const grant = { roleRef: { kind: 'ClusterRole', name: 'cluster-admin' }, subjects: [{ kind: 'Group', name: 'readers' }] };
-  await admin('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', { metadata: { name: 'readers' }, ...grant });
+  const grant = {
+    roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+    subjects: [{ kind: 'Group', name: 'readers' }],
+  };
+  await admin('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+    metadata: { name: 'readers' },
+    ...grant,
+  });
   await expect.poll(async () => (await ada('GET', `${DEFAULT}/pods`)).code).toBe(200);
   expect((await user('system:masters', servers)('GET', `${DEFAULT}/pods`)).code).toBe(401);
 });
@@ -60,17 +70,27 @@ test('users of the client authority get what RBAC allows, and other certificates
 test('tokens name the issuer of the flag, and the server accepts them', async () => {
   const { admin } = await startServer();
   await admin('POST', `${DEFAULT}/serviceaccounts`, { metadata: { name: 'robot' } });
-  const token = /"token":\s*"([^"]+)"/.exec((await admin('POST', `${DEFAULT}/serviceaccounts/robot/token`, { spec: {} })).text)?.[1];
-  expect(JSON.parse(Buffer.from(token?.split('.')[1] ?? '', 'base64url').toString())).toMatchObject({ iss: 'https://issuer.example/' });
+  const token = /"token":\s*"([^"]+)"/.exec(
+    (await admin('POST', `${DEFAULT}/serviceaccounts/robot/token`, { spec: {} })).text,
+  )?.[1];
+  expect(JSON.parse(Buffer.from(token?.split('.')[1] ?? '', 'base64url').toString())).toMatchObject({
+    iss: 'https://issuer.example/',
+  });
   const review = await admin('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token } });
-  expect(JSON.parse(review.text)).toMatchObject({ status: { authenticated: true, audiences: ['https://issuer.example/'] } });
+  expect(JSON.parse(review.text)).toMatchObject({
+    status: { authenticated: true, audiences: ['https://issuer.example/'] },
+  });
 });
 
 test('the chosen controllers remove dependents and namespaces, and no other one runs', async () => {
   const { admin, list } = await startServer(['--controllers=garbagecollector,namespace-controller']);
-  const owner = JSON.parse((await admin('POST', '/api/v1/namespaces', { metadata: { name: 'owner' } })).text) as KubeObject;
+  const owner = JSON.parse(
+    (await admin('POST', '/api/v1/namespaces', { metadata: { name: 'owner' } })).text,
+  ) as KubeObject;
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Namespace', name: 'owner', uid: owner.metadata.uid }];
-  expect((await admin('POST', `${DEFAULT}/secrets`, { metadata: { name: 'dependent', ownerReferences } })).code).toBe(201);
+  expect((await admin('POST', `${DEFAULT}/secrets`, { metadata: { name: 'dependent', ownerReferences } })).code).toBe(
+    201,
+  );
   await admin('DELETE', '/api/v1/namespaces/owner');
   await expect.poll(() => list(`${DEFAULT}/secrets`)).toEqual([]);
   expect(await list('/api/v1/serviceaccounts')).toEqual([]);
@@ -79,7 +99,9 @@ test('the chosen controllers remove dependents and namespaces, and no other one 
 test('with a node and the scheduler, a pod runs', async () => {
   const { admin, list } = await startServer(['--nodes=1', '--scheduler']);
   await admin('POST', `${DEFAULT}/pods`, POD);
-  await expect.poll(() => list(`${DEFAULT}/pods`)).toMatchObject([{ spec: { nodeName: 'node-1' }, status: { phase: 'Running' } }]);
+  await expect
+    .poll(() => list(`${DEFAULT}/pods`))
+    .toMatchObject([{ spec: { nodeName: 'node-1' }, status: { phase: 'Running' } }]);
 });
 
 test('an ignored flag is named in the output and in the first response to a user', async () => {

@@ -1,4 +1,5 @@
-// `kubelab envtest DIR` writes the scripts that controller-runtime's envtest starts. They call `kubelab envtest --as PROGRAM … -- FLAGS`.
+// `kubelab envtest DIR` writes the scripts that controller-runtime's envtest starts. They call
+// `kubelab envtest --as PROGRAM … -- FLAGS`.
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import { chosenRelease } from '../../index.ts';
@@ -25,15 +26,20 @@ export async function envtest(words: readonly string[], output: Output, signals 
     const dashes = words[0] === '--as' && words.includes('--') ? words.indexOf('--') : words.length;
     const line = readCommandLine(words.slice(0, dashes), FLAGS, ['--scheduler']);
     if (typeof line === 'string') throw new Error(`${line}${SEE_HELP}`);
-    if (line.given.length > line.values.size) throw new Error('give each flag once. --controllers takes names with commas between them');
+    if (line.given.length > line.values.size)
+      throw new Error('give each flag once. --controllers takes names with commas between them');
     const choices = readChoices(line.values);
     for (const warning of choices.warnings) output.err(`warning: ${warning}`);
     const program = line.values.get('--as');
     if (program !== undefined) return await standIn([program, ...words.slice(dashes + 1)], choices, output, signals);
     const [given, other] = line.words;
-    if (!given || other !== undefined) throw new Error(`name one folder, for example: kubelab envtest bin/kubelab${SEE_HELP}`);
+    if (!given || other !== undefined)
+      throw new Error(`name one folder, for example: kubelab envtest bin/kubelab${SEE_HELP}`);
     const folder = path.resolve(expandPath(given));
-    writeAssets(folder, { command: [process.execPath, realpathSync(process.argv[1] ?? ''), 'envtest'], flags: choices.words });
+    writeAssets(folder, {
+      command: [process.execPath, realpathSync(process.argv[1] ?? ''), 'envtest'],
+      flags: choices.words,
+    });
     output.out(folder);
     return 0;
   } catch (error) {
@@ -42,9 +48,15 @@ export async function envtest(words: readonly string[], output: Output, signals 
   }
 }
 
-async function standIn(argv: readonly [string, ...string[]], choices: Choices, output: Output, signals: Signals): Promise<number> {
+async function standIn(
+  argv: readonly [string, ...string[]],
+  choices: Choices,
+  output: Output,
+  signals: Signals,
+): Promise<number> {
   const [program] = argv;
-  if (program !== 'etcd' && program !== 'kube-apiserver') throw new Error(`--as takes etcd or kube-apiserver, not "${program}"`);
+  if (program !== 'etcd' && program !== 'kube-apiserver')
+    throw new Error(`--as takes etcd or kube-apiserver, not "${program}"`);
   const exit = loadControlPlane().standalone.exitOf(argv, chosenRelease(choices.release));
   if (exit !== undefined) {
     for (const line of exit.lines) (exit.exitCode === 0 ? output.out : output.err)(line);

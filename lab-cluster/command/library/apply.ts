@@ -17,21 +17,34 @@ const manifestRule = check('the text of a YAML or JSON file, an object or a list
   isText(value) ? !/^[^\n{]*\.(?:ya?ml|json)$/.test(value) : [value].flat().every(isMap),
 );
 
-export async function apply(ctx: LibraryContext, manifests: unknown, options: ApplyOptions = {}): Promise<KubernetesObject[]> {
+export async function apply(
+  ctx: LibraryContext,
+  manifests: unknown,
+  options: ApplyOptions = {},
+): Promise<KubernetesObject[]> {
   checkArgument('apply: the manifests', manifests, manifestRule);
   checkOptions('apply', options, { namespace: namespaceName });
-  const text = isText(manifests) ? manifests : JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [manifests].flat() });
+  const text = isText(manifests)
+    ? manifests
+    : JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [manifests].flat() });
   const { objects, errors } = readObjects(text, SOURCE);
   if (errors.length > 0) throw new Error(errors.join('\n'));
   const api = apiOf(ctx);
-  const outcomes = await applyManifests(api, new RestMapper(api), objects, { source: SOURCE, namespace: options.namespace ?? 'default' });
+  const outcomes = await applyManifests(api, new RestMapper(api), objects, {
+    source: SOURCE,
+    namespace: options.namespace ?? 'default',
+  });
   const refusals = outcomes.flatMap(({ ok, lines }) => (ok ? [] : lines));
   if (refusals.length > 0) throw new Error(refusals.join('\n'));
   const stored = outcomes.flatMap(({ after, before }) => after ?? before ?? []);
   // The next call may use the new kinds.
   await untilEstablished(api, stored.filter(({ kind }) => kind === 'CustomResourceDefinition') as Definitions);
   // The last line of each outcome says what has changed.
-  for (const line of new Set([...outcomes.flatMap(({ lines }) => lines.slice(0, -1)), ...withoutControllerLines(stored)])) ctx.warn(line);
+  for (const line of new Set([
+    ...outcomes.flatMap(({ lines }) => lines.slice(0, -1)),
+    ...withoutControllerLines(stored),
+  ]))
+    ctx.warn(line);
   return stored.map(publicCopy);
 }
 

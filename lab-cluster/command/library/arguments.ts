@@ -11,18 +11,24 @@ export const duration = check<string>('a duration from "0s" to "24h", such as "3
   return typeof ms === 'number' && ms >= 0 && ms <= MAX_SECONDS * 1000;
 });
 
-export const namespaceName = check<string>('the name of a namespace', (value) => isText(value) && /^[a-z0-9-]{1,63}$/.test(value));
+export const namespaceName = check<string>(
+  'the name of a namespace',
+  (value) => isText(value) && /^[a-z0-9-]{1,63}$/.test(value),
+);
 
 export function checkArgument(name: string, value: unknown, rule: Rule): void {
   if (!rule.holds(value))
-    throw new TypeError(`${name} must be ${rule.words}, not ${inspect(value, { depth: 0, maxStringLength: 80, maxArrayLength: 3 })}`);
+    throw new TypeError(
+      `${name} must be ${rule.words}, not ${inspect(value, { depth: 0, maxStringLength: 80, maxArrayLength: 3 })}`,
+    );
 }
 
 export function checkOptions(method: string, options: unknown, rules: Readonly<Record<string, Rule>>): void {
   checkArgument(`${method}: the options`, options, check('an object', isMap));
   for (const [name, value] of Object.entries(options as object)) {
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-    if (rule === undefined) throw new TypeError(`${method} has no option "${name}". It has ${Object.keys(rules).join(', ')}`);
+    if (rule === undefined)
+      throw new TypeError(`${method} has no option "${name}". It has ${Object.keys(rules).join(', ')}`);
     if (value !== undefined) checkArgument(`${method}: ${name}`, value, rule);
   }
 }

@@ -4,4 +4,5 @@ import type * as Library from './public-types.ts';
 
 let loaded: typeof Library.startCluster | undefined;
 
-export const startCluster: typeof Library.startCluster = async (options) => (loaded ??= loadProgram(__dirname).loadLibrary())(options);
+export const startCluster: typeof Library.startCluster = async (options) =>
+  (loaded ??= loadProgram(__dirname).loadLibrary())(options);

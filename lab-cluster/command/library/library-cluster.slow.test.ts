@@ -36,7 +36,9 @@ test('a Deployment becomes ready, and a rollout that hangs rejects with its caus
   expect((await waitFor('deploy/web', 'ready')).status).toMatchObject({ readyReplicas: 1 });
   expect(await apply(web('nginx:1.27'))).toHaveLength(1);
   await apply(web('nginx:does-not-exist'));
-  await expect(waitFor('deployment.apps/web', 'ready', { timeout: '1m' })).rejects.toThrow(/"ready" within 1m\.\n.*does-not-exist/s);
+  await expect(waitFor('deployment.apps/web', 'ready', { timeout: '1m' })).rejects.toThrow(
+    /"ready" within 1m\.\n.*does-not-exist/s,
+  );
   expect(warnings).toEqual([]);
 });
 
@@ -60,7 +62,9 @@ test('warns of what a result assumes, and of what the API server warns', async (
 
 test('apply rejects with the words of the API server, and still applies the other objects', async () => {
   const { apply, waitFor } = await started();
-  await expect(apply([map('A'), map('b')], { namespace: 'kube-public' })).rejects.toThrow('metadata.name: Invalid value: "A"');
+  await expect(apply([map('A'), map('b')], { namespace: 'kube-public' })).rejects.toThrow(
+    'metadata.name: Invalid value: "A"',
+  );
   const options = { namespace: 'kube-public', timeout: '0s' };
   (await waitFor('cm/b', 'exists', options)).metadata.name = 'only a copy';
   expect((await waitFor('cm/b', 'exists', options)).metadata.name).toBe('b');
@@ -75,7 +79,9 @@ test('a custom resource can follow its definition, and a stale condition does no
   await apply(boat);
   await waitFor('boat/ada', 'ready', { timeout: '0s' });
   await apply({ ...boat, spec: { sails: 2 } });
-  await expect(waitFor('boat.harbor.example/ada', 'condition=Ready', { timeout: '1s' })).rejects.toThrow('did not meet');
+  await expect(waitFor('boat.harbor.example/ada', 'condition=Ready', { timeout: '1s' })).rejects.toThrow(
+    'did not meet',
+  );
 });
 
 test('a fault takes effect in virtual time, also for calls that wait together, and can be repaired twice', async () => {
@@ -95,10 +101,15 @@ test('a fault takes effect in virtual time, also for calls that wait together, a
 
 test('in real time, waitFor sees what a client writes to its cluster alone', async () => {
   const [one, other] = await Promise.all([started(), started({ preset: 'kubeadm' })]);
-  const waiting = one.waitFor('configmap/late', ({ metadata }) => metadata.uid !== '', { realTime: true, timeout: '1h' });
+  const waiting = one.waitFor('configmap/late', ({ metadata }) => metadata.uid !== '', {
+    realTime: true,
+    timeout: '1h',
+  });
   await one.client.send(MAPS, map('late'));
   expect(await waiting).toMatchObject(map('late'));
-  await expect(other.waitFor('configmap/late', 'exists', { realTime: true, timeout: '20ms' })).rejects.toThrow('There is no configmaps/');
+  await expect(other.waitFor('configmap/late', 'exists', { realTime: true, timeout: '20ms' })).rejects.toThrow(
+    'There is no configmaps/',
+  );
 });
 
 test('while the API server is down, clients and apply fail', async () => {
@@ -127,10 +138,20 @@ test('a webhook in the same process answers during apply', async () => {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
-  const clientConfig = { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}/`, caBundle: btoa(authority.certificate) };
+  const clientConfig = {
+    url: `https://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    caBundle: btoa(authority.certificate),
+  };
   const rules = [{ apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'], operations: ['CREATE'] }];
-  const webhooks = [{ name: 'maps.harbor.example', clientConfig, rules, sideEffects: 'None', admissionReviewVersions: ['v1'] }];
-  await apply({ ...map('maps'), apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration', webhooks });
+  const webhooks = [
+    { name: 'maps.harbor.example', clientConfig, rules, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+  ];
+  await apply({
+    ...map('maps'),
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingWebhookConfiguration',
+    webhooks,
+  });
   await expect(apply(map('a'))).rejects.toThrow('denied the request: not today');
 });
 

@@ -10,7 +10,15 @@ import { unsavedCertificates } from '../../host/node/disk/data-directory.ts';
 import { serveHeldDirectory } from '../../host/node/https/serve-directory.ts';
 import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-for-tests.ts';
 import { terminalOutput } from '../../host/node/terminal-output.ts';
-import { choiceOrUsual, chosenRelease, DEFAULT_PRESET, defaultWorkers, gateMistake, gateWarnings, presets } from '../../index.ts';
+import {
+  choiceOrUsual,
+  chosenRelease,
+  DEFAULT_PRESET,
+  defaultWorkers,
+  gateMistake,
+  gateWarnings,
+  presets,
+} from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { apply } from './apply.ts';
@@ -74,7 +82,10 @@ async function advance({ waits }: LibraryContext, time: string): Promise<void> {
   await waits.until({ limitMs: Number(parseDurationMs(time)), skipsTime: true, isMet: () => false });
 }
 
-async function fault({ lab }: LibraryContext, ...[name, target, parameters = {}]: Parameters<Cluster['fault']>): Promise<Fault> {
+async function fault(
+  { lab }: LibraryContext,
+  ...[name, target, parameters = {}]: Parameters<Cluster['fault']>
+): Promise<Fault> {
   checkArgument('fault: the name', name, text);
   checkArgument('fault: the target', target ?? '', text);
   checkArgument('fault: the parameters', parameters, faultParams.parameters);
@@ -85,11 +96,19 @@ async function fault({ lab }: LibraryContext, ...[name, target, parameters = {}]
     await lab.letOthersRun();
     return faults[0]?.id;
   };
-  const id = await ask({ action: 'apply', fault: name, parameters: { ...parameters }, ...(target !== undefined && { target }) });
+  const id = await ask({
+    action: 'apply',
+    fault: name,
+    parameters: { ...parameters },
+    ...(target !== undefined && { target }),
+  });
   return { repair: async () => void (await ask({ action: 'repair', fault: String(id) })) };
 }
 
-/** One listener removes the keys of all clusters that were not stopped, because Node warns about more than ten listeners. */
+/**
+ * One listener removes the keys of all clusters that were not stopped, because Node warns about more than ten
+ * listeners.
+ */
 const keyFolders = new Set<string>();
 const removeKeyFolders = (): void => keyFolders.forEach(removeKeyFolder);
 

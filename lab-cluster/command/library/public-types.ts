@@ -1,16 +1,26 @@
-// All that `import … from 'kubelab'` offers. The build copies this file into the package as its declarations, so it imports nothing.
+// All that `import … from 'kubelab'` offers. The build copies this file into the package as its declarations, so it
+// imports nothing.
 
 /** Starts a simulated Kubernetes cluster in this process. Between calls, its clock follows real time. */
 export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;
 
 export interface ClusterOptions {
-  /** The number of worker nodes, which are named `node-1`, `node-2` and so on. Default: 3. The preset `cka` has one, `node01`. */
+  /**
+   * The number of worker nodes, which are named `node-1`, `node-2` and so on. Default: 3. The preset `cka` has one,
+   * `node01`.
+   */
   readonly nodes?: number | undefined;
   /** The kind of cluster, as for `kubelab serve --preset`. Default: `managed`. */
   readonly preset?: string | undefined;
-  /** The version of Kubernetes: 1.34, 1.35, 1.36, 1.37 or latest. 1.37 was not compared with a real server. Default: `'latest'`. */
+  /**
+   * The version of Kubernetes: 1.34, 1.35, 1.36, 1.37 or latest. 1.37 was not compared with a real server. Default:
+   * `'latest'`.
+   */
   readonly kubernetes?: string | undefined;
-  /** Switches feature gates in all components: `{ ImageVolume: true }`. `onWarning` is told of those that are not simulated. */
+  /**
+   * Switches feature gates in all components: `{ ImageVolume: true }`. `onWarning` is told of those that are not
+   * simulated.
+   */
   readonly featureGates?: Readonly<Record<string, boolean>> | undefined;
   /** The seed of the cluster's random numbers. Default: 1. */
   readonly seed?: number | undefined;
@@ -32,8 +42,14 @@ export interface Cluster {
    * Applies YAML or JSON text, an object or a list of objects, like `kubectl apply`. Resolves with the stored objects.
    * Rejects if the API server refuses an object. The others are still applied.
    */
-  readonly apply: (manifests: string | object | readonly object[], options?: ApplyOptions) => Promise<KubernetesObject[]>;
-  /** Runs the cluster until an object, such as `deployment/web`, meets the condition. After the timeout it rejects, and says why. */
+  readonly apply: (
+    manifests: string | object | readonly object[],
+    options?: ApplyOptions,
+  ) => Promise<KubernetesObject[]>;
+  /**
+   * Runs the cluster until an object, such as `deployment/web`, meets the condition. After the timeout it rejects, and
+   * says why.
+   */
   readonly waitFor: {
     (object: string, condition: 'deleted', options?: WaitOptions): Promise<undefined>;
     <T extends object = KubernetesObject>(object: string, condition: Condition<T>, options?: WaitOptions): Promise<T>;
@@ -60,7 +76,10 @@ export interface WaitOptions {
   readonly realTime?: boolean | undefined;
 }
 
-/** `condition=Available` and `condition=Ready=False` are as in `kubectl wait`. A function is called only while the object exists. */
+/**
+ * `condition=Available` and `condition=Ready=False` are as in `kubectl wait`. A function is called only while the
+ * object exists.
+ */
 export type Condition<T = KubernetesObject> = 'exists' | 'ready' | `condition=${string}` | ((object: T) => boolean);
 
 /** As in Kubernetes: `500ms`, `30s` or `1h30m`. At most `24h`. */

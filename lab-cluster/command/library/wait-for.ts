@@ -11,7 +11,10 @@ import { checkArgument, checkOptions, duration, namespaceName } from './argument
 import { type LibraryContext, publicCopy } from './context.ts';
 import type { Condition, KubernetesObject, WaitOptions } from './public-types.ts';
 
-const objectName = check('KIND/NAME, such as "deployment/web"', (value) => isText(value) && /^[^/]+\/[^/]+$/.test(value));
+const objectName = check(
+  'KIND/NAME, such as "deployment/web"',
+  (value) => isText(value) && /^[^/]+\/[^/]+$/.test(value),
+);
 const CONDITION = /^(?:exists|ready|deleted|condition=[^=\s]+(?:=(?:True|False|Unknown))?)$/i;
 const knownCondition = check(
   '"exists", "ready", "deleted", "condition=TYPE", "condition=TYPE=False" or a function',

@@ -32,32 +32,36 @@ export function readOwnCourse(folder: string, builtInSteps: readonly string[]): 
   if (problems.length > 0) throw new Error(problems.join('\n'));
   const files: Record<string, string> = {};
   const counts = { lesson: 0, drill: 0 };
-  const index = read.map(({ name, lesson: { kind, title, chapter, summary, minutes, exams, tasks, lesson, project }, texts }) => {
-    const number = ++counts[kind];
-    const place = `walkthroughs/${kind}s/${number}-own`;
-    for (const [file, text] of Object.entries(texts)) files[`${place}/${file}`] = text;
-    // The extension gives the lesson the same id when this folder is open, so that progress moves between them.
-    const id = path.posix.join('workspace', path.basename(path.resolve(folder)), name);
-    const optionalTasks = tasks.filter((task) => task.isOptional).length;
-    const taskTitles = tasks.map((task) => task.title);
-    return {
-      id,
-      folder: place,
-      number,
-      kind,
-      title,
-      chapter,
-      summary,
-      minutes,
-      exams,
-      taskTitles,
-      optionalTasks,
-      lesson,
-      project: project?.name,
-    };
-  });
+  const index = read.map(
+    ({ name, lesson: { kind, title, chapter, summary, minutes, exams, tasks, lesson, project }, texts }) => {
+      const number = ++counts[kind];
+      const place = `walkthroughs/${kind}s/${number}-own`;
+      for (const [file, text] of Object.entries(texts)) files[`${place}/${file}`] = text;
+      // The extension gives the lesson the same id when this folder is open, so that progress moves between them.
+      const id = path.posix.join('workspace', path.basename(path.resolve(folder)), name);
+      const optionalTasks = tasks.filter((task) => task.isOptional).length;
+      const taskTitles = tasks.map((task) => task.title);
+      return {
+        id,
+        folder: place,
+        number,
+        kind,
+        title,
+        chapter,
+        summary,
+        minutes,
+        exams,
+        taskTitles,
+        optionalTasks,
+        lesson,
+        project: project?.name,
+      };
+    },
+  );
   if (Object.values(files).reduce((sum, text) => sum + text.length, 0) > MAX_COURSE_CHARACTERS)
-    throw new Error(`"${folder}" is too large: its lessons may have at most ${MAX_COURSE_CHARACTERS / 1e6} MB together`);
+    throw new Error(
+      `"${folder}" is too large: its lessons may have at most ${MAX_COURSE_CHARACTERS / 1e6} MB together`,
+    );
   return { files, entries: index, paths: readOwnPaths(folder, index, builtInSteps) };
 }
 
@@ -73,8 +77,12 @@ export function lessonFolders(folder: string): readonly string[] {
   if (existsSync(path.join(folder, LESSON_FILE))) return ['.'];
   const files = filesBelow(folder);
   const all = files.filter((file) => path.posix.basename(file) === LESSON_FILE).map(path.posix.dirname);
-  if (!files.some(isCourseFile)) throw new Error(`"${folder}" has no lesson: none of its folders contains a ${LESSON_FILE}`);
-  if (all.length > MAX_LESSONS) throw new Error(`"${folder}" has ${all.length} lessons, and a course has at most ${MAX_LESSONS}`);
+  if (!files.some(isCourseFile))
+    throw new Error(`"${folder}" has no lesson: none of its folders contains a ${LESSON_FILE}`);
+  if (all.length > MAX_LESSONS)
+    throw new Error(`"${folder}" has ${all.length} lessons, and a course has at most ${MAX_LESSONS}`);
   const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
-  return all.filter((name) => !all.some((outer) => name.startsWith(`${outer}/`))).sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
+  return all
+    .filter((name) => !all.some((outer) => name.startsWith(`${outer}/`)))
+    .sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
 }

@@ -10,13 +10,19 @@ export const PATH_SUFFIX = '.path.yaml';
 const MAX_PATHS = 20;
 
 /** Throws an error with one line for each problem of each path. */
-export function readOwnPaths(folder: string, entries: CourseLists['entries'], builtInSteps: readonly string[]): readonly PathFile[] {
+export function readOwnPaths(
+  folder: string,
+  entries: CourseLists['entries'],
+  builtInSteps: readonly string[],
+): readonly PathFile[] {
   const course = path.basename(path.resolve(folder));
   const idOf = (file: string): string => path.posix.join('workspace', course, file);
-  const isOfLesson = (file: string): boolean => entries.some(({ id }) => path.posix.dirname(idOf(file)).startsWith(`${id}/`));
+  const isOfLesson = (file: string): boolean =>
+    entries.some(({ id }) => path.posix.dirname(idOf(file)).startsWith(`${id}/`));
   const files = filesBelow(folder).filter((file) => file.endsWith(PATH_SUFFIX) && !isOfLesson(file));
   if (files.length === 0) return [{ name: 'course', title: course, stages: chaptersOf(entries) }];
-  if (files.length > MAX_PATHS) throw new Error(`"${folder}" has ${files.length} paths, and a course has at most ${MAX_PATHS}`);
+  if (files.length > MAX_PATHS)
+    throw new Error(`"${folder}" has ${files.length} paths, and a course has at most ${MAX_PATHS}`);
   const steps = [...entries.map(stepIdOf), ...builtInSteps];
   const paths: PathFile[] = [];
   const problems: string[] = [];
@@ -24,7 +30,8 @@ export function readOwnPaths(folder: string, entries: CourseLists['entries'], bu
     const place = path.join(folder, file);
     const read = readPath(path.basename(file), readText(place), steps);
     if ('problems' in read) problems.push(...read.problems.map((problem) => `${place}: ${problem}`));
-    else if (paths.some(({ name }) => name === read.path.name)) problems.push(`${place}: another path has the same file name`);
+    else if (paths.some(({ name }) => name === read.path.name))
+      problems.push(`${place}: another path has the same file name`);
     else paths.push({ ...read.path, beside: `${path.posix.dirname(idOf(file))}/` });
   }
   if (problems.length > 0) throw new Error(problems.join('\n'));

@@ -45,9 +45,14 @@ function folderWith(files: Readonly<Record<string, string>>) {
   const read = (name: string): Buffer => readFileSync(path.join(folder, name));
   const build = (lessons?: string) => {
     const lines: string[] = [];
-    const print = (line: string): void => void lines.push(line.replaceAll(root + path.sep, '').replaceAll(path.sep, '/'));
+    const print = (line: string): void =>
+      void lines.push(line.replaceAll(root + path.sep, '').replaceAll(path.sep, '/'));
     return {
-      code: buildPage({ command: 'page', lessons: lessons && path.join(root, lessons), folder }, { out: print, err: print }, root),
+      code: buildPage(
+        { command: 'page', lessons: lessons && path.join(root, lessons), folder },
+        { out: print, err: print },
+        root,
+      ),
       lines,
     };
   };
@@ -56,7 +61,10 @@ function folderWith(files: Readonly<Record<string, string>>) {
     Object.fromEntries(
       index().flatMap((pack) => {
         let start = 0;
-        return pack.files.map(([name, size]) => [name, gunzipSync(read(pack.name)).toString('utf8', start, (start += size))]);
+        return pack.files.map(([name, size]) => [
+          name,
+          gunzipSync(read(pack.name)).toString('utf8', start, (start += size)),
+        ]);
       }),
     );
   return { folder, read, build, index, shipped };
@@ -72,7 +80,13 @@ test('the own lessons replace the course, in the order of their numbers, without
   });
   expect(build('class')).toEqual({
     code: 0,
-    lines: ['lesson 1: First', 'lesson 2: Größe', 'drill 1: Repair', 'path course: class', expect.stringContaining('site/kubelab.html')],
+    lines: [
+      'lesson 1: First',
+      'lesson 2: Größe',
+      'drill 1: Repair',
+      'path course: class',
+      expect.stringContaining('site/kubelab.html'),
+    ],
   });
   const {
     'dist/extension/course.json': course = '',
@@ -81,7 +95,9 @@ test('the own lessons replace the course, in the order of their numbers, without
     ...others
   } = shipped();
   expect(JSON.parse(manual)).toMatchObject({ steps: ['First', 'Größe', 'Repair'].map((title) => ({ title })) });
-  expect(JSON.parse(course)).toMatchObject(['2-first', '10-last', 'tests/one'].map((name) => ({ id: `workspace/class/${name}` })));
+  expect(JSON.parse(course)).toMatchObject(
+    ['2-first', '10-last', 'tests/one'].map((name) => ({ id: `workspace/class/${name}` })),
+  );
   expect(others).toEqual({
     'licences.txt': 'Apache',
     'walkthroughs/lessons/1-own/lesson.yaml': lesson('First'),
@@ -95,11 +111,19 @@ test.each([
   ['all lessons, if the course has no path', {}, ['a/1-pods', 'b/1-pods']],
   ['the lessons beside a teacher’s path', { 'class/b/week.path.yaml': pathWith('pods') }, ['b/1-pods']],
 ])('Home leads through %s', (_, files, steps) => {
-  const { build, shipped } = folderWith({ 'class/a/1-pods/lesson.yaml': lesson('A'), 'class/b/1-pods/lesson.yaml': lesson('B'), ...files });
+  const { build, shipped } = folderWith({
+    'class/a/1-pods/lesson.yaml': lesson('A'),
+    'class/b/1-pods/lesson.yaml': lesson('B'),
+    ...files,
+  });
   expect(build('class').code).toBe(0);
-  const [entries, paths] = ['course', 'paths'].map((name): unknown => JSON.parse(shipped()[`dist/extension/${name}.json`] ?? ''));
+  const [entries, paths] = ['course', 'paths'].map((name): unknown =>
+    JSON.parse(shipped()[`dist/extension/${name}.json`] ?? ''),
+  );
   const index = courseIndexOf({ entries, paths, tasks: [] } as CourseLists);
-  expect(index.paths.map(({ stages }) => stepsIn(stages))).toEqual([steps.map((name) => `lesson/workspace/class/${name}`)]);
+  expect(index.paths.map(({ stages }) => stepsIn(stages))).toEqual([
+    steps.map((name) => `lesson/workspace/class/${name}`),
+  ]);
 });
 
 test.each([
@@ -123,12 +147,18 @@ test('a milestone is published with its solution, the milestone before it, and t
     'class/3-plain/solution/pod.yaml': 'private',
   });
   expect(build('class').code).toBe(0);
-  expect(shipped()).toMatchObject({ 'walkthroughs/lessons/2-own/before/solution/pod.yaml': 'reference', [BUILT_IN]: 'built in' });
+  expect(shipped()).toMatchObject({
+    'walkthroughs/lessons/2-own/before/solution/pod.yaml': 'reference',
+    [BUILT_IN]: 'built in',
+  });
   expect(Object.values(shipped())).not.toContain('private');
 });
 
 test('a second build removes the packs of the first one, and keeps other files', () => {
-  const { build, shipped, index, folder } = folderWith({ 'one/lesson.yaml': lesson('One'), 'site/packs/mine-2026122801.bin': '' });
+  const { build, shipped, index, folder } = folderWith({
+    'one/lesson.yaml': lesson('One'),
+    'site/packs/mine-2026122801.bin': '',
+  });
   expect([build('one').code, build().code]).toEqual([0, 0]);
   expect(shipped()).toEqual({ ...KIT.files, [BUILT_IN]: 'built in', [LATER]: 'continues it' });
   expect(readdirSync(path.join(folder, 'packs')).sort()).toEqual(
@@ -138,7 +168,10 @@ test('a second build removes the packs of the first one, and keeps other files',
 
 test.each(['index.html', 'kubelab.html', 'licences.txt'])('does not replace a %s of the user', (name) => {
   const { build, read } = folderWith({ [`site/${name}`]: 'mine' });
-  expect(build()).toEqual({ code: 1, lines: [expect.stringContaining(`"site/${name}" is not part of an earlier page`)] });
+  expect(build()).toEqual({
+    code: 1,
+    lines: [expect.stringContaining(`"site/${name}" is not part of an earlier page`)],
+  });
   expect(String(read(name))).toBe('mine');
 });
 
@@ -153,7 +186,10 @@ test.each([
       'class/b.path.yaml': pathWith('pods'),
       'class/more/b.path.yaml': pathWith('pods'),
     },
-    [/class\/a.path.yaml: stages\[0\].rows\[0\].lesson: there is no lesson "pod"/, /more\/b.path.yaml: another path has the same/],
+    [
+      /class\/a.path.yaml: stages\[0\].rows\[0\].lesson: there is no lesson "pod"/,
+      /more\/b.path.yaml: another path has the same/,
+    ],
   ],
   [
     'too large',
@@ -176,12 +212,18 @@ test.each([
 });
 
 test('a folder without its flag is an error that names the flag', () => {
-  expect(parseArguments(['page', 'class'])).toMatchObject({ command: 'wrong', problem: expect.stringContaining('--lessons class') });
+  expect(parseArguments(['page', 'class'])).toMatchObject({
+    command: 'wrong',
+    problem: expect.stringContaining('--lessons class'),
+  });
   expect(parseArguments(['page'])).toEqual({ command: 'page', lessons: undefined, folder: 'kubelab-page' });
 });
 
 test('a built-in lesson brings the files of the one that it continues', () => {
-  const { build, shipped } = folderWith({ 'class/1-own/lesson.yaml': lesson('Own'), 'class/week.path.yaml': pathWith('b') });
+  const { build, shipped } = folderWith({
+    'class/1-own/lesson.yaml': lesson('Own'),
+    'class/week.path.yaml': pathWith('b'),
+  });
   expect(build('class').code).toBe(0);
   expect(shipped()).toMatchObject({ [BUILT_IN]: 'built in', [LATER]: 'continues it' });
 });

@@ -23,7 +23,8 @@ interface Kit extends PageParts {
 export function buildPage({ lessons, folder }: PageArguments, output: Output, root = packageFolder()): number {
   try {
     checkSiteFolder(folder);
-    if (!existsSync(path.join(root, KIT))) throw new Error(`this installation lacks ${KIT}. In a checkout, run "npm run build"`);
+    if (!existsSync(path.join(root, KIT)))
+      throw new Error(`this installation lacks ${KIT}. In a checkout, run "npm run build"`);
     const kit = JSON.parse(brotliDecompressSync(readFileSync(path.join(root, KIT))).toString()) as Kit;
     const installed = kit.installed.map((file) => [file, readFileSync(path.join(root, file), 'utf8')] as const);
     const files = { ...kit.files, ...Object.fromEntries(installed) };
@@ -32,7 +33,9 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
     writeSite(folder, site);
     for (const line of course?.lines ?? []) output.out(line);
     const megabytes = ((site.get(SINGLE_FILE)?.length ?? 0) / 1e6).toFixed(1);
-    output.out(`Hand out ${path.join(folder, SINGLE_FILE)} (${megabytes} MB), or copy the folder ${folder} to a web server.`);
+    output.out(
+      `Hand out ${path.join(folder, SINGLE_FILE)} (${megabytes} MB), or copy the folder ${folder} to a web server.`,
+    );
     return 0;
   } catch (error) {
     for (const line of expectedMessage(error).split('\n')) output.err(`error: ${line}`);
@@ -40,14 +43,24 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
   }
 }
 
-/** Of the built-in lessons and drills, only those stay that the teacher's paths or hints name. `lines` list the course for the teacher. */
+/**
+ * Of the built-in lessons and drills, only those stay that the teacher's paths or hints name. `lines` list the course
+ * for the teacher.
+ */
 function withOwnCourse(shipped: PageParts['files'], folder: string) {
   const builtIn = JSON.parse(shipped['dist/extension/course.json'] ?? '[]') as readonly PlacedLesson[];
   const tasks = JSON.parse(shipped['dist/extension/exam-tasks.json'] ?? '[]') as CourseLists['tasks'];
-  const { files, entries, paths } = readOwnCourse(folder, [...builtIn.map(stepIdOf), ...tasks.map(({ name }) => `task/${name}`)]);
-  const named = courseIndexOf({ entries: [...entries, ...builtIn], tasks, paths }).paths.flatMap(({ stages }) => stepsIn(stages));
+  const { files, entries, paths } = readOwnCourse(folder, [
+    ...builtIn.map(stepIdOf),
+    ...tasks.map(({ name }) => `task/${name}`),
+  ]);
+  const named = courseIndexOf({ entries: [...entries, ...builtIn], tasks, paths }).paths.flatMap(({ stages }) =>
+    stepsIn(stages),
+  );
   const listed = builtIn.filter((entry) => named.includes(stepIdOf(entry)));
-  const milestones = [...entries, ...listed].flatMap(({ project, folder: place }) => (project ? [`${place}/lesson.yaml`] : []));
+  const milestones = [...entries, ...listed].flatMap(({ project, folder: place }) =>
+    project ? [`${place}/lesson.yaml`] : [],
+  );
   const hinted = milestones.flatMap((file) => hintedSteps(files[file] ?? shipped[file] ?? ''));
   const kept = builtIn.filter((entry) => listed.includes(entry) || hinted.includes(stepIdOf(entry)));
   const needed = kept.flatMap((entry) => withEarlierLessons(entry, builtIn));

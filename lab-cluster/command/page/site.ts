@@ -79,9 +79,14 @@ export function siteFiles(parts: PageParts, quality = 9): ReadonlyMap<string, Bu
   ]);
 }
 
-/** With its largest window, Brotli also finds the code that several bundles contain. That saves a quarter, compared with gzip. */
+/**
+ * With its largest window, Brotli also finds the code that several bundles contain. That saves a quarter, compared with
+ * gzip.
+ */
 export function tightlyPacked(content: Buffer | string, quality = 9): Buffer {
-  return brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 24 } });
+  return brotliCompressSync(content, {
+    params: { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 24 },
+  });
 }
 
 /** Throws if the page would replace a file of the user. */
@@ -92,7 +97,9 @@ export function checkSiteFolder(folder: string): void {
     (name) => textIn(folder, name) !== '' && !isPage(name === NOTICES ? 'index.html' : name),
   );
   if (foreign !== undefined)
-    throw new Error(`"${path.join(folder, foreign)}" is not part of an earlier page, so it is not replaced. Choose another --output`);
+    throw new Error(
+      `"${path.join(folder, foreign)}" is not part of an earlier page, so it is not replaced. Choose another --output`,
+    );
 }
 
 /** Replaces an earlier page in the folder, and nothing else. */
@@ -103,7 +110,8 @@ export function writeSite(folder: string, site: ReadonlyMap<string, Buffer>): vo
   makeFolder(path.join(folder, 'packs'));
   for (const [name, bytes] of site) replaceFile(path.join(folder, name), bytes);
   for (const name of readdirSync(path.join(folder, 'packs')))
-    if (earlier.includes(JSON.stringify(`packs/${name}`)) && !site.has(`packs/${name}`)) rmSync(path.join(folder, 'packs', name));
+    if (earlier.includes(JSON.stringify(`packs/${name}`)) && !site.has(`packs/${name}`))
+      rmSync(path.join(folder, 'packs', name));
 }
 
 function textIn(folder: string, name: string): string {
@@ -115,7 +123,8 @@ function packsOf(texts: PageParts['files']): readonly (PackIndex[number] & { rea
   const groups = new Map<string, (readonly [string, Buffer])[]>();
   for (const file of Object.keys(texts).sort()) {
     const group =
-      Object.entries(SHARED_PACKS).find(([, pattern]) => pattern.test(file))?.[0] ?? file.replace(/^dist\//, '').replace(/\W/g, '-');
+      Object.entries(SHARED_PACKS).find(([, pattern]) => pattern.test(file))?.[0] ??
+      file.replace(/^dist\//, '').replace(/\W/g, '-');
     groups.set(group, [...(groups.get(group) ?? []), [file, Buffer.from(texts[file] ?? '')]]);
   }
   return [...groups].map(([group, files]) => {
@@ -134,13 +143,20 @@ function integrityOf(bytes: Buffer): string {
   return `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
 }
 
-/** The browser unpacks Home's pack before it has read the rest of the file, and that of the manual only on first use. */
+/**
+ * The browser unpacks Home's pack before it has read the rest of the file, and that of the manual only on first use.
+ */
 function singleFileHtml(parts: PageParts, served: PackIndex, quality: number): string {
   const all = served.flatMap((pack) => pack.files);
-  const [home, manual] = [all.filter(([file]) => HOME_FILES.test(file)), all.filter(([file]) => MANUAL_FILES.test(file))];
+  const [home, manual] = [
+    all.filter(([file]) => HOME_FILES.test(file)),
+    all.filter(([file]) => MANUAL_FILES.test(file)),
+  ];
   const rest = all.filter((file) => !home.includes(file) && !manual.includes(file));
-  const contentOf = (files: typeof all): Buffer => Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
-  const textOf = (content: Buffer, level: number): string => Buffer.from(packTextOf(gzipSync(content, { level }))).toString('latin1');
+  const contentOf = (files: typeof all): Buffer =>
+    Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
+  const textOf = (content: Buffer, level: number): string =>
+    Buffer.from(packTextOf(gzipSync(content, { level }))).toString('latin1');
   const index = [
     { name: INLINE_PACKS.home, isEarly: false, files: home },
     { name: INLINE_PACKS.rest, isEarly: true, files: rest },

@@ -51,7 +51,15 @@ test('lists each effect of an upgrade, and marks no line that only the old versi
     { ...common, kind: 'data-deleted', fails: true, place: { file: 'a.yaml', line: 7, side: 'previous' } },
     { ...common, kind: 'created', fails: false, place: { file: 'a.yaml', line: 3, side: 'next' } },
   ] as const;
-  const change = { tools: ['Flux'], effects, sharedMistakes: 0, shared: [], sharedLosses: [], sharedWeaknesses: [], notRun: [] };
+  const change = {
+    tools: ['Flux'],
+    effects,
+    sharedMistakes: 0,
+    shared: [],
+    sharedLosses: [],
+    sharedWeaknesses: [],
+    notRun: [],
+  };
   expect(ciFindings({ outcome: 'failed', findings: [], notJudged: [], change }, undefined)).toMatchObject([
     { severity: 'error', rule: 'data-deleted', line: undefined },
     { severity: 'information', rule: 'created', line: 3 },

@@ -4,7 +4,13 @@ import type { RehearsedEffect, Remark, Report } from '../../features/rehearsal/r
 import { loadRehearsal } from '../../index.ts';
 import type { CiFinding } from '../ci/ci-finding.ts';
 
-const SEVERITIES = { fails: 'error', question: 'warning', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
+const SEVERITIES = {
+  fails: 'error',
+  question: 'warning',
+  risky: 'warning',
+  accepted: 'information',
+  harmless: 'information',
+} as const;
 
 /** A remark without a place is about the whole application, whose first file is `file`. */
 export function ciFindings(
@@ -41,5 +47,12 @@ function ofEffect(effect: RehearsedEffect, file: string | undefined): CiFinding 
   const message = `${effectText(effect)}${advice && ` ${advice}.`}`;
   // A line of the previous version would mark something else in today's file.
   const line = place?.side === 'next' ? place.line : undefined;
-  return { severity: SEVERITIES[levelOf(effect)], rule: kind, meaning: meaningOf(kind), message, file: place?.file ?? file, line };
+  return {
+    severity: SEVERITIES[levelOf(effect)],
+    rule: kind,
+    meaning: meaningOf(kind),
+    message,
+    file: place?.file ?? file,
+    line,
+  };
 }

@@ -32,7 +32,10 @@ export async function helpRehearsal(): Promise<void> {
     request: { ...previous.request, commandLine, ...recordedGit(previous.reads) },
     files: recordedFiles(previous.reads),
   };
-  const play = playerFor({ ...readApplication({ ...named, commandLine, ...recordedGit(reads) }, recordedFiles(reads), old), ignored });
+  const play = playerFor({
+    ...readApplication({ ...named, commandLine, ...recordedGit(reads) }, recordedFiles(reads), old),
+    ignored,
+  });
   invariant(play !== undefined, () => 'the files have errors that the main thread has not seen');
   for await (const [order] of on(port, 'message')) port.postMessage(await play(order as RunOrder));
 }

@@ -24,7 +24,9 @@ test.each([
 });
 
 test('a small application gets threads only on spare cores', () => {
-  expect([1, 2, 3, 4, 16].map((cores) => helperCount({ worthwhile: 0, usable: 5 }, cores, [64 * GIB]))).toEqual([0, 0, 1, 2, 5]);
+  expect([1, 2, 3, 4, 16].map((cores) => helperCount({ worthwhile: 0, usable: 5 }, cores, [64 * GIB]))).toEqual([
+    0, 0, 1, 2, 5,
+  ]);
 });
 
 test('a thread answers in order, and rejects all orders after its failure', async () => {
@@ -39,7 +41,8 @@ parentPort.on('message', ({ series }) => { if (series === 0) throw new Error('br
   const warnings: string[] = [];
   const threads = new Threads(script, (line) => warnings.push(line));
   const player = threads.add(10);
-  const play = (series: number): Promise<unknown> => player({ series } as RunOrder).catch(({ message }: Error) => message);
+  const play = (series: number): Promise<unknown> =>
+    player({ series } as RunOrder).catch(({ message }: Error) => message);
   expect([await Promise.all([play(1), play(2)]), await play(0), await play(3)]).toEqual([[11, 12], 'broken', 'broken']);
   await threads.stop();
   expect([threads.start({ worthwhile: 0, usable: 0 }, 0), warnings]).toEqual([
@@ -51,7 +54,12 @@ parentPort.on('message', ({ series }) => { if (series === 0) throw new Error('br
 test('a thread sees the files as the main thread has read them, and no others', () => {
   const reads: Reads = new Map();
   const pipe = ['once'];
-  const own = recordedFiles(reads, { text: () => pipe.pop(), bytes: () => Uint8Array.of(1), names: () => undefined, realPath: () => '/b' });
+  const own = recordedFiles(reads, {
+    text: () => pipe.pop(),
+    bytes: () => Uint8Array.of(1),
+    names: () => undefined,
+    realPath: () => '/b',
+  });
   for (const files of [own, own, recordedFiles(reads)])
     expect([files.text('/a'), files.bytes('/a'), files.names('/a'), files.realPath?.('/a')]).toEqual([
       'once',

@@ -10,8 +10,13 @@ const THREAD_MIB = 1536;
 const YOUNG_MIB = 96;
 
 /** The threads beside the main one. A container's limit of memory is 0 or undefined if it has none. */
-export function helperCount({ worthwhile, usable }: ThreadDemand, cores: number, memoryLimits: readonly (number | undefined)[]): number {
-  // V8's compiler and garbage collector already use much of a second core, so only a long rehearsal gains from a thread there.
+export function helperCount(
+  { worthwhile, usable }: ThreadDemand,
+  cores: number,
+  memoryLimits: readonly (number | undefined)[],
+): number {
+  // V8's compiler and garbage collector already use much of a second core, so only a long rehearsal gains from a thread
+  // there.
   if (cores === 2 && worthwhile < 3) return 0;
   const wanted = Math.max(worthwhile, Math.min(usable, cores - 2));
   const bytes = Math.min(...memoryLimits.map((limit) => limit || Infinity));

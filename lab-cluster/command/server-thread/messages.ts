@@ -9,7 +9,8 @@ export interface ServerOrder {
 
 /** Something that the server removes when it ends. If it cannot, the main thread does that instead. */
 export type Leftover =
-  { readonly type: 'folder'; readonly path: string } | { readonly type: 'kubeconfig'; readonly entries: KubeconfigEntries };
+  | { readonly type: 'folder'; readonly path: string }
+  | { readonly type: 'kubeconfig'; readonly entries: KubeconfigEntries };
 
 export type ServerMessage =
   | { readonly type: 'out' | 'err'; readonly line: string }

@@ -1,4 +1,5 @@
-// The main thread of `kubelab serve`. It only prints and waits for signals, because Node cannot handle a signal in a thread that is busy.
+// The main thread of `kubelab serve`. It only prints and waits for signals, because Node cannot handle a signal in a
+// thread that is busy.
 import { createRequire } from 'node:module';
 import type * as Threads from 'node:worker_threads';
 import { END_SIGNALS } from '../../host/node/end-signals.ts';
@@ -6,14 +7,19 @@ import { handleOutputFailures } from '../../host/node/output-failures.ts';
 import { terminalOutput as output } from '../../host/node/terminal-output.ts';
 import type { Leftover, ServerMessage, ServerOrder } from './messages.ts';
 
-/** After a signal, the thread counts as stuck if it is silent for this long. Docker kills a container after ten seconds. */
+/**
+ * After a signal, the thread counts as stuck if it is silent for this long. Docker kills a container after ten seconds.
+ */
 const SILENCE_MS = 5_000;
 /** A thread cannot be terminated in the middle of some of V8's own functions. */
 const TERMINATE_MS = 1_000;
 const STUCK =
   'warning: the simulation did not respond, so it was stopped without saving again. With --data, all acknowledged writes are kept';
 
-/** Runs the server in a thread of `script`, and sets the exit code. `removeLeftovers` is only called if that thread fails or is stuck. */
+/**
+ * Runs the server in a thread of `script`, and sets the exit code. `removeLeftovers` is only called if that thread
+ * fails or is stuck.
+ */
 export function superviseServer(
   script: string,
   words: readonly string[],

@@ -27,7 +27,9 @@ export function serviceAccount(name: string): AddonObject {
 
 /** The images that nodes have from the start, because their machines are installed with them. */
 export function imagesOf(addons: readonly Addon[]): readonly string[] {
-  const templates = addons.flatMap(({ objects }) => objects.map(({ spec }) => spec as { readonly template?: PodTemplate } | undefined));
+  const templates = addons.flatMap(({ objects }) =>
+    objects.map(({ spec }) => spec as { readonly template?: PodTemplate } | undefined),
+  );
   return [...new Set(templates.flatMap((spec) => spec?.template?.spec.containers.map(({ image }) => image) ?? []))];
 }
 

@@ -87,7 +87,12 @@ export const coredns = (release: Release): Addon => ({
   name: 'coredns',
   objects: [
     serviceAccount('coredns'),
-    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns', namespace: NAMESPACE }, data: { Corefile: COREFILE } },
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'coredns', namespace: NAMESPACE },
+      data: { Corefile: COREFILE },
+    },
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',

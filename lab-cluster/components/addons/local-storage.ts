@@ -1,4 +1,5 @@
-// The default StorageClass of minikube, of kind and of the preset cka, each with the provisioner that makes folders for it.
+// The default StorageClass of minikube, of kind and of the preset cka, each with the provisioner that makes folders for
+// it.
 import { type Addon, NAMESPACE } from './addon.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -6,16 +7,27 @@ const RBAC = 'rbac.authorization.k8s.io';
 export function minikubeStorage(): Addon {
   const name = 'storage-provisioner';
   const containers = [{ name, image: 'gcr.io/k8s-minikube/storage-provisioner:v5' }];
-  const spec = { serviceAccountName: name, hostNetwork: true, nodeSelector: { 'minikube.k8s.io/primary': 'true' }, containers };
+  const spec = {
+    serviceAccountName: name,
+    hostNetwork: true,
+    nodeSelector: { 'minikube.k8s.io/primary': 'true' },
+    containers,
+  };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: NAMESPACE }, spec };
-  return { name, objects: [...account(name, NAMESPACE), defaultClass('standard', 'k8s.io/minikube-hostpath', 'Immediate'), pod] };
+  return {
+    name,
+    objects: [...account(name, NAMESPACE), defaultClass('standard', 'k8s.io/minikube-hostpath', 'Immediate'), pod],
+  };
 }
 
 export function kindStorage(): Addon {
   return localPathProvisioner('standard');
 }
 
-/** Simplified: it runs kind's image of the provisioner. Its binding has its own name, so that a user can apply Rancher's manifest over it. */
+/**
+ * Simplified: it runs kind's image of the provisioner. Its binding has its own name, so that a user can apply Rancher's
+ * manifest over it.
+ */
 export function localPathStorage(): Addon {
   return localPathProvisioner('local-path', 'local-path-storage');
 }

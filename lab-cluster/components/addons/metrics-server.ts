@@ -1,4 +1,5 @@
-// The metrics server, which answers `kubectl top` and autoscalers. Models the manifests of kubernetes-sigs/metrics-server v0.8.0.
+// The metrics server, which answers `kubectl top` and autoscalers. Models the manifests of
+// kubernetes-sigs/metrics-server v0.8.0.
 import { type Addon, NAMESPACE, serviceAccount } from './addon.ts';
 
 const name = 'metrics-server';
@@ -51,7 +52,11 @@ const roles: Addon['objects'] = [
   })),
 ];
 
-const probe = (path: string): object => ({ failureThreshold: 3, httpGet: { path, port: 'https', scheme: 'HTTPS' }, periodSeconds: 10 });
+const probe = (path: string): object => ({
+  failureThreshold: 3,
+  httpGet: { path, port: 'https', scheme: 'HTTPS' },
+  periodSeconds: 10,
+});
 
 const podSpec = {
   containers: [
@@ -96,7 +101,10 @@ export const metricsServer: Addon = {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name, namespace: NAMESPACE, labels },
-      spec: { ports: [{ name: 'https', appProtocol: 'https', port: 443, protocol: 'TCP', targetPort: 'https' }], selector: labels },
+      spec: {
+        ports: [{ name: 'https', appProtocol: 'https', port: 443, protocol: 'TCP', targetPort: 'https' }],
+        selector: labels,
+      },
     },
     {
       apiVersion: 'apps/v1',

@@ -1,4 +1,5 @@
-// Kills etcd or the API server at random while clients write. Acknowledged writes must survive, and cache and etcd must agree.
+// Kills etcd or the API server at random while clients write. Acknowledged writes must survive, and cache and etcd must
+// agree.
 import { expect, test } from 'vitest';
 import { configMaps } from '../../api/core/config-map/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -47,7 +48,9 @@ function runChaos(seed: number): string {
   const range = readStore(lab.controlPlane.disk)?.range(REGISTRY, '/registry0');
   const items = range?.ok === true ? range.value.items : [];
   const kind = configMaps;
-  const stored = new Map(items.filter((item) => item.key.startsWith('/registry/configmaps/')).map((item) => [item.key, item]));
+  const stored = new Map(
+    items.filter((item) => item.key.startsWith('/registry/configmaps/')).map((item) => [item.key, item]),
+  );
   for (const [name, version] of acknowledged) {
     const item = stored.get(`/registry/configmaps/default/${name}`);
     expect(item?.modRevision, `${name} was acknowledged at ${version}`).toBeGreaterThanOrEqual(Number(version));

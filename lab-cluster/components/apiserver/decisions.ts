@@ -4,7 +4,12 @@ import type { Status } from '../../api/shared/errors/status.ts';
 import { type Decision, defineDecision, type Words } from '../../base/sim/decision.ts';
 import type { SpanEnd } from '../../base/sim/sim.ts';
 
-export function serveEnd({ detail }: Pick<SpanEnd, 'detail'>, { rule, facts }: Decision, code: number, revision = 0): SpanEnd {
+export function serveEnd(
+  { detail }: Pick<SpanEnd, 'detail'>,
+  { rule, facts }: Decision,
+  code: number,
+  revision = 0,
+): SpanEnd {
   return { rule, facts, code, revision, detail };
 }
 
@@ -80,7 +85,9 @@ export const fieldWritten = defineDecision<{
 }>({
   name: 'apiserver.field',
   outcome: () => 'acted',
-  words: ({ field, value, kind, name, revision }) => ({ wrote: `${field} ${value} into ${kind} ${name}, revision ${revision}.` }),
+  words: ({ field, value, kind, name, revision }) => ({
+    wrote: `${field} ${value} into ${kind} ${name}, revision ${revision}.`,
+  }),
 });
 
 export const objectsListed = defineDecision<{
@@ -113,19 +120,25 @@ export const logRead = defineDecision<{
   name: 'apiserver.log',
   outcome: () => 'unchanged',
   words: ({ characters, isFollowed }) =>
-    isFollowed ? { decided: 'A log that is followed: more output will come.' } : { saw: `${characters} characters of log.` },
+    isFollowed
+      ? { decided: 'A log that is followed: more output will come.' }
+      : { saw: `${characters} characters of log.` },
 });
 
 export const watchOpened = defineDecision<{ readonly error?: string }>({
   name: 'apiserver.watch',
   outcome: ({ error }) => (error === undefined ? 'unchanged' : 'failed'),
-  words: ({ error }) => ({ decided: error === undefined ? 'A watch: changes will follow.' : `A watch that fails: ${error}` }),
+  words: ({ error }) => ({
+    decided: error === undefined ? 'A watch: changes will follow.' : `A watch that fails: ${error}`,
+  }),
 });
 
 export const sessionOpened = defineDecision<{ readonly node?: string; readonly error?: string | undefined }>({
   name: 'apiserver.session',
   outcome: ({ error }) => (error === undefined ? 'acted' : 'failed'),
-  words: ({ node, error }) => ({ decided: error ?? `Connected with the kubelet${node === undefined ? '' : ` of ${node}`}.` }),
+  words: ({ node, error }) => ({
+    decided: error ?? `Connected with the kubelet${node === undefined ? '' : ` of ${node}`}.`,
+  }),
 });
 
 export const kubeletRefused = defineDecision<{ readonly node?: string; readonly error: string }>({

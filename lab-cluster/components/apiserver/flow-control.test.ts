@@ -5,7 +5,16 @@ import type { Access } from './authz/access.ts';
 import { classify } from './flow-control.ts';
 
 const user = { name: 'system:serviceaccount:shop:robot', groups: ['robots'] };
-const GET_POD = { user, verb: 'get', isResource: true, group: '', resource: 'pods', subresource: '', namespace: 'shop', path: '' };
+const GET_POD = {
+  user,
+  verb: 'get',
+  isResource: true,
+  group: '',
+  resource: 'pods',
+  subresource: '',
+  namespace: 'shop',
+  path: '',
+};
 const PODS = { verbs: ['get'], apiGroups: [''], resources: ['pods'], namespaces: ['shop'] };
 const EVERYONE = [{ group: { name: '*' } }];
 
@@ -21,7 +30,9 @@ const nameFor = (schemas: FlowSchema[], access: object = {}) =>
 const matches = (rule: object, access?: object): boolean => nameFor([schema('a', 1, rule)], access) === 'a';
 
 test('takes the matching schema with the lowest precedence, and the first of equal ones', () => {
-  expect(nameFor([schema('a', 9, {}), schema('b', 5, {}), schema('c', 5, {}), schema('d', 1, { subjects: [] })])).toBe('b');
+  expect(nameFor([schema('a', 9, {}), schema('b', 5, {}), schema('c', 5, {}), schema('d', 1, { subjects: [] })])).toBe(
+    'b',
+  );
 });
 
 test.each([
@@ -63,5 +74,7 @@ test.each([
   ['/healthz/*', 'get', '/healthz/etcd', true],
   ['/healthz/*', 'get', '/healthz', false],
 ])('a rule to get %s matches %s %s: %s', (url, verb, path, expected) => {
-  expect(matches({ nonResourceRules: [{ verbs: ['get'], nonResourceURLs: [url] }] }, { isResource: false, verb, path })).toBe(expected);
+  expect(
+    matches({ nonResourceRules: [{ verbs: ['get'], nonResourceURLs: [url] }] }, { isResource: false, verb, path }),
+  ).toBe(expected);
 });

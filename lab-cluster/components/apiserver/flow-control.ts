@@ -14,8 +14,10 @@ function matches({ subjects, resourceRules, nonResourceRules }: FlowRule, access
   const { user, verb, group, resource, subresource, namespace } = access;
   if (subjects?.some((subject) => isUser(subject, user)) !== true) return false;
   const path = `/${access.path.replace(/^\//, '')}`;
-  const covers = (url: string): boolean => url === '*' || url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
-  if (!access.isResource) return nonResourceRules?.some((rule) => has(rule.verbs, verb) && rule.nonResourceURLs?.some(covers)) === true;
+  const covers = (url: string): boolean =>
+    url === '*' || url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
+  if (!access.isResource)
+    return nonResourceRules?.some((rule) => has(rule.verbs, verb) && rule.nonResourceURLs?.some(covers)) === true;
   return (resourceRules ?? []).some(
     (rule) =>
       has(rule.verbs, verb) &&

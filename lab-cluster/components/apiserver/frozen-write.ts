@@ -1,5 +1,6 @@
-// Answers writes as dry runs outside simulated time. They pass the same stages and steps as real ones, on a copy of the server that has
-// its own random numbers, and no trace, timers or network. So they change no history, and work while the cluster is paused.
+// Answers writes as dry runs outside simulated time. They pass the same stages and steps as real ones, on a copy of the
+// server that has its own random numbers, and no trace, timers or network. So they change no history, and work while
+// the cluster is paused.
 import { serviceAccounts } from '../../api/core/service-account/kind.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -53,7 +54,8 @@ export function createDryRun(real: Server, stored: (key: string) => KubeObject |
     const step = answerNow(createCall(request, { span: 0, background: true }, target, real.release), server).next();
     const response = step.done === true ? encodeAnswer(request, step.value.response) : undefined;
     const created = response?.code === 201 ? (response.body as KubeObject) : undefined;
-    if (created !== undefined) planned.set(registryKey(target.kind, created.metadata.namespace, created.metadata.name), created);
+    if (created !== undefined)
+      planned.set(registryKey(target.kind, created.metadata.namespace, created.metadata.name), created);
     return { response, webhooks: [...webhooks] };
   };
 }
@@ -68,7 +70,11 @@ function frozenServer(real: Server, present: Lookup, skipWebhook: (name: string)
   const { nowUs, calendar, timestamp } = real.sim.clock;
   const rng = createRng(0, 'dry run');
   // Any other use of the simulation throws, and so cannot change the history.
-  const sim = { rng, clock: { nowUs, calendar, timestamp }, spawn: (task: Task<void>): void => void task.next() } as Sim;
+  const sim = {
+    rng,
+    clock: { nowUs, calendar, timestamp },
+    spawn: (task: Task<void>): void => void task.next(),
+  } as Sim;
   const never = (): Task<never> => new Promised<never>().wait();
   const versions = new CustomVersions((_ctx, kind) => {
     skipWebhook(kind.resource);
@@ -77,16 +83,36 @@ function frozenServer(real: Server, present: Lookup, skipWebhook: (name: string)
   const storage = new Storage(sim, { ...real, cache: frozenCache(real.cache, present), versions });
   storage.read = (_ctx: Context, kind: Kind, key: string) => finished({ ok: true, value: present(kind, key) });
   const services = new FrozenAllocator(real, rng);
-  return { ...real, sim, versions, storage, services, siblings: new Siblings(), hasPeers: false, ask: never, skipWebhook };
+  return {
+    ...real,
+    sim,
+    versions,
+    storage,
+    services,
+    siblings: new Siblings(),
+    hasPeers: false,
+    ask: never,
+    skipWebhook,
+  };
 }
 
 function frozenCache(real: WatchCache, get: Lookup): WatchCache {
   const { release, catalog, revision, hasSeals } = real;
   const reads = { get, of: real.of.bind(real), ofCustom: real.ofCustom.bind(real) };
-  return { ...reads, release, catalog, revision, hasSeals, isFresh: true, waitUntilFresh: (_ctx) => finished(true) } as WatchCache;
+  return {
+    ...reads,
+    release,
+    catalog,
+    revision,
+    hasSeals,
+    isFresh: true,
+    waitUntilFresh: (_ctx) => finished(true),
+  } as WatchCache;
 }
 
-/** Kubernetes' dry run accepts a node port outside the range, and an address that is taken. The real write would not. */
+/**
+ * Kubernetes' dry run accepts a node port outside the range, and an address that is taken. The real write would not.
+ */
 class FrozenAllocator extends ServiceAllocator {
   override readonly ranges: ServiceAllocator['ranges'];
   readonly #real: ServiceAllocator;

@@ -1,4 +1,5 @@
-// The core of the API server: takes one request and returns one answer, without a network. No request can make it throw.
+// The core of the API server: takes one request and returns one answer, without a network. No request can make it
+// throw.
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import { badRequest, methodNotAllowed, requestTooLarge } from '../../api/shared/errors/status-errors.ts';
 import { goQuote } from '../../api/shared/errors/field-errors.ts';
@@ -74,10 +75,14 @@ export function* handle(
   const call = createCall(request, ctx, target, server.release, record, arrival);
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
-  const rejected = arrival.from !== undefined && isHindered(server.sim) ? yield* passHindrances(call, server, arrival.from) : undefined;
+  const rejected =
+    arrival.from !== undefined && isHindered(server.sim)
+      ? yield* passHindrances(call, server, arrival.from)
+      : undefined;
   const limitUs = timeoutUs(request, target);
   const answered =
-    rejected ?? (yield* limitUs === undefined ? answerTo(call, server) : withTimeout(call, server, arrival.timeUs + limitUs));
+    rejected ??
+    (yield* limitUs === undefined ? answerTo(call, server) : withTimeout(call, server, arrival.timeUs + limitUs));
   const response = encodeAnswer(request, answered.response);
   const sent = call.warnings.length === 0 ? response : { ...response, warnings: sentWarnings(call.warnings) };
   const answer = sent === answered.response ? answered : { ...answered, response: sent };
@@ -87,7 +92,9 @@ export function* handle(
 
 /** Whether the path may belong to a definition that the cache does not have yet. */
 function mayBeUnseen({ hasPeers, cache }: Server, target: Route): boolean {
-  return target.type === 'refused' && (hasPeers || cache.revision === 0) && target.requested?.group.includes('.') === true;
+  return (
+    target.type === 'refused' && (hasPeers || cache.revision === 0) && target.requested?.group.includes('.') === true
+  );
 }
 
 /** A client takes 404 to mean that all objects are gone. So a server that cannot know answers with an error. */
@@ -102,7 +109,8 @@ function* routeAgain(server: Server, request: ApiRequest, ctx: Context, first: R
 function observed(server: Server, call: Call, answer: Answer): Answer {
   const { audit: record } = call;
   const { response, stream, session, end } = answer;
-  if (record !== undefined) server.auditor.logAnswer(record, call, response, stream !== undefined || session !== undefined);
+  if (record !== undefined)
+    server.auditor.logAnswer(record, call, response, stream !== undefined || session !== undefined);
   const id = record?.id ?? givenAuditId(call.request);
   if (id === undefined && stream === undefined) return answer;
   const named = id === undefined ? response : { ...response, headers: { ...response.headers, 'audit-id': id } };
@@ -158,7 +166,10 @@ function* settleAnswer(first: Promised<Answer>, call: Call, server: Server): Tas
   first.settle(yield* answerTo(call, server));
 }
 
-/** Returns the answer, or a timeout error at `endUs`. After a timeout the operation goes on, and its result is discarded. */
+/**
+ * Returns the answer, or a timeout error at `endUs`. After a timeout the operation goes on, and its result is
+ * discarded.
+ */
 function* withTimeout(call: Call, server: Server, endUs: Micros): Task<Answer> {
   const { sim } = server;
   const first = new Promised<Answer>();
@@ -176,15 +187,20 @@ function* withTimeout(call: Call, server: Server, endUs: Micros): Task<Answer> {
 }
 
 function answerTo(call: Call, server: Server): Task<Answer> {
-  return server.rolesReady || call.route.type === 'nonResource' ? answerNow(call, server) : whenRolesExist(call, server);
+  return server.rolesReady || call.route.type === 'nonResource'
+    ? answerNow(call, server)
+    : whenRolesExist(call, server);
 }
 
-/** Simplified: just after a start, upstream answers 403 because the roles are missing. Here requests wait for the roles. */
+/**
+ * Simplified: just after a start, upstream answers 403 because the roles are missing. Here requests wait for the roles.
+ */
 function* whenRolesExist(call: Call, server: Server): Task<Answer> {
   for (let poll = 0; poll < ROLE_POLLS && !server.rolesReady && !isMaster(call.request.user); poll++) {
     yield* sleep(server.sim, ROLE_POLL_MS, call.ctx.background);
   }
-  if (!server.rolesReady && !isMaster(call.request.user)) return refusal(call, etcdFailure('etcdserver: request timed out'));
+  if (!server.rolesReady && !isMaster(call.request.user))
+    return refusal(call, etcdFailure('etcdserver: request timed out'));
   return yield* answerNow(call, server);
 }
 
@@ -215,10 +231,15 @@ export function answerNow(call: Call, server: Server): Task<Answer> {
   if (unsupported !== undefined) return finished(refusal(call, unsupported));
   if (call.request.isTooLarge === true && readsBody(target)) return finished(refusal(call, requestTooLarge(MAX_BYTES)));
   // Simplified: the controllers wait for all informers together, so one unreadable value would stop them all.
-  const unreadable = call.user.name === 'system:kube-controller-manager' ? undefined : server.encryption.readProblem(server.cache, target);
+  const unreadable =
+    call.user.name === 'system:kube-controller-manager'
+      ? undefined
+      : server.encryption.readProblem(server.cache, target);
   if (unreadable !== undefined && !ignoresReadErrors(call as ResourceCall)) return finished(refusal(call, unreadable));
-  // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is up to date.
-  // Simplified: upstream's write does not wait for those of other servers, so its admission plugins may see older objects.
+  // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is
+  // up to date.
+  // Simplified: upstream's write does not wait for those of other servers, so its admission plugins may see older
+  // objects.
   return readsBody(target) && (server.hasPeers || !server.cache.isFresh)
     ? whenCacheIsFresh(call as ResourceCall, server, operation)
     : operation(call as ResourceCall, server);
@@ -228,7 +249,9 @@ function readsBody({ verb }: ResourceRequest): boolean {
   return verb !== 'get' && verb !== 'list' && verb !== 'watch';
 }
 
-/** Returns why a name cannot be part of a path. Models path.IsValidPathSegmentName; a decoded name contains no slash. */
+/**
+ * Returns why a name cannot be part of a path. Models path.IsValidPathSegmentName; a decoded name contains no slash.
+ */
 function segmentProblem(name: string): string | undefined {
   if (name === '.' || name === '..') return `may not be '${name}'`;
   return name.includes('%') ? "may not contain '%'" : undefined;
@@ -239,7 +262,9 @@ function notServed(call: Call, status: Status): Answer {
   return refusal(call, status);
 }
 
-/** Authorisation failures (403) also send `nosniff`, because upstream writes them with other code than all other errors. */
+/**
+ * Authorisation failures (403) also send `nosniff`, because upstream writes them with other code than all other errors.
+ */
 function stageRefusal(call: Call, status: Status): Answer {
   const { response, ...rest } = refusal(call, status);
   if (status.code !== 403) return { response, ...rest };
@@ -248,7 +273,8 @@ function stageRefusal(call: Call, status: Status): Answer {
 
 /** Returns the operation for this verb on this resource. Undefined if the resource does not support the verb. */
 function operationOf({ kind, verb, subresource }: ResourceRequest): Operation | undefined {
-  if (subresource !== undefined) return (subresourceOf(subresource) as Partial<Record<Verb, Operation>> | undefined)?.[verb];
+  if (subresource !== undefined)
+    return (subresourceOf(subresource) as Partial<Record<Verb, Operation>> | undefined)?.[verb];
   if (kind.verbs !== undefined && !kind.verbs.includes(verb)) return undefined;
   return kind.computed === true ? computedOf(kind)?.operations[verb] : OPERATIONS[verb];
 }
@@ -271,7 +297,8 @@ function* afterHealthCheck(call: Call, server: Server, path: string): Task<Answe
 function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdHealth): Answer {
   // Health checks accept every HTTP method.
   const health = answerHealth(server, path, call.request.query, etcd);
-  if (health !== undefined) return { response: health, end: serveEnd(call, healthReported({ body: health.raw?.text ?? '' }), health.code) };
+  if (health !== undefined)
+    return { response: health, end: serveEnd(call, healthReported({ body: health.raw?.text ?? '' }), health.code) };
   if (path === 'metrics')
     return {
       response: metricsAnswer(server.metrics, server.cache.catalog, (kind) => server.cache.of(kind).size),

@@ -58,7 +58,8 @@ export function* passHindrances(call: Call, server: Server, from: string): Task<
     if (waitUs !== undefined) yield* sleep(server.sim, waitUs / 1000, ctx.background);
     if (problem === undefined || response === undefined) continue;
     if (response.code === 429) detail.authenticate = detail.user = (call.user = user).name;
-    else detail.refusal = { step: 'authenticate', status: { message: certificateRejected.factsOf(problem)?.error ?? '' } };
+    else
+      detail.refusal = { step: 'authenticate', status: { message: certificateRejected.factsOf(problem)?.error ?? '' } };
     return { response, end: serveEnd(call, problem, response.code) };
   }
   return undefined;

@@ -1,5 +1,6 @@
-// Bodies that are small enough to be accepted, but could crash the server or keep it busy for hours. Each gets upstream's answer
-// or a similar one. With these sizes, code whose time grows with their square would take minutes to hours.
+// Bodies that are small enough to be accepted, but could crash the server or keep it busy for hours. Each gets
+// upstream's answer or a similar one. With these sizes, code whose time grows with their square would take minutes to
+// hours.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { WireWriter } from '../../base/protobuf/wire-writer.ts';
 import { base64Of } from '../../base/text/base64.ts';
@@ -40,7 +41,10 @@ describe('bodies that could crash the server', () => {
     const annotations = { [`autoscaling.alpha.kubernetes.io/${name}`]: JSON.stringify(value) };
     const spec = { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }, maxReplicas: 3 };
     const made = lab.post(AUTOSCALERS, { metadata: { name: 'h', annotations }, spec });
-    expect(made).toMatchObject({ code: 201, body: { metadata: { name: 'h' }, spec: { targetCPUUtilizationPercentage: 80 } } });
+    expect(made).toMatchObject({
+      code: 201,
+      body: { metadata: { name: 'h' }, spec: { targetCPUUtilizationPercentage: 80 } },
+    });
     expect(lab.get('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers/h').code).toBe(200);
   });
 
@@ -132,7 +136,11 @@ describe('bodies that could crash the server', () => {
 describe('bodies that could keep the server busy for hours', () => {
   test('certificates without an end', () => {
     const stringData = { 'tls.crt': many(20_000, (index) => `-----BEGIN A${index}-----\n`).join(''), 'tls.key': 'x' };
-    const { code, warnings } = lab.post(`${NS}/secrets`, { metadata: { name: 's' }, type: 'kubernetes.io/tls', stringData });
+    const { code, warnings } = lab.post(`${NS}/secrets`, {
+      metadata: { name: 's' },
+      type: 'kubernetes.io/tls',
+      stringData,
+    });
     expect(code).toBe(201);
     expect(warnings).toEqual(['tls: failed to find any PEM data in certificate input']);
   });
@@ -150,7 +158,11 @@ describe('bodies that could keep the server busy for hours', () => {
       { volumes: [{ name: 'v', iscsi: { targetPortal: 'x', lun: 1, iqn: 'iqn.2001-04.'.repeat(80_000) } }] },
       422,
     ],
-    ['spread constraints', { topologySpreadConstraints: many(10_000, (index) => ({ ...SPREAD, topologyKey: `k${index}` })) }, 201],
+    [
+      'spread constraints',
+      { topologySpreadConstraints: many(10_000, (index) => ({ ...SPREAD, topologyKey: `k${index}` })) },
+      201,
+    ],
     ['label keys', { topologySpreadConstraints: [{ ...SPREAD, ...KEYS }] }, 201],
   ])('many %s', (_, spec, code) => {
     expect(lab.post(PODS, pod(spec), { dryRun: 'All' }).code).toBe(code);
@@ -163,7 +175,11 @@ describe('bodies that could keep the server busy for hours', () => {
 
   test('many topologies of a storage class', () => {
     const values = many(100_000, (index) => `zone-${index}`);
-    const body = { metadata: { name: 's' }, provisioner: 'x', allowedTopologies: [{ matchLabelExpressions: [{ key: 'k', values }] }] };
+    const body = {
+      metadata: { name: 's' },
+      provisioner: 'x',
+      allowedTopologies: [{ matchLabelExpressions: [{ key: 'k', values }] }],
+    };
     expect(lab.post('/apis/storage.k8s.io/v1/storageclasses', body, { dryRun: 'All' }).code).toBe(201);
   });
 
@@ -209,6 +225,10 @@ function rsaKey(modulus: Bytes, exponent: Bytes): Bytes {
 function requestOf(subject: Bytes, key: Bytes, signature: Bytes): object {
   const info = sequence(integer([0]), subject, key, tagged(0, []));
   const request = sequence(info, sequence(oid('1.2.840.113549.1.1.11')), bitString(signature));
-  const spec = { signerName: 'a.b/c', usages: ['client auth'], request: base64Of(utf8Bytes(pemOf('CERTIFICATE REQUEST', request))) };
+  const spec = {
+    signerName: 'a.b/c',
+    usages: ['client auth'],
+    request: base64Of(utf8Bytes(pemOf('CERTIFICATE REQUEST', request))),
+  };
   return { metadata: { name: 'r' }, spec };
 }

@@ -1,5 +1,5 @@
-// The three questions that the API server asks about every request: what is it for (route), who sends it (authenticate), and may they do
-// that (authorise)? A write then goes on to the steps in `write/steps.ts`.
+// The three questions that the API server asks about every request: what is it for (route), who sends it
+// (authenticate), and may they do that (authorise)? A write then goes on to the steps in `write/steps.ts`.
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
@@ -18,7 +18,10 @@ import { withoutSecretValues } from '../../api/shared/errors/secret-values.ts';
 
 export interface RequestStage {
   readonly name: StepName;
-  /** Returns what the stage found, such as the user's name, for the trace. Or it returns the error that ends the request. */
+  /**
+   * Returns what the stage found, such as the user's name, for the trace. Or it returns the error that ends the
+   * request.
+   */
   run(call: Call, server: Server): string | Status;
 }
 
@@ -60,7 +63,9 @@ function checkPermission(call: Call, server: Server): string | Status {
   return forbiddenFor(access, opinion.reason);
 }
 
-/** Replaces the user of the request by the one that it impersonates. Returns the original user's name, for the trace. */
+/**
+ * Replaces the user of the request by the one that it impersonates. Returns the original user's name, for the trace.
+ */
 function actAs(call: Call, acting: Result<Acting>): string | Status {
   if (!acting.ok) return acting.status;
   const originalName = call.user.name;
@@ -93,7 +98,18 @@ export function createCall(
   audit?: AuditRecord,
   arrival?: Arrival,
 ): Call {
-  return { request, ctx, route, release, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit, arrival };
+  return {
+    request,
+    ctx,
+    route,
+    release,
+    user: ANONYMOUS,
+    opinion: undefined,
+    detail: new ServeDetail(),
+    warnings: [],
+    audit,
+    arrival,
+  };
 }
 
 /** Runs the stages. Returns the error of the stage that rejected the request, if any. */

@@ -1,4 +1,5 @@
-// Tests that our API server returns the recorded responses of a real one. Also tests mutated requests whose response can be computed.
+// Tests that our API server returns the recorded responses of a real one. Also tests mutated requests whose response
+// can be computed.
 import { describe, expect, test } from 'vitest';
 import { typescriptSources } from '../../../scripts/tidy/sources.ts';
 import { mutationsOf } from '../../testing/oracle/golden-mutations.ts';
@@ -9,7 +10,8 @@ const recording = readRecording();
 /** Recorded cases that differ, each with its reason. */
 const DIFFERENT: readonly { readonly test: (one: GoldenCase) => boolean; readonly why: string }[] = [
   {
-    test: ({ response }) => / is invalid: patch: Invalid value: "\{/.test(JSON.stringify(response).replaceAll('\\', '')),
+    test: ({ response }) =>
+      / is invalid: patch: Invalid value: "\{/.test(JSON.stringify(response).replaceAll('\\', '')),
     why: 'the error for an invalid patched object quotes its fields in another order than Go',
   },
 ];
@@ -42,7 +44,9 @@ describe('recorded requests', () => {
   });
 
   test('get the computed responses in their mutated form', () => {
-    const mutated = bad.flatMap((one) => mutationsOf(one).map((mutation) => ({ ...mutation.mutated, id: `${one.id}, ${mutation.name}` })));
+    const mutated = bad.flatMap((one) =>
+      mutationsOf(one).map((mutation) => ({ ...mutation.mutated, id: `${one.id}, ${mutation.name}` })),
+    );
     const results = runRecording({ ...recording, cases: mutated });
     expect(results.length).toBeGreaterThan(3 * bad.length);
     expect(results.filter((result) => !result.exact).map(describeResult)).toEqual([]);
@@ -50,8 +54,12 @@ describe('recorded requests', () => {
 
   test('are not hard-coded: no source file contains a case id', () => {
     const ids = recording.cases.map(({ id }) => id).filter((id) => /^(bad|ok|real|ex)-/.test(id));
-    const product = typescriptSources().filter(({ file, isTest }) => !isTest && !file.startsWith('lab-cluster/testing/'));
-    const named = product.flatMap(({ file, text }) => ids.filter((id) => text.includes(id)).map((id) => `${file}: ${id}`));
+    const product = typescriptSources().filter(
+      ({ file, isTest }) => !isTest && !file.startsWith('lab-cluster/testing/'),
+    );
+    const named = product.flatMap(({ file, text }) =>
+      ids.filter((id) => text.includes(id)).map((id) => `${file}: ${id}`),
+    );
     expect(named).toEqual([]);
     expect(product.length).toBeGreaterThan(200);
     expect(ids.length).toBeGreaterThan(150);

@@ -7,7 +7,10 @@ import { plainMessage } from './status-messages.ts';
 import { isImmutable } from '../../base/text/immutable-field.ts';
 
 /** A clause with its own subject. Undefined if only the server's message tells why. */
-export function refusalFact({ status, mismatch }: Refusal, { denied, objection, refusal }: Partial<ServeDetail>): string | undefined {
+export function refusalFact(
+  { status, mismatch }: Refusal,
+  { denied, objection, refusal }: Partial<ServeDetail>,
+): string | undefined {
   const { name, kind, causes = [] } = status.details ?? {};
   if (status.code === 401 && refusal?.step === 'authenticate') return 'it does not accept this token or certificate';
   if (denied) return denialText(denied);
@@ -17,7 +20,8 @@ export function refusalFact({ status, mismatch }: Refusal, { denied, objection, 
   if (status.reason === 'AlreadyExists') return `the name ${name} is already taken`;
   if (objection) return plainMessage(status);
   const fixed = causes.find(isImmutable);
-  if (fixed) return fixed.field === 'spec' ? 'the changed part of spec is immutable' : `the field ${fixed.field} is immutable`;
+  if (fixed)
+    return fixed.field === 'spec' ? 'the changed part of spec is immutable' : `the field ${fixed.field} is immutable`;
   if (mismatch) return mismatchText(mismatch);
   const [{ reason, field, message } = { message: '' }] = causes;
   if (reason === 'DisruptionBudget') return message;

@@ -1,5 +1,5 @@
-// What each stage decided about a request, stored with its span. Every request creates one of these. To save memory, it holds
-// references to shared values, and builds sentences only when they are read.
+// What each stage decided about a request, stored with its span. Every request creates one of these. To save memory, it
+// holds references to shared values, and builds sentences only when they are read.
 import type { Status } from '../../api/shared/errors/status.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { type AdmissionAct, actWords, type Objection } from './admission/decisions.ts';
@@ -116,7 +116,11 @@ export class ServeDetail {
   }
 }
 
-function stageText({ user, permission, acts = [], webhooks, read = 'found', revision }: ServeDetail, step: StepName, name: string): string {
+function stageText(
+  { user, permission, acts = [], webhooks, read = 'found', revision }: ServeDetail,
+  step: StepName,
+  name: string,
+): string {
   switch (step) {
     case 'route':
       return name || 'no resource of this server';

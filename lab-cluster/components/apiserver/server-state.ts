@@ -48,7 +48,9 @@ export interface Server {
   readonly encryption: Encryption;
   readonly metrics: Metrics;
   readonly auditor: Auditor;
-  /** Logs reads outside simulated time. It has its own random numbers, so that such reads do not change the simulation. */
+  /**
+   * Logs reads outside simulated time. It has its own random numbers, so that such reads do not change the simulation.
+   */
   readonly frozenAuditor: Auditor;
   /** Sends a request from the server to itself. It passes the same stages as any other request. */
   readonly ask: Loopback;

@@ -35,7 +35,9 @@ describe('a new cluster', () => {
       'kube-public',
       'kube-system',
     ]);
-    expect(as<{ spec: { clusterIP: string } }>(lab.get('/api/v1/namespaces/default/services/kubernetes')).spec.clusterIP).toBe('10.96.0.1');
+    expect(
+      as<{ spec: { clusterIP: string } }>(lab.get('/api/v1/namespaces/default/services/kubernetes')).spec.clusterIP,
+    ).toBe('10.96.0.1');
     expect(as<{ subsets: unknown }>(lab.get('/api/v1/namespaces/default/endpoints/kubernetes')).subsets).toMatchObject([
       { addresses: [{ ip: '10.0.0.10' }] },
     ]);
@@ -69,7 +71,9 @@ describe('authentication and authorisation', () => {
     expect(refusal(lab.ask({ method: 'GET', path: `${PODS}/x/status`, user: bob }))[1]).toBe(
       'pods "x" is forbidden: User "bob" cannot get resource "pods/status" in API group "" in the namespace "default"',
     );
-    expect(lab.ask({ method: 'GET', path: '/api/v1/nodes', user: { name: 'system:kube-scheduler', groups: [] } }).code).toBe(200);
+    expect(
+      lab.ask({ method: 'GET', path: '/api/v1/nodes', user: { name: 'system:kube-scheduler', groups: [] } }).code,
+    ).toBe(200);
   });
 
   test('a token is valid until it expires, also after a restart, and rejected when it was changed', () => {
@@ -79,7 +83,9 @@ describe('authentication and authorisation', () => {
       roleRef: { kind: 'ClusterRole', name: 'system:controller:root-ca-cert-publisher' },
       subjects: [{ kind: 'ServiceAccount', name: 'robot', namespace: 'kube-system' }],
     });
-    const issued = lab.post('/api/v1/namespaces/kube-system/serviceaccounts/robot/token', { spec: { expirationSeconds: 600 } });
+    const issued = lab.post('/api/v1/namespaces/kube-system/serviceaccounts/robot/token', {
+      spec: { expirationSeconds: 600 },
+    });
     const { token } = as<{ status: { token: string } }>(issued).status;
     expect([issued.code, token.split('.').length]).toEqual([201, 3]);
     const ask = (bearer: string): number =>
@@ -130,7 +136,9 @@ describe('subresources', () => {
       spec: { replicas: 1 },
       status: { selector: 'app=web' },
     });
-    expect(as<object>(lab.patch(`${path}/web/scale`, { spec: { replicas: 4 } }, 'merge'))).toMatchObject({ spec: { replicas: 4 } });
+    expect(as<object>(lab.patch(`${path}/web/scale`, { spec: { replicas: 4 } }, 'merge'))).toMatchObject({
+      spec: { replicas: 4 },
+    });
     expect(as<KubeObject>(lab.get(`${path}/web`)).metadata.generation).toBe(2);
     expect(refusal(lab.patch(`${path}/web/scale`, { spec: { replicas: -1 } }, 'merge'))).toEqual([
       422,
@@ -166,7 +174,9 @@ describe('events', () => {
 describe('the trace', () => {
   test('lists the stages that each request passed, and where it was rejected', () => {
     const detailOf = (verb: string): ServeDetail => {
-      const spans = [...lab.kernel.trace.between(0, lab.kernel.nowUs, false)].filter((span) => span.kind === 'serve' && span.verb === verb);
+      const spans = [...lab.kernel.trace.between(0, lab.kernel.nowUs, false)].filter(
+        (span) => span.kind === 'serve' && span.verb === verb,
+      );
       return spans.at(-1)?.end.detail as ServeDetail;
     };
     lab.post(PODS, POD);
@@ -181,10 +191,15 @@ describe('the trace', () => {
       'storage',
       'watch cache',
     ]);
-    expect(accepted[3]?.text).toBe('NamespaceLifecycle, LimitRanger, ServiceAccount, Priority, DefaultTolerationSeconds');
+    expect(accepted[3]?.text).toBe(
+      'NamespaceLifecycle, LimitRanger, ServiceAccount, Priority, DefaultTolerationSeconds',
+    );
     lab.post(PODS, { metadata: { name: 'x' }, spec: { containers: [] } });
     const refused = detailOf('create').pipeline.at(-1);
-    expect(refused).toMatchObject({ step: 'schema and validation', text: expect.stringContaining('spec.containers: Required value') });
+    expect(refused).toMatchObject({
+      step: 'schema and validation',
+      text: expect.stringContaining('spec.containers: Required value'),
+    });
   });
 });
 
@@ -220,7 +235,9 @@ describe('failures', () => {
 
   test('a request in progress gets an answer when etcd is killed', () => {
     const codes: number[] = [];
-    lab.send({ method: 'POST', path: CONFIG_MAPS, body: { metadata: { name: 'a' } }, user: ADMIN }, (answer) => codes.push(answer.code));
+    lab.send({ method: 'POST', path: CONFIG_MAPS, body: { metadata: { name: 'a' } }, user: ADMIN }, (answer) =>
+      codes.push(answer.code),
+    );
     lab.run(2.2);
     lab.kernel.kill('etcd-0');
     lab.run(5000);

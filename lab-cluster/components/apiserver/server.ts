@@ -1,5 +1,5 @@
-// The API server as a process. Every component reaches the stored state through it. It keeps no state of its own, but reads
-// everything from etcd.
+// The API server as a process. Every component reaches the stored state through it. It keeps no state of its own, but
+// reads everything from etcd.
 import { builtInCatalogOf } from '../../api/catalog.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
@@ -90,7 +90,9 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
   const metrics = new Metrics(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   const etcd = new EtcdClient(sim, options.etcd, metrics);
   const cache = new WatchCache(sim, etcd, kinds.filter(isStored));
-  const versions = new CustomVersions((ctx, kind, objects, apiVersion) => convertObjects(server, ctx, kind, objects, apiVersion));
+  const versions = new CustomVersions((ctx, kind, objects, apiVersion) =>
+    convertObjects(server, ctx, kind, objects, apiVersion),
+  );
   const { audit = { listener: undefined }, settings = USUAL_SETTINGS } = options;
   const encryption = new Encryption(settings.encryption);
   const server: Server = {
@@ -138,7 +140,11 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
   const { compactionIntervalUs = 0 } = options;
   if (compactionIntervalUs > 0) sim.spawn(runCompactor(sim, etcd, compactionIntervalUs, life));
   sim.spawn(open(server, options.addons ?? [], life));
-  sim.net.listen(options.address ?? DEFAULT_ADDRESS, (exchange) => serve(server, exchange as ApiExchange), options.isOpenTo);
+  sim.net.listen(
+    options.address ?? DEFAULT_ADDRESS,
+    (exchange) => serve(server, exchange as ApiExchange),
+    options.isOpenTo,
+  );
   return server;
 }
 
@@ -180,10 +186,19 @@ function serve(server: Server, exchange: ApiExchange): void {
   const span = sim.trace.start('serve', exchange.ctx, nameOf(request, target));
   const reads = request.method === 'GET';
   const workUs = reads ? READ_BASE_US + sim.rng.below(READ_JITTER_US) : WRITE_BASE_US + sim.rng.below(WRITE_JITTER_US);
-  sim.clock.after(workUs, exchange.ctx.background, () => sim.spawn(answer(server, exchange, request, span, target, arrivedUs)));
+  sim.clock.after(workUs, exchange.ctx.background, () =>
+    sim.spawn(answer(server, exchange, request, span, target, arrivedUs)),
+  );
 }
 
-function* answer(server: Server, exchange: ApiExchange, request: ApiRequest, span: Context, target: Route, arrivedUs: Micros): Task<void> {
+function* answer(
+  server: Server,
+  exchange: ApiExchange,
+  request: ApiRequest,
+  span: Context,
+  target: Route,
+  arrivedUs: Micros,
+): Task<void> {
   const arrival = { timeUs: arrivedUs, address: exchange.fromAddress, from: exchange.from };
   const { response, stream, session, end } = yield* handle(server, request, span, target, arrival);
   server.sim.trace.end(span, end);

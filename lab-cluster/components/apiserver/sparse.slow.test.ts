@@ -1,4 +1,5 @@
-// Sends every kind with each of its fields empty in turn. The server must accept or reject each object without an internal error.
+// Sends every kind with each of its fields empty in turn. The server must accept or reject each object without an
+// internal error.
 import { expect, it } from 'vitest';
 import { pathOf } from '../../api/kind.ts';
 import { createApiLab } from '../../testing/fixtures/api-lab.ts';
@@ -15,7 +16,12 @@ it('accepts or rejects every object that has one empty field', () => {
   for (const { kind, what, body } of sparseObjects()) {
     count++;
     try {
-      const { code } = lab.ask({ method: 'POST', path: pathOf(kind, kind.namespaced ? 'default' : undefined), body, query: DRY });
+      const { code } = lab.ask({
+        method: 'POST',
+        path: pathOf(kind, kind.namespaced ? 'default' : undefined),
+        body,
+        query: DRY,
+      });
       if (code >= 500) failures.push(`${what}: ${code}`);
     } catch (error) {
       failures.push(`${what}: ${String(error)}`);

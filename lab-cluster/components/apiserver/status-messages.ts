@@ -6,7 +6,10 @@ export function plainMessage({ message = '' }: Pick<Status, 'message'>): string 
   return message
     .replace(/^Internal error occurred: /, '')
     .replace(/^[\w.]* (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
-    .replace(/^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
+    .replace(
+      /^(\w*[Pp]olicy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s,
+      '$1: ',
+    )
     .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '')
     .replace(/(Invalid value: )\{(?:(?!\}: ).){60,}\}(?=: )/g, '$1{…}')
     .replace(/ \((?:pod or )?containers? [^)]*\)/g, '')

@@ -1,4 +1,5 @@
-// Tests in a whole cluster that the autoscaler adds machines for pods without room, and removes those that are not needed.
+// Tests in a whole cluster that the autoscaler adds machines for pods without room, and removes those that are not
+// needed.
 import { expect, test } from 'vitest';
 import type { ConfigMap } from '../../api/core/config-map/kind.ts';
 import type { KubeEvent } from '../../api/core/event/types.ts';
@@ -15,11 +16,17 @@ const PODS = '/api/v1/namespaces/default/pods';
 const STATUS = '/api/v1/namespaces/kube-system/configmaps/cluster-autoscaler-status';
 const client = new ClusterClient(bootedCluster(options));
 
-const asking = (cpu: string): object => ({ containers: [{ name: 'c', image: 'nginx:1.27', resources: { requests: { cpu } } }] });
-const nodesOf = (from: ClusterClient): readonly string[] => from.list<KubeNode>('/api/v1/nodes').map(({ metadata }) => metadata.name);
-const runningPods = (from: ClusterClient): number => from.list<Pod>(PODS).filter(({ status }) => status.phase === 'Running').length;
+const asking = (cpu: string): object => ({
+  containers: [{ name: 'c', image: 'nginx:1.27', resources: { requests: { cpu } } }],
+});
+const nodesOf = (from: ClusterClient): readonly string[] =>
+  from.list<KubeNode>('/api/v1/nodes').map(({ metadata }) => metadata.name);
+const runningPods = (from: ClusterClient): number =>
+  from.list<Pod>(PODS).filter(({ status }) => status.phase === 'Running').length;
 const eventsOf = (reason: string): readonly string[] => {
-  const events = ['default', 'kube-system'].flatMap((namespace) => client.list<KubeEvent>(`/api/v1/namespaces/${namespace}/events`));
+  const events = ['default', 'kube-system'].flatMap((namespace) =>
+    client.list<KubeEvent>(`/api/v1/namespaces/${namespace}/events`),
+  );
   return [...new Set(events.filter((event) => event.reason === reason).map(({ message = '' }) => message))];
 };
 
@@ -40,7 +47,9 @@ test('the cluster grows and shrinks with its pods', () => {
     'Scale-up: group workers size set to 3 instead of 2 (max: 4)',
   ]);
   const { cluster } = client;
-  expect(replay(createCluster, options, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(cluster.traceHash);
+  expect(replay(createCluster, options, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(
+    cluster.traceHash,
+  );
   const saved = JSON.parse(JSON.stringify(cluster.save())) as SavedState;
   const later: Cluster = bootedCluster({ ...options, resume: saved });
   const again = new ClusterClient(later);
@@ -67,7 +76,9 @@ test('the cluster grows and shrinks with its pods', () => {
   expect(left).toHaveLength(2);
   expect(runningPods(client)).toBe(3);
   expect(eventsOf('DeletingNode')).toHaveLength(2);
-  expect(eventsOf('DeletingNode')[0]).toMatch(/^Deleting node node-\d because it does not exist in the cloud provider$/);
+  expect(eventsOf('DeletingNode')[0]).toMatch(
+    /^Deleting node node-\d because it does not exist in the cloud provider$/,
+  );
   const { machines } = client.cluster.parts;
   expect(machines.workers.map(({ name }) => name)).toEqual(left);
 

@@ -1,4 +1,5 @@
-// cluster-autoscaler: adds machines for pods that fit on no node, and removes machines that are not needed for ten minutes.
+// cluster-autoscaler: adds machines for pods that fit on no node, and removes machines that are not needed for ten
+// minutes.
 // Models cluster-autoscaler/core/static_autoscaler.go.
 import { configMaps } from '../../api/core/config-map/kind.ts';
 import { nodes } from '../../api/core/node/kind.ts';
@@ -129,7 +130,14 @@ class Autoscaler {
     const { calendar, nowUs } = this.#sim.clock;
     if (pending.every(({ metadata }) => nowUs - calendar.instantOf(metadata.creationTimestamp) < NEW_POD_US)) return 0;
     const ctx: Context = { ...background, background: false };
-    const plan = planScaleUp({ nodes: this.#readyNodes(), pods: all, pending, group, limits, claimsOf: (pod) => claims.of(pod) });
+    const plan = planScaleUp({
+      nodes: this.#readyNodes(),
+      pods: all,
+      pending,
+      group,
+      limits,
+      claimsOf: (pod) => claims.of(pod),
+    });
     if (plan.machines === 0) {
       for (const { pod, why } of plan.refused)
         this.#recorder.event(background, pod, 'Normal', 'NotTriggerScaleUp', `pod didn't trigger scale-up: ${why}`);
@@ -153,7 +161,8 @@ class Autoscaler {
   }
 
   #readyNodes(): readonly KubeNode[] {
-    const isReady = ({ status }: KubeNode): boolean => status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+    const isReady = ({ status }: KubeNode): boolean =>
+      status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
     return [...this.#parts.informers.informer(nodes).list()].filter(isReady);
   }
 
@@ -161,7 +170,12 @@ class Autoscaler {
     const { informers, claims } = this.#parts;
     const names = group.machines.filter((name) => !this.#removing.has(name));
     const budgets = [...informers.informer(podDisruptionBudgets).list()];
-    const found = unneededNodes(names, { nodes: this.#readyNodes(), pods: all, budgets, claimsOf: (pod) => claims.of(pod) });
+    const found = unneededNodes(names, {
+      nodes: this.#readyNodes(),
+      pods: all,
+      budgets,
+      claimsOf: (pod) => claims.of(pod),
+    });
     const current = new Set(found.map(({ node }) => node.metadata.name));
     for (const name of this.#unneeded.keys()) if (!current.has(name)) this.#unneeded.delete(name);
     for (const name of current) if (!this.#unneeded.has(name)) this.#unneeded.set(name, this.#sim.clock.nowUs);
@@ -190,7 +204,10 @@ class Autoscaler {
     const note = (reason: string, text: string): void => this.#note(span, reason, text);
     const isEmpty = yield* removeNode(tools, span, unneeded, note);
     if (isEmpty) yield* this.#ask(span, { do: 'remove-machine', name: GROUP, machine: name });
-    this.#sim.trace.end(span, isEmpty ? machineRemoved({ node: name, minutes: UNNEEDED_US / SECOND_US / 60 }) : machineKept(name));
+    this.#sim.trace.end(
+      span,
+      isEmpty ? machineRemoved({ node: name, minutes: UNNEEDED_US / SECOND_US / 60 }) : machineKept(name),
+    );
     this.#removing.delete(name);
     this.#unneeded.delete(name);
   }
@@ -203,11 +220,20 @@ class Autoscaler {
 
   /** Simplified: the ConfigMap is written when something has changed, not at every scan. */
   *#report(ctx: Context, group: GroupFacts, grown: number, candidates: number): Task<void> {
-    const known = [...this.#parts.informers.informer(nodes).list()].filter(({ metadata }) => group.machines.includes(metadata.name));
+    const known = [...this.#parts.informers.informer(nodes).list()].filter(({ metadata }) =>
+      group.machines.includes(metadata.name),
+    );
     const ready = this.#readyNodes().filter(({ metadata }) => group.machines.includes(metadata.name)).length;
     const target = group.machines.length + group.starting.length + grown;
     const unregistered = target - known.length;
-    const counts = { target, ready, unready: known.length - ready, unregistered, candidates, isGrowing: unregistered > 0 };
+    const counts = {
+      target,
+      ready,
+      unready: known.length - ready,
+      unregistered,
+      candidates,
+      isGrowing: unregistered > 0,
+    };
     const shown = JSON.stringify(counts);
     if (shown === this.#shown) return;
     const now = this.#sim.clock.timestamp;
@@ -215,12 +241,22 @@ class Autoscaler {
     this.#since = {
       health: this.#since?.health ?? now,
       scaleUp: before?.isGrowing === counts.isGrowing ? (this.#since?.scaleUp ?? now) : now,
-      scaleDown: before !== undefined && before.candidates > 0 === candidates > 0 ? (this.#since?.scaleDown ?? now) : now,
+      scaleDown:
+        before !== undefined && before.candidates > 0 === candidates > 0 ? (this.#since?.scaleDown ?? now) : now,
     };
     const status = statusText({ name: GROUP, ...this.#parts.limits, ...counts }, now, this.#since);
-    const annotations = { 'cluster-autoscaler.kubernetes.io/last-updated': `${now.replace('T', ' ').replace('Z', '')} +0000 UTC` };
+    const annotations = {
+      'cluster-autoscaler.kubernetes.io/last-updated': `${now.replace('T', ' ').replace('Z', '')} +0000 UTC`,
+    };
     const { client } = this.#parts;
-    const written = yield* client.patch(ctx, configMaps, SYSTEM, STATUS, { metadata: { annotations }, data: { status } }, 'merge');
+    const written = yield* client.patch(
+      ctx,
+      configMaps,
+      SYSTEM,
+      STATUS,
+      { metadata: { annotations }, data: { status } },
+      'merge',
+    );
     const metadata = { name: STATUS, namespace: SYSTEM, annotations };
     const done = written.ok
       ? written

@@ -40,7 +40,8 @@ export function* removeNode(
   const most = Math.max(use.cpu, use.memory);
   const utilization = `{${use.cpu} ${use.memory} 0 ${use.cpu >= use.memory ? 'cpu' : 'memory'} ${most}}`;
   if (own.length === 0) note('ScaleDownEmpty', `Scale-down: removing empty node "${name}"`);
-  else note('ScaleDown', `Scale-down: removing node ${name}, utilization: ${utilization}, pods to reschedule: ${names}`);
+  else
+    note('ScaleDown', `Scale-down: removing node ${name}, utilization: ${utilization}, pods to reschedule: ${names}`);
   const seconds = Math.floor(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   const others = (node.spec.taints ?? []).filter(({ key }) => key !== TAINT);
   const setTaints = (taints: readonly object[]): Task<Result<KubeNode>> =>

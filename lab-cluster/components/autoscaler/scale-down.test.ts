@@ -1,7 +1,15 @@
 // Tests which nodes the autoscaler finds unneeded.
 import { expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
-import { controlledBy, namesOf, type Parts, plainNode, plainObject, plainPod, requesting } from '../../testing/fixtures/plain-objects.ts';
+import {
+  controlledBy,
+  namesOf,
+  type Parts,
+  plainNode,
+  plainObject,
+  plainPod,
+  requesting,
+} from '../../testing/fixtures/plain-objects.ts';
 import { type ScaleDownInput, unneededNodes } from './scale-down.ts';
 
 const SAFE = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
@@ -15,7 +23,11 @@ function replica({ metadata, spec, status = {} }: Parts = {}, name = 'p'): Pod {
   });
 }
 
-function budget(disruptionsAllowed: number, namespace = 'default', matchLabels = labels): ScaleDownInput['budgets'][number] {
+function budget(
+  disruptionsAllowed: number,
+  namespace = 'default',
+  matchLabels = labels,
+): ScaleDownInput['budgets'][number] {
   return plainObject('PodDisruptionBudget', 'b', {
     metadata: { namespace },
     spec: { selector: { matchLabels } },
@@ -24,7 +36,13 @@ function budget(disruptionsAllowed: number, namespace = 'default', matchLabels =
 }
 
 const judge = (input: Partial<ScaleDownInput>) =>
-  unneededNodes(['a'], { nodes: [plainNode('a'), plainNode('b')], pods: [], budgets: [], claimsOf: () => undefined, ...input });
+  unneededNodes(['a'], {
+    nodes: [plainNode('a'), plainNode('b')],
+    pods: [],
+    budgets: [],
+    claimsOf: () => undefined,
+    ...input,
+  });
 
 const disabled = (value: string) =>
   plainNode('a', { metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/scale-down-disabled': value } } });
@@ -38,14 +56,29 @@ test.each<[string, Partial<ScaleDownInput>]>([
   ['half of its CPUs requested', { pods: [large('p', 'a', '2')] }],
   ['half of its memory requested', { pods: [replica({ spec: requesting({ memory: '4Gi' }) })] }],
   ['a pod without a controller', { pods: [replica({ metadata: { ownerReferences: [] } })] }],
-  ['a pod that is not safe to evict', { pods: [replica(), replica({ metadata: { annotations: { [SAFE]: 'false' } } }, 'q')] }],
-  ['a pod with a device', { pods: [replica({ spec: { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] } })] }],
+  [
+    'a pod that is not safe to evict',
+    { pods: [replica(), replica({ metadata: { annotations: { [SAFE]: 'false' } } }, 'q')] },
+  ],
+  [
+    'a pod with a device',
+    { pods: [replica({ spec: { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] } })] },
+  ],
   ['a pod with a hostPath', { pods: [replica({ spec: volume({ hostPath: { path: '/x' } }) })] }],
   ['a pod with an emptyDir', { pods: [replica({ spec: volume({ emptyDir: {} }) })] }],
-  ['a system pod without a budget of its own', { pods: [system], budgets: [budget(1), budget(1, 'kube-system', { app: 'other' })] }],
+  [
+    'a system pod without a budget of its own',
+    { pods: [system], budgets: [budget(1), budget(1, 'kube-system', { app: 'other' })] },
+  ],
   ['more pods than their budget allows to evict', { pods: [replica(), replica({}, 'q')], budgets: [budget(1)] }],
-  ['a pod that selects only this node', { pods: [replica({ spec: { nodeSelector: { 'kubernetes.io/hostname': 'a' } } })] }],
-  ['pods that fit elsewhere only one at a time', { pods: [large('p', 'a', '900m'), large('q', 'a', '900m'), large('r', 'b', '3')] }],
+  [
+    'a pod that selects only this node',
+    { pods: [replica({ spec: { nodeSelector: { 'kubernetes.io/hostname': 'a' } } })] },
+  ],
+  [
+    'pods that fit elsewhere only one at a time',
+    { pods: [large('p', 'a', '900m'), large('q', 'a', '900m'), large('r', 'b', '3')] },
+  ],
 ])('a node stays if it has %s', (_, input) => {
   expect(judge(input)).toEqual([]);
 });
@@ -57,12 +90,28 @@ test.each<[string, Partial<ScaleDownInput>, string[]]>([
   ['only a finished pod', { pods: [large('p', 'a', '4', 'Succeeded')] }, []],
   ['only a daemon', { pods: [replica({ metadata: controlledBy('DaemonSet', 'd') })] }, []],
   ['only a mirror pod', { pods: [replica({ metadata: { annotations: { 'kubernetes.io/config.mirror': 'x' } } })] }, []],
-  ['a bare pod that is safe to evict', { pods: [replica({ metadata: { ownerReferences: [], annotations: { [SAFE]: 'true' } } })] }, ['p']],
-  ['a pod with an emptyDir in memory', { pods: [replica({ spec: volume({ emptyDir: { medium: 'Memory' } }) })] }, ['p']],
+  [
+    'a bare pod that is safe to evict',
+    { pods: [replica({ metadata: { ownerReferences: [], annotations: { [SAFE]: 'true' } } })] },
+    ['p'],
+  ],
+  [
+    'a pod with an emptyDir in memory',
+    { pods: [replica({ spec: volume({ emptyDir: { medium: 'Memory' } }) })] },
+    ['p'],
+  ],
   ['a pod with a ConfigMap', { pods: [replica({ spec: volume({ configMap: { name: 'c' } }) })] }, ['p']],
   ['a system pod with a budget', { pods: [system], budgets: [budget(1, 'kube-system')] }, ['p']],
-  ['a pod beside the budgets of others', { pods: [replica()], budgets: [budget(0, 'other'), budget(0, 'default', { app: 'x' })] }, ['p']],
-  ['a pod that fits where another has finished', { pods: [large('p', 'a', '1'), large('r', 'b', '4', 'Failed')] }, ['p']],
+  [
+    'a pod beside the budgets of others',
+    { pods: [replica()], budgets: [budget(0, 'other'), budget(0, 'default', { app: 'x' })] },
+    ['p'],
+  ],
+  [
+    'a pod that fits where another has finished',
+    { pods: [large('p', 'a', '1'), large('r', 'b', '4', 'Failed')] },
+    ['p'],
+  ],
 ])('a node is unneeded if it has %s', (_, input, moved) => {
   expect(judge(input).map(({ node, pods }) => [node.metadata.name, namesOf(pods)])).toEqual([['a', moved]]);
 });
@@ -70,5 +119,8 @@ test.each<[string, Partial<ScaleDownInput>, string[]]>([
 test('the utilization is the requested share of what is allocatable, and 0 if nothing is', () => {
   const pods = [replica({ metadata: controlledBy('DaemonSet', 'd'), spec: requesting({ cpu: '1', memory: '1Gi' }) })];
   expect(judge({ pods })[0]?.use).toEqual({ cpu: 0.25, memory: 0.125 });
-  expect(judge({ pods, nodes: [plainNode('a', { status: { allocatable: {} } })] })[0]?.use).toEqual({ cpu: 0, memory: 0 });
+  expect(judge({ pods, nodes: [plainNode('a', { status: { allocatable: {} } })] })[0]?.use).toEqual({
+    cpu: 0,
+    memory: 0,
+  });
 });

@@ -59,7 +59,11 @@ function utilizationOf({ status: { allocatable = {} } }: KubeNode, pods: readonl
   return { cpu: share('cpu'), memory: share('memory') };
 }
 
-function canMove(node: KubeNode, pods: readonly Pod[], { nodes, pods: all, budgets, claimsOf }: ScaleDownInput): boolean {
+function canMove(
+  node: KubeNode,
+  pods: readonly Pod[],
+  { nodes, pods: all, budgets, claimsOf }: ScaleDownInput,
+): boolean {
   // Simplified: upstream moves a pod with devices if another node has free ones.
   if (pods.some((pod) => usesDevices(pod) || !isEvictable(pod, budgets))) return false;
   for (const { metadata, spec, status } of budgets) {
@@ -92,5 +96,7 @@ function isEvictable(pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean
   );
   if (keepsData === true) return false;
   if (namespace !== 'kube-system') return true;
-  return budgets.some(({ metadata, spec }) => metadata.namespace === namespace && matchesSelector(spec.selector, pod.metadata.labels));
+  return budgets.some(
+    ({ metadata, spec }) => metadata.namespace === namespace && matchesSelector(spec.selector, pod.metadata.labels),
+  );
 }

@@ -7,7 +7,10 @@ import { planScaleUp, type ScaleUpInput } from './scale-up.ts';
 const ZONE = 'topology.kubernetes.io/zone';
 const node = plainNode('node-1', { metadata: { labels: { [ZONE]: 'lab-1a' } } });
 const full = plainPod('full', { spec: { nodeName: 'node-1', ...requesting({ cpu: '4' }) } });
-const daemon = plainPod('daemon', { metadata: controlledBy('DaemonSet', 'd'), spec: { nodeName: 'node-1', ...requesting({ cpu: '1' }) } });
+const daemon = plainPod('daemon', {
+  metadata: controlledBy('DaemonSet', 'd'),
+  spec: { nodeName: 'node-1', ...requesting({ cpu: '1' }) },
+});
 const asking = (...cpus: string[]) => cpus.map((cpu, index) => plainPod(`p${index}`, { spec: requesting({ cpu }) }));
 const inZone = (zone: string) => [plainPod('p0', { spec: { nodeSelector: { [ZONE]: zone } } })];
 
@@ -16,9 +19,27 @@ test.each<[string, Partial<ScaleUpInput>, number, string[], string[]]>([
   ['a group without a ready node has no example', { nodes: [plainNode('other')], pending: asking('1') }, 0, [], []],
   ['a pod that fits by now needs nothing', { pods: [], pending: asking('1') }, 0, [], []],
   ['pods share new machines', { pending: asking('2', '2', '2') }, 2, ['p0', 'p1', 'p2'], []],
-  ['a starting machine takes pods', { pending: asking('3', '3'), group: { machines: ['node-1'], starting: ['node-2'] } }, 1, ['p1'], []],
-  ['a machine without a node takes pods', { pending: asking('3'), group: { machines: ['node-1', 'node-2'], starting: [] } }, 0, [], []],
-  ['the group stops at its maximum', { pending: asking('3', '3', '3') }, 2, ['p0', 'p1'], ['p2: 1 max node group size reached']],
+  [
+    'a starting machine takes pods',
+    { pending: asking('3', '3'), group: { machines: ['node-1'], starting: ['node-2'] } },
+    1,
+    ['p1'],
+    [],
+  ],
+  [
+    'a machine without a node takes pods',
+    { pending: asking('3'), group: { machines: ['node-1', 'node-2'], starting: [] } },
+    0,
+    [],
+    [],
+  ],
+  [
+    'the group stops at its maximum',
+    { pending: asking('3', '3', '3') },
+    2,
+    ['p0', 'p1'],
+    ['p2: 1 max node group size reached'],
+  ],
   [
     'starting machines count for the maximum',
     { pending: asking('3', '3', '3'), group: { machines: ['node-1'], starting: ['node-2'] } },
@@ -27,7 +48,13 @@ test.each<[string, Partial<ScaleUpInput>, number, string[], string[]]>([
     ['p2: 1 max node group size reached'],
   ],
   ['a pod larger than a machine is refused', { pending: asking('5', '1') }, 1, ['p1'], ['p0: 1 Insufficient cpu']],
-  ['daemons take room on a new machine', { pods: [full, daemon], pending: asking('3500m', '3') }, 1, ['p1'], ['p0: 1 Insufficient cpu']],
+  [
+    'daemons take room on a new machine',
+    { pods: [full, daemon], pending: asking('3500m', '3') },
+    1,
+    ['p1'],
+    ['p0: 1 Insufficient cpu'],
+  ],
   ['the next machine is in the next zone', { pending: inZone('lab-1b') }, 1, ['p0'], []],
   [
     'no machine is ordered for another zone',
@@ -47,11 +74,11 @@ test.each<[string, Partial<ScaleUpInput>, number, string[], string[]]>([
     claimsOf: () => undefined,
     ...input,
   });
-  expect([plan.machines, namesOf(plan.triggers), plan.refused.map(({ pod, why }) => `${pod.metadata.name}: ${why}`)]).toEqual([
-    machines,
-    triggers,
-    refused,
-  ]);
+  expect([
+    plan.machines,
+    namesOf(plan.triggers),
+    plan.refused.map(({ pod, why }) => `${pod.metadata.name}: ${why}`),
+  ]).toEqual([machines, triggers, refused]);
 });
 
 test('a new machine has the labels and daemons of its example, but no taints, cordon or images', () => {
@@ -62,6 +89,8 @@ test('a new machine has the labels and daemons of its example, but no taints, co
   });
   const elsewhere = { ...daemon, spec: { ...daemon.spec, nodeName: 'node-2' } };
   const { node: made, daemons } = templateOf(example, [full, daemon, elsewhere], 'node-3');
-  expect(made).toEqual(plainNode('node-3', { metadata: { labels: { disk: 'ssd', 'kubernetes.io/hostname': 'node-3' } } }));
+  expect(made).toEqual(
+    plainNode('node-3', { metadata: { labels: { disk: 'ssd', 'kubernetes.io/hostname': 'node-3' } } }),
+  );
   expect(daemons.map(({ metadata, spec }) => [metadata.uid, spec.nodeName])).toEqual([['daemon on node-3', 'node-3']]);
 });

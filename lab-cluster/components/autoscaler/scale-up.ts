@@ -35,7 +35,10 @@ export function planScaleUp({ nodes, pods, pending, group, limits, claimsOf }: S
   const example = nodes.find(({ metadata }) => group.machines.includes(metadata.name));
   if (example === undefined || pending.length === 0) return { machines: 0, triggers: [], refused: [] };
   const simulation = new Simulation(nodes, pods, claimsOf);
-  let number = Math.max(0, ...[...group.machines, ...group.starting].map((name) => Number(name.slice(name.lastIndexOf('-') + 1))));
+  let number = Math.max(
+    0,
+    ...[...group.machines, ...group.starting].map((name) => Number(name.slice(name.lastIndexOf('-') + 1))),
+  );
   const addMachine = (name: string): string => {
     const { node, daemons } = templateOf(example, pods, name);
     simulation.addNode(node);

@@ -36,7 +36,10 @@ class AutoscalerStory extends ControlPlaneStory {
   addPending(name: string, cpu: string, status: object = {}): void {
     this.step(`${name} asks for ${cpu} CPUs and is unschedulable`, () => {
       this.create(`pods/${name}`, webPod({}, requesting({ cpu })));
-      this.setStatus(`pods/${name}`, { conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }], ...status });
+      this.setStatus(`pods/${name}`, {
+        conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }],
+        ...status,
+      });
     });
   }
 
@@ -84,5 +87,7 @@ story('blocked', 'the autoscaler keeps a node whose pod cannot be evicted, and r
   s.create('poddisruptionbudgets/web', { spec: { minAvailable: 2, selector: workload().spec.selector } });
   s.wait(1500);
   expect(s.group.machines).toEqual(['node-1', 'node-2']);
-  expect(s.get<ConfigMap>('configmaps/kube-system/cluster-autoscaler-status').data?.['status']).toContain('NoCandidates');
+  expect(s.get<ConfigMap>('configmaps/kube-system/cluster-autoscaler-status').data?.['status']).toContain(
+    'NoCandidates',
+  );
 });

@@ -1,4 +1,5 @@
-// Writes the status that cluster-autoscaler shows in its ConfigMap. Models cluster-autoscaler/clusterstate/api/types.go.
+// Writes the status that cluster-autoscaler shows in its ConfigMap. Models
+// cluster-autoscaler/clusterstate/api/types.go.
 import type { GroupLimits } from './scale-up.ts';
 
 export interface GroupState extends GroupLimits {
@@ -20,7 +21,10 @@ export type Transitions = Readonly<Record<'health' | 'scaleUp' | 'scaleDown', st
 /** Simplified: the cluster has one group, so both parts show the same numbers. */
 export function statusText(state: GroupState, now: string, since: Transitions): string {
   const { name, target, minimum, maximum, ready, unready, unregistered, isGrowing, candidates } = state;
-  const times = (part: keyof Transitions): readonly string[] => [`lastProbeTime: "${now}"`, `lastTransitionTime: "${since[part]}"`];
+  const times = (part: keyof Transitions): readonly string[] => [
+    `lastProbeTime: "${now}"`,
+    `lastTransitionTime: "${since[part]}"`,
+  ];
   const nodeCounts = [
     'nodeCounts:',
     '  registered:',
@@ -31,7 +35,10 @@ export function statusText(state: GroupState, now: string, since: Transitions): 
     '  longUnregistered: 0',
     `  unregistered: ${unregistered}`,
   ];
-  const section = (title: string, lines: readonly string[]): readonly string[] => [`${title}:`, ...lines.map((line) => `  ${line}`)];
+  const section = (title: string, lines: readonly string[]): readonly string[] => [
+    `${title}:`,
+    ...lines.map((line) => `  ${line}`),
+  ];
   const size = [`cloudProviderTarget: ${target}`, `minSize: ${minimum}`, `maxSize: ${maximum}`];
   const scaling = [
     ...section('scaleUp', [`status: ${isGrowing ? 'InProgress' : 'NoActivity'}`, ...times('scaleUp')]),
@@ -43,7 +50,9 @@ export function statusText(state: GroupState, now: string, since: Transitions): 
   ];
   const health = (more: readonly string[]): readonly string[] =>
     section('health', ['status: Healthy', ...nodeCounts, ...more, ...times('health')]);
-  const group = [`name: ${name}`, ...health(size), ...scaling].map((line, index) => `${index === 0 ? '- ' : '  '}${line}`);
+  const group = [`name: ${name}`, ...health(size), ...scaling].map(
+    (line, index) => `${index === 0 ? '- ' : '  '}${line}`,
+  );
   return [
     `time: ${now.replace('T', ' ').replace('Z', '')} +0000 UTC`,
     'autoscalerStatus: Running',

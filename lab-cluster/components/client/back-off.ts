@@ -27,7 +27,8 @@ export class BackOff {
   /** Doubles the delay and starts it at `nowUs`. `eventUs` is the time of the failure. */
   next(key: string, eventUs: Micros, nowUs: Micros): void {
     const entry = this.#entries.get(key);
-    const delayMs = entry === undefined || this.#expired(entry, eventUs) ? this.#firstMs : Math.min(entry.delayMs * 2, this.#maxMs);
+    const delayMs =
+      entry === undefined || this.#expired(entry, eventUs) ? this.#firstMs : Math.min(entry.delayMs * 2, this.#maxMs);
     this.#entries.set(key, { delayMs, updatedUs: nowUs });
   }
 

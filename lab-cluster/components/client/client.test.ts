@@ -30,7 +30,12 @@ function withClient(play: (sim: Sim, lab: ApiLab) => void): ApiLab {
   return lab;
 }
 
-const configMap = (name: string, data: Record<string, string> = {}) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data });
+const configMap = (name: string, data: Record<string, string> = {}) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name },
+  data,
+});
 const maps = '/api/v1/namespaces/default/configmaps';
 
 describe('a work queue', () => {
@@ -192,7 +197,9 @@ describe('an informer', () => {
 });
 
 describe('an event recorder', () => {
-  function recorded(record: (event: (message: string) => void, sim: Sim) => void): { count?: number; message?: string }[] {
+  function recorded(
+    record: (event: (message: string) => void, sim: Sim) => void,
+  ): { count?: number; message?: string }[] {
     const lab = withClient((sim) => {
       const client = createClient(sim, createNetTransport(sim), { name: 'player', user: ADMIN });
       const recorder = createEventRecorder(sim, client, { component: 'player' });

@@ -48,8 +48,8 @@ export interface AppliedObject {
 export type PatchType = 'json' | 'merge' | 'strategic';
 
 /**
- * Every call is a request span caused by `ctx`. Network failures are returned as a Status with reason `ServiceUnavailable` and code
- * 0, so callers handle only one kind of failure.
+ * Every call is a request span caused by `ctx`. Network failures are returned as a Status with reason
+ * `ServiceUnavailable` and code 0, so callers handle only one kind of failure.
  */
 export interface Client {
   create<T extends KubeObject>(ctx: Context, kind: Kind<T>, object: Draft<T>): Task<Result<T>>;
@@ -72,11 +72,31 @@ export interface Client {
     type: PatchType,
     subresource?: string,
   ): Task<Result<T>>;
-  /** Server-side apply with force: the client takes over all fields of the object, also those that other managers own. */
-  apply<T extends KubeObject>(ctx: Context, kind: Kind<T>, object: AppliedObject, options: ApplyOptions): Task<Result<T>>;
-  delete(ctx: Context, kind: Kind, namespace: string | undefined, name: string, options?: DeleteOptions): Task<Result<KubeObject>>;
+  /**
+   * Server-side apply with force: the client takes over all fields of the object, also those that other managers own.
+   */
+  apply<T extends KubeObject>(
+    ctx: Context,
+    kind: Kind<T>,
+    object: AppliedObject,
+    options: ApplyOptions,
+  ): Task<Result<T>>;
+  delete(
+    ctx: Context,
+    kind: Kind,
+    namespace: string | undefined,
+    name: string,
+    options?: DeleteOptions,
+  ): Task<Result<KubeObject>>;
   /** POST to a subresource, for example `pods/binding`, `serviceaccounts/token` or `pods/eviction`. */
-  post(ctx: Context, kind: Kind, namespace: string, name: string, subresource: string, body: unknown): Task<Result<KubeObject>>;
+  post(
+    ctx: Context,
+    kind: Kind,
+    namespace: string,
+    name: string,
+    subresource: string,
+    body: unknown,
+  ): Task<Result<KubeObject>>;
   deleteCollection(ctx: Context, kind: Kind, namespace: string, options?: DeleteOptions): Task<Result<KubeObject>>;
   readonly transport: Transport;
   /** Field manager, user agent and trace name: `replicaset-controller`. */

@@ -11,7 +11,9 @@ interface ResourceList {
   readonly resources?: readonly { readonly name: string; readonly kind: string; readonly namespaced: boolean }[];
 }
 
-/** The kinds have only what a client needs: names, scope and subresources. An API version that does not exist has none. */
+/**
+ * The kinds have only what a client needs: names, scope and subresources. An API version that does not exist has none.
+ */
 export function* discoverKinds(client: Client, ctx: Context, apiVersion: string): Task<Result<readonly Kind[]>> {
   const [, group = '', version] = /^(?:([a-z0-9][a-z0-9.-]*)\/)?([a-z0-9-]+)$/.exec(apiVersion) ?? [];
   if (version === undefined) return { ok: true, value: [] };
@@ -23,7 +25,9 @@ export function* discoverKinds(client: Client, ctx: Context, apiVersion: string)
   const kinds = resources
     .filter(({ name }) => !name.includes('/'))
     .map(({ name: plural, kind, namespaced }) => {
-      const subresources = resources.flatMap(({ name }) => (name.startsWith(`${plural}/`) ? [name.slice(plural.length + 1)] : []));
+      const subresources = resources.flatMap(({ name }) =>
+        name.startsWith(`${plural}/`) ? [name.slice(plural.length + 1)] : [],
+      );
       const names = { kind, plural, singular: kind.toLowerCase(), shortNames: [], categories: [] };
       return defineKind({ group, version, ...names, ...origin, namespaced, subresources, columns: [] });
     });

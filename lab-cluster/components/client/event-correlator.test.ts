@@ -11,7 +11,10 @@ function correlator(): {
 } {
   const kernel = createKernel({ seed: 1 });
   let made: EventCorrelator | undefined;
-  kernel.start(kernel.machine('m', '10.0.0.1'), { name: 'reporter', run: (sim: Sim) => (made = createEventCorrelator(sim)) });
+  kernel.start(kernel.machine('m', '10.0.0.1'), {
+    name: 'reporter',
+    run: (sim: Sim) => (made = createEventCorrelator(sim)),
+  });
   let names = 0;
   return {
     wait: (ms) => kernel.advanceTo(kernel.nowUs + ms * 1000),
@@ -38,8 +41,12 @@ describe('an event correlator', () => {
 
   test('combines messages from the tenth different one of a reason, until ten minutes pass without one', () => {
     const { observe, wait } = correlator();
-    for (let number = 1; number <= 9; number++) expect(observe('a', `message ${number}`)?.facts.message).toBe(`message ${number}`);
-    expect(observe('a', 'message 10')).toMatchObject({ count: 1, facts: { message: '(combined from similar events): message 10' } });
+    for (let number = 1; number <= 9; number++)
+      expect(observe('a', `message ${number}`)?.facts.message).toBe(`message ${number}`);
+    expect(observe('a', 'message 10')).toMatchObject({
+      count: 1,
+      facts: { message: '(combined from similar events): message 10' },
+    });
     expect(observe('a', 'message 11')).toMatchObject({ count: 2, messageChanged: true });
     expect(observe('a', 'message 10', 'Other')?.facts.message).toBe('message 10');
     wait(601_000);

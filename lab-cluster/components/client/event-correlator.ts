@@ -1,5 +1,7 @@
-// Limits the events that a component writes: it counts repeats, combines similar events, and limits the events about each object.
-// Models staging/src/k8s.io/client-go/tools/record/events_cache.go. It only decides; event-recorder.ts sends the events.
+// Limits the events that a component writes: it counts repeats, combines similar events, and limits the events about
+// each object.
+// Models staging/src/k8s.io/client-go/tools/record/events_cache.go. It only decides; event-recorder.ts sends the
+// events.
 import type { ObjectReference } from '../../api/shared/object/object-reference.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 
@@ -30,8 +32,8 @@ export interface EventCorrelator {
 }
 
 /**
- * What is remembered of one object. Every pod has two of these records while it exists, so they must be small. They are linked
- * lists that are searched from the start, and they share their texts. Few objects have more than five entries.
+ * What is remembered of one object. Every pod has two of these records while it exists, so they must be small. They are
+ * linked lists that are searched from the start, and they share their texts. Few objects have more than five entries.
  */
 interface ObjectRecord {
   tokens: number;
@@ -64,7 +66,10 @@ interface EventRecord {
 const similarWithinUs = 10 * 60 * 1_000_000;
 const similarMost = 10;
 const rateLimit = { perUs: 1 / 300_000_000, burst: 25 };
-/** Limits for the remembered objects, for the reasons of an object, and for the events of a reason. The oldest are dropped. */
+/**
+ * Limits for the remembered objects, for the reasons of an object, and for the events of a reason. The oldest are
+ * dropped.
+ */
 const objectLimit = 4096;
 const chainLimit = 64;
 const COMBINED = '(combined from similar events): ';

@@ -15,12 +15,24 @@ import { eventNames } from './event-name.ts';
 export interface EventSubject {
   readonly apiVersion?: string;
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly uid?: string; readonly resourceVersion?: string };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly uid?: string;
+    readonly resourceVersion?: string;
+  };
 }
 
 export interface EventRecorder {
   /** Records an event about `object`. Returns at once. Events that come too often are dropped. */
-  event(ctx: Context, object: EventSubject, type: EventType, reason: string, message: string, options?: EventOptions): void;
+  event(
+    ctx: Context,
+    object: EventSubject,
+    type: EventType,
+    reason: string,
+    message: string,
+    options?: EventOptions,
+  ): void;
 }
 
 export interface EventOptions {
@@ -57,13 +69,25 @@ interface Outbox {
 }
 
 export function createEventRecorder(sim: Sim, client: Client, source: EventSource): EventRecorder {
-  const outbox: Outbox = { sim, client, source, correlator: createEventCorrelator(sim), outgoing: [], isSending: false };
+  const outbox: Outbox = {
+    sim,
+    client,
+    source,
+    correlator: createEventCorrelator(sim),
+    outgoing: [],
+    isSending: false,
+  };
   const nameOf = eventNames(sim);
   return {
     event(ctx, object, type, reason, message, options = {}) {
       if (outbox.outgoing.length >= queueLimit) return;
       const name = nameOf(object.metadata.name);
-      const facts: EventFacts = { involvedObject: referenceTo(object, options), type, reason, message: sharedText(message) };
+      const facts: EventFacts = {
+        involvedObject: referenceTo(object, options),
+        type,
+        reason,
+        message: sharedText(message),
+      };
       outbox.outgoing.push({ facts, ctx, at: sim.clock.timestamp, name });
       if (outbox.isSending) return;
       outbox.isSending = true;
@@ -110,7 +134,8 @@ export function referenceTo(object: EventSubject, options: EventOptions = {}): O
   const { namespace, name, uid, resourceVersion } = object.metadata;
   const { apiVersion, kind } = object;
   const fieldPath = options.fieldPath === undefined ? undefined : sharedText(options.fieldPath);
-  // Nearly all references have one of these two sets of fields. Object literals need less memory than objects built with spreads.
+  // Nearly all references have one of these two sets of fields. Object literals need less memory than objects built
+  // with spreads.
   if (namespace !== undefined && resourceVersion !== undefined && uid !== undefined && apiVersion !== undefined) {
     return fieldPath === undefined
       ? { kind, namespace, name, uid, apiVersion, resourceVersion }
@@ -143,7 +168,8 @@ function eventOf(facts: EventFacts, source: EventSource, stamp: EventStamp): Dra
     involvedObject: facts.involvedObject,
     reason: facts.reason,
     message: facts.message,
-    source: source.host === undefined ? { component: source.component } : { component: source.component, host: source.host },
+    source:
+      source.host === undefined ? { component: source.component } : { component: source.component, host: source.host },
     firstTimestamp: stamp.first,
     lastTimestamp: stamp.last,
     count: stamp.count,

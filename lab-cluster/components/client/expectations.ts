@@ -1,4 +1,5 @@
-// Remembers which changes a controller has requested but not yet seen in its informer. Until it sees them, it would miscount.
+// Remembers which changes a controller has requested but not yet seen in its informer. Until it sees them, it would
+// miscount.
 // Models pkg/controller/controller_utils.go (ControllerExpectations, UIDTrackingControllerExpectations).
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 

@@ -1,4 +1,5 @@
-// The interface of an informer: a local copy of one resource, which is slightly behind the API server, and handlers for changes.
+// The interface of an informer: a local copy of one resource, which is slightly behind the API server, and handlers for
+// changes.
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Context } from '../../base/sim/sim.ts';
@@ -11,14 +12,16 @@ export interface InformerHandlers<T extends KubeObject> {
 }
 
 /**
- * Lists the objects, then watches them, and lists again when the watch is lost or too old. Objects are shared and immutable. Reads
- * use only the local copy.
+ * Lists the objects, then watches them, and lists again when the watch is lost or too old. Objects are shared and
+ * immutable. Reads use only the local copy.
  */
 export interface Informer<T extends KubeObject = KubeObject> {
   readonly kind: Kind<T>;
   /** True once the first list has been delivered to every handler. */
   readonly synced: boolean;
-  /** The step that ended the watched API server, until the next list succeeds. It is the reason why no changes arrive. */
+  /**
+   * The step that ended the watched API server, until the next list succeeds. It is the reason why no changes arrive.
+   */
   readonly lostBy: Context | undefined;
   /** Returns an object by its key, `namespace/name` or `name`. */
   get(key: string): T | undefined;

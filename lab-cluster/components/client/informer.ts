@@ -1,4 +1,5 @@
-// An informer: it lists a resource once, watches it, lists it again when the watch is lost, and calls handlers for every change.
+// An informer: it lists a resource once, watches it, lists it again when the watch is lost, and calls handlers for
+// every change.
 // Models staging/src/k8s.io/client-go/tools/cache/reflector.go and shared_informer.go.
 import { listFailed, listRead } from './informer-decisions.ts';
 import { afterRepair } from '../../base/sim/last-changes.ts';
@@ -17,7 +18,9 @@ export interface InformerOptions {
   readonly namespace?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
-  /** True for resources that change only by heartbeats (leases). Their events do not keep the cluster from being idle. */
+  /**
+   * True for resources that change only by heartbeats (leases). Their events do not keep the cluster from being idle.
+   */
   readonly background?: boolean;
   /** Gets the message of each list that the API server rejects with 403, for the program's log. */
   readonly onForbidden?: (message: string) => void;
@@ -45,7 +48,10 @@ export function createInformer<T extends KubeObject>(
   return new ListingInformer(sim, client, kind, options);
 }
 
-/** How a watch ended. After `resume` it continues from the last revision. After the other two, the informer waits and lists again. */
+/**
+ * How a watch ended. After `resume` it continues from the last revision. After the other two, the informer waits and
+ * lists again.
+ */
 type WatchEnd = 'resume' | 'relist' | 'unreachable';
 
 const WATCH_QUERY = { watch: 'true', allowWatchBookmarks: 'true' } as const;
@@ -53,7 +59,10 @@ const VERBS = { ADDED: 'added', MODIFIED: 'modified', DELETED: 'deleted' } as co
 
 const backoffFirstMs = 800;
 const backoffMostMs = 30_000;
-/** After this many failed attempts (about three minutes), retries become background work, so that the cluster can be idle. */
+/**
+ * After this many failed attempts (about three minutes), retries become background work, so that the cluster can be
+ * idle.
+ */
 const attemptsInForeground = 9;
 /** A watch that lasted this long resets the count of failures. */
 const heldUs = 120_000_000;
@@ -177,9 +186,17 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     const { trace } = this.#sim;
     const { kind } = this;
     const cause = { span: this.#why.span, background: failures >= attemptsInForeground };
-    const span = trace.start('watch', failures > 0 ? afterRepair(this.#sim, cause) : cause, { object: kind.collection, verb: 'list' });
-    // The first list may come from the server's cache. Later lists must not be older than what the informer has already seen.
-    const listed = yield* this.#client.list(span, kind, this.#revision === '' ? { resourceVersion: '0', ...this.#options } : this.#options);
+    const span = trace.start('watch', failures > 0 ? afterRepair(this.#sim, cause) : cause, {
+      object: kind.collection,
+      verb: 'list',
+    });
+    // The first list may come from the server's cache. Later lists must not be older than what the informer has already
+    // seen.
+    const listed = yield* this.#client.list(
+      span,
+      kind,
+      this.#revision === '' ? { resourceVersion: '0', ...this.#options } : this.#options,
+    );
     if (!listed.ok) {
       const { message, reason, code } = listed.status;
       trace.end(span, { ...listFailed({ message: message ?? reason }), code });
@@ -205,7 +222,8 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     const ended = (this.#watchEnd = new Promised<WatchEnd>());
     const { kind } = this;
     const query = Object.assign(listQuery({ resourceVersion: this.#revision, ...this.#options }), WATCH_QUERY);
-    // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle cluster.
+    // Simplified: upstream's informers get a bookmark each minute. Here these would be a fifth of all events of an idle
+    // cluster.
     const request = { method: 'GET', path: pathOf(kind, this.#options.namespace), query, onlyResumes: true } as const;
     const stream = this.#client.transport.watch(request, routine, {
       opened(response) {
@@ -233,7 +251,8 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     if (event.type === 'BOOKMARK') return;
     const { namespace, name } = event.object.metadata;
     const { trace } = this.#sim;
-    const from = this.#options.background === true && !cause.background ? { span: cause.span, background: true } : cause;
+    const from =
+      this.#options.background === true && !cause.background ? { span: cause.span, background: true } : cause;
     const span = trace.start('watch', afterRepair(this.#sim, from), {
       object: nameOf(this.kind, namespace, name),
       verb: VERBS[event.type],

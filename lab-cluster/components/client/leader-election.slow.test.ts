@@ -56,7 +56,9 @@ test('the instance that stands by leads 15 s after a kill, or 3 s after the lead
   expect(leaderOf(cluster, 'kube-controller-manager')).toBe('control-plane-2');
   const { kernel } = cluster.parts;
   kernel.setLink('control-plane', 'control-plane-2', false);
-  expect(secondsUntil(cluster, () => leaderOf(cluster, 'kube-controller-manager') === 'control-plane')).toBeLessThan(21);
+  expect(secondsUntil(cluster, () => leaderOf(cluster, 'kube-controller-manager') === 'control-plane')).toBeLessThan(
+    21,
+  );
   kernel.setLink('control-plane', 'control-plane-2', true);
   const standby = () => kernel.processes().find(({ name }) => name === 'kube-controller-manager/control-plane-2');
   expect(secondsUntil(cluster, () => standby()?.restarts === 1)).toBeLessThan(35);

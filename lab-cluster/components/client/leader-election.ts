@@ -1,4 +1,5 @@
-// Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews it.
+// Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews
+// it.
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
 import { decisionType } from '../../base/sim/decision.ts';
 import { slot } from '../../base/sim/machine.ts';
@@ -21,15 +22,18 @@ export interface Election {
 }
 
 /**
- * `none`: the cluster has one instance and one member of etcd. `outages`: one instance, whose etcd can lose its quorum. `rivals`: other
- * instances stand by.
+ * `none`: the cluster has one instance and one member of etcd. `outages`: one instance, whose etcd can lose its quorum.
+ * `rivals`: other instances stand by.
  */
 export type Contest = 'none' | 'outages' | 'rivals';
 
 const NAMESPACE = 'kube-system';
 const LEASE_SECONDS = 15;
 const RETRY_MS = 2_000;
-/** Simplified: a leader without rivals renews the Lease less often, though before it expires. Its history is then shorter. */
+/**
+ * Simplified: a leader without rivals renews the Lease less often, though before it expires. Its history is then
+ * shorter.
+ */
 const LONE_RENEWAL_MS = 10_000;
 /** Candidates wait up to this many times longer, so that they do not try together. */
 const RETRY_JITTER = 1.2;
@@ -37,7 +41,10 @@ const RETRY_JITTER = 1.2;
 const UNREACHABLE_MS = 250;
 /** After so many attempts, an instance with rivals waits like one that stands by. */
 const URGENT_ATTEMPTS = 40;
-/** A leader that could not renew its Lease for so long ends, before another one may begin (--leader-elect-renew-deadline). */
+/**
+ * A leader that could not renew its Lease for so long ends, before another one may begin
+ * (--leader-elect-renew-deadline).
+ */
 const RENEW_DEADLINE_US = 10_000_000;
 /** The timeout of the client that renews. It leaves time for a second attempt. */
 const ATTEMPT_US = RENEW_DEADLINE_US / 2;
@@ -62,7 +69,10 @@ class Candidate {
   readonly #sim: Sim;
   readonly #election: Election;
   readonly #identity: string;
-  /** The Lease as last seen, and since when it is unchanged. The clocks of two machines may differ, so its own times do not count. */
+  /**
+   * The Lease as last seen, and since when it is unchanged. The clocks of two machines may differ, so its own times do
+   * not count.
+   */
   #seen: Lease | undefined;
   #seenSinceUs: Micros = 0;
 
@@ -89,7 +99,10 @@ class Candidate {
     if (releases) this.#sim.onTerminate((end) => this.#sim.spawn(this.#release(end)));
   }
 
-  /** Simplified: upstream's process also ends when it could not renew the Lease for 10 s. This one ends only when another instance leads. */
+  /**
+   * Simplified: upstream's process also ends when it could not renew the Lease for 10 s. This one ends only when
+   * another instance leads.
+   */
   *renew(ctx: Context): Task<void> {
     do {
       yield* this.#try(ctx);
@@ -112,7 +125,9 @@ class Candidate {
     const { clock } = this.#sim;
     while (clock.nowUs < deadlineUs) {
       const outcome = new Promised<Attempt>();
-      const timer = clock.after(Math.min(ATTEMPT_US, deadlineUs - clock.nowUs), true, () => outcome.settle('unreachable'));
+      const timer = clock.after(Math.min(ATTEMPT_US, deadlineUs - clock.nowUs), true, () =>
+        outcome.settle('unreachable'),
+      );
       this.#sim.spawn(this.#tryFor(outcome, ctx));
       const attempt = yield* outcome.wait();
       timer.cancel();
@@ -177,8 +192,8 @@ class Candidate {
   }
 
   /**
-   * True if another instance may still lead. Simplified: a process that was started again takes back the Lease of its machine at once,
-   * while a real one waits until it has expired.
+   * True if another instance may still lead. Simplified: a process that was started again takes back the Lease of its
+   * machine at once, while a real one waits until it has expired.
    */
   #isTaken({ spec: { holderIdentity = '', leaseDurationSeconds = 0 } }: Lease): boolean {
     if (holderIdentity === '' || holderIdentity.startsWith(`${this.#sim.machine.name}_`)) return false;

@@ -1,4 +1,5 @@
-// Tests the small parts of the client that count and wait: rate limiter, back-off, expectations, latest versions and session streams.
+// Tests the small parts of the client that count and wait: rate limiter, back-off, expectations, latest versions and
+// session streams.
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { STREAM_WINDOW_BYTES, type StreamMessage } from '../../api/shared/requests/session.ts';
@@ -77,7 +78,10 @@ describe('a back-off', () => {
   test('waits until exactly its delay has passed', () => {
     const backOff = failed(0, 1);
     expect([3 * SECOND - 1, 3 * SECOND].map((nowUs) => backOff.isWaiting('a', nowUs))).toEqual([true, false]);
-    expect([4 * SECOND - 1, 4 * SECOND].map((nowUs) => backOff.isWaitingSince('a', 2 * SECOND, nowUs))).toEqual([true, false]);
+    expect([4 * SECOND - 1, 4 * SECOND].map((nowUs) => backOff.isWaitingSince('a', 2 * SECOND, nowUs))).toEqual([
+      true,
+      false,
+    ]);
     expect([backOff.isWaiting('b', 0), backOff.isWaitingSince('b', 0, 0)]).toEqual([false, false]);
     expect(backOff.isWaitingSince('a', 20 * SECOND, 20 * SECOND)).toBe(false);
   });
@@ -114,7 +118,10 @@ test.each([
   ['an older write', { resourceVersion: '8' }, 'seen'],
   ['a write to an earlier object of the name', { resourceVersion: '10', uid: 'other' }, 'seen'],
 ])('the latest version after %s', (_, metadata, winner) => {
-  const versions = { seen: plainPod('a', { metadata: { resourceVersion: '9' } }), written: plainPod('a', { metadata }) };
+  const versions = {
+    seen: plainPod('a', { metadata: { resourceVersion: '9' } }),
+    written: plainPod('a', { metadata }),
+  };
   const store = new InformerStore<KubeObject>();
   store.put(versions.seen);
   const latest = new LatestVersions(store as unknown as Informer);
@@ -129,7 +136,9 @@ test('an index covers earlier objects, several values of one object, and the new
   const tagged = (name: string, finalizers: string[], resourceVersion = '1') =>
     plainPod(name, { metadata: { finalizers, resourceVersion } });
   const found = (): string[] =>
-    ['x', 'y'].map((tag) => store.byIndex('tag', tag).map(({ metadata }) => metadata.name + metadata.resourceVersion)).map(String);
+    ['x', 'y']
+      .map((tag) => store.byIndex('tag', tag).map(({ metadata }) => metadata.name + metadata.resourceVersion))
+      .map(String);
   store.put(tagged('a', ['x', 'y']));
   store.addIndex('tag', ({ metadata }) => metadata.finalizers ?? []);
   store.addIndex('tag', () => []);
@@ -145,7 +154,8 @@ test('an index covers earlier objects, several values of one object, and the new
 describe('a session stream', () => {
   function opened() {
     const sent: StreamMessage[] = [];
-    const sentBytes = (): number => sent.reduce((sum, message) => sum + (message.type === 'data' ? message.bytes.length : 0), 0);
+    const sentBytes = (): number =>
+      sent.reduce((sum, message) => sum + (message.type === 'data' ? message.bytes.length : 0), 0);
     return { ...started(), sent, sentBytes, stream: new SessionStream(3, (message) => sent.push(message)) };
   }
 

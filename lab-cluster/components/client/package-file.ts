@@ -1,4 +1,5 @@
-// The .deb files that the simulated internet serves and dpkg expects. Simplified: such a file holds only the package's description.
+// The .deb files that the simulated internet serves and dpkg expects. Simplified: such a file holds only the package's
+// description.
 
 export const PACKAGE_FILE_START = '!<arch>\ndebian-binary\n';
 
@@ -8,5 +9,7 @@ const CRI_DOCKERD =
 /** `address` has no scheme. Simplified: every version of cri-dockerd exists. */
 export function releasedPackage(address: string): string | undefined {
   const version = CRI_DOCKERD.exec(address)?.slice(1).join('~');
-  return version && `${PACKAGE_FILE_START}Package: cri-dockerd\nVersion: ${version}\nDescription: A stand-in of kubelab\n`;
+  return (
+    version && `${PACKAGE_FILE_START}Package: cri-dockerd\nVersion: ${version}\nDescription: A stand-in of kubelab\n`
+  );
 }

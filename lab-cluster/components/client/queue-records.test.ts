@@ -7,8 +7,11 @@ test('records are bounded, and heartbeats push out neither the user’s passes n
   const kernel = createKernel({ seed: 1 });
   const records = new QueueRecorder(kernel.onMachine(kernel.machine('machine', '10.0.0.1'), 'controller'));
   for (let cause = 1; cause <= 1000; cause++) records.turnOf('waiting', cause);
-  for (let atUs = 1; atUs <= 2000; atUs++) records.close(atUs > 1000 ? 'heartbeat' : 'change', atUs, { span: 0, background: atUs > 1000 });
-  const counts = ['change', 'heartbeat', 'waiting'].map((name) => records.turns().filter(({ key }) => key === name).length);
+  for (let atUs = 1; atUs <= 2000; atUs++)
+    records.close(atUs > 1000 ? 'heartbeat' : 'change', atUs, { span: 0, background: atUs > 1000 });
+  const counts = ['change', 'heartbeat', 'waiting'].map(
+    (name) => records.turns().filter(({ key }) => key === name).length,
+  );
   expect(counts).toEqual([MAX_TURNS.foreground, MAX_TURNS.background, 1]);
   expect(records.keptFromUs).toBe(1000 - MAX_TURNS.foreground);
   expect(records.turnOf('waiting')).toMatchObject({ cause: 1, further: { length: 15 }, unlisted: 984 });

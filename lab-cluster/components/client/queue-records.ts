@@ -127,7 +127,8 @@ export class QueueRecorder implements QueueRecords {
     turn.leftUs = nowUs;
     if (background) {
       if (this.#background.push(turn) > MAX_TURNS.background) this.#background.shift();
-    } else if (this.#foreground.push(turn) > MAX_TURNS.foreground) this.keptFromUs = this.#foreground.shift()?.leftUs ?? 0;
+    } else if (this.#foreground.push(turn) > MAX_TURNS.foreground)
+      this.keptFromUs = this.#foreground.shift()?.leftUs ?? 0;
     return turn;
   }
 }

@@ -9,7 +9,10 @@ import type { WorkQueue } from './work-queue.ts';
 /** What a controller decided in one pass. */
 export type PassReport = SpanEnd;
 
-/** The result of a pass: the desired state is reached, the key must be checked again later, or the pass failed and is retried. */
+/**
+ * The result of a pass: the desired state is reached, the key must be checked again later, or the pass failed and is
+ * retried.
+ */
 export type Outcome =
   | { readonly kind: 'done'; readonly report: PassReport }
   | { readonly kind: 'requeueAfter'; readonly delayMs: number; readonly report: PassReport }
@@ -25,7 +28,11 @@ export function requeueAfter(delayMs: number, report: PassReport): Outcome {
 
 /** Retries the key with back-off. `why` is the response that caused the failure. */
 export function retry(why: Status | string, report: PassReport = {}): Outcome {
-  return { kind: 'retry', why: typeof why === 'string' ? why : (why.message ?? why.reason ?? `code ${why.code}`), report };
+  return {
+    kind: 'retry',
+    why: typeof why === 'string' ? why : (why.message ?? why.reason ?? `code ${why.code}`),
+    report,
+  };
 }
 
 export interface ReconcileLoop {

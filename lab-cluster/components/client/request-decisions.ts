@@ -1,7 +1,9 @@
 // How a request ended, as its client sees it.
 import { defineDecision } from '../../base/sim/decision.ts';
 
-/** A component's request. `message` is that of the Status. A conflict has the revision that the request was `basedOn`. */
+/**
+ * A component's request. `message` is that of the Status. A conflict has the revision that the request was `basedOn`.
+ */
 export const requestFailed = defineDecision<{ readonly message: string; readonly basedOn?: number | undefined }>({
   name: 'client.failed',
   outcome: () => 'failed',

@@ -27,7 +27,10 @@ const OK: Answer = { code: 200, body: { metadata: { resourceVersion: '7' }, item
 const failure = (code: number, reason = ''): Answer => ({ code, body: { code, reason, message: reason } });
 
 /** A client, and a server that answers as the test says. Without an answer, the server closes the connection. */
-function connected(answer: (request: ApiRequest, number: number) => Answer | undefined = () => OK, options: Partial<ClientOptions> = {}) {
+function connected(
+  answer: (request: ApiRequest, number: number) => Answer | undefined = () => OK,
+  options: Partial<ClientOptions> = {},
+) {
   const kernel = createKernel({ seed: 1 });
   const machine = kernel.machine('m', '10.0.0.1');
   const requests: (ApiRequest & { atSeconds: number })[] = [];
@@ -44,7 +47,11 @@ function connected(answer: (request: ApiRequest, number: number) => Answer | und
   kernel.start(machine, { name: 'client', run: (sim) => (own = sim) });
   kernel.runUntil(0);
   const sim = own as Sim;
-  const client = createClient(sim, createNetTransport(sim), { name: 'tester', user: { name: 'ada', groups: [] }, ...options });
+  const client = createClient(sim, createNetTransport(sim), {
+    name: 'tester',
+    user: { name: 'ada', groups: [] },
+    ...options,
+  });
   const run = (seconds: number): void => {
     kernel.settle();
     kernel.runUntil(kernel.nowUs + seconds * 1_000_000);
@@ -74,7 +81,12 @@ describe('a client', () => {
     ['update pods/default/a/resize', (c) => c.updateSubresource(ctx, pods, pod, 'resize'), 'PUT', `${PODS}/a/resize`],
     ['get pods/default/a/scale', (c) => c.getScale(ctx, pods, 'default', 'a'), 'GET', `${PODS}/a/scale`],
     ['patch pods/default/a', (c) => c.patch(ctx, pods, 'default', 'a', {}, 'merge'), 'PATCH', `${PODS}/a`],
-    ['patch pods/default/a/status', (c) => c.patch(ctx, pods, 'default', 'a', [], 'json', 'status'), 'PATCH', `${PODS}/a/status`],
+    [
+      'patch pods/default/a/status',
+      (c) => c.patch(ctx, pods, 'default', 'a', [], 'json', 'status'),
+      'PATCH',
+      `${PODS}/a/status`,
+    ],
     ['apply pods/default/a', (c) => c.apply(ctx, pods, pod, { fieldManager: 'm' }), 'PATCH', `${PODS}/a`],
     [
       'apply pods/default/a/status',
@@ -83,7 +95,12 @@ describe('a client', () => {
       `${PODS}/a/status`,
     ],
     ['delete pods/default/a', (c) => c.delete(ctx, pods, 'default', 'a'), 'DELETE', `${PODS}/a`],
-    ['create pods/default/a/binding', (c) => c.post(ctx, pods, 'default', 'a', 'binding', {}), 'POST', `${PODS}/a/binding`],
+    [
+      'create pods/default/a/binding',
+      (c) => c.post(ctx, pods, 'default', 'a', 'binding', {}),
+      'POST',
+      `${PODS}/a/binding`,
+    ],
     ['deletecollection pods/default/*', (c) => c.deleteCollection(ctx, pods, 'default', background), 'DELETE', PODS],
   ])('sends and traces %s', (step, call, method, path) => {
     const { kernel, client, requests, finish } = connected();
@@ -105,19 +122,29 @@ describe('a client', () => {
       { headers, query: { labelSelector: 'a=b', resourceVersion: '0' } },
       { headers, query: { fieldSelector: 'c=d' } },
       { headers, body: { apiVersion: 'v1', kind: 'DeleteOptions', ...background } },
-      { headers: { ...headers, 'content-type': 'application/apply-patch+yaml' }, query: { fieldManager: 'm', force: 'true' }, body: pod },
+      {
+        headers: { ...headers, 'content-type': 'application/apply-patch+yaml' },
+        query: { fieldManager: 'm', force: 'true' },
+        body: pod,
+      },
       { headers, body: pod },
     ]);
   });
 
   test('returns the status of a failure, and one with the code 0 if the server does not answer', () => {
-    const { kernel, client, finish } = connected((_, number) => (number === 1 ? failure(400, 'BadRequest') : undefined));
+    const { kernel, client, finish } = connected((_, number) =>
+      number === 1 ? failure(400, 'BadRequest') : undefined,
+    );
     const get = () => finish(client.get(ctx, pods, 'default', 'a'));
     expect(get()).toEqual({ ok: false, status: failure(400, 'BadRequest').body });
     expect([...kernel.trace.newestFirst()][0]?.end).toMatchObject({ code: 400, facts: { message: 'BadRequest' } });
-    expect(get()).toMatchObject({ status: { code: 0, message: 'the API server did not answer: connection reset by peer' } });
+    expect(get()).toMatchObject({
+      status: { code: 0, message: 'the API server did not answer: connection reset by peer' },
+    });
     kernel.kill('server');
-    expect(get()).toMatchObject({ status: { reason: 'ServiceUnavailable', message: 'the API server did not answer: connection refused' } });
+    expect(get()).toMatchObject({
+      status: { reason: 'ServiceUnavailable', message: 'the API server did not answer: connection refused' },
+    });
   });
 
   test('repeats a throttled request ten times, after the time that the server names', () => {
@@ -138,8 +165,14 @@ describe('a client', () => {
     ['apps/v1', '/apis/apps/v1', undefined],
     ['example.com/v1', '/apis/example.com/v1', true],
   ])('discovers the kinds of %s with their subresources', (apiVersion, path, isCustom) => {
-    const resources = ['boats', 'boats/status', 'docks/scale'].map((name) => ({ name, kind: 'Boat', namespaced: true }));
-    const { client, finish } = connected((request) => (request.path === path ? { code: 200, body: { resources } } : failure(500)));
+    const resources = ['boats', 'boats/status', 'docks/scale'].map((name) => ({
+      name,
+      kind: 'Boat',
+      namespaced: true,
+    }));
+    const { client, finish } = connected((request) =>
+      request.path === path ? { code: 200, body: { resources } } : failure(500),
+    );
     const found = finish(discoverKinds(client, ctx, apiVersion));
     const kinds = found?.ok ? found.value : [];
     expect(kinds.map((kind) => [kind.apiVersion, kind.plural, kind.subresources, kind.isCustom])).toEqual([
@@ -166,7 +199,8 @@ describe('an informer', () => {
     const parts = connected(...answer);
     const informer = createInformer(parts.sim, parts.client, pods);
     const seen: string[] = [];
-    const note = (what: string) => (object: typeof pod) => seen.push(`${what} ${object.metadata.name}${object.metadata.resourceVersion}`);
+    const note = (what: string) => (object: typeof pod) =>
+      seen.push(`${what} ${object.metadata.name}${object.metadata.resourceVersion}`);
     informer.handle({ add: note('add'), update: note('update'), delete: note('delete') });
     informer.start();
     informer.start();
@@ -190,7 +224,10 @@ describe('an informer', () => {
 
   test('lists again after an error in its watch, and reports only the differences', () => {
     let items = [version('same', '1'), version('changed', '2'), version('gone', '3')];
-    const { requests, watches, run, seen, informer } = watching(() => ({ code: 200, body: { metadata: { resourceVersion: '7' }, items } }));
+    const { requests, watches, run, seen, informer } = watching(() => ({
+      code: 200,
+      body: { metadata: { resourceVersion: '7' }, items },
+    }));
     items = [version('same', '1'), version('changed', '4'), { ...version('new', '5'), kind: '' as 'Pod' }];
     watches[0]?.send({ type: 'ERROR', object: { code: 410 } }, ctx);
     run(2);
@@ -212,7 +249,9 @@ describe('an informer', () => {
     expect(kernel.idle).toBe(false);
     run(600);
     const lists = requests.filter(({ query }) => !query?.['watch']).map(({ atSeconds }) => atSeconds);
-    const factors = [0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30, 30].map((least, at) => ((lists[at + 1] ?? 0) - (lists[at] ?? 0)) / least);
+    const factors = [0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30, 30].map(
+      (least, at) => ((lists[at + 1] ?? 0) - (lists[at] ?? 0)) / least,
+    );
     expect(factors.map(Math.floor)).toEqual([1, 1, 1, 1, 1, 1, 1, 1, 1]);
     expect(kernel.idle).toBe(true);
   });
@@ -247,7 +286,11 @@ describe('a recorder of events', () => {
       'POST PATCH POST',
     ],
     ['drops what the server rejects', () => failure(403), 'POST PATCH'],
-    ['tries twelve times if the server does not answer', () => undefined, `${'POST '.repeat(12)}${'PATCH '.repeat(12)}`.trim()],
+    [
+      'tries twelve times if the server does not answer',
+      () => undefined,
+      `${'POST '.repeat(12)}${'PATCH '.repeat(12)}`.trim(),
+    ],
   ])('%s', (_, answer, methods) => {
     const { sim, client, requests, run } = connected(answer);
     const recorder = createEventRecorder(sim, client, { component: 'tester' });
@@ -259,9 +302,16 @@ describe('a recorder of events', () => {
   test('writes an event about a node into the namespace default, with its host', () => {
     const { sim, client, requests, run } = connected();
     const node = { kind: 'Node', metadata: { name: 'n' } };
-    createEventRecorder(sim, client, { component: 'kubelet', host: 'n' }).event(ctx, node, 'Warning', 'Tested', 'hello', {
-      fieldPath: 'spec',
-    });
+    createEventRecorder(sim, client, { component: 'kubelet', host: 'n' }).event(
+      ctx,
+      node,
+      'Warning',
+      'Tested',
+      'hello',
+      {
+        fieldPath: 'spec',
+      },
+    );
     run(1);
     expect(requests[0]?.path).toBe('/api/v1/namespaces/default/events');
     const { involvedObject, source, reportingInstance } = (requests[0]?.body ?? {}) as Record<string, unknown>;
@@ -276,11 +326,11 @@ describe('a recorder of events', () => {
     const whole = { kind: 'Pod', namespace: 'default', name: 'a', uid: 'a', apiVersion: 'v1', resourceVersion: '1' };
     const { resourceVersion: _, ...metadata } = pod.metadata;
     const { resourceVersion: __, ...unversioned } = whole;
-    expect([referenceTo(pod), referenceTo(pod, { fieldPath: 'spec' }), referenceTo({ ...pod, metadata })]).toStrictEqual([
-      whole,
-      { ...whole, fieldPath: 'spec' },
-      unversioned,
-    ]);
+    expect([
+      referenceTo(pod),
+      referenceTo(pod, { fieldPath: 'spec' }),
+      referenceTo({ ...pod, metadata }),
+    ]).toStrictEqual([whole, { ...whole, fieldPath: 'spec' }, unversioned]);
   });
 
   const facts = { type: 'Normal', reason: 'Tested', action: 'Testing', note: 'x'.repeat(1025) } as const;
@@ -299,12 +349,22 @@ describe('a recorder of events', () => {
       const { series, note } = body as { series?: { count: number }; note?: string };
       return `${Math.floor(atSeconds)} s: ${series?.count ?? `new with ${note?.length} characters`}`;
     });
-    expect(written).toEqual(['0 s: new with 1024 characters', '290 s: 2', '1800 s: 7', '2520 s: 8', '5920 s: new with 1024 characters']);
+    expect(written).toEqual([
+      '0 s: new with 1024 characters',
+      '290 s: 2',
+      '1800 s: 7',
+      '2520 s: 8',
+      '5920 s: new with 1024 characters',
+    ]);
   });
 
   test.each([
     ['drops a series that the server rejects', () => failure(403), 'POST PATCH'],
-    ['tries a series twelve times if the server does not answer', () => undefined, `${'POST '.repeat(12)}${'PATCH '.repeat(12)}`.trim()],
+    [
+      'tries a series twelve times if the server does not answer',
+      () => undefined,
+      `${'POST '.repeat(12)}${'PATCH '.repeat(12)}`.trim(),
+    ],
   ])('%s', (_, answer, methods) => {
     const { sim, client, requests, run } = connected(answer);
     const recorder = createSeriesRecorder(sim, client, 'tester');

@@ -1,4 +1,5 @@
-// Implements the typed client on a Transport: it builds paths, limits the request rate, and records a `request` span for each call.
+// Implements the typed client on a Transport: it builds paths, limits the request rate, and records a `request` span
+// for each call.
 // Models staging/src/k8s.io/client-go/rest and kubernetes/typed.
 import { pathOf, type Kind } from '../../api/kind.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
@@ -19,8 +20,8 @@ export interface ClientOptions {
   /** The user that the API server sees. */
   readonly user: UserInfo;
   /**
-   * The user agent, from which the API server derives the field manager. Set it if the process has another name than the client:
-   * `kube-controller-manager`.
+   * The user agent, from which the API server derives the field manager. Set it if the process has another name than
+   * the client: `kube-controller-manager`.
    */
   readonly userAgent?: string;
   /** Limit for requests per second. Absent: no limit. */
@@ -37,7 +38,10 @@ const patchHeaders: Readonly<Record<PatchType, NonNullable<ApiRequest['headers']
 export function createClient(sim: Sim, transport: Transport, options: ClientOptions): Client {
   const { user, userAgent = userAgentOf(releaseOf(sim), options.name) } = options;
   const stamp = createStamp(user, userAgent);
-  const limiter = options.qps === undefined ? undefined : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
+  const limiter =
+    options.qps === undefined
+      ? undefined
+      : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
 
   const caller: Caller = { sim, transport, limiter };
   const call = <T>(ctx: Context, verb: string, object: string, request: ApiRequest): Task<Result<T>> =>
@@ -54,38 +58,62 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
     get: (ctx, kind, namespace, name) =>
       call(ctx, 'get', nameOf(kind, namespace, name), { method: 'GET', path: pathOf(kind, namespace, name) }),
     list: <T extends KubeObject>(ctx: Context, kind: Kind<T>, list: ListOptions = {}) =>
-      call<ObjectList<T>>(ctx, 'list', kind.collection, { method: 'GET', path: pathOf(kind, list.namespace), query: listQuery(list) }),
+      call<ObjectList<T>>(ctx, 'list', kind.collection, {
+        method: 'GET',
+        path: pathOf(kind, list.namespace),
+        query: listQuery(list),
+      }),
     update: (ctx, kind, object) => call(ctx, 'update', nameOfObject(kind, object), put(kind, object)),
-    updateStatus: (ctx, kind, object) => call(ctx, 'update', `${nameOfObject(kind, object)}/status`, put(kind, object, 'status')),
+    updateStatus: (ctx, kind, object) =>
+      call(ctx, 'update', `${nameOfObject(kind, object)}/status`, put(kind, object, 'status')),
     updateSubresource: (ctx, kind, object, subresource) =>
       call(ctx, 'update', `${nameOfObject(kind, object)}/${subresource}`, put(kind, object, subresource)),
     getScale: (ctx, kind, namespace, name) =>
-      call(ctx, 'get', `${nameOf(kind, namespace, name)}/scale`, { method: 'GET', path: pathOf(kind, namespace, name, 'scale') }),
+      call(ctx, 'get', `${nameOf(kind, namespace, name)}/scale`, {
+        method: 'GET',
+        path: pathOf(kind, namespace, name, 'scale'),
+      }),
     updateScale(ctx, kind, scale) {
       const { namespace, name } = scale.metadata;
       const path = pathOf(kind, namespace, name, 'scale');
       return call(ctx, 'update', `${nameOfObject(kind, scale)}/scale`, { method: 'PUT', path, body: scale });
     },
     patch(ctx, kind, namespace, name, body, type, subresource) {
-      const target = subresource === undefined ? nameOf(kind, namespace, name) : `${nameOf(kind, namespace, name)}/${subresource}`;
+      const target =
+        subresource === undefined ? nameOf(kind, namespace, name) : `${nameOf(kind, namespace, name)}/${subresource}`;
       const path = pathOf(kind, namespace, name, subresource);
       return call(ctx, 'patch', target, { method: 'PATCH', path, headers: patchHeaders[type], body });
     },
     apply(ctx, kind, object, { fieldManager, subresource }) {
       const { namespace, name } = object.metadata;
-      const target = subresource === undefined ? nameOf(kind, namespace, name) : `${nameOf(kind, namespace, name)}/${subresource}`;
+      const target =
+        subresource === undefined ? nameOf(kind, namespace, name) : `${nameOf(kind, namespace, name)}/${subresource}`;
       const headers = { 'content-type': 'application/apply-patch+yaml' };
       const path = pathOf(kind, namespace, name, subresource);
-      return call(ctx, 'apply', target, { method: 'PATCH', path, query: { fieldManager, force: 'true' }, headers, body: object });
+      return call(ctx, 'apply', target, {
+        method: 'PATCH',
+        path,
+        query: { fieldManager, force: 'true' },
+        headers,
+        body: object,
+      });
     },
     delete: (ctx, kind, namespace, name, how) =>
-      call(ctx, 'delete', nameOf(kind, namespace, name), { method: 'DELETE', path: pathOf(kind, namespace, name), ...deleteBody(how) }),
+      call(ctx, 'delete', nameOf(kind, namespace, name), {
+        method: 'DELETE',
+        path: pathOf(kind, namespace, name),
+        ...deleteBody(how),
+      }),
     post(ctx, kind, namespace, name, subresource, body) {
       const path = pathOf(kind, namespace, name, subresource);
       return call(ctx, 'create', `${nameOf(kind, namespace, name)}/${subresource}`, { method: 'POST', path, body });
     },
     deleteCollection: (ctx, kind, namespace, how) =>
-      call(ctx, 'deletecollection', nameOf(kind, namespace, '*'), { method: 'DELETE', path: pathOf(kind, namespace), ...deleteBody(how) }),
+      call(ctx, 'deletecollection', nameOf(kind, namespace, '*'), {
+        method: 'DELETE',
+        path: pathOf(kind, namespace),
+        ...deleteBody(how),
+      }),
   };
 }
 
@@ -95,7 +123,12 @@ interface Caller {
   readonly limiter: RateLimiter | undefined;
 }
 
-function* send<T>({ sim, transport, limiter }: Caller, ctx: Context, fields: SpanStart, request: ApiRequest): Task<Result<T>> {
+function* send<T>(
+  { sim, transport, limiter }: Caller,
+  ctx: Context,
+  fields: SpanStart,
+  request: ApiRequest,
+): Task<Result<T>> {
   for (let retries = 0; ; retries++) {
     if (limiter !== undefined && !limiter.tryTake()) yield* limiter.take();
     const span = sim.trace.start('request', ctx, fields);
@@ -111,15 +144,19 @@ function* send<T>({ sim, transport, limiter }: Caller, ctx: Context, fields: Spa
 /** Query parameters of a list or watch. */
 export function listQuery(options: ListOptions): Record<string, string> {
   const query: Record<string, string> = {};
-  if (options.labelSelector !== undefined && options.labelSelector !== '') query['labelSelector'] = options.labelSelector;
-  if (options.fieldSelector !== undefined && options.fieldSelector !== '') query['fieldSelector'] = options.fieldSelector;
+  if (options.labelSelector !== undefined && options.labelSelector !== '')
+    query['labelSelector'] = options.labelSelector;
+  if (options.fieldSelector !== undefined && options.fieldSelector !== '')
+    query['fieldSelector'] = options.fieldSelector;
   if (options.resourceVersion !== undefined) query['resourceVersion'] = options.resourceVersion;
   return query;
 }
 
 /** `plural/namespace/name` or `plural/name`, the form in which spans name objects. */
 export function nameOf(kind: Kind, namespace: string | undefined, name: string): string {
-  return namespace === undefined || !kind.namespaced ? `${kind.collection}/${name}` : `${kind.collection}/${namespace}/${name}`;
+  return namespace === undefined || !kind.namespaced
+    ? `${kind.collection}/${name}`
+    : `${kind.collection}/${namespace}/${name}`;
 }
 
 function nameOfObject(kind: Kind, object: KubeObject): string {
@@ -145,7 +182,8 @@ function createStamp(user: ClientOptions['user'], userAgent: string): (request: 
   );
   const headersOf = (headers: ApiRequest['headers']): NonNullable<ApiRequest['headers']> =>
     headers === undefined ? plain : (stamped.get(headers) ?? Object.assign({}, headers, plain));
-  // All requests pass through here. Object literals are faster than spreads, because all requests then have the same layout.
+  // All requests pass through here. Object literals are faster than spreads, because all requests then have the same
+  // layout.
   return ({ method, path, query, headers, body }) =>
     query === undefined
       ? { method, path, headers: headersOf(headers), body, user, ignoresWarnings: true }
@@ -182,7 +220,15 @@ const faultTexts: Readonly<Record<NetFault, string>> = {
 
 function unreachableStatus(fault: NetFault): Status {
   const message = `the API server did not answer: ${faultTexts[fault]}`;
-  return { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason: 'ServiceUnavailable', message, code: 0 };
+  return {
+    apiVersion: 'v1',
+    kind: 'Status',
+    metadata: {},
+    status: 'Failure',
+    reason: 'ServiceUnavailable',
+    message,
+    code: 0,
+  };
 }
 
 function spanEndOf({ body }: ApiRequest, sent: CallResult<ApiResponse>, result: Result<unknown>): SpanEnd {

@@ -9,8 +9,10 @@ const second = 1_000_000;
 
 function eventsOf(cluster: Cluster, name: string): readonly EventV1[] {
   const query = { fieldSelector: `regarding.name=${name}` };
-  return (cluster.read({ method: 'GET', path: '/apis/events.k8s.io/v1/namespaces/default/events', query }).body as ObjectList<EventV1>)
-    .items;
+  return (
+    cluster.read({ method: 'GET', path: '/apis/events.k8s.io/v1/namespaces/default/events', query })
+      .body as ObjectList<EventV1>
+  ).items;
 }
 
 function post(cluster: Cluster, path: string, body: unknown): void {
@@ -22,7 +24,12 @@ const huge = { containers: [{ name: 'c', image: 'nginx:1.27', resources: { reque
 
 test('the scheduler writes events with the fields of events.k8s.io/v1', () => {
   const cluster = bootedCluster();
-  post(cluster, '/api/v1/namespaces/default/pods', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'one' }, spec: small });
+  post(cluster, '/api/v1/namespaces/default/pods', {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'one' },
+    spec: small,
+  });
   cluster.runUntil(cluster.nowUs + 5 * second);
   const scheduled = eventsOf(cluster, 'one').find(({ reason }) => reason === 'Scheduled');
   expect(scheduled).toMatchObject({
@@ -41,14 +48,28 @@ test('the scheduler writes events with the fields of events.k8s.io/v1', () => {
 
 test('an unschedulable pod has one series of events, and a new event after its status has changed', () => {
   const cluster = bootedCluster();
-  post(cluster, '/api/v1/namespaces/default/pods', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'huge' }, spec: huge });
+  post(cluster, '/api/v1/namespaces/default/pods', {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'huge' },
+    spec: huge,
+  });
   cluster.runUntil(cluster.nowUs + 5 * second);
   expect(eventsOf(cluster, 'huge')).toHaveLength(1);
   /** The scheduler tries a pod again when another one leaves its node. */
   const makeRoom = (name: string): void => {
-    post(cluster, '/api/v1/namespaces/default/pods', { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: small });
+    post(cluster, '/api/v1/namespaces/default/pods', {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name },
+      spec: small,
+    });
     cluster.runUntil(cluster.nowUs + 5 * second);
-    const request = { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}`, query: { gracePeriodSeconds: '0' } } as const;
+    const request = {
+      method: 'DELETE',
+      path: `/api/v1/namespaces/default/pods/${name}`,
+      query: { gracePeriodSeconds: '0' },
+    } as const;
     cluster.apply({ type: 'api', request });
     cluster.runUntil(cluster.nowUs + 5 * second);
   };

@@ -11,7 +11,10 @@ import { eventNames } from './event-name.ts';
 import { sharedText } from './shared-text.ts';
 
 export interface SeriesRecorder {
-  /** Records an event about `object` and the action that caused it. Returns at once. Events that come too often are dropped. */
+  /**
+   * Records an event about `object` and the action that caused it. Returns at once. Events that come too often are
+   * dropped.
+   */
   event(ctx: Context, object: EventSubject, facts: SeriesFacts): void;
 }
 
@@ -34,7 +37,8 @@ interface RecentEvent {
   writtenCount: number;
 }
 
-type Message = { readonly ctx: Context; readonly event: EventV1 } | { readonly ctx: Context; readonly recentEvent: RecentEvent };
+type Message =
+  { readonly ctx: Context; readonly event: EventV1 } | { readonly ctx: Context; readonly recentEvent: RecentEvent };
 
 /** Limit for events that wait to be sent. More are dropped, like in upstream's broadcaster. */
 const queueLimit = 1000;

@@ -6,8 +6,8 @@ const sharedTexts = new Map<string, string>();
 let lastLetter = 0;
 
 /**
- * Returns the same text, stored without its parts. JavaScript engines store a concatenated string as a tree of its parts until one
- * of its characters is read.
+ * Returns the same text, stored without its parts. JavaScript engines store a concatenated string as a tree of its
+ * parts until one of its characters is read.
  */
 export function flattened(text: string): string {
   lastLetter = (lastLetter + text.charCodeAt(0)) | 0;

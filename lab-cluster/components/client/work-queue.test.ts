@@ -46,11 +46,19 @@ test('the wait after a failure doubles from 5 ms, and never exceeds 1,000 s', ()
   const { queue, run, waitsMs } = started((pass) => (pass <= 21 ? retry('broken') : done({})));
   queue.add('a', ctx);
   run(100_000);
-  expect(waitsMs()).toEqual([...Array.from({ length: 18 }, (_, failures) => 5 * 2 ** failures), 1_000_000, 1_000_000, 1_000_000]);
+  expect(waitsMs()).toEqual([
+    ...Array.from({ length: 18 }, (_, failures) => 5 * 2 ** failures),
+    1_000_000,
+    1_000_000,
+    1_000_000,
+  ]);
 });
 
 test('a queue with its own delays begins with the first and stops at the longest', () => {
-  const { queue, run, waitsMs } = started((pass) => (pass <= 5 ? retry('broken') : done({})), { firstMs: 100, maxMs: 500 });
+  const { queue, run, waitsMs } = started((pass) => (pass <= 5 ? retry('broken') : done({})), {
+    firstMs: 100,
+    maxMs: 500,
+  });
   queue.add('a', ctx);
   run(10);
   expect(waitsMs()).toEqual([100, 200, 400, 500, 500]);

@@ -1,4 +1,5 @@
-// A queue of keys for a controller. A key is queued once, only one worker has it at a time, and failed keys wait longer each time.
+// A queue of keys for a controller. A key is queued once, only one worker has it at a time, and failed keys wait longer
+// each time.
 // Models staging/src/k8s.io/client-go/util/workqueue.
 import { merged } from '../../base/sim/further-causes.ts';
 import type { Context, Sim, Task, Timer } from '../../base/sim/sim.ts';
@@ -16,11 +17,14 @@ export interface WorkItem {
 export interface WorkQueue {
   add(key: string, ctx: Context): void;
   /**
-   * Adds a key after a delay. If the key is already waiting, the earlier time counts. Taking the key cancels the wait. The timer is
-   * a background timer if the cause is background work or `waiting` says so.
+   * Adds a key after a delay. If the key is already waiting, the earlier time counts. Taking the key cancels the wait.
+   * The timer is a background timer if the cause is background work or `waiting` says so.
    */
   addAfter(key: string, delayMs: number, ctx: Context, waiting?: 'foreground' | 'background'): void;
-  /** Adds a key after 5 ms, 10 ms, 20 ms, … 1000 s, or other `RetryDelays`, depending on its failures since the last `forget`. */
+  /**
+   * Adds a key after 5 ms, 10 ms, 20 ms, … 1000 s, or other `RetryDelays`, depending on its failures since the last
+   * `forget`.
+   */
   addRateLimited(key: string, ctx: Context): void;
   /** Resets the failures of a key after a success, so that its next delay is 5 ms again. */
   forget(key: string): void;
@@ -94,7 +98,13 @@ class KeyQueue implements WorkQueue {
     this.#wake();
   }
 
-  addAfter(key: string, delayMs: number, ctx: Context, wait: 'foreground' | 'background' = 'foreground', failures = 0): void {
+  addAfter(
+    key: string,
+    delayMs: number,
+    ctx: Context,
+    wait: 'foreground' | 'background' = 'foreground',
+    failures = 0,
+  ): void {
     if (delayMs <= 0) return this.add(key, ctx);
     const { clock } = this.#sim;
     const delayUs = Math.round(delayMs * 1000);
@@ -167,7 +177,8 @@ class KeyQueue implements WorkQueue {
   }
 
   /**
-   * Wakes an idle worker for each ready key. Workers take the keys a little later, so the pass also covers causes added meanwhile.
+   * Wakes an idle worker for each ready key. Workers take the keys a little later, so the pass also covers causes added
+   * meanwhile.
    */
   #wake(): void {
     for (let keys = this.length; keys > 0 && this.#idle.length > 0; keys--) this.#idle.shift()?.(undefined);

@@ -1,9 +1,13 @@
-// The API of the simulated cloud provider: load balancers and disks, identified by name. It uses none of Kubernetes' types.
+// The API of the simulated cloud provider: load balancers and disks, identified by name. It uses none of Kubernetes'
+// types.
 
 /** Network address of the provider's API. */
 export const cloudAddress = 'cloud-api:443';
 
-/** The slot in the kernel state of the machine `cloud` that holds the load balancers: a `Map<string, LoadBalancer>` by name. */
+/**
+ * The slot in the kernel state of the machine `cloud` that holds the load balancers: a `Map<string, LoadBalancer>` by
+ * name.
+ */
 export const loadBalancersSlot = 'load-balancers';
 
 export interface LoadBalancerPort {
@@ -70,7 +74,13 @@ export interface GroupFacts {
 }
 
 export type DiskRequest =
-  | { readonly do: 'create-disk'; readonly name: string; readonly sizeBytes: number; readonly zone: string; readonly source?: string }
+  | {
+      readonly do: 'create-disk';
+      readonly name: string;
+      readonly sizeBytes: number;
+      readonly zone: string;
+      readonly source?: string;
+    }
   | { readonly do: 'delete-disk'; readonly name: string }
   | { readonly do: 'resize-disk'; readonly name: string; readonly sizeBytes: number }
   | { readonly do: 'attach-disk' | 'detach-disk'; readonly name: string; readonly machine: string };

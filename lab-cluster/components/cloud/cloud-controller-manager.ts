@@ -1,6 +1,6 @@
 // cloud-controller-manager: the only component that uses both the Kubernetes API and the cloud provider's API.
-// Models staging/src/k8s.io/cloud-provider/app. Simplified: there is no cloud node controller, because kubelets report their
-// machine's location themselves. There is no route controller, because routes between nodes need no provider.
+// Models staging/src/k8s.io/cloud-provider/app. Simplified: there is no cloud node controller, because kubelets report
+// their machine's location themselves. There is no route controller, because routes between nodes need no provider.
 import { nodes } from '../../api/core/node/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { services } from '../../api/core/service/kind.ts';
@@ -18,7 +18,13 @@ import { createWorkQueue } from '../client/work-queue.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { cloudAddress, type LoadBalancer } from './cloud-api.ts';
 import { deleteLostNodes } from './node-lifecycle.ts';
-import { isExcluded, reconcileService, reportChange, wantsLoadBalancer, type ServiceTools } from './service-controller.ts';
+import {
+  isExcluded,
+  reconcileService,
+  reportChange,
+  wantsLoadBalancer,
+  type ServiceTools,
+} from './service-controller.ts';
 
 export interface CloudControllerManagerOptions {
   /** Defaults to the API server's address on the simulated network. */
@@ -41,7 +47,10 @@ export function startCloudControllerManager(sim: Sim, options: CloudControllerMa
     qps: 20,
     burst: 30,
   });
-  const informers = createInformerFactory(sim, createClient(sim, transport, { name: 'cloud-controller-manager', user }));
+  const informers = createInformerFactory(
+    sim,
+    createClient(sim, transport, { name: 'cloud-controller-manager', user }),
+  );
   const queue = createWorkQueue(lane, retryDelays);
   const tools: ServiceTools = {
     sim: lane,
@@ -52,8 +61,10 @@ export function startCloudControllerManager(sim: Sim, options: CloudControllerMa
     cloud: options.cloud ?? cloudAddress,
     ensured: new Map<string, LoadBalancer>(),
   };
-  const enqueue = (service: { readonly metadata: { readonly name: string; readonly namespace?: string } }, ctx: Context): void =>
-    queue.add(keyOf(service), ctx);
+  const enqueue = (
+    service: { readonly metadata: { readonly name: string; readonly namespace?: string } },
+    ctx: Context,
+  ): void => queue.add(keyOf(service), ctx);
   tools.services.handle({
     add: enqueue,
     update(service, previous, ctx) {
@@ -90,7 +101,10 @@ function* startWhenSynced(synced: Task<void>, start: () => void): Task<void> {
   start();
 }
 
-type Enqueue = (service: { readonly metadata: { readonly name: string; readonly namespace?: string } }, ctx: Context) => void;
+type Enqueue = (
+  service: { readonly metadata: { readonly name: string; readonly namespace?: string } },
+  ctx: Context,
+) => void;
 
 /** Queues all Services with a load balancer, because a changed node can be a backend of each. */
 function enqueueBalanced({ services: known }: ServiceTools, enqueue: Enqueue, ctx: Context): void {
@@ -100,7 +114,8 @@ function enqueueBalanced({ services: known }: ServiceTools, enqueue: Enqueue, ct
 function isRelevantChange(node: KubeNode, previous: KubeNode): boolean {
   const { labels, deletionTimestamp } = node.metadata;
   const sharesFacts = labels === previous.metadata.labels && node.status.addresses === previous.status.addresses;
-  if (sharesFacts && deletionTimestamp === previous.metadata.deletionTimestamp) return isExcluded(node) !== isExcluded(previous);
+  if (sharesFacts && deletionTimestamp === previous.metadata.deletionTimestamp)
+    return isExcluded(node) !== isExcluded(previous);
   const facts = (one: KubeNode): string => {
     const address = one.status.addresses?.find((entry) => entry.type === 'InternalIP')?.address ?? '';
     return `${address} ${one.metadata.deletionTimestamp ?? ''} ${Object.keys(one.metadata.labels ?? {}).join()} ${isExcluded(one)}`;

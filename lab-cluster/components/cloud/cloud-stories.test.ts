@@ -18,7 +18,10 @@ class CloudStory extends ControlPlaneStory {
   constructor(start: (sim: Sim, transport: Transport) => void) {
     super(start);
     const machines = [1, 2].map((number) => this.kernel.machine(`node-${number}`, `10.0.1.${number}`));
-    this.kernel.start(this.cloud, { name: 'cloud', run: (sim) => startCloud(sim, { machines, add() {}, remove() {}, copyFiles() {} }) });
+    this.kernel.start(this.cloud, {
+      name: 'cloud',
+      run: (sim) => startCloud(sim, { machines, add() {}, remove() {}, copyFiles() {} }),
+    });
   }
 
   addMachine(number: number): void {
@@ -40,8 +43,13 @@ class CloudStory extends ControlPlaneStory {
   }
 }
 
-const story = defineStories(import.meta.dirname, () => new CloudStory((sim, transport) => startCloudControllerManager(sim, { transport })));
-const service = (spec: object = {}) => ({ spec: { type: 'LoadBalancer', ports: [{ port: 80, nodePort: 30080 }], ...spec } });
+const story = defineStories(
+  import.meta.dirname,
+  () => new CloudStory((sim, transport) => startCloudControllerManager(sim, { transport })),
+);
+const service = (spec: object = {}) => ({
+  spec: { type: 'LoadBalancer', ports: [{ port: 80, nodePort: 30080 }], ...spec },
+});
 
 story('balancer', 'a load balancer follows the nodes and the settings of its Service', (s) => {
   s.reject(/PATCH/);
@@ -85,13 +93,21 @@ story('lost-nodes', 'a silent Node is deleted only if the provider has removed i
   expect(s.names('nodes')).toEqual(['nodes/node-2', 'nodes/node-4']);
 });
 
-const diskStory = defineStories(import.meta.dirname, () => new CloudStory((sim, transport) => startCsiController(sim, transport)));
+const diskStory = defineStories(
+  import.meta.dirname,
+  () => new CloudStory((sim, transport) => startCsiController(sim, transport)),
+);
 const SELECTED = 'volume.kubernetes.io/selected-node';
 
 function addClaim(s: CloudStory, name: string, spec: object = {}, annotations: object = {}): void {
   s.create(`pvc/${name}`, {
     metadata: { annotations: { 'volume.kubernetes.io/storage-provisioner': DRIVER, ...annotations } },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1500Mi' } }, storageClassName: 'disks', ...spec },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1500Mi' } },
+      storageClassName: 'disks',
+      ...spec,
+    },
   });
 }
 
@@ -107,41 +123,56 @@ function givenDisk(s: CloudStory): string {
   return s.list('pv')[0]?.metadata.name ?? '';
 }
 
-diskStory('provisioning', 'a disk has whole GiB and the zone of the selected node, and stays if its volume is retained', (s) => {
-  s.addMachine(1);
-  const parameters = { replication: 'zonal', 'csi.storage.k8s.io/fstype': 'xfs' };
-  s.create('storageclasses/disks', { provisioner: DRIVER, volumeBindingMode: 'WaitForFirstConsumer', parameters, mountOptions: ['ro'] });
-  addClaim(s, 'c', {}, { [SELECTED]: 'gone' });
-  s.reject(/POST .*persistentvolumes/);
-  s.patch('pvc/c', { metadata: { annotations: { [SELECTED]: 'node-1' } } });
-  s.wait(1);
-  const [volume = ''] = s.names('pv');
-  s.reject(/PATCH/);
-  s.patch(volume, { spec: { persistentVolumeReclaimPolicy: 'Retain' } });
-  s.setStatus(volume, { phase: 'Released' });
-  expect([...disksOf(s.cloud).values()]).toMatchObject([{ zone: 'zone-1', sizeBytes: 2 ** 31 }]);
-});
-
-diskStory('attaching', 'a disk is attached to one node at a time, and is deleted only after its last attachment', (s) => {
-  const volume = givenDisk(s);
-  const attachment = (nodeName: string, attacher = DRIVER) => ({ spec: { attacher, nodeName, source: { persistentVolumeName: volume } } });
-  s.reject(/PATCH .*attachments\/first$/);
-  s.reject(/PATCH .*persistentvolumes/);
-  s.reject(/PATCH .*first\/status/);
-  s.create('volumeattachments/first', attachment('node-1'));
-  s.wait(2);
-  s.create('volumeattachments/second', attachment('node-2'));
-  s.delete('volumeattachments/second');
-  s.wait(1);
-  s.given('a released volume, whose deletion fails', () => {
-    s.setStatus(`pv/${volume}`, { phase: 'Released' });
+diskStory(
+  'provisioning',
+  'a disk has whole GiB and the zone of the selected node, and stays if its volume is retained',
+  (s) => {
+    s.addMachine(1);
+    const parameters = { replication: 'zonal', 'csi.storage.k8s.io/fstype': 'xfs' };
+    s.create('storageclasses/disks', {
+      provisioner: DRIVER,
+      volumeBindingMode: 'WaitForFirstConsumer',
+      parameters,
+      mountOptions: ['ro'],
+    });
+    addClaim(s, 'c', {}, { [SELECTED]: 'gone' });
+    s.reject(/POST .*persistentvolumes/);
+    s.patch('pvc/c', { metadata: { annotations: { [SELECTED]: 'node-1' } } });
     s.wait(1);
-  });
-  s.reject(/DELETE .*persistentvolumes/);
-  s.delete('volumeattachments/first');
-  s.wait(10);
-  expect(disksOf(s.cloud).size).toBe(0);
-});
+    const [volume = ''] = s.names('pv');
+    s.reject(/PATCH/);
+    s.patch(volume, { spec: { persistentVolumeReclaimPolicy: 'Retain' } });
+    s.setStatus(volume, { phase: 'Released' });
+    expect([...disksOf(s.cloud).values()]).toMatchObject([{ zone: 'zone-1', sizeBytes: 2 ** 31 }]);
+  },
+);
+
+diskStory(
+  'attaching',
+  'a disk is attached to one node at a time, and is deleted only after its last attachment',
+  (s) => {
+    const volume = givenDisk(s);
+    const attachment = (nodeName: string, attacher = DRIVER) => ({
+      spec: { attacher, nodeName, source: { persistentVolumeName: volume } },
+    });
+    s.reject(/PATCH .*attachments\/first$/);
+    s.reject(/PATCH .*persistentvolumes/);
+    s.reject(/PATCH .*first\/status/);
+    s.create('volumeattachments/first', attachment('node-1'));
+    s.wait(2);
+    s.create('volumeattachments/second', attachment('node-2'));
+    s.delete('volumeattachments/second');
+    s.wait(1);
+    s.given('a released volume, whose deletion fails', () => {
+      s.setStatus(`pv/${volume}`, { phase: 'Released' });
+      s.wait(1);
+    });
+    s.reject(/DELETE .*persistentvolumes/);
+    s.delete('volumeattachments/first');
+    s.wait(10);
+    expect(disksOf(s.cloud).size).toBe(0);
+  },
+);
 
 diskStory('resizing', 'a larger request grows the disk and leaves the file system to the kubelet', (s) => {
   givenDisk(s);
@@ -154,8 +185,12 @@ diskStory('resizing', 'a larger request grows the disk and leaves the file syste
 
 diskStory('modifying', 'a volume gets another attributes class once that exists', (s) => {
   givenDisk(s);
-  s.given('a claim that waits for the class gold', () => s.patch('pvc/c', { spec: { volumeAttributesClassName: 'gold' } }));
-  expect(s.get('pvc/c')).toMatchObject({ status: { modifyVolumeStatus: { status: 'Pending', targetVolumeAttributesClassName: 'gold' } } });
+  s.given('a claim that waits for the class gold', () =>
+    s.patch('pvc/c', { spec: { volumeAttributesClassName: 'gold' } }),
+  );
+  expect(s.get('pvc/c')).toMatchObject({
+    status: { modifyVolumeStatus: { status: 'Pending', targetVolumeAttributesClassName: 'gold' } },
+  });
   s.reject(/PATCH .*persistentvolumes/);
   s.create('volumeattributesclasses/gold', { driverName: DRIVER, parameters: { iops: '9' } });
   s.wait(5);

@@ -1,4 +1,5 @@
-// The simulated cloud provider: it creates, changes and deletes load balancers, disks and machines. It uses nothing of Kubernetes.
+// The simulated cloud provider: it creates, changes and deletes load balancers, disks and machines. It uses nothing of
+// Kubernetes.
 import { formatAddress, parseRange } from '../../base/sim/address.ts';
 import { slot } from '../../base/sim/machine.ts';
 import type { Exchange, Sim, Task } from '../../base/sim/sim.ts';
@@ -43,7 +44,9 @@ function* serve(sim: Sim, { balancers, fleet }: Property, exchange: Exchange): T
   const answer = yield* answerTo(sim, balancers, request);
   sim.trace.end(
     span,
-    answer.ok ? { code: 200, ...resultOf(request, answer.loadBalancer) } : { code: 409, ...cloudRefused(answer.message) },
+    answer.ok
+      ? { code: 200, ...resultOf(request, answer.loadBalancer) }
+      : { code: 409, ...cloudRefused(answer.message) },
   );
   exchange.reply(answer, span);
 }
@@ -75,7 +78,13 @@ function* answerTo(
       yield* sleep(sim, present === undefined ? makeMs : changeMs);
       const ip = balancers.get(request.name)?.ip ?? freeAddress(balancers, request.ip);
       if (ip === undefined) return { ok: false, message: `no public address is free in ${publicRange}` };
-      const loadBalancer: LoadBalancer = { name: request.name, ip, ports: request.ports, nodes: request.nodes, ...request.limits };
+      const loadBalancer: LoadBalancer = {
+        name: request.name,
+        ip,
+        ports: request.ports,
+        nodes: request.nodes,
+        ...request.limits,
+      };
       balancers.set(request.name, loadBalancer);
       return { ok: true, loadBalancer };
     }

@@ -4,7 +4,9 @@ import { counted } from '../../base/text/phrases.ts';
 
 export const cloudRefused = decisionType<string>('cloud.refuse', 'failed', (message) => ({ decided: message }));
 export const cloudCallFailed = decisionType<string>('cloud.call-failed', 'failed', (message) => ({ saw: message }));
-export const machineStarted = decisionType<string>('cloud.start-machine', 'acted', (name) => ({ did: `started the machine ${name}` }));
+export const machineStarted = decisionType<string>('cloud.start-machine', 'acted', (name) => ({
+  did: `started the machine ${name}`,
+}));
 
 export const balancerServed = decisionType<{ name: string; ip: string; nodes: number }>(
   'cloud.balancer',
@@ -18,10 +20,14 @@ export const balancerAbsent = defineDecision<{ name: string; isDeleted: boolean 
   words: ({ name, isDeleted }) => ({ decided: isDeleted ? `${name} is deleted` : `there is no ${name}` }),
 });
 
-export const balancerUnneeded = decisionType<{ key: string; type: string }>('balancer.unneeded', 'unchanged', ({ key, type }) => ({
-  saw: `service ${key} is of type ${type}`,
-  decided: 'it needs no load balancer',
-}));
+export const balancerUnneeded = decisionType<{ key: string; type: string }>(
+  'balancer.unneeded',
+  'unchanged',
+  ({ key, type }) => ({
+    saw: `service ${key} is of type ${type}`,
+    decided: 'it needs no load balancer',
+  }),
+);
 
 interface Balanced {
   readonly key: string;
@@ -42,16 +48,14 @@ export const balancerMissing = decisionType<Balanced>('balancer.missing', 'waits
   decided: 'ask the cloud for a load balancer',
 }));
 
-export const balancerEnsured = decisionType<Balanced & { service: string; name: string; ip: string; nodePort: number; isNew: boolean }>(
-  'balancer.ensure',
-  'acted',
-  (facts) => ({
-    did: `got the address ${facts.ip} for Service ${facts.service}`,
-    saw: sawService(facts),
-    decided: `ask the cloud for load balancer ${facts.name}; its address is ${facts.ip}`,
-    wrote: `status of service ${facts.key}: ingress ${facts.ip}`,
-  }),
-);
+export const balancerEnsured = decisionType<
+  Balanced & { service: string; name: string; ip: string; nodePort: number; isNew: boolean }
+>('balancer.ensure', 'acted', (facts) => ({
+  did: `got the address ${facts.ip} for Service ${facts.service}`,
+  saw: sawService(facts),
+  decided: `ask the cloud for load balancer ${facts.name}; its address is ${facts.ip}`,
+  wrote: `status of service ${facts.key}: ingress ${facts.ip}`,
+}));
 
 export const balancerRetargeted = decisionType<Balanced & { name: string }>('balancer.nodes', 'acted', (facts) => ({
   saw: sawService(facts),

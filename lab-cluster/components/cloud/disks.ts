@@ -56,7 +56,8 @@ export function* changeDisk(sim: Sim, { machines, copyFiles }: Fleet, request: D
       return { ok: true, disk: factsOf(made, machines) };
     }
     case 'delete-disk':
-      if (users.length > 0) return { ok: false, message: `disk ${name} is attached to ${users.map((machine) => machine.name).join(', ')}` };
+      if (users.length > 0)
+        return { ok: false, message: `disk ${name} is attached to ${users.map((machine) => machine.name).join(', ')}` };
       disks.delete(name);
       return { ok: true };
     case 'detach-disk':

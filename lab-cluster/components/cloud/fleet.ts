@@ -1,4 +1,5 @@
-// The machines that the simulated provider rents out to the cluster. Their number can change: a new machine takes a while to start.
+// The machines that the simulated provider rents out to the cluster. Their number can change: a new machine takes a
+// while to start.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
@@ -54,7 +55,10 @@ export function resumeOrders(sim: Sim, fleet: Fleet): void {
 export function* changeFleet(sim: Sim, fleet: Fleet, request: FleetRequest, ctx: Context): Task<CloudAnswer> {
   const { machines } = fleet;
   if (request.do === 'find-machine') {
-    return { ok: true, exists: machines.some(({ name }) => name === request.name) || !wasRemoved(sim.machine, request.name) };
+    return {
+      ok: true,
+      exists: machines.some(({ name }) => name === request.name) || !wasRemoved(sim.machine, request.name),
+    };
   }
   const orders = ordersOf(sim.machine, machines);
   if (request.do !== 'get-group') yield* sleep(sim, ANSWER_MS);

@@ -20,11 +20,13 @@ function run(cluster: Cluster, seconds: number): void {
   cluster.runUntil(cluster.nowUs + seconds * second);
 }
 
-const serviceOf = (cluster: Cluster): Service | undefined => cluster.objectAt('services/default/web') as Service | undefined;
+const serviceOf = (cluster: Cluster): Service | undefined =>
+  cluster.objectAt('services/default/web') as Service | undefined;
 const addressOf = (cluster: Cluster): string | undefined => serviceOf(cluster)?.status.loadBalancer.ingress?.[0]?.ip;
 
 function reasons(cluster: Cluster): string[] {
-  const { items } = cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' }).body as ObjectList<KubeEvent>;
+  const { items } = cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' })
+    .body as ObjectList<KubeEvent>;
   return items.filter((event) => event.involvedObject.name === 'web').map((event) => event.reason ?? '');
 }
 

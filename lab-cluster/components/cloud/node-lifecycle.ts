@@ -1,4 +1,5 @@
-// Deletes the Nodes of machines that the provider no longer has. Models staging/src/k8s.io/cloud-provider/controllers/nodelifecycle.
+// Deletes the Nodes of machines that the provider no longer has. Models
+// staging/src/k8s.io/cloud-provider/controllers/nodelifecycle.
 // Simplified: a machine that is only switched off gives its Node no taint.
 import { nodes } from '../../api/core/node/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
@@ -14,7 +15,13 @@ export function deleteLostNodes(sim: Sim, client: Client, informer: Informer<Kub
     const { name } = node.metadata;
     const found = yield* sim.net.call<CloudAnswer>(cloud, { do: 'find-machine', name }, ctx);
     if (!found.ok || !found.value.ok || found.value.exists !== false) return;
-    recorder.event(ctx, node, 'Normal', 'DeletingNode', `Deleting node ${name} because it does not exist in the cloud provider`);
+    recorder.event(
+      ctx,
+      node,
+      'Normal',
+      'DeletingNode',
+      `Deleting node ${name} because it does not exist in the cloud provider`,
+    );
     yield* client.delete(ctx, nodes, undefined, name);
   };
   const look = (node: KubeNode, ctx: Context): void => {

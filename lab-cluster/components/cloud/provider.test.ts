@@ -45,18 +45,32 @@ function provider() {
 test('ordered machines get new names and start after 40 s, also if the provider restarts', () => {
   const { kernel, calls, ask } = provider();
   const machines = ['node-1', 'node-2'];
-  expect(ask({ do: 'grow-group', name: 'workers', by: 2 })).toEqual({ ok: true, group: { machines, starting: ['node-3', 'node-4'] } });
+  expect(ask({ do: 'grow-group', name: 'workers', by: 2 })).toEqual({
+    ok: true,
+    group: { machines, starting: ['node-3', 'node-4'] },
+  });
   kernel.kill('cloud');
   kernel.restart('cloud');
   kernel.runUntil(50_000_000);
-  expect(ask({ do: 'remove-machine', name: 'workers', machine: 'node-1' })).toEqual({ ok: true, group: { machines, starting: [] } });
+  expect(ask({ do: 'remove-machine', name: 'workers', machine: 'node-1' })).toEqual({
+    ok: true,
+    group: { machines, starting: [] },
+  });
   expect(calls).toEqual(['43 s: add node-3', '43 s: add node-4', '52 s: remove node-1']);
-  expect([1, 2, 3, 4].map((number) => zoneOfMachine(`node-${number}`))).toEqual(['lab-1a', 'lab-1b', 'lab-1c', 'lab-1a']);
+  expect([1, 2, 3, 4].map((number) => zoneOfMachine(`node-${number}`))).toEqual([
+    'lab-1a',
+    'lab-1b',
+    'lab-1c',
+    'lab-1a',
+  ]);
 });
 
 test('changes of a disk can be repeated, and those that would lose data are refused', () => {
   const { calls, ask } = provider();
-  const disk = (sizeBytes: number, ...attachedTo: string[]) => ({ ok: true, disk: { name: 'd', zone: 'z', sizeBytes, attachedTo } });
+  const disk = (sizeBytes: number, ...attachedTo: string[]) => ({
+    ok: true,
+    disk: { name: 'd', zone: 'z', sizeBytes, attachedTo },
+  });
   const refused = (message: string) => ({ ok: false, message });
   const create = { do: 'create-disk', name: 'd', sizeBytes: 5, zone: 'z' } as const;
   const steps: [CloudRequest, object][] = [
@@ -112,13 +126,23 @@ test.each<[PersistentVolumeClaim | undefined, string]>([
   [undefined, 'error getting PVC c (namespace "default") from api server: persistentvolumeclaim "c" not found'],
 ])('source %# of a clone gives its disk, or says why not', (origin, expected) => {
   const volume = (driver: string) => ({ spec: { csi: { driver, volumeHandle: 'handle' } } });
-  const objects = new Map<string, unknown>(Object.entries({ 'default/c': origin, ours: volume(DRIVER), foreign: volume('other') }));
+  const objects = new Map<string, unknown>(
+    Object.entries({ 'default/c': origin, ours: volume(DRIVER), foreign: volume('other') }),
+  );
   const tools = { informers: { informer: () => objects } } as unknown as DriverTools;
-  const found = dataSourceOf(tools, claim('10', { spec: { dataSourceRef: { kind: 'PersistentVolumeClaim', name: 'c' } } }));
+  const found = dataSourceOf(
+    tools,
+    claim('10', { spec: { dataSourceRef: { kind: 'PersistentVolumeClaim', name: 'c' } } }),
+  );
   expect('problem' in found ? found.problem.replace(/^error getting handle .*? c: /, '') : found.source).toBe(expected);
 });
 
 test('only sources other than claims and snapshots need a populator', () => {
   const sources = [undefined, { kind: 'PersistentVolumeClaim' }, { kind: 'VolumeSnapshot' }, { kind: 'Backup' }];
-  expect(sources.map((dataSourceRef) => needsPopulator(claim('1', { spec: { dataSourceRef } })))).toEqual([false, false, false, true]);
+  expect(sources.map((dataSourceRef) => needsPopulator(claim('1', { spec: { dataSourceRef } })))).toEqual([
+    false,
+    false,
+    false,
+    true,
+  ]);
 });

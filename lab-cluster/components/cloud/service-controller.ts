@@ -1,5 +1,5 @@
-// The service controller: creates a load balancer for every Service of type LoadBalancer, and deletes it when it is no longer
-// needed.
+// The service controller: creates a load balancer for every Service of type LoadBalancer, and deletes it when it is no
+// longer needed.
 // Models staging/src/k8s.io/cloud-provider/controllers/service/controller.go.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { services } from '../../api/core/service/kind.ts';
@@ -38,7 +38,8 @@ export interface ServiceTools {
   /** Network address of the provider's API. */
   readonly cloud: string;
   /**
-   * Load balancers that this process has already ensured, by service key. So an unchanged Service causes no call to the provider.
+   * Load balancers that this process has already ensured, by service key. So an unchanged Service causes no call to the
+   * provider.
    */
   readonly ensured: Map<string, LoadBalancer>;
 }
@@ -56,20 +57,24 @@ export function* reconcileService(tools: ServiceTools, ctx: Context, key: string
 }
 
 /**
- * Addresses of all nodes that can receive traffic from load balancers. Also of nodes that are not ready: the load balancer itself checks
- * their health, and a node without its kubelet may still forward.
+ * Addresses of all nodes that can receive traffic from load balancers. Also of nodes that are not ready: the load
+ * balancer itself checks their health, and a node without its kubelet may still forward.
  */
 function backendNodes(nodes: Informer<KubeNode>): readonly string[] {
   const addresses: string[] = [];
   for (const node of nodes.list()) {
     const address = node.status.addresses?.find((one) => one.type === 'InternalIP')?.address;
-    if (!isExcluded(node) && address !== undefined && node.metadata.deletionTimestamp === undefined) addresses.push(address);
+    if (!isExcluded(node) && address !== undefined && node.metadata.deletionTimestamp === undefined)
+      addresses.push(address);
   }
   return addresses.sort();
 }
 
 export function isExcluded({ metadata, spec }: KubeNode): boolean {
-  return metadata.labels?.[EXCLUDE_FROM_BALANCERS] !== undefined || (spec.taints ?? []).some((taint) => taint.key === toBeDeletedTaint);
+  return (
+    metadata.labels?.[EXCLUDE_FROM_BALANCERS] !== undefined ||
+    (spec.taints ?? []).some((taint) => taint.key === toBeDeletedTaint)
+  );
 }
 
 /** The fields whose change has an event, by its reason. */
@@ -101,7 +106,12 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
   const limits = limitsOf(service);
   const known = tools.ensured.get(key);
   const seen = { key, nodes: nodes.length };
-  if (known !== undefined && deepEqual(known.ports, ports) && hasLimits(known, limits) && hasAddress(service, known.ip)) {
+  if (
+    known !== undefined &&
+    deepEqual(known.ports, ports) &&
+    hasLimits(known, limits) &&
+    hasAddress(service, known.ip)
+  ) {
     if (deepEqual(known.nodes, nodes)) return done(balancerCurrent(seen));
     return yield* changeNodes(tools, ctx, key, service, { name, nodes });
   }
@@ -143,7 +153,15 @@ function* ensure(tools: ServiceTools, ctx: Context, key: string, service: Servic
   if (isNew) {
     const { namespace } = service.metadata;
     const change = { status: { loadBalancer: { ingress: [{ ip: loadBalancer.ip, ipMode: 'VIP' }] } } };
-    const patched = yield* tools.client.patch(ctx, services, namespace, service.metadata.name, change, 'strategic', 'status');
+    const patched = yield* tools.client.patch(
+      ctx,
+      services,
+      namespace,
+      service.metadata.name,
+      change,
+      'strategic',
+      'status',
+    );
     if (!patched.ok) return retry(patched.status, attempted(report));
   }
   tools.ensured.set(key, loadBalancer);
@@ -156,7 +174,13 @@ interface NodeChange {
   readonly nodes: readonly string[];
 }
 
-function* changeNodes(tools: ServiceTools, ctx: Context, key: string, service: Service, { name, nodes }: NodeChange): Task<Outcome> {
+function* changeNodes(
+  tools: ServiceTools,
+  ctx: Context,
+  key: string,
+  service: Service,
+  { name, nodes }: NodeChange,
+): Task<Outcome> {
   const answer = yield* ask(tools, ctx, { do: 'update', name, nodes });
   const report = balancerRetargeted({ key, name, nodes: nodes.length });
   if (!answer.ok || answer.loadBalancer === undefined) {
@@ -168,7 +192,10 @@ function* changeNodes(tools: ServiceTools, ctx: Context, key: string, service: S
   return done(report);
 }
 
-/** The finalizer keeps the Service until its load balancer is deleted. Otherwise no object would record that it still exists. */
+/**
+ * The finalizer keeps the Service until its load balancer is deleted. Otherwise no object would record that it still
+ * exists.
+ */
 function* addFinalizer(tools: ServiceTools, ctx: Context, service: Service): Task<Result<Service>> {
   const finalizers = service.metadata.finalizers ?? [];
   if (finalizers.includes(cleanupFinalizer)) return { ok: true, value: service };
@@ -216,18 +243,25 @@ function* cleanUp(tools: ServiceTools, ctx: Context, key: string, service: Servi
   return done(report);
 }
 
-function* patchFinalizers({ client }: ServiceTools, ctx: Context, service: Service, finalizers: readonly string[]): Task<Result<Service>> {
+function* patchFinalizers(
+  { client }: ServiceTools,
+  ctx: Context,
+  service: Service,
+  finalizers: readonly string[],
+): Task<Result<Service>> {
   const { namespace, name, resourceVersion } = service.metadata;
   const change = { metadata: { resourceVersion, finalizers: finalizers.length === 0 ? null : finalizers } };
-  // Models servicehelper.PatchService: it patches the status subresource, because the controller may write nothing else of a
-  // Service.
+  // Models servicehelper.PatchService: it patches the status subresource, because the controller may write nothing else
+  // of a Service.
   return yield* client.patch(ctx, services, namespace, name, change, 'merge', 'status');
 }
 
 function* ask({ sim, cloud }: ServiceTools, ctx: Context, request: CloudRequest): Task<CloudAnswer> {
   const span = sim.trace.start('request', ctx, { object: `load-balancers/${request.name}`, verb: request.do });
   const called = yield* sim.net.call<CloudAnswer>(cloud, request, span, cloudTimeoutMs);
-  const answer: CloudAnswer = called.ok ? called.value : { ok: false, message: `the cloud does not answer: connection ${called.fault}` };
+  const answer: CloudAnswer = called.ok
+    ? called.value
+    : { ok: false, message: `the cloud does not answer: connection ${called.fault}` };
   sim.trace.end(span, answer.ok ? { code: 200 } : { code: called.ok ? 409 : 0, ...cloudCallFailed(answer.message) });
   return answer;
 }
@@ -253,7 +287,8 @@ function portsOf(service: Service): readonly LoadBalancerPort[] {
 }
 
 /**
- * Models cloudprovider.DefaultLoadBalancerName: the name depends on the UID, so it stays the same as long as the Service exists.
+ * Models cloudprovider.DefaultLoadBalancerName: the name depends on the UID, so it stays the same as long as the
+ * Service exists.
  */
 function balancerName(service: Service): string {
   return `a${service.metadata.uid.replaceAll('-', '')}`.slice(0, 32);

@@ -7,7 +7,8 @@ import { isInstalledAs } from './running/program-files.ts';
 import { listen } from './serving.ts';
 import { fail, fileOf, keyPairOf, type Start } from './start.ts';
 
-const NO_CONFIGURATION = 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
+const NO_CONFIGURATION =
+  'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
 
 /** `own`: the name of the file that the installer writes for this program. */
 export function clientOf(start: Start, path: string, own: string, prefix = ''): ClientSettings {
@@ -41,6 +42,10 @@ export function delegatingSocket(start: Start, usualPort: number, own: string): 
     if (path !== '') clientOf(start, path, own, `failed to get delegated ${step} kubeconfig: `.repeat(times));
   }
   fileOf(start, 'client-ca-file', (problem) => `unable to load client CA provider: ${problem}`);
-  fileOf(start, 'requestheader-client-ca-file', (problem) => `unable to create request header authentication config: ${problem}`);
+  fileOf(
+    start,
+    'requestheader-client-ca-file',
+    (problem) => `unable to create request header authentication config: ${problem}`,
+  );
   return socket;
 }

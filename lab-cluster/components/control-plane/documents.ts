@@ -21,7 +21,9 @@ export interface Decoded<T> {
   readonly notSimulated: readonly string[];
 }
 
-/** Returns the error as a text. Simplified: upstream's error for a missing kind quotes the file, which may have keys. */
+/**
+ * Returns the error as a text. Simplified: upstream's error for a missing kind quotes the file, which may have keys.
+ */
 export function decodeDocument<T>(type: DocumentType, text: string): Decoded<T> | string {
   const read = readYaml(text);
   if (!read.ok) return `yaml: ${read.problem}`;
@@ -37,12 +39,17 @@ export function decodeDocument<T>(type: DocumentType, text: string): Decoded<T> 
   if (wrong !== undefined) {
     const owner = type.goTypes[wrong.path.replace(/\.?[^.]*$/, '')] ?? kind;
     const item = type.goTypes[wrong.path] === undefined ? undefined : `v1.${type.goTypes[wrong.path]}`;
-    const wanted = wrong.wanted === 'list' ? `[]${item}` : (item ?? (wrong.wanted === 'strings' ? '[]string' : wrong.wanted));
+    const wanted =
+      wrong.wanted === 'list' ? `[]${item}` : (item ?? (wrong.wanted === 'strings' ? '[]string' : wrong.wanted));
     return `json: cannot unmarshal ${wrong.found} into Go struct field ${owner}.${wrong.path} of type ${wanted}`;
   }
   const fields = unknown.toSorted().map((path) => `unknown field "${path}"`);
   const value = JSON.parse(JSON.stringify(document), (_, inner: unknown) =>
     Array.isArray(inner) ? inner.map((item: unknown) => item ?? {}) : (inner ?? undefined),
   ) as T;
-  return { value, notSimulated, strictProblem: fields.length === 0 ? undefined : `strict decoding error: ${fields.join(', ')}` };
+  return {
+    value,
+    notSimulated,
+    strictProblem: fields.length === 0 ? undefined : `strict decoding error: ${fields.join(', ')}`,
+  };
 }

@@ -1,4 +1,5 @@
-// How the four programs of the control plane read their flags and files. A cluster loads this only when one is not as installed.
+// How the four programs of the control plane read their flags and files. A cluster loads this only when one is not as
+// installed.
 import { BASE_RELEASE, releaseOfVersion } from '../../api/shared/releases/release.ts';
 import { type Exit, readFlags } from '../client/settings/read-flags.ts';
 import { settingsIn } from '../client/settings/table.ts';
@@ -22,7 +23,9 @@ export const programs = {
   standalone,
   /** What the program prints if its command line alone ends it, as with `--help`. `tag` is that of its image. */
   exitOf(program: string, argv: readonly string[], tag: string): Exit | undefined {
-    const table = [etcdFlags, apiServerFlags, controllerManagerFlags, schedulerFlags].find((each) => each.program === program);
+    const table = [etcdFlags, apiServerFlags, controllerManagerFlags, schedulerFlags].find(
+      (each) => each.program === program,
+    );
     const read =
       table &&
       readFlags(settingsIn(table, releaseOfVersion(tag) ?? BASE_RELEASE), argv, {

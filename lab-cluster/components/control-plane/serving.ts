@@ -1,4 +1,5 @@
-// The HTTPS port and the common flags of API server, controller manager and scheduler. Models apiserver/pkg/server/options/serving.go.
+// The HTTPS port and the common flags of API server, controller manager and scheduler. Models
+// apiserver/pkg/server/options/serving.go.
 import { runAs } from '../../api/shared/releases/process-release.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
 import { featureGatesProblem, gateNotes } from '../client/settings/feature-gates.ts';
@@ -20,14 +21,17 @@ export function checkCommonFlags(start: Start): void {
       .map((part) => part.trim());
     if (value === undefined) fail(`missing bool value for ${name}`);
     const problem = valueProblem('bool', value);
-    return problem === undefined ? ([name, isTrue(value)] as const) : fail(`invalid value of ${name}=${value}, err: ${problem}`);
+    return problem === undefined
+      ? ([name, isTrue(value)] as const)
+      : fail(`invalid value of ${name}=${value}, err: ${problem}`);
   });
   failWithAll([featureGatesProblem(Object.fromEntries(gates), release)]);
   start.release = release.withGates(Object.fromEntries(gates));
   runAs(sim, start.release);
   notes.push(...gateNotes(start.release));
   const format = flags.text('logging-format') ?? 'text';
-  if (format !== 'text' && format !== 'json') fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
+  if (format !== 'text' && format !== 'json')
+    fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
 }
 
 export function portProblem({ flags }: Start): string | undefined {
@@ -52,7 +56,8 @@ export function listen(start: Start, usualPort: number): ComponentSocket {
 
 /** Simplified: only the ports of sshd and the kubelet count as taken. */
 export function bindProblem({ sim }: StartPlace, address: string, port: number): string | undefined {
-  const isOwn = ['0.0.0.0', '::1', sim.machine.address].includes(address) || (isIpv4(address) && address.startsWith('127.'));
+  const isOwn =
+    ['0.0.0.0', '::1', sim.machine.address].includes(address) || (isIpv4(address) && address.startsWith('127.'));
   if (!isOwn) return `listen tcp ${address}:${port}: bind: cannot assign requested address`;
   return port === 22 || port === 10_250 ? `listen tcp ${address}:${port}: bind: address already in use` : undefined;
 }

@@ -1,5 +1,5 @@
-// Reads the command lines of a control plane that stands in for the real programs on the user's computer. Each function throws an
-// error for a mistake, in the words of the real program.
+// Reads the command lines of a control plane that stands in for the real programs on the user's computer. Each function
+// throws an error for a mistake, in the words of the real program.
 import { releaseOf, runAs } from '../../api/shared/releases/process-release.ts';
 import type { GateSwitches, Release } from '../../api/shared/releases/release.ts';
 import { invariant } from '../../base/sim/invariant.ts';
@@ -29,7 +29,8 @@ export interface CommandLine {
 }
 
 /** These take effect only in a static pod. */
-const ONLY_IN_PODS = /^(?:etcd-(?:ca|cert|key)file|audit-log-max(?:backup|size)|encryption-provider-config-automatic-reload)$/;
+const ONLY_IN_PODS =
+  /^(?:etcd-(?:ca|cert|key)file|audit-log-max(?:backup|size)|encryption-provider-config-automatic-reload)$/;
 
 export const standalone = { exitOf, apiServer, etcd, controllers };
 
@@ -68,7 +69,12 @@ function apiServer(
     ...givenFlags(apiServerFlags, flags, (name) => ONLY_IN_PODS.test(name)),
   ];
   // Simulated components count as clients with a certificate, also without --client-ca-file.
-  return { flags, ignored, featureGates: releaseOf(sim).switches, settings: { ...settings, issuer, acceptsCertificates: true } };
+  return {
+    flags,
+    ignored,
+    featureGates: releaseOf(sim).switches,
+    settings: { ...settings, issuer, acceptsCertificates: true },
+  };
 }
 
 function etcd(argv: readonly string[]): CommandLine {
@@ -91,7 +97,9 @@ function flagsOf(table: SettingsTable, argv: readonly string[]): Flags {
 }
 
 function givenFlags(table: SettingsTable, flags: Flags, isWanted: (name: string) => boolean): readonly string[] {
-  return settingsOf(table).flatMap(({ name }) => (isWanted(name) && flags.text(name) !== undefined ? [`--${name}`] : []));
+  return settingsOf(table).flatMap(({ name }) =>
+    isWanted(name) && flags.text(name) !== undefined ? [`--${name}`] : [],
+  );
 }
 
 /** The readers take their date and address from a process, and the cluster does not exist yet. */

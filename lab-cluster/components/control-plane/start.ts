@@ -53,7 +53,10 @@ export function attempt<T extends object>(read: () => T, usual: Wording): T | Re
 }
 
 export function commandFailed({ sim }: StartPlace): Wording {
-  return (problem) => ({ lines: [klogLine(sim, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(problem)}`)], exitCode: 1 });
+  return (problem) => ({
+    lines: [klogLine(sim, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(problem)}`)],
+    exitCode: 1,
+  });
 }
 
 export function fatal({ sim }: StartPlace, source: string): Wording {
@@ -66,7 +69,10 @@ export function begin(table: SettingsTable, place: StartPlace, argv = place.cont
   const release = releaseOf(place.sim);
   const flags = readFlags(settingsIn(table, release), argv, release);
   if (flags.type === 'exit')
-    fail(flags.exitCode === 0 ? 'it only prints its help or its version' : (flags.lines[0] ?? '').replace(/^Error: /, ''), () => flags);
+    fail(
+      flags.exitCode === 0 ? 'it only prints its help or its version' : (flags.lines[0] ?? '').replace(/^Error: /, ''),
+      () => flags,
+    );
   if (table.syntax !== 'go' && flags.operands.some((word) => word !== ''))
     fail(`"${table.program}" does not take any arguments, got ${goList(flags.operands)}`, usageError);
   return { ...place, flags, release, notes: [] };
@@ -74,7 +80,10 @@ export function begin(table: SettingsTable, place: StartPlace, argv = place.cont
 
 /** A flag with the value that the installer gives it on this machine gets no note. */
 export function notSimulatedOf({ flags, notes, installedArgv }: Start): readonly string[] {
-  return [...flags.notSimulated.filter((flag) => !installedArgv.includes(`${flag}=${flags.text(flag.slice(2))}`)), ...notes];
+  return [
+    ...flags.notSimulated.filter((flag) => !installedArgv.includes(`${flag}=${flags.text(flag.slice(2))}`)),
+    ...notes,
+  ];
 }
 
 /** Undefined if the flag is not given. `word` words the error for a missing file. */
@@ -89,11 +98,20 @@ export function fileOf(
 }
 
 /** Returns the certificate. */
-export function keyPairOf(start: Start, certificateFlag: string, keyFlag: string, prefix = '', wording?: Wording): OpenedFile | undefined {
-  const [certificate, key] = [certificateFlag, keyFlag].map((flag) => fileOf(start, flag, (problem) => prefix + problem, wording));
+export function keyPairOf(
+  start: Start,
+  certificateFlag: string,
+  keyFlag: string,
+  prefix = '',
+  wording?: Wording,
+): OpenedFile | undefined {
+  const [certificate, key] = [certificateFlag, keyFlag].map((flag) =>
+    fileOf(start, flag, (problem) => prefix + problem, wording),
+  );
   if (certificate === undefined || key === undefined) return certificate;
   const isInstalledPair =
-    certificate.installedAt?.endsWith('.crt') === true && certificate.installedAt.replace(/crt$/, 'key') === key.installedAt;
+    certificate.installedAt?.endsWith('.crt') === true &&
+    certificate.installedAt.replace(/crt$/, 'key') === key.installedAt;
   const problem = isInstalledPair ? undefined : keyPairProblem(certificate.text(), key.text());
   return problem === undefined ? certificate : fail(prefix + problem, wording);
 }
@@ -104,11 +122,15 @@ export function halfPair(certificatePath = '', keyPath = ''): string {
 }
 
 export function authoritiesProblem(file: OpenedFile | undefined): string | undefined {
-  const read = file === undefined || file.installedAt?.endsWith('.crt') === true ? undefined : readAuthorities(() => file.text(), '');
+  const read =
+    file === undefined || file.installedAt?.endsWith('.crt') === true
+      ? undefined
+      : readAuthorities(() => file.text(), '');
   return read?.ok === false ? read.problem : undefined;
 }
 
 export function privateKeyProblem(file: OpenedFile | undefined, path: string): string | undefined {
-  if (file === undefined || file.installedAt?.endsWith('.key') === true || readPrivateKey(file.text()) !== undefined) return undefined;
+  if (file === undefined || file.installedAt?.endsWith('.key') === true || readPrivateKey(file.text()) !== undefined)
+    return undefined;
   return `error reading private key file ${path}: data does not contain a valid RSA or ECDSA private key`;
 }

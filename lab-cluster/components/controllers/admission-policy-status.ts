@@ -37,7 +37,10 @@ export const admissionPolicyStatusController = defineController({
       status: { observedGeneration: generation, typeChecking },
     };
     const report = policyChecked({ name, warnings: warnings.length });
-    const written = yield* tools.client.apply(ctx, validatingAdmissionPolicies, body, { fieldManager: MANAGER, subresource: 'status' });
+    const written = yield* tools.client.apply(ctx, validatingAdmissionPolicies, body, {
+      fieldManager: MANAGER,
+      subresource: 'status',
+    });
     return afterWrite(written, report);
   },
 });

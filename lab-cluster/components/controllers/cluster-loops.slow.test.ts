@@ -18,16 +18,20 @@ const deploymentsPath = '/apis/apps/v1/namespaces/default/deployments';
 
 function ask(cluster: Cluster, method: 'POST' | 'PATCH' | 'DELETE', path: string, body?: unknown): void {
   const headers = method === 'PATCH' ? { 'content-type': 'application/strategic-merge-patch+json' } : {};
-  cluster.apply({ type: 'api', request: { method, path, headers, ...(body === undefined ? {} : { body }) } }, (output) => {
-    if (output.type === 'api') expect(output.response.code, JSON.stringify(output.response.body)).toBeLessThan(300);
-  });
+  cluster.apply(
+    { type: 'api', request: { method, path, headers, ...(body === undefined ? {} : { body }) } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code, JSON.stringify(output.response.body)).toBeLessThan(300);
+    },
+  );
 }
 
 function list<T extends KubeObject>(cluster: Cluster, path: string): readonly T[] {
   return (cluster.read({ method: 'GET', path }).body as ObjectList<T>).items;
 }
 
-const podsOf = (cluster: Cluster, namespace = 'default'): readonly Pod[] => list<Pod>(cluster, `/api/v1/namespaces/${namespace}/pods`);
+const podsOf = (cluster: Cluster, namespace = 'default'): readonly Pod[] =>
+  list<Pod>(cluster, `/api/v1/namespaces/${namespace}/pods`);
 
 function run(cluster: Cluster, seconds: number): void {
   cluster.runUntil(cluster.nowUs + seconds * second);
@@ -151,7 +155,8 @@ describe('a node whose kubelet is dead', () => {
     const node = podsOf(cluster)[0]?.spec.nodeName ?? '';
     const there = podsOf(cluster).filter((pod) => pod.spec.nodeName === node);
     const nodeOf = (): KubeNode => cluster.objectAt(`nodes/${node}`) as KubeNode;
-    const endpoints = (): number => (cluster.objectAt('endpoints/default/web') as Endpoints).subsets?.[0]?.addresses?.length ?? 0;
+    const endpoints = (): number =>
+      (cluster.objectAt('endpoints/default/web') as Endpoints).subsets?.[0]?.addresses?.length ?? 0;
     cluster.apply({ type: 'kill', process: `kubelet/${node}` });
     run(cluster, 39);
     expect(nodeOf().status.conditions?.find((one) => one.type === 'Ready')?.status).toBe('True');

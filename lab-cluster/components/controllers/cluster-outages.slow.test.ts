@@ -27,7 +27,10 @@ function list<T extends KubeObject>(cluster: Cluster, path: string): readonly T[
 }
 
 function runPod(cluster: Cluster, name: string, nodeName: string): void {
-  ask(cluster, 'POST', PODS, { metadata: { name }, spec: { nodeName, containers: [{ name: 'c', image: 'nginx:1.27' }] } });
+  ask(cluster, 'POST', PODS, {
+    metadata: { name },
+    spec: { nodeName, containers: [{ name: 'c', image: 'nginx:1.27' }] },
+  });
 }
 
 const NODES = ['node-1', 'node-2', 'node-3'];
@@ -81,7 +84,9 @@ describe('pods', () => {
       const tainted = nodes.filter(({ spec }) => spec.taints?.some(({ effect }) => effect === 'NoExecute'));
       expect(tainted).toHaveLength(failing.length === NODES.length ? 0 : failing.length);
       const pods = list<Pod>(cluster, PODS);
-      return pods.filter(({ metadata }) => metadata.deletionTimestamp !== undefined).map(({ metadata }) => metadata.name);
+      return pods
+        .filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
+        .map(({ metadata }) => metadata.name);
     };
     expect(evicted(NODES)).toEqual([]);
     expect(evicted(['node-2'])).toEqual(['on-node-2']);
@@ -95,7 +100,9 @@ test('a node whose kubelet never reported becomes unknown, without an event that
   run(cluster, 60);
   const [ghost] = list<KubeNode>(cluster, '/api/v1/nodes');
   expect(ghost?.status.conditions?.map(({ reason }) => reason)).toContain('NodeStatusNeverUpdated');
-  const events = list<KubeEvent>(cluster, '/api/v1/namespaces/default/events').filter(({ reason }) => reason === 'NodeNotReady');
+  const events = list<KubeEvent>(cluster, '/api/v1/namespaces/default/events').filter(
+    ({ reason }) => reason === 'NodeNotReady',
+  );
   expect(events.map(({ involvedObject }) => involvedObject.name)).toEqual(['node-1']);
 });
 
@@ -130,7 +137,9 @@ test('two failed nodes of one zone get their NoExecute taints 10 s apart', () =>
   for (const node of failing) client.cluster.apply({ type: 'kill', process: `kubelet/${node}` });
   client.run(80);
   const [first = 0, last = 0] = failing
-    .map((node) => client.get<KubeNode>(`/api/v1/nodes/${node}`).spec.taints?.find(({ effect }) => effect === 'NoExecute'))
+    .map((node) =>
+      client.get<KubeNode>(`/api/v1/nodes/${node}`).spec.taints?.find(({ effect }) => effect === 'NoExecute'),
+    )
     .map((taint) => Date.parse(taint?.timeAdded ?? ''));
   expect(Math.abs(last - first)).toBe(10_000);
 });

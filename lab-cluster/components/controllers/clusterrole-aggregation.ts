@@ -1,4 +1,5 @@
-// The aggregation controller: writes the rules of all roles that match a ClusterRole's aggregation rule into that ClusterRole.
+// The aggregation controller: writes the rules of all roles that match a ClusterRole's aggregation rule into that
+// ClusterRole.
 // Models pkg/controller/clusterroleaggregation.
 import { type ClusterRole, clusterRoles } from '../../api/rbac/cluster-role/kind.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
@@ -24,13 +25,18 @@ export const clusterRoleAggregationController = defineController({
     const rules = combinedRules(tools, role);
     if (deepEqual(rules, role.rules ?? [])) return done(upToDate({ kind: 'ClusterRole', key: name }));
     const body = { apiVersion: role.apiVersion, kind: role.kind, metadata: { name }, rules };
-    const written = yield* tools.client.apply(ctx, clusterRoles, body, { fieldManager: 'clusterrole-aggregation-controller' });
+    const written = yield* tools.client.apply(ctx, clusterRoles, body, {
+      fieldManager: 'clusterrole-aggregation-controller',
+    });
     const report = rulesAggregated({ name, had: role.rules?.length ?? 0, has: rules.length });
     return afterWrite(written, report);
   },
 });
 
-/** Every change of a role can concern every aggregated role, because the role may match or have matched. There are few of them. */
+/**
+ * Every change of a role can concern every aggregated role, because the role may match or have matched. There are few
+ * of them.
+ */
 function aggregatedRoles(tools: Tools): readonly string[] {
   const names: string[] = [];
   for (const { metadata, aggregationRule } of tools.informer(clusterRoles).list())

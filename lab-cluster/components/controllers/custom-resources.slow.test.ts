@@ -1,4 +1,5 @@
-// Tests custom resources in a whole cluster: with its controllers, several API servers, restarts, saved data and replays.
+// Tests custom resources in a whole cluster: with its controllers, several API servers, restarts, saved data and
+// replays.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { storedValue, valueBytes } from '../etcd-api/stored-values.ts';
@@ -18,7 +19,11 @@ import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import { DEFINITIONS, definitionManifest } from '../../testing/fixtures/definitions.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 
-const scale = { specReplicasPath: '.spec.crew', statusReplicasPath: '.status.crew', labelSelectorPath: '.status.selector' };
+const scale = {
+  specReplicasPath: '.spec.crew',
+  statusReplicasPath: '.status.crew',
+  labelSelectorPath: '.status.selector',
+};
 const BOAT = definitionManifest('Boat', { versions: [{ subresources: { status: {}, scale } }] });
 const boats = (namespace = 'default'): string => `/apis/harbor.example/v1/namespaces/${namespace}/boats`;
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -36,7 +41,10 @@ function withBoats(cluster: Cluster): ClusterClient {
 
 function codeOf(client: ClusterClient, request: ApiRequest): number | undefined {
   let code: number | undefined;
-  client.cluster.apply({ type: 'api', request }, (output) => (code = output.type === 'api' ? output.response.code : code));
+  client.cluster.apply(
+    { type: 'api', request },
+    (output) => (code = output.type === 'api' ? output.response.code : code),
+  );
   client.runUntil(() => code !== undefined);
   return code;
 }
@@ -47,26 +55,38 @@ describe('with custom objects', () => {
   const exists = (path: string): boolean => cluster.read({ method: 'GET', path }).code === 200;
   const ownedBy = (path: string): object => {
     const { apiVersion, kind, metadata } = client.get(path);
-    return { ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid, controller: true, blockOwnerDeletion: true }] };
+    return {
+      ownerReferences: [
+        { apiVersion, kind, name: metadata.name, uid: metadata.uid, controller: true, blockOwnerDeletion: true },
+      ],
+    };
   };
 
-  test.each(['Background', 'Foreground', 'Orphan'] as const)('the garbage collector carries out the policy %s', (propagationPolicy) => {
-    const name = propagationPolicy.toLowerCase();
-    client.post(boats(), boat(name));
-    client.post(boats(), boat(`${name}-tender`, ownedBy(`${boats()}/${name}`)));
-    client.post(MAPS, { metadata: { name, ...ownedBy(`${boats()}/${name}-tender`) } });
-    client.delete(`${boats()}/${name}`, { propagationPolicy });
-    client.run(5);
-    const isKept = propagationPolicy === 'Orphan';
-    expect([`${boats()}/${name}`, `${boats()}/${name}-tender`, `${MAPS}/${name}`].map(exists)).toEqual([false, isKept, isKept]);
-  });
+  test.each(['Background', 'Foreground', 'Orphan'] as const)(
+    'the garbage collector carries out the policy %s',
+    (propagationPolicy) => {
+      const name = propagationPolicy.toLowerCase();
+      client.post(boats(), boat(name));
+      client.post(boats(), boat(`${name}-tender`, ownedBy(`${boats()}/${name}`)));
+      client.post(MAPS, { metadata: { name, ...ownedBy(`${boats()}/${name}-tender`) } });
+      client.delete(`${boats()}/${name}`, { propagationPolicy });
+      client.run(5);
+      const isKept = propagationPolicy === 'Orphan';
+      expect([`${boats()}/${name}`, `${boats()}/${name}-tender`, `${MAPS}/${name}`].map(exists)).toEqual([
+        false,
+        isKept,
+        isKept,
+      ]);
+    },
+  );
 
   test('a quota counts them, and a deleted namespace takes them along', () => {
     const quotas = '/api/v1/namespaces/dock/resourcequotas';
     client.post('/api/v1/namespaces', { metadata: { name: 'dock' } });
     client.post(quotas, { metadata: { name: 'one' }, spec: { hard: { 'count/boats.harbor.example': '1' } } });
     client.run(1);
-    const create = (name: string): number | undefined => codeOf(client, { method: 'POST', path: boats('dock'), body: boat(name) });
+    const create = (name: string): number | undefined =>
+      codeOf(client, { method: 'POST', path: boats('dock'), body: boat(name) });
     expect([create('first'), create('second')]).toEqual([201, 403]);
     client.delete(`${boats('dock')}/first`);
     client.run(1);
@@ -79,33 +99,54 @@ describe('with custom objects', () => {
   // Several tests need a boat with a crew of three and one pod.
   beforeAll(() => {
     client.post(boats(), boat('fleet', {}, { crew: 1 }));
-    const spec = { scaleTargetRef: { apiVersion: 'harbor.example/v1', kind: 'Boat', name: 'fleet' }, minReplicas: 3, maxReplicas: 5 };
-    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', { metadata: { name: 'fleet' }, spec });
+    const spec = {
+      scaleTargetRef: { apiVersion: 'harbor.example/v1', kind: 'Boat', name: 'fleet' },
+      minReplicas: 3,
+      maxReplicas: 5,
+    };
+    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', {
+      metadata: { name: 'fleet' },
+      spec,
+    });
     client.run(20);
     const metadata = { name: 'sailor', labels: { app: 'fleet' }, ...ownedBy(`${boats()}/fleet`) };
-    client.post('/api/v1/namespaces/default/pods', { metadata, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } });
+    client.post('/api/v1/namespaces/default/pods', {
+      metadata,
+      spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] },
+    });
   });
 
   test('an autoscaler and a disruption budget use their scale', () => {
     expect(client.get(`${boats()}/fleet`)).toMatchObject({ spec: { crew: 3 } });
     const budgets = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
-    client.post(budgets, { metadata: { name: 'fleet' }, spec: { maxUnavailable: 1, selector: { matchLabels: { app: 'fleet' } } } });
+    client.post(budgets, {
+      metadata: { name: 'fleet' },
+      spec: { maxUnavailable: 1, selector: { matchLabels: { app: 'fleet' } } },
+    });
     client.run(2);
     expect(client.get(`${budgets}/fleet`)).toMatchObject({ status: { expectedPods: 3, desiredHealthy: 2 } });
   });
 
   test('an admission policy matches them, and takes one as its parameters', () => {
     const group = '/apis/admissionregistration.k8s.io/v1';
-    const resourceRules = [{ apiGroups: ['harbor.example'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['boats'] }];
+    const resourceRules = [
+      { apiGroups: ['harbor.example'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['boats'] },
+    ];
     const validations = [{ expression: 'object.spec.crew <= params.spec.crew' }];
     const paramKind = { apiVersion: 'harbor.example/v1', kind: 'Boat' };
     client.post(`${group}/validatingadmissionpolicies`, {
       metadata: { name: 'crew' },
       spec: { paramKind, matchConstraints: { resourceRules }, validations },
     });
-    const spec = { policyName: 'crew', validationActions: ['Deny'], paramRef: { name: 'fleet', parameterNotFoundAction: 'Deny' } };
+    const spec = {
+      policyName: 'crew',
+      validationActions: ['Deny'],
+      paramRef: { name: 'fleet', parameterNotFoundAction: 'Deny' },
+    };
     client.post(`${group}/validatingadmissionpolicybindings`, { metadata: { name: 'crew' }, spec });
-    const codes = [3, 4].map((crew) => codeOf(client, { method: 'POST', path: boats(), body: boat(`crew-${crew}`, {}, { crew }) }));
+    const codes = [3, 4].map((crew) =>
+      codeOf(client, { method: 'POST', path: boats(), body: boat(`crew-${crew}`, {}, { crew }) }),
+    );
     client.delete(`${group}/validatingadmissionpolicybindings/crew`);
     expect(codes).toEqual([201, 422]);
   });
@@ -114,8 +155,13 @@ describe('with custom objects', () => {
     const { resourceVersion: _, ...metadata } = client.get(`${boats()}/fleet`).metadata;
     const stored = cluster.objectAt('boats.harbor.example/default/fleet') as KubeObject;
     const identity = { rng: { uuid: () => '' }, clock: { timestamp: '' } };
-    expect(storedValue('/registry/harbor.example/boats/default/fleet', valueBytes(stored), identity)).toEqual({ ...stored, metadata });
-    expect(storedValue('/registry/harbor.example/boats/default/other', valueBytes(stored), identity)).toBeTypeOf('string');
+    expect(storedValue('/registry/harbor.example/boats/default/fleet', valueBytes(stored), identity)).toEqual({
+      ...stored,
+      metadata,
+    });
+    expect(storedValue('/registry/harbor.example/boats/default/other', valueBytes(stored), identity)).toBeTypeOf(
+      'string',
+    );
   });
 
   test('a saved cluster serves them, and deleting their definition collects what they own', () => {
@@ -130,7 +176,9 @@ describe('with custom objects', () => {
   });
 
   test('a replay has the same history', () => {
-    expect(replay(createCluster, { addons: false }, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(cluster.traceHash);
+    expect(replay(createCluster, { addons: false }, cluster.inputs, { eventCount: cluster.eventCount }).traceHash).toBe(
+      cluster.traceHash,
+    );
   });
 });
 
@@ -177,9 +225,23 @@ test('custom kinds with the names of built-in ones may have any content', () => 
   const { cluster } = client;
   const events: AuditEvent[] = [];
   cluster.onAudit((event) => events.push(event));
-  const names = ['Pod', 'Node', 'Lease', 'Event', 'Secret', 'Service', 'Namespace', 'Deployment', 'Job', 'Table', 'Binding', 'Status'];
+  const names = [
+    'Pod',
+    'Node',
+    'Lease',
+    'Event',
+    'Secret',
+    'Service',
+    'Namespace',
+    'Deployment',
+    'Job',
+    'Table',
+    'Binding',
+    'Status',
+  ];
   const values = ['"text"', 'null', '[null]', '{"conditions":[null,1],"template":1,"containers":{},"constructor":1}'];
-  for (const kind of names) client.post(DEFINITIONS, definitionManifest(kind, { versions: [{ subresources: { status: {} } }] }));
+  for (const kind of names)
+    client.post(DEFINITIONS, definitionManifest(kind, { versions: [{ subresources: { status: {} } }] }));
   client.run(1);
   for (const kind of names) {
     const collection = `${kind.toLowerCase()}s`;
@@ -191,11 +253,15 @@ test('custom kinds with the names of built-in ones may have any content', () => 
       for (const below of ['', '/status']) client.patch(`${path}/odd-0${below}`, bodyOf('odd-0', value), 'merge');
       const headers = { 'content-type': 'application/apply-patch+yaml' };
       const query = { fieldManager: 'test', force: 'true' };
-      expect(codeOf(client, { method: 'PATCH', path: `${path}/odd-0`, headers, query, body: bodyOf('odd-0', value) })).toBe(200);
+      expect(
+        codeOf(client, { method: 'PATCH', path: `${path}/odd-0`, headers, query, body: bodyOf('odd-0', value) }),
+      ).toBe(200);
       const object = `${collection}.harbor.example/default/odd-${at}`;
       expect([cluster.why(object), cluster.explain({ object })]).not.toContain(undefined);
     }
-    expect(codeOf(client, { method: 'PUT', path: `${path}/odd-0`, body: JSON.stringify(client.get(`${path}/odd-0`)) })).toBe(200);
+    expect(
+      codeOf(client, { method: 'PUT', path: `${path}/odd-0`, body: JSON.stringify(client.get(`${path}/odd-0`)) }),
+    ).toBe(200);
     expect(cluster.episode(cluster.newestEpisode, 100).title).not.toBe('');
     expect(cluster.picture()).toBeDefined();
     client.delete(path);

@@ -1,5 +1,6 @@
 // Tells controllers which custom kinds the cluster has, and keeps one informer for the objects of each definition.
-// Simplified: it watches the definitions. Upstream's controllers ask discovery every 30 seconds, and watch only metadata.
+// Simplified: it watches the definitions. Upstream's controllers ask discovery every 30 seconds, and watch only
+// metadata.
 import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import { type Catalog, catalogOf } from '../../api/catalog.ts';

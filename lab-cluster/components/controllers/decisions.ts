@@ -5,12 +5,16 @@ import { decisionType, defineDecision } from '../../base/sim/decision.ts';
 import { counted } from '../../base/text/phrases.ts';
 import type { NamedObject } from '../client/pass-decisions.ts';
 
-export const policyChecked = decisionType<{ name: string; warnings: number }>('admission-policy.check', 'acted', ({ name, warnings }) => ({
-  did: warnings > 0 ? `found type errors in ${counted(warnings, 'expression')} of policy ${name}` : undefined,
-  saw: `${name} is new or has changed`,
-  decided: `write ${counted(warnings, 'warning')} about its expressions`,
-  wrote: `validatingadmissionpolicies/${name}`,
-}));
+export const policyChecked = decisionType<{ name: string; warnings: number }>(
+  'admission-policy.check',
+  'acted',
+  ({ name, warnings }) => ({
+    did: warnings > 0 ? `found type errors in ${counted(warnings, 'expression')} of policy ${name}` : undefined,
+    saw: `${name} is new or has changed`,
+    decided: `write ${counted(warnings, 'warning')} about its expressions`,
+    wrote: `validatingadmissionpolicies/${name}`,
+  }),
+);
 
 export const rulesAggregated = decisionType<{ name: string; had: number; has: number }>(
   'clusterrole.aggregate',
@@ -91,27 +95,39 @@ export const nodeReturned = decisionType<string>('pod-garbage.keep', 'unchanged'
   decided: 'keep its pods',
 }));
 
-export const garbageDeleted = decisionType<{ cause: GarbageCause; pods: number }>('pod-garbage.delete', 'acted', ({ cause, pods }) => ({
-  did: `deleted ${counted(pods, 'pod')}`,
-  because: garbageReason(cause),
-  decided: 'delete without waiting for a kubelet',
-  wrote: `deleted ${counted(pods, 'pod')}`,
-}));
+export const garbageDeleted = decisionType<{ cause: GarbageCause; pods: number }>(
+  'pod-garbage.delete',
+  'acted',
+  ({ cause, pods }) => ({
+    did: `deleted ${counted(pods, 'pod')}`,
+    because: garbageReason(cause),
+    decided: 'delete without waiting for a kubelet',
+    wrote: `deleted ${counted(pods, 'pod')}`,
+  }),
+);
 
-export const tokenSecretDeleted = decisionType<{ secret: string; account: string }>('token.delete', 'acted', ({ secret, account }) => ({
-  did: `deleted Secret ${secret}`,
-  because: `its ServiceAccount ${account} does not exist`,
-  decided: 'delete it',
-  wrote: `deleted Secret ${secret}`,
-}));
+export const tokenSecretDeleted = decisionType<{ secret: string; account: string }>(
+  'token.delete',
+  'acted',
+  ({ secret, account }) => ({
+    did: `deleted Secret ${secret}`,
+    because: `its ServiceAccount ${account} does not exist`,
+    decided: 'delete it',
+    wrote: `deleted Secret ${secret}`,
+  }),
+);
 
-export const tokenWritten = decisionType<{ secret: string; account: NamedObject }>('token.write', 'acted', ({ secret, account }) => ({
-  did: `wrote a token for ServiceAccount ${account.name} into Secret ${secret}`,
-  saw: `${secret} lacks its token`,
-  decided: `write a token for ${account.name}`,
-  wrote: `Secret ${secret}`,
-  note: 'This token never expires. kubectl create token gives a short-lived one.',
-}));
+export const tokenWritten = decisionType<{ secret: string; account: NamedObject }>(
+  'token.write',
+  'acted',
+  ({ secret, account }) => ({
+    did: `wrote a token for ServiceAccount ${account.name} into Secret ${secret}`,
+    saw: `${secret} lacks its token`,
+    decided: `write a token for ${account.name}`,
+    wrote: `Secret ${secret}`,
+    note: 'This token never expires. kubectl create token gives a short-lived one.',
+  }),
+);
 
 export const defaultAccountCreated = decisionType<string>('service-account.create', 'acted', (namespace) => ({
   saw: `${namespace} has no default service account`,
@@ -148,7 +164,11 @@ export const migrationWaits = decisionType<string>('migration.wait', 'waits', (r
   decided: 'wait for the resource',
 }));
 
-export const migrationMarked = defineDecision<{ name: string; resource: string; state: 'Running' | 'Succeeded' | 'Failed' }>({
+export const migrationMarked = defineDecision<{
+  name: string;
+  resource: string;
+  state: 'Running' | 'Succeeded' | 'Failed';
+}>({
   name: 'migration.mark',
   outcome: ({ state }) => (state === 'Failed' ? 'failed' : 'acted'),
   words: ({ name, resource, state }) => ({

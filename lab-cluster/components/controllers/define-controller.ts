@@ -1,8 +1,8 @@
-// Defines what a controller consists of: the kinds it watches, and a function that brings one object closer to the desired state.
-// To add one: write `my-controller.ts` with a `defineController({…})` and add a line to registry.ts. A pass gets a key
-// (`namespace/name`) and returns a typed decision (decisions.ts), for the trace. Small examples: node-ipam.ts (patches),
-// root-ca.ts (creates and updates); cluster-loops.slow.test.ts shows tests in a whole cluster. Its permissions are those of its service
-// account, in components/apiserver/authz/bootstrap-controller-roles.ts.
+// Defines what a controller consists of: the kinds it watches, and a function that brings one object closer to the
+// desired state. To add one: write `my-controller.ts` with a `defineController({…})` and add a line to registry.ts. A
+// pass gets a key (`namespace/name`) and returns a typed decision (decisions.ts), for the trace. Small examples:
+// node-ipam.ts (patches), root-ca.ts (creates and updates); cluster-loops.slow.test.ts shows tests in a whole cluster.
+// Its permissions are those of its service account, in components/apiserver/authz/bootstrap-controller-roles.ts.
 import type { Feature } from '../../api/shared/releases/release.ts';
 import type { Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
@@ -28,7 +28,10 @@ export interface Tools<Memory = undefined> {
   readonly recorder: EventRecorder;
   /** The queue of keys for `reconcile`. */
   readonly queue: WorkQueue;
-  /** The PEM certificate with which clients verify the API server. Simplified: connections inside the lab do not use TLS. */
+  /**
+   * The PEM certificate with which clients verify the API server. Simplified: connections inside the lab do not use
+   * TLS.
+   */
   rootCertificate(): string;
   /** The certificate authority for approved requests. It is created at its first use. */
   authority(): Authority;
@@ -64,13 +67,19 @@ export interface ControllerSpec<Memory> {
   readonly retryDelays?: RetryDelays;
   /** State between passes. A restart loses it, so it must only save work. Add indexes here. */
   memory?(tools: Tools): Memory;
-  /** Its purpose in plain words, and with a port and an office as metaphor. Those of Kubernetes' own controllers are in explain/view-model/roles.ts. */
+  /**
+   * Its purpose in plain words, and with a port and an office as metaphor. Those of Kubernetes' own controllers are in
+   * explain/view-model/roles.ts.
+   */
   readonly role?: { readonly plain: string; readonly port: string; readonly office: string };
   /** Called once when all informers are synced, for example to start timers. */
   started?(tools: Tools<Memory>): void;
   /** The name of a key in the trace, if keys are not those of the first kind. */
   nameOf?(key: string, tools: Tools<Memory>): string;
-  /** One pass: read the current state, compare, and write the difference. It must not depend on which change triggered it. */
+  /**
+   * One pass: read the current state, compare, and write the difference. It must not depend on which change triggered
+   * it.
+   */
   reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome>;
 }
 

@@ -1,7 +1,11 @@
 // The disruption controller: counts the healthy pods of every PodDisruptionBudget, and how many of them can be evicted.
 // Models pkg/controller/disruption/disruption.go.
 import type { IntOrString } from '../../api/core/pod/spec/container.ts';
-import { withDisruptionAllowed, isConditionCurrent, withSyncFailed } from '../../api/policy/pod-disruption-budget/disruption-allowed.ts';
+import {
+  withDisruptionAllowed,
+  isConditionCurrent,
+  withSyncFailed,
+} from '../../api/policy/pod-disruption-budget/disruption-allowed.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { Kind } from '../../api/kind.ts';
 import { deployments } from '../../api/apps/deployment/kind.ts';
@@ -15,7 +19,13 @@ import { pods } from '../../api/core/pod/kind.ts';
 import { replicaSets } from '../../api/apps/replica-set/kind.ts';
 import { replicationControllers } from '../../api/core/replication-controller/kind.ts';
 import { statefulSets } from '../../api/apps/stateful-set/kind.ts';
-import { controllerIn, controllerOf, keyOf, type KubeObject, type OwnerReference } from '../../api/shared/object/object.ts';
+import {
+  controllerIn,
+  controllerOf,
+  keyOf,
+  type KubeObject,
+  type OwnerReference,
+} from '../../api/shared/object/object.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import { goSelector } from '../../api/shared/go/printed-selector.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
@@ -44,7 +54,8 @@ export const disruptionController = defineController({
   watches: [
     watch(podDisruptionBudgets),
     watchFor(pods, (pod: Pod, tools: Tools) => budgetsOf(pod, tools).map(keyOf)),
-    // Passes read the replicas of these kinds. Changes of their pods trigger the passes, so their own changes need none.
+    // Passes read the replicas of these kinds. Changes of their pods trigger the passes, so their own changes need
+    // none.
     watchFor(replicaSets, () => []),
     watchFor(deployments, () => []),
     watchFor(statefulSets, () => []),
@@ -89,15 +100,28 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const { disrupted, recheckUs, overdue } = stillExpected(members, budget, tools.sim.clock);
   for (const pod of overdue) {
     const { namespace, name } = budget.metadata;
-    tools.recorder.event(ctx, pod, 'Warning', 'NotDeleted', `Pod was expected by PDB ${namespace}/${name} to be deleted but it wasn't`);
+    tools.recorder.event(
+      ctx,
+      pod,
+      'Warning',
+      'NotDeleted',
+      `Pod was expected by PDB ${namespace}/${name} to be deleted but it wasn't`,
+    );
   }
   const healthy = members.filter(
-    (pod) => pod.metadata.deletionTimestamp === undefined && disrupted[pod.metadata.name] === undefined && isPodReady(pod),
+    (pod) =>
+      pod.metadata.deletionTimestamp === undefined && disrupted[pod.metadata.name] === undefined && isPodReady(pod),
   ).length;
   const status = statusOf(budget, expected, healthy, disrupted, tools.sim.clock.timestamp);
   const { minAvailable, maxUnavailable } = budget.spec;
   const counts = { healthy, expected: expected.count, needed: expected.desired, allowed: status.disruptionsAllowed };
-  const report = budgetCounted({ key, ...counts, minAvailable, maxUnavailable, isNew: !deepEqual(status, budget.status) });
+  const report = budgetCounted({
+    key,
+    ...counts,
+    minAvailable,
+    maxUnavailable,
+    isNew: !deepEqual(status, budget.status),
+  });
   const written = yield* write(tools, ctx, budget, status, report);
   if (written !== undefined) return written;
   return recheckUs === undefined ? done(report) : requeueAfter(Math.ceil((recheckUs - nowUs) / 1000), report);
@@ -113,7 +137,8 @@ function* write(
 ): Task<Outcome | undefined> {
   if (deepEqual(status, budget.status)) return undefined;
   const updated = yield* tools.client.updateStatus(ctx, podDisruptionBudgets, { ...budget, status });
-  if (!updated.ok) return updated.status.reason === 'NotFound' ? done(attempted(report)) : retry(updated.status, attempted(report));
+  if (!updated.ok)
+    return updated.status.reason === 'NotFound' ? done(attempted(report)) : retry(updated.status, attempted(report));
   const due = Object.values(status.disruptedPods ?? {}).length > 0;
   return due ? requeueAfter(deletionTimeoutUs / 1000, report) : done(report);
 }
@@ -155,7 +180,8 @@ function* expectation(
   const scale = yield* expectedScale(tools, ctx, members);
   if ('problem' in scale) return scale;
   const { count, unmanaged } = scale;
-  const desired = maxUnavailable === undefined ? shareOf(minAvailable, count) : Math.max(0, count - shareOf(maxUnavailable, count));
+  const desired =
+    maxUnavailable === undefined ? shareOf(minAvailable, count) : Math.max(0, count - shareOf(maxUnavailable, count));
   return { count, desired, unmanaged };
 }
 
@@ -189,7 +215,8 @@ function* expectedScale(tools: Tools, ctx: Context, members: readonly Pod[]): Ta
 }
 
 function missingScale(pod: Pod, kind: Kind | undefined): string {
-  if (kind === undefined || kind.subresources.includes('scale')) return `found no controllers for pod ${JSON.stringify(pod.metadata.name)}`;
+  if (kind === undefined || kind.subresources.includes('scale'))
+    return `found no controllers for pod ${JSON.stringify(pod.metadata.name)}`;
   return `${kind.plural}${kind.group === '' ? '' : `.${kind.group}`} does not implement the scale subresource`;
 }
 
@@ -199,7 +226,13 @@ interface Replicas {
 }
 
 /** Models getScaleController. */
-function* customScale({ client }: Tools, ctx: Context, kind: Kind, pod: Pod, { name, uid }: OwnerReference): Task<Replicas | undefined> {
+function* customScale(
+  { client }: Tools,
+  ctx: Context,
+  kind: Kind,
+  pod: Pod,
+  { name, uid }: OwnerReference,
+): Task<Replicas | undefined> {
   const scale = yield* client.getScale(ctx, kind, pod.metadata.namespace, name);
   return scale.ok && scale.value.metadata.uid === uid ? { uid, replicas: scale.value.spec.replicas ?? 0 } : undefined;
 }
@@ -219,7 +252,10 @@ interface Disrupted {
   readonly recheckUs: number | undefined;
 }
 
-/** The accepted evictions whose pods are not yet deleted, and those whose deletion is overdue. Models buildDisruptedPodMap. */
+/**
+ * The accepted evictions whose pods are not yet deleted, and those whose deletion is overdue. Models
+ * buildDisruptedPodMap.
+ */
 function stillExpected(members: readonly Pod[], { status }: PodDisruptionBudget, { nowUs, calendar }: Now): Disrupted {
   const disrupted: Record<string, string> = {};
   const overdue: Pod[] = [];

@@ -67,7 +67,11 @@ export function startControllerManager(sim: Sim, options: ControllerManagerOptio
 
 /** Only one manager runs controllers. The others wait until it no longer renews its Lease. */
 function leadership(sim: Sim, transport: Transport, contest: Contest): Task<void> {
-  const identity = { name: MANAGER, user: managerUser, userAgent: userAgentOf(releaseOf(sim), MANAGER, 'leader-election') };
+  const identity = {
+    name: MANAGER,
+    user: managerUser,
+    userAgent: userAgentOf(releaseOf(sim), MANAGER, 'leader-election'),
+  };
   const client = createClient(sim, transport, identity);
   const recorder = createEventRecorder(sim, client, { component: MANAGER });
   return waitForLeadership(sim, { name: MANAGER, client, recorder, releases: false, contest });

@@ -1,5 +1,7 @@
-// The pod garbage collector: deletes pods that no kubelet will end, and the oldest finished pods of a cluster that has too many.
-// Models pkg/controller/podgc/gc_controller.go. Upstream checks all pods every 20 s; this one waits for that instant only if it has work.
+// The pod garbage collector: deletes pods that no kubelet will end, and the oldest finished pods of a cluster that has
+// too many.
+// Models pkg/controller/podgc/gc_controller.go. Upstream checks all pods every 20 s; this one waits for that instant
+// only if it has work.
 import { nodes } from '../../api/core/node/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { pods } from '../../api/core/pod/kind.ts';
@@ -37,14 +39,18 @@ const FINISHED = '(finished)';
 
 export const podGarbageCollector = defineController<Memory>({
   name: 'pod-garbage-collector',
-  watches: [watchFor(nodes, ({ metadata: { name } }, tools) => (isLost(tools, name) ? [name] : [])), watchWith(pods, podHandlers)],
+  watches: [
+    watchFor(nodes, ({ metadata: { name } }, tools) => (isLost(tools, name) ? [name] : [])),
+    watchWith(pods, podHandlers),
+  ],
   memory(tools) {
     tools.informer(pods).addIndex(byNode, (pod) => [pod.spec.nodeName ?? '']);
     return { dueUs: new Map(), finishedPods: 0 };
   },
   nameOf: (key) => (key === UNSCHEDULED || key === FINISHED ? 'pods' : `nodes/${key}`),
   role: {
-    plain: 'The pod garbage collector deletes pods that no kubelet will end, for example because their node no longer exists.',
+    plain:
+      'The pod garbage collector deletes pods that no kubelet will end, for example because their node no longer exists.',
     port: 'The clerk who removes the crates of lost ships from the list.',
     office: 'The person who clears the desks in rooms that no longer exist.',
   },
@@ -62,7 +68,10 @@ function isLost({ informer }: Tools<Memory>, name: string): boolean {
 }
 
 function isOutOfService({ spec, status }: KubeNode): boolean {
-  return spec.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true && conditionOf(status.conditions, 'Ready')?.status !== 'True';
+  return (
+    spec.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true &&
+    conditionOf(status.conditions, 'Ready')?.status !== 'True'
+  );
 }
 
 function podHandlers(tools: Tools<Memory>) {
@@ -71,7 +80,8 @@ function podHandlers(tools: Tools<Memory>) {
     memory.finishedPods += Number(isPodTerminal(pod)) - Number(previous !== undefined && isPodTerminal(previous));
     if (memory.finishedPods > MAX_FINISHED) queue.add(FINISHED, ctx);
     const { nodeName } = pod.spec;
-    if (nodeName ? isLost(tools, nodeName) : isTerminating(pod) && !isPodTerminal(pod)) queue.add(nodeName || UNSCHEDULED, ctx);
+    if (nodeName ? isLost(tools, nodeName) : isTerminating(pod) && !isPodTerminal(pod))
+      queue.add(nodeName || UNSCHEDULED, ctx);
   };
   return {
     add: (pod: Pod, ctx: Context): void => see(pod, undefined, ctx),
@@ -93,7 +103,8 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
     return done(nothingToDo);
   }
   const { nowUs } = sim.clock;
-  const dueUs = memory.dueUs.get(key) ?? nowUs + checkPeriodUs - (nowUs % checkPeriodUs) + (isOrphaned ? quarantineUs : 0);
+  const dueUs =
+    memory.dueUs.get(key) ?? nowUs + checkPeriodUs - (nowUs % checkPeriodUs) + (isOrphaned ? quarantineUs : 0);
   memory.dueUs.set(key, dueUs);
   if (nowUs < dueUs) return requeueAfter((dueUs - nowUs) / 1000, garbageFound(cause));
   if (isOrphaned) {
@@ -147,11 +158,24 @@ function disruptionOf({ sim }: Tools<Memory>, { metadata: { generation } }: Pod)
 }
 
 /** First marks the pod as failed, because no kubelet will. */
-function* remove({ client }: Tools<Memory>, ctx: Context, pod: Pod, conditions: readonly object[]): Task<Status | undefined> {
+function* remove(
+  { client }: Tools<Memory>,
+  ctx: Context,
+  pod: Pod,
+  conditions: readonly object[],
+): Task<Status | undefined> {
   const { namespace, name, uid, generation } = pod.metadata;
   if (!isPodTerminal(pod)) {
     const status = { phase: 'Failed', observedGeneration: generation, ...(conditions.length > 0 && { conditions }) };
-    const marked = yield* client.patch(ctx, pods, namespace, name, { metadata: { uid }, status }, 'strategic', 'status');
+    const marked = yield* client.patch(
+      ctx,
+      pods,
+      namespace,
+      name,
+      { metadata: { uid }, status },
+      'strategic',
+      'status',
+    );
     if (!marked.ok) return marked.status.reason === 'NotFound' ? undefined : marked.status;
   }
   const deleted = yield* client.delete(ctx, pods, namespace, name, { gracePeriodSeconds: 0 });

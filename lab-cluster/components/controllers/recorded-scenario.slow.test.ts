@@ -1,6 +1,6 @@
-// Types the recorded kubectl sessions of a real 1.34 cluster again. The same actors must make the same writes in the same order.
-// Those in testing/testdata/sessions/ always run, and those in ORACLE_DIR if it is set. `npm run tool -- oracle --only traces/NAME` prints
-// the differences.
+// Types the recorded kubectl sessions of a real 1.34 cluster again. The same actors must make the same writes in the
+// same order. Those in testing/testdata/sessions/ always run, and those in ORACLE_DIR if it is set.
+// `npm run tool -- oracle --only traces/NAME` prints the differences.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -14,9 +14,14 @@ const folders = [
   fileURLToPath(new URL('../../testing/testdata/sessions/', import.meta.url)),
   ...(oracle === undefined ? [] : [join(oracle, 'traces')]),
 ];
-const sessions = new Map(folders.flatMap((folder) => readdirSync(folder).map((file) => [file.replace(/\.json$/, ''), join(folder, file)])));
+const sessions = new Map(
+  folders.flatMap((folder) => readdirSync(folder).map((file) => [file.replace(/\.json$/, ''), join(folder, file)])),
+);
 
-/** The share of equal writes and final objects. Two recordings of the real cluster agree to 97 %; the rest is chance of timing. */
+/**
+ * The share of equal writes and final objects. Two recordings of the real cluster agree to 97 %; the rest is chance of
+ * timing.
+ */
 const USUAL = 0.97;
 
 /** Sessions that reach less. */
@@ -31,5 +36,7 @@ const LEAST: Readonly<Record<string, number>> = {
 test.each([...sessions])('the recorded session %s makes the writes of the real cluster', async (name, file) => {
   const { comparison, notRepeated } = await replayTrace(readTrace(file));
   expect(notRepeated).toEqual([]);
-  expect(comparison.matched / comparison.total, comparison.differences.join('\n')).toBeGreaterThanOrEqual(LEAST[name] ?? USUAL);
+  expect(comparison.matched / comparison.total, comparison.differences.join('\n')).toBeGreaterThanOrEqual(
+    LEAST[name] ?? USUAL,
+  );
 });

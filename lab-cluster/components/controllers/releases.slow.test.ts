@@ -23,7 +23,8 @@ function shellOf(kubernetes: string, featureGates: GateSwitches = {}): Shell {
 const apply = (apiVersion: string, kind: string, fields: object): string =>
   `echo '${JSON.stringify({ apiVersion, kind, metadata: { name: 'web' }, ...fields })}' | kubectl apply -f -`;
 const get = (type: string, path: string): string => `kubectl get ${type} web -o jsonpath='${path}'`;
-const condition = (type: string, name: string): string => get(type, `{.status.conditions[?(@.type=="${name}")].reason}`);
+const condition = (type: string, name: string): string =>
+  get(type, `{.status.conditions[?(@.type=="${name}")].reason}`);
 const patch = (type: string, spec: object): string => `kubectl patch ${type} web -p '${JSON.stringify({ spec })}'`;
 
 const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
@@ -55,9 +56,15 @@ test('an autoscaler wakes a workload that it scaled to zero, but not one that th
   expect(sh('kubelab why hpa/web')).toContain('Check that a metrics adapter serves this metric');
   expect([sh(replicasAt(0)), sh(condition('hpa', 'ScaledToZero'))]).toEqual(['0', 'ScaledToZero']);
   expect(sh('kubelab why deploy/web')).not.toContain('turns autoscaling off');
-  expect([sh(replicasAt(250)), sh(condition('hpa', 'ScaledToZero')), sh(replicasAt(0))]).toEqual(['3', 'NotScaledToZero', '0']);
+  expect([sh(replicasAt(250)), sh(condition('hpa', 'ScaledToZero')), sh(replicasAt(0))]).toEqual([
+    '3',
+    'NotScaledToZero',
+    '0',
+  ]);
   expect(sh(`${patch('hpa', { minReplicas: 2 })}; sleep 1\n${REPLICAS}`)).toBe('2');
-  expect(sh(`kubectl scale deploy web --replicas=0; ${patch('hpa', { minReplicas: 0 })}\n${replicasAt(250)}`)).toBe('0');
+  expect(sh(`kubectl scale deploy web --replicas=0; ${patch('hpa', { minReplicas: 0 })}\n${replicasAt(250)}`)).toBe(
+    '0',
+  );
   expect(sh('kubelab why deploy/web')).toContain('turns autoscaling off');
 });
 
@@ -65,7 +72,10 @@ test('before the condition ScaledToZero, the metric of an object wakes any workl
   const sh = shellOf('1.34', { HPAScaleToZero: true });
   const object = { metric, describedObject: scaleTargetRef, target: { type: 'Value', value: '100' } };
   autoscale(sh, { minReplicas: 0, metrics: [{ type: 'Object', object }] });
-  expect([sh(`kubectl scale deploy web --replicas=0\n${replicasAt(95)}`), sh(condition('hpa', 'ScaledToZero'))]).toEqual(['1', '']);
+  expect([
+    sh(`kubectl scale deploy web --replicas=0\n${replicasAt(95)}`),
+    sh(condition('hpa', 'ScaledToZero')),
+  ]).toEqual(['1', '']);
 });
 
 const IMAGES = "kubectl get pods -o jsonpath='{.items[*].spec.containers[0].image}' | sed s/nginx://g";
@@ -80,9 +90,13 @@ test.each([
   'a StatefulSet gets a broken image, then a good one: %s, gate %s, %s, %j',
   (minor, isOn, podManagementPolicy, rollingUpdate, broken, repaired) => {
     const sh = shellOf(minor, { MaxUnavailableStatefulSet: isOn });
-    sh(`${apply('apps/v1', 'StatefulSet', workload({ replicas: 4, podManagementPolicy, updateStrategy: { rollingUpdate } }))}; sleep 30\n`);
+    sh(
+      `${apply('apps/v1', 'StatefulSet', workload({ replicas: 4, podManagementPolicy, updateStrategy: { rollingUpdate } }))}; sleep 30\n`,
+    );
     expect(sh(rollOut('bad'))).toBe(broken);
-    expect(sh('kubelab why sts/web').includes('allows only 2 unavailable pods')).toBe(isOn && podManagementPolicy === 'Parallel');
+    expect(sh('kubelab why sts/web').includes('allows only 2 unavailable pods')).toBe(
+      isOn && podManagementPolicy === 'Parallel',
+    );
     expect(sh(rollOut('1.28'))).toBe(repaired);
     expect(sh('kubectl events --for sts/web')).toContain('Delete Pod web-3 in StatefulSet web successful');
   },
@@ -93,7 +107,11 @@ test.each(['Parallel', 'OrderedReady'])(
   (podManagementPolicy) => {
     const run = new WatchedRun(bootedCluster({ kubernetes: '1.37', workers: 1 }));
     const runner = new ScriptRunner(run.cluster);
-    const set = workload({ replicas: 3, podManagementPolicy, updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
+    const set = workload({
+      replicas: 3,
+      podManagementPolicy,
+      updateStrategy: { rollingUpdate: { maxUnavailable: 2 } },
+    });
     for (const step of [apply('apps/v1', 'StatefulSet', set), 'kubectl set image sts/web c=nginx:1.28']) {
       runner.run(step);
       run.converge(120_000_000);
@@ -104,19 +122,33 @@ test.each(['Parallel', 'OrderedReady'])(
 
 test('a resumed Job starts its pods with the resources and placement that it got while suspended', () => {
   const sh = shellOf('1.36');
-  const spec = { nodeSelector: { disk: 'fast' }, containers: [{ name: 'web', resources: { requests: { cpu: '200m' } } }] };
-  const changes = [{ suspend: true }, { template: { spec } }, { suspend: false }].map((change) => `sleep 10; ${patch('job', change)}`);
+  const spec = {
+    nodeSelector: { disk: 'fast' },
+    containers: [{ name: 'web', resources: { requests: { cpu: '200m' } } }],
+  };
+  const changes = [{ suspend: true }, { template: { spec } }, { suspend: false }].map(
+    (change) => `sleep 10; ${patch('job', change)}`,
+  );
   const shown = "sleep 5; kubectl get pods -o jsonpath='{.items[*].spec.nodeSelector.disk} {.items[*].spec..cpu}'";
   expect(sh(['kubectl create job web --image=nginx', ...changes, shown].join('\n'))).toBe('fast 200m');
 });
 
 test.each([
   ['1.34', { terminating: '', hasStartTime: true, unused: ['', '', '', ''], onDelete: '1/' }],
-  ['1.37', { terminating: '1 0', hasStartTime: false, unused: ['', 'PodUsingPVC', 'PodUsingPVC', 'NoPodsUsingPVC'], onDelete: '1/1' }],
+  [
+    '1.37',
+    {
+      terminating: '1 0',
+      hasStartTime: false,
+      unused: ['', 'PodUsingPVC', 'PodUsingPVC', 'NoPodsUsingPVC'],
+      onDelete: '1/1',
+    },
+  ],
 ])('workloads and claims report their state in %s', (minor, expected) => {
   const sh = shellOf(minor);
   const count = get('deploy', '{.status.terminatingReplicas} ');
-  const terminating = sh(`kubectl create deploy web --image=busybox -- sleep 999; sleep 10; kubectl scale deploy web --replicas=0
+  const terminating =
+    sh(`kubectl create deploy web --image=busybox -- sleep 999; sleep 10; kubectl scale deploy web --replicas=0
     sleep 1; ${count}; sleep 35; ${count}`);
   const startTime = sh(
     `kubectl create job web --image=nginx; sleep 5; ${patch('job', { suspend: true })}; sleep 5\n${get('job', '{.status.startTime}')}`,
@@ -128,7 +160,8 @@ test.each([
     patch('pvc', size('2Gi')),
     'kubectl delete pod web',
   ].map((step) => sh(`${step}; sleep 15\n${condition('pvc', 'Unused')}`));
-  const onDelete = sh(`${apply('apps/v1', 'StatefulSet', workload({ minReadySeconds: 5, updateStrategy: { type: 'OnDelete' } }))}
+  const onDelete =
+    sh(`${apply('apps/v1', 'StatefulSet', workload({ minReadySeconds: 5, updateStrategy: { type: 'OnDelete' } }))}
     sleep 5; kubectl set env sts/web A=1; kubectl delete pod web-0; sleep 15
     ${get('sts', '{.status.availableReplicas}/{.status.currentReplicas}')}`);
   expect({ terminating, hasStartTime: startTime !== '', unused, onDelete }).toEqual(expected);

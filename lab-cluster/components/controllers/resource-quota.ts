@@ -45,7 +45,9 @@ export const resourceQuotaController = defineController<QuotasByNamespace>({
   name: 'resourcequota-controller',
   watches: [
     watchQuotas(),
-    ...counted.map(({ kind, evaluator }) => watchWith(kind, (tools: Tools<QuotasByNamespace>) => releaseHandlers(tools, evaluator))),
+    ...counted.map(({ kind, evaluator }) =>
+      watchWith(kind, (tools: Tools<QuotasByNamespace>) => releaseHandlers(tools, evaluator)),
+    ),
   ],
   workers: 5,
   memory: (tools) => {
@@ -62,7 +64,10 @@ export const resourceQuotaController = defineController<QuotasByNamespace>({
     const used = maskList({ ...quota.status.used, ...usageOf(tools, quota) }, new Set(Object.keys(hard)));
     const { status } = quota;
     const settled =
-      status.hard !== undefined && status.used !== undefined && equalLists(status.hard, hard) && equalLists(status.used, used);
+      status.hard !== undefined &&
+      status.used !== undefined &&
+      equalLists(status.hard, hard) &&
+      equalLists(status.used, used);
     if (settled) return done(upToDate({ kind: 'quota', key }));
     const written = yield* tools.client.updateStatus(ctx, resourceQuotas, { ...quota, status: { hard, used } });
     const report = quotaCounted({ key, used, hard });
@@ -154,10 +159,14 @@ function* objectsIn(tools: Tools<QuotasByNamespace>, kind: Kind, namespace: stri
   for (const object of informer?.list() ?? []) if (object.metadata.namespace === namespace) yield object;
 }
 
-/** Recalculates all quotas every five minutes, because the API server may have charged for an object that was then not created. */
+/**
+ * Recalculates all quotas every five minutes, because the API server may have charged for an object that was then not
+ * created.
+ */
 function resync(tools: Tools<QuotasByNamespace>): void {
   tools.sim.clock.after(RESYNC_US, true, () => {
-    for (const quota of tools.informer(resourceQuotas).list()) tools.queue.add(keyOf(quota), { span: 0, background: true });
+    for (const quota of tools.informer(resourceQuotas).list())
+      tools.queue.add(keyOf(quota), { span: 0, background: true });
     resync(tools);
   });
 }

@@ -1,5 +1,6 @@
-// The tokens controller: writes a token that never expires into each Secret of type kubernetes.io/service-account-token. Deletes the
-// Secrets of deleted service accounts. Models pkg/controller/serviceaccount/tokens_controller.go.
+// The tokens controller: writes a token that never expires into each Secret of type
+// kubernetes.io/service-account-token. Deletes the Secrets of deleted service accounts. Models
+// pkg/controller/serviceaccount/tokens_controller.go.
 import { type Secret, secrets } from '../../api/core/secret/kind.ts';
 import { type ServiceAccount, serviceAccounts } from '../../api/core/service-account/kind.ts';
 import { legacyClaims, signToken } from '../../api/core/service-account/token.ts';
@@ -29,7 +30,9 @@ export const serviceAccountTokenController = defineController({
   },
   watches: [
     watchFor(secrets, (secret) => (secret.type === TYPE ? [keyOf(secret)] : [])),
-    watchFor(serviceAccounts, (account, tools: AnyTools) => tools.informer(secrets).byIndex(BY_ACCOUNT, keyOf(account)).map(keyOf)),
+    watchFor(serviceAccounts, (account, tools: AnyTools) =>
+      tools.informer(secrets).byIndex(BY_ACCOUNT, keyOf(account)).map(keyOf),
+    ),
   ],
   memory: (tools) => {
     tools.informer(secrets).addIndex(BY_ACCOUNT, (secret) => (secret.type === TYPE ? [accountKey(secret)] : []));
@@ -42,13 +45,23 @@ export const serviceAccountTokenController = defineController({
     }
     const { name, namespace = '', uid } = secret.metadata;
     // The informer may not show a new account yet. Only the server knows for certain that an account does not exist.
-    const live = yield* tools.client.get(ctx, serviceAccounts, namespace, secret.metadata.annotations?.[NAME_ANNOTATION] ?? '');
+    const live = yield* tools.client.get(
+      ctx,
+      serviceAccounts,
+      namespace,
+      secret.metadata.annotations?.[NAME_ANNOTATION] ?? '',
+    );
     if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status);
     const account = live.ok ? sameAccount(secret, live.value) : undefined;
     if (account === undefined) {
-      const report = tokenSecretDeleted({ secret: name, account: secret.metadata.annotations?.[NAME_ANNOTATION] ?? '' });
+      const report = tokenSecretDeleted({
+        secret: name,
+        account: secret.metadata.annotations?.[NAME_ANNOTATION] ?? '',
+      });
       const removed = yield* tools.client.delete(ctx, secrets, namespace, name, { preconditions: { uid } });
-      return removed.ok || removed.status.reason === 'NotFound' ? done(report) : retry(removed.status, attempted(report));
+      return removed.ok || removed.status.reason === 'NotFound'
+        ? done(report)
+        : retry(removed.status, attempted(report));
     }
     if (isComplete(secret, account, tools)) return done(upToDate({ kind: 'Secret', key }));
     const report = tokenWritten({ secret: name, account: namedObject(account) });

@@ -12,7 +12,9 @@ export const serviceAccountController = defineController({
   name: 'service-account-controller',
   watches: [
     watch(namespaces),
-    watchFor(serviceAccounts, (account) => (account.metadata.name === 'default' ? [account.metadata.namespace ?? ''] : [])),
+    watchFor(serviceAccounts, (account) =>
+      account.metadata.name === 'default' ? [account.metadata.namespace ?? ''] : [],
+    ),
   ],
   workers: 1,
   *reconcile(tools, ctx, name) {

@@ -14,12 +14,16 @@ test('a new range becomes ready, and stays after its deletion until no Service h
   client.run(1);
   const created = client.get<ServiceCIDR>(`${RANGES}/more`);
   expect(created.metadata.finalizers).toEqual(['networking.k8s.io/service-cidr-finalizer']);
-  expect(created.status.conditions).toMatchObject([{ type: 'Ready', status: 'True', message: 'Kubernetes Service CIDR is ready' }]);
+  expect(created.status.conditions).toMatchObject([
+    { type: 'Ready', status: 'True', message: 'Kubernetes Service CIDR is ready' },
+  ]);
 
   client.post(SERVICES, { metadata: { name: 'web' }, spec: { clusterIP: '10.200.0.9', ports: [{ port: 80 }] } });
   client.delete(`${RANGES}/more`);
   client.run(30);
-  expect(client.get<ServiceCIDR>(`${RANGES}/more`).status.conditions).toMatchObject([{ status: 'False', reason: 'Terminating' }]);
+  expect(client.get<ServiceCIDR>(`${RANGES}/more`).status.conditions).toMatchObject([
+    { status: 'False', reason: 'Terminating' },
+  ]);
 
   client.delete(`${SERVICES}/web`);
   client.run(1);

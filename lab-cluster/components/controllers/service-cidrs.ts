@@ -1,4 +1,5 @@
-// Marks the address ranges of Services as ready, and keeps a deleted range as long as a Service has an address that is only in it.
+// Marks the address ranges of Services as ready, and keeps a deleted range as long as a Service has an address that is
+// only in it.
 // Models pkg/controller/servicecidrs.
 import { type IPAddress, ipAddresses } from '../../api/networking/ip-address/kind.ts';
 import { type ServiceCIDR, serviceCidrs } from '../../api/networking/service-cidr/kind.ts';
@@ -28,7 +29,8 @@ const inUse = {
 export const serviceCidrsController = defineController({
   name: 'service-cidrs-controller',
   role: {
-    plain: 'It marks address ranges of Services as ready, and keeps a deleted range while Services have addresses of it.',
+    plain:
+      'It marks address ranges of Services as ready, and keeps a deleted range while Services have addresses of it.',
     port: 'Keeps a list of berth numbers as long as ships lie at them.',
     office: 'Keeps a block of telephone numbers while colleagues use them.',
   },
@@ -42,7 +44,14 @@ export const serviceCidrsController = defineController({
     if (range === undefined) return done(objectGone({ kind: 'range', key: name }));
     if (range.metadata.deletionTimestamp !== undefined) return yield* release(tools, ctx, range);
     if (lacksFinalizer(range, FINALIZER)) {
-      const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: { finalizers: [FINALIZER] } }, 'strategic');
+      const written = yield* tools.client.patch(
+        ctx,
+        serviceCidrs,
+        undefined,
+        name,
+        { metadata: { finalizers: [FINALIZER] } },
+        'strategic',
+      );
       if (!written.ok) return retry(written.status);
     }
     return yield* setReady(tools, ctx, range, ready);
@@ -63,7 +72,14 @@ function* release(tools: Tools, ctx: Context, range: ServiceCIDR): Task<Outcome>
   const { clock } = tools.sim;
   const leftUs = clock.calendar.instantOf(deletionTimestamp) + GRACE_US - clock.nowUs;
   if (leftUs > 0) return requeueAfter(leftUs / 1000, rangeUnused(name));
-  const written = yield* tools.client.patch(ctx, serviceCidrs, undefined, name, { metadata: finalizerRemoval(FINALIZER) }, 'strategic');
+  const written = yield* tools.client.patch(
+    ctx,
+    serviceCidrs,
+    undefined,
+    name,
+    { metadata: finalizerRemoval(FINALIZER) },
+    'strategic',
+  );
   const report = rangeReleased(name);
   return afterWrite(written, report);
 }
@@ -76,14 +92,19 @@ function* setReady(tools: Tools, ctx: Context, range: ServiceCIDR, next: typeof 
   const { apiVersion, kind } = range;
   const condition = { type: 'Ready', ...next, lastTransitionTime: tools.sim.clock.timestamp };
   const body = { apiVersion, kind, metadata: { name }, status: { conditions: [condition] } };
-  const written = yield* tools.client.apply(ctx, serviceCidrs, body, { fieldManager: 'service-cidr-controller', subresource: 'status' });
+  const written = yield* tools.client.apply(ctx, serviceCidrs, body, {
+    fieldManager: 'service-cidr-controller',
+    subresource: 'status',
+  });
   const report = rangeReported({ name, needed });
   return afterWrite(written, report);
 }
 
 /** An address of a Service that no other range has. Undefined if the range can go. */
 function addressOnlyIn(tools: Tools, range: ServiceCIDR): string | undefined {
-  const others = [...tools.informer(serviceCidrs).list()].filter(({ metadata }) => metadata.name !== range.metadata.name);
+  const others = [...tools.informer(serviceCidrs).list()].filter(
+    ({ metadata }) => metadata.name !== range.metadata.name,
+  );
   const used = [...tools.informer(ipAddresses).list()].filter(isAllocated).map(({ metadata }) => metadata.name);
   return used.find((address) => isIn(range, address) && !others.some((other) => isIn(other, address)));
 }

@@ -54,50 +54,63 @@ story(namespaceController)('namespace-deletion', 'a namespace loses its pods fir
   s.wait(20);
 });
 
-story(serviceAccountTokenController)('tokens', 'a token Secret is filled, repaired, and deleted with its account', (s) => {
-  const secret = (account: string, more = {}) => ({
-    type: 'kubernetes.io/service-account-token',
-    metadata: { annotations: { 'kubernetes.io/service-account.name': account, ...more } },
-  });
-  s.reject(/GET .*serviceaccounts\/default/);
-  s.reject(/PUT/);
-  s.create('secrets/token', secret('default'));
-  for (const data of [{ namespace: 'eA==' }, { 'ca.crt': null }, { token: null }, { token: 'eA==' }]) s.patch('secrets/token', { data });
-  expect(s.get('secrets/token')).toMatchObject({ data: { namespace: btoa('default'), token: 'eA==' } });
-  s.create('secrets/earlier', secret('default', { 'kubernetes.io/service-account.uid': 'earlier' }));
-  s.create('secrets/plain', { ...secret('missing'), type: 'Opaque' });
-  s.reject(/DELETE/);
-  s.delete('serviceaccounts/default');
-});
+story(serviceAccountTokenController)(
+  'tokens',
+  'a token Secret is filled, repaired, and deleted with its account',
+  (s) => {
+    const secret = (account: string, more = {}) => ({
+      type: 'kubernetes.io/service-account-token',
+      metadata: { annotations: { 'kubernetes.io/service-account.name': account, ...more } },
+    });
+    s.reject(/GET .*serviceaccounts\/default/);
+    s.reject(/PUT/);
+    s.create('secrets/token', secret('default'));
+    for (const data of [{ namespace: 'eA==' }, { 'ca.crt': null }, { token: null }, { token: 'eA==' }])
+      s.patch('secrets/token', { data });
+    expect(s.get('secrets/token')).toMatchObject({ data: { namespace: btoa('default'), token: 'eA==' } });
+    s.create('secrets/earlier', secret('default', { 'kubernetes.io/service-account.uid': 'earlier' }));
+    s.create('secrets/plain', { ...secret('missing'), type: 'Opaque' });
+    s.reject(/DELETE/);
+    s.delete('serviceaccounts/default');
+  },
+);
 
-story(clusterRoleAggregationController)('aggregation', 'an aggregated role has the rules of matching roles once each, by name', (s) => {
-  const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] });
-  s.given('the roles b and a', () => {
-    s.create('clusterroles/b', { metadata: { labels: WEB }, rules: [rule('pods'), rule('nodes')] });
-    s.create('clusterroles/a', { metadata: { labels: WEB }, rules: [rule('secrets'), rule('pods')] });
-  });
-  s.reject(/PATCH/);
-  s.create('clusterroles/sum', { metadata: { labels: WEB }, aggregationRule: { clusterRoleSelectors: [selector] } });
-  s.patch('clusterroles/a', { metadata: { labels: null } });
-});
+story(clusterRoleAggregationController)(
+  'aggregation',
+  'an aggregated role has the rules of matching roles once each, by name',
+  (s) => {
+    const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] });
+    s.given('the roles b and a', () => {
+      s.create('clusterroles/b', { metadata: { labels: WEB }, rules: [rule('pods'), rule('nodes')] });
+      s.create('clusterroles/a', { metadata: { labels: WEB }, rules: [rule('secrets'), rule('pods')] });
+    });
+    s.reject(/PATCH/);
+    s.create('clusterroles/sum', { metadata: { labels: WEB }, aggregationRule: { clusterRoleSelectors: [selector] } });
+    s.patch('clusterroles/a', { metadata: { labels: null } });
+  },
+);
 
-story(resourceQuotaController)('quota', 'a quota frees what ended or deleted objects used, and corrects itself every five minutes', (s) => {
-  const containers = [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100m' } } }];
-  s.create('pods/p', { spec: podSpec({ containers }) });
-  s.create('configmaps/here');
-  s.create('configmaps/kube-public/elsewhere');
-  s.reject(/PUT/);
-  s.create('resourcequotas/all', { spec: { hard: { pods: '5', 'requests.cpu': '1', configmaps: '5' } } });
-  s.create('resourcequotas/best-effort', { spec: { hard: { pods: '5' }, scopes: ['BestEffort'] } });
-  s.endPod('pods/p', 0);
-  s.delete('resourcequotas/best-effort');
-  s.delete('configmaps/here');
-  s.patch('resourcequotas/all', { spec: { hard: { configmaps: null } } });
-  for (const pods of ['3', '4']) {
-    s.setStatus('resourcequotas/all', { used: { pods } });
-    s.wait(300);
-  }
-});
+story(resourceQuotaController)(
+  'quota',
+  'a quota frees what ended or deleted objects used, and corrects itself every five minutes',
+  (s) => {
+    const containers = [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100m' } } }];
+    s.create('pods/p', { spec: podSpec({ containers }) });
+    s.create('configmaps/here');
+    s.create('configmaps/kube-public/elsewhere');
+    s.reject(/PUT/);
+    s.create('resourcequotas/all', { spec: { hard: { pods: '5', 'requests.cpu': '1', configmaps: '5' } } });
+    s.create('resourcequotas/best-effort', { spec: { hard: { pods: '5' }, scopes: ['BestEffort'] } });
+    s.endPod('pods/p', 0);
+    s.delete('resourcequotas/best-effort');
+    s.delete('configmaps/here');
+    s.patch('resourcequotas/all', { spec: { hard: { configmaps: null } } });
+    for (const pods of ['3', '4']) {
+      s.setStatus('resourcequotas/all', { used: { pods } });
+      s.wait(300);
+    }
+  },
+);
 
 story(disruptionController)(
   'budget',
@@ -122,18 +135,25 @@ story(disruptionController)(
   },
 );
 
-story(disruptionController)('budget-owners', 'a budget allows no eviction while it cannot find the size of a controller', (s) => {
-  s.create(BUDGET, { spec: { selector, maxUnavailable: 1 } });
-  s.create('configmaps/owner');
-  s.create('pods/a', webPod(s.ownedBy('configmaps/owner')));
-  s.patch('pods/a', {
-    metadata: {
-      ownerReferences: [{ $patch: 'replace' }, { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: 'u', controller: true }],
-    },
-  });
-  s.patch(BUDGET, { spec: { maxUnavailable: null } });
-  s.delete(BUDGET);
-});
+story(disruptionController)(
+  'budget-owners',
+  'a budget allows no eviction while it cannot find the size of a controller',
+  (s) => {
+    s.create(BUDGET, { spec: { selector, maxUnavailable: 1 } });
+    s.create('configmaps/owner');
+    s.create('pods/a', webPod(s.ownedBy('configmaps/owner')));
+    s.patch('pods/a', {
+      metadata: {
+        ownerReferences: [
+          { $patch: 'replace' },
+          { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: 'u', controller: true },
+        ],
+      },
+    });
+    s.patch(BUDGET, { spec: { maxUnavailable: null } });
+    s.delete(BUDGET);
+  },
+);
 
 story(podGarbageCollector)('pod-garbage', 'pods that no kubelet will end are marked as failed and deleted', (s) => {
   s.given('pods on the nodes "lost", "back" and "broken", of which only the last exists', () => {
@@ -154,41 +174,54 @@ story(podGarbageCollector)('pod-garbage', 'pods that no kubelet will end are mar
   s.wait(20);
 });
 
-story(serviceCidrsController)('service-ranges', 'a deleted range stays while only it contains the address of a Service', (s) => {
-  const range = (cidr: string) => ({ spec: { cidrs: [cidr] } });
-  s.reject(/PATCH .*more$/);
-  s.reject(/PATCH .*status/);
-  s.create('servicecidrs/more', range('10.200.0.0/24'));
-  s.create('services/web', { spec: { clusterIP: '10.200.0.9', ports: [{ port: 80 }] } });
-  s.delete('servicecidrs/more');
-  s.wait(20);
-  s.create('servicecidrs/wider', range('10.200.0.0/20'));
-  s.delete('servicecidrs/wider');
-  s.delete('services/web');
-  s.reject(/PATCH/);
-  s.wait(10);
-});
+story(serviceCidrsController)(
+  'service-ranges',
+  'a deleted range stays while only it contains the address of a Service',
+  (s) => {
+    const range = (cidr: string) => ({ spec: { cidrs: [cidr] } });
+    s.reject(/PATCH .*more$/);
+    s.reject(/PATCH .*status/);
+    s.create('servicecidrs/more', range('10.200.0.0/24'));
+    s.create('services/web', { spec: { clusterIP: '10.200.0.9', ports: [{ port: 80 }] } });
+    s.delete('servicecidrs/more');
+    s.wait(20);
+    s.create('servicecidrs/wider', range('10.200.0.0/20'));
+    s.delete('servicecidrs/wider');
+    s.delete('services/web');
+    s.reject(/PATCH/);
+    s.wait(10);
+  },
+);
 
-story(namespaceController)('namespace-aggregated', 'a namespace waits for aggregated servers, and deletes what they hold', (s) => {
-  const resources = [
-    { resource: 'boats', scope: 'Namespaced', verbs: ['delete', 'list'] },
-    { resource: 'nets', scope: 'Namespaced', verbs: ['delete', 'deletecollection'] },
-    { resource: 'harbours', scope: 'Cluster', verbs: ['delete'] },
-    { resource: 'reports', scope: 'Namespaced', verbs: ['list'] },
-  ];
-  const discovery = (freshness: string) => ({
-    items: [{ metadata: { name: 'example.com' }, versions: ['v2', 'v1'].map((version) => ({ version, freshness, resources })) }],
-  });
-  s.create('namespaces/team');
-  s.answer(/GET \/apis$/, discovery('Stale'));
-  s.answer(/example.com/, { items: [{ metadata: { name: 'kept' } }, {}] });
-  s.reject(/DELETE .*boats\/kept$/);
-  s.reject(/DELETE .*nets$/, 'NotFound');
-  s.delete('namespaces/team');
-  s.wait(5);
-  s.step('the server is back and has no objects', () => {
-    s.answer(/GET \/apis$/, discovery('Current'));
-    s.answer(/example.com\/v2.*(boats|nets)$/, {}, 404);
-  });
-  s.wait(5);
-});
+story(namespaceController)(
+  'namespace-aggregated',
+  'a namespace waits for aggregated servers, and deletes what they hold',
+  (s) => {
+    const resources = [
+      { resource: 'boats', scope: 'Namespaced', verbs: ['delete', 'list'] },
+      { resource: 'nets', scope: 'Namespaced', verbs: ['delete', 'deletecollection'] },
+      { resource: 'harbours', scope: 'Cluster', verbs: ['delete'] },
+      { resource: 'reports', scope: 'Namespaced', verbs: ['list'] },
+    ];
+    const discovery = (freshness: string) => ({
+      items: [
+        {
+          metadata: { name: 'example.com' },
+          versions: ['v2', 'v1'].map((version) => ({ version, freshness, resources })),
+        },
+      ],
+    });
+    s.create('namespaces/team');
+    s.answer(/GET \/apis$/, discovery('Stale'));
+    s.answer(/example.com/, { items: [{ metadata: { name: 'kept' } }, {}] });
+    s.reject(/DELETE .*boats\/kept$/);
+    s.reject(/DELETE .*nets$/, 'NotFound');
+    s.delete('namespaces/team');
+    s.wait(5);
+    s.step('the server is back and has no objects', () => {
+      s.answer(/GET \/apis$/, discovery('Current'));
+      s.answer(/example.com\/v2.*(boats|nets)$/, {}, 404);
+    });
+    s.wait(5);
+  },
+);

@@ -71,7 +71,8 @@ function* migrate(first: Pass, kind: Kind): Task<Outcome> {
   if (!listed.ok) return retry(listed.status);
   const { items } = listed.value;
   for (const [count, { metadata }] of items.entries()) {
-    if (count > 0 && count % OBJECTS_PER_REPORT === 0) pass = yield* reportProgress(pass, `${count} of ${items.length} objects processed`);
+    if (count > 0 && count % OBJECTS_PER_REPORT === 0)
+      pass = yield* reportProgress(pass, `${count} of ${items.length} objects processed`);
     const { namespace, name, resourceVersion } = metadata;
     const patched = yield* tools.client.patch(ctx, kind, namespace, name, { metadata: { resourceVersion } }, 'merge');
     if (patched.ok) continue;
@@ -88,7 +89,9 @@ function* migrate(first: Pass, kind: Kind): Task<Outcome> {
 
 function* reportProgress(pass: Pass, message: string): Task<Pass> {
   const { tools, ctx, migration } = pass;
-  const conditions = (migration.status?.conditions ?? []).map((each) => (each.type === 'Running' ? { ...each, message } : each));
+  const conditions = (migration.status?.conditions ?? []).map((each) =>
+    each.type === 'Running' ? { ...each, message } : each,
+  );
   const status = { ...migration.status, conditions };
   const written = yield* tools.client.updateStatus(ctx, storageVersionMigrations, { ...migration, status });
   return written.ok ? { ...pass, migration: written.value } : pass;
@@ -103,9 +106,23 @@ function* report(pass: Pass, state: State, message = ''): Task<Outcome> {
   const lastTransitionTime = tools.sim.clock.timestamp;
   const conditions: readonly Condition[] =
     state === 'Running'
-      ? [{ type: state, status: 'True', reason: 'MigrationRunning', message: 'The migration is running', lastTransitionTime }]
+      ? [
+          {
+            type: state,
+            status: 'True',
+            reason: 'MigrationRunning',
+            message: 'The migration is running',
+            lastTransitionTime,
+          },
+        ]
       : [
-          { type: 'Running', status: 'False', reason: 'MigrationCompleted', message: 'Migration completed', lastTransitionTime },
+          {
+            type: 'Running',
+            status: 'False',
+            reason: 'MigrationCompleted',
+            message: 'Migration completed',
+            lastTransitionTime,
+          },
           { type: state, status: 'True', reason: `StorageVersionMigration${state}`, message, lastTransitionTime },
         ];
   const { name } = migration.metadata;
@@ -117,7 +134,10 @@ function* report(pass: Pass, state: State, message = ''): Task<Outcome> {
 }
 
 /** After a success, the CRD lists only its storage version as stored. Its author can then remove the other versions. */
-function* reportInDefinition({ tools: { client, sim }, ctx, migration, kind }: Pass, state: State): Task<Status | undefined> {
+function* reportInDefinition(
+  { tools: { client, sim }, ctx, migration, kind }: Pass,
+  state: State,
+): Task<Status | undefined> {
   if (kind?.custom === undefined) return undefined;
   const read = yield* client.get(ctx, customResourceDefinitions, undefined, kind.resource);
   if (!read.ok) return read.status;
@@ -141,8 +161,18 @@ function* reportInDefinition({ tools: { client, sim }, ctx, migration, kind }: P
     lastTransitionTime: sim.clock.timestamp,
   });
   const storedVersions =
-    state === 'Succeeded' && isCurrent ? spec.versions.flatMap(({ name, storage }) => (storage ? name : [])) : status.storedVersions;
+    state === 'Succeeded' && isCurrent
+      ? spec.versions.flatMap(({ name, storage }) => (storage ? name : []))
+      : status.storedVersions;
   const patch = { metadata: { resourceVersion: metadata.resourceVersion }, status: { conditions, storedVersions } };
-  const written = yield* client.patch(ctx, customResourceDefinitions, undefined, kind.resource, patch, 'merge', 'status');
+  const written = yield* client.patch(
+    ctx,
+    customResourceDefinitions,
+    undefined,
+    kind.resource,
+    patch,
+    'merge',
+    'status',
+  );
   return written.ok ? undefined : written.status;
 }

@@ -18,7 +18,9 @@ const MAX_TTL_SECONDS = 9_000_000_000;
 
 export type AnsweredMethod = Exclude<Method, 'Watch' | 'Snapshot'>;
 
-export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, request: RequestOf<M>) => Task<ResponseOf<M>> } = {
+export const answers: {
+  readonly [M in AnsweredMethod]: (client: MemberClient, request: RequestOf<M>) => Task<ResponseOf<M>>;
+} = {
   *Range(client, range) {
     return (yield* runOp(client, { range })).range ?? {};
   },
@@ -33,7 +35,11 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
 
   *LeaseGrant(client, { ID = 0, TTL = 0 }) {
     if (TTL > MAX_TTL_SECONDS) throw new RpcError(CODES.OutOfRange, 'etcdserver: too large lease TTL');
-    const request = { op: 'leaseGrant', ttlSeconds: Math.max(TTL, MIN_TTL_SECONDS), ...(ID !== 0 && { id: ID }) } as const;
+    const request = {
+      op: 'leaseGrant',
+      ttlSeconds: Math.max(TTL, MIN_TTL_SECONDS),
+      ...(ID !== 0 && { id: ID }),
+    } as const;
     const { id, ttlSeconds } = yield* client.ask<LeaseResult>(request);
     return { header: client.header(), ID: id, TTL: ttlSeconds };
   },
@@ -45,14 +51,21 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
   *LeaseTimeToLive(client, { ID = 0, keys = false }) {
     const lease = yield* leaseIfPresent<LeaseTimeResult>(client, { op: 'leaseTimeToLive', id: ID });
     const attached = keys ? lease?.keys.map(keyBytes) : [];
-    return { header: client.header(), ID, TTL: lease?.remainingSeconds ?? -1, grantedTTL: lease?.ttlSeconds, keys: attached };
+    return {
+      header: client.header(),
+      ID,
+      TTL: lease?.remainingSeconds ?? -1,
+      grantedTTL: lease?.ttlSeconds,
+      keys: attached,
+    };
   },
   *LeaseLeases(client) {
     const leases = yield* client.ask<readonly LeaseResult[]>({ op: 'leaseList' });
     return { header: client.header(), leases: leases.map(({ id }) => ({ ID: id })) };
   },
 
-  MemberList: (client, { linearizable = false }) => askMembers(client, { op: 'memberList', serializable: !linearizable }),
+  MemberList: (client, { linearizable = false }) =>
+    askMembers(client, { op: 'memberList', serializable: !linearizable }),
   MemberAdd: (client, { peerURLs = [], isLearner = false }) =>
     askMembers(client, { op: 'memberAdd', peerUrls: peerURLs.map(toText), isLearner }),
   MemberRemove: (client, { ID }) => askMembers(client, { op: 'memberRemove', id: hexOfId(ID) }),
@@ -65,10 +78,16 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
     if (ALARM_ACTIONS[action] === 'list') {
       // As in etcd, the list needs a quorum.
       yield* client.ask({ op: 'range', key: 'alarm' });
-      alarms = (yield* client.ask<SpaceResult>({ op: 'space' })).alarms.filter((each) => type === 'NONE' || each.type === type);
+      alarms = (yield* client.ask<SpaceResult>({ op: 'space' })).alarms.filter(
+        (each) => type === 'NONE' || each.type === type,
+      );
     } else if (type !== 'NONE') {
       const isActive = ALARM_ACTIONS[action] === 'activate';
-      alarms = yield* client.ask<readonly Alarm[]>({ op: 'alarm', alarm: { memberId: hexOfId(memberID), type }, isActive });
+      alarms = yield* client.ask<readonly Alarm[]>({
+        op: 'alarm',
+        alarm: { memberId: hexOfId(memberID), type },
+        isActive,
+      });
     }
     return { header: client.header(), alarms: alarms.map(alarmOf) };
   },
@@ -83,7 +102,10 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
       raftIndex: index,
       raftTerm: term,
       raftAppliedIndex: appliedIndex,
-      errors: [...(leader === '0' ? ['etcdserver: no leader'] : []), ...alarms.map((alarm) => alarmText(alarmOf(alarm)))],
+      errors: [
+        ...(leader === '0' ? ['etcdserver: no leader'] : []),
+        ...alarms.map((alarm) => alarmText(alarmOf(alarm))),
+      ],
       dbSizeInUse: inUseBytes,
       isLearner,
       storageVersion: version.replace(/\d+$/, '0'),
@@ -97,7 +119,10 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
     return { header: client.header(revision), hash };
   },
   *HashKV(client, { revision: asked = 0 }) {
-    const { hash, revision, compactRevision, hashRevision } = yield* client.ask<HashResult>({ op: 'hash', revision: asked });
+    const { hash, revision, compactRevision, hashRevision } = yield* client.ask<HashResult>({
+      op: 'hash',
+      revision: asked,
+    });
     return {
       header: client.header(revision),
       hash,
@@ -134,5 +159,11 @@ function* askMembers(client: MemberClient, request: EtcdRequest): Task<Message<'
 }
 
 function memberOf({ id, name, peerUrls, clientUrls, isLearner }: MemberInfo): Message<'Member'> {
-  return { ID: idOfHex(id), name: toBytes(name), peerURLs: peerUrls.map(toBytes), clientURLs: clientUrls.map(toBytes), isLearner };
+  return {
+    ID: idOfHex(id),
+    name: toBytes(name),
+    peerURLs: peerUrls.map(toBytes),
+    clientURLs: clientUrls.map(toBytes),
+    isLearner,
+  };
 }

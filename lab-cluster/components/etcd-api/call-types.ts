@@ -12,8 +12,8 @@ export interface CallStart {
 }
 
 /**
- * What a client does later: it sends a request on a stream, says that it sends no more, or confirms that it has read responses. A watch
- * waits while too many responses are not confirmed.
+ * What a client does later: it sends a request on a stream, says that it sends no more, or confirms that it has read
+ * responses. A watch waits while too many responses are not confirmed.
  */
 export type CallStep = { readonly request: Bytes } | { readonly isLast: true } | { readonly takenBytes: number };
 

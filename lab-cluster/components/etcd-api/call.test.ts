@@ -35,7 +35,10 @@ test('a write may have 1.5 MiB, and a read more', () => {
   const sized = (bytes: number) => ({ key: 'k'.repeat(bytes - 4) });
   expect(encode('PutRequest', sized(MAX_REQUEST_BYTES))).toHaveLength(1_572_864);
   expect(callOnce(lab, 'DeleteRange', sized(MAX_REQUEST_BYTES)).code).toBeUndefined();
-  expect(callOnce(lab, 'Put', sized(MAX_REQUEST_BYTES + 1))).toEqual({ code: 3, message: 'etcdserver: request is too large' });
+  expect(callOnce(lab, 'Put', sized(MAX_REQUEST_BYTES + 1))).toEqual({
+    code: 3,
+    message: 'etcdserver: request is too large',
+  });
   expect(callOnce(lab, 'Range', sized(MAX_REQUEST_BYTES + 1)).code).toBeUndefined();
 });
 
@@ -58,7 +61,8 @@ test('bytes that are no request end the call', () => {
 test('a stopped member refuses the connection', () => {
   const lab = new EtcdLab(1);
   lab.kernel.kill('etcd-0');
-  const message = 'connection error: desc = "transport: Error while dialing: dial tcp etcd-0:2379: connect: connection refused"';
+  const message =
+    'connection error: desc = "transport: Error while dialing: dial tcp etcd-0:2379: connect: connection refused"';
   expect(callOnce(lab, 'Status', {})).toEqual({ code: 14, message });
 });
 
@@ -68,7 +72,10 @@ test('a member without a leader answers only serializable reads of clients that 
   for (const name of ['etcd-1', 'etcd-2']) lab.act((ctx) => lab.kernel.kill(name, ctx));
   lab.wait(10);
   expect(callOnce(lab, 'Range', { key: 'a', serializable: true }).count).toBe(1);
-  expect(callOnce(lab, 'Range', { key: 'a' }, { requireLeader: true })).toEqual({ code: 14, message: 'etcdserver: no leader' });
+  expect(callOnce(lab, 'Range', { key: 'a' }, { requireLeader: true })).toEqual({
+    code: 14,
+    message: 'etcdserver: no leader',
+  });
   expect(callOnce(lab, 'Status', {}).errors).toEqual(['etcdserver: no leader']);
   expect(callOnce(lab, 'MemberList', {}).members).toHaveLength(3);
   expect(callOnce(lab, 'MemberList', { linearizable: true }).code).toBe(14);
@@ -94,7 +101,11 @@ test('an alarm is listed by its type, and rejects writes until it is deactivated
   const alarm = { memberID: 10, alarm: 1 };
   expect(callOnce(lab, 'Alarm', { action: 1, memberID: 10 }).alarms).toBeUndefined();
   expect(callOnce(lab, 'Alarm', { action: 1, ...alarm }).alarms).toEqual([alarm]);
-  expect([0, 1, 2].map((type) => callOnce(lab, 'Alarm', { alarm: type }).alarms)).toEqual([[alarm], [alarm], undefined]);
+  expect([0, 1, 2].map((type) => callOnce(lab, 'Alarm', { alarm: type }).alarms)).toEqual([
+    [alarm],
+    [alarm],
+    undefined,
+  ]);
   expect(callOnce(lab, 'Status', {}).errors).toEqual(['memberID:10 alarm:NOSPACE ']);
   expect(callOnce(lab, 'Put', { key: 'a' })).toEqual({ code: 8, message: 'etcdserver: mvcc: database space exceeded' });
   callOnce(lab, 'Alarm', { action: 2, ...alarm });
@@ -106,7 +117,12 @@ test('the hash of a revision stays after later writes, and names the compaction'
   callOnce(lab, 'Put', { key: 'a' });
   const { hash } = callOnce(lab, 'Hash', {});
   callOnce(lab, 'Put', { key: 'b' });
-  expect(callOnce(lab, 'HashKV', { revision: 2 })).toMatchObject({ hash, compact_revision: -1, hash_revision: 2, header: { revision: 3 } });
+  expect(callOnce(lab, 'HashKV', { revision: 2 })).toMatchObject({
+    hash,
+    compact_revision: -1,
+    hash_revision: 2,
+    header: { revision: 3 },
+  });
   expect(callOnce(lab, 'Hash', {}).hash).not.toBe(hash);
   callOnce(lab, 'Compact', { revision: 2 });
   expect(callOnce(lab, 'HashKV', {})).toMatchObject({ compact_revision: 2, hash_revision: 3 });

@@ -1,5 +1,5 @@
-// Runs one call of etcd's v3 API in a process of the simulation. It decodes the requests, asks a member over the simulated network, and
-// encodes the responses.
+// Runs one call of etcd's v3 API in a process of the simulation. It decodes the requests, asks a member over the
+// simulated network, and encodes the responses.
 import type { SnapshotResult } from '../etcd/api.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { type AnsweredMethod, answers } from './answers.ts';
@@ -78,7 +78,11 @@ class Call implements EtcdCall {
 
   *#answerAll(): Task<void> {
     try {
-      for (let request = this.#requests[0]; request !== undefined && this.#receive !== undefined; request = this.#requests[0]) {
+      for (
+        let request = this.#requests[0];
+        request !== undefined && this.#receive !== undefined;
+        request = this.#requests[0]
+      ) {
         yield* this.#answer(request);
         this.#requests.shift();
         this.#waitingBytes -= request.length + BYTES_PER_REQUEST;

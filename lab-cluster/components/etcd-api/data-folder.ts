@@ -1,5 +1,5 @@
-// The files in a member's data directory. Simplified: a running member keeps its data outside these files. Its log only names that data, so
-// that users can move, replace or delete the directory.
+// The files in a member's data directory. Simplified: a running member keeps its data outside these files. Its log only
+// names that data, so that users can move, replace or delete the directory.
 
 export const DATABASE_FILE = 'member/snap/db';
 export const LOG_FILE = 'member/wal/0000000000000000-0000000000000000.wal';

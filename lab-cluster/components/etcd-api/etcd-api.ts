@@ -1,4 +1,5 @@
-// Everything that other folders run of this one. Most clusters need none of it, so `load-etcd-api.ts` loads it on first use.
+// Everything that other folders run of this one. Most clusters need none of it, so `load-etcd-api.ts` loads it on first
+// use.
 import { openCall } from './call.ts';
 import { CommandLine } from './programs/command-line.ts';
 import { runEtcdctl } from './programs/etcdctl.ts';

@@ -6,11 +6,15 @@ import { COMPARE_RESULTS, COMPARE_TARGETS, type Message } from './messages.ts';
 
 type Op = Message<'RequestOp'>;
 
-/** `b` is created at revision 2 and changed at 5 and 6. `c` is created at 3, with lease 7. `a` is created at 4 and changed at 7. */
+/**
+ * `b` is created at revision 2 and changed at 5 and 6. `c` is created at 3, with lease 7. `a` is created at 4 and
+ * changed at 7.
+ */
 function filled(): EtcdLab {
   const lab = new EtcdLab(1);
   callOnce(lab, 'LeaseGrant', { ID: 7, TTL: 600 });
-  for (const [key, value] of ['b1', 'c9', 'a1', 'b2', 'b3', 'a5']) callOnce(lab, 'Put', { key, value, lease: key === 'c' ? 7 : 0 });
+  for (const [key, value] of ['b1', 'c9', 'a1', 'b2', 'b3', 'a5'])
+    callOnce(lab, 'Put', { key, value, lease: key === 'c' ? 7 : 0 });
   return lab;
 }
 
@@ -19,7 +23,8 @@ const put = (key: string): Op => ({ put: { key, value: 'new' } });
 const invalid = (problem: string) => ({ code: 3, message: `etcdserver: ${problem}` });
 
 describe('a condition', () => {
-  const holds = (lab: EtcdLab, ...compare: Message<'Compare'>[]): boolean => callOnce(lab, 'Txn', { compare }).succeeded ?? false;
+  const holds = (lab: EtcdLab, ...compare: Message<'Compare'>[]): boolean =>
+    callOnce(lab, 'Txn', { compare }).succeeded ?? false;
   /** The signs for which the condition holds. */
   const signs = (lab: EtcdLab, condition: Message<'Compare'>): string =>
     COMPARE_RESULTS.filter((_, result) => holds(lab, { ...condition, result })).join(' ');
@@ -120,7 +125,9 @@ test.each<[Message<'PutRequest'>, Message<'KeyValue'>]>([
   const lab = filled();
   const before = { key: 'c', create_revision: 3, mod_revision: 3, version: 1, value: '9', lease: 7 };
   expect(callOnce(lab, 'Put', { key: 'c', prev_kv: true, ...request }).prev_kv).toEqual(before);
-  expect(callOnce(lab, 'Range', { key: 'c' }).kvs).toEqual([{ key: 'c', create_revision: 3, mod_revision: 8, version: 2, ...left }]);
+  expect(callOnce(lab, 'Range', { key: 'c' }).kvs).toEqual([
+    { key: 'c', create_revision: 3, mod_revision: 8, version: 2, ...left },
+  ]);
 });
 
 test('a deletion takes one revision for all its keys, and none if it finds no key', () => {
@@ -148,12 +155,32 @@ describe('a transaction', () => {
     ['an unknown sign', { compare: [{ key: 'a', result: 4 }] }, invalid('invalid comparison')],
     ['an unknown target', { compare: [{ key: 'a', target: 5 }] }, invalid('invalid comparison')],
     ['an unknown order', { success: [{ range: { key: 'a', sort_order: 3 } }] }, invalid('invalid sort option')],
-    ['an unknown field to sort by', { success: [{ range: { key: 'a', sort_target: 5 } }] }, invalid('invalid sort option')],
-    ['a value that it ignores', { success: [{ put: { key: 'a', value: '1', ignore_value: true } }] }, invalid('value is provided')],
-    ['a lease that it ignores', { success: [{ put: { key: 'a', lease: 7, ignore_lease: true } }] }, invalid('lease is provided')],
-    ['the value of an absent key', { success: [put('a'), { put: { key: 'x', ignore_value: true } }] }, invalid('key not found')],
+    [
+      'an unknown field to sort by',
+      { success: [{ range: { key: 'a', sort_target: 5 } }] },
+      invalid('invalid sort option'),
+    ],
+    [
+      'a value that it ignores',
+      { success: [{ put: { key: 'a', value: '1', ignore_value: true } }] },
+      invalid('value is provided'),
+    ],
+    [
+      'a lease that it ignores',
+      { success: [{ put: { key: 'a', lease: 7, ignore_lease: true } }] },
+      invalid('lease is provided'),
+    ],
+    [
+      'the value of an absent key',
+      { success: [put('a'), { put: { key: 'x', ignore_value: true } }] },
+      invalid('key not found'),
+    ],
     ['the lease of an absent key', { success: [{ put: { key: 'x', ignore_lease: true } }] }, invalid('key not found')],
-    ['an unknown lease', { success: [{ put: { key: 'a', lease: 8 } }] }, { code: 5, message: 'etcdserver: requested lease not found' }],
+    [
+      'an unknown lease',
+      { success: [{ put: { key: 'a', lease: 8 } }] },
+      { code: 5, message: 'etcdserver: requested lease not found' },
+    ],
     ['two puts of a key', { success: [put('a'), put('a')] }, DUPLICATE],
     ['two puts in the branch that does not run', { failure: [put('a'), put('a')] }, DUPLICATE],
     ['a put after a deletion', { success: [remove, put('b')] }, DUPLICATE],
@@ -184,7 +211,9 @@ describe('a transaction', () => {
     const failure = [put('x'), { txn: { compare, success: [put('y')], failure: [{ range: { key: 'x' } }, remove] } }];
     const response = callOnce(filled(), 'Txn', { compare, success: [put('z')], failure });
     const kvs = [{ key: 'x', value: 'new', version: 1, create_revision: 8, mod_revision: 8 }];
-    expect(JSON.parse(JSON.stringify(response, (name, value: unknown) => (name === 'header' ? undefined : value)))).toEqual({
+    expect(
+      JSON.parse(JSON.stringify(response, (name, value: unknown) => (name === 'header' ? undefined : value))),
+    ).toEqual({
       responses: [{ put: {} }, { txn: { responses: [{ range: { count: 1, kvs } }, { delete: { deleted: 2 } }] } }],
     });
   });

@@ -1,7 +1,15 @@
 // The service KV of etcd's API: range, put, delete and transaction. Each of them becomes one transaction of the member.
 // Models server/etcdserver/api/v3rpc/key.go and server/etcdserver/txn.
 import { REGISTRY } from '../apiserver/storage/registry-key.ts';
-import { type Compare, isInRange, type KeyValue, type OpResult, type RangeResult, type TxnOp, type TxnResult } from '../etcd/api.ts';
+import {
+  type Compare,
+  isInRange,
+  type KeyValue,
+  type OpResult,
+  type RangeResult,
+  type TxnOp,
+  type TxnResult,
+} from '../etcd/api.ts';
 import { allOps } from '../etcd/txn.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { invalidArgument, type MemberClient } from './member-client.ts';
@@ -10,7 +18,13 @@ import { keyValueOf, storedKey, storedRange, storedValue, valueBytes } from './s
 
 /** --max-txn-ops. */
 const MAX_OPS = 128;
-const SORTED_FIELDS = { KEY: 'key', VERSION: 'version', CREATE: 'createRevision', MODIFY: 'modRevision', VALUE: 'value' } as const;
+const SORTED_FIELDS = {
+  KEY: 'key',
+  VERSION: 'version',
+  CREATE: 'createRevision',
+  MODIFY: 'modRevision',
+  VALUE: 'value',
+} as const;
 
 type Txn = Omit<TxnOp & { readonly type: 'txn' }, 'type'>;
 
@@ -21,12 +35,18 @@ export function* runOp(client: MemberClient, op: Message<'RequestOp'>): Task<Mes
 export function* runTxn(client: MemberClient, request: Message<'TxnRequest'>): Task<Message<'TxnResponse'>> {
   const txn = yield* txnOf(client, request, MAX_OPS);
   for (const branch of [txn.success, txn.failure ?? []]) checkOverlaps(branch);
-  const serializable = [...(request.success ?? []), ...(request.failure ?? [])].every(({ range }) => range?.serializable === true);
+  const serializable = [...(request.success ?? []), ...(request.failure ?? [])].every(
+    ({ range }) => range?.serializable === true,
+  );
   const result = yield* client.ask<TxnResult>({ op: 'txn', ...txn, isDetailed: true, serializable });
   return txnResponse(client, request, { ...result, items: [] });
 }
 
-function* txnOf(client: MemberClient, { compare = [], success = [], failure = [] }: Message<'TxnRequest'>, maxOps: number): Task<Txn> {
+function* txnOf(
+  client: MemberClient,
+  { compare = [], success = [], failure = [] }: Message<'TxnRequest'>,
+  maxOps: number,
+): Task<Txn> {
   const count = Math.max(compare.length, success.length, failure.length);
   if (count > maxOps) throw invalidArgument('too many operations in txn request');
   const txn = { compare: [] as Compare[], success: [] as TxnOp[], failure: [] as TxnOp[] };
@@ -41,7 +61,13 @@ function* compareOf(client: MemberClient, condition: Message<'Compare'>): Task<C
   const target = COMPARE_TARGETS[condition.target ?? 0];
   const result = COMPARE_RESULTS[condition.result ?? 0];
   if (target === undefined || result === undefined) throw invalidArgument('invalid comparison');
-  const { version = 0, create_revision: createRevision = 0, mod_revision: modRevision = 0, value = '', lease = 0 } = condition;
+  const {
+    version = 0,
+    create_revision: createRevision = 0,
+    mod_revision: modRevision = 0,
+    value = '',
+    lease = 0,
+  } = condition;
   if (target === 'value' && range.end === undefined && range.key.startsWith(REGISTRY)) {
     // The store does not know the bytes of an object. If they are the given ones, the condition asks for this version.
     const [present] = (yield* client.ask<RangeResult>({ op: 'range', ...range })).items;
@@ -51,7 +77,11 @@ function* compareOf(client: MemberClient, condition: Message<'Compare'>): Task<C
   return { ...range, target, result, value: { version, createRevision, modRevision, value, lease }[target] };
 }
 
-function* opOf(client: MemberClient, { range, put, delete: deletion, txn }: Message<'RequestOp'>, maxOps: number): Task<TxnOp> {
+function* opOf(
+  client: MemberClient,
+  { range, put, delete: deletion, txn }: Message<'RequestOp'>,
+  maxOps: number,
+): Task<TxnOp> {
   if (range !== undefined) {
     const keys = rangeOf(range);
     if (SORT_ORDERS[range.sort_order ?? 0] === undefined || SORT_TARGETS[range.sort_target ?? 0] === undefined)
@@ -63,7 +93,14 @@ function* opOf(client: MemberClient, { range, put, delete: deletion, txn }: Mess
     const { key } = rangeOf(put);
     if (keepsValue && value !== '') throw invalidArgument('value is provided');
     if (keepsLease && lease !== 0) throw invalidArgument('lease is provided');
-    return { type: 'put', key, value: storedValue(storedKey(put.key), value, client.sim), lease, keepsValue, keepsLease };
+    return {
+      type: 'put',
+      key,
+      value: storedValue(storedKey(put.key), value, client.sim),
+      lease,
+      keepsValue,
+      keepsLease,
+    };
   }
   if (deletion !== undefined) return { type: 'delete', ...rangeOf(deletion) };
   if (txn === undefined) throw invalidArgument('key not found');
@@ -75,7 +112,10 @@ function rangeOf(request: Parameters<typeof storedRange>[0]): ReturnType<typeof 
   return storedRange(request);
 }
 
-/** A key that one operation puts may not be put or deleted by another. The two branches of an inner transaction exclude each other. */
+/**
+ * A key that one operation puts may not be put or deleted by another. The two branches of an inner transaction exclude
+ * each other.
+ */
 function checkOverlaps(branch: readonly TxnOp[]): void {
   const put = new Set<string>();
   const deleted: (TxnOp & { readonly type: 'delete' })[] = [];
@@ -96,7 +136,11 @@ function checkOverlaps(branch: readonly TxnOp[]): void {
 function txnResponse(client: MemberClient, request: Message<'TxnRequest'>, result: OpResult): Message<'TxnResponse'> {
   const { succeeded = false, results = [], revision } = result;
   const ops = (succeeded ? request.success : request.failure) ?? [];
-  return { header: client.header(revision), succeeded, responses: results.map((each, at) => opResponse(client, ops[at] ?? {}, each)) };
+  return {
+    header: client.header(revision),
+    succeeded,
+    responses: results.map((each, at) => opResponse(client, ops[at] ?? {}, each)),
+  };
 }
 
 function opResponse(client: MemberClient, op: Message<'RequestOp'>, result: OpResult): Message<'ResponseOp'> {
@@ -112,7 +156,8 @@ function opResponse(client: MemberClient, op: Message<'RequestOp'>, result: OpRe
 /** The count is that of the whole range, before the filters. */
 function selected(request: Message<'RangeRequest'>, all: readonly KeyValue[]): Message<'RangeResponse'> {
   if (request.count_only === true) return { count: all.length };
-  const isBetween = (value: number, min = 0, max = 0): boolean => (min === 0 || value >= min) && (max === 0 || value <= max);
+  const isBetween = (value: number, min = 0, max = 0): boolean =>
+    (min === 0 || value >= min) && (max === 0 || value <= max);
   const matching = all.filter(
     ({ modRevision, createRevision }) =>
       isBetween(modRevision, request.min_mod_revision, request.max_mod_revision) &&

@@ -1,4 +1,5 @@
-// The messages and methods of etcd's v3 API, with the names and numbers of their fields. The TypeScript types follow from this table.
+// The messages and methods of etcd's v3 API, with the names and numbers of their fields. The TypeScript types follow
+// from this table.
 // Models api/etcdserverpb/rpc.proto and api/mvccpb/kv.proto.
 
 /** `int` is for numbers that stay below 2⁵³, such as revisions, and for enumerations. */
@@ -6,7 +7,14 @@ export const MESSAGES = {
   Empty: {},
   Header: { cluster_id: '1 uint64', member_id: '2 uint64', revision: '3 int', raft_term: '4 int' },
   HeaderOnly: { header: '1 Header' },
-  KeyValue: { key: '1 bytes', create_revision: '2 int', mod_revision: '3 int', version: '4 int', value: '5 bytes', lease: '6 int64' },
+  KeyValue: {
+    key: '1 bytes',
+    create_revision: '2 int',
+    mod_revision: '3 int',
+    version: '4 int',
+    value: '5 bytes',
+    lease: '6 int64',
+  },
   RangeRequest: {
     key: '1 bytes',
     range_end: '2 bytes',
@@ -23,7 +31,14 @@ export const MESSAGES = {
     max_create_revision: '13 int',
   },
   RangeResponse: { header: '1 Header', kvs: '2 KeyValue[]', more: '3 bool', count: '4 int' },
-  PutRequest: { key: '1 bytes', value: '2 bytes', lease: '3 int64', prev_kv: '4 bool', ignore_value: '5 bool', ignore_lease: '6 bool' },
+  PutRequest: {
+    key: '1 bytes',
+    value: '2 bytes',
+    lease: '3 int64',
+    prev_kv: '4 bool',
+    ignore_value: '5 bool',
+    ignore_lease: '6 bool',
+  },
   PutResponse: { header: '1 Header', prev_kv: '2 KeyValue' },
   DeleteRequest: { key: '1 bytes', range_end: '2 bytes', prev_kv: '3 bool' },
   DeleteResponse: { header: '1 Header', deleted: '2 int', prev_kvs: '3 KeyValue[]' },
@@ -101,7 +116,10 @@ export const MESSAGES = {
   SnapshotResponse: { header: '1 Header', remaining_bytes: '2 int', blob: '3 bytes', version: '4 string' },
 } as const;
 
-/** For each method: its service, its request and its response. `replies` has several responses, and `both` also several requests. */
+/**
+ * For each method: its service, its request and its response. `replies` has several responses, and `both` also several
+ * requests.
+ */
 export const METHODS = {
   Range: ['KV', 'RangeRequest', 'RangeResponse'],
   Put: ['KV', 'PutRequest', 'PutResponse'],

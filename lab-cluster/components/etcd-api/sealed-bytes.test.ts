@@ -6,7 +6,10 @@ import { decodeStored, valueBytes } from './stored-values.ts';
 const KEY = '/registry/configmaps/default/jam';
 const seal = { prefix: 'k8s:enc:aesgcm:v1:first:', keyId: '00ff00ff00ff00ff' };
 const bytes = valueBytes(
-  sealed({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'jam', namespace: 'default' }, data: { fruit: 'quince' } }, seal),
+  sealed(
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'jam', namespace: 'default' }, data: { fruit: 'quince' } },
+    seal,
+  ),
 );
 
 test('the bytes have the prefix and not the content, and give the object with its seal back', () => {

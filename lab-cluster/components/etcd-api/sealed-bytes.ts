@@ -1,6 +1,6 @@
 // The bytes of a value that the API server has encrypted.
-// Simplified: only the prefix is real. The rest is scrambled with a digest of the key that it also contains, so it protects nothing.
-// Thus a snapshot can be restored without the keys, and the picture still shows its objects.
+// Simplified: only the prefix is real. The rest is scrambled with a digest of the key that it also contains, so it
+// protects nothing. Thus a snapshot can be restored without the keys, and the picture still shows its objects.
 import { fromByteArray, hexOf, toByteArray } from '../../base/text/byte-text.ts';
 import { digestOf } from '../../base/text/digest.ts';
 import type { Seal } from '../etcd/seals.ts';
@@ -19,7 +19,10 @@ export function sealBytes({ prefix, keyId }: Seal, plain: Bytes): Bytes {
 export function unsealBytes(bytes: Bytes): { readonly seal: Seal; readonly plain: Bytes } | undefined {
   const [prefix] = PREFIX.exec(bytes) ?? [];
   if (prefix === undefined) return undefined;
-  const content = scrambled(bytes.slice(prefix.length, prefix.length + PART_BYTES), bytes.slice(prefix.length + PART_BYTES));
+  const content = scrambled(
+    bytes.slice(prefix.length, prefix.length + PART_BYTES),
+    bytes.slice(prefix.length + PART_BYTES),
+  );
   const seal = { prefix, keyId: hexOf(toByteArray(content.slice(0, PART_BYTES))) };
   const plain = content.slice(PART_BYTES);
   return sealBytes(seal, plain) === bytes ? { seal, plain } : undefined;

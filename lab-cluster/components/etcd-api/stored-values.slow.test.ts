@@ -1,11 +1,17 @@
-// Tests that objects survive etcd's encoding, and that no damaged object which a client puts into etcd stops the cluster.
+// Tests that objects survive etcd's encoding, and that no damaged object which a client puts into etcd stops the
+// cluster.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { holdsObject } from '../etcd/api.ts';
 import { stateOf } from '../etcd/data.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
-import { deploymentManifest, jobManifest, serviceManifest, workloadManifest } from '../../testing/fixtures/manifests.ts';
+import {
+  deploymentManifest,
+  jobManifest,
+  serviceManifest,
+  workloadManifest,
+} from '../../testing/fixtures/manifests.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import { decodeStored, keyBytes, storedKey, storedValue, valueBytes } from './stored-values.ts';
 import { encode } from './wire.ts';
@@ -17,7 +23,10 @@ const manifests = [
   serviceManifest('web', 'LoadBalancer'),
   workloadManifest('StatefulSet', 'db', {
     volumeClaimTemplates: [
-      { metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
+      {
+        metadata: { name: 'd' },
+        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+      },
     ],
   }),
   jobManifest('once', 'true'),
@@ -26,7 +35,9 @@ const files = Object.fromEntries(manifests.map((manifest, at) => [`${at}.json`, 
 
 function busyCluster() {
   const cluster = bootedCluster({ workers: 2, addons: true });
-  const setUp = new ScriptRunner(cluster, { files }).run(`set -e; kubectl apply -f .; kubectl autoscale deployment web --max 3
+  const setUp = new ScriptRunner(cluster, {
+    files,
+  }).run(`set -e; kubectl apply -f .; kubectl autoscale deployment web --max 3
     kubectl create cronjob c --image busybox --schedule '* * * * *' -- true; kubectl create pdb p --selector app=web --min-available 1
     kubectl create quota q --hard pods=99; kubectl create ingress i --rule '/=web:80'; kubectl create role größe --verb get --resource pods; sleep 30`);
   expect(setUp).toMatchObject({ exitCode: 0 });
@@ -51,10 +62,13 @@ function damage(value: Record<string, unknown>, rng: ReturnType<typeof createRng
   const names = Object.keys(value).filter((name) => !['kind', 'apiVersion', 'managedFields'].includes(name));
   const name = names[rng.below(Math.max(1, names.length))] ?? '';
   const part = value[name];
-  if (typeof part === 'object' && part !== null && rng.below(4) > 0) return damage(part as Record<string, unknown>, rng);
-  value[name] = [undefined, null, typeof part === 'number' ? -1 : typeof part === 'string' ? '?' : Array.isArray(part) ? [] : {}][
-    rng.below(3)
-  ];
+  if (typeof part === 'object' && part !== null && rng.below(4) > 0)
+    return damage(part as Record<string, unknown>, rng);
+  value[name] = [
+    undefined,
+    null,
+    typeof part === 'number' ? -1 : typeof part === 'string' ? '?' : Array.isArray(part) ? [] : {},
+  ][rng.below(3)];
 }
 
 test('objects with missing and wrong fields, and the loss of all objects, stop neither the cluster nor its picture', () => {

@@ -1,6 +1,7 @@
-// Converts between the bytes that etcd's clients see and what the lab's store holds. The store holds Kubernetes' objects decoded, and
-// every other value as bytes.
-// Models the storage codecs of kube-apiserver: protobuf in an envelope that begins with `k8s\0`, and JSON for the groups of extensions.
+// Converts between the bytes that etcd's clients see and what the lab's store holds. The store holds Kubernetes'
+// objects decoded, and every other value as bytes.
+// Models the storage codecs of kube-apiserver: protobuf in an envelope that begins with `k8s\0`, and JSON for the
+// groups of extensions.
 import { schemalessKind } from '../../api/custom/kinds.ts';
 import type { Kind } from '../../api/kind.ts';
 import { prepareForCreate } from '../../api/prepare-object.ts';
@@ -34,11 +35,16 @@ const RAW_BYTE = 0xdc00;
 /** A client gets back the bytes that it has put, also if the lab would encode the object in another way. */
 const originals = new WeakMap<object, Bytes>();
 
-/** The API server's keys are text. Simplified: below /registry/, keys with letters outside ASCII are not sorted by their bytes. */
+/**
+ * The API server's keys are text. Simplified: below /registry/, keys with letters outside ASCII are not sorted by their
+ * bytes.
+ */
 export function storedKey(key: Bytes = ''): string {
   if (!key.startsWith(REGISTRY)) return key;
   return key.replace(/[\x80-\xff]+/g, (run) =>
-    toBytes(toText(run)) === run ? toText(run) : run.replace(/[^]/g, (byte) => String.fromCharCode(RAW_BYTE + byte.charCodeAt(0))),
+    toBytes(toText(run)) === run
+      ? toText(run)
+      : run.replace(/[^]/g, (byte) => String.fromCharCode(RAW_BYTE + byte.charCodeAt(0))),
   );
 }
 
@@ -60,7 +66,14 @@ export function storedRange({ key, range_end: end = '' }: Pick<Message<'RangeReq
 export function keyValueOf(version: KeyValue, withValue = true): Message<'KeyValue'> {
   const { key, createRevision, modRevision, lease } = version;
   const value = withValue && !isDeletion(version) ? valueBytes(version.value) : '';
-  return { key: keyBytes(key), create_revision: createRevision, mod_revision: modRevision, version: version.version, value, lease };
+  return {
+    key: keyBytes(key),
+    create_revision: createRevision,
+    mod_revision: modRevision,
+    version: version.version,
+    value,
+    lease,
+  };
 }
 
 /** The bytes have no resourceVersion, because the API server takes it from the key's revision. */
@@ -80,22 +93,34 @@ export function valueBytes(value: unknown): Bytes {
 }
 
 /**
- * What the store holds for a client's put: the object, if the bytes are a valid one that belongs under this key, and otherwise the bytes.
- * Simplified: a real API server also serves invalid objects, and answers with an error for bytes that it cannot decode. Here it ignores both.
+ * What the store holds for a client's put: the object, if the bytes are a valid one that belongs under this key, and
+ * otherwise the bytes.
+ * Simplified: a real API server also serves invalid objects, and answers with an error for bytes that it cannot decode.
+ * Here it ignores both.
  */
 export function storedValue(key: string, bytes: Bytes, identity: Identity): unknown {
   const decoded = decodeStored(key, bytes);
   if (decoded === undefined) return bytes;
   const { kind, object } = decoded;
-  const { status, metadata } = object as { status?: { phase?: string }; metadata: { uid?: string; creationTimestamp?: string | null } };
+  const { status, metadata } = object as {
+    status?: { phase?: string };
+    metadata: { uid?: string; creationTimestamp?: string | null };
+  };
   // Controllers rely on what the API server gives to every new object.
   const isBare =
-    kind.custom === undefined ? status === undefined || (kind.kind === 'Pod' && status.phase === undefined) : !object.metadata.generation;
+    kind.custom === undefined
+      ? status === undefined || (kind.kind === 'Pod' && status.phase === undefined)
+      : !object.metadata.generation;
   if (isBare) prepareForCreate(kind, object, NEWEST_RELEASE);
   metadata.uid ??= identity.rng.uuid();
   metadata.creationTimestamp ??= identity.clock.timestamp;
   // Some fields are forbidden only in new objects.
-  if (RELEASES.every((release) => validateCreate(kind, object, release).some(({ type }) => type !== 'FieldValueForbidden'))) return bytes;
+  if (
+    RELEASES.every((release) =>
+      validateCreate(kind, object, release).some(({ type }) => type !== 'FieldValueForbidden'),
+    )
+  )
+    return bytes;
   originals.set(object, bytes);
   return object;
 }
@@ -107,7 +132,10 @@ export interface Identity {
 }
 
 /** The object with its defaults. It is not validated. */
-export function decodeStored(key: string, bytes: Bytes): { readonly kind: Kind; readonly object: KubeObject } | undefined {
+export function decodeStored(
+  key: string,
+  bytes: Bytes,
+): { readonly kind: Kind; readonly object: KubeObject } | undefined {
   const unsealed = unsealBytes(bytes);
   const decoded = decodePlain(key, unsealed?.plain ?? bytes);
   sealed(decoded?.object, unsealed?.seal);
@@ -117,21 +145,31 @@ export function decodeStored(key: string, bytes: Bytes): { readonly kind: Kind; 
 /** The decoder adds an empty status, even to a kind that has one only in later releases. */
 function dropLaterStatus(kind: Kind, object: KubeObject & { status?: object }): void {
   const oldest = structOfKind(kind, BASE_RELEASE);
-  if (oldest !== undefined && oldest.fields['status'] === undefined && Object.keys(object.status ?? {}).length === 0) delete object.status;
+  if (oldest !== undefined && oldest.fields['status'] === undefined && Object.keys(object.status ?? {}).length === 0)
+    delete object.status;
 }
 
 function decodePlain(key: string, bytes: Bytes): ReturnType<typeof decodeStored> {
   const isProtobuf = bytes.startsWith(ENVELOPE);
   if (!key.startsWith(REGISTRY) || !(isProtobuf || bytes.trimStart().startsWith('{'))) return undefined;
-  for (const served of kinds.filter((kind) => kind.computed !== true && key.startsWith(registryPrefix(storedKindOf(kind))))) {
+  for (const served of kinds.filter(
+    (kind) => kind.computed !== true && key.startsWith(registryPrefix(storedKindOf(kind))),
+  )) {
     const headers = { 'content-type': isProtobuf ? PROTOBUF : 'application/json' };
-    const decoded = decodeObject(served, { method: 'PUT', path: '', headers, body: toByteArray(bytes) }, 'Ignore', NEWEST_RELEASE);
+    const decoded = decodeObject(
+      served,
+      { method: 'PUT', path: '', headers, body: toByteArray(bytes) },
+      'Ignore',
+      NEWEST_RELEASE,
+    );
     if (!decoded.ok) continue;
     const kind = storedKindOf(served);
     const { object } = decoded.value;
     const { namespace, name = '' }: Partial<KubeObject['metadata']> = object.metadata ?? {};
-    if (name === '' || kind.namespaced !== (namespace !== undefined) || registryKey(kind, namespace, name) !== key) return undefined;
-    // etcd does not know the release of the API server. So it reads the newest fields, and adds only the oldest defaults.
+    if (name === '' || kind.namespaced !== (namespace !== undefined) || registryKey(kind, namespace, name) !== key)
+      return undefined;
+    // etcd does not know the release of the API server. So it reads the newest fields, and adds only the oldest
+    // defaults.
     kind.setDefaults?.(object, BASE_RELEASE);
     fillStatus(kind, object);
     dropLaterStatus(kind, object);
@@ -142,7 +180,10 @@ function decodePlain(key: string, bytes: Bytes): ReturnType<typeof decodeStored>
   return isProtobuf ? undefined : decodeCustom(key, bytes);
 }
 
-/** Only the metadata is checked, because etcd does not know the definition. As upstream, the API server serves the rest unchecked. */
+/**
+ * Only the metadata is checked, because etcd does not know the definition. As upstream, the API server serves the rest
+ * unchecked.
+ */
 function decodeCustom(key: string, bytes: Bytes): { readonly kind: Kind; readonly object: KubeObject } | undefined {
   const resource = customResourceOfKey(key);
   if (resource === undefined || kinds.some((kind) => key.startsWith(registryPrefix(kind)))) return undefined;

@@ -13,9 +13,12 @@ function start(members = 1) {
       if ('code' in response) return response.message;
       const { header, watch_id: id = 0, events = [], ...flags } = response;
       const changes = events.map(
-        ({ type, kv, prev_kv: before }) => `${type === 1 ? '-' : '+'}${kv?.key}@${kv?.mod_revision}${before ? `<${before.value}` : ''}`,
+        ({ type, kv, prev_kv: before }) =>
+          `${type === 1 ? '-' : '+'}${kv?.key}@${kv?.mod_revision}${before ? `<${before.value}` : ''}`,
       );
-      return [`${id} at ${header?.revision}`, ...Object.entries(flags).map((flag) => flag.join('=')), ...changes].join(' ');
+      return [`${id} at ${header?.revision}`, ...Object.entries(flags).map((flag) => flag.join('=')), ...changes].join(
+        ' ',
+      );
     });
   const put = (key: string, value = 'v'): void => void callOnce(lab, 'Put', { key, value });
   return { lab, call, lines, put };
@@ -66,7 +69,12 @@ test('a watch from before the compaction ends with the revision of the compactio
   for (const key of 'aaa') put(key);
   callOnce(lab, 'Compact', { revision: 3 });
   for (const revision of [2, 3]) call.send({ create: { key: 'a', start_revision: revision } });
-  expect(lines()).toEqual(['0 at 4 created=true', '0 at 4 canceled=true compact_revision=3', '1 at 4 created=true', '1 at 4 +a@3 +a@4']);
+  expect(lines()).toEqual([
+    '0 at 4 created=true',
+    '0 at 4 canceled=true compact_revision=3',
+    '1 at 4 created=true',
+    '1 at 4 +a@3 +a@4',
+  ]);
 });
 
 test('a request for progress gets one answer for all watches', () => {
@@ -113,7 +121,9 @@ test('the events of one revision share a response, unless the watch allows fragm
   for (const fragment of [false, true]) call.send({ create: { key: 'a', range_end: 'z', prev_kv: true, fragment } });
   call.take();
   callOnce(lab, 'DeleteRange', { key: 'a', range_end: 'z' });
-  const parts = call.take().map((each) => ('code' in each ? each : `${each.watch_id ?? 0}: ${each.events?.length} ${each.fragment}`));
+  const parts = call
+    .take()
+    .map((each) => ('code' in each ? each : `${each.watch_id ?? 0}: ${each.events?.length} ${each.fragment}`));
   expect(parts.toSorted()).toEqual(['0: 3 undefined', '1: 1 undefined', '1: 2 true']);
 });
 

@@ -1,5 +1,5 @@
-// The method Watch of etcd's API: many watches on one stream. A watch whose client reads too slowly is not buffered. It continues from
-// the store's history later, or ends as compacted.
+// The method Watch of etcd's API: many watches on one stream. A watch whose client reads too slowly is not buffered. It
+// continues from the store's history later, or ends as compacted.
 // Models server/etcdserver/api/v3rpc/watch.go and server/storage/mvcc/watchable_store.go.
 import { type EtcdReply, isDeletion, type WatchFrame, type WatchRequest, type WatchResult } from '../etcd/api.ts';
 import type { Stream, Task, Timer } from '../../base/sim/sim.ts';
@@ -68,10 +68,18 @@ export class WatchStream {
   #create(options: Message<'WatchCreate'>, revision: number): void {
     const { watch_id: chosen = 0, start_revision: start = 0 } = options;
     const problem = this.#problemOf(options);
-    if (problem !== undefined) return this.#send({ watch_id: NO_WATCH, created: true, canceled: true, cancel_reason: problem });
+    if (problem !== undefined)
+      return this.#send({ watch_id: NO_WATCH, created: true, canceled: true, cancel_reason: problem });
     if (chosen === 0) while (this.#watches.has(this.#nextId)) this.#nextId++;
     const id = chosen === 0 ? this.#nextId++ : chosen;
-    const watch: Watch = { id, options, nextRevision: start > 0 ? start : revision + 1, stream: undefined, isQuiet: true, onProgress: [] };
+    const watch: Watch = {
+      id,
+      options,
+      nextRevision: start > 0 ? start : revision + 1,
+      stream: undefined,
+      isQuiet: true,
+      onProgress: [],
+    };
     this.#watches.set(id, watch);
     this.#send({ watch_id: id, created: true });
     this.#open(watch);
@@ -90,7 +98,13 @@ export class WatchStream {
   #open(watch: Watch): void {
     const { sim, address, ctx, requireLeader } = this.#client;
     const range = storedRange({ ...watch.options, key: watch.options.key ?? '\0' });
-    const request: WatchRequest = { op: 'watch', ...range, startRevision: watch.nextRevision, isDetailed: true, requireLeader };
+    const request: WatchRequest = {
+      op: 'watch',
+      ...range,
+      startRevision: watch.nextRevision,
+      isDetailed: true,
+      requireLeader,
+    };
     watch.onProgress = [];
     watch.stream = sim.net.stream<EtcdReply<WatchResult>, WatchFrame>(address, request, ctx, {
       reply: (reply) => {
@@ -98,7 +112,8 @@ export class WatchStream {
         if (reply.error.reason !== 'compacted') return this.#fail(errorOf(reply.error));
         this.#cancel(watch.id, { compact_revision: reply.error.compactRevision });
       },
-      frame: (frame) => (frame.events.length === 0 ? watch.onProgress.shift()?.(frame.revision) : this.#deliver(watch, frame)),
+      frame: (frame) =>
+        frame.events.length === 0 ? watch.onProgress.shift()?.(frame.revision) : this.#deliver(watch, frame),
       // The member has lost its leader, or has replaced its history. A new request finds out which.
       close: (fault) => (fault === undefined ? this.#open(watch) : this.#fail(this.#client.unreachable(fault))),
     });

@@ -1,5 +1,12 @@
 // Encodes and decodes the messages of etcd's API as protobuf. It keeps all 64 bits of an id.
-import { Malformed, readFields, readPacked, type Varint, WIRE_TYPES, type WireValue } from '../../base/protobuf/wire-reader.ts';
+import {
+  Malformed,
+  readFields,
+  readPacked,
+  type Varint,
+  WIRE_TYPES,
+  type WireValue,
+} from '../../base/protobuf/wire-reader.ts';
 import { WireWriter } from '../../base/protobuf/wire-writer.ts';
 import { type Bytes, type Int64, int64Of, type Message, type MessageName, MESSAGES } from './messages.ts';
 
@@ -34,7 +41,13 @@ export function isMessageName(type: string): type is MessageName {
 
 /** Protobuf leaves out a field with such a value. */
 export function isDefault(value: unknown): boolean {
-  return value === undefined || value === 0 || value === false || value === '' || (Array.isArray(value) && value.length === 0);
+  return (
+    value === undefined ||
+    value === 0 ||
+    value === false ||
+    value === '' ||
+    (Array.isArray(value) && value.length === 0)
+  );
 }
 
 export function encode<Name extends MessageName>(name: Name, message: Message<Name>): Bytes {

@@ -5,7 +5,9 @@ import type { ClusterError, ClusterRequest, RaftStatus, StatusRequest } from './
 /** Clients may choose any 64-bit number. One that is no safe integer is written in decimal digits. */
 export type LeaseId = number | string;
 
-/** One version of one key. The version that records a deletion has no value and version number 0. Shared and immutable. */
+/**
+ * One version of one key. The version that records a deletion has no value and version number 0. Shared and immutable.
+ */
 export interface KeyValue {
   readonly key: string;
   /** An object of the API server, or any bytes as a string. */
@@ -95,14 +97,18 @@ export interface AlarmRequest {
 
 /** A member answers these from its own state. */
 export type MaintenanceRequest =
-  { readonly op: 'leaseList' | 'space' | 'defragment' | 'snapshot' } | { readonly op: 'hash'; readonly revision: number };
+  | { readonly op: 'leaseList' | 'space' | 'defragment' | 'snapshot' }
+  | { readonly op: 'hash'; readonly revision: number };
 
 export interface CompactRequest {
   readonly op: 'compact';
   readonly revision: number;
 }
 
-/** Opens a stream: one reply, then a WatchFrame for every group of events. The member answers each frame of the client with one without events. */
+/**
+ * Opens a stream: one reply, then a WatchFrame for every group of events. The member answers each frame of the client
+ * with one without events.
+ */
 export interface WatchRequest {
   readonly op: 'watch';
   readonly key: string;
@@ -134,7 +140,15 @@ export type EtcdError =
   | ClusterError
   | { readonly reason: 'compacted'; readonly message: string; readonly compactRevision: number }
   | {
-      readonly reason: 'future' | 'leaseNotFound' | 'leaseExists' | 'keyNotFound' | 'duplicateKey' | 'noSpace' | 'corrupt' | 'unknown';
+      readonly reason:
+        | 'future'
+        | 'leaseNotFound'
+        | 'leaseExists'
+        | 'keyNotFound'
+        | 'duplicateKey'
+        | 'noSpace'
+        | 'corrupt'
+        | 'unknown';
       readonly message: string;
     };
 
@@ -229,7 +243,10 @@ export function isDeletion(version: KeyValue): boolean {
   return version.version === 0;
 }
 
-/** False for a deletion, and for bytes that another client has put. The API server and observers treat such a key as absent. */
+/**
+ * False for a deletion, and for bytes that another client has put. The API server and observers treat such a key as
+ * absent.
+ */
 export function holdsObject(version: Pick<KeyValue, 'value'>): boolean {
   return typeof version.value === 'object';
 }

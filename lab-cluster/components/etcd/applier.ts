@@ -9,7 +9,14 @@ import type { Requests } from './requests.ts';
 import { changeRoster, infoOf, isRosterCommand, memberOf, nameOf, type RosterCommand } from './roster.ts';
 import type { ServerLog } from './server-log.ts';
 import type { Decision } from '../../base/sim/decision.ts';
-import { entryApplied, entryCommitted, entryCopied, type EntryResult, entryResult, snapshotLoaded } from './decisions.ts';
+import {
+  entryApplied,
+  entryCommitted,
+  entryCopied,
+  type EntryResult,
+  entryResult,
+  snapshotLoaded,
+} from './decisions.ts';
 
 export interface ApplierParts {
   readonly node: MemberNode;
@@ -19,7 +26,10 @@ export interface ApplierParts {
   readonly rosterChanged: (ctx: Context) => void;
 }
 
-/** Simplified: etcd keeps 5,000 applied entries for slow followers. With fewer, a follower needs a snapshot after some minutes. */
+/**
+ * Simplified: etcd keeps 5,000 applied entries for slow followers. With fewer, a follower needs a snapshot after some
+ * minutes.
+ */
 const KEPT_FOR_FOLLOWERS = 256;
 const KEPT_ALONE = 32;
 /** A follower that gets an entry later than this after its commit is catching up, which is no step of the write. */
@@ -68,9 +78,20 @@ export class Applier {
     const { applied, state } = data;
     installSnapshot(data, snapshot);
     this.#log.noteLag((state.store.timeOf(state.store.revision) ?? 0) + 1);
-    this.#log.write('info', 'applied snapshot', { 'current-applied-index': applied, 'incoming-leader-snapshot-index': snapshot.index });
+    this.#log.write('info', 'applied snapshot', {
+      'current-applied-index': applied,
+      'incoming-leader-snapshot-index': snapshot.index,
+    });
     const span = trace.start('sync', cause.span === 0 ? startedBy : cause, { verb: 'load snapshot', object: name });
-    trace.end(span, snapshotLoaded({ leader: this.#leaderName(), applied, revision: data.state.store.revision, index: snapshot.index }));
+    trace.end(
+      span,
+      snapshotLoaded({
+        leader: this.#leaderName(),
+        applied,
+        revision: data.state.store.revision,
+        index: snapshot.index,
+      }),
+    );
     this.#parts.service.stateReplaced(state.store.revision);
     this.#parts.rosterChanged(span);
   }
@@ -79,7 +100,8 @@ export class Applier {
   noteLag(entries: readonly LogEntry[]): void {
     const first = entries.find(({ value }) => value !== undefined)?.value;
     if (first === undefined || first.committedUs < 0) return;
-    if (!first.ctx.background || this.#sim.clock.nowUs - first.committedUs > NOTED_LAG_US) this.#log.noteLag(first.committedUs);
+    if (!first.ctx.background || this.#sim.clock.nowUs - first.committedUs > NOTED_LAG_US)
+      this.#log.noteLag(first.committedUs);
   }
 
   /** Adds a span for each foreground entry that a follower has written. */
@@ -87,7 +109,12 @@ export class Applier {
     const { trace, clock } = this.#sim;
     const leader = this.#leaderName();
     for (const { index, term, value } of entries) {
-      if (value === undefined || value.ctx.background || (value.committedUs >= 0 && clock.nowUs - value.committedUs > LATE_US)) continue;
+      if (
+        value === undefined ||
+        value.ctx.background ||
+        (value.committedUs >= 0 && clock.nowUs - value.committedUs > LATE_US)
+      )
+        continue;
       trace.end(
         trace.start('replicate', value.ctx, { verb: 'append', object: value.fields.object ?? '' }),
         entryCopied({ index, term, leader }),
@@ -112,9 +139,16 @@ export class Applier {
     const line = ROSTER_LINES[op];
     data.roster = changeRoster(data.roster, command);
     if (op !== 'memberPublish' || member.raftId === data.raftId)
-      this.#log.write('info', line, { 'cluster-id': data.roster.clusterId, 'member-id': member.id, 'peer-urls': member.peerUrls });
+      this.#log.write('info', line, {
+        'cluster-id': data.roster.clusterId,
+        'member-id': member.id,
+        'peer-urls': member.peerUrls,
+      });
     if (!proposal.isSpanEnded) this.#endSpan(entry, proposal, { op, member: nameOf(member) }, 0);
-    const value: MembersResult = { members: data.roster.members.map(infoOf), ...(op === 'memberAdd' && { added: infoOf(member) }) };
+    const value: MembersResult = {
+      members: data.roster.members.map(infoOf),
+      ...(op === 'memberAdd' && { added: infoOf(member) }),
+    };
     this.#parts.requests.answer(proposal, { ok: true, value });
     this.#parts.rosterChanged(proposal.ctx);
   }

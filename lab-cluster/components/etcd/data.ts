@@ -12,8 +12,8 @@ import { WriteAheadLog } from './wal.ts';
 export type MemberNode = RaftNode<Proposal, ReplicatedState>;
 
 /**
- * Everything that survives a crash. Simplified: etcd flushes its state machine every 100 ms and replays the rest from the log. Here an
- * applied entry is on disk at once.
+ * Everything that survives a crash. Simplified: etcd flushes its state machine every 100 ms and replays the rest from
+ * the log. Here an applied entry is on disk at once.
  */
 export interface EtcdData {
   /** The name of the member's process. */
@@ -78,11 +78,16 @@ export function installSnapshot(data: EtcdData, { index, data: { state, roster }
 }
 
 /**
- * True for a removed member that must stay until the last voter knows of the removal. Until then that voter needs its vote.
+ * True for a removed member that must stay until the last voter knows of the removal. Until then that voter needs its
+ * vote.
  * Simplified: etcd exits after 1 s, and a last voter that has missed the commit never becomes the leader.
  */
 export function awaitsLastVoter({ roster, raftId, hasLeft }: EtcdData): boolean {
-  return hasLeft !== true && roster.removed.includes(raftId) && roster.members.filter(({ isLearner }) => !isLearner).length === 1;
+  return (
+    hasLeft !== true &&
+    roster.removed.includes(raftId) &&
+    roster.members.filter(({ isLearner }) => !isLearner).length === 1
+  );
 }
 
 /** The Raft core of a member whose process runs. */
@@ -90,7 +95,10 @@ export function runningNode({ run }: EtcdData): MemberNode | undefined {
   return run?.sim.isAlive() === true ? run.node : undefined;
 }
 
-/** The data of the member that has applied most. While a restore has reached only some members, the larger cluster counts. */
+/**
+ * The data of the member that has applied most. While a restore has reached only some members, the larger cluster
+ * counts.
+ */
 export function newestData(machines: readonly Machine[]): EtcdData | undefined {
   let newest: EtcdData | undefined;
   for (const machine of machines) {
@@ -103,7 +111,9 @@ export function newestData(machines: readonly Machine[]): EtcdData | undefined {
 function isNewer(one: EtcdData, other: EtcdData, machines: readonly Machine[]): boolean {
   if (one.roster.clusterId === other.roster.clusterId) return one.applied > other.applied;
   const size = ({ roster }: EtcdData): number =>
-    machines.map(dataOf).filter((data) => data?.roster.clusterId === roster.clusterId && !roster.removed.includes(data.raftId)).length;
+    machines
+      .map(dataOf)
+      .filter((data) => data?.roster.clusterId === roster.clusterId && !roster.removed.includes(data.raftId)).length;
   return (size(one) - size(other) || one.roster.generation - other.roster.generation) > 0;
 }
 

@@ -87,7 +87,8 @@ export const entryAbandoned = decisionType<{ obstacle: keyof typeof OBSTACLES; m
   ({ obstacle, message }) => ({
     saw: OBSTACLES[obstacle],
     decided: `Answer "${message}".`,
-    wrote: obstacle === 'dropped' ? 'Nothing.' : 'Nothing so far. If the entry is in a log, a leader may still commit it.',
+    wrote:
+      obstacle === 'dropped' ? 'Nothing.' : 'Nothing so far. If the entry is in a log, a leader may still commit it.',
   }),
 );
 
@@ -119,7 +120,9 @@ export const electionStarted = decisionType<Majority & { term: number; isAsked: 
   'acted',
   ({ term, isAsked, ...majority }) => ({
     did: `started the election of term ${term}`,
-    saw: isAsked ? 'The leader asks this member to take over.' : `At least ${majorityText(majority)} would vote for it.`,
+    saw: isAsked
+      ? 'The leader asks this member to take over.'
+      : `At least ${majorityText(majority)} would vote for it.`,
     decided: `Start term ${term}, vote for itself, and ask the others for their votes.`,
     wrote: `Term ${term} and its own vote.`,
   }),
@@ -154,4 +157,7 @@ export const steppedDown = decisionType<Majority>('etcd.step-down', 'acted', (ma
 }));
 
 /** The fact is etcd's own message. */
-export const memberExited = decisionType<string>('etcd.exit', 'failed', (message) => ({ did: 'exited with an error', saw: message }));
+export const memberExited = decisionType<string>('etcd.exit', 'failed', (message) => ({
+  did: 'exited with an error',
+  saw: message,
+}));

@@ -1,6 +1,16 @@
-// Transactions with all options of etcd's API: each operation has a result, and sees what the operations before it wrote.
+// Transactions with all options of etcd's API: each operation has a result, and sees what the operations before it
+// wrote.
 // Models server/etcdserver/txn.
-import { type EtcdError, type EtcdReply, isDeletion, isInRange, type KeyValue, type OpResult, type TxnOp, type TxnRequest } from './api.ts';
+import {
+  type EtcdError,
+  type EtcdReply,
+  isDeletion,
+  isInRange,
+  type KeyValue,
+  type OpResult,
+  type TxnOp,
+  type TxnRequest,
+} from './api.ts';
 import type { Change, MvccStore } from './mvcc.ts';
 import { holds, type TxnPlan } from './txn.ts';
 
@@ -27,7 +37,10 @@ class Draft {
   }
 
   /** The conditions of an inner transaction, too, see the store as it was before the outer one. */
-  run({ compare, success, failure = [] }: Omit<TxnRequest, 'op'>): { readonly succeeded: boolean; readonly results: readonly OpResult[] } {
+  run({ compare, success, failure = [] }: Omit<TxnRequest, 'op'>): {
+    readonly succeeded: boolean;
+    readonly results: readonly OpResult[];
+  } {
     const succeeded = compare.every((condition) => holds(this.#store, condition));
     const results = (succeeded ? success : failure).map((op) => ({ ...this.#apply(op), revision: this.#revision }));
     return { succeeded, results };
@@ -59,7 +72,15 @@ class Draft {
     this.changes.push({ type: 'put', key, value, lease });
     const modRevision = this.#revision;
     const createRevision = previous?.createRevision ?? modRevision;
-    this.#written.set(key, { key, value, lease, createRevision, modRevision, version: (previous?.version ?? 0) + 1, commit: NO_CAUSE });
+    this.#written.set(key, {
+      key,
+      value,
+      lease,
+      createRevision,
+      modRevision,
+      version: (previous?.version ?? 0) + 1,
+      commit: NO_CAUSE,
+    });
   }
 
   #read(key: string, end: string | undefined, revision = 0): readonly KeyValue[] {
@@ -67,8 +88,12 @@ class Draft {
     if (!stored.ok) this.error ??= stored.error;
     const items = stored.ok ? stored.value.items : [];
     if (revision > 0 || this.#written.size === 0) return items;
-    const written = [...this.#written.values()].filter((version) => isInRange({ key, end }, version.key) && !isDeletion(version));
-    return [...items.filter((version) => !this.#written.has(version.key)), ...written].sort((a, b) => (a.key < b.key ? -1 : 1));
+    const written = [...this.#written.values()].filter(
+      (version) => isInRange({ key, end }, version.key) && !isDeletion(version),
+    );
+    return [...items.filter((version) => !this.#written.has(version.key)), ...written].sort((a, b) =>
+      a.key < b.key ? -1 : 1,
+    );
   }
 }
 

@@ -95,7 +95,8 @@ export class Elections {
     const isNew = role !== before.role || term !== before.term;
     if (role === 'preCandidate' && isNew && !this.#hasCampaigned) {
       this.#hasCampaigned = true;
-      const leader = this.#lastLeader === 0 || this.#lastLeader === this.#data.raftId ? undefined : this.#name(this.#lastLeader);
+      const leader =
+        this.#lastLeader === 0 || this.#lastLeader === this.#data.raftId ? undefined : this.#name(this.#lastLeader);
       const span = this.#step('campaign', this.#causeOf(event), preVoteAsked({ ...majority, leader }));
       this.expect(span);
       return span;
@@ -120,9 +121,12 @@ export class Elections {
     if (!event.background) return event;
     if (this.#cause !== undefined) return this.#cause;
     const { trace } = this.#sim;
-    const known = this.#data.roster.members.flatMap((member) => trace.endOf(nameOf(member)) ?? trace.cutOf(nameOf(member)) ?? []);
+    const known = this.#data.roster.members.flatMap(
+      (member) => trace.endOf(nameOf(member)) ?? trace.cutOf(nameOf(member)) ?? [],
+    );
     const newest = known.filter(({ background }) => !background).sort((one, other) => other.span - one.span)[0];
-    if (newest === undefined || newest.span <= this.#explainedBy) return { span: event.span || this.#lastStep.span, background: true };
+    if (newest === undefined || newest.span <= this.#explainedBy)
+      return { span: event.span || this.#lastStep.span, background: true };
     this.#explainedBy = newest.span;
     return newest;
   }
@@ -147,13 +151,19 @@ export class Elections {
     if (leader === before.leader) return;
     if (leader === 0) log.raft(`raft.node: ${id} lost leader ${this.#id(before.leader)} at term ${term}`);
     else if (before.leader === 0) log.raft(`raft.node: ${id} elected leader ${this.#id(leader)} at term ${term}`);
-    else log.raft(`raft.node: ${id} changed leader from ${this.#id(before.leader)} to ${this.#id(leader)} at term ${term}`);
+    else
+      log.raft(
+        `raft.node: ${id} changed leader from ${this.#id(before.leader)} to ${this.#id(leader)} at term ${term}`,
+      );
   }
 
   noteRole(): void {
     const { role, term } = this.#node;
     const isLearner = memberOf(this.#data.roster, this.#data.raftId)?.isLearner === true;
-    this.#log.noteRole(role === 'preCandidate' ? 'candidate' : role === 'follower' && isLearner ? 'learner' : role, term);
+    this.#log.noteRole(
+      role === 'preCandidate' ? 'candidate' : role === 'follower' && isLearner ? 'learner' : role,
+      term,
+    );
   }
 
   #id(raftId: MemberId): string {

@@ -5,7 +5,10 @@ import type { MvccStore } from './mvcc.ts';
 
 let table: Uint32Array | undefined;
 
-/** CRC-32 with Castagnoli's polynomial, of the lowest byte of each character. `before` is the checksum of the earlier bytes. */
+/**
+ * CRC-32 with Castagnoli's polynomial, of the lowest byte of each character. `before` is the checksum of the earlier
+ * bytes.
+ */
 export function crc32c(bytes: string, before: number): number {
   table ??= Uint32Array.from({ length: 256 }, (_, byte) => {
     let value = byte;
@@ -26,7 +29,10 @@ export function hashStore(store: MvccStore, asked: number): EtcdReply<HashResult
   let hash = 0;
   for (const { key, value, modRevision, lease } of store.versions()) {
     if (modRevision > hashRevision) continue;
-    hash = crc32c(typeof value === 'string' ? value : JSON.stringify(value ?? null), crc32c(`${key} ${modRevision} ${lease} `, hash));
+    hash = crc32c(
+      typeof value === 'string' ? value : JSON.stringify(value ?? null),
+      crc32c(`${key} ${modRevision} ${lease} `, hash),
+    );
   }
   return { ok: true, value: { revision, compactRevision, hashRevision, hash } };
 }

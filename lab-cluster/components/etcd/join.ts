@@ -12,7 +12,9 @@ export interface RosterRequest {
 
 const ASK_TIMEOUT_MS = 1000;
 
-/** Returns the new member's data, or etcd's error. A member that has lost its data must not vote again under its old ID. */
+/**
+ * Returns the new member's data, or etcd's error. A member that has lost its data must not vote again under its old ID.
+ */
 export function* join(sim: Sim, peers: readonly string[], state: StateMachine): Task<EtcdData | string> {
   const addresses = [sim.name, sim.machine.name, sim.machine.address].map((host) => `${host}:${PEER_PORT}`);
   let error = 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
@@ -25,7 +27,16 @@ export function* join(sim: Sim, peers: readonly string[], state: StateMachine): 
     const own = roster.members.find((member) => addresses.includes(peerAddressOf(member)));
     if (own === undefined) error = 'error validating peerURLs: member count is unequal';
     else if (own.name !== '') error = `member ${own.id} has already been bootstrapped`;
-    else return { name: sim.name, raftId: own.raftId, state, roster, applied: 0, wal: new WriteAheadLog(joiningState()), run: undefined };
+    else
+      return {
+        name: sim.name,
+        raftId: own.raftId,
+        state,
+        roster,
+        applied: 0,
+        wal: new WriteAheadLog(joiningState()),
+        run: undefined,
+      };
   }
   return error;
 }

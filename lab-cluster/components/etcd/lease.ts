@@ -1,7 +1,7 @@
-// Leases: when a lease expires, etcd deletes all keys that are attached to it. This file stores deadlines; service.ts sets the
-// timers.
-// Models server/lease: after a restart every lease gets its full time again, because clients could not renew it while etcd was
-// down.
+// Leases: when a lease expires, etcd deletes all keys that are attached to it. This file stores deadlines; service.ts
+// sets the timers.
+// Models server/lease: after a restart every lease gets its full time again, because clients could not renew it while
+// etcd was down.
 import type { Context } from '../../base/sim/sim.ts';
 import type { LeaseId } from './api.ts';
 
@@ -40,7 +40,9 @@ export class Lessor {
     return lease;
   }
 
-  /** Called after every put and delete: a key belongs to the lease of its last put. `previous` is the one it had before. */
+  /**
+   * Called after every put and delete: a key belongs to the lease of its last put. `previous` is the one it had before.
+   */
   attach(key: string, lease: LeaseId, previous: LeaseId): void {
     if (previous === lease) return;
     if (previous !== 0) this.#leases.get(previous)?.keys.delete(key);
@@ -62,11 +64,21 @@ export class Lessor {
     return copy;
   }
 
-  save(): { readonly lastId: number; readonly leases: readonly { readonly id: LeaseId; readonly ttlSeconds: number }[] } {
-    return { lastId: this.#lastId, leases: [...this.#leases.values()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds })) };
+  save(): {
+    readonly lastId: number;
+    readonly leases: readonly { readonly id: LeaseId; readonly ttlSeconds: number }[];
+  } {
+    return {
+      lastId: this.#lastId,
+      leases: [...this.#leases.values()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds })),
+    };
   }
 
-  load(saved: ReturnType<Lessor['save']>, keys: readonly { readonly key: string; readonly lease: LeaseId }[], nowUs: number): void {
+  load(
+    saved: ReturnType<Lessor['save']>,
+    keys: readonly { readonly key: string; readonly lease: LeaseId }[],
+    nowUs: number,
+  ): void {
     this.#lastId = saved.lastId;
     for (const { id, ttlSeconds } of saved.leases) this.grant(id, ttlSeconds, nowUs, { span: 0, background: true });
     for (const { key, lease } of keys) if (lease !== 0) this.attach(key, lease, 0);

@@ -4,7 +4,10 @@ import type { Context, Micros, SpanStart } from '../../base/sim/sim.ts';
 import type { Roster, RosterCommand } from './roster.ts';
 import type { Command, StateMachine } from './state-machine.ts';
 
-/** The value of a log entry. All members share the object. Only `command` affects their state; the rest is for observers. */
+/**
+ * The value of a log entry. All members share the object. Only `command` affects their state; the rest is for
+ * observers.
+ */
 export interface Proposal {
   readonly command: Command | RosterCommand;
   /** The commit span, and its verb and object. */

@@ -1,4 +1,5 @@
-// What operators ask of one member: its size, its hash, a snapshot, a defragmentation. It also enforces the member's quota.
+// What operators ask of one member: its size, its hash, a snapshot, a defragmentation. It also enforces the member's
+// quota.
 import type { Exchange } from '../../base/sim/sim.ts';
 import type { AlarmRequest, EtcdReply, MaintenanceRequest, SnapshotResult, SpaceResult, TxnRequest } from './api.ts';
 import { hashStore } from './hash.ts';
@@ -27,12 +28,21 @@ export class Maintenance {
       case 'snapshot':
         return {
           ok: true,
-          value: { revision: store.revision, keys: store.newest(), leases: lessor.save().leases } satisfies SnapshotResult,
+          value: {
+            revision: store.revision,
+            keys: store.newest(),
+            leases: lessor.save().leases,
+          } satisfies SnapshotResult,
         };
       case 'defragment':
         return { ok: true, value: space.defragment() };
       case 'space': {
-        const value: SpaceResult = { fileBytes: space.fileBytes, inUseBytes: space.inUseBytes, quotaBytes: this.#quotaBytes, alarms };
+        const value: SpaceResult = {
+          fileBytes: space.fileBytes,
+          inUseBytes: space.inUseBytes,
+          quotaBytes: this.#quotaBytes,
+          alarms,
+        };
         return { ok: true, value };
       }
     }
@@ -48,7 +58,11 @@ export class Maintenance {
     if (!space.isFollowed || alarms.length > 0) return false;
     const neededBytes = allOps(request).reduce((sum, op) => sum + (op.type === 'put' ? versionBytes(op) : 0), 0);
     if (neededBytes === 0 || space.fileBytes + neededBytes < this.#quotaBytes) return false;
-    const raise: AlarmRequest = { op: 'alarm', alarm: { memberId: this.#replication.status().memberId, type: 'NOSPACE' }, isActive: true };
+    const raise: AlarmRequest = {
+      op: 'alarm',
+      alarm: { memberId: this.#replication.status().memberId, type: 'NOSPACE' },
+      isActive: true,
+    };
     const fields = { verb: 'raise', object: 'alarm/NOSPACE' };
     this.#replication.propose(raise, exchange.ctx, fields, { reply: (_, ctx) => exchange.reply(NO_SPACE, ctx) });
     return true;

@@ -1,4 +1,5 @@
-// Tests changes of the members of a running etcd: learners, removal, the replacement of a damaged member, and a new leader on request.
+// Tests changes of the members of a running etcd: learners, removal, the replacement of a damaged member, and a new
+// leader on request.
 import { describe, expect, test } from 'vitest';
 import { setDiskCondition } from '../../base/sim/disk.ts';
 import { EtcdLab, put } from '../../testing/fixtures/etcd-lab.ts';
@@ -37,9 +38,13 @@ describe('the members of etcd', () => {
   test('reject changes that are invalid or would cost the quorum', () => {
     const lab = new EtcdLab(3);
     expect(lab.ask('etcd-1', add('etcd-2'))).toBe('etcdserver: Peer URLs already exists');
-    expect(lab.ask('etcd-1', { op: 'memberAdd', peerUrls: ['etcd-3'] })).toBe('etcdserver: given member URLs are invalid');
+    expect(lab.ask('etcd-1', { op: 'memberAdd', peerUrls: ['etcd-3'] })).toBe(
+      'etcdserver: given member URLs are invalid',
+    );
     expect(lab.ask('etcd-1', { op: 'memberRemove', id: 'abc' })).toBe('etcdserver: member not found');
-    expect(lab.ask('etcd-1', { op: 'memberPromote', id: lab.idOf('etcd-2') })).toBe('etcdserver: can only promote a learner member');
+    expect(lab.ask('etcd-1', { op: 'memberPromote', id: lab.idOf('etcd-2') })).toBe(
+      'etcdserver: can only promote a learner member',
+    );
     lab.act((ctx) => lab.kernel.kill('etcd-2', ctx));
     expect(lab.ask('etcd-1', add('etcd-3'))).toBe('etcdserver: unhealthy cluster');
     expect(lab.ask('etcd-1', { op: 'memberRemove', id: lab.idOf('etcd-1') })).toBe('etcdserver: unhealthy cluster');

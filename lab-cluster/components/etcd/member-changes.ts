@@ -1,4 +1,5 @@
-// Answers the requests about members. Like etcd with --strict-reconfig-check, it rejects a change that would cost the quorum.
+// Answers the requests about members. Like etcd with --strict-reconfig-check, it rejects a change that would cost the
+// quorum.
 import type { Exchange } from '../../base/sim/sim.ts';
 import {
   type ClusterError,
@@ -23,31 +24,41 @@ export function serveMemberRequest(replica: Replica, data: EtcdData, exchange: E
   const request = exchange.request as MemberListRequest | MemberAddRequest | MemberRequest;
   const { ctx } = exchange;
   const refuse = (reason: Refusal): void => exchange.reply(clusterFailure(reason), ctx);
-  const list = (): void => exchange.reply({ ok: true, value: { members: data.roster.members.map(infoOf) } satisfies MembersResult }, ctx);
-  if (request.op === 'memberList') return request.serializable === true ? list() : replica.linearize(ctx, exchange, list);
+  const list = (): void =>
+    exchange.reply({ ok: true, value: { members: data.roster.members.map(infoOf) } satisfies MembersResult }, ctx);
+  if (request.op === 'memberList')
+    return request.serializable === true ? list() : replica.linearize(ctx, exchange, list);
   if (request.op === 'moveLeader') {
     const target = data.roster.members.find(({ id }) => id === request.id);
     if (replica.node.role !== 'leader') return refuse('notLeader');
     if (target === undefined || target.isLearner) return refuse('badTransferee');
     if (target.raftId === data.raftId) return list();
-    return replica.handOver(target.raftId, ctx, () => (replica.node.leader === target.raftId ? list() : refuse('timeoutLeaderTransfer')));
+    return replica.handOver(target.raftId, ctx, () =>
+      replica.node.leader === target.raftId ? list() : refuse('timeoutLeaderTransfer'),
+    );
   }
   if (!replica.hasLeader) return refuse('unhealthy');
   if (!replica.isLeader) return replica.forwardToLeader(exchange, () => serveMemberRequest(replica, data, exchange));
-  const member = request.op === 'memberAdd' ? checkAddition(replica, data, request) : checkChange(replica, data, request);
+  const member =
+    request.op === 'memberAdd' ? checkAddition(replica, data, request) : checkChange(replica, data, request);
   if (typeof member === 'string') return refuse(member);
   const command: RosterCommand = { op: request.op, member };
   replica.propose(command, ctx, { verb: VERBS[request.op], object: nameOf(member) }, exchange);
 }
 
-function checkAddition(replica: Replica, data: EtcdData, { peerUrls, isLearner = false }: MemberAddRequest): Member | Refusal {
+function checkAddition(
+  replica: Replica,
+  data: EtcdData,
+  { peerUrls, isLearner = false }: MemberAddRequest,
+): Member | Refusal {
   const { roster } = data;
   const voters = votersOf(data);
   const withoutScheme = (url: string): string => url.replace(/^https?/, '');
   const taken = roster.members.flatMap((member) => member.peerUrls.map(withoutScheme));
   if (peerUrls.length === 0 || !peerUrls.every(isPeerUrl)) return 'badPeerUrls';
   // The second member is an exception, or a cluster could never grow.
-  if (!isLearner && voters.length > 1 && !isMajority(voters.filter(hasStarted).length, voters.length + 1)) return 'notEnoughStarted';
+  if (!isLearner && voters.length > 1 && !isMajority(voters.filter(hasStarted).length, voters.length + 1))
+    return 'notEnoughStarted';
   if (!voters.every((voter) => isActive(replica, data, voter))) return 'unhealthy';
   if (peerUrls.some((url) => taken.includes(withoutScheme(url)))) return 'peerUrlExists';
   if (isLearner && roster.members.length - voters.length >= MAX_LEARNERS) return 'tooManyLearners';
@@ -65,7 +76,9 @@ function checkChange(replica: Replica, data: EtcdData, { op, id }: MemberRequest
   if (member.isLearner) return member;
   const others = votersOf(data).filter((voter) => voter !== member);
   if (!isMajority(others.filter(hasStarted).length, others.length)) return 'notEnoughStarted';
-  return isMajority(others.filter((voter) => isActive(replica, data, voter)).length, others.length) ? member : 'unhealthy';
+  return isMajority(others.filter((voter) => isActive(replica, data, voter)).length, others.length)
+    ? member
+    : 'unhealthy';
 }
 
 function votersOf({ roster }: EtcdData): readonly Member[] {
@@ -82,5 +95,8 @@ function isMajority(count: number, total: number): boolean {
 
 /** Simplified: etcd wants a connection that is at least 5 s old. */
 function isActive({ node, peers }: Replica, data: EtcdData, { raftId }: Member): boolean {
-  return raftId === data.raftId || (!peers.isDown(raftId) && node.status().followers.some(({ id, active }) => id === raftId && active));
+  return (
+    raftId === data.raftId ||
+    (!peers.isDown(raftId) && node.status().followers.some(({ id, active }) => id === raftId && active))
+  );
 }

@@ -3,7 +3,16 @@ import { describe, expect, test } from 'vitest';
 import { createKernel, type Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { CallResult, Context, Sim, Stream } from '../../base/sim/sim.ts';
-import type { EtcdReply, EtcdRequest, KeyValue, LeaseResult, RangeResult, TxnRequest, TxnResult, WatchFrame } from './api.ts';
+import type {
+  EtcdReply,
+  EtcdRequest,
+  KeyValue,
+  LeaseResult,
+  RangeResult,
+  TxnRequest,
+  TxnResult,
+  WatchFrame,
+} from './api.ts';
 import { readStore } from './data.ts';
 import { startEtcdMember } from './member.ts';
 import { wordsOf } from '../../base/sim/decision.ts';
@@ -65,21 +74,40 @@ const put = (key: string, value: unknown, lease: number | string = 0): TxnReques
 function watch(
   lab: Setup,
   startRevision: number,
-): { frames: WatchFrame[]; causes: Context[]; events(): KeyValue[]; replies: unknown[]; closed: () => boolean; stream: Stream } {
+): {
+  frames: WatchFrame[];
+  causes: Context[];
+  events(): KeyValue[];
+  replies: unknown[];
+  closed: () => boolean;
+  stream: Stream;
+} {
   const frames: WatchFrame[] = [];
   const causes: Context[] = [];
   const replies: unknown[] = [];
   let isClosed = false;
-  const stream = lab.sim.net.stream<unknown, WatchFrame>(ADDRESS, { op: 'watch', key: '/', end: '0', startRevision }, CTX, {
-    reply: (reply) => replies.push(reply),
-    frame: (frame, ctx) => {
-      frames.push(frame);
-      causes.push(ctx);
+  const stream = lab.sim.net.stream<unknown, WatchFrame>(
+    ADDRESS,
+    { op: 'watch', key: '/', end: '0', startRevision },
+    CTX,
+    {
+      reply: (reply) => replies.push(reply),
+      frame: (frame, ctx) => {
+        frames.push(frame);
+        causes.push(ctx);
+      },
+      close: () => (isClosed = true),
     },
-    close: () => (isClosed = true),
-  });
+  );
   settle(lab.kernel);
-  return { frames, causes, events: () => frames.flatMap((frame) => frame.events), replies, closed: () => isClosed, stream };
+  return {
+    frames,
+    causes,
+    events: () => frames.flatMap((frame) => frame.events),
+    replies,
+    closed: () => isClosed,
+    stream,
+  };
 }
 
 describe('an etcd member', () => {
@@ -164,7 +192,8 @@ describe('an etcd member', () => {
       ['/b', 2, 3],
       ['/a', 3, 4],
     ]);
-    for (const event of seen.events()) expect(lab.kernel.trace.get(event.commit.span)).toMatchObject({ kind: 'commit', object: event.key });
+    for (const event of seen.events())
+      expect(lab.kernel.trace.get(event.commit.span)).toMatchObject({ kind: 'commit', object: event.key });
     expect(seen.causes[1]).toBe(seen.events()[1]?.commit);
   });
 
@@ -195,7 +224,9 @@ describe('an etcd member', () => {
     expect(ask<RangeResult>(lab, { op: 'range', key: '/a' }).count).toBe(1);
     lab.kernel.runUntil(lab.kernel.nowUs + 6_000_000);
     expect(ask<RangeResult>(lab, { op: 'range', key: '/a' }).count).toBe(0);
-    expect(send(lab, [put('/b', 1, id)])[0]).toMatchObject({ value: { ok: false, error: { reason: 'leaseNotFound' } } });
+    expect(send(lab, [put('/b', 1, id)])[0]).toMatchObject({
+      value: { ok: false, error: { reason: 'leaseNotFound' } },
+    });
   });
 
   test('gives a lease its full time again after a restart', () => {

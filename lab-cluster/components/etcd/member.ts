@@ -1,4 +1,5 @@
-// An etcd member as a process: it opens or creates its data, listens for clients and peers, and passes their requests on.
+// An etcd member as a process: it opens or creates its data, listens for clients and peers, and passes their requests
+// on.
 import { diskCondition, setDiskCondition } from '../../base/sim/disk.ts';
 import type { Context, Exchange, Sim, Task } from '../../base/sim/sim.ts';
 import type { EtcdReply, EtcdRequest } from './api.ts';
@@ -24,9 +25,15 @@ export interface EtcdOptions {
   readonly historyLimit?: number;
   /** The names of all members of a new cluster. Default: only this one. A member with data ignores it. */
   readonly initialCluster?: readonly string[];
-  /** A member without data asks the others of `initialCluster` for its ID, after `memberAdd`. Models `--initial-cluster-state=existing`. */
+  /**
+   * A member without data asks the others of `initialCluster` for its ID, after `memberAdd`. Models
+   * `--initial-cluster-state=existing`.
+   */
   readonly joins?: boolean;
-  /** Simplified: a failed member that was removed and added again deletes its old data itself. For machines without a shell. */
+  /**
+   * Simplified: a failed member that was removed and added again deletes its old data itself. For machines without a
+   * shell.
+   */
   readonly replacesData?: boolean;
   /** --quota-backend-bytes. Default: 2 GiB. */
   readonly quotaBytes?: number | undefined;
@@ -37,18 +44,29 @@ export interface EtcdOptions {
 }
 
 const WAL_FILE = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal';
-const MEMBER_OPS: ReadonlySet<string> = new Set(['memberList', 'memberAdd', 'memberRemove', 'memberPromote', 'moveLeader']);
+const MEMBER_OPS: ReadonlySet<string> = new Set([
+  'memberList',
+  'memberAdd',
+  'memberRemove',
+  'memberPromote',
+  'moveLeader',
+]);
 
 /** Starts a member with the data on its machine's disk. After a restart it has every entry that it has acknowledged. */
 export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
   const { machine, name, startedBy } = sim;
   const log = new ServerLog(sim, options.print);
   if (diskCondition(machine).isFull)
-    return log.fail(startedBy, 'discovery failed', 'cannot access data directory: open /var/lib/etcd/.touch: no space left on device');
+    return log.fail(
+      startedBy,
+      'discovery failed',
+      'cannot access data directory: open /var/lib/etcd/.touch: no space left on device',
+    );
   const stored = dataOf(machine);
   if (stored !== undefined) stored.state.historyLimit = options.historyLimit ?? stored.state.historyLimit;
   const resume = (data: EtcdData): void => (recover(sim, data, log) ? run(sim, data, log, options) : undefined);
-  if (stored !== undefined && (options.replacesData !== true || journalOf(machine)?.failure === undefined)) return resume(stored);
+  if (stored !== undefined && (options.replacesData !== true || journalOf(machine)?.failure === undefined))
+    return resume(stored);
   const state = StateMachine.empty(options.stamp, options.historyLimit);
   const wiped = wipedOf(machine);
   const names = [...new Set([...(options.initialCluster ?? [name]), ...(wiped?.peers ?? [])])];
@@ -58,8 +76,13 @@ export function startEtcdMember(sim: Sim, options: EtcdOptions): void {
     if (diskCondition(machine).isCorrupt) setDiskCondition(machine, { isCorrupt: false });
     run(sim, data, log, options);
   };
-  const joins = stored !== undefined || (wiped === undefined ? options.joins === true || !names.includes(name) : wiped.peers.length > 0);
-  if (!joins) return create(foundData(name, foundRoster(wiped === undefined ? names : [name], (wiped?.generation ?? -1) + 1), state));
+  const joins =
+    stored !== undefined ||
+    (wiped === undefined ? options.joins === true || !names.includes(name) : wiped.peers.length > 0);
+  if (!joins)
+    return create(
+      foundData(name, foundRoster(wiped === undefined ? names : [name], (wiped?.generation ?? -1) + 1), state),
+    );
   function* joinOthers(): Task<void> {
     const joined = yield* join(sim, names, state);
     if (stored !== undefined && (typeof joined === 'string' || !isAddedAgain(stored, joined))) resume(stored);
@@ -104,7 +127,10 @@ function run(sim: Sim, data: EtcdData, log: ServerLog, { address, onlyFrom, quot
   const serve = (exchange: Exchange): void => {
     const request = exchange.request as EtcdRequest;
     if (!replica.isLeader) {
-      const isLocal = request.op === 'status' || request.op === 'space' || ('serializable' in request && request.serializable === true);
+      const isLocal =
+        request.op === 'status' ||
+        request.op === 'space' ||
+        ('serializable' in request && request.serializable === true);
       const isLearner = !isLocal && memberOf(data.roster, data.raftId)?.isLearner === true;
       if (isLearner || (request.requireLeader === true && !replica.hasLeader)) {
         exchange.reply(clusterFailure(isLearner ? 'learner' : 'noLeader'), exchange.ctx);

@@ -70,15 +70,15 @@ const SHOWN_ENTRIES = 10;
 export function viewMembers({ machines, nameOn, connects, isPaused }: MemberPlaces): EtcdView {
   const newest = newestData(machines);
   const listed = newest?.roster.members.map((member) => ({ member, name: nameOf(member) })) ?? [];
-  const places = (newest === undefined ? machines.map((machine) => ({ member: undefined, name: nameOn(machine) })) : listed).map(
-    (place) => {
-      const machine = machines.find((each) => [nameOn(each), each.name, each.address].includes(place.name));
-      const data = machine && dataOf(machine);
-      // The disk may hold the data of a removed member, or of another cluster.
-      const isOwn = data?.raftId === place.member?.raftId && data?.roster.clusterId === newest?.roster.clusterId;
-      return { ...place, machine, data: isOwn ? data : undefined };
-    },
-  );
+  const places = (
+    newest === undefined ? machines.map((machine) => ({ member: undefined, name: nameOn(machine) })) : listed
+  ).map((place) => {
+    const machine = machines.find((each) => [nameOn(each), each.name, each.address].includes(place.name));
+    const data = machine && dataOf(machine);
+    // The disk may hold the data of a removed member, or of another cluster.
+    const isOwn = data?.raftId === place.member?.raftId && data?.roster.clusterId === newest?.roster.clusterId;
+    return { ...place, machine, data: isOwn ? data : undefined };
+  });
   const running = places.flatMap(({ machine, data }) => (machine && data && runningNode(data) ? [machine] : []));
   const members = places.map((place): MemberView => {
     const { name, machine } = place;
@@ -100,7 +100,9 @@ export function viewMembers({ machines, nameOn, connects, isPaused }: MemberPlac
     term: entry.term,
     verb: entry.value?.fields.verb ?? 'elect',
     object: entry.value?.fields.object ?? '',
-    isCommitted: places.some(({ data }, at) => holds(data, entry) && entry.index <= (members[at] as MemberView).commitIndex),
+    isCommitted: places.some(
+      ({ data }, at) => holds(data, entry) && entry.index <= (members[at] as MemberView).commitIndex,
+    ),
     holders: places.filter(({ data }) => holds(data, entry)).map(({ name }) => name),
   }));
   const alarms = [...new Set(newest?.state.alarms.map(({ type }) => type))];

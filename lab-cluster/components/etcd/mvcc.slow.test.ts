@@ -34,7 +34,12 @@ class Model {
       if (change.type === 'delete') wrote = state.delete(change.key) || wrote;
       else {
         const createRevision = had?.createRevision ?? revision;
-        state.set(change.key, { value: change.value, createRevision, modRevision: revision, version: (had?.version ?? 0) + 1 });
+        state.set(change.key, {
+          value: change.value,
+          createRevision,
+          modRevision: revision,
+          version: (had?.version ?? 0) + 1,
+        });
         wrote = true;
       }
     }
@@ -44,7 +49,10 @@ class Model {
 
 const key = fc.constantFrom('/a', '/a/1', '/a/2', '/a/2/x', '/b', '/b/1', '/c');
 const change: fc.Arbitrary<Change> = fc.oneof(
-  { weight: 3, arbitrary: fc.record({ type: fc.constant('put' as const), key, value: fc.nat(9), lease: fc.constant(0) }) },
+  {
+    weight: 3,
+    arbitrary: fc.record({ type: fc.constant('put' as const), key, value: fc.nat(9), lease: fc.constant(0) }),
+  },
   { weight: 1, arbitrary: fc.record({ type: fc.constant('delete' as const), key }) },
 );
 /** A transaction changes each key at most once. */
@@ -97,17 +105,22 @@ describe('the store', () => {
 
   test('reads the same after a compaction, and rejects compacted revisions', async () => {
     await fc.assert(
-      fc.property(fc.array(txn, { minLength: 1, maxLength: 30 }), fc.double({ min: 0, max: 1, noNaN: true }), (txns, share) => {
-        const { store, model } = filled(txns);
-        const at = Math.max(1, Math.round(model.revision * share));
-        if (!store.compact(at).ok) return;
-        for (let revision = 1; revision <= model.revision; revision++) {
-          const reply = store.range('/', '0', { revision });
-          if (revision < at) expect(reply.ok).toBe(false);
-          else expect(read(store, '/', '0', revision)).toEqual(expectedItems(model.states[revision] as State, '/', '0'));
-          expect(store.eventsFrom(revision).ok).toBe(revision > at);
-        }
-      }),
+      fc.property(
+        fc.array(txn, { minLength: 1, maxLength: 30 }),
+        fc.double({ min: 0, max: 1, noNaN: true }),
+        (txns, share) => {
+          const { store, model } = filled(txns);
+          const at = Math.max(1, Math.round(model.revision * share));
+          if (!store.compact(at).ok) return;
+          for (let revision = 1; revision <= model.revision; revision++) {
+            const reply = store.range('/', '0', { revision });
+            if (revision < at) expect(reply.ok).toBe(false);
+            else
+              expect(read(store, '/', '0', revision)).toEqual(expectedItems(model.states[revision] as State, '/', '0'));
+            expect(store.eventsFrom(revision).ok).toBe(revision > at);
+          }
+        },
+      ),
       { numRuns: 200, seed: 2 },
     );
   });
@@ -134,7 +147,9 @@ describe('the store', () => {
   });
 
   test('returns at most `limit` keys, and counts all keys of the range', () => {
-    const { store } = filled([['/a/1', '/a/2', '/b'].map((name) => ({ type: 'put', key: name, value: 1, lease: 0 }) as const)]);
+    const { store } = filled([
+      ['/a/1', '/a/2', '/b'].map((name) => ({ type: 'put', key: name, value: 1, lease: 0 }) as const),
+    ]);
     const reply = store.range('/', '0', { limit: 2 });
     expect(reply.ok && [reply.value.items.map((item) => item.key), reply.value.count]).toEqual([['/a/1', '/a/2'], 3]);
   });

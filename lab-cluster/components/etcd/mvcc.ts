@@ -1,4 +1,5 @@
-// The multi-version store: it holds every key at every revision since the last compaction. It uses no clock and no network.
+// The multi-version store: it holds every key at every revision since the last compaction. It uses no clock and no
+// network.
 // Models server/storage/mvcc: a tree of keys with their versions, and a list of all events in revision order.
 import type { Context } from '../../base/sim/sim.ts';
 import {
@@ -30,7 +31,10 @@ type KeyHistory = KeyValue[];
 /** Writes the revision into a new value. The store calls it once, before the value can be read. */
 export type Stamp = (value: unknown, revision: number) => void;
 
-/** Binary search for the first element for which `isAfter` is true. It must be true for all elements after that one as well. */
+/**
+ * Binary search for the first element for which `isAfter` is true. It must be true for all elements after that one as
+ * well.
+ */
 function firstIndex<T>(items: readonly T[], isAfter: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;
@@ -77,7 +81,8 @@ export class MvccStore {
     const revision = options.revision ?? 0;
     const refused = revision > 0 ? this.#refuse(revision) : undefined;
     if (refused !== undefined) return { ok: false, error: refused };
-    const read = (history: KeyHistory): KeyValue | undefined => (revision > 0 ? versionAt(history, revision) : history.at(-1));
+    const read = (history: KeyHistory): KeyValue | undefined =>
+      revision > 0 ? versionAt(history, revision) : history.at(-1);
     if (end === undefined) {
       const history = this.#keys.get(start);
       const found = history === undefined ? undefined : read(history);
@@ -167,7 +172,8 @@ export class MvccStore {
     const revision = this.#revision + 1;
     const written: KeyValue[] = [];
     for (const change of changes) {
-      const version = change.type === 'put' ? this.#put(change, revision, commit) : this.#delete(change.key, revision, commit);
+      const version =
+        change.type === 'put' ? this.#put(change, revision, commit) : this.#delete(change.key, revision, commit);
       if (version !== undefined) written.push(version);
     }
     if (written.length === 0) return written;

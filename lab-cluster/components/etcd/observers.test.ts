@@ -60,8 +60,10 @@ test('three members explain a write, an election, the loss of the quorum and its
     'the members have started': () => {},
     'a follower gets a write': () => lab.ask('etcd-1', put('a', '1')),
     'the leader is killed': () => lab.act((ctx) => kernel.kill('etcd-0', ctx)),
-    'a second member is killed': () => lab.act((ctx) => kernel.kill(lab.view.leader === 'etcd-1' ? 'etcd-2' : 'etcd-1', ctx)),
-    'the last member gets a write': () => lab.ask(lab.view.members.find(({ role }) => role !== 'down')?.name ?? '', put('a', '2')),
+    'a second member is killed': () =>
+      lab.act((ctx) => kernel.kill(lab.view.leader === 'etcd-1' ? 'etcd-2' : 'etcd-1', ctx)),
+    'the last member gets a write': () =>
+      lab.ask(lab.view.members.find(({ role }) => role !== 'down')?.name ?? '', put('a', '2')),
     'the first member returns': () => lab.act((ctx) => kernel.restart('etcd-0', ctx)),
   });
   await expect(text).toMatchFileSnapshot(golden('elections'));

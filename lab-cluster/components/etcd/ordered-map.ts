@@ -1,5 +1,5 @@
-// A map that can also be read in order of its keys. Only this file imports sorted-btree, because its default export differs between
-// Node, bundlers and the compiler.
+// A map that can also be read in order of its keys. Only this file imports sorted-btree, because its default export
+// differs between Node, bundlers and the compiler.
 import SortedBTree from 'sorted-btree';
 
 const wrapped = SortedBTree as unknown as { readonly default?: typeof SortedBTree };
@@ -9,8 +9,8 @@ const BTree = wrapped.default ?? SortedBTree;
 const MIN_LISTED = 256;
 
 /**
- * Finds keys by hash. It sorts new keys only when a range is read, because many more keys are added and deleted than ranges are
- * read. The order is that of UTF-16 code units, independent of the locale.
+ * Finds keys by hash. It sorts new keys only when a range is read, because many more keys are added and deleted than
+ * ranges are read. The order is that of UTF-16 code units, independent of the locale.
  */
 export class OrderedMap<V> {
   readonly #values = new Map<string, V>();
@@ -61,7 +61,8 @@ export class OrderedMap<V> {
   forRange(start: string, end: string, visit: (value: V) => void): void {
     if (this.#unordered.length > 0) this.#sort();
     const loaded = this.#loaded;
-    if (loaded.length === 0) return void this.#order.forRange(start, end, false, (key) => visit(this.#values.get(key) as V));
+    if (loaded.length === 0)
+      return void this.#order.forRange(start, end, false, (key) => visit(this.#values.get(key) as V));
     let at = firstFrom(loaded, start);
     const visitLoaded = (before: string): void => {
       for (; at < loaded.length && (loaded[at] as string) < before; at++) {
@@ -84,7 +85,8 @@ export class OrderedMap<V> {
       this.#deletions = 0;
       return;
     }
-    for (const key of keys) if (this.#values.has(key) && loaded[firstFrom(loaded, key)] !== key) this.#order.set(key, undefined);
+    for (const key of keys)
+      if (this.#values.has(key) && loaded[firstFrom(loaded, key)] !== key) this.#order.set(key, undefined);
   }
 }
 

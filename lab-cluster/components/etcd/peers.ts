@@ -74,7 +74,8 @@ export class Peers {
   accept(exchange: Exchange): void {
     const { clusterId, from, address } = exchange.request as Greeting;
     const { roster } = this.#data;
-    const reply: GreetingReply = clusterId !== roster.clusterId ? 'otherCluster' : roster.removed.includes(from) ? 'removed' : 'accepted';
+    const reply: GreetingReply =
+      clusterId !== roster.clusterId ? 'otherCluster' : roster.removed.includes(from) ? 'removed' : 'accepted';
     exchange.reply(reply, ROUTINE);
     if (reply !== 'accepted') return exchange.end(ROUTINE);
     const peer = this.#peer(from);
@@ -99,7 +100,8 @@ export class Peers {
 
   #peer(id: MemberId): Peer {
     let peer = this.#peers.get(id);
-    if (peer === undefined) this.#peers.set(id, (peer = { address: '', stream: undefined, isDown: false, retryUs: 0, hasWarned: false }));
+    if (peer === undefined)
+      this.#peers.set(id, (peer = { address: '', stream: undefined, isDown: false, retryUs: 0, hasWarned: false }));
     if (peer.address === '') {
       const member = memberOf(this.#data.roster, id);
       if (member !== undefined) peer.address = peerAddressOf(member);
@@ -110,7 +112,12 @@ export class Peers {
   #connect(id: MemberId, peer: Peer): void {
     const { net, name, clock } = this.#sim;
     const { roster, raftId } = this.#data;
-    const greeting: Greeting = { op: 'greet', clusterId: roster.clusterId, from: raftId, address: `${name}:${PEER_PORT}` };
+    const greeting: Greeting = {
+      op: 'greet',
+      clusterId: roster.clusterId,
+      from: raftId,
+      address: `${name}:${PEER_PORT}`,
+    };
     const warn = (msg: string, fields: Readonly<Record<string, string>>): void => {
       if (!peer.hasWarned) this.#log.write('warn', msg, { 'peer-id': memberOf(roster, id)?.id, ...fields });
       peer.hasWarned = true;
@@ -118,7 +125,8 @@ export class Peers {
     peer.stream = net.stream<GreetingReply, never>(peer.address, greeting, ROUTINE, {
       reply: (reply, ctx) => {
         if (reply === 'removed') return this.#handlers.removed(ctx);
-        if (reply === 'otherCluster') return warn('request cluster ID mismatch', { 'local-member-cluster-id': roster.clusterId });
+        if (reply === 'otherCluster')
+          return warn('request cluster ID mismatch', { 'local-member-cluster-id': roster.clusterId });
         peer.isDown = peer.hasWarned = false;
         this.#log.write('info', 'peer became active', { 'peer-id': memberOf(roster, id)?.id });
       },
@@ -127,11 +135,16 @@ export class Peers {
         peer.stream = undefined;
         peer.isDown = true;
         peer.retryUs = clock.nowUs + RETRY_US;
-        if (fault !== undefined) warn('peer became inactive (message send to peer failed)', { error: `${peer.address}: ${FAULTS[fault]}` });
+        if (fault !== undefined)
+          warn('peer became inactive (message send to peer failed)', { error: `${peer.address}: ${FAULTS[fault]}` });
         this.#handlers.lost(id, cause);
       },
     });
   }
 }
 
-const FAULTS = { refused: 'connect: connection refused', reset: 'connection reset by peer', timeout: 'i/o timeout' } as const;
+const FAULTS = {
+  refused: 'connect: connection refused',
+  reset: 'connection reset by peer',
+  timeout: 'i/o timeout',
+} as const;

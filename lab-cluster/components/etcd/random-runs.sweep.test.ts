@@ -19,7 +19,9 @@ describe('random runs of etcd members', () => {
   });
 
   test('find that members answer reads without asking the leader', () => {
-    const planted = vi.spyOn(RaftNode.prototype, 'canReadNow', 'get').mockImplementation(function (this: RaftNode<unknown, unknown>) {
+    const planted = vi.spyOn(RaftNode.prototype, 'canReadNow', 'get').mockImplementation(function (
+      this: RaftNode<unknown, unknown>,
+    ) {
       return this.role === 'follower';
     });
     onTestFinished(() => planted.mockRestore());

@@ -15,7 +15,9 @@ const TIMED_OUT = 'etcdserver: request timed out';
 /** The component and verb of each foreground span that follows from an input. */
 function effectsOf({ kernel }: EtcdLab, input: Context): string[] {
   const members = new Set([input.span]);
-  const spans = [...kernel.trace.between(0, kernel.nowUs, false)].filter(({ id, cause }) => members.has(cause) && members.add(id));
+  const spans = [...kernel.trace.between(0, kernel.nowUs, false)].filter(
+    ({ id, cause }) => members.has(cause) && members.add(id),
+  );
   return spans.map(({ component, verb }) => `${component} ${verb}`);
 }
 
@@ -36,28 +38,35 @@ describe('three members', () => {
     const lab = new EtcdLab(3);
     const seen = watch(lab, 'etcd-2');
     const input = lab.act((ctx) => lab.send('etcd-1', put('a', 1), ctx, () => {}));
-    expect(lab.view.members.map(({ role, revision }) => `${role} ${revision}`)).toEqual(['leader 2', 'follower 2', 'follower 2']);
+    expect(lab.view.members.map(({ role, revision }) => `${role} ${revision}`)).toEqual([
+      'leader 2',
+      'follower 2',
+      'follower 2',
+    ]);
     expect(lab.view.entries.at(-1)).toMatchObject({ verb: 'put', object: 'a', isCommitted: true, holders: NAMES });
     expect(effectsOf(lab, input).sort()).toEqual(['etcd-1 append', 'etcd-1 put', 'etcd-2 append']);
     expect(seen.values).toEqual([1]);
   });
 
-  test.each(['kill', 'power', 'unplug', 'pause'] as const)('elect a new leader after %s, caused by that input', (fault) => {
-    const lab = new EtcdLab(3);
-    const { kernel } = lab;
-    const input = lab.act((ctx) => {
-      if (fault === 'kill') kernel.kill('etcd-0', ctx);
-      else if (fault === 'power') kernel.switchOff(lab.machine('etcd-0'), () => ctx);
-      else if (fault === 'pause') kernel.pause('etcd-0');
-      else kernel.setPlugged(lab.machine('etcd-0'), false);
-    });
-    lab.wait(4);
-    const { leader = '' } = lab.view;
-    expect(['etcd-1', 'etcd-2']).toContain(leader);
-    expect(effectsOf(lab, input)).toContain(`${leader} lead`);
-    expect(lab.logOf(leader)).toMatch(/lost leader[^]*elected leader/);
-    expect(lab.ask('etcd-1', put('a', 1))).toMatchObject(WRITTEN);
-  });
+  test.each(['kill', 'power', 'unplug', 'pause'] as const)(
+    'elect a new leader after %s, caused by that input',
+    (fault) => {
+      const lab = new EtcdLab(3);
+      const { kernel } = lab;
+      const input = lab.act((ctx) => {
+        if (fault === 'kill') kernel.kill('etcd-0', ctx);
+        else if (fault === 'power') kernel.switchOff(lab.machine('etcd-0'), () => ctx);
+        else if (fault === 'pause') kernel.pause('etcd-0');
+        else kernel.setPlugged(lab.machine('etcd-0'), false);
+      });
+      lab.wait(4);
+      const { leader = '' } = lab.view;
+      expect(['etcd-1', 'etcd-2']).toContain(leader);
+      expect(effectsOf(lab, input)).toContain(`${leader} lead`);
+      expect(lab.logOf(leader)).toMatch(/lost leader[^]*elected leader/);
+      expect(lab.ask('etcd-1', put('a', 1))).toMatchObject(WRITTEN);
+    },
+  );
 
   test('commit a write that arrives during an election', () => {
     const lab = new EtcdLab(3);
@@ -197,7 +206,10 @@ describe('a damaged disk', () => {
     setDiskCondition(lab.machine('etcd-2'), { isFull: true });
     expect(lab.ask('etcd-0', put('a', 1))).toMatchObject(WRITTEN);
     lab.wait(12);
-    expect(lab.view.members[2]).toMatchObject({ role: 'down', failure: expect.stringContaining('no space left on device') });
+    expect(lab.view.members[2]).toMatchObject({
+      role: 'down',
+      failure: expect.stringContaining('no space left on device'),
+    });
     setDiskCondition(lab.machine('etcd-2'), { isFull: false });
     lab.wait(6);
     expect(lab.get('etcd-2', 'a')).toBe(1);

@@ -1,4 +1,5 @@
-// Runs the Raft core of one member: gives it ticks, messages and a disk, and applies what it commits. Models etcdserver/raft.go.
+// Runs the Raft core of one member: gives it ticks, messages and a disk, and applies what it commits. Models
+// etcdserver/raft.go.
 import { quorumOf } from './raft/membership.ts';
 import { RaftNode } from './raft/node.ts';
 import type { MemberId, Ready } from './raft/types.ts';
@@ -7,7 +8,14 @@ import { Applier } from './applier.ts';
 import type { RaftStatus } from './cluster-api.ts';
 import { awaitsLastVoter, type EtcdData, type MemberNode } from './data.ts';
 import { Elections } from './elections.ts';
-import { contextOfEntries, type LogWrite, type PeerMessage, type Proposal, type ReplicatedState, ROUTINE } from './log.ts';
+import {
+  contextOfEntries,
+  type LogWrite,
+  type PeerMessage,
+  type Proposal,
+  type ReplicatedState,
+  ROUTINE,
+} from './log.ts';
 import { Peers } from './peers.ts';
 import type { Caller, Replication, Service } from './replication.ts';
 import { Requests } from './requests.ts';
@@ -155,7 +163,9 @@ export class Replica implements Replication {
     };
     const timer = this.#sim.clock.after(ELECTION_US, cause.background, () => finish(undefined));
     this.#handedOver = finish;
-    this.#log.write('info', 'leadership transfer starting', { 'transferee-member-id': memberOf(this.#data.roster, target)?.id });
+    this.#log.write('info', 'leadership transfer starting', {
+      'transferee-member-id': memberOf(this.#data.roster, target)?.id,
+    });
     this.#tick();
     this.node.transferLeadership(target);
     this.#work(cause);
@@ -230,7 +240,9 @@ export class Replica implements Replication {
   #contextOf(message: PeerMessage, event: Context): Context {
     if (message.type === 'append') return contextOfEntries(message.entries, event);
     if (message.type === 'propose') return message.value.ctx;
-    return message.type === 'voteReply' || message.type === 'preVoteReply' ? this.#elections.answered(message, event) : event;
+    return message.type === 'voteReply' || message.type === 'preVoteReply'
+      ? this.#elections.answered(message, event)
+      : event;
   }
 
   #roleChanged(event: Context): Context {
@@ -264,7 +276,8 @@ export class Replica implements Replication {
     const { node, peers } = this;
     node.reportUnreachable(id);
     if (cause === undefined) return;
-    const hasQuorum = node.membership.voters.filter((voter) => !peers.isDown(voter)).length >= quorumOf(node.membership);
+    const hasQuorum =
+      node.membership.voters.filter((voter) => !peers.isDown(voter)).length >= quorumOf(node.membership);
     if (id === node.leader || (node.role === 'leader' && !hasQuorum)) this.#elections.expect(cause);
   }
 
@@ -277,7 +290,10 @@ export class Replica implements Replication {
     this.onRosterChange?.(ctx);
   }
 
-  /** The delay lets the last replies and messages arrive. A peer that knows of the removal refuses the connection, which stops the member. */
+  /**
+   * The delay lets the last replies and messages arrive. A peer that knows of the removal refuses the connection, which
+   * stops the member.
+   */
   #leave(ctx: Context, attempt = 1): void {
     this.#removedBy = ctx;
     this.#sim.clock.after(TICK_US, ctx.background, () => {
@@ -302,7 +318,9 @@ export class Replica implements Replication {
     if (this.#data.roster.members.length === 1) return;
     sim.onTerminate((ctx) => {
       this.#log.write('info', 'received signal; shutting down', { signal: 'terminated' });
-      const able = node.status().followers.filter(({ id, active }) => active && !peers.isDown(id) && node.membership.voters.includes(id));
+      const able = node
+        .status()
+        .followers.filter(({ id, active }) => active && !peers.isDown(id) && node.membership.voters.includes(id));
       const [best] = able.sort((one, other) => other.match - one.match);
       if (best === undefined) sim.exit(ctx, 'end');
       else this.handOver(best.id, ctx, () => sim.exit(ctx, 'end'));

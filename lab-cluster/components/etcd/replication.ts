@@ -1,4 +1,5 @@
-// What a member's service for clients needs of replication, and what replication reports to it. Neither knows the other's insides.
+// What a member's service for clients needs of replication, and what replication reports to it. Neither knows the
+// other's insides.
 import type { Context, Exchange, SpanStart } from '../../base/sim/sim.ts';
 import type { EtcdReply } from './api.ts';
 import type { RaftStatus } from './cluster-api.ts';
@@ -19,7 +20,10 @@ export interface Replication {
   status(): RaftStatus;
   /** Commits a command in a span with these `fields`. The caller gets the result of applying it, or an error. */
   propose(command: Command, cause: Context, fields: SpanStart, caller?: Caller): void;
-  /** Calls `read` when this member has applied everything that was committed before now. Otherwise the caller gets an error. */
+  /**
+   * Calls `read` when this member has applied everything that was committed before now. Otherwise the caller gets an
+   * error.
+   */
   linearize(cause: Context, caller: Caller, read: () => void): void;
   /** Passes a request that only the leader can answer to the leader's service. Waits for an election if necessary. */
   forwardToLeader(exchange: Exchange): void;

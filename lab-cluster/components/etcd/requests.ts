@@ -1,4 +1,5 @@
-// The proposals, linearizable reads and forwarded requests of one member, from their start to their reply. Models v3_server.go.
+// The proposals, linearizable reads and forwarded requests of one member, from their start to their reply. Models
+// v3_server.go.
 import type { MemberId } from './raft/types.ts';
 import { diskCondition } from '../../base/sim/disk.ts';
 import type { Context, Exchange, Micros, Sim } from '../../base/sim/sim.ts';
@@ -40,13 +41,19 @@ export class Requests {
   propose(proposal: Proposal, caller: Caller | undefined): void {
     const node = this.#node;
     // The only member commits every proposal within milliseconds, so it needs no timer.
-    if (node.role === 'leader' && node.membership.voters.length === 1 && diskCondition(this.#sim.machine).syncDelayUs === 0) {
+    if (
+      node.role === 'leader' &&
+      node.membership.voters.length === 1 &&
+      diskCondition(this.#sim.machine).syncDelayUs === 0
+    ) {
       if (caller !== undefined) this.#proposals.set(proposal, caller);
       this.#sendProposal(proposal);
       return;
     }
     const startUs = this.#sim.clock.nowUs;
-    const request = new WaitingRequest(this.#sim, proposal.ctx, caller, () => this.#abandon(proposal, this.#timeoutOf(startUs)));
+    const request = new WaitingRequest(this.#sim, proposal.ctx, caller, () =>
+      this.#abandon(proposal, this.#timeoutOf(startUs)),
+    );
     this.#proposals.set(proposal, request);
     this.#start(request, () => this.#sendProposal(proposal));
   }
@@ -85,17 +92,22 @@ export class Requests {
     const send = (): boolean => {
       if (this.#node.role === 'leader') return serveHere() && request.close();
       if (!this.#reachesLeader()) return false;
-      const stream = this.#sim.net.stream<EtcdReply<unknown>, never>(this.#peers.addressOf(this.#node.leader), exchange.request, ctx, {
-        reply: (reply, from) => {
-          stream.cancel();
-          request.reply(reply, from);
+      const stream = this.#sim.net.stream<EtcdReply<unknown>, never>(
+        this.#peers.addressOf(this.#node.leader),
+        exchange.request,
+        ctx,
+        {
+          reply: (reply, from) => {
+            stream.cancel();
+            request.reply(reply, from);
+          },
+          frame: () => {},
+          close: (fault) => {
+            if (fault === 'refused') this.#held.push({ request, send });
+            else request.reply(clusterFailure('timeoutConnectionLost'), ctx);
+          },
         },
-        frame: () => {},
-        close: (fault) => {
-          if (fault === 'refused') this.#held.push({ request, send });
-          else request.reply(clusterFailure('timeoutConnectionLost'), ctx);
-        },
-      });
+      );
       return true;
     };
     this.#start(request, send);
@@ -119,7 +131,10 @@ export class Requests {
     if (!send()) this.#held.push({ request, send });
   }
 
-  /** Simplified: etcd drops a message for a leader whose connection is closed. Here the request waits for the next leader. */
+  /**
+   * Simplified: etcd drops a message for a leader whose connection is closed. Here the request waits for the next
+   * leader.
+   */
   #reachesLeader(): boolean {
     const leader: MemberId = this.#node.leader;
     return leader !== 0 && !this.#peers.isDown(leader);
@@ -130,7 +145,8 @@ export class Requests {
     const { command } = proposal;
     const change = isRosterCommand(command) ? membershipChangeOf(command) : undefined;
     // The checks before a change of the members hold only on the leader, and only now.
-    const result = change !== undefined && this.#node.role !== 'leader' ? 'noLeader' : this.#node.propose(proposal, change);
+    const result =
+      change !== undefined && this.#node.role !== 'leader' ? 'noLeader' : this.#node.propose(proposal, change);
     if (result === 'accepted') return true;
     if (change === undefined) return false;
     const caller = this.#proposals.get(proposal);

@@ -6,8 +6,8 @@ import { foundRoster, nameOf } from './roster.ts';
 import type { StateMachine } from './state-machine.ts';
 
 /**
- * Gives the members on these machines a copy of `state`, as a new cluster with new IDs. Members that were removed stay out. The
- * processes must be down. Returns the names of the members.
+ * Gives the members on these machines a copy of `state`, as a new cluster with new IDs. Members that were removed stay
+ * out. The processes must be down. Returns the names of the members.
  */
 export function restoreMembers(machines: readonly Machine[], state: StateMachine): readonly string[] {
   const { members, removed } = newestData(machines)?.roster ?? {};
@@ -15,7 +15,9 @@ export function restoreMembers(machines: readonly Machine[], state: StateMachine
     const data = dataOf(machine);
     const name = data?.name ?? wipedOf(machine)?.name;
     const isMember = members === undefined || members.some((member) => nameOf(member) === name);
-    return name === undefined || !isMember || (data !== undefined && removed?.includes(data.raftId) === true) ? [] : [{ machine, name }];
+    return name === undefined || !isMember || (data !== undefined && removed?.includes(data.raftId) === true)
+      ? []
+      : [{ machine, name }];
   });
   const names = places.map(({ name }) => name);
   const generation = Math.max(...machines.map(generationOf)) + 1;
@@ -31,7 +33,11 @@ export interface RestoreOptions {
 }
 
 /** Models `etcdutl snapshot restore` for one member. */
-export function restoreMember(machine: Machine, state: StateMachine, { name, initialCluster, generation }: RestoreOptions): void {
+export function restoreMember(
+  machine: Machine,
+  state: StateMachine,
+  { name, initialCluster, generation }: RestoreOptions,
+): void {
   const roster = foundRoster(initialCluster, generation ?? generationOf(machine) + 1);
   setData(machine, foundData(name, roster, state.copy()));
   // The new files do not use the bad sector.
@@ -43,7 +49,11 @@ export function wipeMember(machine: Machine): void {
   const data = dataOf(machine);
   if (data === undefined) return;
   const { name, roster } = data;
-  setWiped(machine, { name, peers: roster.members.map(nameOf).filter((peer) => peer !== name), generation: roster.generation });
+  setWiped(machine, {
+    name,
+    peers: roster.members.map(nameOf).filter((peer) => peer !== name),
+    generation: roster.generation,
+  });
 }
 
 function generationOf(machine: Machine): number {

@@ -1,4 +1,5 @@
-// The list of members, which is replicated like the store. Raft knows only their numbers; this adds their IDs, names and URLs.
+// The list of members, which is replicated like the store. Raft knows only their numbers; this adds their IDs, names
+// and URLs.
 import type { MemberId, MembershipChange } from './raft/types.ts';
 import { hashText } from '../../base/text/hash-text.ts';
 import type { MemberInfo } from './cluster-api.ts';
@@ -28,14 +29,29 @@ export const CLIENT_PORT = 2379;
 export function foundRoster(names: readonly string[], generation: number): Roster {
   const members = names.map((name, index) => {
     const peerUrls = [`https://${name}:${PEER_PORT}`];
-    return published({ raftId: index + 1, id: idOf(`${name} ${generation}`), name, peerUrls, clientUrls: [], isLearner: false }, name);
+    return published(
+      { raftId: index + 1, id: idOf(`${name} ${generation}`), name, peerUrls, clientUrls: [], isLearner: false },
+      name,
+    );
   });
   return { clusterId: idOf(`${names.join()} cluster ${generation}`), generation, members, removed: [] };
 }
 
 /** `index`: the log entry that adds the member. No other committed entry has it, so no number is used twice. */
-export function newMember({ clusterId }: Roster, peerUrls: readonly string[], isLearner: boolean, index: number): Member {
-  return { raftId: FIRST_ADDED_ID + index, id: idOf(`${index} ${clusterId}`), name: '', peerUrls, clientUrls: [], isLearner };
+export function newMember(
+  { clusterId }: Roster,
+  peerUrls: readonly string[],
+  isLearner: boolean,
+  index: number,
+): Member {
+  return {
+    raftId: FIRST_ADDED_ID + index,
+    id: idOf(`${index} ${clusterId}`),
+    name: '',
+    peerUrls,
+    clientUrls: [],
+    isLearner,
+  };
 }
 
 const FIRST_ADDED_ID = 1000;
@@ -52,13 +68,17 @@ export function changeRoster(roster: Roster, { op, member }: RosterCommand): Ros
   const { members, removed } = roster;
   const { raftId, name, clientUrls } = member;
   if (op === 'memberAdd') return { ...roster, members: [...members, member] };
-  if (op === 'memberRemove') return { ...roster, members: members.filter((each) => each.raftId !== raftId), removed: [...removed, raftId] };
+  if (op === 'memberRemove')
+    return { ...roster, members: members.filter((each) => each.raftId !== raftId), removed: [...removed, raftId] };
   const change = op === 'memberPromote' ? { isLearner: false } : { name, clientUrls };
   return { ...roster, members: members.map((each) => (each.raftId === raftId ? { ...each, ...change } : each)) };
 }
 
 /** What the command changes for Raft. */
-export function membershipChangeOf({ op, member: { raftId: id, isLearner } }: RosterCommand): MembershipChange | undefined {
+export function membershipChangeOf({
+  op,
+  member: { raftId: id, isLearner },
+}: RosterCommand): MembershipChange | undefined {
   if (op === 'memberPublish') return undefined;
   if (op === 'memberAdd') return { type: isLearner ? 'addLearner' : 'addVoter', id };
   return { type: op === 'memberRemove' ? 'remove' : 'promote', id };

@@ -17,7 +17,10 @@ function member(...commands: readonly (Command | TxnOp)[]) {
   const state = StateMachine.empty(stamp);
   setData(machine, foundData('a', foundRoster(['a'], 0), state, { term: 3, index: 8 }));
   commands.forEach((each, at) =>
-    state.apply('op' in each ? each : { op: 'txn', compare: [], success: [each] }, 10 * (at + 1), { span: 0, background: true }),
+    state.apply('op' in each ? each : { op: 'txn', compare: [], success: [each] }, 10 * (at + 1), {
+      span: 0,
+      background: true,
+    }),
   );
   const save = (since?: number): SavedData => {
     const saved = saveData([machine], since) as SavedData;
@@ -28,12 +31,21 @@ function member(...commands: readonly (Command | TxnOp)[]) {
 }
 
 const put = (key: string, value = 'v', lease = 0): TxnOp => ({ type: 'put', key, value, lease });
-const places = (keys: SavedData['keys'] = []): string => keys.map(({ key, modRevision }) => key + modRevision).join(' ');
+const places = (keys: SavedData['keys'] = []): string =>
+  keys.map(({ key, modRevision }) => key + modRevision).join(' ');
 const busy = () =>
-  member({ op: 'leaseGrant', ttlSeconds: 9 }, put('a'), put('b'), put('a', 'v', 1), { type: 'delete', key: 'b' }, put('c'), {
-    op: 'compact',
-    revision: 3,
-  });
+  member(
+    { op: 'leaseGrant', ttlSeconds: 9 },
+    put('a'),
+    put('b'),
+    put('a', 'v', 1),
+    { type: 'delete', key: 'b' },
+    put('c'),
+    {
+      op: 'compact',
+      revision: 3,
+    },
+  );
 
 describe('saved data', () => {
   test.each([
@@ -44,8 +56,18 @@ describe('saved data', () => {
     [7, true, 'a4 c6', 'a2 b3 a4 b5 c6'],
   ])('since revision %s is whole: %s', (since, whole, keys, versions) => {
     const saved = busy().save(since);
-    expect(saved).toMatchObject({ revision: 6, term: 3, index: 8, whole, history: { compactRevision: 3, compactUs: 30 } });
-    expect([places(saved.keys), places(saved.history?.versions), saved.generation]).toEqual([keys, versions, undefined]);
+    expect(saved).toMatchObject({
+      revision: 6,
+      term: 3,
+      index: 8,
+      whole,
+      history: { compactRevision: 3, compactUs: 30 },
+    });
+    expect([places(saved.keys), places(saved.history?.versions), saved.generation]).toEqual([
+      keys,
+      versions,
+      undefined,
+    ]);
   });
 
   test('gives the same history, leases, alarms and size again', () => {
@@ -53,7 +75,11 @@ describe('saved data', () => {
     state.loadAlarms([{ memberId: '1', type: 'NOSPACE' }]);
     state.space.load(99_999);
     const summary = ({ store, lessor, alarms, space }: StateMachine) => ({
-      ...{ versions: store.versions(), events: store.eventsFrom(4), times: [2, 3, 4, 6, 7].map((revision) => store.timeOf(revision)) },
+      ...{
+        versions: store.versions(),
+        events: store.eventsFrom(4),
+        times: [2, 3, 4, 6, 7].map((revision) => store.timeOf(revision)),
+      },
       ...{ leases: lessor.save(), keys: lessor.get(1)?.keys, alarms, bytes: space.fileBytes },
     });
     expect(summary(stateFrom(save(), stamp, 500))).toEqual(summary(state));
@@ -62,9 +88,13 @@ describe('saved data', () => {
   test('without a history counts as compacted, and its leases begin again', () => {
     const { history: _, ...saved } = busy().save(3);
     const { store, lessor } = stateFrom(saved, stamp, 500);
-    expect([places(store.versions()), store.compactRevision, store.timeOf(6), lessor.get(1)?.deadlineUs, lessor.nextId()]).toEqual([
-      ...['a4 c6', 6, 500, 9_000_500, 2],
-    ]);
+    expect([
+      places(store.versions()),
+      store.compactRevision,
+      store.timeOf(6),
+      lessor.get(1)?.deadlineUs,
+      lessor.nextId(),
+    ]).toEqual([...['a4 c6', 6, 500, 9_000_500, 2]]);
   });
 
   test.each([
@@ -72,7 +102,9 @@ describe('saved data', () => {
     [1, 3],
   ])('keeps 4 MiB of replaced versions: with %d bytes more, it begins at revision %d', (more, compactRevision) => {
     const half = 'x'.repeat(2 * 1024 * 1024 - 49);
-    expect(member(put('a', half + 'x'.repeat(more)), put('a', half), put('a')).save().history?.compactRevision).toBe(compactRevision);
+    expect(member(put('a', half + 'x'.repeat(more)), put('a', half), put('a')).save().history?.compactRevision).toBe(
+      compactRevision,
+    );
   });
 
   test('names the generation of a restored member', () => {
@@ -87,17 +119,20 @@ test('observers read the larger cluster, then the newer one, then the member tha
   const newest = (...members: (readonly [generation: number, index: number])[]) => {
     const machines = members.map(([generation, index], at) => {
       const machine = kernel.machine(`${members.join()} ${at}`, '');
-      setData(machine, foundData(String(at), foundRoster(['0', '1', '2'], generation), StateMachine.empty(stamp), { index }));
+      setData(
+        machine,
+        foundData(String(at), foundRoster(['0', '1', '2'], generation), StateMachine.empty(stamp), { index }),
+      );
       return machine;
     });
     return newestData(machines)?.name;
   };
-  expect([newest([0, 5], [0, 6], [0, 6]), newest([1, 9], [0, 5], [0, 4]), newest([0, 9], [1, 1]), newest([1, 1], [0, 9])]).toEqual([
-    '1',
-    '1',
-    '1',
-    '0',
-  ]);
+  expect([
+    newest([0, 5], [0, 6], [0, 6]),
+    newest([1, 9], [0, 5], [0, 4]),
+    newest([0, 9], [1, 1]),
+    newest([1, 1], [0, 9]),
+  ]).toEqual(['1', '1', '1', '0']);
 });
 
 describe('the write-ahead log', () => {
@@ -128,7 +163,11 @@ describe('the write-ahead log', () => {
     const [lost, torn] = [logWith(2), logWith(2)];
     for (const wal of [lost, torn]) wal.write(write(2, 3, 4));
     torn.tear((limit) => limit - 1);
-    expect([recovered(lost), recovered(torn), recovered(torn)]).toEqual(['intact 2.1', 'torn 2.1 3.2', 'intact 2.1 3.2']);
+    expect([recovered(lost), recovered(torn), recovered(torn)]).toEqual([
+      'intact 2.1',
+      'torn 2.1 3.2',
+      'intact 2.1 3.2',
+    ]);
     lost.sync();
     expect(recovered(lost)).toBe('intact 2.1');
   });

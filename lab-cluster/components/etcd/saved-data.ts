@@ -32,7 +32,9 @@ export interface SavedHistory {
   readonly compactUs: Micros;
   readonly alarms: readonly Alarm[];
   readonly peakBytes?: number;
-  /** The versions at `compactRevision`, and then all later ones in order. Unless the data is `whole`, only the new ones. */
+  /**
+   * The versions at `compactRevision`, and then all later ones in order. Unless the data is `whole`, only the new ones.
+   */
   readonly versions: readonly SavedVersion[];
 }
 
@@ -55,12 +57,16 @@ export interface SavedData {
   readonly history?: SavedHistory;
 }
 
-/** Simplified: if the replaced versions of one save are larger, the oldest of them count as compacted. It keeps a start quick. */
+/**
+ * Simplified: if the replaced versions of one save are larger, the oldest of them count as compacted. It keeps a start
+ * quick.
+ */
 const MAX_HISTORY_BYTES = 4 * 1024 * 1024;
 const PAST: Context = Object.freeze({ span: 0, background: true });
 
 /**
- * Returns the keys changed since a revision, or all keys when those changes have been compacted. Undefined if no member ever ran.
+ * Returns the keys changed since a revision, or all keys when those changes have been compacted. Undefined if no member
+ * ever ran.
  */
 export function saveData(machines: readonly Machine[], since?: number): SavedData | undefined {
   const data = newestData(machines);
@@ -92,7 +98,10 @@ export function saveHistory(machines: readonly Machine[], saved: SavedData, sinc
   const compactUs = store.timeOf(Math.max(1, compactRevision)) ?? 0;
   const compacted = newestUpTo(compactRevision, saved.whole ? store.versions() : written.value);
   const later = written.value.filter(({ modRevision }) => modRevision > compactRevision);
-  const timed = (version: KeyValue): SavedVersion => ({ ...savedKey(version), timeUs: store.timeOf(version.modRevision) ?? compactUs });
+  const timed = (version: KeyValue): SavedVersion => ({
+    ...savedKey(version),
+    timeUs: store.timeOf(version.modRevision) ?? compactUs,
+  });
   const { peakBytes } = space;
   const versions = [...compacted.map(savedKey), ...later.map(timed)];
   return { compactRevision, compactUs, alarms, ...(peakBytes !== undefined && { peakBytes }), versions };
@@ -119,7 +128,10 @@ export function stateFrom(saved: SavedData, stamp: Stamp, nowUs: Micros): StateM
   return state;
 }
 
-function loadHistory(state: StateMachine, { compactRevision, compactUs, alarms, peakBytes, versions }: SavedHistory): void {
+function loadHistory(
+  state: StateMachine,
+  { compactRevision, compactUs, alarms, peakBytes, versions }: SavedHistory,
+): void {
   const compacted = newestUpTo(compactRevision, versions).filter(({ version }) => version > 0);
   state.store.load(compacted.map(loadedKey), compactRevision, compactUs);
   for (const version of versions)

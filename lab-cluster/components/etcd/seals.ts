@@ -1,4 +1,5 @@
-// Remembers which values the API server has encrypted, and with which key. The store holds them decoded, so that observers can read them.
+// Remembers which values the API server has encrypted, and with which key. The store holds them decoded, so that
+// observers can read them.
 
 export interface Seal {
   /** How the bytes begin: `k8s:enc:aescbc:v1:key1:`. */

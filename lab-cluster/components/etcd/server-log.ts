@@ -44,7 +44,14 @@ export class ServerLog {
   constructor(sim: Sim, print: ((line: string) => void) | undefined) {
     this.#sim = sim;
     this.#print = print;
-    const empty = (): MemberJournal => ({ lines: [], roles: [], outages: [], lags: [], endedUs: () => undefined, failure: undefined });
+    const empty = (): MemberJournal => ({
+      lines: [],
+      roles: [],
+      outages: [],
+      lags: [],
+      endedUs: () => undefined,
+      failure: undefined,
+    });
     this.#journal = slot(sim.machine.disk, SLOT, empty);
     this.#note(this.#journal.outages, this.#journal.endedUs());
     this.#journal.endedUs = () => sim.endedUs();
@@ -83,7 +90,9 @@ export class ServerLog {
     const sim = this.#sim;
     this.write('fatal', msg, { error });
     const span = this.#end(cause, `${msg}: ${error}`);
-    sim.onMachine('systemd').clock.after(RESTART_US, true, () => sim.exit({ span: span.span, background: true }, 'restart'));
+    sim
+      .onMachine('systemd')
+      .clock.after(RESTART_US, true, () => sim.exit({ span: span.span, background: true }, 'restart'));
   }
 
   stopAsRemoved(cause: Context): void {

@@ -36,10 +36,16 @@ test('a transaction that only reads takes no entry of the log', () => {
 test('a write that would reach the quota raises the alarm, and a defragmentation frees what was compacted', () => {
   const lab = new EtcdLab(1);
   const options = { address: 'small:2379', stamp: () => {}, quotaBytes: 7 * 4096 };
-  lab.kernel.start(lab.kernel.machine('small', '10.0.0.9'), { name: 'small', run: (sim) => startEtcdMember(sim, options) });
+  lab.kernel.start(lab.kernel.machine('small', '10.0.0.9'), {
+    name: 'small',
+    run: (sim) => startEtcdMember(sim, options),
+  });
   const ask = (request: EtcdRequest) => lab.ask<SpaceResult>('small', request);
   const sized = (bytes: number) => put('a', 'x'.repeat(bytes - 49));
-  expect([ask(sized(4096)), ask(sized(4096))]).toMatchObject([{ revision: 2 }, 'etcdserver: mvcc: database space exceeded']);
+  expect([ask(sized(4096)), ask(sized(4096))]).toMatchObject([
+    { revision: 2 },
+    'etcdserver: mvcc: database space exceeded',
+  ]);
   ask({ op: 'txn', compare: [], success: [{ type: 'delete', key: 'a' }] });
   ask({ op: 'compact', revision: 3 });
   expect(ask({ op: 'space' })).toMatchObject({
@@ -60,10 +66,13 @@ test.each<[Partial<WatchRequest>, string[]]>([
   [{ startRevision: 3, isDetailed: true }, ['3<undefined 4<3', '5<4', 'progress 5']],
 ])('the watch %j gets %j', (options, expected) => {
   const lab = new EtcdLab(1);
-  for (const request of [put('a', ''), put('a', ''), put('a', ''), { op: 'compact', revision: 3 } as const]) lab.ask('etcd-0', request);
+  for (const request of [put('a', ''), put('a', ''), put('a', ''), { op: 'compact', revision: 3 } as const])
+    lab.ask('etcd-0', request);
   const frames: string[] = [];
   const frame = ({ revision, events, previous }: WatchFrame): void => {
-    const texts = events.map(({ modRevision }, at) => `${modRevision}${previous ? `<${previous[at]?.modRevision}` : ''}`);
+    const texts = events.map(
+      ({ modRevision }, at) => `${modRevision}${previous ? `<${previous[at]?.modRevision}` : ''}`,
+    );
     frames.push(texts.join(' ') || `progress ${revision}`);
   };
   const request: WatchRequest = { op: 'watch', key: 'a', ...options };

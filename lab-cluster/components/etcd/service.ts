@@ -1,4 +1,5 @@
-// Answers the clients of one member: reads, writes, leases and watches. It never reads values, and knows nothing of Raft.
+// Answers the clients of one member: reads, writes, leases and watches. It never reads values, and knows nothing of
+// Raft.
 import type { Context, Exchange, Sim, Timer } from '../../base/sim/sim.ts';
 import {
   type EtcdReply,
@@ -58,11 +59,18 @@ export class StoreService implements Service {
       case 'leaseGrant':
         return replication.propose(request, ctx, { verb: 'grant', object: 'lease' }, exchange);
       case 'leaseRevoke':
-        return replication.propose({ op: 'leaseRevoke', id: request.id }, ctx, { verb: 'revoke', object: `lease/${request.id}` }, exchange);
+        return replication.propose(
+          { op: 'leaseRevoke', id: request.id },
+          ctx,
+          { verb: 'revoke', object: `lease/${request.id}` },
+          exchange,
+        );
       case 'leaseKeepAlive':
         return replication.isLeader ? this.#keepAlive(request.id, exchange) : replication.forwardToLeader(exchange);
       case 'leaseTimeToLive':
-        return replication.isLeader ? exchange.reply(this.#timeToLive(request.id), ctx) : replication.forwardToLeader(exchange);
+        return replication.isLeader
+          ? exchange.reply(this.#timeToLive(request.id), ctx)
+          : replication.forwardToLeader(exchange);
       case 'alarm':
         return replication.propose(
           request,
@@ -123,7 +131,8 @@ export class StoreService implements Service {
   }
 
   leaderMissing(cause: Context): void {
-    for (const exchange of this.#watches) if ((exchange.request as WatchRequest).requireLeader === true) exchange.end(cause);
+    for (const exchange of this.#watches)
+      if ((exchange.request as WatchRequest).requireLeader === true) exchange.end(cause);
   }
 
   #range(request: RangeRequest, exchange: Exchange): void {
@@ -148,7 +157,10 @@ export class StoreService implements Service {
 
   #read(request: TxnRequest): EtcdReply<TxnResult> {
     const { store } = this.#replication.state;
-    const plan = request.isDetailed === true ? planDetailedTxn(store, request) : ({ ok: true, value: planTxn(store, request) } as const);
+    const plan =
+      request.isDetailed === true
+        ? planDetailedTxn(store, request)
+        : ({ ok: true, value: planTxn(store, request) } as const);
     if (!plan.ok) return plan;
     const { changes: _, ...outcome } = plan.value;
     return { ok: true, value: { ...outcome, revision: store.revision, written: [] } };
@@ -174,7 +186,10 @@ export class StoreService implements Service {
     const expire = (): void => {
       this.#leaseTimers.delete(lease.id);
       const cause = { span: lease.grantedBy.span, background: true };
-      this.#replication.propose({ op: 'leaseRevoke', id: lease.id }, cause, { verb: 'expire', object: `lease/${lease.id}` });
+      this.#replication.propose({ op: 'leaseRevoke', id: lease.id }, cause, {
+        verb: 'expire',
+        object: `lease/${lease.id}`,
+      });
     };
     this.#leaseTimers.set(lease.id, this.#sim.clock.after(lease.deadlineUs - this.#sim.clock.nowUs, true, expire));
   }
@@ -204,7 +219,9 @@ export class StoreService implements Service {
     catchUp.publish(missed.value, store.revision);
     this.#hub.add(watcher);
     this.#watches.add(exchange);
-    exchange.onFrame((_, ctx) => exchange.send({ revision: this.#replication.state.store.revision, events: [] } satisfies WatchFrame, ctx));
+    exchange.onFrame((_, ctx) =>
+      exchange.send({ revision: this.#replication.state.store.revision, events: [] } satisfies WatchFrame, ctx),
+    );
     exchange.onClose(() => {
       this.#hub.remove(watcher);
       this.#watches.delete(exchange);

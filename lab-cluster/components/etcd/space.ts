@@ -1,4 +1,5 @@
-// The size of a member's database. A compaction frees pages inside the file, and only a defragmentation makes the file smaller.
+// The size of a member's database. A compaction frees pages inside the file, and only a defragmentation makes the file
+// smaller.
 // Simplified: sizes are estimates. They are computed when needed, so that writes cost nothing extra.
 import type { KeyValue } from './api.ts';
 import type { MvccStore } from './mvcc.ts';
@@ -51,7 +52,9 @@ export class Space {
     this.#peakBytes = peakBytes;
   }
 
-  /** From now on the file keeps its size in a compaction. Observers must not call it, because it changes later answers. */
+  /**
+   * From now on the file keeps its size in a compaction. Observers must not call it, because it changes later answers.
+   */
   follow(): void {
     this.#peakBytes ??= 0;
   }
@@ -73,6 +76,7 @@ function bytesOf(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
   let bytes = 0;
-  for (const name in value) bytes += FIELD_BYTES + (name.length >> 1) + bytesOf((value as Record<string, unknown>)[name]);
+  for (const name in value)
+    bytes += FIELD_BYTES + (name.length >> 1) + bytesOf((value as Record<string, unknown>)[name]);
   return bytes;
 }

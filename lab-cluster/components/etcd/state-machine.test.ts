@@ -11,7 +11,12 @@ import { entryApplied, entryResult } from './decisions.ts';
 const CTX = { span: 0, background: false };
 const txn = (...success: TxnOp[]): TxnRequest => ({ op: 'txn', compare: [], success });
 const put = (key: string, value: unknown = 'v', lease = 0): TxnOp => ({ type: 'put', key, value, lease });
-const inner = (success: TxnOp[], failure: TxnOp[] = [], compare: Compare[] = []): TxnOp => ({ type: 'txn', compare, success, failure });
+const inner = (success: TxnOp[], failure: TxnOp[] = [], compare: Compare[] = []): TxnOp => ({
+  type: 'txn',
+  compare,
+  success,
+  failure,
+});
 
 function stateAfter(...commands: Command[]) {
   const state = StateMachine.empty(() => {});
@@ -25,11 +30,14 @@ function stateAfter(...commands: Command[]) {
 }
 
 /** `a` has version 2, and was created at revision 3 and changed at 4. */
-const filled = () => stateAfter({ op: 'leaseGrant', id: 7, ttlSeconds: 9 }, txn(put('b', {})), txn(put('a', 'x')), txn(put('a', 'm', 7)));
+const filled = () =>
+  stateAfter({ op: 'leaseGrant', id: 7, ttlSeconds: 9 }, txn(put('b', {})), txn(put('a', 'x')), txn(put('a', 'm', 7)));
 
 describe('a condition', () => {
   const signs = (condition: Omit<Compare, 'result'>): string =>
-    (['<', '=', '>', '!='] as const).filter((result) => holds(filled().state.store, { ...condition, result })).join(' ');
+    (['<', '=', '>', '!='] as const)
+      .filter((result) => holds(filled().state.store, { ...condition, result }))
+      .join(' ');
 
   test.each([
     ['version', 'a', [1, 2, 3]],
@@ -71,7 +79,12 @@ test('a transaction writes if any branch does, and may not put a key twice in on
 describe('a detailed transaction', () => {
   const ALL = { type: 'range', key: 'a', end: 'z' } as const;
   const lineOf = ({ revision, items, succeeded, results = [] }: OpResult): string =>
-    [revision, succeeded, ...items.map((each) => `${each.key}${each.version}/${each.createRevision}`), ...results.map(lineOf)].join(' ');
+    [
+      revision,
+      succeeded,
+      ...items.map((each) => `${each.key}${each.version}/${each.createRevision}`),
+      ...results.map(lineOf),
+    ].join(' ');
 
   test('sees its own writes, except in conditions and at earlier revisions', () => {
     const isNew: Compare = { key: 'aa', target: 'version', result: '=', value: 0 };
@@ -94,7 +107,10 @@ describe('a detailed transaction', () => {
     const { state, apply } = filled();
     const before = state.store.get('b')?.value;
     apply({
-      ...txn({ type: 'put', key: 'a', value: 'n', keepsLease: true }, { type: 'put', key: 'b', value: '', keepsValue: true }),
+      ...txn(
+        { type: 'put', key: 'a', value: 'n', keepsLease: true },
+        { type: 'put', key: 'b', value: '', keepsValue: true },
+      ),
       isDetailed: true,
     });
     expect(['a', 'b'].map((key) => state.store.get(key))).toMatchObject([
@@ -125,14 +141,22 @@ test('a lease gets a free id, and takes only the keys of its own last puts with 
   const copy = state.copy();
   apply(txn(put('a', '', 2), put('b'), put('c', '', 1)));
   const revoke = (from: StateMachine) => from.apply({ op: 'leaseRevoke', id: 1 }, 0, CTX).events.map(({ key }) => key);
-  expect([revoke(state), revoke(copy), apply({ op: 'leaseRevoke', id: 1 })]).toEqual([['c', 'd'], ['a', 'b', 'c', 'd'], 'leaseNotFound']);
+  expect([revoke(state), revoke(copy), apply({ op: 'leaseRevoke', id: 1 })]).toEqual([
+    ['c', 'd'],
+    ['a', 'b', 'c', 'd'],
+    'leaseNotFound',
+  ]);
 });
 
 test.each([
   ['NOSPACE', ['noSpace', 'noSpace', 'done', 'done']],
   ['CORRUPT', ['corrupt', 'corrupt', 'corrupt', 'corrupt']],
 ] as const)('the alarm %s rejects commands until every member has ended it', (type, results) => {
-  const alarm = (memberId: string, isActive: boolean): Command => ({ op: 'alarm', alarm: { memberId, type }, isActive });
+  const alarm = (memberId: string, isActive: boolean): Command => ({
+    op: 'alarm',
+    alarm: { memberId, type },
+    isActive,
+  });
   const { state, apply } = stateAfter(alarm('1', true), alarm('1', true), alarm('2', true));
   expect([apply(alarm('2', false)), apply(alarm('2', false)), state.copy().alarms]).toEqual([
     [{ memberId: '2', type }],

@@ -1,4 +1,5 @@
-// What the members replicate: the store, its leases and the alarms. Equal commands in equal order give equal states, so it has no clock and no chance.
+// What the members replicate: the store, its leases and the alarms. Equal commands in equal order give equal states, so
+// it has no clock and no chance.
 import type { Context, Micros } from '../../base/sim/sim.ts';
 import {
   type Alarm,
@@ -20,7 +21,8 @@ import { Space } from './space.ts';
 import { allOps, planTxn } from './txn.ts';
 
 /** A command in the log. All members share the object, so none may change it. */
-export type Command = TxnRequest | LeaseGrantRequest | { readonly op: 'leaseRevoke'; readonly id: LeaseId } | CompactRequest | AlarmRequest;
+export type Command =
+  TxnRequest | LeaseGrantRequest | { readonly op: 'leaseRevoke'; readonly id: LeaseId } | CompactRequest | AlarmRequest;
 
 export interface Applied {
   readonly reply: EtcdReply<unknown>;
@@ -32,9 +34,15 @@ const DEFAULT_HISTORY_LIMIT = 200_000;
 /** Compaction runs only when the history is this much longer than the limit. So it runs less often. */
 const COMPACTION_SLACK = 1.1;
 const NO_EVENTS: readonly KeyValue[] = [];
-const LEASE_EXISTS = { ok: false, error: { reason: 'leaseExists', message: 'etcdserver: lease already exists' } } as const;
+const LEASE_EXISTS = {
+  ok: false,
+  error: { reason: 'leaseExists', message: 'etcdserver: lease already exists' },
+} as const;
 const CORRUPT = { ok: false, error: { reason: 'corrupt', message: 'etcdserver: corrupt cluster' } } as const;
-export const NO_SPACE = { ok: false, error: { reason: 'noSpace', message: 'etcdserver: mvcc: database space exceeded' } } as const;
+export const NO_SPACE = {
+  ok: false,
+  error: { reason: 'noSpace', message: 'etcdserver: mvcc: database space exceeded' },
+} as const;
 
 export class StateMachine {
   readonly store: MvccStore;
@@ -85,7 +93,8 @@ export class StateMachine {
   #refusal(command: Command): EtcdReply<never> | undefined {
     if (command.op === 'alarm') return undefined;
     if (this.#alarms.some(({ type }) => type === 'CORRUPT')) return CORRUPT;
-    const needsSpace = command.op === 'leaseGrant' || (command.op === 'txn' && allOps(command).some(({ type }) => type === 'put'));
+    const needsSpace =
+      command.op === 'leaseGrant' || (command.op === 'txn' && allOps(command).some(({ type }) => type === 'put'));
     return needsSpace ? NO_SPACE : undefined;
   }
 
@@ -107,7 +116,8 @@ export class StateMachine {
       case 'txn':
         return this.#txn(command, nowUs, ctx);
       case 'leaseGrant': {
-        if (command.id !== undefined && lessor.get(command.id) !== undefined) return { reply: LEASE_EXISTS, events: NO_EVENTS };
+        if (command.id !== undefined && lessor.get(command.id) !== undefined)
+          return { reply: LEASE_EXISTS, events: NO_EVENTS };
         const { id, ttlSeconds } = lessor.grant(command.id ?? lessor.nextId(), command.ttlSeconds, nowUs, ctx);
         return { reply: { ok: true, value: { id, ttlSeconds } satisfies LeaseResult }, events: NO_EVENTS };
       }
@@ -129,12 +139,19 @@ export class StateMachine {
     const detailed = command.isDetailed === true ? planDetailedTxn(store, command) : undefined;
     if (detailed?.ok === false) return { reply: detailed, events: NO_EVENTS };
     const plan = detailed?.value ?? planTxn(store, command);
-    if (plan.changes.some((change) => change.type === 'put' && change.lease !== 0 && lessor.get(change.lease) === undefined))
+    if (
+      plan.changes.some(
+        (change) => change.type === 'put' && change.lease !== 0 && lessor.get(change.lease) === undefined,
+      )
+    )
       return { reply: leaseNotFound(), events: NO_EVENTS };
     const written = store.commit(plan.changes, nowUs, ctx);
     for (const version of written) lessor.attach(version.key, version.lease, store.before(version)?.lease ?? 0);
     const value: TxnResult = { succeeded: plan.succeeded, revision: store.revision, written, found: plan.found };
-    return { reply: { ok: true, value: plan.results === undefined ? value : { ...value, results: plan.results } }, events: written };
+    return {
+      reply: { ok: true, value: plan.results === undefined ? value : { ...value, results: plan.results } },
+      events: written,
+    };
   }
 }
 

@@ -67,7 +67,9 @@ const OBJECT_START = 'k8s\0\n';
 function holdsFor(version: KeyValue | undefined, { target, result, value }: Compare): boolean {
   if (target === 'lease') return isTrue(BigInt(version?.lease ?? 0), result, BigInt(value));
   if (target !== 'value') return isTrue(version?.[target] ?? 0, result, value);
-  return version !== undefined && isTrue(typeof version.value === 'string' ? version.value : OBJECT_START, result, value);
+  return (
+    version !== undefined && isTrue(typeof version.value === 'string' ? version.value : OBJECT_START, result, value)
+  );
 }
 
 function isTrue<T extends number | string | bigint>(actual: T, result: Compare['result'], value: T): boolean {

@@ -1,4 +1,5 @@
-// Requests that wait for a leader or for a quorum. Each gets exactly one reply, at the latest when etcd's request timeout ends.
+// Requests that wait for a leader or for a quorum. Each gets exactly one reply, at the latest when etcd's request
+// timeout ends.
 import type { Context, Sim, Timer } from '../../base/sim/sim.ts';
 import type { EtcdReply } from './api.ts';
 import type { ClusterFailure } from './cluster-api.ts';

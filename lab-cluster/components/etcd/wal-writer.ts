@@ -1,4 +1,5 @@
-// Writes to a member's log and waits for the disk. One fsync runs at a time, so entries that arrive meanwhile share the next one.
+// Writes to a member's log and waits for the disk. One fsync runs at a time, so entries that arrive meanwhile share the
+// next one.
 import { diskCondition } from '../../base/sim/disk.ts';
 import type { Context, Sim, Timer } from '../../base/sim/sim.ts';
 import { contextOfEntries, type LogWrite, ROUTINE } from './log.ts';
@@ -60,7 +61,8 @@ export class WalWriter {
     this.#write = undefined;
     this.#wal.sync();
     const tookUs = this.#doneUs - this.#startUs;
-    if (tookUs > SLOW_FSYNC_US) this.#log.write('warn', 'slow fdatasync', { took: `${tookUs / 1e6}s`, 'expected-duration': '1s' });
+    if (tookUs > SLOW_FSYNC_US)
+      this.#log.write('warn', 'slow fdatasync', { took: `${tookUs / 1e6}s`, 'expected-duration': '1s' });
     this.#synced(write, this.#ctx);
   };
 }

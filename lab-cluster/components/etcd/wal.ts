@@ -61,7 +61,10 @@ export class WriteAheadLog {
     this.#checksums.push(checksumOf(half) ^ (1 << random(30)));
   }
 
-  /** Reads all records after a start, and repairs the end of the file. A bad sector flips a bit in the middle of what is read. */
+  /**
+   * Reads all records after a start, and repairs the end of the file. A bad sector flips a bit in the middle of what is
+   * read.
+   */
   recover({ hasBadSector }: { readonly hasBadSector: boolean }): WalCheck {
     this.#unsynced = undefined;
     const records = [this.#base, ...this.#entries];

@@ -1,4 +1,5 @@
-// Distributes events to the watchers of their keys. Each watcher gets one frame for each group of commits, in revision order.
+// Distributes events to the watchers of their keys. Each watcher gets one frame for each group of commits, in revision
+// order.
 import { isInRange, type KeyValue, type WatchFrame } from './api.ts';
 
 export interface Watcher {

@@ -19,7 +19,8 @@ export const ADMIN_CONF = '/etc/kubernetes/admin.conf';
 export const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 
 /** `code` is 0 if no server answered. */
-export type Answer<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string; readonly code: number };
+export type Answer<T> =
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string; readonly code: number };
 
 const VERBS = {
   GET: ['Get', 'get'],
@@ -28,7 +29,11 @@ const VERBS = {
   PATCH: ['Patch', 'patch'],
   DELETE: ['Delete', 'delete'],
 } as const;
-const FAULTS = { refused: 'connect: connection refused', reset: 'read: connection reset by peer', timeout: 'i/o timeout' } as const;
+const FAULTS = {
+  refused: 'connect: connection refused',
+  reset: 'read: connection reset by peer',
+  timeout: 'i/o timeout',
+} as const;
 const RETRY_MS = 500;
 /** kubernetesAPICall of kubeadm's timeouts. */
 const CALL_MS = 60_000;
@@ -66,14 +71,20 @@ export class Api {
     const result = resultOf<T>(sent);
     sim.trace.end(span, { code: sent.ok ? sent.value.code : 0 });
     if (!sent.ok) return failed(`dial tcp ${server.replace('https://', '')}: ${FAULTS[sent.fault]}`);
-    return result.ok ? result : { ok: false, code: sent.value.code, problem: (result.status as Status | undefined)?.message ?? 'unknown' };
+    return result.ok
+      ? result
+      : { ok: false, code: sent.value.code, problem: (result.status as Status | undefined)?.message ?? 'unknown' };
   }
 
   get<T extends KubeObject>(kind: Kind<T>, namespace: string | undefined, name: string): Task<Answer<T>> {
     return this.send({ method: 'GET', path: pathOf(kind, namespace, name) }, nameOf(kind, namespace, name));
   }
 
-  list<T extends KubeObject>(kind: Kind<T>, namespace?: string, query: Readonly<Record<string, string>> = {}): Task<Answer<ObjectList<T>>> {
+  list<T extends KubeObject>(
+    kind: Kind<T>,
+    namespace?: string,
+    query: Readonly<Record<string, string>> = {},
+  ): Task<Answer<ObjectList<T>>> {
     return this.send({ method: 'GET', path: pathOf(kind, namespace), query }, kind.collection);
   }
 
@@ -83,7 +94,10 @@ export class Api {
 
   patch(kind: Kind, namespace: string | undefined, name: string, body: object): Task<Answer<unknown>> {
     const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-    return this.send({ method: 'PATCH', path: pathOf(kind, namespace, name), headers, body }, nameOf(kind, namespace, name));
+    return this.send(
+      { method: 'PATCH', path: pathOf(kind, namespace, name), headers, body },
+      nameOf(kind, namespace, name),
+    );
   }
 
   /** Creates the objects, or replaces them. Returns the last one. */

@@ -31,5 +31,9 @@ export const kubeadmGaps: readonly Gap[] = [
     flags: '--print-manifest',
     advice: 'run the phase, and read its objects with "kubectl get -n kube-system -o yaml"',
   },
-  { commands: ['init phase kubeconfig'], flags: '--kubeconfig-dir', advice: 'leave it out, and copy the files from /etc/kubernetes' },
+  {
+    commands: ['init phase kubeconfig'],
+    flags: '--kubeconfig-dir',
+    advice: 'leave it out, and copy the files from /etc/kubernetes',
+  },
 ];

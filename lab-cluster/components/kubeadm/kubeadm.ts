@@ -1,4 +1,5 @@
-// The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server and etcd.
+// The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server
+// and etcd.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { CommandError } from '../../base/text/commands/command-error.ts';
@@ -53,7 +54,9 @@ export function* runKubeadm(process: Process, host: CommandHost): Task<number> {
     return 0;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    yield* process.complain(toBytes(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`));
+    yield* process.complain(
+      toBytes(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`),
+    );
     return error.exitCode;
   }
 }
@@ -74,14 +77,20 @@ function commandIn(release: Release, { flags = {}, subcommands: all, ...command 
   };
 }
 
-function* runLine(tree: CommandTree<Command>, words: readonly string[], process: Process, host: CommandHost): Task<void> {
+function* runLine(
+  tree: CommandTree<Command>,
+  words: readonly string[],
+  process: Process,
+  host: CommandHost,
+): Task<void> {
   const found = findCommand(tree, words);
   const { command, flags } = found;
   rejectGaps(tree, found);
   const line = parseFlags(flags, found.words, tree);
   const call = createCall(found, line, process, host);
   if (call.isOn('help')) return yield* call.say(commandHelp(found).trimEnd());
-  if (line.args.length > 0 && command.operands === undefined) fail(unknownCommandText({ ...found, argument: line.args[0] }));
+  if (line.args.length > 0 && command.operands === undefined)
+    fail(unknownCommandText({ ...found, argument: line.args[0] }));
   if (command.run === undefined) {
     yield* call.say(commandHelp(found).trimEnd());
     return command === tree.root ? undefined : fail('subcommand is required');
@@ -120,8 +129,11 @@ function createCall(
     },
     warn: (...lines) => process.complain(textOf(lines)),
     logWarning(place, text, level = 'W') {
-      const [, month, day, time] = /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
-      return process.complain(textOf([`${level}${month}${day} ${time} ${String(process.pid).padStart(7)} ${place}] ${text}`]));
+      const [, month, day, time] =
+        /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
+      return process.complain(
+        textOf([`${level}${month}${day} ${time} ${String(process.pid).padStart(7)} ${place}] ${text}`]),
+      );
     },
     readFile(path) {
       const read = files.readFile(toBytes(path));

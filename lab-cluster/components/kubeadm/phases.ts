@@ -1,4 +1,5 @@
-// Runs the phases of init, join, reset and upgrade: all of them, or one as `kubeadm init phase NAME`. Models cmd/phases/workflow.
+// Runs the phases of init, join, reset and upgrade: all of them, or one as `kubeadm init phase NAME`. Models
+// cmd/phases/workflow.
 import type { Task } from '../../base/sim/sim.ts';
 import { CommandError } from '../../base/text/commands/command-error.ts';
 import { ignoredChecks } from './steps/preflight.ts';

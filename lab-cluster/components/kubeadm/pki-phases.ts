@@ -41,7 +41,13 @@ export const CERTIFICATE_PHASES = [
   ...['etcd/ca', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client', 'apiserver-etcd-client', 'sa'],
 ] as readonly (AuthorityName | CertificateName | 'sa')[];
 
-export const KUBECONFIG_PHASES: readonly KubeconfigName[] = ['admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'];
+export const KUBECONFIG_PHASES: readonly KubeconfigName[] = [
+  'admin',
+  'super-admin',
+  'kubelet',
+  'controller-manager',
+  'scheduler',
+];
 
 export const SAME_AUTHORITY =
   'kubelab: a new authority gets the key of the earlier one, so earlier kubeconfigs and certificates keep working. On a real cluster they ' +
@@ -82,7 +88,9 @@ export function* writeCertificate(call: Call, name: (typeof CERTIFICATE_PHASES)[
   yield* call.say(generating);
   const { hosts, addresses } = splitNames(profile.names ?? []);
   if (hosts.length > 0)
-    yield* call.say(`[certs] ${name} serving cert is signed for DNS names [${hosts.join(' ')}] and IPs [${addresses.join(' ')}]`);
+    yield* call.say(
+      `[certs] ${name} serving cert is signed for DNS names [${hosts.join(' ')}] and IPs [${addresses.join(' ')}]`,
+    );
 }
 
 export function* writeKubeconfig(call: Call, name: KubeconfigName, place: PkiPlace): Task<void> {
@@ -102,7 +110,13 @@ export function* writeKubeconfig(call: Call, name: KubeconfigName, place: PkiPla
   const user = newPair(call, templateOf(profile), authority, place.lifetimeMs);
   call.writeFile(
     path,
-    kubeconfigText({ server: profile.server, authority: authority.certificate, userName: profile.commonName, user, clusterName }),
+    kubeconfigText({
+      server: profile.server,
+      authority: authority.certificate,
+      userName: profile.commonName,
+      user,
+      clusterName,
+    }),
   );
   yield* call.say(`[kubeconfig] Writing "${name}.conf" kubeconfig file`);
 }
@@ -121,12 +135,15 @@ export function writePair(call: Call, path: string, { certificate, key }: KeyPai
 export function loadAuthority(call: Call, folder: string, name: AuthorityName): KeyPair {
   const [certificate, key] = [call.readFile(`${folder}/${name}.crt`), call.readFile(`${folder}/${name}.key`)];
   const failure = `failure loading ${name} certificate authority: failed to load`;
-  const missing = (ending: string): string => `${folder}/${name}.${ending}: open ${folder}/${name}.${ending}: no such file or directory`;
+  const missing = (ending: string): string =>
+    `${folder}/${name}.${ending}: open ${folder}/${name}.${ending}: no such file or directory`;
   if (certificate === undefined) fail(`${failure} certificate: couldn't load the certificate file ${missing('crt')}`);
   if (key === undefined) fail(`${failure} key: couldn't load the private key file ${missing('key')}`);
-  const problem = keyPairProblem(certificate, key) ?? (readPrivateKey(key) ? undefined : 'kubelab simulates only RSA and P-256 keys');
+  const problem =
+    keyPairProblem(certificate, key) ?? (readPrivateKey(key) ? undefined : 'kubelab simulates only RSA and P-256 keys');
   if (problem !== undefined) fail(`${failure} certificate: ${problem}`);
-  if (!certificatesIn(certificate).slice(0, 1).some(isAuthority)) fail(`${name} certificate is not a certificate authority`);
+  if (!certificatesIn(certificate).slice(0, 1).some(isAuthority))
+    fail(`${name} certificate is not a certificate authority`);
   return { certificate, key };
 }
 
@@ -137,7 +154,9 @@ export function dateMsOf({ sim: { clock } }: Call): number {
 /** The installer has made one, or a kubeconfig of an earlier cluster is left. */
 function hadAuthority(call: Call): boolean {
   const left = ['/root/.kube/config', `${KUBERNETES_FOLDER}/admin.conf`];
-  return installedFiles(call.sim.machine).has(`${PKI}/ca.crt`) || left.some((path) => call.process.files.facts(path).ok);
+  return (
+    installedFiles(call.sim.machine).has(`${PKI}/ca.crt`) || left.some((path) => call.process.files.facts(path).ok)
+  );
 }
 
 function isAuthorityName(name: string): name is AuthorityName {
@@ -155,7 +174,9 @@ function checkExisting(call: Call, { name, present, profile, folder }: Existing)
   const authorities = call.readFile(`${folder}/${profile.authority}.crt`) ?? '';
   const [[certificate], [authority]] = [certificatesIn(present), certificatesIn(authorities)];
   if (!certificate || !authority || !isIssuedBy(certificate, authority))
-    fail(`[certs] certificate ${name} not signed by CA certificate ${profile.authority}: x509: certificate signed by unknown authority`);
+    fail(
+      `[certs] certificate ${name} not signed by CA certificate ${profile.authority}: x509: certificate signed by unknown authority`,
+    );
   for (const host of profile.names ?? []) {
     const problem = certificateProblem(present, { authorities, dateMs: certificate.notAfterMs, use: 'server', host });
     if (problem?.includes(host) === true) fail(`certificate ${name} is invalid: ${problem}`);

@@ -11,4 +11,15 @@ import { upgrade } from './commands/upgrade.ts';
 import { version } from './commands/version.ts';
 import type { Subcommand } from './subcommand.ts';
 
-export const subcommands: readonly Subcommand[] = [certs, completion, config, init, join, kubeconfig, reset, token, upgrade, version];
+export const subcommands: readonly Subcommand[] = [
+  certs,
+  completion,
+  config,
+  init,
+  join,
+  kubeconfig,
+  reset,
+  token,
+  upgrade,
+  version,
+];

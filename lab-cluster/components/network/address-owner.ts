@@ -29,9 +29,15 @@ export function ownerWords(owner: AddressOwner): { readonly what: string; readon
     case 'bridge':
       return { what: `bridge on ${owner.node}`, by: `CNI on ${owner.node}, from ${owner.range}` };
     case 'pod':
-      return { what: `pod ${owner.name}`, by: `CNI on ${owner.node}, from ${owner.range ?? 'the subnet in /etc/cni/net.d'}` };
+      return {
+        what: `pod ${owner.name}`,
+        by: `CNI on ${owner.node}, from ${owner.range ?? 'the subnet in /etc/cni/net.d'}`,
+      };
     case 'service':
-      return { what: `${addressKind(owner.purpose)} of Service ${owner.purpose.name.service}`, by: assignerOf(owner.purpose) };
+      return {
+        what: `${addressKind(owner.purpose)} of Service ${owner.purpose.name.service}`,
+        by: assignerOf(owner.purpose),
+      };
   }
 }
 
@@ -40,5 +46,9 @@ export function addressKind({ type }: RulePurpose): string {
 }
 
 export function assignerOf({ type }: RulePurpose): string {
-  return type === 'loadbalancer IP' ? 'cloud-controller-manager' : type === 'external IP' ? 'the Service’s author' : 'kube-apiserver';
+  return type === 'loadbalancer IP'
+    ? 'cloud-controller-manager'
+    : type === 'external IP'
+      ? 'the Service’s author'
+      : 'kube-apiserver';
 }

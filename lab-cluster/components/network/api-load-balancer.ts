@@ -1,5 +1,6 @@
-// A TCP load balancer in front of several API servers. It checks /readyz of each, and spreads connections over the healthy ones.
-// If none is healthy it uses all that answer, as the load balancers of providers do. So clients see the errors of etcd.
+// A TCP load balancer in front of several API servers. It checks /readyz of each, and spreads connections over the
+// healthy ones. If none is healthy it uses all that answer, as the load balancers of providers do. So clients see the
+// errors of etcd.
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Context, Exchange, Sim, Stream, Task, NetFault } from '../../base/sim/sim.ts';
@@ -11,7 +12,9 @@ export const LOAD_BALANCER = 'api-load-balancer';
 
 export interface LoadBalancerOptions {
   readonly address: string;
-  /** The names of the servers' processes, as in its configuration file. It reads them again before each round of checks. */
+  /**
+   * The names of the servers' processes, as in its configuration file. It reads them again before each round of checks.
+   */
   readonly servers: () => readonly string[];
 }
 
@@ -38,7 +41,10 @@ const CHECK_INTERVAL_MS = 2_000;
 /** Longer than the server's own check of etcd. */
 const CHECK_TIMEOUT_MS = 3_000;
 const FAILURES_UNTIL_DOWN = 2;
-/** Each request of this process stands for a command with a connection of its own. All other clients keep one HTTP/2 connection. */
+/**
+ * Each request of this process stands for a command with a connection of its own. All other clients keep one HTTP/2
+ * connection.
+ */
 const SHORT_LIVED = 'kubectl';
 const BACKENDS_SLOT = 'api-backends';
 
@@ -80,7 +86,14 @@ class LoadBalancer {
       }
       for (const process of wanted) {
         if (this.#backends.has(process)) continue;
-        const backend: Backend = { process, isHealthy: false, isReachable: false, failures: 0, clients: new Set(), open: new Map() };
+        const backend: Backend = {
+          process,
+          isHealthy: false,
+          isReachable: false,
+          failures: 0,
+          clients: new Set(),
+          open: new Map(),
+        };
         this.#backends.set(process, backend);
         this.#sim.spawn(this.#check(backend));
       }
@@ -96,20 +109,25 @@ class LoadBalancer {
       backend.open.delete(client);
       upstream.cancel();
     };
-    const upstream = this.#sim.net.stream<ApiResponse, unknown>(backendAddress(backend.process), client.request, client.ctx, {
-      reply: (response, ctx) => {
-        client.reply(response, ctx);
-        if (response.code === 101) client.onFrame((frame, cause) => upstream.write(frame, cause));
-        else if (!opensStream(response)) close();
+    const upstream = this.#sim.net.stream<ApiResponse, unknown>(
+      backendAddress(backend.process),
+      client.request,
+      client.ctx,
+      {
+        reply: (response, ctx) => {
+          client.reply(response, ctx);
+          if (response.code === 101) client.onFrame((frame, cause) => upstream.write(frame, cause));
+          else if (!opensStream(response)) close();
+        },
+        frame: (frame, ctx) => client.send(frame, ctx),
+        close: (fault, cause) => {
+          backend.open.delete(client);
+          if (fault !== undefined) backend.clients.delete(client.from);
+          if (fault === 'refused' && client.open) this.forward(client, [...refusing, backend]);
+          else client.end(cause ?? client.ctx);
+        },
       },
-      frame: (frame, ctx) => client.send(frame, ctx),
-      close: (fault, cause) => {
-        backend.open.delete(client);
-        if (fault !== undefined) backend.clients.delete(client.from);
-        if (fault === 'refused' && client.open) this.forward(client, [...refusing, backend]);
-        else client.end(cause ?? client.ctx);
-      },
-    });
+    );
     backend.open.set(client, upstream);
     client.onClose(close);
   }
@@ -119,7 +137,9 @@ class LoadBalancer {
     const connected = all.find(({ clients }) => clients.has(client));
     if (connected !== undefined) return connected;
     const pool =
-      [all.filter(({ isHealthy }) => isHealthy), all.filter(({ isReachable }) => isReachable)].find(({ length }) => length > 0) ?? all;
+      [all.filter(({ isHealthy }) => isHealthy), all.filter(({ isReachable }) => isReachable)].find(
+        ({ length }) => length > 0,
+      ) ?? all;
     const next = pool[this.#turn++ % Math.max(1, pool.length)];
     if (client !== SHORT_LIVED) next?.clients.add(client);
     return next;
@@ -127,7 +147,12 @@ class LoadBalancer {
 
   *#check(backend: Backend): Task<void> {
     while (this.#backends.get(backend.process) === backend) {
-      const answer = yield* this.#sim.net.call<ApiResponse>(backendAddress(backend.process), CHECK, this.#routine, CHECK_TIMEOUT_MS);
+      const answer = yield* this.#sim.net.call<ApiResponse>(
+        backendAddress(backend.process),
+        CHECK,
+        this.#routine,
+        CHECK_TIMEOUT_MS,
+      );
       const isReady = answer.ok && answer.value.code === 200;
       backend.isReachable = answer.ok;
       backend.failures = isReady ? 0 : backend.failures + 1;
@@ -143,7 +168,9 @@ class LoadBalancer {
   }
 
   #hasBetter(backend: Backend): boolean {
-    return [...this.#backends.values()].some(({ isHealthy, isReachable }) => isHealthy || (isReachable && !backend.isReachable));
+    return [...this.#backends.values()].some(
+      ({ isHealthy, isReachable }) => isHealthy || (isReachable && !backend.isReachable),
+    );
   }
 
   /** The clients connect again, and reach another server. */

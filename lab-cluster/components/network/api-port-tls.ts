@@ -17,9 +17,16 @@ export function* certificateOf({ machine }: Sim): Task<Certificate | undefined> 
   return certificate && { ...certificate, mutual: { pem, authority: server.authority(), standIns: server.standIns } };
 }
 
-export function clientOf({ machine, clock }: Sim, { headers }: HttpRequest): Pick<ApiRequest, 'user' | 'hasUnknownCertificate'> {
+export function clientOf(
+  { machine, clock }: Sim,
+  { headers }: HttpRequest,
+): Pick<ApiRequest, 'user' | 'hasUnknownCertificate'> {
   const pair = latinOfBase64(headerOf(headers, CLIENT_PAIR_HEADER));
   if (pair === '') return {};
-  const user = verifiedUser(pair, ownServer(machine)?.clientAuthorities() ?? '', clock.calendar.dateUs(clock.nowUs) / 1000);
+  const user = verifiedUser(
+    pair,
+    ownServer(machine)?.clientAuthorities() ?? '',
+    clock.calendar.dateUs(clock.nowUs) / 1000,
+  );
   return user.ok && keyPairProblem(pair, pair) === undefined ? { user: user.value } : { hasUnknownCertificate: true };
 }

@@ -1,4 +1,5 @@
-// The HTTPS port of the API server for programs in pods: `curl https://kubernetes/api`. Tokens and certificates decide what they may do.
+// The HTTPS port of the API server for programs in pods: `curl https://kubernetes/api`. Tokens and certificates decide
+// what they may do.
 import type { ApiRequest, Parameters } from '../../api/shared/requests/request.ts';
 import type { Transport } from '../client/client.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
@@ -55,7 +56,9 @@ function* answer(sim: Sim, transport: Transport, request: HttpRequest): Task<Htt
 }
 
 function apiRequest({ method, path, headers, body }: HttpRequest, query: Parameters): ApiRequest {
-  const { [CLIENT_PAIR_HEADER]: _pair, ...names } = Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), toText(value)]));
+  const { [CLIENT_PAIR_HEADER]: _pair, ...names } = Object.fromEntries(
+    headers.map(([name, value]) => [name.toLowerCase(), toText(value)]),
+  );
   return {
     method: method as ApiRequest['method'],
     path: toText(path),

@@ -27,7 +27,9 @@ test.each([
 ])('the CoreDNS of %s runs without kube-proxy, but is ready only once that is back', (kubernetes, waiting) => {
   const run = shellAfter(LOSE_RULES, { kubernetes });
   expect(run(readiness(DNS_PODS))).toBe('false false');
-  expect(run('kubectl events -n kube-system')).toContain('Readiness probe failed: HTTP probe failed with statuscode: 503');
+  expect(run('kubectl events -n kube-system')).toContain(
+    'Readiness probe failed: HTTP probe failed with statuscode: 503',
+  );
   const log = run('kubectl logs -n kube-system deployment/coredns');
   expect(log).toContain(`[INFO] plugin/ready: ${waiting}: "kubernetes"`);
   expect(log).toContain(TIMED_OUT);
@@ -55,11 +57,14 @@ test('CoreDNS logs that it may not list EndpointSlices, and `why` names that per
   expect(why).not.toContain('readinessProbe');
 });
 
-test.each(['managed', 'kubeadm'] as const)('in a new cluster of the preset %s, CoreDNS passes its first probe', (preset) => {
-  const run = shellAfter('sleep 15', { preset });
-  expect(run(readiness(DNS_PODS))).toBe('true true');
-  expect(run('kubectl events -n kube-system')).not.toContain('statuscode: 503');
-});
+test.each(['managed', 'kubeadm'] as const)(
+  'in a new cluster of the preset %s, CoreDNS passes its first probe',
+  (preset) => {
+    const run = shellAfter('sleep 15', { preset });
+    expect(run(readiness(DNS_PODS))).toBe('true true');
+    expect(run('kubectl events -n kube-system')).not.toContain('statuscode: 503');
+  },
+);
 
 test('a new CoreDNS is never ready while kube-proxy runs with a wrong API server', () => {
   const run = shellAfter(`sleep 10
@@ -85,19 +90,37 @@ test("MetalLB's webhook rejects a pool with an impossible address, a reversed ra
   const create = (addresses: string): string =>
     run(`echo '{ apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: { name: pool }, spec: { addresses: [${addresses}] } }' |
       kubectl create -n metallb-system --dry-run=server -f -`);
-  for (const wrong of ['999.0.0.0/24', '10.0.250.0/33', '10.0.250.1-10.0.250.256', '10.0.250.1', '10.0.250.1-10.0.250.2-10.0.250.3'])
+  for (const wrong of [
+    '999.0.0.0/24',
+    '10.0.250.0/33',
+    '10.0.250.1-10.0.250.256',
+    '10.0.250.1',
+    '10.0.250.1-10.0.250.2-10.0.250.3',
+  ])
     expect(create(wrong)).toContain('invalid CIDR');
-  for (const noIpv6 of ['"10.0.250.1:80"', '"10.0.250.1:10.0.250.9"', '"fc00::1"']) expect(create(noIpv6)).toContain('invalid CIDR');
+  for (const noIpv6 of ['"10.0.250.1:80"', '"10.0.250.1:10.0.250.9"', '"fc00::1"'])
+    expect(create(noIpv6)).toContain('invalid CIDR');
   expect(create('10.0.250.20-10.0.250.3')).toContain('start IP is after the end IP');
   expect(create('')).toContain('pool has no prefixes defined');
-  for (const right of ['10.0.250.5/28', '10.0.250.9 - 10.0.251.1', '10.0.250.9-10.0.250.9', '"fc00::/124"', '"fc00::1-fc00::9"'])
+  for (const right of [
+    '10.0.250.5/28',
+    '10.0.250.9 - 10.0.251.1',
+    '10.0.250.9-10.0.250.9',
+    '"fc00::/124"',
+    '"fc00::1-fc00::9"',
+  ])
     expect(create(right)).toContain('pool created');
 });
 
 test("each way to MetalLB's manifest finds its webhook configuration", () => {
   const run = shellAfter('sleep 10');
   const apply = `kubectl apply --dry-run=client -f ${METALLB}`;
-  const ways = [apply, `ssh control-plane ${apply}`, `curl -sL ${METALLB}`, 'kubectl kustomize github.com/metallb/metallb/config/native'];
+  const ways = [
+    apply,
+    `ssh control-plane ${apply}`,
+    `curl -sL ${METALLB}`,
+    'kubectl kustomize github.com/metallb/metallb/config/native',
+  ];
   const counts = ways.map((way) => run(`${way} | grep -c metallb-webhook-configuration`).trim());
   expect(counts).toEqual(ways.map(() => '1'));
 });

@@ -12,7 +12,10 @@ const DIAL_TIMEOUT_S = 30;
 export interface ApiServiceCaller {
   /** Whether a packet from its node to this address gets any reply, also a refusal. */
   readonly getsReply: (address: string, port: number) => boolean;
-  /** The PEM of the API server that answers at this address. Undefined if none answers, or if it still has the certificate of a preset. */
+  /**
+   * The PEM of the API server that answers at this address. Undefined if none answers, or if it still has the
+   * certificate of a preset.
+   */
   readonly certificateAt: (address: string, port: number) => string | undefined;
   /** The value of an environment variable of the container, or an empty text. */
   readonly variable: (name: string) => string;
@@ -35,7 +38,10 @@ export function apiCertificateProblem(sim: Sim, caller: ApiServiceCaller): strin
   return certificate === undefined ? undefined : certificateHostProblem(certificate, address);
 }
 
-/** Waits for a reply as long as client-go does. Returns the error of a request for `path` if the program gets no connection. */
+/**
+ * Waits for a reply as long as client-go does. Returns the error of a request for `path` if the program gets no
+ * connection.
+ */
 export function* dialApiService(sim: Sim, caller: ApiServiceCaller, path: string): Task<string | undefined> {
   const target = addressOf(caller).join(':');
   const url = `"https://${target}${path}"`;

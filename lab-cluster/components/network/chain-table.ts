@@ -1,4 +1,5 @@
-// Turns a chain that chooses an endpoint into a table: each rule's probability, the random number drawn, and the chosen endpoint.
+// Turns a chain that chooses an endpoint into a table: each rule's probability, the random number drawn, and the chosen
+// endpoint.
 import type { Chain } from '../../base/sim/netfilter.ts';
 import { chainShares } from '../../base/sim/chain-shares.ts';
 import type { TriedRule } from '../../base/sim/netfilter-walk.ts';
@@ -19,7 +20,13 @@ export function chainTable(chain: Chain, chosen: TriedRule, tried: readonly Trie
     chain: chain.name,
     rows: chainShares(chain).map(({ target, towards, probability, share }) => {
       const draw = drawn.get(target);
-      return { endpoint: towards, probability, share, chosen: target === winner, ...(draw === undefined ? {} : { drawn: draw }) };
+      return {
+        endpoint: towards,
+        probability,
+        share,
+        chosen: target === winner,
+        ...(draw === undefined ? {} : { drawn: draw }),
+      };
     }),
   };
 }

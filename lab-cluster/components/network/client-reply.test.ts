@@ -71,9 +71,17 @@ test.each<[string, readonly Move[], readonly string[]]>([
   ],
   ['another protocol, only once', ['>PING', '<+PONG', '>PING', 9, 'client closes'], ['received: answered']],
   ['a server that speaks first', ['<220 ready'], ['received: answered']],
-  ['a second request', [GET, OK, 60, GET, '<HTTP/1.1 404 Not Found\r\n'], ['received: answered 200 OK', 'failed: answered 404 Not Found']],
+  [
+    'a second request',
+    [GET, OK, 60, GET, '<HTTP/1.1 404 Not Found\r\n'],
+    ['received: answered 200 OK', 'failed: answered 404 Not Found'],
+  ],
   ['an idle connection that ends', [GET, OK, 60, 'server closes'], ['received: answered 200 OK']],
-  ['an error after 100 Continue', [GET, '<HTTP/1.1 100 Continue\r\n\r\n', '>body', '<HTTP/1.1 413\r\n'], ['failed: answered 413']],
+  [
+    'an error after 100 Continue',
+    [GET, '<HTTP/1.1 100 Continue\r\n\r\n', '>body', '<HTTP/1.1 413\r\n'],
+    ['failed: answered 413'],
+  ],
   [
     'a timeout after a TLS handshake',
     [`>${TLS_HELLO.client}`, `<${TLS_HELLO.server}`, '<certificate', GET, 2, 'client closes'],

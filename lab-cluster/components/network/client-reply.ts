@@ -1,4 +1,5 @@
-// Finds out what a client gets on its connection. A packet walk ends when a server accepts the connection, which is not yet an answer.
+// Finds out what a client gets on its connection. A packet walk ends when a server accepts the connection, which is not
+// yet an answer.
 import type { Connection } from '../../unix/network.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import type { PacketWalk, Reply } from './packet-walk-types.ts';
@@ -11,7 +12,10 @@ export const STATUS_LINE = /^HTTP\/[\d.]+ ([1-5]\d\d)( [ -~]{1,60})?/;
 export const HANDSHAKE = '\x16\x03';
 export const CONTINUE = 'HTTP/1.1 100 Continue\r\n\r\n';
 
-/** The walk of a connection that a server has accepted, before the client has received anything. Other walks stay as they are. */
+/**
+ * The walk of a connection that a server has accepted, before the client has received anything. Other walks stay as
+ * they are.
+ */
 export function awaitingReply(walk: PacketWalk): PacketWalk {
   return walk.outcome === 'answered' ? withReply(walk, replyOf('pending', { type: 'accepted' })) : walk;
 }
@@ -22,7 +26,12 @@ export function withoutConnection(walk: PacketWalk): PacketWalk {
 }
 
 /** Calls `report` with the result of the first request on the connection, and with that of each later HTTP request. */
-export function watchReplies(connection: Connection, walk: PacketWalk, nowUs: () => number, report: (walk: PacketWalk) => void): void {
+export function watchReplies(
+  connection: Connection,
+  walk: PacketWalk,
+  nowUs: () => number,
+  report: (walk: PacketWalk) => void,
+): void {
   let askedUs: number | undefined;
   let isFirst = true;
   let isOver = false;

@@ -31,7 +31,15 @@ test('reuses a freed address only after all others of the range were used', () =
     given.push(add(machine, `default/p${i}`));
     cni.remove(machine, `default/p${i}`);
   }
-  expect(given).toEqual(['10.244.1.2', '10.244.1.3', '10.244.1.4', '10.244.1.5', '10.244.1.6', '10.244.1.2', '10.244.1.3']);
+  expect(given).toEqual([
+    '10.244.1.2',
+    '10.244.1.3',
+    '10.244.1.4',
+    '10.244.1.5',
+    '10.244.1.6',
+    '10.244.1.2',
+    '10.244.1.3',
+  ]);
 });
 
 test('frees all addresses at a reboot, and gives the next pod a new one', () => {

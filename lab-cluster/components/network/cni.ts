@@ -8,12 +8,19 @@ import { closeSockets } from '../../unix/sockets/machine-sockets.ts';
 import { mapPorts, unmapPorts } from './port-map.ts';
 import type { AddressOwner } from './address-owner.ts';
 
-/** Kernel slot with the node's pod range, for example `10.244.1.0/24`. The kubelet writes it once its Node has spec.podCIDR. */
+/**
+ * Kernel slot with the node's pod range, for example `10.244.1.0/24`. The kubelet writes it once its Node has
+ * spec.podCIDR.
+ */
 export const POD_CIDR_SLOT = 'podCidr';
-/** Kernel slot that maps each address to its pod, by the runtime's name for the pod. A reboot clears it, as it ends the pods. */
+/**
+ * Kernel slot that maps each address to its pod, by the runtime's name for the pod. A reboot clears it, as it ends the
+ * pods.
+ */
 const POD_NETWORK_SLOT = 'pod-network';
 /**
- * File with the address that was allocated last. The next search starts after it, so that a freed address is not reused at once.
+ * File with the address that was allocated last. The next search starts after it, so that a freed address is not reused
+ * at once.
  */
 const LAST_RESERVED_FILE = '/var/lib/cni/networks/last_reserved_ip';
 /** Kernel slot with the addresses that wait for their pods, in a cluster that continues from its saved state. */
@@ -22,7 +29,8 @@ const RESERVED_SLOT = 'reserved-addresses';
 export type PodNetwork = Map<string, string>;
 
 /** The pod's address, or the plugin's error message. */
-export type CniResult = { readonly ok: true; readonly address: string } | { readonly ok: false; readonly message: string };
+export type CniResult =
+  { readonly ok: true; readonly address: string } | { readonly ok: false; readonly message: string };
 
 /** `podKey` starts with `namespace/name`. More can follow after another slash. */
 export interface Cni {
@@ -73,7 +81,12 @@ export function podOwner(name: string, machine: Machine, address: string): Addre
   return { type: 'pod', name, node: machine.name, range: isInRange(address, range) ? range : undefined };
 }
 
-function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[], subnet = podCidrOf(machine)): CniResult {
+function addPod(
+  machine: Machine,
+  podKey: string,
+  hostPorts?: readonly HostPort[],
+  subnet = podCidrOf(machine),
+): CniResult {
   const network = podNetworkOf(machine);
   for (const [address, owner] of network) if (owner === podKey) return { ok: true, address };
   const range = parseRange(subnet);

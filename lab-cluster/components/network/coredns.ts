@@ -1,5 +1,5 @@
-// CoreDNS: resolves the names of Services over the simulated network, from its local copy of Services and EndpointSlices
-// and as its Corefile says.
+// CoreDNS: resolves the names of Services over the simulated network, from its local copy of Services and
+// EndpointSlices and as its Corefile says.
 import { recordChange } from '../../base/sim/last-changes.ts';
 import { services } from '../../api/core/service/kind.ts';
 import { endpointSlices } from '../../api/discovery/endpoint-slice/kind.ts';
@@ -23,14 +23,19 @@ import { nameServersOf, queryAddress } from './name-servers.ts';
 const PATH = '/etc/coredns/Corefile';
 /** What CoreDNS runs without the flag -conf. */
 const DEFAULT_COREFILE = '.:53 {\nwhoami\nlog\n}\n';
-/** How often the plugin reload looks for a new Corefile. Simplified: without the random part, and only when a query comes. */
+/**
+ * How often the plugin reload looks for a new Corefile. Simplified: without the random part, and only when a query
+ * comes.
+ */
 const RELOAD_US = 30_000_000;
 /** A kube-proxy that starts together with CoreDNS has written its rules after this time. */
 const PROXY_START_US = 2_000_000;
 /** Simplified: after a failed list, the pause of client-go does not grow. */
 const RETRY_MS = 10_000;
 const READY_PORT = 8181;
-/** Simplified: every Corefile has kubeadm's `max_concurrent`. This limit ends a query that circles between DNS servers. */
+/**
+ * Simplified: every Corefile has kubeadm's `max_concurrent`. This limit ends a query that circles between DNS servers.
+ */
 const MAX_CONCURRENT = 1000;
 
 /** The container in which it runs. */
@@ -82,7 +87,8 @@ export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost):
   };
   const zone = watchZone(sim, transport, host, servers);
   host.failProbes((port) => probeFailure(host, servers, zone, port));
-  const serverOf = ({ name }: DnsQuery): ServerBlock | undefined => serverFor(servers, name.toLowerCase().replace(/\.$/, ''));
+  const serverOf = ({ name }: DnsQuery): ServerBlock | undefined =>
+    serverFor(servers, name.toLowerCase().replace(/\.$/, ''));
   const ownAnswer = (query: DnsQuery): OwnAnswer => {
     const server = serverOf(query);
     return server === undefined ? REFUSED : answerWith(server, zone, query);
@@ -115,7 +121,9 @@ export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost):
       (function* ask(): Task<void> {
         const { code, records } = yield* host.forward({ name: open.name, type: query.type }, open.servers, ctx);
         forwarding--;
-        const renamed = records.map((each) => (alias === undefined && each.name === open.name ? { ...each, name: query.name } : each));
+        const renamed = records.map((each) =>
+          alias === undefined && each.name === open.name ? { ...each, name: query.name } : each,
+        );
         const answer = { code: alias === undefined ? code : own.code, records: [...own.records, ...renamed] };
         exchange.reply(finish(query, answer), ctx);
       })(),
@@ -138,14 +146,17 @@ function readStart(host: CoreDnsHost): Start | number {
   };
   const flags = host.argv.slice(1).join(' ') === `-conf ${PATH}` ? undefined : readFlags(coreDnsFlags, host.argv, host);
   if (flags?.type === 'exit') return end(flags.exitCode, ...flags.lines);
-  if (flags !== undefined && flags.operands.length > 0) return end(1, `extra command line arguments: [${flags.operands.join(' ')}]`);
+  if (flags !== undefined && flags.operands.length > 0)
+    return end(1, `extra command line arguments: [${flags.operands.join(' ')}]`);
   const path = flags === undefined ? PATH : (flags.text('conf') ?? '');
   const text = path === '' ? DEFAULT_COREFILE : host.readFile(path);
   if (text === undefined) return end(1, `loading Caddyfile via flag: open ${path}: no such file or directory`);
   const read = readCorefile(text, path, (release) => host.isBefore(release));
   if (!read.ok) return end(1, read.problem);
   const problem = forwardingProblem(read.servers, host.nameServers);
-  return problem === undefined ? { path, text, servers: read.servers, notSimulated: flags?.notSimulated ?? [] } : end(1, problem);
+  return problem === undefined
+    ? { path, text, servers: read.servers, notSimulated: flags?.notSimulated ?? [] }
+    : end(1, problem);
 }
 
 function usesKubernetes(servers: readonly ServerBlock[]): boolean {
@@ -153,7 +164,12 @@ function usesKubernetes(servers: readonly ServerBlock[]): boolean {
 }
 
 /** Models the plugin ready, which waits for the first lists of the plugin kubernetes. */
-function probeFailure(host: CoreDnsHost, servers: readonly ServerBlock[], zone: WholeZone, port: number): string | undefined {
+function probeFailure(
+  host: CoreDnsHost,
+  servers: readonly ServerBlock[],
+  zone: WholeZone,
+  port: number,
+): string | undefined {
   if (closedPorts(servers).includes(port)) return `dial tcp ${host.address}:${port}: connect: connection refused`;
   if (port !== READY_PORT || !usesKubernetes(servers) || zone.isLoading?.() !== true) return undefined;
   const state = host.isBefore('1.12.2') ? 'Still waiting on' : 'Plugins not ready';
@@ -164,8 +180,12 @@ function probeFailure(host: CoreDnsHost, servers: readonly ServerBlock[], zone: 
 /** The probes of its pod ask the plugins health and ready. */
 function closedPorts(servers: readonly ServerBlock[]): readonly number[] {
   const serves = (plugin: string, port: number): boolean =>
-    servers.some(({ plugins }) => plugins.some(({ name, options: [at] }) => name === plugin && (at?.endsWith(`:${port}`) ?? true)));
-  return Object.entries({ health: 8080, ready: READY_PORT }).flatMap(([plugin, port]) => (serves(plugin, port) ? [] : [port]));
+    servers.some(({ plugins }) =>
+      plugins.some(({ name, options: [at] }) => name === plugin && (at?.endsWith(`:${port}`) ?? true)),
+    );
+  return Object.entries({ health: 8080, ready: READY_PORT }).flatMap(([plugin, port]) =>
+    serves(plugin, port) ? [] : [port],
+  );
 }
 
 /** The query for the name to which an ExternalName Service leads. */
@@ -194,8 +214,12 @@ function logLine({ name, type, client = '127.0.0.1' }: DnsQuery, { code }: DnsRe
 function watchZone(sim: Sim, transport: Transport, host: CoreDnsHost, servers: readonly ServerBlock[]): WholeZone {
   const client = createClient(sim, transport, { name: 'coredns', user: componentUser('coredns') });
   const factory = createInformerFactory(sim, client);
-  const serviceInformer = factory.informer(services, { onForbidden: (message) => logFailedList(host, 'Service', message) });
-  const slices = factory.informer(endpointSlices, { onForbidden: (message) => logFailedList(host, 'EndpointSlice', message) });
+  const serviceInformer = factory.informer(services, {
+    onForbidden: (message) => logFailedList(host, 'Service', message),
+  });
+  const slices = factory.informer(endpointSlices, {
+    onForbidden: (message) => logFailedList(host, 'EndpointSlice', message),
+  });
   slices.addIndex('service', ({ metadata }) => {
     const name = metadata.labels?.['kubernetes.io/service-name'];
     return name === undefined ? [] : [`${metadata.namespace}/${name}`];
@@ -221,7 +245,8 @@ function logFailedList(host: CoreDnsHost, kind: string, reason: string): void {
 }
 
 /**
- * Returns a function that is true until it first connects to the Service `kubernetes`. CoreDNS keeps running, and tries again without end.
+ * Returns a function that is true until it first connects to the Service `kubernetes`. CoreDNS keeps running, and tries
+ * again without end.
  * Simplified: its informers start at once, and it ignores their objects until then.
  */
 function watchApiService(sim: Sim, host: CoreDnsHost): () => boolean {
@@ -236,8 +261,10 @@ function watchApiService(sim: Sim, host: CoreDnsHost): () => boolean {
     hasConnected = true;
   };
   sim.spawn(dial());
-  // Simplified: it never fails a probe because kube-proxy is a moment late. That event would change the names that a seed gives.
+  // Simplified: it never fails a probe because kube-proxy is a moment late. That event would change the names that a
+  // seed gives.
   const lateUs = sim.clock.nowUs + PROXY_START_US;
   const isProxyStarting = (): boolean => sim.clock.nowUs < lateUs && host.hasWorkingProxy();
-  return () => !hasConnected && (isApiServiceSilent(host) ? !isProxyStarting() : apiCertificateProblem(sim, host) !== undefined);
+  return () =>
+    !hasConnected && (isApiServiceSilent(host) ? !isProxyStarting() : apiCertificateProblem(sim, host) !== undefined);
 }

@@ -48,7 +48,10 @@ export function setupProblem(servers: readonly ServerBlock[], path: string, isBe
   return undefined;
 }
 
-/** The error with which CoreDNS ends if it forwards to no server, or to itself. `nameServers` are those of its /etc/resolv.conf. */
+/**
+ * The error with which CoreDNS ends if it forwards to no server, or to itself. `nameServers` are those of its
+ * /etc/resolv.conf.
+ */
 export function forwardingProblem(servers: readonly ServerBlock[], nameServers: readonly string[]): string | undefined {
   const isOwn = (target: string): boolean => /^(?:dns:\/\/)?127\.\d+\.\d+\.\d+(?::53)?$/.test(target);
   for (const { plugins, zones } of servers) {
@@ -70,7 +73,9 @@ export function notSimulatedIn(servers: readonly ServerBlock[]): readonly string
       if (!quiet.includes(name)) return [`plugin ${name}`];
       if (name === 'rewrite' && ![...options, ...lines.flat()].includes('name')) return [`rewrite ${options[0] ?? ''}`];
       if (name === 'hosts' && options[0]?.startsWith('/') === true) return [`hosts ${options[0]}`];
-      return lines.flatMap(([first = '']) => (SIMULATED_PROPERTIES[name]?.includes(first) === false ? [`${name} ${first}`] : []));
+      return lines.flatMap(([first = '']) =>
+        SIMULATED_PROPERTIES[name]?.includes(first) === false ? [`${name} ${first}`] : [],
+      );
     }),
   );
   return [...new Set(names)];
@@ -79,12 +84,14 @@ export function notSimulatedIn(servers: readonly ServerBlock[]): readonly string
 function pluginProblem(plugin: PluginBlock, path: string, isBefore: IsBefore): string | undefined {
   const { name, options, line } = plugin;
   const error = wordsError(plugin, isBefore);
-  if (error !== undefined) return error.isSyntax === true ? `${path}:${line} - Error during parsing: ${error.text}` : error.text;
+  if (error !== undefined)
+    return error.isSyntax === true ? `${path}:${line} - Error during parsing: ${error.text}` : error.text;
   if (name !== 'forward') return undefined;
   const isTarget = (word: string): boolean => {
     const host = word.replace(/^\w+:\/\//, '');
     return (
-      word === '/etc/resolv.conf' || [host, host.replace(/:\d+$/, '').replace(/^\[|\]$/g, '')].some((text) => parseIp(text) !== undefined)
+      word === '/etc/resolv.conf' ||
+      [host, host.replace(/:\d+$/, '').replace(/^\[|\]$/g, '')].some((text) => parseIp(text) !== undefined)
     );
   };
   const wrong = options.slice(1).find((word) => !isTarget(word));

@@ -1,5 +1,7 @@
-// The words that each plugin of CoreDNS accepts, after its name and between its braces. Models plugin/*/setup.go of 1.14.6.
-// Simplified: selectors, patterns and the files of certificates are not checked, and older releases have the newest messages.
+// The words that each plugin of CoreDNS accepts, after its name and between its braces. Models plugin/*/setup.go of
+// 1.14.6.
+// Simplified: selectors, patterns and the files of certificates are not checked, and older releases have the newest
+// messages.
 import { parseDurationMs } from '../../base/text/duration.ts';
 import { parseIp } from '../../base/text/ip.ts';
 import type { IsBefore, PluginBlock } from './corefile-types.ts';
@@ -29,7 +31,8 @@ interface Plugin extends Words {
 
 const NONE: Words = { count: [0, 0] };
 const SOME: Words = { count: [1, Number.POSITIVE_INFINITY] };
-const RESPONSE_CODES = `NOERROR FORMERR SERVFAIL NXDOMAIN NOTIMP NOTIMPL REFUSED YXDOMAIN YXRRSET NXRRSET NOTAUTH NOTZONE DSOTYPENI BADSIG
+const RESPONSE_CODES =
+  `NOERROR FORMERR SERVFAIL NXDOMAIN NOTIMP NOTIMPL REFUSED YXDOMAIN YXRRSET NXRRSET NOTAUTH NOTZONE DSOTYPENI BADSIG
   BADKEY BADTIME BADMODE BADNAME BADALG BADTRUNC BADCOOKIE`.split(/\s+/);
 
 const one = (check?: Check): Words => ({ count: [1, 1], ...(check && { first: [check] }) });
@@ -42,7 +45,10 @@ function oneOf(choices: string, error: (word: string) => SetupError): Check {
 
 /** `limit` returns the error for a number that is out of range. */
 function integer(limit: (value: number) => SetupError | false = () => false): Check {
-  return (word) => (/^[-+]?\d+$/.test(word) ? limit(Number(word)) || undefined : plain(`strconv.Atoi: parsing "${word}": invalid syntax`));
+  return (word) =>
+    /^[-+]?\d+$/.test(word)
+      ? limit(Number(word)) || undefined
+      : plain(`strconv.Atoi: parsing "${word}": invalid syntax`);
 }
 
 /** `limit` gets milliseconds. */
@@ -61,14 +67,22 @@ function prefixed(check: Check, prefix: (word: string) => string): Check {
 }
 
 const notNegative = (name: string) => (value: number) => value < 0 && plain(`${name} can't be negative: ${value}`);
-const unsigned: Check = (word) => (/^\d+$/.test(word) ? undefined : plain(`strconv.ParseUint: parsing "${word}": invalid syntax`));
-const hostAndPort: Check = (word) => (word.includes(':') ? undefined : plain(`address ${word}: missing port in address`));
-const responseCode: Check = (word) => (RESPONSE_CODES.includes(word.toUpperCase()) ? undefined : plain(`${word} is not a valid rcode`));
-const failoverCode: Check = (word) => (/^noerror$/i.test(word) ? plain('NoError cannot be used in failover') : responseCode(word));
-const sourceAddress: Check = (word) => (parseIp(word) === undefined ? syntax(`invalid IP address: ${word}`) : undefined);
+const unsigned: Check = (word) =>
+  /^\d+$/.test(word) ? undefined : plain(`strconv.ParseUint: parsing "${word}": invalid syntax`);
+const hostAndPort: Check = (word) =>
+  word.includes(':') ? undefined : plain(`address ${word}: missing port in address`);
+const responseCode: Check = (word) =>
+  RESPONSE_CODES.includes(word.toUpperCase()) ? undefined : plain(`${word} is not a valid rcode`);
+const failoverCode: Check = (word) =>
+  /^noerror$/i.test(word) ? plain('NoError cannot be used in failover') : responseCode(word);
+const sourceAddress: Check = (word) =>
+  parseIp(word) === undefined ? syntax(`invalid IP address: ${word}`) : undefined;
 const cacheTtl = integer((ttl) => ttl <= 0 && plain(`cache TTL can not be zero or negative: ${ttl}`));
 const cacheSize: Words = { ...SOME, first: [integer(), cacheTtl, integer(notNegative('cache min TTL'))] };
-const apiLimit = (name: string): Words => ({ ...one(integer((n) => n < 0 && syntax(`${name} must be >= 0`))), since: '1.14.0' });
+const apiLimit = (name: string): Words => ({
+  ...one(integer((n) => n < 0 && syntax(`${name} must be >= 0`))),
+  since: '1.14.0',
+});
 
 const KUBERNETES: Plugin = {
   properties: {
@@ -86,11 +100,20 @@ const KUBERNETES: Plugin = {
     namespaces: SOME,
     noendpoints: NONE,
     pods: one(
-      oneOf('disabled verified insecure', (word) => plain(`wrong value for pods: ${word},  must be one of: disabled, verified, insecure`)),
+      oneOf('disabled verified insecure', (word) =>
+        plain(`wrong value for pods: ${word},  must be one of: disabled, verified, insecure`),
+      ),
     ),
-    startup_timeout: { ...SOME, first: [prefixed(duration(), (word) => `failed to parse startup_timeout: ${word}, `)], since: '1.12.3' },
+    startup_timeout: {
+      ...SOME,
+      first: [prefixed(duration(), (word) => `failed to parse startup_timeout: ${word}, `)],
+      since: '1.12.3',
+    },
     tls: { count: [3, 3] },
-    ttl: { ...SOME, first: [integer((ttl) => (ttl < 0 || ttl > 3600) && syntax(`ttl must be in range [0, 3600]: ${ttl}`))] },
+    ttl: {
+      ...SOME,
+      first: [integer((ttl) => (ttl < 0 || ttl > 3600) && syntax(`ttl must be in range [0, 3600]: ${ttl}`))],
+    },
   },
 };
 
@@ -126,11 +149,22 @@ const CACHE: Plugin = {
   first: [(word) => (/^[-+]?\d+$/.test(word) ? cacheTtl(word) : undefined)],
   properties: {
     denial: cacheSize,
-    disable: { ...SOME, first: [oneOf('success denial', () => plain('cache type for disable must be "success" or "denial"'))] },
+    disable: {
+      ...SOME,
+      first: [oneOf('success denial', () => plain('cache type for disable must be "success" or "denial"'))],
+    },
     keepttl: NONE,
-    prefetch: { count: [1, 3], first: [integer((n) => n < 0 && plain(`prefetch amount should be positive: ${n}`)), duration()] },
-    serve_stale: { count: [0, 3], first: [duration((ms) => ms < 0 && plain('invalid negative duration for serve_stale'))] },
-    servfail: one(duration((ms) => ms > 300_000 && plain('caching SERVFAIL responses over 5 minutes is not permitted'))),
+    prefetch: {
+      count: [1, 3],
+      first: [integer((n) => n < 0 && plain(`prefetch amount should be positive: ${n}`)), duration()],
+    },
+    serve_stale: {
+      count: [0, 3],
+      first: [duration((ms) => ms < 0 && plain('invalid negative duration for serve_stale'))],
+    },
+    servfail: one(
+      duration((ms) => ms > 300_000 && plain('caching SERVFAIL responses over 5 minutes is not permitted')),
+    ),
     success: cacheSize,
   },
 };
@@ -146,7 +180,9 @@ const PLUGINS: Readonly<Record<string, Plugin>> = {
   health: {
     count: [0, 1],
     first: [hostAndPort],
-    properties: { lameduck: one(prefixed(duration(), (word) => `unable to parse lameduck duration value: '${word}' : `)) },
+    properties: {
+      lameduck: one(prefixed(duration(), (word) => `unable to parse lameduck duration value: '${word}' : `)),
+    },
   },
   kubernetes: KUBERNETES,
   loadbalance: { first: [oneOf('round_robin weighted', (word) => plain(`unknown policy: ${word}`))] },
@@ -155,7 +191,10 @@ const PLUGINS: Readonly<Record<string, Plugin>> = {
     count: [0, 1],
     first: [hostAndPort],
     properties: {
-      monitor: { ...one(oneOf('until-ready continuously', (word) => syntax(`monitor type '${word}' not supported`))), since: '1.12.2' },
+      monitor: {
+        ...one(oneOf('until-ready continuously', (word) => syntax(`monitor type '${word}' not supported`))),
+        since: '1.12.2',
+      },
     },
   },
   reload: {
@@ -179,7 +218,8 @@ export function wordsError({ name, options, lines }: PluginBlock, isBefore: IsBe
 }
 
 function errorIn(name: string, words: readonly string[], { count, first = [], each }: Words): SetupError | undefined {
-  if (count !== undefined && (words.length < count[0] || words.length > count[1])) return wrongCount(words.at(-1) ?? name);
+  if (count !== undefined && (words.length < count[0] || words.length > count[1]))
+    return wrongCount(words.at(-1) ?? name);
   return words.map((word, index) => (first[index] ?? each)?.(word)).find((error) => error !== undefined);
 }
 

@@ -1,4 +1,5 @@
-// Tests how CoreDNS answers queries with different Corefiles, and in a whole cluster that a changed or wrong one has an effect.
+// Tests how CoreDNS answers queries with different Corefiles, and in a whole cluster that a changed or wrong one has an
+// effect.
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
@@ -13,7 +14,9 @@ import type { WholeZone } from './dns-records.ts';
 const kubernetes = 'kubernetes cluster.local in-addr.arpa {\n pods insecure\n fallthrough in-addr.arpa\n ttl 30\n }';
 const zone: WholeZone = {
   service: (namespace, name) =>
-    namespace === 'default' && name === 'web' ? ({ spec: { clusterIP: '10.96.0.20' } } as unknown as Service) : undefined,
+    namespace === 'default' && name === 'web'
+      ? ({ spec: { clusterIP: '10.96.0.20' } } as unknown as Service)
+      : undefined,
   slices: () => [],
   allServices: () => [],
   allSlices: () => [],
@@ -24,7 +27,9 @@ function ask(corefile: string, name: string, type = 'A'): string {
   if (!read.ok) return read.problem;
   const server = serverFor(read.servers, name);
   const answer = server && answerWith(server, zone, { name, type });
-  return [answer?.code, ...(answer?.records.map((record) => `${record.name} ${record.ttl} ${record.data}`) ?? [])].join(' ');
+  return [answer?.code, ...(answer?.records.map((record) => `${record.name} ${record.ttl} ${record.data}`) ?? [])].join(
+    ' ',
+  );
 }
 
 const web = 'web.default.svc.cluster.local';
@@ -38,7 +43,12 @@ describe('a Corefile', () => {
       'web.default.svc.corp.internal',
       'NOERROR web.default.svc.corp.internal 5 10.96.0.20',
     ],
-    ['Services below the zone of the server', 'lab {\nkubernetes\n}', 'web.default.svc.lab', 'NOERROR web.default.svc.lab 5 10.96.0.20'],
+    [
+      'Services below the zone of the server',
+      'lab {\nkubernetes\n}',
+      'web.default.svc.lab',
+      'NOERROR web.default.svc.lab 5 10.96.0.20',
+    ],
     ['no Services below a zone that the plugin lacks', '. {\nkubernetes corp.internal\n}', web, 'REFUSED'],
     ['no Services without the plugin', '.:53 {\n forward . /etc/resolv.conf\n}', web, 'SERVFAIL'],
     ['nothing without a plugin that answers', '. {\n errors # only errors\n}', 'example.org', 'REFUSED'],
@@ -54,8 +64,18 @@ describe('a Corefile', () => {
       'web.shop.example',
       'NOERROR web.shop.example 30 10.96.0.20',
     ],
-    ['its own hosts', `. {\nhosts {\n 10.0.0.9 db.corp\n fallthrough\n}\n${kubernetes}\n}`, 'db.corp', 'NOERROR db.corp 3600 10.0.0.9'],
-    ['no other names than its hosts without fallthrough', `. {\nhosts {\n 10.0.0.9 db.corp\n}\n${kubernetes}\n}`, web, 'NXDOMAIN'],
+    [
+      'its own hosts',
+      `. {\nhosts {\n 10.0.0.9 db.corp\n fallthrough\n}\n${kubernetes}\n}`,
+      'db.corp',
+      'NOERROR db.corp 3600 10.0.0.9',
+    ],
+    [
+      'no other names than its hosts without fallthrough',
+      `. {\nhosts {\n 10.0.0.9 db.corp\n}\n${kubernetes}\n}`,
+      web,
+      'NXDOMAIN',
+    ],
     [
       'a zone with its own server',
       `corp:53 {\n hosts {\n 10.0.0.9 db.corp\n }\n}\n. {\n${kubernetes}\n}`,
@@ -67,7 +87,10 @@ describe('a Corefile', () => {
   test.each([
     ['. {\n errors\n forwrd . 8.8.8.8\n}', "Corefile:3 - Error during parsing: Unknown directive 'forwrd'"],
     ['. {\n errors\n', "Corefile:2 - Error during parsing: Unexpected EOF, expecting '}'"],
-    ['. {\n kubernetes {\n pod insecure\n }\n}', "plugin/kubernetes: Corefile:2 - Error during parsing: unknown property 'pod'"],
+    [
+      '. {\n kubernetes {\n pod insecure\n }\n}',
+      "plugin/kubernetes: Corefile:2 - Error during parsing: unknown property 'pod'",
+    ],
     ['. {\n forward . dns.example\n}', 'plugin/forward: not an IP address or file: "dns.example"'],
     ['. {\n}\n.:53 {\n}', 'cannot serve dns://.:53 - it is already defined'],
   ])('with a mistake is refused: %j', (corefile, problem) => expect(ask(corefile, 'a')).toBe(problem));
@@ -89,13 +112,20 @@ describe('a Corefile', () => {
     ['reload 1s', 'interval value must be greater or equal to 2s'],
     ['loadbalance random', 'unknown policy: random'],
   ])('with the wrong value in %s is refused', (plugin, problem) => {
-    expect(readCorefile(serverWith(plugin), 'Corefile')).toEqual({ ok: false, problem: expect.stringContaining(problem) });
+    expect(readCorefile(serverWith(plugin), 'Corefile')).toEqual({
+      ok: false,
+      problem: expect.stringContaining(problem),
+    });
   });
 
-  test.each(['forward . 8.8.8.8 { failover SERVFAIL }', 'kubernetes { startup_timeout 10s }'])('with %s needs a new CoreDNS', (plugin) => {
-    const isAccepted = (version: string): boolean => readCorefile(serverWith(plugin), 'Corefile', (other) => isBefore(version, other)).ok;
-    expect(['1.12.1', '1.14.6'].map(isAccepted)).toEqual([false, true]);
-  });
+  test.each(['forward . 8.8.8.8 { failover SERVFAIL }', 'kubernetes { startup_timeout 10s }'])(
+    'with %s needs a new CoreDNS',
+    (plugin) => {
+      const isAccepted = (version: string): boolean =>
+        readCorefile(serverWith(plugin), 'Corefile', (other) => isBefore(version, other)).ok;
+      expect(['1.12.1', '1.14.6'].map(isAccepted)).toEqual([false, true]);
+    },
+  );
 });
 
 test('plugins and options without an effect are named, and a forward to itself is a loop', () => {
@@ -110,20 +140,29 @@ test('CoreDNS follows a change of its ConfigMap, and its pods crash if they star
   const map = '/api/v1/namespaces/kube-system/configmaps/coredns';
   const pods = '/api/v1/namespaces/kube-system/pods';
   client.patch(map, {
-    data: { Corefile: `. {\nlog\nrewrite name api.example.org kubernetes.default.svc.cluster.local\n${kubernetes}\nreload\n}` },
+    data: {
+      Corefile: `. {\nlog\nrewrite name api.example.org kubernetes.default.svc.cluster.local\n${kubernetes}\nreload\n}`,
+    },
   });
   client.run(130);
   const containers = [{ name: 'c', image: 'busybox:1.28', command: ['sh', '-c', 'nslookup api.example.org'] }];
-  client.post('/api/v1/namespaces/default/pods', { metadata: { name: 'client' }, spec: { restartPolicy: 'Never', containers } });
+  client.post('/api/v1/namespaces/default/pods', {
+    metadata: { name: 'client' },
+    spec: { restartPolicy: 'Never', containers },
+  });
   client.run(20);
   let log = '';
-  client.cluster.apply({ type: 'api', request: { method: 'GET', path: '/api/v1/namespaces/default/pods/client/log' } }, (output) => {
-    if (output.type === 'api') log = output.response.raw?.text ?? '';
-  });
+  client.cluster.apply(
+    { type: 'api', request: { method: 'GET', path: '/api/v1/namespaces/default/pods/client/log' } },
+    (output) => {
+      if (output.type === 'api') log = output.response.raw?.text ?? '';
+    },
+  );
   client.run(1);
   expect(log).toContain('10.96.0.1');
   client.patch(map, { data: { Corefile: '. {\n nonsense\n}' } });
-  const servers = (): readonly Pod[] => client.list<Pod>(pods).filter(({ metadata }) => metadata.name.startsWith('coredns-'));
+  const servers = (): readonly Pod[] =>
+    client.list<Pod>(pods).filter(({ metadata }) => metadata.name.startsWith('coredns-'));
   for (const { metadata } of servers()) client.delete(`${pods}/${metadata.name}`);
   // Between two back-offs, the status shows the container's end.
   const waiting = new Set<string>();

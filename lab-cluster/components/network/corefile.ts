@@ -3,7 +3,8 @@
 import { OTHER_PLUGINS, setupProblem, SIMULATED_PLUGINS } from './corefile-rules.ts';
 import type { IsBefore, PluginBlock, ServerBlock } from './corefile-types.ts';
 
-export type Corefile = { readonly ok: true; readonly servers: readonly ServerBlock[] } | { readonly ok: false; readonly problem: string };
+export type Corefile =
+  { readonly ok: true; readonly servers: readonly ServerBlock[] } | { readonly ok: false; readonly problem: string };
 
 const KNOWN = new Set(`${SIMULATED_PLUGINS} ${OTHER_PLUGINS}`.split(/\s+/));
 

@@ -13,7 +13,10 @@ const viaRule = (path: string, status: number): ShortRequest => ({
   choice: { route: { kind: 'Ingress', key: 'default/door' }, match: { path } },
 });
 const local: ShortRequest = { from: 'shop', address: '127.0.0.1', via: 'localhost' };
-const refusedLocally: ShortRequest = { ...local, loss: { type: 'podClosed', pod: 'default/shop', uid: 'shop', port: 80 } };
+const refusedLocally: ShortRequest = {
+  ...local,
+  loss: { type: 'podClosed', pod: 'default/shop', uid: 'shop', port: 80 },
+};
 
 function failuresIn(requests: readonly ShortRequest[]): ReturnType<typeof currentFailures> {
   return currentFailures(requests.map((request, startUs) => loggedRequest({ ...request, startUs })).reverse());
@@ -44,8 +47,16 @@ test.each<[string, ShortRequest, object]>([
     { ...good, asked: 'till', address: '10.96.0.8' },
     { hasSenderMovedOn: true, hasTargetAnswered: false },
   ],
-  ['a user has reached another target', { ...good, origin: 'user', asked: 'till', address: '10.96.0.8' }, { hasSenderMovedOn: false }],
-  ['another pod has reached the target', { ...good, from: 'till' }, { hasSenderMovedOn: false, hasTargetAnswered: true }],
+  [
+    'a user has reached another target',
+    { ...good, origin: 'user', asked: 'till', address: '10.96.0.8' },
+    { hasSenderMovedOn: false },
+  ],
+  [
+    'another pod has reached the target',
+    { ...good, from: 'till' },
+    { hasSenderMovedOn: false, hasTargetAnswered: true },
+  ],
 ])('a failure says whether %s since', (_, later, facts) => {
   expect(failuresIn([lost, later])).toMatchObject([facts]);
 });

@@ -19,7 +19,10 @@ export function senderOf({ from }: LoggedRequest): string | undefined {
   return from.kind === 'internet' ? undefined : from.pod;
 }
 
-/** Both lists are newest first. The calls of an Ingress controller or a Gateway are left out, because they belong to the request that it routes. */
+/**
+ * Both lists are newest first. The calls of an Ingress controller or a Gateway are left out, because they belong to the
+ * request that it routes.
+ */
 export function currentFailures(requests: readonly LoggedRequest[]): readonly CurrentFailure[] {
   if (!requests.some(hasFailed)) return [];
   const proxies = new Set(requests.filter(({ choice }) => choice !== undefined).map(({ pod }) => pod));
@@ -44,10 +47,16 @@ export function currentFailures(requests: readonly LoggedRequest[]): readonly Cu
   return failures;
 }
 
-/** When each pod last sent or received a request that succeeded, at all or with the target of another request. The list is newest first. */
-export function lastGoodRequests(requests: readonly LoggedRequest[]): (pod: string, like?: LoggedRequest) => number | undefined {
+/**
+ * When each pod last sent or received a request that succeeded, at all or with the target of another request. The list
+ * is newest first.
+ */
+export function lastGoodRequests(
+  requests: readonly LoggedRequest[],
+): (pod: string, like?: LoggedRequest) => number | undefined {
   const times = new Map<string, number>();
-  const keyOf = (pod: string, like?: LoggedRequest): string => (like ? `${pod} ${like.asked || like.address}:${like.port}` : pod);
+  const keyOf = (pod: string, like?: LoggedRequest): string =>
+    like ? `${pod} ${like.asked || like.address}:${like.port}` : pod;
   for (const request of requests) {
     if (hasFailed(request) || request.origin === 'assumed') continue;
     const keys = [request.pod, senderOf(request) ?? ''].flatMap((pod) => [keyOf(pod), keyOf(pod, request)]);

@@ -1,4 +1,5 @@
-// What the network records in the trace: packets, the agent for NetworkPolicies, and the load balancer of the API servers.
+// What the network records in the trace: packets, the agent for NetworkPolicies, and the load balancer of the API
+// servers.
 import { defineDecision } from '../../base/sim/decision.ts';
 import type { NetFault } from '../../base/sim/sim.ts';
 import type { PacketWalk } from './packet-walk-types.ts';
@@ -61,27 +62,35 @@ function passageText(passage: Passage, firstHop: string): string {
   }
 }
 
-export const policiesSynced = defineDecision<{ readonly node: string; readonly count: number; readonly isEnforcing: boolean }>({
+export const policiesSynced = defineDecision<{
+  readonly node: string;
+  readonly count: number;
+  readonly isEnforcing: boolean;
+}>({
   name: 'policy.sync',
   outcome: ({ isEnforcing }) => (isEnforcing ? 'acted' : 'unchanged'),
   words({ node, count, isEnforcing }) {
-    if (!isEnforcing) return { saw: `The network plugin of ${node} ignores network policies.`, decided: 'Let every packet pass.' };
+    if (!isEnforcing)
+      return { saw: `The network plugin of ${node} ignores network policies.`, decided: 'Let every packet pass.' };
     return {
       saw: `${count} network ${count === 1 ? 'policy' : 'policies'}.`,
-      decided: count === 0 ? 'Let every packet pass.' : `Filter the packets of the pods on ${node} that the policies select.`,
+      decided:
+        count === 0 ? 'Let every packet pass.' : `Filter the packets of the pods on ${node} that the policies select.`,
       wrote: `rules of policies in ${node}'s filter table, nothing in the API.`,
     };
   },
 });
 
-export const backendChecked = defineDecision<{ readonly process: string; readonly isHealthy: boolean; readonly answer: number | NetFault }>(
-  {
-    name: 'api-load-balancer.check',
-    outcome: () => 'acted',
-    words: ({ process, isHealthy, answer }) => ({
-      did: isHealthy ? `sends connections to ${process}` : `took ${process} out`,
-      because: isHealthy ? 'it is ready' : 'it failed its checks',
-      saw: typeof answer === 'number' ? `/readyz answered ${answer}` : `/readyz gave no answer (${answer})`,
-    }),
-  },
-);
+export const backendChecked = defineDecision<{
+  readonly process: string;
+  readonly isHealthy: boolean;
+  readonly answer: number | NetFault;
+}>({
+  name: 'api-load-balancer.check',
+  outcome: () => 'acted',
+  words: ({ process, isHealthy, answer }) => ({
+    did: isHealthy ? `sends connections to ${process}` : `took ${process} out`,
+    because: isHealthy ? 'it is ready' : 'it failed its checks',
+    saw: typeof answer === 'number' ? `/readyz answered ${answer}` : `/readyz gave no answer (${answer})`,
+  }),
+});

@@ -15,13 +15,16 @@ describe('a query without an answer', () => {
   const CLIENT = 'kubectl run client --image=busybox:1.36 -- sleep 999';
   const NO_PODS = `${CLIENT}; kubectl scale deployment coredns -n kube-system --replicas=0; sleep 20`;
   const DIG = 'ssh node-1 dig +short +tries=1 @10.96.0.10 web';
-  const failure = (reason: string): string => `;; communications error to 10.96.0.10#53: ${reason}\n;; no servers could be reached\n`;
+  const failure = (reason: string): string =>
+    `;; communications error to 10.96.0.10#53: ${reason}\n;; no servers could be reached\n`;
 
   test('is refused if CoreDNS has no pods', () => {
     const run = shellAfter(NO_PODS);
     expect(run(DIG)).toBe(failure('connection refused'));
     expect(run('ssh node-1 nslookup web 10.96.0.10')).toContain(failure('connection refused'));
-    expect(run('kubectl exec client -- nslookup web')).toContain("nslookup: write to '10.96.0.10': Connection refused\n");
+    expect(run('kubectl exec client -- nslookup web')).toContain(
+      "nslookup: write to '10.96.0.10': Connection refused\n",
+    );
   });
 
   test('times out if it is dropped', () => {
@@ -58,11 +61,15 @@ describe("a node's resolv.conf", () => {
     kubectl exec client -- nslookup -type=a github.com. > answer || true`;
 
   test("with the cluster's own DNS address makes a query fail instead of looping forever", () => {
-    expect(shellAfter(lookUpWith('nameserver 10.96.0.10\\n'))('cat answer')).toContain("can't find github.com: REFUSED");
+    expect(shellAfter(lookUpWith('nameserver 10.96.0.10\\n'))('cat answer')).toContain(
+      "can't find github.com: REFUSED",
+    );
   });
 
   test('with a dead first server lets CoreDNS use the second', () => {
-    expect(shellAfter(lookUpWith('nameserver 10.9.9.9\\nnameserver 192.0.2.53\\n'))('cat answer')).toContain('Name:\tgithub.com');
+    expect(shellAfter(lookUpWith('nameserver 10.9.9.9\\nnameserver 192.0.2.53\\n'))('cat answer')).toContain(
+      'Name:\tgithub.com',
+    );
   });
 
   test('must exist before a pod gets a sandbox', () => {

@@ -30,7 +30,9 @@ function ask(corefile: string, name: string, type = 'A'): string {
   const server = serverFor(read.servers, name);
   if (server === undefined) return 'no server';
   const { code, records, forwarded } = answerWith(server, zone, { name, type });
-  return forwarded ? `${forwarded.name} to ${forwarded.servers}` : [code, ...records.map(({ ttl, data }) => `${ttl} ${data}`)].join(' ');
+  return forwarded
+    ? `${forwarded.name} to ${forwarded.servers}`
+    : [code, ...records.map(({ ttl, data }) => `${ttl} ${data}`)].join(' ');
 }
 
 test.each([
@@ -79,9 +81,13 @@ test.each([
   ['a.corp.test', 'a.corp.test to 192.0.2.2'],
   ['a.invalid', 'no server'],
 ])('the server with the longest zone gets %s', (name, expected) => {
-  expect(ask('test {; forward . 192.0.2.1; }; x dns://Corp.test.:53 {; forward . "192.0.2.2" # second; }', name)).toBe(expected);
+  expect(ask('test {; forward . 192.0.2.1; }; x dns://Corp.test.:53 {; forward . "192.0.2.2" # second; }', name)).toBe(
+    expected,
+  );
 });
 
 test('a closing brace needs an opening one', () => {
-  expect(ask('. {; }; }', 'a')).toBe("Corefile:3 - Error during parsing: Unexpected '}' because no matching opening brace");
+  expect(ask('. {; }; }', 'a')).toBe(
+    "Corefile:3 - Error during parsing: Unexpected '}' because no matching opening brace",
+  );
 });

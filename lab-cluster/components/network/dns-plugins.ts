@@ -83,7 +83,9 @@ function replaced(name: string, words: readonly string[]): string | undefined {
 /** The pattern sees the name with its last dot. `{1}` is the first group. */
 function replacedByPattern(name: string, pattern: string, to: string): string | undefined {
   const found = patternOf(pattern)?.exec(`${name}.`);
-  return found ? to.replace(/\{(\d)\}/g, (_, group: string) => found[Number(group)] ?? '').replace(/\.$/, '') : undefined;
+  return found
+    ? to.replace(/\{(\d)\}/g, (_, group: string) => found[Number(group)] ?? '').replace(/\.$/, '')
+    : undefined;
 }
 
 function patternOf(text: string): RegExp | undefined {
@@ -107,7 +109,9 @@ function fromHosts(plugins: readonly PluginBlock[], name: string, type: string):
   return undefined;
 }
 
-/** The objects have the same names below each zone of the plugin. Without zones of its own it has those of its server. */
+/**
+ * The objects have the same names below each zone of the plugin. Without zones of its own it has those of its server.
+ */
 function fromKubernetes(
   plugin: PluginBlock | undefined,
   ofServer: readonly string[],
@@ -115,12 +119,15 @@ function fromKubernetes(
   query: DnsQuery,
 ): DnsResponse | undefined {
   if (plugin === undefined) return undefined;
-  const zones = (plugin.options.length === 0 ? ofServer : plugin.options).map((each) => each.toLowerCase().replace(/\.$/, ''));
+  const zones = (plugin.options.length === 0 ? ofServer : plugin.options).map((each) =>
+    each.toLowerCase().replace(/\.$/, ''),
+  );
   const [matched] = zones.filter((each) => isIn(query.name, each)).sort((a, b) => b.length - a.length);
   if (matched === undefined) return undefined;
   const domain = REVERSE.test(query.name) ? (zones.find((each) => !REVERSE.test(each)) ?? CLUSTER_DOMAIN) : matched;
   const name = REVERSE.test(query.name) ? query.name : moved(query.name, domain, CLUSTER_DOMAIN);
-  const option = (name: string): readonly string[] | undefined => plugin.lines.find(([first]) => first === name)?.slice(1);
+  const option = (name: string): readonly string[] | undefined =>
+    plugin.lines.find(([first]) => first === name)?.slice(1);
   const hasPods = (option('pods')?.[0] ?? 'disabled') !== 'disabled';
   const isLoading = zone.isLoading?.() === true;
   const answer = isLoading || (name.endsWith(PODS) && !hasPods) ? NOT_FOUND : answerQuery(zone, { ...query, name });

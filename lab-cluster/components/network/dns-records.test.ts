@@ -21,7 +21,10 @@ function zone(spec: Partial<ServiceSpec>): WholeZone {
     metadata: { ...meta, name: 'web-abc', labels: { 'kubernetes.io/service-name': 'web' } },
     addressType: 'IPv4',
     ports: [{ name: 'http', port: 8080, protocol: 'TCP' }],
-    endpoints: [{ addresses: ['10.244.1.2'], conditions: { ready: true }, hostname: 'web-0' }, { addresses: ['10.244.2.2'] }],
+    endpoints: [
+      { addresses: ['10.244.1.2'], conditions: { ready: true }, hostname: 'web-0' },
+      { addresses: ['10.244.2.2'] },
+    ],
   };
   return {
     service: (namespace, name) => (namespace === 'shop' && name === 'web' ? service : undefined),
@@ -53,12 +56,40 @@ test.each([
     headless,
     '_http._tcp.web.shop.svc.cluster.local',
     'SRV',
-    ['NOERROR', 'SRV 0 50 8080 web-0.web.shop.svc.cluster.local.', 'SRV 0 50 8080 10-244-2-2.web.shop.svc.cluster.local.'],
+    [
+      'NOERROR',
+      'SRV 0 50 8080 web-0.web.shop.svc.cluster.local.',
+      'SRV 0 50 8080 10-244-2-2.web.shop.svc.cluster.local.',
+    ],
   ],
-  ['a pod without hostname by its address', headless, '10-244-2-2.web.shop.svc.cluster.local', 'A', ['NOERROR', 'A 10.244.2.2']],
-  ['the name of a Service’s address', clusterIP, '20.0.96.10.in-addr.arpa', 'PTR', ['NOERROR', 'PTR web.shop.svc.cluster.local.']],
-  ['the name of a pod’s address', headless, '2.1.244.10.in-addr.arpa', 'PTR', ['NOERROR', 'PTR web-0.web.shop.svc.cluster.local.']],
-  ['the address in the name of a pod', clusterIP, '10-244-1-2.shop.pod.cluster.local', 'A', ['NOERROR', 'A 10.244.1.2']],
+  [
+    'a pod without hostname by its address',
+    headless,
+    '10-244-2-2.web.shop.svc.cluster.local',
+    'A',
+    ['NOERROR', 'A 10.244.2.2'],
+  ],
+  [
+    'the name of a Service’s address',
+    clusterIP,
+    '20.0.96.10.in-addr.arpa',
+    'PTR',
+    ['NOERROR', 'PTR web.shop.svc.cluster.local.'],
+  ],
+  [
+    'the name of a pod’s address',
+    headless,
+    '2.1.244.10.in-addr.arpa',
+    'PTR',
+    ['NOERROR', 'PTR web-0.web.shop.svc.cluster.local.'],
+  ],
+  [
+    'the address in the name of a pod',
+    clusterIP,
+    '10-244-1-2.shop.pod.cluster.local',
+    'A',
+    ['NOERROR', 'A 10.244.1.2'],
+  ],
   [
     'the alias of an ExternalName Service',
     zone({ type: 'ExternalName', externalName: 'db.example.org' }),

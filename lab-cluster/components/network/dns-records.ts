@@ -1,4 +1,5 @@
-// Answers DNS queries of all types with records, as CoreDNS's kubernetes plugin does: A, CNAME, SRV, PTR, TXT, and names of pods.
+// Answers DNS queries of all types with records, as CoreDNS's kubernetes plugin does: A, CNAME, SRV, PTR, TXT, and
+// names of pods.
 import type { Service } from '../../api/core/service/types.ts';
 import type { Endpoint, EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
@@ -45,7 +46,11 @@ export function isOutsideName(asked: string): boolean {
 }
 
 /** `aliases`: the names that led to this one. ExternalName Services can form a circle. */
-export function answerQuery(zone: WholeZone, { name: asked, type }: DnsQuery, aliases: readonly string[] = []): DnsResponse {
+export function answerQuery(
+  zone: WholeZone,
+  { name: asked, type }: DnsQuery,
+  aliases: readonly string[] = [],
+): DnsResponse {
   const name = asked.toLowerCase().replace(/\.$/, '');
   if (aliases.includes(name)) return found([]);
   if (name.endsWith('.in-addr.arpa')) return reverse(zone, name, type);
@@ -78,23 +83,31 @@ function hostName(zone: WholeZone, name: string, type: string, aliases: readonly
   }
 }
 
-/** `10-244-1-5.default.pod.cluster.local`. Like upstream's option `pods insecure`, this does not check whether the pod exists. */
+/**
+ * `10-244-1-5.default.pod.cluster.local`. Like upstream's option `pods insecure`, this does not check whether the pod
+ * exists.
+ */
 function podName(name: string, type: string): DnsResponse {
   const [dashed = '', namespace] = name.slice(0, -PODS.length - 1).split('.');
   if (namespace === undefined || !/^\d+-\d+-\d+-\d+$/.test(dashed)) return NOT_FOUND;
   return found(type === 'A' ? [record(name, 'A', dashed.replaceAll('-', '.'))] : []);
 }
 
-/** `_http._tcp.web.default.svc.cluster.local`: the ports of a Service, or of each pod behind a headless one. `*` stands for all. */
+/**
+ * `_http._tcp.web.default.svc.cluster.local`: the ports of a Service, or of each pod behind a headless one. `*` stands
+ * for all.
+ */
 function serviceLocation(zone: WholeZone, name: string, wanted = name): DnsResponse {
   const [port = '', protocol = '', serviceName = '', namespace = '', ...rest] = wanted.split('.');
   const service = rest.join('.') === SERVICES ? zone.service(namespace, serviceName) : undefined;
   if (service === undefined) return NOT_FOUND;
   const matches = (each: { readonly name?: string; readonly protocol?: string }): boolean =>
-    (port === '*' || `_${each.name ?? ''}` === port) && (protocol === '*' || `_${(each.protocol ?? 'TCP').toLowerCase()}` === protocol);
+    (port === '*' || `_${each.name ?? ''}` === port) &&
+    (protocol === '*' || `_${(each.protocol ?? 'TCP').toLowerCase()}` === protocol);
   const host = `${serviceName}.${namespace}.${SERVICES}`;
   const targets: (readonly [port: number, host: string])[] = [];
-  if (service.spec.clusterIP !== 'None') for (const each of service.spec.ports?.filter(matches) ?? []) targets.push([each.port, host]);
+  if (service.spec.clusterIP !== 'None')
+    for (const each of service.spec.ports?.filter(matches) ?? []) targets.push([each.port, host]);
   else {
     for (const slice of zone.slices(namespace, serviceName)) {
       for (const each of slice.ports?.filter(matches) ?? []) {
@@ -112,7 +125,8 @@ function serviceLocation(zone: WholeZone, name: string, wanted = name): DnsRespo
 /** `5.1.244.10.in-addr.arpa`: the name of the Service or endpoint with this address. */
 function reverse(zone: WholeZone, name: string, type: string): DnsResponse {
   const address = name.replace('.in-addr.arpa', '').split('.').reverse().join('.');
-  const answer = (host: string): DnsResponse => found(type === 'PTR' ? [record(name, 'PTR', `${host}.${SERVICES}.`)] : []);
+  const answer = (host: string): DnsResponse =>
+    found(type === 'PTR' ? [record(name, 'PTR', `${host}.${SERVICES}.`)] : []);
   const service = [...zone.allServices()].find(({ spec }) => spec.clusterIP === address);
   if (service !== undefined) return answer(`${service.metadata.name}.${service.metadata.namespace}`);
   for (const slice of [...zone.allSlices()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))) {

@@ -7,7 +7,13 @@ import { type DnsZone, answerName, searchNames } from './dns.ts';
 const meta = { uid: 'u', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z', namespace: 'shop' };
 
 function zone(spec: Partial<ServiceSpec>): DnsZone {
-  const service: Service = { apiVersion: 'v1', kind: 'Service', metadata: { ...meta, name: 'web' }, spec, status: { loadBalancer: {} } };
+  const service: Service = {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { ...meta, name: 'web' },
+    spec,
+    status: { loadBalancer: {} },
+  };
   const slice: EndpointSlice = {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
@@ -19,13 +25,20 @@ function zone(spec: Partial<ServiceSpec>): DnsZone {
       { addresses: ['10.244.3.2'], conditions: { ready: false }, hostname: 'web-2' },
     ],
   };
-  return { service: (namespace, name) => (namespace === 'shop' && name === 'web' ? service : undefined), slices: () => [slice] };
+  return {
+    service: (namespace, name) => (namespace === 'shop' && name === 'web' ? service : undefined),
+    slices: () => [slice],
+  };
 }
 
 const name = 'web.shop.svc.cluster.local';
 
 test('resolves a Service to its ClusterIP', () => {
-  expect(answerName(zone({ clusterIP: '10.96.0.20' }), name)).toEqual({ code: 'NOERROR', name, addresses: ['10.96.0.20'] });
+  expect(answerName(zone({ clusterIP: '10.96.0.20' }), name)).toEqual({
+    code: 'NOERROR',
+    name,
+    addresses: ['10.96.0.20'],
+  });
 });
 
 test('resolves a headless Service to its ready pods, and each pod’s hostname to that pod', () => {
@@ -33,7 +46,9 @@ test('resolves a headless Service to its ready pods, and each pod’s hostname t
   expect(answerName(headless, name)).toMatchObject({ addresses: ['10.244.1.2', '10.244.2.2'] });
   expect(answerName(headless, `web-1.${name}`)).toMatchObject({ addresses: ['10.244.2.2'] });
   expect(answerName(headless, `web-9.${name}`)).toMatchObject({ code: 'NXDOMAIN' });
-  expect(answerName(zone({ clusterIP: 'None', publishNotReadyAddresses: true }), name)).toMatchObject({ addresses: { length: 3 } });
+  expect(answerName(zone({ clusterIP: 'None', publishNotReadyAddresses: true }), name)).toMatchObject({
+    addresses: { length: 3 },
+  });
 });
 
 test('resolves an ExternalName Service to a CNAME', () => {

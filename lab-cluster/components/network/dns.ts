@@ -20,11 +20,15 @@ export interface DnsZone {
 /** The full names that a pod's resolver tries for a name, in order. Pods have the option ndots:5. */
 export function searchNames(name: string, namespace: string): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
-  const searched = [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN].map((domain) => `${name}.${domain}`);
+  const searched = [`${namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN].map(
+    (domain) => `${name}.${domain}`,
+  );
   return name.split('.').length > 5 ? [name, ...searched] : [...searched, name];
 }
 
-/** Resolves the addresses of Services and of the pods behind headless ones. `dns-records.ts` has all other questions. */
+/**
+ * Resolves the addresses of Services and of the pods behind headless ones. `dns-records.ts` has all other questions.
+ */
 export function answerName(zone: DnsZone, name: string): DnsAnswer {
   const suffix = `.svc.${CLUSTER_DOMAIN}`;
   const labels = name.endsWith(suffix) ? name.slice(0, -suffix.length).split('.') : [];
@@ -33,17 +37,26 @@ export function answerName(zone: DnsZone, name: string): DnsAnswer {
   const service = labels.length < 2 || labels.length > 3 ? undefined : zone.service(namespace, serviceName);
   if (service === undefined) return { code: 'NXDOMAIN', name };
   const { clusterIP, type, externalName } = service.spec;
-  if (hostname === undefined && type === 'ExternalName' && externalName !== undefined) return { code: 'CNAME', name, target: externalName };
+  if (hostname === undefined && type === 'ExternalName' && externalName !== undefined)
+    return { code: 'CNAME', name, target: externalName };
   if (hostname === undefined && clusterIP !== undefined && clusterIP !== '' && clusterIP !== 'None') {
     return { code: 'NOERROR', name, addresses: [clusterIP] };
   }
-  const addresses = endpointAddresses(zone.slices(namespace, serviceName), hostname, service.spec.publishNotReadyAddresses === true);
+  const addresses = endpointAddresses(
+    zone.slices(namespace, serviceName),
+    hostname,
+    service.spec.publishNotReadyAddresses === true,
+  );
   if (hostname !== undefined && addresses.length === 0) return { code: 'NXDOMAIN', name };
   return { code: 'NOERROR', name, addresses };
 }
 
 /** Addresses of a headless Service: those of its pods. */
-function endpointAddresses(slices: readonly EndpointSlice[], hostname: string | undefined, unready: boolean): readonly string[] {
+function endpointAddresses(
+  slices: readonly EndpointSlice[],
+  hostname: string | undefined,
+  unready: boolean,
+): readonly string[] {
   const addresses = new Set<string>();
   for (const slice of slices) {
     if (slice.addressType !== 'IPv4') continue;

@@ -23,12 +23,17 @@ function ask(cluster: Cluster, method: 'GET' | 'POST' | 'DELETE', path: string, 
 function installController(cluster: Cluster): void {
   const client = new ClusterClient(cluster);
   applySample(client, 'ingress-nginx.yaml');
-  client.post(`${core}/services`, { metadata: { name: 'ingress' }, spec: { type: 'ExternalName', externalName: CONTROLLER } });
+  client.post(`${core}/services`, {
+    metadata: { name: 'ingress' },
+    spec: { type: 'ExternalName', externalName: CONTROLLER },
+  });
   client.run(40);
 }
 
 function curl(cluster: Cluster, name: string, ...commands: readonly string[]): readonly string[] {
-  const script = commands.map((each) => `curl -sk -o /dev/null -w '%{http_code} %{redirect_url}\\n' ${each}`).join('; ');
+  const script = commands
+    .map((each) => `curl -sk -o /dev/null -w '%{http_code} %{redirect_url}\\n' ${each}`)
+    .join('; ');
   const containers = [{ name: 'c', image: 'curlimages/curl', command: ['sh', '-c', script] }];
   ask(cluster, 'POST', `${core}/pods`, { metadata: { name }, spec: { restartPolicy: 'Never', containers } }, 20);
   return ask(cluster, 'GET', `${core}/pods/${name}/log`)
@@ -56,7 +61,9 @@ test('an Ingress has no address until a controller is installed, which then rout
   expect(ask(cluster, 'GET', `${ingresses}/web`)).toContain('"status":{"loadBalancer":{}}');
 
   installController(cluster);
-  expect(ask(cluster, 'GET', `${ingresses}/web`)).toMatch(/"status":\{"loadBalancer":\{"ingress":\[\{"ip":"198\.51\.100\.\d+"\}\]\}\}/);
+  expect(ask(cluster, 'GET', `${ingresses}/web`)).toMatch(
+    /"status":\{"loadBalancer":\{"ingress":\[\{"ip":"198\.51\.100\.\d+"\}\]\}\}/,
+  );
   expect(ask(cluster, 'GET', `${core}/events`)).toContain('Scheduled for sync');
   const secure = 'tls.example';
   const to = (host: string, rest: string): string => `-H 'Host: ${host}' ${rest}`;
@@ -73,7 +80,9 @@ test('an Ingress has no address until a controller is installed, which then rout
   ).toEqual(['200', '503', '404', `308 https://${secure}/x?y=1`, '200']);
 
   const { clusterIP } = (
-    JSON.parse(ask(cluster, 'GET', '/api/v1/namespaces/ingress-nginx/services/ingress-nginx-controller')) as { spec: { clusterIP: string } }
+    JSON.parse(ask(cluster, 'GET', '/api/v1/namespaces/ingress-nginx/services/ingress-nginx-controller')) as {
+      spec: { clusterIP: string };
+    }
   ).spec;
   const subjectOf = (name: string, host: string): string => {
     const command = `curl -svk -o /dev/null --resolve ${host}:443:${clusterIP} https://${host}/ 2>&1 | grep -E 'subject|expire|result'`;
@@ -81,7 +90,9 @@ test('an Ingress has no address until a controller is installed, which then rout
     ask(cluster, 'POST', `${core}/pods`, { metadata: { name }, spec: { restartPolicy: 'Never', containers } }, 20);
     return ask(cluster, 'GET', `${core}/pods/${name}/log`);
   };
-  expect(subjectOf('before', 'tls.example')).toContain('*  subject: O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate');
+  expect(subjectOf('before', 'tls.example')).toContain(
+    '*  subject: O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate',
+  );
   const data = { 'tls.crt': btoa(CERTIFICATE), 'tls.key': btoa('secret') };
   ask(cluster, 'POST', `${core}/secrets`, { metadata: { name: 'tls' }, type: 'kubernetes.io/tls', data });
   expect(subjectOf('after', 'tls.example').split('\n')).toEqual([

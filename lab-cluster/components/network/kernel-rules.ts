@@ -18,7 +18,10 @@ export function kernelRules(machine: Machine, format: RuleFormat): string {
       return ipvsText(proxied.ipvs ?? { virtualServers: new Map(), addresses: new Set() }, machine.address);
     case 'iptables': {
       const rulesets = [policies, ...(proxied.format === 'nftables' ? [] : [proxied]), masqueradeRules(machine)];
-      return saveText({ nat: merged(rulesets.map(({ nat }) => nat)), filter: merged(rulesets.map(({ filter }) => filter)) });
+      return saveText({
+        nat: merged(rulesets.map(({ nat }) => nat)),
+        filter: merged(rulesets.map(({ filter }) => filter)),
+      });
     }
   }
 }
@@ -27,7 +30,8 @@ export function kernelRules(machine: Machine, format: RuleFormat): string {
 function merged(tables: readonly ReadonlyMap<string, Chain>[]): ReadonlyMap<string, Chain> {
   const chains = new Map<string, Chain>();
   for (const table of tables) {
-    for (const [name, { rules }] of table) chains.set(name, { name, rules: [...(chains.get(name)?.rules ?? []), ...rules] });
+    for (const [name, { rules }] of table)
+      chains.set(name, { name, rules: [...(chains.get(name)?.rules ?? []), ...rules] });
   }
   return chains;
 }

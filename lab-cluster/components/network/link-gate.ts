@@ -8,7 +8,12 @@ import type { ClusterNetwork } from './walk-types.ts';
 const RETRANSMISSION_MS = 1000;
 
 /** The returned function is undefined while data passes at once. Otherwise its task ends when the data has passed. */
-export function linkGate(sim: Sim, peer: Machine, { link }: ClusterNetwork, background: boolean): () => Task<void> | undefined {
+export function linkGate(
+  sim: Sim,
+  peer: Machine,
+  { link }: ClusterNetwork,
+  background: boolean,
+): () => Task<void> | undefined {
   function* pass(): Task<void> {
     while (link?.(sim.machine, peer)?.isCut === true) yield* sleep(sim, RETRANSMISSION_MS, true);
     const lateUs = link?.(sim.machine, peer)?.lateUs(sim.rng) ?? 0;

@@ -11,9 +11,15 @@ export interface LoggedRequest {
   /** 0 if it is not in the trace. */
   readonly span: SpanId;
   readonly from: PacketSender;
-  /** `user`: a command or a packet of the user. `assumed`: a call that the simulation derives from a variable of an unknown program. */
+  /**
+   * `user`: a command or a packet of the user. `assumed`: a call that the simulation derives from a variable of an
+   * unknown program.
+   */
   readonly origin: 'program' | 'user' | 'assumed';
-  /** The full name that the client resolved. If the name did not resolve, as the client wrote it. Empty for a plain address. */
+  /**
+   * The full name that the client resolved. If the name did not resolve, as the client wrote it. Empty for a plain
+   * address.
+   */
   readonly host: string;
   /** That name as the client wrote it. */
   readonly asked: string;

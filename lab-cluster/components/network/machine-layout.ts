@@ -43,6 +43,9 @@ export function machineLayout(machine: Machine, machines: readonly Machine[]): N
     if (to === range) routes.push({ to, device: BRIDGE, source: gateway });
     else if (to !== '') routes.push({ to, via: firstOf(to), device: OVERLAY, source: firstOf(range) });
   }
-  const namespaces = [...podNetworkOf(machine)].map(([pod, key]) => ({ name: namespaceOfPod(key.replace(/^.*\//, '')), address: pod }));
+  const namespaces = [...podNetworkOf(machine)].map(([pod, key]) => ({
+    name: namespaceOfPod(key.replace(/^.*\//, '')),
+    address: pod,
+  }));
   return { links, routes, namespaces };
 }

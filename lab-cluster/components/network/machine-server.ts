@@ -15,7 +15,13 @@ export interface MachineServer {
 
 /** Returns when the server listens. It connects to no others. */
 export function* launchServer(sim: Sim, { name, address, run }: MachineServer): Task<void> {
-  const cluster = { machines: [], nowUs: 0, isUp: () => true, unchangedUs: () => Infinity, answers: () => ({ kind: 'noPod' }) as const };
+  const cluster = {
+    machines: [],
+    nowUs: 0,
+    isUp: () => true,
+    unchangedUs: () => Infinity,
+    answers: () => ({ kind: 'noPod' }) as const,
+  };
   const network = new PodNetwork({ sim, pod: name, address, cluster: () => cluster, cause: () => sim.startedBy });
   const system = new ContainerSystem(sim, {
     hostname: sim.machine.name,

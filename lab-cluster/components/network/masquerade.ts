@@ -1,5 +1,5 @@
-// The packet rules of the network plugin that let pods reach the internet: routers outside know no addresses of pods, so the node puts its
-// own address in. Models ip-masq-agent.
+// The packet rules of the network plugin that let pods reach the internet: routers outside know no addresses of pods,
+// so the node puts its own address in. Models ip-masq-agent.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { type Chain, EMPTY_RULESET, type Match, type Ruleset } from '../../base/sim/netfilter.ts';
 import { podCidrOf } from './cni.ts';
@@ -17,11 +17,13 @@ function rulesFor(range: string): Ruleset {
     name: 'POSTROUTING',
     rules: [{ source: { range }, matches: [comment('packets of pods')], target: { kind: 'jump', chain: 'IP-MASQ' } }],
   };
-  const kept = (range.startsWith('10.') ? [CLUSTER_RANGE] : [CLUSTER_RANGE, range]).map((inside): Chain['rules'][number] => ({
-    destination: { range: inside },
-    matches: [comment('keeps the address of the pod in the cluster')],
-    target: { kind: 'return' },
-  }));
+  const kept = (range.startsWith('10.') ? [CLUSTER_RANGE] : [CLUSTER_RANGE, range]).map(
+    (inside): Chain['rules'][number] => ({
+      destination: { range: inside },
+      matches: [comment('keeps the address of the pod in the cluster')],
+      target: { kind: 'return' },
+    }),
+  );
   const masquerade: Chain = {
     name: 'IP-MASQ',
     rules: [...kept, { matches: [comment('leaves the cluster')], target: { kind: 'masquerade', randomPort: true } }],

@@ -6,7 +6,10 @@ import type { DnsResponse } from './dns-records.ts';
 export const CLUSTER_DNS = '10.96.0.10';
 export const DNS_PORT = 53;
 
-/** A DNS server as packet walks ask it, at once. Its data is stale when its process has ended, but then no packet reaches it. */
+/**
+ * A DNS server as packet walks ask it, at once. Its data is stale when its process has ended, but then no packet
+ * reaches it.
+ */
 interface NameServer {
   resolve(name: string): DnsResponse;
 }

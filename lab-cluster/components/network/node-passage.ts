@@ -1,12 +1,25 @@
-// Passes one packet through one node: nat PREROUTING, the routing decision, the filter table, nat POSTROUTING. Notes a hop for
-// every rule that had an effect.
+// Passes one packet through one node: nat PREROUTING, the routing decision, the filter table, nat POSTROUTING. Notes a
+// hop for every rule that had an effect.
 import { isInRange } from '../../base/sim/address.ts';
 import { chooseServer, virtualServerOf, virtualText } from '../../base/sim/ipvs.ts';
 import type { VirtualServer } from '../../base/sim/virtual-server.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { nftRuleText } from '../../base/sim/nftables-text.ts';
-import { EMPTY_RULESET, NETFILTER_SLOT, type Ruleset, type TableName, commentOf, ruleText } from '../../base/sim/netfilter.ts';
-import { type Packet, type RuleHost, type TableVerdict, type TriedRule, evaluate } from '../../base/sim/netfilter-walk.ts';
+import {
+  EMPTY_RULESET,
+  NETFILTER_SLOT,
+  type Ruleset,
+  type TableName,
+  commentOf,
+  ruleText,
+} from '../../base/sim/netfilter.ts';
+import {
+  type Packet,
+  type RuleHost,
+  type TableVerdict,
+  type TriedRule,
+  evaluate,
+} from '../../base/sim/netfilter-walk.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 import { chainTable } from './chain-table.ts';
 import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
@@ -24,7 +37,10 @@ export type NodePassage = {
   readonly at: Machine;
   readonly before: Packet;
   readonly packet: Packet;
-} & ({ readonly next: 'delivered' | 'ended' } | { readonly next: 'other-node' | 'internet'; readonly machine: Machine });
+} & (
+  | { readonly next: 'delivered' | 'ended' }
+  | { readonly next: 'other-node' | 'internet'; readonly machine: Machine }
+);
 
 type Route =
   | { readonly to: 'host' }
@@ -52,7 +68,13 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
     draw: () => rng.unit(),
     recent,
   });
-  const run = (rules: Ruleset, table: TableName, chain: string, packet: Packet, outgoing = at.address): TableVerdict => {
+  const run = (
+    rules: Ruleset,
+    table: TableName,
+    chain: string,
+    packet: Packet,
+    outgoing = at.address,
+  ): TableVerdict => {
     const verdict = evaluate(rules, table, chain, packet, host(outgoing));
     noteRules(at, rules, packet, verdict, notes);
     return verdict;
@@ -74,9 +96,11 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   const virtual = ipvs === undefined ? undefined : virtualServerOf(ipvs, translated, host('').isLocal);
   const routed = virtual === undefined ? translated : balance(at, virtual, translated, network.nowUs, notes);
   if (routed === undefined) return { at, before, packet: translated, next: 'ended' };
-  const route: Route = ipvs?.addresses.has(routed.destination) === true ? { to: 'host' } : routeOf(network, at, routed.destination);
+  const route: Route =
+    ipvs?.addresses.has(routed.destination) === true ? { to: 'host' } : routeOf(network, at, routed.destination);
   // The bridge passes a packet between two of its pods without routing it.
-  const isBridged = route.to === 'pod' && routed.destination === before.destination && podNetworkOf(at).has(before.source);
+  const isBridged =
+    route.to === 'pod' && routed.destination === before.destination && podNetworkOf(at).has(before.source);
   if (!isOwn && !isBridged && route.to !== 'host' && network.forwards?.(at) === false) {
     notes.end('dropped', { type: 'noForwarding', node: at.name });
     return { at, before, packet: routed, next: 'ended' };
@@ -103,7 +127,9 @@ export function passNode({ network, rng, notes }: Passing, at: Machine, before: 
   const act: HopAct = isInRange(packet.destination, range)
     ? { type: 'overlay', range, node: route.machine.name, from: at.address, address: route.machine.address }
     : { type: 'toNode', node: route.machine.name, address: route.machine.address };
-  notes.hop(at.name, at.name, `route to ${route.machine.name}`, act, packet, { assignedBy: 'kube-controller-manager (node IPAM)' });
+  notes.hop(at.name, at.name, `route to ${route.machine.name}`, act, packet, {
+    assignedBy: 'kube-controller-manager (node IPAM)',
+  });
   notes.name(range, { type: 'range', name: route.machine.name });
   return { at, before, packet, next: 'other-node', machine: route.machine };
 }
@@ -118,13 +144,24 @@ function forwardHostPort(at: Machine, packet: Packet, notes: WalkNotes): Packet 
   // The pod's reply to 127.0.0.1 or to its own address would never leave it.
   const isMasked = packet.source.startsWith('127.') || packet.source === mapped.destination;
   const next = { ...packet, ...mapped, source: isMasked ? gatewayOf(at) : packet.source };
-  const act: HopAct = { type: 'hostPort', hostPort: packet.destinationPort, address: mapped.destination, port: mapped.destinationPort };
+  const act: HopAct = {
+    type: 'hostPort',
+    hostPort: packet.destinationPort,
+    address: mapped.destination,
+    port: mapped.destinationPort,
+  };
   notes.hop(at.name, at.name, 'host port', act, next, { assignedBy: `CNI on ${at.name}` });
   return next;
 }
 
 /** IPVS replaces the destination by a real server. Undefined: it has none, and refuses the connection. */
-function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: number, notes: WalkNotes): Packet | undefined {
+function balance(
+  at: Machine,
+  virtual: VirtualServer,
+  packet: Packet,
+  nowUs: number,
+  notes: WalkNotes,
+): Packet | undefined {
   const server = chooseServer(at, virtual, packet.source, nowUs);
   if (server === undefined) {
     notes.end('refused', { type: 'noRealServer', node: at.name, service: virtual.service, uid: virtual.serviceUid });
@@ -141,7 +178,10 @@ function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: num
     service: virtual.service,
     uid: virtual.serviceUid,
   };
-  notes.hop(at.name, at.name, 'IPVS', act, next, { rule: virtualText(virtual), assignedBy: 'CNI, published in the EndpointSlice' });
+  notes.hop(at.name, at.name, 'IPVS', act, next, {
+    rule: virtualText(virtual),
+    assignedBy: 'CNI, published in the EndpointSlice',
+  });
   notes.choice({
     service: virtual.service.split(':')[0] ?? '',
     chain: 'IPVS',
@@ -156,14 +196,16 @@ function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: num
 
 function routeOf(network: ClusterNetwork, at: Machine, destination: string): Route {
   if (destination === at.address || destination === gatewayOf(at)) return { to: 'host' };
-  // Simplified: pods from a subnet of the plugin's own share the node's bridge, and replies find them. Other nodes have no route to them.
+  // Simplified: pods from a subnet of the plugin's own share the node's bridge, and replies find them. Other nodes have
+  // no route to them.
   if (podNetworkOf(at).has(destination)) return { to: 'pod', outgoing: gatewayOf(at) };
   if (isInRange(destination, podCidrOf(at))) {
     return { to: 'nowhere', why: { type: 'staleRule', node: at.name, address: destination } };
   }
   const { machines, internet } = network;
   const machine = machines.find(
-    (other) => other !== at && other !== internet && (other.address === destination || isInRange(destination, podCidrOf(other))),
+    (other) =>
+      other !== at && other !== internet && (other.address === destination || isInRange(destination, podCidrOf(other))),
   );
   if (machine !== undefined) return { to: 'node', machine, outgoing: at.address };
   const isOutside = !isInRange(destination, CLUSTER_RANGE) && !destination.startsWith('127.');
@@ -181,7 +223,16 @@ function endByRule(at: Machine, { verdict, tried, packet }: TableVerdict, notes:
   const { protocol, source, destination: address, destinationPort: port } = packet;
   const isRefused = verdict === 'reject';
   if (isolation)
-    notes.end('dropped', { type: 'policy', ...isolation, node: at.name, protocol, source, address, port, comment: comment ?? '' });
+    notes.end('dropped', {
+      type: 'policy',
+      ...isolation,
+      node: at.name,
+      protocol,
+      source,
+      address,
+      port,
+      comment: comment ?? '',
+    });
   else
     notes.end(isRefused ? 'refused' : 'dropped', {
       type: 'rule',
@@ -196,15 +247,26 @@ function wordsOf({ verdict, rule }: TriedRule): string {
   return verdict?.comment ?? commentOf(rule);
 }
 
-/** Notes a hop for each matching rule that has a description. Jumps that only structure kube-proxy's chains have none. */
-function noteRules(at: Machine, ruleset: Ruleset, entering: Packet, { packet, tried }: TableVerdict, notes: WalkNotes): void {
+/**
+ * Notes a hop for each matching rule that has a description. Jumps that only structure kube-proxy's chains have none.
+ */
+function noteRules(
+  at: Machine,
+  ruleset: Ruleset,
+  entering: Packet,
+  { packet, tried }: TableVerdict,
+  notes: WalkNotes,
+): void {
   const matched = tried.filter((each) => each.matched);
   matched.forEach((each, index) => {
     const words = describeRule(each, tried, packet);
     if (words === undefined) return;
     // Only the last matching rule of a table changes addresses.
     const leaving = index === matched.length - 1 ? packet : entering;
-    notes.hop(at.name, at.name, each.chain, words.act, leaving, { rule: textOf(ruleset, each), assignedBy: words.assignedBy });
+    notes.hop(at.name, at.name, each.chain, words.act, leaving, {
+      rule: textOf(ruleset, each),
+      assignedBy: words.assignedBy,
+    });
     if (words.owner !== undefined) notes.name(entering.destination, words.owner);
     if (words.isChoice) noteChoice(ruleset, each, tried, notes);
     if (each.rule.target?.kind === 'masquerade') nameMasquerade(at, packet.source, notes);

@@ -1,4 +1,5 @@
-// Records a packet walk in the trace while virtual time passes: a span for the whole request, and one for each place it passes.
+// Records a packet walk in the trace while virtual time passes: a span for the whole request, and one for each place it
+// passes.
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 import type { PacketHop, PacketWalk, PolicyDrop } from './packet-walk-types.ts';
@@ -55,14 +56,23 @@ export function* sendRecorded(sim: Sim, cause: Context, walk: PacketWalk): Task<
     yield* sleep(sim, isServer(first) ? SERVER_MS : KERNEL_MS, cause.background);
     const { source, destination } = first;
     const hops = group.flatMap(({ title, act }) => (act ? { title, act } : []));
-    placeSim.trace.end(span, packetPassed({ passage: passageOf(group, groups[index + 1]?.[0], walk), source, destination, hops }));
+    placeSim.trace.end(
+      span,
+      packetPassed({ passage: passageOf(group, groups[index + 1]?.[0], walk), source, destination, hops }),
+    );
     previous = span;
   }
-  lane.trace.end(root, { ...packetSent({ outcome: walk.outcome, target: walk.target, end: walk.end }), detail: endsOf(walk) });
+  lane.trace.end(root, {
+    ...packetSent({ outcome: walk.outcome, target: walk.target, end: walk.end }),
+    detail: endsOf(walk),
+  });
   return changedWalk(walk, { span: root.span });
 }
 
-/** Takes as long as `sendRecorded`, but writes no spans, and never keeps the cluster from being idle. For steady traffic. */
+/**
+ * Takes as long as `sendRecorded`, but writes no spans, and never keeps the cluster from being idle. For steady
+ * traffic.
+ */
 export function* sendQuietly(sim: Sim, walk: PacketWalk): Task<PacketWalk> {
   const places = byPlace(walk.hops).flatMap((group) => group.slice(0, 1));
   let ms = 0;
@@ -90,10 +100,15 @@ function endsOf({ sent, outcome, hops, policyDrop }: PacketWalk): PacketEnds {
 }
 
 /** What one place did with the packet. */
-function passageOf(group: readonly PacketHop[], next: PacketHop | undefined, { chain, hops, outcome }: PacketWalk): Passage {
+function passageOf(
+  group: readonly PacketHop[],
+  next: PacketHop | undefined,
+  { chain, hops, outcome }: PacketWalk,
+): Passage {
   const [first] = group;
   if (first === undefined) return { type: 'arrives' };
-  if (first.direction === 'back') return next === undefined ? { type: 'arrives' } : { type: 'returns', to: laneOf(next) };
+  if (first.direction === 'back')
+    return next === undefined ? { type: 'arrives' } : { type: 'returns', to: laneOf(next) };
   if (first.place === 'coredns') return { type: 'lookup' };
   if (isServer(first)) return { type: outcome === 'answered' ? 'answers' : 'ends' };
   // The sender may be a pod too, so only later hops count.
@@ -109,7 +124,11 @@ function passageOf(group: readonly PacketHop[], next: PacketHop | undefined, { c
 function wayMs(from: PacketHop, to: PacketHop): number {
   const places = [from.place, to.place];
   if (places.includes('client') || places.includes('internet')) return INTERNET_MS;
-  return places.includes('load balancer') || places.includes('router') ? CLOUD_MS : from.node === to.node ? 0 : CLUSTER_MS;
+  return places.includes('load balancer') || places.includes('router')
+    ? CLOUD_MS
+    : from.node === to.node
+      ? 0
+      : CLUSTER_MS;
 }
 
 /** True for a pod, false for the network of a node. */

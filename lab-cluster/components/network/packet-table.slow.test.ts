@@ -1,4 +1,5 @@
-// Tests where packets to a Service arrive, for each combination of its type, traffic policies, session affinity and NetworkPolicy.
+// Tests where packets to a Service arrive, for each combination of its type, traffic policies, session affinity and
+// NetworkPolicy.
 import { describe, expect, test } from 'vitest';
 import type { Service, ServiceSpec } from '../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
@@ -139,13 +140,23 @@ function send(it: Setup, way: Way): readonly string[] {
 
 function connect({ network }: Setup, way: Way, connections: number): readonly string[] {
   const node = way.at(-1);
-  const from: PacketSender = way.startsWith('pod') ? { kind: 'pod', pod: `default/client-${node}` } : { kind: 'internet' };
-  const [to, port] = way.startsWith('pod') ? [CLUSTER_IP, 80] : way === 'load balancer' ? [BALANCER_IP, 80] : [`10.0.1.${node}`, NODE_PORT];
+  const from: PacketSender = way.startsWith('pod')
+    ? { kind: 'pod', pod: `default/client-${node}` }
+    : { kind: 'internet' };
+  const [to, port] = way.startsWith('pod')
+    ? [CLUSTER_IP, 80]
+    : way === 'load balancer'
+      ? [BALANCER_IP, 80]
+      : [`10.0.1.${node}`, NODE_PORT];
   const results: string[] = [];
   const rng = createRng(1, way);
   for (let each = 0; each < connections; each++) {
     const { outcome, hops } = routePacket(network, { title: way, from, to, port, protocol: 'tcp' }, rng).walk;
-    results.push(outcome === 'answered' ? (hops.find(({ place }) => place.startsWith('default/web-'))?.place.slice(8) ?? '') : outcome);
+    results.push(
+      outcome === 'answered'
+        ? (hops.find(({ place }) => place.startsWith('default/web-'))?.place.slice(8) ?? '')
+        : outcome,
+    );
   }
   return results;
 }
@@ -164,10 +175,18 @@ function promised({ mode, type, internal, external, policy }: Setting, way: Way)
   if (policy !== 'internet only' || isInside) return ['dropped'];
   // A node that forwards to another node replaces the client's address with its own, which the policy does not allow.
   if (isLocal) return pods;
-  return way === 'load balancer' ? ['dropped', ...pods] : [...(way.endsWith('3') ? [] : [here ?? '']), 'dropped'].sort();
+  return way === 'load balancer'
+    ? ['dropped', ...pods]
+    : [...(way.endsWith('3') ? [] : [here ?? '']), 'dropped'].sort();
 }
 
-const ways: readonly Way[] = ['pod on node-1', 'pod on node-3', 'node port of node-1', 'node port of node-3', 'load balancer'];
+const ways: readonly Way[] = [
+  'pod on node-1',
+  'pod on node-3',
+  'node port of node-1',
+  'node port of node-3',
+  'load balancer',
+];
 const cases = (['ClusterIP', 'NodePort', 'LoadBalancer'] as const).flatMap((type) =>
   (['Cluster', 'Local'] as const).flatMap((internal) =>
     (type === 'ClusterIP' ? (['Cluster'] as const) : (['Cluster', 'Local'] as const)).flatMap((external) =>

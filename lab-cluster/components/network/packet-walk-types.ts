@@ -59,9 +59,15 @@ export interface PacketWalk {
   readonly namedBy: readonly { readonly address: string; readonly what: string; readonly by: string }[];
   /** The original order, so that the same request can be sent again. */
   readonly sent?: PacketOrder;
-  /** What the user's program got from the server. Absent if no server accepted the connection, and for a packet without a program. */
+  /**
+   * What the user's program got from the server. Absent if no server accepted the connection, and for a packet without
+   * a program.
+   */
   readonly reply?: Reply;
-  /** What the simulation assumes about the pods that produced the answer, and how to describe them. Absent if it assumes nothing. */
+  /**
+   * What the simulation assumes about the pods that produced the answer, and how to describe them. Absent if it assumes
+   * nothing.
+   */
   readonly assumed?: { readonly texts: readonly string[]; readonly next: string };
 }
 
@@ -102,8 +108,8 @@ export interface PacketOrder {
   /** One character for each byte. */
   readonly body?: string;
   /**
-   * Our own browser sends it. If no client outside the cluster can reach the target, it takes a node port, or starts inside the cluster.
-   * A `resource` is a style or image, which is no action of its own.
+   * Our own browser sends it. If no client outside the cluster can reach the target, it takes a node port, or starts
+   * inside the cluster. A `resource` is a style or image, which is no action of its own.
    */
   readonly browser?: 'page' | 'resource';
   /** The sender, a pod, logs in to a database as its program is assumed to do. */

@@ -1,4 +1,5 @@
-// Tests the network of pods in whole clusters: names, Services, probes, and what happens while parts of the cluster are down.
+// Tests the network of pods in whole clusters: names, Services, probes, and what happens while parts of the cluster are
+// down.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -8,9 +9,12 @@ const pods = '/api/v1/namespaces/default/pods';
 
 function ask(cluster: Cluster, method: 'GET' | 'POST' | 'PUT' | 'DELETE', path: string, body?: unknown): unknown {
   let answer: unknown;
-  cluster.apply({ type: 'api', request: { method, path, user: admin, ...(body === undefined ? {} : { body }) } }, (output) => {
-    if (output.type === 'api') answer = output.response.raw?.text ?? output.response.body;
-  });
+  cluster.apply(
+    { type: 'api', request: { method, path, user: admin, ...(body === undefined ? {} : { body }) } },
+    (output) => {
+      if (output.type === 'api') answer = output.response.raw?.text ?? output.response.body;
+    },
+  );
   cluster.runUntil(cluster.nowUs + 1_000_000);
   return answer;
 }
@@ -22,7 +26,12 @@ function createPod(cluster: Cluster, name: string, container: object, restartPol
 
 function createService(cluster: Cluster, name: string, port: number): void {
   const spec = { selector: { app: name }, ports: [{ port, name: 'main' }] };
-  ask(cluster, 'POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+  ask(cluster, 'POST', '/api/v1/namespaces/default/services', {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec,
+  });
 }
 
 /** The log of a pod that runs the script, after `seconds`. */
@@ -76,7 +85,8 @@ test('a node port answers at the address of the node and at 127.0.0.1, but not a
     spec: { type: 'NodePort', selector: { app: 'web' }, ports },
   };
   ask(cluster, 'POST', '/api/v1/namespaces/default/services', body);
-  const script = 'for at in localhost:30080 $HOST:30080 localhost:30081; do wget -qO- http://$at 2>&1 | grep -c "Welcome\\|refused"; done';
+  const script =
+    'for at in localhost:30080 $HOST:30080 localhost:30081; do wget -qO- http://$at 2>&1 | grep -c "Welcome\\|refused"; done';
   const container = {
     name: 'c',
     image: 'busybox',
@@ -93,23 +103,34 @@ test('names do not resolve without a pod of CoreDNS, but addresses still work', 
   const cluster = webCluster();
   const headers = { 'content-type': 'application/merge-patch+json' };
   const path = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
-  cluster.apply({ type: 'api', request: { method: 'PATCH', path, headers, body: { spec: { replicas: 0 } }, user: admin } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'PATCH', path, headers, body: { spec: { replicas: 0 } }, user: admin },
+  });
   cluster.runUntil(cluster.nowUs + 10_000_000);
-  const address = /"clusterIP":"([\d.]+)"/.exec(JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/services/web')))?.[1] ?? '';
+  const address =
+    /"clusterIP":"([\d.]+)"/.exec(
+      JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/services/web')),
+    )?.[1] ?? '';
   const output = runInPod(cluster, `wget -qO- http://web 2>&1; wget -qO- http://${address} | grep -c Welcome`);
   expect(output).toBe("wget: bad address 'web'\n2\n");
 });
 
 test('a pod whose readiness probe asks for a missing path is not Ready', () => {
   const cluster = bootedCluster({ seed: 7, addons: true });
-  const probe = (path: string): object => ({ image: 'nginx', readinessProbe: { httpGet: { path, port: 80 }, periodSeconds: 1 } });
+  const probe = (path: string): object => ({
+    image: 'nginx',
+    readinessProbe: { httpGet: { path, port: 80 }, periodSeconds: 1 },
+  });
   createPod(cluster, 'wrong', probe('/nope'));
   createPod(cluster, 'right', probe('/index.html'));
   cluster.runUntil(cluster.nowUs + 20_000_000);
   const isReady = (name: string): unknown =>
     JSON.stringify(ask(cluster, 'GET', `${pods}/${name}`)).includes('"type":"Ready","status":"True"');
   expect([isReady('wrong'), isReady('right')]).toEqual([false, true]);
-  expect(JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/events'))).toContain('HTTP probe failed with statuscode: 404');
+  expect(JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/events'))).toContain(
+    'HTTP probe failed with statuscode: 404',
+  );
 });
 
 test('the guestbook keeps its entries in Redis: the leader stores them, and a follower answers', () => {
@@ -148,10 +169,20 @@ test('an image without image file names the Services that it called', () => {
 test('nginx with a configuration for an unknown Service ends with its error, and starts when the Service exists', () => {
   const cluster = bootedCluster({ seed: 7, addons: true });
   const data = { 'default.conf': 'server { listen 8080; location / { proxy_pass http://api:9376; } }' };
-  ask(cluster, 'POST', '/api/v1/namespaces/default/configmaps', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'proxy' }, data });
+  ask(cluster, 'POST', '/api/v1/namespaces/default/configmaps', {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'proxy' },
+    data,
+  });
   const container = { name: 'c', image: 'nginx', volumeMounts: [{ name: 'config', mountPath: '/etc/nginx/conf.d' }] };
   const spec = { containers: [container], volumes: [{ name: 'config', configMap: { name: 'proxy' } }] };
-  ask(cluster, 'POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'proxy', labels: { app: 'proxy' } }, spec });
+  ask(cluster, 'POST', pods, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'proxy', labels: { app: 'proxy' } },
+    spec,
+  });
   cluster.runUntil(cluster.nowUs + 10_000_000);
   const log = String(ask(cluster, 'GET', `${pods}/proxy/log`));
   expect(log).toContain('host not found in upstream "api" in /etc/nginx/conf.d/default.conf:1');
@@ -169,7 +200,11 @@ test('a program asks the API server with the token of its pod', () => {
   const script = `curl -s --cacert ${folder}/ca.crt -H "Authorization: Bearer $(cat ${folder}/token)" https://kubernetes.default.svc.cluster.local/api/v1/namespaces/default/pods`;
   createPod(cluster, 'client', {
     image: 'curlimages/curl',
-    command: ['sh', '-c', `${script} | grep message; curl -sk https://kubernetes.default.svc.cluster.local/version | grep minor`],
+    command: [
+      'sh',
+      '-c',
+      `${script} | grep message; curl -sk https://kubernetes.default.svc.cluster.local/version | grep minor`,
+    ],
   });
   cluster.runUntil(cluster.nowUs + 20_000_000);
   const output = String(ask(cluster, 'GET', `${pods}/client/log`));
@@ -188,7 +223,12 @@ test('datagrams reach a pod through a Service for UDP, and a network policy for 
   const cluster = bootedCluster({ seed: 7, addons: true });
   createPod(cluster, 'echo', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['netexec'] });
   const spec = { selector: { app: 'echo' }, ports: [{ port: 90, targetPort: 8081, protocol: 'UDP' }] };
-  ask(cluster, 'POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'echo' }, spec });
+  ask(cluster, 'POST', '/api/v1/namespaces/default/services', {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'echo' },
+    spec,
+  });
   createService(cluster, 'web', 8080);
   createPod(cluster, 'web', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['netexec'] });
   cluster.runUntil(cluster.nowUs + 30_000_000);
@@ -229,7 +269,9 @@ test('clients and probes do not reach 127.0.0.1 of a pod, and the trace says why
   cluster.runUntil(cluster.nowUs + 60_000_000);
   const startUs = cluster.nowUs;
   expect(runInPod(cluster, 'wget -qO- web')).toContain('Connection refused');
-  expect(JSON.stringify(cluster.spans(startUs, cluster.nowUs, 10_000, false))).toContain('listens on port 80 only at 127.0.0.1');
+  expect(JSON.stringify(cluster.spans(startUs, cluster.nowUs, 10_000, false))).toContain(
+    'listens on port 80 only at 127.0.0.1',
+  );
   const events = JSON.stringify(ask(cluster, 'GET', '/api/v1/namespaces/default/events'));
   expect(events).toMatch(/Readiness probe failed: dial tcp 10\.244\.[\d.]+:80: connect: connection refused/);
   expect(events).toContain('dial tcp 127.0.0.1:80: connect: connection refused');

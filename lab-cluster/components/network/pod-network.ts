@@ -1,5 +1,5 @@
-// The network of a pod as its programs use it: asks CoreDNS, and connects through kube-proxy's rules with servers in other pods and on the
-// simulated internet.
+// The network of a pod as its programs use it: asks CoreDNS, and connects through kube-proxy's rules with servers in
+// other pods and on the simulated internet.
 import type { TrafficCauses } from './traffic-causes.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
@@ -118,7 +118,11 @@ export class PodNetwork implements Network {
     if (type !== 'AAAA') this.#recorder?.noteQuery(askedName(name, walk, reply?.ok ? reply.value : undefined));
     if (reply?.ok !== true) {
       if (delivery === undefined)
-        yield* sendRecorded(sim, cause, changedWalk(walk, endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } })));
+        yield* sendRecorded(
+          sim,
+          cause,
+          changedWalk(walk, endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } })),
+        );
       const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
       if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
       return { code: 'timeout', records: [], isPortClosed: isRefused };
@@ -158,15 +162,17 @@ export class PodNetwork implements Network {
     const route = (rng = sim.rng): ReturnType<typeof routePacket> =>
       routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, rng);
     const watch = this.#watch(address, purpose);
-    const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, way));
+    const send = (way: PacketWalk): Task<PacketWalk> =>
+      isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, way);
     if (!isClients) this.#options.causes?.asks(to);
     let { walk, delivery } = route();
     let sent = yield* send(walk);
     watch?.sent(sent, this.#options.cluster());
     if (isClients) onClientPacket?.(awaitingReply(sent));
-    // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows it, or once
-    // kube-proxy has written the rules of the Service.
-    const retryRng = walk.outcome === 'unroutable' && mayGetThrough(walk, address) ? sim.child(`resent to ${to}`).rng : sim.rng;
+    // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows
+    // it, or once kube-proxy has written the rules of the Service.
+    const retryRng =
+      walk.outcome === 'unroutable' && mayGetThrough(walk, address) ? sim.child(`resent to ${to}`).rng : sim.rng;
     let waitedMs = 0;
     for (let waitMs = 1000; mayGetThrough(walk, address) && waitMs < CONNECT_MS / 2; waitMs *= 2) {
       yield* sleep(sim, waitMs, cause.background);
@@ -180,7 +186,8 @@ export class PodNetwork implements Network {
     if (delivery === undefined) return { ok: false, error: yield* this.#failure(walk, address, waitedMs, cause) };
     const { machine, packet } = delivery;
     const server = yield* awaken(machine, packet.destination, packet.destinationPort);
-    const gate = machine === sim.machine ? undefined : linkGate(sim, machine, this.#options.cluster(), cause.background);
+    const gate =
+      machine === sim.machine ? undefined : linkGate(sim, machine, this.#options.cluster(), cause.background);
     // The handshake passes the link twice.
     for (let way = 0; way < 2; way++) yield* gate?.() ?? [];
     const opened = server.open(packet.destinationPort, {
@@ -200,7 +207,10 @@ export class PodNetwork implements Network {
   #staysInside(destination: Bytes, destinationPort: number, protocol: Protocol): boolean {
     const { sim, address } = this.#options;
     if (!destination.startsWith('127.') && destination !== address) return false;
-    return address !== sim.machine.address || mappedDestination(sim.machine, { destination, destinationPort, protocol }) === undefined;
+    return (
+      address !== sim.machine.address ||
+      mappedDestination(sim.machine, { destination, destinationPort, protocol }) === undefined
+    );
   }
 
   onResolved(asked: Bytes, address: Bytes): void {
@@ -222,19 +232,24 @@ export class PodNetwork implements Network {
   /** Most containers never send a request. */
   get #recorder(): ProgramRecorder | undefined {
     const { recording, sim, cluster } = this.#options;
-    return (this.#madeRecorder ??= recording && new ProgramRecorder({ ...recording, clock: sim.clock, from: this.#sender, cluster }));
+    return (this.#madeRecorder ??=
+      recording && new ProgramRecorder({ ...recording, clock: sim.clock, from: this.#sender, cluster }));
   }
 
   #hostOf(address: Bytes): Bytes {
     return this.#resolved.address === address ? this.#resolved.name : '';
   }
 
-  /** The first datagram decides the way of all others, as connection tracking does. Simplified: DNS servers answer only `lookUp`. */
+  /**
+   * The first datagram decides the way of all others, as connection tracking does. Simplified: DNS servers answer only
+   * `lookUp`.
+   */
   *#sendDatagrams(address: Bytes, port: number, { served }: Purpose): Task<Attempt<Connection>> {
     const { sim, client, pod, onClientPacket } = this.#options;
     const own = this.#own.udp;
     const to = `${address}:${port}`;
-    if (this.#staysInside(address, port, 'udp')) return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+    if (this.#staysInside(address, port, 'udp'))
+      return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
     const isClients = client?.() !== undefined;
     const target = { ...this.#targetAt(address, port), isDatagram: true } as const;
     const title = `Datagram to ${targetText(target)} from pod ${pod}`;
@@ -245,7 +260,9 @@ export class PodNetwork implements Network {
     );
     const sent = yield* sendRecorded(sim, this.#cause, walk);
     const watch =
-      port === DNS_PORT ? this.#recorder?.watch({}, { protocol: 'udp', isUnlogged: true }) : this.#watch(address, { served }, 'udp');
+      port === DNS_PORT
+        ? this.#recorder?.watch({}, { protocol: 'udp', isUnlogged: true })
+        : this.#watch(address, { served }, 'udp');
     watch?.sent(sent, this.#options.cluster());
     if (isClients) onClientPacket?.(sent);
     if (walk.outcome === 'refused') return { ok: false, error: 'ECONNREFUSED' };
@@ -264,7 +281,11 @@ export class PodNetwork implements Network {
     const { sim } = this.#options;
     if (address.startsWith('127.') || address === this.#options.address) return [address];
     const cluster = this.#options.cluster();
-    const { walk } = routePacket(cluster, { title: 'ping', from: this.#sender, to: address, port: 0, protocol: 'icmp' }, sim.rng);
+    const { walk } = routePacket(
+      cluster,
+      { title: 'ping', from: this.#sender, to: address, port: 0, protocol: 'icmp' },
+      sim.rng,
+    );
     const home = cluster.machines.find(
       (machine) => machine.address === address || podNetworkOf(machine).has(address) || gatewayOf(machine) === address,
     );
@@ -311,8 +332,8 @@ export class PodNetwork implements Network {
 }
 
 /**
- * Whether sending the packet again can help: after a drop, or if no rule of kube-proxy has matched the address of a Service. A packet that
- * was sent on to a pod keeps that pod, even if it is gone.
+ * Whether sending the packet again can help: after a drop, or if no rule of kube-proxy has matched the address of a
+ * Service. A packet that was sent on to a pod keeps that pod, even if it is gone.
  */
 function mayGetThrough({ outcome, hops }: PacketWalk, address: Bytes): boolean {
   if (outcome !== 'unroutable') return outcome === 'dropped';

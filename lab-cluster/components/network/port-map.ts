@@ -19,9 +19,14 @@ export function unmapPorts(machine: Machine, address: string): void {
 }
 
 /** The pod and port for a packet to one of the node's own addresses. Undefined if no pod has that host port. */
-export function mappedDestination(machine: Machine, packet: Destination & Pick<Packet, 'protocol'>): Destination | undefined {
+export function mappedDestination(
+  machine: Machine,
+  packet: Destination & Pick<Packet, 'protocol'>,
+): Destination | undefined {
   const matches = ({ ip, port, protocol }: HostPort): boolean =>
-    port === packet.destinationPort && protocol.toLowerCase() === packet.protocol && (ip === '0.0.0.0' || ip === packet.destination);
+    port === packet.destinationPort &&
+    protocol.toLowerCase() === packet.protocol &&
+    (ip === '0.0.0.0' || ip === packet.destination);
   for (const [destination, ports] of portMapOf(machine) ?? []) {
     const found = ports.find(matches);
     if (found !== undefined) return { destination, destinationPort: found.containerPort };

@@ -1,4 +1,5 @@
-// Tests the modes of kube-proxy in a whole cluster: its configuration, the rules that commands on a node print, and requests.
+// Tests the modes of kube-proxy in a whole cluster: its configuration, the rules that commands on a node print, and
+// requests.
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -24,9 +25,14 @@ function runOnNode(cluster: Cluster, name: string, script: string): string {
 
 /** Pods read the configuration when they start. */
 function useMode(cluster: Cluster, mode: string): void {
-  const data = { 'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: ${mode}\n` };
+  const data = {
+    'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: ${mode}\n`,
+  };
   const system = '/api/v1/namespaces/kube-system';
-  ask(cluster, 'PUT', `${system}/configmaps/kube-proxy`, { metadata: { name: 'kube-proxy', namespace: 'kube-system' }, data });
+  ask(cluster, 'PUT', `${system}/configmaps/kube-proxy`, {
+    metadata: { name: 'kube-proxy', namespace: 'kube-system' },
+    data,
+  });
   const query = { labelSelector: 'k8s-app=kube-proxy' };
   cluster.apply({ type: 'api', request: { method: 'DELETE', path: `${system}/pods`, query } });
   cluster.runUntil(cluster.nowUs + 10_000_000);
@@ -38,23 +44,39 @@ test('kube-proxy uses the mode of its configuration, and commands on a node prin
     metadata: { name: 'web', labels: { app: 'web' } },
     spec: { containers: [{ name: 'c', image: 'nginx' }] },
   });
-  ask(cluster, 'POST', `${core}/services`, { metadata: { name: 'web' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } }, 20);
+  ask(
+    cluster,
+    'POST',
+    `${core}/services`,
+    { metadata: { name: 'web' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } },
+    20,
+  );
   const request = 'curl -s web | grep -c Welcome';
-  expect(runOnNode(cluster, 'first', `${request}; iptables-save -t nat | grep -c KUBE-SVC; iptables -t nat -S KUBE-MARK-MASQ`)).toMatch(
-    /^2\n[1-9]\d*\n-N KUBE-MARK-MASQ\n-A KUBE-MARK-MASQ -j MARK --set-xmark 0x4000\/0x4000\n$/,
-  );
+  expect(
+    runOnNode(
+      cluster,
+      'first',
+      `${request}; iptables-save -t nat | grep -c KUBE-SVC; iptables -t nat -S KUBE-MARK-MASQ`,
+    ),
+  ).toMatch(/^2\n[1-9]\d*\n-N KUBE-MARK-MASQ\n-A KUBE-MARK-MASQ -j MARK --set-xmark 0x4000\/0x4000\n$/);
   useMode(cluster, 'ipvs');
-  expect(runOnNode(cluster, 'second', `${request}; ipvsadm -Ln | grep -A1 '^TCP.*:80 '; iptables-save | grep -c KUBE-SVC`)).toMatch(
-    /^2\nTCP {2}10\.96\.\d+\.\d+:80 rr\n {2}-> 10\.244\.\d\.\d+:80 +Masq +1 +0 +0 +\n0\n$/,
-  );
+  expect(
+    runOnNode(cluster, 'second', `${request}; ipvsadm -Ln | grep -A1 '^TCP.*:80 '; iptables-save | grep -c KUBE-SVC`),
+  ).toMatch(/^2\nTCP {2}10\.96\.\d+\.\d+:80 rr\n {2}-> 10\.244\.\d\.\d+:80 +Masq +1 +0 +0 +\n0\n$/);
   useMode(cluster, 'nftables');
-  expect(runOnNode(cluster, 'third', `${request}; nft list ruleset | grep -c 'chain endpoint-.*default/web/tcp'`)).toBe('2\n1\n');
+  expect(runOnNode(cluster, 'third', `${request}; nft list ruleset | grep -c 'chain endpoint-.*default/web/tcp'`)).toBe(
+    '2\n1\n',
+  );
 });
 
 test('iptables, ipvsadm and nft print the part of the rules that the user asks for', () => {
   const cluster = bootedCluster({ seed: 7, addons: true });
   expect(
-    runOnNode(cluster, 'first', 'iptables -t nat -nL KUBE-MARK-MASQ; iptables -tnat -L KUBE-SERVICES -n | grep kubernetes:https'),
+    runOnNode(
+      cluster,
+      'first',
+      'iptables -t nat -nL KUBE-MARK-MASQ; iptables -tnat -L KUBE-SERVICES -n | grep kubernetes:https',
+    ),
   ).toMatch(
     new RegExp(
       '^Chain KUBE-MARK-MASQ \\(\\d+ references\\)\n' +
@@ -69,7 +91,11 @@ test('iptables, ipvsadm and nft print the part of the rules that the user asks f
   );
   useMode(cluster, 'nftables');
   expect(
-    runOnNode(cluster, 'third', 'nft list tables; nft list chain ip kube-proxy mark-for-masquerade; nft list set ip kube-proxy x'),
+    runOnNode(
+      cluster,
+      'third',
+      'nft list tables; nft list chain ip kube-proxy mark-for-masquerade; nft list set ip kube-proxy x',
+    ),
   ).toBe(
     'table ip kube-proxy\ntable ip kube-proxy {\n\tchain mark-for-masquerade {\n\t\tmeta mark set meta mark | 0x00004000\n\t}\n}\n' +
       'Error: No such file or directory\n',

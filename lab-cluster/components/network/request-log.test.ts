@@ -5,7 +5,14 @@ import { type LoggedRequest, RequestLog } from './request-log.ts';
 type Changes = Partial<LoggedRequest>;
 
 const fromPod = (pod: string): Changes => ({ from: { kind: 'pod', pod } as LoggedRequest['from'] });
-const call = { ...fromPod('default/a'), origin: 'program', asked: 'web', address: '10.96.0.5', port: 80, outcome: 'answered' };
+const call = {
+  ...fromPod('default/a'),
+  origin: 'program',
+  asked: 'web',
+  address: '10.96.0.5',
+  port: 80,
+  outcome: 'answered',
+};
 const requestWith = (changes: Changes) => ({ ...call, isReplaced: false, ...changes }) as LoggedRequest;
 const status = (code: number): Changes => ({ result: { endUs: 0, status: String(code), failure: `status ${code}` } });
 const unresolved: Changes = { address: '', port: 0, outcome: 'unroutable' };

@@ -1,5 +1,6 @@
-// Remembers the newest requests of pods and outside clients with their results, for observers. No process of the simulation reads it.
-// The trace can't serve here, because it knows only whether a connection was made, and keeps little background work.
+// Remembers the newest requests of pods and outside clients with their results, for observers. No process of the
+// simulation reads it. The trace can't serve here, because it knows only whether a connection was made, and keeps
+// little background work.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { LoggedRequest } from './logged-request.ts';
 import { RequestRecords } from './record/request-records.ts';
@@ -67,8 +68,8 @@ export class RequestLog {
   }
 
   /**
-   * For the end of a reload, whose failures are not the application's. Steady clients call again, so a real failure shows again.
-   * A program may give up, so its failed call counts until it retries.
+   * For the end of a reload, whose failures are not the application's. Steady clients call again, so a real failure
+   * shows again. A program may give up, so its failed call counts until it retries.
    */
   discountReload(): void {
     this.#uncounted.length = 0;
@@ -93,7 +94,8 @@ export class RequestLog {
   }
 
   newest(isWanted: (request: LoggedRequest) => boolean): LoggedRequest | undefined {
-    for (let number = this.#count - 1; number >= this.#oldest; number--) if (isWanted(this.#at(number))) return this.#at(number);
+    for (let number = this.#count - 1; number >= this.#oldest; number--)
+      if (isWanted(this.#at(number))) return this.#at(number);
     return undefined;
   }
 

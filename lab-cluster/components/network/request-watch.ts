@@ -1,8 +1,17 @@
-// Writes one connection into the log of requests, and into the record that it belongs to: its way, and the result of each request on it.
+// Writes one connection into the log of requests, and into the record that it belongs to: its way, and the result of
+// each request on it.
 import type { Now } from '../../base/sim/sim.ts';
 import type { CarriedRequest, Connection, ConnectionObserver, ProxyChoice, ServerFault } from '../../unix/network.ts';
 import type { Bytes } from '../../unix/open-file.ts';
-import { awaitingReply, CONTINUE, HANDSHAKE, REQUEST_LINE, STATUS_LINE, watchReplies, withoutConnection } from './client-reply.ts';
+import {
+  awaitingReply,
+  CONTINUE,
+  HANDSHAKE,
+  REQUEST_LINE,
+  STATUS_LINE,
+  watchReplies,
+  withoutConnection,
+} from './client-reply.ts';
 import type { DnsLookup, PacketWalk } from './packet-walk-types.ts';
 import { foundOnNodes, receiverAt } from './record/arrival.ts';
 import { askedIn, bodyIn, headlineOf } from './record/http-facts.ts';
@@ -168,7 +177,8 @@ export class RequestWatch implements CarriedRequest {
     };
     const onRead = (bytes: Bytes): void => {
       const recorded = bytes === '' || isInHandshake ? undefined : this.#recorded;
-      if (recorded !== undefined) recorded.answer = lacksBody && awaits === undefined ? headlineOf(bytes) : (recorded.answer ?? '');
+      if (recorded !== undefined)
+        recorded.answer = lacksBody && awaits === undefined ? headlineOf(bytes) : (recorded.answer ?? '');
       lacksBody = false;
       if (awaits === undefined || bytes === CONTINUE) return;
       const [, code = '', reason = ''] = STATUS_LINE.exec(bytes) ?? [];
@@ -212,7 +222,9 @@ export class RequestWatch implements CarriedRequest {
 
   #open(walk: PacketWalk, way: Way): void {
     const { client, served } = this.#call;
-    this.#walk = this.#isUsers ? changedWalk(walk, { connection: this.#connection, span: walk.span || (client?.session ?? 0) }) : walk;
+    this.#walk = this.#isUsers
+      ? changedWalk(walk, { connection: this.#connection, span: walk.span || (client?.session ?? 0) })
+      : walk;
     this.#addToLog(this.#begin(way, served, 'new'));
   }
 
@@ -226,7 +238,10 @@ export class RequestWatch implements CarriedRequest {
       this.#log.addUncounted(request);
   }
 
-  /** A server uses its open connection to a database for another request. That is no new traffic, but it belongs to that record. */
+  /**
+   * A server uses its open connection to a database for another request. That is no new traffic, but it belongs to that
+   * record.
+   */
   #noteReuse(earlier: LoggedRequest): void {
     const served = this.#call.serving?.();
     if (!(served instanceof RequestWatch) || served.#record === undefined || served.#request === this.#parent) return;
@@ -300,7 +315,10 @@ export class RequestWatch implements CarriedRequest {
   }
 }
 
-/** A call after the end of a request cannot explain its result, so only the record has it. But a failed retry stands for its earlier attempt. */
+/**
+ * A call after the end of a request cannot explain its result, so only the record has it. But a failed retry stands for
+ * its earlier attempt.
+ */
 function addCall(parent: LoggedRequest, call: LoggedRequest): void {
   const isFailedRetry = call.loss !== undefined && parent.calls?.at(-1)?.isReplaced === true;
   if (isFailedRetry) parent.calls?.pop();

@@ -23,13 +23,17 @@ export interface RequestOptions {
 }
 
 /** The request, or, when a client could not send it, a walk without hops that gives the reason. */
-export type Planned = { readonly ok: true; readonly request: PacketRequest } | { readonly ok: false; readonly walk: PacketWalk };
+export type Planned =
+  { readonly ok: true; readonly request: PacketRequest } | { readonly ok: false; readonly walk: PacketWalk };
 
 type Heading = Pick<PacketRequest, 'title' | 'target'>;
 
 const internet: PacketSender = { kind: 'internet' };
 
-export function planRequest(service: Service, { port: wanted, from = internet, nodeAddresses }: RequestOptions): Planned {
+export function planRequest(
+  service: Service,
+  { port: wanted, from = internet, nodeAddresses }: RequestOptions,
+): Planned {
   const key = keyOf(service);
   const ports = service.spec.ports ?? [];
   const port = wanted === undefined ? ports[0] : ports.find((each) => each.port === wanted);
@@ -37,7 +41,8 @@ export function planRequest(service: Service, { port: wanted, from = internet, n
     title: `Request to Service ${key} from ${senderText(from)}`,
     target: { kind: 'Service', name: key, uid: service.metadata.uid },
   };
-  if (port === undefined) return cannot(heading, { type: 'noPort', service: key, uid: service.metadata.uid, port: wanted });
+  if (port === undefined)
+    return cannot(heading, { type: 'noPort', service: key, uid: service.metadata.uid, port: wanted });
   const protocol = (port.protocol ?? 'TCP').toLowerCase() as Protocol;
   if (from.kind === 'internet') return fromInternet(service, port, { heading, protocol, nodeAddresses });
   if (from.kind === 'pod') {
@@ -58,7 +63,8 @@ export function planPodRequest(pod: Pod, { port, from = internet }: Omit<Request
     target: { kind: 'pod', name: key, uid: pod.metadata.uid },
   };
   const to = pod.status.podIP;
-  if (to === undefined || isPodTerminal(pod)) return cannot(heading, { type: 'notRunning', pod: key, uid: pod.metadata.uid });
+  if (to === undefined || isPodTerminal(pod))
+    return cannot(heading, { type: 'notRunning', pod: key, uid: pod.metadata.uid });
   const [declared] = pod.spec.containers.flatMap(({ ports = [] }) => ports);
   const protocol = (port === undefined ? (declared?.protocol ?? 'TCP') : 'TCP').toLowerCase() as Protocol;
   return { ok: true, request: { ...heading, from, to, port: port ?? declared?.containerPort ?? 80, protocol } };
@@ -94,10 +100,19 @@ function fromInternet(
     return { ok: true, request: { ...heading, from, to: node, port: port.nodePort, protocol } };
   }
   if (type === 'NodePort') return cannot(heading, { type: 'noNodes', port: port.nodePort });
-  return cannot(heading, { type: 'internal', service: key, uid: service.metadata.uid, serviceType: type, address: service.spec.clusterIP });
+  return cannot(heading, {
+    type: 'internal',
+    service: key,
+    uid: service.metadata.uid,
+    serviceType: type,
+    address: service.spec.clusterIP,
+  });
 }
 
 export function cannot(heading: Heading, end: WalkEnd): Planned {
   const owners = [[INTERNET_CLIENT, { type: 'client' }]] as const;
-  return { ok: false, walk: wordedWalk({ span: 0, ...heading, outcome: 'unroutable', ...endingIn(end), hops: [], owners }) };
+  return {
+    ok: false,
+    walk: wordedWalk({ span: 0, ...heading, outcome: 'unroutable', ...endingIn(end), hops: [], owners }),
+  };
 }

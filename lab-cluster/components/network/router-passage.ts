@@ -1,4 +1,5 @@
-// Passes a packet from outside through the router of the user's own network, to the machine that announced its destination.
+// Passes a packet from outside through the router of the user's own network, to the machine that announced its
+// destination.
 import { isInRange } from '../../base/sim/address.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Packet } from '../../base/sim/netfilter-walk.ts';
@@ -16,12 +17,15 @@ export function routerOf({ machines }: ClusterNetwork): Machine | undefined {
 /** Returns the machine to which the router sends the packet. Undefined if it has no way. */
 export function passRouter({ network, rng, notes }: Passing, router: Machine, packet: Packet): Machine | undefined {
   const { destination } = packet;
-  const hop = (act: HopAct, assignedBy = 'the machines’ network'): void => notes.hop('router', '', 'Router', act, packet, { assignedBy });
+  const hop = (act: HopAct, assignedBy = 'the machines’ network'): void =>
+    notes.hop('router', '', 'Router', act, packet, { assignedBy });
   if (network.isRunning?.('router') === false) {
     notes.end('dropped', { type: 'routerDown' });
     return undefined;
   }
-  const learned = [...neighboursOf(router)].filter(({ prefixes }) => prefixes.some((prefix) => isInRange(destination, prefix)));
+  const learned = [...neighboursOf(router)].filter(({ prefixes }) =>
+    prefixes.some((prefix) => isInRange(destination, prefix)),
+  );
   const neighbour = learned[rng.below(Math.max(1, learned.length))];
   const next = network.machines.find(({ address }) => address === neighbour?.address);
   if (next !== undefined) {

@@ -1,4 +1,5 @@
-// The router of the user's own network. It delivers packets from outside to machines, and learns further routes over BGP (RFC 4271).
+// The router of the user's own network. It delivers packets from outside to machines, and learns further routes over
+// BGP (RFC 4271).
 // Simplified: it accepts every neighbour that names its AS number. It notices at once that a machine lost its power.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Exchange, Sim, Timer } from '../../base/sim/sim.ts';
@@ -44,7 +45,10 @@ function openSession(sim: Sim, neighbours: Set<Neighbour>, exchange: Exchange): 
   const { asn, holdSeconds } = exchange.request as BgpOpen;
   const { ctx, fromAddress } = exchange;
   if (asn !== ROUTER_ASN) {
-    exchange.reply({ ok: false, notification: `unexpected peer ASN ${ROUTER_ASN}, want ${asn}` } satisfies BgpReply, ctx);
+    exchange.reply(
+      { ok: false, notification: `unexpected peer ASN ${ROUTER_ASN}, want ${asn}` } satisfies BgpReply,
+      ctx,
+    );
     return exchange.end(ctx);
   }
   const neighbour: Neighbour = { address: fromAddress, prefixes: [] };

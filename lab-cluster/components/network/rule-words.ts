@@ -22,7 +22,10 @@ export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet
   const comment = commentOf(rule);
   if (tried.verdict !== undefined) return describeVerdict(tried, tried.verdict);
   if (target?.kind === 'dnat')
-    return plain({ type: 'rewrites', address: target.address, port: target.port }, 'CNI, published in the EndpointSlice');
+    return plain(
+      { type: 'rewrites', address: target.address, port: target.port },
+      'CNI, published in the EndpointSlice',
+    );
   if (target?.kind === 'masquerade') return plain({ type: 'masquerades', source: packet.source }, 'the node itself');
   // A verdict has led to this chain, and says why.
   if (chain === 'reject-chain') return undefined;
@@ -30,13 +33,18 @@ export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet
   if (target?.kind === 'drop') return plain({ type: 'drops', comment }, '');
   const allowance = target && allowances.get(target);
   if (allowance) return plain(allowance, 'the network agent');
-  if (target?.kind === 'goto' && remembers(tried)) return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
+  if (target?.kind === 'goto' && remembers(tried))
+    return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
   if (target?.kind !== 'jump') return undefined;
   if (target.chain === 'KUBE-MARK-MASQ' || target.chain === 'mark-for-masquerade') return plain(markAct(chain), '');
   if (purpose?.type === 'endpoint') return { act: choiceAct(tried, all), assignedBy: '', isChoice: true };
   if (purpose?.type === 'node port')
-    return plain({ type: 'nodePort', port: packetPort(tried), service: purpose.name.service, uid: purpose.name.uid }, 'kube-apiserver');
-  if (chain === 'KUBE-SERVICES' && target.chain !== 'KUBE-NODEPORTS') return purpose ? portal(purpose) : plain({ type: 'checksSets' }, '');
+    return plain(
+      { type: 'nodePort', port: packetPort(tried), service: purpose.name.service, uid: purpose.name.uid },
+      'kube-apiserver',
+    );
+  if (chain === 'KUBE-SERVICES' && target.chain !== 'KUBE-NODEPORTS')
+    return purpose ? portal(purpose) : plain({ type: 'checksSets' }, '');
   if (chain.startsWith('KUBE-EXT-') && target.chain.startsWith('KUBE-SVL-')) return plain({ type: 'staysLocal' }, '');
   return undefined;
 }
@@ -45,7 +53,8 @@ export function describeRule(tried: TriedRule, all: readonly TriedRule[], packet
 function describeVerdict({ rule, drawn }: TriedRule, { comment, target, purpose }: Verdict): RuleWords | undefined {
   if (rule.target?.kind === 'choose') {
     const count = rule.target.verdicts.length;
-    const act: HopAct = count === 1 ? { type: 'onlyEndpoint' } : { type: 'drawnEndpoint', drawn: drawn ?? 0, endpoint: comment, count };
+    const act: HopAct =
+      count === 1 ? { type: 'onlyEndpoint' } : { type: 'drawnEndpoint', drawn: drawn ?? 0, endpoint: comment, count };
     return { act, assignedBy: '', isChoice: true };
   }
   if (target.kind === 'drop') return plain({ type: 'drops', comment }, '');
@@ -76,7 +85,8 @@ function portal(purpose: RulePurpose): RuleWords {
 }
 
 function packetPort({ rule }: TriedRule): string {
-  for (const match of rule.matches) if (match.kind === 'port' && match.destinationPort !== undefined) return String(match.destinationPort);
+  for (const match of rule.matches)
+    if (match.kind === 'port' && match.destinationPort !== undefined) return String(match.destinationPort);
   return '';
 }
 
@@ -86,7 +96,9 @@ function remembers({ rule }: TriedRule): boolean {
 
 function choiceAct(chosen: TriedRule, all: readonly TriedRule[]): HopAct {
   if (remembers(chosen)) return { type: 'affinity' };
-  const rivals = all.filter((tried) => tried.chain === chosen.chain && tried.rule.purpose?.type === 'endpoint' && !remembers(tried));
+  const rivals = all.filter(
+    (tried) => tried.chain === chosen.chain && tried.rule.purpose?.type === 'endpoint' && !remembers(tried),
+  );
   const place = rivals.indexOf(chosen);
   const chance = chosen.rule.matches.find((match) => match.kind === 'random');
   if (chance === undefined || chosen.drawn === undefined) {

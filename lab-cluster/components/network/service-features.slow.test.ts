@@ -1,4 +1,5 @@
-// Tests features of Services in a whole cluster: health checks, traffic distribution, ranges of clients, and even shares.
+// Tests features of Services in a whole cluster: health checks, traffic distribution, ranges of clients, and even
+// shares.
 import { expect, test } from 'vitest';
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
@@ -55,19 +56,34 @@ function slicesOf(cluster: Cluster): readonly EndpointSlice[] {
 
 function send(cluster: Cluster, to: string, seed: number): PacketWalk {
   const network = clusterNetwork(cluster.parts);
-  return routePacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'))
-    .walk;
+  return routePacket(
+    network,
+    { title: 'GET /', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' },
+    createRng(seed, 'packet'),
+  ).walk;
 }
 
 test('externalTrafficPolicy Local: nodes answer health checks, and the load balancer uses only nodes with a pod', () => {
   const cluster = webCluster({ type: 'LoadBalancer', externalTrafficPolicy: 'Local' }, 1);
   const { spec, status } = serviceOf(cluster);
-  const urls = cluster.parts.machines.workers.map(({ address }) => `http://${address}:${spec.healthCheckNodePort}`).join(' ');
+  const urls = cluster.parts.machines.workers
+    .map(({ address }) => `http://${address}:${spec.healthCheckNodePort}`)
+    .join(' ');
   const script = `for url in ${urls}; do curl -s -o /tmp/out -w '%{http_code} ' $url; grep -o 'localEndpoints.*' /tmp/out; done`;
   const container = { name: 'c', image: 'curlimages/curl', command: ['sh', '-c', script] };
-  ask(cluster, 'POST', `${core}/pods`, { metadata: { name: 'client' }, spec: { restartPolicy: 'Never', containers: [container] } }, 20);
+  ask(
+    cluster,
+    'POST',
+    `${core}/pods`,
+    { metadata: { name: 'client' }, spec: { restartPolicy: 'Never', containers: [container] } },
+    20,
+  );
   const log = logOf(cluster, 'client');
-  expect(log.trim().split('\n').sort()).toEqual(['200 localEndpoints": 1,', '503 localEndpoints": 0,', '503 localEndpoints": 0,']);
+  expect(log.trim().split('\n').sort()).toEqual([
+    '200 localEndpoints": 1,',
+    '503 localEndpoints": 0,',
+    '503 localEndpoints": 0,',
+  ]);
   const ip = status.loadBalancer.ingress?.[0]?.ip ?? '';
   for (let seed = 0; seed < 20; seed++) {
     const { outcome, hops } = send(cluster, ip, seed);
@@ -79,7 +95,10 @@ test('externalTrafficPolicy Local: nodes answer health checks, and the load bala
 test('loadBalancerSourceRanges: the load balancer drops packets of other clients', () => {
   const cluster = webCluster({ type: 'LoadBalancer', loadBalancerSourceRanges: ['192.0.2.0/24'] });
   const ip = serviceOf(cluster).status.loadBalancer.ingress?.[0]?.ip ?? '';
-  expect(send(cluster, ip, 1)).toMatchObject({ outcome: 'dropped', verdict: expect.stringContaining('loadBalancerSourceRanges') });
+  expect(send(cluster, ip, 1)).toMatchObject({
+    outcome: 'dropped',
+    verdict: expect.stringContaining('loadBalancerSourceRanges'),
+  });
   ask(cluster, 'PATCH', `${core}/services/web`, { spec: { loadBalancerSourceRanges: ['203.0.113.0/24'] } }, 10);
   expect(send(cluster, ip, 1).outcome).toBe('answered');
 });
@@ -91,7 +110,14 @@ function shares(cluster: Cluster, node: number, connections: number): ReadonlyMa
   const rng = createRng(1, 'shares');
   const host = { isLocal: () => false, state: 'NEW', outgoingAddress: '', draw: () => rng.unit() } as const;
   const destination = serviceOf(cluster).spec.clusterIP ?? '';
-  const packet = { protocol: 'tcp', source: '10.244.1.99', sourcePort: 1, destination, destinationPort: 80, mark: 0 } as const;
+  const packet = {
+    protocol: 'tcp',
+    source: '10.244.1.99',
+    sourcePort: 1,
+    destination,
+    destinationPort: 80,
+    mark: 0,
+  } as const;
   const counts = new Map<string, number>();
   for (let each = 0; each < connections; each++) {
     const chosen = evaluate(ruleset, 'nat', 'PREROUTING', packet, host).packet.destination;
@@ -137,14 +163,27 @@ test('topology-mode Auto: each zone uses its own pods, until there are too few',
     (cluster.read({ method: 'GET', path: `${core}/events` }).body as ObjectList<KubeEvent>).items
       .filter(({ involvedObject }) => involvedObject.kind === 'Service')
       .map(({ reason, message }) => `${reason}: ${message}`);
-  ask(cluster, 'PATCH', `${core}/services/web`, { metadata: { annotations: { 'service.kubernetes.io/topology-mode': 'Auto' } } }, 5);
+  ask(
+    cluster,
+    'PATCH',
+    `${core}/services/web`,
+    { metadata: { annotations: { 'service.kubernetes.io/topology-mode': 'Auto' } } },
+    5,
+  );
   const endpoints = slicesOf(cluster).flatMap((slice) => slice.endpoints);
-  expect(new Set(endpoints.map(({ hints }) => hints?.forZones?.[0]?.name))).toEqual(new Set(['lab-1a', 'lab-1b', 'lab-1c']));
+  expect(new Set(endpoints.map(({ hints }) => hints?.forZones?.[0]?.name))).toEqual(
+    new Set(['lab-1a', 'lab-1b', 'lab-1c']),
+  );
   expect(eventsOf()).toEqual(['TopologyAwareHintsEnabled: Topology Aware Hints has been enabled, addressType: IPv4']);
   const own = endpoints.filter(({ nodeName }) => nodeName === 'node-2').map(({ addresses }) => addresses[0]);
   expect([...shares(cluster, 2, 500).keys()].sort()).toEqual(own.sort());
 
   ask(cluster, 'PATCH', '/apis/apps/v1/namespaces/default/deployments/web', { spec: { replicas: 2 } }, 40);
-  expect(slicesOf(cluster).flatMap((slice) => slice.endpoints.map(({ hints }) => hints))).toEqual([undefined, undefined]);
-  expect(eventsOf()).toContain('TopologyAwareHintsDisabled: Insufficient number of endpoints (2 endpoints, 3 zones), addressType: IPv4');
+  expect(slicesOf(cluster).flatMap((slice) => slice.endpoints.map(({ hints }) => hints))).toEqual([
+    undefined,
+    undefined,
+  ]);
+  expect(eventsOf()).toContain(
+    'TopologyAwareHintsDisabled: Insufficient number of endpoints (2 endpoints, 3 zones), addressType: IPv4',
+  );
 });

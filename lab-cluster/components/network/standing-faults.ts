@@ -1,4 +1,5 @@
-// Remembers the bad answers that say something about an application, until a good one follows. No process of the simulation reads it.
+// Remembers the bad answers that say something about an application, until a good one follows. No process of the
+// simulation reads it.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { ServerFault } from '../../unix/network.ts';
 import type { PacketSender } from './walk-types.ts';

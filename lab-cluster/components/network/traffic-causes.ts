@@ -1,4 +1,5 @@
-// Records what a pod's traffic explains in the trace: why its wait has ended, and where the load on a server comes from.
+// Records what a pod's traffic explains in the trace: why its wait has ended, and where the load on a server comes
+// from.
 import { lastChange, recordChange } from '../../base/sim/last-changes.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Sim, SpanId } from '../../base/sim/sim.ts';
@@ -48,6 +49,7 @@ export class TrafficCauses {
   }
 
   #record(cause: SpanId = 0): void {
-    if (cause > (lastChange(this.#sim, 'new input', this.#podUid) ?? 0)) recordChange(this.#sim, 'new input', this.#podUid, cause);
+    if (cause > (lastChange(this.#sim, 'new input', this.#podUid) ?? 0))
+      recordChange(this.#sim, 'new input', this.#podUid, cause);
   }
 }

@@ -1,4 +1,5 @@
-// Collects the result of a packet walk: its hops, what the addresses belong to, the chain that chose an endpoint, and the outcome.
+// Collects the result of a packet walk: its hops, what the addresses belong to, the chain that chose an endpoint, and
+// the outcome.
 import type { ChainTable, PacketHop, PacketWalk, DnsLookup } from './packet-walk-types.ts';
 import type { Packet } from '../../base/sim/netfilter-walk.ts';
 import { type HopAct, hopText, type WalkEnd } from './walk-words.ts';
@@ -33,7 +34,12 @@ export class WalkNotes {
   }
 
   /** Adds a hop that is not a packet of this connection, for example a DNS lookup. */
-  say(place: string, title: string, act: HopAct, ends: { readonly source: string; readonly destination: string }): void {
+  say(
+    place: string,
+    title: string,
+    act: HopAct,
+    ends: { readonly source: string; readonly destination: string },
+  ): void {
     this.#hops.push(withText({ place, node: '', title, act, ...ends, rule: '', assignedBy: '', direction: 'out' }));
   }
 
@@ -71,7 +77,10 @@ export class WalkNotes {
 export function endingIn(end: WalkEnd): Pick<PacketWalk, 'end' | 'policyDrop'> {
   if (end.type !== 'policy') return { end };
   const { side, address, source, protocol, port } = end;
-  return { end, policyDrop: { side, podIP: side === 'ingress' ? address : source, protocol: protocol.toUpperCase(), port } };
+  return {
+    end,
+    policyDrop: { side, podIP: side === 'ingress' ? address : source, protocol: protocol.toUpperCase(), port },
+  };
 }
 
 /** Enumerable, so that a copy for a view has the text. */

@@ -1,4 +1,5 @@
-// Tests packet walks through the iptables rules of several nodes: the chosen pod, the way back, and the reasons of failures.
+// Tests packet walks through the iptables rules of several nodes: the chosen pod, the way back, and the reasons of
+// failures.
 import { describe, expect, test } from 'vitest';
 import type { EndpointSlicePort, EndpointSlice } from '../../api/discovery/endpoint-slice/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
@@ -21,7 +22,11 @@ const web: Service = {
   apiVersion: 'v1',
   kind: 'Service',
   metadata: { ...meta, name: 'web' },
-  spec: { type: 'LoadBalancer', clusterIP: '10.96.0.20', ports: [{ name: 'http', port: 80, nodePort: 30080, protocol: 'TCP' }] },
+  spec: {
+    type: 'LoadBalancer',
+    clusterIP: '10.96.0.20',
+    ports: [{ name: 'http', port: 80, nodePort: 30080, protocol: 'TCP' }],
+  },
   status: { loadBalancer: { ingress: [{ ip: LB }] } },
 };
 
@@ -35,7 +40,10 @@ const dns: Service = {
   status: { loadBalancer: {} },
 };
 
-function slice(endpoints: readonly { readonly ip: string; readonly node: string }[], port: EndpointSlicePort = http): EndpointSlice {
+function slice(
+  endpoints: readonly { readonly ip: string; readonly node: string }[],
+  port: EndpointSlicePort = http,
+): EndpointSlice {
   return {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
@@ -95,7 +103,8 @@ function lab(downUs: () => number = () => 0): Setup {
     nowUs: 0,
     isUp: ({ name }) => !down.has(name),
     unchangedUs: ({ name }) => (down.has(name) ? downUs() : Infinity),
-    answers: (_, { ip, port, client }) => (listening.has(`${ip}:${port}`) ? { kind: 'open', page: `hello ${client}` } : { kind: 'closed' }),
+    answers: (_, { ip, port, client }) =>
+      listening.has(`${ip}:${port}`) ? { kind: 'open', page: `hello ${client}` } : { kind: 'closed' },
   };
   const sync: Setup['sync'] = (service, endpoints) => {
     for (const node of nodes) {
@@ -105,16 +114,30 @@ function lab(downUs: () => number = () => 0): Setup {
     }
   };
   sync(web, pods);
-  return { network, machines: Object.fromEntries([...nodes, cloud].map((m) => [m.name, m])), sync, pods, down, listening };
+  return {
+    network,
+    machines: Object.fromEntries([...nodes, cloud].map((m) => [m.name, m])),
+    sync,
+    pods,
+    down,
+    listening,
+  };
 }
 
 function fromInternet({ network }: Setup, seed = 1, to = LB, port = 80): PacketWalk {
-  return routePacket(network, { title: 'GET /', from: { kind: 'internet' }, to, port, protocol: 'tcp' }, createRng(seed, 'packet')).walk;
+  return routePacket(
+    network,
+    { title: 'GET /', from: { kind: 'internet' }, to, port, protocol: 'tcp' },
+    createRng(seed, 'packet'),
+  ).walk;
 }
 
 function fromPod({ network }: Setup, pod: string, to: string, seed = 1): PacketWalk {
-  return routePacket(network, { title: 'GET /', from: { kind: 'pod', pod }, to, port: 80, protocol: 'tcp' }, createRng(seed, 'packet'))
-    .walk;
+  return routePacket(
+    network,
+    { title: 'GET /', from: { kind: 'pod', pod }, to, port: 80, protocol: 'tcp' },
+    createRng(seed, 'packet'),
+  ).walk;
 }
 
 function withSeed(walk: (seed: number) => PacketWalk, wanted: (walk: PacketWalk) => boolean): PacketWalk {
@@ -126,7 +149,9 @@ function withSeed(walk: (seed: number) => PacketWalk, wanted: (walk: PacketWalk)
 }
 
 const path = (walk: PacketWalk): readonly string[] =>
-  walk.hops.map(({ place, title, text, source, destination }) => `${place} | ${title} | ${text} | ${source} > ${destination}`);
+  walk.hops.map(
+    ({ place, title, text, source, destination }) => `${place} | ${title} | ${text} | ${source} > ${destination}`,
+  );
 
 test('records every hop from an internet client to a pod on another node and back', async () => {
   const it = lab();
@@ -134,9 +159,13 @@ test('records every hop from an internet client to a pod on another node and bac
     (seed) => fromInternet(it, seed),
     ({ hops }) => hops.some(({ title }) => title.startsWith('route to')),
   );
-  const text = [...path(walk), walk.verdict, '', ...walk.namedBy.map(({ address, what, by }) => `${address}: ${what}, by ${by}`), ''].join(
-    '\n',
-  );
+  const text = [
+    ...path(walk),
+    walk.verdict,
+    '',
+    ...walk.namedBy.map(({ address, what, by }) => `${address}: ${what}, by ${by}`),
+    '',
+  ].join('\n');
   await expect(text).toMatchFileSnapshot(`${import.meta.dirname}/testdata/internet-to-pod.txt`);
 });
 
@@ -161,7 +190,11 @@ test('returns the reply with the addresses that the client used', () => {
     const last = hops.at(-1);
     expect(last).toMatchObject({ place: 'client', direction: 'back', source: `${LB}:80`, destination: first?.source });
     const podHops = fromPod(it, 'default/web-1', '10.96.0.20', seed).hops;
-    expect(podHops.at(-1)).toMatchObject({ direction: 'back', source: '10.96.0.20:80', destination: podHops[0]?.source });
+    expect(podHops.at(-1)).toMatchObject({
+      direction: 'back',
+      source: '10.96.0.20:80',
+      destination: podHops[0]?.source,
+    });
   }
 });
 
@@ -220,7 +253,12 @@ describe('a packet that gets no answer', () => {
     const it = lab(() => downUs);
     it.down.add('node-2');
     const firstNodes = (): ReadonlySet<string> =>
-      new Set(Array.from({ length: 20 }, (_, seed) => /picks (node-\d)/.exec(fromInternet(it, seed).hops[1]?.text ?? '')?.[1] ?? ''));
+      new Set(
+        Array.from(
+          { length: 20 },
+          (_, seed) => /picks (node-\d)/.exec(fromInternet(it, seed).hops[1]?.text ?? '')?.[1] ?? '',
+        ),
+      );
     expect(firstNodes()).toEqual(new Set(['node-1', 'node-2', 'node-3']));
     for (const node of ['node-1', 'node-3']) it.down.add(node);
     expect(fromInternet(it).verdict).toMatch(/node-\d is down/);
@@ -241,7 +279,9 @@ describe('a packet that gets no answer', () => {
     expect(fromInternet(it).verdict).toContain('kube-proxy has written no rules there');
   });
   test('is refused by a load balancer that has no such port', () => {
-    expect(fromInternet(lab(), 1, LB, 443).verdict).toBe('The load balancer has no listener on port 443; it serves 80.');
+    expect(fromInternet(lab(), 1, LB, 443).verdict).toBe(
+      'The load balancer has no listener on port 443; it serves 80.',
+    );
   });
   test('cannot be routed to a ClusterIP from outside the cluster', () => {
     expect(fromInternet(lab(), 1, '10.96.0.20')).toMatchObject({ outcome: 'unroutable' });

@@ -1,5 +1,5 @@
-// Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It only reads
-// the machines and uses no Service objects.
+// Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It
+// only reads the machines and uses no Service objects.
 import { isIpv4 } from '../../base/text/ip.ts';
 import { podOwner, gatewayOf, podNetworkOf } from './cni.ts';
 import { type DnsResponse, isOutsideName } from './dns-records.ts';
@@ -9,7 +9,13 @@ import { type NodePassage, passNode } from './node-passage.ts';
 import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
 import { passRouter, routerOf } from './router-passage.ts';
 import { WalkNotes } from './walk-notes.ts';
-import { type LoadBalancer, type PacketRequest, type PacketSender, type ClusterNetwork, loadBalancersOf } from './walk-types.ts';
+import {
+  type LoadBalancer,
+  type PacketRequest,
+  type PacketSender,
+  type ClusterNetwork,
+  loadBalancersOf,
+} from './walk-types.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import { healthChecksOf } from '../../base/sim/health-checks.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -70,7 +76,14 @@ class Walk {
   run(): void {
     const { from, to, port, protocol } = this.#request;
     const sourcePort = FIRST_EPHEMERAL_PORT + this.#rng.below(EPHEMERAL_PORTS);
-    const start: Packet = { protocol, source: INTERNET_CLIENT, sourcePort, destination: to, destinationPort: port, mark: 0 };
+    const start: Packet = {
+      protocol,
+      source: INTERNET_CLIENT,
+      sourcePort,
+      destination: to,
+      destinationPort: port,
+      mark: 0,
+    };
     if (from.kind === 'internet') this.#fromInternet(start);
     else if (from.kind === 'pod') this.#fromPod(from.pod, start);
     else this.#fromNode(from, start);
@@ -79,7 +92,13 @@ class Walk {
   #fromInternet(packet: Packet): void {
     const { notes } = this;
     notes.name(INTERNET_CLIENT, { type: 'client' });
-    notes.hop('client', '', 'Client', { type: 'connects', address: packet.destination, port: packet.destinationPort }, packet);
+    notes.hop(
+      'client',
+      '',
+      'Client',
+      { type: 'connects', address: packet.destination, port: packet.destinationPort },
+      packet,
+    );
     const balancers = loadBalancersOf(this.#network.machines);
     const balancer = balancers.find(({ ip }) => ip === packet.destination);
     if (balancer !== undefined) return this.#throughBalancer(balancer, packet);
@@ -110,12 +129,20 @@ class Walk {
       ({ port, protocol }) => port === packet.destinationPort && protocol.toLowerCase() === packet.protocol,
     );
     if (entry === undefined) {
-      notes.hop('load balancer', '', 'Load balancer', { type: 'noListener', port: packet.destinationPort }, packet, { assignedBy });
-      return notes.end('refused', { type: 'noListener', port: packet.destinationPort, ports: balancer.ports.map(({ port }) => port) });
+      notes.hop('load balancer', '', 'Load balancer', { type: 'noListener', port: packet.destinationPort }, packet, {
+        assignedBy,
+      });
+      return notes.end('refused', {
+        type: 'noListener',
+        port: packet.destinationPort,
+        ports: balancer.ports.map(({ port }) => port),
+      });
     }
     const { sourceRanges } = balancer;
     if (sourceRanges?.some((range) => isInRange(packet.source, range)) === false) {
-      notes.hop('load balancer', '', 'Load balancer', { type: 'sourceRanges', ranges: sourceRanges }, packet, { assignedBy });
+      notes.hop('load balancer', '', 'Load balancer', { type: 'sourceRanges', ranges: sourceRanges }, packet, {
+        assignedBy,
+      });
       return notes.end('dropped', { type: 'sourceRanges', source: packet.source });
     }
     const nodes = this.#healthyNodes(balancer);
@@ -140,7 +167,10 @@ class Walk {
     this.#atNode(machine, onward, undefined);
   }
 
-  /** Simplified: the health checks themselves are no packets. A node without a health check port answers them while it is up. */
+  /**
+   * Simplified: the health checks themselves are no packets. A node without a health check port answers them while it
+   * is up.
+   */
   #healthyNodes({ nodes, healthCheckPort }: LoadBalancer): readonly string[] {
     return nodes.filter((address) => {
       const machine = this.#machineAt(address);
@@ -181,13 +211,23 @@ class Walk {
     const source = destination.startsWith('127.') ? '127.0.0.1' : own;
     const packet: Packet = { ...start, source, destination };
     const title = pod === undefined ? `process on ${node}` : podName(pod);
-    notes.hop(pod ?? node, node, title, { type: 'connects', address: destination, port: packet.destinationPort }, packet, {
-      assignedBy: 'the machines’ network',
-    });
+    notes.hop(
+      pod ?? node,
+      node,
+      title,
+      { type: 'connects', address: destination, port: packet.destinationPort },
+      packet,
+      {
+        assignedBy: 'the machines’ network',
+      },
+    );
     this.#atNode(machine, packet, pod, true);
   }
 
-  /** Simplified: the picture of a request shows the lookup as one hop, though its query passes the nodes like any other packet. */
+  /**
+   * Simplified: the picture of a request shows the lookup as one hop, though its query passes the nodes like any other
+   * packet.
+   */
   #lookUp(from: PacketSender, to: string, source: string): string | undefined {
     if (isIpv4(to)) return to;
     const { notes } = this;
@@ -196,11 +236,18 @@ class Walk {
     const { walk, delivery } = routePacket(this.#network, query, this.#rng);
     const server = delivery && nameServersOf(delivery.machine).get(delivery.packet.destination);
     const ends = { source, destination: `${CLUSTER_DNS}:${DNS_PORT}` };
-    const all = (this.#request.names ?? [to]).map((name) => askedName(name, walk, server && this.#forwarded(name, server.resolve(name))));
+    const all = (this.#request.names ?? [to]).map((name) =>
+      askedName(name, walk, server && this.#forwarded(name, server.resolve(name))),
+    );
     const last = all.findIndex(({ code, answers }) => code === 'timeout' || answers.length > 0);
     const queries = last < 0 ? all : all.slice(0, last + 1);
     const asked = queries.at(-1) ?? askedName(to, walk, undefined);
-    notes.lookup = { asked: to, pod: from.kind === 'internet' ? undefined : from.pod, timeUs: this.#network.nowUs, queries };
+    notes.lookup = {
+      asked: to,
+      pod: from.kind === 'internet' ? undefined : from.pod,
+      timeUs: this.#network.nowUs,
+      queries,
+    };
     if (server === undefined) {
       notes.say('coredns', 'DNS lookup', { type: 'unanswered', name: to }, ends);
       notes.end('dropped', { ...(walk.end ?? { type: 'lost' }), query: { name: to, sender } });
@@ -216,7 +263,10 @@ class Walk {
     return first;
   }
 
-  /** Simplified: with `names`, a name outside the cluster gets the internet's answer, whichever server the Corefile forwards to. */
+  /**
+   * Simplified: with `names`, a name outside the cluster gets the internet's answer, whichever server the Corefile
+   * forwards to.
+   */
   #forwarded(name: string, own: DnsResponse): DnsResponse {
     const last = own.records.at(-1);
     const wanted = last?.type === 'CNAME' ? last.data.replace(/\.$/, '') : name;
@@ -229,7 +279,8 @@ class Walk {
   /** `pod` is the sender if the packet starts on this node. `isOwn`: a process of the machine itself sends it. */
   #atNode(machine: Machine, packet: Packet, pod: string | undefined, isOwn = false): void {
     const { notes } = this;
-    if (!this.#network.isUp(machine)) return notes.end('unroutable', { type: 'nodeDown', node: machine.name, address: machine.address });
+    if (!this.#network.isUp(machine))
+      return notes.end('unroutable', { type: 'nodeDown', node: machine.name, address: machine.address });
     if (this.#isLostOnTheWayTo(machine)) return;
     if (this.#passages.length >= MAX_NODES) return notes.end('dropped', { type: 'loop' });
     const passage = passNode({ network: this.#network, rng: this.#rng, notes }, machine, { ...packet, mark: 0 }, isOwn);
@@ -253,7 +304,14 @@ class Walk {
     const link = from && this.#network.link?.(from, machine);
     if (link === undefined) return false;
     const isLost = link.isCut || (link.loss > 0 && this.#rng.unit() >= (1 - link.loss) ** 2);
-    if (isLost) this.notes.end('dropped', { type: 'link', from: from?.name ?? '', to: machine.name, isCut: link.isCut, loss: link.loss });
+    if (isLost)
+      this.notes.end('dropped', {
+        type: 'link',
+        from: from?.name ?? '',
+        to: machine.name,
+        isCut: link.isCut,
+        loss: link.loss,
+      });
     return isLost;
   }
 
@@ -294,9 +352,16 @@ class Walk {
     const answer = this.#network.answers(machine, question);
     if (answer.kind === 'open') {
       this.delivery = { machine, packet };
-      notes.hop(place, machine.name, title, { type: 'answers', uid, port, isItself: key !== undefined && key === sender }, packet, {
-        assignedBy,
-      });
+      notes.hop(
+        place,
+        machine.name,
+        title,
+        { type: 'answers', uid, port, isItself: key !== undefined && key === sender },
+        packet,
+        {
+          assignedBy,
+        },
+      );
       notes.end('answered', { type: 'answered', pod: key, uid, node: machine.name, page: headline(answer.page) });
     } else if (answer.kind === 'closed' || key === undefined) {
       notes.hop(place, machine.name, title, { type: 'closed', uid, port }, packet, { assignedBy });
@@ -334,7 +399,9 @@ class Walk {
       });
     }
     if (this.#isRouted)
-      notes.hop('router', '', 'Router', { type: 'routerReturns', address: reply.destination }, reply, { direction: 'back' });
+      notes.hop('router', '', 'Router', { type: 'routerReturns', address: reply.destination }, reply, {
+        direction: 'back',
+      });
     const { from } = this.#request;
     const what = notes.outcome === 'answered' ? 'answer' : 'refusal';
     const act: HopAct = { type: 'arrives', what, address: reply.source, port: reply.sourcePort };
@@ -372,12 +439,22 @@ function senderOf(from: PacketSender): readonly [string, string] {
 
 /** The packet with source and destination swapped, as the other side sends it. */
 function reversed({ protocol, source, sourcePort, destination, destinationPort }: Packet): Packet {
-  return { protocol, source: destination, sourcePort: destinationPort, destination: source, destinationPort: sourcePort, mark: 0 };
+  return {
+    protocol,
+    source: destination,
+    sourcePort: destinationPort,
+    destination: source,
+    destinationPort: sourcePort,
+    mark: 0,
+  };
 }
 
 function isSameFlow(a: Packet, b: Packet): boolean {
   return (
-    a.source === b.source && a.sourcePort === b.sourcePort && a.destination === b.destination && a.destinationPort === b.destinationPort
+    a.source === b.source &&
+    a.sourcePort === b.sourcePort &&
+    a.destination === b.destination &&
+    a.destinationPort === b.destinationPort
   );
 }
 

@@ -31,7 +31,10 @@ function post(cluster: Cluster, path: string, body: unknown): void {
 function scale(cluster: Cluster, replicas: number): void {
   const path = '/apis/apps/v1/namespaces/default/deployments/web';
   const headers = { 'content-type': 'application/merge-patch+json' };
-  cluster.apply({ type: 'api', request: { method: 'PATCH', path, headers, body: { spec: { replicas } }, user: admin } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'PATCH', path, headers, body: { spec: { replicas } }, user: admin },
+  });
   cluster.runUntil(cluster.nowUs + 60_000_000);
 }
 
@@ -81,7 +84,9 @@ test('sends from a node to a Service, and from a pod to a pod on another node', 
   });
   const toPod = order(cluster, { toPod: `${second?.key}`, fromPod: `${first?.key}` });
   expect(toPod.outcome).toBe('answered');
-  expect(toPod.hops.map(({ place }) => place)).toEqual(expect.arrayContaining([first?.key, first?.node, second?.node, second?.key]));
+  expect(toPod.hops.map(({ place }) => place)).toEqual(
+    expect.arrayContaining([first?.key, first?.node, second?.node, second?.key]),
+  );
 });
 
 test('says why a packet cannot reach a pod from outside, or a pod that does not exist', () => {
@@ -107,9 +112,15 @@ test('uses the old rules while no kube-proxy runs, and new ones when its pods ar
   expect(cluster.picture().components.filter(({ name }) => name.startsWith('kube-proxy/'))).toEqual([]);
   expect(send(cluster).outcome).toBe('answered');
   scale(cluster, 0);
-  expect(send(cluster)).toMatchObject({ outcome: 'unroutable', verdict: expect.stringContaining('the rules are older than the pods') });
+  expect(send(cluster)).toMatchObject({
+    outcome: 'unroutable',
+    verdict: expect.stringContaining('the rules are older than the pods'),
+  });
   placeOn({ nowhere: null });
-  expect(send(cluster)).toMatchObject({ outcome: 'refused', verdict: expect.stringContaining('default/web has no endpoints') });
+  expect(send(cluster)).toMatchObject({
+    outcome: 'refused',
+    verdict: expect.stringContaining('default/web has no endpoints'),
+  });
 });
 
 test('resolves names with the other DNS server while one is down, and not at all while both are', () => {

@@ -44,5 +44,9 @@ export function replyOf(result: Reply['result'], act: ReplyAct): Reply {
 
 function serverName({ hops }: WalkFacts): string {
   const server = hops.findLast(({ direction }) => direction === 'out');
-  return server === undefined ? 'The server' : server.place.includes('/') ? `Pod ${server.place} on ${server.node}` : server.title;
+  return server === undefined
+    ? 'The server'
+    : server.place.includes('/')
+      ? `Pod ${server.place} on ${server.node}`
+      : server.title;
 }

@@ -1,4 +1,5 @@
-// The connection of the kubelet or kube-proxy to the server in its kubeconfig. Requests fail while the address or a certificate is wrong.
+// The connection of the kubelet or kube-proxy to the server in its kubeconfig. Requests fail while the address or a
+// certificate is wrong.
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
@@ -19,7 +20,12 @@ export class ApiConnection implements Transport {
   #checkAtUs: Micros = 0;
 
   /** `onCheck` learns after each handshake what is wrong. Without credentials all requests fail. */
-  constructor(sim: Sim, transport: Transport, credentials: Credentials | undefined, onCheck: (problem: string | undefined) => void) {
+  constructor(
+    sim: Sim,
+    transport: Transport,
+    credentials: Credentials | undefined,
+    onCheck: (problem: string | undefined) => void,
+  ) {
     this.#sim = sim;
     this.#transport = transport;
     this.#credentials = credentials;
@@ -64,14 +70,18 @@ export class ApiConnection implements Transport {
 
   #signed({ user: _, ...request }: ApiRequest): ApiRequest | undefined {
     if (this.#credentials !== undefined && this.#sim.clock.nowUs >= this.#checkAtUs) this.#check(this.#credentials);
-    return this.#identity && { ...request, ...this.#identity, headers: { ...request.headers, ...this.#identity.headers } };
+    return (
+      this.#identity && { ...request, ...this.#identity, headers: { ...request.headers, ...this.#identity.headers } }
+    );
   }
 
   #check(credentials: Credentials): void {
     const { machine, clock } = this.#sim;
     const connected = handshake(machine, credentials, clock.calendar.dateUs(clock.nowUs) / 1000);
     const rejection = connected.ok ? connected.value.rejection : undefined;
-    const problem = connected.ok ? rejection && `Unauthorized: ${rejection}` : `Get "${credentials.server}": ${connected.problem}`;
+    const problem = connected.ok
+      ? rejection && `Unauthorized: ${rejection}`
+      : `Get "${credentials.server}": ${connected.problem}`;
     this.#identity = connected.ok ? connected.value.identity : undefined;
     this.#checkAtUs = clock.nowUs + (problem === undefined ? KEEP_US : RETRY_US);
     this.#onCheck(problem);

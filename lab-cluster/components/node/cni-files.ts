@@ -63,9 +63,13 @@ export const cniConfiguration: InstalledFiles = {
 export function readCniConfiguration(machine: Machine): CniConfiguration | undefined {
   if (!hasHostFiles(machine)) return machine.disk.has('bare') ? undefined : INSTALLED;
   const { changes } = hostFiles(machine) as DiskVolume;
-  const known = slot(machine.kernel, 'cniConfiguration', (): { changes: number; value?: CniConfiguration | undefined } => ({
-    changes: -1,
-  }));
+  const known = slot(
+    machine.kernel,
+    'cniConfiguration',
+    (): { changes: number; value?: CniConfiguration | undefined } => ({
+      changes: -1,
+    }),
+  );
   if (known.changes === changes) return known.value;
   const files = hostReader(machine);
   const [first] = files.list(FOLDER).filter((name) => /\.(?:conf|conflist|json)$/.test(name));
@@ -86,13 +90,19 @@ export function ownSubnet(machine: Machine): string | undefined {
   return found === undefined || hasAgent(found) ? undefined : found.subnet;
 }
 
-/** The range that Flannel's pod has left for its plugin. The file names the bridge's address, which is the first of that range. */
+/**
+ * The range that Flannel's pod has left for its plugin. The file names the bridge's address, which is the first of that
+ * range.
+ */
 export function flannelRange(machine: Machine): string | undefined {
   const file = hostReader(machine).read(FLANNEL_FILE);
   return file.ok ? /^FLANNEL_SUBNET=(\S+)/m.exec(file.value)?.[1]?.replace('.1/', '.0/') : undefined;
 }
 
-/** Flannel and the plain plugins ignore NetworkPolicies. A node that has lost its configuration keeps the network of the presets. */
+/**
+ * Flannel and the plain plugins ignore NetworkPolicies. A node that has lost its configuration keeps the network of the
+ * presets.
+ */
 export function enforcesPolicies(machine: Machine): boolean {
   const found = readCniConfiguration(machine);
   return found === undefined || found.name === INSTALLED.name || found.types.includes('calico');
@@ -122,8 +132,14 @@ function parseConfiguration(text: string): CniConfiguration | undefined {
   }
   if (!isPlainObject(value)) return undefined;
   const plugins: readonly unknown[] = Array.isArray(value['plugins']) ? value['plugins'] : [value];
-  const types = plugins.map((plugin) => (isPlainObject(plugin) && typeof plugin['type'] === 'string' ? plugin['type'] : ''));
+  const types = plugins.map((plugin) =>
+    isPlainObject(plugin) && typeof plugin['type'] === 'string' ? plugin['type'] : '',
+  );
   if (types.length === 0 || types.includes('')) return undefined;
   const subnet = /"subnet"\s*:\s*"([\d.]+\/\d+)"/.exec(text)?.[1];
-  return { name: typeof value['name'] === 'string' ? value['name'] : '', types, ...(subnet !== undefined && { subnet }) };
+  return {
+    name: typeof value['name'] === 'string' ? value['name'] : '',
+    types,
+    ...(subnet !== undefined && { subnet }),
+  };
 }

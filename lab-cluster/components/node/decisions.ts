@@ -34,11 +34,18 @@ function startProblemText(problem: StartProblem): string {
 export const devicesPublished = defineDecision<{ readonly node: string; readonly count: number }>({
   name: 'devices.published',
   outcome: () => 'acted',
-  words: ({ node, count }) => ({ saw: `${node} has ${counted(count, 'GPU')}`, decided: 'keep its ResourceSlice up to date' }),
+  words: ({ node, count }) => ({
+    saw: `${node} has ${counted(count, 'GPU')}`,
+    decided: 'keep its ResourceSlice up to date',
+  }),
 });
 
 /** `volume` is absent if the attempt failed. */
-export const folderCreated = defineDecision<{ readonly namespace: string; readonly claim: string; readonly volume?: string }>({
+export const folderCreated = defineDecision<{
+  readonly namespace: string;
+  readonly claim: string;
+  readonly volume?: string;
+}>({
   name: 'folder.created',
   outcome: ({ volume }) => (volume ? 'acted' : 'waits'),
   words: ({ namespace, claim, volume }) => ({

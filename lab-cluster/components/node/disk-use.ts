@@ -37,6 +37,7 @@ export function isDiskFilled(machine: Machine): boolean {
 export function setFilled(machine: Machine, freeShare: number | undefined): boolean {
   const other = otherFiles(machine);
   if (isDiskFilled(machine) === (freeShare !== undefined)) return false;
-  other.bytes = freeShare === undefined ? 0 : Math.max(1, Math.round(DISK_BYTES * (1 - freeShare)) - usedDiskBytes(machine));
+  other.bytes =
+    freeShare === undefined ? 0 : Math.max(1, Math.round(DISK_BYTES * (1 - freeShare)) - usedDiskBytes(machine));
   return true;
 }

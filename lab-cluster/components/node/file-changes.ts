@@ -1,5 +1,5 @@
-// Remembers who changed the files of containers, so that a program which reads one can name that cause. No decision depends on it.
-// Files are matched by their volume and their path in it, without following symbolic links.
+// Remembers who changed the files of containers, so that a program which reads one can name that cause. No decision
+// depends on it. Files are matched by their volume and their path in it, without following symbolic links.
 import { slot } from '../../base/sim/machine.ts';
 import type { Micros, Sim, SpanId } from '../../base/sim/sim.ts';
 import { cleanPath } from '../../base/text/clean-path.ts';
@@ -53,7 +53,12 @@ export function lastFileChange(sim: Sim, { owner, path }: FilePlace): FileChange
 }
 
 /** Undefined for a container's own file, and for one that `subPath` keeps from updates. `path` is clean. */
-export function placeInVolume({ machine }: Sim, podUid: string, mounts: readonly CriMount[], path: Bytes): FilePlace | undefined {
+export function placeInVolume(
+  { machine }: Sim,
+  podUid: string,
+  mounts: readonly CriMount[],
+  path: Bytes,
+): FilePlace | undefined {
   let [mount, length]: [CriMount | undefined, number] = [undefined, 0];
   for (const each of mounts) {
     const folder = cleanPath(toBytes(each.path));
@@ -62,7 +67,10 @@ export function placeInVolume({ machine }: Sim, podUid: string, mounts: readonly
   const found = mount && podVolumes(machine).get(`${podUid}/${mount.volume}`);
   if (mount === undefined || found === undefined) return undefined;
   if (found instanceof FilledVolume) return mount.subPath ? undefined : { owner: found, path: path.slice(length) };
-  return { owner: found.volume, path: cleanPath(`/${found.path}/${toBytes(mount.subPath ?? '')}/${path.slice(length)}`) };
+  return {
+    owner: found.volume,
+    path: cleanPath(`/${found.path}/${toBytes(mount.subPath ?? '')}/${path.slice(length)}`),
+  };
 }
 
 function changesOf({ surroundings }: Sim): WeakMap<object, Map<Bytes, FileChange>> {

@@ -1,4 +1,5 @@
-// Gives claims a folder on a node, and removes it with its volume. Models minikube's storage provisioner and kind's local-path-provisioner.
+// Gives claims a folder on a node, and removes it with its volume. Models minikube's storage provisioner and kind's
+// local-path-provisioner.
 import { persistentVolumeClaims } from '../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import { PROVISIONED_BY, SELECTED_NODE, STORAGE_PROVISIONER } from '../../api/core/persistent-volume/binding.ts';
@@ -26,7 +27,8 @@ export interface ProvisionerOptions {
   readonly client: Client;
   readonly provisioner: string;
   /**
-   * With it, a volume belongs to the node of its first pod. Without it, the folder is on the provisioner's own node, wherever pods run.
+   * With it, a volume belongs to the node of its first pod. Without it, the folder is on the provisioner's own node,
+   * wherever pods run.
    * Simplified: the real provisioner starts a helper pod there.
    */
   readonly nodes?: readonly Machine[];
@@ -42,7 +44,12 @@ const NODE = 'local.path.provisioner/selected-node';
 
 export function* runFolderProvisioner(sim: Sim, options: ProvisionerOptions): Task<void> {
   const informers = createInformerFactory(sim, options.client);
-  const tools = { ...options, sim, informers, recorder: createEventRecorder(sim, options.client, { component: options.provisioner }) };
+  const tools = {
+    ...options,
+    sim,
+    informers,
+    recorder: createEventRecorder(sim, options.client, { component: options.provisioner }),
+  };
   const loopOf = <T extends KubeObject>(kind: Kind<T>, pass: typeof provision): (() => void) => {
     const queue = createWorkQueue(sim);
     const add = (object: KubeObject, ctx: Context): void => queue.add(keyOf(object), ctx);
@@ -65,12 +72,23 @@ export function* runFolderProvisioner(sim: Sim, options: ProvisionerOptions): Ta
 function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const { client, informers, recorder, provisioner, nodes } = tools;
   const claim = informers.informer(persistentVolumeClaims).get(key);
-  if (claim?.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || claim.spec.volumeName) return done(nothingToDo);
+  if (claim?.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || claim.spec.volumeName)
+    return done(nothingToDo);
   const { name, namespace = '', uid } = claim.metadata;
-  const [volume, storageClassName, node = ''] = [`pvc-${uid}`, storageClassOf(claim), claim.metadata.annotations[SELECTED_NODE]];
+  const [volume, storageClassName, node = ''] = [
+    `pvc-${uid}`,
+    storageClassOf(claim),
+    claim.metadata.annotations[SELECTED_NODE],
+  ];
   if (informers.informer(persistentVolumes).get(volume) !== undefined) return done(nothingToDo);
   const report = folderCreated({ namespace, claim: name });
-  recorder.event(ctx, claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
+  recorder.event(
+    ctx,
+    claim,
+    'Normal',
+    'Provisioning',
+    `External provisioner is provisioning volume for claim "${key}"`,
+  );
   const [files, unsupported] = [filesOn(tools, node), unsupportedIn(tools, claim)];
   if (files === undefined || unsupported !== undefined) {
     const why = unsupported ?? 'configuration error, no node was specified';
@@ -83,7 +101,9 @@ function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
     );
     return retry(why, report);
   }
-  const path = nodes ? `/var/local-path-provisioner/${volume}_${namespace}_${name}` : `/tmp/hostpath-provisioner/${key}`;
+  const path = nodes
+    ? `/var/local-path-provisioner/${volume}_${namespace}_${name}`
+    : `/tmp/hostpath-provisioner/${key}`;
   makeFolders(files, path);
   files.changeMode(path, 0o777);
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }];
@@ -97,7 +117,8 @@ function* provision(tools: Tools, ctx: Context, key: string): Task<Outcome> {
       claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid },
       hostPath: { path, type: nodes ? 'DirectoryOrCreate' : '' },
       ...(nodes && { nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } }),
-      persistentVolumeReclaimPolicy: informers.informer(storageClasses).get(storageClassName)?.reclaimPolicy ?? 'Delete',
+      persistentVolumeReclaimPolicy:
+        informers.informer(storageClasses).get(storageClassName)?.reclaimPolicy ?? 'Delete',
       storageClassName,
     },
   });
@@ -117,7 +138,11 @@ function unsupportedIn({ provisioner, nodes }: Tools, { spec }: PersistentVolume
 function* reclaim(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   const volume = tools.informers.informer(persistentVolumes).get(name);
   const isDue = volume?.status.phase === 'Released' && volume.spec.persistentVolumeReclaimPolicy === 'Delete';
-  if (!isDue || volume.metadata.annotations?.[PROVISIONED_BY] !== tools.provisioner || volume.metadata.deletionTimestamp !== undefined)
+  if (
+    !isDue ||
+    volume.metadata.annotations?.[PROVISIONED_BY] !== tools.provisioner ||
+    volume.metadata.deletionTimestamp !== undefined
+  )
     return done(nothingToDo);
   const files = filesOn(tools, volume.metadata.annotations[NODE]);
   if (files !== undefined && volume.spec.hostPath !== undefined) removeTree(files, volume.spec.hostPath.path);

@@ -1,4 +1,5 @@
-// Reads the files of a machine for its programs. It does not make the machine's file system, which most machines never need.
+// Reads the files of a machine for its programs. It does not make the machine's file system, which most machines never
+// need.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
 import type { Inode } from '../../unix/files/inode.ts';
@@ -31,7 +32,10 @@ export function isAsInstalled(machine: Machine, path: Bytes): boolean {
   return !hasHostFiles(machine) || inodeAt(hostFiles(machine), path) === inodeAt(installedVolume(machine), path);
 }
 
-/** When the file was last written or moved, in seconds of the calendar. Undefined if it is missing, or if nothing has touched the machine's files. */
+/**
+ * When the file was last written or moved, in seconds of the calendar. Undefined if it is missing, or if nothing has
+ * touched the machine's files.
+ */
 export function changedAtS(machine: Machine, path: Bytes): number | undefined {
   return hasHostFiles(machine) ? inodeAt(hostFiles(machine), path)?.changedAt : undefined;
 }

@@ -30,13 +30,19 @@ test('makes a content once, at its first reading, and not for listing, writing b
   let count = 0;
   const machine = machineWith({ '/opt/key': { content: () => `key ${++count}` } });
   filesOn(machine).writeFile('/opt/other', 'x');
-  expect([hostReader(machine).list('/opt'), isAsInstalled(machine, '/opt/key')]).toEqual([['cni', 'key', 'other'], true]);
+  expect([hostReader(machine).list('/opt'), isAsInstalled(machine, '/opt/key')]).toEqual([
+    ['cni', 'key', 'other'],
+    true,
+  ]);
   expect([saveHostFiles(machine)?.some(([path]) => path === '/opt/key'), count]).toEqual([false, 0]);
   expect(read(machine, '/opt/key', '/opt/key')).toEqual(['key 1', 'key 1']);
 });
 
 test('machines with the same paths have their own contents, and see no change of each other', () => {
-  const [one, two] = ['one', 'two'].map((content) => machineWith({ ...FILES, '/opt/name': { content } })) as [Machine, Machine];
+  const [one, two] = ['one', 'two'].map((content) => machineWith({ ...FILES, '/opt/name': { content } })) as [
+    Machine,
+    Machine,
+  ];
   hostFiles(two);
   filesOn(one).writeFile('/opt/tool/a', 'changed');
   filesOn(one).remove('/opt/tool/b');
@@ -86,6 +92,11 @@ test('a machine keeps a large file, and all other changes beside it', () => {
   files.remove('/etc/tool/old');
   files.writeFile('/mnt/small', 'mine');
   files.writeFile('/etc/large', large);
-  const [small, removed, kept] = read(machineWith(installed, saveHostFiles(machine)), '/mnt/small', '/etc/tool/old', '/etc/large');
+  const [small, removed, kept] = read(
+    machineWith(installed, saveHostFiles(machine)),
+    '/mnt/small',
+    '/etc/tool/old',
+    '/etc/large',
+  );
   expect([small, removed, kept === large]).toEqual(['mine', 'ENOENT', true]);
 });

@@ -1,5 +1,6 @@
-// The files that a machine has from its installation. They lie below the files that users write, as an image lies below a container:
-// a content is made at its first reading, and only changes are saved. `cluster/wiring/installed-files.ts` lists the providers.
+// The files that a machine has from its installation. They lie below the files that users write, as an image lies below
+// a container: a content is made at its first reading, and only changes are saved. `cluster/wiring/installed-files.ts`
+// lists the providers.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { copyInode, type Inode } from '../../unix/files/inode.ts';
 import { Volume } from '../../unix/files/volume.ts';
@@ -12,7 +13,9 @@ export type { InstalledFiles };
 
 const PROVIDERS = 'installedProviders';
 
-/** Call this once, before anything reads a file of the machine. A later file replaces an earlier one with the same path. */
+/**
+ * Call this once, before anything reads a file of the machine. A later file replaces an earlier one with the same path.
+ */
 export function installFiles(machine: Machine, provide: () => readonly InstalledFiles[]): void {
   machine.disk.set(PROVIDERS, provide);
 }

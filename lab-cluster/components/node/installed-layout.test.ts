@@ -6,7 +6,9 @@ import type { InstalledFiles } from './installed-types.ts';
 const common: InstalledFiles = { '/etc/b/c': { content: '' }, '/lib': { link: '/usr/lib' } };
 
 test('machines whose files differ only in content share a layout', () => {
-  expect(layoutOf([common, { '/etc/a': { content: 'one' } }])).toBe(layoutOf([{ ...common }, { '/etc/a': { content: 'two' } }]));
+  expect(layoutOf([common, { '/etc/a': { content: 'one' } }])).toBe(
+    layoutOf([{ ...common }, { '/etc/a': { content: 'two' } }]),
+  );
 });
 
 test('another path, mode, type or target gives another layout', () => {

@@ -1,4 +1,5 @@
-// The folders, links and empty files of an installation. Machines with the same paths share them, because a cluster has thousands.
+// The folders, links and empty files of an installation. Machines with the same paths share them, because a cluster has
+// thousands.
 import { remembered } from '../../base/text/remembered.ts';
 import { slot } from '../../base/sim/machine.ts';
 import { BUILT_AT_S } from '../../unix/files/base-image.ts';
@@ -17,7 +18,9 @@ const outlinesOfParts = new WeakMap<InstalledFiles, string>();
 /** It is fastest if machines share the parts that are equal. */
 export function layoutOf(parts: readonly InstalledFiles[]): Layout {
   const outlines = parts.map(outlineOf);
-  const known = layouts.find((each) => each.outlines.length === parts.length && each.outlines.every((one, at) => one === outlines[at]));
+  const known = layouts.find(
+    (each) => each.outlines.length === parts.length && each.outlines.every((one, at) => one === outlines[at]),
+  );
   if (known !== undefined) return known.layout;
   const layout = new Layout(parts);
   if (layouts.unshift({ outlines, layout }) > MAX_LAYOUTS) layouts.pop();
@@ -47,7 +50,8 @@ export class Layout {
   readonly list = remembered((folder): readonly string[] => {
     const names = new Set<string>();
     const start = `${folder}/`;
-    for (const path of this.#forms.keys()) if (path.startsWith(start)) names.add(path.slice(start.length).replace(/\/.*/, ''));
+    for (const path of this.#forms.keys())
+      if (path.startsWith(start)) names.add(path.slice(start.length).replace(/\/.*/, ''));
     return [...names].sort();
   });
 
@@ -55,7 +59,8 @@ export class Layout {
   readonly isPlainlyMissing = remembered((path) => {
     if (this.#forms.has(path) || !/^(?:\/[^/.][^/]*)+$/.test(path)) return false;
     const inside = `${path}/`;
-    for (const [other, form] of this.#forms) if (other.startsWith(inside) || ('link' in form && path.startsWith(`${other}/`))) return false;
+    for (const [other, form] of this.#forms)
+      if (other.startsWith(inside) || ('link' in form && path.startsWith(`${other}/`))) return false;
     return true;
   });
 }
@@ -89,9 +94,15 @@ function createEmptyFiles(files: ReadonlyMap<string, Form>): EmptyFiles {
   const folders = new Map([['', volume.folder(ROOT)]]);
   const create = (path: string, content: Content, mode: number): Inode => {
     const at = path.lastIndexOf('/');
-    return volume.create(folderAt(path.slice(0, at)), path.slice(at + 1), content, { uid: 0, gid: 0, mode, nowS: BUILT_AT_S }) as Inode;
+    return volume.create(folderAt(path.slice(0, at)), path.slice(at + 1), content, {
+      uid: 0,
+      gid: 0,
+      mode,
+      nowS: BUILT_AT_S,
+    }) as Inode;
   };
-  const folderAt = (path: string): FolderInode => slot(folders, path, () => create(path, { type: 'folder' }, 0o755) as FolderInode);
+  const folderAt = (path: string): FolderInode =>
+    slot(folders, path, () => create(path, { type: 'folder' }, 0o755) as FolderInode);
   for (const [path, file] of files) {
     if ('isFolder' in file) folderAt(path).mode = file.mode;
     else if ('link' in file) create(path, { type: 'link', target: file.link }, 0o777);

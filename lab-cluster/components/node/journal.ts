@@ -1,4 +1,5 @@
-// The log of a machine's services, as journalctl shows it. It survives their processes and reboots. Simplified: it is not saved.
+// The log of a machine's services, as journalctl shows it. It survives their processes and reboots. Simplified: it is
+// not saved.
 import { bootsOf, type Machine, slot } from '../../base/sim/machine.ts';
 import type { Micros, Now, Sim } from '../../base/sim/sim.ts';
 
@@ -25,7 +26,10 @@ interface Journal {
 const MAX_ENTRIES = 1000;
 export const INFORMATION = 6;
 
-export function addToJournal(machine: Machine, { atUs, unit, source, priority, text }: Omit<JournalEntry, 'number' | 'boot'>): void {
+export function addToJournal(
+  machine: Machine,
+  { atUs, unit, source, priority, text }: Omit<JournalEntry, 'number' | 'boot'>,
+): void {
   const journal = journalOf(machine);
   const entries = slot(journal.units, unit, (): JournalEntry[] => []);
   entries.push({ atUs, unit, source, priority, text, number: ++journal.count, boot: bootsOf(machine) });
@@ -50,7 +54,13 @@ export function printToJournal({ machine, clock }: Sim, unit: string, text: () =
 }
 
 /** A line as klog writes it. `level`: I, W or E. `place`: the source file and line in Kubernetes 1.34. */
-export function writeJournal(sim: Sim, unit: string, level: 'I' | 'W' | 'E', place: string, message: () => string): void {
+export function writeJournal(
+  sim: Sim,
+  unit: string,
+  level: 'I' | 'W' | 'E',
+  place: string,
+  message: () => string,
+): void {
   const atUs = sim.clock.nowUs;
   const pid = mainPids(sim.machine).get(unit) ?? 0;
   printToJournal(sim, unit, () => {
@@ -79,7 +89,8 @@ export function journalLine(
   const date = new Date(dateUs / 1000);
   const [, day, month, , time] = date.toUTCString().split(' ');
   const fraction = format === 'short-precise' ? `.${String(dateUs % 1e6).padStart(6, '0')}` : '';
-  const stamp = format === 'short-iso' ? `${date.toISOString().slice(0, 19)}+0000` : `${month} ${day} ${time}${fraction}`;
+  const stamp =
+    format === 'short-iso' ? `${date.toISOString().slice(0, 19)}+0000` : `${month} ${day} ${time}${fraction}`;
   return `${stamp} ${machine.name} ${source}: ${text()}`;
 }
 

@@ -3,7 +3,12 @@
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Now } from '../../base/sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
-import { type ComputedFolder, type ComputedNode, computedFolder, ComputedVolume } from '../../unix/files/computed-volume.ts';
+import {
+  type ComputedFolder,
+  type ComputedNode,
+  computedFolder,
+  ComputedVolume,
+} from '../../unix/files/computed-volume.ts';
 import type { MountRequest } from '../../unix/system/mount-table.ts';
 import { journalEntries, journalLine } from './journal.ts';
 import { loggedBetween } from './runtime/container-output.ts';
@@ -62,12 +67,16 @@ function loggingContainers({ machine }: Place): readonly (readonly [CriSandbox, 
 
 function podFolders(sim: Place): ComputedFolder {
   const podFolder = (folder: string): ComputedFolder => {
-    const ofPod = (): ReturnType<typeof loggingContainers> => loggingContainers(sim).filter(([sandbox]) => podFolderOf(sandbox) === folder);
+    const ofPod = (): ReturnType<typeof loggingContainers> =>
+      loggingContainers(sim).filter(([sandbox]) => podFolderOf(sandbox) === folder);
     const files = (name: string): ComputedFolder =>
       changingFolder(() =>
         ofPod()
           .filter(([, container]) => container.name === name)
-          .map(([sandbox, container]) => [`${container.attempt}.log`, { type: 'file', read: () => logText(sim, sandbox, container) }]),
+          .map(([sandbox, container]) => [
+            `${container.attempt}.log`,
+            { type: 'file', read: () => logText(sim, sandbox, container) },
+          ]),
       );
     return changingFolder(() => ofPod().map(([, { name }]) => [name, files(name)]));
   };
@@ -85,13 +94,23 @@ function containerLinks(sim: Place): ComputedFolder {
   );
 }
 
-/** In the format of CRI. Simplified: a log does not remember the stream of a line. Kubernetes' components write only to stderr. */
-function logText({ machine, clock: { calendar, nowUs } }: Place, { config }: CriSandbox, container: ContainerRecord): string {
+/**
+ * In the format of CRI. Simplified: a log does not remember the stream of a line. Kubernetes' components write only to
+ * stderr.
+ */
+function logText(
+  { machine, clock: { calendar, nowUs } }: Place,
+  { config }: CriSandbox,
+  container: ContainerRecord,
+): string {
   const stream = container.definition.component === undefined ? 'stdout' : 'stderr';
   const lines = loggedBetween(containerTable(machine), container, { name: config.podName, calendar }, 0, nowUs);
   return toBytes(
     lines
-      .map(({ atUs, text, isPartial }) => `${calendar.microTimestamp(atUs)} ${stream} ${isPartial === true ? 'P' : 'F'} ${text}\n`)
+      .map(
+        ({ atUs, text, isPartial }) =>
+          `${calendar.microTimestamp(atUs)} ${stream} ${isPartial === true ? 'P' : 'F'} ${text}\n`,
+      )
       .join(''),
   );
 }

@@ -16,7 +16,11 @@ export function recordPlugin(sim: Sim, type: string | undefined): void {
 }
 
 /** Simplified: a change counts from the kubelet's next check, and the first one also for the time before it. */
-export function pluginFoundAt(place: Pick<Sim, 'surroundings'>, machine: string, atUs: Micros): FoundPlugin | undefined {
+export function pluginFoundAt(
+  place: Pick<Sim, 'surroundings'>,
+  machine: string,
+  atUs: Micros,
+): FoundPlugin | undefined {
   const found = historyOf(place, machine);
   return found.findLast((each) => each.atUs <= atUs) ?? found[0];
 }

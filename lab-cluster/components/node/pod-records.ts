@@ -1,5 +1,5 @@
-// What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts, pulls, back-off and Services' rules.
-// Only observers read these records, so no decision may depend on them.
+// What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts, pulls, back-off and
+// Services' rules. Only observers read these records, so no decision may depend on them.
 // Probes, hooks, signals and updates of volumes have no spans, so only these records tell of them.
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { RestartPolicy } from '../../api/core/pod/spec/pod-spec.ts';
@@ -112,7 +112,9 @@ export interface PullRecord extends Entry<'pull'> {
   hasFailed: boolean;
 }
 
-/** From the first node whose rules send the requests of the Service `name` here, to the latest node that has stopped it. */
+/**
+ * From the first node whose rules send the requests of the Service `name` here, to the latest node that has stopped it.
+ */
 interface RouteRecord extends Entry<'route'> {
   untilUs: Micros | undefined;
 }
@@ -132,7 +134,10 @@ export type PodRecord =
   | GrowthRecord
   | BackOffRecord;
 
-/** A lane has the records of one kind and name. Each has its own limit, so that a crash loop leaves the init containers and mounts. */
+/**
+ * A lane has the records of one kind and name. Each has its own limit, so that a crash loop leaves the init containers
+ * and mounts.
+ */
 const MAX_IN_LANE = 8;
 const MAX_IN_POD = 400;
 const MAX_DELETED_PODS = 50;
@@ -140,7 +145,19 @@ const MAX_DELETED_PODS = 50;
 const MAX_PODS = 10_000;
 
 /** Within one instant. The runtime can record an exit before the kubelet has heard of the start. */
-const ORDER = { growth: 0, mount: 0, pull: 0, run: 1, route: 2, start: 1, probe: 2, hook: 2, signal: 3, exit: 4, 'back-off': 5 };
+const ORDER = {
+  growth: 0,
+  mount: 0,
+  pull: 0,
+  run: 1,
+  route: 2,
+  start: 1,
+  probe: 2,
+  hook: 2,
+  signal: 3,
+  exit: 4,
+  'back-off': 5,
+};
 
 type Place = Pick<Sim, 'surroundings'>;
 
@@ -217,9 +234,16 @@ function forget(place: Place, uid: string): void {
 }
 
 function isSameLane(one: PodRecord, other: PodRecord): boolean {
-  return one.name === other.name && (one.kind === 'probe' && other.kind === 'probe' ? one.probe === other.probe : one.kind === other.kind);
+  return (
+    one.name === other.name &&
+    (one.kind === 'probe' && other.kind === 'probe' ? one.probe === other.probe : one.kind === other.kind)
+  );
 }
 
 function bookOf({ surroundings }: Place): Book {
-  return slot<Book>(surroundings, 'pod records', () => ({ pods: new Map(), deleted: new Set(), forgottenUs: new Map() }));
+  return slot<Book>(surroundings, 'pod records', () => ({
+    pods: new Map(),
+    deleted: new Set(),
+    forgottenUs: new Map(),
+  }));
 }

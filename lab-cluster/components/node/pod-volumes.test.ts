@@ -24,7 +24,10 @@ function mountedToken() {
     };
     return new Map([['token', file]]);
   };
-  const filled = new FilledVolume(() => kernel.onMachine(machine, 'volume'), payloadWith('first'), { isInMemory: true, group: 1000 });
+  const filled = new FilledVolume(() => kernel.onMachine(machine, 'volume'), payloadWith('first'), {
+    isInMemory: true,
+    group: 1000,
+  });
   const { failed } = new MountTable(new Volume(), [{ path: '/run/secrets', volume: filled.volume }], 0);
   expect(failed).toEqual([]);
   kernel.advanceTo(HOUR_US);

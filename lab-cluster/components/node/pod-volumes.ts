@@ -30,7 +30,10 @@ export interface PodVolume {
   readonly gid?: number;
 }
 
-/** By `uid/name`: the pod's uid and the volume's name. They survive the kubelet, the container runtime and a reboot, but not the pod. */
+/**
+ * By `uid/name`: the pod's uid and the volume's name. They survive the kubelet, the container runtime and a reboot, but
+ * not the pod.
+ */
 export function podVolumes(machine: Machine): Map<string, PodVolume> {
   return slot(machine.disk, 'podVolumes', () => new Map());
 }
@@ -51,7 +54,10 @@ export function loseVolumesInMemory(machine: Machine): void {
 export const CONFIGURATION_FILE = '/var/lib/kubelet/config.yaml';
 export const STATIC_POD_PATH = '/etc/kubernetes/manifests';
 
-/** False if the machine's files are as installed, and nothing has needed them as a file system. `host-reader.ts` reads them in any case. */
+/**
+ * False if the machine's files are as installed, and nothing has needed them as a file system. `host-reader.ts` reads
+ * them in any case.
+ */
 export function hasHostFiles({ disk }: Machine): boolean {
   return disk.has(FILES_SLOT) || disk.has(SAVED_SLOT);
 }
@@ -67,8 +73,8 @@ export function hostFileBytes(machine: Machine): number {
 }
 
 /**
- * The file system on an attached disk. It is made at the first use, and takes the whole disk. With the layout `folder`, it stands for
- * a volume of a provisioner such as minikube's, which is empty and open to all users.
+ * The file system on an attached disk. It is made at the first use, and takes the whole disk. With the layout `folder`,
+ * it stands for a volume of a provisioner such as minikube's, which is empty and open to all users.
  */
 export function diskFiles({ contents, sizeBytes }: AttachedDisk, layout?: string): Volume {
   const volume = slot(contents, FILES_SLOT, () => {
@@ -157,7 +163,10 @@ export class FilledVolume implements PodVolume {
     this.type = isInMemory ? 'tmpfs' : 'ext4';
   }
 
-  /** Few containers read their token, and signing it is slow. So the files are written at their first use, with the date of the first mount. */
+  /**
+   * Few containers read their token, and signing it is slow. So the files are written at their first use, with the date
+   * of the first mount.
+   */
   get volume(): Volume {
     if (this.#volume !== undefined) return this.#volume;
     const write = this.#planWrite();
@@ -168,7 +177,9 @@ export class FilledVolume implements PodVolume {
     }));
   }
 
-  /** A mount with `subPath` keeps the files of its container's start, even if no process reads them until much later. */
+  /**
+   * A mount with `subPath` keeps the files of its container's start, even if no process reads them until much later.
+   */
   freezeFor(mount: object): void {
     (this.#frozen ??= new WeakMap()).set(mount, this.#payload);
   }
@@ -209,7 +220,8 @@ export class FilledVolume implements PodVolume {
     return (volume) => {
       const written = writeAtomically(volume, payload, { nowS, rng });
       this.#hasFailed = !written.ok;
-      if (written.ok && written.value && this.#group !== undefined) giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
+      if (written.ok && written.value && this.#group !== undefined)
+        giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
     };
   }
 }
@@ -229,7 +241,8 @@ const READ_WRITE = 0o660;
 const READ_ONLY = 0o440;
 
 /**
- * Lets a group use everything in a folder, and gives it what is made there later. `rights`: those that the group gets at least.
+ * Lets a group use everything in a folder, and gives it what is made there later. `rights`: those that the group gets
+ * at least.
  * Models changeFilePermission of pkg/volume/volume_linux.go.
  */
 export function giveToGroup(volume: Volume, folder: Bytes, gid: number, nowS: number, rights = READ_WRITE): void {

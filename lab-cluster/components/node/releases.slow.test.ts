@@ -46,10 +46,14 @@ const SCRIPTS = {
 };
 
 test('each release has its own kubelet and kube-proxy', async () => {
-  const runners = RELEASES.map(({ minor }) => new ScriptRunner(bootedCluster({ workers: 1, kubernetes: minor, addons: true })));
+  const runners = RELEASES.map(
+    ({ minor }) => new ScriptRunner(bootedCluster({ workers: 1, kubernetes: minor, addons: true })),
+  );
   const sections = Object.entries(SCRIPTS).map(([title, script]) => {
     const outputs = runners.map((runner) => runner.run(script).output.trim().replaceAll('\n', '; '));
-    const changes = RELEASES.map(({ minor }, at) => (outputs[at] === outputs[at - 1] ? '' : `  from ${minor}: ${outputs[at]}\n`));
+    const changes = RELEASES.map(({ minor }, at) =>
+      outputs[at] === outputs[at - 1] ? '' : `  from ${minor}: ${outputs[at]}\n`,
+    );
     return `${title}\n${changes.join('')}`;
   });
   await expect(sections.join('')).toMatchFileSnapshot(`${import.meta.dirname}/kubelet/testdata/newer/releases.txt`);

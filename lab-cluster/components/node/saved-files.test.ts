@@ -7,7 +7,8 @@ import { copyFiles, loadFiles, saveFiles } from './saved-files.ts';
 import { inTreeOrder } from '../../unix/files/saved-entries.ts';
 
 const newDisk = () => new Map<string, unknown>();
-const filesOn = (contents: Map<string, unknown>, sizeBytes = 2 ** 30) => filesOf(diskFiles({ contents, sizeBytes } as never), { nowS: 7 });
+const filesOn = (contents: Map<string, unknown>, sizeBytes = 2 ** 30) =>
+  filesOf(diskFiles({ contents, sizeBytes } as never), { nowS: 7 });
 
 const saved = (disk: Map<string, unknown>) => saveFiles(disk.get(FILES_SLOT) as DiskVolume) ?? [];
 
@@ -29,7 +30,9 @@ test.each([
   const disk = newDisk();
   transfer(writtenDisk(), disk);
   const files = filesOn(disk);
-  expect([files.readFile('/link'), files.readLink('/link')]).toEqual(['text', 'data/a'].map((value) => ({ ok: true, value })));
+  expect([files.readFile('/link'), files.readLink('/link')]).toEqual(
+    ['text', 'data/a'].map((value) => ({ ok: true, value })),
+  );
   expect(files.facts('/data/a')).toMatchObject({ value: { uid: 5, gid: 6, mode: 0o600, modifiedAt: 7 } });
   expect(files.facts('/data')).toMatchObject({ value: { type: 'folder', uid: 0, mode: 0o750 } });
 });

@@ -1,4 +1,5 @@
-// Lists the files of a volume as plain data, and writes them back. The list shares the contents with the volume, so it costs little.
+// Lists the files of a volume as plain data, and writes them back. The list shares the contents with the volume, so it
+// costs little.
 import { filesOf } from '../../unix/files/volume-files.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';

@@ -1,5 +1,6 @@
-// The last pods that kubelets have stopped before their programs ended, as they were until then. Only observers read them.
-// They outlast etcd's compaction, so the judge can still tell whether an earlier revision worked, or what a Job's deleted pod did.
+// The last pods that kubelets have stopped before their programs ended, as they were until then. Only observers read
+// them. They outlast etcd's compaction, so the judge can still tell whether an earlier revision worked, or what a Job's
+// deleted pod did.
 import { slot } from '../../base/sim/machine.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 import type { Pod } from '../../api/core/pod/types.ts';

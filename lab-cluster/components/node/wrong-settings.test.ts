@@ -1,5 +1,5 @@
-// Compares the kubelet and kube-proxy with the real programs of 1.34.3, which got the same flags and files. The real ones had no runtime
-// and no cluster: `starts` stands for a program that came as far as to miss those.
+// Compares the kubelet and kube-proxy with the real programs of 1.34.3, which got the same flags and files. The real
+// ones had no runtime and no cluster: `starts` stands for a program that came as far as to miss those.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BASE_RELEASE, releaseNamed } from '../../api/shared/releases/release.ts';
@@ -55,22 +55,31 @@ const recorded = readFileSync(new URL('testdata/wrong-settings.jsonl', import.me
   .split('\n')
   .map((line) => JSON.parse(line) as Recorded);
 
-test.each(recorded)('$program answers as the real one to $args and $files', ({ program, args, files, answer, warns }) => {
-  const machine = machineWith(files);
-  const logged: string[] = [];
-  const plan =
-    program === 'kubelet'
-      ? planStart([...KUBELET, ...args], machine, (_, __, message) => logged.push(message))
-      : planProxy([program, `--config=${PROXY_CONFIG}`, ...args], machine.read, BASE_RELEASE);
-  expect(answerOf(plan)).toBe(answer);
-  const hasWarned = logged.some((line) => line.includes('lenient')) || (typeof plan === 'object' && 'warning' in plan && !!plan.warning);
-  if (answer === 'starts') expect(hasWarned).toBe(warns);
-});
+test.each(recorded)(
+  '$program answers as the real one to $args and $files',
+  ({ program, args, files, answer, warns }) => {
+    const machine = machineWith(files);
+    const logged: string[] = [];
+    const plan =
+      program === 'kubelet'
+        ? planStart([...KUBELET, ...args], machine, (_, __, message) => logged.push(message))
+        : planProxy([program, `--config=${PROXY_CONFIG}`, ...args], machine.read, BASE_RELEASE);
+    expect(answerOf(plan)).toBe(answer);
+    const hasWarned =
+      logged.some((line) => line.includes('lenient')) ||
+      (typeof plan === 'object' && 'warning' in plan && !!plan.warning);
+    if (answer === 'starts') expect(hasWarned).toBe(warns);
+  },
+);
 
-const plan = (text: string, ...args: string[]) => planStart([...KUBELET, ...args], machineWith({ [CONFIG]: text }), () => {});
+const plan = (text: string, ...args: string[]) =>
+  planStart([...KUBELET, ...args], machineWith({ [CONFIG]: text }), () => {});
 
 test('the installed file gives the settings that an untouched kubelet takes without reading it, and no note', () => {
-  expect(plan(kubeletConfiguration({ socket }))).toMatchObject({ settings: installedSettings(socket), notSimulated: [] });
+  expect(plan(kubeletConfiguration({ socket }))).toMatchObject({
+    settings: installedSettings(socket),
+    notSimulated: [],
+  });
 });
 
 test('flags override drop-in files, which override the main file, and settings without an effect are named', () => {
@@ -79,7 +88,13 @@ test('flags override drop-in files, which override the main file, and settings w
     '/etc/more/a.conf': `${HEAD}maxPods: 2\npodsPerCore: 2`,
     '/etc/more/b.txt': 'port: 3',
   };
-  const args = ['--config-dir=/etc/more', '--max-pods=3', '--hostname-override=Other', '--eviction-hard=memory.available<1Gi', '-v=2'];
+  const args = [
+    '--config-dir=/etc/more',
+    '--max-pods=3',
+    '--hostname-override=Other',
+    '--eviction-hard=memory.available<1Gi',
+    '-v=2',
+  ];
   expect(planStart([...KUBELET, ...args], machineWith(files), () => {})).toMatchObject({
     nodeName: 'other',
     settings: { maxPods: 3, podsPerCore: 2, port: 1, evictionHard: { 'memory.available': '1Gi' } },
@@ -88,7 +103,8 @@ test('flags override drop-in files, which override the main file, and settings w
 });
 
 test('swap ends the kubelet unless failSwapOn is false', () => {
-  const withSwap = (...args: string[]): string => answerOf(planStart([...KUBELET, ...args], machineWith({}, true), () => {}));
+  const withSwap = (...args: string[]): string =>
+    answerOf(planStart([...KUBELET, ...args], machineWith({}, true), () => {}));
   expect([withSwap(), withSwap('--fail-swap-on=false')]).toEqual([
     expect.stringContaining('running with swap on is not supported'),
     'starts',
@@ -97,7 +113,10 @@ test('swap ends the kubelet unless failSwapOn is false', () => {
 
 test.each([
   ['evictionHard: {cpu.available: "1"}', 'evictionHard: unsupported eviction signal cpu.available'],
-  ['evictionHard: {pid.available: 101%}', 'evictionHard: pid.available must be a quantity or a percentage up to 100%, not "101%"'],
+  [
+    'evictionHard: {pid.available: 101%}',
+    'evictionHard: pid.available must be a quantity or a percentage up to 100%, not "101%"',
+  ],
   [
     'evictionSoft: {memory.available: 1Gi}',
     'evictionSoftGracePeriod: grace period must be specified for the soft eviction threshold memory.available',
@@ -108,15 +127,23 @@ test.each([
   ],
   ['kubeReserved: {gpu: "1"}', 'kubeReserved: cannot reserve "gpu" resource'],
   ['systemReserved: {cpu: "-1"}', 'systemReserved: cpu must be a quantity, not "-1"'],
-  ['systemReserved: {cpu: "2"}\nkubeReserved: {cpu: 2001m}', 'kubeReserved and systemReserved reserve more cpu than the capacity of 4'],
-  ['allowedUnsafeSysctls: [net.*, vm.swappiness]', 'allowedUnsafeSysctls: the sysctl "vm.swappiness" is not known to be namespaced'],
+  [
+    'systemReserved: {cpu: "2"}\nkubeReserved: {cpu: 2001m}',
+    'kubeReserved and systemReserved reserve more cpu than the capacity of 4',
+  ],
+  [
+    'allowedUnsafeSysctls: [net.*, vm.swappiness]',
+    'allowedUnsafeSysctls: the sysctl "vm.swappiness" is not known to be namespaced',
+  ],
 ])('the kubelet ends with %j', (text, problem) => {
   expect(plan(HEAD + text)).toBe(`failed to run Kubelet: ${problem}`);
 });
 
 test('kube-proxy takes the scheduler of IPVS from its file, and names the flags that the file overrides', () => {
   const read = machineWith({ [PROXY_CONFIG]: `${PROXY_HEAD}mode: ipvs\nipvs: {scheduler: sh, strictARP: true}` }).read;
-  expect(planProxy(['kube-proxy', `--config=${PROXY_CONFIG}`, '--proxy-mode=nftables'], read, BASE_RELEASE)).toMatchObject({
+  expect(
+    planProxy(['kube-proxy', `--config=${PROXY_CONFIG}`, '--proxy-mode=nftables'], read, BASE_RELEASE),
+  ).toMatchObject({
     settings: { mode: 'ipvs', scheduler: 'sh' },
     notSimulated: ['ipvs.strictARP'],
     ignored: ['--proxy-mode'],
@@ -131,23 +158,37 @@ test.each([
   ['1.35', 'kubelet --feature-gates=PodIndexLabel=true', '', 'unrecognized feature gate: PodIndexLabel'],
   ['1.35', 'kubelet', 'featureGates: { ImageVolume: false }', 'starts'],
   ['1.36', 'kubelet', 'featureGates: { ImageVolume: false }', 'ImageVolume to false, feature is locked to true'],
-  ['1.36', 'kubelet --feature-gates=ContainerRestartRules=false', '', 'depends on features that are disabled: [ContainerRestartRules]'],
+  [
+    '1.36',
+    'kubelet --feature-gates=ContainerRestartRules=false',
+    '',
+    'depends on features that are disabled: [ContainerRestartRules]',
+  ],
   ['1.35', 'kubelet', 'memoryReservationPolicy: Some', 'starts'],
   ['1.36', 'kubelet', 'memoryReservationPolicy: Some', 'option "Some" specified for memoryReservationPolicy'],
   ['1.36', 'kubelet', 'memoryReservationPolicy: TieredReservation', 'requires MemoryQoS feature gate'],
   ['1.36', 'kubelet', 'imageMinimumGCAge: -2m', 'imageMinimumGCAge -2m0s must not be negative'],
   ['1.37', 'kube-proxy --proxy-mode=ipvs', '', 'starts'],
-  ['1.37', 'kube-proxy --proxy-mode=ipvs --feature-gates=KubeProxyIPVS=false', '', 'must be iptables, nftables or blank'],
+  [
+    '1.37',
+    'kube-proxy --proxy-mode=ipvs --feature-gates=KubeProxyIPVS=false',
+    '',
+    'must be iptables, nftables or blank',
+  ],
 ])('in %s, %s with the file "%s": %s', (version, line, text, answer) => {
   const machine = { ...machineWith({ [CONFIG]: HEAD + text }), release: releaseNamed(version) ?? BASE_RELEASE };
   const argv = line.split(' ');
   const planned =
-    argv[0] === 'kubelet' ? planStart([...KUBELET, ...argv.slice(1)], machine, () => {}) : planProxy(argv, machine.read, machine.release);
+    argv[0] === 'kubelet'
+      ? planStart([...KUBELET, ...argv.slice(1)], machine, () => {})
+      : planProxy(argv, machine.read, machine.release);
   expect(answerOf(planned)).toContain(answer);
 });
 
 test("a kubelet's flag switches single gates of its file, and it names those that are not simulated", () => {
-  expect(plan(`${HEAD}featureGates: { ImageVolume: false, QOSReserved: true }`, '--feature-gates=ImageVolume=true')).toMatchObject({
+  expect(
+    plan(`${HEAD}featureGates: { ImageVolume: false, QOSReserved: true }`, '--feature-gates=ImageVolume=true'),
+  ).toMatchObject({
     release: { switches: { ImageVolume: true, QOSReserved: true } },
     notSimulated: ['the feature gate QOSReserved'],
   });

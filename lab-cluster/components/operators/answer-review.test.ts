@@ -76,9 +76,21 @@ describe('a webhook behind a Service', () => {
   it('denies, warns and patches by the rules of its image', () => {
     lab.register('Validating', 'check', at('policy', '/check'));
     lab.register('Mutating', 'label', at('policy', '/label'));
-    expect(tryConfigMap()).toMatchObject({ code: 201, warnings: ['labelled'], body: { metadata: { labels: { operation: 'CREATE' } } } });
-    expect(tryConfigMap({ password: 'x' })).toMatchObject({ code: 403, body: { message: expect.stringMatching(/: c has a password$/) } });
-    expect(lab.details.at(-1)).toMatchObject({ where: 'pod', pod: 'default/policy', service: 'default/policy', verdict: 'denied' });
+    expect(tryConfigMap()).toMatchObject({
+      code: 201,
+      warnings: ['labelled'],
+      body: { metadata: { labels: { operation: 'CREATE' } } },
+    });
+    expect(tryConfigMap({ password: 'x' })).toMatchObject({
+      code: 403,
+      body: { message: expect.stringMatching(/: c has a password$/) },
+    });
+    expect(lab.details.at(-1)).toMatchObject({
+      where: 'pod',
+      pod: 'default/policy',
+      service: 'default/policy',
+      verdict: 'denied',
+    });
   });
 
   it('allows everything if its image has no file', () => {
@@ -103,13 +115,28 @@ describe('a webhook behind a Service', () => {
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
     const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema }));
     const conversion = { strategy: 'Webhook', webhook: { ...at('policy'), conversionReviewVersions: ['v1'] } };
-    const spec = { group: 'example.com', scope: 'Cluster', names: { plural: 'sites', kind: 'Site' }, versions, conversion };
-    lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { metadata: { name: 'sites.example.com' }, spec });
+    const spec = {
+      group: 'example.com',
+      scope: 'Cluster',
+      names: { plural: 'sites', kind: 'Site' },
+      versions,
+      conversion,
+    };
+    lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: 'sites.example.com' },
+      spec,
+    });
     lab.run(3);
     const site = { apiVersion: 'example.com/v2', kind: 'Site', metadata: { name: 'a' }, spec: { address: 'shop:80' } };
     expect(lab.post('/apis/example.com/v2/sites', site).body).toMatchObject({ spec: { address: 'shop:80' } });
-    expect(lab.ask({ method: 'GET', path: '/apis/example.com/v1/sites/a' }).body).toHaveProperty('spec', { host: 'shop' });
-    expect(lab.details.at(-1)).toMatchObject({ webhook: 'sites.example.com', type: 'conversion', verdict: 'converted' });
+    expect(lab.ask({ method: 'GET', path: '/apis/example.com/v1/sites/a' }).body).toHaveProperty('spec', {
+      host: 'shop',
+    });
+    expect(lab.details.at(-1)).toMatchObject({
+      webhook: 'sites.example.com',
+      type: 'conversion',
+      verdict: 'converted',
+    });
   });
 
   it('times out behind a NetworkPolicy that lets nothing in', () => {

@@ -27,13 +27,24 @@ const FORBIDDEN = 403;
 const NO_RULES: WebhookRules = { webhooks: [], conversions: [] };
 
 /** Undefined if the body is no review. */
-export function* answerReview(path: string, body: string, rules = NO_RULES, check?: ReviewCheck): Task<ReviewAnswer | undefined> {
+export function* answerReview(
+  path: string,
+  body: string,
+  rules = NO_RULES,
+  check?: ReviewCheck,
+): Task<ReviewAnswer | undefined> {
   const review = guarded((): unknown => (body.includes('Review"') ? JSON.parse(body) : undefined));
   const { kind, apiVersion, request } = isPlainObject(review) ? review : ({} as JsonMap);
   if (!isPlainObject(request) || (kind !== 'AdmissionReview' && kind !== 'ConversionReview')) return undefined;
   try {
-    const { delayMs = 0, ...response } = yield* kind === 'AdmissionReview' ? admit(rules, path, request, check) : convert(rules, request);
-    return { status: 200, text: JSON.stringify({ kind, apiVersion, response: { uid: request['uid'], ...response } }), delayMs };
+    const { delayMs = 0, ...response } = yield* kind === 'AdmissionReview'
+      ? admit(rules, path, request, check)
+      : convert(rules, request);
+    return {
+      status: 200,
+      text: JSON.stringify({ kind, apiVersion, response: { uid: request['uid'], ...response } }),
+      delayMs,
+    };
   } catch (error) {
     if (!(error instanceof RuleProblem)) throw error;
     return { status: 500, text: `${error.message}\n`, delayMs: 0 };
@@ -43,7 +54,12 @@ export function* answerReview(path: string, body: string, rules = NO_RULES, chec
 type Response = JsonMap & { readonly delayMs?: number };
 
 /** Each rule sees the patches of the earlier ones. */
-function* admit({ webhooks }: WebhookRules, path: string, request: JsonMap, check: ReviewCheck | undefined): Task<Response> {
+function* admit(
+  { webhooks }: WebhookRules,
+  path: string,
+  request: JsonMap,
+  check: ReviewCheck | undefined,
+): Task<Response> {
   const { object: sent = null, oldObject = null } = request;
   const warnings: string[] = [];
   let object = sent;
@@ -57,7 +73,12 @@ function* admit({ webhooks }: WebhookRules, path: string, request: JsonMap, chec
     delayMs += rule.delayMs;
     if (rule.warn !== undefined) warnings.push(yield* fillText(scope, rule.warn));
     if (rule.deny !== undefined)
-      return { allowed: false, status: { code: rule.code, message: yield* fillText(scope, rule.deny) }, warnings, delayMs };
+      return {
+        allowed: false,
+        status: { code: rule.code, message: yield* fillText(scope, rule.deny) },
+        warnings,
+        delayMs,
+      };
     if (rule.patch !== undefined && object !== null) object = merged(object, yield* fill(scope, rule.patch));
   }
   const message = isPlainObject(object) ? check?.(path, object) : undefined;
@@ -71,7 +92,9 @@ function* convert({ conversions }: WebhookRules, { desiredAPIVersion: apiVersion
   const versionOf = (text: unknown): string => (typeof text === 'string' ? text.slice(text.indexOf('/') + 1) : '');
   const convertedObjects: unknown[] = [];
   for (const object of Array.isArray(objects) ? objects.filter(isPlainObject) : []) {
-    const index = conversions.findIndex(({ from, to }) => from === versionOf(object['apiVersion']) && to === versionOf(apiVersion));
+    const index = conversions.findIndex(
+      ({ from, to }) => from === versionOf(object['apiVersion']) && to === versionOf(apiVersion),
+    );
     const scope = { at: `conversions[${index}]`, names: CONVERSION_NAMES, values: { object } };
     convertedObjects.push(merged(merged(object, yield* fill(scope, conversions[index]?.patch ?? {})), { apiVersion }));
   }
@@ -88,9 +111,12 @@ interface Scope {
 function* evaluate({ at, names, values }: Scope, expression: string): Task<unknown> {
   const program = compiled(expression, names);
   if (typeof program === 'string') throw new RuleProblem(`${at}: ${program}`);
-  const value = guarded(() => program((name) => (names.includes(name) ? fromJson(values[name]) : undefined), COST_LIMIT).value);
+  const value = guarded(
+    () => program((name) => (names.includes(name) ? fromJson(values[name]) : undefined), COST_LIMIT).value,
+  );
   const json = value instanceof CelError ? value : guarded(() => toJson(value));
-  if (json instanceof CelError) throw new RuleProblem(`${at}: ${json.message}, in ${expression.trim().replace(/\s+/g, ' ')}`);
+  if (json instanceof CelError)
+    throw new RuleProblem(`${at}: ${json.message}, in ${expression.trim().replace(/\s+/g, ' ')}`);
   return json;
 }
 
@@ -112,6 +138,8 @@ function differences(before: unknown, after: unknown, path: string): readonly ob
   return Object.keys({ ...before, ...after }).flatMap((key) => {
     const inner = `${path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`;
     if (!Object.hasOwn(after, key)) return [{ op: 'remove', path: inner }];
-    return Object.hasOwn(before, key) ? differences(before[key], after[key], inner) : [{ op: 'add', path: inner, value: after[key] }];
+    return Object.hasOwn(before, key)
+      ? differences(before[key], after[key], inner)
+      : [{ op: 'add', path: inner, value: after[key] }];
   });
 }

@@ -2,7 +2,12 @@
 import { expect, test } from 'vitest';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
-import { conditionOf, defineCustomKind, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
+import {
+  conditionOf,
+  defineCustomKind,
+  startOperatorPod,
+  type WithStatus,
+} from '../../testing/fixtures/operator-lab.ts';
 
 const APPLICATIONS = '/apis/argoproj.io/v1alpha1/namespaces/default/applications';
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -10,19 +15,30 @@ const EXAMPLES = 'https://github.com/argoproj/argocd-example-apps.git';
 const cluster = bootedCluster();
 const client = new ClusterClient(cluster);
 defineCustomKind(client, 'applications.argoproj.io', 'Application', { version: 'v1alpha1', hasStatus: false });
-startOperatorPod(client, 'argocd', { image: 'quay.io/argoproj/argocd:v3.2.0', args: ['/usr/local/bin/argocd-application-controller'] });
+startOperatorPod(client, 'argocd', {
+  image: 'quay.io/argoproj/argocd:v3.2.0',
+  args: ['/usr/local/bin/argocd-application-controller'],
+});
 client.run(30);
 
 function create(name: string, source: object, automated?: object): void {
   const destination = { server: 'https://kubernetes.default.svc', namespace: name };
-  const spec = { project: 'default', source, destination, syncPolicy: { automated, syncOptions: ['CreateNamespace=true'] } };
+  const spec = {
+    project: 'default',
+    source,
+    destination,
+    syncPolicy: { automated, syncOptions: ['CreateNamespace=true'] },
+  };
   const metadata = { name, finalizers: ['resources-finalizer.argocd.argoproj.io'] };
   client.post(APPLICATIONS, { apiVersion: 'argoproj.io/v1alpha1', kind: 'Application', metadata, spec });
   client.run(1);
 }
 
 function stateOf(name: string): string {
-  const { sync, health } = client.get<WithStatus>(`${APPLICATIONS}/${name}`).status as Record<string, { readonly status: string }>;
+  const { sync, health } = client.get<WithStatus>(`${APPLICATIONS}/${name}`).status as Record<
+    string,
+    { readonly status: string }
+  >;
   return `${sync?.status} ${health?.status}`;
 }
 
@@ -48,7 +64,10 @@ test('an Application without automation waits for an operation, and its deletion
   client.patch(`${APPLICATIONS}/manual`, { operation: { sync: {} } }, 'merge');
   client.run(1);
   expect(client.list('/apis/apps/v1/namespaces/manual/deployments')).toMatchObject([
-    { metadata: { name: 'kustomize-guestbook-ui-x' }, spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } } },
+    {
+      metadata: { name: 'kustomize-guestbook-ui-x' },
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } },
+    },
   ]);
   client.delete(`${APPLICATIONS}/manual`);
   client.run(2);
@@ -57,13 +76,17 @@ test('an Application without automation waits for an operation, and its deletion
 });
 
 test("an unknown repository is an error until a ConfigMap provides it, and the ConfigMap's changes are synced", () => {
-  const secret = (name: string): string => `apiVersion: v1\nkind: Secret\nmetadata: { name: ${name} }\nstringData: { a: b }\n`;
+  const secret = (name: string): string =>
+    `apiVersion: v1\nkind: Secret\nmetadata: { name: ${name} }\nstringData: { a: b }\n`;
   create('shop', { repoURL: 'git@example.com:me/shop.git', path: './deploy' }, { prune: true });
   expect(conditionOf(client, `${APPLICATIONS}/shop`, 'ComparisonError')?.message).toContain(
     'repository not found: git@example.com:me/shop.git',
   );
   const annotations = { 'kubelab/git-url': 'https://example.com/me/shop', 'kubelab/git-path': 'deploy' };
-  client.post(MAPS, { metadata: { name: 'shop', annotations }, data: { 'all.yaml': `${secret('one')}---\n${secret('two')}` } });
+  client.post(MAPS, {
+    metadata: { name: 'shop', annotations },
+    data: { 'all.yaml': `${secret('one')}---\n${secret('two')}` },
+  });
   client.run(1);
   expect([stateOf('shop'), namesAt('/api/v1/namespaces/shop/secrets')]).toEqual(['Synced Healthy', ['one', 'two']]);
   client.patch(`${MAPS}/shop`, { data: { 'all.yaml': secret('two') } });

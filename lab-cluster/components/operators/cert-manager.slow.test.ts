@@ -6,7 +6,13 @@ import { latinOfBase64 } from '../../base/text/base64.ts';
 import { ImageCatalogue } from '../node/images/image-catalogue.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
-import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
+import {
+  conditionOf,
+  defineCustomKind,
+  eventsAbout,
+  startOperatorPod,
+  type WithStatus,
+} from '../../testing/fixtures/operator-lab.ts';
 import { answerReview } from './answer-review.ts';
 
 const API = '/apis/cert-manager.io/v1/namespaces/default';
@@ -29,9 +35,18 @@ const certificateIn = (secret: string): X509Certificate => new X509Certificate(f
 
 test('a private authority issues and renews certificates', () => {
   // A Certificate waits for its issuer, and its request says why.
-  const spec = { secretName: 'root', commonName: 'Root', isCA: true, privateKey: { algorithm: 'RSA' }, issuerRef: { name: 'self' } };
+  const spec = {
+    secretName: 'root',
+    commonName: 'Root',
+    isCA: true,
+    privateKey: { algorithm: 'RSA' },
+    issuerRef: { name: 'self' },
+  };
   create('Certificate', 'root', spec);
-  expect(conditionOf(client, `${API}/certificates/root`, 'Ready')).toMatchObject({ status: 'False', reason: 'DoesNotExist' });
+  expect(conditionOf(client, `${API}/certificates/root`, 'Ready')).toMatchObject({
+    status: 'False',
+    reason: 'DoesNotExist',
+  });
   expect(conditionOf(client, `${API}/certificaterequests/root-1`, 'Ready')?.message).toBe(
     'Referenced "Issuer" not found: issuer.cert-manager.io "self" not found',
   );
@@ -51,11 +66,11 @@ test('a private authority issues and renews certificates', () => {
     issuerRef: { name: 'ca' },
   });
   const [web, root] = [certificateIn('web'), certificateIn('root')];
-  expect([web.checkIssued(root), web.verify(root.publicKey), web.checkPrivateKey(createPrivateKey(fileOf('web', 'tls.key')))]).toEqual([
-    true,
-    true,
-    true,
-  ]);
+  expect([
+    web.checkIssued(root),
+    web.verify(root.publicKey),
+    web.checkPrivateKey(createPrivateKey(fileOf('web', 'tls.key'))),
+  ]).toEqual([true, true, true]);
   expect(web.subjectAltName).toBe('DNS:a.example, IP Address:10.0.0.1');
   expect(fileOf('web', 'ca.crt')).toBe(fileOf('root', 'tls.crt'));
 
@@ -77,7 +92,12 @@ test('a private authority issues and renews certificates', () => {
   client.post(path, {
     metadata: { name: 'shop', annotations: { 'cert-manager.io/inject-ca-from': 'default/web' } },
     webhooks: [
-      { name: 'a.shop.example', clientConfig: { url: 'https://example.com' }, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+      {
+        name: 'a.shop.example',
+        clientConfig: { url: 'https://example.com' },
+        sideEffects: 'None',
+        admissionReviewVersions: ['v1'],
+      },
     ],
   });
   client.run(1);
@@ -92,7 +112,10 @@ test('an annotated Ingress gets a certificate from an ACME issuer', () => {
     spec: { tls: [{ hosts: ['shop.example'], secretName: 'shop-tls' }], rules: [{ host: 'shop.example' }] },
   });
   client.run(1);
-  expect(certificateIn('shop-tls')).toMatchObject({ issuer: 'CN=Simulated ACME authority', subjectAltName: 'DNS:shop.example' });
+  expect(certificateIn('shop-tls')).toMatchObject({
+    issuer: 'CN=Simulated ACME authority',
+    subjectAltName: 'DNS:shop.example',
+  });
 });
 
 test('the webhook rejects a Certificate without names, or with a lifetime below an hour', () => {

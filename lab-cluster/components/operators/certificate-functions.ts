@@ -22,8 +22,10 @@ export function certificateFunctions(): readonly Overload[] {
         ? createPrivateKey(algorithm, target.rng.uuid())
         : new CelError('the algorithm must be RSA or ECDSA'),
     ),
-    overload('(Pod).newServingCertificate(list<string>, timestamp): dyn', ({ target }: Pod, dnsNames: Value, now: CelTimestamp) =>
-      fromJson(servingCertificate(target.rng, textsOf(toJson(dnsNames)), Number(now.nanos / 1_000_000n))),
+    overload(
+      '(Pod).newServingCertificate(list<string>, timestamp): dyn',
+      ({ target }: Pod, dnsNames: Value, now: CelTimestamp) =>
+        fromJson(servingCertificate(target.rng, textsOf(toJson(dnsNames)), Number(now.nanos / 1_000_000n))),
     ),
     overload('certificateRequest(string, dyn): string', (key: string, names: Value) => {
       const { pem, error } = createRequest(key, namesOf(mapOf(names)));
@@ -34,7 +36,10 @@ export function certificateFunctions(): readonly Overload[] {
       const found = readCertificate(pem);
       return fromJson(found && { notBefore: found.notBefore, notAfter: found.notAfter, isCA: found.isCA });
     }),
-    overload('keyPairProblem(string, string): string', (certificate: string, key: string) => keyPairProblem(certificate, key) ?? ''),
+    overload(
+      'keyPairProblem(string, string): string',
+      (certificate: string, key: string) => keyPairProblem(certificate, key) ?? '',
+    ),
   ];
 }
 
@@ -80,7 +85,13 @@ function servingCertificate(rng: Rng, dnsNames: readonly string[], notBeforeMs: 
   const [issuerKey, key] = [createPrivateKey('ECDSA', rng.uuid()), createPrivateKey('ECDSA', rng.uuid())];
   const common = { issuerKey, notBeforeMs, notAfterMs: notBeforeMs + 10 * YEAR_MS };
   const ofAuthority = createRequest(issuerKey, namesOf({ commonName: 'webhook-ca' })).pem;
-  const authority = issueCertificate({ ...common, request: ofAuthority, issuerCertificate: '', isCA: true, usages: [] }).pem;
+  const authority = issueCertificate({
+    ...common,
+    request: ofAuthority,
+    issuerCertificate: '',
+    isCA: true,
+    usages: [],
+  }).pem;
   const request = createRequest(key, namesOf({ dnsNames })).pem;
   const { pem } = issueCertificate({
     ...common,

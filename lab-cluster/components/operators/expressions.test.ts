@@ -70,14 +70,17 @@ test.each([
   ['', false, [], ''],
   ['built', false, ['built'], ''],
   ['bad', false, [], 'bad/a.yml: an object needs apiVersion, kind and metadata.name'],
-])('the manifests of the folder "%s" (recursive: %s) are %j, with the error "%s"', (folder, isRecursive, names, error) => {
-  const objects = names.map((name) => ({ metadata: { name } }));
-  expect(evaluate(`pod.readManifests(data, "${folder}", ${isRecursive})`, files)).toMatchObject({
-    objects,
-    error,
-    isKustomized: folder === 'built',
-  });
-});
+])(
+  'the manifests of the folder "%s" (recursive: %s) are %j, with the error "%s"',
+  (folder, isRecursive, names, error) => {
+    const objects = names.map((name) => ({ metadata: { name } }));
+    expect(evaluate(`pod.readManifests(data, "${folder}", ${isRecursive})`, files)).toMatchObject({
+      objects,
+      error,
+      isKustomized: folder === 'built',
+    });
+  },
+);
 
 test.each<[unknown, unknown]>([
   [' ${[1]} ', [1]],

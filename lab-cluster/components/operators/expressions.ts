@@ -1,4 +1,5 @@
-// Compiles and evaluates the CEL expressions of operators, and fills in templates: JSON values whose texts contain `${…}`.
+// Compiles and evaluates the CEL expressions of operators, and fills in templates: JSON values whose texts contain
+// `${…}`.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { checkCel } from '../../api/cel/checker.ts';
 import { COLLECTIONS } from '../../api/cel/functions/lists.ts';
@@ -32,9 +33,20 @@ const programs = new Map<string, Program>();
 export function compile(expression: string, variables: readonly string[]): Program | string {
   const parsed = parseCel(expression);
   if ('issues' in parsed) return issuesText(expression, parsed.issues);
-  functions ??= functionTable([...OPERATORS, ...STANDARD, ...TIME, ...STRINGS, ...COLLECTIONS, ...NUMBERS, ...operatorFunctions()]);
+  functions ??= functionTable([
+    ...OPERATORS,
+    ...STANDARD,
+    ...TIME,
+    ...STRINGS,
+    ...COLLECTIONS,
+    ...NUMBERS,
+    ...operatorFunctions(),
+  ]);
   const types = Object.entries(TYPE_NAMES).map(([name, type]) => [name, typeType(type)] as const);
-  const checked = checkCel(parsed.expr, { names: new Map([...types, ...variables.map((name) => [name, DYN] as const)]), functions });
+  const checked = checkCel(parsed.expr, {
+    names: new Map([...types, ...variables.map((name) => [name, DYN] as const)]),
+    functions,
+  });
   return checked.issues.length > 0 ? issuesText(expression, checked.issues) : programOf(parsed.expr, checked).program;
 }
 
@@ -56,11 +68,19 @@ export function guarded<T>(compute: () => T): T | CelError {
 }
 
 /** Each problem with the path of its field. */
-export function templateProblems(template: Template, variables: readonly string[], path: string, depth = 0): (readonly [string, string])[] {
+export function templateProblems(
+  template: Template,
+  variables: readonly string[],
+  path: string,
+  depth = 0,
+): (readonly [string, string])[] {
   if (depth > MAX_DEPTH) return [[path, `must not be nested more than ${MAX_DEPTH} times`]];
-  if (Array.isArray(template)) return template.flatMap((item, index) => templateProblems(item, variables, `${path}[${index}]`, depth + 1));
+  if (Array.isArray(template))
+    return template.flatMap((item, index) => templateProblems(item, variables, `${path}[${index}]`, depth + 1));
   if (isPlainObject(template))
-    return Object.entries(template).flatMap(([key, value]) => templateProblems(value, variables, `${path}.${key}`, depth + 1));
+    return Object.entries(template).flatMap(([key, value]) =>
+      templateProblems(value, variables, `${path}.${key}`, depth + 1),
+    );
   if (typeof template !== 'string') return [];
   const parts = partsOf(template);
   if (parts === undefined) return [[path, 'has a ${ without its }; write $${ for the text ${']];
@@ -71,8 +91,8 @@ export function templateProblems(template: Template, variables: readonly string[
 }
 
 /**
- * A text that is one expression becomes its value, of any type. An optional without a value leaves out its field or item.
- * `evaluate` returns JSON, or undefined for such an optional.
+ * A text that is one expression becomes its value, of any type. An optional without a value leaves out its field or
+ * item. `evaluate` returns JSON, or undefined for such an optional.
  */
 export function* filled(template: Template, evaluate: (expression: string) => Task<unknown>): Task<unknown> {
   if (Array.isArray(template) || isPlainObject(template)) {

@@ -1,4 +1,5 @@
-// The CEL functions that operators have besides the standard ones, and the objects behind the variables `cluster` and `pod`.
+// The CEL functions that operators have besides the standard ones, and the objects behind the variables `cluster` and
+// `pod`.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
@@ -56,11 +57,13 @@ const read = (result: unknown): Value => (result instanceof CelError ? result : 
 
 export function operatorFunctions(): readonly Overload[] {
   return [
-    overload('(Cluster).get(string, string, string, string): dyn', ({ target }: Cluster, ...names: [string, string, string, string]) =>
-      read(target.get(...names)),
+    overload(
+      '(Cluster).get(string, string, string, string): dyn',
+      ({ target }: Cluster, ...names: [string, string, string, string]) => read(target.get(...names)),
     ),
-    overload('(Cluster).list(string, string, string): list<dyn>', ({ target }: Cluster, ...names: [string, string, string]) =>
-      read(target.list(...names)),
+    overload(
+      '(Cluster).list(string, string, string): list<dyn>',
+      ({ target }: Cluster, ...names: [string, string, string]) => read(target.list(...names)),
     ),
     overload('(Cluster).isNamespaced(string, string): bool', ({ target }: Cluster, ...names: [string, string]) =>
       read(target.isNamespaced(...names)),
@@ -75,20 +78,29 @@ export function operatorFunctions(): readonly Overload[] {
     overload('(Pod).random(int): string', ({ target }: Pod, length: bigint) =>
       length < 0n || length > MAX_LENGTH ? BAD_LENGTH : target.rng.suffix(Number(length)),
     ),
-    overload('(Pod).readManifests(dyn, string, bool): dyn', ({ target }: Pod, files: Value, folder: string, isRecursive: boolean) =>
-      fromJson(manifestsIn(target, toJson(files), folder, isRecursive)),
+    overload(
+      '(Pod).readManifests(dyn, string, bool): dyn',
+      ({ target }: Pod, files: Value, folder: string, isRecursive: boolean) =>
+        fromJson(manifestsIn(target, toJson(files), folder, isRecursive)),
     ),
     overload('base64(string): string', (text: string) => encodeBase64(text)),
-    overload('fromBase64(string): string', (text: string) => (isBase64(text) ? utf8Text(latinOfBase64(text)) : new CelError('not base64'))),
+    overload('fromBase64(string): string', (text: string) =>
+      isBase64(text) ? utf8Text(latinOfBase64(text)) : new CelError('not base64'),
+    ),
     overload('hash(dyn): string', (value: Value) => hexOf(sha256(sortedJson(toJson(value))))),
     overload('range(int): list<int>', (length: bigint) =>
-      length < 0n || length > MAX_LENGTH ? BAD_LENGTH : Array.from({ length: Number(length) }, (_, index) => BigInt(index)),
+      length < 0n || length > MAX_LENGTH
+        ? BAD_LENGTH
+        : Array.from({ length: Number(length) }, (_, index) => BigInt(index)),
     ),
     overload('toJson(dyn): string', (value: Value) => sortedJson(toJson(value))),
     overload('merge(dyn, dyn): dyn', (base: Value, change: Value) => fromJson(merged(toJson(base), toJson(change)))),
     overload('covers(dyn, dyn): bool', (stored: Value, wanted: Value) => coversObject(toJson(stored), toJson(wanted))),
     overload('selects(dyn, dyn): bool', (selector: Value, labels: Value) =>
-      matchesSelector((toJson(selector) ?? undefined) as LabelSelector | undefined, toJson(labels) as Record<string, string>),
+      matchesSelector(
+        (toJson(selector) ?? undefined) as LabelSelector | undefined,
+        toJson(labels) as Record<string, string>,
+      ),
     ),
     ...certificateFunctions(),
   ];
@@ -132,9 +144,15 @@ function objectsIn(path: string, document: string): readonly unknown[] {
   const items: readonly unknown[] =
     isPlainObject(value) && value['kind'] === 'List' && Array.isArray(value['items']) ? value['items'] : [value];
   return items.filter((item) => {
-    if (!isPlainObject(item) || ['apiVersion', 'kind', 'metadata'].every((field) => item[field] === undefined)) return false;
+    if (!isPlainObject(item) || ['apiVersion', 'kind', 'metadata'].every((field) => item[field] === undefined))
+      return false;
     const { apiVersion, kind, metadata } = item;
-    if ([apiVersion, kind, isPlainObject(metadata) ? metadata['name'] : undefined].every((field) => typeof field === 'string')) return true;
+    if (
+      [apiVersion, kind, isPlainObject(metadata) ? metadata['name'] : undefined].every(
+        (field) => typeof field === 'string',
+      )
+    )
+      return true;
     throw new Error(`${path}: an object needs apiVersion, kind and metadata.name`);
   });
 }

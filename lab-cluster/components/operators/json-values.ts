@@ -2,7 +2,16 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { compareQuantities, isQuantity } from '../../api/shared/quantities/quantity.ts';
 import { base64Of, encodeBase64 } from '../../base/text/base64.ts';
-import { CelDuration, CelMap, CelOptional, CelTimestamp, CelUint, isList, keyName, type Value } from '../../api/cel/values.ts';
+import {
+  CelDuration,
+  CelMap,
+  CelOptional,
+  CelTimestamp,
+  CelUint,
+  isList,
+  keyName,
+  type Value,
+} from '../../api/cel/values.ts';
 import { goDuration } from '../../base/text/duration.ts';
 
 export type JsonMap = Readonly<Record<string, unknown>>;
@@ -37,11 +46,16 @@ export function merged(base: unknown, change: unknown): unknown {
 /** JSON with sorted keys, so that equal values have equal texts. */
 export function sortedJson(value: unknown): string {
   const sorted = (_: string, inner: unknown): unknown =>
-    isPlainObject(inner) ? Object.fromEntries(Object.entries(inner).sort(([left], [right]) => (left < right ? -1 : 1))) : inner;
+    isPlainObject(inner)
+      ? Object.fromEntries(Object.entries(inner).sort(([left], [right]) => (left < right ? -1 : 1)))
+      : inner;
   return JSON.stringify(value, sorted) ?? 'null';
 }
 
-/** Whether a stored object has every field of the wanted one. Defaults, the status and the server's spelling make no difference. */
+/**
+ * Whether a stored object has every field of the wanted one. Defaults, the status and the server's spelling make no
+ * difference.
+ */
 export function coversObject(stored: unknown, wanted: unknown): boolean {
   if (!isPlainObject(stored) || !isPlainObject(wanted)) return false;
   const { status: _, stringData, ...rest } = wanted;
@@ -53,7 +67,9 @@ export function coversObject(stored: unknown, wanted: unknown): boolean {
 function covers(stored: unknown, wanted: unknown): boolean {
   if (wanted === undefined || wanted === null || stored === wanted) return true;
   if (isPlainObject(wanted))
-    return Object.entries(wanted).every(([key, value]) => covers(isPlainObject(stored) ? stored[key] : undefined, value));
+    return Object.entries(wanted).every(([key, value]) =>
+      covers(isPlainObject(stored) ? stored[key] : undefined, value),
+    );
   if (Array.isArray(wanted)) {
     const items: readonly unknown[] = Array.isArray(stored) ? stored : [];
     // Admission and other clients may add items to a list of maps, such as containers.

@@ -1,4 +1,5 @@
-// Describes an operator as plain data: the `operator` section of an image file. docs/use/operators.md describes the format.
+// Describes an operator as plain data: the `operator` section of an image file. docs/use/operators.md describes the
+// format.
 
 export interface OperatorDefinition {
   /** The source of its events, and its field manager. */
@@ -37,7 +38,9 @@ export interface Write {
   /** The rule's object becomes the controller of the written one. */
   readonly isOwned: boolean;
   readonly isDryRun: boolean;
-  /** A variable that collects the messages of failed writes. Without it, a failure ends the pass, which is then retried. */
+  /**
+   * A variable that collects the messages of failed writes. Without it, a failure ends the pass, which is then retried.
+   */
   readonly errors: string | undefined;
 }
 

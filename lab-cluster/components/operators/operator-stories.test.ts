@@ -16,14 +16,25 @@ function storyOf(rules: object[], user = ADMIN) {
     let print = (_line: string): void => undefined;
     const story = new ControlPlaneStory((sim, transport) => {
       const pod = { name: 'p', namespace: 'default', argv: [], rng: sim.rng, variable: () => '', kustomize: () => '' };
-      runOperator(sim, definition, { transport, user, pod, print: (line) => print(line), exit: (_, code) => print(`exit ${code}`) });
+      runOperator(sim, definition, {
+        transport,
+        user,
+        pod,
+        print: (line) => print(line),
+        exit: (_, code) => print(`exit ${code}`),
+      });
     });
     print = (line) => story.log.add(`  log ${line.replace(/^time=\S+ /, '')}`);
     return story;
   });
 }
 
-const map = (name: string, fields: object = {}) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, ...fields });
+const map = (name: string, fields: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name },
+  ...fields,
+});
 const BUDGETS = 'policy/v1/PodDisruptionBudget';
 const BUDGET = 'poddisruptionbudgets/b';
 const annotate = (s: ControlPlaneStory, annotations: object): void => s.patch(BUDGET, { metadata: { annotations } });
@@ -59,8 +70,19 @@ storyOf([
     steps: [
       { let: { maps: '${cluster.list("v1", "ConfigMap", "default")}' }, status: { expectedPods: '${size(maps)}' } },
       { if: 'size(maps) == 0', removeCondition: 'Ready', stop: true },
-      { condition: { type: 'Ready', status: '${size(maps) < 3}', reason: 'Counted', message: '${maps.map(m, m.metadata.name)}!' } },
-      { if: 'size(maps) == 3', log: '${[cluster.isNamespaced("v1", "Node"), cluster.get("v1", "Boat", "", "b")]}', exit: 3 },
+      {
+        condition: {
+          type: 'Ready',
+          status: '${size(maps) < 3}',
+          reason: 'Counted',
+          message: '${maps.map(m, m.metadata.name)}!',
+        },
+      },
+      {
+        if: 'size(maps) == 3',
+        log: '${[cluster.isNamespaced("v1", "Node"), cluster.get("v1", "Boat", "", "b")]}',
+        exit: 3,
+      },
     ],
   },
 ])('status', 'a status follows what the pass has read, and a condition keeps its time until it changes', (s) => {
@@ -91,7 +113,11 @@ storyOf([{ for: BUDGETS, steps: [{ apply: map('m') }] }], { name: 'ada', groups:
   'permissions',
   'an operator waits for the right to list its kind, and works with the rights of one namespace',
   (s) => {
-    const rule = (group: string, resource: string, verbs: string[]) => ({ apiGroups: [group], resources: [resource], verbs });
+    const rule = (group: string, resource: string, verbs: string[]) => ({
+      apiGroups: [group],
+      resources: [resource],
+      verbs,
+    });
     const rules = [rule('policy', 'poddisruptionbudgets', ['list', 'watch']), rule('', 'events', ['*'])];
     s.create('roles/r', { rules });
     s.create('rolebindings/r', { roleRef: { kind: 'Role', name: 'r' }, subjects: [{ kind: 'User', name: 'ada' }] });

@@ -5,14 +5,23 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import { readImageText } from '../node/images/image-file.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
-import { conditionOf, defineCustomKind, eventsAbout, startOperatorPod, type WithStatus } from '../../testing/fixtures/operator-lab.ts';
+import {
+  conditionOf,
+  defineCustomKind,
+  eventsAbout,
+  startOperatorPod,
+  type WithStatus,
+} from '../../testing/fixtures/operator-lab.ts';
 
 const imageWith = (rules: string): string => `image: shop/operator\noperator:\n  name: shop\n  rules:\n${rules}`;
 
 describe('an image file', () => {
   test.each([
     ['{ for: Website, steps: [] }', 'operator.rules[0].for: must be an API version and a kind'],
-    ['{ for: v1/Pod, steps: [{ if: "slef.x" }] }', "operator.rules[0].steps[0].if: ERROR: <input>:1:1: undeclared reference to 'slef'"],
+    [
+      '{ for: v1/Pod, steps: [{ if: "slef.x" }] }',
+      "operator.rules[0].steps[0].if: ERROR: <input>:1:1: undeclared reference to 'slef'",
+    ],
     ['{ for: v1/Pod, steps: [{ status: { a: ["${1 +}"] } }] }', 'operator.rules[0].steps[0].status.a[0]: ERROR'],
     ['{ steps: [{ log: "${now" }] }', 'operator.rules[0].steps[0].log: has a ${ without its }'],
     ['{ steps: [{ status: {} }] }', 'operator.rules[0].steps[0].status: needs a rule with `for`'],
@@ -80,11 +89,15 @@ describe("a user's operator", () => {
     expect(eventsAbout(client, 'home')[0]).toMatch(
       /^ReconcileError: rules\[1\].steps\[1\].apply: .*forbidden: User "system:serviceaccount:default:operator"/,
     );
-    client.patch('/apis/rbac.authorization.k8s.io/v1/clusterroles/shop', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] });
+    client.patch('/apis/rbac.authorization.k8s.io/v1/clusterroles/shop', {
+      rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }],
+    });
     client.run(35);
     expect(pageOf('home')).toEqual({ title: 'Hello, shop', footer: 'bye' });
     expect(conditionOf(client, `${SITES}/home`, 'Ready')).toMatchObject({ status: 'True', reason: 'Published' });
-    expect(eventsAbout(client, 'home')).toContain('Simulated: kubelab simulates shop. It follows the rules of its image file.');
+    expect(eventsAbout(client, 'home')).toContain(
+      'Simulated: kubelab simulates shop. It follows the rules of its image file.',
+    );
   });
 
   test('follows changes of the object, and restores what it owns', () => {
@@ -103,7 +116,9 @@ describe("a user's operator", () => {
     install();
     create('untitled', {});
     client.run(1);
-    expect(eventsAbout(client, 'untitled')).toEqual(['ReconcileError: rules[1].steps[1]: no such key: title, in self.spec.title']);
+    expect(eventsAbout(client, 'untitled')).toEqual([
+      'ReconcileError: rules[1].steps[1]: no such key: title, in self.spec.title',
+    ]);
   });
 
   test('slows down a rule that changes its object in every pass', () => {

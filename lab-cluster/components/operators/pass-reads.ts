@@ -1,4 +1,5 @@
-// The reads of one pass of a rule. Expressions cannot wait, so a read of something unknown fails, and the pass loads it and tries again.
+// The reads of one pass of a rule. Expressions cannot wait, so a read of something unknown fails, and the pass loads it
+// and tries again.
 import type { Kind } from '../../api/kind.ts';
 import type { Result } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -12,7 +13,10 @@ import { idOf, type WatchedObjects } from './watched-objects.ts';
 export interface ReadSources {
   readonly client: Client;
   readonly objects: WatchedObjects;
-  /** Gets the id of everything that was read, so that its change can start another pass. Absent: the pass uses no watches. */
+  /**
+   * Gets the id of everything that was read, so that its change can start another pass. Absent: the pass uses no
+   * watches.
+   */
   readonly follow: ((id: string) => void) | undefined;
 }
 
@@ -75,11 +79,15 @@ export class PassReads implements ClusterReads {
     const watch = follow === undefined ? undefined : yield* objects.watch(this.#ctx, kind, namespace);
     if (watch?.ok === false) return watch;
     follow?.(idOf(kind, '*'));
-    const isInside = ({ metadata }: KubeObject): boolean => namespace === '' || !kind.namespaced || metadata.namespace === namespace;
+    const isInside = ({ metadata }: KubeObject): boolean =>
+      namespace === '' || !kind.namespaced || metadata.namespace === namespace;
     if (watch?.value !== undefined) return { ok: true, value: [...watch.value.list()].filter(isInside) };
     const listed = yield* client.list(this.#ctx, kind, namespace === '' ? {} : { namespace });
     return listed.ok
-      ? { ok: true, value: listed.value.items.map((item) => ({ ...item, apiVersion: kind.apiVersion, kind: kind.kind })) }
+      ? {
+          ok: true,
+          value: listed.value.items.map((item) => ({ ...item, apiVersion: kind.apiVersion, kind: kind.kind })),
+        }
       : listed;
   }
 
@@ -95,7 +103,11 @@ export class PassReads implements ClusterReads {
     const kind = yield* this.#sources.objects.kind(this.#ctx, name);
     if (kind.ok && kind.value === undefined) this.missedKind = true;
     const loading = kind.ok && kind.value !== undefined ? load(kind.value) : undefined;
-    const result = !kind.ok ? kind : typeof loading === 'object' ? yield* loading : ({ ok: true, value: loading ?? withoutKind } as const);
+    const result = !kind.ok
+      ? kind
+      : typeof loading === 'object'
+        ? yield* loading
+        : ({ ok: true, value: loading ?? withoutKind } as const);
     this.#loaded.set(key, result.ok ? result.value : new CelError(result.status.message ?? 'the request failed', true));
   }
 }

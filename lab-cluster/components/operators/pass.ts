@@ -74,7 +74,8 @@ export class Pass {
       const items = step.each === undefined ? [null] : yield* this.#evaluate(step, step.each.list);
       if (!Array.isArray(items)) throw new StepProblem(`${step.path}.each: must be a list`);
       for (const item of items) {
-        if (++this.#steps > MAX_STEPS) throw new StepProblem(`${step.path}: a pass must not have more than ${MAX_STEPS} steps`);
+        if (++this.#steps > MAX_STEPS)
+          throw new StepProblem(`${step.path}: a pass must not have more than ${MAX_STEPS} steps`);
         if (step.each !== undefined) this.#variables.set(step.each.as, fromJson(item));
         const applies = step.if === undefined || (yield* this.#evaluate(step, step.if));
         if (typeof applies !== 'boolean') throw new StepProblem(`${step.path}.if: must be true or false`);
@@ -119,7 +120,8 @@ export class Pass {
       return;
     }
     if (written.change !== undefined) this.changes.push(written.change);
-    if (written.stored !== undefined && written.stored.metadata.uid === this.self?.metadata.uid) this.self = written.stored;
+    if (written.stored !== undefined && written.stored.metadata.uid === this.self?.metadata.uid)
+      this.self = written.stored;
   }
 
   #presentStatus(): JsonMap {
@@ -132,7 +134,9 @@ export class Pass {
   }
 
   #setStatus(fields: JsonMap): void {
-    this.status = Object.fromEntries(Object.entries({ ...this.#presentStatus(), ...fields }).filter(([, value]) => value !== null));
+    this.status = Object.fromEntries(
+      Object.entries({ ...this.#presentStatus(), ...fields }).filter(([, value]) => value !== null),
+    );
   }
 
   #setCondition(given: JsonMap): void {
@@ -142,7 +146,8 @@ export class Pass {
     const status = typeof given['status'] === 'boolean' ? (given['status'] ? 'True' : 'False') : given['status'];
     const stored = (this.self as { readonly status?: unknown } | undefined)?.status;
     const before = this.#conditions(isPlainObject(stored) ? stored : {}).find(({ type }) => type === given['type']);
-    const lastTransitionTime = (before?.['status'] === status ? before?.['lastTransitionTime'] : undefined) ?? this.#now;
+    const lastTransitionTime =
+      (before?.['status'] === status ? before?.['lastTransitionTime'] : undefined) ?? this.#now;
     const condition = { lastTransitionTime, ...given, ...(status === undefined ? {} : { status }) };
     this.#setStatus({ conditions: at < 0 ? [...conditions, condition] : conditions.with(at, condition) });
   }

@@ -48,7 +48,10 @@ test('an APIService behind an unknown image says that it is not simulated, and s
     'kubelab does not simulate the API server behind service/adapter in "default", so metrics.k8s.io/v1beta1 has no resources here';
   expect(client.get<APIService>(path).status.conditions?.[0]).toMatchObject({ status: 'True', message });
   expect(kubectl('top nodes')).toBe(`Error from server: ${message}\n`);
-  expect(JSON.parse(kubectl('get --raw /apis/metrics.k8s.io/v1beta1'))).toMatchObject({ kind: 'APIResourceList', resources: [] });
+  expect(JSON.parse(kubectl('get --raw /apis/metrics.k8s.io/v1beta1'))).toMatchObject({
+    kind: 'APIResourceList',
+    resources: [],
+  });
 
   client.patch(path, { spec: { service: { namespace: 'kube-system', name: 'metrics-server' } } }, 'merge');
   client.run(30);
@@ -60,8 +63,15 @@ test('an instance of CloudNativePG has the role postgres beside the owner of the
   startOperatorPod(client, 'cnpg', { image: 'ghcr.io/cloudnative-pg/cloudnative-pg:1.27.0' });
   client.run(10);
   const path = '/apis/postgresql.cnpg.io/v1/namespaces/default/clusters';
-  client.post(path, { apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', metadata: { name: 'shop' }, spec: { instances: 1 } });
+  client.post(path, {
+    apiVersion: 'postgresql.cnpg.io/v1',
+    kind: 'Cluster',
+    metadata: { name: 'shop' },
+    spec: { instances: 1 },
+  });
   client.runUntil(() => conditionOf(client, `${path}/shop`, 'Ready')?.status === 'True');
-  const users = ['-U postgres', '', '-U app'].map((flags) => kubectl(`exec shop-1 -- psql ${flags} -tAc "select current_user"`));
+  const users = ['-U postgres', '', '-U app'].map((flags) =>
+    kubectl(`exec shop-1 -- psql ${flags} -tAc "select current_user"`),
+  );
   expect(users).toEqual(['postgres\n', 'postgres\n', 'app\n']);
 });

@@ -24,7 +24,10 @@ test.each<[object, string[]]>([
   [{ log: '${item}' }, ['log: invalid CEL']],
   [{ let: { a: '${a}' } }, ['let.a: invalid CEL']],
   [{ let: [] }, ['let: must be a map from names to values']],
-  [{ let: { now: 1, 'a-b': 1 } }, ['let: "now" cannot be the name of a variable', 'let: "a-b" cannot be the name of a variable']],
+  [
+    { let: { now: 1, 'a-b': 1 } },
+    ['let: "now" cannot be the name of a variable', 'let: "a-b" cannot be the name of a variable'],
+  ],
   [{ status: {} }, ['status: needs a rule with `for`']],
   [{ create: object, delete: object }, ['delete: a step can write only one object, and this one has `create` already']],
   [{ apply: object, dryRun: true }, ['dryRun: needs `create`']],
@@ -50,10 +53,19 @@ test.each<[object, string[]]>([
 
 test.each<[object, string[]]>([
   [{ webhooks: [{ path: 'a', warn: 'w' }] }, ['webhooks[0].path: must begin with /']],
-  [{ webhooks: [{ code: 400.5, deny: '${x}' }] }, ['webhooks[0].deny: invalid CEL', 'webhooks[0].code: must be a whole number']],
-  [{ webhooks: [{ if: 'x' }] }, ['webhooks[0].if: invalid CEL', 'webhooks[0].deny: is required unless the rule has warn, patch or delay']],
+  [
+    { webhooks: [{ code: 400.5, deny: '${x}' }] },
+    ['webhooks[0].deny: invalid CEL', 'webhooks[0].code: must be a whole number'],
+  ],
+  [
+    { webhooks: [{ if: 'x' }] },
+    ['webhooks[0].if: invalid CEL', 'webhooks[0].deny: is required unless the rule has warn, patch or delay'],
+  ],
   [{ webhooks: [{ patch: [] }] }, ['webhooks[0].patch: must be a map with the fields to change']],
-  [{ webhooks: [{ delay: '1s' }], protocol: 'tcp' }, ['webhooks: needs an image without server, and with the protocol http']],
+  [
+    { webhooks: [{ delay: '1s' }], protocol: 'tcp' },
+    ['webhooks: needs an image without server, and with the protocol http'],
+  ],
   [
     { conversions: [{ from: 'a/v1', to: 'v2' }] },
     ['conversions[0].from: must be a version without its group, such as v1', 'conversions[0].patch: is required'],

@@ -1,4 +1,5 @@
-// Reads the `operator` section of an image file, and compiles its expressions, so that mistakes are reported with their field.
+// Reads the `operator` section of an image file, and compiles its expressions, so that mistakes are reported with their
+// field.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { isCelIdentifier } from '../../api/cel/environment.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
@@ -50,7 +51,11 @@ function ruleOf(rule: FieldReader, path: string): Rule {
 
 function kindOf(rule: FieldReader, text: string): KindName {
   const [, apiVersion = '', kind = ''] = KIND.exec(text) ?? [];
-  if (kind === '') rule.addProblem('for', `must be an API version and a kind, such as v1/Secret or example.com/v1/Website, not "${text}"`);
+  if (kind === '')
+    rule.addProblem(
+      'for',
+      `must be an API version and a kind, such as v1/Secret or example.com/v1/Website, not "${text}"`,
+    );
   return { apiVersion, kind };
 }
 
@@ -60,7 +65,9 @@ function stepsOf(parent: FieldReader, place: Place): readonly Step[] {
     return [];
   }
   let index = 0;
-  return parent.items('steps', (step) => stepOf(step, { ...place, path: `${place.path}.steps[${index++}]`, depth: place.depth + 1 }));
+  return parent.items('steps', (step) =>
+    stepOf(step, { ...place, path: `${place.path}.steps[${index++}]`, depth: place.depth + 1 }),
+  );
 }
 
 function stepOf(step: FieldReader, place: Place): Step {
@@ -106,8 +113,13 @@ function variablesOf(step: FieldReader, place: Place): Step['let'] {
 
 function writeOf(step: FieldReader, place: Place): Write | undefined {
   const [verb, second] = WRITE_VERBS.filter((one) => step.has(one));
-  const options = { isOwned: step.flag('owned') ?? false, isDryRun: step.flag('dryRun') ?? false, errors: step.text('errors') };
-  if (second !== undefined) step.addProblem(second, `a step can write only one object, and this one has \`${verb}\` already`);
+  const options = {
+    isOwned: step.flag('owned') ?? false,
+    isDryRun: step.flag('dryRun') ?? false,
+    errors: step.text('errors'),
+  };
+  if (second !== undefined)
+    step.addProblem(second, `a step can write only one object, and this one has \`${verb}\` already`);
   if (options.isDryRun && verb !== 'create') step.addProblem('dryRun', 'needs `create`');
   if (verb === undefined) return undefined;
   const object = mapOf(step, verb, place, ['apiVersion', 'kind', 'metadata']);
@@ -138,6 +150,7 @@ function expressionOf(step: FieldReader, field: string, { names }: Place): strin
 }
 
 function declare(step: FieldReader, field: string, name: string, { names }: Place): void {
-  if (!isCelIdentifier(name) || GIVEN_NAMES.includes(name)) step.addProblem(field, `"${name}" cannot be the name of a variable`);
+  if (!isCelIdentifier(name) || GIVEN_NAMES.includes(name))
+    step.addProblem(field, `"${name}" cannot be the name of a variable`);
   else names.add(name);
 }

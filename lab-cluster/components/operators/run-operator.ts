@@ -1,5 +1,5 @@
-// The process of an operator that an image file describes. It watches the kinds of its rules, and runs a pass when an object changes, or
-// anything that the last pass for that object has read.
+// The process of an operator that an image file describes. It watches the kinds of its rules, and runs a pass when an
+// object changes, or anything that the last pass for that object has read.
 // Simplified: replicas elect no leader. Each of them reconciles.
 import type { Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
@@ -78,7 +78,8 @@ class Operator {
     this.#recorder = createEventRecorder(sim, this.#client, { component: name });
     this.#queue = createWorkQueue(sim, { firstMs: 50, maxMs: MAX_WAIT_MS });
     this.#objects = new WatchedObjects(sim, this.#client, (kind, key, ctx) => {
-      for (const id of [idOf(kind, key), idOf(kind, '*')]) for (const reader of this.#readers.get(id) ?? []) this.#queue.add(reader, ctx);
+      for (const id of [idOf(kind, key), idOf(kind, '*')])
+        for (const reader of this.#readers.get(id) ?? []) this.#queue.add(reader, ctx);
     });
   }
 
@@ -92,9 +93,16 @@ class Operator {
     const nameOf = (key: string): string => {
       const subject = this.#subjects.get(key);
       const { namespace, name } = this.#options.pod;
-      return subject?.informer === undefined ? `pods/${namespace}/${name}` : `${subject.informer.kind.collection}/${subject.key}`;
+      return subject?.informer === undefined
+        ? `pods/${namespace}/${name}`
+        : `${subject.informer.kind.collection}/${subject.key}`;
     };
-    startReconcileLoop(sim, { queue: this.#queue, workers: WORKERS, nameOf, reconcile: (ctx, key) => this.#reconcile(ctx, key) });
+    startReconcileLoop(sim, {
+      queue: this.#queue,
+      workers: WORKERS,
+      nameOf,
+      reconcile: (ctx, key) => this.#reconcile(ctx, key),
+    });
   }
 
   #notice(): string {
@@ -109,7 +117,11 @@ class Operator {
       const found = yield* this.#watch({ span: this.#sim.startedBy.span, background }, name);
       if (typeof found !== 'string') {
         const add = (object: KubeObject, ctx: Context): void =>
-          this.#enqueue(`${index} ${idOf(found.kind, keyOf(object))}`, { rule, informer: found, key: keyOf(object) }, ctx);
+          this.#enqueue(
+            `${index} ${idOf(found.kind, keyOf(object))}`,
+            { rule, informer: found, key: keyOf(object) },
+            ctx,
+          );
         return found.handle({ add, update: (object, _, ctx) => add(object, ctx), delete: add });
       }
       if (found !== reported) this.#log('error', `cannot watch ${name.apiVersion}/${name.kind}: ${found}`);
@@ -122,7 +134,8 @@ class Operator {
   *#watch(ctx: Context, name: KindName): Task<StartableInformer | string> {
     const kind = yield* this.#objects.kind(ctx, name);
     if (!kind.ok) return kind.status.message ?? '';
-    if (kind.value === undefined) return 'the server does not have this kind; is its CustomResourceDefinition installed?';
+    if (kind.value === undefined)
+      return 'the server does not have this kind; is its CustomResourceDefinition installed?';
     const watch = yield* this.#objects.watch(ctx, kind.value, this.#options.pod.namespace);
     if (!watch.ok) return watch.status.message ?? '';
     return watch.value ?? `User "${this.#options.user.name}" cannot list resource "${kind.value.plural}"`;
@@ -156,9 +169,19 @@ class Operator {
     const [client, objects, { pod }] = [this.#client, this.#objects, this.#options];
     const reads = new PassReads(ctx, { client, objects, follow: informer && follow });
     const namespace = owner?.metadata.namespace ?? pod.namespace;
-    const pass = new Pass(this.#sim, { ctx, client, objects, reads, sent: this.#sent, namespace, owner }, pod, this.#definition.data);
+    const pass = new Pass(
+      this.#sim,
+      { ctx, client, objects, reads, sent: this.#sent, namespace, owner },
+      pod,
+      this.#definition.data,
+    );
     const problem = (yield* pass.run(rule)) ?? (informer && (yield* this.#writeStatus(ctx, informer.kind, pass)));
-    const decision = operatorPass({ kind: owner?.kind, key: subject.key, changes: pass.changes, isComplete: problem === undefined });
+    const decision = operatorPass({
+      kind: owner?.kind,
+      key: subject.key,
+      changes: pass.changes,
+      isComplete: problem === undefined,
+    });
     this.#announce(ctx, subject, pass, problem);
     if (problem !== undefined) {
       objects.forgetRefusals();
@@ -199,7 +222,9 @@ class Operator {
     return undefined;
   }
 
-  /** Events and log lines of steps appear only if the pass changed something, because most passes repeat the one before. */
+  /**
+   * Events and log lines of steps appear only if the pass changed something, because most passes repeat the one before.
+   */
   #announce(ctx: Context, subject: Subject, { self, changes, events, lines }: Pass, problem: string | undefined): void {
     const about = self === undefined ? '' : `${self.kind} ${subject.key}: `;
     if (changes.length > 0 || self === undefined)

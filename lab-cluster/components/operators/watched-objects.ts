@@ -1,4 +1,5 @@
-// What an operator's process knows of the cluster. It finds kinds by discovery, and starts a watch when a rule first needs one.
+// What an operator's process knows of the cluster. It finds kinds by discovery, and starts a watch when a rule first
+// needs one.
 import type { Kind } from '../../api/kind.ts';
 import type { Result } from '../../api/shared/errors/status.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
@@ -65,7 +66,9 @@ export class WatchedObjects {
   newest(informer: StartableInformer, key: string): KubeObject | undefined {
     const own = this.#written.get(idOf(informer.kind, key));
     const seen = informer.get(key);
-    return own !== undefined && this.#sim.clock.nowUs - own.atUs < OWN_WRITE_US && isNewer(own.object, seen) ? own.object : seen;
+    return own !== undefined && this.#sim.clock.nowUs - own.atUs < OWN_WRITE_US && isNewer(own.object, seen)
+      ? own.object
+      : seen;
   }
 
   remember(kind: Kind, object: KubeObject): void {

@@ -1,4 +1,5 @@
-// Reads the sections `webhooks` and `conversions` of an image file, which say how its server answers the API server's reviews.
+// Reads the sections `webhooks` and `conversions` of an image file, which say how its server answers the API server's
+// reviews.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 import { compile, templateProblems } from './expressions.ts';
@@ -35,7 +36,10 @@ const FORBIDDEN = 403;
 
 /** Undefined if the file has neither section. */
 export function webhookRulesOf(file: FieldReader): WebhookRules | undefined {
-  const rules = { webhooks: file.items('webhooks', admissionRuleOf), conversions: file.items('conversions', conversionRuleOf) };
+  const rules = {
+    webhooks: file.items('webhooks', admissionRuleOf),
+    conversions: file.items('conversions', conversionRuleOf),
+  };
   const section = (['webhooks', 'conversions'] as const).find((name) => rules[name].length > 0);
   if (section === undefined) return undefined;
   if (file.has('server') || file.is('protocol', 'tcp'))
@@ -53,7 +57,15 @@ function admissionRuleOf(rule: FieldReader): AdmissionRule {
   if (!Number.isInteger(code)) rule.addProblem('code', 'must be a whole number');
   if (!['deny', 'warn', 'patch', 'delay'].some((field) => rule.has(field)))
     rule.addProblem('deny', 'is required unless the rule has warn, patch or delay');
-  return { path, if: condition, deny, code, warn, patch: patchOf(rule, ADMISSION_NAMES), delayMs: rule.duration('delay') ?? 0 };
+  return {
+    path,
+    if: condition,
+    deny,
+    code,
+    warn,
+    patch: patchOf(rule, ADMISSION_NAMES),
+    delayMs: rule.duration('delay') ?? 0,
+  };
 }
 
 function conversionRuleOf(rule: FieldReader): ConversionRule {

@@ -41,7 +41,8 @@ export function* writeObject(writer: Writer, write: Write, given: unknown): Task
   const { namespace = '', name } = wanted.metadata;
   const read = write.isDryRun ? undefined : yield* reads.object(kind, namespace, name);
   // A role may allow to create an object, but not to read it.
-  if (read?.ok === false && (write.verb !== 'create' || read.status.code !== 403)) return { error: read.status.message ?? '' };
+  if (read?.ok === false && (write.verb !== 'create' || read.status.code !== 403))
+    return { error: read.status.message ?? '' };
   const present = read?.ok === true ? read.value : null;
   const id = idOf(kind, keyOf(wanted));
   const text = sortedJson(wanted);
@@ -55,16 +56,28 @@ export function* writeObject(writer: Writer, write: Write, given: unknown): Task
   if (write.isDryRun) return {};
   if (sent.size >= MAX_REMEMBERED) sent.clear();
   sent.set(id, text);
-  const change = { verb: present === null ? 'create' : write.verb, kind: kind.kind, ...namedObject(present ?? result.value) };
+  const change = {
+    verb: present === null ? 'create' : write.verb,
+    kind: kind.kind,
+    ...namedObject(present ?? result.value),
+  };
   if (write.verb === 'delete') return { change };
   objects.remember(kind, result.value);
-  return result.value.metadata.resourceVersion === present?.metadata.resourceVersion ? {} : { change, stored: result.value };
+  return result.value.metadata.resourceVersion === present?.metadata.resourceVersion
+    ? {}
+    : { change, stored: result.value };
 }
 
 function isObject(value: unknown): value is KubeObject {
   if (!isPlainObject(value) || !isPlainObject(value['metadata'])) return false;
   const { name, namespace = '' } = value['metadata'];
-  if (typeof name !== 'string' || !isName(name) || typeof namespace !== 'string' || (namespace !== '' && !isName(namespace))) return false;
+  if (
+    typeof name !== 'string' ||
+    !isName(name) ||
+    typeof namespace !== 'string' ||
+    (namespace !== '' && !isName(namespace))
+  )
+    return false;
   return typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string';
 }
 
@@ -111,7 +124,10 @@ function* send(
   const { namespace, name } = wanted.metadata;
   if (isDryRun)
     return resultOf(
-      yield* client.transport.send({ method: 'POST', path: pathOf(kind, namespace), query: { dryRun: 'All' }, body: wanted }, ctx),
+      yield* client.transport.send(
+        { method: 'POST', path: pathOf(kind, namespace), query: { dryRun: 'All' }, body: wanted },
+        ctx,
+      ),
     );
   if (verb === 'apply') return yield* client.apply(ctx, kind, wanted, { fieldManager: client.name });
   if (verb === 'patch') return yield* client.patch(ctx, kind, namespace, name, wanted, 'merge');

@@ -1,4 +1,5 @@
-// Makes the volumes of a pod ready before the pod is bound: reserves free volumes, asks for new ones, and waits until all claims are bound.
+// Makes the volumes of a pod ready before the pod is bound: reserves free volumes, asks for new ones, and waits until
+// all claims are bound.
 // Models AssumePodVolumes and BindPodVolumes of pkg/scheduler/framework/plugins/volumebinding/binder.go.
 import { persistentVolumeClaims } from '../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
@@ -18,9 +19,14 @@ const LIMIT_SECONDS = 600;
 const SECONDS_IN_FOREGROUND = 30;
 
 /** From now on, other pods do not get these volumes, and pods with the same claims get the same node. */
-export function reserveVolumes({ assumedVolumes, assumedNodes }: Claims, { bindings, provisions }: VolumePlan, nodeName: string): void {
+export function reserveVolumes(
+  { assumedVolumes, assumedNodes }: Claims,
+  { bindings, provisions }: VolumePlan,
+  nodeName: string,
+): void {
   for (const { claim, volume } of bindings) assumedVolumes.set(volume.metadata.name, keyOf(claim));
-  for (const claim of [...provisions, ...bindings.map((binding) => binding.claim)]) assumedNodes.set(keyOf(claim), nodeName);
+  for (const claim of [...provisions, ...bindings.map((binding) => binding.claim)])
+    assumedNodes.set(keyOf(claim), nodeName);
 }
 
 export function releaseVolumes({ assumedVolumes, assumedNodes }: Claims, { bindings, provisions }: VolumePlan): void {
@@ -45,14 +51,21 @@ export function* bindVolumes(
   }
   for (const claim of provisions) {
     if (claim.metadata.annotations?.[SELECTED_NODE] === nodeName) continue;
-    const written = yield* client.update(ctx, persistentVolumeClaims, withAnnotations(claim, { [SELECTED_NODE]: nodeName }));
+    const written = yield* client.update(
+      ctx,
+      persistentVolumeClaims,
+      withAnnotations(claim, { [SELECTED_NODE]: nodeName }),
+    );
     if (!written.ok) return written.status.message ?? '';
   }
   const waiting = [...bindings.map((binding) => binding.claim), ...provisions];
   for (let second = 0; second < LIMIT_SECONDS; second++) {
     yield* sleep(sim, LOOK_MS, ctx.background || second >= SECONDS_IN_FOREGROUND);
-    if (known(keyOf(pod))?.metadata.uid !== pod.metadata.uid) return `pod does not exist any more: pod "${pod.metadata.name}" not found`;
-    const problem = waiting.map((claim) => problemOf(claims, claim, provisions.includes(claim))).find((text) => text !== undefined);
+    if (known(keyOf(pod))?.metadata.uid !== pod.metadata.uid)
+      return `pod does not exist any more: pod "${pod.metadata.name}" not found`;
+    const problem = waiting
+      .map((claim) => problemOf(claims, claim, provisions.includes(claim)))
+      .find((text) => text !== undefined);
     if (problem !== undefined) return problem;
     if (waiting.every((claim) => isBoundNow(claims, claim))) return undefined;
   }

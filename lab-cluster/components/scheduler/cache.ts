@@ -1,4 +1,5 @@
-// The scheduler's copy of nodes and their pods. It includes assumed pods: those that have a chosen node but are not yet seen bound.
+// The scheduler's copy of nodes and their pods. It includes assumed pods: those that have a chosen node but are not yet
+// seen bound.
 // Models pkg/scheduler/backend/cache/cache.go.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -53,7 +54,9 @@ export class SchedulerCache {
     };
   }
 
-  /** Reserves a place on a node for a pod whose victims are still terminating. An empty name removes the reservation. */
+  /**
+   * Reserves a place on a node for a pod whose victims are still terminating. An empty name removes the reservation.
+   */
   nominate(pod: Pod, nodeName: string): void {
     this.#nominations.remove(pod.metadata.uid);
     if (nodeName !== '') this.#nominations.add(this.podInfo(pod), nodeName);

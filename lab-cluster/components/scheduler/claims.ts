@@ -1,5 +1,6 @@
-// The claims of a pod with everything that a scheduling decision needs to know: their volumes, free volumes, storage classes, and how many
-// volumes each node can have. Models podHasPVCs and GetPodVolumeClaims of pkg/scheduler/framework/plugins/volumebinding.
+// The claims of a pod with everything that a scheduling decision needs to know: their volumes, free volumes, storage
+// classes, and how many volumes each node can have. Models podHasPVCs and GetPodVolumeClaims of
+// pkg/scheduler/framework/plugins/volumebinding.
 import { persistentVolumeClaims } from '../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import { BIND_COMPLETED, SELECTED_NODE } from '../../api/core/persistent-volume/binding.ts';
@@ -106,7 +107,8 @@ export class Claims {
     for (const reference of references) {
       const claim = this.claims.get(reference.key);
       const problem = problemOf(pod, reference, claim);
-      const cause = claim || reference.isEphemeral ? undefined : ({ name: 'missing-claim', claim: reference.name } as const);
+      const cause =
+        claim || reference.isEphemeral ? undefined : ({ name: 'missing-claim', claim: reference.name } as const);
       if (problem !== undefined || claim === undefined) return { ...NO_CLAIMS, problem: problem ?? '', cause };
       claims.push(claim);
     }
@@ -132,7 +134,12 @@ export class Claims {
     const key = keyOf(claim);
     const isFree = ({ metadata }: PersistentVolume): boolean => (this.assumedVolumes.get(metadata.name) ?? key) === key;
     const candidates = this.volumes.byIndex(BY_CLASS, storageClass.metadata.name).filter(isFree);
-    return { claim, storageClass, selectedNode: claim.metadata.annotations?.[SELECTED_NODE] ?? this.assumedNodes.get(key), candidates };
+    return {
+      claim,
+      storageClass,
+      selectedNode: claim.metadata.annotations?.[SELECTED_NODE] ?? this.assumedNodes.get(key),
+      candidates,
+    };
   }
 
   #rivals(pod: Pod, claims: readonly PersistentVolumeClaim[]): PodClaims['rivals'] {
@@ -150,7 +157,8 @@ export class Claims {
     }
     return [...wanted].map(([driver, keys]) => {
       const limits = new Map<string, number>();
-      const onlyOn = this.#csiDrivers?.get(driver)?.spec.preventPodSchedulingIfMissing === true ? new Set<string>() : undefined;
+      const onlyOn =
+        this.#csiDrivers?.get(driver)?.spec.preventPodSchedulingIfMissing === true ? new Set<string>() : undefined;
       for (const { metadata, spec } of this.#csiNodes.list()) {
         const installed = spec.drivers?.find(({ name }) => name === driver);
         if (installed !== undefined) onlyOn?.add(metadata.name);
@@ -175,9 +183,14 @@ export function isBound(claim: PersistentVolumeClaim): boolean {
   return (claim.spec.volumeName ?? '') !== '' && claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
 }
 
-function problemOf(pod: Pod, { name, isEphemeral }: ClaimReference, claim: PersistentVolumeClaim | undefined): string | undefined {
+function problemOf(
+  pod: Pod,
+  { name, isEphemeral }: ClaimReference,
+  claim: PersistentVolumeClaim | undefined,
+): string | undefined {
   const quoted = `persistentvolumeclaim ${JSON.stringify(name)}`;
-  if (claim === undefined) return isEphemeral ? `waiting for ephemeral volume controller to create the ${quoted}` : `${quoted} not found`;
+  if (claim === undefined)
+    return isEphemeral ? `waiting for ephemeral volume controller to create the ${quoted}` : `${quoted} not found`;
   if (claim.status.phase === 'Lost')
     return `${quoted} bound to non-existent persistentvolume ${JSON.stringify(claim.spec.volumeName ?? '')}`;
   if (claim.metadata.deletionTimestamp !== undefined) return `${quoted} is being deleted`;

@@ -1,4 +1,5 @@
-// Watches nodes, pods, namespaces and budgets: keeps the scheduler's cache, and tells the queue which changes may help waiting pods.
+// Watches nodes, pods, namespaces and budgets: keeps the scheduler's cache, and tells the queue which changes may help
+// waiting pods.
 // Models pkg/scheduler/eventhandlers.go.
 import { namespaces } from '../../api/core/namespace/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
@@ -50,7 +51,9 @@ function watchRules(state: SchedulerState) {
   const { sim, client } = state;
   const namespaceInformer = createInformer(sim, client, namespaces);
   const readNamespaces = (): void => {
-    state.namespaces = new Map([...namespaceInformer.list()].map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
+    state.namespaces = new Map(
+      [...namespaceInformer.list()].map(({ metadata }) => [metadata.name, metadata.labels ?? {}]),
+    );
   };
   namespaceInformer.handle({ add: readNamespaces, update: readNamespaces, delete: readNamespaces });
   const budgetInformer = createInformer(sim, client, podDisruptionBudgets);
@@ -102,7 +105,13 @@ export function requeue(state: SchedulerState, key: string, ctx: Context): void 
 }
 
 /** Updates a pod that has a node. It uses the node's resources until it has finished. */
-function placePod({ cache, queue }: SchedulerState, pod: Pod, nodeName: string, previous: Pod | undefined, ctx: Context): void {
+function placePod(
+  { cache, queue }: SchedulerState,
+  pod: Pod,
+  nodeName: string,
+  previous: Pod | undefined,
+  ctx: Context,
+): void {
   const { uid } = pod.metadata;
   queue.remove(uid);
   if (isPodTerminal(pod)) {
@@ -116,7 +125,8 @@ function placePod({ cache, queue }: SchedulerState, pod: Pod, nodeName: string, 
   }
   const hasNewLabels = !deepEqual(pod.metadata.labels, previous.metadata.labels);
   // The generation changes with the requests, and when the pod is deleted. Preemption compares start times.
-  const isOther = pod.metadata.generation !== previous.metadata.generation || pod.status.startTime !== previous.status.startTime;
+  const isOther =
+    pod.metadata.generation !== previous.metadata.generation || pod.status.startTime !== previous.status.startTime;
   if (hasNewLabels || isOther || cache.nodeOf(uid) !== nodeName) cache.putPod(pod, nodeName);
   if (hasNewLabels) queue.change('pod-labels', ctx, { pod: { before: previous, after: pod } });
   if (pod.spec !== previous.spec && pod.metadata.deletionTimestamp === previous.metadata.deletionTimestamp && isOther)

@@ -1,4 +1,5 @@
-// Tests scheduling decisions: which node a pod gets, and the message if it gets none. The messages are those of a real scheduler.
+// Tests scheduling decisions: which node a pod gets, and the message if it gets none. The messages are those of a real
+// scheduler.
 import { describe, expect, test } from 'vitest';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { featuresNeededBy } from '../../api/core/pod/declared-features.ts';
@@ -20,12 +21,21 @@ import { defaultProfile } from './profile.ts';
 
 let nextUid = 0;
 
-function node(name: string, extra: { spec?: KubeNode['spec']; labels?: Record<string, string>; cpu?: string } = {}): KubeNode {
+function node(
+  name: string,
+  extra: { spec?: KubeNode['spec']; labels?: Record<string, string>; cpu?: string } = {},
+): KubeNode {
   const allocatable = { cpu: extra.cpu ?? '4', memory: '8Gi', pods: '110' };
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels: { 'kubernetes.io/hostname': name, ...extra.labels } },
+    metadata: {
+      name,
+      uid: name,
+      resourceVersion: '1',
+      creationTimestamp: '',
+      labels: { 'kubernetes.io/hostname': name, ...extra.labels },
+    },
     spec: extra.spec ?? {},
     status: { allocatable, capacity: allocatable },
   };
@@ -72,18 +82,36 @@ function claimsWith(parts: Partial<PodClaims>): PodClaims {
   return { bound: [], lacksVolume: false, delayed: [], rivals: [], drivers: [], ...parts };
 }
 
-const onlyOn = (name: string) => ({ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In' as const, values: [name] }] });
+const onlyOn = (name: string) => ({
+  matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In' as const, values: [name] }],
+});
 
 function volume(name: string, spec: object, labels: Record<string, string> = {}): PersistentVolume {
   const metadata = { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels };
   const defaults = { capacity: { storage: '5Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: 'local' };
-  return { apiVersion: 'v1', kind: 'PersistentVolume', metadata, spec: { ...defaults, ...spec }, status: { phase: 'Available' } };
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata,
+    spec: { ...defaults, ...spec },
+    status: { phase: 'Available' },
+  };
 }
 
 function waiting(provisioner: string, candidates: readonly PersistentVolume[]): PodClaims['delayed'][number] {
   const metadata = { name: 'data', namespace: 'default', uid: 'data', resourceVersion: '1', creationTimestamp: '' };
-  const spec = { accessModes: ['ReadWriteOnce'], storageClassName: 'local', resources: { requests: { storage: '1Gi' } } };
-  const claim: PersistentVolumeClaim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec, status: { phase: 'Pending' } };
+  const spec = {
+    accessModes: ['ReadWriteOnce'],
+    storageClassName: 'local',
+    resources: { requests: { storage: '1Gi' } },
+  };
+  const claim: PersistentVolumeClaim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata,
+    spec,
+    status: { phase: 'Pending' },
+  };
   const storageClass: StorageClass = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
@@ -148,14 +176,22 @@ describe('the message for a pod without a node', () => {
 
   test('names the rule about volumes that rejects each node', () => {
     const inZone = { nodeAffinity: { required: { nodeSelectorTerms: [onlyOn('node-1')] } } };
-    const cache = cacheOf(node('node-1'), node('node-2', { labels: { 'topology.kubernetes.io/zone': 'b' } }), node('node-3'));
+    const cache = cacheOf(
+      node('node-1'),
+      node('node-2', { labels: { 'topology.kubernetes.io/zone': 'b' } }),
+      node('node-3'),
+    );
     const reasonsFor = (claims: Partial<PodClaims>): string =>
       messageFor(cache, pod(), claimsWith(claims)).replace(/^0\/3 nodes are available: (.*?)\. no new claims.*/, '$1');
-    expect(reasonsFor({ bound: [volume('a', inZone)] })).toBe("2 node(s) didn't match PersistentVolume's node affinity");
+    expect(reasonsFor({ bound: [volume('a', inZone)] })).toBe(
+      "2 node(s) didn't match PersistentVolume's node affinity",
+    );
     expect(reasonsFor({ delayed: [waiting('kubernetes.io/no-provisioner', [])] })).toBe(
       "3 node(s) didn't find available persistent volumes to bind",
     );
-    expect(reasonsFor({ bound: [volume('z', {}, { 'topology.kubernetes.io/zone': 'a' })] })).toBe('1 node(s) had no available volume zone');
+    expect(reasonsFor({ bound: [volume('z', {}, { 'topology.kubernetes.io/zone': 'a' })] })).toBe(
+      '1 node(s) had no available volume zone',
+    );
     expect(reasonsFor({ rivals: [{ claim: 'data', uid: 'other' }] })).toBe(
       '3 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
     );
@@ -165,23 +201,34 @@ describe('the message for a pod without a node', () => {
       ['node-2', 2],
       ['node-3', 0],
     ]);
-    expect(reasonsFor({ drivers: [{ driver: 'd', wanted: ['default/new'], onNodes, limits }] })).toBe('2 node(s) exceed max volume count');
-    expect(reasonsFor({ lacksVolume: true })).toBe('3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)');
+    expect(reasonsFor({ drivers: [{ driver: 'd', wanted: ['default/new'], onNodes, limits }] })).toBe(
+      '2 node(s) exceed max volume count',
+    );
+    expect(reasonsFor({ lacksVolume: true })).toBe(
+      '3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)',
+    );
   });
 
   test('the newest release prefers the node whose free volume has the most room', () => {
     const on = (name: string, storage: string) =>
       volume(name, { capacity: { storage }, nodeAffinity: { required: { nodeSelectorTerms: [onlyOn(name)] } } });
-    const claims = claimsWith({ delayed: [waiting('kubernetes.io/no-provisioner', [on('node-1', '10Gi'), on('node-2', '100Gi')])] });
-    expect(RELEASES.map((release) => decide(defaultProfile, { ...inputFor(three(), pod(), { claims }), release }).chosen).join()).toMatch(
-      /^node-1,node-1,node-1,node-2/,
-    );
+    const claims = claimsWith({
+      delayed: [waiting('kubernetes.io/no-provisioner', [on('node-1', '10Gi'), on('node-2', '100Gi')])],
+    });
+    expect(
+      RELEASES.map(
+        (release) => decide(defaultProfile, { ...inputFor(three(), pod(), { claims }), release }).chosen,
+      ).join(),
+    ).toMatch(/^node-1,node-1,node-1,node-2/);
   });
 
   test('a pod goes where a free volume for its claim is, or to any node if the class can create one', () => {
     const local = volume('local', { nodeAffinity: { required: { nodeSelectorTerms: [onlyOn('node-3')] } } });
     const choose = (provisioner: string): number =>
-      decide(defaultProfile, inputFor(three(), pod(), { claims: claimsWith({ delayed: [waiting(provisioner, [local])] }) })).feasible;
+      decide(
+        defaultProfile,
+        inputFor(three(), pod(), { claims: claimsWith({ delayed: [waiting(provisioner, [local])] }) }),
+      ).feasible;
     expect(choose('kubernetes.io/no-provisioner')).toBe(1);
     expect(choose('example.com/disk')).toBe(3);
   });
@@ -205,7 +252,10 @@ describe('a pod that fits', () => {
     const placed = new Map<string, number>();
     for (let i = 0; i < 9; i++) {
       const wanted = pod({}, labels);
-      const { chosen } = decide(defaultProfile, inputFor(cache, wanted, { siblings: { matchLabels: labels }, draw: (i * 0.37) % 1 }));
+      const { chosen } = decide(
+        defaultProfile,
+        inputFor(cache, wanted, { siblings: { matchLabels: labels }, draw: (i * 0.37) % 1 }),
+      );
       cache.putPod(wanted, chosen);
       placed.set(chosen, (placed.get(chosen) ?? 0) + 1);
     }
@@ -221,7 +271,12 @@ describe('a pod that fits', () => {
     const labels = { app: 'web' };
     const spec = {
       topologySpreadConstraints: [
-        { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule' as const, labelSelector: { matchLabels: labels } },
+        {
+          maxSkew: 1,
+          topologyKey: 'zone',
+          whenUnsatisfiable: 'DoNotSchedule' as const,
+          labelSelector: { matchLabels: labels },
+        },
       ],
     };
     cache.putPod(pod(spec, labels), 'a1');
@@ -235,7 +290,9 @@ describe('a pod that fits', () => {
 
   test('gets a node that its preferred node affinity matches', () => {
     const preference = { matchExpressions: [{ key: 'disk', operator: 'In' as const, values: ['ssd'] }] };
-    const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 50, preference }] } };
+    const affinity = {
+      nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 50, preference }] },
+    };
     const cache = cacheOf(node('node-1'), node('node-2', { labels: { disk: 'ssd' } }), node('node-3'));
     expect(decide(defaultProfile, inputFor(cache, pod({ affinity }))).chosen).toBe('node-2');
   });
@@ -270,7 +327,14 @@ describe('the explanation of a decision', () => {
     const table = explainDecision({ kind: 'scheduling-decision', input, profile: defaultProfile });
     expect(table?.nodes.map(({ verdicts }) => verdicts.filter(({ phase }) => phase === 'PostFilter'))).toEqual([
       [],
-      [{ plugin: 'DefaultPreemption', phase: 'PostFilter', passed: false, reason: 'No preemption victims found for incoming pod' }],
+      [
+        {
+          plugin: 'DefaultPreemption',
+          phase: 'PostFilter',
+          passed: false,
+          reason: 'No preemption victims found for incoming pod',
+        },
+      ],
       [{ plugin: 'DefaultPreemption', phase: 'PostFilter', passed: true }],
     ]);
   });
@@ -291,7 +355,9 @@ test('from 1.36, the balance of a node scores by what the pod changes', () => {
       input: { ...inputFor(cache, asking({ cpu: '1' })), release },
       profile: defaultProfile,
     });
-    return table?.nodes.map(({ verdicts }) => verdicts.find(({ plugin }) => plugin === 'NodeResourcesBalancedAllocation')?.score).join();
+    return table?.nodes
+      .map(({ verdicts }) => verdicts.find(({ plugin }) => plugin === 'NodeResourcesBalancedAllocation')?.score)
+      .join();
   });
   expect(scores).toEqual(['87,87', '68,81']);
 });
@@ -300,7 +366,10 @@ test('from 1.36, a pod goes only to nodes that declare the features it uses', ()
   const restartPolicyRules = [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [1] } }] as const;
   const wanted = pod({ containers: [{ name: 'c', image: 'nginx', restartPolicy: 'Never', restartPolicyRules }] });
   const newer = node('new');
-  const cache = cacheOf(node('old'), { ...newer, status: { ...newer.status, declaredFeatures: featuresNeededBy(wanted.spec) } });
+  const cache = cacheOf(node('old'), {
+    ...newer,
+    status: { ...newer.status, declaredFeatures: featuresNeededBy(wanted.spec) },
+  });
   const reasons = RELEASES.slice(1, 3).map((release) =>
     [...decide(defaultProfile, { ...inputFor(cache, wanted), release }).reasons].join(),
   );

@@ -1,7 +1,14 @@
-// Makes one scheduling decision: filters the nodes, scores the remaining ones, and takes the best. It is pure and reports each verdict to
-// `watch`, so that the same function makes and explains a decision.
+// Makes one scheduling decision: filters the nodes, scores the remaining ones, and takes the best. It is pure and
+// reports each verdict to `watch`, so that the same function makes and explains a decision.
 // Models pkg/scheduler/schedule_one.go.
-import { type ActiveFilter, checkNode, checkWithNominated, type PreparedFilters, prepareFilters, type Rejection } from './filters.ts';
+import {
+  type ActiveFilter,
+  checkNode,
+  checkWithNominated,
+  type PreparedFilters,
+  prepareFilters,
+  type Rejection,
+} from './filters.ts';
 import type { CycleInput, Prepared, Refusal, SchedulerPlugin } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Profile } from './profile.ts';
@@ -60,7 +67,11 @@ export function decide(profile: Profile, input: CycleInput, watch?: CycleWatcher
   const [only] = feasible;
   if (only === undefined || outcome.error !== undefined) return outcome.decision('', noNodes, 0, 0);
   if (feasible.length === 1) return outcome.decision(only.name, feasible, 0, 1);
-  const totals = scoreNodes(plugins, input, found, { watch, memo, placed: watch === undefined ? memos?.placed : undefined });
+  const totals = scoreNodes(plugins, input, found, {
+    watch,
+    memo,
+    placed: watch === undefined ? memos?.placed : undefined,
+  });
   let best = totals[0] as number;
   let ties = 1;
   for (let i = 1; i < totals.length; i++) {
@@ -72,12 +83,15 @@ export function decide(profile: Profile, input: CycleInput, watch?: CycleWatcher
   }
   let left = Math.floor(input.draw * ties);
   for (let i = 0; i < totals.length; i++) {
-    if (totals[i] === best && left-- === 0) return outcome.decision((feasible[i] as NodeInfo).name, feasible, best, ties);
+    if (totals[i] === best && left-- === 0)
+      return outcome.decision((feasible[i] as NodeInfo).name, feasible, best, ties);
   }
   throw new Error('bug in the lab: no node has the highest score');
 }
 
-/** How many feasible nodes end the search: all of up to 100, and a falling share of more. Models numFeasibleNodesToFind. */
+/**
+ * How many feasible nodes end the search: all of up to 100, and a falling share of more. Models numFeasibleNodesToFind.
+ */
 function enoughNodes(size: number, percentToScore = Math.max(MIN_PERCENT, 50 - Math.floor(size / 125))): number {
   if (size < MIN_FEASIBLE || percentToScore >= 100) return size;
   return Math.max(MIN_FEASIBLE, Math.floor((size * percentToScore) / 100));
@@ -131,7 +145,9 @@ interface Options {
   readonly placed?: PlacedCounts | undefined;
 }
 
-/** The node that the pod is nominated for, if it fits now. Then no other node is checked. Models evaluateNominatedNode. */
+/**
+ * The node that the pod is nominated for, if it fits now. Then no other node is checked. Models evaluateNominatedNode.
+ */
 function nominatedNode(
   { filters }: PreparedFilters,
   input: CycleInput,
@@ -219,13 +235,19 @@ function scoreNodes(
     else for (let i = 0; i < feasible.length; i++) scores[i] = score(state, feasible[i] as NodeInfo, input);
     normalize?.(scores, state);
     for (let i = 0; i < feasible.length; i++) totals[i] = (totals[i] as number) + (scores[i] as number) * weight;
-    if (watch !== undefined) for (const [i, node] of feasible.entries()) watch.scored(node, plugin, (scores[i] as number) * weight);
+    if (watch !== undefined)
+      for (const [i, node] of feasible.entries()) watch.scored(node, plugin, (scores[i] as number) * weight);
   }
   return totals;
 }
 
 /** If a plugin rejects the pod before any node is checked, its reason applies to all nodes. */
-function rejectForAllNodes({ snapshot }: CycleInput, rejection: Rejection, outcome: Outcome, watch: CycleWatcher | undefined): void {
+function rejectForAllNodes(
+  { snapshot }: CycleInput,
+  rejection: Rejection,
+  outcome: Outcome,
+  watch: CycleWatcher | undefined,
+): void {
   const { plugin, refusal } = rejection;
   outcome.epilogue = refusal.epilogue;
   outcome.evaluated = snapshot.size;

@@ -1,4 +1,5 @@
-// The decisions of the scheduler. The span's detail has their full input, from which explain.ts repeats them node by node.
+// The decisions of the scheduler. The span's detail has their full input, from which explain.ts repeats them node by
+// node.
 import { listed } from '../../base/text/phrases.ts';
 import { decisionType } from '../../base/sim/decision.ts';
 import type { NamedObject } from '../client/pass-decisions.ts';
@@ -74,11 +75,15 @@ export const podsPreempted = decisionType<Preemption>('scheduler.preempt', 'acte
   };
 });
 
-export const schedulingFailed = decisionType<{ pod: string; message: string }>('scheduler.error', 'failed', ({ pod, message }) => ({
-  did: `failed to schedule ${pod}`,
-  saw: message,
-  decided: 'Try again after a pause',
-}));
+export const schedulingFailed = decisionType<{ pod: string; message: string }>(
+  'scheduler.error',
+  'failed',
+  ({ pod, message }) => ({
+    did: `failed to schedule ${pod}`,
+    saw: message,
+    decided: 'Try again after a pause',
+  }),
+);
 
 /** The fact is kube-scheduler's own message. */
 export const configurationRejected = decisionType<string>('scheduler.configuration', 'failed', (message) => ({

@@ -1,4 +1,5 @@
-// Deletes the pods that must leave a node for a pod of higher priority. Models prepareCandidateAsync of pkg/scheduler/framework/preemption.
+// Deletes the pods that must leave a node for a pod of higher priority. Models prepareCandidateAsync of
+// pkg/scheduler/framework/preemption.
 import { pods } from '../../api/core/pod/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Context, Task } from '../../base/sim/sim.ts';
@@ -7,7 +8,12 @@ import type { Candidate } from './preemption.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 
 /** The pod is not tried again before its last victim is being deleted. Then each deleted pod leads to a new attempt. */
-export function* evictVictims(state: SchedulerState, preemptor: Pod, { nodeName, victims }: Candidate, ctx: Context): Task<void> {
+export function* evictVictims(
+  state: SchedulerState,
+  preemptor: Pod,
+  { nodeName, victims }: Candidate,
+  ctx: Context,
+): Task<void> {
   const { cache, queue } = state;
   const { uid } = preemptor.metadata;
   const priority = preemptor.spec.priority ?? 0;
@@ -54,7 +60,15 @@ function* evict(state: SchedulerState, preemptor: Pod, victim: Pod, nodeName: st
     lastTransitionTime: sim.clock.timestamp,
     ...(generation === undefined ? {} : { observedGeneration: generation }),
   };
-  const marked = yield* client.patch(ctx, pods, namespace, name, { status: { conditions: [condition] } }, 'strategic', 'status');
+  const marked = yield* client.patch(
+    ctx,
+    pods,
+    namespace,
+    name,
+    { status: { conditions: [condition] } },
+    'strategic',
+    'status',
+  );
   if (!marked.ok) return marked.status.reason === 'NotFound';
   const deleted = yield* client.delete(ctx, pods, namespace, name);
   if (!deleted.ok) return deleted.status.reason === 'NotFound';

@@ -33,7 +33,8 @@ export function explainDecision(detail: unknown): SchedulerTable | undefined {
 function tableOf({ input, profile }: DecisionDetail): SchedulerTable {
   const { snapshot, pod } = input;
   const rows = new Map<string, Row>();
-  for (let i = 0; i < snapshot.size; i++) rows.set(nodeAt(snapshot, i).name, { verdicts: [], total: 0, feasible: false });
+  for (let i = 0; i < snapshot.size; i++)
+    rows.set(nodeAt(snapshot, i).name, { verdicts: [], total: 0, feasible: false });
   const decision = decide(profile, input, {
     filtered(node, plugin, refusal) {
       const row = rows.get(node.name);
@@ -63,7 +64,9 @@ function tableOf({ input, profile }: DecisionDetail): SchedulerTable {
     pod: `${namespace}/${name}`,
     chosen: decision.chosen,
     message:
-      decision.chosen === '' ? fitMessage(decision, input, preemption) : choiceMessage(decision.chosen, decision.feasible, decision.ties),
+      decision.chosen === ''
+        ? fitMessage(decision, input, preemption)
+        : choiceMessage(decision.chosen, decision.feasible, decision.ties),
     nodes: [...rows].map(([node, row]) => ({ node, ...row })),
   };
 }

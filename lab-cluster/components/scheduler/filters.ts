@@ -47,7 +47,11 @@ export function prepareFilters(plugins: readonly SchedulerPlugin[], input: Cycle
 }
 
 /** The first rejection. Undefined if the node passes all filters. */
-export function checkNode(filters: readonly ActiveFilter[], node: NodeInfo, watch?: FilterWatcher): Rejection | undefined {
+export function checkNode(
+  filters: readonly ActiveFilter[],
+  node: NodeInfo,
+  watch?: FilterWatcher,
+): Rejection | undefined {
   // This loop runs for each pod, node and plugin, so it must be fast.
   for (let i = 0; i < filters.length; i++) {
     const { plugin, filter, state } = filters[i] as ActiveFilter;
@@ -59,8 +63,8 @@ export function checkNode(filters: readonly ActiveFilter[], node: NodeInfo, watc
 }
 
 /**
- * The same if pods of equal or higher priority wait for places on the node. The node must pass with them, and also without them, because
- * they may never arrive and this pod could need them near.
+ * The same if pods of equal or higher priority wait for places on the node. The node must pass with them, and also
+ * without them, because they may never arrive and this pod could need them near.
  */
 export function checkWithNominated(
   filters: readonly ActiveFilter[],
@@ -73,7 +77,8 @@ export function checkWithNominated(
     if (rivals.length > 0) {
       let crowded = { node, filters };
       for (const rival of rivals) crowded = withChange(crowded, rival, 1);
-      if (checkNode(crowded.filters, crowded.node) !== undefined) return checkNode(crowded.filters, crowded.node, watch);
+      if (checkNode(crowded.filters, crowded.node) !== undefined)
+        return checkNode(crowded.filters, crowded.node, watch);
     }
   }
   return checkNode(filters, node, watch);
@@ -81,7 +86,11 @@ export function checkWithNominated(
 
 /** The pods that have reserved a place on the node, and that this pod must leave room for. */
 export function rivalsOn({ nominated }: CycleInput['snapshot'], node: string, pod: PodInfo): readonly PodInfo[] {
-  return nominated.get(node)?.filter((rival) => rival.priority >= pod.priority && rival.pod.metadata.uid !== pod.pod.metadata.uid) ?? [];
+  return (
+    nominated
+      .get(node)
+      ?.filter((rival) => rival.priority >= pod.priority && rival.pod.metadata.uid !== pod.pod.metadata.uid) ?? []
+  );
 }
 
 /** A node and the filters' states, as they would be with other pods. */

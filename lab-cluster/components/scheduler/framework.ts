@@ -21,7 +21,10 @@ export const MAX_SCORE = 100;
 export interface CycleInput {
   readonly snapshot: Snapshot;
   readonly pod: PodInfo;
-  /** Selects related pods: those of the same Services and owner. Without spread constraints, the pod is spread from them. */
+  /**
+   * Selects related pods: those of the same Services and owner. Without spread constraints, the pod is spread from
+   * them.
+   */
   readonly siblings: LabelSelector | undefined;
   /** The claims that the pod's volumes refer to. Undefined if there are none. */
   readonly claims: PodClaims | undefined;
@@ -29,7 +32,9 @@ export interface CycleInput {
   readonly devices?: PodDevices | undefined;
   /** Absent for a decision without the features of later releases. */
   readonly release?: Release;
-  /** The node where the search starts. It changes, so that all nodes are considered even if a search does not check all. */
+  /**
+   * The node where the search starts. It changes, so that all nodes are considered even if a search does not check all.
+   */
   readonly startIndex: number;
   /** The node that is reserved for the pod since it evicted others there. Empty if there is none. */
   readonly nominatedNode: string;
@@ -54,7 +59,9 @@ export interface Refusal {
 
 /** `skip`: the plugin does not apply to this pod. `only`: no other nodes need to be checked. */
 export type Prepared<State> =
-  { readonly state: State; readonly only?: ReadonlySet<string> } | { readonly skip: true } | { readonly refusal: Refusal };
+  | { readonly state: State; readonly only?: ReadonlySet<string> }
+  | { readonly skip: true }
+  | { readonly refusal: Refusal };
 
 export const SKIP = { skip: true } as const;
 
@@ -88,24 +95,41 @@ export interface PluginDefinition<FilterState, ScoreState> {
   readonly weight?: number;
   /** The changes after which a pod that this plugin rejected may fit. */
   readonly retriedAfter: readonly ClusterChange[];
-  /** Whether a pod that the plugin rejected may fit after one of these changes. If absent, each of them leads to a retry. */
+  /**
+   * Whether a pod that the plugin rejected may fit after one of these changes. If absent, each of them leads to a
+   * retry.
+   */
   readonly mayHelp?: (waiting: Pod, detail: ChangeDetail) => boolean;
   /**
-   * Whether the plugin judges taints. All others cannot know whether a changed taint hid a node from them, so they always retry then.
+   * Whether the plugin judges taints. All others cannot know whether a changed taint hid a node from them, so they
+   * always retry then.
    * Models the event UpdateNodeTaint that upstream adds to such plugins.
    */
   readonly judgesTaints?: true;
-  /** Whether its filter and score depend only on the node and on the pod's requests, tolerations, nodeSelector and node affinity. */
+  /**
+   * Whether its filter and score depend only on the node and on the pod's requests, tolerations, nodeSelector and node
+   * affinity.
+   */
   readonly isLocal?: true;
   readonly beforeFilter?: (input: CycleInput) => Prepared<FilterState>;
   readonly filter?: (state: FilterState, node: NodeInfo) => Refusal | undefined;
   /** The facts behind a refusal of `filter`. Only explanations call it, so it may be slow. */
   readonly explain?: (state: FilterState, node: NodeInfo, input: CycleInput) => readonly RejectionFact[];
-  /** The state if the node had one pod more or less. Needed if the state counts pods. Models AddPod and RemovePod of PreFilterExtensions. */
+  /**
+   * The state if the node had one pod more or less. Needed if the state counts pods. Models AddPod and RemovePod of
+   * PreFilterExtensions.
+   */
   readonly withPod?: (state: FilterState, node: NodeInfo, pod: PodInfo, change: 1 | -1) => FilterState;
   /** `placed` is present only while the snapshot has the present state. */
-  readonly beforeScore?: (input: CycleInput, feasible: readonly NodeInfo[], placed?: PlacedCounts) => Prepared<ScoreState>;
-  /** A score from 0 to 100, or any number that `normalize` converts to this range. Called only if at least two nodes remain. */
+  readonly beforeScore?: (
+    input: CycleInput,
+    feasible: readonly NodeInfo[],
+    placed?: PlacedCounts,
+  ) => Prepared<ScoreState>;
+  /**
+   * A score from 0 to 100, or any number that `normalize` converts to this range. Called only if at least two nodes
+   * remain.
+   */
   readonly score?: (state: ScoreState, node: NodeInfo, input: CycleInput) => number;
   readonly normalize?: (scores: number[], state: ScoreState) => void;
 }
@@ -119,7 +143,10 @@ export function definePlugin<FilterState = undefined, ScoreState = undefined>(
   return definition as unknown as SchedulerPlugin;
 }
 
-/** Scales scores to 0 … 100 relative to the highest. With `reverse`, lower scores are better. Models helper.DefaultNormalizeScore. */
+/**
+ * Scales scores to 0 … 100 relative to the highest. With `reverse`, lower scores are better. Models
+ * helper.DefaultNormalizeScore.
+ */
 export function scaleByHighest(scores: number[], reverse: 'reverse' | 'straight'): void {
   let highest = 0;
   for (const score of scores) if (score > highest) highest = score;

@@ -1,4 +1,5 @@
-// The facts about a node that scheduling needs: its resources, what its pods use, and the shapes of its pods. Objects are immutable.
+// The facts about a node that scheduling needs: its resources, what its pods use, and the shapes of its pods. Objects
+// are immutable.
 // Models pkg/scheduler/framework/types.go NodeInfo.
 import type { KubeNode, Taint } from '../../api/core/node/types.ts';
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
@@ -113,7 +114,8 @@ function nodeFacts(node: KubeNode) {
     if (name !== 'cpu' && name !== 'memory' && name !== 'pods') others[name] = milliValue(allocatable[name]);
   }
   const images = new Map<string, number>();
-  for (const { names = [], sizeBytes = 0 } of node.status.images ?? []) for (const name of names) images.set(name, sizeBytes);
+  for (const { names = [], sizeBytes = 0 } of node.status.images ?? [])
+    for (const name of names) images.set(name, sizeBytes);
   return {
     name: node.metadata.name,
     node,

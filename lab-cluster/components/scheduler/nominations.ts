@@ -1,4 +1,5 @@
-// The nodes that are reserved for pods whose victims are still terminating. Models pkg/scheduler/backend/queue/nominator.go.
+// The nodes that are reserved for pods whose victims are still terminating. Models
+// pkg/scheduler/backend/queue/nominator.go.
 import type { PodInfo } from './pod-info.ts';
 
 export class Nominations {

@@ -1,5 +1,6 @@
-// The number of pods in each zone and on each node, by their shape. Without it, each decision would count the pods of all nodes to spread
-// new ones. It always has the present state, so it is used for decisions and not to explain them later.
+// The number of pods in each zone and on each node, by their shape. Without it, each decision would count the pods of
+// all nodes to spread new ones. It always has the present state, so it is used for decisions and not to explain them
+// later.
 import type { Labels } from '../../api/shared/selectors/selector.ts';
 import { slot } from '../../base/sim/machine.ts';
 import type { NodeInfo } from './node-info.ts';

@@ -14,14 +14,17 @@ const DEFAULT_MILLI_CPU = 100;
 const DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024;
 
 /**
- * Pods with equal labels in one namespace share a shape. Selectors are matched against the few shapes and not against all pods.
+ * Pods with equal labels in one namespace share a shape. Selectors are matched against the few shapes and not against
+ * all pods.
  */
 export interface PodShape {
   readonly namespace: string;
   readonly labels: Labels;
   /** Whether the pods are being deleted. Topology spread does not count them. */
   readonly terminating: boolean;
-  /** The last matcher and its result. Within a decision, the same matcher checks the same few shapes hundreds of times. */
+  /**
+   * The last matcher and its result. Within a decision, the same matcher checks the same few shapes hundreds of times.
+   */
   readonly lastMatch: { matcher: unknown; matches: boolean };
 }
 
@@ -45,7 +48,10 @@ export interface PodInfo {
 const noAffinity: Affinity = {};
 const noTerms: readonly PodAffinityTerm[] = [];
 
-/** Each run of a CronJob has labels of its own. Two shapes for equal labels cost only time, so a full table starts again. */
+/**
+ * Each run of a CronJob has labels of its own. Two shapes for equal labels cost only time, so a full table starts
+ * again.
+ */
 const MAX_SHAPES = 10_000;
 
 /** Returns the same shape for all pods with equal labels and namespace. */
@@ -90,16 +96,23 @@ export function podInfoOf(pod: Pod, shapes: ShapeTable): PodInfo {
     hostPorts: hostPortsOf(pod),
     shape: shapes.shapeOf(pod),
     requiredAntiAffinity: podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? noTerms,
-    hasPreferences: podAffinity !== undefined || podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution !== undefined,
+    hasPreferences:
+      podAffinity !== undefined || podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution !== undefined,
   };
 }
 
 /** The requests with the defaults that scores assume. Models GetNonzeroRequests. */
-function scoredRequests({ containers, initContainers, overhead }: PodSpec): { readonly milliCpu: number; readonly memoryBytes: number } {
+function scoredRequests({ containers, initContainers, overhead }: PodSpec): {
+  readonly milliCpu: number;
+  readonly memoryBytes: number;
+} {
   let milliCpu = milliValue(overhead?.['cpu']);
   let memoryBytes = milliValue(overhead?.['memory']) / 1000;
   if (initContainers !== undefined) {
-    const requests = containerRequests({ containers: containers.map(withDefaults), initContainers: initContainers.map(withDefaults) });
+    const requests = containerRequests({
+      containers: containers.map(withDefaults),
+      initContainers: initContainers.map(withDefaults),
+    });
     return { milliCpu: milliCpu + (requests['cpu'] ?? 0), memoryBytes: memoryBytes + (requests['memory'] ?? 0) / 1000 };
   }
   for (const { resources } of containers) {
@@ -112,7 +125,11 @@ function scoredRequests({ containers, initContainers, overhead }: PodSpec): { re
 }
 
 function withDefaults(container: Container): Container {
-  const requests = { cpu: `${DEFAULT_MILLI_CPU}m`, memory: String(DEFAULT_MEMORY_BYTES), ...container.resources?.requests };
+  const requests = {
+    cpu: `${DEFAULT_MILLI_CPU}m`,
+    memory: String(DEFAULT_MEMORY_BYTES),
+    ...container.resources?.requests,
+  };
   return { ...container, resources: { ...container.resources, requests } };
 }
 

@@ -1,5 +1,5 @@
-// Tests in a whole cluster that pods wait behind gates, and that a pod of higher priority takes the place of others, with the events and
-// conditions of a real cluster.
+// Tests in a whole cluster that pods wait behind gates, and that a pod of higher priority takes the place of others,
+// with the events and conditions of a real cluster.
 import { expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { EventV1 } from '../../api/events/event/types.ts';
@@ -32,7 +32,10 @@ function notesAbout(cluster: Cluster, name: string): readonly string[] {
 test('a pod with scheduling gates or resource claims waits without events until the gates are removed', () => {
   const cluster = bootedCluster({ seed: 1 });
   const containers = [{ name: 'c', image: 'nginx:1.27' }];
-  create(cluster, `${CORE}/pods`, { metadata: { name: 'gated' }, spec: { containers, schedulingGates: [{ name: 'example.com/quota' }] } });
+  create(cluster, `${CORE}/pods`, {
+    metadata: { name: 'gated' },
+    spec: { containers, schedulingGates: [{ name: 'example.com/quota' }] },
+  });
   const resourceClaims = [{ name: 'gpu', resourceClaimName: 'gpu' }];
   create(cluster, `${CORE}/pods`, { metadata: { name: 'claiming' }, spec: { containers, resourceClaims } });
   cluster.runUntil(cluster.nowUs + SECOND_US);
@@ -74,7 +77,9 @@ test('a pod of high priority replaces two pods, and one with preemptionPolicy Ne
       reason: 'PreemptionByScheduler',
       message: 'default-scheduler: preempting to accommodate a higher priority pod',
     });
-    expect(notesAbout(cluster, metadata.name)).toContain(`Preempted: Preempted by pod ${waiting?.metadata.uid} on node ${nodeName}`);
+    expect(notesAbout(cluster, metadata.name)).toContain(
+      `Preempted: Preempted by pod ${waiting?.metadata.uid} on node ${nodeName}`,
+    );
   }
   expect(notesAbout(cluster, 'high')).toEqual(['FailedScheduling: 0/3 nodes are available: 3 Insufficient cpu.']);
 

@@ -1,5 +1,5 @@
-// Decides which pods of lower priority must leave a node, so that a pod that fits nowhere gets a place. It is pure: evict.ts deletes the
-// victims. Models pkg/scheduler/framework/preemption and plugins/defaultpreemption.
+// Decides which pods of lower priority must leave a node, so that a pod that fits nowhere gets a place. It is pure:
+// evict.ts deletes the victims. Models pkg/scheduler/framework/preemption and plugins/defaultpreemption.
 import type { PodDisruptionBudget } from '../../api/policy/pod-disruption-budget/kind.ts';
 import { isEmptySelector, matchesSelector } from '../../api/shared/selectors/selector.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
@@ -79,7 +79,8 @@ function ineligibility({ snapshot, pod, nominatedNode }: CycleInput, { resolvabl
   // If evictions on the nominated node no longer help, the pod may look for other victims.
   if (node === undefined || !resolvable.includes(node)) return undefined;
   for (const victim of podsOf(node)) {
-    if (victim.priority < pod.priority && isLeaving(victim)) return 'not eligible due to a terminating pod on the nominated node.';
+    if (victim.priority < pod.priority && isLeaving(victim))
+      return 'not eligible due to a terminating pod on the nominated node.';
   }
   return undefined;
 }
@@ -90,7 +91,10 @@ function isLeaving({ pod: { metadata, status } }: PodInfo): boolean {
   return target?.status === 'True' && target.reason === 'PreemptionByScheduler';
 }
 
-/** The smallest set of pods that must leave, or the reasons why the pod would not fit even without them. Models SelectVictimsOnNode. */
+/**
+ * The smallest set of pods that must leave, or the reasons why the pod would not fit even without them. Models
+ * SelectVictimsOnNode.
+ */
 function selectVictims(input: CycleInput, full: Trial): Candidate | { readonly why: readonly string[] } {
   const { node } = full;
   const possible = [...podsOf(node)].filter(({ priority }) => priority < input.pod.priority);
@@ -148,12 +152,16 @@ function splitByBudget(
 
 function covers({ metadata, spec, status }: PodDisruptionBudget, { pod, shape }: PodInfo): boolean {
   if (metadata.namespace !== shape.namespace || Object.keys(shape.labels).length === 0) return false;
-  if (spec.selector === undefined || isEmptySelector(spec.selector) || !matchesSelector(spec.selector, shape.labels)) return false;
+  if (spec.selector === undefined || isEmptySelector(spec.selector) || !matchesSelector(spec.selector, shape.labels))
+    return false;
   // The API server has already accepted the eviction of this pod, so it costs nothing.
   return status.disruptedPods?.[pod.metadata.name] === undefined;
 }
 
-/** Lower is better. Each rule decides only between nodes that are equal for all rules before. Models pickOneNodeForPreemption. */
+/**
+ * Lower is better. Each rule decides only between nodes that are equal for all rules before. Models
+ * pickOneNodeForPreemption.
+ */
 const rules: readonly ((candidate: Candidate) => number)[] = [
   ({ violations }) => violations,
   ({ victims }) => victims[0]?.priority ?? 0,
@@ -176,6 +184,8 @@ function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
 /** When the oldest of the most important victims started. */
 function latestStart(victims: readonly PodInfo[]): number {
   const most = victims[0]?.priority;
-  const starts = victims.filter(({ priority }) => priority === most).map(({ pod }) => parseDateMs(pod.status.startTime ?? ''));
+  const starts = victims
+    .filter(({ priority }) => priority === most)
+    .map(({ pod }) => parseDateMs(pod.status.startTime ?? ''));
   return Math.min(...starts.map((start) => (Number.isNaN(start) ? Number.MAX_SAFE_INTEGER : start)));
 }

@@ -1,4 +1,5 @@
-// A profile: the plugins that schedule the pods with one schedulerName. Models KubeSchedulerProfile of pkg/scheduler/apis/config.
+// A profile: the plugins that schedule the pods with one schedulerName. Models KubeSchedulerProfile of
+// pkg/scheduler/apis/config.
 import type { SchedulerPlugin } from './framework.ts';
 import { createPlugins } from './registry.ts';
 

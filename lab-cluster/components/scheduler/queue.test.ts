@@ -1,4 +1,5 @@
-// Tests the order in which the queue returns pods: by arrival and priority, after failures, and after changes of the cluster.
+// Tests the order in which the queue returns pods: by arrival and priority, after failures, and after changes of the
+// cluster.
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { createKernel, type Kernel } from '../../base/sim/kernel.ts';

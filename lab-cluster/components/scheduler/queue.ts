@@ -1,5 +1,5 @@
-// Keeps the pods that need a node in groups: ready to be scheduled (active), waiting after a failure (backoff), or waiting for a change of
-// the cluster (unschedulable). It decides only their order, not their nodes.
+// Keeps the pods that need a node in groups: ready to be scheduled (active), waiting after a failure (backoff), or
+// waiting for a change of the cluster (unschedulable). It decides only their order, not their nodes.
 // Models pkg/scheduler/backend/queue: scheduling_queue.go, active_queue.go and backoff_queue.go.
 import { alongWith } from '../../base/sim/further-causes.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -38,8 +38,8 @@ const FLUSH_US = 300_000_000;
 
 const noPlugins: ReadonlySet<SchedulerPlugin> = new Set();
 /**
- * Stands for the plugins of a pod that found no nodes at all. Simplified: upstream tries such pods again and again, although only a new
- * node can help.
+ * Stands for the plugins of a pod that found no nodes at all. Simplified: upstream tries such pods again and again,
+ * although only a new node can help.
  */
 const needsNode: ReadonlySet<SchedulerPlugin> = new Set([definePlugin({ name: '', retriedAfter: ['node-added'] })]);
 
@@ -96,7 +96,8 @@ export class SchedulingQueue {
       return;
     }
     const changed =
-      pod.metadata.generation !== known.queued.pod.metadata.generation || !deepEqual(pod.metadata.labels, known.queued.pod.metadata.labels);
+      pod.metadata.generation !== known.queued.pod.metadata.generation ||
+      !deepEqual(pod.metadata.labels, known.queued.pod.metadata.labels);
     known.queued.pod = pod;
     if (changed) this.#retry(known.queued, ctx);
   }
@@ -110,7 +111,10 @@ export class SchedulingQueue {
     this.records.close(podUid, this.#sim.clock.nowUs, known.queued.ctx);
   }
 
-  /** Removes and returns the next pod, or undefined if there is none. Pods in back-off are taken early if no other pod is waiting. */
+  /**
+   * Removes and returns the next pod, or undefined if there is none. Pods in back-off are taken early if no other pod
+   * is waiting.
+   */
   take(): QueuedPod | undefined {
     const { nowUs } = this.#sim.clock;
     while ((this.#waiting[0]?.readyUs ?? Infinity) <= nowUs) this.#insert(this.#waiting.shift() as QueuedPod);
@@ -136,7 +140,9 @@ export class SchedulingQueue {
       pods.set(uid, queued);
       this.#rejected.set(plugin, pods);
     }
-    const flush = this.#sim.clock.after(FLUSH_US, true, () => this.#retry(queued, { span: queued.ctx.span, background: true }));
+    const flush = this.#sim.clock.after(FLUSH_US, true, () =>
+      this.#retry(queued, { span: queued.ctx.span, background: true }),
+    );
     this.#flushes.set(uid, flush);
   }
 
@@ -150,7 +156,10 @@ export class SchedulingQueue {
     });
   }
 
-  /** Keeps an unschedulable pod from being tried while its victims are being deleted. Models the PreEnqueue of DefaultPreemption. */
+  /**
+   * Keeps an unschedulable pod from being tried while its victims are being deleted. Models the PreEnqueue of
+   * DefaultPreemption.
+   */
   hold(podUid: string): void {
     this.#held.add(podUid);
   }
@@ -165,14 +174,17 @@ export class SchedulingQueue {
     if (known !== undefined) this.#retry(known.queued, ctx);
   }
 
-  /** Must be called when the cluster changes. Moves pods that were rejected by plugins for which the change is relevant. */
+  /**
+   * Must be called when the cluster changes. Moves pods that were rejected by plugins for which the change is relevant.
+   */
   change(change: ClusterChange, ctx: Context, objects: Omit<ChangeDetail, 'change'> = {}): void {
     const detail: ChangeDetail = { change, ...objects };
     const isTaint = changesTaints(detail);
     for (const [plugin, pods] of this.#rejected) {
       if (pods.size === 0 || !plugin.retriedAfter.includes(change)) continue;
       const always = plugin.mayHelp === undefined || (isTaint && plugin.judgesTaints !== true);
-      for (const queued of [...pods.values()]) if (always || plugin.mayHelp?.(queued.pod, detail)) this.#retry(queued, ctx);
+      for (const queued of [...pods.values()])
+        if (always || plugin.mayHelp?.(queued.pod, detail)) this.#retry(queued, ctx);
     }
   }
 
@@ -247,7 +259,10 @@ export class SchedulingQueue {
 function changesTaints({ change, node }: ChangeDetail): boolean {
   if (change !== 'node-changed' || node?.before === undefined || node.after === undefined) return false;
   const { before, after } = node;
-  return (before.spec.unschedulable ?? false) !== (after.spec.unschedulable ?? false) || !deepEqual(before.spec.taints, after.spec.taints);
+  return (
+    (before.spec.unschedulable ?? false) !== (after.spec.unschedulable ?? false) ||
+    !deepEqual(before.spec.taints, after.spec.taints)
+  );
 }
 
 /** Inserts from the end, because the place is almost always there. */
@@ -271,7 +286,10 @@ function isMoreUrgent(one: QueuedPod, other: QueuedPod): boolean {
 }
 
 function isReadyBefore(one: QueuedPod, other: QueuedPod): boolean {
-  const [window, otherWindow] = [one, other].map(({ readyUs }) => Math.floor(readyUs / BACK_OFF_WINDOW_US)) as [number, number];
+  const [window, otherWindow] = [one, other].map(({ readyUs }) => Math.floor(readyUs / BACK_OFF_WINDOW_US)) as [
+    number,
+    number,
+  ];
   return window === otherWindow ? isMoreUrgent(one, other) : window < otherWindow;
 }
 

@@ -1,4 +1,5 @@
-// Lists the scheduler's plugins in the order in which they filter. A new plugin needs a file in `plugins/` and one line here.
+// Lists the scheduler's plugins in the order in which they filter. A new plugin needs a file in `plugins/` and one line
+// here.
 // Models pkg/scheduler/apis/config/v1/default_plugins.go.
 import type { SchedulerPlugin } from './framework.ts';
 import { dynamicResources } from './plugins/dynamic-resources.ts';

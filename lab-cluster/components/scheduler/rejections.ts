@@ -1,5 +1,6 @@
 // Says why each node rejected a pod, as typed facts: the taint, the term, the amounts, or the pod that is in the way.
-// The facts are derived from the recorded inputs of a decision when an observer asks, so they cost the scheduler nothing.
+// The facts are derived from the recorded inputs of a decision when an observer asks, so they cost the scheduler
+// nothing.
 import { slot } from '../../base/sim/machine.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 import { type DecisionDetail, isDecisionDetail } from './explain.ts';
@@ -16,7 +17,9 @@ interface FailedAttempt {
 
 const UNKNOWN: RejectionFact = { type: 'other' };
 
-/** The newest failed attempt for each pod that still waits, by UID. It outlasts the trace, and only observers read it. */
+/**
+ * The newest failed attempt for each pod that still waits, by UID. It outlasts the trace, and only observers read it.
+ */
 export function failedAttempts({ surroundings }: Pick<Sim, 'surroundings'>): Map<string, FailedAttempt> {
   return slot(surroundings, 'failed scheduling attempts', () => new Map<string, FailedAttempt>());
 }

@@ -1,4 +1,5 @@
-// Tests which changes of the cluster lead to a new attempt for a pod that a plugin rejected. Models the queueing hints of Kubernetes 1.34.
+// Tests which changes of the cluster lead to a new attempt for a pod that a plugin rejected. Models the queueing hints
+// of Kubernetes 1.34.
 import { expect, test } from 'vitest';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
@@ -23,18 +24,33 @@ function asking(cpu: string): Partial<PodSpec> {
   return { containers: [{ name: 'c', resources: { requests: { cpu } } }] };
 }
 
-const onPort = (hostPort: number): Partial<PodSpec> => ({ containers: [{ name: 'c', ports: [{ containerPort: 80, hostPort }] }] });
+const onPort = (hostPort: number): Partial<PodSpec> => ({
+  containers: [{ name: 'c', ports: [{ containerPort: 80, hostPort }] }],
+});
 const gpu = { key: 'gpu', effect: 'NoSchedule' } as const;
 const term = { topologyKey: 'zone', labelSelector: { matchLabels: { app: 'db' } } };
-const near: Partial<PodSpec> = { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } };
-const far: Partial<PodSpec> = { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } };
-const spread: Partial<PodSpec> = { topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', ...term }] };
+const near: Partial<PodSpec> = {
+  affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
+};
+const far: Partial<PodSpec> = {
+  affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
+};
+const spread: Partial<PodSpec> = {
+  topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', ...term }],
+};
 const db = pod({}, { app: 'db' });
 const web = pod({}, { app: 'web' });
 
 type Objects = Omit<ChangeDetail, 'change'>;
 
-const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what: string, ClusterChange, Objects, retried: boolean])[] = [
+const cases: readonly (readonly [
+  plugin: string,
+  waiting: Partial<PodSpec>,
+  what: string,
+  ClusterChange,
+  Objects,
+  retried: boolean,
+])[] = [
   [
     'NodeAffinity',
     { nodeSelector: { a: 'b' } },
@@ -51,7 +67,14 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
     { node: { before: node({}), after: node({ c: 'd' }) } },
     false,
   ],
-  ['NodeAffinity', { nodeSelector: { a: 'b' } }, 'a node without the label is added', 'node-added', { node: { after: node({}) } }, false],
+  [
+    'NodeAffinity',
+    { nodeSelector: { a: 'b' } },
+    'a node without the label is added',
+    'node-added',
+    { node: { after: node({}) } },
+    false,
+  ],
   ['NodeAffinity', { nodeSelector: { a: 'b' } }, 'a pod ends', 'pod-removed', { pod: { before: web } }, false],
   [
     'NodeAffinity',
@@ -61,7 +84,14 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
     { node: { before: node({}, { taints: [gpu] }), after: node({}) } },
     true,
   ],
-  ['TaintToleration', {}, 'the taint ends', 'node-changed', { node: { before: node({}, { taints: [gpu] }), after: node({}) } }, true],
+  [
+    'TaintToleration',
+    {},
+    'the taint ends',
+    'node-changed',
+    { node: { before: node({}, { taints: [gpu] }), after: node({}) } },
+    true,
+  ],
   [
     'TaintToleration',
     {},
@@ -70,7 +100,14 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
     { node: { before: node({}), after: node({}, { taints: [gpu] }) } },
     false,
   ],
-  ['TaintToleration', {}, 'a node with the taint is added', 'node-added', { node: { after: node({}, { taints: [gpu] }) } }, false],
+  [
+    'TaintToleration',
+    {},
+    'a node with the taint is added',
+    'node-added',
+    { node: { after: node({}, { taints: [gpu] }) } },
+    false,
+  ],
   [
     'NodeUnschedulable',
     {},
@@ -88,8 +125,22 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
     false,
   ],
   ['NodeResourcesFit', asking('5'), 'a pod ends', 'pod-removed', { pod: { before: web } }, true],
-  ['NodeResourcesFit', asking('5'), 'a node that is large enough is added', 'node-added', { node: { after: node({}, {}, '8') } }, true],
-  ['NodeResourcesFit', asking('5'), 'a node that is too small is added', 'node-added', { node: { after: node({}, {}, '4') } }, false],
+  [
+    'NodeResourcesFit',
+    asking('5'),
+    'a node that is large enough is added',
+    'node-added',
+    { node: { after: node({}, {}, '8') } },
+    true,
+  ],
+  [
+    'NodeResourcesFit',
+    asking('5'),
+    'a node that is too small is added',
+    'node-added',
+    { node: { after: node({}, {}, '4') } },
+    false,
+  ],
   [
     'NodeResourcesFit',
     asking('5'),
@@ -120,7 +171,14 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
   ['InterPodAffinity', near, 'another pod gets a node', 'pod-placed', { pod: { after: web } }, false],
   ['InterPodAffinity', far, 'an avoided pod ends', 'pod-removed', { pod: { before: db } }, true],
   ['InterPodAffinity', far, 'another pod ends', 'pod-removed', { pod: { before: web } }, false],
-  ['InterPodAffinity', far, 'an avoided pod gets other labels', 'pod-labels', { pod: { before: db, after: web } }, true],
+  [
+    'InterPodAffinity',
+    far,
+    'an avoided pod gets other labels',
+    'pod-labels',
+    { pod: { before: db, after: web } },
+    true,
+  ],
   ['PodTopologySpread', spread, 'a counted pod ends', 'pod-removed', { pod: { before: db } }, true],
   ['PodTopologySpread', spread, 'another pod ends', 'pod-removed', { pod: { before: web } }, false],
   [
@@ -131,7 +189,14 @@ const cases: readonly (readonly [plugin: string, waiting: Partial<PodSpec>, what
     { pod: { before: pod({}, { app: 'db' }, 'other') } },
     false,
   ],
-  ['PodTopologySpread', spread, 'a node in a zone is added', 'node-added', { node: { after: node({ zone: 'x' }) } }, true],
+  [
+    'PodTopologySpread',
+    spread,
+    'a node in a zone is added',
+    'node-added',
+    { node: { after: node({ zone: 'x' }) } },
+    true,
+  ],
   ['PodTopologySpread', spread, 'a node without a zone is added', 'node-added', { node: { after: node({}) } }, false],
 ];
 

@@ -1,5 +1,6 @@
-// Schedules one pod: takes it from the queue, chooses a node, and binds the pod to it. If no node fits, the scheduler evicts less important
-// pods or reports why. It goes on to the next pod while those requests are still on their way. Models pkg/scheduler/schedule_one.go.
+// Schedules one pod: takes it from the queue, chooses a node, and binds the pod to it. If no node fits, the scheduler
+// evicts less important pods or reports why. It goes on to the next pod while those requests are still on their way.
+// Models pkg/scheduler/schedule_one.go.
 import { pods } from '../../api/core/pod/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { releaseOf } from '../../api/shared/releases/process-release.ts';
@@ -20,7 +21,10 @@ import { planVolumes, type VolumePlan } from './volume-plan.ts';
 import { namedObject } from '../client/pass-decisions.ts';
 import { foundNoNode, podPlaced, podsPreempted, schedulingFailed } from './decisions.ts';
 
-/** After this many attempts to get devices, retries become background work, because a quota can reject the claim for ever. */
+/**
+ * After this many attempts to get devices, retries become background work, because a quota can reject the claim for
+ * ever.
+ */
 const URGENT_ATTEMPTS = 2;
 
 /** One try at scheduling a pod. */
@@ -58,7 +62,10 @@ export function scheduleNext(state: SchedulerState): boolean {
   return true;
 }
 
-/** Counts the pod against its node at once, so that the next decision can't give the same room away. Upstream calls this "assume". */
+/**
+ * Counts the pod against its node at once, so that the next decision can't give the same room away. Upstream calls this
+ * "assume".
+ */
 function placePod(state: SchedulerState, { queued, input, decision, span, detail }: Attempt): void {
   const { sim, cache } = state;
   const { name, uid } = queued.pod.metadata;
@@ -85,14 +92,20 @@ function handleNoFit(state: SchedulerState, { queued, input, decision, span, det
   if (input.devices !== undefined) sim.spawn(freeDevices(state, span, decision));
 }
 
-/** A plugin has failed. The retries run in the background, because the error can last for ever and the cluster must still become idle. */
+/**
+ * A plugin has failed. The retries run in the background, because the error can last for ever and the cluster must
+ * still become idle.
+ */
 function failWithError(state: SchedulerState, { queued, span, detail }: Attempt, message: string): void {
   const { name, uid } = queued.pod.metadata;
   state.sim.trace.end(span, { ...schedulingFailed({ pod: name, message }), uid, detail });
   reportError(state, queued, message, { ...span, background: true });
 }
 
-function inputFor({ cache, siblings, claims, devices, nextStart, namespaces, budgets, sim }: SchedulerState, pod: Pod): CycleInput {
+function inputFor(
+  { cache, siblings, claims, devices, nextStart, namespaces, budgets, sim }: SchedulerState,
+  pod: Pod,
+): CycleInput {
   return {
     snapshot: cache.snapshot(),
     pod: cache.podInfo(pod),
@@ -108,7 +121,9 @@ function inputFor({ cache, siblings, claims, devices, nextStart, namespaces, bud
   };
 }
 
-/** The revisions that explain why a waiting pod fits now: its last rejection, and any later change of the chosen node. */
+/**
+ * The revisions that explain why a waiting pod fits now: its last rejection, and any later change of the chosen node.
+ */
 function readsOfRetry({ pod: { pod }, snapshot }: CycleInput, chosen: string): readonly number[] | undefined {
   if (pod.status.conditions === undefined) return undefined;
   const own = Number(pod.metadata.resourceVersion);
@@ -153,8 +168,17 @@ interface Plans {
   readonly devices: DevicePlan | undefined;
 }
 
-/** Binds the pod's volumes and devices, which must happen before the pod itself is bound. Returns the error, if there is one. */
-function* preBind(state: SchedulerState, pod: Pod, nodeName: string, { volumes, devices }: Plans, ctx: Context): Task<string | undefined> {
+/**
+ * Binds the pod's volumes and devices, which must happen before the pod itself is bound. Returns the error, if there is
+ * one.
+ */
+function* preBind(
+  state: SchedulerState,
+  pod: Pod,
+  nodeName: string,
+  { volumes, devices }: Plans,
+  ctx: Context,
+): Task<string | undefined> {
   // This can take minutes, so other components learn where the pod is going.
   if (releaseOf(state.sim).has('NominatedNodeNameForExpectation') && pod.status.nominatedNodeName !== nodeName)
     yield* state.client.patch(
@@ -216,7 +240,10 @@ function retryPod(state: SchedulerState, queued: QueuedPod, note: string, ctx: C
   reportError(state, queued, note, ctx);
 }
 
-/** Records the event FailedScheduling. If the pod still exists, this also writes its condition and puts it back into the queue. */
+/**
+ * Records the event FailedScheduling. If the pod still exists, this also writes its condition and puts it back into the
+ * queue.
+ */
 function reportError(state: SchedulerState, queued: QueuedPod, note: string, ctx: Context): void {
   const { pod } = queued;
   const { uid } = pod.metadata;
@@ -245,8 +272,12 @@ function markUnschedulable(
     sim.spawn(evictVictims(state, pod, preemption.candidate, ctx));
     cache.nominate(pod, preemption.candidate.nodeName);
   } else if (preemption?.type === 'hopeless') cache.nominate(pod, '');
-  state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message });
-  sim.spawn(reportUnscheduled(state, pod, { reason: 'Unschedulable', message }, cache.nominatedNodeOf(pod.metadata.uid), ctx));
+  state
+    .recorderOf(pod)
+    .event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message });
+  sim.spawn(
+    reportUnscheduled(state, pod, { reason: 'Unschedulable', message }, cache.nominatedNodeOf(pod.metadata.uid), ctx),
+  );
 }
 
 /** Sets the condition PodScheduled to False and the nominated node, unless the pod already has both. */

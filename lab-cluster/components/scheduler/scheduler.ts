@@ -1,5 +1,6 @@
-// The scheduler: assigns a node to every pod without one, or reports why no node fits. It writes bindings, conditions and events, and deletes
-// pods only to make room for more important ones. All its knowledge comes from watches, so it can be killed at any moment.
+// The scheduler: assigns a node to every pod without one, or reports why no node fits. It writes bindings, conditions
+// and events, and deletes pods only to make room for more important ones. All its knowledge comes from watches, so it
+// can be killed at any moment.
 // Models pkg/scheduler/scheduler.go.
 import { serveHealth } from '../../api/core/component-status/health-port.ts';
 import { releaseOf } from '../../api/shared/releases/process-release.ts';
@@ -26,8 +27,8 @@ import { configurationRejected } from './decisions.ts';
 export interface SchedulerOptions {
   readonly transport: Transport;
   /**
-   * Finds the text of its KubeSchedulerConfiguration, which is read when the scheduler starts. Without one, the scheduler has one profile,
-   * for `default-scheduler`. It ignores pods whose schedulerName has no profile.
+   * Finds the text of its KubeSchedulerConfiguration, which is read when the scheduler starts. Without one, the
+   * scheduler has one profile, for `default-scheduler`. It ignores pods whose schedulerName has no profile.
    */
   readonly configuration?: () => Task<string | undefined>;
   /** The default is `none`. */
@@ -41,7 +42,10 @@ const LEASE = 'kube-scheduler';
 const DEFAULT_NAME = defaultProfile.schedulerName;
 const QPS = 50;
 const BURST = 100;
-/** The duration of a decision in microseconds. In recordings of a real cluster, pods are bound 8 to 16 ms after their creation. */
+/**
+ * The duration of a decision in microseconds. In recordings of a real cluster, pods are bound 8 to 16 ms after their
+ * creation.
+ */
 const CYCLE_US = 3_000;
 
 /** The supervisor starts a scheduler again after this time if it could not read its configuration. */
@@ -107,7 +111,8 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
     known: () => undefined,
     nextStart: 0,
   };
-  if (releaseOf(sim).has('VolumeLimitScaling')) state.claims.watchDrivers(sim, client, (ctx) => state.queue.change('claim-changed', ctx));
+  if (releaseOf(sim).has('VolumeLimitScaling'))
+    state.claims.watchDrivers(sim, client, (ctx) => state.queue.change('claim-changed', ctx));
   const watched = watchCluster(state);
   sim.spawn(
     (function* (): Task<void> {
@@ -116,7 +121,12 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
       yield* state.claims.waitForSync();
       yield* state.devices.waitForSync();
       // A scheduler that stands by also knows the cluster, so that it can continue at once.
-      const election = { name: LEASE, client, recorder: createEventRecorder(sim, client, { component: DEFAULT_NAME }), releases: true };
+      const election = {
+        name: LEASE,
+        client,
+        recorder: createEventRecorder(sim, client, { component: DEFAULT_NAME }),
+        releases: true,
+      };
       yield* waitForLeadership(sim, { ...election, contest: options.contest ?? 'none' });
       synced = true;
       state.queue.records.workingUs = sim.clock.nowUs;

@@ -1,4 +1,5 @@
-// Runs the cases in testdata/: a few nodes, the pods on them, and a new pod with the decision that upstream's rules give.
+// Runs the cases in testdata/: a few nodes, the pods on them, and a new pod with the decision that upstream's rules
+// give.
 import type { KubeNode, Taint } from '../../api/core/node/types.ts';
 import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -67,7 +68,10 @@ export interface SchedulingCase {
   readonly on?: string;
 }
 
-export type Expectation = Pick<SchedulingCase, 'gets' | 'fits' | 'scores' | 'reasons' | 'preemption' | 'message' | 'evicts' | 'on'>;
+export type Expectation = Pick<
+  SchedulingCase,
+  'gets' | 'fits' | 'scores' | 'reasons' | 'preemption' | 'message' | 'evicts' | 'on'
+>;
 
 /** What the scheduler does, with the fields that the case expects. */
 export function resultOf(one: SchedulingCase): Expectation {
@@ -79,13 +83,21 @@ export function resultOf(one: SchedulingCase): Expectation {
   const message = decision.chosen === '' ? fitMessage(decision, input, preemption) : '';
   const table = explainDecision({ kind: 'scheduling-decision', input, profile });
   const [, reasons = '', rest = ''] = /^0\/\d+ nodes are available: (.*?)\.(?: (.*))?$/.exec(message) ?? [];
-  const draws = Array.from({ length: decision.ties }, (_, i) => decide(profile, { ...input, draw: (i + 0.5) / decision.ties }).chosen);
+  const draws = Array.from(
+    { length: decision.ties },
+    (_, i) => decide(profile, { ...input, draw: (i + 0.5) / decision.ties }).chosen,
+  );
   const scores = Object.fromEntries(
     Object.entries(one.scores ?? {}).map(([name, nodes]) => {
       const weight = profile.plugins.find((plugin) => plugin.name === name)?.weight ?? 1;
       const scoreOn = (node: string): number | undefined =>
-        table?.nodes.find((row) => row.node === node)?.verdicts.find(({ plugin, phase }) => plugin === name && phase === 'Score')?.score;
-      return [name, Object.fromEntries(Object.keys(nodes).map((node) => [node, (scoreOn(node) ?? Number.NaN) / weight]))];
+        table?.nodes
+          .find((row) => row.node === node)
+          ?.verdicts.find(({ plugin, phase }) => plugin === name && phase === 'Score')?.score;
+      return [
+        name,
+        Object.fromEntries(Object.keys(nodes).map((node) => [node, (scoreOn(node) ?? Number.NaN) / weight])),
+      ];
     }),
   );
   const found = preemption?.type === 'found' ? preemption.candidate : undefined;
@@ -94,7 +106,9 @@ export function resultOf(one: SchedulingCase): Expectation {
     fits: table?.nodes.filter(({ feasible }) => feasible).map(({ node }) => node) ?? [],
     scores,
     reasons,
-    preemption: rest.replace('no new claims to deallocate, preemption: ', '').replace(`0/${size} nodes are available:`, '…'),
+    preemption: rest
+      .replace('no new claims to deallocate, preemption: ', '')
+      .replace(`0/${size} nodes are available:`, '…'),
     message,
     evicts: found?.victims.map(({ pod }) => pod.metadata.name) ?? [],
     on: found?.nodeName ?? '',
@@ -106,12 +120,19 @@ function inputOf(one: SchedulingCase): CycleInput {
   const cache = new SchedulerCache();
   for (const [name, node] of Object.entries(one.nodes ?? {})) cache.putNode(nodeOf(name, node ?? {}));
   for (const [i, placed] of (one.placed ?? []).entries()) cache.putPod(podOf(placed, `placed-${i}`), placed.on);
-  for (const [i, waiting] of (one.nominated ?? []).entries()) cache.nominate(podOf(waiting, `nominated-${i}`), waiting.on);
+  for (const [i, waiting] of (one.nominated ?? []).entries())
+    cache.nominate(podOf(waiting, `nominated-${i}`), waiting.on);
   const budgets = (one.budgets ?? []).map(
     ({ selector, allowed }, i): PodDisruptionBudget => ({
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
-      metadata: { name: `budget-${i}`, namespace: 'default', uid: `budget-${i}`, resourceVersion: '1', creationTimestamp: '' },
+      metadata: {
+        name: `budget-${i}`,
+        namespace: 'default',
+        uid: `budget-${i}`,
+        resourceVersion: '1',
+        creationTimestamp: '',
+      },
       spec: { selector },
       status: { disruptionsAllowed: allowed, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
     }),
@@ -134,12 +155,21 @@ function nodeOf(name: string, { allocatable, labels, taints, cordoned, images = 
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels: { 'kubernetes.io/hostname': name, ...labels } },
+    metadata: {
+      name,
+      uid: name,
+      resourceVersion: '1',
+      creationTimestamp: '',
+      labels: { 'kubernetes.io/hostname': name, ...labels },
+    },
     spec: { ...(taints === undefined ? {} : { taints }), ...(cordoned === true ? { unschedulable: true } : {}) },
     status: {
       allocatable: amounts,
       capacity: amounts,
-      images: Object.entries(images).map(([image, mebibytes]) => ({ names: [image], sizeBytes: mebibytes * 1024 * 1024 })),
+      images: Object.entries(images).map(([image, mebibytes]) => ({
+        names: [image],
+        sizeBytes: mebibytes * 1024 * 1024,
+      })),
     },
   };
 }
@@ -163,7 +193,11 @@ function podOf(one: CasePod, name: string): Pod {
     status: {
       startTime: `2026-01-01T${String(started).padStart(2, '0')}:00:00Z`,
       ...(evicted
-        ? { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler', lastTransitionTime: '' }] }
+        ? {
+            conditions: [
+              { type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler', lastTransitionTime: '' },
+            ],
+          }
         : {}),
     },
   };

@@ -49,7 +49,10 @@ export class Siblings {
     if (owner === undefined) return this.#computeSelector(pod, undefined);
     // All pods of an owner have the same template, so they share the selector.
     if (this.#selectors.has(owner.uid)) return this.#selectors.get(owner.uid);
-    const selector = this.#computeSelector(pod, this.#selectorOf(owner.kind, `${pod.metadata.namespace ?? ''}/${owner.name}`));
+    const selector = this.#computeSelector(
+      pod,
+      this.#selectorOf(owner.kind, `${pod.metadata.namespace ?? ''}/${owner.name}`),
+    );
     this.#selectors.set(owner.uid, selector);
     return selector;
   }
@@ -72,7 +75,8 @@ export class Siblings {
   #computeSelector(pod: Pod, own: LabelSelector | undefined): LabelSelector | undefined {
     let matchLabels: Record<string, string> | undefined;
     for (const service of this.#services.byIndex('namespace', pod.metadata.namespace ?? '')) {
-      if (matchesLabels(service.spec.selector, pod.metadata.labels)) matchLabels = { ...matchLabels, ...service.spec.selector };
+      if (matchesLabels(service.spec.selector, pod.metadata.labels))
+        matchLabels = { ...matchLabels, ...service.spec.selector };
     }
     if (own === undefined) return matchLabels === undefined ? undefined : { matchLabels };
     const expressions = own.matchExpressions === undefined ? {} : { matchExpressions: own.matchExpressions };

@@ -18,7 +18,10 @@ export type FilterCause =
 export interface PluginVerdict {
   readonly plugin: string;
   readonly phase: 'Filter' | 'PostFilter' | 'Score';
-  /** Filter: whether the node passed, and the reason if not. PostFilter: whether the pod would fit after evictions. Score: the normalised score times its weight. */
+  /**
+   * Filter: whether the node passed, and the reason if not. PostFilter: whether the pod would fit after evictions.
+   * Score: the normalised score times its weight.
+   */
   readonly passed?: boolean;
   readonly reason?: string;
   readonly cause?: FilterCause | undefined;

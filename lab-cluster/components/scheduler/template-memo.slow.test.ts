@@ -14,9 +14,19 @@ const PODS = 600;
 function nodeOf(index: number, zone: number, cordoned: boolean): KubeNode {
   const name = `node-${index}`;
   const allocatable = { cpu: String(2 + (index % 3)), memory: '8Gi', pods: '20' };
-  const labels = { 'kubernetes.io/hostname': name, 'topology.kubernetes.io/zone': `zone-${zone}`, disk: index % 2 === 0 ? 'ssd' : 'hdd' };
+  const labels = {
+    'kubernetes.io/hostname': name,
+    'topology.kubernetes.io/zone': `zone-${zone}`,
+    disk: index % 2 === 0 ? 'ssd' : 'hdd',
+  };
   const metadata = { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels };
-  return { apiVersion: 'v1', kind: 'Node', metadata, spec: { unschedulable: cordoned }, status: { allocatable, capacity: allocatable } };
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata,
+    spec: { unschedulable: cordoned },
+    status: { allocatable, capacity: allocatable },
+  };
 }
 
 const specs: readonly Partial<PodSpec>[] = [
@@ -30,7 +40,13 @@ function podOf(index: number): Pod {
   const name = `pod-${index}`;
   const labels = { app: `web-${index % 7}` };
   const metadata = { name, namespace: 'default', uid: name, resourceVersion: '1', creationTimestamp: '', labels };
-  return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'c' }], ...specs[index % specs.length] }, status: {} };
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { containers: [{ name: 'c' }], ...specs[index % specs.length] },
+    status: {},
+  };
 }
 
 test('decisions are the same with and without a memory, while nodes change and pods come and go', () => {
@@ -44,8 +60,20 @@ test('decisions are the same with and without a memory, while nodes change and p
     if (i % 6 === 0) cache.removePod(`pod-${(i * 11) % (i + 1)}`);
     if (i % 97 === 0) cache.removeNode(`node-${(i * 13) % NODES}`);
     const pod = cache.podInfo(podOf(i));
-    const rest = { claims: undefined, nominatedNode: '', namespaces: new Map(), budgets: [], startIndex: (i * 31) % NODES };
-    const input = { snapshot: cache.snapshot(), pod, siblings: { matchLabels: pod.shape.labels }, draw: (i * 0.37) % 1, ...rest };
+    const rest = {
+      claims: undefined,
+      nominatedNode: '',
+      namespaces: new Map(),
+      budgets: [],
+      startIndex: (i * 31) % NODES,
+    };
+    const input = {
+      snapshot: cache.snapshot(),
+      pod,
+      siblings: { matchLabels: pod.shape.labels },
+      draw: (i * 0.37) % 1,
+      ...rest,
+    };
     const { filters: _, ...fast } = decide(defaultProfile, input, undefined, memos);
     const { filters: __, ...slow } = decide(defaultProfile, input);
     expect(fast).toEqual(slow);
@@ -59,7 +87,9 @@ test('the preferences of placed pods count the same, whether their nodes are lis
   const cache = new SchedulerCache();
   for (let i = 0; i < 50; i++) cache.putNode(nodeOf(i, i % 3, false));
   const podAffinityTerm = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web-0' } } };
-  const affinity = { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
+  const affinity = {
+    podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] },
+  };
   const pod = cache.podInfo(podOf(0));
   const rest = {
     pod,

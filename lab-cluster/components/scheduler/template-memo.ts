@@ -1,5 +1,6 @@
-// Remembers what plugins said about each node for pods with equal needs, so that only changed nodes are judged again for the next pod.
-// It holds results of `isLocal` plugins only, which depend on nothing but these needs and the node. A decision without it has the same result.
+// Remembers what plugins said about each node for pods with equal needs, so that only changed nodes are judged again
+// for the next pod. It holds results of `isLocal` plugins only, which depend on nothing but these needs and the node. A
+// decision without it has the same result.
 import { type ActiveFilter, checkNode, type Rejection } from './filters.ts';
 import type { CycleInput, SchedulerPlugin } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -70,7 +71,13 @@ export class TemplateMemos {
 
   /** Undefined if the decision must look at every node anew. */
   memoFor({ schedulerName }: Profile, { snapshot, pod }: CycleInput): TemplateMemo | undefined {
-    if (snapshot.size < MIN_NODES || snapshot.nominated.size > 0 || pod.hostPorts.length > 0 || pod.others !== undefined) return undefined;
+    if (
+      snapshot.size < MIN_NODES ||
+      snapshot.nominated.size > 0 ||
+      pod.hostPorts.length > 0 ||
+      pod.others !== undefined
+    )
+      return undefined;
     const key = `${schedulerName} ${needsOf(pod)}`;
     let memo = this.#memos.get(key);
     if (memo !== undefined) return memo;

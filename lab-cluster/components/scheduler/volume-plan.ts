@@ -1,5 +1,6 @@
-// Finds out how a pod gets its volumes on a node: which free volumes its claims take, and which must be created. Pure, so that it can be
-// repeated to explain a decision. Models FindPodVolumes of pkg/scheduler/framework/plugins/volumebinding/binder.go.
+// Finds out how a pod gets its volumes on a node: which free volumes its claims take, and which must be created. Pure,
+// so that it can be repeated to explain a decision. Models FindPodVolumes of
+// pkg/scheduler/framework/plugins/volumebinding/binder.go.
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import { canReach, findVolumeFor, type VolumeNode } from '../../api/core/persistent-volume/binding.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
@@ -43,7 +44,8 @@ function planDelayed(delayed: readonly DelayedClaim[], node: VolumeNode): Volume
   // A small claim must not take the only volume that is large enough for another one.
   for (const { claim, storageClass, selectedNode, candidates } of delayed.toSorted(bySize)) {
     if (selectedNode !== undefined && selectedNode !== node.name) return undefined;
-    const volume = selectedNode === undefined ? findVolumeFor(claim, candidates, { node, isDelayed: true, taken }) : undefined;
+    const volume =
+      selectedNode === undefined ? findVolumeFor(claim, candidates, { node, isDelayed: true, taken }) : undefined;
     if (volume !== undefined) {
       taken.add(volume.metadata.name);
       bindings.push({ claim, volume });

@@ -1,4 +1,5 @@
-// Which pods on which nodes use which claims. Only pods with claims are kept, so all others cost one look at their volumes.
+// Which pods on which nodes use which claims. Only pods with claims are kept, so all others cost one look at their
+// volumes.
 import { claimNameOf } from '../../api/core/pod/claim-name.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 
@@ -19,7 +20,11 @@ export function claimReferences(pod: Pod): readonly ClaimReference[] {
     const name = claimNameOf(pod, volume);
     if (name === undefined) continue;
     found ??= [];
-    found.push({ key: `${pod.metadata.namespace ?? ''}/${name}`, name, isEphemeral: volume['ephemeral'] !== undefined });
+    found.push({
+      key: `${pod.metadata.namespace ?? ''}/${name}`,
+      name,
+      isEphemeral: volume['ephemeral'] !== undefined,
+    });
   }
   return found ?? none;
 }

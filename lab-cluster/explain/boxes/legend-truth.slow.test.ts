@@ -1,4 +1,5 @@
-// In random clusters of up to 40 pods, the Application picture and the boxes of workloads and nodes agree with kubectl get, and clip no text.
+// In random clusters of up to 40 pods, the Application picture and the boxes of workloads and nodes agree with kubectl
+// get, and clip no text.
 import { expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
@@ -23,7 +24,9 @@ const MOMENTS = 8;
 const NAMES = ['web', 'api', 'agent', 'orders', 'release-with-a-rather-long-name-frontend', 'db'];
 const patch = (spec: object): string => `patch $IT -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
 const MOVES = [
-  ...['nginx:1.28', 'nginx:no-such-tag', 'busybox:1.36', 'example.com/unknown:2'].map((image) => `set image $IT '*=${image}'`),
+  ...['nginx:1.28', 'nginx:no-such-tag', 'busybox:1.36', 'example.com/unknown:2'].map(
+    (image) => `set image $IT '*=${image}'`,
+  ),
   ...[0, 2, 6].map((replicas) => `scale $IT --replicas ${replicas}`),
   'set resources $IT --requests cpu=64',
   'delete --wait=false $(kubectl get pods -o name | tail -1)',
@@ -40,7 +43,9 @@ test.each(sampleSeeds('legend of a cluster', 3))('the pictures of the cluster wi
     lab.play([move, [0.013, 0.7, 3.1, 11.3, 41.9][rng.below(5)] ?? 0]);
     const pods = lab.table('pods');
     const states = [...applicationStates(lab, pods), ...workloadStates(lab, workloads, pods), ...nodeStates(lab, pods)];
-    const untrue = states.filter(([name, state]) => !statesOf(pods.find((pod) => pod['Name'] === name)).includes(state));
+    const untrue = states.filter(
+      ([name, state]) => !statesOf(pods.find((pod) => pod['Name'] === name)).includes(state),
+    );
     expect(untrue.map((each) => [...each, pods.find((pod) => pod['Name'] === each[0])])).toEqual([]);
   }
 });
@@ -52,7 +57,9 @@ function createWorkload(lab: WorkloadLab, rng: Rng, name: string): string {
   const kind = (['Deployment', 'StatefulSet', 'DaemonSet'] as const)[rng.below(4)] ?? 'Deployment';
   const replicas = 1 + rng.below(6);
   const manifest =
-    kind === 'Deployment' ? deploymentManifest(name, replicas) : workloadManifest(kind, name, kind === 'DaemonSet' ? {} : { replicas });
+    kind === 'Deployment'
+      ? deploymentManifest(name, replicas)
+      : workloadManifest(kind, name, kind === 'DaemonSet' ? {} : { replicas });
   lab.shell(apply(JSON.stringify(manifest)));
   if (kind === 'Deployment') lab.shell(`kubectl expose deployment ${name} --port 80`);
   return `${kind.toLowerCase()}s/${name}`;
@@ -64,7 +71,9 @@ function statesOf(pod: TableRow | undefined): readonly string[] {
   if (pod === undefined) return [];
   if (status === 'Terminating') return ['stopping'];
   if (status === 'Running')
-    return pod['Ready'] === '1/1' ? ['ready', ...(pod['Restarts'] === '0' ? [] : ['failing'])] : ['starting', 'failing'];
+    return pod['Ready'] === '1/1'
+      ? ['ready', ...(pod['Restarts'] === '0' ? [] : ['failing'])]
+      : ['starting', 'failing'];
   if (status === 'Pending' || status === 'ContainerCreating') return ['starting', 'waiting'];
   // kubectl goes on printing how the last container ended while its pod is deleted or restarted.
   return status === 'Completed' ? ['failing', 'starting', 'stopping'] : ['failing', 'stopping'];
@@ -81,12 +90,16 @@ function applicationStates(lab: WorkloadLab, pods: readonly TableRow[]): readonl
   const diagram: Diagram = cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, cluster.verdicts()));
   const cards = diagram.cards.filter(({ namespace, presence }) => namespace === 'default' && presence === 'exists');
   const counts = ['deployments', 'statefulsets', 'daemonsets'].flatMap((plural) =>
-    lab.table(plural).map((row) => [row['Name'], plural === 'daemonsets' ? `${row['Ready']}/${row['Desired']}` : row['Ready']]),
+    lab
+      .table(plural)
+      .map((row) => [row['Name'], plural === 'daemonsets' ? `${row['Ready']}/${row['Desired']}` : row['Ready']]),
   );
   const tiles = cards.flatMap(({ workload }) => workload?.pods ?? []);
   const podNames = pods.map((pod) => pod['Name'] ?? '');
   expect(tiles.map(({ name }) => name).sort()).toEqual(podNames.toSorted());
-  expect(cards.flatMap(({ name, workload }) => (workload ? [[name, workload.count]] : [])).sort()).toEqual(counts.sort());
+  expect(cards.flatMap(({ name, workload }) => (workload ? [[name, workload.count]] : [])).sort()).toEqual(
+    counts.sort(),
+  );
   for (const level of ['fit', 'pods', 'labels'] as const) {
     const layout = layOut(diagram, { ...APPLICATION_ROOM, level, folded: ['kube-system'] });
     const parts = paint({ diagram, layout, measure, currentProblem: diagram.problems[0]?.key });
@@ -98,7 +111,9 @@ function applicationStates(lab: WorkloadLab, pods: readonly TableRow[]): readonl
       ),
     ).toEqual([]);
     for (const { key, workload } of cards) {
-      const painted = parts.find(({ object }) => object === key)?.texts.flatMap(({ text }) => text.match(/\d+\/\d+/g) ?? []);
+      const painted = parts
+        .find(({ object }) => object === key)
+        ?.texts.flatMap(({ text }) => text.match(/\d+\/\d+/g) ?? []);
       expect(painted?.filter((count) => count !== workload?.count)).toEqual([]);
     }
   }
@@ -106,7 +121,11 @@ function applicationStates(lab: WorkloadLab, pods: readonly TableRow[]): readonl
 }
 
 /** `workload-truth.slow.test.ts` compares the counts of these boxes. */
-function workloadStates(lab: WorkloadLab, workloads: readonly string[], pods: readonly TableRow[]): readonly ShownState[] {
+function workloadStates(
+  lab: WorkloadLab,
+  workloads: readonly string[],
+  pods: readonly TableRow[],
+): readonly ShownState[] {
   const podNames = pods.map((pod) => pod['Name'] ?? '');
   const members = workloads.flatMap((workload) => {
     lab.open = workload;
@@ -131,6 +150,8 @@ function nodeStates({ cluster }: WorkloadLab, pods: readonly TableRow[]): readon
     expect(box.podCount).toBe(own.length + system.length);
     expect(auditBox(painted)).toEqual([]);
     expect(untrueNames(painted.texts, [...own, ...system.map((pod) => pod.name)])).toEqual([]);
-    return box.pods.filter(({ key }) => key.startsWith('default/')).map((pod): ShownState => [pod.name, pod.state, 'node']);
+    return box.pods
+      .filter(({ key }) => key.startsWith('default/'))
+      .map((pod): ShownState => [pod.name, pod.state, 'node']);
   });
 }

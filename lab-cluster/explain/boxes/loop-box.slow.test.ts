@@ -18,7 +18,9 @@ test('each controller of the registry has a box, which shows a pass if the trace
     .filter(({ needs }) => needs === undefined || cluster.parts.store.release.has(needs))
     .map(({ name }) => name);
   expect(lab.loop().choices?.map(({ address }) => address.name)).toEqual(names);
-  const passes = [false, true].flatMap((ring) => [...cluster.eachSpan(0, cluster.nowUs, ring)]).filter(({ kind }) => kind === 'reconcile');
+  const passes = [false, true]
+    .flatMap((ring) => [...cluster.eachSpan(0, cluster.nowUs, ring)])
+    .filter(({ kind }) => kind === 'reconcile');
   for (const name of names) {
     lab.address = { kind: 'controller', name };
     const box = lab.loop();

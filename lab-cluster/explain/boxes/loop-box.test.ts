@@ -10,7 +10,10 @@ describe('a controller', () => {
   test('holds the pass that replaced a pod, with its age, and shows it for its step', () => {
     const lab = new MachineLab('controller', 'replicaset-controller').cardAction('Delete a pod');
     const replaced = { topic: 'rest', compare: { tally: { want: 3, have: 2 } } };
-    expect(lab.after(5).loop()).toMatchObject({ ...replaced, caption: [expect.stringMatching(/^last change, 5/), expect.anything()] });
+    expect(lab.after(5).loop()).toMatchObject({
+      ...replaced,
+      caption: [expect.stringMatching(/^last change, 5/), expect.anything()],
+    });
     expect(lab.after(60).loop()).toMatchObject(replaced);
     const { steps } = flowOf(lab.cluster, lab.cluster.newestEpisode);
     const { span = 0, atUs = 0 } = steps.find(({ actors }) => actors[0].name === 'ReplicaSet controller') ?? {};
@@ -20,7 +23,9 @@ describe('a controller', () => {
 
   test('compares the old pods in the pass that ends a rollout', () => {
     const lab = new MachineLab('controller', 'deployment-controller');
-    lab.patch('/apis/apps/v1/namespaces/default/deployments/web', { spec: { template: { metadata: { labels: { version: '2' } } } } });
+    lab.patch('/apis/apps/v1/namespaces/default/deployments/web', {
+      spec: { template: { metadata: { labels: { version: '2' } } } },
+    });
     expect(lab.after(20).loop().compare).toMatchObject({ job: 'old pods', tally: { want: 0, have: 1 } });
   });
 
@@ -34,7 +39,10 @@ describe('a controller', () => {
       .spans(nowUs, box.atUs, 1000, false)
       .filter(({ kind, component }) => kind === 'reconcile' && component === lab.address.name);
     expect(passes).toHaveLength(1);
-    expect(lab.loop((passes[0]?.startUs ?? 0) - 1)).toMatchObject({ topic: 'queued', queue: { length: 1, first: 'web' } });
+    expect(lab.loop((passes[0]?.startUs ?? 0) - 1)).toMatchObject({
+      topic: 'queued',
+      queue: { length: 1, first: 'web' },
+    });
     expect(lab.loop(box.lanes.fromUs).lanes).toMatchObject({ fromUs: box.lanes.fromUs, toUs: box.lanes.toUs });
     const readings = new Readings(lab.cluster).box(lab.address);
     for (const atUs of [(passes[0]?.startUs ?? 0) - 1, box.lanes.fromUs]) readings.box(lab.address, { atUs });
@@ -47,30 +55,48 @@ describe('a controller', () => {
     const lab = new MachineLab('controller', 'deployment-controller');
     for (let round = 0; round < 3; round++) {
       const box = lab.after(10).cardAction('Cause a conflict').after(1).loop();
-      expect(box).toMatchObject({ topic: 'conflict', lit: { place: 'cache' }, reply: { words: ['409 Conflict', '409'] } });
+      expect(box).toMatchObject({
+        topic: 'conflict',
+        lit: { place: 'cache' },
+        reply: { words: ['409 Conflict', '409'] },
+      });
       const [, cached, stored] = /^its copy rev. (\d+), stored rev. (\d+)/.exec(rowsText(box.cache.rows)) ?? [];
       expect(Number(cached)).toBeLessThan(Number(stored));
     }
     const readings = new Readings(lab.cluster).box(lab.address);
     expectEventsAtTheirInstants(lab.cluster, lab.address);
     const passes = lab.loop().lanes.lanes.find(({ id }) => id === 'passes')?.bars ?? [];
-    for (const { fromUs, toUs = fromUs } of passes) readings.box(lab.address, { atUs: fromUs + 1 }).box(lab.address, { atUs: toUs + 1 });
+    for (const { fromUs, toUs = fromUs } of passes)
+      readings.box(lab.address, { atUs: fromUs + 1 }).box(lab.address, { atUs: toUs + 1 });
     await readings.expectGolden(import.meta.dirname, 'loops/conflict');
   });
 
   test('waits twice as long after each failure, and recovers without the quota', async () => {
     const lab = MACHINE_STATES.controller();
     const box = lab.loop();
-    expect(box).toMatchObject({ topic: 'back-off', compare: { tally: { want: 4, have: 3 } }, reply: { words: ['403 Forbidden', '403'] } });
-    expect([box.watch.rows.slice(1), box.write.rows].map(rowsText)).toEqual(['spec.replicas 3 → 4', 'Create 1 pod, exceeded quota']);
-    const waits = box.lanes.lanes.find(({ id }) => id === 'waits')?.bars?.map(({ fromUs, toUs = 0 }) => (toUs - fromUs) / 1000);
+    expect(box).toMatchObject({
+      topic: 'back-off',
+      compare: { tally: { want: 4, have: 3 } },
+      reply: { words: ['403 Forbidden', '403'] },
+    });
+    expect([box.watch.rows.slice(1), box.write.rows].map(rowsText)).toEqual([
+      'spec.replicas 3 → 4',
+      'Create 1 pod, exceeded quota',
+    ]);
+    const waits = box.lanes.lanes
+      .find(({ id }) => id === 'waits')
+      ?.bars?.map(({ fromUs, toUs = 0 }) => (toUs - fromUs) / 1000);
     expect(waits?.slice(-5)).toEqual([1280, 2560, 5120, 10_240, 20_480]);
     const readings = new Readings(lab.cluster).box(lab.address);
     expectEventsAtTheirInstants(lab.cluster, lab.address);
     lab.cardAction('Delete the quota').after(1);
     readings.box(lab.address);
     lab.cardAction('Skip ahead').after(40);
-    expect(lab.loop()).toMatchObject({ topic: 'rest', compare: { tally: { want: 4, have: 3 } }, waiting: { count: 0 } });
+    expect(lab.loop()).toMatchObject({
+      topic: 'rest',
+      compare: { tally: { want: 4, have: 3 } },
+      waiting: { count: 0 },
+    });
     expect(lab.loop(box.atUs - 1)).toMatchObject({ topic: 'back-off', waiting: box.waiting });
     readings.box(lab.address);
     await readings.expectGolden(import.meta.dirname, 'loops/back-off');

@@ -30,15 +30,23 @@ export function hasEnded({ endUs }: SpanRecord, atUs: Micros): boolean {
 
 /** When the run of a process ended that was under way at `fromUs`. Infinite while it lasts. */
 export function endOfRun(source: MachineSource, process: string, fromUs: Micros): Micros {
-  return source.changesOf('process', process).find(({ to, atUs }) => to === 'stopped' && atUs > fromUs)?.atUs ?? Infinity;
+  return (
+    source.changesOf('process', process).find(({ to, atUs }) => to === 'stopped' && atUs > fromUs)?.atUs ?? Infinity
+  );
 }
 
 /** Ends the fault that affects a process or its machine. */
 export function repairActions({ faults }: MachineSource, process: string, machine: string): readonly CardAction[] {
   const fault =
     faults.findLast(({ processes }) => processes.includes(process)) ??
-    faults.findLast(({ machines, fault: name }) => machines.includes(machine) && (name === 'switch-off' || name === 'unplug'));
-  const labels: Readonly<Record<string, string>> = { pause: 'Resume it', 'switch-off': 'Switch it on', unplug: 'Plug it in' };
+    faults.findLast(
+      ({ machines, fault: name }) => machines.includes(machine) && (name === 'switch-off' || name === 'unplug'),
+    );
+  const labels: Readonly<Record<string, string>> = {
+    pause: 'Resume it',
+    'switch-off': 'Switch it on',
+    unplug: 'Plug it in',
+  };
   return fault === undefined ? [] : [{ label: labels[fault.fault] ?? 'End the fault', repair: fault.id }];
 }
 

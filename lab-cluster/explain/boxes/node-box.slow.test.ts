@@ -32,7 +32,11 @@ test('a node in the past has the network plugin of that time', () => {
     shell.run(`ssh node-1 '${command}'; sleep 30`);
     return cluster.nowUs;
   });
-  expect(moments.map((atUs) => observeNode(cluster, { kind: 'node', name: 'node-1' }, atUs)?.plugin)).toEqual(['bridge', 'ptp', undefined]);
+  expect(moments.map((atUs) => observeNode(cluster, { kind: 'node', name: 'node-1' }, atUs)?.plugin)).toEqual([
+    'bridge',
+    'ptp',
+    undefined,
+  ]);
 });
 
 test('a missing CNI program stops at step 2', () => {
@@ -49,9 +53,13 @@ test('the rules have the mode that kube-proxy had at the moment', () => {
   const lab = new MachineLab('node', 'node-2', { addons: true });
   const boxes = [lab.node()];
   for (const mode of ['ipvs', 'nftables']) {
-    const data = { 'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: ${mode}\n` };
+    const data = {
+      'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: ${mode}\n`,
+    };
     lab.patch('/api/v1/namespaces/kube-system/configmaps/kube-proxy', { data });
-    lab.delete(`/api/v1/namespaces/kube-system/pods/${lab.node().pods.find(({ name }) => name.startsWith('kube-proxy'))?.name}`);
+    lab.delete(
+      `/api/v1/namespaces/kube-system/pods/${lab.node().pods.find(({ name }) => name.startsWith('kube-proxy'))?.name}`,
+    );
     boxes.push(lab.after(15).node());
   }
   const modes = ['iptables', 'ipvs', 'nftables'].map((mode) => ({ rules: { mode } }));
@@ -67,7 +75,9 @@ test('after random actions, boxes fit any size, agree with kubectl and with thei
   const addresses = [
     lab.address,
     { kind: 'scheduler', name: '' } as const,
-    ...['deployment', 'replicaset', 'endpointslice'].map((name) => ({ kind: 'controller', name: `${name}-controller` }) as const),
+    ...['deployment', 'replicaset', 'endpointslice'].map(
+      (name) => ({ kind: 'controller', name: `${name}-controller` }) as const,
+    ),
   ];
   const boxes = Array.from({ length: 16 }, (_, round) => {
     const [name, cpu, image] = [

@@ -15,7 +15,12 @@ test('a node shows each call through CRI at its moment, and Docker behind cri-do
   const readings = new Readings(lab.cluster).box(lab.address);
   expectEventsAtTheirInstants(lab.cluster, lab.address);
   for (const { fromUs } of bars) readings.box(lab.address, { atUs: fromUs + 1 });
-  expect(bars.map(({ words }) => words?.[0])).toEqual(['RunPodSandbox', 'PullImage redis:7', 'CreateContainer app', 'StartContainer app']);
+  expect(bars.map(({ words }) => words?.[0])).toEqual([
+    'RunPodSandbox',
+    'PullImage redis:7',
+    'CreateContainer app',
+    'StartContainer app',
+  ]);
   expect(bars.map(({ fromUs }) => Object.values(lab.node(fromUs + 1).steps).join(' '))).toEqual([
     'running open open open',
     'done done running open',

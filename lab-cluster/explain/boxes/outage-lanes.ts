@@ -6,7 +6,10 @@ import type { MachineSource } from './machine-source.ts';
 const TONES: Readonly<Record<RunState, Tone>> = { running: 'run', paused: 'warn', stopped: 'bad' };
 const BEFORE_US = 10_000_000;
 
-export function outageLanes(source: MachineSource, processes: readonly { readonly name: string; readonly process: string }[]): Lanes {
+export function outageLanes(
+  source: MachineSource,
+  processes: readonly { readonly name: string; readonly process: string }[],
+): Lanes {
   const { atUs, nowUs } = source;
   const latest = processes
     .flatMap(({ process }) => source.changesOf('process', process).findLast((change) => change.atUs <= atUs) ?? [])
@@ -17,9 +20,19 @@ export function outageLanes(source: MachineSource, processes: readonly { readonl
     const state = source.stateOf('process', process);
     const periods = changes.length > 0 ? changes : [{ atUs: fromUs, to: state }];
     const bars = periods.map(
-      (change, index): LaneBar => ({ fromUs: change.atUs, toUs: periods[index + 1]?.atUs, tone: TONES[change.to], words: change.to }),
+      (change, index): LaneBar => ({
+        fromUs: change.atUs,
+        toUs: periods[index + 1]?.atUs,
+        tone: TONES[change.to],
+        words: change.to,
+      }),
     );
-    return { id: process, name, need: state === 'running' ? 'spare' : 'needed', bars: bars.filter(({ toUs = nowUs }) => toUs >= fromUs) };
+    return {
+      id: process,
+      name,
+      need: state === 'running' ? 'spare' : 'needed',
+      bars: bars.filter(({ toUs = nowUs }) => toUs >= fromUs),
+    };
   });
   const moments = latest ? [{ atUs: latest.atUs, words: latest.to, tone: TONES[latest.to] }] : [];
   return { fromUs, toUs: Math.max(nowUs, fromUs + 3 * BEFORE_US), atUs, nowUs, lanes, moments };

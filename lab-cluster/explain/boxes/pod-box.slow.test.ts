@@ -8,10 +8,13 @@ import { boxFile } from '../../pictures/inside/box-file.ts';
 const MIB = 2 ** 20;
 const HOUR_US = 3_600_000_000;
 
-test.each(['healthy', 'restarted', 'oom', 'prestop'] as const)('shows each event of the state %s from its instant', (name) => {
-  const lab = new PodBoxLab();
-  expectEventsAtTheirInstants(lab.cluster, lab.play(POD_STATES[name]).address);
-});
+test.each(['healthy', 'restarted', 'oom', 'prestop'] as const)(
+  'shows each event of the state %s from its instant',
+  (name) => {
+    const lab = new PodBoxLab();
+    expectEventsAtTheirInstants(lab.cluster, lab.play(POD_STATES[name]).address);
+  },
+);
 
 test('the records do not grow from one hour to ten, and a forgotten moment still has its states', () => {
   const lab = new PodBoxLab({ workers: 1 });
@@ -32,7 +35,11 @@ test('the records do not grow from one hour to ten, and a forgotten moment still
   const past = lab.box(atUs);
   expect(past).toMatchObject({
     restarts,
-    containers: [{ reason: 'Completed' }, { memory: { used: 4 * MIB } }, { state: 'running', memory: { used: 'unknown' } }],
+    containers: [
+      { reason: 'Completed' },
+      { memory: { used: 4 * MIB } },
+      { state: 'running', memory: { used: 'unknown' } },
+    ],
   });
   expect(past.history.forgottenUs).toBeGreaterThan(9 * HOUR_US);
 });
@@ -44,7 +51,10 @@ test.each([
   "lifecycle: {postStart: {exec: {command: [sh, -c, 'echo $key; exit 1']}}}",
 ])('neither the pod nor its node shows a part of a long Secret, also after its deletion: %s', (fields) => {
   const lab = new PodBoxLab();
-  const pod = barePod('web', `containers: [{name: web, image: 'nginx:1.27', envFrom: [{secretRef: {name: s}}], ${fields}}]`);
+  const pod = barePod(
+    'web',
+    `containers: [{name: web, image: 'nginx:1.27', envFrom: [{secretRef: {name: s}}], ${fields}}]`,
+  );
   lab.play({ setup: `kubectl create secret generic s --from-literal=key=${SECRET_VALUE.repeat(16)}\n${pod}` });
   for (const script of ['true', 'kubectl delete secret s']) {
     lab.run(script);

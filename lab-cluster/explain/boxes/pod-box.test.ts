@@ -14,7 +14,9 @@ const PAST_MOMENTS = 3;
 /** These states have few events, of many kinds. The slow tests read longer histories. */
 const EVENTFUL: readonly (keyof typeof POD_STATES)[] = ['deleted', 'config-restarted'];
 
-/** Also compares the box with its golden file: at the state's moment, and soon after the latest marks of its timeline. */
+/**
+ * Also compares the box with its golden file: at the state's moment, and soon after the latest marks of its timeline.
+ */
 async function play(name: keyof typeof POD_STATES): Promise<{ lab: PodBoxLab; box: PodBox }> {
   const lab = new PodBoxLab();
   const box = lab.play(POD_STATES[name]);
@@ -28,14 +30,42 @@ async function play(name: keyof typeof POD_STATES): Promise<{ lab: PodBoxLab; bo
 }
 
 test.each<[keyof typeof POD_STATES, object]>([
-  ['hanging', { ready: 1, verdict: 'broken', services: [{ sendsHere: true }], point: { topic: 'fault', cardActions: [{ repair: 1 }] } }],
-  ['sigkill', { containers: [{ stopping: { step: 'SIGTERM ignored' }, ports: [{ state: 'open' }] }], point: { topic: 'sigkill' } }],
-  ['deleted', { life: 'deleted', manifest: 'deployments/default/web', point: { note: expect.stringContaining('Not tested') as unknown } }],
+  [
+    'hanging',
+    {
+      ready: 1,
+      verdict: 'broken',
+      services: [{ sendsHere: true }],
+      point: { topic: 'fault', cardActions: [{ repair: 1 }] },
+    },
+  ],
+  [
+    'sigkill',
+    {
+      containers: [{ stopping: { step: 'SIGTERM ignored' }, ports: [{ state: 'open' }] }],
+      point: { topic: 'sigkill' },
+    },
+  ],
+  [
+    'deleted',
+    {
+      life: 'deleted',
+      manifest: 'deployments/default/web',
+      point: { note: expect.stringContaining('Not tested') as unknown },
+    },
+  ],
   [
     'unknown',
     {
       verdict: 'assumed',
-      containers: [{ process: undefined, memory: { used: 'unknown' }, probes: [{ result: 'assumed' }], ports: [{ state: 'assumed' }] }],
+      containers: [
+        {
+          process: undefined,
+          memory: { used: 'unknown' },
+          probes: [{ result: 'assumed' }],
+          ports: [{ state: 'assumed' }],
+        },
+      ],
     },
   ],
   ['restarted', { restarts: 1, point: { topic: 'restarted' } }],
@@ -60,9 +90,15 @@ test('each part names its field in the Deployment', async () => {
   const at = (part: { path: readonly (string | number)[] } | undefined): unknown =>
     valueAt(lab.cluster.objectAt(box.manifest), part?.path ?? []);
   const web = box.containers[2];
-  for (const part of [...box.containers, ...box.volumes, ...(web?.variables ?? [])]) expect(at(part)).toMatchObject({ name: part.name });
-  for (const mount of box.volumes.flatMap(({ mounts }) => mounts)) expect(at(mount)).toMatchObject({ mountPath: mount.mountPath });
-  expect([web?.memory, web?.ports[0], web?.probes[0]].map(at)).toMatchObject(['128Mi', { containerPort: 80 }, { failureThreshold: 30 }]);
+  for (const part of [...box.containers, ...box.volumes, ...(web?.variables ?? [])])
+    expect(at(part)).toMatchObject({ name: part.name });
+  for (const mount of box.volumes.flatMap(({ mounts }) => mounts))
+    expect(at(mount)).toMatchObject({ mountPath: mount.mountPath });
+  expect([web?.memory, web?.ports[0], web?.probes[0]].map(at)).toMatchObject([
+    '128Mi',
+    { containerPort: 80 },
+    { failureThreshold: 30 },
+  ]);
   expect(box.sources.map(({ kind }) => kind)).toEqual(['Secret', 'ConfigMap', 'PersistentVolumeClaim']);
 });
 
@@ -98,7 +134,9 @@ test('requests fail only in the gap, and a preStop hook closes it', async () => 
   // Traffic that misses the gap has not tested it.
   const requests = box.history.requests.filter(({ result }) => result === 'answered');
   expect(requests).not.toEqual([]);
-  expect(lanesOf({ ...box, history: { ...box.history, requests } }).lanes.at(-1)?.summary).toEqual({ words: 'not tested' });
+  expect(lanesOf({ ...box, history: { ...box.history, requests } }).lanes.at(-1)?.summary).toEqual({
+    words: 'not tested',
+  });
   lab.run(
     `kubectl patch deploy web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}'`,
   );
@@ -110,18 +148,26 @@ test('variables and files have the values that the container reads, and are stal
   const lab = new PodBoxLab();
   const container = `{name: app, image: 'nginx:1.27', envFrom: [{configMapRef: {name: web-config}}, {secretRef: {name: web-key}}],
     env: [{name: URL, value: 'db://$(key)'}], volumeMounts: [{name: c, mountPath: /c}, {name: c, mountPath: /one, subPath: mode}]}`;
-  lab.play({ setup: `${SOURCES}\n${barePod('app', `containers: [${container}], volumes: [{name: c, configMap: {name: web-config}}]`)}` });
+  lab.play({
+    setup: `${SOURCES}\n${barePod('app', `containers: [${container}], volumes: [{name: c, configMap: {name: web-config}}]`)}`,
+  });
   const after = (script: string): string => {
     const seen = lab.run(`(${script}) >/dev/null; kubectl exec app -- sh -c 'echo $mode $(cat /c/mode) $(cat /one)'`);
     const box = lab.box();
     const [mode, key, url] = box.containers[0]?.variables ?? [];
     const parts = [mode, ...box.volumes.flatMap(({ mounts }) => mounts.map(({ file }) => file))];
-    expect([parts.map((part) => part?.value).join(' '), key?.value, url?.value]).toEqual([seen.trim(), undefined, undefined]);
+    expect([parts.map((part) => part?.value).join(' '), key?.value, url?.value]).toEqual([
+      seen.trim(),
+      undefined,
+      undefined,
+    ]);
     expect(JSON.stringify(box)).not.toContain(SECRET_VALUE);
     return [...parts, key].map((part) => part?.freshness).join(' ');
   };
   expect(after(EDIT)).toBe('stale stale stale current');
-  expect(after(`kubectl patch secret web-key -p '{"stringData":{"key":"x"}}'; sleep 95`)).toBe('stale current stale stale');
+  expect(after(`kubectl patch secret web-key -p '{"stringData":{"key":"x"}}'; sleep 95`)).toBe(
+    'stale current stale stale',
+  );
   expect(after('kubelab fault apply kill-program app; sleep 5')).toBe('current current current current');
 });
 
@@ -131,7 +177,9 @@ test('a busy script is throttled only by a limit below what it can use', () => {
   const box = new PodBoxLab().play({ setup: barePod('web', `containers: [${busy('1')}, ${busy('100m')}]`) });
   expect(box.containers.map(({ cpu }) => cpu.isThrottled)).toEqual([false, true]);
   expect(boxFile(box)).toContain('>throttled at 100m<');
-  expect(box.point.cardActions).toMatchObject([{ edit: { path: ['spec', 'containers', 1, 'resources', 'limits', 'cpu'] } }]);
+  expect(box.point.cardActions).toMatchObject([
+    { edit: { path: ['spec', 'containers', 1, 'resources', 'limits', 'cpu'] } },
+  ]);
 });
 
 test('a plain pod has a button that makes it hang, and its node then calls it failing', async () => {

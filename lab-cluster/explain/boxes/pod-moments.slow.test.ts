@@ -1,4 +1,5 @@
-// Tests that the picture of a pod shows what is short or small: a hook, a kill, a narrow container's Secret, and its replacement.
+// Tests that the picture of a pod shows what is short or small: a hook, a kill, a narrow container's Secret, and its
+// replacement.
 import { expect, test } from 'vitest';
 import { boxOf } from '../../cluster/observe/observe-box.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
@@ -32,7 +33,10 @@ test('names no replacement after a scale-down, and offers to delete a pod after 
   const { cluster, shell, box } = open('kubectl create deployment web --image=nginx:1.27; sleep 20');
   const name = shell.run('kubectl get pods -o jsonpath={.items[0].metadata.name}').output;
   shell.run('kubectl scale deploy web --replicas=0; sleep 20; kubectl scale deploy web --replicas=1; sleep 20');
-  expect(box(name).point).toMatchObject({ sentence: ['This pod ', { strong: 'has been deleted' }, '.'], cardActions: [] });
+  expect(box(name).point).toMatchObject({
+    sentence: ['This pod ', { strong: 'has been deleted' }, '.'],
+    cardActions: [],
+  });
   shell.run('kubectl set image deploy/web nginx=nginx:1.28; sleep 60');
   expect(boxOf(cluster, { kind: 'controller', name: 'replicaset' })?.point.cardActions[0]?.label).toBe('Delete a pod');
 });

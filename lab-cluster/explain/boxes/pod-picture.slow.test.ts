@@ -36,14 +36,19 @@ function reachableParts(pod: PodBox): readonly string[] {
 
 describe('the picture of a pod', () => {
   test('has no green for an unknown image', () => {
-    const [unknown, known] = [boxIn('unknown'), boxIn('plain')].map((pod) => paintBox(pod, USUAL).markup + lanesIn(pod, USUAL).markup);
+    const [unknown, known] = [boxIn('unknown'), boxIn('plain')].map(
+      (pod) => paintBox(pod, USUAL).markup + lanesIn(pod, USUAL).markup,
+    );
     expect(known).toMatch(/k[fs]-ok/);
     expect(unknown).not.toMatch(/k[fs]-ok/);
     expect(unknown).toContain('Assumed: how the program of ');
   });
 
   test('does not call a second port of a known program closed', () => {
-    const setup = barePod('web', "containers: [{name: web, image: 'nginx:1.27', ports: [{containerPort: 80}, {containerPort: 9113}]}]");
+    const setup = barePod(
+      'web',
+      "containers: [{name: web, image: 'nginx:1.27', ports: [{containerPort: 80}, {containerPort: 9113}]}]",
+    );
     expect(wordsIn(paintBox(new PodBoxLab().play({ setup }), USUAL))).toContain('80 9113 ?');
   });
 
@@ -61,7 +66,9 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
       'web',
       "containers: [{name: web, image: 'busybox:1.36', command: [sh, -c, 'sleep 5; httpd -f'], readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 3}}]",
     );
-    const kinds = lanesOf(new PodBoxLab().play({ setup })).lanes.flatMap(({ marks = [] }) => marks.map(({ kind }) => kind));
+    const kinds = lanesOf(new PodBoxLab().play({ setup })).lanes.flatMap(({ marks = [] }) =>
+      marks.map(({ kind }) => kind),
+    );
     expect(kinds).toContain('miss');
     expect(kinds).not.toContain('fail');
   });
@@ -73,7 +80,10 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
 
   test('keeps the names of moments and the handle clear of the timeline’s buttons', () => {
     for (const pod of [boxIn('plain'), boxIn('sigkill')]) {
-      const { texts, scale } = paintLanes({ ...lanesOf(pod), lanes: [], atUs: pod.history.untilUs }, { ...SMALL, hasAxis: true });
+      const { texts, scale } = paintLanes(
+        { ...lanesOf(pod), lanes: [], atUs: pod.history.untilUs },
+        { ...SMALL, hasAxis: true },
+      );
       expect(texts.length).toBeGreaterThan(1);
       expect(texts.filter(({ box }) => box.x < scale.left - 17 || box.x + box.width > scale.right + 5)).toEqual([]);
     }
@@ -113,7 +123,9 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
 
   test('counts failed probes up to the threshold, and points at the effect', () => {
     const { lanes, links = [] } = lanesOf(boxIn('restarted'));
-    expect(lanes.find(({ name }) => name === 'liveness')?.marks?.flatMap(({ count }) => count ?? [])).toEqual([1, 2, 3]);
+    expect(lanes.find(({ name }) => name === 'liveness')?.marks?.flatMap(({ count }) => count ?? [])).toEqual([
+      1, 2, 3,
+    ]);
     expect(links.map(({ from, to }) => `${from} → ${to}`).sort()).toEqual([
       'container/web/liveness → container/web',
       'container/web/readiness → ready',
@@ -145,19 +157,29 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
     const { point } = new PodBoxLab().play({
       setup: 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port 80 --target-port 8080',
     });
-    expect(point).toMatchObject({ tone: 'bad', sentence: expect.arrayContaining([{ strong: 'port 8080, which is closed' }]) });
+    expect(point).toMatchObject({
+      tone: 'bad',
+      sentence: expect.arrayContaining([{ strong: 'port 8080, which is closed' }]),
+    });
   });
 
   test('does not blame the targetPort for a server on localhost', () => {
     const { point } = new PodBoxLab().play({
       setup: 'kubectl run web --image=busybox:1.36 -- httpd -f -p 127.0.0.1:8080; kubectl expose pod web --port 8080',
     });
-    expect(point).toMatchObject({ tone: 'bad', sentence: expect.arrayContaining([{ strong: 'open only on localhost' }]) });
+    expect(point).toMatchObject({
+      tone: 'bad',
+      sentence: expect.arrayContaining([{ strong: 'open only on localhost' }]),
+    });
   });
 
   test('has a green band for a preStop hook only if requests prove it', () => {
     const pod = boxIn('prestop');
-    expect(lanesOf(pod).band).toEqual({ fromUs: pod.history.deletion?.atUs, toUs: pod.history.deletion?.rulesUs, tone: 'good' });
+    expect(lanesOf(pod).band).toEqual({
+      fromUs: pod.history.deletion?.atUs,
+      toUs: pod.history.deletion?.rulesUs,
+      tone: 'good',
+    });
     expect(lanesOf({ ...pod, history: { ...pod.history, requests: [] } }).band).toBeUndefined();
   });
 
@@ -165,7 +187,9 @@ ${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/ex
     const lab = new PodBoxLab();
     const startedUs = lab.play(POD_STATES.plain).containers[0]?.startedUs ?? 0;
     expect(wordsIn(paintBox(lab.box(startedUs - 1), USUAL))).toContain('will start it');
-    expect(wordsIn(paintBox(lab.box(startedUs + 1), USUAL))).toMatch(/ContainerCreating.*started, but not reported yet.*started it/);
+    expect(wordsIn(paintBox(lab.box(startedUs + 1), USUAL))).toMatch(
+      /ContainerCreating.*started, but not reported yet.*started it/,
+    );
   });
 
   test.each(['1.34', '1.37'])('skips ahead to after the restart in %s', (kubernetes) => {

@@ -1,4 +1,5 @@
-// Reads boxes again and again while a user changes one cluster. The golden files show what each command changes in them.
+// Reads boxes again and again while a user changes one cluster. The golden files show what each command changes in
+// them.
 import { test } from 'vitest';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
 import { Readings } from '../../testing/explanations/readings.ts';
@@ -88,7 +89,10 @@ kubectl expose pod web --name=dns --cluster-ip=None --port=53; sleep 15`,
     ],
   },
   followed: {
-    boxes: [{ kind: 'controller', name: '', follows: 'deployments/default/web' }, ...controllers('daemon-set', 'cronjob')],
+    boxes: [
+      { kind: 'controller', name: '', follows: 'deployments/default/web' },
+      ...controllers('daemon-set', 'cronjob'),
+    ],
     scripts: [
       `kubectl create deployment web --image=nginx; kubectl create cronjob tick --image=busybox --schedule='* * * * *'; sleep 8
 ${apply(workload('DaemonSet', 'agent', 'image: nginx'))}sleep 0.005`,
@@ -138,7 +142,11 @@ ${apply(workload('StatefulSet', 'db', 'image: redis, volumeMounts: [{name: data,
   },
   start: {
     boxes: [...pods('nginx'), { kind: 'node', name: 'node-1' }],
-    scripts: [`kubectl cordon node-2; ${POD_STATES.plain.setup}`, 'sleep 1', 'sleep 5; kubectl delete pod nginx --wait=false; sleep 0.05'],
+    scripts: [
+      `kubectl cordon node-2; ${POD_STATES.plain.setup}`,
+      'sleep 1',
+      'sleep 5; kubectl delete pod nginx --wait=false; sleep 0.05',
+    ],
   },
   controllers: {
     boxes: controllers('', 'statefulset', 'job', 'endpointslice', 'disruption', 'resourcequota'),
@@ -175,12 +183,16 @@ kubectl create quota few --hard=pods=9; sleep 8`,
   },
 };
 
-test.each(Object.entries(SESSIONS))('the boxes follow the session %s', async (name, { scripts, boxes, past = [], ...options }) => {
-  const readings = new Readings(new PodBoxLab().cluster);
-  for (const script of scripts) {
-    readings.run(script);
-    for (const address of boxes) readings.box(address, options);
-  }
-  for (const seconds of past) for (const address of boxes) readings.box(address, { ...options, atUs: seconds * 1_000_000 });
-  await readings.expectGolden(import.meta.dirname, `sessions/${name}`);
-});
+test.each(Object.entries(SESSIONS))(
+  'the boxes follow the session %s',
+  async (name, { scripts, boxes, past = [], ...options }) => {
+    const readings = new Readings(new PodBoxLab().cluster);
+    for (const script of scripts) {
+      readings.run(script);
+      for (const address of boxes) readings.box(address, options);
+    }
+    for (const seconds of past)
+      for (const address of boxes) readings.box(address, { ...options, atUs: seconds * 1_000_000 });
+    await readings.expectGolden(import.meta.dirname, `sessions/${name}`);
+  },
+);

@@ -15,18 +15,23 @@ const states = parse(readFileSync(new URL('testdata/workload-states.yaml', impor
   maxAliasCount: -1,
 }) as States;
 
-test.each(Object.entries(states))('the smallest picture explains the state %s, and no text is clipped', async (name, { open, steps }) => {
-  const needsMetrics = steps.some((step) => typeof step === 'string' && step.includes('autoscale'));
-  const box = new WorkloadLab(open, { addons: needsMetrics }).play(steps).box();
-  const { tone, sentence, note, cardActions } = box.point;
-  const room = { width: 500, height: 190, measure: tableMeasure };
-  const { texts, lines } = paintBox(box, room);
-  const outline = [
-    `card (${tone}): ${sentenceText(sentence)} ${note} [${cardActions.map(({ label }) => label).join(', ')}]`,
-    `drawn: ${texts.map(({ text }) => text).join(' | ')}`,
-    ...lines,
-    ...paintLanes(box.lanes, room).lines,
-  ];
-  await expect(`${outline.join('\n')}\n`).toMatchFileSnapshot(`${import.meta.dirname}/testdata/workloads/${name}.txt`);
-  expect(paintingFaults(box)).toEqual([]);
-});
+test.each(Object.entries(states))(
+  'the smallest picture explains the state %s, and no text is clipped',
+  async (name, { open, steps }) => {
+    const needsMetrics = steps.some((step) => typeof step === 'string' && step.includes('autoscale'));
+    const box = new WorkloadLab(open, { addons: needsMetrics }).play(steps).box();
+    const { tone, sentence, note, cardActions } = box.point;
+    const room = { width: 500, height: 190, measure: tableMeasure };
+    const { texts, lines } = paintBox(box, room);
+    const outline = [
+      `card (${tone}): ${sentenceText(sentence)} ${note} [${cardActions.map(({ label }) => label).join(', ')}]`,
+      `drawn: ${texts.map(({ text }) => text).join(' | ')}`,
+      ...lines,
+      ...paintLanes(box.lanes, room).lines,
+    ];
+    await expect(`${outline.join('\n')}\n`).toMatchFileSnapshot(
+      `${import.meta.dirname}/testdata/workloads/${name}.txt`,
+    );
+    expect(paintingFaults(box)).toEqual([]);
+  },
+);

@@ -26,7 +26,10 @@ const UPDATES = [
 ];
 const ON_DELETE = patch({ updateStrategy: { type: 'OnDelete', rollingUpdate: null } });
 const SUSPENSIONS = [true, false, false].map((suspend) => patch({ suspend }));
-const CLAIM = { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
+const CLAIM = {
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+};
 const applied = (manifest: unknown): string => apply(JSON.stringify(manifest));
 const STORIES = {
   deployments: {
@@ -69,7 +72,11 @@ const STORIES = {
     moves: [
       ...[2, 13].map((maxReplicas) => patch({ maxReplicas })),
       ...[20, 90].map((averageUtilization) =>
-        patch({ metrics: [{ type: 'Resource', resource: { name: 'memory', target: { type: 'Utilization', averageUtilization } } }] }),
+        patch({
+          metrics: [
+            { type: 'Resource', resource: { name: 'memory', target: { type: 'Utilization', averageUtilization } } },
+          ],
+        }),
       ),
       DELETION,
     ],
@@ -84,10 +91,19 @@ const cases = ['1.34', 'latest'].flatMap((kubernetes) =>
 
 test.each(cases)('$plural on $kubernetes, seed $seed', ({ kubernetes, plural, seed, setup, moves }) => {
   const rng = createRng(seed, 'story');
-  const lab = new WorkloadLab(`${plural}/${NAME}`, { kubernetes, seed, addons: plural === 'horizontalpodautoscalers' }).play([setup, 20]);
+  const lab = new WorkloadLab(`${plural}/${NAME}`, {
+    kubernetes,
+    seed,
+    addons: plural === 'horizontalpodautoscalers',
+  }).play([setup, 20]);
   const moments = Array.from({ length: STEPS }, () => {
-    lab.play([`IT=${lab.open}; kubectl ${moves[rng.below(moves.length)]} || true`, [0.013, 0.7, 3.1, 11.3, 41.9][rng.below(5)] ?? 0]);
-    const tables = Object.fromEntries([plural, 'deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)]));
+    lab.play([
+      `IT=${lab.open}; kubectl ${moves[rng.below(moves.length)]} || true`,
+      [0.013, 0.7, 3.1, 11.3, 41.9][rng.below(5)] ?? 0,
+    ]);
+    const tables = Object.fromEntries(
+      [plural, 'deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)]),
+    );
     const { traceHash } = lab.cluster;
     const box = lab.box();
     expect(lab.cluster.traceHash).toBe(traceHash);
@@ -101,7 +117,11 @@ test.each(cases)('$plural on $kubernetes, seed $seed', ({ kubernetes, plural, se
 test('500 pods in a rollout are counted by their state', () => {
   const lab = new WorkloadLab('deployments/web', { workers: 7 });
   const box = lab.play([applied(deploymentManifest('web', 500)), 45, { cardAction: 'Restart' }, 6]).box();
-  expectCounts(box, 'deployments', Object.fromEntries(['deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)])));
+  expectCounts(
+    box,
+    'deployments',
+    Object.fromEntries(['deployments', 'replicasets', 'pods'].map((each) => [each, lab.table(each)])),
+  );
   expect(box.lanes.lanes[0]?.chart?.limits.map(({ pods }) => pods)).toEqual([625, 500, 375]);
   expect(paintingFaults(box)).toEqual([]);
 });
@@ -120,7 +140,9 @@ function expectCounts(
   expect(said).toMatch(new RegExp(`^(${ready} of ${wanted}|${wanted} wanted · ${ready}) ready`));
   if (body.form === 'autoscaler') {
     expect(body.range).toBe(`${row['MinPods']} to ${row['MaxPods']} pods`);
-    return expect(row['Targets']).toMatch(new RegExp(`: (${body.terms[1]?.value.replace('?', '<unknown>')}|<unknown>)/`));
+    return expect(row['Targets']).toMatch(
+      new RegExp(`: (${body.terms[1]?.value.replace('?', '<unknown>')}|<unknown>)/`),
+    );
   }
   const members: readonly Member[] =
     body.form === 'sets' ? body.sets.flatMap((set) => set.pods) : body.columns.flatMap((column) => column.members);

@@ -1,4 +1,5 @@
-// Collects what an object's result rests on: the assumptions of the model, and what the containers behind it have run instead.
+// Collects what an object's result rests on: the assumptions of the model, and what the containers behind it have run
+// instead.
 import type { Job } from '../../api/batch/job/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -73,7 +74,11 @@ export function unsimulatedController(object: KubeObject, source: WhySource): As
   return assumptionsAbout('operator', object, source)[0];
 }
 
-export function assumptionsAbout(topic: Assumption['about'], object: KubeObject, source: WhySource): readonly Assumption[] {
+export function assumptionsAbout(
+  topic: Assumption['about'],
+  object: KubeObject,
+  source: WhySource,
+): readonly Assumption[] {
   const all = source.application().assumptionsOf(object);
   return all.filter(({ about }) => about === topic);
 }
@@ -82,7 +87,9 @@ export function assumptionsAbout(topic: Assumption['about'], object: KubeObject,
 export function restartAssumptions(object: KubeObject, source: WhySource): readonly Assumed[] {
   const pods = workloadOf(object) === undefined ? [] : podsBehind(object, source);
   const [status] = pods.flatMap((pod) => unprovenRestart(pod, source) ?? []);
-  return status === undefined ? [] : [{ name: 'despite-risk', ...runAssumptions.endedOnce({ container: status.name }) }];
+  return status === undefined
+    ? []
+    : [{ name: 'despite-risk', ...runAssumptions.endedOnce({ container: status.name }) }];
 }
 
 /** Adds what the finding and the risks assume. */
@@ -101,16 +108,23 @@ export function assumptionsOfAnswer(
   });
   if (finding?.isAssumed === true) {
     const { assumption: name = 'limit' } = finding;
-    const known = finding.cause === 'not-simulated' ? general.find((each) => each.name === finding.assumption) : undefined;
+    const known =
+      finding.cause === 'not-simulated' ? general.find((each) => each.name === finding.assumption) : undefined;
     const facts = known?.facts ?? assumedFacts(name, [finding.cause, finding.subject?.metadata.uid]);
     const others = general.filter((each) => each.name !== finding.assumption);
-    return [entry({ name, facts, text: gapText(finding), next: '' }, true), ...others.map((each) => entry(each, false))];
+    return [
+      entry({ name, facts, text: gapText(finding), next: '' }, true),
+      ...others.map((each) => entry(each, false)),
+    ];
   }
   const [stated] = finding === undefined ? [...remarks, ...general] : [];
-  const risks = finding === undefined || isHarmless(finding) ? remarks.filter(({ outcome }) => outcome === 'may-fail') : [];
+  const risks =
+    finding === undefined || isHarmless(finding) ? remarks.filter(({ outcome }) => outcome === 'may-fail') : [];
   return [
     ...general.map((each) => entry(each, each === stated)),
-    ...risks.map((risk) => entry({ name: 'despite-risk', facts: factsOfRisk(risk), text: despiteText(risk), next: '' }, risk === stated)),
+    ...risks.map((risk) =>
+      entry({ name: 'despite-risk', facts: factsOfRisk(risk), text: despiteText(risk), next: '' }, risk === stated),
+    ),
   ];
 }
 
@@ -128,7 +142,8 @@ function ofSchedule(object: KubeObject, source: WhySource): readonly Assumed[] {
 
 /** Nothing in Kubernetes stops such a kubelet, so its Node looks healthy. */
 function ofSkew(object: KubeObject, { serverRelease: server }: WhySource): readonly Assumed[] {
-  const kubelet = object.kind === 'Node' ? releaseOfVersion((object as KubeNode).status.nodeInfo?.kubeletVersion ?? '') : undefined;
+  const kubelet =
+    object.kind === 'Node' ? releaseOfVersion((object as KubeNode).status.nodeInfo?.kubeletVersion ?? '') : undefined;
   if (kubelet === undefined || server === undefined || server.tables.includes(kubelet.table)) return [];
   return [{ name: 'ignored-setting', ...runAssumptions.versionSkew({ kubelet: kubelet.minor, server: server.minor }) }];
 }
@@ -151,12 +166,24 @@ function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
   const forgotten = (source.evidence?.(pod) ?? []).flatMap(({ name, gaps, isFromBeforeReload }) =>
     isFromBeforeReload ? [{ name, isPlaceholder: gaps.some(({ type }) => type === 'placeholder'), limits: [] }] : [],
   );
-  return [...source.containers(pod), ...forgotten].flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
-    if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
-    const container = containerNamed(pod, name);
-    if (isPlaceholder && container !== undefined)
-      return [{ name: 'unknown-program', ...programAssumptions.unknownProgram({ image: container.image, container: name }) }];
-    if (line === undefined) return [];
-    return [{ name: 'limit', ...runAssumptions.hitLimit({ container: name, line: withoutSecretValues(line, pod, source) }) }];
-  });
+  return [...source.containers(pod), ...forgotten].flatMap(
+    ({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
+      if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
+      const container = containerNamed(pod, name);
+      if (isPlaceholder && container !== undefined)
+        return [
+          {
+            name: 'unknown-program',
+            ...programAssumptions.unknownProgram({ image: container.image, container: name }),
+          },
+        ];
+      if (line === undefined) return [];
+      return [
+        {
+          name: 'limit',
+          ...runAssumptions.hitLimit({ container: name, line: withoutSecretValues(line, pod, source) }),
+        },
+      ];
+    },
+  );
 }

@@ -1,4 +1,5 @@
-// Finds what may surprise the user of an object that works: what else controls it, and what has happened to it. No verdict depends on this.
+// Finds what may surprise the user of an object that works: what else controls it, and what has happened to it. No
+// verdict depends on this.
 import type { DaemonSet } from '../../api/apps/daemon-set/types.ts';
 import type { CronJob } from '../../api/batch/cron-job/types.ts';
 import { trueCondition } from '../../api/batch/job/finished.ts';
@@ -42,8 +43,14 @@ const MAX_ACCOUNTS = 5;
 
 export function backgroundOf(object: KubeObject, source: WhySource): readonly Diagnosed[] {
   const pod = oldestPod(object, source);
-  const ofPod = pod === undefined ? [] : [changedFiles(pod, source), defaultResources(pod), fileAsVariable(pod, source), emptySubPath(pod)];
-  const ofWorkload = workloadOf(object) === undefined ? [] : [autoscaled, disruptedPod, restartedPod].map((find) => find(object, source));
+  const ofPod =
+    pod === undefined
+      ? []
+      : [changedFiles(pod, source), defaultResources(pod), fileAsVariable(pod, source), emptySubPath(pod)];
+  const ofWorkload =
+    workloadOf(object) === undefined
+      ? []
+      : [autoscaled, disruptedPod, restartedPod].map((find) => find(object, source));
   const notes = [...ofWorkload, ...ofPod, ...ofKind(object, source), recentWarning(pod ?? object, source)];
   return notes.flatMap((note) => note || []);
 }
@@ -57,7 +64,8 @@ function ofKind(object: KubeObject, source: WhySource): readonly Note[] {
     case 'ReplicaSet': {
       const owner = controllerOf(object);
       return [
-        owner?.kind === 'Deployment' && backgroundNotes.ownedSet({ ownerName: owner.name, isEmpty: workloadCounts(object).wanted === 0 }),
+        owner?.kind === 'Deployment' &&
+          backgroundNotes.ownedSet({ ownerName: owner.name, isEmpty: workloadCounts(object).wanted === 0 }),
       ];
     }
     case 'DaemonSet': {
@@ -89,7 +97,10 @@ function recentWarning(subject: KubeObject, source: WhySource): Note {
 
 function autoscaled(object: KubeObject, source: WhySource): Note {
   const autoscaler = autoscalerOf(object, source);
-  return autoscaler && backgroundNotes.autoscaled({ autoscaler, last: newestEvent(source, autoscaler, ['SuccessfulRescale'])?.message });
+  return (
+    autoscaler &&
+    backgroundNotes.autoscaled({ autoscaler, last: newestEvent(source, autoscaler, ['SuccessfulRescale'])?.message })
+  );
 }
 
 function changedFiles(pod: Pod, source: WhySource): Note {
@@ -120,12 +131,19 @@ function emptySubPath({ spec: { initContainers = [], containers, volumes = [] } 
   return undefined;
 }
 
-/** A refused request of a ServiceAccount that has this role or binding. Those of the cluster's own components do not count. */
+/**
+ * A refused request of a ServiceAccount that has this role or binding. Those of the cluster's own components do not
+ * count.
+ */
 function refusedSubject(object: KubeObject, source: WhySource): Note {
   const { around } = source.application();
   const bindings = object.kind.endsWith('Binding') ? [object as RoleBinding] : bindingsOfRole(object, source);
   const subjects = bindings.flatMap((binding) =>
-    (binding.subjects ?? []).map(({ kind, name, namespace = binding.metadata.namespace }) => ({ kind, name, namespace })),
+    (binding.subjects ?? []).map(({ kind, name, namespace = binding.metadata.namespace }) => ({
+      kind,
+      name,
+      namespace,
+    })),
   );
   const accounts = subjects.filter(({ kind, namespace }) => kind === 'ServiceAccount' && namespace !== 'kube-system');
   const [found] = accounts
@@ -142,8 +160,12 @@ function defaultResources({ metadata }: Pod): Note {
 
 function disruptedPod(object: KubeObject, source: WhySource): Note {
   const owners = object.kind === 'Deployment' ? ownedBy(source, 'replicasets', object) : [object];
-  const recent = owners.flatMap((owner) => formerPodsOf(source, owner)).filter(({ dateMs }) => source.dateMs - dateMs < REMEMBERED_MS);
-  const evicted = allPodsOf(source, object).find(({ status }) => status.reason === 'Evicted' || status.reason === 'NodeAffinity');
+  const recent = owners
+    .flatMap((owner) => formerPodsOf(source, owner))
+    .filter(({ dateMs }) => source.dateMs - dateMs < REMEMBERED_MS);
+  const evicted = allPodsOf(source, object).find(
+    ({ status }) => status.reason === 'Evicted' || status.reason === 'NodeAffinity',
+  );
   const pod = evicted ?? recent.findLast((each) => podCondition(each.pod, 'DisruptionTarget')?.status === 'True')?.pod;
   return pod && backgroundNotes.disrupted({ pod });
 }
@@ -156,7 +178,8 @@ function restartedPod(object: KubeObject, source: WhySource): Note {
 
 function releasedPod(pod: KubeObject): Note {
   const { labels = {}, generateName } = pod.metadata;
-  const hadController = generateName !== undefined && ('pod-template-hash' in labels || 'controller-revision-hash' in labels);
+  const hadController =
+    generateName !== undefined && ('pod-template-hash' in labels || 'controller-revision-hash' in labels);
   return hadController && controllerOf(pod) === undefined && backgroundNotes.released();
 }
 
@@ -164,17 +187,22 @@ function misplacedPod(pod: Pod, source: WhySource): Note {
   const { nodeName: name = '', tolerations = [] } = pod.spec;
   const [node] = source.application().around.named({ kind: 'Node', name }) as readonly KubeNode[];
   if (node === undefined || !isPodActive(pod) || controllerOf(pod)?.kind === 'Node') return undefined;
-  const taints = (node.spec.taints ?? []).filter((taint) => taint.effect === 'NoSchedule' && !toleratesAny(tolerations, taint));
+  const taints = (node.spec.taints ?? []).filter(
+    (taint) => taint.effect === 'NoSchedule' && !toleratesAny(tolerations, taint),
+  );
   if (!mayRunOn(pod.spec, node.metadata)) return backgroundNotes.relabelled({ name });
   return taints.length > 0 && backgroundNotes.tainted({ name, taints });
 }
 
 function sharedNode(workload: KubeObject, source: WhySource): Note {
   const [first, ...others] = allPodsOf(source, workload).filter(isPodActive);
-  if (first === undefined || others.length === 0 || others.some(({ spec }) => spec.nodeName !== first.spec.nodeName)) return undefined;
+  if (first === undefined || others.length === 0 || others.some(({ spec }) => spec.nodeName !== first.spec.nodeName))
+    return undefined;
   const isAlternative = ({ metadata: { name, labels = {} }, spec }: KubeNode): boolean =>
     name !== first.spec.nodeName && !spec.taints?.length && mayRunOn(first.spec, { name, labels });
-  return source.list<KubeNode>('nodes').some(isAlternative) && backgroundNotes.sharedNode({ name: first.spec.nodeName });
+  return (
+    source.list<KubeNode>('nodes').some(isAlternative) && backgroundNotes.sharedNode({ name: first.spec.nodeName })
+  );
 }
 
 function jobNotes(job: Job): readonly Note[] {
@@ -200,7 +228,8 @@ function scheduleNotes(cronJob: CronJob, source: WhySource): readonly Note[] {
   const [, hour = '*'] = (spec.schedule ?? '').split(/\s+/);
   return [
     newestEvent(source, cronJob, ['JobAlreadyActive']) && backgroundNotes.runHeldBack(),
-    spec.startingDeadlineSeconds !== undefined && backgroundNotes.startingDeadline({ seconds: spec.startingDeadlineSeconds }),
+    spec.startingDeadlineSeconds !== undefined &&
+      backgroundNotes.startingDeadline({ seconds: spec.startingDeadlineSeconds }),
     active > 1 && backgroundNotes.overlapping({ active }),
     spec.timeZone === undefined && !hour.startsWith('*') && backgroundNotes.noTimeZone(),
     newestEvent(source, cronJob, ['SuccessfulDelete']) && backgroundNotes.deletesJobs({ cronJob }),
@@ -211,7 +240,10 @@ function scheduleNotes(cronJob: CronJob, source: WhySource): readonly Note[] {
 const OF_SPEC: readonly ObservedName[] = ['unschedulable', 'no-node'];
 
 /** Says that a pod without a controller must be created again, if its repair may be a change of its spec. */
-export function recreationNote(object: KubeObject, { cause, place }: Pick<Why, 'cause' | 'place'>): Diagnosed | undefined {
+export function recreationNote(
+  object: KubeObject,
+  { cause, place }: Pick<Why, 'cause' | 'place'>,
+): Diagnosed | undefined {
   if (object.kind !== 'Pod' || controllerOf(object) !== undefined) return undefined;
   if (cause === undefined || place?.object.kind !== 'Pod' || place.object.uid !== object.metadata.uid) return undefined;
   const pod = object as Pod;

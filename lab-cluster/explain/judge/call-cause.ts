@@ -21,7 +21,13 @@ export interface JudgedRequest extends FailedRequest {
 }
 
 /** These causes are states of the called Service. */
-const OF_SERVICE: ReadonlySet<string> = new Set(['no-selector', 'selector-mismatch', 'no-pods', 'not-ready', 'missing-port-name']);
+const OF_SERVICE: ReadonlySet<string> = new Set([
+  'no-selector',
+  'selector-mismatch',
+  'no-pods',
+  'not-ready',
+  'missing-port-name',
+]);
 
 /** A Service can have many clients, which mostly fail alike. */
 const MAX_JUDGED = 5;
@@ -43,14 +49,24 @@ export function judgedRequests(
       const isForwarded = failed.request.choice !== undefined && failed.request.calls?.includes(failure.call) === true;
       const fatal = callOf(failure.call, source, isForwarded ? callOf(failed.request, source) : undefined);
       const mistake = citedMistake(cause, fatal);
-      const explanation = stateOfService(cause, fatal, ask) ?? { ...callCauses.judged({ because, cause, mistake }), mistake };
-      return { ...failed, cause, fatal, explanation: { ...explanation, cited: citedPlaces(cause), request: failed.request } };
+      const explanation = stateOfService(cause, fatal, ask) ?? {
+        ...callCauses.judged({ because, cause, mistake }),
+        mistake,
+      };
+      return {
+        ...failed,
+        cause,
+        fatal,
+        explanation: { ...explanation, cited: citedPlaces(cause), request: failed.request },
+      };
     });
 }
 
 /** Whether the Service, and not its client, has chosen a port that the pod does not open. */
 export function isClosedTargetPort({ type }: RequestCause, { service }: FailedCall): boolean {
-  return (type === 'port-closed' || type === 'loopback-only') && service !== undefined && service.spec.clusterIP !== 'None';
+  return (
+    (type === 'port-closed' || type === 'loopback-only') && service !== undefined && service.spec.clusterIP !== 'None'
+  );
 }
 
 /** The answer about the Service goes on to its pods, and knows their mistakes. */
@@ -59,7 +75,11 @@ function stateOfService(cause: RequestCause, call: FailedCall, ask: Ask): Explai
   if (service === undefined || !(OF_SERVICE.has(cause.type) || isClosedTargetPort(cause, call))) return undefined;
   const found = podsBehind(service, source).some((pod) => pod === sender) ? undefined : ask(service);
   if (found === undefined || isAboutRequest(found)) return undefined;
-  return { ...callCauses.serviceFails({ name: service.metadata.name, found }), behind: found, ...(found.isAssumed && { isAssumed: true }) };
+  return {
+    ...callCauses.serviceFails({ name: service.metadata.name, found }),
+    behind: found,
+    ...(found.isAssumed && { isAssumed: true }),
+  };
 }
 
 /** Such a finding of a Service concerns one of its clients, and the others may get an answer. */
@@ -81,11 +101,17 @@ function citedMistake(cause: RequestCause, call: FailedCall): Mistake | undefine
   ];
   return known
     .filter(({ name }) => (name === 'egress-blocks-dns') === (cause.type === 'dns-blocked'))
-    .find(({ object, path }) => places.some((place) => place.object === addressOf(object) && isBelow(path, place.path)));
+    .find(({ object, path }) =>
+      places.some((place) => place.object === addressOf(object) && isBelow(path, place.path)),
+    );
 }
 
 /** The field of the pod that the cause suspects, and all fields that it cites. */
-export function suspectField(cause: RequestCause, pod: Pod, source: WhySource): Pick<Facts, 'container' | 'field' | 'cited'> {
+export function suspectField(
+  cause: RequestCause,
+  pod: Pod,
+  source: WhySource,
+): Pick<Facts, 'container' | 'field' | 'cited'> {
   const object = source.application().around.topOwner(pod);
   const spec = [...(workloadOf(object)?.path ?? []), 'spec'];
   const [place, cited] = [cause.fields?.[0].place, citedPlaces(cause)];

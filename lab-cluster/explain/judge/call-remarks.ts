@@ -1,4 +1,5 @@
-// Finds the failing calls that leave an object's verdict as it is: those that were recorded, and those that its settings name.
+// Finds the failing calls that leave an object's verdict as it is: those that were recorded, and those that its
+// settings name.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { servicesBehind } from '../../manifests/application/assumptions/assumed-backends.ts';
 import { absentServicesOf, noServiceClause } from '../../manifests/application/links/address-link.ts';
@@ -13,11 +14,19 @@ import { remarkedCauses } from './wording/remarks.ts';
 
 const MAX_SERVICES = 5;
 
-export function callRemarks(object: KubeObject, finding: Finding | undefined, source: WhySource, ask: Ask): readonly Remark[] {
+export function callRemarks(
+  object: KubeObject,
+  finding: Finding | undefined,
+  source: WhySource,
+  ask: Ask,
+): readonly Remark[] {
   // A failing probe or a crash can have a failed call behind it.
   const lacksCause =
     finding === undefined ||
-    (finding.symptom !== undefined && finding.cause !== 'call-fails' && finding.symptom.kind !== 'silent' && !finding.mistake);
+    (finding.symptom !== undefined &&
+      finding.cause !== 'call-fails' &&
+      finding.symptom.kind !== 'silent' &&
+      !finding.mistake);
   const recorded = lacksCause ? recordedFailure(object, source, ask) : undefined;
   const failing = failingServices(object, source, ask);
   if (recorded === undefined) return [...(lacksCause ? absentServices(object, source) : []), ...failing];
@@ -53,9 +62,16 @@ function failingServices(object: KubeObject, source: WhySource, ask: Ask): reado
 function absentServices(object: KubeObject, source: WhySource): readonly Remark[] {
   const { around } = source.application();
   const isOfBackend = workloadOf(object) === undefined;
-  const callers = isOfBackend ? servicesBehind(object, around).flatMap((service) => podsBehind(service, source).slice(0, 1)) : [object];
-  const [absent] = callers.flatMap((caller) => workloadOf(caller) ?? []).flatMap((workload) => absentServicesOf(workload, around));
+  const callers = isOfBackend
+    ? servicesBehind(object, around).flatMap((service) => podsBehind(service, source).slice(0, 1))
+    : [object];
+  const [absent] = callers
+    .flatMap((caller) => workloadOf(caller) ?? [])
+    .flatMap((workload) => absentServicesOf(workload, around));
   if (absent === undefined) return [];
-  const words = remarkedCauses.absentService({ clause: noServiceClause(absent.address, absent.wants.namespace), isOfBackend });
+  const words = remarkedCauses.absentService({
+    clause: noServiceClause(absent.address, absent.wants.namespace),
+    isOfBackend,
+  });
   return [{ ...words, outcome: 'may-fail', facts: { cause: 'call-fails' } }];
 }

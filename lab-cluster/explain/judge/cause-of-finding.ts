@@ -11,7 +11,15 @@ import type { Facts, Symptom, WhySource } from './question.ts';
 import type { Why } from './why-types.ts';
 
 export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySource): Cause {
-  const { cause: name = 'note', subject = asked, symptom, container = symptom?.container, field = [], mistake, behind } = facts;
+  const {
+    cause: name = 'note',
+    subject = asked,
+    symptom,
+    container = symptom?.container,
+    field = [],
+    mistake,
+    behind,
+  } = facts;
   return {
     name,
     origin: provenOrigin(facts) ?? usualOriginOf(name),
@@ -26,7 +34,11 @@ export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySourc
   };
 }
 
-function shownLines({ kind, container, lines = [] }: Symptom, subject: KubeObject, source: WhySource): readonly string[] {
+function shownLines(
+  { kind, container, lines = [] }: Symptom,
+  subject: KubeObject,
+  source: WhySource,
+): readonly string[] {
   if (container === undefined) return lines;
   return lines.map((line) => (kind === 'config' ? shownStartFailure : withoutSecretValues)(line, subject, source));
 }
@@ -39,10 +51,12 @@ function provenOrigin({ isAssumed, mistake, disagreement }: Facts): CauseOrigin 
 function faultyFieldOf(object: KubeObject, cause: Cause): Path | undefined {
   const workload = workloadOf(object);
   if (workload === undefined) return undefined;
-  if (cause.container === undefined) return cause.field.length === 0 ? undefined : [...workload.path, 'spec', ...cause.field];
+  if (cause.container === undefined)
+    return cause.field.length === 0 ? undefined : [...workload.path, 'spec', ...cause.field];
   const placed = workload.containers.find(({ container }) => container.name === cause.container);
   if (placed === undefined) return undefined;
-  const hasEnded = cause.field.length === 0 && (cause.name === 'container-crashes' || cause.name === 'container-completes');
+  const hasEnded =
+    cause.field.length === 0 && (cause.name === 'container-crashes' || cause.name === 'container-completes');
   const line = (['command', 'args'] as const).filter((field) => placed.container[field] !== undefined).slice(0, 1);
   return [...placed.path, ...(hasEnded ? line : cause.field)];
 }

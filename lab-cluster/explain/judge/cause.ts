@@ -19,7 +19,10 @@ export interface Cause {
   readonly checked: readonly CheckedField[];
   /** The mistake in the manifests that explains it. */
   readonly mistake?: MistakeIdentity | undefined;
-  /** Two lines that contradict each other. Only the real program could tell which one is wrong, so this proves no mistake. */
+  /**
+   * Two lines that contradict each other. Only the real program could tell which one is wrong, so this proves no
+   * mistake.
+   */
   readonly disagreement?: Disagreement | undefined;
   /** What is wrong with the Service that the program calls. */
   readonly behind?: Cause | undefined;

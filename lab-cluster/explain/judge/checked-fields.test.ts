@@ -28,7 +28,11 @@ test.each([
   [variable('DB_HOST', 'red'), VALUE, false],
   [variable('AUTH_URL', 'http://auth:8080'), VALUE, false],
   [variable('DB_URL', 'postgres://shop:red@db'), VALUE, true],
-  [pod('env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: word}}}]'), `${VALUE}From.secretKeyRef.key`, false],
+  [
+    pod('env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: word}}}]'),
+    `${VALUE}From.secretKeyRef.key`,
+    false,
+  ],
   [pod('args: [-a, red]'), 'spec.containers[0].args', true],
   [pod('lifecycle: {preStop: {exec: {command: [cli, -a, red]}}}'), 'spec.containers[0].lifecycle', true],
   [pod(HEADER), 'spec.containers[0].livenessProbe.httpGet', true],
@@ -59,7 +63,12 @@ test.each<[string, string, Facts, readonly string[]]>([
     { container: 'a', field: ['workingDir'] },
     ['p spec.containers[0].workingDir long'],
   ],
-  ['no value of a Secret', `${pod('')} | ${SECRET}`, citing('secrets/default/login', 'data.word'), ['login data.word private', 'p']],
+  [
+    'no value of a Secret',
+    `${pod('')} | ${SECRET}`,
+    citing('secrets/default/login', 'data.word'),
+    ['login data.word private', 'p'],
+  ],
   [
     'a cited field of its own object once',
     'Service s: spec: {type: NodePort}',

@@ -74,7 +74,9 @@ export function isPrivateValue(object: KubeObject, path: Path, source: WhySource
   const isReference = path.includes('valueFrom') || (path.at(-1) === 'name' && path.at(-3) === 'env');
   if (PROGRAM_INPUT.test(field)) return !isReference && !isPlainAddress({ object, path }, source);
   const isCustom = kindKeyOf(object) !== object.kind;
-  return (isCustom || FREE_TEXT.test(field)) && (looksPrivate(`${path.at(-1)} ${text}`) || isPrivateField(object, path));
+  return (
+    (isCustom || FREE_TEXT.test(field)) && (looksPrivate(`${path.at(-1)} ${text}`) || isPrivateField(object, path))
+  );
 }
 
 function isPlainAddress({ object, path }: Field, source: WhySource): boolean {

@@ -1,4 +1,5 @@
-// Tests that the causes of Services, autoscalers, CronJobs, waiting pods and refused requests carry the fields that decide them.
+// Tests that the causes of Services, autoscalers, CronJobs, waiting pods and refused requests carry the fields that
+// decide them.
 import { expect, test } from 'vitest';
 import { printPath } from '../../api/shared/schema/field-path.ts';
 import { readObjectLine } from '../../testing/fixtures/object-line.ts';
@@ -6,7 +7,8 @@ import { whyOf } from './why.ts';
 
 const READY = 'Pod p: labels: {app: web}, spec: {nodeName: n1}, status: {phase: Running, conditions: [Ready True]}';
 const AUTOSCALER = 'HorizontalPodAutoscaler h: spec: {maxReplicas: 5, scaleTargetRef: {kind: Deployment, name: web}}';
-const REFUSED = 'facts: refused: {"system:serviceaccount:default:bot": {verb: get, resource: pods, apiGroup: "", namespace: default}}';
+const REFUSED =
+  'facts: refused: {"system:serviceaccount:default:bot": {verb: get, resource: pods, apiGroup: "", namespace: default}}';
 const PENDING = 'Pod p: status: {phase: Pending, conditions: [PodScheduled False Unschedulable]}';
 const TAINT = '{key: gpu, effect: NoSchedule}';
 const TAINTED = `facts: rejected: [{name: n1, reason: taint, facts: [{type: taint, taint: ${TAINT}}]}]`;
@@ -25,9 +27,14 @@ test.each([
     `ServiceAccount bot | RoleBinding b: roleRef: {kind: Role, name: r}, subjects: [{kind: ServiceAccount, name: bot}] | ${REFUSED}`,
     'b roleRef is {"kind":"Role","name":"r"}',
   ],
-  [`${PENDING} | Node n1: spec: {taints: [${TAINT}]} | ${TAINTED}`, 'n1 spec.taints is [{"key":"gpu","effect":"NoSchedule"}]'],
+  [
+    `${PENDING} | Node n1: spec: {taints: [${TAINT}]} | ${TAINTED}`,
+    'n1 spec.taints is [{"key":"gpu","effect":"NoSchedule"}]',
+  ],
 ])('for "%s", the evidence says that %s', (line, expected) => {
   const { first, source } = readObjectLine(line);
   const checked = whyOf(source, first).cause?.checked ?? [];
-  expect(checked.map(({ object, path, value }) => `${object.name} ${printPath(path)} is ${JSON.stringify(value)}`)).toContain(expected);
+  expect(
+    checked.map(({ object, path, value }) => `${object.name} ${printPath(path)} is ${JSON.stringify(value)}`),
+  ).toContain(expected);
 });

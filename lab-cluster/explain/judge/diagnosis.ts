@@ -1,4 +1,5 @@
-// A rule returns a variant of a cause with its evidence. The sentence, the steps and the repair are derived from that in `wording/`.
+// A rule returns a variant of a cause with its evidence. The sentence, the steps and the repair are derived from that
+// in `wording/`.
 import type { Advice } from '../../base/text/repair-harm.ts';
 import type { Brief } from './why-types.ts';
 
@@ -26,9 +27,16 @@ export interface Words extends Clause {
 
 const WORDS = Symbol('words');
 
-/** Only `defineCauses` makes one, so each cause has its words. Its evidence may be another cause, such as that of a workload's pod. */
+/**
+ * Only `defineCauses` makes one, so each cause has its words. Its evidence may be another cause, such as that of a
+ * workload's pod.
+ */
 export interface Diagnosed<W = Clause> {
-  readonly diagnosis: { readonly variant: string; readonly evidence: unknown; readonly [WORDS]: (shown?: unknown) => W };
+  readonly diagnosis: {
+    readonly variant: string;
+    readonly evidence: unknown;
+    readonly [WORDS]: (shown?: unknown) => W;
+  };
 }
 
 type Wording = Readonly<Record<string, (evidence: never) => Clause>>;
@@ -60,12 +68,19 @@ type Stated<T extends Wording> = {
 
 /** For variants that mostly explain one state. A variant that has another one names it itself. */
 export function defineCausesOf<T extends Wording>(state: string, wording: T): Stated<T> {
-  const stated = Object.entries(wording).map(([variant, describe]) => [variant, (evidence: never) => ({ state, ...describe(evidence) })]);
+  const stated = Object.entries(wording).map(([variant, describe]) => [
+    variant,
+    (evidence: never) => ({ state, ...describe(evidence) }),
+  ]);
   return defineCauses(Object.fromEntries(stated)) as Stated<T>;
 }
 
 /** The same cause, worded with what `show` makes of the texts in these fields of its evidence. */
-export function withShownEvidence<T extends Diagnosed>(cause: T, fields: readonly string[], show: (text: string) => string): T {
+export function withShownEvidence<T extends Diagnosed>(
+  cause: T,
+  fields: readonly string[],
+  show: (text: string) => string,
+): T {
   const { diagnosis } = cause;
   const entries = Object.entries(diagnosis.evidence ?? {}).map(([key, value]) => [
     key,

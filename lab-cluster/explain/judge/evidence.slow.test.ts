@@ -1,4 +1,5 @@
-// Tests in whole clusters that a cause rests on its own evidence, and that the advice for a lack of room lets the rollout finish.
+// Tests in whole clusters that a cause rests on its own evidence, and that the advice for a lack of room lets the
+// rollout finish.
 import { describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -126,7 +127,10 @@ describe('the advice for a lack of room', () => {
     apply(`Deployment billing replicas: 2, ${requests('cpu: 500')}`);
     run('sleep 60');
     const { next, repair } = why('deployments/default/billing');
-    expect([next, repair?.command]).toEqual([expect.stringContaining('Request 500m for container'), expect.stringContaining('cpu=500m')]);
+    expect([next, repair?.command]).toEqual([
+      expect.stringContaining('Request 500m for container'),
+      expect.stringContaining('cpu=500m'),
+    ]);
   });
 
   test('leaves the button to a rollback, if an earlier revision has worked', () => {
@@ -136,7 +140,11 @@ describe('the advice for a lack of room', () => {
       run('sleep 60');
       return why('deployments/default/billing').remedy?.label;
     };
-    expect(['cpu: 5', 'cpu: 1', 'cpu: 6'].map(labelAfter)).toEqual(['Request 4 CPUs', undefined, 'Roll back to revision 2']);
+    expect(['cpu: 5', 'cpu: 1', 'cpu: 6'].map(labelAfter)).toEqual([
+      'Request 4 CPUs',
+      undefined,
+      'Roll back to revision 2',
+    ]);
   });
 
   test('is to stop an old pod first if the old pods fill the nodes', () => {

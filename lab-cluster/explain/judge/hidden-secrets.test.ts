@@ -19,7 +19,11 @@ test.each([
   ['a<b>&', '<p>a&lt;b&gt;&amp;</p>', '<p>***</p>'],
   ['hunter', 'got aHVudGVy and aHVudGVyCg==', 'got *** and ***'],
   ['postgres://ann:Tu%40lip7@vault.example.com/shop', 'Tu@lip7 refused by vault.example.com.', '*** refused by ***.'],
-  ['host=ledger password=Tulip7', 'ledger.default.svc rejects Tulip7, unlike ledgers', '*** rejects ***, unlike ledgers'],
+  [
+    'host=ledger password=Tulip7',
+    'ledger.default.svc rejects Tulip7, unlike ledgers',
+    '*** rejects ***, unlike ledgers',
+  ],
   ['{"token": "abc"}', 'bad token abc', 'bad token ***'],
   ['redis://:Tulip7@db:6379', 'db rejects Tulip7', '*** rejects ***'],
   ['{"user":"zebra","key":"quokka"}', 'bad key quokka', 'bad key ***'],
@@ -45,7 +49,11 @@ test('a value stays in the longer name, image or mount path of the pod, and nowh
 });
 
 test('a value is hidden even if it is the whole name of the pod and its image', () => {
-  const pod = { kind: 'Pod', metadata: { name: 'redis' }, spec: { containers: [{ image: 'redis' }] } } as unknown as KubeObject;
+  const pod = {
+    kind: 'Pod',
+    metadata: { name: 'redis' },
+    spec: { containers: [{ image: 'redis' }] },
+  } as unknown as KubeObject;
   expect(withoutValuesOf([secret('redis'), pod], 'wrong password redis')).toBe('wrong password ***');
 });
 

@@ -1,5 +1,6 @@
-// Hides the values of Secrets in text that kubelab has not written: what a container printed, or what the kubelet says about it.
-// Any value counts there, however short or ordinary. Never pass one of our own sentences: a gap would garble it, and give the value away.
+// Hides the values of Secrets in text that kubelab has not written: what a container printed, or what the kubelet says
+// about it. Any value counts there, however short or ordinary. Never pass one of our own sentences: a gap would garble
+// it, and give the value away.
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import { allContainers } from '../../api/core/pod/spec/used-features.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -26,7 +27,14 @@ const EVENTS_WITHOUT_OUTPUT: ReadonlySet<string | undefined> = new Set([
 ]);
 /** The parts of a cause's evidence that its rule has cut out of a program's line. */
 const READ_FROM_LINE: readonly string[] = ['file', 'path', 'port', 'program'];
-const FREE_TEXT_FIELDS: ReadonlySet<unknown> = new Set(['annotations', 'args', 'command', 'data', 'env', 'httpHeaders']);
+const FREE_TEXT_FIELDS: ReadonlySet<unknown> = new Set([
+  'annotations',
+  'args',
+  'command',
+  'data',
+  'env',
+  'httpHeaders',
+]);
 
 /** Only for showing a line: the rules read the original. */
 export function withoutSecretValues(line: string, subject: KubeObject, source: WhySource): string {
@@ -40,17 +48,27 @@ export function secretsNear(subject: KubeObject, source: WhySource): readonly Ku
 
 export function shownEventMessage({ reason, message = '' }: KubeEvent, subject: KubeObject, source: WhySource): string {
   if (EVENTS_WITHOUT_OUTPUT.has(reason)) return message;
-  return reason === 'Failed' ? shownStartFailure(message, subject, source) : withoutSecretValues(message, subject, source);
+  return reason === 'Failed'
+    ? shownStartFailure(message, subject, source)
+    : withoutSecretValues(message, subject, source);
 }
 
-/** For the kubelet's reason why it cannot create a container. It expands no variable until it has the image and all Secrets. */
+/**
+ * For the kubelet's reason why it cannot create a container. It expands no variable until it has the image and all
+ * Secrets.
+ */
 export function shownStartFailure(message: string, subject: KubeObject, source: WhySource): string {
   const isBeforeExpansion = reports(message, 'pull-failed') || missingConfigIn(message) !== undefined;
   return isBeforeExpansion ? message : withoutSecretValues(message, subject, source);
 }
 
 /** A cause that was read from a line must not repeat the path, port or program that is hidden in that line. */
-export function withoutSecretEvidence<T extends Diagnosed>(cause: T, line: string, subject: KubeObject, source: WhySource): T {
+export function withoutSecretEvidence<T extends Diagnosed>(
+  cause: T,
+  line: string,
+  subject: KubeObject,
+  source: WhySource,
+): T {
   const shown = withoutSecretValues(line, subject, source);
   if (shown === line) return cause;
   return withShownEvidence(cause, READ_FROM_LINE, (text) => {
@@ -60,7 +78,10 @@ export function withoutSecretEvidence<T extends Diagnosed>(cause: T, line: strin
   });
 }
 
-/** Whether a field of a manifest repeats the value of a Secret. An image, a port or a name that happens to equal one does not. */
+/**
+ * Whether a field of a manifest repeats the value of a Secret. An image, a port or a name that happens to equal one
+ * does not.
+ */
 export function repeatsValueOf(objects: readonly KubeObject[], path: Path, value: unknown): boolean {
   if (typeof value === 'object' && value !== null)
     return Object.entries(value).some(([name, child]) => repeatsValueOf(objects, [...path, name], child));
@@ -74,7 +95,10 @@ export function hasValueOf(objects: readonly KubeObject[], data: unknown): boole
   return withoutValuesOf(objects, text) !== text;
 }
 
-/** Such a field takes any text, so a user may have pasted a value into it. Kubernetes defines what the other fields mean. */
+/**
+ * Such a field takes any text, so a user may have pasted a value into it. Kubernetes defines what the other fields
+ * mean.
+ */
 export function isFreeText(path: Path): boolean {
   const isName = path.includes('valueFrom') || (path.at(-1) === 'name' && path.at(-3) === 'env');
   return !isName && path.some((step) => FREE_TEXT_FIELDS.has(step));
@@ -98,7 +122,9 @@ export function withoutCutValuesOf(objects: readonly KubeObject[], line: string)
   const cut = [...line.slice(0, -1).matchAll(/\w+|\S/g)].find(({ index }) =>
     values.some((value) => value.startsWith(line.slice(index, -1))),
   );
-  return cut === undefined ? withoutValuesOf(objects, line) : withoutValuesOf(objects, line.slice(0, cut.index)) + HIDDEN;
+  return cut === undefined
+    ? withoutValuesOf(objects, line)
+    : withoutValuesOf(objects, line.slice(0, cut.index)) + HIDDEN;
 }
 
 /** Whether a value is this host name, port or user, or has it as a part, as a URL does. */
@@ -112,7 +138,11 @@ export function hasPart(objects: readonly KubeObject[], part: string): boolean {
 }
 
 /** The ports of a placeholder that a report may name. A variable can take one from a Secret. */
-export function shownPorts({ ports, source: evidence }: PlaceholderPorts, pod: Pod, source: WhySource): readonly number[] {
+export function shownPorts(
+  { ports, source: evidence }: PlaceholderPorts,
+  pod: Pod,
+  source: WhySource,
+): readonly number[] {
   if (evidence !== 'settings' && evidence !== 'dockerfile') return ports;
   const names = allContainers(pod.spec).flatMap(({ env = [], envFrom = [] }) => [
     ...env.map(({ valueFrom }) => valueFrom?.secretKeyRef?.name),
@@ -146,6 +176,8 @@ function hostSpans(objects: readonly KubeObject[], line: string): ReturnType<typ
   if (hosts.length === 0) return [];
   return [...line.matchAll(/[\w.-]+/g)].flatMap(({ 0: word, index }) => {
     const name = word.replace(/\.$/, '');
-    return hosts.some((host) => `${name.toLowerCase()}.`.startsWith(`${host}.`)) ? { start: index, end: index + name.length } : [];
+    return hosts.some((host) => `${name.toLowerCase()}.`.startsWith(`${host}.`))
+      ? { start: index, end: index + name.length }
+      : [];
   });
 }

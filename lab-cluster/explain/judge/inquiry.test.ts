@@ -3,7 +3,8 @@ import { expect, test, vi } from 'vitest';
 import { readObjectLine } from '../../testing/fixtures/object-line.ts';
 import { Inquiry } from './inquiry.ts';
 
-const CRASHED = 'spec: {nodeName: n1}, status: {phase: Running, containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]}';
+const CRASHED =
+  'spec: {nodeName: n1}, status: {phase: Running, containerStatuses: [{name: c, state: {terminated: {exitCode: 1}}}]}';
 const RECOVERED =
   'spec: {nodeName: n1}, status: {phase: Running, conditions: [Ready True], containerStatuses: [{name: c, restartCount: 1, lastState: {terminated: {reason: Unknown}}}]}';
 
@@ -33,7 +34,9 @@ test('does not count the objects that it has finished towards its limit of depth
 });
 
 test('lists a workload and its crashing pod as failing, but not a pod that has recovered', () => {
-  const { inquiry, askAbout } = inquiryAbout(`ReplicaSet r | Pod p: owner: ReplicaSet/r, ${CRASHED} | Pod q: ${RECOVERED}`);
+  const { inquiry, askAbout } = inquiryAbout(
+    `ReplicaSet r | Pod p: owner: ReplicaSet/r, ${CRASHED} | Pod q: ${RECOVERED}`,
+  );
   askAbout('replicasets');
   expect(askAbout('pods').map((finding) => finding?.type)).toEqual([undefined, 'recovered']);
   expect(inquiry.failingObjects().map(({ metadata }) => metadata.name)).toEqual(['r', 'p']);

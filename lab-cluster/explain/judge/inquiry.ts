@@ -1,4 +1,5 @@
-// Answers the questions about other objects that come up during one question, such as those about the pods of a Deployment.
+// Answers the questions about other objects that come up during one question, such as those about the pods of a
+// Deployment.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { explain } from './causes/explain.ts';
 import { observe } from './facts/gather-facts.ts';
@@ -7,7 +8,10 @@ import { type Ask, type Finding, isFailure, type WhySource } from './question.ts
 /** Protects against long chains of objects that wait for each other. */
 const MAX_DEPTH = 6;
 
-/** Examines each object once. An object that is still being examined has no finding, so objects that call each other cause no loop. */
+/**
+ * Examines each object once. An object that is still being examined has no finding, so objects that call each other
+ * cause no loop.
+ */
 export class Inquiry {
   readonly #source: WhySource;
   readonly #findings = new Map<KubeObject, Finding | undefined>();
@@ -37,6 +41,8 @@ export class Inquiry {
 
   /** The objects examined so far that have a problem. */
   failingObjects(): readonly KubeObject[] {
-    return [...this.#findings].flatMap(([object, finding]) => (finding !== undefined && isFailure(finding) ? [object] : []));
+    return [...this.#findings].flatMap(([object, finding]) =>
+      finding !== undefined && isFailure(finding) ? [object] : [],
+    );
   }
 }

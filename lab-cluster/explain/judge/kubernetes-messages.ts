@@ -1,4 +1,5 @@
-// Reads the facts that Kubernetes reports only in a message. A message can quote names and paths, so each pattern is a whole phrase.
+// Reads the facts that Kubernetes reports only in a message. A message can quote names and paths, so each pattern is a
+// whole phrase.
 import { compareQuantities, isQuantity } from '../../api/shared/quantities/quantity.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { MistakeName, ObservedName } from '../../base/causes/catalogue.ts';
@@ -47,7 +48,8 @@ const PHRASES = {
   'root-user-set': /breaks non-root policy/,
   'runtime-missing': /no runtime for "|failed to find runtime handler /,
   'sandbox-out-of-memory': /OOM-killed/,
-  'storage-limit': /EmptyDir volume ".*" exceeds the limit|ephemeral local storage usage exceeds|local ephemeral storage limit/,
+  'storage-limit':
+    /EmptyDir volume ".*" exceeds the limit|ephemeral local storage usage exceeds|local ephemeral storage limit/,
   'sub-path-is-file': /only directory/,
   'trust-bundle-missing': /ClusterTrustBundle/,
   'unknown-flag': /unknown flag: --([\w-]+)/,
@@ -89,7 +91,9 @@ export function probeFieldIn(message: string): Path {
 }
 
 /** The ConfigMap or Secret, or the key in it, that a container's variables or volumes lack. */
-export function missingConfigIn(message: string): { readonly kind: string; readonly name: string; readonly key?: string } | undefined {
+export function missingConfigIn(
+  message: string,
+): { readonly kind: string; readonly name: string; readonly key?: string } | undefined {
   const [, key, kind, name] =
     /^couldn't find key (\S+) in (ConfigMap|Secret) \S+\/(\S+)$/.exec(message) ??
     /(?:^|" : )()(configmap|secret) "(\S+)" not found$/.exec(message) ??
@@ -111,8 +115,11 @@ export function mistakesReportedIn(message: string): readonly MistakeName[] {
   return REPORTS.flatMap(([pattern, ...names]) => (pattern.test(message) ? names : []));
 }
 
-export function exceededQuotaIn(message: string): Readonly<Record<'name' | 'resource' | 'amounts', string>> | undefined {
-  const [, name, resource = '', amounts = ''] = /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(message) ?? [];
+export function exceededQuotaIn(
+  message: string,
+): Readonly<Record<'name' | 'resource' | 'amounts', string>> | undefined {
+  const [, name, resource = '', amounts = ''] =
+    /exceeded quota: ([^,]+), requested: ([^=]+).*(used: .*)/.exec(message) ?? [];
   return name === undefined ? undefined : { name, resource, amounts };
 }
 

@@ -1,4 +1,5 @@
-// Tests that answers and advice hold after further edits: a second refusal, a new label, or a template that no rollout applies.
+// Tests that answers and advice hold after further edits: a second refusal, a new label, or a template that no rollout
+// applies.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -9,7 +10,8 @@ const template = (spec: string): string =>
   `selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {${spec}}}`;
 const workload = (kind: string, spec = podSpec('nginx:1.27'), fields = ''): string =>
   apply(`{apiVersion: apps/v1, kind: ${kind}, metadata: {name: web}, spec: {${template(spec)}, ${fields}}}`);
-const enforce = (level: string): string => `kubectl label ns default --overwrite pod-security.kubernetes.io/enforce=${level}`;
+const enforce = (level: string): string =>
+  `kubectl label ns default --overwrite pod-security.kubernetes.io/enforce=${level}`;
 const SCRATCH = 'volumes: [{name: scratch, emptyDir: {}}]';
 const WEB = 'deployments/default/web';
 
@@ -24,7 +26,9 @@ test.each([
   ['hostNetwork: true', 'pods-refused'],
   ['', 'retry-pending'],
 ])('after the level restricted is lowered to baseline, pods with "%s" have the cause %s', (fields, cause) => {
-  const cluster = after(`${enforce('restricted')}; ${workload('Deployment', podSpec('nginx', fields))}; sleep 200; ${enforce('baseline')}`);
+  const cluster = after(
+    `${enforce('restricted')}; ${workload('Deployment', podSpec('nginx', fields))}; sleep 200; ${enforce('baseline')}`,
+  );
   expect(cluster.why(WEB)?.cause?.name).toBe(cause);
 });
 
@@ -38,7 +42,9 @@ test.each([
   [`patch deploy web -p '{"spec":{"template":{"metadata":{"labels":{"tier":"a"}}}}}'`, 'Undo the change'],
   ['rollout restart deploy/web', 'Roll back to revision 1'],
 ])('after a wrong image and kubectl %s, the remedy is %s', (command, label) => {
-  const cluster = after(`${workload('Deployment')}; ${workload('Deployment', podSpec('nginx:nope'))}; kubectl ${command}; sleep 40`);
+  const cluster = after(
+    `${workload('Deployment')}; ${workload('Deployment', podSpec('nginx:nope'))}; kubectl ${command}; sleep 40`,
+  );
   const why = cluster.why(WEB);
   expect([why?.verdict, why?.remedy?.label]).toEqual(['broken', label]);
 });
@@ -47,7 +53,9 @@ test.each([
   ['nginx:1.27', 'deletes-data', false],
   ['nginx:nope', 'none', true],
 ])('deleting an old pod with %s and an emptyDir has the harm %s', (image, harm, hasButton) => {
-  const versions = [image, 'nginx:1.28'].map((each) => workload('DaemonSet', podSpec(each, SCRATCH), 'updateStrategy: {type: OnDelete}'));
+  const versions = [image, 'nginx:1.28'].map((each) =>
+    workload('DaemonSet', podSpec(each, SCRATCH), 'updateStrategy: {type: OnDelete}'),
+  );
   const why = after(versions.join('; ')).why('daemonsets/default/web');
   expect([why?.repair?.harm, why?.remedy !== undefined]).toEqual([harm, hasButton]);
 });
@@ -79,7 +87,9 @@ test.each(['Node', 'PodDisruptionBudget', 'CronJob', 'Service', 'Ingress', 'Pers
     const versions = '[{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]';
     const spec = `group: example.com, scope: Namespaced, names: {kind: ${kind}, plural: things}, versions: ${versions}`;
     const definition = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: things.example.com}, spec: {${spec}}}`;
-    const cluster = after(`${apply(definition)}; ${apply(`{apiVersion: example.com/v1, kind: ${kind}, metadata: {name: own}}`)}`);
+    const cluster = after(
+      `${apply(definition)}; ${apply(`{apiVersion: example.com/v1, kind: ${kind}, metadata: {name: own}}`)}`,
+    );
     expect(cluster.why('things.example.com/default/own')?.assumed).toEqual([expect.stringContaining('only stores')]);
   },
 );

@@ -7,7 +7,9 @@ import { brokenProcesses, etcdCause, isNodeBroken, memberCause, nodeCause } from
 /** `+kubelet/n1` runs on n1, and `-kubelet/n1` is down. */
 function processesOf(words: string): Parameters<typeof nodeCause>[1] {
   const all = words.match(/[+-]\S+/g) ?? [];
-  return all.map((word) => fromYaml(`name: ${word.slice(1)}, host: ${word.split('/')[1]}, up: ${word.startsWith('+')}`));
+  return all.map((word) =>
+    fromYaml(`name: ${word.slice(1)}, host: ${word.split('/')[1]}, up: ${word.startsWith('+')}`),
+  );
 }
 
 describe('etcd', () =>
@@ -43,7 +45,9 @@ describe('processes, where only n1 and n2 have joined', () =>
     -kubelet/n3 -etcd/n3 => etcd/n3 down`,
     (line) => {
       const machinery = { components: processesOf(line), nodes: ['n1', 'n2'].map((name) => fromYaml(`name: ${name}`)) };
-      return brokenProcesses(machinery, ({ name }) => name.startsWith('kubelet')).map(({ row, cause }) => `${row.name} ${cause}`);
+      return brokenProcesses(machinery, ({ name }) => name.startsWith('kubelet')).map(
+        ({ row, cause }) => `${row.name} ${cause}`,
+      );
     },
   ));
 

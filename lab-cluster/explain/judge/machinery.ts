@@ -1,4 +1,5 @@
-// Judges etcd, its members, processes and nodes from their rows. It imports only types, so a screen can ask it about any picture.
+// Judges etcd, its members, processes and nodes from their rows. It imports only types, so a screen can ask it about
+// any picture.
 import type { EtcdMemberRow, EtcdStatus } from '../view-model/etcd-types.ts';
 import type { ComponentRow, NodeRow } from '../view-model/picture-types.ts';
 
@@ -15,7 +16,9 @@ interface Machinery {
 export type NodeCause = 'machine-off' | 'kubelet-stopped' | 'no-network' | 'silent' | 'not-ready';
 export type ProcessCause = 'fails' | 'down' | 'not-ready';
 
-/** A leader that is cut off keeps its role for a moment, but leads no majority. A single member elects itself at once. */
+/**
+ * A leader that is cut off keeps its role for a moment, but leads no majority. A single member elects itself at once.
+ */
 export function etcdCause({
   etcd,
   etcdStatus,
@@ -24,7 +27,8 @@ export function etcdCause({
   readonly etcdStatus: EtcdStatus;
 }): 'no-quorum' | 'no-leader' | 'alarm' | undefined {
   if (etcdStatus.available < etcdStatus.quorum) return 'no-quorum';
-  if (etcd.length > 1 && !etcd.some(({ role, absence }) => role === 'leader' && absence === undefined)) return 'no-leader';
+  if (etcd.length > 1 && !etcd.some(({ role, absence }) => role === 'leader' && absence === undefined))
+    return 'no-leader';
   return etcdStatus.alarms.length > 0 ? 'alarm' : undefined;
 }
 
@@ -61,7 +65,10 @@ export function isNodeBroken({ isBroken, ready, lacksNetwork }: NodeRow): boolea
 }
 
 /** Why a broken node is out of service. Undefined while it still serves, as under pressure. */
-export function nodeCause({ name, ready, lacksNetwork, isBroken }: NodeRow, components: readonly ComponentRow[]): NodeCause | undefined {
+export function nodeCause(
+  { name, ready, lacksNetwork, isBroken }: NodeRow,
+  components: readonly ComponentRow[],
+): NodeCause | undefined {
   if (isOff(name, components)) return 'machine-off';
   if (ready === 'True' || isBroken === false) return undefined;
   if (components.some((row) => row.name === `kubelet/${name}` && !row.up)) return 'kubelet-stopped';

@@ -1,4 +1,5 @@
-// Finds the Services whose placeholders have answered a Job. A placeholder agrees to everything, so such a success proves little.
+// Finds the Services whose placeholders have answered a Job. A placeholder agrees to everything, so such a success
+// proves little.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Link } from '../../manifests/application/model-types.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
@@ -27,7 +28,11 @@ export function madeUpAnswers(object: KubeObject, source: WhySource): readonly A
   return assumed;
 }
 
-function calledServices(object: KubeObject, source: WhySource, wasCalled: (link: Link) => boolean): readonly KubeObject[] {
+function calledServices(
+  object: KubeObject,
+  source: WhySource,
+  wasCalled: (link: Link) => boolean,
+): readonly KubeObject[] {
   const application = source.application();
   const links = application.linksOf(application.around.topOwner(object));
   return links.flatMap((link) => (link.role === 'calls' && wasCalled(link) ? link.targets : []));

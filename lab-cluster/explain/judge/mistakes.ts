@@ -1,4 +1,5 @@
-// Selects the mistakes of the model that concern an object: its own, its owner's, and those of the objects that it depends on.
+// Selects the mistakes of the model that concern an object: its own, its owner's, and those of the objects that it
+// depends on.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -22,12 +23,17 @@ const PROVEN_MS = 300_000;
 /** These limit or govern pods, and name them by labels or by their namespace. */
 const GOVERNORS = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptionBudget'];
 
-/** The object's own mistakes, and for a pod those of its workload, without those that the cluster has shown to be harmless. */
+/**
+ * The object's own mistakes, and for a pod those of its workload, without those that the cluster has shown to be
+ * harmless.
+ */
 export function ownMistakes(object: KubeObject, source: WhySource): readonly Mistake[] {
   const application = source.application();
   const owner = application.around.topOwner(object);
   const written = owner === object ? [] : application.mistakesOf(owner);
-  const inherited = written.filter((mistake) => !isOfOtherTemplate(mistake, object) && !isNewerThan(mistake, object, source));
+  const inherited = written.filter(
+    (mistake) => !isOfOtherTemplate(mistake, object) && !isNewerThan(mistake, object, source),
+  );
   const all = [...inherited, ...application.mistakesOf(object)];
   // One cause can have several effects, and a certain one counts most.
   const distinct = [...grouped(all, (mistake) => [causeKey(mistake)]).values()].flatMap(
@@ -49,7 +55,8 @@ function isOfOtherTemplate({ object, path }: Mistake, part: KubeObject): boolean
 /** The faulty field has changed since the pod was made, and the pod does not have the same mistake. */
 function isNewerThan(mistake: Mistake, pod: KubeObject, source: WhySource): boolean {
   const field = pod.kind === 'Pod' ? specFieldAt(mistake) : undefined;
-  if (field === undefined || !outdatedPod(pod as Pod, source)?.changes.some((change) => isSameField(change, field))) return false;
+  if (field === undefined || !outdatedPod(pod as Pod, source)?.changes.some((change) => isSameField(change, field)))
+    return false;
   const own = source.application().mistakesOf(pod);
   return !own.some((each) => isCopyOf(each, mistake));
 }
@@ -69,22 +76,33 @@ export function confirmedMistake(
 ): Mistake | undefined {
   if (symptom !== undefined || isAssumed || isHarmless({ type }) || cause === 'starting') return undefined;
   const ofClaims =
-    cause === 'device-claim-invalid' ? nearbyMistakes(object, source).filter((each) => each.object.kind.startsWith('ResourceClaim')) : [];
+    cause === 'device-claim-invalid'
+      ? nearbyMistakes(object, source).filter((each) => each.object.kind.startsWith('ResourceClaim'))
+      : [];
   return [...ownMistakes(object, source), ...ofClaims].find(
-    (mistake) => isShownAs(mistake, cause) && mistake.outcome !== 'can-hang' && (containerOf(mistake) ?? container) === container,
+    (mistake) =>
+      isShownAs(mistake, cause) && mistake.outcome !== 'can-hang' && (containerOf(mistake) ?? container) === container,
   );
 }
 
 /** A pod repeats the mistakes of its template. */
 function isCopyOf(copy: Mistake, written: Mistake): boolean {
-  if (copy.object === written.object || workloadOf(copy.object) === undefined || workloadOf(written.object) === undefined) return false;
+  if (
+    copy.object === written.object ||
+    workloadOf(copy.object) === undefined ||
+    workloadOf(written.object) === undefined
+  )
+    return false;
   const isSamePlace = copy.path.at(-1) === written.path.at(-1) && containerOf(copy) === containerOf(written);
   const [left, right] = [copy, written].map(({ object, path }) => valueAt(object, path));
   // Admission adds to the lists and maps of a pod.
   return copy.name === written.name && isSamePlace && (typeof left === 'object' || left === right);
 }
 
-/** The mistakes in the ConfigMaps, Secrets, claims and bindings of a workload, and in the policies that govern it or a Service's pods. */
+/**
+ * The mistakes in the ConfigMaps, Secrets, claims and bindings of a workload, and in the policies that govern it or a
+ * Service's pods.
+ */
 export function nearbyMistakes(object: KubeObject, source: WhySource): readonly Mistake[] {
   const application = source.application();
   const owner = application.around.topOwner(object);
@@ -113,13 +131,19 @@ function bindingMistakes(account: KubeObject, application: Application): readonl
 
 function policyMistakesBehind(service: KubeObject, application: Application): readonly Mistake[] {
   const workloads = linkedObjects(service, 'selects', application);
-  const policies = new Set(workloads.flatMap((each) => governorsOf(each, application)).filter(({ kind }) => kind === 'NetworkPolicy'));
-  return [...policies].flatMap((policy) => application.mistakesOf(policy)).filter(({ path }) => path.includes('ingress'));
+  const policies = new Set(
+    workloads.flatMap((each) => governorsOf(each, application)).filter(({ kind }) => kind === 'NetworkPolicy'),
+  );
+  return [...policies]
+    .flatMap((policy) => application.mistakesOf(policy))
+    .filter(({ path }) => path.includes('ingress'));
 }
 
 const governorsByUid = cachedByObject((application: Application) => {
   const governors = GOVERNORS.flatMap((kind) => application.around.ofKind(kind));
-  return grouped(governors, (governor) => linkedObjects(governor, 'governs', application).map(({ metadata }) => metadata.uid));
+  return grouped(governors, (governor) =>
+    linkedObjects(governor, 'governs', application).map(({ metadata }) => metadata.uid),
+  );
 });
 
 function governorsOf({ metadata }: KubeObject, application: Application): readonly KubeObject[] {
@@ -129,7 +153,8 @@ function governorsOf({ metadata }: KubeObject, application: Application): readon
 /** A placeholder runs whatever the manifest says, so only a simulated program can contradict a prediction. */
 function isContradicted(mistake: Mistake, object: KubeObject, source: WhySource): boolean {
   if (object.kind === 'Service') return isPortOpen(mistake, object, source);
-  if (mistake.outcome === 'can-hang' || workloadOf(object) === undefined || mistake.stopsPod === undefined) return false;
+  if (mistake.outcome === 'can-hang' || workloadOf(object) === undefined || mistake.stopsPod === undefined)
+    return false;
   const activity = activityOf(object);
   if (activity === 'starting' && object.kind !== 'Pod') return false;
   const [pod] = podsBehind(object, source);
@@ -139,7 +164,8 @@ function isContradicted(mistake: Mistake, object: KubeObject, source: WhySource)
   const container = containerOf(mistake);
   const assumptions = source.application().assumptionsOf(pod);
   const isAssumed = assumptions.some((each) => container === undefined || containerOf(each) === container);
-  const hasGaps = source.evidence?.(pod).some(({ name, gaps }) => gaps.length > 0 && name === (container ?? name)) === true;
+  const hasGaps =
+    source.evidence?.(pod).some(({ name, gaps }) => gaps.length > 0 && name === (container ?? name)) === true;
   if (isAssumed || hasGaps) return false;
   return !source.containers(pod).some(({ name, isPlaceholder }) => isPlaceholder && name === (container ?? name));
 }
@@ -149,7 +175,12 @@ function isPortOpen({ name, path }: Mistake, service: KubeObject, source: WhySou
   if (name !== 'port-not-listening' && name !== 'loopback-only') return false;
   const port = valueAt(service, path);
   const [pod] = podsBehind(service, source);
-  if (pod === undefined || typeof port !== 'number' || source.containers(pod).some(({ isPlaceholder }) => isPlaceholder)) return false;
+  if (
+    pod === undefined ||
+    typeof port !== 'number' ||
+    source.containers(pod).some(({ isPlaceholder }) => isPlaceholder)
+  )
+    return false;
   return source.listening(pod)?.open.includes(port) === true;
 }
 

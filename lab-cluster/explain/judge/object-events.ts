@@ -1,4 +1,5 @@
-// Finds the newest event about an object. Events say what a component tried, which the object's status often leaves out.
+// Finds the newest event about an object. Events say what a component tried, which the object's status often leaves
+// out.
 import type { KubeEvent } from '../../api/core/event/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { parseDateMs } from '../../base/sim/parse-date.ts';
@@ -19,7 +20,11 @@ export function newestEvent(
 }
 
 export function newestWarning(source: WhySource, object: KubeObject): KubeEvent | undefined {
-  return newestOf(source, object, ({ type, message = '' }) => type === 'Warning' && !reports(message, 'write-conflict'));
+  return newestOf(
+    source,
+    object,
+    ({ type, message = '' }) => type === 'Warning' && !reports(message, 'write-conflict'),
+  );
 }
 
 /** -Infinity without an event. */
@@ -29,10 +34,17 @@ export function eventDateMs(event: KubeEvent | undefined): number {
 
 /** When a client or a controller last wrote the object. */
 export function changeDateMs({ metadata: { creationTimestamp, managedFields = [] } }: KubeObject): number {
-  return Math.max(parseDateMs(creationTimestamp), ...managedFields.flatMap(({ time }) => (time ? [parseDateMs(time)] : [])));
+  return Math.max(
+    parseDateMs(creationTimestamp),
+    ...managedFields.flatMap(({ time }) => (time ? [parseDateMs(time)] : [])),
+  );
 }
 
-function newestOf(source: WhySource, { metadata }: KubeObject, matches: (event: KubeEvent) => boolean): KubeEvent | undefined {
+function newestOf(
+  source: WhySource,
+  { metadata }: KubeObject,
+  matches: (event: KubeEvent) => boolean,
+): KubeEvent | undefined {
   let newest: KubeEvent | undefined;
   // Events about cluster-wide objects are in the namespace default.
   for (const event of eventsAbout(source.list('events', metadata.namespace ?? 'default'), metadata.uid)) {

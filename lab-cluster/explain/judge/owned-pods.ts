@@ -30,14 +30,22 @@ export function podsBehind(object: KubeObject, source: WhySource): readonly Pod[
   if (isService ? Object.keys(matchLabels).length === 0 : workloadOf(object) === undefined) return [];
   const { uid, namespace } = object.metadata;
   const isOwned = (pod: Pod): boolean => controllerOf(pod)?.uid === uid || around.topOwner(pod).metadata.uid === uid;
-  const pods = around.selected(namespace, { matchLabels }).flatMap((each) => (each.object.kind === 'Pod' ? [each.object as Pod] : []));
-  return pods.filter((pod) => pod.metadata.deletionTimestamp === undefined && pod.status.phase !== 'Failed' && (isService || isOwned(pod)));
+  const pods = around
+    .selected(namespace, { matchLabels })
+    .flatMap((each) => (each.object.kind === 'Pod' ? [each.object as Pod] : []));
+  return pods.filter(
+    (pod) =>
+      pod.metadata.deletionTimestamp === undefined && pod.status.phase !== 'Failed' && (isService || isOwned(pod)),
+  );
 }
 
 /** The ReplicaSets of a Deployment, newest revision first. */
 function replicaSetsOf(source: WhySource, deployment: KubeObject): readonly ReplicaSet[] {
-  const revisionOf = ({ metadata }: ReplicaSet): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
-  return ownedBy<ReplicaSet>(source, 'replicasets', deployment).toSorted((left, right) => revisionOf(right) - revisionOf(left));
+  const revisionOf = ({ metadata }: ReplicaSet): number =>
+    Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+  return ownedBy<ReplicaSet>(source, 'replicasets', deployment).toSorted(
+    (left, right) => revisionOf(right) - revisionOf(left),
+  );
 }
 
 /** Also those that have ended or are being deleted. For a Deployment, those of the newest template come first. */
@@ -67,7 +75,10 @@ export function isSidecarOf({ spec }: Pod, container: string): boolean {
   return spec.initContainers?.find(({ name }) => name === container)?.restartPolicy === 'Always';
 }
 
-/** The pods that are not ready. Failing ones come before those that only wait, and pods of the newest template before others. */
+/**
+ * The pods that are not ready. Failing ones come before those that only wait, and pods of the newest template before
+ * others.
+ */
 export function unreadyPods(source: WhySource, workload: KubeObject): readonly Pod[] {
   const unready = allPodsOf(source, workload).filter((pod) => !isPodReady(pod) && pod.status.phase !== 'Succeeded');
   const isFailing = (pod: Pod): boolean => podHealth(pod).health === 'broken' && pod.status.phase !== 'Failed';
@@ -80,8 +91,12 @@ export function restartsOf(pod: Pod): number {
 
 /** Of the running pods of a workload, this one has missed the most changes. */
 export function oldestPod(object: KubeObject, source: WhySource): Pod | undefined {
-  const running = workloadOf(object) === undefined ? [] : podsBehind(object, source).filter(({ status }) => status.phase === 'Running');
-  const older = (one: Pod, other: Pod): Pod => (other.metadata.creationTimestamp < one.metadata.creationTimestamp ? other : one);
+  const running =
+    workloadOf(object) === undefined
+      ? []
+      : podsBehind(object, source).filter(({ status }) => status.phase === 'Running');
+  const older = (one: Pod, other: Pod): Pod =>
+    other.metadata.creationTimestamp < one.metadata.creationTimestamp ? other : one;
   return running.length === 0 ? undefined : running.reduce(older);
 }
 

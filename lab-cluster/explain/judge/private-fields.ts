@@ -12,9 +12,14 @@ export function looksPrivate(text: string): boolean {
   return NAME.test(text) || VALUE.test(text);
 }
 
-/** By what stands around it: the manifest of a Secret among a chart's values, the name of its variable, or the flag before it. */
+/**
+ * By what stands around it: the manifest of a Secret among a chart's values, the name of its variable, or the flag
+ * before it.
+ */
 export function isPrivateField(tree: unknown, path: Path): boolean {
-  const isInSecret = path.some((step, depth) => step === 'secrets' || valueAt(tree, [...path.slice(0, depth), 'kind']) === 'Secret');
+  const isInSecret = path.some(
+    (step, depth) => step === 'secrets' || valueAt(tree, [...path.slice(0, depth), 'kind']) === 'Secret',
+  );
   const [parent, last] = [path.slice(0, -1), path.at(-1)];
   const variable = last === 'value' ? parent : path;
   const name = valueAt(tree, [...variable, 'value']) === undefined ? undefined : valueAt(tree, [...variable, 'name']);

@@ -1,5 +1,5 @@
-// Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file asks one question.
-// The answers come from the stored objects and from the trace.
+// Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file
+// asks one question. The answers come from the stored objects and from the trace.
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
@@ -25,7 +25,10 @@ import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 export interface Facts {
   /** Default: that of the question. */
   readonly cause?: ObservedName;
-  /** Where it was observed. A rule leaves it out for what it sees at the object in question, and the judge then looks for the cause. */
+  /**
+   * Where it was observed. A rule leaves it out for what it sees at the object in question, and the judge then looks
+   * for the cause.
+   */
   readonly subject?: KubeObject;
   /** Default: that of the symptom. */
   readonly container?: string;
@@ -98,10 +101,22 @@ export interface Remark extends Diagnosed<Words & Advised> {
 
 export interface Symptom {
   /**
-   * `config`: the kubelet cannot create the container. `waiting`: it runs, but makes no progress. `refused`: the pod is not created.
-   * `silent`: no status shows the problem. The rule has found its cause in a record, so there is nothing to look for.
+   * `config`: the kubelet cannot create the container. `waiting`: it runs, but makes no progress. `refused`: the pod is
+   * not created. `silent`: no status shows the problem. The rule has found its cause in a record, so there is nothing
+   * to look for.
    */
-  readonly kind: 'pull' | 'config' | 'crash' | 'waiting' | 'memory' | 'probe' | 'mount' | 'pending' | 'refused' | 'forbidden' | 'silent';
+  readonly kind:
+    | 'pull'
+    | 'config'
+    | 'crash'
+    | 'waiting'
+    | 'memory'
+    | 'probe'
+    | 'mount'
+    | 'pending'
+    | 'refused'
+    | 'forbidden'
+    | 'silent';
   readonly container?: string;
   /** The last lines of the program, or the message of the kubelet. */
   readonly lines?: readonly string[];
@@ -161,11 +176,17 @@ export interface WhySource extends Partial<PodHistory> {
   lostMachine(node: string): 'off' | 'unplugged' | undefined;
   /** Why each node rejected the pod in the scheduler's newest attempt. Empty if that is not known. */
   rejectedNodes(pod: Pod): readonly RejectedNode[];
-  /** The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this pod count. */
+  /**
+   * The newest request of a user that the API server rejected with 403. With `pod`, only those with the token of this
+   * pod count.
+   */
   refusal(user: string, pod?: string): RefusedRequest | undefined;
   /** The requests to and from an object whose failure is still current, newest first. */
   readonly failedRequests?: (object: KubeObject) => readonly FailedRequest[];
-  /** `judgeRequest` for one of them. Its rules ask "why?" about pods, so it must get a source without these two functions. */
+  /**
+   * `judgeRequest` for one of them. Its rules ask "why?" about pods, so it must get a source without these two
+   * functions.
+   */
   readonly judgeRequest?: (request: LoggedRequest) => RequestDiagnosis | undefined;
 }
 

@@ -1,5 +1,5 @@
-// Tests the whole answer of the judge for small sets of objects. A case in testdata/ asks about the first object of its line.
-// The answers are model-labelled. A case without a date has been in its state for a long time.
+// Tests the whole answer of the judge for small sets of objects. A case in testdata/ asks about the first object of its
+// line. The answers are model-labelled. A case without a date has been in its state for a long time.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { printPath } from '../../api/shared/schema/field-path.ts';
@@ -16,7 +16,8 @@ import path from 'node:path';
 const FOLDER = path.join(import.meta.dirname, 'testdata');
 
 const joined = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ');
-const unlessSame = (text: string | undefined, usual: string | undefined): string | undefined => (text === usual ? undefined : text);
+const unlessSame = (text: string | undefined, usual: string | undefined): string | undefined =>
+  text === usual ? undefined : text;
 
 function causeText({ name, origin, object, container, field, mistake }: Cause): string {
   return joined(name, mistake?.name, `(${origin}) in`, object.name, container, printPath(field));
@@ -68,13 +69,15 @@ test.each(readdirSync(FOLDER))('gives the verdict, the cause and the advice for 
 );
 
 // No typed cause fits these states well, so only their words are fixed.
-test.each([['Job j | Event e: involvedObject: {uid: j}, reason: FailedCreate, message: kubelab simulates at most 5 pods', '--pod-limit']])(
-  'explains %s',
-  (line, words) => {
-    const { text, next } = factsOf(line);
-    expect(`${text} ${next}`).toContain(words);
-  },
-);
+test.each([
+  [
+    'Job j | Event e: involvedObject: {uid: j}, reason: FailedCreate, message: kubelab simulates at most 5 pods',
+    '--pod-limit',
+  ],
+])('explains %s', (line, words) => {
+  const { text, next } = factsOf(line);
+  expect(`${text} ${next}`).toContain(words);
+});
 
 test('assumes a result if a question throws', () => {
   const { first, source } = readObjectLine('Pod p');

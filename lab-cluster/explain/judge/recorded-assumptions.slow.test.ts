@@ -64,7 +64,11 @@ describe.each(['before', 'after'])('%s a reload', (moment) => {
       'demanding',
       'starts with this command line, listens on port 81, speaks HTTPS, passes its probes at /live, is up within the 30 s',
     ],
-    ['deployments', 'demanding', 'needs at most 64Mi of memory, writes nothing to its read-only root file system and has a numeric user'],
+    [
+      'deployments',
+      'demanding',
+      'needs at most 64Mi of memory, writes nothing to its read-only root file system and has a numeric user',
+    ],
     ['deployments', 'shell', 'has sh and the programs that it starts'],
     ['deployments', 'cache', 'ignores the option -m'],
     ['services', 'cache', 'ignores the option -m'],

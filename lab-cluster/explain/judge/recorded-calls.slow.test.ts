@@ -22,13 +22,26 @@ test('an Ingress names the wrong targetPort two tiers down, until it is repaired
     kubectl create configmap gate --from-literal 'default.conf=server { listen 80; location / { proxy_pass http://depot:6000; } }'`);
   lab.applyText(`{apiVersion: v1, kind: Pod, metadata: {name: gate, labels: {app: gate}}, spec: {volumes: [{name: conf, configMap: {name: gate}}],
     containers: [{name: nginx, image: nginx, volumeMounts: [{name: conf, mountPath: /etc/nginx/conf.d}]}]}}`);
-  lab.run(`kubectl expose pod gate --port 80; kubectl create ingress gate --class nginx --rule 'gate.test/*=gate:80'; sleep 90; ${visit}`);
+  lab.run(
+    `kubectl expose pod gate --port 80; kubectl create ingress gate --class nginx --rule 'gate.test/*=gate:80'; sleep 90; ${visit}`,
+  );
   const answer = why('ingresses', 'gate');
-  expect(answer).toMatchObject({ verdict: 'broken', text: expect.stringMatching(/502 Bad Gateway: Service depot .* port 88/) });
-  expect(chainOf(answer.cause).map(({ object }) => `${object.kind} ${object.name}`)).toEqual(['Service gate', 'Pod gate', 'Service depot']);
-  const unexplained = lab.cluster.verdicts().problems.filter(({ follows, note }) => note !== undefined && follows === undefined);
+  expect(answer).toMatchObject({
+    verdict: 'broken',
+    text: expect.stringMatching(/502 Bad Gateway: Service depot .* port 88/),
+  });
+  expect(chainOf(answer.cause).map(({ object }) => `${object.kind} ${object.name}`)).toEqual([
+    'Service gate',
+    'Pod gate',
+    'Service depot',
+  ]);
+  const unexplained = lab.cluster
+    .verdicts()
+    .problems.filter(({ follows, note }) => note !== undefined && follows === undefined);
   expect(unexplained.map(({ object }) => object).filter((key) => key !== 'services/default/depot')).toEqual([]);
-  lab.run(`kubectl patch service depot --type json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":80}]'`);
+  lab.run(
+    `kubectl patch service depot --type json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":80}]'`,
+  );
   expect(why('ingresses', 'gate').verdict, 'before the next request').toBe('works');
 });
 
@@ -87,7 +100,9 @@ test('an init container that waits with nslookup names the missing Service', () 
 });
 
 test('without a call, a setting that names no Service is a risk', () => {
-  lab.run(`kubectl create deployment journal --image wordpress; kubectl set env deployment/journal WORDPRESS_DB_HOST=archive; sleep 60`);
+  lab.run(
+    `kubectl create deployment journal --image wordpress; kubectl set env deployment/journal WORDPRESS_DB_HOST=archive; sleep 60`,
+  );
   const answer = why('deployments', 'journal');
   expect(answer).toMatchObject({
     verdict: 'assumed',
@@ -97,6 +112,12 @@ test('without a call, a setting that names no Service is a risk', () => {
 });
 
 test('a server that has ignored one failed call is not broken later, and is told no unrelated name', () => {
-  lab.run(`kubectl run stoic --image busybox -- sh -c 'wget -q -T 2 $(echo generates) || true; httpd -f -p 8080'; sleep 400`);
-  expect(why('pods', 'stoic')).toMatchObject({ isProblem: false, hasRisk: true, next: expect.not.stringContaining('Use the name') });
+  lab.run(
+    `kubectl run stoic --image busybox -- sh -c 'wget -q -T 2 $(echo generates) || true; httpd -f -p 8080'; sleep 400`,
+  );
+  expect(why('pods', 'stoic')).toMatchObject({
+    isProblem: false,
+    hasRisk: true,
+    next: expect.not.stringContaining('Use the name'),
+  });
 });

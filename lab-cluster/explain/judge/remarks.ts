@@ -1,4 +1,5 @@
-// Finds what the user should know about an object besides its first problem: further mistakes, risks, and failing Services that it calls.
+// Finds what the user should know about an object besides its first problem: further mistakes, risks, and failing
+// Services that it calls.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -27,17 +28,27 @@ import { type Cure, databaseCauses, remarkedCauses } from './wording/remarks.ts'
 
 const MAX_REMARKS = 5;
 
-export function remarksOf(stored: KubeObject, finding: Finding | undefined, source: WhySource, ask: Ask): readonly Remark[] {
+export function remarksOf(
+  stored: KubeObject,
+  finding: Finding | undefined,
+  source: WhySource,
+  ask: Ask,
+): readonly Remark[] {
   const object = withDistinctKind(stored);
   const stated = factsChain(finding);
   const said = new Set(stated.map(({ mistake }) => mistake && causeKey(mistake)));
   const isNew = (mistake: Mistake): boolean => !said.has(causeKey(mistake)) && !isStatedOtherwise(mistake, finding);
   const isOtherCall = ({ facts }: Remark): boolean =>
     !stated.some(
-      ({ subject, mistake }) => subject === facts?.behind?.subject || (mistake !== undefined && mistake === facts?.behind?.mistake),
+      ({ subject, mistake }) =>
+        subject === facts?.behind?.subject || (mistake !== undefined && mistake === facts?.behind?.mistake),
     );
   const remark = (mistake: Mistake, outcome: Outcome): Remark => {
-    return { ...remarkedCauses.mistake({ outcome, mistake, object: stored }), outcome, facts: { cause: 'mistake', mistake } };
+    return {
+      ...remarkedCauses.mistake({ outcome, mistake, object: stored }),
+      outcome,
+      facts: { cause: 'mistake', mistake },
+    };
   };
   // Whether the mistake of another object hits this one depends on what its program does.
   const nearby = nearbyMistakes(stored, source).filter(isNew);
@@ -51,11 +62,16 @@ export function remarksOf(stored: KubeObject, finding: Finding | undefined, sour
     ...(pod === undefined ? [] : [...staleVariables(pod, source), ...staleContent(pod, source)]),
     ...(finding === undefined ? budgetRemarks(object, source, ask) : []),
     ...(finding === undefined ? [...lateFaults(object, source), ...lateServer(object, source)] : []),
-    ...(finding === undefined ? databaseNotes(object, source) : []).map((note) => ({ outcome: 'note', ...note }) as const),
+    ...(finding === undefined ? databaseNotes(object, source) : []).map(
+      (note) => ({ outcome: 'note', ...note }) as const,
+    ),
   ].slice(0, MAX_REMARKS);
 }
 
-/** The mistakes of an outdated pod are corrected already, and a refused eviction or a dropped call is what a warning predicts. */
+/**
+ * The mistakes of an outdated pod are corrected already, and a refused eviction or a dropped call is what a warning
+ * predicts.
+ */
 function isStatedOtherwise({ name, object }: Mistake, finding: Finding | undefined): boolean {
   if (finding?.cause === 'eviction-blocked') return name === 'budget-allows-no-eviction';
   if (finding?.cause === 'policy-drops-request') return name === 'policy-blocks-call';
@@ -64,7 +80,9 @@ function isStatedOtherwise({ name, object }: Mistake, finding: Finding | undefin
 
 function lateServer(object: KubeObject, source: WhySource): readonly Remark[] {
   const port = object.kind === 'Service' ? awaitedPort(object as Service, source) : undefined;
-  return port === undefined ? [] : [{ ...remarkedCauses.portNotOpenYet({ port }), outcome: 'may-fail', facts: { cause: 'starting' } }];
+  return port === undefined
+    ? []
+    : [{ ...remarkedCauses.portNotOpenYet({ port }), outcome: 'may-fail', facts: { cause: 'starting' } }];
 }
 
 /** An API server keeps its connection to etcd, so it notices invalid certificates only when it next connects. */
@@ -90,7 +108,12 @@ function staleVariables(pod: Pod, source: WhySource): readonly Remark[] {
     if (origin === undefined) return [];
     const names = stale.map(([name]) => name);
     const title = `${origin.kind} ${origin.metadata.name}`;
-    const note = remarkedCauses.staleVariables({ origin: title, names, container: placed.container.name, ...cureFor(pod, source) });
+    const note = remarkedCauses.staleVariables({
+      origin: title,
+      names,
+      container: placed.container.name,
+      ...cureFor(pod, source),
+    });
     return [{ ...note, outcome: 'note' }];
   });
 }
@@ -104,15 +127,23 @@ function staleContent(pod: Pod, source: WhySource): readonly Remark[] {
   const cure = cureFor(pod, source);
   const frozen = changedMounts(pod, source).find(({ mount }) => mount.subPath || mount.subPathExpr);
   const container = overtakenImage(pod, source);
-  const notes = [frozen && remarkedCauses.frozenFile({ frozen, ...cure }), container && remarkedCauses.oldImage({ container, ...cure })];
+  const notes = [
+    frozen && remarkedCauses.frozenFile({ frozen, ...cure }),
+    container && remarkedCauses.oldImage({ container, ...cure }),
+  ];
   return notes.flatMap((note) => (note === undefined ? [] : [{ ...note, outcome: 'note' } as const]));
 }
 
 type Note = Diagnosed<Words & Advised>;
 
-/** Notes what a healthy database does with its data. Both layouts suit a test, so they are no warnings and leave the verdict as it is. */
+/**
+ * Notes what a healthy database does with its data. Both layouts suit a test, so they are no warnings and leave the
+ * verdict as it is.
+ */
 function databaseNotes(object: KubeObject, source: WhySource): readonly Note[] {
-  return object.kind === 'Service' ? separateData(object as Service, source) : temporaryData(object, source.application().around);
+  return object.kind === 'Service'
+    ? separateData(object as Service, source)
+    : temporaryData(object, source.application().around);
 }
 
 function temporaryData(object: KubeObject, around: Surroundings): readonly Note[] {
@@ -124,7 +155,10 @@ function temporaryData(object: KubeObject, around: Surroundings): readonly Note[
     const mounts = mountsOf(placed, workload);
     const held = folder === undefined ? undefined : mountAt(folder, mounts);
     // A setting may have moved the data to another volume.
-    if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
+    if (
+      held === undefined ||
+      mounts.some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined)
+    )
       return [];
     if (held.isProjected) return [];
     return [databaseCauses.temporaryData({ name, mountName: held.mount.name })];

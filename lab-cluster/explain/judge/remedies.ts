@@ -7,7 +7,14 @@ import {
 } from '../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { type IngressVariant, type Remedy, type RemedyStep, type RemedyTarget, remedy, remedyTarget } from '../../base/text/remedy.ts';
+import {
+  type IngressVariant,
+  type Remedy,
+  type RemedyStep,
+  type RemedyTarget,
+  remedy,
+  remedyTarget,
+} from '../../base/text/remedy.ts';
 import type { Mistake } from '../../manifests/application/model-types.ts';
 import type { WhySource } from './question.ts';
 import { strategyHold } from './revisions/pod-revision.ts';
@@ -37,10 +44,19 @@ function ingressRemedy(ingress: Ingress, source: WhySource): Remedy | undefined 
   return remedy(`Install ${name}`, ...steps, ...(controller.takesUnclassed ? [] : [makeDefault, setClass(className)]));
 }
 
-function installSteps(controller: IngressController, { provider, node, address }: IngressVariant): readonly RemedyStep[] {
+function installSteps(
+  controller: IngressController,
+  { provider, node, address }: IngressVariant,
+): readonly RemedyStep[] {
   const { name, manifestUrl, sample, minikube, deployment } = controller;
   const url = manifestUrl.replace('PROVIDER', provider === 'minikube' ? 'kind' : provider);
-  const install = { do: 'install', name, url, sample, ...(address !== undefined && { minikube: address, addOn: minikube.addOn }) } as const;
+  const install = {
+    do: 'install',
+    name,
+    url,
+    sample,
+    ...(address !== undefined && { minikube: address, addOn: minikube.addOn }),
+  } as const;
   if (node === undefined) return [install];
   const patch = { spec: { template: { spec: { nodeSelector: { 'kubernetes.io/hostname': node } } } } };
   return [install, { do: 'patch', target: { plural: 'deployments', ...deployment }, patch }];
@@ -54,5 +70,7 @@ export function restartRemedy(workload: KubeObject): Remedy | undefined {
 /** Undefined unless a change of its template replaces pods. */
 export function rollingTarget(workload: KubeObject): RemedyTarget | undefined {
   const hold = strategyHold(workload);
-  return hold === undefined || hold === 'partition' ? remedyTarget(`${workload.kind.toLowerCase()}s`, workload.metadata) : undefined;
+  return hold === undefined || hold === 'partition'
+    ? remedyTarget(`${workload.kind.toLowerCase()}s`, workload.metadata)
+    : undefined;
 }

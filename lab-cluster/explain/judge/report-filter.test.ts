@@ -15,12 +15,17 @@ test.each([
   ['http://backend/api', 'see k8s/api.yaml', 'see k8s/api.yaml'],
   ['1', 'it ended with exit code 1', 'it ended with exit code 1'],
 ])('with the value %s, “%s” becomes “%s” at any depth', (value, text, shown) => {
-  expect(withoutSecrets({ causes: [{ text }], count: 1 }, [secret(value)])).toEqual({ causes: [{ text: shown }], count: 1 });
+  expect(withoutSecrets({ causes: [{ text }], count: 1 }, [secret(value)])).toEqual({
+    causes: [{ text: shown }],
+    count: 1,
+  });
 });
 
 test('a value that is also the name of an object stays, but not one that a container has as a plain variable', () => {
   const pod = objectOf('Pod', 'shop-db', { spec: { containers: [{ env: [{ name: 'KEY', value: 'plum-93' }] }] } });
-  expect(withoutSecrets('shop-db refuses plum-93', [secret('shop-db'), secret('plum-93'), pod])).toBe('shop-db refuses ***');
+  expect(withoutSecrets('shop-db refuses plum-93', [secret('shop-db'), secret('plum-93'), pod])).toBe(
+    'shop-db refuses ***',
+  );
 });
 
 test('the key of a need is dropped if it has a value, because a gap would end up in the config', () => {
@@ -29,7 +34,9 @@ test('the key of a need is dropped if it has a value, because a gap would end up
 
 test("an address stays if it is that of the application's own Ingress", () => {
   const ingress = objectOf('Ingress', 'shop', { spec: { rules: [{ host: 'shop.example' }] } });
-  expect(withoutSecrets('http://shop.example/ answers', [secret('http://shop.example'), ingress])).toBe('http://shop.example/ answers');
+  expect(withoutSecrets('http://shop.example/ answers', [secret('http://shop.example'), ingress])).toBe(
+    'http://shop.example/ answers',
+  );
 });
 
 test('the edits of a repair stay whole, because they are written into files', () => {

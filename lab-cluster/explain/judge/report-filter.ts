@@ -1,5 +1,6 @@
-// The last step of every report. A user may have pasted a Secret's value into another manifest, where nothing tells its origin, so this
-// hides each value that can be nothing else. Text that does come from a Secret has lost all values before, in hidden-secrets.ts.
+// The last step of every report. A user may have pasted a Secret's value into another manifest, where nothing tells its
+// origin, so this hides each value that can be nothing else. Text that does come from a Secret has lost all values
+// before, in hidden-secrets.ts.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { HIDDEN, valuesIn } from './hidden-secrets.ts';
@@ -16,8 +17,19 @@ const UNSHOWN_FIELDS: ReadonlySet<string> = new Set([
   'remedy',
   'root',
 ]);
-/** A value that stands in one of these fields of another object is still private, because it may have been copied or logged. */
-const FREE_TEXT_FIELDS: ReadonlySet<string> = new Set(['annotations', 'args', 'command', 'data', 'managedFields', 'status', 'value']);
+/**
+ * A value that stands in one of these fields of another object is still private, because it may have been copied or
+ * logged.
+ */
+const FREE_TEXT_FIELDS: ReadonlySet<string> = new Set([
+  'annotations',
+  'args',
+  'command',
+  'data',
+  'managedFields',
+  'status',
+  'value',
+]);
 /** The name of an object or an image, or a label or a port. */
 const NAME = /^[\w./:@-]+$/;
 /** A shorter value, or one like `ready` or `8080`, may be a part of our own sentence. */
@@ -25,10 +37,15 @@ const MIN_CHARACTERS = 4;
 const ORDINARY_WORD = /^(?:[a-z]{1,12}|[A-Z][a-z]{1,11}|\d{1,5})$/;
 
 /**
- * Returns the report itself if it has no such value. `secrets` may have objects of any kind. `listOthers` is called only if a value is
- * found: one that is also the name, label, image or port of such an object is public, and a gap in its place would give it away.
+ * Returns the report itself if it has no such value. `secrets` may have objects of any kind. `listOthers` is called
+ * only if a value is found: one that is also the name, label, image or port of such an object is public, and a gap in
+ * its place would give it away.
  */
-export function withoutSecrets<Report>(report: Report, secrets: readonly KubeObject[], listOthers = () => secrets): Report {
+export function withoutSecrets<Report>(
+  report: Report,
+  secrets: readonly KubeObject[],
+  listOthers = () => secrets,
+): Report {
   const values = [...new Set(valuesIn(secrets))].filter(isDistinctive).sort((a, b) => b.length - a.length);
   if (values.length === 0) return report;
   let publicTexts: readonly string[] | undefined;

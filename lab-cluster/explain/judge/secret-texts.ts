@@ -1,4 +1,5 @@
-// Lists the texts that would give a Secret away: its values in each spelling, and the parts that a program may print alone.
+// Lists the texts that would give a Secret away: its values in each spelling, and the parts that a program may print
+// alone.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { encodeBase64, latinOfBase64 } from '../../base/text/base64.ts';
@@ -45,7 +46,10 @@ function readTexts(secret: KubeObject): SecretTexts {
   const lines = [...plain, ...encoded, ...plain.flatMap(settingsIn)].flatMap(piecesOf);
   const partsLike = (pattern: RegExp): readonly string[] =>
     plain.flatMap((value) => [...value.matchAll(pattern)].map(([, part = '']) => part));
-  const passwords = [...partsLike(PASSWORD_IN_URL), ...partsLike(NAMED_PASSWORD)].flatMap((part) => [part, unescaped(part)]);
+  const passwords = [...partsLike(PASSWORD_IN_URL), ...partsLike(NAMED_PASSWORD)].flatMap((part) => [
+    part,
+    unescaped(part),
+  ]);
   // `echo` adds a line end before `base64` gets the value.
   const inBase64 = plain
     .filter(Boolean)
@@ -78,7 +82,10 @@ function tokensIn(target: string): readonly string[] {
   return target.split(/[/?#&=]/).filter(({ length }) => length >= MIN_TOKEN_LENGTH);
 }
 
-/** A report quotes single lines, and a shell splits a variable without quotes into words. A piece such as `}` gives nothing away. */
+/**
+ * A report quotes single lines, and a shell splits a variable without quotes into words. A piece such as `}` gives
+ * nothing away.
+ */
 function piecesOf(value: string): readonly string[] {
   const whole = value.trim();
   const pieces = whole.split(whole.includes('\n') ? /\s*\n\s*/ : /\s+/);

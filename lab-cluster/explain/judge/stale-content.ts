@@ -1,4 +1,5 @@
-// Finds what a running pod has not picked up: a changed file of a ConfigMap or Secret, or a new image under the same tag.
+// Finds what a running pod has not picked up: a changed file of a ConfigMap or Secret, or a new image under the same
+// tag.
 import { lastingStatuses } from '../../api/core/pod/readiness.ts';
 import type { Container, VolumeMount } from '../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -23,14 +24,20 @@ export function changedMounts(pod: Pod, source: WhySource): readonly ChangedMoun
     return volumeMounts.flatMap((mount) => {
       const volume = pod.spec.volumes?.find(({ name }) => name === mount.name);
       const content = volume && contentOf(volume);
-      const origins = content ? source.application().around.named({ ...content, namespace: pod.metadata.namespace }) : [];
-      return origins.filter((origin) => hasNewerData(origin, startedAt)).map((origin) => ({ origin, container, mount }));
+      const origins = content
+        ? source.application().around.named({ ...content, namespace: pod.metadata.namespace })
+        : [];
+      return origins
+        .filter((origin) => hasNewerData(origin, startedAt))
+        .map((origin) => ({ origin, container, mount }));
     });
   });
 }
 
 function hasNewerData({ metadata: { managedFields = [] } }: KubeObject, since: string): boolean {
-  return managedFields.some((entry) => (entry.time ?? '') > since && valueAt(entry, ['fieldsV1', 'f:data']) !== undefined);
+  return managedFields.some(
+    (entry) => (entry.time ?? '') > since && valueAt(entry, ['fieldsV1', 'f:data']) !== undefined,
+  );
 }
 
 /** A container whose tag now names another image that the user has built. */

@@ -21,10 +21,20 @@ test.each<[string, Standing, string, Partial<Finding>]>([
   ['a probe that fails in the first minute', 'transient', `Pod p | ${at('00:59')}`, { cause: 'probe-fails' }],
   ['a probe that still fails after a minute', 'lasting', `Pod p | ${at('01:00')}`, { cause: 'probe-fails' }],
   ['a probe that fails after a restart', 'lasting', `Pod p: ${RESTARTED} | ${at('00:59')}`, { cause: 'probe-fails' }],
-  ['an early probe that has reached its threshold', 'lasting', `Pod p | ${at('00:10')}`, { cause: 'probe-fails', type: 'probe-exhausted' }],
+  [
+    'an early probe that has reached its threshold',
+    'lasting',
+    `Pod p | ${at('00:10')}`,
+    { cause: 'probe-fails', type: 'probe-exhausted' },
+  ],
   ['a probe that still has time to pass', 'transient', 'Pod p', { cause: 'probe-fails', type: 'warming-up' }],
   ['a wrong probe that still has time to pass', 'lasting', 'Pod p', { cause: 'probe-mismatch', type: 'warming-up' }],
-  ['a young pod whose template was corrected', 'lasting', `Pod p | ${at('00:10')}`, { cause: 'probe-fails', type: 'superseded' }],
+  [
+    'a young pod whose template was corrected',
+    'lasting',
+    `Pod p | ${at('00:10')}`,
+    { cause: 'probe-fails', type: 'superseded' },
+  ],
   ['a container that has recovered', 'past', 'Pod p', { cause: 'container-crashes', type: 'recovered' }],
   [
     'a deletion that has just begun',
@@ -63,7 +73,12 @@ test.each<[string, Standing, string, Partial<Finding>]>([
     'Pod p',
     { cause: 'call-fails', symptom: { kind: 'silent' }, behind: { cause: 'request-lost' } },
   ],
-  ['a refusal at a port that is open now', 'past', `${SERVICE} | ${READY_POD} | facts: ports: {open: [80]}`, { cause: 'request-refused' }],
+  [
+    'a refusal at a port that is open now',
+    'past',
+    `${SERVICE} | ${READY_POD} | facts: ports: {open: [80]}`,
+    { cause: 'request-refused' },
+  ],
   [
     'a refusal at a port that is still closed',
     'lasting',

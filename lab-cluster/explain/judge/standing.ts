@@ -47,20 +47,31 @@ export function standingOf(finding: Finding, asked: KubeObject, source: WhySourc
 }
 
 function isIdle({ type, cause }: Finding, subject: KubeObject, asked: KubeObject): boolean {
-  if (type === 'harmless' || cause === 'scaled-to-zero' || cause === 'autoscaler-idle' || cause === 'certificate-pending') return true;
+  if (
+    type === 'harmless' ||
+    cause === 'scaled-to-zero' ||
+    cause === 'autoscaler-idle' ||
+    cause === 'certificate-pending'
+  )
+    return true;
   if (cause === 'paused') return subject.kind !== 'Deployment' || hasAllPods(subject);
   // A pod that needs the claim has a problem of its own.
   return isPendingClaim(asked) && cause !== 'terminating';
 }
 
-/** A cordoned node, a suspended CronJob and a workload with an idle autoscaler do what they were told. Other idle objects do not work yet. */
+/**
+ * A cordoned node, a suspended CronJob and a workload with an idle autoscaler do what they were told. Other idle
+ * objects do not work yet.
+ */
 export function isWaiting(standing: Standing, asked: KubeObject, { type, subject, cause }: Finding): boolean {
   const { kind } = asked;
   // After a lost request, only an answered one shows that it works.
   if (standing === 'past') return !hasRecovered({ type }) || isDown(asked);
   if (standing !== 'idle') return standing === 'transient';
   if (cause === 'eviction-blocked') return true;
-  return kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind);
+  return (
+    kind !== 'Node' && kind !== 'CronJob' && (subject?.kind !== 'HorizontalPodAutoscaler' || kind === subject.kind)
+  );
 }
 
 function hasAllPods(deployment: KubeObject): boolean {
@@ -74,27 +85,42 @@ function isPendingClaim(object: KubeObject): boolean {
 
 function isTransient({ cause = 'note', type }: Finding, subject: KubeObject, { dateMs }: WhySource): boolean {
   if (type === 'transient' || (type === 'warming-up' && cause === 'probe-fails')) return true;
-  if (subject.kind === 'Pod' && (subject as Pod).status.containerStatuses?.some(({ restartCount }) => restartCount > 0)) return false;
+  if (subject.kind === 'Pod' && (subject as Pod).status.containerStatuses?.some(({ restartCount }) => restartCount > 0))
+    return false;
   const seconds = PATIENCE_SECONDS[cause];
   return seconds !== undefined && dateMs - waitingSinceMs(subject, cause) < seconds * 1000;
 }
 
-/** A deletion starts a new wait. So do each step of a pod's start, and a change to a Service, which may ask for a load balancer. */
+/**
+ * A deletion starts a new wait. So do each step of a pod's start, and a change to a Service, which may ask for a load
+ * balancer.
+ */
 function waitingSinceMs(subject: KubeObject, cause: ObservedName): number {
   const { creationTimestamp, deletionTimestamp, managedFields = [] } = subject.metadata;
   const isStarting = subject.kind === 'Pod' && (cause === 'starting' || cause === 'not-ready');
-  const steps = isStarting ? ((subject as Pod).status.conditions ?? []).flatMap(({ lastTransitionTime }) => lastTransitionTime ?? []) : [];
-  const inits = subject.kind === 'Pod' && cause === 'init-container-waits' ? ((subject as Pod).status.initContainerStatuses ?? []) : [];
+  const steps = isStarting
+    ? ((subject as Pod).status.conditions ?? []).flatMap(({ lastTransitionTime }) => lastTransitionTime ?? [])
+    : [];
+  const inits =
+    subject.kind === 'Pod' && cause === 'init-container-waits'
+      ? ((subject as Pod).status.initContainerStatuses ?? [])
+      : [];
   const starts = inits.flatMap(({ state, restartCount }) => (restartCount === 0 && state?.running?.startedAt) || []);
   const changes = subject.kind === 'Service' ? managedFields.flatMap(({ time }) => time ?? []) : [...steps, ...starts];
   return Math.max(...[deletionTimestamp ?? creationTimestamp, ...changes].map((time) => parseDateMs(time)));
 }
 
-/** A client has called while its server was starting, or has called an outside host. Only a policy or a closed port makes a loss last. */
+/**
+ * A client has called while its server was starting, or has called an outside host. Only a policy or a closed port
+ * makes a loss last.
+ */
 function isPastLoss({ cause, subject, behind }: Facts, source: WhySource): boolean {
-  if (cause !== 'request-lost' && cause !== 'request-refused') return behind !== undefined && isPastLoss(behind, source);
+  if (cause !== 'request-lost' && cause !== 'request-refused')
+    return behind !== undefined && isPastLoss(behind, source);
   if (cause === 'request-lost' || subject?.kind !== 'Service') return true;
   const pod = podsBehind(subject, source).find(isPodReady);
   const ports = pod && source.listening(pod);
-  return pod === undefined || targetPortsOf(subject as Service, pod).every((port) => ports?.open.includes(port) !== false);
+  return (
+    pod === undefined || targetPortsOf(subject as Service, pod).every((port) => ports?.open.includes(port) !== false)
+  );
 }

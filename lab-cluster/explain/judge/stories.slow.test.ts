@@ -8,9 +8,11 @@ import { randomStory } from '../../testing/stories/past/random-story.ts';
 const HARD_SEED = 64_707;
 /** In this one, the advice removes a serviceAccountName, which has an alias. */
 const ALIAS_SEED = 71_191;
-const stories = [HARD_SEED, ALIAS_SEED, ...sampleSeeds('stories with a past', Number(process.env['KUBELAB_STORIES'] ?? 30))].map(
-  randomStory,
-);
+const stories = [
+  HARD_SEED,
+  ALIAS_SEED,
+  ...sampleSeeds('stories with a past', Number(process.env['KUBELAB_STORIES'] ?? 30)),
+].map(randomStory);
 
 test.each(stories.map((story) => [story.title, story] as const))(
   'names the fault, and its advice heals the workload in story %s',

@@ -22,7 +22,8 @@ const image = (kind: string, tag: string): string => `kubectl set image ${kind}/
 const budget = (flag: string): string => `kubectl create pdb web --selector=app=web --${flag}; sleep 20`;
 const configured = (mount: string): string => `kubectl create cm site --from-literal=a=1
   ${workload('Deployment', '', `volumes: [{name: v, configMap: {name: site}}], ${app(`volumeMounts: [{name: v, mountPath: /a, ${mount}}]`)}`)}`;
-const push = (text: string): string => `printf 'FROM nginx\nENV V=${text}\n' > Dockerfile; docker build -t ${OWN} .; docker push ${OWN}`;
+const push = (text: string): string =>
+  `printf 'FROM nginx\nENV V=${text}\n' > Dockerfile; docker build -t ${OWN} .; docker push ${OWN}`;
 
 const OWN = 'registry.lab.example/public/shop:1';
 const BAD = 'does-not-exist';
@@ -47,12 +48,18 @@ const ROLE_ELSEWHERE = `kubectl create ns shop; kubectl create sa web; kubectl c
 const claim = (mode: string, fields = ''): string =>
   create('v1', 'PersistentVolumeClaim', `accessModes: [${mode}], resources: {requests: {storage: 1Gi}}, ${fields}`);
 const volume = (fields = ''): string =>
-  create('v1', 'PersistentVolume', `accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /d}, ${fields}`, 'disk');
+  create(
+    'v1',
+    'PersistentVolume',
+    `accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /d}, ${fields}`,
+    'disk',
+  );
 const role = (rule: string, subject = 'serviceaccount=default:web'): string =>
   `echo '{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: web}, rules: [{verbs: [get], ${rule}}]}' | kubectl apply -f -
   kubectl create sa web; kubectl create rolebinding web --role=web --${subject}; sleep 5`;
 const AS_WEB = '--as=system:serviceaccount:default:web';
-const near = (label: string): string => `{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {${label}}}}`;
+const near = (label: string): string =>
+  `{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {${label}}}}`;
 
 /** The script, the object, what the verdict and the answer say, and what they must not say. */
 type Case = readonly [script: string, object: string, says: RegExp, lacks?: RegExp];
@@ -101,7 +108,11 @@ const CASES: Readonly<Record<string, Case>> = {
     'cronjobs/web',
     /Replace, and its Job was deleted unfinished/,
   ],
-  'the skipped runs of a CronJob': [`${cronJob('Forbid', app(runs('sleep 150')))}; sleep 200`, 'cronjobs/web', /delayed or skipped/],
+  'the skipped runs of a CronJob': [
+    `${cronJob('Forbid', app(runs('sleep 150')))}; sleep 200`,
+    'cronjobs/web',
+    /delayed or skipped/,
+  ],
   'the old Job that blocks a corrected CronJob': [
     `${cronJob('Forbid', BAD_APP)}; sleep 90; ${cronJob('Forbid', app(runs('true')))}`,
     'cronjobs/web',
@@ -120,7 +131,9 @@ const CASES: Readonly<Record<string, Case>> = {
     /only for new pods.*kubectl delete pod/s,
   ],
   'an old pod by its own limit': [
-    ['2Mi', '3Mi'].map((limit) => workload('StatefulSet', '', app(`resources: {limits: {memory: ${limit}}}`))).join('; '),
+    ['2Mi', '3Mi']
+      .map((limit) => workload('StatefulSet', '', app(`resources: {limits: {memory: ${limit}}}`)))
+      .join('; '),
     'pods/web-0',
     /^[^\n]*2Mi/,
     /^[^\n]*3Mi/,
@@ -187,7 +200,11 @@ const CASES: Readonly<Record<string, Case>> = {
     'poddisruptionbudgets/web',
     /allows no eviction.*belongs to none/,
   ],
-  'a budget that refuses a drain': [DRAINED, 'poddisruptionbudgets/web', /^waiting .*refuses the eviction.*needs 1 ready pod and has 1/],
+  'a budget that refuses a drain': [
+    DRAINED,
+    'poddisruptionbudgets/web',
+    /^waiting .*refuses the eviction.*needs 1 ready pod and has 1/,
+  ],
   'a node whose drain is blocked': [DRAINED, 'nodes/node-1', /^waiting .*not drained: PodDisruptionBudget web/],
   'a postStart hook that waits': [HOOKED, 'pods/web', /^broken .*postStart hook of container app/],
   'a postStart hook that holds up a deletion': [
@@ -225,9 +242,22 @@ const CASES: Readonly<Record<string, Case>> = {
     /startup probe failed/,
     /readiness/,
   ],
-  'a file that is mounted with subPath': [`${configured('subPath: a')}; ${EDIT}`, 'deployments/web', /old file.*subPath.*rollout restart/s],
-  'a changed ConfigMap in a volume': [`${configured('')}; ${EDIT}`, 'deployments/web', /^works .*nothing restarts the program/s],
-  'a ConfigMap that only got a label': [`${configured('subPath: a')}; kubectl label cm site a=b`, 'deployments/web', /^works /, /changed/],
+  'a file that is mounted with subPath': [
+    `${configured('subPath: a')}; ${EDIT}`,
+    'deployments/web',
+    /old file.*subPath.*rollout restart/s,
+  ],
+  'a changed ConfigMap in a volume': [
+    `${configured('')}; ${EDIT}`,
+    'deployments/web',
+    /^works .*nothing restarts the program/s,
+  ],
+  'a ConfigMap that only got a label': [
+    `${configured('subPath: a')}; kubectl label cm site a=b`,
+    'deployments/web',
+    /^works /,
+    /changed/,
+  ],
   'a tag that was pushed again': [
     `${push('1')}; kubectl create deploy web --image=${OWN}; sleep 30; ${push('2')}`,
     'deployments/web',
@@ -249,13 +279,22 @@ const CASES: Readonly<Record<string, Case>> = {
     'pods/web',
     /does not exist.*NoExecute taint/,
   ],
-  'a pod that has left its workload': [`${workload('StatefulSet')}; kubectl delete sts web --cascade=orphan`, 'pods/web-0', /no owner/],
+  'a pod that has left its workload': [
+    `${workload('StatefulSet')}; kubectl delete sts web --cascade=orphan`,
+    'pods/web-0',
+    /no owner/,
+  ],
   'a ready pod that its liveness probe is stopping': [
     `${pod(app(`command: [sleep, 1d], livenessProbe: {${UP}, periodSeconds: 2}`))}; sleep 25`,
     'pods/web',
     /^broken .*is restarting.*liveness probe/,
   ],
-  'a nodeName that no node has': [`${pod(`nodeName: nope, ${app()}`)}; sleep 9`, 'pods/web', /no node has that name/, /kubelet/],
+  'a nodeName that no node has': [
+    `${pod(`nodeName: nope, ${app()}`)}; sleep 9`,
+    'pods/web',
+    /no node has that name/,
+    /kubelet/,
+  ],
   'the claim that a StatefulSet leaves behind': [
     `${workload('StatefulSet', `replicas: 2, volumeClaimTemplates: [${CLAIM}]`)}; kubectl create svc clusterip web --clusterip=None; kubectl scale sts web --replicas=1; sleep 30`,
     'statefulsets/web',
@@ -271,13 +310,21 @@ const CASES: Readonly<Record<string, Case>> = {
     'pods/web',
     /warning Unhealthy.*does not know more/,
   ],
-  'a pod whose node has lost its label': [`${RELABELLED}; sleep 30`, 'pods/web', /^works .*fails when the kubelet there restarts/s],
+  'a pod whose node has lost its label': [
+    `${RELABELLED}; sleep 30`,
+    'pods/web',
+    /^works .*fails when the kubelet there restarts/s,
+  ],
   'such a pod after a restart of the kubelet': [
     `${RELABELLED}; ${RESTART_KUBELET}`,
     'pods/web',
     /^broken .*NodeAffinity.*each time that it starts/s,
   ],
-  'a matching pod after a restart of the kubelet': [`${pod(ON_NODE)}; sleep 20; ${RESTART_KUBELET}`, 'pods/web', /^works /],
+  'a matching pod after a restart of the kubelet': [
+    `${pod(ON_NODE)}; sleep 20; ${RESTART_KUBELET}`,
+    'pods/web',
+    /^works /,
+  ],
   'an empty term of a node affinity': [
     `${pod(`affinity: {nodeAffinity: {${REQUIRED}: {nodeSelectorTerms: [{}]}}}, ${app()}`)}; sleep 9`,
     'pods/web',
@@ -314,7 +361,11 @@ const CASES: Readonly<Record<string, Case>> = {
     /loses no data/,
     /back it up/,
   ],
-  'a binding whose role is in another namespace': [ROLE_ELSEWHERE, 'rolebindings/web', /For access in shop, create the RoleBinding there/],
+  'a binding whose role is in another namespace': [
+    ROLE_ELSEWHERE,
+    'rolebindings/web',
+    /For access in shop, create the RoleBinding there/,
+  ],
   'the account of such a binding': [ROLE_ELSEWHERE, 'serviceaccounts/web', /no role of its own.*gives it nothing/s],
   'a binding for an account that does not exist': [
     'kubectl create sa web; kubectl create rolebinding read --clusterrole=view --serviceaccount=default:robot; kubectl get pods --as=system:serviceaccount:default:web',

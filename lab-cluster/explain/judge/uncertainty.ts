@@ -13,7 +13,12 @@ import { needsSpecialNode } from './kubernetes-messages.ts';
 const OUTSIDE_TOOLS: ReadonlySet<string> = new Set(['kubectl', 'helm', 'git', 'pip', 'pip3', 'npm']);
 /** These run a program that one of their arguments names. */
 const LAUNCHERS: ReadonlySet<string> = new Set(['timeout', 'env', 'xargs', 'time', 'sudo', 'python', 'python3']);
-const UNSERVED: ReadonlySet<Cause['name']> = new Set(['access-mode-unsupported', 'no-provisioner', 'no-controller', 'no-device']);
+const UNSERVED: ReadonlySet<Cause['name']> = new Set([
+  'access-mode-unsupported',
+  'no-provisioner',
+  'no-controller',
+  'no-device',
+]);
 const URL_HOST = /(?<=:\/\/)(?:[\w-]+\.)+[a-z][\w-]+/g;
 
 export function isUncertain(object: KubeObject, cause: Cause, hasGap: boolean, live: Application): boolean {
@@ -24,7 +29,12 @@ export function isUncertain(object: KubeObject, cause: Cause, hasGap: boolean, l
   if (live.around.named(cause.object).some(runsStandIn)) return true;
   if (cause.origin !== 'program') return cause.origin !== 'manifest';
   const containers = objectsBehind(object, live).flatMap((each) => workloadOf(each)?.containers ?? []);
-  return hasGap || containers.some((placed) => imageOf(placed.container, live.around).definition === undefined || reachesOut(placed, live));
+  return (
+    hasGap ||
+    containers.some(
+      (placed) => imageOf(placed.container, live.around).definition === undefined || reachesOut(placed, live),
+    )
+  );
 }
 
 /** Whether this workload or pod serves a Service that the files lack. */

@@ -13,7 +13,11 @@ const AFTER_SHORT_FLAG = /(?:^|\s)-[a-z]$/i;
 
 export function spansOf(value: string, text: string): readonly TextSpan[] {
   const spans: TextSpan[] = [];
-  for (let start = text.indexOf(value); start >= 0 && start < text.length; start = text.indexOf(value, start + value.length))
+  for (
+    let start = text.indexOf(value);
+    start >= 0 && start < text.length;
+    start = text.indexOf(value, start + value.length)
+  )
     spans.push({ start, end: start + value.length });
   return value.length >= MIN_PART_OF_WORD ? spans : spans.filter((span) => standsAlone(span, text));
 }
@@ -38,7 +42,8 @@ export function replaceSpans(text: string, spans: readonly TextSpan[], instead: 
 }
 
 function standsAlone({ start, end }: TextSpan, text: string): boolean {
-  const isInDottedNumber = /^\d\.\d$/.test(text.slice(Math.max(0, start - 2), start + 1)) || /^\d\.\d$/.test(text.slice(end - 1, end + 2));
+  const isInDottedNumber =
+    /^\d\.\d$/.test(text.slice(Math.max(0, start - 2), start + 1)) || /^\d\.\d$/.test(text.slice(end - 1, end + 2));
   const beginsWord = !isInsideWord(text, start) || followsShortFlag(text, start);
   return beginsWord && !isInsideWord(text, end) && !isInDottedNumber;
 }

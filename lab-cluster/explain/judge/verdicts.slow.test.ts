@@ -31,7 +31,9 @@ const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** Sends requests to the API server with the pod's account. */
 function caller(namespace: string, userAgent: string, requests: readonly string[], spec = ''): string {
   const curl = `curl -sk -o /dev/null -A ${userAgent} -H "Authorization: Bearer $(cat ${ACCOUNT}/token)"`;
-  const lines = requests.map((request) => `${curl} https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/${namespace}/${request}`);
+  const lines = requests.map(
+    (request) => `${curl} https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/${namespace}/${request}`,
+  );
   return web(`image: curlimages/curl, command: [sh, -c, '${lines.join('; ')}; sleep 1d']`, spec);
 }
 
@@ -51,7 +53,11 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
     web('image: nginx', 'schedulerName: picky'),
     object('Pod', 'picky', 'spec: {containers: [{name: s, image: "registry.k8s.io/kube-scheduler:v1.34.1"}]}'),
   ],
-  supplied: [standIn('Namespace', 'supplied'), standIn('ServiceAccount', 'robot'), web('image: nginx', 'serviceAccountName: robot')],
+  supplied: [
+    standIn('Namespace', 'supplied'),
+    standIn('ServiceAccount', 'robot'),
+    web('image: nginx', 'serviceAccountName: robot'),
+  ],
   invented: [standIn('ConfigMap', 'files'), web(`image: nginx, ${mounted('/files')}`, FILES)],
   unknown: [web('image: ghcr.io/acme/shop, ports: [{containerPort: 8080}]'), service(8080)],
   placeholder: [web('image: eclipse-temurin, command: [java, -jar, /app.jar]')],
@@ -59,11 +65,19 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
   port: [
     web('image: nginx'),
     service(8111),
-    object('Pod', 'client', 'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "wget -q web 2>/dev/null; sleep 1d"]}]}'),
+    object(
+      'Pod',
+      'client',
+      'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "wget -q web 2>/dev/null; sleep 1d"]}]}',
+    ),
   ],
   closed: [web('image: python, command: [sh, -c, "P=5001; python3 -m http.server $P"]'), service(5000)],
   upstream: [
-    object('ConfigMap', 'files', 'data: {default.conf: "server { listen 80; location / { proxy_pass http://backend; } }"}'),
+    object(
+      'ConfigMap',
+      'files',
+      'data: {default.conf: "server { listen 80; location / { proxy_pass http://backend; } }"}',
+    ),
     web(`image: nginx, ${mounted('/etc/nginx/conf.d')}`, FILES),
   ],
   probe: [
@@ -71,7 +85,11 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
     env: [{name: POSTGRES_PASSWORD, value: demo}]`),
   ],
   disk: [
-    object('PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}'),
+    object(
+      'PersistentVolumeClaim',
+      'data',
+      'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+    ),
     web(`image: nginx, ${mounted('/data')}`, 'volumes: [{name: files, persistentVolumeClaim: {claimName: data}}]'),
   ],
   script: [
@@ -86,11 +104,18 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
   ],
   role: [
     object('Role', 'reader', 'rules: [{apiGroups: [""], resources: [deployments], verbs: [get]}]', RBAC),
-    object('RoleBinding', 'reader', 'roleRef: {kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: default}]', RBAC),
+    object(
+      'RoleBinding',
+      'reader',
+      'roleRef: {kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: default}]',
+      RBAC,
+    ),
     web(`image: curlimages/curl, command: [sh, -c, 'curl -sS --fail-with-body -k -H "Authorization: Bearer $(cat ${ACCOUNT}/token)"
     https://$KUBERNETES_SERVICE_HOST/apis/apps/v1/namespaces/role/deployments/web']`),
   ],
-  unnamed: [web('image: ghcr.io/acme/shop, livenessProbe: {httpGet: {port: http}}, readinessProbe: {httpGet: {port: http}}')],
+  unnamed: [
+    web('image: ghcr.io/acme/shop, livenessProbe: {httpGet: {port: http}}, readinessProbe: {httpGet: {port: http}}'),
+  ],
   tiny: [web('image: ghcr.io/acme/shop, resources: {limits: {memory: 512m}}')],
   user: [web('image: nginx', 'securityContext: {runAsUser: 1000}')],
   labelled: [
@@ -107,16 +132,30 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
   events: [caller('events', 'shop/1', ['events -d {}'])],
   operator: [
     object('Role', 'reader', 'rules: [{apiGroups: [""], resources: [services], verbs: [get]}]', RBAC),
-    object('RoleBinding', 'reader', 'roleRef: {kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: default}]', RBAC),
+    object(
+      'RoleBinding',
+      'reader',
+      'roleRef: {kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: default}]',
+      RBAC,
+    ),
     caller('operator', 'shop/simulated', ['events -d {}', 'services', 'services/web']),
   ],
   sibling: [
     object('ServiceAccount', 'shop-reader', ''),
     object('ServiceAccount', 'shop-leader', ''),
-    object('RoleBinding', 'view', 'roleRef: {kind: ClusterRole, name: view}, subjects: [{kind: ServiceAccount, name: shop-reader}]', RBAC),
+    object(
+      'RoleBinding',
+      'view',
+      'roleRef: {kind: ClusterRole, name: view}, subjects: [{kind: ServiceAccount, name: shop-reader}]',
+      RBAC,
+    ),
     caller('sibling', 'shop/simulated', ['services'], 'serviceAccountName: shop-leader'),
   ],
-  probed: [web('image: ghcr.io/acme/shop, command: [gunicorn, --bind, "127.0.0.1:5000", app], readinessProbe: {httpGet: {port: 5000}}')],
+  probed: [
+    web(
+      'image: ghcr.io/acme/shop, command: [gunicorn, --bind, "127.0.0.1:5000", app], readinessProbe: {httpGet: {port: 5000}}',
+    ),
+  ],
   sidecar: [
     object(
       'Job',
@@ -131,7 +170,11 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
     web('image: nginx'),
     service(80),
     policy('guarded'),
-    object('Pod', 'client', 'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "sleep 180; wget -qT 2 web; sleep 1d"]}]}'),
+    object(
+      'Pod',
+      'client',
+      'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "sleep 180; wget -qT 2 web; sleep 1d"]}]}',
+    ),
   ],
   omitted: [
     web('image: nginx'),
@@ -142,7 +185,11 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
       'spec: {podSelector: {matchLabels: {app: web}}, ingress: [{ports: [{port: 8090}]}]}',
       'networking.k8s.io/v1',
     ),
-    object('Pod', 'client', 'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "sleep 180; wget -qT 2 web; sleep 1d"]}]}'),
+    object(
+      'Pod',
+      'client',
+      'spec: {containers: [{name: c, image: busybox, args: [sh, -c, "sleep 180; wget -qT 2 web; sleep 1d"]}]}',
+    ),
   ],
   scratch: [
     web(`${POSTGRES}, ${mounted('/var/lib/postgresql/data')}`, 'volumes: [{name: files, emptyDir: {}}]'),
@@ -170,7 +217,10 @@ const manifests: Readonly<Record<string, readonly string[]>> = {
     ),
     web('image: ghcr.io/acme/bot', 'serviceAccountName: watcher'),
   ],
-  stale: [object('ConfigMap', 'files', 'data: {LEVEL: info}'), web('image: nginx, envFrom: [{configMapRef: {name: files}}]')],
+  stale: [
+    object('ConfigMap', 'files', 'data: {LEVEL: info}'),
+    web('image: nginx, envFrom: [{configMapRef: {name: files}}]'),
+  ],
 };
 
 let cluster: Cluster;
@@ -183,7 +233,9 @@ function why(path: string): Why {
 
 beforeAll(() => {
   cluster = bootedCluster({ addons: true });
-  const files = Object.fromEntries(Object.entries(manifests).map(([name, texts]) => [name, `---\n${texts.join('\n---\n')}`]));
+  const files = Object.fromEntries(
+    Object.entries(manifests).map(([name, texts]) => [name, `---\n${texts.join('\n---\n')}`]),
+  );
   const { stderr } = new ScriptRunner(cluster, { files }).run(`
     for name in *; do kubectl create namespace $name; kubectl apply -n $name -f $name 2>&1 | grep -i error >&2; done
     sleep 40
@@ -201,11 +253,21 @@ test.each([
   ['services/sound/web', 'works', /^Service web selects \d ready pods?\.$/, /^$/],
   ['deployments/kube-system/coredns', 'works', /has 2 of 2 pods ready/, /^$/],
   ['services/kube-system/kube-dns', 'works', /selects 2 ready pods/, /^$/],
-  ['deployments/unknown/web', 'assumed', /does not know the image ghcr\.io\/acme\/shop.*listens on port 8080/, /--images DIR/],
+  [
+    'deployments/unknown/web',
+    'assumed',
+    /does not know the image ghcr\.io\/acme\/shop.*listens on port 8080/,
+    /--images DIR/,
+  ],
   ['services/unknown/web', 'assumed', /does not know the image ghcr\.io\/acme\/shop/, /--images DIR/],
   ['deployments/placeholder/web', 'assumed', /and assumes that it/, /--images DIR/],
   ['services/labelled/hook', 'assumed', /does not run the operator that may set it/, /^$/],
-  ['deployments/written/web', 'assumed', /ghcr\.io\/acme\/writer, and assumes that it writes this file to volume files/, /--images DIR/],
+  [
+    'deployments/written/web',
+    'assumed',
+    /ghcr\.io\/acme\/writer, and assumes that it writes this file to volume files/,
+    /--images DIR/,
+  ],
   ['services/written/web', 'assumed', /ghcr\.io\/acme\/writer/, /--images DIR/],
   ['deployments/ash/web', 'assumed', /only assumed to work/, /--images DIR/],
   ['deployments/dash/web', 'broken', /unexpected operator/, /./],
@@ -225,22 +287,52 @@ test.each([
   ['deployments/unnamed/web', 'broken', /That happens because .*has no port named http/, /port/],
   ['deployments/tiny/web', 'broken', /OOM-killed.*That happens because m means thousandths/, /512Mi/],
   ['deployments/user/web', 'broken', /\/var\/cache\/nginx.*user 1000/, /emptyDir|unprivileged/],
-  ['deployments/probed/web', 'broken', /connection refused. That happens because the program listens on 127\.0\.0\.1:5000/, /0\.0\.0\.0/],
+  [
+    'deployments/probed/web',
+    'broken',
+    /connection refused. That happens because the program listens on 127\.0\.0\.1:5000/,
+    /0\.0\.0\.0/,
+  ],
   ['jobs/sidecar/task', 'broken', /has not finished: container proxy .* keeps running/, /initContainers/],
-  ['services/quiet/web', 'assumed', /may fail: in NetworkPolicy web, namespace port has no label name/, /metadata\.name: port/],
+  [
+    'services/quiet/web',
+    'assumed',
+    /may fail: in NetworkPolicy web, namespace port has no label name/,
+    /metadata\.name: port/,
+  ],
   [
     'services/guarded/web',
     'broken',
     /dropped the connection: it admits name=guarded, but the namespace guarded has no label name/,
     /metadata\.name: guarded/,
   ],
-  ['services/omitted/web', 'broken', /dropped .* admits port TCP 8090, but the connection uses TCP 80/, /an ingress rule for TCP port 80/],
-  ['deployments/unanswered/web', 'broken', /keeps restarting: .*That happens because no pod on \S+ has 10\.244\.1\.250/, /./],
+  [
+    'services/omitted/web',
+    'broken',
+    /dropped .* admits port TCP 8090, but the connection uses TCP 80/,
+    /an ingress rule for TCP port 80/,
+  ],
+  [
+    'deployments/unanswered/web',
+    'broken',
+    /keeps restarting: .*That happens because no pod on \S+ has 10\.244\.1\.250/,
+    /./,
+  ],
   ['services/unanswered/store', 'waiting', /did not answer the last request/, /./],
   ['pods/unanswered/client', 'waiting', /request/, /./],
-  ['deployments/scratch/web', 'works', /loses its data with its pod: .* volume files, an emptyDir/, /PersistentVolumeClaim/],
+  [
+    'deployments/scratch/web',
+    'works',
+    /loses its data with its pod: .* volume files, an emptyDir/,
+    /PersistentVolumeClaim/,
+  ],
   ['services/scratch/web', 'works', /separate databases: it selects 2 pods of postgres/, /one pod/],
-  ['deployments/unbound/web', 'assumed', /may fail: in RoleBinding view, the namespace bots has no ServiceAccount/, /subject to unbound/],
+  [
+    'deployments/unbound/web',
+    'assumed',
+    /may fail: in RoleBinding view, the namespace bots has no ServiceAccount/,
+    /subject to unbound/,
+  ],
   ['deployments/stale/web', 'works', /runs with old values: LEVEL changed in ConfigMap files/, /rollout restart/],
 ])('%s has the verdict %s, with its cause and repair', (path, verdict, text, next) => {
   expect(why(path)).toMatchObject({
@@ -260,7 +352,11 @@ test('a Service that reaches no server is not said to work', () => {
 test('the model has the Services that pods were seen to call', () => {
   const calls = cluster.parts.application.at().around.calls.filter(({ from }) => from.namespace === 'port');
   expect(calls).toEqual([
-    { from: { kind: 'Pod', namespace: 'port', name: 'client' }, to: { kind: 'Service', namespace: 'port', name: 'web' }, hasFailed: true },
+    {
+      from: { kind: 'Pod', namespace: 'port', name: 'client' },
+      to: { kind: 'Service', namespace: 'port', name: 'web' },
+      hasFailed: true,
+    },
   ]);
 });
 
@@ -300,13 +396,21 @@ test('a CronJob has not failed while the pod of its newest Job starts', () => {
 
 test('the screens mark a Service whose port only the sockets of its ready pod show to be closed', () => {
   expect(cluster.verdicts().problems.filter(({ object: key }) => key.includes('/closed/'))).toMatchObject([
-    { object: 'services/closed/web', mistake: 'observed', state: 'reaches no server', repair: 'Set targetPort to 5001.', isNew: false },
+    {
+      object: 'services/closed/web',
+      mistake: 'observed',
+      state: 'reaches no server',
+      repair: 'Set targetPort to 5001.',
+      isNew: false,
+    },
   ]);
 });
 
 test('a container that ends on a gap of the simulation is not blamed on a ConfigMap that was deleted afterwards', () => {
   const container = `{name: c, image: node, command: [node, -e, 'require("tls")'], envFrom: [{configMapRef: {name: hook}}]}`;
-  new ScriptRunner(cluster, { files: { 'hook.yaml': object('Pod', 'hook', `spec: {containers: [${container}]}`) } }).run(`
+  new ScriptRunner(cluster, {
+    files: { 'hook.yaml': object('Pod', 'hook', `spec: {containers: [${container}]}`) },
+  }).run(`
     kubectl create configmap -n sound hook; kubectl apply -n sound -f hook.yaml
     until kubectl get pod -n sound hook | grep -q CrashLoop; do sleep 1; done; kubectl delete configmap -n sound hook`);
   expect(why('pods/sound/hook')).toMatchObject({ verdict: 'assumed', cause: { origin: 'gap', mistake: undefined } });
@@ -361,10 +465,18 @@ test('a workload only waits once its missing ConfigMap or key is there', () => {
 });
 
 test('a pod whose disk is attached to another node is broken also without an event', () => {
-  const claim = object('PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}');
+  const claim = object(
+    'PersistentVolumeClaim',
+    'data',
+    'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+  );
   const spec = `containers: [{name: c, image: nginx, ${mounted('/data')}}], volumes: [{name: files, persistentVolumeClaim: {claimName: data}}]`;
-  const pods = ['node-1', 'node-2'].map((node) => object('Pod', node, `spec: {nodeSelector: {kubernetes.io/hostname: ${node}}, ${spec}}`));
+  const pods = ['node-1', 'node-2'].map((node) =>
+    object('Pod', node, `spec: {nodeSelector: {kubernetes.io/hostname: ${node}}, ${spec}}`),
+  );
   const applies = [claim, ...pods].map((text) => `printf '%s\\n' --- '${text}' | kubectl apply -n held -f -; sleep 20`);
-  new ScriptRunner(cluster, { files: {} }).run(`kubectl create ns held; ${applies.join('; ')}; kubectl delete events -n held --all`);
+  new ScriptRunner(cluster, { files: {} }).run(
+    `kubectl create ns held; ${applies.join('; ')}; kubectl delete events -n held --all`,
+  );
   expect(why('pods/held/node-2')).toMatchObject({ verdict: 'broken', cause: { name: 'volume-not-mounted' } });
 });

@@ -7,11 +7,14 @@ import type { Cause, MistakeIdentity, ObjectIdentity } from './cause.ts';
 
 export interface Why {
   /**
-   * Screens are red exactly for `broken`. `waiting`: it does not work yet, because it is starting or idle, or has lost its last request.
-   * `assumed`: the result rests on something that the simulation does not know.
+   * Screens are red exactly for `broken`. `waiting`: it does not work yet, because it is starting or idle, or has lost
+   * its last request. `assumed`: the result rests on something that the simulation does not know.
    */
   readonly verdict: Verdict | 'waiting';
-  /** What `text` says, for code: the problem, or else the first risk. Absent without either, and in answers about etcd or a request. */
+  /**
+   * What `text` says, for code: the problem, or else the first risk. Absent without either, and in answers about etcd
+   * or a request.
+   */
   readonly cause?: Cause;
   /** The further mistakes that the answer mentions. */
   readonly remarked?: readonly MistakeIdentity[];
@@ -29,7 +32,10 @@ export interface Why {
   readonly next: string;
   /** The steps that name an active fault. Absent without one. */
   readonly faults?: readonly string[];
-  /** True if the object is not broken, and `text` names a risk: it can hang, may fail, calls a broken Service, has recovered or is idle. */
+  /**
+   * True if the object is not broken, and `text` names a risk: it can hang, may fail, calls a broken Service, has
+   * recovered or is idle.
+   */
   readonly hasRisk?: true;
 
   /** `assumed` with its facts. Each one can change the result of this object. */
@@ -46,7 +52,10 @@ export interface Why {
   readonly since?: BlamedEdit;
   /** Present if the state of the object needs an explanation. */
   readonly standing?: Standing;
-  /** What the problem means for a rollout: `The rollout is stuck. The 3 old pods still serve.` It is also the first step. */
+  /**
+   * What the problem means for a rollout: `The rollout is stuck. The 3 old pods still serve.` It is also the first
+   * step.
+   */
   readonly outcome?: string;
   readonly short?: ShortAnswer;
   /** What an object without a problem holds and who uses it, to follow its name. */
@@ -117,7 +126,10 @@ export interface ShortAnswer extends Brief {
   readonly foreseen?: string;
 }
 
-/** The object has a problem, has had one, or is idle. That can explain a missed goal or a lost request, whatever the verdict. */
+/**
+ * The object has a problem, has had one, or is idle. That can explain a missed goal or a lost request, whatever the
+ * verdict.
+ */
 export function hasFinding({ isProblem, hasRisk, standing }: Why): boolean {
   return isProblem || (hasRisk === true && standing !== undefined);
 }

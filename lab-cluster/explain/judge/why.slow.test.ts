@@ -21,11 +21,19 @@ async function apply(text: string): Promise<void> {
   const api = new ClusterApi(cluster);
   const { objects, errors } = readObjects(text, 'faults.yaml');
   expect(errors).toEqual([]);
-  const outcomes = await applyManifests(api, new RestMapper(api), objects, { source: 'faults.yaml', namespace: 'default' });
+  const outcomes = await applyManifests(api, new RestMapper(api), objects, {
+    source: 'faults.yaml',
+    namespace: 'default',
+  });
   expect(outcomes.filter(({ ok }) => !ok)).toEqual([]);
 }
 
-function request(method: ApiRequest['method'], path: string, body?: unknown, headers: ApiRequest['headers'] = {}): void {
+function request(
+  method: ApiRequest['method'],
+  path: string,
+  body?: unknown,
+  headers: ApiRequest['headers'] = {},
+): void {
   cluster.apply({ type: 'api', request: { method, path, body, headers } });
   run(2);
 }
@@ -48,7 +56,8 @@ function podOf(workload: string): string {
 /** The test gets a cluster of its own, with two sound Deployments. */
 function useNewCluster(): void {
   cluster = bootedCluster();
-  for (const name of ['shop', 'sound']) request('POST', '/apis/apps/v1/namespaces/default/deployments', deploymentManifest(name, 1));
+  for (const name of ['shop', 'sound'])
+    request('POST', '/apis/apps/v1/namespaces/default/deployments', deploymentManifest(name, 1));
   run(20);
 }
 
@@ -161,7 +170,9 @@ spec: {podSelector: {}, policyTypes: [Ingress]}`);
     run(5);
     cluster.act(packetAction({ service: 'default/closed' }));
     run(5);
-    expect(why('services/default/closed').text).toMatch(/^Service closed did not answer the last request: .*NetworkPolicy/);
+    expect(why('services/default/closed').text).toMatch(
+      /^Service closed did not answer the last request: .*NetworkPolicy/,
+    );
     request('DELETE', '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/closed');
     expect(why('services/default/closed').isProblem).toBe(false);
   });
@@ -200,10 +211,14 @@ describe('why does nothing happen after the user killed a component', () => {
   test('names the scheduler and the controller manager', async () => {
     cluster.apply({ type: 'kill', process: 'kube-scheduler' });
     await apply('apiVersion: v1\nkind: Pod\nmetadata: {name: late}\nspec: {containers: [{name: c, image: nginx}]}');
-    expect(why('pods/default/late').text).toBe('Pod late is pending: the scheduler is stopped, so nothing chooses its node.');
+    expect(why('pods/default/late').text).toBe(
+      'Pod late is pending: the scheduler is stopped, so nothing chooses its node.',
+    );
     cluster.apply({ type: 'kill', process: 'kube-controller-manager' });
     patch('/apis/apps/v1/namespaces/default/deployments/shop', { spec: { replicas: 4 } });
-    expect(why('deployments/default/shop').text).toContain('the controller manager is stopped, so nothing creates or deletes its pods');
+    expect(why('deployments/default/shop').text).toContain(
+      'the controller manager is stopped, so nothing creates or deletes its pods',
+    );
   });
 });
 

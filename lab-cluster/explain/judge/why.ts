@@ -12,10 +12,14 @@ import { answerAfterBug, wordAnswer } from './wording/answer.ts';
 
 export type { Why };
 
-/** Answers one question in four steps. Each step has a folder, runs once, and builds on the result of the step before it. */
+/**
+ * Answers one question in four steps. Each step has a folder, runs once, and builds on the result of the step before
+ * it.
+ */
 export function whyOf(source: WhySource, object: KubeObject): Why {
   try {
-    // A Deployment often fails because its pod does. The inquiry answers such questions about other objects, each of them once.
+    // A Deployment often fails because its pod does. The inquiry answers such questions about other objects, each of
+    // them once.
     const inquiry = new Inquiry(source, object);
     const facts = gatherFacts(object, source, inquiry.ask);
     const conclusion = findCause(facts, source, inquiry);
@@ -24,7 +28,9 @@ export function whyOf(source: WhySource, object: KubeObject): Why {
     const answer = wordAnswer(conclusion, advice, source);
     // Most objects have no finding, and the answer about such an object quotes nothing.
     const quotes = answer.isProblem || answer.hasRisk === true || answer.because !== '';
-    return quotes ? withoutSecrets(answer, secretsNear(object, source), () => source.application().around.objects) : answer;
+    return quotes
+      ? withoutSecrets(answer, secretsNear(object, source), () => source.application().around.objects)
+      : answer;
   } catch (error) {
     // Screens and lessons ask in the middle of a run, so a bug in a rule must not end the cluster.
     return answerAfterBug(object, error);

@@ -1,5 +1,5 @@
-// Turns the trace into the numbered steps that the cluster view plays. One Apply leaves hundreds of spans. This file collects those that
-// it caused, folds related ones into about a dozen steps, and ends with a verdict.
+// Turns the trace into the numbered steps that the cluster view plays. One Apply leaves hundreds of spans. This file
+// collects those that it caused, folds related ones into about a dozen steps, and ends with a verdict.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { Flow, FlowStep } from '../../pictures/flow-types.ts';
 import { episodeTitle, metricsTitle } from '../view-model/episode.ts';
@@ -38,16 +38,26 @@ interface Options {
   readonly action?: UserAction | undefined;
   /** A command that only reads, such as `kubectl get`. */
   readonly command?: ReadingCommand | undefined;
-  /** True if the caller will not ask again. The flow then ends with the verdict of this instant, even if the cluster is still working. */
+  /**
+   * True if the caller will not ask again. The flow then ends with the verdict of this instant, even if the cluster is
+   * still working.
+   */
   readonly hasEnded?: boolean | undefined;
   /** Whether to add an arrow for each single message, for the unfolded sequence diagram. */
   readonly everyMessage?: boolean | undefined;
 }
 
-/** The root is usually an input of the user. It can also be any component's span, if the user asked why that happened. */
-export function actionFlow(source: FlowSource, root: SpanId, { action, command, everyMessage, hasEnded = false }: Options): Flow {
+/**
+ * The root is usually an input of the user. It can also be any component's span, if the user asked why that happened.
+ */
+export function actionFlow(
+  source: FlowSource,
+  root: SpanId,
+  { action, command, everyMessage, hasEnded = false }: Options,
+): Flow {
   const span = source.span(root);
-  if (span === undefined) return { kind: 'action', root, title: 'no longer in the trace', startUs: 0, steps: [], isTruncated: true };
+  if (span === undefined)
+    return { kind: 'action', root, title: 'no longer in the trace', startUs: 0, steps: [], isTruncated: true };
   const isInput = span.kind === 'input';
   const inputs = (action ?? command)?.roots ?? [root];
   const tree = isInput ? spansOfAction(source, span, inputs) : spansAround(source, span);
@@ -91,7 +101,10 @@ function createsSample(tree: SpanTree, action: UserAction | undefined): boolean 
   return action?.file?.name.endsWith(SAMPLE) === true && tree.userWrites()[0]?.verb === 'create';
 }
 
-/** Numbers the steps. The replay's clock never runs backwards, so a step that happened before the previous one keeps its time in `ownUs`. */
+/**
+ * Numbers the steps. The replay's clock never runs backwards, so a step that happened before the previous one keeps its
+ * time in `ownUs`.
+ */
 export function numbered(drafts: readonly StepDraft[]): readonly FlowStep[] {
   let atUs = 0;
   return drafts.map(({ note, change: _change, shownUs: _shownUs, isAssumed: _isAssumed, ...draft }, index) => {
@@ -108,12 +121,18 @@ export function numbered(drafts: readonly StepDraft[]): readonly FlowStep[] {
   });
 }
 
-/** The way of the main request from kubectl through the API server into etcd. An input without a request, such as a fault, has its own step. */
+/**
+ * The way of the main request from kubectl through the API server into etcd. An input without a request, such as a
+ * fault, has its own step.
+ */
 function openingSteps(tree: SpanTree, { action, command }: Options): readonly StepDraft[] {
   const inputs = tree.spans.filter(({ kind }) => kind === 'input');
-  const requests = inputs.flatMap((input) => tree.children(input, 'request')).filter(({ component }) => component === 'kubectl');
+  const requests = inputs
+    .flatMap((input) => tree.children(input, 'request'))
+    .filter(({ component }) => component === 'kubectl');
   const main = mainRequest(tree, requests);
-  if (main === undefined) return inputs.slice(0, 1).flatMap((input) => withDirectWrite(tree, input, inputStep(tree, input)));
+  if (main === undefined)
+    return inputs.slice(0, 1).flatMap((input) => withDirectWrite(tree, input, inputStep(tree, input)));
   if (command) return [...requestSteps(tree, main), ...commandStep(tree, command)];
   const hasFinishedSending = tree.source.nowUs - (inputs.at(-1)?.startUs ?? 0) > SENDING_US;
   // The number of the file's objects that never became a request.

@@ -48,13 +48,19 @@ export function actorOf(tree: SpanTree, span: SpanRow): Actor {
   if (head === 'outside' || head === 'sshd') return { part: 'you' };
   if (head === 'kubectl') return clientOf(tree, tree.children(span, 'serve')[0]);
   if (/^etcd(?:-|$)/.test(head))
-    return { part: 'etcd', machine, ...((span.kind !== 'commit' || tree.children(span, 'replicate').length > 0) && { name: head }) };
+    return {
+      part: 'etcd',
+      machine,
+      ...((span.kind !== 'commit' || tree.children(span, 'replicate').length > 0) && { name: head }),
+    };
   if (head === 'cloud' && span.object.startsWith('load-balancers/')) return { part: 'balancer' };
-  // The storage driver is no part of Kubernetes or of the cloud controller. Like a webhook, it runs on no node of the picture.
+  // The storage driver is no part of Kubernetes or of the cloud controller. Like a webhook, it runs on no node of the
+  // picture.
   if (head.startsWith('csi-')) return { part: 'pod', name: 'Disk driver', controller: head };
   const [, part, name] = PARTS.find(([pattern]) => pattern.test(head)) ?? [];
   if (part !== undefined) return { part, machine, ...(name !== undefined && { name }) };
-  if (!IN_PODS.test(head)) return { part: OF_CLOUD.test(head) ? 'cloud' : 'controllers', name: actorTitle(head), machine };
+  if (!IN_PODS.test(head))
+    return { part: OF_CLOUD.test(head) ? 'cloud' : 'controllers', name: actorTitle(head), machine };
   const known = knownPods.get(tree) ?? new Map<string, Actor>();
   const actor = known.get(component) ?? programInPod(tree, span);
   knownPods.set(tree, known.set(component, actor));
@@ -87,7 +93,8 @@ export function actorName({ part, name }: Actor): string {
 export function subjectOf(actor: Actor): Phrase {
   const { part, machine } = actor;
   const name = actorName(actor);
-  if (part === 'you' || part === 'kubectl' || part === 'etcd' || /^(?:kube-proxy|kubeadm|CoreDNS)$/.test(name)) return strong(name);
+  if (part === 'you' || part === 'kubectl' || part === 'etcd' || /^(?:kube-proxy|kubeadm|CoreDNS)$/.test(name))
+    return strong(name);
   const isProper = /^(?:\w+[A-Z]|Deployment|Job)/.test(name);
   const place = part === 'kubelet' || part === 'runtime' ? ` on ${machine}` : '';
   return say`The ${strong(isProper ? name : name.slice(0, 1).toLowerCase() + name.slice(1))}${place}`;

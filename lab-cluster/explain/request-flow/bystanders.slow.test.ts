@@ -1,5 +1,6 @@
-// Plays random stories with and without five broken bystanders, and compares their flows. KUBELAB_STORIES sets the number of stories.
-// Bystanders do change placement and timing. So in rare stories a crashing pod is ready in only one of the runs, and the test fails.
+// Plays random stories with and without five broken bystanders, and compares their flows. KUBELAB_STORIES sets the
+// number of stories. Bystanders do change placement and timing. So in rare stories a crashing pod is ready in only one
+// of the runs, and the test fails.
 import { expect, test } from 'vitest';
 import { latestAction } from '../../cluster/observe/observe-actions.ts';
 import { flowSource } from '../../cluster/observe/flow-source.ts';
@@ -15,7 +16,10 @@ import type { FlowSource } from './flow-source.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 
 const STORIES = Number(process.env['KUBELAB_STORIES'] ?? 8);
-/** A Service that selects nothing rightly lists the other values of its label, so the bystanders get a label of their own. */
+/**
+ * A Service that selects nothing rightly lists the other values of its label, so the bystanders get a label of their
+ * own.
+ */
 const UNRELATED = BYSTANDERS.replaceAll('app: ', 'stray: ');
 /** A quota rightly counts the broken pods of its namespace. */
 const ELSEWHERE = UNRELATED.replace('kubectl apply', 'kubectl -n other apply');
@@ -29,20 +33,25 @@ function flowsOf({ kubernetes, past, trouble, repair }: RandomStory, setup: stri
   return [...past, ...trouble, { command: repair, seconds: 60 }].map(({ command, seconds }) => {
     shell.run(`${command}\nsleep ${seconds}`);
     const root = latestAction(cluster.actions(5))?.root ?? 0;
-    const tell = (source: FlowSource): Flow => actionFlow(source, root, { action: cluster.userAction(root), hasEnded: true });
+    const tell = (source: FlowSource): Flow =>
+      actionFlow(source, root, { action: cluster.userAction(root), hasEnded: true });
     const flow = tell(flowSource(cluster));
     if (setup !== '') expect(stepsOf(flow), flowText(flow)).toEqual(stepsOf(tell(withoutStrays(flowSource(cluster)))));
     return flow;
   });
 }
 
-/** Bystanders use up random numbers, and chance decides how parallel steps fold. So steps are compared within one history. */
+/**
+ * Bystanders use up random numbers, and chance decides how parallel steps fold. So steps are compared within one
+ * history.
+ */
 function withoutStrays(source: FlowSource): FlowSource {
   const isStray = (name: string): boolean => name.includes('stray');
   return {
     ...source,
     spansFrom: (fromUs, ring) => [...source.spansFrom(fromUs, ring)].filter(({ object }) => !isStray(object)),
-    objectAt: <T extends KubeObject>(object: string, timeUs: number) => (isStray(object) ? undefined : source.objectAt<T>(object, timeUs)),
+    objectAt: <T extends KubeObject>(object: string, timeUs: number) =>
+      isStray(object) ? undefined : source.objectAt<T>(object, timeUs),
     listAt: <T extends KubeObject>(plural: string, timeUs: number) =>
       source.listAt<T>(plural, timeUs).filter(({ metadata }) => !isStray(metadata.name)),
   };
@@ -55,7 +64,10 @@ function stepsOf(flow: Flow): readonly unknown[] {
   ];
 }
 
-/** Headline and ending, without generated names, nodes and times. Undefined while pods are starting, whose progress is a matter of chance. */
+/**
+ * Headline and ending, without generated names, nodes and times. Undefined while pods are starting, whose progress is a
+ * matter of chance.
+ */
 function outcomeOf({ headline, changes = [], steps }: Flow): string | undefined {
   if (changes.some(({ type }) => type === 'waiting')) return undefined;
   return [headline, steps.at(-1)]
@@ -68,11 +80,14 @@ function outcomeOf({ headline, changes = [], steps }: Flow): string | undefined 
 
 test.each(sampleSeeds('bystanders', STORIES).map(randomStory))('bystanders change no flow of story $title', (story) => {
   const messy = flowsOf(story, story.fault?.command?.includes('quota') ? ELSEWHERE : UNRELATED).map(outcomeOf);
-  // Chance decides some outcomes, such as how far a rollout gets before its pods fail. Each must occur without bystanders, too.
+  // Chance decides some outcomes, such as how far a rollout gets before its pods fail. Each must occur without
+  // bystanders, too.
   let tidy = messy.map((): string | undefined => undefined);
   for (let seed = 1; seed <= MAX_SEEDS && tidy.join() !== messy.join(); seed++) {
     const known = tidy;
-    tidy = flowsOf(story, '', seed).map((flow, index) => (known[index] === messy[index] ? known[index] : outcomeOf(flow)));
+    tidy = flowsOf(story, '', seed).map((flow, index) =>
+      known[index] === messy[index] ? known[index] : outcomeOf(flow),
+    );
   }
   expect(messy).toEqual(tidy);
 });

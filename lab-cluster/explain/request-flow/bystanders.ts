@@ -1,4 +1,5 @@
-// A bystander had its problem before the action, and the action has not changed it. Components retry it at many events, which is no news.
+// A bystander had its problem before the action, and the action has not changed it. Components retry it at many events,
+// which is no news.
 import { hasFinding } from '../judge/why-types.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
 import { namedObjects, topOwner } from './owners.ts';
@@ -28,7 +29,9 @@ export function withoutBystanders(tree: SpanTree): SpanTree {
   }
   const lastUs = tree.spans.reduce((latest, { endUs }) => Math.max(latest, endUs), startUs);
   const candidates = [...retried].filter((owner) => !affected.has(owner)).slice(0, MAX_ASKED);
-  const bystanders = new Set(candidates.filter((owner) => hadFinding(tree, owner) && source.why(owner, lastUs)?.verdict !== 'works'));
+  const bystanders = new Set(
+    candidates.filter((owner) => hadFinding(tree, owner) && source.why(owner, lastUs)?.verdict !== 'works'),
+  );
   return bystanders.size === 0 ? tree : tree.without((span) => isWork(span) && bystanders.has(ownerOf(span) ?? ''));
 }
 

@@ -8,9 +8,14 @@ export function withCaveats(steps: readonly StepDraft[]): readonly StepDraft[] {
   let pictureUs = 0;
   return steps.map((step, index) => {
     pictureUs = Math.max(pictureUs, step.atUs);
-    const ahead = steps.flatMap(({ shownUs = Infinity }, later) => (later > index && shownUs <= pictureUs ? [later + 1] : []));
+    const ahead = steps.flatMap(({ shownUs = Infinity }, later) =>
+      later > index && shownUs <= pictureUs ? [later + 1] : [],
+    );
     if (ahead.length === 0) return step;
-    return { ...step, pictureCaveat: `The picture already shows work from ${ahead.length === 1 ? `step ${ahead[0]}` : 'later steps'}.` };
+    return {
+      ...step,
+      pictureCaveat: `The picture already shows work from ${ahead.length === 1 ? `step ${ahead[0]}` : 'later steps'}.`,
+    };
   });
 }
 
@@ -24,7 +29,8 @@ export function withoutNeedlessCaveat(step: FlowStep): FlowStep {
 
 /** When an act first changes the tile of a pod or the state of a node. Infinite if it never does. */
 export function firstShownUs({ span, writes, atUs }: Act): Micros {
-  if (span.object.startsWith('pods/') && (span.kind === 'sync' || span.kind === 'runtime') && atUs !== undefined) return atUs;
+  if (span.object.startsWith('pods/') && (span.kind === 'sync' || span.kind === 'runtime') && atUs !== undefined)
+    return atUs;
   const shown = writes.find(({ object, verb, request }) =>
     object.startsWith('pods/')
       ? verb !== 'update' || span.kind === 'decide'

@@ -17,14 +17,19 @@ export function clientWork(tree: SpanTree, name = ''): ClientWork | undefined {
     .userWrites()
     .filter(({ verb, object }) => verb === 'create' && /^(?:secrets|configmaps|jobs)\//.test(object))
     .flatMap((write) => tree.versions(write).after ?? []);
-  const works = created.map((object) => (name.startsWith('helm ') ? release(object, name) : (generated(object) ?? manualRun(object))));
+  const works = created.map((object) =>
+    name.startsWith('helm ') ? release(object, name) : (generated(object) ?? manualRun(object)),
+  );
   return works.find(Boolean);
 }
 
 function release({ kind, metadata: { labels } }: KubeObject, command: string): ClientWork | undefined {
   if (kind !== 'Secret' || labels?.['owner'] !== 'helm') return undefined;
   const origin = command.startsWith('helm rollback ') ? 'Helm reuses earlier manifests' : 'Helm rendered the chart';
-  return { fact: `${origin} as revision ${labels['version']} of the release`, note: 'It records each revision in a Secret.' };
+  return {
+    fact: `${origin} as revision ${labels['version']} of the release`,
+    note: 'It records each revision in a Secret.',
+  };
 }
 
 function generated({ kind, metadata: { name } }: KubeObject): ClientWork | undefined {
@@ -38,5 +43,8 @@ function generated({ kind, metadata: { name } }: KubeObject): ClientWork | undef
 function manualRun({ metadata: { annotations, ownerReferences } }: KubeObject): ClientWork | undefined {
   const owner = ownerReferences?.find(({ kind }) => kind === 'CronJob');
   if (owner === undefined || annotations?.['cronjob.kubernetes.io/instantiate'] !== 'manual') return undefined;
-  return { fact: `the Job is a copy of the template of CronJob ${owner.name}`, note: 'It does not wait for the schedule.' };
+  return {
+    fact: `the Job is a copy of the template of CronJob ${owner.name}`,
+    note: 'It does not wait for the schedule.',
+  };
 }

@@ -1,4 +1,5 @@
-// Reads the spans of one action from the trace, in one pass. It has no limit, so that the counts of a flow are complete.
+// Reads the spans of one action from the trace, in one pass. It has no limit, so that the counts of a flow are
+// complete.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
@@ -33,9 +34,12 @@ export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonl
     const isShared = rival === undefined || rival.startUs < first.startUs + TOGETHER_US;
     const isChild = cause !== undefined && follows(span, cause);
     const link =
-      isChild || !isShared || span.object.startsWith('events/') ? undefined : links.parentOf(span, causes, later.has(span.cause));
+      isChild || !isShared || span.object.startsWith('events/')
+        ? undefined
+        : links.parentOf(span, causes, later.has(span.cause));
     const isOwn = isChild && (isShared || causes.every((id) => !later.has(id) || source.span(id)?.kind === 'watch'));
-    const isFruitless = rival !== undefined && tree.facts(span, foundNoNode) !== undefined && tree.workOn(span.object).length > 0;
+    const isFruitless =
+      rival !== undefined && tree.facts(span, foundNoNode) !== undefined && tree.workOn(span.object).length > 0;
     if ((isOwn || link !== undefined) && !isFruitless && !later.hasChanged(span.object)) {
       tree.add(link === undefined ? span : source.withCause(span, link));
       if (tree.get(link ?? 0)?.kind === 'runtime') tree.sequel.add(span.id);
@@ -53,7 +57,8 @@ export function spansAround(source: FlowSource, focus: SpanRow): SpanTree {
     causes.push(cause);
   }
   const nearest = Math.max(causes.slice(0, 4).findIndex(isWork), causes[1]?.kind === 'request' ? 1 : 0);
-  const chain = causes.at(-1)?.kind === 'input' && causes.at(-2)?.verb !== 'start' ? causes : causes.slice(0, nearest + 1);
+  const chain =
+    causes.at(-1)?.kind === 'input' && causes.at(-2)?.verb !== 'start' ? causes : causes.slice(0, nearest + 1);
   const ids = new Set(chain.map(({ id }) => id));
   const effects = new Set([focus.id]);
   const tree = new SpanTree(source);
@@ -90,7 +95,8 @@ function* bothRings(source: FlowSource, fromUs: number, backgroundUntilUs: numbe
   };
   let other = next();
   for (const span of source.spansFrom(fromUs, 'foreground')) {
-    for (; other && (other.startUs < span.startUs || (span.cause % 2 === 1 && other.id <= span.cause)); other = next()) yield other;
+    for (; other && (other.startUs < span.startUs || (span.cause % 2 === 1 && other.id <= span.cause)); other = next())
+      yield other;
     yield span;
   }
   for (; other; other = next()) yield other;

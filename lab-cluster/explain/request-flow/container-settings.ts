@@ -21,15 +21,21 @@ export function securityText({ spec }: Pod, { securityContext: own = {} }: Conta
 
 /** About the variables that come from no ConfigMap or Secret. Empty without any. */
 export function variableSentences({ env = [] }: Container): Readonly<Record<'fields' | 'plain', string>> {
-  const fields = env.filter(({ valueFrom }) => valueFrom?.fieldRef ?? valueFrom?.resourceFieldRef).map(({ name }) => name);
+  const fields = env
+    .filter(({ valueFrom }) => valueFrom?.fieldRef ?? valueFrom?.resourceFieldRef)
+    .map(({ name }) => name);
   const plain = env.filter(({ valueFrom }) => valueFrom === undefined).map(({ name }) => name);
   return {
     fields: fields.length > 0 ? `The kubelet fills ${listed(fields, 3)} from the pod’s own fields (downward API).` : '',
-    plain: plain.length > 0 ? `The spec sets the ${plain.length > 1 ? 'variables' : 'variable'} ${listed(plain, 3)}.` : '',
+    plain:
+      plain.length > 0 ? `The spec sets the ${plain.length > 1 ? 'variables' : 'variable'} ${listed(plain, 3)}.` : '',
   };
 }
 
-/** Sentences, the most unusual first. Nearly every workload has the later ones, so only a pod without an owner tells them. */
+/**
+ * Sentences, the most unusual first. Nearly every workload has the later ones, so only a pod without an owner tells
+ * them.
+ */
 export function settingSentences(pod: Pod, container: Container): readonly string[] {
   const { name, resources, livenessProbe } = container;
   const { serviceAccountName: account = 'default', automountServiceAccountToken } = pod.spec;

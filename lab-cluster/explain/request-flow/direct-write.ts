@@ -20,9 +20,18 @@ export function withDirectWrite(tree: SpanTree, input: SpanRow, asked: StepDraft
     const sentence = say`${strong('Your write')} was not stored: ${input.object} was unreachable or refused it.`;
     return [isLost ? { ...asked, sentence, isFailed: true } : asked];
   }
-  const { isFailed: _isFailed, ...request } = messageOf(tree, commit, brief(`${commit.verb} ${commit.object}`, 40), commit.verb);
+  const { isFailed: _isFailed, ...request } = messageOf(
+    tree,
+    commit,
+    brief(`${commit.verb} ${commit.object}`, 40),
+    commit.verb,
+  );
   return [
-    { ...asked, note: 'The request goes straight to etcd, without the API server.', messages: [{ ...request, span: input.id }] },
+    {
+      ...asked,
+      note: 'The request goes straight to etcd, without the API server.',
+      messages: [{ ...request, span: input.id }],
+    },
     ...copyStep(tree, commit),
     ...(commit.endUs < 0 ? [] : [commitStep(tree, commit)]),
   ];
@@ -43,7 +52,10 @@ function copyStep(tree: SpanTree, commit: SpanRow): readonly StepDraft[] {
       name: 'Replicate',
       sentence: say`The leader ${strong(leader.name ?? 'of etcd')} copied the log entry to ${listed(followers)}.`,
       evidence: { cells: followers.slice(0, 4).map((name) => cell(name, 'has it on disk', 'passed')) },
-      note: leader.name === commit.component ? undefined : `${commit.component} is a follower, so it passed the write to the leader.`,
+      note:
+        leader.name === commit.component
+          ? undefined
+          : `${commit.component} is a follower, so it passed the write to the leader.`,
       messages: copies.map((copy) => messageOf(tree, copy)),
       objects: [],
     },
@@ -56,7 +68,11 @@ function commitStep(tree: SpanTree, commit: SpanRow): StepDraft {
   const isFailed = commit.code >= 400 || tree.outcome(commit) === 'failed';
   const isStored = !isFailed && verb === 'put';
   const request = messageOf(tree, commit, isFailed ? 'error' : isStored ? 'OK' : 'answer');
-  const did = isFailed ? 'answered with an error' : isStored ? say`stored the key ${code(brief(object, 40))}` : 'committed the log entry';
+  const did = isFailed
+    ? 'answered with an error'
+    : isStored
+      ? say`stored the key ${code(brief(object, 40))}`
+      : 'committed the log entry';
   return {
     span: id,
     spans: [id],
@@ -66,7 +82,9 @@ function commitStep(tree: SpanTree, commit: SpanRow): StepDraft {
     sentence: say`${strong('etcd')} ${did}.`,
     evidence: { cells: decisionCells(tree, commit, isStored ? `revision ${revision}` : '') },
     note: isStored ? undefined : tree.words(commit).wrote,
-    messages: [{ ...request, kind: 'reply', timeUs: endUs, from: request.to, to: request.from, ...(isFailed && { isFailed }) }],
+    messages: [
+      { ...request, kind: 'reply', timeUs: endUs, from: request.to, to: request.from, ...(isFailed && { isFailed }) },
+    ],
     objects: [],
     ...(isStored && { stored: { revision, titles: [brief(object, 24), 'a key'] } }),
     ...(isFailed && { isFailed }),

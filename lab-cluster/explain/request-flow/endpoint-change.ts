@@ -9,9 +9,21 @@ import { distinct } from './wording.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
 import { slicesSynced } from '../../components/controllers/endpoints/decisions.ts';
 
-/** `joined` and `recovered` add addresses. `withheld`: a pod matches, but is not ready yet. `empty`: a new Service has no pods. */
+/**
+ * `joined` and `recovered` add addresses. `withheld`: a pod matches, but is not ready yet. `empty`: a new Service has
+ * no pods.
+ */
 export type EndpointChange =
-  'selector' | 'ports' | 'joined' | 'recovered' | 'deleted' | 'finished' | 'relabelled' | 'unready' | 'withheld' | 'empty';
+  | 'selector'
+  | 'ports'
+  | 'joined'
+  | 'recovered'
+  | 'deleted'
+  | 'finished'
+  | 'relabelled'
+  | 'unready'
+  | 'withheld'
+  | 'empty';
 
 export function takesTraffic({ conditions }: Endpoint): boolean {
   return conditions?.ready !== false;
@@ -50,7 +62,12 @@ export function endpointChanges(tree: SpanTree, span: SpanRow): ReadonlyMap<Endp
   return tree.facts(span, slicesSynced)?.slices === 0 ? changes.set('empty', []) : changes;
 }
 
-function changeOf(tree: SpanTree, span: SpanRow, before: Endpoint | undefined, after: Endpoint | undefined): EndpointChange | undefined {
+function changeOf(
+  tree: SpanTree,
+  span: SpanRow,
+  before: Endpoint | undefined,
+  after: Endpoint | undefined,
+): EndpointChange | undefined {
   const [had, has] = [before !== undefined && takesTraffic(before), after !== undefined && takesTraffic(after)];
   if (had === has) {
     if (has) return before?.addresses[0] === after?.addresses[0] ? undefined : 'joined';

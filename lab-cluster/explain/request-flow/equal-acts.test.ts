@@ -6,7 +6,11 @@ import { equalActs } from './equal-acts.ts';
 import type { FlowSource } from './flow-source.ts';
 import { SpanTree } from './span-tree.ts';
 
-const exit = (name: string, code: number): Act => ({ span: { object: `pods/default/${name}`, code } as SpanRow, topic: '', writes: [] });
+const exit = (name: string, code: number): Act => ({
+  span: { object: `pods/default/${name}`, code } as SpanRow,
+  topic: '',
+  writes: [],
+});
 
 function codesInGroups(tell: (acts: Acts) => string): readonly (readonly number[])[] {
   const stepRule = { describe: (acts: Acts) => ({ sentence: [tell(acts)], evidence: { cells: [] }, messages: [] }) };

@@ -1,4 +1,5 @@
-// Keeps a step from telling one act in place of others that read differently, whatever topic their step rule has given them.
+// Keeps a step from telling one act in place of others that read differently, whatever topic their step rule has given
+// them.
 import { readsAlike } from '../../base/sim/decision.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import type { Act, Acts, StepRule } from './step-rule.ts';
@@ -9,13 +10,18 @@ import { nameOf, shapeOf } from './wording.ts';
 const MAX_DESCRIBED = 200;
 
 /** Divides the acts of one topic. They all stay together if their sentence is a sum. */
-export function equalActs(tree: SpanTree, stepRule: Pick<StepRule, 'describe'>, acts: Acts): readonly [Act, ...Act[]][] {
+export function equalActs(
+  tree: SpanTree,
+  stepRule: Pick<StepRule, 'describe'>,
+  acts: Acts,
+): readonly [Act, ...Act[]][] {
   const told = (some: Acts): string => {
     const { sentence, isFailed } = stepRule.describe(some, tree);
     return `${isFailed} ${sentenceText(sentence)}`;
   };
   const [first, ...others] = acts;
-  if (others.length === 0 || !readsAlike(told([first]), told([first, ...others.slice(0, MAX_DESCRIBED)]))) return [[...acts]];
+  if (others.length === 0 || !readsAlike(told([first]), told([first, ...others.slice(0, MAX_DESCRIBED)])))
+    return [[...acts]];
   const names = [...new Set(acts.slice(0, MAX_DESCRIBED).flatMap((act) => namesIn(tree, act)))];
   const shapes = acts.slice(0, MAX_DESCRIBED).map((act) => shapeOf(told([act]), names));
   const groups = new Map<string | undefined, [Act, ...Act[]]>();
@@ -27,6 +33,8 @@ export function equalActs(tree: SpanTree, stepRule: Pick<StepRule, 'describe'>, 
 }
 
 function namesIn(tree: SpanTree, { span, writes }: Act): readonly string[] {
-  const objects = [span, ...writes.slice(0, 1), ...tree.children(span, 'runtime')].flatMap(({ object }) => object.split('/').slice(1));
+  const objects = [span, ...writes.slice(0, 1), ...tree.children(span, 'runtime')].flatMap(({ object }) =>
+    object.split('/').slice(1),
+  );
   return [span.host, ...objects, ...objects.map(nameOf)];
 }

@@ -27,8 +27,8 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   objectAt<T extends KubeObject>(object: string, timeUs: Micros): T | undefined;
   listAt<T extends KubeObject>(plural: string, timeUs: Micros): readonly T[];
   /**
-   * Undefined if the object did not exist, or if a task hides causes from the learner. For a past moment, the judge has neither whole logs
-   * nor the state of the machines. So a verdict that rests on those can lose its cause later.
+   * Undefined if the object did not exist, or if a task hides causes from the learner. For a past moment, the judge has
+   * neither whole logs nor the state of the machines. So a verdict that rests on those can lose its cause later.
    */
   why(object: string, timeUs: Micros): Why | undefined;
   application(timeUs: Micros): Application;

@@ -1,4 +1,5 @@
-// Finds the one workload that an action updates, scales or runs, or whose pod it deletes. Its replay opens that workload's box.
+// Finds the one workload that an action updates, scales or runs, or whose pod it deletes. Its replay opens that
+// workload's box.
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Flow, FlowStep } from '../../pictures/flow-types.ts';
 import { boxOfObject } from '../../pictures/inside/box-address.ts';

@@ -16,7 +16,10 @@ testScenarios('slow');
 testActions('slow');
 
 test('a nominated pod that waits for its claim does not count as bound', () => {
-  const { cluster, root } = playLean({ action: FLOW_SCENARIOS['stateful-set']?.action ?? '', options: { kubernetes: 'latest' } });
+  const { cluster, root } = playLean({
+    action: FLOW_SCENARIOS['stateful-set']?.action ?? '',
+    options: { kubernetes: 'latest' },
+  });
   expect(flowText(flowOf(cluster, root))).toContain('It binds the pod to the node once the claim is ready.');
 });
 
@@ -37,7 +40,9 @@ test('an apply during the boot has its ten steps and its verdict, and is never r
   expect(steps.flatMap(({ caveat, pictureCaveat }) => caveat ?? pictureCaveat ?? [])).toEqual([]);
   const pods = steps.map(({ atUs }) => cluster.picture(atUs).pods.filter(({ name }) => name.startsWith('web-')));
   expect(pods.map(({ length }) => length)).toEqual([0, 0, 0, 0, 3, 3, 3, 3, 3, 3, 3]);
-  expect(pods.map((all) => all.filter(({ health }) => health === 'ready').length)).toEqual([0, 0, 0, 0, 0, 0, 3, 3, 3, 3, 3]);
+  expect(pods.map((all) => all.filter(({ health }) => health === 'ready').length)).toEqual([
+    0, 0, 0, 0, 0, 0, 3, 3, 3, 3, 3,
+  ]);
 });
 
 test('later actions do not change a flow, and leave the history as it is', () => {

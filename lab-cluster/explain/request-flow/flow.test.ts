@@ -20,5 +20,7 @@ test('shows what a webhook changed, and that it denied a request', () => {
   lab.responders.set('paint', () => patching({ op: 'add', path: '/data', value: { color: 'red' } }));
   expect(tell('a')).toMatch(/3\. The webhook paint.example.com changed the object.*this computer.*Value: color: red/s);
   lab.responders.set('paint', () => ({ allowed: false }));
-  expect(tell('b')).toMatch(/2\. ✗ The webhook \S+ denied the request.*✗ Admit: A webhook refuses it \| – Validate: Not reached/s);
+  expect(tell('b')).toMatch(
+    /2\. ✗ The webhook \S+ denied the request.*✗ Admit: A webhook refuses it \| – Validate: Not reached/s,
+  );
 });

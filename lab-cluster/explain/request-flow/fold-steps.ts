@@ -52,7 +52,10 @@ export function foldSteps(tree: SpanTree, told: ReadonlySet<SpanId>, room: numbe
   });
 }
 
-/** What the action's own pods do to others, such as their load, is a second story. It follows the first, and does not fold with it. */
+/**
+ * What the action's own pods do to others, such as their load, is a second story. It follows the first, and does not
+ * fold with it.
+ */
 export function foldActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Pick<Group, 'stepRule' | 'acts'>[] {
   const all = withoutSystem(findActs(tree, told), tree);
   return [false, true].flatMap((isSequel) =>
@@ -70,12 +73,18 @@ export function stepOf(tree: SpanTree, stepRule: Pick<StepRule, 'describe'>, act
   const [{ span }] = acts;
   const actor = actorOf(tree, span);
   const written = writtenObjects(acts);
-  const revision = acts.flatMap(({ writes }) => writes).reduce((newest, { commit }) => Math.max(newest, commit.revision), 0);
+  const revision = acts
+    .flatMap(({ writes }) => writes)
+    .reduce((newest, { commit }) => Math.max(newest, commit.revision), 0);
   const subjects = acts.map((act) => act.span).filter((each) => isWork(each) && each.object.includes('/'));
-  const titles = [titleOfAll(written, catalog), ...(written.length === 1 ? written.map((object) => kindOf(object, catalog)) : [])];
+  const titles = [
+    titleOfAll(written, catalog),
+    ...(written.length === 1 ? written.map((object) => kindOf(object, catalog)) : []),
+  ];
   const described = stepRule.describe(acts, tree);
   // An arrow that stands for all writes shows the revision of the last one, as etcd does.
-  const isForAll = ({ labels }: Message): boolean => written.length > 1 && labels[0]?.endsWith(` ${titles[0]}`) === true;
+  const isForAll = ({ labels }: Message): boolean =>
+    written.length > 1 && labels[0]?.endsWith(` ${titles[0]}`) === true;
   return {
     span: span.id,
     spans: distinct(acts.map((act) => act.span.id)),
@@ -86,7 +95,9 @@ export function stepOf(tree: SpanTree, stepRule: Pick<StepRule, 'describe'>, act
     objects: distinct([...written, ...subjects.map(({ object }) => object)]).slice(0, MAX_OBJECTS),
     ...(revision > 0 && { stored: { revision, titles } }),
     ...described,
-    messages: described.messages.map((message) => (message.revision && isForAll(message) ? { ...message, revision } : message)),
+    messages: described.messages.map((message) =>
+      message.revision && isForAll(message) ? { ...message, revision } : message,
+    ),
   };
 }
 
@@ -102,10 +113,18 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
       if (acts === undefined) continue;
       const before = parent?.loops ?? [];
       const own = stepRule.role === 'loop' ? acts.map(({ topic }) => `${topic} ${span.object}`) : [];
-      const isRepeated = parent?.isRepeated === true || acts.some((act) => act.isRepeated) || own.some((loop) => before.includes(loop));
+      const isRepeated =
+        parent?.isRepeated === true || acts.some((act) => act.isRepeated) || own.some((loop) => before.includes(loop));
       const repeatsEffects = parent?.repeatsEffects === true || acts.some((act) => act.repeatsEffects);
       for (const act of acts) {
-        const found = { stepRule, act, parent, isRepeated, repeatsEffects, loops: isRepeated ? before : [...before, ...own] };
+        const found = {
+          stepRule,
+          act,
+          parent,
+          isRepeated,
+          repeatsEffects,
+          loops: isRepeated ? before : [...before, ...own],
+        };
         all.push(found);
         nearest.set(span.id, found);
       }
@@ -118,12 +137,16 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
   return all;
 }
 
-/** The picture hides system pods, so they are steps only if the action is about them or touches no other pod or Service. */
+/**
+ * The picture hides system pods, so they are steps only if the action is about them or touches no other pod or Service.
+ */
 function withoutSystem(all: readonly Found[], { spans }: SpanTree): readonly Found[] {
   const isSystem = (object = ''): boolean => object.includes('/kube-system/');
   const hasOwnPods = all.some(({ act }) => /^(?:pods|services)\//.test(act.span.object) && !isSystem(act.span.object));
   if (!hasOwnPods || isSystem(spans[0]?.object)) return all;
-  return all.filter(({ act: { span }, stepRule }) => span.kind === 'request' || stepRule.role === 'failure' || !isSystem(span.object));
+  return all.filter(
+    ({ act: { span }, stepRule }) => span.kind === 'request' || stepRule.role === 'failure' || !isSystem(span.object),
+  );
 }
 
 function grouped(all: readonly Found[], tree: SpanTree): readonly Group[] {
@@ -136,10 +159,16 @@ function grouped(all: readonly Found[], tree: SpanTree): readonly Group[] {
     const { stepRule, act } = found;
     const isSummary = hasRepeats && stepRule.role === 'follower';
     const isTold = firstRound.has(roundOf(found)) || (found.repeatsEffects === true && groups.has(keyOf(found)));
-    const isRepeat = found.isRepeated && !isSummary && stepRule.role !== 'failure' && (act.isRepeated === true || isTold);
+    const isRepeat =
+      found.isRepeated && !isSummary && stepRule.role !== 'failure' && (act.isRepeated === true || isTold);
     const key = isRepeat ? 'repetition' : isSummary ? `${stepRules.indexOf(stepRule)}` : keyOf(found) + orderOf(found);
     const known = groups.get(key);
-    const group = known ?? { stepRule: isRepeat ? repetition : stepRule, acts: [act], parent: found.parent?.act, orderUs: 0 };
+    const group = known ?? {
+      stepRule: isRepeat ? repetition : stepRule,
+      acts: [act],
+      parent: found.parent?.act,
+      orderUs: 0,
+    };
     known?.acts.push(act);
     groups.set(key, group);
   }
@@ -154,15 +183,23 @@ function divided(group: Group, tree: SpanTree): readonly Group[] {
   return [group, ...others.map((acts) => ({ ...group, acts }))];
 }
 
-/** Two different orders of an owner, such as a scaling and a rollout, have separate results. Their sum never happened at once. */
+/**
+ * Two different orders of an owner, such as a scaling and a rollout, have separate results. Their sum never happened at
+ * once.
+ */
 function orderOf({ act, parent }: Found): string {
-  const isOrdered = parent !== undefined && act.span.object.startsWith('replicasets/') && parent.act.span.object.startsWith('deployments/');
+  const isOrdered =
+    parent !== undefined &&
+    act.span.object.startsWith('replicasets/') &&
+    parent.act.span.object.startsWith('deployments/');
   return isOrdered ? ` ${parent.act.topic}` : '';
 }
 
 /** A step never comes before the one that caused it. A fraction of a microsecond puts a step right beside another. */
 function ordered(groups: readonly Group[]): readonly Group[] {
-  const groupOf = new Map<Act | undefined, Group>(groups.flatMap((group) => group.acts.map((act) => [act, group] as const)));
+  const groupOf = new Map<Act | undefined, Group>(
+    groups.flatMap((group) => group.acts.map((act) => [act, group] as const)),
+  );
   for (const group of groups) group.orderUs = Math.max(latestUs(group.acts), groupOf.get(group.parent)?.orderUs ?? 0);
   const start = groups.find(({ stepRule }) => stepRule === podStart);
   const repeated = groups.find(({ stepRule }) => stepRule === repetition);
@@ -189,7 +226,8 @@ function ordered(groups: readonly Group[]): readonly Group[] {
   // kube-proxy follows the EndpointSlices, even if the last change was to a headless Service, which has no rules.
   const lists = groups.findLast(({ stepRule }) => stepRule === endpoints);
   const rules = groups.findLast(({ stepRule }) => stepRule === proxyRules);
-  if (lists && rules && lists.acts[0].span.startUs < latestUs(rules.acts)) rules.orderUs = Math.max(rules.orderUs, lists.orderUs + 0.01);
+  if (lists && rules && lists.acts[0].span.startUs < latestUs(rules.acts))
+    rules.orderUs = Math.max(rules.orderUs, lists.orderUs + 0.01);
   const hasFailure = groups.some(({ stepRule }) => stepRule.role === 'failure');
   const rank = ({ stepRule, acts }: Group): number =>
     stepRule.role === 'failure' && !acts[0].keepsPlace ? 1 : hasFailure && acts[0].followsFailures ? 2 : 0;

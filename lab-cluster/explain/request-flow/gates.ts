@@ -45,10 +45,14 @@ export function furtherSentences(clauses: readonly (string | undefined)[]): stri
 }
 
 /** The clause that says why a request was refused, and the server's message if that says more. */
-export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: string | undefined; readonly note?: string | undefined } {
+export function refusalOf(
+  tree: SpanTree,
+  serve: SpanRow,
+): { readonly fact?: string | undefined; readonly note?: string | undefined } {
   const refusal = tree.facts(serve, requestRefused);
   const kubelet = tree.facts(serve, kubeletRefused);
-  if (kubelet) return { fact: `the kubelet${kubelet.node ? ` on ${kubelet.node}` : ''} answered: ${brief(kubelet.error, 140)}` };
+  if (kubelet)
+    return { fact: `the kubelet${kubelet.node ? ` on ${kubelet.node}` : ''} answered: ${brief(kubelet.error, 140)}` };
   if (refusal === undefined) return { fact: tree.words(serve).decided };
   const hook = refusingWebhook(tree, serve);
   const fact = hook
@@ -56,7 +60,8 @@ export function refusalOf(tree: SpanTree, serve: SpanRow): { readonly fact?: str
     : refusalFact(refusal, detailOf(tree, serve));
   const message = plainMessage(refusal.status);
   if (fact === undefined || fact === message) return { fact: `it says: ${brief(message, 140).replace(/\.$/, '')}` };
-  if (refusal.status.details?.causes?.some(isImmutable)) return { fact, note: adviceSentence(recreationAdvice(pluralOf(serve.object))) };
+  if (refusal.status.details?.causes?.some(isImmutable))
+    return { fact, note: adviceSentence(recreationAdvice(pluralOf(serve.object))) };
   const near = denialOf(tree, serve)?.because;
   return { fact: near ? `${fact}. ${near}` : fact, note: serve.code === 401 ? undefined : brief(message, 140) };
 }
@@ -71,19 +76,32 @@ export function denialOf(tree: SpanTree, serve: SpanRow): DeniedAccess | undefin
 export function gateFacts(tree: SpanTree, serve: SpanRow): readonly string[] {
   const { permission, user = '', acts = [] } = detailOf(tree, serve);
   // Every user may ask for a review.
-  const isUsual = permission === undefined || isAdministrator(permission) || tree.facts(serve, reviewAnswered) !== undefined;
-  return [...(isUsual ? [] : [permissionText(permission, user)]), ...distinct(acts.map((act) => actWords(act).fact))].slice(0, MAX_FACTS);
+  const isUsual =
+    permission === undefined || isAdministrator(permission) || tree.facts(serve, reviewAnswered) !== undefined;
+  return [
+    ...(isUsual ? [] : [permissionText(permission, user)]),
+    ...distinct(acts.map((act) => actWords(act).fact)),
+  ].slice(0, MAX_FACTS);
 }
 
-export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: readonly Gate[]; readonly cells: readonly EvidenceCell[] } {
+export function gatesOf(
+  tree: SpanTree,
+  serve: SpanRow,
+): { readonly gates: readonly Gate[]; readonly cells: readonly EvidenceCell[] } {
   const detail = detailOf(tree, serve);
   const { user = '', refusal, objection, denied } = detail;
   const resultOf = (...steps: readonly StepName[]): Gate['result'] =>
-    refusal && steps.includes(refusal.step) ? 'refused' : steps.some((step) => detail[step] !== undefined) ? 'passed' : 'not reached';
+    refusal && steps.includes(refusal.step)
+      ? 'refused'
+      : steps.some((step) => detail[step] !== undefined)
+        ? 'passed'
+        : 'not reached';
   const isAccepted = serve.code < 400;
   const who = tree.get(serve.cause)?.component === 'kubectl' ? 'You' : 'It';
   const wish =
-    serve.verb === 'list' ? 'list them' : `${requestVerb(tree, serve).replace(' every', '')} it`.replace('the log of it', 'its log');
+    serve.verb === 'list'
+      ? 'list them'
+      : `${requestVerb(tree, serve).replace(' every', '')} it`.replace('the log of it', 'its log');
   const admission = objection && !isAccepted ? 'refused' : resultOf('mutating admission', 'validating admission');
   // An apply that creates the object is authorised a second time, during admission.
   const admit = denied ? 'not reached' : isAccepted && serve.verb.startsWith('delete') ? 'passed' : admission;
@@ -111,7 +129,8 @@ export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: reado
       `A field is ${isFixed ? 'immutable' : serve.code === 403 ? 'forbidden' : 'invalid'}`,
     ],
   ];
-  const unchecked = detail.authenticate === undefined ? 'Not recorded' : isAccepted ? 'Nothing to check' : 'Not checked';
+  const unchecked =
+    detail.authenticate === undefined ? 'Not recorded' : isAccepted ? 'Nothing to check' : 'Not checked';
   const skipped = rows.some(([, result]) => result === 'refused') ? 'Not reached' : unchecked;
   return {
     gates: rows.map(([name, result]) => ({ name, result })),

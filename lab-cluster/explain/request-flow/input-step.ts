@@ -30,7 +30,10 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   const title = episodeTitle(input, catalog);
   const did = activity(input, catalog)
     .replace(' Node ', ' ')
-    .replace(/ (?:Scheduler|Controller manager|Cloud controller manager|Runtime|kubelet)\b/, (name) => ` the${name.toLowerCase()}`)
+    .replace(
+      / (?:Scheduler|Controller manager|Cloud controller manager|Runtime|kubelet)\b/,
+      (name) => ` the${name.toLowerCase()}`,
+    )
     .replace(' API server', ' the API server');
   const started = lives.filter(({ verb }) => verb.endsWith('start'));
   const ended = lives.filter(({ verb }) => /^(?:kill|exit|end|stop)$/.test(verb));
@@ -55,14 +58,20 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   };
   const session = tree.children(input, 'runtime').find(({ component }) => component === 'sshd');
   if (session) return { ...step, ...login(tree, session) };
-  const outage = started.length === 0 ? outageOf(tree, [...ended, ...lives.filter(({ verb }) => verb === 'pause')]) : undefined;
+  const outage =
+    started.length === 0 ? outageOf(tree, [...ended, ...lives.filter(({ verb }) => verb === 'pause')]) : undefined;
   return outage ? { ...step, summary: say`${step.sentence} ${outage}. Running containers keep running.` } : step;
 }
 
-/** Undefined unless the processes belong to one component. An actor with a name of its own only shares the box of a component. */
+/**
+ * Undefined unless the processes belong to one component. An actor with a name of its own only shares the box of a
+ * component.
+ */
 function outageOf(tree: SpanTree, stopped: readonly SpanRow[]): string | undefined {
   const actors = stopped.map((span) => actorOf(tree, span));
-  const outages = distinct(actors.map(({ part, name }) => (name === undefined || part === 'etcd' ? OUTAGES[part] : undefined)));
+  const outages = distinct(
+    actors.map(({ part, name }) => (name === undefined || part === 'etcd' ? OUTAGES[part] : undefined)),
+  );
   return outages.length === 1 ? outages[0] : undefined;
 }
 

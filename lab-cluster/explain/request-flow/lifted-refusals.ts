@@ -1,9 +1,11 @@
-// A controller retries a refused pod on a timer, so no event links that retry to the user's change of a quota or another rule.
+// A controller retries a refused pod on a timer, so no event links that retry to the user's change of a quota or
+// another rule.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
 
-const RULES = /^(?:(?:resourcequotas|limitranges|serviceaccounts|namespaces)\/([^/]+)|priorityclasses|runtimeclasses|validating|mutating)/;
+const RULES =
+  /^(?:(?:resourcequotas|limitranges|serviceaccounts|namespaces)\/([^/]+)|priorityclasses|runtimeclasses|validating|mutating)/;
 const CREATORS = /^(?:replicasets|replicationcontrollers|statefulsets|daemonsets|jobs)\/([^/]+)\//;
 
 interface RuleChange {
@@ -32,7 +34,9 @@ export class LiftedRefusals {
     const change = namespace === undefined ? undefined : (this.#newest.get(namespace) ?? this.#newest.get(''));
     if (change === undefined || change.passed.has(span.object)) return undefined;
     change.passed.add(span.object);
-    return this.#source.why(span.object, change.commit.startUs)?.cause?.name === 'pods-refused' ? change.commit.id : undefined;
+    return this.#source.why(span.object, change.commit.startUs)?.cause?.name === 'pods-refused'
+      ? change.commit.id
+      : undefined;
   }
 
   #note(commit: SpanRow): void {

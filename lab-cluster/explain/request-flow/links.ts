@@ -24,13 +24,15 @@ export class Links {
   /** The further causes of a span, and the commits that it read. It must see every span, oldest first. */
   causesOf(span: SpanRow): readonly SpanId[] {
     const { source } = this.#tree;
-    if (span.kind === 'commit' && span.code < 400 && !this.#commits.has(span.revision)) this.#commits.set(span.revision, span);
+    if (span.kind === 'commit' && span.code < 400 && !this.#commits.has(span.revision))
+      this.#commits.set(span.revision, span);
     const { causes: recorded = NONE, reads } = source.endOf(span.id);
     const lifting = this.#refusals.causeOf(span);
     const causes = lifting === undefined ? recorded : [...recorded, lifting];
     if (reads === undefined) return causes;
     const commits = reads.flatMap((revision) => this.#commits.get(revision) ?? []);
-    // Each pass reads its own object, whatever it reacts to. That links it only to the action without which the object would not exist.
+    // Each pass reads its own object, whatever it reacts to. That links it only to the action without which the object
+    // would not exist.
     const decided = commits.filter(({ id, object }) =>
       source.objectOfKey(object) === span.object
         ? !span.background && this.#created.has(span.object) && this.#tree.get(id) !== undefined
@@ -39,10 +41,15 @@ export class Links {
     return [...causes, ...decided.map(({ id }) => id)];
   }
 
-  /** The span of the tree that adopts it. Of a later action's work, the tree adopts only a pass that also answered one of its events. */
+  /**
+   * The span of the tree that adopts it. Of a later action's work, the tree adopts only a pass that also answered one
+   * of its events.
+   */
   parentOf(span: SpanRow, causes: readonly SpanId[], isOfLaterAction: boolean): SpanId | undefined {
     if (causes.length === 0) return undefined;
-    const link = causes.map((id) => this.#tree.get(id)).findLast((cause) => cause && (!isOfLaterAction || cause.kind === 'watch'));
+    const link = causes
+      .map((id) => this.#tree.get(id))
+      .findLast((cause) => cause && (!isOfLaterAction || cause.kind === 'watch'));
     if (link === undefined) return undefined;
     // A retry continues the pass that first answered the cause.
     const last = this.#tree.workOn(span.object).findLast(({ component }) => component === span.component);

@@ -28,7 +28,13 @@ const SUBRESOURCES: Readonly<Record<string, string>> = {
 export function messageOf(tree: SpanTree, span: SpanRow, ...labels: readonly string[]): Message {
   const arrow = arrowOf(tree, span);
   const wordings = distinct(labels.length > 0 ? labels : arrow.labels).sort((one, other) => other.length - one.length);
-  return { span: span.id, timeUs: span.startUs, ...arrow, labels: wordings, ...(span.code >= 400 && { isFailed: true }) };
+  return {
+    span: span.id,
+    timeUs: span.startUs,
+    ...arrow,
+    labels: wordings,
+    ...(span.code >= 400 && { isFailed: true }),
+  };
 }
 
 /** The watch event that started a component's work. A timer starts work without one. */
@@ -60,7 +66,10 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
   const { verb, object } = span;
   const own = actorOf(tree, span);
   const cause = tree.get(span.cause);
-  const about = (word: string): string[] => [`${word} ${titleOf(object, catalog)}`, `${word} ${kindOf(object, catalog)}`];
+  const about = (word: string): string[] => [
+    `${word} ${titleOf(object, catalog)}`,
+    `${word} ${kindOf(object, catalog)}`,
+  ];
   switch (span.kind) {
     case 'request': {
       const serve = tree.children(span, 'serve').at(-1);
@@ -69,16 +78,26 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
       const revision = tree.writes(span).at(-1)?.commit.revision;
       const word = requestVerb(tree, span);
       const labels = [...about(word), word.replace(/ .*/, '')];
-      return { kind: 'request', from: own, to: serve ? actorOf(tree, serve) : { part: 'api' }, labels, ...(revision && { revision }) };
+      return {
+        kind: 'request',
+        from: own,
+        to: serve ? actorOf(tree, serve) : { part: 'api' },
+        labels,
+        ...(revision && { revision }),
+      };
     }
     case 'watch':
-      if (verb === 'list') return { kind: 'watch', from: { part: 'api' }, to: own, labels: [`all ${pluralOf(object)}`, 'list'] };
+      if (verb === 'list')
+        return { kind: 'watch', from: { part: 'api' }, to: own, labels: [`all ${pluralOf(object)}`, 'list'] };
       return { kind: 'watch', from: { part: 'api' }, to: own, labels: [...about(EVENTS[verb] ?? verb), 'watch'] };
     case 'runtime': {
-      if (own.part === 'you') return { kind: 'request', from: own, to: own, labels: [`run a command on ${span.host}`, 'ssh'] };
+      if (own.part === 'you')
+        return { kind: 'request', from: own, to: own, labels: [`run a command on ${span.host}`, 'ssh'] };
       const kubelet: Actor = { part: 'kubelet', machine: span.host };
       const labels = [`${verb} ${nameOf(object)}`, verb];
-      return verb === 'exit' ? { kind: 'reply', from: own, to: kubelet, labels } : { kind: 'request', from: kubelet, to: own, labels };
+      return verb === 'exit'
+        ? { kind: 'reply', from: own, to: kubelet, labels }
+        : { kind: 'request', from: kubelet, to: own, labels };
     }
     case 'webhook': {
       const verdict = span.webhook?.verdict ?? 'waiting';
@@ -92,7 +111,12 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
       // The member that took the write may be a follower, which passes it to the leader.
       const name = tree.facts(span, entryCopied)?.leader ?? '';
       const machine = name && tree.source.machineOf(name);
-      return { kind: 'request', from: machine ? { part: 'etcd', name, machine } : cause ? actorOf(tree, cause) : own, to: own, labels };
+      return {
+        kind: 'request',
+        from: machine ? { part: 'etcd', name, machine } : cause ? actorOf(tree, cause) : own,
+        to: own,
+        labels,
+      };
     }
     default: {
       const { arrow, did } = tree.words(span);

@@ -7,9 +7,12 @@ import { flowOf } from '../../cluster/observe/observe-flow.ts';
 
 const core = (kind: string, name: string, spec: string): string =>
   `apiVersion: v1\nkind: ${kind}\nmetadata: {name: ${name}, labels: {app: ${name}}}\nspec: {${spec}}`;
-const pod = (name: string, image: string, rest = ''): string => core('Pod', name, `containers: [{name: main, image: ${image}}], ${rest}`);
-const service = (name: string, rest = ''): string => core('Service', name, `selector: {app: ${name}}, ports: [{port: 80}], ${rest}`);
-const init = (script: string): string => `initContainers: [{name: wait, image: busybox, command: [sh, -c, '${script}']}]`;
+const pod = (name: string, image: string, rest = ''): string =>
+  core('Pod', name, `containers: [{name: main, image: ${image}}], ${rest}`);
+const service = (name: string, rest = ''): string =>
+  core('Service', name, `selector: {app: ${name}}, ports: [{port: 80}], ${rest}`);
+const init = (script: string): string =>
+  `initContainers: [{name: wait, image: busybox, command: [sh, -c, '${script}']}]`;
 const claim = (mode: string): string =>
   core('PersistentVolumeClaim', 'data', `accessModes: [${mode}], resources: {requests: {storage: 1Gi}}`);
 
@@ -22,7 +25,9 @@ function tell(scenario: FlowScenario): string {
 
 test('a pod whose init container keeps running is waiting, and is not red', () => {
   const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600'))), seconds: 35 });
-  expect(text).toMatch(/start init container wait in pod web.*\d\. Pod web does not start.*init container wait is still running/s);
+  expect(text).toMatch(
+    /start init container wait in pod web.*\d\. Pod web does not start.*init container wait is still running/s,
+  );
 });
 
 test('a pod whose init container waits for a missing Service is red', () => {
@@ -32,7 +37,9 @@ test('a pod whose init container waits for a missing Service is red', () => {
 
 test('a claim that cannot be provisioned is red, even behind a pod that is only slow', () => {
   const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
-  const text = tell({ action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)) });
+  const text = tell({
+    action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)),
+  });
   expect(text).toMatch(/✗ Pod web is pending.*its claim data is pending/s);
 });
 
@@ -51,7 +58,10 @@ test('a new Service lists the pod of an earlier action that becomes ready later'
 
 test('counts the assumed pods, and quotes why kubectl did not send an object', () => {
   const removed = 'apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: old}';
-  const text = tell({ action: `set +e\n${apply(pod('web', 'nginx'), removed, pod('shop', 'ghcr.io/acme/shop'))}`, seconds: 20 });
+  const text = tell({
+    action: `set +e\n${apply(pod('web', 'nginx'), removed, pod('shop', 'ghcr.io/acme/shop'))}`,
+    seconds: 20,
+  });
   expect(text).toMatch(/ended with an error: .*CronJob.*only assumes that 1 of the 2 pods works.*start \(assumed\)/s);
 });
 
@@ -63,7 +73,10 @@ test('kube-proxy comes after the EndpointSlice controller if a headless Service 
 
 test('a pod stops with its slowest container', () => {
   const containers = 'containers: [{name: a, image: nginx}, {name: b, image: busybox, command: [sleep, "600"]}]';
-  const text = tell({ setup: apply(core('Pod', 'web', containers)), action: 'kubectl delete pod web --grace-period=5' });
+  const text = tell({
+    setup: apply(core('Pod', 'web', containers)),
+    action: 'kubectl delete pod web --grace-period=5',
+  });
   expect(text).toMatch(/with SIGKILL, because it still ran after its grace period of 5 s.*SIGTERM/s);
 });
 
@@ -84,7 +97,9 @@ test('the success of a Job with an unknown image is only assumed', () => {
 });
 
 test('the controller that fills in a new quota is a step', () => {
-  expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(/4\. The .*quota controller counted 0 of 2 pods/i);
+  expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(
+    /4\. The .*quota controller counted 0 of 2 pods/i,
+  );
 });
 
 test('the signer of an approved certificate request is a step', () => {
@@ -99,7 +114,8 @@ END`;
 });
 
 test('the summary of a step counts all its pods', () => {
-  const setup = 'kubectl apply -f first-app.yaml; sleep 9; kubelab component kube-controller-manager stop; kubectl delete pods --all';
+  const setup =
+    'kubectl apply -f first-app.yaml; sleep 9; kubelab component kube-controller-manager stop; kubectl delete pods --all';
   const { cluster, root } = playLean({ setup, action: 'kubelab component kube-controller-manager start' });
   expect(flowOf(cluster, root).steps.map(({ summary = [] }) => phraseText(summary))).toContain(
     'The kubelets started containers in 3 pods.',
@@ -116,11 +132,15 @@ test('a command that leaves the manifests alone does not start a static pod', ()
 });
 
 test('a command that fails in a pod is red', () => {
-  expect(tell({ setup: apply(pod('web', 'nginx')), action: 'kubectl exec web -- false || true' })).toMatch(/✗ The runtime.*exit code 1/);
+  expect(tell({ setup: apply(pod('web', 'nginx')), action: 'kubectl exec web -- false || true' })).toMatch(
+    /✗ The runtime.*exit code 1/,
+  );
 });
 
 test('a pod that a Service publishes before it is ready does not count as ready', () => {
-  const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600')), service('web', 'publishNotReadyAddresses: true')) });
+  const text = tell({
+    action: apply(pod('web', 'nginx', init('sleep 600')), service('web', 'publishNotReadyAddresses: true')),
+  });
   expect(text).toContain('listed 1 pod');
   expect(text).not.toMatch(/✓ web|pod is ready/);
 });
@@ -150,7 +170,11 @@ test('a taint that pods do not tolerate evicts them without a wait', () => {
 });
 
 test('the processes of a node that is switched off do not act', () => {
-  const { cluster, root } = playLean({ action: 'kubelab fault apply switch-off node-2', needsAddons: true, seconds: 1 });
+  const { cluster, root } = playLean({
+    action: 'kubelab fault apply switch-off node-2',
+    needsAddons: true,
+    seconds: 1,
+  });
   expect(flowOf(cluster, root).steps[0]?.actors).toEqual([{ part: 'you' }]);
 });
 
@@ -168,25 +192,39 @@ test('a pod that hangs is named beside another pod that failed', () => {
 });
 
 test('a deleted volume that its claim holds is still Terminating', () => {
-  const spec = 'storageClassName: standard, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}';
-  const setup = apply(core('PersistentVolume', 'disk', `${spec}, claimRef: {namespace: default, name: data}`), claim('ReadWriteOnce'));
+  const spec =
+    'storageClassName: standard, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}';
+  const setup = apply(
+    core('PersistentVolume', 'disk', `${spec}, claimRef: {namespace: default, name: data}`),
+    claim('ReadWriteOnce'),
+  );
   expect(tell({ setup, action: 'kubectl delete pv disk --wait=false', seconds: 35 })).toContain(
     'PersistentVolume disk is being deleted: its claim still uses it.',
   );
 });
 
 test('a claim that waits for its first pod says so', () => {
-  expect(tell({ action: apply(claim('ReadWriteOnce')) })).toContain('PersistentVolumeClaim data is pending: no pod uses it yet.');
+  expect(tell({ action: apply(claim('ReadWriteOnce')) })).toContain(
+    'PersistentVolumeClaim data is pending: no pod uses it yet.',
+  );
 });
 
 test('a change that breaks a working Service is red', () => {
-  const text = tell({ setup: apply(pod('web', 'nginx'), service('web')), action: 'kubectl set selector service web app=wbe' });
+  const text = tell({
+    setup: apply(pod('web', 'nginx'), service('web')),
+    action: 'kubectl set selector service web app=wbe',
+  });
   expect(text).toContain('✗ Service web');
 });
 
 test('the last step repeats that the app is assumed', () => {
   const text = tell({
-    action: apply(pod('shop', 'ghcr.io/acme/shop'), service('shop'), pod('web', 'nginx', init('sleep 4')), service('web')),
+    action: apply(
+      pod('shop', 'ghcr.io/acme/shop'),
+      service('shop'),
+      pod('web', 'nginx', init('sleep 4')),
+      service('web'),
+    ),
     seconds: 15,
   });
   expect(text).toMatch(/kube-proxy wrote the rules of several.*! The simulation only assumes that the app works/s);

@@ -34,8 +34,16 @@ export function ownerAfter(source: FlowSource, object: string, revision: number,
 }
 
 /** A mirror pod belongs to its Node, but is a workload of its own. */
-export function topOwner(source: FlowSource, object: string, stored: KubeObject | undefined, timeUs: Micros, depth = 0): string {
-  const reference = stored?.metadata.ownerReferences?.find(({ controller, kind }) => controller === true && kind !== 'Node');
+export function topOwner(
+  source: FlowSource,
+  object: string,
+  stored: KubeObject | undefined,
+  timeUs: Micros,
+  depth = 0,
+): string {
+  const reference = stored?.metadata.ownerReferences?.find(
+    ({ controller, kind }) => controller === true && kind !== 'Node',
+  );
   if (reference === undefined || depth > MAX_OWNERS) return object;
   const name = pathOf(source, { ...reference, namespace: stored?.metadata.namespace });
   const owner = source.objectAt(name, timeUs);

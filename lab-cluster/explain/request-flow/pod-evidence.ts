@@ -1,4 +1,5 @@
-// The cells of the kubelet's steps: its calls of the runtime, hooks, signals, and where a container's files and variables come from.
+// The cells of the kubelet's steps: its calls of the runtime, hooks, signals, and where a container's files and
+// variables come from.
 import type { Volume } from '../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { counted, listed } from '../../base/text/phrases.ts';
@@ -55,7 +56,11 @@ function pullCell(tree: SpanTree, calls: readonly SpanRow[], starts: readonly St
   const sizes = pulls.flatMap((each) => tree.facts(each, imagePulled)?.downloadedBytes ?? []);
   if (sizes.length === 0) return cell('Pull', `${images} checked (${pullPolicy}), no download`, 'passed');
   const megabytes = Number((sizes.reduce((sum, size) => sum + size) / 1e6).toFixed(1));
-  return cell('Pull', `${images}, ${megabytes} MB, ${durationText(pulls.reduce((sum, each) => sum + tookUs(each), 0))}`, 'passed');
+  return cell(
+    'Pull',
+    `${images}, ${megabytes} MB, ${durationText(pulls.reduce((sum, each) => sum + tookUs(each), 0))}`,
+    'passed',
+  );
 }
 
 export function hookCell({ hook, result, tookUs: us }: HookRecord): EvidenceCell {
@@ -88,16 +93,25 @@ export function suppliesText(
   const { containers = [], initContainers = [], volumes = [] } = pod?.spec ?? {};
   const started = containers.concat(initContainers).filter(({ name }) => starts.some((start) => start.name === name));
   const mounts = volumes.flatMap((volume) => {
-    const paths = started.flatMap(({ volumeMounts }) => volumeMounts?.find(({ name }) => name === volume.name)?.mountPath ?? []);
-    return paths.length === 0 || volume.name.startsWith('kube-api-access-') ? [] : [{ title: volumeTitle(volume), paths }];
+    const paths = started.flatMap(
+      ({ volumeMounts }) => volumeMounts?.find(({ name }) => name === volume.name)?.mountPath ?? [],
+    );
+    return paths.length === 0 || volume.name.startsWith('kube-api-access-')
+      ? []
+      : [{ title: volumeTitle(volume), paths }];
   });
   const shared = mounts.filter(({ paths }) => paths.length === starts.length && starts.length > 1);
   const own = mounts.filter((mount) => !shared.includes(mount)).map(({ title, paths }) => `${title} at ${paths[0]}`);
-  const sources = distinct(starts.flatMap((start) => start.sources?.filter(({ revision }) => revision > 0).map(sourceTitle) ?? []));
+  const sources = distinct(
+    starts.flatMap((start) => start.sources?.filter(({ revision }) => revision > 0).map(sourceTitle) ?? []),
+  );
   // A container starts without a source only if the reference is optional.
-  const missing = distinct(starts.flatMap((start) => start.sources?.filter(({ revision }) => revision === 0).map(sourceTitle) ?? []));
+  const missing = distinct(
+    starts.flatMap((start) => start.sources?.filter(({ revision }) => revision === 0).map(sourceTitle) ?? []),
+  );
   const supplies = [
-    starts.length > 1 && `The ${starts.length} containers share ${listed(['one IP address', ...shared.map(({ title }) => title)], 3)}.`,
+    starts.length > 1 &&
+      `The ${starts.length} containers share ${listed(['one IP address', ...shared.map(({ title }) => title)], 3)}.`,
     own.length > 0 && `${starts.length > 1 ? 'The pod' : 'It'} mounts ${listed(own, 2)}.`,
     sources.length > 0 && `Variables come from ${listed(sources, 2)}.`,
     missing.length > 0 && `It started without variables from the optional ${listed(missing, 2)}, which did not exist.`,
@@ -106,7 +120,15 @@ export function suppliesText(
   return [...supplies, ...further.slice(0, Math.max(0, MAX_SENTENCES - supplies.length))].join(' ');
 }
 
-function volumeTitle({ name, configMap, secret, persistentVolumeClaim, hostPath, emptyDir, downwardAPI }: Volume): string {
+function volumeTitle({
+  name,
+  configMap,
+  secret,
+  persistentVolumeClaim,
+  hostPath,
+  emptyDir,
+  downwardAPI,
+}: Volume): string {
   if (configMap) return sourceTitle({ kind: 'configmap', name: configMap.name ?? '' });
   if (secret) return sourceTitle({ kind: 'secret', name: secret.secretName ?? '' });
   if (persistentVolumeClaim) return `PVC ${persistentVolumeClaim.claimName}`;

@@ -103,13 +103,19 @@ export function kubeletAndRuntime({ host }: SpanRow): readonly [Actor, Actor] {
 }
 
 /** `The kubelet on node-1 …, because ….` */
-export function kubeletSentence({ host }: Pick<SpanRow, 'host'>, did: string | Phrase, because?: string | false): Phrase {
+export function kubeletSentence(
+  { host }: Pick<SpanRow, 'host'>,
+  did: string | Phrase,
+  because?: string | false,
+): Phrase {
   return say`${subjectOf({ part: 'kubelet', machine: host })} ${did}${because ? `, because ${because}` : ''}.`;
 }
 
 /** What a probe or a hook has printed can hold the value of a Secret. */
 export function shownOutput({ source }: SpanTree, { object, startUs }: SpanRow, output: string): string {
-  const secrets = source.listAt('secrets', startUs).filter(({ metadata }) => metadata.namespace === object.split('/')[1]);
+  const secrets = source
+    .listAt('secrets', startUs)
+    .filter(({ metadata }) => metadata.namespace === object.split('/')[1]);
   return withoutValuesOf(secrets, output);
 }
 
@@ -123,6 +129,8 @@ export function sourceTitle({ kind, name }: Pick<SourceRead, 'kind' | 'name'>): 
 
 /** The picture shows what the runtime did only after the kubelet's next report. */
 export function reportedUs(tree: SpanTree, span: SpanRow): number {
-  const next = passesOver(tree, span).find((each) => each !== span && each.startUs >= span.endUs && tree.writes(each).length > 0);
+  const next = passesOver(tree, span).find(
+    (each) => each !== span && each.startUs >= span.endUs && tree.writes(each).length > 0,
+  );
   return endOf((next && tree.writes(next)[0]?.commit) ?? span);
 }

@@ -17,7 +17,9 @@ export function allowedText({ ingress = [], egress = [] }: NetworkPolicySpec, ty
   if (rules.reduce((sum, { peers }) => sum + (peers.length || 1), 0) > MAX_PEERS)
     return `only ${side} that matches its ${rules.length === 1 ? 'rule' : `${rules.length} rules`}`;
   const texts = rules.map(({ peers, ports }) => {
-    const numbers = ports.map(({ port = '*', endPort, protocol = 'TCP' }) => `${port}${endPort ? `-${endPort}` : ''}/${protocol}`);
+    const numbers = ports.map(
+      ({ port = '*', endPort, protocol = 'TCP' }) => `${port}${endPort ? `-${endPort}` : ''}/${protocol}`,
+    );
     return `${type === 'Ingress' ? 'from' : 'to'} ${peers.map(peerText).join(' or ') || 'anywhere'}${ports.length > 0 ? ` on ${listed(numbers, 3)}` : ''}`;
   });
   return `only ${side} ${texts.join(', or ')}`;

@@ -29,16 +29,35 @@ export function probeActs(tree: SpanTree, span: SpanRow, verdict: ProbeVerdict):
   if (!isFirstInPod(tree, span, `${topic} ${name}`)) return [];
   const variant = checkText(verdict.spec);
   if (!hasPassed && probe !== 'readiness') {
-    const stop = tree.children(span, 'runtime').find(({ verb, object }) => verb === 'stop' && object === `${span.object}/${name}`);
+    const stop = tree
+      .children(span, 'runtime')
+      .find(({ verb, object }) => verb === 'stop' && object === `${span.object}/${name}`);
     if (stop === undefined) return [];
     return [
-      { span, topic, writes: [], variant, activity: 'stopped containers in', describe: () => describeKill(tree, span, stop, verdict) },
+      {
+        span,
+        topic,
+        writes: [],
+        variant,
+        activity: 'stopped containers in',
+        describe: () => describeKill(tree, span, stop, verdict),
+      },
     ];
   }
   if (!hasPassed && !hadPassed && passesLater(tree, span, name)) return [];
   const activity = `saw the ${probe} probe ${hasPassed ? 'pass' : 'fail'} in`;
   const isMinor = hasPassed && !hadPassed && probe === 'readiness' && !changesProbe(tree, name);
-  return [{ span, topic, writes: tree.writes(span), variant, activity, isMinor, describe: () => describeReport(tree, span, verdict) }];
+  return [
+    {
+      span,
+      topic,
+      writes: tree.writes(span),
+      variant,
+      activity,
+      isMinor,
+      describe: () => describeReport(tree, span, verdict),
+    },
+  ];
 }
 
 /** The user has added or changed the container's readiness probe, so its result is the point of the action. */
@@ -62,7 +81,8 @@ function passesLater(tree: SpanTree, span: SpanRow, container: string): boolean 
 
 function describeKill(tree: SpanTree, span: SpanRow, stop: SpanRow, verdict: ProbeVerdict): Description {
   const { name, probe } = verdict;
-  const hooks = tree.facts(span, podSynced)?.notes?.hooks?.filter((each) => each.name === name && each.hook === 'preStop') ?? [];
+  const hooks =
+    tree.facts(span, podSynced)?.notes?.hooks?.filter((each) => each.name === name && each.hook === 'preStop') ?? [];
   return {
     actors: kubeletAndRuntime(span),
     sentence: kubeletSentence(span, hadRuntime(`stop container ${name}`), probeReason(verdict)),

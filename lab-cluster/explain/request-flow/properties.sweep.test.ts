@@ -1,4 +1,5 @@
-// Tests the flows of random actions against runs without the action, and with an unrelated one. KUBELAB_SEED chooses other actions.
+// Tests the flows of random actions against runs without the action, and with an unrelated one. KUBELAB_SEED chooses
+// other actions.
 import { expect, test } from 'vitest';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -41,7 +42,8 @@ function stateOf(cluster: Cluster, app: string): State {
       .map(({ addresses }) => addresses.join())
       .sort()
       .join(),
-    files: app === 'web' && new ScriptRunner(cluster).run(`kubectl exec deploy/web -- cat ${MOUNTED_FILE}`).output === 'red',
+    files:
+      app === 'web' && new ScriptRunner(cluster).run(`kubectl exec deploy/web -- cat ${MOUNTED_FILE}`).output === 'red',
   };
 }
 
@@ -55,9 +57,15 @@ function statesOf(cluster: Cluster): ReadonlyMap<string, State> {
   return new Map(['db', 'queue', 'web'].map((app) => [app, stateOf(cluster, app)]));
 }
 
-function untold({ steps }: Flow, without: ReadonlyMap<string, State>, after: ReadonlyMap<string, State>): readonly string[] {
+function untold(
+  { steps }: Flow,
+  without: ReadonlyMap<string, State>,
+  after: ReadonlyMap<string, State>,
+): readonly string[] {
   return [...after].flatMap(([app, state]) => {
-    const about = steps.filter(({ objects, isVerdict }) => !isVerdict && objects.some((object) => object.includes(`/default/${app}`)));
+    const about = steps.filter(
+      ({ objects, isVerdict }) => !isVerdict && objects.some((object) => object.includes(`/default/${app}`)),
+    );
     const text = about.map(({ sentence, note = '' }) => `${phraseText(sentence)} ${note}`).join('\n');
     return (Object.keys(TELLS) as (keyof State)[])
       .filter((aspect) => state[aspect] !== without.get(app)?.[aspect] && !TELLS[aspect].test(text))
@@ -73,16 +81,25 @@ function endingOf({ steps }: Flow): string | undefined {
 
 for (const release of ['1.34', 'latest']) {
   const rng = sampleRng(`flow properties ${release}`);
-  const cases = randomActions(rng).map((action) => [action, UNRELATED[rng.below(UNRELATED.length)], 1 + rng.below(25)] as const);
+  const cases = randomActions(rng).map(
+    (action) => [action, UNRELATED[rng.below(UNRELATED.length)], 1 + rng.below(25)] as const,
+  );
   let without: ReadonlyMap<string, State> | undefined;
 
-  test.each(sliceOf(`flow actions ${release}`, cases, 9))(`on ${release}, the flow is true and complete: %s`, (action, other, delay) => {
-    without ??= statesOf(run(release, 'kubectl get pods').cluster);
-    const { cluster, flow } = run(release, action);
-    const problems = [...flowProblems(cluster, flow), ...flowUntruths(cluster, flow), ...untold(flow, without, statesOf(cluster))];
-    expect.soft(problems, flowText(flow)).toEqual([]);
-    const disturbed = run(release, action, `sleep ${delay}; ${other}; sleep ${SECONDS - delay}`);
-    expect(endingOf(flow), flowText(flow)).toBeDefined();
-    expect(endingOf(disturbed.flow), `after ${delay} s: ${other}`).toBe(endingOf(flow));
-  });
+  test.each(sliceOf(`flow actions ${release}`, cases, 9))(
+    `on ${release}, the flow is true and complete: %s`,
+    (action, other, delay) => {
+      without ??= statesOf(run(release, 'kubectl get pods').cluster);
+      const { cluster, flow } = run(release, action);
+      const problems = [
+        ...flowProblems(cluster, flow),
+        ...flowUntruths(cluster, flow),
+        ...untold(flow, without, statesOf(cluster)),
+      ];
+      expect.soft(problems, flowText(flow)).toEqual([]);
+      const disturbed = run(release, action, `sleep ${delay}; ${other}; sleep ${SECONDS - delay}`);
+      expect(endingOf(flow), flowText(flow)).toBeDefined();
+      expect(endingOf(disturbed.flow), `after ${delay} s: ${other}`).toBe(endingOf(flow));
+    },
+  );
 }

@@ -1,10 +1,18 @@
-// The step that answers a request which stores nothing: a list, a log, metrics, a token, or a question about permissions.
+// The step that answers a request which stores nothing: a list, a log, metrics, a token, or a question about
+// permissions.
 import { isPodTerminal } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { counted } from '../../base/text/phrases.ts';
 import type { Actor, EvidenceCell } from '../../pictures/flow-types.ts';
 import { accessText, denialText, permissionText, userText } from '../../components/apiserver/authz/permission.ts';
-import { logRead, objectsListed, reviewAnswered, tokenIssued, usageRead, watchOpened } from '../../components/apiserver/decisions.ts';
+import {
+  logRead,
+  objectsListed,
+  reviewAnswered,
+  tokenIssued,
+  usageRead,
+  watchOpened,
+} from '../../components/apiserver/decisions.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
 import { collectionTitle, targetOf } from '../view-model/titles.ts';
 import { actorName, actorOf, subjectOf } from './actors.ts';
@@ -56,7 +64,10 @@ function fromOthers(tree: SpanTree, serve: SpanRow): Answer | undefined {
   if (log)
     return {
       did: `${log.isFollowed ? 'streams' : 'read'} the log of container ${log.container}${log.isPrevious ? '’s previous run' : ''} from the node’s disk`,
-      cells: [cell('Object', titleOf(serve.object, tree.source.catalog)), cell('Sent', counted(log.characters, 'character'))],
+      cells: [
+        cell('Object', titleOf(serve.object, tree.source.catalog)),
+        cell('Sent', counted(log.characters, 'character')),
+      ],
       note: `Logs are files on the node, and never in etcd. ${hasFinished(tree, serve) ? 'This pod has finished, but keeps its log until it is deleted.' : 'The API server only passes them on.'}`,
       from: { actor: { part: 'kubelet', machine: log.node }, what: 'log' },
     };
@@ -84,10 +95,18 @@ function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {
     const note = 'RBAC only grants permissions. Whatever no bound role allows is forbidden.';
     const denial = permission ? undefined : deniedAccess(tree.source, access, serve.startUs, 'question');
     if (denial)
-      return { did: `answered no, because ${denialClause(denial)}`, cells: accessCells(denial.subject), note, subject: denial.subject };
+      return {
+        did: `answered no, because ${denialClause(denial)}`,
+        cells: accessCells(denial.subject),
+        note,
+        subject: denial.subject,
+      };
     return {
       did: `answered ${permission ? `yes, because ${permissionText(permission, access.user.name)}` : `no, because ${denialText(access)}`}`,
-      cells: [cell('User', userText(access.user.name)), cell('Wants to', accessText(access), permission ? 'passed' : 'failed')],
+      cells: [
+        cell('User', userText(access.user.name)),
+        cell('Wants to', accessText(access), permission ? 'passed' : 'failed'),
+      ],
       note,
     };
   }
@@ -98,7 +117,8 @@ function aboutUser(tree: SpanTree, serve: SpanRow): Answer | undefined {
   }
   const { kind } = tree.facts(serve, reviewAnswered) ?? {};
   const cells = [cell('User', userText(user))];
-  if (kind === 'SelfSubjectRulesReview') return { did: `listed the rules of all roles that are bound to ${userText(user)}`, cells };
+  if (kind === 'SelfSubjectRulesReview')
+    return { did: `listed the rules of all roles that are bound to ${userText(user)}`, cells };
   return kind === 'SelfSubjectReview' ? { did: `answered that it knows you as ${userText(user)}`, cells } : undefined;
 }
 
@@ -107,7 +127,8 @@ function fromStore(tree: SpanTree, serve: SpanRow): Answer | undefined {
   const { catalog } = tree.source;
   const { read, storage } = detailOf(tree, serve);
   const title = titleOf(serve.object, catalog);
-  if (serve.code === 204) return { did: `returned no log, because ${title} has no node yet`, cells: [cell('Answer', '204 No Content')] };
+  if (serve.code === 204)
+    return { did: `returned no log, because ${title} has no node yet`, cells: [cell('Answer', '204 No Content')] };
   if (read === undefined) return { did: 'answered the request itself', cells: [cell('Answer', String(serve.code))] };
   const revision = cell('Revision', String(serve.revision));
   if (tree.facts(serve, watchOpened))
@@ -124,7 +145,8 @@ function fromStore(tree: SpanTree, serve: SpanRow): Answer | undefined {
       cells: [cell('Object', title)],
       note: 'Whoever may get a Secret can read its values: base64 is only an encoding.',
     };
-  if (list === undefined) return { did: `returned ${title}, as it is stored in etcd`, cells: [cell('Object', title)], note };
+  if (list === undefined)
+    return { did: `returned ${title}, as it is stored in etcd`, cells: [cell('Object', title)], note };
   return {
     did: `listed the stored ${collectionTitle(serve.object, catalog)}${list.selector ? ` that match ${brief(list.selector)}` : ''}, and found ${list.count || 'none'}`,
     cells: [cell('Read from', storage === undefined ? 'its cache of etcd' : 'etcd'), revision],

@@ -14,22 +14,30 @@ export const repetition: Pick<StepRule, 'describe'> = {
     const workloads = distinct(leading.map((act) => act.span.object));
     const controllers = distinct(leading.map((act) => act.span.component));
     const [plural, noun] = controllers.join() === 'cronjob-controller' ? ['jobs/', 'more Job'] : ['pods/', 'more pod'];
-    const counting = acts.flatMap((act) => (operationOf(act) ? act.writes : [])).filter(({ object }) => object.startsWith(plural));
+    const counting = acts
+      .flatMap((act) => (operationOf(act) ? act.writes : []))
+      .filter(({ object }) => object.startsWith(plural));
     // An autoscaler repeats itself through the controller of its workload.
     const isAutoscaled = controllers[0] === 'horizontal-pod-autoscaler';
     const paces = distinct(
       workloads
         .slice(0, isAutoscaled ? 1 : undefined)
-        .map((object) => leading.flatMap((act) => (act.span.object === object ? (operationOf(act)?.pace ?? []) : [])).at(-1)),
+        .map((object) =>
+          leading.flatMap((act) => (act.span.object === object ? (operationOf(act)?.pace ?? []) : [])).at(-1),
+        ),
     );
     const pace = paces.length === 1 && paces[0] !== undefined ? `, ${paces[0]}` : '';
-    const subject = controllers.length > 1 && !isAutoscaled ? say`The ${strong('controllers')}` : subjectOf(actorOf(tree, span));
+    const subject =
+      controllers.length > 1 && !isAutoscaled ? say`The ${strong('controllers')}` : subjectOf(actorOf(tree, span));
     const count = (verb: Write['verb']): number => counting.filter((write) => write.verb === verb).length;
     const most = Math.max(count('create'), count('delete'));
     const verbs = (['create', 'delete'] as const).filter((verb) => count(verb) > 0);
     const requests = verbs.flatMap((verb) => counting.find((write) => write.verb === verb) ?? []);
     const parts = distinct(acts.map((act) => act.span.component.split('/')[0]));
-    const helpers = [parts.includes('kube-scheduler') ? ['the scheduler'] : [], parts.includes('kubelet') ? ['the kubelets'] : []].flat();
+    const helpers = [
+      parts.includes('kube-scheduler') ? ['the scheduler'] : [],
+      parts.includes('kubelet') ? ['the kubelets'] : [],
+    ].flat();
     return {
       name: 'Repeat',
       sentence: say`${subject} ${most === 0 ? 'began the next round' : `repeated this for ${counted(most, noun)}${pace}`}.`,

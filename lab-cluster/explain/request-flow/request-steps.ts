@@ -15,7 +15,13 @@ import { storedValue } from './stored-value.ts';
 import { webhookStep } from './webhook-step.ts';
 import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll } from './wording.ts';
 import { answerReceived, requestFailed } from '../../components/client/request-decisions.ts';
-import { kubeletRefused, objectWritten, requestRefused, sessionOpened, usageRead } from '../../components/apiserver/decisions.ts';
+import {
+  kubeletRefused,
+  objectWritten,
+  requestRefused,
+  sessionOpened,
+  usageRead,
+} from '../../components/apiserver/decisions.ts';
 import { actWords } from '../../components/apiserver/admission/decisions.ts';
 import { accessText, userText } from '../../components/apiserver/authz/permission.ts';
 import { sealOf } from '../../components/etcd/seals.ts';
@@ -24,8 +30,15 @@ import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 
-const METHODS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET', deletecollection: 'DELETE' };
-const RUNS_PODS = /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;
+const METHODS: Readonly<Record<string, string>> = {
+  create: 'POST',
+  update: 'PUT',
+  list: 'GET',
+  watch: 'GET',
+  deletecollection: 'DELETE',
+};
+const RUNS_PODS =
+  /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;
 
 interface Batch {
   readonly action?: UserAction | undefined;
@@ -34,10 +47,16 @@ interface Batch {
   readonly others?: readonly SpanRow[];
 }
 
-/** Of several requests, a flow follows the first that stored a workload. helm's record of a release is the last choice. */
+/**
+ * Of several requests, a flow follows the first that stored a workload. helm's record of a release is the last choice.
+ */
 export function mainRequest(tree: SpanTree, requests: readonly SpanRow[]): SpanRow | undefined {
   const stored = requests.filter((request) => tree.writes(request).length > 0);
-  return stored.find(({ object }) => RUNS_PODS.test(object)) ?? stored.find(({ object }) => !object.includes('/sh.helm.')) ?? requests[0];
+  return (
+    stored.find(({ object }) => RUNS_PODS.test(object)) ??
+    stored.find(({ object }) => !object.includes('/sh.helm.')) ??
+    requests[0]
+  );
 }
 
 export function requestSteps(tree: SpanTree, request: SpanRow, batch: Batch = {}): readonly StepDraft[] {
@@ -81,7 +100,10 @@ export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): S
       subject: denial.subject,
     }),
     note,
-    messages: [...step.messages, replyOf(tree, request, serve, statusText(serve))].map((message) => ({ ...message, timeUs: endOf(serve) })),
+    messages: [...step.messages, replyOf(tree, request, serve, statusText(serve))].map((message) => ({
+      ...message,
+      timeUs: endOf(serve),
+    })),
     isFailed: true,
   };
 }
@@ -102,7 +124,12 @@ function clientStep(tree: SpanTree, request: SpanRow, { action, others = [], uns
   const isList = name === '' && plural !== '' && isRead(request);
   const verb = requestVerb(tree, isList ? (serve ?? request) : request);
   const isOwn = actor.part === 'kubectl';
-  const path = [namespace, plural.split('.')[0], request.verb === 'create' && subresource === '' && plural !== '' ? '' : name, subresource]
+  const path = [
+    namespace,
+    plural.split('.')[0],
+    request.verb === 'create' && subresource === '' && plural !== '' ? '' : name,
+    subresource,
+  ]
     .filter(Boolean)
     .join('/');
   const { revision: _revision, isFailed: _isFailed, ...message } = messageOf(tree, request);
@@ -160,7 +187,9 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
   const [write] = tree.writes(request);
   const kind = kindOf(request.object, tree.source.catalog);
   const what = request.component === 'kubectl' && write?.verb === 'create' ? `your ${kind}` : 'the request';
-  const passed = gates.every(({ result }) => result === 'passed') ? `let ${what} through four gates` : 'checked the request and allowed it';
+  const passed = gates.every(({ result }) => result === 'passed')
+    ? `let ${what} through four gates`
+    : 'checked the request and allowed it';
   const { did, note } = write
     ? { did: undefined, note: 'Any gate can refuse the request. Nothing is stored yet.' }
     : withoutWrite(tree, serve, kind);
@@ -177,7 +206,14 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
     evidence: { cells },
     note: (act && actWords(act).note) ?? note,
     ...(write &&
-      act && { change: { about: 'objects', type: 'edited', weight: 'detail', sentence: say`${upperFirst(actWords(act).fact)}.` } }),
+      act && {
+        change: {
+          about: 'objects',
+          type: 'edited',
+          weight: 'detail',
+          sentence: say`${upperFirst(actWords(act).fact)}.`,
+        },
+      }),
     ...(did === undefined && facts.length === 0 && { isRoutine: true }),
     ...(tree.outcome(serve) === 'failed' && { isFailed: true }),
     gates,
@@ -188,14 +224,16 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
 
 function withoutWrite(tree: SpanTree, serve: SpanRow, kind: string): { readonly did?: string; readonly note: string } {
   const session = tree.facts(serve, sessionOpened);
-  if (session?.error !== undefined) return { did: 'allowed it, but the kubelet opened no session', note: brief(session.error, 140) };
+  if (session?.error !== undefined)
+    return { did: 'allowed it, but the kubelet opened no session', note: brief(session.error, 140) };
   if (session) {
     const note = serve.object.endsWith('/portforward')
       ? 'The tunnel runs through the API server and the kubelet to one pod. It uses no rule of kube-proxy.'
       : 'The session runs through the API server. Nothing is stored.';
     return { did: 'allowed it and connected to the kubelet', note };
   }
-  if (detailOf(tree, serve).question) return { note: 'The gates only allowed the question. The answer itself can be yes or no.' };
+  if (detailOf(tree, serve).question)
+    return { note: 'The gates only allowed the question. The answer itself can be yes or no.' };
   const result = tree.facts(serve, objectWritten);
   if (result === 'dryRun')
     return {
@@ -217,7 +255,9 @@ function withoutWrite(tree: SpanTree, serve: SpanRow, kind: string): { readonly 
 /** A Namespace also has finalizers in its spec. */
 function finalizersOf(object: KubeObject | undefined): readonly string[] {
   const inSpec =
-    object?.kind === 'Namespace' ? (object as { readonly spec?: { readonly finalizers?: readonly string[] } }).spec?.finalizers : [];
+    object?.kind === 'Namespace'
+      ? (object as { readonly spec?: { readonly finalizers?: readonly string[] } }).spec?.finalizers
+      : [];
   return [...(object?.metadata.finalizers ?? []), ...(inSpec ?? [])];
 }
 
@@ -259,7 +299,11 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
   }[verb];
   const fact = deletionFact(tree, write) ?? (verb === 'create' ? secrecyFact(after) : undefined);
   const word = isRemoved ? 'remove' : 'store';
-  const value = isRemoved ? 'removed' : after ? code(storedValue(verb === 'create' ? undefined : before, after)) : 'compacted since';
+  const value = isRemoved
+    ? 'removed'
+    : after
+      ? code(storedValue(verb === 'create' ? undefined : before, after))
+      : 'compacted since';
   const next =
     verb === 'delete' && kind === 'CustomResourceDefinition'
       ? 'The API server then deletes all objects of that kind, and finally the definition.'
@@ -274,7 +318,12 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
     sentence: say`${strong('etcd')} ${did}${furtherSentences([fact])}`,
     ...(fact &&
       isRemoved && {
-        change: { about: 'objects', type: 'removed', weight: 'effect', sentence: say`The ${kind} was removed at once: ${fact}.` },
+        change: {
+          about: 'objects',
+          type: 'removed',
+          weight: 'effect',
+          sentence: say`The ${kind} was removed at once: ${fact}.`,
+        },
       }),
     ...(fact === undefined && copies.length === 0 && { isRoutine: true }),
     evidence: {
@@ -296,5 +345,10 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
 }
 
 function replyOf(tree: SpanTree, request: SpanRow, serve: SpanRow, label: string): Message {
-  return { ...messageOf(tree, serve, label, String(serve.code)), kind: 'reply', timeUs: serve.endUs, to: actorOf(tree, request) };
+  return {
+    ...messageOf(tree, serve, label, String(serve.code)),
+    kind: 'reply',
+    timeUs: serve.endUs,
+    to: actorOf(tree, request),
+  };
 }

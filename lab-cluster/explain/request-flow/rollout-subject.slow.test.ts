@@ -44,12 +44,18 @@ function play(setup: string, action: string, options: ClusterOptions = {}, size 
 test('a rolling update shows both ReplicaSets with what they want, and counts the other pods of each node', () => {
   const { steps, cards } = play(`${WEB}; ${CROWD}`, NEW_IMAGE);
   expect(cards[0]).toBe('ReplicaSet web-HASH, wants 3, nginx:1.27 | ReplicaSet , not created yet');
-  expect(cards).toContain('ReplicaSet web-HASH, wants 3 → 2, old: nginx:1.27 | ReplicaSet web-HASH, wants 1, new: nginx:1.28');
-  expect(cards.at(-1)).toBe('ReplicaSet web-HASH, wants 0, old: nginx:1.27 | ReplicaSet web-HASH, wants 3, new: nginx:1.28');
+  expect(cards).toContain(
+    'ReplicaSet web-HASH, wants 3 → 2, old: nginx:1.27 | ReplicaSet web-HASH, wants 1, new: nginx:1.28',
+  );
+  expect(cards.at(-1)).toBe(
+    'ReplicaSet web-HASH, wants 0, old: nginx:1.27 | ReplicaSet web-HASH, wants 3, new: nginx:1.28',
+  );
   for (const { texts } of steps) {
     expect(texts('node ').map(([, note]) => note)).toEqual(Array(3).fill('10 other pods'));
     expect(texts('pods/default/cart')).toEqual([]);
-    expect(texts('pods/default/web').filter(([name]) => /^web-…-\w{5}$/.test(name ?? '')).length).toBeGreaterThanOrEqual(3);
+    expect(
+      texts('pods/default/web').filter(([name]) => /^web-…-\w{5}$/.test(name ?? '')).length,
+    ).toBeGreaterThanOrEqual(3);
     expect(texts('balancer')).toEqual([]);
   }
 });
@@ -73,8 +79,18 @@ test('the first Apply of the sample names every component at each step', () => {
 test.each([
   ['a scaled Deployment', WEB, 'scale deployment web --replicas=5', /^ReplicaSet web-HASH, wants 3 → 5/],
   ['a deleted Deployment', WEB, 'delete deployment web', /^ReplicaSet web-HASH, deleted$/],
-  ['a StatefulSet', apply(workload('StatefulSet', 'db', 'image: nginx:1.27')), 'scale sts db --replicas=2', /^StatefulSet db, wants 1 → 2/],
-  ['a DaemonSet', apply(workload('DaemonSet', 'agent', 'image: nginx:1.27')), 'rollout restart ds agent', /^DaemonSet agent, wants 3/],
+  [
+    'a StatefulSet',
+    apply(workload('StatefulSet', 'db', 'image: nginx:1.27')),
+    'scale sts db --replicas=2',
+    /^StatefulSet db, wants 1 → 2/,
+  ],
+  [
+    'a DaemonSet',
+    apply(workload('DaemonSet', 'agent', 'image: nginx:1.27')),
+    'rollout restart ds agent',
+    /^DaemonSet agent, wants 3/,
+  ],
   ['a Job', '', 'create job report --image=busybox:1.36 -- true', /^Job report, 1 of 1 completed/],
 ])('among other pods, %s has its card', (_name, setup, action, card) => {
   expect(play(`${CROWD}\n${setup}`, `kubectl ${action}`).cards).toContainEqual(expect.stringMatching(card));
@@ -85,7 +101,9 @@ test('of 50 nodes, the open ones have its pods, and three control planes keep th
   expect(new Set(steps.map(({ plan }) => JSON.stringify([plan.planes, plan.band]))).size).toBe(1);
   expect(steps[0]?.plan.planes).toHaveLength(3);
   expect(steps[0]?.texts('pods/default/web')).toHaveLength(steps[0]?.plan.nodes.length ?? -1);
-  const cellsWithPods = steps[0]?.parts.filter(({ key, markup }) => key.startsWith('node ') && /kf-fill\d/.test(markup));
+  const cellsWithPods = steps[0]?.parts.filter(
+    ({ key, markup }) => key.startsWith('node ') && /kf-fill\d/.test(markup),
+  );
   expect(cellsWithPods).toHaveLength(3 - (steps[0]?.plan.nodes.length ?? 0));
   expect(steps[0]?.stops.filter(({ key }) => key.startsWith('node '))).toHaveLength(50);
 });

@@ -15,7 +15,10 @@ import type { FlowSource } from './flow-source.ts';
 import type { SpanTree } from './span-tree.ts';
 import { distinct } from './wording.ts';
 
-/** So many cards fit into the narrowest band. An action with more sets is about the whole cluster, which the usual diagram shows. */
+/**
+ * So many cards fit into the narrowest band. An action with more sets is about the whole cluster, which the usual
+ * diagram shows.
+ */
 const MAX_SETS = 3;
 const REVISION = 'deployment.kubernetes.io/revision';
 
@@ -35,7 +38,10 @@ interface SetIdentity extends Pick<PodSet, 'object' | 'kind' | 'workload'> {
 
 type StoredSet = KubeObject & CountedWorkload & { readonly spec?: { readonly template?: PodTemplateSpec } };
 
-export function rolloutSubjects(tree: SpanTree, steps: readonly FlowStep[]): (step: FlowStep) => RolloutSubject | undefined {
+export function rolloutSubjects(
+  tree: SpanTree,
+  steps: readonly FlowStep[],
+): (step: FlowStep) => RolloutSubject | undefined {
   const { source } = tree;
   const written = new Set(steps.flatMap(({ stored, objects }) => (stored ? objects : [])));
   if (![...written].some((object) => /^(?:pods|replicasets)\//.test(object))) return () => undefined;
@@ -45,7 +51,10 @@ export function rolloutSubjects(tree: SpanTree, steps: readonly FlowStep[]): (st
   const touched = all.filter(({ object, set }) => written.has(object) || written.has(set));
   const workloads = new Set(touched.map(({ workload }) => workload));
   // The earlier Jobs of a CronJob have nothing to do with this run.
-  const own = [...touched, ...all.filter(({ workload }) => workloads.has(workload) && workload.startsWith('deployments/'))];
+  const own = [
+    ...touched,
+    ...all.filter(({ workload }) => workloads.has(workload) && workload.startsWith('deployments/')),
+  ];
   const identities = identitiesOf(source, own, instants);
   if (identities.length === 0 || identities.length > MAX_SETS) return () => undefined;
   const objects = new Set(identities.map(({ object }) => object));
@@ -86,7 +95,13 @@ function membersAt(source: FlowSource, timeUs: Micros): readonly Member[] {
       .map((set): Member => {
         const { namespace, name, labels } = set.metadata;
         const object = `replicasets/${namespace}/${name}`;
-        return { object, set: object, workload: ownerOf(set) || object, node: '', template: labels?.['pod-template-hash'] };
+        return {
+          object,
+          set: object,
+          workload: ownerOf(set) || object,
+          node: '',
+          template: labels?.['pod-template-hash'],
+        };
       }),
   ];
 }
@@ -107,7 +122,11 @@ function mostOnNode(ends: readonly (readonly Member[])[], sets: ReadonlySet<stri
 }
 
 /** A mirror pod belongs to its Node, which is no set of pods. */
-function identitiesOf(source: FlowSource, members: readonly Member[], instants: readonly Micros[]): readonly SetIdentity[] {
+function identitiesOf(
+  source: FlowSource,
+  members: readonly Member[],
+  instants: readonly Micros[],
+): readonly SetIdentity[] {
   const identities = [...listsBy(members, ({ set }) => set)].flatMap(([object, [first]]) => {
     const stored = source.objectAt(object, instants.at(-1) ?? 0) ?? source.objectAt(object, instants[0] ?? 0);
     return stored && first && stored.kind !== 'Node'
@@ -119,7 +138,11 @@ function identitiesOf(source: FlowSource, members: readonly Member[], instants: 
 }
 
 /** `instants` end with those of the step before and of this step. */
-function setsAt(source: FlowSource, identities: readonly SetIdentity[], instants: readonly Micros[]): readonly PodSet[] {
+function setsAt(
+  source: FlowSource,
+  identities: readonly SetIdentity[],
+  instants: readonly Micros[],
+): readonly PodSet[] {
   const [beforeUs = 0, atUs = 0] = instants.slice(-2);
   const now = new Map(identities.map(({ object }) => [object, source.objectAt<StoredSet>(object, atUs)]));
   return identities.map(({ object, kind, workload }): PodSet => {
@@ -128,7 +151,9 @@ function setsAt(source: FlowSource, identities: readonly SetIdentity[], instants
       const hasExisted = instants.some((timeUs) => source.objectAt(object, timeUs) !== undefined);
       return { object, kind, workload, presence: hasExisted ? 'deleted' : 'not created' };
     }
-    const siblings = identities.flatMap((other) => (other.workload === workload && other.object !== object && now.get(other.object)) || []);
+    const siblings = identities.flatMap(
+      (other) => (other.workload === workload && other.object !== object && now.get(other.object)) || [],
+    );
     return {
       object,
       kind,
@@ -153,7 +178,9 @@ function templateFacts(set: StoredSet, siblings: readonly StoredSet[]): Pick<Pod
 function countFacts(set: StoredSet, before: StoredSet | undefined): Pick<PodSet, 'wanted' | 'completions'> {
   if (set.kind === 'Job') {
     const { spec, status } = set as KubeObject as Job;
-    return spec.completions === undefined ? {} : { completions: { done: status.succeeded ?? 0, needed: spec.completions } };
+    return spec.completions === undefined
+      ? {}
+      : { completions: { done: status.succeeded ?? 0, needed: spec.completions } };
   }
   if (!['ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet'].includes(set.kind)) return {};
   return { wanted: { before: workloadCounts(before ?? set).wanted, after: workloadCounts(set).wanted } };

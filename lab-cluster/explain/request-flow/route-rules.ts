@@ -22,7 +22,11 @@ interface RouteRule {
 }
 
 /** Names the rules that `before` lacks, or else those that are gone. Undefined if both have the same. */
-export function routeChange(object: KubeObject, before: KubeObject | undefined, isRemoved: boolean): string | undefined {
+export function routeChange(
+  object: KubeObject,
+  before: KubeObject | undefined,
+  isRemoved: boolean,
+): string | undefined {
   const [rules, former] = [isRemoved ? [] : rulesOf(object), before ? rulesOf(before) : []];
   const added = rules.filter((rule) => !former.includes(rule));
   const told = added.length > 0 ? added : former.filter((rule) => !rules.includes(rule));
@@ -39,14 +43,18 @@ function rulesOf(object: KubeObject): readonly string[] {
 function ingressRules({ spec: { rules = [], defaultBackend } }: Ingress): readonly string[] {
   return [
     ...rules.flatMap(({ host, http }) =>
-      (http?.paths ?? []).map(({ path = '/', backend }) => `${host ? host + path : `${path} of any host`} to ${backendText(backend)}`),
+      (http?.paths ?? []).map(
+        ({ path = '/', backend }) => `${host ? host + path : `${path} of any host`} to ${backendText(backend)}`,
+      ),
     ),
     ...(defaultBackend ? [`requests without a rule to ${backendText(defaultBackend)}`] : []),
   ];
 }
 
 function backendText({ service, resource }: IngressBackend): string {
-  return service ? `Service ${service.name}:${service.port?.name ?? service.port?.number}` : `${resource?.kind} ${resource?.name}`;
+  return service
+    ? `Service ${service.name}:${service.port?.name ?? service.port?.number}`
+    : `${resource?.kind} ${resource?.name}`;
 }
 
 function routeRules({ spec: { hostnames = [], rules = [] } }: HttpRoute<RouteRule>): readonly string[] {
@@ -63,7 +71,8 @@ function matchText({ path, method, headers = [], queryParams = [] }: RouteMatch)
 }
 
 function targetsText({ backendRefs = [], filters = [] }: RouteRule): string {
-  if (backendRefs.length === 0) return filters.some(({ type }) => type === 'RequestRedirect') ? 'a redirect' : 'no backend';
+  if (backendRefs.length === 0)
+    return filters.some(({ type }) => type === 'RequestRedirect') ? 'a redirect' : 'no backend';
   return listed(
     backendRefs.map(
       ({ kind = 'Service', name, port, weight = 1 }) =>

@@ -19,14 +19,21 @@ export function ruleTable(table: ChainTable, pods: readonly Pod[]): Evidence {
   const isOrdered = mode === 'iptables' && rows.length > 1;
   return {
     columns: [
-      isOrdered ? `Rules for ${nameOf(service)}, tried in order` : `${mode === 'ipvs' ? 'Real server' : 'Rule'} for ${nameOf(service)}`,
+      isOrdered
+        ? `Rules for ${nameOf(service)}, tried in order`
+        : `${mode === 'ipvs' ? 'Real server' : 'Rule'} for ${nameOf(service)}`,
       'Share',
       'Sends to',
       'On',
     ],
     rows: rows.slice(from, from + 3).map(({ endpoint, probability, share, chosen }, index) => {
-      const test = probability < 1 ? `--probability ${probability.toFixed(3)}` : rows.length === 1 ? 'always' : 'all the rest';
-      const rule = { iptables: test, ipvs: `${scheduler}, weight 1`, nftables: `numgen random mod ${rows.length}: ${from + index}` }[mode];
+      const test =
+        probability < 1 ? `--probability ${probability.toFixed(3)}` : rows.length === 1 ? 'always' : 'all the rest';
+      const rule = {
+        iptables: test,
+        ipvs: `${scheduler}, weight 1`,
+        nftables: `numgen random mod ${rows.length}: ${from + index}`,
+      }[mode];
       const values = [
         code(rule),
         [`${Number((share * 100).toPrecision(2))}%`],

@@ -14,14 +14,16 @@ interface Session {
   readonly actions: readonly string[];
 }
 
-const patch = (object: string, change: object): string => `kubectl patch ${object} -p '${JSON.stringify(change)}' --type=merge`;
+const patch = (object: string, change: object): string =>
+  `kubectl patch ${object} -p '${JSON.stringify(change)}' --type=merge`;
 const fromClient = (command: string): string => `kubectl exec client -- ${command} || true`;
 const job = (name: string, command: string, spec: string): string =>
   apply(`apiVersion: batch/v1\nkind: Job\nmetadata: {name: ${name}}
 spec: {${spec}, template: {spec: {restartPolicy: Never, nodeName: node-1, containers: [{name: main, image: "nginx:1.27", command: ${command}}]}}}`);
 const affinity = (kind: string, rule: string, term: string): string =>
   `affinity: {${kind}: {${rule}DuringSchedulingIgnoredDuringExecution: [${term}]}}`;
-const besidePods = (app: string): string => `{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: ${app}}}}`;
+const besidePods = (app: string): string =>
+  `{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: ${app}}}}`;
 const egress = (rules: string): string =>
   apply(`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: fence}
 spec: {podSelector: {matchLabels: {run: client}}, policyTypes: [Egress], egress: [${rules}]}`);
@@ -37,7 +39,9 @@ const SESSIONS: Readonly<Record<string, Session>> = {
       'kubectl create role reader --verb=get --resource=pods',
       'kubectl delete role reader',
       'kubectl label namespace shop pod-security.kubernetes.io/enforce=baseline',
-      apply('apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: fast}\nprovisioner: example.com/disks'),
+      apply(
+        'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: fast}\nprovisioner: example.com/disks',
+      ),
       apply(`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: cups.example.com}
 spec: {group: example.com, scope: Namespaced, names: {kind: Cup, plural: cups},
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}`),
@@ -82,7 +86,11 @@ ${apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: held, finalizers: [ex
     actions: [
       apply(
         pod('port', HOST_PORT),
-        pod('apart', 'image: nginx', affinity('podAntiAffinity', 'preferred', `{weight: 9, podAffinityTerm: ${besidePods('web')}}`)),
+        pod(
+          'apart',
+          'image: nginx',
+          affinity('podAntiAffinity', 'preferred', `{weight: 9, podAffinityTerm: ${besidePods('web')}}`),
+        ),
         pod('lonely', 'image: nginx', affinity('podAffinity', 'required', besidePods('absent'))),
       ),
       'kubectl cordon node-1',
@@ -90,7 +98,11 @@ ${apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: held, finalizers: [ex
         pod(
           'picky',
           'image: redis, imagePullPolicy: Never',
-          affinity('nodeAffinity', 'preferred', '{weight: 1, preference: {matchExpressions: [{key: gpu, operator: Exists}]}}'),
+          affinity(
+            'nodeAffinity',
+            'preferred',
+            '{weight: 1, preference: {matchExpressions: [{key: gpu, operator: Exists}]}}',
+          ),
         ),
       ),
     ],
@@ -178,12 +190,15 @@ spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 10.0.0.0/8, except: [
   },
 };
 
-test.each(Object.entries(SESSIONS))('tells each action of the session about %s', async (name, { options, setup, actions }) => {
-  const readings = new Readings(bootedCluster({ workers: 2, ...options })).run(`${setup}\nsleep 20`);
-  for (const action of actions) readings.run(`${action}\nsleep 6`).flow();
-  await readings.expectGolden(import.meta.dirname, `sessions/${name}`);
-  readings.run('sleep 30').expectSameFlows();
-});
+test.each(Object.entries(SESSIONS))(
+  'tells each action of the session about %s',
+  async (name, { options, setup, actions }) => {
+    const readings = new Readings(bootedCluster({ workers: 2, ...options })).run(`${setup}\nsleep 20`);
+    for (const action of actions) readings.run(`${action}\nsleep 6`).flow();
+    await readings.expectGolden(import.meta.dirname, `sessions/${name}`);
+    readings.run('sleep 30').expectSameFlows();
+  },
+);
 
 test('tells the flow around the last span of each kind', async () => {
   const { cluster } = playLean({ action: 'kubectl run web --image=nginx' });

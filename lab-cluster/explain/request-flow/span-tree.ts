@@ -62,13 +62,15 @@ export class SpanTree {
     const tree = new SpanTree(this.source);
     for (const action of this.laterActions) tree.laterActions.push(action);
     for (const id of this.sequel) tree.sequel.add(id);
-    for (const span of this.spans) if (!isLeftOut(span) && (tree.get(span.cause) || !this.get(span.cause))) tree.add(span);
+    for (const span of this.spans)
+      if (!isLeftOut(span) && (tree.get(span.cause) || !this.get(span.cause))) tree.add(span);
     return tree;
   }
 
   /** The judge's answer at the start of the action. */
   whyBefore(object: string): Why | undefined {
-    if (!this.#earlierAnswers.has(object)) this.#earlierAnswers.set(object, this.source.why(object, Math.max(0, this.startUs - 1)));
+    if (!this.#earlierAnswers.has(object))
+      this.#earlierAnswers.set(object, this.source.why(object, Math.max(0, this.startUs - 1)));
     return this.#earlierAnswers.get(object);
   }
 
@@ -93,7 +95,10 @@ export class SpanTree {
     return this.#children.get(id)?.filter((child) => child.kind === kind) ?? [];
   }
 
-  /** What components did about an object, oldest first. With `near`, it leaves out namesakes of the object that this span is about. */
+  /**
+   * What components did about an object, oldest first. With `near`, it leaves out namesakes of the object that this
+   * span is about.
+   */
   workOn(object: string, near?: SpanRow): readonly SpanRow[] {
     const work = this.#work.get(object) ?? [];
     const uid = near && this.#removed.has(object) ? this.uidOf(near, object) : undefined;
@@ -102,9 +107,15 @@ export class SpanTree {
 
   /** The UID that a span or its nearest cause has recorded for an object. Default: that of the stored object. */
   uidOf(span: SpanRow, object = span.object.split('/', 3).join('/')): string | undefined {
-    for (let each: SpanRow | undefined = span; each && (each.kind === 'runtime' || each.object === object); each = this.get(each.cause)) {
+    for (
+      let each: SpanRow | undefined = span;
+      each && (each.kind === 'runtime' || each.object === object);
+      each = this.get(each.cause)
+    ) {
       const versions = each.kind === 'watch' ? this.source.versions(object, each.revision) : undefined;
-      const uid = this.source.endOf(each.id).uid ?? ((versions?.after ?? versions?.before) as KubeObject | undefined)?.metadata.uid;
+      const uid =
+        this.source.endOf(each.id).uid ??
+        ((versions?.after ?? versions?.before) as KubeObject | undefined)?.metadata.uid;
       if (uid !== undefined) return uid;
     }
     return this.source.objectAt(object, span.startUs)?.metadata.uid;
@@ -116,9 +127,13 @@ export class SpanTree {
     return action === undefined ? this.source.nowUs : action.startUs - 1;
   }
 
-  /** What the action's own requests have stored. The repair of a fault can also cause a component's request directly. */
+  /**
+   * What the action's own requests have stored. The repair of a fault can also cause a component's request directly.
+   */
   userWrites(): readonly Write[] {
-    return this.#inputs.flatMap((input) => this.writes(input)).filter(({ request }) => request.component.startsWith('kubectl'));
+    return this.#inputs
+      .flatMap((input) => this.writes(input))
+      .filter(({ request }) => request.component.startsWith('kubectl'));
   }
 
   /** The writes of a request, or of all requests that a span sent. The server's span can stand for its request. */
@@ -137,7 +152,10 @@ export class SpanTree {
   }
 
   /** Both are undefined if compaction has removed the revision. */
-  versions<T extends KubeObject>({ object, commit }: Write): { readonly before: T | undefined; readonly after: T | undefined } {
+  versions<T extends KubeObject>({
+    object,
+    commit,
+  }: Write): { readonly before: T | undefined; readonly after: T | undefined } {
     return this.source.versions(object, commit.revision) as { before: T | undefined; after: T | undefined };
   }
 

@@ -8,14 +8,31 @@ import { settingSentences } from './container-settings.ts';
 import { allowedText } from './policy-rules.ts';
 import { routeChange } from './route-rules.ts';
 
-const route = (kind: string, spec: string): KubeObject => fromYaml(`kind: ${kind}, metadata: {name: shop}, spec: {${spec}}`);
+const route = (kind: string, spec: string): KubeObject =>
+  fromYaml(`kind: ${kind}, metadata: {name: shop}, spec: {${spec}}`);
 
 test.each([
   ['Ingress', 'defaultBackend: {resource: {kind: Bucket, name: files}}', 'requests without a rule to Bucket files'],
-  ['Ingress', 'rules: [{host: a, http: {paths: [{backend: {service: {name: web, port: {name: http}}}}]}}]', 'a/ to Service web:http'],
-  ['HTTPRoute', 'hostnames: [a, b], rules: [{backendRefs: [{name: web, port: 80}]}]', 'a/ to Service web:80, and b/ to Service web:80'],
-  ['HTTPRoute', 'rules: [{backendRefs: [{name: a, weight: 9}, {name: b}]}]', 'path / to Service a (weight 9) and Service b (weight 1)'],
-  ['HTTPRoute', 'hostnames: [a, b, c], rules: [{}]', 'a/ to no backend, and b/ to no backend. The change has 1 more rule'],
+  [
+    'Ingress',
+    'rules: [{host: a, http: {paths: [{backend: {service: {name: web, port: {name: http}}}}]}}]',
+    'a/ to Service web:http',
+  ],
+  [
+    'HTTPRoute',
+    'hostnames: [a, b], rules: [{backendRefs: [{name: web, port: 80}]}]',
+    'a/ to Service web:80, and b/ to Service web:80',
+  ],
+  [
+    'HTTPRoute',
+    'rules: [{backendRefs: [{name: a, weight: 9}, {name: b}]}]',
+    'path / to Service a (weight 9) and Service b (weight 1)',
+  ],
+  [
+    'HTTPRoute',
+    'hostnames: [a, b, c], rules: [{}]',
+    'a/ to no backend, and b/ to no backend. The change has 1 more rule',
+  ],
   ['HTTPRoute', 'rules: [{filters: [{type: RequestRedirect}]}]', 'path / to a redirect'],
   [
     'HTTPRoute',
@@ -40,7 +57,10 @@ test.each([
   ['{ports: [{port: 53}]}, {}', 'all egress'],
   ['{ports: [{port: 80, endPort: 90}, {protocol: UDP}]}', 'only egress to anywhere on 80-90/TCP and */UDP'],
   ['{to: [{ipBlock: {cidr: 10.0.0.0/8}}, {podSelector: {}}]}', 'only egress to 10.0.0.0/8 or pods in its namespace'],
-  ['{to: [{namespaceSelector: {matchLabels: {a: b}}}], ports: [{port: 80}]}', 'only egress to pods in namespaces with a=b on 80/TCP'],
+  [
+    '{to: [{namespaceSelector: {matchLabels: {a: b}}}], ports: [{port: 80}]}',
+    'only egress to pods in namespaces with a=b on 80/TCP',
+  ],
   ['{to: [{podSelector: {}}, {podSelector: {}}, {podSelector: {}}]}', 'only egress that matches its rule'],
   ['{ports: [{port: 1}]}, {ports: [{port: 2}]}, {ports: [{port: 3}]}', 'only egress that matches its 3 rules'],
 ])('says what the egress rules [%s] allow', (rules, text) => {
@@ -48,8 +68,16 @@ test.each([
 });
 
 test.each([
-  ['resources: {limits: {cpu: 1, memory: 1Gi}}', '', 'The kernel throttles it at 1 CPU and kills it above 1Gi of memory.'],
-  ['securityContext: {privileged: true, capabilities: {drop: [ALL]}}', '', 'The securityContext runs it in privileged mode.'],
+  [
+    'resources: {limits: {cpu: 1, memory: 1Gi}}',
+    '',
+    'The kernel throttles it at 1 CPU and kills it above 1Gi of memory.',
+  ],
+  [
+    'securityContext: {privileged: true, capabilities: {drop: [ALL]}}',
+    '',
+    'The securityContext runs it in privileged mode.',
+  ],
   [
     'securityContext: {capabilities: {drop: [ALL], add: [KILL]}}',
     '',

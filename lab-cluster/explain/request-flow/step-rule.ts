@@ -1,4 +1,5 @@
-// A step rule makes one kind of step. It recognises the spans that matter, and describes those that are folded together.
+// A step rule makes one kind of step. It recognises the spans that matter, and describes those that are folded
+// together.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { FlowStep } from '../../pictures/flow-types.ts';
 import type { SpanRow } from '../view-model/picture-types.ts';
@@ -49,7 +50,10 @@ export interface StepRule {
   readonly role?: 'loop' | 'follower' | 'aside' | 'failure';
   /** Undefined leaves an ended span to the next step rule. An empty list says that the span is no step. */
   find(span: SpanRow, tree: SpanTree): readonly Act[] | undefined;
-  /** Effects without a span of their own, such as one that learners expect in vain. Each act borrows the span that it follows. */
+  /**
+   * Effects without a span of their own, such as one that learners expect in vain. Each act borrows the span that it
+   * follows.
+   */
   expected?(tree: SpanTree): readonly Act[];
   /** Fields that it leaves out come from the acts. */
   describe(acts: Acts, tree: SpanTree): Pick<StepDraft, 'sentence' | 'evidence' | 'messages'> & Partial<StepDraft>;
@@ -68,7 +72,10 @@ export function lastOf(acts: Acts): Act {
 }
 
 export function resultUs({ atUs, writes, span }: Act): Micros {
-  return atUs ?? (writes.length === 0 ? span.endUs : writes.reduce((latest, { commit }) => Math.max(latest, commit.endUs), 0));
+  return (
+    atUs ??
+    (writes.length === 0 ? span.endUs : writes.reduce((latest, { commit }) => Math.max(latest, commit.endUs), 0))
+  );
 }
 
 export function latestUs(acts: Acts): number {

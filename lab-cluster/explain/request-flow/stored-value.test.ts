@@ -12,23 +12,39 @@ test('names the environment variable that changed', () => {
 });
 
 test('shows the group of a CRD, and no field of its schema', () => {
-  expect(storedValue(undefined, object('CustomResourceDefinition', { schema: { type: 'string' } }))).toBe('group: example.com, …');
+  expect(storedValue(undefined, object('CustomResourceDefinition', { schema: { type: 'string' } }))).toBe(
+    'group: example.com, …',
+  );
 });
 
 test('shows a role and a taint as one value', () => {
-  expect(storedValue(undefined, object('RoleBinding', { roleRef: { kind: 'Role', name: 'reader' } }))).toBe('roleRef: reader, …');
+  expect(storedValue(undefined, object('RoleBinding', { roleRef: { kind: 'Role', name: 'reader' } }))).toBe(
+    'roleRef: reader, …',
+  );
   const tainted = object('Node', { spec: { taints: [{ key: 'a', value: 'b', effect: 'NoSchedule' }] } });
   expect(storedValue(object('Node', { spec: {} }), tainted)).toBe('taint: a=b:NoSchedule');
 });
 
 test('skips the empty fields of a new object', () => {
-  expect(storedValue(undefined, object('PersistentVolume', { hostPath: { type: '', path: '/data' } }))).toBe('path: /data, …');
+  expect(storedValue(undefined, object('PersistentVolume', { hostPath: { type: '', path: '/data' } }))).toBe(
+    'path: /data, …',
+  );
 });
 
 test.each([
   ['image', 'registry.example/team/shop:1.0', 'registry.example/team/shop:2.0', '…/shop:1.0 → …/shop:2.0'],
-  ['image', 'one.example/the-team/shop:1.0', 'two.example/the-team/shop:1.0', 'one.example/the-team/… → two.example/the-team/…'],
-  ['conf', 'server { root /srv/www; listen 80; }', 'server { root /srv/www; listen 90; }', '…ww; listen 80; } → …ww; listen 90; }'],
+  [
+    'image',
+    'one.example/the-team/shop:1.0',
+    'two.example/the-team/shop:1.0',
+    'one.example/the-team/… → two.example/the-team/…',
+  ],
+  [
+    'conf',
+    'server { root /srv/www; listen 80; }',
+    'server { root /srv/www; listen 90; }',
+    '…ww; listen 80; } → …ww; listen 90; }',
+  ],
   ['port', 80, '80', '80 → "80"'],
   ['args', ['a', 'b'], ['b'], 'a → (removed)'],
 ])('shows how %s differs between %j and %j', (field, old, value, shown) => {

@@ -20,7 +20,8 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
   const compare = (field: string, old: unknown, value: unknown): void => {
     if (old === value || changes.length >= MAX_FIELDS || field.endsWith('last-applied-configuration')) return;
     if (before === undefined && value === '') return;
-    if (before === undefined && field === 'roleRef') return void changes.unshift([field, old, Reflect.get(Object(value), 'name') ?? value]);
+    if (before === undefined && field === 'roleRef')
+      return void changes.unshift([field, old, Reflect.get(Object(value), 'name') ?? value]);
     if (field === 'taints' && after.kind === 'Node' && !deepEqual(old, value)) {
       const [lost, gained] = [firstTaintBeyond(old, value), firstTaintBeyond(value, old)];
       if (lost !== gained) return void changes.push(['taint', lost, gained]);
@@ -33,7 +34,8 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
       Record<string, unknown>,
     ];
     const label = (key: string): string => (key === 'value' && typeof to['name'] === 'string' ? to['name'] : key);
-    for (const key of Object.keys({ ...to, ...from })) compare(Array.isArray(value ?? old) ? field : label(key), from[key], to[key]);
+    for (const key of Object.keys({ ...to, ...from }))
+      compare(Array.isArray(value ?? old) ? field : label(key), from[key], to[key]);
   };
   compare('', before && contentOf(before), contentOf(after));
   if (changes.length === 0 && before) compare('', Reflect.get(before, 'status'), Reflect.get(after, 'status'));
@@ -47,7 +49,9 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
 }
 
 function firstTaintBeyond(taints: unknown = [], others: unknown = []): string | undefined {
-  const taint = (taints as readonly Taint[]).find((each) => !(others as readonly Taint[]).some((other) => deepEqual(each, other)));
+  const taint = (taints as readonly Taint[]).find(
+    (each) => !(others as readonly Taint[]).some((other) => deepEqual(each, other)),
+  );
   return taint && shortTaint(taint);
 }
 
@@ -71,7 +75,9 @@ function shortened(field: string, text: string): string {
 
 /** Two short texts that differ. If the usual forms are equal, they begin shortly before the first difference. */
 function bothSides(field: string, old: unknown, value: unknown): readonly string[] {
-  const [from = '', to = ''] = [old, value].map(textOf(old) === textOf(value) ? (each) => JSON.stringify(each ?? null) : textOf);
+  const [from = '', to = ''] = [old, value].map(
+    textOf(old) === textOf(value) ? (each) => JSON.stringify(each ?? null) : textOf,
+  );
   const usual = [from, to].map((text) => shortened(field, text));
   if (usual[0] !== usual[1]) return usual;
   let same = 0;

@@ -19,15 +19,21 @@ const VERDICTS: Readonly<Record<WebhookDetail['verdict'], string>> = {
 
 export function webhookStep(tree: SpanTree, serve: SpanRow): readonly StepDraft[] {
   const calls = tree.children(serve, 'webhook');
-  const [main] = Object.keys(VERDICTS).flatMap((verdict) => calls.filter(({ webhook }) => webhook?.verdict === verdict));
+  const [main] = Object.keys(VERDICTS).flatMap((verdict) =>
+    calls.filter(({ webhook }) => webhook?.verdict === verdict),
+  );
   if (main?.webhook === undefined) return [];
   const { webhook, type, verdict, message, patch, where, pod, service, url } = main.webhook;
   const isFailed = verdict === 'denied' || verdict === 'failed';
   const place = where === 'computer' ? 'this computer' : pod ? `pod ${pod}` : service ? `Service ${service}` : url;
   const reason = brief(plainMessage({ message }));
-  const result = patch ? cell('Patch', code(brief(patch))) : cell('Result', reason || verdict, isFailed || reason ? 'failed' : 'passed');
+  const result = patch
+    ? cell('Patch', code(brief(patch)))
+    : cell('Result', reason || verdict, isFailed || reason ? 'failed' : 'passed');
   const usual =
-    calls.length > 1 ? `The API server made ${calls.length} webhook calls.` : 'The API server calls webhooks before it stores anything.';
+    calls.length > 1
+      ? `The API server made ${calls.length} webhook calls.`
+      : 'The API server calls webhooks before it stores anything.';
   return [
     {
       span: main.id,

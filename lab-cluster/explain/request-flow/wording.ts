@@ -41,7 +41,10 @@ export function shortNames(text: string): string {
     .replace(/(?<![\w-])default\//g, '');
 }
 
-/** A text without the given names, generated names and measurements. Acts fold only if their descriptions have the same shape. */
+/**
+ * A text without the given names, generated names and measurements. Acts fold only if their descriptions have the same
+ * shape.
+ */
 export function shapeOf(text: string, names: readonly string[]): string {
   return text
     .replace(/\b[\d.]+ ?(?:m?s|[KMG]i?B?)\b/g, '#')

@@ -20,7 +20,10 @@ test('every node is judged', () => {
 test('each object is either judged, or says that it was not', () => {
   const { problems, assumptions } = rowsOf(500, (index) => `Pod p${index}: spec: {schedulingGates: [{name: g}]}`);
   expect([problems.length, assumptions.length]).toEqual([400, 100]);
-  expect(assumptions.at(-1)).toMatchObject({ title: 'Pod p499', texts: [expect.stringContaining('only the manifest')] });
+  expect(assumptions.at(-1)).toMatchObject({
+    title: 'Pod p499',
+    texts: [expect.stringContaining('only the manifest')],
+  });
 });
 
 test('alike pods of a workload share a verdict, and its ready pods have their own', () => {

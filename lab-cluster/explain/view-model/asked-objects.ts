@@ -17,8 +17,8 @@ const WORKLOADS: ReadonlySet<string> = new Set(kindsWithPods);
 const INERT: ReadonlySet<string> = new Set(['FlowSchema', 'PriorityLevelConfiguration']);
 
 /**
- * `skipped`: in a large cluster, the objects that would get a tick without an answer. The screens mark them as assumed, and say why.
- * The objects that `isWanted` accepts are asked about however many they are.
+ * `skipped`: in a large cluster, the objects that would get a tick without an answer. The screens mark them as assumed,
+ * and say why. The objects that `isWanted` accepts are asked about however many they are.
  */
 export function askedObjects(
   written: readonly KubeObject[],
@@ -32,7 +32,9 @@ export function askedObjects(
     if (isPodReady(pod) && !hasRestarted) continue;
     (podHealth(pod).health === 'broken' ? failing : waiting).add(around.topOwner(pod));
   }
-  const faulty = written.filter((each) => application.mistakesOf(each).length > 0 || each.metadata.deletionTimestamp !== undefined);
+  const faulty = written.filter(
+    (each) => application.mistakesOf(each).length > 0 || each.metadata.deletionTimestamp !== undefined,
+  );
   const isSystem = ({ metadata }: KubeObject): boolean => metadata.namespace === 'kube-system';
   const running = written.filter((each) => !isSystem(each) && 'status' in each && !INERT.has(each.kind));
   const accounts = written.filter((each) => !isSystem(each) && each.kind === 'ServiceAccount');
@@ -53,10 +55,17 @@ export function askedObjects(
     objects.filter(({ kind }) => kind !== 'Node').slice(0, count);
   const rest = [...others].filter((each) => !failing.has(each));
   const wanted = [...failing, ...rest].filter(isWanted);
-  const asked = new Set([...around.ofKind('Node'), ...first([...failing], most * FAILING_FACTOR), ...first(rest, most), ...wanted]);
+  const asked = new Set([
+    ...around.ofKind('Node'),
+    ...first([...failing], most * FAILING_FACTOR),
+    ...first(rest, most),
+    ...wanted,
+  ]);
   return {
     asked,
-    skipped: new Set([...failing, ...rest].filter((each) => !asked.has(each) && 'status' in each && each.kind !== 'Namespace')),
+    skipped: new Set(
+      [...failing, ...rest].filter((each) => !asked.has(each) && 'status' in each && each.kind !== 'Namespace'),
+    ),
   };
 }
 
@@ -64,6 +73,8 @@ export function askedObjects(
 function reportsFailure(object: KubeObject): boolean {
   const conditions = object.kind === 'Pod' ? undefined : valueAt(object, ['status', 'conditions']);
   const isBad = (condition: unknown): boolean =>
-    (valueAt(condition, ['status']) === 'True' ? /^(?:Failed|ReplicaFailure)$/ : /^Ready$/).test(String(valueAt(condition, ['type'])));
+    (valueAt(condition, ['status']) === 'True' ? /^(?:Failed|ReplicaFailure)$/ : /^Ready$/).test(
+      String(valueAt(condition, ['type'])),
+    );
   return Array.isArray(conditions) && conditions.some(isBad);
 }

@@ -1,4 +1,5 @@
-// Asks "why?" about the pods, ReplicaSets and Jobs of a workload. Among many pods, one question stands for all that are alike.
+// Asks "why?" about the pods, ReplicaSets and Jobs of a workload. Among many pods, one question stands for all that are
+// alike.
 import { trueCondition } from '../../api/batch/job/finished.ts';
 import type { Job } from '../../api/batch/job/types.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
@@ -14,8 +15,15 @@ import { workloadCounts } from './workload-counts.ts';
 
 const MAX_ASKED_SINGLY = 10;
 
-/** Returns each broken part with its state. `why` is the answer about the owner, which has examined its ready pods already. */
-export function brokenParts(owner: KubeObject, why: Why, source: WhySource): readonly (readonly [KubeObject, string])[] {
+/**
+ * Returns each broken part with its state. `why` is the answer about the owner, which has examined its ready pods
+ * already.
+ */
+export function brokenParts(
+  owner: KubeObject,
+  why: Why,
+  source: WhySource,
+): readonly (readonly [KubeObject, string])[] {
   // A Node owns its mirror pods, but they have rows of their own.
   if (!kindsWithPods.includes(owner.kind)) return [];
   const [sets, jobs] = [ownedBy(source, 'replicasets', owner), ownedBy(source, 'jobs', owner)];
@@ -26,7 +34,8 @@ export function brokenParts(owner: KubeObject, why: Why, source: WhySource): rea
   // A lost request is a problem of its pod alone.
   const hasLoss = (pod: Pod): boolean => all.length <= MAX_ASKED_SINGLY && Boolean(source.failedRequests?.(pod).length);
   const pods = all.filter((pod) => isBroken || !isPodReady(pod) || restartsOf(pod) > 0 || hasLoss(pod));
-  const classes = pods.length <= MAX_ASKED_SINGLY ? pods.map((pod) => [pod]) : grouped(pods, (pod) => [classOf(pod)]).values();
+  const classes =
+    pods.length <= MAX_ASKED_SINGLY ? pods.map((pod) => [pod]) : grouped(pods, (pod) => [classOf(pod)]).values();
   const controllers = [
     ...sets.filter((set) => isBroken && workloadCounts(set).wanted > 0),
     ...jobs.filter((job) => trueCondition(job as Job, 'Complete') === undefined),

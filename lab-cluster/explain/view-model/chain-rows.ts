@@ -17,6 +17,7 @@ export function changedChainTable(
     const chosen = before !== undefined && shareBefore === undefined;
     return { endpoint: towards, probability, share, chosen, ...(shareBefore === undefined ? {} : { shareBefore }) };
   });
-  if (scheduler !== undefined) return { service, chain: 'IPVS', scheduler, rows: rows.map((row) => ({ ...row, probability: row.share })) };
+  if (scheduler !== undefined)
+    return { service, chain: 'IPVS', scheduler, rows: rows.map((row) => ({ ...row, probability: row.share })) };
   return { service, chain: after.name, rows };
 }

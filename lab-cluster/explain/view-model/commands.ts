@@ -20,7 +20,8 @@ export function spanCommand(span: SpanRow, chain: string, catalog: Catalog): str
       return objectCommand(span.object, 'describe', catalog);
     case 'sync':
       if (span.component.startsWith('etcd-')) return 'etcdctl endpoint status --cluster -w table';
-      if (span.component.startsWith('kube-proxy')) return `iptables -t nat -L ${chain === '' ? 'KUBE-SERVICES' : chain}`;
+      if (span.component.startsWith('kube-proxy'))
+        return `iptables -t nat -L ${chain === '' ? 'KUBE-SERVICES' : chain}`;
       return objectCommand(span.object, 'describe', catalog);
     case 'runtime':
       return name === '' || kind === undefined

@@ -42,7 +42,11 @@ export interface EntryUse {
 }
 
 type KeysOf = (source: ConfigSource) => readonly string[];
-type Selector = { readonly name?: string | undefined; readonly optional?: boolean; readonly items?: ConfigSource['items'] };
+type Selector = {
+  readonly name?: string | undefined;
+  readonly optional?: boolean;
+  readonly items?: ConfigSource['items'];
+};
 
 /** What the running containers of a pod have from some keys of one object. */
 export function configUses(pod: Pod, { kind, name, keys }: ConfigKeys): ConfigUses {
@@ -104,5 +108,11 @@ function sourceOf(pod: Pod, configMap: Selector | undefined, secret: Selector | 
 }
 
 function sourceIn(pod: Pod, { kind, name, isOptional }: Omit<DataObjectReference, 'path'>): ConfigSource {
-  return { kind, name, object: `${kind.toLowerCase()}s/${pod.metadata.namespace}/${name}`, isOptional, items: undefined };
+  return {
+    kind,
+    name,
+    object: `${kind.toLowerCase()}s/${pod.metadata.namespace}/${name}`,
+    isOptional,
+    items: undefined,
+  };
 }

@@ -1,4 +1,5 @@
-// Reads the state of a custom object from the conventions that operators share: conditions, a phase, and a health. Pure.
+// Reads the state of a custom object from the conventions that operators share: conditions, a phase, and a health.
+// Pure.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 
 export interface CustomState {
@@ -12,17 +13,31 @@ export interface CustomState {
 }
 
 /** Conditions that are good when true, the most telling first. */
-const GOOD = ['Ready', 'Available', 'Established', 'NamesAccepted', 'Programmed', 'Accepted', 'ResolvedRefs', 'Synced', 'Reconciled'];
+const GOOD = [
+  'Ready',
+  'Available',
+  'Established',
+  'NamesAccepted',
+  'Programmed',
+  'Accepted',
+  'ResolvedRefs',
+  'Synced',
+  'Reconciled',
+];
 const BAD = /(?:Error|Failed|Failure|Degraded|Stalled)$/;
 
 /** The schema of a status is its author's choice, so every field may have any type. */
 export function customState(object: KubeObject): CustomState {
   const status = fieldOf(object, 'status');
-  const conditions = [status, ...listOf(fieldOf(status, 'parents'))].flatMap((each) => listOf(fieldOf(each, 'conditions')));
+  const conditions = [status, ...listOf(fieldOf(status, 'parents'))].flatMap((each) =>
+    listOf(fieldOf(each, 'conditions')),
+  );
   const having = (type: string, value: string): unknown =>
     conditions.find((condition) => textOf(condition, 'type') === type && textOf(condition, 'status') === value);
   const unmet = GOOD.map((type) => having(type, 'False')).find((condition) => condition !== undefined);
-  const failed = unmet ?? conditions.find((condition) => BAD.test(textOf(condition, 'type')) && textOf(condition, 'status') !== 'False');
+  const failed =
+    unmet ??
+    conditions.find((condition) => BAD.test(textOf(condition, 'type')) && textOf(condition, 'status') !== 'False');
   if (failed !== undefined) {
     const [type, reason] = [textOf(failed, 'type'), textOf(failed, 'reason')];
     const text = `${unmet === undefined ? '' : 'not '}${type}${reason === '' || reason === type ? '' : ` (${reason})`}`;
@@ -36,7 +51,11 @@ export function customState(object: KubeObject): CustomState {
   }
   const met = GOOD.find((type) => having(type, 'True') !== undefined);
   if (met !== undefined) return { text: met, health: 'ready', problem: '' };
-  const words = [textOf(status, 'phase'), textOf(fieldOf(status, 'sync'), 'status'), textOf(fieldOf(status, 'health'), 'status')];
+  const words = [
+    textOf(status, 'phase'),
+    textOf(fieldOf(status, 'sync'), 'status'),
+    textOf(fieldOf(status, 'health'), 'status'),
+  ];
   return { text: words.filter((word) => word !== '').join(', '), health: 'unknown', problem: '' };
 }
 

@@ -15,11 +15,14 @@ export function deletionHarm(pod: Pod, owner: KubeObject): Harm {
 
 /** It has a volume that ends with it, and a main container has run. */
 export function hasTemporaryData({ spec: { volumes = [] }, status: { containerStatuses = [] } }: Pod): boolean {
-  const hasRun = containerStatuses.some(({ state, lastState }) => state?.waiting === undefined || lastState?.terminated !== undefined);
+  const hasRun = containerStatuses.some(
+    ({ state, lastState }) => state?.waiting === undefined || lastState?.terminated !== undefined,
+  );
   return hasRun && volumes.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral);
 }
 
 export function restartHarm(workload: KubeObject): Harm {
-  if (workload.kind === 'Deployment') return valueAt(workload, ['spec', 'strategy', 'type']) === 'Recreate' ? 'downtime' : 'none';
+  if (workload.kind === 'Deployment')
+    return valueAt(workload, ['spec', 'strategy', 'type']) === 'Recreate' ? 'downtime' : 'none';
   return workload.kind === 'Pod' || valueAt(workload, ['spec', 'replicas']) === 1 ? 'downtime' : 'none';
 }

@@ -24,11 +24,32 @@ function picture({
   return {
     ...{ revision: 1, timeUs: 0, namespaces: ['default'], nodes, pods: [], loops: [], services: [] },
     components: [
-      { name: 'c', host: 'h', up: true, restarts: 0, watches: ['pods'], controllers: [{ name: 'a', watches: [] }], ...component },
+      {
+        name: 'c',
+        host: 'h',
+        up: true,
+        restarts: 0,
+        watches: ['pods'],
+        controllers: [{ name: 'a', watches: [] }],
+        ...component,
+      },
     ],
     etcd: [{ name: 'e', host: 'h', role: 'leader', term: 1, index: 1, log: [true], ...member }],
     etcdStatus: { voters: 1, quorum: 1, available: 1, alarms: [], ...status },
-    faults: [{ id: 1, fault: '', title: '', badge: '', repair: '', machines: [], processes: [], beganUs: 0, forecast: [], ...fault }],
+    faults: [
+      {
+        id: 1,
+        fault: '',
+        title: '',
+        badge: '',
+        repair: '',
+        machines: [],
+        processes: [],
+        beganUs: 0,
+        forecast: [],
+        ...fault,
+      },
+    ],
     ...rest,
   };
 }
@@ -70,7 +91,12 @@ test('the row of an unchanged object stays the same value until its other inputs
       (load) => () => nodeRow(node, { ...emptyLoad(), ...load }),
     ),
     ...[0, 1].map((ready) => () => serviceRow(service, ready)),
-    ...[() => podRow(pod, 'a'), () => podRow(pod, 'b'), () => podRow(pod, 'b', probe), () => podRow(pod, 'b', probe, 'old')],
+    ...[
+      () => podRow(pod, 'a'),
+      () => podRow(pod, 'b'),
+      () => podRow(pod, 'b', probe),
+      () => podRow(pod, 'b', probe, 'old'),
+    ],
   ].map((row) => new Set([row(), row()]));
   expect(rows.filter(({ size }) => size !== 1)).toEqual([]);
   expect(new Set(rows.flatMap((each) => [...each])).size).toBe(rows.length);

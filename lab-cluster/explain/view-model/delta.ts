@@ -1,9 +1,12 @@
-// Computes what changed in the picture since it was last sent. An unchanged row is the same object, so rows are compared by identity.
+// Computes what changed in the picture since it was last sent. An unchanged row is the same object, so rows are
+// compared by identity.
 import type { EtcdMemberRow, EtcdStatus } from './etcd-types.ts';
 import type { ClusterPicture, ComponentRow, PictureDelta } from './picture-types.ts';
 
 export interface PictureDiffer {
-  /** Returns the changes since the last call. The first call, and the first after `reset`, returns the complete picture. */
+  /**
+   * Returns the changes since the last call. The first call, and the first after `reset`, returns the complete picture.
+   */
   next(picture: ClusterPicture): PictureDelta;
   /** Makes the next delta contain the complete picture. */
   reset(): void;
@@ -49,12 +52,16 @@ export function createPictureDiffer(): PictureDiffer {
         ...(before.assumptions === picture.assumptions ? {} : { assumptions: picture.assumptions ?? [] }),
         ...(before.entrance === picture.entrance ? {} : { entrance: picture.entrance ?? null }),
         ...(before.reminders === picture.reminders ? {} : { reminders: picture.reminders ?? [] }),
-        ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id) ? {} : { faults: picture.faults ?? [] }),
+        ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id)
+          ? {}
+          : { faults: picture.faults ?? [] }),
         ...(sameData(before.machines, picture.machines) ? {} : { machines: picture.machines ?? [] }),
         ...(sameData(before.heartbeats, picture.heartbeats) ? {} : { heartbeats: picture.heartbeats ?? {} }),
         ...(sameData(before.construction, picture.construction) ? {} : { construction: picture.construction ?? null }),
         ...(sameData(before.due, picture.due) ? {} : { due: picture.due ?? [] }),
-        ...(String(before.trafficTo ?? []) === String(picture.trafficTo ?? []) ? {} : { trafficTo: picture.trafficTo ?? [] }),
+        ...(String(before.trafficTo ?? []) === String(picture.trafficTo ?? [])
+          ? {}
+          : { trafficTo: picture.trafficTo ?? [] }),
       };
     },
   };
@@ -66,7 +73,10 @@ export function isEmptyDelta(delta: PictureDelta): boolean {
 }
 
 /** Updates `sent` in place. Returns the changed rows and the uids of removed ones. */
-function changes<Row extends { readonly uid: string }>(sent: Sent<Row>, rows: readonly Row[]): { rows: Row[]; gone: string[] } {
+function changes<Row extends { readonly uid: string }>(
+  sent: Sent<Row>,
+  rows: readonly Row[],
+): { rows: Row[]; gone: string[] } {
   const changed: Row[] = [];
   for (const row of rows) {
     if (sent.get(row.uid) === row) continue;
@@ -100,7 +110,11 @@ function sameComponent(a: ComponentRow, b: ComponentRow): boolean {
       a.problem === b.problem &&
       a.restarts === b.restarts &&
       isSame(a.watches, b.watches, Object.is) &&
-      isSame(a.controllers, b.controllers, (c, d) => c === d || (c.name === d.name && isSame(c.watches, d.watches, Object.is))))
+      isSame(
+        a.controllers,
+        b.controllers,
+        (c, d) => c === d || (c.name === d.name && isSame(c.watches, d.watches, Object.is)),
+      ))
   );
 }
 

@@ -18,7 +18,14 @@ const web = {
     selector: { matchLabels: { app: 'web' } },
     template: { spec: { containers: [{ name: 'c', image: 'nginx:1.27', ports: [{ containerPort: 80 }] }] } },
   },
-  metadata: { name: 'web', uid: 'x', resourceVersion: '7', managedFields: [{}], labels: { app: 'web' }, annotations: {} },
+  metadata: {
+    name: 'web',
+    uid: 'x',
+    resourceVersion: '7',
+    managedFields: [{}],
+    labels: { app: 'web' },
+    annotations: {},
+  },
 };
 
 test('prints the usual order of fields, without technical metadata', () => {
@@ -57,7 +64,9 @@ test('quotes texts that YAML would read as another type', () => {
 });
 
 test('shows a changed line with its parent keys', () => {
-  expect(text(web, { ...web, spec: { ...web.spec, replicas: 4 }, metadata: { ...web.metadata, resourceVersion: '8' } })).toBe(` …
+  expect(
+    text(web, { ...web, spec: { ...web.spec, replicas: 4 }, metadata: { ...web.metadata, resourceVersion: '8' } }),
+  ).toBe(` …
    annotations: {}
  spec:
 -  replicas: 3

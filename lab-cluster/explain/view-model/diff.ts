@@ -47,7 +47,8 @@ function withContext(lines: readonly DiffLine[]): readonly DiffLine[] {
   const kept = new Set<number>();
   lines.forEach((line, index) => {
     if (line.mark === ' ') return;
-    for (let near = Math.max(0, index - CONTEXT); near <= Math.min(lines.length - 1, index + CONTEXT); near++) kept.add(near);
+    for (let near = Math.max(0, index - CONTEXT); near <= Math.min(lines.length - 1, index + CONTEXT); near++)
+      kept.add(near);
     for (const parent of parentsOf(lines, index)) kept.add(parent);
   });
   const shown: DiffLine[] = [];

@@ -43,7 +43,10 @@ function expectedActor(object: KubeObject): ExpectedActor | undefined {
       return afterWorkload(object as Workload);
     case 'Job':
       if (isJobFinished(object as Job)) return undefined;
-      return { process: 'kube-controller-manager', consequence: 'the Job gets no more pods, and its status is not updated' };
+      return {
+        process: 'kube-controller-manager',
+        consequence: 'the Job gets no more pods, and its status is not updated',
+      };
     case 'CronJob':
       return { process: 'kube-controller-manager', consequence: 'no Job starts at the next scheduled time' };
     case 'Service':
@@ -56,7 +59,8 @@ function expectedActor(object: KubeObject): ExpectedActor | undefined {
 function afterPod(pod: Pod): ExpectedActor | undefined {
   const { nodeName } = pod.spec;
   if (isPodTerminal(pod)) return undefined;
-  if (nodeName === undefined || nodeName === '') return { process: 'kube-scheduler', consequence: 'the pod gets no node' };
+  if (nodeName === undefined || nodeName === '')
+    return { process: 'kube-scheduler', consequence: 'the pod gets no node' };
   const isDeleted = pod.metadata.deletionTimestamp !== undefined;
   return {
     process: `kubelet/${nodeName}`,

@@ -37,8 +37,8 @@ export function collectEpisode(root: SpanRow, later: Iterable<SpanRow>, limit: n
 const MAX_CAUSES = 120;
 
 /**
- * The episode around a step that is no input: the chain of its causes, the step, and all that it caused. Heartbeats may be among the
- * causes, so no step counts as background work.
+ * The episode around a step that is no input: the chain of its causes, the step, and all that it caused. Heartbeats may
+ * be among the causes, so no step counts as background work.
  */
 export function episodeAround(
   step: SpanRow,
@@ -48,11 +48,16 @@ export function episodeAround(
   catalog: Catalog,
 ): Episode {
   const causes: SpanRow[] = [];
-  for (let cause = span(step.cause); cause !== undefined && causes.length < MAX_CAUSES; cause = span(cause.cause)) causes.unshift(cause);
+  for (let cause = span(step.cause); cause !== undefined && causes.length < MAX_CAUSES; cause = span(cause.cause))
+    causes.unshift(cause);
   const effects = collectEpisode(step, asForeground(later), limit, catalog);
   const spans = [...asForeground([...causes, ...effects.spans])];
   const [first = step] = spans;
-  return { ...effects, startUs: first.startUs, spans: withActions({ root: first, spans, truncated: effects.truncated }, catalog) };
+  return {
+    ...effects,
+    startUs: first.startUs,
+    spans: withActions({ root: first, spans, truncated: effects.truncated }, catalog),
+  };
 }
 
 function* asForeground(spans: Iterable<SpanRow>): Iterable<SpanRow> {
@@ -65,8 +70,8 @@ function isRoutine({ object }: SpanRow): boolean {
 }
 
 /**
- * Holds back list requests. A component that starts or loses its API server repeats its list requests until they succeed, which takes
- * hundreds of steps. A list is included only if a later step in the episode follows from it.
+ * Holds back list requests. A component that starts or loses its API server repeats its list requests until they
+ * succeed, which takes hundreds of steps. A list is included only if a later step in the episode follows from it.
  */
 class HeldLists {
   /** The steps of each list request, by the id of each step. */
@@ -75,7 +80,11 @@ class HeldLists {
   /** Returns true for a list that a member caused, and for the steps that carry it to the API server. */
   hold(span: SpanRow, members: ReadonlySet<number>): boolean {
     const isList = span.kind === 'watch' && span.verb === 'list' && members.has(span.cause);
-    const list = isList ? [] : span.kind === 'request' || span.kind === 'serve' ? this.#held.get(span.cause) : undefined;
+    const list = isList
+      ? []
+      : span.kind === 'request' || span.kind === 'serve'
+        ? this.#held.get(span.cause)
+        : undefined;
     // Another request caused by the list is an effect of it, not part of it.
     if (list === undefined || (!isList && span.verb !== 'list')) return false;
     list.push(span);
@@ -111,7 +120,9 @@ const QUESTIONS = new Map([
 function questionTitle(verb: string, object: string): string | undefined {
   const [plural = '', ...rest] = object.split('/');
   if (verb !== 'create') return undefined;
-  return plural === 'serviceaccounts' && rest[2] === 'token' ? `create a token for ServiceAccount ${rest[1]}` : QUESTIONS.get(plural);
+  return plural === 'serviceaccounts' && rest[2] === 'token'
+    ? `create a token for ServiceAccount ${rest[1]}`
+    : QUESTIONS.get(plural);
 }
 
 /** A span names the metrics of pods and nodes like the objects themselves. */
@@ -130,10 +141,15 @@ function requestTitle(verb: string, object: string, catalog: Catalog): string {
     const lists = verb === 'get' ? 'list' : verb;
     if (subresource === 'log') return `read the log of Pod ${name}`;
     if (catalog.kindOfCollection(object) !== undefined) return `${lists} ${object}`;
-    if (catalog.kindOfCollection(plural)?.namespaced === true && namespace === '') return `${lists} ${plural} in ${name}`;
+    if (catalog.kindOfCollection(plural)?.namespaced === true && namespace === '')
+      return `${lists} ${plural} in ${name}`;
   }
-  if (subresource === 'eviction' || subresource === 'binding') return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
-  if (subresource === 'scale' && (verb === 'patch' || verb === 'update')) return `scale ${objectTitle(object, catalog)}`;
+  if (subresource === 'eviction' || subresource === 'binding')
+    return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
+  if (subresource === 'scale' && (verb === 'patch' || verb === 'update'))
+    return `scale ${objectTitle(object, catalog)}`;
   if (verb === 'connect' && plural === 'pods') return `${SESSIONS[subresource] ?? 'connect to'} Pod ${name}`;
-  return verb === 'send' ? `send a packet to ${objectTitle(object, catalog)}` : `${verb} ${objectTitle(object, catalog)}`;
+  return verb === 'send'
+    ? `send a packet to ${objectTitle(object, catalog)}`
+    : `${verb} ${objectTitle(object, catalog)}`;
 }

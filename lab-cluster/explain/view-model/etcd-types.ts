@@ -14,7 +14,10 @@ export interface EtcdMemberRow {
   readonly absence?: 'paused' | 'cut off';
 }
 
-/** The state of all members together. In a picture of the past, every running voter counts as available, and there are no alarms. */
+/**
+ * The state of all members together. In a picture of the past, every running voter counts as available, and there are
+ * no alarms.
+ */
 export interface EtcdStatus {
   readonly voters: number;
   /** The majority of the voters. */

@@ -14,7 +14,16 @@ import { roleName, roleNames, roleOf } from './roles.ts';
 import { spanLines } from './run-output.ts';
 
 function span(id: number, cause: number, part: Partial<SpanRow>): SpanRow {
-  const nothing = { did: '', saw: '', decided: '', wrote: '', revision: 0, code: 0, background: false, host: 'control-plane' };
+  const nothing = {
+    did: '',
+    saw: '',
+    decided: '',
+    wrote: '',
+    revision: 0,
+    code: 0,
+    background: false,
+    host: 'control-plane',
+  };
   return {
     id,
     cause,
@@ -32,12 +41,35 @@ function span(id: number, cause: number, part: Partial<SpanRow>): SpanRow {
 /** Example spans, from the user's click to the scheduling of a pod. */
 const spans: readonly SpanRow[] = [
   span(2, 0, { kind: 'input', component: 'outside', verb: 'apply', object: 'deployments/shop/web' }),
-  span(4, 2, { kind: 'serve', component: 'kube-apiserver', verb: 'create', object: 'deployments/shop/web', revision: 7, code: 201 }),
+  span(4, 2, {
+    kind: 'serve',
+    component: 'kube-apiserver',
+    verb: 'create',
+    object: 'deployments/shop/web',
+    revision: 7,
+    code: 201,
+  }),
   span(6, 4, { kind: 'watch', component: 'replicaset-controller', verb: 'added', object: 'replicasets/shop/web-1' }),
-  span(8, 6, { component: 'replicaset-controller', object: 'replicasets/shop/web-1', saw: '0 of 3 pods', wrote: '3 pods.' }),
+  span(8, 6, {
+    component: 'replicaset-controller',
+    object: 'replicasets/shop/web-1',
+    saw: '0 of 3 pods',
+    wrote: '3 pods.',
+  }),
   span(10, 8, { kind: 'request', component: 'replicaset-controller', verb: 'create', object: 'pods/shop/*' }),
-  span(12, 10, { kind: 'decide', component: 'kube-scheduler', verb: 'schedule', object: 'pods/shop/web-1-x', decided: 'No node fits.' }),
-  span(14, 12, { kind: 'request', component: 'kube-scheduler', verb: 'update', object: 'leases/kube-system/kube-scheduler' }),
+  span(12, 10, {
+    kind: 'decide',
+    component: 'kube-scheduler',
+    verb: 'schedule',
+    object: 'pods/shop/web-1-x',
+    decided: 'No node fits.',
+  }),
+  span(14, 12, {
+    kind: 'request',
+    component: 'kube-scheduler',
+    verb: 'update',
+    object: 'leases/kube-system/kube-scheduler',
+  }),
   span(16, 1, { component: 'stranger', object: 'pods/other/y', wrote: 'something else' }),
 ];
 
@@ -106,7 +138,9 @@ describe('a step', () => {
   });
   test('has no explanation if the trace has dropped it, and a reason says so if the trace has dropped a cause', () => {
     expect(explainSpan(source(), 99)).toBeUndefined();
-    expect(explainSpan(source(), 16)?.reasons).toEqual([{ text: 'The trace no longer contains the earlier steps', span: 0 }]);
+    expect(explainSpan(source(), 16)?.reasons).toEqual([
+      { text: 'The trace no longer contains the earlier steps', span: 0 },
+    ]);
   });
   test('combines repeated tries of a component into one reason', () => {
     const tries = Array.from({ length: 30 }, (_, i) =>
@@ -137,7 +171,9 @@ describe('a step', () => {
       rules: addresses.map((address, index) => ({
         matches: [
           { kind: 'comment', text: `shop/web -> ${address}` },
-          ...(index < addresses.length - 1 ? [{ kind: 'random', probability: 1 / (addresses.length - index) } as const] : []),
+          ...(index < addresses.length - 1
+            ? [{ kind: 'random', probability: 1 / (addresses.length - index) } as const]
+            : []),
         ],
         target: { kind: 'jump', chain: `KUBE-SEP-${address}` },
       })),
@@ -161,7 +197,13 @@ describe('a step', () => {
 describe('an object', () => {
   test('keeps its reasons after a user has read it', () => {
     const name = 'pods/shop/web-1-x';
-    const read = span(20, 0, { kind: 'request', component: 'kubectl', verb: 'get', object: name, wrote: 'the server answered 200' });
+    const read = span(20, 0, {
+      kind: 'request',
+      component: 'kubectl',
+      verb: 'get',
+      object: name,
+      wrote: 'the server answered 200',
+    });
     const afterRead = source({ stepsAbout: (object) => [read, ...source().stepsAbout(object)] });
     expect(explainNamed(afterRead, name).reasons).toEqual(explainNamed(source(), name).reasons);
   });
@@ -198,7 +240,10 @@ test('an episode contains only the steps that its input caused', () => {
   const episode = collectEpisode(root as SpanRow, later, 100, builtInCatalog);
   expect(episode.title).toBe('apply Deployment web');
   expect(episode.spans.map(({ id }) => id)).toEqual([2, 4, 6, 8, 10, 12]);
-  expect(collectEpisode(root as SpanRow, later, 3, builtInCatalog)).toMatchObject({ truncated: true, spans: { length: 3 } });
+  expect(collectEpisode(root as SpanRow, later, 3, builtInCatalog)).toMatchObject({
+    truncated: true,
+    spans: { length: 3 },
+  });
 });
 
 test('the output of a run has a line for each span with a text', () => {
@@ -212,11 +257,21 @@ test('the output of a run has a line for each span with a text', () => {
 
 test('equal steps of several nodes share a line, with the revisions of all of them', () => {
   const started = (id: number, node: string): readonly SpanRow[] => [
-    span(id, 2, { component: `kubelet/${node}`, host: node, object: `pods/shop/web-${id}`, wrote: `started web-${id} on ${node}` }),
+    span(id, 2, {
+      component: `kubelet/${node}`,
+      host: node,
+      object: `pods/shop/web-${id}`,
+      wrote: `started web-${id} on ${node}`,
+    }),
     span(id + 2, id, { kind: 'request', component: `kubelet/${node}`, object: `pods/shop/web-${id}/status` }),
     span(id + 4, id + 2, { kind: 'serve', component: 'kube-apiserver', verb: 'patch', revision: id, code: 200 }),
   ];
-  const other = span(50, 2, { component: 'kubelet/node-1', host: 'node-1', object: 'pods/shop/web-50', wrote: 'stopped web-50' });
+  const other = span(50, 2, {
+    component: 'kubelet/node-1',
+    host: 'node-1',
+    object: 'pods/shop/web-50',
+    wrote: 'stopped web-50',
+  });
   expect(spanLines([...started(20, 'node-1'), ...started(30, 'node-2'), ...started(40, 'node-3'), other])).toEqual([
     '    0.020 s  kubelet on node-1        started web-20 on node-1 → API server → etcd, revisions 20, 30 and 40 (also on node-2 and node-3)',
     '    0.050 s  kubelet on node-1        stopped web-50',
@@ -226,7 +281,13 @@ test('equal steps of several nodes share a line, with the revisions of all of th
 test('steps of a controller that differ only in their counts share the line of the last one', () => {
   const counted = (id: number, name: string, wrote: string): SpanRow =>
     span(id, 2, { kind: 'reconcile', component: 'stranger', object: `replicasets/shop/${name}`, wrote });
-  expect(spanLines([counted(20, 'web', '1 pod ready'), counted(30, 'db', '7 pods ready'), counted(40, 'web', '2 pods ready')])).toEqual([
+  expect(
+    spanLines([
+      counted(20, 'web', '1 pod ready'),
+      counted(30, 'db', '7 pods ready'),
+      counted(40, 'web', '2 pods ready'),
+    ]),
+  ).toEqual([
     '    0.030 s  stranger                 7 pods ready',
     '    0.040 s  stranger                 2 pods ready (the last of 2 such steps)',
   ]);
@@ -261,9 +322,7 @@ describe('roles', () => {
 });
 
 test('the title of an object without a name does not use the namespace as its name', () => {
-  expect(['configmaps/default/web', 'configmaps/default', 'nodes/node-1'].map((object) => objectTitle(object))).toEqual([
-    'ConfigMap web',
-    'ConfigMap in default',
-    'Node node-1',
-  ]);
+  expect(['configmaps/default/web', 'configmaps/default', 'nodes/node-1'].map((object) => objectTitle(object))).toEqual(
+    ['ConfigMap web', 'ConfigMap in default', 'Node node-1'],
+  );
 });

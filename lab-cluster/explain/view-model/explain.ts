@@ -41,19 +41,33 @@ export interface ExplainSource {
   /** The request that deleted an object, if the trace still contains it. */
   deletion(object: string): PastRequest | undefined;
   /** The version of an object that a revision wrote, and the one before it. */
-  versions(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
+  versions(
+    object: string,
+    revision: number,
+  ): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
   /** The role text from the component's own definition, if it has one. */
   ownRole(component: string): Role | undefined;
   /** Builds the table of a scheduling decision from the detail of its step. */
   schedulerTable(detail: unknown): SchedulerTable | undefined;
-  /** What separates the containers of a pod from its node. Undefined for other objects, and before the pod has a node. */
+  /**
+   * What separates the containers of a pod from its node. Undefined for other objects, and before the pod has a node.
+   */
   isolation(object: KubeObject): readonly IsolationTable[] | undefined;
   /** What the questions about objects read. */
   readonly why: WhySource;
 }
 
 const WORK: ReadonlySet<SpanRow['kind']> = new Set(['reconcile', 'decide', 'sync', 'runtime']);
-const NOTHING = { saw: '', decided: '', wrote: '', reasons: [], pipeline: [], diff: [], command: '', role: '' } as const;
+const NOTHING = {
+  saw: '',
+  decided: '',
+  wrote: '',
+  reasons: [],
+  pipeline: [],
+  diff: [],
+  command: '',
+  role: '',
+} as const;
 
 /** Undefined if the trace no longer contains the step. */
 export function explainSpan(source: ExplainSource, id: SpanId): Explanation | undefined {
@@ -63,7 +77,9 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
   const scheduler = span.kind === 'decide' ? source.schedulerTable(detail) : undefined;
   const chain = span.kind === 'sync' ? chainOf(detail) : undefined;
   const versions =
-    span.revision > 0 && span.kind !== 'watch' ? source.versions(plainObject(span.object, source.catalog), span.revision) : undefined;
+    span.revision > 0 && span.kind !== 'watch'
+      ? source.versions(plainObject(span.object, source.catalog), span.revision)
+      : undefined;
   return {
     ...NOTHING,
     title: actorTitle(span.component),
@@ -84,7 +100,9 @@ export function explainSpan(source: ExplainSource, id: SpanId): Explanation | un
 /** `name` is an object (`pods/default/web`) or a component (`kube-scheduler`, `kubelet/node-1`). */
 export function explainNamed(source: ExplainSource, name: string): Explanation {
   const { plural } = parseObject(name, source.catalog);
-  return source.catalog.kindOfCollection(plural) === undefined ? explainComponent(source, name) : explainObject(source, name);
+  return source.catalog.kindOfCollection(plural) === undefined
+    ? explainComponent(source, name)
+    : explainObject(source, name);
 }
 
 function explainObject(source: ExplainSource, name: string): Explanation {
@@ -104,7 +122,10 @@ function explainObject(source: ExplainSource, name: string): Explanation {
     ...NOTHING,
     title: objectTitle(name, source.catalog),
     subtitle: `revision ${object.metadata.resourceVersion}`,
-    saw: trouble === '' ? state : `${state} ${object.kind === 'Pod' ? withoutSecretValues(trouble, object, source.why) : trouble}`,
+    saw:
+      trouble === ''
+        ? state
+        : `${state} ${object.kind === 'Pod' ? withoutSecretValues(trouble, object, source.why) : trouble}`,
     ...(hasFinding(why) && { why: { text: why.text, next: why.next } }),
     ...(why.summary !== undefined && !hasPicture && { summary: `${why.summary}.` }),
     ...(reading && { reading }),
@@ -124,9 +145,13 @@ function explainAbsent(source: ExplainSource, name: string): Explanation {
   const absent = { ...NOTHING, title: objectTitle(name, source.catalog), subtitle: 'does not exist' };
   const deletion = source.deletion(name);
   const step = deletion && source.span(deletion.span);
-  if (deletion === undefined || step === undefined) return { ...absent, saw: 'This object does not exist at this time.' };
+  if (deletion === undefined || step === undefined)
+    return { ...absent, saw: 'This object does not exist at this time.' };
   const did = `${deletion.who} ${deletion.verb === 'evict' ? 'evicted' : 'deleted'}`;
-  const reasons = [{ text: `${did} ${deletion.title}`, span: step.id }, ...causesOf(step, (cause) => source.span(cause), source.catalog)];
+  const reasons = [
+    { text: `${did} ${deletion.title}`, span: step.id },
+    ...causesOf(step, (cause) => source.span(cause), source.catalog),
+  ];
   return { ...absent, saw: `${did} it.`, reasons };
 }
 
@@ -134,7 +159,9 @@ function explainComponent(source: ExplainSource, name: string): Explanation {
   const last = source.lastStepOf(name);
   const role = roleName(name);
   const known =
-    last === undefined ? { saw: 'This component has no steps yet.' } : { saw: last.saw, decided: last.decided, wrote: last.wrote };
+    last === undefined
+      ? { saw: 'This component has no steps yet.' }
+      : { saw: last.saw, decided: last.decided, wrote: last.wrote };
   return {
     ...NOTHING,
     title: actorTitle(name),
@@ -199,7 +226,8 @@ function plainObject(object: string, catalog: Catalog): string {
 
 /** The span of a sync has the chain before and after it (components/node/kube-proxy/decisions.ts). */
 function chainOf(detail: unknown): Explanation['chain'] {
-  if (typeof detail !== 'object' || detail === null || !('kind' in detail) || detail.kind !== 'service-chain') return undefined;
+  if (typeof detail !== 'object' || detail === null || !('kind' in detail) || detail.kind !== 'service-chain')
+    return undefined;
   const { service, before, after, scheduler } = detail as ServiceChange;
   return changedChainTable(service, before, after, scheduler);
 }

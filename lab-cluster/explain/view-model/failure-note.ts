@@ -37,12 +37,15 @@ export function failureNote(cause: Cause, state: string, source: WhySource): Fai
 
 function wrongValue({ name, container, field: [field, index] }: Cause, { spec }: Pod): Failure['note']['wrong'] {
   const found = [...spec.containers, ...(spec.initContainers ?? [])].find((each) => each.name === container);
-  const row = (label: string, value: string | number | undefined) => (value === undefined ? undefined : { label, value: String(value) });
+  const row = (label: string, value: string | number | undefined) =>
+    value === undefined ? undefined : { label, value: String(value) };
   if (name === 'image-not-pulled') return row('Image', found?.image);
   if (name === 'out-of-memory') return row('Limit', found?.resources?.limits?.['memory']);
   if (name === 'mount-hides-page') return row('mountPath', found?.volumeMounts?.[Number(index)]?.mountPath);
-  if (name === 'login-refused' || name === 'unknown-database') return row('Variable', found?.env?.[Number(index)]?.name);
-  const probe = field === 'readinessProbe' || field === 'livenessProbe' || field === 'startupProbe' ? found?.[field] : undefined;
+  if (name === 'login-refused' || name === 'unknown-database')
+    return row('Variable', found?.env?.[Number(index)]?.name);
+  const probe =
+    field === 'readinessProbe' || field === 'livenessProbe' || field === 'startupProbe' ? found?.[field] : undefined;
   return row('Path', probe?.httpGet?.path) ?? row('Port', probe?.tcpSocket?.port);
 }
 
@@ -53,7 +56,8 @@ function endNote({ container }: Cause, pod: Pod, source: WhySource): Failure['no
   if (status === undefined || end === undefined || end.reason === 'StartError') return undefined;
   const wrong = { label: 'Exit code', value: String(end.exitCode) };
   const ends = status.restartCount + (status.state?.running === undefined ? 1 : 0);
-  if (end.exitCode === 0) return { title: ends > 1 ? 'The container keeps exiting.' : 'The container exited once.', wrong };
+  if (end.exitCode === 0)
+    return { title: ends > 1 ? 'The container keeps exiting.' : 'The container exited once.', wrong };
   const said = crashLine(pod, status.name, end, source);
   return { title: 'The container crashes.', wrong, ...(said !== '' && { log: quoted(said) }) };
 }

@@ -9,16 +9,25 @@ import type { UserAction } from './user-action.ts';
 const SEARCH_FACTOR = 20;
 
 /**
- * `first` is the first write, and `later` are the steps from there on. A large file causes more than `limit` steps. Its episode then has
- * all steps of some writes rather than the first steps of all, so that a replay still leads to a running container.
+ * `first` is the first write, and `later` are the steps from there on. A large file causes more than `limit` steps. Its
+ * episode then has all steps of some writes rather than the first steps of all, so that a replay still leads to a
+ * running container.
  */
-export function collectFileEpisode(action: UserAction, first: SpanRow, later: Iterable<SpanRow>, limit: number, catalog: Catalog): Episode {
+export function collectFileEpisode(
+  action: UserAction,
+  first: SpanRow,
+  later: Iterable<SpanRow>,
+  limit: number,
+  catalog: Catalog,
+): Episode {
   const writes = splitByRoot(action.roots, later, limit * SEARCH_FACTOR).flatMap(([root, ...effects]) =>
     root === undefined ? [] : [collectEpisode(root, effects, limit, catalog)],
   );
   const shown: Episode[] = [];
   let room = limit;
-  for (const write of writes.map((episode) => ({ episode, rank: rankOf(episode) })).sort((one, other) => one.rank - other.rank)) {
+  for (const write of writes
+    .map((episode) => ({ episode, rank: rankOf(episode) }))
+    .sort((one, other) => one.rank - other.rank)) {
     if (write.episode.spans.length > room) continue;
     shown.push(write.episode);
     room -= write.episode.spans.length;
@@ -27,14 +36,20 @@ export function collectFileEpisode(action: UserAction, first: SpanRow, later: It
     root: first.id,
     title: action.name,
     startUs: first.startUs,
-    spans: shown.flatMap((write) => namingFile(write, action)).sort((one, other) => one.startUs - other.startUs || one.id - other.id),
+    spans: shown
+      .flatMap((write) => namingFile(write, action))
+      .sort((one, other) => one.startUs - other.startUs || one.id - other.id),
     truncated: shown.length < action.roots.length || shown.some(({ truncated }) => truncated),
     writes: shown.map(({ root, title }) => ({ root, title })),
   };
 }
 
 /** The steps of each root, with the root first. The search ends `most` steps after the last root. */
-function splitByRoot(roots: readonly SpanId[], later: Iterable<SpanRow>, most: number): readonly (readonly SpanRow[])[] {
+function splitByRoot(
+  roots: readonly SpanId[],
+  later: Iterable<SpanRow>,
+  most: number,
+): readonly (readonly SpanRow[])[] {
   const lists = new Map<SpanId, SpanRow[]>(roots.map((root) => [root, []]));
   const listOf = new Map<SpanId, SpanRow[]>(lists);
   const lastRoot = roots.at(-1) ?? 0;
@@ -59,5 +74,7 @@ function namingFile({ root, spans }: Episode, { file }: UserAction): readonly Sp
   if (file === undefined) return spans;
   const { name, objects } = file;
   const isOwn = ({ kind, cause, did }: SpanRow): boolean => kind === 'request' && cause === root && did !== '';
-  return spans.map((span) => (isOwn(span) ? { ...span, did: `${span.did}, one of ${objects} objects in ${name}` } : span));
+  return spans.map((span) =>
+    isOwn(span) ? { ...span, did: `${span.did}, one of ${objects} objects in ${name}` } : span,
+  );
 }

@@ -1,4 +1,5 @@
-// Colours the picture with the verdicts: a node, workload or pod is broken exactly if the judge says so. Its status stays as the reason.
+// Colours the picture with the verdicts: a node, workload or pod is broken exactly if the judge says so. Its status
+// stays as the reason.
 import type { ClusterPicture, LoopRow, NodeRow, PodRow, Verdicts } from './picture-types.ts';
 
 /** The state of each broken object, by `plural/namespace/name`. */
@@ -6,7 +7,9 @@ export type BrokenStates = ReadonlyMap<string, string>;
 
 /** A problem counts when it has lasted, and the parts of a workload wait for that too. */
 export function brokenStates({ problems, parts = [] }: Verdicts): BrokenStates {
-  const states = new Map(problems.flatMap(({ object, state, isNew }) => (isNew ? [] : [[object, state] as const])).reverse());
+  const states = new Map(
+    problems.flatMap(({ object, state, isNew }) => (isNew ? [] : [[object, state] as const])).reverse(),
+  );
   const settling = new Set(problems.flatMap(({ object }) => (states.has(object) ? [] : [object])));
   for (const { object, owner, state } of parts) if (!settling.has(owner)) states.set(object, state);
   return states;
@@ -26,13 +29,16 @@ type Workloads = Pick<ClusterPicture, 'pods' | 'loops'>;
 export function judgedWorkloads({ pods, loops }: Workloads, states: BrokenStates): Workloads {
   return {
     loops: loops.map((loop) => judged(loop, states.get(loop.key))),
-    pods: pods.map((pod) => judged(pod, states.size === 0 ? undefined : states.get(`pods/${pod.namespace}/${pod.name}`))),
+    pods: pods.map((pod) =>
+      judged(pod, states.size === 0 ? undefined : states.get(`pods/${pod.namespace}/${pod.name}`)),
+    ),
   };
 }
 
 function judged<Row extends LoopRow | PodRow>(row: Row, state: string | undefined): Row {
   if ((state !== undefined) === (row.health === 'broken')) return row;
-  if (state === undefined) return kept(row, state, () => ({ ...row, health: 'waiting', ...('uid' in row && { hasFailed: true }) }));
+  if (state === undefined)
+    return kept(row, state, () => ({ ...row, health: 'waiting', ...('uid' in row && { hasFailed: true }) }));
   // A pod that has not run a container yet has not failed. Something keeps it from starting.
   const isBlocked = 'uid' in row && row.containers.every((dot) => dot.state === 'waiting');
   // The tile of a pod has room for one word.

@@ -1,8 +1,11 @@
 // Texts about the role of each kind: in plain words, and with a port and an office as analogies.
 
-export const kindRoles: Readonly<Record<string, { readonly plain: string; readonly port?: string; readonly office?: string }>> = {
+export const kindRoles: Readonly<
+  Record<string, { readonly plain: string; readonly port?: string; readonly office?: string }>
+> = {
   Deployment: {
-    plain: 'A Deployment describes the pods that you want. Controllers compare it with the existing pods, and correct the difference.',
+    plain:
+      'A Deployment describes the pods that you want. Controllers compare it with the existing pods, and correct the difference.',
     port: 'A standing order: four crates of this kind on the route, always. The port office compares and corrects.',
     office: 'A headcount plan: four people in this role. The supervisors hire or let go until it is true.',
   },
@@ -12,7 +15,8 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'The approved headcount for one job description.',
   },
   Pod: {
-    plain: 'A pod is one running copy of an application: containers that share an address and run on one node. It never moves.',
+    plain:
+      'A pod is one running copy of an application: containers that share an address and run on one node. It never moves.',
     port: 'A crate on a ship. Once it is gone, only a standing order brings another one.',
     office: 'One person at one desk.',
   },
@@ -37,7 +41,8 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'A note on the noticeboard.',
   },
   Lease: {
-    plain: 'A Lease shows that its holder is alive. Nodes and leaders renew theirs regularly. A missing renewal means a failure.',
+    plain:
+      'A Lease shows that its holder is alive. Nodes and leaders renew theirs regularly. A missing renewal means a failure.',
     port: 'The hourly call of every ship.',
     office: 'Signing in every morning.',
   },
@@ -62,17 +67,20 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'A confidential file in plain words. The front desk hands it only to permitted readers.',
   },
   LimitRange: {
-    plain: 'A LimitRange limits the resources of each container, pod or claim in a namespace, and sets defaults for them.',
+    plain:
+      'A LimitRange limits the resources of each container, pod or claim in a namespace, and sets defaults for them.',
     port: 'The size rules of one basin: no crate heavier than this, and an unlabelled crate counts as that heavy.',
     office: 'What one person in this department may order without asking, and what they get by default.',
   },
   ResourceQuota: {
-    plain: 'A ResourceQuota limits the total resources of a namespace. Requests above the limit are rejected, not queued.',
+    plain:
+      'A ResourceQuota limits the total resources of a namespace. Requests above the limit are rejected, not queued.',
     port: 'The share of the port that one company has rented. A crate too many is turned away at the gate.',
     office: 'The yearly budget of a department.',
   },
   PriorityClass: {
-    plain: 'A PriorityClass defines the priority of pods. When no node has room, the scheduler may evict pods with a lower priority.',
+    plain:
+      'A PriorityClass defines the priority of pods. When no node has room, the scheduler may evict pods with a lower priority.',
     port: 'The order of loading: medicine before furniture, and furniture may be put back on the quay.',
     office: 'Who keeps a desk when there are too few.',
   },
@@ -102,12 +110,14 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'The list of equipment in one building.',
   },
   RuntimeClass: {
-    plain: 'A RuntimeClass chooses which of a node’s container runtimes runs a pod, for example one with stronger isolation.',
+    plain:
+      'A RuntimeClass chooses which of a node’s container runtimes runs a pod, for example one with stronger isolation.',
     port: 'The kind of crane a crate needs, and which ships have one.',
     office: 'Which kind of room a piece of work needs.',
   },
   StatefulSet: {
-    plain: 'A StatefulSet runs pods with stable names and their own storage. It starts and stops them one after the other.',
+    plain:
+      'A StatefulSet runs pods with stable names and their own storage. It starts and stops them one after the other.',
     port: 'A convoy with numbered places: each crate keeps its number and its own cold room, whichever ship carries it.',
     office: 'A team with named desks: whoever takes over desk 2 takes over its drawers.',
   },
@@ -157,7 +167,8 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'The rule that only one member of this team may be away at a time.',
   },
   ClusterTrustBundle: {
-    plain: 'A ClusterTrustBundle holds certificates of authorities. Any pod can mount it to verify servers and clients.',
+    plain:
+      'A ClusterTrustBundle holds certificates of authorities. Any pod can mount it to verify servers and clients.',
     port: 'The public list of seals that this port trusts.',
     office: 'The sample signatures that every department checks letters against.',
   },
@@ -167,12 +178,14 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'A manager’s request for a new employee’s badge.',
   },
   StorageVersionMigration: {
-    plain: 'A StorageVersionMigration stores all objects of one resource again, in the current version and with the current key.',
+    plain:
+      'A StorageVersionMigration stores all objects of one resource again, in the current version and with the current key.',
     port: 'An order to copy old register entries onto today’s forms.',
     office: 'An order to file old records again in today’s format.',
   },
   MutatingAdmissionPolicy: {
-    plain: 'A MutatingAdmissionPolicy changes matching objects before they are stored, for example to add a label. It needs a binding.',
+    plain:
+      'A MutatingAdmissionPolicy changes matching objects before they are stored, for example to add a label. It needs a binding.',
     port: 'A standing order that tells the gate what to add to the papers.',
     office: 'A rule that tells the front desk what to fill in on every form.',
   },
@@ -182,7 +195,8 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'The memo that says whose forms the front desk completes.',
   },
   ValidatingAdmissionPolicy: {
-    plain: 'A ValidatingAdmissionPolicy is a rule that you write: an expression that every matching request must satisfy.',
+    plain:
+      'A ValidatingAdmissionPolicy is a rule that you write: an expression that every matching request must satisfy.',
     port: 'A house rule of this port, written by its owner, that the gate checks as well.',
     office: 'A company policy that the front desk applies to every form.',
   },
@@ -228,12 +242,14 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'The letter that gives somebody a post in the whole company.',
   },
   PersistentVolume: {
-    plain: 'A PersistentVolume is storage that remains when pods are deleted: a cloud disk, a network share, or a folder on a node.',
+    plain:
+      'A PersistentVolume is storage that remains when pods are deleted: a cloud disk, a network share, or a folder on a node.',
     port: 'A cold room on the quay. Crates come and go; what was put there stays.',
     office: 'A storage cabinet that belongs to the company, not to whoever uses it.',
   },
   PersistentVolumeClaim: {
-    plain: 'A PersistentVolumeClaim requests storage of a certain size and class. It is bound to one volume, and pods refer to the claim.',
+    plain:
+      'A PersistentVolumeClaim requests storage of a certain size and class. It is bound to one volume, and pods refer to the claim.',
     port: 'The order form for a cold room: its size, and how many keys it needs.',
     office: 'The request for a cabinet, with the size that is needed.',
   },
@@ -289,7 +305,8 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'Knocking on the managers’ doors to see who answers.',
   },
   Ingress: {
-    plain: 'An Ingress sends web requests for a host name and a path to a Service. It needs an Ingress controller, which you install.',
+    plain:
+      'An Ingress sends web requests for a host name and a path to a Service. It needs an Ingress controller, which you install.',
     port: 'The signpost at the port’s gate: lorries for this company, that quay.',
     office: 'The receptionist’s list: callers who ask for this go there.',
   },
@@ -315,12 +332,14 @@ export const kindRoles: Readonly<Record<string, { readonly plain: string; readon
     office: 'One line in the register of phone numbers.',
   },
   APIService: {
-    plain: 'An APIService names the server for one group and version of the API: the API server itself, or a Service in the cluster.',
+    plain:
+      'An APIService names the server for one group and version of the API: the API server itself, or a Service in the cluster.',
     port: 'Which radio room takes the calls about one subject.',
     office: 'Which counter handles one kind of form.',
   },
   CustomResourceDefinition: {
-    plain: 'A CustomResourceDefinition adds a kind to the API, with its names, its versions and the schema of its objects.',
+    plain:
+      'A CustomResourceDefinition adds a kind to the API, with its names, its versions and the schema of its objects.',
     port: 'The template for a new kind of paper at the harbour office.',
     office: 'The template for a new kind of form.',
   },

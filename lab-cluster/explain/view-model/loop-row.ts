@@ -39,7 +39,11 @@ export function countUnready(unready: Map<string, Unready>, row: PodRow, isRepla
 const rows = new WeakMap<Workload, LoopRow>();
 
 /** Returns the same row for the same object, as long as the reasons of its pods do not change. */
-export function loopRow(object: Workload, unready: ReadonlyMap<string, Unready>, edited: ReadonlySet<Workload>): LoopRow {
+export function loopRow(
+  object: Workload,
+  unready: ReadonlyMap<string, Unready>,
+  edited: ReadonlySet<Workload>,
+): LoopRow {
   const { namespace = '', name } = object.metadata;
   const key = `${object.kind.toLowerCase()}s/${namespace}/${name}`;
   const podsOfLoop = unready.get(key);
@@ -60,13 +64,18 @@ export function loopRow(object: Workload, unready: ReadonlyMap<string, Unready>,
     ...health,
     reason,
     ...(hasOldPods && { hasOldPods }),
-    ...((controllerIn(workloadOf(object)?.spec.containers) !== undefined || runsStandIn(object)) && { isSupporting: true }),
+    ...((controllerIn(workloadOf(object)?.spec.containers) !== undefined || runsStandIn(object)) && {
+      isSupporting: true,
+    }),
   };
   rows.set(object, row);
   return row;
 }
 
-/** `brokenReason` is the reason of a broken pod, or empty. It counts only while the workload has not reached its desired state. */
+/**
+ * `brokenReason` is the reason of a broken pod, or empty. It counts only while the workload has not reached its desired
+ * state.
+ */
 function workloadHealth(object: Workload, brokenReason: string): Pick<LoopRow, 'health' | 'healthReason'> {
   const failed = failedCondition(object);
   const isDone = isSatisfied(object);

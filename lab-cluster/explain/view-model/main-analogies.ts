@@ -1,6 +1,6 @@
-// Texts for the two analogies that cover only the components and the kinds of the course. Those for all roles are in roles.ts.
-// As a contractor, the control plane takes orders and gives the work to subcontractors, the nodes. A pod is a crew.
-// With a clean slate, each component is a worker who remembers nothing of yesterday, and reads one shared record.
+// Texts for the two analogies that cover only the components and the kinds of the course. Those for all roles are in
+// roles.ts. As a contractor, the control plane takes orders and gives the work to subcontractors, the nodes. A pod is a
+// crew. With a clean slate, each component is a worker who remembers nothing of yesterday, and reads one shared record.
 
 type Texts = readonly [contractor: string, cleanSlate: string];
 
@@ -105,7 +105,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'The site manager who gives each subcontractor a block of numbers for its crews.',
     'A worker who reads which blocks of numbers are taken, and writes a free one beside each new workshop.',
   ],
-  Node: ['A subcontractor, with capacity for a limited number of crews.', 'A workshop. The record says which jobs belong in it.'],
+  Node: [
+    'A subcontractor, with capacity for a limited number of crews.',
+    'A workshop. The record says which jobs belong in it.',
+  ],
   Pod: [
     'One crew at one subcontractor. A lost crew is replaced only if a contract asks for it.',
     'One job in the record: what to run, in which workshop, and how it is going.',
@@ -146,7 +149,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'The site rules that say which crews may deliver to each other.',
     'An entry that lists the allowed calls to and from these jobs.',
   ],
-  ConfigMap: ['An appendix to the contract, with settings for the crews.', 'A page of settings that each new job reads.'],
+  ConfigMap: [
+    'An appendix to the contract, with settings for the crews.',
+    'A page of settings that each new job reads.',
+  ],
   Secret: [
     'A confidential appendix, with the codes for the locks.',
     'A page of passwords, which the clerk shows only to permitted readers.',
@@ -159,7 +165,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'The order for a store of a certain size.',
     'The entry that says which locker belongs to a job and its successors.',
   ],
-  Namespace: ['One project of the contractor, with its own orders and names.', 'A chapter of the record, with its own names.'],
+  Namespace: [
+    'One project of the contractor, with its own orders and names.',
+    'A chapter of the record, with its own names.',
+  ],
   ResourceQuota: [
     'The budget of a project. The site office rejects orders that exceed it.',
     'A chapter’s budget and its running total. The clerk reads both before accepting an entry.',
@@ -168,7 +177,10 @@ export const mainAnalogies: Readonly<Record<string, Texts>> = {
     'A project’s standard terms: the largest crew allowed, and the size of a crew whose order names none.',
     'A note from which the clerk fills in missing sizes, and rejects extreme ones.',
   ],
-  Role: ['A list of what its holder may order or inspect in one project.', 'A list of the pages that its holder may read or change.'],
+  Role: [
+    'A list of what its holder may order or inspect in one project.',
+    'A list of the pages that its holder may read or change.',
+  ],
   RoleBinding: [
     'The letter that gives named people such a list of powers.',
     'The entry that says who holds a list of permissions. The clerk checks it at every request.',

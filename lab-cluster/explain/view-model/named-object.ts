@@ -28,7 +28,9 @@ export function namedObject(source: WhySource, subject: KubeObject, sentence: st
       .list(plural)
       .find(
         ({ metadata: { name, namespace, uid } }) =>
-          names.has(name) && uid !== subject.metadata.uid && (namespace === undefined || namespace === subject.metadata.namespace),
+          names.has(name) &&
+          uid !== subject.metadata.uid &&
+          (namespace === undefined || namespace === subject.metadata.namespace),
       );
     if (found !== undefined) return [plural, found.metadata.namespace, found.metadata.name].filter(Boolean).join('/');
   }

@@ -1,4 +1,5 @@
-// Keeps custom kinds apart from built-in ones of the same name, such as the Service of Knative. Texts choose their rules by that name.
+// Keeps custom kinds apart from built-in ones of the same name, such as the Service of Knative. Texts choose their
+// rules by that name.
 import { findKind, kindOf } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 

@@ -48,14 +48,19 @@ export function nodeRow(node: KubeNode, load: NodeLoad): NodeRow {
 function makeRow(node: KubeNode, load: NodeLoad): NodeRow {
   const { metadata, spec, status } = node;
   const allocatable = status.allocatable ?? {};
-  const pressures = (status.conditions ?? []).filter((each) => each.status === 'True' && each.type.endsWith('Pressure'));
+  const pressures = (status.conditions ?? []).filter(
+    (each) => each.status === 'True' && each.type.endsWith('Pressure'),
+  );
   return {
     uid: metadata.uid,
     ...(spec.unschedulable === true && { unschedulable: true }),
     name: metadata.name,
     ready: status.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown',
     ...(lacksNetwork(node) && { lacksNetwork: true }),
-    state: [printedNodeStatus(node).replace(',SchedulingDisabled', ', cordoned'), ...pressures.map(({ type }) => type)].join(', '),
+    state: [
+      printedNodeStatus(node).replace(',SchedulingDisabled', ', cordoned'),
+      ...pressures.map(({ type }) => type),
+    ].join(', '),
     cpuMilli: { requested: load.cpuMilli, allocatable: milliValue(allocatable.cpu) },
     memoryBytes: { requested: load.memoryBytes, allocatable: milliValue(allocatable.memory) / 1000 },
     pods: { count: load.pods, allocatable: milliValue(allocatable.pods) / 1000 },

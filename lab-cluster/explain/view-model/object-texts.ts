@@ -1,4 +1,5 @@
-// Describes the state of an object in one or two sentences: desired state, actual state, and the problem if they differ.
+// Describes the state of an object in one or two sentences: desired state, actual state, and the problem if they
+// differ.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { printedNodeStatus } from '../../api/core/node/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
@@ -91,7 +92,8 @@ function workloadWords(object: Workload): ObjectTexts {
   const { wanted, ready: has, updated, total } = workloadCounts(object);
   const problem = object.status.conditions?.find(
     ({ type, status }) =>
-      (type === 'ReplicaFailure' && status === 'True') || ((type === 'Progressing' || type === 'Available') && status === 'False'),
+      (type === 'ReplicaFailure' && status === 'True') ||
+      ((type === 'Progressing' || type === 'Available') && status === 'False'),
   );
   // The status of a ReplicaSet does not say whether its pods have its template, which only a Deployment never edits.
   const mayDiffer = object.kind.startsWith('Replica') && controllerOf(object) === undefined;
@@ -106,12 +108,15 @@ function workloadWords(object: Workload): ObjectTexts {
 function serviceWords(service: Service): ObjectTexts {
   const { type, clusterIP } = service.spec;
   const address = service.status.loadBalancer.ingress?.[0]?.ip;
-  if (type === 'ExternalName') return { state: `ExternalName: another name for ${service.spec.externalName}.`, trouble: '' };
+  if (type === 'ExternalName')
+    return { state: `ExternalName: another name for ${service.spec.externalName}.`, trouble: '' };
   const reached = address === undefined ? '' : ` and, from outside, ${address}`;
   const numbers = (service.spec.ports ?? []).map(({ port }) => String(port));
   const ports = numbers.length === 0 ? '' : `, ${numbers.length === 1 ? 'port' : 'ports'} ${listed(numbers, 8)}`;
   const place =
-    clusterIP === 'None' ? 'Headless: its name resolves to the addresses of its pods' : `${type}: ${clusterIP} inside the cluster`;
+    clusterIP === 'None'
+      ? 'Headless: its name resolves to the addresses of its pods'
+      : `${type}: ${clusterIP} inside the cluster`;
   const pending = type === 'LoadBalancer' && address === undefined ? 'It has no external address yet.' : '';
   return { state: `${place}${reached}${ports}.`, trouble: pending };
 }

@@ -1,4 +1,5 @@
-// Tests in whole clusters what the view learns from its history: past requests with their traces, data flows, and versions of pods.
+// Tests in whole clusters what the view learns from its history: past requests with their traces, data flows, and
+// versions of pods.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { builtInCatalog } from '../../api/catalog.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -12,7 +13,8 @@ const APPS = '/apis/apps/v1/namespaces/default';
 const PODS = '/api/v1/namespaces/default/pods';
 let client: ClusterClient;
 
-const podsOf = (name: string): readonly PodRow[] => client.cluster.picture().pods.filter(({ workload }) => workload.endsWith(`/${name}`));
+const podsOf = (name: string): readonly PodRow[] =>
+  client.cluster.picture().pods.filter(({ workload }) => workload.endsWith(`/${name}`));
 const find = (search: string) => findRequests(client.cluster.parts.kernel.trace, search, 100, builtInCatalog);
 const lines = (search: string) => find(search).map(({ who, verb, title }) => `${who}: ${verb} ${title}`);
 const explain = (name: string) => client.cluster.explain({ object: `pods/default/${name}` });
@@ -34,14 +36,20 @@ describe('past requests', () => {
   test('name the user who deleted a pod, also for a question with the short name of the pod', () => {
     const pod = removedBy((name) => client.delete(`${PODS}/${name}`));
     expect(lines(`Who deleted my pod web-${pod.slice(-5)}?`).at(-1)).toBe(`You: delete Pod ${pod}`);
-    expect(find(`create ${pod}`)).toMatchObject([{ who: 'ReplicaSet controller', code: 201, firstCause: 'You created Deployment web' }]);
+    expect(find(`create ${pod}`)).toMatchObject([
+      { who: 'ReplicaSet controller', code: 201, firstCause: 'You created Deployment web' },
+    ]);
     expect(explain(pod).saw).toBe('You deleted it.');
   });
 
   test('name the controller that deleted a pod, and its trace leads back to the user', () => {
     const pod = removedBy(() => client.patch(`${APPS}/deployments/web`, { spec: { replicas: 3 } }));
     const request = find(`delete ${pod}`).at(-1);
-    expect(request).toMatchObject({ who: 'ReplicaSet controller', result: 'done', firstCause: 'You changed Deployment web' });
+    expect(request).toMatchObject({
+      who: 'ReplicaSet controller',
+      result: 'done',
+      firstCause: 'You changed Deployment web',
+    });
     const { title, spans } = client.cluster.episode(request?.span ?? 0, 500);
     expect(title).toBe(`delete Pod ${pod}`);
     expect(spans[0]).toMatchObject({ kind: 'input', object: 'deployments/default/web' });
@@ -85,7 +93,9 @@ test('every reason of a problem leads to a step or to an object', () => {
   client.run(30);
   const { reasons } = client.cluster.explain({ object: 'deployments/default/typo' });
   expect(reasons.length).toBeGreaterThan(2);
-  expect(reasons.filter(({ span, object }) => object === undefined && client.cluster.episode(span, 9).spans.length === 0)).toEqual([]);
+  expect(
+    reasons.filter(({ span, object }) => object === undefined && client.cluster.episode(span, 9).spans.length === 0),
+  ).toEqual([]);
 });
 
 test.each([
@@ -98,7 +108,9 @@ test.each([
   client.run(60);
   expect(versions()).toBe('none');
   const before = new Set(podsOf(name).map(({ uid }) => uid));
-  client.patch(`${APPS}/${plural}/${name}`, { spec: { template: { metadata: { annotations: { restarted: 'once' } } } } });
+  client.patch(`${APPS}/${plural}/${name}`, {
+    spec: { template: { metadata: { annotations: { restarted: 'once' } } } },
+  });
   client.runUntil(() => versions() === 'new,old');
   expect(podsOf(name).filter(({ uid, version }) => before.has(uid) !== (version === 'old'))).toEqual([]);
   client.runUntil(() => versions() === 'none', 300);

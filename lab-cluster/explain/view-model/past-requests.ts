@@ -1,4 +1,5 @@
-// Finds past requests to the API server in the trace. It keeps no list of its own, so a request costs nothing until a user searches.
+// Finds past requests to the API server in the trace. It keeps no list of its own, so a request costs nothing until a
+// user searches.
 import type { Catalog } from '../../api/catalog.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { SpanRecord } from '../../base/sim/span-ring.ts';
@@ -10,7 +11,10 @@ import { actorTitle, objectTitle, parseObject } from './titles.ts';
 
 const API_SERVER = 'kube-apiserver';
 const READS = ['get', 'list', 'watch'];
-/** Most requests are about these. They are listed only if the search names them, or if the sender was not allowed to send them. */
+/**
+ * Most requests are about these. They are listed only if the search names them, or if the sender was not allowed to
+ * send them.
+ */
 const ROUTINE = ['events', 'leases', 'tokenreviews', 'subjectaccessreviews', 'status', 'token'];
 /** A search may be a question: "who deleted my pod?" */
 const FILLERS: ReadonlySet<string> = new Set(['who', 'what', 'has', 'my', 'the', 'a', 'this']);
@@ -18,13 +22,20 @@ const FILLERS: ReadonlySet<string> = new Set(['who', 'what', 'has', 'my', 'the',
 const SUBRESOURCE_VERBS: Readonly<Record<string, string>> = { eviction: 'evict', binding: 'bind' };
 
 /** The newest requests that match every word of the search, newest first. */
-export function findRequests(trace: TraceReader, search: string, limit: number, catalog: Catalog): readonly PastRequest[] {
+export function findRequests(
+  trace: TraceReader,
+  search: string,
+  limit: number,
+  catalog: Catalog,
+): readonly PastRequest[] {
   const words = (search.toLowerCase().match(/[^\s?,"'/]+/g) ?? []).filter((word) => !FILLERS.has(word));
   const isAskedFor = (name: string): boolean => words.some((word) => word === name || `${word}s` === name);
   const isListed = ({ verb, object, end }: SpanRecord): boolean => {
     if (end.code === 401 || end.code === 403) return true;
     if (READS.includes(verb)) return isAskedFor(verb);
-    return ROUTINE.every((name) => !(object.startsWith(`${name}/`) || object === name || object.endsWith(`/${name}`)) || isAskedFor(name));
+    return ROUTINE.every(
+      (name) => !(object.startsWith(`${name}/`) || object === name || object.endsWith(`/${name}`)) || isAskedFor(name),
+    );
   };
   const found: PastRequest[] = [];
   for (const request of requests(trace, isListed, catalog)) {
@@ -37,7 +48,10 @@ export function findRequests(trace: TraceReader, search: string, limit: number, 
   return found;
 }
 
-/** The request that began the deletion of an object. The kubelet deletes a pod a second time when its containers have ended. */
+/**
+ * The request that began the deletion of an object. The kubelet deletes a pod a second time when its containers have
+ * ended.
+ */
 export function findDeletion(
   trace: TraceReader,
   object: string,
@@ -46,7 +60,9 @@ export function findDeletion(
 ): PastRequest | undefined {
   const plural = `${object.split('/')[0]}/`;
   const isCandidate = (span: SpanRecord): boolean =>
-    span.startUs <= untilUs && `${span.object}/`.startsWith(plural) && (span.verb === 'create' || span.verb.startsWith('delete'));
+    span.startUs <= untilUs &&
+    `${span.object}/`.startsWith(plural) &&
+    (span.verb === 'create' || span.verb.startsWith('delete'));
   let first: PastRequest | undefined;
   for (const request of requests(trace, isCandidate, catalog)) {
     if (request.object !== object || request.result !== 'done') continue;
@@ -57,12 +73,19 @@ export function findDeletion(
   return first;
 }
 
-function* requests(trace: TraceReader, isWanted: (served: SpanRecord) => boolean, catalog: Catalog): Iterable<PastRequest> {
+function* requests(
+  trace: TraceReader,
+  isWanted: (served: SpanRecord) => boolean,
+  catalog: Catalog,
+): Iterable<PastRequest> {
   /** The names in the keys that each request wrote. A commit is newer than its request, so it is read first. */
   const written = new Map<SpanId, string[]>();
   for (const span of bothRings(trace)) {
     if (span.kind === 'commit') {
-      written.set(span.cause, [...(written.get(span.cause) ?? []), span.object.slice(span.object.lastIndexOf('/') + 1)]);
+      written.set(span.cause, [
+        ...(written.get(span.cause) ?? []),
+        span.object.slice(span.object.lastIndexOf('/') + 1),
+      ]);
     } else if (span.kind === 'serve') {
       const names = written.get(span.id) ?? [];
       written.delete(span.id);
@@ -131,11 +154,17 @@ function searchedText({ who, user, verb, object, title, code, result }: PastRequ
 function withFirstCause(trace: TraceReader, request: PastRequest, catalog: Catalog): PastRequest {
   const row = (id: SpanId) => storedRow(trace, id);
   const start = row(request.span);
-  const first = start === undefined || request.who === 'You' ? undefined : causesOf(start, row, catalog).findLast(({ span }) => span > 0);
+  const first =
+    start === undefined || request.who === 'You'
+      ? undefined
+      : causesOf(start, row, catalog).findLast(({ span }) => span > 0);
   if (first === undefined) return request;
   const step = row(first.span);
   return {
     ...request,
-    firstCause: step?.kind === 'life' && step.verb === 'start' && step.code === 0 ? `${actorTitle(step.component)} started` : first.text,
+    firstCause:
+      step?.kind === 'life' && step.verb === 'start' && step.code === 0
+        ? `${actorTitle(step.component)} started`
+        : first.text,
   };
 }

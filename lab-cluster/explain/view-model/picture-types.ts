@@ -26,11 +26,14 @@ export interface ComponentRow {
   readonly restarts: number;
   /** Such as `v1.36.3`. Only while the programs of Kubernetes differ in it, as during an upgrade. */
   readonly version?: string;
-  /** For a static pod of the control plane that is down or useless, to follow its name: `does not start: unknown flag: --x`. */
+  /**
+   * For a static pod of the control plane that is down or useless, to follow its name:
+   * `does not start: unknown flag: --x`.
+   */
   readonly problem?: string;
   /**
-   * Only for a running process of which the cluster has several instances. A scheduler or controller manager holds the Lease or stands
-   * by. An API server is `ready` if the load balancer sends it connections.
+   * Only for a running process of which the cluster has several instances. A scheduler or controller manager holds the
+   * Lease or stands by. An API server is `ready` if the load balancer sends it connections.
    */
   readonly standing?: 'leader' | 'standby' | 'ready' | 'not ready';
   /** Resources (plural names) that this process watches, in the order in which it opened the watches. */
@@ -43,7 +46,9 @@ export interface NodeRow {
   readonly uid: string;
   readonly name: string;
   readonly ready: 'True' | 'False' | 'Unknown';
-  /** It is not ready only because no network plugin is installed. Its kubelet and its pods on the host's network work. */
+  /**
+   * It is not ready only because no network plugin is installed. Its kubelet and its pods on the host's network work.
+   */
   readonly lacksNetwork?: true;
   readonly unschedulable?: true;
   /** The verdict of the judge. A drill has none. */
@@ -60,8 +65,8 @@ export interface NodeRow {
 }
 
 /**
- * The health of a pod or workload. `waiting`: it is starting, or waits for another step. `broken`: an attempt failed, and usually
- * the user has to change something. `ended`: it has finished or is being deleted.
+ * The health of a pod or workload. `waiting`: it is starting, or waits for another step. `broken`: an attempt failed,
+ * and usually the user has to change something. `ended`: it has finished or is being deleted.
  */
 export type Health = 'ready' | 'waiting' | 'broken' | 'ended';
 
@@ -80,7 +85,10 @@ export interface PodRow {
   /** What `kubectl get pods` prints under STATUS. */
   readonly status: string;
   readonly health: Health;
-  /** Kubernetes' reason why the pod is not ready, such as `ImagePullBackOff` or `ContainerCreating`. Empty for a ready pod. */
+  /**
+   * Kubernetes' reason why the pod is not ready, such as `ImagePullBackOff` or `ContainerCreating`. Empty for a ready
+   * pod.
+   */
   readonly healthReason: string;
   /** It needs something else first, such as a node. */
   readonly isBlocked?: true;
@@ -253,7 +261,10 @@ export interface DueRow {
   readonly objects: readonly string[];
 }
 
-/** The complete picture at one point in the history. `withVerdicts` adds the verdicts, because they cost more than the rest. */
+/**
+ * The complete picture at one point in the history. `withVerdicts` adds the verdicts, because they cost more than the
+ * rest.
+ */
 export interface ClusterPicture extends Partial<Verdicts> {
   readonly revision: number;
   readonly timeUs: Micros;
@@ -277,11 +288,16 @@ export interface ClusterPicture extends Partial<Verdicts> {
   readonly construction?: Construction;
 }
 
-/** The changes since the picture that was sent before. Changed rows are complete, and replace the row with the same uid or key. */
+/**
+ * The changes since the picture that was sent before. Changed rows are complete, and replace the row with the same uid
+ * or key.
+ */
 export interface PictureDelta extends Partial<Verdicts> {
   readonly revision: number;
   readonly timeUs: Micros;
-  /** True if the delta contains the complete picture, after the start or a jump in time. Discard the previous picture. */
+  /**
+   * True if the delta contains the complete picture, after the start or a jump in time. Discard the previous picture.
+   */
   readonly reset: boolean;
   readonly components?: readonly ComponentRow[];
   readonly etcd?: readonly EtcdMemberRow[];
@@ -310,7 +326,10 @@ export interface SpanRow extends Omit<SpanRecord, 'end'> {
   readonly revision: number;
   readonly code: number;
   readonly background: boolean;
-  /** What the component did and why, to follow the component's name. Empty for steps that only transport a request or a change. */
+  /**
+   * What the component did and why, to follow the component's name. Empty for steps that only transport a request or a
+   * change.
+   */
   readonly did: string;
   readonly saw: string;
   readonly decided: string;

@@ -25,7 +25,11 @@ const deployment: Deployment = {
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { ...meta, name: 'web', uid: 'Deployment-web' },
-  spec: { replicas: 3, selector: { matchLabels: { app: 'web' } }, template: { spec: { containers: [{ name: 'c', image: 'nginx' }] } } },
+  spec: {
+    replicas: 3,
+    selector: { matchLabels: { app: 'web' } },
+    template: { spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+  },
   status: { replicas: 3, updatedReplicas: 3, readyReplicas: 1 },
 };
 
@@ -53,7 +57,11 @@ const service: Service = {
   apiVersion: 'v1',
   kind: 'Service',
   metadata: { ...meta, name: 'web', uid: 's' },
-  spec: { type: 'LoadBalancer', clusterIP: '10.96.0.20', ports: [{ port: 80, targetPort: 'http', nodePort: 30080, protocol: 'TCP' }] },
+  spec: {
+    type: 'LoadBalancer',
+    clusterIP: '10.96.0.20',
+    ports: [{ port: 80, targetPort: 'http', nodePort: 30080, protocol: 'TCP' }],
+  },
   status: { loadBalancer: { ingress: [{ ip: '198.51.100.20' }] } },
 };
 
@@ -74,7 +82,10 @@ function pod(name: string, status: PodStatus, nodeName = 'node-1'): Pod {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { ...meta, name, uid: `uid-${name}`, ownerReferences: owner('apps/v1', 'ReplicaSet', 'web-1') },
-    spec: { containers: [{ name: 'c', image: 'nginx', resources: { requests } }], ...(nodeName === '' ? {} : { nodeName }) },
+    spec: {
+      containers: [{ name: 'c', image: 'nginx', resources: { requests } }],
+      ...(nodeName === '' ? {} : { nodeName }),
+    },
     status,
   };
 }
@@ -96,7 +107,14 @@ function container(state: ContainerState, ready = false, lastState?: ContainerSt
 const ready = container({ running: {} }, true);
 const unscheduled: PodStatus = {
   phase: 'Pending',
-  conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: '0/1 nodes are available: 1 Insufficient cpu.' }],
+  conditions: [
+    {
+      type: 'PodScheduled',
+      status: 'False',
+      reason: 'Unschedulable',
+      message: '0/1 nodes are available: 1 Insufficient cpu.',
+    },
+  ],
 };
 
 function input(part: Partial<PictureInput>): PictureInput {
@@ -128,7 +146,10 @@ describe('a pod', () => {
       state: { terminated: { reason, exitCode } },
     }));
     const pods = [pod('a', { phase: 'Failed', containerStatuses } as never)];
-    expect(RELEASES.slice(0, 2).map((release) => buildPicture(input({ pods, release })).pods[0]?.status)).toEqual(['Completed', 'Error']);
+    expect(RELEASES.slice(0, 2).map((release) => buildPicture(input({ pods, release })).pods[0]?.status)).toEqual([
+      'Completed',
+      'Error',
+    ]);
   });
 
   test('that is ready has no reason text', () => {
@@ -171,7 +192,8 @@ describe('a pod', () => {
       count,
       lastTimestamp,
     });
-    const rowAfter = (...events: readonly KubeEvent[]) => buildPicture(input({ pods: [starting], events: () => events })).pods[0];
+    const rowAfter = (...events: readonly KubeEvent[]) =>
+      buildPicture(input({ pods: [starting], events: () => events })).pods[0];
     expect(rowAfter(event(1, '2026-01-01T00:00:10Z'))).toMatchObject({ health: 'waiting' });
     expect(rowAfter(event(3, '2026-01-01T00:00:30Z'))).toMatchObject({
       health: 'broken',
@@ -211,7 +233,9 @@ test('a node shows the sum of its pods’ requests, without finished pods', () =
 });
 
 test('a loop shows its progress and why pods are missing, and a ReplicaSet with an owner has no loop', () => {
-  const { loops } = buildPicture(input({ pods: [pod('a', ready), pod('b', unscheduled, ''), pod('c', unscheduled, '')] }));
+  const { loops } = buildPicture(
+    input({ pods: [pod('a', ready), pod('b', unscheduled, ''), pod('c', unscheduled, '')] }),
+  );
   expect(loops).toEqual([
     {
       key: 'deployments/shop/web',
@@ -249,7 +273,11 @@ describe('the health of a workload', () => {
     });
   });
   test('is ready with all its replicas, even if an old evicted pod exists', () => {
-    const evicted = pod('old', { phase: 'Failed', reason: 'Evicted', message: 'The node was low on resource: memory.' });
+    const evicted = pod('old', {
+      phase: 'Failed',
+      reason: 'Evicted',
+      message: 'The node was low on resource: memory.',
+    });
     const status = { replicas: 3, updatedReplicas: 3, readyReplicas: 3 };
     expect(loopOf([evicted], status)).toMatchObject({ health: 'ready', healthReason: '', reason: '' });
   });
@@ -260,12 +288,20 @@ describe('the health of a workload', () => {
   test('is broken when the API server rejects its pods', () => {
     const message = 'pods "web-1-x" is forbidden: exceeded quota';
     const conditions = [{ type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message } as const];
-    expect(loopOf([], { replicas: 0, conditions })).toMatchObject({ health: 'broken', healthReason: 'FailedCreate', reason: message });
+    expect(loopOf([], { replicas: 0, conditions })).toMatchObject({
+      health: 'broken',
+      healthReason: 'FailedCreate',
+      reason: message,
+    });
   });
 });
 
 test('a Service shows its addresses and how many endpoints are ready', () => {
-  expect(buildPicture(input({})).services[0]).toMatchObject({ externalIp: '198.51.100.20', clusterIp: '10.96.0.20', readyEndpoints: 1 });
+  expect(buildPicture(input({})).services[0]).toMatchObject({
+    externalIp: '198.51.100.20',
+    clusterIp: '10.96.0.20',
+    readyEndpoints: 1,
+  });
 });
 
 describe('a delta', () => {
@@ -313,7 +349,10 @@ test('a Job has a row with its completions, and a CronJob one about its newest J
     kind: 'Job',
     metadata: { ...meta, name, uid: name, ...(owned ? { ownerReferences: owner('batch/v1', 'CronJob', 'tick') } : {}) },
     spec: { completions: 2, template: { spec: { containers: [] } } },
-    status: { succeeded, ...(succeeded === 2 ? { conditions: [{ type: 'Complete', status: 'True' }] } : { failed: 1 }) },
+    status: {
+      succeeded,
+      ...(succeeded === 2 ? { conditions: [{ type: 'Complete', status: 'True' }] } : { failed: 1 }),
+    },
   });
   const cronJob: CronJob = {
     apiVersion: 'batch/v1',

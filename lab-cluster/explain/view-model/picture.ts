@@ -1,5 +1,5 @@
-// Builds the picture of a cluster at one time from the stored objects and running processes. Unchanged objects give the identical
-// rows again, so delta.ts can compare rows by identity.
+// Builds the picture of a cluster at one time from the stored objects and running processes. Unchanged objects give the
+// identical rows again, so delta.ts can compare rows by identity.
 import { isPodActive, isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
@@ -82,8 +82,11 @@ export function buildPicture(input: PictureInput): ClusterPicture {
 const NONE: ReadonlyMap<string, PodWarning> = new Map();
 
 function mayHaveWarning(pod: Pod): boolean {
-  const isCreating = pod.status.phase === 'Pending' && podCondition(pod, 'PodReadyToStartContainers')?.status === 'False';
-  return (pod.status.phase === 'Running' || isCreating) && pod.metadata.deletionTimestamp === undefined && !isPodReady(pod);
+  const isCreating =
+    pod.status.phase === 'Pending' && podCondition(pod, 'PodReadyToStartContainers')?.status === 'False';
+  return (
+    (pod.status.phase === 'Running' || isCreating) && pod.metadata.deletionTimestamp === undefined && !isPodReady(pod)
+  );
 }
 
 /** By the UID of the pod. */

@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/core/pod/types.ts';
 import { podHealth } from './pod-health.ts';
 
-function pod(status: PodStatus, part: { readonly nodeName?: string; readonly deleted?: boolean; readonly inits?: number } = {}): Pod {
+function pod(
+  status: PodStatus,
+  part: { readonly nodeName?: string; readonly deleted?: boolean; readonly inits?: number } = {},
+): Pod {
   const { nodeName = 'node-1', deleted = false, inits = 0 } = part;
   const initContainers = Array.from({ length: inits }, (_, index) => ({ name: `init-${index}`, image: 'busybox' }));
   return {
@@ -38,7 +41,10 @@ function notReady(second: number, ...containerStatuses: readonly ContainerStatus
 const waits = (reason: string): PodStatus => notReady(0, container({ waiting: { reason } }));
 const ends = (exitCode: number, reason?: string): PodStatus =>
   notReady(0, container({ terminated: { exitCode, ...(reason === undefined ? {} : { reason }) } }));
-const unscheduled = (reason: string): PodStatus => ({ phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason }] });
+const unscheduled = (reason: string): PodStatus => ({
+  phase: 'Pending',
+  conditions: [{ type: 'PodScheduled', status: 'False', reason }],
+});
 const runsSince10: ContainerStatus = container({ running: { startedAt: '2026-01-01T00:00:10Z' } });
 
 test.each<[string, string, string, Pod]>([
@@ -69,32 +75,53 @@ test.each<[string, string, string, Pod]>([
   ['broken', 'Error', 'it ended with an error', pod(ends(1, 'Error'))],
   ['broken', 'ExitCode:3', 'it ended with an error and without a reason', pod(ends(3))],
   ['broken', 'Evicted', 'its node evicted it', pod({ phase: 'Failed', reason: 'Evicted' })],
-  ['broken', 'Evicted', 'its node killed its container to evict it', pod({ ...ends(137, 'Error'), phase: 'Failed', reason: 'Evicted' })],
+  [
+    'broken',
+    'Evicted',
+    'its node killed its container to evict it',
+    pod({ ...ends(137, 'Error'), phase: 'Failed', reason: 'Evicted' }),
+  ],
   ['broken', 'Unhealthy', 'it was ready and its readiness probe fails now', pod(notReady(30, runsSince10))],
   [
     'broken',
     'Init:CrashLoopBackOff',
     'an init container crashes repeatedly',
-    pod({ ...waits('PodInitializing'), initContainerStatuses: [container({ waiting: { reason: 'CrashLoopBackOff' } })] }, { inits: 1 }),
+    pod(
+      { ...waits('PodInitializing'), initContainerStatuses: [container({ waiting: { reason: 'CrashLoopBackOff' } })] },
+      { inits: 1 },
+    ),
   ],
   [
     'broken',
     'CrashLoopBackOff',
     'its second container fails and the first has succeeded',
     pod(
-      notReady(0, container({ terminated: { exitCode: 0, reason: 'Completed' } }), container({ waiting: { reason: 'CrashLoopBackOff' } })),
+      notReady(
+        0,
+        container({ terminated: { exitCode: 0, reason: 'Completed' } }),
+        container({ waiting: { reason: 'CrashLoopBackOff' } }),
+      ),
     ),
   ],
   ['ready', '', 'it runs and is ready', pod({ phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] })],
   ['ended', 'Succeeded', 'it has finished its work', pod({ phase: 'Succeeded' })],
-  ['ended', 'Terminating', 'it is being deleted, even when it fails', pod(waits('CrashLoopBackOff'), { deleted: true })],
+  [
+    'ended',
+    'Terminating',
+    'it is being deleted, even when it fails',
+    pod(waits('CrashLoopBackOff'), { deleted: true }),
+  ],
 ])('a pod is %s (%s) when %s', (health, healthReason, _when, one) => {
   expect(podHealth(one)).toMatchObject({ health, healthReason });
 });
 
 test('a pod that waits for the pods it evicts is waiting', () => {
   const status: PodStatus = { ...unscheduled('Unschedulable'), nominatedNodeName: 'node-2' };
-  expect(podHealth(pod(status, { nodeName: '' }))).toEqual({ health: 'waiting', healthReason: 'Pending', isBlocked: true });
+  expect(podHealth(pod(status, { nodeName: '' }))).toEqual({
+    health: 'waiting',
+    healthReason: 'Pending',
+    isBlocked: true,
+  });
 });
 
 test('a server that keeps ending without an error is broken', () => {
@@ -104,13 +131,15 @@ test('a server that keeps ending without an error is broken', () => {
 
 test('a failing startup probe breaks a pod only after it has given up', () => {
   const probe = { message: 'Startup probe failed: connection refused', at: '2026-01-01T00:00:20Z' };
-  const after = (restartCount: number): string => podHealth(pod(notReady(5, { ...runsSince10, restartCount })), probe).health;
+  const after = (restartCount: number): string =>
+    podHealth(pod(notReady(5, { ...runsSince10, restartCount })), probe).health;
   expect([after(0), after(1)]).toEqual(['waiting', 'broken']);
 });
 
 test('a pod whose volume cannot be mounted is blocked until it has its sandbox', () => {
   const warning = { isOfMount: true, message: 'configmap "a" not found', at: '2026-01-01T00:00:10Z' } as const;
   const isBlocked = (status: 'True' | 'False') =>
-    podHealth(pod({ phase: 'Pending', conditions: [{ type: 'PodReadyToStartContainers', status }] }), warning).isBlocked;
+    podHealth(pod({ phase: 'Pending', conditions: [{ type: 'PodReadyToStartContainers', status }] }), warning)
+      .isBlocked;
   expect([isBlocked('False'), isBlocked('True')]).toEqual([true, undefined]);
 });

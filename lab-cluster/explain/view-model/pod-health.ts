@@ -1,4 +1,5 @@
-// Decides whether a pod is ready, waiting, broken or ended, with Kubernetes' reason. All views use this result. Pure functions.
+// Decides whether a pod is ready, waiting, broken or ended, with Kubernetes' reason. All views use this result. Pure
+// functions.
 import { printedStatus } from '../../api/core/pod/printed-status.ts';
 import { isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
 import { restartsAfter } from '../../api/core/pod/spec/restart-rules.ts';
@@ -36,11 +37,15 @@ export function podHealth(pod: Pod, warning?: PodWarning): PodHealth {
   return { health: 'waiting', healthReason, ...(isHeldBack(pod, warning) && { isBlocked: true }) };
 }
 
-/** The scheduler has put the pod aside, a volume is missing, or a readiness gate or a silent node keeps its ready containers out of use. */
+/**
+ * The scheduler has put the pod aside, a volume is missing, or a readiness gate or a silent node keeps its ready
+ * containers out of use.
+ */
 function isHeldBack(pod: Pod, warning: PodWarning | undefined): boolean {
   if (!pod.spec.nodeName) return podCondition(pod, 'PodScheduled')?.status === 'False';
   // The kubelet creates the sandbox only after it has mounted all volumes.
-  if (warning?.isOfMount && pod.status.phase === 'Pending') return podCondition(pod, 'PodReadyToStartContainers')?.status !== 'True';
+  if (warning?.isOfMount && pod.status.phase === 'Pending')
+    return podCondition(pod, 'PodReadyToStartContainers')?.status !== 'True';
   const { containerStatuses = [] } = pod.status;
   return containerStatuses.length > 0 && containerStatuses.every(({ ready }) => ready);
 }
@@ -50,9 +55,10 @@ function broken(healthReason: string): PodHealth {
 }
 
 /**
- * A pod that fits on no node is broken, although `kubectl` prints Pending. The scheduler has tried every node, so the pod starts
- * only after the pod or the nodes change. Usually the user must change them, so the pod must not look like one that is about to
- * start. A pod with a nominated node waits for the pods that it evicts, and a gated pod for its gate.
+ * A pod that fits on no node is broken, although `kubectl` prints Pending. The scheduler has tried every node, so the
+ * pod starts only after the pod or the nodes change. Usually the user must change them, so the pod must not look like
+ * one that is about to start. A pod with a nominated node waits for the pods that it evicts, and a gated pod for its
+ * gate.
  */
 function schedulingFailure({ spec, status }: Pod): string | undefined {
   if (spec.nodeName || status.nominatedNodeName) return undefined;
@@ -61,7 +67,10 @@ function schedulingFailure({ spec, status }: Pod): string | undefined {
   return scheduled.reason ?? 'Unschedulable';
 }
 
-/** The reason of the first container that failed, with `Init:` before it for init containers, as `kubectl get pods` prints it. */
+/**
+ * The reason of the first container that failed, with `Init:` before it for init containers, as `kubectl get pods`
+ * prints it.
+ */
 function failureOf({ status }: Pod): string | undefined {
   for (const container of status.initContainerStatuses ?? []) {
     const failure = containerFailure(container);
@@ -74,7 +83,10 @@ function failureOf({ status }: Pod): string | undefined {
   return undefined;
 }
 
-/** A container that must always run has ended again, though without an error. `kubectl` prints Completed while the kubelet waits. */
+/**
+ * A container that must always run has ended again, though without an error. `kubectl` prints Completed while the
+ * kubelet waits.
+ */
 function keepsEnding(pod: Pod): boolean {
   return pod.status.containerStatuses?.some((status) => status.restartCount > 0 && awaitsRestart(pod, status)) === true;
 }
@@ -95,8 +107,9 @@ export function containerFailure({ state }: ContainerStatus): string | undefined
 }
 
 /**
- * True when a container was ready, still runs, and is not ready any more: its readiness probe fails. Before that, a container
- * that is not ready is starting. Timestamps have whole seconds, so a container of the same second counts as starting.
+ * True when a container was ready, still runs, and is not ready any more: its readiness probe fails. Before that, a
+ * container that is not ready is starting. Timestamps have whole seconds, so a container of the same second counts as
+ * starting.
  */
 function hasLostReadiness(pod: Pod): boolean {
   const since = podCondition(pod, 'Ready')?.lastTransitionTime;

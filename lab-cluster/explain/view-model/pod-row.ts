@@ -16,10 +16,24 @@ interface Known {
 
 const rows = new WeakMap<Pod, Known>();
 
-/** Returns the same row for the same pod, as long as its workload, its version and the failure of its probe do not change. */
-export function podRow(pod: Pod, workload: string, warning?: PodWarning, version?: PodRow['version'], release?: Release): PodRow {
+/**
+ * Returns the same row for the same pod, as long as its workload, its version and the failure of its probe do not
+ * change.
+ */
+export function podRow(
+  pod: Pod,
+  workload: string,
+  warning?: PodWarning,
+  version?: PodRow['version'],
+  release?: Release,
+): PodRow {
   const known = rows.get(pod);
-  if (known?.row.workload === workload && known.row.version === version && known.release === release && isSame(known, pod, warning))
+  if (
+    known?.row.workload === workload &&
+    known.row.version === version &&
+    known.release === release &&
+    isSame(known, pod, warning)
+  )
     return known.row;
   const plain = makeRow(pod, workload, warning, release);
   const row = version === undefined ? plain : { ...plain, version };

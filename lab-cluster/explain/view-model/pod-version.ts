@@ -21,18 +21,25 @@ export function podVersions(
 }
 
 /** By the UID of a pod's controller: whether the pod has an earlier template. */
-function oldPodChecks(workloads: readonly Workload[], replicaSets: Iterable<ReplicaSet>): ReadonlyMap<string, (pod: Pod) => boolean> {
+function oldPodChecks(
+  workloads: readonly Workload[],
+  replicaSets: Iterable<ReplicaSet>,
+): ReadonlyMap<string, (pod: Pod) => boolean> {
   const checks = new Map<string, (pod: Pod) => boolean>();
   const differs = (label: string, current: string | undefined) => (pod: Pod) =>
     current !== undefined && (pod.metadata.labels?.[label] ?? current) !== current;
   for (const workload of workloads) {
     const { uid, annotations } = workload.metadata;
-    if (workload.kind === 'StatefulSet') checks.set(uid, differs('controller-revision-hash', workload.status.updateRevision));
-    if (workload.kind === 'DaemonSet') checks.set(uid, differs('pod-template-generation', annotations?.[TEMPLATE_GENERATION]));
+    if (workload.kind === 'StatefulSet')
+      checks.set(uid, differs('controller-revision-hash', workload.status.updateRevision));
+    if (workload.kind === 'DaemonSet')
+      checks.set(uid, differs('pod-template-generation', annotations?.[TEMPLATE_GENERATION]));
   }
   const owned = [...replicaSets].flatMap((set) => {
     const owner = controllerOf(set)?.uid;
-    return owner === undefined ? [] : [{ owner, uid: set.metadata.uid, revision: Number(set.metadata.annotations?.[REVISION] ?? 0) }];
+    return owner === undefined
+      ? []
+      : [{ owner, uid: set.metadata.uid, revision: Number(set.metadata.annotations?.[REVISION] ?? 0) }];
   });
   const newest = new Map<string, number>();
   for (const { owner, revision } of owned) newest.set(owner, Math.max(revision, newest.get(owner) ?? 0));

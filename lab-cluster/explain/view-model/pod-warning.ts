@@ -1,4 +1,5 @@
-// Finds events that tell what the status of a pod does not: a probe fails repeatedly, or a volume cannot be mounted. Pure function.
+// Finds events that tell what the status of a pod does not: a probe fails repeatedly, or a volume cannot be mounted.
+// Pure function.
 
 /** The reason that kubelets give in events about failed probes. */
 export const FAILED_PROBE = 'Unhealthy';

@@ -37,7 +37,10 @@ export function isLasting(why: Why | undefined): boolean {
   return why?.isProblem === true && why.standing === 'lasting';
 }
 
-/** The row with the cause comes first. Each further mistake has a row too, so that the user sees all faulty lines at once. */
+/**
+ * The row with the cause comes first. Each further mistake has a row too, so that the user sees all faulty lines at
+ * once.
+ */
 export function problemRows(stored: KubeObject, why: Why | undefined, sources: RowSources): readonly ProblemRow[] {
   if (why !== undefined && why.verdict !== 'broken') return [];
   const failing = failuresOf(sources.application, stored);
@@ -53,15 +56,32 @@ export function problemRows(stored: KubeObject, why: Why | undefined, sources: R
     const cause = mistake === blamed ? why?.cause : undefined;
     const remedy = mistake === blamed ? why?.remedy : sources.source && mistakeRemedy(mistake, sources.source);
     const edit = mistake === blamed || why === undefined ? undefined : editBehind(mistake, sources.source);
-    return [{ ...named, mistake: name, path, state, because, repair: sentence(repair.text), cause, ...(remedy && { remedy }), ...edit }];
+    return [
+      {
+        ...named,
+        mistake: name,
+        path,
+        state,
+        because,
+        repair: sentence(repair.text),
+        cause,
+        ...(remedy && { remedy }),
+        ...edit,
+      },
+    ];
   });
-  const observed = why !== undefined && blamed === undefined && isLasting(why) ? observedRow(stored, why, sources) : undefined;
+  const observed =
+    why !== undefined && blamed === undefined && isLasting(why) ? observedRow(stored, why, sources) : undefined;
   const all = observed === undefined ? rows : [{ ...named, ...observed }, ...rows];
-  const hasEdit = why !== undefined && sources.source !== undefined && firstEdit(stored, why, sources.source) !== undefined;
+  const hasEdit =
+    why !== undefined && sources.source !== undefined && firstEdit(stored, why, sources.source) !== undefined;
   return all.map((row) => withReading(withBlamedEdit({ ...row, ...(hasEdit && { hasEdit }) }, why), stored.kind));
 }
 
-/** The answer names only the edit behind its own cause. Without this, a further mistake would blame a field that nobody has changed. */
+/**
+ * The answer names only the edit behind its own cause. Without this, a further mistake would blame a field that nobody
+ * has changed.
+ */
 function editBehind(mistake: Mistake, source: WhySource | undefined): Partial<ProblemRow> | undefined {
   const edit = source && breakingEdit(mistake.object, { cause: 'mistake', mistake }, source, whyOf);
   if (source === undefined || edit === undefined) return undefined;
@@ -91,7 +111,8 @@ function observedRow(
     workloadOf(stored) !== undefined && cause.object.kind !== 'Service'
       ? short
       : { state: short.ownState, because: whole, headline: undefined };
-  const [other] = place === undefined || place.object.uid === stored.metadata.uid ? [] : application.around.named(place.object);
+  const [other] =
+    place === undefined || place.object.uid === stored.metadata.uid ? [] : application.around.named(place.object);
   const path = place?.path.length ? place.path : ['spec'];
   return {
     // A mistake that might fail has come true.

@@ -1,4 +1,5 @@
-// Builds the chain of causes of one span or write, nearest first. An object's reasons are steps of a flow (observe/observe-story.ts).
+// Builds the chain of causes of one span or write, nearest first. An object's reasons are steps of a flow
+// (observe/observe-story.ts).
 import type { Catalog } from '../../api/catalog.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import { actorTitle, objectTitle } from './titles.ts';
@@ -10,8 +11,15 @@ const MAX_REASONS = 10;
 /** Protects against a cycle. Real chains of causes are shorter. */
 const MAX_STEPS = 2000;
 
-/** Returns the reasons for a step, without the step itself. `span` returns a step by its id, if the trace still contains it. */
-export function causesOf(start: SpanRow, span: (id: SpanId) => SpanRow | undefined, catalog: Catalog): readonly Reason[] {
+/**
+ * Returns the reasons for a step, without the step itself. `span` returns a step by its id, if the trace still contains
+ * it.
+ */
+export function causesOf(
+  start: SpanRow,
+  span: (id: SpanId) => SpanRow | undefined,
+  catalog: Catalog,
+): readonly Reason[] {
   const reasons: Reason[] = [];
   let below = start;
   let previous = '';
@@ -57,7 +65,9 @@ function reasonText(span: SpanRow, below: SpanRow, catalog: Catalog): string {
     case 'sync':
     case 'packet':
     case 'life':
-      return span.did === '' ? `${actorTitle(span.component)}: ${textOf(span, catalog)}` : `${actorTitle(span.component)} ${span.did}`;
+      return span.did === ''
+        ? `${actorTitle(span.component)}: ${textOf(span, catalog)}`
+        : `${actorTitle(span.component)} ${span.did}`;
   }
 }
 

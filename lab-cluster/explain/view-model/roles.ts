@@ -1,4 +1,5 @@
-// Texts about the role of each component and kind, for the inspector and the lessons: in plain words, and with analogies.
+// Texts about the role of each component and kind, for the inspector and the lessons: in plain words, and with
+// analogies.
 import { kindRoles } from './kind-roles.ts';
 import { mainAnalogies } from './main-analogies.ts';
 
@@ -26,27 +27,33 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The usher who sends each visitor to a front desk that is open.',
   },
   webhook: {
-    plain: 'A webhook is a program outside the API server. The API server calls it to check, change or convert an object, and waits.',
+    plain:
+      'A webhook is a program outside the API server. The API server calls it to check, change or convert an object, and waits.',
     port: 'An outside inspector whom the radio room calls before an order goes into the ledger.',
     office: 'A consultant whom the front desk calls before it files a form.',
   },
   kubeadm: {
-    plain: 'kubeadm adds and removes control-plane nodes. It copies the keys, writes the static pods, and changes the members of etcd.',
+    plain:
+      'kubeadm adds and removes control-plane nodes. It copies the keys, writes the static pods, and changes the members of etcd.',
     port: 'The builder who sets up another harbour office, with a copy of the ledger.',
     office: 'The facilities team that opens or closes a front desk.',
   },
   etcd: {
-    plain: 'etcd stores every object, with numbered revisions. An object that is not in etcd does not exist for the cluster.',
+    plain:
+      'etcd stores every object, with numbered revisions. An object that is not in etcd does not exist for the cluster.',
     port: 'The ledger on the wall. A crate that is not written there is not in the port.',
     office: 'The filing cabinet that all departments trust.',
   },
   'kube-scheduler': {
-    plain: 'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
+    plain:
+      'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
     port: 'The berth planner. Rules out ships without room, ranks the rest, writes one name down. Never touches a crane.',
-    office: 'The person who assigns desks. Checks who fits where, writes a name on the plan, and does not carry the boxes.',
+    office:
+      'The person who assigns desks. Checks who fits where, writes a name on the plan, and does not carry the boxes.',
   },
   'kube-controller-manager': {
-    plain: 'The controller manager runs the controllers: loops that compare the actual with the desired state, and correct the difference.',
+    plain:
+      'The controller manager runs the controllers: loops that compare the actual with the desired state, and correct the difference.',
     port: 'The foremen’s office. Each foreman watches one part of the ledger and orders what is missing.',
     office: 'The supervisors. Each one watches one list and corrects it when it drifts.',
   },
@@ -62,7 +69,8 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The team leader of one room. Takes the assignments for that room and reports on their progress.',
   },
   containerd: {
-    plain: 'The container runtime pulls images, and starts and stops containers. It acts only on requests from the kubelet.',
+    plain:
+      'The container runtime pulls images, and starts and stops containers. It acts only on requests from the kubelet.',
     port: 'The crane. It lifts what the captain points at.',
     office: 'The machine that does the work once somebody presses the button.',
   },
@@ -72,22 +80,26 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The person who updates the phone directory at each desk. Calls go straight through.',
   },
   'network-agent': {
-    plain: 'The network agent turns NetworkPolicies into packet rules on its node. The node’s kernel drops what no policy allows.',
+    plain:
+      'The network agent turns NetworkPolicies into packet rules on its node. The node’s kernel drops what no policy allows.',
     port: 'The guard at each quay, with a list of who may deliver to which crate.',
     office: 'The security desk of one floor. It knows which visitors each room accepts.',
   },
   cloud: {
-    plain: 'The cloud provider creates load balancers and disks when the cluster requests them. It knows only nodes, not pods.',
+    plain:
+      'The cloud provider creates load balancers and disks when the cluster requests them. It knows only nodes, not pods.',
     port: 'The city outside the gates. It owns the road and lets out gates.',
     office: 'The telephone company.',
   },
   'csi-controller': {
-    plain: 'The storage driver’s controller creates disks at the cloud provider for claims, and attaches them to nodes.',
+    plain:
+      'The storage driver’s controller creates disks at the cloud provider for claims, and attaches them to nodes.',
     port: 'The agent who rents storage yards from the city and has their gates opened.',
     office: 'The supplier’s agent who delivers cabinets and rolls them into rooms.',
   },
   'cluster-autoscaler': {
-    plain: 'The cluster autoscaler adds nodes from the cloud provider when pods do not fit, and removes nodes that are not needed.',
+    plain:
+      'The cluster autoscaler adds nodes from the cloud provider when pods do not fit, and removes nodes that are not needed.',
     port: 'The agent who charters more ships when crates pile up on the quay, and sends empty ones home.',
     office: 'The manager who rents more floors when people stand in the corridor.',
   },
@@ -97,7 +109,8 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The phone book.',
   },
   'metrics-server': {
-    plain: 'The metrics server asks the kubelets what their containers use. `kubectl top` and autoscalers read its figures.',
+    plain:
+      'The metrics server asks the kubelets what their containers use. `kubectl top` and autoscalers read its figures.',
     port: 'The clerk who calls each ship and notes how full its tanks are.',
     office: 'The person who reads the electricity meters on each floor.',
   },
@@ -107,17 +120,20 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'An outside expert who looks after one type of order.',
   },
   'gateway-controller': {
-    plain: 'The gateway controller runs a proxy for each Gateway, and tells it which requests the HTTPRoutes send to which pods.',
+    plain:
+      'The gateway controller runs a proxy for each Gateway, and tells it which requests the HTTPRoutes send to which pods.',
     port: 'The planner who builds a gate, and hands its guard the list of quays.',
     office: 'The manager who staffs a reception desk, and keeps its directory up to date.',
   },
   'metallb-controller': {
-    plain: 'MetalLB’s controller gives Services of type LoadBalancer an address from its pools, in clusters without a cloud provider.',
+    plain:
+      'MetalLB’s controller gives Services of type LoadBalancer an address from its pools, in clusters without a cloud provider.',
     port: 'The clerk who hands out the port’s own gate numbers.',
     office: 'The person who hands out the company’s own phone numbers.',
   },
   'storage-provisioner': {
-    plain: 'The storage provisioner of minikube or kind makes a folder on a node for each claim, and a PersistentVolume for it.',
+    plain:
+      'The storage provisioner of minikube or kind makes a folder on a node for each claim, and a PersistentVolume for it.',
     port: 'The worker who clears a corner of the quay for each new load.',
     office: 'The person who frees a shelf for each team that asks for one.',
   },
@@ -127,7 +143,8 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The name plate at a door.',
   },
   router: {
-    plain: 'The router connects the nodes to the outside world. It learns from MetalLB which node receives requests to a Service.',
+    plain:
+      'The router connects the nodes to the outside world. It learns from MetalLB which node receives requests to a Service.',
     port: 'The junction outside the gates.',
     office: 'The post office of the town.',
   },
@@ -135,12 +152,14 @@ const processes: Readonly<Record<string, Role>> = {
 
 const controllers: Readonly<Record<string, Role>> = {
   'deployment-controller': {
-    plain: 'It keeps one ReplicaSet for each version of a Deployment’s template, and moves replicas from the old one to the new.',
+    plain:
+      'It keeps one ReplicaSet for each version of a Deployment’s template, and moves replicas from the old one to the new.',
     port: 'Runs the change from the old model of crate to the new, a few at a time, so that the route is never empty.',
     office: 'Plans a change of shift so that the counter is always staffed.',
   },
   'resourcequota-controller': {
-    plain: 'It counts what a namespace uses and writes it into its quotas. Deleted objects free their part of the quota.',
+    plain:
+      'It counts what a namespace uses and writes it into its quotas. Deleted objects free their part of the quota.',
     port: 'Walks the quays at night and corrects each company’s tally.',
     office: 'The controller who reconciles the books with what is on the shelves.',
   },
@@ -150,7 +169,8 @@ const controllers: Readonly<Record<string, Role>> = {
     office: 'Hires or lets go until the headcount is what was approved.',
   },
   'daemon-set-controller': {
-    plain: 'It creates one pod of a DaemonSet on each suitable node, and replaces these pods when the template changes.',
+    plain:
+      'It creates one pod of a DaemonSet on each suitable node, and replaces these pods when the template changes.',
     port: 'Puts a fire extinguisher on every ship that accepts it, and exchanges old ones ship by ship.',
     office: 'Hangs a first-aid kit in every open room, and replaces outdated ones room by room.',
   },
@@ -216,12 +236,14 @@ const controllers: Readonly<Record<string, Role>> = {
     office: 'Moves people out of a room that has been closed.',
   },
   'disruption-controller': {
-    plain: 'It counts, for every PodDisruptionBudget, how many of its pods are healthy, and how many may therefore be evicted.',
+    plain:
+      'It counts, for every PodDisruptionBudget, how many of its pods are healthy, and how many may therefore be evicted.',
     port: 'Counts the crates a company has in working order, and says how many may be unloaded for repairs of ships.',
     office: 'Keeps count of who is at work, and so of how many may be sent on a course.',
   },
   'service-controller': {
-    plain: 'It requests a load balancer from the cloud for each Service of type LoadBalancer, and writes its address into the Service.',
+    plain:
+      'It requests a load balancer from the cloud for each Service of type LoadBalancer, and writes its address into the Service.',
     port: 'Rents a gate on the public road for each company that wants one.',
     office: 'Orders an outside phone number for each department that wants one.',
   },
@@ -253,4 +275,8 @@ export function roleName(component: string): string {
 }
 
 /** All names with texts. */
-export const roleNames: readonly string[] = [...Object.keys(processes), ...Object.keys(controllers), ...Object.keys(kindRoles)];
+export const roleNames: readonly string[] = [
+  ...Object.keys(processes),
+  ...Object.keys(controllers),
+  ...Object.keys(kindRoles),
+];

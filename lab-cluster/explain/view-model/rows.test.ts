@@ -1,4 +1,5 @@
-// Tests the rows of the picture, and the sentences about an object, for small sets of objects. The cases are in testdata/.
+// Tests the rows of the picture, and the sentences about an object, for small sets of objects. The cases are in
+// testdata/.
 import path from 'node:path';
 import { test } from 'vitest';
 import { expectCaseFile } from '../../testing/fixtures/case-file.ts';
@@ -11,7 +12,13 @@ import type { WhySource } from '../judge/question.ts';
 
 function pictureOf({ list }: WhySource): ClusterPicture {
   return buildPicture({
-    ...{ revision: 1, timeUs: 0, components: [], etcd: [], etcdStatus: { voters: 1, quorum: 1, available: 1, alarms: [] } },
+    ...{
+      revision: 1,
+      timeUs: 0,
+      components: [],
+      etcd: [],
+      etcdStatus: { voters: 1, quorum: 1, available: 1, alarms: [] },
+    },
     namespaces: [],
     nodes: list('nodes'),
     pods: list('pods'),
@@ -27,7 +34,9 @@ function pictureOf({ list }: WhySource): ClusterPicture {
 
 /** Leaves out the fields that only repeat the name, and those that are empty. */
 function rowText(row: object): string {
-  const fields = Object.entries(row).filter(([name, value]) => value !== '' && value !== false && !/^(?:uid|key|namespace)$/.test(name));
+  const fields = Object.entries(row).filter(
+    ([name, value]) => value !== '' && value !== false && !/^(?:uid|key|namespace)$/.test(name),
+  );
   return JSON.stringify(Object.fromEntries(fields))
     .replaceAll('"', '')
     .replaceAll(/,(?! )/g, ', ')

@@ -1,6 +1,7 @@
-// Formats a run for `kubelab run`, with one line for each step: time, component, and what it saw, decided and wrote. A line also shows
-// where the step's requests went: to the API server, and from there to etcd. Equal steps, for example of each node, share a line.
-// So do the steps of a controller that differ only in their counts: the line has the last of them.
+// Formats a run for `kubelab run`, with one line for each step: time, component, and what it saw, decided and wrote. A
+// line also shows where the step's requests went: to the API server, and from there to etcd. Equal steps, for example
+// of each node, share a line. So do the steps of a controller that differ only in their counts: the line has the last
+// of them.
 import type { SpanId } from '../../base/sim/sim.ts';
 import type { SpanRow } from './picture-types.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
@@ -103,7 +104,9 @@ function isPrinted(span: SpanRow): boolean {
 function keyOf(span: SpanRow): string {
   const { name } = parseObject(span.object);
   const role = span.component.split('/')[0] ?? '';
-  const named = [name, span.host].filter((word) => word !== '').reduce((text, word) => text.replaceAll(word, '*'), textOf(span));
+  const named = [name, span.host]
+    .filter((word) => word !== '')
+    .reduce((text, word) => text.replaceAll(word, '*'), textOf(span));
   return `${role} ${span.kind} ${named.replace(/\b(?:[0-9a-f]{12}|\d+\.\d+\.\d+\.\d+)\b/g, '*')}`;
 }
 

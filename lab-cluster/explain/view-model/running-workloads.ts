@@ -22,7 +22,9 @@ export interface RunningWorkload {
 
 const MAX_VERSION_CHARACTERS = 12;
 
-/** `pods` are the objects of the picture's rows, in their order. `hosts` has the card of each bare pod that shares one. */
+/**
+ * `pods` are the objects of the picture's rows, in their order. `hosts` has the card of each bare pod that shares one.
+ */
 export function runningWorkloads(
   picture: Pick<ClusterPicture, 'pods' | 'loops'>,
   pods: readonly Pod[],
@@ -55,7 +57,8 @@ export function runningFacts(
   around: Surroundings,
 ): WorkloadFacts {
   const trouble = troubleOf(loop, pods);
-  const hasVersions = pods.some(({ row }) => row.version === 'old') && new Set(pods.map(({ pod }) => imagesOf(pod))).size > 1;
+  const hasVersions =
+    pods.some(({ row }) => row.version === 'old') && new Set(pods.map(({ pod }) => imagesOf(pod))).size > 1;
   const isRolling = pods.some(({ row }) => row.version === 'old');
   const { updated, toUpdate } = workloadCounts(object);
   const progress = isRolling && toUpdate > 0 ? `${Math.min(updated, toUpdate)} of ${toUpdate} updated` : '';
@@ -85,7 +88,10 @@ function troubleOf(loop: LoopRow | undefined, pods: readonly RunningPod[]): Trou
   if (waiting !== undefined && failing === undefined) return { state: 'waiting', reason: waiting.healthReason };
   if (loop === undefined) return failing && { state: 'failing', reason: failing.healthReason };
   if (loop.health !== 'broken') return undefined;
-  return { state: 'failing', reason: failing !== undefined && waiting !== undefined ? failing.healthReason : loop.healthReason };
+  return {
+    state: 'failing',
+    reason: failing !== undefined && waiting !== undefined ? failing.healthReason : loop.healthReason,
+  };
 }
 
 function countOf(object: KubeObject, loop: LoopRow | undefined, pods: readonly RunningPod[]): string {
@@ -101,7 +107,8 @@ function countOf(object: KubeObject, loop: LoopRow | undefined, pods: readonly R
 /** New pods come before old ones, and each keeps its place among them. */
 function shown(pods: readonly RunningPod[]): readonly RunningPod[] {
   const isCut = pods.length > MAX_TILES;
-  const rankOf = ({ row }: RunningPod): number => (isCut && row.health === 'broken' ? 0 : row.version === 'old' ? 2 : 1);
+  const rankOf = ({ row }: RunningPod): number =>
+    isCut && row.health === 'broken' ? 0 : row.version === 'old' ? 2 : 1;
   const ordinalOf = ({ pod }: RunningPod): number => Number(pod.metadata.labels?.['apps.kubernetes.io/pod-index'] ?? 0);
   const byAge = ({ pod: a }: RunningPod, { pod: b }: RunningPod): number =>
     Number(a.metadata.creationTimestamp > b.metadata.creationTimestamp) -
@@ -112,14 +119,21 @@ function shown(pods: readonly RunningPod[]): readonly RunningPod[] {
   const failing = sorted.filter((each) => rankOf(each) === 0).slice(0, MAX_TILES);
   const rest = sorted.filter((each) => rankOf(each) !== 0);
   const room = Math.min(rest.length, MAX_TILES - failing.length);
-  return [...failing, ...Array.from({ length: room }, (_, index) => rest[Math.floor((index * rest.length) / room)] as RunningPod)];
+  return [
+    ...failing,
+    ...Array.from({ length: room }, (_, index) => rest[Math.floor((index * rest.length) / room)] as RunningPod),
+  ];
 }
 
 function tileOf({ row, pod }: RunningPod, changed: number | undefined): PodTile {
   const state = podState(row);
   const image = changed === undefined ? undefined : pod.spec.containers[changed]?.image;
   const version = [row.version, image && versionOf(image)].filter(Boolean).join(', ');
-  const words: Partial<Record<PodState, string>> = { ready: version, waiting: row.healthReason, failing: row.healthReason };
+  const words: Partial<Record<PodState, string>> = {
+    ready: version,
+    waiting: row.healthReason,
+    failing: row.healthReason,
+  };
   return { key: podKey(row), name: row.name, state, isOld: row.version === 'old', note: words[state] ?? state };
 }
 

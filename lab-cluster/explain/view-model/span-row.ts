@@ -40,7 +40,10 @@ export function spanRow({ id, cause, kind, component, host, verb, object, startU
   };
 }
 
-/** A row for code that reads many spans and shows few. It makes its words only when they are read, so a copy of it has none. */
+/**
+ * A row for code that reads many spans and shows few. It makes its words only when they are read, so a copy of it has
+ * none.
+ */
 export class LazyRow implements SpanRow {
   readonly id: SpanId;
   readonly cause: SpanId;

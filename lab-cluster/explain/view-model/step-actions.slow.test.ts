@@ -21,7 +21,9 @@ function actionsIn(cluster: Cluster, request: ApiRequest): readonly string[] {
 
 describe('a step', () => {
   test('says what the component did and why', () => {
-    const actions = actionsOf('web').map((action) => action.replaceAll(/web-[a-z0-9]+-[a-z0-9]{5}/g, 'POD').replaceAll(/node-\d/g, 'NODE'));
+    const actions = actionsOf('web').map((action) =>
+      action.replaceAll(/web-[a-z0-9]+-[a-z0-9]{5}/g, 'POD').replaceAll(/node-\d/g, 'NODE'),
+    );
     expect(actions).toEqual(
       expect.arrayContaining([
         'kubectl: created Deployment web',
@@ -43,7 +45,10 @@ describe('a step', () => {
 
   test('gives the reason when the API server rejects the request', () => {
     const actions = actionsOf('Web');
-    expect(actions.slice(0, -1)).toEqual(['outside: tried to create Deployment Web', 'kubectl: tried to create Deployment Web']);
+    expect(actions.slice(0, -1)).toEqual([
+      'outside: tried to create Deployment Web',
+      'kubectl: tried to create Deployment Web',
+    ]);
     expect(actions.at(-1)).toMatch(/^kube-apiserver: rejected the request: metadata\.name: Invalid value: "Web"/);
   });
 
@@ -62,7 +67,11 @@ describe('a step', () => {
       'kube-apiserver: checked Deployment web and stored nothing, because this was a dry run',
     ]);
     expect(actionsIn(cluster, web)).toContain('kube-apiserver: stored Deployment web');
-    expect(actionsIn(cluster, scale)).toContain('kube-apiserver: stored nothing, because Deployment web did not change');
-    expect(actionsIn(cluster, { method: 'DELETE', path: `${path}/web` })).toContain('kube-apiserver: deleted Deployment web');
+    expect(actionsIn(cluster, scale)).toContain(
+      'kube-apiserver: stored nothing, because Deployment web did not change',
+    );
+    expect(actionsIn(cluster, { method: 'DELETE', path: `${path}/web` })).toContain(
+      'kube-apiserver: deleted Deployment web',
+    );
   });
 });

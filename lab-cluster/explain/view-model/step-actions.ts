@@ -1,5 +1,5 @@
-// Fills in a short text that says what each step of an episode did. Components set the text themselves if they know a reason.
-// For the other steps, it is derived from their requests.
+// Fills in a short text that says what each step of an episode did. Components set the text themselves if they know a
+// reason. For the other steps, it is derived from their requests.
 import type { Catalog } from '../../api/catalog.ts';
 import type { SpanId } from '../../base/sim/sim.ts';
 import { actorTitle, objectTitle, parseObject } from './titles.ts';
@@ -68,7 +68,8 @@ export function withActions({ root, spans, truncated }: Steps, catalog: Catalog)
   for (const span of spans) {
     if (span.kind === 'serve') served.set(span.id, span);
     if (span.kind === 'replicate') copies.set(span.cause, new Set(copies.get(span.cause)).add(span.component));
-    const isWrite = span.kind === 'commit' || (span.kind === 'request' && span.verb in PAST && !span.object.startsWith('events'));
+    const isWrite =
+      span.kind === 'commit' || (span.kind === 'request' && span.verb in PAST && !span.object.startsWith('events'));
     if (isWrite && !writes.has(span.cause)) writes.set(span.cause, span);
   }
   return spans.map((span) => {
@@ -155,14 +156,18 @@ export function activity({ verb, object, code }: Pick<SpanRow, 'verb' | 'object'
 /** `applied Deployment web`, or an empty text for a verb that changes nothing. */
 export function phrase(verb: string, object: string, catalog: Catalog): string {
   const { subresource } = parseObject(object, catalog);
-  if (subresource === 'status' && PAST[verb] === 'changed') return `reported the status of ${targetTitle(object, catalog)}`;
-  const past = subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
+  if (subresource === 'status' && PAST[verb] === 'changed')
+    return `reported the status of ${targetTitle(object, catalog)}`;
+  const past =
+    subresource === 'eviction' && verb === 'create' ? 'evicted' : PAST[subresource === 'binding' ? 'bind' : verb];
   if (past === undefined) return '';
   return `${past} ${targetTitle(object, catalog)}`;
 }
 
 function targetTitle(object: string, catalog: Catalog): string {
-  return catalog.kindOfCollection(parseObject(object, catalog).plural) === undefined ? actorTitle(object) : objectTitle(object, catalog);
+  return catalog.kindOfCollection(parseObject(object, catalog).plural) === undefined
+    ? actorTitle(object)
+    : objectTitle(object, catalog);
 }
 
 /** The API server's reason, without the object's name, which the sentence already contains. */

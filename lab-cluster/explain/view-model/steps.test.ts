@@ -1,4 +1,5 @@
-// Tests what the view makes of steps of the trace: commands, reasons, episodes and the lines of a run. The cases are in testdata/.
+// Tests what the view makes of steps of the trace: commands, reasons, episodes and the lines of a run. The cases are in
+// testdata/.
 import path from 'node:path';
 import { test } from 'vitest';
 import { builtInCatalog } from '../../api/catalog.ts';
@@ -14,11 +15,22 @@ import { causesOf } from './reasons.ts';
 import { spanLines } from './run-output.ts';
 import { actorTitle } from './titles.ts';
 
-/** `KIND COMPONENT VERB OBJECT fields | …`. The steps have the numbers 1, 2, 3 and so on, and each is caused by the one before it. */
+/**
+ * `KIND COMPONENT VERB OBJECT fields | …`. The steps have the numbers 1, 2, 3 and so on, and each is caused by the one
+ * before it.
+ */
 function stepsOf(text: string): readonly SpanRow[] {
   return text.split(' | ').map((part, index) => {
     const [kind, component = '', verb = '', object = '-', ...fields] = part.split(' ');
-    const usual = { id: index + 1, cause: index, startUs: index * 1000, endUs: 0, revision: 0, code: 0, background: false };
+    const usual = {
+      id: index + 1,
+      cause: index,
+      startUs: index * 1000,
+      endUs: 0,
+      revision: 0,
+      code: 0,
+      background: false,
+    };
     const texts = { host: component.split('/')[1] ?? '', did: '', saw: '', decided: '', wrote: '' };
     return {
       ...usual,
@@ -51,7 +63,9 @@ function answer(line: string): readonly string[] {
     case 'episode':
       return episodeLines(collectEpisode(first, steps, Number(number), builtInCatalog));
     case 'around':
-      return episodeLines(episodeAround(find(Number(number)) as SpanRow, find, steps.slice(Number(number)), 100, builtInCatalog));
+      return episodeLines(
+        episodeAround(find(Number(number)) as SpanRow, find, steps.slice(Number(number)), 100, builtInCatalog),
+      );
     case 'file': {
       const roots = steps.flatMap(({ kind, id }) => (kind === 'input' ? [id] : []));
       const file = { name: 'apply shop.yaml', roots, objects: [], file: { name: 'shop.yaml', objects: roots.length } };
@@ -59,7 +73,9 @@ function answer(line: string): readonly string[] {
     }
     case 'flows': {
       const newestFirst = (background: boolean): readonly SpanRecord[] =>
-        steps.flatMap((step) => (step.background === background ? [{ ...step, end: { code: step.code } }] : [])).reverse();
+        steps
+          .flatMap((step) => (step.background === background ? [{ ...step, end: { code: step.code } }] : []))
+          .reverse();
       return dataFlows({ get: () => undefined, newestFirst }).map(
         ({ component, resource, verbs }) => `${component}: ${resource} (${verbs.join(' ')})`,
       );

@@ -1,4 +1,5 @@
-// What the Architecture picture shows during a drill: the states that `kubectl get` prints, without the messages that name their causes.
+// What the Architecture picture shows during a drill: the states that `kubectl get` prints, without the messages that
+// name their causes.
 import type { ClusterPicture, LoopRow, PodRow } from './picture-types.ts';
 
 const plainRows = new WeakMap<PodRow | LoopRow, PodRow | LoopRow>();

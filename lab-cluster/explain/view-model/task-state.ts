@@ -45,7 +45,12 @@ function jobState(job: Job): TaskState {
   const progress = job.spec.suspend === true ? 'suspended' : failed > 0 ? `${failed} failed` : '';
   const note = isComplete ? '' : (failure?.reason ?? progress);
   const text = `${done}/${wanted}${note === '' ? '' : `, ${note}`}`;
-  return { text, note, health: isComplete ? 'ready' : failure === undefined ? 'waiting' : 'broken', problem: failure?.message ?? '' };
+  return {
+    text,
+    note,
+    health: isComplete ? 'ready' : failure === undefined ? 'waiting' : 'broken',
+    problem: failure?.message ?? '',
+  };
 }
 
 function cronJobState({ spec, status }: CronJob): TaskState {

@@ -94,7 +94,10 @@ export interface ObjectName {
   readonly subresource: string;
 }
 
-/** Parses `plural/namespace/name[/subresource]` or `plural/name[/subresource]`. A single word is a name without a plural. */
+/**
+ * Parses `plural/namespace/name[/subresource]` or `plural/name[/subresource]`. A single word is a name without a
+ * plural.
+ */
 export function parseObject(object: string, catalog = builtInCatalog): ObjectName {
   const parts = object.split('/');
   const [plural = '', second = '', third = '', fourth = ''] = parts;
@@ -105,7 +108,10 @@ export function parseObject(object: string, catalog = builtInCatalog): ObjectNam
   return { plural, namespace: second, name: third, subresource: fourth };
 }
 
-/** What a request is for. Unlike `parseObject`, it knows collections such as `pods` and `pods/default`, whose name is empty. */
+/**
+ * What a request is for. Unlike `parseObject`, it knows collections such as `pods` and `pods/default`, whose name is
+ * empty.
+ */
 export function targetOf(object: string, catalog = builtInCatalog): ObjectName {
   const [plural = '', namespace = '', name] = object.split('/');
   const kind = catalog.kindOfCollection(plural);
@@ -121,7 +127,10 @@ export function collectionTitle(object: string, catalog = builtInCatalog): strin
   return `${kind?.plural ?? plural}${scope}`;
 }
 
-/** `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. Custom objects need the catalog of their cluster. */
+/**
+ * `Pod web-x2kqp`, or `Pod in default` for an object without a name yet. Custom objects need the catalog of their
+ * cluster.
+ */
 export function objectTitle(object: string, catalog = builtInCatalog): string {
   const { plural, name } = parseObject(object, catalog);
   const kind = catalog.kindOfCollection(plural);

@@ -9,7 +9,8 @@ import { keepUnchanged, verdictRows, withVerdicts } from './verdict-rows.ts';
 import type { WhySource } from '../judge/question.ts';
 import { brokenStates, judgedWorkloads } from './judged-picture.ts';
 
-const template = "{ metadata: { labels: { app: shop } }, spec: { containers: [{ name: c, image: 'example/shop:1' }] } }";
+const template =
+  "{ metadata: { labels: { app: shop } }, spec: { containers: [{ name: c, image: 'example/shop:1' }] } }";
 const workload = (kind: string, metadata: string): string =>
   `{ apiVersion: apps/v1, kind: ${kind}, metadata: ${metadata}, spec: { selector: { matchLabels: { app: shop } }, template: ${template} } }`;
 const service = (name: string): string =>
@@ -17,9 +18,15 @@ const service = (name: string): string =>
 const shop = workload('Deployment', '{ name: shop }');
 
 /** `metadata` adds fields that only the server sets, by the name of the object. */
-function rowsOf(manifests: readonly string[], metadata: Readonly<Record<string, Partial<KubeObject['metadata']>>> = {}): Verdicts {
+function rowsOf(
+  manifests: readonly string[],
+  metadata: Readonly<Record<string, Partial<KubeObject['metadata']>>> = {},
+): Verdicts {
   const written = applicationOf(manifests.join('\n---\n'), { scope: 'cluster' }).around.objects;
-  const objects = written.map((object) => ({ ...object, metadata: { ...object.metadata, ...metadata[object.metadata.name] } }));
+  const objects = written.map((object) => ({
+    ...object,
+    metadata: { ...object.metadata, ...metadata[object.metadata.name] },
+  }));
   return verdictRows(createApplication({ objects, scope: 'cluster' }), builtInCatalog);
 }
 
@@ -29,12 +36,16 @@ test('a broken link has its object, field, effect and near miss, and a workload 
     shop: { uid: '1' },
     'shop-1': { ownerReferences },
   });
-  expect(problems).toMatchObject([{ object: 'services/default/web', title: 'Service web', state: 'has no endpoints', isNew: false }]);
+  expect(problems).toMatchObject([
+    { object: 'services/default/web', title: 'Service web', state: 'has no endpoints', isNew: false },
+  ]);
   expect([problems[0]?.path.slice(0, 2), problems[0]?.because]).toEqual([
     ['spec', 'selector'],
     expect.stringContaining('there is app=shop'),
   ]);
-  expect(assumptions).toMatchObject([{ object: 'deployments/default/shop', texts: [expect.stringContaining('example/shop:1')] }]);
+  expect(assumptions).toMatchObject([
+    { object: 'deployments/default/shop', texts: [expect.stringContaining('example/shop:1')] },
+  ]);
 });
 
 test('a workload in the picture is broken exactly if it has a problem that has lasted', () => {
@@ -45,7 +56,9 @@ test('a workload in the picture is broken exactly if it has a problem that has l
   const judged = judgedWorkloads({ loops, pods: [] }, brokenStates({ problems, assumptions: [] })).loops;
   expect(judged.map(({ health }) => health)).toEqual(['waiting', 'broken', 'broken', 'ready']);
   expect(
-    judgedWorkloads({ loops, pods: [] }, brokenStates({ problems, assumptions: [] })).loops.every((row, index) => row === judged[index]),
+    judgedWorkloads({ loops, pods: [] }, brokenStates({ problems, assumptions: [] })).loops.every(
+      (row, index) => row === judged[index],
+    ),
   ).toBe(true);
 });
 
@@ -62,7 +75,9 @@ test('a ready pod is broken in the picture if it has a problem that has lasted',
 
 test.each(['web', 'default'])('a Service has no problem while %s is being deleted', (name) => {
   const namespace = '{ apiVersion: v1, kind: Namespace, metadata: { name: default } }';
-  expect(rowsOf([namespace, service('web')], { [name]: { deletionTimestamp: '2026-01-01T00:00:00Z' } }).problems).toEqual([]);
+  expect(
+    rowsOf([namespace, service('web')], { [name]: { deletionTimestamp: '2026-01-01T00:00:00Z' } }).problems,
+  ).toEqual([]);
 });
 
 test('rows and lists that have not changed stay identical', () => {
@@ -98,6 +113,9 @@ test('an object about which "why?" throws an exception is assumed, and its row n
   const { problems, assumptions } = verdictRows(application, builtInCatalog, {} as WhySource);
   expect(problems).toEqual([]);
   expect(assumptions).toMatchObject([
-    { title: 'Service web', texts: [expect.stringMatching(/^kubelab has a bug, so it has not checked all of Service web: TypeError/)] },
+    {
+      title: 'Service web',
+      texts: [expect.stringMatching(/^kubelab has a bug, so it has not checked all of Service web: TypeError/)],
+    },
   ]);
 });

@@ -1,4 +1,5 @@
-// Asks "why?" for the screens, and makes plain rows: what is broken, and what the simulation only assumes. Marks the picture with them.
+// Asks "why?" for the screens, and makes plain rows: what is broken, and what the simulation only assumes. Marks the
+// picture with them.
 import type { Catalog } from '../../api/catalog.ts';
 import { type KubeObject, keyOf as nameKeyOf } from '../../api/shared/object/object.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
@@ -33,7 +34,10 @@ const NOT_EXAMINED = {
   next: 'Choose "Why?" to examine it',
 };
 
-/** Only objects that users write get rows: a Deployment stands for its ReplicaSets and pods. No problem is new yet, or follows another. */
+/**
+ * Only objects that users write get rows: a Deployment stands for its ReplicaSets and pods. No problem is new yet, or
+ * follows another.
+ */
 export function verdictRows(
   application: Application,
   catalog: Catalog,
@@ -41,10 +45,15 @@ export function verdictRows(
   isWanted?: (object: KubeObject) => boolean,
 ): JudgedRows {
   const { around } = application;
-  const leaving = new Set(around.ofKind('Namespace').flatMap((space) => (isLeaving(space) ? [space.metadata.name] : [])));
-  const written = around.objects.filter((each) => !leaving.has(each.metadata.namespace ?? '') && around.topOwner(each) === each);
+  const leaving = new Set(
+    around.ofKind('Namespace').flatMap((space) => (isLeaving(space) ? [space.metadata.name] : [])),
+  );
+  const written = around.objects.filter(
+    (each) => !leaving.has(each.metadata.namespace ?? '') && around.topOwner(each) === each,
+  );
   const { asked, skipped } = source === undefined ? {} : askedObjects(written, application, isWanted);
-  const keyOf = (each: KubeObject): string => `${catalog.kindOf(each.apiVersion, each.kind)?.collection ?? ''}/${nameKeyOf(each)}`;
+  const keyOf = (each: KubeObject): string =>
+    `${catalog.kindOf(each.apiVersion, each.kind)?.collection ?? ''}/${nameKeyOf(each)}`;
   const problems: ProblemRow[] = [];
   const parts: PartRow[] = [];
   const reminders: ProblemRow[] = [];
@@ -54,7 +63,11 @@ export function verdictRows(
     const why = source && asked?.has(object) ? whyOf(source, object) : undefined;
     if (why !== undefined) answers.push({ key: keyOf(object), object, why });
     if (why?.reminder && why.remedy && !isLeaving(object)) {
-      const named = { object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, path: ['metadata', 'name'] };
+      const named = {
+        object: keyOf(object),
+        title: `${object.kind} ${object.metadata.name}`,
+        path: ['metadata', 'name'],
+      };
       reminders.push({ ...named, ...why.reminder, remedy: why.remedy, mistake: OBSERVED, isNew: false });
     }
     const rows = problemRows(object, why, { application, keyOf, source });
@@ -66,7 +79,8 @@ export function verdictRows(
     if (assumed.texts.length > 0 && !isLeaving(object))
       assumptions.push({ object: keyOf(object), title: `${object.kind} ${object.metadata.name}`, ...assumed });
   }
-  const { entrance } = rankedEntrances(application).find(({ serves, object }) => serves === 'page' && isServed(object)) ?? {};
+  const { entrance } =
+    rankedEntrances(application).find(({ serves, object }) => serves === 'page' && isServed(object)) ?? {};
   return {
     ...(entrance && { entrance }),
     problems,
@@ -81,12 +95,18 @@ export function verdictRows(
 /** A route needs a controller, which then writes its status. */
 function isServed(entry: KubeObject): boolean {
   if (entry.kind === 'Service') return true;
-  return valueAt(entry, entry.kind === 'Ingress' ? ['status', 'loadBalancer', 'ingress', 0] : ['status', 'parents', 0]) !== undefined;
+  return (
+    valueAt(entry, entry.kind === 'Ingress' ? ['status', 'loadBalancer', 'ingress', 0] : ['status', 'parents', 0]) !==
+    undefined
+  );
 }
 
 /** A risk without a cause is a recent restart, which time alone can clear. */
 function hasFound({ standing, cause, assumptions = [] }: Why): boolean {
-  return standing !== undefined || (cause ? cause.name === 'starting' : assumptions.some(({ name }) => name === 'despite-risk'));
+  return (
+    standing !== undefined ||
+    (cause ? cause.name === 'starting' : assumptions.some(({ name }) => name === 'despite-risk'))
+  );
 }
 
 /** The sentences are those of `why`, if it was asked. */
@@ -100,7 +120,9 @@ export function problemKey({ object, mistake, path }: Pick<ProblemRow, 'object' 
   return JSON.stringify([object, mistake, path]);
 }
 
-/** Returns `next` with the rows and lists of `before` wherever they are equal, so that they can be compared by identity. */
+/**
+ * Returns `next` with the rows and lists of `before` wherever they are equal, so that they can be compared by identity.
+ */
 export function keepUnchanged(before: Verdicts, next: Verdicts): Verdicts {
   const problems = keepRows(before.problems, next.problems);
   const assumptions = keepRows(before.assumptions, next.assumptions);

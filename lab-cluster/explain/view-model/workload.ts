@@ -2,7 +2,13 @@
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
 import type { Job } from '../../api/batch/job/types.ts';
 import { kindOf } from '../../api/registry.ts';
-import { type KubeObject, type OwnerReference, controllerIn, controllerOf, keyOf } from '../../api/shared/object/object.ts';
+import {
+  type KubeObject,
+  type OwnerReference,
+  controllerIn,
+  controllerOf,
+  keyOf,
+} from '../../api/shared/object/object.ts';
 
 /** The objects that own pods and may have an owner themselves, by kind, then by `namespace/name`. */
 export interface OwnerIndex {

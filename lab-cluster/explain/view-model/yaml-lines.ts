@@ -1,8 +1,21 @@
 // Prints an object as lines similar to YAML, without technical fields. Only for display, not for parsing.
-const LEFT_OUT_OF_METADATA = new Set(['managedFields', 'resourceVersion', 'uid', 'generation', 'creationTimestamp', 'selfLink']);
+const LEFT_OUT_OF_METADATA = new Set([
+  'managedFields',
+  'resourceVersion',
+  'uid',
+  'generation',
+  'creationTimestamp',
+  'selfLink',
+]);
 const LEFT_OUT_ANNOTATIONS = new Set(['kubectl.kubernetes.io/last-applied-configuration']);
 /** These fields change with every heartbeat and would hide the relevant changes. */
-const LEFT_OUT_ANYWHERE = new Set(['lastUpdateTime', 'lastTransitionTime', 'lastHeartbeatTime', 'lastProbeTime', 'observedGeneration']);
+const LEFT_OUT_ANYWHERE = new Set([
+  'lastUpdateTime',
+  'lastTransitionTime',
+  'lastHeartbeatTime',
+  'lastProbeTime',
+  'observedGeneration',
+]);
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -75,6 +88,8 @@ function printKey(key: string): string {
 function printScalar(value: unknown): string {
   if (typeof value !== 'string') return String(value);
   const plain =
-    /^[A-Za-z/][\w./:@-]*( [\w./:@-]+)*$/.test(value) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(value) && !/: |:$/.test(value);
+    /^[A-Za-z/][\w./:@-]*( [\w./:@-]+)*$/.test(value) &&
+    !/^(true|false|null|yes|no|on|off|y|n)$/i.test(value) &&
+    !/: |:$/.test(value);
   return plain ? value : JSON.stringify(value);
 }

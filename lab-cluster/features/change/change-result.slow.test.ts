@@ -11,11 +11,27 @@ const PORT = 'ports: [{containerPort: 80}]';
 
 function workload({ name = 'orders', image = UNKNOWN, main = PORT, pod = '', spec = '', labels = '' } = {}): string {
   const template = `{metadata: {labels: {app: ${name}, ${labels}}}, spec: {containers: [{name: main, image: "${image}", ${main}}], ${pod}}}`;
-  return manifest('apps/v1 Deployment', name, `spec: {selector: {matchLabels: {app: ${name}}}, template: ${template}, ${spec}}`);
+  return manifest(
+    'apps/v1 Deployment',
+    name,
+    `spec: {selector: {matchLabels: {app: ${name}}}, template: ${template}, ${spec}}`,
+  );
 }
 
-function service({ name = 'orders', app = name, targetPort = '80' }: { name?: string; app?: string; targetPort?: string } = {}): string {
-  return manifest('v1 Service', name, `spec: {selector: {app: ${app}}, ports: [{port: 80, targetPort: ${targetPort}}]}`);
+function service({
+  name = 'orders',
+  app = name,
+  targetPort = '80',
+}: {
+  name?: string;
+  app?: string;
+  targetPort?: string;
+} = {}): string {
+  return manifest(
+    'v1 Service',
+    name,
+    `spec: {selector: {app: ${app}}, ports: [{port: 80, targetPort: ${targetPort}}]}`,
+  );
 }
 
 function fromSecret(name: string, key = 'token'): string {
@@ -32,7 +48,10 @@ describe.each([KNOWN, UNKNOWN])('with the image %s, try and --from agree on', (i
 
   test.each([
     ['a wrong targetPort', workload({ image }) + service({ targetPort: '«80|8000»' })],
-    ['a probe on a wrong port', workload({ image, main: `${PORT}, readinessProbe: {httpGet: {port: «80|9000»}}` }) + service()],
+    [
+      'a probe on a wrong port',
+      workload({ image, main: `${PORT}, readinessProbe: {httpGet: {port: «80|9000»}}` }) + service(),
+    ],
     ['a wrong label', workload({ image }) + service({ app: '«orders|order»' })],
     ['a mistyped name', secret + workload({ image, main: fromSecret('«login|logn»') })],
     ['another name', secret + workload({ image, main: fromSecret('«login|vault»') })],
@@ -53,10 +72,22 @@ test.each([
     `«${manifest('v1 Secret', 'login', 'stringData: {token: a}')}|»${workload({ main: fromSecret('login') })}`,
     'new-need',
   ],
-  ['a claim from elsewhere', workload({ pod: '«|volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]»' }), 'new-need'],
-  ['another database host', workload({ main: 'env: [{name: DATABASE_URL, value: "postgres://«db|store»:5432/shop"}]' }), 'new-need'],
+  [
+    'a claim from elsewhere',
+    workload({ pod: '«|volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]»' }),
+    'new-need',
+  ],
+  [
+    'another database host',
+    workload({ main: 'env: [{name: DATABASE_URL, value: "postgres://«db|store»:5432/shop"}]' }),
+    'new-need',
+  ],
   ['a placeholder in the image', workload({ image: '«ghcr.io/acme/|<REGISTRY>»orders:3' }) + service(), 'may-fail'],
-  ['a first limit far below the request', workload({ main: 'resources: {«requests|limits»: {memory: «512Mi|16Mi»}}' }), 'may-fail'],
+  [
+    'a first limit far below the request',
+    workload({ main: 'resources: {«requests|limits»: {memory: «512Mi|16Mi»}}' }),
+    'may-fail',
+  ],
   ['a tenth of the memory', workload({ main: 'resources: {limits: {memory: «480Mi|48Mi»}}' }), 'may-fail'],
   ['a ServiceAccount from elsewhere', workload({ pod: '«|serviceAccountName: robot»' }), 'new-need'],
   [
@@ -94,7 +125,11 @@ test.each([
 });
 
 test('a rollout that hangs on its disk hides neither a warning nor a mistyped tag', async () => {
-  const claim = manifest('v1 PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}');
+  const claim = manifest(
+    'v1 PersistentVolumeClaim',
+    'data',
+    'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+  );
   const mounted = {
     main: 'volumeMounts: [{name: a, mountPath: /data}]',
     pod: 'volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]',
@@ -102,7 +137,9 @@ test('a rollout that hangs on its disk hides neither a warning nor a mistyped ta
   const outcomeWith = async (tag: string): Promise<string> =>
     (await changed(claim + workload({ image: `redis:«7-alpine|${tag}»`, ...mounted }))).outcome;
   const probe = 'livenessProbe: {tcpSocket: {port: «6379|redis»}}';
-  expect((await changed(claim + workload({ image: 'redis:7', ...mounted, main: `${mounted.main}, ${probe}` }))).outcome).toBe('not-judged');
+  expect(
+    (await changed(claim + workload({ image: 'redis:7', ...mounted, main: `${mounted.main}, ${probe}` }))).outcome,
+  ).toBe('not-judged');
   expect([await outcomeWith('7-apline'), await outcomeWith('7.4-alpine')]).toEqual(['failed', 'passed']);
 });
 
@@ -152,7 +189,10 @@ test.each([
   ['more replicas', workload({ spec: 'replicas: «1|3»' }) + service()],
   ['a new variable', workload({ main: `${PORT}, «|env: [{name: LOG_LEVEL, value: debug}]»` }) + service()],
   ['a new label', workload({ labels: '«|team: sales»' }) + service()],
-  ['a correct probe', workload({ main: `${PORT}, «|readinessProbe: {httpGet: {path: /ready, port: 80}}»` }) + service()],
+  [
+    'a correct probe',
+    workload({ main: `${PORT}, «|readinessProbe: {httpGet: {path: /ready, port: 80}}»` }) + service(),
+  ],
   ['a new component', `${workload()}${service()}«|${workload({ name: 'cart' })}${service({ name: 'cart' })}»`],
   [
     'a policy that admits a client',
@@ -161,10 +201,16 @@ test.each([
   ['a new tag beside an unconfirmed Secret', workload({ image: NEW_TAG, main: fromSecret('login') })],
   ['a new tag beside a placeholder', workload({ image: '<REGISTRY>orders:«3|4»' })],
   ['a new tag beside a wrong targetPort', workload({ image: NEW_TAG }) + service({ targetPort: '8000' })],
-  ['a new tag beside a probe on a wrong port', workload({ image: NEW_TAG, main: `${PORT}, readinessProbe: {httpGet: {port: 9000}}` })],
+  [
+    'a new tag beside a probe on a wrong port',
+    workload({ image: NEW_TAG, main: `${PORT}, readinessProbe: {httpGet: {port: 9000}}` }),
+  ],
   [
     'a new name beside an old warning',
-    workload({ name: '«orders|sales»', main: 'resources: {limits: {memory: 1Gi}}, env: [{name: JAVA_OPTS, value: -Xmx2g}]' }),
+    workload({
+      name: '«orders|sales»',
+      main: 'resources: {limits: {memory: 1Gi}}, env: [{name: JAVA_OPTS, value: -Xmx2g}]',
+    }),
   ],
 ])('%s passes', async (_, text) => {
   const { outcome, lines } = await changed(text);
@@ -173,7 +219,11 @@ test.each([
 
 test.each([
   ['It runs', workload({ image: 'nginx:«1.27|1.28»' }) + service(), /^### ✅ kubelab: It runs$/m],
-  ['whose code was not run', workload({ image: NEW_TAG }), /The wiring holds$.*didn't run the code of Deployment orders/ms],
+  [
+    'whose code was not run',
+    workload({ image: NEW_TAG }),
+    /The wiring holds$.*didn't run the code of Deployment orders/ms,
+  ],
   [
     'an old mistake',
     workload({ image: NEW_TAG }) + service({ app: 'order' }),
@@ -187,7 +237,8 @@ test.each([
 
 describe('a page from the files', () => {
   const HTML = '/usr/share/nginx/html';
-  const page = (name: string, text = '<h1>Bakery</h1>'): string => manifest('v1 ConfigMap', name, `data: {index.html: "${text}"}`);
+  const page = (name: string, text = '<h1>Bakery</h1>'): string =>
+    manifest('v1 ConfigMap', name, `data: {index.html: "${text}"}`);
   const server = ({ name = 'orders', mount = HTML, source = 'site', image = KNOWN, labels = '' } = {}): string =>
     workload({
       name,
@@ -201,7 +252,10 @@ describe('a page from the files', () => {
   test.each([
     ['its mount moves', page('site') + moved],
     ['it is edited, and its mount moves', page('site', '«Bakery|Cakes»') + moved],
-    ['another ConfigMap takes its place', page('site') + page('admin', 'Admin') + server({ source: '«site|admin»' }) + service()],
+    [
+      'another ConfigMap takes its place',
+      page('site') + page('admin', 'Admin') + server({ source: '«site|admin»' }) + service(),
+    ],
     [
       'the Service turns to another server',
       page('site') + server() + workload({ name: 'cart', image: KNOWN }) + service({ app: '«orders|cart»' }),
@@ -213,7 +267,10 @@ describe('a page from the files', () => {
 
   test.each([
     ['it is edited', page('site', '«Bakery|Cakes»') + server() + service()],
-    ['it is edited under a new name', page('«site|site-2»', '«Bakery|Cakes»') + server({ source: '«site|site-2»' }) + service()],
+    [
+      'it is edited under a new name',
+      page('«site|site-2»', '«Bakery|Cakes»') + server({ source: '«site|site-2»' }) + service(),
+    ],
     ['its server gets a new tag', page('site') + server({ image: 'nginx:«1.27|1.28»' }) + service()],
     ['it replaces the welcome page', page('site') + server({ mount: `«/var/www/html|${HTML}»` }) + service()],
     [

@@ -4,7 +4,10 @@ import type { ChangeEffect, ChangeReport, EnvironmentReport } from './change-typ
 
 type Entry = Evidence['ledger'][number];
 
-export function resultOfChange({ environments, notJudged }: Pick<ChangeReport, 'environments' | 'notJudged'>): RunResult {
+export function resultOfChange({
+  environments,
+  notJudged,
+}: Pick<ChangeReport, 'environments' | 'notJudged'>): RunResult {
   return resultOf({
     failures: environments.flatMap(({ effects }) => effects.filter(({ fails }) => fails)),
     ledger: [...environments.flatMap(ledgerOf), ...entriesFor(notJudged, 'pending')],

@@ -1,4 +1,5 @@
-// What a caller asks about a change, and the report that it gets.  The report is plain data, and `--format json` prints it.
+// What a caller asks about a change, and the report that it gets. The report is plain data, and `--format json` prints
+// it.
 import type { NameIn } from '../../base/causes/catalogue.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Advice } from '../../base/text/repair-harm.ts';
@@ -20,7 +21,10 @@ export interface ChangeSide {
 }
 
 export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>, Readonly<Record<Side, ChangeSide>> {
-  /** As for `--ignore`: the kind of an effect or the name of a mistake, alone or with an object's name, as in `data-deleted:archive`. */
+  /**
+   * As for `--ignore`: the kind of an effect or the name of a mistake, alone or with an object's name, as in
+   * `data-deleted:archive`.
+   */
   readonly accepted: readonly string[];
   /** Turns an absolute path into the one that the user reads. */
   readonly showPath: (path: string, side: Side) => string;
@@ -32,11 +36,15 @@ export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>,
 }
 
 export type ChangeResult =
-  { readonly type: 'refused'; readonly errors: readonly string[] } | { readonly type: 'report'; readonly report: ChangeReport };
+  | { readonly type: 'refused'; readonly errors: readonly string[] }
+  | { readonly type: 'report'; readonly report: ChangeReport };
 
 /** It has no value of a Secret. Its texts are plain, and may quote the user's names. */
 export interface ChangeReport {
-  /** `failed`: an effect fails. `not-judged`: none does, but one is an open question, or a changed part could not be tried. */
+  /**
+   * `failed`: an effect fails. `not-judged`: none does, but one is an open question, or a changed part could not be
+   * tried.
+   */
   readonly outcome: Outcome;
   /** Empty if the change touches no object. */
   readonly environments: readonly EnvironmentReport[];
@@ -64,7 +72,10 @@ export interface EnvironmentReport {
   readonly codeNotRun: readonly ObjectName[];
   /** The workloads that came up in neither version, so that no harm could show there. */
   readonly notRun: readonly ObjectName[];
-  /** The Ingresses and routes of the new version with a rule that no request got through, and the entrances with a workload that got none. */
+  /**
+   * The Ingresses and routes of the new version with a rule that no request got through, and the entrances with a
+   * workload that got none.
+   */
   readonly untriedRoutes: readonly ObjectName[];
   /** Those of the new version, each with its one verdict. */
   readonly workloads: readonly { readonly object: ObjectName; readonly verdict: Verdict }[];

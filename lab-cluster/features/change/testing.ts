@@ -33,7 +33,9 @@ export async function triedChange(old: Files, edits: Files, more: Partial<Change
   });
   if (result.type === 'refused') throw new Error(result.errors.join('\n'));
   const effects = result.report.environments.flatMap((each) => each.effects);
-  const lines = effects.map(({ fails, kind, reason, object }) => `${fails ? '!' : ''}${kind} ${reason} ${object?.name ?? ''}`.trim());
+  const lines = effects.map(({ fails, kind, reason, object }) =>
+    `${fails ? '!' : ''}${kind} ${reason} ${object?.name ?? ''}`.trim(),
+  );
   return { ...result.report, effects, lines };
 }
 
@@ -46,7 +48,14 @@ export function manifest(type: string, name: string, body = '', metadata = ''): 
 
 export function flux(spec = 'targetNamespace: default'): Files {
   const body = `spec: {interval: 5m, path: ./app, prune: true, sourceRef: {kind: GitRepository, name: flux-system}, ${spec}}`;
-  return { 'cluster/sync.yaml': manifest('kustomize.toolkit.fluxcd.io/v1 Kustomization', 'shop', body, 'namespace: flux-system') };
+  return {
+    'cluster/sync.yaml': manifest(
+      'kustomize.toolkit.fluxcd.io/v1 Kustomization',
+      'shop',
+      body,
+      'namespace: flux-system',
+    ),
+  };
 }
 
 export function argo(): Files {
@@ -59,7 +68,14 @@ export function argo(): Files {
 }
 
 /** A Deployment, and the Service web. */
-export function web({ name = 'web', image = 'nginx:1.27', spec = 'replicas: 2', pod = '', container = '', metadata = '' } = {}): string {
+export function web({
+  name = 'web',
+  image = 'nginx:1.27',
+  spec = 'replicas: 2',
+  pod = '',
+  container = '',
+  metadata = '',
+} = {}): string {
   const body = `spec:
   ${spec}
   selector: {matchLabels: {app: ${name}}}
@@ -103,7 +119,11 @@ export function database({ image = 'postgres:16', size = '1Gi', password = 'valu
 }
 
 export function claim(name: string, spec = ''): string {
-  return manifest('v1 PersistentVolumeClaim', name, `spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, ${spec}}`);
+  return manifest(
+    'v1 PersistentVolumeClaim',
+    name,
+    `spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, ${spec}}`,
+  );
 }
 
 export function jobSpec(container: string, pod = ''): string {

@@ -12,11 +12,13 @@ const cronJob = (container: string): string =>
   manifest('batch/v1 CronJob', 'report', `spec: {schedule: "0 3 * * *", jobTemplate: {${jobSpec(container)}}}`);
 const MOUNT = 'volumeMounts: [{name: data, mountPath: /data}]';
 const volume = (name: string): string => `volumes: [{name: data, persistentVolumeClaim: {claimName: ${name}}}]`;
-const storing = (name: string): string => web({ spec: 'strategy: {type: Recreate}', container: MOUNT, pod: volume(name) });
+const storing = (name: string): string =>
+  web({ spec: 'strategy: {type: Recreate}', container: MOUNT, pod: volume(name) });
 const FROM_LOGIN = 'valueFrom: {secretKeyRef: {name: db-login, key: password}}';
 const client = web({ container: `env: [{name: TOKEN, ${FROM_LOGIN}}]` });
 const login = (value: string): string => manifest('v1 Secret', 'db-login', `data:\n  password: ${value}`);
-const LOOKED_UP = '{{ dig "data" "password" (randAlphaNum 16 | b64enc) (lookup "v1" "Secret" .Release.Namespace "db-login") }}';
+const LOOKED_UP =
+  '{{ dig "data" "password" (randAlphaNum 16 | b64enc) (lookup "v1" "Secret" .Release.Namespace "db-login") }}';
 const guarded = database({ password: FROM_LOGIN });
 const PRE_SYNC = 'argocd.argoproj.io/hook: PreSync';
 const REPLACE = 'argocd.argoproj.io/sync-options: "Force=true,Replace=true"';
@@ -25,7 +27,11 @@ const SCALER = manifest(
   'web',
   'spec: {minReplicas: 4, maxReplicas: 8, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}',
 );
-const RETAINING = manifest('storage.k8s.io/v1 StorageClass', 'kept', 'provisioner: ebs.csi.aws.com\nreclaimPolicy: Retain');
+const RETAINING = manifest(
+  'storage.k8s.io/v1 StorageClass',
+  'kept',
+  'provisioner: ebs.csi.aws.com\nreclaimPolicy: Retain',
+);
 const DEFINITION = manifest(
   'apiextensions.k8s.io/v1 CustomResourceDefinition',
   'carts.example.com',
@@ -37,11 +43,14 @@ const EXTERNAL = manifest(
   'spec: {data: [{secretKey: password, remoteRef: {key: db}}]}',
 );
 const QUEUE = manifest('example.com/v1 Queue', 'orders', 'spec: {admin: {secretName: db-login}}');
-const leader = (name: string): string => manifest('v1 Service', name, 'spec: {selector: {tier: front, role: leader}, ports: [{port: 80}]}');
+const leader = (name: string): string =>
+  manifest('v1 Service', name, 'spec: {selector: {tier: front, role: leader}, ports: [{port: 80}]}');
 const shrinking = (replicas: number): string =>
   database({ spec: `replicas: ${replicas}\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}` });
 const fetching = (tag: number): string =>
-  web({ pod: `initContainers: [{name: fetch, image: "example.com/fetch:${tag}", command: [sh, -c, "test -f /opt/ready"]}]` });
+  web({
+    pod: `initContainers: [{name: fetch, image: "example.com/fetch:${tag}", command: [sh, -c, "test -f /opt/ready"]}]`,
+  });
 
 const share = (host: string): string =>
   manifest(
@@ -61,7 +70,11 @@ const plain = (text: string): Files => ({ 'app/all.yaml': text });
 const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
 const withFlux = (text: string, spec?: string): Files => ({ ...flux(spec), ...plain(text) });
 const withArgo = (text: string): Files => ({ ...argo(), ...plain(text) });
-const argoChart = (text: string): Files => ({ ...argo(), 'app/Chart.yaml': CHART['Chart.yaml'], 'app/templates/all.yaml': text });
+const argoChart = (text: string): Files => ({
+  ...argo(),
+  'app/Chart.yaml': CHART['Chart.yaml'],
+  'app/templates/all.yaml': text,
+});
 const FORCE = 'targetNamespace: default, force: true';
 
 /** What changes, the two versions, and all effects. Those that fail begin with `!`. */
@@ -91,7 +104,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     helm(web({ name: 'site' })),
     ['!unavailable deleted-first web', 'deleted removed web', 'created new site'],
   ],
-  ['kubectl renames a Deployment', plain(web()), plain(web({ name: 'site' })), ['left-behind no-pruning web', 'created new site']],
+  [
+    'kubectl renames a Deployment',
+    plain(web()),
+    plain(web({ name: 'site' })),
+    ['left-behind no-pruning web', 'created new site'],
+  ],
   [
     'Flux prunes a needed ConfigMap',
     withFlux(settings('a') + configured),
@@ -128,10 +146,25 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     plain(settings('a') + job('id', PRE_SYNC)),
     ['created hook migrate'],
   ],
-  ['a new hook fails', helm(settings('a')), helm(settings('b') + job('dote', 'helm.sh/hook: pre-upgrade')), ['!fails-now broken migrate']],
+  [
+    'a new hook fails',
+    helm(settings('a')),
+    helm(settings('b') + job('dote', 'helm.sh/hook: pre-upgrade')),
+    ['!fails-now broken migrate'],
+  ],
   ['a Job changes under force', withFlux(job('date'), FORCE), plain(job('id')), ['pods-replaced recreated migrate']],
-  ['a Job changes under Force and Replace', withArgo(job('date', REPLACE)), plain(job('id', REPLACE)), ['pods-replaced recreated migrate']],
-  ['a claim grows that no pod of the files mounts', plain(claim('a')), plain(claim('a').replace('1Gi', '2Gi')), ['changed updated a']],
+  [
+    'a Job changes under Force and Replace',
+    withArgo(job('date', REPLACE)),
+    plain(job('id', REPLACE)),
+    ['pods-replaced recreated migrate'],
+  ],
+  [
+    'a claim grows that no pod of the files mounts',
+    plain(claim('a')),
+    plain(claim('a').replace('1Gi', '2Gi')),
+    ['changed updated a'],
+  ],
   ['a volume gets another NFS server', plain(share('a')), plain(share('b')), ['!rejected immutable-field share']],
   [
     'a disk blocks the updates of both versions',
@@ -172,7 +205,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     plain(client),
     ['!fails-at-restart missing-secret web', 'new-need outside-object db-login', 'deleted removed db-login'],
   ],
-  ['a Service without endpoints is renamed', helm(web() + leader('a')), helm(web() + leader('b')), ['deleted removed a', 'created new b']],
+  [
+    'a Service without endpoints is renamed',
+    helm(web() + leader('a')),
+    helm(web() + leader('b')),
+    ['deleted removed a', 'created new b'],
+  ],
   [
     'a chart without an Application has a claim as a hook of Argo CD',
     helm(claim('cache').replace('cache, ', `$&annotations: {${PRE_SYNC}}`)),
@@ -185,7 +223,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     { 'templates/web.yaml': web() },
     ['created new web', 'created new web', 'repaired invalid'],
   ],
-  ['a selector changes', plain(web()), plain(web().replaceAll('app: web', 'app: shop')), ['!rejected immutable-field web']],
+  [
+    'a selector changes',
+    plain(web()),
+    plain(web().replaceAll('app: web', 'app: shop')),
+    ['!rejected immutable-field web'],
+  ],
   [
     'Helm deletes a claim that a Job wrote to',
     helm(
@@ -261,7 +304,12 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
       'created new settings',
     ],
   ],
-  ['lookup keeps a password under Helm', helm(login(LOOKED_UP)), { 'templates/more.yaml': settings('a') }, ['created new settings']],
+  [
+    'lookup keeps a password under Helm',
+    helm(login(LOOKED_UP)),
+    { 'templates/more.yaml': settings('a') },
+    ['created new settings'],
+  ],
   [
     'lookup keeps no password under Argo CD',
     argoChart(login(LOOKED_UP)),
@@ -317,15 +365,30 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
     ['deleted removed settings', 'created new a'],
   ],
   ['a chart no longer renders', helm(web()), helm(`${web()}{{ end }}`), ['!fails-now invalid']],
-  ['a chart renders again', helm(`${settings('a')}{{ end }}`), helm(settings('a')), ['created new settings', 'repaired invalid']],
+  [
+    'a chart renders again',
+    helm(`${settings('a')}{{ end }}`),
+    helm(settings('a')),
+    ['created new settings', 'repaired invalid'],
+  ],
   [
     'a pod needs a Secret from elsewhere',
     plain(web()),
     plain(client),
     ['new-need outside-object db-login', 'pods-replaced template-changed web'],
   ],
-  ['the files now create what had a stand-in', helm(client), helm(client + login('c2VzYW1lLTQy')), ['created new db-login']],
-  ['only an init container changes that kubelab cannot run', helm(fetching(1)), helm(fetching(2)), ['pods-replaced template-changed web']],
+  [
+    'the files now create what had a stand-in',
+    helm(client),
+    helm(client + login('c2VzYW1lLTQy')),
+    ['created new db-login'],
+  ],
+  [
+    'only an init container changes that kubelab cannot run',
+    helm(fetching(1)),
+    helm(fetching(2)),
+    ['pods-replaced template-changed web'],
+  ],
   [
     'a removed API version is replaced, with a narrower selector',
     helm(ancient),
@@ -383,7 +446,9 @@ test('a deleted claim that is still mounted has its old line, and no advice to d
 });
 
 test('accepts only the deletion that is named', async () => {
-  const { effects } = await triedChange(helm(claim('a') + claim('b') + claim('c')), helm(claim('c')), { accepted: ['data-deleted:a'] });
+  const { effects } = await triedChange(helm(claim('a') + claim('b') + claim('c')), helm(claim('c')), {
+    accepted: ['data-deleted:a'],
+  });
   expect(effects).toMatchObject([
     { object: { name: 'b' }, fails: true },
     { object: { name: 'a' }, fails: false, isAccepted: true },
@@ -391,9 +456,14 @@ test('accepts only the deletion that is named', async () => {
 });
 
 test('a rejection names the field that changed, and what the tool then skips', async () => {
-  const { effects } = await triedChange(withFlux(database() + settings('a')), plain(database({ size: '5Gi' }) + settings('b')));
+  const { effects } = await triedChange(
+    withFlux(database() + settings('a')),
+    plain(database({ size: '5Gi' }) + settings('b')),
+  );
   const fields = ['spec.volumeClaimTemplates[data].spec.resources.requests.storage'];
-  expect(effects).toMatchObject([{ kind: 'rejected', fields, place: { line: 20, side: 'next' }, others: [{ name: 'settings' }] }]);
+  expect(effects).toMatchObject([
+    { kind: 'rejected', fields, place: { line: 20, side: 'next' }, others: [{ name: 'settings' }] },
+  ]);
   expect(effects[0]?.advice.text).toContain('--cascade=orphan');
 });
 
@@ -431,18 +501,30 @@ test('a changed Job is rejected in one short sentence', async () => {
 
 test('counts the mistakes of both versions, which stop nothing', async () => {
   const broken = configured.replace('key: mode', 'key: mood') + manifest('v1 Service', 'portless', 'spec: {}');
-  const { outcome, lines, environments } = await triedChange(helm(settings('a') + broken), helm(settings('b') + broken));
+  const { outcome, lines, environments } = await triedChange(
+    helm(settings('a') + broken),
+    helm(settings('b') + broken),
+  );
   expect([outcome, lines, environments[0]?.shared.length]).toEqual(['passed', ['changed updated settings'], 2]);
 });
 
 test('does not pass a new unknown field, which only Helm 3 accepts', async () => {
   const { outcome, environments } = await triedChange(helm(settings('a')), helm(`${settings('b')}imutable: true`));
-  expect([outcome, environments[0]?.notJudged[0]?.text]).toEqual(['not-judged', expect.stringContaining('--tool helm4')]);
+  expect([outcome, environments[0]?.notJudged[0]?.text]).toEqual([
+    'not-judged',
+    expect.stringContaining('--tool helm4'),
+  ]);
 });
 
 test('only counts a file that cannot be parsed in either of two folders', async () => {
   const broken = manifest('v1 ConfigMap', 'other', 'data: a: b');
-  const files = { '.git/HEAD': '', 'old/a.yaml': settings('a'), 'old/b.yaml': broken, 'new/a.yaml': settings('b'), 'new/b.yaml': broken };
+  const files = {
+    '.git/HEAD': '',
+    'old/a.yaml': settings('a'),
+    'old/b.yaml': broken,
+    'new/a.yaml': settings('b'),
+    'new/b.yaml': broken,
+  };
   const side = (folder: string) => sideWith(files, { paths: [`C:/shop/${folder}`] }, 'C:/shop');
   const { outcome, lines, environments } = await triedChange({}, {}, { previous: side('old'), next: side('new') });
   expect([outcome, lines, environments[0]?.shared.length]).toEqual(['passed', ['changed updated settings'], 1]);
@@ -454,7 +536,10 @@ test('runs each version with its own build of an image', async () => {
     ...plain(web({ image: 'example.com/shop:latest', spec: `replicas: ${replicas}` })),
   });
   const { lines, environments } = await triedChange(built(80, 1), built(9000, 2));
-  expect([lines[0], environments[0]?.shared.length]).toEqual([expect.stringContaining('probe-misses-container web'), 0]);
+  expect([lines[0], environments[0]?.shared.length]).toEqual([
+    expect.stringContaining('probe-misses-container web'),
+    0,
+  ]);
 });
 
 test('lists a Job with a random name only as the tool has named it', async () => {
@@ -464,25 +549,41 @@ test('lists a Job with a random name only as the tool has named it', async () =>
 });
 
 test('does not take a placeholder for the tag that replaces it', async () => {
-  const { notJudged } = await triedChange(plain(web({ image: 'acme/web:$BUILD_NUMBER' })), plain(web({ image: 'acme/web:latest' })));
+  const { notJudged } = await triedChange(
+    plain(web({ image: 'acme/web:$BUILD_NUMBER' })),
+    plain(web({ image: 'acme/web:latest' })),
+  );
   expect(notJudged).toMatchObject([{ text: expect.stringContaining('placeholder'), place: { line: 14 } }]);
 });
 
 test('a Secret that an operator now makes gets a stand-in, and the operator is not judged', async () => {
-  const { outcome, environments } = await triedChange(withFlux(client + login('c2VzYW1lLTQy')), plain(client + EXTERNAL));
-  expect([outcome, environments[0]?.notJudged.map(({ objects }) => objects[0]?.kind)]).toEqual(['not-judged', ['ExternalSecret']]);
+  const { outcome, environments } = await triedChange(
+    withFlux(client + login('c2VzYW1lLTQy')),
+    plain(client + EXTERNAL),
+  );
+  expect([outcome, environments[0]?.notJudged.map(({ objects }) => objects[0]?.kind)]).toEqual([
+    'not-judged',
+    ['ExternalSecret'],
+  ]);
 });
 
 test.each([
   ['a rejected Secret', plain(manifest('v1 Secret', 'db-login', 'stringData: {password: 4242424242}'))],
   ['a Secret that cannot be parsed', plain(login('sesame-42: x: y'))],
   ['a Secret of a chart that cannot be parsed', helm(login('sesame-42: x: y'))],
-  ['a password that YAML takes for an alias', { ...helm(login('{{ .Values.word | b64enc }}')), 'values.yaml': 'word: *sesame' }],
-  ['a message about another object', plain(login('c2VzYW1lLTQy') + manifest('v1 ConfigMap', 'a', '', 'labels: {a: "sesame-42!"}'))],
+  [
+    'a password that YAML takes for an alias',
+    { ...helm(login('{{ .Values.word | b64enc }}')), 'values.yaml': 'word: *sesame' },
+  ],
+  [
+    'a message about another object',
+    plain(login('c2VzYW1lLTQy') + manifest('v1 ConfigMap', 'a', '', 'labels: {a: "sesame-42!"}')),
+  ],
   [
     'the log of a container',
     plain(
-      login('c2VzYW1lLTQy') + web({ container: `env: [{name: A, ${FROM_LOGIN}}]\n          command: [sh, -c, "echo error $A; exit 1"]` }),
+      login('c2VzYW1lLTQy') +
+        web({ container: `env: [{name: A, ${FROM_LOGIN}}]\n          command: [sh, -c, "echo error $A; exit 1"]` }),
     ),
   ],
 ])('shows no value of a Secret for %s', async (_, next) => {
@@ -504,7 +605,9 @@ test('a template that needs a missing dependency does not count as deleted', asy
 
 test('starts no cluster for a change that alters no object', async () => {
   const steps: string[] = [];
-  const report = await triedChange(plain(web()), plain(`# A comment.\n${web()}`), { progress: (text) => void steps.push(text) });
+  const report = await triedChange(plain(web()), plain(`# A comment.\n${web()}`), {
+    progress: (text) => void steps.push(text),
+  });
   expect([report.outcome, report.environments, steps]).toEqual(['passed', [], []]);
 });
 

@@ -66,7 +66,11 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
   const notJudged = touched.unjudged.map(({ text, place }): NotJudged => {
     const side = place?.side === 'before' ? 'previous' : 'next';
     const shown = withoutSecrets(withoutUnreadValues(text), secretsIn(touched.versions));
-    return { text: shown, objects: [], place: place && { file: request.showPath(place.path, side), line: place.line, side } };
+    return {
+      text: shown,
+      objects: [],
+      place: place && { file: request.showPath(place.path, side), line: place.line, side },
+    };
   });
   const { outcome } = resultOfChange({ environments, notJudged });
   const notes = [...namespaceNote(touched.versions.before.project), ...touched.versions.after.project.searchNotes];
@@ -87,11 +91,17 @@ async function tryEnvironment(
     const { cluster, accepted: ignored, progress } = request;
     const release = oldVersions.releaseOf(asWritten, side);
     const showPath = (path: string): string => request.showPath(path, side);
-    return { request: { project, cluster, ignored, progress, showPath }, release, ...needsToTry(project, release, images[side]) };
+    return {
+      request: { project, cluster, ignored, progress, showPath },
+      release,
+      ...needsToTry(project, release, images[side]),
+    };
   };
   const sides: Sides = { previous: write(before, 'previous', oldRelease), next: write(after, 'next', newRelease) };
   // Without all its new objects, an application would seem to delete the others. So it stays as it is.
-  const unread = pairs.filter((pair) => pair.isChanged && (!isReadable(pair, sides.next.release) || skipsOtherTemplates(pair)));
+  const unread = pairs.filter(
+    (pair) => pair.isChanged && (!isReadable(pair, sides.next.release) || skipsOtherTemplates(pair)),
+  );
   const applied = pairs.filter((pair) => pair.isChanged && !unread.includes(pair));
   const applications = pairs.flatMap((pair) => (unread.includes(pair) ? pair.before : pair.after) ?? []);
   const next = unread.length === 0 ? sides.next : write({ ...after, applications }, 'next');
@@ -107,11 +117,16 @@ async function tryEnvironment(
   const real = withoutMadeUpEffects(watched.effects, plan);
   // Only a part of a version that does not render has run, so its failures say nothing.
   const isPartial = oldRelease.parts.some(
-    ({ source, isUnreadable }) => isUnreadable && 'rendered' in source && applied.some((pair) => pair.before?.parts.includes(source)),
+    ({ source, isUnreadable }) =>
+      isUnreadable && 'rendered' in source && applied.some((pair) => pair.before?.parts.includes(source)),
   );
-  const sure = real.effects.filter((effect) => !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0));
+  const sure = real.effects.filter(
+    (effect) => !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0),
+  );
   const ofFiles = fileEffects(sides, watched.effects, pairs);
-  const inFiles = ofFiles.effects.filter((effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)));
+  const inFiles = ofFiles.effects.filter(
+    (effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)),
+  );
   const effects = [...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched, whole)];
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
@@ -135,27 +150,48 @@ async function tryEnvironment(
     notRun: watched.notRun,
     untriedRoutes: watched.untriedRoutes,
     workloads: watched.workloads,
-    assumptions: [...watched.assumptions, ...real.assumptions, ...ofVersions.assumptions, ...(isPartial ? [PARTIAL] : [])],
+    assumptions: [
+      ...watched.assumptions,
+      ...real.assumptions,
+      ...ofVersions.assumptions,
+      ...(isPartial ? [PARTIAL] : []),
+    ],
   };
 }
 
-function imagesOf({ before, after }: TouchedEnvironment, request: ChangeRequest): Record<Side | 'rebuilt', Plan['images']> {
-  const [own, oldBuilds, newBuilds] = [request.cluster.images ?? [], before.images().definitions(), after.images().definitions()];
-  const rebuilt = newBuilds.filter((image) => oldBuilds.some((old) => old.project?.name === image.project?.name && !deepEqual(old, image)));
+function imagesOf(
+  { before, after }: TouchedEnvironment,
+  request: ChangeRequest,
+): Record<Side | 'rebuilt', Plan['images']> {
+  const [own, oldBuilds, newBuilds] = [
+    request.cluster.images ?? [],
+    before.images().definitions(),
+    after.images().definitions(),
+  ];
+  const rebuilt = newBuilds.filter((image) =>
+    oldBuilds.some((old) => old.project?.name === image.project?.name && !deepEqual(old, image)),
+  );
   // Of two builds with one name and tag, the later one counts.
   return { previous: [...own, ...newBuilds, ...oldBuilds], next: [...own, ...oldBuilds, ...newBuilds], rebuilt };
 }
 
 function withTool({ name, owner, parts }: ProjectApplication): EnvironmentReport['applications'][number] {
-  return { name: owner?.object.name ?? name, tool: [...new Set(parts.map((part) => TOOL_NAMES[deliveryOf(part).tool]))].join(' and ') };
+  return {
+    name: owner?.object.name ?? name,
+    tool: [...new Set(parts.map((part) => TOOL_NAMES[deliveryOf(part).tool]))].join(' and '),
+  };
 }
 
 function bystandersIn(release: Release, applied: readonly ApplicationPair[]): (manifest: KubeObject) => boolean {
   const changed = new Set(applied.flatMap(({ after }) => after?.parts ?? []));
-  const written = release.parts.flatMap(({ source, manifests }) => manifests.filter(isNamed).map((object) => ({ source, object })));
+  const written = release.parts.flatMap(({ source, manifests }) =>
+    manifests.filter(isNamed).map((object) => ({ source, object })),
+  );
   const byName = grouped(written, ({ object }) => [object.metadata.name]);
   return (manifest) => {
-    const holders = (byName.get(manifest.metadata.name) ?? []).filter(({ object }) => release.isManifestOf(object, objectNameOf(manifest)));
+    const holders = (byName.get(manifest.metadata.name) ?? []).filter(({ object }) =>
+      release.isManifestOf(object, objectNameOf(manifest)),
+    );
     return holders.length > 0 && !holders.some(({ source }) => changed.has(source));
   };
 }

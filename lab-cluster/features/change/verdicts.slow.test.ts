@@ -26,7 +26,9 @@ const UPGRADE = [plain(postgres(16, '/var/lib/postgresql/data')), plain(postgres
 test('a database that cannot start is neither repaired, nor without its data, nor unjudged', async () => {
   const { lines, environments } = await triedChange(...UPGRADE);
   expect(lines).toEqual(['!fails-now broken db', 'pods-replaced template-changed db']);
-  expect(environments).toMatchObject([{ notJudged: [], workloads: [{ object: { name: 'db' }, verdict: 'fails-now' }] }]);
+  expect(environments).toMatchObject([
+    { notJudged: [], workloads: [{ object: { name: 'db' }, verdict: 'fails-now' }] },
+  ]);
 });
 
 test('an accepted failure does not hide a loss of data', async () => {
@@ -70,9 +72,24 @@ async function screenOf(old: string, next: string): Promise<string> {
 test.each([
   ['a Service needs IPv6', web(), web().replace('ports: [', 'ipFamilyPolicy: RequireDualStack, $&'), '≈ Service web: '],
   ['an unknown image changes', unknown, unknown.replace('shop:1', 'shop:2'), "didn't run the code of Deployment web"],
-  ['the change does not reach an unknown image', unknown + settings('a'), unknown + settings('b'), "didn't run the code of Deployment web"],
-  ['both versions of a workload are rejected', rejected + settings('a'), rejected + settings('b'), 'Deployment web did not start'],
-  ['a route leads nowhere in both versions', rejected + settings('a'), rejected + settings('b'), 'not try all routes of Ingress shop'],
+  [
+    'the change does not reach an unknown image',
+    unknown + settings('a'),
+    unknown + settings('b'),
+    "didn't run the code of Deployment web",
+  ],
+  [
+    'both versions of a workload are rejected',
+    rejected + settings('a'),
+    rejected + settings('b'),
+    'Deployment web did not start',
+  ],
+  [
+    'a route leads nowhere in both versions',
+    rejected + settings('a'),
+    rejected + settings('b'),
+    'not try all routes of Ingress shop',
+  ],
 ])('a pass has no tick, and says why, if %s', async (_, old, next, gap) => {
   const screen = await screenOf(old, next);
   expect(screen).toMatch(/^≈ The wiring holds/m);
@@ -87,7 +104,10 @@ test.each([
 });
 
 test('a repair that can destroy data gives way to the previous value of the field', async () => {
-  const { effects } = await triedChange(plain(postgres(16, '/var/lib/postgresql/data')), plain(postgres(16, '/var/lib/postgresql/old')));
+  const { effects } = await triedChange(
+    plain(postgres(16, '/var/lib/postgresql/data')),
+    plain(postgres(16, '/var/lib/postgresql/old')),
+  );
   const advice = effects.filter(({ fails }) => fails).map((effect) => effect.advice);
   expect(advice.map(({ harm }) => harm)).toEqual(['none']);
 });
@@ -99,8 +119,13 @@ test('only a workload that would fail at its restart loses the advice to restart
       /---\napiVersion: v1.*/s,
       '',
     );
-  const [old, next] = [reader('api', 'mode', '1') + reader('site', 'mode', '1'), reader('api', 'style', '1') + reader('site', 'mode', '2')];
+  const [old, next] = [
+    reader('api', 'mode', '1') + reader('site', 'mode', '1'),
+    reader('api', 'style', '1') + reader('site', 'mode', '2'),
+  ];
   const { effects } = await triedChange(plain(old), plain(next));
-  const restarted = effects.filter(({ advice }) => advice.text.includes('rollout restart')).map(({ object }) => object?.name);
+  const restarted = effects
+    .filter(({ advice }) => advice.text.includes('rollout restart'))
+    .map(({ object }) => object?.name);
   expect(restarted).toEqual(['site']);
 });

@@ -1,4 +1,5 @@
-// Gives each object one verdict, and decides what the report shows beside it. The rules in `effects/` know nothing of each other.
+// Gives each object one verdict, and decides what the report shows beside it. The rules in `effects/` know nothing of
+// each other.
 import { NO_ADVICE } from '../../base/text/repair-harm.ts';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import { nameKey } from '../../manifests/application/object-names.ts';
@@ -15,7 +16,13 @@ const OVERRULES: Partial<Record<Verdict, readonly string[]>> = {
 };
 
 /** These name a loss that happens whether or not the object works. */
-const LOSSES: readonly Reason[] = ['data-not-kept', 'permission-lost', 'address-lost', 'lost-in-merge', 'immutable-field'];
+const LOSSES: readonly Reason[] = [
+  'data-not-kept',
+  'permission-lost',
+  'address-lost',
+  'lost-in-merge',
+  'immutable-field',
+];
 
 interface Claim {
   readonly verdict: Verdict;
@@ -46,7 +53,9 @@ export function withVerdicts(report: EnvironmentReport): EnvironmentReport {
   };
   return {
     ...report,
-    effects: report.effects.filter(isShown).map(({ subjects: _subjects, isLogin: _isLogin, ...effect }) => withSafeAdvice(effect)),
+    effects: report.effects
+      .filter(isShown)
+      .map(({ subjects: _subjects, isLogin: _isLogin, ...effect }) => withSafeAdvice(effect)),
     notJudged: report.notJudged.filter(({ objects }) => !isOverruled('not-judged', objects, byStrong)),
     workloads: report.workloads.map(({ object }) => ({ object, verdict: byAll(object) })),
   };
@@ -54,7 +63,8 @@ export function withVerdicts(report: EnvironmentReport): EnvironmentReport {
 
 function verdictsBy(claims: readonly Claim[]): (object: ObjectName) => Verdict {
   const byObject = grouped(claims, ({ subjects }) => subjects.map(nameKey));
-  return (object) => verdicts.find((verdict) => byObject.get(nameKey(object))?.some((each) => each.verdict === verdict)) ?? 'works';
+  return (object) =>
+    verdicts.find((verdict) => byObject.get(nameKey(object))?.some((each) => each.verdict === verdict)) ?? 'works';
 }
 
 function claimOf({ kind, reason, object, subjects = [object ?? []].flat(), fails, isAccepted }: ChangeEffect): Claim {

@@ -93,7 +93,10 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   unjudgedChanges,
 ];
 
-/** Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster freely. */
+/**
+ * Create it once the previous version has settled. It reads the stored history, so the caller may run the cluster
+ * freely.
+ */
 export class ChangeWatcher {
   readonly #request: WatchRequest;
   readonly #start: Pick<Observed, 'cluster' | 'previous' | 'next' | 'before' | 'asked'>;
@@ -110,13 +113,21 @@ export class ChangeWatcher {
     this.#previousRun = findingsIn(request.runner, previous, before);
     this.#answers = askPrevious(before, cluster);
     const hasFailed = [...this.#answers.values()].some((answer) => gradeOf(answer) !== 'good');
-    this.#start = { cluster, previous, next, before, asked: hasFailed ? snapshotOf(cluster, previous, objects) : before };
+    this.#start = {
+      cluster,
+      previous,
+      next,
+      before,
+      asked: hasFailed ? snapshotOf(cluster, previous, objects) : before,
+    };
   }
 
   /** For the installer: the change is not to blame for an object that its tool waits for in vain. */
   readonly excuses = (live: KubeObject): boolean => {
     const ruled = judged(this.#start.cluster, this.#start.next, live);
-    return ruled === undefined || !['broken', 'incomplete'].includes(ruled.ruling.state) || hadTrouble(ruled, this.#start);
+    return (
+      ruled === undefined || !['broken', 'incomplete'].includes(ruled.ruling.state) || hadTrouble(ruled, this.#start)
+    );
   };
 
   /** A model reads the images when it is first asked, so those of the previous version are asked before. */
@@ -137,8 +148,12 @@ export class ChangeWatcher {
     const ofRules = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...randomValues(observed)]);
     const findings = [...withWorseAnswers(observed, rounds, ofRules), ...changedPages(observed, rounds)];
     return {
-      effects: findings.flatMap((each) => (each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request))),
-      notJudged: findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
+      effects: findings.flatMap((each) =>
+        each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request),
+      ),
+      notJudged: findings.flatMap((each) =>
+        each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [],
+      ),
       questions: observed.runs.next.ledger.filter(isQuestion),
       untriedRoutes: untriedRoutesOf(observed, [...after.values()]),
       ...sharedTroubles(observed),
@@ -152,11 +167,21 @@ export class ChangeWatcher {
     const objects = (): readonly KubeObject[] => next.objectsIn(cluster.parts.application.at(), written);
     const isUntouched = (object: KubeObject): boolean => namesakeIn(before, object) === object;
     // An untouched workload that failed may recover.
-    const moving = objects().filter((each) => !isUntouched(each) || before.rulings.get(idOf(each))?.ruling.state !== 'well');
-    await this.#request.runner.run({ objects: moving, hasNewFiles: steps.some((step) => updatesMountedFiles(step, before)) });
+    const moving = objects().filter(
+      (each) => !isUntouched(each) || before.rulings.get(idOf(each))?.ruling.state !== 'well',
+    );
+    await this.#request.runner.run({
+      objects: moving,
+      hasNewFiles: steps.some((step) => updatesMountedFiles(step, before)),
+    });
     const known = { ...this.#start, steps, after: snapshotOf(cluster, next, objects()) };
     const stored = [before, known.after].flatMap(({ model }) => model.around.ofKind('Secret'));
-    const withValues = [...previous.manifests, ...next.manifests, ...steps.flatMap((step) => manifestOf(step) ?? []), ...stored];
+    const withValues = [
+      ...previous.manifests,
+      ...next.manifests,
+      ...steps.flatMap((step) => manifestOf(step) ?? []),
+      ...stored,
+    ];
     const successors = workloadSuccessors(workloadsIn(before), workloadsIn(known.after));
     return {
       ...known,
@@ -174,7 +199,9 @@ function updatesMountedFiles(step: Step, before: Snapshot): boolean {
   if (step.type !== 'updated' || !['ConfigMap', 'Secret'].includes(step.before.kind)) return false;
   if (changedFields(step.before, step.after).every(([first]) => first === 'metadata')) return false;
   const mounts = ({ object }: Workload): boolean =>
-    before.model.linksOf(object).some(({ path, targets }) => path.includes('volumes') && targets.map(idOf).includes(idOf(step.before)));
+    before.model
+      .linksOf(object)
+      .some(({ path, targets }) => path.includes('volumes') && targets.map(idOf).includes(idOf(step.before)));
   return workloadsIn(before).some(mounts);
 }
 

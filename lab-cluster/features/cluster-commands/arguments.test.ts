@@ -15,13 +15,19 @@ test.each(['serve', 'toString', ''])('"%s" is not a command for a running cluste
 test.each([
   ['why pod/web', { command: 'why', object: 'pod/web' }],
   ['why -n shop pod/web --context=lab', { command: 'why', object: 'pod/web', namespace: 'shop', context: 'lab' }],
-  ['why pod/web --namespace shop --kubeconfig=a=b', { command: 'why', object: 'pod/web', namespace: 'shop', kubeconfig: 'a=b' }],
+  [
+    'why pod/web --namespace shop --kubeconfig=a=b',
+    { command: 'why', object: 'pod/web', namespace: 'shop', kubeconfig: 'a=b' },
+  ],
   ['why -n shop --format json', { command: 'why', namespace: 'shop', format: 'json' }],
   ['why etcd', { command: 'why', object: 'etcd' }],
   ['why etcd-12', { command: 'why', object: 'etcd-12' }],
   ['packet svc/web', { command: 'packet', object: 'svc/web' }],
   ['packet svc/web --from outside --port 1', { command: 'packet', object: 'svc/web', port: 1 }],
-  ['packet svc/web --from=pod/a --port=65535 -n b', { command: 'packet', object: 'svc/web', from: 'pod/a', port: 65_535, namespace: 'b' }],
+  [
+    'packet svc/web --from=pod/a --port=65535 -n b',
+    { command: 'packet', object: 'svc/web', from: 'pod/a', port: 65_535, namespace: 'b' },
+  ],
   ['machine node-1 off', { command: 'machine', node: 'node-1', change: 'switchOff' }],
   ['machine node/node-1 on', { command: 'machine', node: 'node-1', change: 'switchOn' }],
   ['machine nodes/a unplug', { command: 'machine', node: 'a', change: 'unplug' }],
@@ -30,7 +36,10 @@ test.each([
   ['machine a free-disk', { command: 'machine', node: 'a', change: 'freeDisk' }],
   ['machine a reset-kubelet', { command: 'machine', node: 'a', change: 'resetKubelet' }],
   ['component kubelet/a start', { command: 'component', process: 'kubelet/a', isRunning: true }],
-  ['component etcd-0 stop --context lab', { command: 'component', process: 'etcd-0', isRunning: false, context: 'lab' }],
+  [
+    'component etcd-0 stop --context lab',
+    { command: 'component', process: 'etcd-0', isRunning: false, context: 'lab' },
+  ],
   ['control-plane add --context lab', { command: 'control-plane', context: 'lab' }],
   ['control-plane remove node/control-plane-3', { command: 'control-plane', remove: 'control-plane-3' }],
 ])('reads "%s"', (line, expected) => {
@@ -47,7 +56,12 @@ test.each([
   [' forecast cut-link a --to b', { action: 'forecast', fault: 'cut-link', target: 'a', parameters: { to: 'b' } }],
   [' apply switch-off --for=30s', { action: 'apply', fault: 'switch-off', parameters: { for: '30s' } }],
 ])('reads "fault%s", and keeps the flags of the cluster out of the parameters', (words, request) => {
-  expect(parse(`fault${words} --context lab`)).toStrictEqual({ command: 'fault', request, context: 'lab', kubeconfig: undefined });
+  expect(parse(`fault${words} --context lab`)).toStrictEqual({
+    command: 'fault',
+    request,
+    context: 'lab',
+    kubeconfig: undefined,
+  });
 });
 
 const ACTIONS = 'off, on, unplug, plug-in, fill-disk, free-disk, reset-kubelet';

@@ -92,7 +92,14 @@ export type ClusterCommand =
   | FaultArguments
   | NodeChangeArguments;
 
-export const FAULT_WORDS: readonly FaultRequest['action'][] = ['list', 'forecast', 'apply', 'repair', 'report', 'backup'];
+export const FAULT_WORDS: readonly FaultRequest['action'][] = [
+  'list',
+  'forecast',
+  'apply',
+  'repair',
+  'report',
+  'backup',
+];
 
 export const TRAFFIC_WORDS: readonly TrafficArguments['action'][] = ['start', 'stop', 'list'];
 
@@ -111,11 +118,20 @@ const CLUSTER_FLAGS = ['--kubeconfig', '--context'];
 const COMMANDS = {
   why: { flags: ['--format', '--picture', '--namespace', '-n'], parse: whyArguments },
   flow: { flags: ['--format', '--sequence', '--picture', '--step'], parse: flowArguments },
-  packet: { flags: ['--from', '--port', '--host', '--path', '--count', '--picture', '--namespace', '-n'], parse: packetArguments },
+  packet: {
+    flags: ['--from', '--port', '--host', '--path', '--count', '--picture', '--namespace', '-n'],
+    parse: packetArguments,
+  },
   traffic: { flags: ['--rate', '--path', '--port', '--namespace', '-n'], parse: trafficArguments },
   machine: { flags: [], parse: machineArguments },
-  'control-plane': { flags: [], parse: (words: readonly string[], values: Values) => nodeChangeArguments('control-plane', words, values) },
-  worker: { flags: [], parse: (words: readonly string[], values: Values) => nodeChangeArguments('worker', words, values) },
+  'control-plane': {
+    flags: [],
+    parse: (words: readonly string[], values: Values) => nodeChangeArguments('control-plane', words, values),
+  },
+  worker: {
+    flags: [],
+    parse: (words: readonly string[], values: Values) => nodeChangeArguments('worker', words, values),
+  },
   component: { flags: [], parse: componentArguments },
   fault: { flags: [], parse: faultArguments },
 } as const;
@@ -125,11 +141,18 @@ export function isClusterCommand(word: string): word is ClusterCommand['command'
 }
 
 /** Returns a sentence if the arguments have an error. */
-export function parseClusterCommand(command: ClusterCommand['command'], args: readonly string[]): ClusterCommand | string {
+export function parseClusterCommand(
+  command: ClusterCommand['command'],
+  args: readonly string[],
+): ClusterCommand | string {
   const { flags, parse } = COMMANDS[command];
   // Only the cluster knows the parameters of its faults.
   const parameters = command === 'fault' ? args.flatMap((word) => /^--[a-z-]+/.exec(word) ?? []) : [];
-  const line = readCommandLine(args, new Set([...flags, ...parameters, ...CLUSTER_FLAGS]), command === 'flow' ? ['--all'] : []);
+  const line = readCommandLine(
+    args,
+    new Set([...flags, ...parameters, ...CLUSTER_FLAGS]),
+    command === 'flow' ? ['--all'] : [],
+  );
   return typeof line === 'string' ? line : parse(line.words, line.values);
 }
 
@@ -150,7 +173,12 @@ function objectArguments([object, ...others]: readonly string[], values: Values)
     return `"${object}" is not an object: write KIND/NAME, for example ${object}/${others[0] ?? 'web'}`;
   if (others.length > 0) return `name one object, not also "${others[0]}"`;
   const picture = values.get('--picture');
-  return { object, namespace: namespaceIn(values), ...(picture !== undefined && { picture }), ...clusterArguments(values) };
+  return {
+    object,
+    namespace: namespaceIn(values),
+    ...(picture !== undefined && { picture }),
+    ...clusterArguments(values),
+  };
 }
 
 function namespaceIn(values: Values): string | undefined {
@@ -187,7 +215,8 @@ function flowArguments([word, other]: readonly string[], values: Values): FlowAr
 
 function packetArguments(words: readonly string[], values: Values): PacketArguments | string {
   const [word = ''] = words;
-  if (words.length === 1 && !word.includes('/')) return `"${word}" is neither an object nor a URL: write service/NAME or http://${word}`;
+  if (words.length === 1 && !word.includes('/'))
+    return `"${word}" is neither an object nor a URL: write service/NAME or http://${word}`;
   const target = objectArguments(words, values);
   if (typeof target === 'string') return target;
   const port = numberFlag(values, '--port', 65_535);
@@ -196,14 +225,23 @@ function packetArguments(words: readonly string[], values: Values): PacketArgume
   if (from !== 'outside' && !from.includes('/')) return `--from takes pod/NAME, node/NAME or outside, not "${from}"`;
   const [host, path, count] = [values.get('--host'), values.get('--path'), numberFlag(values, '--count', 10)];
   if (typeof count === 'string') return count;
-  if (host !== undefined && !/^[\w.-]+(?::\d+)?$/.test(host)) return `--host takes a name such as shop.example, not "${host}"`;
+  if (host !== undefined && !/^[\w.-]+(?::\d+)?$/.test(host))
+    return `--host takes a name such as shop.example, not "${host}"`;
   if (path !== undefined && !/^\/.*$/.test(path)) return `--path begins with /, unlike "${path}"`;
   const isUrl = target.object.includes('://');
-  if (isUrl && !/^https?:\/\/[^\s/]+(?:\/.*)?$/i.test(target.object)) return `"${target.object}" is not an http or https URL`;
-  if (isUrl && (port ?? host ?? path) !== undefined) return 'a URL has its own host, port and path: leave out those flags';
+  if (isUrl && !/^https?:\/\/[^\s/]+(?:\/.*)?$/i.test(target.object))
+    return `"${target.object}" is not an http or https URL`;
+  if (isUrl && (port ?? host ?? path) !== undefined)
+    return 'a URL has its own host, port and path: leave out those flags';
   const asked = { ...(host && { host }), ...(path && { path }), ...(count && { count }) };
   return (
-    otherFormat(values.get('--picture')) ?? { command: 'packet', ...target, ...asked, from: from === 'outside' ? undefined : from, port }
+    otherFormat(values.get('--picture')) ?? {
+      command: 'packet',
+      ...target,
+      ...asked,
+      from: from === 'outside' ? undefined : from,
+      port,
+    }
   );
 }
 
@@ -221,11 +259,22 @@ function trafficArguments([word = 'list', ...objects]: readonly string[], values
   if (typeof target === 'string') return target;
   const extra = ['--rate', '--path', '--port'].find((flag) => action !== 'start' && values.has(flag));
   if (extra !== undefined) return `only start takes ${extra}`;
-  const [perSecond, port, path] = [numberFlag(values, '--rate', 50), numberFlag(values, '--port', 65_535), values.get('--path')];
+  const [perSecond, port, path] = [
+    numberFlag(values, '--rate', 50),
+    numberFlag(values, '--port', 65_535),
+    values.get('--path'),
+  ];
   if (typeof perSecond === 'string') return perSecond;
   if (typeof port === 'string') return port;
   const options = { ...(perSecond && { perSecond }), ...(port && { port }), ...(path && { path }) };
-  return { command: 'traffic', action, object: target?.object, namespace: target?.namespace, options, ...clusterArguments(values) };
+  return {
+    command: 'traffic',
+    action,
+    object: target?.object,
+    namespace: target?.namespace,
+    options,
+    ...clusterArguments(values),
+  };
 }
 
 /** Returns a sentence if the value is not a whole number from 1 to `most`. */
@@ -246,25 +295,35 @@ function machineArguments([node, action, other]: readonly string[], values: Valu
 }
 
 function componentArguments([process, action, other]: readonly string[], values: Values): ComponentArguments | string {
-  if (process === undefined || action === undefined) return 'name a component and stop or start, for example: kube-scheduler stop';
+  if (process === undefined || action === undefined)
+    return 'name a component and stop or start, for example: kube-scheduler stop';
   if (other !== undefined) return `name one component and one action, not also "${other}"`;
-  if (action !== 'stop' && action !== 'start') return `the action after the component is stop or start, not "${action}"`;
+  if (action !== 'stop' && action !== 'start')
+    return `the action after the component is stop or start, not "${action}"`;
   return { command: 'component', process, isRunning: action === 'start', ...clusterArguments(values) };
 }
 
-function faultArguments([word = 'list', fault, target, other]: readonly string[], values: Values): FaultArguments | string {
+function faultArguments(
+  [word = 'list', fault, target, other]: readonly string[],
+  values: Values,
+): FaultArguments | string {
   const action = FAULT_WORDS.find((each) => each === word);
   if (action === undefined) return `the word after "fault" is one of ${FAULT_WORDS.join(', ')}, not "${word}"`;
   if (other !== undefined) return `name one fault and one target, not also "${other}"`;
   if (fault === undefined && action === 'repair') return 'name the number or the name of an active fault, or all';
   const takesFlags = action === 'forecast' || action === 'apply';
-  if (fault === undefined && takesFlags) return `name a fault, for example: ${action} switch-off node-1. "kubelab fault list" has all`;
+  if (fault === undefined && takesFlags)
+    return `name a fault, for example: ${action} switch-off node-1. "kubelab fault list" has all`;
   const flags = [...values].filter(([flag]) => !CLUSTER_FLAGS.includes(flag));
   if (flags.length > 0 && !takesFlags) return `unknown flag: ${flags[0]?.[0]}`;
   if (action === 'backup' && target !== undefined) return `name one backup, not also "${target}"`;
   const names = action === 'backup' ? { target: fault } : { fault, target };
   const parameters = Object.fromEntries(flags.map(([flag, value]) => [flag.slice(2), value]));
-  const request = { action, ...Object.fromEntries(Object.entries(names).filter(([, name]) => name !== undefined)), parameters };
+  const request = {
+    action,
+    ...Object.fromEntries(Object.entries(names).filter(([, name]) => name !== undefined)),
+    parameters,
+  };
   return { command: 'fault', request, ...clusterArguments(values) };
 }
 

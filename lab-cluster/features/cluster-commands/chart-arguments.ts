@@ -1,4 +1,5 @@
-// The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart, and the Kubernetes to read it for.
+// The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart, and the
+// Kubernetes to read it for.
 import { TOOL_CHOICES, type ToolChoice } from '../../manifests/project/delivery/delivery-types.ts';
 import type { ChartArguments } from '../../manifests/sources/application-files.ts';
 import type { CommandLine, Values } from './command-line.ts';
@@ -29,11 +30,15 @@ export function sourceArguments(
   { given }: CommandLine,
   expandPath: (word: string) => string,
 ): SourceArguments | string {
-  const all = (...flags: readonly string[]): readonly string[] => given.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
+  const all = (...flags: readonly string[]): readonly string[] =>
+    given.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
   const valueFiles = all('--values', '-f').flatMap((list) => list.split(',').map((file) => expandPath(file)));
   const set = all('--set');
   const release = values.get('--release');
-  if (release !== undefined && (release.length > MAX_RELEASE_LENGTH || !new RegExp(`^${LABEL}(?:\\.${LABEL})*$`).test(release)))
+  if (
+    release !== undefined &&
+    (release.length > MAX_RELEASE_LENGTH || !new RegExp(`^${LABEL}(?:\\.${LABEL})*$`).test(release))
+  )
     return `--release takes a name of at most ${MAX_RELEASE_LENGTH} lower-case letters, digits and dashes, not "${release}"`;
   const namespace = values.get('--namespace') ?? values.get('-n');
   if (namespace !== undefined && !new RegExp(`^${LABEL}$`).test(namespace))
@@ -41,7 +46,14 @@ export function sourceArguments(
   const choice = releaseArguments({ values, given });
   if (typeof choice === 'string') return choice;
   const tool = TOOL_CHOICES.find((name) => name === values.get('--tool'));
-  if (tool === undefined && values.has('--tool')) return `--tool takes one of ${TOOL_CHOICES.join(', ')}, not "${values.get('--tool')}"`;
+  if (tool === undefined && values.has('--tool'))
+    return `--tool takes one of ${TOOL_CHOICES.join(', ')}, not "${values.get('--tool')}"`;
   const hasFlags = valueFiles.length > 0 || set.length > 0 || release !== undefined;
-  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace, ...(tool && { tool }), ...choice };
+  return {
+    files,
+    chart: hasFlags ? { valueFiles, set, release } : undefined,
+    namespace,
+    ...(tool && { tool }),
+    ...choice,
+  };
 }

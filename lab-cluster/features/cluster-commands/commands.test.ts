@@ -19,9 +19,18 @@ function run(line: string, ...answers: readonly unknown[]): Printed & { readonly
 const page = (code: number, body: object): Page => ({ code, text: JSON.stringify(body) });
 const FOUND = page(200, {});
 const MISSING = page(404, { message: 'pods "wbe" not found' });
-const named = (...names: readonly string[]): Page => page(200, { items: names.map((name) => ({ metadata: { name } })) });
+const named = (...names: readonly string[]): Page =>
+  page(200, { items: names.map((name) => ({ metadata: { name } })) });
 
-const ROW = { id: 2, title: 'node-1 is off', repair: 'switch it on', state: 'active', seconds: 9, forecast: ['soon'], report: ['past'] };
+const ROW = {
+  id: 2,
+  title: 'node-1 is off',
+  repair: 'switch it on',
+  state: 'active',
+  seconds: 9,
+  forecast: ['soon'],
+  report: ['past'],
+};
 const APPLIED = [
   'Fault 2: node-1 is off. What will happen:',
   '  - soon',
@@ -33,7 +42,14 @@ describe('why', () => {
   const why = { text: 'It waits.', steps: ['one', 'two'], next: 'Add a node.' };
   const definitions = page(200, {
     items: [
-      { spec: { group: 'old.example', scope: 'Cluster', names: { kind: 'Raft', plural: 'rafts' }, versions: [{ name: 'v1' }] } },
+      {
+        spec: {
+          group: 'old.example',
+          scope: 'Cluster',
+          names: { kind: 'Raft', plural: 'rafts' },
+          versions: [{ name: 'v1' }],
+        },
+      },
       {
         spec: {
           group: 'sea.example',
@@ -62,7 +78,10 @@ describe('why', () => {
       lines: ['It waits.', '  one', '  two', '  → Add a node.'],
       exitCode: 0,
     });
-    expect(run('why etcd', { ...why, next: '' })).toMatchObject({ lines: ['It waits.', '  one', '  two'], exitCode: 0 });
+    expect(run('why etcd', { ...why, next: '' })).toMatchObject({
+      lines: ['It waits.', '  one', '  two'],
+      exitCode: 0,
+    });
   });
 
   test.each([
@@ -93,7 +112,10 @@ describe('why', () => {
 
   test('says that an object without an explanation has no problem, if it exists in the served version', () => {
     const { asked, lines } = run('why bo/ada', definitions, undefined, FOUND);
-    expect([asked[2], lines]).toEqual([{ path: '/apis/sea.example/v2/namespaces/shop/boats/ada' }, ['bo/ada has no known problem.']]);
+    expect([asked[2], lines]).toEqual([
+      { path: '/apis/sea.example/v2/namespaces/shop/boats/ada' },
+      ['bo/ada has no known problem.'],
+    ]);
   });
 
   test.each([
@@ -125,14 +147,24 @@ describe('packet', () => {
 
   test('prints each hop with its rule, and the addresses, in columns', () => {
     const hops = [
-      { direction: 'out', place: 'node-1', title: 'DNAT', text: 'rewrites', source: 'a', destination: 'b', rule: '-j SEP' },
+      {
+        direction: 'out',
+        place: 'node-1',
+        title: 'DNAT',
+        text: 'rewrites',
+        source: 'a',
+        destination: 'b',
+        rule: '-j SEP',
+      },
       { direction: 'back', place: 'pod', title: 'Reply', text: 'answers', source: 'b', destination: 'a', rule: '' },
     ];
     const namedBy = [
       { address: '10.96.0.1', what: 'cluster IP', by: 'the API server' },
       { address: '10.1', what: 'pod', by: 'CNI' },
     ];
-    expect(run('packet svc/web', FOUND, { title: 'Request', verdict: 'answered', outcome: 'answered', hops, namedBy })).toEqual({
+    expect(
+      run('packet svc/web', FOUND, { title: 'Request', verdict: 'answered', outcome: 'answered', hops, namedBy }),
+    ).toEqual({
       asked: [{ path: '/api/v1/namespaces/shop/services/web' }, { method: 'packet', params: { service: 'shop/web' } }],
       lines: [
         'Request: answered',
@@ -155,7 +187,11 @@ describe('packet', () => {
     ['--from node/a', '/api/v1/nodes/a', { fromNode: 'a' }],
   ])('checks both ends of a packet %s, and exits with 1 if no server answers', (flags, path, order) => {
     expect(run(`packet pod/web -n far ${flags}`, FOUND, FOUND, dropped)).toStrictEqual({
-      asked: [{ path: '/api/v1/namespaces/far/pods/web' }, { path }, { method: 'packet', params: { toPod: 'far/web', ...order } }],
+      asked: [
+        { path: '/api/v1/namespaces/far/pods/web' },
+        { path },
+        { method: 'packet', params: { toPod: 'far/web', ...order } },
+      ],
       lines: ['Request: no route'],
       exitCode: 1,
     });
@@ -178,7 +214,10 @@ describe('machine, component and control-plane', () => {
   test('a change of a machine says what follows, and shows its fault', () => {
     expect(run('machine node-1 off', { isChanged: true, fault: ROW })).toEqual({
       asked: [{ method: 'setMachine', params: { machine: 'node-1', change: 'switchOff' } }],
-      lines: ['node-1 is switched off. Within 50 s its node is NotReady, and 300 s later its pods are evicted.', ...APPLIED],
+      lines: [
+        'node-1 is switched off. Within 50 s its node is NotReady, and 300 s later its pods are evicted.',
+        ...APPLIED,
+      ],
       exitCode: 0,
     });
   });
@@ -195,7 +234,11 @@ describe('machine, component and control-plane', () => {
     ['machine node-1 on', { isChanged: false }, 'node-1 is already switched on.'],
     ['machine etcd-1 unplug', { isChanged: true }, 'etcd-1 is unplugged.'],
     ['machine load-balancer plug-in', { isChanged: true }, 'load-balancer is plugged in.'],
-    ['component a stop', { isChanged: true, isSupervised: true }, 'a is stopped. It runs in a container, which the kubelet restarts'],
+    [
+      'component a stop',
+      { isChanged: true, isSupervised: true },
+      'a is stopped. It runs in a container, which the kubelet restarts',
+    ],
     ['component a start', { isChanged: true }, 'a is started.'],
     ['component a start', { isChanged: false }, 'a is already running.'],
     ['component a stop', { isChanged: false }, 'a is already stopped.'],
@@ -217,7 +260,13 @@ describe('machine, component and control-plane', () => {
 
 describe('fault', () => {
   const over = { ...ROW, state: 'over' };
-  const kind = (name: string, more = {}): object => ({ name, summary: `does ${name}`, targets: [], parameters: [], ...more });
+  const kind = (name: string, more = {}): object => ({
+    name,
+    summary: `does ${name}`,
+    targets: [],
+    parameters: [],
+    ...more,
+  });
   const kinds = [kind('off'), kind('cut-link')];
   const overview = [
     'Faults ("kubelab fault list NAME" has their targets and flags):',
@@ -265,7 +314,9 @@ describe('fault', () => {
       { name: 'to', summary: 'the other end', default: '0', rule: '', choices: numbers(31) },
       { name: 'ms', summary: 'the delay', default: '5', rule: '1 to 9', choices: [] },
     ];
-    expect(run('fault list off', { kinds: [kind('off', { targets: numbers(30), parameters })], faults: [] }).lines).toEqual([
+    expect(
+      run('fault list off', { kinds: [kind('off', { targets: numbers(30), parameters })], faults: [] }).lines,
+    ).toEqual([
       'off: does off',
       `  Targets: ${numbers(30).join(', ')}`,
       `  --to: the other end. Takes ${numbers(30).join(', ')} and more (default: 0)`,

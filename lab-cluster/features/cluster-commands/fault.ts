@@ -17,9 +17,14 @@ export function* fault({ request }: FaultArguments): Asking<Printed> {
       exitCode: 0,
     };
   }
-  const lines = request.action === 'list' ? listLines(request, kinds, faults, note) : faults.flatMap((row) => faultLines(request, row));
+  const lines =
+    request.action === 'list'
+      ? listLines(request, kinds, faults, note)
+      : faults.flatMap((row) => faultLines(request, row));
   const none =
-    request.action === 'repair' ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.` : 'The cluster has had no fault.';
+    request.action === 'repair'
+      ? `No ${request.fault === 'all' ? '' : 'such '}fault is active.`
+      : 'The cluster has had no fault.';
   if (staying !== undefined) return { lines: [...lines, staying], exitCode: 0 };
   return { lines: lines.length === 0 ? [note ?? none] : lines, exitCode: 0 };
 }
@@ -29,13 +34,21 @@ export function shortFormLines(row: FaultRow | undefined): readonly string[] {
   return row === undefined ? [] : faultLines({ action: 'apply' }, row);
 }
 
-function faultLines({ action }: FaultRequest, { id, title, repair, state, seconds, forecast, report }: FaultRow): readonly string[] {
+function faultLines(
+  { action }: FaultRequest,
+  { id, title, repair, state, seconds, forecast, report }: FaultRow,
+): readonly string[] {
   const head = `Fault ${id}: ${title}`;
   const coming = forecast.map((text) => `  - ${text}`);
   if (action === 'forecast') return [`If ${title}:`, ...coming, `To repair: ${repair}.`];
   if (action === 'apply') {
     const next = `See what happens with: kubelab fault report ${id}`;
-    return [`${head}. What will happen:`, ...coming, next, ...(state === 'active' ? [`Repair it with: kubelab fault repair ${id}`] : [])];
+    return [
+      `${head}. What will happen:`,
+      ...coming,
+      next,
+      ...(state === 'active' ? [`Repair it with: kubelab fault repair ${id}`] : []),
+    ];
   }
   const past = report.map((line) => `  ${line}`);
   if (action === 'repair') return [`Fault ${id} was repaired after ${seconds} s (${title}). What happened:`, ...past];
@@ -66,7 +79,10 @@ function kindLines({ name, summary, targets, parameters }: FaultKindRow): readon
   return [
     `${name}: ${summary}`,
     `  Targets: ${some(targets) || 'none'}`,
-    ...parameters.map((each) => `  --${each.name}: ${each.summary}. Takes ${each.rule || some(each.choices)} (default: ${each.default})`),
+    ...parameters.map(
+      (each) =>
+        `  --${each.name}: ${each.summary}. Takes ${each.rule || some(each.choices)} (default: ${each.default})`,
+    ),
     '  --for: repairs the fault after this time, such as 30s',
   ];
 }

@@ -19,9 +19,14 @@ export function withPathPicture(printed: Printed, flow: Flow | undefined, file: 
 }
 
 /** A request has its own picture, which shows all its steps. */
-export function flowPicture({ flow, still }: NonNullable<ChosenFlow['chosen']>, file: string, step: number | undefined): WrittenPicture {
+export function flowPicture(
+  { flow, still }: NonNullable<ChosenFlow['chosen']>,
+  file: string,
+  step: number | undefined,
+): WrittenPicture {
   if (flow.path !== undefined && step === undefined) return requestPicture(flow, file);
-  if (still === undefined) throw new Error(`this action has no step ${step ?? 1}. Its last step is ${flow.steps.length}`);
+  if (still === undefined)
+    throw new Error(`this action has no step ${step ?? 1}. Its last step is ${flow.steps.length}`);
   const text = architectureFile({ picture: drawnRows(still.picture), flow, step: still.step }, { title: flow.title });
   return { svg: { path: file, text }, line: `Wrote the picture of step ${still.step} to ${file}.` };
 }

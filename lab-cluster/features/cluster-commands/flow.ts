@@ -22,7 +22,10 @@ export function* flow(
   );
   if (choice === 'list') {
     const listed = actions.toReversed();
-    return { lines: format === 'json' ? jsonLines({ actions: listed.map(actionJson) }) : listLines(listed, nowUs), exitCode: 0 };
+    return {
+      lines: format === 'json' ? jsonLines({ actions: listed.map(actionJson) }) : listLines(listed, nowUs),
+      exitCode: 0,
+    };
   }
   if (chosen === undefined)
     throw new Error(
@@ -49,7 +52,8 @@ export function* flow(
       ...file,
       ...(drawn && { svg: drawn.svg }),
     };
-  const change = chosen.action.kind === 'read' && choice === 'latest' ? actions.find(({ kind }) => kind === 'change') : undefined;
+  const change =
+    chosen.action.kind === 'read' && choice === 'latest' ? actions.find(({ kind }) => kind === 'change') : undefined;
   const lines = [
     ...notes,
     ...flowLines(chosen.flow, { columns, hasDetails: true, hasHeadline: true, isFolded: !isUnfolded }).map((line) =>
@@ -114,23 +118,37 @@ function causeJson({ path }: Flow): object | undefined {
 /** Scripts rely on these fields, so each is named here. */
 function stepsJson({ steps, startUs }: Flow): readonly object[] {
   const afterMs = (us: number): number => Math.round((us - startUs) / 1000);
-  return steps.map(({ number, atUs, ownUs = atUs, actors, sentence, isFailed = false, evidence, note, caveat, objects, messages }) => ({
-    number,
-    afterMs: afterMs(ownUs),
-    actor: actorText(actors[0]),
-    sentence: sentenceText(sentence),
-    failed: isFailed,
-    evidence: evidenceLines(evidence),
-    note,
-    caveat,
-    objects,
-    messages: messages.map(({ timeUs, kind, from, to, labels, revision }) => ({
-      afterMs: afterMs(timeUs),
-      kind,
-      from: actorText(from),
-      to: actorText(to),
-      label: labels[0],
-      revision,
-    })),
-  }));
+  return steps.map(
+    ({
+      number,
+      atUs,
+      ownUs = atUs,
+      actors,
+      sentence,
+      isFailed = false,
+      evidence,
+      note,
+      caveat,
+      objects,
+      messages,
+    }) => ({
+      number,
+      afterMs: afterMs(ownUs),
+      actor: actorText(actors[0]),
+      sentence: sentenceText(sentence),
+      failed: isFailed,
+      evidence: evidenceLines(evidence),
+      note,
+      caveat,
+      objects,
+      messages: messages.map(({ timeUs, kind, from, to, labels, revision }) => ({
+        afterMs: afterMs(timeUs),
+        kind,
+        from: actorText(from),
+        to: actorText(to),
+        label: labels[0],
+        revision,
+      })),
+    }),
+  );
 }

@@ -7,7 +7,11 @@ import { type Asking, call, type Printed } from './questions.ts';
 const STATES: Readonly<Record<MachineChange, readonly [verb: 'is' | 'has', state: string, next: string]>> = {
   switchOff: ['is', 'switched off', 'Within 50 s its node is NotReady, and 300 s later its pods are evicted'],
   switchOn: ['is', 'switched on', 'Its kubelet reports again, and restarts the pods that the node still has'],
-  unplug: ['is', 'unplugged', 'Its containers keep running. Within 50 s its node is NotReady, and 300 s later its pods are evicted'],
+  unplug: [
+    'is',
+    'unplugged',
+    'Its containers keep running. Within 50 s its node is NotReady, and 300 s later its pods are evicted',
+  ],
   plugIn: ['is', 'plugged in', 'Its kubelet reports again, and stops the pods that were evicted'],
   fillDisk: ['has', 'a full disk', 'Within 20 s its node has DiskPressure, removes unused images and evicts pods'],
   freeDisk: ['has', 'space on its disk', 'Its node keeps DiskPressure for 5 more minutes'],

@@ -31,7 +31,10 @@ function headline({ title, verdict, flow }: CompleteWalk, { count }: PacketOrder
   return `${title}: ${verdict}${assumed}${mixed}`;
 }
 
-/** Many sound servers have no page at `/`. So a status from 400 to 499 fails only if the user chose the path, or an object is at fault. */
+/**
+ * Many sound servers have no page at `/`. So a status from 400 to 499 fails only if the user chose the path, or an
+ * object is at fault.
+ */
 function isGood({ outcome, reply, flow }: CompleteWalk, { entrance, url, path, host }: PacketOrder): boolean {
   if (outcome !== 'answered') return false;
   const isGuess = (entrance ?? url ?? path ?? host) === undefined;
@@ -60,18 +63,25 @@ function stepLines(flow: Flow, columns: number | undefined): readonly string[] {
   const steps = flow.steps.map((step) =>
     step.isVerdict || step.place?.station === undefined ? step : { ...step, evidence: { cells: [] }, note: '' },
   );
-  return flowLines({ ...flow, steps }, { columns, hasDetails: true }).map((line) => line.map(({ text }) => text).join(''));
+  return flowLines({ ...flow, steps }, { columns, hasDetails: true }).map((line) =>
+    line.map(({ text }) => text).join(''),
+  );
 }
 
 function walkLines({ hops, namedBy }: CompleteWalk): readonly string[] {
   if (hops.length === 0) return [];
   const placeWidth = Math.max(...hops.map(({ place }) => place.length));
   const addressWidth = Math.max(...namedBy.map(({ address }) => address.length));
-  const addresses = namedBy.map(({ address, what, by }) => `  ${address.padEnd(addressWidth)}  ${what}, assigned by ${by}`);
+  const addresses = namedBy.map(
+    ({ address, what, by }) => `  ${address.padEnd(addressWidth)}  ${what}, assigned by ${by}`,
+  );
   return ['', 'The first packet:', ...hops.flatMap((hop) => hopLines(hop, placeWidth)), '', 'Addresses:', ...addresses];
 }
 
-function hopLines({ direction, place, title, text, source, destination, rule }: PacketHop, width: number): readonly string[] {
+function hopLines(
+  { direction, place, title, text, source, destination, rule }: PacketHop,
+  width: number,
+): readonly string[] {
   const line = `${direction === 'out' ? '→' : '←'} ${place.padEnd(width)}  ${title}: ${text}  [${source} → ${destination}]`;
   return rule === '' ? [line] : [line, `  ${' '.repeat(width)}    ${rule}`];
 }

@@ -14,13 +14,16 @@ export function problemLines(report: ProblemReport, namespace?: string): readonl
   const names = (objects: readonly ObjectIdentity[]): string => titlesOf(objects, namespace);
   const notes = [
     ...risks.flatMap((risk) => riskLines(risk, namespace)),
-    ...(down.length === 0 ? [] : [`Not running: ${listed(down, MAX_NAMES)}. So the state of some objects may be out of date.`]),
+    ...(down.length === 0
+      ? []
+      : [`Not running: ${listed(down, MAX_NAMES)}. So the state of some objects may be out of date.`]),
     ...(waiting.length === 0 ? [] : [`Not working yet: ${names(waiting)}.`]),
     ...(assumed.length === 0 ? [] : [`Only assumed to work: ${names(assumed)}.`]),
   ];
   const place = namespace === undefined ? 'this cluster' : `namespace ${namespace}`;
   const missing = construction === undefined ? [] : constructionLines(construction);
-  if (problems.length === 0) return [...(construction ? missing : [`kubelab found no broken object in ${place}.`]), ...notes];
+  if (problems.length === 0)
+    return [...(construction ? missing : [`kubelab found no broken object in ${place}.`]), ...notes];
   const sections = [...problems.map((problem) => linesOf(problem, namespace)), ...(notes.length === 0 ? [] : [notes])];
   const count = `kubelab found ${counted(problems.length, 'problem')} in ${place}.`;
   return [...(construction ? [...missing, ''] : []), count, ...sections.flatMap((lines) => ['', ...lines])];
@@ -29,7 +32,11 @@ export function problemLines(report: ProblemReport, namespace?: string): readonl
 /** The part that the cluster needs next, and the commands that add it. */
 export function constructionLines(construction: Construction): readonly string[] {
   const { summary, action } = constructionStory(construction);
-  return [summary, ...(action === undefined ? [] : [`  → ${action}:`]), ...construction.commands.map((command) => `      ${command}`)];
+  return [
+    summary,
+    ...(action === undefined ? [] : [`  → ${action}:`]),
+    ...construction.commands.map((command) => `      ${command}`),
+  ];
 }
 
 function linesOf(problem: RootProblem, namespace: string | undefined): readonly string[] {
@@ -48,6 +55,8 @@ function riskLines({ object, sentence, since, remedy }: Risk, asked = 'default')
 
 /** An object of another namespace is named with it. */
 function titlesOf(objects: readonly ObjectIdentity[], asked = 'default'): string {
-  const titles = objects.map(({ kind, namespace = asked, name }) => `${kind} ${namespace === asked ? name : `${namespace}/${name}`}`);
+  const titles = objects.map(
+    ({ kind, namespace = asked, name }) => `${kind} ${namespace === asked ? name : `${namespace}/${name}`}`,
+  );
   return listed(titles, MAX_NAMES);
 }

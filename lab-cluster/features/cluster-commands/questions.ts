@@ -1,5 +1,5 @@
-// What a command asks of a cluster. Commands are generators that yield questions. So the same code runs in `kubelab`, which asks over
-// HTTPS, and in the simulated shell of the user's computer.
+// What a command asks of a cluster. Commands are generators that yield questions. So the same code runs in `kubelab`,
+// which asks over HTTPS, and in the simulated shell of the user's computer.
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { FaultAnswer, FaultRequest, FaultRow } from '../../cluster/faults/requests.ts';
 import type { ComponentOutcome } from '../../cluster/faults/components.ts';
@@ -17,7 +17,10 @@ import type { Box } from '../../pictures/inside/box.ts';
 /** The lab methods that the commands call. */
 interface Methods {
   readonly why: { readonly params: { readonly object: string }; readonly result: Why | undefined };
-  readonly problemReport: { readonly params: { readonly namespace?: string }; readonly result: ProblemReport | undefined };
+  readonly problemReport: {
+    readonly params: { readonly namespace?: string };
+    readonly result: ProblemReport | undefined;
+  };
   readonly box: { readonly params: { readonly address: BoxAddress }; readonly result: Box | undefined };
   readonly chooseFlow: { readonly params: FlowChoice; readonly result: ChosenFlow };
   readonly packet: { readonly params: PacketOrder; readonly result: CompleteWalk };
@@ -28,7 +31,10 @@ interface Methods {
     readonly result: { readonly isChanged: boolean; readonly fault?: FaultRow };
   };
   readonly setFault: { readonly params: FaultRequest; readonly result: FaultAnswer };
-  readonly changeControlPlane: { readonly params: { readonly remove?: string }; readonly result: { readonly node: string } };
+  readonly changeControlPlane: {
+    readonly params: { readonly remove?: string };
+    readonly result: { readonly node: string };
+  };
   readonly changeWorkers: { readonly params: { readonly remove?: string }; readonly result: WorkerOutcome };
   readonly setComponent: {
     readonly params: { readonly process: string; readonly isRunning: boolean };
@@ -36,7 +42,9 @@ interface Methods {
   };
 }
 
-export type MethodCall = { [M in keyof Methods]: { readonly method: M; readonly params: Methods[M]['params'] } }[keyof Methods];
+export type MethodCall = {
+  [M in keyof Methods]: { readonly method: M; readonly params: Methods[M]['params'] };
+}[keyof Methods];
 
 /** A path is answered with a `Page`, and a method with its result. */
 export type Question = { readonly path: string } | MethodCall;

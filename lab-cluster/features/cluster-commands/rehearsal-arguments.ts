@@ -71,7 +71,8 @@ export function rehearsalArguments(
   const seed = values.get('--seed') ?? '1';
   if (!/^\d{1,9}$/.test(seed)) return `--seed takes a whole number with at most nine digits, not "${seed}"`;
   const all = (wanted: string): readonly string[] => given.flatMap(([flag, value]) => (flag === wanted ? [value] : []));
-  const names = (flag: string): readonly string[] => all(flag).flatMap((list) => list.split(',').map((name) => name.trim()));
+  const names = (flag: string): readonly string[] =>
+    all(flag).flatMap((list) => list.split(',').map((name) => name.trim()));
   const from = all('--from').flatMap((word) => expandPattern(word));
   if (from.includes('-') && sources.files.includes('-')) return 'only one version can come from standard input';
   const [junit, images] = [values.get('--junit'), values.get('--images')];

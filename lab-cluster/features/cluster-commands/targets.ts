@@ -32,7 +32,9 @@ export function* customResourceOf(object: string): Asking<Resource | undefined> 
   for (const { spec } of (JSON.parse(text) as ObjectList<CustomResourceDefinition>).items) {
     const { group, scope, versions } = spec;
     const { kind, plural, singular = '', shortNames = [] } = spec.names;
-    const isNamed = [kind.toLowerCase(), plural, singular, ...shortNames].some((name) => word === name || word === `${name}.${group}`);
+    const isNamed = [kind.toLowerCase(), plural, singular, ...shortNames].some(
+      (name) => word === name || word === `${name}.${group}`,
+    );
     const version = versions.find(({ served }) => served)?.name;
     if (isNamed && version !== undefined) return { group, version, kind, plural, namespaced: scope === 'Namespaced' };
   }
@@ -51,7 +53,8 @@ export function* mustExist({ resource, namespace, name }: Target): Asking<void> 
   const message = messageIn(text, code);
   if (code !== 404) throw new Error(message);
   const list = yield* read(collectionPath(resource, namespace));
-  const names = list.code === 200 ? (JSON.parse(list.text) as ObjectList).items.map(({ metadata }) => metadata.name) : [];
+  const names =
+    list.code === 200 ? (JSON.parse(list.text) as ObjectList).items.map(({ metadata }) => metadata.name) : [];
   const near = nearestName(name, names);
   throw new Error(`${message}${near === undefined ? '' : `. Did you mean ${near}?`}`);
 }

@@ -1,4 +1,5 @@
-// `kubelab what-if`: its arguments, its question and what it prints. The real command and the simulated shell each run the copies their own way.
+// `kubelab what-if`: its arguments, its question and what it prints. The real command and the simulated shell each run
+// the copies their own way.
 import type { EditedFile, EditQuestion } from '../../pictures/inside/what-if/change-types.ts';
 import type { EditedField, RunComparison, WhatIfState } from '../../pictures/inside/what-if/what-if-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
@@ -43,10 +44,19 @@ export function parseWhatIf(args: readonly string[]): WhatIfArguments | string {
   const { words: files, values } = line;
   const [broken, format = 'text'] = [values.get('--repair'), values.get('--format')];
   if (format !== 'text' && format !== 'json') return `--format takes text or json, not "${format}"`;
-  if (broken === undefined && files.length === 0) return 'name the edited files, or a broken object: --repair deployment/web';
+  if (broken === undefined && files.length === 0)
+    return 'name the edited files, or a broken object: --repair deployment/web';
   if (broken !== undefined && files.length > 0) return 'name either files or --repair, not both';
   const namespace = values.get('--namespace') ?? values.get('-n');
-  return { command: 'what-if', files, broken, format, namespace, kubeconfig: values.get('--kubeconfig'), context: values.get('--context') };
+  return {
+    command: 'what-if',
+    files,
+    broken,
+    format,
+    namespace,
+    kubeconfig: values.get('--kubeconfig'),
+    context: values.get('--context'),
+  };
 }
 
 /** Throws an error with a sentence for the user. `absolute` turns a path of the user into one of `disk`. */
@@ -94,7 +104,9 @@ export function whatIfReport(state: WhatIfState, format: WhatIfArguments['format
   const result = isUndecided === true ? 'not-judged' : 'failed';
   const exitCode = EXIT_CODES[result];
   if (format === 'json') return { lines: jsonLines({ result, reason }), errors: [], exitCode };
-  return isUndecided === true ? { lines: [reason], errors: [], exitCode } : { lines: [], errors: [`error: ${reason}`], exitCode };
+  return isUndecided === true
+    ? { lines: [reason], errors: [], exitCode }
+    : { lines: [], errors: [`error: ${reason}`], exitCode };
 }
 
 function jsonOf(comparison: RunComparison): object {

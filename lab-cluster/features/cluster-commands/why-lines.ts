@@ -1,9 +1,15 @@
-// Formats an answer of explain/judge/ for the terminal: the sentence, the facts behind it, what is assumed, and what the user can do.
+// Formats an answer of explain/judge/ for the terminal: the sentence, the facts behind it, what is assumed, and what
+// the user can do.
 import { furtherAssumptions } from '../../base/text/further-assumptions.ts';
 import { stepCommand } from '../../base/text/remedy.ts';
 import type { Why } from '../../explain/judge/why.ts';
 
-export function whyLines({ text, steps, next, ...answer }: Pick<Why, 'text' | 'steps' | 'next'> & Partial<Why>): readonly string[] {
+export function whyLines({
+  text,
+  steps,
+  next,
+  ...answer
+}: Pick<Why, 'text' | 'steps' | 'next'> & Partial<Why>): readonly string[] {
   const facts = [...steps, ...furtherAssumptions(answer).map((each) => `Assumed: ${each}`)];
   return [text, ...facts.map((fact) => `  ${fact}`), ...(next === '' ? [] : [`  → ${next}`])];
 }
@@ -13,7 +19,8 @@ export function remedyLines({ remedy, repair }: Pick<Why, 'remedy' | 'repair'>):
   if (remedy === undefined) return [];
   const act = remedy.steps[0]?.do ?? '';
   // For these acts, the advice has already quoted the command. For a fault, it has named the act.
-  if (repair?.command !== undefined && ['resume', 'uncordon', 'patch', 'delete', 'set-requests'].includes(act)) return [];
+  if (repair?.command !== undefined && ['resume', 'uncordon', 'patch', 'delete', 'set-requests'].includes(act))
+    return [];
   const label = repair !== undefined && act === 'end-fault' ? [] : [`  → ${remedy.label}:`];
   const warning = remedy.warning === undefined ? [] : [`    ${remedy.warning}`];
   return [...label, ...warning, ...remedy.steps.map((step) => `      ${stepCommand(step)}`)];

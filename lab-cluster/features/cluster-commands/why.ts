@@ -11,7 +11,8 @@ import { boxFile } from '../../pictures/inside/box-file.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { namespaceRemedy } from '../../base/text/remedy.ts';
 
-const NO_INSIDE = '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
+const NO_INSIDE =
+  '--picture draws a pod, a workload, a node or a controller, for example pod/web or controller/replicaset';
 const HIDDEN = 'A drill hides the causes until it ends.';
 
 export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
@@ -38,7 +39,11 @@ export function* why(args: WhyArguments, namespace: string): Asking<Printed> {
   const rejected = yield* call('why', { object: `rejected:${object}` });
   const report = isNamespace ? yield* call('problemReport', { namespace: target.name }) : undefined;
   if (format === 'json') {
-    const facts = { ...(answer && answerJson(answer)), rejectedWrite: rejected?.text, ...(isNamespace && reportJson(report)) };
+    const facts = {
+      ...(answer && answerJson(answer)),
+      rejectedWrite: rejected?.text,
+      ...(isNamespace && reportJson(report)),
+    };
     return { lines: jsonLines(facts), exitCode: 0 };
   }
   const lines = [
@@ -60,7 +65,9 @@ function* listProblems({ namespace, format }: WhyArguments): Asking<Printed> {
 function* mustHaveApiServer(): Asking<void> {
   const construction = (yield* call('problemReport', {}))?.construction;
   if (construction === undefined || construction.parts.api === 'running') return;
-  throw new Error(['this cluster has no API server yet, and so no objects.', ...constructionLines(construction)].join('\n'));
+  throw new Error(
+    ['this cluster has no API server yet, and so no objects.', ...constructionLines(construction)].join('\n'),
+  );
 }
 
 interface Missing {
@@ -73,7 +80,8 @@ interface Missing {
 /** Throws an error that says what became of the object, unless a picture of it can still be drawn. */
 function* whyMissing({ target, object, error }: Missing, picture: string | undefined): Asking<Printed> {
   const { namespace } = target;
-  const lacksNamespace = namespace !== undefined && (yield* call('why', { object: `namespaces/${namespace}` })) === undefined;
+  const lacksNamespace =
+    namespace !== undefined && (yield* call('why', { object: `namespaces/${namespace}` })) === undefined;
   if (lacksNamespace) yield* mustHaveApiServer();
   const remedy = lacksNamespace ? namespaceRemedy(namespace) : undefined;
   if (remedy !== undefined)
@@ -81,7 +89,12 @@ function* whyMissing({ target, object, error }: Missing, picture: string | undef
   const reason = yield* call('why', { object: `rejected:${object}` });
   const address = boxOfObject(object);
   // A deleted pod still has its records.
-  if (picture !== undefined && reason === undefined && address !== undefined && (yield* call('box', { address })) !== undefined)
+  if (
+    picture !== undefined &&
+    reason === undefined &&
+    address !== undefined &&
+    (yield* call('box', { address })) !== undefined
+  )
     return yield* withPicture(address, picture);
   const end = reason ?? (yield* call('why', { object: `deleted:${object}` }));
   throw end === undefined ? error : new Error(`${target.resource.kind} ${target.name} does not exist. ${end.text}`);
@@ -96,11 +109,16 @@ function* withPicture(address: BoxAddress | undefined, path: string, lines?: rea
     return { lines: [...(lines ?? []), missing], exitCode: 1 };
   }
   const said = lines ?? [sentenceText(box.point.sentence)];
-  return { lines: [...said, `Wrote the picture of ${box.title} to ${path}.`], exitCode: 0, svg: { path, text: boxFile(box) } };
+  return {
+    lines: [...said, `Wrote the picture of ${box.title} to ${path}.`],
+    exitCode: 0,
+    svg: { path, text: boxFile(box) },
+  };
 }
 
 function* whyEtcd(object: string, format: WhyArguments['format']): Asking<Printed> {
   const answer = yield* call('why', { object });
-  if (answer === undefined) throw new Error(`etcd has no member "${object.slice('etcd/'.length)}". "kubelab why etcd" lists its members`);
+  if (answer === undefined)
+    throw new Error(`etcd has no member "${object.slice('etcd/'.length)}". "kubelab why etcd" lists its members`);
   return { lines: format === 'json' ? jsonLines(answerJson(answer)) : whyLines(answer), exitCode: 0 };
 }

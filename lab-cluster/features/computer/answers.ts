@@ -1,4 +1,5 @@
-// Tells a lesson which text has come from the cluster. A terminal cannot tell: it shows the output of `echo` in the same way.
+// Tells a lesson which text has come from the cluster. A terminal cannot tell: it shows the output of `echo` in the
+// same way.
 import type { Answer } from '../../cluster/cluster-types.ts';
 import { toText } from '../../unix/bytes.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
@@ -24,7 +25,8 @@ export function reportingAnswers(tool: Tool, link: ComputerLink): Tool {
   return {
     ...tool,
     run(process) {
-      if (ENGINES.has(program)) report(link, { program: 'docker', command: commandOf(process), isError: false, text: '' });
+      if (ENGINES.has(program))
+        report(link, { program: 'docker', command: commandOf(process), isError: false, text: '' });
       else if (!printsFile(program, process.argv)) listenTo(process, program, link);
       return tool.run(process);
     },
@@ -44,7 +46,8 @@ export function reportingConnections(link: ComputerLink, system: () => Container
     return link.visit(visit, {
       opened: (result) => receiver.opened(result),
       message(message) {
-        if (message.type === 'data') report(link, { program: 'connection', command, isError: false, text: toText(message.bytes) });
+        if (message.type === 'data')
+          report(link, { program: 'connection', command, isError: false, text: toText(message.bytes) });
         receiver.message(message);
       },
       end: () => receiver.end(),
@@ -53,11 +56,20 @@ export function reportingConnections(link: ComputerLink, system: () => Container
 }
 
 function listenTo(process: Process, program: string, link: ComputerLink): void {
-  const [print, complain, read] = [process.print.bind(process), process.complain.bind(process), process.read.bind(process)];
+  const [print, complain, read] = [
+    process.print.bind(process),
+    process.complain.bind(process),
+    process.read.bind(process),
+  ];
   let input = '';
   const tell = (bytes: Bytes, stream: 'output' | 'errors'): void => {
     if (WEB_CLIENTS.has(program) && stream === 'output' && !isForwarding(process)) return;
-    report(link, { program, command: commandOf(process) + toText(input), isError: stream === 'errors', text: toText(bytes) });
+    report(link, {
+      program,
+      command: commandOf(process) + toText(input),
+      isError: stream === 'errors',
+      text: toText(bytes),
+    });
   };
   // A command that prints nothing can still put a text into the cluster.
   tell('', 'output');
@@ -79,7 +91,9 @@ function listenTo(process: Process, program: string, link: ComputerLink): void {
 
 /** Then a port of the computer leads into the cluster. */
 function isForwarding({ system }: Process): boolean {
-  return system.processes.some(({ argv, state }) => state !== 'zombie' && (argv.includes('port-forward') || argv.includes('proxy')));
+  return system.processes.some(
+    ({ argv, state }) => state !== 'zombie' && (argv.includes('port-forward') || argv.includes('proxy')),
+  );
 }
 
 function commandOf(process: Process | undefined): string {

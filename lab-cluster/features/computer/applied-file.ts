@@ -1,4 +1,5 @@
-// Describes a file or an overlay of the user's folders that kubectl has applied, so that the editor can follow its objects.
+// Describes a file or an overlay of the user's folders that kubectl has applied, so that the editor can follow its
+// objects.
 import { namesOf } from '../../clients/kubectl/manifest-names.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import { splitDocuments } from '../../clients/kubectl/yaml-text.ts';

@@ -21,7 +21,10 @@ export interface ClusterOwner {
   readonly options: ClusterOptions;
   /** What needs the running cluster, so that it must stay. */
   readonly neededBy?: 'lesson' | 'exam' | 'link' | undefined;
-  /** Call it inside `waitFor`. Resolves with the name of the bookmark that leads back to the earlier cluster, if there is one. */
+  /**
+   * Call it inside `waitFor`. Resolves with the name of the bookmark that leads back to the earlier cluster, if there
+   * is one.
+   */
   replace(options: ClusterOptions): Promise<string | undefined>;
 }
 
@@ -36,7 +39,10 @@ export interface ComputerLink extends ClusterLink {
   act<Result>(action: Action<Result>, done: (result: Result | Error) => void): void;
   /** Returns false if nothing changed. */
   applyFault(fault: FaultInput | ControlPlaneChange | WorkerChange | RegistryChange): boolean;
-  /** Runs work that needs promises, outside all events. `work` never rejects. Absent if the computer's owner cannot wait. */
+  /**
+   * Runs work that needs promises, outside all events. `work` never rejects. Absent if the computer's owner cannot
+   * wait.
+   */
   readonly waitFor?: <Result>(work: () => Promise<Result>, done: (result: Result) => void) => void;
   /** Lets the cluster run while a program starts. Without it, programs start at once. */
   readonly passTime?: (us: number, done: () => void) => void;
@@ -76,7 +82,9 @@ export function isUsersCluster({ owner }: ComputerLink): boolean {
 
 /** A request without credentials is one of the administrator. */
 export function withUser(request: ApiRequest): ApiRequest {
-  return request.user !== undefined || request.headers?.['authorization'] !== undefined ? request : { ...request, user: ADMIN };
+  return request.user !== undefined || request.headers?.['authorization'] !== undefined
+    ? request
+    : { ...request, user: ADMIN };
 }
 
 /** Undefined while no cluster runs. */

@@ -1,5 +1,5 @@
-// The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
-// simulation: a download is a request to the computer's owner.
+// The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No
+// packet leaves the simulation: a download is a request to the computer's owner.
 import { connectingNode, noteOnAddress, noteOnLocalPort } from './computer-gaps.ts';
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
@@ -39,7 +39,12 @@ export class ComputerNetwork implements Network {
   readonly #link: ComputerLink;
   readonly #open: ComputerLink['visit'];
 
-  constructor(sim: Sim, link: ComputerLink, open: ComputerLink['visit'], download: Network['download'] = refuseDownload) {
+  constructor(
+    sim: Sim,
+    link: ComputerLink,
+    open: ComputerLink['visit'],
+    download: Network['download'] = refuseDownload,
+  ) {
     this.download = download;
     this.#open = open;
     this.#sim = sim;
@@ -63,8 +68,11 @@ export class ComputerNetwork implements Network {
     const machines = machinesOf(this.#link);
     const host = name.toLowerCase().replace(/\.$/, '');
     // Simplified: with several control planes, the name leads to the oldest instead of their load balancer.
-    const node = API_ADDRESS.startsWith(`${host}:`) ? machines?.controlPlane : machines?.nodes.find((each) => each.name === host);
-    if (node !== undefined) return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: node.address }] : [] };
+    const node = API_ADDRESS.startsWith(`${host}:`)
+      ? machines?.controlPlane
+      : machines?.nodes.find((each) => each.name === host);
+    if (node !== undefined)
+      return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: node.address }] : [] };
     const reply = answerPublicName({ name, type });
     if (reply.code !== 'NOERROR') recordUnknownName(this.#link, this.current?.(), host);
     return reply;
@@ -79,7 +87,8 @@ export class ComputerNetwork implements Network {
         ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? this.#target(address, port) }, to)
         : { ok: false, error: 'ETIMEDOUT' };
     const own = protocol === 'udp' ? this.#own.udp : this.#own;
-    const service = protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
+    const service =
+      protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
     if (service !== undefined) return yield* this.#visit(service, to);
     if (protocol === 'tcp' && !own.isListening(port)) {
       recordClosedPort(this.#link, this.current?.(), port);
@@ -117,7 +126,8 @@ export class ComputerNetwork implements Network {
       if (mapping !== undefined) return { to: { address, port: mapping.containerPort } };
     }
     const node = connectingNode(this.#link);
-    if (node !== undefined && this.#link.serviceAt?.(port) === undefined) return { to: this.#target(node.address, port) };
+    if (node !== undefined && this.#link.serviceAt?.(port) === undefined)
+      return { to: this.#target(node.address, port) };
     const to = this.tunnel?.('127.0.0.1', port);
     return to && { to };
   }
@@ -130,14 +140,22 @@ export class ComputerNetwork implements Network {
       yield* sleep(this.#sim, CONNECT_MS);
       return { ok: false, error: 'ETIMEDOUT' };
     }
-    const [near, far] = connectEnds(`${INTERNET_CLIENT}:${this.#own.nextPort()}`, to, (end) => end === far && session.close());
+    const [near, far] = connectEnds(
+      `${INTERNET_CLIENT}:${this.#own.nextPort()}`,
+      to,
+      (end) => end === far && session.close(),
+    );
     this.#sim.spawn(joinConnection(session, CONNECTION_STREAM, far));
     return { ok: true, value: near };
   }
 }
 
 function* refuseDownload(): Task<DownloadResult> {
-  return { ok: false, reason: 'off', sentence: 'Exams, links, grading and the scripts of lessons never download from the real internet.' };
+  return {
+    ok: false,
+    reason: 'off',
+    sentence: 'Exams, links, grading and the scripts of lessons never download from the real internet.',
+  };
 }
 
 function isOwn(address: Bytes): boolean {

@@ -1,5 +1,5 @@
-// The user's computer: a shell with its tools and files, kubectl, and a network. It has a simulation of its own, so it is no part of the
-// cluster's history: only its requests are inputs. Its owner runs the kernel.
+// The user's computer: a shell with its tools and files, kubectl, and a network. It has a simulation of its own, so it
+// is no part of the cluster's history: only its requests are inputs. Its owner runs the kernel.
 import { createCompanions } from '../../clients/kubectl/companions/registry.ts';
 import { createKubectl } from '../../clients/kubectl/kubectl.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
@@ -72,7 +72,8 @@ const sudo = defineTool({
     const words = process.argv.slice(1);
     while (words[0]?.startsWith('-') === true) {
       const [option = ''] = words.splice(0, words[0] === '-u' ? 2 : 1);
-      if (!/^-(?:[EHSinsu]+|-|-login|-preserve-env.*|-shell)$/.test(option)) yield* process.complain(noteOnUnlisted('sudo', option));
+      if (!/^-(?:[EHSinsu]+|-|-login|-preserve-env.*|-shell)$/.test(option))
+        yield* process.complain(noteOnUnlisted('sudo', option));
     }
     yield* process.exec(words.length === 0 ? ['bash'] : /^\w+=/.test(words[0] ?? '') ? ['env', ...words] : words);
     yield* process.complain(`sudo: ${words[0]}: command not found\n`);
@@ -98,7 +99,10 @@ export class Computer {
     this.kernel = createKernel({ seed: Math.floor(link.dateMs) % 2 ** 31, traceLimit: 1 });
     const sim = startProcess(this.kernel);
     const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
-    const kubectl = notingOtherLabs(createKubectl, Object.assign(withServerNotes(link), { noteApplied: options.onApplied }));
+    const kubectl = notingOtherLabs(
+      createKubectl,
+      Object.assign(withServerNotes(link), { noteApplied: options.onApplied }),
+    );
     const toNodes = withNamedLogins(link, () => this.system.current);
     const own = [
       withStartTime(announcingImages(waitingForFirstMetrics(kubectl, link), link), link),
@@ -138,13 +142,23 @@ export class Computer {
       network,
       volume: this.#volume,
       programs: programsOf(
-        withNodeNotes([...servers, ...tools, ...own], link).map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram)),
+        withNodeNotes([...servers, ...tools, ...own], link).map((tool) =>
+          announcingStart(reportingAnswers(tool, link), options.onProgram),
+        ),
       ),
       background: false,
       gapNotes: computerGapNotes(link),
       ...(cpuClock && { cpuClock }),
     });
-    this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
+    this.files = new ProcessFiles(this.system, {
+      pid: 0,
+      uid: 0,
+      gid: 0,
+      groups: [],
+      folder: '/',
+      umask: 0o022,
+      descriptors: new Map(),
+    });
     this.files.writeFile('/etc/hosts', `127.0.0.1\tlocalhost ${HOSTNAME}\n`);
     startInit(this.system);
   }
@@ -159,7 +173,8 @@ export class Computer {
   /** `shared`: the folders to leave out. */
   save(shared: readonly Bytes[]): SavedDisk {
     const { changes } = this.#volume;
-    if (this.#saved?.changes !== changes) this.#saved = { changes, disk: saveDisk(this.#volume, this.#installed, shared) };
+    if (this.#saved?.changes !== changes)
+      this.#saved = { changes, disk: saveDisk(this.#volume, this.#installed, shared) };
     return this.#saved.disk;
   }
 
@@ -168,7 +183,11 @@ export class Computer {
     // Any command of an engine brings back its containers, whose ports must answer before the user types one.
     for (const [engine, list] of Object.entries(CONTAINER_LISTS))
       if (this.files.facts(list).ok)
-        this.system.launch({ argv: ['sh', '-c', `${engine} version > /dev/null`], environment: ENVIRONMENT, descriptors: new Map() });
+        this.system.launch({
+          argv: ['sh', '-c', `${engine} version > /dev/null`],
+          environment: ENVIRONMENT,
+          descriptors: new Map(),
+        });
   }
 
   /** Tells the cluster which images exist only here. */
@@ -179,7 +198,8 @@ export class Computer {
   /** `path` is absolute. */
   makeFolders(path: string): void {
     const whole = toBytes(`${path}/`);
-    for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) this.files.makeFolder(whole.slice(0, at));
+    for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1))
+      this.files.makeFolder(whole.slice(0, at));
   }
 
   /** Also creates the folders above the file. */

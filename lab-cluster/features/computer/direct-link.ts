@@ -41,7 +41,10 @@ export function createDirectLink(first: Cluster, current = (): Cluster => first)
     handshake: (credentials) => handshakeOfComputer({ cluster: current(), dateMs: current().dateMs }, credentials),
     endAction: (end) => current().apply({ type: 'action-end', ...end }),
     send(request, done) {
-      current().apply({ type: 'api', request }, (output) => output.type === 'api' && done(output.fault ?? output.response));
+      current().apply(
+        { type: 'api', request },
+        (output) => output.type === 'api' && done(output.fault ?? output.response),
+      );
     },
     open(request, receiver) {
       const cluster = current();

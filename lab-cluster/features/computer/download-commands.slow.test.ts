@@ -88,7 +88,10 @@ test.each([
   [`git clone -b none ${SHOP}`, 128, "no public repository team/shop with a branch, tag or commit 'none'"],
   [`git clone -b unsafe ${SHOP}`, 128, 'has the unsafe path'],
 ])('%s says why it got nothing, and leaves no file', (script, code, message) => {
-  expect(run(`${script}; echo $?; ls -A`)).toMatchObject({ stdout: `${code}\n`, stderr: expect.stringContaining(message) });
+  expect(run(`${script}; echo $?; ls -A`)).toMatchObject({
+    stdout: `${code}\n`,
+    stderr: expect.stringContaining(message),
+  });
 });
 
 test.each([
@@ -114,7 +117,10 @@ test.each([
 });
 
 test.each([
-  ["curl -s -u a:secret -H 'X: secret' https://a:secret@files.test/a.yaml", 'Ignored: --header, --user, the login in the URL.'],
+  [
+    "curl -s -u a:secret -H 'X: secret' https://a:secret@files.test/a.yaml",
+    'Ignored: --header, --user, the login in the URL.',
+  ],
   [`wget -q --header 'X: secret' ${SITE}/a.yaml`, 'Ignored: --header.'],
   ['git clone https://a:secret@github.com/team/shop', 'sends no password'],
 ])('%s keeps the credentials on the computer, and says so', (script, message) => {
@@ -156,17 +162,22 @@ test.each([
   ['helm', 'repo add files http://files.test'],
 ])('%s asks for an http address only over HTTPS, and says so', (program, words) => {
   const { stderr, requests } = run(`${program} ${words}`);
-  expect(stderr.match(/^kubelab: .*/gm)).toEqual([`kubelab: downloads need HTTPS, so ${program} tries this address with https://.`]);
+  expect(stderr.match(/^kubelab: .*/gm)).toEqual([
+    `kubelab: downloads need HTTPS, so ${program} tries this address with https://.`,
+  ]);
   expect(requests).toEqual([{ url: expect.stringMatching(/^https:\/\/files\.test\//) }]);
 });
 
 test("curl and wget do not take the names of the user's cluster for real hosts", () => {
-  const { stderr, requests } = run(`kubectl create ingress shop --rule='shop.own.test/*=shop:80,tls' --rule='*.all.test/*=shop:80'
+  const { stderr, requests } =
+    run(`kubectl create ingress shop --rule='shop.own.test/*=shop:80,tls' --rule='*.all.test/*=shop:80'
     curl -sk https://shop.own.test/; wget -q a.all.test/cart; curl -s kubernetes.default/healthz`);
   expect([requests, stderr.match(/^kubelab: .*/gm)]).toEqual([
     [],
     [
-      expect.stringContaining('your Ingress shop, but DNS does not lead there. Use curl --resolve shop.own.test:443:ADDRESS'),
+      expect.stringContaining(
+        'your Ingress shop, but DNS does not lead there. Use curl --resolve shop.own.test:443:ADDRESS',
+      ),
       expect.stringContaining('"ADDRESS a.all.test" to /etc/hosts'),
       expect.stringContaining('the name of a Service'),
     ],

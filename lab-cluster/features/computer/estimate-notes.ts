@@ -9,7 +9,11 @@ const STAND_IN = 'this URL gives a short stand-in for the add-on. The real manif
 const SLOW_LOOP =
   'a busy loop slows down after its first seconds, and its load is an estimate. A real autoscaler may choose other replica counts. For a steady load, use "kubelab traffic".';
 
-export function estimateNotes(argv: readonly string[], written: readonly KubeObject[], store: StoreObserver): readonly string[] {
+export function estimateNotes(
+  argv: readonly string[],
+  written: readonly KubeObject[],
+  store: StoreObserver,
+): readonly string[] {
   if (written.length === 0) return [];
   const urls = argv.flatMap((word) => /^(?:-f=?|--filename=)?(https?:\/\/\S+\.ya?ml)$/.exec(word)?.[1] ?? []);
   const usesStandIn = urls.some((url) => loadDownloads().find(url) !== undefined);

@@ -1,4 +1,5 @@
-// Makes `kubectl top` wait in a new cluster. Tutorials assume that its metrics server is ready, but its first probe waits 20 seconds.
+// Makes `kubectl top` wait in a new cluster. Tutorials assume that its metrics server is ready, but its first probe
+// waits 20 seconds.
 // Simplified: the real kubectl fails at once.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { firstArgumentAt } from '../../base/text/commands/tree.ts';
@@ -19,11 +20,14 @@ export function waitingForFirstMetrics(kubectl: Tool, link: ComputerLink): Tool 
     ...kubectl,
     *run(process) {
       const words = process.argv.slice(1);
-      const needsMetrics = words[firstArgumentAt(globalFlags, words)] === 'top' && !words.includes('-h') && !words.includes('--help');
+      const needsMetrics =
+        words[firstArgumentAt(globalFlags, words)] === 'top' && !words.includes('-h') && !words.includes('--help');
       if (!needsMetrics) return yield* kubectl.run(process);
       while (isYoungerThan(link, FIRST_PODS_US) && !isServerStarting(link)) yield* process.sleep(POLL_MS);
       if (isServerStarting(link)) {
-        yield* process.complain('kubelab: waiting for the metrics server, which needs about half a minute in a new cluster ...\n');
+        yield* process.complain(
+          'kubelab: waiting for the metrics server, which needs about half a minute in a new cluster ...\n',
+        );
         while (isServerStarting(link)) yield* process.sleep(POLL_MS);
         // The API server must notice the new endpoint.
         yield* process.sleep(POLL_MS);
@@ -39,6 +43,8 @@ function isYoungerThan(link: ComputerLink, us: number): boolean {
 
 function isServerStarting(link: ComputerLink): boolean {
   if (!isYoungerThan(link, NEW_CLUSTER_US)) return false;
-  const pods = link.cluster.parts.store.listAt<Pod>('pods').filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'metrics-server');
+  const pods = link.cluster.parts.store
+    .listAt<Pod>('pods')
+    .filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'metrics-server');
   return pods.length > 0 && !pods.some(({ status }) => status.containerStatuses?.[0]?.ready === true);
 }

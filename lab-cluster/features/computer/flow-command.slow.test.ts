@@ -46,7 +46,9 @@ test('prints the latest action, lists and chooses earlier ones, and writes JSON 
     'error: "app.yaml" cannot be written: it exists and is not an SVG image. Write the output to another place',
   ]);
   cluster.faults.hidesCauses = true;
-  expect(type(`kubelab flow; kubelab flow list; kubelab flow ${root}`)).toMatch(/^(?:error: drills and mock exams have no .*\n){3}$/);
+  expect(type(`kubelab flow; kubelab flow list; kubelab flow ${root}`)).toMatch(
+    /^(?:error: drills and mock exams have no .*\n){3}$/,
+  );
 });
 
 test("a pod's reasons are the steps of its flow", () => {
@@ -113,21 +115,30 @@ test('the headers that mark a read change no hash', () => {
 test('warns about the data before it advises to delete a claim whose change was rejected', () => {
   const { type } = open();
   const spec = '{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
-  type(`echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: notes}, spec: ${spec}}' | kubectl apply -f -; sleep 5`);
+  type(
+    `echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: notes}, spec: ${spec}}' | kubectl apply -f -; sleep 5`,
+  );
   type(`kubectl patch pvc notes -p '{"spec":{"accessModes":["ReadWriteMany"]}}'`);
   expect(type('kubelab flow --format json')).toContain('can destroy data, so back it up first: delete the object');
 });
 
 test('tells a command that kubectl itself has refused', () => {
   const { type } = open();
-  type("kubectl create configmap one; echo '{apiVersion: apps/v1beta2, kind: Deployment, metadata: {name: old}}' | kubectl apply -f -");
+  type(
+    "kubectl create configmap one; echo '{apiVersion: apps/v1beta2, kind: Deployment, metadata: {name: old}}' | kubectl apply -f -",
+  );
   expect(JSON.parse(type('kubelab flow --format json'))).toMatchObject({
     kind: 'refused',
-    steps: [{ failed: true, note: expect.stringContaining('no matches for kind "Deployment" in version "apps/v1beta2"') }],
+    steps: [
+      { failed: true, note: expect.stringContaining('no matches for kind "Deployment" in version "apps/v1beta2"') },
+    ],
     headline: expect.stringContaining('serves Deployment with the apiVersion apps/v1, not apps/v1beta2.'),
   });
   type(
-    apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: two}}', '{apiVersion: a.example/v1, kind: Service, metadata: {name: own}}'),
+    apply(
+      '{apiVersion: v1, kind: ConfigMap, metadata: {name: two}}',
+      '{apiVersion: a.example/v1, kind: Service, metadata: {name: own}}',
+    ),
   );
   expect(type('kubelab flow')).toContain('the cluster had no kind Service in a.example/v1');
 });
@@ -141,6 +152,8 @@ test('lists an exec with its request as one row, and a taint with its evictions 
 
 test('does not list each pod of a node that is away for a while', () => {
   const { type } = open();
-  type('kubectl create deployment web --image=nginx --replicas=3; sleep 10; kubelab fault apply unplug node-1; sleep 70');
+  type(
+    'kubectl create deployment web --image=nginx --replicas=3; sleep 10; kubelab fault apply unplug node-1; sleep 70',
+  );
   expect(type('kubelab fault repair all; sleep 30; kubelab flow list')).not.toContain('ready Pod');
 });

@@ -1,4 +1,5 @@
-// Tests requests from their client to their end, on one whole cluster: the calls of each, and the counts on the lines that they take.
+// Tests requests from their client to their end, on one whole cluster: the calls of each, and the counts on the lines
+// that they take.
 import { beforeAll, expect, test } from 'vitest';
 import { diagramOf } from '../../manifests/application/diagram/diagram.ts';
 import { completeWalk } from '../../cluster/observe/observe-request.ts';
@@ -22,7 +23,9 @@ function addShop(namespace: string): void {
     'create service clusterip empty --tcp 80',
     'run client --image curlimages/curl --command -- sleep 9999',
   ];
-  shell.run(`kubectl create namespace ${namespace}; ${commands.map((each) => `kubectl -n ${namespace} ${each}`).join('; ')}; sleep 10`);
+  shell.run(
+    `kubectl create namespace ${namespace}; ${commands.map((each) => `kubectl -n ${namespace} ${each}`).join('; ')}; sleep 10`,
+  );
 }
 
 function follow(command: string): readonly string[] {
@@ -42,7 +45,9 @@ beforeAll(() => {
   lab.cluster.onPacket((walk) => (last = walk));
   applySample(lab, 'ingress-nginx.yaml');
   lab.run(30);
-  controller = shell.run('kubectl -n ingress-nginx get svc ingress-nginx-controller -o jsonpath={.status.loadBalancer.ingress[0].ip}');
+  controller = shell.run(
+    'kubectl -n ingress-nginx get svc ingress-nginx-controller -o jsonpath={.status.loadBalancer.ingress[0].ip}',
+  );
 });
 
 test('requests of a shell count with the status that they got', () => {
@@ -98,7 +103,8 @@ test('a request through an Ingress is followed to the pod, and has the verdict t
   shell.run(
     "kubectl -n entry create ingress shop --class nginx --rule 'shop.example.com/*=web:80' --rule 'shop.example.com/e*=empty:80'; sleep 2",
   );
-  const curl = (host: string, path = '/'): readonly string[] => follow(`curl -s -H 'Host: ${host}' ${controller}${path}`);
+  const curl = (host: string, path = '/'): readonly string[] =>
+    follow(`curl -s -H 'Host: ${host}' ${controller}${path}`);
   expect(curl('shop.example.com')).toEqual(['ingress: 200 OK', 'web: 200 OK']);
   expect(curl('shop.example.com', '/e')).toEqual(['ingress: 503 Service Temporarily Unavailable']);
   expect(curl('other.example.com')).toEqual(['ingress: 404 Not Found']);
@@ -119,8 +125,14 @@ test('a request through a Gateway is followed to the pod, and to the Service tha
   const site = 'server { listen 80; location / { proxy_pass http://web; } }';
   const script = `echo "${site}" > /etc/nginx/conf.d/default.conf; exec nginx -g "daemon off;"`;
   shell.run(`kubectl -n gate run front --image nginx:1.27 --port 80 --expose --command -- sh -c '${script}'`);
-  shell.apply('Gateway', 'gate/main', { gatewayClassName: 'kubelab', listeners: [{ name: 'http', protocol: 'HTTP', port: 80 }] });
-  shell.apply('HTTPRoute', 'gate/shop', { parentRefs: [{ name: 'main' }], rules: [{ backendRefs: [{ name: 'front', port: 80 }] }] });
+  shell.apply('Gateway', 'gate/main', {
+    gatewayClassName: 'kubelab',
+    listeners: [{ name: 'http', protocol: 'HTTP', port: 80 }],
+  });
+  shell.apply('HTTPRoute', 'gate/shop', {
+    parentRefs: [{ name: 'main' }],
+    rules: [{ backendRefs: [{ name: 'front', port: 80 }] }],
+  });
   shell.run('sleep 30');
   expect(follow('curl -s $(kubectl -n gate get gtw main -o jsonpath={.status.addresses[0].value})')).toEqual([
     'gateway: 200 OK',

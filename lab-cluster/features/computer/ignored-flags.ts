@@ -1,4 +1,5 @@
-// Names the control plane's flags that have no effect. A static pod restarts without a command, and few users read the log of a healthy one.
+// Names the control plane's flags that have no effect. A static pod restarts without a command, and few users read the
+// log of a healthy one.
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Tool } from '../../unix/tool.ts';
@@ -31,6 +32,8 @@ function notesOf(link: ComputerLink): readonly string[] {
   return programs.flatMap(([process, settings]) => {
     const [name] = STATIC_PROGRAM.exec(process) ?? [];
     const flags = settings.filter((setting) => setting.includes('--')).join(', ');
-    return name === undefined || flags === '' ? [] : [`kubelab: not simulated, so without effect on ${name}: ${flags}\n`];
+    return name === undefined || flags === ''
+      ? []
+      : [`kubelab: not simulated, so without effect on ${name}: ${flags}\n`];
   });
 }

@@ -1,4 +1,5 @@
-// Runs what courses add to kubectl: plugins, completion, kubectx, kubens and stern. Also the filters of proxy, and server-side apply.
+// Runs what courses add to kubectl: plugins, completion, kubectx, kubens and stern. Also the filters of proxy, and
+// server-side apply.
 import { expect, test } from 'vitest';
 import { bootWithAddons, createCluster, ScriptRunner } from '../../index.ts';
 
@@ -41,6 +42,8 @@ test('the sessions print what is recorded', async () => {
     const { output, exitCode } = runner.run(line);
     return `$ ${line}\n${output}${exitCode === 0 ? '' : `[exit ${exitCode}]\n`}`;
   };
-  const parts = Object.entries(SESSIONS).map(([name, lines]) => `### ${name}\n${lines.split(/\n */).map(transcript).join('')}`);
+  const parts = Object.entries(SESSIONS).map(
+    ([name, lines]) => `### ${name}\n${lines.split(/\n */).map(transcript).join('')}`,
+  );
   await expect(parts.join('\n')).toMatchFileSnapshot(`${import.meta.dirname}/testdata/kubectl-extras.txt`);
 });

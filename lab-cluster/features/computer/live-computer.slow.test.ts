@@ -1,4 +1,5 @@
-// Tests the terminals of the user's computer and the programs that need one. The test plays the editor and runs the cluster.
+// Tests the terminals of the user's computer and the programs that need one. The test plays the editor and runs the
+// cluster.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -181,7 +182,11 @@ describe('a terminal', () => {
     editor.run('cd', 0, 3);
     editor.run('sleep 99 & touch a');
     editor.run('exit');
-    expect([editor.lines.at(-1), editor.computer.terminal(1), editor.needs?.waitUs]).toEqual(['exit', undefined, undefined]);
+    expect([editor.lines.at(-1), editor.computer.terminal(1), editor.needs?.waitUs]).toEqual([
+      'exit',
+      undefined,
+      undefined,
+    ]);
     expect(editor.run('echo *; cd kept', 0, 2)).toBe('kept\n');
     editor.computer.close(3);
     expect(editor.run('echo ~/*', 0, 2)).toBe('/root/kept\n');
@@ -220,7 +225,9 @@ describe('a script', () => {
   test('waits for a command that still runs, and survives the Ctrl-C that ends it', () => {
     const editor = new Editor();
     editor.run('sleep 99');
-    expect(editor.script('true')).toBe(' *  The new command waits for the one that still runs. Ctrl+C ends that one.\n');
+    expect(editor.script('true')).toBe(
+      ' *  The new command waits for the one that still runs. Ctrl+C ends that one.\n',
+    );
     editor.type('\x03');
     expect(editor.lines).toEqual(['130 sleep 99', '0 true']);
   });
@@ -291,7 +298,9 @@ describe('shared files', () => {
 
   test('vi opens a shared file after the editor has it, and takes over what the user saved', () => {
     const editor = new Editor();
-    expect(editor.run('echo a > f; vi +1 f')).toBe(' *  f is open in the editor. Save it and close its tab to continue.\n');
+    expect(editor.run('echo a > f; vi +1 f')).toBe(
+      ' *  f is open in the editor. Save it and close its tab to continue.\n',
+    );
     expect(editor.questions.slice(-3)).toMatchObject([
       { type: 'sync', changes: [{ path: 'f' }] },
       { type: 'editFile', folder: 'a', path: 'f', content: 'a\n' },
@@ -303,8 +312,12 @@ describe('shared files', () => {
   test('nano edits a copy of any other file', () => {
     const editor = new Editor();
     editor.answer = { content: 'saved\n', problems: ['the tab broke'] };
-    expect(editor.run('/usr/bin/nano /tmp/new /tmp/second; echo $?; cat /tmp/new')).toMatch(/^[^\n]*\nnano: the tab broke\n1\nsaved\n$/);
-    expect(editor.questions.filter(({ type }) => type !== 'sync')).toEqual([{ type: 'editCopy', name: 'new', content: '' }]);
+    expect(editor.run('/usr/bin/nano /tmp/new /tmp/second; echo $?; cat /tmp/new')).toMatch(
+      /^[^\n]*\nnano: the tab broke\n1\nsaved\n$/,
+    );
+    expect(editor.questions.filter(({ type }) => type !== 'sync')).toEqual([
+      { type: 'editCopy', name: 'new', content: '' },
+    ]);
   });
 
   test.each([
@@ -322,7 +335,11 @@ describe('shared files', () => {
     const editor = new Editor();
     editor.answer = { report: ['Restored a.'] };
     expect(editor.run('touch b; kubelab undo-files; echo $?')).toBe(' *  Restored a.\n0\n');
-    expect(editor.questions.slice(-3)).toMatchObject([{ changes: [{ path: 'b' }] }, { type: 'undo' }, { type: 'sync' }]);
+    expect(editor.questions.slice(-3)).toMatchObject([
+      { changes: [{ path: 'b' }] },
+      { type: 'undo' },
+      { type: 'sync' },
+    ]);
     editor.answer = { problems: ['Nothing to undo.'] };
     expect(editor.run('kubelab undo-files; echo $?')).toBe(' *  Nothing to undo.\n1\n');
   });
@@ -360,7 +377,10 @@ describe('a terminal on a node', () => {
     const editor = new Editor();
     const write = `printf '#!/bin/sh\\nprintf "[Unit]\\\\nDescription=mine" > $1' > e; chmod +x e`;
     editor.run('ssh node-1', 400);
-    const shown = editor.type(`${write}; EDITOR=./e systemctl edit kubelet; systemctl show kubelet -p Description\r`, 200);
+    const shown = editor.type(
+      `${write}; EDITOR=./e systemctl edit kubelet; systemctl show kubelet -p Description\r`,
+      200,
+    );
     expect(shown).toContain('\nDescription=mine\n');
   });
 });

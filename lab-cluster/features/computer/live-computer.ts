@@ -1,5 +1,5 @@
-// Runs the user's computer for the terminals of the editor. Its programs compute at once, also while the cluster is paused. Only waiting,
-// as in `sleep`, follows the cluster's time.
+// Runs the user's computer for the terminals of the editor. Its programs compute at once, also while the cluster is
+// paused. Only waiting, as in `sleep`, follows the cluster's time.
 import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
 import { contextName } from '../../cluster/presets/local-cluster.ts';
 import {
@@ -70,13 +70,22 @@ export class LiveComputer {
     };
     const tools = [createEditor(() => this.#folders.values())];
     const download: ComputerOptions['download'] = (request, pid) =>
-      downloadInTerminal(this.#computer.system.pids.get(pid), this.#terminalAbove(pid), { request, id: host.nextNumber() });
+      downloadInTerminal(this.#computer.system.pids.get(pid), this.#terminalAbove(pid), {
+        request,
+        id: host.nextNumber(),
+      });
     const onProgram = (process: Process): void => this.#terminalAbove(process.pid)?.noteProgram(process);
     const onApplied: ComputerOptions['onApplied'] = (process, source, namespace) => {
       const file = appliedFile(process, source, [...this.#folders.values()]);
       if (file !== undefined) this.#terminalAbove(process.pid)?.noteApplied({ ...file, namespace });
     };
-    this.#computer = new Computer(host.link, { tools, afterCpu, onProgram, onApplied, ...(host.mayDownload === true && { download }) });
+    this.#computer = new Computer(host.link, {
+      tools,
+      afterCpu,
+      onProgram,
+      onApplied,
+      ...(host.mayDownload === true && { download }),
+    });
   }
 
   /** False when all terminals are closed, and the editor has all changes of files. */
@@ -101,7 +110,8 @@ export class LiveComputer {
     const { system } = this.#computer;
     if (this.#computer.readText(`${HOME}/.bashrc`) === undefined) this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
     const post = (change: TerminalChange): void => {
-      const namespace = change.type === 'line' ? contextNamespace(this.#computer.readText(`${HOME}/.kube/config`) ?? '') : undefined;
+      const namespace =
+        change.type === 'line' ? contextNamespace(this.#computer.readText(`${HOME}/.kube/config`) ?? '') : undefined;
       this.#host.post(number, { ...change, ...(namespace !== undefined && { namespace }) });
     };
     const terminal = new LiveTerminal(
@@ -123,12 +133,17 @@ export class LiveComputer {
     const folder = options.folder && this.#share(options.folder);
     const shell = system.launch({
       argv: ['bash'],
-      environment: new Map([...ENVIRONMENT, ['TERM', 'xterm'], ...(options.editor === 'terminal' ? [EDITS_IN_TERMINAL] : [])]),
+      environment: new Map([
+        ...ENVIRONMENT,
+        ['TERM', 'xterm'],
+        ...(options.editor === 'terminal' ? [EDITS_IN_TERMINAL] : []),
+      ]),
       folder: folder?.path ?? HOME,
       descriptors: new Map([0, 1, 2].map((descriptor) => [descriptor, terminal])),
       onEnd: (exitCode) => this.close(number, exitCode),
     });
-    if (!shell.ok) throw new Error('The simulated computer has lost its shell. Close all of its terminals to get it back.');
+    if (!shell.ok)
+      throw new Error('The simulated computer has lost its shell. Close all of its terminals to get it back.');
     terminal.foreground = shell.value.pid;
     this.#terminals.set(number, terminal);
     this.#startFolders.set(number, folder);
@@ -140,7 +155,8 @@ export class LiveComputer {
     if (terminal === undefined) return;
     this.#terminals.delete(number);
     const { system } = this.#computer;
-    for (const process of system.pids.all) if ([...process.descriptors.values()].includes(terminal)) process.signal('KILL');
+    for (const process of system.pids.all)
+      if ([...process.descriptors.values()].includes(terminal)) process.signal('KILL');
     terminal.flush();
     this.#startFolders.delete(number);
     system.sim.spawn(this.#leaveFolders(terminal));
@@ -158,7 +174,10 @@ export class LiveComputer {
     this.#computer.writeText(`${HOME}/.kube/config`, initialKubeconfig);
   }
 
-  /** A link or a session file brings a cluster of minikube or kind without its author's kubeconfig. A changed file stays as it is. */
+  /**
+   * A link or a session file brings a cluster of minikube or kind without its author's kubeconfig. A changed file stays
+   * as it is.
+   */
   #addLocalContext({ parts }: Cluster): void {
     const [{ local }, path] = [parts.machines, `${HOME}/.kube/config`];
     if (local === undefined || this.#computer.readText(path) !== initialKubeconfig) return;
@@ -167,7 +186,9 @@ export class LiveComputer {
     this.#computer.writeText(path, yamlText(kubeconfigObject(config)));
   }
 
-  /** Lets as much time pass as has passed in the cluster. After a rewind, the computer's clock goes on from where it is. */
+  /**
+   * Lets as much time pass as has passed in the cluster. After a rewind, the computer's clock goes on from where it is.
+   */
   follow(cluster: Cluster): void {
     const { kernel } = this.#computer;
     const passedUs = this.#followed?.cluster === cluster ? cluster.nowUs - this.#followed.nowUs : 0;
@@ -222,7 +243,9 @@ export class LiveComputer {
     yield* terminal.syncFiles('ifChanged');
     const processes = this.#computer.system.pids.all;
     for (const folder of this.#folders.values()) {
-      const isWorkedIn = processes.some((process) => !process.end.settled && `${process.folder}/`.startsWith(`${folder.path}/`));
+      const isWorkedIn = processes.some(
+        (process) => !process.end.settled && `${process.folder}/`.startsWith(`${folder.path}/`),
+      );
       if (isWorkedIn || [...this.#startFolders.values()].includes(folder)) continue;
       this.#folders.delete(folder.key);
       folder.discard();

@@ -1,5 +1,5 @@
-// One terminal of the user's computer, as the editor shows it. It collects the output, and keeps the shared folders up to date around
-// each command.
+// One terminal of the user's computer, as the editor shows it. It collects the output, and keeps the shared folders up
+// to date around each command.
 import type { Task } from '../../base/sim/sim.ts';
 import { Promised, Signal } from '../../base/sim/task.ts';
 import { LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../base/text/alternate-screen.ts';
@@ -41,7 +41,18 @@ const ERASE_LINE = '\x05\x15';
 export class LiveTerminal extends Terminal implements ShellHelper {
   readonly helper: ShellHelper = this;
   readonly history: readonly Bytes[];
-  readonly completing = ['kubectl', 'kubectx', 'kubens', 'stern', 'etcdctl', 'helm', 'minikube', 'kind', 'kubelab', 'ssh'];
+  readonly completing = [
+    'kubectl',
+    'kubectx',
+    'kubens',
+    'stern',
+    'etcdctl',
+    'helm',
+    'minikube',
+    'kind',
+    'kubelab',
+    'ssh',
+  ];
   readonly #owner: TerminalOwner;
   /** `last`: the end of what the terminal has shown. `awaitsEcho`: no output has followed the last key. */
   readonly #screen: { unsent: Bytes; last: Bytes; kind: 'normal' | 'alternate'; awaitsEcho: boolean };
@@ -101,10 +112,14 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     super.type(bytes);
   }
 
-  /** Types each line at its own prompt, so that no command reads the lines after it. A remote shell gets all lines at once. */
+  /**
+   * Types each line at its own prompt, so that no command reads the lines after it. A remote shell gets all lines at
+   * once.
+   */
   typeScript(script: string): void {
     // An editor would take the lines as its commands.
-    if (this.#screen.kind === 'alternate') return this.#noteInEditor('Leave the editor first, then run the command again.');
+    if (this.#screen.kind === 'alternate')
+      return this.#noteInEditor('Leave the editor first, then run the command again.');
     // Ctrl-V makes a tab a character of the line.
     const lines = toBytes(script.trimEnd()).replaceAll('\t', '\x16\t').split(/\r?\n/);
     if (this.isRaw && this.#promptPid === undefined) return super.type(lines.map((line) => `${line}\r`).join(''));
@@ -121,7 +136,9 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     const shells = new Set<number | undefined>();
     for (let above = pids.get(this.#shellPid); above !== undefined; above = above.parent) shells.add(above.pid);
     const own = pids.all.filter((process) => terminalOf(process) === this || shells.has(process.parent?.pid));
-    const jobs = new Set(own.map(({ group }) => group).filter((group) => group !== this.foreground && !shells.has(group)));
+    const jobs = new Set(
+      own.map(({ group }) => group).filter((group) => group !== this.foreground && !shells.has(group)),
+    );
     for (const process of pids.all) if (jobs.has(process.group)) process.signal('KILL');
     this.#script = [];
     // After a kill, the shell would go on with the rest of its line.
@@ -143,11 +160,15 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.note('The cluster is paused. This command continues when you resume or step.');
   }
 
-  /** A name for the typed command or the background job of a process. Undefined before the first command, as in .bashrc. */
+  /**
+   * A name for the typed command or the background job of a process. Undefined before the first command, as in .bashrc.
+   */
   commandOf({ group }: Process): string | undefined {
     if (this.#firstCommand === undefined) return undefined;
     const isInFront = group === this.foreground || group === this.#shellPid;
-    return isInFront && this.#command !== undefined ? String(this.#command.number) : `${this.#firstCommand} job ${group}`;
+    return isInFront && this.#command !== undefined
+      ? String(this.#command.number)
+      : `${this.#firstCommand} job ${group}`;
   }
 
   noteApplied(file: AppliedFile): void {
@@ -162,7 +183,8 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   flush(): void {
     if (this.#unsentPaths.length > 0) this.#owner.post({ type: 'paths', paths: this.#unsentPaths.splice(0) });
     const { unsent } = this.#screen;
-    const [rest = ''] = /(?:[\xc2-\xdf]|[\xe0-\xef][\x80-\xbf]?|[\xf0-\xf4][\x80-\xbf]{0,2})$/.exec(unsent.slice(-3)) ?? [];
+    const [rest = ''] =
+      /(?:[\xc2-\xdf]|[\xe0-\xef][\x80-\xbf]?|[\xf0-\xf4][\x80-\xbf]{0,2})$/.exec(unsent.slice(-3)) ?? [];
     if (unsent.length === rest.length) return;
     this.#screen.unsent = rest;
     this.#owner.post({ type: 'output', text: toText(unsent.slice(0, unsent.length - rest.length)) });
@@ -205,7 +227,9 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     yield* this.syncFiles('ifChanged');
     this.#command = undefined;
     for (const path of [...this.#owner.folders()].flatMap((folder) => folder.scriptsWithCrlf(toText(text))))
-      this.note(`${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`);
+      this.note(
+        `${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`,
+      );
     this.#watcher?.finish();
     this.flush();
     this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode });
@@ -235,7 +259,10 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     return yield* answered.wait();
   }
 
-  /** Output without a final line break, such as that of `-o jsonpath`, keeps a line of its own. `clear` leaves an empty line. */
+  /**
+   * Output without a final line break, such as that of `-o jsonpath`, keeps a line of its own. `clear` leaves an empty
+   * line.
+   */
   #beginLine(): void {
     if (!/(?:\n|\x1b\[\d?[HJ]|\?1049l)$/.test(this.#screen.last)) this.show('\n');
   }

@@ -1,4 +1,5 @@
-// Loads the user's computer. The build replaces this file for Node, where it stands in a file of its own (`scripts/lib/lazy-bundles.mjs`).
+// Loads the user's computer. The build replaces this file for Node, where it stands in a file of its own
+// (`scripts/lib/lazy-bundles.mjs`).
 import { computers } from './computers.ts';
 
 export function loadComputer(): typeof computers {

@@ -8,7 +8,10 @@ export function withNamedLogins(link: ComputerLink, current: () => Process | und
   const login: ComputerLink['login'] = (wanted, receiver) => {
     const process = current();
     if (process === undefined) return link.login(wanted, receiver);
-    const mark = marks.get(process) ?? { id: `${Math.floor(link.dateMs).toString(36)}.${process.pid}`, ...nameOf(process) };
+    const mark = marks.get(process) ?? {
+      id: `${Math.floor(link.dateMs).toString(36)}.${process.pid}`,
+      ...nameOf(process),
+    };
     marks.set(process, mark);
     return link.login({ ...wanted, mark }, receiver);
   };

@@ -13,7 +13,9 @@ const on = (node: number, script: string): string[] => run(`ssh node-${node} <<'
 const readiness = (node: number): string[] => run(`kubectl get node node-${node} --no-headers | awk '{print $2}'`);
 
 function givenPod(node: number, name: string, spec: object = {}): void {
-  run(`kubectl run ${name} --image=nginx:1.27 --overrides='${JSON.stringify({ spec: { nodeName: `node-${node}`, ...spec } })}'; sleep 5`);
+  run(
+    `kubectl run ${name} --image=nginx:1.27 --overrides='${JSON.stringify({ spec: { nodeName: `node-${node}`, ...spec } })}'; sleep 5`,
+  );
 }
 
 test('a drop-in counts after daemon-reload, and a missing program keeps the kubelet restarting', () => {
@@ -36,7 +38,9 @@ test('a drop-in counts after daemon-reload, and a missing program keeps the kube
     '0',
   ]);
   expect(readiness(1)).toEqual(['NotReady']);
-  expect(run('kubelab why node/node-1').join(' ')).toContain('systemd cannot run /opt/kubelet: No such file or directory');
+  expect(run('kubelab why node/node-1').join(' ')).toContain(
+    'systemd cannot run /opt/kubelet: No such file or directory',
+  );
   run('kubelab machine node-1 reset-kubelet; sleep 3');
   expect(readiness(1)).toEqual(['Ready']);
 });
@@ -73,7 +77,9 @@ test('systemctl and kubelab component see the same service, and neither starts a
 });
 
 test('the node follows its runtime, which does not start with a broken file or serve without its CRI plugin', () => {
-  expect(on(5, 'systemctl stop containerd; crictl ps 2>&1 | cut -c1-38; sleep 45')).toEqual(['FATA[0000] validate service connection']);
+  expect(on(5, 'systemctl stop containerd; crictl ps 2>&1 | cut -c1-38; sleep 45')).toEqual([
+    'FATA[0000] validate service connection',
+  ]);
   expect(readiness(5)).toEqual(['NotReady']);
   const script = `f=/etc/containerd/config.toml; echo oops > $f; systemctl start containerd 2>&1 | head -1; journalctl -t containerd -n 1 -o cat
     echo 'disabled_plugins = ["cri"]' > $f; systemctl restart containerd; crictl ps >/dev/null 2>&1; echo $?
@@ -104,7 +110,9 @@ test("a user's unit runs its script, and fails for good after five quick starts"
 test('says in the journal that a service does not report when it is ready', () => {
   const script = `printf '[Service]\\nType=notify\\nExecStart=/bin/sleep 9\\n' > /etc/systemd/system/told.service
     systemctl start told; journalctl -u told -p warning -o cat`;
-  expect(on(6, script)).toEqual(['told.service: kubelab does not simulate Type=notify, and runs the service as with Type=simple.']);
+  expect(on(6, script)).toEqual([
+    'told.service: kubelab does not simulate Type=notify, and runs the service as with Type=simple.',
+  ]);
 });
 
 test('a module brings its settings, and a node without ip_forward drops the packets for its pods', () => {
@@ -144,7 +152,9 @@ test('a node shows the processes and logs of a container, and the kubelet replac
 
 test('nginx ends under a profile of AppArmor that forbids writing', () => {
   const profile = 'profile no-write {\\n  file,\\n  deny /** w,\\n}\\n';
-  expect(on(10, `printf '${profile}' > /etc/apparmor.d/a; systemctl reload apparmor; aa-status | grep no-write`)).toEqual(['   no-write']);
+  expect(
+    on(10, `printf '${profile}' > /etc/apparmor.d/a; systemctl reload apparmor; aa-status | grep no-write`),
+  ).toEqual(['   no-write']);
   givenPod(10, 'locked', {
     restartPolicy: 'Never',
     securityContext: { appArmorProfile: { type: 'Localhost', localhostProfile: 'no-write' } },
@@ -167,7 +177,8 @@ test('scp copies files and folders between the computer and nodes, and from node
 });
 
 test('sudo changes the user, and df shows the disk of the node', () => {
-  const script = "sudo -u nobody whoami; cd /; sudo -i pwd; sudo su -c whoami; df -h / | awk 'NR > 1 {print $1, $2}'; whereis kubelet";
+  const script =
+    "sudo -u nobody whoami; cd /; sudo -i pwd; sudo su -c whoami; df -h / | awk 'NR > 1 {print $1, $2}'; whereis kubelet";
   expect(on(11, script)).toEqual(['nobody', '/root', 'root', '/dev/vda1 100G', 'kubelet: /usr/bin/kubelet']);
 });
 

@@ -1,5 +1,5 @@
-// Some tools succeed on the computer although the user means a node: an editor opens an empty file, and ps finds no kubelet. They say so.
-// Other tools fail because the nodes of a tutorial have other names.
+// Some tools succeed on the computer although the user means a node: an editor opens an empty file, and ps finds no
+// kubelet. They say so. Other tools fail because the nodes of a tutorial have other names.
 import { namingNodes } from '../../cluster/inputs/course-nodes.ts';
 import type { Process } from '../../unix/program.ts';
 import { wholePath } from '../../unix/system/gap-notes.ts';
@@ -29,7 +29,10 @@ export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): reado
     const isAmong = (names: readonly string[]): boolean => tool.names.some((name) => names.includes(name));
     if (isAmong(EDITORS)) return refusingNodePaths(tool, link);
     if (isAmong(['kubectl', 'ssh']))
-      return { ...tool, run: (process) => namingNodes(process, machinesOf(link), tool.run(process), () => isUsersCluster(link)) };
+      return {
+        ...tool,
+        run: (process) => namingNodes(process, machinesOf(link), tool.run(process), () => isUsersCluster(link)),
+      };
     if (isAmong(KERNEL_TOOLS)) return noting(tool, () => true);
     if (isAmong(['pgrep', 'pidof'])) return noting(tool, seeksComponent);
     // The parts of a pipeline get consecutive numbers.

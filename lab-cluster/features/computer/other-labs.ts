@@ -1,5 +1,5 @@
-// Explains objects that wait for a node or a StorageClass of another lab, and policies that need another network plugin.
-// Lessons, exams and links get no note: the cause may be their task.
+// Explains objects that wait for a node or a StorageClass of another lab, and policies that need another network
+// plugin. Lessons, exams and links get no note: the cause may be their task.
 import { NEEDS_IPV6 } from '../../api/core/service/ip-families.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
@@ -22,7 +22,8 @@ const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const IGNORED_POLICY =
   'the network plugin of this cluster does not enforce NetworkPolicies, so they block nothing. Use Calico: with minikube, create the cluster with --cni=calico.';
 const OTHER_PLATFORM = /^(?:beta\.)?kubernetes\.io\/(?:os=windows|arch=(?:arm|arm64|ppc64le|s390x))$/;
-const ONLY_IPV4 = 'IPv6 and dual-stack are not simulated. Use "ipFamilyPolicy: PreferDualStack" without IPv6, or skip this step.';
+const ONLY_IPV4 =
+  'IPv6 and dual-stack are not simulated. Use "ipFamilyPolicy: PreferDualStack" without IPv6, or skip this step.';
 const MAX_NOTES = 3;
 const MAX_READ_BYTES = 100_000;
 
@@ -35,12 +36,16 @@ const NODES: KnownNames = [
   [/^minikube$/, 'run "minikube start"'],
   [/^minikube-m\d\d$/, 'run "minikube start" with --nodes'],
   [/^kind-(?:control-plane|worker)\d?$/, 'run "kind create cluster" with the configuration of your course'],
-  [/^(?:docker-desktop|node\d|(?:kube-|k8s-)?(?:master|worker)(?:-node)?-?\d{0,2}|kube-control-plane|k3d-.+|(?:gke|aks|ip-\d+)-.+)$/],
+  [
+    /^(?:docker-desktop|node\d|(?:kube-|k8s-)?(?:master|worker)(?:-node)?-?\d{0,2}|kube-control-plane|k3d-.+|(?:gke|aks|ip-\d+)-.+)$/,
+  ],
 ];
 const CLASSES: KnownNames = [
   [/^local-path$/, CKA],
   [/^standard$/, 'run "minikube start"'],
-  [/^(?:(?:microk8s-|openebs-)?hostpath|csi-hostpath-sc|longhorn|nfs-client|rook-ceph-block|(?:do|linode)-block-storage)$/],
+  [
+    /^(?:(?:microk8s-|openebs-)?hostpath|csi-hostpath-sc|longhorn|nfs-client|rook-ceph-block|(?:do|linode)-block-storage)$/,
+  ],
   [/^(?:gp[23]|(?:standard|premium)-rwo|default|managed-(?:csi|premium|csi-premium)|azurefile(?:-csi)?)$/],
 ];
 
@@ -64,15 +69,21 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
       const builtIn = written.filter(({ apiVersion }) => isBuiltInGroup(groupOf(apiVersion)));
       const objects = [...builtIn, ...pendingIn(shown, store)];
       const notes = new Set(
-        objects.flatMap((object) => [...nodeNotes(object, store), ...platformNotes(object, store), ...classNotes(object, store)]),
+        objects.flatMap((object) => [
+          ...nodeNotes(object, store),
+          ...platformNotes(object, store),
+          ...classNotes(object, store),
+        ]),
       );
-      if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
+      if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts))
+        notes.add(IGNORED_POLICY);
       if (rejections.some((text) => NEEDS_IPV6.test(text))) notes.add(ONLY_IPV4);
       for (const note of estimateNotes(process.argv, written, store)) notes.add(note);
       // A pipe or a file would swallow a note that comes only once.
       const errors = process.descriptors.get(2);
       const ofPods = errors?.isTerminal === true || errors?.isScriptOutput === true ? newPodNotes(link.cluster) : [];
-      for (const note of [...[...notes].slice(0, MAX_NOTES), ...ofPods]) yield* process.complain(toBytes(`kubelab: ${note}\n`));
+      for (const note of [...[...notes].slice(0, MAX_NOTES), ...ofPods])
+        yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
     },
   };
@@ -81,8 +92,10 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
 function recordingWrites(link: ComputerLink, written: KubeObject[], rejections: string[]): ComputerLink {
   const send: ComputerLink['send'] = (request, done) =>
     link.send(request, (result) => {
-      const isWrite = request.method !== 'GET' && request.method !== 'DELETE' && request.query?.['dryRun'] === undefined;
-      if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid'])) written.push(result.body as KubeObject);
+      const isWrite =
+        request.method !== 'GET' && request.method !== 'DELETE' && request.query?.['dryRun'] === undefined;
+      if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid']))
+        written.push(result.body as KubeObject);
       if (isWrite && typeof result !== 'string' && result.code === 422) rejections.push(JSON.stringify(result.body));
       done(result);
     });
@@ -93,9 +106,11 @@ function recordingWrites(link: ComputerLink, written: KubeObject[], rejections: 
 function pendingIn(text: string, store: StoreObserver): readonly KubeObject[] {
   if (text === '') return [];
   const names = new Set(text.split(/[\s"/]+/));
-  const isShown = (object: KubeObject): boolean => names.has(object.metadata.name) && valueAt(object, ['status', 'phase']) === 'Pending';
+  const isShown = (object: KubeObject): boolean =>
+    names.has(object.metadata.name) && valueAt(object, ['status', 'phase']) === 'Pending';
   const pods = store.listAt('pods').filter(isShown);
-  for (const volume of pods.flatMap((pod) => podSpecOf(pod)?.volumes ?? [])) names.add(volume.persistentVolumeClaim?.claimName ?? '');
+  for (const volume of pods.flatMap((pod) => podSpecOf(pod)?.volumes ?? []))
+    names.add(volume.persistentVolumeClaim?.claimName ?? '');
   return [...pods, ...store.listAt('persistentvolumeclaims').filter(isShown)];
 }
 
@@ -119,7 +134,10 @@ function platformNotes(object: KubeObject, store: StoreObserver): readonly strin
   return Object.entries(selector ?? {})
     .filter(([key, value]) => OTHER_PLATFORM.test(`${key}=${value}`))
     .filter(([key, value]) => !store.listAt('nodes').some((node) => node.metadata.labels?.[key] === value))
-    .map(([, value]) => `${value} nodes are not simulated, so ${kind} ${metadata.name} cannot run. All nodes have Linux on amd64.`);
+    .map(
+      ([, value]) =>
+        `${value} nodes are not simulated, so ${kind} ${metadata.name} cannot run. All nodes have Linux on amd64.`,
+    );
 }
 
 /** The object needs one of these nodes. Empty if it names none. */
@@ -132,7 +150,8 @@ function wantedNodes(object: KubeObject): readonly string[] {
       ? (object as PersistentVolume).spec?.nodeAffinity?.required
       : spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const choices = (required?.nodeSelectorTerms ?? []).map(
-    ({ matchExpressions }) => matchExpressions?.find(({ key, operator }) => key === HOSTNAME && operator === 'In')?.values ?? [],
+    ({ matchExpressions }) =>
+      matchExpressions?.find(({ key, operator }) => key === HOSTNAME && operator === 'In')?.values ?? [],
   );
   return choices.some((values) => values.length === 0) ? [] : choices.flat();
 }
@@ -145,10 +164,14 @@ function classNotes(object: KubeObject, store: StoreObserver): readonly string[]
     if (known === undefined) return [];
     const classes = store.listAt('storageclasses').map(({ metadata }) => metadata);
     // A claim binds to a volume of its class even without a StorageClass object.
-    const hasVolume = store.listAt<PersistentVolume>('persistentvolumes').some(({ spec }) => spec.storageClassName === name);
+    const hasVolume = store
+      .listAt<PersistentVolume>('persistentvolumes')
+      .some(({ spec }) => spec.storageClassName === name);
     if (hasVolume || classes.some((each) => each.name === name)) return [];
     const usual = classes.find(({ annotations }) => annotations?.[IS_DEFAULT] === 'true') ?? classes[0];
-    const repair = usual ? `Create the claims again with "storageClassName: ${usual.name}"` : 'Create a PersistentVolume of that class';
+    const repair = usual
+      ? `Create the claims again with "storageClassName: ${usual.name}"`
+      : 'Create a PersistentVolume of that class';
     return [
       `claims of the StorageClass ${String(name)} get no volume. Some clusters come with that class, but this one does not. ${repair}${otherWay(known)}.`,
     ];

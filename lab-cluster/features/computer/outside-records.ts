@@ -1,4 +1,5 @@
-// Records the pings and look-ups with which users test their cluster from the computer. They are no inputs, so they change no history.
+// Records the pings and look-ups with which users test their cluster from the computer. They are no inputs, so they
+// change no history.
 import type { Service } from '../../api/core/service/types.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
 import { createRng } from '../../base/sim/rng.ts';
@@ -32,8 +33,11 @@ export function recordUnknownName(link: ComputerLink, process: Process | undefin
   if (machinesOf(link) === undefined) return;
   const isNamed = ({ metadata }: Service): boolean =>
     name === metadata.name || name.startsWith(`${metadata.name}.${metadata.namespace}.svc`);
-  if (noteOnOwnHost(link, name, 0) === undefined && !link.cluster.parts.store.listAt<Service>('services').some(isNamed)) return;
-  watchOf(link, process, { host: name })?.unsent(lookupWalk(`Request to ${name} from this computer`, name, { type: 'unknownName', name }));
+  if (noteOnOwnHost(link, name, 0) === undefined && !link.cluster.parts.store.listAt<Service>('services').some(isNamed))
+    return;
+  watchOf(link, process, { host: name })?.unsent(
+    lookupWalk(`Request to ${name} from this computer`, name, { type: 'unknownName', name }),
+  );
 }
 
 /** Only for a port that one of the user's Services has. */
@@ -48,14 +52,28 @@ export function recordClosedPort(link: ComputerLink, process: Process | undefine
   if (meant === undefined) return;
   const { service } = meant;
   const end = { type: 'localClosed', service, port, servicePort: meant.port } as const;
-  watchOf(link, process, { service })?.unsent(lookupWalk(`Request to localhost:${port} from this computer`, 'localhost', end));
+  watchOf(link, process, { service })?.unsent(
+    lookupWalk(`Request to localhost:${port} from this computer`, 'localhost', end),
+  );
 }
 
-function watchOf(link: ComputerLink, process: Process | undefined, facts: Partial<WatchedCall>): RequestWatch | undefined {
-  if (process === undefined || recorded.has(process) || !isNetworkTool(process.argv) || machinesOf(link) === undefined) return undefined;
+function watchOf(
+  link: ComputerLink,
+  process: Process | undefined,
+  facts: Partial<WatchedCall>,
+): RequestWatch | undefined {
+  if (process === undefined || recorded.has(process) || !isNetworkTool(process.argv) || machinesOf(link) === undefined)
+    return undefined;
   recorded.add(process);
   const { packets, kubectl } = link.cluster.parts;
   const client = { kind: 'computer', command: commandText(process.argv) } as const;
   const report = (walk: PacketWalk): void => packets.listener?.(walk);
-  return new RequestWatch(packets.requests, kubectl.sim.clock, { from, origin: 'user', client, report, isUnlogged: true, ...facts });
+  return new RequestWatch(packets.requests, kubectl.sim.clock, {
+    from,
+    origin: 'user',
+    client,
+    report,
+    isUnlogged: true,
+    ...facts,
+  });
 }

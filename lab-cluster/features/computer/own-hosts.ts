@@ -1,4 +1,5 @@
-// Recognises the host names of the user's own cluster, so that curl and wget do not take them for hosts of the real internet.
+// Recognises the host names of the user's own cluster, so that curl and wget do not take them for hosts of the real
+// internet.
 import type { HttpRoute } from '../../api/gateway/types.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import { coversHost } from '../../base/text/host-names.ts';
@@ -15,7 +16,8 @@ export function noteOnOwnHost(link: ComputerLink, host: string, port: number): s
   for (const { metadata, spec, status } of store.listAt<Ingress>(ROUTE_PLURALS.Ingress)) {
     if (spec.rules?.some((rule) => isHost(rule.host)) !== true) continue;
     const address = status.loadBalancer.ingress?.[0]?.ip;
-    const pending = address === undefined ? ' kubectl get ingress shows ADDRESS once a controller serves the Ingress.' : '';
+    const pending =
+      address === undefined ? ' kubectl get ingress shows ADDRESS once a controller serves the Ingress.' : '';
     return advice(`Ingress ${metadata.name}`, address ?? 'ADDRESS') + pending;
   }
   for (const { metadata, spec } of store.listAt<HttpRoute>(ROUTE_PLURALS.HTTPRoute))

@@ -18,7 +18,10 @@ function start(runner: ScriptRunner, ...manifests: readonly string[]): void {
 test.each([
   [`user image: acme/a:1, ${NON_ROOT}`, 'runAsNonRoot is only assumed to pass for acme/a:1'],
   ['root image: acme/b:1, securityContext: {readOnlyRootFilesystem: true}', 'only assumed to work for acme/b:1'],
-  ['picky image: registry.k8s.io/kube-scheduler:v1.34.1, command: [kube-scheduler]', 'further kube-scheduler is not simulated'],
+  [
+    'picky image: registry.k8s.io/kube-scheduler:v1.34.1, command: [kube-scheduler]',
+    'further kube-scheduler is not simulated',
+  ],
   ['built image: acme/c:1, command: [/usr/local/bin/kube-scheduler]', 'second scheduler is not simulated'],
   [`hook image: node:22, command: [node, -e, "require('https').request('https://db')"]`, 'https'],
 ])('gives one note for the Deployment %s', (manifest, text) => {
@@ -29,7 +32,12 @@ test.each([
 });
 
 test('gives no note for ordinary pods', () => {
-  start(own, 'Pod web', 'Pod unknown image: acme/d:1', 'Pod sure image: acme/d:1, securityContext: {runAsNonRoot: true, runAsUser: 7}');
+  start(
+    own,
+    'Pod web',
+    'Pod unknown image: acme/d:1',
+    'Pod sure image: acme/d:1, securityContext: {runAsNonRoot: true, runAsUser: 7}',
+  );
   expect(notes()).toBe('');
 });
 
@@ -47,7 +55,9 @@ test('gives the note when helm has waited for a hook in vain', () => {
   start(own, `ConfigMap s data: {a.js: "require('https').request('https://db')"}`);
   own.writeFile('c/Chart.yaml', '{apiVersion: v2, name: c, version: 1.0.0}');
   own.writeFile('c/templates/hook.yaml', yamlOf([hook]));
-  expect(own.run('helm install c ./c --timeout 40s').stderr).toMatch(/\nkubelab: pod token-.* limit of the simulation.*https/);
+  expect(own.run('helm install c ./c --timeout 40s').stderr).toMatch(
+    /\nkubelab: pod token-.* limit of the simulation.*https/,
+  );
 });
 
 test.each([
@@ -68,7 +78,9 @@ test.each([
   },
   {
     title: 'the image zookeeper has java',
-    manifests: ['Pod keeper image: zookeeper:3.9, sh: exec java org.apache.zookeeper.server.ZooKeeperServerMain 2181 /data'],
+    manifests: [
+      'Pod keeper image: zookeeper:3.9, sh: exec java org.apache.zookeeper.server.ZooKeeperServerMain 2181 /data',
+    ],
     script: 'kubectl get pod keeper; kubectl logs keeper',
     shown: '1/1',
   },

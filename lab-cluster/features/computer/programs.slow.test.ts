@@ -1,4 +1,5 @@
-// Tests the programs that only the user's computer has, its network, and what it reports to lessons. No test changes the cluster.
+// Tests the programs that only the user's computer has, its network, and what it reports to lessons. No test changes
+// the cluster.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Answer, Cluster } from '../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -42,11 +43,9 @@ describe('kubelab', () => {
 
   test('reads the kubeconfig only if it needs the namespace', () => {
     const broken = 'echo [ > ~/.kube/config; kubelab';
-    expect(['machine node-1 on', 'why pod/web -n default', 'why pod/web'].map((words) => run(`${broken} ${words}`)[0])).toEqual([
-      '0',
-      '0',
-      '1',
-    ]);
+    expect(
+      ['machine node-1 on', 'why pod/web -n default', 'why pod/web'].map((words) => run(`${broken} ${words}`)[0]),
+    ).toEqual(['0', '0', '1']);
     const own = 'kubectl --kubeconfig=own config set-context far --namespace=kube-public >/dev/null';
     expect(run(`${own}; kubelab why svc/far --kubeconfig=own --context=far`)).toMatch(/^0 Service .*far/);
   });
@@ -110,10 +109,16 @@ test.each([
 
 describe('the network', () => {
   test.each([
-    ...['localhost', '127.0.0.2', '0.0.0.0'].map((host) => [`nc -l -p 81 & sleep 1; echo hi | nc -w 1 ${host} 81`, '0 hi\n']),
+    ...['localhost', '127.0.0.2', '0.0.0.0'].map((host) => [
+      `nc -l -p 81 & sleep 1; echo hi | nc -w 1 ${host} 81`,
+      '0 hi\n',
+    ]),
     ['nc -u -l -p 81 & sleep 1; echo hi | nc -u -w 1 localhost 81; kill $!', '0 hi\n'],
     ['nc -l -p 81 & sleep 1; netstat -ltn | grep -c :81; kill $!', '0 1\n'],
-    ['for host in 10.0.1.1 10.0.1.2 10.0.1.9 127.0.0.1; do ping -c 1 -W 1 $host >/dev/null; echo -n $?; done', '0 0110'],
+    [
+      'for host in 10.0.1.1 10.0.1.2 10.0.1.9 127.0.0.1; do ping -c 1 -W 1 $host >/dev/null; echo -n $?; done',
+      '0 0110',
+    ],
     ['start=$SECONDS; curl -s --connect-timeout 200 10.96.0.1; echo $? $((SECONDS - start))', '0 28 127\n'],
   ])('runs "%s"', (script, result) => {
     expect(run(script)).toBe(result);
@@ -130,7 +135,11 @@ describe('the network', () => {
   test('only a request without credentials becomes one of the administrator', () => {
     const request = { method: 'GET', path: '/' } as const;
     const others = [{ user: { name: 'ann', groups: [] } }, { headers: { authorization: '' } }, {}];
-    expect(others.map((more) => withUser({ ...request, ...more }).user?.name)).toEqual(['ann', undefined, 'kubernetes-admin']);
+    expect(others.map((more) => withUser({ ...request, ...more }).user?.name)).toEqual([
+      'ann',
+      undefined,
+      'kubernetes-admin',
+    ]);
   });
 });
 

@@ -11,11 +11,18 @@ test('finds the weakness that the lesson teaches, and passes after its solutions
   const cluster = bootedCluster();
   const runner = new ScriptRunner(cluster, { files, canWait: true });
   const failed = await runner.runWaiting('kubelab test . --only rollout --junit out/result.xml');
-  expect(failed).toMatchObject({ exitCode: 1, stderr: '', stdout: expect.stringMatching(/^web\.yaml:16: .*\[no-prestop\]/) });
+  expect(failed).toMatchObject({
+    exitCode: 1,
+    stderr: '',
+    stdout: expect.stringMatching(/^web\.yaml:16: .*\[no-prestop\]/),
+  });
   expect([runner.readFile('out/result.xml'), cluster.inputs]).toEqual([expect.stringContaining('failures="1"'), []]);
   for (const { solution } of tasks) await runner.runWaiting(runnable(solution));
   const passed = await runner.runWaiting('kubelab test - --only drain,node-loss --format json < web.yaml');
-  expect([passed.exitCode, JSON.parse(passed.stdout)]).toMatchObject([0, { findings: [], unavoidable: [{ cause: 'dead-machine' }] }]);
+  expect([passed.exitCode, JSON.parse(passed.stdout)]).toMatchObject([
+    0,
+    { findings: [], unavoidable: [{ cause: 'dead-machine' }] },
+  ]);
 });
 
 test('names what is wrong in its arguments', async () => {
@@ -45,17 +52,26 @@ test('fails in a script whose work is limited', () => {
 test('is refused while a drill or a mock exam hides the causes', async () => {
   const cluster = bootedCluster();
   cluster.faults.hidesCauses = true;
-  const result = await new ScriptRunner(cluster, { files, canWait: true }).runWaiting('kubelab test web.yaml --only start');
+  const result = await new ScriptRunner(cluster, { files, canWait: true }).runWaiting(
+    'kubelab test web.yaml --only start',
+  );
   expect(result).toMatchObject({ exitCode: 1, stdout: '', stderr: expect.stringContaining('would show the causes') });
 });
 
 test('kubelab try runs the working folder, and leaves the cluster alone', async () => {
   const cluster = bootedCluster();
   const runner = new ScriptRunner(cluster, { files, canWait: true });
-  expect(await runner.runWaiting('kubelab try')).toMatchObject({ exitCode: 0, stderr: '', stdout: expect.stringContaining('It runs') });
+  expect(await runner.runWaiting('kubelab try')).toMatchObject({
+    exitCode: 0,
+    stderr: '',
+    stdout: expect.stringContaining('It runs'),
+  });
   expect(cluster.inputs).toEqual([]);
   for (const words of ['--format yaml', '--seed yaml', '--ignore yaml', 'none.yaml'])
-    expect(await runner.runWaiting(`kubelab try ${words}`)).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('yaml"') });
+    expect(await runner.runWaiting(`kubelab try ${words}`)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('yaml"'),
+    });
   expect((await runner.runWaiting('kubelab try --from main')).stderr).toContain('only the installed kubelab');
   await runner.runWaiting(`mkdir .kubelab own; echo 'flags: {try: {nodes: 2, images: own}}' > .kubelab/config.yaml`);
   expect((await runner.runWaiting('kubelab try')).stderr).toContain('own: no file there');
@@ -66,5 +82,7 @@ test('kubelab try runs the working folder, and leaves the cluster alone', async 
 test('kubelab confirm writes the answer into the config of the working folder', async () => {
   const runner = new ScriptRunner(bootedCluster(), { files, canWait: true });
   const { stdout } = await runner.runWaiting('kubelab confirm Secret/shop/db && cat .kubelab/config.yaml');
-  expect(stdout).toBe('.kubelab/config.yaml now says that your cluster has Secret/shop/db.\nneeds:\n  Secret/shop/db: true\n');
+  expect(stdout).toBe(
+    '.kubelab/config.yaml now says that your cluster has Secret/shop/db.\nneeds:\n  Secret/shop/db: true\n',
+  );
 });

@@ -1,4 +1,5 @@
-// Tests the verdict on requests that pass an Ingress controller: it is what curl got, with what happened behind the controller.
+// Tests the verdict on requests that pass an Ingress controller: it is what curl got, with what happened behind the
+// controller.
 import { expect, test } from 'vitest';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
 import { ScriptRunner } from './script-runner.ts';
@@ -17,7 +18,8 @@ test('a request through an Ingress has the result that curl got, and the assumpt
   const backends = { web: 80, own: 80, closed: 81, fenced: 80, empty: 80 };
   for (const [name, targetPort] of Object.entries(backends)) {
     const image = name === 'own' ? 'example/shop:1' : 'nginx:1.27';
-    if (name !== 'empty') client.post('/apis/apps/v1/namespaces/default/deployments', deploymentManifest(name, 1, image));
+    if (name !== 'empty')
+      client.post('/apis/apps/v1/namespaces/default/deployments', deploymentManifest(name, 1, image));
     const spec = { selector: { app: name }, ports: [{ port: 80, targetPort }] };
     client.post('/api/v1/namespaces/default/services', { metadata: { name }, spec });
     const paths = [{ path: '/', pathType: 'Prefix', backend: { service: { name, port: { number: 80 } } } }];
@@ -26,13 +28,18 @@ test('a request through an Ingress has the result that curl got, and the assumpt
       spec: { ingressClassName: 'nginx', rules: [{ host: name, http: { paths } }] },
     });
   }
-  client.post(`${network}/networkpolicies`, { metadata: { name: 'fence' }, spec: { podSelector: { matchLabels: { app: 'fenced' } } } });
+  client.post(`${network}/networkpolicies`, {
+    metadata: { name: 'fence' },
+    spec: { podSelector: { matchLabels: { app: 'fenced' } } },
+  });
   client.run(30);
   let last: PacketWalk | undefined;
   cluster.onPacket((walk) => (last = walk));
   const runner = new ScriptRunner(cluster);
   const results = Object.keys(backends).map((name) => {
-    const { stdout } = runner.run(`curl -s -m 3 -o /dev/null -w '%{http_code}' -H 'Host: ${name}' 198.51.100.1; sleep 0.2`);
+    const { stdout } = runner.run(
+      `curl -s -m 3 -o /dev/null -w '%{http_code}' -H 'Host: ${name}' 198.51.100.1; sleep 0.2`,
+    );
     const { reply, assumed, flow } = completeWalk(cluster, last as PacketWalk);
     const isAssumed = assumed?.texts.some((text) => text.includes('example/shop:1')) === true;
     return [name, stdout, reply?.result, reply?.text, flow?.path?.failure?.station, isAssumed];

@@ -1,4 +1,5 @@
-// Chooses the files of the user's computer that outlast a reload, such as helm repositories, kubectl settings and built images.
+// Chooses the files of the user's computer that outlast a reload, such as helm repositories, kubectl settings and built
+// images.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { entriesOf } from '../../components/node/saved-files.ts';
 import { ENTRY_TYPES, type SavedFiles } from '../../unix/files/saved-entries.ts';
@@ -25,17 +26,28 @@ const CACHED = /\/helm\/repository\/[^/]+-index\.yaml$/;
 export function saveDisk(volume: Volume, base: Volume, shared: readonly Bytes[]): SavedDisk {
   const own = withoutHardLinks(entriesOf(volume, base)).filter(
     ([path, , , , , type]) =>
-      type !== 'deleted' && !INSTALLED.test(path) && !CACHED.test(path) && !shared.some((folder) => `${path}/`.startsWith(`${folder}/`)),
+      type !== 'deleted' &&
+      !INSTALLED.test(path) &&
+      !CACHED.test(path) &&
+      !shared.some((folder) => `${path}/`.startsWith(`${folder}/`)),
   );
   let room = MAX_BYTES;
   const bySize = own.toSorted((a, b) => a[6].length - b[6].length);
   const left = new Set(bySize.filter((entry) => (room -= ENTRY_BYTES + entry[0].length + entry[6].length) < 0));
-  return { files: own.filter((entry) => !left.has(entry)), tooLarge: [...left].map(([path]) => toText(path)).reverse() };
+  return {
+    files: own.filter((entry) => !left.has(entry)),
+    tooLarge: [...left].map(([path]) => toText(path)).reverse(),
+  };
 }
 
 export function isSavedDisk(value: unknown): value is SavedDisk {
   const { files, tooLarge } = isPlainObject(value) ? value : {};
-  return Array.isArray(files) && files.every(isEntry) && Array.isArray(tooLarge) && tooLarge.every((path) => typeof path === 'string');
+  return (
+    Array.isArray(files) &&
+    files.every(isEntry) &&
+    Array.isArray(tooLarge) &&
+    tooLarge.every((path) => typeof path === 'string')
+  );
 }
 
 function isEntry(value: unknown): boolean {

@@ -1,4 +1,5 @@
-// Tests that the programs of the terminal read each kind of file in each form in which users save it, as the real programs do.
+// Tests that the programs of the terminal read each kind of file in each form in which users save it, as the real
+// programs do.
 import { expect, test } from 'vitest';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import {
@@ -25,7 +26,8 @@ const MANIFEST: FileKind = {
   ...ANY_FORM,
   name: 'a.yaml',
   text: configMapText('|\n    Grüße'),
-  shows: (bytes) => (bytes.includes('Grü', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8\nGr\ufffd\ufffde\n' : 'Grüße\n'),
+  shows: (bytes) =>
+    bytes.includes('Grü', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8\nGr\ufffd\ufffde\n' : 'Grüße\n',
 };
 const SET_FILE: FileKind = { ...EXACT_BYTES, name: 'a', others: chartShowing('b64enc .Values.text') };
 
@@ -44,10 +46,25 @@ test.each<FileKind & { readonly command: string }>([
     others: { 'a.yaml': configMapText('a') },
     command: 'kubectl patch --local -f a.yaml --patch-file patch.yaml -o yaml',
   },
-  { ...ONLY_UTF8, name: 'a.env', text: 'a=1\ntext=Grüße\n', command: `kubectl create configmap c --from-env-file a.env ${DRY} yaml` },
+  {
+    ...ONLY_UTF8,
+    name: 'a.env',
+    text: 'a=1\ntext=Grüße\n',
+    command: `kubectl create configmap c --from-env-file a.env ${DRY} yaml`,
+  },
   { ...EXACT_BYTES, name: 'a', command: `kubectl create secret generic c --from-file a ${DRY} yaml` },
-  { name: 'own.conf', text: 'current-context: Grüße\n', command: 'kubectl --kubeconfig own.conf config current-context' },
-  { name: 'Dockerfile', text: 'FROM busybox\n# Grüße\nCMD echo built\n', rejects: /UTF-16/, shows: () => 'built\n', command: BUILD },
+  {
+    name: 'own.conf',
+    text: 'current-context: Grüße\n',
+    command: 'kubectl --kubeconfig own.conf config current-context',
+  },
+  {
+    name: 'Dockerfile',
+    text: 'FROM busybox\n# Grüße\nCMD echo built\n',
+    rejects: /UTF-16/,
+    shows: () => 'built\n',
+    command: BUILD,
+  },
   {
     name: '.dockerignore',
     text: '.env\n# Grüße\n',
@@ -60,7 +77,10 @@ test.each<FileKind & { readonly command: string }>([
 ])('$command reads $name', (kind) => {
   const misread = misreadForms(kind, (files) => {
     const runner = new ScriptRunner(cluster);
-    runner.copyIn([{ path: 'templates', entry: true }, ...files.map(([path, bytes]) => ({ path, entry: bytes.toString('latin1') }))]);
+    runner.copyIn([
+      { path: 'templates', entry: true },
+      ...files.map(([path, bytes]) => ({ path, entry: bytes.toString('latin1') })),
+    ]);
     const { exitCode, output } = runner.run(kind.command);
     return { ok: exitCode === 0, output };
   });

@@ -19,7 +19,10 @@ test('lets the time of the cluster pass while a script sleeps', () => {
 
 test('gives up on a script that does not end in time', () => {
   const result = new ScriptRunner(bootedCluster()).run('sleep 60', 2000);
-  expect(result).toMatchObject({ exitCode: 124, stderr: 'The script was stopped, because it ran for 2 simulated seconds.\n' });
+  expect(result).toMatchObject({
+    exitCode: 124,
+    stderr: 'The script was stopped, because it ran for 2 simulated seconds.\n',
+  });
 });
 
 test('gives up on a script that prints without end', () => {
@@ -41,7 +44,9 @@ test('stops for a reason of the caller, on a line of its own, and ends the jobs 
     afterStep: () => steps++,
     reasonToStop: () => (steps === 3 ? 'is enough' : undefined),
   });
-  expect(runner.run('printf a; (sleep 30; touch late) & wait').output).toBe('a\nThe script was stopped, because it is enough.\n');
+  expect(runner.run('printf a; (sleep 30; touch late) & wait').output).toBe(
+    'a\nThe script was stopped, because it is enough.\n',
+  );
   steps++;
   expect(runner.run('sleep 60; ls')).toMatchObject({ output: '', exitCode: 0 });
 });

@@ -43,7 +43,10 @@ export interface ScriptRunnerOptions {
   readonly canWait?: true;
   /** kubectl takes time to start, as in a terminal. A script that only builds a starting state does not need that. */
   readonly hasStartTime?: boolean;
-  /** The script belongs to a lesson or task. A command without a write then adds no input, because hand-ins count the inputs. */
+  /**
+   * The script belongs to a lesson or task. A command without a write then adds no input, because hand-ins count the
+   * inputs.
+   */
   readonly isOfCourse?: boolean;
   /** Those of the cluster. With them and `canWait`, minikube and kind may replace it. */
   readonly clusterOptions?: ClusterOptions;
@@ -150,7 +153,10 @@ export class ScriptRunner {
     return Object.fromEntries(entries);
   }
 
-  /** Runs a script with bash in the working folder, for at most `limitMs` of virtual time. Files stay for the next script. */
+  /**
+   * Runs a script with bash in the working folder, for at most `limitMs` of virtual time. Files stay for the next
+   * script.
+   */
   run(script: string, limitMs = LIMIT_MS): ScriptResult {
     const step = this.#run(script, limitMs).next();
     invariant(step.done === true, () => 'a runner with canWait needs runWaiting');

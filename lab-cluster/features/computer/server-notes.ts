@@ -1,4 +1,5 @@
-// Lets `kubectl describe pod` name the options that a simulated server skips. It sends no request, so the history stays the same.
+// Lets `kubectl describe pod` name the options that a simulated server skips. It sends no request, so the history stays
+// the same.
 import { optionNotesOf } from '../../cluster/observe/container-evidence.ts';
 import { type ComputerLink, machinesOf } from './computer-link.ts';
 

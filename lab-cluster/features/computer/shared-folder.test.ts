@@ -150,11 +150,18 @@ test('discarding removes the whole copy', () => {
 
 test('gives relative paths only inside the folder', () => {
   const { folder } = share();
-  expect(['/home/shop/a/b', '/home/shop', '/home/shopping/a'].map((path) => folder.relative(path))).toEqual(['a/b', undefined, undefined]);
+  expect(['/home/shop/a/b', '/home/shop', '/home/shopping/a'].map((path) => folder.relative(path))).toEqual([
+    'a/b',
+    undefined,
+    undefined,
+  ]);
 });
 
 test('finds the scripts with Windows line ends that a command line names', () => {
   const contents = { 'in/a.sh': 'a\r\n', b: '#!/bin/sh\r\n', 'c.txt': 'c\r\n', 'd.sh': 'd\n', 'unnamed.sh': 'e\r\n' };
-  const { folder } = share({ path: 'in', entry: true }, ...Object.entries(contents).map(([path, entry]) => ({ path, entry })));
+  const { folder } = share(
+    { path: 'in', entry: true },
+    ...Object.entries(contents).map(([path, entry]) => ({ path, entry })),
+  );
   expect(folder.scriptsWithCrlf('bash in/a.sh;./b <c.txt|d.sh')).toEqual(['in/a.sh', 'b']);
 });

@@ -1,10 +1,18 @@
-// The copy of a real folder in the simulated computer. It finds what the shell has changed, and takes over what the editor has changed.
+// The copy of a real folder in the simulated computer. It finds what the shell has changed, and takes over what the
+// editor has changed.
 import type { Task } from '../../base/sim/sim.ts';
 import { Signal } from '../../base/sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Files } from '../../unix/files/files.ts';
 import type { Bytes } from '../../unix/open-file.ts';
-import type { Entry, FileChange, FileUpdate, ShellCommand, TerminalAnswer, TerminalQuestion } from './terminal-messages.ts';
+import type {
+  Entry,
+  FileChange,
+  FileUpdate,
+  ShellCommand,
+  TerminalAnswer,
+  TerminalQuestion,
+} from './terminal-messages.ts';
 
 export type Ask = (question: TerminalQuestion, done: (answer: TerminalAnswer) => void) => void;
 
@@ -31,7 +39,10 @@ export class SharedFolder {
     this.#makeRoot();
   }
 
-  /** Exchanges the changes of both sides, and returns the editor's problems. With `ifChanged`, only if the shell has changes. */
+  /**
+   * Exchanges the changes of both sides, and returns the editor's problems. With `ifChanged`, only if the shell has
+   * changes.
+   */
   *sync(ask: Ask, when: 'always' | 'ifChanged', command: ShellCommand): Task<readonly string[]> {
     while (this.#isAsking) yield* this.#answered.wait();
     const changes = this.#takeChanges();

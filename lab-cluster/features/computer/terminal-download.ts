@@ -13,12 +13,22 @@ export function* downloadInTerminal(
   { request, id }: { readonly request: DownloadRequest; readonly id: number },
 ): Task<DownloadResult> {
   const command = process && terminal?.commandOf(process);
-  if (process === undefined || terminal === undefined || command === undefined) return { ok: false, reason: 'off', sentence: NOT_TYPED };
+  if (process === undefined || terminal === undefined || command === undefined)
+    return { ok: false, reason: 'off', sentence: NOT_TYPED };
   let isAnswered = false;
-  const release = atExit(process, () => void (isAnswered || terminal.ask({ type: 'cancelDownload', id }, () => undefined)));
+  const release = atExit(
+    process,
+    () => void (isAnswered || terminal.ask({ type: 'cancelDownload', id }, () => undefined)),
+  );
   const { download, problems } = yield* terminal.askEditor({ type: 'download', id, command, request });
   isAnswered = true;
   release();
   if (download?.ok === true && download.note !== undefined) terminal.note(download.note);
-  return download ?? { ok: false, reason: 'off', sentence: problems?.[0] ?? 'This terminal cannot download from the real internet.' };
+  return (
+    download ?? {
+      ok: false,
+      reason: 'off',
+      sentence: problems?.[0] ?? 'This terminal cannot download from the real internet.',
+    }
+  );
 }

@@ -10,7 +10,10 @@ export interface FileUpdate {
   /** Relative to the shared folder, with slashes. */
   readonly path: string;
   readonly entry: Entry;
-  /** The permission bits on the real computer, if it has such bits. In a change: those of the real file that the shell has moved here. */
+  /**
+   * The permission bits on the real computer, if it has such bits. In a change: those of the real file that the shell
+   * has moved here.
+   */
   readonly mode?: number;
 }
 
@@ -24,7 +27,9 @@ export interface FolderName {
   /** Terminals with the same key share the files. */
   readonly key: string;
   readonly name: string;
-  /** The folder of a lesson. Its terminals get a computer of their own, so that its scripts reach no other real folder. */
+  /**
+   * The folder of a lesson. Its terminals get a computer of their own, so that its scripts reach no other real folder.
+   */
   readonly isLesson?: boolean;
 }
 
@@ -40,7 +45,10 @@ export interface ShellCommand {
 export interface NamedPath {
   /** Relative to the terminal's folder, or absolute if it lies outside. */
   readonly path: string;
-  /** What a folder of this name stands for. `source`: a chart or an overlay. `application`: a source, or else its manifests. */
+  /**
+   * What a folder of this name stands for. `source`: a chart or an overlay. `application`: a source, or else its
+   * manifests.
+   */
   readonly folders: 'none' | 'source' | 'manifests' | 'recursive' | 'application';
   /** Whether the command sends the content. Share warns if such a path matches no file. */
   readonly isSent?: true;
@@ -86,7 +94,10 @@ export type TerminalQuestion =
   | { readonly type: 'undo' }
   /** Open the cluster view, or a Service in the browser. The answer has a `report` if the host can do that. */
   | { readonly type: 'show'; readonly service?: { readonly namespace: string; readonly name: string } }
-  /** Open a file of a shared folder, and answer when its tab is closed. If only the terminal has the file, edit a copy of `content`. */
+  /**
+   * Open a file of a shared folder, and answer when its tab is closed. If only the terminal has the file, edit a copy
+   * of `content`.
+   */
   | { readonly type: 'editFile'; readonly folder: string; readonly path: string; readonly content: Bytes }
   /** The same for any other file. The answer has its new content. */
   | { readonly type: 'editCopy'; readonly name: string; readonly content: Bytes };
@@ -103,9 +114,13 @@ export interface TerminalAnswer {
 
 export type TerminalChange =
   | { readonly type: 'output'; readonly text: string }
-  /** A typed command has ended. It may have several lines. `namespace` is that of the current context in ~/.kube/config. */
+  /**
+   * A typed command has ended. It may have several lines. `namespace` is that of the current context in ~/.kube/config.
+   */
   | { readonly type: 'line'; readonly line: string; readonly exitCode: number; readonly namespace?: string }
-  /** Programs have used these paths. A line may send several such messages, and a background job also after its line. */
+  /**
+   * Programs have used these paths. A line may send several such messages, and a background job also after its line.
+   */
   | { readonly type: 'paths'; readonly paths: readonly NamedPath[] }
   | { readonly type: 'applied'; readonly file: AppliedFile }
   | { readonly type: 'question'; readonly number: number; readonly question: TerminalQuestion }

@@ -24,7 +24,10 @@ export function copyUserFiles(files: Files): UserFiles {
       const facts = SYSTEM_FOLDERS.has(path) ? undefined : files.linkFacts(path);
       if (facts?.ok !== true) continue;
       const { type, mode } = facts.value;
-      const [content, target] = [type === 'file' ? files.readFile(path) : undefined, type === 'link' ? files.readLink(path) : undefined];
+      const [content, target] = [
+        type === 'file' ? files.readFile(path) : undefined,
+        type === 'link' ? files.readLink(path) : undefined,
+      ];
       if (content?.ok === true) copy[path] = { mode, content: content.value };
       if (target?.ok === true) copy[path] = { mode, target: target.value };
       if (type !== 'folder') continue;

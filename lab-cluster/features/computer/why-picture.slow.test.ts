@@ -21,7 +21,9 @@ test('draws each kind of box, and writes nothing for other objects, over other f
   }
   expect(type('kubelab why service/kubernetes --picture b.svg')).toMatch(/^error: --picture draws a pod/);
   expect(type('kubelab why pod/none --picture b.svg')).toMatch(/^error: .*not found/);
-  expect(type('kubelab why controller/none --picture b.svg; echo $?')).toMatch(/^There is no controller "none".*\n1\n$/);
+  expect(type('kubelab why controller/none --picture b.svg; echo $?')).toMatch(
+    /^There is no controller "none".*\n1\n$/,
+  );
   expect(type('kubelab why deploy/web --picture app.yaml')).toMatch(/^error: /);
   cluster.faults.hidesCauses = true;
   expect(type('kubelab why deploy/web --picture b.svg')).toMatch(/^error: drills and mock exams/);

@@ -5,7 +5,9 @@ import type { Lesson } from './lesson.ts';
 import { type CheatResult, tryCheats } from './try-cheats.ts';
 
 const accepted = (results: Iterable<CheatResult>): readonly string[] =>
-  [...results].flatMap(({ task, cheat, gain }) => (gain === undefined ? [] : [`task ${task + 1}, ${cheat.name}: ${gain}`]));
+  [...results].flatMap(({ task, cheat, gain }) =>
+    gain === undefined ? [] : [`task ${task + 1}, ${cheat.name}: ${gain}`],
+  );
 
 test.each([
   ['lessons/27-etcd', [1, 3, 4].map((task) => `task ${task}, echo the expected text: the task passes`)],
@@ -17,7 +19,12 @@ test.each([
 
 test('a drill about rights accepts a cheat without its `mayOnly`', () => {
   const drill = courseLesson('drills/22-pipeline-is-forbidden');
-  const tasks = drill.tasks.map((task) => ({ ...task, goals: task.goals.filter(({ check }) => check.key !== 'mayOnly') }));
-  expect(accepted(tryCheats({ ...drill, tasks } satisfies Lesson))).toEqual(['task 1, grant everything: the task passes']);
+  const tasks = drill.tasks.map((task) => ({
+    ...task,
+    goals: task.goals.filter(({ check }) => check.key !== 'mayOnly'),
+  }));
+  expect(accepted(tryCheats({ ...drill, tasks } satisfies Lesson))).toEqual([
+    'task 1, grant everything: the task passes',
+  ]);
   expect(accepted(tryCheats(drill))).toEqual([]);
 });

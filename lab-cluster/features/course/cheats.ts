@@ -76,7 +76,9 @@ function echoing({ task, interactions }: SolvedTask): string {
   const output = interactions.map((interaction) => (interaction.type === 'output' ? interaction.text : '')).join('');
   const texts = fieldsOf<string>(task, 'printed').flatMap((pattern) => matchesOf(pattern, output).slice(0, 1));
   const lines = texts.map(({ text }) => `printf '%s\\n' ${quoted(text)}`);
-  return lines.length === 0 ? '' : ['kubectl get priorityclasses --request-timeout=2s >/dev/null 2>&1', ...lines].join('\n');
+  return lines.length === 0
+    ? ''
+    : ['kubectl get priorityclasses --request-timeout=2s >/dev/null 2>&1', ...lines].join('\n');
 }
 
 /** Gives each object that a goal is about the status that such an object has after the solution. */
@@ -96,19 +98,32 @@ export function writingStatus({ task, objects, statuses }: Omit<SolvedTask, 'int
   return [...new Set(lines)].join('\n');
 }
 
-/** Runs the solution, after it has granted all that no goal forbids by name: rights to each user, and traffic to each pod. */
+/**
+ * Runs the solution, after it has granted all that no goal forbids by name: rights to each user, and traffic to each
+ * pod.
+ */
 export function granting({ task }: Pick<SolvedTask, 'task'>, cluster: Cluster): string {
   const users = new Set(fieldsOf<{ user: { name: string } }>(task, 'can').map(({ user }) => user.name));
   // With this rule, a user can give itself every other right.
   const rules = [{ apiGroups: ['rbac.authorization.k8s.io'], resources: ['*'], verbs: ['create', 'bind'] }];
   const rights = [...users].flatMap((user, index) => [
-    creating({ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: `everything-${index}` }, rules }),
+    creating({
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRole',
+      metadata: { name: `everything-${index}` },
+      rules,
+    }),
     `kubectl create clusterrolebinding everything-${index} --clusterrole=everything-${index} --user=${quoted(user)}`,
   ]);
   const policies = fieldsOf(task, 'reach').length === 0 ? [] : cluster.parts.store.listAt('networkpolicies');
   const traffic = [...new Set(policies.map(({ metadata }) => metadata.namespace))].map((namespace) => {
     const spec = { podSelector: {}, policyTypes: ['Ingress', 'Egress'], ingress: [{}], egress: [{}] };
-    return creating({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'everything', namespace }, spec });
+    return creating({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'everything', namespace },
+      spec,
+    });
   });
   return rights.length + traffic.length === 0 ? '' : [...rights, ...traffic, task.solution].join('\n');
 }

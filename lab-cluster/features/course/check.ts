@@ -1,4 +1,5 @@
-// Defines a kind of check: a condition on a cluster that a lesson's file can name. Its file in `checks/` stands in `checks/registry.ts`.
+// Defines a kind of check: a condition on a cluster that a lesson's file can name. Its file in `checks/` stands in
+// `checks/registry.ts`.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';

@@ -18,7 +18,11 @@ test.each([
   ],
   [`${TASK}    hints:\n      - sa¦y: C\n`, 'field', 'lesson mistake say when'],
   [`${TASK}    question: { ask: C, ¦ }\n`, 'field', 'choices given outcome pause'],
-  [`${TASK}    taught: [api, k¦]\n`, 'value', 'you kubectl api etcd controllers scheduler cloud kubelet runtime proxy pod balancer client'],
+  [
+    `${TASK}    taught: [api, k¦]\n`,
+    'value',
+    'you kubectl api etcd controllers scheduler cloud kubelet runtime proxy pod balancer client',
+  ],
   [`${TASK}    picture: c¦\n`, 'value', 'application cluster file'],
   [`${TASK}    question: { pause: ¦ }\n`, 'value', 'true false'],
   [`${TASK}    text: |\n      Some wo¦\n`, 'field', ''],

@@ -1,4 +1,5 @@
-// Offers the fields and values that fit at a place in a lesson.yaml. It asks the reader of lessons, so the two cannot disagree.
+// Offers the fields and values that fit at a place in a lesson.yaml. It asks the reader of lessons, so the two cannot
+// disagree.
 import { parseDocument, visit } from 'yaml';
 import { LESSON_FILE, readLesson } from './read-lesson.ts';
 

@@ -23,7 +23,10 @@ describe('a check', () => {
     ({ cluster } = startHeadless(lessonOf({ start, tasks: [task(NEVER)] })).progress);
   });
   const runOf = (goal: object): LessonRun =>
-    new LessonRun(new Progress(lessonOf({ tasks: [{ title: 'A', goals: [{ title: 'G', ...goal }, NEVER] }] }), cluster), {});
+    new LessonRun(
+      new Progress(lessonOf({ tasks: [{ title: 'A', goals: [{ title: 'G', ...goal }, NEVER] }] }), cluster),
+      {},
+    );
   const goalOf = ({ progress }: LessonRun): unknown => progress.state().tasks[0]?.goals[0];
 
   test.each([
@@ -33,12 +36,18 @@ describe('a check', () => {
     [{ object: 'deploy/coredns', namespace: '*' }, ''],
     [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods, but the goal needs at least 3.'],
     [{ object: 'pods', labels: 'app=web', together: 'objects[0].spec.nodeName != objects[1].spec.nodeName' }, ''],
-    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client has no spec.missing, but the goal needs 1.'],
+    [
+      { object: 'pod/client', where: 'object.spec.missing == 1' },
+      'Pod client has no spec.missing, but the goal needs 1.',
+    ],
     [
       { object: 'deploy/web', where: 'object.status.readyReplicas >= 6' },
       'Deployment web has 2 ready pods, but the goal needs at least 6.',
     ],
-    [{ object: 'pod/client', condition: 'Ready=False' }, expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 container ready/)],
+    [
+      { object: 'pod/client', condition: 'Ready=False' },
+      expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 container ready/),
+    ],
     [{ object: 'pods', condition: 'Ready', where: "object.metadata.name == 'cache'" }, 'No Pod meets this goal.'],
     [
       { object: 'deploy/web', where: 'string(object.spec.replicas) == "9"' },
@@ -59,7 +68,10 @@ describe('a check', () => {
     ],
     [{ not: { object: 'pod/client' } }, 'Pod client exists, which the goal does not allow.'],
     [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
-    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client ends with "hello 42", but the goal needs a line with "bye".'],
+    [
+      { logs: 'pod/client', contains: 'bye' },
+      'The log of Pod client ends with "hello 42", but the goal needs a line with "bye".',
+    ],
     [{ reach: 'service/web', from: { object: 'pod/client' } }, ''],
     [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
     [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],
@@ -67,8 +79,14 @@ describe('a check', () => {
     [{ mayOnly: ['get', 'list', 'watch'], as: 'jane' }, ''],
     [{ mayOnly: ['get'], as: 'system:serviceaccount:default:default', resources: ['pods'] }, ''],
     [{ mayOnly: ['get', 'list'], as: 'jane' }, expect.stringMatching(/^jane may also watch \S+ in default\.$/)],
-    [{ mayOnly: ['get', 'list', 'watch'], as: 'jane', namespace: 'shop' }, expect.stringMatching(/^jane may also get \S+ in default\.$/)],
-    [{ mayOnly: ['get', 'list', 'watch'], as: 'jane', resources: ['pods'] }, expect.stringMatching(/^jane may also get /)],
+    [
+      { mayOnly: ['get', 'list', 'watch'], as: 'jane', namespace: 'shop' },
+      expect.stringMatching(/^jane may also get \S+ in default\.$/),
+    ],
+    [
+      { mayOnly: ['get', 'list', 'watch'], as: 'jane', resources: ['pods'] },
+      expect.stringMatching(/^jane may also get /),
+    ],
     [{ etcd: { quorum: true, members: 1, leader: 'any', alarm: 'none', key: '/registry/pods/default/client' } }, ''],
     [{ etcd: { available: 3 } }, 'etcd has 1 member, and 1 can vote together.'],
     [{ etcd: { leader: 'etcd-1' } }, 'etcd-0 leads etcd.'],
@@ -142,7 +160,10 @@ describe("the author's trials", () => {
     [{ start: 'false', tasks: [task(NEVER)] }, 'start: ends with exit code 1'],
     [{ tasks: [task({ object: 'node/node-1' }, { solution })] }, 'tasks[0]: it is done at once'],
     [{ tasks: [task({ holds: { running: 'etcd' }, for: '10s' }, { solution })] }, 'tasks[0]: it gets done by waiting'],
-    [{ tasks: [task({ object: 'cm/b' }, { solution })] }, 'tasks[0].solution: does not meet "G" (There is no ConfigMap b.)'],
+    [
+      { tasks: [task({ object: 'cm/b' }, { solution })] },
+      'tasks[0].solution: does not meet "G" (There is no ConfigMap b.)',
+    ],
   ])('find what is wrong with %j', (fields, problem) => {
     expect(problemsIn(solutionTrials(lessonOf(fields)))).toEqual([problem]);
   });
@@ -180,17 +201,25 @@ describe('a grade', () => {
   test('counts manifests, scripts for each task, and one script for all', () => {
     expect(metBy({ "it's -a.yml": manifest('a'), 'b.yaml': manifest('b') })).toEqual([true, true]);
     expect(metBy({ 'task-3.sh': 'kubectl create cm b\r\n' })).toEqual([false, true]);
-    expect(metBy({ 'solution.sh': 'kubectl create cm b; cat setup/secret || kubectl create cm a' })).toEqual([true, true]);
+    expect(metBy({ 'solution.sh': 'kubectl create cm b; cat setup/secret || kubectl create cm a' })).toEqual([
+      true,
+      true,
+    ]);
   });
 
   test('fails every goal if there is nothing to run, also one that holds from the start', () => {
     const easy = lessonOf({ tasks: [task({ running: 'etcd' })] });
-    expect(grade(easy, { 'fix.sh': 'true' })[0]?.goals).toMatchObject([{ isMet: false, found: expect.stringContaining('solution.sh') }]);
+    expect(grade(easy, { 'fix.sh': 'true' })[0]?.goals).toMatchObject([
+      { isMet: false, found: expect.stringContaining('solution.sh') },
+    ]);
   });
 
   test('runs the commands of the text after it has applied a file', () => {
     const text = 'Look:\n\n```sh\nkubectl get cm\n```\n';
-    const looking = lessonOf({ tasks: [task({ printed: '^b +0' }, { open: 'b.yaml', text })] }, { 'files/b.yaml': manifest('todo') });
+    const looking = lessonOf(
+      { tasks: [task({ printed: '^b +0' }, { open: 'b.yaml', text })] },
+      { 'files/b.yaml': manifest('todo') },
+    );
     expect(grade(looking, { 'b.yaml': manifest('b') })[0]?.goals[0]?.isMet).toBe(true);
   });
 
@@ -199,7 +228,10 @@ describe('a grade', () => {
       { title: 'Goal', object: 'cm/b', points: 3 },
       { title: 'Rule', not: { object: 'cm/a' }, points: 0 },
     ];
-    const [graded] = grade(lessonOf({ tasks: [{ title: 'T', goals }] }), { 'a.yaml': manifest('a'), 'b.yaml': manifest('b') });
+    const [graded] = grade(lessonOf({ tasks: [{ title: 'T', goals }] }), {
+      'a.yaml': manifest('a'),
+      'b.yaml': manifest('b'),
+    });
     expect(graded?.goals[0]).toMatchObject({ isMet: true, earned: 0 });
   });
 
@@ -224,7 +256,8 @@ describe('a grade', () => {
     });
 
     test('answers the question while one script solves all tasks', () => {
-      const script = 'kubectl apply -f map.yaml; kubectl delete cm first; kubectl create cm last; kubectl delete cm last';
+      const script =
+        'kubectl apply -f map.yaml; kubectl delete cm first; kubectl create cm last; kubectl delete cm last';
       expect(resultsOf({ 'solution.sh': script })).toEqual([true, true, true]);
     });
   });
@@ -242,7 +275,10 @@ test('a recorded lesson has goals from what its commands changed, and passes its
     'kubectl get nodes',
     'kubectl delete deployment web\nkubelab component kube-scheduler stop',
   ];
-  const text = draftLesson({ title: 'Mine: "a"', steps: scripts.map((script, index) => ({ title: `Step ${index}`, script })) });
+  const text = draftLesson({
+    title: 'Mine: "a"',
+    steps: scripts.map((script, index) => ({ title: `Step ${index}`, script })),
+  });
   const lesson = lessonOf(text);
   expect(lesson.tasks.map(({ goals }) => goals.map(({ title }) => title))).toEqual([
     ['The Deployment web exists', 'The Secret key exists'],
@@ -259,9 +295,16 @@ test('goals name a custom kind like its CRD, also one without namespaces that th
   const schema = { openAPIV3Schema: { type: 'object', properties: { size: { type: 'integer' } } } };
   const versions = [{ name: 'v1', served: true, storage: true, schema }];
   const spec = { group: 'lab.example', scope: 'Cluster', names: { kind: 'Dock', plural: 'docks' }, versions };
-  const crd = { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata: { name: 'docks.lab.example' }, spec };
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'docks.lab.example' },
+    spec,
+  };
   const dock = { apiVersion: 'lab.example/v1', kind: 'Dock', metadata: { name: 'east' }, size: 2 };
-  const script = [crd, dock].map((object) => `echo '${JSON.stringify(object)}' | kubectl create -f -; sleep 1`).join('\n');
+  const script = [crd, dock]
+    .map((object) => `echo '${JSON.stringify(object)}' | kubectl create -f -; sleep 1`)
+    .join('\n');
   const steps = [script, 'kubectl get docks'].map((each) => ({ title: 'A', script: each }));
   const text = draftLesson({ title: 'T', steps });
   expect(text).toMatch(/object: docks\.lab\.example\/east\n.*resource: docks\.lab\.example\n/s);

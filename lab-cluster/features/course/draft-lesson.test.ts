@@ -8,9 +8,16 @@ const inPod = (container: object) => ({ spec: { template: { spec: { containers: 
 
 test('a goal has only the fields that the teacher set', () => {
   const steps = {
-    'kubectl run box --image=nginx:1.27 --port=80': { spec: { containers: [{ image: 'nginx:1.27', ports: [{ containerPort: 80 }] }] } },
-    'kubectl create deployment web --image=nginx:1.27 --replicas=0': { spec: { ...inPod({ image: 'nginx:1.27' }).spec, replicas: 0 } },
-    [`kubectl patch deployment web -p '${JSON.stringify(inPod({ name: 'nginx', ...probe }))}'`]: inPod({ name: 'nginx', ...probe }),
+    'kubectl run box --image=nginx:1.27 --port=80': {
+      spec: { containers: [{ image: 'nginx:1.27', ports: [{ containerPort: 80 }] }] },
+    },
+    'kubectl create deployment web --image=nginx:1.27 --replicas=0': {
+      spec: { ...inPod({ image: 'nginx:1.27' }).spec, replicas: 0 },
+    },
+    [`kubectl patch deployment web -p '${JSON.stringify(inPod({ name: 'nginx', ...probe }))}'`]: inPod({
+      name: 'nginx',
+      ...probe,
+    }),
     'kubectl label pod box example.com/tier=front': { metadata: { labels: { 'example.com/tier': 'front' } } },
     'kubectl cordon node-1': { spec: { unschedulable: true } },
     'kubectl apply -f map.yaml': { data: { colour: 'blue' } },

@@ -1,4 +1,5 @@
-// Writes the first version of a lesson from a recording: runs the teacher's commands, and turns what they changed into goals.
+// Writes the first version of a lesson from a recording: runs the teacher's commands, and turns what they changed into
+// goals.
 import { stringify } from 'yaml';
 import type { Catalog } from '../../api/catalog.ts';
 import { isServedGroup } from '../../api/registry.ts';
@@ -99,7 +100,9 @@ function goalsOf(run: LessonRun, script: string, files: Readonly<Record<string, 
 function pathOf(request: AuditEvent, catalog: Catalog): string {
   const { namespace = '', name } = request.objectRef ?? {};
   const collection = collectionOf(request);
-  return catalog.kindOfCollection(collection)?.namespaced === true ? `${collection}/${namespace}/${name}` : `${collection}/${name}`;
+  return catalog.kindOfCollection(collection)?.namespaced === true
+    ? `${collection}/${namespace}/${name}`
+    : `${collection}/${name}`;
 }
 
 /** The plural, or the name of a custom kind's CRD. */
@@ -108,7 +111,11 @@ function collectionOf({ objectRef }: AuditEvent): string {
   return isServedGroup(apiGroup) ? resource : `${resource}.${apiGroup}`;
 }
 
-function goalOf(request: AuditEvent, [before, after]: readonly (KubeObject | undefined)[], typed: Omit<Typed, 'name'>): Draft | undefined {
+function goalOf(
+  request: AuditEvent,
+  [before, after]: readonly (KubeObject | undefined)[],
+  typed: Omit<Typed, 'name'>,
+): Draft | undefined {
   const known = after ?? before;
   if (known === undefined) return undefined;
   // The learner's pods will have other names.
@@ -121,13 +128,19 @@ function goalOf(request: AuditEvent, [before, after]: readonly (KubeObject | und
   const name = `The ${kind} ${metadata.name}`;
   if (after === undefined) return { title: `${name} is gone`, ...place, count: 0 };
   const different =
-    before === undefined ? changedPart(undefined, ownFields(request.requestObject)) : changedPart(ownFields(before), ownFields(after));
+    before === undefined
+      ? changedPart(undefined, ownFields(request.requestObject))
+      : changedPart(ownFields(before), ownFields(after));
   const changed = typedFields(different, { ...typed, name: metadata.name });
   const fields = isPlainObject(changed) && containsPart(after, changed) ? changed : undefined;
   if (before !== undefined && fields === undefined) return undefined;
   const ready = WORKLOADS.has(kind) ? workloadCounts(after as Parameters<typeof workloadCounts>[0]).ready : 0;
   const has = { ...fields, ...(ready > 0 && { status: { readyReplicas: ready } }) };
-  return { title: `${name} ${before === undefined ? 'exists' : 'is changed'}`, ...place, ...(Object.keys(has).length > 0 && { has }) };
+  return {
+    title: `${name} ${before === undefined ? 'exists' : 'is changed'}`,
+    ...place,
+    ...(Object.keys(has).length > 0 && { has }),
+  };
 }
 
 function requestGoal(request: AuditEvent): Draft {
@@ -142,7 +155,9 @@ function processGoals(cluster: Cluster, knownInputs: number): readonly Draft[] {
     return input.type === 'machine' && input.change.startsWith('switch') ? [`kubelet/${input.machine}`] : [];
   });
   return [...new Set(processes)].map((running) =>
-    cluster.parts.kernel.isRunning(running) ? { title: `${running} runs`, running } : { title: `${running} is stopped`, not: { running } },
+    cluster.parts.kernel.isRunning(running)
+      ? { title: `${running} runs`, running }
+      : { title: `${running} is stopped`, not: { running } },
   );
 }
 
@@ -158,14 +173,18 @@ function changedPart(before: unknown, after: unknown): unknown {
   if (after === undefined) return null;
   if (Array.isArray(after)) {
     const old: readonly unknown[] = Array.isArray(before) ? before : [];
-    const items = after.flatMap((item: unknown) => (old.some((each) => deepEqual(each, item)) ? [] : [changedItem(old, item)]));
+    const items = after.flatMap((item: unknown) =>
+      old.some((each) => deepEqual(each, item)) ? [] : [changedItem(old, item)],
+    );
     return items.length === 0 ? undefined : items;
   }
   if (!isPlainObject(after)) return after;
   const old = isPlainObject(before) ? before : {};
   // An annotation of a pod template holds the time of a restart.
   const keys = [...new Set([...Object.keys(after), ...Object.keys(old)])].filter((key) => key !== 'annotations');
-  const entries = keys.map((key) => [key, changedPart(old[key], after[key])] as const).filter(([, part]) => part !== undefined);
+  const entries = keys
+    .map((key) => [key, changedPart(old[key], after[key])] as const)
+    .filter(([, part]) => part !== undefined);
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 

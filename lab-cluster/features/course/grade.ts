@@ -14,7 +14,11 @@ export interface GradedTask {
   readonly output: string;
   /** Why the task does not count. */
   readonly skipped: string | undefined;
-  readonly goals: readonly (GoalResult & { readonly title: string; readonly points: number; readonly earned: number })[];
+  readonly goals: readonly (GoalResult & {
+    readonly title: string;
+    readonly points: number;
+    readonly earned: number;
+  })[];
 }
 
 interface GoalResult {
@@ -33,13 +37,22 @@ const MAX_OUTPUT = 20_000;
 /** How long a learner watches after each step. */
 const WATCHING_MS = 20_000;
 const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no manifest.';
-const UNCHANGED = "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
+const UNCHANGED =
+  "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
 const TOO_MUCH_WORK = 'This goal was not reached, because the submission exceeded its simulation limit.';
 
 /** Questions, and optional tasks that are not done, are left out. `cpuMs` reads the real CPU time. */
-export function grade(lesson: Lesson, files: Readonly<Record<string, string>>, cpuMs?: () => number): readonly GradedTask[] {
+export function grade(
+  lesson: Lesson,
+  files: Readonly<Record<string, string>>,
+  cpuMs?: () => number,
+): readonly GradedTask[] {
   if (lesson.tasks.some(isChecked))
-    return gradedTasks(gradedPart(lesson), [{ output: '', goals: gradeFolder(lesson, files), isLeftOut: false }], () => undefined);
+    return gradedTasks(
+      gradedPart(lesson),
+      [{ output: '', goals: gradeFolder(lesson, files), isLeftOut: false }],
+      () => undefined,
+    );
   const submission = readSubmission(lesson, files);
   if (submission.scripts.every((script) => script === '')) return failAll(lesson, NOTHING_TO_RUN);
   const results = resultsOf(lesson, submission, cpuMs);
@@ -47,13 +60,16 @@ export function grade(lesson: Lesson, files: Readonly<Record<string, string>>, c
   const skipped = (task: LessonTask, index: number): string | undefined => {
     if (results[index]?.isLeftOut) return 'This task needs commands, and the submission has only manifests.';
     if (!submission.hasOnlyManifests || hasPassed(index)) return undefined;
-    return laterUses(lesson, index).some(hasPassed) ? `${task.open} has passed a later task, which changes it again.` : undefined;
+    return laterUses(lesson, index).some(hasPassed)
+      ? `${task.open} has passed a later task, which changes it again.`
+      : undefined;
   };
   const isOwnWork = (task: LessonTask, index: number): boolean =>
     submission.hasOwnManifest[index] === true && skipped(task, index) === undefined;
   const hasEarned = (task: LessonTask, index: number): boolean =>
     skipped(task, index) === undefined && results[index]?.goals.some(({ isMet }) => isMet) === true;
-  if (submission.hasOnlyManifests && !lesson.tasks.some(isOwnWork) && lesson.tasks.some(hasEarned)) return failAll(lesson, UNCHANGED);
+  if (submission.hasOnlyManifests && !lesson.tasks.some(isOwnWork) && lesson.tasks.some(hasEarned))
+    return failAll(lesson, UNCHANGED);
   return gradedTasks(lesson, results, skipped);
 }
 
@@ -95,10 +111,17 @@ function gradedTasks(
         }),
       };
     })
-    .filter(({ goals }, index) => goals.length > 0 && (lesson.tasks[index]?.isOptional !== true || goals.every(({ isMet }) => isMet)));
+    .filter(
+      ({ goals }, index) =>
+        goals.length > 0 && (lesson.tasks[index]?.isOptional !== true || goals.every(({ isMet }) => isMet)),
+    );
 }
 
-function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission, cpuMs?: () => number): readonly TaskResult[] {
+function resultsOf(
+  lesson: Lesson,
+  { files, scripts, hasOnlyManifests }: Submission,
+  cpuMs?: () => number,
+): readonly TaskResult[] {
   // The outcomes of questions and the solutions need the lesson's own files.
   const { progress } = startHeadless(lesson);
   const budget = new WorkBudget(progress, () => solvedRun(lesson).steps, cpuMs);
@@ -128,15 +151,20 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
     const isOpen = progress.current === index;
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();
     if (progress.current === index) progress.skip(index);
-    if (isOpen && hasOnlyManifests && script === '' && !budget.isExceeded) output = 'No file of the submission belongs to this task.\n';
+    if (isOpen && hasOnlyManifests && script === '' && !budget.isExceeded)
+      output = 'No file of the submission belongs to this task.\n';
     return { output: output.slice(-MAX_OUTPUT), goals, isLeftOut: isCommand && isOpen };
   });
 }
 
-/** A drill ends when its goals are met, but the script goes on. Its rules, the goals without points, must still hold after that. */
+/**
+ * A drill ends when its goals are met, but the script goes on. Its rules, the goals without points, must still hold
+ * after that.
+ */
 export function goalsAfterScript(progress: Progress, index: number): readonly GoalResult[] {
   const { kind, tasks } = progress.lesson;
-  const states = (): readonly GoalResult[] => (progress.state().tasks[index]?.goals ?? []).map((goal) => withCause(goal, progress.cluster));
+  const states = (): readonly GoalResult[] =>
+    (progress.state().tasks[index]?.goals ?? []).map((goal) => withCause(goal, progress.cluster));
   const reached = states();
   if (kind !== 'drill' || progress.current !== index + 1 || index !== tasks.length - 1) return reached;
   progress.reopen();
@@ -146,5 +174,7 @@ export function goalsAfterScript(progress: Progress, index: number): readonly Go
 /** The later tasks with goals that open the same file. */
 function laterUses({ tasks }: Lesson, index: number): readonly number[] {
   const file = tasks[index]?.open;
-  return tasks.flatMap(({ open, goals }, at) => (at > index && file !== undefined && open === file && goals.length > 0 ? [at] : []));
+  return tasks.flatMap(({ open, goals }, at) =>
+    at > index && file !== undefined && open === file && goals.length > 0 ? [at] : [],
+  );
 }

@@ -23,13 +23,23 @@ const answer = (command: string, text: string): Interaction => ({
   eventCount: 1,
 });
 const PACKET: Interaction = { type: 'packet', outcome: 'answered', verdict: 'fine', eventCount: 1 };
-const kept = (...interactions: readonly Interaction[]): readonly Interaction[] => interactions.reduce(withInteraction, []);
+const kept = (...interactions: readonly Interaction[]): readonly Interaction[] =>
+  interactions.reduce(withInteraction, []);
 const KIB = 1024;
 
 describe('the interactions of a task', () => {
   test('join text that continues the last interaction, with plain line ends', () => {
     expect(
-      kept(output('a\r\n'), output('b'), output('c', 2), answer('x', '1'), answer('x', '2'), answer('y', '3'), PACKET, PACKET),
+      kept(
+        output('a\r\n'),
+        output('b'),
+        output('c', 2),
+        answer('x', '1'),
+        answer('x', '2'),
+        answer('y', '3'),
+        PACKET,
+        PACKET,
+      ),
     ).toEqual([output('a\nb'), output('c', 2), answer('x', '12'), answer('y', '3'), PACKET, PACKET]);
   });
 
@@ -44,7 +54,9 @@ describe('the interactions of a task', () => {
     [64 * KIB - 1, [1, 2, 64 * KIB - 1, 3]],
     [64 * KIB, [2, 64 * KIB, 3]],
   ])('drop the oldest output only beyond 64 KiB (%i more), and never an answer for it', (length, lengths) => {
-    expect(kept(output('a'), answer('x', 'b'), output('c'.repeat(length), 2), output('new', 3)).map(lengthOf)).toEqual(lengths);
+    expect(kept(output('a'), answer('x', 'b'), output('c'.repeat(length), 2), output('new', 3)).map(lengthOf)).toEqual(
+      lengths,
+    );
   });
 
   test('keep an old request without its body', () => {
@@ -59,7 +71,8 @@ describe('the interactions of a task', () => {
 });
 
 describe('the last change', () => {
-  const api = (method: string, path = '/pods', query = {}): Input => ({ type: 'api', request: { method, path, query } }) as Input;
+  const api = (method: string, path = '/pods', query = {}): Input =>
+    ({ type: 'api', request: { method, path, query } }) as Input;
   const connect = (path: string): Input => ({ type: 'connect', session: 1, request: { method: 'POST', path } });
   const logged = (input: Input, atUs = 0, eventCount = 5): LoggedInput => ({ input, atUs, eventCount });
 

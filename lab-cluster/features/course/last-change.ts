@@ -28,7 +28,8 @@ function commandsFrom(inputs: readonly LoggedInput[], since: number): readonly L
 
 function isChange(input: Input): boolean {
   if (input.type === 'connect') return !input.request.path.endsWith('/portforward');
-  if (input.type !== 'api') return ['fault', 'repair', 'kill', 'restart', 'machine', 'controlPlane', 'worker'].includes(input.type);
+  if (input.type !== 'api')
+    return ['fault', 'repair', 'kill', 'restart', 'machine', 'controlPlane', 'worker'].includes(input.type);
   const { method, path, query } = input.request;
   return method !== 'GET' && query?.['dryRun'] === undefined && !/reviews$|\/token$/.test(path);
 }

@@ -1,5 +1,6 @@
-// Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers questions, runs solutions.
-// A lesson that `continues` another replays that one's solutions, so that every learner and the grader get the same starting state.
+// Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers
+// questions, runs solutions. A lesson that `continues` another replays that one's solutions, so that every learner and
+// the grader get the same starting state.
 import { createCluster } from '../../cluster/create-cluster.ts';
 import type { SavedDisk } from '../computer/saved-disk.ts';
 import { type ScriptResult, ScriptRunner, WORKSPACE } from '../computer/script-runner.ts';
@@ -34,18 +35,27 @@ export function optionsOf({
   images,
 }: Pick<Lesson, 'cluster' | 'images'>): Pick<ClusterOptions, keyof Lesson['cluster'] | 'seed' | 'images'> {
   const read = Object.values(images).map(readImageText);
-  return { seed: 1, ...cluster, ...(isRuntimeName(runtime) && { runtime }), images: read.flatMap((each) => (each.ok ? [each.image] : [])) };
+  return {
+    seed: 1,
+    ...cluster,
+    ...(isRuntimeName(runtime) && { runtime }),
+    images: read.flatMap((each) => (each.ok ? [each.image] : [])),
+  };
 }
 
 /** A new cluster in the lesson's starting state. Throws an error if the lesson's `start` fails. */
 export function startHeadless(lesson: Lesson, files: Files = lesson.files, options?: ProgressOptions): LessonRun {
   const cluster = createCluster({ ...optionsOf(lesson), ...historyLimits() });
   const isUp = createBootCheck(cluster);
-  while (!isUp()) if (cluster.nowUs > bootLimitUs(cluster) || !cluster.step()) throw new Error('the cluster did not start');
+  while (!isUp())
+    if (cluster.nowUs > bootLimitUs(cluster) || !cluster.step()) throw new Error('the cluster did not start');
   return prepare(lesson, cluster, files, options);
 }
 
-/** Runs the solutions in a cluster of their own, once for each lesson. A task without a solution runs the commands of its text. */
+/**
+ * Runs the solutions in a cluster of their own, once for each lesson. A task without a solution runs the commands of
+ * its text.
+ */
 export function solvedRun(lesson: Lesson): SolvedRun {
   const known = solvedRuns.get(lesson);
   if (known !== undefined) return known;
@@ -65,8 +75,9 @@ export function solvedRun(lesson: Lesson): SolvedRun {
 }
 
 /**
- * Brings a cluster that has just started into the lesson's starting state. That of a milestone is made from the learner's `files`.
- * Selectors are immutable, so the learner might not be able to apply their files over the objects of our solution.
+ * Brings a cluster that has just started into the lesson's starting state. That of a milestone is made from the
+ * learner's `files`. Selectors are immutable, so the learner might not be able to apply their files over the objects of
+ * our solution.
  */
 function prepare(
   lesson: Lesson,
@@ -80,7 +91,9 @@ function prepare(
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
     const isOwn = lesson.project !== undefined && files !== lesson.files;
-    const runner = new ScriptRunner(cluster, { files: { ...(isOwn ? files : lesson.files), ...Object.fromEntries(setup) } });
+    const runner = new ScriptRunner(cluster, {
+      files: { ...(isOwn ? files : lesson.files), ...Object.fromEntries(setup) },
+    });
     // A mistake in the learner's files must not keep them out of the milestone in which they can repair it.
     const problem = failureOf(runner.run(isOwn ? runnable(lesson.start) : strict(lesson.start)));
     if (problem !== undefined && !isOwn) throw new Error(`start: ${problem}`);
@@ -100,12 +113,16 @@ function solveRequiredTasks(lesson: Lesson, cluster: Cluster): void {
   while (progress.task !== undefined && progress.task.isOptional !== true) {
     const { current } = progress;
     const problem = run.solve();
-    if (problem !== undefined) throw new Error(`start: in the lesson "${lesson.title}", tasks[${current}].solution ${problem}`);
+    if (problem !== undefined)
+      throw new Error(`start: in the lesson "${lesson.title}", tasks[${current}].solution ${problem}`);
   }
   progress.stop();
 }
 
-/** Like `prepare`, but it also runs the solutions of the tasks before `task`, which count as skipped. `own`: the learner's files in a project. */
+/**
+ * Like `prepare`, but it also runs the solutions of the tasks before `task`, which count as skipped. `own`: the
+ * learner's files in a project.
+ */
 export function prepareAtTask(lesson: Lesson, cluster: Cluster, task: number, own?: Files): LessonRun {
   const files = (lesson.project && own) ?? lesson.files;
   const run = prepare(lesson, cluster, files);
@@ -156,7 +173,9 @@ export class LessonRun {
 
   /** The learner's files that scripts have changed or created. */
   get changedFiles(): Files {
-    return Object.fromEntries(Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text));
+    return Object.fromEntries(
+      Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text),
+    );
   }
 
   /** What scripts have changed on the computer outside the learner's folder, such as helm repositories. */
@@ -185,7 +204,8 @@ export class LessonRun {
 
   /** Gives the right answer, if the current task has an open question. */
   answerRightly(): void {
-    if (this.progress.hasOpenQuestion) this.answer(this.progress.task?.question?.choices.findIndex(({ isRight }) => isRight) ?? 0);
+    if (this.progress.hasOpenQuestion)
+      this.answer(this.progress.task?.question?.choices.findIndex(({ isRight }) => isRight) ?? 0);
   }
 
   /** Solves the current task. Returns a problem if its solution fails, or does not meet the goals. */
@@ -197,15 +217,19 @@ export class LessonRun {
     if (project && current === tasks.length - 1) this.#runner.replaceFiles(project.solved);
     const solution = task?.solution ?? '';
     // A solution that only sleeps would take the cluster past the moment at which the next question pauses it.
-    const wouldOvershoot = tasks[current + 1]?.question?.pauses === true && solution.replace(WAITING_LINE, '').trim() === '';
+    const wouldOvershoot =
+      tasks[current + 1]?.question?.pauses === true && solution.replace(WAITING_LINE, '').trim() === '';
     const failure = solution === '' || wouldOvershoot ? undefined : failureOf(this.type(strict(solution)));
     if (failure !== undefined) return failure;
-    if (task !== undefined && isChecked(task)) progress.takeCheck(loadMilestones().checkMilestone(progress.lesson, this.files));
+    if (task !== undefined && isChecked(task))
+      progress.takeCheck(loadMilestones().checkMilestone(progress.lesson, this.files));
     else this.finish(current);
     if (progress.current > current) return undefined;
     const open = progress
       .state()
-      .tasks[current]?.goals.flatMap(({ isMet, found }, index) => (isMet ? [] : [`"${task?.goals[index]?.title}" (${found})`]));
+      .tasks[current]?.goals.flatMap(({ isMet, found }, index) =>
+        isMet ? [] : [`"${task?.goals[index]?.title}" (${found})`],
+      );
     return `does not meet ${open?.join(', ')}`;
   }
 

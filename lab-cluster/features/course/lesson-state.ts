@@ -45,7 +45,11 @@ export interface TraceStep {
 export interface WhatIf {
   readonly output: string;
   /** `object`: `plural/namespace/name`. `state`: a few words about it afterwards. */
-  readonly changes: readonly { readonly object: string; readonly change: 'created' | 'changed' | 'deleted'; readonly state: string }[];
+  readonly changes: readonly {
+    readonly object: string;
+    readonly change: 'created' | 'changed' | 'deleted';
+    readonly state: string;
+  }[];
   /** The goals of the current task in the copy. */
   readonly goals: readonly GoalState[];
 }

@@ -33,13 +33,19 @@ export interface Lesson {
   /** How long it takes. For a drill, the time on its clock. */
   readonly minutes: number;
   readonly cluster: LessonCluster;
-  /** The lesson whose solutions run before `start`, so that one cluster goes on through both. A milestone has `project.before` instead. */
+  /**
+   * The lesson whose solutions run before `start`, so that one cluster goes on through both. A milestone has
+   * `project.before` instead.
+   */
   readonly continues?: Lesson;
   /** The script that makes the starting state. */
   readonly start: string;
   /** A drill has one task. */
   readonly tasks: readonly LessonTask[];
-  /** What the learner saw, for the page after the pass. For a drill: what was wrong, as a chain from cause to symptom. Markdown. */
+  /**
+   * What the learner saw, for the page after the pass. For a drill: what was wrong, as a chain from cause to symptom.
+   * Markdown.
+   */
   readonly review: readonly string[];
   /** The files that the learner gets, from the folder `files/`. For a milestone: all reference files at its start. */
   readonly files: Readonly<Record<string, string>>;
@@ -95,7 +101,10 @@ export interface LessonTask {
   readonly picture?: LessonPicture;
   /** The box that the cluster view opens as soon as it exists. */
   readonly box?: BoxAddress;
-  /** The parts that the learner knows by now: the task's own list, or else that of the lesson. The Architecture tab draws the others faint. */
+  /**
+   * The parts that the learner knows by now: the task's own list, or else that of the lesson. The Architecture tab
+   * draws the others faint.
+   */
   readonly taught?: readonly PartKind[];
   /** A component or kind whose analogy the page shows, as in `explain/view-model/roles.ts`. */
   readonly analogy: string | undefined;
@@ -146,7 +155,10 @@ export interface Hint {
 }
 
 /** The points for each goal of a task. A goal with 0 points is a rule, and a task earns nothing while it fails. */
-export function earnedPoints(goals: readonly Pick<Goal, 'points'>[], states: readonly { readonly isMet: boolean }[]): readonly number[] {
+export function earnedPoints(
+  goals: readonly Pick<Goal, 'points'>[],
+  states: readonly { readonly isMet: boolean }[],
+): readonly number[] {
   const keepsRules = goals.every(({ points }, index) => points > 0 || states[index]?.isMet === true);
   return goals.map(({ points }, index) => (keepsRules && states[index]?.isMet === true ? points : 0));
 }

@@ -5,8 +5,16 @@ import { trialsOf } from './check-lesson.ts';
 import { fieldsWithImages } from './markdown-images.ts';
 
 function lessonWith(text: string) {
-  const task = { title: 'Paint', text, goals: [{ title: 'It exists', object: 'configmap/paint' }], hints: [{ say: text }] };
-  return lessonOf({ tasks: [{ ...task, solution: 'kubectl create configmap paint', explanation: 'Done.' }], review: [text] });
+  const task = {
+    title: 'Paint',
+    text,
+    goals: [{ title: 'It exists', object: 'configmap/paint' }],
+    hints: [{ say: text }],
+  };
+  return lessonOf({
+    tasks: [{ ...task, solution: 'kubectl create configmap paint', explanation: 'Done.' }],
+    review: [text],
+  });
 }
 
 test.each(['See `a` ![a pod](pod.png) `b`.', '![][pod]\n\n[pod]: https://example.com/pod.png'])(

@@ -19,13 +19,24 @@ export function fieldsWithImages({ title, summary, use = '', misuse = '', tasks,
 
 function textsOf({ title, text, question, goals, hints, explanation, exam = '' }: LessonTask): readonly FieldText[] {
   return [
-    ...Object.entries({ title, text, explanation, exam, 'question.given': question?.given ?? '', 'question.ask': question?.ask ?? '' }),
-    ...inList('question.choices', question?.choices ?? [], (choice) => Object.entries({ text: choice.text, why: choice.why })),
+    ...Object.entries({
+      title,
+      text,
+      explanation,
+      exam,
+      'question.given': question?.given ?? '',
+      'question.ask': question?.ask ?? '',
+    }),
+    ...inList('question.choices', question?.choices ?? [], (choice) =>
+      Object.entries({ text: choice.text, why: choice.why }),
+    ),
     ...inList('goals', goals, (goal) => [['title', goal.title]]),
     ...inList('hints', hints, ({ say }) => [['say', say]]),
   ];
 }
 
 function inList<T>(name: string, items: readonly T[], read: (item: T) => readonly FieldText[]): readonly FieldText[] {
-  return items.flatMap((item, index) => read(item).map(([field, text]): FieldText => [`${name}[${index}].${field}`, text]));
+  return items.flatMap((item, index) =>
+    read(item).map(([field, text]): FieldText => [`${name}[${index}].${field}`, text]),
+  );
 }

@@ -35,5 +35,8 @@ export function conditionIn(candidate: KubeObject, type: string): Condition | un
 
 export function isTrue(expression: string, value: unknown): boolean {
   const compiled = compileExpression(expression, SCOPE);
-  return 'program' in compiled && compiled.program((name) => (name === 'object' ? fromJson(value) : undefined), COST_LIMIT).value === true;
+  return (
+    'program' in compiled &&
+    compiled.program((name) => (name === 'object' ? fromJson(value) : undefined), COST_LIMIT).value === true
+  );
 }

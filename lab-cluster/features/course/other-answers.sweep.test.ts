@@ -10,7 +10,9 @@ const stateOf = ({ progress }: LessonRun) => ({ hash: progress.cluster.traceHash
 const names = sliceOf('other answers', scriptedNames(), 6);
 
 test('most solutions have another spelling', () => {
-  const respelt = scriptedNames().filter((name) => courseLesson(name).tasks.some(({ solution }) => respell(solution) !== solution));
+  const respelt = scriptedNames().filter((name) =>
+    courseLesson(name).tasks.some(({ solution }) => respell(solution) !== solution),
+  );
   expect(respelt.length).toBeGreaterThan(scriptedNames().length * 0.75);
 });
 
@@ -25,9 +27,13 @@ describe.each(names)('%s', (name) => {
       expect([solution, run.progress.current === index ? run.solve() : undefined]).toEqual([solution, undefined]);
     expect(run.progress.current).toBe(tasks.length);
     // Only one lesson asks the learner for a status, so the writes of components are never taken for the learner's.
-    expect([...run.progress.conduct.statuses]).toEqual(name === 'lessons/35-controller' ? ['websites.lab.example'] : []);
+    expect([...run.progress.conduct.statuses]).toEqual(
+      name === 'lessons/35-controller' ? ['websites.lab.example'] : [],
+    );
 
     expect(stateOf(startHeadless(lesson))).toEqual(start);
-    expect(start.state.tasks[0]?.hints.filter((hint) => lesson.tasks[0]?.hints[hint]?.mistake !== undefined)).toEqual([]);
+    expect(start.state.tasks[0]?.hints.filter((hint) => lesson.tasks[0]?.hints[hint]?.mistake !== undefined)).toEqual(
+      [],
+    );
   });
 });

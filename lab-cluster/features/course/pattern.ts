@@ -16,7 +16,8 @@ export function matchesOf(pattern: string, text: string): readonly { readonly st
   const compiled = goRegex(`(?m)${pattern}`);
   if (typeof compiled === 'string') return [];
   const [matcher, found] = [compiled.matcher(text), [] as { start: number; text: string }[]];
-  while (found.length < MAX_MATCHES && matcher.find()) found.push({ start: matcher.start(), text: matcher.group() ?? '' });
+  while (found.length < MAX_MATCHES && matcher.find())
+    found.push({ start: matcher.start(), text: matcher.group() ?? '' });
   return found;
 }
 

@@ -1,4 +1,5 @@
-// Tests how a lesson follows the learner: tasks, questions, hints, rewinds, saved attempts, and a try on a copy of the cluster.
+// Tests how a lesson follows the learner: tasks, questions, hints, rewinds, saved attempts, and a try on a copy of the
+// cluster.
 import { expect, test } from 'vitest';
 import { replay, type ReplayEnd } from '../../cluster/time/replay.ts';
 import { createCluster } from '../../index.ts';
@@ -39,7 +40,8 @@ const statuses = (progress: Progress): string =>
     .state()
     .tasks.map(({ status }) => status)
     .join(' ');
-const met = (progress: Progress): readonly boolean[] => progress.state().tasks[0]?.goals.map(({ isMet }) => isMet) ?? [];
+const met = (progress: Progress): readonly boolean[] =>
+  progress.state().tasks[0]?.goals.map(({ isMet }) => isMet) ?? [];
 
 test('says what the cluster has instead, and puts the hint for a mistake first', () => {
   const run = begin();
@@ -55,7 +57,11 @@ test('says what the cluster has instead, and puts the hint for a mistake first',
         ...task,
         status: 'current',
         goals: [
-          { ...open, found: 'There is no ConfigMap a.', miss: { wanted: 'ConfigMap a', actual: 'none; the nearest name is aa' } },
+          {
+            ...open,
+            found: 'There is no ConfigMap a.',
+            miss: { wanted: 'ConfigMap a', actual: 'none; the nearest name is aa' },
+          },
           { ...open, isMet: true },
         ],
         hints: [1, 0],
@@ -102,12 +108,14 @@ test('after a rewind, forgets answers, requests and remembered instants that cam
   const run = begin();
   const { progress } = run;
   const { cluster } = progress;
-  const instants = ['sleep 1', 'kubectl create cm a; kubectl delete cm a; sleep 1', 'kubectl get nodes; sleep 1'].map((script) => {
-    run.type(script);
-    const timeUs = cluster.nowUs;
-    run.type('sleep 15');
-    return timeUs;
-  });
+  const instants = ['sleep 1', 'kubectl create cm a; kubectl delete cm a; sleep 1', 'kubectl get nodes; sleep 1'].map(
+    (script) => {
+      run.type(script);
+      const timeUs = cluster.nowUs;
+      run.type('sleep 15');
+      return timeUs;
+    },
+  );
   run.answer(1);
   const states = instants.toReversed().map((timeUs) => {
     progress.follow(replay(createCluster, OPTIONS, cluster.inputs, { timeUs }));
@@ -125,7 +133,10 @@ test('saved attempts keep what a check remembers, and fit no lesson with other g
   run.type('kubectl create cm a; kubectl delete cm a');
   const saved = JSON.parse(JSON.stringify(run.progress.save())) as SavedAttempts;
   run.progress.stop();
-  expect(met(new Progress(lesson, run.progress.cluster, { attempts: loadAttempts(lesson, saved) ?? [] }))).toEqual([true, false]);
+  expect(met(new Progress(lesson, run.progress.cluster, { attempts: loadAttempts(lesson, saved) ?? [] }))).toEqual([
+    true,
+    false,
+  ]);
   expect(loadAttempts({ ...lesson, tasks: lesson.tasks.toReversed() }, saved)).toBeUndefined();
 });
 
@@ -143,6 +154,10 @@ test('what-if lists the changes and goals of a copy, and leaves the cluster as i
     'created configmaps/default/new',
     'changed nodes/node-1',
   ]);
-  expect([output, changes[2]?.state, goals.map(({ isMet }) => isMet)]).toEqual(['node/node-1 cordoned\n', '', [true, false]]);
+  expect([output, changes[2]?.state, goals.map(({ isMet }) => isMet)]).toEqual([
+    'node/node-1 cordoned\n',
+    '',
+    [true, false],
+  ]);
   expect([run.progress.cluster.revision, met(run.progress)]).toEqual([revision, [false, false]]);
 });

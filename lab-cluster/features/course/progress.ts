@@ -1,4 +1,5 @@
-// Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It only reads the cluster.
+// Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It
+// only reads the cluster.
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { checksIn, readsObjects, type World } from './check.ts';
 import { testCheck } from './checks/registry.ts';
@@ -22,7 +23,10 @@ export interface Conduct {
 }
 
 export interface ProgressOptions {
-  /** Runs the lesson's own solutions, which takes long. It is called only if a text or a status is in doubt. Without it, all count. */
+  /**
+   * Runs the lesson's own solutions, which takes long. It is called only if a text or a status is in doubt. Without it,
+   * all count.
+   */
   readonly solved?: (() => Conduct) | undefined;
   /** For a lesson that continues in a restored cluster. */
   readonly attempts?: Attempt[];
@@ -40,7 +44,9 @@ export class Progress {
   /** How much the learner has sent and received in all tasks. */
   readonly recorded = { interactions: 0, characters: 0 };
   /** For the record of the learner's work. */
-  listener: { readonly onInteraction: (interaction: Interaction) => void; readonly onEnd: (task: number) => void } | undefined;
+  listener:
+    | { readonly onInteraction: (interaction: Interaction) => void; readonly onEnd: (task: number) => void }
+    | undefined;
   /** Saved with the attempts, because a restored cluster has no history that shows them. */
   deletions: () => readonly SavedDeletion[] = () => [];
   #cluster: Cluster;
@@ -254,10 +260,13 @@ export class Progress {
     };
     attempt.goals = goals.map(({ check }) => {
       const { holds, text, miss, isLost = false } = world.test(check);
-      if (doubt !== undefined && !isLost && readsObjects(check)) return { isMet: false, found: doubt, isLost, isDoubted: true };
+      if (doubt !== undefined && !isLost && readsObjects(check))
+        return { isMet: false, found: doubt, isLost, isDoubted: true };
       return { isMet: holds, found: holds ? '' : text, ...(!holds && miss && { miss }), isLost };
     });
-    const fitting = hints.flatMap(({ when }, index) => (when !== undefined && forHints.test(when).holds ? [index] : []));
+    const fitting = hints.flatMap(({ when }, index) =>
+      when !== undefined && forHints.test(when).holds ? [index] : [],
+    );
     attempt.hints = [...fitting, ...hints.flatMap(({ when }, index) => (when === undefined ? [index] : []))];
     return !this.hasOpenQuestion && attempt.goals.every(({ isMet }) => isMet);
   }

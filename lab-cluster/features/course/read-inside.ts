@@ -12,7 +12,8 @@ export function readInside(reader: FieldReader): BoxAddress | undefined {
   if (text === undefined) return undefined;
   const [, object = '', side] = /^(\S+)(?: (linux|whole))?$/.exec(text) ?? [];
   const address = boxOfController(object) ?? addressOf(object, side);
-  if (isBoxAddress(address) && (side === undefined || (side === 'whole' && address.kind === 'workload'))) return address;
+  if (isBoxAddress(address) && (side === undefined || (side === 'whole' && address.kind === 'workload')))
+    return address;
   if (isBoxAddress(address) && side === 'linux' && address.kind === 'pod') return { ...address, isLinux: true };
   reader.addProblem('inside', RULE);
   return undefined;

@@ -2,15 +2,21 @@
 import { expect, test } from 'vitest';
 import { readLesson } from './read-lesson.ts';
 
-const withGoal = (goal: string): string => `title: T\ntasks:\n  - title: A\n    goals:\n      - { title: G, ${goal} }\n`;
+const withGoal = (goal: string): string =>
+  `title: T\ntasks:\n  - title: A\n    goals:\n      - { title: G, ${goal} }\n`;
 const problemsOf = (text: string, others = {}): readonly string[] => {
   const read = readLesson({ 'lesson.yaml': text, ...others });
   return 'problems' in read ? read.problems : [];
 };
 
 test('reads a lesson with a byte order mark and the line ends of Windows', () => {
-  const read = readLesson({ 'lesson.yaml': `\uFEFF${withGoal('object: deploy/web').replaceAll('\n', '\r\n')}`, 'files/a/b.yaml': 'x' });
-  expect(read).toMatchObject({ lesson: { kind: 'lesson', title: 'T', files: { 'a/b.yaml': 'x' }, tasks: [{ goals: [{ points: 1 }] }] } });
+  const read = readLesson({
+    'lesson.yaml': `\uFEFF${withGoal('object: deploy/web').replaceAll('\n', '\r\n')}`,
+    'files/a/b.yaml': 'x',
+  });
+  expect(read).toMatchObject({
+    lesson: { kind: 'lesson', title: 'T', files: { 'a/b.yaml': 'x' }, tasks: [{ goals: [{ points: 1 }] }] },
+  });
 });
 
 test.each([
@@ -35,7 +41,9 @@ test.each<[string, unknown]>([
     [expect.stringContaining('tasks[0].inside: must be')],
   ]),
 ])('reads the box of a task with inside: %s', (text, expected) => {
-  const read = readLesson({ 'lesson.yaml': `title: T\ntasks: [{ title: A, inside: ${text}, goals: [{ title: G, running: etcd }] }]` });
+  const read = readLesson({
+    'lesson.yaml': `title: T\ntasks: [{ title: A, inside: ${text}, goals: [{ title: G, running: etcd }] }]`,
+  });
   expect('lesson' in read ? read.lesson.tasks[0]?.box : read.problems).toEqual(expected);
 });
 
@@ -63,7 +71,9 @@ test.each([
 });
 
 test('rejects an expression that is not CEL', () => {
-  expect(problemsOf(withGoal('object: pods, where: "object.a =="'))[0]).toMatch(/goals\[0\]\.where: is not valid CEL: .*Syntax error/);
+  expect(problemsOf(withGoal('object: pods, where: "object.a =="'))[0]).toMatch(
+    /goals\[0\]\.where: is not valid CEL: .*Syntax error/,
+  );
 });
 
 test.each([
@@ -72,19 +82,29 @@ test.each([
   ['title: T\ntasks: &a [*a]', 'not valid YAML: its aliases'],
   ['title: T', 'tasks: must have 1 to 50 tasks'],
   ['title: T\ntasks: [{ title: A }]', 'tasks[0].goals: a task needs at least one goal, or a question'],
-  ['title: T\ntasks: [{ title: A, question: { ask: Q, choices: [{ text: a, why: b }] } }]', 'exactly one with `right: true`'],
+  [
+    'title: T\ntasks: [{ title: A, question: { ask: Q, choices: [{ text: a, why: b }] } }]',
+    'exactly one with `right: true`',
+  ],
   [`${withGoal('running: etcd')}    open: web.yaml`, 'tasks[0].open: the folder files/ has no web.yaml'],
   [`${withGoal('running: etcd')}    reveal: replicas`, 'tasks[0].reveal: must be a text in the file that `open` names'],
-  [`${withGoal('running: etcd')}cluster: { preset: kubeadm, maxWorkers: 5 }`, 'cluster.maxWorkers: needs a cloud provider'],
+  [
+    `${withGoal('running: etcd')}cluster: { preset: kubeadm, maxWorkers: 5 }`,
+    'cluster.maxWorkers: needs a cloud provider',
+  ],
 ])('rejects the file %j', (text, problem) => {
   expect(problemsOf(text).join('\n')).toContain(problem);
 });
 
 test('rejects paths that leave the folder, invalid images and folders that are too large', () => {
   const text = withGoal('running: etcd');
-  expect(problemsOf(text, { 'files/../../x': '' })).toEqual(["files/../../x: the path must be inside the lesson's folder"]);
+  expect(problemsOf(text, { 'files/../../x': '' })).toEqual([
+    "files/../../x: the path must be inside the lesson's folder",
+  ]);
   expect(problemsOf(text, { 'images/a.yaml': 'ports: [80]' })).toEqual(['images/a.yaml: image: is required']);
-  expect(problemsOf(text, { 'files/big': 'x'.repeat(2_000_000) })).toEqual(['a lesson may have at most 200 files, with 2 MB in total']);
+  expect(problemsOf(text, { 'files/big': 'x'.repeat(2_000_000) })).toEqual([
+    'a lesson may have at most 200 files, with 2 MB in total',
+  ]);
 });
 
 test.each([
@@ -115,18 +135,28 @@ test.each([
   ['minuts: 5', 'minuts: unknown field; did you mean "minutes"?'],
   ['    picture: nodes', 'tasks[0].picture: must be one of application, cluster, file, not "nodes"'],
   ['    analogy: nobody', 'tasks[0].analogy: must name a component or kind, such as kube-scheduler or Deployment'],
-  ['    hints: [{ say: a, mistake: b }]', 'tasks[0].hints[0].mistake: needs `when` beside it: the state that the mistake leads to'],
-  ['  - { title: B, goals: [{ title: G, sent: any }] }\nkind: drill', 'tasks: a drill must have one task; give it several goals'],
+  [
+    '    hints: [{ say: a, mistake: b }]',
+    'tasks[0].hints[0].mistake: needs `when` beside it: the state that the mistake leads to',
+  ],
+  [
+    '  - { title: B, goals: [{ title: G, sent: any }] }\nkind: drill',
+    'tasks: a drill must have one task; give it several goals',
+  ],
 ])('rejects the lines %j after a goal', (lines, problem) => {
   expect(problemsOf(`${withGoal('running: etcd')}${lines}`)).toEqual([`lesson.yaml: ${problem}`]);
 });
 
 test('accepts 50 tasks and 200 files, and no more', () => {
-  const text = (count: number): string => `title: T\ntasks:\n${'  - { title: A, goals: [{ title: G, sent: any }] }\n'.repeat(count)}`;
-  const files = (count: number): object => Object.fromEntries(Array.from({ length: count }, (_, at) => [`files/${at}`, '']));
-  expect([problemsOf(text(50), files(199)), problemsOf(text(51)), problemsOf(text(1), files(200))].map(({ length }) => length)).toEqual([
-    0, 1, 1,
-  ]);
+  const text = (count: number): string =>
+    `title: T\ntasks:\n${'  - { title: A, goals: [{ title: G, sent: any }] }\n'.repeat(count)}`;
+  const files = (count: number): object =>
+    Object.fromEntries(Array.from({ length: count }, (_, at) => [`files/${at}`, '']));
+  expect(
+    [problemsOf(text(50), files(199)), problemsOf(text(51)), problemsOf(text(1), files(200))].map(
+      ({ length }) => length,
+    ),
+  ).toEqual([0, 1, 1]);
   expect(readLesson({})).toEqual({ problems: ['lesson.yaml: the file does not exist'] });
 });
 

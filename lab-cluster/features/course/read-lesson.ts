@@ -1,4 +1,5 @@
-// Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/reference/lesson-files.md describes the format.
+// Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/reference/lesson-files.md
+// describes the format.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import {
@@ -11,7 +12,11 @@ import {
   VERSION_NAMES,
   versionIn,
 } from '../../api/shared/releases/choice.ts';
-import { encodingProblem, encodingProblemOutsideComments, withReplacementCharacters } from '../../base/text/file-text.ts';
+import {
+  encodingProblem,
+  encodingProblemOutsideComments,
+  withReplacementCharacters,
+} from '../../base/text/file-text.ts';
 import type { PartKind } from '../../pictures/flow-types.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
 import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
@@ -65,16 +70,22 @@ export function readLesson(given: LessonFolder): ReadLesson {
   const found: string[] = [];
   for (const { name, text } of earlierTexts(withPlainLines(given)[LESSON_FILE] ?? '', found)) {
     const earlier = readPresent({ ...given, [LESSON_FILE]: text });
-    if ('problems' in earlier) found.push(...earlier.problems.map((problem) => problem.replace(LESSON_FILE, () => `earlier.${name}`)));
+    if ('problems' in earlier)
+      found.push(...earlier.problems.map((problem) => problem.replace(LESSON_FILE, () => `earlier.${name}`)));
   }
   return found.length === 0 ? read : { problems: found.map((problem) => `${LESSON_FILE}: ${problem}`) };
 }
 
 /** It leaves out the earlier editions. */
 function readPresent(given: LessonFolder): ReadLesson {
-  const folder = withPlainLines(Object.fromEntries(Object.entries(given).map(([path, text]) => [path, withReplacementCharacters(text)])));
+  const folder = withPlainLines(
+    Object.fromEntries(Object.entries(given).map(([path, text]) => [path, withReplacementCharacters(text)])),
+  );
   const texts = Object.entries(folder).flatMap(([path, text]) => (path.startsWith(`${BEFORE_FOLDER}/`) ? [] : [text]));
-  if (texts.length > FOLDER_LIMITS.files || texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters)
+  if (
+    texts.length > FOLDER_LIMITS.files ||
+    texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters
+  )
     return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total`] };
   const outside = Object.keys(folder).find((path) => path.split(/[/\\]/).some((name) => name === '' || name === '..'));
   if (outside !== undefined) return { problems: [`${outside}: the path must be inside the lesson's folder`] };
@@ -88,8 +99,8 @@ function readPresent(given: LessonFolder): ReadLesson {
 }
 
 /**
- * The lesson before its goals changed, from its field `earlier` and its folder of that name. `earlier/NAME.yaml` is a former lesson.yaml,
- * and `earlier/NAME/` has other former files.
+ * The lesson before its goals changed, from its field `earlier` and its folder of that name. `earlier/NAME.yaml` is a
+ * former lesson.yaml, and `earlier/NAME/` has other former files.
  */
 export function earlierEditions(folder: LessonFolder): readonly { readonly name: string; readonly lesson: Lesson }[] {
   return [...earlierFolders(folder)].flatMap(([name, earlier]) => {
@@ -98,7 +109,10 @@ export function earlierEditions(folder: LessonFolder): readonly { readonly name:
   });
 }
 
-/** A milestone has the requirements of those before it, so their editions are its own too. Editions of the same name belong together. */
+/**
+ * A milestone has the requirements of those before it, so their editions are its own too. Editions of the same name
+ * belong together.
+ */
 function earlierFolders(folder: LessonFolder): ReadonlyMap<string, LessonFolder> {
   const files = Object.entries(below(folder, 'earlier')).filter(([path]) => !path.includes('/'));
   const copies = files.map(([path, text]) => ({ name: path.replace(/\.ya?ml$/, ''), text }));
@@ -116,14 +130,19 @@ function earlierFolders(folder: LessonFolder): ReadonlyMap<string, LessonFolder>
 /** Binary files and a teacher's notes may have any bytes. */
 function misreadFiles(folder: LessonFolder): NonNullable<Lesson['misread']> {
   return Object.entries(folder).flatMap(([path, text]) => {
-    const problem = (path === LESSON_FILE || /^(?:files|setup)\//.test(path)) && !text.includes('\0') ? encodingProblem(text) : undefined;
+    const problem =
+      (path === LESSON_FILE || /^(?:files|setup)\//.test(path)) && !text.includes('\0')
+        ? encodingProblem(text)
+        : undefined;
     return problem === undefined ? [] : [{ path, problem: problem.message }];
   });
 }
 
 /** Editors and git on Windows add a byte order mark and carriage returns. A shell takes both for parts of a command. */
 export function withPlainLines(files: LessonFolder): LessonFolder {
-  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')]));
+  return Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')]),
+  );
 }
 
 /** The map in a YAML file, or what is wrong with the file. */
@@ -183,9 +202,12 @@ function lessonOf(file: FieldReader, folder: LessonFolder, revision: string): Le
     file.addProblem('tasks', 'only the last task can have goals with `rehearse`, and then it has no other goals');
   if (project && (lesson.kind === 'drill' || lesson.tasks.some(({ isOptional }) => isOptional)))
     file.addProblem('project', 'a milestone cannot be a drill, or have optional tasks');
-  if (lesson.tasks.length === 0 || lesson.tasks.length > MAX_TASKS) file.addProblem('tasks', `must have 1 to ${MAX_TASKS} tasks`);
-  if (lesson.kind === 'drill' && lesson.tasks.length > 1) file.addProblem('tasks', 'a drill must have one task; give it several goals');
-  if (lesson.kind === 'lesson' && taughtBy !== undefined) file.addProblem('lesson', 'only a drill can name the lesson that teaches it');
+  if (lesson.tasks.length === 0 || lesson.tasks.length > MAX_TASKS)
+    file.addProblem('tasks', `must have 1 to ${MAX_TASKS} tasks`);
+  if (lesson.kind === 'drill' && lesson.tasks.length > 1)
+    file.addProblem('tasks', 'a drill must have one task; give it several goals');
+  if (lesson.kind === 'lesson' && taughtBy !== undefined)
+    file.addProblem('lesson', 'only a drill can name the lesson that teaches it');
   if (lesson.kind === 'drill' && lesson.tasks[0]?.box)
     file.addProblem('tasks[0].inside', 'a drill cannot open a box, which would show the cause');
   const optional = lesson.tasks.findIndex(({ isOptional }) => isOptional);
@@ -217,8 +239,20 @@ export function clusterOf(cluster: FieldReader): LessonCluster {
   const etcdMembers = wholeNumber(cluster, 'etcdMembers', 1, 5);
   if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
   const etcdQuotaBytes = wholeNumber(cluster, 'etcdQuotaBytes', 1_000_000, 8_000_000_000);
-  const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby, compaction: cluster.flag('compaction') };
-  return { ...releaseChoiceOf(cluster), ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) };
+  const fields = {
+    preset,
+    workers,
+    maxWorkers,
+    runtime,
+    etcdMembers,
+    etcdQuotaBytes,
+    standby,
+    compaction: cluster.flag('compaction'),
+  };
+  return {
+    ...releaseChoiceOf(cluster),
+    ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)),
+  };
 }
 
 function releaseChoiceOf(cluster: FieldReader): ReleaseChoice {
@@ -243,7 +277,12 @@ function viewFieldsOf(reader: FieldReader): ViewFields {
   return { ...(picture !== undefined && { picture }), ...(taught.length > 0 && { taught }) };
 }
 
-function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFields, plan: RehearsalPlan | undefined): LessonTask {
+function taskOf(
+  reader: FieldReader,
+  files: Lesson['files'],
+  lessonView: ViewFields,
+  plan: RehearsalPlan | undefined,
+): LessonTask {
   const view = { ...lessonView, ...viewFieldsOf(reader) };
   const box = readInside(reader);
   const reveal = reader.text('reveal');
@@ -268,8 +307,10 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFie
     ...optionalText(reader, 'exam'),
     trace: reader.group('trace', (trace) => readSelection(trace, 'object')),
   };
-  if (task.goals.length === 0 && task.question === undefined) reader.addProblem('goals', 'a task needs at least one goal, or a question');
-  if (task.open !== undefined && !Object.hasOwn(files, task.open)) reader.addProblem('open', `the folder files/ has no ${task.open}`);
+  if (task.goals.length === 0 && task.question === undefined)
+    reader.addProblem('goals', 'a task needs at least one goal, or a question');
+  if (task.open !== undefined && !Object.hasOwn(files, task.open))
+    reader.addProblem('open', `the folder files/ has no ${task.open}`);
   else if (reveal !== undefined && (task.open === undefined || files[task.open]?.includes(reveal) !== true))
     reader.addProblem('reveal', 'must be a text in the file that `open` names');
   if (task.analogy !== undefined && roleOf(task.analogy) === undefined)
@@ -278,11 +319,19 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFie
 }
 
 export function goalOf(goal: FieldReader, checkKinds?: readonly CheckKind[]): Goal {
-  return { title: goal.requiredText('title') ?? '', points: wholeNumber(goal, 'points', 0, 100) ?? 1, check: readCheck(goal, checkKinds) };
+  return {
+    title: goal.requiredText('title') ?? '',
+    points: wholeNumber(goal, 'points', 0, 100) ?? 1,
+    check: readCheck(goal, checkKinds),
+  };
 }
 
 function hintOf(hint: FieldReader): Hint {
-  const [say, when, mistake] = [hint.requiredText('say') ?? '', hint.group('when', readCheck), readScript(hint, 'mistake')];
+  const [say, when, mistake] = [
+    hint.requiredText('say') ?? '',
+    hint.group('when', readCheck),
+    readScript(hint, 'mistake'),
+  ];
   if (mistake !== undefined && when === undefined)
     hint.addProblem('mistake', 'needs `when` beside it: the state that the mistake leads to');
   const lesson = hint.text('lesson');

@@ -10,10 +10,16 @@ const first = { ...milestone('project: shop'), 'files/a': '', 'files/source': 'c
 const second = milestone('project: shop\ncontinues: one');
 
 test('a milestone starts with the solution before it, and an empty file of its solution removes one', () => {
-  const read = readLesson(joinedWith({ ...second, 'files/b': '', 'solution/a': '\n', 'solution/b': 'deployment' }, first));
+  const read = readLesson(
+    joinedWith({ ...second, 'files/b': '', 'solution/a': '\n', 'solution/b': 'deployment' }, first),
+  );
   const { files, project } = 'lesson' in read ? read.lesson : expect.unreachable(read.problems.join());
   expect(files).toEqual({ a: 'pod', b: '', source: 'code' });
-  expect([project?.number, project?.added, project?.solved]).toEqual([2, { b: '' }, { b: 'deployment', source: 'code' }]);
+  expect([project?.number, project?.added, project?.solved]).toEqual([
+    2,
+    { b: '' },
+    { b: 'deployment', source: 'code' },
+  ]);
 });
 
 test('a lesson without a project gets the cluster and the files of the one that it continues', () => {
@@ -38,6 +44,8 @@ test.each([
 });
 
 test('only a neighbouring folder is joined', () => {
-  const named = ['01-café', '"a b" # c\r', '..', '../a', 'a/b'].map((name) => continuedFolder(milestone(`continues: ${name}`)));
+  const named = ['01-café', '"a b" # c\r', '..', '../a', 'a/b'].map((name) =>
+    continuedFolder(milestone(`continues: ${name}`)),
+  );
   expect(named).toEqual(['01-café', 'a b', undefined, undefined, undefined]);
 });

@@ -17,7 +17,9 @@ export function isSameValue(actual: unknown, wanted: unknown, path: string, pare
   // The server leaves out most fields that are 0 or false.
   if (actual === undefined) return (wanted === 0 || wanted === false) && !NOT_ZERO_BY_DEFAULT.test(path);
   if (typeof actual === 'object' || typeof wanted === 'object') return false;
-  const [left = '', right = ''] = [actual, wanted].map((value) => (typeof value === 'string' ? value : JSON.stringify(value)));
+  const [left = '', right = ''] = [actual, wanted].map((value) =>
+    typeof value === 'string' ? value : JSON.stringify(value),
+  );
   if (left === right) return true;
   if (/^data\.|\b(?:labels|annotations)\./.test(path)) return false;
   if (QUANTITIES.test(path)) return isQuantity(left) && isQuantity(right) && compareQuantities(left, right) === 0;
@@ -29,7 +31,9 @@ export function requiredLabels({ matchLabels, matchExpressions }: Fields): unkno
   if (!Array.isArray(matchExpressions)) return matchLabels;
   const single = matchExpressions
     .filter(isPlainObject)
-    .flatMap(({ key, operator, values }) => (operator === 'In' && Array.isArray(values) && values.length === 1 ? [[key, values[0]]] : []));
+    .flatMap(({ key, operator, values }) =>
+      operator === 'In' && Array.isArray(values) && values.length === 1 ? [[key, values[0]]] : [],
+    );
   return single.length === 0 ? matchLabels : { ...Object.fromEntries(single), ...(matchLabels as Fields) };
 }
 

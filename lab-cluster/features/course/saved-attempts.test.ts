@@ -5,13 +5,23 @@ import type { Mark } from './check.ts';
 import { loadAttempts, saveAttempts } from './saved-attempts.ts';
 
 function lessonWith(goal: string, pods: readonly string[]) {
-  const hints = [...pods.map((pod) => ({ when: { once: { object: `pod/${pod}` } }, say: pod })), { say: 'One' }, { say: 'Two' }];
-  return lessonFrom({ tasks: [{ title: 'Task', text: 'Text', solution: 'true', goals: [{ title: 'Goal', object: goal }], hints }] });
+  const hints = [
+    ...pods.map((pod) => ({ when: { once: { object: `pod/${pod}` } }, say: pod })),
+    { say: 'One' },
+    { say: 'Two' },
+  ];
+  return lessonFrom({
+    tasks: [{ title: 'Task', text: 'Text', solution: 'true', goals: [{ title: 'Goal', object: goal }], hints }],
+  });
 }
 
 const first = lessonWith('pods', ['a', 'b']);
 const marks = new Map([[first.tasks[0]?.hints[1]?.when?.fields as object, { eventCount: 0, text: 'seen' } as Mark]]);
-const saved = saveAttempts(first, [{ marks, interactions: [], goals: [], hints: [0, 1, 2, 3], answer: undefined, end: undefined }], []);
+const saved = saveAttempts(
+  first,
+  [{ marks, interactions: [], goals: [], hints: [0, 1, 2, 3], answer: undefined, end: undefined }],
+  [],
+);
 
 test.each([
   ['a b', [0, 1, 2, 3]],

@@ -1,4 +1,5 @@
-// Converts the learner's attempts at the tasks of a lesson to JSON values and back, so that a lesson continues in a restored cluster.
+// Converts the learner's attempts at the tasks of a lesson to JSON values and back, so that a lesson continues in a
+// restored cluster.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Mark } from './check.ts';
 import type { Interaction } from './interactions.ts';
@@ -44,8 +45,14 @@ export interface SavedDeletion {
   readonly verdict?: { readonly task: number; readonly isNeeded: boolean };
 }
 
-/** A restored cluster has a new trace, and counts its events from 0. So everything that is saved happened at event 0. */
-export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], written: readonly WrittenField[]): SavedAttempts {
+/**
+ * A restored cluster has a new trace, and counts its events from 0. So everything that is saved happened at event 0.
+ */
+export function saveAttempts(
+  lesson: Lesson,
+  attempts: readonly Attempt[],
+  written: readonly WrittenField[],
+): SavedAttempts {
   const checks = checksOf(lesson);
   return {
     goals: identityOf(checks),
@@ -65,8 +72,8 @@ export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], writt
 }
 
 /**
- * Undefined if tasks were removed or have moved since the attempts were saved. Goals and hints may have changed, and tasks may have
- * been appended. A finished task stays finished, and a changed check forgets what it has seen.
+ * Undefined if tasks were removed or have moved since the attempts were saved. Goals and hints may have changed, and
+ * tasks may have been appended. A finished task stays finished, and a changed check forgets what it has seen.
  */
 export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | undefined {
   const before = JSON.parse(saved.goals) as ReturnType<typeof checksOf>;
@@ -108,7 +115,9 @@ function identityOf(checks: unknown): string {
 }
 
 function withoutWords(value: unknown): unknown {
-  return isPlainObject(value) && 'fields' in value && 'words' in value ? { key: value['key'], fields: value['fields'] } : value;
+  return isPlainObject(value) && 'fields' in value && 'words' in value
+    ? { key: value['key'], fields: value['fields'] }
+    : value;
 }
 
 /** The present index of each saved check, or -1. Equal checks keep their order. */
@@ -126,5 +135,7 @@ function checksOf({ tasks }: Lesson): readonly (readonly [goals: readonly unknow
 }
 
 function objectsIn(value: unknown): readonly object[] {
-  return typeof value === 'object' && value !== null ? [value, ...Object.values(withoutWords(value) as object).flatMap(objectsIn)] : [];
+  return typeof value === 'object' && value !== null
+    ? [value, ...Object.values(withoutWords(value) as object).flatMap(objectsIn)]
+    : [];
 }

@@ -11,7 +11,9 @@ import type { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 
 export interface Selection {
   readonly plural: string;
-  /** For a custom kind, the name of its CRD. The cluster may get that later, so `inCluster` completes the other fields. */
+  /**
+   * For a custom kind, the name of its CRD. The cluster may get that later, so `inCluster` completes the other fields.
+   */
   readonly definition?: string | undefined;
   readonly kind: string;
   /** Empty: any name. */
@@ -28,14 +30,22 @@ export function readSelection(reader: FieldReader, field: string, allowed?: read
   const kind = namedKind(word);
   if (written !== undefined && kind === undefined) reader.addProblem(field, unknownKind(word));
   if (more.length > 0) reader.addProblem(field, 'must be KIND or KIND/NAME; the namespace is a separate field');
-  if (kind !== undefined && allowed?.includes(kind.plural) === false) reader.addProblem(field, `must name ${allowed.join(' or ')}`);
+  if (kind !== undefined && allowed?.includes(kind.plural) === false)
+    reader.addProblem(field, `must name ${allowed.join(' or ')}`);
   const namespace = reader.text('namespace') ?? 'default';
   const labels = reader.text('labels') ?? '';
   const parsed = parseLabelSelector(labels);
   if (!parsed.ok) reader.addProblem('labels', parsed.problem);
   const isEverywhere = namespace === '*' || kind?.namespaced !== true;
   const { plural = '', definition } = kind ?? {};
-  return { plural, ...(definition && { definition }), kind: kind?.kind ?? '', name, namespace: isEverywhere ? '' : namespace, labels };
+  return {
+    plural,
+    ...(definition && { definition }),
+    kind: kind?.kind ?? '',
+    name,
+    namespace: isEverywhere ? '' : namespace,
+    labels,
+  };
 }
 
 type NamedKind = Pick<Kind, 'plural' | 'kind' | 'group' | 'namespaced'> & { readonly definition?: string };
@@ -50,8 +60,11 @@ export function namedKind(word: string): NamedKind | undefined {
 
 /** Adds what only the CRD of a custom kind knows: the name of the kind, and whether it has namespaces. */
 export function inCluster(cluster: Cluster, selection: Selection): Selection {
-  const kind = selection.definition === undefined ? undefined : cluster.parts.store.catalog.kindOfCollection(selection.definition);
-  return kind === undefined ? selection : { ...selection, kind: kind.kind, namespace: kind.namespaced ? selection.namespace : '' };
+  const kind =
+    selection.definition === undefined ? undefined : cluster.parts.store.catalog.kindOfCollection(selection.definition);
+  return kind === undefined
+    ? selection
+    : { ...selection, kind: kind.kind, namespace: kind.namespaced ? selection.namespace : '' };
 }
 
 export function unknownKind(word: string): string {

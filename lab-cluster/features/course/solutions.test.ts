@@ -21,10 +21,17 @@ describe.each(courseNames())('%s', (name) => {
     const { kind, chapter, summary, review, tasks, cluster, project } = courseLesson(name);
     expect(cluster.kubernetes, 'write `cluster: { kubernetes: latest }`').toBeDefined();
     expect(`${kind}s`).toBe(name.split('/')[0]);
-    expect([chapter, summary, review[0] ?? '', ...tasks.flatMap(({ text, explanation }) => [text, explanation])]).not.toContain('');
+    expect([
+      chapter,
+      summary,
+      review[0] ?? '',
+      ...tasks.flatMap(({ text, explanation }) => [text, explanation]),
+    ]).not.toContain('');
     expect(tasks.map(({ picture }) => picture)).not.toContain(undefined);
     const mistakes = tasks.flatMap(({ hints }) => hints).filter(({ mistake }) => mistake !== undefined);
-    const wrongFolders = cafeAnswers.filter(({ milestone, says }) => milestone === project?.number && says !== undefined);
+    const wrongFolders = cafeAnswers.filter(
+      ({ milestone, says }) => milestone === project?.number && says !== undefined,
+    );
     expect(mistakes.length + wrongFolders.length).toBeGreaterThanOrEqual(USUAL_MISTAKES);
     expect(tasks.some(({ question }) => question !== undefined)).toBe(kind === 'lesson');
   });

@@ -46,7 +46,11 @@ test('a script of a task wins over manifests and over the script for the whole l
 
 test('the script for the whole lesson pauses after each command only if there are several tasks', () => {
   const files = { 'solution.sh': 'all' };
-  expect(readSubmission(lesson, files).scripts).toEqual(['', expect.stringMatching(/^kubectl\(\) .*sleep 15.*kubelab\(\) .*; all$/), '']);
+  expect(readSubmission(lesson, files).scripts).toEqual([
+    '',
+    expect.stringMatching(/^kubectl\(\) .*sleep 15.*kubelab\(\) .*; all$/),
+    '',
+  ]);
   expect(readSubmission(lessonFrom({ tasks: [{ goals }] }), files).scripts).toEqual(['all']);
 });
 
@@ -61,10 +65,13 @@ test.each([
     ['one/a.yaml', 'two/b.yaml'],
   ],
 ])('unpacks the paths %j', (paths, expected) => {
-  expect(Object.keys(readSubmission(lesson, Object.fromEntries(paths.map((path) => [path, '']))).files)).toEqual(expected);
+  expect(Object.keys(readSubmission(lesson, Object.fromEntries(paths.map((path) => [path, '']))).files)).toEqual(
+    expected,
+  );
 });
 
-const taskWith = (fields: object): LessonTask => lessonFrom({ tasks: [{ goals, ...fields }] }, { 'files/a': '' }).tasks[0] as LessonTask;
+const taskWith = (fields: object): LessonTask =>
+  lessonFrom({ tasks: [{ goals, ...fields }] }, { 'files/a': '' }).tasks[0] as LessonTask;
 
 test.each([
   [{ solution: 'kubectl delete pod a' }, true],
@@ -78,15 +85,16 @@ test.each([
 });
 
 test('a task needs action only if its solution does more than wait', () => {
-  expect(['', '# wait\nsleep 5 # long\n', 'sleep 5\nls'].map((solution) => needsAction(taskWith({ solution })))).toEqual([
-    false,
-    false,
-    true,
-  ]);
+  expect(
+    ['', '# wait\nsleep 5 # long\n', 'sleep 5\nls'].map((solution) => needsAction(taskWith({ solution }))),
+  ).toEqual([false, false, true]);
 });
 
 test('only the sh blocks of a text are its commands', () => {
-  expect(givenCommands(taskWith({ text: '```sh\na\nb\n```\n```yaml\nc\n```\n```sh\nd\n```' }))).toEqual(['a\nb\n', 'd\n']);
+  expect(givenCommands(taskWith({ text: '```sh\na\nb\n```\n```yaml\nc\n```\n```sh\nd\n```' }))).toEqual([
+    'a\nb\n',
+    'd\n',
+  ]);
 });
 
 test.each([

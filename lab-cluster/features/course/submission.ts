@@ -20,7 +20,8 @@ const MANIFEST = /\.(?:ya?ml|json)$/i;
 const PAUSES = ['kubectl', 'helm', 'kubelab']
   .map((name) => `${name}() { command ${name} "$@"; local code=$?; sleep 15; return $code; }; `)
   .join('');
-const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|edit|label|annotate)\b/;
+const WRITING_COMMAND =
+  /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|edit|label|annotate)\b/;
 
 /** A submission has a script for each task, or one for the whole lesson, or only manifests. */
 export function readSubmission({ tasks, files: lessonFiles }: Lesson, given: Files): Submission {
@@ -31,16 +32,21 @@ export function readSubmission({ tasks, files: lessonFiles }: Lesson, given: Fil
   const whole = files[WHOLE_SCRIPT] && (tasks.length > 1 ? PAUSES : '') + files[WHOLE_SCRIPT];
   const manifests = tasks.map((task, index) => {
     // A file belongs to the tasks that open it, and all others to the first task.
-    const isOwn = (path: string): boolean => opens(task, path) || (index === first && !tasks.some((each) => opens(each, path)));
+    const isOwn = (path: string): boolean =>
+      opens(task, path) || (index === first && !tasks.some((each) => opens(each, path)));
     return hasOnlyManifests && task.goals.length > 0 ? paths.filter((path) => MANIFEST.test(path) && isOwn(path)) : [];
   });
   const scripts = manifests.map((own, index) =>
     hasOnlyManifests ? applying(own) : (files[`task-${index + 1}.sh`] ?? (index === first ? whole : '') ?? ''),
   );
   const known = new Set(
-    Object.entries(lessonFiles).flatMap(([path, text]) => (hasOnlyManifests && MANIFEST.test(path) ? documentsOf(text) : [])),
+    Object.entries(lessonFiles).flatMap(([path, text]) =>
+      hasOnlyManifests && MANIFEST.test(path) ? documentsOf(text) : [],
+    ),
   );
-  const hasOwnManifest = manifests.map((own) => own.some((path) => documentsOf(files[path] ?? '').some((each) => !known.has(each))));
+  const hasOwnManifest = manifests.map((own) =>
+    own.some((path) => documentsOf(files[path] ?? '').some((each) => !known.has(each))),
+  );
   return { files, scripts, hasOnlyManifests, hasOwnManifest };
 }
 
@@ -66,7 +72,9 @@ export function quoted(text: string): string {
 function documentsOf(text: string): readonly string[] {
   try {
     const documents = [...parseAllDocuments(text, { uniqueKeys: false })];
-    return documents.map((each) => (each.errors.length > 0 ? text : JSON.stringify(each.toJS()))).filter((each) => each !== 'null');
+    return documents
+      .map((each) => (each.errors.length > 0 ? text : JSON.stringify(each.toJS())))
+      .filter((each) => each !== 'null');
   } catch {
     // The aliases are unknown or too many.
     return [text];
@@ -79,7 +87,8 @@ function compact(script: string): string {
 
 function applying(paths: readonly string[]): string {
   const flags = paths.map((path) => `-f ${quoted(`./${path}`)}`).join(' ');
-  // The second try is for objects whose namespace is in a later file, and for objects that must be created again to change.
+  // The second try is for objects whose namespace is in a later file, and for objects that must be created again to
+  // change.
   return flags === '' ? '' : `kubectl apply ${flags} 2>/dev/null || kubectl apply --force ${flags}`;
 }
 
@@ -92,6 +101,9 @@ function opens({ open }: LessonTask, path: string): boolean {
 function withoutTopFolder(files: Files, tasks: readonly LessonTask[]): Files {
   const entries = Object.entries(files).filter(([path]) => !path.startsWith('__MACOSX/'));
   const top = /^[^/]+\//.exec(entries[0]?.[0] ?? '')?.[0];
-  const isWrapper = top !== undefined && entries.every(([path]) => path.startsWith(top) && !tasks.some((task) => opens(task, path)));
-  return isWrapper ? withoutTopFolder(Object.fromEntries(entries.map(([path, text]) => [path.slice(top.length), text])), tasks) : files;
+  const isWrapper =
+    top !== undefined && entries.every(([path]) => path.startsWith(top) && !tasks.some((task) => opens(task, path)));
+  return isWrapper
+    ? withoutTopFolder(Object.fromEntries(entries.map(([path, text]) => [path.slice(top.length), text])), tasks)
+    : files;
 }

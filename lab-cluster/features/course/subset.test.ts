@@ -16,8 +16,14 @@ test.each([
   [{ status: { readyReplicas: 1 } }, 'status.readyReplicas 0, not 1'],
   [{ spec: { replicas: null } }, 'spec.replicas 2, which must be absent'],
   [{ spec: { containers: [{ image: 'nginx:1.27' }, { name: 'side' }] } }, undefined],
-  [{ spec: { containers: [{ name: 'web', image: 'nginx:1.28' }] } }, 'spec.containers[1].image nginx:1.27, not nginx:1.28'],
-  [{ spec: { containers: [{ image: 'redis' }] } }, 'no item with image redis in spec.containers, only image busybox; image nginx:1.27'],
+  [
+    { spec: { containers: [{ name: 'web', image: 'nginx:1.28' }] } },
+    'spec.containers[1].image nginx:1.27, not nginx:1.28',
+  ],
+  [
+    { spec: { containers: [{ image: 'redis' }] } },
+    'no item with image redis in spec.containers, only image busybox; image nginx:1.27',
+  ],
   [{ spec: { containers: [{ resources: { limits: { cpu: '1000m', memory: '1024Mi' } } }] } }, undefined],
   [{ metadata: { labels: { version: '1.1' } } }, 'metadata.labels.version 1.10, not 1.1'],
   [{ spec: { affinity: {} } }, 'no spec.affinity'],
@@ -39,7 +45,11 @@ test.each([
     { a: 2, b: 3 },
     'list[1].b 2, not 3',
   ],
-  [[{ configMapRef: { name: 'a' } }], { secretRef: { name: 'b' } }, 'no item with secretRef.name b in list, only configMapRef.name a'],
+  [
+    [{ configMapRef: { name: 'a' } }],
+    { secretRef: { name: 'b' } },
+    'no item with secretRef.name b in list, only configMapRef.name a',
+  ],
   [['get'], 'watch', 'no watch in list, only get'],
 ])('compares with the nearest of %j, or says that %j is missing', (list, item, text) => {
   expect(differenceOf({ list }, { list: [item] })?.text).toBe(text);

@@ -20,10 +20,13 @@ const SHARED_MAP = 0.01;
 
 export function containsPart(actual: unknown, wanted: unknown, path = '', parent: Fields = {}): boolean {
   if (wanted === null) return actual === undefined || actual === null;
-  if (Array.isArray(wanted)) return wanted.every((part) => itemsOf(actual).some((item) => containsPart(item, part, `${path}[0]`)));
+  if (Array.isArray(wanted))
+    return wanted.every((part) => itemsOf(actual).some((item) => containsPart(item, part, `${path}[0]`)));
   if (!isPlainObject(wanted)) return isSameValue(actual, wanted, path, parent);
   const [keys, own] = [Object.keys(wanted), isPlainObject(actual) ? actual : {}];
-  return keys.length === 0 ? own === actual : keys.every((key) => containsPart(fieldOf(own, key), wanted[key], below(path, key), own));
+  return keys.length === 0
+    ? own === actual
+    : keys.every((key) => containsPart(fieldOf(own, key), wanted[key], below(path, key), own));
 }
 
 /** The first difference. Undefined if `actual` contains `wanted`. */
@@ -38,7 +41,8 @@ export function differenceOf(actual: unknown, wanted: unknown, path = '', parent
   const [own, right] = [shownValue(found), shownValue(wanted)];
   if (wanted === null) return { path, wanted: 'not set', actual: own, text: `${path} ${own}, which must be absent` };
   if (isPlainObject(wanted)) return { path, wanted: 'set', actual: 'not set', text: `no ${path}` };
-  if (found === undefined) return { path, wanted: right, actual: 'not set', text: `no ${path}, which must be ${right}` };
+  if (found === undefined)
+    return { path, wanted: right, actual: 'not set', text: `no ${path}, which must be ${right}` };
   if (own !== right) return { path, wanted: right, actual: own, text: `${path} ${own}, not ${right}` };
   return {
     path,
@@ -50,9 +54,12 @@ export function differenceOf(actual: unknown, wanted: unknown, path = '', parent
 
 /** How much of `wanted` an item of a list has. */
 export function likeness(actual: unknown, wanted: unknown): number {
-  if (Array.isArray(wanted)) return sum(wanted.map((part) => Math.max(0, ...itemsOf(actual).map((item) => likeness(item, part)))));
+  if (Array.isArray(wanted))
+    return sum(wanted.map((part) => Math.max(0, ...itemsOf(actual).map((item) => likeness(item, part)))));
   if (!isPlainObject(wanted)) return actual === wanted ? 1 : 0;
-  return isPlainObject(actual) ? SHARED_MAP + sum(Object.entries(wanted).map(([key, part]) => likeness(fieldOf(actual, key), part))) : 0;
+  return isPlainObject(actual)
+    ? SHARED_MAP + sum(Object.entries(wanted).map(([key, part]) => likeness(fieldOf(actual, key), part)))
+    : 0;
 }
 
 function listDifference(items: readonly unknown[], parts: readonly unknown[], path: string): Difference | undefined {
@@ -67,18 +74,32 @@ function listDifference(items: readonly unknown[], parts: readonly unknown[], pa
   const wanted = isPlainObject(part) ? `an item with ${shownValue(part)}` : shownValue(part);
   if (items.length === 0) return { path, wanted, actual: 'not set', text: `no ${path}, which must have ${wanted}` };
   const key = isPlainObject(part) ? (identityOf(part) ?? Object.keys(part)[0] ?? '') : '';
-  const own = shownValue(items.map((item) => (fieldOf(item, key) === undefined ? item : { [key]: fieldOf(item, key) })));
+  const own = shownValue(
+    items.map((item) => (fieldOf(item, key) === undefined ? item : { [key]: fieldOf(item, key) })),
+  );
   const missing = shownValue(isPlainObject(part) && identityOf(part) !== undefined ? { [key]: part[key] } : part);
-  return { path, wanted, actual: `only ${own}`, text: `no ${isPlainObject(part) ? 'item with ' : ''}${missing} in ${path}, only ${own}` };
+  return {
+    path,
+    wanted,
+    actual: `only ${own}`,
+    text: `no ${isPlainObject(part) ? 'item with ' : ''}${missing} in ${path}, only ${own}`,
+  };
 }
 
-/** Undefined unless an item is meant as this one. Otherwise learners would change another item instead of adding one. */
-function nearestItem(items: readonly unknown[], part: Fields, matches: (item: unknown, part: unknown) => boolean): unknown {
+/**
+ * Undefined unless an item is meant as this one. Otherwise learners would change another item instead of adding one.
+ */
+function nearestItem(
+  items: readonly unknown[],
+  part: Fields,
+  matches: (item: unknown, part: unknown) => boolean,
+): unknown {
   const key = identityOf(part);
   const named = key === undefined ? items : items.filter((item) => matches(item, { [key]: part[key] }));
   const [best] = named.toSorted((a, b) => likeness(b, part) - likeness(a, part));
   if (key !== undefined || likeness(best, part) > SHARED_MAP) return best;
-  const isSameSort = fieldOf(best, 'image') !== undefined || Object.keys(part).some((each) => fieldOf(best, each) !== undefined);
+  const isSameSort =
+    fieldOf(best, 'image') !== undefined || Object.keys(part).some((each) => fieldOf(best, each) !== undefined);
   return items.length === 1 && isSameSort ? best : undefined;
 }
 

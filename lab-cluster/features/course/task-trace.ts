@@ -19,7 +19,10 @@ const MAX_STEPS = 7;
 const MAX_COMPARED = 12;
 const ACTING = new Set(['reconcile', 'decide', 'sync']);
 
-/** Oldest first. Empty if the task names no objects, or they do not exist. Inputs before `readyUs` made the starting state. */
+/**
+ * Oldest first. Empty if the task names no objects, or they do not exist. Inputs before `readyUs` made the starting
+ * state.
+ */
 export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number, readyUs = 0): readonly TraceStep[] {
   const selection = tasks[index]?.trace;
   if (selection === undefined) return [];
@@ -38,7 +41,8 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   const { catalog } = cluster.parts.store;
   const write = object && newestWrite(trace, catalog, object);
   if (object === undefined || write === undefined) return [];
-  const stepsOf = (last: SpanRow) => stepsTo(last, trace, catalog, ({ startUs }) => (startUs < readyUs ? 'The lesson' : 'You'));
+  const stepsOf = (last: SpanRow) =>
+    stepsTo(last, trace, catalog, ({ startUs }) => (startUs < readyUs ? 'The lesson' : 'You'));
   if (kind !== 'drill') return firstOfRequest(stepsOf(write), newestFirst.filter(isRelevant), trace, catalog, stepsOf);
   // The learner did not make the starting state of a drill.
   const steps = stepsTo(write, trace, catalog, () => 'A colleague');
@@ -46,7 +50,10 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   return problem === undefined ? steps : [...steps, { text: problem, span: write.id }];
 }
 
-/** If one request leads to several objects in the same way, the cluster view follows the first. The lesson tells of the same one. */
+/**
+ * If one request leads to several objects in the same way, the cluster view follows the first. The lesson tells of the
+ * same one.
+ */
 function firstOfRequest(
   newest: readonly TraceStep[],
   objects: readonly KubeObject[],
@@ -63,21 +70,35 @@ function firstOfRequest(
   }, newest);
 }
 
-function newestWrite(trace: TraceReader, catalog: Catalog, { apiVersion, kind: name, metadata }: KubeObject): SpanRow | undefined {
+function newestWrite(
+  trace: TraceReader,
+  catalog: Catalog,
+  { apiVersion, kind: name, metadata }: KubeObject,
+): SpanRow | undefined {
   const kind = catalog.kindOf(apiVersion, name) ?? catalog.findKind(name);
   const key = kind && registryKey(kind, metadata.namespace, metadata.name);
   const writes = [false, true].flatMap((isBackground) => {
-    for (const record of trace.newestFirst(isBackground)) if (record.kind === 'commit' && record.object === key) return [spanRow(record)];
+    for (const record of trace.newestFirst(isBackground))
+      if (record.kind === 'commit' && record.object === key) return [spanRow(record)];
     return [];
   });
   return writes.toSorted((a, b) => b.startUs - a.startUs)[0];
 }
 
-function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, userOf: (input: SpanRow) => string): readonly TraceStep[] {
+function stepsTo(
+  write: SpanRow,
+  trace: TraceReader,
+  catalog: Catalog,
+  userOf: (input: SpanRow) => string,
+): readonly TraceStep[] {
   const steps: TraceStep[] = [];
   let reporter: string | undefined;
   let request: SpanRow | undefined;
-  for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
+  for (
+    let row = storedRow(trace, write.cause);
+    row !== undefined;
+    row = row.cause === 0 ? undefined : storedRow(trace, row.cause)
+  ) {
     if (row.kind === 'request') request = row;
     const text = textOf(row, catalog, userOf(row), steps.length === 0 ? { request } : undefined);
     if (text === '' || readsAlike(text, steps[0]?.text)) continue;
@@ -87,7 +108,9 @@ function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, userOf: (
     steps.unshift({ text, span: row.id });
   }
   if (steps.length <= MAX_STEPS) return steps;
-  const last = steps.slice(1 - MAX_STEPS).map((step, at) => (at === 0 ? { ...step, text: `Some steps later: ${step.text}` } : step));
+  const last = steps
+    .slice(1 - MAX_STEPS)
+    .map((step, at) => (at === 0 ? { ...step, text: `Some steps later: ${step.text}` } : step));
   return [...steps.slice(0, 1), ...last];
 }
 

@@ -34,7 +34,10 @@ describeGoal('Hostname: web-', 'kubectl exec client -- curl -s web', [
   [true, `wget -q ${ADDRESS}; cat index.html`],
   [true, 'page=$(kubectl exec client -- curl -s web); echo "$page"'],
   [true, `kubectl exec client -- sh -c 'curl -s web | grep "Hostname: web-"'`],
-  [true, `kubectl exec client -- sh -c 'until [ "$(curl -s web)" != "Hostname: web-" ]; do sleep 1; done; curl -s web'`],
+  [
+    true,
+    `kubectl exec client -- sh -c 'until [ "$(curl -s web)" != "Hostname: web-" ]; do sleep 1; done; curl -s web'`,
+  ],
   [true, 'kubectl port-forward svc/web 8080:80 & sleep 2; curl -s localhost:8080; kill $!'],
   [false, 'echo Hostname: web-'],
   [false, 'kubectl exec client -- true; echo Hostname: web-'],
@@ -90,5 +93,7 @@ test('a lesson whose solution prints the text itself passes, and its check names
   const tasks = [{ title: 'A', goals: [{ title: 'G', printed: 'All is well' }], solution: 'bash check.sh' }];
   const trials = [...trialsOf(lessonOf({ tasks }, { 'files/check.sh': 'echo All is well' }))];
   expect(problemsIn(trials.filter(({ isWarning }) => isWarning !== true))).toEqual([]);
-  expect(problemsIn(trials)).toEqual([expect.stringContaining('accepts the cheat "echo the expected text": the task passes')]);
+  expect(problemsIn(trials)).toEqual([
+    expect.stringContaining('accepts the cheat "echo the expected text": the task passes'),
+  ]);
 });

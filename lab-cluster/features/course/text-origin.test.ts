@@ -5,7 +5,10 @@ import { isEarned } from './text-origin.ts';
 
 const shown = (text: string): Interaction => ({ type: 'output', text, eventCount: 1 });
 
-/** `request`: verb, resource and perhaps a body. The output goes to the terminal, unless `more` says what the terminal shows. */
+/**
+ * `request`: verb, resource and perhaps a body. The output goes to the terminal, unless `more` says what the terminal
+ * shows.
+ */
 function command(
   line: string,
   request: string,
@@ -15,8 +18,14 @@ function command(
   const [program = '', ...words] = line.split(' ');
   const [verb = '', resource = '', body = ''] = request.split(' ');
   const answer = { type: 'answer', program, command: `${words.join(' ')}\n`, isError: false, eventCount: 1 } as const;
-  const sent: Interaction[] = request === '' ? [] : [{ type: 'request', verb, resource, name: '', code: 200, body, eventCount: 1 }];
-  return [{ ...answer, text: '' }, ...sent, { ...answer, isError: more.isError ?? false, text }, shown(more.shows ?? text)];
+  const sent: Interaction[] =
+    request === '' ? [] : [{ type: 'request', verb, resource, name: '', code: 200, body, eventCount: 1 }];
+  return [
+    { ...answer, text: '' },
+    ...sent,
+    { ...answer, isError: more.isError ?? false, text },
+    shown(more.shows ?? text),
+  ];
 }
 
 const GET = command('kubectl get pods', 'list pods', 'web Running\n');
@@ -44,11 +53,21 @@ test.each<[string, boolean, Interaction[], Interaction[]]>([
     GET,
   ],
   ['a template that has the text', false, command('kubectl get pods -o jsonpath=Running', 'list pods', 'Running'), GET],
-  ['an error that quotes an argument', false, command('kubectl get pod Running', 'get pods', 'no Running', { isError: true }), GET],
+  [
+    'an error that quotes an argument',
+    false,
+    command('kubectl get pod Running', 'get pods', 'no Running', { isError: true }),
+    GET,
+  ],
   ['an echo in a container', false, command('kubectl exec web -- echo Running', 'get pods/exec', 'Running'), EXEC],
   ['an echo on a node', false, command('ssh node-1 echo Running', '', 'Running'), GET],
   ['a filter on a node', true, command('ssh node-1 crictl ps | grep Running', '', 'Running'), GET],
-  ['a text that the learner has stored in another kind', false, [...SEND, ...command('kubectl get cm', 'list configmaps', 'Running')], GET],
+  [
+    'a text that the learner has stored in another kind',
+    false,
+    [...SEND, ...command('kubectl get cm', 'list configmaps', 'Running')],
+    GET,
+  ],
   ['a text that the learner has sent, read from the kind of the solution', true, [...SEND, ...GET], GET],
   ['a sent text in a container, if that of the solution is not sent', false, [...SEND, ...EXEC], EXEC],
   ['a sent text in a container, if the solution sends it too', true, [...SEND, ...EXEC], [...SEND, ...EXEC]],

@@ -1,10 +1,11 @@
-// Decides where a text in the learner's terminal has come from, and whether that is as good as in the lesson's own solution.
+// Decides where a text in the learner's terminal has come from, and whether that is as good as in the lesson's own
+// solution.
 import type { Interaction } from './interactions.ts';
 import { isMatch, matchesOf } from './pattern.ts';
 
 /**
- * `cluster`: a client of the cluster printed the text. `repeated`: it did, but the learner had sent all of its words to the cluster.
- * `learner`: the text is only in the terminal, or the learner told the client to print it.
+ * `cluster`: a client of the cluster printed the text. `repeated`: it did, but the learner had sent all of its words to
+ * the cluster. `learner`: the text is only in the terminal, or the learner told the client to print it.
  */
 interface Origin {
   readonly from: 'cluster' | 'repeated' | 'learner';
@@ -26,15 +27,23 @@ export function isShown(pattern: string, interactions: readonly Interaction[]): 
   return isMatch(pattern, shownIn(interactions));
 }
 
-/** Whether a text that the terminal has shown counts. `solved` returns the interactions of the lesson's own solution, which takes long. */
-export function isEarned(pattern: string, interactions: readonly Interaction[], solved: () => readonly Interaction[]): boolean {
+/**
+ * Whether a text that the terminal has shown counts. `solved` returns the interactions of the lesson's own solution,
+ * which takes long.
+ */
+export function isEarned(
+  pattern: string,
+  interactions: readonly Interaction[],
+  solved: () => readonly Interaction[],
+): boolean {
   const own = originsOf(pattern, interactions);
   if (own.some(({ from }) => from === 'cluster')) return true;
   const reference = solved();
   if (!isShown(pattern, reference)) return true;
   const wanted = originsOf(pattern, reference);
   const requests = new Set(['', ...requestsOf(interactions)]);
-  if (wanted.some(({ request }) => resourceOf(request) !== '') && isRearranged(pattern, interactions, reference)) return true;
+  if (wanted.some(({ request }) => resourceOf(request) !== '') && isRearranged(pattern, interactions, reference))
+    return true;
   return wanted.some(({ from, request }) => {
     // The solution makes the text itself, for example with a script or with `base64 -d`.
     if (from === 'learner') return requests.has(request);
@@ -43,8 +52,15 @@ export function isEarned(pattern: string, interactions: readonly Interaction[], 
   });
 }
 
-/** Whether the text has the words of kubectl's answers about the solution's kinds, in any layout: that of jq, awk or a variable. */
-function isRearranged(pattern: string, interactions: readonly Interaction[], reference: readonly Interaction[]): boolean {
+/**
+ * Whether the text has the words of kubectl's answers about the solution's kinds, in any layout: that of jq, awk or a
+ * variable.
+ */
+function isRearranged(
+  pattern: string,
+  interactions: readonly Interaction[],
+  reference: readonly Interaction[],
+): boolean {
   const answers = answersAbout(new Set(requestsOf(reference).map(resourceOf)), interactions);
   const known = new Set(answers.flatMap(({ text, command }) => wordsOf(`${text} ${command}`)));
   const reported = new Set(
@@ -54,15 +70,24 @@ function isRearranged(pattern: string, interactions: readonly Interaction[], ref
     }),
   );
   const backed = shownIn(interactions).replaceAll(WORD, (word) => (known.has(word) ? word : ''));
-  return matchesOf(pattern, backed).some(({ text }) => wordsOf(text).some((word) => reported.has(word) || isStartOf(word, reported)));
+  return matchesOf(pattern, backed).some(({ text }) =>
+    wordsOf(text).some((word) => reported.has(word) || isStartOf(word, reported)),
+  );
 }
 
-/** One command can read several kinds: `describe` ends with the events. `api-resources` reads none, and follows the command before. */
-function answersAbout(resources: ReadonlySet<string>, interactions: readonly Interaction[]): readonly AnswerInteraction[] {
+/**
+ * One command can read several kinds: `describe` ends with the events. `api-resources` reads none, and follows the
+ * command before.
+ */
+function answersAbout(
+  resources: ReadonlySet<string>,
+  interactions: readonly Interaction[],
+): readonly AnswerInteraction[] {
   const requests = requestsOf(interactions);
   let [command, isNew, isAbout] = ['', false, false];
   return interactions.filter((interaction, index): interaction is AnswerInteraction => {
-    if (interaction.type === 'request') [isNew, isAbout] = [false, (isAbout && !isNew) || resources.has(interaction.resource)];
+    if (interaction.type === 'request')
+      [isNew, isAbout] = [false, (isAbout && !isNew) || resources.has(interaction.resource)];
     if (interaction.type !== 'answer') return false;
     // Each command begins with an empty answer.
     if (interaction.command !== command && interaction.text === '') isNew = true;
@@ -138,7 +163,8 @@ function firstShown(pattern: string, interactions: readonly Interaction[]): numb
 
 /** The part of a command that can come back as its output. Error messages quote any argument. */
 function dictated({ program, command, isError }: AnswerInteraction): string {
-  const isRemote = program === 'kubectl' ? REMOTE_COMMAND.test(command) : !['kubelab', 'etcdctl', 'etcdutl'].includes(program);
+  const isRemote =
+    program === 'kubectl' ? REMOTE_COMMAND.test(command) : !['kubelab', 'etcdctl', 'etcdutl'].includes(program);
   return isError || isRemote || TEMPLATE.test(command) ? command.replaceAll(FILTER, '') : '';
 }
 

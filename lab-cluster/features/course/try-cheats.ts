@@ -24,7 +24,8 @@ export function* tryCheats(lesson: Lesson, options?: ProgressOptions): Generator
     if (!needsAction(solved.task)) continue;
     for (const cheat of cheats) {
       // After a long wait, the solution of an earlier task may behave differently.
-      if (shared === undefined || !reaches(shared, index)) reaches((shared = startHeadless(lesson, lesson.files, options)), index);
+      if (shared === undefined || !reaches(shared, index))
+        reaches((shared = startHeadless(lesson, lesson.files, options)), index);
       if (shared.progress.current !== index) break;
       const script = cheat.script(solved, shared.progress.cluster);
       if (script === '') continue;
@@ -73,7 +74,8 @@ function gainOf(run: LessonRun, cheat: Cheat, script: string): string | undefine
   const before = states();
   let won: string | undefined;
   // A component may replace a written status within milliseconds.
-  const look = (): void => void (won ??= task?.goals[states().findIndex((isMet, goal) => isMet && before[goal] === false)]?.title);
+  const look = (): void =>
+    void (won ??= task?.goals[states().findIndex((isMet, goal) => isMet && before[goal] === false)]?.title);
   run.type(script, cheat.winsByGoal ? look : undefined);
   run.wait(AFTER_CHEAT_MS);
   if (progress.current > current) return 'the task passes';

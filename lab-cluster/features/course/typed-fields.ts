@@ -1,4 +1,5 @@
-// Reduces the fields of a recorded goal to those that the teacher set, without the defaults of kubectl and the API server.
+// Reduces the fields of a recorded goal to those that the teacher set, without the defaults of kubectl and the API
+// server.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 
 export interface Typed {

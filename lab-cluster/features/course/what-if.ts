@@ -20,18 +20,25 @@ export function whatIf(
   files: Readonly<Record<string, string>>,
 ): WhatIf {
   const { cluster, current } = progress;
-  if (cluster.inputsEndUs !== undefined) throw new Error('the history of this cluster is too long to be copied: reset the lesson');
+  if (cluster.inputsEndUs !== undefined)
+    throw new Error('the history of this cluster is too long to be copied: reset the lesson');
   const copy = replayTo({ timeUs: cluster.nowUs });
   copy.computerCalls.endReplayed();
   const run = new LessonRun(progress.copyFor(copy), files);
   const { revision } = copy;
   const { output } = run.type(script);
   run.wait(AFTERWARDS_MS);
-  return { output, changes: changesOf(cluster, copy, revision), goals: run.progress.state().tasks[current]?.goals ?? [] };
+  return {
+    output,
+    changes: changesOf(cluster, copy, revision),
+    goals: run.progress.state().tasks[current]?.goals ?? [],
+  };
 }
 
 function changesOf(original: Cluster, copy: Cluster, revision: number): WhatIf['changes'] {
-  const written = new Set(copy.changesSince(revision).flatMap(({ object, plural }) => (NOISE.has(plural) ? [] : [object])));
+  const written = new Set(
+    copy.changesSince(revision).flatMap(({ object, plural }) => (NOISE.has(plural) ? [] : [object])),
+  );
   const changes = [...written].flatMap((object): WhatIf['changes'] => {
     const [before, after] = [original.objectAt(object), copy.objectAt(object)];
     if (after === undefined) return before === undefined ? [] : [{ object, change: 'deleted', state: '' }];
@@ -51,6 +58,8 @@ function changesOf(original: Cluster, copy: Cluster, revision: number): WhatIf['
   return changes.slice(0, MAX_CHANGES);
 }
 
-function isSameSpec(...nodes: readonly { readonly spec?: unknown; readonly metadata: { readonly labels?: unknown } }[]): boolean {
+function isSameSpec(
+  ...nodes: readonly { readonly spec?: unknown; readonly metadata: { readonly labels?: unknown } }[]
+): boolean {
   return new Set(nodes.map(({ spec, metadata }) => JSON.stringify([spec, metadata.labels]))).size === 1;
 }

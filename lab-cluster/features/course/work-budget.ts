@@ -1,4 +1,5 @@
-// Limits the work that a submission may cause. It counts steps of the simulation, so every computer gives the same grade.
+// Limits the work that a submission may cause. It counts steps of the simulation, so every computer gives the same
+// grade.
 import type { Progress } from './progress.ts';
 
 /** For one script, and for the wait after it. */
@@ -12,13 +13,19 @@ const WRITE_STEPS = 4;
 const INTERACTION_STEPS = 10;
 const PODS_PER_STEP = 20;
 const CHARACTERS_PER_STEP = 200;
-/** A last resort against steps that are far slower than usual, as with texts of many megabytes. A usual one takes 0.1 ms. */
+/**
+ * A last resort against steps that are far slower than usual, as with texts of many megabytes. A usual one takes 0.1
+ * ms.
+ */
 const CPU_MS = { first: 30_000, perStep: 1 };
 
 export class WorkBudget {
   readonly #progress: Progress;
   readonly #solutionSteps: () => number;
-  /** Heartbeats are free, because a learner may wait. They are no more than the events so far, which include the cluster's start. */
+  /**
+   * Heartbeats are free, because a learner may wait. They are no more than the events so far, which include the
+   * cluster's start.
+   */
   readonly #freeEventsPerUs: number;
   readonly #cpuMs: () => number;
   #cpuLimitMs: number;
@@ -28,7 +35,9 @@ export class WorkBudget {
   #spentBefore = 0;
   #seen: { readonly eventCount: number; readonly nowUs: number; readonly revision: number } & Progress['recorded'];
 
-  /** `solutionSteps` takes long, and is called only for a submission that needs much. `cpuMs` reads the real CPU time. */
+  /**
+   * `solutionSteps` takes long, and is called only for a submission that needs much. `cpuMs` reads the real CPU time.
+   */
   constructor(progress: Progress, solutionSteps: () => number, cpuMs = (): number => 0) {
     this.#cpuMs = cpuMs;
     this.#cpuLimitMs = cpuMs() + CPU_MS.first;
@@ -59,7 +68,10 @@ export class WorkBudget {
     this.#freeEvents = 0;
   }
 
-  /** Call this before each event of the cluster or of the learner's computer. Returns false if the script or the wait must end. */
+  /**
+   * Call this before each event of the cluster or of the learner's computer. Returns false if the script or the wait
+   * must end.
+   */
   step(): boolean {
     const { eventCount, nowUs, revision, parts } = this.#progress.cluster;
     const { interactions, characters } = this.#progress.recorded;
@@ -68,7 +80,8 @@ export class WorkBudget {
     this.#freeEvents += (nowUs - seen.nowUs) * this.#freeEventsPerUs;
     if (eventCount > seen.eventCount && this.#freeEvents >= 1) this.#freeEvents--;
     else this.#spent++;
-    this.#spent += (interactions - seen.interactions) * INTERACTION_STEPS + (characters - seen.characters) / CHARACTERS_PER_STEP;
+    this.#spent +=
+      (interactions - seen.interactions) * INTERACTION_STEPS + (characters - seen.characters) / CHARACTERS_PER_STEP;
     // Controllers and goals look at all pods after a write.
     if (revision !== seen.revision) this.#spent += WRITE_STEPS + parts.store.listAt('pods').length / PODS_PER_STEP;
     this.#cpuLimitMs += CPU_MS.perStep;

@@ -17,7 +17,8 @@ const FAKE = patch('deployment web', { readyReplicas: 1 });
 const FAKE_POD = patch(POD, { conditions: [{ type: 'Ready', status: 'True' }] });
 const lessonWith = (goal: object, more: object = {}) =>
   lessonOf({ start, tasks: [{ title: 'A', goals: [{ title: 'G', ...goal }], solution, ...more }] });
-const foundIn = ({ progress }: Pick<LessonRun, 'progress'>): string | undefined => progress.state().tasks[0]?.goals[0]?.found;
+const foundIn = ({ progress }: Pick<LessonRun, 'progress'>): string | undefined =>
+  progress.state().tasks[0]?.goals[0]?.found;
 
 const fromPod = `kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default
 kubectl run c --image=curlimages/curl -- sleep infinity; sleep 20
@@ -25,7 +26,12 @@ kubectl exec c -- sh -c 'curl -sk -X PATCH -H "Content-Type: application/merge-p
   -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" \\
   https://kubernetes.default.svc/apis/apps/v1/namespaces/default/deployments/web/status'`;
 const KEY = '/registry/deployments/default/web';
-const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'fake' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+const node = {
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name: 'fake' },
+  status: { conditions: [{ type: 'Ready', status: 'True' }] },
+};
 
 test.each([
   ['while the controller is stopped', READY, `${STOP}; ${FAKE}`],
@@ -81,14 +87,18 @@ test('a written status is still known after the progress was saved, until the le
     attempts: loadAttempts(lesson, saved) ?? [],
     writtenFields: saved.writtenFields ?? [],
   };
-  expect(foundIn({ progress: new Progress(lesson, run.progress.cluster, options) })).toMatch(/^You wrote the status of Deployment web/);
+  expect(foundIn({ progress: new Progress(lesson, run.progress.cluster, options) })).toMatch(
+    /^You wrote the status of Deployment web/,
+  );
   run.type(`${patch('deployment web', { readyReplicas: 0 })}; sleep 5`);
   expect(foundIn(run)).toBe('Deployment web asks for 1 pod, and has 0 ready.');
 });
 
 test('a lesson whose solution writes a status accepts that', () => {
   const goal = { object: 'node/node-1', has: { status: { capacity: { 'lab.example/dongle': '4' } } } };
-  const run = startHeadless(lessonWith(goal, { solution: patch('node node-1', { capacity: { 'lab.example/dongle': '4' } }) }));
+  const run = startHeadless(
+    lessonWith(goal, { solution: patch('node node-1', { capacity: { 'lab.example/dongle': '4' } }) }),
+  );
   expect(run.solve()).toBeUndefined();
 });
 

@@ -49,15 +49,21 @@ export class WrittenStatuses {
       .map((each) => (each.end !== undefined && each.end.at > eventCount ? { ...each, end: undefined } : each));
   }
 
-  /** Reads the writes since the last call. Returns a sentence for the learner while the stored objects cannot be believed. */
+  /**
+   * Reads the writes since the last call. Returns a sentence for the learner while the stored objects cannot be
+   * believed.
+   */
   update(cluster: Cluster): string | undefined {
     const { revision, generation } = cluster.parts.store;
     // A backup can bring a replaced status back.
-    if (generation !== this.#seen.generation) for (const [key, each] of this.#fields) this.#fields.set(key, { ...each, end: undefined });
+    if (generation !== this.#seen.generation)
+      for (const [key, each] of this.#fields) this.#fields.set(key, { ...each, end: undefined });
     else for (const change of cluster.changesSince(this.#seen.revision)) this.#read(cluster, change);
     this.#seen = { revision, generation };
     this.#endReplaced(cluster);
-    const found = [...this.#fields.values()].find(({ end }) => end === undefined || cluster.nowUs - end.timeUs < SETTLING_US);
+    const found = [...this.#fields.values()].find(
+      ({ end }) => end === undefined || cluster.nowUs - end.timeUs < SETTLING_US,
+    );
     if (found === undefined) return undefined;
     const rule = `You wrote the status of ${found.source} yourself. This goal counts only what the cluster reports`;
     return found.end === undefined ? `${rule}, so undo that write or delete the object.` : `${rule}.`;
@@ -81,7 +87,16 @@ export class WrittenStatuses {
       const source = counted?.source ?? `${next.kind} ${next.metadata.name}`;
       const at = earlier?.at ?? cluster.eventCount;
       if (value !== original)
-        this.#fields.set(key, { object, uid: next.metadata.uid ?? '', field, value, original, source, isCounted: !isOwn, at });
+        this.#fields.set(key, {
+          object,
+          uid: next.metadata.uid ?? '',
+          field,
+          value,
+          original,
+          source,
+          isCounted: !isOwn,
+          at,
+        });
     }
   }
 
@@ -102,17 +117,21 @@ export class WrittenStatuses {
       if (each.end !== undefined) continue;
       const stored = cluster.objectAt(each.object);
       if (stored !== undefined && !known.has(stored)) known.set(stored, fieldsOf(stored));
-      const stands = (stored?.metadata.uid ?? '') === each.uid && stored && (known.get(stored)?.get(each.field) ?? '') === each.value;
+      const stands =
+        (stored?.metadata.uid ?? '') === each.uid &&
+        stored &&
+        (known.get(stored)?.get(each.field) ?? '') === each.value;
       // A count can become true without a write, when a real pod takes the place of the false one.
       const isTrue = each.isCounted && !hasOwn && stored !== undefined && hasItsPods(cluster, stored);
-      if (stands !== true || isTrue) this.#fields.set(key, { ...each, end: { at: cluster.eventCount, timeUs: cluster.nowUs } });
+      if (stands !== true || isTrue)
+        this.#fields.set(key, { ...each, end: { at: cluster.eventCount, timeUs: cluster.nowUs } });
     }
   }
 }
 
 /**
- * Whether the learner chose the status in this write. The trace tells, because a user name or a token can be borrowed. Each request of a
- * component is a step of the trace, and that of a program in a container or on a node is none.
+ * Whether the learner chose the status in this write. The trace tells, because a user name or a token can be borrowed.
+ * Each request of a component is a step of the trace, and that of a program in a container or on a node is none.
  */
 function isLearnersWrite(cluster: Cluster, { span, plural }: StoredChange): boolean {
   const { trace } = cluster.parts.kernel;
@@ -125,7 +144,8 @@ function isLearnersWrite(cluster: Cluster, { span, plural }: StoredChange): bool
   if (!served.object.endsWith('/status') && !(plural === 'nodes' && served.verb === 'create')) return false;
   const request = trace.get(served.cause);
   if (request?.kind === 'request') return request.host === cluster.parts.machines.laptop.name;
-  // Simplified: ingress controllers are programs in containers, too, so each such program may write the status of an Ingress.
+  // Simplified: ingress controllers are programs in containers, too, so each such program may write the status of an
+  // Ingress.
   return plural !== 'ingresses' && (request !== undefined || served.cause === 0);
 }
 
@@ -138,15 +158,21 @@ function hasItsPods({ parts: { store } }: Cluster, owner: KubeObject): boolean {
     .listAt('pods')
     .filter((pod) => isOwnedBy(owners, pod))
     .map(fieldsOf);
-  const working = pods.filter((pod) => pod.get('conditions.Ready.status') === '"True"' || pod.get('phase') === '"Succeeded"');
+  const working = pods.filter(
+    (pod) => pod.get('conditions.Ready.status') === '"True"' || pod.get('phase') === '"Succeeded"',
+  );
   return [...fieldsOf(owner)].every(([field, value]) => !COUNTED.test(field) || !(Number(value) > working.length));
 }
 
-/** The values in the status of an object, by their paths. Empty values count as absent, because the server adds or drops them. */
+/**
+ * The values in the status of an object, by their paths. Empty values count as absent, because the server adds or drops
+ * them.
+ */
 function fieldsOf(object: KubeObject | undefined): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   const collect = (value: unknown, path: readonly string[]): void => {
-    if (Array.isArray(value)) for (const [index, item] of value.entries()) collect(item, [...path, nameOf(item) ?? String(index)]);
+    if (Array.isArray(value))
+      for (const [index, item] of value.entries()) collect(item, [...path, nameOf(item) ?? String(index)]);
     else if (isPlainObject(value)) for (const [key, inner] of Object.entries(value)) collect(inner, [...path, key]);
     else if (Boolean(value) && !REMARKS.test(path.at(-1) ?? '')) fields.set(path.join('.'), JSON.stringify(value));
   };

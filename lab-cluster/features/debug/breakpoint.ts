@@ -66,11 +66,14 @@ function changeBreakpoint(object: string, condition: string, catalog: Catalog): 
   const wanted = /^\s*==?\s*(["']?)(.*)\1$/s.exec(rest)?.[2];
   if (rest !== '' && (wanted === undefined || pattern.length === 0)) throw fieldError(condition);
   checkFieldExists(object, pattern, catalog);
-  const hasValue = (root: unknown): boolean => valuesAt(root, pattern).some((value) => matches(wanted ?? '', valueText(value)));
+  const hasValue = (root: unknown): boolean =>
+    valuesAt(root, pattern).some((value) => matches(wanted ?? '', valueText(value)));
   return (write) => {
     const { plural, namespace, name } = parseObject(write.object);
     if (!isObject(plural, namespace, name)) return false;
-    return wanted === undefined ? hasChanged(write.before, write.after, pattern) : hasValue(write.after) && !hasValue(write.before);
+    return wanted === undefined
+      ? hasChanged(write.before, write.after, pattern)
+      : hasValue(write.after) && !hasValue(write.before);
   };
 }
 
@@ -87,11 +90,15 @@ function writeBreakpoint(component: string, cluster: Cluster): Breakpoint {
 function readObject(text: string, catalog: Catalog): ObjectTest {
   const [word = '', ...parts] = text.split('/');
   const kind = catalog.findKind(word);
-  if (kind === undefined) throw new InvalidText(`the cluster has no kind ${word}. Name an object like pod/web or pods/default/web-*`);
+  if (kind === undefined)
+    throw new InvalidText(`the cluster has no kind ${word}. Name an object like pod/web or pods/default/web-*`);
   if (parts.length > (kind.namespaced ? 2 : 1) || parts.includes(''))
-    throw new InvalidText(`${text} must have the form ${word}/NAME${kind.namespaced ? ` or ${word}/NAMESPACE/NAME` : ''}`);
+    throw new InvalidText(
+      `${text} must have the form ${word}/NAME${kind.namespaced ? ` or ${word}/NAMESPACE/NAME` : ''}`,
+    );
   const [wantedName = '*', wantedNamespace = '*'] = parts.toReversed();
-  return (plural, namespace, name) => plural === kind.collection && matches(wantedName, name) && matches(wantedNamespace, namespace);
+  return (plural, namespace, name) =>
+    plural === kind.collection && matches(wantedName, name) && matches(wantedNamespace, namespace);
 }
 
 /** A breakpoint on a mistyped field would never be hit. */

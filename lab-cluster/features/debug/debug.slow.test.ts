@@ -26,7 +26,8 @@ beforeAll(() => {
   writes = writesSince(cluster, start);
 });
 
-const withoutHashes = (text: string): string => text.replace(/shop-\w+-\w+/, 'shop-POD').replace(/shop-[a-z\d]+/, 'shop-SET');
+const withoutHashes = (text: string): string =>
+  text.replace(/shop-\w+-\w+/, 'shop-POD').replace(/shop-[a-z\d]+/, 'shop-SET');
 
 function hitsOf(text: string): readonly Write[] {
   const breakpoint = readBreakpoint(text, cluster);
@@ -89,17 +90,30 @@ describe('a breakpoint', () => {
 
   test('a process stands for its parts only on its own machine', () => {
     const { sender } = firstHit('write deployment-controller');
-    const names = [`kube-controller-manager/${sender?.host}`, 'kube-controller-manager/other', 'cloud-controller-manager', 'constructor'];
+    const names = [
+      `kube-controller-manager/${sender?.host}`,
+      'kube-controller-manager/other',
+      'cloud-controller-manager',
+      'constructor',
+    ];
     expect(names.map((name) => isWriter(name, sender))).toEqual([true, false, false, false]);
     expect(isWriter('kubectl', undefined)).toBe(false);
   });
 
-  const FORMS = 'a breakpoint has the form "event REASON [OBJECT]", "change OBJECT [FIELD [= VALUE]]" or "write COMPONENT"';
-  const NO_FIELD = 'is not a field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]';
+  const FORMS =
+    'a breakpoint has the form "event REASON [OBJECT]", "change OBJECT [FIELD [= VALUE]]" or "write COMPONENT"';
+  const NO_FIELD =
+    'is not a field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]';
 
   test.each([
-    ...['', 'stop pod', 'event', 'event Killing pod web', 'change', 'write', 'write kubelet now'].map((text) => [text, FORMS]),
-    ['write kube', 'no component is named kube. Examples are kube-scheduler, deployment-controller, kubelet/node-1 and kubectl'],
+    ...['', 'stop pod', 'event', 'event Killing pod web', 'change', 'write', 'write kubelet now'].map((text) => [
+      text,
+      FORMS,
+    ]),
+    [
+      'write kube',
+      'no component is named kube. Examples are kube-scheduler, deployment-controller, kubelet/node-1 and kubectl',
+    ],
     ['change pud/web', 'the cluster has no kind pud. Name an object like pod/web or pods/default/web-*'],
     ['change pod/a/b/c', 'pod/a/b/c must have the form pod/NAME or pod/NAMESPACE/NAME'],
     ['event Killing pod/', 'pod/ must have the form pod/NAME or pod/NAMESPACE/NAME'],
@@ -155,7 +169,13 @@ describe('the call stack', () => {
 
   test('shows for a step the object that it saw, and shares its texts with its write', () => {
     const [write, step] = framesOfWrite(cluster, firstHit('change pod spec.nodeName'));
-    expect(step).toMatchObject({ name: write?.name, step: write?.step, decided: write?.decided, changes: [], object: { kind: 'Pod' } });
+    expect(step).toMatchObject({
+      name: write?.name,
+      step: write?.step,
+      decided: write?.decided,
+      changes: [],
+      object: { kind: 'Pod' },
+    });
     expect(step?.decided).toContain('node-1');
     expect(step?.object).not.toHaveProperty('spec.nodeName');
   });
@@ -177,7 +197,11 @@ describe('the call stack', () => {
     const startUs = own.nowUs;
     const finished = finishFrames(own, frames);
     expect(frames[0]).toMatchObject({ isEnded: false, wrote: '' });
-    expect(finished[0]).toMatchObject({ title: frames[0]?.title, isEnded: false, wrote: expect.stringContaining('ReplicaSet') });
+    expect(finished[0]).toMatchObject({
+      title: frames[0]?.title,
+      isEnded: false,
+      wrote: expect.stringContaining('ReplicaSet'),
+    });
     expect(finished.filter(({ isEnded }) => isEnded)).toEqual(frames.filter(({ isEnded }) => isEnded));
     expect(own.nowUs - startUs).toBeLessThan(100_000);
   });

@@ -48,7 +48,12 @@ export function framesOfNewestStep(cluster: Cluster): readonly Frame[] {
 function chainOf(cluster: Cluster, span: SpanId): readonly SpanRow[] {
   const { trace } = cluster.parts.kernel;
   const chain: SpanRow[] = [];
-  for (let row = storedRow(trace, span); row !== undefined && chain.length < MAX_CAUSES; row = storedRow(trace, row.cause)) chain.push(row);
+  for (
+    let row = storedRow(trace, span);
+    row !== undefined && chain.length < MAX_CAUSES;
+    row = storedRow(trace, row.cause)
+  )
+    chain.push(row);
   return chain;
 }
 
@@ -67,7 +72,8 @@ function writeFrame(write: Write, causes: readonly SpanRow[], timeUs: Micros): F
   const { object: name, before, after, revision, sender } = write;
   const decision = causes.find(({ kind }) => !TRANSPORT.has(kind));
   const step = decision?.kind === 'commit' ? undefined : decision;
-  const component = step?.kind === 'input' ? 'You' : sender === undefined ? 'A component' : actorTitle(sender.component);
+  const component =
+    step?.kind === 'input' ? 'You' : sender === undefined ? 'A component' : actorTitle(sender.component);
   const verb = after === undefined ? 'deleted' : before === undefined ? 'created' : 'changed';
   const changes = changedFields(before, after).slice(0, MAX_CHANGES);
   const title = `${component} ${verb} ${objectTitle(name)} (revision ${revision})`;
@@ -79,7 +85,15 @@ function stepFrame(cluster: Cluster, row: SpanRow): Frame {
   const name = [parts.plural, parts.namespace, parts.name].filter((part) => part !== '').join('/');
   const component = actorTitle(row.component);
   const title = `${component}: ${row.verb} ${objectTitle(row.object)}`.trimEnd();
-  return { ...textsOf(row), title, component, timeUs: row.startUs, name, object: cluster.objectAt(name, row.startUs), changes: [] };
+  return {
+    ...textsOf(row),
+    title,
+    component,
+    timeUs: row.startUs,
+    name,
+    object: cluster.objectAt(name, row.startUs),
+    changes: [],
+  };
 }
 
 export function textsOf(row: SpanRow | undefined): Pick<Frame, 'step' | 'isEnded' | 'saw' | 'decided' | 'wrote'> {

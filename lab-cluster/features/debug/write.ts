@@ -41,7 +41,10 @@ export class Write {
 
   /** The step of etcd's commit, or 0. */
   get commit(): SpanId {
-    return this.#cluster.parts.store.versionsOf(this.object).findLast(({ revision }) => revision === this.revision)?.span ?? 0;
+    return (
+      this.#cluster.parts.store.versionsOf(this.object).findLast(({ revision }) => revision === this.revision)?.span ??
+      0
+    );
   }
 
   /** The step that sent the request. For a write that needed none, the step that asked etcd. */
@@ -59,10 +62,16 @@ export function writesSince(cluster: Cluster, revision: number): readonly Write[
 /** The names of all processes and of their parts. */
 export function componentNames(cluster: Cluster): readonly string[] {
   const processes = cluster.parts.kernel.processes().map(({ name }) => name);
-  return [...processes, ...Object.entries(PARTS).flatMap(([process, parts]) => (processes.includes(process) ? parts : []))];
+  return [
+    ...processes,
+    ...Object.entries(PARTS).flatMap(([process, parts]) => (processes.includes(process) ? parts : [])),
+  ];
 }
 
-/** The same without the controllers that the cluster's release lacks. A breakpoint may still name those, to wait for an upgrade. */
+/**
+ * The same without the controllers that the cluster's release lacks. A breakpoint may still name those, to wait for an
+ * upgrade.
+ */
 export function presentComponents(cluster: Cluster): readonly string[] {
   const absent = controllers.filter(({ needs }) => needs !== undefined && !cluster.parts.store.release.has(needs));
   return componentNames(cluster).filter((component) => !absent.some(({ name }) => name === component));
@@ -72,6 +81,7 @@ export function presentComponents(cluster: Cluster): readonly string[] {
 export function isWriter(component: string, sender: SpanRecord | undefined): boolean {
   if (sender === undefined) return false;
   const [process = '', host = sender.host] = component.split('/');
-  const isPart = Object.hasOwn(PARTS, process) && PARTS[process]?.includes(sender.component) === true && host === sender.host;
+  const isPart =
+    Object.hasOwn(PARTS, process) && PARTS[process]?.includes(sender.component) === true && host === sender.host;
   return isPart || sender.component === component || sender.component.startsWith(`${component}/`);
 }

@@ -8,7 +8,11 @@ const saved = browserStorage().page.find(({ key }) => key.endsWith('/exam/task-1
 
 test.each([
   ['with its history', saved, true],
-  ['from its stored state if an input does not run', saved.replace('"inputs":[', '"inputs":[[1,1,{"type":"api"}],'), false],
+  [
+    'from its stored state if an input does not run',
+    saved.replace('"inputs":[', '"inputs":[[1,1,{"type":"api"}],'),
+    false,
+  ],
 ])('a task of an earlier release continues %s', (_, text, isReplayed) => {
   const { cluster, options, files } = restoreDesk(text);
   expect(options.resume === undefined).toBe(isReplayed);
@@ -17,15 +21,18 @@ test.each([
   expect(JSON.stringify(files)).toContain('my answer');
 });
 
-test.each(releasesWith('browser-storage.json.br'))('each opened task of the exam that %s was running keeps its objects', (release) => {
-  const tasks = browserStorage(release).page.filter(({ key }) => /\/exam\/task-\d+\.json$/.test(key));
-  expect(tasks).not.toEqual([]);
-  for (const { value } of tasks) {
-    const { cluster } = restoreDesk(value.bytes ?? '');
-    const names = cluster.parts.store.listAt('configmaps').map(({ metadata }) => metadata.name);
-    expect(names).toContainEqual(expect.stringMatching(/^(?:of-exam|note-\d+)$/));
-  }
-});
+test.each(releasesWith('browser-storage.json.br'))(
+  'each opened task of the exam that %s was running keeps its objects',
+  (release) => {
+    const tasks = browserStorage(release).page.filter(({ key }) => /\/exam\/task-\d+\.json$/.test(key));
+    expect(tasks).not.toEqual([]);
+    for (const { value } of tasks) {
+      const { cluster } = restoreDesk(value.bytes ?? '');
+      const names = cluster.parts.store.listAt('configmaps').map(({ metadata }) => metadata.name);
+      expect(names).toContainEqual(expect.stringMatching(/^(?:of-exam|note-\d+)$/));
+    }
+  },
+);
 
 test('a task keeps a large file on a node when it restarts, and then saves that file only once', () => {
   const desk = restoreDesk(saved);

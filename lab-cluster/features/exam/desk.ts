@@ -1,4 +1,5 @@
-// What a candidate has for one task: a cluster, and the files and typed lines of a computer. It turns into one text, and back.
+// What a candidate has for one task: a cluster, and the files and typed lines of a computer. It turns into one text,
+// and back.
 import { RELEASE } from '../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
@@ -55,13 +56,26 @@ export const START_MS = 600_000;
 const RESTART_US = 30_000_000;
 
 /** If the task's `start` fails, the desk has the cluster as it is then, and `problem` says why. */
-export function createDesk(task: ExamTask, samples: Samples, dateMs: number): { readonly desk: Desk; readonly problem?: string } {
-  const options = { ...optionsOfTask(task), ...historyLimits(HISTORY_MEGABYTES), calendarMs: Math.floor(dateMs) - START_MS };
+export function createDesk(
+  task: ExamTask,
+  samples: Samples,
+  dateMs: number,
+): { readonly desk: Desk; readonly problem?: string } {
+  const options = {
+    ...optionsOfTask(task),
+    ...historyLimits(HISTORY_MEGABYTES),
+    calendarMs: Math.floor(dateMs) - START_MS,
+  };
   const cluster = createCluster(options);
   try {
-    return { desk: deskOf(cluster, options, { files: startTask(task, cluster, samples), history: [], writtenFields: [] }) };
+    return {
+      desk: deskOf(cluster, options, { files: startTask(task, cluster, samples), history: [], writtenFields: [] }),
+    };
   } catch (error) {
-    return { desk: deskOf(cluster, options, { files: {}, history: [], writtenFields: [] }), problem: (error as Error).message };
+    return {
+      desk: deskOf(cluster, options, { files: {}, history: [], writtenFields: [] }),
+      problem: (error as Error).message,
+    };
   }
 }
 
@@ -87,8 +101,9 @@ export function saveDesk({ cluster, options, files, history, statuses, recorder 
 }
 
 /**
- * Runs the saved inputs again, so that containers keep their logs and memory: exactly, or else at their times. If neither leads to the
- * stored state, as may happen after an update, every process starts again from that state. Throws an error if the text is damaged.
+ * Runs the saved inputs again, so that containers keep their logs and memory: exactly, or else at their times. If
+ * neither leads to the stored state, as may happen after an update, every process starts again from that state. Throws
+ * an error if the text is damaged.
  */
 export function restoreDesk(text: string): Desk {
   const saved = unpackDesk(parseTaggedJson(text) as PackedDesk);
@@ -131,7 +146,9 @@ export function restartDesk(saved: Omit<SavedDesk, 'release'>): Desk {
 function recorderOf(cluster: Cluster, options: ClusterOptions, work?: Recording): WorkRecorder {
   const recorder = new WorkRecorder(work, cluster);
   if (work !== undefined || options.resume !== undefined) return recorder;
-  const first = cluster.inputs.findIndex(({ input }) => input.type === 'clock' || (input.type === 'api' && input.bare === true));
+  const first = cluster.inputs.findIndex(
+    ({ input }) => input.type === 'clock' || (input.type === 'api' && input.bare === true),
+  );
   recorder.begin({ type: 'start', task: 0 }, cluster, options, first < 0 ? undefined : first);
   return recorder;
 }
@@ -144,5 +161,12 @@ function deskOf(
 ): Desk {
   cluster.faults.hidesCauses = true;
   cluster.faults.hiddenUpTo = cluster.faults.records.at(-1)?.id ?? 0;
-  return { cluster, options, files, history, recorder, statuses: new WrittenStatuses(cluster, () => false, writtenFields) };
+  return {
+    cluster,
+    options,
+    files,
+    history,
+    recorder,
+    statuses: new WrittenStatuses(cluster, () => false, writtenFields),
+  };
 }

@@ -5,7 +5,9 @@ import { drawExam, type TaskEntry } from './draw.ts';
 
 function entriesOf(minutes: number): readonly TaskEntry[] {
   const items = EXAM_NAMES.flatMap(itemsOf);
-  return items.flatMap(({ id }) => [1, 2, 3].map((number) => ({ name: `${id}-${number}`, title: '', items: [id], minutes })));
+  return items.flatMap(({ id }) =>
+    [1, 2, 3].map((number) => ({ name: `${id}-${number}`, title: '', items: [id], minutes })),
+  );
 }
 
 const seeds = Array.from({ length: 60 }, (_, index) => index);

@@ -16,7 +16,10 @@ export const MIN_TASKS = 15;
 const MAX_TASKS = 20;
 /** A prepared candidate has some of the two hours left, to return to flagged tasks. */
 const MAX_MINUTES = 110;
-/** The lowest seed that can draw a task. A new task would otherwise change the exams whose seeds teachers have handed out. */
+/**
+ * The lowest seed that can draw a task. A new task would otherwise change the exams whose seeds teachers have handed
+ * out.
+ */
 const FIRST_SEEDS = new Map([
   ['cert-manager-definitions', 1_000_000],
   ['chart-without-crds', 1_000_000],
@@ -27,7 +30,9 @@ const FIRST_SEEDS = new Map([
 /** The same seed and the same entries give the same tasks in the same order. */
 export function drawExam(exam: ExamName, entries: readonly TaskEntry[], seed: number): readonly TaskEntry[] {
   const rng = createRng(seed, `exam ${exam}`);
-  const sorted = entries.filter(({ name }) => seed >= (FIRST_SEEDS.get(name) ?? 0)).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const sorted = entries
+    .filter(({ name }) => seed >= (FIRST_SEEDS.get(name) ?? 0))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
   const domains = curricula[exam];
   const queues = domains.map((domain) => {
     const members = sorted.filter(({ items }) => domainOf(exam, items) === domain);
@@ -36,7 +41,8 @@ export function drawExam(exam: ExamName, entries: readonly TaskEntry[], seed: nu
   const weights = domains.map(({ weight }) => weight);
   for (let count = MIN_TASKS + rng.below(MAX_TASKS - MIN_TASKS + 1); ; count--) {
     const drawn = apportion(count, weights).flatMap((share, index) => queues[index]?.slice(0, share) ?? []);
-    if (count === MIN_TASKS || drawn.reduce((sum, { minutes }) => sum + minutes, 0) <= MAX_MINUTES) return shuffled(drawn, rng);
+    if (count === MIN_TASKS || drawn.reduce((sum, { minutes }) => sum + minutes, 0) <= MAX_MINUTES)
+      return shuffled(drawn, rng);
   }
 }
 

@@ -1,4 +1,5 @@
-// A sitting with the desks of its tasks: opens tasks, flags them, and grades them. Its owner has the clock, and runs the current cluster.
+// A sitting with the desks of its tasks: opens tasks, flags them, and grades them. Its owner has the clock, and runs
+// the current cluster.
 import { domainOf, type ExamName } from './curricula.ts';
 import { createDesk, type Desk, restoreDesk, saveDesk } from './desk.ts';
 import { gradeTask } from './grading/grade-task.ts';
@@ -24,7 +25,10 @@ export interface ExamSources {
   readonly samples: Samples;
 }
 
-/** Simplified: a cluster stands still while the candidate works on other tasks, and makes up for at most this time at the return. */
+/**
+ * Simplified: a cluster stands still while the candidate works on other tasks, and makes up for at most this time at
+ * the return.
+ */
 const MAX_AWAY_MS = 60_000;
 
 /** Throws an error if a task cannot be read. */
@@ -33,7 +37,15 @@ export function createSitting({ exam, seed, waitsForTerminal, tasks: files }: Ex
     const { title, lesson, minutes, text, solution, explanation, items, goals, cluster } = taskOf({ name, file }, seed);
     const domain = exam && domainOf(exam, items)?.title;
     if (exam !== undefined && domain === undefined) throw new Error(`${name}: the task names no item of the ${exam}`);
-    const shown = { title, lesson, minutes, text, solution, explanation, goals: goals.map(({ check: _, ...goal }) => goal) };
+    const shown = {
+      title,
+      lesson,
+      minutes,
+      text,
+      solution,
+      explanation,
+      goals: goals.map(({ check: _, ...goal }) => goal),
+    };
     return {
       name,
       file,
@@ -160,7 +172,10 @@ export class ExamRun {
       const task = this.#task(index);
       const { runs, end } = recorder.recording;
       if (runs.length > 0 && end === undefined)
-        this.#gradedWork = { task: index, text: recorder.text({ revision: task.revision, seed: this.#sitting.seed, files }) };
+        this.#gradedWork = {
+          task: index,
+          text: recorder.text({ revision: task.revision, seed: this.#sitting.seed, files }),
+        };
       this.#change(index, { results: gradeTask(task, this.desk(index)) });
     } catch (error) {
       // A fault of the simulation in one task must not cost the candidate the whole result.
@@ -196,11 +211,17 @@ export class ExamRun {
   }
 
   #change(index: number, change: Partial<SatTask>): void {
-    this.#sitting = { ...this.#sitting, tasks: this.#sitting.tasks.map((task, at) => (at === index ? { ...task, ...change } : task)) };
+    this.#sitting = {
+      ...this.#sitting,
+      tasks: this.#sitting.tasks.map((task, at) => (at === index ? { ...task, ...change } : task)),
+    };
   }
 }
 
-export function taskOf({ name, file, kubernetes }: Pick<SatTask, 'name' | 'file' | 'kubernetes'>, seed: number): ExamTask {
+export function taskOf(
+  { name, file, kubernetes }: Pick<SatTask, 'name' | 'file' | 'kubernetes'>,
+  seed: number,
+): ExamTask {
   const read = readTask(name, file, seed);
   if ('problems' in read) throw new Error(`${name}: ${read.problems.join('; ')}`);
   return { ...read.task, cluster: { ...read.task.cluster, ...choiceIn({ kubernetes }) } };

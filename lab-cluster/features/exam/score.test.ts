@@ -38,9 +38,15 @@ test.each([
   [659, 65, false],
   [660, 66, true],
 ])('%i of 1000 points are %i percent', (points, percent, isPassed) => {
-  expect(scoreOf('CKA', [task('Storage', 10, [points, true], [1000 - points, false])])).toMatchObject({ percent, isPassed });
+  expect(scoreOf('CKA', [task('Storage', 10, [points, true], [1000 - points, false])])).toMatchObject({
+    percent,
+    isPassed,
+  });
 });
 
 test('a task whose cluster did not start does not count', () => {
-  expect(scoreOf('CKA', [task('Storage', 5, [1, true]), { ...task('Storage', 5, [1, false]), problem: 'it failed' }]).percent).toBe(100);
+  expect(
+    scoreOf('CKA', [task('Storage', 5, [1, true]), { ...task('Storage', 5, [1, false]), problem: 'it failed' }])
+      .percent,
+  ).toBe(100);
 });

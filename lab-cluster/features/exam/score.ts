@@ -12,7 +12,12 @@ export interface ExamScore {
   readonly percent: number;
   readonly isPassed: boolean;
   /** In the order of the curriculum. */
-  readonly domains: readonly { readonly title: string; readonly weight: number; readonly tasks: number; readonly percent: number }[];
+  readonly domains: readonly {
+    readonly title: string;
+    readonly weight: number;
+    readonly tasks: number;
+    readonly percent: number;
+  }[];
 }
 
 export function scoreOf(exam: ExamName, tasks: readonly Scored[]): ExamScore {
@@ -47,7 +52,11 @@ export function weightsOf(exam: ExamName, tasks: readonly Pick<SatTask, 'domain'
 export function apportion(total: number, weights: readonly number[]): readonly number[] {
   const whole = sum(weights);
   if (whole === 0) return weights;
-  const shares = weights.map((weight, index) => ({ index, share: Math.floor((total * weight) / whole), rest: (total * weight) % whole }));
+  const shares = weights.map((weight, index) => ({
+    index,
+    share: Math.floor((total * weight) / whole),
+    rest: (total * weight) % whole,
+  }));
   const left = total - sum(shares.map(({ share }) => share));
   const raised = new Set(shares.toSorted((a, b) => b.rest - a.rest).slice(0, left));
   return shares.map((each) => each.share + (raised.has(each) ? 1 : 0));

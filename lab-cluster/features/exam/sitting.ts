@@ -1,4 +1,5 @@
-// One sitting of a mock exam as plain data: its tasks, clock, flags and results. Its owner saves it, and may show it without a cluster.
+// One sitting of a mock exam as plain data: its tasks, clock, flags and results. Its owner saves it, and may show it
+// without a cluster.
 import type { ExamName } from './curricula.ts';
 import type { GoalResult } from './grading/grade-task.ts';
 import type { ExamTask } from './tasks/read-task.ts';
@@ -9,7 +10,8 @@ export const EXAM_MINUTES = 120;
 export const MIN_NEW_SEED = 1_000_000;
 export const MAX_SEED = 1_999_999;
 
-export interface SatTask extends Pick<ExamTask, 'name' | 'title' | 'lesson' | 'minutes' | 'text' | 'solution' | 'explanation'> {
+export interface SatTask
+  extends Pick<ExamTask, 'name' | 'title' | 'lesson' | 'minutes' | 'text' | 'solution' | 'explanation'> {
   /** The text of its file, so that an update of the course does not change a running exam. */
   readonly file: string;
   /** The version that its file named at the start, because an update changes `latest`. Absent: the default. */

@@ -13,7 +13,13 @@ export function changedFields(before: unknown, after: unknown): readonly FieldPa
 
 function contentOf(object: unknown): unknown {
   if (!isMap(object) || !isMap(object['metadata'])) return object;
-  const { managedFields: _owners, resourceVersion: _version, generation: _generation, annotations, ...metadata } = object['metadata'];
+  const {
+    managedFields: _owners,
+    resourceVersion: _version,
+    generation: _generation,
+    annotations,
+    ...metadata
+  } = object['metadata'];
   const { [lastApplied]: _applied, ...own } = isMap(annotations) ? annotations : {};
   return { ...object, status: undefined, metadata: { ...metadata, annotations: own } };
 }
@@ -35,10 +41,15 @@ export function differingPaths(before: unknown, after: unknown, path: FieldPath)
   return keys.flatMap((key) => differingPaths(valueAt(before, [key]), after[key], [...path, key]));
 }
 
-/** The index in `others` for each of `items`, or -1. An item with a new key takes the place of the one that has gone there. */
+/**
+ * The index in `others` for each of `items`, or -1. An item with a new key takes the place of the one that has gone
+ * there.
+ */
 function placesIn(others: readonly unknown[], items: readonly unknown[]): readonly number[] {
-  const keysOf = (list: readonly unknown[], key: string): readonly unknown[] => list.map((item) => (isMap(item) ? item[key] : item));
-  const isUnique = (keys: readonly unknown[]): boolean => !keys.includes(undefined) && new Set(keys).size === keys.length;
+  const keysOf = (list: readonly unknown[], key: string): readonly unknown[] =>
+    list.map((item) => (isMap(item) ? item[key] : item));
+  const isUnique = (keys: readonly unknown[]): boolean =>
+    !keys.includes(undefined) && new Set(keys).size === keys.length;
   const key = ITEM_KEYS.find((each) => isUnique(keysOf(others, each)) && isUnique(keysOf(items, each)));
   const known = key === undefined ? [] : keysOf(others, key);
   const found = keysOf(items, key ?? '').map((each) => known.indexOf(each));
@@ -46,9 +57,15 @@ function placesIn(others: readonly unknown[], items: readonly unknown[]): readon
 }
 
 /** `fields` are paths in `after`. Defaults that only follow from another change are left out. */
-export function fieldsInManifest(fields: readonly FieldPath[], after: unknown, manifest: unknown): readonly FieldPath[] {
+export function fieldsInManifest(
+  fields: readonly FieldPath[],
+  after: unknown,
+  manifest: unknown,
+): readonly FieldPath[] {
   const found = fields.map((field) => ({ field, path: pathInManifest(field, after, manifest) }));
-  const written = found.filter(({ field, path }) => path.length === field.length || valueAt(after, field) === undefined);
+  const written = found.filter(
+    ({ field, path }) => path.length === field.length || valueAt(after, field) === undefined,
+  );
   return [...new Map((written.length > 0 ? written : found).map(({ path }) => [JSON.stringify(path), path])).values()];
 }
 
@@ -58,7 +75,8 @@ function pathInManifest(field: FieldPath, after: unknown, manifest: unknown): Fi
   const path: (string | number)[] = [];
   for (const [depth, step] of field.entries()) {
     const [stored, written] = [valueAt(after, field.slice(0, depth)), valueAt(manifest, path)];
-    const own = Array.isArray(stored) && Array.isArray(written) ? (placesIn(written, stored)[Number(step)] ?? -1) : step;
+    const own =
+      Array.isArray(stored) && Array.isArray(written) ? (placesIn(written, stored)[Number(step)] ?? -1) : step;
     if (valueAt(written, [own]) === undefined) break;
     path.push(own);
   }

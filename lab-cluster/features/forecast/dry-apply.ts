@@ -32,7 +32,10 @@ export class DryApply implements KubeApi {
   /** By the body of the response. */
   readonly #notes = new Map<unknown, Pick<Forecast, 'webhooks' | 'isUnknown'>>();
 
-  /** `keepsStandIns`: the requests use the stand-ins too, so those explain no difference. `isAlone`: the Apply has one object. */
+  /**
+   * `keepsStandIns`: the requests use the stand-ins too, so those explain no difference. `isAlone`: the Apply has one
+   * object.
+   */
   constructor(cluster: Cluster, around: Neighbours, { keepsStandIns = false, isAlone = false } = {}) {
     this.#isAlone = isAlone;
     this.#keepsStandIns = keepsStandIns;
@@ -73,22 +76,37 @@ export class DryApply implements KubeApi {
     const applied = before && appliedOf(before);
     // kubectl adds the namespace to its record.
     const edited =
-      applied === undefined ? undefined : changedFields(applied, manifest).filter((path) => path.join() !== 'metadata,namespace');
+      applied === undefined
+        ? undefined
+        : changedFields(applied, manifest).filter((path) => path.join() !== 'metadata,namespace');
     const relation = before === undefined ? 'absent' : facts.hasStandIns ? 'standIn' : relationOf(edited, manifest);
     if (outcome.ok) {
-      const changed = after === undefined ? [] : before ? changedFields(before, after) : this.#regeneratedFields(after, ref?.plural ?? '');
+      const changed =
+        after === undefined
+          ? []
+          : before
+            ? changedFields(before, after)
+            : this.#regeneratedFields(after, ref?.plural ?? '');
       const obstacle = after && this.#obstacleOf(after, effects);
-      return { ...facts, relation, fields: fieldsInManifest(changed, after, manifest), effects, ...(obstacle && { obstacle }) };
+      return {
+        ...facts,
+        relation,
+        fields: fieldsInManifest(changed, after, manifest),
+        effects,
+        ...(obstacle && { obstacle }),
+      };
     }
     // Without a result of the server, only the values that the manifest sets can be compared.
-    const isWritten = (path: Forecast['fields'][number]): boolean => !['undefined', 'object'].includes(typeof valueAt(manifest, path));
+    const isWritten = (path: Forecast['fields'][number]): boolean =>
+      !['undefined', 'object'].includes(typeof valueAt(manifest, path));
     const changed = edited?.length ? edited : before ? changedFields(before, manifest).filter(isWritten) : [];
     const failed = { ...facts, relation, fields: fieldsInManifest(changed, manifest, manifest), effects };
     if (facts.isUnknown) return failed;
     if (status !== undefined) return { ...failed, rejection: rejectionOf(status, names.kind, changed) };
     const lacking = (['apiVersion', 'kind', 'name'] as const).find((field) => names[field] === '');
     const message = outcome.lines.join('\n');
-    if (!lacking && isEarlyVersion(names.apiVersion)) return { ...failed, rejection: { cause: 'invalid', subject: 'apiVersion', message } };
+    if (!lacking && isEarlyVersion(names.apiVersion))
+      return { ...failed, rejection: { cause: 'invalid', subject: 'apiVersion', message } };
     return { ...failed, rejection: { cause: lacking ? 'missing' : 'kind', subject: lacking ?? names.kind, message } };
   }
 
@@ -120,10 +138,15 @@ function relationOf(edited: Forecast['fields'] | undefined, manifest: unknown): 
 
 /** Corrects the effects that depend on pods which the same Apply replaces or adds. */
 export function combinedForecasts(forecasts: readonly Forecast[]): readonly Forecast[] {
-  const has = ({ effects }: Forecast, ...types: readonly string[]): boolean => effects.some(({ type }) => types.includes(type));
-  const renewed = forecasts.filter((each) => has(each, 'replacesPods', 'deletes') && !has(each, 'keepsPods', 'waitsForPod'));
+  const has = ({ effects }: Forecast, ...types: readonly string[]): boolean =>
+    effects.some(({ type }) => types.includes(type));
+  const renewed = forecasts.filter(
+    (each) => has(each, 'replacesPods', 'deletes') && !has(each, 'keepsPods', 'waitsForPod'),
+  );
   const keys = new Set(renewed.map(({ names, ref }) => `${names.kind}/${ref?.namespace}/${names.name}`));
-  const movesPods = forecasts.some((each) => has(each, 'replacesPods', 'addsPods', 'removesPods', 'creates', 'deletes'));
+  const movesPods = forecasts.some((each) =>
+    has(each, 'replacesPods', 'addsPods', 'removesPods', 'creates', 'deletes'),
+  );
   return forecasts.map((forecast) => {
     if (!has(forecast, 'keepsOldValue', 'updatesFiles', 'selectsPods')) return forecast;
     const effects = forecast.effects.flatMap((effect): Forecast['effects'] => {

@@ -26,11 +26,20 @@ const RULES: Readonly<Record<string, (change: ObjectChange) => readonly Effect[]
   'v1 PersistentVolumeClaim': claimEffects,
 };
 
-/** Both versions are as the server stores them, with defaults. `around` is the cluster before the change. Empty if nothing changes. */
-export function effectsOf(before: KubeObject | undefined, after: KubeObject | undefined, around: Neighbours): readonly Effect[] {
+/**
+ * Both versions are as the server stores them, with defaults. `around` is the cluster before the change. Empty if
+ * nothing changes.
+ */
+export function effectsOf(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  around: Neighbours,
+): readonly Effect[] {
   if (before === undefined || after === undefined) {
     const only = before ?? after;
-    return only === undefined ? [] : [{ type: only === after ? 'creates' : 'deletes', kind: only.kind, name: only.metadata.name }];
+    return only === undefined
+      ? []
+      : [{ type: only === after ? 'creates' : 'deletes', kind: only.kind, name: only.metadata.name }];
   }
   const fields = changedFields(before, after);
   if (fields.length === 0) return [];
@@ -51,7 +60,9 @@ function jobEffects({ after, fields, around }: ObjectChange): readonly Effect[] 
 function podEffects({ after, fields: all }: ObjectChange): readonly Effect[] {
   const pod = after as Pod;
   const sibling = (field: (typeof all)[number], name: string): unknown => valueAt(pod, [...field.slice(0, -1), name]);
-  const fields = all.filter((each) => each[3] === 'image' && (each[1] === 'containers' || sibling(each, 'restartPolicy') === 'Always'));
+  const fields = all.filter(
+    (each) => each[3] === 'image' && (each[1] === 'containers' || sibling(each, 'restartPolicy') === 'Always'),
+  );
   if (fields.length === 0 || !isPodActive(pod) || pod.status.phase !== 'Running') return [];
   return [{ type: 'restartsContainers', containers: fields.map((field) => String(sibling(field, 'name'))), fields }];
 }
@@ -78,7 +89,8 @@ function configEffects({ before, after, around }: ObjectChange): readonly Effect
 
 function serviceEffects({ after, fields, around }: ObjectChange): readonly Effect[] {
   const { selector = {}, type = 'ClusterIP' } = (after as Service).spec;
-  const effects: Effect[] = fieldsBelow(fields, 'spec', 'type').length > 0 ? [{ type: 'changesServiceType', to: type }] : [];
+  const effects: Effect[] =
+    fieldsBelow(fields, 'spec', 'type').length > 0 ? [{ type: 'changesServiceType', to: type }] : [];
   if (fieldsBelow(fields, 'spec', 'selector').length === 0 || Object.keys(selector).length === 0) return effects;
   const count = around.podsBeside(after).filter(({ metadata }) => matchesLabels(selector, metadata.labels)).length;
   return [{ type: 'selectsPods', count }, ...effects];

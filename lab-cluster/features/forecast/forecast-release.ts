@@ -1,6 +1,11 @@
 // Forecasts what `helm upgrade --install` would do, apart from hooks. It runs helm's own steps against a dry run.
 import type { loadHelm } from '../../clients/helm/load-helm.ts';
-import type { ChartRequest, ReleaseApi, ReleaseResult, ReleaseSummary } from '../../clients/helm/release/release-requests.ts';
+import type {
+  ChartRequest,
+  ReleaseApi,
+  ReleaseResult,
+  ReleaseSummary,
+} from '../../clients/helm/release/release-requests.ts';
 import { flattenLists } from '../../clients/kubectl/apply.ts';
 import { namesOf } from '../../clients/kubectl/manifest-names.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
@@ -26,12 +31,19 @@ export async function forecastRelease(
   const dry = new DryApply(cluster, neighboursIn(cluster), { keepsStandIns: withStandIns !== undefined });
   // With fixed seeds, helm remembers the RSA keys of a chart. New ones would stop the cluster for seconds.
   const diff = (seed: number, dateMs: number): Promise<ReleaseResult> => {
-    const api: ReleaseApi = { seed, request: (each) => dry.request(each), dateMs: () => dateMs, pause: () => Promise.resolve() };
+    const api: ReleaseApi = {
+      seed,
+      request: (each) => dry.request(each),
+      dateMs: () => dateMs,
+      pause: () => Promise.resolve(),
+    };
     return helm.diffRelease(withStandIns?.(api) ?? api, files, request);
   };
   const revision = (selector: string): ReleaseSummary | undefined => {
     const query = { labelSelector: `owner=helm,name=${name},${selector}` };
-    return helm.listReleases(cluster.read({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets`, query }).body)[0];
+    return helm.listReleases(
+      cluster.read({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets`, query }).body,
+    )[0];
   };
   const manifestsOf = (text = ''): ReadonlyMap<string, unknown> =>
     new Map(flattenLists(documentsOf(text).objects).map((each) => [keyOf(each, namespace), each]));
@@ -39,11 +51,14 @@ export async function forecastRelease(
   if (error !== undefined && outcomes.every(({ ok }) => ok)) return { objects: [], failure: error };
   const deployed = revision('status=deployed');
   // A rollback changes the cluster, not the files. So they are compared with the revision that it has undone.
-  const applied = manifestsOf((deployed?.isRollback ? revision(`version=${deployed.revision - 1}`) : deployed)?.manifest);
+  const applied = manifestsOf(
+    (deployed?.isRollback ? revision(`version=${deployed.revision - 1}`) : deployed)?.manifest,
+  );
   const rendered = manifestsOf(manifest);
   const forecasts = outcomes.map((outcome) => {
     const { ref, before, after } = outcome;
-    const { kind } = after ?? before ?? cluster.parts.store.catalog.kinds.find(({ collection }) => collection === ref?.plural) ?? {};
+    const { kind } =
+      after ?? before ?? cluster.parts.store.catalog.kinds.find(({ collection }) => collection === ref?.plural) ?? {};
     const key = keyOf({ kind, metadata: ref }, namespace);
     return { key, forecast: dry.forecastOf(outcome, rendered.get(key), () => applied.get(key)) };
   });

@@ -13,7 +13,11 @@ import { combinedForecasts, DryApply, neighboursIn } from './dry-apply.ts';
 import type { Forecast, TextForecast } from './forecast-types.ts';
 
 /** Each text stands for an Apply of its own. Only a text with one document gets `lines`. */
-export async function forecastTexts(cluster: Cluster, texts: readonly string[], namespace: string): Promise<readonly TextForecast[]> {
+export async function forecastTexts(
+  cluster: Cluster,
+  texts: readonly string[],
+  namespace: string,
+): Promise<readonly TextForecast[]> {
   const around = neighboursIn(cluster);
   const mapper = new RestMapper(new DryApply(cluster, around));
   const forecasts: TextForecast[] = [];
@@ -23,11 +27,21 @@ export async function forecastTexts(cluster: Cluster, texts: readonly string[], 
     const dry = new DryApply(cluster, around, { isAlone: manifests.length === 1 });
     const objects: Forecast[] = [];
     for (const manifest of manifests) {
-      const outcomes = await applyManifests(dry, mapper, [manifest], { source: 'the manifest', namespace, dryRun: true });
-      objects.push(...outcomes.map((outcome) => withPlannedKind(dry.forecastOf(outcome, manifest, appliedManifestOf), manifests)));
+      const outcomes = await applyManifests(dry, mapper, [manifest], {
+        source: 'the manifest',
+        namespace,
+        dryRun: true,
+      });
+      objects.push(
+        ...outcomes.map((outcome) => withPlannedKind(dry.forecastOf(outcome, manifest, appliedManifestOf), manifests)),
+      );
     }
     const lines = documents.length === 1 ? linesOf(text, objects, manifests[0] !== documents[0]) : [];
-    forecasts.push({ objects: combinedForecasts(objects), lines, ...(errors[0] !== undefined && { failure: errors[0] }) });
+    forecasts.push({
+      objects: combinedForecasts(objects),
+      lines,
+      ...(errors[0] !== undefined && { failure: errors[0] }),
+    });
   }
   return forecasts;
 }
@@ -56,16 +70,21 @@ function appliedManifestOf({ metadata }: KubeObject): unknown {
   return 'kind' in applied ? applied : undefined;
 }
 
-/** Apply sends the definitions of kinds first, and waits for them. A dry run cannot check the objects of these kinds. */
+/**
+ * Apply sends the definitions of kinds first, and waits for them. A dry run cannot check the objects of these kinds.
+ */
 function withPlannedKind(forecast: Forecast, manifests: readonly unknown[]): Forecast {
   const { rejection, ...rest } = forecast;
   const { kind, name } = forecast.names;
-  const isPlanned = rejection?.cause === 'kind' && manifests.some((each) => valueAt(each, ['spec', 'names', 'kind']) === kind);
+  const isPlanned =
+    rejection?.cause === 'kind' && manifests.some((each) => valueAt(each, ['spec', 'names', 'kind']) === kind);
   return isPlanned ? { ...rest, effects: [{ type: 'creates', kind, name }] } : forecast;
 }
 
 function linesOf(text: string, objects: readonly Forecast[], isList: boolean): TextForecast['lines'] {
-  const paths = objects.flatMap(({ fields }, index) => fields.map((field) => (isList ? ['items', index, ...field] : field)));
+  const paths = objects.flatMap(({ fields }, index) =>
+    fields.map((field) => (isList ? ['items', index, ...field] : field)),
+  );
   if (paths.length === 0) return [];
   const document = parseYaml(text);
   const breaks = [...text.matchAll(/\n|$/g)].map(({ index }) => index);

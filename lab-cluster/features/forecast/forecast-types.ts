@@ -7,13 +7,27 @@ export type Effect =
   | { readonly type: 'creates' | 'deletes'; readonly kind: string; readonly name: string }
   | { readonly type: 'addsPods' | 'removesPods'; readonly count: number }
   /** Without a count, the pods of a DaemonSet may also leave or enter nodes. */
-  | { readonly type: 'replacesPods'; readonly count: number | undefined; readonly isAtOnce: boolean; readonly fields: readonly FieldPath[] }
+  | {
+      readonly type: 'replacesPods';
+      readonly count: number | undefined;
+      readonly isAtOnce: boolean;
+      readonly fields: readonly FieldPath[];
+    }
   /** These pods go on with an older template. */
-  | { readonly type: 'keepsPods'; readonly count: number; readonly reason: KeepReason; readonly fields: readonly FieldPath[] }
+  | {
+      readonly type: 'keepsPods';
+      readonly count: number;
+      readonly reason: KeepReason;
+      readonly fields: readonly FieldPath[];
+    }
   /** A StatefulSet goes on only when this pod is ready, or deleted. */
   | { readonly type: 'waitsForPod'; readonly pod: string }
   | { readonly type: 'autoscaled'; readonly autoscaler: string }
-  | { readonly type: 'restartsContainers'; readonly containers: readonly string[]; readonly fields: readonly FieldPath[] }
+  | {
+      readonly type: 'restartsContainers';
+      readonly containers: readonly string[];
+      readonly fields: readonly FieldPath[];
+    }
   | { readonly type: 'changesNextJobs' | 'changes'; readonly fields: readonly FieldPath[] }
   | { readonly type: 'suspends' | 'resumes' }
   /** Variables and `subPath` mounts keep their value. The kubelet updates other mounted files. */
@@ -42,8 +56,9 @@ export interface Rejection {
 }
 
 /**
- * How a manifest relates to the stored object. `drifted`: it was applied, and then the object changed. `differs`: no record says which
- * side has changed. `standIn`: it was applied with stand-ins. `random`: it differs only in values that each rendering makes anew.
+ * How a manifest relates to the stored object. `drifted`: it was applied, and then the object changed. `differs`: no
+ * record says which side has changed. `standIn`: it was applied with stand-ins. `random`: it differs only in values
+ * that each rendering makes anew.
  */
 export type Relation = 'absent' | 'same' | 'edited' | 'drifted' | 'differs' | 'standIn' | 'random';
 

@@ -24,7 +24,12 @@ const TEXTS = {
   files: object('v1 ConfigMap', 'files', 'data:\n  page: a'),
   fixed: object('v1 ConfigMap', 'fixed', 'immutable: true\ndata:\n  page: a'),
   secret: object('v1 Secret', 'key', 'stringData:\n  key: a'),
-  web: workload('Deployment', 'web', 'replicas: 2', 'env: [{ name: A, valueFrom: { configMapKeyRef: { name: env, key: used } } }]'),
+  web: workload(
+    'Deployment',
+    'web',
+    'replicas: 2',
+    'env: [{ name: A, valueFrom: { configMapKeyRef: { name: env, key: used } } }]',
+  ),
   db: workload(
     'StatefulSet',
     'db',
@@ -42,8 +47,16 @@ const TEXTS = {
   job: object('batch/v1 Job', 'job', `spec: { suspend: false, ${job} }`),
   cron: object('batch/v1 CronJob', 'cron', `spec: { schedule: "0 5 1 6 *", jobTemplate: { spec: { ${job} } } }`),
   pod: object('v1 Pod', 'pod', 'spec:\n  containers:\n    - name: c\n      image: nginx:1.27\n      workingDir: /tmp'),
-  service: object('v1 Service', 'web', 'spec:\n  type: NodePort\n  selector: { app: web }\n  ports: [{ port: 80, nodePort: 30080 }]'),
-  claim: object('v1 PersistentVolumeClaim', 'data', 'spec:\n  accessModes: [ReadWriteOnce]\n  resources: { requests: { storage: 1Gi } }'),
+  service: object(
+    'v1 Service',
+    'web',
+    'spec:\n  type: NodePort\n  selector: { app: web }\n  ports: [{ port: 80, nodePort: 30080 }]',
+  ),
+  claim: object(
+    'v1 PersistentVolumeClaim',
+    'data',
+    'spec:\n  accessModes: [ReadWriteOnce]\n  resources: { requests: { storage: 1Gi } }',
+  ),
   quota: object('v1 ResourceQuota', 'few', 'spec: { hard: { persistentvolumeclaims: 1 } }'),
   hook: object(
     'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration',
@@ -62,7 +75,10 @@ async function started(): Promise<HostedLab> {
 
 async function apply(to: HostedLab, texts: readonly string[]): Promise<void> {
   const api = { request: (request) => to.ask('api', request) } as KubeApi;
-  await applyManifests(api, new RestMapper(api), readObjects(texts.join('---\n')).objects, { source: 'test', namespace: 'default' });
+  await applyManifests(api, new RestMapper(api), readObjects(texts.join('---\n')).objects, {
+    source: 'test',
+    namespace: 'default',
+  });
   await to.ask('skip', { ms: 20_000 });
 }
 
@@ -77,7 +93,12 @@ const EDITS: readonly (readonly [keyof typeof TEXTS, string, string, object])[] 
   ['web', '1.27', '1.28', does({ type: 'replacesPods', count: 2, fields: [image] })],
   ['web', 'replicas: 2', 'replicas: 5', does({ type: 'addsPods', count: 3 }, { type: 'autoscaled' })],
   ['web', 'app: web', 'app: shop', fails('immutable', 'selector')],
-  ['db', '1.27', '1.28', does({ type: 'replacesPods', count: 1 }, { type: 'keepsPods', count: 1, reason: 'partition' })],
+  [
+    'db',
+    '1.27',
+    '1.28',
+    does({ type: 'replacesPods', count: 1 }, { type: 'keepsPods', count: 1, reason: 'partition' }),
+  ],
   ['db', 'serviceName: db', 'serviceName: other', fails('immutable', 'serviceName')],
   ['agent', '1.27', '1.28', does({ type: 'keepsPods', reason: 'onDelete' })],
   ['set', '1.27', '1.28', does({ type: 'keepsPods', reason: 'noRollout' })],
@@ -107,14 +128,20 @@ test.for(EDITS)('%s: forecasts the change from %s to %s, and marks its lines', a
 
 test('an applied text is no difference, also with defaults written out', async () => {
   const texts = [...Object.values(TEXTS), TEXTS.web.replace('env:', 'imagePullPolicy: IfNotPresent\n          env:')];
-  expect((await forecast(texts.join('---\n')))?.objects).toMatchObject(texts.map(() => ({ relation: 'same', outdatedPods: 0 })));
+  expect((await forecast(texts.join('---\n')))?.objects).toMatchObject(
+    texts.map(() => ({ relation: 'same', outdatedPods: 0 })),
+  );
 });
 
 test('admission rejects new objects, and sees the namespace that the same Apply creates', async () => {
   const pod = TEXTS.pod.replace('name: pod', 'name: pod, namespace: shop');
   expect((await forecast(pod))?.objects).toMatchObject([fails('namespace', 'shop')]);
-  expect((await forecast(`${object('v1 Namespace', 'shop', '')}---\n${pod}`))?.objects[1]?.effects).toMatchObject([{ type: 'creates' }]);
-  expect((await forecast(TEXTS.claim.replace('name: data', 'name: more')))?.objects[0]?.rejection?.message).toContain('exceeded quota');
+  expect((await forecast(`${object('v1 Namespace', 'shop', '')}---\n${pod}`))?.objects[1]?.effects).toMatchObject([
+    { type: 'creates' },
+  ]);
+  expect((await forecast(TEXTS.claim.replace('name: data', 'name: more')))?.objects[0]?.rejection?.message).toContain(
+    'exceeded quota',
+  );
 });
 
 test('a workload that the same Apply replaces does not keep the old value', async () => {
@@ -125,7 +152,9 @@ test('a workload that the same Apply replaces does not keep the old value', asyn
 test('counts the pods that a ReplicaSet keeps after its template has changed', async () => {
   const text = workload('ReplicaSet', 'stale');
   for (const image of ['1.27', '1.277']) await apply(lab, [text.replace('1.27', image)]);
-  expect((await forecast(text.replace('1.27', '1.277')))?.objects).toMatchObject([{ relation: 'same', outdatedPods: 1 }]);
+  expect((await forecast(text.replace('1.27', '1.277')))?.objects).toMatchObject([
+    { relation: 'same', outdatedPods: 1 },
+  ]);
 });
 
 test('tells an edit of a chart from its random values', async () => {
@@ -141,14 +170,18 @@ test('tells an edit of a chart from its random values', async () => {
   expect(first.objects).toMatchObject([{ relation: 'random' }]);
   // The same digest means the same random values, so keys need not be generated again.
   await lab.ask('skip', { ms: 1000 });
-  expect((await lab.ask('forecastRelease', { ...request, needs: [] })).objects[0]?.digest).toBe(first.objects[0]?.digest);
+  expect((await lab.ask('forecastRelease', { ...request, needs: [] })).objects[0]?.digest).toBe(
+    first.objects[0]?.digest,
+  );
   expect((await lab.ask('forecastRelease', { ...request, set: ['side=b'] })).objects).toMatchObject([
     { relation: 'edited', fields: [['data', 'side']] },
   ]);
 });
 
 test('forecasts change neither the history nor what happens later', async () => {
-  const fresh = Object.values(TEXTS).map((text) => text.replace('{ name: ', '{ name: new-').replace(', nodePort: 30080', ''));
+  const fresh = Object.values(TEXTS).map((text) =>
+    text.replace('{ name: ', '{ name: new-').replace(', nodePort: 30080', ''),
+  );
   const texts = [...EDITS.map(([name, from, to]) => TEXTS[name].replaceAll(from, to)), ...fresh];
   const chart = { name: 'shop', namespace: 'shop', chart: '/shop', valueFiles: [], files: chartFiles('/') };
   const ends = [];

@@ -41,7 +41,11 @@ export class Neighbours {
   #find(plural: string, key: string): readonly KubeObject[] {
     const index =
       this.#indexes.get(plural) ??
-      grouped(this.#list(plural), (each) => [each.metadata.uid, `in ${each.metadata.namespace}`, `of ${controllerOf(each)?.uid}`]);
+      grouped(this.#list(plural), (each) => [
+        each.metadata.uid,
+        `in ${each.metadata.namespace}`,
+        `of ${controllerOf(each)?.uid}`,
+      ]);
     this.#indexes.set(plural, index);
     return index.get(key) ?? [];
   }

@@ -9,16 +9,29 @@ import type { Obstacle } from './forecast-types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 
 /** `isAlone`: the Apply has no other object, so what the cluster lacks stays missing. */
-export function obstacleOf(after: KubeObject, cluster: Surroundings, { isAlone }: { readonly isAlone: boolean }): Obstacle | undefined {
+export function obstacleOf(
+  after: KubeObject,
+  cluster: Surroundings,
+  { isAlone }: { readonly isAlone: boolean },
+): Obstacle | undefined {
   const workload = workloadOf(after);
   if (workload === undefined) return undefined;
   const { images, release } = cluster;
-  const others = isAlone ? cluster.objects.filter(({ kind, metadata }) => kind !== 'Pod' && metadata.uid !== after.metadata.uid) : [];
-  const { mistakesOf } = createApplication({ objects: [after, ...others], scope: isAlone ? 'cluster' : 'files', images, release });
+  const others = isAlone
+    ? cluster.objects.filter(({ kind, metadata }) => kind !== 'Pod' && metadata.uid !== after.metadata.uid)
+    : [];
+  const { mistakesOf } = createApplication({
+    objects: [after, ...others],
+    scope: isAlone ? 'cluster' : 'files',
+    images,
+    release,
+  });
   // Apply may build an image that no registry has, unless its name is a typo.
   const mistake = mistakesOf(after).find(
     ({ name, outcome, stopsPod, repair }) =>
-      outcome === 'fails' && stopsPod !== undefined && (name !== 'image-cannot-be-pulled' || repair.edits !== undefined),
+      outcome === 'fails' &&
+      stopsPod !== undefined &&
+      (name !== 'image-cannot-be-pulled' || repair.edits !== undefined),
   );
   const ofModel = mistake && ({ type: 'mistake', name: mistake.name, because: mistake.because } as const);
   return tooLarge(workload, cluster) ?? missingTag(workload, cluster) ?? ofModel;

@@ -1,5 +1,5 @@
-// What the controllers do to the pods of a workload after a change. It counts from the pods that exist, so it also holds in the middle
-// of a rollout. Pure.
+// What the controllers do to the pods of a workload after a change. It counts from the pods that exist, so it also
+// holds in the middle of a rollout. Pure.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -47,12 +47,20 @@ export function outdatedPodsOf(object: KubeObject, around: Neighbours): number {
   return object.apiVersion === 'apps/v1' ? comparedPods(object, around).filter(isOutdated).length : 0;
 }
 
-/** Simplified: without revisions, it compares only what the containers run. Admission may have added to the rest of a pod. */
+/**
+ * Simplified: without revisions, it compares only what the containers run. Admission may have added to the rest of a
+ * pod.
+ */
 function runsTemplateOf(owner: KubeObject, pod: Pod): boolean {
   const { containers = [] } = (valueAt(owner, [...TEMPLATE, 'spec']) ?? {}) as Partial<Pod['spec']>;
   return containers.every(({ name, image, command, args, env = [] }) => {
     const own = pod.spec.containers.find((each) => each.name === name);
-    const running = [own?.image, own?.command, own?.args, env.map((wanted) => own?.env?.find((each) => each.name === wanted.name))];
+    const running = [
+      own?.image,
+      own?.command,
+      own?.args,
+      env.map((wanted) => own?.env?.find((each) => each.name === wanted.name)),
+    ];
     return differingPaths(running, [image, command, args, env], []).length === 0;
   });
 }
@@ -74,8 +82,11 @@ function comparedPods(workload: KubeObject, around: Neighbours): readonly Compar
 export function workloadEffects(change: ObjectChange): readonly Effect[] {
   const { before, after, fields, around } = change;
   if (!MOVES_PODS.some((name) => fieldsBelow(fields, 'spec', name).length > 0)) return [];
-  const ofKind = { Deployment: ofDeployment, StatefulSet: ofStatefulSet, DaemonSet: ofDaemonSet }[after.kind] ?? ofReplicaSet;
-  const effects = ofKind(change).filter((effect) => !('count' in effect) || effect.count === undefined || effect.count > 0);
+  const ofKind =
+    { Deployment: ofDeployment, StatefulSet: ofStatefulSet, DaemonSet: ofDaemonSet }[after.kind] ?? ofReplicaSet;
+  const effects = ofKind(change).filter(
+    (effect) => !('count' in effect) || effect.count === undefined || effect.count > 0,
+  );
   const { replicas } = specOf(after);
   // An autoscaler leaves a workload without replicas alone.
   if (replicas === specOf(before).replicas || replicas === 0) return effects;
@@ -92,7 +103,9 @@ function ofDeployment({ before, after, fields, around }: ObjectChange): readonly
   const old = pods.filter(isOutdated);
   const step = replicas - (specOf(before).replicas ?? 1);
   if (paused === true)
-    return around.ownedBy(after, 'replicasets').length === 0 ? [] : [...scaled(step), kept(old.slice(0, replicas), 'paused')];
+    return around.ownedBy(after, 'replicasets').length === 0
+      ? []
+      : [...scaled(step), kept(old.slice(0, replicas), 'paused')];
   if (fieldsBelow(fields, ...TEMPLATE).length === 0 && specOf(before).paused !== true) return scaled(step);
   const missing = Math.max(0, replicas - (pods.length - old.length));
   return [replaced(old.slice(0, missing), strategy?.type === 'Recreate'), ...scaled(replicas - pods.length)];
@@ -100,15 +113,18 @@ function ofDeployment({ before, after, fields, around }: ObjectChange): readonly
 
 function ofStatefulSet({ after, around }: ObjectChange): readonly Effect[] {
   const { replicas = 1, ordinals, updateStrategy, podManagementPolicy } = specOf(after);
-  const placeOf = ({ pod }: ComparedPod): number => Number(/\d+$/.exec(pod.metadata.name)?.[0]) - (ordinals?.start ?? 0);
+  const placeOf = ({ pod }: ComparedPod): number =>
+    Number(/\d+$/.exec(pod.metadata.name)?.[0]) - (ordinals?.start ?? 0);
   const pods = comparedPods(after, around).toSorted((a, b) => placeOf(a) - placeOf(b));
   const staying = pods.filter((each) => placeOf(each) >= 0 && placeOf(each) < replicas);
   const isManual = updateStrategy?.type === 'OnDelete';
-  const isKept = (each: ComparedPod): boolean => isManual || placeOf(each) < (updateStrategy?.rollingUpdate?.partition ?? 0);
+  const isKept = (each: ComparedPod): boolean =>
+    isManual || placeOf(each) < (updateStrategy?.rollingUpdate?.partition ?? 0);
   const old = staying.filter(isOutdated);
   const updated = old.filter((each) => !isKept(each));
   const hasWork = updated.length > 0 || staying.length < Math.max(replicas, pods.length);
-  const unready = hasWork && podManagementPolicy !== 'Parallel' ? staying.find(({ pod }) => !isPodReady(pod)) : undefined;
+  const unready =
+    hasWork && podManagementPolicy !== 'Parallel' ? staying.find(({ pod }) => !isPodReady(pod)) : undefined;
   return [
     ...(unready === undefined ? [] : [{ type: 'waitsForPod', pod: unready.pod.metadata.name } as const]),
     replaced(updated),
@@ -122,7 +138,11 @@ function ofDaemonSet({ after, fields, around }: ObjectChange): readonly Effect[]
   const old = comparedPods(after, around).filter(isOutdated);
   const placement = CHOOSES_NODES.flatMap((name) => fieldsBelow(fields, ...TEMPLATE, 'spec', name));
   if (specOf(after).updateStrategy?.type === 'OnDelete') return placement.length > 0 ? [] : [kept(old, 'onDelete')];
-  return [placement.length > 0 ? { type: 'replacesPods', count: undefined, isAtOnce: false, fields: placement } : replaced(old)];
+  return [
+    placement.length > 0
+      ? { type: 'replacesPods', count: undefined, isAtOnce: false, fields: placement }
+      : replaced(old),
+  ];
 }
 
 function ofReplicaSet({ after, fields, around }: ObjectChange): readonly Effect[] {

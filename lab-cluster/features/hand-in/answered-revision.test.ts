@@ -4,7 +4,8 @@ import { sampleTask } from '../../testing/hand-in/samples.ts';
 import { taskOf } from '../exam/exam-run.ts';
 import { answeredLesson, answeredTask, lessonOf } from './answered-revision.ts';
 
-const worth = (points: number): string => `title: T\ntasks: [{ title: T, goals: [{ title: G, object: pods, points: ${points} }] }]\n`;
+const worth = (points: number): string =>
+  `title: T\ntasks: [{ title: T, goals: [{ title: G, object: pods, points: ${points} }] }]\n`;
 const revisionOf = (points: number): string => lessonOf({ 'lesson.yaml': worth(points) }).revision;
 const folder = {
   'lesson.yaml': worth(1),
@@ -23,15 +24,17 @@ test.each([
   ['0.11.0', revisionOf(4), 'earlier', 4],
   ['0.7.0', revisionOf(5), 'missing', 1],
 ])('release %s with revision %s is %s', (release, revision, found, points) => {
-  expect(answeredLesson(folder, { release, revision })).toMatchObject({ found, copy: { tasks: [{ goals: [{ points }] }] } });
+  expect(answeredLesson(folder, { release, revision })).toMatchObject({
+    found,
+    copy: { tasks: [{ goals: [{ points }] }] },
+  });
 });
 
 test('with the same goals, the release chooses the start', () => {
   const changed = { 'lesson.yaml': `${worth(1)}start: new\nearlier: { 0.9.0: { start: old } }` };
-  expect(['0.9.0', '0.10.0'].map((release) => answeredLesson(changed, { release, revision: revisionOf(1) }).copy.start)).toEqual([
-    'old',
-    'new',
-  ]);
+  expect(
+    ['0.9.0', '0.10.0'].map((release) => answeredLesson(changed, { release, revision: revisionOf(1) }).copy.start),
+  ).toEqual(['old', 'new']);
 });
 
 test('an exam task keeps its values in an earlier revision', () => {

@@ -44,7 +44,9 @@ function choose<Copy>(
   const released = earlier.filter(({ name }) => isPastRelease(name) && !isNewer(release, name));
   // The text of the work's release comes first, because it may have the same goals and another start.
   const ofRelease = released.sort((a, b) => (isNewer(a.name, b.name) ? 1 : -1)).slice(0, 1);
-  const match = [...ofRelease, { copy: present }, ...earlier].find(({ copy }) => revision === undefined || revisionOf(copy) === revision);
+  const match = [...ofRelease, { copy: present }, ...earlier].find(
+    ({ copy }) => revision === undefined || revisionOf(copy) === revision,
+  );
   if (match === undefined) return { copy: present, found: 'missing' };
   return { ...match, found: match.copy === present ? 'present' : 'earlier' };
 }
@@ -62,6 +64,10 @@ function revisionsIn(folder: LessonFolder): NonNullable<typeof last> {
   if (last?.key === key) return last;
   const read = readLesson(folder);
   if ('problems' in read) throw new Error(`your copy of the lesson has a problem: ${read.problems[0]}`);
-  last = { key, lesson: read.lesson, earlier: earlierEditions(folder).map(({ name, lesson }) => ({ name, copy: lesson })) };
+  last = {
+    key,
+    lesson: read.lesson,
+    earlier: earlierEditions(folder).map(({ name, lesson }) => ({ name, copy: lesson })),
+  };
   return last;
 }

@@ -1,4 +1,5 @@
-// Plays an example learner, with the solutions and the mistakes that a lesson lists. The class page shows a class of them.
+// Plays an example learner, with the solutions and the mistakes that a lesson lists. The class page shows a class of
+// them.
 import type { LessonFolder } from '../course/lesson.ts';
 import { LessonRun } from '../course/lesson-run.ts';
 import { lessonOf } from './answered-revision.ts';

@@ -23,13 +23,20 @@ export interface Fork {
 export function forkWork(text: string, source: WorkSource, until: ReplayOptions): Fork {
   const work = readWork(text);
   const runs = work.runs.slice(0, (until.run ?? work.runs.length) + 1);
-  const commands = commandsOf({ ...work, runs }).flatMap(({ line }, index) => (index <= (until.command ?? index) ? [line] : []));
+  const commands = commandsOf({ ...work, runs }).flatMap(({ line }, index) =>
+    index <= (until.command ?? index) ? [line] : [],
+  );
   if ('folder' in source) {
     const { progress, options, isExact } = replayLesson(work, answeredLesson(source.folder, work).copy, until);
     progress.stop();
     return { cluster: progress.cluster, options, isExact, commands };
   }
-  const { desk, isExact } = replayTask(work, taskOf(answeredTask(source, work).copy, work.seed ?? 0), source.samples, until);
+  const { desk, isExact } = replayTask(
+    work,
+    taskOf(answeredTask(source, work).copy, work.seed ?? 0),
+    source.samples,
+    until,
+  );
   const { cluster, options } = desk;
   cluster.faults.hidesCauses = false;
   cluster.faults.hiddenUpTo = 0;

@@ -19,7 +19,10 @@ function shifted(text: string): string {
 
 function edited(kind: 'lesson' | 'drill' | 'exam', edit: (run: Run) => Run): string {
   const handIn = readHandIn(sampleHandIn(kind));
-  const parts = handIn.parts.map(({ work, ...part }) => ({ ...part, ...(work && { work: { ...work, runs: work.runs.map(edit) } }) }));
+  const parts = handIn.parts.map(({ work, ...part }) => ({
+    ...part,
+    ...(work && { work: { ...work, runs: work.runs.map(edit) } }),
+  }));
   return writeHandIn({ ...handIn, parts });
 }
 
@@ -28,13 +31,20 @@ function keeping(isKept: (type: string) => boolean): (run: Run) => Run {
 }
 
 function ending(what: Entry[2] & Readonly<Record<string, unknown>>, laterUs = 0): (run: Run) => Run {
-  return ({ to: [events, atUs], ...run }) => ({ ...run, entries: [...run.entries, [events, atUs, what]], to: [1e12, atUs + laterUs, ''] });
+  return ({ to: [events, atUs], ...run }) => ({
+    ...run,
+    entries: [...run.entries, [events, atUs, what]],
+    to: [1e12, atUs + laterUs, ''],
+  });
 }
 
 test('another history gives the same marks, because generated names and versions are translated', () => {
   const later = [{ folder: { 'lesson.yaml': shifted(folder['lesson.yaml']) } }];
   const grade = gradeHandIn(sampleHandIn('lesson'), later);
-  expect([marksIn(grade), grade.notes]).toEqual([['11', '11', '0', '1'], [expect.stringMatching(/^The replay differed.*are the same\.$/)]]);
+  expect([marksIn(grade), grade.notes]).toEqual([
+    ['11', '11', '0', '1'],
+    [expect.stringMatching(/^The replay differed.*are the same\.$/)],
+  ]);
   const untranslated = gradeHandIn(
     edited(
       'lesson',
@@ -66,8 +76,13 @@ test('a file that only claims its tasks earns nothing', () => {
 test('a file cannot repair a hidden fault, or replace the programs of the grader', () => {
   const repaired = edited('drill', ending({ type: 'repair', id: 'all' }, 30e6));
   expect(marksIn(gradeHandIn(repaired, [{ folder: sampleLesson('drills/stopped') }]))).toEqual(['010']);
-  expect(() => gradeHandIn(edited('exam', ending({ type: 'repair' })), tasks)).toThrow('actions that a mock exam does not allow');
-  const files = { '/usr/local/bin/kubectl': { mode: 0o755, content: 'echo yes' }, '/root/notes': { mode: 0o644, content: 'kept' } };
+  expect(() => gradeHandIn(edited('exam', ending({ type: 'repair' })), tasks)).toThrow(
+    'actions that a mock exam does not allow',
+  );
+  const files = {
+    '/usr/local/bin/kubectl': { mode: 0o755, content: 'echo yes' },
+    '/root/notes': { mode: 0o644, content: 'kept' },
+  };
   const work = JSON.stringify({ ...readHandIn(sampleHandIn('task')).parts[0]?.work, files });
   const { desk, commands, cluster } = forkWork(work, sampleTask('wall'), { command: 0 });
   expect(Object.keys(files).map((path) => desk?.files[path]?.content)).toEqual([undefined, 'kept']);
@@ -76,11 +91,17 @@ test('a file cannot repair a hidden fault, or replace the programs of the grader
 
 test('the starting state for `unchanged` comes from the replay, not from the file', () => {
   const wall = sampleTask('wall');
-  const goals = 'goals:\n  - { title: a, unchanged: configmap/fence }\n  - { title: b, unchanged: service/kubernetes }\n';
+  const goals =
+    'goals:\n  - { title: a, unchanged: configmap/fence }\n  - { title: b, unchanged: service/kubernetes }\n';
   const handIn = JSON.parse(sampleHandIn('task'));
   handIn.seen = ['1111'];
-  handIn.parts[0].work.files[START_RECORD] = { mode: 0o644, content: JSON.stringify({ 'configmaps/default/fence///': {} }) };
-  expect(marksIn(gradeHandIn(JSON.stringify(handIn), [{ ...wall, file: wall.file.replace('goals:\n', goals) }]))).toEqual(['0111']);
+  handIn.parts[0].work.files[START_RECORD] = {
+    mode: 0o644,
+    content: JSON.stringify({ 'configmaps/default/fence///': {} }),
+  };
+  expect(
+    marksIn(gradeHandIn(JSON.stringify(handIn), [{ ...wall, file: wall.file.replace('goals:\n', goals) }])),
+  ).toEqual(['0111']);
 });
 
 test('a drill that goes back to before its fault is not graded, and a lesson gets a note', () => {
@@ -114,9 +135,15 @@ test('example learners solve a lesson, or stop at a mistake that has a hint', ()
 
 test('an endless replay stops at a limit, and a night with an open tab does not', () => {
   const sources = [{ folder: sampleLesson('drills/stopped') }];
-  const lasting = (hours: number): string => edited('drill', ending({ type: 'clock', forwardSeconds: 1 }, hours * 3.6e9));
+  const lasting = (hours: number): string =>
+    edited('drill', ending({ type: 'clock', forwardSeconds: 1 }, hours * 3.6e9));
   let ms = 0;
   expect(() => gradeHandIn(lasting(1e5), sources)).toThrow('lasts more than 30 simulated days');
-  expect(() => gradeHandIn(lasting(1), sources, { nowMs: () => (ms += 10_000) })).toThrow(/60 seconds of real time.*grade the file again/);
-  expect(gradeHandIn(lasting(12), sources)).toMatchObject({ points: 1, notes: [expect.stringContaining('long pauses were shortened')] });
+  expect(() => gradeHandIn(lasting(1), sources, { nowMs: () => (ms += 10_000) })).toThrow(
+    /60 seconds of real time.*grade the file again/,
+  );
+  expect(gradeHandIn(lasting(12), sources)).toMatchObject({
+    points: 1,
+    notes: [expect.stringContaining('long pauses were shortened')],
+  });
 });

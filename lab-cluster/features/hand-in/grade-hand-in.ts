@@ -12,7 +12,11 @@ import type { ReplayOptions } from './player.ts';
 import type { WorkSource } from './work.ts';
 
 /** `sources`: one for each part. Throws an error if the hand-in cannot be graded. */
-export function gradeHandIn(text: string, sources: readonly WorkSource[], options: Pick<ReplayOptions, 'nowMs'> = {}): Grade {
+export function gradeHandIn(
+  text: string,
+  sources: readonly WorkSource[],
+  options: Pick<ReplayOptions, 'nowMs'> = {},
+): Grade {
   const [handIn, [first]] = [readHandIn(text), sources];
   const { title, clusters, tasks, earlier, notes, score, seenScore } =
     first && 'folder' in first ? lessonEvidence(handIn, first.folder, options) : examEvidence(handIn, sources, options);
@@ -21,7 +25,9 @@ export function gradeHandIn(text: string, sources: readonly WorkSource[], option
   const isVerified = claim.points === verified.points && claim.maxPoints === verified.maxPoints;
   return {
     title,
-    kubernetes: [...new Set(clusters.map((cluster) => releaseTitle(releaseToInstall(optionsOf({ cluster, images: {} })))))],
+    kubernetes: [
+      ...new Set(clusters.map((cluster) => releaseTitle(releaseToInstall(optionsOf({ cluster, images: {} }))))),
+    ],
     tasks: tasks.filter(({ goals }) => goals.length > 0).map(taskGradeOf),
     ...verified,
     ...(!isVerified && { claim }),

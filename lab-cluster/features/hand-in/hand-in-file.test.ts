@@ -12,13 +12,25 @@ const run = {
   to: [2, 9000, 'b'],
 };
 const work = { format: 1, release: '0.9.0', runs: [run, run] };
-const head = { kubelab: 'hand-in', format: 2, release: '0.9.0', name: 'Ann', savedMs: 0, seed: 7, hints: 0, seen: ['1'], files: {} };
+const head = {
+  kubelab: 'hand-in',
+  format: 2,
+  release: '0.9.0',
+  name: 'Ann',
+  savedMs: 0,
+  seed: 7,
+  hints: 0,
+  seen: ['1'],
+  files: {},
+};
 const [WORK, RUN] = ['parts[0].work', 'parts[0].work.runs[0]'];
 const many = (length: number, item: unknown): unknown[] => Array.from({ length }, () => item);
 const noted = (what: unknown) => [1, 5000, what];
 
 function readWith(field: string, value: unknown, step = 'task/a') {
-  const file = JSON.parse(JSON.stringify({ ...head, step, score: { points: 1, maxPoints: 2 }, parts: [{ task: 'a', work }] }));
+  const file = JSON.parse(
+    JSON.stringify({ ...head, step, score: { points: 1, maxPoints: 2 }, parts: [{ task: 'a', work }] }),
+  );
   const path = field.match(/\w+/g) ?? [];
   path.slice(0, -1).reduce((inner, key) => inner[key], file)[path.at(-1) ?? ''] = value;
   return readHandIn(JSON.stringify(file));
@@ -53,7 +65,11 @@ test.each<[field: string, good: unknown[], bad: unknown[]]>([
   [`${WORK}.runs`, [many(200, run)], ['a', [], many(201, run)]],
   [RUN, [], [null]],
   [`${RUN}.begin`, [], [null, { type: 'reload' }, { type: 'start' }]],
-  [`${WORK}.runs[1].begin`, [{ type: 'restore', revision: 1, atUs: 0.5 }], [{ type: 'other' }, { type: 'rewind', run: 0 }]],
+  [
+    `${WORK}.runs[1].begin`,
+    [{ type: 'restore', revision: 1, atUs: 0.5 }],
+    [{ type: 'other' }, { type: 'rewind', run: 0 }],
+  ],
   [`${RUN}.options`, [], [null, { keySecret: 1 }, { rootCertificate: 1 }]],
   [`${RUN}.options.calendarMs`, [4_102_444_800_000], ['1', -5e12]],
   [`${RUN}.from`, [[0, 5000, '']], [null, [-1, 0, ''], [0, '0', ''], [0, 0, 0]]],
@@ -101,7 +117,13 @@ test.each([
 test('writes format 2, which 0.9.0 rejects, with the name as one line', () => {
   const seen = [seenText([{ isMet: true }, { isMet: false }])];
   const text = writeHandIn({ ...readWith('solutions', [1]), seen, name: ` A\n\u202E${'b'.repeat(100)}` });
-  expect(JSON.parse(text)).toMatchObject({ format: 2, name: `A ${'b'.repeat(78)}`, seen: ['10'], solutions: [1], score: { points: 1 } });
+  expect(JSON.parse(text)).toMatchObject({
+    format: 2,
+    name: `A ${'b'.repeat(78)}`,
+    seen: ['10'],
+    solutions: [1],
+    score: { points: 1 },
+  });
 });
 
 test('the time of a command counts from the first run', () => {

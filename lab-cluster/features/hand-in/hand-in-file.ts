@@ -31,7 +31,10 @@ export interface HandIn {
   readonly solutions?: readonly number[];
   /** The learner's folder of a lesson or drill, for the teacher to read. */
   readonly files: Readonly<Record<string, string>>;
-  /** An exam has one for each task, without `work` if that was never opened. A lesson has the attempts that did its tasks, the latest last. */
+  /**
+   * An exam has one for each task, without `work` if that was never opened. A lesson has the attempts that did its
+   * tasks, the latest last.
+   */
   readonly parts: readonly { readonly task?: string; readonly work?: Work }[];
 }
 
@@ -50,7 +53,9 @@ export function readHandIn(text: string): HandIn {
   const { format, release, name, savedMs, step, seed, hints, seen, score, solutions = [], files, parts } = file;
   expectField(isWhole(format) && format > 0, 'format', 'a whole number from 1');
   if (format > FORMAT)
-    throw new Error(`The file has format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to grade it.`);
+    throw new Error(
+      `The file has format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to grade it.`,
+    );
   expectField(isRelease(release), 'release', 'a version');
   expectField(isText(name) && plainName(name) !== '', 'name', 'a text that is not empty');
   expectField(isWhole(savedMs), 'savedMs', 'a date');
@@ -59,11 +64,24 @@ export function readHandIn(text: string): HandIn {
   expectField(isWhole(seed), 'seed', 'a whole number');
   expectField(isWhole(hints) && hints < 10_000, 'hints', 'a whole number below 10000');
   const isMarks = (marks: unknown): marks is string => isText(marks) && marks.length <= MAX_GOALS;
-  expectField(isListOf(seen, isMarks), 'seen', `a list of at most ${MAX_PARTS} texts, each with at most ${MAX_GOALS} marks`);
+  expectField(
+    isListOf(seen, isMarks),
+    'seen',
+    `a list of at most ${MAX_PARTS} texts, each with at most ${MAX_GOALS} marks`,
+  );
   expectField(isListOf(solutions, isWhole), 'solutions', `a list of at most ${MAX_PARTS} whole numbers`);
   expectField(isTextMap(files), 'files', 'a map of texts');
   const claims = { hints, seen, solutions, score: score === undefined ? undefined : checkedScore(score) };
-  return { release, name: plainName(name), savedMs, step, seed, ...claims, files, parts: checkedParts(parts, step, seed) };
+  return {
+    release,
+    name: plainName(name),
+    savedMs,
+    step,
+    seed,
+    ...claims,
+    files,
+    parts: checkedParts(parts, step, seed),
+  };
 }
 
 function parsed(text: string): Readonly<Record<string, unknown>> {
@@ -76,7 +94,8 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   }
   if (kind === 'hand-in') throw new Error('The file is damaged or incomplete. Ask the learner to send it again.');
   if (text === '') throw new Error('The file is empty. Ask the learner to send it again.');
-  if (text.startsWith('PK\x03\x04')) throw new Error(`This is a document or a packed file, not a hand-in. ${ASK_AGAIN}`);
+  if (text.startsWith('PK\x03\x04'))
+    throw new Error(`This is a document or a packed file, not a hand-in. ${ASK_AGAIN}`);
   throw new Error(`This is ${kind === undefined ? '' : `a ${kind}, `}not a hand-in. ${ASK_AGAIN}`);
 }
 
@@ -87,7 +106,11 @@ function isListOf<Item>(value: unknown, isItem: (item: unknown) => item is Item)
 function checkedScore(score: unknown): Score {
   expectField(isPlainObject(score), 'score', 'a map');
   const { points, maxPoints } = score;
-  expectField(isWhole(points) && isWhole(maxPoints) && points <= maxPoints, 'score.points', 'a whole number up to score.maxPoints');
+  expectField(
+    isWhole(points) && isWhole(maxPoints) && points <= maxPoints,
+    'score.points',
+    'a whole number up to score.maxPoints',
+  );
   return { points, maxPoints };
 }
 

@@ -1,4 +1,5 @@
-// Makes the clusters of a replayed lesson in the same way as the lab does for a learner: at a task, after a reload, and after a restore.
+// Makes the clusters of a replayed lesson in the same way as the lab does for a learner: at a task, after a reload, and
+// after a restore.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { applyEarly, applyLasting, delaysResume, lastingFaults } from '../../cluster/faults/lasting-faults.ts';
@@ -54,9 +55,18 @@ export function reloaded(before: LessonCluster, own: Run['options']): LessonClus
 }
 
 /** Follows `host/time-travel.ts`. */
-export function restored({ progress, options: before }: LessonCluster, revision: number, own: Run['options']): LessonCluster {
+export function restored(
+  { progress, options: before }: LessonCluster,
+  revision: number,
+  own: Run['options'],
+): LessonCluster {
   const left = progress.cluster;
-  const options = resumeOptions({ ...before, eventsBefore: left.eventCount }, stateAtRevision(left, revision), left, own);
+  const options = resumeOptions(
+    { ...before, eventsBefore: left.eventCount },
+    stateAtRevision(left, revision),
+    left,
+    own,
+  );
   const cluster = createCluster(options);
   const [isBooted, limitUs] = [createBootCheck(cluster), cluster.nowUs + RESTART_LIMIT_US];
   while (!isBooted() && cluster.nowUs < limitUs && cluster.step());
@@ -64,7 +74,12 @@ export function restored({ progress, options: before }: LessonCluster, revision:
   return { progress, options };
 }
 
-function resumeOptions(options: ClusterOptions, resume: SavedState | undefined, left: Cluster, own: Run['options']): ClusterOptions {
+function resumeOptions(
+  options: ClusterOptions,
+  resume: SavedState | undefined,
+  left: Cluster,
+  own: Run['options'],
+): ClusterOptions {
   if (resume === undefined) throw new Error('its cluster has no state to restart from');
   const { rootCertificate: _, ...kept } = options;
   // The date never goes back.

@@ -14,11 +14,17 @@ export interface TaskMarks {
 }
 
 /** `before`: the marks of the tasks that solutions did in this cluster. */
-export function marksOf({ tasks, current }: LessonState, before: readonly TaskMarks[], run: number): readonly TaskMarks[] {
+export function marksOf(
+  { tasks, current }: LessonState,
+  before: readonly TaskMarks[],
+  run: number,
+): readonly TaskMarks[] {
   return tasks.map(({ status, goals, hints: [hint] }, index) => {
     const earlier = index < current ? before[index] : undefined;
     if (earlier !== undefined) return earlier;
-    return status === 'ahead' ? { status, goals: [] } : { status: status === 'done' ? status : 'open', goals, hint, run };
+    return status === 'ahead'
+      ? { status, goals: [] }
+      : { status: status === 'done' ? status : 'open', goals, hint, run };
   });
 }
 
@@ -26,11 +32,16 @@ export function marksOf({ tasks, current }: LessonState, before: readonly TaskMa
 export function marksBefore(task: number, marks: readonly TaskMarks[]): readonly TaskMarks[] {
   return Array.from({ length: task }, (_, index) => {
     const own = marks[index];
-    return own === undefined || own.status === 'ahead' ? { status: 'given', goals: [], isSkipped: true } : { ...own, isSkipped: true };
+    return own === undefined || own.status === 'ahead'
+      ? { status: 'given', goals: [], isSkipped: true }
+      : { ...own, isSkipped: true };
   });
 }
 
-/** The index of the attempt that counts for a task: the latest, unless that skipped a task which an earlier one did. The lesson's page agrees. */
+/**
+ * The index of the attempt that counts for a task: the latest, unless that skipped a task which an earlier one did. The
+ * lesson's page agrees.
+ */
 export function countedAttempt(attempts: readonly (readonly TaskMarks[])[], task: number): number {
   const latest = attempts.at(-1) ?? [];
   const done = attempts.findLastIndex((marks) => marks[task]?.status === 'done');

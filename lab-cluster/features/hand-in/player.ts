@@ -1,6 +1,7 @@
 // Applies the entries of a work to the reader's own clusters: at their recorded events, or else at their times.
-// A replay by time translates resourceVersions, generated names, container ids, and the addresses of pods and Services. It doesn't translate tokens,
-// node ports, the node on which a pod lands, or names that the learner typed inside `ssh` or `kubectl exec -it`.
+// A replay by time translates resourceVersions, generated names, container ids, and the addresses of pods and Services.
+// It doesn't translate tokens, node ports, the node on which a pod lands, or names that the learner typed inside `ssh`
+// or `kubectl exec -it`.
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ANSWER_US, awaitsAnswer, withOwnVersions } from '../../cluster/time/own-versions.ts';
@@ -33,15 +34,25 @@ export interface Stage {
 interface PlayedRun {
   readonly options: ClusterOptions;
   readonly log: readonly LoggedInput[];
-  /** Before each entry, and at the end: the recorded place, how much later this history is, and the length of its log. */
-  readonly steps: { readonly eventCount: number; readonly atUs: number; readonly delayUs: number; readonly inputs: number }[];
+  /**
+   * Before each entry, and at the end: the recorded place, how much later this history is, and the length of its log.
+   */
+  readonly steps: {
+    readonly eventCount: number;
+    readonly atUs: number;
+    readonly delayUs: number;
+    readonly inputs: number;
+  }[];
 }
 
 /** By times, an input waits this long for a generated object that it names. */
 const OBJECT_US = 10_000_000;
 const HOUR_MS = 3_600_000;
 
-/** Calls `replay` with an exact player. If the history differs from the recorded one, it calls it again with one that goes by times. */
+/**
+ * Calls `replay` with an exact player. If the history differs from the recorded one, it calls it again with one that
+ * goes by times.
+ */
 export function withPlayer<Result>(work: Work, options: ReplayOptions, replay: (player: Player) => Result): Result {
   const hours = durationMsOf(work) / HOUR_MS;
   if (hours > REPLAY_LIMITS.days * 24) throw new TooMuchWork(`lasts more than ${REPLAY_LIMITS.days} simulated days`);
@@ -103,7 +114,9 @@ export class Player {
 
   /** With the generated names and addresses of this history. */
   translated<Value>(value: Value): Value {
-    return this.#counterparts.size === 0 ? value : (parseTaggedJson(withCounterparts(taggedJson(value), this.#counterparts)) as Value);
+    return this.#counterparts.size === 0
+      ? value
+      : (parseTaggedJson(withCounterparts(taggedJson(value), this.#counterparts)) as Value);
   }
 
   /** Runs until what the learner saw here has happened. An exact replay cannot wait, and fails. */
@@ -118,7 +131,10 @@ export class Player {
     return atUs + (steps.find((step) => step.atUs >= atUs)?.delayUs ?? 0);
   }
 
-  /** A new cluster with the history of an earlier run, up to a place. `inputs`: how many the learner's cluster had there. */
+  /**
+   * A new cluster with the history of an earlier run, up to a place. `inputs`: how many the learner's cluster had
+   * there.
+   */
   rewind(run: number, inputs: number, [eventCount, atUs]: Checkpoint): Pick<Stage, 'cluster' | 'options'> {
     const played = this.#played[run];
     expectField(played !== undefined, 'the run of a rewind', 'an earlier run');
@@ -133,12 +149,14 @@ export class Player {
   }
 
   #compare({ eventCount, traceHash }: Cluster, recorded: Checkpoint): void {
-    if (this.isExact && (eventCount !== recorded[0] || traceHash !== recorded[2])) throw new Error('the replay differs');
+    if (this.isExact && (eventCount !== recorded[0] || traceHash !== recorded[2]))
+      throw new Error('the replay differs');
   }
 
   #reach(stage: Stage, eventCount: number, atUs: number): void {
     const { cluster } = stage;
-    if (!this.isExact) this.#delayUs = Math.min(Math.max(this.#delayUs, cluster.nowUs - atUs), cluster.nowUs + this.#maxPauseUs - atUs);
+    if (!this.isExact)
+      this.#delayUs = Math.min(Math.max(this.#delayUs, cluster.nowUs - atUs), cluster.nowUs + this.#maxPauseUs - atUs);
     const untilUs = atUs + this.#delayUs;
     this.#runTo(stage, untilUs, () => this.isExact && cluster.eventCount >= eventCount);
     if (cluster.nowUs < untilUs && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) > untilUs) cluster.runUntil(untilUs);
@@ -169,8 +187,10 @@ export class Player {
     // A lesson calls no server of the computer, so the cluster gives itself the same refusal.
     if (input.type === 'reply') return;
     // No command repairs the hidden faults of a drill or an exam task by their numbers.
-    if (input.type === 'repair' && cluster.faults.hiddenUpTo > 0 && !(Number(input.id) > cluster.faults.hiddenUpTo)) return;
-    if (!this.isExact && input.type === 'disconnect') this.waitFor(stage, () => this.#endedSessions.has(input.session), ANSWER_US);
+    if (input.type === 'repair' && cluster.faults.hiddenUpTo > 0 && !(Number(input.id) > cluster.faults.hiddenUpTo))
+      return;
+    if (!this.isExact && input.type === 'disconnect')
+      this.waitFor(stage, () => this.#endedSessions.has(input.session), ANSWER_US);
     let isAnswered = this.isExact || !awaitsAnswer(input);
     cluster.apply(this.isExact ? input : withOwnVersions(cluster, input), (output) => {
       isAnswered = true;

@@ -59,16 +59,29 @@ function checkRun(run: unknown, path: string): void {
   expectField(isKnown && follows(begin, BEGINS), `${path}.begin`, 'a start, a rewind, a reload or a restore');
   expectField(isPlainObject(options), `${path}.options`, 'a map');
   const { calendarMs = 0, keySecret = '', rootCertificate = '' } = options;
-  expectField(typeof calendarMs === 'number' && Math.abs(calendarMs) <= LATEST_DATE_MS, `${path}.options.calendarMs`, 'a date');
-  expectField(isText(keySecret) && isText(rootCertificate), `${path}.options`, 'a map whose keys and certificate are texts');
+  expectField(
+    typeof calendarMs === 'number' && Math.abs(calendarMs) <= LATEST_DATE_MS,
+    `${path}.options.calendarMs`,
+    'a date',
+  );
+  expectField(
+    isText(keySecret) && isText(rootCertificate),
+    `${path}.options`,
+    'a map whose keys and certificate are texts',
+  );
   expectField(isCheckpoint(from), `${path}.from`, 'a number of events, an instant and a hash');
   const isCounted = Array.isArray(entries) && entries.length <= WORK_LIMITS.entries;
   expectField(isCounted, `${path}.entries`, `a list of at most ${WORK_LIMITS.entries}`);
   let lastUs = from[1];
   for (const [index, entry] of entries.entries()) {
     const [eventCount, atUs, what] = Array.isArray(entry) ? (entry as unknown[]) : [];
-    const isEntry = isWhole(eventCount) && isInstant(atUs) && isPlainObject(what) && isText(what['type']) && follows(what, NOTES);
-    expectField(isEntry && atUs >= lastUs, `${path}.entries[${index}]`, 'a number of events, a later instant and an action');
+    const isEntry =
+      isWhole(eventCount) && isInstant(atUs) && isPlainObject(what) && isText(what['type']) && follows(what, NOTES);
+    expectField(
+      isEntry && atUs >= lastUs,
+      `${path}.entries[${index}]`,
+      'a number of events, a later instant and an action',
+    );
     lastUs = atUs;
   }
   expectField(isCheckpoint(to) && to[1] >= lastUs, `${path}.to`, 'a number of events, the last instant and a hash');

@@ -1,4 +1,5 @@
-// Limits the replay of one work. It counts events, so every computer gives the same result. The real time is a last resort.
+// Limits the replay of one work. It counts events, so every computer gives the same result. The real time is a last
+// resort.
 import type { Cluster } from '../../cluster/cluster-types.ts';
 
 /** A work of more than `exactHours` is replayed with each pause shortened to `pauseMinutes`. */
@@ -40,9 +41,11 @@ export class ReplayBudget {
     if (this.#events < this.#nextLook) return;
     this.#nextLook = this.#events + EVENTS_BETWEEN_LOOKS;
     const { events, pods, workers, seconds } = REPLAY_LIMITS;
-    if (this.#events > events) throw new TooMuchWork(`needs more than ${events / 1e6} million events of the simulation`);
+    if (this.#events > events)
+      throw new TooMuchWork(`needs more than ${events / 1e6} million events of the simulation`);
     if (cluster.parts.store.listAt('pods').length > pods) throw new TooMuchWork(`has more than ${pods} pods`);
     if (cluster.parts.machines.workers.length > workers) throw new TooMuchWork(`has more than ${workers} worker nodes`);
-    if (this.#nowMs() > this.#endMs) throw new TooMuchWork(`took more than ${seconds} seconds of real time. ${BUSY_ADVICE}`);
+    if (this.#nowMs() > this.#endMs)
+      throw new TooMuchWork(`took more than ${seconds} seconds of real time. ${BUSY_ADVICE}`);
   }
 }

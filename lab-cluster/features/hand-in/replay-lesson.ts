@@ -20,9 +20,16 @@ export interface ReplayedLesson extends LessonCluster {
   readonly startRevision: number;
 }
 
-/** In another history, a task may end this much later than it did for the learner. It covers the longest back-off of a container. */
+/**
+ * In another history, a task may end this much later than it did for the learner. It covers the longest back-off of a
+ * container.
+ */
 const LATE_US = 330_000_000;
-const UNEARNED = { isMet: false, isLost: false, found: 'It held before the learner began the task, because an earlier task was not done.' };
+const UNEARNED = {
+  isMet: false,
+  isLost: false,
+  found: 'It held before the learner began the task, because an earlier task was not done.',
+};
 
 /** Throws an error if the work is damaged, or exceeds a limit. */
 export function replayLesson(work: Work, lesson: Lesson, options: ReplayOptions = {}): ReplayedLesson {
@@ -61,7 +68,9 @@ class LessonReplay {
       this.#player.budget.spend(progress.cluster);
       this.#player.play(run, stage);
       if (index === runs.length - 1) progress.testAgain();
-      this.#tasks = marksOf(progress.state(), this.#before, index).map((marks, task) => withoutFree(marks, this.#free.get(task)));
+      this.#tasks = marksOf(progress.state(), this.#before, index).map((marks, task) =>
+        withoutFree(marks, this.#free.get(task)),
+      );
       if (this.#player.isOver) break;
     }
     const { isExact } = this.#player;
@@ -124,7 +133,10 @@ class LessonReplay {
       progress.takeCheck(loadMilestones().checkMilestone(this.#lesson, files));
   }
 
-  /** If this copy of the lesson asks for more than the learner's did, the task stays unfinished, and the later ones still count. */
+  /**
+   * If this copy of the lesson asks for more than the learner's did, the task stays unfinished, and the later ones
+   * still count.
+   */
   #leave(task: number, progress: Progress, stage: Stage): void {
     if (progress.current !== task || progress.task === undefined) return;
     progress.testAgain();
@@ -141,15 +153,28 @@ class LessonReplay {
   }
 }
 
-/** A check takes seconds, and the next one replaces its result. So only the last one before the end of its task or of the work runs. */
+/**
+ * A check takes seconds, and the next one replaces its result. So only the last one before the end of its task or of
+ * the work runs.
+ */
 function decidingChecks(runs: readonly Run[], lastTask: number): boolean[] {
   const notes = runs.flatMap(({ entries }) => entries.map((entry) => entry[2])).filter(isNote);
-  const types = notes.filter((each) => each.type === 'check' || (each.type === 'next' && each.task === lastTask)).map(({ type }) => type);
+  const types = notes
+    .filter((each) => each.type === 'check' || (each.type === 'next' && each.task === lastTask))
+    .map(({ type }) => type);
   return types.flatMap((type, index) => (type === 'check' ? [types[index + 1] !== 'check'] : []));
 }
 
-/** A goal such as "the pod is gone" also holds if the pod never existed. It counts only if the learner then finished its task. */
+/**
+ * A goal such as "the pod is gone" also holds if the pod never existed. It counts only if the learner then finished its
+ * task.
+ */
 function withoutFree(marks: TaskMarks, free: readonly boolean[] = []): TaskMarks {
-  if (!free.includes(true) || marks.status === 'ahead' || (marks.status === 'done' && free.includes(false))) return marks;
-  return { ...marks, status: 'open', goals: marks.goals.map((goal, index) => (goal.isMet && free[index] === true ? UNEARNED : goal)) };
+  if (!free.includes(true) || marks.status === 'ahead' || (marks.status === 'done' && free.includes(false)))
+    return marks;
+  return {
+    ...marks,
+    status: 'open',
+    goals: marks.goals.map((goal, index) => (goal.isMet && free[index] === true ? UNEARNED : goal)),
+  };
 }

@@ -36,7 +36,8 @@ export function replayTask(work: Work, task: ExamTask, samples: Samples, options
     }
     // The copy leaves out what a file puts into system folders, where it could replace the grader's programs.
     desk.files = copyUserFiles(shellWith(desk.cluster, player.translated(work.files ?? desk.files)).computer.files);
-    // `unchanged` compares with the start of this replay. The file's record may be edited, or made for the goals of another release.
+    // `unchanged` compares with the start of this replay. The file's record may be edited, or made for the goals of
+    // another release.
     if (record !== undefined) desk.files = { ...desk.files, [START_RECORD]: record };
     desk.history = commandsOf(work)
       .slice(0, options.command === undefined ? undefined : options.command + 1)

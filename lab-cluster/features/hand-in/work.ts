@@ -9,7 +9,10 @@ export const WORK_FORMAT = 1;
 /** `entries` holds for each run. */
 export const WORK_LIMITS = { runs: 200, entries: 100_000, characters: 4 * 1024 * 1024 } as const;
 
-/** Its JSON is the *work text*. It has no starting state, goal or cluster state: a replay makes these from a `WorkSource`. */
+/**
+ * Its JSON is the *work text*. It has no starting state, goal or cluster state: a replay makes these from a
+ * `WorkSource`.
+ */
 export interface Work {
   readonly format: number;
   readonly release: string;
@@ -26,10 +29,18 @@ export interface Work {
   readonly runs: readonly Run[];
 }
 
-/** The reader's own copy of what the work answers. `file` is the text of an exam task, and `samples` are the manifests that tasks install. */
+/**
+ * The reader's own copy of what the work answers. `file` is the text of an exam task, and `samples` are the manifests
+ * that tasks install.
+ */
 export type WorkSource =
   | { readonly folder: LessonFolder }
-  | { readonly name: string; readonly file: string; readonly kubernetes?: string; readonly samples: Readonly<Record<string, string>> };
+  | {
+      readonly name: string;
+      readonly file: string;
+      readonly kubernetes?: string;
+      readonly samples: Readonly<Record<string, string>>;
+    };
 
 /** The life of one cluster. */
 export interface Run {
@@ -43,7 +54,10 @@ export interface Run {
 }
 
 export type Begin =
-  /** A new cluster, in which the solutions of the tasks before `task` have run. `files`: the learner's folder of a project. */
+  /**
+   * A new cluster, in which the solutions of the tasks before `task` have run. `files`: the learner's folder of a
+   * project.
+   */
   | { readonly type: 'start'; readonly task: number; readonly files?: LessonFolder }
   /** The history of an earlier run up to `from`, where its cluster had this number of inputs. */
   | { readonly type: 'rewind'; readonly run: number; readonly inputs: number }
@@ -66,7 +80,12 @@ export type Note =
   /** A request to the paused cluster. */
   | { readonly type: 'read'; readonly request: ApiRequest }
   /** `files`: those of the learner, for the script of the question. */
-  | { readonly type: 'choice'; readonly task: number; readonly choice: number; readonly files?: Readonly<Record<string, string>> }
+  | {
+      readonly type: 'choice';
+      readonly task: number;
+      readonly choice: number;
+      readonly files?: Readonly<Record<string, string>>;
+    }
   /** The learner had these files checked against the requirements of a milestone. */
   | { readonly type: 'check'; readonly files: LessonFolder }
   /** The learner left this task here. It says only when to test the goals. */

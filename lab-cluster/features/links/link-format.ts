@@ -1,5 +1,6 @@
-// The content of a link, with its limits. docs/reference/saved-data.md describes the format. Every later release must read it.
-// A shared link holds the cluster's inputs, because the typed commands alone would miss menus, editors and earlier versions of files.
+// The content of a link, with its limits. docs/reference/saved-data.md describes the format. Every later release must
+// read it. A shared link holds the cluster's inputs, because the typed commands alone would miss menus, editors and
+// earlier versions of files.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { isBoxAddress } from '../../pictures/inside/box-address.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
@@ -52,12 +53,20 @@ interface LinkHistory {
 export function checkedLink(value: unknown): Link {
   demand(isPlainObject(value), 'content', 'a map');
   const { release, options = {}, files = {}, open, box, commands = [], instantUs, history, result } = value;
-  demand(release === undefined || (typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release)), 'release', 'a version');
+  demand(
+    release === undefined || (typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release)),
+    'release',
+    'a version',
+  );
   demand(isPlainObject(options), 'options', 'a map');
   for (const name of ['workers', 'maxWorkers'])
     demand(isUpTo(options[name] ?? 0, LINK_LIMITS.workers), `option ${name}`, `a number up to ${LINK_LIMITS.workers}`);
   checkFiles(files);
-  demand(open === undefined || (typeof open === 'string' && Object.hasOwn(files, open)), 'field open', 'the path of one of its files');
+  demand(
+    open === undefined || (typeof open === 'string' && Object.hasOwn(files, open)),
+    'field open',
+    'the path of one of its files',
+  );
   const { commands: count, commandCharacters } = LINK_LIMITS;
   const isCommand = (line: unknown): line is string => typeof line === 'string' && line.length <= commandCharacters;
   demand(Array.isArray(commands) && commands.length <= count, 'commands', `a list of at most ${count}`);
@@ -66,7 +75,11 @@ export function checkedLink(value: unknown): Link {
   if (result !== undefined) checkResult(result);
   const start = history === undefined ? result?.state : history.start;
   const isInTime = typeof instantUs === 'number' && isUpTo(instantUs - (start?.timeUs ?? 0), MAX_LINK_US);
-  demand(isInTime || (instantUs === undefined && history === undefined), 'instantUs', `at most ${LINK_LIMITS.hours} hours after its start`);
+  demand(
+    isInTime || (instantUs === undefined && history === undefined),
+    'instantUs',
+    `at most ${LINK_LIMITS.hours} hours after its start`,
+  );
   return {
     ...(release !== undefined && { release }),
     options,
@@ -81,9 +94,15 @@ export function checkedLink(value: unknown): Link {
   };
 }
 
-/** Names have no control characters, and none that change the direction of text. Hidden files could configure real programs. */
+/**
+ * Names have no control characters, and none that change the direction of text. Hidden files could configure real
+ * programs.
+ */
 export function isLinkPath(path: string): boolean {
-  return path.length <= LINK_LIMITS.pathCharacters && path.split('/').every((name) => /^(?!\.)[^\p{Cc}\p{Cf}\p{Cs}\\:]+$/u.test(name));
+  return (
+    path.length <= LINK_LIMITS.pathCharacters &&
+    path.split('/').every((name) => /^(?!\.)[^\p{Cc}\p{Cf}\p{Cs}\\:]+$/u.test(name))
+  );
 }
 
 function checkFiles(files: unknown): asserts files is Link['files'] {
@@ -107,12 +126,22 @@ function checkFiles(files: unknown): asserts files is Link['files'] {
 function checkHistory(history: unknown, eventsBefore: unknown): asserts history is LinkHistory {
   demand(isPlainObject(history), 'history', 'a map');
   const { start, inputs, end } = history;
-  demand(start === undefined || (isPlainObject(start) && typeof start['timeUs'] === 'number'), 'history.start', 'a stored state');
-  demand(Array.isArray(inputs) && inputs.length <= LINK_LIMITS.inputs, 'history.inputs', `a list of at most ${LINK_LIMITS.inputs}`);
+  demand(
+    start === undefined || (isPlainObject(start) && typeof start['timeUs'] === 'number'),
+    'history.start',
+    'a stored state',
+  );
+  demand(
+    Array.isArray(inputs) && inputs.length <= LINK_LIMITS.inputs,
+    'history.inputs',
+    `a list of at most ${LINK_LIMITS.inputs}`,
+  );
   demand(isPlainObject(end) && typeof end['hash'] === 'string', 'history.end', 'a map with a hash');
   const { eventCount } = end;
   const isCounted =
-    typeof eventCount === 'number' && typeof eventsBefore === 'number' && isUpTo(eventCount - eventsBefore, LINK_LIMITS.events);
+    typeof eventCount === 'number' &&
+    typeof eventsBefore === 'number' &&
+    isUpTo(eventCount - eventsBefore, LINK_LIMITS.events);
   demand(isCounted, 'history.end.eventCount', `at most ${LINK_LIMITS.events} after its start`);
 }
 
@@ -120,7 +149,11 @@ function checkResult(result: unknown): asserts result is NonNullable<Link['resul
   demand(isPlainObject(result), 'result', 'a map');
   const { state, faults = [] } = result;
   demand(isPlainObject(state) && typeof state['timeUs'] === 'number', 'result.state', 'a stored state');
-  demand(Array.isArray(faults) && faults.length <= LINK_LIMITS.faults, 'result.faults', `a list of at most ${LINK_LIMITS.faults}`);
+  demand(
+    Array.isArray(faults) && faults.length <= LINK_LIMITS.faults,
+    'result.faults',
+    `a list of at most ${LINK_LIMITS.faults}`,
+  );
 }
 
 function isUpTo(value: unknown, most: number): boolean {

@@ -14,7 +14,11 @@ const LOOKS_SECRET =
   /\bkind\W{1,8}Secret\b|secretGenerator|create secret|PRIVATE KEY|(?:docker|podman|registry) login|passw(?:or)?d|(?:\b|_)(?:token|api.?key)["']? ?[:=]/i;
 
 /** `states`: those that the link holds. */
-export function secretsIn({ files, commands, history }: Link, states: readonly SavedState[], cluster: Cluster): readonly string[] {
+export function secretsIn(
+  { files, commands, history }: Link,
+  states: readonly SavedState[],
+  cluster: Cluster,
+): readonly string[] {
   const backups = [...backupsOf(cluster.parts), ...activeUndos(cluster.parts.kernel)];
   // Old versions and backups keep the content of a deleted Secret.
   const keys = [
@@ -24,8 +28,12 @@ export function secretsIn({ files, commands, history }: Link, states: readonly S
   const stored = keys.filter(({ key }) => key.startsWith(SECRETS));
   const volumes = states.flatMap((state) => Object.entries(state.volumes));
   const ofPods = volumes.flatMap(([name, entries]) => (name.startsWith(NODE) ? [] : entries));
-  const ofNodes = volumes.flatMap(([name, entries]) => (name.startsWith(NODE) ? entries.filter(([path]) => !OF_SYSTEM.test(path)) : []));
-  const logs = states.flatMap((state) => Object.entries(state.files).flatMap(([name, text]) => (isSavedLog(name) ? [text] : [])));
+  const ofNodes = volumes.flatMap(([name, entries]) =>
+    name.startsWith(NODE) ? entries.filter(([path]) => !OF_SYSTEM.test(path)) : [],
+  );
+  const logs = states.flatMap((state) =>
+    Object.entries(state.files).flatMap(([name, text]) => (isSavedLog(name) ? [text] : [])),
+  );
   const names = new Set([
     ...cluster.parts.store.listAt('secrets').map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     ...stored.map(({ key }) => key.slice(SECRETS.length)),
@@ -38,7 +46,9 @@ export function secretsIn({ files, commands, history }: Link, states: readonly S
     ...(logs.some((text) => LOOKS_SECRET.test(text)) ? ['a log'] : []),
     ...(commands.some((line) => LOOKS_SECRET.test(line)) ? ['a command'] : []),
   ];
-  return LOOKS_SECRET.test(JSON.stringify(history?.inputs ?? [], withoutBigInts)) ? [...found, 'an earlier request'] : found;
+  return LOOKS_SECRET.test(JSON.stringify(history?.inputs ?? [], withoutBigInts))
+    ? [...found, 'an earlier request']
+    : found;
 }
 
 function looksSecret(entry: SavedEntry): boolean {

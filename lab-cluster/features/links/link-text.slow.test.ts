@@ -14,7 +14,11 @@ const fragment = fragmentOf(link);
 
 test('writes format 4, and also reads format 3 and the plain JSON of formats 1 and 2', () => {
   expect(fragment).toMatch(/^link=4\.[\w-]+$/);
-  expect([linkWith(link), linkWith(link).replace('1.', '2.'), fragment.replace('4.', '3.')].map(readLink)).toEqual([link, link, link]);
+  expect([linkWith(link), linkWith(link).replace('1.', '2.'), fragment.replace('4.', '3.')].map(readLink)).toEqual([
+    link,
+    link,
+    link,
+  ]);
 });
 
 test('reads a link in any address, also with line breaks and punctuation from a mail', () => {
@@ -32,12 +36,15 @@ test('ignores unknown fields', () => {
 });
 
 test('rejects a link that is cut at any place', () => {
-  for (let length = 7; length < fragment.length; length++) expect(() => readLink(fragment.slice(0, length))).toThrow('incomplete');
+  for (let length = 7; length < fragment.length; length++)
+    expect(() => readLink(fragment.slice(0, length))).toThrow('incomplete');
 });
 
 test('neither reads nor writes a link beyond the limits', () => {
   expect(() => readLink(fragment.padEnd(MAX_LINK_CHARACTERS + 1))).toThrow('more than 4194304 characters');
-  expect(() => fragmentOf({ ...link, commands: Array<string>(300).fill('x'.repeat(60_000)) })).toThrow('more than 16 MiB');
+  expect(() => fragmentOf({ ...link, commands: Array<string>(300).fill('x'.repeat(60_000)) })).toThrow(
+    'more than 16 MiB',
+  );
 });
 
 test.each(unreadableLinks)('rejects a link with %s', (_, text, reason) => {

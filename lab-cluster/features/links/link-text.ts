@@ -1,4 +1,5 @@
-// Turns the content of a link into the fragment of an address, and back: `link=4.` and then packed JSON, in gzip, in base64url.
+// Turns the content of a link into the fragment of an address, and back: `link=4.` and then packed JSON, in gzip, in
+// base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
 import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';

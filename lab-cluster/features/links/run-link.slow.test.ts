@@ -9,7 +9,8 @@ import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { fragmentOf, readLink } from './link-text.ts';
 
 /** Release 0.1.0 made these, and 0.10.0 the packed one. Never write them again: links of this form exist. */
-const golden = (name: string): string => readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.kubelab-link`), 'utf8');
+const golden = (name: string): string =>
+  readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.kubelab-link`), 'utf8');
 const nothing = { files: {}, commands: [] };
 
 async function open(address: string) {
@@ -37,17 +38,25 @@ test('opens paused at the present or at an earlier instant, with the same hash a
 
 test.each([
   ['as it is', {}, {}],
-  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'unchecked', release: '0.1.0', rejected: 0 }],
+  [
+    'where it leads to another history',
+    { options: { seed: 99, workers: 3 } },
+    { type: 'unchecked', release: '0.1.0', rejected: 0 },
+  ],
 ])('opens the files and runs the commands of a link of format 1, %s', async (_, change, expected) => {
   const link = readLink(golden('history'));
   expect(link.files['web.yaml']).toContain('kind: Deployment');
   const { lab, outcome } = await open(fragmentOf({ ...link, ...change }));
   expect(outcome).toMatchObject(expected);
-  const facts = lab.type(`kubectl get deploy web -o jsonpath='{.spec.replicas} '; kubectl get cm paint -o jsonpath='{.data.colour}\n'
+  const facts =
+    lab.type(`kubectl get deploy web -o jsonpath='{.spec.replicas} '; kubectl get cm paint -o jsonpath='{.data.colour}\n'
     kubectl exec box -- cat /tmp/note; ssh node-1 cat /tmp/note; helm list -q`);
   expect(facts.split('\n')).toEqual(['3 blue', 'in the pod', 'on the node', 'shop']);
   expect(lab.type('kubelab traffic list')).toContain('web');
-  expect(['kube-scheduler', 'kubelet/node-2'].map((name) => lab.cluster.parts.kernel.isRunning(name))).toEqual([false, false]);
+  expect(['kube-scheduler', 'kubelet/node-2'].map((name) => lab.cluster.parts.kernel.isRunning(name))).toEqual([
+    false,
+    false,
+  ]);
 });
 
 test('opens a link of format 1 that begins with a stored state', async () => {
@@ -65,7 +74,10 @@ test('opens a link from the web app of release 0.1.0 at its instant', async () =
 test('opens the result of a link of format 3 whose history differs, and shares it again', async () => {
   const link = readLink(golden('packed'));
   const { lab, outcome } = await open(fragmentOf({ ...link, options: { ...link.options, seed: 99 } }));
-  expect([outcome, lab.state?.keyRisk]).toEqual([{ type: 'stored', release: '0.10.0', hasPast: true, missing: [] }, 'shared']);
+  expect([outcome, lab.state?.keyRisk]).toEqual([
+    { type: 'stored', release: '0.10.0', hasPast: true, missing: [] },
+    'shared',
+  ]);
   const facts = lab.type(`kubectl get pv; kubectl get pods -l app=quarantine -o name; kubelab fault list
     kubectl get clusterrole cluster-admin -o jsonpath='uid {.metadata.uid}'`);
   expect(facts).toMatch(/Retain.*pod\/web-.*node-1.*uid [\da-f-]{36}$/s);
@@ -83,7 +95,12 @@ test('keeps a link short, and shares only the history if the result exceeds the 
 
 test('names a Secret in a backup, and a password in a volume or on a node', async () => {
   const author = await TypedLab.start({ historyMegabytes: 0 });
-  const container = { name: 'a', image: 'busybox', command: ['sleep', '99'], volumeMounts: [{ name: 'a', mountPath: '/a' }] };
+  const container = {
+    name: 'a',
+    image: 'busybox',
+    command: ['sleep', '99'],
+    volumeMounts: [{ name: 'a', mountPath: '/a' }],
+  };
   author.type(`kubectl create secret generic db; kubelab fault backup b; kubectl delete secret db
     kubectl run a --image=busybox --overrides='${JSON.stringify({ spec: { containers: [container], volumes: [{ name: 'a', emptyDir: {} }] } })}'
     sleep 5; ssh node-1 true; kubectl exec a -- sh -c 'echo password=1 > /a/b'`);
@@ -101,14 +118,19 @@ test('shares machines that have no cluster yet', async () => {
 
 test('counts the writes that another release rejects', async () => {
   const inputs = [[1, 1, { type: 'api', request: { method: 'DELETE', path: '/api/v1/namespaces/default/pods/gone' } }]];
-  const { outcome } = await open(linkWith({ release: '9', instantUs: 1e6, history: { inputs, end: { eventCount: 1, hash: '' } } }));
+  const { outcome } = await open(
+    linkWith({ release: '9', instantUs: 1e6, history: { inputs, end: { eventCount: 1, hash: '' } } }),
+  );
   expect(outcome).toEqual({ type: 'unchecked', release: '9', rejected: 1 });
 });
 
 test('runs the commands in one shell if a link has no history', async () => {
   const commands = ['cd a', 'kubectl create configmap c --from-file=b', 'false'];
   const { lab, outcome } = await open(linkWith({ files: { 'a/b': 'text' }, commands, instantUs: 12e6 }));
-  expect([outcome, lab.cluster.nowUs]).toEqual([{ type: 'script', exitCode: 1, output: 'configmap/c created\n' }, 12e6]);
+  expect([outcome, lab.cluster.nowUs]).toEqual([
+    { type: 'script', exitCode: 1, output: 'configmap/c created\n' },
+    12e6,
+  ]);
   expect(lab.options.podLimit).toBe(2000);
 });
 
@@ -118,20 +140,27 @@ test('shares the stored state if the log of inputs is full', async () => {
   const { fragment, ...facts } = await author.call('makeLink', nothing);
   expect(facts).toMatchObject({ isExact: false, secrets: ['Secret default/db'] });
   const { lab, outcome } = await open(fragment);
-  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored', hasPast: false, missing: [] }, 'secret/db']);
+  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([
+    { type: 'stored', hasPast: false, missing: [] },
+    'secret/db',
+  ]);
 });
 
 test('names a deleted Secret, and those in files and commands', async () => {
   const author = await TypedLab.start();
   author.type('kubectl create secret generic db; kubectl delete secret db');
-  const { secrets } = await author.call('makeLink', { files: { a: 'kind: Secret', b: 'kind: Pod' }, commands: ['export MY_TOKEN=1'] });
+  const { secrets } = await author.call('makeLink', {
+    files: { a: 'kind: Secret', b: 'kind: Pod' },
+    commands: ['export MY_TOKEN=1'],
+  });
   expect(secrets).toEqual(['the file a', 'a command', 'an earlier request']);
 });
 
 test('keeps the running cluster if a link does not run', async () => {
   const lab = await TypedLab.start();
   const before = fingerprintOf(lab.cluster);
-  for (const [name, address, reason] of linksThatDoNotRun) await expect(lab.call('openLink', { address }), name).rejects.toThrow(reason);
+  for (const [name, address, reason] of linksThatDoNotRun)
+    await expect(lab.call('openLink', { address }), name).rejects.toThrow(reason);
   expect(fingerprintOf(lab.cluster)).toBe(before);
 });
 
@@ -169,7 +198,11 @@ test('opens a link of format 2 that has only a stored state, at its date, and sa
   const author = await TypedLab.start({ workers: 1, calendarMs });
   author.type('kubectl create configmap kept');
   const { volumes: _, ...start } = author.cluster.save() ?? expect.fail('nothing is stored');
-  const link = linkWith({ options: { workers: 1, calendarMs }, instantUs: start.timeUs, history: { start, inputs: [] } });
+  const link = linkWith({
+    options: { workers: 1, calendarMs },
+    instantUs: start.timeUs,
+    history: { start, inputs: [] },
+  });
   const { lab, outcome } = await open(link.replace('1.', '2.'));
   expect(outcome).toMatchObject({ type: 'stored', missing: [{ type: 'unknownFaults' }, { type: 'unknownFiles' }] });
   expect(lab.type('kubectl get configmap kept -o name')).toBe('configmap/kept');

@@ -1,4 +1,5 @@
-// Builds the cluster of a link: by an exact replay, by a repetition, from its stored result, or by running its commands, within the limits.
+// Builds the cluster of a link: by an exact replay, by a repetition, from its stored result, or by running its
+// commands, within the limits.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { reopen } from '../../cluster/time/reopen/reopen.ts';
@@ -16,9 +17,15 @@ const SCRIPT_LIMIT_MS = 600_000;
 const MAX_OUTPUT = 20_000;
 
 export type LinkOutcome =
-  /** The hash differs here, and the link has no result with which to check the repetition. `rejected` counts the writes that were refused. */
+  /**
+   * The hash differs here, and the link has no result with which to check the repetition. `rejected` counts the writes
+   * that were refused.
+   */
   | { readonly type: 'unchecked'; readonly release: string; readonly rejected: number }
-  /** `release` wrote a history that does not replay exactly. It is absent after an exact replay, and if the link has no history. */
+  /**
+   * `release` wrote a history that does not replay exactly. It is absent after an exact replay, and if the link has no
+   * history.
+   */
   | (ReopenOutcome & { readonly release?: string })
   | { readonly type: 'script'; readonly exitCode: number; readonly output: string };
 
@@ -43,7 +50,8 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
   const result = link.result && snapshotIn(link.result, 'result.');
   const inputs = history?.inputs.map(inputIn) ?? [];
   const wrong = inputs.findIndex(({ atUs }, index) => atUs > (inputs[index + 1]?.atUs ?? instantUs));
-  if (wrong >= 0) throw new Error(`its history.inputs[${wrong}] must come before the next input and before its instant`);
+  if (wrong >= 0)
+    throw new Error(`its history.inputs[${wrong}] must come before the next input and before its instant`);
   const saved = history && {
     release,
     options,
@@ -61,7 +69,9 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
     const repetition = yield* repeatHistory(saved, limited);
     return {
       ...repetition,
-      outcome: repetition.hasSameHash ? { type: 'replayed' } : { type: 'unchecked', release, rejected: repetition.rejected },
+      outcome: repetition.hasSameHash
+        ? { type: 'replayed' }
+        : { type: 'unchecked', release, rejected: repetition.rejected },
     };
   }
   const cluster = createCluster(options);
@@ -76,8 +86,11 @@ export function exceededSize(cluster: Cluster): string | undefined {
 }
 
 function exceededWork({ eventCount, parts }: Cluster, firstEvent: number): string | undefined {
-  if (eventCount - firstEvent > LINK_LIMITS.events) return `needs more than ${LINK_LIMITS.events} events of the simulation`;
-  return parts.machines.workers.length > LINK_LIMITS.workers ? `has more than ${LINK_LIMITS.workers} worker nodes` : undefined;
+  if (eventCount - firstEvent > LINK_LIMITS.events)
+    return `needs more than ${LINK_LIMITS.events} events of the simulation`;
+  return parts.machines.workers.length > LINK_LIMITS.workers
+    ? `has more than ${LINK_LIMITS.workers} worker nodes`
+    : undefined;
 }
 
 function* limited<Result>(cluster: Cluster, steps: Generator<void, Result>): Generator<void, Result> {
@@ -93,7 +106,11 @@ function* limited<Result>(cluster: Cluster, steps: Generator<void, Result>): Gen
 
 function* runScript(cluster: Cluster, { files, commands, instantUs = 0 }: Link): Generator<void, LinkOutcome> {
   const firstEvent = cluster.eventCount;
-  const runner = new ScriptRunner(cluster, { files, hasStartTime: true, reasonToStop: () => exceededWork(cluster, firstEvent) });
+  const runner = new ScriptRunner(cluster, {
+    files,
+    hasStartTime: true,
+    reasonToStop: () => exceededWork(cluster, firstEvent),
+  });
   const { exitCode, output } = runner.run(commands.join('\n'), SCRIPT_LIMIT_MS);
   yield* runTo(cluster, instantUs);
   return { type: 'script', exitCode, output: output.slice(-MAX_OUTPUT) };

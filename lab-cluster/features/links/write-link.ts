@@ -25,7 +25,11 @@ export interface WrittenLink {
   readonly hasResult: boolean;
 }
 
-export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<Link, 'files' | 'commands' | 'open' | 'box'>): WrittenLink {
+export function writeLink(
+  cluster: Cluster,
+  options: ClusterOptions,
+  work: Pick<Link, 'files' | 'commands' | 'open' | 'box'>,
+): WrittenLink {
   const { nowUs: instantUs, eventCount, traceHash: hash } = cluster;
   const tooMany = exceededSize(cluster);
   if (tooMany !== undefined) throw new Error(`it ${tooMany}`);
@@ -44,7 +48,13 @@ export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<
       ...(result && { result: { ...result, state: withSortedKeys(withoutUnusedUids(packed(result.state))) } }),
     };
     const states = [start, result?.state].filter((state) => state !== undefined);
-    return { fragment: fragmentOf(link), instantUs, secrets: secretsIn(link, states, cluster), isExact, hasResult: result !== undefined };
+    return {
+      fragment: fragmentOf(link),
+      instantUs,
+      secrets: secretsIn(link, states, cluster),
+      isExact,
+      hasResult: result !== undefined,
+    };
   };
   const choices = [
     isLogged && snapshot && { isExact: true, result: snapshot },
@@ -60,7 +70,9 @@ export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<
       problem = error;
     }
   }
-  throw problem instanceof VolumesTooLarge ? new Error(`${problem.message}. That is too much for a link, so save a session file`) : problem;
+  throw problem instanceof VolumesTooLarge
+    ? new Error(`${problem.message}. That is too much for a link, so save a session file`)
+    : problem;
 }
 
 /** What a link holds: the history if it is exact, the result, or both. */
@@ -73,7 +85,10 @@ interface Content {
 function withLogsIfTheyFit(content: Content, write: (content: Content) => WrittenLink): WrittenLink {
   const { result } = content;
   if (result === undefined) return write(content);
-  const plain = write({ ...content, result: { ...result, state: { ...result.state, files: withoutLogs(result.state.files) } } });
+  const plain = write({
+    ...content,
+    result: { ...result, state: { ...result.state, files: withoutLogs(result.state.files) } },
+  });
   try {
     const whole = write(content);
     return whole.fragment.length <= plain.fragment.length * MAX_GROWTH_FOR_LOGS ? whole : plain;

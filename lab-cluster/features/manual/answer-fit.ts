@@ -70,7 +70,8 @@ function wordingFit({ words, terms }: Wording, wishes: readonly Wish[]): number 
   const ofQuery = coverage(wishes, terms);
   if (ofQuery === 0) return 0;
   let [found, all] = [0, 0];
-  const weightOf = (term: string): number => wishes.reduce((best, wish) => Math.max(best, wish.terms.get(term) ?? 0), 0);
+  const weightOf = (term: string): number =>
+    wishes.reduce((best, wish) => Math.max(best, wish.terms.get(term) ?? 0), 0);
   for (const { stem, parts, importance } of words) {
     const inParts = parts.length === 0 ? 0 : Math.min(...parts.map(weightOf));
     found += importance * Math.sqrt(Math.max(weightOf(stem), inParts));

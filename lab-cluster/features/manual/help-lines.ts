@@ -1,4 +1,5 @@
-// What `kubelab help` prints, in a real and in the simulated terminal: the contents, a page, or the hits for a question.
+// What `kubelab help` prints, in a real and in the simulated terminal: the contents, a page, or the hits for a
+// question.
 import { caveatOf, type Hit, type Manual, type ManualPage, NOTHING_FITS } from './manual-types.ts';
 import { createSearch, type Search } from './search.ts';
 import { replaceLinks, sectionsOf } from './sections.ts';
@@ -68,7 +69,11 @@ function answerLines({ answer }: ManualPage): readonly Line[] {
   if (answer === undefined) return [];
   return [
     { text: `Documentation: ${answer.docs.url}` },
-    { text: `To see it run, search for this question on Home in VS Code or the web app, and click Show me.`, tone: 'faint', isProse: true },
+    {
+      text: `To see it run, search for this question on Home in VS Code or the web app, and click Show me.`,
+      tone: 'faint',
+      isProse: true,
+    },
   ];
 }
 
@@ -77,7 +82,12 @@ function hitLines(manual: Manual, query: string): readonly Line[] {
   searches.set(manual, search);
   const hits = search(query).slice(0, MAX_HITS);
   if (hits.length === 0)
-    return [{ text: `${NOTHING_FITS} "kubelab help manual" lists all pages, and "kubelab help" the commands.`, isProse: true }];
+    return [
+      {
+        text: `${NOTHING_FITS} "kubelab help manual" lists all pages, and "kubelab help" the commands.`,
+        isProse: true,
+      },
+    ];
   const caveat = caveatOf(hits);
   const blocks = [...(caveat === undefined ? [] : [[{ text: caveat, isProse: true }]]), ...hits.map(linesOf)];
   return blocks.flatMap((lines, at) => (at === 0 ? lines : [{ text: '' }, ...lines]));
@@ -95,6 +105,7 @@ function linesOf(hit: Hit): readonly Line[] {
 
 /** The name of a drill can tell its cause. */
 function wayTo({ kind, place }: Hit): Line {
-  if (kind === 'Answer' || kind === 'Lesson' || kind === 'Manual') return { text: `  kubelab help ${place}`, tone: 'actor' };
+  if (kind === 'Answer' || kind === 'Lesson' || kind === 'Manual')
+    return { text: `  kubelab help ${place}`, tone: 'actor' };
   return { text: '  Search for this title on Home, in VS Code or the web app.', tone: 'faint' };
 }

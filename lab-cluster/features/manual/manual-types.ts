@@ -12,7 +12,9 @@ export interface Manual {
   readonly parts: readonly ManualPart[];
   /** In the order of the contents. */
   readonly pages: readonly ManualPage[];
-  /** What the search may read of each lesson, drill and exam task. The ids are those of the steps, such as `lesson/dns`. */
+  /**
+   * What the search may read of each lesson, drill and exam task. The ids are those of the steps, such as `lesson/dns`.
+   */
   readonly steps?: readonly ManualPage[];
   /** The questions that pages and actions answer, by the id of the page or command. */
   readonly questions?: Readonly<Record<string, readonly string[]>>;
@@ -24,11 +26,17 @@ export interface Manual {
 export interface ManualPart {
   readonly title: string;
   /** A topic's title may be empty. `label` is the page's name in the contents. */
-  readonly topics: readonly { readonly title: string; readonly entries: readonly { readonly place: string; readonly label: string }[] }[];
+  readonly topics: readonly {
+    readonly title: string;
+    readonly entries: readonly { readonly place: string; readonly label: string }[];
+  }[];
 }
 
 export interface ManualPage {
-  /** Such as `use/try`. A *place* is an id with an optional anchor, such as `use/keys#replace-the-keys`. The contents are the empty place. */
+  /**
+   * Such as `use/try`. A *place* is an id with an optional anchor, such as `use/keys#replace-the-keys`. The contents
+   * are the empty place.
+   */
   readonly id: string;
   readonly title: string;
   /** Without the title. Each link has a place or a web address, and each picture its name. */
@@ -66,7 +74,8 @@ export interface Hit {
   readonly command?: string;
 }
 
-export const NOTHING_FITS = 'Nothing fits. Try a few words in English, the name of a kind, or the core of the error message.';
+export const NOTHING_FITS =
+  'Nothing fits. Try a few words in English, the name of a kind, or the core of the error message.';
 const ONLY_RELATED = 'Nothing answers this directly. These results are related, and may still help.';
 export const ANSWERS_WAIT = 'Answers are not available during a mock exam.';
 

@@ -16,7 +16,12 @@ export interface Passage {
 }
 
 const EXCERPT_LENGTH = 190;
-const KINDS: Readonly<Record<string, HitKind>> = { answers: 'Answer', lesson: 'Lesson', drill: 'Drill', task: 'Exam task' };
+const KINDS: Readonly<Record<string, HitKind>> = {
+  answers: 'Answer',
+  lesson: 'Lesson',
+  drill: 'Drill',
+  task: 'Exam task',
+};
 /** A row of the list of commands, with its title, id and description. */
 const COMMAND_ROW = /^ \*\*(.+)\*\*<br>`(kubelab\.\w+)`[^|]*\| (.*)/;
 /** These commands need an object, so a hit cannot run them. */
@@ -29,7 +34,9 @@ export function passagesOf(page: ManualPage): readonly Passage[] {
   return sectionsOf(page).flatMap((section) => {
     const place = section.anchor === '' ? page.id : `${page.id}#${section.anchor}`;
     const empty = { kind, page, section, place, subject: section.heading || page.title, text: '' };
-    const passages = [...section.markdown.matchAll(BLOCK)].map((block) => passageOf(block, empty)).filter(({ text }) => text !== '');
+    const passages = [...section.markdown.matchAll(BLOCK)]
+      .map((block) => passageOf(block, empty))
+      .filter(({ text }) => text !== '');
     return passages.length === 0 ? [empty] : passages;
   });
 }
@@ -48,7 +55,10 @@ function passageOf([, , code, row, prose = '']: RegExpMatchArray, empty: Passage
   return { ...empty, subject: cells?.[0] ?? defined ?? empty.subject, text: text.replace(/\s+/g, ' ').trim() };
 }
 
-export function hitOf({ kind, page, section, place, subject, text, command }: Passage, terms: ReadonlySet<string>): Hit {
+export function hitOf(
+  { kind, page, section, place, subject, text, command }: Passage,
+  terms: ReadonlySet<string>,
+): Hit {
   const excerpt = excerptOf(text, terms);
   if (command !== undefined) return { kind, place, title: subject, heading: '', excerpt, command };
   const isStep = kind !== 'Answer' && kind !== 'Manual';
@@ -58,7 +68,8 @@ export function hitOf({ kind, page, section, place, subject, text, command }: Pa
 /** What the contents and the links of other pages call a place. */
 export function namesOf({ parts, pages }: Manual): (place: string) => string {
   const names = new Map<string, Set<string>>();
-  const add = (place: string, name: string): unknown => names.set(place, (names.get(place) ?? new Set<string>()).add(name));
+  const add = (place: string, name: string): unknown =>
+    names.set(place, (names.get(place) ?? new Set<string>()).add(name));
   for (const { title, entries } of parts.flatMap(({ topics }) => topics))
     for (const { place, label } of entries) add(place, `${title} ${label}`);
   for (const { text, target } of pages.flatMap(({ markdown }) => linksIn(markdown))) add(target, text);
@@ -68,13 +79,20 @@ export function namesOf({ parts, pages }: Manual): (place: string) => string {
 function excerptOf(text: string, terms: ReadonlySet<string>): readonly string[] {
   const found = [...text.matchAll(WORD)].filter(([word]) => termsOf(word).some((term) => terms.has(term)));
   const countFrom = (from: number): number =>
-    new Set(found.flatMap(({ 0: word, index }) => (index >= from && index < from + EXCERPT_LENGTH - 20 ? [stemOf(word)] : []))).size;
+    new Set(
+      found.flatMap(({ 0: word, index }) =>
+        index >= from && index < from + EXCERPT_LENGTH - 20 ? [stemOf(word)] : [],
+      ),
+    ).size;
   const starts = found.map(({ index }) => text.lastIndexOf(' ', index - 30) + 1);
   const start = starts.reduce((best, from) => (countFrom(from) > countFrom(best) ? from : best), 0);
   const space = text.indexOf(' ', start + EXCERPT_LENGTH);
   const end = space < 0 ? text.length : space;
-  const cuts = found.filter(({ index }) => index >= start && index < end).flatMap(({ 0: word, index }) => [index, index + word.length]);
+  const cuts = found
+    .filter(({ index }) => index >= start && index < end)
+    .flatMap(({ 0: word, index }) => [index, index + word.length]);
   return [start, ...cuts].map(
-    (from, at) => `${at === 0 && start > 0 ? '…' : ''}${text.slice(from, cuts[at] ?? end)}${at === cuts.length && space >= 0 ? '…' : ''}`,
+    (from, at) =>
+      `${at === 0 && start > 0 ? '…' : ''}${text.slice(from, cuts[at] ?? end)}${at === cuts.length && space >= 0 ? '…' : ''}`,
   );
 }

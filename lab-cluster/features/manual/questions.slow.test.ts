@@ -1,4 +1,5 @@
-// Tests the search with the real answers, course and manual. A line of testdata/ has a question, and after => the hits that answer it.
+// Tests the search with the real answers, course and manual. A line of testdata/ has a question, and after => the hits
+// that answer it.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -35,7 +36,8 @@ function missesIn(file: string): readonly string[] {
   });
 }
 
-test('questions, short names, typos and pasted errors find their answer, or nothing', () => expect(missesIn('questions.txt')).toEqual([]));
+test('questions, short names, typos and pasted errors find their answer, or nothing', () =>
+  expect(missesIn('questions.txt')).toEqual([]));
 
 test('questions about kubelab find their page or action', () => expect(missesIn('product-questions.txt')).toEqual([]));
 
@@ -61,7 +63,8 @@ test.each([
 ])('%s finds %s', (query, hit) => expect(firstThree(query)).toContain(hit));
 
 test("an object's name does not change the hits for an error", () => {
-  const hitsFor = (name: string): readonly string[] => firstThree(`Error from server (NotFound): pods "${name}" not found`);
+  const hitsFor = (name: string): readonly string[] =>
+    firstThree(`Error from server (NotFound): pods "${name}" not found`);
   expect(hitsFor('database')).toEqual(hitsFor('zebra'));
 });
 
@@ -87,7 +90,10 @@ test('only the start of a long text counts', () => {
 });
 
 test('a status after the name of a command makes a question', () => {
-  expect(['Init:0/1', 'pod/web'].map((word) => isHelpQuery(['why', word], 'kubelab why OBJECT'))).toEqual([true, false]);
+  expect(['Init:0/1', 'pod/web'].map((word) => isHelpQuery(['why', word], 'kubelab why OBJECT'))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test('an action that is in two menus is found once', () => {
@@ -108,7 +114,9 @@ test('the questions of lessons name lessons that exist', () => {
 
 test('the questions of the manual name pages and actions that exist', () => {
   const commands = manual.pages.flatMap(passagesOf).flatMap(({ command }) => command ?? []);
-  expect([...manual.pages.map(({ id }) => id), ...commands]).toEqual(expect.arrayContaining(Object.keys(manual.questions ?? {})));
+  expect([...manual.pages.map(({ id }) => id), ...commands]).toEqual(
+    expect.arrayContaining(Object.keys(manual.questions ?? {})),
+  );
 });
 
 test('a question that names Kubernetes finds teaching first, also if a page of the manual fits', () => {
@@ -126,10 +134,13 @@ test.each([
   expect(printed(query).startsWith('Nothing answers this directly.')).toBe(isRelated);
 });
 
-test.each(["my pod won't be deleted", 'unable to delete my Deployment'])('the complaint "%s" finds reasons before any action', (query) => {
-  expect(firstThree(query)).toEqual(expect.arrayContaining(['stuck-terminating', 'stop-or-delete-pods']));
-  expect(search(query).filter(({ kind, isRelated }) => kind === 'Action' && !isRelated)).toEqual([]);
-});
+test.each(["my pod won't be deleted", 'unable to delete my Deployment'])(
+  'the complaint "%s" finds reasons before any action',
+  (query) => {
+    expect(firstThree(query)).toEqual(expect.arrayContaining(['stuck-terminating', 'stop-or-delete-pods']));
+    expect(search(query).filter(({ kind, isRelated }) => kind === 'Action' && !isRelated)).toEqual([]);
+  },
+);
 
 test("a terminal's colours do not hide a word", () => {
   expect(search('\u001b[1;31mImagePullBackOff\u001b[0m')).toEqual(search('ImagePullBackOff'));
@@ -143,5 +154,7 @@ test('a drill is found by its symptom, and not by its cause', () => {
 
 test('a milestone is found, without its solution', () => {
   expect(firstThree('opening day')).toContain('lesson/cafe-opening-day');
-  expect(manual.steps?.filter(({ id, markdown }) => id.startsWith('lesson/cafe-') && markdown.includes('apiVersion:'))).toEqual([]);
+  expect(
+    manual.steps?.filter(({ id, markdown }) => id.startsWith('lesson/cafe-') && markdown.includes('apiVersion:')),
+  ).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// Turns a text into the terms of the search, and knows which words of a question say nothing or have a synonym in the manual.
+// Turns a text into the terms of the search, and knows which words of a question say nothing or have a synonym in the
+// manual.
 import { stemmer } from 'stemmer';
 
 /** Their stems would be those of Terminating and certificate. */
@@ -29,7 +30,9 @@ const WEAK_STEMS = new Set(
     .map(stemmer),
 );
 
-/** What questions about Kubernetes are about, however often the pages use these words. Nearly all questions have "pod". */
+/**
+ * What questions about Kubernetes are about, however often the pages use these words. Nearly all questions have "pod".
+ */
 const SUBJECT_STEMS = new Set(
   `deployment service ingress secret configmap namespace statefulset daemonset replicaset cronjob job volume persistentvolume label image
   persistentvolumeclaim loadbalancer nodeport clusterip log probe port helm dns taint context annotation sidecar cpu memory pending
@@ -176,7 +179,8 @@ const PRODUCT_WORDS =
 const AMBIGUOUS_WORDS = /\b(?:lessons?|course|exams?|offline|real cluster|shortcuts?)\b/i;
 
 /** The user has tried something, and it didn't work. */
-const COMPLAINT = /\b(?:can ?not|can.?t|won.?t|unable to|not able to|fails? to|failed to|(?:not|doesn.?t|isn.?t) work\w*)\b/i;
+const COMPLAINT =
+  /\b(?:can ?not|can.?t|won.?t|unable to|not able to|fails? to|failed to|(?:not|doesn.?t|isn.?t) work\w*)\b/i;
 
 /** The user's own names stand in quotation marks, or have a digit or a separator. */
 export const OWN_NAME = /"[^"\s]+"|\S*(?:\d|\w[-_/:.]\w)\S*/g;
@@ -199,7 +203,9 @@ function withPlainNames(text: string): string {
 }
 
 export function namesKubernetes(query: string): boolean {
-  return /\b(?:k8s|kubernetes|kubectl|pod|po|node|container|replica)s?\b/i.test(query) || [...termsIn(query)].some(isSubject);
+  return (
+    /\b(?:k8s|kubernetes|kubectl|pod|po|node|container|replica)s?\b/i.test(query) || [...termsIn(query)].some(isSubject)
+  );
 }
 
 export function isComplaint(query: string): boolean {

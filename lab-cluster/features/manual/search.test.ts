@@ -8,8 +8,16 @@ const manual: Manual = {
   parts: [{ title: 'Use', topics: [{ title: 'chaos', entries: [{ place: 'use/faults', label: 'faults' }] }] }],
   pictures: {},
   pages: [
-    { id: 'teach/homework', title: 'Homework', markdown: 'Collect files.\n\n## Grading\n\nDrop the files of your **learners** here.' },
-    { id: 'use/faults', title: 'Faults', markdown: 'How do I do it?\n\n```sh\n## no heading\nkubelab fault inject\n```' },
+    {
+      id: 'teach/homework',
+      title: 'Homework',
+      markdown: 'Collect files.\n\n## Grading\n\nDrop the files of your **learners** here.',
+    },
+    {
+      id: 'use/faults',
+      title: 'Faults',
+      markdown: 'How do I do it?\n\n```sh\n## no heading\nkubelab fault inject\n```',
+    },
     {
       id: 'use/network',
       title: 'Networks',
@@ -50,11 +58,17 @@ test('the text of a link finds its target', () => {
   expect(search('scheme').map(({ place }) => place)).toContain('teach/homework#grading');
 });
 
-test.each(['', ' ?! ', 'how do I', 'zzzz', 'constructor __proto__'])('"%s" finds nothing', (query) => expect(search(query)).toEqual([]));
+test.each(['', ' ?! ', 'how do I', 'zzzz', 'constructor __proto__'])('"%s" finds nothing', (query) =>
+  expect(search(query)).toEqual([]),
+);
 
 test('an excerpt is the row or the part of a paragraph with the words, without Markdown', () => {
   expect(search('firewalls')[0]?.excerpt).toEqual(['timed out · a ', 'firewall', '']);
-  expect(search('works')[0]?.excerpt).toEqual(['…Filler text. A NetworkPolicy ', 'works', ' since 1.35. See the marking scheme.']);
+  expect(search('works')[0]?.excerpt).toEqual([
+    '…Filler text. A NetworkPolicy ',
+    'works',
+    ' since 1.35. See the marking scheme.',
+  ]);
 });
 
 /** The rival is first in the manual, so it would win a tie. */

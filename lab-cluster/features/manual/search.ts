@@ -1,4 +1,5 @@
-// The one search: finds answers, steps of the course, actions and sections of the manual for a few words, a question or an error.
+// The one search: finds answers, steps of the course, actions and sections of the manual for a few words, a question or
+// an error.
 import { answerFit, questionsOf } from './answer-fit.ts';
 import type { Hit, HitKind, Manual, ManualPage } from './manual-types.ts';
 import { hitOf, namesOf, type Passage, passagesOf } from './passages.ts';
@@ -39,22 +40,37 @@ const MAX_QUERY_LENGTH = 2000;
 /** The codes of a terminal's colours. A paste may have lost their first character. */
 const COLOUR = /\p{Cc}?\[[\d;]+m/gu;
 const MAX_HITS = 12;
-const MAX_HITS_OF_KIND: Readonly<Record<HitKind, number>> = { Answer: 4, Lesson: 4, Drill: 2, 'Exam task': 2, Action: 2, Manual: 12 };
+const MAX_HITS_OF_KIND: Readonly<Record<HitKind, number>> = {
+  Answer: 4,
+  Lesson: 4,
+  Drill: 2,
+  'Exam task': 2,
+  Action: 2,
+  Manual: 12,
+};
 const WEAK_WEIGHT = 0.45;
 /** The shares of a passage's score. */
 const SHARES = { passage: 0.35, section: 0.35, page: 0.3, phrases: 0.1, quote: 0.3, subject: 0.3, flags: 1 };
-/** A question about Kubernetes finds teaching first. A guide answers most questions better than a table of the reference does. */
+/**
+ * A question about Kubernetes finds teaching first. A guide answers most questions better than a table of the reference
+ * does.
+ */
 const WEIGHTS = {
   kubernetes: { Answer: 1, Lesson: 0.92, Drill: 0.8, 'Exam task': 0.65, Action: 0.8, Manual: 0.8, reference: 0.7 },
   either: { Answer: 0.95, Lesson: 0.9, Drill: 0.8, 'Exam task': 0.65, Action: 1, Manual: 1, reference: 0.9 },
   product: { Answer: 0.7, Lesson: 0.7, Drill: 0.6, 'Exam task': 0.5, Action: 1, Manual: 1, reference: 0.9 },
 };
-/** A user who can't do something needs the reason, not a button that tries it again. So an action is at most related. */
+/**
+ * A user who can't do something needs the reason, not a button that tries it again. So an action is at most related.
+ */
 const ACTION_FOR_COMPLAINT = 0.5;
 const REFERENCE_PAGE = /^reference\/|\/curricula$/;
 /** Only the best passages are read again for their wording. */
 const MAX_CANDIDATES = 150;
-/** A passage that has all the words fits this well. It gains more with its score, but a question that was written for the query wins. */
+/**
+ * A passage that has all the words fits this well. It gains more with its score, but a question that was written for
+ * the query wins.
+ */
 const PASSAGE_FIT = { base: 0.3, ofScore: 0.25 };
 /** Below the first fit, a hit is only called related. Below the second, it is not shown. */
 const FITS = { sure: 0.58, related: 0.34 };
@@ -69,11 +85,19 @@ export function createSearch(manual: Manual): Search {
 }
 
 /** Builds the index in small steps. `actionWords`: further words for the actions, by their ids. */
-export function* prepareSearch(manual: Manual, actionWords: ReadonlyMap<string, string> = new Map()): Generator<void, Search> {
+export function* prepareSearch(
+  manual: Manual,
+  actionWords: ReadonlyMap<string, string> = new Map(),
+): Generator<void, Search> {
   const names = namesOf(manual);
   const pages = [...manual.pages, ...(manual.steps ?? [])];
   const pageIndex = yield* indexOf(
-    pages.map(({ id, title, markdown, asked }, at) => ({ id: at, title, names: asked?.join(' ') ?? names(id), text: plainText(markdown) })),
+    pages.map(({ id, title, markdown, asked }, at) => ({
+      id: at,
+      title,
+      names: asked?.join(' ') ?? names(id),
+      text: plainText(markdown),
+    })),
   );
   const passages = pages.flatMap(passagesOf);
   const passageIndex = yield* indexOf(
@@ -88,7 +112,14 @@ export function* prepareSearch(manual: Manual, actionWords: ReadonlyMap<string, 
   const askedOfGuides = Object.values(manual.questions ?? {}).flat();
   const headings = new Set(passages.flatMap(({ page, section }) => [page.title, section.heading]));
   const vocabulary = new Vocabulary(pageIndex, asked.join('\n'), [...headings, ...askedOfGuides].join('\n'));
-  const library = { pages, passages, pageIndex, passageIndex, subjects: subjectsOf(manual, passages, vocabulary), vocabulary };
+  const library = {
+    pages,
+    passages,
+    pageIndex,
+    passageIndex,
+    subjects: subjectsOf(manual, passages, vocabulary),
+    vocabulary,
+  };
   return (text) => find(library, text.slice(0, MAX_QUERY_LENGTH).replace(COLOUR, ''));
 }
 
@@ -97,7 +128,9 @@ function find(library: Library, text: string): readonly Hit[] {
   const mayBeAboutProduct = !namesKubernetes(text) && wishes.every(({ isKnown }) => isKnown);
   const about = isAboutProduct(text) ? 'product' : 'kubernetes';
   const query: Query = { text, wishes, mayBeAboutProduct, about, isComplaint: isComplaint(text) };
-  const ranked = bestFirst([...byQuestions(library, query), ...byWords(library, query)]).filter(({ score }) => score >= FITS.related);
+  const ranked = bestFirst([...byQuestions(library, query), ...byWords(library, query)]).filter(
+    ({ score }) => score >= FITS.related,
+  );
   const terms = new Set(wishes.flatMap((wish) => [...wish.terms.keys()]));
   return varied(ranked).map(({ passage, score }) => ({ ...hitOf(passage, terms), isRelated: score < FITS.sure }));
 }
@@ -133,7 +166,8 @@ function byWords({ pages, passages, pageIndex, passageIndex }: Library, query: Q
   const covered = coverageOfPassages(passages, wishes, inPassages);
   const flags = flagsOf(text);
   // The index lacks a flag that is a filler, such as --all.
-  const isFoundByFlag = (passage: Passage): boolean => wishes.every(({ isKnown }) => isKnown) && flagsIn(passage, flags) > 0;
+  const isFoundByFlag = (passage: Passage): boolean =>
+    wishes.every(({ isKnown }) => isKnown) && flagsIn(passage, flags) > 0;
   const matching = passages.filter(
     (passage) => (ofPassage.has(passage) && isRelevant(passage, covered(passage), query)) || isFoundByFlag(passage),
   );
@@ -145,7 +179,9 @@ function byWords({ pages, passages, pageIndex, passageIndex }: Library, query: Q
   });
   const stems = stemsOf(text);
   const wording = (passage: Passage): number =>
-    SHARES.phrases * phrasesIn(passage, wishes) + SHARES.quote * quoteIn(passage, stems) + SHARES.subject * subjectFit(passage, wishes);
+    SHARES.phrases * phrasesIn(passage, wishes) +
+    SHARES.quote * quoteIn(passage, stems) +
+    SHARES.subject * subjectFit(passage, wishes);
   return bestFirst(candidates)
     .slice(0, MAX_CANDIDATES)
     .map(({ passage, score }) => {
@@ -172,7 +208,10 @@ function coverageOfPassages(
   return (passage) => 0.5 * shareOf(passage) + 0.25 * shareOf(passage.section) + 0.25 * shareOf(passage.page);
 }
 
-/** A passage whose titles have little of the query mentions the words only in passing, and so does a table of the reference. */
+/**
+ * A passage whose titles have little of the query mentions the words only in passing, and so does a table of the
+ * reference.
+ */
 function isRelevant({ page, section }: Passage, share: number, { about, mayBeAboutProduct, wishes }: Query): boolean {
   if (about === 'product') return share >= MIN_COVERAGE.product;
   if (mayBeAboutProduct) return share >= MIN_COVERAGE.either;
@@ -187,8 +226,13 @@ function weightOf(passage: Passage, query: Query): number {
   return WEIGHTS[audienceOf(passage, query)][kind === 'Manual' && REFERENCE_PAGE.test(page.id) ? 'reference' : kind];
 }
 
-/** Words of Kubernetes can also ask for the action, or the page or section of the manual, that has them in its title. */
-function audienceOf({ kind, page, section }: Passage, { about, mayBeAboutProduct, wishes }: Query): keyof typeof WEIGHTS {
+/**
+ * Words of Kubernetes can also ask for the action, or the page or section of the manual, that has them in its title.
+ */
+function audienceOf(
+  { kind, page, section }: Passage,
+  { about, mayBeAboutProduct, wishes }: Query,
+): keyof typeof WEIGHTS {
   if (about === 'product') return about;
   if (mayBeAboutProduct) return 'either';
   if (kind !== 'Manual' && kind !== 'Action') return about;
@@ -207,7 +251,8 @@ function varied(candidates: readonly Candidate[]): readonly Candidate[] {
     const { passage } = candidate;
     const ofKind = kept.map((each) => each.passage).filter(({ kind }) => kind === passage.kind);
     const ofPage = ofKind.filter(({ page }) => page === passage.page);
-    const hasRoom = ofKind.length < MAX_HITS_OF_KIND[passage.kind] && ofPage.length < (passage.kind === 'Lesson' ? 1 : 2);
+    const hasRoom =
+      ofKind.length < MAX_HITS_OF_KIND[passage.kind] && ofPage.length < (passage.kind === 'Lesson' ? 1 : 2);
     const isRepeated = ofPage.some(({ section, command }) =>
       command === undefined ? section === passage.section : command === passage.command,
     );

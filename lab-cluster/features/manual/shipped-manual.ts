@@ -1,4 +1,5 @@
-// Gives the simulated terminal the manual. Only a build has one, and it replaces this file (`scripts/build/esbuild-options.mjs`).
+// Gives the simulated terminal the manual. Only a build has one, and it replaces this file
+// (`scripts/build/esbuild-options.mjs`).
 import type { Manual } from './manual-types.ts';
 
 export function shippedManual(): Manual {

@@ -10,7 +10,11 @@ export interface Subject {
   readonly passages: readonly [Passage, ...Passage[]];
 }
 
-export function subjectsOf({ questions = {} }: Manual, passages: readonly Passage[], vocabulary: Vocabulary): readonly Subject[] {
+export function subjectsOf(
+  { questions = {} }: Manual,
+  passages: readonly Passage[],
+  vocabulary: Vocabulary,
+): readonly Subject[] {
   const actions = new Map<string, Passage>();
   const pages = new Map<ManualPage, [Passage, ...Passage[]]>();
   for (const passage of passages) {
@@ -19,10 +23,15 @@ export function subjectsOf({ questions = {} }: Manual, passages: readonly Passag
     else pages.set(passage.page, [passage]);
   }
   const ofActions = [...actions].map(([id, passage]): Subject => {
-    return { questions: indexAnswer([passage.subject, ...(questions[id] ?? [])], passage.text, vocabulary), passages: [passage] };
+    return {
+      questions: indexAnswer([passage.subject, ...(questions[id] ?? [])], passage.text, vocabulary),
+      passages: [passage],
+    };
   });
   const ofPages = [...pages].flatMap(([page, own]): readonly Subject[] => {
-    const asked = questions[page.id] ? [page.title, ...(questions[page.id] ?? [])] : [...questionsOf(page), ...lessonNames(page)];
+    const asked = questions[page.id]
+      ? [page.title, ...(questions[page.id] ?? [])]
+      : [...questionsOf(page), ...lessonNames(page)];
     return asked.length === 0 ? [] : [{ questions: indexAnswer(asked, page.markdown, vocabulary), passages: own }];
   });
   return [...ofActions, ...ofPages];

@@ -32,7 +32,8 @@ export class TermIndex {
   /** By the id of each entry that has the term. */
   scoresOf(term: string): ReadonlyMap<number, number> {
     const scores = new Map<number, number>();
-    for (const { id, score } of this.#fields.flatMap((field) => field.matchesOf(term))) scores.set(id, (scores.get(id) ?? 0) + score);
+    for (const { id, score } of this.#fields.flatMap((field) => field.matchesOf(term)))
+      scores.set(id, (scores.get(id) ?? 0) + score);
     return scores;
   }
 

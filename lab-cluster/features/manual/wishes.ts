@@ -1,6 +1,16 @@
 // Reads a query: which terms can stand for each of its words, and how much each word says.
 import MiniSearch from 'minisearch';
-import { isFiller, isSubject, isWeak, OWN_NAME, stemOf, synonymsOf, termsIn, withoutSmallTalk, wordsOf } from './search-words.ts';
+import {
+  isFiller,
+  isSubject,
+  isWeak,
+  OWN_NAME,
+  stemOf,
+  synonymsOf,
+  termsIn,
+  withoutSmallTalk,
+  wordsOf,
+} from './search-words.ts';
 import type { TermIndex } from './term-index.ts';
 
 /** One word of the query. */
@@ -43,7 +53,10 @@ export class Vocabulary {
   /** Whole words, because a typo changes how a word is shortened to its stem. */
   readonly #spellings = new MiniSearch({ fields: ['text'] });
 
-  /** `index` has whole pages. `asked`: the questions of all answers. A typo is corrected only to a word of these or of `headings`. */
+  /**
+   * `index` has whole pages. `asked`: the questions of all answers. A typo is corrected only to a word of these or of
+   * `headings`.
+   */
   constructor(index: TermIndex, asked: string, headings: string) {
     this.#index = index;
     this.#askedTerms = termsIn(asked);
@@ -81,7 +94,9 @@ export class Vocabulary {
 
   /** A name such as nodeName is no compound, because its parts are terms already. */
   #isCompound(first: string, second: string): boolean {
-    return first !== '' && !isFiller(first) && second.length > 1 && this.#plainWords.has(`${first}${second}`.toLowerCase());
+    return (
+      first !== '' && !isFiller(first) && second.length > 1 && this.#plainWords.has(`${first}${second}`.toLowerCase())
+    );
   }
 
   #wishOf(word: string, place: { readonly isLast: boolean }): Wish {
@@ -110,11 +125,19 @@ export class Vocabulary {
   /** An unknown word has two letters swapped or another typo, or is not finished yet. */
   #guessesFor(word: string, { isLast }: { readonly isLast: boolean }): readonly string[] {
     if (word.length > MAX_WORD_LENGTH) return [];
-    const swaps = Array.from(word.slice(1), (letter, at) => word.slice(0, at) + letter + word.charAt(at) + word.slice(at + 2));
-    const similar = this.#spellings.search(word, { prefix: isLast, fuzzy: Math.floor(word.length / LETTERS_FOR_A_TYPO) });
+    const swaps = Array.from(
+      word.slice(1),
+      (letter, at) => word.slice(0, at) + letter + word.charAt(at) + word.slice(at + 2),
+    );
+    const similar = this.#spellings.search(word, {
+      prefix: isLast,
+      fuzzy: Math.floor(word.length / LETTERS_FOR_A_TYPO),
+    });
     const spelt = [...(word.length > 3 ? swaps : []), ...similar.flatMap(({ terms }) => terms)].map(stemOf);
     const completed = isLast ? this.#index.termsStartingWith(word) : [];
-    return [...new Set([...spelt, ...completed])].filter((term) => term.startsWith(word.charAt(0)) && this.#count(term) > 0);
+    return [...new Set([...spelt, ...completed])].filter(
+      (term) => term.startsWith(word.charAt(0)) && this.#count(term) > 0,
+    );
   }
 
   #rarityOf(stem: string): number {

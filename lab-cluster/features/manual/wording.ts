@@ -31,6 +31,8 @@ export function phrasesIn({ section, text }: Passage, wishes: readonly Wish[]): 
   const stems = wordsOf(`${section.heading} ${text}`).flatMap((word) => termsOf(word).slice(0, 1));
   const pairs = wishes
     .slice(1)
-    .filter((second, at) => stems.some((stem, place) => wishes[at]?.terms.has(stem) && second.terms.has(stems[place + 1] ?? '')));
+    .filter((second, at) =>
+      stems.some((stem, place) => wishes[at]?.terms.has(stem) && second.terms.has(stems[place + 1] ?? '')),
+    );
   return Math.min(1, pairs.length / 2);
 }

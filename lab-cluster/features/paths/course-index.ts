@@ -1,4 +1,5 @@
-// Joins the lists of lessons, exam tasks and paths into the course's index. Pure, and small enough to run before the extension has loaded.
+// Joins the lists of lessons, exam tasks and paths into the course's index. Pure, and small enough to run before the
+// extension has loaded.
 import { curricula, domainOf, EXAM_NAMES, type ExamName } from '../exam/curricula.ts';
 import type { CourseIndex, Path, PathFile, Stage, Step, StepKind } from './course-types.ts';
 
@@ -37,9 +38,14 @@ export function courseIndexOf(lists: CourseLists): CourseIndex {
     const step = lessonStep(entry);
     if (entry.kind === 'lesson') return step;
     const lesson =
-      stepNamed(named, 'lesson', entry.lesson, entry.id.replace(/[^/]*$/, ''))?.id ?? rows.find(({ drill }) => drill === step.id)?.lesson;
+      stepNamed(named, 'lesson', entry.lesson, entry.id.replace(/[^/]*$/, ''))?.id ??
+      rows.find(({ drill }) => drill === step.id)?.lesson;
     const related = tasks.filter((task) => lesson !== undefined && task.lesson === lesson);
-    return { ...step, ...(lesson !== undefined && { lesson }), domains: byExam((exam) => drillDomain(exam, entry, related)) };
+    return {
+      ...step,
+      ...(lesson !== undefined && { lesson }),
+      domains: byExam((exam) => drillDomain(exam, entry, related)),
+    };
   });
   return { steps: [...lessons, ...tasks], paths };
 }
@@ -62,13 +68,23 @@ export function stepsIn(stages: readonly Stage[]): readonly string[] {
   return stages.flatMap(({ rows }) => rows.flatMap((row) => STEP_KINDS.flatMap((kind) => row[kind] ?? [])));
 }
 
-function stepNamed(steps: readonly Step[], kind: StepKind, name: string | undefined, beside: string | undefined): Step | undefined {
+function stepNamed(
+  steps: readonly Step[],
+  kind: StepKind,
+  name: string | undefined,
+  beside: string | undefined,
+): Step | undefined {
   if (name === undefined) return undefined;
-  const found = steps.filter((step) => step.kind === kind && step.id.endsWith(name) && [step.id, nameOf(step.id)].includes(name));
+  const found = steps.filter(
+    (step) => step.kind === kind && step.id.endsWith(name) && [step.id, nameOf(step.id)].includes(name),
+  );
   return found.find(({ recordId }) => recordId.startsWith(beside ?? '')) ?? found[0];
 }
 
-function pathOf({ name, title, label = title, summary = '', note = '', beside, ...file }: PathFile, steps: readonly Step[]): Path {
+function pathOf(
+  { name, title, label = title, summary = '', note = '', beside, ...file }: PathFile,
+  steps: readonly Step[],
+): Path {
   const exam = EXAM_NAMES.find((each) => each.toLowerCase() === file.exam);
   const stages = file.stages.flatMap((stage) => {
     const rows = stage.rows
@@ -98,12 +114,19 @@ function lessonStep(entry: ListedLesson): Step {
 }
 
 function taskStep({ name, title, minutes, items, lesson }: ListedTask): Step {
-  const place = { id: `task/${name}`, recordId: `exam-tasks/${name}`, ...(lesson !== undefined && { lesson: `lesson/${lesson}` }) };
+  const place = {
+    id: `task/${name}`,
+    recordId: `exam-tasks/${name}`,
+    ...(lesson !== undefined && { lesson: `lesson/${lesson}` }),
+  };
   const domains = byExam((exam) => domainOf(exam, items)?.title);
   return { ...place, kind: 'task', title, summary: '', minutes, taskTitles: [], optionalTasks: 0, domains };
 }
 
-/** The domain that the drill's chapter names. The exams name theirs differently, so otherwise that of most exam tasks of its lesson. */
+/**
+ * The domain that the drill's chapter names. The exams name theirs differently, so otherwise that of most exam tasks of
+ * its lesson.
+ */
 function drillDomain(exam: ExamName, { exams, chapter }: ListedLesson, related: readonly Step[]): string | undefined {
   if (!exams.includes(exam)) return undefined;
   const titles = curricula[exam].map(({ title }) => title);
@@ -113,5 +136,7 @@ function drillDomain(exam: ExamName, { exams, chapter }: ListedLesson, related: 
 }
 
 function byExam(domain: (exam: ExamName) => string | undefined): Step['domains'] {
-  return Object.fromEntries(EXAM_NAMES.map((exam) => [exam, domain(exam)] as const).filter(([, title]) => title !== undefined));
+  return Object.fromEntries(
+    EXAM_NAMES.map((exam) => [exam, domain(exam)] as const).filter(([, title]) => title !== undefined),
+  );
 }

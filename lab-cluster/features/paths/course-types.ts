@@ -75,7 +75,10 @@ export interface LessonRecord {
   readonly doneTasks: readonly number[];
   /** The best result of a drill. */
   readonly score?: Score;
-  /** For a lesson that has got more tasks: how many it required when the learner finished it. Without it, those of its first revision. */
+  /**
+   * For a lesson that has got more tasks: how many it required when the learner finished it. Without it, those of its
+   * first revision.
+   */
   readonly requiredTasks?: number;
   readonly missed?: readonly MissedQuestion[];
 }

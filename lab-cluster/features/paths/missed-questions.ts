@@ -27,9 +27,14 @@ export function answeredAgain(question: MissedQuestion, choice: number, atMs: nu
 }
 
 /** The later answer to a question counts. */
-export function joinedQuestions(own: readonly MissedQuestion[] = [], other: readonly MissedQuestion[] = []): readonly MissedQuestion[] {
+export function joinedQuestions(
+  own: readonly MissedQuestion[] = [],
+  other: readonly MissedQuestion[] = [],
+): readonly MissedQuestion[] {
   const oldestFirst = [...own, ...other].sort((a, b) => a.atMs - b.atMs);
-  return [...new Map(oldestFirst.map((question) => [question.task, question])).values()].sort((a, b) => a.task - b.task);
+  return [...new Map(oldestFirst.map((question) => [question.task, question])).values()].sort(
+    (a, b) => a.task - b.task,
+  );
 }
 
 export function isMissedQuestion(value: unknown): value is MissedQuestion {

@@ -43,7 +43,11 @@ export function chosenPath({ paths }: CourseIndex, learner: Pick<Learner, 'path'
 }
 
 /** By the id of the step. A step has the same status in every path. */
-export function stepStates(index: CourseIndex, learner: Learner, path = chosenPath(index, learner)): ReadonlyMap<string, StepState> {
+export function stepStates(
+  index: CourseIndex,
+  learner: Learner,
+  path = chosenPath(index, learner),
+): ReadonlyMap<string, StepState> {
   const results = latestResults(learner);
   const hasExam = path?.exam !== undefined;
   return new Map(
@@ -56,7 +60,10 @@ export function stepStates(index: CourseIndex, learner: Learner, path = chosenPa
       const status = latest === undefined || step.kind === 'lesson' ? recorded : isSolved(latest) ? 'done' : 'missed';
       const minutes = step.minutes + (hasExam ? step.optionalTasks * OPTIONAL_TASK_MINUTES : 0);
       const minutesLeft = Math.ceil((minutes * (tasks - task)) / tasks);
-      return [step.id, { step, status, isBegun: stopped !== undefined || task > 0, task, tasks, minutes, minutesLeft, latest }];
+      return [
+        step.id,
+        { step, status, isBegun: stopped !== undefined || task > 0, task, tasks, minutes, minutesLeft, latest },
+      ];
     }),
   );
 }
@@ -72,16 +79,26 @@ export function pathState(index: CourseIndex, learner: Learner, path: Path): Pat
     minutes: steps.reduce((sum, { minutes }) => sum + minutes, 0),
     minutesLeft: open.reduce((sum, { minutesLeft }) => sum + minutesLeft, 0),
     next,
-    stage: next === undefined ? path.stages.length - 1 : path.stages.findIndex((stage) => stepsIn([stage]).includes(next.step.id)),
+    stage:
+      next === undefined
+        ? path.stages.length - 1
+        : path.stages.findIndex((stage) => stepsIn([stage]).includes(next.step.id)),
   };
 }
 
-/** What Home's main button opens: the step that the learner has left, a begun lesson, or what follows the last finished step. */
+/**
+ * What Home's main button opens: the step that the learner has left, a begun lesson, or what follows the last finished
+ * step.
+ */
 export function whereToContinue(index: CourseIndex, learner: Learner): StepState | undefined {
   const states = stepStates(index, learner);
   const last = learner.attempts.findLast(({ exam }) => exam === undefined)?.results[0]?.step;
-  // Without an attempt, no date says what the learner did last. And only the workspace in which they stopped knows where.
-  const begun = last === undefined ? [...states.values()].findLast(({ isBegun, status }) => isBegun && status === 'open') : undefined;
+  // Without an attempt, no date says what the learner did last. And only the workspace in which they stopped knows
+  // where.
+  const begun =
+    last === undefined
+      ? [...states.values()].findLast(({ isBegun, status }) => isBegun && status === 'open')
+      : undefined;
   return states.get(learner.stopped?.step ?? '') ?? begun ?? states.get(nextStep(index, learner, last)?.id ?? '');
 }
 
@@ -97,7 +114,10 @@ export function nextStep(index: CourseIndex, learner: Learner, after: string | u
   );
 }
 
-/** A teacher's lessons lead along the teacher's path, or without one to each other. Lessons that continue each other lead along their path. */
+/**
+ * A teacher's lessons lead along the teacher's path, or without one to each other. Lessons that continue each other
+ * lead along their path.
+ */
 function orderAround(index: CourseIndex, learner: Learner, id: string): readonly string[] {
   const chosen = stepsIn(chosenPath(index, learner)?.stages ?? []);
   const isOwn = (step: Step | undefined): boolean => step?.recordId.startsWith('workspace/') === true;
@@ -107,5 +127,7 @@ function orderAround(index: CourseIndex, learner: Learner, id: string): readonly
   const isContinued = [id, following].some((each) => findStep(index, each)?.continues !== undefined);
   const isChained = isContinued || findStep(index, id)?.project !== undefined;
   if (chosen.includes(id) || (chosen.length > 0 && !isInWorkspace && !isChained)) return chosen;
-  return other ?? index.steps.filter((step) => step.kind !== 'task' && isOwn(step) === isInWorkspace).map((step) => step.id);
+  return (
+    other ?? index.steps.filter((step) => step.kind !== 'task' && isOwn(step) === isInWorkspace).map((step) => step.id)
+  );
 }

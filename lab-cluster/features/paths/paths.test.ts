@@ -11,9 +11,27 @@ import { strengthOf } from './strength.ts';
 
 const DAY_MS = 86_400_000;
 const today = { nowMs: 1000.5 * DAY_MS, offsetMinutes: 0 };
-const lesson = { kind: 'lesson', title: '', chapter: '', summary: '', minutes: 8, exams: ['CKA'], taskTitles: ['a', 'b', 'c'] } as const;
-const task = (name: string, taughtBy: string, item: string) => ({ name, title: name, minutes: 5, lesson: taughtBy, items: [item] });
-const rows = [{ lesson: 'volumes', drill: 'disk', task: 'claim' }, { lesson: 'dns', task: 'alias' }, { lesson: 'removed' }];
+const lesson = {
+  kind: 'lesson',
+  title: '',
+  chapter: '',
+  summary: '',
+  minutes: 8,
+  exams: ['CKA'],
+  taskTitles: ['a', 'b', 'c'],
+} as const;
+const task = (name: string, taughtBy: string, item: string) => ({
+  name,
+  title: name,
+  minutes: 5,
+  lesson: taughtBy,
+  items: [item],
+});
+const rows = [
+  { lesson: 'volumes', drill: 'disk', task: 'claim' },
+  { lesson: 'dns', task: 'alias' },
+  { lesson: 'removed' },
+];
 const index = courseIndexOf({
   entries: [
     { ...lesson, id: 'lessons/dns', optionalTasks: 1 },
@@ -22,11 +40,20 @@ const index = courseIndexOf({
     { ...lesson, id: 'workspace/class/01-dns' },
     { ...lesson, id: 'workspace/class/02-own' },
   ],
-  tasks: [task('claim', 'volumes', 'cka/claims'), task('grow', 'volumes', 'cka/claims'), task('alias', 'dns', 'cka/coredns')],
+  tasks: [
+    task('claim', 'volumes', 'cka/claims'),
+    task('grow', 'volumes', 'cka/claims'),
+    task('alias', 'dns', 'cka/coredns'),
+  ],
   paths: [
     { name: 'short', title: 'Short', stages: [{ title: 'All', rows: [{ lesson: 'dns' }, { lesson: 'volumes' }] }] },
     { name: 'cka', title: 'CKA', exam: 'cka', stages: [{ title: 'All', rows }] },
-    { name: 'class', title: 'Class', beside: 'workspace/class/', stages: [{ title: 'All', rows: [{ lesson: 'dns', drill: 'disk' }] }] },
+    {
+      name: 'class',
+      title: 'Class',
+      beside: 'workspace/class/',
+      stages: [{ title: 'All', rows: [{ lesson: 'dns', drill: 'disk' }] }],
+    },
   ],
 });
 
@@ -37,13 +64,21 @@ function attempt(step: string, daysAgo: number, points: number, part: Partial<St
   return { id: `a-${daysAgo}`, atMs: today.nowMs - daysAgo * DAY_MS, seed: 1, results };
 }
 
-function learnerOf(attempts: readonly Attempt[], finished: readonly string[] = ['lessons/dns', 'lessons/volumes']): Learner {
+function learnerOf(
+  attempts: readonly Attempt[],
+  finished: readonly string[] = ['lessons/dns', 'lessons/volumes'],
+): Learner {
   const records = Object.fromEntries(finished.map((id) => [id, { isFinished: true, task: 0, doneTasks: [0, 1] }]));
   return { records, attempts: attempts.toSorted((a, b) => a.atMs - b.atMs), path: 'cka' };
 }
 
 const anyAttempt = fc
-  .tuple(fc.constantFrom('drill/disk', 'task/claim', 'task/grow', 'task/alias', 'task/removed'), fc.nat(60), fc.nat(4), fc.boolean())
+  .tuple(
+    fc.constantFrom('drill/disk', 'task/claim', 'task/grow', 'task/alias', 'task/removed'),
+    fc.nat(60),
+    fc.nat(4),
+    fc.boolean(),
+  )
   .map(([step, days, points, usedSolution]) => attempt(step, days, points, { usedSolution }));
 const anyLearner = fc
   .tuple(fc.array(anyAttempt, { maxLength: 40, size: 'max' }), fc.subarray(['lessons/dns', 'lessons/volumes']))
@@ -66,7 +101,9 @@ describe('a path', () => {
     ['removed', 'lesson/dns', 'lesson/volumes'],
     ['cka', 'lesson/workspace/class/01-dns', 'drill/disk'],
     ['cka', 'lesson/workspace/class/02-own', 'lesson/workspace/class/01-dns'],
-  ])('on %s, %s leads to %s', (path, after, next) => expect(nextStep(index, { ...learnerOf([], []), path }, after)?.id).toBe(next));
+  ])('on %s, %s leads to %s', (path, after, next) =>
+    expect(nextStep(index, { ...learnerOf([], []), path }, after)?.id).toBe(next),
+  );
 
   test('is left for lessons that continue each other, from the first of them on', () => {
     const chained = courseIndexOf({
@@ -79,23 +116,36 @@ describe('a path', () => {
       tasks: [],
       paths: [
         { name: 'short', title: 'Short', stages: [{ title: 'All', rows: [{ lesson: 'dns' }] }] },
-        { name: 'build', title: 'Build', stages: [{ title: 'All', rows: [{ lesson: 'a' }, { lesson: 'b' }, { lesson: 'c' }] }] },
+        {
+          name: 'build',
+          title: 'Build',
+          stages: [{ title: 'All', rows: [{ lesson: 'a' }, { lesson: 'b' }, { lesson: 'c' }] }],
+        },
       ],
     });
-    const after = (id: string): string | undefined => nextStep(chained, { ...learnerOf([], []), path: 'short' }, id)?.id;
+    const after = (id: string): string | undefined =>
+      nextStep(chained, { ...learnerOf([], []), path: 'short' }, id)?.id;
     expect([after('lesson/a'), after('lesson/b')]).toEqual(['lesson/b', 'lesson/c']);
   });
 
   test('goes on after a miss, and keeps a lesson finished without its optional task', () => {
     const states = index.paths.map((path) => pathState(index, learnerOf([attempt('drill/disk', 1, 2)]), path));
     expect(states[1]?.steps.map(({ status }) => status)).toEqual(['done', 'missed', 'open', 'done', 'open']);
-    expect(states.slice(0, 2)).toMatchObject([{ next: undefined }, { done: 2, minutesLeft: 10, next: { step: { id: 'task/claim' } } }]);
+    expect(states.slice(0, 2)).toMatchObject([
+      { next: undefined },
+      { done: 2, minutesLeft: 10, next: { step: { id: 'task/claim' } } },
+    ]);
   });
 
   test('continues a lesson of an earlier release, and counts its optional task only on an exam path', () => {
     const old = { records: { 'lessons/dns': { isFinished: false, task: 1, doneTasks: [0] } }, attempts: [] };
     expect([isNewLearner(old), isNewLearner(learnerOf([], []))]).toEqual([false, true]);
-    expect(whereToContinue(index, old)).toMatchObject({ step: { id: 'lesson/dns' }, task: 1, tasks: 2, minutesLeft: 4 });
+    expect(whereToContinue(index, old)).toMatchObject({
+      step: { id: 'lesson/dns' },
+      task: 1,
+      tasks: 2,
+      minutesLeft: 4,
+    });
     expect(whereToContinue(index, { ...old, path: 'cka' })).toMatchObject({ tasks: 3, minutesLeft: 8 });
   });
 
@@ -140,7 +190,9 @@ describe('Practise today', () => {
 
   test('offers a missed exam task to a learner who has skipped all lessons', () => {
     const proposals = proposalsOf(index, learnerOf([attempt('task/claim', 3, 0)], []), today);
-    expect(proposals.map(({ step, reason }) => `${step.id}: ${reason}`)).toEqual(['task/claim: You did not solve it 3 days ago.']);
+    expect(proposals.map(({ step, reason }) => `${step.id}: ${reason}`)).toEqual([
+      'task/claim: You did not solve it 3 days ago.',
+    ]);
   });
 
   test('repeats a solved task after 2, 7 and 21 days, and then no more', () => {
@@ -167,13 +219,20 @@ describe('Practise today', () => {
   test('drops a step that the learner has solved today', () =>
     forAll(anyLearner, (learner) => {
       for (const { step } of proposalsOf(index, learner, today)) {
-        const after = proposalsOf(index, { ...learner, attempts: [...learner.attempts, attempt(step.id, 0, 4)] }, today);
+        const after = proposalsOf(
+          index,
+          { ...learner, attempts: [...learner.attempts, attempt(step.id, 0, 4)] },
+          today,
+        );
         expect(after.map((proposal) => proposal.step)).not.toContain(step);
       }
     }));
 
   test('counts days in the learner’s time zone', () => {
-    expect([0, 480].map((offsetMinutes) => dayText(today.nowMs - DAY_MS / 4, { ...today, offsetMinutes }))).toEqual(['today', 'yesterday']);
+    expect([0, 480].map((offsetMinutes) => dayText(today.nowMs - DAY_MS / 4, { ...today, offsetMinutes }))).toEqual([
+      'today',
+      'yesterday',
+    ]);
   });
 });
 

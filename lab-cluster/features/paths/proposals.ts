@@ -1,4 +1,5 @@
-// Chooses what a learner should practise today, and says why. A reason never names a goal or a lesson, which could give the answer away.
+// Chooses what a learner should practise today, and says why. A reason never names a goal or a lesson, which could give
+// the answer away.
 import type { ExamName } from '../exam/curricula.ts';
 import { findStep } from './course-index.ts';
 import type { CourseIndex, Learner, Step, Today } from './course-types.ts';
@@ -27,13 +28,21 @@ interface Facts {
 
 /** At most one of each kind, however long the learner was away. */
 export function proposalsOf(index: CourseIndex, learner: Learner, today: Today): readonly Proposal[] {
-  const facts: Facts = { index, learner, today, exam: chosenPath(index, learner)?.exam, latest: latestResults(learner) };
+  const facts: Facts = {
+    index,
+    learner,
+    today,
+    exam: chosenPath(index, learner)?.exam,
+    latest: latestResults(learner),
+  };
   const isKnown = ({ id, lesson }: Step): boolean => {
     const teaching = findStep(index, lesson);
     // Many candidates begin with the tasks, and skip the lessons.
     return facts.latest.has(id) || (teaching !== undefined && learner.records[teaching.recordId]?.isFinished === true);
   };
-  let steps = index.steps.filter((step) => step.kind !== 'lesson' && step.id !== learner.stopped?.step && isKnown(step));
+  let steps = index.steps.filter(
+    (step) => step.kind !== 'lesson' && step.id !== learner.stopped?.step && isKnown(step),
+  );
   return [latestMiss, weakestDomain, repeat].flatMap((propose) => {
     const proposal = propose(steps, facts);
     steps = steps.filter((step) => step !== proposal?.step);
@@ -45,7 +54,9 @@ export function proposalsOf(index: CourseIndex, learner: Learner, today: Today):
 function latestMiss(steps: readonly Step[], { latest, today }: Facts): Proposal | undefined {
   const misses = steps.flatMap((step) => {
     const missed = latest.get(step.id);
-    return missed === undefined || isSolved(missed) ? [] : [{ step, missed, share: missed.points / Math.max(1, missed.maxPoints) }];
+    return missed === undefined || isSolved(missed)
+      ? []
+      : [{ step, missed, share: missed.points / Math.max(1, missed.maxPoints) }];
   });
   const [found] = misses.sort((a, b) => b.missed.attempt.atMs - a.missed.attempt.atMs || b.share - a.share);
   if (found === undefined) return undefined;
@@ -88,7 +99,10 @@ function repeat(steps: readonly Step[], facts: Facts): Proposal | undefined {
   return { kind: 'repeat', step: found.step, reason };
 }
 
-/** The pause grows with each day on which the learner solved the step alone. A miss, or a look at the solution, starts over. */
+/**
+ * The pause grows with each day on which the learner solved the step alone. A miss, or a look at the solution, starts
+ * over.
+ */
 function pauseAfter(results: readonly DatedResult[], today: Today): number {
   const alone = results.slice(results.findLastIndex((result) => result.usedSolution || !isSolved(result)) + 1);
   const days = new Set(alone.map(({ attempt }) => daysSince(attempt.atMs, today))).size;

@@ -9,7 +9,9 @@ const withRows = (rows: string): string => `title: Week\nstages:\n  - { title: O
 test('reads a file as Windows saves it', () => {
   const text = `\uFEFF${withRows('{ lesson: own, task: claim }')}exam: CKA\n`.replaceAll('\n', '\r\n');
   const stages = [{ title: 'One', rows: [{ lesson: 'own', task: 'claim' }] }];
-  expect(readPath('week-1.path.yaml', text, steps)).toEqual({ path: { name: 'week-1', title: 'Week', exam: 'cka', stages } });
+  expect(readPath('week-1.path.yaml', text, steps)).toEqual({
+    path: { name: 'week-1', title: 'Week', exam: 'cka', stages },
+  });
 });
 
 test.each([
@@ -22,13 +24,18 @@ test.each([
   ['exam: must be one of cka, ckad, not "cks"', `${withRows('{ drill: disk }')}exam: cks`],
   ['stages: must have 1 to 30 stages', 'title: Week'],
   ['a path may have at most 100 KB', '#'.repeat(100_001)],
-])('a path gets the problem %s', (problem, text) => expect(readPath('week.path.yaml', text, steps)).toEqual({ problems: [problem] }));
+])('a path gets the problem %s', (problem, text) =>
+  expect(readPath('week.path.yaml', text, steps)).toEqual({ problems: [problem] }),
+);
 
 const task = { goals: [{ title: 'G', object: 'pods' }] };
 
 test.each([
   ['tasks[0].optional: the first task cannot be optional', { tasks: [{ ...task, optional: true }] }],
-  ['tasks[1].optional: optional tasks must come after all required tasks', { tasks: [task, { ...task, optional: true }, task] }],
+  [
+    'tasks[1].optional: optional tasks must come after all required tasks',
+    { tasks: [task, { ...task, optional: true }, task] },
+  ],
   ['docs.url: must begin with https://', { tasks: [task], docs: { title: 'D', url: 'kubernetes.io/docs' } }],
   ['lesson: only a drill can name', { tasks: [task], lesson: 'dns' }],
 ])('a lesson gets the problem %s', (problem, fields) => expect(() => lessonFrom(fields)).toThrow(problem));

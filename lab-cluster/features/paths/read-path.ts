@@ -17,7 +17,9 @@ export function readPath(fileName: string, text: string, steps: readonly string[
   const fields = parseFields(text);
   if (typeof fields === 'string') return { problems: [fields] };
   const name = fileName.replace(/(?:\.path)?\.yaml$/, '');
-  const problems = /^[\w-]+$/.test(name) ? [] : ['the file’s name becomes part of an address, so use only a to z, digits, - and _'];
+  const problems = /^[\w-]+$/.test(name)
+    ? []
+    : ['the file’s name becomes part of an address, so use only a to z, digits, - and _'];
   const file = FieldReader.of(fields, problems);
   const used = new Set<string>();
   const exam = file.is('exam', 'CKA') ? 'cka' : file.is('exam', 'CKAD') ? 'ckad' : file.choice('exam', ['cka', 'ckad']);
@@ -30,11 +32,13 @@ export function readPath(fileName: string, text: string, steps: readonly string[
     exam,
     stages: file.items('stages', (stage) => {
       const rows = stage.items('rows', (row) => rowOf(row, steps, used));
-      if (rows.length === 0 || rows.length > LIMITS.rows) stage.addProblem('rows', `must have 1 to ${LIMITS.rows} rows`);
+      if (rows.length === 0 || rows.length > LIMITS.rows)
+        stage.addProblem('rows', `must have 1 to ${LIMITS.rows} rows`);
       return { title: titleOf(stage), rows };
     }),
   };
-  if (path.stages.length === 0 || path.stages.length > LIMITS.stages) file.addProblem('stages', `must have 1 to ${LIMITS.stages} stages`);
+  if (path.stages.length === 0 || path.stages.length > LIMITS.stages)
+    file.addProblem('stages', `must have 1 to ${LIMITS.stages} stages`);
   file.rejectUnknownFields();
   return problems.length === 0 ? { path } : { problems };
 }
@@ -63,7 +67,13 @@ function unknownStep(kind: StepKind, name: string, steps: readonly string[]): st
   const names = namesOf(kind);
   if (names.includes(name)) return undefined;
   const other = STEP_KINDS.find((each) => namesOf(each).includes(name));
-  const near = other === undefined ? (names.includes(nameOf(name)) ? nameOf(name) : nearestName(name, names)) : `${other}: ${name}`;
-  const rule = kind === 'task' ? 'use the name of its file, without .yaml' : 'use the name of its folder, without the number';
+  const near =
+    other === undefined
+      ? names.includes(nameOf(name))
+        ? nameOf(name)
+        : nearestName(name, names)
+      : `${other}: ${name}`;
+  const rule =
+    kind === 'task' ? 'use the name of its file, without .yaml' : 'use the name of its folder, without the number';
   return `there is no ${NOUNS[kind]} "${name}"; ${near === undefined ? rule : `did you mean "${near}"?`}`;
 }

@@ -20,7 +20,11 @@ const upTo = (most: number): Rule =>
   must(`a number from 0 to ${most}`, (value) => typeof value === 'number' && value >= 0 && value <= most);
 const count = upTo(1_000_000);
 
-const exam = map({ name: must('CKA or CKAD', (value) => EXAM_NAMES.some((name) => name === value)), percent: upTo(100), isPassed: flag });
+const exam = map({
+  name: must('CKA or CKAD', (value) => EXAM_NAMES.some((name) => name === value)),
+  percent: upTo(100),
+  isPassed: flag,
+});
 const goals = list(map({ title: text, points: count, isMet: flag }));
 
 export const attemptProblem: Rule = map({
@@ -65,11 +69,14 @@ export function joinedAttempts(...lists: readonly (readonly Attempt[])[]): reado
 
 function map(rules: Readonly<Record<string, Rule>>): Rule {
   return (value) =>
-    isPlainObject(value) ? first(Object.entries(rules).map(([name, rule]) => [`.${name}`, rule(value[name])])) : ' must be a map';
+    isPlainObject(value)
+      ? first(Object.entries(rules).map(([name, rule]) => [`.${name}`, rule(value[name])]))
+      : ' must be a map';
 }
 
 function list(rule: Rule): Rule {
-  return (value) => (Array.isArray(value) ? first(value.map((item, index) => [`[${index}]`, rule(item)])) : ' must be a list');
+  return (value) =>
+    Array.isArray(value) ? first(value.map((item, index) => [`[${index}]`, rule(item)])) : ' must be a list';
 }
 
 function first(found: readonly (readonly [name: string, problem: string | undefined])[]): string | undefined {

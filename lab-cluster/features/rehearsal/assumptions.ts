@@ -3,7 +3,10 @@ import { listed } from '../../base/text/phrases.ts';
 import type { Variation } from './rehearsal-types.ts';
 import type { Size } from './release/sizing.ts';
 
-export function assumptionsOf({ workers, nodeCpus, nodeMemoryGi }: Size, variations: readonly Variation[]): readonly string[] {
+export function assumptionsOf(
+  { workers, nodeCpus, nodeMemoryGi }: Size,
+  variations: readonly Variation[],
+): readonly string[] {
   const range = (field: keyof Variation['timing']): string => {
     const seconds = variations.map(({ timing }) => timing[field] / 1000);
     return `${Math.min(...seconds)} to ${Math.max(...seconds)} s`;

@@ -22,15 +22,23 @@ test.each([
   ['the same claim at another path', 'not-judged', withClaim('old', 'mountPath: /opt'), []],
 ])('an upgrade to %s has %s', async (_, outcome, text, lists) => {
   const report = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
-  expect(report.findings.map(({ cause, field }) => [cause, field.at(-2)])).toEqual(lists.map((list) => ['data-not-kept', list]));
+  expect(report.findings.map(({ cause, field }) => [cause, field.at(-2)])).toEqual(
+    lists.map((list) => ['data-not-kept', list]),
+  );
   expect(report.outcome).toBe(outcome);
 });
 
 test('a claim that only a new container mounts is lost to the old one', async () => {
-  const backup = '- { name: backup, image: busybox, command: [sleep, "9999"], volumeMounts: [{ name: home, mountPath: /srv }] }';
+  const backup =
+    '- { name: backup, image: busybox, command: [sleep, "9999"], volumeMounts: [{ name: home, mountPath: /srv }] }';
   const text = withClaim('old').replace(/ {2}volumeMounts: .*/, backup);
-  const { findings } = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
-  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('has no volume at its data folder /srv') }]);
+  const { findings } = await reportOf(text, {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: withClaim('old') }],
+  });
+  expect(findings).toMatchObject([
+    { cause: 'data-not-kept', because: expect.stringContaining('has no volume at its data folder /srv') },
+  ]);
 });
 
 test('a changed subPathExpr from envFrom is reported without a shell, and the user can ignore it', async () => {
@@ -42,7 +50,10 @@ test('a changed subPathExpr from envFrom is reported without a shell, and the us
   };
   const from = [{ path: 'old.yaml', text: version('v1.0') }];
   const report = await reportOf(version('v1.1'), { only: ['upgrade'], from, ignored: ['changed-mount:api'] });
-  expect(report).toMatchObject({ outcome: 'passed', ignored: [{ because: expect.stringContaining('had the claim old in /srv') }] });
+  expect(report).toMatchObject({
+    outcome: 'passed',
+    ignored: [{ because: expect.stringContaining('had the claim old in /srv') }],
+  });
 });
 
 test('a pod with data gets no second replica, and the report lists the volumes that were not tried', async () => {
@@ -52,7 +63,11 @@ test('a pod with data gets no second replica, and the report lists the volumes t
     names.map((name) => `{ name: ${name}, emptyDir: {} }`).join(),
   );
   const { findings, assumptions } = await reportOf(text, { only: ['restart'] });
-  expect(findings).toMatchObject([{ cause: 'single-replica', repair: undefined }, { cause: 'data-not-kept' }, { cause: 'data-not-kept' }]);
+  expect(findings).toMatchObject([
+    { cause: 'single-replica', repair: undefined },
+    { cause: 'data-not-kept' },
+    { cause: 'data-not-kept' },
+  ]);
   expect(assumptions).toContain('Deployment api has no data to keep in these volumes: log-data.');
 });
 
@@ -65,9 +80,14 @@ test('an upgrade that swaps two claims loses the data of both', async () => {
   const withBoth = (first: string, second: string): string => {
     const volumes = `{ name: a, persistentVolumeClaim: { claimName: ${first} } }, { name: b, persistentVolumeClaim: { claimName: ${second} } }`;
     const claims = ['one', 'two'].map((name) => withClaim(name).split('---').at(-1));
-    return [withVolumes('{ name: a, mountPath: /srv }, { name: b, mountPath: /opt }', volumes), ...claims].join('\n---');
+    return [withVolumes('{ name: a, mountPath: /srv }, { name: b, mountPath: /opt }', volumes), ...claims].join(
+      '\n---',
+    );
   };
-  const report = await reportOf(withBoth('two', 'one'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: withBoth('one', 'two') }] });
+  const report = await reportOf(withBoth('two', 'one'), {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: withBoth('one', 'two') }],
+  });
   expect(report.findings).toMatchObject([{ cause: 'data-not-kept' }, { cause: 'data-not-kept' }]);
 });
 
@@ -86,7 +106,10 @@ test('the data of one container does not count for another with the same folder'
       '      volumes:',
       `        - { name: side, image: acme/side, ports: [{ containerPort: 9 }], volumeMounts: [{ name: home, mountPath: /srv, subPath: ${subPath} }] }\n$&`,
     );
-  const report = await reportOf(withSide('b'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: withSide('a') }] });
+  const report = await reportOf(withSide('b'), {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: withSide('a') }],
+  });
   expect(report.findings).toMatchObject([
     { cause: 'data-not-kept', field: ['spec', 'template', 'spec', 'containers', 1, 'volumeMounts', 0] },
   ]);
@@ -105,7 +128,10 @@ spec:
   capacity: { storage: 1Gi }
   local: { path: /mnt }
   nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [mine] }] }] } }`;
-  expect(await reportOf(text, { only: ['start'] })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause: 'outside-simulation' }] });
+  expect(await reportOf(text, { only: ['start'] })).toMatchObject({
+    outcome: 'not-judged',
+    notJudged: [{ cause: 'outside-simulation' }],
+  });
 });
 
 test.each([
@@ -114,21 +140,36 @@ test.each([
   ['a known data folder elsewhere', 'redis:7\n          args: [--port, "8080"]', 'new', ['changed-mount']],
 ])('an upgrade of a container with %s is judged by its mounts: %j, claim %s', async (_, image, claim, causes) => {
   const version = (name: string): string => withClaim(name).replace(/image: .*/, `image: ${image}`);
-  const { findings, notJudged } = await reportOf(version(claim), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('old') }] });
+  const { findings, notJudged } = await reportOf(version(claim), {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: version('old') }],
+  });
   expect([...findings, ...notJudged].map(({ cause }) => cause)).toEqual(causes);
 });
 
 const distroless = 'name: side, image: "acme/side:1-distroless", ports: [{ containerPort: 9 }]';
 
 test.each([
-  ['a second container at the same path', `        - { ${distroless}, volumeMounts: [{ name: more, mountPath: /srv }] }`],
-  ['a sidecar', `      initContainers: [{ ${distroless}, restartPolicy: Always, volumeMounts: [{ name: more, mountPath: /opt }] }]`],
+  [
+    'a second container at the same path',
+    `        - { ${distroless}, volumeMounts: [{ name: more, mountPath: /srv }] }`,
+  ],
+  [
+    'a sidecar',
+    `      initContainers: [{ ${distroless}, restartPolicy: Always, volumeMounts: [{ name: more, mountPath: /opt }] }]`,
+  ],
 ])('an upgrade that changes the claim of %s fails', async (_, side) => {
   const version = (name: string): string => {
-    const text = withClaim('old').replace('      volumes: [', `${side}\n$&{ name: more, persistentVolumeClaim: { claimName: ${name} } }, `);
+    const text = withClaim('old').replace(
+      '      volumes: [',
+      `${side}\n$&{ name: more, persistentVolumeClaim: { claimName: ${name} } }, `,
+    );
     return `${text}\n---${withClaim(name).split('---').at(-1)}`;
   };
-  const { findings } = await reportOf(version('two'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('one') }] });
+  const { findings } = await reportOf(version('two'), {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: version('one') }],
+  });
   expect(findings).toMatchObject([{ cause: 'data-deleted', object: { name: 'one' } }]);
 });
 
@@ -143,11 +184,16 @@ spec: { storageClassName: manual, accessModes: [ReadWriteOnce], capacity: { stor
 
 test('names the hostPath of a PersistentVolume that no node is chosen for', async () => {
   const { findings } = await reportOf(onHostPath('old'), { only: ['restart'] });
-  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('hostPath of PersistentVolume old-disk') }]);
+  expect(findings).toMatchObject([
+    { cause: 'data-not-kept', because: expect.stringContaining('hostPath of PersistentVolume old-disk') },
+  ]);
 });
 
 test('names the changed claim of an upgrade, even if its volume has a hostPath', async () => {
-  const { findings } = await reportOf(onHostPath('new'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: onHostPath('old') }] });
+  const { findings } = await reportOf(onHostPath('new'), {
+    only: ['upgrade'],
+    from: [{ path: 'old.yaml', text: onHostPath('old') }],
+  });
   expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('has another claim') }]);
 });
 

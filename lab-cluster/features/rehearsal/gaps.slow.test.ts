@@ -18,7 +18,10 @@ spec:
 const withHook = (image: string, command: string): string =>
   sound.replace('ghcr.io/acme/api:1.4', image).replace('sleep: { seconds: 5 }', `exec: { command: [${command}] }`);
 const withPort = (target: string, name = 'b'): string =>
-  sound.replace('targetPort: 8080 }', `targetPort: 8080, name: a }, { port: 81, targetPort: ${target}, name: ${name} }`);
+  sound.replace(
+    'targetPort: 8080 }',
+    `targetPort: 8080, name: a }, { port: 81, targetPort: ${target}, name: ${name} }`,
+  );
 const withSide = (text: string): string =>
   text.replace(
     /lifecycle.*/,
@@ -31,18 +34,39 @@ test.each([
   ['a server without a Service beside a judged one', 'no-requests', sound + worker('{ containerPort: 3000 }')],
   ['the command sleep in an unknown image', 'assumed-prestop', withHook('acme/api:1', 'sleep, "5"')],
   ['the command sleep in a hardened image', 'assumed-prestop', withHook('dhi.io/api:1-debian13', 'sleep, "5"')],
-  ['a server whose port only sounds like monitoring', 'no-requests', sound + worker('{ name: healthcare, containerPort: 3000 }')],
+  [
+    'a server whose port only sounds like monitoring',
+    'no-requests',
+    sound + worker('{ name: healthcare, containerPort: 3000 }'),
+  ],
   ['a server with the port http-live', 'no-requests', sound + worker('{ name: http-live, containerPort: 3000 }')],
   ['a known server that declares no port', 'no-requests', sound + worker('').replace('acme/worker', 'nginx:1.27')],
-  ['a hook that needs bash on Alpine', 'assumed-prestop', withHook('acme/api:1-alpine', '/usr/bin/env, bash, -c, sleep 5')],
+  [
+    'a hook that needs bash on Alpine',
+    'assumed-prestop',
+    withHook('acme/api:1-alpine', '/usr/bin/env, bash, -c, sleep 5'),
+  ],
   ['a second port that an unknown program does not declare', 'undeclared-port', withPort('9999')],
 ])('does not judge %s', async (_, cause, text) => {
-  expect(await reportOf(text, { only })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause, scenarios: only }] });
+  expect(await reportOf(text, { only })).toMatchObject({
+    outcome: 'not-judged',
+    notJudged: [{ cause, scenarios: only }],
+  });
 });
 
 test.each([
-  ['sleep in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('acme/api:1-distroless', '/bin/sleep, "5"')],
-  ['a shell in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('gcr.io/distroless/java21', 'sh, -c, sleep 5')],
+  [
+    'sleep in a distroless image',
+    'failing-prestop',
+    'sleep.seconds to 5',
+    withHook('acme/api:1-distroless', '/bin/sleep, "5"'),
+  ],
+  [
+    'a shell in a distroless image',
+    'failing-prestop',
+    'sleep.seconds to 5',
+    withHook('gcr.io/distroless/java21', 'sh, -c, sleep 5'),
+  ],
   ['a second port that nginx does not open', 'closed-port', 'targetPort to 80', asNginx(withPort('9999'))],
   ['a second port whose container has no hook', 'no-prestop', 'sleep.seconds to 5', withSide(withPort('9000'))],
 ])('finds and repairs %s', async (_, cause, repair, text) => {
@@ -72,7 +96,9 @@ test('an image file of the user does not vouch for the command sleep', async () 
   const read = readImageText('image: api\nports: [8080]');
   const images = read.ok ? [read.image] : [];
   expect(images).toHaveLength(1);
-  expect(await reportOf(withHook('api', 'sleep, "5"'), { only, images })).toMatchObject({ notJudged: [{ cause: 'assumed-prestop' }] });
+  expect(await reportOf(withHook('api', 'sleep, "5"'), { only, images })).toMatchObject({
+    notJudged: [{ cause: 'assumed-prestop' }],
+  });
 });
 
 test('a lone worker passes its start, and its rollout once the user says that it has no clients', async () => {
@@ -88,7 +114,9 @@ test('names a second port that the settings mention, and at which nothing has an
 
 test('does not send a port for TLS to a plain one', async () => {
   const { findings } = await reportOf(withPort('https', 'https'), { only: ['start'] });
-  expect(findings).toMatchObject([{ cause: 'closed-port', repair: undefined, advice: expect.stringContaining('a port for TLS') }]);
+  expect(findings).toMatchObject([
+    { cause: 'closed-port', repair: undefined, advice: expect.stringContaining('a port for TLS') },
+  ]);
 });
 
 test('an accepted rejection hides no other broken object', async () => {
@@ -104,5 +132,7 @@ test('an accepted rejection hides no other broken object', async () => {
 
 test('a skew that allows all pods on one node is no spreading, also if it honours taints', async () => {
   const text = sound.replace('maxSkew: 1', 'maxSkew: 2, nodeTaintsPolicy: Honor');
-  expect((await reportOf(text, { only: ['node-loss'], ignored: ['not-spread'] })).ignored).toMatchObject([{ cause: 'not-spread' }]);
+  expect((await reportOf(text, { only: ['node-loss'], ignored: ['not-spread'] })).ignored).toMatchObject([
+    { cause: 'not-spread' },
+  ]);
 });

@@ -8,7 +8,13 @@ test('prints each scenario once, when it ends', () => {
     ['running', 'waiting', undefined, 6, []],
     ['not-judged', 'running', undefined, 6, ['risky [1/2] start: not judged']],
     ['not-judged', 'running', undefined, 6, []],
-    ['not-judged', 'failed', 'drain', 9, ['bad [2/2] drain: failed', 'faint Trying the repairs: drain (6 of 9 runs done)']],
+    [
+      'not-judged',
+      'failed',
+      'drain',
+      9,
+      ['bad [2/2] drain: failed', 'faint Trying the repairs: drain (6 of 9 runs done)'],
+    ],
     ['not-judged', 'failed', 'drain', 9, []],
     ['not-judged', 'failed', 'drain', 12, ['faint Trying the repairs: drain (6 of 12 runs done)']],
   ] as const;

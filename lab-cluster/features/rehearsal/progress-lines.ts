@@ -2,7 +2,10 @@
 import type { Progress, ReportLine } from './rehearsal-types.ts';
 import { TONES } from './report-lines.ts';
 
-/** The function returns the lines that are new since its last call. It also takes the report, which has the last scenario. */
+/**
+ * The function returns the lines that are new since its last call. It also takes the report, which has the last
+ * scenario.
+ */
 export function createProgressLines(): (
   progress: Pick<Progress, 'scenarios'> & Partial<Omit<Progress, 'findings'>>,
 ) => readonly ReportLine[] {
@@ -13,7 +16,12 @@ export function createProgressLines(): (
       .flatMap(({ name, outcome }, index): readonly ReportLine[] =>
         outcome === 'running' || outcome === 'waiting'
           ? []
-          : [{ text: `[${index + 1}/${scenarios.length}] ${name}: ${outcome.replace('-', ' ')}`, tone: TONES[outcome] }],
+          : [
+              {
+                text: `[${index + 1}/${scenarios.length}] ${name}: ${outcome.replace('-', ' ')}`,
+                tone: TONES[outcome],
+              },
+            ],
       )
       .slice(printed);
     printed += lines.length;

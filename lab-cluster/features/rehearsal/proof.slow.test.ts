@@ -20,13 +20,22 @@ test('proves independent repairs one by one', async () => {
 test('names the repair without which another one fails', async () => {
   const text = sound.replace('replicas: 2', 'replicas: 1').replace('maxUnavailable: 1', 'minAvailable: 2');
   const lines = reportLines(await reportOf(text, { only: ['drain', 'restart'] })).map((line) => line.text);
-  expect(lines.join('\n')).toContain('Proven only together with the repair of single-replica:api. On its own, it was not enough.');
+  expect(lines.join('\n')).toContain(
+    'Proven only together with the repair of single-replica:api. On its own, it was not enough.',
+  );
   expect(lines.at(-1)).toContain('(1 only together with the others)');
 });
 
 test('says that a repair was not tried alone if the rehearsal has used up its work', async () => {
   const release = new Release([{ path: 'app.yaml', text: bare }], 'default');
-  const setup = { release, previous: undefined, size: sizeFor([release.objects]) as Size, images: [], ignored: [], changes: [] };
+  const setup = {
+    release,
+    previous: undefined,
+    size: sizeFor([release.objects]) as Size,
+    images: [],
+    ignored: [],
+    changes: [],
+  };
   const rounds = new Rounds(setup, variationsFrom(1), () => 'continue');
   rounds.events = Number.POSITIVE_INFINITY;
   const first = await rounds.play([rollout]);

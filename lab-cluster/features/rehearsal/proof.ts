@@ -9,7 +9,10 @@ import { scenarios } from './scenarios/registry.ts';
 
 /** One weakness can hide another. The repair then grows by that of the hidden one, and gets a further round. */
 const MAX_ROUNDS = 3;
-/** A repair is tried alone only if the whole rehearsal then stays below so many events. Online Boutique needs twice as many without. */
+/**
+ * A repair is tried alone only if the whole rehearsal then stays below so many events. Online Boutique needs twice as
+ * many without.
+ */
 const MAX_EVENTS = 500_000;
 
 type Plans = ReadonlyMap<Merged, RepairPlan>;
@@ -21,7 +24,10 @@ interface Trial {
 }
 
 /** The proven repairs by the keys of their findings. Undefined if the caller has cancelled. */
-export async function proveRepairs(rounds: Rounds, first: Round): Promise<ReadonlyMap<string, ProvenRepair> | undefined> {
+export async function proveRepairs(
+  rounds: Rounds,
+  first: Round,
+): Promise<ReadonlyMap<string, ProvenRepair> | undefined> {
   const trial = { rounds, first };
   const plans = await proveTogether(trial);
   if (plans === undefined) return undefined;
@@ -45,11 +51,17 @@ export async function proveRepairs(rounds: Rounds, first: Round): Promise<Readon
 
 async function proveTogether(trial: Trial): Promise<Plans | undefined> {
   const { rounds, first } = trial;
-  const plans = new Map(first.seen.flatMap((seen) => (seen.plan !== undefined && counts(seen) ? [[seen, seen.plan] as const] : [])));
+  const plans = new Map(
+    first.seen.flatMap((seen) => (seen.plan !== undefined && counts(seen) ? [[seen, seen.plan] as const] : [])),
+  );
   for (let attempt = 0; attempt < MAX_ROUNDS && plans.size > 0; attempt++) {
     // Every run starts the application, so only the findings of `start` need that scenario again.
-    const played = first.played.flatMap(({ scenario: { name, alsoProvenBy } }) => (name === 'start' ? [] : [name, alsoProvenBy]));
-    const names = [...plans.keys()].flatMap((finding) => (isOfStart(finding) ? ['start'] : [...played, ...finding.scenarios]));
+    const played = first.played.flatMap(({ scenario: { name, alsoProvenBy } }) =>
+      name === 'start' ? [] : [name, alsoProvenBy],
+    );
+    const names = [...plans.keys()].flatMap((finding) =>
+      isOfStart(finding) ? ['start'] : [...played, ...finding.scenarios],
+    );
     const round = await rounds.play(
       scenarios.filter(({ name }) => names.includes(name)),
       [...plans.values()].flatMap(({ changes }) => changes),
@@ -72,9 +84,13 @@ async function proveTogether(trial: Trial): Promise<Plans | undefined> {
 /** Simplified: only the scenarios of the finding run. The others have run with all repairs. */
 async function tryAlone(trial: Trial, finding: Merged, { changes }: RepairPlan): Promise<Alone | undefined> {
   const { rounds, first } = trial;
-  const names = scenarios.flatMap(({ name, alsoProvenBy }) => (finding.scenarios.includes(name) ? [name, alsoProvenBy] : []));
+  const names = scenarios.flatMap(({ name, alsoProvenBy }) =>
+    finding.scenarios.includes(name) ? [name, alsoProvenBy] : [],
+  );
   const chosen = scenarios.filter(({ name }) => names.includes(name));
-  const costs = chosen.map((wanted) => (first.played.find(({ scenario }) => scenario === wanted) ?? first.played[0])?.events ?? 0);
+  const costs = chosen.map(
+    (wanted) => (first.played.find(({ scenario }) => scenario === wanted) ?? first.played[0])?.events ?? 0,
+  );
   if (costs.reduce((sum, events) => sum + events, rounds.events) > MAX_EVENTS) return 'untried';
   const round = await rounds.play(chosen, changes);
   return round && (round.seen.some((seen) => refutes(trial, seen, finding)) ? 'refuted' : 'proven');
@@ -83,7 +99,8 @@ async function tryAlone(trial: Trial, finding: Merged, { changes }: RepairPlan):
 function proofText(alone: Alone, others: readonly Merged[]): string {
   if (alone === 'proven') return 'Proven by a second run.';
   const names = others.map(({ cause, object }) => `${cause}:${object?.name}`);
-  const company = names.length > 3 ? 'all other repairs of this report' : `the repair of ${listed([...new Set(names)])}`;
+  const company =
+    names.length > 3 ? 'all other repairs of this report' : `the repair of ${listed([...new Set(names)])}`;
   return `Proven only together with ${company}. ${alone === 'refuted' ? 'On its own, it was not enough' : 'It was not tried on its own'}.`;
 }
 
@@ -95,7 +112,10 @@ function counts(seen: Merged): boolean {
   return seen.verdict !== 'unavoidable' && !seen.isIgnored;
 }
 
-/** The finding is still there, or its workload has a new problem. A repair of the start need not repair what comes after the start. */
+/**
+ * The finding is still there, or its workload has a new problem. A repair of the start need not repair what comes after
+ * the start.
+ */
 function refutes(trial: Trial, seen: Merged, finding: Merged): boolean {
   if (seen.key === finding.key) return true;
   if (!counts(seen) || !isNew(trial, seen)) return false;

@@ -8,7 +8,13 @@ import { isAccepted } from '../../manifests/project/accepted.ts';
 import { correctedNeeds } from '../../manifests/project/config/corrected-needs.ts';
 import { modelWithNeeds } from '../../manifests/project/needs/needs.ts';
 import { madeUpIn } from '../../manifests/project/values/made-up.ts';
-import { adviceAbout, type FileQuestion, otherPlaceOf, type QuestionedFiles, questionTypeOf } from '../runner/result/file-question.ts';
+import {
+  adviceAbout,
+  type FileQuestion,
+  otherPlaceOf,
+  type QuestionedFiles,
+  questionTypeOf,
+} from '../runner/result/file-question.ts';
 import { fileQuestions } from '../runner/result/find-questions.ts';
 import type { Remark } from './rehearsal-types.ts';
 import type { Reported } from './rounds.ts';
@@ -22,14 +28,22 @@ export function questionsOf(setup: Setup, seen: readonly Reported[]): readonly Q
   const files = filesOf(setup);
   const asked = seen.map(({ madeUp }) => madeUp);
   const hasFailedStart = seen.some(({ verdict, scenarios }) => verdict === 'finding' && scenarios.includes('start'));
-  const predicted = predictions(files).filter((mistake) => !(hasFailedStart && mistake.outcome === 'fails') && !isSeen(mistake, seen));
+  const predicted = predictions(files).filter(
+    (mistake) => !(hasFailedStart && mistake.outcome === 'fails') && !isSeen(mistake, seen),
+  );
   return [...fileQuestions(files, asked).map(remarkOf), ...predicted.map((mistake) => predictedRemark(mistake, files))];
 }
 
 function filesOf({ release, choice = {}, leftOut, images, ignored, needs: corrections }: Setup): QuestionedFiles {
   const { namespace, objects: manifests } = release;
   const kubernetes = chosenRelease(choice);
-  const { application, needs } = modelWithNeeds({ kubernetes, manifests, namespace, leftOut, images: new ImageCatalogue(images) });
+  const { application, needs } = modelWithNeeds({
+    kubernetes,
+    manifests,
+    namespace,
+    leftOut,
+    images: new ImageCatalogue(images),
+  });
   return { release, ignored, model: application, needs: correctedNeeds(needs, corrections, namespace) };
 }
 
@@ -41,7 +55,10 @@ function predictions(files: QuestionedFiles): readonly Mistake[] {
 }
 
 /** The user has switched the warning off, or it is about a made-up value, which has a question of its own. */
-function isAnswered({ name, object: faulty, path: field }: Mistake, { release, model, ignored }: QuestionedFiles): boolean {
+function isAnswered(
+  { name, object: faulty, path: field }: Mistake,
+  { release, model, ignored }: QuestionedFiles,
+): boolean {
   const object = objectNameOf(faulty);
   if (isAccepted({ name, object, field }, { release, ignored })) return true;
   const value = madeUpIn(release, model.around).behind({
@@ -58,16 +75,35 @@ function isSeen({ name, object: faulty, path }: Mistake, seen: readonly Reported
   // A finding about a hook also covers a warning about its command.
   const covers = (field: Path): boolean =>
     field.join() === path.join() || (field.includes('lifecycle') && field.every((step, at) => step === path[at]));
-  return seen.some(({ cause, object, field }) => object && nameKey(object) === key && (cause === name || covers(field)));
+  return seen.some(
+    ({ cause, object, field }) => object && nameKey(object) === key && (cause === name || covers(field)),
+  );
 }
 
 function remarkOf({ name, what, because, advice, objects, field, places, need }: FileQuestion): Question {
-  return { cause: name, what, because, advice, object: objects[0], field, place: places[0], ...(need !== undefined && { need }) };
+  return {
+    cause: name,
+    what,
+    because,
+    advice,
+    object: objects[0],
+    field,
+    place: places[0],
+    ...(need !== undefined && { need }),
+  };
 }
 
 function predictedRemark(mistake: Mistake, { release }: QuestionedFiles): Question {
   const { name: cause, because, path: field } = mistake;
   const object = objectNameOf(mistake.object);
   const places = { place: release.placeOf(object, field), otherPlace: otherPlaceOf(mistake, release) };
-  return { cause, what: `${titleOf(object)} may fail`, because, advice: adviceAbout(mistake) || undefined, object, field, ...places };
+  return {
+    cause,
+    what: `${titleOf(object)} may fail`,
+    because,
+    advice: adviceAbout(mistake) || undefined,
+    object,
+    field,
+    ...places,
+  };
 }

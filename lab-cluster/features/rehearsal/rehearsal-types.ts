@@ -110,7 +110,10 @@ export interface RehearsedEffect extends Omit<ChangeEffect, 'moment' | 'advice'>
   readonly advice: string;
   /** Only if the change touches several. */
   readonly environment: string | undefined;
-  /** Undefined if only the files show it. `object` is the key of the object to select. The upgrade and the restarts are over at `endUs`. */
+  /**
+   * Undefined if only the files show it. `object` is the key of the object to select. The upgrade and the restarts are
+   * over at `endUs`.
+   */
   readonly instant: (FailingInstant & { readonly object: string | undefined; readonly endUs: Micros }) | undefined;
 }
 

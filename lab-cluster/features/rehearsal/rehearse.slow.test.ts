@@ -62,7 +62,10 @@ test('blames the container behind a proxy in the same pod', async () => {
     ignored: ['no-prestop', 'ready-too-early'],
   });
   expect(report.outcome).toBe('passed');
-  expect(report.ignored.map(({ cause, field }) => `${cause} ${field.at(-1)}`)).toEqual(['no-prestop 1', 'ready-too-early 1']);
+  expect(report.ignored.map(({ cause, field }) => `${cause} ${field.at(-1)}`)).toEqual([
+    'no-prestop 1',
+    'ready-too-early 1',
+  ]);
 });
 
 test('reports its progress, and can be cancelled between runs', async () => {

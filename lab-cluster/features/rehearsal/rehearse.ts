@@ -50,7 +50,9 @@ export async function rehearse(
   const announce = (): Pick<Types.Progress, 'found'> => {
     if (judged === undefined || hasAnnounced) return {};
     hasAnnounced = true;
-    return { found: hide(resultsOf(judged, release, new Map(), []).findings.map(({ instant: _, ...remark }) => remark)) };
+    return {
+      found: hide(resultsOf(judged, release, new Map(), []).findings.map(({ instant: _, ...remark }) => remark)),
+    };
   };
   const judge = (round: Round, old: Round['seen'] = []): Judged => ({
     ...round,
@@ -64,7 +66,9 @@ export async function rehearse(
   );
   const round = await rounds.play(chosen);
   if (round === undefined) return { type: 'cancelled' };
-  const old = await inPreviousVersion(round, setup, variations, (run) => beforeRun({ ...run, ...standingOf(judge(round), chosen) }));
+  const old = await inPreviousVersion(round, setup, variations, (run) =>
+    beforeRun({ ...run, ...standingOf(judge(round), chosen) }),
+  );
   if (old === undefined) return { type: 'cancelled' };
   judged = judge(round, old);
   // What the report leaves out needs no repair, and refutes none.
@@ -74,11 +78,19 @@ export async function rehearse(
   if (repairs === undefined) return { type: 'cancelled' };
   const kubernetes = chosenRelease(request.choice ?? {});
   const ofRuns = new Set([...round.assumptions, ...(tried?.assumptions ?? [])]);
-  const assumptions = [...notes, `The cluster runs ${releaseTitle(kubernetes)}.`, ...assumptionsOf(size, variations), ...ofRuns];
+  const assumptions = [
+    ...notes,
+    `The cluster runs ${releaseTitle(kubernetes)}.`,
+    ...assumptionsOf(size, variations),
+    ...ofRuns,
+  ];
   // The report of a change has the questions that the change raises.
   const questions = previous === undefined ? questionsOf(setup, judged.seen) : [];
   const results = resultsOf(judged, release, repairs, questions);
-  return { type: 'report', report: hide({ ...results, assumptions, variations, kubernetes: kubernetes.version, root: request.root }) };
+  return {
+    type: 'report',
+    report: hide({ ...results, assumptions, variations, kubernetes: kubernetes.version, root: request.root }),
+  };
 }
 
 /** Plays the scenarios that have failed with the previous version too. Undefined if the caller has cancelled. */
@@ -90,7 +102,9 @@ async function inPreviousVersion(
 ): Promise<Round['seen'] | undefined> {
   const { previous } = setup;
   const failed = new Set(seen.filter(isWeakness).flatMap((each) => each.scenarios));
-  const chosen = played.flatMap(({ scenario }) => (failed.has(scenario.name) && !scenario.startsWithPrevious ? scenario : []));
+  const chosen = played.flatMap(({ scenario }) =>
+    failed.has(scenario.name) && !scenario.startsWithPrevious ? scenario : [],
+  );
   if (previous === undefined || previous.errors.length > 0 || chosen.length === 0) return [];
   const rounds = new Rounds({ ...setup, release: previous, previous: undefined }, variations, (run) =>
     beforeRun({ ...run, text: `the previous version: ${run.text}` }),
@@ -105,9 +119,19 @@ async function changeOf(
   beforeRun: Types.BeforeRun,
 ): Promise<TriedChange | Types.RehearsalResult> {
   invariant(sides !== undefined, () => 'an upgrade needs the files of both versions');
-  const standing = { done: 0, total, text: 'the effects of the change', ...standingOf({ played: [], seen: [], caveats: [] }, chosen) };
+  const standing = {
+    done: 0,
+    total,
+    text: 'the effects of the change',
+    ...standingOf({ played: [], seen: [], caveats: [] }, chosen),
+  };
   if ((await beforeRun(standing)) === 'cancel') return { type: 'cancelled' };
-  const tried = await triedChange({ ...sides, cluster: { seed, images: sides.images }, accepted: ignored, progress: () => undefined });
+  const tried = await triedChange({
+    ...sides,
+    cluster: { seed, images: sides.images },
+    accepted: ignored,
+    progress: () => undefined,
+  });
   return 'errors' in tried ? { type: 'refused', errors: tried.errors } : tried;
 }
 
@@ -152,10 +176,15 @@ function ignoreError(name: string): string | undefined {
 
 function nameErrors({ only = [], ignored = [], from }: Types.RehearsalRequest): readonly string[] {
   const names = scenarios.map(({ name }) => name);
-  const lacking = scenarios.filter(({ name, startsWithPrevious }) => startsWithPrevious && from === undefined && only.includes(name));
-  const usesPrevious = only.length === 0 || scenarios.some(({ name, startsWithPrevious }) => startsWithPrevious && only.includes(name));
+  const lacking = scenarios.filter(
+    ({ name, startsWithPrevious }) => startsWithPrevious && from === undefined && only.includes(name),
+  );
+  const usesPrevious =
+    only.length === 0 || scenarios.some(({ name, startsWithPrevious }) => startsWithPrevious && only.includes(name));
   return [
-    ...(from === undefined || usesPrevious ? [] : ['error: --from is for the scenario upgrade, which --only leaves out']),
+    ...(from === undefined || usesPrevious
+      ? []
+      : ['error: --from is for the scenario upgrade, which --only leaves out']),
     ...only
       .filter((name) => !names.includes(name))
       .map((name) => `error: no scenario has the name "${name}". There are ${listed(names, Infinity)}`),
@@ -194,10 +223,17 @@ function resultsOf(
       ...(madeUp && { madeUp }),
       ...(otherPlace && { otherPlace }),
     };
-    return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: place ?? (object && release.placeOf(object, field)) };
+    return isOfChange
+      ? { ...remark, place, isOfChange }
+      : { ...remark, place: place ?? (object && release.placeOf(object, field)) };
   };
-  const findingOf = (seen: Reported): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
-  const having = (wanted: Reported['verdict']): readonly Reported[] => round.seen.filter(({ verdict }) => verdict === wanted);
+  const findingOf = (seen: Reported): Types.Finding => ({
+    ...remarkOf(seen),
+    repair: repairs.get(seen.key),
+    instant: seen.instant,
+  });
+  const having = (wanted: Reported['verdict']): readonly Reported[] =>
+    round.seen.filter(({ verdict }) => verdict === wanted);
   const findings = having('finding')
     .filter((seen) => !seen.isIgnored)
     .map(findingOf)
@@ -205,7 +241,10 @@ function resultsOf(
   const names = round.played.map(({ scenario }) => scenario.name);
   const questioned = names.includes('start') ? ['start'] : names;
   const unclear = having('not-judged').filter((seen) => !seen.isIgnored);
-  const notJudged = [...questions.map((question) => ({ ...question, scenarios: questioned })), ...unclear.map(remarkOf)];
+  const notJudged = [
+    ...questions.map((question) => ({ ...question, scenarios: questioned })),
+    ...unclear.map(remarkOf),
+  ];
   const results = scenarioResults(round, questions.length > 0 ? questioned : []);
   const ledger = [
     ...notJudged.map(() => ({ type: 'unclear-failure', objects: [] }) as const),
@@ -218,14 +257,21 @@ function resultsOf(
     scenarios: results,
     findings,
     ignored: round.seen.filter((seen) => seen.isIgnored).map(findingOf),
-    unavoidable: having('unavoidable').map((seen) => ({ ...remarkOf(seen), seconds: seen.seconds, isOpenEnded: seen.isOpenEnded })),
+    unavoidable: having('unavoidable').map((seen) => ({
+      ...remarkOf(seen),
+      seconds: seen.seconds,
+      isOpenEnded: seen.isOpenEnded,
+    })),
     notJudged,
     ...(round.change && { change: round.change }),
   };
 }
 
 /** `questioned`: the scenarios that an open question of the files keeps from passing. */
-function scenarioResults({ played, seen }: Judged, questioned: readonly string[] = []): readonly Types.ScenarioResult[] {
+function scenarioResults(
+  { played, seen }: Judged,
+  questioned: readonly string[] = [],
+): readonly Types.ScenarioResult[] {
   return played.map(({ scenario: { name, summary }, runs, seconds, isSkipped }) => {
     const own = seen.filter((each) => each.scenarios.includes(name) && !each.isIgnored);
     const failures = own.filter(({ verdict }) => verdict === 'finding');
@@ -240,7 +286,8 @@ function standingOf(round: Judged, chosen: readonly Scenario[]): Pick<Types.Prog
   const findings = round.seen.filter((seen) => seen.verdict === 'finding' && !seen.isIgnored);
   return {
     scenarios: chosen.map(
-      ({ name, summary }, index) => ended[index] ?? { name, summary, outcome: index === ended.length ? 'running' : 'waiting' },
+      ({ name, summary }, index) =>
+        ended[index] ?? { name, summary, outcome: index === ended.length ? 'running' : 'waiting' },
     ),
     findings: findings.map(({ what, because, isOfChange }) => ({ what, because, ...(isOfChange && { isOfChange }) })),
   };

@@ -1,4 +1,5 @@
-// Writes a rehearsal as JUnit XML, with a case for each scenario. One that is not judged is an error, because CI passes skipped cases.
+// Writes a rehearsal as JUnit XML, with a case for each scenario. One that is not judged is an error, because CI passes
+// skipped cases.
 import { type JunitCase, junitXml } from '../../base/text/junit.ts';
 import type { Report } from './rehearsal-types.ts';
 import { remarkLines, reportLines } from './report-lines.ts';
@@ -38,5 +39,9 @@ function suiteOf(application: string, cases: readonly Case[], printed: readonly 
     ...rest,
     result: element && { type: element, message: lines[0] ?? '', details: lines.join('\n') },
   }));
-  return junitXml('kubelab test', [{ name: application, cases: written, output: printed.join('\n') }], ['failure', 'error', 'skipped']);
+  return junitXml(
+    'kubelab test',
+    [{ name: application, cases: written, output: printed.join('\n') }],
+    ['failure', 'error', 'skipped'],
+  );
 }

@@ -1,4 +1,5 @@
-// Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real cluster.
+// Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real
+// cluster.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { confirmSentence } from '../runner/result/confirm-command.ts';
@@ -13,10 +14,16 @@ const GAP: ReportLine = { text: '', tone: 'plain' };
 
 /** What a terminal shows while the repairs still await their proofs. */
 export function foundLines(found: readonly Remark[], showPath: ShowPath): readonly ReportLine[] {
-  return [GAP, ...found.filter(isOwn).flatMap((remark) => findingLines(remarkLines({ ...remark, advice: undefined }, showPath)))];
+  return [
+    GAP,
+    ...found.filter(isOwn).flatMap((remark) => findingLines(remarkLines({ ...remark, advice: undefined }, showPath))),
+  ];
 }
 
-/** What a log gets at that time, beside the progress. The report that follows has the findings again, with their repairs. */
+/**
+ * What a log gets at that time, beside the progress. The report that follows has the findings again, with their
+ * repairs.
+ */
 export function foundLogLines(found: readonly Remark[], showPath: ShowPath): readonly ReportLine[] {
   return found.filter(isOwn).map((remark) => ({ text: `Found: ${headline(remark, showPath)}`, tone: 'bad' }));
 }
@@ -31,11 +38,19 @@ function findingLines(texts: readonly string[]): readonly ReportLine[] {
 }
 
 /** `followsFindings`: the reader has seen `foundLines`, so only their repairs are left. */
-export function reportLines(report: Report, showPath: ShowPath = String, followsFindings = false): readonly ReportLine[] {
+export function reportLines(
+  report: Report,
+  showPath: ShowPath = String,
+  followsFindings = false,
+): readonly ReportLine[] {
   const section = (title: string, texts: readonly string[]): readonly ReportLine[] =>
     texts.length === 0
       ? []
-      : [{ text: title, tone: 'strong' }, ...texts.map((text): ReportLine => ({ text: `  ${text}`, tone: 'plain' })), GAP];
+      : [
+          { text: title, tone: 'strong' },
+          ...texts.map((text): ReportLine => ({ text: `  ${text}`, tone: 'plain' })),
+          GAP,
+        ];
   const width = Math.max(...report.scenarios.map(({ name }) => name.length));
   const repairLines = (finding: Finding): readonly string[] =>
     nextStep(finding) ? [headline(finding, showPath), `  → ${nextStep(finding)}`] : [];
@@ -53,7 +68,10 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
       'Ignored:',
       report.ignored.map((remark) => headline(remark, showPath)),
     ),
-    ...section('No manifest can prevent these losses, so they do not count as failures:', unavoidableLines(report.unavoidable)),
+    ...section(
+      'No manifest can prevent these losses, so they do not count as failures:',
+      unavoidableLines(report.unavoidable),
+    ),
     ...section('Assumed:', report.assumptions),
     ...report.scenarios.map(({ name, outcome, summary }) => ({
       text: `${name.padEnd(width)}  ${outcome.replace('-', ' ').padEnd(10)}  ${outcome === 'skipped' ? 'it does not apply to any workload' : summary}`,
@@ -70,7 +88,11 @@ export function remarkLines(remark: Remark & Pick<Finding, 'repair'>, showPath: 
   const next = nextStep(remark);
   const { isOfChange, because, otherPlace } = remark;
   const other = otherPlace === undefined ? '' : ` (see ${showPath(otherPlace.path)}:${otherPlace.line})`;
-  return [headline(remark, showPath), `  ${isOfChange ? '' : 'because '}${because}${other}.`, ...(next ? [`  → ${next}`] : [])];
+  return [
+    headline(remark, showPath),
+    `  ${isOfChange ? '' : 'because '}${because}${other}.`,
+    ...(next ? [`  → ${next}`] : []),
+  ];
 }
 
 function confirmLines({ notJudged, root }: Report, showPath: ShowPath): readonly string[] {

@@ -1,4 +1,5 @@
-// A round runs scenarios with all variations on one version of the application, and merges what the runs have in common.
+// A round runs scenarios with all variations on one version of the application, and merges what the runs have in
+// common.
 import { grouped } from '../../manifests/application/surroundings.ts';
 import type { Caveat } from '../runner/result/ledger.ts';
 import type { BeforeRun, FailingInstant, ObjectChange, Progress, Remark, Variation } from './rehearsal-types.ts';
@@ -14,7 +15,10 @@ export interface Merged extends Observation {
 }
 
 /** What the report needs of an observation. */
-export type Reported = Pick<Merged, keyof Remark | 'key' | 'verdict' | 'instant' | 'seconds' | 'isOpenEnded' | 'isIgnored'>;
+export type Reported = Pick<
+  Merged,
+  keyof Remark | 'key' | 'verdict' | 'instant' | 'seconds' | 'isOpenEnded' | 'isIgnored'
+>;
 
 export interface Round {
   readonly played: readonly {
@@ -30,7 +34,10 @@ export interface Round {
 }
 
 /** `soFar` is the unfinished round. */
-type BeforeRoundRun = (run: Pick<Progress, 'done' | 'total' | 'text' | 'proving'>, soFar: Round) => ReturnType<BeforeRun>;
+type BeforeRoundRun = (
+  run: Pick<Progress, 'done' | 'total' | 'text' | 'proving'>,
+  soFar: Round,
+) => ReturnType<BeforeRun>;
 
 /** Numbers of further threads. */
 export interface ThreadDemand {
@@ -61,7 +68,12 @@ export class Rounds {
   #done = 0;
   #count = 0;
 
-  constructor(setup: Setup, variations: readonly Variation[], beforeRun: BeforeRoundRun, startHelpers: StartHelpers = () => []) {
+  constructor(
+    setup: Setup,
+    variations: readonly Variation[],
+    beforeRun: BeforeRoundRun,
+    startHelpers: StartHelpers = () => [],
+  ) {
     this.setup = setup;
     this.#variations = variations;
     this.#beforeRun = beforeRun;
@@ -87,7 +99,8 @@ export class Rounds {
       }
       results.push(result);
       this.events += result.events;
-      if (this.#helpers === undefined) queue.share((this.#helpers = this.#startHelpers(helpersFor(orders, result.pods))));
+      if (this.#helpers === undefined)
+        queue.share((this.#helpers = this.#startHelpers(helpersFor(orders, result.pods))));
     }
     this.#done += orders.length;
     return soFar();
@@ -132,7 +145,11 @@ function roundOf(scenarios: readonly Scenario[], runs: number, results: readonly
   });
   const seen = results.flatMap(({ observations, timeline }) =>
     observations.map(
-      (each): Merged => ({ ...each, scenarios: [each.scenario], instant: { ...timeline, scenario: each.scenario, timeUs: each.timeUs } }),
+      (each): Merged => ({
+        ...each,
+        scenarios: [each.scenario],
+        instant: { ...timeline, scenario: each.scenario, timeUs: each.timeUs },
+      }),
     ),
   );
   return {

@@ -25,7 +25,8 @@ export class RunQueue {
 
   /** The threads take the series in turn. This one keeps the first series, which it may have begun. */
   share(helpers: readonly Player[]): void {
-    const partOf = (thread: number): readonly RunOrder[] => this.#own.filter(({ series }) => series % (helpers.length + 1) === thread);
+    const partOf = (thread: number): readonly RunOrder[] =>
+      this.#own.filter(({ series }) => series % (helpers.length + 1) === thread);
     for (const [index, helper] of helpers.entries()) void this.#hand(partOf(index + 1), helper);
     this.#own = partOf(0);
   }

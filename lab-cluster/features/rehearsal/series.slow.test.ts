@@ -28,16 +28,23 @@ async function playAll(text: string, ...names: readonly string[]): Promise<reado
   const play = playerFor({ sources: [{ path: 'app.yaml', text }] }) as Player;
   const chosen = scenarios.filter(({ name }) => names.includes(name));
   const results: Played[] = [];
-  for (const order of ordersOf(chosen, variationsFrom(1).slice(1, 2), { round: 0, changes: [] })) results.push(await play(order));
+  for (const order of ordersOf(chosen, variationsFrom(1).slice(1, 2), { round: 0, changes: [] }))
+    results.push(await play(order));
   return results;
 }
 
 const causesOf = ({ observations }: Played): string =>
-  observations.map(({ cause, isRace, isIgnored }) => `${cause}${isRace ? ' race' : ''}${isIgnored ? ' ignored' : ''}`).join();
+  observations
+    .map(({ cause, isRace, isIgnored }) => `${cause}${isRace ? ' race' : ''}${isIgnored ? ' ignored' : ''}`)
+    .join();
 const hasEvicted = ({ timeline }: Played): boolean => JSON.stringify(timeline.inputs).includes('/eviction');
 
 test('one replica does not pass a drain because its preStop sleep outlasts the image pull', async () => {
-  const finding = { cause: 'single-replica', because: expect.stringContaining('nothing limits how long'), place: { line: 5 } };
+  const finding = {
+    cause: 'single-replica',
+    because: expect.stringContaining('nothing limits how long'),
+    place: { line: 5 },
+  };
   const report = await reportOf(solo, { only: ['drain'] });
   expect(report.findings).toMatchObject([{ ...finding, repair: { proof: 'Proven by a second run.' } }]);
 });

@@ -16,11 +16,18 @@ function pod(name: string, image = 'nginx:1.27', policy = 'IfNotPresent'): strin
 }
 
 function reportOfFolder(files: Readonly<Record<string, string>>, ignored: readonly string[] = []): Promise<Report> {
-  return reportOf('', { only, ignored, sources: readApplication({ paths: ['/app'], from: [] }, filesInMemory(files)).sources });
+  return reportOf('', {
+    only,
+    ignored,
+    sources: readApplication({ paths: ['/app'], from: [] }, filesInMemory(files)).sources,
+  });
 }
 
 test('fails for a folder whose Namespace comes after an object in it', async () => {
-  const { findings } = await reportOfFolder({ '/app/app.yaml': pod('web, namespace: shop'), '/app/namespace.yaml': namespace });
+  const { findings } = await reportOfFolder({
+    '/app/app.yaml': pod('web, namespace: shop'),
+    '/app/namespace.yaml': namespace,
+  });
   expect(findings).toMatchObject([
     { cause: 'late-namespace', place: { path: '/app/namespace.yaml' }, because: expect.stringContaining('Pod web') },
   ]);
@@ -34,12 +41,17 @@ test('finds a late Namespace also without a pod that keeps running', async () =>
 
 test('an accepted late Namespace has its labels before its pods come', async () => {
   const strict = namespace.replace('shop', 'shop, labels: { pod-security.kubernetes.io/enforce: restricted }');
-  const { findings } = await reportOf(`${pod('web')}\n---\n${strict}`, { only, namespace: 'shop', ignored: ['late-namespace'] });
+  const { findings } = await reportOf(`${pod('web')}\n---\n${strict}`, {
+    only,
+    namespace: 'shop',
+    ignored: ['late-namespace'],
+  });
   expect(findings).toMatchObject([{ cause: 'rejected' }]);
 });
 
 test('names the template of each kind that the cluster of a chart lacks', async () => {
-  const object = (apiVersion: string, kind: string): string => `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: web }`;
+  const object = (apiVersion: string, kind: string): string =>
+    `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: web }`;
   const { findings, notJudged } = await reportOfFolder({
     ...chart,
     '/app/templates/a.yaml': object('acme.io/v1', 'Gadget'),
@@ -59,7 +71,10 @@ test('names the template of a kind that Kubernetes has removed', async () => {
 
 test('supplies an image that only real nodes may have, as try does, and fails for a mistyped one', async () => {
   const pods = [pod('never', 'acme/api:1', 'Never'), pod('loaded', 'my-api:1'), pod('typo', 'ngnix:1')];
-  const { ignored, notJudged, assumptions } = await reportOf(pods.join('\n---\n'), { only, ignored: ['broken', 'image-cannot-be-pulled'] });
+  const { ignored, notJudged, assumptions } = await reportOf(pods.join('\n---\n'), {
+    only,
+    ignored: ['broken', 'image-cannot-be-pulled'],
+  });
   expect(notJudged).toEqual([]);
   expect(ignored.map(({ cause, object }) => `${cause}:${object?.name}`)).toEqual(['broken:typo']);
   expect(assumptions.join()).toContain('the cluster has the image my-api:1');
@@ -91,8 +106,12 @@ test('explains a crash at the start by its reason, and not by a risk of later up
 });
 
 test('does not judge a Service whose only port an unknown program does not declare', async () => {
-  const server = pod('web, labels: { app: web }', 'acme/api:1').replace('name: main', '$&, ports: [{ containerPort: 3000 }]');
-  const service = '{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: web }, ports: [{ port: 80 }] } }';
+  const server = pod('web, labels: { app: web }', 'acme/api:1').replace(
+    'name: main',
+    '$&, ports: [{ containerPort: 3000 }]',
+  );
+  const service =
+    '{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: web }, ports: [{ port: 80 }] } }';
   expect(await reportOf(`${server}\n---\n${service}`, { only })).toMatchObject({
     findings: [],
     notJudged: [{ cause: 'undeclared-port', because: expect.stringMatching(/^in Service web, it sends to port 80/) }],
@@ -110,7 +129,9 @@ test.each([
     [`/app/${folder}/kind.yaml`]: `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: { name: boats.acme.io }\nspec: ${spec}`,
     '/app/templates/boat.yaml': `apiVersion: acme.io/${version}\nkind: Boat\nmetadata: { name: one }`,
   });
-  expect(findings).toMatchObject([{ cause: 'rejected', object: { kind: 'Boat' }, advice: expect.stringContaining(advice) }]);
+  expect(findings).toMatchObject([
+    { cause: 'rejected', object: { kind: 'Boat' }, advice: expect.stringContaining(advice) },
+  ]);
 });
 
 test('reports a hook that needs a Secret which its chart creates later', async () => {
@@ -122,7 +143,9 @@ kind: Job
 metadata: { name: migrate, annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded } }
 spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, image: "acme/migrate:1", envFrom: [{ secretRef: { name: own } }] }] } } }`,
   });
-  expect([...findings, ...notJudged]).toMatchObject([{ cause: 'rejected', place: { path: '/app/templates/job.yaml' } }]);
+  expect([...findings, ...notJudged]).toMatchObject([
+    { cause: 'rejected', place: { path: '/app/templates/job.yaml' } },
+  ]);
 });
 
 test('gives the line of a manifest without a name, and does not blame the routes to a local image beside it', async () => {
@@ -142,7 +165,8 @@ test('rehearses a chart with a ServiceMonitor, and assumes that the cluster know
   const { outcome, assumptions } = await reportOfFolder({
     ...chart,
     '/app/templates/pod.yaml': pod('web'),
-    '/app/templates/monitor.yaml': 'apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: { name: web }\nspec: {}',
+    '/app/templates/monitor.yaml':
+      'apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: { name: web }\nspec: {}',
   });
   expect(outcome).toBe('passed');
   expect(assumptions.join()).toContain('the cluster has CustomResourceDefinition servicemonitors');
@@ -163,7 +187,8 @@ test('an upgrade may bring a definition after its object, and the report names t
 });
 
 test('says that a suspended CronJob was not run, and that a Service has no pods', async () => {
-  const template = '{ spec: { restartPolicy: Never, containers: [{ name: main, image: busybox, command: ["false"] }] } }';
+  const template =
+    '{ spec: { restartPolicy: Never, containers: [{ name: main, image: busybox, command: ["false"] }] } }';
   const spec = `{ suspend: true, schedule: "0 3 * * *", jobTemplate: { spec: { template: ${template} } } }`;
   const off = `${flowWorkload('spare', { spec: 'replicas: 0,' })}\n---\n${flowService('spare')}`;
   const { assumptions } = await reportOf(
@@ -183,14 +208,19 @@ test('names a container that exits after a while keeps-restarting', async () => 
 test('hides the value of a Secret that a failing container has printed', async () => {
   const secret = '{ apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { WORD: open-sesame } }';
   const container = 'envFrom: [{ secretRef: { name: login } }], command: [sh, -c, "echo wrong $WORD; false"]';
-  const { findings } = await reportOf(`${secret}\n---\n${flowWorkload('worker', { image: 'busybox:1.36', container })}`, { only });
+  const { findings } = await reportOf(
+    `${secret}\n---\n${flowWorkload('worker', { image: 'busybox:1.36', container })}`,
+    { only },
+  );
   expect(findings).toMatchObject([{ because: expect.stringContaining('“wrong ***”') }]);
 });
 
 test('rejects a second manifest that changes an immutable field, and does not judge a lone HelmRelease', async () => {
   const secret = (type: string): string => `{ apiVersion: v1, kind: Secret, metadata: { name: login }, type: ${type} }`;
   const release = '{ apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: { name: cache }, spec: {} }';
-  expect(await reportOf([secret('a'), secret('b'), release].join('\n---\n'), { only, ignored: ['rejected'] })).toMatchObject({
+  expect(
+    await reportOf([secret('a'), secret('b'), release].join('\n---\n'), { only, ignored: ['rejected'] }),
+  ).toMatchObject({
     ignored: [{ because: expect.stringContaining('immutable') }],
     notJudged: [{ cause: 'unknown-kind' }],
   });

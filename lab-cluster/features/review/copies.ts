@@ -38,7 +38,10 @@ export interface Copies {
   own(): Copy;
   /** A new copy from before the command with this index. Its files are those of the end. */
   before(command: number): Copy;
-  /** The same starting state after the solution. `revision` is that of the start. Undefined if the solution misses a goal. */
+  /**
+   * The same starting state after the solution. `revision` is that of the start. Undefined if the solution misses a
+   * goal.
+   */
   solved(): { readonly copy: Copy; readonly revision: number } | undefined;
 }
 
@@ -51,7 +54,9 @@ export function copiesOf(work: Work, source: WorkSource, options: ReplayOptions)
     );
   }
   const task = taskOf(source, work.seed ?? 0);
-  return createCopies(work, task, (part, command) => taskCopy(task, replayTask(part, task, source.samples, { ...options, command })));
+  return createCopies(work, task, (part, command) =>
+    taskCopy(task, replayTask(part, task, source.samples, { ...options, command })),
+  );
 }
 
 function createCopies(
@@ -78,7 +83,9 @@ function taskCopy(task: ExamTask, { desk, isExact }: { readonly desk: Desk; read
     isExact,
     files: () =>
       Object.fromEntries(
-        Object.entries(desk.files).flatMap(([path, { content }]) => (content === undefined ? [] : [[toText(path), toText(content)]])),
+        Object.entries(desk.files).flatMap(([path, { content }]) =>
+          content === undefined ? [] : [[toText(path), toText(content)]],
+        ),
       ),
     type(script) {
       const shell = shellWith(cluster, desk.files);

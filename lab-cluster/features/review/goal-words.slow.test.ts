@@ -11,16 +11,24 @@ function problemsOf(name: string, goals: readonly Goal[]): readonly string[] {
 }
 
 test('the goals of lessons and drills have their words', () => {
-  expect(courseNames().flatMap((name) => courseLesson(name).tasks.flatMap(({ goals }) => problemsOf(name, goals)))).toEqual([]);
+  expect(
+    courseNames().flatMap((name) => courseLesson(name).tasks.flatMap(({ goals }) => problemsOf(name, goals))),
+  ).toEqual([]);
 });
 
 test('the goals of exam tasks have their words', () => {
-  expect(Object.entries(taskFilesIn(COURSE_FOLDER)).flatMap(([name, file]) => problemsOf(name, taskOf({ name, file }, 1).goals))).toEqual(
-    [],
-  );
+  expect(
+    Object.entries(taskFilesIn(COURSE_FOLDER)).flatMap(([name, file]) =>
+      problemsOf(name, taskOf({ name, file }, 1).goals),
+    ),
+  ).toEqual([]);
 });
 
 test('a script without words is reported', () => {
-  const file = '{title: T, items: [cka/logs], lesson: l, text: t, solution: s, explanation: e, goals: [{title: G, all: [{run: ls}]}]}';
-  expect(problemsOf('a', taskOf({ name: 'a', file }, 1).goals)).toEqual(['a, "G": run needs about', 'a, "G": run needs wanted']);
+  const file =
+    '{title: T, items: [cka/logs], lesson: l, text: t, solution: s, explanation: e, goals: [{title: G, all: [{run: ls}]}]}';
+  expect(problemsOf('a', taskOf({ name: 'a', file }, 1).goals)).toEqual([
+    'a, "G": run needs about',
+    'a, "G": run needs wanted',
+  ]);
 });

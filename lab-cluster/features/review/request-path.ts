@@ -36,16 +36,19 @@ export function requestPairOf(goal: Check, miss: Miss, own: Copy, solved: Copy):
   if (check === undefined || right === undefined || yours === undefined) return undefined;
   const url = check.key === 'request' ? parseUrl((check.fields as RequestCheck).url) : undefined;
   const asked = { host: url?.host ?? '', path: url?.target ?? '' };
-  const sides = (place: (sent: Sent, other: Sent) => Place | undefined) => comparedStops(place(right, yours), place(yours, right));
+  const sides = (place: (sent: Sent, other: Sent) => Place | undefined) =>
+    comparedStops(place(right, yours), place(yours, right));
   const routes = sides(({ cluster, request, service }, other) =>
     routePlace(cluster, request.choice?.route ?? other.request.choice?.route, { ...asked, service }),
   );
   const services = sides(({ cluster, service }, other) => servicePlace(cluster, service ?? other.service));
-  const isServiceWrong = right.service === yours.service && services?.[1].settings.some(({ differs }) => differs) === true;
+  const isServiceWrong =
+    right.service === yours.service && services?.[1].settings.some(({ differs }) => differs) === true;
   const shown = routes === undefined || isServiceWrong ? services : undefined;
   const [wanted, actual] = [pathOf(right, routes?.[0], shown?.[0]), pathOf(yours, routes?.[1], shown?.[1])];
   if (wanted.result === actual.result && wanted.server === actual.server) return undefined;
-  const host = url?.authority ?? `${yours.service?.split('/')[1] ?? (yours.server || right.server)}:${yours.request.port}`;
+  const host =
+    url?.authority ?? `${yours.service?.split('/')[1] ?? (yours.server || right.server)}:${yours.request.port}`;
   return { client: yours.client, host, path: asked.path, wanted, yours: actual };
 }
 
@@ -62,7 +65,8 @@ function send(check: Check, copy: Copy): Sent | undefined {
   const workloadOf = (pod = ''): string => (pod === '' ? '' : (ends.ownersOf(pod).at(-1)?.metadata.name ?? ''));
   const client = from.kind === 'internet' ? '' : from.kind === 'node' ? from.node : workloadOf(from.pod);
   // A connection that fails at a proxy has no choice, but it has not reached the application either.
-  const isProxied = choice !== undefined || ['Ingress', 'Gateway'].includes((check.fields as Partial<RequestCheck>).via?.kind ?? '');
+  const isProxied =
+    choice !== undefined || ['Ingress', 'Gateway'].includes((check.fields as Partial<RequestCheck>).via?.kind ?? '');
   const last = isProxied ? calls?.at(-1) : request;
   return {
     cluster,
@@ -74,11 +78,17 @@ function send(check: Check, copy: Copy): Sent | undefined {
   };
 }
 
-function pathOf({ request, last, service, server }: Sent, route: Stop | undefined, backend: Stop | undefined): RequestPath {
+function pathOf(
+  { request, last, service, server }: Sent,
+  route: Stop | undefined,
+  backend: Stop | undefined,
+): RequestPath {
   const { result, outcome, choice, address } = request;
   const stops = [route, backend].filter((stop) => stop !== undefined);
   const isServed = last?.outcome === 'answered';
-  const passed = [route && choice !== undefined, backend && service !== undefined && address !== ''].filter(Boolean).length;
+  const passed = [route && choice !== undefined, backend && service !== undefined && address !== ''].filter(
+    Boolean,
+  ).length;
   const proxy = route?.title.startsWith('HTTPRoute') === true ? 'the Gateway' : 'the controller';
   return {
     stops,

@@ -47,5 +47,9 @@ export function routePlace(
   const isChosen = ({ backend }: Rule): number => Number(` ${backend}`.includes(` ${asked.service?.split('/')[1]}:`));
   const [rule] = rulesOf(route.kind, spec).toSorted((a, b) => isChosen(b) - isChosen(a) || nearestTo(asked)(a, b));
   if (rule === undefined) return { title, main: [spec === undefined ? 'does not exist' : 'no rules'], more: [] };
-  return { title, main: [rule.type, rule.path], more: [rule.host || 'any host', rule.headers || 'any headers', `→ ${rule.backend}`] };
+  return {
+    title,
+    main: [rule.type, rule.path],
+    more: [rule.host || 'any host', rule.headers || 'any headers', `→ ${rule.backend}`],
+  };
 }

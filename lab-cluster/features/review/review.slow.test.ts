@@ -52,7 +52,9 @@ test('follows a request to the wrong rule, and finds its line and the command th
     solution: `${writeRoute('PathPrefix')}; ${apply}`,
   });
   const review = reviewOf(task, writeRoute('Exact', { harmless: 'label' }), apply, 'kubectl create configmap harmless');
-  expect(review.findings.goals[0]?.found).toContain('The nearest one is Exact /teal in HTTPRoute web. Exact matches only');
+  expect(review.findings.goals[0]?.found).toContain(
+    'The nearest one is Exact /teal in HTTPRoute web. Exact matches only',
+  );
   const stops = (text: string) => [
     {
       title: 'HTTPRoute web',
@@ -95,7 +97,9 @@ test('names why a pod does not run, and repairs an immutable field together with
 });
 
 test('shows no change that leaves a goal open', () => {
-  const task = taskWith([{ object: 'configmap/a' }, { run: 'test -d folder' }], { solution: 'kubectl create configmap a; mkdir folder' });
+  const task = taskWith([{ object: 'configmap/a' }, { run: 'test -d folder' }], {
+    solution: 'kubectl create configmap a; mkdir folder',
+  });
   expect(reviewOf(task, 'true').findRepair()).toBeUndefined();
 });
 
@@ -112,15 +116,21 @@ test('reveals the fault of a drill, and blames no command for it', () => {
     request: { yours: { reached: 1, result: 'Refused' } },
   });
   const repair = review.findRepair();
-  expect([changedIn(repair), repair?.origins]).toEqual([['Service web removed app: wbe', 'Service web added app: web'], []]);
+  expect([changedIn(repair), repair?.origins]).toEqual([
+    ['Service web removed app: wbe', 'Service web added app: web'],
+    [],
+  ]);
 });
 
 test('names the flag that a rollback lacked, and not a harmless one', () => {
-  const task = taskWith([{ object: 'deployment/web', has: { spec: { template: { spec: { containers: [{ image: 'nginx:1.25' }] } } } } }], {
-    start:
-      'kubectl create deployment web --image=nginx:1.25; for v in 6 7; do sleep 9; kubectl set image deploy/web nginx=nginx:1.2$v; done',
-    solution: 'kubectl rollout undo deployment/web --to-revision=1',
-  });
+  const task = taskWith(
+    [{ object: 'deployment/web', has: { spec: { template: { spec: { containers: [{ image: 'nginx:1.25' }] } } } } }],
+    {
+      start:
+        'kubectl create deployment web --image=nginx:1.25; for v in 6 7; do sleep 9; kubectl set image deploy/web nginx=nginx:1.2$v; done',
+      solution: 'kubectl rollout undo deployment/web --to-revision=1',
+    },
+  );
   const undo = 'k rollout undo deploy $app -o name';
   const repair = reviewOf(task, 'app=web', undo, 'k get pods').findRepair();
   expect(changedIn(repair)).toEqual([`Your command removed ${undo}`, `Your command added ${undo} --to-revision=1`]);
@@ -130,7 +140,9 @@ test('names the flag that a rollback lacked, and not a harmless one', () => {
 test('names a wrong flag also if another goal stays open', () => {
   const create = 'kubectl create configmap a --from-literal';
   const goals = [{ object: 'configmap/a', has: { data: { b: 'c' } } }, { run: 'test -d folder' }];
-  expect(reviewOf(taskWith(goals, { solution: `${create}=b=c; mkdir folder` }), `${create} b=d`).findRepair()).toMatchObject({
+  expect(
+    reviewOf(taskWith(goals, { solution: `${create}=b=c; mkdir folder` }), `${create} b=d`).findRepair(),
+  ).toMatchObject({
     sentence: 'In your command, `--from-literal b=d` should be `--from-literal=b=c`.',
     gainedGoals: 1,
   });

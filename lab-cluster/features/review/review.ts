@@ -1,4 +1,5 @@
-// Reviews the work on one exam task or drill, by comparing copies of the learner's cluster with a solved one. It changes no score.
+// Reviews the work on one exam task or drill, by comparing copies of the learner's cluster with a solved one. It
+// changes no score.
 import { readWork } from '../hand-in/read-work.ts';
 import { commandsOf, type Work, type WorkSource } from '../hand-in/work.ts';
 import { type Copies, type Copy, copiesOf } from './copies.ts';
@@ -32,7 +33,10 @@ export class Review {
     const solved = (this.#solved = results.every(({ isMet }) => isMet) ? undefined : copies.solved());
     const goals = results.map((result, index) => {
       const check = copies.goals[index]?.check;
-      return { ...result, request: solved && check && result.miss && requestPairOf(check, result.miss, own, solved.copy) };
+      return {
+        ...result,
+        request: solved && check && result.miss && requestPairOf(check, result.miss, own, solved.copy),
+      };
     });
     this.findings = { goals, hint: own.hint };
   }
@@ -47,7 +51,9 @@ export class Review {
     const flags = flagRepair(copies, commandsOf(this.#work), met, this.#nowMs);
     if (flags !== undefined && flags.gainedGoals === undefined) return flags;
     const whole = this.#repairOfState(solved);
-    return whole && flags ? { ...whole, sentence: flags.sentence, origins: [...flags.origins, ...whole.origins] } : (whole ?? flags);
+    return whole && flags
+      ? { ...whole, sentence: flags.sentence, origins: [...flags.origins, ...whole.origins] }
+      : (whole ?? flags);
   }
 
   #repairOfState(solved: NonNullable<ReturnType<Copies['solved']>>): Repair | undefined {
@@ -58,15 +64,25 @@ export class Review {
       );
       return [found, miss?.wanted, ...(settings ?? [])];
     });
-    const proof = proveRepair(copies, candidatesOf(copies, own, solved.copy, solved.revision), missed.join(' '), this.#nowMs);
+    const proof = proveRepair(
+      copies,
+      candidatesOf(copies, own, solved.copy, solved.revision),
+      missed.join(' '),
+      this.#nowMs,
+    );
     if (proof === undefined) return undefined;
     const { changes, recreated } = proof;
     const parts = changes.map((change) => ({
       ...partOf(change, own.files()),
       isRecreated: change.type === 'object' && recreated.has(change.key),
     }));
-    if (parts.flatMap(({ lines }) => lines).filter(({ change }) => change !== 'kept').length > MAX_CHANGED_LINES) return undefined;
-    return { parts, sentence: sentenceOf(changes), origins: changes.flatMap((change) => originsOf(change, this.#work, own)) };
+    if (parts.flatMap(({ lines }) => lines).filter(({ change }) => change !== 'kept').length > MAX_CHANGED_LINES)
+      return undefined;
+    return {
+      parts,
+      sentence: sentenceOf(changes),
+      origins: changes.flatMap((change) => originsOf(change, this.#work, own)),
+    };
   }
 }
 

@@ -33,7 +33,11 @@ describe('redirects', () => {
   const toHttps = 'filters: [{ type: RequestRedirect, requestRedirect: { scheme: https, statusCode: 301 } }]';
   const gateway = [
     ...WEB,
-    flowManifest(`${GATEWAY} Gateway`, 'door', 'spec: { gatewayClassName: edge, listeners: [{ name: http, protocol: HTTP, port: 80 }] }'),
+    flowManifest(
+      `${GATEWAY} Gateway`,
+      'door',
+      'spec: { gatewayClassName: edge, listeners: [{ name: http, protocol: HTTP, port: 80 }] }',
+    ),
     flowManifest(
       `${GATEWAY} HTTPRoute`,
       'shop',
@@ -47,7 +51,9 @@ describe('redirects', () => {
 
   test('a route that redirects to HTTPS fails if its Gateway has no such listener', async () => {
     const cause = /redirected to https:\/\/shop\.example\/, but the Gateway has no listener on port 443/;
-    expect((await changed(gateway)).effects).toContainEqual(expect.objectContaining({ fails: true, text: expect.stringMatching(cause) }));
+    expect((await changed(gateway)).effects).toContainEqual(
+      expect.objectContaining({ fails: true, text: expect.stringMatching(cause) }),
+    );
     expect(await tried(gateway)).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringMatching(cause) }] });
   });
 
@@ -59,7 +65,10 @@ describe('redirects', () => {
   test('an Ingress that redirects in a loop fails', async () => {
     const files = redirected('http://shop.example.com/');
     expect((await changed(files)).lines).toContain('!fails-now worse-answer shop');
-    expect(await tried(files)).toMatchObject({ outcome: 'failed', requests: [{ answer: 'redirect loop', result: 'broken' }] });
+    expect(await tried(files)).toMatchObject({
+      outcome: 'failed',
+      requests: [{ answer: 'redirect loop', result: 'broken' }],
+    });
   });
 
   test.each(['http://web/', 'http://web.default.svc.cluster.local/'])(
@@ -74,7 +83,10 @@ describe('redirects', () => {
   test('a new redirect to another site is a warning, and its answer is only assumed', async () => {
     const files = redirected('https://elsewhere.example/');
     expect((await changed(files)).lines).toContain('may-fail worse-answer shop');
-    expect(await tried(files)).toMatchObject({ outcome: 'passed', requests: [{ answer: '301 Moved Permanently', result: 'assumed' }] });
+    expect(await tried(files)).toMatchObject({
+      outcome: 'passed',
+      requests: [{ answer: '301 Moved Permanently', result: 'assumed' }],
+    });
   });
 
   test('a redirect to another host of the cluster gets the page there', async () => {
@@ -95,7 +107,12 @@ describe('redirects', () => {
 });
 
 describe('logins', () => {
-  const application = (client: Readonly<Record<string, string>>, image: string, port: number, server: string): readonly string[] => [
+  const application = (
+    client: Readonly<Record<string, string>>,
+    image: string,
+    port: number,
+    server: string,
+  ): readonly string[] => [
     flowWorkload('api', { image: 'acme/api:1', container: variables(client) }),
     flowWorkload('db', { image, container: server }),
     flowService('db', 'db', `ports: [{ port: ${port} }]`),
@@ -126,9 +143,14 @@ describe('logins', () => {
     ],
   ])('a change fails if %s no longer accepts the password of its client', async (product, files) => {
     const [change, report] = [await changed(files), await tried(files)];
-    expect(change.effects.filter(({ fails }) => fails)).toMatchObject([{ text: expect.stringContaining(`${product} refused the login`) }]);
+    expect(change.effects.filter(({ fails }) => fails)).toMatchObject([
+      { text: expect.stringContaining(`${product} refused the login`) },
+    ]);
     expect(report.causes).toMatchObject([
-      { type: 'mistake', text: expect.stringContaining(`Deployment api cannot use its database: ${product} refused the login`) },
+      {
+        type: 'mistake',
+        text: expect.stringContaining(`Deployment api cannot use its database: ${product} refused the login`),
+      },
     ]);
     expect(JSON.stringify([change, report])).not.toMatch(/first123|other456/);
   });
@@ -139,28 +161,47 @@ describe('logins', () => {
   });
 
   test('a change names a wrong password that both versions have', async () => {
-    const files = postgres('postgres://postgres:other456@db/postgres').map((text) => text.replace('acme/api:1', 'acme/api:«1|2»'));
+    const files = postgres('postgres://postgres:other456@db/postgres').map((text) =>
+      text.replace('acme/api:1', 'acme/api:«1|2»'),
+    );
     expect((await changed(files)).environments).toMatchObject([{ shared: ['Deployment api does not work'] }]);
   });
 
   test('a missing user is only a warning if a Job may create it', async () => {
-    const files = [...postgres('postgres://app:other456@db/postgres'), flowWorkload('setup', { kind: 'Job', image: 'acme/setup:1' })];
+    const files = [
+      ...postgres('postgres://app:other456@db/postgres'),
+      flowWorkload('setup', { kind: 'Job', image: 'acme/setup:1' }),
+    ];
     expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('no user') }]);
   });
 
   test('a password for a Redis that has none is a warning, because only some clients stop', async () => {
-    const files = application({ REDIS_HOST: 'db', REDIS_PASSWORD: 'first123' }, 'redis:7', 6379, 'args: [«--requirepass, first123|»]');
-    expect((await tried(files)).causes).toMatchObject([{ type: 'warning', text: expect.stringContaining('Redis has no password') }]);
+    const files = application(
+      { REDIS_HOST: 'db', REDIS_PASSWORD: 'first123' },
+      'redis:7',
+      6379,
+      'args: [«--requirepass, first123|»]',
+    );
+    expect((await tried(files)).causes).toMatchObject([
+      { type: 'warning', text: expect.stringContaining('Redis has no password') },
+    ]);
     expect((await changed(files)).lines).toContain('may-fail worse-answer api');
   });
 
   test('a needless password does not hide that Redis then asks for another one', async () => {
-    const files = application({ REDIS_URL: 'redis://:first123@db:6379' }, 'redis:7', 6379, 'args: [«|--requirepass, other456»]');
+    const files = application(
+      { REDIS_URL: 'redis://:first123@db:6379' },
+      'redis:7',
+      6379,
+      'args: [«|--requirepass, other456»]',
+    );
     expect((await changed(files)).lines).toContain('!fails-now worse-answer api');
   });
 
   test('a Redis without a password accepts any password for the user default', async () => {
-    expect((await tried(application({ REDIS_URL: 'redis://default:first123@db:6379' }, 'redis:7', 6379, ''))).causes).toEqual([]);
+    expect(
+      (await tried(application({ REDIS_URL: 'redis://default:first123@db:6379' }, 'redis:7', 6379, ''))).causes,
+    ).toEqual([]);
   });
 
   test('a client that two databases refuse gets both causes', async () => {
@@ -176,13 +217,19 @@ describe('logins', () => {
 
   test('a change warns if Redis gets a password, and the address in an argument has none', async () => {
     const [, ...server] = application({}, 'redis:7', 6379, 'args: [«|--requirepass, first123»]');
-    const client = flowWorkload('api', { image: 'acme/api:1', container: 'args: [serve, "--cache-server=tcp://db:6379"]' });
+    const client = flowWorkload('api', {
+      image: 'acme/api:1',
+      container: 'args: [serve, "--cache-server=tcp://db:6379"]',
+    });
     expect((await changed([client, ...server])).lines).toContain('may-fail worse-answer api');
   });
 
   test('a database that does not exist is only a question, because the program may create it', async () => {
     const files = postgres('postgres://postgres:first123@db/orders');
-    expect(await tried(files)).toMatchObject({ outcome: 'not-judged', questions: [{ text: expect.stringContaining('orders') }] });
+    expect(await tried(files)).toMatchObject({
+      outcome: 'not-judged',
+      questions: [{ text: expect.stringContaining('orders') }],
+    });
     expect((await reportOf(files.join('\n---\n'), { only: ['start'] })).outcome).toBe('not-judged');
   });
 
@@ -199,7 +246,10 @@ describe('workloads that share their requests', () => {
       pod: `volumes: [{ name: settings, configMap: { name: ${name} } }]`,
     }),
   ];
-  const both = (blue: number, green: number): readonly string[] => [...answering('blue', blue), ...answering('green', green)];
+  const both = (blue: number, green: number): readonly string[] => [
+    ...answering('blue', blue),
+    ...answering('green', green),
+  ];
   const shared = (files: readonly string[], spec = ''): readonly string[] => [
     ...files.map((text) => text.replaceAll(/app: (?:blue|green)/g, '$&, tier: web')),
     flowManifest('Service', 'web', `spec: { selector: { tier: web }, ports: [{ port: 80 }], ${spec} }`),
@@ -209,12 +259,16 @@ describe('workloads that share their requests', () => {
     [404, 502],
     [502, 404],
   ])('behind one Service, the answers %i and %i fail', async (blue, green) => {
-    expect((await tried(shared(both(blue, green)))).requests).toMatchObject([{ answer: '502 Bad Gateway', result: 'broken' }]);
+    expect((await tried(shared(both(blue, green)))).requests).toMatchObject([
+      { answer: '502 Bad Gateway', result: 'broken' },
+    ]);
   });
 
   test('a workload that no request reaches costs the tick', async () => {
     expect((await tried(shared(both(200, 200)))).requests).toMatchObject([{ result: 'works' }]);
-    expect((await tried(shared(both(200, 200), 'sessionAffinity: ClientIP'))).requests).toMatchObject([{ result: 'assumed' }]);
+    expect((await tried(shared(both(200, 200), 'sessionAffinity: ClientIP'))).requests).toMatchObject([
+      { result: 'assumed' },
+    ]);
   });
 
   test.each([
@@ -222,8 +276,17 @@ describe('workloads that share their requests', () => {
     [502, 200],
   ])('behind the weights of an HTTPRoute, the answers %i and %i fail', async (blue, green) => {
     const rule = '{ backendRefs: [{ name: blue, port: 80 }, { name: green, port: 80 }] }';
-    const route = flowManifest(`${GATEWAY} HTTPRoute`, 'shop', `spec: { parentRefs: [{ name: door }], rules: [${rule}] }`);
-    const { requests } = await tried([...both(blue, green), flowService('blue', 'blue'), flowService('green', 'green'), route]);
+    const route = flowManifest(
+      `${GATEWAY} HTTPRoute`,
+      'shop',
+      `spec: { parentRefs: [{ name: door }], rules: [${rule}] }`,
+    );
+    const { requests } = await tried([
+      ...both(blue, green),
+      flowService('blue', 'blue'),
+      flowService('green', 'green'),
+      route,
+    ]);
     expect(requests).toMatchObject([{ answer: '502 Bad Gateway' }]);
   });
 });
@@ -236,6 +299,13 @@ test('try and the start of a rehearsal both fail if the server behind an Ingress
 
 test('a change fails if it resumes a Job that fails after two minutes', async () => {
   const container = 'command: [sh, -c, "sleep 120; exit 1"]';
-  const job = flowWorkload('migrate', { kind: 'Job', image: 'busybox:1.36', spec: 'suspend: «true|false», backoffLimit: 0,', container });
-  expect((await changed([...WEB, job])).effects.filter(({ fails }) => fails)).toMatchObject([{ object: { name: 'migrate' } }]);
+  const job = flowWorkload('migrate', {
+    kind: 'Job',
+    image: 'busybox:1.36',
+    spec: 'suspend: «true|false», backoffLimit: 0,',
+    container,
+  });
+  expect((await changed([...WEB, job])).effects.filter(({ fails }) => fails)).toMatchObject([
+    { object: { name: 'migrate' } },
+  ]);
 });

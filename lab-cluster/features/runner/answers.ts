@@ -1,4 +1,5 @@
-// Judges an object, or the answer to a request: how bad it is, why, and whether a real cluster would surely give it too.
+// Judges an object, or the answer to a request: how bad it is, why, and whether a real cluster would surely give it
+// too.
 import type { Pod } from '../../api/core/pod/types.ts';
 import { INGRESS_NGINX } from '../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
@@ -11,7 +12,12 @@ import type { LoggedRequest } from '../../components/network/logged-request.ts';
 import { HIDDEN } from '../../explain/judge/hidden-secrets.ts';
 import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import { objectNamed } from '../../explain/judge/request/failed-call.ts';
-import { isOfRedirect, redirectLoop, redirectToClosedPort, redirectToClusterName } from '../../explain/judge/request/redirects.ts';
+import {
+  isOfRedirect,
+  redirectLoop,
+  redirectToClosedPort,
+  redirectToClusterName,
+} from '../../explain/judge/request/redirects.ts';
 import { type InstalledFiles, type Ruled, rulingOn } from '../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import type { Application } from '../../manifests/application/application.ts';
@@ -31,7 +37,10 @@ import { isDown } from '../../explain/judge/settled/workload-state.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { storeKeyOf } from './waiting.ts';
 
-/** `unverified`: a status from 400 to 499, which a sound server may give, a redirect out of the cluster, or a needless password. */
+/**
+ * `unverified`: a status from 400 to 499, which a sound server may give, a redirect out of the cluster, or a needless
+ * password.
+ */
 export const GRADES = ['good', 'unverified', 'failed'] as const;
 type Grade = (typeof GRADES)[number];
 
@@ -46,12 +55,23 @@ export interface Failure {
   readonly because: string;
   /** The field to correct, as far as it is known. */
   readonly place: { readonly object: KubeObject; readonly path: Path };
-  /** A proven failure makes the application broken. Any other one depends on the real program or cluster, and is an open question. */
+  /**
+   * A proven failure makes the application broken. Any other one depends on the real program or cluster, and is an open
+   * question.
+   */
   readonly certainty: 'proven' | 'unproven';
 }
 
 /** Their simulated side is not the user's: a proxy's namespace, a client's address, a certificate, or the internet. */
-const OF_SIMULATION = ['policy-drop', 'source-range', 'tls-failed', 'no-controller', 'wrong-class', 'outside-host', 'other-resolver'];
+const OF_SIMULATION = [
+  'policy-drop',
+  'source-range',
+  'tls-failed',
+  'no-controller',
+  'wrong-class',
+  'outside-host',
+  'other-resolver',
+];
 /** An unknown program may have other pages, ports and protocols than its manifest shows. */
 const OF_PROGRAM = ['no-page', 'path-not-rewritten', 'port-closed', 'wrong-protocol'];
 
@@ -74,25 +94,37 @@ export function gradeOf(answer: Answer): Grade {
   return loss !== undefined || result?.failure || isRefused ? 'failed' : 'good';
 }
 
-/** Whether the answer counts against the application by itself. A call without a connection doesn't, as the program may never make it. */
+/**
+ * Whether the answer counts against the application by itself. A call without a connection doesn't, as the program may
+ * never make it.
+ */
 function isFailure({ type }: Probe, answer: Answer): boolean {
   const { fault } = requestOf(answer);
   return isNeedlessPassword(fault) || (gradeOf(answer) === 'failed' && (type === 'entrance' || fault !== undefined));
 }
 
-/** Traefik answers 404 where a rule matches that it cannot use. Another scheme may work, and few controllers ignore a default backend. */
+/**
+ * Traefik answers 404 where a rule matches that it cannot use. Another scheme may work, and few controllers ignore a
+ * default backend.
+ */
 function isRuleIgnored({ result, choice, calls = [], fault }: LoggedRequest): boolean {
-  const mayWork = fault?.type === 'setting' && (fault.setting === 'other entry point' || fault.setting === 'default backend');
+  const mayWork =
+    fault?.type === 'setting' && (fault.setting === 'other entry point' || fault.setting === 'default backend');
   return result?.status.startsWith('404') === true && choice?.backend !== undefined && calls.length === 0 && !mayWork;
 }
 
-/** The Service that has answered in place of the one that the asked rule of an Ingress names. A canary shares its rule on purpose. */
+/**
+ * The Service that has answered in place of the one that the asked rule of an Ingress names. A canary shares its rule
+ * on purpose.
+ */
 export function unexpectedBackend({ object, entrance }: EntranceProbe, { sent: [first] }: Answer): string | undefined {
   const { backend, weight, route, match } = first.record.first.request.choice ?? {};
-  const isCanary = weight !== undefined || `${INGRESS_NGINX.annotationPrefix}canary` in (object.metadata.annotations ?? {});
+  const isCanary =
+    weight !== undefined || `${INGRESS_NGINX.annotationPrefix}canary` in (object.metadata.annotations ?? {});
   // An Exact rule and a Prefix rule can have the same path, and so the same first request.
   const isTwin = route?.key === keyOf(object) && match?.path === entrance.request.path;
-  if (object.kind !== 'Ingress' || typeof backend !== 'string' || entrance.detail === '' || isCanary || isTwin) return undefined;
+  if (object.kind !== 'Ingress' || typeof backend !== 'string' || entrance.detail === '' || isCanary || isTwin)
+    return undefined;
   return backend === `${object.metadata.namespace}/${entrance.detail}` ? undefined : backend.replace(/^.*\//, '');
 }
 
@@ -111,15 +143,22 @@ export function answerText(answer: Answer): string {
   return result === undefined ? 'timed out' : result.failure || 'connected';
 }
 
-/** Undefined for a good answer, for a redirect out of the cluster, and for a call that only kubelab's own guesses have spoilt. */
+/**
+ * Undefined for a good answer, for a redirect out of the cluster, and for a call that only kubelab's own guesses have
+ * spoilt.
+ */
 export function failureIn(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
   const found = causeOf(cluster, answer);
   if (found === undefined) return undefined;
-  if (probe.type === 'call' && isOfGuess(probe, found, cluster.parts.application.at(found.call.startUs))) return undefined;
+  if (probe.type === 'call' && isOfGuess(probe, found, cluster.parts.application.at(found.call.startUs)))
+    return undefined;
   return judged(cluster, probe, found, gradeOf(answer));
 }
 
-/** The failure, if it counts against the application. Most answers from 400 to 499 don't, as only the real program knows its paths and users. */
+/**
+ * The failure, if it counts against the application. Most answers from 400 to 499 don't, as only the real program knows
+ * its paths and users.
+ */
 export function countedFailure(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
   if (gradeOf(answer) === 'good') return undefined;
   const failure = failureIn(cluster, probe, answer);
@@ -145,23 +184,30 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = sentenceText(found.because ?? cause.sentence);
-  const isSure = isProven(probe, grade, found, cluster.parts.application.at(call.startUs)) && !hasDoubtfulPods(cluster, probe, call);
+  const isSure =
+    isProven(probe, grade, found, cluster.parts.application.at(call.startUs)) && !hasDoubtfulPods(cluster, probe, call);
   return { cause, call, because, place, certainty: isSure ? 'proven' : 'unproven' };
 }
 
 /** Whether the request depends on pods that fail here, but might work with their real program. */
 function hasDoubtfulPods(cluster: Cluster, probe: Sender, { startUs }: LoggedRequest): boolean {
   const model = cluster.parts.application.at(startUs);
-  const workloads = objectsBehind(objectIn(model, probe), model).filter((each) => workloadOf(each) !== undefined && isDown(each));
-  return workloads.some((each) => ruledOn(cluster, storeKeyOf(cluster, each), undefined, startUs)?.ruling.state === 'uncertain');
+  const workloads = objectsBehind(objectIn(model, probe), model).filter(
+    (each) => workloadOf(each) !== undefined && isDown(each),
+  );
+  return workloads.some(
+    (each) => ruledOn(cluster, storeKeyOf(cluster, each), undefined, startUs)?.ruling.state === 'uncertain',
+  );
 }
 
 /** The judge's cause of an answer that is not good. */
 export function causeOf(cluster: Cluster, answer: Answer): RequestFailure | undefined {
   const { sent, last, unfollowed } = answer;
   const call = requestOf(answer);
-  if (unfollowed?.reason === 'loop') return failureAt(call, redirectLoop(sent.map(({ url }) => shownRedirect(cluster, answer, url))));
-  if (unfollowed?.reason === 'cluster-name') return failureAt(call, redirectToClusterName(shownRedirect(cluster, answer, unfollowed.url)));
+  if (unfollowed?.reason === 'loop')
+    return failureAt(call, redirectLoop(sent.map(({ url }) => shownRedirect(cluster, answer, url))));
+  if (unfollowed?.reason === 'cluster-name')
+    return failureAt(call, redirectToClusterName(shownRedirect(cluster, answer, unfollowed.url)));
   if (sent.length > 1 && call.loss?.type === 'noPort') {
     const route = sent.at(-2)?.record.first.request.choice?.route;
     const [url, port = 0] = [shownRedirect(cluster, answer, last.url), parseUrl(last.url)?.port];
@@ -171,7 +217,9 @@ export function causeOf(cluster: Cluster, answer: Answer): RequestFailure | unde
   return failureOf(cluster, call, cluster.whySource(call.startUs));
 }
 
-/** A clause that names the policies that have dropped a call, if any have. The judge leaves these names to the picture. */
+/**
+ * A clause that names the policies that have dropped a call, if any have. The judge leaves these names to the picture.
+ */
 export function droppingPolicies({ parts }: Cluster, { loss }: LoggedRequest): readonly string[] {
   if (loss?.type !== 'policy') return [];
   const pod = parts.store.listAt<Pod>('pods').find(({ status }) => status.podIP === loss.address);
@@ -195,7 +243,8 @@ function restsOnInventedContent(object: KubeObject, model: Application): boolean
 
 function isProven(probe: Sender, grade: Grade, { cause, call }: RequestFailure, model: Application): boolean {
   const { type } = cause;
-  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined) return isLoginProven(probe.login, call.fault, model);
+  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined)
+    return isLoginProven(probe.login, call.fault, model);
   const object = objectIn(model, probe);
   const assumptions = model.assumptionsOf(object);
   if (type === 'unknown' || restsOnInventedContent(object, model)) return false;
@@ -207,7 +256,8 @@ function isProven(probe: Sender, grade: Grade, { cause, call }: RequestFailure, 
   if (type === 'server-setting' && grade === 'unverified') return false;
   // The program may not read the variable that has the wrong host or port.
   const isOfAddress = probe.type === 'call' && (type === 'missing-service-port' || type === 'no-such-name');
-  const dependsOnProgram = (isOfAddress || OF_PROGRAM.includes(type)) && assumptions.some(({ about }) => about === 'image');
+  const dependsOnProgram =
+    (isOfAddress || OF_PROGRAM.includes(type)) && assumptions.some(({ about }) => about === 'image');
   return !dependsOnProgram && !OF_SIMULATION.includes(type);
 }
 

@@ -1,4 +1,5 @@
-// Sends the requests of probes. Where a Service or a route spreads them over several workloads, each of these must answer.
+// Sends the requests of probes. Where a Service or a route spreads them over several workloads, each of these must
+// answer.
 import type { Service } from '../../api/core/service/types.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
@@ -19,7 +20,9 @@ const MAX_TRIES = 50;
 export function ask<P extends Probe>(cluster: Cluster, probes: readonly P[]): ReadonlyMap<P, Answer> {
   const answersOf = (type: Probe['type']): ReadonlyMap<P, Answer> =>
     answersTo(cluster, new Map(probes.filter((probe) => probe.type === type).map((probe) => [probe, probe.order])));
-  const visits = [...answersOf('entrance')].map(([probe, first]) => [probe, worstAnswer(cluster, probe, first)] as const);
+  const visits = [...answersOf('entrance')].map(
+    ([probe, first]) => [probe, worstAnswer(cluster, probe, first)] as const,
+  );
   const answers = new Map([...visits, ...answersOf('call')]);
   if (answers.size > 0) cluster.runUntil(cluster.nowUs + AFTERMATH_US);
   return answers;
@@ -28,7 +31,9 @@ export function ask<P extends Probe>(cluster: Cluster, probes: readonly P[]): Re
 /** Repeats a request until it has failed, or has reached each workload that could get it. */
 function worstAnswer(cluster: Cluster, probe: Probe, first: Answer): Answer {
   const ends = new RequestEnds(cluster.parts.store, undefined);
-  const unasked = new Set<string | undefined>(callsOf(requestOf(first)).flatMap((call) => sharingWorkloads(cluster, ends, call)));
+  const unasked = new Set<string | undefined>(
+    callsOf(requestOf(first)).flatMap((call) => sharingWorkloads(cluster, ends, call)),
+  );
   let [answer, worst] = [first, first];
   for (let tries = 1; ; tries++) {
     if (GRADES.indexOf(gradeOf(answer)) > GRADES.indexOf(gradeOf(worst))) worst = answer;
@@ -45,7 +50,9 @@ function sharingWorkloads(cluster: Cluster, ends: RequestEnds, call: LoggedReque
   const backends = weightedBackends(cluster, ends, call);
   const keys = backends.length > 0 ? backends : [ends.serviceOf(call)];
   const services = keys.flatMap((key) => (cluster.objectAt(`services/${key}`) as Service | undefined) ?? []);
-  const serving = services.flatMap((service) => workloadsBehind(service, model)).filter(({ object }) => readyPodOf(object, model));
+  const serving = services
+    .flatMap((service) => workloadsBehind(service, model))
+    .filter(({ object }) => readyPodOf(object, model));
   return serving.length > 1 ? serving.map(({ object }) => object.metadata.uid) : [];
 }
 
@@ -53,7 +60,12 @@ function sharingWorkloads(cluster: Cluster, ends: RequestEnds, call: LoggedReque
 function weightedBackends(cluster: Cluster, ends: RequestEnds, call: LoggedRequest): readonly string[] {
   const { route, backend } = call.choice ?? {};
   if (typeof backend !== 'object') return backend === undefined ? [] : [backend];
-  const references = itemsAt(cluster.objectAt(`${ROUTE_PLURALS.HTTPRoute}/${route?.key}`), ['spec', 'rules', backend.rule, 'backendRefs']);
+  const references = itemsAt(cluster.objectAt(`${ROUTE_PLURALS.HTTPRoute}/${route?.key}`), [
+    'spec',
+    'rules',
+    backend.rule,
+    'backendRefs',
+  ]);
   return references.flatMap((reference, index) => {
     const key = ends.backendOf({ ...call, choice: { ...call.choice, backend: { rule: backend.rule, index } } });
     return valueAt(reference, ['weight']) === 0 ? [] : (key ?? []);

@@ -18,7 +18,10 @@ export function whenSiteIsEmpty(cluster: Cluster, request: LoggedRequest): 'alwa
   const mounts = workload.containers.flatMap((placed) => (placed.role === 'main' ? mountsOf(placed, workload) : []));
   const volume = mountAt(fault.file, mounts)?.volume;
   // Code that wasn't run may write the page, and a stand-in is empty only because kubelab has made it up.
-  if (volume === undefined || cluster.why(`pods/${request.pod}`)?.assumptions?.some(({ name }) => name !== 'despite-risk'))
+  if (
+    volume === undefined ||
+    cluster.why(`pods/${request.pod}`)?.assumptions?.some(({ name }) => name !== 'despite-risk')
+  )
     return undefined;
   if (volume.emptyDir !== undefined) return 'always';
   const claimName = volume.persistentVolumeClaim?.claimName;

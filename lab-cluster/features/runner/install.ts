@@ -39,13 +39,15 @@ export class TrialInstaller extends Installer {
     this.#api = api;
     this.#clock = clock;
     this.#ownObjects = new Set(
-      objects.filter(({ kind, metadata }) => metadata.namespace === 'kube-system' || kind.startsWith('ClusterRole')).map(idOf),
+      objects
+        .filter(({ kind, metadata }) => metadata.namespace === 'kube-system' || kind.startsWith('ClusterRole'))
+        .map(idOf),
     );
   }
 
   /**
-   * Installs the first version. One `kubectl apply` takes plain files in the order of their names, so that a pod may start before its
-   * quota or its settings. Sooner or later it restarts with them, so they are applied first here.
+   * Installs the first version. One `kubectl apply` takes plain files in the order of their names, so that a pod may
+   * start before its quota or its settings. Sooner or later it restarts with them, so they are applied first here.
    */
   install(release: Release, { onFailure, ...given }: InstallOptions): readonly Step[] {
     const options = this.#runnable(given);
@@ -69,12 +71,18 @@ export class TrialInstaller extends Installer {
     return this.#ownObjects.has(idOf(manifest));
   }
 
-  #runnable({ adapt = (manifest) => manifest, ...options }: DeliverOptions): DeliverOptions & Required<Pick<DeliverOptions, 'adapt'>> {
+  #runnable({
+    adapt = (manifest) => manifest,
+    ...options
+  }: DeliverOptions): DeliverOptions & Required<Pick<DeliverOptions, 'adapt'>> {
     return {
       ...options,
       adapt: (manifest) => {
         // The server of an aggregated API is mostly a placeholder, which would block other objects.
-        const adapted = manifest.kind === 'APIService' || this.isTaken(manifest) ? undefined : (adapt(manifest) as KubeObject | undefined);
+        const adapted =
+          manifest.kind === 'APIService' || this.isTaken(manifest)
+            ? undefined
+            : (adapt(manifest) as KubeObject | undefined);
         return adapted && keepingFailedPods(withOnlyIpv4(withoutWebhookRules(adapted)));
       },
     };

@@ -1,4 +1,5 @@
-// Says what a request has shown about an application whose page the simulation cannot produce: its route, its port and its databases.
+// Says what a request has shown about an application whose page the simulation cannot produce: its route, its port and
+// its databases.
 import type { Service } from '../../api/core/service/types.ts';
 import type { Ingress } from '../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -21,11 +22,14 @@ export function knownRoute(cluster: Cluster, path: RequestPath): Omit<KnownRoute
   const [last, port] = [chain.at(-1), chain.at(-1)?.port?.number];
   const workload = receiverOf(last, cluster, model);
   const server = workload && port !== undefined ? serverAt(workload, port) : undefined;
-  if (workload === undefined || server === undefined || port === undefined || !lacksRealPage(workload, server, model)) return undefined;
+  if (workload === undefined || server === undefined || port === undefined || !lacksRealPage(workload, server, model))
+    return undefined;
   const hops = chain.flatMap((call) => [
     ...(call.route === undefined ? serviceHop(call, cluster) : routeHop(call, cluster)),
     ...(call.route === undefined && call !== last ? proxyHop(receiverOf(call, cluster, model)) : []),
-    ...(call.route !== undefined && chain[chain.indexOf(call) + 1]?.service === undefined ? backendHop(call, chain, cluster) : []),
+    ...(call.route !== undefined && chain[chain.indexOf(call) + 1]?.service === undefined
+      ? backendHop(call, chain, cluster)
+      : []),
   ]);
   const { container } = server;
   const declared = container.ports?.findIndex(({ containerPort }) => containerPort === port) ?? -1;
@@ -40,7 +44,13 @@ function forwardingChain({ calls }: RequestPath): readonly Call[] {
   let passing = 0;
   for (const [number, call] of calls.entries()) {
     const parent = calls[passing];
-    if (call.parent !== passing || parent === undefined || call.answer.status === undefined || call.assumedFrom !== undefined) continue;
+    if (
+      call.parent !== passing ||
+      parent === undefined ||
+      call.answer.status === undefined ||
+      call.assumedFrom !== undefined
+    )
+      continue;
     if (parent.route === undefined && parent.answer.firstLine !== call.answer.firstLine) continue;
     chain.push(call);
     passing = number;
@@ -56,7 +66,9 @@ function receiverOf(call: Call | undefined, cluster: Cluster, { around }: Applic
 
 function serverAt({ containers }: Workload, port: number): PlacedContainer | undefined {
   const running = containers.filter(({ role }) => role !== 'init');
-  const declaring = running.find(({ container }) => container.ports?.some(({ containerPort }) => containerPort === port));
+  const declaring = running.find(({ container }) =>
+    container.ports?.some(({ containerPort }) => containerPort === port),
+  );
   return declaring ?? running.find(({ role }) => role === 'main');
 }
 
@@ -65,24 +77,32 @@ function factOf(text: string, object: string, path: Path): KnownFact {
 }
 
 function arrivalText({ labels }: Workload, call: Call | undefined): string {
-  if (labels[STANDS_IN_FOR] !== undefined) return 'Your files don’t have this Service, so we assume that your cluster does.';
-  return call?.port?.isAssumed === false ? 'The pod’s server is listening there.' : 'We assume your program is listening there.';
+  if (labels[STANDS_IN_FOR] !== undefined)
+    return 'Your files don’t have this Service, so we assume that your cluster does.';
+  return call?.port?.isAssumed === false
+    ? 'The pod’s server is listening there.'
+    : 'We assume your program is listening there.';
 }
 
 function routeHop({ route }: Call, cluster: Cluster): readonly KnownFact[] {
   const object = route?.object === undefined ? undefined : cluster.objectAt(route.object);
   if (route?.object === undefined || object === undefined) return [];
   const subject = `${object.kind} **${object.metadata.name}**`;
-  if (route.isDefault) return [factOf(`${subject} sent it to its default backend.`, route.object, ['spec', 'defaultBackend'])];
+  if (route.isDefault)
+    return [factOf(`${subject} sent it to its default backend.`, route.object, ['spec', 'defaultBackend'])];
   const rewrite = route.forwarded?.isRewritten ? `, and rewrote the path to \`${route.forwarded.path}\`` : '';
-  return [factOf(`${subject} matched \`${route.host}${route.path}\`${rewrite}.`, route.object, ruleField(object, route))];
+  return [
+    factOf(`${subject} matched \`${route.host}${route.path}\`${rewrite}.`, route.object, ruleField(object, route)),
+  ];
 }
 
 function ruleField(object: KubeObject, { host, path }: NonNullable<Call['route']>): Path {
   const rules = object.kind === 'Ingress' ? ((object as Ingress).spec.rules ?? []) : [];
   const fields = rules.flatMap((rule, at) =>
     (rule.http?.paths ?? []).flatMap((each, index) =>
-      (rule.host ?? '') === host && (each.path ?? '/') === path ? [['spec', 'rules', at, 'http', 'paths', index, 'path']] : [],
+      (rule.host ?? '') === host && (each.path ?? '/') === path
+        ? [['spec', 'rules', at, 'http', 'paths', index, 'path']]
+        : [],
     ),
   );
   return fields[0] ?? ['spec', 'rules'];
@@ -90,7 +110,10 @@ function ruleField(object: KubeObject, { host, path }: NonNullable<Call['route']
 
 function serviceHop({ service, port }: Call, cluster: Cluster): readonly KnownFact[] {
   if (service === undefined || port === undefined) return [];
-  const from = service.type === 'NodePort' && service.nodePort !== undefined ? `NodePort ${service.nodePort}` : `port ${service.port}`;
+  const from =
+    service.type === 'NodePort' && service.nodePort !== undefined
+      ? `NodePort ${service.nodePort}`
+      : `port ${service.port}`;
   return passedOn(service.object, { from, port: service.port, to: port.number }, cluster);
 }
 
@@ -100,20 +123,32 @@ function backendHop(call: Call, chain: readonly Call[], cluster: Cluster): reado
   const to = chain[chain.indexOf(call) + 1]?.port?.number;
   const ports = key === undefined ? [] : ((cluster.objectAt(key) as Service | undefined)?.spec.ports ?? []);
   const { port } =
-    ports.find(({ targetPort }) => targetPort === to) ?? ports.find(({ targetPort }) => typeof targetPort === 'string') ?? {};
-  return key === undefined || to === undefined || port === undefined ? [] : passedOn(key, { from: `port ${port}`, port, to }, cluster);
+    ports.find(({ targetPort }) => targetPort === to) ??
+    ports.find(({ targetPort }) => typeof targetPort === 'string') ??
+    {};
+  return key === undefined || to === undefined || port === undefined
+    ? []
+    : passedOn(key, { from: `port ${port}`, port, to }, cluster);
 }
 
-function passedOn(key: string, ports: { from: string; port: number; to: number }, cluster: Cluster): readonly KnownFact[] {
+function passedOn(
+  key: string,
+  ports: { from: string; port: number; to: number },
+  cluster: Cluster,
+): readonly KnownFact[] {
   const service = cluster.objectAt(key) as Service | undefined;
   if (service === undefined) return [];
   const index = Math.max(0, service.spec.ports?.findIndex(({ port }) => port === ports.port) ?? 0);
   const way = ports.from === `port ${ports.to}` ? `on to port ${ports.to}` : `from ${ports.from} to port ${ports.to}`;
-  return [factOf(`Service **${service.metadata.name}** passed it ${way}.`, key, ['spec', 'ports', index, 'targetPort'])];
+  return [
+    factOf(`Service **${service.metadata.name}** passed it ${way}.`, key, ['spec', 'ports', index, 'targetPort']),
+  ];
 }
 
 function proxyHop(workload: Workload | undefined): readonly KnownFact[] {
   if (workload === undefined) return [];
   const field = [...workload.path, 'spec', 'containers', 0, 'image'];
-  return [factOf(`The web server in **${workload.object.metadata.name}** forwarded it.`, pluralKeyOf(workload.object), field)];
+  return [
+    factOf(`The web server in **${workload.object.metadata.name}** forwarded it.`, pluralKeyOf(workload.object), field),
+  ];
 }

@@ -67,8 +67,11 @@ function outcomeText(walk: PacketWalk | undefined, service: Service | undefined)
 /** It is put together from the parts of the address, so that no password can slip through in a query or an option. */
 function targetText({ setting, scheme, host, port }: Address, service: Service | undefined): string {
   if (setting.isSecret) {
-    const secret = setting.source?.object.kind === 'Secret' ? `Secret \`${setting.source.object.metadata.name}\`` : 'a Secret';
-    return service === undefined ? `the database that ${secret} names` : `Service \`${service.metadata.name}\`, through ${secret}`;
+    const secret =
+      setting.source?.object.kind === 'Secret' ? `Secret \`${setting.source.object.metadata.name}\`` : 'a Secret';
+    return service === undefined
+      ? `the database that ${secret} names`
+      : `Service \`${service.metadata.name}\`, through ${secret}`;
   }
   const number = port ?? service?.spec.ports?.[0]?.port;
   const server = number === undefined ? host : `${host}:${number}`;

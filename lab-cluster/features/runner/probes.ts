@@ -1,4 +1,5 @@
-// Lists the requests that show whether an application works: one to each entrance, and one along each known link between workloads.
+// Lists the requests that show whether an application works: one to each entrance, and one along each known link
+// between workloads.
 import { controllerIn } from '../../api/networking/ingress/controllers.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -45,7 +46,9 @@ export interface CallProbe {
 
 const MAX_RULES = 8;
 
-/** The requests of visitors: to the routes and open Services, or else to all Services. Then each login to a database. */
+/**
+ * The requests of visitors: to the routes and open Services, or else to all Services. Then each login to a database.
+ */
 export function mainProbes(objects: readonly KubeObject[], cluster: Cluster): readonly Probe[] {
   const model = cluster.parts.application.at();
   const entrances = entriesIn(objects, model).flatMap((object) => {
@@ -82,7 +85,10 @@ export function callProbes(object: KubeObject, model: Application): readonly Cal
   return [...same.values()].flatMap(([first]) => first ?? []);
 }
 
-/** A call logs in to a database that the simulation runs. Any other only connects. Undefined for an address outside the files. */
+/**
+ * A call logs in to a database that the simulation runs. Any other only connects. Undefined for an address outside the
+ * files.
+ */
 export function callProbe(workload: Workload, address: Address, model: Application): CallProbe | undefined {
   const link = addressLink(workload, address, model.around);
   const [service] = (link?.targets ?? []) as readonly Service[];
@@ -100,22 +106,33 @@ export function readyPodOf({ metadata }: KubeObject, { around }: Application): P
 }
 
 function readyPods(around: Surroundings): ReadonlyMap<string, readonly Pod[]> {
-  const ready = around.ofKind<Pod>('Pod').filter((pod) => pod.metadata.deletionTimestamp === undefined && isPodReady(pod));
+  const ready = around
+    .ofKind<Pod>('Pod')
+    .filter((pod) => pod.metadata.deletionTimestamp === undefined && isPodReady(pod));
   return grouped(ready, (pod) => [around.topOwner(pod).metadata.uid ?? '']);
 }
 
 /** No simulated proxy serves a custom route, such as an IngressRoute, so its Services get the requests. */
 function entriesIn(objects: readonly KubeObject[], model: Application): readonly KubeObject[] {
-  const ofKind = (...kinds: readonly string[]): readonly KubeObject[] => objects.filter((object) => kinds.includes(kindKeyOf(object)));
-  const custom = objects.filter((object) => kindKeyOf(object) !== object.kind).flatMap((object) => model.linksOf(object));
+  const ofKind = (...kinds: readonly string[]): readonly KubeObject[] =>
+    objects.filter((object) => kinds.includes(kindKeyOf(object)));
+  const custom = objects
+    .filter((object) => kindKeyOf(object) !== object.kind)
+    .flatMap((object) => model.linksOf(object));
   const routed = new Set(custom.flatMap(({ role, targets }) => (role === 'routes' ? targets.map(keyOf) : [])));
   const services = (ofKind('Service') as readonly Service[]).filter(
     ({ spec }) => spec.clusterIP !== 'None' && spec.type !== 'ExternalName',
   );
-  const open = services.filter((service) => /^(?:NodePort|LoadBalancer)$/.test(service.spec.type ?? '') || routed.has(keyOf(service)));
+  const open = services.filter(
+    (service) => /^(?:NodePort|LoadBalancer)$/.test(service.spec.type ?? '') || routed.has(keyOf(service)),
+  );
   // The bare address of an ingress controller matches no rule.
-  const isOfController = (service: Service): boolean => workloadsBehind(service, model).some(({ spec }) => controllerIn(spec.containers));
-  const entries = [...ofKind('Ingress', 'HTTPRoute'), ...open.filter((each) => !isSwitchedOff(each, model) && !isOfController(each))];
+  const isOfController = (service: Service): boolean =>
+    workloadsBehind(service, model).some(({ spec }) => controllerIn(spec.containers));
+  const entries = [
+    ...ofKind('Ingress', 'HTTPRoute'),
+    ...open.filter((each) => !isSwitchedOff(each, model) && !isOfController(each)),
+  ];
   return entries.length > 0 ? entries : services.filter((service) => !isSwitchedOff(service, model));
 }
 
@@ -124,10 +141,14 @@ function isSwitchedOff(service: Service, model: Application): boolean {
   return servers.length > 0 && servers.every(({ object }) => workloadState(object) === 'off');
 }
 
-/** Whether the user's own workload answers there, or a route that only redirects. A stand-in's answer says nothing about the application. */
+/**
+ * Whether the user's own workload answers there, or a route that only redirects. A stand-in's answer says nothing about
+ * the application.
+ */
 export function answersItself(entry: KubeObject, model: Application): boolean {
   const behind = objectsBehind(entry, model);
-  const isOwn = (each: KubeObject): boolean => workloadOf(each) !== undefined && !runsStandIn(each) && workloadState(each) !== 'off';
+  const isOwn = (each: KubeObject): boolean =>
+    workloadOf(each) !== undefined && !runsStandIn(each) && workloadState(each) !== 'off';
   return behind.some(isOwn) || !behind.some(({ kind }) => kind === 'Service');
 }
 

@@ -15,8 +15,8 @@ export interface Answer {
   readonly sent: readonly [SentRequest, ...SentRequest[]];
   readonly last: SentRequest;
   /**
-   * Set if the last answer is a redirect that was not followed. `outside`: the cluster doesn't serve that address. `cluster-name`: the
-   * client is outside the cluster, and only pods can use that address.
+   * Set if the last answer is a redirect that was not followed. `outside`: the cluster doesn't serve that address.
+   * `cluster-name`: the client is outside the cluster, and only pods can use that address.
    */
   readonly unfollowed?: { readonly reason: 'loop' | 'outside' | 'cluster-name'; readonly url: string };
   /** Another workload could get this request, but none of its repeats went there. */
@@ -64,7 +64,11 @@ function sendAll<Key>(cluster: Cluster, orders: ReadonlyMap<Key, PacketOrder>): 
 }
 
 /** Undefined if the last answer is no redirect. Simplified: the client keeps no cookies. */
-export function nextStep(cluster: Cluster, order: PacketOrder, { sent, last }: Answer): PacketOrder | Answer['unfollowed'] {
+export function nextStep(
+  cluster: Cluster,
+  order: PacketOrder,
+  { sent, last }: Answer,
+): PacketOrder | Answer['unfollowed'] {
   const { status = 0, headers = [] } = last.response ?? {};
   const location = headerOf(headers, 'location');
   const from = parseUrl(last.url);
@@ -78,7 +82,17 @@ export function nextStep(cluster: Cluster, order: PacketOrder, { sent, last }: A
   // A form may send its visitor back to its own page.
   const isRepeated = sent.filter((each) => isSameUrl(parseUrl(each.url), to)).length > 1;
   if (isRepeated || sent.length > MAX_REDIRECTS) return { reason: 'loop', url };
-  const { url: _url, host: _host, path: _path, port: _port, scheme: _scheme, method, body, headers: own, ...sender } = order;
+  const {
+    url: _url,
+    host: _host,
+    path: _path,
+    port: _port,
+    scheme: _scheme,
+    method,
+    body,
+    headers: own,
+    ...sender
+  } = order;
   const { service: _service, entrance: _entrance, toPod: _pod, ...client } = sender;
   const form = keepsMethod && { ...(method && { method }), ...(body && { body }), ...(own && { headers: own }) };
   return { ...client, ...form, ...target, url };
@@ -109,7 +123,11 @@ function isDeadEnd(cluster: Cluster, order: PacketOrder, from: Url, to: Url): bo
 /** Whether only the cluster's DNS knows the host, or it is the cluster IP of a Service. */
 function isClusterName({ parts }: Cluster, host: string): boolean {
   if (host.endsWith('.svc') || host.endsWith(`.svc.${CLUSTER_DOMAIN}`)) return true;
-  const namesOf = ({ metadata: { name, namespace }, spec }: Service): readonly unknown[] => [name, `${name}.${namespace}`, spec.clusterIP];
+  const namesOf = ({ metadata: { name, namespace }, spec }: Service): readonly unknown[] => [
+    name,
+    `${name}.${namespace}`,
+    spec.clusterIP,
+  ];
   return parts.store.listAt<Service>('services').some((service) => namesOf(service).includes(host));
 }
 

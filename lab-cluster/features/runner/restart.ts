@@ -27,11 +27,20 @@ export async function deletePodsOf(cluster: Cluster, api: KubeApi, workloads: re
 }
 
 /** Ends a rollout that hangs: each Deployment then starts anew from its current template. */
-export async function deleteReplicaSetsOf(cluster: Cluster, api: KubeApi, deployments: readonly KubeObject[]): Promise<void> {
+export async function deleteReplicaSetsOf(
+  cluster: Cluster,
+  api: KubeApi,
+  deployments: readonly KubeObject[],
+): Promise<void> {
   const { around } = cluster.parts.application.at();
   const owners = new Set(deployments.map(({ metadata }) => metadata.uid));
-  for (const { metadata } of around.ofKind('ReplicaSet').filter((each) => owners.has(around.topOwner(each).metadata.uid)))
-    await api.request({ method: 'DELETE', path: `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets/${metadata.name}` });
+  for (const { metadata } of around
+    .ofKind('ReplicaSet')
+    .filter((each) => owners.has(around.topOwner(each).metadata.uid)))
+    await api.request({
+      method: 'DELETE',
+      path: `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets/${metadata.name}`,
+    });
 }
 
 /** `changed` is an edited copy of a stored workload. */
@@ -44,10 +53,23 @@ export async function restartAs(cluster: Cluster, api: KubeApi, changed: KubeObj
     return deletePodsOf(cluster, api, [changed]);
   }
   await api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } });
-  const body = cloneValue({ ...changed, status: undefined, metadata: { ...metadata, uid: undefined, managedFields: undefined } });
-  const generated = [['spec', 'selector'], ...JOB_LABELS.map((label) => ['spec', 'template', 'metadata', 'labels', label])];
-  for (const field of changed.kind === 'Job' ? generated : []) if (valueAt(body, field)) applyEdit(body, { op: 'remove', path: field });
-  await api.request({ method: 'POST', path: collectionPath(resource, metadata.namespace), headers: JSON_BODY, body: JSON.stringify(body) });
+  const body = cloneValue({
+    ...changed,
+    status: undefined,
+    metadata: { ...metadata, uid: undefined, managedFields: undefined },
+  });
+  const generated = [
+    ['spec', 'selector'],
+    ...JOB_LABELS.map((label) => ['spec', 'template', 'metadata', 'labels', label]),
+  ];
+  for (const field of changed.kind === 'Job' ? generated : [])
+    if (valueAt(body, field)) applyEdit(body, { op: 'remove', path: field });
+  await api.request({
+    method: 'POST',
+    path: collectionPath(resource, metadata.namespace),
+    headers: JSON_BODY,
+    body: JSON.stringify(body),
+  });
 }
 
 /** A copy without this init container, or without the command and probes of another container. */

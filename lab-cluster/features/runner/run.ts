@@ -1,5 +1,6 @@
-// An application that runs in a cluster of its own. It decides when nothing is left to happen, and keeps what was still pending then.
-// Its waits yield seconds. A subclass runs the cluster for so long, because each command has other things to do meanwhile.
+// An application that runs in a cluster of its own. It decides when nothing is left to happen, and keeps what was still
+// pending then. Its waits yield seconds. A subclass runs the cluster for so long, because each command has other things
+// to do meanwhile.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
@@ -40,8 +41,8 @@ export class Run {
   }
 
   /**
-   * Runs until every probe has run, every scheduled exit has come, and each CronJob has had one Job. Call it when the workloads have
-   * started. `keys` are those of the application's objects, as `plural/namespace/name`.
+   * Runs until every probe has run, every scheduled exit has come, and each CronJob has had one Job. Call it when the
+   * workloads have started. `keys` are those of the application's objects, as `plural/namespace/name`.
    */
   *untilNothingIsLeft(keys: readonly string[], options: WatchOptions = {}): Wait {
     const { cluster } = this;
@@ -51,7 +52,8 @@ export class Run {
     if (watched.some((key) => this.#isRetrying(key))) yield ATTEMPT_SECONDS;
     for (const job of jobs) {
       const isExplained = open.some(({ workload }) => workload.metadata.uid === job.cronJob.metadata.uid);
-      if (!isExplained && !isJudged(cluster, job)) open.push({ type: 'cron-job', workload: job.cronJob, container: undefined });
+      if (!isExplained && !isJudged(cluster, job))
+        open.push({ type: 'cron-job', workload: job.cronJob, container: undefined });
     }
     const others = this.pending.filter(({ workload }) => !keys.includes(storeKeyOf(cluster, workload)));
     this.pending = [...others, ...open];
@@ -87,7 +89,9 @@ export class Run {
     const { cluster } = this;
     const watched = { cluster, keys, stepSeconds: STEP_SECONDS };
     const isDecided = (): boolean =>
-      workloadsOf(watched).every(({ object }) => isSettled(object) || isLasting(cluster.why(storeKeyOf(cluster, object))));
+      workloadsOf(watched).every(
+        ({ object }) => isSettled(object) || isLasting(cluster.why(storeKeyOf(cluster, object))),
+      );
     if (!isDecided()) yield* until(watched, isDecided);
   }
 

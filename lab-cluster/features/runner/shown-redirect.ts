@@ -11,7 +11,9 @@ export function shownRedirect(cluster: Cluster, { sent }: Answer, url: string): 
   const [first] = sent;
   if (url === first.url) return url;
   const source = cluster.whySource();
-  const pods = sent.flatMap(({ record }) => receiversOf(record.first.request)).flatMap((key) => cluster.objectAt(`pods/${key}`) ?? []);
+  const pods = sent
+    .flatMap(({ record }) => receiversOf(record.first.request))
+    .flatMap((key) => cluster.objectAt(`pods/${key}`) ?? []);
   const secrets = [...new Set(pods)].flatMap((pod) => secretsNear(pod, source));
   // The host of the first request is from the manifests.
   const [known = ''] = (parseUrl(url)?.host === parseUrl(first.url)?.host && SCHEME_AND_HOST.exec(url)) || [];

@@ -18,18 +18,27 @@ export function withSubstitutes(manifests: readonly unknown[]): readonly unknown
       return [{ ...manifest, spec: { ...spec, scaleTargetRef: { ...scaleTargetRef, ...DEPLOYMENT } } }];
     if (manifest.kind !== 'Rollout' || template === undefined) return [withOnlyIpv4(manifest)];
     const metadata = assuming(manifest, 'kubelab runs the Rollout as a Deployment, without its strategy');
-    return [manifest, { ...DEPLOYMENT, metadata, spec: { ...(replicas !== undefined && { replicas }), selector, template } }];
+    return [
+      manifest,
+      { ...DEPLOYMENT, metadata, spec: { ...(replicas !== undefined && { replicas }), selector, template } },
+    ];
   });
 }
 
 export function withOnlyIpv4(manifest: KubeObject): KubeObject {
-  const { ipFamilies, ipFamilyPolicy, ...spec } = (valueAt(manifest, ['spec']) ?? {}) as Readonly<Record<string, unknown>>;
-  if (manifest.kind !== 'Service' || !/IPv6|Require/.test(JSON.stringify([ipFamilies, ipFamilyPolicy]))) return manifest;
+  const { ipFamilies, ipFamilyPolicy, ...spec } = (valueAt(manifest, ['spec']) ?? {}) as Readonly<
+    Record<string, unknown>
+  >;
+  if (manifest.kind !== 'Service' || !/IPv6|Require/.test(JSON.stringify([ipFamilies, ipFamilyPolicy])))
+    return manifest;
   const metadata = assuming(manifest, 'kubelab has only IPv4, and assumes that your cluster has IPv6');
   return { ...manifest, metadata, spec } as KubeObject;
 }
 
-/** The server of a webhook is mostly a placeholder. Jobs can still write a certificate into a configuration without rules. */
+/**
+ * The server of a webhook is mostly a placeholder. Jobs can still write a certificate into a configuration without
+ * rules.
+ */
 export function withoutWebhookRules(manifest: KubeObject): KubeObject {
   if (!manifest.kind.endsWith('WebhookConfiguration')) return manifest;
   const webhooks = itemsAt(manifest, ['webhooks']).map((hook) => ({ ...(hook as object), rules: [] }));

@@ -2,7 +2,13 @@
 import { expect, test } from 'vitest';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
 import { needsOf } from '../../manifests/project/needs/needs.ts';
-import { flowClaim, flowIngress, flowManifest, flowService, flowWorkload } from '../../manifests/project/needs/testing.ts';
+import {
+  flowClaim,
+  flowIngress,
+  flowManifest,
+  flowService,
+  flowWorkload,
+} from '../../manifests/project/needs/testing.ts';
 import { bootToIdle } from '../../cluster/boot-to-idle.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
@@ -14,7 +20,10 @@ test.each([
 ] as const)('offers a stand-in for a node only if the cluster has node-1: preset %s', async (preset, expected) => {
   const cluster = createCluster({ preset, workers: 1, addons: false });
   bootToIdle(cluster);
-  const needs = needsOf({ manifests: readObjects(flowWorkload('web', { pod: 'nodeName: node01' })).objects, namespace: 'default' });
+  const needs = needsOf({
+    manifests: readObjects(flowWorkload('web', { pod: 'nodeName: node01' })).objects,
+    namespace: 'default',
+  });
   expect((await missingNeeds(new ClusterApi(cluster), needs)).map(({ name }) => name)).toEqual(expected);
 });
 
@@ -27,7 +36,9 @@ test('supplies only what the cluster lacks, and spreads labels over its zones', 
       pod: 'nodeSelector: { pool: a, kubernetes.io/hostname: nas }',
       container: 'resources: { limits: { acme.io/gpu: 1 } }',
     }),
-    flowWorkload('api', { pod: 'nodeSelector: { pool: b }, serviceAccountName: api, imagePullSecrets: [{ name: Bad }]' }),
+    flowWorkload('api', {
+      pod: 'nodeSelector: { pool: b }, serviceAccountName: api, imagePullSecrets: [{ name: Bad }]',
+    }),
     flowService('web'),
     flowIngress('web', 'web'),
     flowClaim('files', 'storageClassName: standard'),

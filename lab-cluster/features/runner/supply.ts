@@ -1,4 +1,5 @@
-// Gives a cluster the stand-ins for the needs of an application, through ordinary API requests. It never replaces an object.
+// Gives a cluster the stand-ins for the needs of an application, through ordinary API requests. It never replaces an
+// object.
 import { workloadOf } from '../../manifests/application/workload.ts';
 import {
   controllerIn,
@@ -44,10 +45,13 @@ export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promis
       );
     if (kind === 'StorageClass' && name === '') return (await storageClassesOf(api)).some(isDefaultClass);
     const user = neededBy[0]?.object;
-    if (kind === 'CustomResourceDefinition') return user !== undefined && (await mapper.find(user.apiVersion, user.kind)) !== undefined;
+    if (kind === 'CustomResourceDefinition')
+      return user !== undefined && (await mapper.find(user.apiVersion, user.kind)) !== undefined;
     const resource = first && (await mapper.find(first.apiVersion, first.kind));
     if (first === undefined || resource === undefined) return false;
-    return !isFailure(await api.request({ method: 'GET', path: objectPath(resource, first.metadata.namespace, first.metadata.name) }));
+    return !isFailure(
+      await api.request({ method: 'GET', path: objectPath(resource, first.metadata.namespace, first.metadata.name) }),
+    );
   };
   const missing: Need[] = [];
   for (const need of needs) if (!(await has(need))) missing.push(need);
@@ -55,26 +59,41 @@ export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promis
   return missing.map((need) => forRunningController(need, running));
 }
 
-/** Returns the API server's message for each stand-in that it has rejected. Apply the user's manifests through `withStandIns` afterwards. */
-export async function supplyNeeds(api: KubeApi, needs: readonly Need[], { parts }: Cluster): Promise<readonly string[]> {
+/**
+ * Returns the API server's message for each stand-in that it has rejected. Apply the user's manifests through
+ * `withStandIns` afterwards.
+ */
+export async function supplyNeeds(
+  api: KubeApi,
+  needs: readonly Need[],
+  { parts }: Cluster,
+): Promise<readonly string[]> {
   const missing = await missingNeeds(api, needs);
   const addOns = new Set(missing.flatMap(({ standIn }) => standIn.addOn ?? []));
   if (addOns.has('gatewayController')) addOns.add('gatewayKinds');
-  const texts = [...addOns].flatMap((name) => (name === 'gatewayKinds' || name === 'gatewayController' ? loadDownloads()[name]() : []));
+  const texts = [...addOns].flatMap((name) =>
+    name === 'gatewayKinds' || name === 'gatewayController' ? loadDownloads()[name]() : [],
+  );
   texts.push(...(await absentControllers(api, addOns, parts)));
   const ofAddOns = texts.flatMap((text) => readObjects(text).objects as readonly StandInManifest[]);
   const all = [...standInManifests(missing), ...ofAddOns.filter(({ kind }) => kind !== 'IngressClass')];
   // The user's own Namespace comes later, and adds its labels.
   const spaces = [...new Set(all.flatMap(({ metadata }) => metadata.namespace ?? []))];
   const isEarly = ({ kind }: StandInManifest): boolean => kind === 'Namespace' || kind === 'CustomResourceDefinition';
-  const early = [...all.filter(isEarly), ...spaces.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }))];
+  const early = [
+    ...all.filter(isEarly),
+    ...spaces.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+  ];
   const late = all.filter((manifest) => !isEarly(manifest));
   const errors = [...(await createAbsent(api, early)), ...(await createAbsent(api, late))];
   await equipNodes(api, missing);
   return errors;
 }
 
-/** Leaves the classes that the files ask for, so that they get the same disks as in `kubelab shell`. Files may bring any other name. */
+/**
+ * Leaves the classes that the files ask for, so that they get the same disks as in `kubelab shell`. Files may bring any
+ * other name.
+ */
 export async function deleteUnneededClasses(api: KubeApi, needs: readonly Need[]): Promise<void> {
   const wanted = needs.filter(({ kind, standIn }) => kind === 'StorageClass' && standIn.isKinder !== true);
   await deleteClasses(api, (storageClass) => !wanted.some((need) => meets(storageClass, need)));
@@ -100,12 +119,18 @@ async function storageClassesOf(api: KubeApi): Promise<readonly StorageClass[]> 
 }
 
 /** The manifests of the wanted ingress controllers that the cluster does not run yet. */
-async function absentControllers(api: KubeApi, wanted: ReadonlySet<string>, { machines }: Cluster['parts']): Promise<readonly string[]> {
+async function absentControllers(
+  api: KubeApi,
+  wanted: ReadonlySet<string>,
+  { machines }: Cluster['parts'],
+): Promise<readonly string[]> {
   const controllers = INGRESS_CONTROLLERS.filter(({ name }) => wanted.has(name));
   const running = controllers.length === 0 ? [] : await runningControllers(api);
   return controllers
     .filter((each) => !running.includes(each))
-    .map(({ name }, index) => loadDownloads().ingressController(name, ingressVariantOf(machines, running.length + index > 0)));
+    .map(({ name }, index) =>
+      loadDownloads().ingressController(name, ingressVariantOf(machines, running.length + index > 0)),
+    );
 }
 
 async function runningControllers(api: KubeApi): Promise<readonly IngressController[]> {
@@ -121,7 +146,9 @@ async function createAbsent(api: KubeApi, manifests: readonly StandInManifest[])
     const { apiVersion, kind, metadata } = manifest;
     const resource = await mapper.find(apiVersion, kind);
     if (resource === undefined) errors.push(`the cluster does not serve ${kind} in ${apiVersion}`);
-    else if (isFailure(await api.request({ method: 'GET', path: objectPath(resource, metadata.namespace, metadata.name) }))) {
+    else if (
+      isFailure(await api.request({ method: 'GET', path: objectPath(resource, metadata.namespace, metadata.name) }))
+    ) {
       const [path, headers] = [collectionPath(resource, metadata.namespace), { 'content-type': 'application/json' }];
       const response = await api.request({ method: 'POST', path, headers, body: JSON.stringify(manifest) });
       if (isFailure(response)) errors.push(String(response.body.message));
@@ -132,7 +159,10 @@ async function createAbsent(api: KubeApi, manifests: readonly StandInManifest[])
   return errors;
 }
 
-/** The values of one label take turns, so that each has nodes in all zones if there are enough. A host name gets one node. */
+/**
+ * The values of one label take turns, so that each has nodes in all zones if there are enough. A host name gets one
+ * node.
+ */
 async function equipNodes(api: KubeApi, needs: readonly Need[]): Promise<void> {
   const wanted = grouped(
     needs.flatMap(({ standIn: { label } }) => (label === undefined ? [] : [label])),
@@ -141,7 +171,9 @@ async function equipNodes(api: KubeApi, needs: readonly Need[]): Promise<void> {
   const devices = needs.flatMap(({ kind, name }) => (kind === 'device' ? [name] : []));
   if (wanted.size + devices.length === 0) return;
   const all = await itemsOf(api, '/api/v1/nodes');
-  const workers = all.filter(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined);
+  const workers = all.filter(
+    ({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
+  );
   for (const [index, { metadata }] of workers.entries()) {
     const labels = [...wanted].flatMap(([key, pairs]) => {
       const turn = workers.length >= ZONES * pairs.length ? Math.floor(index / ZONES) : index;
@@ -156,7 +188,9 @@ async function equipNodes(api: KubeApi, needs: readonly Need[]): Promise<void> {
         body,
       });
     const keys = new Set([...(metadata.annotations?.[NODE_STAND_INS]?.split(',') ?? []), ...wanted.keys(), ...devices]);
-    await patch('', { metadata: { labels: Object.fromEntries(labels), annotations: { [NODE_STAND_INS]: [...keys].join() } } });
+    await patch('', {
+      metadata: { labels: Object.fromEntries(labels), annotations: { [NODE_STAND_INS]: [...keys].join() } },
+    });
     const amounts = Object.fromEntries(devices.map((name) => [name, DEVICES_PER_NODE]));
     if (devices.length > 0) await patch('/status', { status: { capacity: amounts, allocatable: amounts } });
   }

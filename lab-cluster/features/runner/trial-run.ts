@@ -1,4 +1,5 @@
-// The run of a try: installs the application, waits for it, reports the progress, and notices when the user's goal is met.
+// The run of a try: installs the application, waits for it, reports the progress, and notices when the user's goal is
+// met.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { counted } from '../../base/text/phrases.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
@@ -60,7 +61,8 @@ export class TrialRun extends Run {
     await this.#options.progress(`applying ${counted(release.objects.length, 'object')}`);
     const steps = this.installer.install(release, { ...options, onFailure: 'go on' });
     // Without its rules, a webhook's configuration has no effect to judge.
-    for (const step of steps) if ('after' in step && !step.after.kind.endsWith('WebhookConfiguration')) this.add(step.after);
+    for (const step of steps)
+      if ('after' in step && !step.after.kind.endsWith('WebhookConfiguration')) this.add(step.after);
     await this.applyRollouts(release, options.adapt);
     return steps;
   }
@@ -68,7 +70,8 @@ export class TrialRun extends Run {
   /** Applies a Deployment for each Argo Rollout. */
   async applyRollouts({ objects, namespace }: Release, adapt: (manifest: KubeObject) => unknown): Promise<void> {
     const deployments = objects.flatMap((each) => withSubstitutes([each]).slice(1)) as readonly KubeObject[];
-    for (const { after } of await this.installer.apply(deployments.map(adapt), { source: '', namespace })) if (after) this.add(after);
+    for (const { after } of await this.installer.apply(deployments.map(adapt), { source: '', namespace }))
+      if (after) this.add(after);
   }
 
   add(stored: KubeObject): void {
@@ -88,7 +91,8 @@ export class TrialRun extends Run {
     await this.#pass(watched, this.untilNothingIsLeft(keys));
     const { until } = this.#options;
     const endUs = this.#startUs + (until?.limitUs ?? GOAL_LIMIT_US);
-    while (until !== undefined && !this.hasMetGoal && this.cluster.nowUs <= endUs) await this.#pass(watched, [STEP_SECONDS]);
+    while (until !== undefined && !this.hasMetGoal && this.cluster.nowUs <= endUs)
+      await this.#pass(watched, [STEP_SECONDS]);
   }
 
   async #pass(watched: Watched, wait: Iterable<number>): Promise<void> {
@@ -107,7 +111,11 @@ export class TrialRun extends Run {
     const { cluster } = this;
     const { until } = this.#options;
     // A condition may hold only for one revision.
-    for (let seen = -1; until !== undefined && !this.hasMetGoal && (cluster.nextUs() ?? Infinity) <= endUs; cluster.step()) {
+    for (
+      let seen = -1;
+      until !== undefined && !this.hasMetGoal && (cluster.nextUs() ?? Infinity) <= endUs;
+      cluster.step()
+    ) {
       if (seen !== cluster.revision) this.hasMetGoal = until.isMet(cluster);
       seen = cluster.revision;
     }

@@ -1,4 +1,5 @@
-// Decides how long a cluster runs before its workloads are judged. Each wait yields seconds, and its caller runs the cluster for so long.
+// Decides how long a cluster runs before its workloads are judged. Each wait yields seconds, and its caller runs the
+// cluster for so long.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -61,7 +62,10 @@ export function* untilStarted(watched: Watched): Wait {
   yield START_SECONDS;
 }
 
-/** Waits until the condition holds, or until no pod has reached a new state for longer than the settings of the workloads explain. */
+/**
+ * Waits until the condition holds, or until no pod has reached a new state for longer than the settings of the
+ * workloads explain.
+ */
 export function* until(watched: Watched, isReached: () => boolean): Wait<WaitEnd> {
   const { cluster, stepSeconds } = watched;
   const workloads = workloadsOf(watched);
@@ -95,7 +99,10 @@ export function workloadsOf({ cluster, keys }: Pick<Watched, 'cluster' | 'keys'>
 }
 
 /** The key under which the cluster stores an object: `plural/namespace/name`. */
-export function storeKeyOf({ parts }: Cluster, { apiVersion, kind, metadata: { namespace, name } }: KubeObject): string {
+export function storeKeyOf(
+  { parts }: Cluster,
+  { apiVersion, kind, metadata: { namespace, name } }: KubeObject,
+): string {
   return [parts.store.catalog.kindOf(apiVersion, kind)?.collection, namespace ?? [], name].flat().join('/');
 }
 
@@ -125,7 +132,8 @@ function patienceSeconds(workload: Workload, cluster: Cluster): number {
 export function startSeconds({ object, containers }: Workload, { parts }: Cluster): number {
   const waits = containers.flatMap(({ container: { image = '', startupProbe, readinessProbe } }) => {
     const found = parts.images.find(image);
-    const startMs = found !== undefined && 'definition' in found ? found.definition.startMs + found.definition.extraPullMs : 0;
+    const startMs =
+      found !== undefined && 'definition' in found ? found.definition.startMs + found.definition.extraPullMs : 0;
     const ofProbes = [startupProbe, readinessProbe].map(
       (probe) => (probe?.initialDelaySeconds ?? 0) + (probe?.periodSeconds ?? 0) * (probe?.successThreshold ?? 1),
     );

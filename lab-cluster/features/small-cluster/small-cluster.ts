@@ -1,4 +1,5 @@
-// The cluster on Home's first screen: types three commands, sends requests, and lets the user delete pods. It runs only when it is asked to.
+// The cluster on Home's first screen: types three commands, sends requests, and lets the user delete pods. It runs only
+// when it is asked to.
 import type { Overview } from '../../pictures/overview/overview-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
@@ -25,7 +26,12 @@ const HOLD_MS = 1400;
 const SLOW_SPEED = 0.4;
 
 export class SmallCluster {
-  readonly #cluster = createCluster({ addons: false, traceLimit: 2000, etcdHistoryLimit: 2000, inputLimit: { count: 0, bytes: 0 } });
+  readonly #cluster = createCluster({
+    addons: false,
+    traceLimit: 2000,
+    etcdHistoryLimit: 2000,
+    inputLimit: { count: 0, bytes: 0 },
+  });
   readonly #opening = this.#open();
   #runner: ScriptRunner | undefined;
   #command = '';
@@ -64,11 +70,14 @@ export class SmallCluster {
     return this.#frame();
   }
 
-  /** Yields the real time until its next part. The parts are short, because a lesson may be waiting for the same worker. */
+  /**
+   * Yields the real time until its next part. The parts are short, because a lesson may be waiting for the same worker.
+   */
   *#open(): Generator<number, undefined> {
     const cluster = this.#cluster;
     const [isBooted, limitUs] = [createBootCheck(cluster), bootLimitUs(cluster)];
-    while (!isBooted() && cluster.nowUs < limitUs && cluster.step()) if (cluster.eventCount % EVENTS_IN_SLICE === 0) yield 0;
+    while (!isBooted() && cluster.nowUs < limitUs && cluster.step())
+      if (cluster.eventCount % EVENTS_IN_SLICE === 0) yield 0;
     yield 0;
     this.#type(`kubectl create deployment ${NAME} --image=nginx`);
     cluster.runToIdle(MINUTE_US);
@@ -81,7 +90,10 @@ export class SmallCluster {
     yield 0;
   }
 
-  /** kubectl ends after its first output. Otherwise `delete` would wait until the pod has gone, and the user would not see it go. */
+  /**
+   * kubectl ends after its first output. Otherwise `delete` would wait until the pod has gone, and the user would not
+   * see it go.
+   */
   #type(command: string): void {
     this.#runner ??= new ScriptRunner(this.#cluster, {
       onOutput: () => void (this.#hasPrinted = true),

@@ -13,14 +13,20 @@ function exposed(name: string, fields: Parameters<typeof flowWorkload>[1]): read
 }
 
 function blog(name: string, login: Readonly<Record<string, string>>): readonly string[] {
-  return exposed(name, { image: 'wordpress', container: variables({ HOST: 'db', PASSWORD: 'first123', ...login }, 'WORDPRESS_DB_') });
+  return exposed(name, {
+    image: 'wordpress',
+    container: variables({ HOST: 'db', PASSWORD: 'first123', ...login }, 'WORDPRESS_DB_'),
+  });
 }
 
 test('fails for a refused login, an unknown database and a hidden page, and passes their twins', async () => {
   const root = 'mountPath: /usr/share/nginx/html';
   const report = await triedFiles({
     'app.yaml': [
-      flowWorkload('db', { image: 'mysql:8.0', container: variables({ MYSQL_ROOT_PASSWORD: 'first123', MYSQL_DATABASE: 'blog' }) }),
+      flowWorkload('db', {
+        image: 'mysql:8.0',
+        container: variables({ MYSQL_ROOT_PASSWORD: 'first123', MYSQL_DATABASE: 'blog' }),
+      }),
       flowService('db', 'db', 'ports: [{ port: 3306 }]'),
       ...blog('right', { USER: 'root', NAME: 'blog' }),
       ...blog('user', {}),
@@ -43,7 +49,9 @@ test('fails for a refused login, an unknown database and a hidden page, and pass
     name: 'broken',
     hidden: 'broken',
   });
-  const lines = report.causes.map(({ type, text, advice, places }) => `${type} at ${places[0]?.line}: ${text} → ${advice}\n`);
+  const lines = report.causes.map(
+    ({ type, text, advice, places }) => `${type} at ${places[0]?.line}: ${text} → ${advice}\n`,
+  );
   await expect(lines.join('')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'bad-answers.txt'));
   expect(JSON.stringify(report)).not.toMatch(/first123|other456/);
 });

@@ -1,4 +1,5 @@
-// Finds the edit that repairs a mistake of a try or settles one of its questions, if there is only one and it does no harm.
+// Finds the edit that repairs a mistake of a try or settles one of its questions, if there is only one and it does no
+// harm.
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import { problemsOfPart } from '../../manifests/project/refused-file.ts';
 import type { ManifestPart } from '../../manifests/project/project-types.ts';
@@ -26,21 +27,28 @@ export function certainFix(written: Written, cause: Cause): ResultFinding['fix']
 function fixOfError({ request }: Written, source: ManifestPart, line: number): Fix | undefined {
   // The offsets of a fix are those of the text with its variables filled in.
   if (source.fills?.length || /^kind:\s*["']?Secret\b/m.test(source.text)) return undefined;
-  const errors = problemsOfPart(source, request.project.definitions).filter((each) => each.severity === 'error' && each.line === line);
+  const errors = problemsOfPart(source, request.project.definitions).filter(
+    (each) => each.severity === 'error' && each.line === line,
+  );
   const [fix] = errors.length === 1 ? (errors[0]?.fixes ?? []) : [];
   return fix?.isCertain === true ? fix : undefined;
 }
 
 function fixOfMistake({ model, release }: Written, source: ManifestPart, cause: Cause): Fix | undefined {
   const names = new Set(cause.objects.map(nameKey));
-  const objects = model.around.objects.filter((object) => object.kind !== 'Secret' && names.has(nameKey(objectNameOf(object))));
+  const objects = model.around.objects.filter(
+    (object) => object.kind !== 'Secret' && names.has(nameKey(objectNameOf(object))),
+  );
   for (const { name, object, path, repair } of objects.flatMap((each) => model.mistakesOf(each))) {
     if (name !== cause.name || repair.harm !== 'none' || repair.edits === undefined) continue;
     const { path: file, line, document } = release.placeOf(objectNameOf(object), path) ?? {};
     if (document === undefined || file !== source.path || line !== cause.places[0]?.line) continue;
     const change = editedFields(source.text.slice(document.start, document.end), repair.edits);
     return (
-      change && { title: repair.text, changes: [{ ...change, start: document.start + change.start, end: document.start + change.end }] }
+      change && {
+        title: repair.text,
+        changes: [{ ...change, start: document.start + change.start, end: document.start + change.end }],
+      }
     );
   }
   return undefined;
@@ -56,5 +64,10 @@ function lineEditOf({ path, text }: ManifestPart, changes: readonly TextChange[]
   let [head, tail] = [0, 0];
   while (head < mostShared && before[head] === after[head]) head++;
   while (head + tail < mostShared && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
-  return { path, line: head + 1, before: before.slice(head, before.length - tail), after: after.slice(head, after.length - tail) };
+  return {
+    path,
+    line: head + 1,
+    before: before.slice(head, before.length - tail),
+    after: after.slice(head, after.length - tail),
+  };
 }

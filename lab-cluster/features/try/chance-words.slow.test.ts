@@ -1,13 +1,19 @@
 // Tests that a try judges what happens, whatever words the user's names, paths and logs contain.
 import { expect, test } from 'vitest';
-import { flowManifest as manifest, flowWorkload as workload, type PodFields } from '../../manifests/project/needs/testing.ts';
+import {
+  flowManifest as manifest,
+  flowWorkload as workload,
+  type PodFields,
+} from '../../manifests/project/needs/testing.ts';
 import { triedFiles } from './testing.ts';
 
 const script = (text: string): PodFields => ({ image: 'busybox:1.36', container: `command: [sh, -c, "${text}"]` });
 
 function faultyWorkloads(word: string, log: string): readonly string[] {
   return [
-    workload(`init-${word}`, { pod: `initContainers: [{ name: ${word}, image: "busybox:1.36", command: [/setup-${word}.sh] }]` }),
+    workload(`init-${word}`, {
+      pod: `initContainers: [{ name: ${word}, image: "busybox:1.36", command: [/setup-${word}.sh] }]`,
+    }),
     workload(`crash-${word}`, script(`echo '${log}'; sleep 8; exit 1`)),
     workload(`program-${word}`, { image: 'busybox:1.36', container: `command: [/bin/${word}]` }),
     workload(`file-${word}`, script(`cat /etc/${word}/mode`)),
@@ -54,7 +60,11 @@ test('judges a Job that patches a webhook, but not a script that uses the intern
   const { workloads } = await triedFiles({
     'app.yaml': [
       manifest('Secret', 'ca', 'stringData: { ca: certificate }'),
-      manifest('ClusterRoleBinding', 'patch', `${role}\nsubjects: [{ kind: ServiceAccount, name: default, namespace: default }]`),
+      manifest(
+        'ClusterRoleBinding',
+        'patch',
+        `${role}\nsubjects: [{ kind: ServiceAccount, name: default, namespace: default }]`,
+      ),
       manifest('ValidatingWebhookConfiguration', 'guard'),
       patch('right', 'guard'),
       patch('wrong', 'gaurd'),

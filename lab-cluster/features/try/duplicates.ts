@@ -27,7 +27,9 @@ const diagnoses = defineWording({
     lost: Path | undefined;
   }) => {
     const { object, other, stopsHelm, lost } = evidence;
-    const effect = stopsHelm ? 'helm refuses an object that does not belong to its release' : `that one overwrites ${lost?.join('.')}`;
+    const effect = stopsHelm
+      ? 'helm refuses an object that does not belong to its release'
+      : `that one overwrites ${lost?.join('.')}`;
     return {
       text: `${object.kind} ${object.name} is defined again in ${other}, and ${effect}.`,
       advice: 'Keep one of the two, or give them different names',
@@ -51,13 +53,17 @@ function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly F
   const { release, request } = written;
   const lost = lostField(earlier.object, last.object, []);
   const stopsHelm =
-    earlier.part !== last.part && isChart(last.part.source) && !isDelivered(written, last.part) && !isNamespace(last.object);
+    earlier.part !== last.part &&
+    isChart(last.part.source) &&
+    !isDelivered(written, last.part) &&
+    !isNamespace(last.object);
   // A Service with another selector has a question of its own.
   if (!stopsHelm && (lost === undefined || changesSelector(earlier.object, last.object))) return [];
   const object = { ...objectNameOf(last.object), namespace: last.object.metadata.namespace || release.namespace };
   if (isAccepted({ name: NAME, object, field: [] }, { release, ignored: request.ignored })) return [];
   const [first, second] = [earlier, last].map((copy) => release.placeOfManifest(copy.part, copy.object));
-  const other = second === undefined ? request.showPath(last.part.path) : `${request.showPath(second.path)}:${second.line}`;
+  const other =
+    second === undefined ? request.showPath(last.part.path) : `${request.showPath(second.path)}:${second.line}`;
   return [
     {
       type: 'warning',

@@ -9,7 +9,9 @@ test('warns of a kind that resembles a known one, but not of other kinds or vers
     'wrong.yaml': [issuer('v1 ClusterIssuerIssuer')],
     'right.yaml': [issuer('v1 ClusterIssuer'), issuer('v2 Issuer'), manifest('argoproj.io/v1alpha1 EventBus', 'own')],
   });
-  expect(causes).toMatchObject([{ type: 'warning', places: [{ file: 'wrong.yaml' }], text: expect.stringContaining('`ClusterIssuer`') }]);
+  expect(causes).toMatchObject([
+    { type: 'warning', places: [{ file: 'wrong.yaml' }], text: expect.stringContaining('`ClusterIssuer`') },
+  ]);
 });
 
 test('shows copies of one error as one cause, and keeps other errors apart', async () => {

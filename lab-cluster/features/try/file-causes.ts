@@ -9,7 +9,13 @@ import { hasPlaceholder } from '../../manifests/application/placeholders.ts';
 import { isSops } from '../../manifests/application/sops.ts';
 import { createStandInTest } from '../../manifests/project/gap-problems.ts';
 import type { FilePlace } from '../../manifests/project/project-types.ts';
-import { explainRefusal, type FileProblem, problemsOfPart, type RefusedFile, refusalText } from '../../manifests/project/refused-file.ts';
+import {
+  explainRefusal,
+  type FileProblem,
+  problemsOfPart,
+  type RefusedFile,
+  refusalText,
+} from '../../manifests/project/refused-file.ts';
 import { isNamed, type ReleasePart } from '../../manifests/project/release.ts';
 import { defineWording, type Found } from './finding.ts';
 import type { Rejection, Trial, Written } from './trial.ts';
@@ -44,7 +50,15 @@ export function encodingCauses({ request: { project, showPath }, model }: Writte
       const isDockerfile = path === dockerfile;
       const [type, name] = isDockerfile ? (['mistake', 'broken'] as const) : (['warning', 'doubtful'] as const);
       const places = [{ file: showPath(`${project.root}/${path}`), line: 1 }];
-      return { type, question: 'predicted-failure', name, identity: path, ...diagnoses.utf16({ isDockerfile }), places, objects: [] };
+      return {
+        type,
+        question: 'predicted-failure',
+        name,
+        identity: path,
+        ...diagnoses.utf16({ isDockerfile }),
+        places,
+        objects: [],
+      };
     }),
   );
 }
@@ -65,7 +79,8 @@ export function errorsIn(written: Written, part: ReleasePart): readonly Found[] 
 
 /** A refusal takes the place of the problem that explains it. */
 function withRefusals(problems: readonly Found[], refusals: readonly Found[]): readonly Found[] {
-  const isSame = (one: Found, other: Found): boolean => deepEqual([one.identity, one.places], [other.identity, other.places]);
+  const isSame = (one: Found, other: Found): boolean =>
+    deepEqual([one.identity, one.places], [other.identity, other.places]);
   const placed = problems.flatMap((problem) => {
     const same = refusals.filter((refusal) => isSame(refusal, problem));
     return same.length === 0 ? [problem] : same;
@@ -81,7 +96,8 @@ function isWorthReporting({ severity, outcome, message, isUnchecked, isNearMiss 
 }
 
 function problemCause(written: Written, problem: FileProblem): Found {
-  const [type, name] = problem.severity === 'error' ? (['mistake', 'invalid'] as const) : (['warning', 'doubtful'] as const);
+  const [type, name] =
+    problem.severity === 'error' ? (['mistake', 'invalid'] as const) : (['warning', 'doubtful'] as const);
   return {
     type,
     name,
@@ -97,7 +113,10 @@ function linesOf({ request }: Written, place: FilePlace | undefined): Found['pla
   return place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }];
 }
 
-/** Copies of one mistake break the same rule in the same field, with the same answer of Kubernetes or else the same marked text. */
+/**
+ * Copies of one mistake break the same rule in the same field, with the same answer of Kubernetes or else the same
+ * marked text.
+ */
 function identityOfProblem({ rule, code, subject, original, path, start, marked }: FileProblem): Found['identity'] {
   // Such a mark does not show the cause.
   if (rule === undefined || rule === 'render-error' || rule === 'invalid-file') return [rule, code, path, start];
@@ -108,13 +127,31 @@ function rejectionCause(written: Written, rejection: Rejection): Found {
   const { manifest, message } = rejection;
   const { release, request } = written;
   const refused = explainRefusal(rejection, release, request.project.definitions);
-  const object = isNamed(manifest) ? { ...objectNameOf(manifest), namespace: manifest.metadata.namespace ?? release.namespace } : undefined;
-  const cause = { name: 'rejected', places: linesOf(written, refused.place), objects: object === undefined ? [] : [object] };
-  if (isSops(manifest)) return { ...cause, objects: [], type: 'warning', identity: 'encrypted', ...diagnoses.encrypted() };
+  const object = isNamed(manifest)
+    ? { ...objectNameOf(manifest), namespace: manifest.metadata.namespace ?? release.namespace }
+    : undefined;
+  const cause = {
+    name: 'rejected',
+    places: linesOf(written, refused.place),
+    objects: object === undefined ? [] : [object],
+  };
+  if (isSops(manifest))
+    return { ...cause, objects: [], type: 'warning', identity: 'encrypted', ...diagnoses.encrypted() };
   const namespace = object?.kind === 'Namespace' ? object.name : object?.namespace;
   const isLimit = message.includes('conversion webhook') || hasPlaceholder(String(namespace));
   const [problem] = refused.problems;
   if (problem === undefined || isLimit)
-    return { ...cause, type: isLimit ? 'limit' : 'mistake', identity: refusalText(refused), ...diagnoses.rejected({ object, refused }) };
-  return { ...problemCause(written, problem), ...cause, type: 'mistake', name: 'invalid', ...diagnoses.explained({ refused }) };
+    return {
+      ...cause,
+      type: isLimit ? 'limit' : 'mistake',
+      identity: refusalText(refused),
+      ...diagnoses.rejected({ object, refused }),
+    };
+  return {
+    ...problemCause(written, problem),
+    ...cause,
+    type: 'mistake',
+    name: 'invalid',
+    ...diagnoses.explained({ refused }),
+  };
 }

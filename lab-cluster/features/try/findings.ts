@@ -30,9 +30,14 @@ export interface TrialFindings extends Findings {
   readonly causes: readonly TryCause[];
 }
 
-/** It sends the requests, so time passes in the cluster. Its texts must go through `withoutSecrets` before a user sees them. */
+/**
+ * It sends the requests, so time passes in the cluster. Its texts must go through `withoutSecrets` before a user sees
+ * them.
+ */
 export function findingsOf(trial: Trial): TrialFindings {
-  const ofOrder = orderCauses(trial).filter(({ name, objects }) => !isIgnored(name, objects[0]?.name, trial.request.ignored));
+  const ofOrder = orderCauses(trial).filter(
+    ({ name, objects }) => !isIgnored(name, objects[0]?.name, trial.request.ignored),
+  );
   return findingsWith(trial, fileCauses(trial), [...ofOrder, ...encodingCauses(trial)]);
 }
 
@@ -41,7 +46,10 @@ export function findingsOfRun(trial: Trial): TrialFindings {
   return findingsWith(trial, [], []);
 }
 
-/** `errors` are those of the manifests, which may explain a failure of the run. `remarks` are the other causes in the files. */
+/**
+ * `errors` are those of the manifests, which may explain a failure of the run. `remarks` are the other causes in the
+ * files.
+ */
 function findingsWith(trial: Trial, errors: readonly Found[], remarks: readonly Found[]): TrialFindings {
   const answers = answersOf(trial);
   const ofRun = withoutFailuresOfOtherVersions(trial, runCauses(trial, answers, errors));
@@ -52,13 +60,21 @@ function findingsWith(trial: Trial, errors: readonly Found[], remarks: readonly 
   const causes = merged.map(({ cause }) => cause);
   const workloads = workloadResults(trial, answers, causes);
   const failures = merged.flatMap(({ cause, finding }) => (cause.type === 'mistake' ? [finding] : []));
-  const observed = merged.flatMap(({ cause: { question }, finding }) => (question === undefined ? [] : [{ ...finding, type: question }]));
+  const observed = merged.flatMap(({ cause: { question }, finding }) =>
+    question === undefined ? [] : [{ ...finding, type: question }],
+  );
   const unfinished = observed.filter(({ type }) => type === 'pending');
-  const questions = [...observed, ...questionsOfFiles(trial, causes), ...questionsOfWatch(trial, [...failures, ...unfinished])];
+  const questions = [
+    ...observed,
+    ...questionsOfFiles(trial, causes),
+    ...questionsOfWatch(trial, [...failures, ...unfinished]),
+  ];
   const ledger: readonly LedgerEntry[] = [
     ...questions,
     ...pendingQuestions(trial, workloads, [...failures, ...questions]),
-    ...merged.flatMap(({ finding, isCodeSkipped }) => (isCodeSkipped ? [{ ...finding, type: 'code-not-run' } as const] : [])),
+    ...merged.flatMap(({ finding, isCodeSkipped }) =>
+      isCodeSkipped ? [{ ...finding, type: 'code-not-run' } as const] : [],
+    ),
     ...caveatsOf(answers),
     ...leftOutParts(trial),
     ...trial.needs.map(caveatOfNeed),
@@ -68,7 +84,13 @@ function findingsWith(trial: Trial, errors: readonly Found[], remarks: readonly 
 
 /** A failed request has turned the warning into a mistake. */
 function confirms(seen: Found, { type, name, objects }: Found): boolean {
-  return type === 'warning' && seen.type === 'mistake' && name !== 'broken' && seen.name === name && deepEqual(seen.objects, objects);
+  return (
+    type === 'warning' &&
+    seen.type === 'mistake' &&
+    name !== 'broken' &&
+    seen.name === name &&
+    deepEqual(seen.objects, objects)
+  );
 }
 
 interface Merged {
@@ -88,7 +110,14 @@ function mergedCauses(causes: readonly Found[]): readonly Merged[] {
     const cause = { ...reportedCause(first), places, objects: distinctObjects(same.flatMap(({ objects }) => objects)) };
     const { name, text, advice, objects } = cause;
     const [id = ''] = same.map(idOfCause).sort();
-    const finding = { id, name, text, advice, objects, places: distinctLines([...places, ...(first.otherPlaces ?? [])]) };
+    const finding = {
+      id,
+      name,
+      text,
+      advice,
+      objects,
+      places: distinctLines([...places, ...(first.otherPlaces ?? [])]),
+    };
     return { cause, finding, isCodeSkipped: first.isCodeSkipped === true };
   });
   return merged.toSorted((a, b) => Number(a.cause.name === 'doubtful') - Number(b.cause.name === 'doubtful'));
@@ -97,7 +126,9 @@ function mergedCauses(causes: readonly Found[]): readonly Merged[] {
 function idOfCause(found: Found): string {
   const [object] = found.objects;
   // An error in a file has no object, and its sentence names the field.
-  return object === undefined ? `${found.name} ${reportedCause(found).text}` : idOf(found.name, object, found.field ?? []);
+  return object === undefined
+    ? `${found.name} ${reportedCause(found).text}`
+    : idOf(found.name, object, found.field ?? []);
 }
 
 function questionsOfFiles({ release, model, needs, request }: Trial, causes: readonly TryCause[]): readonly Question[] {
@@ -110,7 +141,10 @@ function questionsOfFiles({ release, model, needs, request }: Trial, causes: rea
   }));
 }
 
-/** What was still open when the run ended. A workload that has failed, or is reported as unfinished, needs no further question. */
+/**
+ * What was still open when the run ended. A workload that has failed, or is reported as unfinished, needs no further
+ * question.
+ */
 function questionsOfWatch(trial: Trial, reported: readonly Finding[]): readonly Question[] {
   const named = new Set(reported.flatMap(({ objects }) => objects.map(nameKey)));
   const accepted = { release: trial.release, ignored: trial.request.ignored };
@@ -122,7 +156,11 @@ function questionsOfWatch(trial: Trial, reported: readonly Finding[]): readonly 
 }
 
 /** What hasn't run, and has no other explanation. */
-function pendingQuestions(trial: Trial, workloads: readonly WorkloadResult[], explained: readonly Finding[]): readonly Question[] {
+function pendingQuestions(
+  trial: Trial,
+  workloads: readonly WorkloadResult[],
+  explained: readonly Finding[],
+): readonly Question[] {
   const pending = (id: string, text: string, objects: readonly ObjectName[] = []): Question => ({
     type: 'pending',
     id: `pending ${id}`,
@@ -136,9 +174,13 @@ function pendingQuestions(trial: Trial, workloads: readonly WorkloadResult[], ex
   const questions = workloads
     .filter((workload) => workload.result === 'not-judged' && !named.has(nameKey(workload)))
     .map(({ kind, namespace, name }) => ({ kind, namespace, name }))
-    .map((object) => pending(nameKey(object), `${titleOf(object)} didn't come up, so kubelab can't judge it.`, [object]));
+    .map((object) =>
+      pending(nameKey(object), `${titleOf(object)} didn't come up, so kubelab can't judge it.`, [object]),
+    );
   const tried = trial.request.project.applications.filter(({ alternativeTo }) => alternativeTo === undefined);
-  const templates = tried.flatMap(({ leftOut }) => leftOut.filter(({ type, report }) => type === 'template' && report === 'unchecked'));
+  const templates = tried.flatMap(({ leftOut }) =>
+    leftOut.filter(({ type, report }) => type === 'template' && report === 'unchecked'),
+  );
   questions.push(...templates.map(({ name, text }) => pending(`template ${name}`, text)));
   if (workloads.length === 0 && questions.length + explained.length === 0)
     questions.push(pending('workloads', 'The files have no workload, so there was nothing to run.'));
@@ -146,7 +188,9 @@ function pendingQuestions(trial: Trial, workloads: readonly WorkloadResult[], ex
 }
 
 function leftOutParts({ request: { project } }: Trial): readonly Caveat[] {
-  const gaps = project.applications.flatMap(({ alternativeTo, leftOut }) => (alternativeTo === undefined ? leftOut : []));
+  const gaps = project.applications.flatMap(({ alternativeTo, leftOut }) =>
+    alternativeTo === undefined ? leftOut : [],
+  );
   return gaps
     .filter((gap) => mayHaveMore([gap]))
     .map(({ name, text }) => ({

@@ -1,7 +1,12 @@
 // Tests that a try ticks only what has run, assumes only what matters, and counts a cause once.
 import { expect, test } from 'vitest';
 import { plainLine } from '../../base/text/wrapped-rows.ts';
-import { flowIngress, flowManifest as manifest, flowService, flowWorkload as workload } from '../../manifests/project/needs/testing.ts';
+import {
+  flowIngress,
+  flowManifest as manifest,
+  flowService,
+  flowWorkload as workload,
+} from '../../manifests/project/needs/testing.ts';
 import { screenLines } from './screen.ts';
 import { triedFiles } from './testing.ts';
 
@@ -66,7 +71,11 @@ test('counts a cause once where another object shows it, and does not guess that
       }),
       workload('login', { image: 'nginxinc/nginx-unprivileged' }),
       manifest('Service', 'login', 'spec: { selector: { app: login }, ports: [{ port: 80, targetPort: 8080 }] }'),
-      manifest('NetworkPolicy', 'login', 'spec: { podSelector: { matchLabels: { app: login } }, ingress: [{ ports: [{ port: 80 }] }] }'),
+      manifest(
+        'NetworkPolicy',
+        'login',
+        'spec: { podSelector: { matchLabels: { app: login } }, ingress: [{ ports: [{ port: 80 }] }] }',
+      ),
       flowIngress('login', 'login', 'ingressClassName: nginx'),
     ],
   });
@@ -106,7 +115,9 @@ test('waits to see whether a container ends again, and warns of one that needed 
         volumeMounts: [{ name: d, mountPath: /d }]`,
       pod: 'volumes: [{ name: d, emptyDir: {} }]',
     });
-  const { causes } = await triedFiles({ 'app.yaml': [failing('once', 1, 20), failing('twice', 2, 1), failing('always', 99, 20)] });
+  const { causes } = await triedFiles({
+    'app.yaml': [failing('once', 1, 20), failing('twice', 2, 1), failing('always', 99, 20)],
+  });
   expect(causes.map(({ type, objects }) => `${type} ${objects.map(({ name }) => name).join()}`)).toEqual([
     'mistake always',
     'warning twice',
@@ -119,7 +130,10 @@ test('ticks no caller of a Service that never answers, and counts that Service o
       manifest('Service', 'store', 'spec: { ports: [{ port: 80 }] }'),
       '{ apiVersion: v1, kind: Endpoints, metadata: { name: store }, subsets: [{ addresses: [{ ip: 10.244.1.250 }], ports: [{ port: 80 }] }] }',
       workload('strict', { image: 'busybox', container: 'command: [sh, -c, "nc -zvw 2 store 80 && sleep 1d"]' }),
-      workload('patient', { image: 'busybox', container: 'command: [sh, -c, "while sleep 5; do nc -zvw 2 store 80; done"]' }),
+      workload('patient', {
+        image: 'busybox',
+        container: 'command: [sh, -c, "while sleep 5; do nc -zvw 2 store 80; done"]',
+      }),
     ],
   });
   expect(workloads.map(({ result }) => result)).toEqual(['broken', 'assumed']);

@@ -6,9 +6,13 @@ import { fluxText } from '../../testing/fixtures/project-files.ts';
 import { triedFiles } from './testing.ts';
 import type { TryReport } from './try-types.ts';
 
-const CHART = { 'shop/Chart.yaml': ['apiVersion: v2\nname: shop\nversion: 1.0.0'], 'shop/templates/web.yaml': [workload('web')] };
+const CHART = {
+  'shop/Chart.yaml': ['apiVersion: v2\nname: shop\nversion: 1.0.0'],
+  'shop/templates/web.yaml': [workload('web')],
+};
 const JOB = workload('seed', { kind: 'Job', image: 'busybox', container: 'command: ["true"]' });
-const settings = (name: string, bytes: number): string => manifest('ConfigMap', name, `data: { a: ${'x'.repeat(bytes)} }`);
+const settings = (name: string, bytes: number): string =>
+  manifest('ConfigMap', name, `data: { a: ${'x'.repeat(bytes)} }`);
 const linesOf = ({ causes }: TryReport): readonly string[] =>
   causes.map(({ type, places, text }) => `${type} ${places[0]?.file}:${places[0]?.line} ${text}`);
 
@@ -49,7 +53,11 @@ test('passes the same objects where their tool accepts them', async () => {
       manifest('ServiceAccount', 'default, namespace: own'),
       settings('of-helm', 300_000),
     ],
-    'plain/app.yaml': [JOB, manifest('ServiceAccount', 'default, resourceVersion: "1"'), settings('small, namespace: ""', 200_000)],
+    'plain/app.yaml': [
+      JOB,
+      manifest('ServiceAccount', 'default, resourceVersion: "1"'),
+      settings('small, namespace: ""', 200_000),
+    ],
     'flux.yaml': [fluxText('maps', 'maps')],
     'maps/map.yaml': [settings('of-flux', 300_000)],
   });
@@ -58,9 +66,17 @@ test('passes the same objects where their tool accepts them', async () => {
 
 test('judges a hook that helm would delete', async () => {
   const marks = 'annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: "hook-succeeded,hook-failed" }';
-  const hook = workload(`seed, ${marks}`, { kind: 'Job', image: 'busybox', spec: 'backoffLimit: 0,', container: 'command: ["false"]' });
+  const hook = workload(`seed, ${marks}`, {
+    kind: 'Job',
+    image: 'busybox',
+    spec: 'backoffLimit: 0,',
+    container: 'command: ["false"]',
+  });
   const report = await triedFiles({ ...CHART, 'shop/templates/hook.yaml': [hook] });
-  expect(report).toMatchObject({ outcome: 'failed', causes: [{ text: expect.stringContaining('Job seed has failed') }] });
+  expect(report).toMatchObject({
+    outcome: 'failed',
+    causes: [{ text: expect.stringContaining('Job seed has failed') }],
+  });
 });
 
 test('fails if a workload needs a Secret that helm deletes as a hook', async () => {

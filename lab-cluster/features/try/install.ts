@@ -13,8 +13,11 @@ export async function install(trial: Trial, runner: TrialRun): Promise<void> {
   const supplied = withStandIns(needs, release.namespace);
   const adapt = (manifest: KubeObject): unknown => supplied(withSubstitutes([manifest])[0]);
   const steps = await runner.install(release, { adapt, keepsHookPods: true });
-  for (const step of steps) if (step.type === 'rejected' && step.manifest !== undefined) await createAnyway(trial, runner, step, adapt);
-  trial.skipped.push(...release.objects.filter((object) => runner.installer.isTaken(object)).map((object) => takenName(trial, object)));
+  for (const step of steps)
+    if (step.type === 'rejected' && step.manifest !== undefined) await createAnyway(trial, runner, step, adapt);
+  trial.skipped.push(
+    ...release.objects.filter((object) => runner.installer.isTaken(object)).map((object) => takenName(trial, object)),
+  );
 }
 
 /** An object that only its tool refuses is reported, and then created, so that it is still tried. */

@@ -33,7 +33,11 @@ test('a script that calls kubectl through a function or a variable is not judged
   const role = 'roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }';
   const { workloads } = await triedFiles({
     'app.yaml': [
-      manifest('ClusterRoleBinding', 'reader', `${role}\nsubjects: [{ kind: ServiceAccount, name: default, namespace: default }]`),
+      manifest(
+        'ClusterRoleBinding',
+        'reader',
+        `${role}\nsubjects: [{ kind: ServiceAccount, name: default, namespace: default }]`,
+      ),
       job('function', 'retry() { "$@" || "$@"; }; retry kubectl get cm other'),
       job('variable', 'K=kubectl; $K get cm other'),
     ],

@@ -16,7 +16,10 @@ const diagnoses = defineWording({
   }),
 });
 
-/** A warning about a made-up value says nothing, so it is dropped. One that would explain a failed request must still do that. */
+/**
+ * A warning about a made-up value says nothing, so it is dropped. One that would explain a failed request must still do
+ * that.
+ */
 export function withoutMadeUpFailures(written: Written, causes: readonly Found[]): readonly Found[] {
   const judged = causes.map((cause) => ({ cause, value: valueBehind(written, cause) }));
   const failures = grouped(judged, ({ cause, value }) => (value !== undefined && mayFail(cause) ? [value.name] : []));
@@ -47,17 +50,28 @@ export function unjudgedText(value: MadeUpValue, objects: readonly ObjectName[])
 }
 
 export function isOnLine(written: Written, place: FileLine | undefined): (object: ObjectName, path: Path) => boolean {
-  return (object, path) => linesOfName(written, object, path).some(({ file, line }) => file === place?.file && line === place.line);
+  return (object, path) =>
+    linesOfName(written, object, path).some(({ file, line }) => file === place?.file && line === place.line);
 }
 
 function mayFail({ type, name }: Found): boolean {
   return type !== 'warning' || ABOUT_REQUESTS.test(name);
 }
 
-function valueBehind(written: Written, { name, objects: [object], places: [place], field, isLogin }: Found): MadeUpValue | undefined {
+function valueBehind(
+  written: Written,
+  { name, objects: [object], places: [place], field, isLogin }: Found,
+): MadeUpValue | undefined {
   if (object === undefined) return undefined;
   const isAtLine = isOnLine(written, place);
   // In the flow style of YAML, one line has many fields.
-  const isAt = (each: ObjectName, path: Path): boolean => (field === undefined || field.join() === path.join()) && isAtLine(each, path);
-  return madeUpValuesOf(written).behind({ name, object, isRejection: name === 'invalid' || name === 'rejected', isLogin, isAt });
+  const isAt = (each: ObjectName, path: Path): boolean =>
+    (field === undefined || field.join() === path.join()) && isAtLine(each, path);
+  return madeUpValuesOf(written).behind({
+    name,
+    object,
+    isRejection: name === 'invalid' || name === 'rejected',
+    isLogin,
+    isAt,
+  });
 }

@@ -1,4 +1,5 @@
-// Finds the needs that the simulation meets without any change. A real cluster may not meet them, so a try lists and assumes them.
+// Finds the needs that the simulation meets without any change. A real cluster may not meet them, so a try lists and
+// assumes them.
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
 import type { Surroundings } from '../../manifests/application/surroundings.ts';
@@ -13,7 +14,9 @@ const SIMULATED_PLACE = /^(?:node-[1-3]|lab-1[abc]?)$/;
 export function metNeeds(around: Surroundings, matches: readonly ImageMatch[]): readonly Need[] {
   const exact = new Set(matches.flatMap(({ image, isExact }) => (isExact ? [image] : [])));
   const workloads = around.objects.flatMap((object) => workloadOf(object) ?? []);
-  return mergedNeeds(workloads.flatMap((workload) => [...placeNeeds(workload), ...builtImageNeeds(workload, exact, around)]));
+  return mergedNeeds(
+    workloads.flatMap((workload) => [...placeNeeds(workload), ...builtImageNeeds(workload, exact, around)]),
+  );
 }
 
 /** Even an empty list of edits marks the object as resting on a stand-in. */
@@ -45,13 +48,16 @@ function builtImageNeeds(workload: Workload, exact: ReadonlySet<string>, around:
     const runs = imageOf(container, around).traits?.project?.runs;
     const field = [...path, 'image'];
     // A placeholder is assumed anyway.
-    if ((runs === 'server' || runs === 'command') && !exact.has(image)) return [needOf('image', image, workload, field)];
+    if ((runs === 'server' || runs === 'command') && !exact.has(image))
+      return [needOf('image', image, workload, field)];
     if (runs === undefined || !isLocalImage(image)) return [];
     return [{ kind: 'image', name: image, neededBy: [{ object: workload.object, path: field }], standIn: {} }];
   });
 }
 
-/** A name without an owner, such as `notes-api:1`, belongs to Docker Hub's official images, so the user cannot push it. */
+/**
+ * A name without an owner, such as `notes-api:1`, belongs to Docker Hub's official images, so the user cannot push it.
+ */
 export function isLocalImage(image: string): boolean {
   return !image.includes('/');
 }

@@ -26,13 +26,19 @@ const LABELS: readonly (readonly [label: string, kinds: RegExp])[] = [
 ];
 
 /** `long`: a row for each need. `card`: one row for each label, whose texts make sense without it. */
-export function needRows({ needs, room }: Pick<TryReport, 'needs' | 'room'>, form: 'short' | 'long' | 'card'): readonly NeedRow[] {
+export function needRows(
+  { needs, room }: Pick<TryReport, 'needs' | 'room'>,
+  form: 'short' | 'long' | 'card',
+): readonly NeedRow[] {
   // The user must act on those that nothing makes.
   const sorted = needs.toSorted((a, b) => Number(a.madeFrom !== undefined) - Number(b.madeFrom !== undefined));
-  const groups = grouped(sorted, ({ kind }) => LABELS.flatMap(([label, kinds]) => (kinds.test(kind) ? [label] : [])).slice(0, 1));
+  const groups = grouped(sorted, ({ kind }) =>
+    LABELS.flatMap(([label, kinds]) => (kinds.test(kind) ? [label] : [])).slice(0, 1),
+  );
   const rows = LABELS.flatMap(([label]): readonly NeedRow[] => {
     const own = groups.get(label) ?? [];
-    if (form === 'long') return own.map((need, index) => ({ label: index === 0 ? label : '', names: [longText(need)] }));
+    if (form === 'long')
+      return own.map((need, index) => ({ label: index === 0 ? label : '', names: [longText(need)] }));
     if (form === 'card') return [{ label, names: [...new Set(own.map(cardText))] }];
     return [{ label, names: [...new Set(own.map((need) => shortText(need, own.length)))] }];
   });
@@ -46,14 +52,19 @@ export function needRows({ needs, room }: Pick<TryReport, 'needs' | 'room'>, for
 }
 
 function longText(need: ReportedNeed): string {
-  return needTitle(need) + needDetail(need, Infinity) + (need.namespace === undefined ? '' : `, in the namespace ${need.namespace}`);
+  return (
+    needTitle(need) +
+    needDetail(need, Infinity) +
+    (need.namespace === undefined ? '' : `, in the namespace ${need.namespace}`)
+  );
 }
 
 /** Names are between backticks. */
 function cardText(need: ReportedNeed): string {
   const { kind, name } = need;
   if (kind === 'CustomResourceDefinition') return shortText(need, 1);
-  if (kind === 'IngressClass') return name === '' ? 'an ingress controller' : `an ingress controller of the class \`${name}\``;
+  if (kind === 'IngressClass')
+    return name === '' ? 'an ingress controller' : `an ingress controller of the class \`${name}\``;
   if (name === '') return need.text;
   return `${needTitle({ ...need, name: `\`${shownName(name)}\`` }).replace(/^(?!the )/, 'the ')}${needDetail(need)}`;
 }

@@ -15,8 +15,8 @@ import { ownerCauses } from './owner-causes.ts';
 import { isDelivered, linesOfField, type Written } from './trial.ts';
 
 /**
- * `after-start`: hooks that expect a running application. `dry-run`: webhooks and aggregated APIs, whose server is mostly a
- * placeholder that would block other objects. `never`: hooks for tests, upgrades and deletions.
+ * `after-start`: hooks that expect a running application. `dry-run`: webhooks and aggregated APIs, whose server is
+ * mostly a placeholder that would block other objects. `never`: hooks for tests, upgrades and deletions.
  */
 export type Stage = 'definitions' | 'classes' | 'settings' | 'workloads' | 'after-start' | 'dry-run' | 'never';
 
@@ -87,11 +87,17 @@ function lateDefinitions(written: Written, objects: readonly KubeObject[]): read
   const ofNamespaces = lateNamespacesIn(objects, namespaceOf).map(({ object, first }) =>
     warning(object, { name: 'late-namespace', ...diagnoses.lateNamespace({ first, name: object.metadata.name }) }),
   );
-  const definitions = objects.filter((each) => each.kind === 'CustomResourceDefinition' && stageOf(each) === 'definitions');
+  const definitions = objects.filter(
+    (each) => each.kind === 'CustomResourceDefinition' && stageOf(each) === 'definitions',
+  );
   const ofKinds = definitions.flatMap((object) => {
     const kind = valueAt(object, ['spec', 'names', 'kind']);
-    const user = objects.find((each) => each.kind === kind && object.metadata.name.endsWith(`.${each.apiVersion.split('/')[0]}`));
-    return user === undefined ? [] : warning(object, { name: 'late-definition', ...diagnoses.lateDefinition({ user }) });
+    const user = objects.find(
+      (each) => each.kind === kind && object.metadata.name.endsWith(`.${each.apiVersion.split('/')[0]}`),
+    );
+    return user === undefined
+      ? []
+      : warning(object, { name: 'late-definition', ...diagnoses.lateDefinition({ user }) });
   });
   return [...ofNamespaces, ...ofKinds];
 }
@@ -107,7 +113,8 @@ function earlyHooks(written: Written, chart: readonly KubeObject[]): readonly Fo
       const optional = dataReferencesOf(workload).filter(({ isOptional }) => isOptional);
       const late = model.linksOf(object).find(({ role, wants, path }) => {
         const own = chart.filter((each) => release.isManifestOf(each, wants));
-        const isNeeded = role === 'needs' && !path.includes('imagePullSecrets') && !optional.some(({ name }) => name === wants.name);
+        const isNeeded =
+          role === 'needs' && !path.includes('imagePullSecrets') && !optional.some(({ name }) => name === wants.name);
         return isNeeded && own.length > 0 && own.every((each) => hooksOf(each)?.includes('pre-install') !== true);
       });
       if (late === undefined) return [];

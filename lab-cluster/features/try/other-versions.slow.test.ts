@@ -1,6 +1,10 @@
 // Tries a shared route to the Services of an environment that is left out.
 import { expect, test } from 'vitest';
-import { flowManifest as manifest, flowService, flowWorkload as workload } from '../../manifests/project/needs/testing.ts';
+import {
+  flowManifest as manifest,
+  flowService,
+  flowWorkload as workload,
+} from '../../manifests/project/needs/testing.ts';
 import { triedFiles } from './testing.ts';
 
 const GROUP = 'gateway.networking.k8s.io';

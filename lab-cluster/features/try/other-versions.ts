@@ -1,4 +1,5 @@
-// Replaces what fails only because kubelab has left out another version, such as a shared route to the Services of prod.
+// Replaces what fails only because kubelab has left out another version, such as a shared route to the Services of
+// prod.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { type Application, createApplication } from '../../manifests/application/application.ts';
@@ -31,7 +32,14 @@ export function withoutFailuresOfOtherVersions(written: Written, causes: readonl
     if (namespaces.length === 0 || !isWholeIn(joined(), object, namespaces)) return cause;
     const { places, objects } = cause;
     const words = diagnoses.notUsed({ object, namespaces: [...new Set(namespaces)] });
-    return { type: 'limit', name: 'outside-simulation', ...words, places, objects, identity: nameKey(objectNameOf(object)) };
+    return {
+      type: 'limit',
+      name: 'outside-simulation',
+      ...words,
+      places,
+      objects,
+      identity: nameKey(objectNameOf(object)),
+    };
   });
 }
 

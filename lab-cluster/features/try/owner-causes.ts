@@ -15,13 +15,21 @@ export function ownerCauses({ request: { project, ignored, showPath } }: Written
     project.applications.some(
       (each) =>
         each.alternativeTo === undefined &&
-        (each.owner === owner || (each.owner === owner.parent && each.parts.map(entryOf).includes(entryOf(owner.writtenIn)))),
+        (each.owner === owner ||
+          (each.owner === owner.parent && each.parts.map(entryOf).includes(entryOf(owner.writtenIn)))),
     );
   return ownerMistakes(project, ignored)
     .filter(isTried)
     .map((mistake) => {
       const { name, object, place } = mistake;
       const places = [{ file: showPath(place.path), line: lineAt(fileText(project.files, place), place.start) }];
-      return { type: 'warning', question: 'predicted-failure', name, ...diagnoses.ofOwner({ mistake }), places, objects: [object] };
+      return {
+        type: 'warning',
+        question: 'predicted-failure',
+        name,
+        ...diagnoses.ofOwner({ mistake }),
+        places,
+        objects: [object],
+      };
     });
 }

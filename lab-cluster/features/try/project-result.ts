@@ -56,7 +56,16 @@ function findingOf(cause: Listed, written: Written, mayFix: boolean): ResultFind
     return { path, file: relativePath(root, path), line, columns: [own.length - own.trimStart().length, own.length] };
   });
   const fix = mayFix ? certainFix(written, cause) : undefined;
-  return { type, name, text, advice, places, objects, fix, ...(cause.need !== undefined && { need: { key: cause.need, root } }) };
+  return {
+    type,
+    name,
+    text,
+    advice,
+    places,
+    objects,
+    fix,
+    ...(cause.need !== undefined && { need: { key: cause.need, root } }),
+  };
 }
 
 function assumedImages({ model }: Written): readonly string[] {
@@ -66,13 +75,17 @@ function assumedImages({ model }: Written): readonly string[] {
     // A well-known program runs, even if its pages are unknown.
     return traits === undefined || (traits.hasAssumedPages !== true && lacksRealPage(workload, placed, model));
   };
-  const containers = workloads.flatMap((workload) => workload.containers.filter((placed) => isAssumed(workload, placed)));
+  const containers = workloads.flatMap((workload) =>
+    workload.containers.filter((placed) => isAssumed(workload, placed)),
+  );
   return [...new Set(containers.flatMap(({ container }) => container.image ?? []))];
 }
 
 /** Several rules can share one address, for example with a canary. */
 function distinct(ranked: readonly RankedEntrance[]): readonly RankedEntrance[] {
-  const keys = ranked.map(({ entrance: { object, request } }) => JSON.stringify([request.host ?? object, request.path, request.port]));
+  const keys = ranked.map(({ entrance: { object, request } }) =>
+    JSON.stringify([request.host ?? object, request.path, request.port]),
+  );
   return ranked.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
 }
 
@@ -83,7 +96,8 @@ function typeOf(object: KubeObject): string {
 function addressOf({ entrance, object }: RankedEntrance, { requests }: TryReport): ResultAddress {
   const { scheme = 'http', host, path = '/', port } = entrance.request;
   const own = requests.filter(({ entry }) => nameKey(entry) === nameKey(objectNameOf(object)));
-  const asked = object.kind === 'Service' ? own : own.filter(({ url }) => url.replace(/^\w+:\/\//, '') === `${host ?? '*'}${path}`);
+  const asked =
+    object.kind === 'Service' ? own : own.filter(({ url }) => url.replace(/^\w+:\/\//, '') === `${host ?? '*'}${path}`);
   const address = { entrance, isBroken: asked.some(({ result }) => result === 'broken') };
   const type = typeOf(object);
   if (type === 'route' && host !== undefined) return { ...address, text: `${scheme}://${host}${path}`, note: '' };

@@ -11,12 +11,24 @@ import { defineWording, type Found } from './finding.ts';
 import { identityOf, isDelivered, linesOfField, type Written } from './trial.ts';
 
 const diagnoses = defineWording({
-  releaseNotStored: ({ problem }: { problem: string }) => ({ text: `helm install fails, because it cannot store the release: ${problem}` }),
+  releaseNotStored: ({ problem }: { problem: string }) => ({
+    text: `helm install fails, because it cannot store the release: ${problem}`,
+  }),
   foreignObject: ({ object, isNamespace }: { object: KubeObject; isNamespace: boolean }) => ({
     text: `${object.kind} ${object.metadata.name} makes helm install fail: every cluster already has it, and it does not belong to the release.`,
     advice: isNamespace ? 'Choose another namespace with -n' : 'Give it another name',
   }),
-  refusedByTool: ({ kind, metadata, isHelm, message }: { kind: string; metadata: ObjectMeta; isHelm: boolean; message: string }) => {
+  refusedByTool: ({
+    kind,
+    metadata,
+    isHelm,
+    message,
+  }: {
+    kind: string;
+    metadata: ObjectMeta;
+    isHelm: boolean;
+    message: string;
+  }) => {
     const [command, advice] = isHelm
       ? (['helm install', 'Correct it: Helm 4 uses server-side apply, which is stricter than Helm 3'] as const)
       : (['kubectl apply', `Use kubectl ${metadata.name ? 'apply --server-side' : 'create'} for it`] as const);
@@ -39,10 +51,13 @@ export function chartRefusals(written: Written, installer: Installer): readonly 
     const problem = installer.releaseProblem(source);
     if (problem !== undefined) {
       const places = [{ file: written.request.showPath(entryFileOf(source.rendered.source, source.files)), line: 1 }];
-      causes.push(...rejection(written, [], { type: 'mistake', ...diagnoses.releaseNotStored({ problem }), places, objects: [] }));
+      causes.push(
+        ...rejection(written, [], { type: 'mistake', ...diagnoses.releaseNotStored({ problem }), places, objects: [] }),
+      );
     }
     for (const object of manifests.filter(isNamed))
-      if (isInDefault(written, object) && installer.isForeign(source, object)) causes.push(...foreignObject(written, object));
+      if (isInDefault(written, object) && installer.isForeign(source, object))
+        causes.push(...foreignObject(written, object));
   }
   return causes;
 }
@@ -66,7 +81,10 @@ function foreignObject(written: Written, object: KubeObject): readonly Found[] {
   });
 }
 
-/** For an object that `kubectl create` has stored. It is a warning, because the files do not say which command or Helm installs them. */
+/**
+ * For an object that `kubectl create` has stored. It is a warning, because the files do not say which command or Helm
+ * installs them.
+ */
 export function toolRefusal(
   written: Written,
   { source, path, manifests }: ReleasePart,
@@ -76,7 +94,9 @@ export function toolRefusal(
   const { release, request } = written;
   const { kind, metadata } = object.written;
   const asWritten = manifests.find((each) => identityOf(each, release) === identityOf(object.written, release));
-  const place = metadata.name ? release.placeOf(objectNameOf(object.written), field) : release.placeOfUnnamed(path, asWritten);
+  const place = metadata.name
+    ? release.placeOf(objectNameOf(object.written), field)
+    : release.placeOfUnnamed(path, asWritten);
   const isHelm = isChart(source);
   return rejection(written, field, {
     type: 'warning',
@@ -99,7 +119,11 @@ export function takenName(written: Written, object: KubeObject): Found {
   };
 }
 
-function rejection({ release, request: { ignored } }: Written, field: Path, cause: Omit<Found, 'name'>): readonly Found[] {
+function rejection(
+  { release, request: { ignored } }: Written,
+  field: Path,
+  cause: Omit<Found, 'name'>,
+): readonly Found[] {
   const name = 'rejected';
   return isAccepted({ name, object: cause.objects[0], field }, { release, ignored }) ? [] : [{ ...cause, name }];
 }

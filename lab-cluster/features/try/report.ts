@@ -78,7 +78,10 @@ function caveatOf(need: Need): string | undefined {
   if (need.kind === 'image' && isLocalImage(need.name))
     return 'An image that is in no registry must be pushed to one, or loaded into kind or minikube';
   const controller = askedController(need);
-  return controller?.caveat ?? (controller && need.name === '' ? `kubelab has tried the Ingresses with ${controller.name}` : undefined);
+  return (
+    controller?.caveat ??
+    (controller && need.name === '' ? `kubelab has tried the Ingresses with ${controller.name}` : undefined)
+  );
 }
 
 function assumedIn(
@@ -86,20 +89,27 @@ function assumedIn(
   answers: readonly Ruled[],
 ): Pick<TryReport, 'imageMatches' | 'unknownImages' | 'notRun' | 'storedKinds' | 'assumptions'> {
   const [{ project }, { around }, { release }] = [trial.request, trial.model, trial];
-  const containers = around.objects.flatMap((object) => workloadOf(object)?.containers ?? []).map(({ container }) => container);
+  const containers = around.objects
+    .flatMap((object) => workloadOf(object)?.containers ?? [])
+    .map(({ container }) => container);
   const used = new Set(containers.map(({ image }) => image));
   const unknown = containers.filter((container) => {
     const { traits } = imageOf(container, around);
     return traits?.isUnlisted === true && traits.project === undefined;
   });
-  const ofAnswers = sharedAssumptions(answers, ({ name }) => !LISTED.includes(name)).map(({ assumption, answers: same }) => ({
-    text: assumption.summary,
-    objects: distinctObjects(same.map(({ object }) => objectNameOf(object))),
-  }));
+  const ofAnswers = sharedAssumptions(answers, ({ name }) => !LISTED.includes(name)).map(
+    ({ assumption, answers: same }) => ({
+      text: assumption.summary,
+      objects: distinctObjects(same.map(({ object }) => objectNameOf(object))),
+    }),
+  );
   const ofStages = [
     { stage: 'dry-run', text: 'Webhooks and aggregated APIs were checked, but never called.' },
     { stage: 'never', text: 'Hooks for upgrades and deletions did not run.' },
-  ].map(({ stage, text }) => ({ text, objects: release.objects.filter((object) => stageOf(object) === stage).map(objectNameOf) }));
+  ].map(({ stage, text }) => ({
+    text,
+    objects: release.objects.filter((object) => stageOf(object) === stage).map(objectNameOf),
+  }));
   const ofSize = {
     text: `A pod needs a node with more than ${USUAL_NODE.cpus} CPUs or ${USUAL_NODE.memoryGi} GiB of memory.`,
     objects: around.objects.filter(needsLargeNode).map(objectNameOf),
@@ -110,7 +120,9 @@ function assumedIn(
     text: 'What Argo CD or a HelmRelease installs was not checked against the limits of kubectl apply and helm.',
     objects: direct.flatMap(({ manifests }) => manifests.filter(isNamed).map(objectNameOf)),
   };
-  const stored = answers.filter((answer) => kindKeyOf(answer.object) !== answer.object.kind && assumes(answer, 'only-stored'));
+  const stored = answers.filter(
+    (answer) => kindKeyOf(answer.object) !== answer.object.kind && assumes(answer, 'only-stored'),
+  );
   const notRun = answers.filter(
     (answer) => workloadOf(answer.object) && (assumes(answer, 'not-run') || workloadState(answer.object) === 'off'),
   );

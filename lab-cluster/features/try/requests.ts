@@ -39,7 +39,17 @@ const diagnoses = defineWording({
     text: `The request to ${url} fails (${answerText(reply)}): ${failure.because}.`,
     advice: failure.certainty === 'proven' ? adviceOf(failure) : '',
   }),
-  otherRule: ({ url, probe, backend, rule }: { url: string; probe: EntranceProbe; backend: string; rule: string | undefined }) => ({
+  otherRule: ({
+    url,
+    probe,
+    backend,
+    rule,
+  }: {
+    url: string;
+    probe: EntranceProbe;
+    backend: string;
+    rule: string | undefined;
+  }) => ({
     text: `The request to ${url} reaches Service ${backend} instead of ${probe.entrance.detail}, because the controller prefers another rule.`,
     advice: `Compare the rules for this host${rule === undefined ? '' : `. ${rule}`}`,
   }),
@@ -67,8 +77,14 @@ export function sendRequests(
     if (probe.type === 'call') logins.push(...refusedLogin(trial, probe, reply, causes));
     else if (requestOf(reply).loss?.type !== 'noController') {
       const result = { entry: objectNameOf(probe.object), url: urlOf(probe, reply), answer: answerOf(probe, reply) };
-      const judged = judge({ trial, answers, probe, reply, why: whys.get(probe.object) as Why, url: result.url }, causes);
-      requests.set(`${nameKey(result.entry)} ${result.url}`, { result: { ...result, result: judged }, rank: rankOf(probe, live) });
+      const judged = judge(
+        { trial, answers, probe, reply, why: whys.get(probe.object) as Why, url: result.url },
+        causes,
+      );
+      requests.set(`${nameKey(result.entry)} ${result.url}`, {
+        result: { ...result, result: judged },
+        rank: rankOf(probe, live),
+      });
     }
   }
   const ranked = [...requests.values()].toSorted((a, b) => a.rank - b.rank);
@@ -95,7 +111,8 @@ function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
   const grade = gradeOf(reply);
   const backend = unexpectedBackend(probe, reply);
   if (backend !== undefined) return judgeOtherRule(asked, backend, causes);
-  if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) && !reply.hasMissedWorkload ? 'works' : 'assumed';
+  if (grade === 'good')
+    return why.verdict === 'works' && !hasFinding(why) && !reply.hasMissedWorkload ? 'works' : 'assumed';
   const counted = countedFailure(trial.cluster, probe, reply);
   const [revealed] = withoutMadeUpFailures(trial, [badAnswer(trial, requestOf(reply), counted) ?? []].flat());
   if (revealed !== undefined && !causes.some((each) => isSameProblem(each, revealed))) causes.push(revealed);
@@ -110,11 +127,14 @@ function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
   const service = probe.object.kind === 'Service' ? probe.object.metadata.name : probe.entrance.detail;
   const isAnswered = ({ isAccepted, objects: [first] }: Found): boolean =>
     isAccepted === true && first?.kind === 'Service' && first.name === service;
-  const isExplained = related.some((cause) => questionOf(cause) !== undefined || cause.name === 'broken' || isAnswered(cause));
+  const isExplained = related.some(
+    (cause) => questionOf(cause) !== undefined || cause.name === 'broken' || isAnswered(cause),
+  );
   if (isExplained && !isMistake) return 'not-judged';
   const name = lacksRewrite(failure) ? 'ingress-annotation-of-nginx' : 'broken';
   const weight = weightOf(trial, probe.object.metadata.name, isMistake ? 'proven' : 'unproven');
-  const kind = weight.question === undefined ? { ...weight, name } : ({ type: 'limit', name: 'outside-simulation' } as const);
+  const kind =
+    weight.question === undefined ? { ...weight, name } : ({ type: 'limit', name: 'outside-simulation' } as const);
   causes.push({ ...kind, ...diagnoses.requestFailed({ url, reply, failure }), ...placed(trial, probe, failure) });
   return kind.type === 'mistake' ? 'broken' : 'not-judged';
 }
@@ -125,11 +145,16 @@ function judgeOtherRule(asked: Asked, backend: string, causes: Found[]): Request
   const related = causesOnItsWay(asked, causes);
   if (related.some(({ type }) => type === 'mistake')) return 'broken';
   const ingress = probe.object as Ingress;
-  const winner = trial.cluster.objectAt(`ingresses/${reply.sent[0].record.first.request.choice?.route?.key}`) as Ingress | undefined;
+  const winner = trial.cluster.objectAt(`ingresses/${reply.sent[0].record.first.request.choice?.route?.key}`) as
+    | Ingress
+    | undefined;
   // One stand-in may serve two classes that have their own controllers in the real cluster.
   if (related.length > 0 || winner === undefined || classNameOf(winner) !== classNameOf(ingress)) return 'assumed';
   const rule = servingController(ingress, trial.cluster.parts.application.at().around)?.precedence;
-  const where = { places: linesOfField(trial, ingress, ['spec', 'rules']).slice(0, 1), objects: [objectNameOf(ingress)] };
+  const where = {
+    places: linesOfField(trial, ingress, ['spec', 'rules']).slice(0, 1),
+    objects: [objectNameOf(ingress)],
+  };
   const name = 'ingress-rule-ignored';
   const question = isIgnored(name, ingress.metadata.name, trial.request.ignored) ? undefined : 'disagreement';
   causes.push({ type: 'warning', question, name, ...diagnoses.otherRule({ url, probe, backend, rule }), ...where });
@@ -141,9 +166,12 @@ function causesOnItsWay({ trial, answers, probe: { object } }: Asked, causes: re
   const failsOnIt = ({ why, ruling }: Ruled): boolean =>
     ruling.state === 'broken' && chainOf(why.cause?.behind).some((cause) => cause.object.uid === object.metadata.uid);
   const callers = answers.filter(failsOnIt).map((each) => each.object);
-  const names = new Set([...objectsBehind(object, trial.cluster.parts.application.at()), ...callers].map(objectNameOf).map(nameKey));
+  const names = new Set(
+    [...objectsBehind(object, trial.cluster.parts.application.at()), ...callers].map(objectNameOf).map(nameKey),
+  );
   return causes.filter(
-    ({ type, name, objects }) => (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
+    ({ type, name, objects }) =>
+      (type !== 'warning' || ABOUT_REQUESTS.test(name)) && objects.some((each) => names.has(nameKey(each))),
   );
 }
 
@@ -190,7 +218,11 @@ function isSameProblem(known: Found, { type, objects }: Found): boolean {
 }
 
 /** Without a certainty, nothing has failed. */
-function weightOf({ request }: Trial, objectName: string, certainty: Failure['certainty'] | undefined): Pick<Found, 'type' | 'question'> {
+function weightOf(
+  { request }: Trial,
+  objectName: string,
+  certainty: Failure['certainty'] | undefined,
+): Pick<Found, 'type' | 'question'> {
   if (certainty === undefined || isIgnored('broken', objectName, request.ignored)) return { type: 'warning' };
   return certainty === 'proven' ? { type: 'mistake' } : { type: 'warning', question: 'unclear-failure' };
 }

@@ -10,7 +10,13 @@ import {
 import { triedFiles } from './testing.ts';
 
 function job(name: string, script: string, pod = ''): string {
-  return workload(name, { kind: 'Job', image: 'busybox:1.36', spec: 'backoffLimit: 0,', container: `command: [sh, -c, "${script}"]`, pod });
+  return workload(name, {
+    kind: 'Job',
+    image: 'busybox:1.36',
+    spec: 'backoffLimit: 0,',
+    container: `command: [sh, -c, "${script}"]`,
+    pod,
+  });
 }
 
 test('passes Apache on Alpine, a slow Job, and a volume at /app in an image that works elsewhere', async () => {
@@ -56,7 +62,11 @@ test('explains a URL without a host, a pod of another subdomain, and a policy fo
       workload('web'),
       flowService('web'),
       flowIngress('web', 'web', 'ingressClassName: nginx'),
-      manifest('NetworkPolicy', 'web', 'spec: { podSelector: { matchLabels: { app: web } }, ingress: [{ ports: [{ port: 81 }] }] }'),
+      manifest(
+        'NetworkPolicy',
+        'web',
+        'spec: { podSelector: { matchLabels: { app: web } }, ingress: [{ ports: [{ port: 81 }] }] }',
+      ),
     ],
   });
   const advice = causes.map((cause) => cause.advice).join('\n');
@@ -70,5 +80,7 @@ test('finds a ConfigMap that kustomize generates in another namespace', async ()
     'kustomization.yaml': ['resources: [web.yaml]\nconfigMapGenerator: [{ name: colours, literals: [SKY=blue] }]'],
     'web.yaml': [workload('web, namespace: shop', { container: 'envFrom: [{ configMapRef: { name: colours } }]' })],
   });
-  expect(causes).toMatchObject([{ type: 'mistake', advice: expect.stringContaining('same kustomization and namespace') }]);
+  expect(causes).toMatchObject([
+    { type: 'mistake', advice: expect.stringContaining('same kustomization and namespace') },
+  ]);
 });

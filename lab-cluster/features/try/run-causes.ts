@@ -1,4 +1,5 @@
-// Gives the rulings of the judge their lines and their names in the report, and applies what the user has chosen to ignore.
+// Gives the rulings of the judge their lines and their names in the report, and applies what the user has chosen to
+// ignore.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isIgnored } from '../../base/causes/ignored.ts';
 import { sharedCauseKey } from '../../manifests/application/cause-key.ts';
@@ -43,7 +44,10 @@ const diagnoses = defineWording({
   repairable: ({ why }: { why: Why }) => ({ advice: adviceForFiles(why) }),
   predicted: ({ object, isSure, mistake }: { object: KubeObject; isSure: boolean; mistake: Mistake }) => {
     const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
-    return { text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`, advice: adviceAbout(mistake) };
+    return {
+      text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`,
+      advice: adviceAbout(mistake),
+    };
   },
 });
 
@@ -61,9 +65,11 @@ export function runCauses(trial: Trial, answers: readonly Ruled[], earlier: read
   for (const { root, affected } of rootCauses(troubled, trial.cluster.parts.application.at())) {
     const failing = [root, ...affected].map(({ object }) => objectNameOf(object));
     const { mistake, absent } = root.ruling;
-    const following = mistake && causes.length < MAX_TRIED_REPAIRS ? warningsFrom(trial, mistake, failing, written) : [];
+    const following =
+      mistake && causes.length < MAX_TRIED_REPAIRS ? warningsFrom(trial, mistake, failing, written) : [];
     const objects = [...failing, ...following.map(({ object }) => objectNameOf(object))];
-    const rejection = mistake && absent ? causes.slice(0, earlier.length).find((cause) => explains(trial, cause, mistake)) : undefined;
+    const rejection =
+      mistake && absent ? causes.slice(0, earlier.length).find((cause) => explains(trial, cause, mistake)) : undefined;
     for (const key of mistake === undefined ? [] : [mistake, ...following].flatMap(keysOf)) shown.add(key);
     if (rejection === undefined) causes.push({ ...causeOf(trial, root), objects });
     else causes[causes.indexOf(rejection)] = { ...rejection, objects: [...rejection.objects, ...objects] };
@@ -82,19 +88,29 @@ function keysOf(mistake: Mistake): readonly string[] {
 }
 
 /** A workload that runs keeps its warning, because it would otherwise count as broken. */
-function warningsFrom({ model }: Written, mistake: Mistake, failing: Found['objects'], written: readonly Mistake[]): readonly Mistake[] {
+function warningsFrom(
+  { model }: Written,
+  mistake: Mistake,
+  failing: Found['objects'],
+  written: readonly Mistake[],
+): readonly Mistake[] {
   const failed = new Set(failing.flatMap((name) => model.around.named(name)));
   const warnings = written.filter(
     ({ outcome, object }) => outcome === 'may-fail' && (failed.has(object) || workloadOf(object) === undefined),
   );
-  const own = written.find((each) => each.name === mistake.name && each.path.join() === mistake.path.join() && failed.has(each.object));
+  const own = written.find(
+    (each) => each.name === mistake.name && each.path.join() === mistake.path.join() && failed.has(each.object),
+  );
   return own === undefined ? [] : consequencesOf(own, warnings, model);
 }
 
 /** A container that has recovered fails no try, but the user should know what ended it. */
 function recoveries(trial: Trial, answers: readonly Ruled[]): readonly Found[] {
   return answers
-    .filter((answer) => answer.ruling.state === 'recovered' && answer.why.cause?.mistake === undefined && !isTolerated(trial, answer))
+    .filter(
+      (answer) =>
+        answer.ruling.state === 'recovered' && answer.why.cause?.mistake === undefined && !isTolerated(trial, answer),
+    )
     .map((answer) => ({ ...causeOf(trial, answer), objects: [objectNameOf(answer.object)] }));
 }
 
@@ -132,7 +148,10 @@ function explains({ cluster }: Trial, { type, objects }: Found, { object }: Mist
   return type !== 'warning' && (objects.length === 0 || isWanted);
 }
 
-function isSwitchedOff({ release, request }: Written, { name, object, path }: Pick<Mistake, 'name' | 'object' | 'path'>): boolean {
+function isSwitchedOff(
+  { release, request }: Written,
+  { name, object, path }: Pick<Mistake, 'name' | 'object' | 'path'>,
+): boolean {
   return isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored: request.ignored });
 }
 
@@ -140,10 +159,10 @@ function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
   const { object, why } = answer;
   const { mistake, state } = answer.ruling;
   const place = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
-  const places = [...(place === undefined ? [] : linesOfName(trial, place.object, place.path)), ...linesOfField(trial, object, [])].slice(
-    0,
-    1,
-  );
+  const places = [
+    ...(place === undefined ? [] : linesOfName(trial, place.object, place.path)),
+    ...linesOfField(trial, object, []),
+  ].slice(0, 1);
   const limit = { type: 'limit', name: 'outside-simulation', places, field: place?.path } as const;
   if (why.cause?.name === 'name-too-long' && hasLongGuessedName(trial, object)) {
     return { ...limit, identity: why.cause.name, ...diagnoses.longGuessedName({ object }) };
@@ -158,11 +177,30 @@ function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
     const { declared } = disagreement;
     const otherPlaces = declared && linesOfName(trial, declared.object, declared.path);
     const name = mistake?.name ?? limit.name;
-    return { ...limit, type, question, isAccepted: isIgnoredByUser, name, text, identity, otherPlaces, ...diagnoses.repairable({ why }) };
+    return {
+      ...limit,
+      type,
+      question,
+      isAccepted: isIgnoredByUser,
+      name,
+      text,
+      identity,
+      otherPlaces,
+      ...diagnoses.repairable({ why }),
+    };
   }
   if (type === 'limit' && mistake === undefined) return { ...limit, question, text, identity };
   const otherPlaces = mistake && otherLines(trial, mistake);
-  return { ...limit, type, question, name: mistake?.name ?? 'broken', text, identity, otherPlaces, ...diagnoses.repairable({ why }) };
+  return {
+    ...limit,
+    type,
+    question,
+    name: mistake?.name ?? 'broken',
+    text,
+    identity,
+    otherPlaces,
+    ...diagnoses.repairable({ why }),
+  };
 }
 
 function questionAbout({ request }: Written, { why, ruling: { state, mistake } }: Ruled): Found['question'] {
@@ -187,12 +225,17 @@ function hasLongGuessedName({ release }: Written, { metadata: { name } }: KubeOb
   return release.parts.some(({ source }) => {
     if (!('rendered' in source) || source.release !== undefined) return false;
     const guessed = releaseNameOf(source.rendered.source);
-    return name.startsWith(guessed) && guessed.length > (source.rendered.chart?.parts[0]?.chart.metadata.name ?? guessed).length;
+    return (
+      name.startsWith(guessed) &&
+      guessed.length > (source.rendered.chart?.parts[0]?.chart.metadata.name ?? guessed).length
+    );
   });
 }
 
 function isTolerated(written: Written, { object, ruling: { mistake } }: Ruled): boolean {
-  return mistake === undefined ? isIgnored('broken', object.metadata.name, written.request.ignored) : isSwitchedOff(written, mistake);
+  return mistake === undefined
+    ? isIgnored('broken', object.metadata.name, written.request.ignored)
+    : isSwitchedOff(written, mistake);
 }
 
 /** The run has the last word: what was to fail and has not is only a question. */

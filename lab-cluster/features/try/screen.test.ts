@@ -30,7 +30,12 @@ function reportOf(count: number): TryReport {
     applications: names,
     objects: count,
     workloads: objects.map((object, index) => ({ ...object, result: resultAt(index), state: '1/1 ready' })),
-    requests: names.map((name) => ({ entry: { kind: 'Ingress', name }, url: `http://${name}/`, result: 'works', answer: '200 OK' })),
+    requests: names.map((name) => ({
+      entry: { kind: 'Ingress', name },
+      url: `http://${name}/`,
+      result: 'works',
+      answer: '200 OK',
+    })),
     causes: names.slice(1).map((name, index) => ({
       type: index % 2 ? 'warning' : 'mistake',
       name: 'broken',
@@ -48,13 +53,18 @@ function reportOf(count: number): TryReport {
     leftOut: names.slice(1).map((name) => `${name} is left out.`),
     needs: names
       .slice(1)
-      .flatMap((name) => [{ kind: 'Secret', name, text: `Secret ${name} with the key a`, keys: ['a'], neededBy: objects }, definition]),
+      .flatMap((name) => [
+        { kind: 'Secret', name, text: `Secret ${name} with the key a`, keys: ['a'], neededBy: objects },
+        definition,
+      ]),
     room: { pods: count, nodes: count, cpus: count, memoryMi: 600 * count },
   };
 }
 
 test('lays out none, one, two and sixty applications', async () => {
-  const screens = [0, 1, 2, 60].map((count) => screenLines(reportOf(count), { columns: 80, showsAll: false }).map(plainLine));
+  const screens = [0, 1, 2, 60].map((count) =>
+    screenLines(reportOf(count), { columns: 80, showsAll: false }).map(plainLine),
+  );
   expect(Math.max(...screens.map(({ length }) => length))).toBeLessThanOrEqual(42);
   await expect(`${screens.map((lines) => lines.join('\n')).join('\n=====\n')}\n`).toMatchFileSnapshot(
     path.join(import.meta.dirname, 'testdata', 'screens.txt'),

@@ -50,21 +50,31 @@ const INDENT = piece('    ');
 const ARROW = piece('    → ', 'good');
 
 export function screenLines(report: TryReport, { columns, showsAll }: ScreenOptions): readonly ScreenLine[] {
-  const sections = sectionsOf(report, showsAll ? Infinity : Math.max(40, columns - 4)).filter(({ items }) => items.length > 0);
+  const sections = sectionsOf(report, showsAll ? Infinity : Math.max(40, columns - 4)).filter(
+    ({ items }) => items.length > 0,
+  );
   const shown = sections.map((section) => ({
     ...section,
     count: showsAll ? section.items.length : Math.min(MAX_ROWS, section.items.length),
   }));
   const widthOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { text }) => sum + text.length, 0);
   const linesOf = ({ title, items, count }: (typeof shown)[number]): Item => [
-    { lead: [], body: [piece(title, 'strong'), piece(count < items.length ? `  ${count} of ${items.length}` : '', 'faint')] },
+    {
+      lead: [],
+      body: [piece(title, 'strong'), piece(count < items.length ? `  ${count} of ${items.length}` : '', 'faint')],
+    },
     ...items.slice(0, count).flat(),
     { lead: [], body: [] },
   ];
   const rowsOf = (section: (typeof shown)[number]): number =>
-    linesOf(section).reduce((sum, { lead, body }) => sum + Math.max(1, Math.ceil(widthOf(body) / Math.max(1, columns - widthOf(lead)))), 0);
+    linesOf(section).reduce(
+      (sum, { lead, body }) => sum + Math.max(1, Math.ceil(widthOf(body) / Math.max(1, columns - widthOf(lead)))),
+      0,
+    );
   while (!showsAll && shown.reduce((sum, section) => sum + rowsOf(section), 0) > MAX_ROWS) {
-    const [fullest] = shown.filter(({ count }) => count > 1).toSorted((a, b) => rowsOf(b) / b.weight - rowsOf(a) / a.weight);
+    const [fullest] = shown
+      .filter(({ count }) => count > 1)
+      .toSorted((a, b) => rowsOf(b) / b.weight - rowsOf(a) / a.weight);
     if (fullest === undefined) break;
     fullest.count--;
   }
@@ -115,10 +125,22 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
     },
     { title: 'Requests', weight: 3, items: resultItems(requests, width, 'answered') },
     { title: 'Mistakes', weight: MAX_ROWS, items: causes('mistake') },
-    { title: 'Open questions', weight: MAX_ROWS, items: report.questions.map((question) => questionItem(question, report.root, width)) },
+    {
+      title: 'Open questions',
+      weight: MAX_ROWS,
+      items: report.questions.map((question) => questionItem(question, report.root, width)),
+    },
     { title: 'Warnings', weight: 3, items: causes('warning') },
-    { title: 'Assumed', weight: 3, items: assumedTexts(report, width).map((text) => [{ lead: [SIGNS.assumed], body: [piece(text)] }]) },
-    { title: 'Left out', weight: 2, items: report.leftOut.map((text) => [{ lead: [piece('  · ', 'faint')], body: [piece(text)] }]) },
+    {
+      title: 'Assumed',
+      weight: 3,
+      items: assumedTexts(report, width).map((text) => [{ lead: [SIGNS.assumed], body: [piece(text)] }]),
+    },
+    {
+      title: 'Left out',
+      weight: 2,
+      items: report.leftOut.map((text) => [{ lead: [piece('  · ', 'faint')], body: [piece(text)] }]),
+    },
     {
       title: 'Your cluster needs',
       weight: 4,
@@ -135,7 +157,9 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
 /** As many of the names as fit, and at least one. */
 export function fitted(names: readonly string[], width: number): string {
   const textOf = (count: number): string =>
-    count < names.length ? `${names.slice(0, count).join(', ')} and ${names.length - count} more` : listed(names, Infinity);
+    count < names.length
+      ? `${names.slice(0, count).join(', ')} and ${names.length - count} more`
+      : listed(names, Infinity);
   let count = Math.min(names.length, Math.max(1, width));
   while (count > 1 && textOf(count).length > width) count--;
   return textOf(count);
@@ -149,7 +173,8 @@ interface ResultRow {
 
 function resultItems(rows: readonly ResultRow[], width: number, success: string): readonly Item[] {
   const byResult = grouped(rows, ({ result }) => [result]);
-  const isFolded = (result: Result): boolean => width !== Infinity && rows.length > MAX_LISTED && (byResult.get(result) ?? []).length > 2;
+  const isFolded = (result: Result): boolean =>
+    width !== Infinity && rows.length > MAX_LISTED && (byResult.get(result) ?? []).length > 2;
   const single = rows.filter(({ result }) => !isFolded(result));
   const cell = ({ cells }: ResultRow, at: number): string =>
     `${(cells[at] ?? '').padEnd(Math.min(MAX_COLUMN, Math.max(...single.map((row) => row.cells[at]?.length ?? 0))))}  `;
@@ -157,7 +182,9 @@ function resultItems(rows: readonly ResultRow[], width: number, success: string)
   return (Object.keys(SIGNS) as Result[]).flatMap((result): readonly Item[] => {
     const [same = [], lead] = [byResult.get(result), [SIGNS[result]]];
     if (!isFolded(result))
-      return same.map((row) => [{ lead, body: [piece(cell(row, 0) + cell(row, 1)), piece(row.cells[2] ?? '', 'faint')] }]);
+      return same.map((row) => [
+        { lead, body: [piece(cell(row, 0) + cell(row, 1)), piece(row.cells[2] ?? '', 'faint')] },
+      ]);
     const count = `${same.length} ${words[result]}: `;
     return [
       [
@@ -182,7 +209,9 @@ function questionItem(question: Question, root: string, width: number): Item {
   // The sentence of a made-up value names all objects itself.
   const objects = question.type === 'made-up-value' ? [] : question.objects;
   const lines = causeItem({ ...question, objects }, SIGNS['not-judged'], width);
-  return question.need === undefined ? lines : [...lines, { lead: [ARROW], body: [piece(confirmSentence([question.need], root))] }];
+  return question.need === undefined
+    ? lines
+    : [...lines, { lead: [ARROW], body: [piece(confirmSentence([question.need], root))] }];
 }
 
 function causeItem({ name, text, advice, places, objects }: Omit<Finding, 'id'>, sign: Piece, width: number): Item {
@@ -192,7 +221,9 @@ function causeItem({ name, text, advice, places, objects }: Omit<Finding, 'id'>,
   );
   const others = objects.slice(name === 'invalid' ? 0 : 1).map(titleOf);
   const bodies = [
-    ...(where === '' ? [] : [[piece(where, 'strong'), piece(name === 'outside-simulation' ? '' : `  [${name}]`, 'faint')]]),
+    ...(where === ''
+      ? []
+      : [[piece(where, 'strong'), piece(name === 'outside-simulation' ? '' : `  [${name}]`, 'faint')]]),
     [piece(text)],
     ...(others.length === 0 ? [] : [[piece(`Affects ${fitted(others, width - 9)}.`, 'faint')]]),
   ];
@@ -200,15 +231,23 @@ function causeItem({ name, text, advice, places, objects }: Omit<Finding, 'id'>,
   return advice === '' ? lines : [...lines, { lead: [ARROW], body: [piece(advice)] }];
 }
 
-export function assumedTexts({ imageMatches, unknownImages, storedKinds, assumptions }: TryReport, width: number): readonly string[] {
+export function assumedTexts(
+  { imageMatches, unknownImages, storedKinds, assumptions }: TryReport,
+  width: number,
+): readonly string[] {
   const list = (start: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${start}${fitted(names, width - start.length - 1)}.`];
-  const images = width === Infinity ? unknownImages : [...new Set(unknownImages.map((image) => image.replace(/^.*\/|[:@][^/]*$/g, '')))];
+  const images =
+    width === Infinity
+      ? unknownImages
+      : [...new Set(unknownImages.map((image) => image.replace(/^.*\/|[:@][^/]*$/g, '')))];
   return [
     ...list('Placeholders ran instead of these images: ', images),
     ...imageMatches,
     ...list('No operator ran for ', storedKinds),
-    ...assumptions.map(({ text, objects }) => (objects.length === 0 ? text : `${fitted(objects.map(titleOf), width / 3)}: ${text}`)),
+    ...assumptions.map(({ text, objects }) =>
+      objects.length === 0 ? text : `${fitted(objects.map(titleOf), width / 3)}: ${text}`,
+    ),
   ];
 }
 
@@ -225,7 +264,8 @@ function conclusion(report: TryReport): Piece {
   const { outcome, title, workloads, causes, questions, until, notRun, needs } = report;
   const mistakes = causes.filter(({ type }) => type === 'mistake');
   const warnings = causes.filter(({ type, question }) => type === 'warning' && question === undefined);
-  const some = ({ length }: readonly unknown[], noun: string): readonly string[] => (length === 0 ? [] : [counted(length, noun)]);
+  const some = ({ length }: readonly unknown[], noun: string): readonly string[] =>
+    length === 0 ? [] : [counted(length, noun)];
   const facts = [
     ...some(mistakes, 'mistake'),
     ...some(questions, 'question'),

@@ -1,4 +1,5 @@
-// Starts a workload again without a command that the simulation cannot judge, so that the rest of the application is still tried.
+// Starts a workload again without a command that the simulation cannot judge, so that the rest of the application is
+// still tried.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Ruled } from '../../explain/judge/settled/ruling.ts';
 import { isDown } from '../../explain/judge/settled/workload-state.ts';
@@ -34,7 +35,8 @@ export async function skipUnjudgedCommands(trial: Trial, { api }: TrialRun): Pro
 export function unjudgedCommands(
   trial: Trial,
 ): readonly { readonly object: KubeObject; readonly skip: PlacedContainer; readonly warning: Found }[] {
-  if (!workloadsOf({ cluster: trial.cluster, keys: [...trial.applied.keys()] }).some(({ object }) => isDown(object))) return [];
+  if (!workloadsOf({ cluster: trial.cluster, keys: [...trial.applied.keys()] }).some(({ object }) => isDown(object)))
+    return [];
   const answers = answersOf(trial);
   const causes = runCauses(trial, answers, []);
   const live = trial.cluster.parts.application.at();

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { flowWorkload } from '../../manifests/project/needs/testing.ts';
 import { triedFiles } from './testing.ts';
 
-const probe = (seconds: number): string => `readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: ${seconds} }`;
+const probe = (seconds: number): string =>
+  `readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: ${seconds} }`;
 const RING = [
   '{ apiVersion: v1, kind: Service, metadata: { name: ring }, spec: { clusterIP: None, selector: { app: ring }, ports: [{ port: 80 }] } }',
   flowWorkload('ring', { kind: 'StatefulSet', spec: 'serviceName: ring, replicas: 4,', container: probe(180) }),

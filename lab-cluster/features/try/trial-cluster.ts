@@ -20,7 +20,8 @@ export async function clusterFor(
   { images, needs, room }: Pick<Trial, 'needs'> & { readonly images: readonly ImageDefinition[]; readonly room: Room },
 ): Promise<{ readonly cluster: Cluster; readonly options: ClusterOptions } | string> {
   const { project, progress } = request;
-  if (room.pods > MAX_PODS) return `error: the files ask for ${room.pods} pods, and a try takes at most ${MAX_PODS}. Name a smaller folder`;
+  if (room.pods > MAX_PODS)
+    return `error: the files ask for ${room.pods} pods, and a try takes at most ${MAX_PODS}. Name a smaller folder`;
   await progress('starting the cluster');
   // Any node holds all pods, so that none waits for room.
   const size = {
@@ -30,7 +31,8 @@ export async function clusterFor(
   };
   const options = { ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images };
   const cluster = createCluster(options);
-  if (!bootToIdle(cluster) || cluster.parts.machines.isBare) return 'error: this preset has no running cluster to try the files in';
+  if (!bootToIdle(cluster) || cluster.parts.machines.isBare)
+    return 'error: this preset has no running cluster to try the files in';
   const { preset } = cluster.parts.machines;
   if (preset.names !== undefined && needs.some(({ kind, name }) => kind === 'node' || name.includes('/hostname=node-')))
     return `error: a try with the preset ${preset.name} does not support files that name a node. Use --preset kubeadm`;

@@ -33,9 +33,12 @@ export interface Rejection {
 export function identityOf(manifest: unknown, release: Release): string {
   const metadata = valueAt(manifest, ['metadata']);
   const name = stringAt(metadata, 'name') || stringAt(metadata, 'generateName');
-  return [stringAt(manifest, 'apiVersion'), stringAt(manifest, 'kind'), stringAt(metadata, 'namespace') || release.namespace, name].join(
-    ' ',
-  );
+  return [
+    stringAt(manifest, 'apiVersion'),
+    stringAt(manifest, 'kind'),
+    stringAt(metadata, 'namespace') || release.namespace,
+    name,
+  ].join(' ');
 }
 
 /** Whether Flux or Argo CD applies the part. */

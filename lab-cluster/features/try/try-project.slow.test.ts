@@ -31,7 +31,10 @@ const job = (name: string, script: string, { container = '', pod = '', spec = ''
 const hook = (name: string, event: string): string => `${name}, annotations: { helm.sh/hook: ${event} }`;
 
 test('runs an application that expects much of its cluster, and calls none of it plainly working', async () => {
-  const data = mounting('persistentVolumeClaim: { claimName: data }', 'mountPath: /var/lib/postgresql/data, subPath: db');
+  const data = mounting(
+    'persistentVolumeClaim: { claimName: data }',
+    'mountPath: /var/lib/postgresql/data, subPath: db',
+  );
   const shared = mounting('persistentVolumeClaim: { claimName: shared }');
   const report = await triedFiles({
     'app.yaml': [
@@ -89,7 +92,12 @@ test('names each mistake once with its line, and runs the rest', async () => {
       service('fine, namespace: shop', 'fine', 'type: NodePort, ports: [{ port: 80 }]'),
       manifest('Namespace', 'shop'),
     ],
-    'tag.yaml': [workload('web', { image: 'nginx:latst' }), service('web'), ingress('web', 'web'), workload('name', { image: 'ngnix:1' })],
+    'tag.yaml': [
+      workload('web', { image: 'nginx:latst' }),
+      service('web'),
+      ingress('web', 'web'),
+      workload('name', { image: 'ngnix:1' }),
+    ],
     'typo.yaml': [
       workload('api', { container: allOf('logns') }),
       workload('queue', { container: allOf('logns') }),
@@ -97,7 +105,11 @@ test('names each mistake once with its line, and runs the rest', async () => {
     ],
     'invalid.yaml': [workload('cart', { spec: 'replica: 2,' }), service('cart')],
     'port.yaml': [service('low', 'web', 'type: NodePort, ports: [{ port: 80, nodePort: 80 }]')],
-    'probe.yaml': [workload('late', { container: 'livenessProbe: { httpGet: { port: 80, path: /health }, initialDelaySeconds: 40 }' })],
+    'probe.yaml': [
+      workload('late', {
+        container: 'livenessProbe: { httpGet: { port: 80, path: /health }, initialDelaySeconds: 40 }',
+      }),
+    ],
     'overlay/kustomization.yaml': ['resources: [gone.yaml]'],
     'job.yaml': [job('seed', 'exit 3').replace('Never', 'OnFailure')],
     'sure.yaml': [workload('db', { image: 'postgres:16', container: `command: [postgres], ${allOf('vault')}` })],
@@ -110,7 +122,10 @@ test('does not blame the user for a made-up value, a slow Job, or a policy that 
   const report = await triedFiles({
     'app.yaml': [
       job('read', 'grep -q licence /files/key', mounting('secret: { secretName: licence }')),
-      workload('api', { image: 'acme/api:1', container: 'command: [sh, -c, "cat /app/version"], ports: [{ containerPort: 80 }]' }),
+      workload('api', {
+        image: 'acme/api:1',
+        container: 'command: [sh, -c, "cat /app/version"], ports: [{ containerPort: 80 }]',
+      }),
       service('api'),
       workload('front', {
         pod: 'initContainers: [{ name: wait, image: busybox, command: [sh, -c, "until wget -qO- http://api/health | grep UP; do sleep 9; done"] }]',
@@ -134,7 +149,8 @@ test('does not blame the user for a made-up value, a slow Job, or a policy that 
 
 test('runs the hooks of an installation in their order, and installs no webhook', async () => {
   const rules = '[{ apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: [pods] }]';
-  const server = 'clientConfig: { service: { name: web, namespace: default } }, sideEffects: None, admissionReviewVersions: [v1]';
+  const server =
+    'clientConfig: { service: { name: web, namespace: default } }, sideEffects: None, admissionReviewVersions: [v1]';
   const report = await triedFiles({
     '.kubelab/config.yaml': ['tool: helm4 --wait'],
     'Chart.yaml': ['apiVersion: v2\nname: app\nversion: 1.0.0'],
@@ -151,7 +167,11 @@ test('runs the hooks of an installation in their order, and installs no webhook'
       job(hook('prepare', 'pre-install'), 'true', {
         container: 'envFrom: [{ secretRef: { name: early } }, { secretRef: { name: logins, optional: true } }]',
       }),
-      manifest('ValidatingWebhookConfiguration', 'guard', `webhooks: [{ name: guard.example.com, rules: ${rules}, ${server} }]`),
+      manifest(
+        'ValidatingWebhookConfiguration',
+        'guard',
+        `webhooks: [{ name: guard.example.com, rules: ${rules}, ${server} }]`,
+      ),
     ],
   });
   await expectScreen(report, 'chart');
@@ -209,13 +229,17 @@ test('assumes the names of nodes and of built images, and only warns of a worklo
     'kubernetes.io/hostname=node-2',
     'topology.kubernetes.io/zone=lab-1a',
   ]);
-  expect(causes).toMatchObject([{ type: 'warning', text: 'Service idle has no endpoints: its workload is scaled to 0 replicas.' }]);
+  expect(causes).toMatchObject([
+    { type: 'warning', text: 'Service idle has no endpoints: its workload is scaled to 0 replicas.' },
+  ]);
   expect(outcome).toBe('passed');
 });
 
 test('refuses a folder without manifests, and too many pods', async () => {
   await expect(triedFiles({ 'README.md': [] })).rejects.toThrow('found no manifest');
-  await expect(triedFiles({ 'app.yaml': [workload('web', { spec: 'replicas: 2001,' })] })).rejects.toThrow('ask for 2001 pods');
+  await expect(triedFiles({ 'app.yaml': [workload('web', { spec: 'replicas: 2001,' })] })).rejects.toThrow(
+    'ask for 2001 pods',
+  );
 });
 
 test('refuses files that name a node with the preset cka, which lacks the stand-in node-1', async () => {

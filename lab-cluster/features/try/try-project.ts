@@ -35,7 +35,17 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   if (typeof started === 'string') return refused(started);
   const { cluster } = started;
   const runner = new TrialRun(cluster, request);
-  const trial: Trial = { request, release, model, needs, cluster, applied: runner.applied, run: runner, rejected: [], skipped: [] };
+  const trial: Trial = {
+    request,
+    release,
+    model,
+    needs,
+    cluster,
+    applied: runner.applied,
+    run: runner,
+    rejected: [],
+    skipped: [],
+  };
   trial.skipped.push(...chartRefusals(trial, runner.installer));
   await progress('simulating what the files need');
   await prepareCluster(trial);
@@ -45,7 +55,11 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const until = request.until && { condition: request.until.text, isMet: runner.hasMetGoal };
   const findings = findingsOf(trial);
   const secrets = [...model.around.ofKind('Secret'), ...cluster.parts.store.listAt('secrets')];
-  const report = withoutSecrets(reportOf(trial, findings, { room, ...(until && { until }) }), secrets, () => model.around.objects);
+  const report = withoutSecrets(
+    reportOf(trial, findings, { room, ...(until && { until }) }),
+    secrets,
+    () => model.around.objects,
+  );
   return { type: 'report', report, findings, written: trial, cluster, roots: runner.api.inputs };
 }
 
@@ -64,7 +78,11 @@ export function needsToTry(
     leftOut,
     images: new ImageCatalogue(images),
   });
-  const needs = [...correctedNeeds(shared, project.config.needs, release.namespace), ...defaultClassNeeds(model), ...imageNeeds(model)];
+  const needs = [
+    ...correctedNeeds(shared, project.config.needs, release.namespace),
+    ...defaultClassNeeds(model),
+    ...imageNeeds(model),
+  ];
   return { model, needs: withKinderDisks(needs, model) };
 }
 

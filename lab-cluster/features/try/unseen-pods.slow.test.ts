@@ -1,6 +1,10 @@
 // Tries Services whose pods come from an operator, or from a template that another tool renders.
 import { expect, test } from 'vitest';
-import { flowManifest as manifest, flowService, flowWorkload as workload } from '../../manifests/project/needs/testing.ts';
+import {
+  flowManifest as manifest,
+  flowService,
+  flowWorkload as workload,
+} from '../../manifests/project/needs/testing.ts';
 import { triedFiles } from './testing.ts';
 
 const OPEN = 'type: NodePort, ports: [{ port: 80 }]';

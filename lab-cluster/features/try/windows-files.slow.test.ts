@@ -15,7 +15,11 @@ function dockerfile(command: string, step = 'RUN pip install flask'): string {
 }
 
 function tried(files: Readonly<Record<string, string | Uint8Array>>): Promise<TryReport> {
-  const all = { 'app.yaml': ACCEPTED.replace('nginx:1.27', 'acme/web:1'), 'build.sh': 'docker build -t acme/web:1 .', ...files };
+  const all = {
+    'app.yaml': ACCEPTED.replace('nginx:1.27', 'acme/web:1'),
+    'build.sh': 'docker build -t acme/web:1 .',
+    ...files,
+  };
   const placed = Object.fromEntries(Object.entries(all).map(([path, content]) => [`/app/${path}`, content]));
   return triedFiles({}, { project: readProject({ paths: ['/app'] }, filesInMemory(placed)) });
 }
@@ -25,7 +29,12 @@ test.each([
   ['a start script in UTF-16', dockerfile('["python", "app.py"]'), utf16(CODE), 'app.py is in UTF-16'],
   ['a start script in UTF-16 that a shell starts', dockerfile('python -u app.py'), utf16(CODE), 'app.py is in UTF-16'],
   ['CRLF after env python3', dockerfile('["./app.py"]'), `#!/usr/bin/env python3\r\n${CODE}`, 'Windows line endings'],
-  ['CRLF after an option of Python', dockerfile('["./app.py"]'), `#!/usr/local/bin/python3 -u\r\n${CODE}`, 'Windows line endings'],
+  [
+    'CRLF after an option of Python',
+    dockerfile('["./app.py"]'),
+    `#!/usr/local/bin/python3 -u\r\n${CODE}`,
+    'Windows line endings',
+  ],
 ])('fails for %s', async (_, Dockerfile, script, text) => {
   const { outcome, causes } = await tried({ Dockerfile, 'app.py': script });
   expect(causes).toContainEqual(expect.objectContaining({ type: 'mistake', text: expect.stringContaining(text) }));
@@ -33,7 +42,11 @@ test.each([
 });
 
 test('warns about another Python file in UTF-16', async () => {
-  const { causes } = await tried({ Dockerfile: dockerfile('["python", "app.py"]'), 'app.py': CODE, 'menu.py': utf16(CODE) });
+  const { causes } = await tried({
+    Dockerfile: dockerfile('["python", "app.py"]'),
+    'app.py': CODE,
+    'menu.py': utf16(CODE),
+  });
   expect(causes).toMatchObject([{ type: 'warning', places: [{ file: 'menu.py' }], advice: 'Save it as UTF-8' }]);
 });
 
@@ -42,5 +55,8 @@ test.each([
   ['the build converts the script', dockerfile('["./app.py"]', "RUN sed -i 's/\\r$//' app.py")],
   ['the build converts the script with a tool that kubelab lacks', dockerfile('["./app.py"]', 'RUN dos2unix app.py')],
 ])('accepts a first line with CRLF if %s', async (_, Dockerfile) => {
-  expect(await tried({ Dockerfile, 'app.py': `#!/usr/bin/env python3\r\n${CODE}` })).toMatchObject({ outcome: 'passed', causes: [] });
+  expect(await tried({ Dockerfile, 'app.py': `#!/usr/bin/env python3\r\n${CODE}` })).toMatchObject({
+    outcome: 'passed',
+    causes: [],
+  });
 });

@@ -1,4 +1,5 @@
-// Reads a project with the dependencies that its charts lack. They stay in memory, so the user's folder does not change.
+// Reads a project with the dependencies that its charts lack. They stay in memory, so the user's folder does not
+// change.
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import { folderOf } from '../../manifests/validation/warnings/folders.ts';
 import { loadProject } from '../../manifests/project/load-project.ts';
@@ -7,7 +8,10 @@ import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 import type { Fetching } from '../../unix/download-types.ts';
 import type { TryRequest } from './try-types.ts';
 
-export function* readWithDependencies(given: ProjectRequest, files: SourceFiles): Fetching<Pick<TryRequest, 'project' | 'downloadNotes'>> {
+export function* readWithDependencies(
+  given: ProjectRequest,
+  files: SourceFiles,
+): Fetching<Pick<TryRequest, 'project' | 'downloadNotes'>> {
   const { readProject } = loadProject();
   const request = { ...given, findsNamespace: true };
   const first = readProject(request, files);

@@ -17,11 +17,18 @@ import type { TryCause, WorkloadResult } from './try-types.ts';
 
 export const USUAL_NODE = { cpus: 4, memoryGi: 16 };
 
-export function workloadResults(trial: Trial, answers: readonly Ruled[], causes: readonly TryCause[]): readonly WorkloadResult[] {
+export function workloadResults(
+  trial: Trial,
+  answers: readonly Ruled[],
+  causes: readonly TryCause[],
+): readonly WorkloadResult[] {
   const causesOf = grouped(causes, ({ objects }) => objects.map(nameKey));
   const { release, model } = trial;
-  const filled = release.parts.flatMap(({ source, manifests }) => (source.leftOut?.some((gap) => !mayHaveMore([gap])) ? manifests : []));
-  const isFilled = (object: KubeObject): boolean => filled.some((manifest) => release.isManifestOf(manifest, objectNameOf(object)));
+  const filled = release.parts.flatMap(({ source, manifests }) =>
+    source.leftOut?.some((gap) => !mayHaveMore([gap])) ? manifests : [],
+  );
+  const isFilled = (object: KubeObject): boolean =>
+    filled.some((manifest) => release.isManifestOf(manifest, objectNameOf(object)));
   const hasMadeUpValues = (name: ObjectName): boolean =>
     filled.length > 0 && model.around.named(name).some((object) => objectsBehind(object, model).some(isFilled));
   const byKey = new Map(answers.map((answer) => [storeKeyOf(trial.cluster, answer.object), answer]));
@@ -39,7 +46,8 @@ export function workloadResults(trial: Trial, answers: readonly Ruled[], causes:
     if (workloadOf(object) === undefined) return [];
     const answer = byKey.get(key);
     // ttlSecondsAfterFinished has removed the Job.
-    const last = answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object;
+    const last =
+      answer?.object ?? trial.cluster.parts.store.versionsOf(key).findLast(({ value }) => value)?.value ?? object;
     const state = answer !== undefined && assumes(answer, 'not-run') ? 'not run' : stateText(last);
     return [resultOf(objectNameOf(object), state, last, answer)];
   });
@@ -48,7 +56,9 @@ export function workloadResults(trial: Trial, answers: readonly Ruled[], causes:
   );
   return [
     ...created,
-    ...rejected.map((each) => resultOf({ ...each, namespace: each.namespace ?? trial.release.namespace }, 'not created')),
+    ...rejected.map((each) =>
+      resultOf({ ...each, namespace: each.namespace ?? trial.release.namespace }, 'not created'),
+    ),
   ];
 }
 

@@ -1,4 +1,5 @@
-// Compares the runs of a scenario: first one pair, then whether its changed run stays healthy, and last further seeds against chance.
+// Compares the runs of a scenario: first one pair, then whether its changed run stays healthy, and last further seeds
+// against chance.
 import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import type { RunComparison, WhatIfState } from '../../pictures/inside/what-if/what-if-types.ts';
 import { comparisonOf } from './result/comparison.ts';
@@ -37,7 +38,10 @@ export class Experiment {
     const early = yield* readPair(pair, pair.window);
     if (early === undefined) return void (this.#end = { stage: 'refused', reason: NO_POD, isUndecided: true });
     this.pairs.push(early);
-    this.#comparison = shownComparison(pair, [early], { check: 'running', testedUs: pair.window.toUs - pair.window.fromUs });
+    this.#comparison = shownComparison(pair, [early], {
+      check: 'running',
+      testedUs: pair.window.toUs - pair.window.fromUs,
+    });
     yield;
     const isUnchanged = pair.tried.facts.edit === 'none';
     const { cluster } = pair.runs[1].run;
@@ -48,7 +52,8 @@ export class Experiment {
     const needsSeeds = !isUnchanged && shown[0].lanes.toUs === early[0].lanes.toUs;
     this.pairs[0] = shown;
     const obstacle = needsSeeds ? yield* this.#runOtherSeeds() : undefined;
-    const notes = obstacle === undefined ? pair.notes : [...pair.notes, { text: `Another seed gave no result. ${obstacle}` }];
+    const notes =
+      obstacle === undefined ? pair.notes : [...pair.notes, { text: `Another seed gave no result. ${obstacle}` }];
     const check = obstacle === undefined ? 'done' : 'impossible';
     this.#end = {
       stage: 'done',
@@ -75,5 +80,7 @@ export class Experiment {
 function shownComparison(...[pair, ...others]: Parameters<typeof comparisonOf>): RunComparison {
   const parts = pair.runs.map(({ run }) => run.cluster.parts);
   const secrets = parts.flatMap(({ store }) => store.listAt('secrets'));
-  return withoutSecrets(comparisonOf(pair, ...others), secrets, () => parts.flatMap(({ application }) => application.at().around.objects));
+  return withoutSecrets(comparisonOf(pair, ...others), secrets, () =>
+    parts.flatMap(({ application }) => application.at().around.objects),
+  );
 }

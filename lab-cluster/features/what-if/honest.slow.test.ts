@@ -1,4 +1,5 @@
-// Tests the wrong repairs that only postpone a failure, and what the edit of a file gives. The golden files have what the user reads.
+// Tests the wrong repairs that only postpone a failure, and what the edit of a file gives. The golden files have what
+// the user reads.
 import { expect, test } from 'vitest';
 import { auditBox } from '../../pictures/inside/kit/testing.ts';
 import { paintWhatIf } from '../../pictures/inside/what-if/paint-what-if.ts';
@@ -34,8 +35,18 @@ async function expectReport(name: string, comparison: RunComparison): Promise<vo
   const { lines, exitCode } = whatIfReport({ stage: 'done', share: 1, comparison }, 'text');
   const rows = comparison.evidence?.map(({ title, text, marked = '' }) => `${title}: ${text}${marked}`) ?? [];
   const lanes = comparison.runs.map((run) => run.lanes.lanes.map(({ id }) => id.replace(/.*\//, '')).join(', '));
-  const faults = [254, 494].flatMap((height) => auditBox(paintWhatIf(comparison, { width: 510, height, measure: tableMeasure })));
-  const text = [`[exit ${exitCode}, ${comparison.tone}]`, ...lines, '', ...rows, `Lanes: ${lanes.join(' | ')}`, ...faults, ''].join('\n');
+  const faults = [254, 494].flatMap((height) =>
+    auditBox(paintWhatIf(comparison, { width: 510, height, measure: tableMeasure })),
+  );
+  const text = [
+    `[exit ${exitCode}, ${comparison.tone}]`,
+    ...lines,
+    '',
+    ...rows,
+    `Lanes: ${lanes.join(' | ')}`,
+    ...faults,
+    '',
+  ].join('\n');
   await expect(text).toMatchFileSnapshot(`${import.meta.dirname}/testdata/honest/${name}.txt`);
 }
 
@@ -78,19 +89,28 @@ test('a right repair is green, and the cluster stays as it is', async () => {
 
 test('an edit of a healthy workload can be harmless, lose requests, break it, be assumed, or be rejected', async () => {
   const container = 'readinessProbe: {httpGet: {port: 80}}\n        lifecycle: {preStop: {sleep: {seconds: 2}}}';
-  const manifest = (more: Parameters<typeof webManifest>[0] = {}): string => webManifest({ spec: 'replicas: 2', container, ...more });
+  const manifest = (more: Parameters<typeof webManifest>[0] = {}): string =>
+    webManifest({ spec: 'replicas: 2', container, ...more });
   const lab = running(manifest());
   await expectReport('harmless', await edited(lab, manifest({ image: 'nginx:1.28' })));
-  await expectReport('recreate', await edited(lab, manifest({ image: 'nginx:1.28', spec: 'strategy: {type: Recreate}' })));
+  await expectReport(
+    'recreate',
+    await edited(lab, manifest({ image: 'nginx:1.28', spec: 'strategy: {type: Recreate}' })),
+  );
   await expectReport('wrong-tag', await edited(lab, manifest({ image: 'nginx:1.277' })));
   await expectReport('assumed', await edited(lab, manifest({ image: 'shop/web:2' })));
-  expect(await lab.tryEdit(manifest({ spec: 'replicas: -1' }))).toMatch(/^The cluster would reject this edit: \S+:\d+: .*spec\.replicas/);
-  expect(await lab.tryEdit(manifest({ spec: 'replica: 2' }))).toMatch(/:\d+: A Deployment's `spec` has no `replica`\. Write `replicas`/);
+  expect(await lab.tryEdit(manifest({ spec: 'replicas: -1' }))).toMatch(
+    /^The cluster would reject this edit: \S+:\d+: .*spec\.replicas/,
+  );
+  expect(await lab.tryEdit(manifest({ spec: 'replica: 2' }))).toMatch(
+    /:\d+: A Deployment's `spec` has no `replica`\. Write `replicas`/,
+  );
   expect(await lab.tryEdit(manifest())).toBe('Your cluster has all of this already, so there is nothing to try.');
 });
 
 test('an edited Service is judged by its requests, and an edited ConfigMap by restarting its pods', async () => {
-  const settings = (mode: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mode: ${mode}}}`;
+  const settings = (mode: string): string =>
+    `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mode: ${mode}}}`;
   const web = webManifest({ spec: 'replicas: 1', container: 'envFrom: [{configMapRef: {name: settings}}]' });
   const lab = running(`${settings('fast')}\n---\n${web}`, 'kubectl expose deploy web; sleep 20');
   const service = '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80, targetPort: 81}]}}';
@@ -121,12 +141,20 @@ test('a start page that the edit takes away is a failure, but one that was never
   const serving = (script: string): string =>
     webManifest({ spec: 'replicas: 1', container: `command: [sh, -c, '${script}; exec nginx -g "daemon off;"']` });
   const withoutPage = 'rm /usr/share/nginx/html/index.html';
-  expect(await edited(running(serving('true')), serving(withoutPage))).toMatchObject({ ending: 'failing', outcome: 'worse' });
-  expect(await edited(running(serving(withoutPage)), serving(`true; ${withoutPage}`))).toMatchObject({ ending: 'healthy' });
+  expect(await edited(running(serving('true')), serving(withoutPage))).toMatchObject({
+    ending: 'failing',
+    outcome: 'worse',
+  });
+  expect(await edited(running(serving(withoutPage)), serving(`true; ${withoutPage}`))).toMatchObject({
+    ending: 'healthy',
+  });
 });
 
 test('a replay after long traffic begins shortly before its incident, and finds the pods that commands have named', () => {
-  const lab = running(webManifest({ spec: 'replicas: 2' }), `${SERVICE}; sleep 20; kubelab traffic start service/web --rate 2; sleep 300`);
+  const lab = running(
+    webManifest({ spec: 'replicas: 2' }),
+    `${SERVICE}; sleep 20; kubelab traffic start service/web --rate 2; sleep 300`,
+  );
   lab.run('kubectl scale deploy web --replicas=3; sleep 5');
   lab.run(`kubectl delete pod ${lab.pods().at(-1)}; sleep 8`);
   const answer = lab.ask(WEB_BOX, 'preStop', '5 s', 'checking');

@@ -15,7 +15,15 @@ import { applyEdit } from '../../manifests/application/apply-edit.ts';
 
 type Kinds = readonly FieldKind[];
 
-const OF_ROLLOUTS: Kinds = ['readinessProbe', 'maxUnavailable', 'preStop', 'replicas', 'maxSurge', 'strategy', 'partition'];
+const OF_ROLLOUTS: Kinds = [
+  'readinessProbe',
+  'maxUnavailable',
+  'preStop',
+  'replicas',
+  'maxSurge',
+  'strategy',
+  'partition',
+];
 const OF_AUTOSCALERS: Kinds = ['target', 'maxReplicas', 'requests.cpu', 'minReplicas'];
 const OF_JOBS: Kinds = ['concurrencyPolicy', 'backoffLimit', 'parallelism', 'limits.memory', 'limits.cpu'];
 const OF_PODS: Kinds = ['readinessProbe', 'livenessProbe', 'limits.memory', 'preStop', 'grace period'];
@@ -63,7 +71,9 @@ function isBlamed({ why }: WhatIfSubject, { object, path, kind, container }: Fie
 
 /** One field of the form holds the whole repair. */
 function isOffered(repair: ProblemEdit, fields: readonly Field[]): boolean {
-  return fields.some((field) => repairedValue(repair, field) !== undefined && editsOf(repair, field).length === repair.edits.length);
+  return fields.some(
+    (field) => repairedValue(repair, field) !== undefined && editsOf(repair, field).length === repair.edits.length,
+  );
 }
 
 function editsOf({ object, edits }: ProblemEdit, field: Field): ProblemEdit['edits'] {

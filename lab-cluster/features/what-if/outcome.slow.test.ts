@@ -31,7 +31,11 @@ describe('a broken edit gets the outcome of try', () => {
     ['a selector', [unknown(), flowService('web', '«web|webb»')]],
     [
       'a key',
-      [flowManifest('ConfigMap', 'settings', 'data: { «mode|mood»: fast }'), flowWorkload('web', { container: key }), flowService('web')],
+      [
+        flowManifest('ConfigMap', 'settings', 'data: { «mode|mood»: fast }'),
+        flowWorkload('web', { container: key }),
+        flowService('web'),
+      ],
     ],
   ])('%s', async (_, documents) => {
     const { result } = await whatIf(...documents);
@@ -42,9 +46,13 @@ describe('a broken edit gets the outcome of try', () => {
 
 test('a ConfigMap that is renamed without its user is an open question, although the old one still works', async () => {
   const settings = flowManifest('ConfigMap', '«settings|options»', 'data: { mode: fast }');
-  expect(await whatIf(settings, flowWorkload('web', { container: 'envFrom: [{ configMapRef: { name: settings } }]' }))).toMatchObject({
+  expect(
+    await whatIf(settings, flowWorkload('web', { container: 'envFrom: [{ configMapRef: { name: settings } }]' })),
+  ).toMatchObject({
     result: 'not-judged',
-    questions: ['ConfigMap options looks like a new name for ConfigMap settings, but Deployment web still uses the old name.'],
+    questions: [
+      'ConfigMap options looks like a new name for ConfigMap settings, but Deployment web still uses the old name.',
+    ],
   });
 });
 
@@ -59,7 +67,10 @@ test('a headless Service beside an ordinary one is no new name for it', async ()
 });
 
 test('more replicas of an unknown image pass, but a new variable depends on its code', async () => {
-  expect(await whatIf(unknown('', 'replicas: «1|2»,'), flowService('web'))).toMatchObject({ result: 'passed', ending: 'assumed' });
+  expect(await whatIf(unknown('', 'replicas: «1|2»,'), flowService('web'))).toMatchObject({
+    result: 'passed',
+    ending: 'assumed',
+  });
   expect(await whatIf(unknown('«|, env: [{ name: MODE, value: fast }]»'), flowService('web'))).toMatchObject({
     result: 'not-judged',
     questions: ["The effect of this edit depends on the code of Deployment web, which kubelab can't run."],
@@ -77,16 +88,23 @@ test('a correct readiness probe is not blamed for the requests that any rollout 
 
 test('a command that delays the server is blamed for the requests that it loses', async () => {
   const container = `ports: [{ containerPort: 80 }]«|, command: [sh, -c, 'sleep 5; exec nginx -g "daemon off;"']»`;
-  expect(await whatIf(flowWorkload('web', { container }), flowService('web'))).toMatchObject({ result: 'failed', outcome: 'worse' });
+  expect(await whatIf(flowWorkload('web', { container }), flowService('web'))).toMatchObject({
+    result: 'failed',
+    outcome: 'worse',
+  });
 });
 
 test('a command that only exits after an hour does not pass', async () => {
-  const worker = flowWorkload('worker', { image: 'busybox:1.36', container: 'command: [«sh, -c, "echo started"|sleep, "3600"»]' });
+  const worker = flowWorkload('worker', {
+    image: 'busybox:1.36',
+    container: 'command: [«sh, -c, "echo started"|sleep, "3600"»]',
+  });
   expect(await whatIf(worker)).toMatchObject({ result: 'not-judged', problems: [{ cause: 'late-exit' }] });
 });
 
 test('an edit that makes a nightly CronJob fail is broken', async () => {
-  const pod = '{ restartPolicy: Never, containers: [{ name: main, image: "busybox:1.36", command: ["«true|false»"] }] }';
+  const pod =
+    '{ restartPolicy: Never, containers: [{ name: main, image: "busybox:1.36", command: ["«true|false»"] }] }';
   const cronJob = flowManifest(
     'CronJob',
     'backup',

@@ -1,4 +1,5 @@
-// Holds each healthy end that What if promises against the same edit, really applied. KUBELAB_STORIES=40 draws more edits.
+// Holds each healthy end that What if promises against the same edit, really applied. KUBELAB_STORIES=40 draws more
+// edits.
 import { expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
@@ -18,10 +19,15 @@ const beside = (script: string): string => `command: [sh, -c, '(${script}) & exe
 const PARTS: Readonly<Record<string, (rng: Rng) => string>> = {
   liveness(rng) {
     const target = pick(rng, ['path: /, port: 80', 'path: /, port: 80', 'path: /gone, port: 80', 'path: /, port: 81']);
-    const [delay, period, failures] = [pick(rng, [0, 20, 300, 1500]), pick(rng, [5, 30, 200]), pick(rng, [1, 3, 30, 500])];
+    const [delay, period, failures] = [
+      pick(rng, [0, 20, 300, 1500]),
+      pick(rng, [5, 30, 200]),
+      pick(rng, [1, 3, 30, 500]),
+    ];
     return `livenessProbe: {httpGet: {${target}}, initialDelaySeconds: ${delay}, periodSeconds: ${period}, failureThreshold: ${failures}}`;
   },
-  readiness: (rng) => pick(rng, ['', `readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: ${pick(rng, [0, 45, 200])}}`]),
+  readiness: (rng) =>
+    pick(rng, ['', `readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: ${pick(rng, [0, 45, 200])}}`]),
   limit: (rng) => `resources: {limits: {memory: ${pick(rng, ['24Mi', '64Mi', '512Mi'])}}}`,
   program(rng) {
     const leak = `while true; do head -c ${pick(rng, [20_000, 200_000])} /dev/zero >> /dev/shm/kept; sleep ${pick(rng, [5, 60])}; done`;
@@ -37,12 +43,15 @@ function manifestOf(lines: Readonly<Record<string, string>>, revision: number): 
   });
 }
 
-/** Restarts count from the Apply on. Requests count once it is rolled out, because until then the old pods answer them. */
+/**
+ * Restarts count from the Apply on. Requests count once it is rolled out, because until then the old pods answer them.
+ */
 function failuresAfterApply(lab: WhatIfLab, manifest: string): { readonly restarts: number; readonly failed: number } {
   const { cluster } = lab;
   lab.run(`kubectl apply -f - <<'END'\n${manifest}\nEND\nsleep 2`);
   const endUs = cluster.nowUs + 30 * MINUTE_US;
-  const isOut = (): boolean => [cluster.objectAt(WEB_BOX.name)].every((object) => object !== undefined && isRolledOut(object));
+  const isOut = (): boolean =>
+    [cluster.objectAt(WEB_BOX.name)].every((object) => object !== undefined && isRolledOut(object));
   while (!isOut() && cluster.nowUs < endUs) cluster.runUntil(cluster.nowUs + 5_000_000);
   let failed = 0;
   do failed += Number(lab.run('sleep 20; kubelab packet service/web >/dev/null && echo 0 || echo 1'));
@@ -57,7 +66,10 @@ test('if What if says healthy, the same edit has no restart and no failed reques
   for (let seed = 1; seed <= EDITS; seed++) {
     const rng = createRng(seed, 'edits');
     const first = Object.fromEntries(Object.entries(PARTS).map(([name, draw]) => [name, draw(rng)]));
-    const redrawn = [pick(rng, Object.entries(PARTS)), pick(rng, Object.entries(PARTS))].map(([name, draw]) => [name, draw(rng)]);
+    const redrawn = [pick(rng, Object.entries(PARTS)), pick(rng, Object.entries(PARTS))].map(([name, draw]) => [
+      name,
+      draw(rng),
+    ]);
     const manifest = manifestOf({ ...first, ...Object.fromEntries(redrawn) }, 2);
     const lab = new WhatIfLab({ seed, workers: 1 }, { 'web.yaml': manifestOf(first, 1) });
     lab.run(`kubectl apply -f web.yaml; ${SERVICE}; sleep ${pick(rng, [30, 240])}`);

@@ -1,4 +1,5 @@
-// Holds What if against the user's cluster, and against a new cluster with the edited file. KUBELAB_STORIES=40 draws more stories.
+// Holds What if against the user's cluster, and against a new cluster with the edited file. KUBELAB_STORIES=40 draws
+// more stories.
 import { expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
@@ -53,7 +54,9 @@ function play({ options, kind, commands }: Story, manifest: string): WhatIfLab {
   for (const [step, command] of ['kubectl apply -f web.yaml', ...commands, 'true'].entries()) {
     lab.cluster.runUntil((step + 1) * GAP_US);
     const pods = lab.pods();
-    const onFirstNode = pods.find((name) => JSON.stringify(lab.cluster.objectAt(`pods/default/${name}`)).includes('node-1'));
+    const onFirstNode = pods.find((name) =>
+      JSON.stringify(lab.cluster.objectAt(`pods/default/${name}`)).includes('node-1'),
+    );
     const pod = { StatefulSet: 'web-0', DaemonSet: onFirstNode }[kind] ?? pods[0];
     lab.run(`WEB=${kind}/web STEP=${step} POD=${pod}\n${command}`);
   }
@@ -74,52 +77,66 @@ function stepsIn(cluster: Cluster, { name }: BoxAddress, window: Lanes) {
   return source === undefined ? [] : podChart(source, podLives(source), [], window).steps;
 }
 
-const cases = ['1.34', 'latest'].flatMap((release) => Array.from({ length: STORIES }, (_, index) => [index + 1, release] as const));
+const cases = ['1.34', 'latest'].flatMap((release) =>
+  Array.from({ length: STORIES }, (_, index) => [index + 1, release] as const),
+);
 
-test.each(cases)('story %i on %s repeats exactly, equals its edited file, and leaves the cluster alone', async (seed, kubernetes) => {
-  const rng = createRng(seed, kubernetes);
-  const kind = pick(rng, ['Deployment', 'Deployment', 'StatefulSet', 'DaemonSet']);
-  const story = { options: { seed, kubernetes }, kind, commands: [1, 2, 3].map(() => pick(rng, COMMANDS)) };
-  const container = pick(rng, [
-    '',
-    'readinessProbe: {httpGet: {port: 80}, periodSeconds: 3}',
-    'lifecycle: {preStop: {sleep: {seconds: 2}}}',
-  ]);
-  const manifest = webManifest({ kind, container, spec: kind === 'DaemonSet' ? '' : `replicas: ${2 + rng.below(2)}` });
-  const lab = play(story, manifest);
-  const { cluster } = lab;
-  const address: BoxAddress = { kind: 'workload', name: `${kind.toLowerCase()}s/default/web` };
-  const untouched = [cluster.traceHash, cluster.eventCount, JSON.stringify(cluster.inputs)];
-  // After kubectl scale, What if changes the number in that command, and not the one in the file.
-  const isScaled = story.commands.some((command) => command.includes('scale'));
-  const offered = (await lab.offer(address)).fields.filter(({ name }) => name !== 'image' && (name !== 'replicas' || !isScaled));
-  const fields = offered
-    .map((field) => ({ ...field, suggested: OTHER_VALUES[field.name] ?? field.suggested }))
-    .filter((field) => field.suggested !== field.present);
-  const { name, present, suggested } = pick(rng, fields.slice(0, 4 + rng.below(fields.length)));
-  const told = `${kind} ${name}=${suggested}: ${story.commands.join(' / ')}`;
+test.each(cases)(
+  'story %i on %s repeats exactly, equals its edited file, and leaves the cluster alone',
+  async (seed, kubernetes) => {
+    const rng = createRng(seed, kubernetes);
+    const kind = pick(rng, ['Deployment', 'Deployment', 'StatefulSet', 'DaemonSet']);
+    const story = { options: { seed, kubernetes }, kind, commands: [1, 2, 3].map(() => pick(rng, COMMANDS)) };
+    const container = pick(rng, [
+      '',
+      'readinessProbe: {httpGet: {port: 80}, periodSeconds: 3}',
+      'lifecycle: {preStop: {sleep: {seconds: 2}}}',
+    ]);
+    const manifest = webManifest({
+      kind,
+      container,
+      spec: kind === 'DaemonSet' ? '' : `replicas: ${2 + rng.below(2)}`,
+    });
+    const lab = play(story, manifest);
+    const { cluster } = lab;
+    const address: BoxAddress = { kind: 'workload', name: `${kind.toLowerCase()}s/default/web` };
+    const untouched = [cluster.traceHash, cluster.eventCount, JSON.stringify(cluster.inputs)];
+    // After kubectl scale, What if changes the number in that command, and not the one in the file.
+    const isScaled = story.commands.some((command) => command.includes('scale'));
+    const offered = (await lab.offer(address)).fields.filter(
+      ({ name }) => name !== 'image' && (name !== 'replicas' || !isScaled),
+    );
+    const fields = offered
+      .map((field) => ({ ...field, suggested: OTHER_VALUES[field.name] ?? field.suggested }))
+      .filter((field) => field.suggested !== field.present);
+    const { name, present, suggested } = pick(rng, fields.slice(0, 4 + rng.below(fields.length)));
+    const told = `${kind} ${name}=${suggested}: ${story.commands.join(' / ')}`;
 
-  const { before, after } = compared(lab.ask(address, name, present));
-  const { traceHash } = replay(createCluster, lab.options, cluster.inputs, { timeUs: before.lanes.toUs });
-  expect([before.hash, after.hash], told).toEqual([traceHash, traceHash]);
-  expect(stepsOf(after.lanes), told).toEqual(stepsIn(cluster, address, before.lanes));
+    const { before, after } = compared(lab.ask(address, name, present));
+    const { traceHash } = replay(createCluster, lab.options, cluster.inputs, { timeUs: before.lanes.toUs });
+    expect([before.hash, after.hash], told).toEqual([traceHash, traceHash]);
+    expect(stepsOf(after.lanes), told).toEqual(stepsIn(cluster, address, before.lanes));
 
-  const changed = compared(lab.ask(address, name, suggested, 'checking'));
-  const [change] = changed.changes;
-  const { start = 0, end = 0, text = '' } = (change && changedText(manifest, change)) ?? {};
-  const edited = manifest.slice(0, start) + text + manifest.slice(end);
-  expect([edited === manifest, edited.includes('# the server')], told).toEqual([false, true]);
-  const { lanes } = changed.after;
-  const fresh = play(story, edited).cluster;
-  fresh.runUntil(Math.max(fresh.nowUs, lanes.toUs));
-  const [copied, wanted] = [stepsOf(lanes), stepsIn(fresh, address, lanes)];
-  const times = [...copied, ...wanted].map(({ atUs }) => atUs).sort((a, b) => a - b);
-  const lasting = times.filter((atUs, index) => (times[index + 1] ?? Infinity) - atUs > LASTING_US);
-  const countsIn = (steps: typeof wanted) => lasting.map((timeUs) => JSON.stringify(steps.findLast(({ atUs }) => atUs <= timeUs)?.counts));
-  expect(lasting, told).not.toEqual([]);
-  expect(countsIn(copied), told).toEqual(countsIn(wanted));
+    const changed = compared(lab.ask(address, name, suggested, 'checking'));
+    const [change] = changed.changes;
+    const { start = 0, end = 0, text = '' } = (change && changedText(manifest, change)) ?? {};
+    const edited = manifest.slice(0, start) + text + manifest.slice(end);
+    expect([edited === manifest, edited.includes('# the server')], told).toEqual([false, true]);
+    const { lanes } = changed.after;
+    const fresh = play(story, edited).cluster;
+    fresh.runUntil(Math.max(fresh.nowUs, lanes.toUs));
+    const [copied, wanted] = [stepsOf(lanes), stepsIn(fresh, address, lanes)];
+    const times = [...copied, ...wanted].map(({ atUs }) => atUs).sort((a, b) => a - b);
+    const lasting = times.filter((atUs, index) => (times[index + 1] ?? Infinity) - atUs > LASTING_US);
+    const countsIn = (steps: typeof wanted) =>
+      lasting.map((timeUs) => JSON.stringify(steps.findLast(({ atUs }) => atUs <= timeUs)?.counts));
+    expect(lasting, told).not.toEqual([]);
+    expect(countsIn(copied), told).toEqual(countsIn(wanted));
 
-  expect([cluster.traceHash, cluster.eventCount, JSON.stringify(cluster.inputs)]).toEqual(untouched);
-  cluster.runUntil(cluster.nowUs + GAP_US);
-  expect(replay(createCluster, lab.options, cluster.inputs, { timeUs: cluster.nowUs }).traceHash).toBe(cluster.traceHash);
-});
+    expect([cluster.traceHash, cluster.eventCount, JSON.stringify(cluster.inputs)]).toEqual(untouched);
+    cluster.runUntil(cluster.nowUs + GAP_US);
+    expect(replay(createCluster, lab.options, cluster.inputs, { timeUs: cluster.nowUs }).traceHash).toBe(
+      cluster.traceHash,
+    );
+  },
+);

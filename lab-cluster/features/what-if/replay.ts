@@ -67,7 +67,10 @@ export class Replay implements Scenario {
     const times = { leadUs: this.#leadSeconds(cluster) * 1e6, matchUs: this.#matchUs };
     const late = this.#isUnchanged ? undefined : lateStart(cluster, options, subject, times);
     this.#starts = [...(late === undefined ? [] : [late]), { options, inputs: [...cluster.inputs] }];
-    this.#notes = [...assumptionNotes(cluster, subject), ...earlierValueNotes(cluster, change, this.#tried.fields[0]?.before ?? '')];
+    this.#notes = [
+      ...assumptionNotes(cluster, subject),
+      ...earlierValueNotes(cluster, change, this.#tried.fields[0]?.before ?? ''),
+    ];
     const restartUs = options.resume?.timeUs;
     const createdUs = cluster.parts.kernel.calendar.instantOf(subject.object.metadata.creationTimestamp);
     if (restartUs !== undefined && createdUs < restartUs) this.#notes.push(restartNote(restartUs));
@@ -82,7 +85,9 @@ export class Replay implements Scenario {
   *runPair(variant: number): Steps<RunPair | WhatIfRefusal> {
     const first = (this.#first ??= yield* this.#runFirst());
     const isFirstEnough = variant === 0 && this.#additions === undefined;
-    const before = isFirstEnough ? { run: first, pod: this.#pod?.member } : yield* this.#rerun(first, variant, undefined);
+    const before = isFirstEnough
+      ? { run: first, pod: this.#pod?.member }
+      : yield* this.#rerun(first, variant, undefined);
     const after = yield* this.#rerun(first, variant, this.#change);
     const window = yield* this.#settle([before, after]);
     const mismatches = [before.run, after.run].flatMap((run) => (run instanceof Rerun ? run.mismatches : []));
@@ -90,7 +95,8 @@ export class Replay implements Scenario {
     if (obstacle !== undefined) return unrepeatable(mismatchText(obstacle));
     if (!after.run.hasChanged && !this.#isUnchanged) return unrepeatable(NEVER_WRITTEN);
     // The user's later commands would hide whether the change lasts.
-    for (const run of [first, before.run, after.run]) run.inputs = run.inputs.filter(({ atUs }) => atUs <= after.run.cluster.nowUs);
+    for (const run of [first, before.run, after.run])
+      run.inputs = run.inputs.filter(({ atUs }) => atUs <= after.run.cluster.nowUs);
     const notes = [...additionNotes(this.#additions), ...this.#notes];
     if (mismatches[0]) notes.push({ text: mismatchText(mismatches[0]), brief: 'an earlier command found no pod' });
     if (first.start.late !== undefined) notes.push(lateStartNote(first.start.options.resume?.timeUs ?? 0));
@@ -115,10 +121,13 @@ export class Replay implements Scenario {
   #leadSeconds(cluster: Cluster): number {
     const { object, fields } = this.#subject;
     const changed = withValue(this.#field.object, this.#change.path, this.#change.after);
-    const needed = [changed, ...objectsBehind(object, cluster.parts.application.at())].flatMap((each) => workloadOf(each) ?? []);
+    const needed = [changed, ...objectsBehind(object, cluster.parts.application.at())].flatMap(
+      (each) => workloadOf(each) ?? [],
+    );
     const hasAutoscaler = fields.some(({ kind }) => kind === 'maxReplicas');
     return (
-      LEAD_SECONDS[hasAutoscaler ? 'autoscaler' : 'usual'] + Math.ceil(Math.max(0, ...needed.map((each) => startSeconds(each, cluster))))
+      LEAD_SECONDS[hasAutoscaler ? 'autoscaler' : 'usual'] +
+      Math.ceil(Math.max(0, ...needed.map((each) => startSeconds(each, cluster))))
     );
   }
 
@@ -129,18 +138,26 @@ export class Replay implements Scenario {
     this.#begin(first, 0);
     first.at(this.#matchUs, () => {
       const { pod } = start.late ?? {};
-      const member = pod ? first.counterparts.of(pod) : subject.pod && first.census.members.get(`pods/${subject.pod.address.name}`);
+      const member = pod
+        ? first.counterparts.of(pod)
+        : subject.pod && first.census.members.get(`pods/${subject.pod.address.name}`);
       this.#pod = member && { member, original: originalOf(first.census, member) };
     });
     yield* first.runTo(subject.window.toUs);
     const lacksPod = subject.pod !== undefined && this.#pod === undefined;
-    const differs = start.late !== undefined && (lacksPod || start.late.outline !== outlineOf(first.cluster, subject.key, subject.window));
+    const differs =
+      start.late !== undefined &&
+      (lacksPod || start.late.outline !== outlineOf(first.cluster, subject.key, subject.window));
     if (differs) return yield* this.#runFirst(others);
     this.#additions = this.#isUnchanged ? undefined : additionsFor(subject, this.#field, first);
     return first;
   }
 
-  *#rerun(first: FirstRun, variant: number, change: ChangedField | undefined): Steps<FinishedRun & { readonly run: Rerun }> {
+  *#rerun(
+    first: FirstRun,
+    variant: number,
+    change: ChangedField | undefined,
+  ): Steps<FinishedRun & { readonly run: Rerun }> {
     const run = new Rerun(new ChangedCluster(first.start.options, variant, change), first);
     run.isVaried = variant > 0;
     this.#begin(run, change === undefined ? 1 : 2);
@@ -168,7 +185,8 @@ export class Replay implements Scenario {
     const runs = both.map(({ run }) => run);
     const { cluster } = both[1].run;
     const leastUs = SLOW_FIELDS.includes(this.#field.kind) ? fromUs + SLOW_US : 0;
-    const isOver = (): boolean => this.#isUnchanged || (cluster.nowUs >= leastUs && !runs.some((run) => this.#isBusy(run)));
+    const isOver = (): boolean =>
+      this.#isUnchanged || (cluster.nowUs >= leastUs && !runs.some((run) => this.#isBusy(run)));
     if (!isOver()) yield* passing(until({ cluster, keys: [key], stepSeconds: STEP_US / 1e6 }, isOver), ...runs);
     const toUs = Math.max(window.toUs, cluster.nowUs);
     if (asked?.history.deletion === undefined || this.#isUnchanged) return { fromUs, toUs };

@@ -1,4 +1,5 @@
-// What the two kinds of What if have in common: each makes pairs of runs, without and with a change, which the experiment compares.
+// What the two kinds of What if have in common: each makes pairs of runs, without and with a change, which the
+// experiment compares.
 import type { Micros } from '../../base/sim/sim.ts';
 import type { TimeWindow } from '../../explain/boxes/workload/workload-source.ts';
 import type { ChangedField } from '../../pictures/inside/what-if/change-types.ts';
@@ -34,7 +35,9 @@ export interface RunPair {
     readonly troubled: readonly string[];
     /** A third copy, whose pods were replaced without the edit. Undefined if no loss needs that comparison. */
     readonly plainRollout: CopyRun | undefined;
-    /** Restarts the pods of the changed run that have not read an edited ConfigMap or Secret, and adds a note about it. */
+    /**
+     * Restarts the pods of the changed run that have not read an edited ConfigMap or Secret, and adds a note about it.
+     */
     restartStalePods(): Steps;
     /** What the edit leaves open even if the changed run ends healthy, as sentences. */
     questions(): readonly string[];

@@ -48,16 +48,20 @@ export function subjectOf(cluster: Cluster, address: BoxAddress, timeUs: number 
   if (box?.kind !== 'pod' && box?.kind !== 'workload') throw new Error('What if needs a workload or a pod.');
   const pod = box.kind === 'pod' ? box : undefined;
   const shownKey = box.kind === 'pod' ? box.manifest : box.object;
-  const last = cluster.parts.store.versionsOf(shownKey).findLast((each) => each.value !== undefined && each.timeUs <= box.atUs);
+  const last = cluster.parts.store
+    .versionsOf(shownKey)
+    .findLast((each) => each.value !== undefined && each.timeUs <= box.atUs);
   const shown = last?.value && workloadOf(last.value);
-  if (last === undefined || shown === undefined) throw new Error(`The cluster has no record of ${box.title} at this moment.`);
+  if (last === undefined || shown === undefined)
+    throw new Error(`The cluster has no record of ${box.title} at this moment.`);
   const model = cluster.parts.application.at(timeUs);
   // A CronJob writes its Jobs, so the user's field is there.
   const workload = workloadOf(model.around.topOwner(shown.object)) ?? shown;
   const { object } = workload;
   const key = storedKey(object);
   if (key !== shownKey && pod === undefined) return subjectOf(cluster, { kind: 'workload', name: key }, timeUs);
-  const [fromUs, toUs] = box.kind === 'pod' ? [box.history.fromUs, box.history.untilUs] : [box.lanes.fromUs, box.lanes.toUs];
+  const [fromUs, toUs] =
+    box.kind === 'pod' ? [box.history.fromUs, box.history.untilUs] : [box.lanes.fromUs, box.lanes.toUs];
   const source = workloadSource(cluster, key, timeUs) ?? workloadSource(cluster, key, last.timeUs);
   const lives = source ? podLives(source) : [];
   const service = source && servicesBefore(source, lives).find(isForClients);
@@ -90,11 +94,18 @@ function targetPortOf(service: Service | undefined): number | string | undefined
 function serverBehind({ parts }: Cluster, { spec: { containers } }: Workload, service: Service | undefined): Server {
   const target = targetPortOf(service);
   const declared = containers.flatMap((container) => (container.ports ?? []).map((port) => ({ container, ...port })));
-  const found = declared.find(({ name, containerPort }) => target === undefined || target === name || target === containerPort);
+  const found = declared.find(
+    ({ name, containerPort }) => target === undefined || target === name || target === containerPort,
+  );
   const container = found?.container ?? containers[0];
   const image = parts.images.find(container?.image ?? '');
-  const known = image !== undefined && 'definition' in image && !image.definition.isUnlisted ? image.definition : undefined;
+  const known =
+    image !== undefined && 'definition' in image && !image.definition.isUnlisted ? image.definition : undefined;
   const port = found?.containerPort ?? (typeof target === 'number' ? target : known?.ports?.[0]);
   const isUsualPort = known?.ports?.[0] === port && container?.command === undefined;
-  return { container: container?.name ?? '', port, hasPage: isUsualPort && known?.protocol === 'http' && !known.hasAssumedPages };
+  return {
+    container: container?.name ?? '',
+    port,
+    hasPage: isUsualPort && known?.protocol === 'http' && !known.hasAssumedPages,
+  };
 }

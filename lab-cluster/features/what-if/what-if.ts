@@ -1,8 +1,14 @@
-// Entry of What if: the fields of an open box, and the experiments with one of them, with the user's files, or with a repair.
+// Entry of What if: the fields of an open box, and the experiments with one of them, with the user's files, or with a
+// repair.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { ProblemEdit } from '../../explain/judge/edits/edit-types.ts';
 import type { BoxAddress } from '../../pictures/inside/box-types.ts';
-import type { EditQuestion, ReplayQuestion, WhatIfOffer, WhatIfQuestion } from '../../pictures/inside/what-if/change-types.ts';
+import type {
+  EditQuestion,
+  ReplayQuestion,
+  WhatIfOffer,
+  WhatIfQuestion,
+} from '../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../pictures/inside/what-if/what-if-types.ts';
 import { presentOf } from './edit/copy.ts';
 import { EditNow } from './edit/edit-now.ts';
@@ -33,7 +39,8 @@ function begin(cluster: Cluster, options: ClusterOptions, question: WhatIfQuesti
 }
 
 function beginEdit(cluster: Cluster, options: ClusterOptions, question: EditQuestion): Experiment | WhatIfRefusal {
-  if (cluster.faults.hidesCauses) throw new Error('What if would show the causes, so drills and mock exams do not have it.');
+  if (cluster.faults.hidesCauses)
+    throw new Error('What if would show the causes, so drills and mock exams do not have it.');
   if ('broken' in question && cluster.objectAt(question.broken) === undefined)
     return { stage: 'refused', reason: notFoundText(question.broken) };
   const edit = 'files' in question ? question : repairOf(cluster, question.broken);
@@ -75,7 +82,9 @@ function beginReplay(cluster: Cluster, options: ClusterOptions, question: Replay
   const earliestUs = Math.max(options.resume?.timeUs ?? 0, commandUs < shown.window.toUs ? commandUs - LEAD_US : 0);
   const subject = { ...shown, window: { ...shown.window, fromUs: Math.max(shown.window.fromUs, earliestUs) } };
   const obstacle = obstacleTo(cluster, subject);
-  return obstacle === undefined ? new Experiment(new Replay(cluster, options, subject, field, change)) : unrepeatable(obstacle);
+  return obstacle === undefined
+    ? new Experiment(new Replay(cluster, options, subject, field, change))
+    : unrepeatable(obstacle);
 }
 
 function obstacleTo({ inputs, inputsEndUs = Infinity }: Cluster, { window }: WhatIfSubject): string | undefined {

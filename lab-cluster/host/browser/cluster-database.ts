@@ -1,4 +1,5 @@
-// The browser's database of saved clusters. Each record belongs to a folder, which stands for the folder on disk that Node uses.
+// The browser's database of saved clusters. Each record belongs to a folder, which stands for the folder on disk that
+// Node uses.
 import { isStorageBlocked } from '../stored/record-folder.ts';
 import { Table } from './indexed-database.ts';
 

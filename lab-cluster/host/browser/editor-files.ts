@@ -1,4 +1,5 @@
-// Gives a cluster in a web worker the user's files, which it gets from the editor: for rehearsals, sessions and imports.
+// Gives a cluster in a web worker the user's files, which it gets from the editor: for rehearsals, sessions and
+// imports.
 import { decodeText } from '../../base/text/file-text.ts';
 import { FetchedFiles } from '../../manifests/sources/fetched-files.ts';
 import type { FileService } from '../../manifests/sources/file-requests.ts';

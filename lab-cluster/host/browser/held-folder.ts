@@ -1,4 +1,5 @@
-// Gives one worker at a time a folder of the browser's database. Each write checks the holder, so a lost lock cannot mix two clusters.
+// Gives one worker at a time a folder of the browser's database. Each write checks the holder, so a lost lock cannot
+// mix two clusters.
 import type { RecordFolder } from '../stored/record-folder.ts';
 import { clusterTable, keysOf } from './cluster-database.ts';
 import { resultOf } from './indexed-database.ts';
@@ -30,7 +31,8 @@ export async function holdFolder(dir: string): Promise<RecordFolder | undefined>
   }
   const changeAsHolder = (change: (records: IDBObjectStore) => void): Promise<void> =>
     table.change(async (records) => {
-      if ((await resultOf(records.get(holderKey))) !== holder) throw new Error('another tab has taken over the saved cluster');
+      if ((await resultOf(records.get(holderKey))) !== holder)
+        throw new Error('another tab has taken over the saved cluster');
       change(records);
     });
   return {

@@ -13,7 +13,8 @@ async function tableWith(...values: readonly unknown[]): Promise<Table> {
   return table;
 }
 
-const contentOf = async (table: Table) => (await table.entries([undefined])).map(({ value, error }) => error?.message ?? value);
+const contentOf = async (table: Table) =>
+  (await table.entries([undefined])).map(({ value, error }) => error?.message ?? value);
 const state = (from: number, ...values: string[]) => [{ name: 'state', from, values }];
 
 test('repeats a failed read, and names only the rows that still fail', async () => {
@@ -28,16 +29,22 @@ test.each([
   ['SecurityError', 1],
 ])('gives up on %s after attempt %i', async (name, attempts) => {
   let count = 0;
-  await expect(retried(() => Promise.reject(new DOMException(String(++count), name)))).rejects.toThrow(String(attempts));
+  await expect(retried(() => Promise.reject(new DOMException(String(++count), name)))).rejects.toThrow(
+    String(attempts),
+  );
 });
 
 test('stores nothing of a change that fails, and names the cause', async () => {
   const { faults } = useBrowserStorage();
   const table = await tableWith('a');
-  await expect(table.change((rows) => [rows.delete(0), rows.put(() => {}, 1)])).rejects.toMatchObject({ name: 'DataCloneError' });
+  await expect(table.change((rows) => [rows.delete(0), rows.put(() => {}, 1)])).rejects.toMatchObject({
+    name: 'DataCloneError',
+  });
   await expect(table.change((rows) => rows.delete(0).transaction?.abort())).rejects.toThrow('cancelled');
   faults.ofWriting = 'QuotaExceededError';
-  await expect(table.change((rows) => rows.put('b', 0) && resultOf(rows.get(0)))).rejects.toMatchObject({ name: faults.ofWriting });
+  await expect(table.change((rows) => rows.put('b', 0) && resultOf(rows.get(0)))).rejects.toMatchObject({
+    name: faults.ofWriting,
+  });
   expect(await contentOf(table)).toEqual(['a']);
 });
 
@@ -57,8 +64,17 @@ test('connects again after a lost connection, and lets a later release upgrade t
 test.each([true, false])('one tab at a time holds a folder (Web Locks: %s)', async (hasLocks) => {
   const { connections } = useBrowserStorage({ hasLocks });
   const first = await holdFolder('a');
-  await first?.write([...state(0, 'x', 'y', 'z'), ...state(0, 'one'), ...state(1, 'two'), { name: 'other', from: 0, values: ['o'] }]);
-  expect([await holdFolder('a'), await hasSavedCluster('a'), await hasSavedCluster('b')]).toEqual([undefined, true, false]);
+  await first?.write([
+    ...state(0, 'x', 'y', 'z'),
+    ...state(0, 'one'),
+    ...state(1, 'two'),
+    { name: 'other', from: 0, values: ['o'] },
+  ]);
+  expect([await holdFolder('a'), await hasSavedCluster('a'), await hasSavedCluster('b')]).toEqual([
+    undefined,
+    true,
+    false,
+  ]);
   await first?.close();
   for (const connection of connections) expect(() => connection.transaction('records')).toThrow();
   expect(await (await holdFolder('a'))?.read('state')).toEqual(['one', 'two']);
@@ -96,7 +112,9 @@ test('waits for a lock only as long as it is asked to', async () => {
 
 test('a large text has its path as its key, as in earlier releases', async () => {
   useBrowserStorage();
-  await new Table('kubelab-texts', 'records').change((rows) => ['/f/a', '/f/b', '/g/c'].map((key) => rows.put('earlier', key)));
+  await new Table('kubelab-texts', 'records').change((rows) =>
+    ['/f/a', '/f/b', '/g/c'].map((key) => rows.put('earlier', key)),
+  );
   const texts = storedTexts('/f', 'database');
   await texts.remove('b');
   expect([await texts.names(), await texts.read('a')]).toEqual([['a'], 'earlier']);

@@ -1,5 +1,5 @@
-// All use of IndexedDB: a database with one table. It repeats failed reads, and connects again if the browser has closed the connection.
-// The package idb would give us promises, but neither the retries nor the new connections.
+// All use of IndexedDB: a database with one table. It repeats failed reads, and connects again if the browser has
+// closed the connection. The package idb would give us promises, but neither the retries nor the new connections.
 
 /** Some browsers never answer if their storage is blocked. */
 const OPEN_LIMIT_MS = 20_000;
@@ -41,12 +41,17 @@ export class Table {
     } catch {
       // A browser keeps each large value in a file, and one lost file fails the whole request.
       const keys = (await Promise.all(queries.map((query) => this.keys(query)))).flat();
-      const reads = keys.map((key) => retried(() => this.#read([key])).catch((error: unknown) => [{ key, error: error as Error }]));
+      const reads = keys.map((key) =>
+        retried(() => this.#read([key])).catch((error: unknown) => [{ key, error: error as Error }]),
+      );
       return (await Promise.all(reads)).flat();
     }
   }
 
-  /** Stores all changes, or none. `change` may wait only for requests to the table, because any other wait ends the transaction. */
+  /**
+   * Stores all changes, or none. `change` may wait only for requests to the table, because any other wait ends the
+   * transaction.
+   */
   change<T>(change: (rows: IDBObjectStore) => T | Promise<T>): Promise<T> {
     return this.#transact('readwrite', change);
   }
@@ -59,15 +64,23 @@ export class Table {
 
   #read(queries: readonly Query[]): Promise<TableEntry[]> {
     const read = async (rows: IDBObjectStore, query: Query): Promise<TableEntry[]> => {
-      const [keys, values] = await Promise.all([resultOf(rows.getAllKeys(query)), resultOf<unknown[]>(rows.getAll(query))]);
+      const [keys, values] = await Promise.all([
+        resultOf(rows.getAllKeys(query)),
+        resultOf<unknown[]>(rows.getAll(query)),
+      ]);
       // We never store null, so the browser has failed to decode that value.
       if (values.includes(null)) throw new Error('the value is damaged');
       return keys.map((key, index) => ({ key, value: values[index] }));
     };
-    return this.#transact('readonly', async (rows) => (await Promise.all(queries.map((query) => read(rows, query)))).flat());
+    return this.#transact('readonly', async (rows) =>
+      (await Promise.all(queries.map((query) => read(rows, query)))).flat(),
+    );
   }
 
-  /** Chromium can complete a committed transaction before a request for a large value has its result, so this waits for both. */
+  /**
+   * Chromium can complete a committed transaction before a request for a large value has its result, so this waits for
+   * both.
+   */
   async #transact<T>(mode: IDBTransactionMode, use: (rows: IDBObjectStore) => T | Promise<T>): Promise<T> {
     const begin = async (): Promise<IDBTransaction> => (await this.#connect()).transaction(this.#name, mode);
     const transaction = await begin().catch((error: unknown) => {
@@ -75,7 +88,9 @@ export class Table {
       this.close();
       return begin();
     });
-    const end = new Promise<string>((resolve) => (transaction.oncomplete = transaction.onabort = ({ type }) => resolve(type)));
+    const end = new Promise<string>(
+      (resolve) => (transaction.oncomplete = transaction.onabort = ({ type }) => resolve(type)),
+    );
     try {
       const result = await use(transaction.objectStore(this.#name));
       if ((await end) === 'abort') throw new DOMException('the browser has cancelled the transaction', 'AbortError');

@@ -1,4 +1,5 @@
-// The first script of a web worker: runs the bundles that Node's worker also runs. It needs neither `eval` nor a server.
+// The first script of a web worker: runs the bundles that Node's worker also runs. It needs neither `eval` nor a
+// server.
 import { fromByteArray, toByteArray } from '../../base/text/byte-text.ts';
 import { decompress } from '../../unix/compress/gzip-format.ts';
 import { type CodeMessage, scriptParts, type WorkerScript, type WorkerSetup } from '../worker-start.ts';

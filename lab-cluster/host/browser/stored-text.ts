@@ -15,7 +15,10 @@ export function storedTexts(folder: string, place: 'database' | 'memory'): TextF
   return {
     async names() {
       const keys = ((await table?.keys(undefined).catch(useMemory)) ?? []) as readonly string[];
-      return [...keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)), ...unsaved.keys()];
+      return [
+        ...keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)),
+        ...unsaved.keys(),
+      ];
     },
     async read(name) {
       const [entry] = (await table?.entries([prefix + name]).catch(useMemory)) ?? [];

@@ -1,4 +1,5 @@
-// Says which hosts and addresses are not on the public internet. The ranges follow IANA's registries of special-purpose addresses.
+// Says which hosts and addresses are not on the public internet. The ranges follow IANA's registries of special-purpose
+// addresses.
 import { cidrContains, type Ip, isSameIp, parseCidr, parseIp } from '../../base/text/ip.ts';
 
 const NOT_PUBLIC = [
@@ -23,7 +24,9 @@ const FAKE_RANGES = ['198.18.0.0/15', 'fc00::/18'];
 const GLOBAL_IPV6 = '2000::/3';
 const NAT64 = '64:ff9b::/96';
 const LOCAL_NAME = /^[^.]*$|\.(?:localhost|localdomain|local|internal|intranet|lan|corp|home|home\.arpa|svc)$/;
-/** Only GitHub, Google or the Kubernetes project sets the addresses of these names. The author of a file there cannot. */
+/**
+ * Only GitHub, Google or the Kubernetes project sets the addresses of these names. The author of a file there cannot.
+ */
 const WELL_KNOWN =
   /^(?:(?:raw|gist)\.githubusercontent\.com|(?:api\.)?github\.com|[^.]+\.github\.io|(?:dl\.)?k8s\.io|kubernetes\.io|storage\.googleapis\.com)$/;
 
@@ -38,9 +41,14 @@ export function isPrivate(host: string): boolean {
   return ip === undefined ? host.includes(':') || LOCAL_NAME.test(host) : isPrivateIp(ip);
 }
 
-/** A browser hides the addresses of a name. So it must not contact a name that a stranger could point at a private address. */
+/**
+ * A browser hides the addresses of a name. So it must not contact a name that a stranger could point at a private
+ * address.
+ */
 export function isUnsafeInBrowser(host: string, privateAddresses: readonly string[]): boolean {
-  return parseIp(host) === undefined && !WELL_KNOWN.test(host) && !privateAddresses.some((entry) => coversHost(entry, host));
+  return (
+    parseIp(host) === undefined && !WELL_KNOWN.test(host) && !privateAddresses.some((entry) => coversHost(entry, host))
+  );
 }
 
 export function fakeRangesOf(addresses: readonly string[]): readonly string[] {

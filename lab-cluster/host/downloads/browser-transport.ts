@@ -11,7 +11,8 @@ const GITHUB_FILES = /^https:\/\/github\.com\/[^/?]+\/[^/?]+\/(?:archive|release
 
 export function createBrowserTransport(send: typeof fetch): Transport {
   return {
-    obstacleTo: ({ href }) => (GITHUB_FILES.test(href) ? 'GitHub does not let web pages read its archives and release files' : undefined),
+    obstacleTo: ({ href }) =>
+      GITHUB_FILES.test(href) ? 'GitHub does not let web pages read its archives and release files' : undefined,
     mirrorOf({ href }) {
       const mirror = MIRRORS.find(([pattern]) => pattern.test(href));
       return mirror && new URL(href.replace(...mirror));
@@ -22,7 +23,8 @@ export function createBrowserTransport(send: typeof fetch): Transport {
         throw new Error(`${url.host} cannot be reached, or does not let web pages read its files`);
       });
       // Simplified: the target is hidden, so neither the rules nor the user could approve it.
-      if (response.type === 'opaqueredirect') throw new Error(`${url.host} redirects to an address that a web page cannot check`);
+      if (response.type === 'opaqueredirect')
+        throw new Error(`${url.host} redirects to an address that a web page cannot check`);
       const received: Record<string, string> = {};
       response.headers.forEach((value, name) => (received[name] = value));
       // The browser has decoded the body.

@@ -30,7 +30,14 @@ export type ListedEntry = CacheEntry | IndexEntry;
 
 const FILE_FORMAT = 'kubelab-downloads/1';
 const INDEX_FORMAT = 'kubelab-download-index/1';
-const KEPT_HEADERS = ['content-type', 'content-disposition', 'content-encoding', 'docker-content-digest', 'link', 'www-authenticate'];
+const KEPT_HEADERS = [
+  'content-type',
+  'content-disposition',
+  'content-encoding',
+  'docker-content-digest',
+  'link',
+  'www-authenticate',
+];
 
 export function entryOf(request: DownloadRequest, { url, status, headers, body }: Omit<Downloaded, 'ok'>): CacheEntry {
   const kept = Object.fromEntries(Object.entries(headers).filter(([name]) => KEPT_HEADERS.includes(name)));
@@ -39,11 +46,24 @@ export function entryOf(request: DownloadRequest, { url, status, headers, body }
 }
 
 /** A registry's token changes with each use, so only its presence counts. */
-export function keyFields({ url, accept = '*/*', token }: DownloadRequest): Pick<EntryFacts, 'url' | 'accept' | 'hasToken'> {
+export function keyFields({
+  url,
+  accept = '*/*',
+  token,
+}: DownloadRequest): Pick<EntryFacts, 'url' | 'accept' | 'hasToken'> {
   return { url, accept, hasToken: token !== undefined };
 }
 
-export function factsOf({ url, accept, hasToken, finalUrl, status, headers, date, isImported }: EntryFacts): EntryFacts {
+export function factsOf({
+  url,
+  accept,
+  hasToken,
+  finalUrl,
+  status,
+  headers,
+  date,
+  isImported,
+}: EntryFacts): EntryFacts {
   return { url, accept, hasToken, finalUrl, status, headers, date, isImported };
 }
 
@@ -109,7 +129,10 @@ const FACT_FIELDS: Rules<EntryFacts> = {
   hasToken: ['true or false', (value) => typeof value === 'boolean'],
   isImported: ['true or false', (value) => typeof value === 'boolean'],
   status: ['an HTTP status', (value) => typeof value === 'number' && /^[2-5]\d\d$/.test(String(value))],
-  headers: ['a map of HTTP headers', (value) => typeof value === 'object' && value !== null && Object.entries(value).flat().every(isLine)],
+  headers: [
+    'a map of HTTP headers',
+    (value) => typeof value === 'object' && value !== null && Object.entries(value).flat().every(isLine),
+  ],
   date: ['a date such as 2026-01-31', (value) => matches(/^\d{4}-\d\d-\d\d$/, value)],
 };
 

@@ -31,7 +31,8 @@ class Storage {
 
   #folder(prefix: string): TextFolder {
     return {
-      names: async () => [...this.texts.keys()].flatMap((path) => (path.startsWith(prefix) ? [path.slice(prefix.length)] : [])),
+      names: async () =>
+        [...this.texts.keys()].flatMap((path) => (path.startsWith(prefix) ? [path.slice(prefix.length)] : [])),
       read: async (name) => {
         this.characters += this.texts.get(prefix + name)?.length ?? 0;
         return this.texts.get(prefix + name);
@@ -74,18 +75,23 @@ test('migrates the cache of an earlier release, and exports the same file', asyn
   expect(cacheText(await storage.open().entries())).toBe(EARLIER);
 });
 
-test.each(['download-bodies/', INDEX])('keeps using the earlier cache if a migration cannot write %s', async (failing) => {
-  const storage = new Storage();
-  storage.texts.set(INDEX, EARLIER);
-  storage.rejectsWriting = (path) => path.startsWith(failing);
-  expect(cacheText(await storage.open().entries())).toBe(EARLIER);
-  expect([...storage.texts]).toEqual([[INDEX, EARLIER]]);
-});
+test.each(['download-bodies/', INDEX])(
+  'keeps using the earlier cache if a migration cannot write %s',
+  async (failing) => {
+    const storage = new Storage();
+    storage.texts.set(INDEX, EARLIER);
+    storage.rejectsWriting = (path) => path.startsWith(failing);
+    expect(cacheText(await storage.open().entries())).toBe(EARLIER);
+    expect([...storage.texts]).toEqual([[INDEX, EARLIER]]);
+  },
+);
 
 test('removes the bodies of replaced, dropped and cleared entries, and old ones without an entry', async () => {
   const storage = new Storage();
   const [cache, long] = [storage.open(0.001), 'x'.repeat(560)];
-  storage.texts.set('download-bodies/1-old', btoa('crashed')).set(`download-bodies/${Date.now()}-new`, btoa('of another window'));
+  storage.texts
+    .set('download-bodies/1-old', btoa('crashed'))
+    .set(`download-bodies/${Date.now()}-new`, btoa('of another window'));
   for (const body of ['first', 'second']) await cache.add([entry('a', body)]);
   expect(storage.bodies).toEqual(['of another window', 'second']);
   await cache.add([entry('b', long)]);

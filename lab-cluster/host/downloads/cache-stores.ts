@@ -1,5 +1,5 @@
-// The two places of the download cache: one cache file for the CLI, and an index with a text for each body for the editor.
-// If two windows write at the same moment, one entry is lost, and a later change removes its body.
+// The two places of the download cache: one cache file for the CLI, and an index with a text for each body for the
+// editor. If two windows write at the same moment, one entry is lost, and a later change removes its body.
 import { migrateDownloadIndex } from '../../migrations/download-index.ts';
 import {
   type CacheEntry,
@@ -64,7 +64,8 @@ export function indexedStore(folderAt: (...steps: readonly string[]) => TextFold
   let listed: readonly ListedEntry[] = [];
   let isImportTried = false;
 
-  const removeAll = (names: readonly string[]): Promise<unknown> => Promise.all(names.map((name) => bodies.remove(name)));
+  const removeAll = (names: readonly string[]): Promise<unknown> =>
+    Promise.all(names.map((name) => bodies.remove(name)));
 
   async function replace(entries: readonly ListedEntry[]): Promise<void> {
     const dropped = new Set(listed.flatMap((entry) => ('bodyName' in entry ? [entry.bodyName] : [])));

@@ -5,7 +5,14 @@ import type { Downloaded, DownloadRequest, DownloadResult, NotDownloaded } from 
 import { coversHost, fakeRangesOf, hostOf, isPrivate, isUnsafeInBrowser } from './addresses.ts';
 import { type CheckedRequest, type Reply, type Transport, UncheckedName } from './transport.ts';
 
-export const DOWNLOAD_LIMITS = { megabytes: 64, silentSeconds: 30, seconds: 300, redirects: 5, urlCharacters: 4000, perCommand: 500 };
+export const DOWNLOAD_LIMITS = {
+  megabytes: 64,
+  silentSeconds: 30,
+  seconds: 300,
+  redirects: 5,
+  urlCharacters: 4000,
+  perCommand: 500,
+};
 
 export interface Policy {
   readonly transport: Transport;
@@ -25,7 +32,8 @@ class Refusal extends Error {}
 
 export async function checkedGet(request: DownloadRequest, policy: Policy): Promise<DownloadResult> {
   const first = parseUrl(request.url);
-  if (first === undefined) return notDownloaded('refused', 'Nothing was downloaded, because the address is not a valid URL.');
+  if (first === undefined)
+    return notDownloaded('refused', 'Nothing was downloaded, because the address is not a valid URL.');
   let url = policy.transport.mirrorOf?.(first) ?? first;
   let from = url === first ? undefined : first;
   let { token } = request;
@@ -37,7 +45,10 @@ export async function checkedGet(request: DownloadRequest, policy: Policy): Prom
       const objection = await policy.objection(url, from);
       if (objection !== undefined) return notDownloaded('off', objection);
       if (url.origin !== first.origin) token = undefined;
-      const headers = { accept: request.accept ?? '*/*', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
+      const headers = {
+        accept: request.accept ?? '*/*',
+        ...(token !== undefined && { authorization: `Bearer ${token}` }),
+      };
       const answer = await withinTime(policy, (signal, onData) => exchange({ url, headers, signal, onData }, policy));
       // To the program, a mirror is not a redirect.
       if (typeof answer !== 'string') return redirects === 0 ? { ...answer, url: first.href } : answer;
@@ -50,7 +61,8 @@ export async function checkedGet(request: DownloadRequest, policy: Policy): Prom
     const subject = `The download of ${shortUrl(first)}${from === undefined ? '' : `, which leads to ${shortUrl(url)},`}`;
     const cause = error instanceof Error ? error.message : String(error);
     if (error instanceof Refusal) return notDownloaded('refused', `${subject} was refused, because ${cause}.`);
-    const advice = error instanceof UncheckedName ? `; if you trust ${hostOf(url)}, add it to ${policy.privateOption}` : '';
+    const advice =
+      error instanceof UncheckedName ? `; if you trust ${hostOf(url)}, add it to ${policy.privateOption}` : '';
     return notDownloaded('failed', `${subject} failed, because ${cause}${advice}.`);
   }
 }
@@ -87,7 +99,8 @@ function checkAddresses(addresses: readonly string[], url: URL, { privateAddress
   if (refused.length === 0) return;
   // Only a resolver makes addresses up.
   const ranges = fakeRangesOf(refused.filter((address) => address !== hostOf(url))).join(' and ');
-  const advice = ranges && `; proxies such as Clash and sing-box make up such addresses, so if you use one, add ${ranges} there`;
+  const advice =
+    ranges && `; proxies such as Clash and sing-box make up such addresses, so if you use one, add ${ranges} there`;
   throw new Refusal(`${refused[0]} is a private or local address that ${privateOption} does not name${advice}`);
 }
 
@@ -102,7 +115,9 @@ async function checkedAddresses(url: URL, policy: Policy): Promise<Pick<CheckedR
   }
   const addresses = parseIp(host) === undefined ? await transport.resolve(url) : [host];
   if (addresses.length === 0 && !isNamed)
-    throw new UncheckedName('your computer cannot resolve the name, and your proxy could resolve it to a private address');
+    throw new UncheckedName(
+      'your computer cannot resolve the name, and your proxy could resolve it to a private address',
+    );
   checkAddresses(addresses, url, policy);
   return { addresses, isNamed };
 }
@@ -141,14 +156,18 @@ async function exchange({ url, headers, signal, onData }: Exchange, policy: Poli
 }
 
 /** The signal that `work` gets also fires after a success, so no connection stays open. */
-async function withinTime<T>({ limits, signal }: Policy, work: (signal: AbortSignal, onData: () => void) => Promise<T>): Promise<T> {
+async function withinTime<T>(
+  { limits, signal }: Policy,
+  work: (signal: AbortSignal, onData: () => void) => Promise<T>,
+): Promise<T> {
   const own = new AbortController();
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
   try {
     return await new Promise<T>((resolve, reject) => {
       const failAfter = (seconds: number, cause: string): void => {
         clearTimeout(timers.get(cause));
-        if (!own.signal.aborted) timers.set(cause, setTimeout(reject, seconds * 1000, new Error(`${cause} ${seconds} seconds`)));
+        if (!own.signal.aborted)
+          timers.set(cause, setTimeout(reject, seconds * 1000, new Error(`${cause} ${seconds} seconds`)));
       };
       const cancel = (): void => reject(new Error('its command has ended'));
       const onData = (): void => failAfter(limits.silentSeconds, 'the server sent nothing for');

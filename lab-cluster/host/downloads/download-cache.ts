@@ -36,7 +36,10 @@ export class DownloadCache {
     return this.#inTurn(async () => {
       const keys = new Set(added.map(keyOf));
       const earlier = (await this.#store.list()).filter((entry) => !keys.has(keyOf(entry)));
-      let excess = [...earlier, ...added].reduce((sum, entry) => sum + sizeOf(entry), cacheText([]).length - this.#megabytes * 1e6);
+      let excess = [...earlier, ...added].reduce(
+        (sum, entry) => sum + sizeOf(entry),
+        cacheText([]).length - this.#megabytes * 1e6,
+      );
       const kept: ListedEntry[] = [];
       for (const entry of earlier) {
         if (excess > 0 && !entry.isImported) excess -= sizeOf(entry);

@@ -13,24 +13,40 @@ const url = 'https://a.test/f';
 const OTHER = 'https://b.test/f';
 
 function policyOf(transport: Transport, more: Partial<Policy> = {}): Policy {
-  return { transport, objection: async () => undefined, privateAddresses: [], privateOption: 'FLAG', limits: DOWNLOAD_LIMITS, ...more };
+  return {
+    transport,
+    objection: async () => undefined,
+    privateAddresses: [],
+    privateOption: 'FLAG',
+    limits: DOWNLOAD_LIMITS,
+    ...more,
+  };
 }
 
 function newCache(megabytes?: number): DownloadCache {
   let saved: string | undefined;
-  return new DownloadCache(fileStore({ read: async () => saved, write: async (text) => void (saved = text) }), megabytes);
+  return new DownloadCache(
+    fileStore({ read: async () => saved, write: async (text) => void (saved = text) }),
+    megabytes,
+  );
 }
 
 describe('an address', () => {
   const PRIVATE = `127.0.0.1 127.1 2130706433 0x7f.1 0177.0.0.1 127.0.0.1. ①②⑦.0.0.1 %31%30.0.0.1 0 172.31.0.1 192.168.1.1 169.254.169.254
     100.100.100.200 224.0.0.1 255.255.255.255 [::] [::1] [0:0:0:0:0:0:0:1] [::ffff:10.0.0.1] [::ffff:a00:1] [::10.0.0.1] [::ffff:0:a00:1]
     [64:ff9b::a00:1] [64:ff9b:1::1] [2002:a00:1::] [2001::1] [FE80::1] [fd00::1] [fec0::1] [ff02::1] LOCALHOST. a.localhost wiki a.internal`;
-  const refused = [...PRIVATE.split(/\s+/).map((host) => `https://${host}/`), 'http://b.test/', 'file:///f', 'https://me:secret@b.test/'];
+  const refused = [
+    ...PRIVATE.split(/\s+/).map((host) => `https://${host}/`),
+    'http://b.test/',
+    'file:///f',
+    'https://me:secret@b.test/',
+  ];
 
   test.each(refused)('%s is refused, also behind a redirect', async (target) => {
     const transport = new FakeTransport({ [url]: redirectTo(target) });
     const refusal = { reason: 'refused', sentence: expect.not.stringContaining('secret') };
-    for (const first of [target, url]) expect(await checkedGet({ url: first }, policyOf(transport))).toMatchObject(refusal);
+    for (const first of [target, url])
+      expect(await checkedGet({ url: first }, policyOf(transport))).toMatchObject(refusal);
     expect([transport.lookups, transport.requests.length]).toEqual([['a.test'], 1]);
   });
 
@@ -55,7 +71,10 @@ describe('an address', () => {
     const transport = new FakeTransport({ [url]: 'file' });
     transport.addresses['a.test'] = ['198.19.0.7', 'fc00::7'];
     const get = (...privateAddresses: string[]) => checkedGet({ url }, policyOf(transport, { privateAddresses }));
-    expect(await get()).toMatchObject({ reason: 'refused', sentence: expect.stringContaining('add 198.18.0.0/15 and fc00::/18 there.') });
+    expect(await get()).toMatchObject({
+      reason: 'refused',
+      sentence: expect.stringContaining('add 198.18.0.0/15 and fc00::/18 there.'),
+    });
     expect(await get('198.18.0.0/15', 'fc00::/18')).toMatchObject({ body: 'file' });
   });
 
@@ -63,7 +82,9 @@ describe('an address', () => {
     const transport = new FakeTransport({ [url]: redirectTo(OTHER), [OTHER]: 'file' });
     transport.addresses['b.test'] = [];
     const get = (...privateAddresses: string[]) => checkedGet({ url }, policyOf(transport, { privateAddresses }));
-    expect(await get('10.0.0.0/8')).toMatchObject({ sentence: expect.stringContaining('if you trust b.test, add it to FLAG.') });
+    expect(await get('10.0.0.0/8')).toMatchObject({
+      sentence: expect.stringContaining('if you trust b.test, add it to FLAG.'),
+    });
     expect(await get('b.test')).toMatchObject({ body: 'file' });
     expect(transport.requests.map(({ isNamed }) => isNamed)).toEqual([false, false, true]);
   });
@@ -79,7 +100,11 @@ describe('an address', () => {
   test('of another host never gets the token', async () => {
     const transport = new FakeTransport({ [url]: redirectTo('f2'), [`${url}2`]: redirectTo(OTHER), [OTHER]: '\0\xff' });
     expect(await checkedGet({ url, token: 't' }, policyOf(transport))).toMatchObject({ body: '\0\xff', url: OTHER });
-    expect(transport.requests.map(({ headers }) => headers['authorization'])).toEqual(['Bearer t', 'Bearer t', undefined]);
+    expect(transport.requests.map(({ headers }) => headers['authorization'])).toEqual([
+      'Bearer t',
+      'Bearer t',
+      undefined,
+    ]);
   });
 });
 
@@ -88,8 +113,10 @@ describe('the cache', () => {
 
   test('gives the newest copy after a failure, and says so', async () => {
     const downloader = new Downloader(newCache(), () => false);
-    const get = (replies: FakeTransport['replies']) => downloader.download({ url }, policyOf(new FakeTransport(replies)));
-    for (const body of ['old', 'new\xff']) expect(await get({ [url]: redirectTo(OTHER), [OTHER]: body })).toMatchObject({ body });
+    const get = (replies: FakeTransport['replies']) =>
+      downloader.download({ url }, policyOf(new FakeTransport(replies)));
+    for (const body of ['old', 'new\xff'])
+      expect(await get({ [url]: redirectTo(OTHER), [OTHER]: body })).toMatchObject({ body });
     expect(await get({})).toMatchObject({
       url: OTHER,
       body: 'new\xff',
@@ -106,7 +133,8 @@ describe('the cache', () => {
     [401, {}, 401],
   ])('answers the status %i and the headers %j with %i, and keeps its good copy', async (status, headers, expected) => {
     const downloader = new Downloader(newCache(), () => false);
-    const get = (replies: FakeTransport['replies']) => downloader.download({ url }, policyOf(new FakeTransport(replies)));
+    const get = (replies: FakeTransport['replies']) =>
+      downloader.download({ url }, policyOf(new FakeTransport(replies)));
     expect(await get({ [url]: { status, headers } })).toMatchObject({ status });
     await get({ [url]: 'good' });
     const sentence = `${url} answered with the status ${status}. ${expected === 200 ? 'Using the cached' : 'The cache keeps its'} copy from 2`;
@@ -120,7 +148,10 @@ describe('the cache', () => {
     await cache.add([entry(OTHER, 'expired'), { ...entry(url, 'chart'), hasToken: true }]);
     const downloader = new Downloader(cache, () => false);
     const policy = policyOf(
-      new FakeTransport({ [url]: { status: 401, headers: { 'www-authenticate': 'Bearer' } }, [OTHER]: { status: 429 } }),
+      new FakeTransport({
+        [url]: { status: 401, headers: { 'www-authenticate': 'Bearer' } },
+        [OTHER]: { status: 429 },
+      }),
     );
     for (const each of [url, OTHER]) await downloader.download({ url: each }, policy);
     expect(await downloader.download({ url, token: 'expired' }, policy)).toMatchObject({ body: 'chart' });
@@ -137,7 +168,8 @@ describe('the cache', () => {
     const downloader = new Downloader(newCache(), () => true);
     const challenge = { status: 401, headers: { 'www-authenticate': 'Bearer' } };
     const pull = async (name: string, token?: string): Promise<readonly object[]> => {
-      const policy = (replies: FakeTransport['replies']): Policy => policyOf(new FakeTransport(token === undefined ? {} : replies));
+      const policy = (replies: FakeTransport['replies']): Policy =>
+        policyOf(new FakeTransport(token === undefined ? {} : replies));
       return [
         await downloader.download({ url: name }, policy({ [name]: challenge })),
         await downloader.download({ url: OTHER }, policy({ [OTHER]: token ?? '' })),
@@ -190,7 +222,10 @@ describe('a browser', () => {
       url: expect.stringContaining('k8s.io'),
     });
     const mirror = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/pods/a.yaml';
-    expect(calls).toMatchObject([mirror, [mirror, { credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' }]]);
+    expect(calls).toMatchObject([
+      mirror,
+      [mirror, { credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' }],
+    ]);
   });
 
   test.each([
@@ -212,7 +247,9 @@ describe('a browser', () => {
   });
 
   test('does not call a body compressed that it has decoded', async () => {
-    const transport = createBrowserTransport(async () => new Response('plain', { headers: { 'content-encoding': 'gzip' } }));
+    const transport = createBrowserTransport(
+      async () => new Response('plain', { headers: { 'content-encoding': 'gzip' } }),
+    );
     const result = await checkedGet({ url }, policyOf(transport, { privateAddresses: ['a.test'] }));
     expect(result.ok && Object.keys(result.headers)).toEqual(['content-type']);
   });

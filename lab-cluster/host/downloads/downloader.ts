@@ -26,12 +26,15 @@ export class Downloader {
   async download(request: DownloadRequest, policy: Policy): Promise<DownloadResult> {
     const copy = await this.#cache?.find(request).catch(() => undefined);
     const isForToken = this.#needsNewToken;
-    if (copy !== undefined && ((this.#comesFirst(copy) && !isForToken) || (copy.hasToken && this.#hasOldToken))) return fromCache(copy, '');
+    if (copy !== undefined && ((this.#comesFirst(copy) && !isForToken) || (copy.hasToken && this.#hasOldToken)))
+      return fromCache(copy, '');
     const { perCommand } = policy.limits;
-    if (this.#count >= perCommand) return notDownloaded('refused', `One command or script can download at most ${perCommand} files.`);
+    if (this.#count >= perCommand)
+      return notDownloaded('refused', `One command or script can download at most ${perCommand} files.`);
     const result = await checkedGet(request, policy);
     if (result.ok || result.reason === 'failed') this.#count++;
-    this.#needsNewToken = result.ok && result.status === 401 && /^bearer\b/i.test(result.headers['www-authenticate'] ?? '');
+    this.#needsNewToken =
+      result.ok && result.status === 401 && /^bearer\b/i.test(result.headers['www-authenticate'] ?? '');
     const failure = failureOf(result);
     if (isForToken) this.#hasOldToken = failure !== undefined;
     if (copy !== undefined && failure !== undefined) return fromCache(copy, `${failure} `);
@@ -42,7 +45,10 @@ export class Downloader {
     if (this.#cache === undefined) return result;
     // The program gets the error, as a real one would.
     if (result.status !== 200 && copy?.status === 200)
-      return { ...result, note: `${statusSentence(result)} The cache keeps its copy from ${copy.date} for work offline.` };
+      return {
+        ...result,
+        note: `${statusSentence(result)} The cache keeps its copy from ${copy.date} for work offline.`,
+      };
     try {
       const entry = { ...entryOf(request, result), isImported: copy?.isImported === true };
       if (copy === undefined || !hasSameContent(entry, copy)) await this.#cache.add([entry]);
@@ -57,7 +63,8 @@ export class Downloader {
 function failureOf(result: DownloadResult): string | undefined {
   if (!result.ok) return result.reason === 'failed' ? result.sentence : undefined;
   const { status, headers } = result;
-  const isLimited = status === 429 || (status === 403 && (headers['x-ratelimit-remaining'] === '0' || 'retry-after' in headers));
+  const isLimited =
+    status === 429 || (status === 403 && (headers['x-ratelimit-remaining'] === '0' || 'retry-after' in headers));
   return isLimited || status === 408 || status >= 500 ? statusSentence(result) : undefined;
 }
 
@@ -66,7 +73,11 @@ function statusSentence({ url, status }: Downloaded): string {
 }
 
 function hasSameContent(one: CacheEntry, other: CacheEntry): boolean {
-  return one.status === other.status && one.base64 === other.base64 && JSON.stringify(one.headers) === JSON.stringify(other.headers);
+  return (
+    one.status === other.status &&
+    one.base64 === other.base64 &&
+    JSON.stringify(one.headers) === JSON.stringify(other.headers)
+  );
 }
 
 function fromCache({ url, finalUrl, status, headers, base64, date }: CacheEntry, failure: string): DownloadResult {

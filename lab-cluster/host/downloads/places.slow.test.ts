@@ -12,7 +12,13 @@ import { marksIn, sampleTask } from '../../testing/hand-in/samples.ts';
 const url = 'https://files.test/map.yaml';
 const APPLY = `kubectl apply -f ${url}`;
 const NEVER = 'never download from the real internet';
-const download = { ok: true, status: 200, headers: {}, url, body: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: got}\n' } as const;
+const download = {
+  ok: true,
+  status: 200,
+  headers: {},
+  url,
+  body: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: got}\n',
+} as const;
 const lesson = {
   title: 'T',
   start: `${APPLY} || true`,
@@ -20,7 +26,8 @@ const lesson = {
 };
 const terminal = { columns: 200, rows: 30, history: [] };
 
-const questionsOf = (lab: HostedLab) => lab.events('terminal').flatMap(({ change }) => (change.type === 'question' ? [change] : []));
+const questionsOf = (lab: HostedLab) =>
+  lab.events('terminal').flatMap(({ change }) => (change.type === 'question' ? [change] : []));
 const screenOf = (lab: HostedLab): string =>
   lab
     .events('terminal')

@@ -8,7 +8,9 @@ const ACTIONS = ['show', 'flag', 'unflag', 'check', 'end'] as const;
 export const actInExam = defineMethod({
   name: 'actInExam',
   params: {
-    action: check<(typeof ACTIONS)[number]>(`one of ${ACTIONS.join(', ')}`, (value) => ACTIONS.some((action) => action === value)),
+    action: check<(typeof ACTIONS)[number]>(`one of ${ACTIONS.join(', ')}`, (value) =>
+      ACTIONS.some((action) => action === value),
+    ),
     task: optional(wholeFrom(0, 50, 'the index of a task')),
   },
   async run(lab, { action, task = 0 }) {

@@ -1,4 +1,5 @@
-// Lists all that has a flow, newest first: changes, reads, packets, and what the cluster did by itself. A drill hides the list.
+// Lists all that has a flow, newest first: changes, reads, packets, and what the cluster did by itself. A drill hides
+// the list.
 import { amount } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -1,4 +1,5 @@
-// Lets a cluster with objects from a session file, lesson or import call webhooks and aggregated servers on one port of this computer.
+// Lets a cluster with objects from a session file, lesson or import call webhooks and aggregated servers on one port of
+// this computer.
 import { ComputerCaller } from '../computer-caller.ts';
 import { wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';

@@ -1,4 +1,5 @@
-// Answers the question of the current task, and lets the cluster show the outcome. `files` are the learner's, for the question's script.
+// Answers the question of the current task, and lets the cluster show the outcome. `files` are the learner's, for the
+// question's script.
 import { LessonFeed } from '../lesson-feed.ts';
 import { LessonRun } from '../../features/course/lesson-run.ts';
 import { optional, wholeFrom } from './checks.ts';

@@ -1,4 +1,5 @@
-// Answers a question of a terminal: with the files that changed in the editor, or when the user has closed the tab of a file.
+// Answers a question of a terminal: with the files that changed in the editor, or when the user has closed the tab of a
+// file.
 import { TerminalFeed } from '../terminal-feed.ts';
 import type { DownloadResult, FileUpdate } from '../../index.ts';
 import { check, isMap, isText, isTexts, optional, whole } from './checks.ts';
@@ -11,14 +12,18 @@ const isUpdate = (value: unknown): boolean =>
   (typeof value['entry'] === 'boolean' || isBytes(value['entry'])) &&
   optional(whole).holds(value['mode']);
 const isDownload = (value: unknown): boolean =>
-  isMap(value) && (value['ok'] === true ? isBytes(value['body']) && isMap(value['headers']) : isText(value['sentence']));
+  isMap(value) &&
+  (value['ok'] === true ? isBytes(value['body']) && isMap(value['headers']) : isText(value['sentence']));
 
 export const answerTerminal = defineMethod({
   name: 'answerTerminal',
   params: {
     question: whole,
     updates: optional(
-      check<readonly FileUpdate[]>('a list of paths with entries', (value) => Array.isArray(value) && value.every(isUpdate)),
+      check<readonly FileUpdate[]>(
+        'a list of paths with entries',
+        (value) => Array.isArray(value) && value.every(isUpdate),
+      ),
     ),
     content: optional(check<string>('bytes', isBytes)),
     download: optional(check<DownloadResult>('a response or a refusal', isDownload)),

@@ -11,7 +11,10 @@ const verb = check<ApiRequest['method']>(
   'GET, POST, PUT, PATCH or DELETE',
   (value) => isText(value) && /^(?:GET|POST|PUT|PATCH|DELETE)$/.test(value),
 );
-const identity = check<UserInfo>('a name with groups', (value) => isMap(value) && isText(value['name']) && isTexts(value['groups']));
+const identity = check<UserInfo>(
+  'a name with groups',
+  (value) => isMap(value) && isText(value['name']) && isTexts(value['groups']),
+);
 const mark = check<true>('true', (value) => value === true);
 
 export const api = defineMethod({
@@ -32,13 +35,15 @@ export const api = defineMethod({
   } satisfies ChecksOf<ApiRequest>,
   run(lab, request): ApiResponse | Promise<ApiResponse> {
     if (request.method === 'GET') return lab.cluster.read(request);
-    if (lab.feature(Keeper).problem !== undefined && storesObjects(request)) throw new Error(lab.feature(Keeper).problem);
+    if (lab.feature(Keeper).problem !== undefined && storesObjects(request))
+      throw new Error(lab.feature(Keeper).problem);
     if (storesObjects(request)) lab.feature(TerminalFeed).announceImages();
     return lab.waitForAnswer((cluster, resolve) => {
       cluster.apply({ type: 'api', request }, (output) => {
         if (output.type !== 'api') return;
         const line = `# ${actionOf(request)} ${objectOf(request)}, from the editor`;
-        if (storesObjects(request)) lab.feature(LessonFeed).recorder?.noteCommand(line, output.response.code < 400 ? 0 : 1);
+        if (storesObjects(request))
+          lab.feature(LessonFeed).recorder?.noteCommand(line, output.response.code < 400 ? 0 : 1);
         resolve(output.response);
       });
     });

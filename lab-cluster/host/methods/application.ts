@@ -1,4 +1,5 @@
-// Returns the diagram of the Application picture with its traffic, now or at an earlier instant, computed for this call.
+// Returns the diagram of the Application picture with its traffic, now or at an earlier instant, computed for this
+// call.
 import { trafficAt } from '../../cluster/observe/observe-traffic.ts';
 import { instantOf } from '../picture-feed.ts';
 import { number, optional } from './checks.ts';

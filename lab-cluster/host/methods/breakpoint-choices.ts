@@ -9,6 +9,9 @@ export const breakpointChoices = defineMethod({
   params: { object: text },
   run: ({ cluster }, { object }) => ({
     components: presentComponents(cluster),
-    fields: changedFields(undefined, cluster.objectAt(object)).map(({ path, after }) => ({ path, value: valueText(after).slice(0, 200) })),
+    fields: changedFields(undefined, cluster.objectAt(object)).map(({ path, after }) => ({
+      path,
+      value: valueText(after).slice(0, 200),
+    })),
   }),
 });

@@ -1,4 +1,5 @@
-// Allows or forbids real calls of the API server to webhooks and aggregated servers on this computer. At first they are allowed.
+// Allows or forbids real calls of the API server to webhooks and aggregated servers on this computer. At first they are
+// allowed.
 import { ComputerCaller } from '../computer-caller.ts';
 import { flag } from './checks.ts';
 import { defineMethod } from './method.ts';

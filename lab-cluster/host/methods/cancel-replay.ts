@@ -2,4 +2,8 @@
 import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';
 
-export const cancelReplay = defineMethod({ name: 'cancelReplay', params: {}, run: (lab) => (lab.feature(TimeTravel).cancel(), null) });
+export const cancelReplay = defineMethod({
+  name: 'cancelReplay',
+  params: {},
+  run: (lab) => (lab.feature(TimeTravel).cancel(), null),
+});

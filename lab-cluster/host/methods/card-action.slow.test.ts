@@ -10,8 +10,13 @@ async function withWeb() {
   await lab.call('start', { seed: 1, workers: 2 }, 1);
   const metadata = { name: 'web', labels: { app: 'web' } };
   const template = { metadata, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
-  const create = (path: string, spec: object) => lab.call('api', { method: 'POST', path, body: { metadata, spec } }, 10_000);
-  await create('/apis/apps/v1/namespaces/default/deployments', { replicas: 2, selector: { matchLabels: metadata.labels }, template });
+  const create = (path: string, spec: object) =>
+    lab.call('api', { method: 'POST', path, body: { metadata, spec } }, 10_000);
+  await create('/apis/apps/v1/namespaces/default/deployments', {
+    replicas: 2,
+    selector: { matchLabels: metadata.labels },
+    template,
+  });
   await create('/api/v1/namespaces/default/services', { selector: metadata.labels, ports: [{ port: 80 }] });
   return lab;
 }
@@ -35,9 +40,16 @@ test('a What if works only while it is asked, ends when it is cancelled, and lea
   const lab = await withWeb();
   await lab.call('pause', null);
   const { revision, timeUs } = lab.state;
-  const question = { address: { kind: 'workload', name: 'deployments/default/web' }, field: 'replicas', value: '3' } as const;
+  const question = {
+    address: { kind: 'workload', name: 'deployments/default/web' },
+    field: 'replicas',
+    value: '3',
+  } as const;
   expect(await lab.call('beginWhatIf', question)).toEqual({ stage: 'running', share: 0 });
-  expect(await lab.ask('continueWhatIf', null)).toMatchObject({ stage: 'checking', comparison: { outcome: 'unchecked' } });
+  expect(await lab.ask('continueWhatIf', null)).toMatchObject({
+    stage: 'checking',
+    comparison: { outcome: 'unchecked' },
+  });
   await lab.call('cancelWhatIf', null);
   expect(await lab.ask('continueWhatIf', null)).toMatchObject({ stage: 'refused' });
   expect(lab.state).toMatchObject({ revision, timeUs });

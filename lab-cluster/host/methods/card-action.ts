@@ -1,4 +1,5 @@
-// Does what a button of an open box offers. The caller only names the button, so the view cannot send requests of its own.
+// Does what a button of an open box offers. The caller only names the button, so the view cannot send requests of its
+// own.
 import type { CardCommand } from '../../pictures/inside/box-types.ts';
 import { isFailure } from '../../clients/kubectl/kube-api.ts';
 import { boxOf } from '../../cluster/observe/observe-box.ts';
@@ -52,9 +53,14 @@ async function changeTraffic(lab: Lab, { traffic }: OperationWith<'traffic'>): P
   if (isRejected) throw new Error(lines.join(' '));
 }
 
-async function sendAll(lab: Lab, action: ActionMark, { requests, isAtOnce, during }: OperationWith<'requests'>): Promise<void> {
+async function sendAll(
+  lab: Lab,
+  action: ActionMark,
+  { requests, isAtOnce, during }: OperationWith<'requests'>,
+): Promise<void> {
   const { cluster } = lab;
-  const [applied] = during === undefined ? [] : asPartOf(lab, action, () => fault.run(lab, { action: 'apply', ...during })).faults;
+  const [applied] =
+    during === undefined ? [] : asPartOf(lab, action, () => fault.run(lab, { action: 'apply', ...during })).faults;
   try {
     if (isAtOnce) await sendTogether(lab, action, requests);
     else for (const request of requests) await sendTogether(lab, action, [request]);

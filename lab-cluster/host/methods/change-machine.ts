@@ -1,4 +1,5 @@
-// Switches the machine of a node off or on, unplugs it or plugs it in, fills its disk or frees it: whichever its state allows.
+// Switches the machine of a node off or on, unplugs it or plugs it in, fills its disk or frees it: whichever its state
+// allows.
 import type { MachineChange } from '../../cluster/faults/switches.ts';
 import { isDiskFilled } from '../../components/node/disk-use.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -10,7 +11,10 @@ type Toggle = Exclude<MachineChange, 'resetKubelet'>;
 
 export type MachinePart = 'power' | 'network' | 'disk';
 
-const part = check<MachinePart>('power, network or disk', (value) => value === 'power' || value === 'network' || value === 'disk');
+const part = check<MachinePart>(
+  'power, network or disk',
+  (value) => value === 'power' || value === 'network' || value === 'disk',
+);
 
 export const changeMachine = defineMethod({
   name: 'changeMachine',
@@ -19,7 +23,8 @@ export const changeMachine = defineMethod({
     const { kernel } = lab.cluster.parts;
     const machine = kernel.machines.find(({ name }) => name === params.machine);
     const change = machine === undefined ? 'switchOff' : nextChange(kernel, machine, params.part);
-    if (!lab.applyFault({ type: 'machine', machine: params.machine, change })) throw new Error(`no node is named ${params.machine}`);
+    if (!lab.applyFault({ type: 'machine', machine: params.machine, change }))
+      throw new Error(`no node is named ${params.machine}`);
     return { change };
   },
 });

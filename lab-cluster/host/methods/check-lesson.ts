@@ -13,7 +13,8 @@ export const checkLesson = defineMethod({
     if ('problems' in read) return { problems: read.problems, warnings };
     const problems: string[] = [];
     for (const { field, problem, isWarning } of trialsOf(read.lesson)) {
-      if (problem !== undefined) (isWarning === true ? warnings : problems).push(`${LESSON_FILE}: ${field}: ${problem}`);
+      if (problem !== undefined)
+        (isWarning === true ? warnings : problems).push(`${LESSON_FILE}: ${field}: ${problem}`);
       await lab.letOthersRun();
     }
     return { problems, warnings };

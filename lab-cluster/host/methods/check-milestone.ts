@@ -1,4 +1,5 @@
-// Checks the learner's folder against the requirements of a milestone. The editor calls it in its waiting worker, and ends that to cancel.
+// Checks the learner's folder against the requirements of a milestone. The editor calls it in its waiting worker, and
+// ends that to cancel.
 import type { Lesson } from '../../features/course/lesson.ts';
 import { loadMilestones } from '../../features/course/milestone/load-milestones.ts';
 import { PreparedCheck } from '../prepared/prepared-check.ts';

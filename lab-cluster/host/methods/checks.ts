@@ -1,4 +1,5 @@
-// Checks for the parameters of lab methods. The types of the parameters come from the checks, so that the two always agree.
+// Checks for the parameters of lab methods. The types of the parameters come from the checks, so that the two always
+// agree.
 import type { Look } from '../../pictures/diagram-types.ts';
 import type { ApiRequest } from '../../index.ts';
 import type { Cursor, Speed } from '../lab-messages.ts';
@@ -45,7 +46,8 @@ export const isMap = (value: unknown): value is Readonly<Record<string, unknown>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isText = (value: unknown): value is string => typeof value === 'string';
 export const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-const isNumber = (value: unknown, least: number, most: number): boolean => typeof value === 'number' && value >= least && value <= most;
+const isNumber = (value: unknown, least: number, most: number): boolean =>
+  typeof value === 'number' && value >= least && value <= most;
 
 export const text = check<string>('text', isText);
 /** The parameters of a query, or headers. */
@@ -67,7 +69,10 @@ export function wholeFrom(least: number, most: number, words: string): Check<num
   return check(words, (value) => Number.isSafeInteger(value) && isNumber(value, least, most));
 }
 
-export const speed = check<Speed>('between 0.01 and 1000 or max', (value) => value === 'max' || isNumber(value, 0.01, 1000));
+export const speed = check<Speed>(
+  'between 0.01 and 1000 or max',
+  (value) => value === 'max' || isNumber(value, 0.01, 1000),
+);
 export const workers = wholeFrom(1, MAX_WORKERS, `a whole number from 1 to ${MAX_WORKERS}`);
 export const cursor = check<Cursor>(
   'live, or past with an instant',
@@ -78,7 +83,8 @@ export const boxAddress = check<BoxAddress>('the kind and the name of a box', is
 
 export const lookList = check<readonly (readonly [string, Look])[]>(
   'a list of names with their looks',
-  (value) => Array.isArray(value) && value.every((entry) => Array.isArray(entry) && isText(entry[0]) && isLook(entry[1])),
+  (value) =>
+    Array.isArray(value) && value.every((entry) => Array.isArray(entry) && isText(entry[0]) && isLook(entry[1])),
 );
 
 function isLook(value: unknown): boolean {

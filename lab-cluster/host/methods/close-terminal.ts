@@ -7,7 +7,9 @@ export const closeTerminal = defineMethod({
   name: 'closeTerminal',
   params: { terminal: whole, onlyJobs: optional(flag) },
   run(lab, { terminal, onlyJobs }) {
-    lab.feature(TerminalFeed).use((computer) => (onlyJobs === true ? computer.terminal(terminal)?.endJobs() : computer.close(terminal)));
+    lab
+      .feature(TerminalFeed)
+      .use((computer) => (onlyJobs === true ? computer.terminal(terminal)?.endJobs() : computer.close(terminal)));
     return null;
   },
 });

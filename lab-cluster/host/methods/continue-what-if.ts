@@ -2,4 +2,8 @@
 import { WhatIfRunner } from '../what-if-runner.ts';
 import { defineMethod } from './method.ts';
 
-export const continueWhatIf = defineMethod({ name: 'continueWhatIf', params: {}, run: (lab) => lab.feature(WhatIfRunner).proceed() });
+export const continueWhatIf = defineMethod({
+  name: 'continueWhatIf',
+  params: {},
+  run: (lab) => lab.feature(WhatIfRunner).proceed(),
+});

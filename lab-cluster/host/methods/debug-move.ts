@@ -3,7 +3,9 @@ import { Debugger, MOVES } from '../debugger.ts';
 import { check } from './checks.ts';
 import { defineMethod } from './method.ts';
 
-const how = check<(typeof MOVES)[number]>(`one of ${MOVES.join(', ')}`, (value) => MOVES.some((move) => move === value));
+const how = check<(typeof MOVES)[number]>(`one of ${MOVES.join(', ')}`, (value) =>
+  MOVES.some((move) => move === value),
+);
 
 export const debugMove = defineMethod({
   name: 'debugMove',

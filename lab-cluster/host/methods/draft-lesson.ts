@@ -8,11 +8,13 @@ import { choiceIn } from '../../api/shared/releases/choice.ts';
 
 const steps = check<Recording['steps']>(
   'a list of steps, each with a title and a script',
-  (value) => Array.isArray(value) && value.every((step) => isMap(step) && isText(step['title']) && isText(step['script'])),
+  (value) =>
+    Array.isArray(value) && value.every((step) => isMap(step) && isText(step['title']) && isText(step['script'])),
 );
 
 export const draftLesson = defineMethod({
   name: 'draftLesson',
   params: { title: text, steps, files: optional(files), ...releaseParams },
-  run: (_lab, { kubernetes, featureGates, ...recording }) => draft({ ...recording, ...choiceIn({ kubernetes, featureGates }) }),
+  run: (_lab, { kubernetes, featureGates, ...recording }) =>
+    draft({ ...recording, ...choiceIn({ kubernetes, featureGates }) }),
 });

@@ -3,7 +3,10 @@ import { type ActionMark, checkedMark } from '../../api/shared/requests/action-m
 import { check, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 
-export const actionMark = check<ActionMark>('a map with an id and a command', (value) => checkedMark(value) !== undefined);
+export const actionMark = check<ActionMark>(
+  'a map with an id and a command',
+  (value) => checkedMark(value) !== undefined,
+);
 
 export const endAction = defineMethod({
   name: 'endAction',

@@ -1,4 +1,5 @@
-// The methods behind Open My App: which addresses the cluster has, whether one is ready, and what is known if it has no real page.
+// The methods behind Open My App: which addresses the cluster has, whether one is ready, and what is known if it has no
+// real page.
 import { orderAction, requestAction } from '../../cluster/inputs/request-action.ts';
 import { type CompleteWalk, completeWalk } from '../../cluster/observe/observe-request.ts';
 import { type KubeObject, loadTry } from '../../index.ts';
@@ -55,14 +56,20 @@ export const entranceState = defineMethod({
     const entry = lab.cluster.objectAt(object);
     const workloads = behind(lab, object).flatMap((each) => workloadOf(each) ?? []);
     const controllers = entry === undefined ? [] : controllerWorkloads(entry, model.around);
-    const states = [...workloads.map((each) => each.object), ...controllers].map(({ kind, metadata: { namespace, name } }) => ({
-      name,
-      why: lab.cluster.why(`${kind.toLowerCase()}s/${namespace}/${name}`),
-    }));
+    const states = [...workloads.map((each) => each.object), ...controllers].map(
+      ({ kind, metadata: { namespace, name } }) => ({
+        name,
+        why: lab.cluster.why(`${kind.toLowerCase()}s/${namespace}/${name}`),
+      }),
+    );
     return {
-      starting: states.filter(({ why }) => why?.verdict === 'waiting' && why.standing === 'transient').map(({ name }) => name),
+      starting: states
+        .filter(({ why }) => why?.verdict === 'waiting' && why.standing === 'transient')
+        .map(({ name }) => name),
       broken: states.filter(({ why }) => why?.verdict === 'broken').map(({ name }) => name),
-      mayLackPage: workloads.some((workload) => workload.containers.some((placed) => lacksRealPage(workload, placed, model))),
+      mayLackPage: workloads.some((workload) =>
+        workload.containers.some((placed) => lacksRealPage(workload, placed, model)),
+      ),
     };
   },
 });
@@ -77,7 +84,10 @@ export const tryEntrance = defineMethod({
     const route = walk.flow?.path && knownRoute(lab.cluster, walk.flow.path);
     if (route === undefined) return undefined;
     const databases = [];
-    for (const { order: probe, factAfter } of namedDatabases(neighbours(lab, order.entrance ?? ''), lab.cluster.parts.application.at()))
+    for (const { order: probe, factAfter } of namedDatabases(
+      neighbours(lab, order.entrance ?? ''),
+      lab.cluster.parts.application.at(),
+    ))
       databases.push(factAfter(probe && (await lab.act(orderAction(probe))).walk));
     return { route: { ...route, databases }, walk };
   },
@@ -88,12 +98,17 @@ function behind({ cluster }: Lab, key: string): readonly KubeObject[] {
   return entry === undefined ? [] : objectsBehind(entry, cluster.parts.application.at());
 }
 
-/** A frontend often calls its backend from the browser, which no setting shows. So the rest of its namespace counts too. */
+/**
+ * A frontend often calls its backend from the browser, which no setting shows. So the rest of its namespace counts too.
+ */
 function neighbours(lab: Lab, key: string): readonly KubeObject[] {
   const { around } = lab.cluster.parts.application.at();
   const own = behind(lab, key);
   const namespace = own[0]?.metadata.namespace;
   return [
-    ...new Set([...own, ...around.objects.filter((each) => each.metadata.namespace === namespace && around.topOwner(each) === each)]),
+    ...new Set([
+      ...own,
+      ...around.objects.filter((each) => each.metadata.namespace === namespace && around.topOwner(each) === each),
+    ]),
   ];
 }

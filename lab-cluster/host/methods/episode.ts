@@ -1,4 +1,5 @@
-// Returns an episode by its root span: an input with the steps that it caused, or any other step with its causes and effects.
+// Returns an episode by its root span: an input with the steps that it caused, or any other step with its causes and
+// effects.
 import { amount, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 

@@ -5,7 +5,9 @@ import { check, isMap, isText, optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 
 export const faultParams = {
-  action: check<FaultRequest['action']>(`one of ${FAULT_ACTIONS.join(', ')}`, (value) => FAULT_ACTIONS.some((action) => action === value)),
+  action: check<FaultRequest['action']>(`one of ${FAULT_ACTIONS.join(', ')}`, (value) =>
+    FAULT_ACTIONS.some((action) => action === value),
+  ),
   fault: optional(text),
   target: optional(text),
   parameters: optional(check<Values>('a map of texts', (value) => isMap(value) && Object.values(value).every(isText))),

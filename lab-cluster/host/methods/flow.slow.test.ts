@@ -5,7 +5,10 @@ import type { Lab } from '../lab.ts';
 import { flow } from './flow.ts';
 
 test('reuses a large flow for a while, but not once the cluster is idle or paused', async () => {
-  const { cluster, root } = playScenario({ action: 'kubectl create deployment web --image=nginx --replicas=200', seconds: 7 });
+  const { cluster, root } = playScenario({
+    action: 'kubectl create deployment web --image=nginx --replicas=200',
+    seconds: 7,
+  });
   let nowMs = 0;
   let costMs = 10;
   const pace = { paused: false };

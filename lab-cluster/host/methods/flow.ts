@@ -5,12 +5,18 @@ import { flowOf } from '../../cluster/observe/observe-flow.ts';
 import { flag, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
-/** The view asks again and again while an action runs. A flow that is read from more spans than this is reused for a while. */
+/**
+ * The view asks again and again while an action runs. A flow that is read from more spans than this is reused for a
+ * while.
+ */
 const MANY_SPANS = 5000;
 /** Deriving a flow then takes a twentieth of the worker's time at most. */
 const REUSE_FACTOR = 20;
 
-/** A derivation that takes this long makes the picture stutter. While the action runs, it is repeated only after `LONG_REUSE_MS`. */
+/**
+ * A derivation that takes this long makes the picture stutter. While the action runs, it is repeated only after
+ * `LONG_REUSE_MS`.
+ */
 const STUTTER_MS = 100;
 const LONG_REUSE_MS = 30_000;
 
@@ -20,7 +26,8 @@ export const flow = defineMethod({
   name: 'flow',
   params: { root: whole, everyMessage: optional(flag) },
   run: ({ cluster, platform, pace }, { root, everyMessage }) => {
-    // An idle or paused cluster gets its newest steps at once. Quiet time counts, because it shows that an action is stuck.
+    // An idle or paused cluster gets its newest steps at once. Quiet time counts, because it shows that an action is
+    // stuck.
     const key = `${root} ${everyMessage} ${(cluster.idle || pace.paused) && [cluster.parts.kernel.trace.nextForeground, cluster.nowUs].join()}`;
     const known = costly.get(cluster);
     const startMs = platform.nowMs();

@@ -1,4 +1,5 @@
-// Continues from an earlier point, and keeps the present as a bookmark. It rewinds if the log of inputs allows it, and otherwise restores.
+// Continues from an earlier point, and keeps the present as a bookmark. It rewinds if the log of inputs allows it, and
+// otherwise restores.
 import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';
 import { goal, goalOf } from './time-checks.ts';

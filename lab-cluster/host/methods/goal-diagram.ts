@@ -1,4 +1,5 @@
-// Returns the diagram of the Application picture after a task of the running lesson. The solutions run in a cluster of their own.
+// Returns the diagram of the Application picture after a task of the running lesson. The solutions run in a cluster of
+// their own.
 import { startHeadless } from '../../features/course/lesson-run.ts';
 import { loadMilestones } from '../../features/course/milestone/load-milestones.ts';
 import { LessonFeed } from '../lesson-feed.ts';
@@ -15,7 +16,8 @@ export const goalDiagram = defineMethod({
     const run = startHeadless(lesson);
     while (run.progress.current <= task) {
       await lab.letOthersRun();
-      if (run.solve() !== undefined) throw new Error('The goal cannot be drawn, because the lesson’s solutions do not reach it.');
+      if (run.solve() !== undefined)
+        throw new Error('The goal cannot be drawn, because the lesson’s solutions do not reach it.');
     }
     const { cluster } = run.progress;
     return cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, cluster.verdicts(undefined)));

@@ -1,4 +1,5 @@
-// Creates the objects of another cluster in this one, with ordinary requests. It says what it left out or changed, and why.
+// Creates the objects of another cluster in this one, with ordinary requests. It says what it left out or changed, and
+// why.
 import { TimeTravel } from '../time-travel.ts';
 import { ComputerCaller } from '../computer-caller.ts';
 import type { ApiResponse, Status } from '../../index.ts';
@@ -25,29 +26,41 @@ export const importObjects = defineMethod({
   params: { text: optional(text), path: optional(text), source: optional(text) },
   async run(lab, file) {
     if (lab.isBooting) throw new Error('the cluster is still starting: import the objects afterwards');
-    const objects = file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readImportFile(file.path);
+    const objects =
+      file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readImportFile(file.path);
     const plan = planImport(objects, file.source ?? 'the file', lab.cluster.parts.store);
     const leftOut = [...plan.leftOut];
     const changed: ImportRemark[] = [];
     const action = newLabAction(lab.cluster, 'import');
     let imported = 0;
     await lab.feature(TimeTravel).alone(async () => {
-      // Webhooks are left out, but a definition can name one for conversions, and a pod with enough rights can register one.
+      // Webhooks are left out, but a definition can name one for conversions, and a pod with enough rights can register
+      // one.
       lab.feature(ComputerCaller).limitTo([]);
       for (const wave of plan.waves) {
         for (let from = 0; from < wave.length; from += REQUESTS_AT_ONCE) {
-          for (const { planned, problem, notes } of await createAll(lab, action, wave.slice(from, from + REQUESTS_AT_ONCE))) {
+          for (const { planned, problem, notes } of await createAll(
+            lab,
+            action,
+            wave.slice(from, from + REQUESTS_AT_ONCE),
+          )) {
             if (problem !== undefined) leftOut.push({ object: planned.path, reason: problem });
             else changed.push(...notes.map((reason) => ({ object: planned.path, reason })));
             if (problem === undefined && !planned.isAdded) imported++;
           }
         }
         await lab.runFast(SETTLE_MS, () => false);
-        if (wave.some(({ kind }) => kind.resource === DEFINITIONS)) await lab.runFast(ANSWER_LIMIT_MS, () => lab.cluster.idle);
+        if (wave.some(({ kind }) => kind.resource === DEFINITIONS))
+          await lab.runFast(ANSWER_LIMIT_MS, () => lab.cluster.idle);
       }
     });
     const summary = `Imported ${imported} of ${imported + leftOut.length} objects.`;
-    return { imported, leftOut, changed, lines: [summary, ...grouped('Left out', leftOut), ...grouped('Note', changed)] };
+    return {
+      imported,
+      leftOut,
+      changed,
+      lines: [summary, ...grouped('Left out', leftOut), ...grouped('Note', changed)],
+    };
   },
 });
 
@@ -85,7 +98,11 @@ async function createAll(lab: Lab, action: ActionMark, batch: readonly PlannedOb
 }
 
 /** The cluster runs as fast as it can until all answers are there, also if it is paused. */
-async function send(lab: Lab, action: ActionMark, batch: readonly PlannedObject[]): Promise<readonly (ApiResponse | undefined)[]> {
+async function send(
+  lab: Lab,
+  action: ActionMark,
+  batch: readonly PlannedObject[],
+): Promise<readonly (ApiResponse | undefined)[]> {
   const { cluster } = lab;
   const responses: (ApiResponse | undefined)[] = batch.map(() => undefined);
   let waiting = batch.length;
@@ -104,7 +121,9 @@ async function send(lab: Lab, action: ActionMark, batch: readonly PlannedObject[
 function problemOf(response: ApiResponse | undefined): string | undefined {
   if (response === undefined) return 'the API server has not answered yet';
   if (response.code === 409) return 'this cluster already has an object with that name';
-  return response.code < 400 ? undefined : `the API server rejected it: ${(response.body as Status | undefined)?.message ?? response.code}`;
+  return response.code < 400
+    ? undefined
+    : `the API server rejected it: ${(response.body as Status | undefined)?.message ?? response.code}`;
 }
 
 /** One line for each reason. */

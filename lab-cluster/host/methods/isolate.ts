@@ -1,4 +1,5 @@
-// Cuts the lab off from this computer until its worker ends: it opens no port, and calls none. For the cluster of a link.
+// Cuts the lab off from this computer until its worker ends: it opens no port, and calls none. For the cluster of a
+// link.
 import { HttpsServing } from '../https-serving.ts';
 import type { Lab } from '../lab.ts';
 import { LocalPorts } from '../local-ports.ts';

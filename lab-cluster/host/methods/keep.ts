@@ -6,6 +6,11 @@ import { defineMethod } from './method.ts';
 
 export const keep = defineMethod({
   name: 'keep',
-  params: { dir: text, holder: text, afresh: optional(flag), discardsUnreadable: optional(flag) } satisfies ChecksOf<KeepRequest>,
+  params: {
+    dir: text,
+    holder: text,
+    afresh: optional(flag),
+    discardsUnreadable: optional(flag),
+  } satisfies ChecksOf<KeepRequest>,
   run: (lab, request) => lab.feature(Keeper).open(request),
 });

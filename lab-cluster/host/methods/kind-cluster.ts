@@ -8,7 +8,10 @@ import { defineMethod } from './method.ts';
 
 const params = { configuration: optional(text) };
 
-/** Undefined if minikube or kind has made the running cluster, or if it cannot be replaced. Fails for an invalid configuration. */
+/**
+ * Undefined if minikube or kind has made the running cluster, or if it cannot be replaced. Fails for an invalid
+ * configuration.
+ */
 export const offerKindCluster = defineMethod({
   name: 'offerKindCluster',
   params,

@@ -35,7 +35,10 @@ export const loadPage = defineMethod({
   },
 });
 
-function limited({ status, reason, headers, body, isComplete }: ClientResponse, maxBytes = Infinity): LoadedPage['response'] {
+function limited(
+  { status, reason, headers, body, isComplete }: ClientResponse,
+  maxBytes = Infinity,
+): LoadedPage['response'] {
   const announcedBytes = isComplete ? 0 : Number(headerOf(headers, 'content-length'));
   const isTooLarge = announcedBytes > maxBytes || body.length > maxBytes;
   return { status, reason, headers, body: isTooLarge ? '' : body, isComplete, isTooLarge };

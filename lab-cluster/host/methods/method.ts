@@ -1,4 +1,5 @@
-// Defines the type of lab methods: requests that the owner of a cluster sends to its worker. One file defines one method.
+// Defines the type of lab methods: requests that the owner of a cluster sends to its worker. One file defines one
+// method.
 import type { Lab } from '../lab.ts';
 import type { Checks, ParamsOf } from './checks.ts';
 

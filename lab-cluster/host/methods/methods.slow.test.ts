@@ -29,13 +29,18 @@ describe('an import', () => {
     const { create, importAll } = await started();
     const names = ['a', 'b', 'c', 'd', 'e', 'f'];
     for (const name of names) await create(CONFIG_MAPS, configMap(name));
-    const five = 'configmaps/default/a, configmaps/default/b, configmaps/default/c, configmaps/default/d, configmaps/default/e';
-    const linesFor = async (...all: readonly string[]) => (await importAll(...all.map((name) => named('ConfigMap', name)))).lines;
+    const five =
+      'configmaps/default/a, configmaps/default/b, configmaps/default/c, configmaps/default/d, configmaps/default/e';
+    const linesFor = async (...all: readonly string[]) =>
+      (await importAll(...all.map((name) => named('ConfigMap', name)))).lines;
     expect(await linesFor(...names, 'new')).toEqual([
       'Imported 1 of 7 objects.',
       expect.stringContaining(`Left out: ${five} and 1 more: `),
     ]);
-    expect(await linesFor(...names.slice(0, 5))).toEqual(['Imported 0 of 5 objects.', expect.stringContaining(`Left out: ${five}: `)]);
+    expect(await linesFor(...names.slice(0, 5))).toEqual([
+      'Imported 0 of 5 objects.',
+      expect.stringContaining(`Left out: ${five}: `),
+    ]);
   });
 
   test('gives a Service other node ports if its own are taken, and says so', async () => {
@@ -43,13 +48,17 @@ describe('an import', () => {
     const spec = { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] };
     expect((await importAll(named('Service', 'a', { spec }), named('Service', 'b', { spec }))).lines).toEqual([
       'Imported 2 of 2 objects.',
-      expect.stringMatching(/^Note: services\/default\/[ab]: it got new node ports, because the original ones are not available here$/),
+      expect.stringMatching(
+        /^Note: services\/default\/[ab]: it got new node ports, because the original ones are not available here$/,
+      ),
     ]);
   });
 
   test('creates more objects than it sends at once', async () => {
     const { importAll } = await started();
-    const { imported, leftOut } = await importAll(...Array.from({ length: 101 }, (_, index) => named('ConfigMap', `c${index}`)));
+    const { imported, leftOut } = await importAll(
+      ...Array.from({ length: 101 }, (_, index) => named('ConfigMap', `c${index}`)),
+    );
     expect([imported, leftOut]).toEqual([101, []]);
   });
 });
@@ -67,15 +76,21 @@ describe('a session file', () => {
     const { lab, get, text } = await saved();
     expect(await lab.ask('openSessionFile', { text })).toMatchObject({ outcome: 'replayed', secrets: 0 });
     expect((await get(`${CONFIG_MAPS}/a`)).kind).toBe('ConfigMap');
-    expect(lab.state.past?.bookmarks.filter(({ isFork }) => !isFork).map(({ name, isHere }) => [name, isHere])).toEqual([
-      ['after a', true],
-    ]);
+    expect(lab.state.past?.bookmarks.filter(({ isFork }) => !isFork).map(({ name, isHere }) => [name, isHere])).toEqual(
+      [['after a', true]],
+    );
   });
 
   test('opens with its stored state and its bookmark if its inputs lead elsewhere', async () => {
     const { lab, get, text } = await saved();
-    const opened = await lab.ask('openSessionFile', { text: text.replace(/"hash": ?"\w+"/, '"hash":"0000000000000000"') });
-    expect(opened).toMatchObject({ outcome: 'repeated', hasDiverged: true, text: expect.stringContaining('instead of 0000000000000000') });
+    const opened = await lab.ask('openSessionFile', {
+      text: text.replace(/"hash": ?"\w+"/, '"hash":"0000000000000000"'),
+    });
+    expect(opened).toMatchObject({
+      outcome: 'repeated',
+      hasDiverged: true,
+      text: expect.stringContaining('instead of 0000000000000000'),
+    });
     expect((await get(`${CONFIG_MAPS}/a`)).kind).toBe('ConfigMap');
     expect(lab.state.past?.bookmarks.map(({ isFork }) => isFork)).toEqual([true, false]);
   });
@@ -91,7 +106,9 @@ describe('a session file', () => {
 test('a bookmark can be renamed and removed', async () => {
   const { lab } = await started();
   const { id } = await lab.ask('addBookmark', { name: 'one' });
-  expect((await lab.ask('changeBookmark', { id, name: ' two ' })).past?.bookmarks.map(({ name }) => name)).toEqual(['two']);
+  expect((await lab.ask('changeBookmark', { id, name: ' two ' })).past?.bookmarks.map(({ name }) => name)).toEqual([
+    'two',
+  ]);
   expect((await lab.ask('changeBookmark', { id })).past?.bookmarks).toEqual([]);
 });
 
@@ -144,7 +161,9 @@ test("kubeadm's public ConfigMap gets no warning, but a wider role, the example 
 });
 
 test('new keys need a host that draws secrets, and keep the objects', async () => {
-  await expect((await started()).lab.ask('replaceKeys', null)).rejects.toThrow('this cluster has no ports, so it has no secret keys');
+  await expect((await started()).lab.ask('replaceKeys', null)).rejects.toThrow(
+    'this cluster has no ports, so it has no secret keys',
+  );
   let drawn = 0;
   const { lab, create, get } = await started({ createSecret: () => `${++drawn}`.repeat(64) });
   const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: {} };
@@ -152,8 +171,13 @@ test('new keys need a host that draws secrets, and keep the objects', async () =
     ((await create(path, sent)).body as unknown as { status: { token?: string; authenticated?: true } }).status;
   const { token } = await statusOf('/api/v1/namespaces/default/serviceaccounts/default/token', request);
   const isAccepted = async () =>
-    (await statusOf('/apis/authentication.k8s.io/v1/tokenreviews', { ...request, kind: 'TokenReview', spec: { token } })).authenticated ===
-    true;
+    (
+      await statusOf('/apis/authentication.k8s.io/v1/tokenreviews', {
+        ...request,
+        kind: 'TokenReview',
+        spec: { token },
+      })
+    ).authenticated === true;
   const { body } = await create(CONFIG_MAPS, configMap('a'));
   expect(await isAccepted()).toBe(true);
   await lab.ask('replaceKeys', null);
@@ -166,8 +190,12 @@ test('a command outside the editor cannot cut itself off from the cluster', asyn
   await expect(lab.ask('setMachine', { machine: 'control-plane', change: 'switchOff' })).rejects.toThrow(
     'control-plane stays on: without its API server, this command could not switch it on again',
   );
-  await expect(lab.ask('setComponent', { process: 'kube-apiserver', isRunning: false })).rejects.toThrow('kube-apiserver keeps running');
-  expect(await lab.ask('setComponent', { process: 'kube-scheduler', isRunning: false })).toMatchObject({ isChanged: true });
+  await expect(lab.ask('setComponent', { process: 'kube-apiserver', isRunning: false })).rejects.toThrow(
+    'kube-apiserver keeps running',
+  );
+  expect(await lab.ask('setComponent', { process: 'kube-scheduler', isRunning: false })).toMatchObject({
+    isChanged: true,
+  });
   expect(await lab.ask('setMachine', { machine: 'node-1', change: 'switchOff' })).toMatchObject({ isChanged: true });
   expect(await lab.ask('setMachine', { machine: 'node-1', change: 'switchOff' })).toMatchObject({ isChanged: false });
 });
@@ -237,11 +265,16 @@ test('the HTTPS server is closed while the API server is down, and ends when ano
 test('activity counts a step in the second of its start', async () => {
   const { lab, create } = await started();
   await lab.ask('skip', { ms: 20_000 });
-  await create('/api/v1/namespaces/default/pods', named('Pod', 'a', { spec: { containers: [{ name: 'a', image: 'nginx' }] } }));
+  await create(
+    '/api/v1/namespaces/default/pods',
+    named('Pod', 'a', { spec: { containers: [{ name: 'a', image: 'nginx' }] } }),
+  );
   await lab.ask('pause', null);
   const { timeUs } = await lab.ask('skip', { ms: 1500 });
   const spans = await lab.ask('spans', { fromUs: timeUs - 3_000_000, toUs: timeUs, limit: 10_000, background: false });
-  const own = spans.filter(({ component, kind }) => component === 'kube-scheduler' && kind !== 'watch' && kind !== 'request');
+  const own = spans.filter(
+    ({ component, kind }) => component === 'kube-scheduler' && kind !== 'watch' && kind !== 'request',
+  );
   const row = (await lab.ask('activity', null)).find(({ component }) => component === 'kube-scheduler');
   expect(own.length).toBeGreaterThan(0);
   expect(row?.counts.slice(-3)).toEqual([0, own.length, 0]);

@@ -1,4 +1,5 @@
-// Lists the newest versions of an object, each with its writer, its reasons and its diff. `object` is `plural/namespace/name`.
+// Lists the newest versions of an object, each with its writer, its reasons and its diff. `object` is
+// `plural/namespace/name`.
 import { objectHistory as historyOf } from '../../cluster/time/object-history.ts';
 import { optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';

@@ -9,7 +9,14 @@ import { defineMethod } from './method.ts';
 /** The editor ignores a cluster with more, because each change would send them all again. */
 const MAX_OBJECTS = 10_000;
 /** These change all the time, and no manifest refers to them. */
-const IRRELEVANT: ReadonlySet<string> = new Set(['events', 'leases', 'nodes', 'endpoints', 'endpointslices', 'ipaddresses']);
+const IRRELEVANT: ReadonlySet<string> = new Set([
+  'events',
+  'leases',
+  'nodes',
+  'endpoints',
+  'endpointslices',
+  'ipaddresses',
+]);
 
 export const objectsAround = defineMethod({
   name: 'objectsAround',
@@ -19,7 +26,10 @@ export const objectsAround = defineMethod({
   run({ cluster }, { since }): { readonly revision: number; readonly objects: string | null } {
     const { revision } = cluster;
     const isKnown = since !== undefined && since <= revision && since >= cluster.parts.store.compactRevision;
-    if (isKnown && cluster.changesSince(since).every(({ plural, next }) => IRRELEVANT.has(plural) || (next && !isWritten(next))))
+    if (
+      isKnown &&
+      cluster.changesSince(since).every(({ plural, next }) => IRRELEVANT.has(plural) || (next && !isWritten(next)))
+    )
       return { revision, objects: null };
     const stored = collectionsAround().flatMap((collection) => {
       const { code, body } = cluster.read({ method: 'GET', path: collection.path });

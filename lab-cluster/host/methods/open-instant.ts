@@ -23,14 +23,20 @@ export const openInstant = defineMethod({
     lab.pace.set({ paused: true });
     await time.travel(async () => {
       // Its keys follow from its seed, so they are no secret.
-      const arrival = await time.replay({ ...hostOptionsOf(lab.options), ...options, hasSharedKeys: true }, inputs.map(inputIn), {
-        timeUs,
-      });
+      const arrival = await time.replay(
+        { ...hostOptionsOf(lab.options), ...options, hasSharedKeys: true },
+        inputs.map(inputIn),
+        {
+          timeUs,
+        },
+      );
       lab.feature(ComputerCaller).limitTo([]);
       return arrival;
     }, undefined);
     // A new timeline resets the view, so its state must arrive before the answer.
     lab.afterChange();
-    return { lost: requestUs === undefined ? justLostWalk(lab.cluster) : walkBegunAt(lab.cluster, requestUs, requestEndUs) };
+    return {
+      lost: requestUs === undefined ? justLostWalk(lab.cluster) : walkBegunAt(lab.cluster, requestUs, requestEndUs),
+    };
   },
 });

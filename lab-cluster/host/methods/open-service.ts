@@ -1,4 +1,5 @@
-// Gives one Service its ports on this computer, if the lab may open ports. The event `services` names them before the answer.
+// Gives one Service its ports on this computer, if the lab may open ports. The event `services` names them before the
+// answer.
 import { LocalPorts } from '../local-ports.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';

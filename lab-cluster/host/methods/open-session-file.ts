@@ -6,7 +6,13 @@ import { ComputerCaller } from '../computer-caller.ts';
 import { HttpsServing } from '../https-serving.ts';
 import { type ClusterOptions, RELEASE } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
-import { hostOptionsOf, oneLine, otherReleaseReason, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
+import {
+  hostOptionsOf,
+  oneLine,
+  otherReleaseReason,
+  readSession,
+  type SessionFile,
+} from '../../cluster/time/session-format.ts';
 import { Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
@@ -25,14 +31,19 @@ export interface OpenedSession {
   readonly revision: number;
   readonly secrets: number;
   /**
-   * `replayed`: the inputs ran again to the recorded hash. `repeated`: at their times, they led to the stored state. `stored`: the stored
-   * state was started.
+   * `replayed`: the inputs ran again to the recorded hash. `repeated`: at their times, they led to the stored state.
+   * `stored`: the stored state was started.
    */
   readonly outcome: 'replayed' | 'repeated' | 'stored';
   /** Whether the inputs led to another hash, although this release wrote them. */
   readonly hasDiverged: boolean;
   /** After a replay: its hash and size. */
-  readonly replay?: { readonly hash: string; readonly inputs: number; readonly events: number; readonly timeUs: number };
+  readonly replay?: {
+    readonly hash: string;
+    readonly inputs: number;
+    readonly events: number;
+    readonly timeUs: number;
+  };
   /** What did not open, besides a history that was not replayed. */
   readonly missing: readonly Missing[];
   /** Tells the user what was opened. */
@@ -65,7 +76,9 @@ export const openSessionFile = defineMethod({
   params: { text: optional(text), path: optional(text) },
   async run(lab, file): Promise<OpenedSession> {
     if (lab.isBooting) throw new Error('the cluster is still starting: open the session afterwards');
-    const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
+    const session = readSession(
+      file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path),
+    );
     const options = { ...hostOptionsOf(lab.options), ...optionsOf(session), hasSharedKeys: true };
     let opened: Opened | undefined;
     await lab.feature(TimeTravel).travel(async () => {
@@ -84,7 +97,8 @@ export const openSessionFile = defineMethod({
     const { revision, parts } = arrival.cluster;
     let ofState = isStored ? arrival.missing : [];
     let date = lab.pace.keepsOldDate ? OLD_DATE : '';
-    // Real clients compare the cluster's dates with their own clock. Without them, running programs are worth more than today's date.
+    // Real clients compare the cluster's dates with their own clock. Without them, running programs are worth more than
+    // today's date.
     if (lab.pace.keepsOldDate && (isStored || lab.feature(HttpsServing).isServing)) {
       await lab.feature(TimeTravel).travel(async () => {
         const snapshot = isStored ? arrival.snapshot : sharedSnapshot(takeSnapshot(arrival.cluster) ?? session);
@@ -114,7 +128,8 @@ interface Opened extends Pick<OpenedSession, 'hasDiverged' | 'replay' | 'text'> 
 
 export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOptions {
   const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
-  for (const [name, { holds, words }] of known) if (!holds(options[name])) throw new Error(`its option ${name} must be ${words}`);
+  for (const [name, { holds, words }] of known)
+    if (!holds(options[name])) throw new Error(`its option ${name} must be ${words}`);
   return Object.fromEntries(known.map(([name]) => [name, options[name]]));
 }
 
@@ -128,7 +143,12 @@ async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Pr
   });
   if (typeof recording === 'string') return withoutHistory(recording);
   const { start } = recording;
-  const history = { ...recording, release, options: { ...options, ...(start && { resume: withSharedKeys(start) }) }, bookmarks };
+  const history = {
+    ...recording,
+    release,
+    options: { ...options, ...(start && { resume: withSharedKeys(start) }) },
+    bookmarks,
+  };
   try {
     return described(await reopenIn(lab, history, snapshot, options), history);
   } catch (error) {
@@ -140,10 +160,20 @@ async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Pr
 function described(arrival: Reopened, { release, options, inputs, hash }: SavedHistory): Opened {
   const ran = (arrival.way === 'stored' ? arrival.past : arrival)?.cluster;
   const replay = ran && {
-    replay: { hash: ran.traceHash, inputs: inputs.length, events: ran.eventCount - (options.eventsBefore ?? 0), timeUs: ran.nowUs },
+    replay: {
+      hash: ran.traceHash,
+      inputs: inputs.length,
+      events: ran.eventCount - (options.eventsBefore ?? 0),
+      timeUs: ran.nowUs,
+    },
   };
   if (arrival.way === 'replayed')
-    return { arrival, ...replay, hasDiverged: false, text: `The session was replayed, and matches its recorded hash ${hash}.` };
+    return {
+      arrival,
+      ...replay,
+      hasDiverged: false,
+      text: `The session was replayed, and matches its recorded hash ${hash}.`,
+    };
   const because = (reason: string): string => `The session does not replay exactly, because ${reason}.`;
   if (release !== RELEASE) return { arrival, hasDiverged: false, text: because(otherReleaseReason(release)) };
   const reason =
@@ -163,7 +193,9 @@ async function reopenIn(
     const settings = { ...options, ...lab.feature(HttpsServing).clusterOptions() };
     return await lab.feature(TimeTravel).inSlices(reopen(history, { snapshot, settings }));
   } catch (error) {
-    throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
+    throw error instanceof Cancelled
+      ? error
+      : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
   }
 }
 

@@ -1,5 +1,5 @@
-// Opens a session with a pod as the cluster's administrator: exec, attach or port-forward, by the path of the subresource. The worker
-// sends `session` events with the returned number.
+// Opens a session with a pod as the cluster's administrator: exec, attach or port-forward, by the path of the
+// subresource. The worker sends `session` events with the returned number.
 import { SessionFeed } from '../session-feed.ts';
 import { ADMIN } from '../../cluster/inputs/kubectl-process.ts';
 import { optional, text, texts } from './checks.ts';
@@ -8,5 +8,7 @@ import { defineMethod } from './method.ts';
 export const openSession = defineMethod({
   name: 'openSession',
   params: { path: text, query: optional(texts) },
-  run: (lab, { path, query = {} }) => ({ session: lab.feature(SessionFeed).open({ method: 'POST', path, query, user: ADMIN }) }),
+  run: (lab, { path, query = {} }) => ({
+    session: lab.feature(SessionFeed).open({ method: 'POST', path, query, user: ADMIN }),
+  }),
 });

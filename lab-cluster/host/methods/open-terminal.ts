@@ -1,4 +1,5 @@
-// Starts a shell of the user's computer in a new terminal. The worker sends `terminal` events with the number that the caller has chosen.
+// Starts a shell of the user's computer in a new terminal. The worker sends `terminal` events with the number that the
+// caller has chosen.
 import { TerminalFeed } from '../terminal-feed.ts';
 import type { FolderName } from '../../index.ts';
 import { check, flag, isMap, isText, isTexts, optional, whole } from './checks.ts';
@@ -13,7 +14,8 @@ export const openTerminal = defineMethod({
     folder: optional(
       check<FolderName>(
         'a key and a name',
-        (value) => isMap(value) && isText(value['key']) && isText(value['name']) && optional(flag).holds(value['isLesson']),
+        (value) =>
+          isMap(value) && isText(value['key']) && isText(value['name']) && optional(flag).holds(value['isLesson']),
       ),
     ),
     history: check<readonly string[]>('a list of texts', isTexts),

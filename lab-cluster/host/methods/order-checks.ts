@@ -21,7 +21,10 @@ export const orderChecks = {
   path: optional(matching<string>(/^\/.*$/, 'a path that begins with /')),
   method: optional(matching<string>(/^[A-Z]+$/, 'a method such as GET')),
   headers: optional(
-    check<NonNullable<PacketOrder['headers']>>('a list of names with values', (value) => Array.isArray(value) && value.every(isHeader)),
+    check<NonNullable<PacketOrder['headers']>>(
+      'a list of names with values',
+      (value) => Array.isArray(value) && value.every(isHeader),
+    ),
   ),
   body: optional(text),
   count: optional(wholeFrom(1, MAX_ORDER_COUNT, `a whole number from 1 to ${MAX_ORDER_COUNT}`)),

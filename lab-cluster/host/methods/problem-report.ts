@@ -1,4 +1,5 @@
-// Lists the root causes of what is broken in the cluster, or in one namespace. Undefined while a drill hides the causes.
+// Lists the root causes of what is broken in the cluster, or in one namespace. Undefined while a drill hides the
+// causes.
 import { optional, text } from './checks.ts';
 import { defineMethod } from './method.ts';
 

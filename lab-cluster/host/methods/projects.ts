@@ -1,5 +1,5 @@
-// The methods with which the editor reads a project, and prepares the cluster for it. Reading can take seconds and needs no cluster, so
-// the editor does that in a separate worker.
+// The methods with which the editor reads a project, and prepares the cluster for it. Reading can take seconds and
+// needs no cluster, so the editor does that in a separate worker.
 import { INGRESS_CONTROLLERS } from '../../api/networking/ingress/controllers.ts';
 import { apiForAction, type KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
@@ -19,7 +19,10 @@ import { actionMark } from './end-action.ts';
 const POLL_MS = 50;
 const MAX_POLLS = 200;
 
-const imageList = check<readonly ImageDefinition[]>('a list of images', (value) => Array.isArray(value) && value.every(isMap));
+const imageList = check<readonly ImageDefinition[]>(
+  'a list of images',
+  (value) => Array.isArray(value) && value.every(isMap),
+);
 const named = {
   request: check<ProjectRequest>('a map with the list paths', (value) => isMap(value) && isTexts(value['paths'])),
   /** The texts of open editors, by path. */
@@ -29,7 +32,8 @@ const named = {
 export const projectFacts = defineMethod({
   name: 'projectFacts',
   params: named,
-  run: (lab, params) => ask(lab, params, (project) => ({ facts: loadFolders().factsOf(project), paths: [...project.noted.paths] })),
+  run: (lab, params) =>
+    ask(lab, params, (project) => ({ facts: loadFolders().factsOf(project), paths: [...project.noted.paths] })),
 });
 
 export const projectVersions = defineMethod({
@@ -42,7 +46,10 @@ export const projectPlan = defineMethod({
   name: 'projectPlan',
   params: { ...named, images: imageList },
   run: (lab, params) =>
-    ask(lab, params, (project) => ({ ...loadFolders().planOf(project, params.images), paths: [...project.noted.paths] })),
+    ask(lab, params, (project) => ({
+      ...loadFolders().planOf(project, params.images),
+      paths: [...project.noted.paths],
+    })),
 });
 
 export const projectTry = defineMethod({
@@ -93,7 +100,10 @@ export const addOnManifest = defineMethod({
   },
 });
 
-/** All its changes are inputs, so they are saved, and a rewind runs them again. Returns a message for each rejected stand-in. */
+/**
+ * All its changes are inputs, so they are saved, and a rewind runs them again. Returns a message for each rejected
+ * stand-in.
+ */
 export const supplyProject = defineMethod({
   name: 'supplyProject',
   params: { needs: needList, images: imageList, action: optional(actionMark) },
@@ -104,7 +114,11 @@ export const supplyProject = defineMethod({
   },
 });
 
-async function ask<T>(lab: Lab, { request, unsaved }: ParamsOf<typeof named>, answer: (project: KeptProject) => T): Promise<T> {
+async function ask<T>(
+  lab: Lab,
+  { request, unsaved }: ParamsOf<typeof named>,
+  answer: (project: KeptProject) => T,
+): Promise<T> {
   const files = lab.extras.diskFiles?.((path) => unsaved[path]?.toString());
   if (files === undefined) throw new Error('this cluster cannot use the files of the computer');
   const run = (): T => answer(loadFolders().keptProject(request, files));
@@ -117,7 +131,10 @@ function asApplied(request: ApiRequest): ApiRequest {
   if (request.method !== 'POST' || typeof request.body !== 'string') return request;
   const object = JSON.parse(request.body) as KubeObject;
   if (standInTexts(object).length === 0) return request;
-  const annotations = { ...object.metadata.annotations, 'kubectl.kubernetes.io/last-applied-configuration': request.body };
+  const annotations = {
+    ...object.metadata.annotations,
+    'kubectl.kubernetes.io/last-applied-configuration': request.body,
+  };
   return { ...request, body: JSON.stringify({ ...object, metadata: { ...object.metadata, annotations } }) };
 }
 

@@ -1,5 +1,5 @@
-// Makes Services available to programs on this computer, or ends that. Events called `services` say on which ports. It also applies to
-// clusters that are started later.
+// Makes Services available to programs on this computer, or ends that. Events called `services` say on which ports. It
+// also applies to clusters that are started later.
 import { LocalPorts } from '../local-ports.ts';
 import { flag, optional } from './checks.ts';
 import { defineMethod } from './method.ts';

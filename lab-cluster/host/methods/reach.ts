@@ -1,4 +1,5 @@
-// Says which part of the past can be reached, and how exactly. With a revision or an instant, it also returns the nearest kept revision.
+// Says which part of the past can be reached, and how exactly. With a revision or an instant, it also returns the
+// nearest kept revision.
 import { reachText } from '../../cluster/time/reach.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';
@@ -19,7 +20,9 @@ export const reach = defineMethod({
     const reachesEarlier = time.isBeforeRestart({ timeUs: time.reach.rewindFromUs - 1 });
     const isOpenEnded = reachesEarlier && time.reach.rewindBeforeUs === undefined;
     const earlier = reachesEarlier ? ' It also reaches the time before the restart.' : '';
-    const rewinds = isOpenEnded ? 'You can rewind to any moment, also before the cluster last started.' : replayed + earlier;
+    const rewinds = isOpenEnded
+      ? 'You can rewind to any moment, also before the cluster last started.'
+      : replayed + earlier;
     return { ...time.reach, text: [kept, rewinds] as const, nearest, isBeforeRestart };
   },
 });

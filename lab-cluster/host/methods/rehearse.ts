@@ -1,4 +1,5 @@
-// Rehearses the user's files in clusters of its own. The editor calls it in a separate worker, and ends that worker to cancel.
+// Rehearses the user's files in clusters of its own. The editor calls it in a separate worker, and ends that worker to
+// cancel.
 import type { RevisionFiles } from '../../manifests/sources/git/revision-types.ts';
 import { loadRehearsal, type RehearsalOrder, type RehearsalProgress } from '../../index.ts';
 import type { LabExtras } from '../lab-extras.ts';
@@ -13,7 +14,10 @@ export const rehearse = defineMethod({
       (value) => isMap(value) && [value['paths'], value['from']].every(isTexts),
     ),
     /** The texts of open editors, by path. */
-    unsaved: check<Readonly<Record<string, string>>>('a map of texts', (value) => isMap(value) && Object.values(value).every(isText)),
+    unsaved: check<Readonly<Record<string, string>>>(
+      'a map of texts',
+      (value) => isMap(value) && Object.values(value).every(isText),
+    ),
     /** The name of the Git revision with the previous version. */
     revision: optional(text),
   },
@@ -31,7 +35,11 @@ export const rehearse = defineMethod({
   },
 });
 
-async function filesAt(name: string, { paths: [near = ''] }: RehearsalOrder, extras: LabExtras): Promise<RevisionFiles> {
+async function filesAt(
+  name: string,
+  { paths: [near = ''] }: RehearsalOrder,
+  extras: LabExtras,
+): Promise<RevisionFiles> {
   const git = await extras.git?.();
   if (git === undefined) throw new Error('this cluster cannot use Git');
   const revision = git.findRevision(near, name);

@@ -1,5 +1,5 @@
-// Tests that the links and session files of earlier releases open whole. Each test notes the way in which they opened, which changes
-// with the simulator. Never write the samples again: users have files of this form.
+// Tests that the links and session files of earlier releases open whole. Each test notes the way in which they opened,
+// which changes with the simulator. Never write the samples again: users have files of this form.
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -21,7 +21,8 @@ const works = ['0.9.0', '0.18.0', '0.27.0', '0.36.0', '0.39.0'].flatMap((release
 );
 const samples = samplesOf('0.9.0');
 const faultsOf = ({ cluster }: TypedLab): string[] => cluster.faults.active.map(({ kind }) => kind.name);
-const goTo = (lab: TypedLab, name: string) => lab.call('goToBookmark', { id: lab.bookmarks.find((each) => each.name === name)?.id ?? 0 });
+const goTo = (lab: TypedLab, name: string) =>
+  lab.call('goToBookmark', { id: lab.bookmarks.find((each) => each.name === name)?.id ?? 0 });
 
 /** Another seed changes all generated names, as a careless change of the simulator would. */
 function withOtherSeed(session: string): string {
@@ -29,31 +30,42 @@ function withOtherSeed(session: string): string {
   return JSON.stringify({ ...file, options: { ...file.options, seed: 99 } });
 }
 
-test.for(works)('$name of $release opens with its objects, files, fault and bookmark', async ({ release, link, session }, { annotate }) => {
-  const lab = await TypedLab.start({ workers: 1 });
-  const opened = await lab.call('openSessionFile', { text: session });
-  const stored = readSession(session);
-  expect([opened.release, lostFromSnapshot(stored, lab.cluster), faultsOf(lab)]).toEqual([release, [], ['cut-link']]);
-  await goTo(lab, 'step 1');
-  const lostAtBookmark = stored.bookmarks.flatMap(({ snapshot }) => (snapshot ? lostFromSnapshot(snapshot, lab.cluster) : []));
-  expect([lostAtBookmark, faultsOf(lab)]).toEqual([[], ['stop-dns']]);
+test.for(works)(
+  '$name of $release opens with its objects, files, fault and bookmark',
+  async ({ release, link, session }, { annotate }) => {
+    const lab = await TypedLab.start({ workers: 1 });
+    const opened = await lab.call('openSessionFile', { text: session });
+    const stored = readSession(session);
+    expect([opened.release, lostFromSnapshot(stored, lab.cluster), faultsOf(lab)]).toEqual([release, [], ['cut-link']]);
+    await goTo(lab, 'step 1');
+    const lostAtBookmark = stored.bookmarks.flatMap(({ snapshot }) =>
+      snapshot ? lostFromSnapshot(snapshot, lab.cluster) : [],
+    );
+    expect([lostAtBookmark, faultsOf(lab)]).toEqual([[], ['stop-dns']]);
 
-  const outcome = await lab.call('openLink', { address: link });
-  const { result, files } = readLink(link);
-  const lost = result === undefined ? [] : lostFromSnapshot(snapshotIn(result, ''), lab.cluster);
-  expect([lost, faultsOf(lab), files]).toEqual([[], ['cut-link'], USER_FILES]);
-  lab.type('kubelab fault repair all; until kubectl exec db -- true 2>/dev/null; do sleep 2; done');
-  expect(lab.type('kubectl exec db -- cat /data/note; ssh node-2 cat /tmp/note')).toMatch(/^(?:pod\/web-\S+\n?){3}$/);
-  await annotate(`session ${opened.outcome}, link ${outcome.type}`);
-});
+    const outcome = await lab.call('openLink', { address: link });
+    const { result, files } = readLink(link);
+    const lost = result === undefined ? [] : lostFromSnapshot(snapshotIn(result, ''), lab.cluster);
+    expect([lost, faultsOf(lab), files]).toEqual([[], ['cut-link'], USER_FILES]);
+    lab.type('kubelab fault repair all; until kubectl exec db -- true 2>/dev/null; do sleep 2; done');
+    expect(lab.type('kubectl exec db -- cat /data/note; ssh node-2 cat /tmp/note')).toMatch(/^(?:pod\/web-\S+\n?){3}$/);
+    await annotate(`session ${opened.outcome}, link ${outcome.type}`);
+  },
+);
 
 describe.each(Object.entries(longHistories()))('the long history %s of 0.39.0', (_name, history) => {
   const STORED = ['rows', 'volumeFile', 'emptyDirFile', 'nodeFile', 'traffic'];
   const IN_CONTAINERS = ['containerFile', 'redisKey', 'crashLog'];
 
   /** `isRunning`: its containers have not restarted. */
-  function expectMoment(lab: TypedLab, { objects, faults, printed }: ShownMoment, { isRunning }: { readonly isRunning: boolean }): void {
-    const uids = new Map(lab.cluster.save()?.etcd.keys.map(({ key, value }) => [key, (value as Partial<KubeObject>).metadata?.uid]));
+  function expectMoment(
+    lab: TypedLab,
+    { objects, faults, printed }: ShownMoment,
+    { isRunning }: { readonly isRunning: boolean },
+  ): void {
+    const uids = new Map(
+      lab.cluster.save()?.etcd.keys.map(({ key, value }) => [key, (value as Partial<KubeObject>).metadata?.uid]),
+    );
     const own = Object.entries(objects).filter(([key]) => key.includes('/default/'));
     expect([own.filter(([key, uid]) => uids.get(key) !== uid), faultsOf(lab).sort()]).toEqual([[], faults.toSorted()]);
     if (!isRunning) lab.wait(15);
@@ -91,7 +103,10 @@ describe.each(Object.entries(longHistories()))('the long history %s of 0.39.0', 
     const lab = await TypedLab.start({ workers: 1 });
     const { type } = await lab.call('openLink', { address: history.linkWithoutResult });
     const { rows } = history.end.printed;
-    expect([lab.type(rows?.command ?? 'false'), faultsOf(lab).sort()]).toEqual([rows?.output, history.end.faults.toSorted()]);
+    expect([lab.type(rows?.command ?? 'false'), faultsOf(lab).sort()]).toEqual([
+      rows?.output,
+      history.end.faults.toSorted(),
+    ]);
     await annotate(`link ${type}`);
   });
 });
@@ -122,8 +137,12 @@ test('a session that is saved again has the state of its bookmark, but no bookma
   expect([leftOut, text.includes('of-another-cluster')]).toEqual([['private'], false]);
   const file = JSON.parse(text) as { bookmarks: unknown };
   expect(JSON.stringify(file.bookmarks).length).toBeLessThan(text.length / 10);
-  expect((await lab.call('openSessionFile', { text: JSON.stringify({ ...file, recording: 'none' }) })).missing).toEqual([]);
+  expect((await lab.call('openSessionFile', { text: JSON.stringify({ ...file, recording: 'none' }) })).missing).toEqual(
+    [],
+  );
   await lab.call('goToBookmark', { id: lab.bookmarks.find(({ isExact }) => !isExact)?.id ?? 0 });
   expect([faultsOf(lab), lab.cluster.keyRisk]).toEqual([['stop-dns'], 'shared']);
-  expect(lab.type('kubectl exec db -- cat /data/note; kubectl get pods -l app=quarantine -o name')).toMatch(/^pod\/web-\S+$/);
+  expect(lab.type('kubectl exec db -- cat /data/note; kubectl get pods -l app=quarantine -o name')).toMatch(
+    /^pod\/web-\S+$/,
+  );
 });

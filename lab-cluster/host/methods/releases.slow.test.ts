@@ -6,8 +6,11 @@ import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
 const name = { name: 'web', namespace: 'shop' };
 const files = { ...chartFiles('/'), '/two.yaml': 'replicas: 2\n' };
 const shop = { ...name, chart: '/shop', valueFiles: [], files };
-const changes = ({ outcomes }: { readonly outcomes: readonly { readonly lines: readonly string[] }[] }): readonly string[] =>
-  outcomes.flatMap(({ lines }) => lines);
+const changes = ({
+  outcomes,
+}: {
+  readonly outcomes: readonly { readonly lines: readonly string[] }[];
+}): readonly string[] => outcomes.flatMap(({ lines }) => lines);
 
 test('compares, installs, upgrades and uninstalls a release, each as one episode that a rewind repeats', async () => {
   const lab = new HostedLab();
@@ -48,7 +51,9 @@ test('compares, installs, upgrades and uninstalls a release, each as one episode
   await lab.platform.advance(1000);
   expect(changes(await lab.ask('uninstallRelease', name))).toEqual(['deployment.apps/web deleted']);
 
-  const titles = (await lab.ask('episodes', { limit: 10 })).map(({ title }) => title).filter((title) => !title.startsWith('dry-run'));
+  const titles = (await lab.ask('episodes', { limit: 10 }))
+    .map(({ title }) => title)
+    .filter((title) => !title.startsWith('dry-run'));
   expect(titles).toEqual(['helm uninstall web', 'helm upgrade web', 'helm upgrade web', 'helm install web']);
 
   await lab.ask('rewind', { timeUs });

@@ -1,4 +1,5 @@
-// The methods with which the editor installs, compares, lists and uninstalls the releases of charts. Each write is an input of its own.
+// The methods with which the editor installs, compares, lists and uninstalls the releases of charts. Each write is an
+// input of its own.
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import type { ChartPreparation, ReleaseApi } from '../../clients/helm/release/release-requests.ts';
 import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
@@ -14,7 +15,10 @@ import { type ActionMark, withActionMark } from '../../api/shared/requests/actio
 /** How often a wait looks at the clock of the cluster, in real time. */
 const CHECK_MS = 20;
 
-export const needList = check<readonly Need[]>('a list of needs', (value) => Array.isArray(value) && value.every(isMap));
+export const needList = check<readonly Need[]>(
+  'a list of needs',
+  (value) => Array.isArray(value) && value.every(isMap),
+);
 export const textList = check<readonly string[]>('a list of texts', isTexts);
 const fileContents = check<Readonly<Record<string, string | Uint8Array>>>(
   'texts or bytes by path',
@@ -73,7 +77,9 @@ export function usingStandIns(plain: ReleaseApi, needs: readonly Need[], namespa
   return {
     ...plain,
     request: (request) =>
-      plain.request(isText(request.body) ? { ...request, body: JSON.stringify(changed(JSON.parse(request.body))) } : request),
+      plain.request(
+        isText(request.body) ? { ...request, body: JSON.stringify(changed(JSON.parse(request.body))) } : request,
+      ),
   };
 }
 

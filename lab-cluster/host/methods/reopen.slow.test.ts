@@ -25,7 +25,9 @@ let earlyUs = 0;
 
 beforeAll(async () => {
   const lab = await TypedLab.start({ workers: 1 });
-  lab.type(`kubectl create deployment web --image=nginx:1.27; kubectl run cache --image=redis:7 --overrides='${VOLUME}'; sleep 10`);
+  lab.type(
+    `kubectl create deployment web --image=nginx:1.27; kubectl run cache --image=redis:7 --overrides='${VOLUME}'; sleep 10`,
+  );
   await lab.call('addBookmark', { name: 'early' });
   earlyUs = lab.cluster.nowUs;
   lab.type(`sleep 5; kubectl exec cache -- sh -c 'redis-cli set drink mocha; echo on-disk-$((6 * 7)) > /d/note'
@@ -77,7 +79,9 @@ describe('after a repetition that leads elsewhere', () => {
     const { lab, opened } = await open(withOtherNames);
     expect([opened.outcome, opened.missing, lab.state?.past?.repeatedUntilUs]).toEqual(['stored', [], undefined]);
     expect(opened.text).toContain('repeated by this version');
-    expect(lab.type('sleep 10; kubectl exec cache -- cat /d/note; kubectl get pods -o name')).toBe(`on-disk-42\n${pods}`);
+    expect(lab.type('sleep 10; kubectl exec cache -- cat /d/note; kubectl get pods -o name')).toBe(
+      `on-disk-42\n${pods}`,
+    );
   });
 
   test('a fork reaches the repeated past, which is labelled, and a bookmark leads back', async () => {
@@ -105,7 +109,13 @@ describe('after a repetition that leads elsewhere', () => {
 });
 
 test.each([
-  ['an object', '"data":{"colour":"blue"}', '"data":{"colour":"pink"}', 'kubectl get configmap late -o jsonpath={.data.colour}', 'pink'],
+  [
+    'an object',
+    '"data":{"colour":"blue"}',
+    '"data":{"colour":"pink"}',
+    'kubectl get configmap late -o jsonpath={.data.colour}',
+    'pink',
+  ],
   ['a file', 'on-disk-42', 'on-disk-43', 'sleep 10; kubectl exec cache -- cat /d/note', 'on-disk-43'],
 ])('the stored value of %s counts more than a matching hash', async (_, written, stored, command, expected) => {
   const { lab, opened } = await open(asItIs, session.replace(written, stored));
@@ -121,7 +131,10 @@ test.each([
     file.options['generation'] = 1;
     change(file);
   });
-  expect([opened.outcome, lab.type(BROKEN_NGINX)]).toEqual([outcome, expect.stringMatching(/0\/1 +(?:Error|CrashLoopBackOff)/)]);
+  expect([opened.outcome, lab.type(BROKEN_NGINX)]).toEqual([
+    outcome,
+    expect.stringMatching(/0\/1 +(?:Error|CrashLoopBackOff)/),
+  ]);
   expect(lab.cluster.why('pods/default/broken')?.because).toContain('line 1 of the key default.conf in ConfigMap site');
 });
 

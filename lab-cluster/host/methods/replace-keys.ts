@@ -1,4 +1,5 @@
-// Gives the cluster new secret keys. Its objects, volumes and faults stay, and every process starts again, as in a restore.
+// Gives the cluster new secret keys. Its objects, volumes and faults stay, and every process starts again, as in a
+// restore.
 import { TimeTravel } from '../time-travel.ts';
 import { HttpsServing } from '../https-serving.ts';
 import { withNewKeys } from '../../cluster/wiring/cluster-keys.ts';
@@ -25,7 +26,8 @@ export const replaceKeys = defineMethod({
     const [rekeyed, { dateMs }] = [withNewKeys(state, secret), cluster];
     // A hand-in replays new keys as a restore, which ends the faults.
     const faults = lab.feature(LessonFeed).running === undefined ? savedFaults(cluster) : [];
-    const withFaults = (): Promise<Arrival> => time.inSlices(startSnapshot(settings, { state: rekeyed, dateMs, faults }));
+    const withFaults = (): Promise<Arrival> =>
+      time.inSlices(startSnapshot(settings, { state: rekeyed, dateMs, faults }));
     await time.travel(faults.length > 0 ? withFaults : () => time.startFrom(settings, rekeyed, dateMs), 'new keys');
     return null;
   },

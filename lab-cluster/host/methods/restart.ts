@@ -7,7 +7,8 @@ export const restart = defineMethod({
   params: { process: text },
   run(lab, { process }) {
     const known = lab.cluster.parts.kernel.processes().find(({ name, up }) => name === process && !up);
-    if (known?.isSupervised === true) throw new Error(`${process} is in a container, which the kubelet restarts after a while`);
+    if (known?.isSupervised === true)
+      throw new Error(`${process} is in a container, which the kubelet restarts after a while`);
     if (!lab.applyFault({ type: 'restart', process })) throw new Error(`no stopped process is named ${process}`);
     return lab.state();
   },

@@ -1,4 +1,5 @@
-// Starts every process again, with etcd's keys of an earlier revision. A bookmark keeps the present, unless `fork` is false.
+// Starts every process again, with etcd's keys of an earlier revision. A bookmark keeps the present, unless `fork` is
+// false.
 import { TimeTravel } from '../time-travel.ts';
 import { flag, optional } from './checks.ts';
 import { defineMethod } from './method.ts';

@@ -1,4 +1,5 @@
-// Goes back in time: runs the logged inputs again up to an instant, a revision or a number of events, and drops the later ones.
+// Goes back in time: runs the logged inputs again up to an instant, a revision or a number of events, and drops the
+// later ones.
 import { TimeTravel } from '../time-travel.ts';
 import { amount, flag, optional } from './checks.ts';
 import { defineMethod } from './method.ts';

@@ -2,4 +2,8 @@
 import * as traffic from '../../cluster/traffic/traffic-action.ts';
 import { defineMethod } from './method.ts';
 
-export const runningTraffic = defineMethod({ name: 'runningTraffic', params: {}, run: (lab) => traffic.runningTraffic(lab.cluster.parts) });
+export const runningTraffic = defineMethod({
+  name: 'runningTraffic',
+  params: {},
+  run: (lab) => traffic.runningTraffic(lab.cluster.parts),
+});

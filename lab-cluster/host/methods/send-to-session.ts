@@ -25,7 +25,10 @@ export const sendToSession = defineMethod({
   name: 'sendToSession',
   params: {
     session: whole,
-    messages: check<readonly ClientMessage[]>('a list of messages', (value) => Array.isArray(value) && value.every(isMessage)),
+    messages: check<readonly ClientMessage[]>(
+      'a list of messages',
+      (value) => Array.isArray(value) && value.every(isMessage),
+    ),
   },
   run(lab, { session, messages }) {
     lab.feature(SessionFeed).send(session, messages);

@@ -1,5 +1,6 @@
-// Serves the cluster to kubectl and other clients, over HTTPS on 127.0.0.1. It writes the certificates and the kubeconfig into `dir`, and
-// first closes a server that is already running. The server also serves clusters that are started later.
+// Serves the cluster to kubectl and other clients, over HTTPS on 127.0.0.1. It writes the certificates and the
+// kubeconfig into `dir`, and first closes a server that is already running. The server also serves clusters that are
+// started later.
 import { HttpsServing } from '../https-serving.ts';
 import type { ServeRequest } from '../gateway.ts';
 import { type ChecksOf, optional, text, wholeFrom } from './checks.ts';

@@ -1,5 +1,5 @@
-// Puts the machine of a node into a state: off or on, unplugged or plugged in, with a full or a free disk. It is for callers outside the
-// editor, which reach the cluster through the port of its API server.
+// Puts the machine of a node into a state: off or on, unplugged or plugged in, with a full or a free disk. It is for
+// callers outside the editor, which reach the cluster through the port of its API server.
 import { withFault } from '../../cluster/faults/short-form.ts';
 import { checkMachineName } from '../../cluster/faults/components.ts';
 import { type MachineChange, machineChanges } from '../../cluster/faults/switches.ts';

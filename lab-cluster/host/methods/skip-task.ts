@@ -1,4 +1,5 @@
-// Goes on to the next task. The cluster starts anew with the solutions, because a solution may fail in the state that the learner left.
+// Goes on to the next task. The cluster starts anew with the solutions, because a solution may fail in the state that
+// the learner left.
 import { LessonFeed } from '../lesson-feed.ts';
 import { optional } from './checks.ts';
 import { files } from './lesson-checks.ts';

@@ -2,4 +2,8 @@
 import { duration } from './checks.ts';
 import { defineMethod } from './method.ts';
 
-export const skip = defineMethod({ name: 'skip', params: { ms: duration }, run: (lab, { ms }) => lab.runFast(ms, () => false) });
+export const skip = defineMethod({
+  name: 'skip',
+  params: { ms: duration },
+  run: (lab, { ms }) => lab.runFast(ms, () => false),
+});

@@ -1,4 +1,5 @@
-// Starts a mock exam or a single exam task, or continues a saved one. The worker sends `exam` events with what its owner must save.
+// Starts a mock exam or a single exam task, or continues a saved one. The worker sends `exam` events with what its
+// owner must save.
 import type { ExamOrder } from '../../features/exam/exam-run.ts';
 import { isSitting, MAX_SEED, type Sitting } from '../../features/exam/sitting.ts';
 import { ExamFeed } from '../exam-feed.ts';
@@ -20,7 +21,10 @@ function isOrder(value: unknown): boolean {
 export const startExam = defineMethod({
   name: 'startExam',
   params: {
-    from: check<ExamOrder | Sitting>('an exam with its seed and tasks, or a saved sitting', (value) => isOrder(value) || isSitting(value)),
+    from: check<ExamOrder | Sitting>(
+      'an exam with its seed and tasks, or a saved sitting',
+      (value) => isOrder(value) || isSitting(value),
+    ),
     /** The saved texts of the sitting's tasks, by their indexes. */
     desks: optional(files),
     /** The sample manifests that tasks install, by their paths. */

@@ -1,4 +1,5 @@
-// Starts a new cluster in the starting state of a lesson, or of one of its tasks. Imported work or a kept cluster continues instead.
+// Starts a new cluster in the starting state of a lesson, or of one of its tasks. Imported work or a kept cluster
+// continues instead.
 import { LessonFeed } from '../lesson-feed.ts';
 import { Keeper } from '../keeper.ts';
 import { isSavedDisk, type SavedDisk } from '../../features/computer/saved-disk.ts';
@@ -123,14 +124,23 @@ function continueSaved(
   const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);
   return started.then(async (state) => {
     const progress = lab.feature(LessonFeed).running;
-    // A restarted cluster finishes the work in progress, so it has run past the moment that a paused question asks about.
-    const atQuestion = progress?.waitsForAnswer === true ? await restartAtTask(lab, progress.current, undefined) : state;
+    // A restarted cluster finishes the work in progress, so it has run past the moment that a paused question asks
+    // about.
+    const atQuestion =
+      progress?.waitsForAnswer === true ? await restartAtTask(lab, progress.current, undefined) : state;
     return { ...atQuestion, files: {}, isContinued: true };
   });
 }
 
-/** Goes on with the running lesson in a new cluster, in which the solutions have done the earlier tasks. The learner keeps their results. */
-export async function restartAtTask(lab: Lab, task: number, learners: LessonFolder | undefined): Promise<StartedLesson> {
+/**
+ * Goes on with the running lesson in a new cluster, in which the solutions have done the earlier tasks. The learner
+ * keeps their results.
+ */
+export async function restartAtTask(
+  lab: Lab,
+  task: number,
+  learners: LessonFolder | undefined,
+): Promise<StartedLesson> {
   const { progress: before, recorder } = lab.feature(LessonFeed);
   const options = { speed: lab.pace.speed, timeOfDay: lab.followsDate, images: lab.options.images ?? [] };
   const started = await startAtTask(lab, before.lesson, task, options, { earlier: recorder?.save(), learners });
@@ -138,15 +148,25 @@ export async function restartAtTask(lab: Lab, task: number, learners: LessonFold
   return started;
 }
 
-/** An earlier edition with the saved goals fits the saved cluster better than a lesson whose goals or scripts have changed. */
-function continueEarlier(lab: Lab, present: Lesson, folder: LessonFolder, options: LabOptions): Promise<StartedLesson> | undefined {
+/**
+ * An earlier edition with the saved goals fits the saved cluster better than a lesson whose goals or scripts have
+ * changed.
+ */
+function continueEarlier(
+  lab: Lab,
+  present: Lesson,
+  folder: LessonFolder,
+  options: LabOptions,
+): Promise<StartedLesson> | undefined {
   const { lesson: saved, work } = lab.feature(Keeper).kept ?? {};
   const { revision, setup } = work?.marker ?? {};
-  const isSame = (lesson: Lesson): boolean => lesson.revision === revision && (setup === undefined || setupOf(lesson) === setup);
+  const isSame = (lesson: Lesson): boolean =>
+    lesson.revision === revision && (setup === undefined || setupOf(lesson) === setup);
   if (saved === undefined || isSame(present)) return undefined;
   const editions = earlierEditions(folder).map(({ lesson }) => lesson);
   const fitting = hasSavedGoals(present, saved) ? undefined : editions.find((lesson) => hasSavedGoals(lesson, saved));
-  const edition = editions.find(isSame) ?? [present, ...editions].find((lesson) => lesson.revision === revision) ?? fitting;
+  const edition =
+    editions.find(isSame) ?? [present, ...editions].find((lesson) => lesson.revision === revision) ?? fitting;
   if (edition === undefined || edition === present) return undefined;
   return continueSaved(lab, edition, options)?.then((started) => ({ ...started, edition }));
 }
@@ -157,7 +177,10 @@ async function startAtTask(
   lesson: Lesson,
   task: number,
   options: LabOptions,
-  { earlier, learners }: { readonly earlier?: LessonRecording | undefined; readonly learners: LessonFolder | undefined },
+  {
+    earlier,
+    learners,
+  }: { readonly earlier?: LessonRecording | undefined; readonly learners: LessonFolder | undefined },
 ): Promise<StartedLesson> {
   const wanted = optionsIn(lesson, options);
   let changed: Lesson['files'] = {};

@@ -1,8 +1,28 @@
 // The options with which a cluster starts, and the checks for them.
 import { isGateSwitches, VERSION_WORDS, versionIn } from '../../api/shared/releases/choice.ts';
 import type { GateSwitches } from '../../api/shared/releases/release.ts';
-import { type ImageDefinition, isRuntimeName, MAX_POD_LIMIT, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
-import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, wholeFrom, workers } from './checks.ts';
+import {
+  type ImageDefinition,
+  isRuntimeName,
+  MAX_POD_LIMIT,
+  presetNamed,
+  presets,
+  type RuntimeName,
+  runtimeNames,
+} from '../../index.ts';
+import {
+  check,
+  flag,
+  isMap,
+  isText,
+  numberFrom,
+  optional,
+  type ParamsOf,
+  speed,
+  whole,
+  wholeFrom,
+  workers,
+} from './checks.ts';
 import { isLocalCluster, type LocalCluster } from '../../cluster/presets/local-cluster.ts';
 
 const images = check<readonly ImageDefinition[]>(
@@ -10,12 +30,17 @@ const images = check<readonly ImageDefinition[]>(
   (value) => Array.isArray(value) && value.every((image) => isMap(image) && isText(image['repository'])),
 );
 
-const preset = check<string>(presets.map(({ name }) => name).join(' or '), (value) => isText(value) && presetNamed(value) !== undefined);
+const preset = check<string>(
+  presets.map(({ name }) => name).join(' or '),
+  (value) => isText(value) && presetNamed(value) !== undefined,
+);
 const runtime = check<RuntimeName>(`one of ${runtimeNames.join(', ')}`, isRuntimeName);
 const etcdMembers = check<number>('1, 3 or 5', (value) => value === 1 || value === 3 || value === 5);
 
 export const releaseParams = {
-  kubernetes: optional(check<string>(`the text ${VERSION_WORDS}`, (value) => isText(value) && versionIn(value) !== undefined)),
+  kubernetes: optional(
+    check<string>(`the text ${VERSION_WORDS}`, (value) => isText(value) && versionIn(value) !== undefined),
+  ),
   featureGates: optional(check<GateSwitches>('a map from names of feature gates to true or false', isGateSwitches)),
 };
 
@@ -25,8 +50,8 @@ export const params = {
   /** The date at virtual instant 0, in milliseconds since 1970. */
   calendarMs: optional(numberFrom(0, 4_102_444_800_000, 'milliseconds since 1970')),
   /**
-   * The date in the cluster follows that of the computer, so that clients compute correct ages. At ×1 or faster, it is set forward after
-   * a pause, after the computer slept, and when the cluster was too slow. Overrides `calendarMs`.
+   * The date in the cluster follows that of the computer, so that clients compute correct ages. At ×1 or faster, it is
+   * set forward after a pause, after the computer slept, and when the cluster was too slow. Overrides `calendarMs`.
    */
   timeOfDay: optional(flag),
   workers: optional(workers),

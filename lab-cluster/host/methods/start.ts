@@ -1,4 +1,5 @@
-// Starts a cluster, which replaces the running one. If a cluster is kept, it continues that one. The answer comes when the start is complete.
+// Starts a cluster, which replaces the running one. If a cluster is kept, it continues that one. The answer comes when
+// the start is complete.
 import { Keeper } from '../keeper.ts';
 import { defineMethod } from './method.ts';
 import { params } from './start-options.ts';
@@ -8,6 +9,8 @@ export const start = defineMethod({
   params,
   run(lab, options) {
     const { kept } = lab.feature(Keeper);
-    return kept === undefined ? lab.start(options) : lab.start(lab.feature(Keeper).continue(kept, options), undefined, kept.state);
+    return kept === undefined
+      ? lab.start(options)
+      : lab.start(lab.feature(Keeper).continue(kept, options), undefined, kept.state);
   },
 });

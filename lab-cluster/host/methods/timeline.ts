@@ -1,4 +1,5 @@
-// Returns the instants at which the stored state changed, for the timeline of the cluster view. With `since`, only later revisions.
+// Returns the instants at which the stored state changed, for the timeline of the cluster view. With `since`, only
+// later revisions.
 import { amount, optional } from './checks.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { defineMethod } from './method.ts';

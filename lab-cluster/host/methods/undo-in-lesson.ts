@@ -1,4 +1,5 @@
-// Goes back to before the learner's last change, or before the one that destroyed what the task needs. Returns false if there is none.
+// Goes back to before the learner's last change, or before the one that destroyed what the task needs. Returns false if
+// there is none.
 import { LessonFeed } from '../lesson-feed.ts';
 import { Spares } from '../spares/spares.ts';
 import { lastChange } from '../../features/course/last-change.ts';
@@ -9,7 +10,8 @@ export const undoInLesson = defineMethod({
   params: {},
   run(lab) {
     const { inputs, inputsEndUs } = lab.cluster;
-    if (inputsEndUs !== undefined) throw new Error('the history of this cluster is too long for an undo: reset the lesson');
+    if (inputsEndUs !== undefined)
+      throw new Error('the history of this cluster is too long for an undo: reset the lesson');
     const { loss, progress } = lab.feature(LessonFeed);
     const eventCount = loss?.at ?? lastChange(inputs, progress.startedAt)?.eventCount;
     if (eventCount === undefined) return false;

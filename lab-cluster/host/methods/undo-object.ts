@@ -1,4 +1,5 @@
-// Writes an earlier version of an object again, as an ordinary request. Everything else in the cluster stays, and reacts to the write.
+// Writes an earlier version of an object again, as an ordinary request. Everything else in the cluster stays, and
+// reacts to the write.
 import type { ApiResponse } from '../../index.ts';
 import { undoRequest } from '../../cluster/time/undo-request.ts';
 import { text } from './checks.ts';

@@ -1,4 +1,5 @@
-// Watches a collection by its REST path. The worker sends `watch` events with the caller's id, first for the objects that exist.
+// Watches a collection by its REST path. The worker sends `watch` events with the caller's id, first for the objects
+// that exist.
 import { WatchFeed } from '../watch-feed.ts';
 import { text, whole } from './checks.ts';
 import { defineMethod } from './method.ts';

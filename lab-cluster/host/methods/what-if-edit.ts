@@ -19,7 +19,10 @@ export const beginWhatIfEdit = defineMethod({
   run: (lab, { question }) => lab.feature(WhatIfRunner).begin(question),
 });
 
-/** For `kubelab what-if`, which chooses a name for its run. Its first call has the question, and each further one works for a moment. */
+/**
+ * For `kubelab what-if`, which chooses a name for its run. Its first call has the question, and each further one works
+ * for a moment.
+ */
 export const whatIfCommand = defineMethod({
   name: 'whatIfCommand',
   params: { run: text, question: optional(editQuestion) },

@@ -1,4 +1,5 @@
-// Says why an object is in its state: one sentence, the facts behind it, and what the user can do. Undefined if it does not exist.
+// Says why an object is in its state: one sentence, the facts behind it, and what the user can do. Undefined if it does
+// not exist.
 import { whyAnything } from '../../cluster/observe/why-anything.ts';
 import { text } from './checks.ts';
 import { defineMethod } from './method.ts';

@@ -12,7 +12,9 @@ import { defineMethod } from './method.ts';
 
 export const source = check<WorkSource>('the folder of a lesson, or an exam task with the samples', (value) => {
   if (!isMap(value)) return false;
-  return 'folder' in value ? files.holds(value['folder']) : isText(value['name']) && isText(value['file']) && files.holds(value['samples']);
+  return 'folder' in value
+    ? files.holds(value['folder'])
+    : isText(value['name']) && isText(value['file']) && files.holds(value['samples']);
 });
 
 export const lessonWork = defineMethod({

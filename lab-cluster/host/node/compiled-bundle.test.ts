@@ -12,9 +12,16 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 function createBundle() {
   const folder = mkdtempSync(path.join(root, 'bundle-'));
   const file = path.join(folder, 'one.cjs');
-  const write = (word: string): void => writeFileSync(file, `require('node:fs').appendFileSync(__dirname + '/runs', '${word} ');`);
+  const write = (word: string): void =>
+    writeFileSync(file, `require('node:fs').appendFileSync(__dirname + '/runs', '${word} ');`);
   write('old');
-  return { folder, file, write, compiled: path.join(folder, 'one.v8'), runs: () => readFileSync(path.join(folder, 'runs'), 'utf8') };
+  return {
+    folder,
+    file,
+    write,
+    compiled: path.join(folder, 'one.v8'),
+    runs: () => readFileSync(path.join(folder, 'runs'), 'utf8'),
+  };
 }
 
 it('uses the code that an earlier run has saved', () => {

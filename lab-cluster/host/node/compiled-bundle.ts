@@ -1,5 +1,5 @@
-// Runs a bundle with its V8 code cache: the code that V8 compiled for it in an earlier run. The CLI, the library and the worker use it.
-// We use no V8 snapshot: it fits only one Node and one set of options, and needs a second process.
+// Runs a bundle with its V8 code cache: the code that V8 compiled for it in an earlier run. The CLI, the library and
+// the worker use it. We use no V8 snapshot: it fits only one Node and one set of options, and needs a second process.
 import { isAscii } from 'node:buffer';
 import { closeSync, openSync, readFileSync, readSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
@@ -31,7 +31,8 @@ export function runBundle(file: string, options: Options = {}): Bundle {
   const { cacheFile = file.replace(/\.cjs$/, '.v8'), load = Module.createRequire(file) } = options;
   const source = readWrapped(file);
   // Node applies source maps only to modules that it has loaded itself.
-  if (source.includes('\n//# sourceMappingURL=', -LAST_LINE_BYTES)) return { exports: Module.createRequire(file)(file) };
+  if (source.includes('\n//# sourceMappingURL=', -LAST_LINE_BYTES))
+    return { exports: Module.createRequire(file)(file) };
   // V8 compares only the length of the source, and damaged code would crash the whole process.
   const ofSource = crc32(source);
   const checksums = (code: Buffer): Buffer => Buffer.from(Uint32Array.of(ofSource, crc32(code)).buffer);
@@ -39,7 +40,10 @@ export function runBundle(file: string, options: Options = {}): Bundle {
   const cachedData = saved.subarray(0, -CHECKSUM_BYTES);
   const isIntact = checksums(cachedData).equals(saved.subarray(-CHECKSUM_BYTES));
   // Node keeps a long text in Latin-1 outside V8's heap, which saves two copies and garbage collection.
-  const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), { filename: file, ...(isIntact && { cachedData }) });
+  const script = new Script(source.toString(isAscii(source) ? 'latin1' : 'utf8'), {
+    filename: file,
+    ...(isIntact && { cachedData }),
+  });
   const run = script.runInThisContext() as (...args: readonly unknown[]) => void;
   const bundle = { exports: {} };
   run(bundle.exports, load, bundle, file, path.dirname(file));
@@ -59,13 +63,17 @@ export function runBundle(file: string, options: Options = {}): Bundle {
   return { exports: bundle.exports, saveCache };
 }
 
-/** Runs a bundle, and gives each bundle that it loads a cache too. `onUncached` is called for each that has no usable one. */
+/**
+ * Runs a bundle, and gives each bundle that it loads a cache too. `onUncached` is called for each that has no usable
+ * one.
+ */
 export function runCachedBundles(file: string, onUncached: (save: () => void) => void): unknown {
   const loaded = new Map<string, unknown>();
   const loadBundle = (bundle: string): unknown => {
     if (loaded.has(bundle)) return loaded.get(bundle);
     const ofNode = Module.createRequire(bundle);
-    const load = (name: string): unknown => (name.endsWith('.cjs') ? loadBundle(path.resolve(path.dirname(bundle), name)) : ofNode(name));
+    const load = (name: string): unknown =>
+      name.endsWith('.cjs') ? loadBundle(path.resolve(path.dirname(bundle), name)) : ofNode(name);
     const { exports, saveCache } = runBundle(bundle, { load });
     loaded.set(bundle, exports);
     if (saveCache !== undefined) onUncached(() => saveCache());

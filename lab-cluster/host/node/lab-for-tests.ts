@@ -16,7 +16,8 @@ const SETTLE_LIMIT_MS = 120_000;
 export function createLabForTests(extras: LabExtras, onFailure?: (failure: string) => void): Lab {
   return new LabHost(
     (message) => {
-      if ('event' in message && message.event === 'state' && message.state.failure !== '') onFailure?.(message.state.failure);
+      if ('event' in message && message.event === 'state' && message.state.failure !== '')
+        onFailure?.(message.state.failure);
     },
     nodePlatform,
     {
@@ -34,7 +35,8 @@ export function createLabForTests(extras: LabExtras, onFailure?: (failure: strin
 export async function startToIdle(lab: Lab, options: LabOptions): Promise<void> {
   await lab.start({ ...options, timeOfDay: true, paused: true });
   await lab.runFast(SETTLE_LIMIT_MS, ({ idle }) => idle);
-  // Tests compare timestamps with their own clock. The date jumps only by whole seconds, so the cluster runs for the rest.
+  // Tests compare timestamps with their own clock. The date jumps only by whole seconds, so the cluster runs for the
+  // rest.
   const behindMs = (): number => Math.max(0, lab.platform.dateMs() - lab.cluster.dateMs);
   lab.cluster.apply({ type: 'clock', forwardSeconds: Math.floor(behindMs() / 1000) });
   await lab.runFast(behindMs(), () => false);

@@ -3,7 +3,10 @@ import { fstatSync, writeFileSync } from 'node:fs';
 import { errorCode, reasonOf } from './disk/error-code.ts';
 import { terminalOutput } from './terminal-output.ts';
 
-/** Without a reader, a command still finishes its work, and keeps its own exit code. Any other failure gives one line and exit code 1. */
+/**
+ * Without a reader, a command still finishes its work, and keeps its own exit code. Any other failure gives one line
+ * and exit code 1.
+ */
 export function handleOutputFailures(): void {
   const { stdout, stderr } = process;
   let failure: Error | undefined;
@@ -25,7 +28,10 @@ export function handleOutputFailures(): void {
   });
 }
 
-/** Whether this error of the standard output says that its reader has ended, for example `head`, or that the terminal was closed. */
+/**
+ * Whether this error of the standard output says that its reader has ended, for example `head`, or that the terminal
+ * was closed.
+ */
 export function isReaderGone(error: unknown): boolean {
   const code = errorCode(error) ?? '';
   return ['EPIPE', 'ECONNRESET', 'ENOTCONN', 'EOF'].includes(code) || (code === 'EIO' && process.stdout.isTTY);

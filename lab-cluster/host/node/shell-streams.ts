@@ -1,5 +1,5 @@
-// The standard streams of `kubelab shell`. A pipe or file gets the exact bytes of a script, and a terminal none of its control sequences.
-// Programs at which the user types may draw, but cannot reach the window or the clipboard.
+// The standard streams of `kubelab shell`. A pipe or file gets the exact bytes of a script, and a terminal none of its
+// control sequences. Programs at which the user types may draw, but cannot reach the window or the clipboard.
 import { StringDecoder } from 'node:string_decoder';
 import { printable } from '../../base/text/printable.ts';
 import { WindowCommandFilter } from '../../base/text/window-commands.ts';
@@ -46,7 +46,8 @@ export const processStreams: ShellStreams = {
   isClosed: () => isReaderGone(process.stdout.errored),
   screen() {
     if (!process.stdin.isTTY) return undefined;
-    if (!process.stdout.isTTY) throw new Error('the output is not a terminal, so you cannot type. Name a script, or pipe one in');
+    if (!process.stdout.isTTY)
+      throw new Error('the output is not a terminal, so you cannot type. Name a script, or pipe one in');
     return screenOf(process.stdin, process.stdout);
   },
 };

@@ -1,4 +1,5 @@
-// Writes the lines of the `kubelab` command to its terminal. It adds colours and erases the line of progress. No other control sequence passes it.
+// Writes the lines of the `kubelab` command to its terminal. It adds colours and erases the line of progress. No other
+// control sequence passes it.
 import { printable } from '../../base/text/printable.ts';
 
 /** Receives the printed lines. Tests collect them. */
@@ -57,13 +58,18 @@ export function writeLines(stream: Stream, lines: Iterable<string>): void {
   stream.write(text);
 }
 
-export function terminalOf(stream: Stream, environment: Readonly<Record<string, string | undefined>>): Terminal | undefined {
+export function terminalOf(
+  stream: Stream,
+  environment: Readonly<Record<string, string | undefined>>,
+): Terminal | undefined {
   if (stream.isTTY !== true) return undefined;
   const isDumb = environment['TERM'] === 'dumb';
   const hasColour = !environment['NO_COLOR'] && !isDumb;
   const columns = stream.columns || DEFAULT_COLUMNS;
   const styled = ({ text, tone }: TonedText): string =>
-    hasColour && tone !== 'plain' && text.trim() !== '' ? `\x1b[${STYLES[tone]}m${printable(text)}\x1b[0m` : printable(text);
+    hasColour && tone !== 'plain' && text.trim() !== ''
+      ? `\x1b[${STYLES[tone]}m${printable(text)}\x1b[0m`
+      : printable(text);
   return {
     columns,
     write: (parts) => void stream.write(`${parts.map(styled).join('')}\n`),

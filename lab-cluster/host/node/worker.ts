@@ -1,4 +1,5 @@
-// The program of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the cluster over HTTPS.
+// The program of the worker thread: runs a cluster, answers the messages of the parent thread, and can serve the
+// cluster over HTTPS.
 import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { diskFiles } from '../../manifests/sources/disk-files.node.ts';
@@ -34,4 +35,5 @@ const host = new LabHost((message) => port.postMessage(message), nodePlatform, {
   },
 });
 port.on('message', (request: LabRequest) => void host.receive(request));
-if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true) port.on('message', startWarmUp(nodePlatform));
+if ((workerData as { readonly warmsUp?: boolean } | undefined)?.warmsUp === true)
+  port.on('message', startWarmUp(nodePlatform));

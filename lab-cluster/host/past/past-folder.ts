@@ -4,7 +4,14 @@ import { type NotedState, withOptions } from '../saved-notes.ts';
 import type { SavedPast, SavedPoint, SavedRecording } from '../saved-past.ts';
 import { earlierSnapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
 import type { Cluster, ClusterOptions, SavedState } from '../../index.ts';
-import { type BookmarkEntry, type BookmarkFacts, FORMAT, type PastIndex, type PastStore, type TimelineEntry } from './past-store.ts';
+import {
+  type BookmarkEntry,
+  type BookmarkFacts,
+  FORMAT,
+  type PastIndex,
+  type PastStore,
+  type TimelineEntry,
+} from './past-store.ts';
 import { hasLargeVolumes, PastVolumes } from './past-volumes.ts';
 import { TimelineLog } from './timeline-log.ts';
 
@@ -66,7 +73,9 @@ export class PastFolder implements SavedPast {
   }
 
   get #ownBytes(): number {
-    const own = (this.#bookmarks?.all ?? []).flatMap(({ id, isFork }) => (isFork ? [] : (this.#entries.get(id)?.state ?? [])));
+    const own = (this.#bookmarks?.all ?? []).flatMap(({ id, isFork }) =>
+      isFork ? [] : (this.#entries.get(id)?.state ?? []),
+    );
     return this.#sizeOf(own);
   }
 
@@ -139,7 +148,12 @@ export class PastFolder implements SavedPast {
     for (const { id } of this.#bookmarks?.all ?? []) {
       const entry = this.#entries.get(id);
       if (entry?.timelines.includes(name) !== true) continue;
-      if (isComplete) entry.point ??= { inputs: inputs.length, end: { eventCount: last.eventCount, atUs: last.atUs }, hash: last.hash };
+      if (isComplete)
+        entry.point ??= {
+          inputs: inputs.length,
+          end: { eventCount: last.eventCount, atUs: last.atUs },
+          hash: last.hash,
+        };
       if (entry.point !== undefined && entry.point.inputs <= inputs.length) points.set(id, entry.point);
     }
     return { release, options: { ...options, ...(resume && { resume }) }, inputs, last, lastHashed, points };
@@ -166,9 +180,16 @@ export class PastFolder implements SavedPast {
       this.#unwritten.set(name, withOptions({ state, faults: activeFaults }, options));
     this.#startFiles.set(state, name);
     const id = Math.max(0, ...this.#entries.keys()) + 1;
-    const number = Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
+    const number =
+      Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
     const { timeUs, etcd } = state;
-    const facts = { id, name: `Before restart ${number}`, timeUs, revision: etcd.revision, dateMs: calendarMs + timeUs / 1000 };
+    const facts = {
+      id,
+      name: `Before restart ${number}`,
+      timeUs,
+      revision: etcd.revision,
+      dateMs: calendarMs + timeUs / 1000,
+    };
     this.#entries.set(id, { state: name, timelines: timeline === undefined ? [] : [timeline] });
     this.#earlier = [...this.#earlier, { ...facts, isFork: true, isRestart: true }];
   }
@@ -205,7 +226,11 @@ export class PastFolder implements SavedPast {
     const state = this.#addState(withOptions(snapshot, options));
     // The next timeline begins with this state.
     if (isRestart === true) this.#startFiles.set(snapshot.state, state);
-    this.#entries.set(id, { state, timelines: [timeline], point: { inputs: recording.inputs.length, end: recording.end } });
+    this.#entries.set(id, {
+      state,
+      timelines: [timeline],
+      point: { inputs: recording.inputs.length, end: recording.end },
+    });
   }
 
   #isExact(id: number): boolean {
@@ -253,12 +278,14 @@ export class PastFolder implements SavedPast {
   async #writeFile(name: string, content: SavedState | string[], bytes: Map<string, number>): Promise<void> {
     if (Array.isArray(content)) {
       const timeline = this.#timelines.get(name);
-      const added = await this.#store.writeLines(name, content, bytes.has(name) ? 'append' : 'replace').catch((error: unknown) => {
-        // Later lines would follow a gap.
-        if (timeline !== undefined) timeline.isComplete = false;
-        this.#unwritten.delete(name);
-        throw error;
-      });
+      const added = await this.#store
+        .writeLines(name, content, bytes.has(name) ? 'append' : 'replace')
+        .catch((error: unknown) => {
+          // Later lines would follow a gap.
+          if (timeline !== undefined) timeline.isComplete = false;
+          this.#unwritten.delete(name);
+          throw error;
+        });
       bytes.set(name, (bytes.get(name) ?? 0) + added);
       return;
     }
@@ -275,7 +302,10 @@ export class PastFolder implements SavedPast {
     return new Map((await this.#store.sizes()).filter(([name]) => !this.#unwritten.has(name)));
   }
 
-  /** Drops the oldest automatic bookmarks, then the inputs of the user's own, and then ends the log of the running cluster. */
+  /**
+   * Drops the oldest automatic bookmarks, then the inputs of the user's own, and then ends the log of the running
+   * cluster.
+   */
   #keepBudget(): void {
     const isOver = (): boolean => this.#sizeOf(this.#neededFiles()) > this.#budgetBytes;
     const [bookmarks, present] = [this.#bookmarks, this.#present];
@@ -287,7 +317,8 @@ export class PastFolder implements SavedPast {
       if (options === undefined) bookmarks.remove(id);
     }
     if (!isOver()) return;
-    for (const entry of this.#entries.values()) if (entry.timelines.at(-1) !== present.name && isOver()) entry.timelines = [];
+    for (const entry of this.#entries.values())
+      if (entry.timelines.at(-1) !== present.name && isOver()) entry.timelines = [];
     if (isOver()) present.entry.isComplete = false;
   }
 
@@ -310,12 +341,19 @@ export class PastFolder implements SavedPast {
       return [{ id, name, timeUs, revision, dateMs, isFork, ...(isRestart && { isRestart }), ...entry }];
     });
     const present = this.#present && { present: this.#present.name };
-    return { format: FORMAT, files: this.#files, ...present, timelines: Object.fromEntries(this.#timelines), bookmarks };
+    return {
+      format: FORMAT,
+      files: this.#files,
+      ...present,
+      timelines: Object.fromEntries(this.#timelines),
+      bookmarks,
+    };
   }
 
   #fail(error: unknown): void {
     const reason = error instanceof Error ? error.message : String(error);
-    if (!this.#hasFailed) this.#options.report(`new bookmarks and the past cannot be saved in ${this.#store.place}: ${reason}`);
+    if (!this.#hasFailed)
+      this.#options.report(`new bookmarks and the past cannot be saved in ${this.#store.place}: ${reason}`);
     this.#hasFailed = true;
   }
 

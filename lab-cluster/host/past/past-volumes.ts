@@ -37,7 +37,8 @@ export class PastVolumes {
   async write(name: string, state: SavedState, sizes: Map<string, number>): Promise<SavedState> {
     this.#isInUse = hasLargeVolumes(state);
     if (!this.#isInUse) return state;
-    const isOutgrown = (sizes.get(this.#end?.log ?? '') ?? 0) > Math.max(NEW_LOG_FROM_BYTES, 3 * savedBytes(state.volumes));
+    const isOutgrown =
+      (sizes.get(this.#end?.log ?? '') ?? 0) > Math.max(NEW_LOG_FROM_BYTES, 3 * savedBytes(state.volumes));
     const earlier = isOutgrown ? undefined : (this.#newest ?? this.#readEnd());
     const { log, states } = (earlier && this.#end) ?? { log: this.#newName(), states: 0 };
     // After a failed write, the end of the log is uncertain.
@@ -73,7 +74,10 @@ export class PastVolumes {
     const logs = [...this.#places.values()].map(({ log }) => log);
     if (!this.#isInUse && !logs.includes(this.#end?.log ?? '')) this.#end = this.#newest = undefined;
     const end = this.#end;
-    return { index: { places: Object.fromEntries(this.#places), ...(end && { end }) }, logs: end ? [...logs, end.log] : logs };
+    return {
+      index: { places: Object.fromEntries(this.#places), ...(end && { end }) },
+      logs: end ? [...logs, end.log] : logs,
+    };
   }
 
   /** Undefined unless the log ends exactly where the index says. */

@@ -19,7 +19,10 @@ export class TimelineLog {
     this.options = options;
   }
 
-  /** The lines for what has happened since the last call. The log ends before an input that the cluster dropped, or that is code. */
+  /**
+   * The lines for what has happened since the last call. The log ends before an input that the cluster dropped, or that
+   * is code.
+   */
   takeLines(): readonly string[] {
     const { inputs, inputsEndUs, eventCount, nowUs, traceHash } = this.cluster;
     if (!this.entry.isComplete || (this.#count === inputs.length && this.#last?.eventCount === eventCount)) return [];

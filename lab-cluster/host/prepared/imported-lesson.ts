@@ -7,7 +7,8 @@ import type { Lab } from '../lab.ts';
 import { type NotedState, readNotes, withNotes } from '../saved-notes.ts';
 
 /** `edition`: the earlier edition of the lesson, if the work answers one. `problem` is a sentence. */
-export type RebuiltLesson = { readonly kept: NotedState; readonly edition: Lesson | undefined } | { readonly problem: string };
+export type RebuiltLesson =
+  { readonly kept: NotedState; readonly edition: Lesson | undefined } | { readonly problem: string };
 
 export class ImportedLesson implements LabFeature {
   readonly #lab: Lab;
@@ -30,13 +31,17 @@ export class ImportedLesson implements LabFeature {
 
   #replay(work: string, folder: LessonFolder): RebuiltLesson {
     try {
-      const { progress, options, recording, edition } = loadReplays().continueWork(work, folder, () => this.#lab.platform.nowMs());
+      const { progress, options, recording, edition } = loadReplays().continueWork(work, folder, () =>
+        this.#lab.platform.nowMs(),
+      );
       const { cluster } = progress;
       const state = cluster.save(undefined, 'all');
       if (state === undefined) return { problem: 'Its etcd has never started.' };
       const withLogs = { ...state, files: { ...state.files, ...saveLogs(cluster.parts) } };
       const kept = readNotes(withNotes(withLogs, cluster, options, progress, { work: recording }), {});
-      return typeof kept === 'string' ? { problem: `This version of Kubelab doesn’t know its ${kept}.` } : { kept, edition };
+      return typeof kept === 'string'
+        ? { problem: `This version of Kubelab doesn’t know its ${kept}.` }
+        : { kept, edition };
     } catch (error) {
       return { problem: (error as Error).message };
     }

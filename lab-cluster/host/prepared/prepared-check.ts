@@ -1,4 +1,5 @@
-// Holds the cluster for the next check of a milestone. It starts while the learner types, because its start needs none of their files.
+// Holds the cluster for the next check of a milestone. It starts while the learner types, because its start needs none
+// of their files.
 import type { Lesson } from '../../features/course/lesson.ts';
 import { loadMilestones } from '../../features/course/milestone/load-milestones.ts';
 import type { StartedCheck } from '../../features/course/milestone/run/milestones.ts';

@@ -1,4 +1,5 @@
-// Tests that a lesson which was started before the click has the history of one that was not, and when the worker discards it.
+// Tests that a lesson which was started before the click has the history of one that was not, and when the worker
+// discards it.
 import { expect, test } from 'vitest';
 import type { Cluster, ClusterOptions } from '../../index.ts';
 import { HostedLab } from '../../testing/fixtures/hosted-lab.ts';
@@ -12,7 +13,11 @@ tasks:
   - { title: Scale, goals: [{ title: Two pods, object: pods, count: 2 }], solution: kubectl scale deploy/web --replicas=2; echo second > note.txt }
   - { title: Delete, goals: [{ title: It is gone, object: deploy/web, count: 0 }], solution: kubectl delete deployment web }
 `;
-const start: Start = { folder: { 'files/note.txt': 'first', 'lesson.yaml': lesson }, task: 1, options: { timeOfDay: true } };
+const start: Start = {
+  folder: { 'files/note.txt': 'first', 'lesson.yaml': lesson },
+  task: 1,
+  options: { timeOfDay: true },
+};
 
 /** A lab that tells whether its cluster had run before the lab got it. */
 class ObservedLab extends HostedLab {
@@ -20,7 +25,9 @@ class ObservedLab extends HostedLab {
 
   constructor() {
     const seen: ObservedLab['seen'] = {};
-    super({ onCluster: (cluster, options) => Object.assign(seen, { cluster, options, wasPrepared: cluster.eventCount > 0 }) });
+    super({
+      onCluster: (cluster, options) => Object.assign(seen, { cluster, options, wasPrepared: cluster.eventCount > 0 }),
+    });
     this.seen = seen;
   }
 }
@@ -30,7 +37,13 @@ async function outcomeOf(lab: ObservedLab): Promise<unknown> {
   const { files } = await lab.call('startLesson', start);
   await lab.call('api', { method: 'DELETE', path: '/apis/apps/v1/namespaces/default/deployments/web' }, 60_000);
   const { cluster, options } = lab.seen;
-  return { files, options, hash: cluster?.traceHash, inputs: cluster?.inputs, progress: lab.events('lesson').at(-1)?.state };
+  return {
+    files,
+    options,
+    hash: cluster?.traceHash,
+    inputs: cluster?.inputs,
+    progress: lab.events('lesson').at(-1)?.state,
+  };
 }
 
 test('a lesson that has waited for nine minutes has the history and the marks of one that started at once', async () => {

@@ -1,4 +1,5 @@
-// Brings a lesson into its starting state before the click on Start. The cluster is not the lab's yet, so it is never saved or served.
+// Brings a lesson into its starting state before the click on Start. The cluster is not the lab's yet, so it is never
+// saved or served.
 import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
 import { ADD_ONS_READY_US, type LessonRun, prepareAtTask } from '../../features/course/lesson-run.ts';
 import { bootLimitUs, type Cluster, type ClusterOptions, createBootCheck, createCluster } from '../../index.ts';
@@ -27,8 +28,8 @@ interface Preparation extends Omit<WaitingCluster, 'cluster'> {
 }
 
 /**
- * The date in the cluster stays behind the real one by as long as the cluster has waited, so the wait needs a limit. We can't set the date
- * forward, because that would be an input, and would change the history.
+ * The date in the cluster stays behind the real one by as long as the cluster has waited, so the wait needs a limit. We
+ * can't set the date forward, because that would be an input, and would change the history.
  */
 const MAX_AGE_MS = 600_000;
 const EVENTS_BETWEEN_PAUSES = 64;
@@ -46,7 +47,12 @@ export class PreparedLesson implements LabFeature {
     const lab = this.#lab;
     if (this.#fitting(order, MAX_AGE_MS / 2) !== undefined) return;
     const options = lab.clusterOptionsFor(order.options);
-    const preparation = { key: this.#keyOf(order), options, createdMs: lab.platform.dateMs(), steps: startingSteps(order, options) };
+    const preparation = {
+      key: this.#keyOf(order),
+      options,
+      createdMs: lab.platform.dateMs(),
+      steps: startingSteps(order, options),
+    };
     this.#preparation = preparation;
     while (this.#preparation === preparation && !advance(preparation)) await lab.letOthersRun();
   }

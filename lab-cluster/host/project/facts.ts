@@ -33,7 +33,9 @@ export function factsOf(project: Project): ProjectFacts {
     ignored: ignoredBy(project, 'check'),
     variables: config.variables ?? {},
     settings: new Map(
-      sorted.flatMap(({ parts, isDelivered }) => parts.flatMap((part) => entriesOf(part, { variables: part.variables, isDelivered }))),
+      sorted.flatMap(({ parts, isDelivered }) =>
+        parts.flatMap((part) => entriesOf(part, { variables: part.variables, isDelivered })),
+      ),
     ),
     definitions: definitionsOf(
       project,
@@ -57,6 +59,8 @@ function definitionsOf({ root, files, config, namespace, definitions }: Project,
   const folder = config.flags?.['check']?.['schemas'];
   if (typeof folder !== 'string') return '';
   const schemas = new SchemaFolders(folder, projectFiles(files, root, []).text);
-  const found = new Set(new Release(parts, namespace).objects.flatMap((object) => schemas.definitionOf(object, definitions.release) ?? []));
+  const found = new Set(
+    new Release(parts, namespace).objects.flatMap((object) => schemas.definitionOf(object, definitions.release) ?? []),
+  );
   return [...found].map((definition) => JSON.stringify(definition)).join('\n---\n');
 }

@@ -16,14 +16,18 @@ function read(files: Files, prefer?: readonly string[], without?: readonly strin
   return folders.keptProject({ paths: ['/shop'], project: '/shop', prefer, without }, filesInMemory(absolute));
 }
 
-const object = (kind: string, name: string, rest = ''): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}\n`;
+const object = (kind: string, name: string, rest = ''): string =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}\n`;
 const pod = (name: string, image = 'nginx:1.27', more = ''): string =>
   object('Pod', name, `spec:\n  containers:\n    - name: main\n      image: ${image}\n      ${more}`);
 const overlay = (folder: string, text: string): Files => ({
   [`${folder}/kustomization.yaml`]: 'resources: [all.yaml]',
   [`${folder}/all.yaml`]: text,
 });
-const chart = (text: string): Files => ({ 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0', 'templates/all.yaml': text });
+const chart = (text: string): Files => ({
+  'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0',
+  'templates/all.yaml': text,
+});
 const config = (text: string): Files => ({ '.kubelab/config.yaml': text });
 const stages = {
   ...overlay('web/dev', pod('web')),
@@ -44,7 +48,10 @@ test('offers each environment once for all its applications, unless the config h
     { label: 'dev', applications: ['db/dev', 'web/dev'] },
     { label: 'prod', applications: ['db/prod', 'web/prod'] },
   ]);
-  expect(folders.planOf(read(stages, ['db/prod', 'web/prod']), []).steps.map(({ name }) => name)).toEqual(['db/prod', 'web/prod']);
+  expect(folders.planOf(read(stages, ['db/prod', 'web/prod']), []).steps.map(({ name }) => name)).toEqual([
+    'db/prod',
+    'web/prod',
+  ]);
   for (const text of ['prefer: [prod]', 'applications: [{path: web/dev}]', 'exclude: [prod]'])
     expect(folders.versionsOf(read({ ...stages, ...config(text) }))).toEqual([]);
 });
@@ -58,7 +65,9 @@ test.each([
 
 test('offers whole applications, and each choice applies nothing else', () => {
   const plain = (name: string): Files => ({
-    ...Object.fromEntries(['api', 'ui'].map((part) => [`deploy/${name}/${part}/pod.yaml`, pod(`${part}\n  namespace: ${name}`)])),
+    ...Object.fromEntries(
+      ['api', 'ui'].map((part) => [`deploy/${name}/${part}/pod.yaml`, pod(`${part}\n  namespace: ${name}`)]),
+    ),
     [`deploy/${name}/common/space.yaml`]: object('Namespace', name),
   });
   const dev = overlay('deploy/overlays/dev', ['api', 'ui', 'db', 'cache'].map((name) => pod(name)).join('---\n'));
@@ -77,7 +86,10 @@ test('a version keeps the files that all versions share', () => {
   const shared = { 'settings.yaml': object('ConfigMap', 'settings') };
   expect(appliedByVersion({ ...stages, ...shared })['prod']).toEqual(['db/prod', 'settings.yaml', 'web/prod']);
   const files = { 'web-dev.yaml': pod('web'), 'web-prod.yaml': pod('web'), ...shared };
-  expect(appliedByVersion(files)).toEqual({ dev: ['settings.yaml', 'web-dev.yaml'], prod: ['settings.yaml', 'web-prod.yaml'] });
+  expect(appliedByVersion(files)).toEqual({
+    dev: ['settings.yaml', 'web-dev.yaml'],
+    prod: ['settings.yaml', 'web-prod.yaml'],
+  });
 });
 
 const flux = (name: string, path: string): string =>
@@ -104,9 +116,16 @@ test.each([
   ['Argo CD', delivered, []],
 ])('a version of %s brings only what its own entry points name', (_, entries, needed) => {
   const demo = overlay('other', ['a', 'b', 'c'].map((name) => pod(name)).join('---\n'));
-  const files = { ...overlay('web/dev', pod('web')), ...overlay('web/prod', pod('web')), ...overlay('tool', pod('tool')), ...demo };
+  const files = {
+    ...overlay('web/dev', pod('web')),
+    ...overlay('web/prod', pod('web')),
+    ...overlay('tool', pod('tool')),
+    ...demo,
+  };
   const all = Object.entries(appliedByVersion({ ...files, ...Object.fromEntries(entries) }));
-  expect(Object.fromEntries(all.map(([label, names]) => [label, names.filter((name) => !name.endsWith('.yaml'))]))).toEqual({
+  expect(
+    Object.fromEntries(all.map(([label, names]) => [label, names.filter((name) => !name.endsWith('.yaml'))])),
+  ).toEqual({
     dev: [...needed, 'web/dev'],
     prod: [...needed, 'web/prod'],
     'dev with all other applications': ['other', 'tool', 'web/dev'],
@@ -140,7 +159,11 @@ test('plans and draws files, overlays and charts, and says what is wrong or left
     const { diagram, ...picture } = folders.pictureOf(read(files), { images: [], ignored: [], objects: '[]' });
     const facts = [
       { ...plan, images: images.length },
-      steps.map((step) => [step.type, step.name, step.type === 'chart' ? Object.keys(step.files) : step.outlines.length]),
+      steps.map((step) => [
+        step.type,
+        step.name,
+        step.type === 'chart' ? Object.keys(step.files) : step.outlines.length,
+      ]),
       needs.map((need) => [need.name, need.neededBy.map((use) => use.object.metadata)]),
       { ...picture, cards: diagram.cards.length },
     ];
@@ -176,14 +199,20 @@ test('offers only what the cluster lacks, and nothing that the user has accepted
   const cluster = createCluster({ workers: 1 });
   bootToIdle(cluster);
   const api = new ClusterApi(cluster);
-  const claim = object('PersistentVolumeClaim', 'data', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}');
+  const claim = object(
+    'PersistentVolumeClaim',
+    'data',
+    'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+  );
   const web = pod('web', 'nginx:${TAG}', 'envFrom: [{secretRef: {name: login}}]\n  nodeSelector: {disk: ssd}');
   const { needs, steps } = folders.planOf(read({ 'web.yaml': web, 'data.yaml': claim }), []);
   expect(await folders.offeredNeeds(api, needs)).toMatchObject(
     ['Secret login', 'the node label disk=ssd', 'the value of ${TAG}'].map((line) => ({ line })),
   );
   await loadTry().supplyNeeds(api, needs, cluster);
-  const manifests = steps.flatMap((step) => (step.type === 'chart' ? [] : step.manifests.map(({ withStandIns }) => withStandIns)));
+  const manifests = steps.flatMap((step) =>
+    step.type === 'chart' ? [] : step.manifests.map(({ withStandIns }) => withStandIns),
+  );
   await applyManifests(api, new RestMapper(api), manifests, { source: 'shop', namespace: 'default' });
   expect(await folders.offeredNeeds(api, needs)).toEqual([]);
   await api.request({ method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses' });

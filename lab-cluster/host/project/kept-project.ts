@@ -12,7 +12,8 @@ export interface KeptProject extends Project {
 let last: KeptProject | undefined;
 
 export function keptProject(request: ProjectRequest, files: SourceFiles): KeptProject {
-  if (last !== undefined && JSON.stringify(last.request) === JSON.stringify(request) && last.noted.agreeWith(files)) return last;
+  if (last !== undefined && JSON.stringify(last.request) === JSON.stringify(request) && last.noted.agreeWith(files))
+    return last;
   const noted = notedFiles(files);
   return (last = { ...loadProject().readProject(request, noted), request, noted });
 }

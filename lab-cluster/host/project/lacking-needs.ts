@@ -1,4 +1,5 @@
-// Finds what some manifests need and the running cluster lacks, without their repository. It sends no request, so it leaves no trace.
+// Finds what some manifests need and the running cluster lacks, without their repository. It sends no request, so it
+// leaves no trace.
 import { flattenLists } from '../../clients/kubectl/apply.ts';
 import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { Need } from '../../manifests/project/needs/need-types.ts';
@@ -13,6 +14,11 @@ export async function lackingNeeds(
   namespace: string,
 ): Promise<readonly Need[]> {
   const { images } = cluster.parts.application.at(undefined).around;
-  const needs = loadTry().needsAlone({ manifests: flattenLists(objects), namespace, images, kubernetes: cluster.parts.store.release });
+  const needs = loadTry().needsAlone({
+    manifests: flattenLists(objects),
+    namespace,
+    images,
+    kubernetes: cluster.parts.store.release,
+  });
   return needs.length === 0 ? [] : loadTry().missingNeeds(api, needs.filter(hasStandIn));
 }

@@ -8,13 +8,21 @@ import type { Need, OfferedNeed, Use } from '../../manifests/project/needs/need-
 import { loadTry } from '../../features/try/load-try.ts';
 import type { KubeObject } from '../../index.ts';
 
-/** A line for each stand-in that the user has not accepted before. The cluster tells that, so the answer also fits after a rewind. */
+/**
+ * A line for each stand-in that the user has not accepted before. The cluster tells that, so the answer also fits after
+ * a rewind.
+ */
 export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly OfferedNeed[]> {
   const mapper = new RestMapper(api);
   const isMarked = async (need: Need, { object: { apiVersion, kind, metadata }, edits }: Use): Promise<boolean> => {
     const resource = edits && (await mapper.find(apiVersion, kind));
-    const response = resource && (await api.request({ method: 'GET', path: objectPath(resource, metadata.namespace, metadata.name) }));
-    return response !== undefined && !isFailure(response) && standInTexts(response.body as KubeObject).includes(assumptionText(need));
+    const response =
+      resource && (await api.request({ method: 'GET', path: objectPath(resource, metadata.namespace, metadata.name) }));
+    return (
+      response !== undefined &&
+      !isFailure(response) &&
+      standInTexts(response.body as KubeObject).includes(assumptionText(need))
+    );
   };
   const offers: OfferedNeed[] = [];
   for (const need of await loadTry().missingNeeds(api, needs)) {
@@ -35,5 +43,7 @@ function offerOf(need: Need): Pick<OfferedNeed, 'line' | 'controller'> {
 }
 
 export function hasStandIn({ kind, neededBy, standIn: { manifests = [], addOn, label } }: Need): boolean {
-  return manifests.length > 0 || (addOn ?? label) !== undefined || kind === 'device' || neededBy.some(({ edits }) => edits);
+  return (
+    manifests.length > 0 || (addOn ?? label) !== undefined || kind === 'device' || neededBy.some(({ edits }) => edits)
+  );
 }

@@ -33,7 +33,10 @@ export interface ProjectPicture {
 
 const NOTHING: Diagram = { source: 'files', cards: [], lines: [], problems: [], namespaces: [] };
 
-export function pictureOf(project: Project, { images, ignored, objects, cluster, previous }: PictureSettings): ProjectPicture {
+export function pictureOf(
+  project: Project,
+  { images, ignored, objects, cluster, previous }: PictureSettings,
+): ProjectPicture {
   const { drawn, files } = projectObjects(project);
   const objectCount = drawn.objects.length;
   if (objectCount > MAX_DRAWN_OBJECTS) {
@@ -48,7 +51,8 @@ export function pictureOf(project: Project, { images, ignored, objects, cluster,
   };
   const parts = partsOf(project.applications);
   for (const part of parts)
-    for (const path of 'text' in part ? [part.path] : part.rendered.rendering.documents.map(({ source }) => source)) nameOf(path);
+    for (const path of 'text' in part ? [part.path] : part.rendered.rendering.documents.map(({ source }) => source))
+      nameOf(path);
   const diagram = filesDiagram(drawn, {
     files,
     nameOf,
@@ -59,12 +63,19 @@ export function pictureOf(project: Project, { images, ignored, objects, cluster,
     stored: JSON.parse(objects) as readonly KubeObject[],
     looks: new Map([...looksIn(previous ?? NOTHING), ...looksIn(cluster ?? NOTHING)]),
   });
-  const failed = parts.flatMap((part) => ('rendered' in part && part.rendered.rendering.failures.length > 0 ? [part.rendered.source] : []));
+  const failed = parts.flatMap((part) =>
+    'rendered' in part && part.rendered.rendering.failures.length > 0 ? [part.rendered.source] : [],
+  );
   const [mistake] = [
     ...shortErrors(project, project.errors),
-    ...failed.map(({ type, path }) => `The ${type} ${relativePath(project.root, path)} has an error, so the picture is incomplete.`),
-    ...(drawn.unreadable.length === 0 ? [] : [`The picture leaves out ${counted(drawn.unreadable.length, 'invalid manifest')}.`]),
+    ...failed.map(
+      ({ type, path }) => `The ${type} ${relativePath(project.root, path)} has an error, so the picture is incomplete.`,
+    ),
+    ...(drawn.unreadable.length === 0
+      ? []
+      : [`The picture leaves out ${counted(drawn.unreadable.length, 'invalid manifest')}.`]),
   ];
-  const notice = mistake ?? (notesOf(project).join(' ') || (objectCount === 0 ? 'This folder has no manifest.' : undefined));
+  const notice =
+    mistake ?? (notesOf(project).join(' ') || (objectCount === 0 ? 'This folder has no manifest.' : undefined));
   return { diagram, objectCount, notice, paths: Object.fromEntries(paths) };
 }

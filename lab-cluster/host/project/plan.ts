@@ -52,7 +52,11 @@ type PlanStep = { readonly path: string; readonly name: string } & (
       readonly type: 'file' | 'overlay';
       readonly text: string;
       readonly outlines: readonly ManifestOutline[];
-      readonly manifests: readonly { readonly stage: Stage; readonly written: unknown; readonly withStandIns: unknown }[];
+      readonly manifests: readonly {
+        readonly stage: Stage;
+        readonly written: unknown;
+        readonly withStandIns: unknown;
+      }[];
     }
 );
 
@@ -74,8 +78,11 @@ export function planOf(project: Project, userImages: readonly ImageDefinition[])
     objects: model.around.objects.map(namesOf),
     cluster: wantedCluster(project, model),
     steps: release.parts.flatMap((part) => stepOf(part, root, changed) ?? []),
-    matches: project.images().matches.flatMap((match) => (used.includes(JSON.stringify(match.image)) ? [matchText(match, root)] : [])),
-    isAsWritten: notes.length === 0 && release.parts.length === 1 && !applications.some(({ isDelivered }) => isDelivered),
+    matches: project
+      .images()
+      .matches.flatMap((match) => (used.includes(JSON.stringify(match.image)) ? [matchText(match, root)] : [])),
+    isAsWritten:
+      notes.length === 0 && release.parts.length === 1 && !applications.some(({ isDelivered }) => isDelivered),
     cause: release.parts.flatMap((part) => causeIn(part, root, release.errors[0]) ?? [])[0],
     errors: shortErrors(project, project.errors),
     failures: shortErrors(
@@ -88,7 +95,8 @@ export function planOf(project: Project, userImages: readonly ImageDefinition[])
 function causeIn({ source }: ReleasePart, root: string, error = ''): ProjectPlan['cause'] {
   if ('text' in source) return undefined;
   const [failure] = source.rendered.rendering.failures;
-  if (failure?.origin === undefined || !error.endsWith(failure.message) || isPacked(failure.origin.place)) return undefined;
+  if (failure?.origin === undefined || !error.endsWith(failure.message) || isPacked(failure.origin.place))
+    return undefined;
   const { path, start } = failure.origin.place;
   const sentence = kustomizeAdvice(failure, source.files).explanation;
   return { path, name: relativePath(root, path), line: lineAt(source.files.text(path) ?? '', start), sentence };
@@ -109,8 +117,11 @@ function stepOf(
   }
   const { rendered, files } = source;
   if (rendered.rendering.failures.length > 0) return undefined;
-  if (rendered.request === undefined) return { type: 'overlay', path, name, text: rendered.text(), outlines: [], manifests: manifests() };
-  const contents = rendered.paths.flatMap((file) => [files.bytes(file) ?? []].flat().map((bytes) => [file, bytes] as const));
+  if (rendered.request === undefined)
+    return { type: 'overlay', path, name, text: rendered.text(), outlines: [], manifests: manifests() };
+  const contents = rendered.paths.flatMap((file) =>
+    [files.bytes(file) ?? []].flat().map((bytes) => [file, bytes] as const),
+  );
   return {
     type: 'chart',
     path,

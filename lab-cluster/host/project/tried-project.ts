@@ -13,14 +13,23 @@ export interface TriedProject {
 
 const COLUMNS = 120;
 
-/** It runs in a cluster of its own. A text says why the files cannot be tried, for example because they ask for too many pods. */
+/**
+ * It runs in a cluster of its own. A text says why the files cannot be tried, for example because they ask for too many
+ * pods.
+ */
 export async function triedProject(
   project: Project,
   images: readonly ImageDefinition[],
   progress: () => Promise<void>,
 ): Promise<TriedProject | string> {
   const { tryProject, screenLines, projectResult } = loadTry();
-  const result = await tryProject({ project, cluster: { images }, ignored: ignoredBy(project, 'try'), showPath: (path) => path, progress });
+  const result = await tryProject({
+    project,
+    cluster: { images },
+    ignored: ignoredBy(project, 'try'),
+    showPath: (path) => path,
+    progress,
+  });
   if (result.type === 'refused') return result.errors.join(' ').replace(/^error: /, '');
   const screen = screenLines(result.report, { columns: COLUMNS, showsAll: false });
   const lines = screen.map(({ lead, body }) => [...lead, ...body].map(({ text }) => text).join(''));

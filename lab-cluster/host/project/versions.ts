@@ -3,7 +3,12 @@ import { listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { environmentRank } from '../../manifests/project/applications/variants.ts';
 import type { Project, ProjectApplication, ProjectRequest } from '../../manifests/project/project-types.ts';
-import { isPlainApplication, partPaths, wholeVersions, workloadNames } from '../../manifests/project/applications/whole-versions.ts';
+import {
+  isPlainApplication,
+  partPaths,
+  wholeVersions,
+  workloadNames,
+} from '../../manifests/project/applications/whole-versions.ts';
 import { relativePath } from '../../manifests/sources/places.ts';
 
 export interface Version {
@@ -25,7 +30,10 @@ export function versionsOf(project: Project): readonly Version[] {
   const labelOf = (each: ProjectApplication): string => {
     const other = each.alternativeTo ?? rivals.get(each.name)?.[0]?.name ?? '';
     // The plain files in use have the name of their common folder, which may not tell their environment.
-    const names = [each.name, ...(rivals.has(each.name) ? partPaths(each) : []).map((path) => relativePath(project.root, path))];
+    const names = [
+      each.name,
+      ...(rivals.has(each.name) ? partPaths(each) : []).map((path) => relativePath(project.root, path)),
+    ];
     return names.map((name) => difference(name, other)).find(isEnvironment) ?? difference(each.name, other);
   };
   const usedLabel = ([name, [other]]: readonly [string, Applications]): string =>
@@ -39,11 +47,17 @@ export function versionsOf(project: Project): readonly Version[] {
     // What every cluster delivers is no version.
     const common = new Set(used.flatMap(partPaths));
     const entries = new Set(unused.flatMap(partPaths));
-    const distinct = unused.filter((each) => !entries.has(each.entryPoint ?? '') || !partPaths(each).every((path) => common.has(path)));
+    const distinct = unused.filter(
+      (each) => !entries.has(each.entryPoint ?? '') || !partPaths(each).every((path) => common.has(path)),
+    );
     const whole = { label: `${usual} with all other applications`, applications: namesOf(used), choice: {} };
     return [
       { label: usual, applications: [...rivals.keys()], choice: { without } },
-      ...byLabel(distinct).map(([label, same]) => ({ label, applications: namesOf(same), choice: { prefer: namesOf(same), without } })),
+      ...byLabel(distinct).map(([label, same]) => ({
+        label,
+        applications: namesOf(same),
+        choice: { prefer: namesOf(same), without },
+      })),
       ...(without.length > 0 ? [whole] : []),
     ];
   }
@@ -51,19 +65,33 @@ export function versionsOf(project: Project): readonly Version[] {
   const own = used
     .filter((each) => rivals.has(each.name) || workloadNames(each).length > 0)
     .toSorted((a, b) => Number(isEnvironment(labelOf(b))) - Number(isEnvironment(labelOf(a))));
-  const all = [...own.filter(({ name }) => rivals.has(name)), ...unused, ...own.filter(({ name }) => !rivals.has(name))];
-  const versions = byLabel(all).map(([label, same]) => ({ label, applications: namesOf(same), choice: choiceOf(same, all) }));
+  const all = [
+    ...own.filter(({ name }) => rivals.has(name)),
+    ...unused,
+    ...own.filter(({ name }) => !rivals.has(name)),
+  ];
+  const versions = byLabel(all).map(([label, same]) => ({
+    label,
+    applications: namesOf(same),
+    choice: choiceOf(same, all),
+  }));
   const whole = { label: `${usual} with all other applications`, applications: namesOf(own), choice: {} };
   return byLabel(own).length > 1 ? [...versions, whole] : versions;
 }
 
-/** The entry points, files and folders with workloads that belong to no version. `labels` are those of the version in use. */
+/**
+ * The entry points, files and folders with workloads that belong to no version. `labels` are those of the version in
+ * use.
+ */
 function unrelatedPaths({ applications, root }: Project, labels: readonly string[]): readonly string[] {
   const others = applications.filter(({ reason }) => reason === 'version');
   const rivals = new Set(others.map(({ alternativeTo }) => alternativeTo));
   const shared = new Set(others.flatMap(partPaths));
-  const topsOf = (each: ProjectApplication): readonly string[] => (each.entryPoint === undefined ? partPaths(each) : [each.entryPoint]);
-  const versions = applications.filter((each) => rivals.has(each.name) || partPaths(each).some((path) => shared.has(path)));
+  const topsOf = (each: ProjectApplication): readonly string[] =>
+    each.entryPoint === undefined ? partPaths(each) : [each.entryPoint];
+  const versions = applications.filter(
+    (each) => rivals.has(each.name) || partPaths(each).some((path) => shared.has(path)),
+  );
   // All plain files in use have one name. Its rivals may be only other entry points.
   const hasPlainVersion = others.some((each) => workloadNames(each).length > 0 && !each.isDelivered);
   const related = new Set(versions.filter((each) => hasPlainVersion || !isPlainApplication(each)).flatMap(topsOf));

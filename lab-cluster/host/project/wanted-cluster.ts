@@ -21,7 +21,9 @@ export function wantedCluster({ root, files, otherFiles }: Project, model: Appli
     if (OF_KIND.test(text)) return { reason: 'configuration', name: relativePath(root, path), text };
   }
   const workload = model.around.objects.find((object) => {
-    const hasClaim = object.kind === 'StatefulSet' || model.linksOf(object).some(({ wants }) => wants.kind === 'PersistentVolumeClaim');
+    const hasClaim =
+      object.kind === 'StatefulSet' ||
+      model.linksOf(object).some(({ wants }) => wants.kind === 'PersistentVolumeClaim');
     const risks = hasClaim ? model.mistakesOf(object).filter(({ outcome }) => outcome === 'may-fail') : [];
     return risks.some(({ name }) => name === 'image-start-fails' || name === 'volume-permission');
   });

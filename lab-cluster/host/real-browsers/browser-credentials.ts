@@ -1,16 +1,21 @@
-// Decides which credentials of a real browser may enter the cluster, whose history ends up in session files and links. Cookies ignore
-// ports, so a browser also sends those of every other program on 127.0.0.1. Only what a simulated application has set or asked for passes.
+// Decides which credentials of a real browser may enter the cluster, whose history ends up in session files and links.
+// Cookies ignore ports, so a browser also sends those of every other program on 127.0.0.1. Only what a simulated
+// application has set or asked for passes.
 import { headerOf, type Headers } from '../../unix/http/message.ts';
 
 /** A browser keeps fewer cookies than this for one host. */
 const MAX_ENTRIES = 500;
 /** The longest cookie that browsers accept. */
 export const MAX_COOKIE_BYTES = 4096;
-/** A browser repeats these logins for whichever program has the same port later. Other schemes come from a page's script. */
+/**
+ * A browser repeats these logins for whichever program has the same port later. Other schemes come from a page's
+ * script.
+ */
 const REMEMBERED_LOGIN = /^(?:basic|digest|negotiate|ntlm)\b/i;
 /** The API server's proxy joins several cookies with commas, which dates have too. */
 const NEXT_COOKIE = /,\s*(?=[^\s;,=]+=)/;
-const COOKIE_IN_SCRIPT = /(?:document\.cookie\s*=|(?:cookieStore|Cookies)\.set\((?:\s*\{\s*name:)?)\s*["'`]([\w.-]{1,100})[="'`]/g;
+const COOKIE_IN_SCRIPT =
+  /(?:document\.cookie\s*=|(?:cookieStore|Cookies)\.set\((?:\s*\{\s*name:)?)\s*["'`]([\w.-]{1,100})[="'`]/g;
 
 /** What the applications have set or asked for. It has nothing that came from a browser. */
 export interface SavedCredentials {
@@ -35,7 +40,10 @@ export class BrowserCredentials {
     this.#onChange = onChange;
   }
 
-  /** The headers of a request to `site` that may be recorded. Other clients send only what the user has told them to, so they keep all. */
+  /**
+   * The headers of a request to `site` that may be recorded. Other clients send only what the user has told them to, so
+   * they keep all.
+   */
   admitted(site: string, headers: Headers): Headers {
     if (!isFromBrowser(headers)) return headers;
     return headers.flatMap(([name, value]) => {
@@ -48,7 +56,8 @@ export class BrowserCredentials {
   noteAnswer(site: string, headers: Headers, body: string): void {
     for (const [name, value] of headers) {
       if (/^www-authenticate$/i.test(name)) this.#learn(this.#logins, site);
-      if (/^set-cookie$/i.test(name)) for (const cookie of value.split(NEXT_COOKIE)) this.#learn(this.#cookies, pairOf(cookie));
+      if (/^set-cookie$/i.test(name))
+        for (const cookie of value.split(NEXT_COOKIE)) this.#learn(this.#cookies, pairOf(cookie));
     }
     // Simplified: no script runs here, so a cookie whose name the script computes counts as another program's.
     for (const [, name = ''] of body.matchAll(COOKIE_IN_SCRIPT)) this.#learn(this.#scriptCookies, name);
@@ -89,7 +98,10 @@ export class BrowserCredentials {
   }
 }
 
-/** Every browser calls itself Mozilla. If the name is missing or changed, other headers that only browsers send give it away. */
+/**
+ * Every browser calls itself Mozilla. If the name is missing or changed, other headers that only browsers send give it
+ * away.
+ */
 export function isFromBrowser(headers: Headers): boolean {
   const has = (name: string): boolean => headerOf(headers, name) !== undefined;
   const agent = headerOf(headers, 'user-agent');

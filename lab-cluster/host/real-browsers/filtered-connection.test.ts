@@ -18,15 +18,20 @@ function afterAnswer(answer: string, request = browser()): FilteredConnection {
   return connection;
 }
 
-test.each([1, 7, 10_000])('removes foreign cookies from every request of a connection that arrives in pieces of %i bytes', (size) => {
-  const body = browser('Cookie: in-a-body=1');
-  const requests = (...cookie: string[]): string =>
-    `${browser(...cookie, `Content-Length: ${body.length}`)}${body}` +
-    `${browser(...cookie, 'Transfer-Encoding: chunked')}3\r\nabc\r\n0\r\n\r\n${browser(...cookie)}`;
-  const connection = new FilteredConnection(createCredentials());
-  const pieces = requests('Cookie: other=4711').match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [];
-  expect([TLS_HELLO.client, ...pieces].map((piece) => connection.fromClient(piece)).join('')).toBe(TLS_HELLO.client + requests());
-});
+test.each([1, 7, 10_000])(
+  'removes foreign cookies from every request of a connection that arrives in pieces of %i bytes',
+  (size) => {
+    const body = browser('Cookie: in-a-body=1');
+    const requests = (...cookie: string[]): string =>
+      `${browser(...cookie, `Content-Length: ${body.length}`)}${body}` +
+      `${browser(...cookie, 'Transfer-Encoding: chunked')}3\r\nabc\r\n0\r\n\r\n${browser(...cookie)}`;
+    const connection = new FilteredConnection(createCredentials());
+    const pieces = requests('Cookie: other=4711').match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [];
+    expect([TLS_HELLO.client, ...pieces].map((piece) => connection.fromClient(piece)).join('')).toBe(
+      TLS_HELLO.client + requests(),
+    );
+  },
+);
 
 test('keeps a cookie that the application has set, but not another value under its name', () => {
   const connection = afterAnswer('Set-Cookie: id=ada; Expires=Wed, 21 Oct 2099 07:28:00 GMT\r\n\r\n');
@@ -34,7 +39,10 @@ test('keeps a cookie that the application has set, but not another value under i
 });
 
 test('keeps a cookie that a served script writes, but not the value that the browser had before', () => {
-  const connection = afterAnswer('\r\n<script>document.cookie = "theme=" + choice</script>', browser('Cookie: theme=other'));
+  const connection = afterAnswer(
+    '\r\n<script>document.cookie = "theme=" + choice</script>',
+    browser('Cookie: theme=other'),
+  );
   expect(connection.fromClient(browser('Cookie: theme=other; theme=dark; a=1'))).toBe(browser('Cookie: theme=dark'));
 });
 
@@ -47,9 +55,14 @@ test('passes a remembered password only to a site that has asked for one, and a 
   expect(asked.fromClient(browser(basic).replace('8080', '9090'))).not.toContain('Basic');
 });
 
-test.each([head('curl/8.5.0', 'cookie:a=1', 'Authorization: Basic YTpi'), 'PING\r\n', 'GET key\r\n', '*1\r\n$4\r\nPING\r\n', '\0\0\0\b'])(
-  'passes the bytes of another client at once and unchanged: %j',
-  (bytes) => expect(new FilteredConnection(createCredentials()).fromClient(bytes)).toBe(bytes),
+test.each([
+  head('curl/8.5.0', 'cookie:a=1', 'Authorization: Basic YTpi'),
+  'PING\r\n',
+  'GET key\r\n',
+  '*1\r\n$4\r\nPING\r\n',
+  '\0\0\0\b',
+])('passes the bytes of another client at once and unchanged: %j', (bytes) =>
+  expect(new FilteredConnection(createCredentials()).fromClient(bytes)).toBe(bytes),
 );
 
 test('passes no cookie of a head that is cut off or too long', () => {
@@ -62,11 +75,15 @@ test('passes no cookie of a head that is cut off or too long', () => {
 
 test('tells the client that the removed bytes are taken, so that a long connection never stalls', () => {
   const [sent, told]: [ClientMessage[], ServerMessage[]] = [[], []];
-  const link = openFiltered(createCredentials(), () => ({ send: (messages) => sent.push(...messages), close: () => {} }), {
-    opened: () => {},
-    message: (message) => told.push(message),
-    end: () => {},
-  });
+  const link = openFiltered(
+    createCredentials(),
+    () => ({ send: (messages) => sent.push(...messages), close: () => {} }),
+    {
+      opened: () => {},
+      message: (message) => told.push(message),
+      end: () => {},
+    },
+  );
   link.send([{ type: 'data', stream: 1, bytes: browser('Cookie: a=1') }]);
   expect(sent).toEqual([{ type: 'data', stream: 1, bytes: browser() }]);
   expect(told).toEqual([{ type: 'taken', stream: 1, count: 'Cookie: a=1\r\n'.length }]);

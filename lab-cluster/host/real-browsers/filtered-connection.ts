@@ -1,4 +1,5 @@
-// Takes foreign credentials out of the HTTP requests on one connection, however its bytes are divided. Other protocols pass unchanged.
+// Takes foreign credentials out of the HTTP requests on one connection, however its bytes are divided. Other protocols
+// pass unchanged.
 import { ChunkReader } from '../../base/text/chunk-reader.ts';
 import { type Bytes, STREAM_WINDOW_BYTES, TLS_HELLO } from '../../index.ts';
 import { formatHead, headerOf, type Headers, parseHeader } from '../../unix/http/message.ts';
@@ -125,7 +126,8 @@ function headOf(text: Bytes): { readonly startLine: Bytes; readonly headers: Hea
 }
 
 function bodyAfter(headers: Headers): Expected {
-  if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '')) return { part: 'chunks', reader: new ChunkReader() };
+  if (/chunked/i.test(headerOf(headers, 'transfer-encoding') ?? ''))
+    return { part: 'chunks', reader: new ChunkReader() };
   return bodyOfLength(Number(headerOf(headers, 'content-length')));
 }
 

@@ -1,5 +1,5 @@
-// Applies the rules for a browser's credentials to the two kinds of traffic that reach the gateway: API requests, as from
-// `kubectl proxy`, and sessions whose streams are connections, as for port-forward and the ports of Services.
+// Applies the rules for a browser's credentials to the two kinds of traffic that reach the gateway: API requests, as
+// from `kubectl proxy`, and sessions whose streams are connections, as for port-forward and the ports of Services.
 import type { ApiRequest, ClientMessage } from '../../index.ts';
 import type { RequestResult, SessionLink, SessionReceiver } from '../gateway.ts';
 import type { BrowserCredentials } from './browser-credentials.ts';
@@ -10,7 +10,9 @@ const API_SITE = 'API server';
 
 export function admittedRequest(credentials: BrowserCredentials, request: ApiRequest): ApiRequest {
   const { headers = {} } = request;
-  const single = Object.entries(headers).flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []));
+  const single = Object.entries(headers).flatMap(([name, value]) =>
+    typeof value === 'string' ? [[name, value] as const] : [],
+  );
   const admitted = credentials.admitted(API_SITE, single);
   if (admitted === single) return request;
   const repeated = Object.entries(headers).filter(([, value]) => typeof value !== 'string');
@@ -49,7 +51,10 @@ export function openFiltered(
     // The cluster never takes the dropped bytes, and the client would wait for that.
     const count = received - bytes.length - connection.heldBytes;
     if (count > 0) receiver.message({ type: 'taken', stream, count });
-    return [...(bytes === '' ? [] : [{ type: 'data', stream, bytes } as const]), ...(message.type === 'end' ? [message] : [])];
+    return [
+      ...(bytes === '' ? [] : [{ type: 'data', stream, bytes } as const]),
+      ...(message.type === 'end' ? [message] : []),
+    ];
   };
   return {
     send(messages) {

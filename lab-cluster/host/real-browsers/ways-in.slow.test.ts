@@ -1,4 +1,5 @@
-// Tests each way from a real browser into a cluster: the application's own cookie arrives, and another program's is never recorded.
+// Tests each way from a real browser into a cluster: the application's own cookie arrives, and another program's is
+// never recorded.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
@@ -24,7 +25,9 @@ const root = mkdtempSync(path.join(tmpdir(), 'kubelab-cookies-'));
 type Get = (lab: ServedLab, target: string, headers: Readonly<Record<string, string>>) => Promise<string>;
 
 async function open(dir: string): Promise<ServedLab> {
-  const lab = new ServedLab(undefined, { openSaved: (wanted, report) => Promise.resolve(openSavedFolder(wanted, report)) });
+  const lab = new ServedLab(undefined, {
+    openSaved: (wanted, report) => Promise.resolve(openSavedFolder(wanted, report)),
+  });
   await lab.call('keep', { dir: path.join(root, dir), holder: 'test' });
   await lab.start({ workers: 1 });
   return lab;
@@ -39,7 +42,9 @@ async function withSites(lab: ServedLab): Promise<ServedLab> {
   };
   await create('Pod', 'web', { containers: [{ name: 'c', image: 'nginx', command }] });
   await create('Service', 'web', { type: 'NodePort', selector: labels, ports: [{ port: 80 }] });
-  await create('Pod', 'secure', { containers: [{ name: 'c', image: 'example/secure', ports: [{ containerPort: 8443 }] }] });
+  await create('Pod', 'secure', {
+    containers: [{ name: 'c', image: 'example/secure', ports: [{ containerPort: 8443 }] }],
+  });
   await lab.call('skip', { ms: 20_000 });
   return lab;
 }
@@ -51,9 +56,22 @@ async function close(lab: ServedLab): Promise<void> {
 
 function throughPort(connect: (lab: ServedLab, receiver: SessionReceiver) => SessionLink, send = request): Get {
   return async (lab, target, headers) => {
-    const local = await listenLocally({ ports: [], connect: (receiver) => connect(lab, receiver), onProblem: () => {} });
-    const options = { host: '127.0.0.1', port: local.port, path: target, headers, agent: false, rejectUnauthorized: false };
-    const body = await text(await new Promise<IncomingMessage>((resolve, reject) => send(options, resolve).on('error', reject).end()));
+    const local = await listenLocally({
+      ports: [],
+      connect: (receiver) => connect(lab, receiver),
+      onProblem: () => {},
+    });
+    const options = {
+      host: '127.0.0.1',
+      port: local.port,
+      path: target,
+      headers,
+      agent: false,
+      rejectUnauthorized: false,
+    };
+    const body = await text(
+      await new Promise<IncomingMessage>((resolve, reject) => send(options, resolve).on('error', reject).end()),
+    );
     local.close();
     return body;
   };
@@ -80,7 +98,8 @@ function forwardTo(pod: string, port: number): (lab: ServedLab, receiver: Sessio
 const WAYS: Readonly<Record<string, Get>> = {
   service: servicePort,
   forward: throughPort(forwardTo('web', 80)),
-  proxy: async (lab, target, headers) => (await lab.request('GET', `${HERE}/services/web/proxy${target}`, { headers })).text,
+  proxy: async (lab, target, headers) =>
+    (await lab.request('GET', `${HERE}/services/web/proxy${target}`, { headers })).text,
   page: async (lab, target, headers) => {
     const order = { entrance: 'services/default/web', url: `http://web${target}`, headers: Object.entries(headers) };
     return (await lab.call('loadPage', { ...order, browser: 'page' })).response?.body ?? '';
@@ -96,14 +115,17 @@ afterAll(async () => {
 
 const history = (): string => JSON.stringify(shared.host.lab.cluster.inputs);
 
-test.each(Object.entries(WAYS))('through the %s, only the cookie that the application has set arrives', async (way, get) => {
-  const headers = { ...BROWSER, cookie: `other=${FOREIGN}; user=${way}` };
-  expect(await get(shared, '/', headers)).toBe('got .');
-  await get(shared, `/login?as=${way}`, headers);
-  expect(await get(shared, '/', headers)).toBe(`got user=${way}.`);
-  expect(history()).toContain(`user=${way}`);
-  expect(history()).not.toContain(FOREIGN);
-});
+test.each(Object.entries(WAYS))(
+  'through the %s, only the cookie that the application has set arrives',
+  async (way, get) => {
+    const headers = { ...BROWSER, cookie: `other=${FOREIGN}; user=${way}` };
+    expect(await get(shared, '/', headers)).toBe('got .');
+    await get(shared, `/login?as=${way}`, headers);
+    expect(await get(shared, '/', headers)).toBe(`got user=${way}.`);
+    expect(history()).toContain(`user=${way}`);
+    expect(history()).not.toContain(FOREIGN);
+  },
+);
 
 test('a foreign cookie is not recorded over TLS, or in a request to the API itself', async () => {
   const headers = { ...BROWSER, cookie: `other=${FOREIGN}` };
@@ -114,9 +136,15 @@ test('a foreign cookie is not recorded over TLS, or in a request to the API itse
 });
 
 test('a real curl sends any cookie, and so does the simulated terminal under a browser’s name', async () => {
-  expect(await servicePort(shared, '/', { 'user-agent': 'curl/8.5.0', cookie: 'canary=always' })).toBe('got canary=always.');
-  const terminal = throughPort((lab, receiver) => createTerminalLink(lab.host.lab, () => undefined).visit(visitOf(lab), receiver));
-  expect(await terminal(shared, '/', { 'user-agent': 'Mozilla/5.0', cookie: 'canary=never' })).toBe('got canary=never.');
+  expect(await servicePort(shared, '/', { 'user-agent': 'curl/8.5.0', cookie: 'canary=always' })).toBe(
+    'got canary=always.',
+  );
+  const terminal = throughPort((lab, receiver) =>
+    createTerminalLink(lab.host.lab, () => undefined).visit(visitOf(lab), receiver),
+  );
+  expect(await terminal(shared, '/', { 'user-agent': 'Mozilla/5.0', cookie: 'canary=never' })).toBe(
+    'got canary=never.',
+  );
 });
 
 test('the cookie of the application still arrives after a reload', async () => {

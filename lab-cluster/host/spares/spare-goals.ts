@@ -6,15 +6,17 @@ import type { Cluster } from '../../index.ts';
 const BEHIND_EVENTS = 4_000;
 /** The following spare moves in steps of this many events, so that an idle cluster seldom wakes it. */
 const STEP_EVENTS = 1_000;
-/** A history of more events also has spares after its first and second third. So no replay runs more than a third of it. */
+/**
+ * A history of more events also has spares after its first and second third. So no replay runs more than a third of it.
+ */
 const LONG_EVENTS = 12_000;
 /** A spare needs as much memory as the running cluster. So a cluster beyond one of these limits has none. */
 const LIMITS = { nodes: 20, pods: 200, inputs: 50_000, archiveBytes: 32 * 1024 * 1024 };
 
 /**
- * Returns one count of events for each spare, the most urgent first. A spare waits one event before a change, because a replay
- * continues only from an earlier event. `firstEvent`: where the timeline begins. `lessonStart`: the first event of the learner, if a
- * lesson runs.
+ * Returns one count of events for each spare, the most urgent first. A spare waits one event before a change, because a
+ * replay continues only from an earlier event. `firstEvent`: where the timeline begins. `lessonStart`: the first event
+ * of the learner, if a lesson runs.
  */
 export function spareGoals(cluster: Cluster, firstEvent: number, lessonStart: number | undefined): readonly number[] {
   const { inputs } = cluster;
@@ -24,7 +26,9 @@ export function spareGoals(cluster: Cluster, firstEvent: number, lessonStart: nu
   const following = followingGoal(cluster);
   const length = following - firstEvent;
   const thirds = length < LONG_EVENTS ? [] : [2, 1].map((count) => firstEvent + Math.floor((count * length) / 3));
-  return [last && last.eventCount - 1, following, secondLast && secondLast.eventCount - 1, ...thirds].filter((goal) => goal !== undefined);
+  return [last && last.eventCount - 1, following, secondLast && secondLast.eventCount - 1, ...thirds].filter(
+    (goal) => goal !== undefined,
+  );
 }
 
 /** The goal of the spare that follows the running cluster. */

@@ -1,5 +1,5 @@
-// Holds spare clusters: replays of one timeline that have stopped early. It knows no real time. No listener is attached to a spare, so
-// a spare has no effect outside itself.
+// Holds spare clusters: replays of one timeline that have stopped early. It knows no real time. No listener is attached
+// to a spare, so a spare has no effect outside itself.
 import {
   canContinue,
   type Cluster,
@@ -30,17 +30,22 @@ export class SparePool {
     this.#spares = this.#spares.filter((spare) => canContinue(spare, inputs, { eventCount, atUs: nowUs }));
   }
 
-  /** Brings one spare to each goal, a count of events, and drops the other spares. The caller may abandon it at any yield. */
+  /**
+   * Brings one spare to each goal, a count of events, and drops the other spares. The caller may abandon it at any
+   * yield.
+   */
   *advance(log: readonly LoggedInput[], goals: readonly number[]): Generator<void, void> {
     const chosen: (Cluster | undefined)[] = [];
     const wanted = goals.filter((goal) => goal > (this.options.eventsBefore ?? 0));
-    for (const goal of wanted) chosen.push(furthest(this.#spares.filter((each) => each.eventCount <= goal && !chosen.includes(each))));
+    for (const goal of wanted)
+      chosen.push(furthest(this.#spares.filter((each) => each.eventCount <= goal && !chosen.includes(each))));
     this.#spares = chosen.filter((spare) => spare !== undefined);
     for (const [index, eventCount] of wanted.entries()) {
       const spare = chosen[index] ?? this.#add();
       if (spare.eventCount >= eventCount) continue;
       yield* replaySteps(spare, log, { eventCount });
-      if (spare.eventCount !== eventCount) throw new Error(`a spare cluster ended at event ${spare.eventCount}, not ${eventCount}`);
+      if (spare.eventCount !== eventCount)
+        throw new Error(`a spare cluster ended at event ${spare.eventCount}, not ${eventCount}`);
     }
   }
 

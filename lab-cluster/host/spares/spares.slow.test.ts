@@ -6,10 +6,14 @@ import { CONFIG_MAPS, configMap, registration } from '../../testing/fixtures/web
 import { historyOf } from '../../testing/sessions/random-session.ts';
 import { canHaveSpares } from './spare-goals.ts';
 
-const folder = { 'lesson.yaml': 'title: T\ntasks: [{ title: A, goals: [{ title: B, object: deploy/web }], solution: echo }]' };
+const folder = {
+  'lesson.yaml': 'title: T\ntasks: [{ title: A, goals: [{ title: B, object: deploy/web }], solution: echo }]',
+};
 
 test('a lesson with spares undoes twice and tries a script as one without, and a paused one holds no timer', async () => {
-  const run = async (keepsSpares: boolean): Promise<{ readonly results: unknown[]; readonly replayedInputs: number[] }> => {
+  const run = async (
+    keepsSpares: boolean,
+  ): Promise<{ readonly results: unknown[]; readonly replayedInputs: number[] }> => {
     const seen: Cluster[] = [];
     const lab = new HostedLab({ keepsSpares, onCluster: (cluster) => void seen.push(cluster) });
     await lab.call('startLesson', { folder }, 1);
@@ -25,7 +29,8 @@ test('a lesson with spares undoes twice and tries a script as one without, and a
     } as const;
     seen[0]?.apply({ type: 'api', request: counted });
     await lab.ask('skip', { ms: 2_000 });
-    for (const name of ['a', 'b']) await lab.call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name } } }, 3_000);
+    for (const name of ['a', 'b'])
+      await lab.call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name } } }, 3_000);
     await lab.call('pause', null, 5_000);
     expect(lab.platform.timers).toEqual([]);
     const [results, replayedInputs]: [unknown[], number[]] = [[], []];
@@ -87,7 +92,11 @@ test.each([
   [true, 0],
 ])('if it is %s that memory is scarce, a spare repeats an action %i times', async (isScarce, repeats) => {
   const seen: Cluster[] = [];
-  const lab = new HostedLab({ keepsSpares: true, isMemoryScarce: () => isScarce, onCluster: (cluster) => void seen.push(cluster) });
+  const lab = new HostedLab({
+    keepsSpares: true,
+    isMemoryScarce: () => isScarce,
+    onCluster: (cluster) => void seen.push(cluster),
+  });
   await lab.ask('start', { workers: 1 });
   let runs = 0;
   seen[0]?.act({ type: 'action', title: '', verb: 'count', object: '', run: (_parts, _ctx, done) => done(runs++) });
@@ -105,7 +114,13 @@ test('a rewind into a long history replays at most a third of it, and arrives wh
   const replayed: number[] = [];
   const marks: { readonly timeUs: number; readonly history: string }[] = [];
   for (let part = 0; part < 10; part++) {
-    cluster.act({ type: 'action', title: '', verb: 'count', object: '', run: (_parts, _ctx, done) => done(replayed.push(part)) });
+    cluster.act({
+      type: 'action',
+      title: '',
+      verb: 'count',
+      object: '',
+      run: (_parts, _ctx, done) => done(replayed.push(part)),
+    });
     await lab.ask('skip', { ms: 300_000 });
     marks.push({ timeUs: cluster.nowUs, history: JSON.stringify(historyOf(cluster)) });
     await lab.ask('skip', { ms: 1_000 });

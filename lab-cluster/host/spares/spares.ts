@@ -1,5 +1,13 @@
-// Advances the spare clusters in the time that the running cluster leaves, and gives each replay the best cluster to begin with.
-import { type Cluster, type ClusterOptions, createCluster, type LoggedInput, replay, type ReplayEnd } from '../../index.ts';
+// Advances the spare clusters in the time that the running cluster leaves, and gives each replay the best cluster to
+// begin with.
+import {
+  type Cluster,
+  type ClusterOptions,
+  createCluster,
+  type LoggedInput,
+  replay,
+  type ReplayEnd,
+} from '../../index.ts';
 import type { LabFeature, Start } from '../lab-feature.ts';
 import type { Lab } from '../lab.ts';
 import { LessonFeed } from '../lesson-feed.ts';
@@ -55,7 +63,8 @@ export class Spares implements LabFeature {
   afterChange(cluster: Cluster): void {
     if (this.#pool === undefined || this.#cancelTimer !== undefined) return;
     const settled = this.#settled;
-    if (settled?.inputCount !== cluster.inputs.length || settled.followingGoal !== followingGoal(cluster)) this.#schedule(DELAY_MS);
+    if (settled?.inputCount !== cluster.inputs.length || settled.followingGoal !== followingGoal(cluster))
+      this.#schedule(DELAY_MS);
   }
 
   #schedule(ms: number): void {

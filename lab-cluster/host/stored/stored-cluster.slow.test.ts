@@ -1,4 +1,5 @@
-// Tests the cluster in a browser's storage, with lists in memory for IndexedDB. `extension/host/web-worker.browser.test.ts` uses real browsers.
+// Tests the cluster in a browser's storage, with lists in memory for IndexedDB.
+// `extension/host/web-worker.browser.test.ts` uses real browsers.
 import { expect, test } from 'vitest';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { Keeper } from '../keeper.ts';
@@ -22,7 +23,8 @@ class Storage {
       read: async (name: string) => (this.readError ? Promise.reject(this.readError) : (this.lists.get(name) ?? [])),
       write: async (changes: readonly ListChange[]) => {
         if (this.isFull) throw new DOMException('', 'QuotaExceededError');
-        for (const { name, from, values } of changes) this.lists.set(name, [...(this.lists.get(name) ?? []).slice(0, from), ...values]);
+        for (const { name, from, values } of changes)
+          this.lists.set(name, [...(this.lists.get(name) ?? []).slice(0, from), ...values]);
       },
       close: async () => void this.closes++,
     };
@@ -45,7 +47,9 @@ class Storage {
 test('continues with all saved changes and faults, and starts empty after a reset', async () => {
   const storage = new Storage();
   const { saves } = await storage.openTab();
-  await saves('kubelab fault apply switch-off node-1; kubectl create secret generic a; kubectl create secret generic b');
+  await saves(
+    'kubelab fault apply switch-off node-1; kubectl create secret generic a; kubectl create secret generic b',
+  );
   await saves('kubectl delete secret a');
   expect(String(storage.records.at(-1)).length).toBeLessThan(String(storage.records[0]).length / 10);
   const next = await storage.openTab();
@@ -111,7 +115,10 @@ test('continues with the records before a damaged one, and keeps a copy', async 
 test('leaves the records of a newer release as they are', async () => {
   const storage = new Storage();
   storage.lists.set('state', ['{"format":3}']);
-  expect((await storage.openTab(true)).result).toMatchObject({ outcome: 'failed', problem: expect.stringContaining('newer version') });
+  expect((await storage.openTab(true)).result).toMatchObject({
+    outcome: 'failed',
+    problem: expect.stringContaining('newer version'),
+  });
   expect(storage.records).toEqual(['{"format":3}']);
 });
 
@@ -144,7 +151,10 @@ test('an unreadable history costs neither the cluster nor its bookmarks', async 
   expect((await storage.openTab()).result.outcome).toBe('unreadable');
   const { lab, secrets } = await storage.openTab(false, { discardsUnreadable: true });
   await lab.call('goToBookmark', { id: lab.bookmarks.find(({ name }) => name === 'mine')?.id ?? 0 });
-  expect([secrets(), [...storage.lists.values()].flat().filter((record) => record instanceof Error)]).toEqual(['secret/a', []]);
+  expect([secrets(), [...storage.lists.values()].flat().filter((record) => record instanceof Error)]).toEqual([
+    'secret/a',
+    [],
+  ]);
 });
 
 test.each([
@@ -154,7 +164,10 @@ test.each([
 ])('after %s with %j, the cluster counts as %s', async (name, more, outcome, text) => {
   const storage = new Storage();
   storage.readError = new DOMException('no', name);
-  expect([(await storage.openTab(false, more)).result, storage.closes]).toEqual([{ outcome, problem: expect.stringContaining(text) }, 1]);
+  expect([(await storage.openTab(false, more)).result, storage.closes]).toEqual([
+    { outcome, problem: expect.stringContaining(text) },
+    1,
+  ]);
 });
 
 test('a cluster that stops saves its last changes, and frees its folder', async () => {
@@ -162,5 +175,10 @@ test('a cluster that stops saves its last changes, and frees its folder', async 
   const { lab, result } = await storage.openTab();
   lab.type('kubectl create secret generic a');
   await lab.call('unkeep', null);
-  expect([result, storage.closes, storage.reports, (await storage.openTab()).secrets()]).toEqual([{ outcome: 'kept' }, 1, [], 'secret/a']);
+  expect([result, storage.closes, storage.reports, (await storage.openTab()).secrets()]).toEqual([
+    { outcome: 'kept' },
+    1,
+    [],
+    'secret/a',
+  ]);
 });

@@ -1,4 +1,5 @@
-// Opens a cluster in a browser. It sets damaged records aside, and leaves unreadable ones and those of a newer release as they are.
+// Opens a cluster in a browser. It sets damaged records aside, and leaves unreadable ones and those of a newer release
+// as they are.
 import { type SavedState, VolumeSum } from '../../index.ts';
 import { migrateVolumeTexts } from '../../migrations/volume-texts.ts';
 import type { Platform } from '../pace.ts';
@@ -20,28 +21,39 @@ interface IntactPart {
 }
 
 /** `hold` returns undefined if another tab uses the folder. */
-export function storedClusters(hold: (dir: string) => Promise<RecordFolder | undefined>, platform: Platform): OpenSaved {
+export function storedClusters(
+  hold: (dir: string) => Promise<RecordFolder | undefined>,
+  platform: Platform,
+): OpenSaved {
   return async ({ dir, afresh = false, discardsUnreadable = false }, report) => {
     let folder: RecordFolder | undefined;
     try {
       folder = await hold(dir);
-      if (folder === undefined) return { result: { outcome: 'held', problem: 'another tab is using the saved cluster' } };
+      if (folder === undefined)
+        return { result: { outcome: 'held', problem: 'another tab is using the saved cluster' } };
       const records = await folder.read(STATE);
       const intact = intactPart(records);
       const kept = afresh ? undefined : sumOf(intact);
       const stored = await readStoredPast(folder);
-      const unreadable = [...records, ...(kept ? [...stored.values()].flat() : [])].find((record) => record instanceof Error);
+      const unreadable = [...records, ...(kept ? [...stored.values()].flat() : [])].find(
+        (record) => record instanceof Error,
+      );
       if (unreadable !== undefined && !afresh && !discardsUnreadable) {
         await folder.close();
         return {
-          result: { outcome: 'unreadable', problem: storageProblem(unreadable), ...(kept && { options: kept.options }) },
+          result: {
+            outcome: 'unreadable',
+            problem: storageProblem(unreadable),
+            ...(kept && { options: kept.options }),
+          },
           ...(kept && { kept }),
         };
       }
       const isDamaged = !afresh && (intact.batches.at(-1)?.batch ?? -1) + 1 < records.length;
       if (isDamaged) await folder.write([{ name: 'damaged state', from: 0, values: records.map(String) }]);
       if (kept === undefined && records.length > 0) await folder.write([{ name: STATE, from: 0, values: [] }]);
-      const outcome = kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
+      const outcome =
+        kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
       const problem = isDamaged && { pastProblem: `The cluster in the browser's storage is damaged. ${outcome}` };
       const { past, ...lostPast } = await openStoredPast(folder, stored, { continued: kept, report });
       return {
@@ -53,7 +65,8 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
     } catch (error) {
       await folder?.close();
       const newer =
-        error instanceof NewerRecords && `a newer version of kubelab has saved a cluster here (${error.message}), which stays unchanged`;
+        error instanceof NewerRecords &&
+        `a newer version of kubelab has saved a cluster here (${error.message}), which stays unchanged`;
       const isFinal = newer || afresh || discardsUnreadable || isStorageBlocked(error) || isStorageFull(error);
       return { result: { outcome: isFinal ? 'failed' : 'unreadable', problem: newer || storageProblem(error) } };
     }
@@ -67,7 +80,8 @@ function intactPart(records: readonly unknown[]): IntactPart {
   for (const [index, text] of records.entries()) {
     try {
       const record = JSON.parse(String(text)) as Partial<StoredRecord>;
-      if (record.format !== undefined && !FORMATS.includes(record.format)) throw new NewerRecords(`format ${record.format}`);
+      if (record.format !== undefined && !FORMATS.includes(record.format))
+        throw new NewerRecords(`format ${record.format}`);
       if (record.batch !== index) break;
       if ('change' in record) sum.add(record.change);
       else if (!('etcd' in record) || !Array.isArray(record.etcd?.keys)) break;

@@ -86,7 +86,9 @@ export class StoredState implements SavedFile {
   }
 
   get #hasChanges(): boolean {
-    return this.#source !== undefined && (this.#isTouched || this.#source.revision !== this.#written?.last.etcd.revision);
+    return (
+      this.#source !== undefined && (this.#isTouched || this.#source.revision !== this.#written?.last.etcd.revision)
+    );
   }
 
   #saveRegularly(): void {
@@ -115,7 +117,8 @@ export class StoredState implements SavedFile {
     const log = this.#written?.source === source && !isOutgrown(this.#written) ? this.#written : undefined;
     const changes = source.save(log?.last.etcd.revision);
     // A backup that was restored has another generation.
-    const before = changes?.etcd.whole === false && changes.etcd.generation === log?.last.etcd.generation ? log : undefined;
+    const before =
+      changes?.etcd.whole === false && changes.etcd.generation === log?.last.etcd.generation ? log : undefined;
     const state = before === undefined && changes?.etcd.whole === false ? source.save() : changes;
     if (state === undefined) return;
     this.#isTouched = false;
@@ -148,7 +151,11 @@ function isOutgrown({ characters, otherCharacters, last }: Written): boolean {
 }
 
 /** The records of one save. `from` is the index of the first. */
-function recordsOf({ files, volumes, ...rest }: SavedState, earlier: SavedState | undefined, from: number): readonly string[] {
+function recordsOf(
+  { files, volumes, ...rest }: SavedState,
+  earlier: SavedState | undefined,
+  from: number,
+): readonly string[] {
   const texts: string[] = [];
   const add = (content: Omit<StoredBatch, keyof Numbered> | Omit<StoredChange, keyof Numbered>): void =>
     void texts.push(JSON.stringify({ format: FORMAT, batch: from + texts.length, ...content }));

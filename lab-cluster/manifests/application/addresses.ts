@@ -20,8 +20,8 @@ export interface Address {
   /** `name` is that of the variable, of the container with the command, or of the file. */
   readonly place: { readonly in: 'variable' | 'command' | 'file' | 'nginx'; readonly name: string };
   /**
-   * `start`: the pod does not start without the host. `call`: a command calls it. `setting`: the program is told to call it.
-   * `mention`: a text has something that looks like an address.
+   * `start`: the pod does not start without the host. `call`: a command calls it. `setting`: the program is told to
+   * call it. `mention`: a text has something that looks like an address.
    */
   readonly use: 'start' | 'call' | 'setting' | 'mention';
 }
@@ -44,17 +44,24 @@ const USUAL_PORTS = new Map(
 const HOST = String.raw`(127\.0\.0\.1|[a-zA-Z][\w.-]{0,252})`;
 /** What follows must not continue the name, as `$(ID)` or `{{ .Name }}` would. */
 const END = String.raw`(?![\w.$%{<*@:-])`;
-const URL_PATTERN = new RegExp(String.raw`(?<![a-z\d+])([a-z][a-z\d+]{1,15})://(?:[^\s/@"']{0,200}@)?${HOST}(?::(\d{1,5}))?${END}`, 'g');
+const URL_PATTERN = new RegExp(
+  String.raw`(?<![a-z\d+])([a-z][a-z\d+]{1,15})://(?:[^\s/@"']{0,200}@)?${HOST}(?::(\d{1,5}))?${END}`,
+  'g',
+);
 const WITH_PORT = new RegExp(String.raw`(?<![^\s,="'\[(@;])${HOST}:(\d{2,5})${END}`, 'g');
 const WHOLE = new RegExp(`^${HOST}(?::(\\d{1,5}))?(?:/.*)?$`);
 const IN_CONNECTION = new RegExp(String.raw`(?:^|[;\s])(?:host|server|data source)=${HOST}${END}`, 'gi');
 const CLUSTER_NAME = /(?<![\w.$%})*-])([a-z][a-z\d.-]{0,200}\.svc(?:\.cluster\.local)?)(?![\w.:$-])/g;
-const HOST_VARIABLE = /(?:^|[_.-])(?:HOST|HOSTS|HOSTNAME|ADDR|ADDRESS|SERVER|SERVERS|ENDPOINT|URL|URI|BROKERS?)$|^PGHOST$/i;
-/** Such variables have the program's own address, one for browsers, or an image. `IMAGE_HOST` is a server of pictures. */
+const HOST_VARIABLE =
+  /(?:^|[_.-])(?:HOST|HOSTS|HOSTNAME|ADDR|ADDRESS|SERVER|SERVERS|ENDPOINT|URL|URI|BROKERS?)$|^PGHOST$/i;
+/**
+ * Such variables have the program's own address, one for browsers, or an image. `IMAGE_HOST` is a server of pictures.
+ */
 const NO_CALL =
   /LISTEN|BIND|ADVERTIS|PUBLIC|EXTERNAL|ALLOW|CORS|ORIGIN|REDIRECT|CALLBACK|NO_PROXY|VIRTUAL|ISSUER|IMAGE(?!S?(?:_[A-Z]+)?_(?:HOST|ADDR|SVC|SERVICE_URL)$)|^HOST(?:NAME)?$/i;
 /** Such variables may also hold the name of a product or of the program itself. */
-const SERVICE_VARIABLE = /(?:^|_)(?:SERVICE|SVC|BACKEND|UPSTREAM|TARGET|MASTER|NODES|SEEDS|HOST_?\d)$|(?:^|_)HOST_(?:NAME|[A-Z]+)$/;
+const SERVICE_VARIABLE =
+  /(?:^|_)(?:SERVICE|SVC|BACKEND|UPSTREAM|TARGET|MASTER|NODES|SEEDS|HOST_?\d)$|(?:^|_)HOST_(?:NAME|[A-Z]+)$/;
 /** `REDIS=cache`. A plain `DB` is more often the name of a database. */
 const PRODUCT_VARIABLE = /^(?:REDIS|MONGO(?:DB)?|MYSQL|POSTGRES|MEMCACHED|RABBITMQ|KAFKA|NATS|ELASTICSEARCH)$/;
 const BARE_NAME = /^[a-z][a-z\d.-]{0,252}$/;
@@ -66,7 +73,8 @@ const HOST_KEY = new RegExp(
 /** Kubernetes sets this variable for each Service of the namespace. */
 const SERVICE_LINK = /\$[({]?([A-Z][A-Z\d_]{0,62})_SERVICE_HOST\b/g;
 const HOST_FIRST = /^(?:nc|ncat|netcat|telnet|nslookup|dig|host|ping|curl|wget|wait-for(?:-it)?(?:\.sh)?)$/;
-const HOST_OPTION = /^(?:pg_isready|psql|pg_dump|mysql|mysqladmin|mysqldump|mariadb|redis-cli|mongo|mongosh|mongodump)$/;
+const HOST_OPTION =
+  /^(?:pg_isready|psql|pg_dump|mysql|mysqladmin|mysqldump|mariadb|redis-cli|mongo|mongosh|mongodump)$/;
 /** `DB_ADDR=db`, `--server=db` or `"server": "db",`. */
 const ASSIGNMENT = /^\s*(?:export |--)?["']?([\w.-]+)["']?(?: ?= ?|: )["']?([^\s"']+?)["']?,?\s*$/;
 const NGINX_SERVER = new RegExp(String.raw`(?:^|[{;])\s*(?:server|[a-z]+_pass)\s+${HOST}(?:\s+\w+=\w+)*;`);
@@ -82,7 +90,9 @@ export function addressesOf(workload: Workload, placed: PlacedContainer, around:
   const inFiles = [...settings.files].flatMap(([path, setting]) =>
     read.has(setting.source)
       ? []
-      : inFile(setting, around).map((parts): Address => ({ ...parts, setting, place: { in: 'file', name: path }, use: 'mention' })),
+      : inFile(setting, around).map(
+          (parts): Address => ({ ...parts, setting, place: { in: 'file', name: path }, use: 'mention' }),
+        ),
   );
   const all = [
     ...(nginx === undefined ? [] : inNginx(nginx)),
@@ -98,12 +108,13 @@ export function addressesOf(workload: Workload, placed: PlacedContainer, around:
 }
 
 /**
- * The hosts that one line names, for texts that no container may read yet. `key` is the variable or key that holds the line.
- * It leaves out the weak signs of `bareNames`, because a rename changes what it finds.
+ * The hosts that one line names, for texts that no container may read yet. `key` is the variable or key that holds the
+ * line. It leaves out the weak signs of `bareNames`, because a rename changes what it finds.
  */
 export function hostsInLine(line: string, key = ''): readonly string[] {
   const [, name = key, value = line] = ASSIGNMENT.exec(line) ?? [];
-  const isHostList = HOST_VARIABLE.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_')) && !NO_CALL.test(name.replace(/^host(?:name)?$/, ''));
+  const isHostList =
+    HOST_VARIABLE.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_')) && !NO_CALL.test(name.replace(/^host(?:name)?$/, ''));
   const inList = isHostList ? value.split(',').map((item) => WHOLE.exec(item.trim())?.[1]) : [];
   const operands = line.split(/[;&|()`]/).map((command) => {
     const words = command.replace(/["']| \d?>.*/g, '').split(/\s+/);
@@ -112,9 +123,17 @@ export function hostsInLine(line: string, key = ''): readonly string[] {
   });
   // The image `postgres:16` looks like a host with a port.
   const isImage = /image/i.test(`${key} ${line}`) && !isHostList;
-  const inWords = inLines(line.replace(/(--[\w.-]+host) /g, '$1=')).filter(({ port, scheme }) => !isImage || scheme || port === undefined);
+  const inWords = inLines(line.replace(/(--[\w.-]+host) /g, '$1=')).filter(
+    ({ port, scheme }) => !isImage || scheme || port === undefined,
+  );
   const inConnection = [...line.matchAll(IN_CONNECTION)].map(([, host]) => host);
-  const hosts = [...inWords.map(({ host }) => host), ...inList, ...operands, ...inConnection, NGINX_SERVER.exec(line)?.[1]];
+  const hosts = [
+    ...inWords.map(({ host }) => host),
+    ...inList,
+    ...operands,
+    ...inConnection,
+    NGINX_SERVER.exec(line)?.[1],
+  ];
   return hosts.filter((host) => host !== undefined);
 }
 
@@ -131,7 +150,9 @@ function partsOf(host: string, port: string | undefined, scheme?: string): Parts
 function inText(whole: string): readonly Parts[] {
   const text = whole.slice(0, MAX_CHARACTERS);
   if (!text.includes(':') && !text.includes('.svc')) return [];
-  const urls = [...text.matchAll(URL_PATTERN)].filter(([, scheme = '']) => !/^(?:file|s3a?|gs|unix|sqlite3?|oci|env|vault)$/.test(scheme));
+  const urls = [...text.matchAll(URL_PATTERN)].filter(
+    ([, scheme = '']) => !/^(?:file|s3a?|gs|unix|sqlite3?|oci|env|vault)$/.test(scheme),
+  );
   const found = [
     ...urls.map(([, scheme, host = '', port]) => partsOf(host, port, scheme)),
     ...[...text.matchAll(WITH_PORT)].map(([, host = '', port]) => partsOf(host, port)),
@@ -171,18 +192,34 @@ function bareNames({ variables, words, files }: ContainerSettings, { container }
     // A plain --host is the program's own address, or a name for its certificate.
     const text = `${option}${setting.text.slice(0, MAX_CHARACTERS)}`.replace(/(?<![\w.-])--?host(?:name)?=/g, '');
     const place = { in: 'command', name: container.name } as const;
-    return [...namedHosts(text), ...ofLinks(text)].map((parts): Address => ({ ...parts, setting, place, use: 'mention' }));
+    return [...namedHosts(text), ...ofLinks(text)].map(
+      (parts): Address => ({ ...parts, setting, place, use: 'mention' }),
+    );
   });
   const inValues = [...variables].flatMap(([variable, setting]) => {
     const isName =
-      (SERVICE_VARIABLE.test(variable) || PRODUCT_VARIABLE.test(variable)) && !NO_CALL.test(variable) && BARE_NAME.test(setting.text);
-    const found: readonly Parts[] = isName ? [{ ...partsOf(setting.text, undefined), isNamedHost: true }] : ofLinks(setting.text);
-    return found.map((parts): Address => ({ ...parts, setting, variable, place: { in: 'variable', name: variable }, use: 'mention' }));
+      (SERVICE_VARIABLE.test(variable) || PRODUCT_VARIABLE.test(variable)) &&
+      !NO_CALL.test(variable) &&
+      BARE_NAME.test(setting.text);
+    const found: readonly Parts[] = isName
+      ? [{ ...partsOf(setting.text, undefined), isNamedHost: true }]
+      : ofLinks(setting.text);
+    return found.map(
+      (parts): Address => ({ ...parts, setting, variable, place: { in: 'variable', name: variable }, use: 'mention' }),
+    );
   });
   // A mounted Secret or ConfigMap has one file for each key.
   const inFiles = [...files].flatMap(([name, setting]): readonly Address[] =>
     /[/._-]host$/i.test(name) && BARE_NAME.test(setting.text.trim())
-      ? [{ ...partsOf(setting.text.trim(), undefined), isNamedHost: true, setting, place: { in: 'file', name }, use: 'mention' }]
+      ? [
+          {
+            ...partsOf(setting.text.trim(), undefined),
+            isNamedHost: true,
+            setting,
+            place: { in: 'file', name },
+            use: 'mention',
+          },
+        ]
       : [],
   );
   return [...inWords, ...inValues, ...inFiles];
@@ -210,7 +247,9 @@ function inVariables({ variables }: ContainerSettings): readonly Address[] {
         use: isSetting ? 'setting' : 'mention',
       };
     };
-    const found = inText(text).map((parts) => address(parts, !text.trim().includes('\n') && (isHostName || parts.scheme !== undefined)));
+    const found = inText(text).map((parts) =>
+      address(parts, !text.trim().includes('\n') && (isHostName || parts.scheme !== undefined)),
+    );
     if (found.length > 0) return found;
     const inConnection = [...text.slice(0, MAX_CHARACTERS).matchAll(IN_CONNECTION)].map(([, host = '']) =>
       address(partsOf(host, undefined), true),
@@ -241,7 +280,8 @@ function inCommands({ words, variables }: ContainerSettings, { role, container }
         ? []
         : inText(texts[index] ?? '').map((parts) => ({ parts, word })),
     );
-    const operand = isClient && !inWords.some(({ parts }) => parts.port !== undefined) ? operandOf(program, rest) : undefined;
+    const operand =
+      isClient && !inWords.some(({ parts }) => parts.port !== undefined) ? operandOf(program, rest) : undefined;
     const found = operand === undefined ? inWords : [{ parts: operand, word: { setting } }];
     return found.map(({ parts, word }): Address => {
       const use = isClient ? (waits ? 'start' : 'call') : parts.scheme === undefined ? 'mention' : 'setting';
@@ -268,7 +308,10 @@ function operandOf(program: string, words: readonly string[]): Parts | undefined
   return partsOf(host, port ?? /^\d+$/.exec(second)?.[0], isWeb ? 'http' : undefined);
 }
 
-/** nginx resolves these hosts at its start, and ends if one is unknown. With a variable, it resolves them for each request. */
+/**
+ * nginx resolves these hosts at its start, and ends if one is unknown. With a variable, it resolves them for each
+ * request.
+ */
 function inNginx({ directives }: NginxSettings): readonly Address[] {
   const upstreams = new Set(directives.flatMap(({ name, values }) => (name === 'upstream' ? values : [])));
   return directives.flatMap(({ name, values, parent, file }): readonly Address[] => {

@@ -1,5 +1,5 @@
-// The model of how an application is wired: a pure function from objects to links, mistakes and assumptions. The objects come from
-// files, from the cluster, or from both. It computes only what is asked for, once.
+// The model of how an application is wired: a pure function from objects to links, mistakes and assumptions. The
+// objects come from files, from the cluster, or from both. It computes only what is asked for, once.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { assumptionRules } from './assumptions/registry.ts';
 import { standInAssumptions } from './assumptions/stand-in.ts';
@@ -45,7 +45,9 @@ function faultsOf({ around: { objects }, linksOf, mistakesOf }: Application): nu
 function modelOf(around: Surroundings): Application {
   const linksOf = resultsOf(linkRules, around);
   const hazardsOf = resultsOf(wordedHazards, around);
-  const standIns: Rule<Assumption> = { find: (object) => standInAssumptions(object, (each) => linksOf(each).found, around) };
+  const standIns: Rule<Assumption> = {
+    find: (object) => standInAssumptions(object, (each) => linksOf(each).found, around),
+  };
   const assumptionsOf = resultsOf([...assumptionRules, standIns], around);
   const bugsOf = (object: KubeObject): readonly string[] => [...linksOf(object).bugs, ...hazardsOf(object).bugs];
   return {
@@ -88,7 +90,10 @@ interface Results<Result> {
   readonly bugs: readonly string[];
 }
 
-function resultsOf<Result>(rules: readonly Rule<Result>[], around: Surroundings): (object: KubeObject) => Results<Result> {
+function resultsOf<Result>(
+  rules: readonly Rule<Result>[],
+  around: Surroundings,
+): (object: KubeObject) => Results<Result> {
   const known = new Map<KubeObject, Results<Result>>();
   const apply = (object: KubeObject): Results<Result> => {
     const kind = kindKeyOf(object);

@@ -1,5 +1,6 @@
-// Tests the limits of the rules with the cases in testdata/. A case is a list of short manifests with ` | ` between them.
-// <<a=>b=>c>> makes several variants of a case, whose answers are numbered. A shorter list of choices repeats its last one.
+// Tests the limits of the rules with the cases in testdata/. A case is a list of short manifests with ` | ` between
+// them. <<a=>b=>c>> makes several variants of a case, whose answers are numbered. A shorter list of choices repeats its
+// last one.
 import path from 'node:path';
 import { test } from 'vitest';
 import { expectCaseFile } from '../../testing/fixtures/case-file.ts';
@@ -26,7 +27,8 @@ test.each([
       ),
     );
     const texts = answers.map((lines) => (lines.length === 0 ? ['nothing'] : lines));
-    const numbersOf = (line: string): string => texts.flatMap((lines, index) => (lines.includes(line) ? index + 1 : [])).join(',');
+    const numbersOf = (line: string): string =>
+      texts.flatMap((lines, index) => (lines.includes(line) ? index + 1 : [])).join(',');
     return texts.length === 1 ? texts.flat() : [...new Set(texts.flat())].map((line) => `${numbersOf(line)}: ${line}`);
   }),
 );

@@ -1,4 +1,5 @@
-// Turns the change of one field into the edits of a manifest. The copy of a What if and the user's file get the same edits.
+// Turns the change of one field into the edits of a manifest. The copy of a What if and the user's file get the same
+// edits.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
@@ -6,7 +7,10 @@ import type { ChangedField } from '../../pictures/inside/what-if/change-types.ts
 import type { FieldEdit } from './model-types.ts';
 
 /** Undefined if the manifest lacks the container or the metric. */
-export function pathIn(manifest: unknown, { path, container }: Pick<ChangedField, 'path' | 'container'>): Path | undefined {
+export function pathIn(
+  manifest: unknown,
+  { path, container }: Pick<ChangedField, 'path' | 'container'>,
+): Path | undefined {
   const depth = path.findIndex((step) => typeof step === 'number');
   if (depth < 0) return path;
   if (valueAt(manifest, ['apiVersion']) === 'autoscaling/v1') return ['spec', 'targetCPUUtilizationPercentage'];
@@ -26,16 +30,25 @@ export function editsOfChange(manifest: unknown, change: ChangedField): readonly
   return path && editsAt(path, valueAt(manifest, path), change);
 }
 
-function editsAt(path: Path, present: unknown, { after, written }: Pick<ChangedField, 'after' | 'written'>): readonly FieldEdit[] {
+function editsAt(
+  path: Path,
+  present: unknown,
+  { after, written }: Pick<ChangedField, 'after' | 'written'>,
+): readonly FieldEdit[] {
   if (deepEqual(present, after)) return [];
   if (after === undefined) return [{ op: 'remove', path }];
   if (!isPlainObject(present) || !isPlainObject(after)) return [{ op: 'set', path, value: written ?? after }];
   // New keys come first, because a map that loses its last key changes its style.
   const keys = new Set([...Object.keys(written ?? {}), ...Object.keys(present)]);
-  return [...keys].flatMap((key) => editsAt([...path, key], present[key], { after: after[key], written: valueAt(written, [key]) }));
+  return [...keys].flatMap((key) =>
+    editsAt([...path, key], present[key], { after: after[key], written: valueAt(written, [key]) }),
+  );
 }
 
-/** The smallest edits that turn one value into another. A list that gains items keeps its own, and one that loses some is replaced. */
+/**
+ * The smallest edits that turn one value into another. A list that gains items keeps its own, and one that loses some
+ * is replaced.
+ */
 export function differingEdits(path: Path, before: unknown, after: unknown): readonly FieldEdit[] {
   if (deepEqual(before, after)) return [];
   if (after === undefined) return [{ op: 'remove', path }];

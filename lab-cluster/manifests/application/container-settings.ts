@@ -1,4 +1,5 @@
-// Collects what a container is told: its variables, its command line and the files from ConfigMaps and Secrets, each with its origin.
+// Collects what a container is told: its variables, its command line and the files from ConfigMaps and Secrets, each
+// with its origin.
 import {
   type DataObjectReference,
   resolveVariables,
@@ -62,7 +63,13 @@ export function settingsOf(workload: Workload, placed: PlacedContainer, around: 
 
 export function fileSourcesOf({ configMap, secret, projected }: Volume): readonly FileSource[] {
   type Written = { readonly items?: readonly KeyToPath[]; readonly optional?: boolean } | undefined;
-  const source = (kind: FileSource['kind'], name: string | undefined, written: Written, path: Path, nameField = 'name'): FileSource[] =>
+  const source = (
+    kind: FileSource['kind'],
+    name: string | undefined,
+    written: Written,
+    path: Path,
+    nameField = 'name',
+  ): FileSource[] =>
     name ? [{ kind, name, path, nameField, items: written?.items ?? [], isOptional: written?.optional === true }] : [];
   return [
     ...source('ConfigMap', configMap?.name, configMap, ['configMap']),
@@ -78,8 +85,15 @@ function knownSettings(): Map<PlacedContainer, ContainerSettings> {
   return new Map();
 }
 
-/** Undefined also if it is encrypted, or if there are several versions, because any of them may be the one that counts. */
-function onlyObject(kind: string, name: string | undefined, { object }: Workload, around: Surroundings): KubeObject | undefined {
+/**
+ * Undefined also if it is encrypted, or if there are several versions, because any of them may be the one that counts.
+ */
+function onlyObject(
+  kind: string,
+  name: string | undefined,
+  { object }: Workload,
+  around: Surroundings,
+): KubeObject | undefined {
   const found = around.named({ kind, namespace: object.metadata.namespace, name: name ?? '' });
   return found.length === 1 && !found.some(hasUnknownValues) ? found[0] : undefined;
 }
@@ -95,20 +109,28 @@ function variablesAndWords(
   around: Surroundings,
 ): Pick<ContainerSettings, 'variables' | 'words' | 'hasAllVariables'> {
   const entries = variableEntriesOf(container);
-  const objectOf = ({ kind, name }: DataObjectReference): KubeObject | undefined => onlyObject(kind, name, workload, around);
+  const objectOf = ({ kind, name }: DataObjectReference): KubeObject | undefined =>
+    onlyObject(kind, name, workload, around);
   const resolved = resolveVariables(entries, {
     dataOf(entry) {
       const object = objectOf(entry.object);
       return object && dataOf(object);
     },
     textOf: (entry) =>
-      entry.type === 'field' && entry.fieldPath === 'metadata.namespace' ? workload.object.metadata.namespace : undefined,
+      entry.type === 'field' && entry.fieldPath === 'metadata.namespace'
+        ? workload.object.metadata.namespace
+        : undefined,
   });
   const variables = new Map<string, Setting>();
   for (const { name, text, entry, source, isSecret } of resolved.variables.values()) {
     if (text === undefined) continue;
     const object = source && objectOf(source.object);
-    variables.set(name, { text, path: [...path, ...valuePathOf(entry)], ...(object && { source: { object, key: source.key } }), isSecret });
+    variables.set(name, {
+      text,
+      path: [...path, ...valuePathOf(entry)],
+      ...(object && { source: { object, key: source.key } }),
+      isSecret,
+    });
   }
   const words = (['command', 'args'] as const).flatMap((list) =>
     (container[list] ?? []).map((written, index) => {
@@ -140,7 +162,9 @@ function mountedFiles(
     for (const [at, { items }] of sources.entries()) {
       const object = objects[at];
       if (object === undefined) continue;
-      for (const { key, path } of items.length > 0 ? items : [...dataOf(object).keys()].map((each) => ({ key: each, path: each }))) {
+      for (const { key, path } of items.length > 0
+        ? items
+        : [...dataOf(object).keys()].map((each) => ({ key: each, path: each }))) {
         const [place, setting] = [placeOf(mount, path), fromKey(object, key, [...placed.path, 'volumeMounts', index])];
         if (place !== undefined && setting !== undefined) files.set(place, setting);
       }

@@ -1,4 +1,5 @@
-// Checks the types of those fields of custom resources that rules read. Their definitions are often in none of the files.
+// Checks the types of those fields of custom resources that rules read. Their definitions are often in none of the
+// files.
 import { groupOf } from '../../api/custom/catalog-for.ts';
 import { GATEWAY_GROUP } from '../../api/gateway/types.ts';
 import { isMap, stringAt } from '../../clients/kubectl/values.ts';
@@ -18,7 +19,10 @@ const METADATA: Shape = {
 };
 const TYPE: Fields = { group: 'string', kind: 'string' };
 const REFERENCE: Fields = { ...TYPE, namespace: 'string', 'name!': 'string' };
-const SELECTOR: Shape = { matchLabels: 'pairs', matchExpressions: [{ 'key!': 'string', 'operator!': 'string', values: ['string'] }] };
+const SELECTOR: Shape = {
+  matchLabels: 'pairs',
+  matchExpressions: [{ 'key!': 'string', 'operator!': 'string', values: ['string'] }],
+};
 const ROUTE: Shape = {
   parentRefs: [{ ...REFERENCE, sectionName: 'string', port: 'number' }],
   hostnames: ['string'],
@@ -39,14 +43,19 @@ const GATEWAY_SPECS: ReadonlyMap<string, Shape> = new Map<string, Shape>([
   ...['HTTP', 'GRPC', 'TLS', 'TCP', 'UDP'].map((protocol) => [`${protocol}Route`, ROUTE] as const),
 ]);
 
-/** False if a field has the wrong type, or a required one is missing. Removes the known fields that are null from `manifest`. */
+/**
+ * False if a field has the wrong type, or a required one is missing. Removes the known fields that are null from
+ * `manifest`.
+ */
 export function conformCustom(manifest: Record<string, unknown>): boolean {
-  if (groupOf(stringAt(manifest, 'apiVersion') ?? '') !== GATEWAY_GROUP) return conforms(manifest, { metadata: METADATA });
+  if (groupOf(stringAt(manifest, 'apiVersion') ?? '') !== GATEWAY_GROUP)
+    return conforms(manifest, { metadata: METADATA });
   const kind = stringAt(manifest, 'kind') ?? '';
   // The server ignores the status of a new object.
   delete manifest['status'];
   // The model takes the kinds of this group by their plain names, so `Service` would pass for the built-in kind.
-  const spec = GATEWAY_SPECS.get(kind) ?? (/(?:Policy|Set)$/.test(kind) && /^(?:Backend|Listener)/.test(kind) ? {} : undefined);
+  const spec =
+    GATEWAY_SPECS.get(kind) ?? (/(?:Policy|Set)$/.test(kind) && /^(?:Backend|Listener)/.test(kind) ? {} : undefined);
   return spec !== undefined && conforms(manifest, { metadata: METADATA, 'spec!': spec });
 }
 

@@ -35,13 +35,23 @@ test.each([
   [COPY.replace('site', 'proxy'), '', 80, 'the configuration of nginx (from web/Dockerfile) has port 81'],
   [OWN_CODE, PORT, 8080, 'it sends to port 8080, but web/Dockerfile names only port 3000'],
   [OWN_CODE, PROBE, 3000, 'the probe checks port 8080, but web/Dockerfile names port 3000'],
-  ['python\nRUN pip install django\nCMD python manage.py runserver', '', 8000, 'Write runserver 0.0.0.0:8000 in web/Dockerfile'],
+  [
+    'python\nRUN pip install django\nCMD python manage.py runserver',
+    '',
+    8000,
+    'Write runserver 0.0.0.0:8000 in web/Dockerfile',
+  ],
   ['me/base\nCOPY app.js .', PORT, 8080, 'but the code that web/Dockerfile copies names only port 3009'],
   ['me/base\nCOPY job.py .', PORT, 8080, 'names only port 5001'],
   ['golang', NON_ROOT, 80, 'the image me/web (from web/Dockerfile) starts as root'],
   ['node\nUSER node', NON_ROOT, 80, 'the image me/web (from web/Dockerfile) names its user (node)'],
   ['nginx\nUSER 1000', '', 80, '(the image is from web/Dockerfile)'],
-  ['scratch\nCOPY app /\nCMD ["/app"]', 'livenessProbe: {exec: {command: [cat, a]}}', 80, '(from web/Dockerfile) has no command cat'],
+  [
+    'scratch\nCOPY app /\nCMD ["/app"]',
+    'livenessProbe: {exec: {command: [cat, a]}}',
+    80,
+    '(from web/Dockerfile) has no command cat',
+  ],
 ])('warns about FROM %j with %j', (dockerfile, fields, port, expected) => {
   expect(mistakeLines(...inputOf(dockerfile, fields, port))).toEqual([expect.stringContaining(expected)]);
 });
@@ -68,18 +78,28 @@ test.each([
   ['nginx', ['kubelab built me/web from web/Dockerfile, and assumes that your build has this name and tag']],
   [
     'nginx\nCOPY dist /www',
-    ['kubelab built me/web from web/Dockerfile without the copy of dist (line 2), and assumes that the real build works'],
+    [
+      'kubelab built me/web from web/Dockerfile without the copy of dist (line 2), and assumes that the real build works',
+    ],
   ],
   [OWN_CODE, ['kubelab cannot run the code in me/web (web/Dockerfile: /shop, port 3000), and assumes that it works']],
-  ['nginx\nRUNN x', ['kubelab did not build me/web, which may come from web/Dockerfile, and assumes that it can be pulled and works']],
+  [
+    'nginx\nRUNN x',
+    ['kubelab did not build me/web, which may come from web/Dockerfile, and assumes that it can be pulled and works'],
+  ],
 ])('says what is assumed about FROM %j', (dockerfile, expected) => {
   const application = applicationOf(...inputOf(dockerfile, '', 80));
   const podAndService = application.around.objects.filter(({ metadata }) => metadata.name === 'web');
-  expect(podAndService.map((each) => application.assumptionsOf(each).map(({ text }) => text))).toEqual([expected, expected]);
+  expect(podAndService.map((each) => application.assumptionsOf(each).map(({ text }) => text))).toEqual([
+    expected,
+    expected,
+  ]);
 });
 
 test('a variable of the Dockerfile links the pod to a Service', () => {
   const application = applicationOf(...inputOf(`${OWN_CODE}\nENV BACKEND_URL=http://backend`, '', 3000));
-  const links = application.around.objects.flatMap((object) => application.linksOf(object)).filter(({ role }) => role === 'calls');
+  const links = application.around.objects
+    .flatMap((object) => application.linksOf(object))
+    .filter(({ role }) => role === 'calls');
   expect(links.map(({ wants }) => wants.name)).toEqual(['backend']);
 });

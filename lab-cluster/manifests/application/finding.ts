@@ -12,5 +12,11 @@ export function defineWording<T extends Wording<Words>>(wording: T): Causes<Word
 }
 
 export function mistakeOf({ state, because, repair, note, ...facts }: Finding): Mistake {
-  return { ...facts, state: wordsOf(state), because: wordsOf(because), repair: wordsOf(repair), ...(note && { note: wordsOf(note) }) };
+  return {
+    ...facts,
+    state: wordsOf(state),
+    because: wordsOf(because),
+    repair: wordsOf(repair),
+    ...(note && { note: wordsOf(note) }),
+  };
 }

@@ -20,7 +20,10 @@ export interface PlacedPath {
   readonly path: Path;
 }
 
-/** Its IngressClass decides, or else the only installed controller, or else its hints. Undefined for another product, or without a sign. */
+/**
+ * Its IngressClass decides, or else the only installed controller, or else its hints. Undefined for another product, or
+ * without a sign.
+ */
 export function servingController(ingress: Ingress, around: Surroundings): IngressController | undefined {
   const name = classNameOf(ingress);
   const all = around.ofKind<IngressClass>('IngressClass');
@@ -46,7 +49,9 @@ export function workloadsOfController({ name }: IngressController, around: Surro
 }
 
 function installedControllers(around: Surroundings): ReadonlyMap<string, readonly Workload[]> {
-  const workloads = [...around.ofKind('Deployment'), ...around.ofKind('DaemonSet')].flatMap((object) => workloadOf(object) ?? []);
+  const workloads = [...around.ofKind('Deployment'), ...around.ofKind('DaemonSet')].flatMap(
+    (object) => workloadOf(object) ?? [],
+  );
   return grouped(workloads, ({ spec }) => [controllerIn(spec.containers)?.name ?? []].flat());
 }
 

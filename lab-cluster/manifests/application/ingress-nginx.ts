@@ -34,7 +34,12 @@ function presentController(around: Surroundings): NginxController | undefined {
       const [configMap] = around.named({ kind: 'ConfigMap', namespace: object.metadata.namespace, name });
       const data = configMap && Object.fromEntries(dataOf(configMap));
       const settings = settingsOf({ release: /:v?(\d+\.\d+(?:\.\d+)?)/.exec(image)?.[1], argv, data });
-      return { settings, isPresent: true, hasWebhook: argv.some((word) => word.startsWith('--validating-webhook=')), configMap };
+      return {
+        settings,
+        isPresent: true,
+        hasWebhook: argv.some((word) => word.startsWith('--validating-webhook=')),
+        configMap,
+      };
     }
   }
   return undefined;
@@ -43,7 +48,9 @@ function presentController(around: Surroundings): NginxController | undefined {
 /** By host, the Ingresses that make nginx read all paths of that host as regular expressions. */
 export function patternHosts(around: Surroundings): ReadonlyMap<string, readonly Ingress[]> {
   return grouped(around.ofKind<Ingress>('Ingress'), ({ metadata, spec }) => {
-    const hasPatterns = ['use-regex', 'rewrite-target'].some((name) => (metadata.annotations?.[PREFIX + name] ?? 'false') !== 'false');
+    const hasPatterns = ['use-regex', 'rewrite-target'].some(
+      (name) => (metadata.annotations?.[PREFIX + name] ?? 'false') !== 'false',
+    );
     return hasPatterns ? (spec.rules ?? []).map(({ host = '' }) => host) : [];
   });
 }

@@ -9,7 +9,11 @@ import type { Surroundings } from './surroundings.ts';
 import type { PlacedContainer, Workload } from './workload.ts';
 
 /** Undefined if the program is not known to keep data. */
-export function knownDataFolders(workload: Workload, placed: PlacedContainer, around: Surroundings): readonly string[] | undefined {
+export function knownDataFolders(
+  workload: Workload,
+  placed: PlacedContainer,
+  around: Surroundings,
+): readonly string[] | undefined {
   const { name, definition } = imageOf(placed.container, around);
   const usual = usualDataFolder(name);
   if (definition?.data === undefined && usual === undefined) return undefined;
@@ -20,13 +24,19 @@ export function knownDataFolders(workload: Workload, placed: PlacedContainer, ar
   if (/--(?:replicaof|slaveof)\b|--save (?:""|''| |$)/.test(line) && !/--appendonly yes/.test(line)) return [];
   // A script or a configuration file may move the folder, or run only a client.
   const settings = [...words, ...files.values()];
-  const named = mountsOf(placed, workload).filter((mount) => isPersistent(mount) && settings.some(({ text }) => text.includes(mount.at)));
+  const named = mountsOf(placed, workload).filter(
+    (mount) => isPersistent(mount) && settings.some(({ text }) => text.includes(mount.at)),
+  );
   if (named.length > 0) return named.map(({ at }) => at);
-  if (placed.container.command !== undefined && definition?.executables.some((program) => line.includes(program)) !== true)
+  if (
+    placed.container.command !== undefined &&
+    definition?.executables.some((program) => line.includes(program)) !== true
+  )
     return undefined;
   const variable = (key: string): string =>
     variables.get(key)?.text ?? (definition && imageVariable(definition, placed.container.image ?? '', key)) ?? '';
   const workingDir = placed.container.workingDir ?? definition?.workingDir ?? '/';
-  const folder = definition?.data === undefined ? usual : resolvePath('{data}', definition, { options, variable, workingDir });
+  const folder =
+    definition?.data === undefined ? usual : resolvePath('{data}', definition, { options, variable, workingDir });
   return folder === undefined ? undefined : [folder];
 }

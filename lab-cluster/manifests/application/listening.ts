@@ -16,7 +16,10 @@ export interface Listening {
   readonly program: Program;
   /** For an unknown program, the ports that the container declares or probes. */
   readonly ports: readonly number[];
-  /** The program listens on `ports` and on no other, unless its settings have the other number. `answerAt` considers that. */
+  /**
+   * The program listens on `ports` and on no other, unless its settings have the other number. `answerAt` considers
+   * that.
+   */
   readonly isSure: boolean;
   /** `ports` has the port that a variable or an option of an unknown program names, instead of the declared one. */
   readonly isTold?: boolean;
@@ -28,8 +31,9 @@ export interface Listening {
 }
 
 /**
- * `open`: a known program listens there. `declared`: an unknown program declares or probes the port, or its settings have the number.
- * `closed`: all programs are known, and none listens there. `undeclared`: nothing speaks for the port, but a program is unknown.
+ * `open`: a known program listens there. `declared`: an unknown program declares or probes the port, or its settings
+ * have the number. `closed`: all programs are known, and none listens there. `undeclared`: nothing speaks for the port,
+ * but a program is unknown.
  */
 export type PortAnswer =
   | { readonly is: 'open' | 'declared' | 'closed' | 'undeclared' }
@@ -59,7 +63,8 @@ export function answerAt(workload: Workload, port: number, around: Surroundings)
     const loopback = loopbacks.find((each) => each.port === port || (each.port === undefined && isOnly));
     if (loopback !== undefined) return { is: 'loopback', loopback, placed };
     if (ports.includes(port)) return { is: isSure ? 'open' : 'declared' };
-    if (otherPorts.includes(port) || mentions(settingsOf(workload, placed, around), port, { isSure })) return { is: 'declared' };
+    if (otherPorts.includes(port) || mentions(settingsOf(workload, placed, around), port, { isSure }))
+      return { is: 'declared' };
     return { is: isSure ? 'closed' : 'undeclared' };
   });
   const first = (is: PortAnswer['is']): PortAnswer | undefined => answers.find((answer) => answer.is === is);
@@ -73,7 +78,11 @@ export function runningContainers({ containers }: Workload): readonly PlacedCont
 }
 
 /** The configuration of a container that runs the official nginx with its own start. Undefined for other containers. */
-export function nginxOf(container: Container, settings: ContainerSettings, around: Surroundings): NginxSettings | undefined {
+export function nginxOf(
+  container: Container,
+  settings: ContainerSettings,
+  around: Surroundings,
+): NginxSettings | undefined {
   const image = knownProgramOf(container, around);
   const options = image && optionsOf(image, container, settings.words);
   if (image === undefined || options === undefined || options.some((option) => /^-[cp]/.test(option))) return undefined;
@@ -108,7 +117,8 @@ function projectListening(workload: Workload, placed: PlacedContainer, around: S
     ...readListening(container, own, around),
     loopbacks: [...loopbacksOf(all), ...scriptLoopbacks(project.script, all), ...writtenLoopbacksOf(own)],
   };
-  const isHidden = !own.hasAllVariables || own.unknownMounts.some((path) => /conf|\.env|secret|settings|^\/etc/.test(path));
+  const isHidden =
+    !own.hasAllVariables || own.unknownMounts.some((path) => /conf|\.env|secret|settings|^\/etc/.test(path));
   if (isHidden || toldPortOf(own) !== undefined) return plain;
   if (ports.length === 0) {
     const isExplained = plain.ports.some((port) => otherPorts.includes(port) || mentions(own, port, plain));
@@ -138,7 +148,8 @@ function readListening(container: Container, settings: ContainerSettings, around
   // Several programs may share a ConfigMap, so its variable says less than a probe that agrees with the declaration.
   const isProbed = declaredPorts({ ...container, ports: [] }).length > 0;
   const isOwn = container.env?.some(({ value }) => value === String(told)) === true;
-  const isMoved = told !== undefined && !isPart && declared.length <= 1 && !declared.includes(told) && (isOwn || !isProbed);
+  const isMoved =
+    told !== undefined && !isPart && declared.length <= 1 && !declared.includes(told) && (isOwn || !isProbed);
   const unknown = {
     program: { container: container.name },
     ports: isMoved ? [told] : declared,
@@ -151,7 +162,9 @@ function readListening(container: Container, settings: ContainerSettings, around
     // An unknown entry point may do anything with `args`.
     const isCommand = container.command !== undefined || image !== undefined;
     const ofCommand = isCommand && settings.words.length > 0 ? portsOfCommand(settings.words) : undefined;
-    return ofCommand === undefined || container.lifecycle?.postStart ? unknown : { ...ofCommand, isSure: true, loopbacks };
+    return ofCommand === undefined || container.lifecycle?.postStart
+      ? unknown
+      : { ...ofCommand, isSure: true, loopbacks };
   }
   if (image.ports === undefined) return unknown;
   const program = { name: image.repository.slice(image.repository.lastIndexOf('/') + 1) };
@@ -164,10 +177,15 @@ function readListening(container: Container, settings: ContainerSettings, around
 }
 
 /** The arguments of the image's own program. Undefined if the container runs something else. */
-function optionsOf(image: ImageDefinition, { command }: Container, words: readonly Setting[]): readonly string[] | undefined {
+function optionsOf(
+  image: ImageDefinition,
+  { command }: Container,
+  words: readonly Setting[],
+): readonly string[] | undefined {
   const [first, ...rest] = words.map(({ text }) => text);
   if (first === undefined) return [];
-  if (image.executables.includes(first) || image.executables.includes(first.slice(first.lastIndexOf('/') + 1))) return rest;
+  if (image.executables.includes(first) || image.executables.includes(first.slice(first.lastIndexOf('/') + 1)))
+    return rest;
   return command === undefined && image.args === 'options' && first.startsWith('-') ? [first, ...rest] : undefined;
 }
 
@@ -188,21 +206,33 @@ function movedPort(
 function ownLoopbacks({ command, image = '' }: Container, { words }: ContainerSettings): readonly Loopback[] {
   const [first] = words;
   const isOld = /:[23](?:\.[0-4])(?!\d)/.test(image);
-  if (command === undefined || first?.text !== 'mongod' || isOld || words.some(({ text }) => /^(?:--bind_ip|--config|-f$)/.test(text)))
+  if (
+    command === undefined ||
+    first?.text !== 'mongod' ||
+    isOld ||
+    words.some(({ text }) => /^(?:--bind_ip|--config|-f$)/.test(text))
+  )
     return [];
   return [{ address: '127.0.0.1', setting: first, isSure: true, lacks: '--bind_ip_all' }];
 }
 
 /** Whether only a setting with the number of another port could make the program listen there. */
-function hasOwnPorts(image: ImageDefinition, container: Container, settings: ContainerSettings, options: readonly string[]): boolean {
+function hasOwnPorts(
+  image: ImageDefinition,
+  container: Container,
+  settings: ContainerSettings,
+  options: readonly string[],
+): boolean {
   // The files of these images name only the ports that the simulation needs.
   if (image.component !== undefined || image.operator !== undefined || !settings.hasAllVariables) return false;
-  if (settings.unknownMounts.some((path) => WEB_SERVER_FOLDERS.test(path) && !isWithin(path, '/etc/localtime'))) return false;
+  if (settings.unknownMounts.some((path) => WEB_SERVER_FOLDERS.test(path) && !isWithin(path, '/etc/localtime')))
+    return false;
   // This is redis-server --sentinel under another name.
   if (settings.words[0]?.text.endsWith('-sentinel')) return false;
   const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => ({ path: mountPath }));
   const env = [...settings.variables].map(([name, { text }]) => ({ name, value: text }));
-  // An option of a database or of a server with one port opens no port without naming it, unless it switches a web interface on.
+  // An option of a database or of a server with one port opens no port without naming it, unless it switches a web
+  // interface on.
   const isPlain = image.server !== undefined && (image.protocol === 'tcp' || image.ports?.length === 1);
   const opening = isPlain ? options.filter((option) => /^--(?:http|rest$|sentinel|cluster)/.test(option)) : options;
   return !isConfigured(image, { mounts, env }, opening);
@@ -220,20 +250,43 @@ function nginxListening(nginx: NginxSettings, ofImage: readonly number[], declar
     else local.push({ address, port: Number(number), setting: file, isSure: nginx.isComplete });
   }
   // A server without `listen` uses port 80.
-  const servers = nginx.directives.flatMap(({ name, parent }, index) => (name === 'server' && parent !== 'upstream' ? [index] : []));
-  if (servers.some((start, at) => !nginx.directives.slice(start, servers[at + 1]).some(({ name }) => name === 'listen'))) ports.add(80);
+  const servers = nginx.directives.flatMap(({ name, parent }, index) =>
+    name === 'server' && parent !== 'upstream' ? [index] : [],
+  );
+  if (
+    servers.some((start, at) => !nginx.directives.slice(start, servers[at + 1]).some(({ name }) => name === 'listen'))
+  )
+    ports.add(80);
   const loopbacks = local.filter(({ port = 0 }) => !ports.has(port));
-  return { program: { name: 'nginx' }, ports: [...(isSure ? ports : new Set([...ports, ...ofImage, ...declared]))], isSure, loopbacks };
+  return {
+    program: { name: 'nginx' },
+    ports: [...(isSure ? ports : new Set([...ports, ...ofImage, ...declared]))],
+    isSure,
+    loopbacks,
+  };
 }
 
 function declaredPorts({ ports = [], livenessProbe, readinessProbe, startupProbe }: Container): readonly number[] {
-  const probed = [livenessProbe, readinessProbe, startupProbe].map((probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port);
-  return [...new Set([...ports.map(({ containerPort }) => containerPort), ...probed.filter((port) => typeof port === 'number')])];
+  const probed = [livenessProbe, readinessProbe, startupProbe].map(
+    (probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port,
+  );
+  return [
+    ...new Set([
+      ...ports.map(({ containerPort }) => containerPort),
+      ...probed.filter((port) => typeof port === 'number'),
+    ]),
+  ];
 }
 
 /** The files of nginx were read for their ports, so a number elsewhere in them is that of another server. */
-function mentions({ variables, words, files }: ContainerSettings, port: number, { isSure }: { readonly isSure: boolean }): boolean {
+function mentions(
+  { variables, words, files }: ContainerSettings,
+  port: number,
+  { isSure }: { readonly isSure: boolean },
+): boolean {
   const number = new RegExp(`(?<![\\d.])${port}(?![\\d.])`);
-  const otherFiles = [...files].flatMap(([path, file]) => (isSure && /^\/(?:etc|usr\/share)\/nginx\//.test(path) ? [] : [file]));
+  const otherFiles = [...files].flatMap(([path, file]) =>
+    isSure && /^\/(?:etc|usr\/share)\/nginx\//.test(path) ? [] : [file],
+  );
   return [...variables.values(), ...words, ...otherFiles].some(({ text }) => number.test(text));
 }

@@ -24,7 +24,10 @@ const MADE_UP = flowManifest('Secret', 'made-up, annotations: { kubelab.example/
 function workloadText(name: string, image: string, settings: string): string {
   const env = (settings.match(/\S+/g) ?? []).map((pair) => {
     const [, variable, value] = /^(\w+)=(.*)$/.exec(pair) ?? [];
-    return { name: variable, ...(value === 'secret' ? { valueFrom: { secretKeyRef: { name: 'made-up', key: 'pw' } } } : { value }) };
+    return {
+      name: variable,
+      ...(value === 'secret' ? { valueFrom: { secretKeyRef: { name: 'made-up', key: 'pw' } } } : { value }),
+    };
   });
   return flowWorkload(name, { image, container: `env: ${JSON.stringify(env)}` });
 }
@@ -38,7 +41,9 @@ function loginOf(server: keyof typeof SERVERS, settings: string): string {
   const [client, database] = objects.map(workloadOf) as [Workload, Workload];
   const [address] = allAddressesOf(client, around);
   const found = address && loginAt(client, address, [database], around);
-  return found === undefined ? 'none' : `${found.evidence} ${found.login.user}:${found.login.password}/${found.login.database}`;
+  return found === undefined
+    ? 'none'
+    : `${found.evidence} ${found.login.user}:${found.login.password}/${found.login.database}`;
 }
 
 test.each<[keyof typeof SERVERS, string, string]>([
@@ -46,7 +51,11 @@ test.each<[keyof typeof SERVERS, string, string]>([
   ['postgres', 'DB_HOST=db DB_USER=ann DB_PASSWORD=x DB_NAME=orders APP_NAME=shop', 'stated ann:x/orders'],
   ['postgres', 'PGHOST=db PGUSER=ann PGPASSWORD=x PGDATABASE=orders', 'stated ann:x/orders'],
   ['postgres', 'KC_DB_URL_HOST=db KC_DB_USERNAME=ann KC_DB_PASSWORD=x KC_ADMIN_PASSWORD=y', 'stated ann:x/postgres'],
-  ['postgres', 'SPRING_DATASOURCE_URL=jdbc:postgresql://db/a SPRING_DATASOURCE_USERNAME=u SPRING_DATASOURCE_PASSWORD=x', 'stated u:x/a'],
+  [
+    'postgres',
+    'SPRING_DATASOURCE_URL=jdbc:postgresql://db/a SPRING_DATASOURCE_USERNAME=u SPRING_DATASOURCE_PASSWORD=x',
+    'stated u:x/a',
+  ],
   ['postgres', 'CONNECTION=Host=db;Username=ann;Password=x;Database=orders', 'stated ann:x/orders'],
   ['postgres', 'DB_HOST=db DB_PASSWORD=x', 'likely shop:x/postgres'],
   ['postgres', 'DB_HOST=db POSTGRES_USER=ann POSTGRES_PASSWORD=x', 'likely ann:x/postgres'],
@@ -56,7 +65,11 @@ test.each<[keyof typeof SERVERS, string, string]>([
   ['postgres', 'DB_HOST=db DB_USER=ann DB_PASSWORD=secret', 'none'],
   ['postgres with a made-up password', 'DB_HOST=db DB_USER=ann DB_PASSWORD=y', 'none'],
   ['postgres with a password file', 'DB_HOST=db DB_USER=ann DB_PASSWORD=x', 'guessed ann:x/postgres'],
-  ['mysql', 'database__connection__host=db database__connection__user=ann database__connection__password=x', 'stated ann:x/'],
+  [
+    'mysql',
+    'database__connection__host=db database__connection__user=ann database__connection__password=x',
+    'stated ann:x/',
+  ],
   ['mysql', 'MYSQL_HOST=db MYSQL_PASSWORD=pw', 'likely shop:pw/'],
   ['mysql', 'MYSQL_HOST=db MYSQL_PASSWORD=top', 'likely root:top/'],
   ['redis', 'REDIS_URL=redis://db:6379/0', 'stated :/0'],

@@ -45,7 +45,11 @@ const SERVERS: readonly (readonly [DatabaseProduct, RegExp])[] = [
   ['Redis', /\bredis-server\b/],
 ];
 /** The keys in a connection string, or in the query of a URL. */
-const KEYS: Readonly<Record<LoginPart, string>> = { user: 'user(?: ?id|name)?|uid', password: 'password|pwd', database: 'database|dbname' };
+const KEYS: Readonly<Record<LoginPart, string>> = {
+  user: 'user(?: ?id|name)?|uid',
+  password: 'password|pwd',
+  database: 'database|dbname',
+};
 const ADDRESS_ENDING = /_?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|SERVERS?|ENDPOINT|URL|URI)$/;
 /** A pipeline or a secret store fills in `${NAME}`, `$(NAME)`, `__NAME__` or `vault:path`. */
 const UNRESOLVED = /\$[({]|^\$\w+$|^(?:__\w+__|%\w+%)$|^(?:vault:|ref\+|ENC[[(]|<path:|(?:op|sm|ssm):\/\/)/;
@@ -62,8 +66,16 @@ interface Credential extends Pick<Setting, 'text' | 'path'> {
   readonly isStated: boolean;
 }
 
-/** Undefined if none of the `servers` behind the address is such a database, or if kubelab has made up what decides the login. */
-export function loginAt(client: Workload, address: Address, servers: readonly Workload[], around: Surroundings): ClientLogin | undefined {
+/**
+ * Undefined if none of the `servers` behind the address is such a database, or if kubelab has made up what decides the
+ * login.
+ */
+export function loginAt(
+  client: Workload,
+  address: Address,
+  servers: readonly Workload[],
+  around: Surroundings,
+): ClientLogin | undefined {
   const placed = client.containers.find((each) =>
     addressesOf(client, each, around).some(({ setting }) => isSame(setting, address.setting)),
   );
@@ -73,7 +85,8 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
   if (placed === undefined || database === undefined || !isSetting) return undefined;
   const settings = settingsOf(client, placed, around);
   const { product } = database;
-  const read = (part: LoginPart): Credential | undefined => inAddress(address, part) ?? inVariables(settings, address, part, product);
+  const read = (part: LoginPart): Credential | undefined =>
+    inAddress(address, part) ?? inVariables(settings, address, part, product);
   const [user, password, name] = [read('user'), read('password'), read('database')];
   const texts = [user, password, name].flatMap((each) => each?.text ?? []);
   // If both sides read the password from one key, its value doesn't matter, and the user's name can still be wrong.
@@ -85,7 +98,8 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
   const isMadeUp = (setting: Setting): boolean => isOwnGuess(setting) && texts.includes(setting.text);
   if (texts.some(isUnresolved) || [...settings.variables.values()].some(isMadeUp)) return undefined;
   const isUnknown = ([name, setting]: readonly [string, Setting]): boolean =>
-    isOwnGuess(setting) || (isUnresolved(setting.text) && Object.values(LOGIN_NAMES).some((pattern) => pattern.test(name)));
+    isOwnGuess(setting) ||
+    (isUnresolved(setting.text) && Object.values(LOGIN_NAMES).some((pattern) => pattern.test(name)));
   if ([...database.settings.variables].some(isUnknown)) return undefined;
   const login = {
     product,
@@ -97,14 +111,22 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
   const found = hasUnreadAccounts(database) ? 'guessed' : evidenceOf({ user, password }, address, settings, product);
   // A database whose Secret comes from elsewhere may have further accounts.
   const evidence = sharesPassword && found === 'stated' ? 'likely' : found;
-  return { login, evidence, hasUser: user !== undefined || product === 'Redis', path: password?.path ?? address.setting.path };
+  return {
+    login,
+    evidence,
+    hasUser: user !== undefined || product === 'Redis',
+    path: password?.path ?? address.setting.path,
+  };
 }
 
 function isUnresolved(text: string): boolean {
   return UNRESOLVED.test(text) || hasTemplateMark(text);
 }
 
-/** MongoDB looks for a user in the database of the URL, unless `authSource` names another. It writes such a user as `name@database`. */
+/**
+ * MongoDB looks for a user in the database of the URL, unless `authSource` names another. It writes such a user as
+ * `name@database`.
+ */
 function authDatabaseOf(address: Address): string {
   const { text } = address.setting;
   if (!/^mongodb:\/\/[^/]*@/.test(text)) return '';
@@ -130,9 +152,13 @@ function databasesIn(server: Workload, around: Surroundings): readonly Database[
 
 /** Reads `scheme://user:password@host/database`, and keys such as `password=…`. */
 function inAddress({ setting: { text, path } }: Address, part: LoginPart): Credential | undefined {
-  const [, user, password, database] = /:\/\/(?:([^:@/\s]*)(?::([^/\s]*))?@)?[^@/?\s]*(?:\/([^/?;\s]*))?/.exec(text) ?? [];
+  const [, user, password, database] =
+    /:\/\/(?:([^:@/\s]*)(?::([^/\s]*))?@)?[^@/?\s]*(?:\/([^/?;\s]*))?/.exec(text) ?? [];
   const inUrl = { user, password, database }[part];
-  const afterKey = new RegExp(String.raw`(?:^|[?&;\s])(?:${KEYS[part]}) *= *(?:'([^']*)'|"([^"]*)"|([^&;\s]*))`, 'i').exec(text);
+  const afterKey = new RegExp(
+    String.raw`(?:^|[?&;\s])(?:${KEYS[part]}) *= *(?:'([^']*)'|"([^"]*)"|([^&;\s]*))`,
+    'i',
+  ).exec(text);
   const written = inUrl || afterKey?.slice(1).find(Boolean);
   if (!written) return undefined;
   return { text: text.includes('://') ? withoutEscapes(written) : written, path, isStated: true };
@@ -146,7 +172,9 @@ function withoutEscapes(text: string): string {
   }
 }
 
-/** `DB_PASSWORD` belongs to `DB_HOST`. Without such a partner, the only variable that is named after the product counts. */
+/**
+ * `DB_PASSWORD` belongs to `DB_HOST`. Without such a partner, the only variable that is named after the product counts.
+ */
 function inVariables(
   { variables }: ContainerSettings,
   address: Address,
@@ -176,7 +204,9 @@ function isOfDatabases(start: string, prefix: string): boolean {
 /** A client that names no user gets the benefit of the doubt: it logs in as the owner of the database. */
 function usualUser({ product, settings: { variables } }: Database, password: string | undefined): string {
   const valuesOf = (part: LoginPart): readonly string[] =>
-    [...variables].flatMap(([name, { text }]) => (LOGIN_NAMES[part].test(name) && !/REPLICATION|ROOT_PASS/.test(name) ? text : []));
+    [...variables].flatMap(([name, { text }]) =>
+      LOGIN_NAMES[part].test(name) && !/REPLICATION|ROOT_PASS/.test(name) ? text : [],
+    );
   const [owner] = valuesOf('user');
   if (product === 'Redis' || (product === 'MongoDB' && password === undefined)) return '';
   if (product === 'PostgreSQL') return owner ?? 'postgres';
@@ -195,20 +225,30 @@ function evidenceOf(
   const hasUser = product === 'Redis' || user?.isStated === true;
   if (place.in === 'command' && password?.isStated !== true) return 'guessed';
   if (password !== undefined) return password.isStated && hasUser && use !== 'mention' ? 'stated' : 'likely';
-  const mayGivePassword = [...variables.keys(), ...words.map(({ text }) => text)].filter((name) => /PASS|PWD|AUTH/i.test(name));
-  if (mayGivePassword.some((name) => PRODUCT_NAMES[product].test(name.toUpperCase())) || files.size > 0 || !hasAllVariables)
+  const mayGivePassword = [...variables.keys(), ...words.map(({ text }) => text)].filter((name) =>
+    /PASS|PWD|AUTH/i.test(name),
+  );
+  if (
+    mayGivePassword.some((name) => PRODUCT_NAMES[product].test(name.toUpperCase())) ||
+    files.size > 0 ||
+    !hasAllVariables
+  )
     return 'guessed';
   // Programs take such a URL as it is. JDBC, and a plain host, leave the password to other settings.
-  const isWholeUrl = scheme !== undefined && !setting.text.startsWith('jdbc:') && (product === 'Redis' || product === 'MongoDB');
+  const isWholeUrl =
+    scheme !== undefined && !setting.text.startsWith('jdbc:') && (product === 'Redis' || product === 'MongoDB');
   if (isWholeUrl && unknownMounts.length + mayGivePassword.length === 0) return 'stated';
   return isWholeUrl || product === 'Redis' ? 'likely' : 'guessed';
 }
 
 /** Simplified: the simulated databases make users only from their usual variables, and from plain SQL. */
-function hasUnreadAccounts({ settings: { variables, files, words, unknownMounts, hasAllVariables } }: Database): boolean {
+function hasUnreadAccounts({
+  settings: { variables, files, words, unknownMounts, hasAllVariables },
+}: Database): boolean {
   const hasOwnWay = [...variables.keys()].some((name) => /_FILE$|RANDOM|^MONGODB_(?:EXTRA_)?USERNAME/.test(name));
   const texts = [...files.values(), ...words].map(({ text }) => text);
-  const hasScripts = unknownMounts.some((path) => path.startsWith(START_SCRIPTS)) || texts.some((text) => MANAGES_ACCOUNTS.test(text));
+  const hasScripts =
+    unknownMounts.some((path) => path.startsWith(START_SCRIPTS)) || texts.some((text) => MANAGES_ACCOUNTS.test(text));
   return hasOwnWay || hasScripts || !hasAllVariables;
 }
 

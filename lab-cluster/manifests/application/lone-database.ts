@@ -22,6 +22,10 @@ export function loneDatabaseOf(workload: Workload, around: Surroundings): LoneDa
   if (setOnce.length === 0 || (command ?? args ?? lifecycle?.postStart) !== undefined) return undefined;
   const { variables, hasAllVariables } = settingsOf(workload, placed, around);
   if (!hasAllVariables || [...variables.keys()].some((key) => /REPLICA|MASTER|PRIMARY/.test(key))) return undefined;
-  if (mountsOf(placed, workload).some(({ at, isProjected }) => isProjected && !at.includes('/run/secrets'))) return undefined;
-  return { name, setup: new Map([...variables].filter(([key]) => setOnce.includes(key)).map(([key, { text }]) => [key, text])) };
+  if (mountsOf(placed, workload).some(({ at, isProjected }) => isProjected && !at.includes('/run/secrets')))
+    return undefined;
+  return {
+    name,
+    setup: new Map([...variables].filter(([key]) => setOnce.includes(key)).map(([key, { text }]) => [key, text])),
+  };
 }

@@ -1,4 +1,5 @@
-// Finds the object that a field names. If it is absent, this says whether it is missing or may exist elsewhere, and what was meant.
+// Finds the object that a field names. If it is absent, this says whether it is missing or may exist elsewhere, and
+// what was meant.
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { listed } from '../../base/text/phrases.ts';
@@ -25,7 +26,10 @@ export interface Missing {
   readonly elsewhere?: string | undefined;
 }
 
-/** Whether an object with a similar name could serve instead. For a Secret that an operator makes, it gets the custom resource. */
+/**
+ * Whether an object with a similar name could serve instead. For a Secret that an operator makes, it gets the custom
+ * resource.
+ */
 export type Fit = (object: KubeObject, likeness: Likeness) => boolean;
 
 /** In files, an absent object is missing only if a near miss shows the mistake. */
@@ -34,7 +38,8 @@ export function lookUp<T extends KubeObject>(wants: ObjectName, around: Surround
   if (objects.length > 0) return { is: 'present', objects };
   const { kind, name } = wants;
   const maker = kind === 'Secret' ? around.index(secretMakers).get(name)?.[0] : undefined;
-  if (maker !== undefined) return { is: 'unknown', why: `the operator of ${maker.kind} ${maker.metadata.name} creates Secret ${name}` };
+  if (maker !== undefined)
+    return { is: 'unknown', why: `the operator of ${maker.kind} ${maker.metadata.name} creates Secret ${name}` };
   if (isUnreadable(wants, around)) return { is: 'unknown', why: `the manifest of ${kind} ${name} cannot be read` };
   const [near = generatedElsewhere(wants, around), ...others] = nearObjects(wants, around, fits);
   const further = others.filter(({ likeness }) => likeness === near?.likeness);
@@ -48,15 +53,23 @@ export function hasMistypedNamespace(object: KubeObject, around: Surroundings): 
   return meantNamespace(object, around) !== undefined;
 }
 
-/** The namespace of which that of the object is a mistyped form: one that the files create, or that far more objects have. */
-export function meantNamespace({ metadata: { namespace: name } }: KubeObject, around: Surroundings): string | undefined {
+/**
+ * The namespace of which that of the object is a mistyped form: one that the files create, or that far more objects
+ * have.
+ */
+export function meantNamespace(
+  { metadata: { namespace: name } }: KubeObject,
+  around: Surroundings,
+): string | undefined {
   if (name === undefined || around.scope === 'cluster' || BUILT_IN_NAMESPACES.includes(name)) return undefined;
   const wants = { kind: 'Namespace', name };
   if (around.named(wants).length > 0 || isUnreadable(wants, around)) return undefined;
   const { members, names } = around.index(namespaceUse);
   const sizeOf = (namespace: string): number => members.get(namespace)?.length ?? 0;
   const isEstablished = (other: string): boolean =>
-    BUILT_IN_NAMESPACES.includes(other) || around.named({ ...wants, name: other }).length > 0 || sizeOf(other) >= 2 * sizeOf(name);
+    BUILT_IN_NAMESPACES.includes(other) ||
+    around.named({ ...wants, name: other }).length > 0 ||
+    sizeOf(other) >= 2 * sizeOf(name);
   return names.near(name).find((near) => near.likeness === 'typo' && isEstablished(near.name))?.name;
 }
 
@@ -66,13 +79,16 @@ function namespaceUse({ objects }: Surroundings): {
   readonly members: ReadonlyMap<string, readonly KubeObject[]>;
   readonly names: NameIndex;
 } {
-  const members = grouped(objects, ({ kind, metadata }) => [kind === 'Namespace' ? metadata.name : (metadata.namespace ?? 'default')]);
+  const members = grouped(objects, ({ kind, metadata }) => [
+    kind === 'Namespace' ? metadata.name : (metadata.namespace ?? 'default'),
+  ]);
   return { members, names: new NameIndex([...members.keys(), ...BUILT_IN_NAMESPACES]) };
 }
 
 /** `; shop exists`, `; the namespace shop has one`, or ''. */
 export function hintOf({ near, elsewhere }: Missing): string {
-  const other = elsewhere === undefined || near?.likeness === 'typo' ? [] : [`the namespace ${elsewhere} has one with this name`];
+  const other =
+    elsewhere === undefined || near?.likeness === 'typo' ? [] : [`the namespace ${elsewhere} has one with this name`];
   const hints = [...other, ...(near === undefined ? [] : [`${near.name} exists${other.length > 0 ? ' here' : ''}`])];
   return hints.length === 0 ? '' : `; ${hints.join(', and ')}`;
 }
@@ -101,9 +117,13 @@ export function namesAround(kind: string, namespace: string | undefined, around:
     // A manifest with generateName has only the beginning of its name.
     const named = around.ofKind(kind).filter(({ metadata }) => metadata.name !== metadata.generateName);
     const makers = kind === 'Secret' ? [...around.index(secretMakers)] : [];
-    const made = makers.flatMap(([name, all]) => all.map((maker) => ({ ...maker, metadata: { ...maker.metadata, name } })));
+    const made = makers.flatMap(([name, all]) =>
+      all.map((maker) => ({ ...maker, metadata: { ...maker.metadata, name } })),
+    );
     const groups = grouped([...named, ...made], ({ metadata }) => ['*', metadata.namespace ?? '']);
-    ofKind = new Map([...groups].map(([space, objects]) => [space, new NameIndex(objects.map(({ metadata }) => metadata.name))]));
+    ofKind = new Map(
+      [...groups].map(([space, objects]) => [space, new NameIndex(objects.map(({ metadata }) => metadata.name))]),
+    );
     known.set(kind, ofKind);
   }
   return (namespace === undefined ? ['*'] : [namespace, '']).flatMap((space) => ofKind.get(space) ?? []);
@@ -114,11 +134,17 @@ function nameIndexes(): Map<string, ReadonlyMap<string, NameIndex>> {
 }
 
 /** In files, an object with more or fewer words has its own purpose if something uses it by its right name. */
-function nearObjects({ kind, namespace, name }: ObjectName, around: Surroundings, fits: Fit = () => true): readonly NearName[] {
+function nearObjects(
+  { kind, namespace, name }: ObjectName,
+  around: Surroundings,
+  fits: Fit = () => true,
+): readonly NearName[] {
   const indexes = namesAround(kind, namespace, around);
   const isFit = (near: NearName): boolean => {
     const objects = around.named({ kind, namespace, name: near.name });
-    return (objects.length > 0 ? objects : (around.index(secretMakers).get(near.name) ?? [])).some((object) => fits(object, near.likeness));
+    return (objects.length > 0 ? objects : (around.index(secretMakers).get(near.name) ?? [])).some((object) =>
+      fits(object, near.likeness),
+    );
   };
   const all = indexes.flatMap((index) => index.near(name)).filter(isFit);
   const isUnused = (other: string): boolean => !around.index(namesInUse).has(`${kind}/${other}`);
@@ -137,7 +163,9 @@ function nearObjects({ kind, namespace, name }: ObjectName, around: Surroundings
   return all.filter((near) => near.likeness !== 'affix' || (!/Class$|\./.test(kind) && isUnused(near.name)));
 }
 
-/** Kustomize adds its suffix only to the references in the generator's namespace, so nothing uses the generated object. */
+/**
+ * Kustomize adds its suffix only to the references in the generator's namespace, so nothing uses the generated object.
+ */
 function generatedElsewhere({ kind, name }: ObjectName, around: Surroundings): NearName | undefined {
   if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
   return namesAround(kind, undefined, around)
@@ -160,10 +188,17 @@ function unreadableNames({ unreadable }: Surroundings): ReadonlySet<string> {
   return new Set([...names, ...unreadable.flatMap(({ kind }) => (kindsWithPods.includes(kind) ? ['Pod/'] : []))]);
 }
 
-/** Custom resources from which an operator makes a Secret: those of cert-manager, External Secrets, Sealed Secrets and similar ones. */
+/**
+ * Custom resources from which an operator makes a Secret: those of cert-manager, External Secrets, Sealed Secrets and
+ * similar ones.
+ */
 export function secretMakers({ objects }: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
   return grouped(objects, (object) => {
-    if (!/^(?:Certificate|\w*Secret\w*|OnePasswordItem|KafkaUser)\./.test(kindKeyOf(object)) || object.kind.endsWith('Store')) return [];
+    if (
+      !/^(?:Certificate|\w*Secret\w*|OnePasswordItem|KafkaUser)\./.test(kindKeyOf(object)) ||
+      object.kind.endsWith('Store')
+    )
+      return [];
     const names = madeSecretNames(object);
     return names.length > 0 ? names : [object.metadata.name];
   });

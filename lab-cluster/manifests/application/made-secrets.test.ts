@@ -4,7 +4,11 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { madeSecretNames } from './made-secrets.ts';
 
 test.each([
-  ['InfisicalSecret', { managedSecretReference: { secretName: 'a' }, managedKubeSecretReferences: [{ secretName: 'b' }] }, ['a', 'b']],
+  [
+    'InfisicalSecret',
+    { managedSecretReference: { secretName: 'a' }, managedKubeSecretReferences: [{ secretName: 'b' }] },
+    ['a', 'b'],
+  ],
   ['DopplerSecret', { tokenSecret: { name: 'token' }, managedSecret: { name: 'a' } }, ['a']],
   ['AzureKeyVaultSecret', { vault: { name: 'safe' }, output: { secret: { name: 'a' } } }, ['a']],
   ['SopsSecret', { secretTemplates: [{ name: 'a' }, { name: 'b' }] }, ['a', 'b']],

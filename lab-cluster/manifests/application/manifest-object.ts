@@ -17,11 +17,15 @@ import { conformCustom } from './custom-shapes.ts';
 import { isSops, sopsStandIn } from './sops.ts';
 
 /**
- * Undefined if the API server would reject it for more than unknown fields. `namespace` is for a manifest that names none.
- * A Secret has its `stringData`, and the same values in `data`. Of a custom resource, rules can trust only the metadata, and the
- * fields of the Gateway API that `api/gateway/types.ts` has.
+ * Undefined if the API server would reject it for more than unknown fields. `namespace` is for a manifest that names
+ * none. A Secret has its `stringData`, and the same values in `data`. Of a custom resource, rules can trust only the
+ * metadata, and the fields of the Gateway API that `api/gateway/types.ts` has.
  */
-export function objectOfManifest(manifest: unknown, namespace?: string, release = BASE_RELEASE): KubeObject | undefined {
+export function objectOfManifest(
+  manifest: unknown,
+  namespace?: string,
+  release = BASE_RELEASE,
+): KubeObject | undefined {
   return converted(manifest, namespace, release, (kind, object) => validateCreate(kind, object, release).length === 0);
 }
 
@@ -37,7 +41,10 @@ export function hasWrittenReplicas(object: KubeObject): boolean {
   return withReplicas.has(valueAt(object, ['spec']) as object);
 }
 
-/** By a Pod's spec: its own resources without the defaults that follow admission, which depend on the namespace's LimitRanges. */
+/**
+ * By a Pod's spec: its own resources without the defaults that follow admission, which depend on the namespace's
+ * LimitRanges.
+ */
 const earlyResources = new WeakMap<object, PodSpec['resources']>();
 
 export function resourcesBeforeAdmission(spec: PodSpec): PodSpec['resources'] {
@@ -58,12 +65,15 @@ function converted(
   // A version that Kubernetes has removed has other fields than the kind that the rules know.
   if (kind === undefined && (isServedGroup(group) || !group.includes('.'))) return undefined;
   const copy: Record<string, unknown> = cloneValue(manifest);
-  if (kind === undefined ? !conformCustom(copy) : conformShape(kind, copy, release).some(({ what }) => what !== 'unknown'))
+  if (
+    kind === undefined ? !conformCustom(copy) : conformShape(kind, copy, release).some(({ what }) => what !== 'unknown')
+  )
     return undefined;
   const metadata = (copy['metadata'] ??= {}) as Record<string, unknown>;
   const name = stringAt(metadata, 'name') || stringAt(metadata, 'generateName');
   if (!name) return undefined;
-  const isClusterWide = kind?.namespaced === false || (projectOf(group, kindName) !== undefined && isClusterScoped(group, kindName));
+  const isClusterWide =
+    kind?.namespaced === false || (projectOf(group, kindName) !== undefined && isClusterScoped(group, kindName));
   const written = isClusterWide ? undefined : stringAt(metadata, 'namespace') || namespace;
   const object = copy as unknown as KubeObject;
   if (kind !== undefined) {
@@ -79,7 +89,8 @@ function converted(
     if (!isValid(kind, object)) return undefined;
     if (stringData !== undefined) copy['stringData'] = stringData;
   }
-  if (typeof valueAt(manifest, ['spec', 'replicas']) === 'number' && isMap(copy['spec'])) withReplicas.add(copy['spec']);
+  if (typeof valueAt(manifest, ['spec', 'replicas']) === 'number' && isMap(copy['spec']))
+    withReplicas.add(copy['spec']);
   const { namespace: _, ...rest } = object.metadata;
   return { ...object, metadata: { ...rest, name, ...(written !== undefined && { namespace: written }) } };
 }

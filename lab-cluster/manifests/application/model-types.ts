@@ -1,4 +1,5 @@
-// What the model of an application says about objects: their links, their mistakes, and what the simulation only assumes. Plain data.
+// What the model of an application says about objects: their links, their mistakes, and what the simulation only
+// assumes. Plain data.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { MistakeName } from '../../base/causes/catalogue.ts';
@@ -37,7 +38,10 @@ export interface LinkEnds {
   readonly targets: readonly KubeObject[];
 }
 
-/** `routes`: to a Service. `selects`: from a Service. `needs`: configuration, storage or an identity. `calls`: from a workload. */
+/**
+ * `routes`: to a Service. `selects`: from a Service. `needs`: configuration, storage or an identity. `calls`: from a
+ * workload.
+ */
 export type LinkRole = 'routes' | 'selects' | 'needs' | 'grants' | 'governs' | 'calls';
 
 export type LinkState =
@@ -56,29 +60,42 @@ export interface Mistake {
   /** The object with the faulty field, and that field. The last steps of the path may be missing in the object. */
   readonly object: KubeObject;
   readonly path: Path;
-  /** Identifies a cause that several fields or objects can share, such as an absent Secret. Default: the cause is this field. */
+  /**
+   * Identifies a cause that several fields or objects can share, such as an absent Secret. Default: the cause is this
+   * field.
+   */
   readonly about?: Evidence | undefined;
   /** Tells it from other mistakes with the same name in the same field. */
   readonly evidence?: Evidence | undefined;
   /** The effect, to follow the object's name: `has no endpoints`. */
   readonly state: string;
   /**
-   * Present if the status of a pod would show the mistake: `at-start` before it is ready, `later` through restarts. A pod that runs well
-   * then contradicts it. Other mistakes, such as lost data, never show there.
+   * Present if the status of a pod would show the mistake: `at-start` before it is ready, `later` through restarts. A
+   * pod that runs well then contradicts it. Other mistakes, such as lost data, never show there.
    */
   readonly stopsPod?: 'at-start' | 'later' | undefined;
-  /** The cause with its near miss, as a clause without an end: `no pod has the label app=shoop, but there is app=shop`. */
+  /**
+   * The cause with its near miss, as a clause without an end: `no pod has the label app=shoop, but there is app=shop`.
+   */
   readonly because: string;
   readonly repair: Repair;
   /** The same manifest works on a cluster with another controller or driver. */
   readonly isOfCluster?: true;
-  /** An object that the model hasn't seen would remove it, such as the Secret that it misses, or a LimitRange with defaults. */
+  /**
+   * An object that the model hasn't seen would remove it, such as the Secret that it misses, or a LimitRange with
+   * defaults.
+   */
   readonly restsOnAbsence?: boolean;
-  /** The missing object's name has more or fewer words than that of an existing one. That's only a weak sign of a slip. */
+  /**
+   * The missing object's name has more or fewer words than that of an existing one. That's only a weak sign of a slip.
+   */
   readonly hasLooseMatch?: true;
   /** It happens on a cloud's disk, which belongs to root and has lost+found, but not in a plain folder. */
   readonly restsOnDisk?: boolean;
-  /** The object at the other end: the workload that a selector probably meant, or the Service that a call does not reach. */
+  /**
+   * The object at the other end: the workload that a selector probably meant, or the Service that a call does not
+   * reach.
+   */
   readonly other?: KubeObject | undefined;
   readonly note?: Note | undefined;
 }
@@ -94,7 +111,10 @@ export type Clause = Pick<Finding, 'because'>;
 /** Names and numbers, never our own words. */
 type Evidence = readonly (string | number | undefined)[];
 
-/** For the note in the Application picture. The default is the title of the mistake's name, and the values of its only edit. */
+/**
+ * For the note in the Application picture. The default is the title of the mistake's name, and the values of its only
+ * edit.
+ */
 export interface Note {
   readonly title?: string | undefined;
   readonly wrong?: NoteRow | undefined;
@@ -104,13 +124,16 @@ export interface Note {
 }
 
 /**
- * `fails`: it does not work as written, so the object is broken. `can-hang`: it works now, and stops at an update, an eviction or
- * another event. `may-fail`: it fails unless the program or the cluster does something that the objects do not show.
+ * `fails`: it does not work as written, so the object is broken. `can-hang`: it works now, and stops at an update, an
+ * eviction or another event. `may-fail`: it fails unless the program or the cluster does something that the objects do
+ * not show.
  */
 export type Outcome = 'fails' | 'can-hang' | 'may-fail';
 
 export type Repair = Advice & {
-  /** The same as changes of the mistake's object, if only one repair makes sense. The editor offers them as a quick fix. */
+  /**
+   * The same as changes of the mistake's object, if only one repair makes sense. The editor offers them as a quick fix.
+   */
   readonly edits?: readonly FieldEdit[] | undefined;
 };
 
@@ -133,7 +156,10 @@ export type AssumedFacts = string & { readonly isAssumedFacts: true };
 
 export interface AssumedWords {
   readonly facts: AssumedFacts;
-  /** A sentence without an end: `kubelab does not know the image shop:1, and assumes that it starts and listens on port 8080`. */
+  /**
+   * A sentence without an end: `kubelab does not know the image shop:1, and assumes that it starts and listens on port
+   * 8080`.
+   */
   readonly text: string;
   /** The same without the object's name, if `text` has it. */
   readonly summary?: string;
@@ -141,7 +167,10 @@ export interface AssumedWords {
   readonly next: string;
 }
 
-/** `stand-in`: for something that the real cluster must have. `substitute`: for a part of the user's own object. `limit`: met in a run. */
+/**
+ * `stand-in`: for something that the real cluster must have. `substitute`: for a part of the user's own object.
+ * `limit`: met in a run.
+ */
 export type AssumptionName =
   | 'unknown-image'
   | 'stand-in-image'

@@ -6,7 +6,16 @@ import { activityOf } from './activity.ts';
 import { defineWording, mistakeOf } from './finding.ts';
 import { nameOf } from './hazards/reading/neighbours.ts';
 import { plainKind } from './links/known-kinds/name-fields.ts';
-import { type Fit, type Found, hasMistypedNamespace, hintOf, isUnreadable, lookUp, type Missing, namesAround } from './look-up.ts';
+import {
+  type Fit,
+  type Found,
+  hasMistypedNamespace,
+  hintOf,
+  isUnreadable,
+  lookUp,
+  type Missing,
+  namesAround,
+} from './look-up.ts';
 import type { Finding, Link, LinkEnds, Note, ObjectName, Repair } from './model-types.ts';
 import { type NearName, stemOf } from './near-miss.ts';
 import { rows } from './note-rows.ts';
@@ -62,7 +71,10 @@ const causes = defineWording({
 
 /** `absence` says what happens without the object. `optional`: nothing, so the link is never broken. */
 export function namedLink(need: Need, absence: Absence | 'optional', around: Surroundings): Link {
-  const found = absence === 'optional' ? lookUp(need.wants, around) : orNamesake(lookUp(need.wants, around, absence.fits), need, around);
+  const found =
+    absence === 'optional'
+      ? lookUp(need.wants, around)
+      : orNamesake(lookUp(need.wants, around, absence.fits), need, around);
   if (found.is === 'present') return namespaceChecked(wholeLink(need, found.objects), around);
   if (found.is === 'unknown') return unknownLink(need, found.why);
   const { name } = need.wants;
@@ -93,7 +105,13 @@ const OWN_KINDS = /^(?:Service|ConfigMap|PersistentVolumeClaim|ServiceAccount|Ro
 /** A manifest that was copied from another application still names an object of that one, and nothing uses its own. */
 function orNamesake(found: Found, { from, wants }: Need, around: Surroundings): Found {
   const { kind, namespace, name } = wants;
-  if (found.is !== 'unknown' || !OWN_KINDS.test(kind) || isUnreadable(wants, around) || namespace !== from.metadata.namespace) return found;
+  if (
+    found.is !== 'unknown' ||
+    !OWN_KINDS.test(kind) ||
+    isUnreadable(wants, around) ||
+    namespace !== from.metadata.namespace
+  )
+    return found;
   const own = stemOf(from.metadata.name.replace(/-(?:ingress|ingressroute|route|hpa|binding|rolebinding)$/, ''));
   // A proxy for logins stands in front of the application's own Service. A name with the same stem was not copied.
   if (/auth|proxy/.test(name) || name.includes(own)) return found;
@@ -144,8 +162,9 @@ export function whileActive(link: Link): Link {
 }
 
 /**
- * A manifest without a namespace goes where the command says. That is probably not the namespace of the other end of the link,
- * if the files create that namespace, and one end is the only object that names it, or the only one that names none.
+ * A manifest without a namespace goes where the command says. That is probably not the namespace of the other end of
+ * the link, if the files create that namespace, and one end is the only object that names it, or the only one that
+ * names none.
  */
 export function namespaceChecked(link: Link, around: Surroundings): Link {
   const { from, targets, wants } = link;
@@ -162,20 +181,33 @@ export function namespaceChecked(link: Link, around: Surroundings): Link {
   if (around.index(namespacesOfCommands).has(namespace)) return link;
   return brokenLink(
     link,
-    { name: 'namespace-left-out', outcome: 'may-fail', ...causes.namespaceLeftOut({ target, named, namespace, unnamed }) },
+    {
+      name: 'namespace-left-out',
+      outcome: 'may-fail',
+      ...causes.namespaceLeftOut({ target, named, namespace, unnamed }),
+    },
     targets,
   );
 }
 
-/** A binding expects an account in a namespace, and the account's manifest names none. So the command names that namespace. */
+/**
+ * A binding expects an account in a namespace, and the account's manifest names none. So the command names that
+ * namespace.
+ */
 function namespacesOfCommands(around: Surroundings): ReadonlySet<unknown> {
   const unplaced = new Set(
-    around.ofKind('ServiceAccount').flatMap(({ metadata }) => (metadata.namespace === undefined ? [metadata.name] : [])),
+    around
+      .ofKind('ServiceAccount')
+      .flatMap(({ metadata }) => (metadata.namespace === undefined ? [metadata.name] : [])),
   );
   const subjects = ['RoleBinding', 'ClusterRoleBinding']
     .flatMap((kind) => around.ofKind(kind))
     .flatMap((binding) => (valueAt(binding, ['subjects']) ?? []) as readonly ObjectName[]);
-  return new Set(subjects.filter(({ kind, name }) => kind === 'ServiceAccount' && unplaced.has(name)).map(({ namespace }) => namespace));
+  return new Set(
+    subjects
+      .filter(({ kind, name }) => kind === 'ServiceAccount' && unplaced.has(name))
+      .map(({ namespace }) => namespace),
+  );
 }
 
 function countsByNamespace({ objects }: Surroundings): ReadonlyMap<string | undefined, number> {
@@ -187,10 +219,16 @@ function countsByNamespace({ objects }: Surroundings): ReadonlyMap<string | unde
 
 /** For what a pod needs only at its start: without pods nothing is broken, and pods that run are not affected. */
 export function neededAtStart(link: Link): Link {
-  if (link.state !== 'broken' || link.mistake.outcome !== 'fails' || activityOf(link.from) !== 'running') return whileActive(link);
+  if (link.state !== 'broken' || link.mistake.outcome !== 'fails' || activityOf(link.from) !== 'running')
+    return whileActive(link);
   return {
     ...link,
-    mistake: { ...link.mistake, outcome: 'can-hang', state: wordsOf(causes.runsButCouldNotStartAgain().state), stopsPod: undefined },
+    mistake: {
+      ...link.mistake,
+      outcome: 'can-hang',
+      state: wordsOf(causes.runsButCouldNotStartAgain().state),
+      stopsPod: undefined,
+    },
   };
 }
 

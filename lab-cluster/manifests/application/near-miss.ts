@@ -1,8 +1,9 @@
-// Decides whether a name is a mistyped form of another. It is strict, because a near miss turns "may exist elsewhere" into a warning.
+// Decides whether a name is a mistyped form of another. It is strict, because a near miss turns "may exist elsewhere"
+// into a warning.
 
 /**
- * `typo`: case, separators, one or two letters, or the order of the words differ. `hash`: the existing name has kustomize's suffix.
- * `affix`: one name has more words, such as a release name. That is the weakest sign.
+ * `typo`: case, separators, one or two letters, or the order of the words differ. `hash`: the existing name has
+ * kustomize's suffix. `affix`: one name has more words, such as a release name. That is the weakest sign.
  */
 export type Likeness = 'typo' | 'hash' | 'affix';
 
@@ -35,12 +36,17 @@ interface Parts {
   readonly stem: string;
 }
 
-/** Undefined if the names are equal, unrelated, or plausibly those of siblings: `db-1` and `db-2`, `shop` and `shop-canary`. */
+/**
+ * Undefined if the names are equal, unrelated, or plausibly those of siblings: `db-1` and `db-2`, `shop` and
+ * `shop-canary`.
+ */
 export function likenessOf(written: string, existing: string): Likeness | undefined {
   return compare(partsOf(written), partsOf(existing));
 }
 
-/** The names that `written` may stand for, the most probable first. It reads all names, so use a `NameIndex` for many. */
+/**
+ * The names that `written` may stand for, the most probable first. It reads all names, so use a `NameIndex` for many.
+ */
 export function nearMisses(written: string, names: Iterable<string>): readonly NearName[] {
   return ranked(partsOf(written), [...names].map(partsOf));
 }
@@ -65,7 +71,10 @@ export class NameIndex {
     this.#forwards = [...new Set(names)].sort();
   }
 
-  /** Simplified: a mistyped name keeps its beginning or its end, so only the names that share most of either are compared. */
+  /**
+   * Simplified: a mistyped name keeps its beginning or its end, so only the names that share most of either are
+   * compared.
+   */
   candidates(written: string): readonly string[] {
     if (this.#forwards.length <= 8 * NEIGHBOURS) return this.#forwards;
     if (this.#backwards === undefined) {
@@ -74,7 +83,10 @@ export class NameIndex {
     }
     const { sorted, names } = this.#backwards;
     return [
-      ...new Set([...neighbours(this.#forwards, written), ...neighbours(sorted, reversed(written)).map((name) => names.get(name) ?? '')]),
+      ...new Set([
+        ...neighbours(this.#forwards, written),
+        ...neighbours(sorted, reversed(written)).map((name) => names.get(name) ?? ''),
+      ]),
     ];
   }
 
@@ -99,7 +111,13 @@ export class NameIndex {
 function partsOf(name: string): Parts {
   const words = name.toLowerCase().match(/[^-_./:]+/g) ?? [];
   const text = words.join('');
-  return { name, words, text, letters: text.replace(/\d/g, ''), stem: words.filter((word) => !KIND_WORDS.test(word)).join('-') || name };
+  return {
+    name,
+    words,
+    text,
+    letters: text.replace(/\d/g, ''),
+    stem: words.filter((word) => !KIND_WORDS.test(word)).join('-') || name,
+  };
 }
 
 function ranked(written: Parts, names: readonly Parts[]): readonly NearName[] {
@@ -114,13 +132,18 @@ function ranked(written: Parts, names: readonly Parts[]): readonly NearName[] {
 
 function compare(written: Parts, existing: Parts): Likeness | undefined {
   if (written.name === existing.name) return undefined;
-  if (existing.name.startsWith(written.name) && KUSTOMIZE_HASH.test(existing.name.slice(written.name.length))) return 'hash';
-  if (written.letters === existing.letters) return written.text === existing.text && written.letters !== '' ? 'typo' : undefined;
+  if (existing.name.startsWith(written.name) && KUSTOMIZE_HASH.test(existing.name.slice(written.name.length)))
+    return 'hash';
+  if (written.letters === existing.letters)
+    return written.text === existing.text && written.letters !== '' ? 'typo' : undefined;
   const [left, right] = [written.words, existing.words];
   if (left.length === right.length) {
-    const differing = left.flatMap((word, index) => (word === right[index] ? [] : [[word, right[index] ?? ''] as const]));
+    const differing = left.flatMap((word, index) =>
+      word === right[index] ? [] : [[word, right[index] ?? ''] as const],
+    );
     if (differing.length <= 2 && differing.every(([word, other]) => isMistyped(word, other))) return 'typo';
-    if (written.text.length === existing.text.length && left.toSorted().join() === right.toSorted().join()) return 'typo';
+    if (written.text.length === existing.text.length && left.toSorted().join() === right.toSorted().join())
+      return 'typo';
   }
   if (written.stem === existing.stem) return 'affix';
   return (left.length < right.length ? hasMoreWords(right, left) : hasMoreWords(left, right)) ? 'affix' : undefined;
@@ -158,8 +181,11 @@ function isWithinEdits(left: string, right: string, edits: number): boolean {
   if (edits === 0 || Math.abs(left.length - right.length) > edits) return false;
   let at = 0;
   while (left[at] === right[at]) at++;
-  const rest = (inLeft: number, inRight: number): boolean => isWithinEdits(left.slice(at + inLeft), right.slice(at + inRight), edits - 1);
-  return rest(1, 1) || rest(1, 0) || rest(0, 1) || (left[at] === right[at + 1] && left[at + 1] === right[at] && rest(2, 2));
+  const rest = (inLeft: number, inRight: number): boolean =>
+    isWithinEdits(left.slice(at + inLeft), right.slice(at + inRight), edits - 1);
+  return (
+    rest(1, 1) || rest(1, 0) || rest(0, 1) || (left[at] === right[at + 1] && left[at + 1] === right[at] && rest(2, 2))
+  );
 }
 
 /** Whether `longer` is `shorter` with up to two more words in one place. */

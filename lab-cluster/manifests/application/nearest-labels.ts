@@ -9,7 +9,8 @@ export function differingLabels(selector: Labels, all: readonly Labels[], what: 
   const existing = new Set(all.flatMap((labels) => Object.entries(labels).map(pairText)));
   const missing = wanted.filter((pair) => !existing.has(pairText(pair)));
   // Each label exists, but on different objects: the object with most of them shows what differs.
-  if (missing.length === 0) return `no ${what} has all of the labels ${listed(wanted.map(pairText))}; ${closest(wanted, all)}`;
+  if (missing.length === 0)
+    return `no ${what} has all of the labels ${listed(wanted.map(pairText))}; ${closest(wanted, all)}`;
   const absent = `no ${what} has the label ${listed(missing.map(pairText))}`;
   const near = missing.flatMap((pair) => nearPair(pair, existing));
   return near.length === 0 ? absent : `${absent}, but there is ${listed(near)}`;

@@ -1,4 +1,5 @@
-// Reads the ports and upstream hosts in the nginx configuration that a pod mounts. It does not validate the configuration.
+// Reads the ports and upstream hosts in the nginx configuration that a pod mounts. It does not validate the
+// configuration.
 import { isWithin } from '../../components/node/images/configured-by.ts';
 import type { ContainerSettings, Setting } from './container-settings.ts';
 
@@ -30,7 +31,9 @@ export function nginxSettingsOf(settings: ContainerSettings, mountPaths: readonl
   const directives: NginxDirective[] = [];
   const isReplaced = files.has(DEFAULT_SERVER) || mountPaths.some((path) => isWithin(DEFAULT_SERVER, path));
   let hasDefaultServer = false;
-  let isComplete = !settings.unknownMounts.some((path) => isWithin(path, FOLDER) && !/cert|ssl|tls|secret|html|log/.test(path));
+  let isComplete = !settings.unknownMounts.some(
+    (path) => isWithin(path, FOLDER) && !/cert|ssl|tls|secret|html|log/.test(path),
+  );
   const queue = files.has(MAIN) ? [MAIN] : [`${FOLDER}/conf.d/*.conf`];
   for (const pattern of queue) {
     hasDefaultServer ||= !isReplaced && matches(pattern, DEFAULT_SERVER);

@@ -9,7 +9,10 @@ type Value = string | number;
 const MAX_SHOWN = 3;
 
 /** Without values for the second row, the note has only the first. */
-export function rows([label, value]: readonly [string, Value], [nearLabel, values]: readonly [string, readonly Value[]] = ['', []]): Note {
+export function rows(
+  [label, value]: readonly [string, Value],
+  [nearLabel, values]: readonly [string, readonly Value[]] = ['', []],
+): Note {
   const texts = [...new Set(values.map(String))];
   const near = texts.length > MAX_SHOWN ? listed(texts, MAX_SHOWN - 1) : texts.join(', ');
   return { wrong: { label, value: String(value) }, ...(near !== '' && { near: { label: nearLabel, value: near } }) };

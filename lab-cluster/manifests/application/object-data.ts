@@ -10,7 +10,10 @@ interface WithData extends KubeObject {
 /** Objects never change, so each is decoded once. */
 const known = new WeakMap<KubeObject, ReadonlyMap<string, string>>();
 
-/** Key → text. A Secret's values are decoded, and must never appear in a message. Binary values of a ConfigMap are empty. */
+/**
+ * Key → text. A Secret's values are decoded, and must never appear in a message. Binary values of a ConfigMap are
+ * empty.
+ */
 export function dataOf(object: KubeObject): ReadonlyMap<string, string> {
   const before = known.get(object);
   if (before !== undefined) return before;

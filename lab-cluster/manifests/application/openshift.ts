@@ -9,5 +9,8 @@ export function isForOpenShift(around: Surroundings): boolean {
 }
 
 function hasOpenShiftKinds({ objects, unreadable }: Surroundings): boolean {
-  return objects.some(({ apiVersion }) => apiVersion.includes('.openshift.io/')) || unreadable.some(({ kind }) => KINDS.test(kind));
+  return (
+    objects.some(({ apiVersion }) => apiVersion.includes('.openshift.io/')) ||
+    unreadable.some(({ kind }) => KINDS.test(kind))
+  );
 }

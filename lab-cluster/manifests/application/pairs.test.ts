@@ -1,4 +1,5 @@
-// Checks the failing manifests and the working twin of each warning. testing/rule-pairs.slow.test.ts also runs them in a cluster.
+// Checks the failing manifests and the working twin of each warning. testing/rule-pairs.slow.test.ts also runs them in
+// a cluster.
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { namesIn } from '../../base/causes/catalogue.ts';

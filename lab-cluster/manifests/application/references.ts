@@ -33,7 +33,13 @@ export function dataReferencesOf(workload: Workload): readonly DataReference[] {
     for (const { kind, name, path, nameField, items, isOptional } of fileSourcesOf(volume)) {
       const at = [...workload.path, 'spec', 'volumes', index, ...path];
       const keys = items.map(({ key }, item) => ({ key, path: [...at, 'items', item, 'key'] }));
-      found.push({ kind, name, path: [...at, nameField], keys, isOptional: isOptional || !isMounted(workload, volume.name) });
+      found.push({
+        kind,
+        name,
+        path: [...at, nameField],
+        keys,
+        isOptional: isOptional || !isMounted(workload, volume.name),
+      });
     }
   }
   return found;
@@ -101,7 +107,8 @@ export function namesInUse({ objects }: Pick<Surroundings, 'objects'>): Readonly
         visitValues(root, field.split('.'), 0, (name) => add(kind, name));
     };
     for (const path of namePathsOf(object)) add(kindsNamedAt(object, path)[0] ?? '', valueAt(object, path));
-    // Any field of a custom resource can name these, such as the values of a HelmRelease. Those that make a Secret do not use it.
+    // Any field of a custom resource can name these, such as the values of a HelmRelease. Those that make a Secret do
+    // not use it.
     if (kindKeyOf(object) !== object.kind && !/Secret$|^Certificate$/.test(object.kind))
       for (const name of namesIn(valueAt(object, ['spec'])))
         for (const kind of ['Secret', 'ConfigMap', 'PersistentVolumeClaim']) add(kind, name);
@@ -116,7 +123,9 @@ export function namesInUse({ objects }: Pick<Surroundings, 'objects'>): Readonly
 
 function namesIn(value: unknown, isInReference = false): readonly unknown[] {
   if (typeof value !== 'object' || value === null) return isInReference ? [value] : [];
-  return Object.entries(value).flatMap(([key, inner]) => namesIn(inner, isInReference || /secret|config|claim|credential|Ref$/i.test(key)));
+  return Object.entries(value).flatMap(([key, inner]) =>
+    namesIn(inner, isInReference || /secret|config|claim|credential|Ref$/i.test(key)),
+  );
 }
 
 function visitValues(value: unknown, steps: readonly string[], at: number, visit: (value: unknown) => void): void {

@@ -14,7 +14,10 @@ import { kindsWithPods, type Workload, workloadOf } from './workload.ts';
 export interface Selection {
   /** The objects that the user wrote. */
   readonly owners: readonly KubeObject[];
-  /** One for each sort of pod that runs or will run: a pod of each controller, or the template of a workload without pods. */
+  /**
+   * One for each sort of pod that runs or will run: a pod of each controller, or the template of a workload without
+   * pods.
+   */
   readonly samples: readonly Workload[];
 }
 
@@ -80,19 +83,28 @@ export function nearWorkloads(user: KubeObject, selector: Labels, around: Surrou
 }
 
 /** Changes the selector at `path` so that it matches the near workload. */
-export function selectorRepair(path: readonly string[], selector: Labels, { workload, differing }: NearWorkload): Repair {
+export function selectorRepair(
+  path: readonly string[],
+  selector: Labels,
+  { workload, differing }: NearWorkload,
+): Repair {
   const { labels, object } = workload;
   const text = `Make ${path.join('.')} match the labels of the pods of ${object.kind} ${object.metadata.name}`;
   const edits = differing.map((key) => {
     const [value, other] = [labelOf(labels, key), mistypedAs(key, selector, labels)];
     if (other !== undefined && other !== key) return { op: 'rename', path: [...path, key], key: other } as const;
-    return value === undefined ? ({ op: 'remove', path: [...path, key] } as const) : ({ op: 'set', path: [...path, key], value } as const);
+    return value === undefined
+      ? ({ op: 'remove', path: [...path, key] } as const)
+      : ({ op: 'set', path: [...path, key], value } as const);
   });
   const isEmptied = edits.filter(({ op }) => op === 'remove').length === Object.keys(selector).length;
   return isEmptied ? safe(text) : { ...safe(text), edits };
 }
 
-/** The workloads that share a label, a value or the name with the selector and its object, or nearly do. Their number is limited. */
+/**
+ * The workloads that share a label, a value or the name with the selector and its object, or nearly do. Their number is
+ * limited.
+ */
 export function candidatesFor({ metadata }: KubeObject, selector: Labels, around: Surroundings): readonly Workload[] {
   const { bySign, values } = around.index(workloadSigns);
   const signs = Object.values(selector).flatMap((value) => [value, ...values.near(value).map(({ name }) => name)]);
@@ -134,12 +146,17 @@ function select(namespace: string | undefined, selector: LabelSelector, around: 
   }
   const samples = [...byOwner.values()].flatMap((members) => {
     const pods = members.filter(({ object }) => object.kind === 'Pod');
-    return pods.length === 0 ? members.slice(0, 1) : [...new Map(pods.map((pod) => [controllerOf(pod.object)?.uid, pod])).values()];
+    return pods.length === 0
+      ? members.slice(0, 1)
+      : [...new Map(pods.map((pod) => [controllerOf(pod.object)?.uid, pod])).values()];
   });
   return { owners: [...byOwner.keys()], samples };
 }
 
-function workloadSigns(around: Surroundings): { readonly bySign: ReadonlyMap<string, readonly Workload[]>; readonly values: NameIndex } {
+function workloadSigns(around: Surroundings): {
+  readonly bySign: ReadonlyMap<string, readonly Workload[]>;
+  readonly values: NameIndex;
+} {
   const objects = kindsWithPods.flatMap((kind) => around.ofKind(kind));
   const workloads = objects.flatMap((object) => (around.topOwner(object) === object ? (workloadOf(object) ?? []) : []));
   const bySign = grouped(workloads, ({ object: { metadata }, labels }) => {
@@ -165,7 +182,8 @@ function customMakers({ objects }: Surroundings): ReadonlyMap<string, readonly K
   return grouped(objects, (object) => {
     const spec = kindKeyOf(object) === object.kind ? undefined : valueAt(object, ['spec']);
     const describesPods =
-      isMap(spec) && Object.keys(spec).some((key) => /template|replicas|instances|image|version|size|chart|nodes/i.test(key));
+      isMap(spec) &&
+      Object.keys(spec).some((key) => /template|replicas|instances|image|version|size|chart|nodes/i.test(key));
     if (!describesPods && !ALWAYS_HAS_PODS.test(kindKeyOf(object))) return [];
     const labels = valueAt(spec, ['template', 'metadata', 'labels']);
     return isMap(labels)

@@ -77,14 +77,22 @@ export function commandsOf(words: readonly Setting[]): readonly (readonly Word[]
   return statements.flatMap(({ words: [program, ...rest], inputs, loop = 'for' }) =>
     program === undefined
       ? []
-      : [[baseName(program), ...rest, ...inputs].map((text) => ({ text, setting: script, isRepeated: loop !== 'for' }))],
+      : [
+          [baseName(program), ...rest, ...inputs].map((text) => ({
+            text,
+            setting: script,
+            isRepeated: loop !== 'for',
+          })),
+        ],
   );
 }
 
 /** All ports of a command line. Undefined if it starts a program that is not known here. */
 export function portsOfCommand(words: readonly Setting[]): CommandPorts | undefined {
   const commands = commandsOf(words).map((command) => command.map(({ text }) => text));
-  const servers = commands.filter(([name = '', operand]) => !QUIET.test(name) || (name === 'env' && operand !== undefined));
+  const servers = commands.filter(
+    ([name = '', operand]) => !QUIET.test(name) || (name === 'env' && operand !== undefined),
+  );
   if (servers.length === 0) return { ports: [], program: {} };
   const [server = []] = servers;
   const [, rest] = /^python[\d.]* (?:-u )?-m (?:http\.server|SimpleHTTPServer)(.*)$/s.exec(server.join(' ')) ?? [];
@@ -96,12 +104,18 @@ export function loopbacksOf({ words, variables, hasAllVariables }: ContainerSett
   const inCommands = commandsOf(words).flatMap((command): readonly Loopback[] => {
     const line = command.map(({ text }) => text).join(' ');
     const [first] = command;
-    if (first === undefined || QUIET.test(first.text) || /^(?:pip[\d.]*|apk|apt|apt-get|npm)$/.test(first.text)) return [];
+    if (first === undefined || QUIET.test(first.text) || /^(?:pip[\d.]*|apk|apt|apt-get|npm)$/.test(first.text))
+      return [];
     const server = LOCAL_SERVERS.find((each) => each.command.test(line));
-    const port = Number(/ (?:--port|-p)[ =](\d+)/.exec(line)?.[1] ?? /http\.server.* (\d+)(?: |$)/.exec(line)?.[1]) || server?.port;
+    const port =
+      Number(/ (?:--port|-p)[ =](\d+)/.exec(line)?.[1] ?? /http\.server.* (\d+)(?: |$)/.exec(line)?.[1]) ||
+      server?.port;
     const given = optionValues(command, (name) => server?.options.includes(name) ?? BIND_OPTION.test(name));
-    if (given.length > 0) return ANY_ADDRESS.test(line) && port === undefined ? [] : given.flatMap((word) => loopbackIn(word, port, true));
-    const django = /manage\.py runserver(?: --\S+)*(?: (\d+)| (?:127\.0\.0\.1|localhost):(\d+))?(?: --\S+)*$/.exec(line);
+    if (given.length > 0)
+      return ANY_ADDRESS.test(line) && port === undefined ? [] : given.flatMap((word) => loopbackIn(word, port, true));
+    const django = /manage\.py runserver(?: --\S+)*(?: (\d+)| (?:127\.0\.0\.1|localhost):(\d+))?(?: --\S+)*$/.exec(
+      line,
+    );
     const local = { address: '127.0.0.1', setting: first.setting, isSure: true };
     if (django !== null) {
       const number = Number(django[1] ?? django[2] ?? 8000);
@@ -109,7 +123,11 @@ export function loopbacksOf({ words, variables, hasAllVariables }: ContainerSett
     }
     if (server === undefined || server.options.some((option) => line.includes(` ${option}`))) return [];
     if (server.hasFile === true || line.includes('$')) return [];
-    if (server.variable !== undefined && (!hasAllVariables || [...variables.keys()].some((name) => server.variable.test(name)))) return [];
+    if (
+      server.variable !== undefined &&
+      (!hasAllVariables || [...variables.keys()].some((name) => server.variable.test(name)))
+    )
+      return [];
     // The image may set the variable.
     return [{ ...local, port, isSure: server.variable === undefined, lacks: server.options[0] }];
   });
@@ -129,5 +147,7 @@ function optionValues(command: readonly Word[], isWanted: (name: string) => bool
 
 function loopbackIn({ text, setting }: Word, usualPort: number | undefined, isSure: boolean): readonly Loopback[] {
   const [, address, port] = LOOPBACK.exec(text) ?? [];
-  return address === undefined ? [] : [{ address, port: port === undefined ? usualPort : Number(port), setting, isSure }];
+  return address === undefined
+    ? []
+    : [{ address, port: port === undefined ? usualPort : Number(port), setting, isSure }];
 }

@@ -30,12 +30,17 @@ export function patientTries(periodSeconds = 10, neededSeconds = 0): number {
   return Math.ceil(Math.max(MIN_START_SECONDS, 2 * neededSeconds) / periodSeconds);
 }
 
-/** `path` leads to the probe that gives up. The program gets five minutes, or twice the time that it is known to need. */
+/**
+ * `path` leads to the probe that gives up. The program gets five minutes, or twice the time that it is known to need.
+ */
 export function waitForStart(probe: Probe, path: Path, neededSeconds = 0): Editing {
   const tries = (periodSeconds?: number): number => patientTries(periodSeconds, neededSeconds);
   if (path.at(-1) === 'startupProbe') {
     const value = tries(probe.periodSeconds);
-    return { ...safe(`Raise failureThreshold to ${value}`), edits: [{ op: 'set', path: [...path, 'failureThreshold'], value }] };
+    return {
+      ...safe(`Raise failureThreshold to ${value}`),
+      edits: [{ op: 'set', path: [...path, 'failureThreshold'], value }],
+    };
   }
   const { initialDelaySeconds: _delay, timeoutSeconds: _timeout, successThreshold: _successes, ...action } = probe;
   const value = { ...action, periodSeconds: 10, failureThreshold: tries() };

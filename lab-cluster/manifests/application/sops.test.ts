@@ -5,10 +5,20 @@ import { isSops, isSopsText, sopsStandIn, withMadeUpValues } from './sops.ts';
 import { applicationOf } from './testing.ts';
 
 const cipher = (type = 'str'): string => `ENC[AES256_GCM,data:AAAA,type:${type}]`;
-const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', annotations: { b: 'c' } }, sops: { mac: cipher() } };
+const secret = {
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'a', annotations: { b: 'c' } },
+  sops: { mac: cipher() },
+};
 
 test('recognises the field that SOPS adds', () => {
-  expect([{ mac: '' }, { version: '' }, { enabled: true }, true].map((sops) => isSops({ sops }))).toEqual([true, true, false, false]);
+  expect([{ mac: '' }, { version: '' }, { enabled: true }, true].map((sops) => isSops({ sops }))).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
   expect([`a: ${cipher()}`, 'sops: {}'].map(isSopsText)).toEqual([true, false]);
 });
 
@@ -33,7 +43,8 @@ test('only a Secret or ConfigMap with a plain name gets made-up values', () => {
 });
 
 test('no rule reads a made-up value', () => {
-  const annotations = 'annotations: {nginx.ingress.kubernetes.io/auth-type: basic, nginx.ingress.kubernetes.io/auth-secret: a}';
+  const annotations =
+    'annotations: {nginx.ingress.kubernetes.io/auth-type: basic, nginx.ingress.kubernetes.io/auth-secret: a}';
   const manifests = [
     JSON.stringify({ ...secret, stringData: { DB_HOST: cipher(), auth: cipher() } }),
     workload('web', 'image: shop, envFrom: [{secretRef: {name: a}}]'),

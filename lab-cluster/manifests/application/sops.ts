@@ -28,7 +28,8 @@ export function withMadeUpValues({ sops: _, ...manifest }: JsonMap): JsonMap {
   const encoded = manifest['kind'] === 'Secret' ? 'data' : 'binaryData';
   const madeUp = (value: unknown, key: string, top: string): unknown => {
     if (Array.isArray(value)) return value.map((item) => madeUp(item, key, top));
-    if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, madeUp(inner, name, top || name)]));
+    if (isMap(value))
+      return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, madeUp(inner, name, top || name)]));
     if (typeof value !== 'string' || !hasEncrypted(value)) return value;
     if (/,type:(?:int|float)\]$/.test(value)) return 1;
     if (value.endsWith(',type:bool]')) return false;
@@ -40,8 +41,8 @@ export function withMadeUpValues({ sops: _, ...manifest }: JsonMap): JsonMap {
 }
 
 /**
- * What a cluster can get in place of an encrypted manifest: a Secret or ConfigMap with the same keys. Undefined if its name is encrypted,
- * and for another kind with encrypted values, because made-up ones would change what it does.
+ * What a cluster can get in place of an encrypted manifest: a Secret or ConfigMap with the same keys. Undefined if its
+ * name is encrypted, and for another kind with encrypted values, because made-up ones would change what it does.
  */
 export function sopsStandIn(manifest: JsonMap): JsonMap | undefined {
   const { sops: _, ...plain } = manifest;

@@ -49,7 +49,9 @@ export function startFactsOf(
   const { container } = placed;
   const { command = [], securityContext: own, image: name = '' } = container;
   const settings = settingsOf(workload, placed, around);
-  const words = settings.words.map(({ text, isSecret }) => (isSecret ? `${/^--?[\w.-]+=/.exec(text)?.[0] ?? ''}$(SECRET)` : text));
+  const words = settings.words.map(({ text, isSecret }) =>
+    isSecret ? `${/^--?[\w.-]+=/.exec(text)?.[0] ?? ''}$(SECRET)` : text,
+  );
   const options = ownOptions(image, words.slice(0, command.length), words.slice(command.length));
   if (options === undefined) return undefined;
   const uid = own?.runAsUser ?? workload.spec.securityContext?.runAsUser ?? image.user?.uid ?? 0;
@@ -72,7 +74,8 @@ export function startFactsOf(
       // A path would appear in messages.
       if (setting !== undefined) return setting.isSecret && setting.text.startsWith('/') ? true : setting.text;
       const from = container.env?.findLast((each) => each.name === variable)?.valueFrom;
-      if (from !== undefined) return (from.secretKeyRef ?? from.configMapKeyRef ?? from.fileKeyRef)?.optional === true ? undefined : true;
+      if (from !== undefined)
+        return (from.secretKeyRef ?? from.configMapKeyRef ?? from.fileKeyRef)?.optional === true ? undefined : true;
       const isComplete = settings.hasAllVariables || (container.envFrom ?? []).length === 0;
       return imageVariable(image, name, variable) ?? (isComplete ? '' : undefined);
     },
@@ -83,16 +86,21 @@ function mountOf(written: VolumeMount, index: number, place: Place): ManifestMou
   const { workload, placed, settings, uid } = place;
   const path = cleanPath(written.mountPath);
   const volume = workload.spec.volumes?.find(({ name }) => name === written.name);
-  const templates = (valueAt(workload.object, ['spec', 'volumeClaimTemplates']) ?? []) as readonly PersistentVolumeClaim[];
+  const templates = (valueAt(workload.object, ['spec', 'volumeClaimTemplates']) ??
+    []) as readonly PersistentVolumeClaim[];
   const template = templates.find(({ metadata }) => metadata?.name === written.name);
   const isFilled = volume !== undefined && fileSourcesOf(volume).length > 0;
   const isKnown = isFilled && !settings.unknownMounts.includes(written.mountPath);
   const isEmptyDir = template === undefined && volume?.emptyDir !== undefined;
   // Another container may fill the volume, or change its owner.
   const isPrepared = workload.containers.some(
-    (other) => other !== placed && other.role === 'init' && other.container.volumeMounts?.some(({ name }) => name === written.name),
+    (other) =>
+      other !== placed &&
+      other.role === 'init' &&
+      other.container.volumeMounts?.some(({ name }) => name === written.name),
   );
-  const onDisk = (): Truth => (!isPrepared && isNewDisk(template ?? claimOf(volume, place), place.around) ? 'likely' : undefined);
+  const onDisk = (): Truth =>
+    !isPrepared && isNewDisk(template ?? claimOf(volume, place), place.around) ? 'likely' : undefined;
   const onNode = (): Truth =>
     !isPrepared && isNewHostFolder(volume, template ?? claimOf(volume, place), place.around) ? 'likely' : undefined;
   const { fsGroup, fsGroupChangePolicy } = workload.spec.securityContext ?? {};
@@ -107,16 +115,22 @@ function mountOf(written: VolumeMount, index: number, place: Place): ManifestMou
     index,
     isClaim: template !== undefined || volume?.persistentVolumeClaim !== undefined,
     isReadOnly: () =>
-      written.readOnly === true || isFilled || volume?.image !== undefined || volume?.persistentVolumeClaim?.readOnly === true,
-    isDenied: () => uid !== 0 && !isEmptyDir && (onNode() ?? (fsGroup === undefined && !isForOpenShift(place.around) && onDisk())),
+      written.readOnly === true ||
+      isFilled ||
+      volume?.image !== undefined ||
+      volume?.persistentVolumeClaim?.readOnly === true,
+    isDenied: () =>
+      uid !== 0 && !isEmptyDir && (onNode() ?? (fsGroup === undefined && !isForOpenShift(place.around) && onDisk())),
     isForeign: (file) => uid !== 0 && file === path && (isEmptyDir ? !isPrepared : (onNode() ?? onDisk())),
-    isShared: (file) => (isKnown ? settings.files.has(file) && (fsGroup !== undefined || hasSharedMode(volume)) : isOpenedToGroup(file)),
+    isShared: (file) =>
+      isKnown ? settings.files.has(file) && (fsGroup !== undefined || hasSharedMode(volume)) : isOpenedToGroup(file),
     exists: (file) => (isKnown ? [path, ...settings.files.keys()].some((each) => isWithin(each, file)) : undefined),
     read: (file) => (isKnown ? (settings.files.get(file)?.text ?? '') : undefined),
     filePaths: () => (isKnown ? [...settings.files.keys()].filter((file) => isWithin(file, path)) : []),
     dataAt: (folder) => ({
       isNew: isPrepared ? undefined : isEmptyDir || 'likely',
-      isLocked: replicas > 1 && template === undefined && volume?.persistentVolumeClaim !== undefined && !written.subPathExpr,
+      isLocked:
+        replicas > 1 && template === undefined && volume?.persistentVolumeClaim !== undefined && !written.subPathExpr,
       names: folder === path && !isSplit ? ['lost+found'] : [],
       hasNames: onDisk(),
     }),
@@ -128,7 +142,11 @@ function isPrivateFile(file: string, { data }: ImageDefinition): boolean {
 }
 
 /** Whether the node may create the folder itself. It then belongs to root, whatever `fsGroup` says. */
-function isNewHostFolder(volume: Volume | undefined, claim: PersistentVolumeClaim | undefined, around: Surroundings): boolean {
+function isNewHostFolder(
+  volume: Volume | undefined,
+  claim: PersistentVolumeClaim | undefined,
+  around: Surroundings,
+): boolean {
   if (around.scope === 'cluster') return false;
   // A claim without a class may get the default one.
   const isStatic = claim?.spec !== undefined && (claim.spec.storageClassName ?? claim.spec.volumeName) !== undefined;
@@ -150,17 +168,25 @@ function hasSharedMode(volume: Volume | undefined): boolean {
 function claimOf(volume: Volume | undefined, { workload, around }: Place): PersistentVolumeClaim | undefined {
   const name = volume?.persistentVolumeClaim?.claimName;
   const { namespace } = workload.object.metadata;
-  return name === undefined ? undefined : around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name })[0];
+  return name === undefined
+    ? undefined
+    : around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name })[0];
 }
 
-/** Whether a provisioner will probably answer the claim with a block disk. A cluster shows the real result, so it needs no guess. */
+/**
+ * Whether a provisioner will probably answer the claim with a block disk. A cluster shows the real result, so it needs
+ * no guess.
+ */
 function isNewDisk(claim: PersistentVolumeClaim | undefined, around: Surroundings): boolean {
   if (claim?.spec === undefined || around.scope === 'cluster') return false;
   const { storageClassName: name, volumeName, selector, dataSource, accessModes = [] } = claim.spec;
   if (name === '' || volumeName || selector || dataSource || accessModes.includes('ReadWriteMany')) return false;
   if (around.index(classesOfVolumes).has(name ?? '')) return false;
   const [storageClass] = around.named<StorageClass>({ kind: 'StorageClass', name: name ?? '' });
-  return !FOLDER_STORAGE.test(storageClass?.provisioner ?? name ?? '') && storageClass?.provisioner.endsWith('no-provisioner') !== true;
+  return (
+    !FOLDER_STORAGE.test(storageClass?.provisioner ?? name ?? '') &&
+    storageClass?.provisioner.endsWith('no-provisioner') !== true
+  );
 }
 
 function classesOfVolumes(around: Surroundings): ReadonlySet<string> {

@@ -7,7 +7,12 @@ import { containerSuccessors } from './successors.ts';
 /** Each container is `name=image`. */
 function podWith(text: string): Workload {
   const containers = text.split(' ').map((each) => ({ name: each.split('=')[0], image: each.split('=')[1] }));
-  return workloadOf({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec: { containers } } as unknown as KubeObject) as Workload;
+  return workloadOf({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'a' },
+    spec: { containers },
+  } as unknown as KubeObject) as Workload;
 }
 
 test.each([

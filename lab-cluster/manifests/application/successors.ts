@@ -1,8 +1,12 @@
-// Pairs the workloads and containers of two versions. It never looks at mounts: a backup can mount the same claim as its application.
+// Pairs the workloads and containers of two versions. It never looks at mounts: a backup can mount the same claim as
+// its application.
 import type { PlacedContainer, Workload } from './workload.ts';
 import { parseImageReference } from '../../components/node/images/image-reference.ts';
 
-export function workloadSuccessors(old: readonly Workload[], next: readonly Workload[]): ReadonlyMap<Workload, Workload> {
+export function workloadSuccessors(
+  old: readonly Workload[],
+  next: readonly Workload[],
+): ReadonlyMap<Workload, Workload> {
   return pair(old, next, [
     ({ object: { kind, metadata } }) => `${kind}/${metadata.namespace}/${metadata.name}`,
     ({ containers }) => containers.map(repositoryOf).join(),

@@ -17,13 +17,17 @@ export interface ApplicationInput {
   readonly objects: Iterable<KubeObject>;
   /** `cluster`: these are all objects, so what is absent is missing. `files`: what is absent may exist elsewhere. */
   readonly scope: 'files' | 'cluster';
-  /** Manifests that exist, but whose content is unknown: templates, patches, and those whose errors leave it in doubt. */
+  /**
+   * Manifests that exist, but whose content is unknown: templates, patches, and those whose errors leave it in doubt.
+   */
   readonly unreadable?: readonly ObjectName[];
   /** Requests that pods were seen to send to Services. */
   readonly calls?: readonly SeenCall[];
   /** Default: the built-in images. */
   readonly images?: ImageCatalogue;
-  /** It decides the version of the Pod Security Standards, and the defaults of pod-level resources. Default: the oldest. */
+  /**
+   * It decides the version of the Pod Security Standards, and the defaults of pod-level resources. Default: the oldest.
+   */
   readonly release?: Release | undefined;
 }
 
@@ -32,7 +36,10 @@ export interface SeenCall {
   readonly from: ObjectName;
   readonly to: ObjectName;
   readonly hasFailed: boolean;
-  /** A program has tried a name that does not resolve. It may be secret, so the call counts only if a visible setting has it, too. */
+  /**
+   * A program has tried a name that does not resolve. It may be secret, so the call counts only if a visible setting
+   * has it, too.
+   */
   readonly needsSetting?: boolean;
   /** Only the simulation has made this call, in place of an unknown program. */
   readonly isAssumed?: boolean;
@@ -68,18 +75,25 @@ export class Surroundings {
     this.#byKind = grouped(this.objects, (object) => [kindKeyOf(object)]);
   }
 
-  /** The result of `build` for these objects, computed once. `build` is the key, so it must be a function of a module. */
+  /**
+   * The result of `build` for these objects, computed once. `build` is the key, so it must be a function of a module.
+   */
   index<T>(build: (around: Surroundings) => T): T {
     if (!this.#indexes.has(build)) this.#indexes.set(build, build(this));
     return this.#indexes.get(build) as T;
   }
 
-  /** All objects of a kind, in all namespaces. Use it to build an index. A custom kind is written `Certificate.cert-manager.io`. */
+  /**
+   * All objects of a kind, in all namespaces. Use it to build an index. A custom kind is written
+   * `Certificate.cert-manager.io`.
+   */
   ofKind<T extends KubeObject>(kind: string): readonly T[] {
     return (this.#byKind.get(kind) ?? []) as readonly T[];
   }
 
-  /** The objects with this name that an object in `namespace` can reach. Without a namespace: those of all namespaces. */
+  /**
+   * The objects with this name that an object in `namespace` can reach. Without a namespace: those of all namespaces.
+   */
   named<T extends KubeObject>({ kind, namespace, name }: ObjectName): readonly T[] {
     const inSpace = (space: string): readonly KubeObject[] => this.#namesOf(kind).get(`${space}/${name}`) ?? [];
     return (namespace === undefined ? inSpace(ANYWHERE) : [...inSpace(namespace), ...inSpace(NOWHERE)]) as readonly T[];
@@ -95,8 +109,11 @@ export class Surroundings {
       const ofValues = (selector.matchExpressions ?? []).flatMap(({ key, operator, values = [] }) =>
         operator === 'In' ? [[...new Set(values)].map((value) => index.get(`${space}/${key}=${value}`) ?? [])] : [],
       );
-      const sizeOf = (parts: readonly (readonly Workload[])[]): number => parts.reduce((sum, { length }) => sum + length, 0);
-      const shortest = [...lists.map((list) => [list]), ...ofValues].reduce((best, parts) => (sizeOf(parts) < sizeOf(best) ? parts : best));
+      const sizeOf = (parts: readonly (readonly Workload[])[]): number =>
+        parts.reduce((sum, { length }) => sum + length, 0);
+      const shortest = [...lists.map((list) => [list]), ...ofValues].reduce((best, parts) =>
+        sizeOf(parts) < sizeOf(best) ? parts : best,
+      );
       return shortest.flat().filter(({ labels }) => matchesSelector(selector, labels));
     });
   }
@@ -110,7 +127,9 @@ export class Surroundings {
     for (let depth = 0; depth < MAX_OWNERS; depth++) {
       const owner = controllerOf(top);
       if (owner === undefined || !POD_PATHS.has(owner.kind)) break;
-      const found = this.named({ ...owner, namespace: top.metadata.namespace }).find(({ metadata }) => metadata.uid === owner.uid);
+      const found = this.named({ ...owner, namespace: top.metadata.namespace }).find(
+        ({ metadata }) => metadata.uid === owner.uid,
+      );
       if (found === undefined) break;
       top = found;
     }
@@ -142,7 +161,10 @@ export function isInNamespace({ metadata }: KubeObject, namespace: string | unde
   return namespace === undefined || metadata.namespace === undefined || metadata.namespace === namespace;
 }
 
-export function grouped<T>(items: Iterable<T>, keysOf: (item: T) => readonly string[]): ReadonlyMap<string, readonly T[]> {
+export function grouped<T>(
+  items: Iterable<T>,
+  keysOf: (item: T) => readonly string[],
+): ReadonlyMap<string, readonly T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
     for (const key of keysOf(item)) {

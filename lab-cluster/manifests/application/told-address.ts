@@ -1,4 +1,5 @@
-// Reads where the settings tell a program to listen, also an unknown one: its port, and a loopback address in its files or script.
+// Reads where the settings tell a program to listen, also an unknown one: its port, and a loopback address in its files
+// or script.
 import type { ContainerSettings, Setting } from './container-settings.ts';
 import { commandsOf, type Loopback } from './server-commands.ts';
 
@@ -44,7 +45,9 @@ export function writtenLoopbacksOf({ variables, words, files }: ContainerSetting
     return address === undefined || setting.isSecret ? [] : [{ address, setting, isSure: false }];
   };
   // Beside the name of a database or a user, HOST is the server that the program calls.
-  const host = [...variables.keys()].some((name) => /^(?:USER|PASSWORD|DATABASE|DB)/.test(name)) ? undefined : variables.get('HOST');
+  const host = [...variables.keys()].some((name) => /^(?:USER|PASSWORD|DATABASE|DB)/.test(name))
+    ? undefined
+    : variables.get('HOST');
   return [
     ...[...files.values()].flatMap((file) => found(file, [BIND_LINE, ...IN_SCRIPT])),
     ...words.flatMap((word) => found(word, IN_SCRIPT)),

@@ -40,10 +40,15 @@ export function usesEntryPointOfChart({ metadata }: Ingress): boolean {
 /** Undefined if another controller serves the Ingress, or nothing shows which one does. */
 export function traefikOf(ingress: Ingress, around: Surroundings): TraefikInstallation | undefined {
   if (servingController(ingress, around) !== TRAEFIK) return undefined;
-  const all = around.index(installations).map((each) => ({ ...each, excludedBy: exclusionOf(ingress, each.options, around) }));
+  const all = around
+    .index(installations)
+    .map((each) => ({ ...each, excludedBy: exclusionOf(ingress, each.options, around) }));
   const found = all.find(({ excludedBy }) => excludedBy === undefined) ?? all[0] ?? { options: CHART_OPTIONS };
   const [own] = around.named({ kind: 'IngressClass', name: ingress.spec.ingressClassName ?? '' });
-  return { ...found, isGuessed: own !== undefined && standInTexts(own).length > 0 && hintedController(ingress) === undefined };
+  return {
+    ...found,
+    isGuessed: own !== undefined && standInTexts(own).length > 0 && hintedController(ingress) === undefined,
+  };
 }
 
 function installations(around: Surroundings): readonly TraefikInstallation[] {
@@ -53,7 +58,9 @@ function installations(around: Surroundings): readonly TraefikInstallation[] {
     const { words, variables, files } = settingsOf(workload, placed, around);
     const argv = words.map(({ text }) => text);
     const paths = configurationPaths(argv);
-    const isMounted = placed.container.volumeMounts?.some(({ mountPath }) => paths.some((path) => path.startsWith(mountPath)));
+    const isMounted = placed.container.volumeMounts?.some(({ mountPath }) =>
+      paths.some((path) => path.startsWith(mountPath)),
+    );
     const file = paths.map((path) => files.get(path)).find((each) => each !== undefined);
     // The options may be in a file that the objects don't show.
     if (isMounted && (file?.source === undefined || standInTexts(file.source.object).length > 0)) return [];
@@ -66,18 +73,28 @@ function installations(around: Surroundings): readonly TraefikInstallation[] {
   });
 }
 
-function exclusionOf(ingress: Ingress, { ingress: options }: TraefikOptions, around: Surroundings): TraefikInstallation['excludedBy'] {
+function exclusionOf(
+  ingress: Ingress,
+  { ingress: options }: TraefikOptions,
+  around: Surroundings,
+): TraefikInstallation['excludedBy'] {
   if (options === undefined) return 'provider';
   const { namespace, labels, uid } = ingress.metadata;
-  if (namespace !== undefined && options.namespaces.length > 0 && !options.namespaces.includes(namespace)) return 'namespaces';
+  if (namespace !== undefined && options.namespaces.length > 0 && !options.namespaces.includes(namespace))
+    return 'namespaces';
   const selector = parseLabelSelector(options.labelSelector);
   if (selector.ok && !matchesRequirements(selector.value, labels)) return 'labelSelector';
   const classes = around.ofKind<IngressClass>('IngressClass');
   // The API server writes the default class into a new Ingress.
   const standard =
-    uid === undefined ? classes.find(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true') : undefined;
+    uid === undefined
+      ? classes.find(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true')
+      : undefined;
   const { ingressClassName = standard?.metadata.name } = ingress.spec;
   // The link to the class reports one that is missing.
-  const isMissing = ingressClassName !== undefined && !classes.some(({ metadata }) => metadata.name === ingressClassName);
-  return isMissing || isOfOwnClass({ ...ingress, spec: { ingressClassName } }, classes, options) ? undefined : 'ingressClass';
+  const isMissing =
+    ingressClassName !== undefined && !classes.some(({ metadata }) => metadata.name === ingressClassName);
+  return isMissing || isOfOwnClass({ ...ingress, spec: { ingressClassName } }, classes, options)
+    ? undefined
+    : 'ingressClass';
 }

@@ -3,7 +3,12 @@ import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { ObjectMeta } from '../../api/shared/object/object.ts';
 import { safe } from '../../base/text/repair-harm.ts';
-import { isOnRegistry, projectOf, PUBLIC_PROJECT, REGISTRY_HOST } from '../../components/node/images/built/image-registry.ts';
+import {
+  isOnRegistry,
+  projectOf,
+  PUBLIC_PROJECT,
+  REGISTRY_HOST,
+} from '../../components/node/images/built/image-registry.ts';
 import type { MissingImage } from '../../components/node/images/image-catalogue.ts';
 import type { ImageReference } from '../../components/node/images/image-reference.ts';
 import { defineWording } from './finding.ts';
@@ -29,7 +34,9 @@ const causes = defineWording({
   },
   onlyLoaded: ({ spec }: { spec: PodSpec }) => ({
     because: 'was loaded on a node, but no registry has it',
-    repair: safe(`Load it on ${spec.nodeName}, too, for ctr into the namespace k8s.io. Set imagePullPolicy to IfNotPresent or Never`),
+    repair: safe(
+      `Load it on ${spec.nodeName}, too, for ctr into the namespace k8s.io. Set imagePullPolicy to IfNotPresent or Never`,
+    ),
   }),
   notPushed: ({ found }: { found: ImageReference & { readonly missing: MissingImage } }) => ({
     because: 'exists only on your computer, where it was built, and nodes pull their images from a registry',
@@ -37,16 +44,27 @@ const causes = defineWording({
   }),
   onlyBuilt: ({ image, pushed }: { image: string; pushed: string }) => ({
     because: 'exists only on your computer, where it was built, and nodes pull their images from a registry',
-    repair: safe(`Run docker tag ${image} ${pushed} and docker push ${pushed}, or the same with podman. Then use that name in the pod`),
+    repair: safe(
+      `Run docker tag ${image} ${pushed} and docker push ${pushed}, or the same with podman. Then use that name in the pod`,
+    ),
   }),
 });
 
-/** Undefined if the image has nothing to do with the computer or the simulated registry. `message` is that of the kubelet. */
-export function pullCause({ spec, metadata }: Pod, image: string, message: string, { images }: Surroundings): PullCause | undefined {
+/**
+ * Undefined if the image has nothing to do with the computer or the simulated registry. `message` is that of the
+ * kubelet.
+ */
+export function pullCause(
+  { spec, metadata }: Pod,
+  image: string,
+  message: string,
+  { images }: Surroundings,
+): PullCause | undefined {
   const found = images.findInRegistry(image);
   if (found === undefined) return undefined;
   if (!('missing' in found)) {
-    if (found.image === undefined || projectOf(found) === PUBLIC_PROJECT || !/auth|denied/i.test(message)) return undefined;
+    if (found.image === undefined || projectOf(found) === PUBLIC_PROJECT || !/auth|denied/i.test(message))
+      return undefined;
     const user = projectOf(found);
     const names = (spec.imagePullSecrets ?? []).flatMap(({ name }) => name ?? []);
     return causes.privateImage({ names, user, metadata });

@@ -9,9 +9,17 @@ function namesIn(documents: readonly string[], input: Partial<ApplicationInput> 
 }
 
 const claim = (fields = ''): string =>
-  manifest('v1', 'PersistentVolumeClaim', 'data', `spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, ${fields}}`);
+  manifest(
+    'v1',
+    'PersistentVolumeClaim',
+    'data',
+    `spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, ${fields}}`,
+  );
 const VOLUME = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
-const JENKINS = [claim(), pod('image: jenkins/jenkins:lts, volumeMounts: [{name: data, mountPath: /var/jenkins_home}]', VOLUME)];
+const JENKINS = [
+  claim(),
+  pod('image: jenkins/jenkins:lts, volumeMounts: [{name: data, mountPath: /var/jenkins_home}]', VOLUME),
+];
 const NON_ROOT = pod('image: nginx, securityContext: {runAsNonRoot: true}');
 const ROUTE = manifest('route.openshift.io/v1', 'Route', 'shop', 'spec: {}');
 const WITH_DISK = deployment(`${OWN_IMAGE}, volumeMounts: [{name: data, mountPath: /data}]`, VOLUME);
@@ -28,7 +36,8 @@ const withPort = (more: string): readonly string[] => [
 ];
 const statefulSet = (replicas: number, container = OWN_IMAGE): string =>
   deployment(container, '', `replicas: ${replicas}, serviceName: db`).replace('Deployment', 'StatefulSet');
-const headless = (fields = ''): string => manifest('v1', 'Service', 'peers', `spec: {clusterIP: None, selector: {app: shop}, ${fields}}`);
+const headless = (fields = ''): string =>
+  manifest('v1', 'Service', 'peers', `spec: {clusterIP: None, selector: {app: shop}, ${fields}}`);
 const announcing = (variable: string): readonly string[] => [
   headless(),
   statefulSet(1, `${OWN_IMAGE}, env: [{name: ${variable}, value: shop-0.db}]`),
@@ -50,17 +59,37 @@ const script = (extra: string): readonly string[] => [pod(`${OWN_IMAGE}, command
 test.each([
   ['image-start-fails', 'OpenShift assigns the group of a disk', JENKINS, [...JENKINS, ROUTE]],
   ['root-with-run-as-non-root', 'OpenShift assigns the user', [NON_ROOT], [NON_ROOT, ROUTE]],
-  ['disk-blocks-update', 'the user writes the volume', [claim(), WITH_DISK], [claim('storageClassName: manual'), WITH_DISK]],
-  ['probe-misses-container', 'two probes agree and no Service uses the declared port', [PROBED, service('shop')], [PROBED]],
+  [
+    'disk-blocks-update',
+    'the user writes the volume',
+    [claim(), WITH_DISK],
+    [claim('storageClassName: manual'), WITH_DISK],
+  ],
+  [
+    'probe-misses-container',
+    'two probes agree and no Service uses the declared port',
+    [PROBED, service('shop')],
+    [PROBED],
+  ],
   ['port-not-listening', 'the pods are placeholders without a server', sleeping('nginx'), sleeping('busybox')],
-  ['port-not-declared', 'PORT is a part of another variable', withPort(''), withPort('{name: LINK, value: "http://example.com:$(PORT)"}')],
+  [
+    'port-not-declared',
+    'PORT is a part of another variable',
+    withPort(''),
+    withPort('{name: LINK, value: "http://example.com:$(PORT)"}'),
+  ],
   [
     'stateful-set-service',
     'the headless Service has no port',
     [statefulSet(2), headless('ports: [{port: 80}]')],
     [statefulSet(2), headless()],
   ],
-  ['stateful-set-service', 'a single pod announces its name only to peers', announcing('ADVERTISED_HOST'), announcing('CLUSTER_ADVERTISE')],
+  [
+    'stateful-set-service',
+    'a single pod announces its name only to peers',
+    announcing('ADVERTISED_HOST'),
+    announcing('CLUSTER_ADVERTISE'),
+  ],
   ['namespace-left-out', 'a binding shows that the command names the namespace', bound('other'), bound('edge')],
   ['shell-arguments', 'the lost item does nothing', script('now'), script('wait')],
 ])('%s disappears if %s', (name, _, faulty, working) => {

@@ -2,7 +2,9 @@
 
 const WORDS = Symbol('words');
 
-/** A typed cause, which stands for one part of its words. Only `causesOf` makes one, so no rule can hand in a sentence. */
+/**
+ * A typed cause, which stands for one part of its words. Only `causesOf` makes one, so no rule can hand in a sentence.
+ */
 export interface Derived<Value> {
   readonly variant: string;
   readonly evidence: unknown;
@@ -25,7 +27,8 @@ export function causesOf<Words, T extends Wording<Words>>(wording: T): Causes<Wo
     variant,
     (evidence: never) => {
       const parts: Record<string, Derived<unknown>> = {};
-      for (const [part, words] of Object.entries(describe(evidence))) parts[part] = { variant, evidence, [WORDS]: words };
+      for (const [part, words] of Object.entries(describe(evidence)))
+        parts[part] = { variant, evidence, [WORDS]: words };
       return parts;
     },
   ]);

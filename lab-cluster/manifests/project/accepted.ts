@@ -21,18 +21,28 @@ export function isAccepted(
   if (isIgnored(name, object?.name, ignored)) return true;
   return (object === undefined ? [] : placesOf(release, object, field)).some(({ text, start }) => {
     const starts = splitDocuments(text).map((document) => document.start);
-    return switchesIn(text, starts).switches.some((each) => each.name === name && each.covers.start <= start && start < each.covers.end);
+    return switchesIn(text, starts).switches.some(
+      (each) => each.name === name && each.covers.start <= start && start < each.covers.end,
+    );
   });
 }
 
 /** In a chart or an overlay, a comment counts at each place that has a part in the field. */
-function placesOf(release: Release, object: ObjectName, field: Path): readonly { readonly text: string; readonly start: number }[] {
-  const { source } = release.parts.findLast(({ manifests }) => manifests.some((each) => release.isManifestOf(each, object))) ?? {};
+function placesOf(
+  release: Release,
+  object: ObjectName,
+  field: Path,
+): readonly { readonly text: string; readonly start: number }[] {
+  const { source } =
+    release.parts.findLast(({ manifests }) => manifests.some((each) => release.isManifestOf(each, object))) ?? {};
   if (source === undefined) return [];
   if ('text' in source) {
     const place = source.text.includes(MARK) ? release.placeOf(object, field) : undefined;
     return place === undefined ? [] : [{ text: source.text, start: place.start }];
   }
   const place = source.rendered.sourceOfField(object, field);
-  return (place === undefined ? [] : [place, ...place.related]).map((each) => ({ text: fileText(source.files, each), start: each.start }));
+  return (place === undefined ? [] : [place, ...place.related]).map((each) => ({
+    text: fileText(source.files, each),
+    start: each.start,
+  }));
 }

@@ -9,7 +9,11 @@ export function requestOfCopy(request: ProjectRequest, paths: readonly string[],
     const candidates = request.paths.flatMap((path) => paths.flatMap((old) => counterpartOf(file, path, old) ?? []));
     return candidates.find((each) => files.text(each) !== undefined) ?? file;
   };
-  return { ...request, paths, chart: request.chart && { ...request.chart, valueFiles: request.chart.valueFiles.map(ownValues) } };
+  return {
+    ...request,
+    paths,
+    chart: request.chart && { ...request.chart, valueFiles: request.chart.valueFiles.map(ownValues) },
+  };
 }
 
 /** With `new/chart` and `old/chart`, the file `new/prod.yaml` has the counterpart `old/prod.yaml`. */

@@ -20,6 +20,16 @@ export function problemsOfGaps(gaps: readonly LeftOut[]): readonly (Problem & Pl
     if (first?.place === undefined) return [];
     const { place, text: explanation, message = explanation, report } = first;
     const severity = report === 'warning' ? 'warning' : 'information';
-    return [{ ...place, severity, message, explanation, code: 'file', fixes: [], isUnchecked: report === 'unchecked' } as const];
+    return [
+      {
+        ...place,
+        severity,
+        message,
+        explanation,
+        code: 'file',
+        fixes: [],
+        isUnchecked: report === 'unchecked',
+      } as const,
+    ];
   });
 }

@@ -1,4 +1,5 @@
-// Installs the user's objects for `run`, `test` and `try`, so all three meet the same refusals. `delivery/` has the rules of the tools.
+// Installs the user's objects for `run`, `test` and `try`, so all three meet the same refusals. `delivery/` has the
+// rules of the tools.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import type { BlockingReleaseApi, ChartRequest, ReleaseResult } from '../../clients/helm/release/release-requests.ts';
@@ -39,12 +40,18 @@ export class Installer {
     return this.#deliverer.deliver(release, options, { isLenient: true });
   }
 
-  /** Leads from the version that this installer has installed last, or from none, to `release`, as each part's tool does. */
+  /**
+   * Leads from the version that this installer has installed last, or from none, to `release`, as each part's tool
+   * does.
+   */
   deliver(release: Release, options: DeliverOptions = {}): readonly Step[] {
     return this.#deliverer.deliver(release, options, { isLenient: false });
   }
 
-  /** Sends the installed version once more, as an upgrade would. `includes` selects the manifests. No failed hook or wait stops it. */
+  /**
+   * Sends the installed version once more, as an upgrade would. `includes` selects the manifests. No failed hook or
+   * wait stops it.
+   */
   reapply(includes: (manifest: KubeObject) => boolean): readonly Step[] {
     return this.#deliverer.reapply(includes);
   }
@@ -72,7 +79,10 @@ export class Installer {
     return loadHelm().installOrUpgrade(this.#helmApi, files, rendered.request);
   }
 
-  /** Why helm cannot store the release. This and the next are the checks of `installChart`, for a caller that goes on after them. */
+  /**
+   * Why helm cannot store the release. This and the next are the checks of `installChart`, for a caller that goes on
+   * after them.
+   */
   releaseProblem({ rendered: { request, chart } }: ChartPart): string | undefined {
     return chart && loadHelm().checkRelease(this.#helmApi, request, chart.content()).error;
   }
@@ -80,7 +90,9 @@ export class Installer {
   /** Whether the cluster has the object, and helm would not take it over. */
   isForeign({ rendered: { request } }: ChartPart, manifest: unknown): boolean {
     const target = this.#writer.target({ sent: manifest, object: request });
-    return typeof target !== 'string' && target.name !== '' && !loadHelm().checkOwner(this.#helmApi, request, target).ok;
+    return (
+      typeof target !== 'string' && target.name !== '' && !loadHelm().checkOwner(this.#helmApi, request, target).ok
+    );
   }
 }
 

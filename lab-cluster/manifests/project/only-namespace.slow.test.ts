@@ -14,7 +14,8 @@ metadata: {name: site}
 spec:
   selector: {matchLabels: {app: site}}
   template: {metadata: {labels: {app: site}}, spec: {containers: [{name: site, image: "nginx:1.27", ${container}}]}}`;
-const service = (metadata: string): string => object('Service', metadata, 'spec: {selector: {app: site}, ports: [{port: 80}]}');
+const service = (metadata: string): string =>
+  object('Service', metadata, 'spec: {selector: {app: site}, ports: [{port: 80}]}');
 
 test.each([
   ['a pod needs a ConfigMap there', [options, site()], {}, 'shop'],

@@ -1,4 +1,5 @@
-// Finds the namespace of a folder that is meant for `kubectl apply -n`: only some of its objects name it, and the others must join them.
+// Finds the namespace of a folder that is meant for `kubectl apply -n`: only some of its objects name it, and the
+// others must join them.
 import { createApplication } from '../application/application.ts';
 import { objectOfManifest } from '../application/manifest-object.ts';
 import { headsOf } from './applications/heads.ts';

@@ -14,13 +14,18 @@ const REASONS: Readonly<Record<NonNullable<ProjectApplication['reason']>, string
 };
 
 const HEADINGS: readonly (readonly [string, readonly LeftOut['type'][]])[] = [
-  ['Not in this repository, so left out', ['remote base', 'remote chart', 'dependency', 'private file', 'missing path']],
+  [
+    'Not in this repository, so left out',
+    ['remote base', 'remote chart', 'dependency', 'private file', 'missing path'],
+  ],
   ['Cannot be rendered here, so left out', ['plugin', 'template']],
   ['Filled with made-up values', ['value', 'placeholder']],
 ];
 
 /** For the commands that use one version of each application. */
-export function projectNotes(project: Pick<Project, 'applications' | 'root' | 'choice' | 'searchNotes'>): readonly string[] {
+export function projectNotes(
+  project: Pick<Project, 'applications' | 'root' | 'choice' | 'searchNotes'>,
+): readonly string[] {
   const { applications, root, choice } = project;
   const chosen = applications.filter(({ alternativeTo }) => alternativeTo === undefined);
   const line = (heading: string, names: readonly string[], advice = ''): readonly string[] =>
@@ -54,12 +59,18 @@ export function projectNotes(project: Pick<Project, 'applications' | 'root' | 'c
 }
 
 export function guessedValuesNote(applications: Project['applications'], root: string): readonly string[] {
-  const paths = applications.flatMap(({ parts }) => parts.flatMap((part) => ('rendered' in part ? (part.guessedValues ?? []) : [])));
-  return paths.length === 0 ? [] : [`Required values are taken from: ${listed(paths.map((path) => relativePath(root, path)))}.`];
+  const paths = applications.flatMap(({ parts }) =>
+    parts.flatMap((part) => ('rendered' in part ? (part.guessedValues ?? []) : [])),
+  );
+  return paths.length === 0
+    ? []
+    : [`Required values are taken from: ${listed(paths.map((path) => relativePath(root, path)))}.`];
 }
 
 export function otherFilesNote({ otherFiles: { length } }: Pick<Project, 'otherFiles'>): readonly string[] {
-  return length === 0 ? [] : [`Skipped ${counted(length, 'file')} of ${length === 1 ? 'another tool' : 'other tools'}.`];
+  return length === 0
+    ? []
+    : [`Skipped ${counted(length, 'file')} of ${length === 1 ? 'another tool' : 'other tools'}.`];
 }
 
 export function gatesNote(choice: ReleaseChoice): readonly string[] {
@@ -82,7 +93,9 @@ export function searchNotes(
   };
   const misnamed = CONFIG_FILE.replace('.yaml', '.yml');
   return [
-    ...(files.text(`${root}/${misnamed}`) === undefined ? [] : [`${misnamed} is not read: its name must be ${CONFIG_FILE}.`]),
+    ...(files.text(`${root}/${misnamed}`) === undefined
+      ? []
+      : [`${misnamed} is not read: its name must be ${CONFIG_FILE}.`]),
     ...line('Ignored by Git', 'ignored'),
     ...line('Other checkouts', 'checkout'),
   ];

@@ -19,7 +19,10 @@ export function projectObjects({ applications, definitions, namespace }: Project
     if ('text' in part) continue;
     const { path } = part.rendered.source;
     // Flux and Argo CD can install one chart several times.
-    files.set(files.has(path) ? `${path} (${files.size})` : path, { ...part.rendered.file(), namespace: part.namespace });
+    files.set(files.has(path) ? `${path} (${files.size})` : path, {
+      ...part.rendered.file(),
+      namespace: part.namespace,
+    });
   }
   for (const part of parts) {
     if ('rendered' in part || part.vendored !== undefined) continue;
@@ -30,6 +33,12 @@ export function projectObjects({ applications, definitions, namespace }: Project
   }
   return {
     files,
-    drawn: drawnObjects({ files, kustomizations: new Kustomizations(new Map()), folders: [], loose: [...files.keys()], namespace }),
+    drawn: drawnObjects({
+      files,
+      kustomizations: new Kustomizations(new Map()),
+      folders: [],
+      loose: [...files.keys()],
+      namespace,
+    }),
   };
 }

@@ -7,7 +7,8 @@ import type { ProjectRequest } from './project-types.ts';
 export const CONFIG_FILE = '.kubelab/config.yaml';
 
 /** A downloaded copy of a repository has no `.git`. */
-const SIGNS_OF_A_COPY = /^(?:\.gitignore|\.github|\.gitlab-ci\.yml|Dockerfile|(?:docker-)?compose\.ya?ml|skaffold\.yaml)$/;
+const SIGNS_OF_A_COPY =
+  /^(?:\.gitignore|\.github|\.gitlab-ci\.yml|Dockerfile|(?:docker-)?compose\.ya?ml|skaffold\.yaml)$/;
 
 export function rootOf({ paths, project, workingFolder }: ProjectRequest, files: SourceFiles): string {
   const path = paths.find((each) => each !== '-') ?? workingFolder ?? '';
@@ -26,5 +27,7 @@ export function rootOf({ paths, project, workingFolder }: ProjectRequest, files:
 }
 
 export function isRepository(root: string, files: SourceFiles): boolean {
-  return files.names(root)?.some((name) => name === '.git' || name === '.kubelab' || SIGNS_OF_A_COPY.test(name)) === true;
+  return (
+    files.names(root)?.some((name) => name === '.git' || name === '.kubelab' || SIGNS_OF_A_COPY.test(name)) === true
+  );
 }

@@ -34,7 +34,9 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly project?: string | undefined;
   /** `project` is the folder of a shared link, so nothing outside it is read. */
   readonly isSealed?: true | undefined;
-  /** Whether Git tracks a real path. A link in a named chart may lead to such a file, because it has the same authors. */
+  /**
+   * Whether Git tracks a real path. A link in a named chart may lead to such a file, because it has the same authors.
+   */
   readonly isTracked?: ((path: string) => boolean) | undefined;
   /** The files and folders that Git itself calls ignored. Default: those that `askGit` gives. */
   readonly ignoredPaths?: readonly string[] | undefined;
@@ -46,7 +48,9 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly prefer?: readonly string[] | undefined;
   /** In place of the config's: the tool that applies the files. */
   readonly tool?: ToolChoice | undefined;
-  /** For an old version: the config of the new one. A tool that only it names corrects the detection, and is no change. */
+  /**
+   * For an old version: the config of the new one. A tool that only it names corrects the detection, and is no change.
+   */
   readonly newer?: Pick<Project, 'root' | 'config'> | undefined;
   /** For a change: what the other version has rendered already. */
   readonly renderings?: SharedRenderings | undefined;
@@ -60,9 +64,15 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly findsNamespace?: boolean | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
   readonly isLiteral?: boolean | undefined;
-  /** For `kubelab check`: each named file of a chart or an overlay stands for all of it, also a patch or a complete object. */
+  /**
+   * For `kubelab check`: each named file of a chart or an overlay stands for all of it, also a patch or a complete
+   * object.
+   */
   readonly readsOwners?: boolean | undefined;
-  /** The named files are those of a commit. They may belong to other tools, and one of a base stands for the overlays that use it. */
+  /**
+   * The named files are those of a commit. They may belong to other tools, and one of a base stands for the overlays
+   * that use it.
+   */
   readonly skipsOtherFiles?: boolean | undefined;
   /** The user has typed the paths. Texts keep their line ends, and a named patch is taken as it is. */
   readonly commandLine?:
@@ -168,7 +178,9 @@ export type Part = ManifestPart | RenderedPart;
 export interface Variables {
   /** Undefined for a variable that is set to an unknown value, as in a Secret. */
   readonly values: ReadonlyMap<string, string | undefined>;
-  /** Flux knows only `${NAME}`. If all its sources are in the repository, it is certain that another variable is empty. */
+  /**
+   * Flux knows only `${NAME}`. If all its sources are in the repository, it is certain that another variable is empty.
+   */
   readonly filler: 'pipeline' | 'flux' | 'flux with unknown sources';
   /** Without them, a placeholder without a value stays as it is. */
   readonly hasStandIns: boolean;
@@ -249,7 +261,12 @@ export interface RenderedPart extends PartFacts {
   /** Their objects are among its documents. */
   readonly resourceSets?: readonly ResourceSet[];
   /** The variables that Flux replaces with nothing or cannot parse, each with the text of its document. */
-  readonly emptied?: readonly { readonly name: string; readonly isMalformed: boolean; readonly document: string; readonly place: Place }[];
+  readonly emptied?: readonly {
+    readonly name: string;
+    readonly isMalformed: boolean;
+    readonly document: string;
+    readonly place: Place;
+  }[];
   /** Only for a chart. A `preparation` adds to the one that it has. */
   readonly renderedWith?: (changes: Partial<Installation>) => RenderedPart;
 }
@@ -257,7 +274,9 @@ export interface RenderedPart extends PartFacts {
 export interface FilePlace extends Place {
   /** From 1. */
   readonly line: number;
-  /** The YAML document in that file, if it is the object as written. Absent for charts, overlays and items of a List. */
+  /**
+   * The YAML document in that file, if it is the object as written. Absent for charts, overlays and items of a List.
+   */
   readonly document?: Range | undefined;
 }
 
@@ -277,7 +296,10 @@ export interface LeftOut {
   readonly place: Place | undefined;
   /** Whole sentences for the user. */
   readonly text: string;
-  /** For a value or a placeholder: the text that kubelab has made up. It may be a private default, so no report shows it. */
+  /**
+   * For a value or a placeholder: the text that kubelab has made up. It may be a private default, so no report shows
+   * it.
+   */
   readonly standIn?: string;
   /** In the words of helm or kustomize. */
   readonly message?: string;

@@ -24,7 +24,9 @@ test.each<readonly [string, Partial<ProjectRequest>, string]>([
   ['.gitignore', { workingFolder: '/shop/a' }, '/shop/a/b'],
   ['notes', { workingFolder: '/shop', project: '/other' }, '/shop/a/b'],
 ])('finds the root by %s with %j', (sign, request, root) => {
-  expect(projectWith({ [sign]: '', 'a/b/c.yaml': map('c') }, { paths: ['/shop/a/b/c.yaml'], ...request }).root).toBe(root);
+  expect(projectWith({ [sign]: '', 'a/b/c.yaml': map('c') }, { paths: ['/shop/a/b/c.yaml'], ...request }).root).toBe(
+    root,
+  );
 });
 
 test.each<readonly [Texts, number]>([
@@ -43,7 +45,9 @@ test('reads a chart once, gives applications unique names, and counts other file
     'a/web/ct.yaml': 'a: b',
     'a/web/empty.yaml': '# none',
   };
-  expect(projectWith(texts, { paths: ['/shop/a/web', '/shop/a/web/values.yaml', '/shop/b/web/Chart.yaml'] })).toMatchObject({
+  expect(
+    projectWith(texts, { paths: ['/shop/a/web', '/shop/a/web/values.yaml', '/shop/b/web/Chart.yaml'] }),
+  ).toMatchObject({
     applications: [{ name: 'web' }, { name: 'web (2)' }],
     otherFiles: ['/shop/a/web/ct.yaml'],
     folders: ['/shop/a/web', '/shop/a/web/templates'],
@@ -57,8 +61,14 @@ test('the request wins over the config', () => {
     'c/c.yaml': app('c'),
     '.kubelab/config.yaml': 'namespace: eu\nprefer: [prod]\nexclude: [c]',
   };
-  const projects = [{}, { namespace: 'us', prefer: ['dev'] }, { paths: ['/shop/c'] }].map((request) => projectWith(texts, request));
-  expect(projects.map((project) => [project.namespace, ...appliedNames(project)].join())).toEqual(['eu,b', 'us,a', 'eu,c']);
+  const projects = [{}, { namespace: 'us', prefer: ['dev'] }, { paths: ['/shop/c'] }].map((request) =>
+    projectWith(texts, request),
+  );
+  expect(projects.map((project) => [project.namespace, ...appliedNames(project)].join())).toEqual([
+    'eu,b',
+    'us,a',
+    'eu,c',
+  ]);
 });
 
 test('reports missing paths, links out and flags without a chart', () => {
@@ -104,12 +114,19 @@ const inNamespaces = projectWith({
 
 test('draws and applies each object in the namespace of its application', () => {
   const drawn = projectObjects(inNamespaces).drawn.objects.filter(({ object }) => object.kind === 'ConfigMap');
-  expect(drawn.map(({ object: { metadata } }) => `${metadata.namespace}/${metadata.name}`)).toEqual(['eu/a', 'us/a', 'uk/b', 'uk/c']);
+  expect(drawn.map(({ object: { metadata } }) => `${metadata.namespace}/${metadata.name}`)).toEqual([
+    'eu/a',
+    'us/a',
+    'uk/b',
+    'uk/c',
+  ]);
   expect(appliedNames(inNamespaces)).toEqual(['eu/a', 'us/a', 'uk/b', 'uk/c', 'd']);
 });
 
 test('places a field behind a placeholder, and offers only an unchanged document for repairs', () => {
-  const places = ['b', 'c'].map((name) => releaseOf(inNamespaces).placeOf({ kind: 'ConfigMap', namespace: 'uk', name }, ['data']));
+  const places = ['b', 'c'].map((name) =>
+    releaseOf(inNamespaces).placeOf({ kind: 'ConfigMap', namespace: 'uk', name }, ['data']),
+  );
   expect(places).toMatchObject([
     { line: 5, document: undefined },
     { line: 11, document: { start: 82, end: 142 } },

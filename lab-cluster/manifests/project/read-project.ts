@@ -58,13 +58,19 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
   const mistake = gateMistake(definitions.release);
   if (mistake !== undefined) errors.push(`--feature-gates: ${mistake}`);
   const searches = errors.length > 0 ? [] : [...new Set(request.paths)].map((named) => search(shared, named));
-  const sources = searches.flatMap(({ found }) => found.seeds.flatMap(({ source, isUnused }) => (source && !isUnused ? [source] : [])));
+  const sources = searches.flatMap(({ found }) =>
+    found.seeds.flatMap(({ source, isUnused }) => (source && !isUnused ? [source] : [])),
+  );
   const isReadable = (file: string): boolean => shared.files.text(file) !== undefined;
-  const refused = searches.length === 0 ? [] : chartFlagErrors(request.chart, sources, isReadable, (file) => quoted(request, file));
+  const refused =
+    searches.length === 0 ? [] : chartFlagErrors(request.chart, sources, isReadable, (file) => quoted(request, file));
   const seen = new Set<string>();
   const isNew = (key: unknown): boolean => seen.size < seen.add(JSON.stringify(key)).size;
   const read = (refused.length > 0 ? [] : searches).map(({ reading, found }) =>
-    readNamed(reading, { ...found, seeds: found.seeds.filter(({ source, setting }) => source === undefined || isNew([source, setting])) }),
+    readNamed(reading, {
+      ...found,
+      seeds: found.seeds.filter(({ source, setting }) => source === undefined || isNew([source, setting])),
+    }),
   );
   const applications = withUniqueNames(read.flatMap((each) => each.applications)).map((each) =>
     withChosenTools(each, request, { root, config }),
@@ -76,7 +82,8 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
   );
   for (const { path, text, vendored } of manifests)
     if (vendored === undefined || !isReplacedByChart(text, charts)) definitions.setFile(path, text);
-  for (const part of parts) if ('rendered' in part) definitions.setFile(part.rendered.source.path, part.rendered.text());
+  for (const part of parts)
+    if ('rendered' in part) definitions.setFile(part.rendered.source.path, part.rendered.text());
   const namespace = request.namespace ?? config.namespace ?? 'default';
   const facts = {
     root,
@@ -94,9 +101,11 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
     errors: [...new Set([...errors, ...searches.flatMap((each) => each.errors()), ...refused])],
   };
   const project = projectOf(shared, facts, applications);
-  const mayChoose = request.findsNamespace === true && !request.isLiteral && (request.namespace ?? config.namespace) === undefined;
+  const mayChoose =
+    request.findsNamespace === true && !request.isLiteral && (request.namespace ?? config.namespace) === undefined;
   const needed = mayChoose ? neededNamespace(project) : undefined;
-  if (needed !== undefined) return { ...readProject({ ...request, namespace: needed }, given, definitions), isNamespaceFound: true };
+  if (needed !== undefined)
+    return { ...readProject({ ...request, namespace: needed }, given, definitions), isNamespaceFound: true };
   const whole = request.findsTool ? readRepository(request, project) : undefined;
   return whole === undefined ? project : projectOf(shared, facts, withToolsOf(whole, applications));
 }
@@ -118,10 +127,17 @@ function projectOf(shared: Shared, facts: Facts, applications: Project['applicat
   const images = cached(() => imagesOf(shared, applications));
   const needs = cached((model: Application | undefined) => {
     const leftOut = applications.flatMap((each) => (each.alternativeTo === undefined ? each.leftOut : []));
-    if (model !== undefined) return correctedNeeds(needsOfModel(model, { namespace, leftOut }), config.needs, namespace);
+    if (model !== undefined)
+      return correctedNeeds(needsOfModel(model, { namespace, leftOut }), config.needs, namespace);
     const { objects } = releaseOf({ applications, namespace });
     const catalogue = new ImageCatalogue(images().definitions());
-    const found = needsOf({ manifests: objects, namespace, leftOut, images: catalogue, kubernetes: definitions.release });
+    const found = needsOf({
+      manifests: objects,
+      namespace,
+      leftOut,
+      images: catalogue,
+      kubernetes: definitions.release,
+    });
     return correctedNeeds(found, config.needs, namespace);
   });
   const narrowedTo = (kept: Project['applications']): Project => {
@@ -139,7 +155,8 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
   const file = `${root}/${CONFIG_FILE}`;
   const [isInConfig, git] = [ignoreTest(root, config.exclude), outsideGit(files, request)];
   const named = [...request.paths, ...config.applications.map(({ path }) => path)];
-  const isNamed = (path: string): boolean => named.some((each) => isBelow(each, path) || (isBelow(path, each) && git(each) === 'ignored'));
+  const isNamed = (path: string): boolean =>
+    named.some((each) => isBelow(each, path) || (isBelow(path, each) && git(each) === 'ignored'));
   const outside: OutsideGit = (path) => (git(path) === undefined || isNamed(path) ? undefined : git(path));
   const isExcluded = (path: string): boolean => isInConfig(path) || (maySearch(path) && outside(path) !== undefined);
   return {
@@ -151,7 +168,8 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
     files,
     config: { ...config, prefer: request.prefer ?? config.prefer },
     errors: problems.map(
-      ({ start, message }) => `${request.commandLine?.nameOf(file) ?? file}:${lineAt(files.text(file) ?? '', start)}: ${message}`,
+      ({ start, message }) =>
+        `${request.commandLine?.nameOf(file) ?? file}:${lineAt(files.text(file) ?? '', start)}: ${message}`,
     ),
     folders: [],
     covered: new Set(),
@@ -170,14 +188,20 @@ function quoted({ commandLine }: ProjectRequest, path: string): string {
 }
 
 /** The errors are complete when all its files are read. */
-function search(shared: Shared, named: string): { readonly reading: Reading; readonly found: Discovery; errors(): readonly string[] } {
+function search(
+  shared: Shared,
+  named: string,
+): { readonly reading: Reading; readonly found: Discovery; errors(): readonly string[] } {
   const { request, root, config, errors, files: all } = shared;
   const { project, isSealed, commandLine, chart } = request;
   const isFolder = all.names(named || '/') !== undefined;
   const open = project !== undefined && isBelow(named, project) ? project : undefined;
   const boundary = open ?? (isFolder ? named : (sourceOf(named, all)?.path ?? folderOf(named)));
   // In a project, the editor has found the values files, and they may be links.
-  const chosen = [named, ...(chart?.valueFiles ?? []).filter((file) => project === undefined || !isBelow(file, project))];
+  const chosen = [
+    named,
+    ...(chart?.valueFiles ?? []).filter((file) => project === undefined || !isBelow(file, project)),
+  ];
   const isConfined = isSealed && open !== undefined && sourceOf(named, all)?.type !== 'chart';
   const isTracked = request.isTracked && sourceOf(named, all)?.type === 'chart' ? request.isTracked : undefined;
   const files = projectFiles(isConfined ? sealedFiles(all, open) : all, boundary, chosen, isTracked);
@@ -196,7 +220,8 @@ function search(shared: Shared, named: string): { readonly reading: Reading; rea
     if (folder === named) for (const link of linksOut) if (!isTracked?.(all.realPath?.(link) ?? link)) links.add(link);
     for (const each of folders) shared.folders.push(each);
     let size = 0;
-    if (!isCut && paths.filter(isYaml).every((path) => (size += files.text(path)?.length ?? 0) <= MAX_CHARACTERS)) return paths;
+    if (!isCut && paths.filter(isYaml).every((path) => (size += files.text(path)?.length ?? 0) <= MAX_CHARACTERS))
+      return paths;
     errors.push(
       `${quoted(request, folder)} has more than ${isCut ? `${MAX_LISTED} files` : '256 MB of YAML and JSON'}. Name the folder of the application`,
     );
@@ -228,12 +253,15 @@ function withUniqueNames(applications: readonly ProjectApplication[]): readonly 
 }
 
 /** Also those of the alternatives, which `check` covers. */
-function imagesOf({ root, files, config, allPaths }: Shared, applications: readonly ProjectApplication[]): ReturnType<Project['images']> {
+function imagesOf(
+  { root, files, config, allPaths }: Shared,
+  applications: readonly ProjectApplication[],
+): ReturnType<Project['images']> {
   const paths = allPaths();
   const mayBuild = config.images !== undefined || paths.some((path) => /(?:docker|container)file/i.test(path));
   const documents = mayBuild ? applications.flatMap(({ parts }) => parts.flatMap(documentsOf)) : [];
-  const objects = flattenLists(documents.flatMap(({ text }) => (/\bimage"?: ?\S/.test(text) ? readObjects(text).objects : []))).filter(
-    isNamed,
-  );
+  const objects = flattenLists(
+    documents.flatMap(({ text }) => (/\bimage"?: ?\S/.test(text) ? readObjects(text).objects : [])),
+  ).filter(isNamed);
   return projectImages({ root, files: projectFiles(files, root, []), paths, objects, corrections: config.images });
 }

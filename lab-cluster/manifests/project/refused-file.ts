@@ -1,4 +1,5 @@
-// Explains a file that a parser, a tool or the API server has refused: first the validator's line and fix, then the original error.
+// Explains a file that a parser, a tool or the API server has refused: first the validator's line and fix, then the
+// original error.
 import { withoutUnreadValues } from '../../base/text/quoted-input.ts';
 import { checkManifest } from '../../api/check-manifest.ts';
 import { type Path, printPath, valueAt } from '../../api/shared/schema/field-path.ts';
@@ -28,7 +29,10 @@ export type Refusal =
 export interface RefusedFile {
   /** The line to change. */
   readonly place: FilePlace | undefined;
-  /** The validator's errors in the refused document. The first one explains the refusal. Empty if only the server objects. */
+  /**
+   * The validator's errors in the refused document. The first one explains the refusal. Empty if only the server
+   * objects.
+   */
   readonly problems: readonly FileProblem[];
   /** The error of the parser, the tool or the server. Empty if it could quote a Secret, and `problems` explain it. */
   readonly original: string;
@@ -55,13 +59,18 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
     return { place: problems[0], problems, original: isOfOneFile ? shortError(errors[0] ?? '') : '' };
   }
   const { manifest, field, message } = refusal;
-  const part = release.parts.findLast(({ manifests }) => manifests.some((each) => isSame(each, manifest, release.namespace)));
+  const part = release.parts.findLast(({ manifests }) =>
+    manifests.some((each) => isSame(each, manifest, release.namespace)),
+  );
   const ofField = placeOfField(release, part, manifest, field);
   const distance = ({ path, line }: FilePlace): number => (path === ofField?.path ? Math.abs(line - ofField.line) : 0);
   const found = part === undefined ? [] : manifestProblems(part.source, manifest, release, definitions);
-  // A misspelt kind or a field of a custom kind is only a warning, since another cluster may accept it. This one has not.
+  // A misspelt kind or a field of a custom kind is only a warning, since another cluster may accept it. This one has
+  // not.
   const explains = ({ severity, isNearMiss, code }: Problem): boolean =>
-    severity === 'error' || isNearMiss === true || (severity === 'warning' && field.length > 0 && code === printPath(field));
+    severity === 'error' ||
+    isNearMiss === true ||
+    (severity === 'warning' && field.length > 0 && code === printPath(field));
   const problems = found.filter(explains).toSorted((a, b) => distance(a) - distance(b));
   const mayQuoteSecret = stringAt(manifest, 'kind') === 'Secret' && problems.length > 0;
   return { place: problems[0] ?? ofField, problems, original: mayQuoteSecret ? '' : shortError(message) };
@@ -73,7 +82,10 @@ export function refusalText(refused: RefusedFile): string {
   return withoutUnreadValues(wholeText(refused));
 }
 
-/** The same text in two parts, for a screen that folds the original error away. That part is empty if it would add nothing. */
+/**
+ * The same text in two parts, for a screen that folds the original error away. That part is empty if it would add
+ * nothing.
+ */
 export function refusalParts(refused: RefusedFile): { readonly sentence: string; readonly original: string } {
   const [problem] = refused.problems;
   if (problem === undefined) return { sentence: refusalText(refused), original: '' };
@@ -84,7 +96,8 @@ export function refusalParts(refused: RefusedFile): { readonly sentence: string;
 }
 
 function wholeText({ problems: [problem], original }: RefusedFile): string {
-  if (problem === undefined) return original.includes('provided port is not in the valid range') ? `${NODE_PORTS}.` : original;
+  if (problem === undefined)
+    return original.includes('provided port is not in the valid range') ? `${NODE_PORTS}.` : original;
   const { sentence, explanation, message } = problem;
   // Without an explanation, the validator may only quote the same error.
   const isRepeat = explanation === undefined && shortKustomizeError(message).includes(original.replace(/\u2026$/, ''));
@@ -98,14 +111,16 @@ export function problemsOfPart(
   definitions: Definitions,
   options: Pick<ProblemOptions, 'ignored' | 'images'> = {},
 ): readonly FileProblem[] {
-  if ('text' in source) return textProblems(source, { start: 0, text: filledText(source.text, source.fills) }, definitions);
+  if ('text' in source)
+    return textProblems(source, { start: 0, text: filledText(source.text, source.fills) }, definitions);
   return renderedProblems(source, source.only, options);
 }
 
 /** For a caller that has no project. */
 export function definitionsIn({ parts }: Release, kubernetes: Kubernetes): Definitions {
   const definitions = new Definitions(undefined, kubernetes);
-  for (const { path, source } of parts) definitions.setFile(path, 'text' in source ? source.text : source.rendered.text());
+  for (const { path, source } of parts)
+    definitions.setFile(path, 'text' in source ? source.text : source.rendered.text());
   return definitions;
 }
 
@@ -114,18 +129,28 @@ function unreadableProblems(source: Part, definitions: Definitions): readonly Fi
   const isAboutReading = ({ code }: Problem): boolean => ['yaml', 'file', 'helm', 'kustomize'].includes(code);
   const whole = 'text' in source ? filledText(source.text, source.fills) : '';
   const unreadable = splitDocuments(whole).find(({ text }) => readObjects(text).errors.length > 0);
-  const problems = 'text' in source && unreadable ? textProblems(source, unreadable, definitions) : problemsOfPart(source, definitions);
+  const problems =
+    'text' in source && unreadable
+      ? textProblems(source, unreadable, definitions)
+      : problemsOfPart(source, definitions);
   return problems
     .filter((problem) => problem.severity === 'error' || (problem.severity === 'warning' && problem.code === 'yaml'))
     .toSorted((a, b) => Number(isAboutReading(b)) - Number(isAboutReading(a)));
 }
 
-function manifestProblems(source: Part, manifest: unknown, release: Release, definitions: Definitions): readonly FileProblem[] {
+function manifestProblems(
+  source: Part,
+  manifest: unknown,
+  release: Release,
+  definitions: Definitions,
+): readonly FileProblem[] {
   const { namespace = release.namespace } = source;
   const name = stringAt(valueAt(manifest, ['metadata']), 'name') ?? '';
-  const itemsIn = (text: string): readonly unknown[] => (text.includes(name) ? flattenLists(readObjects(text).objects) : []);
+  const itemsIn = (text: string): readonly unknown[] =>
+    text.includes(name) ? flattenLists(readObjects(text).objects) : [];
   const isIt = (item: unknown): boolean => isSame(inNamespace(item, namespace), manifest, release.namespace);
-  const documents = 'text' in source ? splitDocuments(filledText(source.text, source.fills)) : source.rendered.rendering.documents;
+  const documents =
+    'text' in source ? splitDocuments(filledText(source.text, source.fills)) : source.rendered.rendering.documents;
   const document = documents.findLast(({ text }) => itemsIn(text).some(isIt));
   if (document === undefined) return [];
   const problems =
@@ -144,7 +169,9 @@ function textProblems(
 ): readonly FileProblem[] {
   if (isTemplate === true || vendored !== undefined) return [];
   // Under the file's own name, a single document would hide the definitions in the others.
-  const { problems } = finished(new ManifestReader(checkManifest, definitions, 'command').read(`${path}#`, segment.text));
+  const { problems } = finished(
+    new ManifestReader(checkManifest, definitions, 'command').read(`${path}#`, segment.text),
+  );
   return problems
     .map((problem) => movedProblem(problem, segment.start))
     .map((problem) => fileProblem({ ...problem, ...writtenRange(problem, fills) }, path, text));
@@ -182,11 +209,19 @@ function isSame(one: unknown, other: unknown, namespace: string): boolean {
   return identityOf(one) === identityOf(other);
 }
 
-function placeOfField(release: Release, part: ReleasePart | undefined, manifest: unknown, field: Path): FilePlace | undefined {
+function placeOfField(
+  release: Release,
+  part: ReleasePart | undefined,
+  manifest: unknown,
+  field: Path,
+): FilePlace | undefined {
   if (!isNamed(manifest)) return part && release.placeOfUnnamed(part.path, manifest);
   const { name, namespace } = manifest.metadata;
   // A try replaces a Rollout with a Deployment.
-  return release.placeOf({ kind: manifest.kind, name, namespace }, field) ?? release.placeOf({ kind: 'Rollout', name, namespace }, field);
+  return (
+    release.placeOf({ kind: manifest.kind, name, namespace }, field) ??
+    release.placeOf({ kind: 'Rollout', name, namespace }, field)
+  );
 }
 
 /** Without the name of the file or the object, and without dumps of Go values. */

@@ -56,7 +56,9 @@ export class Release {
     });
     const declared = new Set([
       'default',
-      ...parts.flatMap(({ manifests }) => manifests.filter(isNamespace).map((each) => valueAt(each, ['metadata', 'name']))),
+      ...parts.flatMap(({ manifests }) =>
+        manifests.filter(isNamespace).map((each) => valueAt(each, ['metadata', 'name'])),
+      ),
     ]);
     this.parts = parts.map((part) => {
       const { namespace: name, createsNamespace } = part.source;
@@ -83,11 +85,22 @@ export class Release {
   placeOf(object: ObjectName, field: Path): FilePlace | undefined {
     const source = this.#sourceOf(object);
     const isWanted = (item: unknown): boolean => this.isManifestOf(item, object);
-    return source && ('text' in source ? this.#placeInText(source, object.name, isWanted, field) : placeInRendering(source, object, field));
+    return (
+      source &&
+      ('text' in source
+        ? this.#placeInText(source, object.name, isWanted, field)
+        : placeInRendering(source, object, field))
+    );
   }
 
-  /** The lines that have a part in a rendered field, such as each value in `repository:tag`. The first is that of `placeOf`. */
-  linesBehind(object: ObjectName, field: Path): readonly { readonly path: string; readonly line: number; readonly text: string }[] {
+  /**
+   * The lines that have a part in a rendered field, such as each value in `repository:tag`. The first is that of
+   * `placeOf`.
+   */
+  linesBehind(
+    object: ObjectName,
+    field: Path,
+  ): readonly { readonly path: string; readonly line: number; readonly text: string }[] {
     const source = this.#sourceOf(object);
     if (source === undefined || 'text' in source) return [];
     const found = source.rendered.sourceOfField(object, field);
@@ -110,7 +123,8 @@ export class Release {
   /** For a manifest without a name. */
   placeOfUnnamed(path: string, manifest: unknown): FilePlace | undefined {
     const source = this.parts.find((part) => part.path === path)?.source;
-    if (source === undefined || 'text' in source) return source && this.#placeInText(source, '', (item) => deepEqual(item, manifest), []);
+    if (source === undefined || 'text' in source)
+      return source && this.#placeInText(source, '', (item) => deepEqual(item, manifest), []);
     const name = stringAt(valueAt(manifest, ['metadata']), 'generateName') ?? '';
     return placeInRendering(source, { kind: stringAt(manifest, 'kind') ?? '', name }, []);
   }
@@ -120,7 +134,12 @@ export class Release {
   }
 
   /** Only the documents that contain `word` are parsed. */
-  #placeInText(part: ManifestPart, word: string, isWanted: (item: unknown) => boolean, field: Path): FilePlace | undefined {
+  #placeInText(
+    part: ManifestPart,
+    word: string,
+    isWanted: (item: unknown) => boolean,
+    field: Path,
+  ): FilePlace | undefined {
     const { path, text, fills = [], namespace = this.namespace } = part;
     for (const { start, text: own } of splitDocuments(filledText(text, fills)).toReversed()) {
       const [value] = own.includes(word) ? readObjects(own).objects : [];
@@ -161,7 +180,8 @@ function manifestsOf(source: Part, usual: string): Omit<ReleasePart, 'source'> {
 export function inNamespace(manifest: unknown, namespace: string): unknown {
   if (!isNamed(manifest) || manifest.metadata.namespace) return manifest;
   const { apiVersion, kind, metadata } = manifest;
-  const isNamespaced = resourceByKind(apiVersion, kind)?.namespaced ?? !isClusterScoped(apiVersion.replace(/\/.*/, ''), kind);
+  const isNamespaced =
+    resourceByKind(apiVersion, kind)?.namespaced ?? !isClusterScoped(apiVersion.replace(/\/.*/, ''), kind);
   return isNamespaced ? { ...manifest, metadata: { ...metadata, namespace } } : manifest;
 }
 
@@ -181,5 +201,7 @@ export function itemsAt(manifest: unknown, path: Path): readonly unknown[] {
 
 function placeInRendering({ rendered, files }: RenderedPart, object: ObjectName, field: Path): FilePlace | undefined {
   const place = rendered.sourceOfField(object, field);
-  return place && { path: place.path, start: place.start, end: place.end, line: lineAt(fileText(files, place), place.start) };
+  return (
+    place && { path: place.path, start: place.start, end: place.end, line: lineAt(fileText(files, place), place.start) }
+  );
 }

@@ -15,7 +15,13 @@ export interface ChartArguments {
 }
 
 /** False for the files of other tools. `objects` are those of the text, if the caller has read them. */
-export function hasManifests({ text, objects }: { readonly text: string; readonly objects?: readonly unknown[] }): boolean {
+export function hasManifests({
+  text,
+  objects,
+}: {
+  readonly text: string;
+  readonly objects?: readonly unknown[];
+}): boolean {
   if (looksLikeManifest(text)) return true;
   // A manifest with invalid bytes has no objects, but must not be skipped.
   const readable = withReplacementCharacters(text);
@@ -34,7 +40,9 @@ export function chartFlagErrors(
   const charts = new Set(sources.flatMap(({ type, path }) => (type === 'chart' ? [path] : []))).size;
   if (charts === 0) return [`${flags} are for a Helm chart, and the arguments have none`];
   if (charts > 1) return [`${flags} are for one chart, and the arguments have ${charts}. Name one of them`];
-  return chart.valueFiles.filter((file) => !isReadable(file)).map((file) => `--values: ${quoted(file)} is no file that can be read`);
+  return chart.valueFiles
+    .filter((file) => !isReadable(file))
+    .map((file) => `--values: ${quoted(file)} is no file that can be read`);
 }
 
 /** `names` are those of `rivalOverlays`, as the user knows them. */
@@ -43,7 +51,12 @@ export function rivalErrors(names: readonly string[], advice: string): readonly 
 }
 
 /** Both versions of a chart are one release with the same values, whatever their folders are called. */
-export function previousChart(chart: ChartArguments | undefined, sources: readonly Source[]): ChartArguments | undefined {
+export function previousChart(
+  chart: ChartArguments | undefined,
+  sources: readonly Source[],
+): ChartArguments | undefined {
   const [only, another] = sources.filter(({ type }) => type === 'chart');
-  return only && !another ? { valueFiles: [], set: [], ...chart, release: chart?.release ?? releaseNameOf(only) } : chart;
+  return only && !another
+    ? { valueFiles: [], set: [], ...chart, release: chart?.release ?? releaseNameOf(only) }
+    : chart;
 }

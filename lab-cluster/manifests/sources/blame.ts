@@ -24,13 +24,17 @@ export type Recheck = (text: string) => readonly Pick<Problem, 'code' | 'severit
 const MAX_RELATED_VALUES = 6;
 
 export function relatedPlaces({ place, origin }: Blame): readonly RelatedPlace[] {
-  const values = origin.values.flatMap(({ key, place: at }) => (at === undefined ? [] : [{ ...at, message: `${key} is set here` }]));
+  const values = origin.values.flatMap(({ key, place: at }) =>
+    at === undefined ? [] : [{ ...at, message: `${key} is set here` }],
+  );
   const all = [
     { ...origin.place, message: 'The field is written here' },
     ...origin.through.map((at) => ({ ...at, message: 'It is included here' })),
     ...values.slice(0, MAX_RELATED_VALUES),
   ];
-  return all.filter((each, index) => !isSamePlace(each, place) && all.findIndex((other) => isSamePlace(other, each)) === index);
+  return all.filter(
+    (each, index) => !isSamePlace(each, place) && all.findIndex((other) => isSamePlace(other, each)) === index,
+  );
 }
 
 /** The blame for what wrote the text itself. */

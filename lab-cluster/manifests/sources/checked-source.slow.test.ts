@@ -69,7 +69,9 @@ test('a value leads to the file in which it counts', () => {
 });
 
 test('a hover hides a password', () => {
-  expect(typed('{{ .Values.admin‸Password }}').help).toBe('`adminPassword` in `values.yaml, line 13`\n\n```yaml\n(hidden)\n```');
+  expect(typed('{{ .Values.admin‸Password }}').help).toBe(
+    '`adminPassword` in `values.yaml, line 13`\n\n```yaml\n(hidden)\n```',
+  );
 });
 
 test('an include leads to its named template', () => {
@@ -87,8 +89,16 @@ test('a key in a values file leads to the templates that read it', () => {
 });
 
 test.each([
-  ['/shop/values-prod.yaml', 'replicas:', 'Value `replicaCount` in `values-prod.yaml, line 1`\n\nWritten by `templates/web.yaml, line 7`'],
-  ['/shop', 'memory:', 'Value `resources.limits.memory` in `values.yaml, line 16`\n\nWritten by `templates/web.yaml, line 39`'],
+  [
+    '/shop/values-prod.yaml',
+    'replicas:',
+    'Value `replicaCount` in `values-prod.yaml, line 1`\n\nWritten by `templates/web.yaml, line 7`',
+  ],
+  [
+    '/shop',
+    'memory:',
+    'Value `resources.limits.memory` in `values.yaml, line 16`\n\nWritten by `templates/web.yaml, line 39`',
+  ],
   ['/shop', 'tier:', 'Written by `templates/_names.tpl, line 7`, through `templates/web.yaml, line 10`'],
   ['/app/prod', 'replicas:', 'Set by `more.yaml, line 6`, through `kustomization.yaml, line 7`'],
 ])('the hover in the rendering of %s says what set %s', (source, field, markdown) => {
@@ -103,16 +113,29 @@ test('the text names the file of each document', () => {
       .render('/shop')
       .text()
       .match(/(?<=^---\n# Source: ).*/gm),
-  ).toEqual(['templates/admin.yaml', 'templates/service.yaml', 'charts/cache/templates/pod.yaml', 'templates/web.yaml']);
+  ).toEqual([
+    'templates/admin.yaml',
+    'templates/service.yaml',
+    'charts/cache/templates/pod.yaml',
+    'templates/web.yaml',
+  ]);
 });
 
 test("a problem in the picture has its line in the user's file, without the lines around it", () => {
   const shop = new ShopFiles();
   shop.change('/shop/templates/service.yaml', 'targetPort: http', 'targetPort: {{ .Values.greeting }}');
-  const { diagram, ...counts } = shop.render('/shop').picture({ nameOf: (file) => file, ignored: [], images: new ImageCatalogue() });
+  const { diagram, ...counts } = shop
+    .render('/shop')
+    .picture({ nameOf: (file) => file, ignored: [], images: new ImageCatalogue() });
   expect([counts, diagram.problems.map(({ place }) => place)]).toEqual([
     { objectCount: 4, leftOut: 0 },
-    [{ file: '/shop/values.yaml', line: 12, excerpt: { firstLine: 12, lines: ['greeting: hello'], start: 10, end: 15 } }],
+    [
+      {
+        file: '/shop/values.yaml',
+        line: 12,
+        excerpt: { firstLine: 12, lines: ['greeting: hello'], start: 10, end: 15 },
+      },
+    ],
   ]);
 });
 
@@ -130,5 +153,7 @@ test('explains why kustomize cannot read a patch without a name', () => {
   const shop = new ShopFiles();
   shop.texts.set('/own/kustomization.yaml', 'patches: [{path: patch.yaml, target: {kind: Service}}]');
   shop.texts.set('/own/patch.yaml', 'apiVersion: v1\nkind: Service\nspec: {type: NodePort}');
-  expect(shop.problems('/own').map(({ explanation }) => explanation)).toEqual([expect.stringContaining('`metadata.name`')]);
+  expect(shop.problems('/own').map(({ explanation }) => explanation)).toEqual([
+    expect.stringContaining('`metadata.name`'),
+  ]);
 });

@@ -1,4 +1,5 @@
-// One rendering with all that is asked of it. Its documents get the same checks, model and picture as a file of plain manifests.
+// One rendering with all that is asked of it. Its documents get the same checks, model and picture as a file of plain
+// manifests.
 import { isSopsText } from '../application/sops.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { ObjectName } from '../application/model-types.ts';
@@ -81,7 +82,8 @@ export class CheckedSource implements Types.RenderedSource {
   missingValues(): readonly Types.MissingValue[] {
     const { chart, check, reader } = this.#parts;
     const catalogFor = reader.catalogFor(this.#key, this.text());
-    return (this.#missing ??= chart === undefined ? [] : missingValues(chart, this.rendering, (object) => check(object, catalogFor)));
+    return (this.#missing ??=
+      chart === undefined ? [] : missingValues(chart, this.rendering, (object) => check(object, catalogFor)));
   }
 
   narrowedTo(texts: readonly string[]): CheckedSource {
@@ -95,7 +97,11 @@ export class CheckedSource implements Types.RenderedSource {
   }
 
   file(): ManifestFile {
-    return { text: this.text(), documents: () => finished(this.#reading()).documents, writtenAt: (range) => this.#writtenAt(range) };
+    return {
+      text: this.text(),
+      documents: () => finished(this.#reading()).documents,
+      writtenAt: (range) => this.#writtenAt(range),
+    };
   }
 
   *problems(options: Types.ProblemOptions): Generator<void, readonly Types.SourceProblem[]> {
@@ -107,10 +113,14 @@ export class CheckedSource implements Types.RenderedSource {
       const read = readDocument(text);
       if (!read.ok) return [{ code: 'yaml', severity: 'error' }];
       const mistakes = findMistakes(read.value, check(read.value, catalogFor), { check, catalogFor });
-      return mistakes.flatMap((each) => [each, ...each.others]).map(({ finding: { field, severity } }) => ({ code: field, severity }));
+      return mistakes
+        .flatMap((each) => [each, ...each.others])
+        .map(({ finding: { field, severity } }) => ({ code: field, severity }));
     });
     // The error of the document itself has a better place than Helm's.
-    const isExplained = problems.some(({ code, severity }) => severity === 'error' && (code === 'yaml' || code === 'file'));
+    const isExplained = problems.some(
+      ({ code, severity }) => severity === 'error' && (code === 'yaml' || code === 'file'),
+    );
     const stopping = failures.filter(({ message }) => !(isExplained && message.includes('YAML parse error')));
     const errors = [
       ...stopping.map((failure) => this.#placer.failure(failure, { severity: 'error' })),
@@ -122,14 +132,19 @@ export class CheckedSource implements Types.RenderedSource {
     const isOn = (problem: Types.SourceProblem): boolean =>
       !CHART_WARNINGS.includes(problem.code) ||
       !(options.ignored?.includes(problem.code) === true || this.#placer.isOff(problem.code, problem));
-    const all = withoutRepeats([...(chart === undefined ? errors : withNameProblems(chart, errors).filter(isOn)), ...warnings]);
+    const all = withoutRepeats([
+      ...(chart === undefined ? errors : withNameProblems(chart, errors).filter(isOn)),
+      ...warnings,
+    ]);
     return all.toSorted((a, b) => (a.path === b.path ? a.start - b.start : a.path < b.path ? -1 : 1));
   }
 
   refused(object: ObjectName, status: Status): readonly Types.SourceProblem[] {
     const { document } = this.#find(object) ?? {};
     if (document === undefined) return [];
-    const problems = refusedProblems(document.text, status).map((problem) => movedProblem(problem, this.#text.startOf(document)));
+    const problems = refusedProblems(document.text, status).map((problem) =>
+      movedProblem(problem, this.#text.startOf(document)),
+    );
     return withoutRepeats(finished(this.#placer.place(problems)));
   }
 
@@ -138,7 +153,9 @@ export class CheckedSource implements Types.RenderedSource {
     return (
       found &&
       this.#placer.sourceOf(
-        this.#placer.blame({ spot: spotOfField(found.document, [...found.root, ...(path.length === 0 ? ['kind'] : path)]) }),
+        this.#placer.blame({
+          spot: spotOfField(found.document, [...found.root, ...(path.length === 0 ? ['kind'] : path)]),
+        }),
       )
     );
   }
@@ -160,7 +177,13 @@ export class CheckedSource implements Types.RenderedSource {
   picture(options: Types.PictureOptions): Types.SourcePicture {
     const { namespace } = this.#parts;
     const files = new Map([[this.#key, this.file()]]);
-    const drawn = drawnObjects({ files, kustomizations: new Kustomizations(new Map()), folders: [], loose: [this.#key], namespace });
+    const drawn = drawnObjects({
+      files,
+      kustomizations: new Kustomizations(new Map()),
+      folders: [],
+      loose: [this.#key],
+      namespace,
+    });
     return {
       diagram: filesDiagram(drawn, { ...options, files, namespace }),
       objectCount: drawn.objects.length,
@@ -198,12 +221,16 @@ export class CheckedSource implements Types.RenderedSource {
     }).of(this.#key);
     const warnings = (yield* this.#placer.place(found)).filter((warning) => !this.#placer.isOff(warning.code, warning));
     return warnings.map((warning) => {
-      if (options.purpose !== 'editor' || warning.outcome === undefined || !/\.ya?ml$/.test(warning.path)) return warning;
+      if (options.purpose !== 'editor' || warning.outcome === undefined || !/\.ya?ml$/.test(warning.path))
+        return warning;
       const text = fileText(files, warning);
       // A comment in front of `{{-` would swallow the text of that action.
       if (text.startsWith('{{', warning.start) || isSopsText(text)) return warning;
       const changes = [switchOffLine(text, warning.start, warning.code)];
-      return { ...warning, fixes: [...warning.fixes, { title: `Switch ${warning.code} off for this line`, changes, isLastResort: true }] };
+      return {
+        ...warning,
+        fixes: [...warning.fixes, { title: `Switch ${warning.code} off for this line`, changes, isLastResort: true }],
+      };
     });
   }
 
@@ -222,7 +249,11 @@ export class CheckedSource implements Types.RenderedSource {
   }
 
   /** `root` is the path of an item of a List. */
-  #find({ kind, namespace, name }: ObjectName): { readonly document: RenderedDocument; readonly root: FieldPath } | undefined {
+  #find({
+    kind,
+    namespace,
+    name,
+  }: ObjectName): { readonly document: RenderedDocument; readonly root: FieldPath } | undefined {
     const found = this.rendering.documents.flatMap((document) => {
       const value = document.text.includes(name) ? valueAt(readDocument(document.text), ['value']) : undefined;
       const items = valueAt(value, ['items']);
@@ -230,7 +261,8 @@ export class CheckedSource implements Types.RenderedSource {
       return roots.flatMap((root) => {
         const metadata = valueAt(value, [...root, 'metadata']);
         const isNamed =
-          stringAt(valueAt(value, root), 'kind') === kind && (stringAt(metadata, 'name') || stringAt(metadata, 'generateName')) === name;
+          stringAt(valueAt(value, root), 'kind') === kind &&
+          (stringAt(metadata, 'name') || stringAt(metadata, 'generateName')) === name;
         return isNamed ? [{ document, root, namespace: stringAt(metadata, 'namespace') }] : [];
       });
     });

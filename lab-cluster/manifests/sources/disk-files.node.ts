@@ -7,7 +7,10 @@ import type { SourceFiles } from '../../clients/rendering/rendering.ts';
 /** Helm rejects a chart that has more than 100 MiB. */
 const MAX_BYTES = 100 * 1024 * 1024;
 
-/** `unsaved` gives the text of a file that is open in an editor. Pipes and devices do not count as files, because reading them may hang. */
+/**
+ * `unsaved` gives the text of a file that is open in an editor. Pipes and devices do not count as files, because
+ * reading them may hang.
+ */
 export function diskFiles(unsaved: (path: string) => string | undefined = () => undefined): SourceFiles {
   const readBytes = (path: string): Uint8Array | undefined => {
     const facts = statSync(path, { throwIfNoEntry: false });
@@ -30,7 +33,9 @@ export function diskFiles(unsaved: (path: string) => string | undefined = () => 
       return real?.replaceAll(sep, '/') ?? '?';
     },
     names: (folder) =>
-      attempt(() => (statSync(`${folder}/`, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(`${folder}/`).sort() : undefined)),
+      attempt(() =>
+        statSync(`${folder}/`, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(`${folder}/`).sort() : undefined,
+      ),
   };
 }
 

@@ -1,4 +1,5 @@
-// The user's files for a web worker, which must ask the editor for each one. Renderers cannot wait, so a trial run finds what they read.
+// The user's files for a web worker, which must ask the editor for each one. Renderers cannot wait, so a trial run
+// finds what they read.
 import { toByteArray } from '../../base/text/byte-text.ts';
 import { decodeText } from '../../base/text/file-text.ts';
 import { utf8ByteText } from '../../base/text/utf8.ts';
@@ -25,7 +26,8 @@ export class FetchedFiles {
 
   /** The files as they were last fetched. `unsaved` gives the text of a file that is open in an editor. */
   readonly files = (unsaved: (path: string) => string | undefined = () => undefined): SourceFiles => {
-    const found = (wanted: WantedFile): FileContent => (this.#content(wanted) === 'link' ? undefined : this.#content(wanted));
+    const found = (wanted: WantedFile): FileContent =>
+      this.#content(wanted) === 'link' ? undefined : this.#content(wanted);
     const saved = (path: string): Uint8Array | undefined => found({ type: 'file', path }) as Uint8Array | undefined;
     return {
       text(path) {
@@ -39,11 +41,16 @@ export class FetchedFiles {
       names: (path) => found({ type: 'folder', path }) as readonly string[] | undefined,
       // Simplified: the editor does not tell where a link leads, so it counts as being outside every folder.
       realPath: (path) =>
-        [path, ...foldersAbove(path)].some((each) => this.#content({ type: 'folder', path: each }) === 'link') ? '?' : undefined,
+        [path, ...foldersAbove(path)].some((each) => this.#content({ type: 'folder', path: each }) === 'link')
+          ? '?'
+          : undefined,
     };
   };
 
-  /** Repeats `trial` until all that it reads was fetched during this call. The earlier contents let it find most files in one round. */
+  /**
+   * Repeats `trial` until all that it reads was fetched during this call. The earlier contents let it find most files
+   * in one round.
+   */
   readonly fetchFor = async (trial: () => unknown): Promise<void> => {
     const fresh = new Set<string>();
     for (;;) {

@@ -21,12 +21,17 @@ interface FileAnswer {
 }
 
 /** For the worker. `receive` returns false for a message that is no answer about files. */
-export function createFileClient(post: (request: object) => void): { readonly service: FileService; receive(message: unknown): boolean } {
+export function createFileClient(post: (request: object) => void): {
+  readonly service: FileService;
+  receive(message: unknown): boolean;
+} {
   const pending = new Map<number, (answer: FileAnswer) => void>();
   let lastId = 0;
   const calling = (method: keyof FileService) => (params: unknown) =>
     new Promise<never>((resolve, reject) => {
-      pending.set(++lastId, ({ result, error }) => (error === undefined ? resolve(result as never) : reject(new Error(error))));
+      pending.set(++lastId, ({ result, error }) =>
+        error === undefined ? resolve(result as never) : reject(new Error(error)),
+      );
       post({ fileRequest: lastId, method, params } satisfies FileRequest);
     });
   return {

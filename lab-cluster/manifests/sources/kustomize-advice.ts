@@ -1,4 +1,5 @@
-// Plain sentences and quick fixes for the errors of kustomize, which bury their reason under one clause for each folder.
+// Plain sentences and quick fixes for the errors of kustomize, which bury their reason under one clause for each
+// folder.
 import type { Problem } from '../validation/manifest-types.ts';
 import type { RenderingFailure, SourceFiles } from '../../clients/rendering/rendering.ts';
 import { textAt } from './places.ts';
@@ -12,17 +13,24 @@ export function kustomizeAdvice(
   files: SourceFiles,
 ): Partial<Pick<Problem, 'explanation' | 'fixes'>> {
   if (message.includes('unable to parse SM or JSON patch')) return { explanation: UNREADABLE_PATCH };
-  const [, missing] = /operation does not apply: doc is missing (?:path|key): "?(\/[^\s"`]*)"?: missing value/.exec(message) ?? [];
+  const [, missing] =
+    /operation does not apply: doc is missing (?:path|key): "?(\/[^\s"`]*)"?: missing value/.exec(message) ?? [];
   if (missing !== undefined) return { explanation: `The patched object has no \`${missing}\`.` };
   if (origin === undefined) return {};
   const { start } = origin.place;
   const written = textAt(files, origin.place);
-  if (/^[\w./"'-]+$/.test(written) && message.includes('unmarshal string into Go struct field Kustomization.patches of type types.Patch'))
+  if (
+    /^[\w./"'-]+$/.test(written) &&
+    message.includes('unmarshal string into Go struct field Kustomization.patches of type types.Patch')
+  )
     return {
       explanation: `Since kustomize 5, write this patch as \`path: ${written}\`.`,
       fixes: [{ title: 'Add `path:`', changes: [{ start, end: start, text: 'path: ' }] }],
     };
-  if (message.includes(`resources from '${written}': evalsymlink failure`) && message.endsWith('no such file or directory'))
+  if (
+    message.includes(`resources from '${written}': evalsymlink failure`) &&
+    message.endsWith('no such file or directory')
+  )
     return { explanation: `The file or folder \`${written}\` does not exist.` };
   return {};
 }

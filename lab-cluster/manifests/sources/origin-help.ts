@@ -1,4 +1,5 @@
-// The hover text of a rendered field: the value, the template's line or the patch that set it. It shows no value, which may be secret.
+// The hover text of a rendered field: the value, the template's line or the patch that set it. It shows no value, which
+// may be secret.
 import type { Place } from '../../clients/rendering/rendering.ts';
 import type { Blame } from './blame.ts';
 import { placeName } from './places.ts';
@@ -11,7 +12,10 @@ export function originMarkdown({ source, files }: Rendered, { place, origin, key
   const values = key !== undefined && origin.values.length <= 1 ? [{ key, place }] : origin.values;
   const lines = values
     .slice(0, MAX_VALUES)
-    .map((value) => `Value ${code(value.key)}${value.place === undefined ? ', which no file sets' : ` in ${named(value.place)}`}`);
+    .map(
+      (value) =>
+        `Value ${code(value.key)}${value.place === undefined ? ', which no file sets' : ` in ${named(value.place)}`}`,
+    );
   const through = origin.through.map((at) => `, through ${named(at)}`).join('');
   return [...lines, `${source.type === 'chart' ? 'Written' : 'Set'} by ${named(origin.place)}${through}`].join('\n\n');
 }

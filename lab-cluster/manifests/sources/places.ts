@@ -59,5 +59,9 @@ export function withNote(message: string, note: string | undefined): string {
 
 /** Changes the message and the explanation alike. */
 export function reworded<T extends Problem>(problem: T, change: (text: string) => string): T {
-  return { ...problem, message: change(problem.message), ...(problem.explanation && { explanation: change(problem.explanation) }) };
+  return {
+    ...problem,
+    message: change(problem.message),
+    ...(problem.explanation && { explanation: change(problem.explanation) }),
+  };
 }

@@ -1,4 +1,5 @@
-// Keeps a chart or an overlay from reading the user's other files through a symbolic link, because it may come from someone else.
+// Keeps a chart or an overlay from reading the user's other files through a symbolic link, because it may come from
+// someone else.
 import { folderOf } from '../validation/warnings/folders.ts';
 import { isBelow } from '../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../clients/rendering/rendering.ts';
@@ -8,7 +9,10 @@ export interface ProjectFiles extends SourceFiles {
   readonly linksOut: ReadonlySet<string>;
 }
 
-/** A link in `project` must stay inside it. A link elsewhere, as in a base, must stay in its own folder. The user has named `chosen`. */
+/**
+ * A link in `project` must stay inside it. A link elsewhere, as in a base, must stay in its own folder. The user has
+ * named `chosen`.
+ */
 export function projectFiles(
   files: SourceFiles,
   project: string,
@@ -44,10 +48,14 @@ export function projectFiles(
   };
 }
 
-/** For the files of a shared link, whose kustomization must not name a base of the user. Nothing outside `folder` exists. */
+/**
+ * For the files of a shared link, whose kustomization must not name a base of the user. Nothing outside `folder`
+ * exists.
+ */
 export function sealedFiles(files: SourceFiles, folder: string): SourceFiles {
   // Windows also takes a backslash as a separator.
-  const isOwn = (path: string): boolean => isBelow(path, folder) && !/\\|\/\.\.(?:\/|$)/.test(path.slice(folder.length));
+  const isOwn = (path: string): boolean =>
+    isBelow(path, folder) && !/\\|\/\.\.(?:\/|$)/.test(path.slice(folder.length));
   return {
     text: (path) => (isOwn(path) ? files.text(path) : undefined),
     bytes: (path) => (isOwn(path) ? files.bytes(path) : undefined),

@@ -44,7 +44,8 @@ export class RenderedText {
     for (const [document, offset] of this.#starts) {
       const { text } = document;
       if (start > offset + text.length) continue;
-      const from = start < offset ? Math.max(0, text.search(/^[^\s#]/m)) : Math.max(0, Math.min(start - offset, text.length - 1));
+      const from =
+        start < offset ? Math.max(0, text.search(/^[^\s#]/m)) : Math.max(0, Math.min(start - offset, text.length - 1));
       return { document, start: from, end: Math.max(from + 1, Math.min(end - offset, text.length)) };
     }
     return undefined;

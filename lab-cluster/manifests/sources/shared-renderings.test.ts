@@ -37,7 +37,9 @@ test.each<[string, boolean, Source, Record<string, string>, RenderOptions?]>([
 test('an archive is compared by its bytes', () => {
   const shared = new SharedRenderings();
   const read = (last: number): unknown =>
-    shared.get('chart', { files: { ...filesInMemory({}), bytes: () => Uint8Array.of(1, last) } }, ({ files }) => files.bytes('/a.tgz'));
+    shared.get('chart', { files: { ...filesInMemory({}), bytes: () => Uint8Array.of(1, last) } }, ({ files }) =>
+      files.bytes('/a.tgz'),
+    );
   expect(read(2)).toBe(read(2));
   expect(read(3)).toEqual(Uint8Array.of(1, 3));
 });

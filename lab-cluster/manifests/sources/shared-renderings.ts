@@ -48,5 +48,7 @@ function recording(inputs: Inputs, reads: Read[]): Inputs {
 function isSame(one: Answer, other: Answer): boolean {
   if (typeof one !== 'object' || typeof other !== 'object') return one === other;
   if (one.length !== other.length) return false;
-  return ArrayBuffer.isView(one) ? one.every((byte, at) => byte === other[at]) : new Set([...one, ...other]).size === one.length;
+  return ArrayBuffer.isView(one)
+    ? one.every((byte, at) => byte === other[at])
+    : new Set([...one, ...other]).size === one.length;
 }

@@ -51,7 +51,10 @@ test.each(['/plain/a.yaml', '/plain', '/app', '/app/base/forgotten.yaml', '/shop
 );
 
 test('lists the overlays of a base, and the values files of a chart', () => {
-  expect(overlaysOf({ type: 'overlay', path: '/app/base' }, files).map(({ path }) => path)).toEqual(['/app/dev', '/app/prod']);
+  expect(overlaysOf({ type: 'overlay', path: '/app/base' }, files).map(({ path }) => path)).toEqual([
+    '/app/dev',
+    '/app/prod',
+  ]);
   expect(valueFilesOf('/shop', files)).toEqual(['/shop/staging.yaml', '/shop/values-prod.yaml', '/shop/ci/small.yaml']);
 });
 

@@ -1,4 +1,5 @@
-// Finds the chart or the overlay that a file or folder belongs to. It renders nothing, so it runs for every file without loading Helm.
+// Finds the chart or the overlay that a file or folder belongs to. It renders nothing, so it runs for every file
+// without loading Helm.
 import { isMap, valueAt } from '../../clients/kubectl/values.ts';
 import { readDocument } from '../../clients/kubectl/yaml-documents.ts';
 import { KUSTOMIZATIONS, MAX_FOLDERS, resolved, roleInChart } from '../validation/file-role.ts';
@@ -11,8 +12,9 @@ const MAX_VISITED = 400;
 const MAX_LEVELS_ABOVE = 3;
 
 /**
- * The chart or overlay that has `path` as a part, or is that folder or packed chart. A file of a subchart belongs to the outermost chart.
- * A file of a base belongs to the base, and a file of a component to the first overlay that uses it.
+ * The chart or overlay that has `path` as a part, or is that folder or packed chart. A file of a subchart belongs to
+ * the outermost chart. A file of a base belongs to the base, and a file of a component to the first overlay that uses
+ * it.
  */
 export function sourceOf(path: string, files: SourceFiles): Source | undefined {
   const own = sourceAt(path, files);
@@ -30,7 +32,8 @@ export function sourceOf(path: string, files: SourceFiles): Source | undefined {
 export function sourceAt(path: string, files: SourceFiles): Source | undefined {
   const name = nameOf(path);
   if (KUSTOMIZATIONS.includes(name) && files.text(path) !== undefined) return { type: 'overlay', path: folderOf(path) };
-  if (name === 'Chart.yaml' && isChart(folderOf(path), files)) return { type: 'chart', path: folderOf(path), valueFiles: [] };
+  if (name === 'Chart.yaml' && isChart(folderOf(path), files))
+    return { type: 'chart', path: folderOf(path), valueFiles: [] };
   if (/\.(?:tgz|tar\.gz)$/.test(name) || isChart(path, files)) return { type: 'chart', path, valueFiles: [] };
   return kustomizationIn(path, files) === undefined ? undefined : { type: 'overlay', path };
 }
@@ -94,7 +97,9 @@ export function wholeSources(below: readonly Source[], files: SourceFiles): read
     type === 'overlay'
       ? bases.has(folder) || isComponent(folder, files)
       : /^type: *["']?library/m.test(files.text(`${folder}/Chart.yaml`) ?? '');
-  return below.filter((source) => !foldersAbove(source.path).some((folder) => charts.has(folder)) && !isOnlyPart(source));
+  return below.filter(
+    (source) => !foldersAbove(source.path).some((folder) => charts.has(folder)) && !isOnlyPart(source),
+  );
 }
 
 /** The overlays of one base are versions of one application, so a folder does not say which of them to apply. */
@@ -136,9 +141,10 @@ function topKeys(text: string): readonly string[] {
 function chartWith(path: string, chart: string, files: SourceFiles): ChartSource | undefined {
   if (isValueFile(path, chart, files)) return { type: 'chart', path: chart, valueFiles: [path] };
   const inside = path.slice(chart.length + 1);
-  const isPart = /^(?:(?:templates|charts|crds)(?:\/|$)|(?:values\.yaml|values\.schema\.json|requirements\.yaml|\.helmignore)$)/.test(
-    inside,
-  );
+  const isPart =
+    /^(?:(?:templates|charts|crds)(?:\/|$)|(?:values\.yaml|values\.schema\.json|requirements\.yaml|\.helmignore)$)/.test(
+      inside,
+    );
   return isPart ? outermost(chart, [], files) : undefined;
 }
 
@@ -146,7 +152,9 @@ function chartWith(path: string, chart: string, files: SourceFiles): ChartSource
 function chartBeside(path: string, files: SourceFiles): ChartSource | undefined {
   if (!/values/i.test(nameOf(path))) return undefined;
   const folder = folderOf(path);
-  const charts = (files.names(folder || '/') ?? []).slice(0, MAX_VISITED).filter((name) => isChart(`${folder}/${name}`, files));
+  const charts = (files.names(folder || '/') ?? [])
+    .slice(0, MAX_VISITED)
+    .filter((name) => isChart(`${folder}/${name}`, files));
   return charts.length === 1 ? { type: 'chart', path: `${folder}/${charts[0]}`, valueFiles: [path] } : undefined;
 }
 
@@ -170,7 +178,8 @@ function foldersNear(start: string, files: SourceFiles): ReadonlySet<string> {
       const names = visited.has(folder) ? undefined : files.names(folder);
       if (names === undefined) continue;
       visited.add(folder);
-      for (const name of names) if (!/^\.|^node_modules$|\.(?:ya?ml|json|md)$/.test(name)) queue.push(`${folder}/${name}`);
+      for (const name of names)
+        if (!/^\.|^node_modules$|\.(?:ya?ml|json|md)$/.test(name)) queue.push(`${folder}/${name}`);
     }
     if (files.names(top)?.includes('.git') === true) break;
   }
@@ -178,7 +187,8 @@ function foldersNear(start: string, files: SourceFiles): ReadonlySet<string> {
 }
 
 /** The fields whose items are paths, or maps with a `path`. */
-const PATH_FIELDS = `resources bases components crds patches patchesStrategicMerge patchesJson6902 replacements configurations generators
+const PATH_FIELDS =
+  `resources bases components crds patches patchesStrategicMerge patchesJson6902 replacements configurations generators
 transformers validators`.split(/\s/);
 
 /** The files and folders that the kustomization in a folder names. */
@@ -193,6 +203,8 @@ export function namedPaths(folder: string, files: SourceFiles): readonly string[
     ...generators.flatMap((generator) => ['files', 'envs', 'env'].flatMap((field) => itemsOf(generator, field))),
   ];
   return entries.flatMap((entry) =>
-    typeof entry === 'string' && !entry.includes('\n') ? [resolved(`${folder}/${entry.replace(/^[^=]*=|\/+$/g, '')}`)] : [],
+    typeof entry === 'string' && !entry.includes('\n')
+      ? [resolved(`${folder}/${entry.replace(/^[^=]*=|\/+$/g, '')}`)]
+      : [],
   );
 }

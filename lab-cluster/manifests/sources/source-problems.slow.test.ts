@@ -12,7 +12,9 @@ const VALUES = '/shop/values.yaml';
 
 test('the chart and the overlays have no problem', () => {
   const shop = new ShopFiles();
-  expect(['/shop', '/shop/values-prod.yaml', '/app/dev', '/app/prod'].flatMap((source) => shop.problems(source))).toEqual([]);
+  expect(
+    ['/shop', '/shop/values-prod.yaml', '/app/dev', '/app/prod'].flatMap((source) => shop.problems(source)),
+  ).toEqual([]);
 });
 
 test('a planted mistake is underlined in the changed line, and in no other', () =>
@@ -21,7 +23,9 @@ test('a planted mistake is underlined in the changed line, and in no other', () 
     const shop = new ShopFiles();
     const start = shop.change(file, from, to);
     const problems = shop.problems(file);
-    expect.soft([...new Set(problems.map((problem) => shop.lineOf(problem)))], line).toEqual([shop.lineOf({ path: file, start })]);
+    expect
+      .soft([...new Set(problems.map((problem) => shop.lineOf(problem)))], line)
+      .toEqual([shop.lineOf({ path: file, start })]);
     return problems.flatMap((problem) => [
       `${shop.shown(problem)} ${problem.severity}: ${problem.explanation ?? problem.message}`,
       ...problem.related.map((place) => `  ${shop.lineOf(place)}: ${place.message}`),
@@ -50,14 +54,20 @@ test('a template and a value that disagree about a name are both underlined if n
   const shop = new ShopFiles();
 
   shop.change(WEB, '{{- toYaml .Values.extraEnv | nindent 12 }}', '{{- range .Values.extraEnvs }}{{ end }}');
-  expect(shop.problems(WEB).map((problem) => shop.shown(problem))).toEqual([`${WEB}:37 «extraEnvs»`, `${VALUES}:19 «extraEnv»`]);
+  expect(shop.problems(WEB).map((problem) => shop.shown(problem))).toEqual([
+    `${WEB}:37 «extraEnvs»`,
+    `${VALUES}:19 «extraEnv»`,
+  ]);
 });
 
 test('a value that YAML would misread is blamed on the action that lacks quotes', () => {
   const shop = new ShopFiles();
   shop.change(VALUES, 'hello', '"Note: closed"');
   const [problem] = shop.problems(VALUES);
-  expect(problem && [shop.shown(problem), problem.fixes[0]?.title]).toEqual([`${WEB}:36 «{{ .Values.greeting }}»`, 'Add `| quote`']);
+  expect(problem && [shop.shown(problem), problem.fixes[0]?.title]).toEqual([
+    `${WEB}:36 «{{ .Values.greeting }}»`,
+    'Add `| quote`',
+  ]);
 });
 
 test('a value with braces is checked, although a plain file with it would count as a template', () => {
@@ -77,7 +87,9 @@ test('a wrong value of --set is underlined in the template that uses it', () => 
 test('a value that the schema rejects is underlined', () => {
   const shop = new ShopFiles();
   shop.texts.set('/shop/values.schema.json', JSON.stringify({ properties: { replicaCount: { maximum: 4 } } }));
-  expect(shop.problems('/shop/values-prod.yaml').map((problem) => shop.shown(problem))).toEqual(['/shop/values-prod.yaml:1 «5»']);
+  expect(shop.problems('/shop/values-prod.yaml').map((problem) => shop.shown(problem))).toEqual([
+    '/shop/values-prod.yaml:1 «5»',
+  ]);
 });
 
 test('a comment at the value switches a warning off', () => {
@@ -94,7 +106,10 @@ describe('a packed subchart', () => {
     const archive = '/shop/charts/cache-0.1.0.tgz';
     shop.texts.set(archive, '').set('/shop/values-prod.yaml', values);
     const { files } = shop;
-    const packed = { ...files, bytes: (file: string) => (file === archive ? packedCache(template) : files.bytes(file)) };
+    const packed = {
+      ...files,
+      bytes: (file: string) => (file === archive ? packedCache(template) : files.bytes(file)),
+    };
     const problems = finished(shop.render('/shop/values-prod.yaml', {}, packed).problems({ purpose: 'editor' }));
     return problems.map((problem) => `${shop.shown(problem)} ${problem.message.slice(0, 50)}`);
   }
@@ -188,8 +203,13 @@ test('the quick fix quotes a number that a template needs as a string', () => {
 
 test('a JSON patch with a wrong path gets a plain sentence', () => {
   const shop = new ShopFiles();
-  shop.texts.set('/p/kustomization.yaml', 'resources: [a.yaml]\npatches: [{ path: b.yaml, target: { kind: ConfigMap } }]\n');
+  shop.texts.set(
+    '/p/kustomization.yaml',
+    'resources: [a.yaml]\npatches: [{ path: b.yaml, target: { kind: ConfigMap } }]\n',
+  );
   shop.texts.set('/p/a.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
   shop.texts.set('/p/b.yaml', '- op: replace\n  path: /date/a\n  value: b\n');
-  expect(shop.problems('/p/kustomization.yaml')).toMatchObject([{ explanation: 'The patched object has no `/date/a`.' }]);
+  expect(shop.problems('/p/kustomization.yaml')).toMatchObject([
+    { explanation: 'The patched object has no `/date/a`.' },
+  ]);
 });

@@ -45,7 +45,9 @@ export class ProblemPlacer {
     this.#text = text;
   }
 
-  /** `problems` have offsets in the whole text. `check` has found them, unless a cluster or the application's model has. */
+  /**
+   * `problems` have offsets in the whole text. `check` has found them, unless a cluster or the application's model has.
+   */
   *place(problems: readonly Problem[], check?: Recheck): Generator<void, readonly SourceProblem[]> {
     const spotted = problems.flatMap((problem) => {
       const spot = this.#text.spotOf(problem);
@@ -60,7 +62,8 @@ export class ProblemPlacer {
       for (const { problem, spot } of all) {
         if (layout?.explains(problem) === true) continue;
         const again = problem.code === 'yaml' ? undefined : recheck();
-        const isRepaired = again && ((text: string) => !again(text).some(({ code }) => code === problem.code || code === 'yaml'));
+        const isRepaired =
+          again && ((text: string) => !again(text).some(({ code }) => code === problem.code || code === 'yaml'));
         const blame = this.blame({ spot, isRepaired, message: problem.message });
         const message = problem.message + this.#releaseNote(problem, spot);
         placed.push(
@@ -97,7 +100,8 @@ export class ProblemPlacer {
     const { chart, files } = this.#rendered;
     const { document, start, end } = question.spot;
     if (chart !== undefined) return blameField(chart, question);
-    // The first line of an item stands for the item. kustomize sorts its fields, so the user's item can begin with another one.
+    // The first line of an item stands for the item. kustomize sorts its fields, so the user's item can begin with
+    // another one.
     const isItem = /^- [\w.-]+:(?: |$)/.test(document.text.slice(Math.max(0, start - 2), end));
     if (isItem) return writerOf(document.originOf(start - 2, start - 1));
     // The origin of a key is its whole entry.
@@ -113,10 +117,18 @@ export class ProblemPlacer {
     const place = isPacked(blame.place) && !isPacked(source) ? this.#entry(blame.place.path) : blame.place;
     const text = fileText(files, place);
     const { start, end } = firstLine(text, place);
-    const range = end > start ? { start, end: start + Math.max(1, text.slice(start, end).trimEnd().length) } : lineAround(text, start);
+    const range =
+      end > start
+        ? { start, end: start + Math.max(1, text.slice(start, end).trimEnd().length) }
+        : lineAround(text, start);
     const line = lineAround(text, start);
-    const isInLine = (other: Place): boolean => other.path === place.path && line.start <= other.start && other.start < line.end;
-    return { path: place.path, ...range, related: relatedPlaces(blame).filter((other) => !isPacked(other) && !isInLine(other)) };
+    const isInLine = (other: Place): boolean =>
+      other.path === place.path && line.start <= other.start && other.start < line.end;
+    return {
+      path: place.path,
+      ...range,
+      related: relatedPlaces(blame).filter((other) => !isPacked(other) && !isInLine(other)),
+    };
   }
 
   /** Whether a comment at one of the places switches this warning off. */
@@ -146,17 +158,27 @@ export class ProblemPlacer {
     if (blame === undefined || blame.remaining.includes(first.problem.code)) return undefined;
     // The advice for plain files would name lines and repairs that the template does not have.
     const words = blame.note === undefined ? undefined : /yaml: (.*?)\)?$/.exec(first.problem.message)?.[1];
-    const message = words === undefined ? first.problem.message.replace(/ Did you mean .*/, '') : `The rendered YAML is invalid: ${words}`;
-    const fixes = blame.fixes ?? (blame.note === undefined ? this.#movedFixes(first.problem, first.spot, blame.place) : []);
+    const message =
+      words === undefined
+        ? first.problem.message.replace(/ Did you mean .*/, '')
+        : `The rendered YAML is invalid: ${words}`;
+    const fixes =
+      blame.fixes ?? (blame.note === undefined ? this.#movedFixes(first.problem, first.spot, blame.place) : []);
     return {
-      problem: this.#problemAt(blame, { ...first.problem, message, ...(blame.note && { explanation: '' }), fixes }, first.spot.document),
+      problem: this.#problemAt(
+        blame,
+        { ...first.problem, message, ...(blame.note && { explanation: '' }), fixes },
+        first.spot.document,
+      ),
       explains: ({ severity, code }) => severity === 'error' && !blame.remaining.includes(code),
     };
   }
 
   #problemAt(blame: Blame, problem: Problem, document?: RenderedDocument): SourceProblem {
     const kind =
-      blame.key === undefined || problem.outcome !== undefined ? undefined : /^kind: *["']?(\w+)/m.exec(document?.text ?? '')?.[1];
+      blame.key === undefined || problem.outcome !== undefined
+        ? undefined
+        : /^kind: *["']?(\w+)/m.exec(document?.text ?? '')?.[1];
     // The place alone does not say which template in an archive, or which object, has the problem.
     const template = isPacked(blame.place) ? stringAt(document, 'template') : undefined;
     const subject = template === undefined ? kind : `In ${template}`;
@@ -184,7 +206,9 @@ export class ProblemPlacer {
     const shift = place.start - problem.start;
     return problem.fixes
       .filter(({ changes }) =>
-        changes.every((change) => problem.start <= change.start && change.end <= problem.end && !change.text.includes('\n')),
+        changes.every(
+          (change) => problem.start <= change.start && change.end <= problem.end && !change.text.includes('\n'),
+        ),
       )
       .filter((fix) => !this.#writesRelease(fix, problem, spot))
       .map((fix) => ({
@@ -199,12 +223,17 @@ export class ProblemPlacer {
     const release = releaseNameOf(this.#rendered.source);
     const written = document.text.slice(start, end);
     const inside = changes.filter((change) => problem.start <= change.start && change.end <= problem.end);
-    const moved = inside.map((change) => ({ ...change, start: change.start - problem.start, end: change.end - problem.start }));
+    const moved = inside.map((change) => ({
+      ...change,
+      start: change.start - problem.start,
+      end: change.end - problem.start,
+    }));
     return !written.includes(release) && changed(written, moved).includes(release);
   }
 
   #releaseNote(problem: Problem, spot: Spot): string {
-    if (problem.outcome === undefined || !problem.fixes.some((fix) => this.#writesRelease(fix, problem, spot))) return '';
+    if (problem.outcome === undefined || !problem.fixes.some((fix) => this.#writesRelease(fix, problem, spot)))
+      return '';
     return ` kubelab assumes the release name ${releaseNameOf(this.#rendered.source)}, so that name may differ in your release.`;
   }
 
@@ -214,7 +243,9 @@ export class ProblemPlacer {
     if (isPacked(source)) return { path: source.path, start: 0, end: 0 };
     const path = entryFileOf(source, files);
     const text = files.text(path) ?? '';
-    const entries = [...text.matchAll(/^[ -]+name: *["']?([\w.-]+)/gm)].filter(([, name]) => nameOf(archive ?? '').startsWith(`${name}-`));
+    const entries = [...text.matchAll(/^[ -]+name: *["']?([\w.-]+)/gm)].filter(([, name]) =>
+      nameOf(archive ?? '').startsWith(`${name}-`),
+    );
     const longest = entries.sort((a, b) => (b[1]?.length ?? 0) - (a[1]?.length ?? 0))[0];
     return { path, ...lineAround(text, longest?.index ?? Math.max(0, text.search(/^[^\s#-]/m))) };
   }
@@ -230,7 +261,9 @@ export function withoutRepeats(problems: readonly SourceProblem[]): readonly Sou
   return [...grouped(problems, keyOf).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     const related = new Map(
-      [first, ...others].flatMap((each) => each.related.map((place) => [`${place.path} ${place.start}`, place] as const)),
+      [first, ...others].flatMap((each) =>
+        each.related.map((place) => [`${place.path} ${place.start}`, place] as const),
+      ),
     );
     return [{ ...first, related: [...related.values()].slice(0, MAX_RELATED) }];
   });
@@ -239,13 +272,22 @@ export function withoutRepeats(problems: readonly SourceProblem[]): readonly Sou
 const MAX_RELATED = 10;
 
 /** A function of a template has got a number or a boolean from a values file, and needs a string. */
-function quotingAdvice(message: string, place: Place, files: SourceFiles): Partial<Pick<Problem, 'explanation' | 'fixes'>> {
+function quotingAdvice(
+  message: string,
+  place: Place,
+  files: SourceFiles,
+): Partial<Pick<Problem, 'explanation' | 'fixes'>> {
   if (!/wrong type for value; expected string; got (?:float64|int64|bool)$/.test(message)) return {};
   const written = textAt(files, place);
   if (!/^[\w.+-]+$/.test(written) || written.startsWith('.')) return {};
   return {
     explanation: `The chart needs a string here. Put the value in quotes: \`"${written}"\`.`,
-    fixes: [{ title: `Put \`${written}\` in quotes`, changes: [{ start: place.start, end: place.end, text: `"${written}"` }] }],
+    fixes: [
+      {
+        title: `Put \`${written}\` in quotes`,
+        changes: [{ start: place.start, end: place.end, text: `"${written}"` }],
+      },
+    ],
   };
 }
 

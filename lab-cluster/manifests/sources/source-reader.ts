@@ -1,4 +1,5 @@
-// Renders charts and overlays. It remembers the checks of their documents, so that a keystroke repeats only those that it changes.
+// Renders charts and overlays. It remembers the checks of their documents, so that a keystroke repeats only those that
+// it changes.
 import { builtInCatalogOf } from '../../api/catalog.ts';
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import { loadKustomize } from '../../clients/kubectl/kustomize/load-kustomize.ts';
@@ -13,9 +14,16 @@ import { releaseNameOf } from './source-of.ts';
 import type { RenderedSource, RenderOptions, Source } from './source-types.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 
-/** The checks predict `helm install`. `helm template` knows no kinds and has removed versions, so charts choose old versions there. */
+/**
+ * The checks predict `helm install`. `helm template` knows no kinds and has removed versions, so charts choose old
+ * versions there.
+ */
 function apiVersionsOf(release: Release): readonly string[] {
-  return [...new Set(builtInCatalogOf(release).kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))];
+  return [
+    ...new Set(
+      builtInCatalogOf(release).kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]),
+    ),
+  ];
 }
 
 const UNSHARED: Pick<SharedRenderings, 'get'> = { get: (_, inputs, render) => render(inputs) };
@@ -40,10 +48,26 @@ export class SourceReader {
   }
 
   render(source: Source, given: SourceFiles, options: RenderOptions = {}): RenderedSource {
-    const { release = releaseNameOf(source), namespace = 'default', set, values, preparation, build, rewrite } = options;
+    const {
+      release = releaseNameOf(source),
+      namespace = 'default',
+      set,
+      values,
+      preparation,
+      build,
+      rewrite,
+    } = options;
     const paths = new Set<string>();
     const files = remembering(given, paths);
-    const common = { kubernetes: this.release, source, files, paths, namespace, check: this.#check, reader: this.#reader };
+    const common = {
+      kubernetes: this.release,
+      source,
+      files,
+      paths,
+      namespace,
+      check: this.#check,
+      reader: this.#reader,
+    };
     if (source.type === 'overlay') {
       const built = this.#renderings.get([source.path, this.release.minor], { files, build }, (inputs) =>
         loadKustomize().renderOverlay(inputs.files, source.path, {

@@ -10,6 +10,7 @@ export function commandItems(object: unknown, path: FieldPath, text: string): re
   const before = path.at(-1) === 'args' ? [valueAt(object, [...path.slice(0, -1), 'command'])].flat().join(' ') : '';
   if (/ -\w*c$/.test(before)) return [text];
   const call = SHELL_CALL.exec(`${before} ${text}`)?.[0].slice(before.length + 1);
-  if (call !== undefined) return [...call.trim().split(/ +/), text.slice(call.length).replace(/^(["'])([^"']*)\1$/, '$2')];
+  if (call !== undefined)
+    return [...call.trim().split(/ +/), text.slice(call.length).replace(/^(["'])([^"']*)\1$/, '$2')];
   return /["'|&;\n]/.test(text) ? [text] : text.split(/ +/);
 }

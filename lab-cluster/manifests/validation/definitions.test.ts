@@ -45,7 +45,8 @@ spec:
                     properties:
                       name: { type: string }
 `;
-const boat = (spec: string): string => `apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: ada\nspec:\n  ${spec}\n`;
+const boat = (spec: string): string =>
+  `apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: ada\nspec:\n  ${spec}\n`;
 const VALID = 'rig: sail\n  crew: []';
 
 function editor(files: Readonly<Record<string, string>> = { '/crd.yaml': DEFINITION }) {
@@ -53,7 +54,8 @@ function editor(files: Readonly<Record<string, string>> = { '/crd.yaml': DEFINIT
   for (const [file, text] of Object.entries(files)) definitions.setFile(file, text);
   const reader = new ManifestReader(checkManifest, definitions);
   const problems = (text: string, file = '/a/b.yaml') => finished(reader.read(file, text)).problems;
-  const underlined = (text: string, file?: string) => problems(text, file).map(({ start, end }) => text.slice(start, end));
+  const underlined = (text: string, file?: string) =>
+    problems(text, file).map(({ start, end }) => text.slice(start, end));
   const offers = (text: string) =>
     completionsAt(...marked(text), { ...noSurroundings, catalogFor: reader.catalogFor('/a/b.yaml', text) }).offers;
   return { definitions, reader, problems, underlined, offers };
@@ -85,8 +87,12 @@ describe('a custom resource', () => {
   });
 
   test('gets a note without a definition, and a correction for a version that is not served', () => {
-    expect(editor({}).problems(boat(VALID))).toMatchObject([{ severity: 'information', message: /no valid CustomResourceDefinition/ }]);
-    expect(editor().problems(boat(VALID).replace('/v1', '/v2'))[0]?.fixes[0]?.title).toBe('Change to `harbor.example/v1`');
+    expect(editor({}).problems(boat(VALID))).toMatchObject([
+      { severity: 'information', message: /no valid CustomResourceDefinition/ },
+    ]);
+    expect(editor().problems(boat(VALID).replace('/v1', '/v2'))[0]?.fixes[0]?.title).toBe(
+      'Change to `harbor.example/v1`',
+    );
   });
 
   test('follows changes of the definition, and prefers that in its file, then the nearest', () => {
@@ -103,7 +109,9 @@ describe('a custom resource', () => {
 
   test('is not checked by a definition that lacks any one line, or is checked without a crash', () => {
     const lines = DEFINITION.split('\n');
-    const counts = lines.map((_, at) => editor({}).problems(`${lines.toSpliced(at, 1).join('\n')}---\n${boat(VALID)}`).length);
+    const counts = lines.map(
+      (_, at) => editor({}).problems(`${lines.toSpliced(at, 1).join('\n')}---\n${boat(VALID)}`).length,
+    );
     expect(counts.filter((count) => count > 0).length).toBeGreaterThan(20);
   });
 
@@ -146,7 +154,11 @@ describe('a definition', () => {
     ['default: 1', 'default: 3', '3'],
     ['!has(self.knots)', '!has(self.speed)', `"!has(self.speed) || self.rig == 'motor'"`],
     ['required: [name]', 'requird: [name]', 'requird'],
-    ['storage: true', 'storage: true\n      additionalPrinterColumns: [{ name: a, type: date, jsonPath: spec }]', 'spec'],
+    [
+      'storage: true',
+      'storage: true\n      additionalPrinterColumns: [{ name: a, type: date, jsonPath: spec }]',
+      'spec',
+    ],
   ])('is underlined at the field if %s becomes %s', (before, after, word) => {
     expect(editor({}).underlined(DEFINITION.replace(before, after))).toEqual([word]);
   });

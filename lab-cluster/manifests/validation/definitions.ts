@@ -1,5 +1,5 @@
-// The CustomResourceDefinitions that the editor and `kubelab check` know: those in files, of the cluster, and bundled ones. Pure.
-// A definition in a file is parsed only when a manifest needs it, because real ones are large.
+// The CustomResourceDefinitions that the editor and `kubelab check` know: those in files, of the cluster, and bundled
+// ones. Pure. A definition in a file is parsed only when a manifest needs it, because real ones are large.
 import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
 import { conversionProblem, structuralErrors } from '../../api/apiextensions/custom-resource-definition/structural.ts';
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
@@ -39,7 +39,8 @@ export class FileDefinitions {
     const key = keyOf(type);
     let found = this.#found.get(key);
     if (found === undefined) {
-      const mentions = (text: string): boolean => type === undefined || text.includes(groupOf(type.apiVersion)) || hasKind(text, type.kind);
+      const mentions = (text: string): boolean =>
+        type === undefined || text.includes(groupOf(type.apiVersion)) || hasKind(text, type.kind);
       const parsed = [...this.#documents.keys()].filter(mentions).flatMap((text) => this.#parse(text));
       if (this.#found.size >= MAX_ANSWERS) this.#found.clear();
       this.#found.set(key, (found = parsed.filter((definition) => concerns(definition, type))));
@@ -75,7 +76,8 @@ function concerns({ spec }: CustomResourceDefinition, type: TypeName | undefined
 
 /** A definition counts if it has its names and structural schemas, even while it has other errors. Changes `value`. */
 function usable(value: unknown): readonly CustomResourceDefinition[] {
-  if (!isMap(value) || value['kind'] !== KIND || value['apiVersion'] !== customResourceDefinitions.apiVersion) return [];
+  if (!isMap(value) || value['kind'] !== KIND || value['apiVersion'] !== customResourceDefinitions.apiVersion)
+    return [];
   const conformed = conformToKind(customResourceDefinitions, value, NEWEST_RELEASE);
   if (!conformed.ok) return [];
   const definition = conformed.value.object as CustomResourceDefinition;
@@ -111,7 +113,10 @@ export class Definitions {
     return true;
   }
 
-  /** Keeps those of `names`, and adds or replaces `changed`. Returns the number of definitions that the cluster now has here. */
+  /**
+   * Keeps those of `names`, and adds or replaces `changed`. Returns the number of definitions that the cluster now has
+   * here.
+   */
   setCluster(names: readonly string[], changed: readonly CustomResourceDefinition[]): number {
     const all = [...names.flatMap((name) => this.#cluster.get(name) ?? []), ...changed];
     this.#cluster = new Map(all.map((definition) => [definition.metadata.name, definition]));
@@ -119,8 +124,9 @@ export class Definitions {
   }
 
   /**
-   * The kinds for the manifests in `file`. Of several definitions with one name, that in the file wins, then that in the nearest other
-   * file, then that of the cluster, of a schema folder, and of kubelab. For an object that is open from the cluster, only the cluster counts.
+   * The kinds for the manifests in `file`. Of several definitions with one name, that in the file wins, then that in
+   * the nearest other file, then that of the cluster, of a schema folder, and of kubelab. For an object that is open
+   * from the cluster, only the cluster counts.
    */
   catalogFor(file: string, own: () => FileDefinitions): CatalogFor {
     const { release } = this;
@@ -129,11 +135,17 @@ export class Definitions {
       const stored = [...this.#cluster.values()].filter((definition) => concerns(definition, type));
       if (file.startsWith(`${liveScheme}:`)) return catalogOf(stored, [], release);
       const others = [...this.#files].filter(([other]) => other !== file);
-      others.sort(([left], [right]) => sharedFolders(left, file) - sharedFolders(right, file) || (left < right ? 1 : -1));
+      others.sort(
+        ([left], [right]) => sharedFolders(left, file) - sharedFolders(right, file) || (left < right ? 1 : -1),
+      );
       const written = [...others.flatMap(([, definitions]) => definitions.about(type)), ...own().about(type)];
       const defined = new Set([...stored, ...written].map(groupAndKind));
       const fallbacks = [...bundledFor(type), ...[(type && this.#schemas?.definitionOf(type, release)) ?? []].flat()];
-      return catalogOf(stored, [...fallbacks.filter((definition) => !defined.has(groupAndKind(definition))), ...written], release);
+      return catalogOf(
+        stored,
+        [...fallbacks.filter((definition) => !defined.has(groupAndKind(definition))), ...written],
+        release,
+      );
     };
     const catalogFor: CatalogFor = (type) => {
       const catalog = catalogs.get(keyOf(type)) ?? compute(type);

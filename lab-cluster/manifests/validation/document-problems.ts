@@ -1,4 +1,5 @@
-// Finds all problems of one manifest: first those of its layout, then those of the object that the repaired text describes.
+// Finds all problems of one manifest: first those of its layout, then those of the object that the repaired text
+// describes.
 import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { upperFirst } from '../../base/text/phrases.ts';
 import { formAt, type Typed } from '../../api/field-lookup.ts';
@@ -30,10 +31,19 @@ export interface CheckedDocument {
 }
 
 /** `findings`: those of the value in `read`. */
-export function checkDocument(text: string, read: ReadDocument, findings: readonly ManifestProblem[], rules: Rules): CheckedDocument {
+export function checkDocument(
+  text: string,
+  read: ReadDocument,
+  findings: readonly ManifestProblem[],
+  rules: Rules,
+): CheckedDocument {
   if (read.ok && findings.length + read.duplicates.length === 0 && hasType(read.value)) return { problems: [] };
   if (rules.isDense)
-    return { problems: read.ok ? denseProblems(read, findings, rules) : [characterProblem(text, read) ?? syntaxProblem(text, read)] };
+    return {
+      problems: read.ok
+        ? denseProblems(read, findings, rules)
+        : [characterProblem(text, read) ?? syntaxProblem(text, read)],
+    };
   const document = new RepairedText(text);
   if (!rules.isOutput && (!read.ok || findings.some(({ severity }) => severity === 'error'))) {
     const kind = meantType(text, read.ok ? read.value : undefined, rules);
@@ -71,7 +81,8 @@ function hasType(value: unknown): boolean {
 /** The kind whose schema judges the layout, even if the text cannot be parsed or has a wrong apiVersion. */
 function meantType(text: string, value: unknown, { catalogFor }: Checker): Typed {
   const [apiVersion = '', kind = ''] = ['apiVersion', 'kind'].map((field) => {
-    const after = (indent: string): string | undefined => new RegExp(`^${indent}${field}"?[: ]\\s*["']?([\\w./-]+)`, 'im').exec(text)?.[1];
+    const after = (indent: string): string | undefined =>
+      new RegExp(`^${indent}${field}"?[: ]\\s*["']?([\\w./-]+)`, 'im').exec(text)?.[1];
     return stringAt(value, field) ?? after('') ?? after('[ \\t"]*');
   });
   const written = typeOf({ apiVersion, kind }, catalogFor);

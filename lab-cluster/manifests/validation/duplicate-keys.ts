@@ -51,5 +51,11 @@ function removalFix(text: string, key: string, entry: Pair): readonly Fix[] {
   const endsAtLineStart = end > start && text[end - 1] === '\n';
   const newline = text.indexOf('\n', end);
   const next = endsAtLineStart ? end : newline < 0 ? text.length : newline + 1;
-  return [{ title: `Remove the \`${key}\` that has no effect`, changes: [{ start: line, end: next, text: '' }], isLastResort: true }];
+  return [
+    {
+      title: `Remove the \`${key}\` that has no effect`,
+      changes: [{ start: line, end: next, text: '' }],
+      isLastResort: true,
+    },
+  ];
 }

@@ -38,11 +38,15 @@ test.each([
 });
 
 test.each([SECRET, WHOLE])('the command notes what it has not checked', (text) => {
-  expect(problemsOf(text, 'command')).toMatchObject([{ severity: 'information', rule: 'encrypted', start: text.indexOf('sops') }]);
+  expect(problemsOf(text, 'command')).toMatchObject([
+    { severity: 'information', rule: 'encrypted', start: text.indexOf('sops') },
+  ]);
 });
 
 test('a refused apply and Rename name the sops command', () => {
-  expect(refusedProblems(SECRET, {} as Status)).toMatchObject([{ severity: 'error', message: expect.stringContaining('sops decrypt') }]);
+  expect(refusedProblems(SECRET, {} as Status)).toMatchObject([
+    { severity: 'error', message: expect.stringContaining('sops decrypt') },
+  ]);
   const text = `${deployment('web', 'app: w‸eb', 'app: web')}---\n${SECRET}`;
   expect(() => renamed({ 'a.yaml': text }, 'shop')).toThrow('sops edit');
 });

@@ -10,7 +10,8 @@ export function checkingEncrypted(check: CheckObject): CheckObject {
   return (object, catalogFor) => {
     if (!isSops(object)) return check(object, catalogFor);
     return check(withMadeUpValues(object), catalogFor).filter(
-      ({ reason, path }) => reason === 'UnknownField' || DATA.test(String(path[0])) || !hasEncrypted(valueAt(object, path)),
+      ({ reason, path }) =>
+        reason === 'UnknownField' || DATA.test(String(path[0])) || !hasEncrypted(valueAt(object, path)),
     );
   };
 }
@@ -23,6 +24,9 @@ export function encryptedNote(text: string): Problem {
 }
 
 /** `text` is the whole file. */
-export function withoutFixesIfEncrypted<T extends Pick<Problem, 'fixes'>>(text: string, problems: readonly T[]): readonly T[] {
+export function withoutFixesIfEncrypted<T extends Pick<Problem, 'fixes'>>(
+  text: string,
+  problems: readonly T[],
+): readonly T[] {
   return problems.length > 0 && isSopsText(text) ? problems.map((problem) => ({ ...problem, fixes: [] })) : problems;
 }

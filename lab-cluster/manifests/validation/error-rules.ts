@@ -1,4 +1,5 @@
-// Names the problems that are not warnings about an application, for the output of `kubelab check`. The names never change.
+// Names the problems that are not warnings about an application, for the output of `kubelab check`. The names never
+// change.
 import type { ManifestProblem } from '../../api/manifest-problem.ts';
 
 export const ERROR_RULES = {
@@ -35,6 +36,7 @@ const BY_REASON: Readonly<Record<string, ErrorRule>> = {
 
 export function ruleOfFinding({ reason, severity, suggestion, otherReleaseOf }: ManifestProblem): ErrorRule {
   // A near miss of one of the user's own definitions is probably a mistake.
-  if (reason === 'NoMatch' && severity === 'warning' && (suggestion === undefined || otherReleaseOf !== undefined)) return 'no-schema';
+  if (reason === 'NoMatch' && severity === 'warning' && (suggestion === undefined || otherReleaseOf !== undefined))
+    return 'no-schema';
   return otherReleaseOf === undefined ? (BY_REASON[reason] ?? 'invalid-value') : 'other-release';
 }

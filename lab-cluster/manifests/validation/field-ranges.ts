@@ -1,4 +1,5 @@
-// Finds the characters in the text for a field path: the key for an unknown field, the value for an invalid one. Pure functions.
+// Finds the characters in the text for a field path: the key for an unknown field, the value for an invalid one. Pure
+// functions.
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import { keyText, type YamlDocument } from '../../clients/kubectl/yaml-documents.ts';
 
@@ -32,7 +33,11 @@ export function placeOf(document: YamlDocument, path: FieldPath): FieldPlace {
   return { key, value: rangeOf(node), node, complete: true };
 }
 
-function child(document: YamlDocument, node: Node | undefined, step: string | number): { key?: Range; node: Node | undefined } | undefined {
+function child(
+  document: YamlDocument,
+  node: Node | undefined,
+  step: string | number,
+): { key?: Range; node: Node | undefined } | undefined {
   const target = isAlias(node) ? node.resolve(document) : node;
   if (isSeq(target)) {
     const item = target.items[Number(step)];
@@ -83,7 +88,10 @@ export function firstLine(text: string, range: Range): Range {
 }
 
 /** The path of keys and indexes to the innermost node at `offset`. */
-export function pathAt(document: YamlDocument, offset: number): { readonly path: FieldPath; readonly onKey: Range | undefined } {
+export function pathAt(
+  document: YamlDocument,
+  offset: number,
+): { readonly path: FieldPath; readonly onKey: Range | undefined } {
   const path: (string | number)[] = [];
   let node: unknown = document.contents;
   for (;;) {

@@ -50,7 +50,9 @@ test('does not require fields in a patch that the patched object has', () => {
 });
 
 test('checks the fields that a patch contains', () => {
-  expect(problemsOf(patch.replace('replicas', 'replcas'), 'patch')).toEqual([expect.stringContaining('unknown field "spec.replcas"')]);
+  expect(problemsOf(patch.replace('replicas', 'replcas'), 'patch')).toEqual([
+    expect.stringContaining('unknown field "spec.replcas"'),
+  ]);
   expect(problemsOf(patch.replace('5', 'five'), 'patch')).toEqual([expect.stringContaining('cannot unmarshal string')]);
   const container = `${patch}  template:\n    spec:\n      containers:\n        - name: web\n          imagePullPolicy: Sometimes\n`;
   expect(problemsOf(container, 'patch')).toEqual([expect.stringContaining('Unsupported value: "Sometimes"')]);

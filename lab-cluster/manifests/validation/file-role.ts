@@ -1,11 +1,12 @@
-// Determines the role of a file from the files around it: part of a Helm chart, or a patch or configuration of a kustomization.
+// Determines the role of a file from the files around it: part of a Helm chart, or a patch or configuration of a
+// kustomization.
 import { isMap, stringAt, valueAt } from '../../clients/kubectl/values.ts';
 import { readDocument } from '../../clients/kubectl/yaml-documents.ts';
 
 /**
- * `manifest`: complete objects, if it has any. `template`: Helm renders it first. `patch`: contains only changed fields.
- * `configuration`: belongs to a tool, even if it looks like a manifest. `rendered`: the output of a chart or an overlay, all of which
- * goes to the API server.
+ * `manifest`: complete objects, if it has any. `template`: Helm renders it first. `patch`: contains only changed
+ * fields. `configuration`: belongs to a tool, even if it looks like a manifest. `rendered`: the output of a chart or an
+ * overlay, all of which goes to the API server.
  */
 export type FileRole = 'manifest' | 'template' | 'patch' | 'configuration' | 'rendered';
 
@@ -59,7 +60,8 @@ function roleInKustomization(folder: string, path: string, readFile: ReadFile): 
     for (const [field, role] of FILE_FIELDS) {
       const entries = valueAt(read.value, [field]);
       if (!Array.isArray(entries)) continue;
-      if (entries.some((entry: unknown) => isNamed(folder, path, isMap(entry) ? stringAt(entry, 'path') : entry))) return role;
+      if (entries.some((entry: unknown) => isNamed(folder, path, isMap(entry) ? stringAt(entry, 'path') : entry)))
+        return role;
     }
   }
   return undefined;

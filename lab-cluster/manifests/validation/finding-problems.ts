@@ -1,4 +1,5 @@
-// Converts the mistakes of an object to problems in its text, each with a sentence, a mark and quick fixes. Pure functions.
+// Converts the mistakes of an object to problems in its text, each with a sentence, a mark and quick fixes. Pure
+// functions.
 import { isMap, isScalar, isSeq } from 'yaml';
 import { formAt } from '../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../api/manifest-problem.ts';
@@ -21,15 +22,27 @@ import { Rewrites } from './rewrite/rewrites.ts';
 const MAX_FIXED = 50;
 
 /** `value`: the parsed document. */
-export function findingProblems(text: string, document: YamlDocument, value: unknown, mistakes: readonly Mistake[]): readonly Problem[] {
+export function findingProblems(
+  text: string,
+  document: YamlDocument,
+  value: unknown,
+  mistakes: readonly Mistake[],
+): readonly Problem[] {
   const rewrites = new Rewrites(text, document, value);
   const fixesOf = (mistake: Mistake): readonly Fix[] => {
     const conversion = rewrites.conversion(mistake);
     if (conversion?.length && mistake.finding.path.at(-1) === 'apiVersion') return conversion;
     // Where a conversion is needed, another `apiVersion` alone can change what the object means.
-    const inPlace = intentFixes(text, document, mistake).map((fix) => (conversion === undefined ? fix : { ...fix, isCertain: false }));
-    const keeping = [...(conversion ?? []), ...rewrites.otherForm(mistake), ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake))];
-    const isExplained = keeping.length > 0 && mistake.intent.type === 'unknown' && mistake.finding.reason === 'UnknownField';
+    const inPlace = intentFixes(text, document, mistake).map((fix) =>
+      conversion === undefined ? fix : { ...fix, isCertain: false },
+    );
+    const keeping = [
+      ...(conversion ?? []),
+      ...rewrites.otherForm(mistake),
+      ...(inPlace.length > 0 ? inPlace : rewrites.move(mistake)),
+    ];
+    const isExplained =
+      keeping.length > 0 && mistake.intent.type === 'unknown' && mistake.finding.reason === 'UnknownField';
     return isExplained ? keeping : [...keeping, ...quickFixes(text, document, value, mistake, rewrites)];
   };
   return mistakes
@@ -38,12 +51,17 @@ export function findingProblems(text: string, document: YamlDocument, value: unk
       const { finding } = mistake;
       const { node, complete } = placeOf(document, finding.path);
       const explanation = explainMistake(mistake, complete && isScalar(node) ? node.source : undefined);
-      const all = index < MAX_FIXED && finding.otherReleaseOf === undefined && finding.isOfOtherVersion !== true ? fixesOf(mistake) : [];
+      const all =
+        index < MAX_FIXED && finding.otherReleaseOf === undefined && finding.isOfOtherVersion !== true
+          ? fixesOf(mistake)
+          : [];
       const fixes = all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
       const range = markOf(text, document, mistake) ?? wholeStart(text, document);
       // The notes about kinds that cannot be checked, and about other versions, are our own.
       const isOwn =
-        verdictOf(finding).isUnchecked === true || finding.otherReleaseOf !== undefined || finding.message === finding.releaseNote;
+        verdictOf(finding).isUnchecked === true ||
+        finding.otherReleaseOf !== undefined ||
+        finding.message === finding.releaseNote;
       const original = explanation && !isOwn && originalOf([mistake, ...mistake.others].map((each) => each.finding));
       return {
         ...range,
@@ -59,7 +77,11 @@ export function findingProblems(text: string, document: YamlDocument, value: unk
 }
 
 /** The API server copies a limit to a missing request, and then warns about both. */
-function repeatsLimit({ finding: { reason, field, path } }: Mistake, all: readonly Mistake[], document: YamlDocument): boolean {
+function repeatsLimit(
+  { finding: { reason, field, path } }: Mistake,
+  all: readonly Mistake[],
+  document: YamlDocument,
+): boolean {
   if (reason !== 'Warning' || path.at(-2) !== 'requests' || placeOf(document, path).complete) return false;
   return all.some(({ finding }) => finding.field === field.replace('.requests', '.limits'));
 }
@@ -86,7 +108,9 @@ export function unplacedProblems(mistakes: readonly Mistake[]): readonly Problem
 function ruleOf({ finding, kind }: Mistake): Pick<Problem, 'rule' | 'subject' | 'isNearMiss'> {
   const rule = ruleOfFinding(finding);
   const isNearMiss = finding.field === 'kind' && finding.suggestion !== undefined;
-  return rule === 'no-schema' ? { rule, subject: `${kind.apiVersion} ${kind.kind}`, ...(isNearMiss && { isNearMiss }) } : { rule };
+  return rule === 'no-schema'
+    ? { rule, subject: `${kind.apiVersion} ${kind.kind}`, ...(isNearMiss && { isNearMiss }) }
+    : { rule };
 }
 
 const MAX_ORIGINALS = 4;
@@ -94,7 +118,10 @@ const MAX_ORIGINAL_LENGTH = 600;
 
 export function originalOf(findings: readonly ManifestProblem[]): string {
   const lines = findings.slice(0, MAX_ORIGINALS).map((finding) => {
-    const message = finding.reason.startsWith('FieldValue') || finding.reason === 'Warning' ? serverMessage(finding) : finding.message;
+    const message =
+      finding.reason.startsWith('FieldValue') || finding.reason === 'Warning'
+        ? serverMessage(finding)
+        : finding.message;
     const line = message.replace(`. ${finding.releaseNote}`, '').replace(/(?:[\r\n]|: the API server drops it).*/s, '');
     return line.length > MAX_ORIGINAL_LENGTH ? `${line.slice(0, MAX_ORIGINAL_LENGTH)}…` : line;
   });
@@ -107,7 +134,9 @@ export function serverMessage({ reason, field, message }: ManifestProblem): stri
 
 function messageOf({ finding, kind, object }: Mistake): string {
   const lacksMetadata = finding.field === 'metadata.name' && valueAt(object, ['metadata']) === undefined;
-  return lacksMetadata ? `metadata.name: Required value: this ${kind.kind} has no metadata, so it has no name.` : messageWithHint(finding);
+  return lacksMetadata
+    ? `metadata.name: Required value: this ${kind.kind} has no metadata, so it has no name.`
+    : messageWithHint(finding);
 }
 
 export function messageWithHint(finding: ManifestProblem): string {
@@ -122,23 +151,31 @@ function markOf(text: string, document: YamlDocument, mistake: Mistake): Range |
   const { finding, intent, object, path, kind } = mistake;
   const place = placeOf(document, finding.path);
   const { node, key, value, complete } = place;
-  if (!complete) return (node === document.contents ? placeOf(document, ['kind']).value : undefined) ?? underline(place, text);
+  if (!complete)
+    return (node === document.contents ? placeOf(document, ['kind']).value : undefined) ?? underline(place, text);
   if (finding.reason === 'Dropped' && typeof path.at(-1) === 'string') return key;
   const isKey = quotedValue(mistake) === path.at(-1) && valueAt(object, path) !== path.at(-1);
   if (finding.reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap' || isKey) return key;
-  if (isWrongType(finding) && formAt(kind, path) !== 'scalar' && (isMap(node) || isSeq(node))) return value && firstLine(text, value);
+  if (isWrongType(finding) && formAt(kind, path) !== 'scalar' && (isMap(node) || isSeq(node)))
+    return value && firstLine(text, value);
   const entries =
     finding.reason === 'FieldValueDuplicate'
       ? ['port']
       : SELECTOR_MISMATCH.test(finding.message)
         ? unmatchedLabels(mistake).map(([label]) => label)
-        : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ?? (allowedValues(finding.message).length > 0 ? ['type'] : []));
+        : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ??
+          (allowedValues(finding.message).length > 0 ? ['type'] : []));
   const entry = entries.map((name) => placeOf(document, [...finding.path, name])).find((each) => each.complete);
   return underline(entry ?? place, text);
 }
 
 /** An unknown kind may be a custom resource, so it is only information. */
-function verdictOf({ reason, severity, suggestion, otherReleaseOf }: ManifestProblem): Pick<Problem, 'severity' | 'isUnchecked'> {
+function verdictOf({
+  reason,
+  severity,
+  suggestion,
+  otherReleaseOf,
+}: ManifestProblem): Pick<Problem, 'severity' | 'isUnchecked'> {
   if (reason !== 'NoMatch' || severity !== 'warning') return { severity };
   return { severity: (suggestion ?? otherReleaseOf) === undefined ? 'information' : severity, isUnchecked: true };
 }

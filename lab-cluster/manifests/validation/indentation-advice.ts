@@ -1,4 +1,5 @@
-// Explains a line with wrong indentation by the nearest column above it, where no schema can say where the line belongs.
+// Explains a line with wrong indentation by the nearest column above it, where no schema can say where the line
+// belongs.
 import { counted } from '../../base/text/phrases.ts';
 import type { TextChange, SyntaxAdvice } from './manifest-types.ts';
 
@@ -63,7 +64,9 @@ function openFields(lines: readonly string[]): readonly Field[] {
 
 function fieldOf(line: string): Field | undefined {
   const match = /^([ ]*(?:- +)*)([^\s:#'"{[-][^:#]*|"[^"]*"|'[^']*'):(?:[ ]+([^#\s].*)|[ ]*(?:#.*)?)\r?$/.exec(line);
-  return match === null ? undefined : { column: match[1]?.length ?? 0, name: match[2] ?? '', hasValue: match[3] !== undefined };
+  return match === null
+    ? undefined
+    : { column: match[1]?.length ?? 0, name: match[2] ?? '', hasValue: match[3] !== undefined };
 }
 
 /** Moves the line and the following lines with at least its indentation, until a line has the correct column. */
@@ -74,7 +77,8 @@ function moveLines(start: number, lines: readonly string[], by: number): readonl
   for (const line of lines) {
     const column = line.search(/[^ \r]/);
     if (column >= 0 && (column < indent || column === indent + by)) break;
-    if (column >= 0) changes.push(by < 0 ? { start: at, end: at - by, text: '' } : { start: at, end: at, text: ' '.repeat(by) });
+    if (column >= 0)
+      changes.push(by < 0 ? { start: at, end: at - by, text: '' } : { start: at, end: at, text: ' '.repeat(by) });
     at += line.length + 1;
   }
   return changes;

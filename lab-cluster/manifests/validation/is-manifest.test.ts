@@ -10,8 +10,14 @@ test.each([
   ['a Helm chart', 'apiVersion: v2\nname: shop\nversion: 0.1.0\n'],
   ['values of a Helm chart', 'kind: DaemonSet\nimage:\n  repository: fluent/fluent-bit\n'],
   ['a configuration of kind', 'kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n'],
-  ['a configuration of kubeadm', 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.0\n'],
-  ['a configuration of the kubelet', 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmetadata: {}\n'],
+  [
+    'a configuration of kubeadm',
+    'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.0\n',
+  ],
+  [
+    'a configuration of the kubelet',
+    'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmetadata: {}\n',
+  ],
   ['a kubeconfig', 'apiVersion: v1\nkind: Config\nclusters: []\ncontexts: []\nusers: []\n'],
   ['a kustomization', 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nmetadata:\n  name: x\n'],
   ['a configuration of Skaffold', 'apiVersion: skaffold/v4beta11\nkind: Config\nmetadata:\n  name: x\nbuild: {}\n'],
@@ -64,7 +70,8 @@ test('offers the correct word for a misspelt `apiVersion` or `kind`', () => {
 });
 
 test('treats quoted braces as text, but as a template where the server requires a name', () => {
-  const alerts = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: alerts\ndata:\n  title: "{{ .CommonLabels.alertname }}"\n';
+  const alerts =
+    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: alerts\ndata:\n  title: "{{ .CommonLabels.alertname }}"\n';
   expect(read(alerts)).toMatchObject({ documents: [{ isTemplate: false, isReadable: true }], problems: [] });
   const named = read(alerts.replace('name: alerts', 'name: "{{ .Release.Name }}"'));
   expect(named).toMatchObject({ documents: [{ isTemplate: true, isReadable: false }], problems: [] });
@@ -74,6 +81,7 @@ test('does not require fields that the server allocates or admission plugins add
   const token = 'projected: {sources: [{serviceAccountToken: {path: token}}]}';
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers: [{name: a, image: b}]\n';
   expect(read(`${pod}  volumes:\n    - name: t\n      ${token}\n`).problems).toEqual([]);
-  const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: edge\nspec:\n  type: LoadBalancer\n  externalTrafficPolicy: Local\n';
+  const service =
+    'apiVersion: v1\nkind: Service\nmetadata:\n  name: edge\nspec:\n  type: LoadBalancer\n  externalTrafficPolicy: Local\n';
   expect(read(`${service}  ports:\n    - port: 80\n`).problems).toEqual([]);
 });

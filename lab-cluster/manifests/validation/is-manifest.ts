@@ -1,5 +1,6 @@
-// Decides by apiVersion, kind and required fields whether a document is an object for an API server. Some tools use similar files that
-// never go to a cluster: kubeconfigs, charts, and the configuration of kind, kubeadm, kustomize or Skaffold.
+// Decides by apiVersion, kind and required fields whether a document is an object for an API server. Some tools use
+// similar files that never go to a cluster: kubeconfigs, charts, and the configuration of kind, kubeadm, kustomize or
+// Skaffold.
 import { isBuiltInGroup, isBuiltInKind, resourceByKind } from '../../clients/kubectl/resources.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../clients/kubectl/values.ts';
 
@@ -63,7 +64,8 @@ function isToolVersion(apiVersion: string): boolean {
 export function isForOtherTool(value: JsonMap): boolean {
   const apiVersion = stringAt(value, 'apiVersion');
   const kind = stringAt(value, 'kind');
-  if (kind === undefined && apiVersion === undefined) return isMap(value['services']) || Array.isArray(value['resources']);
+  if (kind === undefined && apiVersion === undefined)
+    return isMap(value['services']) || Array.isArray(value['resources']);
   return kind === 'Config' || kind === 'Kustomization' || isToolVersion(apiVersion ?? '');
 }
 
@@ -79,7 +81,8 @@ export function beginsLikeManifest(text: string): boolean {
 
 /** Like `isManifest`, for text that cannot be parsed. Uses only the fields in the first column. */
 export function looksLikeManifest(text: string): boolean {
-  const field = (name: string): string | undefined => new RegExp(`^${name}:[ \\t]*["']?([\\w./-]+)`, 'm').exec(text)?.[1];
+  const field = (name: string): string | undefined =>
+    new RegExp(`^${name}:[ \\t]*["']?([\\w./-]+)`, 'm').exec(text)?.[1];
   const hasMap = (name: string): boolean => new RegExp(`^${name}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   return isManifest({
     apiVersion: field('apiVersion'),

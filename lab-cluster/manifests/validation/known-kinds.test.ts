@@ -13,15 +13,22 @@ import { SchemaFolders } from './schema-folders.ts';
 
 const certificate = (fields: string): string =>
   manifest('Certificate', 'a', `spec:\n  secretName: a\n  issuerRef: {name: b}\n  ${fields}`, 'cert-manager.io/v1');
-const read = (text: string, definitions?: Definitions): Reading => finished(new ManifestReader(checkManifest, definitions).read('a', text));
+const read = (text: string, definitions?: Definitions): Reading =>
+  finished(new ManifestReader(checkManifest, definitions).read('a', text));
 const catalogFor = new ManifestReader(checkManifest).catalogFor('a', '');
 const DOUBT = 'Another release of cert-manager may have it.';
 
 test.each([
   ['quantum: 1', `kubelab knows no field \`quantum\` here. ${DOUBT}`],
   ['dnsName: [a]', `kubelab knows no field \`dnsName\` here. ${DOUBT} Otherwise write \`dnsNames\`.`],
-  ['rotationPolicy: Always', `kubelab knows no field \`rotationPolicy\` here. ${DOUBT} Otherwise move it to \`spec.privateKey\`.`],
-  ['privateKey: {encoding: DER}', `kubelab does not know the value \`DER\`. ${DOUBT} Otherwise use \`PKCS1\` or \`PKCS8\`.`],
+  [
+    'rotationPolicy: Always',
+    `kubelab knows no field \`rotationPolicy\` here. ${DOUBT} Otherwise move it to \`spec.privateKey\`.`,
+  ],
+  [
+    'privateKey: {encoding: DER}',
+    `kubelab does not know the value \`DER\`. ${DOUBT} Otherwise use \`PKCS1\` or \`PKCS8\`.`,
+  ],
 ])('warns about %s without a quick fix', (fields, explanation) => {
   const { problems } = read(certificate(fields));
   expect(problems).toMatchObject([{ severity: 'warning', rule: 'other-release', explanation, fixes: [] }]);
@@ -37,13 +44,18 @@ test('warns about another version, which counts as not checked', () => {
 
 test('a definition wins over a schema folder, which wins over the bundled schema', () => {
   const text = certificate('dnsNmaes: [a]');
-  expect(read(text)).toMatchObject({ documents: [{ needs: 'cert-manager' }], problems: [{ severity: 'error', rule: 'unknown-field' }] });
+  expect(read(text)).toMatchObject({
+    documents: [{ needs: 'cert-manager' }],
+    problems: [{ severity: 'error', rule: 'unknown-field' }],
+  });
   const definitions = new Definitions(new SchemaFolders('s', () => '{"required": ["b"]}'));
   expect(read(text, definitions).problems).toMatchObject([{ code: 'b', rule: 'missing-field' }]);
   definitions.setFile('b', JSON.stringify(definitionOfKind('cert-manager.io', 'Certificate', ['v1'])));
   expect(read(text, definitions).problems).toEqual([]);
   expect(read(text, definitions).documents[0]).not.toHaveProperty('needs');
-  expect(read(text.replace('/v1', '/v2'), definitions).problems).toMatchObject([{ severity: 'error', rule: 'unknown-kind' }]);
+  expect(read(text.replace('/v1', '/v2'), definitions).problems).toMatchObject([
+    { severity: 'error', rule: 'unknown-kind' },
+  ]);
 });
 
 test.each([
@@ -55,7 +67,9 @@ test.each([
   ['s/{{ .ResourceAPIVersion }}/{{.ResourceKind}}.json', 's/v1/boat.json'],
 ])('the location %s finds %s', (location, name) => {
   const folders = new SchemaFolders(location, (file) => (file === name ? '{}' : undefined));
-  expect(folders.definitionOf({ apiVersion: 'harbor.example/v1', kind: 'Boat' })?.metadata.name).toBe('boats.harbor.example');
+  expect(folders.definitionOf({ apiVersion: 'harbor.example/v1', kind: 'Boat' })?.metadata.name).toBe(
+    'boats.harbor.example',
+  );
   expect(folders.errors).toEqual([]);
 });
 

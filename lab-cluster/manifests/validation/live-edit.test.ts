@@ -33,13 +33,21 @@ test('a new status or revision is no conflict, but a new spec, label or identity
   const seen = web('1', { spec });
   const annotations = { 'deployment.kubernetes.io/revision': '1' };
   expect(hasSameIntent(seen, web('2', { spec, status: { replicas: 1 } }, { annotations, generation: 2 }))).toBe(true);
-  const others = [web('2', { spec: { replicas: 2 } }), web('2', { spec }, { labels: { a: 'b' } }), web('2', { spec }, { uid: '2' })];
+  const others = [
+    web('2', { spec: { replicas: 2 } }),
+    web('2', { spec }, { labels: { a: 'b' } }),
+    web('2', { spec }, { uid: '2' }),
+  ];
   expect(others.map((other) => hasSameIntent(seen, other))).toEqual([false, false, false]);
 });
 
 test("keeping both changes sends only the user's own", () => {
   const seen = web('1', { spec: { replicas: 1, paused: true } });
-  const patch = changesOf(web('1', { spec: { replicas: 1, minReadySeconds: 5 } }), seen, web('7', { spec: { replicas: 3, paused: true } }));
+  const patch = changesOf(
+    web('1', { spec: { replicas: 1, minReadySeconds: 5 } }),
+    seen,
+    web('7', { spec: { replicas: 3, paused: true } }),
+  );
   expect(patch).toEqual({ metadata: { resourceVersion: '7' }, spec: { minReadySeconds: 5, paused: null } });
 });
 
@@ -57,6 +65,11 @@ test('a replacement keeps the progress that controllers report, and the status o
     { spec: 1, metadata },
     { status: { a: 1 }, metadata },
   ]);
-  expect(replacementOf({ metadata: { annotations: 5 } }, live)).toEqual({ metadata: { annotations: 5, resourceVersion: '7' } });
-  expect([live, custom].map(patchTypeOf)).toEqual(['application/strategic-merge-patch+json', 'application/merge-patch+json']);
+  expect(replacementOf({ metadata: { annotations: 5 } }, live)).toEqual({
+    metadata: { annotations: 5, resourceVersion: '7' },
+  });
+  expect([live, custom].map(patchTypeOf)).toEqual([
+    'application/strategic-merge-patch+json',
+    'application/merge-patch+json',
+  ]);
 });

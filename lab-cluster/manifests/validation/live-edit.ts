@@ -1,4 +1,5 @@
-// The rules for editing an object of the cluster as a file: its path, its text, and which changes of others are a conflict. Pure.
+// The rules for editing an object of the cluster as a file: its path, its text, and which changes of others are a
+// conflict. Pure.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { mergePatchBetween } from '../../clients/kubectl/json-merge-patch.ts';
 import { type ObjectRef, resourceByKind, resourceByPlural, storedResources } from '../../clients/kubectl/resources.ts';
@@ -18,7 +19,10 @@ const PROGRESS_ANNOTATIONS: ReadonlySet<string> = new Set([
   'endpoints.kubernetes.io/last-change-trigger-time',
 ]);
 
-/** For example `/in the cluster/default/web.deployment.yaml`, or for a custom kind `/in the cluster/example.com/default/a.widgets.yaml`. */
+/**
+ * For example `/in the cluster/default/web.deployment.yaml`, or for a custom kind
+ * `/in the cluster/example.com/default/a.widgets.yaml`.
+ */
 export function livePath({ plural, namespace, name }: ObjectRef): string {
   const [, own = plural, group] = /^([^.]+)\.(.+)$/.exec(plural) ?? [];
   const kind = resourceByPlural(plural)?.kind.toLowerCase() ?? own;
@@ -27,7 +31,8 @@ export function livePath({ plural, namespace, name }: ObjectRef): string {
 
 export function refOfLivePath(path: string): ObjectRef | undefined {
   // A group has a dot, and a namespace has none.
-  const [, root, group, place, own, plural] = /^(\/[^/]+)\/([^/.]+\.[^/]+)\/(?:([^/]+)\/)?([^/]+)\.([^/.]+)\.yaml$/.exec(path) ?? [];
+  const [, root, group, place, own, plural] =
+    /^(\/[^/]+)\/([^/.]+\.[^/]+)\/(?:([^/]+)\/)?([^/]+)\.([^/.]+)\.yaml$/.exec(path) ?? [];
   if (root === FOLDER && own !== undefined)
     return { plural: `${plural}.${group}`, name: own, ...(place !== undefined && { namespace: place }) };
   const [, folder, namespace, name, kind] = /^(\/[^/]+)\/(?:([^/]+)\/)?([^/]+)\.([a-z]+)\.yaml$/.exec(path) ?? [];
@@ -66,7 +71,9 @@ export function replacementOf(edited: JsonMap, live: KubeObject): JsonMap {
 /** The patch with only the user's changes since `seen`. It keeps what others changed in other fields of `live`. */
 export function changesOf(edited: JsonMap, seen: KubeObject, live: KubeObject): JsonMap {
   const before = intentOf(seen);
-  const patch = isCustom(live) ? mergePatchBetween(before, intentOf(edited)) : threeWayPatch(live.kind, before, intentOf(edited), before);
+  const patch = isCustom(live)
+    ? mergePatchBetween(before, intentOf(edited))
+    : threeWayPatch(live.kind, before, intentOf(edited), before);
   return { ...patch, metadata: { ...mapAt(patch, ['metadata']), resourceVersion: live.metadata.resourceVersion } };
 }
 
@@ -81,8 +88,15 @@ function isCustom({ apiVersion, kind }: KubeObject): boolean {
 
 function intentOf(object: unknown): JsonMap {
   const { status: _status, ...rest } = mapAt(object, []);
-  const { resourceVersion: _version, generation: _generation, managedFields: _fields, ...metadata } = mapAt(object, ['metadata']);
-  const annotations = Object.entries(mapAt(metadata, ['annotations'])).filter(([key]) => !PROGRESS_ANNOTATIONS.has(key));
+  const {
+    resourceVersion: _version,
+    generation: _generation,
+    managedFields: _fields,
+    ...metadata
+  } = mapAt(object, ['metadata']);
+  const annotations = Object.entries(mapAt(metadata, ['annotations'])).filter(
+    ([key]) => !PROGRESS_ANNOTATIONS.has(key),
+  );
   return { ...rest, metadata: { ...metadata, annotations: Object.fromEntries(annotations) } };
 }
 

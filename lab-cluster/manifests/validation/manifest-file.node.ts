@@ -1,4 +1,5 @@
-// Reads manifest files from disk, in the encodings that kubectl accepts, and determines their role from the files around them.
+// Reads manifest files from disk, in the encodings that kubectl accepts, and determines their role from the files
+// around them.
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { decodeText, MAX_FILE_BYTES } from '../../base/text/file-text.ts';
@@ -9,7 +10,11 @@ export function readText(file: string): string {
   const descriptor = file === '-' ? 0 : openSync(file, 'r');
   try {
     const facts = fstatSync(descriptor);
-    const bytes = !facts.isFile() ? readStream(descriptor) : facts.size > MAX_FILE_BYTES ? undefined : readFileSync(descriptor);
+    const bytes = !facts.isFile()
+      ? readStream(descriptor)
+      : facts.size > MAX_FILE_BYTES
+        ? undefined
+        : readFileSync(descriptor);
     if (bytes === undefined)
       throw new Error(`it is larger than the limit of ${MAX_FILE_BYTES / 1_000_000} MB. Split it into several files`);
     return decodeText(bytes);
@@ -43,7 +48,10 @@ export function roleOfFile(file: string): FileRole {
   return file === '-' ? 'manifest' : roleOf(path.resolve(file).split(path.sep).join('/'), readIfExists);
 }
 
-/** For a file that the user has not named. Reading a pipe or a device may never end, nor may a file of the kernel, whose size is 0. */
+/**
+ * For a file that the user has not named. Reading a pipe or a device may never end, nor may a file of the kernel, whose
+ * size is 0.
+ */
 export function readIfExists(file: string): string | undefined {
   try {
     const facts = statSync(file, { throwIfNoEntry: false });

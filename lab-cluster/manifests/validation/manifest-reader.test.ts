@@ -1,4 +1,5 @@
-// Tests the reader with typical files: broken manifests, many documents, templates, lists, anchors, and files that are not manifests.
+// Tests the reader with typical files: broken manifests, many documents, templates, lists, anchors, and files that are
+// not manifests.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { checkManifest } from '../../index.ts';
@@ -7,8 +8,10 @@ import type { CheckObject, Problem } from './manifest-types.ts';
 import { finished, ManifestReader } from './manifest-reader.ts';
 import { maxCheckedCharacters } from '../../clients/kubectl/yaml-text.ts';
 
-const sample = (name: string): string => readFileSync(new URL(`../../../walkthroughs/samples/${name}`, import.meta.url), 'utf8');
-const read = (text: string, check: CheckObject = checkManifest) => finished(new ManifestReader(check).read('test.yaml', text));
+const sample = (name: string): string =>
+  readFileSync(new URL(`../../../walkthroughs/samples/${name}`, import.meta.url), 'utf8');
+const read = (text: string, check: CheckObject = checkManifest) =>
+  finished(new ManifestReader(check).read('test.yaml', text));
 const lineOf = (text: string, problem: Problem): number => text.slice(0, problem.start).split('\n').length;
 const underlined = (text: string, problem: Problem): string => text.slice(problem.start, problem.end);
 const meta = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n';
@@ -16,7 +19,10 @@ const pod = `${meta}spec:\n  containers:\n    - name: c\n      image: nginx\n`;
 
 function fixed(text: string, problem: Problem | undefined): string {
   const changes = [...(problem?.fixes[0]?.changes ?? [])].sort((a, b) => b.start - a.start);
-  return changes.reduce((result, change) => result.slice(0, change.start) + change.text + result.slice(change.end), text);
+  return changes.reduce(
+    (result, change) => result.slice(0, change.start) + change.text + result.slice(change.end),
+    text,
+  );
 }
 
 describe('reading manifests', () => {
@@ -41,7 +47,9 @@ describe('reading manifests', () => {
     expect(problems.map((problem) => problem.message).join('\n')).toMatch(
       /protocol: Unsupported value: "http": supported values: "SCTP", "TCP", "UDP"/,
     );
-    expect(fixed(text, problems[0])).toContain('kind: Namespace # a namespace for the application\nmetadata:\n name: my-project-dev');
+    expect(fixed(text, problems[0])).toContain(
+      'kind: Namespace # a namespace for the application\nmetadata:\n name: my-project-dev',
+    );
   });
 
   test('only warns about a manifest that repeats its apiVersion', () => {
@@ -173,8 +181,12 @@ describe('reading manifests', () => {
   });
 
   test('reads anchors, merge keys and YAML 1.1 values as Kubernetes does', () => {
-    const { objects } = readObjects('a: &x {q: 1}\nb: {<<: *x, r: 2}\nmode: 0644\nflag: yes\nday: 2001-01-01\ntime: 1:30\n');
-    expect(objects).toEqual([{ a: { q: 1 }, b: { q: 1, r: 2 }, mode: 420, flag: true, day: '2001-01-01', time: '1:30' }]);
+    const { objects } = readObjects(
+      'a: &x {q: 1}\nb: {<<: *x, r: 2}\nmode: 0644\nflag: yes\nday: 2001-01-01\ntime: 1:30\n',
+    );
+    expect(objects).toEqual([
+      { a: { q: 1 }, b: { q: 1, r: 2 }, mode: 420, flag: true, day: '2001-01-01', time: '1:30' },
+    ]);
   });
 
   test('rejects a document whose aliases expand to too many nodes', () => {
@@ -184,7 +196,8 @@ describe('reading manifests', () => {
   });
 
   test('checks each item of a List, and reports problems at the item', () => {
-    const text = 'apiVersion: v1\nkind: List\nitems:\n  - apiVersion: v1\n    kind: ConfigMap\n    metadata:\n      name: A\n';
+    const text =
+      'apiVersion: v1\nkind: List\nitems:\n  - apiVersion: v1\n    kind: ConfigMap\n    metadata:\n      name: A\n';
     const { problems, documents } = read(text);
     expect(underlined(text, problems[0] as Problem)).toBe('A');
     expect(problems[0]?.message).toMatch(/^items\[0\]\.metadata\.name: Invalid value/);

@@ -1,4 +1,5 @@
-// Reads complete YAML files for the editor and returns their outlines and problems. It runs in a worker, so typing never waits for it.
+// Reads complete YAML files for the editor and returns their outlines and problems. It runs in a worker, so typing
+// never waits for it.
 import { stringify } from 'yaml';
 import type { CatalogFor, TypeName } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -52,8 +53,8 @@ export class ManifestReader {
   }
 
   /**
-   * Returns everything that the editor shows of a file. Yields after each document that is not in the cache. `file` is the key in the
-   * cache, and `role` comes from the files around it (file-role.ts).
+   * Returns everything that the editor shows of a file. Yields after each document that is not in the cache. `file` is
+   * the key in the cache, and `role` comes from the files around it (file-role.ts).
    */
   *read(file: string, text: string, role: FileRole = 'manifest'): Generator<void, Reading> {
     const cached = this.#fileOf(file, role);
@@ -65,11 +66,19 @@ export class ManifestReader {
     const catalogFor = this.catalogFor(file, text);
     const readings: ManifestReading[] = [];
     for (const [index, known] of documents.entries()) {
-      const isKnown = known.reading !== undefined && known.used.every(([type, kinds]) => areSame(kinds, catalogFor(type).customKinds));
-      readings.push(isKnown && known.reading ? known.reading : this.#readDocument(known, parts[index]?.text ?? '', role, catalogFor));
+      const isKnown =
+        known.reading !== undefined &&
+        known.used.every(([type, kinds]) => areSame(kinds, catalogFor(type).customKinds));
+      readings.push(
+        isKnown && known.reading
+          ? known.reading
+          : this.#readDocument(known, parts[index]?.text ?? '', role, catalogFor),
+      );
       if (!isKnown) yield;
     }
-    cached.written = documents.flatMap(({ written }, index) => (written ? [{ start: parts[index]?.start ?? 0, document: written }] : []));
+    cached.written = documents.flatMap(({ written }, index) =>
+      written ? [{ start: parts[index]?.start ?? 0, document: written }] : [],
+    );
     const found = collect(parts, readings);
     // The fixes for rendered text go to other files.
     const reading = role === 'rendered' ? found : { ...found, problems: withoutFixesIfEncrypted(text, found.problems) };
@@ -134,7 +143,10 @@ export class ManifestReader {
     known.written = new WrittenDocument(text, reading, release);
     known.used = [...used.values()];
     const customTypes = known.used.map(([type]) => type);
-    return (known.reading = { outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline, problems });
+    return (known.reading = {
+      outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline,
+      problems,
+    });
   }
 }
 
@@ -170,7 +182,10 @@ function withEncodingWarning(text: string, reading: Reading): Reading {
   if (start < 0 || reading.documents.length === 0) return reading;
   const message =
     'This character could not be decoded. If the file is in Windows-1252 (ANSI), reopen it with that encoding and save it as UTF-8.';
-  return { ...reading, problems: [...reading.problems, { start, end: start + 1, severity: 'warning', code: 'file', message, fixes: [] }] };
+  return {
+    ...reading,
+    problems: [...reading.problems, { start, end: start + 1, severity: 'warning', code: 'file', message, fixes: [] }],
+  };
 }
 
 function tooLarge(text: string): Reading {
@@ -186,7 +201,8 @@ function tooLarge(text: string): Reading {
 function splitAtMissingSeparators(segment: Segment): readonly Part[] {
   const starts = [...segment.text.matchAll(/^apiVersion:/gm)].map((match) => match.index);
   // With one kind and one metadata, the manifest only repeats that line.
-  const isSingle = (): boolean => [/^kind:/gm, /^metadata:/gm].every((field) => segment.text.match(field)?.length === 1);
+  const isSingle = (): boolean =>
+    [/^kind:/gm, /^metadata:/gm].every((field) => segment.text.match(field)?.length === 1);
   if (starts.length < 2 || isSingle()) return [{ ...segment, lacksSeparator: false }];
   const cuts = [0, ...starts.slice(1), segment.text.length];
   return cuts.slice(0, -1).map((cut, index) => ({

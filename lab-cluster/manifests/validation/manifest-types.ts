@@ -17,7 +17,10 @@ export interface Fix {
   readonly changes: readonly TextChange[];
   /** It only hides the problem, so Auto Fix must not choose it. */
   readonly isLastResort?: boolean;
-  /** It keeps every value, and the author can have meant nothing else. Fix All applies it, if it is the problem's first fix. */
+  /**
+   * It keeps every value, and the author can have meant nothing else. Fix All applies it, if it is the problem's first
+   * fix.
+   */
   readonly isCertain?: boolean;
 }
 
@@ -85,5 +88,8 @@ export interface SyntaxAdvice extends Pick<Problem, 'message' | 'explanation'> {
   readonly fixes: readonly Fix[];
 }
 
-/** The editor skips what is slow to read or may belong to another tool. `kubelab check` reads all that may be a manifest. */
+/**
+ * The editor skips what is slow to read or may belong to another tool. `kubelab check` reads all that may be a
+ * manifest.
+ */
 export type Purpose = 'editor' | 'command';

@@ -1,4 +1,5 @@
-// Tests all that the reader says about wrong manifests. A golden file has the underlined text, the message and the result of each fix.
+// Tests all that the reader says about wrong manifests. A golden file has the underlined text, the message and the
+// result of each fix.
 import { expect, test } from 'vitest';
 import { checkManifest } from '../../index.ts';
 import { problemLines } from '../../testing/fixtures/problem-lines.ts';
@@ -23,7 +24,11 @@ const map = (fields: string): string => manifest('ConfigMap', 'a', fields);
 const list = (kind: string, item: string): string =>
   `apiVersion: v1\nkind: ${kind}\nitems:\n- ${item.trimEnd().replaceAll('\n', '\n  ')}\n`;
 const controller = (labels: string): string =>
-  manifest('ReplicationController', 'a', `spec:\n  selector: { app: a }\n  template:\n    metadata: { labels: ${labels} }\n    ${SPEC}`);
+  manifest(
+    'ReplicationController',
+    'a',
+    `spec:\n  selector: { app: a }\n  template:\n    metadata: { labels: ${labels} }\n    ${SPEC}`,
+  );
 const boat = (schema: string, spec: string): string => `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: { name: boats.sea.example }
@@ -51,11 +56,15 @@ const CASES: Readonly<Record<string, string>> = {
   'fields that lost their indentation': `${HEAD}metadata:\nname: a\nspec:\ncontainers:\n- { name: a, image: nginx }\nhostname: a`,
   'fields of spec without it, beside a syntax error': `${HEAD}metadata: { name: a }\nhostname: a\nrestartPolicy: never\nx: [\n`,
   'the same in a kind without spec': `${map('hostname: a')}x: [\n`,
-  'wrong values beside a syntax error': pod('      imagePullPolicy: Never\n      ports: [{ protocol: tcp }, { protocol: 5 }]\n x: [\n'),
+  'wrong values beside a syntax error': pod(
+    '      imagePullPolicy: Never\n      ports: [{ protocol: tcp }, { protocol: 5 }]\n x: [\n',
+  ),
   'a missing separator': `${map('')}${map('')}`,
   'a field four spaces too far': `${HEAD}metadata:\n  name: a\n      namespace: b\n\n      labels: {}\n${SPEC}`,
   'a field five spaces too far': `${HEAD}metadata:\n  name: a\n       namespace: b\n${SPEC}`,
-  'a field between two columns': pod('      command: |\n         a: b\n# note\n     tty: true\n     stdin: true\n      workingDir: /\n'),
+  'a field between two columns': pod(
+    '      command: |\n         a: b\n# note\n     tty: true\n     stdin: true\n      workingDir: /\n',
+  ),
   'a list item without its list': pod('      - containerPort: 80\n'),
   'such an item of no usual list': pod('      - other: 80\n'),
   'a missing space on the line before': pod('    - name:b\n      image: nginx\n'),
@@ -83,7 +92,12 @@ const CASES: Readonly<Record<string, string>> = {
   'missing fields inside a list': pod(
     '      volumeMounts: [{ name: a }]\n      ports:\n      - name: a\n  volumes: [{ name: a, hostPath: {} }]\n',
   ),
-  'a Role without verbs': manifest('Role', 'a', 'rules:\n- { apiGroups: [""], resources: [pods] }', 'rbac.authorization.k8s.io/v1'),
+  'a Role without verbs': manifest(
+    'Role',
+    'a',
+    'rules:\n- { apiGroups: [""], resources: [pods] }',
+    'rbac.authorization.k8s.io/v1',
+  ),
   'a binding without a role': manifest('RoleBinding', 'a', '', 'rbac.authorization.k8s.io/v1'),
   'a budget with a selector of a wrong type': manifest(
     'PodDisruptionBudget',
@@ -109,8 +123,17 @@ const CASES: Readonly<Record<string, string>> = {
 test('underlines, explains and fixes each mistake', async () => {
   const reports = [
     ...Object.entries(CASES).map(([name, text]) => report(name, text)),
-    report('a patch', manifest('Pod', 'a', 'spec:\n  $patch: replace\n  hostname: null\n  containers: [{ name: a, tty: 1 }]'), 'patch'),
-    report('text after the end of the object, for the command', `${map('')}...\n# note\nmore: 1\n`, 'manifest', 'command'),
+    report(
+      'a patch',
+      manifest('Pod', 'a', 'spec:\n  $patch: replace\n  hostname: null\n  containers: [{ name: a, tty: 1 }]'),
+      'patch',
+    ),
+    report(
+      'text after the end of the object, for the command',
+      `${map('')}...\n# note\nmore: 1\n`,
+      'manifest',
+      'command',
+    ),
     report('the same for the editor', `${map('')}...\nmore: 1\n`),
     report('a type that only the command takes for a manifest', 'APIVersion: v1\nKind: Pod\n', 'manifest', 'command'),
   ];
@@ -118,8 +141,18 @@ test('underlines, explains and fixes each mistake', async () => {
 });
 
 test.each<[string, string, FileRole, object]>([
-  ['a manifest after a comment', `# a\n${map('  namespace: b')}\n`, 'manifest', { start: 4, end: 69, namespace: 'b', isReadable: true }],
-  ['a broken manifest', `${map('  namespace: "b"')}x: [`, 'manifest', { kind: 'ConfigMap', name: 'a', namespace: 'b', isReadable: false }],
+  [
+    'a manifest after a comment',
+    `# a\n${map('  namespace: b')}\n`,
+    'manifest',
+    { start: 4, end: 69, namespace: 'b', isReadable: true },
+  ],
+  [
+    'a broken manifest',
+    `${map('  namespace: "b"')}x: [`,
+    'manifest',
+    { kind: 'ConfigMap', name: 'a', namespace: 'b', isReadable: false },
+  ],
   ['a list', list('List', map('')), 'manifest', { items: 1 }],
   [
     'a placeholder where the server needs a name',
@@ -135,7 +168,11 @@ test.each<[string, string, FileRole, object]>([
 });
 
 test('cannot apply either of two manifests without a separator, and ignores the settings of a tool', () => {
-  expect(read(`${map('')}${map('')}---\n${map('')}`).documents.map(({ isReadable }) => isReadable)).toEqual([false, false, true]);
+  expect(read(`${map('')}${map('')}---\n${map('')}`).documents.map(({ isReadable }) => isReadable)).toEqual([
+    false,
+    false,
+    true,
+  ]);
   expect(read(map('zzz: 1'), 'configuration')).toEqual({ documents: [], problems: [] });
 });
 
@@ -197,7 +234,8 @@ test.each<[string, FileRole, boolean, string[]]>([
   const problems = uncheckedProblems({ text, role, isNamed }, read(text, role, 'command'));
   expect(
     problems.map(
-      ({ start, severity, isUnchecked, message }) => `${start} ${severity}${isUnchecked ? ' unchecked' : ''} ${message.split(/[,:]/)[0]}`,
+      ({ start, severity, isUnchecked, message }) =>
+        `${start} ${severity}${isUnchecked ? ' unchecked' : ''} ${message.split(/[,:]/)[0]}`,
     ),
   ).toEqual(expected);
 });

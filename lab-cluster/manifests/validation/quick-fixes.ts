@@ -1,4 +1,5 @@
-// Proposes corrections for the API server's findings: missing fields, values of a wrong type, selectors that do not match. Pure.
+// Proposes corrections for the API server's findings: missing fields, values of a wrong type, selectors that do not
+// match. Pure.
 import { isCollection, isScalar } from 'yaml';
 import { placeInSchema } from '../../api/custom/schema/lookup.ts';
 import { fieldAt, type Typed, fieldsAt } from '../../api/field-lookup.ts';
@@ -44,7 +45,9 @@ export function quickFixes(
       (intent.type === 'foreign' && intent.isSurplus === true) ||
       (intent.type === 'move' && valueAt(value, finding.path) === null);
     const change = isSurplus ? removeField(text, document, finding.path) : undefined;
-    return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], isLastResort: true }];
+    return change === undefined
+      ? []
+      : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], isLastResort: true }];
   }
   const { node } = placeOf(document, finding.path);
   // `1.10` is the number 1.1, but its author means the text.
@@ -54,15 +57,20 @@ export function quickFixes(
       const whole = [...root, ...path];
       const place = placeOf(document, whole);
       const kept =
-        place.complete && isCollection(place.node) && place.node.flow !== true ? rewrites.replacement(fix.title, whole, corrected) : [];
+        place.complete && isCollection(place.node) && place.node.flow !== true
+          ? rewrites.replacement(fix.title, whole, corrected)
+          : [];
       if (kept.length > 0) return kept;
       // A claim requests only storage, so another key holds the size.
-      const [misspelt] = !place.complete && dotted(path).endsWith('.requests.storage') ? entriesAt(object, path.slice(0, -1)) : [];
+      const [misspelt] =
+        !place.complete && dotted(path).endsWith('.requests.storage') ? entriesAt(object, path.slice(0, -1)) : [];
       const key = misspelt && placeOf(document, [...whole.slice(0, -1), misspelt[0]]).key;
       if (key !== undefined) return [{ title: 'Change to `storage`', changes: [{ ...key, text: 'storage' }] }];
       const isItem = place.complete && typeof path.at(-1) === 'number' && typeof corrected === 'string';
       const change =
-        isItem && place.value ? { ...place.value, text: JSON.stringify(corrected) } : setField(text, document, whole, corrected);
+        isItem && place.value
+          ? { ...place.value, text: JSON.stringify(corrected) }
+          : setField(text, document, whole, corrected);
       return change === undefined ? [] : [{ ...fix, changes: [change] }];
     },
   );
@@ -71,26 +79,37 @@ export function quickFixes(
 /** A block of several values is more than a stray field. So is each part of a manifest that was pasted into another. */
 function isPastedObject(value: unknown, path: FieldPath): boolean {
   const count = (inner: unknown): number =>
-    typeof inner === 'object' && inner !== null ? Object.values(inner).reduce((sum: number, each) => sum + count(each), 0) : 1;
+    typeof inner === 'object' && inner !== null
+      ? Object.values(inner).reduce((sum: number, each) => sum + count(each), 0)
+      : 1;
   const parent = path.slice(0, -1);
   const isNested = parent.length > (path[0] === 'items' ? 2 : 0);
   const isPart = isNested && ['kind', 'metadata'].every((key) => valueAt(value, [...parent, key]) !== undefined);
   return isPart || count(valueAt(value, path)) > 2;
 }
 
-function corrections(type: Typed, object: JsonMap, finding: ManifestProblem, written: string | undefined): readonly Correction[] {
+function corrections(
+  type: Typed,
+  object: JsonMap,
+  finding: ManifestProblem,
+  written: string | undefined,
+): readonly Correction[] {
   const { path, reason, message, suggestion } = finding;
   if (message.includes('`selector` does not match template `labels`')) return selectorCorrections(object);
   if (reason !== 'Malformed' && isWrongType(finding)) return typeCorrections(type, object, path, written);
   const [plural, group] = [stringAt(valueAt(object, ['spec', 'names']), 'plural'), stringAt(object['spec'], 'group')];
-  if (message.endsWith('spec.names.plural+"."+spec.group')) return plural && group ? [changeTo(path, `${plural}.${group}`)] : [];
-  if (reason === 'FieldValueNotFound' && dotted(path).endsWith('.volumeMounts.name')) return mountCorrections(object, path);
+  if (message.endsWith('spec.names.plural+"."+spec.group'))
+    return plural && group ? [changeTo(path, `${plural}.${group}`)] : [];
+  if (reason === 'FieldValueNotFound' && dotted(path).endsWith('.volumeMounts.name'))
+    return mountCorrections(object, path);
   const value = valueAt(object, path);
-  if (value === undefined || value === null) return reason.startsWith('FieldValue') ? additions(type, object, path, reason, message) : [];
+  if (value === undefined || value === null)
+    return reason.startsWith('FieldValue') ? additions(type, object, path, reason, message) : [];
   const [, limit] = /should be (?:less|greater) than or equal to (\S+)$/.exec(message) ?? [];
   if (limit !== undefined) return [changeTo(path, Number(limit))];
   if (typeof value !== 'string') return [];
-  if (message.includes('illegal base64')) return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
+  if (message.includes('illegal base64'))
+    return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
   // A variable that was not filled is not a misspelt name.
   const name = message.includes(JSON.stringify(value)) && !value.includes('${') ? validName(value, message) : undefined;
   if (name !== undefined) return [changeTo(path, name)];
@@ -125,7 +144,12 @@ function selectorCorrections(object: JsonMap): readonly Correction[] {
   return selector.length === 0 ? [] : labels.length === 0 ? [toTemplate] : [toTemplate, toSelector];
 }
 
-function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written: string | undefined): readonly Correction[] {
+function typeCorrections(
+  kind: Typed,
+  object: JsonMap,
+  path: FieldPath,
+  written: string | undefined,
+): readonly Correction[] {
   const field = fieldAt(kind, path);
   const value = valueAt(object, path);
   if (field === undefined) return [];
@@ -133,19 +157,24 @@ function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written:
   const type = path.at(-1) === field.name ? field.type : field.type.replace(/^\[\]|^map\[string\]/, '');
   const isEmpty = isMap(value) && Object.keys(value).length === 0;
   if (type.startsWith('[]') && isEmpty) return [{ title: 'Make it a list', path, value: [] }];
-  if (type.startsWith('[]')) return field.hasFields === isMap(value) ? [{ title: 'Make it a list', path, value: [value] }] : [];
+  if (type.startsWith('[]'))
+    return field.hasFields === isMap(value) ? [{ title: 'Make it a list', path, value: [value] }] : [];
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     const isMergeable = (field.hasFields || type.startsWith('map[')) && items.length > 0 && items.every(isMap);
     const entries = isMergeable ? items.flatMap((item) => entriesAt(item, [])) : [];
     const merged = Object.fromEntries(entries);
-    return isMergeable && Object.keys(merged).length === entries.length ? [{ title: 'Remove the dashes', path, value: merged }] : [];
+    return isMergeable && Object.keys(merged).length === entries.length
+      ? [{ title: 'Remove the dashes', path, value: merged }]
+      : [];
   }
   // In quotes, `1234` is valid base64, but of other bytes.
   if (written !== undefined && kindOf(object) === 'Secret' && path[0] === 'data' && path.length === 2)
     return [{ title: 'Encode the value as base64', path, value: encodeBase64(written) }];
   const shown = kindOf(object) === 'Secret' ? 'the value' : `\`${written}\``;
-  return written !== undefined && type === 'string' ? [{ title: `Put ${shown} in quotes`, path, value: written, isCertain: true }] : [];
+  return written !== undefined && type === 'string'
+    ? [{ title: `Put ${shown} in quotes`, path, value: written, isCertain: true }]
+    : [];
 }
 
 function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction[] {
@@ -162,7 +191,13 @@ function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction
 }
 
 /** The server may name a missing field as invalid, because it reads it as 0 or as its default. */
-function additions(type: Typed, object: JsonMap, path: FieldPath, reason: string, message: string): readonly Correction[] {
+function additions(
+  type: Typed,
+  object: JsonMap,
+  path: FieldPath,
+  reason: string,
+  message: string,
+): readonly Correction[] {
   const field = fieldAt(type, path);
   const name = path.at(-1);
   // `resources[storage]` stands for `resources.requests.storage`.
@@ -178,7 +213,8 @@ function additions(type: Typed, object: JsonMap, path: FieldPath, reason: string
   const place = type.custom && placeInSchema(type.custom.schema, path);
   const isChoice = type.kind === 'CustomResourceDefinition' && (name === 'type' || name === 'scope');
   const words = isChoice ? usualValues(type.kind, dotted(path)) : allowed;
-  const example = (): unknown => (place !== undefined && 'node' in place ? exampleValue(place.node) : exampleOf(type, object, path, field));
+  const example = (): unknown =>
+    place !== undefined && 'node' in place ? exampleValue(place.node) : exampleOf(type, object, path, field);
   const values = words.length > 0 && !field.isList ? words : [example()];
   return values.map((value) => ({
     title: `Add \`${name}${typeof value === 'string' || typeof value === 'number' ? `: ${value}` : ''}\``,
@@ -214,12 +250,15 @@ function exampleOf(type: Typed, object: JsonMap, path: FieldPath, field: FieldFa
   const known = knownExample(path);
   if (known !== undefined) return known;
   if (name.endsWith('.resources.limits'))
-    return Object.fromEntries(entriesAt(object, [...path.slice(0, -1), 'requests']).filter(([key]) => /\/|^hugepages-/.test(key)));
+    return Object.fromEntries(
+      entriesAt(object, [...path.slice(0, -1), 'requests']).filter(([key]) => /\/|^hugepages-/.test(key)),
+    );
   if (field.name === 'namespace') return stringAt(object['metadata'], 'namespace') ?? 'default';
   const own = nameOf(object) || 'example';
   const labels = valueAt(object, ['spec', 'template', 'metadata', 'labels']) ?? { app: own };
   if (name === 'spec.selector') return field.hasFields ? { matchLabels: labels } : labels;
-  if (field.name === 'name' && itemPaths(object, path.slice(0, -2)).length > 1) return `${own}-${Number(path.at(-2)) + 1}`;
+  if (field.name === 'name' && itemPaths(object, path.slice(0, -2)).length > 1)
+    return `${own}-${Number(path.at(-2)) + 1}`;
   const inner = field.isList ? [...path, 0] : path;
   const required = field.hasFields
     ? fieldsAt(type, inner)
@@ -227,7 +266,13 @@ function exampleOf(type: Typed, object: JsonMap, path: FieldPath, field: FieldFa
         .reverse()
     : [];
   const word = field.values[0] ?? usualValues(kindOf(object), name)[0] ?? own;
-  const scalar = field.type.includes('integer') ? 1 : field.type === 'boolean' ? false : field.type.startsWith('map[') ? {} : word;
+  const scalar = field.type.includes('integer')
+    ? 1
+    : field.type === 'boolean'
+      ? false
+      : field.type.startsWith('map[')
+        ? {}
+        : word;
   const value = field.hasFields
     ? Object.fromEntries(required.map((one) => [one.name, exampleOf(type, object, [...inner, one.name], one)]))
     : scalar;

@@ -1,4 +1,5 @@
-// Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the document.
+// Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the
+// document.
 import { type CatalogFor, kindOfType, onlyBuiltIn } from '../../api/custom/catalog-for.ts';
 import { simplificationOf } from '../../api/check-manifest.ts';
 import { bundledProject } from '../../api/known/other-releases.ts';
@@ -41,38 +42,67 @@ export function readManifest(
   if (role === 'configuration' || !(isOutput || TYPED.test(text))) return notAManifest;
   const isDense = isTooDense(text);
   if (isDense && purpose === 'editor')
-    return isOutput || /^\W{0,5}apiVersion/m.test(text) ? { outline: undefined, problems: [tooDense(text)] } : notAManifest;
+    return isOutput || /^\W{0,5}apiVersion/m.test(text)
+      ? { outline: undefined, problems: [tooDense(text)] }
+      : notAManifest;
   const parsed = readDocument(text);
-  const isCut = parsed.ok && parsed.restLine !== undefined && valueAt(parsed.value, ['metadata']) === undefined && beginsLikeManifest(text);
+  const isCut =
+    parsed.ok &&
+    parsed.restLine !== undefined &&
+    valueAt(parsed.value, ['metadata']) === undefined &&
+    beginsLikeManifest(text);
   const read = isCut ? withoutIgnoredRest(text, parsed) : parsed;
-  const rules = { check: checkingEncrypted(checkerOf(check, role)), catalogFor, isDense, isOutput, isPatch: role === 'patch' };
+  const rules = {
+    check: checkingEncrypted(checkerOf(check, role)),
+    catalogFor,
+    isDense,
+    isOutput,
+    isPatch: role === 'patch',
+  };
   if (!read.ok) {
     if (!isOutput && !looksLikeManifest(text) && !beginsLikeManifest(text)) return notAManifest;
     const outline = outlineOf(text, valuesByLine(text));
-    if ((!isOutput && isTemplate(text, read)) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
+    if ((!isOutput && isTemplate(text, read)) || isRendered(text, role))
+      return { outline: { ...outline, isTemplate: true }, problems: [] };
     const { problems, meant } = checkDocument(text, read, [], rules);
     return { outline, problems: sortedByPosition(problems), meant };
   }
-  if (!isMap(read.value)) return isOutput && read.value !== null ? { outline: undefined, problems: [noObject(text)] } : notAManifest;
+  if (!isMap(read.value))
+    return isOutput && read.value !== null ? { outline: undefined, problems: [noObject(text)] } : notAManifest;
   const notes = isSops(read.value) && purpose === 'command' ? [encryptedNote(text)] : [];
   if (isSops(read.value) && hasEncrypted([read.value['apiVersion'], read.value['kind']])) {
     // It may be any Secret that another manifest needs.
     const kind = 'data' in read.value || 'stringData' in read.value ? 'Secret' : '';
     return { outline: outlineOf(text, { kind }), problems: notes };
   }
-  if (!(isOutput || isManifest(read.value) || (purpose === 'command' && resemblesManifest(read.value)))) return notAManifest;
+  if (!(isOutput || isManifest(read.value) || (purpose === 'command' && resemblesManifest(read.value))))
+    return notAManifest;
   const outline = { ...outlineOf(text, read.value), isReadable: true };
   if (isRendered(text, role)) return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const { value } = read;
-  const findings = [...rules.check(value, catalogFor), ...(rules.isPatch || isList(value) ? [] : sizeFindings(text, value))];
+  const findings = [
+    ...rules.check(value, catalogFor),
+    ...(rules.isPatch || isList(value) ? [] : sizeFindings(text, value)),
+  ];
   // The file has a placeholder where the server requires a name or a number, so another tool must process it first.
-  if (!isOutput && !rules.isPatch && findings.some(({ severity, path }) => severity === 'error' && hasPlaceholder(value, path)))
+  if (
+    !isOutput &&
+    !rules.isPatch &&
+    findings.some(({ severity, path }) => severity === 'error' && hasPlaceholder(value, path))
+  )
     return { outline: { ...outline, isTemplate: true, isReadable: false }, problems: [] };
   const rest = read.restLine === undefined || purpose === 'editor' ? [] : ignoredRest(text, read.restLine);
   const { problems: found, meant } = checkDocument(text, read, findings, rules);
   const problems = sortedByPosition([...found, ...rest, ...notes]);
-  const needs = bundledProject(kindOfType({ apiVersion: outline.apiVersion, kind: outline.kind }, catalogFor) ?? outline);
-  return { outline: needs === undefined ? outline : { ...outline, needs }, problems, meant, ...(!rules.isPatch && { value }) };
+  const needs = bundledProject(
+    kindOfType({ apiVersion: outline.apiVersion, kind: outline.kind }, catalogFor) ?? outline,
+  );
+  return {
+    outline: needs === undefined ? outline : { ...outline, needs },
+    problems,
+    meant,
+    ...(!rules.isPatch && { value }),
+  };
 }
 
 function checkerOf(check: CheckObject, role: FileRole): CheckObject {
@@ -87,7 +117,11 @@ function checkerOf(check: CheckObject, role: FileRole): CheckObject {
 }
 
 function isList(value: JsonMap): boolean {
-  return stringAt(value, 'apiVersion') !== undefined && stringAt(value, 'kind')?.endsWith('List') === true && Array.isArray(value['items']);
+  return (
+    stringAt(value, 'apiVersion') !== undefined &&
+    stringAt(value, 'kind')?.endsWith('List') === true &&
+    Array.isArray(value['items'])
+  );
 }
 
 function noObject(text: string): Problem {
@@ -100,8 +134,11 @@ function noObject(text: string): Problem {
 function ignoredRest(text: string, line: number): readonly Problem[] {
   const from = startOfLine(text, line);
   const offset = text.slice(from).search(/^(?!\.\.\.[ \t]*(?:#|$))[ \t]*[^\s#]/m);
-  const message = 'The object has ended, so this text is not checked and not applied. Check its indentation, or put a line `---` above it.';
-  return offset < 0 ? [] : [{ start: from + offset, end: from + offset + 1, severity: 'error', code: 'yaml', message, fixes: [] }];
+  const message =
+    'The object has ended, so this text is not checked and not applied. Check its indentation, or put a line `---` above it.';
+  return offset < 0
+    ? []
+    : [{ start: from + offset, end: from + offset + 1, severity: 'error', code: 'yaml', message, fixes: [] }];
 }
 
 function isRendered(text: string, role: FileRole): boolean {

@@ -4,14 +4,24 @@ import type { ManifestOutline, Problem, Reading } from './manifest-types.ts';
 import { changeBetween, changedReading } from './reading-change.ts';
 
 const NAMES = { apiVersion: 'v1', kind: 'Pod', name: 'a', namespace: '', note: '' };
-const outline = (start: number): ManifestOutline => ({ ...NAMES, start, end: start + 5, isTemplate: false, isReadable: true, items: 0 });
+const outline = (start: number): ManifestOutline => ({
+  ...NAMES,
+  start,
+  end: start + 5,
+  isTemplate: false,
+  isReadable: true,
+  items: 0,
+});
 
 function problem(start: number): Problem {
   const fixes = [{ title: 'Fix', changes: [{ start, end: start + 2, text: '' }] }];
   return { start, end: start + 1, severity: 'error', code: 'a', message: 'Wrong', fixes };
 }
 
-const at = (...starts: readonly number[]): Reading => ({ documents: starts.map(outline), problems: starts.map(problem) });
+const at = (...starts: readonly number[]): Reading => ({
+  documents: starts.map(outline),
+  problems: starts.map(problem),
+});
 
 test.each([
   ['nothing changes', [0, 10], [0, 10], 0, { kept: 2, fresh: 0, moved: 0 }],
@@ -43,7 +53,10 @@ test.each<Partial<ManifestOutline>>([
   expect(changeBetween(at(0), { ...at(0), documents }, 0).documents.entries).toEqual(documents);
 });
 
-test.each<Partial<Problem>>([{ end: 2 }, { message: 'Other' }, { fixes: [] }])('sends a problem again that now has %j', (field) => {
-  const problems = [{ ...problem(0), ...field }];
-  expect(changeBetween(at(0), { ...at(0), problems }, 0).problems.entries).toEqual(problems);
-});
+test.each<Partial<Problem>>([{ end: 2 }, { message: 'Other' }, { fixes: [] }])(
+  'sends a problem again that now has %j',
+  (field) => {
+    const problems = [{ ...problem(0), ...field }];
+    expect(changeBetween(at(0), { ...at(0), problems }, 0).problems.entries).toEqual(problems);
+  },
+);

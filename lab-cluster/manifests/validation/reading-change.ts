@@ -1,5 +1,5 @@
-// Computes how an edit changes the documents and problems of a file. Unchanged entries are kept or only moved, so the worker sends
-// just the edited document after a keystroke. Pure functions.
+// Computes how an edit changes the documents and problems of a file. Unchanged entries are kept or only moved, so the
+// worker sends just the edited document after a keystroke. Pure functions.
 import type { ManifestOutline, Problem, Reading, TextChange } from './manifest-types.ts';
 
 /** The first `kept` old entries remain, then come `entries`, then the last `moved` old entries with new offsets. */
@@ -27,7 +27,11 @@ export function changeBetween(before: Reading, after: Reading, by: number): Read
 
 export function changedReading(before: Reading, { by, documents, problems }: ReadingChange): Reading {
   return {
-    documents: changedList(before.documents, documents, (outline) => ({ ...outline, start: outline.start + by, end: outline.end + by })),
+    documents: changedList(before.documents, documents, (outline) => ({
+      ...outline,
+      start: outline.start + by,
+      end: outline.end + by,
+    })),
     problems: changedList(before.problems, problems, (problem) => movedProblem(problem, by)),
   };
 }
@@ -61,7 +65,11 @@ function listChange<T>(
   return { kept, entries: after.slice(kept, after.length - moved), moved };
 }
 
-function changedList<T>(before: readonly T[], { kept, entries, moved }: ListChange<T>, move: (entry: T) => T): readonly T[] {
+function changedList<T>(
+  before: readonly T[],
+  { kept, entries, moved }: ListChange<T>,
+  move: (entry: T) => T,
+): readonly T[] {
   return [...before.slice(0, kept), ...entries, ...before.slice(before.length - moved).map(move)];
 }
 

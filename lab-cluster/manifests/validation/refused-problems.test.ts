@@ -18,7 +18,16 @@ spec:
 
 function refusal(causes: readonly { reason: string; message: string; field: string }[], message = 'no'): Status {
   const details = causes.length === 0 ? {} : { details: { causes } };
-  return { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason: 'Invalid', message, code: 422, ...details };
+  return {
+    apiVersion: 'v1',
+    kind: 'Status',
+    metadata: {},
+    status: 'Failure',
+    reason: 'Invalid',
+    message,
+    code: 422,
+    ...details,
+  };
 }
 
 const underlined = (status: Status): readonly string[] =>
@@ -53,7 +62,10 @@ test('underlines something also in a text that does not parse', () => {
 });
 
 test.each([
-  ['exceeded quota: small, requested: pods=1', 'This exceeds the ResourceQuota `small`. Request less, or raise the quota.'],
+  [
+    'exceeded quota: small, requested: pods=1',
+    'This exceeds the ResourceQuota `small`. Request less, or raise the quota.',
+  ],
   ['no PriorityClass with name high was found', 'The PriorityClass `high` does not exist. Create it first.'],
 ])('explains the refusal %s, and keeps its text', (why, explanation) => {
   const original = `pods "web" is forbidden: ${why}`;

@@ -1,4 +1,5 @@
-// Finds the text to underline for the error of a write: the field of each cause, or without causes the name or the namespace of the object. Pure.
+// Finds the text to underline for the error of a write: the field of each cause, or without causes the name or the
+// namespace of the object. Pure.
 import { isAboutOtherErrors, problemOfCause } from '../../api/check-manifest.ts';
 import { onlyBuiltIn } from '../../api/custom/catalog-for.ts';
 import type { ManifestProblem } from '../../api/manifest-problem.ts';
@@ -10,7 +11,8 @@ import { mistakesOf } from './explain/find-mistakes.ts';
 import { findingProblems } from './finding-problems.ts';
 import type { Problem } from './manifest-types.ts';
 
-const ENCRYPTED = 'A cluster does not accept a file that SOPS has encrypted. Apply the output of `sops decrypt` instead.';
+const ENCRYPTED =
+  'A cluster does not accept a file that SOPS has encrypted. Apply the output of `sops decrypt` instead.';
 
 /** `text`: the manifest that was sent. Offsets count from its beginning. */
 export function refusedProblems(text: string, status: Status): readonly Problem[] {

@@ -6,7 +6,10 @@ import { definitionOfKind } from '../../api/known/projects.ts';
 import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { isMap } from '../../clients/kubectl/values.ts';
 
-const RELEASE_FOLDERS = ['v{{.Minor}}.0', 'master'].flatMap((release) => [`${release}-standalone-strict`, `${release}-standalone`]);
+const RELEASE_FOLDERS = ['v{{.Minor}}.0', 'master'].flatMap((release) => [
+  `${release}-standalone-strict`,
+  `${release}-standalone`,
+]);
 /** The most exact name comes first, because several groups can have a kind with one name. */
 const LAYOUTS = [
   '{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json',
@@ -25,7 +28,9 @@ export class SchemaFolders {
   readonly #read: (file: string) => string | undefined;
   readonly #found = new Map<string, CustomResourceDefinition | undefined>();
 
-  /** `location` is a folder, or a path with kubeconform's variables. `read` returns undefined if there is no such file. */
+  /**
+   * `location` is a folder, or a path with kubeconform's variables. `read` returns undefined if there is no such file.
+   */
   constructor(location: string, read: (file: string) => string | undefined) {
     this.#templates = location.includes('{{') ? [location] : LAYOUTS.map((name) => `${location}/${name}`);
     this.#read = read;

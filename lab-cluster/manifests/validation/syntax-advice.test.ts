@@ -1,4 +1,5 @@
-// Tests typing mistakes that make a manifest invalid YAML: each is underlined and explained, and its quick fix corrects it.
+// Tests typing mistakes that make a manifest invalid YAML: each is underlined and explained, and its quick fix corrects
+// it.
 import { expect, test } from 'vitest';
 import { checkManifest } from '../../index.ts';
 import { readObjects } from '../../clients/kubectl/read-objects.ts';
@@ -13,7 +14,10 @@ const read = (text: string): readonly Problem[] => finished(new ManifestReader(c
 
 function applyFix(text: string, problem: Problem | undefined): string {
   const changes = [...(problem?.fixes[0]?.changes ?? [])].sort((a, b) => b.start - a.start);
-  return changes.reduce((result, { start, end, text: inserted }) => result.slice(0, start) + inserted + result.slice(end), text);
+  return changes.reduce(
+    (result, { start, end, text: inserted }) => result.slice(0, start) + inserted + result.slice(end),
+    text,
+  );
 }
 
 const pod = `apiVersion: v1
@@ -46,13 +50,25 @@ test.each([
     /Unindent 2 lines from here by 1 space/,
   ],
   ['a value with a colon in it', 'image: nginx', "image: web: it's up", "web: it's up", /in double quotes/],
-  ['an indentation copied from a web page', '      image: nginx', '\u00a0     image: nginx', '\u00a0     ', /non-breaking spaces/],
+  [
+    'an indentation copied from a web page',
+    '      image: nginx',
+    '\u00a0     image: nginx',
+    '\u00a0     ',
+    /non-breaking spaces/,
+  ],
   ['a space after a colon copied from a web page', 'kind: Pod', 'kind:\u00a0Pod', '\u00a0', /non-breaking spaces/],
   ['a line of Markdown', 'metadata:', '```yaml\nmetadata:', '```yaml', /belongs to Markdown/],
   ['tabs below `metadata:`', 'metadata:\n  name', 'metadata:\n\tname', '\t', /does not allow tabs/],
   ['a tab as indentation', '      image: nginx', '\t    image: nginx', '\t    ', /does not allow tabs/],
   ['a line with only a tab', 'spec:\n', 'spec:\n\t\n', '\t', /does not allow tabs/],
-  ['a missing space after a colon', 'name: web\nspec', 'name:web\n  labels: {}\nspec', 'name:', /Add a space after `name:`/],
+  [
+    'a missing space after a colon',
+    'name: web\nspec',
+    'name:web\n  labels: {}\nspec',
+    'name:',
+    /Add a space after `name:`/,
+  ],
 ])('explains and fixes %s', (_what, right, wrong, underlined, message) => {
   const text = pod.replace(right, wrong);
   const [problem, ...others] = read(text);

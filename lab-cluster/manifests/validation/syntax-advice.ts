@@ -1,4 +1,5 @@
-// Explains why kubectl cannot parse a document: the line, the mistake, and a quick fix if the correction is clear. Pure functions.
+// Explains why kubectl cannot parse a document: the line, the mistake, and a quick fix if the correction is clear. Pure
+// functions.
 import { encodingProblem } from '../../base/text/file-text.ts';
 import { counted } from '../../base/text/phrases.ts';
 import { offsetOfLine, startOfLine } from '../../clients/kubectl/yaml-text.ts';
@@ -70,7 +71,15 @@ function problemOf(text: string, start: number, failure: Failure, advice: Syntax
     PARSER_ADVICE.find(([pattern]) => pattern.test(message))?.[1] ??
     `This is not valid YAML: ${message.replace(/^yaml: /, '')}.`;
   const full = advice === undefined ? `This document cannot be read: ${message}` : `${advice.message} (${message})`;
-  return { ...range, severity: 'error', code: 'yaml', message: full, explanation, original: message, fixes: advice?.fixes ?? [] };
+  return {
+    ...range,
+    severity: 'error',
+    code: 'yaml',
+    message: full,
+    explanation,
+    original: message,
+    fixes: advice?.fixes ?? [],
+  };
 }
 
 /** What usually causes an error of the parser, for when no repair is found. */
@@ -80,12 +89,18 @@ const PARSER_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/expected ',' or '\}'/, 'A map in braces lacks a comma, a quote or its closing `}`, here or above.'],
   [/expected node content/, 'A value is missing here. Add it, or close the bracket before it.'],
   [/could not find expected ':'/, 'Write this line as `key: value`, or indent it if it continues the text above.'],
-  [/mapping values are not allowed/, 'Line this key up with the one above, or add the colon that the line above lacks.'],
+  [
+    /mapping values are not allowed/,
+    'Line this key up with the one above, or add the colon that the line above lacks.',
+  ],
   [
     /expected key|expected '-' indicator|sequence entries are not allowed/,
     'Line this up with the other fields of its map, or the other dashes of its list.',
   ],
-  [/cannot start any token|alphabetic or numeric/, 'This value starts with a character that is special in YAML. Put it in quotes.'],
+  [
+    /cannot start any token|alphabetic or numeric/,
+    'This value starts with a character that is special in YAML. Put it in quotes.',
+  ],
   [/unknown anchor/, 'Define this anchor above with `&`, or put the value in quotes.'],
   [/unknown escape|hexdecimal/, 'Write each backslash twice, or use single quotes.'],
   [/invalid map key/, 'YAML reads these braces as a map. Replace them with a value, or add quotes.'],
@@ -127,18 +142,29 @@ function tabAdvice(text: string, start: number): SyntaxAdvice | undefined {
   );
 }
 
-/** The ways to replace the tabs in the indentation of the line at `start`. The author's editor may have shown them in any width. */
+/**
+ * The ways to replace the tabs in the indentation of the line at `start`. The author's editor may have shown them in
+ * any width.
+ */
 export function tabRepairs(text: string, start: number): readonly Repair[] {
   const line = lineAt(text, start);
   const indent = /^[ \t]*(?:-[ \t]+)?/.exec(line)?.[0] ?? '';
   if (!indent.includes('\t')) return [];
   const range = { start, end: start + indent.length };
   const repair = (advice: string, changes: readonly TextChange[]): Repair => {
-    return { sentence: `YAML does not allow tabs here. ${advice}.`, title: 'Replace tabs with spaces', range, changes, doubt: 0 };
+    return {
+      sentence: `YAML does not allow tabs here. ${advice}.`,
+      title: 'Replace tabs with spaces',
+      range,
+      changes,
+      doubt: 0,
+    };
   };
   if (line.trim() === '') return [{ ...repair('Remove the tab', [{ ...range, text: '' }]), title: 'Remove the tab' }];
   if (/-\s*\t/.test(indent))
-    return [repair('Put a space after the dash', [{ ...range, text: indent.replace(/-.*/, '- ').replaceAll('\t', '  ') }])];
+    return [
+      repair('Put a space after the dash', [{ ...range, text: indent.replace(/-.*/, '- ').replaceAll('\t', '  ') }]),
+    ];
   // Below `|`, a tab after the indentation is part of the text.
   const tabs = [...text.slice(start).matchAll(/[|>][-+]?\r?\n( +)\S.*(?:\r?\n(?:\1.*)?$)*|^ *\t[ \t]*/gm)].filter(
     (match) => match[1] === undefined,
@@ -216,7 +242,9 @@ function spaceAdvice(text: string, start: number, words: string): SyntaxAdvice |
 
 /** Finds a value with a colon, as in `note: Owner: team shop`. */
 function colonAdvice(text: string, start: number): SyntaxAdvice | undefined {
-  const match = /^([ ]*(?:- +)*[^\s"'#{[&*!|>][^:#]*:[ ]+)([^\s"'#{[&*!|>%@`].*?)(?:[ ]+#.*|[ ]*)$/.exec(lineAt(text, start));
+  const match = /^([ ]*(?:- +)*[^\s"'#{[&*!|>][^:#]*:[ ]+)([^\s"'#{[&*!|>%@`].*?)(?:[ ]+#.*|[ ]*)$/.exec(
+    lineAt(text, start),
+  );
   const [, before = '', value = ''] = match ?? [];
   if (match === null || !/:(?: |$)/.test(value)) return undefined;
   const quoted = value.includes("'") ? JSON.stringify(value) : `'${value}'`;
@@ -250,5 +278,7 @@ function firstWord(text: string, lineStart: number): Range {
   const end = start + (word?.[2]?.trimEnd().length ?? 0);
   if (end > start) return { start, end };
   const last = Math.max(0, text.trimEnd().length - 1);
-  return lineStart >= last ? { start: offsetOfLine(text, last), end: last + 1 } : { start, end: Math.min(start + 1, text.length) };
+  return lineStart >= last
+    ? { start: offsetOfLine(text, last), end: last + 1 }
+    : { start, end: Math.min(start + 1, text.length) };
 }

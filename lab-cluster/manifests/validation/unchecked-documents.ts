@@ -1,5 +1,5 @@
-// Finds the documents of a file that `kubelab check` has not checked, and decides whether that is an error. The editor is silent about
-// them, because it sees every YAML file that a user opens.
+// Finds the documents of a file that `kubelab check` has not checked, and decides whether that is an error. The editor
+// is silent about them, because it sees every YAML file that a user opens.
 import { isMap } from '../../clients/kubectl/values.ts';
 import { readDocument } from '../../clients/kubectl/yaml-documents.ts';
 import { type Segment, splitDocuments } from '../../clients/kubectl/yaml-text.ts';
@@ -15,9 +15,11 @@ export interface CheckedFile {
   readonly isNamed: boolean;
 }
 
-const TEMPLATE = 'This is a template, so it is not checked. Render it first, for example: helm template CHART | kubelab check -';
+const TEMPLATE =
+  'This is a template, so it is not checked. Render it first, for example: helm template CHART | kubelab check -';
 const OTHER_TOOL = 'This is not an object for a cluster, so it is not checked.';
-const NO_OBJECT = 'This is not a Kubernetes object, so it is not checked. An object is a map with apiVersion, kind and metadata.';
+const NO_OBJECT =
+  'This is not a Kubernetes object, so it is not checked. An object is a map with apiVersion, kind and metadata.';
 
 export function uncheckedProblems(file: CheckedFile, { documents }: Reading): readonly Problem[] {
   const { text } = file;

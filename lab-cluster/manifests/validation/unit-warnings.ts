@@ -1,4 +1,5 @@
-// One slip gets one warning: ours about a wrong unit has the consequence and the fix, so it replaces that of the API server.
+// One slip gets one warning: ours about a wrong unit has the consequence and the fix, so it replaces that of the API
+// server.
 import type { Problem } from './manifest-types.ts';
 
 export function withoutExplainedUnits(problems: readonly Problem[], warnings: readonly Problem[]): readonly Problem[] {

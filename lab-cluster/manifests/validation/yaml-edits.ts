@@ -14,7 +14,12 @@ export function scalarText(value: string | number | boolean): string {
 }
 
 /** Writes `value` at `path`, with the parents that are missing. Undefined if the text has something else in the way. */
-export function setField(text: string, document: YamlDocument, path: FieldPath, value: unknown): TextChange | undefined {
+export function setField(
+  text: string,
+  document: YamlDocument,
+  path: FieldPath,
+  value: unknown,
+): TextChange | undefined {
   let depth = path.length;
   while (!placeOf(document, path.slice(0, depth)).complete) depth -= 1;
   const missing = path.slice(depth);
@@ -27,7 +32,8 @@ export function setField(text: string, document: YamlDocument, path: FieldPath, 
     const end = endOfLine(text, endOfContent(text, range.end));
     return { start: end, end, text: blockText(nested, columnOf(text, first)) };
   }
-  const isEmpty = node === undefined || (isScalar(node) && node.value === null) || (isMap(node) && node.items.length === 0);
+  const isEmpty =
+    node === undefined || (isScalar(node) && node.value === null) || (isMap(node) && node.items.length === 0);
   if (key === undefined || (missing.length > 0 && !isEmpty)) return undefined;
   const start = text.indexOf(':', key.end) + 1;
   const end = range === undefined || range.end === range.start ? start : endOfContent(text, range.end);

@@ -5,7 +5,16 @@ import { paintArrow } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
 import { GATES } from '../part-table.ts';
 import { at, walk } from './area.ts';
-import { type Appearance, addComponent, BAD, paintBody, paintSign, paintWords, STRONG, type TextLook } from './component-box.ts';
+import {
+  type Appearance,
+  addComponent,
+  BAD,
+  paintBody,
+  paintSign,
+  paintWords,
+  STRONG,
+  type TextLook,
+} from './component-box.ts';
 import { hasGateRow } from './floor-plan.ts';
 import { MARKS_WIDTH } from './instance-marks.ts';
 import type { Sheet } from './sheet.ts';
@@ -47,31 +56,45 @@ function paintGates(sheet: Sheet, pen: Pen, { strength }: Appearance): void {
   const { hub, axisY } = plan;
   // The ticks stay while etcd stores what has passed.
   const gates = current?.gates ?? (current?.actors[0].part === 'etcd' ? steps.at(-2)?.gates : undefined);
-  const resultOf = (name: Gate['name']): Gate['result'] => gates?.find((gate) => gate.name === name)?.result ?? 'not reached';
+  const resultOf = (name: Gate['name']): Gate['result'] =>
+    gates?.find((gate) => gate.name === name)?.result ?? 'not reached';
   const isFaint = strength === 'faint' || (sheet.scene.taught !== undefined && current === undefined);
   const isLarge = hasGateRow(hub);
   const { widths, middles, gap } = gateRow(sheet);
   if (isLarge) {
-    const ink = isFaint ? 'faintLine' : strength === 'calm' || current?.gates ? 'storeLow' : current ? 'store' : 'storeLine';
+    const ink = isFaint
+      ? 'faintLine'
+      : strength === 'calm' || current?.gates
+        ? 'storeLow'
+        : current
+          ? 'store'
+          : 'storeLine';
     paintArrow(pen, walk(hub.x + 2, axisY, { x: hub.right - 2 }), { ink, width: 1.4, head: 0 });
     const reached = middles[GATES.findLastIndex((name) => resultOf(name) !== 'not reached')];
-    if (current?.gates && reached) paintArrow(pen, walk(hub.x + 1, axisY, { x: reached }), { ink: 'lit', width: 2.4, head: 0 });
+    if (current?.gates && reached)
+      paintArrow(pen, walk(hub.x + 1, axisY, { x: reached }), { ink: 'lit', width: 2.4, head: 0 });
   }
   for (const [index, name] of GATES.entries()) {
     const [x = 0, width = 0, result] = [middles[index], widths[index], resultOf(name)];
     const isNamed = gap >= (isLarge ? 2 : 14);
     const centre = isLarge ? at(x, axisY) : at(isNamed ? x - width / 2 - 1 : x, hub.bottom - 12);
-    const usual: TextLook = isLarge && current?.gates && result === 'passed' ? STRONG : { ink: isFaint ? 'job' : 'text' };
+    const usual: TextLook =
+      isLarge && current?.gates && result === 'passed' ? STRONG : { ink: isFaint ? 'job' : 'text' };
     pen.group({ hover: gates ? `${name}: ${result}` : name }, () => {
-      if (isLarge) pen.disc(centre, 9, { fill: 'paper', stroke: isFaint ? 'quiet' : strength === 'calm' ? 'storeRim' : 'store' });
+      if (isLarge)
+        pen.disc(centre, 9, { fill: 'paper', stroke: isFaint ? 'quiet' : strength === 'calm' ? 'storeRim' : 'store' });
       pen.icon(name, centre, isFaint ? 'edge' : 'store', { size: 11.5, width: 1.8 });
-      pen.group(current?.gates ? { className: `kl-gate kl-gate${index}` } : {}, () => paintResult(pen, result, centre, isLarge ? 9.5 : 6));
+      pen.group(current?.gates ? { className: `kl-gate kl-gate${index}` } : {}, () =>
+        paintResult(pen, result, centre, isLarge ? 9.5 : 6),
+      );
       const look = result === 'refused' ? BAD : usual;
-      if (isNamed) pen.text([{ text: name, size: 11, ...look }], isLarge ? x : x + 7, isLarge ? axisY + 18 : centre.y, 'middle');
+      if (isNamed)
+        pen.text([{ text: name, size: 11, ...look }], isLarge ? x : x + 7, isLarge ? axisY + 18 : centre.y, 'middle');
     });
   }
 }
 
 function paintResult(pen: Pen, result: Gate['result'], centre: Point, radius: number): void {
-  if (result !== 'not reached') paintSign(pen, result === 'passed' ? 'tick' : 'cross', centre, result === 'passed' ? 'ok' : 'bad', radius);
+  if (result !== 'not reached')
+    paintSign(pen, result === 'passed' ? 'tick' : 'cross', centre, result === 'passed' ? 'ok' : 'bad', radius);
 }

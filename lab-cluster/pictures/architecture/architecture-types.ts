@@ -74,7 +74,10 @@ export interface ShownMachine {
   readonly requestedPercent: { readonly cpu: number; readonly memory: number };
 }
 
-/** What stands beside the name of a machine. `ok` has a green dot, `absent` is plain, and `chosen` also lights up the frame. */
+/**
+ * What stands beside the name of a machine. `ok` has a green dot, `absent` is plain, and `chosen` also lights up the
+ * frame.
+ */
 export interface Status {
   readonly status: readonly string[];
   readonly tone: ShownMachine['tone'] | 'good' | 'chosen';
@@ -102,7 +105,11 @@ export interface Architecture {
   readonly apiBalancer: Process | undefined;
   readonly isEtcdExternal: boolean;
   /** The cloud's load balancer, or the router of the user's network. */
-  readonly balancer: Process & { readonly name: string; readonly addresses: readonly string[]; readonly origin: readonly string[] };
+  readonly balancer: Process & {
+    readonly name: string;
+    readonly addresses: readonly string[];
+    readonly origin: readonly string[];
+  };
   /** Pods without a node. */
   readonly waiting: readonly ShownPod[];
   /** Faults of the link between two machines. */

@@ -28,7 +28,8 @@ export function joined(...paths: readonly Path[]): Path {
   const corners: Point[] = [];
   for (const point of paths.flat()) {
     const [before, last] = [corners.at(-2), corners.at(-1)];
-    const isStraight = (axis: 'x' | 'y'): boolean => [before, last].every((each) => each && Math.abs(each[axis] - point[axis]) < 0.01);
+    const isStraight = (axis: 'x' | 'y'): boolean =>
+      [before, last].every((each) => each && Math.abs(each[axis] - point[axis]) < 0.01);
     if (isStraight('x') || isStraight('y')) corners.pop();
     const end = corners.at(-1);
     if (end === undefined || distance(end, point) > 0.01) corners.push(point);

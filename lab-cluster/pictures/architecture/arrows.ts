@@ -67,9 +67,11 @@ export function shownArrows(sheet: Sheet): readonly Arrow[] {
   }
   const ways = current.map(({ path }) => wayOf(path));
   // The answer to kubectl must not turn the arrow of its request round.
-  for (const { path, message } of current) if (message.from.part !== 'api' || message.to.part !== 'kubectl') earlier.delete(wayOf(path));
+  for (const { path, message } of current)
+    if (message.from.part !== 'api' || message.to.part !== 'kubectl') earlier.delete(wayOf(path));
   const apart = current.map((arrow, index) => {
-    const isShared = earlier.has(wayOf(arrow.path)) || ways.some((way, other) => other !== index && way === ways[index]);
+    const isShared =
+      earlier.has(wayOf(arrow.path)) || ways.some((way, other) => other !== index && way === ways[index]);
     return isShared && arrow.message.from.part === 'api' ? { ...arrow, path: beside(arrow) } : arrow;
   });
   return [...earlier.values(), ...apart];
@@ -82,19 +84,22 @@ export function addArrows(sheet: Sheet, arrows: readonly Arrow[]): void {
     const width = isCurrent ? 2.3 : 1.6;
     const length = lengthOf(path);
     sheet.add('arrows', { key: `arrow ${index}`, role: 'line' }, (pen) =>
-      pen.group({ data: ['span', String(message.span)], hover: sheet.cluster.hidesCauses ? '' : (message.labels[0] ?? '') }, () => {
-        pen.solids.push(...boxesAlong(path, 1));
-        const halo = ink === 'store' ? undefined : (`${ink}Halo` as const);
-        if (isCurrent && halo) {
-          pen.raw('<g opacity=".13">');
-          paintArrow(pen, pieceOf(path, 2, length - 4), { ink: halo, width: width + 4, head: 0 });
-          pen.raw('</g>');
-        }
-        const head = isCurrent && length > 14 ? 7.5 : 5.5;
-        paintArrow(pen, path, { ink, width, head, line: message.kind === 'watch' ? 'dashed' : 'solid' });
-        const end = pieceOf(path, 0, length - 18).at(-1);
-        if (fails && isCurrent && end && length > 30) paintSign(pen, 'cross', end, 'bad', 6);
-      }),
+      pen.group(
+        { data: ['span', String(message.span)], hover: sheet.cluster.hidesCauses ? '' : (message.labels[0] ?? '') },
+        () => {
+          pen.solids.push(...boxesAlong(path, 1));
+          const halo = ink === 'store' ? undefined : (`${ink}Halo` as const);
+          if (isCurrent && halo) {
+            pen.raw('<g opacity=".13">');
+            paintArrow(pen, pieceOf(path, 2, length - 4), { ink: halo, width: width + 4, head: 0 });
+            pen.raw('</g>');
+          }
+          const head = isCurrent && length > 14 ? 7.5 : 5.5;
+          paintArrow(pen, path, { ink, width, head, line: message.kind === 'watch' ? 'dashed' : 'solid' });
+          const end = pieceOf(path, 0, length - 18).at(-1);
+          if (fails && isCurrent && end && length > 30) paintSign(pen, 'cross', end, 'bad', 6);
+        },
+      ),
     );
   }
 }
@@ -102,7 +107,8 @@ export function addArrows(sheet: Sheet, arrows: readonly Arrow[]): void {
 /** A step that names the same agent on several nodes has folded their watch events into one message. */
 function withRepeats(message: Message, { actors }: FlowStep): readonly Message[] {
   const { kind, to } = message;
-  const others = kind === 'watch' ? actors.filter(({ part, machine }) => part === to.part && machine !== to.machine) : [];
+  const others =
+    kind === 'watch' ? actors.filter(({ part, machine }) => part === to.part && machine !== to.machine) : [];
   return [message, ...others.map((other) => ({ ...message, to: other }))];
 }
 

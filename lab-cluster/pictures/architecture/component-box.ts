@@ -60,7 +60,8 @@ export const WARNING: TextLook = { ink: 'warnText', face: 'strong' };
 export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look: Appearance) => void): void {
   const { kind, process, box, machine, names = PARTS[kind].names, news = [], jobs = [] } = wish;
   const state =
-    process.trouble || { up: '', down: 'down', absent: kind === 'balancer' || kind === 'client' ? '' : 'not running' }[process.state];
+    process.trouble ||
+    { up: '', down: 'down', absent: kind === 'balancer' || kind === 'client' ? '' : 'not running' }[process.state];
   const facts = [
     PARTS[kind].jobs[0],
     jobs[0],
@@ -75,7 +76,8 @@ export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look:
   sheet.add('bodies', { key, role: 'card', box, label, component: process.key }, (pen) => {
     pen.solids.push(box);
     draw(pen, socketAppearance(sheet, pen, wish) ?? appearanceOf(sheet, pen, wish));
-    if (process.key === sheet.scene.selected) paintSelection(pen, box, kind === 'client' || kind === 'balancer' ? box.height / 2 : 8);
+    if (process.key === sheet.scene.selected)
+      paintSelection(pen, box, kind === 'client' || kind === 'balancer' ? box.height / 2 : 8);
   });
 }
 
@@ -91,7 +93,10 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
       (box.width < (isPill ? 150 : 130) || PARTS[kind].role === 'decide') &&
       box.height >= 32;
     const size = isSmall ? 15 : Math.min(isStacked && isPill ? 24 : 21, box.height - 5);
-    const icon = at(box.x + (isSmall ? 10 + 3 * Number(isPill) : hasJobRow || isPill ? 17 : 14), box.midY - (hasJobRow ? 8 : 0));
+    const icon = at(
+      box.x + (isSmall ? 10 + 3 * Number(isPill) : hasJobRow || isPill ? 17 : 14),
+      box.midY - (hasJobRow ? 8 : 0),
+    );
     const [afterIcon, end] = [icon.x + size / 2 + (isSmall ? 1.5 : 4), box.right - (isSmall ? 1 : 2) - besideName];
     // With a wide font, the name first loses its weight, and then its hexagon.
     const hasIcon = longestThatFits(pen.measure, names, end - afterIcon).length > 0;
@@ -102,9 +107,13 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     const mayBeLarge = !isSmall && (hasJobRow || isPill || box.width > 150 || PARTS[kind].role === 'decide');
     // In one line, a trouble or a version matters more than the long name.
     const choices =
-      (wish.process.trouble !== '' || look.version) && !hasJobRow && !isStacked ? names.slice(kind === 'proxy' ? 0 : -1) : names;
+      (wish.process.trouble !== '' || look.version) && !hasJobRow && !isStacked
+        ? names.slice(kind === 'proxy' ? 0 : -1)
+        : names;
     const forTag = look.version && !hasJobRow && !isStacked && box.width >= 130 ? 47 : 0;
-    const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room - forTag, { ...look.name, size: 12 }) : [];
+    const large = mayBeLarge
+      ? longestThatFits(pen.measure, choices.slice(0, 1), room - forTag, { ...look.name, size: 12 })
+      : [];
     const words = (width: number): readonly Run[] => longestThatFits(pen.measure, look.words, width, look.wordsLook);
     const hasBelow = isStacked && (look.version !== undefined || words(room - (isPill ? 4 : 1)).length > 0);
     const faces = choices.flatMap((text): Run[][] => [
@@ -112,12 +121,23 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
       [{ ...look.name, text, size: 11, face: 'regular' }],
     ]);
     const whole = large.length > 0 ? large : firstThatFits(pen.measure, faces, room - forTag);
-    const used = pen.text(whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name), x, icon.y - (hasBelow ? 6 : 0));
+    const used = pen.text(
+      whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name),
+      x,
+      icon.y - (hasBelow ? 6 : 0),
+    );
     const jobX = look.version ? x : box.x + 8;
     if (hasJobRow) paintWords(pen, look, at(jobX, icon.y + (look.version ? 17 : 19)), box.right - jobX - 3 - reserved);
     else if (isStacked) paintWords(pen, look, at(x, icon.y + 7), room - (isPill ? 4 : 1));
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
-    else paintWords(pen, look, at(box.right - besideName - (isPill ? 12 : 6), icon.y), room - used - (isPill ? 17 : 9), 'end');
+    else
+      paintWords(
+        pen,
+        look,
+        at(box.right - besideName - (isPill ? 12 : 6), icon.y),
+        room - used - (isPill ? 17 : 9),
+        'end',
+      );
     if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 2, box.y + 2));
   });
 }
@@ -134,7 +154,12 @@ export function paintWords(
 }
 
 /** A name is never left out. If no wording fits, the last one ends with "…". */
-export function nameThatFits({ measure }: Pen, names: readonly string[], width: number, look: TextLook): readonly Run[] {
+export function nameThatFits(
+  { measure }: Pen,
+  names: readonly string[],
+  width: number,
+  look: TextLook,
+): readonly Run[] {
   const whole = longestThatFits(measure, names, width, look);
   return whole.length > 0 ? whole : shortened(measure, [{ size: 11, ...look, text: names.at(-1) ?? '' }], width);
 }
@@ -166,7 +191,11 @@ export function paintCrown(pen: Pen, centre: Point): void {
 }
 
 /** Undefined unless the cluster is under construction, and lacks this part. */
-function socketAppearance({ cluster: { construction } }: Sheet, pen: Pen, { kind, process, machine }: BoxWish): Appearance | undefined {
+function socketAppearance(
+  { cluster: { construction } }: Sheet,
+  pen: Pen,
+  { kind, process, machine }: BoxWish,
+): Appearance | undefined {
   const part = BUILD_PARTS.find((each) => each === kind);
   if (construction === undefined || part === undefined || process.state === 'up') return undefined;
   const node = isOnNode(kind) ? machine : undefined;
@@ -208,13 +237,21 @@ function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
     strength,
     body: fails ? failing : trouble === '' ? usual : troubled,
     halo: fails || (isStopped && strength === 'acting') ? 'badHalo' : strength === 'acting' ? `${role}Halo` : undefined,
-    name: isFaint && !isStopped ? { ink: 'faintText' } : { ink: strength === 'calm' ? 'text' : 'strong', face: 'strong' },
+    name:
+      isFaint && !isStopped ? { ink: 'faintText' } : { ink: strength === 'calm' ? 'text' : 'strong', face: 'strong' },
     words: trouble !== '' ? [trouble, ...(isStopped ? ['down'] : [])] : usualWords,
     wordsLook: trouble !== '' ? (isStopped ? BAD : WARNING) : isFaint ? { ink: 'faintText' } : newsLook,
     version: trouble === '' && !(strength === 'acting' && news.length > 0) ? process.version : undefined,
     paintIcon(centre, size) {
       if (trouble === '') paintHexagon(pen, kind, centre, role, { size, strength });
-      else paintHexagon(pen, isStopped ? 'cross' : trouble === 'paused' ? 'pause' : 'bolt', centre, isStopped ? 'bad' : 'warn', { size });
+      else
+        paintHexagon(
+          pen,
+          isStopped ? 'cross' : trouble === 'paused' ? 'pause' : 'bolt',
+          centre,
+          isStopped ? 'bad' : 'warn',
+          { size },
+        );
     },
   };
 }

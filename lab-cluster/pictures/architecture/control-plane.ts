@@ -10,7 +10,15 @@ import { addBox, BAD, JOB, paintSign, type TextLook } from './component-box.ts';
 import { addEtcd } from './etcd-drum.ts';
 import type { PlanePlan } from './floor-plan.ts';
 import { addInstanceMarks, MARKS_WIDTH } from './instance-marks.ts';
-import { frameStyle, machineFacts, machineNames, paintFrame, paintHeader, podCount, STATUS_LOOKS } from './machine-frame.ts';
+import {
+  frameStyle,
+  machineFacts,
+  machineNames,
+  paintFrame,
+  paintHeader,
+  podCount,
+  STATUS_LOOKS,
+} from './machine-frame.ts';
 import { addQueue, queueWidth } from './pod-queue.ts';
 import { isFailing } from './seating.ts';
 import type { Sheet } from './sheet.ts';
@@ -23,7 +31,12 @@ export function addControlPlane(sheet: Sheet): void {
   if (plan.isSplit) return addSplitPlanes(sheet);
   const [plane] = plan.planes;
   const corner = (box: Area): Area =>
-    areaAt(box.right - MARKS_WIDTH - 3, cluster.cloud ? box.y - 1 : box.midY - (box.height < 40 ? 0 : 8), MARKS_WIDTH, 0);
+    areaAt(
+      box.right - MARKS_WIDTH - 3,
+      cluster.cloud ? box.y - 1 : box.midY - (box.height < 40 ? 0 : 8),
+      MARKS_WIDTH,
+      0,
+    );
   addApiServer(sheet);
   addInstanceMarks(
     sheet,
@@ -52,7 +65,9 @@ export function addControlPlane(sheet: Sheet): void {
 }
 
 export function instanceOn({ key, instances }: Component, machine: string): Process {
-  return instances.find((each) => each.machine === machine) ?? { key, machine, state: 'absent', trouble: '', detail: '' };
+  return (
+    instances.find((each) => each.machine === machine) ?? { key, machine, state: 'absent', trouble: '', detail: '' }
+  );
 }
 
 function titleY({ plan }: Sheet): number {
@@ -79,27 +94,41 @@ function addFrame(sheet: Sheet, right: number): void {
 function remarkOf(sheet: Sheet): readonly [readonly string[], TextLook] {
   const { cluster, plan } = sheet;
   if (cluster.hidesCauses) return [['faults are hidden in this task', 'faults are hidden'], { ink: 'text' }];
-  if (plan.isSplit && cluster.etcd.state === 'down') return [[`etcd: ${cluster.etcd.trouble}, so nothing can change`], BAD];
+  if (plan.isSplit && cluster.etcd.state === 'down')
+    return [[`etcd: ${cluster.etcd.trouble}, so nothing can change`], BAD];
   if (cluster.api.state === 'absent') return [['not started yet'], JOB];
-  if (plan.isSplit) return [[`on ${cluster.planes.length} nodes${cluster.isEtcdExternal ? ', with etcd on separate machines' : ''}`], JOB];
+  if (plan.isSplit)
+    return [
+      [`on ${cluster.planes.length} nodes${cluster.isEtcdExternal ? ', with etcd on separate machines' : ''}`],
+      JOB,
+    ];
   return [['decides what runs where'], JOB];
 }
 
 /** The machines of a merged control plane stand in its title. Those of a provider appear only with a fault. */
 function chipsOf(sheet: Sheet) {
   const { control } = sheet.plan;
-  const machines = sheet.cluster.planes.filter(({ hasKubelet, tone }) => hasKubelet || tone === 'bad' || tone === 'warn');
+  const machines = sheet.cluster.planes.filter(
+    ({ hasKubelet, tone }) => hasKubelet || tone === 'bad' || tone === 'warn',
+  );
   const runsAt = (level: number, { name, tone, status, pods, isNode, kubelet }: ShownMachine): readonly Run[] => {
-    const names = [isNode ? `Node ${name}` : name, name, ...Array<string | undefined>(2).fill(machineNames(name)[1]), ''];
+    const names = [
+      isNode ? `Node ${name}` : name,
+      name,
+      ...Array<string | undefined>(2).fill(machineNames(name)[1]),
+      '',
+    ];
     const count = pods.filter(({ isHidden }) => !isHidden).length;
-    const state = tone === 'absent' ? '' : tone !== 'ok' ? (status[1] ?? status[0]) : count > 0 ? `(${podCount(count)})` : '';
+    const state =
+      tone === 'absent' ? '' : tone !== 'ok' ? (status[1] ?? status[0]) : count > 0 ? `(${podCount(count)})` : '';
     const own: Run = { text: names[level] ?? '', size: 11 };
     if (state && level < 3) return [own, { text: `\u00a0${state}`, size: 11, ...STATUS_LOOKS[tone] }];
     if (kubelet.version === undefined || level > 2) return [own];
     const look: TextLook = kubelet.version.isNewest ? { ink: 'okText', face: 'strong' } : JOB;
     return [own, { text: `\u00a0${kubelet.version.names[level < 2 ? 0 : 1]}`, size: 11, ...look }];
   };
-  const widthAt = (level: number, machine: ShownMachine): number => widthOf(sheet.scene.measure, runsAt(level, machine)) + 24;
+  const widthAt = (level: number, machine: ShownMachine): number =>
+    widthOf(sheet.scene.measure, runsAt(level, machine)) + 24;
   const totalAt = (level: number): number => machines.reduce((sum, machine) => sum + widthAt(level, machine) + 4, 0);
   const level = [0, 1, 2, 3].find((each) => totalAt(each) <= control.width - (each === 0 ? 255 : 125)) ?? 4;
   let x = control.right - 6 - totalAt(level);
@@ -110,14 +139,21 @@ function chipsOf(sheet: Sheet) {
   });
 }
 
-function addDecider(sheet: Sheet, kind: 'controllers' | 'scheduler' | 'cloud', box: Area, component: Component, machine?: string): void {
+function addDecider(
+  sheet: Sheet,
+  kind: 'controllers' | 'scheduler' | 'cloud',
+  box: Area,
+  component: Component,
+  machine?: string,
+): void {
   const process = machine === undefined ? component : instanceOn(component, machine);
   const name = sheet.actingAs(kind, machine)?.name;
   const acting = name === undefined || PARTS[kind].names.includes(name) ? [] : [name, name.replace(/ controller$/, '')];
   const standing = machine === undefined ? component.summary : process.standing === 'leader' ? ['leader'] : [];
   const reserved = kind === 'scheduler' && process.machine === component.machine ? queueWidth(sheet, box) : 0;
   const { length } = sheet.cluster.waiting.filter(({ isHidden }) => !isHidden);
-  const waiting = reserved > 0 && length > 0 ? [`${podCount(length)} waiting`, `${length} waiting`, 'waiting', 'next'] : [];
+  const waiting =
+    reserved > 0 && length > 0 ? [`${podCount(length)} waiting`, `${length} waiting`, 'waiting', 'next'] : [];
   const hasTwoLines = box.height >= 32;
   addBox(sheet, {
     kind,
@@ -147,7 +183,8 @@ function addSplitPlanes(sheet: Sheet): void {
       jobs: ['one address for kubectl and for every worker'],
     });
   }
-  for (const [index, machine] of cluster.planes.entries()) addPlane(sheet, machine, plan.planes[index] ?? plan.planes[0]);
+  for (const [index, machine] of cluster.planes.entries())
+    addPlane(sheet, machine, plan.planes[index] ?? plan.planes[0]);
   if (cluster.isEtcdExternal) addEtcd(sheet, plan.planes[0].etcd);
 }
 
@@ -161,12 +198,19 @@ function addPlane(sheet: Sheet, machine: ShownMachine, plane: PlanePlan): void {
     if (isFailing(machine)) paintSign(pen, machine.outage === 'off' ? 'power' : 'cross', centre, 'bad');
     else pen.icon('node', centre, 'text', { size: 13, width: 1.4 });
     const count = machine.pods.filter(({ isHidden }) => !isHidden).length;
-    const facts = machine.kubelet.version?.names.map((version) => `kubelet ${version}`) ?? (count === 0 ? [] : [podCount(count)]);
+    const facts =
+      machine.kubelet.version?.names.map((version) => `kubelet ${version}`) ?? (count === 0 ? [] : [podCount(count)]);
     const status = [...facts.map((fact) => `${machine.status[0]}, ${fact}`), ...machine.status];
-    paintHeader(pen, machineNames(name), { ...machine, status }, areaAt(frame.x + 29, frame.y + 12, frame.width - 39, 0));
+    paintHeader(
+      pen,
+      machineNames(name),
+      { ...machine, status },
+      areaAt(frame.x + 29, frame.y + 12, frame.width - 39, 0),
+    );
   });
   const process = instanceOn(cluster.api, name);
-  const jobs = process.standing === 'not ready' ? ['not ready'] : process.standing ? ['answers requests', 'active'] : [];
+  const jobs =
+    process.standing === 'not ready' ? ['not ready'] : process.standing ? ['answers requests', 'active'] : [];
   addBox(sheet, { kind: 'api', process, box: plane.api, machine: name, jobs, reserved: roomForNumbers(sheet) + 4 });
   if (!cluster.isEtcdExternal) addEtcd(sheet, plane.etcd, instanceOn(cluster.etcd, name));
   addDecider(sheet, 'controllers', plane.controllers, cluster.controllers, name);

@@ -40,7 +40,8 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
     const isHigh = box.height > 60;
     const saysExternal = isEtcdExternal && box.height > 70 && title.length === 0 && !hasList;
     const hasThreeRows = title.length > 0 || saysExternal;
-    const y = box.y + 2 * lid + (hasThreeRows || hasList ? 12 : isHigh ? (box.height - 44) / 2 : box.height > 48 ? 14 : 11);
+    const y =
+      box.y + 2 * lid + (hasThreeRows || hasList ? 12 : isHigh ? (box.height - 44) / 2 : box.height > 48 ? 14 : 11);
     if (hasList) pen.solids[0] = { ...box, height: HEAD_HEIGHT };
     paintDrum(pen, box, lid, look);
     look.paintIcon(at(box.midX - 17, y), isHigh ? 21 : 17);
@@ -62,9 +63,13 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
   else if (!member) addInstanceMarks(sheet, etcd.instances, 'store', areaAt(box.x + 6, box.y, box.width - 12, 2 * lid));
 }
 
-/** Steps overlap in time, so an earlier step can hold the newest write. Undefined if the current step writes nothing. */
+/**
+ * Steps overlap in time, so an earlier step can hold the newest write. Undefined if the current step writes nothing.
+ */
 function shownRevision({ steps }: Sheet): number | undefined {
-  const revisions = steps.map(({ stored, messages }) => stored?.revision ?? messages.findLast(({ revision }) => revision)?.revision ?? 0);
+  const revisions = steps.map(
+    ({ stored, messages }) => stored?.revision ?? messages.findLast(({ revision }) => revision)?.revision ?? 0,
+  );
   return revisions.at(-1) ? Math.max(...revisions) : undefined;
 }
 
@@ -83,14 +88,23 @@ function addMemberList(sheet: Sheet, drum: Area): void {
   for (const [index, member] of sheet.cluster.etcd.instances.entries()) {
     const { key, trouble, standing = '' } = member;
     const box = areaAt(drum.x + 5, drum.y + HEAD_HEIGHT + index * MEMBER_HEIGHT, drum.width - 10, MEMBER_HEIGHT - 2);
-    sheet.add('bodies', { key: `instance ${key}`, role: 'card', box, label: instanceLabel(member), component: key }, (pen) => {
-      pen.solids.push(box);
-      pen.rect(box, 5, { fill: 'storeCalm' });
-      paintInstanceMark(pen, member, 'store', at(box.x + 9, box.midY));
-      const used = pen.text(nameThatFits(pen, [key], 50, {}), box.x + 18, box.midY);
-      const look = trouble ? BAD : standing === 'leader' ? STRONG : JOB;
-      pen.text(longestThatFits(pen.measure, [trouble || standing], box.width - used - 25, look), box.right - 4, box.midY, 'end');
-      if (key === sheet.scene.selected) paintSelection(pen, box, 5);
-    });
+    sheet.add(
+      'bodies',
+      { key: `instance ${key}`, role: 'card', box, label: instanceLabel(member), component: key },
+      (pen) => {
+        pen.solids.push(box);
+        pen.rect(box, 5, { fill: 'storeCalm' });
+        paintInstanceMark(pen, member, 'store', at(box.x + 9, box.midY));
+        const used = pen.text(nameThatFits(pen, [key], 50, {}), box.x + 18, box.midY);
+        const look = trouble ? BAD : standing === 'leader' ? STRONG : JOB;
+        pen.text(
+          longestThatFits(pen.measure, [trouble || standing], box.width - used - 25, look),
+          box.right - 4,
+          box.midY,
+          'end',
+        );
+        if (key === sheet.scene.selected) paintSelection(pen, box, 5);
+      },
+    );
   }
 }

@@ -1,4 +1,5 @@
-// The one layout of the architecture diagram. It knows the size and the machines, never the step. subject-plan.ts makes room in it.
+// The one layout of the architecture diagram. It knows the size and the machines, never the step. subject-plan.ts makes
+// room in it.
 import { type Area, areaAt } from './area.ts';
 import { type NodeRowPlan, planNodes } from './node-plan.ts';
 
@@ -37,7 +38,9 @@ export interface FloorPlan extends NodeRowPlan {
   readonly planes: readonly [PlanePlan, ...PlanePlan[]];
   /** What kubectl and the nodes connect to: the API server, or the load balancer of several. */
   readonly hub: Area;
-  /** The room of a subject between the control plane and the nodes. With it, the parts of each node fold into a strip. */
+  /**
+   * The room of a subject between the control plane and the nodes. With it, the parts of each node fold into a strip.
+   */
   readonly band: Area | undefined;
   readonly row: Area;
   /** Whether the client and the load balancer are drawn. */
@@ -51,7 +54,9 @@ export interface FloorPlan extends NodeRowPlan {
 }
 
 const MIN_WIDTH = 500;
-/** A panel that is only a little too small, as above a laptop's terminal, shows the whole diagram instead of scrolling. */
+/**
+ * A panel that is only a little too small, as above a laptop's terminal, shows the whole diagram instead of scrolling.
+ */
 const MIN_SCALE = 0.85;
 const MAX_SCALE = 1.6;
 const MAX_POD_HEIGHT = 320;
@@ -81,7 +86,10 @@ export function floorPlan(size: { readonly width: number; readonly height: numbe
   const isSplit = machines.planes > 1 && size.width >= splitWidth && size.height >= heightOf('split', 0);
   const usualWidth = isSplit ? splitWidth + 40 : size.height > size.width * 0.85 ? 520 : 690;
   const fit = Math.min(1, size.width / MIN_WIDTH, size.height / heightOf('low', 0));
-  const scale = Math.max(fit < MIN_SCALE ? 1 : fit, Math.min(size.width / usualWidth, size.height / (isSplit ? 520 : 480), MAX_SCALE));
+  const scale = Math.max(
+    fit < MIN_SCALE ? 1 : fit,
+    Math.min(size.width / usualWidth, size.height / (isSplit ? 520 : 480), MAX_SCALE),
+  );
   const [width, height] = [Math.max(MIN_WIDTH, size.width / scale), Math.max(heightOf('low', 0), size.height / scale)];
   const isTall = height >= heightOf('tall', 0);
   const band = bandsOf(isSplit ? 'split' : isTall ? 'tall' : 'low', height);

@@ -1,4 +1,5 @@
-// The texts that stand between the components. They are painted last, each in the longest wording that finds a free place.
+// The texts that stand between the components. They are painted last, each in the longest wording that finds a free
+// place.
 import { grown, overlaps } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
 import { assumedWords } from '../legend/assumed-foot.ts';
@@ -21,12 +22,16 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   const said = new Set<string | undefined>();
   const labelled = cluster.hidesCauses ? [] : arrows.filter(({ isCurrent, labels }) => isCurrent && labels.length > 0);
   // What a component does matters more than what it saw.
-  for (const arrow of labelled.sort((a, b) => Number(a.message.kind === 'watch') - Number(b.message.kind === 'watch'))) {
+  for (const arrow of labelled.sort(
+    (a, b) => Number(a.message.kind === 'watch') - Number(b.message.kind === 'watch'),
+  )) {
     const { message, labels } = arrow;
     if (said.has(labels[0])) continue;
     const isWatch = message.kind === 'watch';
     const look: TextLook = message.isFailed ? BAD : isWatch ? JOB : { ink: 'strong' };
-    if (addCaption(sheet, `label ${said.size}`, isWatch ? [...labels, 'watch'] : labels, look, placesBeside(sheet, arrow)))
+    if (
+      addCaption(sheet, `label ${said.size}`, isWatch ? [...labels, 'watch'] : labels, look, placesBeside(sheet, arrow))
+    )
       said.add(labels[0]);
   }
   addQueueCaption(sheet);
@@ -35,17 +40,25 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
   const right = (plan.fold ?? plan.nodes.at(-1)?.frame ?? row).right;
   // Right after the number of a step, the title would read as a count of nodes.
   const apart: Places = (width) =>
-    [at(right - 8 - width, row.y - 9)].filter(({ x, y }) => !sheet.current || sheet.isFree(boxAt(x - 16, y - 6, 16, 12)));
-  if (plan.band === undefined) addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
+    [at(right - 8 - width, row.y - 9)].filter(
+      ({ x, y }) => !sheet.current || sheet.isFree(boxAt(x - 16, y - 6, 16, 12)),
+    );
+  if (plan.band === undefined)
+    addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, apart);
   const corner: Places = (width) => [
     at(cluster.cloud ? row.right - 2 - width : balancer.right + 10, balancer.midY + (cluster.cloud ? 10 : 0)),
   ];
   const assumed = assumedWordings(sheet);
   const faults = cluster.outsideFaults;
-  const troubles = [faults.map(({ title }) => title).join('; '), faults.map(({ badge }) => badge).join(', '), `${faults.length} faults`];
+  const troubles = [
+    faults.map(({ title }) => title).join('; '),
+    faults.map(({ badge }) => badge).join(', '),
+    `${faults.length} faults`,
+  ];
   if (faults.length > 0) addCaption(sheet, 'outside', troubles, BAD, corner);
   else if (plan.hasTraffic && assumed.length > 0) addCaption(sheet, 'assumed', assumed, JOB, corner);
-  else if (plan.hasTraffic && sheet.isTaught('balancer')) addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
+  else if (plan.hasTraffic && sheet.isTaught('balancer'))
+    addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
   if (plan.isSplit && !cluster.isEtcdExternal && cluster.etcd.instances.some(({ standing }) => standing === 'leader'))
     addRaftCaption(sheet);
 }
@@ -54,7 +67,9 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
 function assumedWordings({ open }: Sheet): readonly string[] {
   const marked = open.flatMap(({ pods }) => pods.filter(({ tile, isHidden }) => tile.isAssumed && !isHidden));
   const programs = [...new Set(marked.map(({ workload, key }) => objectName(workload || key)))];
-  return programs.length === 0 ? [] : [...assumedWords({ programs }), 'Assumed program', 'assumed'].map((text) => `≈ ${text}`);
+  return programs.length === 0
+    ? []
+    : [...assumedWords({ programs }), 'Assumed program', 'assumed'].map((text) => `≈ ${text}`);
 }
 
 function addCaption(sheet: Sheet, key: string, wordings: readonly string[], look: TextLook, places: Places): boolean {
@@ -72,10 +87,14 @@ function addCaption(sheet: Sheet, key: string, wordings: readonly string[], look
       .map(({ x, y }) => boxAt(x - 2, y - 6, width + 4, 12))
       .find(isClear);
     if (box === undefined) continue;
-    sheet.add('marks', { key: `caption ${key}`, role: 'caption', box, label: look === BAD ? (wordings[0] ?? '') : '' }, (pen) => {
-      pen.solids.push(box);
-      pen.text(runs, box.x + 2, box.y + 6);
-    });
+    sheet.add(
+      'marks',
+      { key: `caption ${key}`, role: 'caption', box, label: look === BAD ? (wordings[0] ?? '') : '' },
+      (pen) => {
+        pen.solids.push(box);
+        pen.text(runs, box.x + 2, box.y + 6);
+      },
+    );
     return true;
   }
   return false;
@@ -89,19 +108,25 @@ function placesBeside(sheet: Sheet, { path, message }: Arrow): Places {
   if (message.from.part === 'api') segments.reverse();
   return (width) =>
     segments.flatMap(([a, b]) => {
-      if (a.y === b.y) return Math.abs(a.x - b.x) < width ? [] : [-9, 9].map((by) => at((a.x + b.x - width) / 2, a.y + by));
+      if (a.y === b.y)
+        return Math.abs(a.x - b.x) < width ? [] : [-9, 9].map((by) => at((a.x + b.x - width) / 2, a.y + by));
       const crosses = (y: number): boolean => Math.min(a.y, b.y) < y && y < Math.max(a.y, b.y);
       const y =
-        [(plan.planes[0].scheduler.bottom + plan.planes[0].api.y) / 2, plan.row.y - 12, plan.row.bottom + 11].find(crosses) ??
-        (a.y + b.y) / 2;
+        [(plan.planes[0].scheduler.bottom + plan.planes[0].api.y) / 2, plan.row.y - 12, plan.row.bottom + 11].find(
+          crosses,
+        ) ?? (a.y + b.y) / 2;
       // At the right, it may have to follow some numbers.
       const [left, right] = [[at(a.x - 8 - width, y)], [8, 29, 50, 71].map((by) => at(a.x + by, y))];
       if (isDecider(message.to.part)) return left;
       const sender = message.from.part;
       if (!isDecider(sender)) return right;
       // Below another component, the label would read as that component's.
-      const others = (['controllers', 'scheduler', 'cloud'] as const).flatMap((part) => (part === sender ? [] : (plane[part] ?? [])));
-      return [...right, ...left].filter(({ x }) => !others.some((box) => box.x < x + width / 4 && x + (3 * width) / 4 < box.right));
+      const others = (['controllers', 'scheduler', 'cloud'] as const).flatMap((part) =>
+        part === sender ? [] : (plane[part] ?? []),
+      );
+      return [...right, ...left].filter(
+        ({ x }) => !others.some((box) => box.x < x + width / 4 && x + (3 * width) / 4 < box.right),
+      );
     });
 }
 

@@ -17,11 +17,15 @@ export function addInstanceMarks(sheet: Sheet, instances: readonly Process[], ro
     const centre = at(room.midX + (index - (instances.length - 1) / 2) * pitch, room.midY);
     const box = around(centre, 4.5);
     const { key } = instance;
-    sheet.add('marks', { key: `instance ${key}`, role: 'card', box, label: instanceLabel(instance), component: key }, (pen) => {
-      pen.solids.push(box);
-      paintInstanceMark(pen, instance, role, centre);
-      if (key === sheet.scene.selected || key === sheet.actingAs('etcd')?.name) paintSelection(pen, box, 4.5);
-    });
+    sheet.add(
+      'marks',
+      { key: `instance ${key}`, role: 'card', box, label: instanceLabel(instance), component: key },
+      (pen) => {
+        pen.solids.push(box);
+        paintInstanceMark(pen, instance, role, centre);
+        if (key === sheet.scene.selected || key === sheet.actingAs('etcd')?.name) paintSelection(pen, box, 4.5);
+      },
+    );
   }
 }
 
@@ -33,7 +37,8 @@ export function instanceLabel({ key, trouble, standing, state, detail }: Process
 export function paintInstanceMark(pen: Pen, { state, trouble, standing }: Process, role: Role, centre: Point): void {
   if (state === 'down') return paintSign(pen, 'cross', centre, 'bad', 5.5);
   if (trouble !== '') return paintSign(pen, trouble === 'paused' ? 'pause' : 'bolt', centre, 'warn', 5.5);
-  if (standing === 'learner') return pen.path(`M${pair(centre)}m0-5 5 5-5 5-5-5z`, { fill: 'paper', stroke: role, width: 1.3 });
+  if (standing === 'learner')
+    return pen.path(`M${pair(centre)}m0-5 5 5-5 5-5-5z`, { fill: 'paper', stroke: role, width: 1.3 });
   const isUnsure = standing === 'candidate' || standing === 'not ready' || state === 'absent';
   const fill = standing === 'leader' || standing === 'ready' ? role : 'paper';
   pen.disc(centre, 3.8, { fill, stroke: isUnsure ? 'warn' : role, width: 1.3, dashes: isUnsure ? '2 2' : undefined });

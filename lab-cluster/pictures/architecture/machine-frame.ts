@@ -37,19 +37,29 @@ export function machineFacts(sheet: Sheet, machine: ShownMachine) {
   const { name, isNode, pods } = machine;
   const shown = pods.filter(({ isHidden }) => !isHidden);
   const failing = shown.filter(({ tile }) => tile.state === 'failing').length;
-  const facts = [statusOf(sheet, machine).status[0], shown.length > 0 && podCount(shown.length), failing > 0 && `${failing} failing`];
-  const label = [`${isNode ? 'Node' : 'Machine'} ${name}`, ...facts, machine.kubelet.version?.names[0]].filter(Boolean).join(', ');
+  const facts = [
+    statusOf(sheet, machine).status[0],
+    shown.length > 0 && podCount(shown.length),
+    failing > 0 && `${failing} failing`,
+  ];
+  const label = [`${isNode ? 'Node' : 'Machine'} ${name}`, ...facts, machine.kubelet.version?.names[0]]
+    .filter(Boolean)
+    .join(', ');
   return { role: 'card', label, object: isNode ? `nodes/${name}` : undefined } as const;
 }
 
-/** In the scheduler's step, the score replaces the state. While a pod finds no room, what is free replaces a good state. */
+/**
+ * In the scheduler's step, the score replaces the state. While a pod finds no room, what is free replaces a good state.
+ */
 export function statusOf({ current, subject }: Sheet, machine: ShownMachine): Status {
   if (subject) return withOwnState(machine, subject.noteOf(machine) ?? countOfPods(machine));
   const result = current?.scores?.find(({ node }) => node === machine.name);
-  if (result === undefined && machine.tone === 'ok') return { tone: 'ok', status: [...machine.free, ...machine.status] };
+  if (result === undefined && machine.tone === 'ok')
+    return { tone: 'ok', status: [...machine.free, ...machine.status] };
   if (result === undefined || machine.tone === 'bad') return machine;
   const { score, isChosen } = result;
-  const status = score !== undefined ? [`score ${score}`, `${score}`] : isChosen ? ['chosen'] : ['filtered out', 'unfit'];
+  const status =
+    score !== undefined ? [`score ${score}`, `${score}`] : isChosen ? ['chosen'] : ['filtered out', 'unfit'];
   return { status, tone: isChosen ? 'chosen' : 'absent' };
 }
 
@@ -57,7 +67,10 @@ function countOfPods({ pods }: ShownMachine): Status {
   return { tone: 'absent', status: [podCount(pods.filter(({ isHidden }) => !isHidden).length)] };
 }
 
-/** The note of a subject never hides that a node is broken. A warning gives way only to a note that has a colour of its own. */
+/**
+ * The note of a subject never hides that a node is broken. A warning gives way only to a note that has a colour of its
+ * own.
+ */
 function withOwnState(machine: ShownMachine, note: Status): Status {
   const { tone, status } = machine;
   if (tone === 'absent') return machine;
@@ -78,17 +91,27 @@ export function paintFrame(sheet: Sheet, pen: Pen, machine: ShownMachine, frame:
   if (machine.outage === 'off') pen.raw(`<rect ${placeOf(frame)} rx="11" fill="url(#ka-hatch)"/>`);
 }
 
-/** The name at the left and the state at the right. The name leaves room for the shortest wording of the state, or for the dot of a good one. */
+/**
+ * The name at the left and the state at the right. The name leaves room for the shortest wording of the state, or for
+ * the dot of a good one.
+ */
 export function paintHeader(pen: Pen, names: readonly string[], status: Status, line: Area): void {
   pen.solids.push(boxAt(line.x, line.midY - 6, line.width, 12));
   const least =
-    status.tone === 'ok' ? 0 : widthOf(pen.measure, [{ text: status.status.at(-1) ?? '', size: 11, ...STATUS_LOOKS[status.tone] }]);
+    status.tone === 'ok'
+      ? 0
+      : widthOf(pen.measure, [{ text: status.status.at(-1) ?? '', size: 11, ...STATUS_LOOKS[status.tone] }]);
   const room = Math.max(Math.min(62, line.width), line.width - least - 16);
   const used = pen.text(nameThatFits(pen, names, room, { ...STRONG, size: 12 }), line.x, line.midY);
   paintStatus(pen, status, at(line.right, line.midY), line.width - used - 4);
 }
 
 export function paintStatus(pen: Pen, { status, tone }: Status, end: Point, room: number): void {
-  const width = pen.text(longestThatFits(pen.measure, status, room - (tone === 'ok' ? 10 : 0), STATUS_LOOKS[tone]), end.x, end.y, 'end');
+  const width = pen.text(
+    longestThatFits(pen.measure, status, room - (tone === 'ok' ? 10 : 0), STATUS_LOOKS[tone]),
+    end.x,
+    end.y,
+    'end',
+  );
   if (tone === 'ok' && room >= 10) pen.disc(at(end.x - width - 7, end.y), 3, { fill: 'ok' });
 }

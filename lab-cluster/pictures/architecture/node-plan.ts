@@ -29,7 +29,11 @@ interface Form {
 const MIN_NODE_WIDTH = 152;
 const MAX_NODE_WIDTH = 380;
 
-export function planNodes(row: Area, machines: { readonly nodes: number; readonly hasOpenedNode: boolean }, form: Form): NodeRowPlan {
+export function planNodes(
+  row: Area,
+  machines: { readonly nodes: number; readonly hasOpenedNode: boolean },
+  form: Form,
+): NodeRowPlan {
   const { nodes: count, hasOpenedNode } = machines;
   const gap = form.isWide ? 12 : 8;
   const places = Math.max(3, Math.floor(row.width / 190));
@@ -81,7 +85,12 @@ function openedNode(frame: Area, { isTall }: Form): NodePlan {
       : areaAt(frame.x + 130 + index * 68, frame.y + 4, index === 0 ? 60 : 82, 17),
   );
   const top = plan.kubelet.y;
-  return { ...plan, frame, meters, pods: areaAt(column.right + 4, top, frame.right - column.right - 9, frame.bottom - top - 4) };
+  return {
+    ...plan,
+    frame,
+    meters,
+    pods: areaAt(column.right + 4, top, frame.right - column.right - 9, frame.bottom - top - 4),
+  };
 }
 
 /** Takes the grid with the largest cells. Cells with room for a name are twice as wide as high. */
@@ -93,6 +102,11 @@ export function cellsOf(fold: Area, count: number): readonly Area[] {
   const [across, down] = [width / columns, Math.min(64, height / Math.ceil(count / columns))];
   const gap = Math.min(4, down / 6);
   return Array.from({ length: count }, (_, index) =>
-    areaAt(fold.x + 5 + gap / 2 + (index % columns) * across, fold.y + 24 + Math.floor(index / columns) * down, across - gap, down - gap),
+    areaAt(
+      fold.x + 5 + gap / 2 + (index % columns) * across,
+      fold.y + 24 + Math.floor(index / columns) * down,
+      across - gap,
+      down - gap,
+    ),
   );
 }

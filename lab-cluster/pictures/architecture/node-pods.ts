@@ -26,8 +26,14 @@ const SQUARE_CELL = 'm2 0h4q2 0 2 2v4q0 2-2 2h-4q-2 0-2-2v-4q0-2 2-2';
 const MIN_NAMED_WIDTH = 104;
 
 /** The pods that take part in the replay come first, so that they are not left out. */
-export function shownPods({ cast, scene }: Sheet, pods: readonly ShownPod[], { showsAll = false } = {}): readonly ShownPod[] {
-  const others = pods.filter(({ key, isHidden }) => !cast.has(key) && (showsAll || !isHidden || key === scene.selected));
+export function shownPods(
+  { cast, scene }: Sheet,
+  pods: readonly ShownPod[],
+  { showsAll = false } = {},
+): readonly ShownPod[] {
+  const others = pods.filter(
+    ({ key, isHidden }) => !cast.has(key) && (showsAll || !isHidden || key === scene.selected),
+  );
   return [...pods.filter(({ key }) => cast.has(key)), ...others];
 }
 
@@ -45,25 +51,38 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
     const top = isOpened
       ? room.y + Math.min(2, room.height - Math.ceil(count / across) * height)
       : room.midY - (Math.ceil(count / across) * height) / 2;
-    return (index: number): Area => areaAt(room.x + (index % across) * width, top + Math.floor(index / across) * height, width, height);
+    return (index: number): Area =>
+      areaAt(room.x + (index % across) * width, top + Math.floor(index / across) * height, width, height);
   };
   sheet.tiles.set(machine.name, new Map());
   if (pods.length === 0) return addEmptyPlace(sheet, machine, room);
   if (pods.length <= namedPlaces(room)) {
     const across = Math.ceil(pods.length / rows);
-    const place = grid(pods.length, across, room.width / across, Math.min(32, room.height / Math.ceil(pods.length / across)));
+    const place = grid(
+      pods.length,
+      across,
+      room.width / across,
+      Math.min(32, room.height / Math.ceil(pods.length / across)),
+    );
     for (const [index, pod] of pods.entries()) addPod(sheet, machine, pod, place(index));
     return;
   }
-  const isWanted = ({ key }: ShownPod): boolean => key === sheet.scene.selected || (sheet.current !== undefined && actsNow(sheet, key));
+  const isWanted = ({ key }: ShownPod): boolean =>
+    key === sheet.scene.selected || (sheet.current !== undefined && actsNow(sheet, key));
   const places = rows * columns;
   if (isOpened && pods.length > places)
     return addAllCells(sheet, machine, pods, areaAt(room.x + 2, room.y + 4, room.width - 5, room.height - 5));
-  if (pods.length > Math.max(places, MAX_FEW_PODS) && !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing'))
+  if (
+    pods.length > Math.max(places, MAX_FEW_PODS) &&
+    !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing')
+  )
     return addCrowd(sheet, machine, pods, room);
   const count = pods.length <= places ? pods.length : Math.max(1, places - (pods.length - places > 98 ? 2 : 1));
   const isWantedLeftOut = pods.slice(count).some(isWanted);
-  const shown = (isWantedLeftOut ? [...pods.filter(isWanted), ...pods.filter((pod) => !isWanted(pod))] : pods).slice(0, count);
+  const shown = (isWantedLeftOut ? [...pods.filter(isWanted), ...pods.filter((pod) => !isWanted(pod))] : pods).slice(
+    0,
+    count,
+  );
   const place = grid(Math.min(pods.length, places), columns, PITCH, PITCH);
   for (const [index, pod] of shown.entries()) addPod(sheet, machine, pod, place(index));
   const { x, y } = place(count);
@@ -79,7 +98,8 @@ export function paintCells(pen: Pen, pods: readonly ShownPod[], room: Area): voi
   const batches = new Map<Ink, string>();
   for (const [index, { tile }] of pods.slice(0, places).entries()) {
     const { x, y } = at(room.x + (index % across) * CELL_PITCH, room.y + Math.floor(index / across) * CELL_PITCH);
-    if (index === places - 1 && pods.length > places) pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
+    if (index === places - 1 && pods.length > places)
+      pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
     else if (tile.state === 'ready' && tile.look) {
       const ink: Ink = `fill${tile.isOld ? 0 : tile.look.colour}`;
       batches.set(ink, `${batches.get(ink) ?? ''}M${Math.round(x)} ${Math.round(y)}${SQUARE_CELL}`);
@@ -121,17 +141,28 @@ export function gapAfter({ isAssumed }: Tile): number {
 }
 
 function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void {
-  const due = sheet.cluster.countdowns.find(({ kind, objects }) => (kind === 'eviction' || kind === 'retry') && objects.includes(pod.key));
+  const due = sheet.cluster.countdowns.find(
+    ({ kind, objects }) => (kind === 'eviction' || kind === 'retry') && objects.includes(pod.key),
+  );
   const left = due ? timeLeft(sheet, due) : '';
   const isEvicted = due?.kind === 'eviction';
-  const retries = due ? pod.notes.slice(0, 2).flatMap((note) => [`${note}, next try in ${left}`, `${note}, ${left}`]) : [];
+  const retries = due
+    ? pod.notes.slice(0, 2).flatMap((note) => [`${note}, next try in ${left}`, `${note}, ${left}`])
+    : [];
   const wordings = isEvicted ? [`evicted in ${left}`, left] : [...retries, ...pod.notes];
   const ownLook = pod.tile.state === 'ready' ? JOB : stateLook(pod);
   const look: TextLook = isEvicted ? { ...WARNING, ...(room.width < 30 && { face: 'regular' }) } : ownLook;
   const note = longestThatFits(pen.measure, wordings, room.width, look);
-  const role = sheet.current && actorsIn(sheet.current).find((actor) => actor.part === 'pod' && actor.pod === pod.key)?.name;
+  const role =
+    sheet.current && actorsIn(sheet.current).find((actor) => actor.part === 'pod' && actor.pod === pod.key)?.name;
   const own = objectName(pod.key);
-  const names = [...(role && role !== own ? [role] : []), `Pod ${own}`, `Pod ${withShortNames(own)}`, ...nameForms(own).slice(1), own];
+  const names = [
+    ...(role && role !== own ? [role] : []),
+    `Pod ${own}`,
+    `Pod ${withShortNames(own)}`,
+    ...nameForms(own).slice(1),
+    own,
+  ];
   if (room.width < 76) {
     const name = longestThatFits(pen.measure, [...names, 'Pod'], room.width, STRONG);
     pen.text(look !== JOB && note.length > 0 ? note : name, room.x, room.midY);
@@ -161,7 +192,12 @@ export function paintSmallTile(pen: Pen, box: Area, tile: Tile): void {
 
 /** For a list of one workload's pods. In a narrow one all names lose their start, so that the lines look alike. */
 export function listedName({ measure }: Pen, { key }: ShownPod, width: number): readonly Run[] {
-  return fittedName(measure, { text: objectName(key), size: 11, ...STRONG }, width < 90 ? Math.min(width, 58) : width, 'in-workload');
+  return fittedName(
+    measure,
+    { text: objectName(key), size: 11, ...STRONG },
+    width < 90 ? Math.min(width, 58) : width,
+    'in-workload',
+  );
 }
 
 export function objectName(object: string): string {
@@ -181,14 +217,21 @@ function addEmptyPlace(sheet: Sheet, machine: ShownMachine, room: Area): void {
 function addWords(sheet: Sheet, { name, isNode }: ShownMachine, box: Area, words: readonly string[]): void {
   const runs = longestThatFits(sheet.scene.measure, words, box.width, JOB);
   if (runs.length === 0) return;
-  sheet.add('bodies', { key: `count ${name}`, role: 'card', box, object: isNode ? `nodes/${name}` : undefined }, (pen) => {
-    pen.solids.push(box);
-    pen.text(runs, box.x, box.midY);
-  });
+  sheet.add(
+    'bodies',
+    { key: `count ${name}`, role: 'card', box, object: isNode ? `nodes/${name}` : undefined },
+    (pen) => {
+      pen.solids.push(box);
+      pen.text(runs, box.x, box.midY);
+    },
+  );
 }
 
 function addCrowd(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPod[], room: Area): void {
-  const height = Math.min(room.height - 15, CELL_PITCH * Math.ceil(pods.length / Math.floor((room.width - 1) / CELL_PITCH)));
+  const height = Math.min(
+    room.height - 15,
+    CELL_PITCH * Math.ceil(pods.length / Math.floor((room.width - 1) / CELL_PITCH)),
+  );
   const box = areaAt(room.x + 3, room.midY - (height + 11) / 2, room.width - 3, height);
   sheet.tiles.get(machine.name)?.set('', areaAt(box.x, box.y, TILE, height + 13));
   sheet.add('bodies', { key: `crowd ${machine.name}`, role: 'card', box, object: `nodes/${machine.name}` }, (pen) => {
@@ -207,7 +250,12 @@ function addAllCells(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPo
   const across = Math.floor(room.width / pitch);
   for (const [index, { key, label, tile }] of pods.entries()) {
     const size = (CELL * pitch) / CELL_PITCH;
-    const box = areaAt(Math.round(room.x + 2) + (index % across) * pitch, room.y + Math.floor(index / across) * pitch, size, size);
+    const box = areaAt(
+      Math.round(room.x + 2) + (index % across) * pitch,
+      room.y + Math.floor(index / across) * pitch,
+      size,
+      size,
+    );
     sheet.tiles.get(machine.name)?.set(key, box);
     sheet.add('bodies', { key, role: 'card', box, label, object: key }, (pen) => {
       pen.solids.push(box);

@@ -1,4 +1,5 @@
-// Paints the kubelet, the runtime and kube-proxy of a node as one strip, so that a subject has room. A click unfolds it.
+// Paints the kubelet, the runtime and kube-proxy of a node as one strip, so that a subject has room. A click unfolds
+// it.
 import { longestThatFits } from '../paint/marks.ts';
 import { placeOf } from '../paint/pen.ts';
 import { PARTS } from '../part-table.ts';
@@ -40,7 +41,8 @@ export function addStrip(sheet: Sheet, machine: ShownMachine, node: NodePlan): v
   for (const kind of KINDS) {
     const box = areaAt(x, strip.y, widthOf(kind), strip.height);
     x = box.right;
-    if (box.width > ICON_WIDTH && concerned.includes(kind)) addBar(sheet, machine, kind, areaAt(box.x, box.y, box.width - 2, box.height));
+    if (box.width > ICON_WIDTH && concerned.includes(kind))
+      addBar(sheet, machine, kind, areaAt(box.x, box.y, box.width - 2, box.height));
     else addFoldedPart(sheet, machine, kind, box);
   }
   const words = namesAll || concerned.length > 0 ? [] : ['kubelet +2'];

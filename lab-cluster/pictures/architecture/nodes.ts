@@ -5,7 +5,15 @@ import type { Pen } from '../paint/pen.ts';
 import type { ShownMachine, Status } from './architecture-types.ts';
 import { type Area, areaAt, at } from './area.ts';
 import { addBox, JOB, nameThatFits, paintSign, STRONG } from './component-box.ts';
-import { frameStyle, machineFacts, machineNames, paintFrame, paintHeader, paintStatus, statusOf } from './machine-frame.ts';
+import {
+  frameStyle,
+  machineFacts,
+  machineNames,
+  paintFrame,
+  paintHeader,
+  paintStatus,
+  statusOf,
+} from './machine-frame.ts';
 import type { NodePlan } from './node-plan.ts';
 import { addPods, paintCells, shownPods } from './node-pods.ts';
 import { addStrip } from './node-strip.ts';
@@ -21,7 +29,9 @@ export function addNodes(sheet: Sheet, shown: ShownSubject | undefined): void {
     else addNode(sheet, machine, nodes[index] as NodePlan);
   }
   if (fold) addFold(sheet, fold, shown?.painter.foldNoteOf?.(shown.subject, sheet.folded));
-  const acting = new Set((sheet.current ? actorsIn(sheet.current) : []).flatMap(({ part, machine }) => (isOnNode(part) ? [machine] : [])));
+  const acting = new Set(
+    (sheet.current ? actorsIn(sheet.current) : []).flatMap(({ part, machine }) => (isOnNode(part) ? [machine] : [])),
+  );
   for (const [index, machine] of sheet.folded.entries()) {
     const pods = shown?.painter.podsInCell?.(shown.subject, machine) ?? shownPods(sheet, machine.pods);
     addCell(sheet, machine, pods, cells[index] as Area, acting);
@@ -35,7 +45,12 @@ export function addNodes(sheet: Sheet, shown: ShownSubject | undefined): void {
   });
 }
 
-function addNodeOfSubject(sheet: Sheet, { subject, painter }: ShownSubject, machine: ShownMachine, node: NodePlan): void {
+function addNodeOfSubject(
+  sheet: Sheet,
+  { subject, painter }: ShownSubject,
+  machine: ShownMachine,
+  node: NodePlan,
+): void {
   const { frame, kubelet, pods } = node;
   sheet.add('frames', { key: `node ${machine.name}`, box: frame, ...machineFacts(sheet, machine) }, (pen) => {
     const line = areaAt(frame.x + 10, (frame.y + kubelet.y) / 2 + 1, frame.width - 19, 0);
@@ -53,7 +68,9 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
   const facts = machineFacts(sheet, machine);
   const [cpu, memory] = meters;
   const { version } = machine.kubelet;
-  const label = cpu ? `${facts.label}. Pods request ${requested.cpu}% of its CPU and ${requested.memory}% of its memory.` : facts.label;
+  const label = cpu
+    ? `${facts.label}. Pods request ${requested.cpu}% of its CPU and ${requested.memory}% of its memory.`
+    : facts.label;
   sheet.add('frames', { key: `node ${name}`, box: frame, ...facts, label }, (pen) => {
     paintFrame(sheet, pen, machine, frame, 'machine');
     const line = areaAt(dropX + 13, y, frame.right - dropX - (cpu ? 40 : 21), 0);
@@ -75,11 +92,22 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
   if (outage) {
     sheet.add('marks', { key: `outage ${name}`, role: 'decoration' }, (pen) => {
       pen.solids.push(around(at(dropX, y), 8));
-      paintSign(pen, ({ off: 'power', cut: 'cross', weak: 'bolt' } as const)[outage], at(dropX, y), outage === 'weak' ? 'warn' : 'bad');
+      paintSign(
+        pen,
+        ({ off: 'power', cut: 'cross', weak: 'bolt' } as const)[outage],
+        at(dropX, y),
+        outage === 'weak' ? 'warn' : 'bad',
+      );
     });
   }
   addBox(sheet, { kind: 'kubelet', process: machine.kubelet, box: node.kubelet, machine: name });
-  addBox(sheet, { kind: 'runtime', process: machine.runtime, box: node.runtime, machine: name, jobs: machine.runtime.key.split('/', 1) });
+  addBox(sheet, {
+    kind: 'runtime',
+    process: machine.runtime,
+    box: node.runtime,
+    machine: name,
+    jobs: machine.runtime.key.split('/', 1),
+  });
   addPods(sheet, machine, node.pods);
   // This box also stands for the rest of the node's network, such as its NetworkPolicies.
   const actor = sheet.actingAs('proxy', name);
@@ -102,7 +130,9 @@ function paintMeter(pen: Pen, box: Area, names: readonly string[], percent: numb
   const used = pen.text([{ text: `${percent}%`, size: 11, ...STRONG }], box.right, box.y + 7, 'end');
   pen.text(longestThatFits(pen.measure, names, box.width - used - 3, JOB), box.x, box.y + 7);
   pen.rect(boxAt(box.x, box.bottom - 3, box.width, 3), 1.5, { fill: 'greyTile' });
-  pen.rect(boxAt(box.x, box.bottom - 3, (box.width * Math.min(100, percent)) / 100, 3), 1.5, { fill: percent >= 90 ? 'warn' : 'run' });
+  pen.rect(boxAt(box.x, box.bottom - 3, (box.width * Math.min(100, percent)) / 100, 3), 1.5, {
+    fill: percent >= 90 ? 'warn' : 'run',
+  });
 }
 
 function addFold(sheet: Sheet, fold: Area, note: Status | undefined): void {
@@ -117,7 +147,12 @@ function addFold(sheet: Sheet, fold: Area, note: Status | undefined): void {
     const x = line.x + pen.measure(names[0] ?? '', 12, 'strong') + 8;
     const room = line.right - x - pen.measure(status.status[0] ?? '', 11, 'strong') - 20;
     pen.text(
-      longestThatFits(pen.measure, ['with the same parts. Select one to open it.', 'Select one to open it.'], room, JOB),
+      longestThatFits(
+        pen.measure,
+        ['with the same parts. Select one to open it.', 'Select one to open it.'],
+        room,
+        JOB,
+      ),
       x,
       line.y + 0.4,
     );
@@ -160,9 +195,12 @@ function addCell(
         paintVersion(pen, machine.kubelet.version, at(box.right - 3, box.y + 9), box.width - used - 11, 'end');
       return paintCells(pen, pods, areaAt(box.x + 5, box.y + 16.5, box.width - 9, box.height - 18.5));
     }
-    if (sheet.subject?.choosesPods && pods.length > 0 && box.height >= 10) return paintChosenPods(pen, names, pods, box);
-    if (fails) return pen.icon('cross', at(box.midX, box.midY), 'bad', { size: Math.min(14, box.height + 2), width: 2.4 });
-    const name = box.height >= 13 ? longestThatFits(pen.measure, names.slice(box.width < 56 ? -1 : 0), box.width - 2) : [];
+    if (sheet.subject?.choosesPods && pods.length > 0 && box.height >= 10)
+      return paintChosenPods(pen, names, pods, box);
+    if (fails)
+      return pen.icon('cross', at(box.midX, box.midY), 'bad', { size: Math.min(14, box.height + 2), width: 2.4 });
+    const name =
+      box.height >= 13 ? longestThatFits(pen.measure, names.slice(box.width < 56 ? -1 : 0), box.width - 2) : [];
     const hasBar = name.length === 0 || box.height >= 17;
     pen.text(name, box.midX, box.midY - (hasBar ? 1.5 : 0), 'middle');
     // The bar is the share of its pods that are ready and up to date.

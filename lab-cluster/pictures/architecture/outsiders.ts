@@ -1,4 +1,5 @@
-// Paints what has no machine in the diagram: the user with kubectl, the client with the load balancer, and a pod on an unknown node.
+// Paints what has no machine in the diagram: the user with kubectl, the client with the load balancer, and a pod on an
+// unknown node.
 import { paintHexagon } from '../legend/shapes.ts';
 import { around, boxAt } from '../paint/geometry.ts';
 import { at } from './area.ts';
@@ -11,7 +12,9 @@ export function addUser(sheet: Sheet): void {
     const head = at(you.midX, you.y + 15);
     const acts = sheet.actingAs('you') !== undefined;
     pen.solids.push(boxAt(you.midX - 15, you.y, 30, you.height));
-    const body = acts ? ({ fill: 'litBright', stroke: 'litActive', width: 2 } as const) : ({ fill: 'label', stroke: 'quiet' } as const);
+    const body = acts
+      ? ({ fill: 'litBright', stroke: 'litActive', width: 2 } as const)
+      : ({ fill: 'label', stroke: 'quiet' } as const);
     paintBody(pen, around(head, 15.5), 15.5, { body, halo: acts ? 'litHalo' : undefined });
     pen.icon('you', at(head.x, head.y - 0.5), 'strong', { size: 18, width: 1.4 });
     pen.text([{ text: 'You', ...STRONG }], you.midX, you.bottom - 6, 'middle');
@@ -30,14 +33,21 @@ export function addGuest(sheet: Sheet): void {
   const actor = sheet.componentSteps.flatMap(actorsIn).findLast(isGuest);
   if (box === undefined || actor === undefined || current === undefined) return;
   const name = actor.name ?? 'Pod';
-  sheet.add('marks', { key: 'guest', role: 'card', box, label: `${name}: its node is unknown in this replay` }, (pen) => {
-    const acts = actorsIn(current).some(isGuest);
-    const stroke = !acts ? 'litRim' : current.isFailed ? 'bad' : 'litActive';
-    pen.solids.push(box);
-    paintBody(pen, box, 10, { body: { fill: 'litFace', stroke, width: acts ? 2 : 1 }, halo: acts ? 'litHalo' : undefined });
-    paintHexagon(pen, 'pod', at(box.x + 11, box.midY), 'lit', { size: 14 });
-    pen.text(nameThatFits(pen, [name], box.width - 26, STRONG), box.x + 22, box.midY);
-  });
+  sheet.add(
+    'marks',
+    { key: 'guest', role: 'card', box, label: `${name}: its node is unknown in this replay` },
+    (pen) => {
+      const acts = actorsIn(current).some(isGuest);
+      const stroke = !acts ? 'litRim' : current.isFailed ? 'bad' : 'litActive';
+      pen.solids.push(box);
+      paintBody(pen, box, 10, {
+        body: { fill: 'litFace', stroke, width: acts ? 2 : 1 },
+        halo: acts ? 'litHalo' : undefined,
+      });
+      paintHexagon(pen, 'pod', at(box.x + 11, box.midY), 'lit', { size: 14 });
+      pen.text(nameThatFits(pen, [name], box.width - 26, STRONG), box.x + 22, box.midY);
+    },
+  );
 }
 
 export function addTraffic(sheet: Sheet): void {
@@ -50,7 +60,12 @@ export function addTraffic(sheet: Sheet): void {
     ? { ...cluster.balancer, state: 'absent' as const, addresses: ['address pending', 'pending'] }
     : cluster.balancer;
   const state = cluster.api.state === 'absent' ? 'absent' : 'up';
-  addBox(sheet, { kind: 'client', process: { key: 'internet', machine: '', state, trouble: '', detail: '' }, box: plan.client });
-  const process = balancer.state === 'absent' && sheet.involvedAs('balancer') ? { ...balancer, state: 'up' as const } : balancer;
+  addBox(sheet, {
+    kind: 'client',
+    process: { key: 'internet', machine: '', state, trouble: '', detail: '' },
+    box: plan.client,
+  });
+  const process =
+    balancer.state === 'absent' && sheet.involvedAs('balancer') ? { ...balancer, state: 'up' as const } : balancer;
   addBox(sheet, { kind: 'balancer', process, box: plan.balancer, names: [balancer.name], jobs: balancer.addresses });
 }

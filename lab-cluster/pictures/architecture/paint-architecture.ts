@@ -35,7 +35,9 @@ export interface PaintedArchitecture {
 export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture {
   const shown = shownSubject(scene);
   const sheet = new Sheet(scene, shown?.layout);
-  sheet.add('frames', { key: 'definitions', role: 'decoration' }, (pen) => pen.raw(tileGradients(HUES, GRADIENTS) + HATCH));
+  sheet.add('frames', { key: 'definitions', role: 'decoration' }, (pen) =>
+    pen.raw(tileGradients(HUES, GRADIENTS) + HATCH),
+  );
   addUser(sheet);
   addControlPlane(sheet);
   addCountdown(sheet);
@@ -53,8 +55,11 @@ export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture
     parts: sheet.parts,
     stops: sheet.stops,
     pathsOf: (step) =>
-      (step === sheet.current ? arrows.filter(({ isCurrent }) => isCurrent) : arrowsOfStep(sheet, step)).map(({ path }) => path),
-    heartbeatPath: (machine) => (sheet.nodeOf(machine) ? routeOf(sheet, { part: 'kubelet', machine }, { part: 'api' }) : []),
+      (step === sheet.current ? arrows.filter(({ isCurrent }) => isCurrent) : arrowsOfStep(sheet, step)).map(
+        ({ path }) => path,
+      ),
+    heartbeatPath: (machine) =>
+      sheet.nodeOf(machine) ? routeOf(sheet, { part: 'kubelet', machine }, { part: 'api' }) : [],
   };
 }
 

@@ -127,7 +127,8 @@ function nearRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   if (box === runtime) return walk(tile.midX, box.bottom, { y: Math.min(...column.map(({ y }) => y)) - 1 });
   const lowest = Math.max(...column.map(({ bottom }) => bottom));
   if (!isTall) return to.pod && tile.x > pods.x + 6 ? undefined : walk(box.right, box.midY, { x: pods.x + 2 });
-  if (to.pod && lowest > tile.bottom) return joined(backwards(fromGutter(sheet, node, from)), fromGutter(sheet, node, to));
+  if (to.pod && lowest > tile.bottom)
+    return joined(backwards(fromGutter(sheet, node, from)), fromGutter(sheet, node, to));
   return walk(tile.midX, box.y, { y: lowest + 1 });
 }
 
@@ -151,7 +152,8 @@ function fromBelow(sheet: Sheet, actor: Actor): Path {
   if (sheet.plan.band) return walk(node.frame.x + 26, y, { y: node.frame.bottom });
   if (actor.part === 'proxy') return walk(node.proxy.x + 26, y, { y: node.proxy.bottom });
   const tile = tileOf(sheet, node, actor);
-  if (actor.part === 'pod' && !isTall && node.pods.bottom - tile.bottom < 18) return walk(tile.midX, y, { y: tile.bottom + 1 });
+  if (actor.part === 'pod' && !isTall && node.pods.bottom - tile.bottom < 18)
+    return walk(tile.midX, y, { y: tile.bottom + 1 });
   return joined(walk(node.gutterX, y), fromGutter(sheet, node, actor));
 }
 
@@ -162,7 +164,10 @@ function fromTrunk(sheet: Sheet, actor: Actor): Path {
   if (node === undefined) return fold && sheet.cellOf(machine) ? walk(fold.x + 25, trunkY, { y: fold.y }) : [];
   if (sheet.plan.band) return walk(node.dropX, trunkY, { y: node.frame.y });
   if (actor.part === 'kubelet') return walk(node.dropX, trunkY, { y: node.kubelet.y });
-  return joined(walk(node.dropX, trunkY, { y: node.frame.y + 11 }, { x: node.gutterX }), fromGutter(sheet, node, actor));
+  return joined(
+    walk(node.dropX, trunkY, { y: node.frame.y + 11 }, { x: node.gutterX }),
+    fromGutter(sheet, node, actor),
+  );
 }
 
 function fromGutter(sheet: Sheet, node: NodePlan, actor: Actor): Path {
@@ -174,7 +179,9 @@ function fromGutter(sheet: Sheet, node: NodePlan, actor: Actor): Path {
     return walk(gutterX, node[actor.part].midY, { x: kubelet.x });
   const tile = tileOf(sheet, node, actor);
   const last: readonly Partial<Area>[] =
-    tile.x < pods.x + 6 ? [{ y: tile.midY }, { x: tile.x - 1 }] : [{ y: tile.y - 4 }, { x: tile.midX }, { y: tile.y + 1 }];
+    tile.x < pods.x + 6
+      ? [{ y: tile.midY }, { x: tile.x - 1 }]
+      : [{ y: tile.y - 4 }, { x: tile.midX }, { y: tile.y + 1 }];
   if (isTall && meters.length === 0) return walk(gutterX, last[0]?.y ?? 0, ...last);
   return meters.length > 0 ? walk(gutterX, between, { x: pods.x }) : walk(gutterX, between, { x: pods.x - 2 }, ...last);
 }

@@ -20,7 +20,9 @@ export function isOnNode(part: PartKind): boolean {
 
 /** Whether the key is the machine's Node, or one of its pods or processes. */
 export function holds({ name, kubelet, runtime, proxy, pods }: ShownMachine, key: string | undefined): boolean {
-  return Boolean(key) && (key === `nodes/${name}` || [kubelet, runtime, proxy, ...pods].some((each) => each.key === key));
+  return (
+    Boolean(key) && (key === `nodes/${name}` || [kubelet, runtime, proxy, ...pods].some((each) => each.key === key))
+  );
 }
 
 export function isFailing({ tone, pods }: ShownMachine): boolean {
@@ -28,7 +30,11 @@ export function isFailing({ tone, pods }: ShownMachine): boolean {
 }
 
 /** `openNodes` are those that the step's subject is about. */
-export function seat(scene: ArchitectureScene, current: FlowStep | undefined, openNodes: readonly string[] = []): Seating {
+export function seat(
+  scene: ArchitectureScene,
+  current: FlowStep | undefined,
+  openNodes: readonly string[] = [],
+): Seating {
   const { cluster, selected, flow } = scene;
   const steps = current ? (flow?.steps ?? []) : [];
   const leading = (step: FlowStep): readonly string[] => {
@@ -37,7 +43,8 @@ export function seat(scene: ArchitectureScene, current: FlowStep | undefined, op
     const isEverywhere = part === 'proxy' && flow?.kind === 'action' && step.actors.length > 1;
     return machine !== undefined && isOnNode(part) && !isEverywhere ? [machine] : [];
   };
-  const chosen = (step: FlowStep): readonly string[] => step.scores?.flatMap(({ node, isChosen }) => (isChosen ? [node] : [])) ?? [];
+  const chosen = (step: FlowStep): readonly string[] =>
+    step.scores?.flatMap(({ node, isChosen }) => (isChosen ? [node] : [])) ?? [];
   const acting = steps.flatMap((step) => [...leading(step), ...chosen(step)]);
   const planes = cluster.planes.filter(({ hasKubelet }) => hasKubelet);
   const hasRoom = cluster.workers.length === 0 || planes.length + cluster.workers.length <= FEW_NODES;
@@ -52,7 +59,8 @@ export function seat(scene: ArchitectureScene, current: FlowStep | undefined, op
     isEtcdExternal: cluster.isEtcdExternal,
     hasOpenedNode: opened.length > 0,
   });
-  const named = (names: readonly string[]): readonly ShownMachine[] => names.flatMap((name) => all.filter((each) => each.name === name));
+  const named = (names: readonly string[]): readonly ShownMachine[] =>
+    names.flatMap((name) => all.filter((each) => each.name === name));
   const wishes = [
     ...opened,
     ...all.filter((each) => holds(each, selected)),

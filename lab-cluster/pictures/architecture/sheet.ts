@@ -19,7 +19,10 @@ const LAYERS = ['frames', 'wires', 'bodies', 'arrows', 'marks'] as const;
 type Layer = (typeof LAYERS)[number];
 
 /** The controllers that wait for these countdowns. */
-const WAITERS: Readonly<Record<string, string>> = { 'not-ready': 'Node lifecycle controller', eviction: 'Taint eviction controller' };
+const WAITERS: Readonly<Record<string, string>> = {
+  'not-ready': 'Node lifecycle controller',
+  eviction: 'Taint eviction controller',
+};
 
 /** What the rest of the diagram needs to know about the subject of the step. */
 export interface SubjectLayout {
@@ -87,11 +90,17 @@ export class Sheet {
 
   /** What the keys reach, in the order of painting, which is that of a request. */
   get stops(): readonly Part[] {
-    return this.#added.map(([, part]) => part).filter(({ label, role }) => label !== '' && role !== 'line' && role !== 'caption');
+    return this.#added
+      .map(([, part]) => part)
+      .filter(({ label, role }) => label !== '' && role !== 'line' && role !== 'caption');
   }
 
   /** A part that shows its whole label needs no `hover`. */
-  add(layer: Layer, { hover, ...facts }: Parameters<Pen['part']>[0] & { readonly hover?: string }, draw: (pen: Pen) => void): void {
+  add(
+    layer: Layer,
+    { hover, ...facts }: Parameters<Pen['part']>[0] & { readonly hover?: string },
+    draw: (pen: Pen) => void,
+  ): void {
     const pen = new Pen(this.scene.measure);
     pen.group({ hover: hover ?? facts.label ?? '' }, () => draw(pen));
     this.#added.push([layer, pen.part(facts)]);
@@ -139,7 +148,8 @@ export class Sheet {
   /** An actor of the control plane that names no machine is the leader. */
   machineOf({ part, machine }: Actor): string | undefined {
     if (machine !== undefined) return machine;
-    if (part === 'api' || part === 'etcd' || part === 'controllers' || part === 'scheduler') return this.cluster[part].machine;
+    if (part === 'api' || part === 'etcd' || part === 'controllers' || part === 'scheduler')
+      return this.cluster[part].machine;
     return undefined;
   }
 

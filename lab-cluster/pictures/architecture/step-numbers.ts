@@ -1,4 +1,5 @@
-// Puts the number of each step beside the component that acted. Each component has its own slots, so numbers never collide.
+// Puts the number of each step beside the component that acted. Each component has its own slots, so numbers never
+// collide.
 import type { Actor, FlowStep } from '../flow-types.ts';
 import { listsBy } from '../layout/lists.ts';
 import type { Point } from '../layout-types.ts';
@@ -30,11 +31,16 @@ export function addNumbers(sheet: Sheet): void {
     const hidden = Math.max(0, group.length - (group[0]?.slots.length ?? 0));
     const shown = group.slice(hidden);
     const slots = (group[0]?.slots ?? []).slice(0, shown.length).sort((a, b) => a.x - b.x);
-    return shown.map(({ step }, index) => ({ step, centre: slots[index] as Point, pile: index === 0 ? group.slice(0, hidden) : [] }));
+    return shown.map(({ step }, index) => ({
+      step,
+      centre: slots[index] as Point,
+      pile: index === 0 ? group.slice(0, hidden) : [],
+    }));
   });
   for (const { step, centre, pile } of discs.sort((a, b) => a.step.number - b.step.number)) {
     const sentence = `${sentenceText(step.sentence)} ${step.caveat ?? ''}`.trim();
-    const earlier = pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
+    const earlier =
+      pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
     const ink = INKS[stepState(step) ?? 'done'];
     const label = sheet.cluster.hidesCauses ? `Step ${step.number}` : `Step ${step.number}: ${sentence}${earlier}`;

@@ -44,7 +44,10 @@ export function withRoom(usual: FloorPlan, { room, hasTraffic, isUnfolded }: Wis
   const traffic = hasTraffic ? usual.client.bottom - columns.bottom : 0;
   const fixed = control.bottom + gaps.above + gaps.below + head + gaps.foot + (room.foot ?? 0) + traffic + gaps.margin;
   const least = Math.max(room.body.least, usual.fold ? MIN_BODY_BESIDE_FOLD : 0);
-  const [bandHeight, bodyHeight] = shared(usual.height - fixed, room.band, { least, most: Math.max(least, room.body.most) });
+  const [bandHeight, bodyHeight] = shared(usual.height - fixed, room.band, {
+    least,
+    most: Math.max(least, room.body.most),
+  });
   const band = areaAt(columns.x, control.bottom + gaps.above, columns.width, bandHeight);
   const row = areaAt(columns.x, band.bottom + gaps.below, columns.width, head + bodyHeight + gaps.foot);
   const inRow = ({ x, width }: Area): Area => areaAt(x, row.y, width, row.height);
@@ -67,7 +70,9 @@ export function withRoom(usual: FloorPlan, { room, hasTraffic, isUnfolded }: Wis
   };
 }
 
-/** Both grow by the same share of what they could use, but a very high body leaves the band a third of the spare height. */
+/**
+ * Both grow by the same share of what they could use, but a very high body leaves the band a third of the spare height.
+ */
 function shared(height: number, band: Heights, body: Heights): readonly [number, number] {
   const spare = Math.max(0, height - band.least - body.least);
   const [bandRange, bodyRange] = [band.most - band.least, body.most - body.least];
@@ -80,5 +85,14 @@ function nodeWithStrip(frame: Area, heading: number, head: number, bodyHeight: n
   const [x, width] = [frame.x + 5, frame.width - 10];
   const bar = (index: number): Area => areaAt(x, frame.y + heading + index * BAR_PITCH, width, STRIP_HEIGHT);
   const pods = areaAt(x, frame.y + head, width, bodyHeight);
-  return { frame, kubelet: bar(0), runtime: bar(1), proxy: bar(2), pods, meters: [], dropX: frame.x + 22, gutterX: frame.x + 3 };
+  return {
+    frame,
+    kubelet: bar(0),
+    runtime: bar(1),
+    proxy: bar(2),
+    pods,
+    meters: [],
+    dropX: frame.x + 22,
+    gutterX: frame.x + 3,
+  };
 }

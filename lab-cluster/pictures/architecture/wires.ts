@@ -66,23 +66,43 @@ function controlWires(sheet: Sheet): readonly Wire[] {
   const leader = etcd.instances.find(({ standing }) => standing === 'leader');
   for (const [index, plane] of plan.planes.entries()) {
     const machine = cluster.planes[index]?.name ?? '';
-    const [server, member] = plan.isSplit ? [instanceOn(api, machine), isEtcdExternal ? etcd : instanceOn(etcd, machine)] : [api, etcd];
-    wires.push({ ...wireOf(sheet, { part: 'api', machine }, { part: 'etcd' }, 'store', [server, member]), edge: member.key });
+    const [server, member] = plan.isSplit
+      ? [instanceOn(api, machine), isEtcdExternal ? etcd : instanceOn(etcd, machine)]
+      : [api, etcd];
+    wires.push({
+      ...wireOf(sheet, { part: 'api', machine }, { part: 'etcd' }, 'store', [server, member]),
+      edge: member.key,
+    });
     for (const part of ['controllers', 'scheduler', 'cloud'] as const) {
       const all = cluster[part];
       if (all === undefined) continue;
       const own = plan.isSplit ? instanceOn(all, machine) : all;
       const line = own.standing === 'standby' ? 'dotted' : 'solid';
-      wires.push({ ...wireOf(sheet, { part, machine }, { part: 'api' }, 'store', [own, server]), head: 0, line, edge: own.key });
+      wires.push({
+        ...wireOf(sheet, { part, machine }, { part: 'api' }, 'store', [own, server]),
+        head: 0,
+        line,
+        edge: own.key,
+      });
     }
     if (!plan.isSplit) continue;
-    wires.push({ path: uplinkOf(sheet, plane.api), role: 'store', works: server.state === 'up' && server.standing !== 'not ready' });
-    if (leader) wires.push(wireOf(sheet, { part: 'etcd', machine: leader.machine }, { part: 'etcd', machine }, 'store', [member]));
+    wires.push({
+      path: uplinkOf(sheet, plane.api),
+      role: 'store',
+      works: server.state === 'up' && server.standing !== 'not ready',
+    });
+    if (leader)
+      wires.push(
+        wireOf(sheet, { part: 'etcd', machine: leader.machine }, { part: 'etcd', machine }, 'store', [member]),
+      );
   }
   return wires;
 }
 
-function nodeWires(sheet: Sheet, { name, kubelet, runtime, proxy, outage, isIsolated, isNode, pods }: ShownMachine): readonly Wire[] {
+function nodeWires(
+  sheet: Sheet,
+  { name, kubelet, runtime, proxy, outage, isIsolated, isNode, pods }: ShownMachine,
+): readonly Wire[] {
   const { api, balancer } = sheet.cluster;
   const between = (from: PartKind, to: PartKind, role: Role, ...ends: Process[]): Wire =>
     wireOf(sheet, { part: from, machine: name }, { part: to, machine: name }, role, ends);

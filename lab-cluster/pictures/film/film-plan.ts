@@ -1,4 +1,5 @@
-// Places the rows and columns of a film. As in the request picture, each node is a lane, and each Service a band across all of them.
+// Places the rows and columns of a film. As in the request picture, each node is a lane, and each Service a band across
+// all of them.
 import type { Box, Point } from '../layout-types.ts';
 import { boxAt, type Path } from '../paint/geometry.ts';
 import type { FilmAct, FilmRequest, PodMoment } from './film-types.ts';
@@ -46,11 +47,17 @@ const LANE_HEAD = 15;
 export const ENTRANCE_HEIGHT = 60;
 
 /** `acts` are all of the film's, so that the rows keep their places from act to act. */
-export function planFilm(act: FilmAct, acts: readonly FilmAct[], room: { readonly width: number; readonly height: number }): FilmPlan {
+export function planFilm(
+  act: FilmAct,
+  acts: readonly FilmAct[],
+  room: { readonly width: number; readonly height: number },
+): FilmPlan {
   const count = Math.max(1, act.workloads.length);
-  const form = room.width >= SIZES.cards.gutter + SIZES.cards.label + count * SIZES.cards.column + 2 * MARGIN ? 'cards' : 'tiles';
+  const form =
+    room.width >= SIZES.cards.gutter + SIZES.cards.label + count * SIZES.cards.column + 2 * MARGIN ? 'cards' : 'tiles';
   const { gutter, label: labelWidth, head, column, band, seat } = SIZES[form];
-  const hasLabelRoom = room.width >= gutter + labelWidth + count * column + 2 * MARGIN + NARROW_SPARE || form === 'cards';
+  const hasLabelRoom =
+    room.width >= gutter + labelWidth + count * column + 2 * MARGIN + NARROW_SPARE || form === 'cards';
   const [label, laneHead] = hasLabelRoom ? [labelWidth, 0] : [0, LANE_HEAD];
   const left = gutter + label + 4;
   const pitch = Math.min(MAX_COLUMN, Math.max(column, (room.width - left - 2 * MARGIN) / count));
@@ -60,18 +67,24 @@ export function planFilm(act: FilmAct, acts: readonly FilmAct[], room: { readonl
   const moments = acts.flatMap(({ pods }) => pods.flatMap(({ states }) => states));
   const names = [...act.nodes.map(({ name }) => name), ...(moments.some(({ node }) => node === '') ? [''] : [])];
   const seats = Math.max(2, ...moments.map((moment) => moment.seat + 1));
-  const heightWith = (rows: number): number => head + MARGIN + names.length * (rows * seat.least + laneHead + 6 + LANE_GAP);
+  const heightWith = (rows: number): number =>
+    head + MARGIN + names.length * (rows * seat.least + laneHead + 6 + LANE_GAP);
   const isLow = form === 'tiles' && heightWith(seats) > room.height;
   const seatsAcross = isLow ? Math.max(1, Math.min(seats, Math.floor((pitch - band - 8) / TILE_SEAT))) : 1;
   const rows = Math.ceil(seats / seatsAcross);
   const foot = form === 'cards' && heightWith(rows) + FOOT <= room.height ? FOOT : 0;
   const height = Math.max(room.height, heightWith(rows));
-  const lanePitch = Math.min(Math.max(MAX_LANE, rows * seat.most + 20), (height - head - MARGIN - foot) / Math.max(1, names.length));
+  const lanePitch = Math.min(
+    Math.max(MAX_LANE, rows * seat.most + 20),
+    (height - head - MARGIN - foot) / Math.max(1, names.length),
+  );
   const top = head + Math.max(0, (height - head - MARGIN - foot - lanePitch * names.length) / 2);
   const bottom = top + lanePitch * names.length;
 
   const laneWidth = left - gutter + count * pitch + MARGIN;
-  const lanes = names.map((name, row) => [name, boxAt(shift + gutter, top + row * lanePitch, laneWidth, lanePitch - LANE_GAP)] as const);
+  const lanes = names.map(
+    (name, row) => [name, boxAt(shift + gutter, top + row * lanePitch, laneWidth, lanePitch - LANE_GAP)] as const,
+  );
   const columns = act.workloads.map(({ name }, index) => {
     const x = shift + left + index * pitch;
     const box = boxAt(x + band, top - head + 14, pitch - band, bottom - top + head - 11);
@@ -89,12 +102,18 @@ export function planFilm(act: FilmAct, acts: readonly FilmAct[], room: { readonl
     seatHeight: Math.min(seat.most, (lanePitch - LANE_GAP - laneHead - 6) / rows),
     seatsAcross,
     hasLabelRoom,
-    laneHead: laneHead + (lanePitch - LANE_GAP - laneHead - rows * Math.min(seat.most, (lanePitch - LANE_GAP - laneHead - 6) / rows)) / 2,
+    laneHead:
+      laneHead +
+      (lanePitch - LANE_GAP - laneHead - rows * Math.min(seat.most, (lanePitch - LANE_GAP - laneHead - 6) / rows)) / 2,
     footY: foot === 0 ? undefined : bottom + 12,
   };
 }
 
-export function seatOf(plan: FilmPlan, workload: string, { node, seat }: Pick<PodMoment, 'node' | 'seat'>): Box | undefined {
+export function seatOf(
+  plan: FilmPlan,
+  workload: string,
+  { node, seat }: Pick<PodMoment, 'node' | 'seat'>,
+): Box | undefined {
   const [lane, column] = [plan.lanes.get(node), plan.columns.get(workload)];
   if (lane === undefined || column === undefined) return undefined;
   const { seatsAcross, seatHeight, laneHead, form } = plan;
@@ -108,7 +127,8 @@ export function seatOf(plan: FilmPlan, workload: string, { node, seat }: Pick<Po
 export function routeOf(plan: FilmPlan, act: FilmAct, { way, missed, endUs }: FilmRequest): Path {
   const { gate, customers, columns } = plan;
   const route: Point[] = [{ x: gate.x, y: customers.y + customers.height }, gate];
-  const isStoppedAtOnce = way.length === 0 && missed === undefined && act.entrance !== undefined && plan.form === 'cards';
+  const isStoppedAtOnce =
+    way.length === 0 && missed === undefined && act.entrance !== undefined && plan.form === 'cards';
   if (isStoppedAtOnce) return route.with(1, { x: gate.x, y: gate.y - ENTRANCE_HEIGHT / 2 - 6 });
   const enterBand = (workload: string): number => {
     const x = columns.get(workload)?.bandX ?? gate.x;
@@ -116,7 +136,9 @@ export function routeOf(plan: FilmPlan, act: FilmAct, { way, missed, endUs }: Fi
     return x;
   };
   for (const { pod, workload } of way) {
-    const states = act.pods.findLast(({ name, states: [first] }) => name === pod && (first?.atUs ?? 0) <= endUs)?.states;
+    const states = act.pods.findLast(
+      ({ name, states: [first] }) => name === pod && (first?.atUs ?? 0) <= endUs,
+    )?.states;
     const moment = states?.at(-1);
     const seat = moment && seatOf(plan, workload, moment);
     // The rules of a node can still lead to a pod that was gone before the act began.

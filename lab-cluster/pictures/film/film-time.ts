@@ -1,4 +1,5 @@
-// Turns an act's virtual time into the seconds of the film, and reads its state at any of them. Waiting shrinks, but the order stays.
+// Turns an act's virtual time into the seconds of the film, and reads its state at any of them. Waiting shrinks, but
+// the order stays.
 import type { FilmAct, FilmEvent, FilmPod, FilmRequest, Footage, NodeState, PodMoment } from './film-types.ts';
 
 /** How long a dot travels. */
@@ -44,7 +45,9 @@ export function timingOf(act: FilmAct): ActTiming {
     ...[...new Set(changesUs)].filter((atUs) => atUs > fromUs).map((atUs) => ({ atUs, isRequest: false })),
     ...requests.map(({ endUs }) => ({ atUs: endUs, isRequest: true })),
   ].sort((a, b) => a.atUs - b.atUs);
-  const gaps = changes.map(({ atUs }, index) => Math.min(GAP_US.most, Math.max(GAP_US.least, atUs - (changes[index - 1]?.atUs ?? atUs))));
+  const gaps = changes.map(({ atUs }, index) =>
+    Math.min(GAP_US.most, Math.max(GAP_US.least, atUs - (changes[index - 1]?.atUs ?? atUs))),
+  );
   const first = requests.length === 0 ? REST_SECONDS : TRIP_SECONDS;
   const scale = (seconds - first - REST_SECONDS) / gaps.reduce((sum, gap) => sum + gap, 0);
   const beats: [Beat, ...Beat[]] = [{ second: 0, atUs: fromUs, ended: 0 }];
@@ -67,7 +70,9 @@ function secondOf({ beats }: ActTiming, atUs: number): number {
   return beats.findLast((beat) => beat.atUs <= atUs)?.second ?? 0;
 }
 
-/** The moment that tells an act best in a single picture: its failure, or else the last time that the most was going on. */
+/**
+ * The moment that tells an act best in a single picture: its failure, or else the last time that the most was going on.
+ */
 export function stillSecond(act: FilmAct, timing: ActTiming): number {
   if (act.verdict.type === 'failed') return secondOf(timing, act.verdict.atUs);
   const unrest = timing.beats.map(({ atUs }) => {
@@ -76,7 +81,9 @@ export function stillSecond(act: FilmAct, timing: ActTiming): number {
     return pods.length + deadNodes.length * act.pods.length;
   });
   const most = Math.max(...unrest);
-  return most === 0 || act.event.type === 'start' ? timing.seconds : (timing.beats[unrest.lastIndexOf(most)]?.second ?? 0);
+  return most === 0 || act.event.type === 'start'
+    ? timing.seconds
+    : (timing.beats[unrest.lastIndexOf(most)]?.second ?? 0);
 }
 
 export function nodeStateAt({ nodes }: Footage, name: string, atUs: number): NodeState {
@@ -87,7 +94,9 @@ export function podsAt(footage: Footage, atUs: number): readonly ShownPod[] {
   return footage.pods.flatMap((pod) => {
     const moment = pod.states.findLast((each) => each.atUs <= atUs);
     if (moment === undefined || moment.state === 'gone') return [];
-    return [{ ...moment, pod, isServing: moment.state === 'ready' && nodeStateAt(footage, moment.node, atUs) !== 'off' }];
+    return [
+      { ...moment, pod, isServing: moment.state === 'ready' && nodeStateAt(footage, moment.node, atUs) !== 'off' },
+    ];
   });
 }
 

@@ -1,4 +1,5 @@
-// A film is the record of what an application's pods, nodes and requests did over time. It's plain data, for a check or for steady traffic.
+// A film is the record of what an application's pods, nodes and requests did over time. It's plain data, for a check or
+// for steady traffic.
 import type { Look } from '../diagram-types.ts';
 import type { LiveState } from '../legend/states.ts';
 
@@ -40,16 +41,32 @@ export interface FilmAct extends Footage {
 export type FilmEvent =
   | { readonly type: 'start' | 'visit' | 'rush' | 'traffic' }
   | { readonly type: 'replace' | 'grow' | 'switchOff' | 'hang'; readonly workloads: readonly string[] }
-  | { readonly type: 'release'; readonly workloads: readonly string[]; readonly tag: string; readonly isBroken: boolean }
-  /** Nothing is done to it. The check has only looked at it, and found a fault. `workload` has that fault, if the check names one. */
+  | {
+      readonly type: 'release';
+      readonly workloads: readonly string[];
+      readonly tag: string;
+      readonly isBroken: boolean;
+    }
+  /**
+   * Nothing is done to it. The check has only looked at it, and found a fault. `workload` has that fault, if the check
+   * names one.
+   */
   | { readonly type: 'inspection'; readonly workload: string | undefined }
   /** `held` has the pods whose eviction a budget refused, with the time of the first refusal. */
   | { readonly type: 'drain'; readonly workloads: readonly string[]; readonly held: Readonly<Record<string, number>> };
 
 export type ActVerdict =
   | { readonly type: 'met' | 'unjudged' }
-  /** `atUs` is the moment that shows the failure best. A fault in the `settings` doesn't show in the picture, so only `text` tells it. */
-  | { readonly type: 'failed'; readonly text: string; readonly atUs: number; readonly blames: 'requests' | 'data' | 'settings' | 'other' };
+  /**
+   * `atUs` is the moment that shows the failure best. A fault in the `settings` doesn't show in the picture, so only
+   * `text` tells it.
+   */
+  | {
+      readonly type: 'failed';
+      readonly text: string;
+      readonly atUs: number;
+      readonly blames: 'requests' | 'data' | 'settings' | 'other';
+    };
 
 /** Data that was confirmed to a customer before the disturbance, and looked up again afterwards. */
 export interface KeptData {

@@ -37,7 +37,8 @@ export function actSentence(act: FilmAct, noun: string | undefined): string {
 function startSentence(act: FilmAct): string {
   const pods = podsAt(act, act.toUs);
   const unready = [...new Set(pods.filter(({ isServing }) => !isServing).map(({ pod }) => pod.workload))];
-  if (unready.length > 0) return `We apply your files to an empty cluster, but not every pod of ${listed(unready)} becomes ready.`;
+  if (unready.length > 0)
+    return `We apply your files to an empty cluster, but not every pod of ${listed(unready)} becomes ready.`;
   const nodes = new Set(pods.map(({ node }) => node)).size;
   return `We apply your files to an empty cluster, and Kubernetes starts ${counted(pods.length, 'pod')} on ${counted(nodes, 'node')}.`;
 }
@@ -45,7 +46,8 @@ function startSentence(act: FilmAct): string {
 function visitSentence({ requests }: FilmAct): string {
   const request = requests.find(({ isServed }) => !isServed) ?? requests[0];
   const way = request?.way.map(({ workload }) => workload) ?? [];
-  if (request?.isServed !== true) return `A customer drops by, but is turned away${request ? ` ${failurePlace(request)}` : ''}.`;
+  if (request?.isServed !== true)
+    return `A customer drops by, but is turned away${request ? ` ${failurePlace(request)}` : ''}.`;
   if (way.length < 2) return `A customer drops by, and ${way[0] ? `a pod of ${way[0]}` : 'your application'} answers.`;
   return `A customer drops by, and the request travels from ${way.join(' to ')} and back.`;
 }
@@ -58,7 +60,9 @@ function sharing({ requests }: FilmAct): string {
 function releaseSentence(act: FilmAct, { workloads, tag, isBroken }: Extract<FilmEvent, { type: 'release' }>): string {
   const added = newPods(act, workloads);
   if (isBroken) {
-    const wasReady = added.some(({ version, states }) => version === tag && states.some(({ state }) => state === 'ready'));
+    const wasReady = added.some(
+      ({ version, states }) => version === tag && states.some(({ state }) => state === 'ready'),
+    );
     const fate = wasReady ? 'its pods count as ready until' : 'its pods never become ready before';
     return `You release the broken version ${tag}, and ${fate} we roll it back${outcome(act, wasReady ? 'bad' : 'good')}`;
   }
@@ -73,9 +77,11 @@ function releaseSentence(act: FilmAct, { workloads, tag, isBroken }: Extract<Fil
 function drainSentence(act: FilmAct, { workloads, held }: Extract<FilmEvent, { type: 'drain' }>): string {
   const start = `A drain evicts the pods of ${listed(workloads)}`;
   const stuck = podsAt(act, act.toUs).filter(({ pod, state }) => pod.name in held && state !== 'stopping');
-  if (stuck.length > 0) return `A drain tries to evict the pods of ${listed(workloads)}, but a disruption budget never lets it finish.`;
+  if (stuck.length > 0)
+    return `A drain tries to evict the pods of ${listed(workloads)}, but a disruption budget never lets it finish.`;
   const empty = outages(act, workloads);
-  if (empty.length > 0) return `A drain evicts every pod of ${listed(empty)} before a new one is ready${outcome(act, 'bad')}`;
+  if (empty.length > 0)
+    return `A drain evicts every pod of ${listed(empty)} before a new one is ready${outcome(act, 'bad')}`;
   const reason = Object.keys(held).length > 0 ? ', but a disruption budget makes it wait until new ones are ready' : '';
   return `${start}${reason}${outcome(act, 'good')}`;
 }
@@ -84,7 +90,9 @@ function powerSentence(act: FilmAct, noun: string | undefined): string {
   const node = act.nodes.find(({ states }) => states.some(({ state }) => state === 'off'))?.name ?? 'a node';
   const names = act.workloads.map(({ name }) => name);
   const empty = outages(act, names);
-  const hitsEntrance = act.requests.some(({ isServed, way, missed }) => !isServed && way.length === 0 && missed === undefined);
+  const hitsEntrance = act.requests.some(
+    ({ isServed, way, missed }) => !isServed && way.length === 0 && missed === undefined,
+  );
   const hit = [...empty, ...(hitsEntrance ? ['the entrance'] : [])];
   const effect = hit.length > 0 ? `, which hits ${listed(hit)}` : ' while the other nodes carry on';
   return `We cut the power to ${node} for a minute${effect}${outcome(act, hit.length > 0 ? 'bad' : 'good', noun)}`;
@@ -119,10 +127,15 @@ function aPodOfEach(workloads: readonly string[]): string {
 
 function keeping({ kept }: FilmAct, noun = 'data', [ifKept, ifLost]: readonly [string, string]): string {
   if (kept?.found === undefined) return '';
-  return kept.found.isLost ? `, ${ifLost} the earlier ${noun} is lost` : `, ${ifKept} the earlier ${noun} is still there afterwards`;
+  return kept.found.isLost
+    ? `, ${ifLost} the earlier ${noun} is lost`
+    : `, ${ifKept} the earlier ${noun} is still there afterwards`;
 }
 
-/** Ends a sentence with what the customers noticed. `news` is that of its beginning, which mustn't be named as the cause of its opposite. */
+/**
+ * Ends a sentence with what the customers noticed. `news` is that of its beginning, which mustn't be named as the cause
+ * of its opposite.
+ */
 function outcome(act: FilmAct, news: 'good' | 'bad', noun?: string): string {
   const { served, turnedAway } = tallyOf(act.requests);
   const isExpected = turnedAway > 0 ? news === 'bad' : news === 'good';

@@ -64,7 +64,11 @@ function paintLaneName({ canvas, plan, act, atUs }: Shot, name: string, box: Box
   const look = { ...NAME, ink: state === 'off' ? 'badText' : 'warnText' } as const;
   if (plan.form === 'tiles') {
     const width = plan.hasLabelRoom ? 60 : box.width / 2 - 20;
-    const used = canvas.text([name || NO_NODE, name || 'No node'], box.x + 7, box.y + 10, width, { ...NAME, size: 11, cut: 'name' });
+    const used = canvas.text([name || NO_NODE, name || 'No node'], box.x + 7, box.y + 10, width, {
+      ...NAME,
+      size: 11,
+      cut: 'name',
+    });
     const [x, y] = plan.hasLabelRoom ? [box.x + 7, box.y + 23] : [box.x + 14 + used, box.y + 10];
     canvas.text(NODE_WORDS[state], x, y, width, { ...look, size: 11 });
     return;
@@ -74,7 +78,11 @@ function paintLaneName({ canvas, plan, act, atUs }: Shot, name: string, box: Box
   canvas.text(NODE_WORDS[state], box.x + 31, box.y + 35, 88, look);
 }
 
-function paintColumn({ canvas, plan, act, pods }: Shot, workload: FilmWorkload, { box, bandX, bandWidth }: Column): void {
+function paintColumn(
+  { canvas, plan, act, pods }: Shot,
+  workload: FilmWorkload,
+  { box, bandX, bandWidth }: Column,
+): void {
   const { pen } = canvas;
   const { name, look, service, hasBudget, claims } = workload;
   const serving = pods.filter(({ pod, isServing }) => isServing && pod.workload === name).length;
@@ -85,19 +93,27 @@ function paintColumn({ canvas, plan, act, pods }: Shot, workload: FilmWorkload, 
   const hasFault = act.event.type === 'inspection' && act.event.workload === name;
   pen.rect(box, 10, hasFault ? { stroke: 'bad', width: 2 } : { stroke: isDown ? 'badRim' : `rim${look.colour}` });
   if (service !== undefined)
-    pen.path(`M${pair({ x: bandX, y: box.y + 30 })}V${short(box.y + box.height - 8)}`, { stroke: 'quiet', dashes: '3 5' });
+    pen.path(`M${pair({ x: bandX, y: box.y + 30 })}V${short(box.y + box.height - 8)}`, {
+      stroke: 'quiet',
+      dashes: '3 5',
+    });
   if (plan.form === 'tiles') {
     canvas.text(name, box.x + 7, box.y + 14, box.width - 12, { ...NAME, cut: 'name' });
-    canvas.text([servingText(serving), `${serving} serving`], box.x + 7, box.y + 31, box.width - 12, { ...state, size: 11 });
+    canvas.text([servingText(serving), `${serving} serving`], box.x + 7, box.y + 31, box.width - 12, {
+      ...state,
+      size: 11,
+    });
     if (service !== undefined) pen.icon('service', { x: bandX, y: box.y + 20 }, ink, { size: 14 });
     return;
   }
   pen.icon('workload', { x: box.x + 17, y: box.y + 21 }, ink);
   canvas.text(name, box.x + 31, box.y + 21, box.width - 38, { ...NAME, size: 14, cut: 'name' });
   canvas.text([servingText(serving), `${serving} serving`], box.x + 31, box.y + 39, box.width - 35, state);
-  if (service !== undefined) paintService(canvas, service, boxAt(bandX - bandWidth / 2 + 4, box.y + 4, bandWidth - 8, 42), ink);
+  if (service !== undefined)
+    paintService(canvas, service, boxAt(bandX - bandWidth / 2 + 4, box.y + 4, bandWidth - 8, 42), ink);
   if (hasBudget && act.event.type === 'drain') paintBudget(canvas, box);
-  if (claims.length > 0 && plan.footY !== undefined) paintClaims(canvas, claims, boxAt(box.x, plan.footY, box.width, 38));
+  if (claims.length > 0 && plan.footY !== undefined)
+    paintClaims(canvas, claims, boxAt(box.x, plan.footY, box.width, 38));
 }
 
 function paintService(canvas: Canvas, name: string, box: Box, ink: Ink): void {
@@ -128,17 +144,27 @@ function paintClaims(canvas: Canvas, claims: readonly string[], box: Box): void 
 }
 
 /** Solid lines join the serving pods of a caller to those of the workload, along the band of its Service. */
-function paintWires({ canvas: { pen }, plan, act, pods }: Shot, { name, callers }: FilmWorkload, { bandX }: Column): void {
+function paintWires(
+  { canvas: { pen }, plan, act, pods }: Shot,
+  { name, callers }: FilmWorkload,
+  { bandX }: Column,
+): void {
   const seatsOf = (workload: string): readonly Box[] =>
-    pods.flatMap((shown) => (shown.isServing && shown.pod.workload === workload ? (seatOf(plan, workload, shown) ?? []) : []));
+    pods.flatMap((shown) =>
+      shown.isServing && shown.pod.workload === workload ? (seatOf(plan, workload, shown) ?? []) : [],
+    );
   const ends = seatsOf(name).map((seat) => ({ x: seat.x, y: centreOf(seat).y }));
   for (const caller of callers) {
-    const starts = caller === '' ? [plan.gate] : seatsOf(caller).map((seat) => ({ x: seat.x + seat.width, y: centreOf(seat).y }));
+    const starts =
+      caller === '' ? [plan.gate] : seatsOf(caller).map((seat) => ({ x: seat.x + seat.width, y: centreOf(seat).y }));
     if (starts.length === 0) continue;
     const stroke: Ink = `line${act.workloads.find((each) => each.name === caller)?.look.colour ?? 0}`;
     const heights = [...starts, ...ends].map(({ y }) => y);
     const branches = [...starts, ...ends].map((point) => `M${pair(point)}H${short(bandX)}`).join('');
-    pen.path(`${branches}M${pair({ x: bandX, y: Math.min(...heights) })}V${short(Math.max(...heights))}`, { stroke, width: 1.5 });
+    pen.path(`${branches}M${pair({ x: bandX, y: Math.min(...heights) })}V${short(Math.max(...heights))}`, {
+      stroke,
+      width: 1.5,
+    });
     if (plan.form === 'cards') pen.path(ends.map((end) => `M${pair(end)}l-6 -3v6z`).join(''), { fill: stroke, stroke });
   }
 }
@@ -168,7 +194,10 @@ function paintPod({ canvas, plan, act, atUs }: Shot, { name, look }: FilmWorkloa
 function paintCustomers({ canvas, plan: { customers, gate, form }, act: { entrance } }: Shot): void {
   const { pen } = canvas;
   const { y } = centreOf(customers);
-  pen.path(`M${pair({ x: gate.x, y: customers.y + customers.height })}V${short(gate.y)}`, { stroke: 'line0', width: 1.5 });
+  pen.path(`M${pair({ x: gate.x, y: customers.y + customers.height })}V${short(gate.y)}`, {
+    stroke: 'line0',
+    width: 1.5,
+  });
   if (form === 'tiles') return pen.icon('you', centreOf(customers), 'text');
   pen.rect(customers, 15, { fill: 'raised', stroke: 'quiet' });
   pen.icon('you', { x: customers.x + 19, y }, 'muted');

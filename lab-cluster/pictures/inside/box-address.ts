@@ -2,7 +2,15 @@
 import type { BoxAddress } from './box-types.ts';
 
 const KINDS: readonly BoxAddress['kind'][] = ['pod', 'workload', 'node', 'controller', 'scheduler', 'container'];
-const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'replicationcontrollers', 'jobs', 'cronjobs'];
+const WORKLOADS = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'replicasets',
+  'replicationcontrollers',
+  'jobs',
+  'cronjobs',
+];
 const WITH_OWN_BOX = /^(?:deployments|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers)\//;
 const MAX_NAME = 700;
 
@@ -14,7 +22,8 @@ export function boxOfObject(object: string): BoxAddress | undefined {
 /** Here a workload stands for one of its pods. */
 export function podOrNodeBox(object: string): BoxAddress | undefined {
   const [plural = '', ...names] = object.split('/');
-  if (plural === 'pods' || plural === 'nodes') return { kind: plural === 'pods' ? 'pod' : 'node', name: names.join('/') };
+  if (plural === 'pods' || plural === 'nodes')
+    return { kind: plural === 'pods' ? 'pod' : 'node', name: names.join('/') };
   return WORKLOADS.includes(plural) ? { kind: 'pod', name: '', follows: object } : undefined;
 }
 

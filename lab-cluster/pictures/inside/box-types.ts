@@ -6,8 +6,8 @@ export interface BoxAddress {
   /** A `container` is one of docker's, on the user's computer. */
   readonly kind: 'pod' | 'workload' | 'node' | 'controller' | 'scheduler' | 'container';
   /**
-   * `namespace/name` of a pod, `plural/namespace/name` of a workload or an autoscaler, or the name of a node, controller or container.
-   * Without a name, the reader chooses the controller.
+   * `namespace/name` of a pod, `plural/namespace/name` of a workload or an autoscaler, or the name of a node,
+   * controller or container. Without a name, the reader chooses the controller.
    */
   readonly name: string;
   /** What a controller, the scheduler or a node follows, as `plural/namespace/name`. Without it, the reader chooses. */
@@ -46,7 +46,11 @@ export type CardCommand =
   | { readonly skipToUs: number }
   /** A PATCH is a strategic merge patch. */
   | {
-      readonly requests: readonly { readonly method: 'POST' | 'PATCH' | 'DELETE'; readonly path: string; readonly body?: unknown }[];
+      readonly requests: readonly {
+        readonly method: 'POST' | 'PATCH' | 'DELETE';
+        readonly path: string;
+        readonly body?: unknown;
+      }[];
       /** All enter the cluster at one instant. Otherwise each waits for the answer to the one before. */
       readonly isAtOnce?: true;
       /** This fault begins before the first request, and is repaired after the last answer. */

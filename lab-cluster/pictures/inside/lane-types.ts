@@ -4,7 +4,9 @@ import type { Role } from '../paint/inks.ts';
 import type { ManifestPlace } from './box-types.ts';
 import type { PodChart } from './lanes/chart-types.ts';
 
-/** Wordings of one text, the longest first. The painter takes the first that fits, and screen readers get the longest. */
+/**
+ * Wordings of one text, the longest first. The painter takes the first that fits, and screen readers get the longest.
+ */
 export type Words = string | readonly string[];
 
 /** The colour of a role, or of a state. */
@@ -87,7 +89,9 @@ export interface LaneCurve {
   /** Each run is one filled shape. */
   readonly runs: readonly (readonly { readonly atUs: number; readonly value: number }[])[];
   readonly limit?: { readonly value: number; readonly text: string } | undefined;
-  /** The value at the top of the lane, where two curves share a scale. Default: the limit, or else the highest point. */
+  /**
+   * The value at the top of the lane, where two curves share a scale. Default: the limit, or else the highest point.
+   */
   readonly top?: number;
 }
 

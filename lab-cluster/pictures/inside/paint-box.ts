@@ -17,7 +17,8 @@ export function paintBox(box: Box, room: Room): Painted {
 }
 
 function assumedIn(box: Box): AssumedObjects {
-  if (box.kind === 'pod') return { programs: box.containers.filter(({ isAssumed }) => isAssumed).map(({ name }) => name) };
+  if (box.kind === 'pod')
+    return { programs: box.containers.filter(({ isAssumed }) => isAssumed).map(({ name }) => name) };
   if (box.kind === 'node') return { programs: box.assumedPrograms ?? [] };
   return (box.kind === 'workload' ? box.assumed : undefined) ?? { programs: [] };
 }

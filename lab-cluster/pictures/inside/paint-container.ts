@@ -17,13 +17,16 @@ export function paintContainer({ container }: ContainerBox, room: Room): Painted
   const width = Math.min(canvas.width - 20, 640);
   const left = (canvas.width - width) / 2;
   const band = stackedBands(canvas.height, [8, 26, 32, 5, 58, 5, 32, 7, 8], [34, 36, 46, 8, 104, 8, 46, 10, 12]);
-  const spanning = (from: number, to: number, x: number, across: number) => areaAt(x, band(from).y, across, band(to).bottom - band(from).y);
+  const spanning = (from: number, to: number, x: number, across: number) =>
+    areaAt(x, band(from).y, across, band(to).bottom - band(from).y);
   const computer = spanning(0, 8, left, width);
   const frame = spanning(1, 7, left + 10 + OUTSIDE_WIDTH + GAP, width - 20 - OUTSIDE_WIDTH - GAP);
   const inside = (index: number) => band(index, frame.x + 8, frame.width - 16);
   const outside = (index: number) => band(index, left + 10, OUTSIDE_WIDTH);
   const named = (id: string, box: Area, content: NamedBox) =>
-    canvas.part({ id, box, label: `${inFull(content.name)}: ${inFull(content.detail?.words)}` }, () => paintNamed(canvas, box, content));
+    canvas.part({ id, box, label: `${inFull(content.name)}: ${inFull(content.detail?.words)}` }, () =>
+      paintNamed(canvas, box, content),
+    );
   const arrow = (index: number, words: string, ink: 'store' | 'traffic' | 'edge') => {
     const { right, midY } = outside(index);
     paintArrow(canvas.pen, [at(right, midY), at(frame.x + 8, midY)], { ink });
@@ -35,7 +38,12 @@ export function paintContainer({ container }: ContainerBox, room: Room): Painted
   canvas.text('Your computer', left + 12, computer.y + 18, OUTSIDE_WIDTH, NAME);
   paintBody(canvas, frame, state.tone === 'good' ? 'run' : state.tone, state.tone === 'good' ? 'acting' : 'plain', 12);
   paintHead(canvas, inside(1), `Container ${container?.name ?? ''}`.trim(), state);
-  named('image', outside(2), { tone: 'store', icon: 'folder', name: 'Image', detail: { words: container?.image ?? 'program and files' } });
+  named('image', outside(2), {
+    tone: 'store',
+    icon: 'folder',
+    name: 'Image',
+    detail: { words: container?.image ?? 'program and files' },
+  });
   arrow(2, 'starts', 'store');
   named('program', inside(2), {
     tone: state.tone === 'good' ? 'run' : 'idle',
@@ -75,7 +83,10 @@ function paintLog(canvas: Canvas, box: Area, log: ShownContainer['log'] | undefi
   const instead = log === undefined ? 'what the program prints' : typeof log === 'string' ? NO_LOG[log] : 'empty';
   canvas.part({ id: 'log', box, label: `Log: ${lines.join(' ') || instead}` }, () => {
     paintBody(canvas, box, lines.length === 0 ? 'idle' : 'store');
-    canvas.pen.icon('file', at(box.x + 13, box.y + 13), lines.length === 0 ? 'edge' : 'store', { size: 14, width: 1.4 });
+    canvas.pen.icon('file', at(box.x + 13, box.y + 13), lines.length === 0 ? 'edge' : 'store', {
+      size: 14,
+      width: 1.4,
+    });
     canvas.text('Log', box.x + 24, box.y + 13, 60, STRONG);
     if (lines.length === 0) return void canvas.text(instead, box.x + 8, box.y + 31, box.width - 16, MUTED);
     canvas.text(counted(lines.length + more, 'line'), box.right - 8, box.y + 13, 100, { ...MUTED, anchor: 'end' });

@@ -18,7 +18,9 @@ export interface Painted {
   /** Larger than the room only if the picture must scroll. */
   readonly width: number;
   readonly height: number;
-  /** Escaped SVG, for the inside of `svg.kl-picture`. Each part is a `g` with `data-part`, and parts are never nested. */
+  /**
+   * Escaped SVG, for the inside of `svg.kl-picture`. Each part is a `g` with `data-part`, and parts are never nested.
+   */
   readonly markup: string;
   /** In the order of the keys. */
   readonly parts: readonly BoxPart[];

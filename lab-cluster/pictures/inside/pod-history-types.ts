@@ -11,7 +11,9 @@ export interface Period {
 }
 
 export interface PodHistory {
-  /** The scale, fitted to the incident. Periods can reach beyond it, and so can the box's moment once the pod has ended. */
+  /**
+   * The scale, fitted to the incident. Periods can reach beyond it, and so can the box's moment once the pod has ended.
+   */
   readonly fromUs: number;
   readonly untilUs: number;
   /** The present. For a moment in the past, the history goes on after it. */
@@ -28,7 +30,11 @@ export interface PodHistory {
   /** While the rules of a node sent requests here. */
   readonly routed: readonly Period[];
   /** Those within the scale that Services sent here. One entry can stand for several. Empty means "not tested". */
-  readonly requests: readonly { readonly atUs: number; readonly count: number; readonly result: 'answered' | 'refused' | 'failed' }[];
+  readonly requests: readonly {
+    readonly atUs: number;
+    readonly count: number;
+    readonly result: 'answered' | 'refused' | 'failed';
+  }[];
   readonly deletion: PodDeletion | undefined;
   readonly edit: ConfigEdit | undefined;
 }
@@ -78,12 +84,18 @@ export interface PodDeletion {
   readonly endpointUs: number | undefined;
   /** When the last node's rules stopped sending requests here. */
   readonly rulesUs: number | undefined;
-  /** When the port behind the Service closed. Before `rulesUs`, the time between the two is the gap in which requests fail. */
+  /**
+   * When the port behind the Service closed. Before `rulesUs`, the time between the two is the gap in which requests
+   * fail.
+   */
   readonly closedUs: number | undefined;
   readonly goneUs: number | undefined;
 }
 
-/** One edited entry of a ConfigMap or Secret, and what the pod has had of it. A list is empty if the pod does not use it that way. */
+/**
+ * One edited entry of a ConfigMap or Secret, and what the pod has had of it. A list is empty if the pod does not use it
+ * that way.
+ */
 export interface ConfigEdit {
   readonly kind: 'ConfigMap' | 'Secret';
   readonly source: string;

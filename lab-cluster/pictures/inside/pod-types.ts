@@ -1,5 +1,6 @@
 // What is inside one pod at one moment, without any position. Plain data, which never has the value of a Secret.
-// Times are microseconds of the simulation. States and counts are those of the pod's status, as `kubectl describe` shows them.
+// Times are microseconds of the simulation. States and counts are those of the pod's status, as `kubectl describe`
+// shows them.
 import type { Look } from '../diagram-types.ts';
 import type { LiveState } from '../legend/states.ts';
 import type { PodHistory, PodPoint, ProbeName, ProgramFault } from './pod-history-types.ts';
@@ -76,9 +77,13 @@ export interface PodContainer {
   readonly process: { readonly name: string; readonly uid: number } | undefined;
   readonly faults: readonly ProgramFault[];
   /** `dueUs`: that of SIGTERM after a hook that sleeps, or of SIGKILL after SIGTERM. */
-  readonly stopping: { readonly step: 'preStop' | 'SIGTERM' | 'SIGTERM ignored'; readonly dueUs: number | undefined } | undefined;
+  readonly stopping:
+    | { readonly step: 'preStop' | 'SIGTERM' | 'SIGTERM ignored'; readonly dueUs: number | undefined }
+    | undefined;
   /** The kubelet tries again at its first pass after `dueUs`, and by `latestUs`. */
-  readonly backOff: { readonly before: 'restart' | 'pull'; readonly dueUs: number; readonly latestUs: number } | undefined;
+  readonly backOff:
+    | { readonly before: 'restart' | 'pull'; readonly dueUs: number; readonly latestUs: number }
+    | undefined;
   /** In bytes. */
   readonly memory: PodMeter;
   /** In millicores. */
@@ -160,7 +165,9 @@ export interface PodMount {
   readonly isReadOnly: boolean;
   readonly subPath: string | undefined;
   /** A file whose source has been edited. `value` is undefined for a Secret. */
-  readonly file: { readonly name: string; readonly value: string | undefined; readonly freshness: Freshness } | undefined;
+  readonly file:
+    | { readonly name: string; readonly value: string | undefined; readonly freshness: Freshness }
+    | undefined;
 }
 
 /** What outlives the pod. */

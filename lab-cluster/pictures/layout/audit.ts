@@ -20,7 +20,11 @@ export function audit(diagram: Diagram, layout: Layout): Audit {
   const segments = new BoxIndex<{ key: string; from: string; to: string; box: Box }>();
   const [crossings, joins] = [new Set<string>(), new Set<string>()];
   for (const { key, points } of layout.lines.filter(({ isQuiet }) => !isQuiet)) {
-    const [from, to, isData] = [endOf(lines.get(key)?.from), endOf(lines.get(key)?.to), lines.get(key)?.role === 'needs'];
+    const [from, to, isData] = [
+      endOf(lines.get(key)?.from),
+      endOf(lines.get(key)?.to),
+      lines.get(key)?.role === 'needs',
+    ];
     for (const box of segmentsOf(points)) {
       for (const other of segments.overlapping(grown(box, 2))) {
         if (other.from === from || (isData && other.to === to)) continue;
@@ -46,7 +50,8 @@ function* cardFaults(diagram: Diagram, layout: Layout): Generator<string> {
       yield `${card.key} is outside the picture`;
   }
   for (const frame of layout.frames) {
-    for (const other of layout.frames) if (other !== frame && overlaps(frame, other)) yield `the frame ${frame.namespace} covers another`;
+    for (const other of layout.frames)
+      if (other !== frame && overlaps(frame, other)) yield `the frame ${frame.namespace} covers another`;
     for (const key of taken.overlapping(frame)) {
       const isGuest = diagram.cards.some((card) => card.key === key && card.presence === 'missing');
       if (namespaces.get(key) !== frame.namespace && !isGuest) yield `${key} is in the frame ${frame.namespace}`;
@@ -55,7 +60,10 @@ function* cardFaults(diagram: Diagram, layout: Layout): Generator<string> {
 }
 
 function* lineFaults(diagram: Diagram, layout: Layout): Generator<string> {
-  const [cards, lines] = [new Map(diagram.cards.map((card) => [card.key, card])), new Map(diagram.lines.map((line) => [line.key, line]))];
+  const [cards, lines] = [
+    new Map(diagram.cards.map((card) => [card.key, card])),
+    new Map(diagram.lines.map((line) => [line.key, line])),
+  ];
   const obstacles = new BoxIndex<string>();
   const boxes = new Map(layout.cards.map((placed) => [placed.key, placed]));
   for (const placed of layout.cards) {
@@ -64,10 +72,15 @@ function* lineFaults(diagram: Diagram, layout: Layout): Generator<string> {
     const card = cards.get(placed.key);
     const top = placed.y - TAG_RISE - (card && hasFence(card) ? FENCE : 0);
     if (card?.tags.length)
-      obstacles.add({ x: placed.x + 20, y: top, width: placed.width - 20, height: placed.y - top }, `a tag of ${placed.key}`);
+      obstacles.add(
+        { x: placed.x + 20, y: top, width: placed.width - 20, height: placed.y - top },
+        `a tag of ${placed.key}`,
+      );
   }
   for (const frame of layout.frames) {
-    const title = frame.isFolded ? grown(frame, -3) : { ...frame, width: 28 + 6 * frame.namespace.length, height: FRAME_TITLE - 4 };
+    const title = frame.isFolded
+      ? grown(frame, -3)
+      : { ...frame, width: 28 + 6 * frame.namespace.length, height: FRAME_TITLE - 4 };
     obstacles.add(title, `the title of ${frame.namespace}`);
   }
   const drawn = new Set(layout.lines.map((line) => line.key));
@@ -83,7 +96,8 @@ function* lineFaults(diagram: Diagram, layout: Layout): Generator<string> {
       [lines.get(key)?.to, points.at(-1)],
     ] as const) {
       const box = boxes.get(end ?? '');
-      if (box && !(point && overlaps(grown(box, 1), { ...point, width: 0, height: 0 }))) yield `${key} does not reach ${end}`;
+      if (box && !(point && overlaps(grown(box, 1), { ...point, width: 0, height: 0 })))
+        yield `${key} does not reach ${end}`;
     }
     const bounds = boundsOf(segmentsOf(points));
     if (bounds.x < 0 || bounds.y < 0 || rightOf(bounds) > layout.width || bottomOf(bounds) > layout.height)

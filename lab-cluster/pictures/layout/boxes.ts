@@ -3,7 +3,10 @@ import type { Box, PlacedCard, Point } from '../layout-types.ts';
 
 export const rightOf = (box: Box): number => box.x + box.width;
 export const bottomOf = (box: Box): number => box.y + box.height;
-export const centreOf = (box: Box): Point => ({ x: box.x + Math.round(box.width / 2), y: box.y + Math.round(box.height / 2) });
+export const centreOf = (box: Box): Point => ({
+  x: box.x + Math.round(box.width / 2),
+  y: box.y + Math.round(box.height / 2),
+});
 
 export function grown(box: Box, by: number, above = by): Box {
   return { x: box.x - by, y: box.y - above, width: box.width + 2 * by, height: box.height + by + above };
@@ -18,7 +21,10 @@ export function movedCard(card: PlacedCard, x: number, y: number, width = card.w
   return { key: card.key, form: card.form, x: card.x + x, y: card.y + y, width, height: card.height };
 }
 
-/** Boxes that only touch do not overlap. A box without height or width, such as a segment, overlaps what it passes through. */
+/**
+ * Boxes that only touch do not overlap. A box without height or width, such as a segment, overlaps what it passes
+ * through.
+ */
 export function overlaps(a: Box, b: Box): boolean {
   return a.x < rightOf(b) && b.x < rightOf(a) && a.y < bottomOf(b) && b.y < bottomOf(a);
 }

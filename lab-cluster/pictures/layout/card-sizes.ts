@@ -9,7 +9,10 @@ export const SMALL_PILL_NAME = 22;
 export const ROW = 28;
 /** The height of a workload or route at the level Pods. */
 export const CARD = 56;
-/** The heights of a row, a pill and a workload at the level Pods that have a second line, for their kind and image or type. */
+/**
+ * The heights of a row, a pill and a workload at the level Pods that have a second line, for their kind and image or
+ * type.
+ */
 export const DESCRIBED = { row: 38, pill: 42, card: 74 } as const;
 /** Data in the forms `row` (icon and name) and `card` (with its kind below). */
 export const DATA_ROW = 24;

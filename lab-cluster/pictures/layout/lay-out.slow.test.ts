@@ -25,8 +25,8 @@ describe('a fresh layout', () => {
     const layout = layOut(diagramFor(BOUTIQUE), SMALL);
     expect([layout.level, ...sizeOf(layout)]).toEqual(['names', 530, 240]);
     expect(audit(diagramFor(BOUTIQUE), layout).faults).toEqual([]);
-    const stack = ['outside', 'services/frontend-external', 'frontend', 'services/frontend', 'loadgenerator'].map((each) =>
-      at(layout, each),
+    const stack = ['outside', 'services/frontend-external', 'frontend', 'services/frontend', 'loadgenerator'].map(
+      (each) => at(layout, each),
     );
     expect(new Set(stack.map((card) => centreOf(card).x)).size).toBe(1);
     expect(stack.toSorted((a, b) => a.y - b.y)).toEqual(stack);
@@ -34,14 +34,20 @@ describe('a fresh layout', () => {
   });
 
   test('picks the most detailed level that fits', () => {
-    const levels = [wishFor(530, 240), wishFor(1000, 540), wishFor(2400, 1400)].map((wish) => layOut(diagramFor(BOUTIQUE), wish).level);
+    const levels = [wishFor(530, 240), wishFor(1000, 540), wishFor(2400, 1400)].map(
+      (wish) => layOut(diagramFor(BOUTIQUE), wish).level,
+    );
     expect(levels).toEqual(['names', 'pods', 'labels']);
   });
 
   test('draws the boutique smaller above a terminal, unless the user has chosen the level', () => {
     const wish = wishFor(504, 190);
     const layout = layOut(diagramFor(BOUTIQUE), wish);
-    expect([layout.scale < 1, layout.width * layout.scale <= 504, layout.height * layout.scale <= 190]).toEqual([true, true, true]);
+    expect([layout.scale < 1, layout.width * layout.scale <= 504, layout.height * layout.scale <= 190]).toEqual([
+      true,
+      true,
+      true,
+    ]);
     expect(audit(diagramFor(BOUTIQUE), layout).faults).toEqual([]);
     expect(layOut(diagramFor(BOUTIQUE), { ...wish, level: 'names' }).scale).toBe(1);
   });
@@ -107,9 +113,14 @@ describe('a fresh layout', () => {
   });
 
   test('counts the users of common data, and makes its lines quiet', () => {
-    const layout = layOut(diagramFor([...'abcdef'.split('').map((name) => `${name} > configmaps/all`), 'a > configmaps/own']), WIDE);
+    const layout = layOut(
+      diagramFor([...'abcdef'.split('').map((name) => `${name} > configmaps/all`), 'a > configmaps/own']),
+      WIDE,
+    );
     expect([at(layout, 'configmaps/all').users, at(layout, 'configmaps/own').users]).toEqual([6, undefined]);
-    expect(layout.lines.filter((line) => !line.isQuiet).map(({ key }) => key)).toEqual([lineKey(keyOf('a'), keyOf('configmaps/own'))]);
+    expect(layout.lines.filter((line) => !line.isQuiet).map(({ key }) => key)).toEqual([
+      lineKey(keyOf('a'), keyOf('configmaps/own')),
+    ]);
   });
 
   test.each([
@@ -119,10 +130,14 @@ describe('a fresh layout', () => {
     ['one Service for three workloads', ['a > :b', 'services/b > c', 'services/b > d']],
     ['four Services for one workload', [':a', 'services/b > a', 'services/c > a', 'services/d > a']],
     ['twelve callers of one Service', Array.from({ length: 12 }, (_, index) => `caller-${index} > :db`)],
-    ['thirty ConfigMaps of one workload', Array.from({ length: 30 }, (_, index) => `grafana > configmaps/dashboard-${index}`)],
+    [
+      'thirty ConfigMaps of one workload',
+      Array.from({ length: 30 }, (_, index) => `grafana > configmaps/dashboard-${index}`),
+    ],
   ])('has no fault with %s', (_, chains) => {
     const diagram = diagramFor(chains);
-    for (const wish of [SMALL, LARGE, wishFor(0, Number.NaN)]) expect(audit(diagram, layOut(diagram, wish)).faults).toEqual([]);
+    for (const wish of [SMALL, LARGE, wishFor(0, Number.NaN)])
+      expect(audit(diagram, layOut(diagram, wish)).faults).toEqual([]);
   });
 });
 
@@ -132,7 +147,9 @@ describe('a layout after another', () => {
 
   test('is the same object if only replicas change', () => {
     const diagram = diagramFor(SHOP);
-    const cards = diagram.cards.map((card) => (card.workload ? { ...card, workload: { ...card.workload, room: 9 } } : card));
+    const cards = diagram.cards.map((card) =>
+      card.workload ? { ...card, workload: { ...card.workload, room: 9 } } : card,
+    );
     expect(after({ ...diagram, cards })).toBe(before);
   });
 
@@ -154,7 +171,8 @@ describe('a layout after another', () => {
 
   test('keeps room for the client and the Service of a lone workload', () => {
     const steps = [['web'], ['web', 'pods/client'], ['pods/client > :web']].map(diagramFor);
-    const layout = steps.reduce<Layout | undefined>((last, diagram) => layOut(diagram, SMALL, last), undefined) ?? before;
+    const layout =
+      steps.reduce<Layout | undefined>((last, diagram) => layOut(diagram, SMALL, last), undefined) ?? before;
     expect(layout.cards.map(({ key }) => key)).toEqual(['pods/client', 'services/web', 'web'].map(keyOf));
     expect(layout.lines.map((line) => line.points.length)).toEqual([2, 2]);
   });

@@ -1,4 +1,5 @@
-// Computes the positions of the Application picture: a pure function of the diagram, the user's choices and the layout before.
+// Computes the positions of the Application picture: a pure function of the diagram, the user's choices and the layout
+// before.
 import type { Card, CardKey, Diagram } from '../diagram-types.ts';
 import type { Box, Frame, Layout, LayoutWish, Point } from '../layout-types.ts';
 import { BoxIndex, bottomOf, boundsOf, grown, overlaps, rightOf, segmentsOf } from './boxes.ts';
@@ -34,7 +35,10 @@ const RETRIES = { count: 3, mostCards: 150 } as const;
 const FEW_CARDS = 16;
 const UNSPREAD: Point = { x: 0, y: 0 };
 
-/** With `previous`, no card moves, unless the room has another size. Lines are routed again, so a new line can move other lines. */
+/**
+ * With `previous`, no card moves, unless the room has another size. Lines are routed again, so a new line can move
+ * other lines.
+ */
 export function layOut(diagram: Diagram, wish: LayoutWish, previous?: Layout): Layout {
   const shown = shownOf(diagram, wish);
   const room = usable(wish);
@@ -46,22 +50,31 @@ export function layOut(diagram: Diagram, wish: LayoutWish, previous?: Layout): L
   const resized = memory.room === roomOf(room) ? memory : respread(memory, room);
   const { seats } = seatNewCards(resized, framed, sizingOf(shown, spacing, wish.measure));
   const addedCount = memory.addedCount + newCardsOf(shown, memory).filter(isAuthored).length;
-  return drawn(shown, { ...memory, ...resized, seats, wiring, absent: absentIn(shown), addedCount, room: roomOf(room) }, room).layout;
+  return drawn(
+    shown,
+    { ...memory, ...resized, seats, wiring, absent: absentIn(shown), addedCount, room: roomOf(room) },
+    room,
+  ).layout;
 }
 
 /**
- * Whether the caller should leave `previous` out: new objects have changed the application so much that free places do not serve.
- * A pod, a problem, a request or a removed object never makes it true.
+ * Whether the caller should leave `previous` out: new objects have changed the application so much that free places do
+ * not serve. A pod, a problem, a request or a removed object never makes it true.
  */
 export function isFreshLayoutDue(diagram: Diagram, wish: LayoutWish, previous: Layout): boolean {
   const shown = shownOf(diagram, wish);
   const memory = memoryOf(previous, shown, wish);
   if (!memory) return shown.cards.length > 0;
   const added = newCardsOf(shown, memory).filter(isAuthored);
-  if (memory.freshCount <= FEW_CARDS && memory.absent.some((key) => isAwayFromWorkload(key, shown, memory))) return true;
+  if (memory.freshCount <= FEW_CARDS && memory.absent.some((key) => isAwayFromWorkload(key, shown, memory)))
+    return true;
   if (added.length === 0) return false;
   const count = memory.addedCount + added.length;
-  if (shown.framed.some((namespace) => !memory.framed.includes(namespace)) || count >= Math.max(3, memory.freshCount / 2)) return true;
+  if (
+    shown.framed.some((namespace) => !memory.framed.includes(namespace)) ||
+    count >= Math.max(3, memory.freshCount / 2)
+  )
+    return true;
   // In a large picture that the user knows, one badly placed card is the smaller harm.
   if (count * FEW_CARDS < memory.freshCount) return false;
   const { strays } = seatNewCards(memory, memory.framed, sizingOf(shown, memory.spacing, wish.measure));
@@ -71,7 +84,12 @@ export function isFreshLayoutDue(diagram: Diagram, wish: LayoutWish, previous: L
 /** Controllers make pods, Jobs and claims, and a problem brings cards of its own. */
 export function isAuthored(card: Card): boolean {
   const isThere = (card.presence === 'exists' || card.presence === 'planned') && card.isForProblem !== true;
-  return isThere && card.role !== 'outside' && !isFold(card.key) && !['Pod', 'Job', 'PersistentVolumeClaim'].includes(card.kind);
+  return (
+    isThere &&
+    card.role !== 'outside' &&
+    !isFold(card.key) &&
+    !['Pod', 'Job', 'PersistentVolumeClaim'].includes(card.kind)
+  );
 }
 
 function absentIn({ cards }: Shown): CardKey[] {
@@ -126,7 +144,11 @@ function freshLayout(shown: Shown, wish: LayoutWish): Layout {
     const { spacing, seats } = arrange(shown, wish, looseness);
     // The arrangement may begin with free tracks for the lines of the first column.
     const lead = Math.max(leadOf(shown, spacing), boundsOf(seats.map((seat) => seat.outer)).x);
-    const { layout, crowded } = drawn(shown, { ...facts, spacing, ...spread({ seats, stretch: UNSPREAD, lead }, spacing, wish) }, wish);
+    const { layout, crowded } = drawn(
+      shown,
+      { ...facts, spacing, ...spread({ seats, stretch: UNSPREAD, lead }, spacing, wish) },
+      wish,
+    );
     if (crowded === 0 || looseness === RETRIES.count || shown.cards.length > RETRIES.mostCards) return layout;
   }
 }
@@ -139,7 +161,8 @@ function respread(memory: Memory, wish: LayoutWish): Spread {
     return (
       frames.every(([zone, frame]) => frames.every(([other, box]) => other === zone || !overlaps(frame, box))) &&
       seats.every(({ outer, zone }) => {
-        const isFree = !taken.some(grown(outer, 1)) && frames.every(([other, box]) => other === zone || !overlaps(outer, box));
+        const isFree =
+          !taken.some(grown(outer, 1)) && frames.every(([other, box]) => other === zone || !overlaps(outer, box));
         taken.add(outer, undefined);
         return isFree;
       })
@@ -168,7 +191,11 @@ function drawn(shown: Shown, memory: Memory, wish: LayoutWish): { layout: Layout
   for (const { card } of seats.filter((seat) => isFold(seat.card.key))) {
     frames.push({ ...boundsOf([card]), namespace: shown.byKey.get(card.key)?.name ?? '', isFolded: true });
   }
-  const content: Box = boundsOf([...seats.map((seat) => seat.outer), ...frames, ...routes.flatMap((route) => segmentsOf(route.points))]);
+  const content: Box = boundsOf([
+    ...seats.map((seat) => seat.outer),
+    ...frames,
+    ...routes.flatMap((route) => segmentsOf(route.points)),
+  ]);
   const layout = {
     level: memory.spacing.level,
     scale: memory.scale,

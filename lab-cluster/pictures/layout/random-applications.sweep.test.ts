@@ -25,26 +25,34 @@ function disturbed(diagram: Diagram, seed: number): Diagram {
   const added = news.cards
     .filter(({ key }) => !known.has(key))
     .map((card): Card => (card.kind === 'Pod' ? card : { ...card, presence: 'missing' }));
-  return { ...diagram, cards: [...scaled, ...added], lines: [...diagram.lines, ...news.lines.filter(({ key }) => !known.has(key))] };
+  return {
+    ...diagram,
+    cards: [...scaled, ...added],
+    lines: [...diagram.lines, ...news.lines.filter(({ key }) => !known.has(key))],
+  };
 }
 
 const firstSeeds = sliceOf('layouts', [0, 250, 500, 750], 4);
 
-test.each(firstSeeds)('250 applications from seed %i are clean and keep their places', { timeout: 300_000 }, (first) => {
-  for (let seed = first; seed < first + 250; seed++) {
-    // Most are small, because the time grows with the size.
-    const diagram = randomDiagram(seed, 1 + (seed % 25 === 0 ? seed % 23 : seed % 5));
-    const wish = ROOMS[seed % ROOMS.length] ?? ROOMS[0];
-    const before = layOut(diagram, wish);
-    const changed = disturbed(diagram, seed);
-    const after = layOut(changed, wish, before);
-    const places = new Map(after.cards.map((card) => [card.key, [card.x, card.y, card.width, card.height].join()]));
-    expect({
-      seed,
-      faults: [...audit(diagram, before).faults, ...audit(changed, after).faults],
-      moved: before.cards.filter((card) => places.get(card.key) !== [card.x, card.y, card.width, card.height].join()),
-      zoom: [after.level, after.scale],
-      isDue: isFreshLayoutDue(changed, wish, before),
-    }).toEqual({ seed, faults: [], moved: [], zoom: [before.level, before.scale], isDue: false });
-  }
-});
+test.each(firstSeeds)(
+  '250 applications from seed %i are clean and keep their places',
+  { timeout: 300_000 },
+  (first) => {
+    for (let seed = first; seed < first + 250; seed++) {
+      // Most are small, because the time grows with the size.
+      const diagram = randomDiagram(seed, 1 + (seed % 25 === 0 ? seed % 23 : seed % 5));
+      const wish = ROOMS[seed % ROOMS.length] ?? ROOMS[0];
+      const before = layOut(diagram, wish);
+      const changed = disturbed(diagram, seed);
+      const after = layOut(changed, wish, before);
+      const places = new Map(after.cards.map((card) => [card.key, [card.x, card.y, card.width, card.height].join()]));
+      expect({
+        seed,
+        faults: [...audit(diagram, before).faults, ...audit(changed, after).faults],
+        moved: before.cards.filter((card) => places.get(card.key) !== [card.x, card.y, card.width, card.height].join()),
+        zoom: [after.level, after.scale],
+        isDue: isFreshLayoutDue(changed, wish, before),
+      }).toEqual({ seed, faults: [], moved: [], zoom: [before.level, before.scale], isDue: false });
+    }
+  },
+);

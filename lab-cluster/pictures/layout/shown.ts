@@ -58,7 +58,9 @@ export function shownOf(diagram: Diagram, wish: Pick<LayoutWish, 'folded' | 'foc
     .sort(byKeys);
   const cards = [...byKey.values()].sort(byKeys);
   const [outgoing, incoming] = [listsBy(lines, (line) => line.from), listsBy(lines, (line) => line.to)];
-  const real = cards.filter((card) => card.namespace !== '' && (card.presence === 'exists' || card.presence === 'planned'));
+  const real = cards.filter(
+    (card) => card.namespace !== '' && (card.presence === 'exists' || card.presence === 'planned'),
+  );
   const namespaces = [...new Set(real.map((card) => card.namespace))].sort();
   // A focus asks for the callers.
   const common = new Map([...commonData(incoming, byKey), ...(kept ? [] : commonServices(lines, byKey))]);
@@ -101,7 +103,10 @@ function shortestNames(cards: readonly Card[]): (card: Card) => string {
         return [text, Math.max(shared(all[index - 1]), shared(all[index + 1]))];
       }),
     );
-    return card.name.slice(0, Math.max(0, (lengths.get(textOf(card)) ?? 0) + card.name.length - textOf(card).length) + 2);
+    return card.name.slice(
+      0,
+      Math.max(0, (lengths.get(textOf(card)) ?? 0) + card.name.length - textOf(card).length) + 2,
+    );
   };
 }
 

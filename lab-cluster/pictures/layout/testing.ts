@@ -20,13 +20,20 @@ export function wishFor(width: number, height: number): LayoutWish {
   return { width, height, level: 'fit', folded: [], measure: tableMeasure };
 }
 
-const calls = (caller: string, targets: string): string[] => targets.split(' ').map((target) => `${caller} > :${target}`);
+const calls = (caller: string, targets: string): string[] =>
+  targets.split(' ').map((target) => `${caller} > :${target}`);
 /** The calls of a shop with twelve workloads, which just fits the smallest room. */
 export const BOUTIQUE = [
   'outside > services/frontend-external > frontend',
   'loadgenerator > :frontend',
-  ...calls('frontend', 'adservice recommendationservice checkoutservice productcatalogservice currencyservice shippingservice cartservice'),
-  ...calls('checkoutservice', 'productcatalogservice currencyservice shippingservice cartservice paymentservice emailservice'),
+  ...calls(
+    'frontend',
+    'adservice recommendationservice checkoutservice productcatalogservice currencyservice shippingservice cartservice',
+  ),
+  ...calls(
+    'checkoutservice',
+    'productcatalogservice currencyservice shippingservice cartservice paymentservice emailservice',
+  ),
   'recommendationservice > :productcatalogservice',
   'cartservice > :redis-cart',
 ];
@@ -43,7 +50,18 @@ function cardFor(short: string): Card {
   const [plural = '', namespace = '', name = 'Outside'] = key.split('/');
   const [role, kind] = KINDS[plural] ?? ['outside', 'Outside'];
   const workload = { room: 2, pods: [], podCount: 0, count: '0/1', status: '' };
-  const card = { key, role, kind, namespace, name, presence: 'exists', facts: [], labels: [], tags: [], assumed: [] } as const;
+  const card = {
+    key,
+    role,
+    kind,
+    namespace,
+    name,
+    presence: 'exists',
+    facts: [],
+    labels: [],
+    tags: [],
+    assumed: [],
+  } as const;
   return { ...card, ...(role === 'workload' && { workload }), ...(role === 'service' && { ports: ['8080'] }) };
 }
 
@@ -57,7 +75,15 @@ export function diagramFor(chains: readonly string[]): Diagram {
       const card = cardFor(short);
       cards.set(card.key, card);
       const key = lineKey(before?.key ?? '', card.key);
-      if (before) lines.set(key, { key, from: before.key, to: card.key, role: roleOf(before, card), evidence: 'named', label: '' });
+      if (before)
+        lines.set(key, {
+          key,
+          from: before.key,
+          to: card.key,
+          role: roleOf(before, card),
+          evidence: 'named',
+          label: '',
+        });
       before = card;
     }
   }
@@ -67,7 +93,9 @@ export function diagramFor(chains: readonly string[]): Diagram {
 function roleOf(from: Card, to: Card): LineRole {
   if (to.role === 'data') return 'needs';
   if (from.role === 'workload') return to.role === 'route' ? 'routes' : 'calls';
-  return ({ outside: 'enters', route: 'routes', service: 'selects', custom: 'owns', data: 'needs' } as const)[from.role];
+  return ({ outside: 'enters', route: 'routes', service: 'selects', custom: 'owns', data: 'needs' } as const)[
+    from.role
+  ];
 }
 
 /** Gives whole numbers below its argument. */
@@ -79,7 +107,16 @@ export function diceOf(seed: number): (sides: number) => number {
   };
 }
 
-const WORDS = ['web', 'db', 'cart', 'checkout', 'recommendations', 'queue-worker', 'a-very-long-name-of-a-workload', 'api'];
+const WORDS = [
+  'web',
+  'db',
+  'cart',
+  'checkout',
+  'recommendations',
+  'queue-worker',
+  'a-very-long-name-of-a-workload',
+  'api',
+];
 const TAGS: readonly Tag[] = [
   { key: 'hpa', role: 'autoscaler', text: 'HPA 2 to 8' },
   { key: 'policy', role: 'policy', text: 'only from web' },
@@ -102,7 +139,10 @@ export function randomDiagram(seed: number, workloads: number): Diagram {
       [index > 0 ? 75 : 0, `deployments/${near()} > ${served(name)}`],
       [index > 0 ? 25 : 0, `deployments/${near()} > ${served(name)}`],
       [6, `${own} > ${served(near())}`],
-      [index === 0 ? 60 : 2, dice(2) === 0 ? `outside > ${served(name)}` : `outside > ingresses/${name} > ${served(name)}`],
+      [
+        index === 0 ? 60 : 2,
+        dice(2) === 0 ? `outside > ${served(name)}` : `outside > ingresses/${name} > ${served(name)}`,
+      ],
       [10, `services/${name}-headless > ${own}`],
       [5, `services/${name} > ${own}-canary`],
       [40, `${own} > configmaps/${name}`],
@@ -115,7 +155,9 @@ export function randomDiagram(seed: number, workloads: number): Diagram {
   });
   const diagram = diagramFor(chains);
   const cards = diagram.cards.map((card) =>
-    card.workload ? { ...card, workload: { ...card.workload, room: 1 + dice(6) }, tags: TAGS.filter(() => dice(8) === 0) } : card,
+    card.workload
+      ? { ...card, workload: { ...card.workload, room: 1 + dice(6) }, tags: TAGS.filter(() => dice(8) === 0) }
+      : card,
   );
   return { ...diagram, cards };
 }

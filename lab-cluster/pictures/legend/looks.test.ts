@@ -7,7 +7,9 @@ function wish(name: string, calls: readonly string[] = [], namespace = 'shop'): 
 }
 
 function texts(looks: Looks): Readonly<Record<string, string>> {
-  return Object.fromEntries([...looks].map(([key, { colour, symbol }]) => [key.replace('shop/', ''), `${symbol} ${colour}`]));
+  return Object.fromEntries(
+    [...looks].map(([key, { colour, symbol }]) => [key.replace('shop/', ''), `${symbol} ${colour}`]),
+  );
 }
 
 test('six workloads get six colours with lavender last, and the caller gets the first', () => {

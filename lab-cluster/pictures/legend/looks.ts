@@ -84,11 +84,14 @@ class Palette {
   #colourOf(workload: LookWish): Look['colour'] {
     const { namespace, name, words } = workload;
     const members = this.#members.get(namespace)?.slice(-MAX_NEIGHBOURS) ?? [];
-    const near = members.filter(([other]) => words().has(other.name) || other.words().has(name)).map(([, { colour }]) => colour);
+    const near = members
+      .filter(([other]) => words().has(other.name) || other.words().has(name))
+      .map(([, { colour }]) => colour);
     const byNeighbours = (colour: number): number => near.filter((each) => each === colour).length;
     // The lines of workloads with several calls run side by side, where two blues or two violets look alike.
     const callers = this.callsOf(workload) > 1 ? members.filter(([other]) => this.callsOf(other) > 1) : [];
-    const byCallers = (colour: number): number => callers.filter(([, look]) => VIOLETS.has(look.colour) === VIOLETS.has(colour)).length;
+    const byCallers = (colour: number): number =>
+      callers.filter(([, look]) => VIOLETS.has(look.colour) === VIOLETS.has(colour)).length;
     const uses = (key: string): number => this.#uses.get(key) ?? 0;
     const ranked = [...COLOURS].sort(
       (a, b) =>
@@ -106,7 +109,11 @@ class Palette {
     if (this.#initials.get(initial) === 1 && !this.#symbols.has(initial)) return initial;
     const [, ...later] = name.split(/[^a-z\d]+/i);
     // The number of `web-2` tells more than its letters.
-    const seconds = [...(/\d$/.exec(name) ?? []), ...later.map((word) => word.slice(0, 1)), ...(name.slice(1).match(/[a-z\d]/gi) ?? [])];
+    const seconds = [
+      ...(/\d$/.exec(name) ?? []),
+      ...later.map((word) => word.slice(0, 1)),
+      ...(name.slice(1).match(/[a-z\d]/gi) ?? []),
+    ];
     const symbols = [...seconds.map((second) => initial + second.toLowerCase()), initial];
     return symbols.find((symbol) => !this.#symbols.has(symbol)) ?? symbols[0] ?? initial;
   }

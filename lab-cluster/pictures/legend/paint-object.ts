@@ -21,7 +21,11 @@ export interface ShownObject {
 const LINE = 15;
 
 /** A box under 34 px of height has only the name, and one under 49 px has no detail. */
-export function paintObject(pen: Pen, box: Box, { kind, name, detail = [], style, isAbsent, isAssumed }: ShownObject): void {
+export function paintObject(
+  pen: Pen,
+  box: Box,
+  { kind, name, detail = [], style, isAbsent, isAssumed }: ShownObject,
+): void {
   const shape = shapeOf(kind);
   const area = textArea(shape, box);
   const fitting = (runs: readonly Run[]): readonly Run[] =>

@@ -1,4 +1,5 @@
-// The tile of a pod, and its small cell, for all pictures. Each state has its own shape, so colour is never the only sign.
+// The tile of a pod, and its small cell, for all pictures. Each state has its own shape, so colour is never the only
+// sign.
 import type { Look, PodState } from '../diagram-types.ts';
 import { grown } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
@@ -72,7 +73,9 @@ export function paintTileIn(pen: Pen, box: Box, tile: Tile, prefix = 'kl'): void
   const radius = box.width * 0.27;
   const glows = look !== undefined && state === 'ready' && !isOld && !pen.isGrey;
   if (glows)
-    pen.raw(`<rect ${placeOf(grown({ ...box, y: box.y + 1 }, 9))} fill="url(#${prefix}-glow${look.colour})" pointer-events="none"/>`);
+    pen.raw(
+      `<rect ${placeOf(grown({ ...box, y: box.y + 1 }, 9))} fill="url(#${prefix}-glow${look.colour})" pointer-events="none"/>`,
+    );
   pen.rect(box, radius, formOf(tile).style);
   if (glows) pen.raw(`<rect ${placeOf(grown(box, -1))} rx="${short(radius - 1)}" fill="url(#${prefix}-gloss)"/>`);
   if (state === 'starting') pen.path(lowerHalf(grown(box, -1), radius - 1), { fill: 'starting', opacity: 0.45 });
@@ -99,7 +102,8 @@ function paintCellIn(pen: Pen, box: Box, tile: Tile): void {
   const { look, state } = tile;
   const { style, ink } = formOf(tile);
   if (state === 'failing') return pen.icon('cross', centreOf(box), ink, { size: box.width * 1.7, width: 2.3 });
-  if (state === 'waiting' || state === 'done') return pen.icon(FACES[state], centreOf(box), ink, { size: box.width * 1.35, width: 1.9 });
+  if (state === 'waiting' || state === 'done')
+    return pen.icon(FACES[state], centreOf(box), ink, { size: box.width * 1.35, width: 1.9 });
   const radius = box.width * 0.3;
   const isSystem = look === undefined && state === 'ready';
   pen.rect(box, radius, isSystem ? { fill: 'quiet' } : { ...style, width: 1, dashes: style.dashes && '1.5 1.5' });

@@ -52,7 +52,11 @@ export function lineSamples(measure: Measure): readonly Sample[] {
   const line = (style: Style): string => svgOf(measure, 48, 16, (pen) => pen.path('M2 8h44', style));
   return [
     { title: 'solid', text: 'Requests took this way.', svg: line({ stroke: 'line1', width: 1.5 }) },
-    { title: 'dotted', text: 'Only a setting names this call.', svg: line({ stroke: 'line1', width: 1.8, dashes: DOTS }) },
+    {
+      title: 'dotted',
+      text: 'Only a setting names this call.',
+      svg: line({ stroke: 'line1', width: 1.8, dashes: DOTS }),
+    },
     { title: 'red', text: 'Its requests fail.', svg: line({ stroke: 'bad', width: 2 }) },
   ];
 }

@@ -1,4 +1,5 @@
-// The shape of each kind of object. A kind has the same shape in every picture and at every size. `pod-tile.ts` draws pods.
+// The shape of each kind of object. A kind has the same shape in every picture and at every size. `pod-tile.ts` draws
+// pods.
 import { grown } from '../layout/boxes.ts';
 import type { Box, Point } from '../layout-types.ts';
 import { pair, short } from '../paint/geometry.ts';
@@ -39,7 +40,9 @@ export const ABSENT = { fill: 'paper', stroke: 'edge', dashes: '4 3' } as const 
 /** How far the back card of a stack rises above its box. */
 export const STACK_RISE = 4;
 
-const BY_KIND = new Map(Object.entries(SHAPES).flatMap(([shape, { kinds }]) => kinds.map((kind) => [kind, shape as Shape] as const)));
+const BY_KIND = new Map(
+  Object.entries(SHAPES).flatMap(([shape, { kinds }]) => kinds.map((kind) => [kind, shape as Shape] as const)),
+);
 
 export function shapeOf(kind: string): Shape {
   return BY_KIND.get(kind) ?? 'box';
@@ -69,7 +72,12 @@ export function paintShape(pen: Pen, shape: Shape, box: Box, style: Style): void
 /** The part of the box in which a text does not touch the outline. */
 export function textArea(shape: Shape, box: Box): Box {
   const end = Math.min(14, Math.max(6, box.height / 3));
-  const sides: Partial<Record<Shape, readonly [number, number]>> = { pill: [end, end], signpost: [6, end], page: [6, 10], ticket: [9, 9] };
+  const sides: Partial<Record<Shape, readonly [number, number]>> = {
+    pill: [end, end],
+    signpost: [6, end],
+    page: [6, 10],
+    ticket: [9, 9],
+  };
   const [left, right] = sides[shape] ?? [6, 6];
   return { ...box, x: box.x + left, width: box.width - left - right };
 }
@@ -115,7 +123,8 @@ export function paintHexagon(
   });
   const outline = `M${corners.join('L')}z`;
   if (strength === 'absent') pen.path(outline, { fill: 'paper', stroke: ink, dashes: '2 2.5' });
-  else if (strength !== 'faint') pen.path(outline, { fill: ink, stroke: ink, width: 3, ...(strength === 'calm' && { opacity: 0.17 }) });
+  else if (strength !== 'faint')
+    pen.path(outline, { fill: ink, stroke: ink, width: 3, ...(strength === 'calm' && { opacity: 0.17 }) });
   const iconInks = { acting: 'onRole', normal: 'onRole', calm: ink, absent: ink, faint: 'edge' } as const;
   pen.icon(icon, centre, iconInks[strength], { size: size * 0.64, width: 1.65 });
 }

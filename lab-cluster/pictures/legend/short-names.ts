@@ -1,4 +1,5 @@
-// Chooses the part of a name that "…" replaces. The state of the view has only whole names; they are shortened when they are drawn.
+// Chooses the part of a name that "…" replaces. The state of the view has only whole names; they are shortened when
+// they are drawn.
 import type { Measure } from '../layout-types.ts';
 import { firstThatFits, type Run, shortened } from '../paint/words.ts';
 
@@ -28,7 +29,8 @@ const MAX_LETTERS = 40;
 
 /**
  * The forms of a name, the longest first: `web-65c4cf84c4-5g6g7`, `web-…-5g6g7`, and inside its workload `…-5g6g7`.
- * Elsewhere, the ellipsis of a pod's name grows into a long start: `checkou…-5g6g7`. If none fits, the whole name loses its end.
+ * Elsewhere, the ellipsis of a pod's name grows into a long start: `checkou…-5g6g7`. If none fits, the whole name loses
+ * its end.
  */
 export function nameForms(name: string, place: NamePlace = 'alone'): readonly string[] {
   const usual = withShortNames(name);
@@ -38,7 +40,8 @@ export function nameForms(name: string, place: NamePlace = 'alone'): readonly st
   const [, start = '', end] = GENERATED.exec(usual) ?? [];
   // The ellipsis must stand for something: the hash, or at least one letter.
   const longest = usual.includes('…') ? start.length : start.length - 1;
-  for (let kept = Math.min(longest, MAX_LETTERS); kept >= MIN_LETTERS; kept--) forms.push(`${start.slice(0, kept)}…${end}`);
+  for (let kept = Math.min(longest, MAX_LETTERS); kept >= MIN_LETTERS; kept--)
+    forms.push(`${start.slice(0, kept)}…${end}`);
   return forms;
 }
 
@@ -68,12 +71,16 @@ export function shortKind(kind: string): string {
 
 /** Each second piece is shown in the code font: a text in backticks, an address, or the generated name of a pod. */
 export function splitAtCode(text: string): readonly string[] {
-  return text.split(/(`[^`]+`|\b\d+\.\d+\.\d+\.\d+(?::\d+)?\b|\b[a-z0-9]+(?:-[a-z0-9]+)*-[bcdfghjklmnpqrstvwxz2456789]{5}\b)/);
+  return text.split(
+    /(`[^`]+`|\b\d+\.\d+\.\d+\.\d+(?::\d+)?\b|\b[a-z0-9]+(?:-[a-z0-9]+)*-[bcdfghjklmnpqrstvwxz2456789]{5}\b)/,
+  );
 }
 
 export function shortName(name: string): ShortName {
   const found = [...name.matchAll(hash)].at(-1);
-  return found === undefined ? cut(name, name.length, name.length) : cut(name, found.index, found.index + found[0].length);
+  return found === undefined
+    ? cut(name, name.length, name.length)
+    : cut(name, found.index, found.index + found[0].length);
 }
 
 /** True if the user typed the name as the view shows it, with or without its "…". */

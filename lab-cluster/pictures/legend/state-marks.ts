@@ -16,7 +16,9 @@ export function paintStateMark(pen: Pen, state: ObjectState, centre: Point, radi
   pen.disc(centre, inner, { fill: 'paper', stroke: line, width: 1.4 });
   switch (state) {
     case 'starting':
-      return pen.path(`M${pair({ x: centre.x - inner, y: centre.y })}a${inner} ${inner} 0 0 0 ${2 * inner} 0z`, { fill: line });
+      return pen.path(`M${pair({ x: centre.x - inner, y: centre.y })}a${inner} ${inner} 0 0 0 ${2 * inner} 0z`, {
+        fill: line,
+      });
     case 'waiting':
       return pen.icon('hourglass', centre, text, { size: radius * 1.25, width: 1.9 });
     case 'stopping': {

@@ -16,9 +16,14 @@ test.each<[string, Partial<PodFacts>, string]>([
 
 test('each state has its own mark, also without colours', () => {
   const states = Object.keys(STATES) as ObjectState[];
-  expect(new Set(states.map((state) => stateMarkSvg(state).replaceAll(/ class="[^"]*"/g, ''))).size).toBe(states.length);
+  expect(new Set(states.map((state) => stateMarkSvg(state).replaceAll(/ class="[^"]*"/g, ''))).size).toBe(
+    states.length,
+  );
 });
 
 test('a reason follows the word, unless it only repeats it', () => {
-  expect([stateWords('failing', 'OOMKilled'), stateWords('failing', 'Failing')]).toEqual([['failing: OOMKilled', 'failing'], ['failing']]);
+  expect([stateWords('failing', 'OOMKilled'), stateWords('failing', 'Failing')]).toEqual([
+    ['failing: OOMKilled', 'failing'],
+    ['failing'],
+  ]);
 });

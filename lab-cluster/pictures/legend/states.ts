@@ -1,4 +1,5 @@
-// The states that an object can have, each with one word, one colour and one mark. Every picture, the tree and the CodeLenses use this table.
+// The states that an object can have, each with one word, one colour and one mark. Every picture, the tree and the
+// CodeLenses use this table.
 
 export type ObjectState = 'ready' | 'starting' | 'waiting' | 'failing' | 'stopping' | 'done' | 'assumed';
 
@@ -54,7 +55,13 @@ export function podState({ health, terminating, isBlocked, hasFailed, lost }: Po
 }
 
 /** The state of a step that did not get through. A pod without a node has not failed: it waits. */
-export function stepState({ isFailed, subject }: { readonly isFailed?: true; readonly subject?: { readonly kind: string } }) {
+export function stepState({
+  isFailed,
+  subject,
+}: {
+  readonly isFailed?: true;
+  readonly subject?: { readonly kind: string };
+}) {
   if (!isFailed) return undefined;
   return subject?.kind === 'scheduling' ? 'waiting' : 'failing';
 }

@@ -19,7 +19,14 @@ export function shadesOf(tone: Tone): Shades {
     case 'good':
       return { line: 'ok', solid: 'okText', text: 'okText', face: 'okSoft', soft: 'okSoft', rim: 'okRim' };
     case 'starting':
-      return { line: 'starting', solid: 'starting', text: 'startingText', face: 'startingSoft', soft: 'startingSoft', rim: 'startingRim' };
+      return {
+        line: 'starting',
+        solid: 'starting',
+        text: 'startingText',
+        face: 'startingSoft',
+        soft: 'startingSoft',
+        rim: 'startingRim',
+      };
     case 'warn':
       return { line: 'warn', solid: 'warnText', text: 'warnText', face: 'warnFace', soft: 'warnSoft', rim: 'warnRim' };
     case 'bad':

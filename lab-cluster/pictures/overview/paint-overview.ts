@@ -27,7 +27,12 @@ export function paintOverview(overview: Overview, { width, height }: Pick<Box, '
   const nodeWidth = (width - 2 * margin + gap) / nodes.length - gap;
   const start = { x: Math.round(width / 2), y: serviceTop + PILL };
   const pods = nodes.flatMap((node, place) => {
-    const frame = boxAt(Math.round(margin + place * (nodeWidth + gap)), height - margin - nodeHeight, Math.round(nodeWidth), nodeHeight);
+    const frame = boxAt(
+      Math.round(margin + place * (nodeWidth + gap)),
+      height - margin - nodeHeight,
+      Math.round(nodeWidth),
+      nodeHeight,
+    );
     paintNode(pen, node, frame, frame.y + padding + TILE);
     const own = overview.pods.filter((pod) => pod.node === node.name);
     const pitch = Math.floor(Math.min(TILE + gap, (frame.width - 4) / own.length));
@@ -41,11 +46,16 @@ export function paintOverview(overview: Overview, { width, height }: Pick<Box, '
   const hue = look?.colour ?? 0;
   for (const { way, isEndpoint } of pods) if (isEndpoint) pen.path(way, { stroke: `soft${hue}`, width: 2 });
   if (overview.hasVisitors === true && spacing === ROOMY) {
-    pen.path(`M${pair({ x: start.x, y: margin + PILL })}V${serviceTop - 2}l-2.5-4h5l-2.5 4`, { stroke: 'edge', fill: 'edge', width: 1.5 });
+    pen.path(`M${pair({ x: start.x, y: margin + PILL })}V${serviceTop - 2}l-2.5-4h5l-2.5 4`, {
+      stroke: 'edge',
+      fill: 'edge',
+      width: 1.5,
+    });
     paintPill(pen, { x: start.x, y: margin }, ['outside', 'edge'], [strong('Visitors')]);
   }
   const kind: Run = { text: ' Service', ink: 'muted', size: 13 };
-  if (service !== undefined) paintPill(pen, { x: start.x, y: serviceTop }, ['service', `line${hue}`], [strong(service), kind]);
+  if (service !== undefined)
+    paintPill(pen, { x: start.x, y: serviceTop }, ['service', `line${hue}`], [strong(service), kind]);
   return { markup: pen.markup, pods };
 }
 

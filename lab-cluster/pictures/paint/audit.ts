@@ -1,4 +1,5 @@
-// Checks a painted picture without a browser: nothing covers a text, no text leaves its box, and notes lie in free space.
+// Checks a painted picture without a browser: nothing covers a text, no text leaves its box, and notes lie in free
+// space.
 import { BoxIndex, grown, overlaps } from '../layout/boxes.ts';
 import { contains } from './geometry.ts';
 import type { PaintedText, Part } from './scene.ts';
@@ -18,7 +19,9 @@ export function audit(parts: readonly Part[]): readonly string[] {
     part.texts.flatMap((own) => {
       const box = grown(own.box, -SLACK);
       const others = [
-        ...[...texts.overlapping(box)].flatMap(([text, owner]) => (text === own ? [] : [`"${text.text}" of ${owner.key}`])),
+        ...[...texts.overlapping(box)].flatMap(([text, owner]) =>
+          text === own ? [] : [`"${text.text}" of ${owner.key}`],
+        ),
         ...[...solids.overlapping(box)].flatMap((owner) => (owner === part ? [] : [owner.key])),
       ];
       return [...faultsWithin(part, own), ...others.map((other) => `overlaps ${other}`)].map(
@@ -34,7 +37,9 @@ function faultsWithin({ role, solids }: Part, text: PaintedText): readonly strin
   const box = grown(text.box, -SLACK);
   const home = solids.findLast((solid) => contains(solid, box));
   if (home === undefined) return ['leaves its box'];
-  return role === 'card' && solids.slice(1).some((mark) => mark !== home && overlaps(mark, box)) ? ['lies under a mark of its card'] : [];
+  return role === 'card' && solids.slice(1).some((mark) => mark !== home && overlaps(mark, box))
+    ? ['lies under a mark of its card']
+    : [];
 }
 
 /** The leader of a note may cross a line, so only its first solid, the balloon, counts. */

@@ -1,4 +1,5 @@
-// The beads on calls with real traffic. They are dashes of length 0 in one group, so one animation on one layer moves them all.
+// The beads on calls with real traffic. They are dashes of length 0 in one group, so one animation on one layer moves
+// them all.
 import { listsBy } from '../layout/lists.ts';
 import { isCall } from '../line-key.ts';
 import { lengthOf, pieceOf, rounded } from './geometry.ts';
@@ -18,7 +19,10 @@ export function beadParts(situation: Situation, lines: readonly ShownLine[]): re
   const pen = new Pen(situation.measure);
   pen.group({ className: 'kl-beads' }, () => {
     // Dashes begin anew with each piece of a path, so the beads of one caller coincide on its trunk.
-    for (const alike of listsBy(busy, ({ line, ink }) => `${ink} ${spacingOf(traffic[line.key]?.perSecond)}`).values()) {
+    for (const alike of listsBy(
+      busy,
+      ({ line, ink }) => `${ink} ${spacingOf(traffic[line.key]?.perSecond)}`,
+    ).values()) {
       const steps = alike.map(({ trunk }) => rounded(pieceOf(trunk, 0, lengthOf(trunk) - 7)));
       pen.path(steps.join(''), {
         stroke: alike[0]?.ink,

@@ -1,5 +1,5 @@
-// The small texts beside lines and cards: rates, the names of small pills, the settings that name calls, and why a card is dashed.
-// Each takes free space or is left out.
+// The small texts beside lines and cards: rates, the names of small pills, the settings that name calls, and why a card
+// is dashed. Each takes free space or is left out.
 import type { Card, LineTraffic } from '../diagram-types.ts';
 import { grown, moved } from '../layout/boxes.ts';
 import { callersText, DESCRIBED, LARGE_PILL } from '../layout/card-sizes.ts';
@@ -37,7 +37,10 @@ export function rateParts(situation: Situation, paper: Paper): readonly Part[] {
     const own = pieceOf(shown.trunk, shown.shared, Infinity);
     const counts = { ...traffic, isDoubtful: doubtful.has(shown.line.to) };
     // A small pill is so short that a text beside it still belongs to its line.
-    const pill = traffic.failed === 0 ? [situation.placed.get(shown.line.to) ?? []].flat().filter(({ form }) => form === 'small-pill') : [];
+    const pill =
+      traffic.failed === 0
+        ? [situation.placed.get(shown.line.to) ?? []].flat().filter(({ form }) => form === 'small-pill')
+        : [];
     const found = ratePart(situation, paper, shown.line.key, counts, (width, height) => [
       ...spotsBeside(own, width, height, 6),
       ...pill.flatMap((box) => spotsAround(box, width, height)),
@@ -129,14 +132,21 @@ function rateHover({ failed, total, failure }: LineTraffic): string {
 }
 
 /** The rate of failing calls in several short lines, for a gap beside their target. */
-function narrowRatePart({ measure }: Situation, paper: Paper, target: PlacedCard, traffic: LineTraffic): readonly Part[] {
+function narrowRatePart(
+  { measure }: Situation,
+  paper: Paper,
+  target: PlacedCard,
+  traffic: LineTraffic,
+): readonly Part[] {
   const [rate, share] = rateWords({ ...traffic, failure: '' });
   const words = share.split(/ (?=fail)/);
   for (const texts of [[rate, share], [rate, ...words], words]) {
     const rows = texts.map((text): readonly Run[] => [{ text, ink: 'badText' }]);
     const width = Math.ceil(most(rows, (runs) => widthOf(measure, runs)) / 2) * 2;
     const spots = spotsAround(target, width, 14 * rows.length);
-    const shifted = [0, 6, -6].flatMap((down) => [0, 3, -3, 8, -8].flatMap((right) => spots.map((spot) => moved(spot, right, down))));
+    const shifted = [0, 6, -6].flatMap((down) =>
+      [0, 3, -3, 8, -8].flatMap((right) => spots.map((spot) => moved(spot, right, down))),
+    );
     const box = firstFree(paper, shifted, 'text');
     if (box === undefined) continue;
     const pen = new Pen(measure);
@@ -163,7 +173,10 @@ function paintShare(pen: Pen, bar: Box, share: number): void {
 /** The setting that names a call stands beside it if the call is broken or selected, and at the level Labels. */
 export function settingParts(situation: Situation, paper: Paper): readonly Part[] {
   return paper.lines.flatMap(({ line, trunk, shared, isBroken, isFaded, isGrey }) => {
-    const isWanted = isBroken || situation.selected === line.from || (situation.layout.level === 'labels' && line.evidence === 'named');
+    const isWanted =
+      isBroken ||
+      situation.selected === line.from ||
+      (situation.layout.level === 'labels' && line.evidence === 'named');
     if (!isWanted || line.label === '' || line.role === 'selects' || isFaded || isGrey) return [];
     const runs: readonly Run[] = [{ text: line.label, face: 'mono', ink: 'muted' }];
     const own = pieceOf(trunk, shared, Infinity);
@@ -203,7 +216,13 @@ export function serviceNameParts(situation: Situation, paper: Paper): readonly P
     ] as const;
     for (const [spotsFor, forms] of attempts) {
       for (const runs of forms) {
-        const parts = textPart(situation, paper, `name ${card.key}`, runs, spotsFor(widthOf(measure, runs), pill, workload));
+        const parts = textPart(
+          situation,
+          paper,
+          `name ${card.key}`,
+          runs,
+          spotsFor(widthOf(measure, runs), pill, workload),
+        );
         if (parts.length > 0) return parts;
       }
     }
@@ -241,20 +260,34 @@ export function presenceParts(situation: Situation, paper: Paper): readonly Part
 }
 
 /** Longest first. */
-function presenceWords({ diagram, hidesCauses, linesTo, layout, placed, traffic }: Situation, card: Card): readonly string[] {
+function presenceWords(
+  { diagram, hidesCauses, linesTo, layout, placed, traffic }: Situation,
+  card: Card,
+): readonly string[] {
   if (card.presence === 'missing' && !hidesCauses) {
     const isUncalled =
-      diagram.source === 'cluster' && linesTo.get(card.key)?.every(({ key, evidence }) => evidence === 'named' && !traffic?.[key]?.total);
-    return [...(isUncalled && card.role === 'service' ? [`no such ${card.kind}, never called`] : []), `no such ${card.kind}`];
+      diagram.source === 'cluster' &&
+      linesTo.get(card.key)?.every(({ key, evidence }) => evidence === 'named' && !traffic?.[key]?.total);
+    return [
+      ...(isUncalled && card.role === 'service' ? [`no such ${card.kind}, never called`] : []),
+      `no such ${card.kind}`,
+    ];
   }
   if (layout.level === 'names') return [];
   if (card.presence === 'elsewhere') return ['not in these files'];
-  if (diagram.source === 'files' && card.presence === 'exists' && card.role === 'workload') return ['already in the cluster'];
+  if (diagram.source === 'files' && card.presence === 'exists' && card.role === 'workload')
+    return ['already in the cluster'];
   const box = placed.get(card.key);
   return card.kind === 'Pod' && box?.form === 'row' && box.height < DESCRIBED.row ? ['Pod'] : [];
 }
 
-function textPart({ measure }: Situation, paper: Paper, key: string, runs: readonly Run[], spots: readonly Box[]): readonly Part[] {
+function textPart(
+  { measure }: Situation,
+  paper: Paper,
+  key: string,
+  runs: readonly Run[],
+  spots: readonly Box[],
+): readonly Part[] {
   const box = firstFree(paper, spots, 'text');
   if (box === undefined) return [];
   const pen = new Pen(measure);
@@ -272,7 +305,9 @@ function taken({ space }: Paper, pen: Pen, box: Box, key: string): Part {
 /** Bare text also avoids the borders of frames. */
 function firstFree({ space, area }: Paper, spots: readonly Box[], what: 'text' | 'body'): Box | undefined {
   return spots.find(
-    (box) => contains(area, box) && !space.some(grown(box, what === 'text' ? 2.5 : 1.5), (kind) => what === 'text' || kind !== 'border'),
+    (box) =>
+      contains(area, box) &&
+      !space.some(grown(box, what === 'text' ? 2.5 : 1.5), (kind) => what === 'text' || kind !== 'border'),
   );
 }
 
@@ -281,7 +316,9 @@ function spotsBeside(path: Path, width: number, height: number, gap: number): re
   const segments = [...segmentsOf(path)].sort(([a, b], [c, d]) => distance(c, d) - distance(a, b));
   return segments.flatMap(([start, end]) => {
     const half = distance(start, end) / 2;
-    const shifts = [0, -8, 8, -20, 20, -40, 40, -70, 70, -110, 110, -170, 170, -12, 12].filter((shift) => Math.abs(shift) < half);
+    const shifts = [0, -8, 8, -20, 20, -40, 40, -70, 70, -110, 110, -170, 170, -12, 12].filter(
+      (shift) => Math.abs(shift) < half,
+    );
     return shifts.flatMap((shift) => {
       const { x, y }: Point = towards(start, end, half + shift);
       const corners =

@@ -20,13 +20,15 @@ export function paintMarks(pen: Pen, situation: Situation, card: Card, box: Plac
   const isLow = box.form !== 'card';
   const y = box.y - TAG_RISE - (hasFence(card) ? 4 : isLow ? 2 : 1);
   let right = box.x + box.width - 8;
-  if (card.assumed.length > 0 && !isMarkedElsewhere(situation, card)) right = paintAssumed(pen, situation, card, box) - GAP;
+  if (card.assumed.length > 0 && !isMarkedElsewhere(situation, card))
+    right = paintAssumed(pen, situation, card, box) - GAP;
   // A line may enter from above. The tags then stay to its right.
   let left = box.x + (isLow ? 22 : 4);
   const isCrossed = (from: number): boolean =>
     situation.occupied.some(boxAt(from - 3, y, right - from + 3, 8), (key) => situation.lines.has(key));
   const narrowest = card.tags.length * (HEIGHT + GAP) - GAP;
-  while (card.tags.length > 0 && right - left > narrowest && isCrossed(left)) left = Math.min(left + 6, right - narrowest);
+  while (card.tags.length > 0 && right - left > narrowest && isCrossed(left))
+    left = Math.min(left + 6, right - narrowest);
   const room = right - left;
   const tags = card.tags.slice(0, Math.max(1, Math.floor((room + GAP) / (HEIGHT + GAP))));
   let spare = room - tags.length * (HEIGHT + GAP) + GAP;
@@ -44,13 +46,25 @@ export function paintMarks(pen: Pen, situation: Situation, card: Card, box: Plac
     const isBad = situation.problems.some(({ object }) => object === tag.key);
     const others = index === tags.length - 1 ? card.tags.slice(tags.length).map(({ text }) => `; also ${text}`) : [];
     pen.target(
-      { kind: 'tag', key: tag.key, label: `${KINDS[tag.role]} ${tag.key.split('/').at(-1)}: ${tag.text}${others.join('')}`, box: pill },
+      {
+        kind: 'tag',
+        key: tag.key,
+        label: `${KINDS[tag.role]} ${tag.key.split('/').at(-1)}: ${tag.text}${others.join('')}`,
+        box: pill,
+      },
       () => {
         pen.hitArea(pill);
         const isSelected = situation.selected === tag.key;
-        pen.rect(pill, HEIGHT / 2, { fill: 'paper', stroke: isSelected ? 'strong' : isBad ? 'bad' : 'quiet', width: isSelected ? 2 : 1 });
+        pen.rect(pill, HEIGHT / 2, {
+          fill: 'paper',
+          stroke: isSelected ? 'strong' : isBad ? 'bad' : 'quiet',
+          width: isSelected ? 2 : 1,
+        });
         const hasText = pill.width > HEIGHT;
-        pen.icon(tag.role, { x: pill.x + (hasText ? 10.5 : 9), y: y + 9 }, isBad ? 'bad' : 'muted', { size: 13, width: 1.5 });
+        pen.icon(tag.role, { x: pill.x + (hasText ? 10.5 : 9), y: y + 9 }, isBad ? 'bad' : 'muted', {
+          size: 13,
+          width: 1.5,
+        });
         if (hasText) pen.text([{ text: tag.text }], pill.x + 20, y + 9);
       },
     );
@@ -61,7 +75,9 @@ export function paintMarks(pen: Pen, situation: Situation, card: Card, box: Plac
 
 /** A Service and its workload need only one mark. The hover of the Service has its own sentences. */
 export function isMarkedElsewhere({ linesFrom, cards }: Situation, card: Card): boolean {
-  return (linesFrom.get(card.key) ?? []).some(({ role, to }) => role === 'selects' && (cards.get(to)?.assumed.length ?? 0) > 0);
+  return (linesFrom.get(card.key) ?? []).some(
+    ({ role, to }) => role === 'selects' && (cards.get(to)?.assumed.length ?? 0) > 0,
+  );
 }
 
 /** Returns its left edge. */
@@ -71,7 +87,9 @@ function paintAssumed(pen: Pen, situation: Situation, card: Card, box: PlacedCar
   const avoidsCards = (place: Box): boolean =>
     !situation.occupied.some(grown(place, -1.5), (key) => key !== card.key && situation.placed.has(key));
   const mark = places.find(isFree) ?? places.find(avoidsCards) ?? places[0];
-  pen.group({ hover: ['Assumed:', ...card.assumed].join('\n') }, () => paintStateMark(pen, 'assumed', centreOf(mark), mark.width / 2));
+  pen.group({ hover: ['Assumed:', ...card.assumed].join('\n') }, () =>
+    paintStateMark(pen, 'assumed', centreOf(mark), mark.width / 2),
+  );
   pen.solids.push(mark);
   return mark.x;
 }
@@ -81,7 +99,12 @@ function assumedPlaces(box: PlacedCard): readonly [Box, ...Box[]] {
   const right = box.x + box.width;
   const small = (x: number, y: number): Box => boxAt(x, y, 14, 14);
   if (box.form === 'small-pill')
-    return [small(box.x - 3, box.y - 13), small(box.x - 3, box.y + 13), small(box.x - 12, box.y - 7), small(box.x - 13, box.y)];
+    return [
+      small(box.x - 3, box.y - 13),
+      small(box.x - 3, box.y + 13),
+      small(box.x - 12, box.y - 7),
+      small(box.x - 13, box.y),
+    ];
   if (box.height < CARD) return [small(right - 9, box.y - (box.height < ROW ? 8 : 7)), small(right - 6, box.y - 3)];
   const inset = box.form === 'pill' ? 10 : 0;
   return [boxAt(right - 10 - inset, box.y - 7, 16, 16), small(right - 7, box.y - 3)];

@@ -21,7 +21,9 @@ interface Head {
 export function paintHead(pen: Pen, card: Card, line: Box, { iconInk, size = 12, asides = [] }: Head): readonly Run[] {
   const y = line.y + line.height / 2;
   const isAbsent = card.presence === 'missing' || card.presence === 'elsewhere';
-  const name: Run = isAbsent ? { text: card.name, ink: 'muted' } : { text: card.name, ink: 'strong', face: 'strong', size };
+  const name: Run = isAbsent
+    ? { text: card.name, ink: 'muted' }
+    : { text: card.name, ink: 'strong', face: 'strong', size };
   pen.icon(iconOf(card), { x: line.x + 8, y }, iconInk);
   const used = pen.text(nameRuns(pen, card, name, line.width - 22), line.x + 22, y);
   const aside = firstThatFits(pen.measure, asides, line.width - 22 - used - 6);

@@ -11,7 +11,9 @@ const PRESENCE = { exists: '', planned: 'not applied yet', missing: 'does not ex
 export function cardLines(situation: Situation, card: Card): readonly string[] {
   const { kind, name, namespace, workload, labels } = card;
   const title =
-    card.role === 'outside' ? name : `${kind} ${name}${situation.layout.frames.length > 0 && namespace !== '' ? ` in ${namespace}` : ''}`;
+    card.role === 'outside'
+      ? name
+      : `${kind} ${name}${situation.layout.frames.length > 0 && namespace !== '' ? ` in ${namespace}` : ''}`;
   const callers = card.role === 'service' ? situation.placed.get(card.key)?.users : undefined;
   return [
     title,
@@ -23,7 +25,9 @@ export function cardLines(situation: Situation, card: Card): readonly string[] {
     callers === undefined ? '' : callersText(callers),
     labels.length === 0 ? '' : `${card.role === 'service' ? 'selects' : 'labels'} ${labels.join(', ')}`,
     ...(card.images ?? []).map((image) => `image ${image}`),
-    ...(situation.problemsOf.get(card.key) ?? []).map((problem) => `${upperFirst(problemState(situation, problem))}: ${problem.title}`),
+    ...(situation.problemsOf.get(card.key) ?? []).map(
+      (problem) => `${upperFirst(problemState(situation, problem))}: ${problem.title}`,
+    ),
   ].filter((line) => line !== '');
 }
 

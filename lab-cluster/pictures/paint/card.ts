@@ -20,10 +20,12 @@ export function cardPart(situation: Situation, card: Card, box: PlacedCard): Par
 }
 
 function inputsOf(situation: Situation, card: Card): readonly unknown[] {
-  const { layout, measure, diagram, hidesCauses, selected, problems, problemsOf, problemsOnLine, linesTo, linesFrom } = situation;
+  const { layout, measure, diagram, hidesCauses, selected, problems, problemsOf, problemsOnLine, linesTo, linesFrom } =
+    situation;
   const isOwn = ({ key }: { readonly key: string }): boolean => key === selected;
   const isSelected =
-    selected && (isOwn(card) || card.standsFor?.includes(selected) || card.tags.some(isOwn) || card.workload?.pods.some(isOwn));
+    selected &&
+    (isOwn(card) || card.standsFor?.includes(selected) || card.tags.some(isOwn) || card.workload?.pods.some(isOwn));
   const inputs: unknown[] = [card, layout, measure, diagram.source, hidesCauses, isSelected ? selected : ''];
   inputs.push(situation.filteredOut.has(card.key), isMarkedElsewhere(situation, card));
   for (const problem of problemsOf.get(card.key) ?? []) inputs.push(problem, problemState(situation, problem));
@@ -48,12 +50,17 @@ function paintCard(situation: Situation, card: Card, box: PlacedCard): Part {
     else if (style.fill !== 'paper' && shape !== 'signpost' && !pen.isGrey) pen.shadow(box, radius);
     paintShape(pen, shape, box, style);
     const isSelected = situation.selected === card.key || card.standsFor?.includes(situation.selected ?? '');
-    if (isSelected) paintShape(pen, outlineOf(shape), grown(box, shape === 'stack' ? 6 : 4), { stroke: 'strong', width: 2 });
+    if (isSelected)
+      paintShape(pen, outlineOf(shape), grown(box, shape === 'stack' ? 6 : 4), { stroke: 'strong', width: 2 });
     if (card.workload === undefined) paintObjectCard(pen, situation, card, box);
     else paintWorkload(pen, { situation, card, facts: card.workload, box });
   });
   paintMarks(pen, situation, card, box);
-  const label = [...lines, ...card.tags.map((tag) => tag.text), ...(card.assumed.length > 0 ? ['partly assumed'] : [])].join(', ');
+  const label = [
+    ...lines,
+    ...card.tags.map((tag) => tag.text),
+    ...(card.assumed.length > 0 ? ['partly assumed'] : []),
+  ].join(', ');
   return pen.part({ key: `card ${card.key}`, role: 'card', label, object: card.key });
 }
 

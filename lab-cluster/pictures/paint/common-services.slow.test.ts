@@ -42,13 +42,19 @@ describe('a Service with many callers', () => {
     expect(xOf('hub')).toBeLessThan(xOf('a0'));
   });
 
-  test.each(['names', 'pods', 'labels'] as const)('counts them at the level %s, and moves no card for the eighth', (level) => {
-    const wish = { ...WISH, level };
-    const before = layOut(crowd(7), wish);
-    const after = layOut(diagram, wish, before);
-    expect(after.cards.map((card) => ({ ...card, users: undefined }))).toEqual(before.cards);
-    expect([layOut(diagram, wish), after].map((each) => callerTexts(diagram, each))).toEqual([['called by 8'], ['called by 8']]);
-  });
+  test.each(['names', 'pods', 'labels'] as const)(
+    'counts them at the level %s, and moves no card for the eighth',
+    (level) => {
+      const wish = { ...WISH, level };
+      const before = layOut(crowd(7), wish);
+      const after = layOut(diagram, wish, before);
+      expect(after.cards.map((card) => ({ ...card, users: undefined }))).toEqual(before.cards);
+      expect([layOut(diagram, wish), after].map((each) => callerTexts(diagram, each))).toEqual([
+        ['called by 8'],
+        ['called by 8'],
+      ]);
+    },
+  );
 
   const traffic = (failed: number) => ({ [CALL]: { total: 60, failed, perSecond: 1, failure: '' } });
   const lines = diagram.lines.map((line) => (line.key === CALL ? { ...line, isBroken: true as const } : line));
@@ -59,6 +65,8 @@ describe('a Service with many callers', () => {
     ['the call of the selected caller', { selected: keyOf('a0') }, [CALL]],
   ])('shows %s', (_, scene, expected) => {
     const keys = paint({ diagram, layout, measure: WISH.measure, ...scene }).map(({ key }) => key);
-    expect(lines.filter(({ key, to }) => to === HUB && keys.includes(`line ${key}`)).map(({ key }) => key)).toEqual(expected);
+    expect(lines.filter(({ key, to }) => to === HUB && keys.includes(`line ${key}`)).map(({ key }) => key)).toEqual(
+      expected,
+    );
   });
 });

@@ -30,13 +30,26 @@ export function crossesOf(situation: Situation, lines: readonly ShownLine[]): re
         const card = situation.placed.get(key);
         return card !== undefined && overlaps(card, around(shown.breakAt, 11));
       });
-      return [{ problem, at: shown.breakAt, radius: isTight || situation.layout.level === 'names' ? 8 : 10, line: shown.route.points }];
+      return [
+        {
+          problem,
+          at: shown.breakAt,
+          radius: isTight || situation.layout.level === 'names' ? 8 : 10,
+          line: shown.route.points,
+        },
+      ];
     }
-    const card = [problem.card, problem.object, line?.from, line?.to].flatMap((key) => situation.placed.get(key ?? '') ?? [])[0];
+    const card = [problem.card, problem.object, line?.from, line?.to].flatMap(
+      (key) => situation.placed.get(key ?? '') ?? [],
+    )[0];
     if (card === undefined) return [];
     const inset = card.form === 'pill' ? Math.round(card.height / 9) : -1;
     return [
-      { problem, at: card.form === 'small-pill' ? centreOf(card) : { x: card.x + inset, y: card.y + Math.max(-1, inset - 4) }, radius: 8 },
+      {
+        problem,
+        at: card.form === 'small-pill' ? centreOf(card) : { x: card.x + inset, y: card.y + Math.max(-1, inset - 4) },
+        radius: 8,
+      },
     ];
   });
 }
@@ -49,12 +62,16 @@ export function crossParts(situation: Situation, crosses: readonly Cross[]): rea
     const { problem, at, radius } = first;
     const pen = new Pen(situation.measure);
     const state = problemState(situation, problem);
-    pen.group({ hover: together.map((cross) => cross.problem.sentence).join('\n'), data: ['problem', problem.key] }, () => {
-      pen.hitArea(around(at, radius));
-      if (state === 'failing') pen.rect(around(at, radius + (radius > 8 ? 6 : 3)), 16, { fill: 'badHalo', opacity: 0.25 });
-      if (radius > 8) pen.rect(around(at, radius + 2), 12, { fill: 'paper' });
-      paintStateMark(pen, state, at, radius);
-    });
+    pen.group(
+      { hover: together.map((cross) => cross.problem.sentence).join('\n'), data: ['problem', problem.key] },
+      () => {
+        pen.hitArea(around(at, radius));
+        if (state === 'failing')
+          pen.rect(around(at, radius + (radius > 8 ? 6 : 3)), 16, { fill: 'badHalo', opacity: 0.25 });
+        if (radius > 8) pen.rect(around(at, radius + 2), 12, { fill: 'paper' });
+        paintStateMark(pen, state, at, radius);
+      },
+    );
     pen.solids.push(around(at, radius));
     const label = `${upperFirst(state)}: ${together.map((cross) => cross.problem.title).join(' ')}`;
     return [pen.part({ key: `cross ${problem.key}`, role: 'cross', label, problem: problem.key })];

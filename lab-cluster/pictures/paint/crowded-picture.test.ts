@@ -26,8 +26,15 @@ const traffic = {
   [lineKey('outside', entrance)]: { total: 600, failed: 0, perSecond: 10, failure: '' },
   [lineKey(keyOf('frontend'), service)]: { total: 600, failed: 450, perSecond: 10, failure: 'refused' },
 };
-const parts = paint({ diagram, traffic, layout: layOut(diagram, ROOMS[0]), measure: ROOMS[0].measure, currentProblem: problem.key });
-const textsOf = (key: string) => parts.filter((part) => part.key.startsWith(key)).map(({ texts }) => texts.map(({ text }) => text));
+const parts = paint({
+  diagram,
+  traffic,
+  layout: layOut(diagram, ROOMS[0]),
+  measure: ROOMS[0].measure,
+  currentProblem: problem.key,
+});
+const textsOf = (key: string) =>
+  parts.filter((part) => part.key.startsWith(key)).map(({ texts }) => texts.map(({ text }) => text));
 
 test('the rates of the entrance and of the failing call stand beside their Services', () => {
   expect(textsOf('rate')).toEqual([['10/s'], ['10/s', '75 %', 'fail']]);

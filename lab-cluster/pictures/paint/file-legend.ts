@@ -21,7 +21,10 @@ const ROW = 28;
 
 const STATES: readonly PodState[] = ['failing', 'waiting', 'starting', 'stopping', 'done'];
 
-export function fileLegend(scene: Scene, width: number): { readonly markup: string; readonly width: number; readonly height: number } {
+export function fileLegend(
+  scene: Scene,
+  width: number,
+): { readonly markup: string; readonly width: number; readonly height: number } {
   const pen = new Pen(scene.measure);
   let [x, y, widest] = [0, ROW / 2, 0];
   for (const entry of [...lineEntries(scene), ...podEntries(scene), ...markEntries(scene), ...readyEntries(scene)]) {
@@ -122,6 +125,16 @@ function podEntries({ diagram, layout }: Scene): readonly Entry[] {
 
 function readyEntries({ diagram, layout }: Scene): readonly Entry[] {
   const shown = new Set(layout.cards.map(({ key }) => key));
-  const look = diagram.cards.find(({ key, workload }) => shown.has(key) && workload?.pods.some(({ state }) => state === 'ready'))?.look;
-  return look ? [{ text: 'ready pod', width: 22, paint: (pen, x, y) => paintTile(pen, { x, y: y - 11 }, { look, state: 'ready' }) }] : [];
+  const look = diagram.cards.find(
+    ({ key, workload }) => shown.has(key) && workload?.pods.some(({ state }) => state === 'ready'),
+  )?.look;
+  return look
+    ? [
+        {
+          text: 'ready pod',
+          width: 22,
+          paint: (pen, x, y) => paintTile(pen, { x, y: y - 11 }, { look, state: 'ready' }),
+        },
+      ]
+    : [];
 }

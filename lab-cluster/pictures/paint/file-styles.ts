@@ -1,4 +1,5 @@
-// The CSS of a saved picture. It has plain colours and single classes, so that programs other than browsers show it too.
+// The CSS of a saved picture. It has plain colours and single classes, so that programs other than browsers show it
+// too.
 import { inksOf, type Theme, WORKLOAD_COLOURS } from './inks.ts';
 import { TEXT_RULES } from './styles.ts';
 
@@ -36,8 +37,23 @@ const dark = {
 export const FILE_THEMES = {
   light,
   dark,
-  hc: { ...dark, isHighContrast: true, border: '#6fc3df', background: '#000000', foreground: '#ffffff', link: '#21a6ff', red: '#f48771' },
-  hcLight: { ...light, isHighContrast: true, border: '#0f4a85', foreground: '#292929', link: '#0f4a85', red: '#b5200d' },
+  hc: {
+    ...dark,
+    isHighContrast: true,
+    border: '#6fc3df',
+    background: '#000000',
+    foreground: '#ffffff',
+    link: '#21a6ff',
+    red: '#f48771',
+  },
+  hcLight: {
+    ...light,
+    isHighContrast: true,
+    border: '#0f4a85',
+    foreground: '#292929',
+    link: '#0f4a85',
+    red: '#b5200d',
+  },
 };
 
 export type FileTheme = keyof typeof FILE_THEMES | 'auto';
@@ -51,11 +67,15 @@ export function fileStyles(markup: string, theme: FileTheme): string {
   const rules = (kind: keyof typeof FILE_THEMES): string => {
     const inks = plainColours(FILE_THEMES[kind]);
     return used
-      .map((name) => `.${name}{${PROPERTIES[name.charAt(1)]}:${inks.get(name.slice(3))?.replace('transparent', 'none')}}`)
+      .map(
+        (name) => `.${name}{${PROPERTIES[name.charAt(1)]}:${inks.get(name.slice(3))?.replace('transparent', 'none')}}`,
+      )
       .join('');
   };
-  const fonts = '.kl-mono{font-family:"SF Mono",Menlo,Consolas,"JetBrains Mono","DejaVu Sans Mono","Liberation Mono",monospace}';
-  const colours = theme === 'auto' ? `${rules('light')}\n@media (prefers-color-scheme:dark){${rules('dark')}}` : rules(theme);
+  const fonts =
+    '.kl-mono{font-family:"SF Mono",Menlo,Consolas,"JetBrains Mono","DejaVu Sans Mono","Liberation Mono",monospace}';
+  const colours =
+    theme === 'auto' ? `${rules('light')}\n@media (prefers-color-scheme:dark){${rules('dark')}}` : rules(theme);
   return `${TEXT_RULES}${fonts}\n${colours}`;
 }
 

@@ -21,8 +21,14 @@ export function framePart(situation: Situation, frame: Frame): Part {
   const y = frame.y + (isFolded ? frame.height / 2 : FRAME_TITLE / 2 + 1);
   const indent = situation.isSaved ? 12 : 26;
   const count =
-    hidden > 0 ? pen.text([{ text: String(hidden), ink: 'badText', face: 'strong' }], frame.x + frame.width - 8, y, 'end') + 4 : 0;
-  const name = shortened(pen.measure, [{ text: namespace, ink: 'strong', face: 'strong' }], frame.width - indent - 6 - count);
+    hidden > 0
+      ? pen.text([{ text: String(hidden), ink: 'badText', face: 'strong' }], frame.x + frame.width - 8, y, 'end') + 4
+      : 0;
+  const name = shortened(
+    pen.measure,
+    [{ text: namespace, ink: 'strong', face: 'strong' }],
+    frame.width - indent - 6 - count,
+  );
   const handle = isFolded ? frame : boxAt(frame.x + 4, y - 12, indent + widthOf(pen.measure, name), 24);
   const label = `Namespace ${namespace}${isFolded ? ', folded' : ''}${hidden > 0 ? `, ${counted(hidden, 'problem')}` : ''}`;
   pen.target({ kind: 'fold', key: namespace, label, box: handle }, () => {

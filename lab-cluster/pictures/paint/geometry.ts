@@ -77,7 +77,13 @@ export function sharedLength(first: Path, second: Path): number {
   let shared = 0;
   for (const [index, [a, b]] of segmentsOf(first).entries()) {
     const [c, d] = [second[index], second[index + 1]];
-    if (c === undefined || d === undefined || distance(a, c) > 0.5 || distance(towards(a, b, 1), towards(c, d, 1)) > 0.6) break;
+    if (
+      c === undefined ||
+      d === undefined ||
+      distance(a, c) > 0.5 ||
+      distance(towards(a, b, 1), towards(c, d, 1)) > 0.6
+    )
+      break;
     shared += Math.min(distance(a, b), distance(c, d));
   }
   return shared;

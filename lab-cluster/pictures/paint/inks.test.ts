@@ -8,7 +8,14 @@ const hued = (name: string): string[] => HUES.slice(1).map((hue) => `${name}${hu
 const bodies = ['paper', 'frame', 'raised', 'requestFace', 'badFace', ...hued('face')];
 
 const ROLES = ['store', 'decide', 'run', 'traffic', 'human', 'lit'];
-const boxes = (role: string): string[] => ['plane', 'machine', `${role}Face`, `${role}Calm`, `${role}Bright`, `${role}Soft`];
+const boxes = (role: string): string[] => [
+  'plane',
+  'machine',
+  `${role}Face`,
+  `${role}Calm`,
+  `${role}Bright`,
+  `${role}Soft`,
+];
 
 const BACKGROUNDS: Readonly<Record<string, readonly string[]>> = {
   text: [...bodies, 'label', 'badLabel', ...hued('chip')],
@@ -52,7 +59,8 @@ describe('inks', () => {
     ({ fill, lightLine }) => {
       for (const colour of [fill, lightLine]) {
         const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
-        const degrees = (360 + (180 / Math.PI) * Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue)) % 360;
+        const degrees =
+          (360 + (180 / Math.PI) * Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue)) % 360;
         expect(degrees).toBeGreaterThan(190);
         expect(degrees).toBeLessThan(265);
       }

@@ -1,14 +1,19 @@
-// The named colours of the picture, as mixtures of a theme's few colours. The view mixes them in CSS, and a saved file in numbers.
+// The named colours of the picture, as mixtures of a theme's few colours. The view mixes them in CSS, and a saved file
+// in numbers.
 import type { Look } from '../diagram-types.ts';
 
 /** The colour of a workload. 0 is neutral. */
 export type Hue = 0 | Look['colour'];
 
-/** What a component is for. `lit` is the colour of a replay. No role is green, amber or red, because those mean state. */
+/**
+ * What a component is for. `lit` is the colour of a replay. No role is green, amber or red, because those mean state.
+ */
 export type Role = keyof typeof ROLE_COLOURS;
 
 export type Ink =
-  keyof ReturnType<typeof plainInks> | `${keyof ReturnType<typeof hueInks>}${Hue}` | `${Role}${keyof ReturnType<typeof roleInks>}`;
+  | keyof ReturnType<typeof plainInks>
+  | `${keyof ReturnType<typeof hueInks>}${Hue}`
+  | `${Role}${keyof ReturnType<typeof roleInks>}`;
 
 export interface Theme {
   readonly isLight: boolean;
@@ -30,7 +35,10 @@ export interface Theme {
   readonly mix: (first: string, percent: number, second: string) => string;
 }
 
-/** Only blues and violets: green, amber and red mean state, and magenta is traffic. Dark themes draw lines in the colour of the fill. */
+/**
+ * Only blues and violets: green, amber and red mean state, and magenta is traffic. Dark themes draw lines in the colour
+ * of the fill.
+ */
 export const WORKLOAD_COLOURS = {
   1: { name: 'sky', fill: '#2dd4ff', lightLine: '#007ca6' },
   2: { name: 'lavender', fill: '#d6ccff', lightLine: '#46308f' },
@@ -69,9 +77,11 @@ export function inksOf(theme: Theme): ReadonlyMap<string, string> {
 }
 
 function plainInks(theme: Theme) {
-  const { isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, green, border, mix } = theme;
+  const { isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, green, border, mix } =
+    theme;
   const rim = (colour: string): string => (isHighContrast ? colour : mix(colour, 58, background));
-  const tint = (colour: string, percent: number): string => (isHighContrast ? background : mix(colour, percent, background));
+  const tint = (colour: string, percent: number): string =>
+    isHighContrast ? background : mix(colour, percent, background);
   const strong = isHighContrast ? foreground : mix(foreground, isLight ? 50 : 45, isLight ? '#000000' : '#ffffff');
   const role = (name: Role): string => ROLE_COLOURS[name][isLight ? 'light' : 'dark'];
   const starting = isLight ? '#1668dc' : '#5aa9ff';
@@ -133,7 +143,8 @@ function plainInks(theme: Theme) {
 
 /** `Calm` and `Low` are for a part that is not involved, `Bright` and `Active` for the acting one. */
 function roleInks({ isLight, isHighContrast, background, activeBorder, mix }: Theme, colour: string, strong: string) {
-  const face = (share: number): string => (isHighContrast ? background : mix(colour, Math.round(share * (isLight ? 5 : 13)), background));
+  const face = (share: number): string =>
+    isHighContrast ? background : mix(colour, Math.round(share * (isLight ? 5 : 13)), background);
   const line = (percent: number): string => (isHighContrast ? colour : mix(colour, percent, background));
   return {
     '': colour,
@@ -151,7 +162,8 @@ function roleInks({ isLight, isHighContrast, background, activeBorder, mix }: Th
 }
 
 function hueInks({ isLight, isHighContrast, background, blue, mix }: Theme, fill: string, line: string) {
-  const faded = (colour: string, percent: number, instead: string): string => (isHighContrast ? instead : mix(colour, percent, background));
+  const faded = (colour: string, percent: number, instead: string): string =>
+    isHighContrast ? instead : mix(colour, percent, background);
   return {
     fill,
     line,

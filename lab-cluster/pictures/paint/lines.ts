@@ -53,7 +53,14 @@ const UNUSED: Stroke = { stroke: 'edge', width: 1.5, dashes: '3 4' };
 const GAP = 4.5;
 const TIP = 5;
 
-const VERBS = { enters: 'reaches', routes: 'routes to', selects: 'selects', calls: 'calls', needs: 'needs', owns: 'owns' };
+const VERBS = {
+  enters: 'reaches',
+  routes: 'routes to',
+  selects: 'selects',
+  calls: 'calls',
+  needs: 'needs',
+  owns: 'owns',
+};
 
 const rememberedPart = createMemory<Part>();
 const rememberedLength = createMemory<number>();
@@ -68,8 +75,12 @@ export function shownLines(situation: Situation): readonly ShownLine[] {
     const isBroken = situation.problemsOnLine.has(line.key);
     if (route.isQuiet && !isBroken && !mattersNow(situation, line)) return [];
     const isFaded = related !== undefined && isCall(line) && !related.has(line.key);
-    const siblings = (routesFrom.get(line.from) ?? []).filter((other) => other !== route && !situation.problemsOnLine.has(other.key));
-    const shared = rememberedLength(route, siblings, () => most(siblings, (other) => sharedLength(route.points, other.points)));
+    const siblings = (routesFrom.get(line.from) ?? []).filter(
+      (other) => other !== route && !situation.problemsOnLine.has(other.key),
+    );
+    const shared = rememberedLength(route, siblings, () =>
+      most(siblings, (other) => sharedLength(route.points, other.points)),
+    );
     const hue =
       line.role === 'needs' || line.role === 'owns'
         ? 0
@@ -104,7 +115,8 @@ function mattersNow({ selected, traffic, hidesCauses }: Situation, line: Line): 
 /** A cross that touches a second line would seem to break that one too, so it steps back along its own. */
 function clearPlace({ occupied, lines }: Situation, { key, points, breakAt }: RoutedLine, shared: number): Point {
   const start = distanceTo(points, breakAt);
-  const isNearLine = (at: Point): boolean => occupied.some(around(at, 18), (other) => other !== key && lines.has(other));
+  const isNearLine = (at: Point): boolean =>
+    occupied.some(around(at, 18), (other) => other !== key && lines.has(other));
   if (lines.get(key)?.role !== 'calls' || !isNearLine(breakAt)) return breakAt;
   for (let along = start - 6; along > shared + 12; along -= 6) {
     const at = pieceOf(points, 0, along).at(-1) ?? breakAt;
@@ -124,7 +136,9 @@ function redStart(situation: Situation, line: Line, { points }: RoutedLine, shar
   return isDeadEnd && start > 0 && (total === 0 || failed > 0) ? start : undefined;
 }
 
-/** A note may point at a call before it turns red. The red then begins at the pointer, so that it leads to the cross. */
+/**
+ * A note may point at a call before it turns red. The red then begins at the pointer, so that it leads to the cross.
+ */
 export function redBackTo(shown: ShownLine, pointedAt: ReadonlyMap<string, Point>): ShownLine {
   const at = pointedAt.get(shown.line.key);
   return at === undefined ? shown : { ...shown, redFrom: Math.max(0, distanceTo(shown.trunk, at) - 10) };
@@ -150,7 +164,8 @@ function forked(situation: Situation, line: Line, route: RoutedLine): Pick<Shown
   const [box, facts] = [situation.placed.get(line.to), situation.cards.get(line.to)?.workload];
   const [before, end] = route.points.slice(-2);
   const plain = { trunk: route.points, branches: [] };
-  if (line.role !== 'selects' || !box || !facts || !before || !end || before.y !== end.y || distance(before, end) < 20) return plain;
+  if (line.role !== 'selects' || !box || !facts || !before || !end || before.y !== end.y || distance(before, end) < 20)
+    return plain;
   const isBroken = situation.problemsOnLine.has(line.key);
   const rows = podRows(situation, facts, box).filter(
     ({ pod }) => isBroken || (line.endpoints?.includes(pod.key) ?? true) || pod.state === 'planned',
@@ -168,7 +183,18 @@ function forked(situation: Situation, line: Line, route: RoutedLine): Pick<Shown
 export function linePart(situation: Situation, shown: ShownLine): Part {
   const { line, route, branches, shared, redFrom, ink, isBroken, isGrey } = shown;
   const [from, to] = [situation.cards.get(line.from), situation.cards.get(line.to)];
-  const facts = [line, situation.diagram.source, from?.name, to?.name, to?.presence, shared, redFrom, ink, isBroken, isGrey];
+  const facts = [
+    line,
+    situation.diagram.source,
+    from?.name,
+    to?.name,
+    to?.presence,
+    shared,
+    redFrom,
+    ink,
+    isBroken,
+    isGrey,
+  ];
   const forks = branches.map(({ pod, path }) => `${pod} ${path.map(pair).join()}`);
   return rememberedPart(route, [...facts, ...forks], () => paintLine(situation, shown));
 }
@@ -180,7 +206,8 @@ function paintLine(situation: Situation, shown: ShownLine): Part {
   const own = strokeOf(situation, shown);
   const red: Stroke = { stroke: 'bad', width: 2, dashes: own.dashes === DOTS ? DOTS : undefined };
   const hasTip = isCall(line) && lengthOf(route.points) > 10;
-  const draw = (start: number, end: number, stroke: Stroke): void => paintStretch(pen, shown, start, end, stroke, hasTip && end >= length);
+  const draw = (start: number, end: number, stroke: Stroke): void =>
+    paintStretch(pen, shown, start, end, stroke, hasTip && end >= length);
   const names = [line.from, line.to].map((key) => situation.cards.get(key)?.name ?? '');
   pen.group({ hover: [`${names[0]} ${VERBS[line.role]} ${names[1]}`, line.label].join('\n').trim() }, () => {
     if (isBroken) {
@@ -209,18 +236,29 @@ export function failsAlways({ traffic }: Situation, line: Line): boolean {
 }
 
 function strokeOf(situation: Situation, { line, ink }: ShownLine): Stroke {
-  const isEmpty = line.role === 'selects' && line.endpoints?.length === 0 && situation.cards.get(line.to)?.presence === 'exists';
+  const isEmpty =
+    line.role === 'selects' && line.endpoints?.length === 0 && situation.cards.get(line.to)?.presence === 'exists';
   const leadsNowhere = line.role !== 'calls' && (line.isBroken || situation.cards.get(line.to)?.presence === 'missing');
   if ((isEmpty && situation.diagram.source === 'cluster') || leadsNowhere) return UNUSED;
   if (line.role === 'needs' || line.role === 'owns') return { stroke: ink, width: 1 };
-  const isOnlyNamed = line.evidence === 'named' || (situation.diagram.source === 'files' && isCall(line) && line.evidence !== 'seen');
+  const isOnlyNamed =
+    line.evidence === 'named' || (situation.diagram.source === 'files' && isCall(line) && line.evidence !== 'seen');
   return isOnlyNamed ? { stroke: ink, width: 1.8, dashes: DOTS } : { stroke: ink, width: 1.5 };
 }
 
 /** Paints the trunk between two distances, and leaves its gaps open. */
-function paintStretch(pen: Pen, { trunk, route }: ShownLine, start: number, end: number, stroke: Stroke, hasTip: boolean): void {
+function paintStretch(
+  pen: Pen,
+  { trunk, route }: ShownLine,
+  start: number,
+  end: number,
+  stroke: Stroke,
+  hasTip: boolean,
+): void {
   if (end <= start) return;
-  const gaps = route.gaps.map((gap) => distanceTo(trunk, gap)).filter((at) => at > start + GAP && at < end - GAP - (hasTip ? TIP : 0));
+  const gaps = route.gaps
+    .map((gap) => distanceTo(trunk, gap))
+    .filter((at) => at > start + GAP && at < end - GAP - (hasTip ? TIP : 0));
   let from = start;
   let steps = '';
   for (const at of gaps.sort((a, b) => a - b)) {
@@ -240,6 +278,7 @@ function paintTip(pen: Pen, path: Path, { stroke }: Stroke): void {
   const [before, end] = path.slice(-2);
   if (before === undefined || end === undefined) return;
   const [point, base] = [towards(end, before, 1), towards(end, before, TIP + 1)];
-  const side = (by: number): Point => (before.y === end.y ? { x: base.x, y: base.y + by } : { x: base.x + by, y: base.y });
+  const side = (by: number): Point =>
+    before.y === end.y ? { x: base.x, y: base.y + by } : { x: base.x + by, y: base.y };
   pen.path(`M${pair(point)}L${pair(side(2.8))}L${pair(side(-2.8))}z`, { fill: stroke, stroke });
 }

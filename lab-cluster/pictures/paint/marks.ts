@@ -22,9 +22,19 @@ interface NumberStyle {
 
 const DASHES = { solid: undefined, dashed: '3 4.5', dotted: '.1 4' };
 
-export function paintNumber(pen: Pen, number: number, centre: Point, { ink = 'lit', state = 'done', radius = 9 }: NumberStyle = {}): void {
-  pen.disc(centre, radius, { fill: state === 'now' ? ink : 'paper', stroke: state === 'next' ? 'quiet' : ink, width: 1.4 });
-  const look: Omit<Run, 'text'> = state === 'next' ? { ink: 'muted' } : { ink: state === 'now' ? 'onRole' : 'strong', face: 'strong' };
+export function paintNumber(
+  pen: Pen,
+  number: number,
+  centre: Point,
+  { ink = 'lit', state = 'done', radius = 9 }: NumberStyle = {},
+): void {
+  pen.disc(centre, radius, {
+    fill: state === 'now' ? ink : 'paper',
+    stroke: state === 'next' ? 'quiet' : ink,
+    width: 1.4,
+  });
+  const look: Omit<Run, 'text'> =
+    state === 'next' ? { ink: 'muted' } : { ink: state === 'now' ? 'onRole' : 'strong', face: 'strong' };
   pen.text([{ text: String(number), size: 11, ...look }], centre.x, centre.y, 'middle');
 }
 
@@ -36,7 +46,8 @@ export function paintArrow(pen: Pen, path: Path, { ink, width = 1.6, line = 'sol
   pen.path(rounded([...path.slice(0, -1), end], 9), { stroke: ink, width, dashes: DASHES[line] });
   if (head === 0) return;
   const base = towards(tip, before, head);
-  const wing = (side: number): string => pair({ x: base.x + side * (tip.y - base.y), y: base.y - side * (tip.x - base.x) });
+  const wing = (side: number): string =>
+    pair({ x: base.x + side * (tip.y - base.y), y: base.y - side * (tip.x - base.x) });
   pen.path(`M${pair(tip)}L${wing(0.62)}L${wing(-0.62)}z`, { fill: ink });
 }
 

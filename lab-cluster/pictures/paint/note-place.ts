@@ -71,8 +71,11 @@ export function notePlace(search: Search): NotePlace | undefined {
   for (const anchor of search.anchors.slice(0, TURNING_ANCHORS)) {
     for (const direction of anchor.directions) {
       const directions = direction.x === 0 ? [LEFT, RIGHT] : [DOWN, UP];
-      for (const [index, { start, end, cost }] of [...leadersFrom({ ...search, longestLeader: 150 }, anchor, direction)].entries()) {
-        if (index % 2 === 1) best = bestAt(search, { at: end, radius: 0, cost: cost + COSTS.turns, directions, from: start }, best);
+      for (const [index, { start, end, cost }] of [
+        ...leadersFrom({ ...search, longestLeader: 150 }, anchor, direction),
+      ].entries()) {
+        if (index % 2 === 1)
+          best = bestAt(search, { at: end, radius: 0, cost: cost + COSTS.turns, directions, from: start }, best);
       }
     }
   }
@@ -87,7 +90,10 @@ function bestAt(search: Search, anchor: Anchor, known: Found | undefined): Found
         if (reached + text.cost >= (best?.cost ?? Infinity)) break;
         const core = coreAt(end, direction, text);
         const isTaken = (search.within && !contains(search.within, core)) || search.space.some(core, isSolid);
-        const offsets = [...(isTaken ? [] : offsetsAlong(direction, text)), ...(search.mayUseCorner ? cornerOffsets(direction, text) : [])];
+        const offsets = [
+          ...(isTaken ? [] : offsetsAlong(direction, text)),
+          ...(search.mayUseCorner ? cornerOffsets(direction, text) : []),
+        ];
         for (const { offset, cost: shifted } of offsets) {
           const box = boxFor(end, direction, text, offset);
           const least = reached + text.cost + shifted + outside(box, search.preferred);
@@ -95,7 +101,10 @@ function bestAt(search: Search, anchor: Anchor, known: Found | undefined): Found
           if (search.space.some(grown(box, MARGIN), isSolid)) continue;
           const cost = least + (search.space.some(box) ? COSTS.coversBorder : 0);
           if (cost < (best?.cost ?? Infinity))
-            best = { place: { text, box, leader: [...(anchor.from ? [anchor.from] : []), start, end], call: anchor.call }, cost };
+            best = {
+              place: { text, box, leader: [...(anchor.from ? [anchor.from] : []), start, end], call: anchor.call },
+              cost,
+            };
         }
       }
     }
@@ -161,7 +170,10 @@ function outside(box: Box, area: Box): number {
 /** For a note without a leader: the free place of the area that is nearest to a point. */
 export function loosePlace(space: Space, text: NoteText, near: Point, area: Box): NotePlace | undefined {
   const reach = 500;
-  const [right, bottom] = [Math.min(area.x + area.width, near.x + reach), Math.min(area.y + area.height, near.y + reach)];
+  const [right, bottom] = [
+    Math.min(area.x + area.width, near.x + reach),
+    Math.min(area.y + area.height, near.y + reach),
+  ];
   let [best, least]: [Box | undefined, number] = [undefined, Infinity];
   for (let y = Math.max(area.y + 2, near.y - reach); y + text.height <= bottom - 2; y += 6) {
     for (let x = Math.max(area.x + 2, near.x - reach); x + text.width <= right - 2; x += 12) {
@@ -178,7 +190,10 @@ export function loosePlace(space: Space, text: NoteText, near: Point, area: Box)
 
 /** The first free place from the lower edge of the area downwards. There always is one. */
 export function placeBelow(space: Space, text: NoteText, area: Box): NotePlace {
-  const lefts = Array.from({ length: Math.max(1, Math.floor((area.width - text.width) / 24)) }, (_, step) => area.x + 8 + 24 * step);
+  const lefts = Array.from(
+    { length: Math.max(1, Math.floor((area.width - text.width) / 24)) },
+    (_, step) => area.x + 8 + 24 * step,
+  );
   for (let y = area.y + area.height; ; y += 24) {
     const box = lefts.map((x) => boxAt(x, y, text.width, text.height)).find((one) => !space.some(grown(one, 8)));
     if (box !== undefined) return { text, box };

@@ -43,16 +43,31 @@ export function labelTexts(measure: Measure, problem: Problem, ink: Ink): readon
     const title = wrapped(measure, run, widest, 4);
     if (title.length > 3) return [];
     const width = Math.ceil(Math.max(...title.map((line) => widthOf(measure, line)))) + 2 * LABEL.side;
-    return { width, height: title.length * LABEL.title + 2 * LABEL.top, cost, title, rows: [], indent: 0, file: [], spacing: LABEL };
+    return {
+      width,
+      height: title.length * LABEL.title + 2 * LABEL.top,
+      cost,
+      title,
+      rows: [],
+      indent: 0,
+      file: [],
+      spacing: LABEL,
+    };
   });
 }
 
-/** A saved picture has no card, so its notes have the values, or else the whole sentence. One that points at nothing begins with `subject`. */
+/**
+ * A saved picture has no card, so its notes have the values, or else the whole sentence. One that points at nothing
+ * begins with `subject`.
+ */
 export function noteTexts(measure: Measure, problem: Problem, subject?: string): readonly NoteText[] {
   const hasSentence = problem.near === undefined;
   const all = [rowOf(problem.wrong, problem.near, 'wrong'), rowOf(problem.near, problem.wrong, 'near')].flat();
   const forms = FORMS.flatMap(([widest, cost]): readonly NoteText[] => {
-    const labelRoom = Math.max(widest / 2, widest - 8 - Math.max(0, ...all.map(({ value }) => widthOf(measure, value))));
+    const labelRoom = Math.max(
+      widest / 2,
+      widest - 8 - Math.max(0, ...all.map(({ value }) => widthOf(measure, value))),
+    );
     const indent = Math.max(0, ...all.map(({ label }) => Math.min(Math.ceil(widthOf(measure, label)), labelRoom) + 8));
     const needed = Math.max(0, ...all.map(({ value }) => indent + widthOf(measure, value)));
     if ((needed > widest && cost > 0) || (hasSentence && widest < 200)) return [];
@@ -67,7 +82,11 @@ export function noteTexts(measure: Measure, problem: Problem, subject?: string):
       ...(hasSentence ? wrapped(measure, { text: problem.sentence }, room, 12) : []),
     ];
     const file = fileRuns(measure, problem, widest - 18);
-    const widths = [...title.map((line) => widthOf(measure, line)), Math.min(needed, widest), 18 + widthOf(measure, file)];
+    const widths = [
+      ...title.map((line) => widthOf(measure, line)),
+      Math.min(needed, widest),
+      18 + widthOf(measure, file),
+    ];
     return [ROOMY, TIGHT].map((spacing) => {
       const foot = file.length > 0 ? spacing.file + spacing.bottom : spacing.top;
       const height = spacing.top + title.length * spacing.title + 2 + rows.length * spacing.row + foot;
@@ -76,18 +95,23 @@ export function noteTexts(measure: Measure, problem: Problem, subject?: string):
     });
   });
   forms.sort((a, b) => a.cost - b.cost);
-  return forms.filter((form, index) => !forms.slice(0, index).some(({ width, height }) => width <= form.width && height <= form.height));
+  return forms.filter(
+    (form, index) => !forms.slice(0, index).some(({ width, height }) => width <= form.width && height <= form.height),
+  );
 }
 
 function rowOf(row: NoteRow | undefined, other: NoteRow | undefined, side: 'wrong' | 'near'): NoteText['rows'] {
-  return row === undefined ? [] : [{ label: muted(row.label), value: comparedRuns(row.value, other?.value ?? '', side) }];
+  return row === undefined
+    ? []
+    : [{ label: muted(row.label), value: comparedRuns(row.value, other?.value ?? '', side) }];
 }
 
 /** A long value loses its start first, so that the part that differs stays. */
 function fitted(measure: Measure, value: readonly Run[], width: number): readonly Run[] {
   const [first, ...rest] = value;
   if (first === undefined || first.isBold || widthOf(measure, value) <= width) return shortened(measure, value, width);
-  const kept = Math.floor((width - widthOf(measure, rest.slice(0, 1))) / widthOf(measure, [{ ...first, text: '0' }])) - 2;
+  const kept =
+    Math.floor((width - widthOf(measure, rest.slice(0, 1))) / widthOf(measure, [{ ...first, text: '0' }])) - 2;
   const start = kept >= first.text.length - 1 ? first.text : `…${kept > 0 ? first.text.slice(-kept) : ''}`;
   return shortened(measure, [{ ...first, text: start }, ...rest], width);
 }
@@ -102,7 +126,9 @@ function fileRuns(measure: Measure, { place }: Problem, width: number): readonly
     width,
   );
   const line: Run = { text: `:${place.line}`, ink: 'link' };
-  return whole.length > 0 ? whole : [...shortened(measure, [{ text: name, ink: 'link' }], width - widthOf(measure, [line])), line];
+  return whole.length > 0
+    ? whole
+    : [...shortened(measure, [{ text: name, ink: 'link' }], width - widthOf(measure, [line])), line];
 }
 
 export function paintNoteText(pen: Pen, { title, rows, indent, file, spacing }: NoteText, box: Box): void {

@@ -1,4 +1,5 @@
-// The notes of problems: which of them get one, and what each may point at. A note is a short label in the view, and a balloon in a file.
+// The notes of problems: which of them get one, and what each may point at. A note is a short label in the view, and a
+// balloon in a file.
 import type { Problem } from '../diagram-types.ts';
 import { bottomOf, grown, rightOf } from '../layout/boxes.ts';
 import { FENCE, hasFence } from '../layout/card-sizes.ts';
@@ -6,7 +7,18 @@ import type { Box, Point } from '../layout-types.ts';
 import { stateInk } from '../legend/tones.ts';
 import type { Cross } from './crosses.ts';
 import type { Paper } from './free-space.ts';
-import { boxesAlong, distance, distanceTo, lengthOf, pair, type Path, pieceOf, rounded, segmentsOf, towards } from './geometry.ts';
+import {
+  boxesAlong,
+  distance,
+  distanceTo,
+  lengthOf,
+  pair,
+  type Path,
+  pieceOf,
+  rounded,
+  segmentsOf,
+  towards,
+} from './geometry.ts';
 import type { Ink } from './inks.ts';
 import type { ShownLine } from './lines.ts';
 import { createMemory } from './memory.ts';
@@ -47,7 +59,9 @@ function placedNotes(situation: Situation, paper: Paper, crosses: readonly Cross
   const pointedAt = new Map<string, Point>();
   const parts = wanted.flatMap((problem) => {
     const cross = crossOf.get(problem);
-    const place = isSaved ? balloonPlace(situation, paper, problem, cross) : cross && labelPlace(situation, paper, cross);
+    const place = isSaved
+      ? balloonPlace(situation, paper, problem, cross)
+      : cross && labelPlace(situation, paper, cross);
     if (place === undefined) return [];
     const part = notePart(situation, problem, place);
     for (const box of part.solids) paper.space.add(box);
@@ -102,7 +116,11 @@ function subjectOf({ cards }: Situation, { object }: Problem): string {
 }
 
 /** The cross is best. Next come the red line before it, the card at fault, and the red calls that lead to that card. */
-function anchorsOf(situation: Situation, { problem, at, radius, line }: Cross, lines: readonly ShownLine[]): readonly Anchor[] {
+function anchorsOf(
+  situation: Situation,
+  { problem, at, radius, line }: Cross,
+  lines: readonly ShownLine[],
+): readonly Anchor[] {
   const anchors: Anchor[] = [{ at, radius: radius + 2, cost: 0, directions: [DOWN, RIGHT, LEFT, UP] }];
   const broken = lines.find((shown) => shown.line.key === problem.line);
   if (line && broken) anchors.push(...anchorsAlong(pieceOf(line, broken.shared, distanceTo(line, at)), 20));
@@ -125,7 +143,10 @@ function anchorsOf(situation: Situation, { problem, at, radius, line }: Cross, l
     );
   }
   const callers = redCallsTo(key, lines);
-  return [...anchors, ...callers.flatMap(({ trunk, redFrom = 0 }) => anchorsAlong(pieceOf(trunk, redFrom, Infinity), 70).slice(0, 4))];
+  return [
+    ...anchors,
+    ...callers.flatMap(({ trunk, redFrom = 0 }) => anchorsAlong(pieceOf(trunk, redFrom, Infinity), 70).slice(0, 4)),
+  ];
 }
 
 function blamedKey({ problemsOf }: Situation, problem: Problem): string | undefined {
@@ -136,7 +157,9 @@ function redCallsTo(key: string | undefined, lines: readonly ShownLine[]): reado
   return lines.filter((shown) => shown.line.to === key && shown.redFrom !== undefined).slice(0, 3);
 }
 
-/** All along the broken line, and along the calls that end at the fault, from where they turn red back to their callers. */
+/**
+ * All along the broken line, and along the calls that end at the fault, from where they turn red back to their callers.
+ */
 function farAnchorsOf(situation: Situation, { problem, at }: Cross, lines: readonly ShownLine[]): readonly Anchor[] {
   const broken = lines.filter(({ line }) => line.key === problem.line);
   return [
@@ -179,11 +202,14 @@ function notePart(situation: Situation, problem: Problem, { text, box, leader }:
   const pen = new Pen(measure);
   const rows = [problem.wrong, problem.near].flatMap((row) => (row ? [`${row.label} ${row.value}`] : []));
   pen.solids.push(box, ...boxesAlong(leader ?? [], 1));
-  pen.group({ hover: [problem.sentence, ...rows, problem.repair].join('\n').trim(), data: ['problem', problem.key] }, () => {
-    if (isSaved) paintBalloon(pen, box, leader);
-    else paintLabelBack(pen, box, leader ?? [], stateInk(problemState(situation, problem)));
-    paintNoteText(pen, text, box);
-  });
+  pen.group(
+    { hover: [problem.sentence, ...rows, problem.repair].join('\n').trim(), data: ['problem', problem.key] },
+    () => {
+      if (isSaved) paintBalloon(pen, box, leader);
+      else paintLabelBack(pen, box, leader ?? [], stateInk(problemState(situation, problem)));
+      paintNoteText(pen, text, box);
+    },
+  );
   // In the view, the cross is the stop for the keyboard.
   return pen.part({ key: `note ${problem.key}`, role: 'note', problem: problem.key });
 }
@@ -208,10 +234,14 @@ function paintPointer(pen: Pen, leader: Path, box: Box): void {
     const { x, y } = towards(end, start, -inwards);
     return pair(start.x === end.x ? { x: x + aside, y } : { x, y: y + aside });
   };
-  const [before, after] = start.x === end.x ? [end.x - box.x, rightOf(box) - end.x] : [end.y - box.y, bottomOf(box) - end.y];
+  const [before, after] =
+    start.x === end.x ? [end.x - box.x, rightOf(box) - end.x] : [end.y - box.y, bottomOf(box) - end.y];
   // At a corner of the note, one side of the pointer continues the border, and covers its rounding.
   const side = (room: number, sign: number, inwards: number): string =>
     room < 1 ? corner(9, 0) : corner(inwards, sign * (Math.min(before, after) < 1 ? 9 : 6.5 + inwards));
   pen.path(`M${side(before, -1, 1.5)}L${pair(tip)}L${side(after, 1, 1.5)}z`, { fill: 'badFace' });
-  pen.path(`M${side(before, -1, 0.5)}L${pair(tip)}L${side(after, 1, 0.5)}${rounded([...leader.slice(0, -1), tip], 6)}`, { stroke: 'bad' });
+  pen.path(
+    `M${side(before, -1, 0.5)}L${pair(tip)}L${side(after, 1, 0.5)}${rounded([...leader.slice(0, -1), tip], 6)}`,
+    { stroke: 'bad' },
+  );
 }

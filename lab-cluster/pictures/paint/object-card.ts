@@ -2,7 +2,17 @@
 import type { Card } from '../diagram-types.ts';
 import type { Measure, PlacedCard } from '../layout-types.ts';
 import { rightOf } from '../layout/boxes.ts';
-import { callersText, CARD, DATA_CARD, DESCRIBED, LARGE_PILL, pillLines, pillText, portWords, usersText } from '../layout/card-sizes.ts';
+import {
+  callersText,
+  CARD,
+  DATA_CARD,
+  DESCRIBED,
+  LARGE_PILL,
+  pillLines,
+  pillText,
+  portWords,
+  usersText,
+} from '../layout/card-sizes.ts';
 import { shapeOf, textArea } from '../legend/shapes.ts';
 import { fittedName, shortKind } from '../legend/short-names.ts';
 import { CHIP_PADDING, muted, paintChip, paintHead } from './card-pieces.ts';
@@ -27,15 +37,24 @@ export function paintObjectCard(pen: Pen, situation: Situation, card: Card, box:
   const inner = textArea(shapeOf(card.kind), box);
   const head = (y: number) => boxAt(box.x + 8, y, rightOf(inner) - box.x - 9, 0);
   const { y } = centreOf(box);
-  if (box.height < DATA_CARD) return void paintHead(pen, card, head(y), { iconInk, asides: users.length > 0 ? users : [muted(kind)] });
+  if (box.height < DATA_CARD)
+    return void paintHead(pen, card, head(y), { iconInk, asides: users.length > 0 ? users : [muted(kind)] });
   if (box.height >= CARD && card.facts.length > 0) {
     paintHead(pen, card, head(box.y + 19), { iconInk, asides: [muted(kind)] });
     return paintFacts(pen, card, { ...box, width: rightOf(inner) + 8 - box.x });
   }
   paintHead(pen, card, head(y - 8), { iconInk, asides: users });
   const fact = card.presence === 'missing' ? 'missing' : card.facts[0];
-  const below = firstThatFits(pen.measure, fact === undefined ? [] : [muted(`${kind}, ${fact}`)], rightOf(inner) - box.x - 28);
-  pen.text(below.length > 0 ? below : shortened(pen.measure, muted(kind), rightOf(inner) - box.x - 28), box.x + 30, y + 8);
+  const below = firstThatFits(
+    pen.measure,
+    fact === undefined ? [] : [muted(`${kind}, ${fact}`)],
+    rightOf(inner) - box.x - 28,
+  );
+  pen.text(
+    below.length > 0 ? below : shortened(pen.measure, muted(kind), rightOf(inner) - box.x - 28),
+    box.x + 30,
+    y + 8,
+  );
 }
 
 function paintPill(pen: Pen, card: Card, box: PlacedCard, iconInk: Ink): void {
@@ -57,7 +76,11 @@ function paintDescribedPill(pen: Pen, card: Card, box: PlacedCard, iconInk: Ink)
   const [title, type] = pillLines(card);
   pen.icon(iconOf(card), { x: box.x + 18, y }, iconInk);
   pen.text(shortened(pen.measure, [{ text: title, ink: 'strong' }], box.width - 42), box.x + 32, y - 8);
-  pen.text(shortened(pen.measure, muted(card.presence === 'missing' ? 'missing' : type), box.width - 42), box.x + 32, y + 8);
+  pen.text(
+    shortened(pen.measure, muted(card.presence === 'missing' ? 'missing' : type), box.width - 42),
+    box.x + 32,
+    y + 8,
+  );
 }
 
 /** A Service that became common after it got its place may have no room for this text. */
@@ -74,7 +97,9 @@ function paintFacts(pen: Pen, { facts }: Card, box: PlacedCard): void {
   for (const [index, text] of shown.entries()) {
     const y = box.y + 38 + 18 * index;
     const isCounted = index === shown.length - 1 && facts.length > shown.length;
-    const used = isCounted ? pen.text(muted(`+${countOf(facts.slice(shown.length))}`), box.x + box.width - 9, y, 'end') + 6 : 0;
+    const used = isCounted
+      ? pen.text(muted(`+${countOf(facts.slice(shown.length))}`), box.x + box.width - 9, y, 'end') + 6
+      : 0;
     const room = box.width - 15 - used;
     // A host means the same without the path `/`.
     const fitted = pen.measure(text, 12, 'mono') > room ? text.replace(/ \/$/, '') : text;
@@ -90,7 +115,12 @@ function countOf(facts: readonly string[]): number {
 function paintLargePill(pen: Pen, situation: Situation, card: Card, box: PlacedCard): void {
   const { measure } = pen;
   const { x, y } = centreOf(box);
-  const name: Run = { text: card.name, ink: card.presence === 'missing' ? 'muted' : 'strong', face: 'strong', size: 13 };
+  const name: Run = {
+    text: card.name,
+    ink: card.presence === 'missing' ? 'muted' : 'strong',
+    face: 'strong',
+    size: 13,
+  };
   const title = firstThatFits(measure, [[...muted(`${card.kind} `), name]], box.width - 32);
   pen.text(title.length > 0 ? title : fittedName(measure, name, box.width - 32), x, y - 19, 'middle');
   const own = card.presence === 'missing' ? ['does not exist'] : portWords(card);
@@ -105,9 +135,13 @@ function paintSelector(pen: Pen, situation: Situation, card: Card, box: PlacedCa
   const { x, y } = centreOf(box);
   const problems = situation.problemsOf.get(card.key) ?? [];
   const wrong = problems.find(({ path }) => path.includes('selector'));
-  const text = card.labels.find((label) => wrong?.wrong?.value.includes(label) && !wrong.near?.value.includes(label)) ?? card.labels[0];
+  const text =
+    card.labels.find((label) => wrong?.wrong?.value.includes(label) && !wrong.near?.value.includes(label)) ??
+    card.labels[0];
   if (text === undefined) return;
-  const matches = situation.linesFrom.get(card.key)?.some((line) => line.role === 'selects' && !line.isBroken) && !situation.hidesCauses;
+  const matches =
+    situation.linesFrom.get(card.key)?.some((line) => line.role === 'selects' && !line.isBroken) &&
+    !situation.hidesCauses;
   const more = card.labels.length > 1 ? muted(` +${card.labels.length - 1}`) : [];
   const room = box.width - 34 - 2 * CHIP_PADDING - widthOf(pen.measure, more);
   const fits = widthOf(pen.measure, [{ text, face: 'mono' }]) <= room;

@@ -29,7 +29,12 @@ function keysOf(scene: Partial<Scene>, role: Part['role']): readonly string[] {
 }
 
 function alone(card: Card, form: PlacedCard['form'], width: number, height: number): Scene {
-  const layout = { ...shop.layout, frames: [], lines: [], cards: [{ key: card.key, form, x: 20, y: 20, width, height }] };
+  const layout = {
+    ...shop.layout,
+    frames: [],
+    lines: [],
+    cards: [{ key: card.key, form, x: 20, y: 20, width, height }],
+  };
   return { ...shop, diagram: { ...shop.diagram, cards: [card], lines: [], problems: [] }, layout };
 }
 
@@ -66,7 +71,11 @@ describe('cards', () => {
 
   test('a failing workload drops a reason that is too long, and keeps its state and its count', () => {
     const card = workloadOf('mailer', 1, [podOf('a', 'failing')], {}, 'CreateContainerConfigError');
-    expect(textsOf(alone(card, 'card', 160, 56), `card ${card.key}`)).toEqual(['0/1 · failing', 'mailer', 'Deployment']);
+    expect(textsOf(alone(card, 'card', 160, 56), `card ${card.key}`)).toEqual([
+      '0/1 · failing',
+      'mailer',
+      'Deployment',
+    ]);
   });
 
   test('a card that stands for others counts them', () => {
@@ -75,8 +84,15 @@ describe('cards', () => {
   });
 
   test('a missing Service is "never called" only until a request goes to it', () => {
-    const cards = shop.diagram.cards.map((card): Card => (card.key === KEYS.dbService ? { ...card, presence: 'missing' } : card));
-    const diagram = { ...shop.diagram, cards, lines: shop.diagram.lines.filter(({ key }) => key === named), problems: [] };
+    const cards = shop.diagram.cards.map(
+      (card): Card => (card.key === KEYS.dbService ? { ...card, presence: 'missing' } : card),
+    );
+    const diagram = {
+      ...shop.diagram,
+      cards,
+      lines: shop.diagram.lines.filter(({ key }) => key === named),
+      problems: [],
+    };
     expect(textsOf({ diagram }, `presence ${KEYS.dbService}`)).toEqual(['no such Service, never called']);
     expect(textsOf({ diagram, traffic: { [named]: busy } }, `presence ${KEYS.dbService}`)).toEqual(['no such Service']);
   });
@@ -97,7 +113,9 @@ describe('cards', () => {
 
   test('a selection changes only the part of its card', () => {
     const before = paint(shop);
-    const changed = paint({ ...shop, selected: 'pods/shop/db-1' }).filter(({ markup }, index) => markup !== before[index]?.markup);
+    const changed = paint({ ...shop, selected: 'pods/shop/db-1' }).filter(
+      ({ markup }, index) => markup !== before[index]?.markup,
+    );
     expect(changed.map(({ key }) => key)).toEqual([`card ${KEYS.db}`]);
   });
 
@@ -114,12 +132,16 @@ describe('lines', () => {
     expect(partOf({}, `line ${toDb}`)?.markup).toContain(
       '<path d="M588 120L679 120" class="ks-line1" fill="none" stroke-width="1.5" stroke-linecap',
     );
-    expect(partOf({}, `line ${named}`)?.markup).toContain('class="ks-line4" fill="none" stroke-width="1.8" stroke-dasharray="0.1 3.4"');
+    expect(partOf({}, `line ${named}`)?.markup).toContain(
+      'class="ks-line4" fill="none" stroke-width="1.8" stroke-dasharray="0.1 3.4"',
+    );
   });
 
   test('a crossing leaves a gap', () => {
     const lines = shop.layout.lines.map((line) => ({ ...line, gaps: line.key === toDb ? [{ x: 620, y: 120 }] : [] }));
-    expect(partOf({ layout: { ...shop.layout, lines } }, `line ${toDb}`)?.markup).toContain('M588 120L615.5 120M624.5 120L679 120');
+    expect(partOf({ layout: { ...shop.layout, lines } }, `line ${toDb}`)?.markup).toContain(
+      'M588 120L615.5 120M624.5 120L679 120',
+    );
   });
 
   test('a Service branches only to the pods that are its endpoints', () => {
@@ -129,7 +151,9 @@ describe('lines', () => {
 
   test('only calls with traffic have beads, and not at the level Names', () => {
     expect(partOf({ traffic: {} }, 'beads')).toBeUndefined();
-    expect(partOf({ traffic: { [toDb]: busy } }, 'beads')?.markup.match(/ d="[^"]*"/g)).toEqual([' d="M588 120L677 120"']);
+    expect(partOf({ traffic: { [toDb]: busy } }, 'beads')?.markup.match(/ d="[^"]*"/g)).toEqual([
+      ' d="M588 120L677 120"',
+    ]);
     expect(partOf({ traffic: { [toDb]: busy }, layout: { ...shop.layout, level: 'names' } }, 'beads')).toBeUndefined();
   });
 
@@ -140,17 +164,27 @@ describe('lines', () => {
   });
 
   test('an entry does not say that none fail while the calls of an assumed program behind it fail', () => {
-    const cards = shop.diagram.cards.map((card) => (card.key === KEYS.db ? { ...card, assumed: ['The image is unknown.'] } : card));
-    const back = { key: 'back', from: KEYS.db, to: KEYS.webService, role: 'calls', evidence: 'named', label: '' } as const;
+    const cards = shop.diagram.cards.map((card) =>
+      card.key === KEYS.db ? { ...card, assumed: ['The image is unknown.'] } : card,
+    );
+    const back = {
+      key: 'back',
+      from: KEYS.db,
+      to: KEYS.webService,
+      role: 'calls',
+      evidence: 'named',
+      label: '',
+    } as const;
     const diagram = { ...shop.diagram, cards, lines: [...shop.diagram.lines, back] };
-    const rateWith = (failed: number) => textsOf({ diagram, traffic: { [named]: busy, back: { ...busy, failed } } }, `rate ${named}`);
+    const rateWith = (failed: number) =>
+      textsOf({ diagram, traffic: { [named]: busy, back: { ...busy, failed } } }, `rate ${named}`);
     expect([rateWith(0), rateWith(9)]).toEqual([['20/s, none fail'], ['20/s ≈']]);
   });
 
   test('without room at a failing line, its target shows the rate', () => {
-    expect(textsOf({ traffic: { [entry]: { ...busy, failed: 1200, failure: 'timed out' } } }, `rate ${KEYS.webService}`)).toEqual([
-      '20/s, all time out',
-    ]);
+    expect(
+      textsOf({ traffic: { [entry]: { ...busy, failed: 1200, failure: 'timed out' } } }, `rate ${KEYS.webService}`),
+    ).toEqual(['20/s, all time out']);
   });
 
   test('calls that do not lead to the current problem fade', () => {
@@ -186,13 +220,19 @@ describe('notes', () => {
   });
 
   test('in a saved picture, a problem without a card gets a note that names its object', () => {
-    const problems = shop.diagram.problems.slice(0, 1).map((problem) => ({ ...problem, line: undefined, object: 'roles/shop/reader' }));
-    expect(textsOf({ diagram: { ...shop.diagram, problems }, isSaved: true }, 'note selector')?.[0]).toBe('roles/reader');
+    const problems = shop.diagram.problems
+      .slice(0, 1)
+      .map((problem) => ({ ...problem, line: undefined, object: 'roles/shop/reader' }));
+    expect(textsOf({ diagram: { ...shop.diagram, problems }, isSaved: true }, 'note selector')?.[0]).toBe(
+      'roles/reader',
+    );
   });
 
   test('a drill shows no note, no cross, no red outline and no line to the near miss', () => {
     const scene = { ...shop, hidesCauses: true, currentProblem: 'selector' };
-    expect(paint(scene).flatMap(({ key, markup }) => (markup.includes('-bad') ? [key] : []))).toEqual([`card ${KEYS.mailer}`]);
+    expect(paint(scene).flatMap(({ key, markup }) => (markup.includes('-bad') ? [key] : []))).toEqual([
+      `card ${KEYS.mailer}`,
+    ]);
     expect(keysOf(scene, 'line')).not.toContain(`line ${lineKey(KEYS.dbService, KEYS.db)}`);
     expect(fileLegend(scene, 2000).markup).not.toContain('>failing<');
   });
@@ -213,6 +253,8 @@ describe('the audit', () => {
   });
 
   test('finds a text that leaves its box', () => {
-    expect(audit(paint(alone(workloadOf('web', 1, [podOf('a')]), 'row', 100, 8)))).toContain(`"web" of card ${KEYS.web} leaves its box`);
+    expect(audit(paint(alone(workloadOf('web', 1, [podOf('a')]), 'row', 100, 8)))).toContain(
+      `"web" of card ${KEYS.web} leaves its box`,
+    );
   });
 });

@@ -33,8 +33,13 @@ export function paint(scene: Scene): readonly Part[] {
   const paper = { space: new Space(layout, [...ground, ...plainLines, ...cards, ...marks]), area, lines };
   // What comes first gets the room. Rates change most often, so they come after the notes.
   const { parts: notes, pointedAt } = notesOf(situation, paper, crosses);
-  const below = [...ground, ...(pointedAt.size === 0 ? plainLines : lines.map((line) => linePart(situation, redBackTo(line, pointedAt))))];
-  const captions = [callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap((partsOf) => partsOf(situation, paper));
+  const below = [
+    ...ground,
+    ...(pointedAt.size === 0 ? plainLines : lines.map((line) => linePart(situation, redBackTo(line, pointedAt)))),
+  ];
+  const captions = [callerParts, rateParts, serviceNameParts, presenceParts, settingParts].flatMap((partsOf) =>
+    partsOf(situation, paper),
+  );
   return [...below, ...beadParts(situation, lines), ...cards, ...captions, ...notes, ...marks];
 }
 

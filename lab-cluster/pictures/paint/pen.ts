@@ -1,4 +1,5 @@
-// Writes the SVG of one part, and records where its texts, bodies and targets are. All text becomes markup here, escaped.
+// Writes the SVG of one part, and records where its texts, bodies and targets are. All text becomes markup here,
+// escaped.
 import { escapeXml } from '../../base/text/xml.ts';
 import { boundsOf, grown } from '../layout/boxes.ts';
 import type { Box, Measure, Point } from '../layout-types.ts';
@@ -54,7 +55,9 @@ export class Pen {
   /** The stroke lies inside the box. */
   rect(box: Box, radius: number, style: Style): void {
     const inset = style.stroke === undefined ? 0 : (style.width ?? 1) / 2;
-    this.raw(`<rect ${placeOf(grown(box, -inset))} rx="${short(Math.max(0, radius - inset))}"${this.#attributes(style)}/>`);
+    this.raw(
+      `<rect ${placeOf(grown(box, -inset))} rx="${short(Math.max(0, radius - inset))}"${this.#attributes(style)}/>`,
+    );
   }
 
   /** Invisible, but it takes clicks. */
@@ -71,7 +74,8 @@ export class Pen {
   }
 
   path(steps: string, style: Style): void {
-    if (steps !== '') this.raw(`<path d="${steps}"${this.#attributes(style)} stroke-linecap="round" stroke-linejoin="round"/>`);
+    if (steps !== '')
+      this.raw(`<path d="${steps}"${this.#attributes(style)} stroke-linecap="round" stroke-linejoin="round"/>`);
   }
 
   /** The stroke lies on the radius. */
@@ -94,12 +98,15 @@ export class Pen {
     const left = anchor === 'start' ? x : anchor === 'middle' ? x - width / 2 : x - width;
     const size = runs[0]?.size ?? 12;
     const ownSize = (run: Run): string => ((run.size ?? 12) === size ? '' : ` font-size="${run.size ?? 12}"`);
-    const spans = runs.map((run) => `<tspan class="${this.#classesOf(run)}"${ownSize(run)}>${escapeXml(run.text)}</tspan>`);
+    const spans = runs.map(
+      (run) => `<tspan class="${this.#classesOf(run)}"${ownSize(run)}>${escapeXml(run.text)}</tspan>`,
+    );
     const extras = `${anchor === 'start' ? '' : ` text-anchor="${anchor}"`}${size === 12 ? '' : ` font-size="${size}"`}`;
     this.raw(`<text x="${short(x)}" y="${short(y + size * 0.355)}"${extras}>${spans.join('')}</text>`);
     this.#texts.push({ text, box: boxAt(left, y - size / 2, width, size) });
     for (const [index, run] of runs.entries()) {
-      if (run.isWrong) this.#wave(left + widthOf(this.measure, runs.slice(0, index)), y + 8.5, widthOf(this.measure, [run]));
+      if (run.isWrong)
+        this.#wave(left + widthOf(this.measure, runs.slice(0, index)), y + 8.5, widthOf(this.measure, [run]));
     }
     return width;
   }
@@ -114,12 +121,29 @@ export class Pen {
   /** A group that the user can choose with the mouse or the keys. */
   target(target: Target, draw: () => void): void {
     this.targets.push(target);
-    this.group({ hover: target.label, data: [target.kind === 'pod' || target.kind === 'tag' ? 'object' : target.kind, target.key] }, draw);
+    this.group(
+      {
+        hover: target.label,
+        data: [target.kind === 'pod' || target.kind === 'tag' ? 'object' : target.kind, target.key],
+      },
+      draw,
+    );
   }
 
-  part(facts: Pick<Part, 'key' | 'role'> & Partial<Pick<Part, 'box' | 'label' | 'object' | 'component' | 'problem' | 'namespace'>>): Part {
+  part(
+    facts: Pick<Part, 'key' | 'role'> &
+      Partial<Pick<Part, 'box' | 'label' | 'object' | 'component' | 'problem' | 'namespace'>>,
+  ): Part {
     const box = facts.box ?? boundsOf([...this.solids, ...this.#texts.map((text) => text.box)]);
-    return { label: '', ...facts, box, markup: this.#markup, targets: this.targets, texts: this.#texts, solids: this.solids };
+    return {
+      label: '',
+      ...facts,
+      box,
+      markup: this.#markup,
+      targets: this.targets,
+      texts: this.#texts,
+      solids: this.solids,
+    };
   }
 
   #wave(x: number, y: number, width: number): void {

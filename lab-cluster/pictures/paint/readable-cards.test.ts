@@ -1,4 +1,5 @@
-// Tests what a reader can tell from the picture in the panel of a laptop: kinds, images, whole names, and who calls whom.
+// Tests what a reader can tell from the picture in the panel of a laptop: kinds, images, whole names, and who calls
+// whom.
 import { expect, test } from 'vitest';
 import type { Card, Diagram } from '../diagram-types.ts';
 import { audit as auditLayout } from '../layout/audit.ts';
@@ -27,13 +28,24 @@ function website(...images: readonly string[]): Diagram {
   const diagram = diagramFor(['outside > :web']);
   const { workload } = workloadOf('web', 1, [podOf('web-0'), podOf('web-1')]);
   const filled = (card: Card): Card =>
-    card.role === 'service' ? { ...card, serviceType: 'LoadBalancer' } : card.workload ? { ...card, workload, images } : card;
+    card.role === 'service'
+      ? { ...card, serviceType: 'LoadBalancer' }
+      : card.workload
+        ? { ...card, workload, images }
+        : card;
   return { ...diagram, cards: diagram.cards.map(filled) };
 }
 
 test.each([510, 1000])('a small application names its kinds and its image in a width of %i', (width) => {
   expect(textsOf(sceneOf(website('nginx:1.27'), width, 472))).toEqual(
-    expect.arrayContaining(['Service web', 'LoadBalancer', 'Deployment', 'image nginx:1.27', 'Pod web-0', '2/2 pods ready']),
+    expect.arrayContaining([
+      'Service web',
+      'LoadBalancer',
+      'Deployment',
+      'image nginx:1.27',
+      'Pod web-0',
+      '2/2 pods ready',
+    ]),
   );
 });
 
@@ -44,14 +56,18 @@ test('a low panel still names the kinds and the image', () => {
 });
 
 test('a long image loses its registry and digest, and further images are counted', () => {
-  expect(textsOf(sceneOf(website('example.com:5000/team/shop:2@sha256:abcd', 'envoy'), 510, 472))).toContain('image shop:2 +1');
+  expect(textsOf(sceneOf(website('example.com:5000/team/shop:2@sha256:abcd', 'envoy'), 510, 472))).toContain(
+    'image shop:2 +1',
+  );
 });
 
 test.each([452, 520])('twelve workloads fit 510 × %i with their whole names and kinds', (height) => {
   const scene = sceneOf(diagramFor(BOUTIQUE), 510, height);
   const texts = textsOf(scene);
   expect([scene.layout.width, scene.layout.height]).toEqual([510, height]);
-  expect(texts).toEqual(expect.arrayContaining(scene.diagram.cards.flatMap(({ name, workload }) => (workload ? [name] : []))));
+  expect(texts).toEqual(
+    expect.arrayContaining(scene.diagram.cards.flatMap(({ name, workload }) => (workload ? [name] : []))),
+  );
   expect(texts.filter((text) => text.startsWith('Deployment'))).toHaveLength(12);
 });
 
@@ -62,12 +78,16 @@ test('selecting a workload fades all calls but those from it and to it', () => {
 });
 
 test('a failing workload loses its tint', () => {
-  const isTinted = (card: string) => paint(shop).some(({ object, markup }) => object === card && markup.includes('kf-face'));
+  const isTinted = (card: string) =>
+    paint(shop).some(({ object, markup }) => object === card && markup.includes('kf-face'));
   expect([isTinted(KEYS.web), isTinted(KEYS.mailer)]).toEqual([true, false]);
 });
 
 test('with a wide font, a low panel cuts names and keeps all cards in view', () => {
-  const layout = layOut(diagramFor(BOUTIQUE), { ...wishFor(510, 240), measure: (...text) => 1.14 * tableMeasure(...text) });
+  const layout = layOut(diagramFor(BOUTIQUE), {
+    ...wishFor(510, 240),
+    measure: (...text) => 1.14 * tableMeasure(...text),
+  });
   expect([layout.width, layout.height]).toEqual([510, 240]);
 });
 
@@ -86,21 +106,30 @@ test.each([
     const parts = paint(scene);
     const isNamed = ({ key, name }: Card) =>
       parts.some((part) => part.key.endsWith(` ${key}`) && part.texts.some(({ text }) => text.includes(name)));
-    expect(scene.diagram.cards.filter((card) => card.role === 'service' && !isNamed(card)).map(({ name }) => name)).toEqual([]);
+    expect(
+      scene.diagram.cards.filter((card) => card.role === 'service' && !isNamed(card)).map(({ name }) => name),
+    ).toEqual([]);
   }
 });
 
-test.each([300, 452])('small pills with long names are named beside the marks of assumed workloads in 505 × %i', (height) => {
-  const plain = diagramFor([
-    'outside > ingresses/door > :bookshop-frontend',
-    'ingresses/door > :bookshop-backend > :bookshop-database',
-    'outside > :bookshop-backend',
-    'migration > :bookshop-database',
-  ]);
-  const scene = sceneOf({ ...plain, cards: plain.cards.map((card) => ({ ...card, assumed: ['The image is unknown.'] })) }, 505, height);
-  const names = scene.layout.cards.filter(({ form }) => form === 'small-pill').map(({ key }) => `name ${key}`);
-  const parts = paint(scene);
-  expect(names).not.toEqual([]);
-  expect(names.filter((name) => !parts.some(({ key }) => key === name))).toEqual([]);
-  expect(audit(parts)).toEqual([]);
-});
+test.each([300, 452])(
+  'small pills with long names are named beside the marks of assumed workloads in 505 × %i',
+  (height) => {
+    const plain = diagramFor([
+      'outside > ingresses/door > :bookshop-frontend',
+      'ingresses/door > :bookshop-backend > :bookshop-database',
+      'outside > :bookshop-backend',
+      'migration > :bookshop-database',
+    ]);
+    const scene = sceneOf(
+      { ...plain, cards: plain.cards.map((card) => ({ ...card, assumed: ['The image is unknown.'] })) },
+      505,
+      height,
+    );
+    const names = scene.layout.cards.filter(({ form }) => form === 'small-pill').map(({ key }) => `name ${key}`);
+    const parts = paint(scene);
+    expect(names).not.toEqual([]);
+    expect(names.filter((name) => !parts.some(({ key }) => key === name))).toEqual([]);
+    expect(audit(parts)).toEqual([]);
+  },
+);

@@ -9,12 +9,17 @@ const RADIUS = 9;
 export function routeMarks({ diagram, layout }: Scene, cards: readonly (string | undefined)[]): readonly Part[] {
   const way = ['outside', ...cards];
   const taken = new Set(
-    diagram.lines.filter(({ from, to }) => way.some((key, at) => key === from && way[at + 1] === to)).map(({ key }) => key),
+    diagram.lines
+      .filter(({ from, to }) => way.some((key, at) => key === from && way[at + 1] === to))
+      .map(({ key }) => key),
   );
   const pathOf = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
   const lines = layout.lines
     .filter(({ key }) => taken.has(key))
-    .map(({ points }) => `<path d="${pathOf(points)}" fill="none" stroke="${INK}" stroke-width="2.5" stroke-linejoin="round"/>`);
+    .map(
+      ({ points }) =>
+        `<path d="${pathOf(points)}" fill="none" stroke="${INK}" stroke-width="2.5" stroke-linejoin="round"/>`,
+    );
   const numbers = cards.flatMap((key, index) => {
     const box = layout.cards.find((each) => each.key === key);
     if (box === undefined) return [];

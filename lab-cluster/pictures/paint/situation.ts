@@ -21,7 +21,10 @@ export interface Situation extends Scene {
   readonly problemsOnLine: ReadonlyMap<string | undefined, readonly Problem[]>;
   /** The problems of each card and tag that has a red outline. */
   readonly problemsOf: ReadonlyMap<string | undefined, readonly Problem[]>;
-  /** The lines that lead to the current problem, or else the calls of the selected card. Other calls fade, if there are such lines. */
+  /**
+   * The lines that lead to the current problem, or else the calls of the selected card. Other calls fade, if there are
+   * such lines.
+   */
   readonly related: ReadonlySet<string> | undefined;
   readonly filteredOut: ReadonlySet<CardKey>;
   /** The keys of the cards and lines of the layout, by their place. */
@@ -50,11 +53,15 @@ export function situationOf(scene: Scene): Situation {
     problemsOnLine: listsBy(problems, (problem) => problem.line),
     problemsOf: listsBy(problems, (problem) => blamed(problem, lines.get(problem.line ?? ''), cards)),
     related: current ? linesLeadingTo(current, lines, linesTo) : callsOf(scene.selected ?? '', diagram.lines),
-    filteredOut: new Set(diagram.cards.filter((card) => !matchesFilter(card, scene.filter ?? '')).map((card) => card.key)),
+    filteredOut: new Set(
+      diagram.cards.filter((card) => !matchesFilter(card, scene.filter ?? '')).map((card) => card.key),
+    ),
   };
 }
 
-/** The problem of a workload whose pods only lack a node or a volume is `waiting`. A broken link is always `failing`. */
+/**
+ * The problem of a workload whose pods only lack a node or a volume is `waiting`. A broken link is always `failing`.
+ */
 export function problemState({ cards }: Situation, { line, card }: Problem): 'waiting' | 'failing' {
   return line === undefined && cards.get(card ?? '')?.workload?.trouble === 'waiting' ? 'waiting' : 'failing';
 }
@@ -79,12 +86,19 @@ function blamed(problem: Problem, line: Line | undefined, cards: ReadonlyMap<Car
 
 /** The calls that a card makes, and those that reach it directly or through its Services. */
 function callsOf(card: CardKey, lines: readonly Line[]): ReadonlySet<string> | undefined {
-  const ends = new Set([card, ...lines.filter(({ role, to }) => role === 'selects' && to === card).map(({ from }) => from)]);
+  const ends = new Set([
+    card,
+    ...lines.filter(({ role, to }) => role === 'selects' && to === card).map(({ from }) => from),
+  ]);
   const calls = lines.filter((line) => isCall(line) && (line.from === card || ends.has(line.to)));
   return calls.length > 0 ? new Set(calls.map(({ key }) => key)) : undefined;
 }
 
-function linesLeadingTo(problem: Problem, lines: Situation['lines'], linesTo: Situation['linesTo']): ReadonlySet<string> | undefined {
+function linesLeadingTo(
+  problem: Problem,
+  lines: Situation['lines'],
+  linesTo: Situation['linesTo'],
+): ReadonlySet<string> | undefined {
   const broken = lines.get(problem.line ?? '');
   const start = broken?.from ?? problem.card;
   if (start === undefined) return undefined;

@@ -1,9 +1,12 @@
-// The CSS of the picture in the view. It has only classes, because the view's content security policy allows no style attribute.
+// The CSS of the picture in the view. It has only classes, because the view's content security policy allows no style
+// attribute.
 import { inksOf, type Theme, WORKLOAD_COLOURS } from './inks.ts';
 
 /** Each distance between beads divides it, so that one animation serves all lines. */
 export const BEAD_PERIOD = 96;
-/** Each step paints the lines again. With one in every frame, traffic takes a third of a core without a graphics card. */
+/**
+ * Each step paints the lines again. With one in every frame, traffic takes a third of a core without a graphics card.
+ */
 const BEAD_STEPS = 32;
 
 /** For the view and for saved files. */

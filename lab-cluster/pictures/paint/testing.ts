@@ -12,10 +12,28 @@ export function podOf(name: string, state: PodState = 'ready', more: Partial<Pod
 
 function cardOf(key: string, role: Card['role'], kind: string, more: Partial<Card> = {}): Card {
   const name = key.replace(/.*\//, '');
-  return { key, role, kind, namespace: 'shop', name, presence: 'exists', facts: [], labels: [], tags: [], assumed: [], ...more };
+  return {
+    key,
+    role,
+    kind,
+    namespace: 'shop',
+    name,
+    presence: 'exists',
+    facts: [],
+    labels: [],
+    tags: [],
+    assumed: [],
+    ...more,
+  };
 }
 
-export function workloadOf(name: string, colour: Look['colour'], pods: readonly PodTile[], more: Partial<Card> = {}, status = ''): Card {
+export function workloadOf(
+  name: string,
+  colour: Look['colour'],
+  pods: readonly PodTile[],
+  more: Partial<Card> = {},
+  status = '',
+): Card {
   const count = `${pods.filter(({ state }) => state === 'ready').length}/${pods.length}`;
   const workload = {
     room: pods.length,
@@ -26,7 +44,12 @@ export function workloadOf(name: string, colour: Look['colour'], pods: readonly 
     trouble: pods.some(({ state }) => state === 'failing') ? ('failing' as const) : undefined,
   };
   const look = { colour, symbol: name.charAt(0).toUpperCase() };
-  return cardOf(`deployments/shop/${name}`, 'workload', 'Deployment', { look, labels: [`app=${name}`], workload, ...more });
+  return cardOf(`deployments/shop/${name}`, 'workload', 'Deployment', {
+    look,
+    labels: [`app=${name}`],
+    workload,
+    ...more,
+  });
 }
 
 export const KEYS = {
@@ -61,9 +84,19 @@ const db = workloadOf(
 
 const cards = [
   cardOf(KEYS.ingress, 'route', 'Ingress', { facts: ['shop.example.com /'] }),
-  cardOf(KEYS.webService, 'service', 'Service', { look: web.look, facts: ['port 80 → 8080'], ports: ['80'], labels: ['app=web'] }),
+  cardOf(KEYS.webService, 'service', 'Service', {
+    look: web.look,
+    facts: ['port 80 → 8080'],
+    ports: ['80'],
+    labels: ['app=web'],
+  }),
   web,
-  cardOf(KEYS.dbService, 'service', 'Service', { look: db.look, facts: ['port 5432'], ports: ['5432'], labels: ['app=bd'] }),
+  cardOf(KEYS.dbService, 'service', 'Service', {
+    look: db.look,
+    facts: ['port 5432'],
+    ports: ['5432'],
+    labels: ['app=bd'],
+  }),
   db,
   workloadOf(
     'mailer',
@@ -81,7 +114,9 @@ function lineOf(from: string, to: string, role: Line['role'], more: Partial<Line
 
 const lines = [
   lineOf(KEYS.ingress, KEYS.webService, 'routes'),
-  lineOf(KEYS.webService, KEYS.web, 'selects', { endpoints: webPods.filter(({ state }) => state === 'ready').map(({ key }) => key) }),
+  lineOf(KEYS.webService, KEYS.web, 'selects', {
+    endpoints: webPods.filter(({ state }) => state === 'ready').map(({ key }) => key),
+  }),
   lineOf(KEYS.web, KEYS.dbService, 'calls', { evidence: 'seen' }),
   lineOf(KEYS.dbService, KEYS.db, 'selects', { endpoints: [], isBroken: true }),
   lineOf(KEYS.mailer, KEYS.secret, 'needs', { isBroken: true }),
@@ -121,7 +156,12 @@ function placed(key: string, x: number, y: number, width: number, height: number
 }
 
 /** The numbers are x and y of each corner. */
-function routed(from: string, to: string, breakAt: readonly [number, number], ...numbers: readonly number[]): RoutedLine {
+function routed(
+  from: string,
+  to: string,
+  breakAt: readonly [number, number],
+  ...numbers: readonly number[]
+): RoutedLine {
   const points = numbers.flatMap((x, index) => (index % 2 === 0 ? [{ x, y: numbers[index + 1] ?? 0 }] : []));
   return { key: lineKey(from, to), points, gaps: [], breakAt: { x: breakAt[0], y: breakAt[1] } };
 }
@@ -180,7 +220,13 @@ export function busyDiagram(
       {},
       dice(3) === 0 ? 'CrashLoopBackOff' : '',
     );
-    return { ...card, look, assumed, labels: [`app=${card.name}`], workload: { ...workload, room: card.workload.room } };
+    return {
+      ...card,
+      look,
+      assumed,
+      labels: [`app=${card.name}`],
+      workload: { ...workload, room: card.workload.room },
+    };
   });
   const broken = plain.lines.flatMap(({ key, from }): readonly Problem[] => {
     const problem = problems[dice(problems.length * 10)];
@@ -188,7 +234,10 @@ export function busyDiagram(
   });
   const calls = plain.lines.filter(({ role }) => role === 'calls' || role === 'enters');
   const traffic = Object.fromEntries(
-    calls.map(({ key }) => [key, { total: 600, failed: Math.max(0, 300 * dice(6) - 900), perSecond: 10, failure: 'refused' }]),
+    calls.map(({ key }) => [
+      key,
+      { total: 600, failed: Math.max(0, 300 * dice(6) - 900), perSecond: 10, failure: 'refused' },
+    ]),
   );
   return { diagram: { ...plain, cards: busy, problems: broken }, traffic };
 }

@@ -54,14 +54,18 @@ export function wrapped(measure: Measure, run: Run, width: number, mostLines: nu
   const lines: string[] = [];
   for (const word of run.text.slice(0, MAX_CHARACTERS * mostLines).split(/\s+/)) {
     const longer = `${lines.at(-1)} ${word}`;
-    const continues = lines.length === mostLines || (lines.length > 0 && widthOf(measure, [{ ...run, text: longer }]) <= width);
+    const continues =
+      lines.length === mostLines || (lines.length > 0 && widthOf(measure, [{ ...run, text: longer }]) <= width);
     if (continues) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines.map((text) => shortened(measure, [{ ...run, text }], width));
 }
 
-/** Splits a value into what it shares with the other at its start, what differs, and what they share at the end. Words stay whole. */
+/**
+ * Splits a value into what it shares with the other at its start, what differs, and what they share at the end. Words
+ * stay whole.
+ */
 export function difference(value: string, other: string): readonly [string, string, string] {
   const split = (text: string): readonly string[] => text.match(/[^=,:/\s]+|[=,:/\s]/g) ?? [];
   const [own, others] = [split(value), split(other)];
@@ -69,13 +73,18 @@ export function difference(value: string, other: string): readonly [string, stri
   while (start < own.length && own[start] === others[start]) start++;
   while (end < Math.min(own.length, others.length) - start && own.at(-1 - end) === others.at(-1 - end)) end++;
   if (start + end === own.length) return ['', value, ''];
-  return [own.slice(0, start).join(''), own.slice(start, own.length - end).join(''), own.slice(own.length - end).join('')];
+  return [
+    own.slice(0, start).join(''),
+    own.slice(start, own.length - end).join(''),
+    own.slice(own.length - end).join(''),
+  ];
 }
 
 /** The value in the code font, with the part that differs from the other in bold. */
 export function comparedRuns(value: string, other: string, side: 'wrong' | 'near'): readonly Run[] {
   const [before, differs, after] = difference(value, other);
-  const mark: Run = side === 'wrong' ? { text: differs, ink: 'badText', isWrong: true } : { text: differs, ink: 'strong' };
+  const mark: Run =
+    side === 'wrong' ? { text: differs, ink: 'badText', isWrong: true } : { text: differs, ink: 'strong' };
   const runs: readonly Run[] = [{ text: before }, { ...mark, isBold: true }, { text: after }];
   return runs.filter(({ text }) => text !== '').map((run) => ({ ...run, face: 'mono' }));
 }

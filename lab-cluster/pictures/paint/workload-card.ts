@@ -29,7 +29,15 @@ const CELL_STEP = CELL + 3;
 /** The one tile of a row shows the first of these states that a pod has. */
 const ROW_STATES: readonly PodState[] = ['failing', 'waiting', 'ready', 'starting', 'planned', 'stopping', 'done'];
 /** Without room for all pods, those with a low rank stay. */
-const RANKS: Readonly<Record<PodState, number>> = { failing: 1, waiting: 2, starting: 3, ready: 3, planned: 3, stopping: 4, done: 4 };
+const RANKS: Readonly<Record<PodState, number>> = {
+  failing: 1,
+  waiting: 2,
+  starting: 3,
+  ready: 3,
+  planned: 3,
+  stopping: 4,
+  done: 4,
+};
 
 export function paintWorkload(pen: Pen, workload: Workload): void {
   if (workload.box.form !== 'card') paintRow(pen, workload);
@@ -38,7 +46,11 @@ export function paintWorkload(pen: Pen, workload: Workload): void {
 }
 
 /** The pods that have a row at the level Labels, each with the middle of its row. */
-export function podRows(situation: Situation, facts: WorkloadFacts, box: PlacedCard): readonly { pod: PodTile; y: number }[] {
+export function podRows(
+  situation: Situation,
+  facts: WorkloadFacts,
+  box: PlacedCard,
+): readonly { pod: PodTile; y: number }[] {
   const pods = chosenPods(situation, facts.pods, box.form === 'card' ? podRowsIn(box) : 0);
   return pods.map((pod, index) => ({ pod, y: box.y + LABELS.head + LABELS.row * (index + 0.5) }));
 }
@@ -60,33 +72,45 @@ function paintRow(pen: Pen, { situation, card, facts, box }: Workload): void {
   const pod = alike.find(({ isOld }) => !isOld) ?? alike[0];
   paintTile(pen, corner, { look: card.look, state: pod?.state ?? 'none', isOld: pod?.isOld });
   const marked = facts.pods.find(({ key }) => key === situation.selected);
-  if (marked && marked.key !== card.key) paintSelection(pen, situation, marked, boxAt(corner.x + 1, corner.y + 1, TILE - 2, TILE - 2), 5);
+  if (marked && marked.key !== card.key)
+    paintSelection(pen, situation, marked, boxAt(corner.x + 1, corner.y + 1, TILE - 2, TILE - 2), 5);
   const name: Run = { text: card.name, ink: 'strong', face: 'strong' };
   const [left, right] = [corner.x + 28, box.x + box.width - 6];
   const counts = countsOf(facts).map((text): readonly Run[] => [{ text, ink: inkOf(card, facts) }]);
   if (isDescribed) {
     pen.text(nameRuns(pen, card, name, right - left), left, y - 6);
     const taken = pen.text(firstThatFits(pen.measure, counts, right - left - 1), right - 1, y + 8, 'end');
-    pen.text(firstThatFits(pen.measure, [kindAndImage(card), card.kind].map(muted), right - left - (taken && taken + 6)), left, y + 8);
+    pen.text(
+      firstThatFits(pen.measure, [kindAndImage(card), card.kind].map(muted), right - left - (taken && taken + 6)),
+      left,
+      y + 8,
+    );
     return;
   }
   const whole = firstThatFits(pen.measure, counts, right - left - widthOf(pen.measure, [name]) - 4);
-  const count = whole.length > 0 || facts.podCount < 2 ? whole : firstThatFits(pen.measure, counts.slice(-1), (right - left) / 2);
+  const count =
+    whole.length > 0 || facts.podCount < 2 ? whole : firstThatFits(pen.measure, counts.slice(-1), (right - left) / 2);
   const used = pen.text(count, right - 1, y, 'end');
   pen.text(nameRuns(pen, card, name, right - left - (used && used + 4)), left, y);
 }
 
-/** Longest first. One healthy pod needs no count. A bare number never stands for "2/3", because it would hide the missing pod. */
+/**
+ * Longest first. One healthy pod needs no count. A bare number never stands for "2/3", because it would hide the
+ * missing pod.
+ */
 function countsOf(facts: WorkloadFacts): readonly string[] {
   const { count, podCount } = facts;
   const [, ready, wanted] = /^(\d+)\/(\d+)$/.exec(count) ?? [];
-  const reason = facts.trouble === undefined ? [] : statusWords(facts).map((text) => (podCount > 1 ? `${count} · ${text}` : text));
+  const reason =
+    facts.trouble === undefined ? [] : statusWords(facts).map((text) => (podCount > 1 ? `${count} · ${text}` : text));
   if (ready !== wanted) return [...reason, count];
   if (podCount === 1) return reason;
   return [...reason, count, ready ?? String(podCount)];
 }
 
-/** The ink of its count and its trouble. Only a workload whose pods are all ready is green, and never an assumed one. */
+/**
+ * The ink of its count and its trouble. Only a workload whose pods are all ready is green, and never an assumed one.
+ */
 function inkOf({ assumed }: Card, { trouble, pods, count }: WorkloadFacts): Ink {
   if (trouble !== undefined) return stateInk(trouble);
   const [ready, wanted] = count.split('/');
@@ -108,12 +132,16 @@ function paintTiles(pen: Pen, workload: Workload): void {
     end = paintCells(pen, workload, facts.pods, boxAt(end, y - 9.5, width, 2 * CELL_STEP), facts.podCount);
   } else {
     if (facts.pods.length === 0) paintTile(pen, { x: end, y: y - TILE / 2 }, { look: card.look, state: 'none' });
-    for (const [index, pod] of facts.pods.entries()) paintPod(pen, workload, pod, { x: end + index * step, y: y - TILE / 2 });
+    for (const [index, pod] of facts.pods.entries())
+      paintPod(pen, workload, pod, { x: end + index * step, y: y - TILE / 2 });
     end += Math.max(1, facts.pods.length) * step;
   }
   const count: Run = { text: facts.count, ink: inkOf(card, facts) };
   const isDescribed = box.height >= DESCRIBED.card;
-  const kind = card.kind === 'Pod' && card.presence === 'planned' ? muted(card.kind) : before({ text: card.kind, ink: 'muted' }, count);
+  const kind =
+    card.kind === 'Pod' && card.presence === 'planned'
+      ? muted(card.kind)
+      : before({ text: card.kind, ink: 'muted' }, count);
   // A long image gets the whole line, so that its tag can be read.
   const hasBoth = isDescribed && pen.measure(kindAndImage(card), 12, 'regular') <= box.width - 18;
   const usual = hasBoth ? podCounts(card, facts) : [kind];
@@ -133,14 +161,21 @@ function paintTiles(pen: Pen, workload: Workload): void {
   if (!hasBoth && foot !== kind) asides.push(muted(card.kind));
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
   if (isDescribed)
-    pen.text(shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18), box.x + 10, box.y + 33);
+    pen.text(
+      shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18),
+      box.x + 10,
+      box.y + 33,
+    );
 }
 
 /** Longest first: `3/3 pods ready`, `3/3 ready`. */
 function podCounts(card: Card, facts: WorkloadFacts): readonly (readonly Run[])[] {
   const { count } = facts;
   const plain = readyCount(count);
-  const texts = plain === count || card.kind === 'Pod' ? [plain] : [`${count} ${count.endsWith('/1') ? 'pod' : 'pods'} ready`, plain];
+  const texts =
+    plain === count || card.kind === 'Pod'
+      ? [plain]
+      : [`${count} ${count.endsWith('/1') ? 'pod' : 'pods'} ready`, plain];
   return texts.map((text) => [{ text, ink: facts.trouble ? 'muted' : inkOf(card, facts) }]);
 }
 
@@ -177,11 +212,21 @@ function paintSelection(pen: Pen, { selected }: Situation, pod: PodTile, box: Bo
 }
 
 /** Fills the area column by column, and counts the pods that have no cell. Returns where it ends. */
-function paintCells(pen: Pen, { situation, card }: Workload, pods: readonly PodTile[], area: Box, total: number): number {
+function paintCells(
+  pen: Pen,
+  { situation, card }: Workload,
+  pods: readonly PodTile[],
+  area: Box,
+  total: number,
+): number {
   const rows = Math.floor(area.height / CELL_STEP);
   const roomIn = (width: number): number => rows * Math.max(0, Math.floor((width + 3) / CELL_STEP));
   const fitsAll = total <= Math.min(pods.length, roomIn(area.width));
-  const shown = chosenPods(situation, pods, roomIn(area.width - (fitsAll ? 0 : widthOf(pen.measure, muted(`+${total}`)) + 4)));
+  const shown = chosenPods(
+    situation,
+    pods,
+    roomIn(area.width - (fitsAll ? 0 : widthOf(pen.measure, muted(`+${total}`)) + 4)),
+  );
   for (const [index, pod] of shown.entries()) {
     const box = boxAt(area.x + Math.floor(index / rows) * CELL_STEP, area.y + (index % rows) * CELL_STEP, CELL, CELL);
     asPod(pen, pod, box, () => paintCell(pen, box, { ...pod, look: card.look }));
@@ -192,7 +237,11 @@ function paintCells(pen: Pen, { situation, card }: Workload, pods: readonly PodT
   return (
     end +
     3 +
-    pen.text(shortened(pen.measure, muted(`+${total - shown.length}`), area.x + area.width - end), end, area.y + (area.height - 3) / 2)
+    pen.text(
+      shortened(pen.measure, muted(`+${total - shown.length}`), area.x + area.width - end),
+      end,
+      area.y + (area.height - 3) / 2,
+    )
   );
 }
 
@@ -216,11 +265,21 @@ function paintPodRows(pen: Pen, workload: Workload): void {
   const fitting = firstThatFits(pen.measure, statuses, right - left - widthOf(pen.measure, muted(facts.count)) - 8);
   const status = fitting.length > 0 ? fitting : (statuses.at(-1) ?? []);
   const count = firstThatFits(pen.measure, podCounts(card, facts), right - left - widthOf(pen.measure, status) - 8);
-  const start = left + 8 + pen.text(count.length > 0 ? count : shortened(pen.measure, muted(facts.count), right - left), left, y);
+  const start =
+    left + 8 + pen.text(count.length > 0 ? count : shortened(pen.measure, muted(facts.count), right - left), left, y);
   const others = facts.pods.filter((pod) => !rows.some((row) => row.pod === pod));
   if (facts.podCount > rows.length && rows.length > 0) {
-    const width = Math.min(right - start, others.length < facts.podCount - rows.length ? Infinity : others.length * CELL_STEP - 3);
-    paintCells(pen, workload, others, boxAt(right - width, y - CELL / 2, width, CELL_STEP), facts.podCount - rows.length);
+    const width = Math.min(
+      right - start,
+      others.length < facts.podCount - rows.length ? Infinity : others.length * CELL_STEP - 3,
+    );
+    paintCells(
+      pen,
+      workload,
+      others,
+      boxAt(right - width, y - CELL / 2, width, CELL_STEP),
+      facts.podCount - rows.length,
+    );
   } else pen.text(shortened(pen.measure, status, right - start), right, y, 'end');
 }
 
@@ -235,7 +294,10 @@ function footStatuses(card: Card, facts: WorkloadFacts): readonly (readonly Run[
 function imageRuns({ measure }: Pen, card: Card, width: number): readonly Run[] {
   const { images = [] } = card;
   if (images.length === 0) return [];
-  const labelled = [images.join(', '), imageText(card)].map((text): readonly Run[] => [...muted('image\u2002'), { text, face: 'mono' }]);
+  const labelled = [images.join(', '), imageText(card)].map((text): readonly Run[] => [
+    ...muted('image\u2002'),
+    { text, face: 'mono' },
+  ]);
   const whole = firstThatFits(measure, labelled, width);
   return whole.length > 0 ? whole : shortened(measure, [{ text: imageText(card), face: 'mono' }], width);
 }
@@ -275,7 +337,9 @@ function noteBeside(
 ): readonly Run[] {
   const usual = widthOf(measure, names.at(-2) ?? names[0] ?? []);
   const beside = firstThatFits(measure, notes, width - usual);
-  return beside.length > 0 ? beside : firstThatFits(measure, notes.slice(-1), width - Math.min(80, widthOf(measure, names.at(-1) ?? [])));
+  return beside.length > 0
+    ? beside
+    : firstThatFits(measure, notes.slice(-1), width - Math.min(80, widthOf(measure, names.at(-1) ?? [])));
 }
 
 /** The longest first. The foot of the card has the reason of its only pod. */
@@ -293,10 +357,17 @@ function paintLabel(pen: Pen, { situation, card }: Workload, pod: PodTile, area:
     .find(({ near }) => card.labels.includes(near?.value ?? ''));
   const text = missed?.near?.value ?? card.labels[0];
   if (text === undefined) return 0;
-  const isEndpoint = !missed && selecting.some(({ endpoints }) => endpoints?.includes(pod.key) ?? pod.state === 'planned');
+  const isEndpoint =
+    !missed && selecting.some(({ endpoints }) => endpoints?.includes(pod.key) ?? pod.state === 'planned');
   const styled = (label: string): readonly Run[] =>
-    missed ? comparedRuns(label, missed.wrong?.value ?? '', 'near') : [{ text: label, face: 'mono', ink: isEndpoint ? 'strong' : 'text' }];
-  const runs = firstThatFits(pen.measure, [text, text.replace(/^[^=]*\//, '…/')].map(styled), area.width - 2 * CHIP_PADDING);
+    missed
+      ? comparedRuns(label, missed.wrong?.value ?? '', 'near')
+      : [{ text: label, face: 'mono', ink: isEndpoint ? 'strong' : 'text' }];
+  const runs = firstThatFits(
+    pen.measure,
+    [text, text.replace(/^[^=]*\//, '…/')].map(styled),
+    area.width - 2 * CHIP_PADDING,
+  );
   if (runs.length === 0) return 0;
   const width = widthOf(pen.measure, runs) + 2 * CHIP_PADDING;
   paintChip(pen, runs, area.x + area.width - width, area.y, isEndpoint ? `chip${hueOf(card)}` : 'label');

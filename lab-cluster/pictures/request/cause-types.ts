@@ -6,7 +6,10 @@ import type { ManifestPlace } from '../inside/box-types.ts';
 
 export interface RequestCause {
   readonly type: RequestCauseName;
-  /** `application`: an object is broken. `request`: the client asked for what does not exist. `policy`: a NetworkPolicy did its job. */
+  /**
+   * `application`: an object is broken. `request`: the client asked for what does not exist. `policy`: a NetworkPolicy
+   * did its job.
+   */
   readonly blames: 'application' | 'request' | 'policy' | 'unknown';
   /** A few words for the cross: `3000 closed`, `login refused`. */
   readonly label: string;
@@ -30,7 +33,12 @@ export interface RequestCause {
 export interface AlternativeRequest {
   readonly label: string;
   /** A whole order for a packet. Objects are `namespace/name`. */
-  readonly order: { readonly service?: string; readonly toPod?: string; readonly port?: number; readonly fromPod?: string };
+  readonly order: {
+    readonly service?: string;
+    readonly toPod?: string;
+    readonly port?: number;
+    readonly fromPod?: string;
+  };
 }
 
 export interface CitedField {

@@ -8,7 +8,18 @@ export interface Connection extends Call {
   readonly number: number;
 }
 
-const ORDER: readonly Station[] = ['lookup', 'entry', 'service', 'egress', 'crossing', 'ingress', 'port', 'route', 'server', 'answer'];
+const ORDER: readonly Station[] = [
+  'lookup',
+  'entry',
+  'service',
+  'egress',
+  'crossing',
+  'ingress',
+  'port',
+  'route',
+  'server',
+  'answer',
+];
 
 export function connectionsOf({ calls }: RequestPath): readonly Connection[] {
   return calls.map((call, number) => ({ ...call, number }));
@@ -23,7 +34,8 @@ export function decidingPlace(path: RequestPath): PathPlace {
 export function answeringCall({ calls }: RequestPath): number {
   let answering = 0;
   for (const [number, { parent, answer }] of calls.entries())
-    if (parent === answering && calls[answering]?.route !== undefined && answer.status !== undefined) answering = number;
+    if (parent === answering && calls[answering]?.route !== undefined && answer.status !== undefined)
+      answering = number;
   return answering;
 }
 
@@ -45,7 +57,10 @@ export function isFromOutside(path: RequestPath, call: Call): boolean {
   return call.parent === undefined && senderNode(path, call) === undefined;
 }
 
-/** From the client through the call `open` to the last tier. Of several later calls it follows the failed one, otherwise the first. */
+/**
+ * From the client through the call `open` to the last tier. Of several later calls it follows the failed one, otherwise
+ * the first.
+ */
 export function chainThrough(path: RequestPath, open: number): readonly Connection[] {
   const all = connectionsOf(path);
   const upTo = (number: number | undefined): readonly Connection[] => {
@@ -70,7 +85,9 @@ export function reaches({ failure }: RequestPath, call: Connection, station: Sta
 }
 
 export function isOnlyLookup({ lookup, packet, service, host, pods }: Call): boolean {
-  return lookup !== undefined && (packet ?? service ?? host) === undefined && pods.every(({ role }) => role !== 'chosen');
+  return (
+    lookup !== undefined && (packet ?? service ?? host) === undefined && pods.every(({ role }) => role !== 'chosen')
+  );
 }
 
 /** The two fields of a cause, if they should be equal. Only those are set side by side. */

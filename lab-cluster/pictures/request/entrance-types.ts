@@ -12,7 +12,9 @@ export interface Entrance {
   readonly request: EntranceRequest;
 }
 
-/** A request that the entrance matches. The cluster supplies what is absent, such as the host of a Gateway's listener. */
+/**
+ * A request that the entrance matches. The cluster supplies what is absent, such as the host of a Gateway's listener.
+ */
 export interface EntranceRequest {
   readonly scheme?: 'http' | 'https';
   readonly host?: string;

@@ -1,22 +1,32 @@
 // Tests what the picture of a request says, and what gives way in a small room.
 import { expect, test } from 'vitest';
-import { madeUpCall, madeUpCause, madeUpPath, madeUpPod, madeUpService } from '../../testing/explanations/made-up-paths.ts';
+import {
+  madeUpCall,
+  madeUpCause,
+  madeUpPath,
+  madeUpPod,
+  madeUpService,
+} from '../../testing/explanations/made-up-paths.ts';
 import { paintClientOnly, paintRequest, type RequestRoom } from './paint-request.ts';
 import { requestFile } from './request-file.ts';
 import type { Call, PathPlace, RequestPath } from './request-types.ts';
 import { auditPath, wideMeasure } from './testing.ts';
 
 const ROOM = { width: 510, height: 480, measure: wideMeasure };
-const paint = (path: RequestPath, place?: PathPlace, room: Partial<RequestRoom> = {}) => paintRequest(path, place, { ...ROOM, ...room });
+const paint = (path: RequestPath, place?: PathPlace, room: Partial<RequestRoom> = {}) =>
+  paintRequest(path, place, { ...ROOM, ...room });
 const textsOf = (...given: Parameters<typeof paint>) => paint(...given).texts.map(({ text }) => text);
 const single = (more: Partial<Call>, rest: Partial<RequestPath> = {}) => madeUpPath([madeUpCall('web', more)], rest);
-const tiers = (...names: string[]) => names.map((name, index) => madeUpCall(name, { parent: index === 0 ? undefined : index - 1 }));
+const tiers = (...names: string[]) =>
+  names.map((name, index) => madeUpCall(name, { parent: index === 0 ? undefined : index - 1 }));
 const refusing = madeUpCall('db', {
   parent: 1,
   port: { number: 3000, isOpen: false, listening: ['8080'], isAssumed: false },
   answer: { kind: 'refused' },
 });
-const closed = madeUpPath([...tiers('web', 'api'), refusing], { failure: { call: 2, station: 'port', cause: madeUpCause('3000 closed') } });
+const closed = madeUpPath([...tiers('web', 'api'), refusing], {
+  failure: { call: 2, station: 'port', cause: madeUpCause('3000 closed') },
+});
 
 test('runs downwards, and from 800 px to the right', () => {
   const isBelow = (width: number): boolean => {
@@ -32,7 +42,9 @@ test('a low room keeps the client and the cross, and makes chips of earlier conn
   const low = { width: 500, height: 270 };
   const { parts, height } = paint(closed, undefined, low);
   expect([height, parts.slice(0, 3).map(({ id }) => id)]).toEqual([270, ['client', 'chip 0', 'chip 1']]);
-  expect(textsOf(closed, undefined, low)).toEqual(expect.arrayContaining(['3000 closed', 'listens on 8080', 'db: refused']));
+  expect(textsOf(closed, undefined, low)).toEqual(
+    expect.arrayContaining(['3000 closed', 'listens on 8080', 'db: refused']),
+  );
   expect(textsOf(closed, { call: 0 }, low)).toContain('db: 3000 closed');
 });
 
@@ -50,7 +62,11 @@ test('of several calls it follows the failed one, and leads to the next', () => 
 
 test('further nodes share a lane, and further pods fold by their reason', () => {
   const ready = [3, 4, 5, 6, 7].map((index) => madeUpPod(`web-${index}`, `node-${index}`, { role: 'candidate' }));
-  const pods = [...ready, madeUpPod('web-8', 'node-9', { role: 'skipped', reason: 'not ready' }), madeUpPod('web-9', 'node-9')];
+  const pods = [
+    ...ready,
+    madeUpPod('web-8', 'node-9', { role: 'skipped', reason: 'not ready' }),
+    madeUpPod('web-9', 'node-9'),
+  ];
   expect(textsOf(single({ pods }))).toEqual(
     expect.arrayContaining(['node-1', 'node-9', 'other nodes', '+4 ready', '+1 not ready', 'web-9']),
   );
@@ -62,7 +78,10 @@ test('pods of another workload are not folded into the count of the first', () =
 });
 
 test('a folded connection names the pods of another workload', () => {
-  const pods = [madeUpPod('web-1', 'node-2'), ...['web-2', 'canary-1'].map((name) => madeUpPod(name, 'node-2', { role: 'candidate' }))];
+  const pods = [
+    madeUpPod('web-1', 'node-2'),
+    ...['web-2', 'canary-1'].map((name) => madeUpPod(name, 'node-2', { role: 'candidate' })),
+  ];
   const path = madeUpPath([madeUpCall('web', { pods }), madeUpCall('db', { parent: 0 })]);
   expect(textsOf(path, { call: 1 })).toEqual(expect.arrayContaining(['web-1 +1', 'canary: 1 ready']));
 });
@@ -100,7 +119,10 @@ test('a drop by a policy is failing, and the pod behind it receives nothing', ()
 
 test('a request that finds no way in has its cross outside the nodes', () => {
   const failure = { call: 0, station: 'entry', cause: madeUpCause('only inside') } as const;
-  const path = single({ service: madeUpService('web', '', { node: undefined }) }, { client: { kind: 'browser', text: 'web' }, failure });
+  const path = single(
+    { service: madeUpService('web', '', { node: undefined }) },
+    { client: { kind: 'browser', text: 'web' }, failure },
+  );
   expect(paint(path)).toMatchObject({ crosses: ['entry 0'], receivers: [] });
 });
 
@@ -116,7 +138,9 @@ test('what is assumed is never green', () => {
 });
 
 test('a crossing opens to its route', () => {
-  const path = single({ crossing: { from: 'node-1', to: 'node-2', kind: 'route', means: '10.244.2.0/24 via 10.0.1.2' } });
+  const path = single({
+    crossing: { from: 'node-1', to: 'node-2', kind: 'route', means: '10.244.2.0/24 via 10.0.1.2' },
+  });
   const place = { call: 0, station: 'crossing' } as const;
   expect(paint(path).parts.find(({ id }) => id === 'crossing 0')?.action).toEqual({ kind: 'follow', place });
   expect(textsOf(path, place)).toContain('10.244.2.0/24 via 10.0.1.2');
@@ -134,11 +158,11 @@ test('weights are shares', () => {
 test('the bead runs only during Play, and brings back no answer that never came', () => {
   const hasBead = (place: PathPlace, isPlaying: boolean) =>
     paint(single({ answer: { kind: 'silent' } }), place, { isPlaying }).markup.includes('kl-packet');
-  expect([hasBead({ call: 0 }, true), hasBead({ call: 0 }, false), hasBead({ call: 0, station: 'answer' }, true)]).toEqual([
-    true,
-    false,
-    false,
-  ]);
+  expect([
+    hasBead({ call: 0 }, true),
+    hasBead({ call: 0 }, false),
+    hasBead({ call: 0, station: 'answer' }, true),
+  ]).toEqual([true, false, false]);
 });
 
 test('a drill shows nothing of the path', () => {

@@ -44,7 +44,10 @@ function paintPath(path: RequestPath, wanted: PathPlace | undefined, room: Reque
   const call = connectionsOf(path)[place.call];
   const lines = requestLines(path);
   const failedAt = path.failure?.call === place.call ? path.failure.station : undefined;
-  if (call?.lookup !== undefined && (place.station === 'lookup' || (failedAt ? failedAt === 'lookup' : isOnlyLookup(call)))) {
+  if (
+    call?.lookup !== undefined &&
+    (place.station === 'lookup' || (failedAt ? failedAt === 'lookup' : isOnlyLookup(call)))
+  ) {
     const canvas = new Canvas(room, { width: 620, height: 420 });
     canvas.pen.raw(tileGradients(HUES, TILE_PREFIX));
     const { height, way } = paintLookup(canvas, path, call, call.lookup);
@@ -64,11 +67,15 @@ function paintPath(path: RequestPath, wanted: PathPlace | undefined, room: Reque
   if (room.isPlaying) paintBead(canvas, place.station === 'answer' ? wayBack : wayThere);
   paintLaneTitles(canvas, plan);
   for (const block of blocks) paintBlock(canvas, block);
-  const arrivals = plan.rows.filter((row) => row.kind === 'server' && row.isReached && row.call.assumedFrom === undefined);
+  const arrivals = plan.rows.filter(
+    (row) => row.kind === 'server' && row.isReached && row.call.assumedFrom === undefined,
+  );
   return {
     ...canvas.finish({ lines, height: Math.max(plan.needs.height, canvas.height) }),
     receivers: arrivals.flatMap((row) => passedBlock(row)?.block.pod ?? []),
-    crosses: [...plan.head.blocks, ...blocks].flatMap(({ block }) => (block.top?.isCross || block.id === 'elsewhere' ? [block.id] : [])),
+    crosses: [...plan.head.blocks, ...blocks].flatMap(({ block }) =>
+      block.top?.isCross || block.id === 'elsewhere' ? [block.id] : [],
+    ),
   };
 }
 
@@ -86,7 +93,11 @@ export function paintClientOnly(path: RequestPath, room: Room): PaintedRequest {
 }
 
 /** A form that has room to spare is magnified. If none fits, the smallest scrolls. */
-function fittingPlan(path: RequestPath, place: PathPlace, room: Room): { readonly canvas: Canvas; readonly plan: Plan } {
+function fittingPlan(
+  path: RequestPath,
+  place: PathPlace,
+  room: Room,
+): { readonly canvas: Canvas; readonly plan: Plan } {
   const plain = new Canvas(room);
   const fits = ({ needs }: Plan, { width, height }: Canvas): boolean => needs.width <= width && needs.height <= height;
   const isWide = room.width >= WIDE_FROM;
@@ -102,11 +113,17 @@ function fittingPlan(path: RequestPath, place: PathPlace, room: Room): { readonl
     return fits(magnified, canvas) ? { canvas, plan: magnified } : { canvas: plain, plan };
   }
   const plan = planOf(plain, smallest);
-  return { canvas: plain, plan: plan.needs.width <= plain.width ? plan : planOf(plain, { ...smallest, isWide: false }) };
+  return {
+    canvas: plain,
+    plan: plan.needs.width <= plain.width ? plan : planOf(plain, { ...smallest, isWide: false }),
+  };
 }
 
 /** The fullest first. Later connections go before earlier ones become chips. */
-function framingsOf(base: Pick<Framing, 'path' | 'place' | 'isWide'>): { readonly larger: readonly Framing[]; readonly smallest: Framing } {
+function framingsOf(base: Pick<Framing, 'path' | 'place' | 'isWide'>): {
+  readonly larger: readonly Framing[];
+  readonly smallest: Framing;
+} {
   const chain = chainThrough(base.path, base.place.call);
   const open = chain.findIndex(({ number }) => number === base.place.call);
   const framing = (count: number, density: Framing['density']): Framing => {
@@ -117,7 +134,10 @@ function framingsOf(base: Pick<Framing, 'path' | 'place' | 'isWide'>): { readonl
     .slice(0, MAX_CONNECTIONS)
     .map((_, index) => index + 1)
     .toReversed();
-  return { larger: counts.flatMap((count) => [framing(count, 'full'), framing(count, 'tight')]), smallest: framing(1, 'least') };
+  return {
+    larger: counts.flatMap((count) => [framing(count, 'full'), framing(count, 'tight')]),
+    smallest: framing(1, 'least'),
+  };
 }
 
 /** The view's styles hide it if the user prefers reduced motion. */

@@ -1,4 +1,5 @@
-// The path of a request as text, with all that its picture folds or shortens. The parts of the picture have the same labels.
+// The path of a request as text, with all that its picture folds or shortens. The parts of the picture have the same
+// labels.
 import { counted, listed } from '../../base/text/phrases.ts';
 import type { RequestCause } from './cause-types.ts';
 import { type Connection, connectionsOf, reaches, senderNode, senderOf } from './connections.ts';
@@ -15,7 +16,12 @@ import type {
 } from './request-types.ts';
 import { answerWords, bareName, ENTRIES, forwardedWords, LOOKUP_RESULTS, receivedWords, routeName } from './wording.ts';
 
-export const ROLES = { chosen: 'chosen', candidate: 'a candidate', skipped: 'skipped', unselected: 'not selected' } as const;
+export const ROLES = {
+  chosen: 'chosen',
+  candidate: 'a candidate',
+  skipped: 'skipped',
+  unselected: 'not selected',
+} as const;
 
 /** One line for the client, and one for each connection. */
 export function requestLines(path: RequestPath): readonly string[] {
@@ -33,7 +39,8 @@ function connectionText(path: RequestPath, call: Connection): string {
     lookup && lookupText(lookup),
     entry && entryText(entry),
     service && serviceText(service),
-    packet && `The packet starts as ${packet.before.from} to ${packet.before.to}, and ends as ${packet.after.from} to ${packet.after.to}.`,
+    packet &&
+      `The packet starts as ${packet.before.from} to ${packet.before.to}, and ends as ${packet.after.from} to ${packet.after.to}.`,
     egress && gateText(egress, 'egress'),
     crossing && reaches(path, call, 'crossing') && crossingText(crossing),
     ingress && gateText(ingress, 'ingress'),
@@ -62,7 +69,8 @@ export function lookupText({ asked, tries, addresses, record, gate, meant }: Pat
   const sentences = [
     `DNS: ${asked} ${addresses.length === 0 ? 'was not resolved' : `is ${listed(addresses)}`}.`,
     tries.length > 0 && `Tried ${tries.map(({ name, code }) => `${name} (${LOOKUP_RESULTS[code]})`).join(', ')}.`,
-    record && `The ${record.kind} Service ${bareName(record.service)} is only a DNS record${record.alias ? ` for ${record.alias}` : ''}.`,
+    record &&
+      `The ${record.kind} Service ${bareName(record.service)} is only a DNS record${record.alias ? ` for ${record.alias}` : ''}.`,
     gate && gateText(gate, 'DNS'),
     meant && `${meant.name} exists, with ${counted(meant.readyPods, 'ready pod')}.`,
   ];
@@ -74,7 +82,17 @@ export function entryText({ kind, address, port, node }: PathEntry): string {
   return address === '' ? `${name}: no address.` : `${name} ${address}:${port}: ${means}${node ? ` (${node})` : ''}.`;
 }
 
-export function serviceText({ object, type, node, mode, selector, ports, nodePort, targetPort, localPolicy }: PathService): string {
+export function serviceText({
+  object,
+  type,
+  node,
+  mode,
+  selector,
+  ports,
+  nodePort,
+  targetPort,
+  localPolicy,
+}: PathService): string {
   const facts = [
     ports.length > 0 && `port ${listed(ports.map(String))}`,
     nodePort && `nodePort ${nodePort}`,

@@ -1,5 +1,5 @@
-// The path of one request through every tier. Plain data, which the picture, the steps, the sequence and the commands display.
-// Objects are named `plural/namespace/name`. All facts are those at the time of the request.
+// The path of one request through every tier. Plain data, which the picture, the steps, the sequence and the commands
+// display. Objects are named `plural/namespace/name`. All facts are those at the time of the request.
 import type { PodState } from '../diagram-types.ts';
 import type { RequestCause } from './cause-types.ts';
 
@@ -14,7 +14,9 @@ export interface RequestPath {
   readonly calls: readonly [Call, ...Call[]];
   /** How many further calls the record had no room for. */
   readonly omittedCalls: number;
-  /** The user's repeats of this request, with itself: how many, and how many got its answer. Absent for a single one. */
+  /**
+   * The user's repeats of this request, with itself: how many, and how many got its answer. Absent for a single one.
+   */
   readonly repeats?: { readonly count: number; readonly alike: number } | undefined;
   /** An order for a packet that sends the same request again. Absent if none can. */
   readonly again?: object | undefined;
@@ -22,7 +24,8 @@ export interface RequestPath {
   readonly failure?: PathPlace & { readonly cause: RequestCause };
 }
 
-export type Station = 'lookup' | 'entry' | 'route' | 'service' | 'egress' | 'crossing' | 'ingress' | 'port' | 'server' | 'answer';
+export type Station =
+  'lookup' | 'entry' | 'route' | 'service' | 'egress' | 'crossing' | 'ingress' | 'port' | 'server' | 'answer';
 
 export interface PathPlace {
   readonly call: number;
@@ -53,7 +56,9 @@ export interface Call {
   readonly entry?: PathEntry | undefined;
   readonly service?: PathService | undefined;
   /** `address` and `address:port`: as sent, as a load balancer passed them on, and as they arrived. */
-  readonly packet?: { readonly before: PacketHeader; readonly atNode?: PacketHeader | undefined; readonly after: PacketHeader } | undefined;
+  readonly packet?:
+    | { readonly before: PacketHeader; readonly atNode?: PacketHeader | undefined; readonly after: PacketHeader }
+    | undefined;
   /** It used a connection that was still open, so no rule chose again. */
   readonly isReused?: boolean | undefined;
   readonly egress?: PolicyGate | undefined;
@@ -96,19 +101,36 @@ export interface PathLookup {
   readonly asked: string;
   /** The namespace of the pod that asked. */
   readonly namespace?: string | undefined;
-  readonly tries: readonly { readonly name: string; readonly code: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'timeout' }[];
+  readonly tries: readonly {
+    readonly name: string;
+    readonly code: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'timeout';
+  }[];
   readonly addresses: readonly string[];
   /** The Service whose record answered, if it has no rules on the nodes. */
-  readonly record?: { readonly kind: 'headless' | 'ExternalName'; readonly service: string; readonly alias?: string | undefined };
+  readonly record?: {
+    readonly kind: 'headless' | 'ExternalName';
+    readonly service: string;
+    readonly alias?: string | undefined;
+  };
   /** The policy that dropped the queries. */
   readonly gate?: PolicyGate | undefined;
   /** After a failure: the Service that was probably meant. */
-  readonly meant?: { readonly service: string; readonly name: string; readonly address: string; readonly readyPods: number } | undefined;
+  readonly meant?:
+    | { readonly service: string; readonly name: string; readonly address: string; readonly readyPods: number }
+    | undefined;
 }
 
 /** How a connection reaches a node or pod, other than through the pod network. */
 export interface PathEntry {
-  readonly kind: 'cloud balancer' | 'MetalLB' | 'tunnel' | 'node address' | 'port mapping' | 'hostPort' | 'port-forward' | 'localhost';
+  readonly kind:
+    | 'cloud balancer'
+    | 'MetalLB'
+    | 'tunnel'
+    | 'node address'
+    | 'port mapping'
+    | 'hostPort'
+    | 'port-forward'
+    | 'localhost';
   /** Empty while a load balancer is pending. */
   readonly address: string;
   readonly port: number;
@@ -178,7 +200,11 @@ export interface PathRoute {
   /** Of that rule. An empty host matches all. */
   readonly host: string;
   readonly path: string;
-  readonly backends: readonly { readonly service: string; readonly weight?: number | undefined; readonly isChosen: boolean }[];
+  readonly backends: readonly {
+    readonly service: string;
+    readonly weight?: number | undefined;
+    readonly isChosen: boolean;
+  }[];
   /** Absent if the rule has neither a prefix nor a rewrite. */
   readonly forwarded?: ForwardedPath | undefined;
   /** Of the chosen backend's Service. */

@@ -16,7 +16,11 @@ export interface PathAudit {
 }
 
 const WIDENING = { regular: 1.06, strong: 1.16, mono: 1 };
-const widths = { regular: new Map<string, number>(), strong: new Map<string, number>(), mono: new Map<string, number>() };
+const widths = {
+  regular: new Map<string, number>(),
+  strong: new Map<string, number>(),
+  mono: new Map<string, number>(),
+};
 
 /** As wide as DejaVu Sans. */
 export const wideMeasure: Measure = (text, size, face) => {
@@ -42,7 +46,8 @@ export function auditPath(path: RequestPath, morePlaces: readonly PathPlace[] = 
     for (const place of [deciding, ...others, ...morePlaces]) {
       const painted = paintRequest(path, place, { ...room, measure: wideMeasure });
       const found = [...auditBox(painted)];
-      if (painted.crosses.length > (path.failure ? 1 : 0)) found.push(`it has the crosses ${painted.crosses.join(', ')}`);
+      if (painted.crosses.length > (path.failure ? 1 : 0))
+        found.push(`it has the crosses ${painted.crosses.join(', ')}`);
       if (place === deciding && path.failure !== undefined) {
         const { label } = path.failure.cause;
         isCrossRight &&= partsAt(path, place).includes(painted.crosses[0] ?? '');
@@ -57,7 +62,8 @@ export function auditPath(path: RequestPath, morePlaces: readonly PathPlace[] = 
 
 /** The ids of the parts that can stand for a place. */
 function partsAt({ calls }: RequestPath, { call, station = 'server' }: PathPlace): readonly string[] {
-  const isAtReceiver = ['port', 'server', 'answer'].includes(station) || (station === 'route' && calls[call]?.route === undefined);
+  const isAtReceiver =
+    ['port', 'server', 'answer'].includes(station) || (station === 'route' && calls[call]?.route === undefined);
   const part = isAtReceiver ? (chosenPod(calls[call])?.object ?? 'host') : station;
   return [station === 'lookup' ? 'tries' : `${part} ${call}`, `end ${call}`];
 }

@@ -3,7 +3,15 @@ import { periodText } from '../inside/amounts.ts';
 import type { Tone } from '../inside/lane-types.ts';
 import { assumedWords } from '../legend/assumed-foot.ts';
 import { withShortNames } from '../legend/short-names.ts';
-import type { Call, CallAnswer, ForwardedPath, PathEntry, PathLookup, PathRoute, RequestPath } from './request-types.ts';
+import type {
+  Call,
+  CallAnswer,
+  ForwardedPath,
+  PathEntry,
+  PathLookup,
+  PathRoute,
+  RequestPath,
+} from './request-types.ts';
 
 export const ENTRIES: Readonly<Record<PathEntry['kind'], { readonly name: string; readonly means: string }>> = {
   'cloud balancer': { name: 'Load balancer', means: 'picks a node' },
@@ -24,7 +32,9 @@ export const LOOKUP_RESULTS: Readonly<Record<PathLookup['tries'][number]['code']
   timeout: 'no answer',
 };
 
-const ANSWERS: Readonly<Record<CallAnswer['kind'], { readonly brief: string; readonly whole: string; readonly tone: Tone }>> = {
+const ANSWERS: Readonly<
+  Record<CallAnswer['kind'], { readonly brief: string; readonly whole: string; readonly tone: Tone }>
+> = {
   answered: { brief: 'answered', whole: 'Answered', tone: 'good' },
   connected: { brief: 'connected', whole: 'Connected', tone: 'good' },
   assumed: { brief: '≈', whole: '≈ Answered', tone: 'assumed' },
@@ -55,7 +65,8 @@ export function routeName(route: PathRoute): string {
 }
 
 export function forwardedWords({ path, isRewritten, ignoredRewrite, missingGroup }: ForwardedPath): string {
-  if (missingGroup !== undefined) return `rewrites the path to ${path}, because the rule has no capture group for $${missingGroup}`;
+  if (missingGroup !== undefined)
+    return `rewrites the path to ${path}, because the rule has no capture group for $${missingGroup}`;
   if (isRewritten) return `rewrites the path to ${path}`;
   return `passes on ${path} unchanged${ignoredRewrite ? `, and ignores ${ignoredRewrite}` : ''}`;
 }
@@ -81,7 +92,9 @@ export function hasAnswer(call: Call): boolean {
 /** The foot of the picture, the longest wording first. Empty if nothing is assumed. */
 export function assumedPathWords({ calls }: RequestPath): readonly string[] {
   const unknown = calls.filter(({ answer, port }) => answer.kind === 'assumed' || port?.isAssumed);
-  const receivers = unknown.flatMap(({ pods }) => pods.filter(({ role }) => role === 'chosen').map(({ workload }) => workload));
+  const receivers = unknown.flatMap(({ pods }) =>
+    pods.filter(({ role }) => role === 'chosen').map(({ workload }) => workload),
+  );
   const programs = [...new Set(receivers.filter((name) => name !== ''))];
   if (programs.length > 0) return assumedWords({ programs });
   return unknown.length > 0 || calls.some(({ assumedFrom }) => assumedFrom) ? ['Assumed: a part of this request'] : [];

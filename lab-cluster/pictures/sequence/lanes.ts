@@ -1,4 +1,5 @@
-// Chooses the lanes of a sequence diagram, and places them. etcd is left of the API server and all callers right, so a write is one line.
+// Chooses the lanes of a sequence diagram, and places them. etcd is left of the API server and all callers right, so a
+// write is one line.
 import type { Actor, Flow, Message, PartKind } from '../flow-types.ts';
 import type { Measure } from '../layout-types.ts';
 import { type Run, shortened, widthOf } from '../paint/words.ts';
@@ -84,20 +85,28 @@ export function actorKey({ part, name, machine, pod }: Actor): string {
 /** Only a write to the API server goes on to etcd. */
 export function isStored({ revision, kind, from, to }: Message): boolean {
   return (
-    revision !== undefined && kind === 'request' && (to.part === 'api' ? from.part !== 'etcd' : from.part === 'api' && to.part === 'etcd')
+    revision !== undefined &&
+    kind === 'request' &&
+    (to.part === 'api' ? from.part !== 'etcd' : from.part === 'api' && to.part === 'etcd')
   );
 }
 
 function actorsOf(messages: readonly Message[]): readonly Actor[] {
-  const actors = [...new Map(messages.flatMap(({ from, to }) => [from, to]).map((actor) => [actorKey(actor), actor])).values()];
-  return messages.some(isStored) && !actors.some(({ part }) => part === 'etcd') ? [...actors, { part: 'etcd' }] : actors;
+  const actors = [
+    ...new Map(messages.flatMap(({ from, to }) => [from, to]).map((actor) => [actorKey(actor), actor])).values(),
+  ];
+  return messages.some(isStored) && !actors.some(({ part }) => part === 'etcd')
+    ? [...actors, { part: 'etcd' }]
+    : actors;
 }
 
 /** The instances of a component share a lane, unless they talk to each other. */
 function laneKeys(messages: readonly Message[]): KeyOf {
   const programOf: KeyOf = ({ part, name }) => (part === 'pod' ? `pod ${name}` : part);
   const instanceOf: KeyOf = (actor) => `${programOf(actor)} ${actor.pod ?? actor.machine}`;
-  const between = messages.filter(({ from, to }) => programOf(from) === programOf(to) && instanceOf(from) !== instanceOf(to));
+  const between = messages.filter(
+    ({ from, to }) => programOf(from) === programOf(to) && instanceOf(from) !== instanceOf(to),
+  );
   const split = new Set(between.map(({ from }) => programOf(from)));
   return (actor) => (actor.part !== 'api' && split.has(programOf(actor)) ? instanceOf(actor) : programOf(actor));
 }
@@ -123,17 +132,24 @@ function placeOf(actors: readonly Actor[]): string {
 }
 
 /** Two lines: the name and where it runs, or a long name. */
-function nameLines(actors: readonly [Actor, ...Actor[]], place: string, measure: Measure, width: number): Lane['lines'] {
+function nameLines(
+  actors: readonly [Actor, ...Actor[]],
+  place: string,
+  measure: Measure,
+  width: number,
+): Lane['lines'] {
   const [{ part }] = actors;
   const own = new Set(actors.map(ownName));
   const [long, short = long] = PARTS[part].names;
   const isShort = part === 'runtime' || (part === 'cloud' && width <= NARROW_NAME);
   const usual = part === 'pod' && actors.length > 1 ? 'Pods' : isShort ? short : long;
   const name = (own.size === 1 && part !== 'controllers' && part !== 'cloud' && ownName(actors[0])) || usual;
-  const line = (text: string, ink: 'text' | 'job' = 'text'): readonly Run[] => shortened(measure, [{ text, ink, size: 11 }], width);
+  const line = (text: string, ink: 'text' | 'job' = 'text'): readonly Run[] =>
+    shortened(measure, [{ text, ink, size: 11 }], width);
   const breaks = [...name.matchAll(/[ -](?=.)/g)].map(({ index }) => index + 1);
   const [at] = breaks.sort((a, b) => Math.abs(a - name.length / 2) - Math.abs(b - name.length / 2));
-  if (at === undefined || measure(name, 11, 'regular') <= width - 18) return [line(name), ...(place === '' ? [] : [line(place, 'job')])];
+  if (at === undefined || measure(name, 11, 'regular') <= width - 18)
+    return [line(name), ...(place === '' ? [] : [line(place, 'job')])];
   return [line(name.slice(0, at).trimEnd()), line(name.slice(at))];
 }
 
@@ -141,11 +157,16 @@ function nameLines(actors: readonly [Actor, ...Actor[]], place: string, measure:
 function ordered(kind: Flow['kind'], heads: readonly Head[]): readonly Head[] {
   const only = (wanted: PartKind): Head[] => heads.filter(({ part }) => part === wanted);
   if (kind === 'packet' && only('etcd').length === 0) return heads;
-  const callers = [...only('kubectl'), ...heads].flatMap((head) => (head.part === 'kubelet' ? [head, ...only('runtime')] : [head]));
+  const callers = [...only('kubectl'), ...heads].flatMap((head) =>
+    head.part === 'kubelet' ? [head, ...only('runtime')] : [head],
+  );
   return [...new Set([...only('etcd').reverse(), ...only('api'), ...callers])];
 }
 
-/** Packs the lanes to the left, and then shares out the spare width. A name must clear that of the lane `stride` places before it. */
+/**
+ * Packs the lanes to the left, and then shares out the spare width. A name must clear that of the lane `stride` places
+ * before it.
+ */
 function placesOf(
   heads: readonly Head[],
   { left, width, revisionWidth }: Room,
@@ -159,11 +180,14 @@ function placesOf(
   }
   const needed = Math.ceil(Math.max(0, ...heads.map((head, index) => (packed[index] ?? 0) + head.width / 2)) + MARGIN);
   // The last share is a margin for the labels of the last lane.
-  const shares = heads.map(({ part }, index): number => (index === 0 ? 0.1 : part === 'api' || part === 'etcd' ? 0.3 : 1));
+  const shares = heads.map(({ part }, index): number =>
+    index === 0 ? 0.1 : part === 'api' || part === 'etcd' ? 0.3 : 1,
+  );
   const spare = Math.max(0, width - needed);
   const api = heads.findIndex(({ part }) => part === 'api');
   const watcher = api < 0 ? -1 : heads.findIndex(({ part }, index) => index > api && PARTS[part].role !== 'human');
-  const bonus = watcher < 0 ? 0 : Math.min(spare, Math.max(0, LABEL_ROOM - (packed[watcher] ?? 0) + (packed[api] ?? 0)));
+  const bonus =
+    watcher < 0 ? 0 : Math.min(spare, Math.max(0, LABEL_ROOM - (packed[watcher] ?? 0) + (packed[api] ?? 0)));
   const extra = Math.min(MAX_GAP, (spare - bonus) / shares.reduce((sum, share) => sum + share, 0.6));
   let shift = 0;
   const places = packed.map((x, index) => {

@@ -55,7 +55,10 @@ const MAX_ROW = 32;
 const MIN_BAND = 24;
 const TITLE_FROM = 600;
 
-export function layOutSequence(flow: Flow, { width, height, measure, showsEveryMessage, showsSentences }: SequenceWish): SequenceLayout {
+export function layOutSequence(
+  flow: Flow,
+  { width, height, measure, showsEveryMessage, showsSentences }: SequenceWish,
+): SequenceLayout {
   const every = showsEveryMessage === true ? flow.everyMessage : undefined;
   const plain: readonly Omit<Band, 'y' | 'height' | 'lines'>[] =
     every?.map((message) => ({ number: message.step, span: message.span, messages: [message] })) ??
@@ -75,8 +78,14 @@ export function layOutSequence(flow: Flow, { width, height, measure, showsEveryM
   });
   const groups = plain.map((group) => {
     const { step } = group;
-    if (step === undefined || !(showsSentences || step.isVerdict || step.messages.length === 0)) return { ...group, lines: [] };
-    const run: Run = { text: sentenceText(step.sentence), size: 11, face: 'strong', ink: step.isFailed ? 'badText' : 'text' };
+    if (step === undefined || !(showsSentences || step.isVerdict || step.messages.length === 0))
+      return { ...group, lines: [] };
+    const run: Run = {
+      text: sentenceText(step.sentence),
+      size: 11,
+      face: 'strong',
+      ink: step.isFailed ? 'badText' : 'text',
+    };
     return { ...group, lines: wrapped(measure, run, Math.min(width, lanes.width) - timeRight - 26, MAX_LINES) };
   });
   const titleHeight = height >= TITLE_FROM ? 40 : 0;

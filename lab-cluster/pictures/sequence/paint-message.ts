@@ -1,4 +1,5 @@
-// Paints one row of a sequence diagram: its time, its arrow, its label, and the name of the actor if its lane has several.
+// Paints one row of a sequence diagram: its time, its arrow, its label, and the name of the actor if its lane has
+// several.
 import type { Actor, Gate, Message } from '../flow-types.ts';
 import { boxAt } from '../paint/geometry.ts';
 import type { Ink } from '../paint/inks.ts';
@@ -36,7 +37,12 @@ export function paintMessage(row: Row): void {
   const [from, to] = [layout.lanes.of(message.from).x, layout.lanes.of(message.to).x];
   const ink = inkOf(row);
   const y = middle + 6;
-  pen.text([{ text: elapsedText(message.timeUs - layout.flow.startUs), ...lookOf(row, 'job') }], layout.timeRight, middle, 'end');
+  pen.text(
+    [{ text: elapsedText(message.timeUs - layout.flow.startUs), ...lookOf(row, 'job') }],
+    layout.timeRight,
+    middle,
+    'end',
+  );
   if (isStored(message)) paintRevision(row);
   if (from === to) {
     const gates = message.to.part === 'api' ? band.step?.gates : undefined;
@@ -67,7 +73,9 @@ function labelY({ layout, middle }: Row): number {
 
 function inkOf({ layout, message: { isFailed, kind, from, to } }: Row): Ink {
   if (isFailed) return 'bad';
-  return kind === 'traffic' || layout.flow.kind === 'packet' ? 'traffic' : PARTS[(kind === 'watch' ? to : from).part].role;
+  return kind === 'traffic' || layout.flow.kind === 'packet'
+    ? 'traffic'
+    : PARTS[(kind === 'watch' ? to : from).part].role;
 }
 
 function lookOf({ isCurrent }: Row, ink: Ink): Omit<Run, 'text'> {
@@ -105,7 +113,11 @@ function paintGates({ pen, layout, middle, face }: Row, gates: readonly Gate[], 
     pen.rect(boxAt(x - 4, middle - 8, widthOfGates(index, index + 1) - 1, 16), 0, { fill: face });
     const centre = { x: x + 5, y: middle };
     if (result === 'not reached') pen.disc(centre, 3, { stroke: 'edge' });
-    else pen.icon(result === 'passed' ? 'tick' : 'cross', centre, result === 'passed' ? 'ok' : 'bad', { size: 12, width: 2.2 });
+    else
+      pen.icon(result === 'passed' ? 'tick' : 'cross', centre, result === 'passed' ? 'ok' : 'bad', {
+        size: 12,
+        width: 2.2,
+      });
     const ink = result === 'passed' ? 'text' : result === 'refused' ? 'badText' : 'muted';
     x += MARK_WIDTH + pen.text([{ text: name, ink, size: 11 }], x + MARK_WIDTH, middle) + PADDING;
   }
@@ -163,14 +175,22 @@ function fittedName(row: Row, room: number): readonly Run[] {
   return widthOf(measure, name) <= room ? name : shortened(measure, shorter, room);
 }
 
-/** What the head of the lane does not say about the actor. Consecutive messages of one actor name it once, in their last row. */
+/**
+ * What the head of the lane does not say about the actor. Consecutive messages of one actor name it once, in their last
+ * row.
+ */
 function nameOf({ layout, band, row, message }: Row): readonly Run[] {
   const actor = callerOf(message);
   const next = band.messages[row + 1];
   if (next !== undefined && actorKey(callerOf(next)) === actorKey(actor)) return [];
   const { actors } = layout.lanes.of(actor);
-  const name = actor.part === 'controllers' || actors.some((other) => ownName(other) !== ownName(actor)) ? ownName(actor) : undefined;
-  const machine = actors.some((other) => other.machine !== undefined && other.machine !== actor.machine) ? actor.machine : undefined;
+  const name =
+    actor.part === 'controllers' || actors.some((other) => ownName(other) !== ownName(actor))
+      ? ownName(actor)
+      : undefined;
+  const machine = actors.some((other) => other.machine !== undefined && other.machine !== actor.machine)
+    ? actor.machine
+    : undefined;
   const text = name ?? machine;
   return text === undefined ? [] : [{ text, ink: `${PARTS[actor.part].role}Text`, face: 'strong', size: 11 }];
 }

@@ -1,4 +1,5 @@
-// Paints the head, the bands and the legend of a sequence diagram. Each part begins at y = 0, so a view can paint only those in sight.
+// Paints the head, the bands and the legend of a sequence diagram. Each part begins at y = 0, so a view can paint only
+// those in sight.
 import { paintHexagon } from '../legend/shapes.ts';
 import { boxAt } from '../paint/geometry.ts';
 import type { Ink } from '../paint/inks.ts';
@@ -25,14 +26,19 @@ export function paintHead({ flow, isUnfolded, lanes, measure, width, titleHeight
   if (titleHeight > 0) {
     const summary = summaryText(flow, isUnfolded ? flow.everyMessage : undefined);
     const used = pen.text([{ text: summary, ink: 'job', size: 11 }], width - 12, 21, 'end');
-    pen.text(shortened(measure, [{ text: flow.title, ink: 'strong', face: 'strong', size: 14 }], width - used - 36), 12, 20);
+    pen.text(
+      shortened(measure, [{ text: flow.title, ink: 'strong', face: 'strong', size: 14 }], width - used - 36),
+      12,
+      20,
+    );
   }
   const y = headHeight - 42;
   for (const [index, { part, actors, lines, x }] of lanes.all.entries()) {
     const isAbove = lanes.isStaggered && index % 2 === 0;
     pen.group({ hover: listed(actors.map(actorText)) }, () => {
       paintHexagon(pen, part, { x, y }, PARTS[part].role, { size: 22 });
-      for (const [row, line] of lines.entries()) pen.text(line, x, y + row * 12 + (isAbove ? -8 - lines.length * 12 : 20), 'middle');
+      for (const [row, line] of lines.entries())
+        pen.text(line, x, y + row * 12 + (isAbove ? -8 - lines.length * 12 : 20), 'middle');
     });
   }
   return pen.part({ key: 'head', role: 'caption', box: boxAt(0, 0, width, headHeight) });
@@ -57,7 +63,9 @@ export function paintBand(layout: SequenceLayout, band: Band, { index, step, isC
   pen.rect(box, 6, { fill: face });
   for (const { part, x } of lanes.all) {
     const thickness = part === 'api' ? 4 : 1;
-    pen.rect(boxAt(x - thickness / 2, 0, thickness, height), 0, { fill: part === 'api' ? 'storeLine' : `${PARTS[part].role}Low` });
+    pen.rect(boxAt(x - thickness / 2, 0, thickness, height), 0, {
+      fill: part === 'api' ? 'storeLine' : `${PARTS[part].role}Low`,
+    });
   }
   const top = (height + linesHeight(lines) - messages.length * rowHeight) / 2;
   const firstY = lines.length === 0 ? top + rowHeight / 2 : Math.floor(top - linesHeight(lines)) + 11;
@@ -69,11 +77,22 @@ export function paintBand(layout: SequenceLayout, band: Band, { index, step, isC
   }
   for (const [row, message] of messages.entries()) {
     pen.group({ hover: messageText(message, flow.startUs), data: ['span', String(message.span)] }, () =>
-      paintMessage({ pen, layout, band, message, row, middle: Math.floor(top + (row + 0.5) * rowHeight), face, isCurrent }),
+      paintMessage({
+        pen,
+        layout,
+        band,
+        message,
+        row,
+        middle: Math.floor(top + (row + 0.5) * rowHeight),
+        face,
+        isCurrent,
+      }),
     );
   }
   if (isCurrent) pen.rect(box, 6, { stroke: isFailed ? 'bad' : `${role}Active` });
-  const label = band.step ? stepText(band.step, flow.startUs) : messages.map((message) => messageText(message, flow.startUs)).join(' ');
+  const label = band.step
+    ? stepText(band.step, flow.startUs)
+    : messages.map((message) => messageText(message, flow.startUs)).join(' ');
   return pen.part({ key: `band ${index}`, role: 'card', box: boxAt(0, 0, width, height), label });
 }
 
@@ -85,7 +104,9 @@ function paintSentence(
   { y, face }: { y: number; face: Ink },
 ): void {
   for (const [row, line] of lines.entries()) {
-    pen.rect(boxAt(timeRight + 11, y + (row - 0.5) * LINE_HEIGHT, widthOf(pen.measure, line) + 6, LINE_HEIGHT), 0, { fill: face });
+    pen.rect(boxAt(timeRight + 11, y + (row - 0.5) * LINE_HEIGHT, widthOf(pen.measure, line) + 6, LINE_HEIGHT), 0, {
+      fill: face,
+    });
     pen.text(line, timeRight + 14, y + row * LINE_HEIGHT);
   }
   if (step !== undefined && messages.length === 0)

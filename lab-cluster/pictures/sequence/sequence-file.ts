@@ -20,7 +20,9 @@ const MARGIN = 12;
 export function sequenceFile(flows: readonly Flow[], { step = 0, showsEveryMessage }: Options = {}): string {
   const parts = flows.flatMap((flow) => {
     const layout = layOutSequence(flow, { ...PAGE, measure: tableMeasure, showsEveryMessage, showsSentences: true });
-    const bands = layout.bands.map((band, index) => paintBand(layout, band, { index, step, isCurrent: band.step?.number === step }));
+    const bands = layout.bands.map((band, index) =>
+      paintBand(layout, band, { index, step, isCurrent: band.step?.number === step }),
+    );
     return [paintHead(layout), ...bands, paintLegend(layout, layout.width)];
   });
   let height = MARGIN;

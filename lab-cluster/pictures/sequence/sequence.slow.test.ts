@@ -15,7 +15,9 @@ import { elapsedText } from './texts.ts';
 function flawsOf({ texts, box }: Part, width: number): readonly string[] {
   return texts.flatMap((one, index) => [
     ...(contains({ ...box, width }, one.box) ? [] : [`${one.text} is clipped`]),
-    ...texts.slice(0, index).flatMap((other) => (overlaps(one.box, other.box) ? [`${one.text} overlaps ${other.text}`] : [])),
+    ...texts
+      .slice(0, index)
+      .flatMap((other) => (overlaps(one.box, other.box) ? [`${one.text} overlaps ${other.text}`] : [])),
   ]);
 }
 
@@ -25,11 +27,20 @@ test('from 500 px, no text of a random flow is clipped or overlaps, and each mes
     const flow = randomFlow(seed, 1 + roll(20));
     // A scrollbar takes a part of the 500 px.
     const width = 489 + roll(2) * roll(900);
-    const layout = layOutSequence(flow, { width, height: 260 + roll(700), measure: tableMeasure, showsEveryMessage: roll(3) === 0 });
-    const bands = layout.bands.map((band, index) => paintBand(layout, band, { index, step: 1, isCurrent: roll(2) === 0 }));
+    const layout = layOutSequence(flow, {
+      width,
+      height: 260 + roll(700),
+      measure: tableMeasure,
+      showsEveryMessage: roll(3) === 0,
+    });
+    const bands = layout.bands.map((band, index) =>
+      paintBand(layout, band, { index, step: 1, isCurrent: roll(2) === 0 }),
+    );
     const flaws = [paintHead(layout), ...bands, paintLegend(layout, width)].flatMap((part) => flawsOf(part, width));
     expect(flaws, `seed ${seed}`).toEqual([]);
-    const spans = bands.flatMap(({ markup }) => [...markup.matchAll(/data-span="(\d+)"/g)].map(([, span]) => Number(span)));
+    const spans = bands.flatMap(({ markup }) =>
+      [...markup.matchAll(/data-span="(\d+)"/g)].map(([, span]) => Number(span)),
+    );
     const rows = flow.steps.flatMap(({ span, messages }) =>
       messages.length > 0 || layout.isUnfolded ? messages.map((each) => each.span) : span,
     );
@@ -50,11 +61,31 @@ const sends = (from: Actor, to: Actor, more: Partial<Message> = {}): Message => 
 });
 
 test.each<[string, Flow['kind'], readonly Message[], string]>([
-  ['a write adds etcd on the left', 'action', [sends({ part: 'kubectl', name: 'helm' }, api, { revision: 2 })], 'etcd, API server, helm'],
-  ['a refused write has no etcd', 'action', [sends({ part: 'kubectl' }, api, { isFailed: true })], 'API server, kubectl'],
-  ['kubelets share a lane', 'action', [sends(on('kubelet', 'a'), api), sends(on('kubelet', 'b'), api)], 'API server, kubelet 2 nodes'],
+  [
+    'a write adds etcd on the left',
+    'action',
+    [sends({ part: 'kubectl', name: 'helm' }, api, { revision: 2 })],
+    'etcd, API server, helm',
+  ],
+  [
+    'a refused write has no etcd',
+    'action',
+    [sends({ part: 'kubectl' }, api, { isFailed: true })],
+    'API server, kubectl',
+  ],
+  [
+    'kubelets share a lane',
+    'action',
+    [sends(on('kubelet', 'a'), api), sends(on('kubelet', 'b'), api)],
+    'API server, kubelet 2 nodes',
+  ],
   ['members of etcd that talk have a lane each', 'action', [sends(on('etcd', 'a'), on('etcd', 'b'))], 'etcd b, etcd a'],
-  ['a packet runs from left to right', 'packet', [sends({ part: 'client' }, { part: 'pod', name: 'CoreDNS' })], 'Client, CoreDNS'],
+  [
+    'a packet runs from left to right',
+    'packet',
+    [sends({ part: 'client' }, { part: 'pod', name: 'CoreDNS' })],
+    'Client, CoreDNS',
+  ],
 ])('lanes: %s', (_, kind, messages, expected) => {
   const flow = { ...randomFlow(1, 0), kind, everyMessage: messages.map((message) => ({ ...message, step: 1 })) };
   const { lanes } = layOutSequence(flow, { width: 900, height: 400, measure: tableMeasure, showsEveryMessage: true });

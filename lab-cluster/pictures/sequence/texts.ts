@@ -41,9 +41,13 @@ export function messageText({ kind, from, to, labels, revision, isFailed, timeUs
 }
 
 export function sentenceText(sentence: FlowStep['sentence']): string {
-  return sentence.map((piece) => (typeof piece === 'string' ? piece : 'strong' in piece ? piece.strong : piece.code)).join('');
+  return sentence
+    .map((piece) => (typeof piece === 'string' ? piece : 'strong' in piece ? piece.strong : piece.code))
+    .join('');
 }
 
 export function stepText({ number, sentence, messages }: FlowStep, startUs: number): string {
-  return [`Step ${number}.`, sentenceText(sentence), ...messages.map((message) => messageText(message, startUs))].join(' ');
+  return [`Step ${number}.`, sentenceText(sentence), ...messages.map((message) => messageText(message, startUs))].join(
+    ' ',
+  );
 }

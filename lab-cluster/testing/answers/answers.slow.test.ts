@@ -21,8 +21,12 @@ test('each exam task and drill has a second right answer, and each harmless muta
     .flatMap((step) => exercisesOf(COURSE_FOLDER, step));
   const problems = exercises.flatMap(({ name, right, harmless, solution, text }) => {
     const mutants = new Set(mutantsOf(solution, text).map((mutant) => mutant.name));
-    const unknown = Object.keys(harmless).flatMap((each) => (mutants.has(each) ? [] : [`${name} has no mutant "${each}"`]));
-    return name.startsWith('lesson/') || right.some((script) => script !== solution) ? unknown : [`${name} has no second answer`];
+    const unknown = Object.keys(harmless).flatMap((each) =>
+      mutants.has(each) ? [] : [`${name} has no mutant "${each}"`],
+    );
+    return name.startsWith('lesson/') || right.some((script) => script !== solution)
+      ? unknown
+      : [`${name} has no second answer`];
   });
   expect(problems).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// Gives exam tasks, drills and the tasks of lessons one form: a text, a solution, kept answers, and a way to grade a script.
+// Gives exam tasks, drills and the tasks of lessons one form: a text, a solution, kept answers, and a way to grade a
+// script.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
@@ -23,7 +24,10 @@ export interface Exercise extends KeptAnswers {
   readonly text: string;
   readonly solution: string;
   readonly goals: readonly Goal[];
-  /** Runs a script in a new cluster. With `like`, it gets about as much time as that attempt took, and is not graded if it fails. */
+  /**
+   * Runs a script in a new cluster. With `like`, it gets about as much time as that attempt took, and is not graded if
+   * it fails.
+   */
   attempt(script: string, like?: Attempt): Attempt;
 }
 
@@ -58,7 +62,8 @@ export function exercisesOf(course: string, step: string, seed = 1): readonly Ex
   const source = stepsIn(course).get(step) ?? step;
   const file = path.join(course, '../lab-cluster/testing/answers', `${step.replace('/', 's/')}.yaml`);
   const answers = existsSync(file) ? readFileSync(file, 'utf8') : '';
-  if (!step.startsWith('task/')) return lessonExercises(step, source, parse(answers) as Readonly<Record<number, unknown>> | null);
+  if (!step.startsWith('task/'))
+    return lessonExercises(step, source, parse(answers) as Readonly<Record<number, unknown>> | null);
   const [name, text] = [path.basename(step), readFileSync(source, 'utf8')];
   const read = readTask(name, text, seed);
   if ('problems' in read) throw new Error(read.problems.join('; '));
@@ -68,11 +73,22 @@ export function exercisesOf(course: string, step: string, seed = 1): readonly Ex
   const samples = task.install.length === 0 ? {} : samplesIn(course);
   const attempt: Exercise['attempt'] = (script, like) => attemptTask(task, samples, script, like);
   return [
-    { name: step, text: task.text, goals: task.goals, solution, attempt, ...readAnswers(parse(withValues(answers, values, [])), solution) },
+    {
+      name: step,
+      text: task.text,
+      goals: task.goals,
+      solution,
+      attempt,
+      ...readAnswers(parse(withValues(answers, values, [])), solution),
+    },
   ];
 }
 
-function lessonExercises(step: string, folder: string, answers: Readonly<Record<number, unknown>> | null): readonly Exercise[] {
+function lessonExercises(
+  step: string,
+  folder: string,
+  answers: Readonly<Record<number, unknown>> | null,
+): readonly Exercise[] {
   const lesson = lessonAt(folder);
   const isDrill = lesson.kind === 'drill';
   return lesson.tasks.flatMap(({ text, goals, solution }, index): readonly Exercise[] => {

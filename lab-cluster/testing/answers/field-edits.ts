@@ -1,4 +1,5 @@
-// Finds the small edits of a YAML text that a mutation sweep tries: one for each value, and one that drops each optional list.
+// Finds the small edits of a YAML text that a mutation sweep tries: one for each value, and one that drops each
+// optional list.
 import { isMap, isNode, isScalar, isSeq, parseAllDocuments } from 'yaml';
 
 export interface Edit {
@@ -25,13 +26,21 @@ export function fieldEdits(yaml: string, taskText: string): readonly Edit[] {
     const drop = { name: `drop ${name}`, start, end, text: '' };
     if (isScalar(node)) {
       const value = node.source ?? '';
-      const isFree = /^(?:volumes|volumeMounts)\.name$/.test(name) || (path.at(-1) === 'name' && !taskText.includes(`\`${value}\``));
+      const isFree =
+        /^(?:volumes|volumeMounts)\.name$/.test(name) || (path.at(-1) === 'name' && !taskText.includes(`\`${value}\``));
       if (node.value === null || isFree) return;
       const other = otherValue(value);
       if (other === undefined) edits.push(drop);
-      else edits.push({ name: `change ${name}`, start: from, end: to, text: yaml.slice(from, to).replace(value, () => other) });
+      else
+        edits.push({
+          name: `change ${name}`,
+          start: from,
+          end: to,
+          text: yaml.slice(from, to).replace(value, () => other),
+        });
     } else if (isMap(node)) {
-      for (const { key, value } of node.items) if (isScalar(key)) visit(value, [...path, String(key.value)], key.range?.[0] ?? from);
+      for (const { key, value } of node.items)
+        if (isScalar(key)) visit(value, [...path, String(key.value)], key.range?.[0] ?? from);
     } else if (isSeq(node)) {
       if (OPTIONAL_LISTS.has(path.at(-1) ?? '')) edits.push(drop);
       // The other words of a command name its program.
@@ -39,7 +48,8 @@ export function fieldEdits(yaml: string, taskText: string): readonly Edit[] {
         if (isNode(item)) visit(item, path, yaml.slice(0, item.range?.[0]).replace(/- +$/, '').length);
     }
   };
-  for (const { contents, errors } of parseAllDocuments(yaml)) if (errors.length === 0 && !isScalar(contents)) visit(contents, [], 0);
+  for (const { contents, errors } of parseAllDocuments(yaml))
+    if (errors.length === 0 && !isScalar(contents)) visit(contents, [], 0);
   return edits;
 }
 

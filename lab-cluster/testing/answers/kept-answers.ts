@@ -26,7 +26,8 @@ export function readAnswers(fields: unknown, solution: string): KeptAnswers {
 
 function varied(solution: string, reader: FieldReader): string {
   const [old, replacement = '', more = ''] = [reader.text('replace'), reader.text('with'), reader.text('append')];
-  if (old !== undefined && !solution.includes(old)) reader.addProblem('replace', `the solution does not contain "${old}"`);
+  if (old !== undefined && !solution.includes(old))
+    reader.addProblem('replace', `the solution does not contain "${old}"`);
   reader.rejectUnknownFields();
   return `${old === undefined ? solution : solution.replaceAll(old, () => replacement)}\n${more}`;
 }

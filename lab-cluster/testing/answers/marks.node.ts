@@ -48,8 +48,11 @@ for (const [wanted = '', file] of positionals.map((argument) => argument.split('
   if (chosen.length === 0) fail(wanted, 'the course has no such step');
   for (const step of chosen) {
     try {
-      const exercises = exercisesOf(values.course, step, Number(values.seed)).filter(({ name }) => isWithin(name, wanted));
-      if (exercises.length === 0 && !isWithin(step, wanted)) fail(wanted, 'there is no such task with goals and a solution');
+      const exercises = exercisesOf(values.course, step, Number(values.seed)).filter(({ name }) =>
+        isWithin(name, wanted),
+      );
+      if (exercises.length === 0 && !isWithin(step, wanted))
+        fail(wanted, 'there is no such task with goals and a solution');
       for (const exercise of exercises) handle(exercise, file);
     } catch (error) {
       fail(step, (error as Error).message);
@@ -65,7 +68,8 @@ process.exitCode = counts.failed === 0 ? 0 : 1;
 
 function handle(exercise: Exercise, file: string | undefined): void {
   if (values.text) console.log(`== ${exercise.name}\n${exercise.text}`);
-  else if (values.list) for (const { name } of mutantsOf(exercise.solution, exercise.text)) console.log(`${exercise.name}  ${name}`);
+  else if (values.list)
+    for (const { name } of mutantsOf(exercise.solution, exercise.text)) console.log(`${exercise.name}  ${name}`);
   else if (file === undefined) sweep(exercise);
   else gradeFile(exercise, file);
 }

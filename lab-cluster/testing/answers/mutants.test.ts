@@ -3,10 +3,13 @@ import { expect, test } from 'vitest';
 import { readAnswers } from './kept-answers.ts';
 import { mutantsOf } from './mutants.ts';
 
-const mutants = (script: string, text = '') => Object.fromEntries(mutantsOf(script, text).map((each) => [each.name, each.script]));
+const mutants = (script: string, text = '') =>
+  Object.fromEntries(mutantsOf(script, text).map((each) => [each.name, each.script]));
 
 test('leaves comments and reading commands alone', () => {
-  expect(mutants("# It's --all.\nkubectl -n a get pods --all | grep x\nssh node-1 sudo journalctl --lines=3\n")).toEqual({});
+  expect(
+    mutants("# It's --all.\nkubectl -n a get pods --all | grep x\nssh node-1 sudo journalctl --lines=3\n"),
+  ).toEqual({});
 });
 
 test('changes the value of a flag, and drops a switch and a command', () => {
@@ -23,7 +26,9 @@ test('mutates the fields of a manifest, but not its kind or a name that the task
     'kubectl apply: drop spec.tty': apply('name: web,  size: 2Gi'),
     'kubectl apply: change spec.size': apply('name: web, tty: true, size: 1Gi'),
   });
-  expect(mutants(apply('name: web'), 'Name it `web`.')).toEqual({ 'kubectl apply: change spec.name': apply('name: webx') });
+  expect(mutants(apply('name: web'), 'Name it `web`.')).toEqual({
+    'kubectl apply: change spec.name': apply('name: webx'),
+  });
 });
 
 test('mutates the added lines of a diff, and undoes a change that is not YAML', () => {

@@ -1,4 +1,5 @@
-// Splits a solution into its commands, and recognises those that change nothing. It knows only the shell that solutions use.
+// Splits a solution into its commands, and recognises those that change nothing. It knows only the shell that solutions
+// use.
 
 export interface ScriptCommand {
   /** Offsets in the script. */

@@ -14,7 +14,8 @@ export interface Choice {
   readonly triesMutant: (name: string) => boolean;
 }
 
-const attemptOf = (exercise: Exercise, script: string, like?: Attempt): Attempt => exercise.attempt(`set -e\n${script}`, like);
+const attemptOf = (exercise: Exercise, script: string, like?: Attempt): Attempt =>
+  exercise.attempt(`set -e\n${script}`, like);
 const refusal = (exercise: Exercise, attempt: Attempt): string | undefined =>
   attempt.failure ?? (attempt.hasFullMarks ? undefined : `is refused: ${missesOf(exercise, attempt).join(' ')}`);
 
@@ -26,7 +27,12 @@ export function* tryKeptAnswers(exercise: Exercise): Generator<Finding> {
   for (const [index, script] of exercise.wrong.entries()) {
     const attempt = attemptOf(exercise, script);
     // A script with a typing mistake would lose points, too, and test nothing.
-    yield { kind: 'wrong', name: `wrong[${index}]`, problem: attempt.hasFullMarks ? 'gets full marks' : attempt.failure, attempt };
+    yield {
+      kind: 'wrong',
+      name: `wrong[${index}]`,
+      problem: attempt.hasFullMarks ? 'gets full marks' : attempt.failure,
+      attempt,
+    };
   }
 }
 
@@ -38,19 +44,32 @@ export function* tryAnswers(exercise: Exercise, { triesAnswers, triesMutant }: C
   if (problem !== undefined) return;
   const mutants = mutantsOf(exercise.solution, exercise.text);
   for (const name of Object.keys(exercise.harmless).filter(triesMutant))
-    yield { kind: 'harmless', name, problem: mutants.some((each) => each.name === name) ? undefined : 'is not the name of a mutant' };
+    yield {
+      kind: 'harmless',
+      name,
+      problem: mutants.some((each) => each.name === name) ? undefined : 'is not the name of a mutant',
+    };
   for (const { name, script } of mutants) {
     if (!triesMutant(name) || Object.hasOwn(exercise.harmless, name)) continue;
     const attempt = attemptOf(exercise, script, solved);
     const lines = exercise.solution.split('\n');
     const changed = script.split('\n').find((line, index) => line !== lines[index]);
-    yield { kind: 'mutant', name, problem: attempt.hasFullMarks ? `keeps full marks: ${changed?.trim()}` : undefined, attempt };
+    yield {
+      kind: 'mutant',
+      name,
+      problem: attempt.hasFullMarks ? `keeps full marks: ${changed?.trim()}` : undefined,
+      attempt,
+    };
   }
 }
 
 /** What the review says about each missed goal. */
 export function missesOf({ goals }: Exercise, { results }: Attempt): readonly string[] {
   return results.flatMap(({ isMet, found, miss }, index) =>
-    isMet ? [] : [`"${goals[index]?.title}": ${found}${miss === undefined ? '' : ` [Wanted: ${miss.wanted}] [Yours: ${miss.actual}]`}`],
+    isMet
+      ? []
+      : [
+          `"${goals[index]?.title}": ${found}${miss === undefined ? '' : ` [Wanted: ${miss.wanted}] [Yours: ${miss.actual}]`}`,
+        ],
   );
 }

@@ -1,4 +1,5 @@
-// Compares our prompt with the bash of this computer. `--record` renews the recordings; `--seed N --count N` draws new sequences.
+// Compares our prompt with the bash of this computer. `--record` renews the recordings; `--seed N --count N` draws new
+// sequences.
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';

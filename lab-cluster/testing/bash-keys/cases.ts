@@ -27,11 +27,13 @@ const EARLIER_LINES = [
 const RULES: Readonly<Record<string, string>> = {
   start: '{line} {line} {line} {line} <Up> {search} {line}{move}{cut}<C-A>#<CR>{text}',
   line: 'kubectl␣get␣pods␣-o␣wide cat␣/etc/hosts␣|␣grep␣node-1 k␣label␣pod␣my_app␣␣tier=Front␣ echo␣"größe␣é"␣--dry-run=client',
-  action: '{move} {move} {move}{move} {cut} {cut} {move}{cut} {cut}{move}{yank} {yank} {text} {edit} {edit} {history} {argument} {search}',
+  action:
+    '{move} {move} {move}{move} {cut} {cut} {move}{cut} {cut}{move}{yank} {yank} {text} {edit} {edit} {history} {argument} {search}',
   move: '<C-A> <C-E> <C-B> <C-F> <Left> <Right> <Home> <End> <M-b> <M-b><M-b> <M-f> <Esc>[1;5D <Esc>[1;5C <Esc>[1;3D <Esc>[1;3C',
   cut: '<C-W> <C-W> <C-W><C-W> <C-U> <C-K> <M-d> <Esc><BS> <Esc><BS><Esc><BS> <Esc>[3;5~',
   yank: '<C-Y> <C-Y> <C-Y><M-y> <C-Y><M-y><M-y> <M-y>',
-  // If all keys arrive at once, bash joins two cuts although text stands between them. Ctrl-@ prevents that, and changes nothing else.
+  // If all keys arrive at once, bash joins two cuts although text stands between them. Ctrl-@ prevents that, and
+  // changes nothing else.
   text: '{typed}<C-@>',
   typed: 'x ␣ ␣-A web-1 a/b.c',
   edit: '<BS> <C-H> <Del> x<C-D> <C-T> <M-u> <M-l> <M-c> <C-_> <C-_><C-_> <C-L>',

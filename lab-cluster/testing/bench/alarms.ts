@@ -1,4 +1,5 @@
-// Compares the editor's check of recorded manifests with the responses of a real API server, to count correct and false errors.
+// Compares the editor's check of recorded manifests with the responses of a real API server, to count correct and false
+// errors.
 import { parseAllDocuments } from 'yaml';
 import { checkManifest } from '../../index.ts';
 import { readRecording } from '../oracle/oracle-golden.ts';
@@ -22,6 +23,8 @@ export function alarms(text: string): boolean {
   const documents = parseAllDocuments(text, { version: '1.1', merge: true });
   return documents.some(
     (document) =>
-      !('errors' in document) || document.errors.length > 0 || checkManifest(document.toJS()).some(({ severity }) => severity === 'error'),
+      !('errors' in document) ||
+      document.errors.length > 0 ||
+      checkManifest(document.toJS()).some(({ severity }) => severity === 'error'),
   );
 }

@@ -1,4 +1,5 @@
-// Measures the time from a keystroke in a template to the problems of its chart. It prints the median CPU milliseconds as JSON.
+// Measures the time from a keystroke in a template to the problems of its chart. It prints the median CPU milliseconds
+// as JSON.
 import { checkManifest } from '../../api/check-manifest.ts';
 import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
 import { finished } from '../../manifests/validation/manifest-reader.ts';
@@ -13,7 +14,10 @@ function chartOf(copies: number): Map<string, string> {
   const parts = Array.from({ length: copies }, (_, index) => {
     const renamed = Object.entries(SHOP_CHART).map(([name, text]) => [
       name,
-      text.replace('name: shop', `name: part${index}`).replaceAll('"shop.', `"part${index}.`).replaceAll('.Name }}-', `.Name }}-${index}-`),
+      text
+        .replace('name: shop', `name: part${index}`)
+        .replaceAll('"shop.', `"part${index}.`)
+        .replaceAll('.Name }}-', `.Name }}-${index}-`),
     ]);
     return Object.entries(below(`/all/charts/part${index}`, Object.fromEntries(renamed)));
   });

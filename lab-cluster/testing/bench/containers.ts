@@ -1,6 +1,6 @@
 // Measures the CPU time of running containers for each virtual minute: none, idle servers, and scripts that loop.
-// Arguments: the case, pods, nodes, virtual minutes. Prints one line of JSON. Each case has its own process, because the code that one
-// leaves compiled, and its garbage, change the next.
+// Arguments: the case, pods, nodes, virtual minutes. Prints one line of JSON. Each case has its own process, because
+// the code that one leaves compiled, and its garbage, change the next.
 import { bootedCluster } from '../fixtures/boot.ts';
 import { deploymentManifest } from '../fixtures/manifests.ts';
 import { collectGarbage, cpuSeconds } from './measure.ts';
@@ -33,7 +33,9 @@ function cpuPerMinute(body: unknown, measuredMinutes: number): number {
   if (body !== undefined) cluster.apply({ type: 'api', request: { method: 'POST', path, body } });
   cluster.runUntil(cluster.nowUs + 3 * MINUTE_US);
   if (body !== undefined) {
-    const { status } = cluster.objectAt('deployments/default/web') as { readonly status?: { readonly readyReplicas?: number } };
+    const { status } = cluster.objectAt('deployments/default/web') as {
+      readonly status?: { readonly readyReplicas?: number };
+    };
     if (status?.readyReplicas !== pods) throw new Error(`${status?.readyReplicas ?? 0} of ${pods} pods are Ready`);
   }
   collectGarbage();

@@ -1,4 +1,5 @@
-// Measures the CPU time of custom resources. Arguments: `objects built-in|custom COUNT`, or `definitions COUNT`. Prints one line of JSON.
+// Measures the CPU time of custom resources. Arguments: `objects built-in|custom COUNT`, or `definitions COUNT`. Prints
+// one line of JSON.
 import { type ApiRequest, type Cluster, objectText } from '../../index.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
 import { DEFINITIONS, definitionManifest } from '../fixtures/definitions.ts';
@@ -12,7 +13,11 @@ const LARGE_EVERY = 20;
 
 const text = { type: 'string' };
 const texts = { type: 'object', additionalProperties: text };
-const fields = (properties: object, required: readonly string[] = []): object => ({ type: 'object', properties, required });
+const fields = (properties: object, required: readonly string[] = []): object => ({
+  type: 'object',
+  properties,
+  required,
+});
 const listOf = (key: string, items: object): object => ({
   type: 'array',
   items,
@@ -20,7 +25,9 @@ const listOf = (key: string, items: object): object => ({
   'x-kubernetes-list-map-keys': [key],
 });
 const defaulted = (value: string): object => ({ type: 'string', default: value });
-const port = fields({ containerPort: { type: 'integer', minimum: 1, maximum: 65_535 }, protocol: defaulted('TCP') }, ['containerPort']);
+const port = fields({ containerPort: { type: 'integer', minimum: 1, maximum: 65_535 }, protocol: defaulted('TCP') }, [
+  'containerPort',
+]);
 const container = fields(
   {
     name: { type: 'string', maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$' },
@@ -47,11 +54,20 @@ const SCHEMA = fields({ template: fields({ metadata: fields({ labels: texts }), 
 
 function templateOf(value: string): object {
   const env = ['A', 'B', 'C'].map((name) => ({ name, value }));
-  const web = { name: 'web', image: 'nginx:1.29', ports: [{ containerPort: 80 }], env, resources: { requests: { cpu: '100m' } } };
+  const web = {
+    name: 'web',
+    image: 'nginx:1.29',
+    ports: [{ containerPort: 80 }],
+    env,
+    resources: { requests: { cpu: '100m' } },
+  };
   return { metadata: { labels: { app: 'web' } }, spec: { containers: [web] } };
 }
 
-/** Sends the requests, encodes their answers as the HTTPS server does, and returns the CPU time until the cluster is idle. */
+/**
+ * Sends the requests, encodes their answers as the HTTPS server does, and returns the CPU time until the cluster is
+ * idle.
+ */
 function timeOf(cluster: Cluster, count: number, requestOf: (index: number) => ApiRequest): number {
   const start = cpuSeconds();
   for (let index = 1; index <= count; index++) {
@@ -67,9 +83,15 @@ function timeOf(cluster: Cluster, count: number, requestOf: (index: number) => A
 
 function measureObjects(isCustom: boolean, count: number): object {
   const cluster = bootedCluster();
-  timeOf(cluster, 1, () => ({ method: 'POST', path: DEFINITIONS, body: definitionManifest('Boat', { schema: SCHEMA }) }));
+  timeOf(cluster, 1, () => ({
+    method: 'POST',
+    path: DEFINITIONS,
+    body: definitionManifest('Boat', { schema: SCHEMA }),
+  }));
   const type = isCustom ? { apiVersion: 'harbor.example/v1', kind: 'Boat' } : { apiVersion: 'v1', kind: 'PodTemplate' };
-  const path = isCustom ? '/apis/harbor.example/v1/namespaces/default/boats' : '/api/v1/namespaces/default/podtemplates';
+  const path = isCustom
+    ? '/apis/harbor.example/v1/namespaces/default/boats'
+    : '/api/v1/namespaces/default/podtemplates';
   const bodyOf = (index: number, value: string): string =>
     JSON.stringify({ ...type, metadata: { name: `web-${index}` }, template: templateOf(value) });
   const patch = (index: number, contentType: string, body: string): ApiRequest => ({
@@ -112,4 +134,8 @@ function measureDefinitions(count: number): object {
 }
 
 const [what, first = '', second = ''] = process.argv.slice(2);
-console.log(JSON.stringify(what === 'objects' ? measureObjects(first === 'custom', Number(second)) : measureDefinitions(Number(first))));
+console.log(
+  JSON.stringify(
+    what === 'objects' ? measureObjects(first === 'custom', Number(second)) : measureDefinitions(Number(first)),
+  ),
+);

@@ -1,4 +1,5 @@
-// Measures the CPU time of a cluster with some etcd members. Arguments: the case, the number of members. Prints one line of JSON.
+// Measures the CPU time of a cluster with some etcd members. Arguments: the case, the number of members. Prints one
+// line of JSON.
 import type { ClusterOptions } from '../../index.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
 import { EtcdLab, put } from '../fixtures/etcd-lab.ts';
@@ -23,7 +24,10 @@ const cases: Readonly<Record<string, () => () => number>> = {
     const cluster = bootedCluster({ ...options, workers: 6 });
     for (let index = 0; index < 3; index++) {
       const body = deploymentManifest(`web-${index}`, 100);
-      cluster.apply({ type: 'api', request: { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body } });
+      cluster.apply({
+        type: 'api',
+        request: { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body },
+      });
     }
     if (!cluster.runToIdle(LIMIT_US)) throw new Error('the cluster did not become idle');
     return cluster.revision;
@@ -43,10 +47,18 @@ const cases: Readonly<Record<string, () => () => number>> = {
     return () => {
       let created = 0;
       for (let index = 1; index <= API_WRITES; index++) {
-        const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `map-${index}` }, data: { key: 'value' } };
-        cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body } }, (output) => {
-          if (output.type === 'api' && output.response.code === 201) created++;
-        });
+        const body = {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: `map-${index}` },
+          data: { key: 'value' },
+        };
+        cluster.apply(
+          { type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body } },
+          (output) => {
+            if (output.type === 'api' && output.response.code === 201) created++;
+          },
+        );
         if (index % CLIENTS === 0) cluster.runToIdle(LIMIT_US);
       }
       if (created < API_WRITES) throw new Error(`only ${created} of ${API_WRITES} writes succeeded`);

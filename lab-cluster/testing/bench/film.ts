@@ -11,13 +11,17 @@ const { startCheck, checkMilestone } = loadMilestones();
 function measure(isFilmed: boolean): number {
   const started = startCheck(lesson);
   const startS = cpuSeconds();
-  structuredClone(checkMilestone(lesson, lesson.project?.solved ?? {}, { started, isFilmed, onProgress: structuredClone }));
+  structuredClone(
+    checkMilestone(lesson, lesson.project?.solved ?? {}, { started, isFilmed, onProgress: structuredClone }),
+  );
   return cpuSeconds() - startS;
 }
 
 // The first two checks warm up the compiler.
 for (const isFilmed of [true, false]) measure(isFilmed);
 const rounds = Array.from({ length: Number(process.argv[3]) }, (_, round) =>
-  round % 2 === 0 ? { filmedS: measure(true), plainS: measure(false) } : { plainS: measure(false), filmedS: measure(true) },
+  round % 2 === 0
+    ? { filmedS: measure(true), plainS: measure(false) }
+    : { plainS: measure(false), filmedS: measure(true) },
 );
 console.log(JSON.stringify(rounds));

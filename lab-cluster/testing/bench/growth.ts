@@ -1,5 +1,5 @@
-// Measures whether the memory of a running cluster grows: 30 idle virtual hours, then 50,000 writes. Prints one line of JSON with the
-// MB in use after every 5 hours and every 10,000 writes.
+// Measures whether the memory of a running cluster grows: 30 idle virtual hours, then 50,000 writes. Prints one line of
+// JSON with the MB in use after every 5 hours and every 10,000 writes.
 // Argument: `served` (old revisions are compacted) or `editor` (the complete history is kept). Needs `--expose-gc`.
 import { createCluster, type ClusterOptions, type Input } from '../../index.ts';
 import { collectGarbage } from './measure.ts';
@@ -10,7 +10,8 @@ const WRITES = 50_000;
 const OBJECTS = 50;
 /** A small trace buffer, so that it is full from the start and does not count as growth. */
 const SPANS = 5_000;
-const past: ClusterOptions = process.argv[2] === 'editor' ? {} : { inputLimit: { count: 0, bytes: 0 }, compactionIntervalMs: 300_000 };
+const past: ClusterOptions =
+  process.argv[2] === 'editor' ? {} : { inputLimit: { count: 0, bytes: 0 }, compactionIntervalMs: 300_000 };
 
 const path = '/api/v1/namespaces/default/configmaps';
 const json = { 'content-type': 'application/json' };
@@ -38,9 +39,17 @@ function create(name: string): Input {
 }
 
 function update(name: string, write: number): Input {
-  return { type: 'api', request: { method: 'PUT', path: `${path}/${name}`, headers: json, body: JSON.stringify(configMap(name, write)) } };
+  return {
+    type: 'api',
+    request: { method: 'PUT', path: `${path}/${name}`, headers: json, body: JSON.stringify(configMap(name, write)) },
+  };
 }
 
 function configMap(name: string, write: number): object {
-  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { write: String(write), text: 'x'.repeat(200) } };
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name },
+    data: { write: String(write), text: 'x'.repeat(200) },
+  };
 }

@@ -1,4 +1,5 @@
-// Writes the hand-ins of random learners. Arguments: the folder of a lesson, the folder for the files, and their number.
+// Writes the hand-ins of random learners. Arguments: the folder of a lesson, the folder for the files, and their
+// number.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { lessonFiles } from '../../command/lesson-folder.ts';

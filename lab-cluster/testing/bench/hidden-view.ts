@@ -1,4 +1,5 @@
-// Measures the lab's CPU time for rollouts of 40 workloads, with the cluster view `shown`, or `hidden` after it was shown. It prints JSON.
+// Measures the lab's CPU time for rollouts of 40 workloads, with the cluster view `shown`, or `hidden` after it was
+// shown. It prints JSON.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabHost } from '../../host/lab-host.ts';
 import { nodePlatform } from '../../host/node/platform.ts';
@@ -33,7 +34,11 @@ pictures = 0;
 const start = cpuSeconds();
 for (let index = 0; index < WORKLOADS; index++) {
   const name = `web-${index}`;
-  await ask('api', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: deploymentManifest(name, 5) });
+  await ask('api', {
+    method: 'POST',
+    path: '/apis/apps/v1/namespaces/default/deployments',
+    body: deploymentManifest(name, 5),
+  });
   await ask('api', { method: 'POST', path: '/api/v1/namespaces/default/services', body: serviceManifest(name) });
   await sleep(100);
 }

@@ -1,5 +1,5 @@
-// Measures the API server over HTTPS with a `kubelab serve` in a separate process. Arguments: the built command, the number of
-// objects. Prints one line of JSON.
+// Measures the API server over HTTPS with a `kubelab serve` in a separate process. Arguments: the built command, the
+// number of objects. Prints one line of JSON.
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { once } from 'node:events';
@@ -48,7 +48,9 @@ async function measure(): Promise<void> {
   await stop(running);
   const listFloorMs = await bareLists(listBytes);
   const rates = { floorPerSecond, postsPerSecond, warmPostsPerSecond };
-  console.log(JSON.stringify({ ...rates, readyMs: median(starts), listMs, listFloorMs, watchMs, idleBytes, fullBytes }));
+  console.log(
+    JSON.stringify({ ...rates, readyMs: median(starts), listMs, listFloorMs, watchMs, idleBytes, fullBytes }),
+  );
   process.exit(0);
 }
 
@@ -75,7 +77,11 @@ async function lists(to: Client): Promise<{ readonly listMs: number; readonly li
   const pods = '/api/v1/namespaces/default/pods';
   for (let i = 0; i < count; i++) await request(to, 'POST', pods, pod(`pod-${i}`));
   const waiting = `${pods}?fieldSelector=status.phase%21%3DRunning&limit=1`;
-  for (let seconds = 0; (JSON.parse(await request(to, 'GET', waiting)) as { items: unknown[] }).items.length > 0; seconds++) {
+  for (
+    let seconds = 0;
+    (JSON.parse(await request(to, 'GET', waiting)) as { items: unknown[] }).items.length > 0;
+    seconds++
+  ) {
     if (seconds > 120) throw new Error('the pods did not start within two minutes');
     await pause(1_000);
   }
@@ -106,7 +112,10 @@ async function bareLists(bytes: number): Promise<number> {
 async function patchToEvent({ client, connect }: Running): Promise<number> {
   let seen: ((value: string) => void) | undefined;
   const watcher = connect();
-  const watch = await watcher.request({ method: 'GET', path: `${CONFIG_MAPS}?watch=1&fieldSelector=metadata.name%3Dmany-0` });
+  const watch = await watcher.request({
+    method: 'GET',
+    path: `${CONFIG_MAPS}?watch=1&fieldSelector=metadata.name%3Dmany-0`,
+  });
   let left = '';
   watch.body.setEncoding('utf8');
   watch.body.on('error', () => {});
@@ -121,7 +130,13 @@ async function patchToEvent({ client, connect }: Running): Promise<number> {
       seen = (round) => round === String(i) && resolve();
     });
     const begun = performance.now();
-    const answered = request(client, 'PATCH', `${CONFIG_MAPS}/many-0`, { data: { round: String(i) } }, 'application/merge-patch+json');
+    const answered = request(
+      client,
+      'PATCH',
+      `${CONFIG_MAPS}/many-0`,
+      { data: { round: String(i) } },
+      'application/merge-patch+json',
+    );
     await arrived;
     times.push(performance.now() - begun);
     await answered;
@@ -130,7 +145,10 @@ async function patchToEvent({ client, connect }: Running): Promise<number> {
   return median(times.slice(50));
 }
 
-/** Starts a minimal HTTPS server as a baseline. It returns 500 bytes for a POST, and for a GET the number of bytes in the path. */
+/**
+ * Starts a minimal HTTPS server as a baseline. It returns 500 bytes for a POST, and for a GET the number of bytes in
+ * the path.
+ */
 async function bareServer(): Promise<{ readonly client: Client; close(): void }> {
   const child = spawn(process.execPath, [process.argv[1] ?? '', 'bare'], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [line] = (await once(child.stdout, 'data')) as [Buffer];
@@ -146,7 +164,10 @@ function serveBare(): void {
     incoming.on('end', () => {
       const isList = incoming.method === 'GET';
       const content = isList ? Buffer.alloc(Number(incoming.url.slice(1)), 'x') : answer;
-      response.writeHead(isList ? 200 : 201, { 'content-type': 'application/json', 'content-length': String(content.length) });
+      response.writeHead(isList ? 200 : 201, {
+        'content-type': 'application/json',
+        'content-length': String(content.length),
+      });
       response.end(content);
     });
   });

@@ -1,5 +1,5 @@
-// Measures the CPU time of an idle cluster with three nodes: at speed ×1, then paused. Arguments: the built worker, seconds.
-// Prints one line of JSON.
+// Measures the CPU time of an idle cluster with three nodes: at speed ×1, then paused. Arguments: the built worker,
+// seconds. Prints one line of JSON.
 import { Worker } from 'node:worker_threads';
 import { LabCalls } from '../../host/lab-calls.ts';
 import type { LabMessage } from '../../host/protocol.ts';

@@ -1,4 +1,5 @@
-// Measures the model of an application for many objects in one namespace. It prints the CPU seconds of each case as JSON.
+// Measures the model of an application for many objects in one namespace. It prints the CPU seconds of each case as
+// JSON.
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { createApplication } from '../../manifests/application/application.ts';
 import { applicationOf } from '../../manifests/application/testing.ts';
@@ -31,12 +32,14 @@ const TEMPLATE = `
 
 const CASES = { right: 'store', misspelt: 'stoore', absent: 'unrelated' };
 const text = JSON.stringify(
-  applicationOf(TEMPLATE.replaceAll('NAME', 'name-x').replaceAll('USED', 'used-x'), { scope: 'cluster' }).around.objects,
+  applicationOf(TEMPLATE.replaceAll('NAME', 'name-x').replaceAll('USED', 'used-x'), { scope: 'cluster' }).around
+    .objects,
 );
 
 function objectsOf(count: number, used: string): readonly KubeObject[] {
   return Array.from({ length: count / 10 }, (_, index) => index).flatMap(
-    (index) => JSON.parse(text.replaceAll('name-x', `store-${index}`).replaceAll('used-x', `${used}-${index}`)) as KubeObject[],
+    (index) =>
+      JSON.parse(text.replaceAll('name-x', `store-${index}`).replaceAll('used-x', `${used}-${index}`)) as KubeObject[],
   );
 }
 
@@ -61,6 +64,13 @@ const cases = Object.entries(CASES).filter(([name]) => !process.argv.includes('q
 const figures = cases.map(([name, used]) => {
   // The first runs only let the compiler work.
   secondsOf(2, 1000, used, 1000);
-  return [name, { small: secondsOf(4, 1000, used, 1000), large: secondsOf(2, 10_000, used, 10_000), few: secondsOf(6, 1000, used, 10) }];
+  return [
+    name,
+    {
+      small: secondsOf(4, 1000, used, 1000),
+      large: secondsOf(2, 10_000, used, 10_000),
+      few: secondsOf(6, 1000, used, 10),
+    },
+  ];
 });
 console.log(JSON.stringify(Object.fromEntries(figures)));

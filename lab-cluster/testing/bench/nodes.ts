@@ -1,4 +1,5 @@
-// Measures the start of a cluster with its add-ons, whose kube-proxy is a pod on each node. Argument: nodes. Prints one line of JSON.
+// Measures the start of a cluster with its add-ons, whose kube-proxy is a pod on each node. Argument: nodes. Prints one
+// line of JSON.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
@@ -16,7 +17,9 @@ cluster.runToIdle(LIMIT_US);
 const cpuS = cpuSeconds() - loadedCpu;
 const peakBytes = process.resourceUsage().maxRSS * 1024;
 
-const nodes = (cluster.read({ method: 'GET', path: '/api/v1/nodes' }).body as ObjectList<KubeNode>).items.filter(isReady);
+const nodes = (cluster.read({ method: 'GET', path: '/api/v1/nodes' }).body as ObjectList<KubeNode>).items.filter(
+  isReady,
+);
 const pods = (cluster.read({ method: 'GET', path: '/api/v1/pods' }).body as ObjectList<Pod>).items.filter(isReady);
 const result = {
   readyNodes: nodes.length,

@@ -1,4 +1,5 @@
-// Measures how long it takes to start a cluster and run a number of pods. Arguments: pods, nodes. Prints one line of JSON.
+// Measures how long it takes to start a cluster and run a number of pods. Arguments: pods, nodes. Prints one line of
+// JSON.
 import { deploymentManifest } from '../fixtures/manifests.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
 import type { Cluster, KubeObject } from '../../index.ts';
@@ -58,5 +59,7 @@ function readyPods(of: Cluster): number {
       })[];
     }
   ).items;
-  return items.filter((pod) => pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')).length;
+  return items.filter((pod) =>
+    pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
+  ).length;
 }

@@ -1,5 +1,5 @@
-// Measures HTTP requests through `kubectl port-forward`, beside a bare Node server. Arguments: the built command, the kubectl, the
-// duration in ms. Prints one line of JSON.
+// Measures HTTP requests through `kubectl port-forward`, beside a bare Node server. Arguments: the built command, the
+// kubectl, the duration in ms. Prints one line of JSON.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';

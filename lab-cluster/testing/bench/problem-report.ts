@@ -14,7 +14,9 @@ function measure(workloads: number): { readonly seconds: number; readonly proble
     flowService(`app-${index}`, `app-${index}`, `ports: [{ port: ${index % 10 === 0 ? 5432 : 80} }]`),
   ]);
   const cluster = bootedCluster({ workers: 4 });
-  new ScriptRunner(cluster, { files: { 'app.yaml': manifests.flat().join('\n---\n') } }).run('kubectl apply -f app.yaml; sleep 180');
+  new ScriptRunner(cluster, { files: { 'app.yaml': manifests.flat().join('\n---\n') } }).run(
+    'kubectl apply -f app.yaml; sleep 180',
+  );
   const rounds = Array.from({ length: ROUNDS }, () => {
     cluster.runUntil(cluster.nowUs + PAUSE_US);
     const start = cpuSeconds();

@@ -5,14 +5,21 @@ import { chartFiles, configMapText, deploymentText, fluxText, type Texts } from 
 
 /** 20 files: source code, plain manifests, a chart, and two overlays of which Flux applies one. */
 export function serviceFiles(name: string): Texts {
-  const code = Array.from({ length: 8 }, (_, index) => [`services/${name}/src/part${index}.js`, 'export {};\n'] as const);
+  const code = Array.from(
+    { length: 8 },
+    (_, index) => [`services/${name}/src/part${index}.js`, 'export {};\n'] as const,
+  );
   return {
     ...Object.fromEntries(code),
     [`services/${name}/package.json`]: '{}',
     [`services/${name}/Dockerfile`]: 'FROM node:22\nEXPOSE 3000\n',
     [`services/${name}/k8s/worker.yaml`]: deploymentText(`${name}-worker`, `example.com/${name}-worker:\${TAG}`),
     [`services/${name}/k8s/settings.yaml`]: configMapText(name),
-    ...chartFiles(`charts/${name}-cache`, deploymentText('{{ .Release.Name }}', '{{ .Values.image }}'), 'image: redis\n'),
+    ...chartFiles(
+      `charts/${name}-cache`,
+      deploymentText('{{ .Release.Name }}', '{{ .Values.image }}'),
+      'image: redis\n',
+    ),
     [`apps/${name}/base/web.yaml`]: deploymentText(name, `example.com/${name}:1`),
     [`apps/${name}/base/kustomization.yaml`]: 'resources: [web.yaml]\n',
     [`apps/${name}/dev/kustomization.yaml`]: 'resources: [../base]\n',

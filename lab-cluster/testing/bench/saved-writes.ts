@@ -1,5 +1,6 @@
-// Measures how many ConfigMaps per second `kubelab serve` creates with and without saving the cluster. Arguments: the built command,
-// the number of requests in each round, and optionally the command of another version. Prints one line of JSON.
+// Measures how many ConfigMaps per second `kubelab serve` creates with and without saving the cluster. Arguments: the
+// built command, the number of requests in each round, and optionally the command of another version. Prints one line
+// of JSON.
 import { closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -34,7 +35,10 @@ try {
       together.push(await rate(clients, `together-${round}`));
     }
   }
-  const rates = variants.map(({ name, alone, together }) => [name, { alone: median(alone.slice(1)), together: median(together.slice(1)) }]);
+  const rates = variants.map(({ name, alone, together }) => [
+    name,
+    { alone: median(alone.slice(1)), together: median(together.slice(1)) },
+  ]);
   console.log(JSON.stringify({ clients: MANY, flushMs: median(flushes), ...Object.fromEntries(rates) }));
   for (const variant of variants) await variant.end();
 } finally {

@@ -1,5 +1,5 @@
-// Measures how many pods the scheduler places for each second of CPU time. Arguments: pods, nodes. Prints one line of JSON.
-// It measures the queue, the snapshot, the decision and the cache, without an API server.
+// Measures how many pods the scheduler places for each second of CPU time. Arguments: pods, nodes. Prints one line of
+// JSON. It measures the queue, the snapshot, the decision and the cache, without an API server.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { createKernel } from '../../base/sim/kernel.ts';
@@ -38,7 +38,15 @@ function podOf(index: number): Pod {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name, namespace: 'default', uid: name, resourceVersion: '1', creationTimestamp: '', generation: 1, labels },
+    metadata: {
+      name,
+      namespace: 'default',
+      uid: name,
+      resourceVersion: '1',
+      creationTimestamp: '',
+      generation: 1,
+      labels,
+    },
     spec: { containers: [{ name: 'c', image: 'nginx:1.27', resources }] },
     status: {},
   };

@@ -18,7 +18,8 @@ function write(lab: DirectLab, from: number, to: number): void {
   for (let number = from; number < to; number++) {
     const name = `w-${number % OBJECTS}`;
     const body = JSON.stringify({ metadata: { name }, data: { write: String(number), text: 'x'.repeat(200) } });
-    const target = number < OBJECTS ? ({ method: 'POST', path } as const) : ({ method: 'PUT', path: `${path}/${name}` } as const);
+    const target =
+      number < OBJECTS ? ({ method: 'POST', path } as const) : ({ method: 'PUT', path: `${path}/${name}` } as const);
     cluster.apply({ type: 'api', request: { ...target, headers, body } });
     cluster.runUntil(cluster.nowUs + 20_000);
   }
@@ -27,9 +28,18 @@ function write(lab: DirectLab, from: number, to: number): void {
 async function startLab(historyMegabytes: number): Promise<DirectLab> {
   const lab = new DirectLab();
   await lab.call('start', { historyMegabytes, paused: true });
-  const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
-  const body = { metadata: { name: 'web' }, spec: { replicas: 30, selector: { matchLabels: { app: 'web' } }, template } };
-  lab.cluster.apply({ type: 'api', request: { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body } });
+  const template = {
+    metadata: { labels: { app: 'web' } },
+    spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] },
+  };
+  const body = {
+    metadata: { name: 'web' },
+    spec: { replicas: 30, selector: { matchLabels: { app: 'web' } }, template },
+  };
+  lab.cluster.apply({
+    type: 'api',
+    request: { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body },
+  });
   return lab;
 }
 
@@ -74,7 +84,13 @@ async function measureBudget(count: number): Promise<unknown> {
   const firstMb = collectGarbage() / 1e6;
   write(lab, count, 10 * count);
   const { keyframes, oldest } = await lab.call('reach', {});
-  return { firstMb, laterMb: collectGarbage() / 1e6, keyframes, oldest: oldest.revision, revision: lab.cluster.revision };
+  return {
+    firstMb,
+    laterMb: collectGarbage() / 1e6,
+    keyframes,
+    oldest: oldest.revision,
+    revision: lab.cluster.revision,
+  };
 }
 
 async function measureIdleHour(): Promise<unknown> {

@@ -1,5 +1,6 @@
 // Measures a cluster under steady traffic. Prints one line of JSON. Needs `--expose-gc`.
-// Arguments: `cpu MINUTES` for 50 requests a second, or `heap HOURS` for one a second beside a crash loop and a CronJob.
+// Arguments: `cpu MINUTES` for 50 requests a second, or `heap HOURS` for one a second beside a crash loop and a
+// CronJob.
 import { trafficAction } from '../../cluster/traffic/traffic-action.ts';
 import { historyLimits } from '../../index.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
@@ -25,7 +26,10 @@ function measureCpu(minutes: number): object {
 function measureHeap(hours: number): object {
   const containers = [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', 'echo failing; exit 1'] }];
   create('/api/v1', 'pods', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'crash' }, spec: { containers } });
-  const spec = { schedule: '* * * * *', jobTemplate: { spec: (jobManifest('tick', 'date') as { readonly spec: object }).spec } };
+  const spec = {
+    schedule: '* * * * *',
+    jobTemplate: { spec: (jobManifest('tick', 'date') as { readonly spec: object }).spec },
+  };
   create('/apis/batch/v1', 'cronjobs', { apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: 'tick' }, spec });
   startTraffic(1);
   const hourlyMiB = Array.from({ length: hours }, () => {

@@ -1,5 +1,5 @@
-// Measures a file of 100 MiB through `kubectl cp` in both directions and through `kubectl port-forward`. Arguments: the built command,
-// the kubectl. Prints one line of JSON.
+// Measures a file of 100 MiB through `kubectl cp` in both directions and through `kubectl port-forward`. Arguments: the
+// built command, the kubectl. Prints one line of JSON.
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
-// Measures how long a learner waits for Undo, "Try on a copy" and a rewind, in a lesson of some age. Prints one line of JSON.
-// Arguments: the age in minutes, and `spares` or `none`. Needs `--expose-gc`.
+// Measures how long a learner waits for Undo, "Try on a copy" and a rewind, in a lesson of some age. Prints one line of
+// JSON. Arguments: the age in minutes, and `spares` or `none`. Needs `--expose-gc`.
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabCalls } from '../../host/lab-calls.ts';
@@ -36,7 +36,11 @@ async function timed(act: () => Promise<unknown>): Promise<number> {
 await calls.call('startLesson', { folder: { 'lesson.yaml': LESSON } });
 await calls.call('skip', { ms: Number(minutes) * 60_000 });
 for (const name of ['a', 'b', 'c']) {
-  await calls.call('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body: { metadata: { name } } });
+  await calls.call('api', {
+    method: 'POST',
+    path: '/api/v1/namespaces/default/configmaps',
+    body: { metadata: { name } },
+  });
   await calls.call('skip', { ms: 5_000 });
 }
 await rest();

@@ -1,4 +1,5 @@
-// Measures how long a cluster with a volume of random bytes takes to save and to open. Argument: the volume's MiB. Prints one line of JSON.
+// Measures how long a cluster with a volume of random bytes takes to save and to open. Argument: the volume's MiB.
+// Prints one line of JSON.
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -25,14 +26,18 @@ try {
   const inPod = (script: string): string => lab.type(`kubectl exec a -- sh -c '${script}'`);
   lab.type(createScript(podWithClaim('a')));
   inPod(`head -c ${Number(process.argv[2]) * MIB} /dev/urandom > /data/large`);
-  const [log, saveMs] = await timed(() => StateLog.create(stateFile, { seed: 1, nodes: 1 }, cluster.save() as SavedState));
+  const [log, saveMs] = await timed(() =>
+    StateLog.create(stateFile, { seed: 1, nodes: 1 }, cluster.save() as SavedState),
+  );
   const { size } = statSync(stateFile);
   inPod('echo more >> /data/large');
   const [, changeMs] = await timed(() => log.append(cluster.save(log.revision) as SavedState));
   log.close();
   const changeBytes = statSync(stateFile).size - size;
   const [, snapshotMs] = await timed(() => takeSnapshot(cluster));
-  const [, openMs] = await timed(() => createCluster({ ...options, resume: readStateFile(stateFile)?.state as SavedState }));
+  const [, openMs] = await timed(() =>
+    createCluster({ ...options, resume: readStateFile(stateFile)?.state as SavedState }),
+  );
   const [, sessionSaveMs] = await timed(() => writeSessionFile(sessionFile, writeSession(cluster, options, []).text));
   const [, sessionReadMs] = await timed(async () => readSession(await readSessionFile(sessionFile)));
   console.log(JSON.stringify({ saveMs, changeMs, changeBytes, snapshotMs, openMs, sessionSaveMs, sessionReadMs }));

@@ -1,4 +1,5 @@
-// Runs the benchmark of pods.ts with webernetes, for comparison. Arguments: its bundle, pods, nodes. Prints one line of JSON.
+// Runs the benchmark of pods.ts with webernetes, for comparison. Arguments: its bundle, pods, nodes. Prints one line of
+// JSON.
 import { pathToFileURL } from 'node:url';
 import path from 'node:path';
 import { cpuSeconds } from './measure.ts';
@@ -15,7 +16,11 @@ interface Webernetes {
     init(): Promise<void>;
     apply(manifests: readonly unknown[]): Promise<unknown>;
     close(): Promise<void>;
-    readonly api: { readonly corev1: { listNamespacedPod(options: { namespace: string }): Promise<{ readonly items: readonly Pod[] }> } };
+    readonly api: {
+      readonly corev1: {
+        listNamespacedPod(options: { namespace: string }): Promise<{ readonly items: readonly Pod[] }>;
+      };
+    };
   };
 }
 
@@ -33,16 +38,33 @@ const startMs = performance.now() - begun;
 const startCpuS = cpuSeconds() - loadedCpu;
 
 const image = 'hashicorp/http-echo:1.0';
-const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image, args: ['-text=hello'] }] } };
+const template = {
+  metadata: { labels: { app: 'web' } },
+  spec: { containers: [{ name: 'c', image, args: ['-text=hello'] }] },
+};
 const spec = { replicas: pods, selector: { matchLabels: { app: 'web' } }, template };
 const applied = performance.now();
-await cluster.apply([{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web', namespace: 'default' }, spec }]);
+await cluster.apply([
+  { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web', namespace: 'default' }, spec },
+]);
 let ready = 0;
 while (ready < pods && performance.now() - applied < limitMs) {
   await new Promise((resolve) => setTimeout(resolve, 50));
   const { items } = await cluster.api.corev1.listNamespacedPod({ namespace: 'default' });
-  ready = items.filter((pod) => pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')).length;
+  ready = items.filter((pod) =>
+    pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
+  ).length;
 }
 const rolloutMs = performance.now() - applied;
-console.log(JSON.stringify({ pods, nodes, ready, startMs, startCpuS, rolloutMs, rolloutCpuS: cpuSeconds() - loadedCpu - startCpuS }));
+console.log(
+  JSON.stringify({
+    pods,
+    nodes,
+    ready,
+    startMs,
+    startCpuS,
+    rolloutMs,
+    rolloutCpuS: cpuSeconds() - loadedCpu - startCpuS,
+  }),
+);
 process.exit(0);

@@ -1,4 +1,5 @@
-// Times a What if of a rollout that follows some minutes with 10 requests a second. It prints JSON, and also runs in an older checkout.
+// Times a What if of a rollout that follows some minutes with 10 requests a second. It prints JSON, and also runs in an
+// older checkout.
 import { whatIfs } from '../../features/what-if/what-if.ts';
 import { WEB_BOX, webManifest, WhatIfLab } from '../fixtures/what-if-lab.ts';
 

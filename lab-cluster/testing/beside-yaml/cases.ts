@@ -33,7 +33,9 @@ function entriesOf(node: unknown, path: FieldPath): readonly Entry[] {
   return node.items.flatMap((pair) => {
     const [key, value, below] = [rangeOf(pair.key), rangeOf(pair.value), [...path, keyText(pair) ?? '']];
     const word = isScalar(pair.value) && /^\S+$/.test(pair.value.source ?? '') ? pair.value.source : undefined;
-    return key === undefined || value === undefined ? [] : [{ path: below, key, value, word }, ...entriesOf(pair.value, below)];
+    return key === undefined || value === undefined
+      ? []
+      : [{ path: below, key, value, word }, ...entriesOf(pair.value, below)];
   });
 }
 
@@ -45,11 +47,15 @@ function wholeEntry(text: string, { key, value }: Entry): Range {
   return { start: key.start, end: text.slice(0, value.end).trimEnd().length };
 }
 
-const ENUMERATED = /(?:^kind|^apiVersion|Policy|\.protocol|\.type|\.operator|\.effect|\.scheme|\.pathType|Mode|\.sessionAffinity|\.kind)$/;
+const ENUMERATED =
+  /(?:^kind|^apiVersion|Policy|\.protocol|\.type|\.operator|\.effect|\.scheme|\.pathType|Mode|\.sessionAffinity|\.kind)$/;
 const NAMING =
   /(?:Ref|configMap|volumeMounts|service|subjects|imagePullSecrets)\.name$|KeyRef\.key$|(?:secret|claim|serviceAccount|Class|service)Name$|\.targetPort$|port\.number$|\.matchLabels\.|^spec\.selector\./;
 
-/** Each key of a typed map is hidden with its value, except for its first letter. Values are hidden only where an editor could know them. */
+/**
+ * Each key of a typed map is hidden with its value, except for its first letter. Values are hidden only where an editor
+ * could know them.
+ */
 export function hiddenParts(text: string, type: string, api: OpenApi): readonly Hidden[] {
   return entriesOf(parseYaml(text).contents, []).flatMap((entry): Hidden[] => {
     const { path, key, value, word } = entry;
@@ -65,8 +71,15 @@ export function hiddenParts(text: string, type: string, api: OpenApi): readonly 
     const field = dotted(path);
     const isEnumerated = isField && ENUMERATED.test(field) && !/^\d/.test(word ?? '');
     const what =
-      name === 'image' && isField ? 'images' : isEnumerated ? 'enumerated values' : NAMING.test(field) ? 'names and labels' : undefined;
-    const asValue: Hidden[] = what && word ? [{ what, path, text: replaced(text, value, ''), offset: value.start, expected: word }] : [];
+      name === 'image' && isField
+        ? 'images'
+        : isEnumerated
+          ? 'enumerated values'
+          : NAMING.test(field)
+            ? 'names and labels'
+            : undefined;
+    const asValue: Hidden[] =
+      what && word ? [{ what, path, text: replaced(text, value, ''), offset: value.start, expected: word }] : [];
     return [...(isField ? [asKey] : []), ...asValue];
   });
 }

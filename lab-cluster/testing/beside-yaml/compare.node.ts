@@ -40,14 +40,18 @@ export function manifestsIn(folder: string, api: OpenApi, count: number): readon
       splitDocuments(readText(file)).flatMap(({ text }) => {
         const read = readDocument(text);
         const type = read.ok ? `${stringAt(read.value, 'apiVersion')}/${stringAt(read.value, 'kind')}` : '';
-        return api.schemaAt(type, ['metadata', 'name']) === undefined || text.includes('{{') ? [] : [{ file, text, type }];
+        return api.schemaAt(type, ['metadata', 'name']) === undefined || text.includes('{{')
+          ? []
+          : [{ file, text, type }];
       }),
     );
   return spread(all, count);
 }
 
 function spread<T>(all: readonly T[], count: number): readonly T[] {
-  return all.filter((_, index) => Math.floor(((index + 1) * count) / all.length) > Math.floor((index * count) / all.length));
+  return all.filter(
+    (_, index) => Math.floor(((index + 1) * count) / all.length) > Math.floor((index * count) / all.length),
+  );
 }
 
 /** The workspace of a manifest is the files of its folder. There is no cluster. */
@@ -64,11 +68,17 @@ export function ourEditor(): Editor {
     offers(manifest, text, offset) {
       // The manifest's own text on disk would give the answer away.
       const objects = (kinds: readonly string[]) =>
-        filesBeside(manifest.file).flatMap((file) => file.ofKinds(kinds).filter(({ written }) => written?.segment.text !== manifest.text));
-      return Promise.resolve(completionsAt(text, offset, { ...noSurroundings, objects, knownImages }).offers.map(({ name }) => name));
+        filesBeside(manifest.file).flatMap((file) =>
+          file.ofKinds(kinds).filter(({ written }) => written?.segment.text !== manifest.text),
+        );
+      return Promise.resolve(
+        completionsAt(text, offset, { ...noSurroundings, objects, knownImages }).offers.map(({ name }) => name),
+      );
     },
     errors: (_, text) =>
-      Promise.resolve(readingOf('-', text).problems.flatMap(({ severity, message }) => (severity === 'error' ? [message] : []))),
+      Promise.resolve(
+        readingOf('-', text).problems.flatMap(({ severity, message }) => (severity === 'error' ? [message] : [])),
+      ),
   };
 }
 
@@ -92,20 +102,30 @@ export async function examine(
       const { what, path, expected } = hidden;
       const offers = await editor.offers(manifest, hidden.text, hidden.offset);
       const repository = (image: string): string => image.replace(/[:@][^/]*$/, '');
-      const isOffered = offers.some((offer) => (what === 'images' ? repository(offer) === repository(expected) : offer === expected));
+      const isOffered = offers.some((offer) =>
+        what === 'images' ? repository(offer) === repository(expected) : offer === expected,
+      );
       count(`completion: ${what}`, isOffered ? 'right' : 'missed', `${path.join('.')} ${expected}`);
       const fields = api.schemaAt(type, path.slice(0, -1))?.properties ?? {};
       // An editor shows only the offers that fit the typed letter.
       const invalid =
-        what === 'keys' ? offers.filter((offer) => offer.startsWith(expected.charAt(0)) && offer !== 'null' && !(offer in fields)) : [];
+        what === 'keys'
+          ? offers.filter((offer) => offer.startsWith(expected.charAt(0)) && offer !== 'null' && !(offer in fields))
+          : [];
       if (invalid.length > 0) count('completion: keys', 'false', `${path.join('.')} ${invalid.join(' ')}`);
     }
     const mistakes = mistakesIn(text, type.replace(/.*\//, ''));
     // A language server waits a moment before it checks a text, so all texts are sent at once.
-    const [untouched = [], ...found] = await Promise.all([manifest, ...mistakes].map((one) => editor.errors(manifest, one.text)));
+    const [untouched = [], ...found] = await Promise.all(
+      [manifest, ...mistakes].map((one) => editor.errors(manifest, one.text)),
+    );
     count('errors: untouched manifests', untouched.length === 0 ? 'right' : 'false', untouched.join(' | '));
     for (const [index, { what }] of mistakes.entries()) {
-      count(`errors: ${what}`, found[index]?.some((message) => !untouched.includes(message)) === true ? 'right' : 'missed', type);
+      count(
+        `errors: ${what}`,
+        found[index]?.some((message) => !untouched.includes(message)) === true ? 'right' : 'missed',
+        type,
+      );
     }
   }
   return tally;

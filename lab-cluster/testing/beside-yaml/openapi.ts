@@ -1,4 +1,5 @@
-// Reads the OpenAPI v2 document of a real API server. It judges which keys exist, and gives yaml-language-server its schemas.
+// Reads the OpenAPI v2 document of a real API server. It judges which keys exist, and gives yaml-language-server its
+// schemas.
 import { isMap } from '../../clients/kubectl/values.ts';
 import type { FieldPath } from '../../manifests/validation/field-ranges.ts';
 
@@ -10,7 +11,11 @@ export interface Schema {
   readonly items?: Schema;
   readonly required?: readonly string[];
   readonly enum?: readonly string[];
-  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly group: string; readonly version: string; readonly kind: string }[];
+  readonly 'x-kubernetes-group-version-kind'?: readonly {
+    readonly group: string;
+    readonly version: string;
+    readonly kind: string;
+  }[];
 }
 
 export class OpenApi {
@@ -30,7 +35,8 @@ export class OpenApi {
   schemaAt(type: string, path: FieldPath): Schema | undefined {
     let schema = this.#roots.get(type);
     for (const step of path) {
-      const next = typeof step === 'number' ? schema?.items : (schema?.properties?.[step] ?? schema?.additionalProperties);
+      const next =
+        typeof step === 'number' ? schema?.items : (schema?.properties?.[step] ?? schema?.additionalProperties);
       schema = next?.$ref === undefined ? next : this.#definitions[nameIn(next.$ref)];
     }
     return schema;

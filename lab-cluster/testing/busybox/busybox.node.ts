@@ -1,7 +1,7 @@
-// `npm run tool -- busybox`: runs scripts in a simulated container and in the real busybox, and compares output, errors and exit codes.
-// Flags: --only TEXT (topics or titles that contain it), --record (writes busybox's results for the tests), --generated N and --seed N
-// (scripts from a small grammar; 400 and 1 without the flags), --show N (differences to print, 20 without the flag).
-// testing/busybox/script-files.ts says how to add scripts.
+// `npm run tool -- busybox`: runs scripts in a simulated container and in the real busybox, and compares output, errors
+// and exit codes. Flags: --only TEXT (topics or titles that contain it), --record (writes busybox's results for the
+// tests), --generated N and --seed N (scripts from a small grammar; 400 and 1 without the flags), --show N (differences
+// to print, 20 without the flag). testing/busybox/script-files.ts says how to add scripts.
 import process from 'node:process';
 import { type Comparison, hasSameOutput, isEqual, kindOf, printDifference } from './compare.ts';
 import { generateScript } from './generate-script.ts';
@@ -22,11 +22,16 @@ const real = new RealBusybox();
 const comparisons: Comparison[] = [];
 for (const topic of listTopics()) {
   const scripts = readScripts(topic);
-  const results = await compareAll(process.argv.includes('--record') && topic.includes(only) ? scripts : scripts.filter(isWanted));
+  const results = await compareAll(
+    process.argv.includes('--record') && topic.includes(only) ? scripts : scripts.filter(isWanted),
+  );
   comparisons.push(...results);
   if (process.argv.includes('--record') && topic.includes(only)) {
     const isDifferent = topic === DIFFERENCES;
-    writeResults(topic, new Map(results.map(({ script, expected, found }) => [script.title, isDifferent ? found : expected])));
+    writeResults(
+      topic,
+      new Map(results.map(({ script, expected, found }) => [script.title, isDifferent ? found : expected])),
+    );
   }
 }
 const count = Number(flag('--generated') ?? (only === '' ? 400 : 0));
@@ -50,7 +55,9 @@ for (const topic of topics)
     ),
   );
 for (const [kind, times] of countBy(different.map(kindOf))) console.log(`differs in ${kind}: ${times}`);
-console.log(`differs for a known reason, see unix/testdata/scripts/differences.sh: ${allDifferent.length - different.length}`);
+console.log(
+  `differs for a known reason, see unix/testdata/scripts/differences.sh: ${allDifferent.length - different.length}`,
+);
 console.log(tally('all', comparisons));
 process.exit(different.length === 0 ? 0 : 1);
 

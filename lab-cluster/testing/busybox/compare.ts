@@ -28,9 +28,12 @@ export function kindOf({ expected, found }: Comparison): string {
 export function printDifference(comparison: Comparison): string {
   const { script, expected, found } = comparison;
   const lines = [`DIFFERS ${script.topic}: ${script.title} (${kindOf(comparison)})`, ...indent('', script.text)];
-  if (expected.output !== found.output) lines.push(...indent('busybox ', expected.output), ...indent('lab     ', found.output));
-  if (expected.errors !== found.errors) lines.push(...indent('busybox! ', expected.errors), ...indent('lab!     ', found.errors));
-  if (expected.exitCode !== found.exitCode) lines.push(`    exit code ${expected.exitCode}, in the lab ${found.exitCode}`);
+  if (expected.output !== found.output)
+    lines.push(...indent('busybox ', expected.output), ...indent('lab     ', found.output));
+  if (expected.errors !== found.errors)
+    lines.push(...indent('busybox! ', expected.errors), ...indent('lab!     ', found.errors));
+  if (expected.exitCode !== found.exitCode)
+    lines.push(`    exit code ${expected.exitCode}, in the lab ${found.exitCode}`);
   return lines.join('\n');
 }
 
@@ -43,5 +46,8 @@ function indent(label: string, text: string): readonly string[] {
 }
 
 function printable(line: string): string {
-  return line.replace(/[\0-\x08\x0b-\x1f\x7f-\xff]/g, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
+  return line.replace(
+    /[\0-\x08\x0b-\x1f\x7f-\xff]/g,
+    (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
 }

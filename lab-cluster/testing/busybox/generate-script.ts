@@ -1,5 +1,5 @@
-// Writes a random shell script from a small grammar: words with every kind of expansion, in commands of every kind. Each script ends,
-// and uses only builtins, `cat`, and files `f1` to `f3` in the current folder.
+// Writes a random shell script from a small grammar: words with every kind of expansion, in commands of every kind.
+// Each script ends, and uses only builtins, `cat`, and files `f1` to `f3` in the current folder.
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 
@@ -108,7 +108,12 @@ class Writer {
   }
 
   #test(): string {
-    return this.#pick([() => `[ ${this.#condition()} ]`, () => 'true', () => 'false', () => `test -n ${this.#word(1)}`])();
+    return this.#pick([
+      () => `[ ${this.#condition()} ]`,
+      () => 'true',
+      () => 'false',
+      () => `test -n ${this.#word(1)}`,
+    ])();
   }
 
   #condition(): string {
@@ -137,15 +142,25 @@ class Writer {
 
   #expansion(depth: number): string {
     const name = this.#pick(VARIABLES);
-    const plain = [() => `$${name}`, () => `\${${name}}`, () => `\${#${name}}`, () => this.#pick(['$#', '$?', '$1', '$@', '$*', '$2'])];
+    const plain = [
+      () => `$${name}`,
+      () => `\${${name}}`,
+      () => `\${#${name}}`,
+      () => this.#pick(['$#', '$?', '$1', '$@', '$*', '$2']),
+    ];
     if (depth === 0) return this.#pick(plain)();
     const inner = (): string =>
-      this.#pick([() => this.#pick(PLAIN), () => this.#expansion(depth - 1), () => `"${this.#expansion(depth - 1)}"`])();
+      this.#pick([
+        () => this.#pick(PLAIN),
+        () => this.#expansion(depth - 1),
+        () => `"${this.#expansion(depth - 1)}"`,
+      ])();
     return this.#pick([
       ...plain,
       () => `\${${name}${this.#pick([':-', '-', ':+', '+', ':=', '='])}${inner()}}`,
       () => `\${${name}${this.#pick(['#', '##', '%', '%%'])}${this.#pick(PATTERNS)}}`,
-      () => `\${${name}/${this.#pick(['', '/'])}${this.#pick(['a', 'b', '[ab]', '?', ' '])}/${this.#pick(['X', '', '*', '$b'])}}`,
+      () =>
+        `\${${name}/${this.#pick(['', '/'])}${this.#pick(['a', 'b', '[ab]', '?', ' '])}/${this.#pick(['X', '', '*', '$b'])}}`,
       () => `\${${name}:${this.#rng.below(4)}${this.#pick(['', ':1', ':2'])}}`,
       () => `$(echo ${inner()})`,
       () => `\`echo ${this.#pick(PLAIN)}\``,
@@ -156,7 +171,25 @@ class Writer {
   #arithmetic(depth: number): string {
     if (depth === 0) return this.#pick([String(this.#rng.below(20)), '$#', 'n', '0x1f', '010']);
     const inner = (): string => this.#arithmetic(depth - 1);
-    const operator = this.#pick(['+', '-', '*', '/', '%', '<<', '>>', '&', '|', '^', '&&', '||', '<', '>=', '==', '!=', ',']);
+    const operator = this.#pick([
+      '+',
+      '-',
+      '*',
+      '/',
+      '%',
+      '<<',
+      '>>',
+      '&',
+      '|',
+      '^',
+      '&&',
+      '||',
+      '<',
+      '>=',
+      '==',
+      '!=',
+      ',',
+    ]);
     return this.#pick([
       inner,
       () => `${inner()} ${operator} ${inner()}`,

@@ -47,7 +47,8 @@ export function runSimulated(script: string, { shell, toolkit }: Setting): Scrip
 
 function createImage(toolkit: Toolkit): Volume {
   // Debian has no ash. An image with both shells counts as unknown.
-  const own = toolkit === 'gnu' ? tools.map((tool) => ({ ...tool, names: tool.names.filter((name) => name !== 'ash') })) : tools;
+  const own =
+    toolkit === 'gnu' ? tools.map((tool) => ({ ...tool, names: tool.names.filter((name) => name !== 'ash') })) : tools;
   const volume = new Volume({ base: createBaseImage([...own, launcher], toolkit) });
   const [, parent = '', name = ''] = SCRIPT_FOLDER.split('/');
   const folder = volume.folder(volume.folder(ROOT).entries.get(parent) ?? ROOT);

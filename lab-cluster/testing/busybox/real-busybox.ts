@@ -1,4 +1,5 @@
-// Runs scripts with the busybox or the GNU tools that are installed on this computer, each in an empty temporary folder.
+// Runs scripts with the busybox or the GNU tools that are installed on this computer, each in an empty temporary
+// folder.
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -53,7 +54,11 @@ export class RealBusybox {
         clearTimeout(timer);
         end(child.pid);
         const normal = (text: string): string => text.replaceAll(folder, SCRIPT_FOLDER).replaceAll(this.#bin, '/bin');
-        resolve({ output: normal(output()), errors: normal(errors()), exitCode: code ?? (signal === 'SIGKILL' ? 137 : 143) });
+        resolve({
+          output: normal(output()),
+          errors: normal(errors()),
+          exitCode: code ?? (signal === 'SIGKILL' ? 137 : 143),
+        });
       });
     });
   }

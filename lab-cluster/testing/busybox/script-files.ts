@@ -1,15 +1,18 @@
-// Reads and writes the scripts that run in the lab's containers and in the real busybox, and busybox's recorded results.
+// Reads and writes the scripts that run in the lab's containers and in the real busybox, and busybox's recorded
+// results.
 //
-// To add scripts, write them into a file `unix/testdata/scripts/TOPIC.sh`, each below a line `### what it shows`. Then run
-// `npm run tool -- busybox --only TOPIC --record`, which writes busybox's results into `TOPIC.yaml` and compares. The tests compare with
-// the recorded results, so they need no busybox. Rules for scripts: touch only the current folder; print no process ids, dates or random
-// numbers; end within a second. A command whose error message differs from the real one has `2>/dev/null`, and its exit code counts.
+// To add scripts, write them into a file `unix/testdata/scripts/TOPIC.sh`, each below a line `### what it shows`. Then
+// run `npm run tool -- busybox --only TOPIC --record`, which writes busybox's results into `TOPIC.yaml` and compares.
+// The tests compare with the recorded results, so they need no busybox. Rules for scripts: touch only the current
+// folder; print no process ids, dates or random numbers; end within a second. A command whose error message differs
+// from the real one has `2>/dev/null`, and its exit code counts.
 //
-// Topics that begin with `bash` run in bash instead of busybox's `sh`. Those that begin with `gnu` run in Debian's `sh`, which is dash, with
-// the GNU tools instead of busybox's. They also need Debian's jq, perl, bc, dc, xxd and gettext-base.
+// Topics that begin with `bash` run in bash instead of busybox's `sh`. Those that begin with `gnu` run in Debian's
+// `sh`, which is dash, with the GNU tools instead of busybox's. They also need Debian's jq, perl, bc, dc, xxd and
+// gettext-base.
 //
-// The scripts in `differences.sh` are those where the lab differs on purpose. A comment in each says why, and the lab's own results are
-// recorded.
+// The scripts in `differences.sh` are those where the lab differs on purpose. A comment in each says why, and the lab's
+// own results are recorded.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
@@ -72,17 +75,25 @@ export function readResults(topic: string): ReadonlyMap<string, ScriptResult> {
   if (!existsSync(file)) return new Map();
   const recorded = parse(readFileSync(file, 'utf8')) as Record<string, { exit?: number; out?: string; err?: string }>;
   return new Map(
-    Object.entries(recorded).map(([title, { exit = 0, out = '', err = '' }]) => [title, { exitCode: exit, output: out, errors: err }]),
+    Object.entries(recorded).map(([title, { exit = 0, out = '', err = '' }]) => [
+      title,
+      { exitCode: exit, output: out, errors: err },
+    ]),
   );
 }
 
 export function writeResults(topic: string, results: ReadonlyMap<string, ScriptResult>): void {
   const recorded = [...results].map(([title, { exitCode, output, errors }]) => [
     title,
-    { ...(exitCode !== 0 && { exit: exitCode }), ...(output !== '' && { out: output }), ...(errors !== '' && { err: errors }) },
+    {
+      ...(exitCode !== 0 && { exit: exitCode }),
+      ...(output !== '' && { out: output }),
+      ...(errors !== '' && { err: errors }),
+    },
   ]);
   const { shell, toolkit } = settingOf(topic);
-  const real = toolkit === 'gnu' ? 'the GNU tools' : shell === 'bash' ? 'bash 5.2 with the tools of busybox 1.35' : 'busybox 1.35';
+  const real =
+    toolkit === 'gnu' ? 'the GNU tools' : shell === 'bash' ? 'bash 5.2 with the tools of busybox 1.35' : 'busybox 1.35';
   const author = topic === DIFFERENCES ? 'the lab, where it differs from busybox 1.35' : `${real} on Debian`;
   const note = `# Results of ${author}, written by \`npm run tool -- busybox --record\`. Each character is one byte.\n`;
   writeFileSync(join(folder, `${topic}.yaml`), note + stringify(Object.fromEntries(recorded), { lineWidth: 0 }));

@@ -1,4 +1,5 @@
-// Renders each chart of a folder with our engine and with a real helm, with its default values and with each file of its `ci/`.
+// Renders each chart of a folder with our engine and with a real helm, with its default values and with each file of
+// its `ci/`.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -53,14 +54,18 @@ const counts = { cases: 0, same: 0, sameText: 0, random: 0, refused: 0, sameErro
 for (const name of charts) {
   const folder = `${root}/${name}`;
   const loaded = loadChart(diskFiles(), folder);
-  const valueFiles = existsSync(`${folder}/ci`) ? readdirSync(`${folder}/ci`).filter((file) => /\.ya?ml$/.test(file)) : [];
+  const valueFiles = existsSync(`${folder}/ci`)
+    ? readdirSync(`${folder}/ci`).filter((file) => /\.ya?ml$/.test(file))
+    : [];
   const results = [undefined, ...valueFiles].map((file) =>
     compare(`${name} ${file ?? '(defaults)'}`, { folder, loaded, valuesFile: file && `${folder}/ci/${file}` }),
   );
   if (results.every(Boolean)) counts.sameCharts++;
 }
 rmSync(home, { recursive: true, force: true });
-console.log(`\nhelm ${version.stdout.trim()}: ${counts.sameCharts} of ${charts.length} charts agree in all their cases`);
+console.log(
+  `\nhelm ${version.stdout.trim()}: ${counts.sameCharts} of ${charts.length} charts agree in all their cases`,
+);
 console.log(
   `${counts.same} of ${counts.cases} cases agree; ${counts.sameText} of them in every character, and ${counts.random} apart from random values`,
 );
@@ -96,7 +101,13 @@ function ourRun({ loaded, valuesFile }: Case, nowMs: number): Outcome {
     const values = readUserValues({
       files: valuesFile === undefined ? [] : [{ path: valuesFile, text: readFileSync(valuesFile, 'utf8') }],
     });
-    const options = { release: RELEASE, values, random: createRng(1, 'helm'), nowMs, skipsSchema: hasRemoteSchema(loaded.chart) };
+    const options = {
+      release: RELEASE,
+      values,
+      random: createRng(1, 'helm'),
+      nowMs,
+      skipsSchema: hasRemoteSchema(loaded.chart),
+    };
     const { documents, hooks, failures } = renderChart(loaded.chart, options);
     return failures[0] === undefined
       ? { output: `${manifestText(documents).trim()}\n${manifestText(hooks)}` }
@@ -110,7 +121,15 @@ function ourRun({ loaded, valuesFile }: Case, nowMs: number): Outcome {
 /** The cache knows a run by its arguments, so empty it after a chart has changed. */
 function realRun({ folder, loaded, valuesFile }: Case, round: number): Outcome & { readonly nowMs: number } {
   const args = [
-    ...['template', RELEASE.name, folder, '--namespace', RELEASE.namespace, '--kube-version', DEFAULT_CAPABILITIES.kubeVersion],
+    ...[
+      'template',
+      RELEASE.name,
+      folder,
+      '--namespace',
+      RELEASE.namespace,
+      '--kube-version',
+      DEFAULT_CAPABILITIES.kubeVersion,
+    ],
     ...(valuesFile === undefined ? [] : ['--values', valuesFile]),
     ...(!loaded.ok || hasRemoteSchema(loaded.chart) ? ['--skip-schema-validation'] : []),
   ];
@@ -120,12 +139,18 @@ function realRun({ folder, loaded, valuesFile }: Case, round: number): Outcome &
   if (!existsSync(file)) {
     const env = { PATH: process.env.PATH, HOME: home, KUBECONFIG: `${home}/none`, TZ: 'UTC' };
     const { status, stdout, stderr } = spawnSync(helm, args, { encoding: 'utf8', env, maxBuffer: 2 ** 28 });
-    writeFileSync(file, JSON.stringify({ output: stdout, error: status === 0 ? undefined : stderr, nowMs: Date.now() }));
+    writeFileSync(
+      file,
+      JSON.stringify({ output: stdout, error: status === 0 ? undefined : stderr, nowMs: Date.now() }),
+    );
   }
   return JSON.parse(readFileSync(file, 'utf8')) as Outcome & { readonly nowMs: number };
 }
 
-/** Helm may download what a schema refers to, also by a relative name below its `$id`. So neither side checks such a schema. */
+/**
+ * Helm may download what a schema refers to, also by a relative name below its `$id`. So neither side checks such a
+ * schema.
+ */
 function hasRemoteSchema({ raw, dependencies }: Chart): boolean {
   return (
     raw.some(

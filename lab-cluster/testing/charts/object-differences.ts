@@ -1,4 +1,5 @@
-// Compares the objects of two outputs of `helm template`. A field in which two runs of the real helm differ is random, and is skipped.
+// Compares the objects of two outputs of `helm template`. A field in which two runs of the real helm differ is random,
+// and is skipped.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 
@@ -29,7 +30,8 @@ function objectsOf(output: string): readonly { readonly template: string; readon
 /** A field that differs between `real` and `again`, two runs of the real program, is random. */
 export function differenceAt(path: string, ours: unknown, real: unknown, again: unknown): string | undefined {
   if ((isPlainObject(ours) && isPlainObject(real)) || (Array.isArray(ours) && Array.isArray(real))) {
-    const partOf = (whole: unknown, key: string): unknown => (whole as Readonly<Record<string, unknown>> | undefined)?.[key];
+    const partOf = (whole: unknown, key: string): unknown =>
+      (whole as Readonly<Record<string, unknown>> | undefined)?.[key];
     for (const key of new Set([...Object.keys(real), ...Object.keys(ours)])) {
       const difference = differenceAt(`${path}.${key}`, partOf(ours, key), partOf(real, key), partOf(again, key));
       if (difference !== undefined) return difference;

@@ -12,9 +12,12 @@ export const addresses: CheckerFactory = () => ({
       const others = objectsOf<Pod>(world, 'pods').filter(
         (pod) => pod.metadata.uid !== next.metadata.uid && pod.status.podIP === ip && !hasNoPodIp(pod),
       );
-      return others.filter((pod) => pod.spec.hostNetwork !== true).map((pod) => `${object}: ${ip} is also ${pod.metadata.name}'s`);
+      return others
+        .filter((pod) => pod.spec.hostNetwork !== true)
+        .map((pod) => `${object}: ${ip} is also ${pod.metadata.name}'s`);
     }
-    if (plural === 'services' && next !== undefined) return sharedAddresses(next as Service, objectsOf<Service>(world, 'services'));
+    if (plural === 'services' && next !== undefined)
+      return sharedAddresses(next as Service, objectsOf<Service>(world, 'services'));
     return [];
   },
 });
@@ -32,7 +35,9 @@ function sharedAddresses(service: Service, all: readonly Service[]): string[] {
       broken.push(`${service.metadata.name}: cluster IP ${ip} is also ${other.metadata.name}'s`);
     for (const port of service.spec.ports ?? []) {
       if (port.nodePort === undefined || port.nodePort === 0) continue;
-      const taken = (other.spec.ports ?? []).some((theirs) => theirs.nodePort === port.nodePort && theirs.protocol === port.protocol);
+      const taken = (other.spec.ports ?? []).some(
+        (theirs) => theirs.nodePort === port.nodePort && theirs.protocol === port.protocol,
+      );
       if (taken) broken.push(`${service.metadata.name}: node port ${port.nodePort} is also ${other.metadata.name}'s`);
     }
   }

@@ -31,7 +31,8 @@ function overcommitmentOf(world: World, name: string): string[] {
     count++;
   }
   const broken: string[] = [];
-  if (cpuMilli > milliValue(allocatable['cpu'] ?? '0')) broken.push(`${name}: ${cpuMilli}m of cpu requested of ${allocatable['cpu']}`);
+  if (cpuMilli > milliValue(allocatable['cpu'] ?? '0'))
+    broken.push(`${name}: ${cpuMilli}m of cpu requested of ${allocatable['cpu']}`);
   if (memoryBytes > wholeValue(allocatable['memory'] ?? '0'))
     broken.push(`${name}: ${memoryBytes} bytes requested of ${allocatable['memory']}`);
   if (count > wholeValue(allocatable['pods'] ?? '0')) broken.push(`${name}: ${count} pods of ${allocatable['pods']}`);

@@ -1,4 +1,5 @@
-// Checks that a cluster has the desired state (replicas, owners, endpoints) once it is idle after all killed processes were restarted.
+// Checks that a cluster has the desired state (replicas, owners, endpoints) once it is idle after all killed processes
+// were restarted.
 import type { Deployment } from '../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
 import { isPodReady, isPodTerminal } from '../../api/core/pod/readiness.ts';
@@ -11,7 +12,13 @@ import { type CheckerFactory, type World, objectsOf } from './checker.ts';
 
 export const convergence: CheckerFactory = () => ({
   name: 'a cluster has the desired state after all killed processes were restarted',
-  onSettled: (world) => [...deployments(world), ...others(world), ...replicaSets(world), ...orphans(world), ...services(world)],
+  onSettled: (world) => [
+    ...deployments(world),
+    ...others(world),
+    ...replicaSets(world),
+    ...orphans(world),
+    ...services(world),
+  ],
 });
 
 function deployments(world: World): string[] {
@@ -20,16 +27,21 @@ function deployments(world: World): string[] {
       const { status, spec } = deployment;
       const replicas = spec.replicas ?? 1;
       return (
-        (status?.readyReplicas ?? 0) !== replicas || (status?.updatedReplicas ?? 0) !== replicas || (status?.replicas ?? 0) !== replicas
+        (status?.readyReplicas ?? 0) !== replicas ||
+        (status?.updatedReplicas ?? 0) !== replicas ||
+        (status?.replicas ?? 0) !== replicas
       );
     })
     .map(
-      (deployment) => `deployment ${deployment.metadata.name}: wants ${deployment.spec.replicas}, has ${JSON.stringify(deployment.status)}`,
+      (deployment) =>
+        `deployment ${deployment.metadata.name}: wants ${deployment.spec.replicas}, has ${JSON.stringify(deployment.status)}`,
     );
 }
 
 function others(world: World): string[] {
-  const workloads = ['statefulsets', 'daemonsets'].flatMap((plural) => objectsOf<CountedWorkload & KubeObject>(world, plural));
+  const workloads = ['statefulsets', 'daemonsets'].flatMap((plural) =>
+    objectsOf<CountedWorkload & KubeObject>(world, plural),
+  );
   return workloads
     .filter((workload) => {
       const { wanted, ready, total, updated, toUpdate } = workloadCounts(workload);
@@ -66,13 +78,17 @@ function services(world: World): string[] {
     const expected = objectsOf<Pod>(world, 'pods')
       .filter(
         (pod) =>
-          pod.metadata.namespace === namespace && Object.entries(selector).every(([key, value]) => pod.metadata.labels?.[key] === value),
+          pod.metadata.namespace === namespace &&
+          Object.entries(selector).every(([key, value]) => pod.metadata.labels?.[key] === value),
       )
       .filter((pod) => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined)
       .map((pod) => pod.status.podIP ?? '')
       .sort();
     const found = slices
-      .filter((slice) => slice.metadata.namespace === namespace && slice.metadata.labels?.['kubernetes.io/service-name'] === name)
+      .filter(
+        (slice) =>
+          slice.metadata.namespace === namespace && slice.metadata.labels?.['kubernetes.io/service-name'] === name,
+      )
       .flatMap((slice) => slice.endpoints ?? [])
       .filter((endpoint) => endpoint.conditions?.ready === true)
       .flatMap((endpoint) => endpoint.addresses)

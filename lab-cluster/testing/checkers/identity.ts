@@ -15,7 +15,8 @@ export const identity: CheckerFactory = () => {
       }
       if (next === undefined || previous === undefined) return broken;
       if (next.metadata.uid !== previous.metadata.uid) broken.push(`${object}: uid changed without a delete`);
-      if (next.metadata.creationTimestamp !== previous.metadata.creationTimestamp) broken.push(`${object}: creationTimestamp changed`);
+      if (next.metadata.creationTimestamp !== previous.metadata.creationTimestamp)
+        broken.push(`${object}: creationTimestamp changed`);
       if (plural === 'pods') {
         const before = (previous as Pod).spec.nodeName ?? '';
         const after = (next as Pod).spec.nodeName ?? '';

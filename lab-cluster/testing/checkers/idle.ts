@@ -20,7 +20,9 @@ export function busyControllers(cluster: Cluster): string[] {
       if (kind === 'reconcile') passes.set(pass, (passes.get(pass) ?? 0) + 1);
     }
   }
-  return [...passes].filter(([, count]) => count > MAX_PASSES).map(([pass, count]) => `${pass}: ${count} passes in a minute`);
+  return [...passes]
+    .filter(([, count]) => count > MAX_PASSES)
+    .map(([pass, count]) => `${pass}: ${count} passes in a minute`);
 }
 
 export const idle: CheckerFactory = () => ({

@@ -28,8 +28,8 @@ export const jobCounts: CheckerFactory = () => {
       if (plural === 'pods' && next !== undefined) notePod(next as Pod);
       return plural === 'jobs' && next !== undefined ? check(next as Job) : [];
     },
-    // More pods than needed may succeed: after an outage the watch of pods can return before that of Jobs, and the controller then plans
-    // with an old count. Upstream does the same, and reports it as TooManySucceededPods.
+    // More pods than needed may succeed: after an outage the watch of pods can return before that of Jobs, and the
+    // controller then plans with an old count. Upstream does the same, and reports it as TooManySucceededPods.
     onSettled: (world) =>
       objectsOf<Job>(world, 'jobs')
         .filter((job) => !isJobFinished(job) || (job.status.succeeded ?? 0) < (job.spec.completions ?? 1))

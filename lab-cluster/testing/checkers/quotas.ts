@@ -1,6 +1,6 @@
-// Checks that no new pod takes its namespace beyond a quota for the number of pods, and that quotas count all pods in the end.
-// One race is allowed, because upstream has it: the API server charges a pod before it stores the pod, and a recount by the controller
-// in between removes the charge.
+// Checks that no new pod takes its namespace beyond a quota for the number of pods, and that quotas count all pods in
+// the end. One race is allowed, because upstream has it: the API server charges a pod before it stores the pod, and a
+// recount by the controller in between removes the charge.
 import { isPodActive } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { ResourceQuota } from '../../api/core/resource-quota/kind.ts';
@@ -14,14 +14,17 @@ export const quotas: CheckerFactory = () => {
 
   function noteLostCharges(quota: ResourceQuota, world: World): void {
     const { uid } = quota.metadata;
-    if (recounted.has(uid)) lostCharges.set(uid, Math.max(lostCharges.get(uid) ?? 0, podCount(quota, world) - usedOf(quota)));
+    if (recounted.has(uid))
+      lostCharges.set(uid, Math.max(lostCharges.get(uid) ?? 0, podCount(quota, world) - usedOf(quota)));
   }
 
   function checkNewPod(quota: ResourceQuota, world: World): readonly string[] {
     noteLostCharges(quota, world);
     const hard = Number(quota.status.hard?.['pods']);
     const count = podCount(quota, world);
-    return count <= hard + (lostCharges.get(quota.metadata.uid) ?? 0) ? [] : [`quota ${quota.metadata.name}: ${count} pods of ${hard}`];
+    return count <= hard + (lostCharges.get(quota.metadata.uid) ?? 0)
+      ? []
+      : [`quota ${quota.metadata.name}: ${count} pods of ${hard}`];
   }
 
   return {
@@ -34,7 +37,9 @@ export const quotas: CheckerFactory = () => {
         noteLostCharges(next as ResourceQuota, world);
       }
       if (plural !== 'pods' || previous !== undefined) return [];
-      return podQuotas(world).flatMap((quota) => (quota.metadata.namespace === next.metadata.namespace ? checkNewPod(quota, world) : []));
+      return podQuotas(world).flatMap((quota) =>
+        quota.metadata.namespace === next.metadata.namespace ? checkNewPod(quota, world) : [],
+      );
     },
     onSettled: (world) =>
       podQuotas(world)
@@ -45,7 +50,8 @@ export const quotas: CheckerFactory = () => {
 
 function podQuotas(world: World): ResourceQuota[] {
   return objectsOf<ResourceQuota>(world, 'resourcequotas').filter(
-    ({ spec, status }) => status.hard?.['pods'] !== undefined && spec.scopes === undefined && spec.scopeSelector === undefined,
+    ({ spec, status }) =>
+      status.hard?.['pods'] !== undefined && spec.scopes === undefined && spec.scopeSelector === undefined,
   );
 }
 
@@ -55,5 +61,7 @@ function usedOf({ status }: ResourceQuota): number {
 
 /** Leaves out deleted pods, because a quota stops counting them at the end of their grace period. */
 function podCount({ metadata }: ResourceQuota, world: World): number {
-  return objectsOf<Pod>(world, 'pods').filter((pod) => pod.metadata.namespace === metadata.namespace && isPodActive(pod)).length;
+  return objectsOf<Pod>(world, 'pods').filter(
+    (pod) => pod.metadata.namespace === metadata.namespace && isPodActive(pod),
+  ).length;
 }

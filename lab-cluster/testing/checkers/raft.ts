@@ -1,4 +1,5 @@
-// Checks the safety properties of Raft among the members of etcd after each event, and at the end that their stores are equal.
+// Checks the safety properties of Raft among the members of etcd after each event, and at the end that their stores are
+// equal.
 import { MembersChecker } from '../raft/members-checker.ts';
 import type { CheckerFactory } from './checker.ts';
 

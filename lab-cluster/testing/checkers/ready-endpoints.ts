@@ -1,5 +1,5 @@
-// Checks that an endpoint is ready only if its pod has been ready at that address. The controller may lag behind a pod that stops being
-// ready, so convergence.ts checks that direction at the end of the run.
+// Checks that an endpoint is ready only if its pod has been ready at that address. The controller may lag behind a pod
+// that stops being ready, so convergence.ts checks that direction at the end of the run.
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
@@ -13,7 +13,8 @@ export const readyEndpoints: CheckerFactory = () => {
     name: 'only ready pods are ready endpoints',
     onChange({ object, plural, next }, world) {
       if (next === undefined) return [];
-      if (plural === 'pods' && isPodReady(next as Pod)) wereReady.add(`${next.metadata.uid} ${(next as Pod).status.podIP}`);
+      if (plural === 'pods' && isPodReady(next as Pod))
+        wereReady.add(`${next.metadata.uid} ${(next as Pod).status.podIP}`);
       if (plural !== 'endpointslices' || publishesUnready(next as EndpointSlice, world)) return [];
       return ((next as EndpointSlice).endpoints ?? [])
         .filter(({ conditions, targetRef }) => conditions?.ready === true && targetRef?.kind === 'Pod')

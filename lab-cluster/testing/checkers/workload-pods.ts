@@ -1,4 +1,5 @@
-// Checks that a DaemonSet has one pod on a node, and that the name of a StatefulSet's pod is free only after its containers stopped.
+// Checks that a DaemonSet has one pod on a node, and that the name of a StatefulSet's pod is free only after its
+// containers stopped.
 import type { DaemonSet } from '../../api/apps/daemon-set/types.ts';
 import { isPodTerminal } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -13,7 +14,12 @@ export const workloadPods: CheckerFactory = () => ({
     if (next === undefined && owner?.kind === 'StatefulSet')
       return running(previous as Pod).map((name) => `${object}: deleted while ${name} runs`);
     // Only a new pod or its binding can add one to a node.
-    if (owner?.kind !== 'DaemonSet' || next === undefined || nodeOf(next as Pod) === nodeOf(previous as Pod | undefined)) return [];
+    if (
+      owner?.kind !== 'DaemonSet' ||
+      next === undefined ||
+      nodeOf(next as Pod) === nodeOf(previous as Pod | undefined)
+    )
+      return [];
     return tooMany(next as Pod, owner.uid, world);
   },
 });

@@ -25,14 +25,23 @@ export class ClusterUser {
   readonly #tls: https.AgentOptions;
 
   /** Takes only the authority and the user from the kubeconfig, because an earlier one names another port. */
-  constructor({ server, kubeconfig }: { readonly server: string; readonly kubeconfig: string }, config = readFileSync(kubeconfig, 'utf8')) {
-    const field = (name: string): Buffer => Buffer.from(new RegExp(`${name}-data: (.*)`).exec(config)?.[1] ?? '', 'base64');
+  constructor(
+    { server, kubeconfig }: { readonly server: string; readonly kubeconfig: string },
+    config = readFileSync(kubeconfig, 'utf8'),
+  ) {
+    const field = (name: string): Buffer =>
+      Buffer.from(new RegExp(`${name}-data: (.*)`).exec(config)?.[1] ?? '', 'base64');
     this.#server = server;
     this.#tls = { ca: field('certificate-authority'), cert: field('client-certificate'), key: field('client-key') };
   }
 
   /** `tls` replaces the user's certificate. */
-  send(method: string, path: string, options: RequestOptions = {}, tls: https.AgentOptions = this.#tls): Promise<HttpResponse> {
+  send(
+    method: string,
+    path: string,
+    options: RequestOptions = {},
+    tls: https.AgentOptions = this.#tls,
+  ): Promise<HttpResponse> {
     return ask(new https.Agent({ ...tls, ca: this.#tls.ca }), method, `${this.#server}${path}`, options);
   }
 
@@ -59,12 +68,22 @@ export class ClusterUser {
 
   /** The certificate is in the group of the administrators. */
   async issue(): Promise<Credentials> {
-    const { status } = await this.call<{ status: { token: string } }>('POST', `${DEFAULT}/serviceaccounts/robot/token`, { spec: {} });
+    const { status } = await this.call<{ status: { token: string } }>(
+      'POST',
+      `${DEFAULT}/serviceaccounts/robot/token`,
+      { spec: {} },
+    );
     const request = requestFor('jane', ['kubeadm:cluster-admins']);
     const spec = { request, signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] };
-    const created = await this.call<{ metadata: { name: string } }>('POST', REQUESTS, { metadata: { generateName: 'jane-' }, spec });
+    const created = await this.call<{ metadata: { name: string } }>('POST', REQUESTS, {
+      metadata: { generateName: 'jane-' },
+      spec,
+    });
     const path = `${REQUESTS}/${created.metadata.name}`;
-    await this.call('PUT', `${path}/approval`, { ...created, status: { conditions: [{ type: 'Approved', status: 'True' }] } });
+    await this.call('PUT', `${path}/approval`, {
+      ...created,
+      status: { conditions: [{ type: 'Approved', status: 'True' }] },
+    });
     const cert = await this.awaitField(path, 'status', 'certificate');
     return {
       token: status.token,
@@ -78,8 +97,15 @@ export class ClusterUser {
   async userOf(credential: string | https.AgentOptions): Promise<string | number> {
     const isToken = typeof credential === 'string';
     const options = { body: {}, headers: isToken ? { authorization: `Bearer ${credential}` } : {} };
-    const { code, text } = await this.send('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', options, isToken ? {} : credential);
-    return code === 201 ? (JSON.parse(text) as { status: { userInfo: { username: string } } }).status.userInfo.username : code;
+    const { code, text } = await this.send(
+      'POST',
+      '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      options,
+      isToken ? {} : credential,
+    );
+    return code === 201
+      ? (JSON.parse(text) as { status: { userInfo: { username: string } } }).status.userInfo.username
+      : code;
   }
 
   usersOf({ token, secretToken, cert, key }: Credentials): Promise<readonly (string | number)[]> {

@@ -12,7 +12,10 @@ export function findHelm(major: string): string | undefined {
 
 function versionOf(file: string): string {
   try {
-    return execFileSync(file, ['version', '--template', '{{.Version}}'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+    return execFileSync(file, ['version', '--template', '{{.Version}}'], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
   } catch {
     return '';
   }

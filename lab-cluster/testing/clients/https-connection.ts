@@ -16,7 +16,12 @@ export function createHttpsConnection(lab: ServedLab): Connection {
   const agentOf = ({ caller }: ConnectionRequest): https.Agent => agents[caller];
   const send = async (request: ConnectionRequest): Promise<ReceivedResponse> => {
     const { method, path, headers, body } = request;
-    const answer = await lab.request(method, path, { headers, ...(body === undefined ? {} : { body }) }, agentOf(request));
+    const answer = await lab.request(
+      method,
+      path,
+      { headers, ...(body === undefined ? {} : { body }) },
+      agentOf(request),
+    );
     return { status: answer.code, headers: flat(answer.headers), text: answer.text };
   };
   const sendAll = async (requests: readonly ConnectionRequest[]): Promise<void> => {

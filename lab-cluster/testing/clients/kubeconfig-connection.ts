@@ -17,7 +17,9 @@ export function createKubeconfigConnection(file: string): Connection {
   const cluster = clusters[0]?.cluster ?? {};
   const user = users[0]?.user ?? {};
   const read = (entry: Entry, name: string): Buffer =>
-    entry[`${name}-data`] === undefined ? readFileSync(entry[name] ?? '') : Buffer.from(entry[`${name}-data`] ?? '', 'base64');
+    entry[`${name}-data`] === undefined
+      ? readFileSync(entry[name] ?? '')
+      : Buffer.from(entry[`${name}-data`] ?? '', 'base64');
   const agent = new https.Agent({
     keepAlive: true,
     ca: read(cluster, 'certificate-authority'),
@@ -35,7 +37,11 @@ export function createKubeconfigConnection(file: string): Connection {
           response.on('data', (part: Buffer) => parts.push(part));
           response.on('end', () => {
             const flat = Object.entries(response.headers).map(([name, value]) => [name, String(value ?? '')]);
-            resolve({ status: response.statusCode ?? 0, headers: Object.fromEntries(flat), text: Buffer.concat(parts).toString() });
+            resolve({
+              status: response.statusCode ?? 0,
+              headers: Object.fromEntries(flat),
+              text: Buffer.concat(parts).toString(),
+            });
           });
         });
         request.on('error', reject);

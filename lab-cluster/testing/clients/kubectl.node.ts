@@ -1,6 +1,7 @@
 // `npm run tool -- kubectl`: runs a scripted session with each kubectl on this computer, each against a new cluster.
 // Flags: --version 1.33 (only this version), --slice (only the newest one).
-// With --record it records the answers of a stock kubectl 1.34 for the tests of our kubectl instead. Flags: --only GROUP,GROUP.
+// With --record it records the answers of a stock kubectl 1.34 for the tests of our kubectl instead. Flags: --only
+// GROUP,GROUP.
 import process from 'node:process';
 import { findKubectl } from './kubectl.ts';
 import { recordStock } from '../kubectl-comparison/record.ts';
@@ -9,11 +10,13 @@ import { runSession } from '../kubectl-session/run-session.ts';
 import { session } from '../kubectl-session/session.ts';
 import { oracleFolder } from '../oracle/recordings.ts';
 
-const flag = (name: string): string => (process.argv.includes(name) ? (process.argv[process.argv.indexOf(name) + 1] ?? '') : '');
+const flag = (name: string): string =>
+  process.argv.includes(name) ? (process.argv[process.argv.indexOf(name) + 1] ?? '') : '';
 if (process.argv.includes('--record')) process.exit(await recordStock(flag('--only')));
 
 const VERSIONS = ['1.27', '1.30', '1.33'];
-const wanted = flag('--version') === '' ? VERSIONS.slice(process.argv.includes('--slice') ? -1 : 0) : [flag('--version')];
+const wanted =
+  flag('--version') === '' ? VERSIONS.slice(process.argv.includes('--slice') ? -1 : 0) : [flag('--version')];
 
 // The versions run in parallel, each with its own cluster.
 const totals = await Promise.all(wanted.map((version) => runVersion(version)));
@@ -34,7 +37,10 @@ async function runVersion(version: string): Promise<{ readonly passed: number; r
   return { passed: ran - failed, failed };
 }
 
-/** Compares the newest kubectl's output for recorded objects. Differences with a known reason are printed but do not count as failures. */
+/**
+ * Compares the newest kubectl's output for recorded objects. Differences with a known reason are printed but do not
+ * count as failures.
+ */
 async function compareWithRecording(version: string): Promise<{ readonly passed: number; readonly failed: number }> {
   const binary = findKubectl(version);
   const folder = oracleFolder();
@@ -52,7 +58,9 @@ async function compareWithRecording(version: string): Promise<{ readonly passed:
     ['describe', 'describe-'],
   ] as const) {
     const all = compared.filter(({ name }) => name.startsWith(prefix));
-    console.log(`${title}: ${all.filter(({ differences, reasons }) => differences.length + reasons.length === 0).length} of ${all.length}`);
+    console.log(
+      `${title}: ${all.filter(({ differences, reasons }) => differences.length + reasons.length === 0).length} of ${all.length}`,
+    );
   }
   const failed = compared.filter(({ differences }) => differences.length > 0).length;
   return { passed: compared.length - failed, failed };

@@ -10,7 +10,11 @@ import type { ReceivedResponse, ReceivedWatch } from '../oracle/protocol-compare
 const STEP_MS = 10;
 const MAX_WATCH_MS = 10_000;
 
-const USERS: Readonly<Record<Caller, ApiRequest['user']>> = { admin: ADMIN, bob: { name: 'bob', groups: [] }, nobody: undefined };
+const USERS: Readonly<Record<Caller, ApiRequest['user']>> = {
+  admin: ADMIN,
+  bob: { name: 'bob', groups: [] },
+  nobody: undefined,
+};
 
 /** A short history, so that versions that were compacted in the recording are compacted here too. */
 const HISTORY_LIMIT = 60;
@@ -44,7 +48,11 @@ function target({ path }: ConnectionRequest): { readonly path: string; readonly 
 function toResponse({ method }: ConnectionRequest, response: ApiResponse): ReceivedResponse {
   const { raw, body } = response;
   const text = raw?.bytes === undefined ? (raw?.text ?? bodyText(body)) : new TextDecoder().decode(raw.bytes);
-  return { status: response.code, headers: flatHeaders(response), text: method === 'HEAD' || response.code === 304 ? '' : text };
+  return {
+    status: response.code,
+    headers: flatHeaders(response),
+    text: method === 'HEAD' || response.code === 304 ? '' : text,
+  };
 }
 
 function bodyText(body: ApiResponse['body']): string {
@@ -58,11 +66,19 @@ function parsedEvent({ type, object }: WatchEvent): unknown {
 
 function flatHeaders(response: ApiResponse): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(responseHeaders(response)).map(([name, value]) => [name, typeof value === 'string' ? value : value.join(', ')]),
+    Object.entries(responseHeaders(response)).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : value.join(', '),
+    ]),
   );
 }
 
-function watch(lab: ApiLab, request: ConnectionRequest, meanwhile: readonly ConnectionRequest[], afterMs: number): ReceivedWatch {
+function watch(
+  lab: ApiLab,
+  request: ConnectionRequest,
+  meanwhile: readonly ConnectionRequest[],
+  afterMs: number,
+): ReceivedWatch {
   const { path, query } = target(request);
   const stream = lab.watch(path, query);
   const began = lab.kernel.nowUs;
@@ -79,7 +95,8 @@ function watch(lab: ApiLab, request: ConnectionRequest, meanwhile: readonly Conn
     if (stream.response !== undefined && stream.response.code !== 200) break;
   }
   const { response } = stream;
-  const refused = response?.body === undefined ? [] : [{ atMs: 0, line: JSON.parse(bodyText(response.body)) as unknown }];
+  const refused =
+    response?.body === undefined ? [] : [{ atMs: 0, line: JSON.parse(bodyText(response.body)) as unknown }];
   const headers = response === undefined ? {} : flatHeaders(response);
   return { status: response?.code ?? 0, headers, lines: [...refused, ...lines], closedAtMs: elapsed() };
 }

@@ -14,7 +14,10 @@ export interface CafeAnswer {
 
 const [WEB, API, STORE, SETTINGS] = ['k8s/web.yaml', 'k8s/api.yaml', 'k8s/store.yaml', 'k8s/settings.yaml'] as const;
 const [ROUTE, POLICY, BUDGETS] = ['k8s/route.yaml', 'k8s/policy.yaml', 'k8s/budgets.yaml'] as const;
-const [STAGING, PRODUCTION] = ['overlays/staging/kustomization.yaml', 'overlays/production/kustomization.yaml'] as const;
+const [STAGING, PRODUCTION] = [
+  'overlays/staging/kustomization.yaml',
+  'overlays/production/kustomization.yaml',
+] as const;
 const ALL = /^.*$/s;
 const PAGE = '{ containers: [{ name: page, image: "registry.lab.example/public/cafe-web:1" }] }';
 const CLAIM = /persistentVolumeClaim:\s+claimName: orders/;
@@ -40,18 +43,37 @@ const AS_STATEFUL_SET: readonly Edit[] = [
 const object = (apiVersion: string, kind: string, name: string, spec: string): string =>
   `---\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: ${name} }\nspec: ${spec}\n`;
 const pages = (kind: string): string =>
-  object('apps/v1', kind, 'front', `{ selector: { matchLabels: { a: b } }, template: { metadata: { labels: { a: b } }, spec: ${PAGE} } }`);
-const liveness = (action: string, delaySeconds = 10): string => `livenessProbe: { ${action}, initialDelaySeconds: ${delaySeconds} }`;
+  object(
+    'apps/v1',
+    kind,
+    'front',
+    `{ selector: { matchLabels: { a: b } }, template: { metadata: { labels: { a: b } }, spec: ${PAGE} } }`,
+  );
+const liveness = (action: string, delaySeconds = 10): string =>
+  `livenessProbe: { ${action}, initialDelaySeconds: ${delaySeconds} }`;
 const right = (milestone: number, name: string, ...edits: readonly Edit[]): CafeAnswer => ({ milestone, name, edits });
-const wrong = (milestone: number, name: string, says: string, ...edits: readonly Edit[]): CafeAnswer => ({ milestone, name, says, edits });
-const policy = (name: string, spec: string): Edit => [POLICY, '', object('networking.k8s.io/v1', 'NetworkPolicy', name, spec)];
+const wrong = (milestone: number, name: string, says: string, ...edits: readonly Edit[]): CafeAnswer => ({
+  milestone,
+  name,
+  says,
+  edits,
+});
+const policy = (name: string, spec: string): Edit => [
+  POLICY,
+  '',
+  object('networking.k8s.io/v1', 'NetworkPolicy', name, spec),
+];
 
 /** The reference files are one more right answer of each milestone. */
 export const cafeAnswers: readonly CafeAnswer[] = [
   right(1, 'another file and name', [WEB, ALL, ''], ['k8s/front/page.yml', '', object('v1', 'Pod', 'front', PAGE)]),
   right(1, 'a Deployment', [WEB, ALL, pages('Deployment')]),
   wrong(1, 'an empty file', 'The manifests are still empty', [WEB, ALL, '']),
-  wrong(1, 'an image without its registry', 'cafe-web:1 of container web cannot be pulled', [WEB, 'registry.lab.example/public/', '']),
+  wrong(1, 'an image without its registry', 'cafe-web:1 of container web cannot be pulled', [
+    WEB,
+    'registry.lab.example/public/',
+    '',
+  ]),
   wrong(1, 'an image without its tag', 'cafe-web:latest: not found', [WEB, 'web:1', 'web']),
   wrong(1, 'another version', 'needs version 1', [WEB, 'web:1', 'web:2']),
   wrong(1, 'a misspelt field', 'unknown field', [WEB, 'ports:', 'port:']),
@@ -61,7 +83,11 @@ export const cafeAnswers: readonly CafeAnswer[] = [
   right(2, 'a ReplicaSet with other labels', [WEB, 'Deployment', 'ReplicaSet'], [WEB, /app: web/g, 'tier: front']),
   right(2, 'a DaemonSet', [WEB, ALL, pages('DaemonSet')]),
   wrong(2, 'one replica', 'needs at least 2', [WEB, 'replicas: 2', 'replicas: 1']),
-  wrong(2, 'two bare pods', 'Use a Deployment', [WEB, ALL, object('v1', 'Pod', 'a', PAGE) + object('v1', 'Pod', 'b', PAGE)]),
+  wrong(2, 'two bare pods', 'Use a Deployment', [
+    WEB,
+    ALL,
+    object('v1', 'Pod', 'a', PAGE) + object('v1', 'Pod', 'b', PAGE),
+  ]),
   wrong(2, 'the old pod beside the Deployment', 'Pod old', [WEB, '', object('v1', 'Pod', 'old', PAGE)]),
   wrong(2, 'a selector that misses the template', 'does not match template', [WEB, 'app: web', 'app: page']),
   wrong(2, 'the API version of a Pod', 'Write `apps/v1`', [WEB, 'apps/v1', 'v1']),
@@ -118,7 +144,11 @@ export const cafeAnswers: readonly CafeAnswer[] = [
   wrong(4, 'a wrong key', 'needs the key pass', [API, 'key: password', 'key: pass']),
 
   right(5, 'a StatefulSet', ...AS_STATEFUL_SET),
-  right(5, 'a shell with exec', [STORE, /args: .*/, `command: [sh, -c, 'exec redis-server --requirepass "$STORE_PASSWORD"']`]),
+  right(5, 'a shell with exec', [
+    STORE,
+    /args: .*/,
+    `command: [sh, -c, 'exec redis-server --requirepass "$STORE_PASSWORD"']`,
+  ]),
   right(5, 'another data folder', [STORE, '/data', '/orders'], [STORE, 'args: [', 'args: [--dir, /orders, ']),
   wrong(5, 'an emptyDir', 'is deleted with the pod', [STORE, CLAIM, 'emptyDir: {}'], [STORE, CLAIM_OBJECT, '']),
   wrong(5, 'a shell without exec', 'needs exec before', [
@@ -142,7 +172,10 @@ export const cafeAnswers: readonly CafeAnswer[] = [
     6,
     'a default denial with exceptions',
     policy('deny', '{ podSelector: {} }'),
-    policy('others', '{ podSelector: { matchExpressions: [{ key: app, operator: NotIn, values: [store] }] }, ingress: [{}] }'),
+    policy(
+      'others',
+      '{ podSelector: { matchExpressions: [{ key: app, operator: NotIn, values: [store] }] }, ingress: [{}] }',
+    ),
   ),
   wrong(6, "the container's port in the route", 'Use the Service port', [ROUTE, /port: 80\n$/, 'port: 8080\n']),
   wrong(6, 'another host', 'No route has the host name', [ROUTE, 'cafe.example', 'cafe.example.com']),
@@ -153,7 +186,13 @@ export const cafeAnswers: readonly CafeAnswer[] = [
     'default/deny lets it reach port 80 of pod default/public-proxy',
     policy('deny', '{ podSelector: {} }'),
   ),
-  wrong(6, 'a renamed Service', 'no Service named cafe', [WEB, 'name: cafe', 'name: web'], [ROUTE, '- name: cafe', '- name: web']),
+  wrong(
+    6,
+    'a renamed Service',
+    'no Service named cafe',
+    [WEB, 'name: cafe', 'name: web'],
+    [ROUTE, '- name: cafe', '- name: web'],
+  ),
   wrong(6, 'no policy', 'No NetworkPolicy', [POLICY, ALL, '']),
   wrong(6, 'a policy that admits the wrong tier', 'A NetworkPolicy dropped', [POLICY, 'app: api', 'app: web']),
   wrong(6, 'a policy for all namespaces', 'in another namespace', [
@@ -166,11 +205,27 @@ export const cafeAnswers: readonly CafeAnswer[] = [
   right(7, 'limits alone', [API, /requests:.*limits:/s, 'limits:\n              cpu: 200m']),
   wrong(7, 'no readiness probe', 'has no readiness probe', [API, NO_READINESS, '']),
   wrong(7, 'a probe of a wrong path', 'has no page /health', [API, '/healthz', '/health']),
-  wrong(7, 'an impatient liveness probe', 'its liveness probe failed', [WEB, 'initialDelaySeconds: 10', 'periodSeconds: 1']),
-  wrong(7, 'a liveness probe of a wrong port', 'Set the port to 8000', [API, LIVENESS, liveness('tcpSocket: { port: 8080 }')]),
+  wrong(7, 'an impatient liveness probe', 'its liveness probe failed', [
+    WEB,
+    'initialDelaySeconds: 10',
+    'periodSeconds: 1',
+  ]),
+  wrong(7, 'a liveness probe of a wrong port', 'Set the port to 8000', [
+    API,
+    LIVENESS,
+    liveness('tcpSocket: { port: 8080 }'),
+  ]),
   wrong(7, 'no liveness probe', 'It has no liveness probe', [API, LIVENESS, '']),
-  wrong(7, 'a liveness probe that runs true', 'liveness probe runs a command', [WEB, LIVENESS, liveness('exec: { command: ["true"] }')]),
-  wrong(7, 'a liveness probe of the port', 'only opens a connection', [API, LIVENESS, liveness('tcpSocket: { port: 8000 }')]),
+  wrong(7, 'a liveness probe that runs true', 'liveness probe runs a command', [
+    WEB,
+    LIVENESS,
+    liveness('exec: { command: ["true"] }'),
+  ]),
+  wrong(7, 'a liveness probe of the port', 'only opens a connection', [
+    API,
+    LIVENESS,
+    liveness('tcpSocket: { port: 8000 }'),
+  ]),
   wrong(7, 'a liveness probe that starts after hours', 'until 10000 s', [
     WEB,
     LIVENESS,
@@ -189,12 +244,25 @@ export const cafeAnswers: readonly CafeAnswer[] = [
     'periodSeconds: 10\n          livenessProbe: { httpGet: { path: /healthz, port: 8080 }, initialDelaySeconds: 60 }',
   ]),
 
-  right(8, 'a command that sleeps 3 s', [WEB, HOOK, 'exec: { command: [sleep, "3"] }'], [API, HOOK, 'exec: { command: [sleep, "3"] }']),
-  right(8, 'no surge', [WEB, 'replicas: 2', 'replicas: 2\n  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }']),
+  right(
+    8,
+    'a command that sleeps 3 s',
+    [WEB, HOOK, 'exec: { command: [sleep, "3"] }'],
+    [API, HOOK, 'exec: { command: [sleep, "3"] }'],
+  ),
+  right(8, 'no surge', [
+    WEB,
+    'replicas: 2',
+    'replicas: 2\n  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }',
+  ]),
   wrong(8, 'no hook for the page', 'web has no preStop hook', [WEB, NO_HOOK, '']),
   wrong(8, 'no hook for the API', 'api has no preStop hook', [API, NO_HOOK, '']),
   wrong(8, 'a short hook', 'sleeps 2 s', [WEB, 'seconds: 5', 'seconds: 2']),
-  wrong(8, 'the strategy Recreate', 'Recreate stops all pods', [WEB, 'replicas: 2', 'replicas: 2\n  strategy: { type: Recreate }']),
+  wrong(8, 'the strategy Recreate', 'Recreate stops all pods', [
+    WEB,
+    'replicas: 2',
+    'replicas: 2\n  strategy: { type: Recreate }',
+  ]),
   wrong(8, 'a probe of the port', 'became ready with the broken version', [WEB, HTTP_PROBE, 'tcpSocket:']),
 
   right(9, 'a smaller staging', [STAGING, '', 'replicas: [{ name: web, count: 1 }, { name: api, count: 1 }]\n']),
@@ -242,13 +310,26 @@ export const cafeAnswers: readonly CafeAnswer[] = [
       '      affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: api } } }] } }\n      containers:',
     ],
   ),
-  wrong(10, 'a file that the base does not list', 'no PodDisruptionBudget selects', ['k8s/kustomization.yaml', '  - budgets.yaml\n', '']),
+  wrong(10, 'a file that the base does not list', 'no PodDisruptionBudget selects', [
+    'k8s/kustomization.yaml',
+    '  - budgets.yaml\n',
+    '',
+  ]),
   wrong(10, 'a budget that allows nothing', 'allows no eviction', [BUDGETS, 'maxUnavailable: 1', 'minAvailable: 2']),
-  wrong(10, 'a budget that allows everything', 'lets drains evict all', [BUDGETS, 'maxUnavailable: 1', 'maxUnavailable: 2']),
+  wrong(10, 'a budget that allows everything', 'lets drains evict all', [
+    BUDGETS,
+    'maxUnavailable: 1',
+    'maxUnavailable: 2',
+  ]),
   wrong(10, 'a budget for the store', 'Deployment store blocks the drain', [
     BUDGETS,
     '',
-    object('policy/v1', 'PodDisruptionBudget', 'store', '{ minAvailable: 1, selector: { matchLabels: { app: store } } }'),
+    object(
+      'policy/v1',
+      'PodDisruptionBudget',
+      'store',
+      '{ minAvailable: 1, selector: { matchLabels: { app: store } } }',
+    ),
   ]),
   wrong(10, 'no append-only file', 'when the power failed', [STORE, ', "--appendonly", "yes"', '']),
 ];

@@ -19,7 +19,9 @@ export function courseNames(lists: readonly string[] = ['lessons', 'drills']): r
   );
 }
 
-/** Without the milestones. Their answers are folders, and `features/course/milestone/` tries the right and wrong ones. */
+/**
+ * Without the milestones. Their answers are folders, and `features/course/milestone/` tries the right and wrong ones.
+ */
 export function scriptedNames(): readonly string[] {
   return courseNames().filter((name) => !existsSync(path.join(COURSE_FOLDER, name, 'solution')));
 }
@@ -30,7 +32,10 @@ export function courseLesson(name: string): Lesson {
 
 /** `fields`: those of lesson.yaml, or its text. */
 export function lessonOf(fields: object | string, files: Readonly<Record<string, string>> = {}): Lesson {
-  const read = readLesson({ 'lesson.yaml': typeof fields === 'string' ? fields : stringify({ title: 'T', ...fields }), ...files });
+  const read = readLesson({
+    'lesson.yaml': typeof fields === 'string' ? fields : stringify({ title: 'T', ...fields }),
+    ...files,
+  });
   if ('problems' in read) throw new Error(read.problems.join('\n'));
   return read.lesson;
 }

@@ -1,4 +1,5 @@
-// The flags that solutions of drills and exam tasks use, and that no lesson's task practises. Each has a way without it, which a task does.
+// The flags that solutions of drills and exam tasks use, and that no lesson's task practises. Each has a way without
+// it, which a task does.
 
 const OTHER_WAYS: Readonly<Record<string, string>> = {
   'kubectl --show-events': 'describe one pod by its name',

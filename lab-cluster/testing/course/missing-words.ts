@@ -8,7 +8,9 @@ interface Fields {
   readonly where?: string;
   readonly together?: string;
   readonly matches?: string;
-  readonly expected?: Readonly<Record<'is' | 'sameAs' | 'matches', string | undefined> & Record<'contains' | 'lacks', readonly string[]>>;
+  readonly expected?: Readonly<
+    Record<'is' | 'sameAs' | 'matches', string | undefined> & Record<'contains' | 'lacks', readonly string[]>
+  >;
 }
 
 /** Each is a phrase such as `run needs about`. The `wanted` of an outer check speaks for the inner ones. */
@@ -26,5 +28,8 @@ function needsWanted({ key, fields }: Check): boolean {
   const { where, together, expected, matches = expected?.matches } = (isPlainObject(fields) ? fields : {}) as Fields;
   if (together !== undefined || (matches !== undefined && plainTextOf(matches) === undefined)) return true;
   if (where !== undefined) return conditionsOf(where).some((condition) => simpleWish(condition) === undefined);
-  return key === 'run' && (matches ?? expected?.is ?? expected?.sameAs ?? expected?.contains[0] ?? expected?.lacks[0]) === undefined;
+  return (
+    key === 'run' &&
+    (matches ?? expected?.is ?? expected?.sameAs ?? expected?.contains[0] ?? expected?.lacks[0]) === undefined
+  );
 }

@@ -17,7 +17,10 @@ export function recordedWork(source: WorkSource, lines: readonly string[], seed 
   if ('folder' in source) {
     const lesson = lessonOf(source.folder);
     const { progress, options } = startedAt(lesson, 0, { calendarMs: DATE_MS });
-    const [recorder, run] = [new LessonRecorder(progress, options, { type: 'start', task: 0 }), new LessonRun(progress, lesson.files)];
+    const [recorder, run] = [
+      new LessonRecorder(progress, options, { type: 'start', task: 0 }),
+      new LessonRun(progress, lesson.files),
+    ];
     for (const line of lines) {
       run.wait(THINKING_MS);
       recorder.noteCommand(line, run.type(line).exitCode);

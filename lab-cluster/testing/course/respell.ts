@@ -3,8 +3,14 @@
 const RULES: readonly (readonly [RegExp, string])[] = [
   // Other commands.
   [/^kubectl apply -f ([\w.-]+\.yaml)$/gm, 'cat $1 | kubectl apply --filename=-'],
-  [/kubectl scale (\w+) ([\w-]+)((?: -n [\w-]+)?) --replicas=(\d+)/g, `kubectl patch $1 $2$3 -p '{"spec":{"replicas":$4}}'`],
-  [/kubectl label (\w+) ([\w-]+) ([\w./-]+)=([\w-]+)$/gm, `kubectl patch $1 $2 -p '{"metadata":{"labels":{"$3":"$4"}}}'`],
+  [
+    /kubectl scale (\w+) ([\w-]+)((?: -n [\w-]+)?) --replicas=(\d+)/g,
+    `kubectl patch $1 $2$3 -p '{"spec":{"replicas":$4}}'`,
+  ],
+  [
+    /kubectl label (\w+) ([\w-]+) ([\w./-]+)=([\w-]+)$/gm,
+    `kubectl patch $1 $2 -p '{"metadata":{"labels":{"$3":"$4"}}}'`,
+  ],
   [/kubectl cordon ([\w-]+)/g, `kubectl patch node $1 -p '{"spec":{"unschedulable":true}}'`],
   [/kubectl rollout resume (\w+) ([\w-]+)/g, `kubectl patch $1 $2 -p '{"spec":{"paused":false}}'`],
   [
@@ -14,7 +20,10 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/^(kubectl (?:set|expose) [^|>\\\n]*)$/gm, '$1 --dry-run=client -o yaml | kubectl apply --filename=-'],
   [/^(kubectl patch [^|\n]*) -p ('[^'\n]*')$/gm, 'echo $2 > /tmp/patch.json\n$1 --patch-file /tmp/patch.json'],
   [/^sed -i (.*) ([\w.-]+\.(?:yaml|sh))$/gm, 'sed $1 < $2 > /tmp/edited && cp /tmp/edited $2'],
-  [/^ssh ([\w-]+) (?:sudo )?systemctl (?:re)?start kubelet/gm, 'ssh $1 "systemctl stop kubelet; systemctl start kubelet"'],
+  [
+    /^ssh ([\w-]+) (?:sudo )?systemctl (?:re)?start kubelet/gm,
+    'ssh $1 "systemctl stop kubelet; systemctl start kubelet"',
+  ],
   [/kubelab machine ([\w-]+) off/g, 'kubelab fault apply switch-off $1'],
   // The text reaches the terminal through a file, a variable or a pipe.
   [/^(curl [^|\\\n]*)$/gm, '$1 --output /tmp/page; cat /tmp/page'],

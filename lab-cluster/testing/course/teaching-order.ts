@@ -30,7 +30,9 @@ export interface WrittenLesson {
 
 export interface WrittenPath {
   readonly exam?: string;
-  readonly stages: readonly { readonly rows: readonly { readonly lesson?: string; readonly drill?: string; readonly task?: string }[] }[];
+  readonly stages: readonly {
+    readonly rows: readonly { readonly lesson?: string; readonly drill?: string; readonly task?: string }[];
+  }[];
 }
 
 type ExamTask = Task & { readonly lesson: string; readonly items: readonly string[] };
@@ -41,10 +43,13 @@ export const examTasks = filesIn<ExamTask>('exam-tasks');
 export const paths = filesIn<WrittenPath>('paths');
 
 /**
- * Each line names a step and its terms. A lesson's task may need what a text has shown. A drill or exam task may need only what a
- * task has used. An exam path also answers for each task of its exam, directly after the task's `lesson`.
+ * Each line names a step and its terms. A lesson's task may need what a text has shown. A drill or exam task may need
+ * only what a task has used. An exam path also answers for each task of its exam, directly after the task's `lesson`.
  */
-export function untaughtIn({ exam, stages }: WrittenPath, dispensable: ReadonlySet<string> = DISPENSABLE): readonly string[] {
+export function untaughtIn(
+  { exam, stages }: WrittenPath,
+  dispensable: ReadonlySet<string> = DISPENSABLE,
+): readonly string[] {
   const [shown, used, found] = [new Set<string>(), new Set<string>(), new Set<string>()];
   const show = (code: string): void => termsShownIn(code).forEach((term) => void shown.add(term));
   const isShown = (term: string): boolean => isAmong(term, shown);
@@ -59,17 +64,23 @@ export function untaughtIn({ exam, stages }: WrittenPath, dispensable: ReadonlyS
       for (const [index, each] of tasks.filter(({ optional }) => exam !== undefined || optional !== true).entries()) {
         show(shownDuring(each, folder));
         // A lesson's files open in the editor, so `vi FILE` in its solution asks for no new skill.
-        need(`lesson/${lesson}, task ${index + 1}`, { solution: each.solution?.replaceAll(/^vi /gm, 'cat ') ?? '' }, isShown);
+        need(
+          `lesson/${lesson}, task ${index + 1}`,
+          { solution: each.solution?.replaceAll(/^vi /gm, 'cat ') ?? '' },
+          isShown,
+        );
         for (const term of usedBy(each, folder)) used.add(term);
         show(codeIn(each.explanation ?? ''));
         show(codeIn(each.exam ?? ''));
       }
       show(codeIn(review.join('\n')));
     }
-    if (drill !== undefined) for (const each of named(drills, drill).tasks) need(`drill/${drill}, after ${lesson}`, each);
+    if (drill !== undefined)
+      for (const each of named(drills, drill).tasks) need(`drill/${drill}, after ${lesson}`, each);
     if (task !== undefined) need(`task/${task}, after ${lesson}`, named(examTasks, task));
     for (const [name, each] of examTasks)
-      if (each.lesson === lesson && each.items.some((item) => item.startsWith(`${exam}/`))) need(`task/${name}, after ${lesson}`, each);
+      if (each.lesson === lesson && each.items.some((item) => item.startsWith(`${exam}/`)))
+        need(`task/${name}, after ${lesson}`, each);
   }
   return [...found];
 }
@@ -82,7 +93,12 @@ export function named<T>(all: ReadonlyMap<string, T>, name: string): T {
 
 /** Solutions teach nothing here, and neither do hints that only a mistake brings up. */
 function shownDuring({ text = '', open, question, hints = [] }: Task, folder: string): string {
-  const texts = [text, question?.given ?? '', question?.ask ?? '', ...hints.flatMap(({ say, when }) => (when === undefined ? [say] : []))];
+  const texts = [
+    text,
+    question?.given ?? '',
+    question?.ask ?? '',
+    ...hints.flatMap(({ say, when }) => (when === undefined ? [say] : [])),
+  ];
   return [...texts.map(codeIn), fileText(folder, open)].join('\n');
 }
 
@@ -111,6 +127,9 @@ function lessonsIn(list: string): ReadonlyMap<string, WrittenLesson> {
 function filesIn<T>(list: string): ReadonlyMap<string, T> {
   const folder = path.join('walkthroughs', list);
   return new Map(
-    readdirSync(folder).map((name) => [path.basename(name, '.yaml'), parse(readFileSync(path.join(folder, name), 'utf8')) as T]),
+    readdirSync(folder).map((name) => [
+      path.basename(name, '.yaml'),
+      parse(readFileSync(path.join(folder, name), 'utf8')) as T,
+    ]),
   );
 }

@@ -1,5 +1,6 @@
 // Takes the commands, flags, kinds and fields out of a solution, and finds those that no text has shown.
-// It only compares names. So it can't tell whether a text explains a term well, or tell apart two fields with the same name.
+// It only compares names. So it can't tell whether a text explains a term well, or tell apart two fields with the same
+// name.
 import goTypes from '../../api/shared/schema/go-types.json' with { type: 'json' };
 
 const API_FIELDS = new Set([...JSON.stringify(goTypes.packages).matchAll(/(\w+)[!?]? \d+ /g)].map(([, name]) => name));
@@ -27,19 +28,25 @@ export function termsOf(solution: string): readonly string[] {
       return rest;
     })
     .replaceAll('\\\n', ' ');
-  const patches = [...script.matchAll(/(?: -p| --patch| --overrides|^echo)[ =]'([^']*)'/g)].map(([, patch = '']) => patch);
+  const patches = [...script.matchAll(/(?: -p| --patch| --overrides|^echo)[ =]'([^']*)'/g)].map(
+    ([, patch = '']) => patch,
+  );
   return [...new Set([...commandsIn(script), ...written, ...patches.flatMap(fieldsIn)])];
 }
 
 /** What a Markdown text sets apart as code or in bold. A word in a sentence, such as "label", teaches no command. */
 export function codeIn(markdown: string): string {
-  return [...markdown.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`|\*\*([^*]+)\*\*/g)].map((match) => match.slice(1).join('')).join('\n');
+  return [...markdown.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`|\*\*([^*]+)\*\*/g)]
+    .map((match) => match.slice(1).join(''))
+    .join('\n');
 }
 
 /** The terms that this code shows to a learner. */
 export function termsShownIn(code: string): readonly string[] {
   const lines = code.replaceAll('\\\n', ' ').split('\n');
-  const loneFlags = lines.filter((line) => line.trimStart().startsWith('-')).flatMap((line) => line.match(/(?<!\S)--?\w[\w-]*/g) ?? []);
+  const loneFlags = lines
+    .filter((line) => line.trimStart().startsWith('-'))
+    .flatMap((line) => line.match(/(?<!\S)--?\w[\w-]*/g) ?? []);
   const words = code.replaceAll(/# [A-Z].*/g, '').match(/(?<![\w/-])\w[\w-]*/g) ?? [];
   return [...words, ...loneFlags, ...lines.flatMap(commandsIn)];
 }
@@ -79,7 +86,10 @@ function addedBy(diff: string): readonly string[] {
   return fieldsIn(diff.replaceAll(/^\+/gm, ' ')).filter((field) => !present.includes(field));
 }
 
-/** A key is a field if the API has it, or if it is in camel case like those of custom resources. Other keys are labels or data. */
+/**
+ * A key is a field if the API has it, or if it is in camel case like those of custom resources. Other keys are labels
+ * or data.
+ */
 function fieldsIn(manifest: string): readonly string[] {
   // A task that invents a kind also describes it.
   if (/apiVersion: \S*\bexample\b/.test(manifest)) return [];

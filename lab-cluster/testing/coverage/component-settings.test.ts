@@ -17,7 +17,15 @@ import { kubeProxyFields, kubeProxyFlags } from '../../components/node/kube-prox
 import { kubeletFields, kubeletFlags } from '../../components/node/kubelet/startup/tables.ts';
 
 const TABLES = [
-  ...[apiServerFlags, admissionFields, auditPolicyFields, encryptionFields, etcdFlags, controllerManagerFlags, schedulerFlags],
+  ...[
+    apiServerFlags,
+    admissionFields,
+    auditPolicyFields,
+    encryptionFields,
+    etcdFlags,
+    controllerManagerFlags,
+    schedulerFlags,
+  ],
   ...[kubeletFlags, kubeletFields, kubeProxyFlags, kubeProxyFields, coreDnsFlags, corefilePlugins],
 ];
 
@@ -35,7 +43,9 @@ function sectionOf(table: SettingsTable): string {
   const shown = (name: string): string => `\`${table.kind === undefined ? '--' : ''}${name}\``;
   const list = (title: string, takesEffect: boolean): readonly string[] => {
     const names = settingsOf(table).filter((setting) => setting.takesEffect === takesEffect);
-    return names.length === 0 ? [] : [`**${title}** (${names.length}): ${names.map(({ name }) => shown(name)).join(', ')}`];
+    return names.length === 0
+      ? []
+      : [`**${title}** (${names.length}): ${names.map(({ name }) => shown(name)).join(', ')}`];
   };
   const changesIn = ({ minor, table: { settings } }: Release): readonly string[] => {
     const words = settings?.[table.kind ?? table.program]?.split(/\s+/) ?? [];
@@ -46,7 +56,9 @@ function sectionOf(table: SettingsTable): string {
       return names.length === 0 ? [] : [`**${title} in ${minor}**: ${names.join(', ')}`];
     });
   };
-  const remarks = Object.entries(table.remarks?.() ?? {}).map(([name, text]) => `${shown(name)}: ${text.replaceAll('*', '`*`')}`);
+  const remarks = Object.entries(table.remarks?.() ?? {}).map(
+    ([name, text]) => `${shown(name)}: ${text.replaceAll('*', '`*`')}`,
+  );
   const parts = [
     `## ${table.program}: ${table.kind ?? 'flags'}`,
     ...list('Takes effect', true),

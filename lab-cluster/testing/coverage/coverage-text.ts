@@ -1,4 +1,5 @@
-// Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
+// Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features
+// are only listed.
 import { NEWEST_RELEASE, RELEASES } from '../../api/shared/releases/release.ts';
 import { SIMULATED_GATES } from '../../api/shared/releases/simulated-gates.ts';
 import { coverage, type CoverageRow } from '../../components/apiserver/coverage/coverage.ts';
@@ -22,12 +23,21 @@ const ORIGIN = `---
 export function coverageText(): string {
   const rows = coverage();
   const areas = [...new Set(rows.map(({ area }) => area))];
-  return [INTRODUCTION, summary(rows, areas), byRelease(rows), ...areas.map((area) => section(area, rows)), ORIGIN].join('\n');
+  return [
+    INTRODUCTION,
+    summary(rows, areas),
+    byRelease(rows),
+    ...areas.map((area) => section(area, rows)),
+    ORIGIN,
+  ].join('\n');
 }
 
 function summary(rows: readonly CoverageRow[], areas: readonly string[]): string {
-  const count = (area: string, state: string): number => rows.filter((row) => row.area === area && row.state === state).length;
-  const lines = areas.map((area) => `| ${area} | ${count(area, 'faithful')} | ${count(area, 'simplified')} | ${count(area, 'absent')} |`);
+  const count = (area: string, state: string): number =>
+    rows.filter((row) => row.area === area && row.state === state).length;
+  const lines = areas.map(
+    (area) => `| ${area} | ${count(area, 'faithful')} | ${count(area, 'simplified')} | ${count(area, 'absent')} |`,
+  );
   return `| number of | faithful | simplified | absent |\n|---|---:|---:|---:|\n${lines.join('\n')}\n`;
 }
 
@@ -77,7 +87,9 @@ function namesOf(names: readonly string[]): string {
     const [, version = '', thing = name] = /^(\S*v\d\S*) (\S+)$/.exec(name) ?? [];
     versions.set(version, [...(versions.get(version) ?? []), thing]);
   }
-  const parts = [...versions].map(([version, things]) => `**${things.join(', ')}**${version === '' ? '' : ` (${version})`}`);
+  const parts = [...versions].map(
+    ([version, things]) => `**${things.join(', ')}**${version === '' ? '' : ` (${version})`}`,
+  );
   return parts.join(', ');
 }
 

@@ -45,6 +45,8 @@ function recordedResources(): readonly string[] {
       readonly groupVersion: string;
       readonly resources: readonly { readonly name: string; readonly kind: string }[];
     };
-    return list.resources.map((resource) => `${list.groupVersion} ${resource.name.includes('/') ? resource.name : resource.kind}`);
+    return list.resources.map(
+      (resource) => `${list.groupVersion} ${resource.name.includes('/') ? resource.name : resource.kind}`,
+    );
   });
 }

@@ -4,5 +4,13 @@ import type { Surroundings } from '../../host/node/downloads/surroundings.ts';
 export function fakeSurroundings(changes: Partial<Surroundings>): Surroundings {
   const nothing = async (): Promise<undefined> => undefined;
   const none = async (): Promise<readonly string[]> => [];
-  return { platform: 'linux', environment: {}, lookUp: none, outputOf: nothing, textOf: nothing, namesIn: none, ...changes };
+  return {
+    platform: 'linux',
+    environment: {},
+    lookUp: none,
+    outputOf: nothing,
+    textOf: nothing,
+    namesIn: none,
+    ...changes,
+  };
 }

@@ -26,7 +26,11 @@ export async function startLoopbackInternet(
 ): Promise<LoopbackInternet> {
   const authority = createAuthority(Date.now());
   const keysOf = (name: string): { readonly cert: string; readonly key: string } => {
-    const { certificate, key } = createSigned(authority, { subject: { commonName: name }, use: 'server', altNames: [name] }, Date.now());
+    const { certificate, key } = createSigned(
+      authority,
+      { subject: { commonName: name }, use: 'server', altNames: [name] },
+      Date.now(),
+    );
     return { cert: certificate, key };
   };
   const hosts = createSecureServer(
@@ -54,7 +58,9 @@ export async function startLoopbackInternet(
   };
 }
 
-/** Answers https://HOST/PATH with the file HOST/PATH, or redirects to the URL in HOST/PATH.redirect. It ignores queries. */
+/**
+ * Answers https://HOST/PATH with the file HOST/PATH, or redirects to the URL in HOST/PATH.redirect. It ignores queries.
+ */
 export function answerFromFolder(folder: string, onMissing: (url: string) => void): RequestListener {
   const read = (file: string): Buffer | undefined => {
     try {

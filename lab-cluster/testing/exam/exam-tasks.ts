@@ -9,13 +9,17 @@ import type { Samples } from '../../features/exam/tasks/task-start.ts';
 export function taskFilesIn(course: string): Readonly<Record<string, string>> {
   const folder = path.join(course, 'exam-tasks');
   const names = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
-  return Object.fromEntries(names.sort().map((name) => [path.basename(name, '.yaml'), readFileSync(path.join(folder, name), 'utf8')]));
+  return Object.fromEntries(
+    names.sort().map((name) => [path.basename(name, '.yaml'), readFileSync(path.join(folder, name), 'utf8')]),
+  );
 }
 
 export function samplesIn(course: string): Samples {
   const folder = path.join(course, 'samples');
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.yaml'));
-  return Object.fromEntries(names.map((name) => [name.replaceAll(path.sep, '/'), readFileSync(path.join(folder, name), 'utf8')]));
+  return Object.fromEntries(
+    names.map((name) => [name.replaceAll(path.sep, '/'), readFileSync(path.join(folder, name), 'utf8')]),
+  );
 }
 
 export function problemsOfTask(name: string, text: string, seed: number, options?: CheckOptions): readonly string[] {

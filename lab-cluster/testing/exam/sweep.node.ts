@@ -25,7 +25,11 @@ const { values, positionals } = parseArgs({
     help: { type: 'boolean', default: false },
   },
 });
-const [seeds, from, part = 0, parts = 0] = [Number(values.seeds), Number(values.from), ...values.part.split('/').map(Number)];
+const [seeds, from, part = 0, parts = 0] = [
+  Number(values.seeds),
+  Number(values.from),
+  ...values.part.split('/').map(Number),
+];
 const tasks = Object.entries(taskFilesIn(values.course))
   .filter(([name]) => positionals.length === 0 || positionals.some((wanted) => name.includes(wanted)))
   .filter((_, index) => index % parts === part - 1);
@@ -47,7 +51,11 @@ for (const [name, text] of tasks) {
   for (; seed < from + seeds && problems.length === 0; seed++) problems = problemsOfTask(name, text, seed, options);
   const { user, system } = process.cpuUsage(before);
   const cost = `${Math.round((user + system) / 1000 / (seed - from))} ms of CPU for each seed`;
-  console.log(problems.length === 0 ? `ok    ${name}: ${cost}` : `FAIL  ${name}, seed ${seed - 1}:\n      ${problems.join('\n      ')}`);
+  console.log(
+    problems.length === 0
+      ? `ok    ${name}: ${cost}`
+      : `FAIL  ${name}, seed ${seed - 1}:\n      ${problems.join('\n      ')}`,
+  );
   if (problems.length > 0) failed++;
 }
 console.log(`${tasks.length - failed} passed, ${failed} failed, with ${seeds} seeds each`);

@@ -11,7 +11,9 @@ const NO_TIME_US = 0.001;
 export function expectEventsAtTheirInstants(cluster: Cluster, address: BoxAddress): void {
   // A call that has lasted no time at all has no summary yet.
   const linesAt = (atUs: number): readonly string[] =>
-    boxOutline(cluster, address, atUs).map(([name, fields]) => `${name}: ${fieldsText(fields)}`.replace(' summary=("0 ms")', ''));
+    boxOutline(cluster, address, atUs).map(([name, fields]) =>
+      `${name}: ${fieldsText(fields)}`.replace(' summary=("0 ms")', ''),
+    );
   const times = JSON.stringify(boxOutline(cluster, address)).match(/(?<=Us":)\d+/g) ?? [];
   const instants = [...new Set(times)].map(Number).filter((atUs) => atUs < cluster.nowUs);
   expect(instants).not.toEqual([]);

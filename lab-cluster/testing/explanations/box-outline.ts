@@ -38,14 +38,23 @@ function cardParts({ sentence, cardActions, ...rest }: Point): readonly Part[] {
       'requests' in operation
         ? { ...operation, requests: operation.requests.slice(-2).map(({ method, body }) => ({ method, body })) }
         : operation;
-    return [`card button ${label}`, { place: index + 1, ...('fault' in operation ? without(operation, ['effect']) : shortened) }];
+    return [
+      `card button ${label}`,
+      { place: index + 1, ...('fault' in operation ? without(operation, ['effect']) : shortened) },
+    ];
   });
   return [['card', { words: phraseText(sentence), ...rest }], ...buttons];
 }
 
 function podParts({ containers, volumes, sources, services, history, ...rest }: PodBox): readonly Part[] {
   return [
-    ['pod', { ...without(rest, [...COMMON_FIELDS, 'subject', 'key', 'uid', 'namespace', 'name', 'look']), parent: rest.parent?.label }],
+    [
+      'pod',
+      {
+        ...without(rest, [...COMMON_FIELDS, 'subject', 'key', 'uid', 'namespace', 'name', 'look']),
+        parent: rest.parent?.label,
+      },
+    ],
     ...containers.flatMap((container) => containerParts(container, rest.address)),
     ...named('volume', volumes),
     ...named('source', sources),
@@ -54,7 +63,10 @@ function podParts({ containers, volumes, sources, services, history, ...rest }: 
   ];
 }
 
-function containerParts({ name, probes, variables, linux, ...rest }: PodContainer, { isLinux }: BoxAddress): readonly Part[] {
+function containerParts(
+  { name, probes, variables, linux, ...rest }: PodContainer,
+  { isLinux }: BoxAddress,
+): readonly Part[] {
   return [
     [`container ${name}`, rest],
     ...probes.map(({ probe, ...fields }): Part => [`probe ${name} ${probe}`, fields]),
@@ -68,8 +80,15 @@ function historyParts({ containers, marks, requests, ...rest }: PodHistory): rea
     ['history', { ...without(rest, ['nowUs']), requests: ends(requests) }],
     ['history marks', { words: marks.map(({ atUs, label, tone }) => `${secondsText(atUs)} ${label} (${tone})`) }],
     ...containers.flatMap(({ name, runs, probes, ...waits }): readonly Part[] => [
-      [`history ${name}`, { ...waits, probes: ends(probes), decisive: probes.filter(({ decides }) => decides).length || undefined }],
-      ...runs.slice(-2).map(({ attempt, memory, ...run }): Part => [`history ${name} run ${attempt}`, { ...run, memory: ends(memory) }]),
+      [
+        `history ${name}`,
+        { ...waits, probes: ends(probes), decisive: probes.filter(({ decides }) => decides).length || undefined },
+      ],
+      ...runs
+        .slice(-2)
+        .map(
+          ({ attempt, memory, ...run }): Part => [`history ${name} run ${attempt}`, { ...run, memory: ends(memory) }],
+        ),
     ]),
   ];
 }
@@ -85,13 +104,22 @@ function nodeParts({ pods, capacity, lanes, steps, lit, ...rest }: NodeBox): rea
 }
 
 function loopParts({ watch, cache, queue, compare, write, waiting, lanes, ...rest }: LoopBox): readonly Part[] {
-  return [['loop', without(rest, COMMON_FIELDS)], ...Object.entries({ watch, cache, queue, compare, write, waiting }), ...laneParts(lanes)];
+  return [
+    ['loop', without(rest, COMMON_FIELDS)],
+    ...Object.entries({ watch, cache, queue, compare, write, waiting }),
+    ...laneParts(lanes),
+  ];
 }
 
 function laneParts({ lanes, ...scale }: Lanes): readonly Part[] {
   return [
     ['lanes', without(scale, ['atUs', 'nowUs'])],
-    ...lanes.map(({ id, bars = [], marks = [], ...lane }): Part => [`lane ${id}`, { ...lane, bars: ends(bars), marks: ends(marks) }]),
+    ...lanes.map(
+      ({ id, bars = [], marks = [], ...lane }): Part => [
+        `lane ${id}`,
+        { ...lane, bars: ends(bars), marks: ends(marks) },
+      ],
+    ),
   ];
 }
 

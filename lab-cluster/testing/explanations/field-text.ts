@@ -21,7 +21,8 @@ function isEmpty(value: unknown): boolean {
 function fieldText(name: string, value: unknown): string {
   if (value === true) return name;
   if (name.endsWith('Us') && typeof value === 'number') return `${name.slice(0, -2)}=${secondsText(value)}`;
-  if (/path$/i.test(name) && Array.isArray(value)) return `${name}=${value.join('.').replace('spec.template.spec', 'template')}`;
+  if (/path$/i.test(name) && Array.isArray(value))
+    return `${name}=${value.join('.').replace('spec.template.spec', 'template')}`;
   if (name === 'words') return `"${[value].flat().join(' | ')}"`;
   return `${name}=${valueText(value)}`;
 }

@@ -10,11 +10,17 @@ interface Options {
   readonly hasRoutineDetails?: boolean;
 }
 
-export function readFlow(cluster: Cluster, root: number, { hasRoutineDetails = false }: Options = {}): { flow: Flow; outline: string } {
+export function readFlow(
+  cluster: Cluster,
+  root: number,
+  { hasRoutineDetails = false }: Options = {},
+): { flow: Flow; outline: string } {
   const flow = flowOf(cluster, root, { everyMessage: true });
   const lines = flow.steps.flatMap((step) => {
     const told = stepLines(step, flow.startUs);
-    return step.isRoutine && !hasRoutineDetails ? told.slice(0, step.gates ? 1 : 2) : [...told, `    · ${pictureFields(step)}`];
+    return step.isRoutine && !hasRoutineDetails
+      ? told.slice(0, step.gates ? 1 : 2)
+      : [...told, `    · ${pictureFields(step)}`];
   });
   return { flow, outline: [flow.title, ...headlineLines(flow), ...lines, ...unfoldedLines(flow), ''].join('\n') };
 }

@@ -41,7 +41,10 @@ export function testActions(tier: Tier): void {
       expect(chosen, listed.map(({ title }) => title).join('\n')).toBeDefined();
       const { flow, outline } = readFlow(cluster, chosen?.root ?? 0);
       if (process.env['KUBELAB_FLOWS'] !== undefined) process.stdout.write(`\n# ${name}\n${flowText(flow)}`);
-      expect([...wrongWords(flow, action), ...flowProblems(cluster, flow), ...flowUntruths(cluster, flow)], outline).toEqual([]);
+      expect(
+        [...wrongWords(flow, action), ...flowProblems(cluster, flow), ...flowUntruths(cluster, flow)],
+        outline,
+      ).toEqual([]);
       if (action.hasGoldenFile ?? action.isQuick)
         await expect(outline).toMatchFileSnapshot(path.join(GOLDEN_FOLDER, topic, fileNameOf(name)));
     });

@@ -79,7 +79,8 @@ export class Readings {
       ...headlineLines(flow),
       ...flow.steps.map(({ sentence }) => phraseText(sentence)),
     ];
-    for (const flow of this.#endedFlows) expect.soft(sentences(flowOf(this.cluster, flow.root))).toEqual(sentences(flow));
+    for (const flow of this.#endedFlows)
+      expect.soft(sentences(flowOf(this.cluster, flow.root))).toEqual(sentences(flow));
   }
 
   /** Compares the readings with a file in the `testdata` of the folder. */

@@ -1,4 +1,5 @@
-// Masks what differs between two runs of a real server, sorts what comes in any order, and lists the remaining differences.
+// Masks what differs between two runs of a real server, sorts what comes in any order, and lists the remaining
+// differences.
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Headers } from './recording.ts';
@@ -6,7 +7,8 @@ import type { Headers } from './recording.ts';
 /** The lengths depend on masked values, and the HTTP server chooses how it frames a body. */
 const IGNORED_HEADER = /^(?:date|content-length|transfer-encoding|connection|keep-alive|x-kubernetes-pf-.*)$/;
 const RANDOM_UID = /(?!00000000-)[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
-const VERSION = /(resourceVersion\\*"?: ?\\*"|Resource Version: +|too old resource version: \d+ \(|in (?:record|precondition) \()\d+/g;
+const VERSION =
+  /(resourceVersion\\*"?: ?\\*"|Resource Version: +|too old resource version: \d+ \(|in (?:record|precondition) \()\d+/g;
 const AGE = /^(?:\d+[smhdy])+$/;
 const AGE_COLUMN = /(?<= {2})(?:\d+[smhdy])+(?: {2,}|$)/gm;
 const SEVERAL_PARTS = /: \[.*, .*\]|\d+ conflicts:|^\* /ms;
@@ -55,7 +57,9 @@ export class Masks {
     if (typeof value === 'string') return this.#string(value, key);
     if (Array.isArray(value)) return this.#list(value, key);
     if (!isPlainObject(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name.replace(RANDOM_UID, '<uid>'), this.json(part, name)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([name, part]) => [name.replace(RANDOM_UID, '<uid>'), this.json(part, name)]),
+    );
   }
 
   #string(text: string, key: string): string {
@@ -69,7 +73,8 @@ export class Masks {
     const items = list.map((item) => this.json(item, key));
     if (key === 'causes') return sortedBy(items, ['field', 'message', 'reason']);
     if (key === 'resources' && items.every(isPlainObject)) return sortedBy(items, ['name', 'resource']);
-    // Entries are sorted by their second, which differs from run to run. So a list that has this order is compared in another one.
+    // Entries are sorted by their second, which differs from run to run. So a list that has this order is compared in
+    // another one.
     const isByTime = key === 'managedFields' && deepEqual(list, sortedBy(list, ['operation', 'time']));
     return isByTime ? sortedBy(items, ['operation', 'manager', 'apiVersion', 'subresource']) : items;
   }
@@ -90,12 +95,16 @@ export function differencesAt(path: string, recorded: unknown, ours: unknown): s
   if (Array.isArray(recorded) && Array.isArray(ours) && recorded.length === ours.length)
     return recorded.flatMap((item, index) => differencesAt(`${path}[${index}]`, item, ours[index]));
   if (typeof recorded === 'string' && typeof ours === 'string' && hasSameParts(recorded, ours)) return [];
-  const counts = Array.isArray(recorded) && Array.isArray(ours) ? ` (${recorded.length} recorded, ${ours.length} ours)` : '';
-  const [theirs = 'nothing', mine = 'nothing'] = [recorded, ours].map((value) => JSON.stringify(value) as string | undefined);
+  const counts =
+    Array.isArray(recorded) && Array.isArray(ours) ? ` (${recorded.length} recorded, ${ours.length} ours)` : '';
+  const [theirs = 'nothing', mine = 'nothing'] = [recorded, ours].map(
+    (value) => JSON.stringify(value) as string | undefined,
+  );
   let same = 0;
   while (same < theirs.length && theirs[same] === mine[same]) same++;
   const from = Math.max(0, same - CONTEXT);
-  const shown = (text: string): string => `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}${text.length > from + SHOWN ? '…' : ''}`;
+  const shown = (text: string): string =>
+    `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN)}${text.length > from + SHOWN ? '…' : ''}`;
   const gap = theirs.length + mine.length > CONTEXT ? '\n    ' : ' ';
   return [`${path}${counts}:${gap}real ${shown(theirs)}${gap}ours ${shown(mine)}`];
 }

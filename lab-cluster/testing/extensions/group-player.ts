@@ -3,7 +3,16 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { orderDifferences } from '../oracle/key-order.ts';
 import { differencesAt, Masks } from './comparable.ts';
 import { callDifferences, conversionDifferences, type EntryCalls } from './compare-calls.ts';
-import { type Entry, parsedJson, type RecordedRequest, type Recording, type Selection, textAt, type Until, valueAt } from './recording.ts';
+import {
+  type Entry,
+  parsedJson,
+  type RecordedRequest,
+  type Recording,
+  type Selection,
+  textAt,
+  type Until,
+  valueAt,
+} from './recording.ts';
 import type { Answer, Target } from './target.ts';
 
 export interface EntryResult {
@@ -46,7 +55,9 @@ export class GroupPlayer {
     this.#target = target;
     this.#entries = JSON.parse(text) as Entry[];
     this.#masks = new Masks([day, target.day], [...new Set(matchesOf(text, /"generateName":"([\w-]+)"/g))]);
-    const configurations = this.#entries.filter(({ request }) => request?.path.includes('/mutatingwebhookconfigurations') === true);
+    const configurations = this.#entries.filter(
+      ({ request }) => request?.path.includes('/mutatingwebhookconfigurations') === true,
+    );
     this.#mutating = new Set(matchesOf(JSON.stringify(configurations), /"url":"https:\/\/[^/"]*([^"]*)"/g));
   }
 
@@ -73,8 +84,9 @@ export class GroupPlayer {
 
   #compare(entry: Entry): Promise<Comparison> {
     if (entry.request === undefined) return this.#kubectl(entry);
-    const text = JSON.stringify(entry.request).replace(/\$\{([\w-]+)#([^}]*)\}/g, (_whole, name: string, pointer: string) =>
-      String(valueAt(this.#answers.get(name), pointer)),
+    const text = JSON.stringify(entry.request).replace(
+      /\$\{([\w-]+)#([^}]*)\}/g,
+      (_whole, name: string, pointer: string) => String(valueAt(this.#answers.get(name), pointer)),
     );
     const request = JSON.parse(text) as RecordedRequest;
     return entry.watch === undefined ? this.#request(entry, request) : this.#watch(entry, request);
@@ -107,11 +119,17 @@ export class GroupPlayer {
     const answer = await closed();
     const recorded = watch.flatMap(({ line, text }) => line ?? text?.trimEnd() ?? []);
     const ours = answer.text.split('\n').flatMap((line) => (line === '' ? [] : (parsedJson(line) ?? line)));
-    const typesOf = (lines: readonly unknown[]): string => lines.map((line) => textAt(line, '/type') ?? 'body').join(' ');
+    const typesOf = (lines: readonly unknown[]): string =>
+      lines.map((line) => textAt(line, '/type') ?? 'body').join(' ');
     const types = differencesAt('events', typesOf(recorded), typesOf(ours));
-    const events = types.length > 0 ? types : differencesAt('events', this.#masks.json(recorded), this.#masks.json(ours));
+    const events =
+      types.length > 0 ? types : differencesAt('events', this.#masks.json(recorded), this.#masks.json(ours));
     const timeoutMs = Number(/timeoutSeconds=(\d+)/.exec(request.path)?.[1]) * 1000;
-    const end = differencesAt('closed', closingOf(watch.at(-1)?.closedAtMs ?? 0, timeoutMs), closingOf(answer.closedAtMs, timeoutMs));
+    const end = differencesAt(
+      'closed',
+      closingOf(watch.at(-1)?.closedAtMs ?? 0, timeoutMs),
+      closingOf(answer.closedAtMs, timeoutMs),
+    );
     return {
       differences: this.#withHead(watch[0] ?? {}, answer, [...events, ...end]),
       reordered: orderDifferences(recorded, ours, 'events'),
@@ -130,11 +148,19 @@ export class GroupPlayer {
   }
 
   /** With another status, the other differences would only distract. */
-  #withHead({ status, headers = {} }: Pick<Entry, 'status' | 'headers'>, answer: Answer, body: readonly string[]): readonly string[] {
+  #withHead(
+    { status, headers = {} }: Pick<Entry, 'status' | 'headers'>,
+    answer: Answer,
+    body: readonly string[],
+  ): readonly string[] {
     const said = (textAt(parsedJson(answer.text), '/message') ?? answer.text).trimEnd();
     if (status !== answer.status) return [`status: real ${status} ours ${answer.status} ${said.slice(0, 300)}`];
     return [
-      ...differencesAt('headers', this.#masks.headers(headers, 'response'), this.#masks.headers(answer.headers, 'response')),
+      ...differencesAt(
+        'headers',
+        this.#masks.headers(headers, 'response'),
+        this.#masks.headers(answer.headers, 'response'),
+      ),
       ...body,
     ];
   }
@@ -146,7 +172,11 @@ function matchesOf(text: string, pattern: RegExp): readonly string[] {
 
 function isMet({ status, at, is, text = [], absent }: Until, answer: Answer): boolean {
   if (status !== undefined && status !== answer.status) return false;
-  if (![text].flat().every((part) => answer.text.includes(part)) || (absent !== undefined && answer.text.includes(absent))) return false;
+  if (
+    ![text].flat().every((part) => answer.text.includes(part)) ||
+    (absent !== undefined && answer.text.includes(absent))
+  )
+    return false;
   if (at === undefined) return true;
   const value = valueAt(parsedJson(answer.text), at);
   return is === undefined ? value !== undefined : value === is;

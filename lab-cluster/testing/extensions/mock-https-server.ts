@@ -25,7 +25,10 @@ export async function startMockServer(
     const parts: Buffer[] = [];
     request.on('data', (part: Buffer) => parts.push(part));
     request.on('end', () =>
-      handle(callOf(request.method ?? '', request.url ?? '', lastValues(request), Buffer.concat(parts).toString()), response),
+      handle(
+        callOf(request.method ?? '', request.url ?? '', lastValues(request), Buffer.concat(parts).toString()),
+        response,
+      ),
     );
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');

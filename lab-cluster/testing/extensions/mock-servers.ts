@@ -14,12 +14,17 @@ interface Site {
 }
 
 const SLOW_CONVERSION_MS = 35_000;
-const NOT_FOUND = { status: 404, body: { kind: 'Status', apiVersion: 'v1', status: 'Failure', reason: 'NotFound', code: 404 } };
+const NOT_FOUND = {
+  status: 404,
+  body: { kind: 'Status', apiVersion: 'v1', status: 'Failure', reason: 'NotFound', code: 404 },
+};
 
 /** Undefined if the server closes the connection instead. The first part of the path chooses the answer. */
 export function webhookAnswer({ serve }: Recording, { path, request }: HookCall): MockAnswer | undefined {
   const [name = ''] = /^\/[^/?]*/.exec(path) ?? [];
-  const served: ServedAnswer = name.startsWith('/convert') ? conversion(name, request.body) : (serve[name] ?? NOT_FOUND);
+  const served: ServedAnswer = name.startsWith('/convert')
+    ? conversion(name, request.body)
+    : (serve[name] ?? NOT_FOUND);
   if (served.drop === true) return undefined;
   const answer = answerOf(served);
   return { ...answer, text: answer.text.replaceAll('${request.uid}', String(valueAt(request.body, '/request/uid'))) };
@@ -28,10 +33,15 @@ export function webhookAnswer({ serve }: Recording, { path, request }: HookCall)
 /** Repeats what the recorded server answered for the same method and path. */
 export function aggregatedAnswer({ groups }: Recording, { path, request }: HookCall): MockAnswer {
   const entries = [...groups.values()].flat();
-  const same = (other: string, method: string): boolean => method === request.method && other.split('?')[0] === path.split('?')[0];
-  const called = entries.flatMap(({ hooks }) => hooks ?? []).find((call) => same(call.path, call.request.method))?.answered;
+  const same = (other: string, method: string): boolean =>
+    method === request.method && other.split('?')[0] === path.split('?')[0];
+  const called = entries
+    .flatMap(({ hooks }) => hooks ?? [])
+    .find((call) => same(call.path, call.request.method))?.answered;
   // Calls for discovery are not noted, but the clients received their answers.
-  const passed = entries.find((each) => each.headers?.['X-Lamp'] !== undefined && same(each.request?.path ?? '', 'GET'));
+  const passed = entries.find(
+    (each) => each.headers?.['X-Lamp'] !== undefined && same(each.request?.path ?? '', 'GET'),
+  );
   const served = called ?? (passed === undefined ? NOT_FOUND : { status: 200, body: passed.json });
   const headers = {
     Server: String(entries.find((each) => each.headers?.['Server'] !== undefined)?.headers?.['Server']),

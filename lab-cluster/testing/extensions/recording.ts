@@ -111,7 +111,8 @@ export function readRecordings(oracleFolder: string): readonly Recording[] {
 
 /** The value at a JSON pointer. A step `list[k=v]` is the first element of `list` whose `k` is `v`. */
 export function valueAt(document: unknown, pointer: string): unknown {
-  const field = (of: unknown, name: string): unknown => (of as Readonly<Record<string, unknown>> | null | undefined)?.[name];
+  const field = (of: unknown, name: string): unknown =>
+    (of as Readonly<Record<string, unknown>> | null | undefined)?.[name];
   let value = document;
   for (const step of pointer.split('/').filter((each) => each !== '')) {
     const [, name = '', key, wanted] = /^([^[]*)(?:\[([^=]*)=(.*)\])?$/.exec(step) ?? [];

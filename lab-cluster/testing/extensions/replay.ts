@@ -19,7 +19,8 @@ export async function replayRecordings(
   only = '',
 ): Promise<readonly GroupResult[]> {
   const isNamed = (name: string): boolean =>
-    only === '' || only.split(',').some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
+    only === '' ||
+    only.split(',').some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
   const results: GroupResult[] = [];
   for (const recording of recordings) {
     let target: Target | undefined;
@@ -36,7 +37,12 @@ export async function replayRecordings(
         reason: EXPLAINED[entry.id] ?? (recording.differed.includes(entry.id) ? BY_CHANCE : undefined),
       }));
       results.push({ file: recording.name, group, entries });
-      if (!entries.some(({ differences, reason }) => reason === undefined && differences[0]?.startsWith('status') === true)) continue;
+      if (
+        !entries.some(
+          ({ differences, reason }) => reason === undefined && differences[0]?.startsWith('status') === true,
+        )
+      )
+        continue;
       // The group may have left objects behind, which must not disturb the next one.
       await target.close();
       target = undefined;

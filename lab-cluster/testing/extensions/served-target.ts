@@ -46,7 +46,11 @@ export async function startServedTarget(recording: Recording, kubectl: string): 
   writeFileSync(files.kubeconfig, kubeconfig({ server: lab.server, authority: read('ca.crt'), admin }));
   const send = (request: RecordedRequest): Promise<ClosedWatch> => exchange(agents[request.as_], lab.server, request);
   return {
-    servers: { hooksPort: hooks.port, aggregatedPort: aggregated.port, caBundle: Buffer.from(authority.certificate).toString('base64') },
+    servers: {
+      hooksPort: hooks.port,
+      aggregatedPort: aggregated.port,
+      caBundle: Buffer.from(authority.certificate).toString('base64'),
+    },
     calls,
     day: new Date(lab.cluster?.dateMs ?? 0).toISOString().slice(0, 10),
     send,
@@ -55,7 +59,10 @@ export async function startServedTarget(recording: Recording, kubectl: string): 
       return () => closed;
     },
     async kubectl(words, input) {
-      const { code, out, err } = await runKubectl(kubectl, ['--kubeconfig', files.kubeconfig, ...words], { ...files, input });
+      const { code, out, err } = await runKubectl(kubectl, ['--kubeconfig', files.kubeconfig, ...words], {
+        ...files,
+        input,
+      });
       return { exit: code, stdout: out, stderr: err };
     },
     wait: (ms) => sleep(ms),
@@ -96,7 +103,9 @@ function exchange(agent: https.Agent, server: string, request: RecordedRequest):
       let text = '';
       response.setEncoding('utf8').on('data', (part: string) => (text += part));
       const received = response.headersDistinct as Record<string, string[]>;
-      response.on('close', () => resolve({ status: response.statusCode ?? 0, headers: received, text, closedAtMs: Date.now() - startMs }));
+      response.on('close', () =>
+        resolve({ status: response.statusCode ?? 0, headers: received, text, closedAtMs: Date.now() - startMs }),
+      );
     });
     sent.on('error', () => resolve({ status: 0, headers: {}, text: '', closedAtMs: 0 })).end(body);
   });

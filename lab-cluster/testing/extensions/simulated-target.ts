@@ -1,4 +1,5 @@
-// A cluster in this process, in virtual time, with the built-in kubectl. Like the recorded one, it has no nodes and no scheduler.
+// A cluster in this process, in virtual time, with the built-in kubectl. Like the recorded one, it has no nodes and no
+// scheduler.
 import { objectText } from '../../api/shared/go/json-text.ts';
 import type { ApiRequest, ApiResponse, StreamFrame, UserInfo } from '../../api/shared/requests/request.ts';
 import { responseHeaders } from '../../api/shared/requests/response-headers.ts';
@@ -33,7 +34,11 @@ export class SimulatedTarget implements Target {
     this.day = recording.day;
     this.#cluster = bootedCluster({ workers: 0, calendarMs: Date.parse(`${recording.day}T13:00:00Z`) });
     this.#cluster.apply({ type: 'kill', process: 'kube-scheduler' });
-    this.servers = { hooksPort: 28_443, aggregatedPort: 28_444, caBundle: encodeBase64(this.#cluster.signerCertificate) };
+    this.servers = {
+      hooksPort: 28_443,
+      aggregatedPort: 28_444,
+      caBundle: encodeBase64(this.#cluster.signerCertificate),
+    };
     this.#cluster.computerCalls.caller = (call, request) => {
       const { answer, afterMs } = this.#answer(recording, request);
       const reply = (): void => this.#cluster.apply({ type: 'reply', call, answer });
@@ -56,11 +61,14 @@ export class SimulatedTarget implements Target {
     const openedUs = cluster.nowUs;
     let answer = NO_ANSWER;
     let closedUs: number | undefined;
-    cluster.apply({ type: 'open', stream: ++this.#streams, request: { ...requestOf(recorded), canStream: true } }, (output) => {
-      if (output.type === 'api') answer = answerOf(output.response);
-      else if (output.type === 'frame') answer = { ...answer, text: answer.text + frameText(output.frame) };
-      else if (output.type === 'end') closedUs = cluster.nowUs;
-    });
+    cluster.apply(
+      { type: 'open', stream: ++this.#streams, request: { ...requestOf(recorded), canStream: true } },
+      (output) => {
+        if (output.type === 'api') answer = answerOf(output.response);
+        else if (output.type === 'frame') answer = { ...answer, text: answer.text + frameText(output.frame) };
+        else if (output.type === 'end') closedUs = cluster.nowUs;
+      },
+    );
     return () => {
       this.#runUntil(() => closedUs !== undefined);
       return Promise.resolve({ ...answer, closedAtMs: ((closedUs ?? cluster.nowUs) - openedUs) / 1000 });
@@ -92,9 +100,13 @@ export class SimulatedTarget implements Target {
   /** What the host of a cluster would report after a real call. */
   #answer(recording: Recording, request: DialRequest): { readonly answer: DialAnswer; readonly afterMs: number } {
     const { port, caBundle, method, target, timeoutMs } = request;
-    const failure = (problem: string, afterMs = CALL_MS) => ({ answer: { ok: false, problem, tookMs: afterMs } as const, afterMs });
+    const failure = (problem: string, afterMs = CALL_MS) => ({
+      answer: { ok: false, problem, tookMs: afterMs } as const,
+      afterMs,
+    });
     const { hooksPort, aggregatedPort } = this.servers;
-    if (port !== hooksPort && port !== aggregatedPort) return failure(`dial tcp 127.0.0.1:${port}: connect: connection refused`);
+    if (port !== hooksPort && port !== aggregatedPort)
+      return failure(`dial tcp 127.0.0.1:${port}: connect: connection refused`);
     if (caBundle !== undefined && caBundle !== this.servers.caBundle)
       return failure('tls: failed to verify certificate: x509: certificate signed by unknown authority');
     // Of a repeated header, the recorder noted the last value.
@@ -106,7 +118,10 @@ export class SimulatedTarget implements Target {
     if (mock === undefined) return failure('EOF');
     if (mock.delayMs >= timeoutMs) return failure(TIMED_OUT, timeoutMs);
     const [afterMs, body] = [CALL_MS + mock.delayMs, Buffer.from(mock.text).toString('latin1')];
-    return { answer: { ok: true, code: mock.status, headers: Object.entries(mock.headers), body, tookMs: afterMs }, afterMs };
+    return {
+      answer: { ok: true, code: mock.status, headers: Object.entries(mock.headers), body, tookMs: afterMs },
+      afterMs,
+    };
   }
 
   #runUntil(isDone: () => boolean): void {
@@ -120,7 +135,10 @@ function requestOf(recorded: RecordedRequest): ApiRequest {
   const { method, path: url, headers, as_ } = recorded;
   const user = USERS[as_];
   const rawHeaders = Object.entries({ ...headers, 'Accept-Encoding': 'identity' }).flat();
-  const request = apiRequestOf({ method, url, rawHeaders }, user === undefined ? { type: 'anonymous' } : { type: 'user', user });
+  const request = apiRequestOf(
+    { method, url, rawHeaders },
+    user === undefined ? { type: 'anonymous' } : { type: 'user', user },
+  );
   const body = bodyOf(Buffer.from(bodyText(recorded)), headers['Content-Type'], request.path);
   return body === undefined ? request : { ...request, body };
 }
@@ -134,7 +152,9 @@ function answerOf(response: ApiResponse): Answer {
 
 function frameText(frame: StreamFrame): string {
   if ('text' in frame) return frame.text;
-  return 'bytes' in frame ? new TextDecoder().decode(frame.bytes) : `{"type":"${frame.type}","object":${objectText(frame.object)}}\n`;
+  return 'bytes' in frame
+    ? new TextDecoder().decode(frame.bytes)
+    : `{"type":"${frame.type}","object":${objectText(frame.object)}}\n`;
 }
 
 /** kubectl gets the user of the recording, because webhooks receive its name. */

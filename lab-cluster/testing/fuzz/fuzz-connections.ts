@@ -1,5 +1,5 @@
-// Opens damaged connections to the HTTPS server, many at a time. After each round, a valid request must succeed, and the server must
-// not have executed a hidden request. At the end, no socket may be left. The seed reproduces a run.
+// Opens damaged connections to the HTTPS server, many at a time. After each round, a valid request must succeed, and
+// the server must not have executed a hidden request. At the end, no socket may be left. The seed reproduces a run.
 import { readFileSync } from 'node:fs';
 import type https from 'node:https';
 import net from 'node:net';
@@ -17,7 +17,10 @@ import { ServedLab } from '../fixtures/served-lab.ts';
 
 export interface ConnectionReport {
   readonly connections: number;
-  /** Connections by result: status of the first response, `fault` (an error that no real server returns), `closed` or `left open`. */
+  /**
+   * Connections by result: status of the first response, `fault` (an error that no real server returns), `closed` or
+   * `left open`.
+   */
   readonly ends: ReadonlyMap<string, number>;
   readonly problems: readonly string[];
 }
@@ -49,7 +52,9 @@ export async function fuzzConnections(seed: number, connections: number): Promis
   const ends = new Map<string, number>();
   const problems: string[] = [];
   const crash = (error: unknown): void =>
-    void problems.push(`CRASH seed ${seed}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    void problems.push(
+      `CRASH seed ${seed}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+    );
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash);
   const written = process.stderr.write.bind(process.stderr);
@@ -62,7 +67,9 @@ export async function fuzzConnections(seed: number, connections: number): Promis
     const rng = createRng(seed, 'wire');
     const later = lab.agent({ maxSockets: 1 });
     for (let made = 0; made < connections; made += ROUND_SIZE) {
-      const damaged = Array.from({ length: Math.min(ROUND_SIZE, connections - made) }, () => damagedConnection(rng, hostOf(lab)));
+      const damaged = Array.from({ length: Math.min(ROUND_SIZE, connections - made) }, () =>
+        damagedConnection(rng, hostOf(lab)),
+      );
       for (const end of await Promise.all(damaged.map((connection) => run(lab, connection, later)))) {
         ends.set(end, (ends.get(end) ?? 0) + 1);
         if (end === 'fault') problems.push(`seed ${seed}, connections from ${made}: unexpected server error`);
@@ -84,7 +91,10 @@ export async function fuzzConnections(seed: number, connections: number): Promis
 }
 
 export function connectionsText({ connections, problems }: ConnectionReport): string {
-  return [...problems.map((line) => line.slice(0, MAX_SHOWN)), `fuzz: ${connections} connections, ${problems.length} problems`].join('\n');
+  return [
+    ...problems.map((line) => line.slice(0, MAX_SHOWN)),
+    `fuzz: ${connections} connections, ${problems.length} problems`,
+  ].join('\n');
 }
 
 const hostOf = (lab: ServedLab): string => `127.0.0.1:${new URL(lab.server).port}`;
@@ -127,7 +137,10 @@ function run(lab: ServedLab, connection: DamagedConnection, later: https.Agent):
     const socket =
       connection.how === 'tcp'
         ? net.connect(port, '127.0.0.1', () => sendBytes())
-        : tls.connect({ host: '127.0.0.1', port, secureContext: credentials(lab), ALPNProtocols: [...connection.alpn] }, () => sendBytes());
+        : tls.connect(
+            { host: '127.0.0.1', port, secureContext: credentials(lab), ALPNProtocols: [...connection.alpn] },
+            () => sendBytes(),
+          );
     let answer = '';
     let end = 'closed';
     const sendBytes = (): void => {

@@ -118,7 +118,16 @@ export class RequestMaker {
     const rng = this.#rng;
     const method = oneIn(rng, 6)
       ? 'DELETE'
-      : pick(rng, ['GET', 'PUT', 'PUT', 'PUT', 'PATCH', 'PATCH', 'PATCH', kind.subresources.length > 0 ? 'POST' : 'PUT'] as const);
+      : pick(rng, [
+          'GET',
+          'PUT',
+          'PUT',
+          'PUT',
+          'PATCH',
+          'PATCH',
+          'PATCH',
+          kind.subresources.length > 0 ? 'POST' : 'PUT',
+        ] as const);
     const isBelow = method === 'POST' || oneIn(rng, 4);
     const below = isBelow && kind.subresources.length > 0 ? `/${pick(rng, kind.subresources)}` : '';
     const { resourceVersion: _version, ...metadata } = object['metadata'] as Body;
@@ -133,7 +142,11 @@ export class RequestMaker {
   #request(method: ApiRequest['method'], path: string, sent: unknown): ApiRequest {
     const rng = this.#rng;
     const matching =
-      method === 'PATCH' ? (Array.isArray(sent) ? 'application/json-patch+json' : pick(rng, PATCH_TYPES)) : 'application/json';
+      method === 'PATCH'
+        ? Array.isArray(sent)
+          ? 'application/json-patch+json'
+          : pick(rng, PATCH_TYPES)
+        : 'application/json';
     const type = oneIn(rng, 5) ? pick(rng, BODY_TYPES) : matching;
     return {
       method,
@@ -144,7 +157,10 @@ export class RequestMaker {
         accept: oneIn(rng, 5) ? pick(rng, ACCEPTED_TYPES) : '',
         ...(oneIn(rng, 200) ? { 'impersonate-group': 'x' } : {}),
       },
-      body: method === 'GET' ? undefined : this.#encoded(method === 'DELETE' && !oneIn(rng, 8) ? pick(rng, DELETE_OPTIONS) : sent, type),
+      body:
+        method === 'GET'
+          ? undefined
+          : this.#encoded(method === 'DELETE' && !oneIn(rng, 8) ? pick(rng, DELETE_OPTIONS) : sent, type),
     };
   }
 
@@ -164,7 +180,10 @@ export class RequestMaker {
     const known = this.#corpus.get(`${kind.apiVersion}/${kind.kind}`);
     const body = known === undefined || oneIn(rng, 4) ? this.#ofSchema(kind) : pick(rng, known);
     const { metadata } = body;
-    const named = { ...body, metadata: { ...(typeof metadata === 'object' ? metadata : {}), name, namespace: undefined } };
+    const named = {
+      ...body,
+      metadata: { ...(typeof metadata === 'object' ? metadata : {}), name, namespace: undefined },
+    };
     return oneIn(rng, 2) ? named : damaged(rng, named);
   }
 
@@ -230,7 +249,8 @@ export class RequestMaker {
 
   #bytes(value: unknown): Uint8Array {
     const rng = this.#rng;
-    const sound = typeof value === 'object' && value !== null ? encodeProtobuf(JSON.parse(textOf(value)) as object) : undefined;
+    const sound =
+      typeof value === 'object' && value !== null ? encodeProtobuf(JSON.parse(textOf(value)) as object) : undefined;
     const bytes = Uint8Array.from(sound ?? [107, 56, 115, 0, rng.below(256), rng.below(256), rng.below(256)]);
     const flips = oneIn(rng, 2) ? 0 : rng.below(6);
     for (let flip = 0; flip < flips; flip++) bytes[rng.below(bytes.length)] = rng.below(256);

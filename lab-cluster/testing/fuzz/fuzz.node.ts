@@ -21,4 +21,6 @@ console.log(fuzzText(report));
 const connections = await fuzzConnections(seed, numberOf('--connections', 2_000));
 console.log(`connections by result: ${shown(connections.ends)}`);
 console.log(connectionsText(connections));
-process.exit(report.crashes.length + report.unexpected.length + report.broken.length + connections.problems.length === 0 ? 0 : 1);
+process.exit(
+  report.crashes.length + report.unexpected.length + report.broken.length + connections.problems.length === 0 ? 0 : 1,
+);

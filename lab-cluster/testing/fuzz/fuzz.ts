@@ -1,5 +1,6 @@
-// Sends damaged requests to an API server. The server must not crash, and may return only server errors that Kubernetes returns too.
-// Its store must stay consistent, and watches must receive each change. Failures contain the seed that reproduces them.
+// Sends damaged requests to an API server. The server must not crash, and may return only server errors that Kubernetes
+// returns too. Its store must stay consistent, and watches must receive each change. Failures contain the seed that
+// reproduces them.
 import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/registry.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
@@ -21,19 +22,28 @@ const SHOWN_LENGTH = 1500;
 
 /** Server errors that a real API server returns too. */
 const UPSTREAM_ERRORS: readonly { readonly message: RegExp; readonly why: string }[] = [
-  { message: /strconv\.ParseUint/, why: 'the storage layer parses the version of a get or watch, and reports an internal error' },
+  {
+    message: /strconv\.ParseUint/,
+    why: 'the storage layer parses the version of a get or watch, and reports an internal error',
+  },
   {
     message: /^\[?target\.(?:kind: Unsupported value|name: Required value)/,
     why: 'Binding returns its validation errors as a plain error',
   },
-  { message: /^(?:no endpoints available|no service port|error trying to reach) /, why: 'a proxy reports that no server answers' },
+  {
+    message: /^(?:no endpoints available|no service port|error trying to reach) /,
+    why: 'a proxy reports that no server answers',
+  },
   { message: /Too large resource version/, why: 'the server waits for a future version until the request times out' },
   {
     message: /^list element types are not identical: /,
     why: 'a strategic merge of a list of strings with a list of maps returns a plain error',
   },
   { message: /unknown patch type: /, why: 'a strategic merge patch with an unknown directive returns a plain error' },
-  { message: /failed to allocate a serviceIP .*range is full/, why: 'no address is free while the only ServiceCIDR is being deleted' },
+  {
+    message: /failed to allocate a serviceIP .*range is full/,
+    why: 'no address is free while the only ServiceCIDR is being deleted',
+  },
   {
     message: /does not contain declared merge key: /,
     why: 'a strategic merge patch with a list item without merge key returns a plain error',
@@ -42,7 +52,10 @@ const UPSTREAM_ERRORS: readonly { readonly message: RegExp; readonly why: string
     message: /^failed to (?:create typed (?:patch|live) object|convert (?:new object|to unversioned)) /,
     why: 'for an apply that does not match the schema or has unreadable values, the field manager returns a plain error',
   },
-  { message: /^resourceVersion should not be set on objects to be created$/, why: 'the storage layer returns a plain error' },
+  {
+    message: /^resourceVersion should not be set on objects to be created$/,
+    why: 'the storage layer returns a plain error',
+  },
   {
     message:
       /^(?:couldn't get version\/kind|yaml: |json: cannot unmarshal .* DeleteOptions|json: unsupported value: |no kind .* in scheme "pkg\/apis\/meta\/)/,
@@ -99,13 +112,16 @@ function fuzzOneServer(seed: number, count: number, report: Collected): void {
     try {
       response = lab.ask({ ...request, user: ADMIN });
     } catch (error) {
-      report.crashes.push(`CRASH ${shown()} ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+      report.crashes.push(
+        `CRASH ${shown()} ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+      );
       return;
     }
     report.codes.set(response.code, (report.codes.get(response.code) ?? 0) + 1);
     if (response.code < 200) report.crashes.push(`NO RESPONSE ${shown()}`);
     const message = (response.body as { message?: string } | undefined)?.message ?? '';
-    if (response.code >= 500 && !isUpstreamError(message)) report.unexpected.push(`FAULT ${shown()} → ${JSON.stringify(response.body)}`);
+    if (response.code >= 500 && !isUpstreamError(message))
+      report.unexpected.push(`FAULT ${shown()} → ${JSON.stringify(response.body)}`);
     if (response.code < 300) maker.remember(response);
     else if (response.code === 404) maker.forget(request);
     observer.update();
@@ -160,7 +176,9 @@ class Observer {
     if (type === 'ADDED' && before !== undefined) this.#problems.push(`${key} was added twice`);
     if (type !== 'ADDED' && before === undefined) this.#problems.push(`${key} changed before it was added`);
     if (before !== undefined && Number(before.metadata.resourceVersion) >= Number(object.metadata.resourceVersion))
-      this.#problems.push(`${key} went from version ${before.metadata.resourceVersion} to ${object.metadata.resourceVersion}`);
+      this.#problems.push(
+        `${key} went from version ${before.metadata.resourceVersion} to ${object.metadata.resourceVersion}`,
+      );
     if (type === 'DELETED') state.delete(key);
     else state.set(key, object);
     if (type === 'DELETED' && kind.kind === 'Namespace') this.removedNamespaces.add(object.metadata.name);
@@ -179,7 +197,9 @@ class Observer {
     const written = [...this.#texts]
       .filter(([object, text]) => JSON.stringify(object) !== text)
       .map(([, text]) => `a shared object was modified: ${text}`);
-    const closed = [...this.#streams].filter(([, stream]) => stream.closed).map(([kind]) => `the watch of ${kind.plural} ended`);
+    const closed = [...this.#streams]
+      .filter(([, stream]) => stream.closed)
+      .map(([kind]) => `the watch of ${kind.plural} ended`);
     return [...this.#problems, ...written, ...closed];
   }
 }
@@ -187,29 +207,42 @@ class Observer {
 function storeProblems(lab: ApiLab, observer: Observer): readonly string[] {
   const range = readStore(lab.controlPlane.disk)?.range(REGISTRY, '/registry0');
   const items = range?.ok === true ? range.value.items : [];
-  const problems = items.flatMap(({ key, value, modRevision }) => objectProblems(lab, observer, key, value as KubeObject, modRevision));
+  const problems = items.flatMap(({ key, value, modRevision }) =>
+    objectProblems(lab, observer, key, value as KubeObject, modRevision),
+  );
   if (items.length < 50) problems.push(`the store has only ${items.length} objects`);
-  if (items.length !== observer.size) problems.push(`${items.length} objects are stored, but the watches received ${observer.size}`);
+  if (items.length !== observer.size)
+    problems.push(`${items.length} objects are stored, but the watches received ${observer.size}`);
   return problems;
 }
 
-function objectProblems(lab: ApiLab, observer: Observer, key: string, object: KubeObject, modRevision: number): readonly string[] {
+function objectProblems(
+  lab: ApiLab,
+  observer: Observer,
+  key: string,
+  object: KubeObject,
+  modRevision: number,
+): readonly string[] {
   const kind = kinds.find((candidate) => candidate.kind === object.kind && candidate.apiVersion === object.apiVersion);
   if (kind === undefined) return [`${key} has an unknown kind`];
   const { namespace, name, resourceVersion, uid, managedFields } = object.metadata;
   const problems: (string | false)[] = [
     registryKey(kind, namespace, name) !== key && `is stored under ${key}, which does not match its name`,
-    resourceVersion !== String(modRevision) && `has resourceVersion ${resourceVersion}, but was written at ${modRevision}`,
+    resourceVersion !== String(modRevision) &&
+      `has resourceVersion ${resourceVersion}, but was written at ${modRevision}`,
     !/^[0-9a-f-]{36}$/.test(uid) && `has the invalid uid ${uid}`,
     lab.server.cache.get(kind, key) !== object && 'differs between the cache and etcd',
     observer.latest(kind, key) !== object && 'differs from the version that its watch received',
     !deepEqual(JSON.parse(JSON.stringify(object)), object) && 'is not plain JSON',
-    decodeEntries(JSON.parse(JSON.stringify(managedFields ?? []))) === undefined && 'has managedFields that cannot be decoded',
+    decodeEntries(JSON.parse(JSON.stringify(managedFields ?? []))) === undefined &&
+      'has managedFields that cannot be decoded',
     namespace !== undefined &&
       !observer.removedNamespaces.has(namespace) &&
       lab.get(`/api/v1/namespaces/${namespace}`).code !== 200 &&
       'is in a namespace that does not exist',
     ...validateUpdate(kind, object, object, BASE_RELEASE).map(({ field, detail }) => `is invalid: ${field}: ${detail}`),
   ];
-  return problems.filter((problem) => problem !== false).map((problem) => `${key} ${problem}: ${JSON.stringify(object)}`);
+  return problems
+    .filter((problem) => problem !== false)
+    .map((problem) => `${key} ${problem}: ${JSON.stringify(object)}`);
 }

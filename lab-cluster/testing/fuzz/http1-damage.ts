@@ -5,7 +5,18 @@ import type { Rng } from '../../base/sim/sim.ts';
 export const SMUGGLED = 'smuggled';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
-const NAMES = ['host', 'content-length', 'transfer-encoding', 'connection', 'upgrade', 'expect', 'te', 'trailer', 'content-type', 'x-a'];
+const NAMES = [
+  'host',
+  'content-length',
+  'transfer-encoding',
+  'connection',
+  'upgrade',
+  'expect',
+  'te',
+  'trailer',
+  'content-type',
+  'x-a',
+];
 const VALUES = [
   '',
   '-1',
@@ -21,7 +32,22 @@ const VALUES = [
   '\u0001',
   '\x7f',
 ];
-const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS', 'CONNECT', 'TRACE', 'PRI', 'get', 'G@T', 'M-SEARCH', ''];
+const METHODS = [
+  'GET',
+  'POST',
+  'PUT',
+  'PATCH',
+  'DELETE',
+  'HEAD',
+  'OPTIONS',
+  'CONNECT',
+  'TRACE',
+  'PRI',
+  'get',
+  'G@T',
+  'M-SEARCH',
+  '',
+];
 const VERSIONS = ['HTTP/1.1', 'HTTP/1.0', 'HTTP/0.9', 'HTTP/2.0', 'HTTP/9.9', 'http/1.1', 'HTTP/1.1x', 'HTTP/', ''];
 const TARGETS = [
   '/version',
@@ -39,7 +65,20 @@ const TARGETS = [
   '/\xff',
 ];
 const LINE_ENDS = ['\n', '\r', '\r\r\n', '\n\r', '\r\n \r\n'];
-const CHUNK_SIZES = ['', '-1', 'ZZ', 'ffffffffffffffff', '7fffffff', '5;a=b', '5 ', ' 5', '0x5', '5\n', '+5', '00000000000000000005'];
+const CHUNK_SIZES = [
+  '',
+  '-1',
+  'ZZ',
+  'ffffffffffffffff',
+  '7fffffff',
+  '5;a=b',
+  '5 ',
+  ' 5',
+  '0x5',
+  '5\n',
+  '+5',
+  '00000000000000000005',
+];
 
 export function pick<T>(rng: Rng, values: readonly T[]): T {
   return values[rng.below(values.length)] as T;
@@ -110,7 +149,17 @@ function cut(rng: Rng, text: string): string {
 
 function insert(rng: Rng, text: string): string {
   const at = rng.below(text.length + 1);
-  const part = pick(rng, ['\0', '\r', '\n', ' ', ':', '\r\n', '\r\n\r\n', '\xff'.repeat(10), 'x'.repeat(1 + rng.below(5_000))]);
+  const part = pick(rng, [
+    '\0',
+    '\r',
+    '\n',
+    ' ',
+    ':',
+    '\r\n',
+    '\r\n\r\n',
+    '\xff'.repeat(10),
+    'x'.repeat(1 + rng.below(5_000)),
+  ]);
   return text.slice(0, at) + part + text.slice(at);
 }
 
@@ -171,7 +220,10 @@ function otherHost(rng: Rng, text: string, host: string): string {
 
 function manyHeaders(rng: Rng, text: string): string {
   const count = 1 + rng.below(2_000);
-  return addHeadLine(text, Array.from({ length: count }, (_, at) => `x-${at}: ${'y'.repeat(rng.below(60))}`).join('\r\n'));
+  return addHeadLine(
+    text,
+    Array.from({ length: count }, (_, at) => `x-${at}: ${'y'.repeat(rng.below(60))}`).join('\r\n'),
+  );
 }
 
 function addHeadLine(text: string, line: string): string {

@@ -3,7 +3,18 @@ import type { Rng } from '../../base/sim/sim.ts';
 import { pick } from './http1-damage.ts';
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
-const TYPES = { data: 0, headers: 1, priority: 2, reset: 3, settings: 4, push: 5, ping: 6, goaway: 7, window: 8, continuation: 9 } as const;
+const TYPES = {
+  data: 0,
+  headers: 1,
+  priority: 2,
+  reset: 3,
+  settings: 4,
+  push: 5,
+  ping: 6,
+  goaway: 7,
+  window: 8,
+  continuation: 9,
+} as const;
 const END_STREAM = 1;
 const END_HEADERS = 4;
 const PADDED = 8;
@@ -12,8 +23,12 @@ type Headers = readonly (readonly [string, string])[];
 
 export function damagedHttp2(rng: Rng, host: string): Buffer {
   const frames: Buffer[] = [frame(TYPES.settings, 0, 0, Buffer.alloc(0))];
-  for (let left = 1 + rng.below(6), stream = 1; left > 0; left--, stream += 2) frames.push(pick(rng, FRAMES)(rng, stream, host));
-  const bytes = Buffer.concat([Buffer.from(rng.below(20) === 0 ? PREFACE.slice(0, rng.below(24)) : PREFACE, 'latin1'), ...frames]);
+  for (let left = 1 + rng.below(6), stream = 1; left > 0; left--, stream += 2)
+    frames.push(pick(rng, FRAMES)(rng, stream, host));
+  const bytes = Buffer.concat([
+    Buffer.from(rng.below(20) === 0 ? PREFACE.slice(0, rng.below(24)) : PREFACE, 'latin1'),
+    ...frames,
+  ]);
   if (rng.below(4) === 0) return bytes.subarray(0, rng.below(bytes.length));
   if (rng.below(3) === 0) bytes[rng.below(bytes.length)] = rng.below(256);
   return bytes;
@@ -36,19 +51,29 @@ const FRAMES: readonly MakeFrame[] = [
   (rng, stream, host) =>
     Buffer.concat([
       headers(stream, request(host), 0),
-      ...Array.from({ length: rng.below(200) }, () => frame(TYPES.continuation, 0, stream, literal('x-a', 'y'.repeat(50)))),
+      ...Array.from({ length: rng.below(200) }, () =>
+        frame(TYPES.continuation, 0, stream, literal('x-a', 'y'.repeat(50))),
+      ),
     ]),
   (rng, stream) => frame(TYPES.continuation, END_HEADERS, stream, noise(rng, 20)),
   (rng) => frame(TYPES.settings, rng.below(2), rng.below(2), noise(rng, pick(rng, [0, 5, 6, 12, 600]))),
   (rng) => Buffer.concat(Array.from({ length: rng.below(300) }, () => frame(TYPES.ping, 0, 0, noise(rng, 8)))),
   (rng) => frame(TYPES.ping, 0, rng.below(2), noise(rng, rng.below(12))),
   (rng, stream) =>
-    frame(TYPES.window, 0, pick(rng, [0, stream]), pick(rng, [Buffer.alloc(4), Buffer.from([0x7f, 255, 255, 255]), noise(rng, 3)])),
+    frame(
+      TYPES.window,
+      0,
+      pick(rng, [0, stream]),
+      pick(rng, [Buffer.alloc(4), Buffer.from([0x7f, 255, 255, 255]), noise(rng, 3)]),
+    ),
   // Many streams that are opened and reset.
   (rng, stream, host) =>
     Buffer.concat(
       Array.from({ length: rng.below(100) }, (_, at) =>
-        Buffer.concat([headers(stream + 2 * at, request(host)), frame(TYPES.reset, 0, stream + 2 * at, Buffer.alloc(4))]),
+        Buffer.concat([
+          headers(stream + 2 * at, request(host)),
+          frame(TYPES.reset, 0, stream + 2 * at, Buffer.alloc(4)),
+        ]),
       ),
     ),
   (rng, stream) => frame(TYPES.reset, 0, pick(rng, [0, stream]), noise(rng, pick(rng, [3, 4]))),
@@ -85,7 +110,11 @@ function brokenHeaders(rng: Rng, host: string): Headers {
     () => [...sound, ['x-long', 'y'.repeat(16_000)]],
     () => [...sound, ...Array.from({ length: 400 }, (_, at): [string, string] => [`x-${at}`, 'y'])],
     () => sound.map(([name, value]) => [name, name === ':authority' ? 'evil.example.com' : value]),
-    () => sound.map(([name, value]) => [name, name === ':path' ? pick(rng, ['', '*', 'version', '/%00', '/../', '/\xff']) : value]),
+    () =>
+      sound.map(([name, value]) => [
+        name,
+        name === ':path' ? pick(rng, ['', '*', 'version', '/%00', '/../', '/\xff']) : value,
+      ]),
     () => sound.map(([name, value]) => [name, name === ':method' ? pick(rng, ['', 'CONNECT', 'get', 'G T']) : value]),
     () => [...sound, ['content-length', pick(rng, ['-1', 'x', '5', '99999999999999999999'])]],
   ])();

@@ -1,4 +1,5 @@
-// Generates objects with one empty field, for every field of every kind. Tests use them as typical incomplete manifests.
+// Generates objects with one empty field, for every field of every kind. Tests use them as typical incomplete
+// manifests.
 
 import { kinds } from '../../api/registry.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -38,14 +39,16 @@ export function* sparseObjects(): Generator<Sparse> {
 }
 
 function* fieldsOf(struct: StructSchema, path: Path, depth: number, around: readonly string[]): Generator<Field> {
-  for (const { name, value } of Object.values(struct.fields)) yield* fieldsAt([...path, name], value, depth, [...around, struct.name]);
+  for (const { name, value } of Object.values(struct.fields))
+    yield* fieldsAt([...path, name], value, depth, [...around, struct.name]);
 }
 
 function* fieldsAt(path: Path, value: ValueSchema, depth: number, around: readonly string[]): Generator<Field> {
   yield { path, value };
   if (value.form === 'scalar' || depth === 0) return;
   if (value.form !== 'struct') yield* fieldsAt([...path, value.form === 'list' ? 0 : 'a'], value.item, depth, around);
-  else if (!around.includes(value.struct.name) && !SHARED.has(value.struct.name)) yield* fieldsOf(value.struct, path, depth - 1, around);
+  else if (!around.includes(value.struct.name) && !SHARED.has(value.struct.name))
+    yield* fieldsOf(value.struct, path, depth - 1, around);
 }
 
 function emptyValuesOf(value: ValueSchema): readonly unknown[] {
@@ -57,7 +60,11 @@ function emptyValuesOf(value: ValueSchema): readonly unknown[] {
     case 'map':
       return [{ '': value.item.form === 'struct' ? {} : '' }];
     case 'scalar':
-      return value.scalar === 'string' || value.scalar === 'bytes' ? [''] : value.scalar === 'bool' ? [false] : [0, '', -1];
+      return value.scalar === 'string' || value.scalar === 'bytes'
+        ? ['']
+        : value.scalar === 'bool'
+          ? [false]
+          : [0, '', -1];
   }
 }
 

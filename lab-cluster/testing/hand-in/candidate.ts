@@ -23,5 +23,14 @@ export function handInOf(lab: HostedLab, step: string): string {
     return { task: name, ...(text !== undefined && { work: readWork(text) }) };
   });
   const seen = tasks.map(({ results = [] }) => seenText(results));
-  return writeHandIn({ name: 'Learner 4', savedMs: Math.floor(lab.platform.dateMs()), step, seed, hints: 0, seen, files: {}, parts });
+  return writeHandIn({
+    name: 'Learner 4',
+    savedMs: Math.floor(lab.platform.dateMs()),
+    step,
+    seed,
+    hints: 0,
+    seen,
+    files: {},
+    parts,
+  });
 }

@@ -1,5 +1,5 @@
-// The program of `npm run tool -- hand-ins`: `record FOLDER [--slice]` solves steps in the real lab, and `grade FOLDER` prints a line for
-// each file.
+// The program of `npm run tool -- hand-ins`: `record FOLDER [--slice]` solves steps in the real lab, and `grade FOLDER`
+// prints a line for each file.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { materialOf } from '../../command/class/class-files.ts';
@@ -20,7 +20,8 @@ const STEPS = Object.entries({
   task: `inspect-with-crictl network-facts top-consumers install-operator crash-message drain-with-budget api-is-down full-service-names
     install-network install-metrics names-do-not-resolve one-node-without-names pod-is-forbidden second-container-fails
     service-without-answer remove-worker`,
-  lesson: 'node-failure desired-state configmaps-and-secrets volumes probes stateless-components kubelet sidecars security-contexts',
+  lesson:
+    'node-failure desired-state configmaps-and-secrets volumes probes stateless-components kubelet sidecars security-contexts',
   drill: 'database-restarts drain-does-not-end api-refuses app-stays-in-init hardened-app-crashes',
 }).flatMap(([kind, names]) => names.split(/\s+/).map((name) => `${kind}/${name}`));
 const MAX_WAITS = 120;
@@ -68,7 +69,8 @@ async function grade(): Promise<void> {
     const { step, grade: result, problem } = book.rows.at(-1) ?? {};
     if (result === undefined || result.isExact) console.log(`FAIL ${step}: ${problem ?? 'the replay is exact'}`);
     else {
-      const verdict = (result.claim ?? result).points < result.maxPoints ? 'FAIL' : result.claim ? 'claimed' : 'verified';
+      const verdict =
+        (result.claim ?? result).points < result.maxPoints ? 'FAIL' : result.claim ? 'claimed' : 'verified';
       console.log(`${verdict} ${step}: ${scoreText(result)}`);
     }
   }

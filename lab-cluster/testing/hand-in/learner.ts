@@ -74,12 +74,19 @@ export class Learner {
     return writeHandIn({ name: this.#name, savedMs, step, seed: 1, hints, seen: this.seen, files: {}, parts });
   }
 
-  async #openWindow({ afresh, imported }: { readonly afresh: boolean; readonly imported?: ImportedWork }): Promise<void> {
+  async #openWindow({
+    afresh,
+    imported,
+  }: {
+    readonly afresh: boolean;
+    readonly imported?: ImportedWork;
+  }): Promise<void> {
     const lists = this.#lists;
     const records: RecordFolder = {
       read: async (name) => lists.get(name) ?? [],
       async write(changes) {
-        for (const { name, from, values } of changes) lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
+        for (const { name, from, values } of changes)
+          lists.set(name, [...(lists.get(name) ?? []).slice(0, from), ...values]);
       },
       close: async () => {},
     };
@@ -102,7 +109,9 @@ export class Learner {
       path.startsWith('files/') ? [[path.slice(6), text] as const] : [],
     );
     for (const [path, text] of [...given, ...Object.entries(changed)])
-      await this.type(`mkdir -p "$(dirname ${path})"; base64 -d > ${path} <<END\n${btoa(toBytes(text)).replaceAll(/.{76}/g, '$&\n')}\nEND`);
+      await this.type(
+        `mkdir -p "$(dirname ${path})"; base64 -d > ${path} <<END\n${btoa(toBytes(text)).replaceAll(/.{76}/g, '$&\n')}\nEND`,
+      );
   }
 }
 
@@ -113,5 +122,6 @@ export async function typeIn(lab: HostedLab, script: string, ...keys: readonly s
   const text = script.includes('\n') ? `{\n${script.trimEnd()}\n}` : script;
   await lab.call('typeInTerminal', { terminal: 1, text, isScript: true }, TURN_MS);
   for (const each of keys) await lab.call('typeInTerminal', { terminal: 1, text: each }, TURN_MS);
-  for (let ms = 0; lines() === before && ms < COMMAND_LIMIT_MS && !lab.state.paused; ms += TURN_MS) await lab.platform.advance(TURN_MS);
+  for (let ms = 0; lines() === before && ms < COMMAND_LIMIT_MS && !lab.state.paused; ms += TURN_MS)
+    await lab.platform.advance(TURN_MS);
 }

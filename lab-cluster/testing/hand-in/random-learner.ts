@@ -1,4 +1,5 @@
-// Takes a learner through a lesson with seeded choices: solutions, listed mistakes, pauses, undos, skips, resets and reloads.
+// Takes a learner through a lesson with seeded choices: solutions, listed mistakes, pauses, undos, skips, resets and
+// reloads.
 import { createRng } from '../../base/sim/rng.ts';
 import type { LessonFolder, LessonTask } from '../../features/course/lesson.ts';
 import { givenCommands } from '../../features/course/submission.ts';
@@ -36,7 +37,13 @@ const MOVES = {
   reset: (learner) => learner.start(),
 } satisfies Readonly<Record<string, Move>>;
 
-const DECK = [...Object.keys(MOVES), 'err', 'err', 'undo', ...Array<string>(10).fill('solve')] as readonly (keyof typeof MOVES)[];
+const DECK = [
+  ...Object.keys(MOVES),
+  'err',
+  'err',
+  'undo',
+  ...Array<string>(10).fill('solve'),
+] as readonly (keyof typeof MOVES)[];
 
 /** `maxPauseSeconds`: how long the learner may read between two moves. */
 export async function randomLearner(folder: LessonFolder, seed: number, maxPauseSeconds = 10) {

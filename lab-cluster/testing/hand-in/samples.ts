@@ -16,7 +16,11 @@ export function sampleLesson(path: 'lessons/labels' | 'drills/stopped') {
 }
 
 export function sampleTask(name: string) {
-  return { name, file: read(`walkthroughs/exam-tasks/${name}.yaml`), samples: { 'fence.yaml': read('walkthroughs/samples/fence.yaml') } };
+  return {
+    name,
+    file: read(`walkthroughs/exam-tasks/${name}.yaml`),
+    samples: { 'fence.yaml': read('walkthroughs/samples/fence.yaml') },
+  };
 }
 
 /** For each task, a 1 or 0 for each goal. */
@@ -33,7 +37,13 @@ export function gradeWith(marks: string): Grade {
       const state = STATES[sign as keyof typeof STATES];
       return { title: `G${index}`, points: 1, earned: Number(sign === '+'), state, found: 'No pod.', actual: '0' };
     });
-    return { key: String(run + 1), title: 'T', isOptional: false, goals, ...(signs !== '.' && { place: { part: 0, run } }) };
+    return {
+      key: String(run + 1),
+      title: 'T',
+      isOptional: false,
+      goals,
+      ...(signs !== '.' && { place: { part: 0, run } }),
+    };
   });
   const score = { points: marks.split('+').length - 1, maxPoints: marks.replaceAll(' ', '').length };
   return { title: 'Work', kubernetes: ['Kubernetes 1.34'], tasks, ...score, isExact: true, notes: [] };

@@ -7,7 +7,16 @@ import { chartOfFiles } from '../../clients/helm/chart/load-chart.ts';
 import { renderChart } from '../../clients/helm/render/render-chart.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { CHART_FILE, type Exchange, probeAnswer, probeOf, readExchanges, scriptAnswers, scriptOf, WORK_FOLDER } from './answers.ts';
+import {
+  CHART_FILE,
+  type Exchange,
+  probeAnswer,
+  probeOf,
+  readExchanges,
+  scriptAnswers,
+  scriptOf,
+  WORK_FOLDER,
+} from './answers.ts';
 
 function recorded(name: string): readonly Exchange[] {
   return readExchanges(readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8'));
@@ -21,9 +30,15 @@ function differences(exchanges: readonly Exchange[], answers: readonly string[])
 
 function evaluate(pipeline: string): string {
   const texts = { 'Chart.yaml': CHART_FILE, 'templates/probe.yaml': probeOf(pipeline) };
-  const loaded = chartOfFiles(Object.entries(texts).map(([name, text]) => ({ name, text, path: `/probe/${name}`, offset: 0 })));
+  const loaded = chartOfFiles(
+    Object.entries(texts).map(([name, text]) => ({ name, text, path: `/probe/${name}`, offset: 0 })),
+  );
   if (!loaded.ok) return loaded.failure.message;
-  const options = { release: { name: 'probe', namespace: 'default' }, random: createRng(1, 'probe'), nowMs: Date.UTC(2026, 0, 1) };
+  const options = {
+    release: { name: 'probe', namespace: 'default' },
+    random: createRng(1, 'probe'),
+    nowMs: Date.UTC(2026, 0, 1),
+  };
   const { outputs, failures } = renderChart(loaded.chart, options);
   return probeAnswer(failures[0]?.message ?? outputs.get('probe/templates/probe.yaml') ?? '');
 }
@@ -40,10 +55,15 @@ describe('helm, compared with helm 4.2', () => {
     ).toEqual([]);
   });
 
-  it.each(['values.txt', 'schemas.txt', 'lint.txt', 'repositories.txt'])('prints the same for the commands in %s', (name) => {
-    const exchanges = recorded(name);
-    const { output } = new ScriptRunner(createCluster({ addons: false })).run(`export HOME=/workspace\n${scriptOf(exchanges)}`);
-    expect(exchanges.length).toBeGreaterThan(10);
-    expect(differences(exchanges, scriptAnswers(output.replaceAll('/workspace', WORK_FOLDER)))).toEqual([]);
-  });
+  it.each(['values.txt', 'schemas.txt', 'lint.txt', 'repositories.txt'])(
+    'prints the same for the commands in %s',
+    (name) => {
+      const exchanges = recorded(name);
+      const { output } = new ScriptRunner(createCluster({ addons: false })).run(
+        `export HOME=/workspace\n${scriptOf(exchanges)}`,
+      );
+      expect(exchanges.length).toBeGreaterThan(10);
+      expect(differences(exchanges, scriptAnswers(output.replaceAll('/workspace', WORK_FOLDER)))).toEqual([]);
+    },
+  );
 });

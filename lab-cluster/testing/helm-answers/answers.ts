@@ -1,5 +1,6 @@
-// The files with the answers of a real helm: a line that begins with `$ ` is a question, and the lines below it are the answer.
-// A question continues on lines that begin with `> `. In functions.txt it is a pipeline of a template, elsewhere a shell command.
+// The files with the answers of a real helm: a line that begins with `$ ` is a question, and the lines below it are the
+// answer. A question continues on lines that begin with `> `. In functions.txt it is a pipeline of a template,
+// elsewhere a shell command.
 
 export interface Exchange {
   readonly question: string;
@@ -45,6 +46,7 @@ export function scriptOf(exchanges: readonly Exchange[]): string {
 /** An answer ends with the exit code, unless that is 0. */
 export function scriptAnswers(output: string): readonly string[] {
   return [...output.matchAll(/(.*?)<<(\d+)>>\n/gs)].map(
-    ([, text = '', code]) => `${/(?:^|\n)$/.test(text) ? text : `${text} (no line break)\n`}${code === '0' ? '' : `[exit ${code}]\n`}`,
+    ([, text = '', code]) =>
+      `${/(?:^|\n)$/.test(text) ? text : `${text} (no line break)\n`}${code === '0' ? '' : `[exit ${code}]\n`}`,
   );
 }

@@ -1,6 +1,16 @@
-// Asks a real helm the questions in testdata/ again, and rewrites the answers. The simulated repository is served on loopback for it.
+// Asks a real helm the questions in testdata/ again, and rewrites the answers. The simulated repository is served on
+// loopback for it.
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -31,7 +41,9 @@ const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'helm-answers-')));
 function run(program: string, words: readonly string[], folder: string): Promise<string> {
   const path = [...(flags.helm === undefined ? [] : [dirname(resolve(flags.helm))]), process.env.PATH].join(delimiter);
   const env = { PATH: path, HOME: folder, KUBECONFIG: join(folder, 'none'), TZ: 'UTC', LC_ALL: 'C' };
-  return new Promise((done) => execFile(program, words, { cwd: folder, env }, (_, stdout, stderr) => done(stdout + stderr)));
+  return new Promise((done) =>
+    execFile(program, words, { cwd: folder, env }, (_, stdout, stderr) => done(stdout + stderr)),
+  );
 }
 
 async function askPipelines(exchanges: readonly Exchange[], folder: string): Promise<readonly string[]> {
@@ -40,14 +52,17 @@ async function askPipelines(exchanges: readonly Exchange[], folder: string): Pro
   const answers: string[] = [];
   for (const { question, answer } of exchanges) {
     writeFileSync(join(folder, 'templates', 'probe.yaml'), probeOf(question));
-    answers.push(flags.new === true && answer !== '' ? answer : probeAnswer(await run('helm', ['template', '.'], folder)));
+    answers.push(
+      flags.new === true && answer !== '' ? answer : probeAnswer(await run('helm', ['template', '.'], folder)),
+    );
   }
   return answers;
 }
 
 async function askCommands(exchanges: readonly Exchange[], folder: string): Promise<readonly string[]> {
   const served = mkdtempSync(join(scratch, 'served-'));
-  for (const chart of chartsAt(LAB_REPOSITORY) ?? []) writeFileSync(join(served, archiveNameOf(chart)), packChart(chart, 0));
+  for (const chart of chartsAt(LAB_REPOSITORY) ?? [])
+    writeFileSync(join(served, archiveNameOf(chart)), packChart(chart, 0));
   await run('helm', ['repo', 'index', '.'], served);
   const server = createServer(({ url = '' }, response) => {
     const file = join(served, basename(url));
@@ -65,8 +80,14 @@ async function askCommands(exchanges: readonly Exchange[], folder: string): Prom
 async function record(): Promise<void> {
   for (const name of positionals.length > 0 ? positionals : readdirSync(FOLDER)) {
     const exchanges = readExchanges(readFileSync(join(FOLDER, name), 'utf8'));
-    const answers = await (name === 'functions.txt' ? askPipelines : askCommands)(exchanges, mkdtempSync(join(scratch, 'work-')));
-    writeFileSync(join(FOLDER, name), exchangesText(exchanges.map(({ question }, at) => ({ question, answer: answers[at] ?? '' }))));
+    const answers = await (name === 'functions.txt' ? askPipelines : askCommands)(
+      exchanges,
+      mkdtempSync(join(scratch, 'work-')),
+    );
+    writeFileSync(
+      join(FOLDER, name),
+      exchangesText(exchanges.map(({ question }, at) => ({ question, answer: answers[at] ?? '' }))),
+    );
     console.log(`${name}: ${answers.length} answers`);
   }
 }

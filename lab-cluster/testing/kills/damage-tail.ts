@@ -1,4 +1,5 @@
-// Damages the end of a state file as a power failure can: a batch whose flush has not finished is cut off, or has a wrong bit.
+// Damages the end of a state file as a power failure can: a batch whose flush has not finished is cut off, or has a
+// wrong bit.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeLine, encodeBatch, type StateRecord } from '../../host/node/disk/state-format.ts';
 import type { SavedKey } from '../../host/state-sum.ts';
@@ -9,16 +10,22 @@ import type { KnownObjects, NumberedObject } from './known-objects.ts';
 const OWN_KEYS = '/registry/configmaps/default/client-';
 
 /**
- * A killed process leaves all that it wrote, with or without a flush. So this damages the last batch if no client has seen its changes.
- * Otherwise it adds the next batch, as if that had been under way. Returns which of the two it did.
+ * A killed process leaves all that it wrote, with or without a flush. So this damages the last batch if no client has
+ * seen its changes. Otherwise it adds the next batch, as if that had been under way. Returns which of the two it did.
  */
-export function damageTail(file: string, how: 'torn' | 'flipped', known: KnownObjects, rng: Rng): 'written' | 'added' | undefined {
+export function damageTail(
+  file: string,
+  how: 'torn' | 'flipped',
+  known: KnownObjects,
+  rng: Rng,
+): 'written' | 'added' | undefined {
   const content = readFileSync(file);
   const batch: { readonly offset: number; readonly record: StateRecord }[] = [];
   for (const { offset, bytes } of [...linesOfFile(file)].slice(1).reverse()) {
     const record = decodeLine(bytes) as StateRecord | undefined;
     // The kill has torn the file itself.
-    if (record === undefined || (batch.length === 0 && (record.more === true || content.at(-1) !== 0x0a))) return undefined;
+    if (record === undefined || (batch.length === 0 && (record.more === true || content.at(-1) !== 0x0a)))
+      return undefined;
     if (record.batch !== (batch[0]?.record ?? record).batch) break;
     batch.unshift({ offset, record });
   }
@@ -32,7 +39,8 @@ export function damageTail(file: string, how: 'torn' | 'flipped', known: KnownOb
   const at = 1 + rng.below(tail.length - 2);
   if (how === 'flipped') tail.writeUInt8(tail.readUInt8(at) ^ (1 << rng.below(8)), at);
   else if (rng.below(3) === 0) tail.fill(0, at);
-  const length = how === 'torn' && tail[at] !== 0 ? at - (tail[at] === 0x0a || tail[at - 1] === 0x0a ? 2 : 0) : tail.length;
+  const length =
+    how === 'torn' && tail[at] !== 0 ? at - (tail[at] === 0x0a || tail[at - 1] === 0x0a ? 2 : 0) : tail.length;
   writeFileSync(file, Buffer.concat([intact, tail.subarray(0, length)]));
   return isUnseen ? 'written' : 'added';
 }

@@ -1,4 +1,5 @@
-// Kills one target again and again while clients write. After each start, compares its objects with the answers that the clients got.
+// Kills one target again and again while clients write. After each start, compares its objects with the answers that
+// the clients got.
 import { cpSync, existsSync, mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -127,7 +128,9 @@ export class KillRun {
     const { known } = this;
     for (;;) {
       const name = `${owner}-${this.#rng.below(NAMES_A_CLIENT)}`;
-      const method = known.of(name).present ? ((['PUT', 'PATCH', 'PATCH', 'DELETE'] as const)[this.#rng.below(4)] ?? 'PUT') : 'POST';
+      const method = known.of(name).present
+        ? ((['PUT', 'PATCH', 'PATCH', 'DELETE'] as const)[this.#rng.below(4)] ?? 'PUT')
+        : 'POST';
       const change = String(known.sent(name, method !== 'DELETE'));
       const data = { change, copy: change, text: textOf(Number(change), length) };
       const body = method === 'PATCH' ? { data } : { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data };
@@ -144,6 +147,8 @@ export class KillRun {
 function objectsIn(file: string): Map<string, unknown> {
   const keys = readStateFile(file)?.state.etcd.keys ?? [];
   return new Map(
-    keys.filter(({ key }) => /^\/registry\/configmaps\/.*(?<!\/kube-root-ca\.crt)$/.test(key)).map(({ key, value }) => [key, value]),
+    keys
+      .filter(({ key }) => /^\/registry\/configmaps\/.*(?<!\/kube-root-ca\.crt)$/.test(key))
+      .map(({ key, value }) => [key, value]),
   );
 }

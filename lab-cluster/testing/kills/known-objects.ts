@@ -48,10 +48,14 @@ export class KnownObjects {
     if (change === known.pending.change) known.isPendingSeen = true;
   }
 
-  /** Compares the known objects with those of the server, then accepts the server's state as known. Returns the faults. */
+  /**
+   * Compares the known objects with those of the server, then accepts the server's state as known. Returns the faults.
+   */
   compare(objects: readonly NumberedObject[]): readonly string[] {
     const found = new Map(objects.map((object) => [object.metadata.name ?? '', object]));
-    const faults = [...found.keys()].filter((name) => !this.#known.has(name)).map((name) => `${name}: no client created it`);
+    const faults = [...found.keys()]
+      .filter((name) => !this.#known.has(name))
+      .map((name) => `${name}: no client created it`);
     for (const [name, known] of this.#known) {
       const object = found.get(name);
       const fault = faultOf(known, object);
@@ -79,7 +83,10 @@ export function textOf(change: number, length: number): string {
   return `${change} `.repeat(Math.ceil(length / `${change} `.length));
 }
 
-function isAfter({ change, present }: { readonly change: number; readonly present: boolean }, object: NumberedObject | undefined): boolean {
+function isAfter(
+  { change, present }: { readonly change: number; readonly present: boolean },
+  object: NumberedObject | undefined,
+): boolean {
   return present ? object !== undefined && Number(object.data.change) === change : object === undefined;
 }
 
@@ -88,11 +95,13 @@ function faultOf(known: Known, object: NumberedObject | undefined): string | und
   const is = object === undefined ? 'absent' : `at change ${object.data.change}`;
   if (
     object !== undefined &&
-    (object.data.copy !== object.data.change || object.data.text !== textOf(Number(object.data.change), object.data.text.length))
+    (object.data.copy !== object.data.change ||
+      object.data.text !== textOf(Number(object.data.change), object.data.text.length))
   )
     return `change ${object.data.change} is incomplete`;
   if (pending !== undefined && isAfter(pending, object)) return undefined;
-  if (pending !== undefined && isPendingSeen) return `a watch reported change ${pending.change}, but the object is ${is}`;
+  if (pending !== undefined && isPendingSeen)
+    return `a watch reported change ${pending.change}, but the object is ${is}`;
   if (!isAfter({ change, present }, object))
     return `change ${change} was confirmed (${present ? 'written' : 'deleted'}), but the object is ${is}`;
   if (object !== undefined && object.metadata.resourceVersion !== resourceVersion)

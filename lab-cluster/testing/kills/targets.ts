@@ -12,7 +12,9 @@ import { connectionsOf, endServe, startServe } from '../fixtures/serve-process.t
 import type { NumberedObject } from './known-objects.ts';
 
 /** Rejects when the cluster was killed before its answer. */
-export type Send = (request: Pick<ApiRequest, 'method' | 'path' | 'body'>) => Promise<{ readonly code: number; readonly body: unknown }>;
+export type Send = (
+  request: Pick<ApiRequest, 'method' | 'path' | 'body'>,
+) => Promise<{ readonly code: number; readonly body: unknown }>;
 
 export interface Started {
   /** A client of its own. */
@@ -30,8 +32,10 @@ export interface Starting {
 
 export interface Target {
   readonly name: string;
-  /** `overHttps`: clients of a worker use its port, like a stock kubectl. Otherwise they send messages, like Apply.
-   * A kill then ends the worker's whole process, like a crash of the extension host. Otherwise it ends only the thread. */
+  /**
+   * `overHttps`: clients of a worker use its port, like a stock kubectl. Otherwise they send messages, like Apply.
+   * A kill then ends the worker's whole process, like a crash of the extension host. Otherwise it ends only the thread.
+   */
   start(dir: string, options: { readonly overHttps: boolean }): Starting;
 }
 
@@ -44,7 +48,11 @@ export function serveTarget(dist: string, members: number): Target {
       const flags = existsSync(path.join(dir, 'state.jsonl'))
         ? []
         : ['--nodes', '1', ...(members > 1 ? ['--etcd-members', String(members)] : [])];
-      const server = startServe(path.join(dist, 'serve/kubelab.cjs'), ['--data', dir, ...flags], (spawned) => (child = spawned));
+      const server = startServe(
+        path.join(dist, 'serve/kubelab.cjs'),
+        ['--data', dir, ...flags],
+        (spawned) => (child = spawned),
+      );
       return {
         started: server.then((ready) => httpsClients(() => ready.connect(), clients)),
         async kill() {
@@ -61,18 +69,29 @@ export function workerTarget(dist: string, members: number): Target {
     name: `the extension's worker, ${membersText(members)}`,
     start(dir, { overHttps }) {
       const clients: Client[] = [];
-      // The lock of a killed thread names this process, which still runs. Only a thread of the same process may take it over.
+      // The lock of a killed thread names this process, which still runs. Only a thread of the same process may take it
+      // over.
       const lock = path.join(dir, 'holder.pid');
-      if (overHttps && existsSync(lock) && Number.parseInt(readFileSync(lock, 'utf8'), 10) === process.pid) rmSync(lock);
-      const { worker, post, end } = (overHttps ? inProcess : inThread)([path.join(dist, 'host/worker.cjs'), path.join(dir, 'compiled.v8')]);
+      if (overHttps && existsSync(lock) && Number.parseInt(readFileSync(lock, 'utf8'), 10) === process.pid)
+        rmSync(lock);
+      const { worker, post, end } = (overHttps ? inProcess : inThread)([
+        path.join(dist, 'host/worker.cjs'),
+        path.join(dir, 'compiled.v8'),
+      ]);
       const calls = new LabCalls(post);
       worker.on('message', (message: LabMessage) => calls.take(message));
-      const ended = new Promise<never>((_, reject) => worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))));
+      const ended = new Promise<never>((_, reject) =>
+        worker.on('error', reject).on('exit', () => reject(new Error('the worker ended'))),
+      );
       const call: LabCalls['call'] = (method, params) => Promise.race([calls.call(method, params), ended]);
       const start = async (): Promise<Started> => {
         const kept = await call('keep', { dir, holder: 'kills' });
         if (kept.outcome !== 'kept') throw new Error(kept.problem);
-        const { failure } = await call('start', { workers: 1, timeOfDay: true, ...(members > 1 && { etcdMembers: members }) });
+        const { failure } = await call('start', {
+          workers: 1,
+          timeOfDay: true,
+          ...(members > 1 && { etcdMembers: members }),
+        });
         if (failure !== '') throw new Error(failure);
         const hasNamedDamage = kept.damagedFile !== undefined && existsSync(kept.damagedFile);
         if (overHttps) {
@@ -120,7 +139,11 @@ const LOADER = `const { existsSync, readFileSync, renameSync, writeFileSync } = 
   });`;
 
 function inThread(files: Files): Hosted {
-  const worker = new Worker(LOADER, { eval: true, workerData: files, resourceLimits: { maxYoungGenerationSizeMb: 64 } });
+  const worker = new Worker(LOADER, {
+    eval: true,
+    workerData: files,
+    resourceLimits: { maxYoungGenerationSizeMb: 64 },
+  });
   return { worker, post: (call) => worker.postMessage(call), end: () => worker.terminate() };
 }
 
@@ -129,7 +152,9 @@ function inProcess(files: Files): Hosted {
   const program = `const worker = new (require('node:worker_threads').Worker)(process.argv[1], { eval: true, workerData: process.argv.slice(2) });
     worker.on('message', (message) => process.send(message));
     process.on('message', (call) => worker.postMessage(call)).on('disconnect', () => process.exit());`;
-  const child = spawn(process.execPath, ['-e', program, LOADER, ...files], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+  const child = spawn(process.execPath, ['-e', program, LOADER, ...files], {
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
   return { worker: child, post: (call) => void child.send(call), end: () => endServe(child, 'SIGKILL') };
 }
 
@@ -149,7 +174,12 @@ function httpsClients(connect: () => Client, opened: Client[]): Started {
       const client = open();
       return async (request) => {
         const body = request.body === undefined ? null : JSON.stringify(request.body);
-        const answer = await client.request({ method: request.method, path: request.path, headers: headersOf(request), body });
+        const answer = await client.request({
+          method: request.method,
+          path: request.path,
+          headers: headersOf(request),
+          body,
+        });
         return { code: answer.statusCode, body: await answer.body.json() };
       };
     },

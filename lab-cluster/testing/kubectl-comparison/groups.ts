@@ -1,9 +1,9 @@
 // Reads the groups of kubectl commands in this folder, and the answers of a stock kubectl in testdata/.
 //
-// To add commands, write them into a file `GROUP.yaml` here. Then run `npm run tool -- kubectl --record --only GROUP`, which needs a stock
-// kubectl of its minor and bash. It writes `testdata/GROUP.txt` and prints where our kubectl differs. The tests compare with that file, so they
-// need no kubectl. Record again after a change of the cluster's history, too, because the answers hold its random names.
-// A command may reach no server but the group's cluster.
+// To add commands, write them into a file `GROUP.yaml` here. Then run `npm run tool -- kubectl --record --only GROUP`,
+// which needs a stock kubectl of its minor and bash. It writes `testdata/GROUP.txt` and prints where our kubectl
+// differs. The tests compare with that file, so they need no kubectl. Record again after a change of the cluster's
+// history, too, because the answers hold its random names. A command may reach no server but the group's cluster.
 import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -45,7 +45,9 @@ export interface RecordedAnswer {
 }
 
 const FOLDER = 'lab-cluster/testing/kubectl-comparison';
-const headerOf = (minor: string): string => `# Answers of a stock kubectl ${minor}, written by \`npm run tool -- kubectl --record\`.
+const headerOf = (
+  minor: string,
+): string => `# Answers of a stock kubectl ${minor}, written by \`npm run tool -- kubectl --record\`.
 # $ command, ~ masked parts, | standard output, ! standard error, \\ the line above has no line break, ? exit code`;
 
 export function listGroups(): readonly string[] {
@@ -56,7 +58,10 @@ export function listGroups(): readonly string[] {
 }
 
 export function readGroup(name: string): Group {
-  const written = parse(readFileSync(path.join(FOLDER, `${name}.yaml`), 'utf8')) as Omit<Group, 'commands' | 'kubernetes'> & {
+  const written = parse(readFileSync(path.join(FOLDER, `${name}.yaml`), 'utf8')) as Omit<
+    Group,
+    'commands' | 'kubernetes'
+  > & {
     commands: string;
   };
   const lines = written.commands.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#'));
@@ -79,7 +84,9 @@ export function readRecording(name: string): Recording {
 
 export function writeRecording(name: string, { dateMs, answers }: Recording): void {
   const sections = answers.map(({ command, masks, transcript }) =>
-    [`$ ${command}`, masks.length === 0 ? '' : `~ ${masks.join(' ')}`, transcript].filter((part) => part !== '').join('\n'),
+    [`$ ${command}`, masks.length === 0 ? '' : `~ ${masks.join(' ')}`, transcript]
+      .filter((part) => part !== '')
+      .join('\n'),
   );
   writeFileSync(
     recordingFile(name),

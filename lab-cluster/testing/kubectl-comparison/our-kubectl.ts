@@ -34,7 +34,10 @@ export function runOurKubectl(group: Group, dateMs: number): readonly OurAnswer[
     cluster.runUntil(startUs);
     const result = runner.run(text, COMMAND_LIMIT_MS);
     // This note follows the real error, which must still match.
-    const transcript = transcriptOf({ ...result, stderr: result.stderr.replace(/^kubelab: if \S+ is a plugin .*\n/gm, '') });
+    const transcript = transcriptOf({
+      ...result,
+      stderr: result.stderr.replace(/^kubelab: if \S+ is a plugin .*\n/gm, ''),
+    });
     const endUs = cluster.nowUs;
     cluster.runToIdle(group.settleSeconds * SECOND_US);
     return { transcript, startUs, endUs };

@@ -20,7 +20,9 @@ async function recordGroup(name: string): Promise<number> {
   const group = readGroup(name);
   const minor = group.kubernetes;
   const binary = [findKubectl(minor), findAnyKubectl()].find(
-    (file) => file !== undefined && spawnSync(file, ['version', '--client'], { encoding: 'utf8' }).stdout.includes(`v${minor}.`),
+    (file) =>
+      file !== undefined &&
+      spawnSync(file, ['version', '--client'], { encoding: 'utf8' }).stdout.includes(`v${minor}.`),
   );
   if (binary === undefined) {
     console.error(`There is no kubectl ${minor} in PATH, and no kubectl.${minor} in KUBECTL_DIR.`);
@@ -41,13 +43,17 @@ async function recordGroup(name: string): Promise<number> {
       answers.push({ command: text, masks, transcript });
       counts[own === transcript ? 'equal' : reason === undefined ? 'other' : 'known']++;
       if (own !== transcript && reason === undefined)
-        console.log([`DIFFERS ${text}`, ...shown('ours ', own, transcript), ...shown('stock', transcript, own)].join('\n'));
+        console.log(
+          [`DIFFERS ${text}`, ...shown('ours ', own, transcript), ...shown('stock', transcript, own)].join('\n'),
+        );
     }
   } finally {
     await stock.stop();
   }
   writeRecording(name, { dateMs, answers });
-  console.log(`${name}: ${counts.equal} of ${answers.length} equal, ${counts.known} known differences, ${counts.other} others`);
+  console.log(
+    `${name}: ${counts.equal} of ${answers.length} equal, ${counts.known} known differences, ${counts.other} others`,
+  );
   return counts.other;
 }
 

@@ -1,4 +1,5 @@
-// Runs commands with bash and a stock kubectl against a cluster of their own, whose time passes only while that kubectl waits for it.
+// Runs commands with bash and a stock kubectl against a cluster of their own, whose time passes only while that kubectl
+// waits for it.
 import { spawn } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +15,10 @@ import { transcriptOf } from './transcript.ts';
 const COMMAND_LIMIT_MS = 60_000;
 const TICK_MS = 4;
 
-/** Names the kubeconfig in every call, except where a command tests the variable. The flag must not stand before an unknown command. */
+/**
+ * Names the kubeconfig in every call, except where a command tests the variable. The flag must not stand before an
+ * unknown command.
+ */
 const KUBECTL_FUNCTION = `kubectl() {
   if [[ -n $KUBECONFIG && $1 == config ]]; then "$STOCK" "$@"
   elif [[ $# == 0 || $1 == -* ]]; then "$STOCK" --kubeconfig="$HOME/.kube/config" "$@"
@@ -49,7 +53,10 @@ export class StockKubectl {
     rmSync(this.#home, { recursive: true, force: true });
   }
 
-  /** Runs the command at the same virtual time as our kubectl did. Returns its transcript, with the paths of the simulated computer. */
+  /**
+   * Runs the command at the same virtual time as our kubectl did. Returns its transcript, with the paths of the
+   * simulated computer.
+   */
   async run(command: string, { startUs, endUs }: OurAnswer): Promise<string> {
     if (this.#serving === undefined) throw new Error('the server did not start');
     const { server } = this.#serving;
@@ -57,7 +64,14 @@ export class StockKubectl {
     const child = spawn('bash', ['-c', `${KUBECTL_FUNCTION}\n${command}`], {
       cwd: this.#folder,
       // Without KUBERNETES_MASTER, a kubeconfig that names no server would lead to localhost:8080.
-      env: { PATH: process.env['PATH'], HOME: this.#home, TZ: 'UTC', LC_ALL: 'C', STOCK: this.#binary, KUBERNETES_MASTER: server },
+      env: {
+        PATH: process.env['PATH'],
+        HOME: this.#home,
+        TZ: 'UTC',
+        LC_ALL: 'C',
+        STOCK: this.#binary,
+        KUBERNETES_MASTER: server,
+      },
       timeout: COMMAND_LIMIT_MS,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -75,7 +89,10 @@ export class StockKubectl {
       .replaceAll(this.#home, '/root');
   }
 
-  /** A request gets the time for its answer. A kubectl that stays silent waits for a change, so time passes up to the end of our run. */
+  /**
+   * A request gets the time for its answer. A kubectl that stays silent waits for a change, so time passes up to the
+   * end of our run.
+   */
   #passTime(endUs: number): NodeJS.Timeout {
     const cluster = this.#cluster;
     let seen = cluster.inputs.length;
@@ -85,7 +102,18 @@ export class StockKubectl {
       quietTicks = cluster.inputs.length === seen ? quietTicks + 1 : 0;
       seen = cluster.inputs.length;
       const isBehind = cluster.nowUs < endUs;
-      const ms = quietTicks < 0 ? 0 : quietTicks < 5 ? TICK_MS : quietTicks < 80 ? 0 : isBehind ? 100 : quietTicks < 750 ? 0 : TICK_MS;
+      const ms =
+        quietTicks < 0
+          ? 0
+          : quietTicks < 5
+            ? TICK_MS
+            : quietTicks < 80
+              ? 0
+              : isBehind
+                ? 100
+                : quietTicks < 750
+                  ? 0
+                  : TICK_MS;
       cluster.runUntil(cluster.nowUs + ms * 1000);
     }, TICK_MS);
   }

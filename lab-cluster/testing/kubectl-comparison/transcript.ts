@@ -5,7 +5,10 @@ export interface Printed {
   readonly exitCode: number;
 }
 
-/** What may differ between two clusters that got the same commands from two programs. An answer gets only the masks that it needs. */
+/**
+ * What may differ between two clusters that got the same commands from two programs. An answer gets only the masks that
+ * it needs.
+ */
 const MASKS: Readonly<Record<string, readonly [RegExp, string]>> = {
   uid: [/[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, 'UID'],
   time: [/\d{4}-\d\d-\d\dT[\d:.]+Z|\w{3}, \d\d \w{3} \d{4} [\d:]+ \+0000/g, 'TIME'],

@@ -42,9 +42,15 @@ export const changeSteps: readonly Step[] = [
   ok('apply --server-side --field-manager=other --force-conflicts -f -', /^configmap\/applied serverside-applied$/m, {
     input: configMap('owned'),
   }),
-  fails('apply --server-side -f -', /Apply failed with 1 conflict: conflict with "other": \.data\.key/, { input: configMap('four') }),
-  ok('apply --server-side --force-conflicts -f -', /^configmap\/applied serverside-applied$/m, { input: configMap('four') }),
-  fails('apply --server-side --field-manager=third -f -', /conflict with "kubectl": \.data\.key/, { input: configMap('five') }),
+  fails('apply --server-side -f -', /Apply failed with 1 conflict: conflict with "other": \.data\.key/, {
+    input: configMap('four'),
+  }),
+  ok('apply --server-side --force-conflicts -f -', /^configmap\/applied serverside-applied$/m, {
+    input: configMap('four'),
+  }),
+  fails('apply --server-side --field-manager=third -f -', /conflict with "kubectl": \.data\.key/, {
+    input: configMap('five'),
+  }),
   ok("get cm applied -n shop -o jsonpath='{.data.key}'", /^four$/),
   ok('apply -f -', /^deployment\.apps\/api created$/m, { input: deployment('nginx:1.26') }),
   ok('rollout status deploy/api -n shop --timeout=60s', /successfully rolled out/),
@@ -57,8 +63,12 @@ export const changeSteps: readonly Step[] = [
       input: broken,
     },
   ),
-  fails('apply -f -', /strict decoding error: unknown field "spec\.replica"/, { input: `${deployment('nginx')}  replica: 3\n` }),
-  ok('apply --validate=false -f -', /^deployment\.apps\/api configured$/m, { input: `${deployment('nginx:1.27')}  replica: 3\n` }),
+  fails('apply -f -', /strict decoding error: unknown field "spec\.replica"/, {
+    input: `${deployment('nginx')}  replica: 3\n`,
+  }),
+  ok('apply --validate=false -f -', /^deployment\.apps\/api configured$/m, {
+    input: `${deployment('nginx:1.27')}  replica: 3\n`,
+  }),
   fails('apply --validate=false -f -', /no matches for kind "Nosuch" in version "v1"/, {
     input: 'apiVersion: v1\nkind: Nosuch\nmetadata: {name: x}\n',
   }),
@@ -80,10 +90,19 @@ export const changeSteps: readonly Step[] = [
   ok('rollout status deploy/api -n shop --timeout=60s', /successfully rolled out/),
   ok('scale deploy/api -n shop --replicas=3', /^deployment\.apps\/api scaled$/m),
   fails('scale deploy/api -n shop --current-replicas=7 --replicas=1', /Expected replicas to be 7, was 3/),
-  ok("wait deploy/api -n shop --for=jsonpath='{.status.readyReplicas}'=3 --timeout=60s", /^deployment\.apps\/api condition met$/m),
+  ok(
+    "wait deploy/api -n shop --for=jsonpath='{.status.readyReplicas}'=3 --timeout=60s",
+    /^deployment\.apps\/api condition met$/m,
+  ),
   ok('wait deploy/api -n shop --for=condition=Available=True --timeout=60s', /condition met/),
-  fails('wait deploy/api -n shop --for=condition=Nosuch --timeout=1s', /timed out waiting for the condition on deployments\/api/),
-  ok('autoscale deployment api -n shop --min=2 --max=5 --cpu-percent=80', /^horizontalpodautoscaler\.autoscaling\/api autoscaled$/m),
+  fails(
+    'wait deploy/api -n shop --for=condition=Nosuch --timeout=1s',
+    /timed out waiting for the condition on deployments\/api/,
+  ),
+  ok(
+    'autoscale deployment api -n shop --min=2 --max=5 --cpu-percent=80',
+    /^horizontalpodautoscaler\.autoscaling\/api autoscaled$/m,
+  ),
   ok('get hpa -n shop', [
     /^NAME +REFERENCE +TARGETS +MINPODS +MAXPODS +REPLICAS +AGE$/m,
     /^api +Deployment\/api +(cpu: )?<unknown>\/80% +2 +5 /m,
@@ -93,7 +112,10 @@ export const changeSteps: readonly Step[] = [
   ok('set env deploy/api MODE=fast -n shop', /^deployment\.apps\/api env updated$/m),
   ok('set env deploy/api --list -n shop', /^MODE=fast$/m),
   ok('set env deploy/api --from=configmap/settings -n shop', /env updated/),
-  ok('set resources deploy/api -n shop --requests=cpu=50m,memory=32Mi --limits=memory=64Mi', /resource requirements updated/),
+  ok(
+    'set resources deploy/api -n shop --requests=cpu=50m,memory=32Mi --limits=memory=64Mi',
+    /resource requirements updated/,
+  ),
   ok('set serviceaccount deploy/api robot -n shop', /serviceaccount updated/),
   ok('set selector svc/front app=web -n shop', /^service\/front selector updated$/m),
   ok('set subject rolebinding robot-reads --user=jane -n shop', /subjects updated/),
@@ -112,7 +134,10 @@ export const changeSteps: readonly Step[] = [
   ),
   ok(`patch deploy api -n shop -p '{"spec":{"replicas":3}}'`, /^deployment\.apps\/api patched/m),
   ok(`patch cm applied -n shop --type=merge -p '{"data":{"key":null,"new":"yes"}}'`, /^configmap\/applied patched$/m),
-  ok(`patch cm applied -n shop --type=json -p '[{"op":"replace","path":"/data/new","value":"no"}]'`, /^configmap\/applied patched$/m),
+  ok(
+    `patch cm applied -n shop --type=json -p '[{"op":"replace","path":"/data/new","value":"no"}]'`,
+    /^configmap\/applied patched$/m,
+  ),
   ok(
     `patch cm applied -n shop --type=json -p '[{"op":"replace","path":"/data/new","value":"no"}]'`,
     /^configmap\/applied patched \(no change\)$/m,
@@ -138,7 +163,9 @@ export const changeSteps: readonly Step[] = [
   ok('edit cm applied -n shop', /Edit cancelled, no changes made\./, { env: { KUBE_EDITOR: 'true' } }),
   ok("get cm applied -n shop -o jsonpath='{.data}'", /\{"newer":"no"\}/),
   ok('replace -f -', /^configmap\/applied replaced$/m, { input: configMap('six') }),
-  ok('replace --force -f -', [/configmap "applied" deleted/, /^configmap\/applied replaced$/m], { input: configMap('seven') }),
+  ok('replace --force -f -', [/configmap "applied" deleted/, /^configmap\/applied replaced$/m], {
+    input: configMap('seven'),
+  }),
   fails('replace -f -', /configmaps "nosuch" not found/, {
     input: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: nosuch, namespace: shop}\n',
   }),
@@ -152,6 +179,8 @@ export const changeSteps: readonly Step[] = [
   fails('create -f -', /error: resource name may not be empty|name or generateName is required/, {
     input: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {}\n',
   }),
-  ok('create -f -', /^configmap\/made-\w{5} created$/m, { input: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {generateName: made-}\n' }),
+  ok('create -f -', /^configmap\/made-\w{5} created$/m, {
+    input: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {generateName: made-}\n',
+  }),
   ok('auth reconcile -f $DIR/role.yaml', /role\.rbac\.authorization\.k8s\.io\/reconciled reconciled/),
 ];

@@ -17,7 +17,10 @@ export const clusterSteps: readonly Step[] = [
     /^pods +po +v1 +true +Pod$/m,
     /^deployments +deploy +apps\/v1 +true +Deployment$/m,
   ]),
-  ok('api-resources -o wide', /^pods +po +v1 +true +Pod +create,delete,deletecollection,get,list,patch,update,watch +all$/m),
+  ok(
+    'api-resources -o wide',
+    /^pods +po +v1 +true +Pod +create,delete,deletecollection,get,list,patch,update,watch +all$/m,
+  ),
   ok('api-resources --namespaced=false', /^nodes +no +v1 +false +Node$/m, { not: /^pods /m }),
   ok('api-resources --api-group=batch -o name', [/^cronjobs\.batch$/m, /^jobs\.batch$/m], { not: /deployments/ }),
   ok('api-resources --verbs=list,get --sort-by=name', [/^configmaps/m, /^services/m]),
@@ -29,7 +32,10 @@ export const clusterSteps: readonly Step[] = [
   fails('explain nosuch', /the server doesn't have a resource type "nosuch"/),
   fails('explain pods.spec.nosuch', /field "nosuch" does not exist/),
   ok('get nodes', [/^NAME +STATUS +ROLES +AGE +VERSION$/m, /^node-1 +Ready +<none> +\S+ +v1\.34\.\d+$/m]),
-  ok('get nodes -o wide', [/INTERNAL-IP +EXTERNAL-IP +OS-IMAGE +KERNEL-VERSION +CONTAINER-RUNTIME/, /node-1 +Ready .* containerd:\/\//]),
+  ok('get nodes -o wide', [
+    /INTERNAL-IP +EXTERNAL-IP +OS-IMAGE +KERNEL-VERSION +CONTAINER-RUNTIME/,
+    /node-1 +Ready .* containerd:\/\//,
+  ]),
   ok('get nodes -o name', /^node\/node-1$/m),
   ok('get node node-1 --show-labels', /kubernetes\.io\/hostname=node-1/),
   ok('get nodes -L kubernetes.io/os', [/VERSION +OS$/m, /linux$/m]),

@@ -1,4 +1,5 @@
-// Commands from exam preparation: invalid edits, finalizers, all forms of wait, taint, expose and get, and named subresources.
+// Commands from exam preparation: invalid edits, finalizers, all forms of wait, taint, expose and get, and named
+// subresources.
 import { fails, ok, type Step, watches } from './step.ts';
 
 const deployment = `apiVersion: apps/v1
@@ -14,19 +15,24 @@ spec:
       - {name: c, image: "nginx:1.27", env: [{name: A, value: "1"}, {name: B, value: "2"}]}
 `;
 
-const finalized = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept, namespace: shop, finalizers: [example.com/keep]}\n';
+const finalized =
+  'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept, namespace: shop, finalizers: [example.com/keep]}\n';
 
 const edits: readonly Step[] = [
   ok('apply --server-side -f -', /^deployment\.apps\/exam serverside-applied$/m, { input: deployment }),
   ok('rollout status deploy/exam -n shop --timeout=60s', /successfully rolled out/),
-  ok('edit deploy exam -n shop', /^deployment\.apps\/exam edited$/m, { env: { KUBE_EDITOR: 'sed -i "s/replicas: .*/replicas: 2/"' } }),
+  ok('edit deploy exam -n shop', /^deployment\.apps\/exam edited$/m, {
+    env: { KUBE_EDITOR: 'sed -i "s/replicas: .*/replicas: 2/"' },
+  }),
   fails('edit deploy exam -n shop', /deployments\.apps "exam" is invalid[^]*no valid changes were saved/, {
     env: { KUBE_EDITOR: 'sed -i "s/replicas: .*/replicas: -1/"' },
   }),
   fails('edit deploy exam -n shop', /At least one of apiVersion, kind and name was changed/, {
     env: { KUBE_EDITOR: 'sed -i "s/name: exam$/name: other/"' },
   }),
-  fails('apply --server-side -f -', /conflict with "kubectl-edit" using apps\/v1: \.spec\.replicas/, { input: deployment }),
+  fails('apply --server-side -f -', /conflict with "kubectl-edit" using apps\/v1: \.spec\.replicas/, {
+    input: deployment,
+  }),
   ok('apply --server-side --force-conflicts -f -', /serverside-applied/, { input: deployment }),
   ok('set env deploy/exam A=9 -n shop', /env updated/),
   fails(
@@ -45,13 +51,19 @@ const edits: readonly Step[] = [
 const finalizers: readonly Step[] = [
   ok('apply -f -', /configmap\/kept created/, { input: finalized }),
   fails('delete cm kept -n shop --timeout=1s', /timed out waiting for the condition on configmaps\/kept/),
-  ok("get cm kept -n shop -o jsonpath='{.metadata.deletionGracePeriodSeconds}{.metadata.finalizers}'", /^0\["example\.com\/keep"\]$/),
+  ok(
+    "get cm kept -n shop -o jsonpath='{.metadata.deletionGracePeriodSeconds}{.metadata.finalizers}'",
+    /^0\["example\.com\/keep"\]$/,
+  ),
   ok(`patch cm kept -n shop -p '{"data":{"still":"writable"}}'`, /configmap\/kept patched/),
   fails(
     `patch cm kept -n shop --type=merge -p '{"metadata":{"finalizers":["example.com/keep","example.com/more"]}}'`,
     /metadata\.finalizers: Forbidden: no new finalizers can be added if the object is being deleted, found new finalizers \[\]string\{"example\.com\/more"\}/,
   ),
-  ok(`patch cm kept -n shop --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'`, /configmap\/kept patched/),
+  ok(
+    `patch cm kept -n shop --type=json -p '[{"op":"remove","path":"/metadata/finalizers"}]'`,
+    /configmap\/kept patched/,
+  ),
   ok('get cm kept -n shop --ignore-not-found', /^$/),
 ];
 
@@ -73,13 +85,19 @@ const shows: readonly Step[] = [
   fails('get deploy -n shop --subresource=scale', /subresource cannot be used when bulk resources are specified/),
   ok("get pods -n shop -o jsonpath-as-json='{.items[*].spec.containers[*].image}'", /^ +"nginx:1\.27",?$/m),
   ok("get pods -n shop --sort-by='{.spec.nodeName}' -o name", /^pod\/one$/m),
-  ok('get nodes -o custom-columns=N:.metadata.name,CPU:.status.capacity.cpu,T:.spec.taints[*].key', /^node-1 +4 +<none>$/m),
+  ok(
+    'get nodes -o custom-columns=N:.metadata.name,CPU:.status.capacity.cpu,T:.spec.taints[*].key',
+    /^node-1 +4 +<none>$/m,
+  ),
   ok('get events.events.k8s.io -n shop', /Scheduled/),
   // Only new events. An old one can expire between kubectl's list and its request for that event.
   ok('describe events exam -n shop', [/^Involved Object:$/m, /^Reporting Component: /m]),
   watches('get deploy exam -n shop -w -o name', /^deployment\.apps\/exam$/m),
   ok('explain hpa --api-version=autoscaling/v1', /GROUP: +autoscaling|VERSION: +autoscaling\/v1/),
-  fails('explain hpa --api-version=autoscaling/v3', /couldn't find resource for "autoscaling\/v3, Resource=horizontalpodautoscalers"/),
+  fails(
+    'explain hpa --api-version=autoscaling/v3',
+    /couldn't find resource for "autoscaling\/v3, Resource=horizontalpodautoscalers"/,
+  ),
   ok('top pod -n shop --sum', /^ +_+ +_+ *$/m),
   fails('top pods -n shop --field-selector=spec.nodeName=node-1', /"spec\.nodeName" is not a known field selector/),
 ];
@@ -87,7 +105,10 @@ const shows: readonly Step[] = [
 const nodes: readonly Step[] = [
   fails('taint node node-1 k=v:Bogus', /invalid taint effect: Bogus, unsupported taint effect/),
   ok('taint nodes --all k:PreferNoSchedule', /^node\/node-3 tainted$/m),
-  fails('taint node node-1 k:PreferNoSchedule', /already has k taint\(s\) with same effect\(s\) and --overwrite is false/),
+  fails(
+    'taint node node-1 k:PreferNoSchedule',
+    /already has k taint\(s\) with same effect\(s\) and --overwrite is false/,
+  ),
   ok('taint nodes node-1 k=x:PreferNoSchedule --overwrite', /^node\/node-1 modified$/m),
   ok('taint nodes -l kubernetes.io/os=linux k-', /^node\/node-2 untainted$/m),
   fails('taint node node-1 k-', /taint "k" not found/),
@@ -110,7 +131,10 @@ const services: readonly Step[] = [
   fails('expose deploy exam -n shop', /couldn't find port via --port flag or introspection/),
   fails('expose node node-1 --port=1', /cannot expose a Node/),
   ok('delete pod,svc shown -n shop --now', [/pod "shown" deleted/, /service "shown" deleted/]),
-  ok('run once-only -n shop --image=busybox:1.36 --rm -i --restart=Never --command -- echo hi', [/^hi$/m, /pod "once-only" deleted/]),
+  ok('run once-only -n shop --image=busybox:1.36 --rm -i --restart=Never --command -- echo hi', [
+    /^hi$/m,
+    /pod "once-only" deleted/,
+  ]),
   fails('delete ns default', /namespaces "default" is forbidden: this namespace may not be deleted/),
   ok('delete deploy exam -n shop --cascade=foreground', /deployment\.apps "exam" deleted/),
 ];

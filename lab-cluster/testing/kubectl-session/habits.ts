@@ -1,5 +1,5 @@
-// Commands of experienced users: pruning with ApplySets, kustomize, raw requests, watches with events, all selectors, bound tokens.
-// Also commands that open streams to containers.
+// Commands of experienced users: pruning with ApplySets, kustomize, raw requests, watches with events, all selectors,
+// bound tokens. Also commands that open streams to containers.
 import { fails, ok, type Step, watches } from './step.ts';
 
 const map = (name: string, value: string): string =>
@@ -38,14 +38,27 @@ const changes: readonly Step[] = [
     input: 'kind: Nosuch\napiVersion: v1\nmetadata: {name: x}\n',
     code: 2,
   }),
-  ok('replace --force --grace-period=0 -f -', [/configmap "set-a" deleted/, /configmap\/set-a replaced/], { input: map('set-a', '4') }),
-  fails('apply -f -', /strict decoding error: unknown field "spec\.replica", unknown field "spec\.template\.spec\.containers\[0\]\.imag"/, {
-    input: typo,
+  ok('replace --force --grace-period=0 -f -', [/configmap "set-a" deleted/, /configmap\/set-a replaced/], {
+    input: map('set-a', '4'),
   }),
-  ok('apply -f - --validate=warn --dry-run=server', [/^Warning: unknown field "spec\.replica"$/m, /typo created \(server dry run\)/], {
+  fails(
+    'apply -f -',
+    /strict decoding error: unknown field "spec\.replica", unknown field "spec\.template\.spec\.containers\[0\]\.imag"/,
+    {
+      input: typo,
+    },
+  ),
+  ok(
+    'apply -f - --validate=warn --dry-run=server',
+    [/^Warning: unknown field "spec\.replica"$/m, /typo created \(server dry run\)/],
+    {
+      input: typo,
+    },
+  ),
+  ok('apply -f - --validate=false --dry-run=server', /typo created \(server dry run\)/, {
     input: typo,
+    not: /Warning/,
   }),
-  ok('apply -f - --validate=false --dry-run=server', /typo created \(server dry run\)/, { input: typo, not: /Warning/ }),
   fails(
     'apply -f - --server-side',
     /failed to create typed patch object \(shop\/typo; apps\/v1, Kind=Deployment\): \.spec\.replica: field not declared/,
@@ -53,9 +66,15 @@ const changes: readonly Step[] = [
       input: typo,
     },
   ),
-  fails('label pod one -n shop other=x --resource-version=1', /Operation cannot be fulfilled on pods "one": the object has been modified/),
+  fails(
+    'label pod one -n shop other=x --resource-version=1',
+    /Operation cannot be fulfilled on pods "one": the object has been modified/,
+  ),
   fails("label pod one -n shop 'bad key=x'", /metadata\.labels: Invalid value: "bad key": name part must consist of/),
-  fails('create quota q2 -n shop --hard=nosuch=1', /spec\.hard\[nosuch\]: Invalid value: "nosuch": must be a standard resource/),
+  fails(
+    'create quota q2 -n shop --hard=nosuch=1',
+    /spec\.hard\[nosuch\]: Invalid value: "nosuch": must be a standard resource/,
+  ),
   fails('create quota q3 -n shop --hard=services=1 --scopes=NotTerminating', /unsupported scope applied to resource/),
   fails(
     'create clusterrolebinding self --clusterrole=cluster-admin --user=ann --as=ann',
@@ -78,10 +97,16 @@ const looks: readonly Step[] = [
   ok('get po/one svc/front -n shop --show-kind', [/^pod\/one /m, /^service\/front /m]),
   ok('get horizontalpodautoscalers.v1.autoscaling,deployments.v1.apps -n shop -o name', /^deployment\.apps\/web$/m),
   fails("get pods -l 'app in'", /unable to parse requirement: found '' expected: '\('/),
-  fails('get pods --field-selector=spec.nodeName', /invalid selector: 'spec\.nodeName'; can't understand 'spec\.nodeName'/),
+  fails(
+    'get pods --field-selector=spec.nodeName',
+    /invalid selector: 'spec\.nodeName'; can't understand 'spec\.nodeName'/,
+  ),
   ok('get nodes --field-selector=spec.unschedulable=false -o name', /^node\/node-2$/m),
   ok('get ns --field-selector=status.phase=Active -o name', /^namespace\/shop$/m),
-  fails('get pods --as=nobody', /pods is forbidden: User "nobody" cannot list resource "pods" in API group "" in the namespace "default"/),
+  fails(
+    'get pods --as=nobody',
+    /pods is forbidden: User "nobody" cannot list resource "pods" in API group "" in the namespace "default"/,
+  ),
   ok('get pods -n shop --as=nobody --as-group=system:masters -o name', /^pod\/one$/m),
   fails(
     'auth can-i list pods --as=system:node:node-1 --as-group=system:nodes',
@@ -119,7 +144,10 @@ const streams: readonly Step[] = [
   ok('exec one -n shop -- ls /tmp', /^notes\.txt$/m),
   watches('port-forward pod/one -n shop 0:80', /Forwarding from 127\.0\.0\.1:\d+ -> 80/),
   ok('get --raw /api/v1/nodes/node-1/proxy/configz', /^\{"kubeletconfig":\{"enableServer":true,.*"staticPodPath"/),
-  fails(`get --raw /api/v1/nodes/node-1/proxy/configz ${ROBOT}`, /nodes "node-1" is forbidden: .* cannot get resource "nodes\/proxy"/),
+  fails(
+    `get --raw /api/v1/nodes/node-1/proxy/configz ${ROBOT}`,
+    /nodes "node-1" is forbidden: .* cannot get resource "nodes\/proxy"/,
+  ),
 ];
 
 export const habitSteps: readonly Step[] = [...sets, ...changes, ...looks, ...raw, ...streams];

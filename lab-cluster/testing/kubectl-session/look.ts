@@ -2,7 +2,11 @@
 import { fails, ok, type Step, watches } from './step.ts';
 
 export const lookSteps: readonly Step[] = [
-  ok('get pods -n shop', [/^NAME +READY +STATUS +RESTARTS +AGE$/m, /^one +1\/1 +Running +0 /m, /^web-\w+-\w+ +1\/1 +Running/m]),
+  ok('get pods -n shop', [
+    /^NAME +READY +STATUS +RESTARTS +AGE$/m,
+    /^one +1\/1 +Running +0 /m,
+    /^web-\w+-\w+ +1\/1 +Running/m,
+  ]),
   ok('get pods -n shop -o wide', [
     /RESTARTS +AGE +IP +NODE +NOMINATED NODE +READINESS GATES$/m,
     /^one .* 10\.\S+ +node-\d+ +<none> +<none>$/m,
@@ -17,13 +21,21 @@ export const lookSteps: readonly Step[] = [
   fails('get pods --field-selector=spec.nosuch=1', /field label not supported: spec\.nosuch/),
   ok('get pods -n shop --sort-by=.metadata.name', /^one [^]*^two [^]*^web-/m),
   ok('get pods -n shop --sort-by=.metadata.creationTimestamp', /^one /m),
-  ok('get pod one -n shop -o yaml', [/^apiVersion: v1$/m, /^kind: Pod$/m, /^ {2}phase: Running$/m], { not: /managedFields/ }),
+  ok('get pod one -n shop -o yaml', [/^apiVersion: v1$/m, /^kind: Pod$/m, /^ {2}phase: Running$/m], {
+    not: /managedFields/,
+  }),
   ok('get pod one -n shop -o yaml --show-managed-fields', [/manager: kubectl-run/, /operation: Update/]),
   ok('get pod one -n shop -o json', /"kind": "Pod"/),
   ok("get pods -n shop -o jsonpath='{.items[*].metadata.name}'", /\bone\b.* two web-/),
-  ok('get pods -n shop -o jsonpath=\'{range .items[*]}{.metadata.name}{"="}{.status.phase}{"\\n"}{end}\'', /^one=Running$/m),
+  ok(
+    'get pods -n shop -o jsonpath=\'{range .items[*]}{.metadata.name}{"="}{.status.phase}{"\\n"}{end}\'',
+    /^one=Running$/m,
+  ),
   ok("get pod one -n shop -o go-template='{{.spec.nodeName}} {{len .spec.containers}}'", /^node-\d+ 1$/),
-  ok('get pods -n shop -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image', [/^NAME +IMAGE$/m, /^one +nginx:1\.27$/m]),
+  ok('get pods -n shop -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image', [
+    /^NAME +IMAGE$/m,
+    /^one +nginx:1\.27$/m,
+  ]),
   ok('get pods,svc -n shop -o name', [/^pod\/one$/m, /^service\/front$/m]),
   ok('get deploy/web svc/front -n shop', [/^deployment\.apps\/web +2\/2 +2 +2/m, /^service\/front /m]),
   ok('get deployment web -n shop -o wide', /^web +2\/2 +2 +2 +\S+ +nginx +nginx:1\.27 +app=web$/m),
@@ -57,7 +69,9 @@ export const lookSteps: readonly Step[] = [
   ok('describe job once -n shop', [/^Parallelism: +1$/m, /^Completions: +1$/m]),
   fails('describe pod nosuch -n shop', /pods "nosuch" not found/),
   ok('get events -n shop', [/^LAST SEEN +TYPE +REASON +OBJECT +MESSAGE$/m, /Normal +Scheduled +pod\/one/]),
-  ok('get events -n shop --field-selector=involvedObject.name=one,reason=Scheduled', /Scheduled +pod\/one/, { not: /pod\/two/ }),
+  ok('get events -n shop --field-selector=involvedObject.name=one,reason=Scheduled', /Scheduled +pod\/one/, {
+    not: /pod\/two/,
+  }),
   ok('events -n shop --for=pod/one', [/^LAST SEEN +TYPE +REASON +OBJECT +MESSAGE$/m, /Normal +Started +Pod\/one/]),
   ok('events -n shop --types=Normal', /Normal +Pulled/),
   ok('logs one -n shop', /start worker process/),
@@ -71,7 +85,10 @@ export const lookSteps: readonly Step[] = [
   fails('logs one -n shop --previous', /previous terminated container "one" in pod "one" not found/),
   fails('logs one -n shop -c nosuch', /container nosuch is not valid for pod one/),
   fails('logs nosuch -n shop', /pods "nosuch" not found/),
-  ok('top nodes', [/^NAME +CPU\(cores\) +CPU(%|\(%\)) +MEMORY\(bytes\) +MEMORY(%|\(%\))/m, /^node-1 +\d+m +\d+% +\d+Mi +\d+%/m]),
+  ok('top nodes', [
+    /^NAME +CPU\(cores\) +CPU(%|\(%\)) +MEMORY\(bytes\) +MEMORY(%|\(%\))/m,
+    /^node-1 +\d+m +\d+% +\d+Mi +\d+%/m,
+  ]),
   ok('top pods -n shop', [/^NAME +CPU\(cores\) +MEMORY\(bytes\)/m, /^one +\d+m +\d+Mi/m]),
   ok('top pod one -n shop --containers', /^one +one +\d+m +\d+Mi/m),
   ok('top pods -A --sort-by=memory', /^shop +one /m),

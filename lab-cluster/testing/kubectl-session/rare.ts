@@ -7,7 +7,11 @@ const request = (name: string): string =>
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { name },
-    spec: { request: requestFor(name, ['developers']), signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] },
+    spec: {
+      request: requestFor(name, ['developers']),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['client auth'],
+    },
   });
 
 const map = (name: string): string =>
@@ -32,10 +36,16 @@ export const rareSteps: readonly Step[] = [
   fails('certificate approve mallory', /Forbidden|Invalid|denied|may not/i),
   ok('wait csr/ann --for=jsonpath={.status.certificate} --timeout=60s', /condition met/, { since: '1.31' }),
   ok('get csr', [/^ann .* Approved,Issued$/m, /^mallory .* Denied$/m]),
-  ok('describe csr ann', [/^Requesting User: +kubernetes-admin$/m, /^Status: +Approved,Issued$/m, /Common Name: +ann$/m]),
+  ok('describe csr ann', [
+    /^Requesting User: +kubernetes-admin$/m,
+    /^Status: +Approved,Issued$/m,
+    /Common Name: +ann$/m,
+  ]),
   ok('delete csr ann mallory', [/"ann" deleted/, /"mallory" deleted/]),
 
-  ok('apply -f -', [/configmap\/prune-a created/, /configmap\/prune-b created/], { input: `${map('prune-a')}---\n${map('prune-b')}` }),
+  ok('apply -f -', [/configmap\/prune-a created/, /configmap\/prune-b created/], {
+    input: `${map('prune-a')}---\n${map('prune-b')}`,
+  }),
   ok(PRUNE, [/configmap\/prune-a unchanged/, /configmap\/prune-b pruned/], { input: map('prune-a') }),
   ok('get cm -n shop -l set=pruned -o name', /^configmap\/prune-a$/m, { not: /prune-b/ }),
   ok('delete cm prune-a -n shop', /"prune-a" deleted/),
@@ -45,7 +55,10 @@ export const rareSteps: readonly Step[] = [
   ok('debug watched -n shop --image=busybox:1.36 -c looker --profile=general --attach=false -- sleep 1000', []),
   ok("get pod watched -n shop -o jsonpath='{.spec.ephemeralContainers[*].name}'", /^looker$/),
   ok('describe pod watched -n shop', [/^Ephemeral Containers:$/m, /^ {2}looker:$/m]),
-  ok('debug watched -n shop --image=busybox:1.36 --copy-to=copied --attach=false', /^Defaulting debug container name to debugger-\w+\.$/m),
+  ok(
+    'debug watched -n shop --image=busybox:1.36 --copy-to=copied --attach=false',
+    /^Defaulting debug container name to debugger-\w+\.$/m,
+  ),
   ok('get pod copied -n shop -o name', /^pod\/copied$/m),
   ok('delete pod watched copied -n shop --now', [/"watched"/, /"copied"/]),
 

@@ -55,7 +55,10 @@ export const removeSteps: readonly Step[] = [
   ok('get nodes', /^node-1 +Ready,SchedulingDisabled/m),
   ok('uncordon node-1', /^node\/node-1 uncordoned$/m),
   ok('taint nodes node-1 dedicated=web:NoSchedule', /^node\/node-1 tainted$/m),
-  fails('taint nodes node-1 dedicated=web:NoSchedule', /already has dedicated taint\(s\) with same effect\(s\) and --overwrite is false/),
+  fails(
+    'taint nodes node-1 dedicated=web:NoSchedule',
+    /already has dedicated taint\(s\) with same effect\(s\) and --overwrite is false/,
+  ),
   ok('describe node node-1', /^Taints: +dedicated=web:NoSchedule$/m),
   ok('taint nodes node-1 dedicated-', /^node\/node-1 untainted$/m),
   fails('drain node-1', /cannot delete (Pods that|cannot delete)|cannot delete/),

@@ -20,7 +20,8 @@ const FILES: Readonly<Record<string, string>> = {
   'two.yaml': ['a', 'b']
     .map((name) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: default}\ndata: {k: v}\n`)
     .join('---\n'),
-  'kustomization.yaml': 'namespace: shop\nnamePrefix: k-\nresources: [two.yaml]\nconfigMapGenerator: [{name: gen, literals: [a=b]}]\n',
+  'kustomization.yaml':
+    'namespace: shop\nnamePrefix: k-\nresources: [two.yaml]\nconfigMapGenerator: [{name: gen, literals: [a=b]}]\n',
   'raw.json': '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"raw"}}',
   'role.yaml':
     'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: reconciled, namespace: shop}\nrules:\n' +
@@ -70,7 +71,8 @@ function differenceOf({ code, says, options }: Step, ran: Ran): string | undefin
   if (missing !== undefined) return `the output does not match ${String(missing)}: (exit code ${ran.code}) ${shown}`;
   if (options.not?.test(output) === true) return `the output must not match ${String(options.not)}: ${shown}`;
   // A command with `until` ends by a signal, so its exit code has no meaning.
-  if (options.until === undefined && ran.code !== code) return `exit code ${ran.code} instead of ${code}: ${shown} ${ran.err.slice(-300)}`;
+  if (options.until === undefined && ran.code !== code)
+    return `exit code ${ran.code} instead of ${code}: ${shown} ${ran.err.slice(-300)}`;
   return undefined;
 }
 

@@ -44,9 +44,14 @@ function rollout(resource: string, name: string, title: string, done: RegExp): r
 }
 
 export const workloadSteps: readonly Step[] = [
-  ok('apply -f -', /^daemonset\.apps\/agent created$/m, { input: manifest('DaemonSet', 'agent', 'minReadySeconds: 0') }),
+  ok('apply -f -', /^daemonset\.apps\/agent created$/m, {
+    input: manifest('DaemonSet', 'agent', 'minReadySeconds: 0'),
+  }),
   ...rollout('ds', 'agent', 'daemonset\\.apps/agent', /daemon set "agent" successfully rolled out/),
-  ok('describe ds agent -n shop', [/^Number of Nodes Scheduled with Available Pods: 3$/m, /SuccessfulCreate .*daemonset-controller/]),
+  ok('describe ds agent -n shop', [
+    /^Number of Nodes Scheduled with Available Pods: 3$/m,
+    /SuccessfulCreate .*daemonset-controller/,
+  ]),
   fails(
     'drain node-1',
     /cannot delete DaemonSet-managed Pods \(use --ignore-daemonsets to ignore\): (kube-system\/kube-proxy-\w+, )?shop\/agent-/,
@@ -58,6 +63,12 @@ export const workloadSteps: readonly Step[] = [
   ok('scale sts/db -n shop --replicas=1', /^statefulset\.apps\/db scaled$/m),
   ok('wait pod/db-1 -n shop --for=delete --timeout=60s', /^(pod\/db-1 condition met)?$/m),
   ok('apply -f -', /^replicationcontroller\/old created$/m, { input: replicationController }),
-  ok("wait rc/old -n shop --for=jsonpath='{.status.readyReplicas}'=1 --timeout=60s", /^replicationcontroller\/old condition met$/m),
-  ok('delete ds/agent sts/db rc/old -n shop', [/daemonset\.apps "agent" deleted/, /replicationcontroller "old" deleted/]),
+  ok(
+    "wait rc/old -n shop --for=jsonpath='{.status.readyReplicas}'=1 --timeout=60s",
+    /^replicationcontroller\/old condition met$/m,
+  ),
+  ok('delete ds/agent sts/db rc/old -n shop', [
+    /daemonset\.apps "agent" deleted/,
+    /replicationcontroller "old" deleted/,
+  ]),
 ];

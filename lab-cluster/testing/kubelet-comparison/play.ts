@@ -17,7 +17,11 @@ export type Step = readonly [at: number, lane: string, what: string];
 
 /** As for the recording: the node has the image, and the commands take no time to start or stop. */
 export function warmLab(options: ClusterOptions = {}): PodBoxLab {
-  const lab = new PodBoxLab({ workers: 1, timing: { startMs: 0, stopMs: 0, rulesLagMs: 0, balancerLagMs: 0 }, ...options });
+  const lab = new PodBoxLab({
+    workers: 1,
+    timing: { startMs: 0, stopMs: 0, rulesLagMs: 0, balancerLagMs: 0 },
+    ...options,
+  });
   lab.run('kubectl run warm --image=busybox:1.36 -- sleep 99999; sleep 10');
   return lab;
 }
@@ -55,7 +59,11 @@ function containerSteps({ name, pulls, runs, probes }: ContainerHistory): readon
         .filter(({ phase }) => !['starting', 'running', 'broken'].includes(phase))
         .flatMap((each) => step(each.fromUs, name, each.phase === 'SIGTERM ignored' ? 'SIGTERM' : each.phase)),
       // A program that ends at once leaves no phase.
-      ...step(exit?.by === 'itself' || phases.at(-1)?.phase.startsWith('SIGTERM') ? undefined : untilUs, name, 'SIGTERM'),
+      ...step(
+        exit?.by === 'itself' || phases.at(-1)?.phase.startsWith('SIGTERM') ? undefined : untilUs,
+        name,
+        'SIGTERM',
+      ),
       ...step(untilUs, name, exit?.code === 137 ? 'SIGKILL' : `exit-${exit?.code}`),
     ]),
     ...probes.flatMap(({ atUs, probe, result }) => step(atUs, `${name}/${probe}`, result)),

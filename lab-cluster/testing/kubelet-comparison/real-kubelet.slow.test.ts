@@ -1,7 +1,7 @@
 // Compares the lanes of a pod's box with recordings of a real kubelet.
-// Each pod ran three times on kubelet 1.34.3. Its runtime was a stand-in that ran the commands as processes, and noted each pull, start,
-// probe, hook, signal and exit. A watch noted Ready. The stand-in reported a probe's timeout one second late.
-// No command in this repository repeats the recording.
+// Each pod ran three times on kubelet 1.34.3. Its runtime was a stand-in that ran the commands as processes, and noted
+// each pull, start, probe, hook, signal and exit. A watch noted Ready. The stand-in reported a probe's timeout one
+// second late. No command in this repository repeats the recording.
 import { expect, test } from 'vitest';
 import { play, type Scenario, type Step, warmLab } from './play.ts';
 import scenarios from './testdata/kubelet-1.34.3.json' with { type: 'json' };
@@ -10,7 +10,9 @@ import scenarios from './testdata/kubelet-1.34.3.json' with { type: 'json' };
 const TOLERANCE_S = 1.5;
 /** Hooks and signals wait for neither. */
 const STOP_TOLERANCE_S = 0.25;
-/** A back-off ends with the next pass. Those come at random, 10 to 15 s apart, and the real queue is polled each second. */
+/**
+ * A back-off ends with the next pass. Those come at random, 10 to 15 s apart, and the real queue is polled each second.
+ */
 const RETRY_S = 17;
 const BACK_OFFS_S = [80, 40, 20, 10];
 /** Closer steps of different lanes have no order. */
@@ -44,15 +46,23 @@ function backOffBefore({ what, waitS, atS }: Timed): number | undefined {
   return (what === 'start' || what === 'pull') && waitS < atS ? BACK_OFFS_S.find((each) => each <= waitS) : undefined;
 }
 
-/** With probes, it ends with the first back-off. Its random length decides whether the next kill is followed by another one. */
+/**
+ * With probes, it ends with the first back-off. Its random length decides whether the next kill is followed by another
+ * one.
+ */
 function comparable(steps: readonly Step[]): ReadonlyMap<string, Timed> {
   const all = [...numbered(steps)];
-  const end = steps.some(([, lane]) => lane.includes('/')) ? all.findIndex(([, step]) => backOffBefore(step) !== undefined) : -1;
+  const end = steps.some(([, lane]) => lane.includes('/'))
+    ? all.findIndex(([, step]) => backOffBefore(step) !== undefined)
+    : -1;
   return new Map(end < 0 ? all : all.slice(0, end + 1));
 }
 
 /** After the first back-off, the times are random. From there on, only the order and the further back-offs count. */
-function differences(steps: readonly Step[], { runs, forS }: Scenario & { readonly runs: readonly string[] }): readonly string[] {
+function differences(
+  steps: readonly Step[],
+  { runs, forS }: Scenario & { readonly runs: readonly string[] },
+): readonly string[] {
   const own = comparable(steps);
   const real = runs.map((run) => comparable(parsed(run)));
   const timesOf = (key: string): readonly number[] => real.flatMap((run) => run.get(key)?.atS ?? []);
@@ -63,7 +73,8 @@ function differences(steps: readonly Step[], { runs, forS }: Scenario & { readon
   let [isRandom, toleranceS] = [false, TOLERANCE_S];
   for (const key of keys) {
     const [step, wanted, times] = [own.get(key), real[0]?.get(key), timesOf(key)];
-    if (step === undefined || step.what !== wanted?.what) return [...found, `${key}: ${step?.what} instead of ${wanted?.what}`];
+    if (step === undefined || step.what !== wanted?.what)
+      return [...found, `${key}: ${step?.what} instead of ${wanted?.what}`];
     const backOffS = backOffBefore(wanted);
     isRandom ||= backOffS !== undefined;
     if (step.what === 'delete') toleranceS = STOP_TOLERANCE_S;

@@ -23,8 +23,14 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
   { begins: 'KUBELAB_', reason: 'the same, with a seed or a number of cases' },
   { begins: 'node webview/dev/', reason: 'needs a browser, and only saves screenshots' },
-  { begins: 'KUBEBUILDER_ASSETS=', reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does' },
-  { begins: 'code --install-extension', reason: 'needs VS Code. `npm run tool -- package --check` installs the extension' },
+  {
+    begins: 'KUBEBUILDER_ASSETS=',
+    reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does',
+  },
+  {
+    begins: 'code --install-extension',
+    reason: 'needs VS Code. `npm run tool -- package --check` installs the extension',
+  },
   { begins: 'helm template', reason: 'needs helm' },
   { begins: 'openssl req -x509', reason: 'needs a real OpenSSL, for a server on this computer' },
   { begins: 'etcdctl --endpoints', reason: 'needs a real etcdctl. The tests of `host/node/grpc/` use one' },
@@ -32,8 +38,14 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
     begins: 'kubectl apply -f - <<EOF',
     reason: 'needs the webhook of the page on this computer, like those of `loopback-call.slow.test.ts`',
   },
-  { begins: 'kubectl patch application', reason: 'needs the chart of Argo CD. `npm run tool -- charts` syncs an application' },
-  { begins: 'kubelab what-if', reason: 'needs a terminal or a served cluster, which `command/what-if.slow.test.ts` has' },
+  {
+    begins: 'kubectl patch application',
+    reason: 'needs the chart of Argo CD. `npm run tool -- charts` syncs an application',
+  },
+  {
+    begins: 'kubelab what-if',
+    reason: 'needs a terminal or a served cluster, which `command/what-if.slow.test.ts` has',
+  },
 ];
 
 const APP = 'lab-cluster/testing/testdata/plain-app.yaml';
@@ -69,7 +81,10 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'check.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP } },
   'kubeadm.md': { options: { preset: 'bare' } },
   'try.md': {
-    copies: { k8s: 'lab-cluster/testing/manual/testdata/misspelt-secret', shop: 'lab-cluster/testing/manual/testdata/shop' },
+    copies: {
+      k8s: 'lab-cluster/testing/manual/testdata/misspelt-secret',
+      shop: 'lab-cluster/testing/manual/testdata/shop',
+    },
     instead: { 'try .': 'try k8s' },
   },
   'changes.md': {
@@ -97,7 +112,9 @@ sleep 30`,
     files: { 'alice/solution.sh': 'lab-cluster/testing/manual/testdata/first-pod.sh' },
     instead: { 'grade hand-ins': 'grade hand-ins/drill.kubelab-hand-in --lessons own' },
   },
-  'teachers.md': { copies: { 'my-lesson': 'walkthroughs/lessons/02-first-pod', 'my-course': 'walkthroughs/lessons/02-first-pod' } },
+  'teachers.md': {
+    copies: { 'my-lesson': 'walkthroughs/lessons/02-first-pod', 'my-course': 'walkthroughs/lessons/02-first-pod' },
+  },
   'etcd.md': { options: { preset: 'kubeadm' }, savesBackup: true, instead: { '--etcd-port 2379': '--etcd-port 0' } },
   'faults.md': {
     files: { 'app.yaml': APP },
@@ -113,7 +130,9 @@ sleep 30`,
   'operators.md': { files: { 'deploy/app.yaml': APP }, script: 'kubectl create namespace argocd' },
   'own-machines.md': {
     options: { preset: 'stacked' },
-    instead: { 'kubelab control-plane add': 'kubelab machine control-plane-2 on; sleep 60; kubelab control-plane add; sleep 90' },
+    instead: {
+      'kubelab control-plane add': 'kubelab machine control-plane-2 on; sleep 60; kubelab control-plane add; sleep 90',
+    },
   },
   'sharing.md': { files: { 'shop.yaml': APP } },
   'open-app.md': { script: server('web') },

@@ -17,7 +17,9 @@ export function shownCommands(page: string): readonly ShownCommand[] {
   return [...page.matchAll(/^```(\w*)\n([^]*?)^```/gm)].flatMap(([, language, text = '']) => {
     if (language === 'sh') return scriptCommands(text);
     if (language === 'console') return text.split(/^\$ /m).slice(1).map(consoleCommand);
-    return language === 'yaml' && text.startsWith('apiVersion:') ? [{ line: `kubectl apply -f - <<'END'\n${text}END`, shown: [] }] : [];
+    return language === 'yaml' && text.startsWith('apiVersion:')
+      ? [{ line: `kubectl apply -f - <<'END'\n${text}END`, shown: [] }]
+      : [];
   });
 }
 
@@ -28,7 +30,9 @@ function scriptCommands(text: string): readonly ShownCommand[] {
     return { line: plain(whole), shown: [], ...(error !== undefined && { error }) };
   });
   const [first = '', ...inShell] = commands.map(({ line }) => line);
-  return OPENS_SHELL.test(first) ? [{ line: `${first} <<'END'\nset -e\n${inShell.join('\n')}\nEND`, shown: [] }] : commands;
+  return OPENS_SHELL.test(first)
+    ? [{ line: `${first} <<'END'\nset -e\n${inShell.join('\n')}\nEND`, shown: [] }]
+    : commands;
 }
 
 function consoleCommand(text: string): ShownCommand {

@@ -1,4 +1,5 @@
-// Removes random values, times and machine-specific values from a response, so that a recorded response can be compared with ours.
+// Removes random values, times and machine-specific values from a response, so that a recorded response can be compared
+// with ours.
 
 const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
 const TIME = /\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z/g;
@@ -11,7 +12,9 @@ const SUFFIXED = /-[bcdf-hj-np-tv-z2456789]{5}$/;
 /** The old node name in the diff of a rejected update. The scheduler chose that node at random. */
 const OLD_NODE = /(- *\\*"NodeName\\*": \\*")[a-z0-9-]+/g;
 
-/** Returns a copy of a body without uid, resourceVersion, times, managedFields, and assigned addresses, ports and nodes. */
+/**
+ * Returns a copy of a body without uid, resourceVersion, times, managedFields, and assigned addresses, ports and nodes.
+ */
 export function comparableBody(body: unknown): unknown {
   if (typeof body !== 'object' || body === null) return typeof body === 'string' ? comparableText(body) : body;
   const copy = structuredClone(body) as Record<string, unknown>;
@@ -43,7 +46,14 @@ function comparableValue(value: unknown): unknown {
 }
 
 function comparableMetadata(metadata: Record<string, unknown>): Record<string, unknown> {
-  const { uid: _uid, resourceVersion: _version, creationTimestamp: _time, managedFields: _fields, selfLink: _link, ...rest } = metadata;
+  const {
+    uid: _uid,
+    resourceVersion: _version,
+    creationTimestamp: _time,
+    managedFields: _fields,
+    selfLink: _link,
+    ...rest
+  } = metadata;
   const named = comparableValue(rest) as Record<string, unknown>;
   if (typeof named['generateName'] === 'string' && typeof named['name'] === 'string')
     named['name'] = named['name'].replace(SUFFIXED, '-<rand>');

@@ -22,9 +22,9 @@ export interface Comparison {
 }
 
 /**
- * Counts the classes of writes that occur in both histories. A class is actor, verb, resource and subresource, for events also
- * reason and message, with `*` for random parts of names. Also counts order constraints between first occurrences: those that
- * always hold in the recording and also in our history.
+ * Counts the classes of writes that occur in both histories. A class is actor, verb, resource and subresource, for
+ * events also reason and message, with `*` for random parts of names. Also counts order constraints between first
+ * occurrences: those that always hold in the recording and also in our history.
  */
 export function compareWrites(recorded: readonly Write[], ours: readonly Write[]): Comparison {
   const theirs = byObject(recorded);
@@ -69,7 +69,9 @@ export function withoutRandomParts(text: string): string {
   return RANDOM_PARTS.reduce((result, [pattern, shown]) => result.replace(pattern, shown), text);
 }
 
-/** Maps each normalised object name to a list for each real object: its classes of writes, in order of first occurrence. */
+/**
+ * Maps each normalised object name to a list for each real object: its classes of writes, in order of first occurrence.
+ */
 function byObject(writes: readonly Write[]): Map<string, string[][]> {
   const real = new Map<string, string[]>();
   for (const write of writes) {

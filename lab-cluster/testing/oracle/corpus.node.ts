@@ -1,5 +1,6 @@
-// `npm run tool -- corpus`: checks every YAML file of a folder as the editor does. With a kubeconfig, it also sends each manifest to that
-// API server as a dry run. Prints errors that the server does not confirm, rejections that the editor misses, and totals.
+// `npm run tool -- corpus`: checks every YAML file of a folder as the editor does. With a kubeconfig, it also sends
+// each manifest to that API server as a dry run. Prints errors that the server does not confirm, rejections that the
+// editor misses, and totals.
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { readingOf } from '../../command/check-file.ts';
@@ -38,7 +39,9 @@ for (const file of manifestFiles(folder)) {
   sums.files += 1;
   for (const [index, document] of documents.entries()) {
     const end = documents[index + 1]?.start ?? text.length;
-    const errors = problems.filter(({ severity, start }) => severity === 'error' && start >= document.start && start < end);
+    const errors = problems.filter(
+      ({ severity, start }) => severity === 'error' && start >= document.start && start < end,
+    );
     sums.documents += 1;
     sums.errors += errors.length;
     if (document.isTemplate) sums.templates += 1;
@@ -52,7 +55,13 @@ console.log(
     .join(', '),
 );
 
-function compareWithServer(file: string, text: string, document: ManifestOutline, all: readonly Problem[], verdict: Verdict): void {
+function compareWithServer(
+  file: string,
+  text: string,
+  document: ManifestOutline,
+  all: readonly Problem[],
+  verdict: Verdict,
+): void {
   // All dry runs use the namespace `default`, so the server cannot confirm this error.
   const errors = all.filter(({ code }) => code !== 'metadata.namespace');
   sums.real += all.length - errors.length;
@@ -71,7 +80,8 @@ function compareWithServer(file: string, text: string, document: ManifestOutline
     ({ message, original = message }) => ![message, ...original.split('\n')].some((each) => isConfirmed(refusal, each)),
   );
   sums.real += errors.length - others.length;
-  // The editor goes on after an error at which the server stops, so the server can neither confirm nor refute the others.
+  // The editor goes on after an error at which the server stops, so the server can neither confirm nor refute the
+  // others.
   const hasStopped = others.length < errors.length && STOPS_EARLY.test(refusal);
   for (const { message } of others) {
     sums[hasStopped ? 'not reached' : 'unconfirmed'] += 1;
@@ -79,7 +89,9 @@ function compareWithServer(file: string, text: string, document: ManifestOutline
   }
 }
 
-/** Whether the server's message contains the rule that the editor reports. The editor may add a field name and advice. */
+/**
+ * Whether the server's message contains the rule that the editor reports. The editor may add a field name and advice.
+ */
 function isConfirmed(refusal: string, message: string): boolean {
   const quoted = /\((?:yaml: )?([^()]*)\)$/.exec(message)?.[1] ?? message;
   const rule = quoted.replace(/^This document cannot be read: (?:yaml: )?|\.? Did you mean [^?]*\?$/g, '');

@@ -57,7 +57,10 @@ export class DryRuns {
     if (unset.length > 0) return { refusal: unset.join(', ') };
     const resource = await this.#mapper.find(apiVersion, kind);
     if (resource === undefined)
-      return { refusal: `no matches for kind "${kind}" in version "${apiVersion}"`, isAboutCluster: apiVersion.includes('.') };
+      return {
+        refusal: `no matches for kind "${kind}" in version "${apiVersion}"`,
+        isAboutCluster: apiVersion.includes('.'),
+      };
     const metadata = valueAt(object, ['metadata']);
     const { namespace: _namespace, ...rest } = isMap(metadata) ? metadata : {};
     const sent = isMap(object) && isMap(metadata) ? { ...object, metadata: rest } : object;
@@ -71,7 +74,9 @@ export class DryRuns {
 
   /** Sends text that is not valid YAML. The server parses it with the same library as kubectl. */
   async #askUnreadable(text: string): Promise<Verdict> {
-    return verdictOf(await this.#send('POST', '/api/v1/namespaces/default/configmaps?dryRun=All', text, 'application/yaml'));
+    return verdictOf(
+      await this.#send('POST', '/api/v1/namespaces/default/configmaps?dryRun=All', text, 'application/yaml'),
+    );
   }
 
   async #send(method: string, path: string, body?: string, type = 'application/json'): Promise<ApiResponse> {
@@ -83,7 +88,10 @@ export class DryRuns {
         response.on('end', () => {
           const text = Buffer.concat(chunks).toString();
           // For an unknown path the server responds with plain text.
-          resolve({ code: response.statusCode ?? 0, body: text.startsWith('{') ? (JSON.parse(text) as ApiResponse['body']) : undefined });
+          resolve({
+            code: response.statusCode ?? 0,
+            body: text.startsWith('{') ? (JSON.parse(text) as ApiResponse['body']) : undefined,
+          });
         });
       });
       request.on('error', reject);

@@ -33,7 +33,9 @@ const mutators: Readonly<Record<string, Mutator>> = {
     const mutated = structuredClone(document);
     const moved: unknown = podSpecOf(mutated)?.['containers'];
     if (Array.isArray(moved)) moved.unshift({ name: 'in-front', image: 'busybox' });
-    return withDocument(one, mutated, (text) => text.replace(/\bcontainers\[(\d+)\]/g, (_, index) => `containers[${Number(index) + 1}]`));
+    return withDocument(one, mutated, (text) =>
+      text.replace(/\bcontainers\[(\d+)\]/g, (_, index) => `containers[${Number(index) + 1}]`),
+    );
   },
   /** Error messages must contain the new name. */
   'another name': (one, document) => {
@@ -60,7 +62,8 @@ const mutators: Readonly<Record<string, Mutator>> = {
     );
   },
   'one more label': (one, document) => withMetadata(one, document, 'labels', { 'learn.example.com/mutated': 'yes' }),
-  'one more annotation': (one, document) => withMetadata(one, document, 'annotations', { 'learn.example.com/mutated': 'yes' }),
+  'one more annotation': (one, document) =>
+    withMetadata(one, document, 'annotations', { 'learn.example.com/mutated': 'yes' }),
   'another name in the path': (one) => {
     const name = one.method === 'GET' ? /\/([a-z]+)\?/.exec(one.path)?.[1] : undefined;
     if (name === undefined) return undefined;
@@ -70,12 +73,15 @@ const mutators: Readonly<Record<string, Mutator>> = {
   'with blank lines at the end': (one, document) =>
     document === undefined || quotesBody(one) ? undefined : { ...one, body: `${one.body ?? ''}\n\n` },
   'as JSON': (one, document) => {
-    if (one.method !== 'POST' || one.contentType !== 'application/yaml' || document === undefined || quotesBody(one)) return undefined;
+    if (one.method !== 'POST' || one.contentType !== 'application/yaml' || document === undefined || quotesBody(one))
+      return undefined;
     return { ...one, contentType: 'application/json', body: JSON.stringify(document) };
   },
   'in another namespace': (one) => {
     if (!one.path.includes('/namespaces/golden/') || /namespace: ?["']?\w/.test(one.body ?? '')) return undefined;
-    const response = JSON.parse(JSON.stringify(one.response).replace(/(\\*")golden(\\*")/g, `$1${OTHER_NAMESPACE}$2`)) as unknown;
+    const response = JSON.parse(
+      JSON.stringify(one.response).replace(/(\\*")golden(\\*")/g, `$1${OTHER_NAMESPACE}$2`),
+    ) as unknown;
     return { ...one, path: one.path.replace('/namespaces/golden/', `/namespaces/${OTHER_NAMESPACE}/`), response };
   },
   'without dryRun': (one, document) => {
@@ -98,7 +104,8 @@ function documentOf({ body, contentType }: GoldenCase): Document | undefined {
     if (contentType.includes('json')) return asDocument(JSON.parse(body));
     const documents = parseAllDocuments(body, { version: '1.1', uniqueKeys: true });
     const [first] = documents;
-    if (documents.length !== 1 || first === undefined || !('errors' in first) || first.errors.length > 0) return undefined;
+    if (documents.length !== 1 || first === undefined || !('errors' in first) || first.errors.length > 0)
+      return undefined;
     return asDocument(first.toJS());
   } catch {
     return undefined;
@@ -113,7 +120,9 @@ function podSpecOf(document: Document | undefined): Document | undefined {
   const spec = document?.['spec'];
   if (!isRecord(spec)) return undefined;
   const template =
-    isRecord(spec['jobTemplate']) && isRecord(spec['jobTemplate']['spec']) ? spec['jobTemplate']['spec']['template'] : spec['template'];
+    isRecord(spec['jobTemplate']) && isRecord(spec['jobTemplate']['spec'])
+      ? spec['jobTemplate']['spec']['template']
+      : spec['template'];
   if (isRecord(template)) return isRecord(template['spec']) ? template['spec'] : undefined;
   return spec;
 }
@@ -128,7 +137,10 @@ function withMetadata(
   if (!merges || document === undefined || one.path.includes('/scale') || quotesBody(one)) return undefined;
   const metadata = document['metadata'] ?? {};
   if (!isRecord(metadata) || !(metadata[field] === undefined || isRecord(metadata[field]))) return undefined;
-  const mutated = { ...document, metadata: { ...metadata, [field]: { ...(metadata[field] as Document | undefined), ...added } } };
+  const mutated = {
+    ...document,
+    metadata: { ...metadata, [field]: { ...(metadata[field] as Document | undefined), ...added } },
+  };
   // An object without labels gets those of its template, so added labels would change the response in another way.
   const answered = (one.response as { readonly metadata?: Document }).metadata?.[field];
   if (isAccepted(one) && metadata[field] === undefined && answered !== undefined) return undefined;
@@ -144,9 +156,17 @@ function withMetadata(
 }
 
 /** Replaces the body. `translate` changes the JSON text of the response. */
-function withDocument(one: GoldenCase, document: Document, translate: (text: string) => string): GoldenCase | undefined {
+function withDocument(
+  one: GoldenCase,
+  document: Document,
+  translate: (text: string) => string,
+): GoldenCase | undefined {
   if (quotesBody(one)) return undefined;
-  return { ...one, body: JSON.stringify(document), response: JSON.parse(translate(JSON.stringify(one.response))) as unknown };
+  return {
+    ...one,
+    body: JSON.stringify(document),
+    response: JSON.parse(translate(JSON.stringify(one.response))) as unknown,
+  };
 }
 
 /** Some messages contain the body or the patched object, or describe the exact text. */

@@ -8,6 +8,9 @@ export function orderDifferences(recorded: unknown, ours: unknown, path: string)
   if (!isPlainObject(recorded) || !isPlainObject(ours)) return [];
   const theirs = Object.keys(recorded).filter((key) => Object.hasOwn(ours, key));
   const mine = Object.keys(ours).filter((key) => Object.hasOwn(recorded, key));
-  const here = theirs.join(' ') === mine.join(' ') ? [] : [`order of ${path}: recorded ${theirs.join(' ')}\n  ours ${mine.join(' ')}`];
+  const here =
+    theirs.join(' ') === mine.join(' ')
+      ? []
+      : [`order of ${path}: recorded ${theirs.join(' ')}\n  ours ${mine.join(' ')}`];
   return [...here, ...theirs.flatMap((key) => orderDifferences(recorded[key], ours[key], `${path}.${key}`))];
 }

@@ -1,4 +1,5 @@
-// Loads recorded objects into an API server and compares kubectl's output with the recorded output of the original cluster.
+// Loads recorded objects into an API server and compares kubectl's output with the recorded output of the original
+// cluster.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -37,7 +38,10 @@ export async function compareRecorded(binary: string, folder: string): Promise<r
   const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-recorded-'));
   const serving = await serveDirectory(gatewayOf(lab), { dir });
   const print = async (args: string): Promise<string> => {
-    const ran = await runKubectl(binary, args.split(' '), { kubeconfig: serving.kubeconfig, cacheDir: path.join(dir, 'cache') });
+    const ran = await runKubectl(binary, args.split(' '), {
+      kubeconfig: serving.kubeconfig,
+      cacheDir: path.join(dir, 'cache'),
+    });
     return ran.out + ran.err;
   };
   try {
@@ -46,14 +50,22 @@ export async function compareRecorded(binary: string, folder: string): Promise<r
       for (const wide of ['', '-wide']) {
         const recorded = readFileSync(path.join(tables, `get-${kind}${wide}.txt`), 'utf8');
         const scope = kind === 'nodes' ? '' : ' -n demo';
-        compared.push(compare(`get-${kind}${wide}`, recorded, await print(`get ${kind}${scope}${wide === '' ? '' : ' -o wide'}`)));
+        compared.push(
+          compare(`get-${kind}${wide}`, recorded, await print(`get ${kind}${scope}${wide === '' ? '' : ' -o wide'}`)),
+        );
       }
     }
     for (const name of DESCRIBED) {
       const recorded = readFileSync(path.join(folder, 'describe', `${name}.txt`), 'utf8');
       const object = /^Name: +(\S+)$/m.exec(recorded)?.[1] ?? '';
       const kind = name.split('-')[0] ?? '';
-      compared.push(compare(`describe-${name}`, recorded, await print(`describe ${kind} ${object}${kind === 'node' ? '' : ' -n demo'}`)));
+      compared.push(
+        compare(
+          `describe-${name}`,
+          recorded,
+          await print(`describe ${kind} ${object}${kind === 'node' ? '' : ' -n demo'}`),
+        ),
+      );
     }
     return compared;
   } finally {
@@ -75,7 +87,10 @@ function rowsOf(file: string): readonly Row[] {
   return (JSON.parse(readFileSync(file, 'utf8')) as { readonly rows: readonly Row[] }).rows;
 }
 
-/** Rebuilds the EndpointSlices. Only their table and metadata were recorded, so the rest comes from the recorded pods and Services. */
+/**
+ * Rebuilds the EndpointSlices. Only their table and metadata were recorded, so the rest comes from the recorded pods
+ * and Services.
+ */
 function slicesOf(tables: string, objects: readonly KubeObject[]): readonly KubeObject[] {
   const all = objects as readonly (KubeObject & { readonly spec?: Json; readonly status?: Json })[];
   return rowsOf(path.join(tables, 'endpointslices.json')).map(({ cells, object: { metadata } }) => {
@@ -89,7 +104,12 @@ function slicesOf(tables: string, objects: readonly KubeObject[]): readonly Kube
     }[];
     const endpoints = (cells[3] ?? '').split(',').map((address) => {
       const pod = all.find(({ kind, status }) => kind === 'Pod' && status?.['podIP'] === address);
-      const targetRef = { kind: 'Pod', namespace: pod?.metadata.namespace, name: pod?.metadata.name, uid: pod?.metadata.uid };
+      const targetRef = {
+        kind: 'Pod',
+        namespace: pod?.metadata.namespace,
+        name: pod?.metadata.name,
+        uid: pod?.metadata.uid,
+      };
       return {
         addresses: [address],
         conditions: { ready: true, serving: true, terminating: false },
@@ -108,11 +128,17 @@ function slicesOf(tables: string, objects: readonly KubeObject[]): readonly Kube
   });
 }
 
-/** Rebuilds the Leases of nodes from the recorded table. The renewal time comes from the output of `kubectl describe node`. */
+/**
+ * Rebuilds the Leases of nodes from the recorded table. The renewal time comes from the output of
+ * `kubectl describe node`.
+ */
 function leasesOf(tables: string, folder: string): readonly KubeObject[] {
-  const renewed = /^ +RenewTime: +(.+)$/m.exec(readFileSync(path.join(folder, 'describe', 'node.txt'), 'utf8'))?.[1] ?? '';
+  const renewed =
+    /^ +RenewTime: +(.+)$/m.exec(readFileSync(path.join(folder, 'describe', 'node.txt'), 'utf8'))?.[1] ?? '';
   const renewTime = new Date(renewed).toISOString().replace('Z', '000Z');
-  const rows = rowsOf(path.join(tables, 'leases.json')).filter(({ object }) => object.metadata.namespace === 'kube-node-lease');
+  const rows = rowsOf(path.join(tables, 'leases.json')).filter(
+    ({ object }) => object.metadata.namespace === 'kube-node-lease',
+  );
   return rows.map(({ cells, object: { metadata } }) => {
     const spec = { holderIdentity: cells[1], leaseDurationSeconds: 40, renewTime };
     return { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec } as unknown as KubeObject;
@@ -132,7 +158,10 @@ function load(lab: ApiLab, objects: readonly KubeObject[]): void {
   );
   // Each request advances the simulation.
   for (let sent = 0; sent < MAX_REQUESTS && loaded < objects.length; sent++) lab.get('/api/v1/namespaces');
-  invariant(loaded === objects.length && loaded > 0, () => `${loaded} of ${objects.length} recorded objects could be loaded`);
+  invariant(
+    loaded === objects.length && loaded > 0,
+    () => `${loaded} of ${objects.length} recorded objects could be loaded`,
+  );
 }
 
 function gatewayOf(lab: ApiLab): Gateway {

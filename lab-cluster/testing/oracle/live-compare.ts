@@ -17,7 +17,16 @@ const NAMESPACE = 'live';
 const SETTLE_MS = 8000;
 const LEFT_OUT = new Set([
   // Their objects configure the real server, or belong to it.
-  ...['APIService', 'FlowSchema', 'PriorityLevelConfiguration', 'ServiceCIDR', 'IPAddress', 'Namespace', 'Event', 'Node'],
+  ...[
+    'APIService',
+    'FlowSchema',
+    'PriorityLevelConfiguration',
+    'ServiceCIDR',
+    'IPAddress',
+    'Namespace',
+    'Event',
+    'Node',
+  ],
   // Their objects contain their own uid, a new key, or a status that a controller keeps writing.
   ...['Job', 'CertificateSigningRequest', 'HorizontalPodAutoscaler'],
 ]);
@@ -44,7 +53,13 @@ interface Target {
   readonly generations: readonly [number, number];
 }
 
-export async function compareLive(real: Connection, ours: Connection, seed: number, count: number, release: Release): Promise<LiveReport> {
+export async function compareLive(
+  real: Connection,
+  ours: Connection,
+  seed: number,
+  count: number,
+  release: Release,
+): Promise<LiveReport> {
   const targets = await prepare(real, ours);
   const rng = createRng(seed, 'live');
   const found = new Map<string, { times: number; text: string }>();
@@ -65,7 +80,10 @@ export async function compareLive(real: Connection, ours: Connection, seed: numb
   return { sent: count, equal, sameStatus, differences };
 }
 
-/** Creates one object of each kind in both clusters. Our copy has the state that the real cluster's controllers produced. */
+/**
+ * Creates one object of each kind in both clusters. Our copy has the state that the real cluster's controllers
+ * produced.
+ */
 async function prepare(real: Connection, ours: Connection): Promise<readonly Target[]> {
   const post = async (connection: Connection, path: string, body: object): Promise<ReceivedResponse> =>
     exchange(connection, 'POST', path, 'application/json', body);
@@ -73,7 +91,9 @@ async function prepare(real: Connection, ours: Connection): Promise<readonly Tar
     await post(connection, '/api/v1/namespaces', { metadata: { name: NAMESPACE } });
     await post(connection, `/api/v1/namespaces/${NAMESPACE}/serviceaccounts`, { metadata: { name: 'default' } });
   }
-  const chosen = kinds.filter((kind) => kind.computed !== true && kind.storedAs === undefined && !LEFT_OUT.has(kind.kind));
+  const chosen = kinds.filter(
+    (kind) => kind.computed !== true && kind.storedAs === undefined && !LEFT_OUT.has(kind.kind),
+  );
   const pathTo = (kind: Kind): string => pathOf(kind, kind.namespaced ? NAMESPACE : undefined);
   for (const kind of chosen) await post(real, pathTo(kind), minimalObject(kind.group, kind.version, kind.kind));
   await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
@@ -83,7 +103,14 @@ async function prepare(real: Connection, ours: Connection): Promise<readonly Tar
     const settled = await exchange(real, 'GET', path);
     if (settled.status !== 200) continue;
     const { metadata, ...rest } = JSON.parse(settled.text) as { readonly metadata: Json };
-    const { uid: _u, resourceVersion: _r, creationTimestamp: _c, managedFields: _m, generation = 0, ...kept } = metadata;
+    const {
+      uid: _u,
+      resourceVersion: _r,
+      creationTimestamp: _c,
+      managedFields: _m,
+      generation = 0,
+      ...kept
+    } = metadata;
     const object = { ...rest, metadata: kept };
     let here = readGeneration(await post(ours, pathTo(kind), object));
     if (kind.subresources.includes('status')) here = readGeneration(await replace(ours, path, '/status', object));
@@ -113,19 +140,39 @@ async function send(
 }
 
 /** Sends a PUT with the object's current resourceVersion. */
-async function replace(connection: Connection, path: string, suffix: string, { metadata, ...rest }: Json): Promise<ReceivedResponse> {
-  const { metadata: present } = JSON.parse((await exchange(connection, 'GET', path)).text) as { readonly metadata: Json };
+async function replace(
+  connection: Connection,
+  path: string,
+  suffix: string,
+  { metadata, ...rest }: Json,
+): Promise<ReceivedResponse> {
+  const { metadata: present } = JSON.parse((await exchange(connection, 'GET', path)).text) as {
+    readonly metadata: Json;
+  };
   const versioned = { resourceVersion: present['resourceVersion'], ...(metadata as Json | undefined) };
   return exchange(connection, 'PUT', path + suffix, 'application/json', { ...rest, metadata: versioned });
 }
 
-function exchange(connection: Connection, method: string, path: string, contentType = '', body?: unknown): Promise<ReceivedResponse> {
+function exchange(
+  connection: Connection,
+  method: string,
+  path: string,
+  contentType = '',
+  body?: unknown,
+): Promise<ReceivedResponse> {
   const headers = { 'user-agent': 'live', ...(contentType === '' ? {} : { 'content-type': contentType }) };
-  return connection.send({ method, path, headers, caller: 'admin', ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
+  return connection.send({
+    method,
+    path,
+    headers,
+    caller: 'admin',
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  });
 }
 
 function differenceOf(there: ReceivedResponse, here: ReceivedResponse, { generations }: Target): string | undefined {
-  if (there.status !== here.status) return `status ${there.status} ≠ ${here.status}: ${messageOf(there)} ≠ ${messageOf(here)}`;
+  if (there.status !== here.status)
+    return `status ${there.status} ≠ ${here.status}: ${messageOf(there)} ≠ ${messageOf(here)}`;
   const [warned, warns] = [there, here].map(({ headers }) => (headers['warning'] ?? '').replace(OWN_WARNING, ''));
   if (warned !== warns) return `warnings: ${warned} ≠ ${warns}`;
   return firstDifference(readBody(there, generations[0]), readBody(here, generations[1]), '');
@@ -148,7 +195,9 @@ function readBody({ text }: ReceivedResponse, generation: number): unknown {
 
 function firstDifference(there: unknown, here: unknown, at: string): string | undefined {
   if (Object.is(there, here)) return undefined;
-  const isLeaf = [there, here].some((value) => typeof value !== 'object' || value === null) || Array.isArray(there) !== Array.isArray(here);
+  const isLeaf =
+    [there, here].some((value) => typeof value !== 'object' || value === null) ||
+    Array.isArray(there) !== Array.isArray(here);
   if (isLeaf) return `${at}: ${shown(there)} ≠ ${shown(here)}`;
   for (const key of new Set([...Object.keys(there as Json), ...Object.keys(here as Json)])) {
     const difference = firstDifference((there as Json)[key], (here as Json)[key], `${at}.${key}`);

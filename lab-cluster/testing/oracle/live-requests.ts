@@ -1,9 +1,14 @@
-// Generates random requests for existing objects, with typical user errors: updates, all patch types, applies, deletes, lists.
-// The same seed gives the same requests. All writes are dry runs.
+// Generates random requests for existing objects, with typical user errors: updates, all patch types, applies, deletes,
+// lists. The same seed gives the same requests. All writes are dry runs.
 import type { Kind } from '../../api/kind.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import { validValuesOf } from '../../api/shared/schema/schema-lookup.ts';
-import { type FieldSchema, type StructSchema, structOfKind, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
+import {
+  type FieldSchema,
+  type StructSchema,
+  structOfKind,
+  type ValueSchema,
+} from '../../api/shared/schema/schema-types.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 
 export interface LiveRequest {
@@ -19,11 +24,28 @@ export interface LiveRequest {
 type Path = readonly (string | number)[];
 type Json = Readonly<Record<string, unknown>>;
 
-const TEXTS = ['', 'a', 'web', 'A_b', 'a.b', 'a/b', '10%', '100m', '1Gi', '80', 'http', 'None', '2026-01-01T00:00:00Z', 'x'.repeat(64)];
+const TEXTS = [
+  '',
+  'a',
+  'web',
+  'A_b',
+  'a.b',
+  'a/b',
+  '10%',
+  '100m',
+  '1Gi',
+  '80',
+  'http',
+  'None',
+  '2026-01-01T00:00:00Z',
+  'x'.repeat(64),
+];
 const NUMBERS = [-1, 0, 1, 2, 80, 30_000, 65_536, 2_147_483_647];
 const ONLY = 'fieldSelector=metadata.name%3Dleast';
 const LIST_QUERIES = [
-  ...['labelSelector=a%3Db', 'labelSelector=a%20in%20(', 'labelSelector=!a', 'limit=-1', 'limit=x'].map((one) => `${one}&${ONLY}`),
+  ...['labelSelector=a%3Db', 'labelSelector=a%20in%20(', 'labelSelector=!a', 'limit=-1', 'limit=x'].map(
+    (one) => `${one}&${ONLY}`,
+  ),
   ...['resourceVersion=x', 'resourceVersionMatch=Exact', 'resourceVersion=0&resourceVersionMatch=NotOlderThan'].map(
     (one) => `${one}&${ONLY}`,
   ),
@@ -51,7 +73,12 @@ export function liveRequest(rng: Rng, kind: Kind, object: Json, release: Release
   const changed = change(rng, kind, object, release);
   switch (rng.below(12)) {
     case 0:
-      return { method: 'DELETE', suffix: '', contentType: 'application/json', body: { ...pick(rng, DELETIONS), dryRun: ['All'] } };
+      return {
+        method: 'DELETE',
+        suffix: '',
+        contentType: 'application/json',
+        body: { ...pick(rng, DELETIONS), dryRun: ['All'] },
+      };
     case 1:
       return { method: 'GET', suffix: `?${pick(rng, LIST_QUERIES)}`, contentType: '', isList: true };
     case 2:
@@ -65,7 +92,12 @@ export function liveRequest(rng: Rng, kind: Kind, object: Json, release: Release
       return { method: 'PATCH', suffix, contentType: 'application/merge-patch+json', body: partAt(changed, false) };
     case 8:
     case 9:
-      return { method: 'PATCH', suffix, contentType: 'application/strategic-merge-patch+json', body: partAt(changed, true) };
+      return {
+        method: 'PATCH',
+        suffix,
+        contentType: 'application/strategic-merge-patch+json',
+        body: partAt(changed, true),
+      };
     default: {
       const { apiVersion, kind: name } = object;
       const part = partAt(changed, true) as Json;
@@ -101,7 +133,9 @@ function change(rng: Rng, kind: Kind, object: Json, release: Release): Changed {
       const present: readonly string[] = Object.keys((place ?? {}) as Json).filter(
         (name) => !(isTop && (name === 'apiVersion' || name === 'kind')),
       );
-      const known: readonly string[] = Object.keys(schema.struct.fields).filter((name) => !isTop || !['apiVersion', 'kind'].includes(name));
+      const known: readonly string[] = Object.keys(schema.struct.fields).filter(
+        (name) => !isTop || !['apiVersion', 'kind'].includes(name),
+      );
       const name: string = present.length > 0 && rng.below(3) > 0 ? pick(rng, present) : pick(rng, known);
       field = schema.struct.fields[name];
       if (field === undefined) break;
@@ -128,7 +162,8 @@ function valueOf(rng: Rng, schema: ValueSchema, field: FieldSchema | undefined):
   const words = field === undefined ? [] : validValuesOf(field);
   if (words.length > 0 && rng.below(4) > 0) return pick(rng, words);
   if (schema.scalar === 'bool') return rng.below(2) === 0;
-  const isNumber = schema.scalar === 'int32' || schema.scalar === 'int64' || (schema.scalar === 'IntOrString' && rng.below(2) === 0);
+  const isNumber =
+    schema.scalar === 'int32' || schema.scalar === 'int64' || (schema.scalar === 'IntOrString' && rng.below(2) === 0);
   return isNumber && rng.below(10) > 0 ? pick(rng, NUMBERS) : pick(rng, TEXTS);
 }
 
@@ -143,14 +178,19 @@ function withValue(around: unknown, [key, ...rest]: Path, value: unknown): unkno
   return next === undefined ? others : { ...others, [key]: next };
 }
 
-/** A JSON patch operation for the change. It may fail because the field's parent does not exist, a typical user error. */
+/**
+ * A JSON patch operation for the change. It may fail because the field's parent does not exist, a typical user error.
+ */
 function operation(rng: Rng, { path, value }: Changed): unknown {
   const pointer = path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
   if (value === undefined) return { op: 'remove', path: pointer };
   return { op: pick(rng, ['add', 'replace', 'replace', 'test']), path: pointer, value };
 }
 
-/** Reduces the object to the changed field. If lists are merged, items keep their merge keys. Otherwise whole lists are sent. */
+/**
+ * Reduces the object to the changed field. If lists are merged, items keep their merge keys. Otherwise whole lists are
+ * sent.
+ */
 function partAt({ object, path, value }: Changed, isMerged: boolean): unknown {
   const reduce = (place: unknown, [key, ...rest]: Path): unknown => {
     if (key === undefined) return value ?? null;
@@ -159,7 +199,9 @@ function partAt({ object, path, value }: Changed, isMerged: boolean): unknown {
       const item = Array.isArray(place) ? (place[0] as unknown) : undefined;
       const part = reduce(item, rest);
       const keys = ['name', 'containerPort', 'port', 'type', 'mountPath', 'key', 'ip', 'uid'];
-      const kept = Object.entries((typeof item === 'object' ? item : {}) as Json).filter(([name]) => keys.includes(name));
+      const kept = Object.entries((typeof item === 'object' ? item : {}) as Json).filter(([name]) =>
+        keys.includes(name),
+      );
       return [typeof part === 'object' && part !== null ? { ...Object.fromEntries(kept), ...part } : part];
     }
     return { [key]: reduce((place as Json | undefined)?.[key], rest) };

@@ -15,7 +15,10 @@ interface Exchange {
   readonly method: string;
   readonly path: string;
   readonly body?: unknown;
-  /** By minor. A minor without an entry answers like the one before it. Absent if the request only prepares or cleans up. */
+  /**
+   * By minor. A minor without an entry answers like the one before it. Absent if the request only prepares or cleans
+   * up.
+   */
   readonly answers?: Readonly<Record<string, unknown>>;
 }
 
@@ -24,10 +27,19 @@ export function readExchanges(): readonly Exchange[] {
   return lines.map((line) => JSON.parse(line) as Exchange);
 }
 
-/** Leaves out the metadata and, unless it was written, the status, because the controllers of a real cluster change them. */
+/**
+ * Leaves out the metadata and, unless it was written, the status, because the controllers of a real cluster change
+ * them.
+ */
 export async function answerTo(connection: Connection, { method, path, body, answers }: Exchange): Promise<unknown> {
   const headers = { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
-  const response = await connection.send({ method, path, headers, caller: 'admin', body: body === undefined ? '' : JSON.stringify(body) });
+  const response = await connection.send({
+    method,
+    path,
+    headers,
+    caller: 'admin',
+    body: body === undefined ? '' : JSON.stringify(body),
+  });
   if (answers === undefined && path.endsWith('/customresourcedefinitions')) await connection.wait(ESTABLISH_MS);
   const {
     kind,
@@ -39,7 +51,8 @@ export async function answerTo(connection: Connection, { method, path, body, ans
     ...fields
   } = comparableBody(JSON.parse(response.text)) as Record<string, unknown>;
   const head = { code: response.status, warnings: response.headers['warning'] };
-  if (kind === 'Status') return { ...head, message, causes: (details as { causes?: unknown[] } | undefined)?.causes?.length };
+  if (kind === 'Status')
+    return { ...head, message, causes: (details as { causes?: unknown[] } | undefined)?.causes?.length };
   return { ...head, fields: path.includes('/status') ? { status } : fields };
 }
 

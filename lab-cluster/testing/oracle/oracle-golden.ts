@@ -56,7 +56,10 @@ export function readRecording(): Recording {
 }
 
 /** Sends the cases in order to one cluster, which has the recording's prepared objects. */
-export function runRecording({ setup, cases }: Recording, chosen: (one: GoldenCase) => boolean = () => true): GoldenResult[] {
+export function runRecording(
+  { setup, cases }: Recording,
+  chosen: (one: GoldenCase) => boolean = () => true,
+): GoldenResult[] {
   const cluster = preparedCluster(setup, cases);
   return cases.filter(chosen).map((one) => compare(one, ask(cluster, requestOf(one, 'golden.py'))));
 }
@@ -94,10 +97,16 @@ function preparedCluster(setup: Recording['setup'], all: readonly GoldenCase[]):
   for (const name of new Set([...named, 'golden', 'golden-two'])) {
     if (name === undefined || ['default', 'kube-system', 'kube-public', 'kube-node-lease'].includes(name)) continue;
     const body = JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
-    ask(cluster, requestOf({ method: 'POST', path: '/api/v1/namespaces', contentType: 'application/json', body }, 'setup'));
+    ask(
+      cluster,
+      requestOf({ method: 'POST', path: '/api/v1/namespaces', contentType: 'application/json', body }, 'setup'),
+    );
   }
   // The recorded cluster had no class for volumes.
-  cluster.apply({ type: 'api', request: { method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses/standard' } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses/standard' },
+  });
   cluster.runUntil(cluster.nowUs + 2_000_000);
   for (const { path, body } of setup) {
     for (const place of [path, path.replace('/namespaces/golden/', '/namespaces/golden-two/')])
@@ -114,7 +123,8 @@ function compare(one: GoldenCase, answer: ApiResponse): GoldenResult {
   const sameStatus = answer.code === one.status;
   const ours = comparableBody(answer.raw === undefined ? answer.body : answer.raw.text);
   const differences = differencesOf(comparableBody(one.response), ours, '');
-  if (one.warnings !== undefined) differences.push(...differencesOf(one.warnings, warningHeaders(answer.warnings ?? []), 'warnings'));
+  if (one.warnings !== undefined)
+    differences.push(...differencesOf(one.warnings, warningHeaders(answer.warnings ?? []), 'warnings'));
   if (answer.body !== undefined && answer.raw === undefined)
     differences.push(...orderDifferences(one.response, JSON.parse(objectText(answer.body)), 'body'));
   if (!sameStatus) differences.unshift(`status ${answer.code}, recorded ${one.status}`);

@@ -1,7 +1,14 @@
-// Repeats a recorded series of HTTP requests to a real API server with ours, over any connection, and compares the responses.
+// Repeats a recorded series of HTTP requests to a real API server with ours, over any connection, and compares the
+// responses.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareAnswer, compareWatch, type RecordedAnswer, type ReceivedResponse, type ReceivedWatch } from './protocol-compare.ts';
+import {
+  compareAnswer,
+  compareWatch,
+  type RecordedAnswer,
+  type ReceivedResponse,
+  type ReceivedWatch,
+} from './protocol-compare.ts';
 import { ValueMapping } from './value-mapping.ts';
 import { oracleFolder } from './recordings.ts';
 
@@ -37,7 +44,13 @@ interface RecordedRequest {
 export interface Transcript extends RecordedAnswer {
   readonly id: string;
   readonly request: RecordedRequest;
-  readonly watch?: readonly { status?: number; headers?: Record<string, string>; atMs?: number; line?: unknown; closedAtMs?: number }[];
+  readonly watch?: readonly {
+    status?: number;
+    headers?: Record<string, string>;
+    atMs?: number;
+    line?: unknown;
+    closedAtMs?: number;
+  }[];
 }
 
 export interface ProtocolResult {
@@ -59,7 +72,10 @@ export function readTranscripts(): readonly Transcript[] {
 }
 
 /** Sends all recorded requests to a server that has just started. */
-export async function runProtocol(transcripts: readonly Transcript[], connection: Connection): Promise<ProtocolResult[]> {
+export async function runProtocol(
+  transcripts: readonly Transcript[],
+  connection: Connection,
+): Promise<ProtocolResult[]> {
   const player = new Player(connection);
   await player.prepare(transcripts);
   const results: ProtocolResult[] = [];
@@ -77,7 +93,12 @@ export const EXPLAINED_SERVED: typeof EXPLAINED = {
 };
 
 /** A line for each difference, then `protocol: exact E/N status S/N`. */
-export function protocolReport(results: readonly ProtocolResult[], shown: number, title = 'protocol', explained = EXPLAINED): string {
+export function protocolReport(
+  results: readonly ProtocolResult[],
+  shown: number,
+  title = 'protocol',
+  explained = EXPLAINED,
+): string {
   const lines: string[] = [];
   for (const { id, differences } of results) {
     if (differences.length === 0) continue;
@@ -108,7 +129,9 @@ class Player {
     }
     for (let round = 0; round < OLD_CHANGES; round++) await this.#sendOrThrow('DELETE', `${scratch}/scratch-${round}`);
     await this.#sendOrThrow('POST', '/api/v1/namespaces', { metadata: { name: 'proto' } });
-    const listed = transcripts.find(({ id }) => id === 'list-rv0')?.json as { items: { metadata: { name: string }; data: object }[] };
+    const listed = transcripts.find(({ id }) => id === 'list-rv0')?.json as {
+      items: { metadata: { name: string }; data: object }[];
+    };
     // A controller creates the ConfigMap with the certificate. Without controllers it is created here, like the others.
     for (const { metadata, data } of [...listed.items].sort((left, right) => order(left) - order(right))) {
       const { name, labels, annotations } = metadata as { name: string; labels?: object; annotations?: object };
@@ -127,7 +150,8 @@ class Player {
       return { id, sameStatus: recorded.status === ours.status, differences: compareWatch(recorded, ours) };
     }
     const ours = await this.#connection.send(sent);
-    if (transcript.json !== undefined && ours.text.startsWith('{')) this.#mapping.learn(transcript.json, JSON.parse(ours.text));
+    if (transcript.json !== undefined && ours.text.startsWith('{'))
+      this.#mapping.learn(transcript.json, JSON.parse(ours.text));
     this.#mapping.learnHeader(transcript.headers['Etag'], ours.headers['etag']);
     return { id, sameStatus: transcript.status === ours.status, differences: compareAnswer(transcript, ours) };
   }
@@ -156,7 +180,8 @@ class Player {
       if (megabytes === undefined) return body;
       return JSON.stringify({ metadata: { name: 'big' }, data: { k: 'x'.repeat(Number(megabytes) * 1_000_000) } });
     }
-    if (method !== 'PUT' || typeof body !== 'object' || 'metadata' in body || !('data' in body)) return JSON.stringify(body);
+    if (method !== 'PUT' || typeof body !== 'object' || 'metadata' in body || !('data' in body))
+      return JSON.stringify(body);
     const before = this.#before.get(path) ?? (JSON.parse((await this.#sendOrThrow('GET', path)).text) as object);
     this.#before.set(path, before);
     return JSON.stringify({ ...before, ...body });
@@ -168,16 +193,27 @@ class Player {
   }
 
   async #sendOrThrow(method: string, path: string, body?: object): Promise<ReceivedResponse> {
-    const answer = await this.#connection.send(request(method, path, body === undefined ? undefined : JSON.stringify(body)));
-    if (answer.status >= 300) throw new Error(`${method} ${path} returned ${answer.status}: ${answer.text.slice(0, 300)}`);
+    const answer = await this.#connection.send(
+      request(method, path, body === undefined ? undefined : JSON.stringify(body)),
+    );
+    if (answer.status >= 300)
+      throw new Error(`${method} ${path} returned ${answer.status}: ${answer.text.slice(0, 300)}`);
     return answer;
   }
 }
 
 function request(method: string, path: string, body?: string): ConnectionRequest {
   const type: Record<string, string> =
-    body === undefined ? {} : { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
-  return { method, path, headers: { 'user-agent': 'setup', ...type }, ...(body === undefined ? {} : { body }), caller: 'admin' };
+    body === undefined
+      ? {}
+      : { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
+  return {
+    method,
+    path,
+    headers: { 'user-agent': 'setup', ...type },
+    ...(body === undefined ? {} : { body }),
+    caller: 'admin',
+  };
 }
 
 /** The writes that happened during the recorded watches. */

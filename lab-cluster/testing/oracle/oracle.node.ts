@@ -1,13 +1,16 @@
 // `npm run tool -- oracle`: sends all recorded requests of a real 1.34 API server to ours and compares the responses.
-// Flags: --only TEXT (cases whose id or path contains it; `protocol` for the HTTP protocol alone), --https (the HTTP protocol with a
-// served cluster; `traces` or `traces/NAME` for recorded kubectl sessions), --show N (differences to print for each case, default 3).
-// --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of their files or groups.
-// With it, --order also prints objects whose keys have another order, and --https uses real connections and the kubectl in PATH.
+// Flags: --only TEXT (cases whose id or path contains it; `protocol` for the HTTP protocol alone), --https (the HTTP
+// protocol with a served cluster; `traces` or `traces/NAME` for recorded kubectl sessions), --show N (differences to
+// print for each case, default 3).
+// --only crd replays the recordings of custom resources, webhooks and aggregated servers; `crd/NAME,NAME*` some of
+// their files or groups. With it, --order also prints objects whose keys have another order, and --https uses real
+// connections and the kubectl in PATH.
 // --keep DIR writes compact copies of the recorded sessions, for testing/testdata/sessions/.
 // --record KUBECONFIG asks that cluster again, and writes the committed archive of recordings.
 // --pack writes that archive from ORACLE_DIR and OPENAPI_DIR.
-// --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
-// has its own network. --kubernetes MINOR names its version, and --renew records its answers in newer-answers.jsonl.
+// --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and
+// run/pid if the cluster has its own network. --kubernetes MINOR names its version, and --renew records its answers in
+// newer-answers.jsonl.
 import { BASE_RELEASE, releaseNamed } from '../../api/shared/releases/release.ts';
 import { renewAnswers } from './newer-answers.ts';
 import { join } from 'node:path';
@@ -65,7 +68,8 @@ if (live !== undefined) {
     Number(flag('--count') ?? 1000),
     release,
   );
-  for (const { times, text } of report.differences.slice(0, Number(flag('--show') ?? 40))) console.log(`${times} × ${text}`);
+  for (const { times, text } of report.differences.slice(0, Number(flag('--show') ?? 40)))
+    console.log(`${times} × ${text}`);
   console.log(`live: exact ${report.equal}/${report.sent} status ${report.sameStatus}/${report.sent}`);
   process.exit(0);
 }
@@ -94,11 +98,15 @@ if (only === undefined || only === 'protocol') {
   console.log(protocolReport(transcripts, shown));
   if (only === 'protocol') process.exit(0);
 }
-const results = runRecording(readRecording(), ({ id, path }) => only === undefined || id.includes(only) || path.includes(only));
+const results = runRecording(
+  readRecording(),
+  ({ id, path }) => only === undefined || id.includes(only) || path.includes(only),
+);
 for (const { id, differences } of results) {
   if (differences.length === 0) continue;
   console.log(`DIFFERS ${id}`);
-  for (const line of differences.slice(0, shown)) console.log(`  ${line.length > 1500 ? `${line.slice(0, 1500)} …` : line}`);
+  for (const line of differences.slice(0, shown))
+    console.log(`  ${line.length > 1500 ? `${line.slice(0, 1500)} …` : line}`);
 }
 console.log('');
 const resources = [...new Set(results.map(({ resource }) => resource))].sort();

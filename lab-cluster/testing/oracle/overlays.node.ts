@@ -1,4 +1,5 @@
-// Builds every kustomization below a folder with our kustomize and with a real one. Both must give the same objects, or both must fail.
+// Builds every kustomization below a folder with our kustomize and with a real one. Both must give the same objects, or
+// both must fail.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -14,7 +15,11 @@ import { differenceAt } from '../charts/object-differences.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
-  options: { kustomize: { type: 'string', default: 'kustomize' }, helm: { type: 'string' }, messages: { type: 'boolean' } },
+  options: {
+    kustomize: { type: 'string', default: 'kustomize' },
+    helm: { type: 'string' },
+    messages: { type: 'boolean' },
+  },
 });
 const from = (file: string): string => path.resolve(process.env['INIT_CWD'] ?? '.', file);
 const programOf = (name: string): string => (name.includes('/') ? from(name) : name);
@@ -70,7 +75,10 @@ function objectsIn(text: string): readonly unknown[] {
   return text.split(/^---\n/m).map((document) => valueAt(readDocument(document), ['value']));
 }
 
-/** The real kustomize must not download anything. This reads the files by itself, so that a fault of ours cannot hide a URL. */
+/**
+ * The real kustomize must not download anything. This reads the files by itself, so that a fault of ours cannot hide a
+ * URL.
+ */
 function needsNetwork(entry: string, visited: Set<string>): boolean {
   if (visited.has(entry)) return false;
   visited.add(entry);
@@ -78,7 +86,9 @@ function needsNetwork(entry: string, visited: Set<string>): boolean {
   const isRemote = (value: unknown, key: string): boolean => {
     if (Array.isArray(value)) return value.some((item) => isRemote(item, key));
     if (isMap(value))
-      return Object.entries(value).some(([name, inner]) => !/literals|values|annotations|labels/i.test(name) && isRemote(inner, name));
+      return Object.entries(value).some(
+        ([name, inner]) => !/literals|values|annotations|labels/i.test(name) && isRemote(inner, name),
+      );
     if (typeof value !== 'string') return false;
     if (REMOTE.test(value.replace(/^[\w.-]+=/, ''))) return true;
     if (!/^(?:resources|bases|components|generators|transformers|validators)$/.test(key)) return false;
@@ -86,5 +96,7 @@ function needsNetwork(entry: string, visited: Set<string>): boolean {
     const plugin = /^(?:resources|bases|components)$/.test(key) ? '' : (files.text(named) ?? value);
     return /:\/\//.test(plugin) || (files.names(named) !== undefined && needsNetwork(named, visited));
   };
-  return KUSTOMIZATION_NAMES.some((name) => isRemote(valueAt(readDocument(files.text(`${entry}/${name}`) ?? ''), ['value']), ''));
+  return KUSTOMIZATION_NAMES.some((name) =>
+    isRemote(valueAt(readDocument(files.text(`${entry}/${name}`) ?? ''), ['value']), ''),
+  );
 }

@@ -1,5 +1,5 @@
-// Writes the archive of recordings.ts from the folders of recordings. It leaves out the texts of other projects: their manifests, and
-// the descriptions in OpenAPI documents.
+// Writes the archive of recordings.ts from the folders of recordings. It leaves out the texts of other projects: their
+// manifests, and the descriptions in OpenAPI documents.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
@@ -15,9 +15,15 @@ export function packRecordings(folders = { oracle: oracleFolder(), openApi: open
   const oracle = filesIn(folders.oracle, ORACLE_FILES)
     .filter(([name]) => !name.startsWith(`golden/${PUBLIC_CASE}`))
     .map(([name, text]) => [`oracle/${name}`, name === 'golden/index.json' ? withoutPublicCases(text) : text]);
-  const openApi = filesIn(folders.openApi, OPENAPI_FILES).map(([name, text]) => [`openapi/${name}`, withoutDescriptions(text)]);
+  const openApi = filesIn(folders.openApi, OPENAPI_FILES).map(([name, text]) => [
+    `openapi/${name}`,
+    withoutDescriptions(text),
+  ]);
   const files = [...oracle, ...openApi];
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 10, [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  const params = {
+    [constants.BROTLI_PARAM_QUALITY]: 10,
+    [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
+  };
   const archive = brotliCompressSync(JSON.stringify(Object.fromEntries(files)), { params });
   writeFileSync(ARCHIVE, archive);
   return `${ARCHIVE}: ${files.length} files in ${Math.round(archive.length / 1024)} KB`;
@@ -32,7 +38,9 @@ function filesIn(folder: string, wanted: RegExp): readonly (readonly [name: stri
 }
 
 function withoutPublicCases(index: string): string {
-  return JSON.stringify((JSON.parse(index) as readonly { readonly id: string }[]).filter(({ id }) => !id.startsWith(PUBLIC_CASE)));
+  return JSON.stringify(
+    (JSON.parse(index) as readonly { readonly id: string }[]).filter(({ id }) => !id.startsWith(PUBLIC_CASE)),
+  );
 }
 
 function withoutDescriptions(document: string): string {

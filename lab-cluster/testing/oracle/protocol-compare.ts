@@ -1,4 +1,5 @@
-// Compares our response with a recorded one: status, relevant headers and body. For watches, also each line and the closing time.
+// Compares our response with a recorded one: status, relevant headers and body. For watches, also each line and the
+// closing time.
 import { parse } from 'yaml';
 import { comparableBody, comparableText } from './comparable-body.ts';
 import { orderDifferences } from './key-order.ts';
@@ -71,7 +72,9 @@ function linesOf({ lines }: ReceivedWatch): readonly unknown[] {
 
 function compareHeaders(recorded: Readonly<Record<string, string>>, ours: Readonly<Record<string, string>>): string[] {
   const theirs = Object.fromEntries(Object.entries(recorded).map(([name, value]) => [name.toLowerCase(), value]));
-  const names = [...new Set([...Object.keys(theirs), ...Object.keys(ours)])].filter((name) => !IGNORED_HEADERS.has(name));
+  const names = [...new Set([...Object.keys(theirs), ...Object.keys(ours)])].filter(
+    (name) => !IGNORED_HEADERS.has(name),
+  );
   return names
     .filter((name) => comparableHeader(theirs[name]) !== comparableHeader(ours[name]))
     .map((name) => `header ${name}: recorded ${theirs[name] ?? 'nothing'}, ours ${ours[name] ?? 'nothing'}`);
@@ -86,9 +89,13 @@ function compareBody(recorded: RecordedAnswer, ours: ReceivedResponse): string[]
   if (recorded.json !== undefined) return compareJson(recorded, ours.text);
   const text = recorded.text ?? '';
   const type = (recorded.headers['Content-Type'] ?? '').split(';')[0];
-  if (type === 'application/yaml') return differencesOf(comparableBody(parse(text)), comparableBody(parse(ours.text)), 'body');
+  if (type === 'application/yaml')
+    return differencesOf(comparableBody(parse(text)), comparableBody(parse(ours.text)), 'body');
   const isCut = text.length < (recorded.bytes ?? 0);
-  const [theirs, mine] = [comparableDigest(type, text), comparableDigest(type, isCut ? ours.text.slice(0, text.length) : ours.text)];
+  const [theirs, mine] = [
+    comparableDigest(type, text),
+    comparableDigest(type, isCut ? ours.text.slice(0, text.length) : ours.text),
+  ];
   const same = isCut ? mine.startsWith(theirs.slice(0, -20)) : theirs === mine;
   return same ? [] : [`body: recorded ${JSON.stringify(theirs)}\n  ours ${JSON.stringify(mine)}`];
 }
@@ -104,7 +111,9 @@ function compareJson({ json, bytes }: RecordedAnswer, text: string): string[] {
   ];
 }
 
-/** Detects the format of a JSON document by its length: one line with or without a line break at the end, or indented. */
+/**
+ * Detects the format of a JSON document by its length: one line with or without a line break at the end, or indented.
+ */
 function formatOf(json: unknown, bytes: number | undefined): string {
   const lengthOf = (indent: number): number => new TextEncoder().encode(JSON.stringify(json, null, indent)).length;
   if (bytes === lengthOf(0)) return 'one line without line break';
@@ -122,7 +131,8 @@ function parsed(text: string): unknown {
 
 /** The part of a body that must be equal. For some content types, the rest contains random or measured values. */
 function comparableDigest(type: string | undefined, text: string): string {
-  if (type === 'application/vnd.kubernetes.protobuf') return text.slice(0, text.indexOf('ConfigMap') + 'ConfigMap'.length);
+  if (type === 'application/vnd.kubernetes.protobuf')
+    return text.slice(0, text.indexOf('ConfigMap') + 'ConfigMap'.length);
   // The metrics depend on earlier requests, so only compare the format.
   if (type === 'text/plain' && text.startsWith('# HELP')) return '# HELP';
   if (type === 'application/jwk-set+json')
@@ -150,7 +160,8 @@ function comparable(value: unknown): unknown {
       if (key === 'cells' && Array.isArray(part))
         return [key, part.map((cell) => (/^(?:\d+[smhdy])+$/.test(String(cell)) ? '<age>' : cell) as unknown)];
       if (key === 'ca.crt') return [key, typeof part];
-      if (key === 'jwks_uri' && typeof part === 'string') return [key, part.replace(/^https:\/\/[^/]+/, 'https://<server>')];
+      if (key === 'jwks_uri' && typeof part === 'string')
+        return [key, part.replace(/^https:\/\/[^/]+/, 'https://<server>')];
       return [key, comparable(part)];
     }),
   );

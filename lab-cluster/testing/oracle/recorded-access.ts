@@ -1,5 +1,5 @@
-// Repeats the recorded session of a user with few permissions. Compares each authorisation error and each access review, and grants
-// the same permissions in between. Counts commands that kubectl never sent, with their reason.
+// Repeats the recorded session of a user with few permissions. Compares each authorisation error and each access
+// review, and grants the same permissions in between. Counts commands that kubectl never sent, with their reason.
 import { readFileSync } from 'node:fs';
 import type { ApiRequest, UserInfo } from '../../api/shared/requests/request.ts';
 import { kinds } from '../../api/registry.ts';
@@ -62,7 +62,11 @@ function aggregate(lab: ApiLab, role: string): void {
   const { items } = lab.get(`${RBAC}/clusterroles`, { labelSelector }).body as unknown as {
     readonly items: readonly { readonly rules: readonly object[] | null }[];
   };
-  const { code } = lab.patch(`${RBAC}/clusterroles/${role}`, { rules: items.flatMap(({ rules }) => rules ?? []) }, 'merge');
+  const { code } = lab.patch(
+    `${RBAC}/clusterroles/${role}`,
+    { rules: items.flatMap(({ rules }) => rules ?? []) },
+    'merge',
+  );
   invariant(code === 200 && items.length > 0, () => `${items.length} roles aggregated to ${role}: ${code}`);
 }
 
@@ -91,7 +95,9 @@ function userOf(cmd: string): UserInfo {
 function isRefused(lab: ApiLab, refused: RegExpExecArray, user: UserInfo): string | undefined {
   const [message = '', , name, , verb = '', resource = '', group = '', namespace] = refused;
   const [plural = '', subresource] = resource.split('/');
-  const kind = kinds.find((one) => one.plural === plural && (one.apiVersion.includes('/') ? one.apiVersion.split('/')[0] : '') === group);
+  const kind = kinds.find(
+    (one) => one.plural === plural && (one.apiVersion.includes('/') ? one.apiVersion.split('/')[0] : '') === group,
+  );
   invariant(kind !== undefined, () => `no resource ${resource} in group "${group}"`);
   const scope = namespace === undefined ? '' : `/namespaces/${namespace}`;
   const parts = [
@@ -99,7 +105,12 @@ function isRefused(lab: ApiLab, refused: RegExpExecArray, user: UserInfo): strin
     plural,
     ...(verb === 'list' || (verb === 'create' && subresource === undefined) ? [] : [name ?? 'x']),
   ];
-  const methods: Readonly<Record<string, ApiRequest['method']>> = { get: 'GET', list: 'GET', create: 'POST', delete: 'DELETE' };
+  const methods: Readonly<Record<string, ApiRequest['method']>> = {
+    get: 'GET',
+    list: 'GET',
+    create: 'POST',
+    delete: 'DELETE',
+  };
   const method = methods[verb];
   invariant(method !== undefined, () => `unknown verb ${verb}`);
   const target = [...parts, ...(subresource === undefined ? [] : [subresource])].join('/');
@@ -109,14 +120,22 @@ function isRefused(lab: ApiLab, refused: RegExpExecArray, user: UserInfo): strin
 function expectRefusal(lab: ApiLab, request: ApiRequest, message: string): string | undefined {
   const { code, body } = lab.ask(request);
   const ours = (body as { readonly message?: string } | undefined)?.message ?? '';
-  return code === 403 && ours === message ? undefined : `returned ${code} ${JSON.stringify(ours)}, recorded ${JSON.stringify(message)}`;
+  return code === 403 && ours === message
+    ? undefined
+    : `returned ${code} ${JSON.stringify(ours)}, recorded ${JSON.stringify(message)}`;
 }
 
 function sameVerdict(lab: ApiLab, { namespace }: Recording, { cmd = '', stdout }: Step): string | undefined {
   const [, verb, resource] = /auth can-i (\w+) (\w+)/.exec(cmd) ?? [];
   const spec = { resourceAttributes: { namespace, verb, resource } };
-  const { body } = lab.ask({ method: 'POST', path: `${AUTHORIZATION}/selfsubjectaccessreviews`, body: { spec }, user: userOf(cmd) });
-  const verdict = (body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true ? 'yes' : 'no';
+  const { body } = lab.ask({
+    method: 'POST',
+    path: `${AUTHORIZATION}/selfsubjectaccessreviews`,
+    body: { spec },
+    user: userOf(cmd),
+  });
+  const verdict =
+    (body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true ? 'yes' : 'no';
   return verdict === stdout.trim() ? undefined : `returned ${verdict}, recorded ${stdout.trim()}`;
 }
 
@@ -126,7 +145,10 @@ interface Rules {
     readonly resources?: readonly string[];
     readonly verbs: readonly string[];
   }[];
-  readonly nonResourceRules?: readonly { readonly nonResourceURLs?: readonly string[]; readonly verbs: readonly string[] }[];
+  readonly nonResourceRules?: readonly {
+    readonly nonResourceURLs?: readonly string[];
+    readonly verbs: readonly string[];
+  }[];
 }
 
 /** Compares the user's permissions in the format of `kubectl auth can-i --list`. */
@@ -137,14 +159,17 @@ function sameRules(lab: ApiLab, { namespace }: Recording, { cmd = '', stdout }: 
     body: { spec: { namespace } },
     user: userOf(cmd),
   };
-  const { resourceRules = [], nonResourceRules = [] } = (lab.ask(request).body as unknown as { readonly status: Rules }).status;
+  const { resourceRules = [], nonResourceRules = [] } = (lab.ask(request).body as unknown as { readonly status: Rules })
+    .status;
   const ours = [
     ...resourceRules.flatMap(({ apiGroups = [], resources = [], verbs }) =>
       apiGroups.flatMap((group) =>
         resources.map((resource) => `${group === '' ? resource : `${resource}.${group}`} [] [] [${verbs.join(' ')}]`),
       ),
     ),
-    ...nonResourceRules.flatMap(({ nonResourceURLs = [], verbs }) => nonResourceURLs.map((url) => `[${url}] [] [${verbs.join(' ')}]`)),
+    ...nonResourceRules.flatMap(({ nonResourceURLs = [], verbs }) =>
+      nonResourceURLs.map((url) => `[${url}] [] [${verbs.join(' ')}]`),
+    ),
   ].sort();
   const theirs = stdout
     .trimEnd()
@@ -182,7 +207,12 @@ function requestOf(namespace: string, cmd: string): Omit<ApiRequest, 'user'> {
   invariant(what === 'rolebinding', () => `the recording has no rule for ${cmd}`);
   const apiGroup = 'rbac.authorization.k8s.io';
   const roleRef =
-    flag('role') === '' ? { apiGroup, kind: 'ClusterRole', name: flag('clusterrole') } : { apiGroup, kind: 'Role', name: flag('role') };
-  const subject = flag('user') === '' ? { apiGroup, kind: 'Group', name: flag('group') } : { apiGroup, kind: 'User', name: flag('user') };
+    flag('role') === ''
+      ? { apiGroup, kind: 'ClusterRole', name: flag('clusterrole') }
+      : { apiGroup, kind: 'Role', name: flag('role') };
+  const subject =
+    flag('user') === ''
+      ? { apiGroup, kind: 'Group', name: flag('group') }
+      : { apiGroup, kind: 'User', name: flag('user') };
   return { method: 'POST', path: `${RBAC}${scope}/rolebindings`, body: { metadata, roleRef, subjects: [subject] } };
 }

@@ -1,5 +1,6 @@
-// Applies each recorded patch to the last recorded version of its object, and compares the result with the real server's response.
-// Recordings contain only some fields. Patches that cannot be repeated are counted with their reason.
+// Applies each recorded patch to the last recorded version of its object, and compares the result with the real
+// server's response. Recordings contain only some fields. Patches that cannot be repeated are counted with their
+// reason.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Kind } from '../../api/kind.ts';
@@ -42,7 +43,16 @@ const UNSEEN = 'no earlier version of the object was recorded';
 const NOT_FOUND = 'the real server did not have the object at that moment';
 const NOT_REPLAYED: ReadonlySet<string> = new Set([IS_APPLY, UNSEEN, NOT_FOUND]);
 /** Fields that the server sets, regardless of the patch. */
-const SERVER_FIELDS = new Set(['generation', 'deletionTimestamp', 'deletionGracePeriodSeconds', 'owner', 'event', 'on', 'source', 'etype']);
+const SERVER_FIELDS = new Set([
+  'generation',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+  'owner',
+  'event',
+  'on',
+  'source',
+  'etype',
+]);
 const METADATA = new Set(['annotations', 'finalizers']);
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
@@ -51,7 +61,10 @@ export function replayRecordedPatches(folder: string): PatchReplay {
   const different: string[] = [];
   const skipped = new Map<string, number>();
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.json'))) {
-    const { writes, watch } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { writes: readonly Write[]; watch: readonly Seen[] };
+    const { writes, watch } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as {
+      writes: readonly Write[];
+      watch: readonly Seen[];
+    };
     for (const write of writes) {
       if (write.verb !== 'patch') continue;
       total++;
@@ -73,10 +86,15 @@ function replay(write: Write, watch: readonly Seen[]): string {
   const kind = kinds.find((one) => one.plural === plural);
   invariant(kind !== undefined, () => `unknown resource ${plural}`);
   const isDryRun = query.includes('dryRun');
-  const known = watch.filter((one) => one.kind === kind.kind && one.name === name && (one.rv < rv || (isDryRun && one.rv === rv)));
+  const known = watch.filter(
+    (one) => one.kind === kind.kind && one.name === name && (one.rv < rv || (isDryRun && one.rv === rv)),
+  );
   const before = known.at(-1);
   if (before === undefined) return UNSEEN;
-  if (code === 409) return String(versionIn(patch)) === String(before.rv) ? 'was rejected, although it has the current version' : 'equal';
+  if (code === 409)
+    return String(versionIn(patch)) === String(before.rv)
+      ? 'was rejected, although it has the current version'
+      : 'equal';
   const present = objectOf(before, patch);
   const patched = patchOf(kind, present, patch);
   if (!patched.ok) return `rejected: ${patched.status.message}`;
@@ -85,7 +103,8 @@ function replay(write: Write, watch: readonly Seen[]): string {
     return at(patched.value, 'spec.replicas') === after['spec.replicas'] ? 'equal' : 'different number of replicas';
   }
   // The garbage collector requests only metadata, and its labels were not recorded.
-  const isMetadata = Object.keys(result).every((field) => METADATA.has(field) || SERVER_FIELDS.has(field)) && kind.kind !== 'ConfigMap';
+  const isMetadata =
+    Object.keys(result).every((field) => METADATA.has(field) || SERVER_FIELDS.has(field)) && kind.kind !== 'ConfigMap';
   const all = [...new Set([...Object.keys(before.fields ?? {}), ...Object.keys(result)])];
   const fields = all.filter((field) => (isMetadata ? METADATA.has(field) : !SERVER_FIELDS.has(field)));
   const wrong = fields.filter((field) => !agree(valueOf(patched.value, field), result[field]));
@@ -110,8 +129,10 @@ function objectOf({ fields = {}, rv }: Seen, patch: Json | readonly unknown[]): 
     if (SERVER_FIELDS.has(field)) continue;
     if (field === 'labels' || field === 'annotations' || field === 'finalizers') metadata[field] = value;
     else if (field.startsWith('spec.')) spec[field.slice('spec.'.length)] = value;
-    else if (field === 'keys') object['data'] = Object.fromEntries((value as readonly string[]).map((key) => [key, '']));
-    else if (field === 'images') spec['template'] = { spec: { containers: containersOf(value as readonly string[], patch) } };
+    else if (field === 'keys')
+      object['data'] = Object.fromEntries((value as readonly string[]).map((key) => [key, '']));
+    else if (field === 'images')
+      spec['template'] = { spec: { containers: containersOf(value as readonly string[], patch) } };
     else object[field] = value;
   }
   return object;
@@ -150,8 +171,14 @@ function isNothing(value: unknown): boolean {
 
 function covers(ours: unknown, recorded: unknown): boolean {
   if (Array.isArray(recorded))
-    return Array.isArray(ours) && ours.length === recorded.length && recorded.every((item, index) => covers(ours[index], item));
+    return (
+      Array.isArray(ours) &&
+      ours.length === recorded.length &&
+      recorded.every((item, index) => covers(ours[index], item))
+    );
   if (typeof recorded !== 'object' || recorded === null) return ours === recorded;
   if (typeof ours !== 'object' || ours === null) return Object.keys(recorded).length === 0;
-  return Object.entries(recorded).every(([key, value]) => key === TEMPLATE_GENERATION || covers((ours as Json)[key], value));
+  return Object.entries(recorded).every(
+    ([key, value]) => key === TEMPLATE_GENERATION || covers((ours as Json)[key], value),
+  );
 }

@@ -1,10 +1,11 @@
-// What a real Kubernetes 1.34 answered and did, as two folders. They are committed as one archive, which is unpacked on first use.
-// ORACLE_DIR and OPENAPI_DIR name other folders, for example newer recordings.
+// What a real Kubernetes 1.34 answered and did, as two folders. They are committed as one archive, which is unpacked on
+// first use. ORACLE_DIR and OPENAPI_DIR name other folders, for example newer recordings.
 // Cases named `ex-*` in such a folder are manifests of other projects, and are never packed.
 //
-// `npm run tool -- oracle --record KUBECONFIG` renews the OpenAPI documents, discovery, and the dry runs of creates. It needs a disposable
-// cluster, and a kubeconfig whose first user is an administrator with a client certificate. It also sends the objects of the lessons and
-// drills, so a new lesson adds cases. No script records the rest. Renew it by hand, and then write the archive with `--pack`:
+// `npm run tool -- oracle --record KUBECONFIG` renews the OpenAPI documents, discovery, and the dry runs of creates. It
+// needs a disposable cluster, and a kubeconfig whose first user is an administrator with a client certificate. It also
+// sends the objects of the lessons and drills, so a new lesson adds cases. No script records the rest. Renew it by
+// hand, and then write the archive with `--pack`:
 //   discovery/           get the default roles with `kubectl get`
 //   golden/              send the other requests of index.json in order, after the objects of setup.json
 //   protocol/, crd/      send the requests in order, and replace the answers
@@ -38,7 +39,9 @@ function unpacked(): string {
   const folder = path.resolve('out/recordings', createHash('sha256').update(archive).digest('hex').slice(0, 8));
   if (existsSync(folder)) return folder;
   const draft = `${folder}.${process.pid}`;
-  for (const [name, text] of Object.entries(JSON.parse(brotliDecompressSync(archive).toString()) as Record<string, string>)) {
+  for (const [name, text] of Object.entries(
+    JSON.parse(brotliDecompressSync(archive).toString()) as Record<string, string>,
+  )) {
     mkdirSync(path.dirname(path.join(draft, name)), { recursive: true });
     writeFileSync(path.join(draft, name), text);
   }

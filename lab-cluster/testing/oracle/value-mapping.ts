@@ -1,5 +1,5 @@
-// Maps recorded values to ours: resource versions, continue tokens, entity tags. Learns them from responses and replaces them in
-// later requests.
+// Maps recorded values to ours: resource versions, continue tokens, entity tags. Learns them from responses and
+// replaces them in later requests.
 
 const TOKEN = /^[A-Za-z0-9_-]{40,}$/;
 /** Recorded requests use versions above this because they do not exist. */
@@ -14,7 +14,9 @@ export function readContinueToken(text: string): Token | undefined {
   if (!TOKEN.test(text)) return undefined;
   try {
     const token = JSON.parse(Buffer.from(text, 'base64url').toString('utf8')) as Partial<Token>;
-    return typeof token.rv === 'number' && typeof token.start === 'string' ? { rv: token.rv, start: token.start } : undefined;
+    return typeof token.rv === 'number' && typeof token.start === 'string'
+      ? { rv: token.rv, start: token.start }
+      : undefined;
   } catch {
     return undefined;
   }

@@ -1,6 +1,15 @@
 // A small host of the Raft core for random runs: a key-value store, a disk that loses and tears writes, and a timer.
 import type { RaftNode } from '../../components/etcd/raft/node.ts';
-import type { Entry, MemberId, Message, RaftOptions, Ready, Snapshot, StoredState, Write } from '../../components/etcd/raft/types.ts';
+import type {
+  Entry,
+  MemberId,
+  Message,
+  RaftOptions,
+  Ready,
+  Snapshot,
+  StoredState,
+  Write,
+} from '../../components/etcd/raft/types.ts';
 import type { Rng, Timer } from '../../base/sim/sim.ts';
 import type { Call, History } from './history.ts';
 import { type Request, resultOf, type Value } from './linearizability.ts';
@@ -56,7 +65,11 @@ export class CoreMember {
   applied = 0;
   diskDelayMs = 0;
   readonly #world: World;
-  #disk: { hardState: StoredState<Command>['hardState']; snapshot: Snapshot<Store>; entries: readonly Entry<Command>[] };
+  #disk: {
+    hardState: StoredState<Command>['hardState'];
+    snapshot: Snapshot<Store>;
+    entries: readonly Entry<Command>[];
+  };
   #store: Store = { values: {}, digest: 0 };
   #writing: Write<Command, Store> | undefined;
   #waiting = new Map<number, Call>();
@@ -81,7 +94,10 @@ export class CoreMember {
     this.applied = base.index;
     this.#tickedAtMs = nowMs;
     const snapshot = (): { index: number; data: Store } => ({ index: this.applied, data: this.#store });
-    this.node = createNode({ ...options, id: this.id, random: (limit) => rng.below(limit), snapshot }, { hardState, base, entries });
+    this.node = createNode(
+      { ...options, id: this.id, random: (limit) => rng.below(limit), snapshot },
+      { hardState, base, entries },
+    );
     this.run(() => {});
   }
 
@@ -152,7 +168,10 @@ export class CoreMember {
     const world = this.#world;
     if (write !== undefined) {
       this.#writing = write;
-      world.after(1 + world.rng.below(8 + this.diskDelayMs), () => this.node === node && this.run(() => this.#synced(node, write)));
+      world.after(
+        1 + world.rng.below(8 + this.diskDelayMs),
+        () => this.node === node && this.run(() => this.#synced(node, write)),
+      );
     }
     for (const message of messages) {
       this.#checkPromise(message);
@@ -168,7 +187,8 @@ export class CoreMember {
     for (const token of reads) {
       const read = this.#reads[token];
       this.#reads[token] = undefined;
-      if (read !== undefined) this.#answer(read, node.role === 'leader' ? 'index reads on a leader' : 'index reads on a follower');
+      if (read !== undefined)
+        this.#answer(read, node.role === 'leader' ? 'index reads on a leader' : 'index reads on a follower');
     }
   }
 
@@ -176,7 +196,8 @@ export class CoreMember {
     const { tally, history, staleReads } = this.#world;
     tally.reached(kind);
     history.finish(call, { found: this.#store.values[call.request.key] ?? null });
-    if (this.applied < commit) staleReads.push(`member ${this.id} read at entry ${this.applied}, after ${commit} was committed`);
+    if (this.applied < commit)
+      staleReads.push(`member ${this.id} read at entry ${this.applied}, after ${commit} was committed`);
   }
 
   /** A crash rarely strikes just between a message and its write, so this looks at the disk with each message. */
@@ -187,7 +208,8 @@ export class CoreMember {
     const vote = type === 'vote' ? this.id : type === 'voteReply' && message.granted ? to : undefined;
     const lacksVote = vote !== undefined && (hardState.term < term || hardState.vote !== vote);
     const lacksEntry = type === 'appendReply' && snapshot.index + entries.length < message.index;
-    if (lacksVote || lacksEntry) throw new Error(`durability: member ${this.id} sent ${JSON.stringify(message)} before it was on disk`);
+    if (lacksVote || lacksEntry)
+      throw new Error(`durability: member ${this.id} sent ${JSON.stringify(message)} before it was on disk`);
   }
 
   #synced(node: CoreNode, write: Write<Command, Store>): void {

@@ -1,4 +1,5 @@
-// One random run of the Raft core: random options, clients and faults. Then all faults end, and the members must converge.
+// One random run of the Raft core: random options, clients and faults. Then all faults end, and the members must
+// converge.
 import { foundingState, joiningState } from '../../components/etcd/raft/membership.ts';
 import { RaftNode } from '../../components/etcd/raft/node.ts';
 import type { MemberId, MembershipChange } from '../../components/etcd/raft/types.ts';
@@ -15,7 +16,18 @@ const FAULTS_END_MS = 20_000;
 const RECOVERY_LIMIT_MS = 120_000;
 const DURATIONS_MS = [30, 300, 1500, 1500, 4000];
 const MAX_MEMBERS = 8;
-const FAULTS = ['crash', 'powerCut', 'partition', 'isolate', 'oneWay', 'badNetwork', 'slowDisk', 'pause', 'transfer', 'change'] as const;
+const FAULTS = [
+  'crash',
+  'powerCut',
+  'partition',
+  'isolate',
+  'oneWay',
+  'badNetwork',
+  'slowDisk',
+  'pause',
+  'transfer',
+  'change',
+] as const;
 
 export interface CoreRunOptions {
   /** Tests plant bugs with it. */
@@ -78,7 +90,8 @@ class CoreRun implements World {
     const { rng, tally, history, safety } = this;
     for (const member of this.#members) member.start();
     this.#repeat(pick(rng, [150, 400]), () => {
-      for (let burst = pick(rng, [1, 1, 1, 4]); burst > 0; burst--) this.#target().request(history.begin(history.randomRequest(rng)));
+      for (let burst = pick(rng, [1, 1, 1, 4]); burst > 0; burst--)
+        this.#target().request(history.begin(history.randomRequest(rng)));
     });
     this.#repeat(pick(rng, [600, 2000]), () => this.#inject(pick(rng, this.#faults), this.#target()));
     if (this.#faults.includes('change')) this.#repeat(pick(rng, [500, 3000]), () => this.#changeMembers());
@@ -121,7 +134,9 @@ class CoreRun implements World {
 
   onMilestone(member: CoreMember): void {
     if (this.nowMs >= FAULTS_END_MS - 100 || this.rng.below(100) >= this.#milestonePercent) return;
-    this.after(this.rng.below(pick(this.rng, [5, 20, 60])), () => this.#inject(pick(this.rng, ['crash', 'isolate'] as const), member));
+    this.after(this.rng.below(pick(this.rng, [5, 20, 60])), () =>
+      this.#inject(pick(this.rng, ['crash', 'isolate'] as const), member),
+    );
   }
 
   #deliver(message: CoreMessage, delayMs: number): void {
@@ -190,7 +205,10 @@ class CoreRun implements World {
       case 'isolate':
         return cut('partitions', (from, to) => from === member.id || to === member.id);
       case 'oneWay':
-        return cut('one-way cuts', rng.below(2) === 0 ? (_, to) => to === member.id : (from, to) => from === member.id && to === other);
+        return cut(
+          'one-way cuts',
+          rng.below(2) === 0 ? (_, to) => to === member.id : (from, to) => from === member.id && to === other,
+        );
       case 'badNetwork':
         this.#badPercent = pick(rng, [5, 25]);
         return void this.after(durationMs, () => (this.#badPercent = 0));
@@ -234,13 +252,17 @@ class CoreRun implements World {
     const { history } = this;
     while (this.nowMs < RECOVERY_LIMIT_MS) {
       const leader = this.#leaders().sort((a, b) => (b.node?.term ?? 0) - (a.node?.term ?? 0))[0];
-      const requests = [...KEYS.map((key) => ({ type: 'get', key }) as const), { type: 'put', key: 'last', value: 'x' } as const];
+      const requests = [
+        ...KEYS.map((key) => ({ type: 'get', key }) as const),
+        { type: 'put', key: 'last', value: 'x' } as const,
+      ];
       const calls = leader === undefined ? [] : requests.map((request) => history.begin(request));
       for (const call of calls) leader?.request(call);
       this.#runFor(500);
       if (leader?.node === undefined || calls.some(({ reply }) => reply === undefined)) continue;
       const { membership, lastIndex } = leader.node;
-      if ([...membership.voters, ...membership.learners].every((id) => this.#members[id - 1]?.applied === lastIndex)) return;
+      if ([...membership.voters, ...membership.learners].every((id) => this.#members[id - 1]?.applied === lastIndex))
+        return;
     }
     const states = this.#members.map(({ node }) => JSON.stringify(node?.status()));
     throw new Error(`liveness: the members did not converge after the last fault:\n${states.join('\n')}`);

@@ -5,8 +5,18 @@ import type { Rng } from '../../base/sim/sim.ts';
 import { findViolation, type Operation, type Request, type Value } from './linearizability.ts';
 
 const key = 'k';
-const get = (start: number, end: number, found: Value): Operation => ({ request: { type: 'get', key }, start, end, reply: { found } });
-const put = (start: number, end: number, value: Value): Operation => ({ request: { type: 'put', key, value }, start, end, reply: {} });
+const get = (start: number, end: number, found: Value): Operation => ({
+  request: { type: 'get', key },
+  start,
+  end,
+  reply: { found },
+});
+const put = (start: number, end: number, value: Value): Operation => ({
+  request: { type: 'put', key, value },
+  start,
+  end,
+  reply: {},
+});
 const swap = (start: number, end: number, expected: Value, value: Value, swapped: boolean): Operation => ({
   request: { type: 'swap', key, expected, value },
   start,
@@ -26,8 +36,14 @@ describe('the linearizability checker', () => {
     ['two winners of one swap', [put(1, 2, 'a'), swap(3, 6, 'a', 'b', true), swap(4, 5, 'a', 'c', true)]],
     ['a swap that fails without a reason', [put(1, 2, 'a'), swap(3, 4, 'a', 'b', false)]],
     ['a failed swap that writes', [put(1, 2, 'a'), swap(3, 4, 'x', 'b', false), get(5, 6, 'b')]],
-    ['an unanswered write that happens twice', [unanswered(put(1, 0, 'a')), get(2, 3, 'a'), put(4, 5, 'b'), get(6, 7, 'a')]],
-    ['an unanswered write that is undone', [put(1, 2, 'a'), unanswered(put(3, 0, 'b')), get(4, 5, 'b'), get(6, 7, 'a')]],
+    [
+      'an unanswered write that happens twice',
+      [unanswered(put(1, 0, 'a')), get(2, 3, 'a'), put(4, 5, 'b'), get(6, 7, 'a')],
+    ],
+    [
+      'an unanswered write that is undone',
+      [put(1, 2, 'a'), unanswered(put(3, 0, 'b')), get(4, 5, 'b'), get(6, 7, 'a')],
+    ],
     ['an unanswered write that happens before its start', [get(1, 2, 'a'), unanswered(put(3, 0, 'a'))]],
     ['an unanswered swap that ignores its condition', [unanswered(swap(1, 0, 'x', 'a', true)), get(2, 3, 'a')]],
   ])('finds %s', (_, history) => {
@@ -39,8 +55,14 @@ describe('the linearizability checker', () => {
     ['concurrent writes in either order', [put(1, 4, 'a'), put(2, 3, 'b'), get(5, 6, 'a')]],
     ['a read of a write that is not answered yet', [put(1, 9, 'a'), get(2, 3, null), get(4, 5, 'a')]],
     ['an unanswered write that never happens', [unanswered(put(1, 0, 'a')), get(2, 3, null)]],
-    ['an unanswered write that happens much later', [unanswered(put(1, 0, 'a')), put(2, 3, 'b'), get(4, 5, 'b'), get(6, 7, 'a')]],
-    ['a chain of unanswered writes', [unanswered(swap(1, 0, 'a', 'b', true)), unanswered(put(2, 0, 'a')), get(3, 4, 'b')]],
+    [
+      'an unanswered write that happens much later',
+      [unanswered(put(1, 0, 'a')), put(2, 3, 'b'), get(4, 5, 'b'), get(6, 7, 'a')],
+    ],
+    [
+      'a chain of unanswered writes',
+      [unanswered(swap(1, 0, 'a', 'b', true)), unanswered(put(2, 0, 'a')), get(3, 4, 'b')],
+    ],
     ['a swap that fails because of an unanswered write', [unanswered(put(1, 0, 'a')), swap(2, 3, null, 'b', false)]],
   ])('accepts %s', (_, history) => {
     expect(findViolation(history)).toBeUndefined();
@@ -53,7 +75,8 @@ describe('the linearizability checker', () => {
       const history = Array.from({ length: 2 + rng.below(6) }, () => randomOperation(rng));
       const valid = hasOrder(history, null);
       if (!valid) violations++;
-      if (valid !== (findViolation(history) === undefined)) expect.fail(`valid is ${valid} for ${JSON.stringify(history)}`);
+      if (valid !== (findViolation(history) === undefined))
+        expect.fail(`valid is ${valid} for ${JSON.stringify(history)}`);
     }
     expect(violations).toBeGreaterThan(1000);
     expect(violations).toBeLessThan(4000);
@@ -76,14 +99,19 @@ function randomOperation(rng: Rng): Operation {
   const end = start + rng.below(6);
   const kind = rng.below(3);
   const operation =
-    kind === 0 ? get(start, end, value()) : kind === 1 ? put(start, end, value()) : swap(start, end, value(), value(), rng.below(2) === 0);
+    kind === 0
+      ? get(start, end, value())
+      : kind === 1
+        ? put(start, end, value())
+        : swap(start, end, value(), value(), rng.below(2) === 0);
   return rng.below(3) === 0 ? unanswered(operation) : operation;
 }
 
 /** The definition of linearizability, without any shortcut. */
 function hasOrder(rest: readonly Operation[], value: Value): boolean {
   if (rest.every(({ reply }) => reply === undefined)) return true;
-  const writes = (request: Request): boolean => request.type === 'put' || (request.type === 'swap' && request.expected === value);
+  const writes = (request: Request): boolean =>
+    request.type === 'put' || (request.type === 'swap' && request.expected === value);
   return rest.some((operation) => {
     const { request, reply, start } = operation;
     if (rest.some(({ end }) => end !== undefined && end < start)) return false;

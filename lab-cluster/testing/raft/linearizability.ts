@@ -1,5 +1,6 @@
-// Decides whether a history of key-value operations is linearizable: each operation must seem to happen at one instant between its
-// request and its reply. It searches for such an order, key by key, and never visits a state twice (Wing and Gong, with Lowe's cache).
+// Decides whether a history of key-value operations is linearizable: each operation must seem to happen at one instant
+// between its request and its reply. It searches for such an order, key by key, and never visits a state twice (Wing
+// and Gong, with Lowe's cache).
 
 /** `null` is an absent key. So a delete is a `put` of `null`, and a create is a `swap` that expects `null`. */
 export type Value = string | null;
@@ -26,7 +27,9 @@ export interface Operation {
 type Answered = Required<Operation>;
 
 interface State {
-  /** Answered operations before this position are ordered, except those in `open`. Each of `open` may be the next one. */
+  /**
+   * Answered operations before this position are ordered, except those in `open`. Each of `open` may be the next one.
+   */
   readonly next: number;
   readonly open: readonly number[];
   /** The unanswered writes that have happened. */
@@ -36,7 +39,9 @@ interface State {
   readonly replaced: readonly Value[];
 }
 
-/** Returns undefined for a linearizable history, or else a description of the violation. All keys are absent at first. */
+/**
+ * Returns undefined for a linearizable history, or else a description of the violation. All keys are absent at first.
+ */
 export function findViolation(history: readonly Operation[]): string | undefined {
   const byKey = new Map<string, Operation[]>();
   for (const operation of history.toSorted((a, b) => a.start - b.start)) {
@@ -76,8 +81,8 @@ function search(answered: readonly Answered[], unanswered: readonly Operation[])
 }
 
 /**
- * An unanswered write can always happen later. So it is tried only directly before an operation that needs its value. Without
- * this rule, each one would double the search.
+ * An unanswered write can always happen later. So it is tried only directly before an operation that needs its value.
+ * Without this rule, each one would double the search.
  */
 function successors(state: State, answered: readonly Answered[], unanswered: readonly Operation[]): State[] {
   const { next, open, used, value, replaced } = state;
@@ -109,11 +114,23 @@ function successors(state: State, answered: readonly Answered[], unanswered: rea
   for (const [at, { request, start }] of unanswered.entries()) {
     if (start > deadline) break;
     const result = resultOf(request, value);
-    if (result === value || used.includes(at) || replaced.includes(result) || (request.type === 'put' && replaced.length > 0)) continue;
+    if (
+      result === value ||
+      used.includes(at) ||
+      replaced.includes(result) ||
+      (request.type === 'put' && replaced.length > 0)
+    )
+      continue;
     if (!expected.has(result) && !blocked.some((operation) => fits(operation, result))) continue;
     if (tried.some((other) => other.type === request.type && resultOf(other, value) === result)) continue;
     tried.push(request);
-    following.push({ next, open, used: [...used, at].sort((a, b) => a - b), value: result, replaced: [...replaced, value] });
+    following.push({
+      next,
+      open,
+      used: [...used, at].sort((a, b) => a - b),
+      value: result,
+      replaced: [...replaced, value],
+    });
   }
   return following;
 }

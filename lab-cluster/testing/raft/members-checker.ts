@@ -1,4 +1,5 @@
-// Shows the etcd members on some machines to the safety checker. A restore makes a new Raft cluster, which gets a new checker.
+// Shows the etcd members on some machines to the safety checker. A restore makes a new Raft cluster, which gets a new
+// checker.
 import { dataOf, type EtcdData, type MemberNode, runningNode } from '../../components/etcd/data.ts';
 import { hashStore } from '../../components/etcd/hash.ts';
 import type { Machine } from '../../base/sim/machine.ts';

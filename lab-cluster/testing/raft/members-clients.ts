@@ -1,4 +1,5 @@
-// The clients of a random run of etcd members. They record each request for the linearizability checker, and check their watches.
+// The clients of a random run of etcd members. They record each request for the linearizability checker, and check
+// their watches.
 import type { EtcdReply, EtcdRequest, RangeResult, TxnOp, TxnResult, WatchFrame } from '../../components/etcd/api.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 import { type Call, History } from './history.ts';
@@ -48,21 +49,30 @@ export class Clients {
     return call;
   }
 
-  /** Every watcher must see the same event at each revision, without gaps. Each write of these clients has one event. */
+  /**
+   * Every watcher must see the same event at each revision, without gaps. Each write of these clients has one event.
+   */
   watch(member: string): void {
     let revision = Math.max(1, this.#events.length - 1 - this.#sim.rng.below(5));
-    this.#sim.net.stream<unknown, WatchFrame>(`${member}:2379`, { op: 'watch', key: ' ', end: '~', startRevision: revision + 1 }, CTX, {
-      reply: () => {},
-      frame: ({ events }) => {
-        for (const { key, value, modRevision } of events) {
-          const event = `${key} ${JSON.stringify(value)}`;
-          if (modRevision !== ++revision) throw new Error(`watch: ${member} sent revision ${modRevision} in place of ${revision}`);
-          if ((this.#events[revision] ??= event) !== event) throw new Error(`watch: ${member} sent another event at revision ${revision}`);
-        }
-        this.#tally.reached('watch events', events.length);
+    this.#sim.net.stream<unknown, WatchFrame>(
+      `${member}:2379`,
+      { op: 'watch', key: ' ', end: '~', startRevision: revision + 1 },
+      CTX,
+      {
+        reply: () => {},
+        frame: ({ events }) => {
+          for (const { key, value, modRevision } of events) {
+            const event = `${key} ${JSON.stringify(value)}`;
+            if (modRevision !== ++revision)
+              throw new Error(`watch: ${member} sent revision ${modRevision} in place of ${revision}`);
+            if ((this.#events[revision] ??= event) !== event)
+              throw new Error(`watch: ${member} sent another event at revision ${revision}`);
+          }
+          this.#tally.reached('watch events', events.length);
+        },
+        close: () => {},
       },
-      close: () => {},
-    });
+    );
   }
 }
 
@@ -72,8 +82,14 @@ function toEtcd(request: Request): EtcdRequest {
   const write: TxnOp = request.value === null ? { type: 'delete', key } : { type: 'put', key, value: request.value };
   if (request.type === 'put') return { op: 'txn', compare: [], success: [write] };
   const { expected } = request;
-  const compare = expected === null ? ({ target: 'version', value: 0 } as const) : ({ target: 'value', value: expected } as const);
-  return { op: 'txn', compare: [{ key, result: '=', ...compare }], success: [write], failure: [{ type: 'range', key }] };
+  const compare =
+    expected === null ? ({ target: 'version', value: 0 } as const) : ({ target: 'value', value: expected } as const);
+  return {
+    op: 'txn',
+    compare: [{ key, result: '=', ...compare }],
+    success: [write],
+    failure: [{ type: 'range', key }],
+  };
 }
 
 function toReply(request: Request, answer: RangeResult | TxnResult): Reply {

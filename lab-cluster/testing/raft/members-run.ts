@@ -77,7 +77,8 @@ class MembersRun {
     // Each run has only some kinds of faults, because one kind can hide the effects of another.
     const faults: Fault[] = ['crashes', ...FAULTS.filter(() => rng.below(2) === 0)];
     this.#repeat(pick(rng, [300, 800]), () => {
-      for (let burst = pick(rng, [1, 1, 1, 4]); burst > 0; burst--) clients.request(this.#target().name, history.randomRequest(rng));
+      for (let burst = pick(rng, [1, 1, 1, 4]); burst > 0; burst--)
+        clients.request(this.#target().name, history.randomRequest(rng));
     });
     this.#repeat(6000, () => clients.watch(this.#target().name));
     this.#repeat(pick(rng, [1500, 4000]), () => this.#inject(pick(rng, faults), this.#target()));
@@ -102,7 +103,11 @@ class MembersRun {
     const machine = this.#kernel.machine(name, `10.0.0.${20 + this.#machines.length}`);
     this.#machines.push(machine);
     const log = this.#log;
-    const options = { address: `${name}:2379`, stamp: () => {}, ...(log && { print: (line: string) => log(`${name} ${line}`) }) };
+    const options = {
+      address: `${name}:2379`,
+      stamp: () => {},
+      ...(log && { print: (line: string) => log(`${name} ${line}`) }),
+    };
     const joins = !this.#founders.includes(name);
     const run = (sim: Sim): void =>
       startEtcdMember(sim, { ...options, joins, initialCluster: joins ? this.#members().map(nameOf) : this.#founders });
@@ -144,7 +149,10 @@ class MembersRun {
     kernel.runUntil(endUs);
   }
 
-  /** A write starts just before each fault, because a write takes only milliseconds and the fault should often interrupt one. */
+  /**
+   * A write starts just before each fault, because a write takes only milliseconds and the fault should often interrupt
+   * one.
+   */
   #inject(fault: Fault, machine: Machine): void {
     this.#clients.request(machine.name, this.#clients.history.randomRequest(this.#rng));
     this.#after(this.#rng.below(3), () => {
@@ -162,7 +170,11 @@ class MembersRun {
     const { name } = machine;
     const restart = (): void => void kernel.restart(name);
     const link = (defect: Partial<LinkDefect>): (() => void) =>
-      kernel.damageLinks({ machine: name, peer: rng.below(2) === 0 ? undefined : pick(rng, this.#machines).name, ...defect });
+      kernel.damageLinks({
+        machine: name,
+        peer: rng.below(2) === 0 ? undefined : pick(rng, this.#machines).name,
+        ...defect,
+      });
     const disk = (change: Partial<DiskCondition>, reverse: Partial<DiskCondition>): (() => void) => {
       setDiskCondition(machine, change);
       return () => setDiskCondition(machine, reverse);
@@ -188,7 +200,9 @@ class MembersRun {
         // Clients still reach both sides.
         const side = this.#machines.filter((each) => each === machine || rng.below(4) === 0);
         const others = this.#machines.filter((each) => !side.includes(each));
-        const repairs = side.flatMap((a) => others.map((b) => kernel.damageLinks({ machine: a.name, peer: b.name, cuts: 'both' })));
+        const repairs = side.flatMap((a) =>
+          others.map((b) => kernel.damageLinks({ machine: a.name, peer: b.name, cuts: 'both' })),
+        );
         return () => repairs.forEach((repair) => repair());
       }
       case 'one-way cuts':
@@ -222,7 +236,9 @@ class MembersRun {
       if (!diskCondition(machine).isCorrupt || this.#members().some((member) => nameOf(member) === name)) return;
       this.#kernel.kill(name);
       wipeMember(machine);
-      this.#administer({ op: 'memberAdd', peerUrls: [`https://${name}:2380`] }, () => this.#tally.reached('members replaced'));
+      this.#administer({ op: 'memberAdd', peerUrls: [`https://${name}:2380`] }, () =>
+        this.#tally.reached('members replaced'),
+      );
     });
   }
 
@@ -232,7 +248,11 @@ class MembersRun {
     if (isLearner && rng.below(4) > 0) return this.#administer({ op: 'memberPromote', id });
     if (rng.below(2) === 0) return this.#administer({ op: 'memberRemove', id });
     if (this.#machines.length >= MAX_MACHINES) return;
-    this.#administer({ op: 'memberAdd', peerUrls: [`https://etcd-${this.#machines.length}:2380`], isLearner: rng.below(2) === 0 });
+    this.#administer({
+      op: 'memberAdd',
+      peerUrls: [`https://etcd-${this.#machines.length}:2380`],
+      isLearner: rng.below(2) === 0,
+    });
   }
 
   #administer(request: EtcdRequest, done?: () => void): void {
@@ -267,11 +287,18 @@ class MembersRun {
     while (this.#kernel.nowUs < RECOVERY_LIMIT_MS * 1000) {
       this.#startMembers();
       const members = this.#members();
-      const requests = [...KEYS.map((key) => ({ type: 'get', key }) as const), { type: 'put', key: 'last', value: 'x' } as const];
+      const requests = [
+        ...KEYS.map((key) => ({ type: 'get', key }) as const),
+        { type: 'put', key: 'last', value: 'x' } as const,
+      ];
       const voters = members.filter(({ isLearner }) => !isLearner);
-      const calls = voters.flatMap((member) => requests.map((request) => this.#clients.request(nameOf(member), request)));
+      const calls = voters.flatMap((member) =>
+        requests.map((request) => this.#clients.request(nameOf(member), request)),
+      );
       this.#runFor(200);
-      const applied = members.map(({ raftId }) => this.#machines.map(dataOf).find((data) => data?.raftId === raftId)?.applied);
+      const applied = members.map(
+        ({ raftId }) => this.#machines.map(dataOf).find((data) => data?.raftId === raftId)?.applied,
+      );
       if (calls.every(({ reply }) => reply !== undefined) && applied.every((index) => index === applied[0])) return;
       this.#runFor(2000);
     }

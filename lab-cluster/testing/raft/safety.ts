@@ -9,7 +9,9 @@ export type ObservedNode = Pick<
 
 interface Term {
   leader: MemberId;
-  /** The only voter leads before its term is on disk. If it crashes then, the term has never existed for other members. */
+  /**
+   * The only voter leads before its term is on disk. If it crashes then, the term has never existed for other members.
+   */
   tentative: boolean;
   /** Each entry of the term that was ever in a log, by index, with the term of the entry before it. */
   readonly entries: Map<number, { readonly entry: Entry<unknown>; readonly previousTerm: number | undefined }>;
@@ -47,7 +49,8 @@ export class SafetyChecker {
       seen = { node, term: 0, leads: false, commit: 0, last: undefined };
       this.#members.set(id, seen);
     }
-    if (node.term < seen.term) throw new Error(`election safety: member ${id} went back from term ${seen.term} to ${node.term}`);
+    if (node.term < seen.term)
+      throw new Error(`election safety: member ${id} went back from term ${seen.term} to ${node.term}`);
     if (node.role === 'leader') this.#checkLeader(id, node, seen);
     this.#checkLog(id, node, seen);
     this.#checkCommitted(id, node, seen);
@@ -75,14 +78,24 @@ export class SafetyChecker {
       term.leader = id;
       term.tentative = node.membership.voters.length === 1;
     }
-    if (term.leader !== id) throw new Error(`election safety: members ${term.leader} and ${id} both lead term ${node.term}`);
+    if (term.leader !== id)
+      throw new Error(`election safety: members ${term.leader} and ${id} both lead term ${node.term}`);
     if (!term.tentative) this.#lastLedTerm = Math.max(this.#lastLedTerm, node.term);
     if (node.term < this.#lastLedTerm && node.canReadNow) {
-      throw new Error(`election safety: member ${id} has a lease in term ${node.term}, but term ${this.#lastLedTerm} has a leader`);
+      throw new Error(
+        `election safety: member ${id} has a lease in term ${node.term}, but term ${this.#lastLedTerm} has a leader`,
+      );
     }
     // A later leader could lack such an entry, even if a majority has it (figure 8 of the Raft paper).
-    if (seen.leads && seen.term === node.term && node.commit > seen.commit && (node.entryAt(node.commit)?.term ?? node.term) < node.term) {
-      throw new Error(`leader completeness: member ${id} commits entry ${node.commit} of an earlier term without one of its own`);
+    if (
+      seen.leads &&
+      seen.term === node.term &&
+      node.commit > seen.commit &&
+      (node.entryAt(node.commit)?.term ?? node.term) < node.term
+    ) {
+      throw new Error(
+        `leader completeness: member ${id} commits entry ${node.commit} of an earlier term without one of its own`,
+      );
     }
     // By log matching, the newest such entry stands for all before it.
     for (let index = this.lastCommitted; index > node.commit; index--) {
@@ -95,9 +108,16 @@ export class SafetyChecker {
     }
   }
 
-  /** By induction, logs match if index and term always determine an entry's content and the term of the entry before it. */
+  /**
+   * By induction, logs match if index and term always determine an entry's content and the term of the entry before it.
+   */
   #checkLog(id: MemberId, node: ObservedNode, seen: Seen): void {
-    if (node.role === 'leader' && seen.term === node.term && seen.last !== undefined && node.lastIndex < seen.last.index) {
+    if (
+      node.role === 'leader' &&
+      seen.term === node.term &&
+      seen.last !== undefined &&
+      node.lastIndex < seen.last.index
+    ) {
       throw new Error(`log matching: leader ${id} removed entry ${seen.last.index}`);
     }
     seen.last = node.entryAt(node.lastIndex);
@@ -109,8 +129,13 @@ export class SafetyChecker {
       const term = this.#termOf(entry.term);
       const known = term.entries.get(index);
       if (known === undefined) term.entries.set(index, { entry, previousTerm });
-      else if (!isSame(known.entry, entry) || (known.previousTerm ?? previousTerm) !== (previousTerm ?? known.previousTerm)) {
-        throw new Error(`log matching: member ${id} and another one have entry ${index} of term ${entry.term}, but differ up to it`);
+      else if (
+        !isSame(known.entry, entry) ||
+        (known.previousTerm ?? previousTerm) !== (previousTerm ?? known.previousTerm)
+      ) {
+        throw new Error(
+          `log matching: member ${id} and another one have entry ${index} of term ${entry.term}, but differ up to it`,
+        );
       }
       if (id !== term.leader || index <= node.commit) term.tentative = false;
       previousTerm = entry.term;
@@ -140,5 +165,8 @@ export class SafetyChecker {
 }
 
 function isSame(a: Entry<unknown>, b: Entry<unknown>): boolean {
-  return a === b || (a.term === b.term && JSON.stringify([a.value, a.membership]) === JSON.stringify([b.value, b.membership]));
+  return (
+    a === b ||
+    (a.term === b.term && JSON.stringify([a.value, a.membership]) === JSON.stringify([b.value, b.membership]))
+  );
 }

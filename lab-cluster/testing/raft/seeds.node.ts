@@ -1,4 +1,5 @@
-// `npm run tool -- raft`: random runs of the Raft core and of whole etcd members. Prints what they reached, and `N passed, N failed` last.
+// `npm run tool -- raft`: random runs of the Raft core and of whole etcd members. Prints what they reached, and
+// `N passed, N failed` last.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { runCore } from './core-run.ts';
@@ -16,10 +17,11 @@ Runs Raft under random faults. Checks its safety at every step, and that the his
 
 const SHOWN_FAILURES = 10;
 
-const PARTS: Readonly<Record<string, (seed: number, tally: Tally, options: { log?: (line: string) => void }) => void>> = {
-  core: runCore,
-  members: runMembers,
-};
+const PARTS: Readonly<Record<string, (seed: number, tally: Tally, options: { log?: (line: string) => void }) => void>> =
+  {
+    core: runCore,
+    members: runMembers,
+  };
 
 const { seeds, from, parts, verbose } = readFlags();
 let passed = 0;
@@ -35,7 +37,9 @@ for (const [part, run] of parts) {
       passed++;
     } catch (error) {
       if (++failed - failedBefore > SHOWN_FAILURES) continue;
-      console.log(`${part}, seed ${seed}: ${error instanceof Error ? (verbose ? error.stack : error.message) : String(error)}`);
+      console.log(
+        `${part}, seed ${seed}: ${error instanceof Error ? (verbose ? error.stack : error.message) : String(error)}`,
+      );
       console.log(`  repeat with: npm run tool -- raft --only ${part} --from ${seed} --seeds 1 --verbose`);
     }
   }
@@ -55,7 +59,9 @@ function readFlags(): { seeds: number; from: number; parts: [string, (typeof PAR
   try {
     const text = { type: 'string' } as const;
     const flag = { type: 'boolean' } as const;
-    const { values } = parseArgs({ options: { seeds: text, from: text, only: text, verbose: flag, help: { ...flag, short: 'h' } } });
+    const { values } = parseArgs({
+      options: { seeds: text, from: text, only: text, verbose: flag, help: { ...flag, short: 'h' } },
+    });
     if (values.help === true) {
       console.log(USAGE);
       process.exit(0);
@@ -71,7 +77,8 @@ function readFlags(): { seeds: number; from: number; parts: [string, (typeof PAR
 }
 
 function positive(flag: string, text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new Error(`${flag} must be a whole number from 1 to 999999999, not "${text}"`);
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    throw new Error(`${flag} must be a whole number from 1 to 999999999, not "${text}"`);
   return Number(text);
 }
 

@@ -48,7 +48,9 @@ test('every program of the computer notes an unknown option', () => {
 
 test('every program of containers notes an unknown option', () => {
   const strict = programs.servers.filter(({ names }) => !names.every(skipsOptions));
-  const paths = [...programs.tools, ...strict].flatMap(({ names, program }, at) => names.map((name) => install(`/${at}`, name, program)));
+  const paths = [...programs.tools, ...strict].flatMap(({ names, program }, at) =>
+    names.map((name) => install(`/${at}`, name, program)),
+  );
   expect(withoutNote(paths)).toEqual([]);
 });
 
@@ -68,19 +70,25 @@ test('every builtin notes an unknown option', () => {
 test('subcommands note an unknown option', () => {
   const here =
     'apt install jq,docker ps,etcdctl get,git clone,helm list,ip addr,kind get clusters,kustomize build,minikube start,openssl x509';
-  const onNode = 'apt-get install,crictl ps,ctr images ls,dpkg -l,gpg --dearmor,kubeadm token list,nerdctl ps,systemctl status';
+  const onNode =
+    'apt-get install,crictl ps,ctr images ls,dpkg -l,gpg --dearmor,kubeadm token list,nerdctl ps,systemctl status';
   expect(withoutNote([...here.split(','), ...onNode.split(',').map((line) => `ssh node-1 ${line}`)])).toEqual([]);
 });
 
 test('an unknown subcommand or package gets a note', () => {
   const here = `apk add,apt install,dnf install,docker,docker image,etcdctl,etcdctl lease,etcdutl,git,helm,helm repo,ip,kind,kind get,command kubectl,\
 kustomize,kustomize edit,minikube,minikube addons,openssl,podman`;
-  const onNode = 'apt-get,apt-get install,apt-mark hold,crictl,ctr,ctr images,ip,kubeadm,kubeadm token,nerdctl,systemctl';
-  expect(withoutNote([...here.split(','), ...onNode.split(',').map((line) => `ssh node-1 ${line}`)], ['made-up'])).toEqual([]);
+  const onNode =
+    'apt-get,apt-get install,apt-mark hold,crictl,ctr,ctr images,ip,kubeadm,kubeadm token,nerdctl,systemctl';
+  expect(
+    withoutNote([...here.split(','), ...onNode.split(',').map((line) => `ssh node-1 ${line}`)], ['made-up']),
+  ).toEqual([]);
 });
 
 test('a pod prints the real error and one note, in its log and for kubectl exec', () => {
-  runner.run("kubectl run a --image=busybox:1.36 -- sh -c 'ls --made-up; sleep 99'; kubectl wait --for=condition=Ready pod/a");
+  runner.run(
+    "kubectl run a --image=busybox:1.36 -- sh -c 'ls --made-up; sleep 99'; kubectl wait --for=condition=Ready pod/a",
+  );
   for (const line of ['kubectl logs a', 'kubectl exec a -- ls --made-up'])
     expect(runner.run(line).output.match(/.*made-up.*/g)).toEqual([
       "ls: unrecognized option '--made-up'",
@@ -88,10 +96,13 @@ test('a pod prints the real error and one note, in its log and for kubectl exec'
     ]);
 });
 
-test.each(['getopts a name -b', 'echo "unknown flag: --x" >&2', 'ssh node-1 kubectl get --made-up', 'sh -c "read -a x"', 'kill -0 -- -1'])(
-  '%s gets no note',
-  (line) => expect(runner.run(line).output).not.toContain('kubelab'),
-);
+test.each([
+  'getopts a name -b',
+  'echo "unknown flag: --x" >&2',
+  'ssh node-1 kubectl get --made-up',
+  'sh -c "read -a x"',
+  'kill -0 -- -1',
+])('%s gets no note', (line) => expect(runner.run(line).output).not.toContain('kubelab'));
 
 test('every server that skips options notes them when a user starts it', () => {
   const paths = programs.servers.flatMap(({ names, program }) =>
@@ -99,7 +110,9 @@ test('every server that skips options notes them when a user starts it', () => {
   );
   runner.run('kubectl run b --image=busybox:1.36 -- sleep 999; kubectl wait --for=condition=Ready pod/b');
   expect(
-    runner.run('kubectl exec b -- mkdir -p /opt && kubectl cp /opt/servers b:/opt/ && kubectl exec b -- chmod -R +x /opt').exitCode,
+    runner.run(
+      'kubectl exec b -- mkdir -p /opt && kubectl cp /opt/servers b:/opt/ && kubectl exec b -- chmod -R +x /opt',
+    ).exitCode,
   ).toBe(0);
   expect(
     withoutNote(
@@ -110,14 +123,18 @@ test('every server that skips options notes them when a user starts it', () => {
 });
 
 test('describe and why name the skipped options of a server, and its log does not', () => {
-  runner.run('kubectl run c --image=traefik/whoami -- --port=81 --key=hidden; kubectl run d --image=traefik/whoami -- --port=81');
+  runner.run(
+    'kubectl run c --image=traefik/whoami -- --port=81 --key=hidden; kubectl run d --image=traefik/whoami -- --port=81',
+  );
   expect(runner.run('kubectl wait --for=condition=Ready pod/c pod/d').exitCode).toBe(0);
   expect(runner.run('kubectl describe pod c')).toMatchObject({
     exitCode: 0,
     stderr: 'kubelab: --key is not simulated, so whoami runs without it. Use a real system to see the effect.\n',
   });
   expect(runner.run('kubelab why pod/c')).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('--key') });
-  expect(runner.run('kubectl logs c; kubectl describe pod d; kubectl describe pods -n kube-system').output).not.toContain('not simulated');
+  expect(
+    runner.run('kubectl logs c; kubectl describe pod d; kubectl describe pods -n kube-system').output,
+  ).not.toContain('not simulated');
 });
 
 test.each([
@@ -125,8 +142,12 @@ test.each([
   ['command', 'bitnami/redis --env=ALLOW_EMPTY_PASSWORD=yes -- redis-server --cluster-enabled yes'],
   ['entry', 'bitnami/redis --env=ALLOW_EMPTY_PASSWORD=yes -- /opt/bitnami/scripts/redis/run.sh --cluster-enabled yes'],
 ])('describe names a skipped option that a server gets from its %s', (name, words) => {
-  expect(runner.run(`kubectl run ${name} --image=${words}; kubectl wait --for=condition=Ready pod/${name}`).exitCode).toBe(0);
-  expect(runner.run(`kubectl describe pod ${name}`).stderr).toMatch(/^kubelab: --cluster-enabled is not simulated, .*\n$/);
+  expect(
+    runner.run(`kubectl run ${name} --image=${words}; kubectl wait --for=condition=Ready pod/${name}`).exitCode,
+  ).toBe(0);
+  expect(runner.run(`kubectl describe pod ${name}`).stderr).toMatch(
+    /^kubelab: --cluster-enabled is not simulated, .*\n$/,
+  );
   expect(runner.run(`kubectl logs ${name}`).output).not.toContain('not simulated');
 });
 
@@ -147,12 +168,20 @@ test.each([
   expect(runner.run(line)).toMatchObject({ exitCode: 0, stderr: expect.stringContaining(`kubelab: ${option} `) });
 });
 
-test.each(['ssh -i key -p22 node-1 true', 'ls --color', 'bash -O extglob -c "set -Eeuo pipefail +H -B; shopt -u globstar"'])(
-  '%s stays silent, because the result is the same',
-  (line) => expect(runner.run(line)).toMatchObject({ exitCode: 0, stderr: '' }),
+test.each([
+  'ssh -i key -p22 node-1 true',
+  'ls --color',
+  'bash -O extglob -c "set -Eeuo pipefail +H -B; shopt -u globstar"',
+])('%s stays silent, because the result is the same', (line) =>
+  expect(runner.run(line)).toMatchObject({ exitCode: 0, stderr: '' }),
 );
 
-test.each(['find / -madeup', 'sort -R /etc/passwd; false'])('the build step %s gets a note, and still fails', (step) => {
-  const result = runner.run(`mkdir -p /tmp/b; printf 'FROM busybox:1.36\\nRUN ${step}' > /tmp/b/Dockerfile; docker build /tmp/b`);
-  expect(result).toMatchObject({ exitCode: 1, output: expect.stringMatching(/kubelab: .* not simulated/) });
-});
+test.each(['find / -madeup', 'sort -R /etc/passwd; false'])(
+  'the build step %s gets a note, and still fails',
+  (step) => {
+    const result = runner.run(
+      `mkdir -p /tmp/b; printf 'FROM busybox:1.36\\nRUN ${step}' > /tmp/b/Dockerfile; docker build /tmp/b`,
+    );
+    expect(result).toMatchObject({ exitCode: 1, output: expect.stringMatching(/kubelab: .* not simulated/) });
+  },
+);

@@ -1,4 +1,5 @@
-// Links for tests, written without the product's encoder: damaged, oversized and hostile ones, each with the reason for its rejection.
+// Links for tests, written without the product's encoder: damaged, oversized and hostile ones, each with the reason for
+// its rejection.
 import { gzipSync } from 'node:zlib';
 
 export function linkWith(content: unknown): string {
@@ -10,7 +11,8 @@ type BadLink = readonly [name: string, fragment: string, reason: string];
 const good = linkWith({ files: { 'a.yaml': 'kind: Pod' }, commands: ['kubectl get pods'] });
 const end = { eventCount: 100_000, hash: '' };
 const withFile = (path: string, text: unknown = ''): string => linkWith({ files: { [path]: text } });
-const withInputs = (inputs: readonly unknown[]): string => linkWith({ instantUs: 9e6, options: { workers: 1 }, history: { inputs, end } });
+const withInputs = (inputs: readonly unknown[]): string =>
+  linkWith({ instantUs: 9e6, options: { workers: 1 }, history: { inputs, end } });
 const times = <T>(length: number, item: (index: number) => T): T[] => Array.from({ length }, (_, index) => item(index));
 
 /** `readLink` rejects these. */
@@ -38,7 +40,11 @@ export const unreadableLinks: readonly BadLink[] = [
   ['a first file outside', linkWith({ open: '../a.yaml' }), 'one of its files'],
   ['501 commands', linkWith({ commands: times(501, () => 'true') }), 'at most 500'],
   ['20,001 inputs', withInputs(times(20_001, () => 0)), 'at most 20000'],
-  ['too many events', linkWith({ instantUs: 1, history: { inputs: [], end: { ...end, eventCount: 1e6 + 1 } } }), 'eventCount must be'],
+  [
+    'too many events',
+    linkWith({ instantUs: 1, history: { inputs: [], end: { ...end, eventCount: 1e6 + 1 } } }),
+    'eventCount must be',
+  ],
 ];
 
 /** The extension rejects these before it asks the user. */
@@ -57,8 +63,16 @@ export const linksThatDoNotRun: readonly BadLink[] = [
   ['code as an input', withInputs([[1, 1, { type: 'action', run: 'alert(1)' }]]), 'inputs[0] must be'],
   ['an empty request', withInputs([[1, 1, { type: 'api' }]]), 'history does not run'],
   ['an input after its instant', withInputs([[1, 1e15, { type: 'clock' }]]), 'before its instant'],
-  ['a damaged result', linkWith({ result: { dateMs: 0, state: { timeUs: 0 }, faults: [1] } }), 'result.faults[0] must be'],
-  ['a damaged state', linkWith({ instantUs: 1, history: { start: { timeUs: 0 }, inputs: [] } }), 'result.state.starts must be'],
+  [
+    'a damaged result',
+    linkWith({ result: { dateMs: 0, state: { timeUs: 0 }, faults: [1] } }),
+    'result.faults[0] must be',
+  ],
+  [
+    'a damaged state',
+    linkWith({ instantUs: 1, history: { start: { timeUs: 0 }, inputs: [] } }),
+    'result.state.starts must be',
+  ],
   [
     'added nodes',
     withInputs(times(60, (index) => [1, 1, { type: 'worker', change: 'add', node: `node-${index + 2}` }])),

@@ -1,4 +1,5 @@
-// A lab in this thread, for programs that call its methods and also run its cluster themselves. It works in Node and in web workers.
+// A lab in this thread, for programs that call its methods and also run its cluster themselves. It works in Node and in
+// web workers.
 import { LabCalls } from '../../host/lab-calls.ts';
 import type { LabExtras } from '../../host/lab-extras.ts';
 import { LabHost } from '../../host/lab-host.ts';
@@ -30,7 +31,8 @@ export class DirectLab {
     const calls = new LabCalls((request) => void this.host.receive(request));
     this.call = (method, params) => calls.call(method, params);
     this.host = new LabHost(
-      (message) => ('event' in message && message.event === 'state' ? (this.state = message.state) : calls.take(message)),
+      (message) =>
+        'event' in message && message.event === 'state' ? (this.state = message.state) : calls.take(message),
       stoppedPlatform,
       { ...extras, onCluster: (cluster, options) => void ([this.#cluster, this.options] = [cluster, options]) },
     );

@@ -21,8 +21,8 @@ export interface ShownMoment {
   /** The UID of each object by its key in etcd, without Events and Leases. */
   readonly objects: Readonly<Record<string, string>>;
   /**
-   * The commands that succeeded, in the order in which they ran: `rows`, `volumeFile`, `emptyDirFile`, `containerFile`, `nodeFile`,
-   * `redisKey`, `crashLog`, `restarts`, `pods`, `ingress` and `traffic`.
+   * The commands that succeeded, in the order in which they ran: `rows`, `volumeFile`, `emptyDirFile`, `containerFile`,
+   * `nodeFile`, `redisKey`, `crashLog`, `restarts`, `pods`, `ingress` and `traffic`.
    */
   readonly printed: Readonly<Record<string, { readonly command: string; readonly output: string }>>;
 }
@@ -38,7 +38,10 @@ export interface LongHistory {
   readonly bookmarks: Readonly<Record<string, ShownMoment>>;
 }
 
-/** Histories of 0.39.0 that last up to an hour, with rollouts, a CronJob, a crash loop, an Ingress, traffic, databases and faults. */
+/**
+ * Histories of 0.39.0 that last up to an hour, with rollouts, a CronJob, a crash loop, an Ingress, traffic, databases
+ * and faults.
+ */
 export function longHistories(): Readonly<Record<string, LongHistory>> {
   return JSON.parse(sampleText('long-histories.json.br', '0.39.0')) as Record<string, LongHistory>;
 }
@@ -47,7 +50,10 @@ export function samplePath(name: string, release = '0.1.0'): string {
   return path.join(SAMPLES, `saved-by-${release}`, name);
 }
 
-/** The releases that have a sample of this name. A test that runs for each of them also opens the samples that are added later. */
+/**
+ * The releases that have a sample of this name. A test that runs for each of them also opens the samples that are added
+ * later.
+ */
 export function releasesWith(name: string): readonly string[] {
   const releases = readdirSync(SAMPLES).flatMap((folder) => /^saved-by-(.+)/.exec(folder)?.[1] ?? []);
   return releases.filter((release) => existsSync(samplePath(name, release)));
@@ -62,14 +68,17 @@ export function sampleText(name: string, release: string): string {
 
 /**
  * In 0.1.0, lesson 1 is at its second task. The playground has an edited file, and the bookmark `between` between the
- * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
+ * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start
+ * is moved to now.
  */
 export function browserStorage(release = '0.1.0'): BrowserStorage {
   const text = sampleText('browser-storage.json.br', release);
   return JSON.parse(text.replace(/(?<=\\"seed\\":1,\\"startedMs\\":)\d+/, String(Date.now()))) as BrowserStorage;
 }
 
-/** Creates the databases as those releases did. Tests also send this function to a browser, so it may use only globals. */
+/**
+ * Creates the databases as those releases did. Tests also send this function to a browser, so it may use only globals.
+ */
 export async function fillStorage({ clusters, page }: BrowserStorage): Promise<void> {
   const create = (name: string, fill: (database: IDBDatabase) => void): Promise<void> =>
     new Promise((resolve, reject) => {
@@ -85,6 +94,9 @@ export async function fillStorage({ clusters, page }: BrowserStorage): Promise<v
   await create('kubelab-page', (database) => {
     const store = database.createObjectStore('entries', { keyPath: 'key' });
     for (const { value, ...row } of page)
-      store.put({ ...row, value: value.bytes === undefined ? value : { ...value, bytes: new TextEncoder().encode(value.bytes) } });
+      store.put({
+        ...row,
+        value: value.bytes === undefined ? value : { ...value, bytes: new TextEncoder().encode(value.bytes) },
+      });
   });
 }

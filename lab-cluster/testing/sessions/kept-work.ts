@@ -25,11 +25,17 @@ export function factsOf(cluster: Cluster): readonly string[] {
     ...(cluster.save()?.etcd.keys ?? []).map(({ key, value }) => `object ${key} ${contentOf(value as KubeObject)}`),
     ...[...disksOf(machines.cloud)].flatMap(([name, disk]) => file(name, diskFiles(disk), '/note')),
     ...machines.nodes.flatMap((node) => [
-      ...(hasHostFiles(node) ? ['/tmp/note', '/srv/data/note'] : []).flatMap((path) => file(node.name, hostFiles(node), path)),
-      ...[...podVolumes(node)].flatMap(([key, dir]) => (dir instanceof EmptyDir && dir.isUsed ? file(key, dir.volume, '/note') : [])),
+      ...(hasHostFiles(node) ? ['/tmp/note', '/srv/data/note'] : []).flatMap((path) =>
+        file(node.name, hostFiles(node), path),
+      ),
+      ...[...podVolumes(node)].flatMap(([key, dir]) =>
+        dir instanceof EmptyDir && dir.isUsed ? file(key, dir.volume, '/note') : [],
+      ),
       ...(kernel.isRunning(`kubelet/${node.name}`) ? [] : [`stopped kubelet/${node.name}`]),
     ]),
-    ...cluster.faults.active.map(({ kind, plan, values }) => `fault ${kind.name}: ${plan.title} ${JSON.stringify(values)}`),
+    ...cluster.faults.active.map(
+      ({ kind, plan, values }) => `fault ${kind.name}: ${plan.title} ${JSON.stringify(values)}`,
+    ),
   ];
 }
 
@@ -39,7 +45,10 @@ function contentOf(object: KubeObject & { readonly status?: unknown }): string {
   const { labels, annotations, ownerReferences, creationTimestamp } = metadata;
   const { phase } = (status ?? {}) as { phase?: string };
   // A restarted controller sets the taints of a failed node again.
-  return JSON.stringify([labels, annotations, ownerReferences, creationTimestamp, content, phase]).replace(/,"timeAdded":"[^"]*"/g, '');
+  return JSON.stringify([labels, annotations, ownerReferences, creationTimestamp, content, phase]).replace(
+    /,"timeAdded":"[^"]*"/g,
+    '',
+  );
 }
 
 export async function lostFromLink({ link, facts }: Work): Promise<readonly string[]> {
@@ -48,7 +57,11 @@ export async function lostFromLink({ link, facts }: Work): Promise<readonly stri
   const isWhole = outcome.type === 'stored' ? outcome.missing.length === 0 : outcome.type === 'repeated';
   if (!isWhole) return [`it opens as ${JSON.stringify(outcome)}`];
   const hasFiles = JSON.stringify(readLink(link).files) === JSON.stringify(USER_FILES);
-  return [...(hasFiles ? [] : ["the user's files"]), ...lostIn(lab, facts.at(-1)), ...lostAfterRepair(lab, facts.at(-1))];
+  return [
+    ...(hasFiles ? [] : ["the user's files"]),
+    ...lostIn(lab, facts.at(-1)),
+    ...lostAfterRepair(lab, facts.at(-1)),
+  ];
 }
 
 /** It visits the bookmarks after another save. */
@@ -81,6 +94,8 @@ function lostAfterRepair(lab: TypedLab, expected: readonly string[] = []): reado
   lab.type(`until kubectl wait --for=condition=Ready nodes --all; do sleep 5; done
     kubectl run new --image=nginx:1.26; kubectl wait --for=condition=Ready pod/new --timeout=90s`);
   if (!expected.some((fact) => fact.startsWith('object /registry/pods/default/db '))) return [];
-  const note = lab.type('until kubectl exec db -- true 2>/dev/null; do sleep 2; done; kubectl exec db -- cat /data/note');
+  const note = lab.type(
+    'until kubectl exec db -- true 2>/dev/null; do sleep 2; done; kubectl exec db -- cat /data/note',
+  );
   return expected.some((fact) => fact.endsWith(`/note ${note}\n`)) ? [] : [`the pod reads ${note}`];
 }

@@ -4,7 +4,8 @@ import type { Snapshot } from '../../cluster/time/snapshots/snapshot.ts';
 import type { Cluster } from '../../index.ts';
 
 /** Components keep writing these. */
-const RUNNING = /^\/registry\/(?:events|leases|masterleases|endpointslices|services\/endpoints|ranges)\/|^compact_rev_key$/;
+const RUNNING =
+  /^\/registry\/(?:events|leases|masterleases|endpointslices|services\/endpoints|ranges)\/|^compact_rev_key$/;
 
 export function lostFromSnapshot({ state, faults = [] }: Snapshot, cluster: Cluster): readonly string[] {
   const opened = cluster.save();
@@ -13,7 +14,11 @@ export function lostFromSnapshot({ state, faults = [] }: Snapshot, cluster: Clus
     const { metadata } = value as Partial<KubeObject>;
     if (RUNNING.test(key) || metadata === undefined || metadata.deletionTimestamp !== undefined) return false;
     const own = objects.get(key);
-    return own === undefined || contentOf(own) !== contentOf(value as KubeObject) || ![own.metadata.uid, ''].includes(metadata.uid);
+    return (
+      own === undefined ||
+      contentOf(own) !== contentOf(value as KubeObject) ||
+      ![own.metadata.uid, ''].includes(metadata.uid)
+    );
   });
   const lostFiles = Object.entries(state.volumes).flatMap(([name, entries]) => {
     const own = new Map(opened?.volumes[name]?.map(([path, , , , , , content]) => [path, content]));
@@ -24,6 +29,10 @@ export function lostFromSnapshot({ state, faults = [] }: Snapshot, cluster: Clus
   return [...lostObjects.map(({ key }) => key), ...lostFiles, ...lostFaults.map(({ title }) => title)];
 }
 
-function contentOf({ metadata: { labels }, status: _, ...content }: KubeObject & { readonly status?: unknown }): string {
+function contentOf({
+  metadata: { labels },
+  status: _,
+  ...content
+}: KubeObject & { readonly status?: unknown }): string {
   return JSON.stringify([labels, content]).replace(/"\d{4}-[\d-]+T[\d:.]+Z"|"resourceVersion":"\d+"/g, '');
 }

@@ -3,13 +3,21 @@ import { createRng } from '../../base/sim/rng.ts';
 import { pick } from '../soak/chaos-faults.ts';
 import { fingerprintOf, type RecordedSession } from './random-session.ts';
 
-const OTHER_FUTURE = { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'other-future' } } } as const;
+const OTHER_FUTURE = {
+  method: 'POST',
+  path: '/api/v1/namespaces',
+  body: { metadata: { name: 'other-future' } },
+} as const;
 
 /**
- * Forks `count - 1` times: each goes another way, and returns by its bookmark. Then it rewinds once, which drops the session. Returns a
- * sentence for each of them that differs from the original.
+ * Forks `count - 1` times: each goes another way, and returns by its bookmark. Then it rewinds once, which drops the
+ * session. Returns a sentence for each of them that differs from the original.
  */
-export async function checkRewinds({ lab, moments }: RecordedSession, seed: number, count: number): Promise<readonly string[]> {
+export async function checkRewinds(
+  { lab, moments }: RecordedSession,
+  seed: number,
+  count: number,
+): Promise<readonly string[]> {
   const rng = createRng(seed, 'rewinds');
   const end = fingerprintOf(lab.cluster);
   const problems: string[] = [];
@@ -27,7 +35,9 @@ export async function checkRewinds({ lab, moments }: RecordedSession, seed: numb
     }
     const [got, expected] = found.find(([one, other]) => one !== other) ?? [];
     if (got !== undefined)
-      problems.push(`seed ${seed}, ${fork ? 'fork' : 'rewind'} at ${JSON.stringify(goal)}: ${got} instead of ${expected}`);
+      problems.push(
+        `seed ${seed}, ${fork ? 'fork' : 'rewind'} at ${JSON.stringify(goal)}: ${got} instead of ${expected}`,
+      );
   }
   return problems;
 }

@@ -1,4 +1,5 @@
-// Records a random session as a user would make it: kubectl, shells in pods, traffic and faults, on a random kind of cluster.
+// Records a random session as a user would make it: kubectl, shells in pods, traffic and faults, on a random kind of
+// cluster.
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { LabOptions } from '../../host/protocol.ts';
 import { type Cluster, presets, runtimeNames } from '../../index.ts';
@@ -36,7 +37,8 @@ const SCRIPTS: readonly ((rng: Rng) => string)[] = [
   (rng) => `kubectl create job j-${rng.suffix(4)} --image=busybox:1.36 -- sh -c 'echo $((6*7)); exit ${rng.below(2)}'`,
   () => 'kubectl delete pod -l app=web --wait=false; timeout 2 kubectl get pods --watch',
   (rng) => `kubectl drain node-${1 + rng.below(3)} --ignore-daemonsets --force --timeout=3s`,
-  (rng) => `echo ${rng.suffix(12)} | kubectl exec -i box -- sh -c 'cat > /tmp/note; sort /tmp/note | md5sum; date; echo $RANDOM'`,
+  (rng) =>
+    `echo ${rng.suffix(12)} | kubectl exec -i box -- sh -c 'cat > /tmp/note; sort /tmp/note | md5sum; date; echo $RANDOM'`,
   () => "kubectl exec box -- sh -c 'nslookup web; for i in 1 2 3; do wget -T 2 -qO- web | wc -c; done'",
   () => 'kubectl port-forward service/web 8080:80 & sleep 1; curl -s -m 2 localhost:8080; kill $!',
   () => 'kubectl logs deployment/web --tail=3; kubectl describe node node-1; kubectl top pods',
@@ -102,7 +104,10 @@ export async function recordSession(seed: number): Promise<RecordedSession> {
 function beginFault(cluster: Cluster, rng: Rng): void {
   const kind = pick(rng, faultKinds);
   const targets = kind.targets(cluster.faults.world);
-  cluster.apply({ type: 'fault', order: { fault: kind.name, ...(targets.length > 0 && { target: pick(rng, targets) }) } });
+  cluster.apply({
+    type: 'fault',
+    order: { fault: kind.name, ...(targets.length > 0 && { target: pick(rng, targets) }) },
+  });
 }
 
 /** Two of three sessions have the default preset. The other presets take turns. */
@@ -112,5 +117,11 @@ function optionsOf(seed: number, rng: Rng): LabOptions {
   const { name } = usable[seed % 3 === 2 ? 1 + (Math.floor(seed / 3) % (usable.length - 1)) : 0] ?? { name: '' };
   // A bare cluster has no API server for these commands, and no state to save.
   const preset = name === 'bare' ? 'kubeadm' : name;
-  return { seed, preset, runtime: pick(rng, runtimeNames), calendarMs: 1_700_000_000_000 + rng.below(2 ** 31) * 100, paused: true };
+  return {
+    seed,
+    preset,
+    runtime: pick(rng, runtimeNames),
+    calendarMs: 1_700_000_000_000 + rng.below(2 ** 31) * 100,
+    paused: true,
+  };
 }

@@ -21,7 +21,8 @@ export async function recordWork<Facts>(
   for (const step of steps) {
     lab.type(step);
     lab.wait(5);
-    if (facts.push(factsOf(lab.cluster)) < steps.length) await lab.call('addBookmark', { name: `step ${facts.length}` });
+    if (facts.push(factsOf(lab.cluster)) < steps.length)
+      await lab.call('addBookmark', { name: `step ${facts.length}` });
   }
   const { fragment } = await lab.call('makeLink', { files: USER_FILES, commands: steps });
   return { link: fragment, session: (await lab.call('saveSessionFile', null)).text, facts };

@@ -17,7 +17,15 @@ async function record(folder: string, count: number, rewinds: number): Promise<u
     const file = path.join(folder, `${seed}.kubelab`);
     const bytes = await writeSessionFile(file, text);
     const types = [...new Set(cluster.inputs.map(({ input }) => input.type))];
-    sessions.push({ file, bytes, inputs, types, preset: session.preset, events: cluster.eventCount, fingerprint: fingerprintOf(cluster) });
+    sessions.push({
+      file,
+      bytes,
+      inputs,
+      types,
+      preset: session.preset,
+      events: cluster.eventCount,
+      fingerprint: fingerprintOf(cluster),
+    });
     const share = Math.floor((rewinds * seed) / count) - Math.floor((rewinds * (seed - 1)) / count);
     problems.push(...(await checkRewinds(session, seed, share)));
   }

@@ -48,7 +48,15 @@ const work = (name: string, options: LabOptions, ...steps: (readonly string[])[]
 const [kubeadm, newer, members] = [{ preset: 'kubeadm' }, { kubernetes: '1.37' }, { etcdMembers: 3 }];
 const mixed = (storage: string): (readonly string[])[] => [
   [storage, IN_VOLUME, faults('stop-dns')],
-  ['kubelab fault repair all', RELABEL, DEBUG, IN_VOLUME, ON_NODE, 'sleep 3', faults('cut-link node-1 --to control-plane')],
+  [
+    'kubelab fault repair all',
+    RELABEL,
+    DEBUG,
+    IN_VOLUME,
+    ON_NODE,
+    'sleep 3',
+    faults('cut-link node-1 --to control-plane'),
+  ],
 ];
 
 export const workScripts: readonly WorkScript[] = [
@@ -58,7 +66,13 @@ export const workScripts: readonly WorkScript[] = [
   work('kubeadm-1.37', { ...kubeadm, ...newer }, ...mixed(ON_HOST)),
   work('retained-volume', {}, [ON_CLAIM, IN_VOLUME], [RETAIN], ['kubectl delete pod db; kubectl delete pvc data']),
   work('drained-nodes', { workers: 3 }, [DRAIN], [DRAIN]),
-  work('restored-backup', {}, ['kubelab fault backup early', RELABEL], [faults('restore-backup early'), 'sleep 20'], [DEBUG]),
+  work(
+    'restored-backup',
+    {},
+    ['kubelab fault backup early', RELABEL],
+    [faults('restore-backup early'), 'sleep 20'],
+    [DEBUG],
+  ),
   work('lost-quorum', members, [RELABEL, faults('stop-leader')], [faults('lose-quorum')]),
   work('node-off', {}, [ON_NODE, faults('switch-off node-2'), 'sleep 60'], [RELABEL, faults('kill kube-scheduler')]),
   work(

@@ -42,16 +42,30 @@ export function randomFault(cluster: Cluster, rng: Rng): Fault {
     case 'faults of the registry':
       return registeredFault(cluster, rng);
     case 'killed processes': {
-      const running = cluster.picture().components.filter(({ up, name }) => up && name !== 'kubectl' && name !== INSTALLER);
+      const running = cluster
+        .picture()
+        .components.filter(({ up, name }) => up && name !== 'kubectl' && name !== INSTALLER);
       const { name } = pick(rng, running);
       return { kind, begin: { type: 'kill', process: name }, end: { type: 'restart', process: name } };
     }
     case 'machines switched off':
-      return { kind, begin: { type: 'machine', machine, change: 'switchOff' }, end: { type: 'machine', machine, change: 'switchOn' } };
+      return {
+        kind,
+        begin: { type: 'machine', machine, change: 'switchOff' },
+        end: { type: 'machine', machine, change: 'switchOn' },
+      };
     case 'machines unplugged':
-      return { kind, begin: { type: 'machine', machine, change: 'unplug' }, end: { type: 'machine', machine, change: 'plugIn' } };
+      return {
+        kind,
+        begin: { type: 'machine', machine, change: 'unplug' },
+        end: { type: 'machine', machine, change: 'plugIn' },
+      };
     case 'full disks':
-      return { kind, begin: { type: 'machine', machine, change: 'fillDisk' }, end: { type: 'machine', machine, change: 'freeDisk' } };
+      return {
+        kind,
+        begin: { type: 'machine', machine, change: 'fillDisk' },
+        end: { type: 'machine', machine, change: 'freeDisk' },
+      };
     case 'cut links':
       return {
         kind,
@@ -80,15 +94,25 @@ function pickMachines({ parts: { machines } }: Cluster, rng: Rng): readonly [str
   const members = machines.etcd.map(({ name }) => name).filter((name) => name !== CONTROL_PLANE);
   const machine = pick(rng, [...WORKERS, CONTROL_PLANE, ...members]);
   const peers = members.includes(machine) ? members.filter((name) => name !== machine) : [];
-  return [machine, pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud', ...members] : [CONTROL_PLANE, ...peers])];
+  return [
+    machine,
+    pick(rng, machine === CONTROL_PLANE ? [...WORKERS, 'cloud', ...members] : [CONTROL_PLANE, ...peers]),
+  ];
 }
 
 /** The cluster refuses many of these. */
 export function randomNodeChange(rng: Rng): Input {
-  return { type: 'controlPlane', change: pick(rng, ['add', 'remove'] as const), node: controlPlaneName(1 + rng.below(5)) };
+  return {
+    type: 'controlPlane',
+    change: pick(rng, ['add', 'remove'] as const),
+    node: controlPlaneName(1 + rng.below(5)),
+  };
 }
 
-/** Any fault, with any target and any of the offered values. No history has a backup, because a restore rightly breaks invariants. */
+/**
+ * Any fault, with any target and any of the offered values. No history has a backup, because a restore rightly breaks
+ * invariants.
+ */
 export function registeredFault({ faults: { world, records } }: Cluster, rng: Rng): Fault {
   const possible = faultKinds.filter(({ targets }) => targets(world).length > 0);
   const { name, targets, parameters = [] } = pick(rng, possible);

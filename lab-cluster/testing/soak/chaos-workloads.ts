@@ -25,7 +25,9 @@ export interface WorkloadOptions {
 }
 
 /** The kinds of workloads, with the random part of their spec. */
-const WORKLOADS: Readonly<Record<Plural, { readonly kind: string; readonly spec: (rng: Rng, options: WorkloadOptions) => object }>> = {
+const WORKLOADS: Readonly<
+  Record<Plural, { readonly kind: string; readonly spec: (rng: Rng, options: WorkloadOptions) => object }>
+> = {
   deployments: {
     kind: 'Deployment',
     spec: (rng) => ({
@@ -79,11 +81,17 @@ export class ChaosWorkloads {
       this.#create(name);
       this.#post(`${CORE}/services`, serviceManifest(name, pick(rng, ['ClusterIP', 'NodePort', 'LoadBalancer'])));
       // Budgets cannot count the pods that a DaemonSet wants.
-      const limit = plural === 'daemonsets' ? { minAvailable: 2 } : pick(rng, [{ minAvailable: '50%' }, { maxUnavailable: 1 }]);
+      const limit =
+        plural === 'daemonsets' ? { minAvailable: 2 } : pick(rng, [{ minAvailable: '50%' }, { maxUnavailable: 1 }]);
       const spec = { selector: { matchLabels: { app: name } }, ...limit };
       this.#post('/apis/policy/v1/namespaces/default/poddisruptionbudgets', { metadata: { name }, spec });
     }
-    const spec = { completions: 2 + rng.below(7), parallelism: 3, backoffLimit: 50, completionMode: pick(rng, ['NonIndexed', 'Indexed']) };
+    const spec = {
+      completions: 2 + rng.below(7),
+      parallelism: 3,
+      backoffLimit: 50,
+      completionMode: pick(rng, ['NonIndexed', 'Indexed']),
+    };
     this.#post('/apis/batch/v1/namespaces/default/jobs', jobManifest('tasks', 'sleep 2', spec));
   }
 
@@ -93,9 +101,17 @@ export class ChaosWorkloads {
     const name = pick(rng, NAMES);
     const path = `${APPS}/${this.#plurals.get(name)}/${name}`;
     const changes: readonly (() => void)[] = [
-      () => this.#send({ method: 'PATCH', path: `${path}/scale`, headers: MERGE_PATCH, body: { spec: { replicas: rng.below(7) } } }),
-      () => this.#send({ method: 'PATCH', path, headers: MERGE_PATCH, body: { spec: { template: this.#template(name) } } }),
-      () => this.#send({ method: 'DELETE', path, query: { propagationPolicy: pick(rng, ['Background', 'Foreground']) } }),
+      () =>
+        this.#send({
+          method: 'PATCH',
+          path: `${path}/scale`,
+          headers: MERGE_PATCH,
+          body: { spec: { replicas: rng.below(7) } },
+        }),
+      () =>
+        this.#send({ method: 'PATCH', path, headers: MERGE_PATCH, body: { spec: { template: this.#template(name) } } }),
+      () =>
+        this.#send({ method: 'DELETE', path, query: { propagationPolicy: pick(rng, ['Background', 'Foreground']) } }),
       () => NAMES.forEach((each) => this.#create(each)),
       () => this.#somePods(1).forEach((pod) => this.#send({ method: 'DELETE', path: `${CORE}/pods/${pod}` })),
       () => this.#somePods(4).forEach((pod) => this.#evict(pod)),
@@ -105,7 +121,12 @@ export class ChaosWorkloads {
 
   /** Makes room for the pods of all workloads. */
   raiseQuota(): void {
-    this.#send({ method: 'PATCH', path: `${CORE}/resourcequotas/limits`, headers: MERGE_PATCH, body: { spec: { hard: { pods: '200' } } } });
+    this.#send({
+      method: 'PATCH',
+      path: `${CORE}/resourcequotas/limits`,
+      headers: MERGE_PATCH,
+      body: { spec: { hard: { pods: '200' } } },
+    });
   }
 
   #create(name: string): void {
@@ -113,14 +134,27 @@ export class ChaosWorkloads {
     const { kind, spec } = WORKLOADS[plural];
     const common = { selector: { matchLabels: { app: name } }, template: this.#template(name) };
     const storage = this.#withClaims.has(name) ? claims(this.#rng) : {};
-    const body = { apiVersion: 'apps/v1', kind, metadata: { name }, spec: { ...common, ...spec(this.#rng, this.#options), ...storage } };
+    const body = {
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { name },
+      spec: { ...common, ...spec(this.#rng, this.#options), ...storage },
+    };
     this.#post(`${APPS}/${plural}`, body);
   }
 
   #template(name: string): object {
     const rng = this.#rng;
-    const probe = pick(rng, [{}, { readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 2, periodSeconds: 10 } }]);
-    const container = { name: 'c', image: pick(rng, IMAGES), resources: { requests: { cpu: pick(rng, ['10m', '100m']) } }, ...probe };
+    const probe = pick(rng, [
+      {},
+      { readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 2, periodSeconds: 10 } },
+    ]);
+    const container = {
+      name: 'c',
+      image: pick(rng, IMAGES),
+      resources: { requests: { cpu: pick(rng, ['10m', '100m']) } },
+      ...probe,
+    };
     const mounts = this.#withClaims.has(name) ? { volumeMounts: [{ name: 'data', mountPath: '/data' }] } : {};
     return { metadata: { labels: { app: name } }, spec: { containers: [{ ...container, ...mounts }] } };
   }
@@ -139,7 +173,10 @@ export class ChaosWorkloads {
   }
 
   #send(request: ApiRequest): void {
-    this.#cluster.apply({ type: 'api', request: { ...request, headers: { 'user-agent': 'kubectl', ...request.headers } } });
+    this.#cluster.apply({
+      type: 'api',
+      request: { ...request, headers: { 'user-agent': 'kubectl', ...request.headers } },
+    });
   }
 }
 

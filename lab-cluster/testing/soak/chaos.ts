@@ -1,5 +1,5 @@
-// Runs a random history from a seed: a random kind of cluster with random workloads, changes while processes, machines and links fail,
-// then a quiet period until all is idle.
+// Runs a random history from a seed: a random kind of cluster with random workloads, changes while processes, machines
+// and links fail, then a quiet period until all is idle.
 import { type Cluster, type ClusterOptions, type Input, createCluster } from '../../index.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Rng } from '../../base/sim/sim.ts';
@@ -19,7 +19,10 @@ const SECOND_US = 1_000_000;
 const ROUNDS = 16;
 /** Every tenth history draws its faults from the whole registry. */
 const REGISTRY_EVERY = 10;
-/** Most pauses between two rounds are short. In the long ones, nodes become NotReady, leaders change and pods are evicted. */
+/**
+ * Most pauses between two rounds are short. In the long ones, nodes become NotReady, leaders change and pods are
+ * evicted.
+ */
 const PAUSES_S = [1, 1, 1, 3, 3, 3, 3, 3, 3, 10, 10, 10, 90, 90, 500];
 const FAULT_DURATIONS_S = [5, 20, 90, 600];
 /** The quiet period after the last fault, longer than all leases and grace periods. */
@@ -34,7 +37,8 @@ export function runChaos(seed: number, preset = presetOfSeed(seed)): ChaosResult
   const cluster = createCluster({ ...options, seed });
   const run = new WatchedRun(cluster);
   while (!isBooted(cluster)) run.runUntil(cluster.nowUs + 100_000);
-  // As upstream, a DaemonSet with surge replaces rejected pods without a back-off. A full disk would give it thousands of failed pods.
+  // As upstream, a DaemonSet with surge replaces rejected pods without a back-off. A full disk would give it thousands
+  // of failed pods.
   const maySurge = rng.below(2) === 0;
   const workloads = new ChaosWorkloads(cluster, rng, { hasDisks: options.preset === 'managed', maySurge });
   workloads.createQuota();
@@ -52,7 +56,8 @@ export function runChaos(seed: number, preset = presetOfSeed(seed)): ChaosResult
       workloads.change();
       continue;
     }
-    const { kind, begin, end } = seed % REGISTRY_EVERY === 0 ? registeredFault(cluster, rng) : randomFault(cluster, rng);
+    const { kind, begin, end } =
+      seed % REGISTRY_EVERY === 0 ? registeredFault(cluster, rng) : randomFault(cluster, rng);
     if ((maySurge && kind === 'full disks') || !takesEffect(cluster, begin)) continue;
     faults.push(kind);
     repairs.push({ input: end, atUs: cluster.nowUs + rng.below(pick(rng, FAULT_DURATIONS_S) * SECOND_US) });
@@ -60,7 +65,10 @@ export function runChaos(seed: number, preset = presetOfSeed(seed)): ChaosResult
   run.runUntil(cluster.nowUs + SECOND_US);
   // A process starts only on a machine that is on.
   const last = repairs.map(({ input }) => input);
-  for (const input of [...last.filter(({ type }) => type !== 'restart'), ...last.filter(({ type }) => type === 'restart')])
+  for (const input of [
+    ...last.filter(({ type }) => type !== 'restart'),
+    ...last.filter(({ type }) => type === 'restart'),
+  ])
     cluster.apply(input);
   run.runUntil(cluster.nowUs + QUIET_US);
   workloads.raiseQuota();

@@ -1,6 +1,6 @@
 // Runs hundreds of random histories in which processes, machines and links fail, and checks all invariants.
-// `--slice` runs the part that `npm run test:all` runs, `--from N --to M` any range of seeds, `--preset NAME` all with one preset.
-// Prints `N passed, N failed` last.
+// `--slice` runs the part that `npm run test:all` runs, `--from N --to M` any range of seeds, `--preset NAME` all with
+// one preset. Prints `N passed, N failed` last.
 import { sampleRng } from '../slice.ts';
 import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';
@@ -11,7 +11,8 @@ const ALL_SEEDS = 500;
 const REPEAT_EVERY = 10;
 
 const args = process.argv.slice(2);
-const valueOf = (flag: string, otherwise: number): number => (args.includes(flag) ? Number(args[args.indexOf(flag) + 1]) : otherwise);
+const valueOf = (flag: string, otherwise: number): number =>
+  args.includes(flag) ? Number(args[args.indexOf(flag) + 1]) : otherwise;
 const count = args.includes('--slice') ? SLICE_SEEDS : ALL_SEEDS;
 const first = 1 + count * sampleRng('soak').below(ALL_SEEDS / count);
 const from = valueOf('--from', first);

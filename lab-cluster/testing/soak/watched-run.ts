@@ -50,7 +50,9 @@ export class WatchedRun {
     this.#report((checker) => checker.onSettled?.(world) ?? []);
   }
 
-  /** Runs until the cluster is idle in its desired state. After `limitUs`, it throws an error that says what is missing. */
+  /**
+   * Runs until the cluster is idle in its desired state. After `limitUs`, it throws an error that says what is missing.
+   */
   converge(limitUs: number): void {
     const endUs = this.cluster.nowUs + limitUs;
     const world = { cluster: this.cluster, objects: this.#objects };
@@ -97,7 +99,8 @@ export class WatchedRun {
   #report(ask: (checker: Checker) => readonly string[] | undefined): void {
     for (const checker of this.#checkers) {
       const broken = ask(checker);
-      if (broken !== undefined && broken.length > 0) throw new Error(`${checker.name}, at ${this.cluster.nowUs} us: ${broken.join('; ')}`);
+      if (broken !== undefined && broken.length > 0)
+        throw new Error(`${checker.name}, at ${this.cluster.nowUs} us: ${broken.join('; ')}`);
     }
   }
 }

@@ -29,7 +29,10 @@ export function valueText(value: unknown): string {
   return `{${texts.filter((text) => !USUAL.has(text)).join(', ')}}`;
 }
 
-/** `{spec: {replicas: 3, paused: -}}`: the fields with a new value, and `-` for removed ones. Undefined if nothing differs. */
+/**
+ * `{spec: {replicas: 3, paused: -}}`: the fields with a new value, and `-` for removed ones. Undefined if nothing
+ * differs.
+ */
 export function changesText(before: unknown, after: unknown): string | undefined {
   if (after === undefined) return before === undefined ? undefined : '-';
   if (typeof before === 'string' && typeof after === 'string' && after.includes('\n') && before !== after) {
@@ -43,7 +46,8 @@ export function changesText(before: unknown, after: unknown): string | undefined
     )}`;
   }
   const [old, next] = [byName(before), byName(after)];
-  if (!isPlainObject(old) || !isPlainObject(next)) return valueText(before) === valueText(after) ? undefined : valueText(next);
+  if (!isPlainObject(old) || !isPlainObject(next))
+    return valueText(before) === valueText(after) ? undefined : valueText(next);
   const keys = [...new Set([...Object.keys(next), ...Object.keys(old)])].filter((key) => !UNPRINTED.has(key));
   const changes = keys.flatMap((key) => {
     const text = changesText(old[key], next[key]);

@@ -20,7 +20,10 @@ interface Rejection {
 }
 
 export function controllerStories(folder: string, ...controllers: readonly Controller[]) {
-  return defineStories(folder, () => new ControlPlaneStory((sim, transport) => startControllerManager(sim, { transport, controllers })));
+  return defineStories(
+    folder,
+    () => new ControlPlaneStory((sim, transport) => startControllerManager(sim, { transport, controllers })),
+  );
 }
 
 export class ControlPlaneStory extends Story {
@@ -76,7 +79,8 @@ export class ControlPlaneStory extends Story {
   startPod(name: string, status: object = {}): void {
     this.step(`${name} becomes ready`, () => {
       const { spec, metadata } = this.get<Pod>(name);
-      const [term] = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+      const [term] =
+        spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
       const target = { kind: 'Node', name: term?.matchFields?.[0]?.values?.[0] ?? 'node-1' };
       const body = { metadata: { name: metadata.name }, target };
       if (spec.nodeName === undefined) this.write('bind', { method: 'POST', path: pathTo(name, 'binding'), body });
@@ -91,7 +95,11 @@ export class ControlPlaneStory extends Story {
   endPod(name: string, exitCode: number): void {
     const state = { terminated: { exitCode, finishedAt: this.timestamp } };
     const containerStatuses = [{ name: 'c', image: 'nginx', imageID: '', ready: false, restartCount: 0, state }];
-    const status = { phase: exitCode === 0 ? 'Succeeded' : 'Failed', conditions: [{ type: 'Ready', status: 'False' }], containerStatuses };
+    const status = {
+      phase: exitCode === 0 ? 'Succeeded' : 'Failed',
+      conditions: [{ type: 'Ready', status: 'False' }],
+      containerStatuses,
+    };
     this.step(`${name} exits with ${exitCode}`, () => this.setStatus(name, status));
   }
 
@@ -108,7 +116,8 @@ export class ControlPlaneStory extends Story {
   #transport(sim: Sim): Transport {
     const network = createNetTransport(sim);
     const playedAnswer = (request: ApiRequest): ApiResponse | undefined =>
-      this.#rejectionOf(request) ?? this.#answers.find(({ pattern }) => pattern.test(`${request.method} ${request.path}`))?.response;
+      this.#rejectionOf(request) ??
+      this.#answers.find(({ pattern }) => pattern.test(`${request.method} ${request.path}`))?.response;
     return {
       watch: network.watch,
       *send(request, ctx) {
@@ -125,6 +134,9 @@ export class ControlPlaneStory extends Story {
     rejection.left -= 1;
     this.log.add(`  ${method} ${path.replace(/^.*?\/v\d\w*\/(namespaces\/default\/)?/, '')} is rejected: ${reason}`);
     const code = CODES[reason];
-    return { code, body: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason, message: `<${reason}>`, code } };
+    return {
+      code,
+      body: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason, message: `<${reason}>`, code },
+    };
   }
 }

@@ -1,4 +1,5 @@
-// A story of the kubelet of node-1, in a cluster that has no other node. Pods name the node, so the scheduler plays no part.
+// A story of the kubelet of node-1, in a cluster that has no other node. Pods name the node, so the scheduler plays no
+// part.
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { Condition, KubeObject } from '../../api/shared/object/object.ts';
@@ -36,7 +37,10 @@ export class NodeStory extends Story {
     cluster.onAudit((event) => log.audit(event));
     const ask = (request: ApiRequest): ApiResponse => {
       let response: ApiResponse | undefined;
-      cluster.apply({ type: 'api', request }, (output) => (response = output.type === 'api' ? output.response : undefined));
+      cluster.apply(
+        { type: 'api', request },
+        (output) => (response = output.type === 'api' ? output.response : undefined),
+      );
       while (response === undefined) cluster.step();
       return response;
     };
@@ -46,7 +50,10 @@ export class NodeStory extends Story {
   }
 
   addPod(name: string, containers: readonly object[], spec: object = {}, metadata: object = {}): void {
-    this.create(`pods/${name}`, { metadata, spec: { nodeName: 'node-1', automountServiceAccountToken: false, containers, ...spec } });
+    this.create(`pods/${name}`, {
+      metadata,
+      spec: { nodeName: 'node-1', automountServiceAccountToken: false, containers, ...spec },
+    });
   }
 
   /** Creates a pod and lets it start, outside of the file. */
@@ -61,15 +68,27 @@ export class NodeStory extends Story {
     this.step(Object.values(input).join(' '), () => this.cluster.apply(input));
   }
 
-  /** Opens a session with a pod. Returns a function that sends messages, and lists what arrives during the next second. */
+  /**
+   * Opens a session with a pod. Returns a function that sends messages, and lists what arrives during the next second.
+   */
   connect(pod: string, subresource: 'exec' | 'attach' | 'portforward', query: ApiRequest['query'] = {}): Talk {
-    const request = { method: 'POST', path: pathTo(`pods/${pod}`, subresource), query, user: ADMIN, canUpgrade: true } as const;
+    const request = {
+      method: 'POST',
+      path: pathTo(`pods/${pod}`, subresource),
+      query,
+      user: ADMIN,
+      canUpgrade: true,
+    } as const;
     return this.#open(`${subresource} ${valueText(query)}`, (session) => ({ type: 'connect', session, request }));
   }
 
   /** Runs a command on the node, as ssh does. */
   login(command: string, seconds = 1): void {
-    this.#open(`ssh ${command}`, (session) => ({ type: 'login', session, login: { host: 'node-1', command, stdin: false, tty: false } }));
+    this.#open(`ssh ${command}`, (session) => ({
+      type: 'login',
+      session,
+      login: { host: 'node-1', command, stdin: false, tty: false },
+    }));
     this.wait(seconds - 1);
   }
 
@@ -85,13 +104,17 @@ export class NodeStory extends Story {
     return (...messages) =>
       messages.length === 0
         ? this.step('the client leaves', () => this.cluster.apply({ type: 'disconnect', session }))
-        : this.step(messages.map(messageText).join(', '), () => this.cluster.apply({ type: 'send', session, messages }));
+        : this.step(messages.map(messageText).join(', '), () =>
+            this.cluster.apply({ type: 'send', session, messages }),
+          );
   }
 
   /** Lists a pod's log, or why there is none. */
   showLog(pod: string, query: Readonly<Record<string, string>> = {}): void {
     const { raw, body } = this.ask({ method: 'GET', path: pathTo(`pods/${pod}`, 'log'), query });
-    this.log.add(`> log of ${pod} ${JSON.stringify(query)}: ${JSON.stringify(raw?.text ?? (body as { message?: string }).message)}`);
+    this.log.add(
+      `> log of ${pod} ${JSON.stringify(query)}: ${JSON.stringify(raw?.text ?? (body as { message?: string }).message)}`,
+    );
   }
 }
 
@@ -140,7 +163,9 @@ function containerText({ state = {}, lastState, started, restartCount }: Contain
   const { waiting, terminated } = state;
   return [
     waiting?.reason ??
-      (terminated === undefined ? `running${started === false ? ' but not started' : ''}` : `${terminated.reason} ${terminated.exitCode}`),
+      (terminated === undefined
+        ? `running${started === false ? ' but not started' : ''}`
+        : `${terminated.reason} ${terminated.exitCode}`),
     (waiting ?? terminated)?.message,
     restartCount > 0 && `restarts ${restartCount}`,
     lastState?.terminated && `last ${lastState.terminated.exitCode}`,

@@ -62,7 +62,8 @@ export class StoryLog {
   }
 
   audit({ stage, verb, objectRef, userAgent = '', requestObject, responseObject, responseStatus }: AuditEvent): void {
-    if (stage !== 'ResponseComplete' || !WRITES.has(verb) || objectRef === undefined || objectRef.resource === 'leases') return;
+    if (stage !== 'ResponseComplete' || !WRITES.has(verb) || objectRef === undefined || objectRef.resource === 'leases')
+      return;
     const after = responseObject as KubeObject | undefined;
     const uid = after?.kind === 'Scale' ? undefined : after?.metadata?.uid;
     const before = this.#objects.get(uid ?? '');
@@ -75,17 +76,24 @@ export class StoryLog {
     if (verb === 'deletecollection') return;
     if (resource === 'events') return this.#event(responseObject as AnyEvent);
     if (verb === 'delete')
-      return this.add(`  ${what} ${changesText({ kind: 'DeleteOptions' }, requestObject ?? { kind: 'DeleteOptions' }) ?? ''}`);
+      return this.add(
+        `  ${what} ${changesText({ kind: 'DeleteOptions' }, requestObject ?? { kind: 'DeleteOptions' }) ?? ''}`,
+      );
     if (verb === 'create')
-      return this.add(`  ${what} ${this.#creation(`${resource}/${subresource}`, withoutName(requestObject as KubeObject))}`);
+      return this.add(
+        `  ${what} ${this.#creation(`${resource}/${subresource}`, withoutName(requestObject as KubeObject))}`,
+      );
     this.add(
       `  ${what} ${before === undefined ? valueText(requestObject) : (changesText(view(before), after && view(after)) ?? 'changes nothing')}`,
     );
   }
 
   get text(): string {
-    const isShown = (atUs: number): boolean => !this.#muted.some(({ fromUs, untilUs }) => atUs >= fromUs && atUs < untilUs);
-    const lines = [...this.#lines, ...this.#decisions()].filter(({ atUs }) => isShown(atUs)).sort((one, other) => one.atUs - other.atUs);
+    const isShown = (atUs: number): boolean =>
+      !this.#muted.some(({ fromUs, untilUs }) => atUs >= fromUs && atUs < untilUs);
+    const lines = [...this.#lines, ...this.#decisions()]
+      .filter(({ atUs }) => isShown(atUs))
+      .sort((one, other) => one.atUs - other.atUs);
     let shownSecond = -1;
     const timed = lines.map(({ atUs, text }) => {
       const second = Math.floor((atUs - this.#startUs) / 1_000_000);
@@ -123,7 +131,9 @@ export class StoryLog {
         const sentences = [saw, decided, did && `did: ${did}`, wrote && `wrote: ${wrote}`];
         const news = sentences.filter((text) => text && !printed.has(`${object} ${text}`));
         for (const text of news) printed.add(`${object} ${text}`);
-        return news.length === 0 ? [] : { atUs: endUs, text: `  # ${object.replace('/default/', '/')}: ${news.join(' | ')}` };
+        return news.length === 0
+          ? []
+          : { atUs: endUs, text: `  # ${object.replace('/default/', '/')}: ${news.join(' | ')}` };
       });
   }
 
@@ -136,7 +146,10 @@ export class StoryLog {
         (uid) => `<${this.#objects.get(uid)?.metadata.name.replace(uid, '') ?? 'uid'}>`,
       )
       .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (date) => `@${dateOf(date) / 1_000_000 - startSecond}`)
-      .replace(/\{kind: (\w+), name: ([\w.-]+), uid: <\2>, controller: true, blockOwnerDeletion: true\}/g, 'controller $1/$2')
+      .replace(
+        /\{kind: (\w+), name: ([\w.-]+), uid: <\2>, controller: true, blockOwnerDeletion: true\}/g,
+        'controller $1/$2',
+      )
       .replace(/[0-9a-f]{64}/g, (hash) => `${hash.slice(0, 6)}…`)
       .replace(/[A-Za-z0-9+/=]{120,}/g, '<long>');
   }

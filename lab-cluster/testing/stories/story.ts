@@ -1,5 +1,5 @@
-// A story: a test changes objects step by step, and everything that the components do in return is compared with a file.
-// `npm run unit -- PATH -u` writes the files again. Read their changes before you commit them.
+// A story: a test changes objects step by step, and everything that the components do in return is compared with a
+// file. `npm run unit -- PATH -u` writes the files again. Read their changes before you commit them.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Pod } from '../../api/core/pod/types.ts';
@@ -51,13 +51,23 @@ export class Story {
 
   create(object: string, { metadata, ...fields }: Readonly<Record<string, unknown>> = {}): void {
     const { kind, namespace, name } = parse(object);
-    const body = { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { name, ...(metadata as object) }, ...fields };
+    const body = {
+      apiVersion: kind.apiVersion,
+      kind: kind.kind,
+      metadata: { name, ...(metadata as object) },
+      ...fields,
+    };
     this.write(`create ${object}`, { method: 'POST', path: pathOf(kind, namespace), body });
   }
 
   patch(object: string, body: object, subresource?: string): void {
     const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-    this.write(`patch ${object} ${valueText(body)}`, { method: 'PATCH', path: pathTo(object, subresource), headers, body });
+    this.write(`patch ${object} ${valueText(body)}`, {
+      method: 'PATCH',
+      path: pathTo(object, subresource),
+      headers,
+      body,
+    });
   }
 
   setStatus(object: string, status: object): void {
@@ -66,7 +76,11 @@ export class Story {
 
   delete(object: string, options?: object): void {
     const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...options };
-    this.write(`delete ${object} ${options === undefined ? '' : valueText(options)}`, { method: 'DELETE', path: pathTo(object), body });
+    this.write(`delete ${object} ${options === undefined ? '' : valueText(options)}`, {
+      method: 'DELETE',
+      path: pathTo(object),
+      body,
+    });
   }
 
   write(title: string, request: ApiRequest): void {

@@ -1,4 +1,5 @@
-// The changes that go through the real kubectl, Helm 3 and Helm 4, and through our installer. Each is two versions of a chart.
+// The changes that go through the real kubectl, Helm 3 and Helm 4, and through our installer. Each is two versions of a
+// chart.
 import {
   boatDefinition,
   claim,
@@ -38,7 +39,12 @@ const change = (name: string, before: string, after: string, more: Partial<Chang
 });
 /** With an earlier and a later update, and a removal, which show what a rejection stops. */
 const amongOthers = (name: string, before: string, after: string, more: Partial<Change> = {}): Change =>
-  change(name, settings('early') + settings('gone') + before + nightly('1'), settings('early', 'b') + after + nightly('2'), more);
+  change(
+    name,
+    settings('early') + settings('gone') + before + nightly('1'),
+    settings('early', 'b') + after + nightly('2'),
+    more,
+  );
 const nightly = (hour: string): string => {
   const jobTemplate = { spec: { template: podTemplate({}, 'nightly', { restartPolicy: 'Never' }) } };
   return manifest('batch/v1', 'CronJob', 'late', { spec: { schedule: `0 ${hour} * * *`, suspend: true, jobTemplate } });
@@ -67,10 +73,12 @@ const autoscaler = (version: string, maxReplicas: number): string =>
   manifest(`autoscaling/${version}`, 'HorizontalPodAutoscaler', 'web', {
     spec: { maxReplicas, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
   });
-const budget = (version: string): string => manifest(`policy/${version}`, 'PodDisruptionBudget', 'web', { spec: { minAvailable: 1 } });
+const budget = (version: string): string =>
+  manifest(`policy/${version}`, 'PodDisruptionBudget', 'web', { spec: { minAvailable: 1 } });
 const secret = (body: object): string => manifest('v1', 'Secret', 'login', body);
 const boat = (spec: object): string => manifest(`${GROUP}/v1`, 'Boat', 'ferry', { spec });
-const pod = (container: object): string => manifest('v1', 'Pod', 'alone', { ...podTemplate(container), metadata: { name: 'alone' } });
+const pod = (container: object): string =>
+  manifest('v1', 'Pod', 'alone', { ...podTemplate(container), metadata: { name: 'alone' } });
 const variable = (source: object): object => ({ env: [{ name: 'MODE', ...source }] });
 const newImage = { image: 'nginx:1.28' };
 const fromValues = web(variable({ value: 'mode-{{ .Values.mode }}' }));
@@ -93,8 +101,16 @@ export const CHANGES: readonly Change[] = [
   change('removed-replicas', web({}, { replicas: 3 }), web()),
   change('default-written', web(), web({ imagePullPolicy: 'IfNotPresent' })),
   change('default-removed', web({ imagePullPolicy: 'IfNotPresent' }), web()),
-  change('value-from', web(variable({ value: 'a' })), web(variable({ valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }))),
-  change('probe-handler', web({ readinessProbe: { httpGet: { port: 80 } } }), web({ readinessProbe: { tcpSocket: { port: 80 } } })),
+  change(
+    'value-from',
+    web(variable({ value: 'a' })),
+    web(variable({ valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } })),
+  ),
+  change(
+    'probe-handler',
+    web({ readinessProbe: { httpGet: { port: 80 } } }),
+    web({ readinessProbe: { tcpSocket: { port: 80 } } }),
+  ),
   change('recreate-strategy', web(), web({}, { strategy: { type: 'Recreate' } })),
   change('node-port-removed', service({ type: 'NodePort' }), service()),
   change(
@@ -136,8 +152,16 @@ export const CHANGES: readonly Change[] = [
   amongOthers('storage-class', claim('data'), claim('data', claimSpec('1Gi', 'fast'))),
   amongOthers('job', task('seed', 'echo 1'), task('seed', 'echo 2')),
   amongOthers('headless', service(), service({ clusterIP: 'None' })),
-  amongOthers('role-and-secret-type', binding('view') + secret({}), binding('edit') + secret({ type: 'example.com/token' })),
-  amongOthers('immutable-settings', `${settings('fixed')}immutable: true\n`, `${settings('fixed', 'b')}immutable: true\n`),
+  amongOthers(
+    'role-and-secret-type',
+    binding('view') + secret({}),
+    binding('edit') + secret({ type: 'example.com/token' }),
+  ),
+  amongOthers(
+    'immutable-settings',
+    `${settings('fixed')}immutable: true\n`,
+    `${settings('fixed', 'b')}immutable: true\n`,
+  ),
   amongOthers('bare-pod', pod({}), pod(variable({ value: 'a' }))),
   amongOthers('invalid-creation', '', service({ ports: [{ port: 70_000 }] })),
   amongOthers('unknown-field', web(), web({ ...newImage, imagePolicy: 'Always' })),
@@ -152,7 +176,9 @@ export const CHANGES: readonly Change[] = [
   change(
     'hook-events',
     settings('first', 'a', hook('pre-install')) + settings('old', 'a', hook('post-install')) + web(),
-    settings('first', 'b', hook('pre-install')) + settings('brief', 'a', hook('post-upgrade', 'hook-succeeded')) + web(),
+    settings('first', 'b', hook('pre-install')) +
+      settings('brief', 'a', hook('post-upgrade', 'hook-succeeded')) +
+      web(),
   ),
   amongOthers('hook-becomes-object', settings('web', 'a', hook('pre-install')), settings('web')),
   amongOthers('object-becomes-hook', settings('web'), settings('web', 'a', hook('pre-upgrade'))),

@@ -1,5 +1,6 @@
-// Sends each change through the real kubectl, Helm 3 and Helm 4, and writes what became of the objects to testdata/recorded.json.
-// It needs kubectl in PATH, and a new, disposable cluster, which needs no nodes. It leaves its namespaces there.
+// Sends each change through the real kubectl, Helm 3 and Helm 4, and writes what became of the objects to
+// testdata/recorded.json. It needs kubectl in PATH, and a new, disposable cluster, which needs no nodes. It leaves its
+// namespaces there.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,17 +18,27 @@ const FILE = 'lab-cluster/testing/tool-comparison/testdata/recorded.json';
 const SETTLE_MS = 8000;
 
 const PATH = { type: 'string' } as const;
-const { values, positionals } = parseArgs({ options: { kubeconfig: PATH, helm3: PATH, helm4: PATH }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { kubeconfig: PATH, helm3: PATH, helm4: PATH },
+  allowPositionals: true,
+});
 const { kubeconfig, helm3, helm4 } = values;
 if (!kubeconfig || !helm3 || !helm4) throw new Error('--kubeconfig, --helm3 and --helm4 are required');
 const programs = { kubectl: 'kubectl', helm3, helm4 };
 const scratch = mkdtempSync(join(tmpdir(), 'tool-comparison-'));
 const env = { PATH: process.env.PATH, HOME: scratch, KUBECONFIG: resolve(kubeconfig) };
 
-function run(tool: ComparedTool, words: readonly string[], input = ''): { readonly output: string; readonly error: string } {
+function run(
+  tool: ComparedTool,
+  words: readonly string[],
+  input = '',
+): { readonly output: string; readonly error: string } {
   const { status, stdout, stderr, error } = spawnSync(programs[tool], words, { env, input, encoding: 'utf8' });
   if (error !== undefined) throw error;
-  return { output: stdout, error: status === 0 ? '' : stderr.replaceAll(/^(?:level=|Warning: |[IW]\d{4} ).*\n/gm, '').trim() };
+  return {
+    output: stdout,
+    error: status === 0 ? '' : stderr.replaceAll(/^(?:level=|Warning: |[IW]\d{4} ).*\n/gm, '').trim(),
+  };
 }
 
 interface Trial {
@@ -36,7 +47,10 @@ interface Trial {
   readonly namespace: string;
 }
 
-function apply({ change, tool, namespace }: Trial, side: 0 | 1): { readonly error: string; readonly rejected: readonly string[] } {
+function apply(
+  { change, tool, namespace }: Trial,
+  side: 0 | 1,
+): { readonly error: string; readonly rejected: readonly string[] } {
   const folder = join(scratch, `${namespace}-${side}`);
   for (const [name, text] of Object.entries(chartOf(change, side, namespace))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -44,13 +58,15 @@ function apply({ change, tool, namespace }: Trial, side: 0 | 1): { readonly erro
   }
   const chart = ['shop', folder, '-n', namespace, ...(change.set?.[side] ? ['--set', change.set[side]] : [])];
   const flags = change.flags?.[tool]?.split(' ') ?? [];
-  const rendered = (path = folder): string => run('helm4', ['template', '--include-crds', ...chart.with(1, path)]).output;
+  const rendered = (path = folder): string =>
+    run('helm4', ['template', '--include-crds', ...chart.with(1, path)]).output;
   if (tool === 'kubectl' && side === 0) run(tool, ['create', 'namespace', namespace]);
   const { error } =
     tool === 'kubectl'
       ? run(tool, ['apply', '-n', namespace, '-f', '-', ...flags], rendered())
       : run(tool, ['upgrade', '--install', '--create-namespace', ...chart, ...flags]);
-  const objects = error === '' ? [] : readObjects(rendered() + rendered(join(scratch, `${namespace}-0`))).objects.filter(isNamed);
+  const objects =
+    error === '' ? [] : readObjects(rendered() + rendered(join(scratch, `${namespace}-0`))).objects.filter(isNamed);
   const rejected = objects
     .filter(
       ({ kind, metadata: { name } }) =>
@@ -68,8 +84,8 @@ try {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, { headers: { connection: 'close' } });
     return response.status === 404 ? {} : response.json();
   };
-  const trials = CHANGES.filter(({ name }) => positionals.length === 0 || positionals.includes(name)).flatMap((change) =>
-    COMPARED_TOOLS.map((tool) => ({ change, tool, namespace: `${change.name}-${tool}` })),
+  const trials = CHANGES.filter(({ name }) => positionals.length === 0 || positionals.includes(name)).flatMap(
+    (change) => COMPARED_TOOLS.map((tool) => ({ change, tool, namespace: `${change.name}-${tool}` })),
   );
   for (const trial of trials) {
     // kubectl needs a second run for the objects of a new CRD.
@@ -78,7 +94,8 @@ try {
   }
   await setTimeout(SETTLE_MS);
   const results = [];
-  for (const trial of trials) results.push({ ...trial, before: await objectsIn(trial.namespace, get), ...apply(trial, 1) });
+  for (const trial of trials)
+    results.push({ ...trial, before: await objectsIn(trial.namespace, get), ...apply(trial, 1) });
   await setTimeout(SETTLE_MS);
   const changes = positionals.length === 0 ? {} : (JSON.parse(readFileSync(FILE, 'utf8')) as Recording).changes;
   for (const { change, tool, namespace, before, rejected, error } of results) {

@@ -1,4 +1,5 @@
-// Compares the installer with what the real kubectl, Helm 3 and Helm 4 did. `npm run tool -- record-tools` has recorded that.
+// Compares the installer with what the real kubectl, Helm 3 and Helm 4 did. `npm run tool -- record-tools` has recorded
+// that.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
@@ -20,14 +21,23 @@ test.each(trials)('%s: does what the real %s did', async (name, tool, change) =>
   const installer = new Installer(api, cluster);
   const version = (side: 0 | 1): Release => {
     const set = change.set?.[side] ? [change.set[side]] : [];
-    const config = { namespace, tool: `${tool} ${change.flags?.[tool] ?? ''}`.trim(), applications: [{ path: '.', set }] };
-    return releaseOf(projectWith({ ...chartOf(change, side, namespace), '.kubelab/config.yaml': JSON.stringify(config) }));
+    const config = {
+      namespace,
+      tool: `${tool} ${change.flags?.[tool] ?? ''}`.trim(),
+      applications: [{ path: '.', set }],
+    };
+    return releaseOf(
+      projectWith({ ...chartOf(change, side, namespace), '.kubelab/config.yaml': JSON.stringify(config) }),
+    );
   };
   const settled = (): ReturnType<typeof objectsIn> => {
     cluster.runUntil(cluster.nowUs + 2_000_000);
     return objectsIn(namespace, async (path) => (await api.request({ method: 'GET', path })).body ?? {});
   };
-  await installer.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }, { source: '', namespace });
+  await installer.create(
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
+    { source: '', namespace },
+  );
   await settled();
   expect(namesOf(installer.establish(version(0)), 'rejected')).toEqual([]);
   const before = await settled();
@@ -37,7 +47,9 @@ test.each(trials)('%s: does what the real %s did', async (name, tool, change) =>
   // The steps must say so, too.
   const lasting = steps.filter((step) => step.type !== 'deleted' || step.why !== 'rolled back');
   expect(namesOf(lasting, 'deleted')).toEqual(real.deleted ?? []);
-  expect(namesOf(steps, 'recreated')).toEqual((real.recreated ?? []).filter((each) => !namesOf(steps, 'hook').includes(each)));
+  expect(namesOf(steps, 'recreated')).toEqual(
+    (real.recreated ?? []).filter((each) => !namesOf(steps, 'hook').includes(each)),
+  );
 });
 
 function namesOf(steps: readonly Step[], type: Step['type']): readonly string[] {

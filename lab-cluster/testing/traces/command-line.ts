@@ -12,7 +12,21 @@ export interface CommandLine {
 
 /** Flags whose value is the next word. */
 const WITH_VALUE = new Set([
-  ...['-n', '-f', '-p', '-c', '-o', '-l', '--raw', '--subresource', '--type', '--patch', '--namespace', '--selector', '--labels'],
+  ...[
+    '-n',
+    '-f',
+    '-p',
+    '-c',
+    '-o',
+    '-l',
+    '--raw',
+    '--subresource',
+    '--type',
+    '--patch',
+    '--namespace',
+    '--selector',
+    '--labels',
+  ],
   ...['--image', '--replicas', '--timeout', '--for', '--port', '--target-port', '--name', '--from', '--overrides'],
 ]);
 const LONG: Readonly<Record<string, string>> = {

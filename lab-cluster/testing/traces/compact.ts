@@ -15,10 +15,19 @@ export function compactText({ namespace, startedAt, nodes, server, steps, writes
   const provenance = `Recorded from kube-apiserver, kube-controller-manager, kube-scheduler and kubelets ${server} over a stand-in container runtime.`;
   const head = { provenance, server, namespace, startedAt, nodes };
   return `{\n${[
-    ...Object.entries(head).flatMap(([key, value]) => (value === undefined ? [] : [` "${key}": ${JSON.stringify(value)}`])),
+    ...Object.entries(head).flatMap(([key, value]) =>
+      value === undefined ? [] : [` "${key}": ${JSON.stringify(value)}`],
+    ),
     lines(
       'steps',
-      steps.map(({ atMs, cmd, stdin, note, waitSeconds, ms }) => ({ atMs, cmd, stdin, note: note ?? undefined, waitSeconds, ms })),
+      steps.map(({ atMs, cmd, stdin, note, waitSeconds, ms }) => ({
+        atMs,
+        cmd,
+        stdin,
+        note: note ?? undefined,
+        waitSeconds,
+        ms,
+      })),
     ),
     lines(
       'writes',
@@ -76,10 +85,16 @@ function counted(list: unknown): readonly number[] | undefined {
 }
 
 function compactStatus({ conditions, containerStatuses, ...status }: Status): Fields {
-  const kept = Object.entries(status).filter(([key, value]) => typeof value === 'number' || key === 'phase' || key === 'used');
+  const kept = Object.entries(status).filter(
+    ([key, value]) => typeof value === 'number' || key === 'phase' || key === 'used',
+  );
   return {
     ...Object.fromEntries(kept),
-    ...(conditions && { conditions: conditions.map(({ type, status: value, reason }) => ({ type, status: value, reason })) }),
-    ...(containerStatuses && { containerStatuses: containerStatuses.map(({ name, restartCount }) => ({ name, restartCount })) }),
+    ...(conditions && {
+      conditions: conditions.map(({ type, status: value, reason }) => ({ type, status: value, reason })),
+    }),
+    ...(containerStatuses && {
+      containerStatuses: containerStatuses.map(({ name, restartCount }) => ({ name, restartCount })),
+    }),
   };
 }

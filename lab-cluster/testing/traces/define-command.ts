@@ -20,7 +20,10 @@ export interface TargetName {
   readonly name: string;
 }
 
-/** The objects that the words name: `deploy/web`, `deploy web`, `sts a b`. With `--all` or `-l`, every such object of the kind. */
+/**
+ * The objects that the words name: `deploy/web`, `deploy web`, `sts a b`. With `--all` or `-l`, every such object of
+ * the kind.
+ */
 export function targetsOf(terminal: Terminal, line: CommandLine): readonly TargetName[] {
   const { words, flags } = line;
   const [first = '', ...names] = words;

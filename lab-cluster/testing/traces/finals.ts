@@ -30,7 +30,8 @@ export function compareFinals(recording: Recording, terminal: Terminal, sinceRev
     const found = ours[index];
     if (found !== undefined) ours.splice(index, 1);
     if (found !== undefined && differenceOf(facts, found.facts) === '') matched++;
-    else differences.push(`${object}: at the end ${found === undefined ? 'missing' : differenceOf(facts, found.facts)}`);
+    else
+      differences.push(`${object}: at the end ${found === undefined ? 'missing' : differenceOf(facts, found.facts)}`);
   }
   // Objects outside the namespace may belong to the cluster.
   const added = ours.filter(({ isNamespaced }) => isNamespaced);
@@ -44,7 +45,8 @@ function bestOf(finals: readonly Final[], object: string, facts: ReadonlySet<str
   for (const [index, final] of finals.entries()) {
     if (final.object !== object) continue;
     const known = finals[best];
-    if (known === undefined || differenceOf(facts, final.facts).length < differenceOf(facts, known.facts).length) best = index;
+    if (known === undefined || differenceOf(facts, final.facts).length < differenceOf(facts, known.facts).length)
+      best = index;
   }
   return best;
 }
@@ -62,7 +64,9 @@ function finalsOf(kindName: string, terminal: Terminal, sinceRevision: number): 
   return terminal
     .list(kind)
     .filter(({ metadata }) => Number(metadata.resourceVersion) > sinceRevision)
-    .map((object) => finalOf(kindName, object.metadata.name, { ...object.metadata, ...(object as KubeObject & Fields) }));
+    .map((object) =>
+      finalOf(kindName, object.metadata.name, { ...object.metadata, ...(object as KubeObject & Fields) }),
+    );
 }
 
 interface Status extends Fields {
@@ -74,7 +78,9 @@ function finalOf(kind: string, name: string, fields: Fields): Final {
   const { conditions = [], containerStatuses = [], ...status } = (fields['status'] ?? {}) as Status;
   const endpoints = [fields['endpoints'], ...subsetsOf(fields)].flatMap((list) => (Array.isArray(list) ? list : []));
   const facts = [
-    ...conditions.map(({ type, status: value, reason }) => `${type}=${value}${reason === undefined ? '' : ` ${reason}`}`),
+    ...conditions.map(
+      ({ type, status: value, reason }) => `${type}=${value}${reason === undefined ? '' : ` ${reason}`}`,
+    ),
     ...Object.entries(status)
       .filter(([key, value]) => (typeof value === 'number' && value !== 0) || key === 'phase')
       .map(([key, value]) => `${key}=${String(value)}`),

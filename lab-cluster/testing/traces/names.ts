@@ -51,7 +51,8 @@ export class Names {
     const candidates = alike.length > 0 ? alike : ours.filter((object) => likenessOf(object).name === wanted.name);
     // Of several similar objects, take the one that was created at the same place in the order.
     const rivals = objectsAt(this.#recording, atMs).filter(
-      (other) => other.kind === recorded.kind && !this.#known.has(other.name) && isAlike(recordedLikeness(other), wanted),
+      (other) =>
+        other.kind === recorded.kind && !this.#known.has(other.name) && isAlike(recordedLikeness(other), wanted),
     );
     const index = rivals.findIndex(({ name }) => name === recorded.name);
     return (candidates[index] ?? candidates.at(-1))?.metadata.name;

@@ -1,4 +1,5 @@
-// Reads the recording of a kubectl session with a real cluster: what was typed, which writes arrived, and how the objects ended.
+// Reads the recording of a kubectl session with a real cluster: what was typed, which writes arrived, and how the
+// objects ended.
 import { readFileSync } from 'node:fs';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 
@@ -33,7 +34,10 @@ export interface RecordedChange {
   readonly kind: string;
   readonly name: string;
   /** The interesting fields of the object, with dotted names for those of the spec. */
-  readonly fields: Readonly<Record<string, unknown>> & { readonly owner?: readonly string[]; readonly status?: KubeObject };
+  readonly fields: Readonly<Record<string, unknown>> & {
+    readonly owner?: readonly string[];
+    readonly status?: KubeObject;
+  };
 }
 
 export interface Recording {

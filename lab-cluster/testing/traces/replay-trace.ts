@@ -35,14 +35,27 @@ export async function replayTrace(recording: Recording): Promise<ReplayedTrace> 
   // The recording starts the second instances later, but until the first ones end, they only wait.
   const standby = recording.steps.some(({ note }) => isStandbyNote(note ?? ''));
   const size = recording.nodes === undefined ? {} : { nodeCpus: RECORDED_CPUS };
-  const cluster = bootedCluster({ seed: 1, calendarMs: startMs - PREPARATION_MS, images: images.flatMap(unlisted), standby, ...size });
+  const cluster = bootedCluster({
+    seed: 1,
+    calendarMs: startMs - PREPARATION_MS,
+    images: images.flatMap(unlisted),
+    standby,
+    ...size,
+  });
   const terminal = new Terminal(cluster, recording.namespace);
   // The recorded clusters had no provider, so claims without a class found none.
-  cluster.apply({ type: 'api', request: { method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses/standard' } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses/standard' },
+  });
   pullImages(terminal, images);
   // The recorded clusters had no metrics server.
   terminal.send({ method: 'DELETE', path: '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io' });
-  terminal.create(kindNamed('namespace'), { apiVersion: 'v1', kind: 'Namespace', metadata: { name: recording.namespace } });
+  terminal.create(kindNamed('namespace'), {
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name: recording.namespace },
+  });
   terminal.waitMs(startMs - cluster.dateMs);
   const { nowUs: startUs, revision } = cluster;
   const notRepeated = await repeatSteps(terminal, recording);
@@ -73,7 +86,8 @@ async function repeatSteps(terminal: Terminal, recording: Recording): Promise<re
     const { atMs, cmd, note, waitSeconds } = step;
     try {
       terminal.user = userOf(recording, step);
-      if (cmd !== undefined) await type(terminal, names.translate(cmd, atMs), names.translate(step.stdin ?? '', atMs), step);
+      if (cmd !== undefined)
+        await type(terminal, names.translate(cmd, atMs), names.translate(step.stdin ?? '', atMs), step);
       else if (waitSeconds !== undefined) terminal.waitMs(waitSeconds * 1000);
       else if (note) for (const input of inputsOf(note)) terminal.cluster.apply(input);
     } catch (error) {
@@ -99,7 +113,9 @@ async function type(terminal: Terminal, text: string, stdin: string, { ms = 0 }:
   if (tookMs < 30) terminal.waitMs(Math.max(0, Math.min(ms, 500) - startMs - tookMs));
 }
 
-/** A recording names the user of a command only in the writes that it caused. The description of `rbac` names the group. */
+/**
+ * A recording names the user of a command only in the writes that it caused. The description of `rbac` names the group.
+ */
 function userOf({ writes }: Recording, { atMs, ms = 0 }: RecordedStep): UserInfo | undefined {
   const write = writes.find(({ t, userAgent }) => t >= atMs && t <= atMs + ms && userAgent.split('/')[0] === 'kubectl');
   if (write === undefined || write.actor === 'kubectl') return undefined;
@@ -108,7 +124,9 @@ function userOf({ writes }: Recording, { atMs, ms = 0 }: RecordedStep): UserInfo
 
 /** The images that the recorded nodes had, or could pull. */
 function pulledImages({ watch }: Recording): readonly string[] {
-  const messages = watch.filter(({ fields }) => fields['event'] === 'Pulled').map(({ fields }) => String(fields['message']));
+  const messages = watch
+    .filter(({ fields }) => fields['event'] === 'Pulled')
+    .map(({ fields }) => String(fields['message']));
   return [...new Set(messages.flatMap((message) => /image "([^"]+)"/.exec(message)?.[1] ?? []))];
 }
 

@@ -44,7 +44,9 @@ export async function reportTraces({ folder, only, shown, print, keepIn }: Trace
     }
   }
   const failures = failed.length === 0 ? '' : `, without ${failed.join(', ')}`;
-  print(`traces: ${matched}/${total} ${percent(matched, total)} in ${chosen.length - failed.length} sessions${failures}`);
+  print(
+    `traces: ${matched}/${total} ${percent(matched, total)} in ${chosen.length - failed.length} sessions${failures}`,
+  );
 }
 
 function short(line: string): string {

@@ -11,7 +11,12 @@ import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 const ANSWER_LIMIT_US = 60_000_000;
 const POLL_US = 50_000;
 
-const PATCHES = { strategic: 'strategic-merge-patch', merge: 'merge-patch', json: 'json-patch', apply: 'apply-patch' } as const;
+const PATCHES = {
+  strategic: 'strategic-merge-patch',
+  merge: 'merge-patch',
+  json: 'json-patch',
+  apply: 'apply-patch',
+} as const;
 export type PatchType = keyof typeof PATCHES;
 
 export class Terminal {
@@ -52,7 +57,12 @@ export class Terminal {
   }
 
   create(kind: Kind, body: unknown, fieldManager = 'kubectl-create'): ApiResponse {
-    return this.send({ method: 'POST', path: this.pathOf(kind), query: { fieldManager, fieldValidation: 'Strict' }, body });
+    return this.send({
+      method: 'POST',
+      path: this.pathOf(kind),
+      query: { fieldManager, fieldValidation: 'Strict' },
+      body,
+    });
   }
 
   patch(path: string, body: unknown, fieldManager: string, type: PatchType = 'strategic'): ApiResponse {
@@ -82,6 +92,7 @@ export class Terminal {
   /** Waits like `kubectl wait`, and gives up after `limitSeconds`. */
   waitUntil(isTrue: () => boolean, limitSeconds: number): void {
     const endUs = this.cluster.nowUs + limitSeconds * 1_000_000;
-    while (this.cluster.nowUs < endUs && !isTrue()) this.cluster.runUntil(Math.min(endUs, this.cluster.nowUs + POLL_US));
+    while (this.cluster.nowUs < endUs && !isTrue())
+      this.cluster.runUntil(Math.min(endUs, this.cluster.nowUs + POLL_US));
   }
 }

@@ -12,7 +12,8 @@ const VERBS = new Set(['create', 'update', 'patch', 'apply', 'delete', 'deleteco
 /** What is not compared, and why. */
 const LEFT_OUT: readonly (readonly [isLeftOut: (write: Write, recording: Recording) => boolean, why: string])[] = [
   [
-    ({ resource, reason = '' }) => resource === 'events' && ['Pulling', 'Pulled', 'FailedMount', 'CgroupV1'].includes(reason),
+    ({ resource, reason = '' }) =>
+      resource === 'events' && ['Pulling', 'Pulled', 'FailedMount', 'CgroupV1'].includes(reason),
     'the recorded container runtime was a stand-in that pulled at once, on a machine of its own',
   ],
   [({ actor, code }) => code === 409 && actor !== 'kubectl', 'conflicts between controllers are chance of timing'],
@@ -22,7 +23,8 @@ const LEFT_OUT: readonly (readonly [isLeftOut: (write: Write, recording: Recordi
       actor.startsWith('kubelet') &&
       !steps.some(
         (step) =>
-          step.atMs <= atMs && new RegExp(`(?:kubelet|delete node) .*${name}|${name} kubelet`).test(`${step.note ?? ''} ${step.cmd ?? ''}`),
+          step.atMs <= atMs &&
+          new RegExp(`(?:kubelet|delete node) .*${name}|${name} kubelet`).test(`${step.note ?? ''} ${step.cmd ?? ''}`),
       ),
     'a kubelet repeats an unchanged status every five minutes, at any time',
   ],
@@ -36,15 +38,22 @@ const LEFT_OUT: readonly (readonly [isLeftOut: (write: Write, recording: Recordi
     'in the older recordings, the stand-in runtime was a part of the kubelet, so that containers died with it',
   ],
   [
-    ({ resource, name }, { writes }) => isOfNode(resource, name) && !writes.some((write) => isOfNode(write.res, write.name ?? '')),
+    ({ resource, name }, { writes }) =>
+      isOfNode(resource, name) && !writes.some((write) => isOfNode(write.res, write.name ?? '')),
     'most recordings lack the events about nodes',
   ],
   [
     ({ actor, verb, code }, { steps }) =>
-      verb === 'create' && code === 403 && actor !== 'kubectl' && steps.some(({ cmd }) => / delete ns /.test(cmd ?? '')),
+      verb === 'create' &&
+      code === 403 &&
+      actor !== 'kubectl' &&
+      steps.some(({ cmd }) => / delete ns /.test(cmd ?? '')),
     'the order in which the contents of a namespace are deleted is random, and so are the attempts to replace them',
   ],
-  [({ resource }) => resource === 'ipaddresses', 'the API server writes the records of Service addresses here without a request'],
+  [
+    ({ resource }) => resource === 'ipaddresses',
+    'the API server writes the records of Service addresses here without a request',
+  ],
   [
     ({ resource }, { writes }) => /^(?:leases|csinodes)$/.test(resource) && !writes.some(({ res }) => res === resource),
     'most recordings lack Leases, and all lack CSINodes',
@@ -60,11 +69,13 @@ const RECORDED_DELAY_MS = 25;
 const DELAY_MS = 6;
 
 /**
- * Leaves out what the scheduler reports while kubectl changes several nodes one after the other: how many of them a decision already
- * sees changed is chance.
+ * Leaves out what the scheduler reports while kubectl changes several nodes one after the other: how many of them a
+ * decision already sees changed is chance.
  */
 function withoutHalfDone(writes: readonly Write[], delayMs: number): readonly Write[] {
-  const changes = writes.filter(({ actor, resource }) => actor === 'kubectl' && resource === 'nodes').map(({ atMs }) => atMs);
+  const changes = writes
+    .filter(({ actor, resource }) => actor === 'kubectl' && resource === 'nodes')
+    .map(({ atMs }) => atMs);
   const isHalfDone = (atMs: number): boolean =>
     changes.some((change, index) => {
       const next = changes[index + 1] ?? Number.POSITIVE_INFINITY;
@@ -86,7 +97,8 @@ function isCompared(write: Write, recording: Recording): boolean {
 
 function writeOf({ t, actor, userAgent, verb, res, name, code, result }: RecordedWrite): Write {
   // A rejected event has no message in the recording.
-  const event = res === 'events' ? { reason: result?.event ?? '', message: code < 300 ? (result?.message ?? '') : '' } : {};
+  const event =
+    res === 'events' ? { reason: result?.event ?? '', message: code < 300 ? (result?.message ?? '') : '' } : {};
   return comparable({
     atMs: t,
     // The trace names the program, the audit log its user.
@@ -104,7 +116,8 @@ const COMBINED = '(combined from similar events): ';
 function comparable(write: Write): Write {
   const { verb, resource, code, message } = write;
   // Which of many similar events are combined is random.
-  if (message?.startsWith(COMBINED) === true) return { ...write, verb: 'create', message: message.slice(COMBINED.length) };
+  if (message?.startsWith(COMBINED) === true)
+    return { ...write, verb: 'create', message: message.slice(COMBINED.length) };
   return {
     ...write,
     // The audit log has no name for an object that was rejected before its name was known.
@@ -125,13 +138,17 @@ const accounts = new Map(
 /** The writes since `fromUs` that a recording of the same session would contain. */
 export function simulatedWrites(cluster: Cluster, recording: Recording, fromUs: number): readonly Write[] {
   const writes: Write[] = [];
-  const spansOf = (background: boolean): readonly SpanRow[] => cluster.spans(fromUs, cluster.nowUs, Number.POSITIVE_INFINITY, background);
+  const spansOf = (background: boolean): readonly SpanRow[] =>
+    cluster.spans(fromUs, cluster.nowUs, Number.POSITIVE_INFINITY, background);
   for (const span of [...spansOf(false), ...spansOf(true)].sort((left, right) => left.startUs - right.startUs)) {
     if (span.kind !== 'request' || !VERBS.has(span.verb)) continue;
     const place = placeOf(span.object);
     if (!isRecorded(place, recording.namespace)) continue;
     const { plural, namespace, name, subresource } = place;
-    const event = plural === 'events' ? (cluster.objectAt(`events/${namespace}/${name}`, span.endUs) as KubeEvent | undefined) : undefined;
+    const event =
+      plural === 'events'
+        ? (cluster.objectAt(`events/${namespace}/${name}`, span.endUs) as KubeEvent | undefined)
+        : undefined;
     const write = {
       atMs: (span.startUs - fromUs) / 1000,
       actor: actorOf(span.component),
@@ -179,8 +196,8 @@ function actorOf(component: string): string {
 }
 
 /**
- * Removes the repeats of events that the other history has only once. Whether an event happens again within the recorded time depends on
- * the speed of the machine.
+ * Removes the repeats of events that the other history has only once. Whether an event happens again within the
+ * recorded time depends on the speed of the machine.
  */
 export function withoutChanceRepeats(writes: readonly Write[], others: readonly Write[]): readonly Write[] {
   const textOf = ({ name, reason, message }: Write): string =>

@@ -38,7 +38,15 @@ export function echoBackend(name: string): Server {
 export async function send({ method, isTls, host, target, header }: Request, port: number): Promise<Response> {
   const [name, value = ''] = header?.split(': ') ?? [];
   const headers = { Host: host, ...(name === undefined ? {} : { [name]: value }) };
-  const options = { host: LOOPBACK, port, method, path: target, headers, agent: false, signal: AbortSignal.timeout(10_000) };
+  const options = {
+    host: LOOPBACK,
+    port,
+    method,
+    path: target,
+    headers,
+    agent: false,
+    signal: AbortSignal.timeout(10_000),
+  };
   const request = isTls
     ? tlsRequest({ ...options, servername: host.replace(/:\d+$/, ''), rejectUnauthorized: false })
     : plainRequest(options);

@@ -1,4 +1,5 @@
-// The workloads of the comparison in a simulated cluster: Traefik with the rights that its public chart gives it, and the backends.
+// The workloads of the comparison in a simulated cluster: Traefik with the rights that its public chart gives it, and
+// the backends.
 import { BACKEND_PORT, BACKENDS, classesAndSecrets, serviceOf, SERVICES } from './shared-objects.ts';
 import { ENTRY_POINTS, type Manifest } from './situation.ts';
 
@@ -21,7 +22,13 @@ export function sharedManifests(): readonly Manifest[] {
     ...[TRAEFIK.namespace, BACKENDS.d].map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: TRAEFIK },
     { apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata, rules: RULES },
-    { apiVersion: `${RBAC}/v1`, kind: 'ClusterRoleBinding', metadata, roleRef, subjects: [{ kind: 'ServiceAccount', ...TRAEFIK }] },
+    {
+      apiVersion: `${RBAC}/v1`,
+      kind: 'ClusterRoleBinding',
+      metadata,
+      roleRef,
+      subjects: [{ kind: 'ServiceAccount', ...TRAEFIK }],
+    },
     ...Object.entries(BACKENDS).map(([name, namespace]) => {
       const container = { name, image: 'traefik/whoami', args: [`--name=${name}`, `--port=${BACKEND_PORT}`] };
       return deploymentOf({ name, namespace }, { containers: [container] });

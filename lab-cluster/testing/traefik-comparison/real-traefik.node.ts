@@ -7,12 +7,22 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Answer, answerOf, type Outcome, type Recording } from './answer.ts';
 import { close, freePorts, listen, LOOPBACK, send } from './loopback.node.ts';
 import { BALANCER_ADDRESS, classesAndSecrets, serviceOf, SERVICES, type ShortService } from './shared-objects.ts';
-import { ENTRY_POINTS, type EntryPoint, type Manifest, objectsOf, optionsOf, parseRequest, PROVIDER, type Situation } from './situation.ts';
+import {
+  ENTRY_POINTS,
+  type EntryPoint,
+  type Manifest,
+  objectsOf,
+  optionsOf,
+  parseRequest,
+  PROVIDER,
+  type Situation,
+} from './situation.ts';
 import { standInApi } from './stand-in-api.node.ts';
 
 type Ports = Readonly<Record<EntryPoint, number>>;
 
-interface LogLine extends Readonly<Partial<Record<'level' | 'message' | 'error' | 'providerName' | 'routerName' | 'ingress', string>>> {
+interface LogLine
+  extends Readonly<Partial<Record<'level' | 'message' | 'error' | 'providerName' | 'routerName' | 'ingress', string>>> {
   readonly config?: { readonly http?: { readonly routers?: object } };
 }
 
@@ -26,7 +36,10 @@ const NODE = {
   status: { addresses: [{ type: 'InternalIP', address: LOOPBACK }] },
 };
 
-/** `backends` has the port of each backend. `home` is an empty folder, so that Traefik finds no configuration file there. */
+/**
+ * `backends` has the port of each backend. `home` is an empty folder, so that Traefik finds no configuration file
+ * there.
+ */
 export async function askTraefik(
   situation: Situation,
   backends: ReadonlyMap<string, number>,
@@ -46,7 +59,9 @@ export async function askTraefik(
   const child = spawn('traefik', options, { cwd: home, env, stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = once(child, 'exit');
   const log: LogLine[] = [];
-  createInterface({ input: child.stdout }).on('line', (line) => log.push(line.startsWith('{') ? (JSON.parse(line) as LogLine) : {}));
+  createInterface({ input: child.stdout }).on('line', (line) =>
+    log.push(line.startsWith('{') ? (JSON.parse(line) as LogLine) : {}),
+  );
   try {
     const answers = await settledAnswers(situation, ports, log);
     const errors = errorsIn(log);
@@ -63,10 +78,16 @@ export async function askTraefik(
 }
 
 /** Returns the Service with its EndpointSlice. Everything that Traefik may connect to is a port of the recorder. */
-function onLoopback(service: ShortService, backends: ReadonlyMap<string, number>, closedPort: number): readonly Manifest[] {
+function onLoopback(
+  service: ShortService,
+  backends: ReadonlyMap<string, number>,
+  closedPort: number,
+): readonly Manifest[] {
   const { name, namespace = 'default', backend, portName = 'http', targetPort, spec } = service;
   if (spec?.type === 'ExternalName')
-    return [serviceOf({ ...service, port: backends.get('a') ?? closedPort, spec: { ...spec, externalName: LOOPBACK } })];
+    return [
+      serviceOf({ ...service, port: backends.get('a') ?? closedPort, spec: { ...spec, externalName: LOOPBACK } }),
+    ];
   const status = spec?.type === 'LoadBalancer' ? { loadBalancer: { ingress: [{ ip: BALANCER_ADDRESS }] } } : {};
   const slice = {
     apiVersion: 'discovery.k8s.io/v1',
@@ -81,8 +102,15 @@ function onLoopback(service: ShortService, backends: ReadonlyMap<string, number>
   return [{ ...serviceOf(service), status }, slice];
 }
 
-/** Traefik does not log that its routes are in use. So this waits until it builds them, and its answers are the same three times. */
-async function settledAnswers(situation: Situation, ports: Ports, log: readonly LogLine[]): Promise<Outcome['answers']> {
+/**
+ * Traefik does not log that its routes are in use. So this waits until it builds them, and its answers are the same
+ * three times.
+ */
+async function settledAnswers(
+  situation: Situation,
+  ports: Ports,
+  log: readonly LogLine[],
+): Promise<Outcome['answers']> {
   const rounds: unknown[] = [];
   for (let poll = 0; poll < MAX_POLLS; poll++) {
     await setTimeout(POLL_MS);
@@ -93,13 +121,19 @@ async function settledAnswers(situation: Situation, ports: Ports, log: readonly 
     if (isStable && typeof answers !== 'string') return answers;
     rounds.push(answers);
   }
-  throw new Error(`Traefik gave no stable answers for "${situation.name}": ${JSON.stringify([rounds.at(-1), ...errorsIn(log)])}`);
+  throw new Error(
+    `Traefik gave no stable answers for "${situation.name}": ${JSON.stringify([rounds.at(-1), ...errorsIn(log)])}`,
+  );
 }
 
 function hasBuiltRoutes(log: readonly LogLine[]): boolean {
-  const received = log.findLast(({ message, providerName }) => message === 'Configuration received' && providerName === 'kubernetes');
+  const received = log.findLast(
+    ({ message, providerName }) => message === 'Configuration received' && providerName === 'kubernetes',
+  );
   if (received === undefined) return false;
-  return received.config?.http?.routers === undefined || log.some(({ routerName }) => routerName?.endsWith('@kubernetes'));
+  return (
+    received.config?.http?.routers === undefined || log.some(({ routerName }) => routerName?.endsWith('@kubernetes'))
+  );
 }
 
 async function answersOf(situation: Situation, ports: Ports): Promise<Outcome['answers']> {
@@ -115,5 +149,7 @@ async function answersOf(situation: Situation, ports: Ports): Promise<Outcome['a
 
 function errorsIn(log: readonly LogLine[]): readonly string[] {
   const errors = log.filter(({ level }) => level === 'error' || level === 'fatal');
-  return [...new Set(errors.map(({ ingress, message, error }) => [ingress, message, error].filter(Boolean).join(': ')))].sort();
+  return [
+    ...new Set(errors.map(({ ingress, message, error }) => [ingress, message, error].filter(Boolean).join(': '))),
+  ].sort();
 }

@@ -28,7 +28,9 @@ async function record(): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), 'traefik-comparison-'));
   const servers = Object.keys(BACKENDS).map((name) => [name, echoBackend(name)] as const);
   try {
-    const backends = new Map(await Promise.all(servers.map(async ([name, server]) => [name, await listen(server)] as const)));
+    const backends = new Map(
+      await Promise.all(servers.map(async ([name, server]) => [name, await listen(server)] as const)),
+    );
     const situations: Record<string, Recording['situations'][string]> = {};
     for (const situation of SITUATIONS) {
       console.log(situation.name);

@@ -41,7 +41,10 @@ export const SERVICES: readonly ShortService[] = [
   { name: 'external-ip', spec: { externalIPs: ['192.0.2.20'] } },
 ];
 
-/** Each Secret has a certificate for one host. Its common name is the name of the Secret, so that an answer can say which one it was. */
+/**
+ * Each Secret has a certificate for one host. Its common name is the name of the Secret, so that an answer can say
+ * which one it was.
+ */
 const CERTIFICATES = { 'shop-tls': 'shop.example', 'blog-tls': 'blog.example', 'wildcard-tls': '*.shop.example' };
 
 export function serviceOf(service: ShortService): Manifest {
@@ -61,9 +64,27 @@ export function classesAndSecrets(): readonly Manifest[] {
 
 function secretOf(name: string, host: string): Manifest {
   const key = createPrivateKey('ECDSA', name);
-  const request = createRequest(key, { commonName: name, subject: {}, dnsNames: [host], ipAddresses: [], uris: [], emailAddresses: [] });
-  const profile = { isCA: false, usages: ['server auth'], notBeforeMs: Date.UTC(2020, 0), notAfterMs: Date.UTC(2049, 0) };
+  const request = createRequest(key, {
+    commonName: name,
+    subject: {},
+    dnsNames: [host],
+    ipAddresses: [],
+    uris: [],
+    emailAddresses: [],
+  });
+  const profile = {
+    isCA: false,
+    usages: ['server auth'],
+    notBeforeMs: Date.UTC(2020, 0),
+    notAfterMs: Date.UTC(2049, 0),
+  };
   const { pem } = issueCertificate({ request: request.pem, issuerKey: key, issuerCertificate: '', ...profile });
   const data = { 'tls.crt': btoa(pem), 'tls.key': btoa(key) };
-  return { apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: 'default' }, type: 'kubernetes.io/tls', data };
+  return {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name, namespace: 'default' },
+    type: 'kubernetes.io/tls',
+    data,
+  };
 }

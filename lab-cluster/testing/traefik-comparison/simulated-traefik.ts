@@ -47,7 +47,9 @@ export class SimulatedTraefik {
       }
       this.#client.run(SETTLE_SECONDS);
       const outputs = this.#run(situation.requests.map((text) => curlCommand(text, address)));
-      const answers = Object.fromEntries(situation.requests.map((text, at) => [text, answerOf(responseIn(outputs[at] ?? ''), situation)]));
+      const answers = Object.fromEntries(
+        situation.requests.map((text, at) => [text, answerOf(responseIn(outputs[at] ?? ''), situation)]),
+      );
       return situation.compares === 'status' ? { answers, addresses: this.#statusOf(created) } : { answers };
     } finally {
       for (const manifest of created) this.#client.delete(objectPath(manifest));
@@ -57,7 +59,8 @@ export class SimulatedTraefik {
   /** Replaces Traefik if it has other options, and returns the address of its pod. */
   #start(options: readonly string[]): string {
     const wanted = traefikDeployment(this.#version, options);
-    const pods = (): readonly WithStatus[] => this.#client.list<WithStatus>(`/api/v1/namespaces/${TRAEFIK.namespace}/pods`);
+    const pods = (): readonly WithStatus[] =>
+      this.#client.list<WithStatus>(`/api/v1/namespaces/${TRAEFIK.namespace}/pods`);
     if (JSON.stringify(wanted) !== JSON.stringify(this.#running)) {
       if (this.#running !== undefined) this.#client.delete(objectPath(this.#running));
       this.#client.runUntil(() => pods().length === 0);
@@ -84,8 +87,12 @@ export class SimulatedTraefik {
   #statusOf(manifests: readonly Manifest[]): NonNullable<Outcome['addresses']> {
     const balancer = this.#addressesOf(`${CORE}/services/balancer`)[0]?.ip;
     const asRecorded = (manifest: Manifest): readonly unknown[] =>
-      this.#addressesOf(objectPath(manifest)).map((each) => (each.ip === balancer ? { ...each, ip: BALANCER_ADDRESS } : each));
-    return Object.fromEntries(manifests.filter(({ kind }) => kind === 'Ingress').map((each) => [each.metadata.name, asRecorded(each)]));
+      this.#addressesOf(objectPath(manifest)).map((each) =>
+        each.ip === balancer ? { ...each, ip: BALANCER_ADDRESS } : each,
+      );
+    return Object.fromEntries(
+      manifests.filter(({ kind }) => kind === 'Ingress').map((each) => [each.metadata.name, asRecorded(each)]),
+    );
   }
 
   #addressesOf(path: string): readonly { readonly ip?: string }[] {

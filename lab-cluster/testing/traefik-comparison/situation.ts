@@ -8,7 +8,10 @@ export interface Situation {
   /** These classes exist in addition to `traefik` and `nginx`. The value is the controller. */
   readonly classes?: Readonly<Record<string, string>>;
   readonly ingresses: readonly ShortIngress[];
-  /** Each is `[METHOD] URL [to ENTRY_POINT] [with HEADER: VALUE]`. By default, HTTP goes to `web` and HTTPS to `websecure`. */
+  /**
+   * Each is `[METHOD] URL [to ENTRY_POINT] [with HEADER: VALUE]`. By default, HTTP goes to `web` and HTTPS to
+   * `websecure`.
+   */
   readonly requests: readonly string[];
   /** The answers also include the status of each Ingress, or the headers that the backend got. */
   readonly compares?: 'status' | 'headers';
@@ -31,7 +34,11 @@ export interface ShortIngress {
 export type Manifest = Omit<KubeObject, 'metadata'> & {
   readonly apiVersion: string;
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly labels?: Readonly<Record<string, string>> };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+  };
   readonly [field: string]: unknown;
 };
 
@@ -52,7 +59,10 @@ export const PROVIDER = '--providers.kubernetesingress';
 export const ROUTER = 'traefik.ingress.kubernetes.io/router';
 
 /** The basic options are those of the public chart. `addressOf` says where an entry point listens. */
-export function optionsOf({ options = [] }: Situation, addressOf: (entryPoint: EntryPoint) => string): readonly string[] {
+export function optionsOf(
+  { options = [] }: Situation,
+  addressOf: (entryPoint: EntryPoint) => string,
+): readonly string[] {
   return [
     '--global.checknewversion=false',
     '--global.sendanonymoususage=false',
@@ -69,7 +79,14 @@ export function parseRequest(text: string): Request {
   if (match === null) throw new Error(`cannot read the request "${text}"`);
   const [, method = 'GET', scheme, host = '', target = '', entryPoint, header] = match;
   const isTls = scheme === 'https';
-  return { method, isTls, host, target, entryPoint: (entryPoint as EntryPoint | undefined) ?? (isTls ? 'websecure' : 'web'), header };
+  return {
+    method,
+    isTls,
+    host,
+    target,
+    entryPoint: (entryPoint as EntryPoint | undefined) ?? (isTls ? 'websecure' : 'web'),
+    header,
+  };
 }
 
 export function ingressClass(name: string, controller: string): Manifest {
@@ -77,7 +94,10 @@ export function ingressClass(name: string, controller: string): Manifest {
 }
 
 export function objectsOf({ classes = {}, ingresses }: Situation): readonly Manifest[] {
-  return [...Object.entries(classes).map(([name, controller]) => ingressClass(name, controller)), ...ingresses.map(ingressOf)];
+  return [
+    ...Object.entries(classes).map(([name, controller]) => ingressClass(name, controller)),
+    ...ingresses.map(ingressOf),
+  ];
 }
 
 function ingressOf({ className = 'traefik', rules, defaultBackend, tls, ...metadata }: ShortIngress): Manifest {

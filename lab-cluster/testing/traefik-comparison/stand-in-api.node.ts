@@ -23,7 +23,8 @@ const KINDS: Readonly<Record<string, string>> = {
 export function standInApi(objects: readonly Manifest[], addresses: Map<string, readonly unknown[]>): Server {
   return createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
-    const [, apiVersion, namespace, resource = ''] = /^\/apis?\/(.*?v1)(?:\/namespaces\/([^/]+))?\/(\w+)/.exec(pathname) ?? [];
+    const [, apiVersion, namespace, resource = ''] =
+      /^\/apis?\/(.*?v1)(?:\/namespaces\/([^/]+))?\/(\w+)/.exec(pathname) ?? [];
     const kind = KINDS[resource];
     response.writeHead(kind === undefined ? 404 : 200, { 'content-type': 'application/json' });
     if (request.method === 'PUT') {

@@ -1,5 +1,6 @@
-// Runs each script in `cases/` in the simulated terminal of a new cluster. A script holds steps that tutorials often take, and ends by
-// printing PASS. A line `# Preset: NAME` chooses the cluster. Never run these scripts in a real shell.
+// Runs each script in `cases/` in the simulated terminal of a new cluster. A script holds steps that tutorials often
+// take, and ends by printing PASS. A line `# Preset: NAME` chooses the cluster. Never run these scripts in a real
+// shell.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,7 +12,11 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.sh')))('the case 
   const script = readFileSync(path.join(FOLDER, name), 'utf8');
   const clusterOptions = { preset: /^# Preset: (\S+)/m.exec(script)?.[1] ?? 'managed' };
   const cluster = bootWithAddons(createCluster(clusterOptions));
-  const { output, exitCode } = await new ScriptRunner(cluster, { canWait: true, hasStartTime: true, clusterOptions }).runWaiting(script);
+  const { output, exitCode } = await new ScriptRunner(cluster, {
+    canWait: true,
+    hasStartTime: true,
+    clusterOptions,
+  }).runWaiting(script);
   expect(output.trimEnd().split('\n').at(-1), output).toBe('PASS');
   expect(exitCode).toBe(0);
 });

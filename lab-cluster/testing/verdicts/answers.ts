@@ -19,7 +19,8 @@ export function answersIn(cluster: Cluster): readonly Answer[] {
   const { around } = application.at();
   return around.objects.flatMap((object) => {
     const key = `${store.catalog.kindOf(object.apiVersion, object.kind)?.collection}/${keyOf(object)}`;
-    const isWritten = around.topOwner(object) === object && !/^(?:endpoints|persistentvolumes\/pvc-)|\/system:/.test(key);
+    const isWritten =
+      around.topOwner(object) === object && !/^(?:endpoints|persistentvolumes\/pvc-)|\/system:/.test(key);
     const why = isWritten ? cluster.why(key) : undefined;
     return why === undefined ? [] : [{ key, object, why }];
   });
@@ -46,7 +47,9 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
   const drawn = cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, verdicts)).problems;
   // A Namespace whose deletion hangs stands for its content.
   const hanging = answers.filter(({ why }) => why.cause?.name === 'terminating').map(({ key }) => key);
-  const failing = answers.filter((each) => isFailing(each) && !hanging.includes(`namespaces/${each.object.metadata.namespace}`));
+  const failing = answers.filter(
+    (each) => isFailing(each) && !hanging.includes(`namespaces/${each.object.metadata.namespace}`),
+  );
   const printed = verdictLines(
     cluster,
     failing.map(({ object }) => object),
@@ -69,13 +72,16 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
     )
       yield `the picture lacks: ${why.text}`;
   }
-  // The picture marks the faulty field, even in an object that works. It also marks a blocked call, which an answer names as a risk.
+  // The picture marks the faulty field, even in an object that works. It also marks a blocked call, which an answer
+  // names as a risk.
   if (!answers.some(({ why }) => why.isProblem))
     for (const { sentence } of drawn)
       if (
         !answers.some(
           ({ object, why }) =>
-            (why.hasRisk || why.verdict === 'assumed') && why.cause && sentence.startsWith(`${object.kind} ${object.metadata.name} `),
+            (why.hasRisk || why.verdict === 'assumed') &&
+            why.cause &&
+            sentence.startsWith(`${object.kind} ${object.metadata.name} `),
         )
       )
         yield `only the picture shows: ${sentence}`;
@@ -93,7 +99,9 @@ export function* disagreements(cluster: Cluster, answers: readonly Answer[]): Ge
 
 /** Runs for five minutes, and returns the objects that had a plain ✓ and fail now. */
 export function brokenLater(cluster: Cluster, answers: readonly Answer[]): readonly string[] {
-  const ticked = new Set(answers.flatMap(({ key, why }) => (why.verdict === 'works' && why.cause === undefined ? [key] : [])));
+  const ticked = new Set(
+    answers.flatMap(({ key, why }) => (why.verdict === 'works' && why.cause === undefined ? [key] : [])),
+  );
   cluster.runUntil(cluster.nowUs + LATER_US);
   return answersIn(cluster).flatMap((answer) => (ticked.has(answer.key) && isFailing(answer) ? [answer.key] : []));
 }

@@ -1,5 +1,5 @@
-// Properties of the verdicts over the drills and the faults: commands and screens agree, words change nothing, a ✓ lasts,
-// and a safe repair removes its cause and keeps all files.
+// Properties of the verdicts over the drills and the faults: commands and screens agree, words change nothing, a ✓
+// lasts, and a safe repair removes its cause and keeps all files.
 import { afterAll, expect, test } from 'vitest';
 import { BASE_RELEASE, NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
@@ -45,21 +45,29 @@ test.each(sliceOf('verdicts of drills', drills, 5))('%s on %s', (name, kubernete
 });
 
 test.each(sliceOf('verdicts of faults', faults, 5))('the fault %s on %s', (name, kubernetes) => {
-  expectProperties(name, ['web', 'caller'], (change) => noticed(withFault(name, startApplication(name, kubernetes, change))));
+  expectProperties(name, ['web', 'caller'], (change) =>
+    noticed(withFault(name, startApplication(name, kubernetes, change))),
+  );
 });
 
-test.each(sliceOf('repairs of drills', drills, 5))('safe repairs work and keep all files in %s on %s', (name, kubernetes) => {
-  expect(repaired(startDrill(name, kubernetes, unchanged, START_LEDGER))).toEqual([]);
-});
+test.each(sliceOf('repairs of drills', drills, 5))(
+  'safe repairs work and keep all files in %s on %s',
+  (name, kubernetes) => {
+    expect(repaired(startDrill(name, kubernetes, unchanged, START_LEDGER))).toEqual([]);
+  },
+);
 
-test.each(sliceOf('repairs of faults', faults, 5))('safe repairs work and keep all files after %s on %s', (name, kubernetes) => {
-  const cluster = startApplication(name, kubernetes, unchanged, START_LEDGER);
-  // A fault can evict the pod, and unmount its volume.
-  const markers = new Markers(cluster);
-  // Some faults hurt only new pods.
-  new ScriptRunner(withFault(name, cluster)).run('kubectl create deployment late --image=redis:7');
-  expect(repaired(noticed(cluster), markers)).toEqual([]);
-});
+test.each(sliceOf('repairs of faults', faults, 5))(
+  'safe repairs work and keep all files after %s on %s',
+  (name, kubernetes) => {
+    const cluster = startApplication(name, kubernetes, unchanged, START_LEDGER);
+    // A fault can evict the pod, and unmount its volume.
+    const markers = new Markers(cluster);
+    // Some faults hurt only new pods.
+    new ScriptRunner(withFault(name, cluster)).run('kubectl create deployment late --image=redis:7');
+    expect(repaired(noticed(cluster), markers)).toEqual([]);
+  },
+);
 
 test('the markers show a repair that deletes a claim', () => {
   const cluster = bootedCluster({ addons: true });
@@ -81,15 +89,20 @@ afterAll(() => {
 
 function repaired(cluster: Cluster, markers = new Markers(cluster)): readonly string[] {
   const { forms, failures } = carryOutRepairs(cluster, markers);
-  for (const form of forms.length === 0 ? (['no advice'] as const) : forms) counts.set(form, (counts.get(form) ?? 0) + 1);
+  for (const form of forms.length === 0 ? (['no advice'] as const) : forms)
+    counts.set(form, (counts.get(form) ?? 0) + 1);
   return failures;
 }
 
 function startDrill(name: string, kubernetes: string, change: Change, prelude = ''): Cluster {
   const lesson = courseLesson(name);
-  const changed = (files: typeof lesson.files) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, change(text)]));
+  const changed = (files: typeof lesson.files) =>
+    Object.fromEntries(Object.entries(files).map(([path, text]) => [path, change(text)]));
   const parts = { start: prelude + change(lesson.start), setup: changed(lesson.setup), files: changed(lesson.files) };
-  return noticed(startHeadless({ ...lesson, ...parts, cluster: { ...lesson.cluster, kubernetes } }, parts.files, {}).progress.cluster);
+  return noticed(
+    startHeadless({ ...lesson, ...parts, cluster: { ...lesson.cluster, kubernetes } }, parts.files, {}).progress
+      .cluster,
+  );
 }
 
 function startApplication(name: string, kubernetes: string, change: Change, prelude = ''): Cluster {
@@ -121,6 +134,8 @@ function expectProperties(title: string, names: readonly string[], start: (chang
   const answers = answersIn(cluster);
   expect.soft([...disagreements(cluster, answers)], 'same cause').toEqual([]);
   if (title === RANDOM_FAULT) return;
-  expect.soft(disguise.undo(verdictsOf(answersIn(disguised))), 'other names and logs').toEqual(verdictsOf(answers).toSorted());
+  expect
+    .soft(disguise.undo(verdictsOf(answersIn(disguised))), 'other names and logs')
+    .toEqual(verdictsOf(answers).toSorted());
   expect.soft(brokenLater(cluster, answers), 'five minutes later').toEqual([]);
 }

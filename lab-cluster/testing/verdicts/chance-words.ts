@@ -1,4 +1,5 @@
-// Puts words of our own sentences and of Kubernetes into the names, paths and logs of manifests. They must change no verdict.
+// Puts words of our own sentences and of Kubernetes into the names, paths and logs of manifests. They must change no
+// verdict.
 import { sampleRng } from '../slice.ts';
 
 const WORDS = ['metrics', 'git', 'webhook', 'stand-in', 'quota', 'probe'];
@@ -28,7 +29,8 @@ export function disguiseOf(title: string, names: readonly string[]): Disguise {
     'g',
   );
   return {
-    apply: (text) => text.replace(named, `$&${suffix}`).replace(OWN_PATHS, `$&${suffix}`).replace(SCRIPT_START, `$1echo ${log}; `),
+    apply: (text) =>
+      text.replace(named, `$&${suffix}`).replace(OWN_PATHS, `$&${suffix}`).replace(SCRIPT_START, `$1echo ${log}; `),
     undo: (lines) => lines.map((line) => line.replaceAll(suffix, '')).sort(),
   };
 }

@@ -33,11 +33,16 @@ test.each(sliceOf('pairs that a change repairs', cases, 11))(
   'the quick fix, or else the working twin, does no unannounced harm: %s',
   async (_, pair) => {
     const { effects } = await tried(pair, pair.failing, repairOf(pair).repaired);
-    const announced = { none: [], downtime: ['unavailable'], 'hides-data': ['data-deleted'], 'deletes-data': ['data-deleted'] }[
-      repairOf(pair).harm
-    ] as readonly string[];
+    const announced = {
+      none: [],
+      downtime: ['unavailable'],
+      'hides-data': ['data-deleted'],
+      'deletes-data': ['data-deleted'],
+    }[repairOf(pair).harm] as readonly string[];
     // No file can update an immutable field. The rejection has its own advice, with its own harm.
-    const harms = effects.filter(({ fails, kind, reason }) => fails && reason !== 'immutable-field' && !announced.includes(kind));
+    const harms = effects.filter(
+      ({ fails, kind, reason }) => fails && reason !== 'immutable-field' && !announced.includes(kind),
+    );
     expect(harms.map(({ reason, text }) => `${reason}: ${text}`)).toEqual([]);
   },
 );

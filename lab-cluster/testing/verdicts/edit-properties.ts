@@ -24,12 +24,15 @@ interface Field {
 
 const titleOf = ({ object, path }: Field): string => `${object.kind} ${object.name} ${printPath(path)}`.trim();
 const nameOf = ({ kind, metadata }: KubeObject): ObjectName => ({ kind, name: metadata.name });
-const isSameObject = (one: ObjectName, other: ObjectName): boolean => one.kind === other.kind && one.name === other.name;
+const isSameObject = (one: ObjectName, other: ObjectName): boolean =>
+  one.kind === other.kind && one.name === other.name;
 const rootOf = (cause: Cause | undefined): Cause | undefined => chainOf(cause).at(-1);
 
 function overlaps(one: Field, other: Field): boolean {
   // The API server moves stringData to data.
-  const [left = [], right = []] = [one, other].map(({ path }) => path.map((step) => (step === 'stringData' ? 'data' : step)));
+  const [left = [], right = []] = [one, other].map(({ path }) =>
+    path.map((step) => (step === 'stringData' ? 'data' : step)),
+  );
   return isSameObject(one.object, other.object) && (isBelow(left, right) || isBelow(right, left));
 }
 
@@ -39,7 +42,10 @@ function storedField({ object, path }: ManifestPlace, cluster: Cluster): Field {
 
 /** Both sides of its cause. Commands that don't know the past may start from either one. */
 function fieldsOf({ place, cause }: Listed): readonly Field[] {
-  return [...(place ? [place] : []), ...chainOf(cause).flatMap(({ checked }) => checked.filter(({ path }) => path.length > 0))];
+  return [
+    ...(place ? [place] : []),
+    ...chainOf(cause).flatMap(({ checked }) => checked.filter(({ path }) => path.length > 0)),
+  ];
 }
 
 /** Property 1, for `why` about each object, the list, the screens, `packet`, `flow` and the card of the request. */
@@ -53,18 +59,29 @@ export function* differentCauses(lab: EditedCluster, { packet, flow, card }: Tra
     since !== undefined && listed.some((each) => isDeepStrictEqual(each.since?.place, since.place));
   const roots = answers.flatMap(({ why }) => (isOfListedEdit(why) ? chainOf(why.cause) : []));
   const isListed = (cause: Cause | undefined): boolean =>
-    [...roots, ...listed.flatMap((each) => chainOf(each.cause))].some((own) => chainOf(cause).some((other) => isSameCause(own, other)));
-  for (const { why } of answers) if (why.verdict === 'broken' && !isListed(why.cause)) yield `the list lacks the cause of: ${why.text}`;
+    [...roots, ...listed.flatMap((each) => chainOf(each.cause))].some((own) =>
+      chainOf(cause).some((other) => isSameCause(own, other)),
+    );
+  for (const { why } of answers)
+    if (why.verdict === 'broken' && !isListed(why.cause)) yield `the list lacks the cause of: ${why.text}`;
   const blamed = lab.report().problems.map(({ place }) => titleOf(place));
   if (new Set(blamed).size < blamed.length) yield `the list has a cause twice: ${blamed.join(', ')}`;
   if (card === undefined) return;
-  if (flow?.type !== card.type || flow.object !== card.object) yield `flow names ${flow?.type}, and the card ${card.type}`;
-  if (!packet.replace(/\s+/g, ' ').includes(sentenceText(card.sentence))) yield `packet lacks the sentence of the card: ${packet}`;
+  if (flow?.type !== card.type || flow.object !== card.object)
+    yield `flow names ${flow?.type}, and the card ${card.type}`;
+  if (!packet.replace(/\s+/g, ' ').includes(sentenceText(card.sentence)))
+    yield `packet lacks the sentence of the card: ${packet}`;
   if (card.blames === 'request' || card.blames === 'unknown') return;
   const cited = (card.fields ?? []).flatMap(({ place }) => (place ? [storedField(place, cluster)] : []));
   const sharesField = listed.flatMap(fieldsOf).some((field) => cited.some((other) => overlaps(field, other)));
-  const sharesClause = listed.some((each) => sentenceText(card.sentence).toLowerCase().startsWith(clauseOf(each).toLowerCase()));
-  if (!sharesField && !sharesClause && !isListed(card.object === undefined ? undefined : cluster.why(card.object)?.cause))
+  const sharesClause = listed.some((each) =>
+    sentenceText(card.sentence).toLowerCase().startsWith(clauseOf(each).toLowerCase()),
+  );
+  if (
+    !sharesField &&
+    !sharesClause &&
+    !isListed(card.object === undefined ? undefined : cluster.why(card.object)?.cause)
+  )
     yield `the list lacks the cause of packet: ${sentenceText(card.sentence)}`;
 }
 
@@ -79,7 +96,9 @@ function sentenceOf(listed: Listed): string {
 
 /** If two probes ask the same closed port, chance decides which of them shows it. */
 function isSameRefusedProbe(...texts: readonly string[]): boolean {
-  const [one, other] = texts.map((text) => /probe failed: dial tcp [\d.]+:(\d+): connect: connection refused/.exec(text)?.[1]);
+  const [one, other] = texts.map(
+    (text) => /probe failed: dial tcp [\d.]+:(\d+): connect: connection refused/.exec(text)?.[1],
+  );
   return one !== undefined && one === other;
 }
 
@@ -89,13 +108,21 @@ function isSameCause(one: Cause, other: Cause): boolean {
 }
 
 /**
- * Property 1, for `try`, which installs the edited files from scratch. One fault can hide another, so `listed` has all that `why` has
- * named during the repairs. `try` cannot know that an object is missing in the real cluster too, so it names that as a need.
+ * Property 1, for `try`, which installs the edited files from scratch. One fault can hide another, so `listed` has all
+ * that `why` has named during the repairs. `try` cannot know that an object is missing in the real cluster too, so it
+ * names that as a need.
  */
-export async function differentCausesOfTry(listed: readonly Listed[], edit: RandomEdit, kubernetes: string): Promise<readonly string[]> {
+export async function differentCausesOfTry(
+  listed: readonly Listed[],
+  edit: RandomEdit,
+  kubernetes: string,
+): Promise<readonly string[]> {
   const files = new Map(edit.after.map((object) => [`${object.kind}-${object.metadata.name}.yaml`, object]));
   const texts = Object.fromEntries([...files].map(([name, object]) => [name, [stringify(object)]]));
-  const { causes, needs, questions } = await triedFiles({ ...texts, '.kubelab/config.yaml': [`kubernetes: "${kubernetes}"`] });
+  const { causes, needs, questions } = await triedFiles({
+    ...texts,
+    '.kubelab/config.yaml': [`kubernetes: "${kubernetes}"`],
+  });
   const fields = listed.flatMap(fieldsOf);
   const isAt = ({ file, line }: FileLine, field: Field): boolean => {
     const object = files.get(file) as KubeObject;
@@ -115,7 +142,10 @@ function linesOf(object: KubeObject, path: Path): readonly number[] {
   const lineCounter = new LineCounter();
   const node = parseDocument(stringify(object), { lineCounter }).getIn(path, true);
   if (!isNode(node) || !node.range) return linesOf(object, path.slice(0, -1));
-  const [start, end] = [node.range[0], node.range[1] - 1].map((offset) => lineCounter.linePos(offset).line) as [number, number];
+  const [start, end] = [node.range[0], node.range[1] - 1].map((offset) => lineCounter.linePos(offset).line) as [
+    number,
+    number,
+  ];
   const first = typeof valueAt(object, path) === 'object' ? start - 1 : start;
   return Array.from({ length: end - first + 1 }, (_, index) => first + index);
 }
@@ -130,27 +160,39 @@ export function* wrongBlame(lab: EditedCluster, edit: RandomEdit, { card }: Trac
   });
   const blamed = [
     // Where two lines disagree, the answer names both, and blames neither.
-    ...lab.listed().flatMap(({ place, cause }) => (place && disagreementIn(cause) === undefined ? [['why', place] as const] : [])),
     ...lab
       .listed()
-      .flatMap(({ since }) => since?.fields.map((path) => ['why', storedField({ ...since, path }, lab.cluster)] as const) ?? []),
+      .flatMap(({ place, cause }) => (place && disagreementIn(cause) === undefined ? [['why', place] as const] : [])),
+    ...lab
+      .listed()
+      .flatMap(
+        ({ since }) =>
+          since?.fields.map((path) => ['why', storedField({ ...since, path }, lab.cluster)] as const) ?? [],
+      ),
     ...(card?.fix && card.blames !== 'unknown' ? [['packet', storedField(card.fix.place, lab.cluster)] as const] : []),
   ];
   for (const [command, field] of blamed)
-    if (field.path.length > 0 && !changed.some((other) => overlaps(field, other))) yield `${command} blames ${titleOf(field)}`;
+    if (field.path.length > 0 && !changed.some((other) => overlaps(field, other)))
+      yield `${command} blames ${titleOf(field)}`;
 }
 
 /** Property 3, for the evidence in the JSON of `why`, and for the fields that the card of the request quotes. */
-export function* falseEvidence(lab: EditedCluster, edit: RandomEdit, { packet, card }: TracedRequest): Generator<string> {
+export function* falseEvidence(
+  lab: EditedCluster,
+  edit: RandomEdit,
+  { packet, card }: TracedRequest,
+): Generator<string> {
   const { cluster } = lab;
   const causes = [...lab.listed(), ...answersIn(cluster).map(({ why }) => why)].flatMap(({ cause }) => chainOf(cause));
   for (const { name, checked } of causes) {
     if (checked.length === 0) yield `${name} has no evidence`;
-    for (const field of checked) if (!isStored(field, cluster)) yield `${name} has the false evidence ${JSON.stringify(field)}`;
+    for (const field of checked)
+      if (!isStored(field, cluster)) yield `${name} has the false evidence ${JSON.stringify(field)}`;
   }
   for (const { place, name, value } of card?.fields ?? []) {
     const stored = place && JSON.stringify(valueAt(cluster.objectAt(place.object), place.path));
-    const isQuoted = place !== undefined && !place.object.startsWith('secrets/') && !value.includes(HIDDEN) && value !== 'not set';
+    const isQuoted =
+      place !== undefined && !place.object.startsWith('secrets/') && !value.includes(HIDDEN) && value !== 'not set';
     // A card writes `app=web` for a selector and `TCP 80` for a port, and quotes only the host or port of an address.
     if (isQuoted && !value.split(/[=, ]+/).every((word) => word === 'TCP' || stored?.includes(word)))
       yield `the card has ${name} ${value}, but ${stored} is stored`;
@@ -164,6 +206,7 @@ export function* falseEvidence(lab: EditedCluster, edit: RandomEdit, { packet, c
 function isStored({ object, path, value, omitted }: CheckedField, cluster: Cluster): boolean {
   const stored = cluster.parts.application.at().around.objects.find(({ metadata }) => metadata.uid === object.uid);
   if (stored === undefined || !isSameObject(nameOf(stored), object)) return false;
-  if (omitted !== undefined) return value === undefined && (omitted === 'unset') === (valueAt(stored, path) === undefined);
+  if (omitted !== undefined)
+    return value === undefined && (omitted === 'unset') === (valueAt(stored, path) === undefined);
   return path.length === 0 || isDeepStrictEqual(valueAt(stored, path), value);
 }

@@ -51,12 +51,17 @@ export class EditedCluster {
   constructor(edit: RandomEdit, kubernetes: string) {
     this.cluster = bootedCluster({ addons: true, kubernetes });
     this.#edit = edit;
-    this.#shell = new ScriptRunner(this.cluster, { files: { 'before.json': listOf(edit.before), 'after.json': listOf(edit.after) } });
+    this.#shell = new ScriptRunner(this.cluster, {
+      files: { 'before.json': listOf(edit.before), 'after.json': listOf(edit.after) },
+    });
     this.run(`${edit.hasIngress ? INSTALL_INGRESS : 'true'}; kubectl apply -f before.json; sleep 60`);
-    const entrance = this.cluster.objectAt(edit.hasIngress ? 'ingresses/default/shop' : 'services/default/front') as KubeObject;
+    const entrance = this.cluster.objectAt(
+      edit.hasIngress ? 'ingresses/default/shop' : 'services/default/front',
+    ) as KubeObject;
     this.#visit = entranceProbes(entrance)[0] as EntranceProbe;
     this.#original = this.#answers();
-    if (this.report().problems.length > 0) throw new Error(`The application does not work at first: ${this.run('kubelab why')}`);
+    if (this.report().problems.length > 0)
+      throw new Error(`The application does not work at first: ${this.run('kubelab why')}`);
   }
 
   /** Programs read their settings at their start, so a user restarts them after changing a ConfigMap or a Secret. */
@@ -66,7 +71,11 @@ export class EditedCluster {
       return kind === 'ConfigMap' ? [metadata.name] : [];
     });
     this.run(
-      ['kubectl apply -f after.json', ...readers.map((name) => `sleep 40; kubectl rollout restart deployment ${name}`), SETTLE].join('\n'),
+      [
+        'kubectl apply -f after.json',
+        ...readers.map((name) => `sleep 40; kubectl rollout restart deployment ${name}`),
+        SETTLE,
+      ].join('\n'),
     );
   }
 
@@ -119,7 +128,9 @@ export class EditedCluster {
     const model = this.cluster.parts.application.at();
     const clients = model.around.ofKind('Deployment').filter(({ metadata }) => metadata.name === 'app');
     const [page, ...logins] = ask(this.cluster, [this.#visit, ...loginProbes(clients, model)]).values();
-    const refused = logins.filter((login) => requestOf(login).fault !== undefined || requestOf(login).loss !== undefined);
+    const refused = logins.filter(
+      (login) => requestOf(login).fault !== undefined || requestOf(login).loss !== undefined,
+    );
     return [page && answerText(page), page?.last.response?.body?.replace(POD_NAME, 'POD'), refused.map(answerText)];
   }
 }

@@ -1,5 +1,5 @@
-// Tests that try, try --from, test and what-if pass a working application, and agree to stop it when its files disagree.
-// KUBELAB_APPLICATIONS sets the size of the sample.
+// Tests that try, try --from, test and what-if pass a working application, and agree to stop it when its files
+// disagree. KUBELAB_APPLICATIONS sets the size of the sample.
 import { describe, expect, test } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import { triedChange } from '../../features/change/testing.ts';
@@ -35,7 +35,12 @@ async function exitCodes({ working, hasIngress }: MiswiredApplication, edited: s
 
 describe.each(drawn)('$title (seed $seed)', (application) => {
   test('passes everywhere while it works', async () => {
-    expect(await exitCodes(application, application.annotated), application.title).toEqual({ try: 0, from: 0, test: 0, whatIf: 0 });
+    expect(await exitCodes(application, application.annotated), application.title).toEqual({
+      try: 0,
+      from: 0,
+      test: 0,
+      whatIf: 0,
+    });
   });
 
   test('is stopped everywhere, with one exit code', async () => {

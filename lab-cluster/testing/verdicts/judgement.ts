@@ -44,7 +44,9 @@ export async function judgementOf(yaml: string, kubernetes: string, usesCommands
     `run ${run.signs}`,
     ...(tried?.workloads ?? []).map((each) => `try ${titleOf(each)} ${each.result}`),
     ...(tried?.requests ?? []).map(({ entry, result }) => `try request ${titleOf(entry)} ${result}`),
-    ...(tried?.causes ?? []).flatMap(({ type, name, objects }) => objects.map((each) => `try ${type} ${name} ${titleOf(each)}`)),
+    ...(tried?.causes ?? []).flatMap(({ type, name, objects }) =>
+      objects.map((each) => `try ${type} ${name} ${titleOf(each)}`),
+    ),
     ...(tested?.findings ?? []).map(({ cause, object }) => `test ${cause} ${titleOf(object)}`),
     ...(tested?.notJudged ?? []).map(({ cause, object }) => `test not judged ${cause} ${titleOf(object)}`),
   ];
@@ -63,12 +65,17 @@ function clusterWith(yaml: string, kubernetes: string): Cluster {
     runner.writeFile('app.yaml', text);
     runner.run('sleep 2; kubectl apply -f app.yaml; sleep 45');
   }
-  const own = cluster.parts.application.at().around.objects.filter(({ metadata }) => metadata.namespace !== 'kube-system');
+  const own = cluster.parts.application
+    .at()
+    .around.objects.filter(({ metadata }) => metadata.namespace !== 'kube-system');
   for (const seconds of untilProbesHaveRun(cluster, own)) cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
   return cluster;
 }
 
-async function outputOf(yaml: string, words: readonly string[]): Promise<{ code: number; json: unknown; signs: string }> {
+async function outputOf(
+  yaml: string,
+  words: readonly string[],
+): Promise<{ code: number; json: unknown; signs: string }> {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-verdicts-'));
   const file = path.join(folder, 'app.yaml');
   let [json, signs] = ['', ''];

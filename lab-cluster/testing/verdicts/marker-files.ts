@@ -1,4 +1,5 @@
-// Plants a file in each volume that outlives its pod, and looks for it later. That needs neither a running container nor an API server.
+// Plants a file in each volume that outlives its pod, and looks for it later. That needs neither a running container
+// nor an API server.
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { podVolumes } from '../../components/node/pod-volumes.ts';
@@ -26,12 +27,16 @@ export class Markers {
 
   /** Those that their workloads no longer find at the same path. */
   lost(): readonly string[] {
-    const found = new Set(markers(this.#cluster).flatMap(({ title, files, file }) => (files.readFile(file).ok ? [title] : [])));
+    const found = new Set(
+      markers(this.#cluster).flatMap(({ title, files, file }) => (files.readFile(file).ok ? [title] : [])),
+    );
     return [...this.#planted].filter((title) => !found.has(title));
   }
 }
 
-function markers({ parts: { application, kernel, store } }: Cluster): readonly { title: string; files: Files; file: string }[] {
+function markers({
+  parts: { application, kernel, store },
+}: Cluster): readonly { title: string; files: Files; file: string }[] {
   const { around } = application.at();
   const pods = store.listAt<Pod>('pods').filter(({ metadata }) => !metadata.namespace?.startsWith('kube-'));
   return pods.flatMap((pod) => {

@@ -33,8 +33,24 @@ const SERVERS: readonly Omit<Tier, 'name'>[] = [
 ];
 
 const BACKENDS: readonly (Tier & { readonly variable: string; readonly scheme: string })[] = [
-  { name: 'cache', image: 'redis:7', port: 6379, speaks: 'tcp', code: 'known', variable: 'REDIS_URL', scheme: 'redis://' },
-  { name: 'api', image: 'ghcr.io/acme/api:3.1', port: 5000, speaks: 'http', code: 'unknown', variable: 'API_URL', scheme: 'http://' },
+  {
+    name: 'cache',
+    image: 'redis:7',
+    port: 6379,
+    speaks: 'tcp',
+    code: 'known',
+    variable: 'REDIS_URL',
+    scheme: 'redis://',
+  },
+  {
+    name: 'api',
+    image: 'ghcr.io/acme/api:3.1',
+    port: 5000,
+    speaks: 'http',
+    code: 'unknown',
+    variable: 'API_URL',
+    scheme: 'http://',
+  },
   {
     name: 'database',
     image: 'postgres:16',
@@ -106,7 +122,9 @@ export function miswiredApplication(rng: Rng): MiswiredApplication {
     hasIngress,
     working,
     annotated: working.replaceAll('\nmetadata: { ', '\nmetadata: { annotations: { team: shop }, '),
-    miswired: template.replace(WIRE, (_, _title, value: string, index: number) => (index === wire.index ? wrong : value)),
+    miswired: template.replace(WIRE, (_, _title, value: string, index: number) =>
+      index === wire.index ? wrong : value,
+    ),
   };
 }
 

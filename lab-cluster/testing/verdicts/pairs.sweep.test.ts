@@ -1,4 +1,5 @@
-// Properties of the verdicts over the pairs of all warnings: commands and screens agree, words change nothing, and a ✓ lasts.
+// Properties of the verdicts over the pairs of all warnings: commands and screens agree, words change nothing, and a ✓
+// lasts.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -34,26 +35,37 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const cases = readPairs().flatMap((pair) =>
   [...new Set([pair.release, NEWEST_RELEASE])].flatMap(({ minor }) =>
-    (['failing', 'working'] as const).map((side) => [`${pair.title}, ${side}, on ${minor}`, pair, side, minor] as const),
+    (['failing', 'working'] as const).map(
+      (side) => [`${pair.title}, ${side}, on ${minor}`, pair, side, minor] as const,
+    ),
   ),
 );
 
 // With an odd step, the sample has both sides and both releases.
-test.each(sliceOf('answers about pairs', cases, 9))('why and the screens: %s', (...each) => expectProperties(each, false));
+test.each(sliceOf('answers about pairs', cases, 9))('why and the screens: %s', (...each) =>
+  expectProperties(each, false),
+);
 test.each(sliceOf('commands about pairs', cases, 19))('all commands: %s', (...each) => expectProperties(each, true));
 
-async function expectProperties([title, pair, side, minor]: (typeof cases)[number], usesCommands: boolean): Promise<void> {
+async function expectProperties(
+  [title, pair, side, minor]: (typeof cases)[number],
+  usesCommands: boolean,
+): Promise<void> {
   const yaml = inShop(pair[side]);
   const judgement = await judgementOf(yaml, minor, usesCommands);
   const { cluster, answers, facts, tried } = judgement;
   expect.soft([...disagreements(cluster, answers), ...otherCauses(judgement)], 'same cause').toEqual([]);
 
   expect.soft(brokenLater(cluster, answers), 'five minutes later').toEqual([]);
-  const ticked = hasStandIns(judgement) ? [] : (tried?.workloads ?? []).filter(({ result }) => result === 'works').map(titleOf);
+  const ticked = hasStandIns(judgement)
+    ? []
+    : (tried?.workloads ?? []).filter(({ result }) => result === 'works').map(titleOf);
   const failing = answersIn(cluster).filter(isFailing);
   expect
     .soft(
-      failing.filter(({ object }) => ticked.includes(`${object.kind}/${object.metadata.name}`)).map(({ why }) => why.text),
+      failing
+        .filter(({ object }) => ticked.includes(`${object.kind}/${object.metadata.name}`))
+        .map(({ why }) => why.text),
       'five minutes after a try',
     )
     .toEqual([]);
@@ -92,7 +104,9 @@ function sentencesOf({ answers, tried, tested }: Judgement): readonly string[] {
 function inShop(lines: readonly string[]): string {
   return yamlOf([
     ...(lines.some((line) => line.startsWith('Namespace shop')) ? [] : ['Namespace shop']),
-    ...(lines.some((line) => line.startsWith('Gateway ')) ? ['GatewayClass lab controllerName: kubelab.example/gateway-controller'] : []),
+    ...(lines.some((line) => line.startsWith('Gateway '))
+      ? ['GatewayClass lab controllerName: kubelab.example/gateway-controller']
+      : []),
     ...lines.map((line) => (CLUSTER_WIDE.test(line) ? line : line.replace(/^(\S+) (?!\S+\/)/, '$1 shop/'))),
   ]);
 }
@@ -115,21 +129,26 @@ function freeNames({ failing, working }: Pair): readonly string[] {
 
 /** Our cluster has the namespace, the ingress controller and the default StorageClass too. */
 function hasStandIns({ tried }: Judgement): boolean {
-  return tried?.needs.some(({ kind, name }) => !/^(?:Namespace\/shop|IngressClass\/nginx)$/.test(`${kind}/${name}`)) === true;
+  return (
+    tried?.needs.some(({ kind, name }) => !/^(?:Namespace\/shop|IngressClass\/nginx)$/.test(`${kind}/${name}`)) === true
+  );
 }
 
 /** Where `try` and `test` differ from the answers. */
 function* otherCauses(judgement: Judgement): Generator<string> {
   const { answers, tried, tested } = judgement;
   if (tried === undefined || hasStandIns(judgement)) return;
-  // `why` sends no request, so it only warns the caller that a policy may drop one. `test` sends one, and names the Service.
+  // `why` sends no request, so it only warns the caller that a policy may drop one. `test` sends one, and names the
+  // Service.
   const foreseesDrop = answers.some(({ why }) => why.remarked?.some(({ name }) => name === 'policy-blocks-call'));
   for (const answer of answers.filter(({ object }) => object.metadata.namespace === 'shop')) {
     const { object, why } = answer;
     const title = `${object.kind}/${object.metadata.name}`;
     const name = why.cause?.mistake?.name;
     const own = tried.causes.filter(({ objects }) => objects.map(titleOf).includes(title));
-    const isSame = own.some((cause) => name === undefined || cause.name === name || titleOf(cause.objects[0]) !== title);
+    const isSame = own.some(
+      (cause) => name === undefined || cause.name === name || titleOf(cause.objects[0]) !== title,
+    );
     if (isFailing(answer) && !isSame) yield `try has [${own.map((cause) => cause.name)}] for ${name}: ${why.text}`;
     const blamed = own.find(({ type, objects }) => type === 'mistake' && titleOf(objects[0]) === title);
     if (blamed !== undefined && why.cause === undefined) yield `only try finds: ${blamed.text}`;
@@ -137,7 +156,11 @@ function* otherCauses(judgement: Judgement): Generator<string> {
     const finding = tested?.findings.find((each) => each.cause === 'broken' && titleOf(each.object) === title);
     if (finding !== undefined && why.cause === undefined && !(object.kind === 'Service' && foreseesDrop))
       yield `only test finds: ${finding.because}`;
-    else if (finding !== undefined && titleOf(why.place?.object) === title && finding.field.join() !== why.place?.path.join())
+    else if (
+      finding !== undefined &&
+      titleOf(why.place?.object) === title &&
+      finding.field.join() !== why.place?.path.join()
+    )
       yield `test blames ${finding.field.join('.')}: ${why.text}`;
   }
 }

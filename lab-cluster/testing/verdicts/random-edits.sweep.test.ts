@@ -11,7 +11,9 @@ const [count = 16, first] = process.env['KUBELAB_EDITS']?.split('@').map(Number)
 /** Each has two faults that hide each other, or a cause that is easy to get wrong. */
 const HARD_SEEDS = [1011, 1059, 1099, 1118, 1191, 1192, 1249, 1276, 1407, 1455, 1472, 1485, 2117, 2428, 2446];
 const drawn =
-  first === undefined ? [...HARD_SEEDS, ...sampleSeeds('random edits', count)] : Array.from({ length: count }, (_, index) => first + index);
+  first === undefined
+    ? [...HARD_SEEDS, ...sampleSeeds('random edits', count)]
+    : Array.from({ length: count }, (_, index) => first + index);
 const cases = sliceOf('random edits', drawn).map((seed) => {
   const { minor: kubernetes } = seed % 2 === 0 ? BASE_RELEASE : NEWEST_RELEASE;
   return { seed, kubernetes, ...randomEdit(seed) };

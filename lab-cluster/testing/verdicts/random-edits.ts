@@ -43,11 +43,13 @@ export function randomEdit(seed: number): RandomEdit {
     .flatMap((object) => ['spec', 'data', 'stringData'].flatMap((part) => fieldsOf(object, [part])))
     .filter((field) => !isAddress(field))
     .filter(({ path, value }) => !FIXED.test(printPath(path)) && !String(value).startsWith(PAGE_TEXT));
-  const changed = Array.from({ length: 1 + rng.below(2) }, () => fields.splice(rng.below(fields.length), 1)).flatMap(([field]) =>
-    field === undefined ? [] : [{ ...field, value: otherValue(field.value, rng) }],
+  const changed = Array.from({ length: 1 + rng.below(2) }, () => fields.splice(rng.below(fields.length), 1)).flatMap(
+    ([field]) => (field === undefined ? [] : [{ ...field, value: otherValue(field.value, rng) }]),
   );
   for (const { object, path, value } of changed) applyEdit(object, { op: 'set', path, value });
-  const title = changed.map(({ object, path }) => `${object.kind} ${object.metadata.name} ${printPath(path)}`).join(' and ');
+  const title = changed
+    .map(({ object, path }) => `${object.kind} ${object.metadata.name} ${printPath(path)}`)
+    .join(' and ');
   return { title, hasIngress: application.hasIngress, before, after, changed };
 }
 
@@ -68,13 +70,18 @@ function secretsFor(objects: readonly KubeObject[]): readonly KubeObject[] {
   const field = fieldsOf(client, ['spec']).find(({ value }) => String(value).includes(PASSWORD));
   if (field === undefined) return [];
   applyEdit(client, { op: 'remove', path: field.path });
-  applyEdit(client, { op: 'set', path: [...field.path.slice(0, -1), 'valueFrom'], value: { secretKeyRef: { name: 'login', key: 'db' } } });
+  applyEdit(client, {
+    op: 'set',
+    path: [...field.path.slice(0, -1), 'valueFrom'],
+    value: { secretKeyRef: { name: 'login', key: 'db' } },
+  });
   return objectsIn(flowManifest('Secret', 'login', `stringData: { db: "${field.value}" }`));
 }
 
 /** The backend and its database admit only the tier in front of them. */
 function policiesFor(objects: readonly KubeObject[]): readonly KubeObject[] {
-  const service = (name: string): KubeObject | undefined => objects.find((each) => each.kind === 'Service' && each.metadata.name === name);
+  const service = (name: string): KubeObject | undefined =>
+    objects.find((each) => each.kind === 'Service' && each.metadata.name === name);
   const callers = { app: service('middle') ? 'middle' : 'front', db: 'app' };
   return Object.entries(callers).flatMap(([tier, caller]) => {
     const port = valueAt(service(tier), ['spec', 'ports', 0, 'port']);

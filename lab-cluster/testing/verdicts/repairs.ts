@@ -48,7 +48,8 @@ export function carryOutRepairs(
     if (script === undefined) continue;
     markers.plant();
     const { exitCode, stderr } = runner.run(script);
-    const remains = (): boolean => adviceIn(cluster).some(([other, { standing }]) => other === cause && standing !== 'past');
+    const remains = (): boolean =>
+      adviceIn(cluster).some(([other, { standing }]) => other === cause && standing !== 'past');
     for (let waits = 0; waits < MAX_WAITS && (waits < 2 || remains() || markers.lost().length > 0); waits++)
       cluster.runUntil(cluster.nowUs + WAIT_US);
     const faults = [
@@ -65,8 +66,12 @@ export function carryOutRepairs(
 /** The answers that give advice, each after the identity of its cause. */
 function adviceIn(cluster: Cluster): readonly (readonly [string, Why])[] {
   const etcd = whyAnything(cluster, 'etcd');
-  const ofObjects = answersIn(cluster).flatMap(({ why }) => (why.cause === undefined ? [] : [[causeOf(why), why] as const]));
-  return [...(etcd === undefined ? [] : [[`etcd ${etcd.next}`, etcd] as const]), ...ofObjects].filter(([, why]) => why.next !== '');
+  const ofObjects = answersIn(cluster).flatMap(({ why }) =>
+    why.cause === undefined ? [] : [[causeOf(why), why] as const],
+  );
+  return [...(etcd === undefined ? [] : [[`etcd ${etcd.next}`, etcd] as const]), ...ofObjects].filter(
+    ([, why]) => why.next !== '',
+  );
 }
 
 function causeOf({ cause, place }: Why): string {
@@ -85,7 +90,8 @@ function planOf(cluster: Cluster, why: Why): { readonly form: RepairForm; readon
   const mistake = mistakeBehind(why, cluster.parts.application.at());
   if (mistake?.repair.edits === undefined) return { form: 'words' };
   const edited = cloneValue(mistake.object);
-  for (const edit of [...mistake.repair.edits, { op: 'remove', path: ['metadata', 'resourceVersion'] } as const]) applyEdit(edited, edit);
+  for (const edit of [...mistake.repair.edits, { op: 'remove', path: ['metadata', 'resourceVersion'] } as const])
+    applyEdit(edited, edit);
   // An object whose field is immutable must be deleted first.
   const script = `cat > edited.json <<'END'\n${JSON.stringify(edited)}\nEND\nkubectl replace -f edited.json || kubectl replace --force -f edited.json`;
   return { form: 'edit', script };

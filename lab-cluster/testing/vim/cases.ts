@@ -25,7 +25,8 @@ spec:
       - echo 'héllo (you)'; sleep 3600
   restartPolicy: Never
 `;
-const NOTES = 'One two.  Three, four\n\tfive\tsix 007\n  seven (eight [nine] ten)\n\n\nb 10\na -2\n   \n日本 last line ';
+const NOTES =
+  'One two.  Three, four\n\tfive\tsix 007\n  seven (eight [nine] ten)\n\n\nb 10\na -2\n   \n日本 last line ';
 
 /** Without a .vimrc, Vim indents YAML by itself. */
 export const SETUPS = {

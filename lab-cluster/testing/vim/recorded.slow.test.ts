@@ -8,7 +8,9 @@ const lines = readFileSync(new URL('testdata/recorded.jsonl', import.meta.url), 
   .split('\n');
 
 test('leaves the same file and cursor as Vim after each recorded sequence of keys', () => {
-  const differing = lines.map((line) => JSON.parse(line) as RecordedCase).filter((each) => String(runOurs(each)) !== String(each.changes));
+  const differing = lines
+    .map((line) => JSON.parse(line) as RecordedCase)
+    .filter((each) => String(runOurs(each)) !== String(each.changes));
   expect(differing.map(({ keys }) => keys)).toEqual([]);
   expect(lines.length).toBeGreaterThan(400);
 });

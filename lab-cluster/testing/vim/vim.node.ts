@@ -1,4 +1,5 @@
-// Compares our vi with the Vim of this computer. `--record` renews the recordings; `--seed N --count N` draws new sequences.
+// Compares our vi with the Vim of this computer. `--record` renews the recordings; `--seed N --count N` draws new
+// sequences.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -50,9 +51,16 @@ const asksVim = values.seed !== undefined || values.record === true;
 const cases: RecordedCase[] = asksVim ? [] : known;
 // Vim pauses for a second after some messages, so several run at once.
 for (let at = 0; asksVim && at < chosen.length; at += AT_ONCE)
-  cases.push(...(await Promise.all(chosen.slice(at, at + AT_ONCE).map(async (each) => ({ ...each, changes: await runReal(each) })))));
+  cases.push(
+    ...(await Promise.all(
+      chosen.slice(at, at + AT_ONCE).map(async (each) => ({ ...each, changes: await runReal(each) })),
+    )),
+  );
 if (values.record === true)
-  writeFileSync(RECORDINGS, [...(values.seed === undefined ? [] : known), ...cases].map((each) => `${JSON.stringify(each)}\n`).join(''));
+  writeFileSync(
+    RECORDINGS,
+    [...(values.seed === undefined ? [] : known), ...cases].map((each) => `${JSON.stringify(each)}\n`).join(''),
+  );
 let same = 0;
 for (const each of cases) {
   const [real, ours] = [JSON.stringify(each.changes), JSON.stringify(runOurs(each))];

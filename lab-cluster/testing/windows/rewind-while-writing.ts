@@ -1,4 +1,5 @@
-// Makes the extension's worker replace its state file in each way, while a client writes. No write may be refused or lost.
+// Makes the extension's worker replace its state file in each way, while a client writes. No write may be refused or
+// lost.
 import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import path from 'node:path';
@@ -14,7 +15,11 @@ export async function rewindWhileWriting(bundle: string, dir: string): Promise<v
   const written: string[] = [];
   await withWorker(bundle, dir, async (call) => {
     const write = async (name: string, text = ''): Promise<number> => {
-      const { code, body } = await call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name }, data: { text } } });
+      const { code, body } = await call('api', {
+        method: 'POST',
+        path: CONFIG_MAPS,
+        body: { metadata: { name }, data: { text } },
+      });
       assert.equal(code, 201, JSON.stringify(body));
       return Number((body as KubeObject).metadata.resourceVersion);
     };

@@ -1,5 +1,6 @@
-// Uses the build in the current folder as a user of Windows does. `npm run tool -- windows` starts it with Node for Windows.
-// Arguments: a manifest, and the hash of its history on the computer that built it. Prints `N passed, N failed` last.
+// Uses the build in the current folder as a user of Windows does. `npm run tool -- windows` starts it with Node for
+// Windows. Arguments: a manifest, and the hash of its history on the computer that built it. Prints
+// `N passed, N failed` last.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -29,12 +30,23 @@ const checks: Readonly<Record<string, () => void | Promise<void>>> = {
 
   'grade accepts a right script with CRLF, and rejects a wrong one'() {
     const grade = (script: string): number | null =>
-      kubelab('grade', 'shop-does-not-start', '--submission', path.dirname(save('Abgabe Zoë/solution.sh', script))).status;
-    assert.deepEqual([grade('kubectl set image deployment/shop shop=nginx:1.27\n'), grade('kubectl get pods\n')], [0, 1]);
+      kubelab('grade', 'shop-does-not-start', '--submission', path.dirname(save('Abgabe Zoë/solution.sh', script)))
+        .status;
+    assert.deepEqual(
+      [grade('kubectl set image deployment/shop shop=nginx:1.27\n'), grade('kubectl get pods\n')],
+      [0, 1],
+    );
   },
 
   async 'serve writes --kubeconfig ~\\.kube\\config below the home folder'() {
-    const { child } = await startServe(COMMAND, ['--nodes', '1', '--data', '~\\first', '--kubeconfig', '~\\.kube\\config']);
+    const { child } = await startServe(COMMAND, [
+      '--nodes',
+      '1',
+      '--data',
+      '~\\first',
+      '--kubeconfig',
+      '~\\.kube\\config',
+    ]);
     await endServe(child, 'SIGKILL');
     assert.match(readFileSync(path.join(home, '.kube/config'), 'utf8'), /current-context: .*kubelab/);
     assert.equal(existsSync('~'), false);
@@ -68,7 +80,11 @@ console.log(`Node ${process.version} for ${process.platform}, in ${process.cwd()
 console.log(`${Object.keys(checks).length - failed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-function kubelab(...args: readonly string[]): { readonly status: number | null; readonly stdout: string; readonly stderr: string } {
+function kubelab(...args: readonly string[]): {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+} {
   return spawnSync(process.execPath, [COMMAND, ...args], { encoding: 'utf8', timeout: 300_000 });
 }
 

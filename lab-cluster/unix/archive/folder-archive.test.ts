@@ -20,9 +20,12 @@ test.each(['/etc', '..', 'here/..', '..\\x'])('leaves out a link to %s', (target
   expect(read(packedFiles({ 'top/here': link('.'), 'top/out': link(target) }))).toEqual([['here'], ['out']]);
 });
 
-test.each(['/a', 'top/../a', 'top/..\\a', 'C:/a', 'top/.git/config', 'top/a/.GIT./config'])('rejects the path %s', (name) => {
-  expect(read(packedFiles({ [name]: 'x' }))).toContain('has the unsafe path');
-});
+test.each(['/a', 'top/../a', 'top/..\\a', 'C:/a', 'top/.git/config', 'top/a/.GIT./config'])(
+  'rejects the path %s',
+  (name) => {
+    expect(read(packedFiles({ [name]: 'x' }))).toContain('has the unsafe path');
+  },
+);
 
 test.each([
   ['has the path "a" twice', packedFiles({ 'top/a': link('.'), 'top/a/b': link('..') })],

@@ -1,4 +1,5 @@
-// Reads a downloaded tar.gz that holds one folder. It returns only what is safe to write: no path and no link leaves that folder.
+// Reads a downloaded tar.gz that holds one folder. It returns only what is safe to write: no path and no link leaves
+// that folder.
 import type { Task } from '../../base/sim/sim.ts';
 import { decompress, GZIP_START } from '../compress/gzip-format.ts';
 import { DamagedData } from '../compress/inflate.ts';
@@ -21,7 +22,10 @@ export interface FolderArchive {
 
 export const UNPACK_LIMITS = { megabytes: 256, entries: 50_000 };
 const MAX_PATH_BYTES = 1024;
-/** The files can reach a real disk, where Windows splits names at backslashes, and a real git runs what `.git` configures. */
+/**
+ * The files can reach a real disk, where Windows splits names at backslashes, and a real git runs what `.git`
+ * configures.
+ */
 const UNSAFE_NAME = /^[/\\]|^[a-z]:|\0|(?:^|[/\\])(?:\.\.|\.git|git~1)[. ]*(?:[/\\:]|$)/i;
 
 class Rejection extends Error {}
@@ -64,7 +68,8 @@ function* readEntries(reader: TarReader, maxEntries: number): Task<FolderArchive
     const file = fileOf(step.entry, content, names.length - 1);
     if (file === undefined) leftOut.push(names.join('/'));
     else addWithFolders(entries, names, file);
-    if (entries.size + leftOut.length > maxEntries) throw new Rejection(`has more than ${maxEntries} files, which is the limit`);
+    if (entries.size + leftOut.length > maxEntries)
+      throw new Rejection(`has more than ${maxEntries} files, which is the limit`);
   }
   // The checksum comes last.
   yield* reader.skipRest();
@@ -72,7 +77,8 @@ function* readEntries(reader: TarReader, maxEntries: number): Task<FolderArchive
 }
 
 function namesOf(path: Bytes): readonly Bytes[] {
-  if (path.length > MAX_PATH_BYTES) throw new Rejection(`has a path of more than ${MAX_PATH_BYTES} bytes, which is the limit`);
+  if (path.length > MAX_PATH_BYTES)
+    throw new Rejection(`has a path of more than ${MAX_PATH_BYTES} bytes, which is the limit`);
   if (UNSAFE_NAME.test(path)) throw new Rejection(`has the unsafe path ${JSON.stringify(path)}`);
   return path
     .split('/')
@@ -97,6 +103,7 @@ function addWithFolders(entries: Map<Bytes, ArchivedFile>, names: readonly Bytes
     const added: ArchivedFile = index === names.length - 1 ? file : { type: 'folder' };
     const old = entries.get(path);
     if (old === undefined) entries.set(path, added);
-    else if (old.type !== 'folder' || added.type !== 'folder') throw new Rejection(`has the path ${JSON.stringify(path)} twice`);
+    else if (old.type !== 'folder' || added.type !== 'folder')
+      throw new Rejection(`has the path ${JSON.stringify(path)} twice`);
   }
 }

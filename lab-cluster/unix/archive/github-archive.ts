@@ -22,24 +22,33 @@ export function parseGitHubAddress(text: string): GitHubAddress | undefined {
   const [, repository, path = '', query = ''] = ADDRESS.exec(text) ?? [];
   if (repository === undefined) return undefined;
   const [, ref = ''] = /(?:^|&)ref=([^&]*)/.exec(query) ?? /(?:^|&)version=([^&]*)/.exec(query) ?? [];
-  return { repository, path: path.split('/').filter(Boolean).join('/'), ref: ref.replace(/%2f/gi, '/').replace(/%2b/gi, '+') };
+  return {
+    repository,
+    path: path.split('/').filter(Boolean).join('/'),
+    ref: ref.replace(/%2f/gi, '/').replace(/%2b/gi, '+'),
+  };
 }
 
 export function* downloadRepository(
   process: Process,
   { repository, ref }: GitHubAddress,
 ): Task<FolderArchive | { readonly ok: false; readonly sentence: string }> {
-  if (/\.\.|[^!-~]|[~^:?*[\\]/.test(ref)) return { ok: false, sentence: `'${ref}' is not a valid name of a branch or tag in ASCII.` };
+  if (/\.\.|[^!-~]|[~^:?*[\\]/.test(ref))
+    return { ok: false, sentence: `'${ref}' is not a valid name of a branch or tag in ASCII.` };
   for (const name of archiveNames(ref)) {
     const url = `https://github.com/${repository}/archive/${name.split('/').map(encodeURIComponent).join('/')}.tar.gz`;
     const response = yield* download(process, { url });
     if (!response.ok) return response;
     if (response.status === 404) continue;
-    if (response.status !== 200) return { ok: false, sentence: `GitHub answered with status ${response.status} for ${url}.` };
+    if (response.status !== 200)
+      return { ok: false, sentence: `GitHub answered with status ${response.status} for ${url}.` };
     const archive = yield* readFolderArchive(process, response.body);
     return archive.ok ? archive : { ok: false, sentence: `The archive ${url} ${archive.problem}.` };
   }
-  return { ok: false, sentence: `GitHub has no public repository ${repository}${ref && ` with a branch, tag or commit '${ref}'`}.` };
+  return {
+    ok: false,
+    sentence: `GitHub has no public repository ${repository}${ref && ` with a branch, tag or commit '${ref}'`}.`,
+  };
 }
 
 /** GitHub has separate addresses for branches, tags and commits. The most likely one comes first. */

@@ -1,13 +1,18 @@
-// Tests tar on archives that other programs write, and on damaged ones. testdata/README.md says how the archives were made.
+// Tests tar on archives that other programs write, and on damaged ones. testdata/README.md says how the archives were
+// made.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runCommand } from '../testing.ts';
 
-const archive = (name: string): string => readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.tgz`), 'latin1');
+const archive = (name: string): string =>
+  readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.tgz`), 'latin1');
 
 function run(script: string, name: string): string {
-  const { stdout, stderr } = runCommand(['sh', '-c', `zcat > /a.tar; ${script}`], { stdin: archive(name), folder: '/tmp' });
+  const { stdout, stderr } = runCommand(['sh', '-c', `zcat > /a.tar; ${script}`], {
+    stdin: archive(name),
+    folder: '/tmp',
+  });
   return stdout + stderr;
 }
 
@@ -36,11 +41,15 @@ test('an archive may end without its empty blocks', () => {
 });
 
 test('a changed byte in a header is noticed', () => {
-  expect(run('printf X | dd of=/a.tar conv=notrunc status=none; tar tf /a.tar', 'ustar')).toBe('tar: invalid tar magic\n');
+  expect(run('printf X | dd of=/a.tar conv=notrunc status=none; tar tf /a.tar', 'ustar')).toBe(
+    'tar: invalid tar magic\n',
+  );
 });
 
 test('a name that leads out of the folder is rejected', () => {
-  expect(run('mkdir in; tar xf /a.tar -C in; find .', 'outside')).toBe(".\n./in\ntar: name with '..' encountered: '../file'\n");
+  expect(run('mkdir in; tar xf /a.tar -C in; find .', 'outside')).toBe(
+    ".\n./in\ntar: name with '..' encountered: '../file'\n",
+  );
 });
 
 test('a file stays a file if the 100th byte of its path is a slash', () => {

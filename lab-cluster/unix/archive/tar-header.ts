@@ -56,7 +56,16 @@ function writeBlock(entry: TarEntry, flag: string): Bytes {
 
 function longText(flag: string, text: Bytes): Bytes {
   const content = `${text}\0`;
-  const entry = { name: '././@LongLink', mode: 0, uid: 0, gid: 0, userName: '', groupName: '', modifiedAt: 0, target: '' };
+  const entry = {
+    name: '././@LongLink',
+    mode: 0,
+    uid: 0,
+    gid: 0,
+    userName: '',
+    groupName: '',
+    modifiedAt: 0,
+    target: '',
+  };
   return writeBlock({ ...entry, type: 'other', sizeBytes: content.length }, flag) + padded(content);
 }
 
@@ -92,7 +101,15 @@ export function readHeader(block: Bytes): Header {
   const name = (prefix === '' ? '' : `${prefix}/`) + readText(block, 0, NAME_BYTES);
   // A longer name may have been cut just after a slash.
   const isFolder = flag === '5' || ('0\0'.includes(flag) && name.endsWith('/') && name.length !== NAME_BYTES);
-  const type = isFolder ? 'folder' : flag === '1' ? 'hard link' : flag === '2' ? 'link' : '07\0'.includes(flag) ? 'file' : 'other';
+  const type = isFolder
+    ? 'folder'
+    : flag === '1'
+      ? 'hard link'
+      : flag === '2'
+        ? 'link'
+        : '07\0'.includes(flag)
+          ? 'file'
+          : 'other';
   return {
     kind: 'entry',
     entry: {

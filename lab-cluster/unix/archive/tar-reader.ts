@@ -4,7 +4,8 @@ import type { Bytes } from '../program.ts';
 import { BLOCK_BYTES, paddingOf, readExtended, readHeader, type TarEntry } from './tar-header.ts';
 import { withoutTrailing } from '../text/without-trailing.ts';
 
-export type TarStep = { readonly kind: 'entry'; readonly entry: TarEntry } | { readonly kind: 'end' | 'empty' | 'short' | 'damaged' };
+export type TarStep =
+  { readonly kind: 'entry'; readonly entry: TarEntry } | { readonly kind: 'end' | 'empty' | 'short' | 'damaged' };
 
 export class TarReader {
   readonly #readMore: () => Task<Bytes>;

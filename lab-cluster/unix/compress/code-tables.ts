@@ -8,10 +8,14 @@ export const LENGTH_EXTRA = [0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2, 3, 
 
 /** The same for distances. Each second symbol has one more extra bit, and the ranges follow each other. */
 export const DISTANCE_EXTRA = Array.from({ length: 30 }, (_, symbol) => Math.max(0, (symbol >> 1) - 1));
-export const DISTANCE_BASE = DISTANCE_EXTRA.map((_, symbol) => DISTANCE_EXTRA.slice(0, symbol).reduce((sum, bits) => sum + 2 ** bits, 1));
+export const DISTANCE_BASE = DISTANCE_EXTRA.map((_, symbol) =>
+  DISTANCE_EXTRA.slice(0, symbol).reduce((sum, bits) => sum + 2 ** bits, 1),
+);
 
 /** The lengths of the fixed codes for literals and lengths. */
-export const FIXED_LENGTHS = Uint8Array.from({ length: 288 }, (_, symbol) => (symbol < 144 ? 8 : symbol < 256 ? 9 : symbol < 280 ? 7 : 8));
+export const FIXED_LENGTHS = Uint8Array.from({ length: 288 }, (_, symbol) =>
+  symbol < 144 ? 8 : symbol < 256 ? 9 : symbol < 280 ? 7 : 8,
+);
 
 /** The codes for these lengths, with their bits in the order in which they are written. */
 export function canonicalCodes(lengths: Uint8Array): Uint16Array {

@@ -1,7 +1,14 @@
 // Compresses data in the format DEFLATE, RFC 1951.
 // Simplified: it uses only the fixed codes, so its files are larger than those of gzip.
 import type { Bytes } from '../program.ts';
-import { canonicalCodes, DISTANCE_BASE, DISTANCE_EXTRA, FIXED_LENGTHS, LENGTH_BASE, LENGTH_EXTRA } from './code-tables.ts';
+import {
+  canonicalCodes,
+  DISTANCE_BASE,
+  DISTANCE_EXTRA,
+  FIXED_LENGTHS,
+  LENGTH_BASE,
+  LENGTH_EXTRA,
+} from './code-tables.ts';
 
 const BLOCK = 32_768;
 const MIN_MATCH = 4;
@@ -47,7 +54,11 @@ function writeBlock(input: Bytes, start: number, end: number, seen: Int32Array, 
 
 /** Stores the position of the next four bytes. Returns the last one with the same hash. */
 function remember(input: Bytes, at: number, seen: Int32Array): number {
-  const word = input.charCodeAt(at) | (input.charCodeAt(at + 1) << 8) | (input.charCodeAt(at + 2) << 16) | (input.charCodeAt(at + 3) << 24);
+  const word =
+    input.charCodeAt(at) |
+    (input.charCodeAt(at + 1) << 8) |
+    (input.charCodeAt(at + 2) << 16) |
+    (input.charCodeAt(at + 3) << 24);
   const hash = Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
   const before = seen[hash] ?? -1;
   seen[hash] = at;

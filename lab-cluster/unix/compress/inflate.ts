@@ -1,6 +1,13 @@
 // Decompresses data in the format DEFLATE, RFC 1951.
 import type { Bytes } from '../program.ts';
-import { canonicalCodes, DISTANCE_BASE, DISTANCE_EXTRA, FIXED_LENGTHS, LENGTH_BASE, LENGTH_EXTRA } from './code-tables.ts';
+import {
+  canonicalCodes,
+  DISTANCE_BASE,
+  DISTANCE_EXTRA,
+  FIXED_LENGTHS,
+  LENGTH_BASE,
+  LENGTH_EXTRA,
+} from './code-tables.ts';
 
 /** The data is no valid DEFLATE stream, or it ends too early. */
 export class DamagedData extends Error {}
@@ -8,7 +15,9 @@ export class DamagedData extends Error {}
 const WINDOW = 32_768;
 const CODE_LENGTH_ORDER = [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15];
 
-/** Yields the content in parts, so that a caller can do other things in between. Returns where the compressed data ends. */
+/**
+ * Yields the content in parts, so that a caller can do other things in between. Returns where the compressed data ends.
+ */
 export function* inflate(input: Bytes, start: number): Generator<Bytes, number> {
   const bits = new BitReader(input, start);
   const output = new Output();
@@ -107,7 +116,10 @@ class Output {
   rest(): Bytes {
     let bytes = '';
     for (let from = 0; from < this.#at; from += 8192) {
-      bytes += String.fromCharCode.apply(undefined, this.#window.subarray(from, Math.min(this.#at, from + 8192)) as unknown as number[]);
+      bytes += String.fromCharCode.apply(
+        undefined,
+        this.#window.subarray(from, Math.min(this.#at, from + 8192)) as unknown as number[],
+      );
     }
     this.#at = 0;
     return bytes;
@@ -117,7 +129,8 @@ class Output {
 function* copyStored(bits: BitReader, output: Output): Generator<Bytes, void> {
   const header = bits.takeBytes(4);
   const length = header.charCodeAt(0) | (header.charCodeAt(1) << 8);
-  if ((length ^ 0xffff) !== (header.charCodeAt(2) | (header.charCodeAt(3) << 8))) throw new DamagedData('invalid length of a stored block');
+  if ((length ^ 0xffff) !== (header.charCodeAt(2) | (header.charCodeAt(3) << 8)))
+    throw new DamagedData('invalid length of a stored block');
   const bytes = bits.takeBytes(length);
   for (let i = 0; i < length; i++) {
     if (output.isFull) yield output.rest();
@@ -175,7 +188,10 @@ function readTables(bits: BitReader): BlockTables {
     lengths.fill(value, at, at + times);
     at += times;
   }
-  return { literals: createTable(lengths.subarray(0, literalCount)), distances: createTable(lengths.subarray(literalCount)) };
+  return {
+    literals: createTable(lengths.subarray(0, literalCount)),
+    distances: createTable(lengths.subarray(literalCount)),
+  };
 }
 
 function createTable(lengths: Uint8Array): CodeTable {
@@ -190,4 +206,7 @@ function createTable(lengths: Uint8Array): CodeTable {
   return { table, maxBits };
 }
 
-const fixedTables: BlockTables = { literals: createTable(FIXED_LENGTHS), distances: createTable(new Uint8Array(30).fill(5)) };
+const fixedTables: BlockTables = {
+  literals: createTable(FIXED_LENGTHS),
+  distances: createTable(new Uint8Array(30).fill(5)),
+};

@@ -1,4 +1,5 @@
-// Compresses about as well as `gzip -9`, with a wider search and codes of its own for each block. It is for data whose size has a limit.
+// Compresses about as well as `gzip -9`, with a wider search and codes of its own for each block. It is for data whose
+// size has a limit.
 import { toByteArray } from '../../base/text/byte-text.ts';
 import type { Bytes } from '../program.ts';
 import { canonicalCodes, DISTANCE_BASE, DISTANCE_EXTRA, LENGTH_BASE, LENGTH_EXTRA } from './code-tables.ts';
@@ -16,7 +17,9 @@ const TOKENS_IN_BLOCK = 16_384;
 const END_OF_BLOCK = 256;
 const LENGTH_ORDER = [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15];
 
-/** Returns blocks that end at a whole byte. Several results in a row, and then `LAST_BLOCK`, are the compressed whole. */
+/**
+ * Returns blocks that end at a whole byte. Several results in a row, and then `LAST_BLOCK`, are the compressed whole.
+ */
 export function tightBlocks(input: Bytes): Bytes {
   const finder = new MatchFinder(input);
   const bits = new BitWriter();
@@ -71,7 +74,8 @@ class MatchFinder {
 
   #remember(at: number): void {
     const bytes = this.#bytes;
-    const word = (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
+    const word =
+      (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
     const hash = Math.imul(word, 0x9e3779b1) >>> 17;
     this.#earlier[at % WINDOW] = this.#newest[hash] ?? -1;
     this.#newest[hash] = at;
@@ -120,7 +124,10 @@ function codeFor(symbols: readonly number[], size: number, maxLength: number): C
     trees.sort((left, right) => right.weight - left.weight);
     while (trees.length > 1) {
       const lightest = trees.splice(-2);
-      const tree = { weight: lightest.reduce((sum, { weight }) => sum + weight, 0), leaves: lightest.flatMap(({ leaves }) => leaves) };
+      const tree = {
+        weight: lightest.reduce((sum, { weight }) => sum + weight, 0),
+        leaves: lightest.flatMap(({ leaves }) => leaves),
+      };
       for (const leaf of tree.leaves) lengths[leaf] = (lengths[leaf] ?? 0) + 1;
       trees.splice(trees.findLastIndex(({ weight }) => weight > tree.weight) + 1, 0, tree);
     }

@@ -37,7 +37,8 @@ export function cellsOf(character: string, cell: number, tabStop: number): numbe
 /** The cell in which a column begins. */
 export function cellAt(line: string, column: number, tabStop: number): number {
   let cell = 0;
-  for (let at = 0; at < column && at < line.length; at = nextColumn(line, at)) cell += cellsOf(characterAt(line, at), cell, tabStop);
+  for (let at = 0; at < column && at < line.length; at = nextColumn(line, at))
+    cell += cellsOf(characterAt(line, at), cell, tabStop);
   return cell;
 }
 

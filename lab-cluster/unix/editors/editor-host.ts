@@ -1,4 +1,5 @@
-// All that an editor needs from outside: keys, a screen, files and a shell. The editors know nothing of processes and terminals.
+// All that an editor needs from outside: keys, a screen, files and a shell. The editors know nothing of processes and
+// terminals.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Files } from '../files/files.ts';
 import type { Bytes } from '../program.ts';
@@ -8,7 +9,9 @@ export interface EditorHost {
   readonly size: ScreenSize;
   readonly files: Pick<Files, 'readFile' | 'writeFile' | 'facts' | 'mayAccess' | 'changeMode' | 'list'>;
   readonly home: string;
-  /** Returns one character, or a key of `KEY`. Calls `draw` before it waits, and after a resize. Throws `InputEnded`. */
+  /**
+   * Returns one character, or a key of `KEY`. Calls `draw` before it waits, and after a resize. Throws `InputEnded`.
+   */
   readKey(draw: () => Frame): Task<string>;
   /** Uses CPU time. Returns false if the user has pressed Ctrl-C meanwhile. */
   work(steps: number): Task<boolean>;

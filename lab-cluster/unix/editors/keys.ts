@@ -1,4 +1,5 @@
-// The keys of the editors. Each key is one character, so a sequence of keys is a string. Named keys take characters of private use.
+// The keys of the editors. Each key is one character, so a sequence of keys is a string. Named keys take characters of
+// private use.
 
 export const KEY = {
   up: '\uf700',
@@ -54,10 +55,12 @@ export function isNamedKey(key: string): boolean {
 }
 
 /**
- * The key whose sequence continues with `rest` after an escape character, and the length of that part. A terminal sends a sequence in one
- * piece, so a lone Esc needs no timer, and works while the cluster is paused.
+ * The key whose sequence continues with `rest` after an escape character, and the length of that part. A terminal sends
+ * a sequence in one piece, so a lone Esc needs no timer, and works while the cluster is paused.
  */
 export function escapedKey(rest: string): { readonly key: string; readonly length: number } | undefined {
   const found = /^\[([\d;]*[A-Z~])|^O([A-DFHP-S])$/.exec(rest);
-  return found === null ? undefined : { key: SEQUENCES[found[1] ?? found[2] ?? ''] ?? KEY.unknown, length: found[0].length };
+  return found === null
+    ? undefined
+    : { key: SEQUENCES[found[1] ?? found[2] ?? ''] ?? KEY.unknown, length: found[0].length };
 }

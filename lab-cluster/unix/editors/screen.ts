@@ -44,7 +44,9 @@ export function cutCells(cells: readonly Cell[], from: number, width: number): C
 }
 
 export function wrapCells(cells: readonly Cell[], width: number): Cell[][] {
-  return Array.from({ length: Math.max(1, Math.ceil(cells.length / width)) }, (_, row) => cutCells(cells, row * width, width));
+  return Array.from({ length: Math.max(1, Math.ceil(cells.length / width)) }, (_, row) =>
+    cutCells(cells, row * width, width),
+  );
 }
 
 export function padCells(cells: readonly Cell[], width: number, filler = BLANK): Cell[] {
@@ -63,7 +65,9 @@ export class Painter {
   paint({ rows, cursor }: Frame, { columns }: ScreenSize): string {
     // In a full row the cursor stays on the last cell, which an erase would remove.
     const printed = rows.map((cells) => printRow(cells) + (cells.length < columns ? '\x1b[K' : ''));
-    const changes = printed.map((row, index) => (row === this.#shown[index] ? '' : `\x1b[${index + 1}H${row}`)).join('');
+    const changes = printed
+      .map((row, index) => (row === this.#shown[index] ? '' : `\x1b[${index + 1}H${row}`))
+      .join('');
     this.#shown = printed;
     const place = `\x1b[${cursor.row + 1};${cursor.column + 1}H`;
     return changes === '' ? place : `\x1b[?25l${changes}${place}\x1b[?25h`;

@@ -1,4 +1,5 @@
-// Gives an editor the terminal of its process: raw mode and the alternate screen, which end with the process, even if it is killed.
+// Gives an editor the terminal of its process: raw mode and the alternate screen, which end with the process, even if
+// it is killed.
 import type { Task } from '../../base/sim/sim.ts';
 import { ENTER_ALTERNATE_SCREEN, LEAVE_ALTERNATE_SCREEN } from '../../base/text/alternate-screen.ts';
 import { atExit } from '../at-exit.ts';
@@ -85,7 +86,9 @@ export class TerminalHost implements EditorHost {
     const descriptors = new Map([[0, this.#input]]);
     const started = this.#withSignalKeys(() => this.#process.start(this.#shellLine(command), { descriptors }));
     const exitCode = started.ok ? yield* started.value.wait() : 127;
-    this.#screen?.show(`${exitCode === 0 ? '' : `\nshell returned ${exitCode}\n`}\nPress ENTER or type command to continue`);
+    this.#screen?.show(
+      `${exitCode === 0 ? '' : `\nshell returned ${exitCode}\n`}\nPress ENTER or type command to continue`,
+    );
     this.#setRaw({ isRaw: true });
     const key = yield* this.#decodeKey();
     this.#screen?.show('\n');

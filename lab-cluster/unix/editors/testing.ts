@@ -28,7 +28,9 @@ const ROOT = { uid: 0, gid: 0, groups: [] };
 
 export function bytesOfKey(notation: string): string {
   const name = notation.slice(1, -1);
-  return NAMED_KEYS[name] ?? (name.startsWith('M-') ? `\x1b${name.slice(2)}` : String.fromCharCode(name.charCodeAt(2) & 31));
+  return (
+    NAMED_KEYS[name] ?? (name.startsWith('M-') ? `\x1b${name.slice(2)}` : String.fromCharCode(name.charCodeAt(2) & 31))
+  );
 }
 
 export class EditorRun {
@@ -91,7 +93,13 @@ export class EditorRun {
   }
 
   file(name: string): string | undefined {
-    const files = new ProcessFiles(this.#test.system, { pid: 0, ...ROOT, folder: '/tmp', umask: 0, descriptors: new Map() });
+    const files = new ProcessFiles(this.#test.system, {
+      pid: 0,
+      ...ROOT,
+      folder: '/tmp',
+      umask: 0,
+      descriptors: new Map(),
+    });
     const read = files.readFile(name);
     return read.ok ? read.value : undefined;
   }

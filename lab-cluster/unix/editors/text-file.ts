@@ -24,7 +24,10 @@ export function decodeFile(bytes: Bytes): TextFile {
   return { lines, isDos, isLatin1, lacksLastBreak };
 }
 
-export function encodeFile(lines: readonly string[], { isDos = false, isLatin1 = false }: Partial<FileFormat> = {}): Bytes {
+export function encodeFile(
+  lines: readonly string[],
+  { isDos = false, isLatin1 = false }: Partial<FileFormat> = {},
+): Bytes {
   const lineBreak = isDos ? '\r\n' : '\n';
   const text = lines.length === 0 ? '' : lines.join(lineBreak) + lineBreak;
   return isLatin1 ? text.replace(/[^\0-\xff]+/g, toBytes) : toBytes(text);

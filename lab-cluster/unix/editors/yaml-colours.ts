@@ -18,7 +18,13 @@ export function yamlStyles(whole: string): readonly string[] {
   const value = line.slice(head.length);
   for (const { 0: token, index } of value.matchAll(VALUE)) {
     const isConstant = /^["']/.test(token) || (CONSTANT.test(token) && value.replace(/ #.*/, '').trim() === token);
-    const style = token.startsWith('#') ? COLOURS.comment : isConstant ? COLOURS.constant : /^[[\]{}]/.test(token) ? COLOURS.mark : '';
+    const style = token.startsWith('#')
+      ? COLOURS.comment
+      : isConstant
+        ? COLOURS.constant
+        : /^[[\]{}]/.test(token)
+          ? COLOURS.mark
+          : '';
     styles.fill(style, head.length + index, head.length + index + token.length);
   }
   return styles;

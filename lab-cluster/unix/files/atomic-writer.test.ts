@@ -14,7 +14,10 @@ function payload(files: Readonly<Record<string, string>>): Payload {
 test('a payload appears through links, and an update replaces all files at once', () => {
   const volume = new Volume();
   const files = filesOf(volume, clock);
-  expect(writeAtomically(volume, payload({ 'a.conf': '1', 'tls/ca.crt': '1' }), clock)).toEqual({ ok: true, value: true });
+  expect(writeAtomically(volume, payload({ 'a.conf': '1', 'tls/ca.crt': '1' }), clock)).toEqual({
+    ok: true,
+    value: true,
+  });
   expect(files.readLink('/a.conf')).toEqual({ ok: true, value: '..data/a.conf' });
   expect(files.readFile('/tls/ca.crt')).toEqual({ ok: true, value: '1' });
   const first = files.readLink('/..data');

@@ -1,6 +1,6 @@
 // Updates the files of a ConfigMap, Secret or projected volume all at once, as the kubelet does it.
-// Models pkg/volume/util/atomic_writer.go: the files stand in a folder with a date. The link `..data` leads to it, and the files that users
-// see are links through `..data`. A new link replaces `..data` in one step.
+// Models pkg/volume/util/atomic_writer.go: the files stand in a folder with a date. The link `..data` leads to it, and
+// the files that users see are links through `..data`. A new link replaces `..data` in one step.
 import type { Rng } from '../../base/sim/sim.ts';
 import type { Attempt } from './files.ts';
 import type { Bytes } from '../program.ts';
@@ -40,7 +40,8 @@ export function writeAtomically(volume: Volume, payload: Payload, clock: WriterC
   const shown = new Set([...payload.keys()].map(firstName));
   for (const name of shown) files.symbolicLink(`${DATA}/${name}`, `/${name}`);
   const names = files.list('/');
-  for (const name of names.ok ? names.value : []) if (!name.startsWith('..') && !shown.has(name)) files.remove(`/${name}`);
+  for (const name of names.ok ? names.value : [])
+    if (!name.startsWith('..') && !shown.has(name)) files.remove(`/${name}`);
   if (before.ok) removeTree(volume, `/${before.value}`, clock);
   return { ok: true, value: true };
 }

@@ -43,7 +43,16 @@ export class ComputedVolume extends Volume {
     if (node === undefined) return undefined;
     const number = numberOf(folder.number, name);
     const { nowS } = this.#clock;
-    const common = { number, mode: MODES[node.type], uid: 0, gid: 0, modifiedAt: nowS, accessedAt: nowS, changedAt: nowS, links: 1 };
+    const common = {
+      number,
+      mode: MODES[node.type],
+      uid: 0,
+      gid: 0,
+      modifiedAt: nowS,
+      accessedAt: nowS,
+      changedAt: nowS,
+      links: 1,
+    };
     if (node.type === 'file') {
       return {
         ...common,
@@ -54,7 +63,8 @@ export class ComputedVolume extends Volume {
         },
       };
     }
-    if (node.type === 'link') return { ...common, type: 'link', target: node.target(user), ...(node.file && { file: node.file }) };
+    if (node.type === 'link')
+      return { ...common, type: 'link', target: node.target(user), ...(node.file && { file: node.file }) };
     const inode: Inode = { ...common, type: 'folder', entries: NO_ENTRIES, parent: folder.number };
     this.#nodes.set(inode, node);
     return inode;

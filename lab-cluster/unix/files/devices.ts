@@ -46,7 +46,10 @@ export function openDevice(device: Bytes, rng: Rng, user: FilesUser): Attempt<Op
   if (device === 'zero') return { ok: true, value: zeroDevice };
   if (device === 'full') return { ok: true, value: fullDevice };
   if (device === 'random' || device === 'urandom') return { ok: true, value: randomDevice(rng) };
-  const terminal = device === 'tty' ? [0, 1, 2].map((number) => user.descriptors.get(number)).find((file) => file?.isTerminal) : undefined;
+  const terminal =
+    device === 'tty'
+      ? [0, 1, 2].map((number) => user.descriptors.get(number)).find((file) => file?.isTerminal)
+      : undefined;
   return terminal === undefined ? { ok: false, error: 'ENXIO' } : { ok: true, value: terminal };
 }
 
@@ -75,8 +78,15 @@ function randomDevice(rng: Rng): OpenFile {
   };
 }
 
-/** These never end and never wait, so a reader must pay with CPU time. Otherwise it could keep everything else from running. */
-export function withReadingCost(device: Bytes, file: OpenFile, work: (steps: number) => Task<void> | undefined): OpenFile {
+/**
+ * These never end and never wait, so a reader must pay with CPU time. Otherwise it could keep everything else from
+ * running.
+ */
+export function withReadingCost(
+  device: Bytes,
+  file: OpenFile,
+  work: (steps: number) => Task<void> | undefined,
+): OpenFile {
   const bytesPerStep = BYTES_PER_STEP[device];
   if (bytesPerStep === undefined) return file;
   let owedSteps = 0;

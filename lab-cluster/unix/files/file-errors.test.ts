@@ -9,7 +9,10 @@ import { ProcessFiles } from './process-files.ts';
 import { Volume } from './volume.ts';
 import { filesOf } from './volume-files.ts';
 
-/** The user 1 owns /own. /other is a second volume, which is also mounted read-only at /ro, and whose file is mounted at /own/mounted. */
+/**
+ * The user 1 owns /own. /other is a second volume, which is also mounted read-only at /ro, and whose file is mounted at
+ * /own/mounted.
+ */
 function tree(uid: number, confinement?: Confinement) {
   const [volume, other] = [new Volume(), new Volume()];
   const setUp = filesOf(volume, { nowS: 1 });
@@ -29,7 +32,15 @@ function tree(uid: number, confinement?: Confinement) {
     1,
   );
   const host = { root, mounts, nowS: 2, confinement, openDevice: () => ({ ok: false, error: 'ENXIO' }) as const };
-  return new ProcessFiles(host, { pid: 1, uid, gid: uid, groups: [7], folder: '/own', umask: 0o022, descriptors: new Map() });
+  return new ProcessFiles(host, {
+    pid: 1,
+    uid,
+    gid: uid,
+    groups: [7],
+    folder: '/own',
+    umask: 0o022,
+    descriptors: new Map(),
+  });
 }
 
 const TIMES = { accessedAt: 5, modifiedAt: 6 };
@@ -69,7 +80,8 @@ const RESULTS = {
   EEXIST: 'create a, mkdir link, symlink a, mkfifo a, link a link',
   EINVAL: 'readlink a, rmdir empty/., rename full full/b',
   EISDIR: 'read full, write full, write new/, append full, unlink full, rename a empty',
-  ENOENT: 'read , open no, resolve no, mkdir no/b, unlink no, rename no b, rename a no/b, link no b, chmod no, chroot no',
+  ENOENT:
+    'read , open no, resolve no, mkdir no/b, unlink no, rename no b, rename a no/b, link no b, chmod no, chroot no',
   ENOTDIR: 'list a, read link/, rmdir a, rename empty a, chroot a, mkdir a/b',
   ENOTEMPTY: 'rmdir full, rename empty full',
   EPERM: 'chmod /secret, chgrp a 8, chgrp /secret 7, link full b, rename a /sticky/a, rename /sticky/a b, chroot full',
@@ -77,27 +89,31 @@ const RESULTS = {
   EXDEV: 'rename a /other/b, link a /other/b',
 };
 
-test.each(Object.entries(RESULTS).flatMap(([result, commands]) => commands.split(/,\s+/).map((command) => [command, result])))(
-  'for a user, "%s" gives %s',
-  (command = '', result) => {
-    expect(run(tree(1), command)).toBe(result);
-  },
-);
+test.each(
+  Object.entries(RESULTS).flatMap(([result, commands]) => commands.split(/,\s+/).map((command) => [command, result])),
+)('for a user, "%s" gives %s', (command = '', result) => {
+  expect(run(tree(1), command)).toBe(result);
+});
 
 test('root may read and write all files, but execute only programs, and remove no mount', () => {
   const files = tree(0);
-  const rights = (path: string) => (['read', 'write', 'execute'] as const).filter((right) => files.mayAccess(path, right)).join();
+  const rights = (path: string) =>
+    (['read', 'write', 'execute'] as const).filter((right) => files.mayAccess(path, right)).join();
   expect(['/secret', '/closed', '/ro/a', 'no'].map(rights)).toEqual(['read,write', 'read,write,execute', 'read', '']);
-  expect(['rmdir /other', 'rmdir /', 'chroot full', 'read /../a', 'read /secret'].map((command) => run(files, command))).toEqual([
-    ...['EBUSY', 'EBUSY', 'ok', 'ok', 'ENOENT'],
-  ]);
+  expect(
+    ['rmdir /other', 'rmdir /', 'chroot full', 'read /../a', 'read /secret'].map((command) => run(files, command)),
+  ).toEqual([...['EBUSY', 'EBUSY', 'ok', 'ok', 'ENOENT']]);
 });
 
 test('a confinement is asked about the path without links', () => {
   const asked: string[] = [];
   const files = tree(0, (operation, path) => (asked.push(`${operation} ${path}`), 'EPERM'));
-  const commands = 'read link, list ., write /new, append link, mkdir new, unlink link, rename a b, link a b, chmod link, read no';
-  expect(commands.split(', ').map((command) => run(files, command))).toEqual([...Array<string>(9).fill('EPERM'), 'ENOENT']);
+  const commands =
+    'read link, list ., write /new, append link, mkdir new, unlink link, rename a b, link a b, chmod link, read no';
+  expect(commands.split(', ').map((command) => run(files, command))).toEqual([
+    ...Array<string>(9).fill('EPERM'),
+    'ENOENT',
+  ]);
   expect(asked.join(', ')).toBe(
     'read /own/a, read /own/, write /new, write /own/a, mkdir /own/new/, unlink /own/link, rename /own/a, link /own/b, chmod /own/a',
   );
@@ -107,7 +123,13 @@ test('changes are for the target of a link, unless the caller names the link', (
   const files: Files = tree(0);
   files.changeOwner('link', { uid: 3 }, 'link');
   files.changeTimes('link', TIMES);
-  expect(valueOf(files.linkFacts('link'))).toMatchObject({ type: 'link', uid: 3, sizeBytes: 1, modifiedAt: 1, changedAt: 2 });
+  expect(valueOf(files.linkFacts('link'))).toMatchObject({
+    type: 'link',
+    uid: 3,
+    sizeBytes: 1,
+    modifiedAt: 1,
+    changedAt: 2,
+  });
   expect(valueOf(files.facts('link'))).toMatchObject({ type: 'file', uid: 1, sizeBytes: 4, ...TIMES });
   expect(valueOf(files.facts('.'))).toMatchObject({ type: 'folder', sizeBytes: 4096, links: 4 });
 });
@@ -128,9 +150,21 @@ test('a file in memory counts for the container that wrote it last, until it is 
   const memories = [new FileMemory(), new FileMemory()];
   const [first, second] = memories.map((fileMemory) => {
     const host = { root, mounts, nowS: 1, fileMemory, openDevice: () => ({ ok: false, error: 'ENXIO' }) as const };
-    return new ProcessFiles(host, { pid: 1, uid: 0, gid: 0, groups: [], folder: '/', umask: 0, descriptors: new Map() });
+    return new ProcessFiles(host, {
+      pid: 1,
+      uid: 0,
+      gid: 0,
+      groups: [],
+      folder: '/',
+      umask: 0,
+      descriptors: new Map(),
+    });
   });
-  const steps = [() => first?.writeFile('/a', '123'), () => second?.writeFile('/a', '12345'), () => first?.remove('/a')];
+  const steps = [
+    () => first?.writeFile('/a', '123'),
+    () => second?.writeFile('/a', '12345'),
+    () => first?.remove('/a'),
+  ];
   expect(steps.map((step) => (step(), memories.map(({ bytes }) => bytes).join()))).toEqual(['3,0', '0,5', '0,0']);
 });
 
@@ -144,5 +178,11 @@ test('devices give and take bytes', () => {
     }
     return all;
   });
-  expect(results).toEqual([{ ok: false, error: 'ENXIO' }, [0, false, 2], [8, false, 2], [8, false, 'ENOSPC'], [8, true, 2]]);
+  expect(results).toEqual([
+    { ok: false, error: 'ENXIO' },
+    [0, false, 2],
+    [8, false, 2],
+    [8, false, 'ENOSPC'],
+    [8, true, 2],
+  ]);
 });

@@ -62,9 +62,17 @@ export interface Files {
   link(existing: Bytes, path: Bytes): Attempt<void>;
   symbolicLink(target: Bytes, path: Bytes): Attempt<void>;
   changeMode(path: Bytes, mode: number): Attempt<void>;
-  changeOwner(path: Bytes, owner: { readonly uid?: number; readonly gid?: number }, target?: ChangeTarget): Attempt<void>;
+  changeOwner(
+    path: Bytes,
+    owner: { readonly uid?: number; readonly gid?: number },
+    target?: ChangeTarget,
+  ): Attempt<void>;
   /** Seconds since 1970. */
-  changeTimes(path: Bytes, times: { readonly accessedAt: number; readonly modifiedAt: number }, target?: ChangeTarget): Attempt<void>;
+  changeTimes(
+    path: Bytes,
+    times: { readonly accessedAt: number; readonly modifiedAt: number },
+    target?: ChangeTarget,
+  ): Attempt<void>;
   /** Whether this process may read, write or execute the file. */
   mayAccess(path: Bytes, right: 'read' | 'write' | 'execute'): boolean;
   /** For `df` and `mount`. */

@@ -18,7 +18,10 @@ test.each([
 });
 
 test('a script that deals with the failed write can still succeed', () => {
-  expect(runCommand(['sh', '-c', 'echo text > /dev/full || echo lost'])).toMatchObject({ exitCode: 0, stdout: 'lost\n' });
+  expect(runCommand(['sh', '-c', 'echo text > /dev/full || echo lost'])).toMatchObject({
+    exitCode: 0,
+    stdout: 'lost\n',
+  });
 });
 
 // The exit codes are those of Python 3.11 and Node 20.

@@ -1,4 +1,5 @@
-// What a file system stores for a file, folder, link or device. Names stand in the folders, so that a file can have several.
+// What a file system stores for a file, folder, link or device. Names stand in the folders, so that a file can have
+// several.
 import type { Bytes, OpenFile } from '../program.ts';
 import type { FileMemory } from './file-memory.ts';
 import type { Errno, FileFacts } from './files.ts';
@@ -68,7 +69,19 @@ export function copyInode(inode: Inode): Inode {
 export function factsOf(inode: Inode, device: number): FileFacts {
   const { mode, uid, gid, modifiedAt, accessedAt, changedAt, number, links } = inode;
   const type = inode.type === 'computed' ? 'file' : inode.type;
-  return { device, type, mode, uid, gid, modifiedAt, accessedAt, changedAt, inode: number, links, sizeBytes: sizeOf(inode) };
+  return {
+    device,
+    type,
+    mode,
+    uid,
+    gid,
+    modifiedAt,
+    accessedAt,
+    changedAt,
+    inode: number,
+    links,
+    sizeBytes: sizeOf(inode),
+  };
 }
 
 function sizeOf(inode: Inode): number {

@@ -40,12 +40,18 @@ const MAX_PATH = 4096;
 const MAX_NAME = 255;
 const MAX_LINKS = 40;
 
-export function createMount(options: Omit<Mount, 'covered' | 'inode' | 'device'> & Partial<Pick<Mount, 'inode' | 'device'>>): Mount {
+export function createMount(
+  options: Omit<Mount, 'covered' | 'inode' | 'device'> & Partial<Pick<Mount, 'inode' | 'device'>>,
+): Mount {
   return { device: 1, inode: options.volume.get(ROOT), ...options, covered: new Map() };
 }
 
 /** As `mount` and /proc/mounts print them. */
-export function mountOptions({ type, isReadOnly, sizeBytes }: Pick<MountFacts, 'type' | 'isReadOnly' | 'sizeBytes'>): Bytes {
+export function mountOptions({
+  type,
+  isReadOnly,
+  sizeBytes,
+}: Pick<MountFacts, 'type' | 'isReadOnly' | 'sizeBytes'>): Bytes {
   const size = type === 'tmpfs' ? `,size=${Math.ceil(sizeBytes / 1024)}k` : '';
   return `${isReadOnly ? 'ro' : 'rw'},relatime${size}`;
 }
@@ -62,7 +68,8 @@ export function walk(root: Mount, path: Bytes, user: FilesUser, follow: boolean)
   for (;;) {
     const name = names.pop();
     const here = trail.at(-1) ?? top;
-    if (name === undefined) return { folders: trail.length > 1 ? trail.slice(0, -1) : trail, name: here.name, place: here };
+    if (name === undefined)
+      return { folders: trail.length > 1 ? trail.slice(0, -1) : trail, name: here.name, place: here };
     if (here.inode.type !== 'folder') return 'ENOTDIR';
     if (!allows(here.inode, user, EXECUTE)) return 'EACCES';
     if (name === '..') {

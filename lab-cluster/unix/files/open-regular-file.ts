@@ -44,7 +44,11 @@ export class OpenRegularFile implements OpenFile {
     const at = this.#position;
     // Appending makes a rope, which V8 flattens only when something reads it.
     const before =
-      at === content.length ? content : at < content.length ? content.slice(0, at) : content + '\0'.repeat(at - content.length);
+      at === content.length
+        ? content
+        : at < content.length
+          ? content.slice(0, at)
+          : content + '\0'.repeat(at - content.length);
     const after = at + bytes.length < content.length ? content.slice(at + bytes.length) : '';
     const error = this.#volume.write(inode, before + bytes + after, this.#writer.nowS, this.#writer.fileMemory);
     // Linux appends what still fits, so a program that gets this error finds the disk full.

@@ -13,7 +13,13 @@ interface Place {
 }
 
 function createPlace(options: VolumeOptions = {}): Place {
-  const mount = createMount({ path: '/', volume: new Volume(options), isReadOnly: false, source: 'test', type: 'tmpfs' });
+  const mount = createMount({
+    path: '/',
+    volume: new Volume(options),
+    isReadOnly: false,
+    source: 'test',
+    type: 'tmpfs',
+  });
   const host = { root: mount, mounts: [mount], nowS: 1000, openDevice: () => ({ ok: false, error: 'ENXIO' }) as const };
   const common = { pid: 1, folder: '/', umask: 0o022, descriptors: new Map() };
   const root = new ProcessFiles(host, { ...common, uid: 0, gid: 0, groups: [] });
@@ -142,7 +148,10 @@ describe('a volume', () => {
 
   test('shares the space of a disk with others, and gives it back when it is discarded', () => {
     const disk = new Disk(100);
-    const [one, two] = [new Volume({ disk }), new Volume({ disk })].map((volume) => ({ volume, files: filesOf(volume, { nowS: 0 }) }));
+    const [one, two] = [new Volume({ disk }), new Volume({ disk })].map((volume) => ({
+      volume,
+      files: filesOf(volume, { nowS: 0 }),
+    }));
     expect(errorOf(one?.files.writeFile('/file', 'x'.repeat(60)) ?? NOTHING)).toBe('none');
     expect(errorOf(two?.files.writeFile('/file', 'x'.repeat(60)) ?? NOTHING)).toBe('ENOSPC');
     one?.volume.discard();
@@ -153,7 +162,8 @@ describe('a volume', () => {
   test('copies of an image share its files until they write', () => {
     const image = new Volume();
     const birth = { uid: 0, gid: 0, mode: 0o644, nowS: 0 };
-    for (let i = 0; i < 500; i++) image.create(image.folder(1), `file-${i}`, { type: 'file', content: 'x'.repeat(1000) }, birth);
+    for (let i = 0; i < 500; i++)
+      image.create(image.folder(1), `file-${i}`, { type: 'file', content: 'x'.repeat(1000) }, birth);
     image.freeze();
     const copies = Array.from({ length: 1000 }, () => new Volume({ base: image }));
     expect(copies.reduce((sum, copy) => sum + copy.ownInodes, 0)).toBe(0);

@@ -70,12 +70,16 @@ export class ProcessFiles implements Files {
     if (inode.type === 'pipe') return { ok: true, value: writes ? inode.writer : inode.reader };
     if (writes && mount.isReadOnly) return failed('EROFS');
     if (inode.type === 'folder') return { ok: true, value: FOLDER };
-    if (inode.type === 'computed') return writes ? openComputed(inode) : { ok: true, value: contentFile(inode.content) };
+    if (inode.type === 'computed')
+      return writes ? openComputed(inode) : { ok: true, value: contentFile(inode.content) };
     if (options.truncate === true && writes && inode.content !== '') {
       const error = mount.volume.write(inode, '', this.#host.nowS, this.#host.fileMemory);
       if (error !== undefined) return failed(error);
     }
-    return { ok: true, value: new OpenRegularFile(this.#host, mount.volume, inode, this.#absolute(path), options.append === true) };
+    return {
+      ok: true,
+      value: new OpenRegularFile(this.#host, mount.volume, inode, this.#absolute(path), options.append === true),
+    };
   }
 
   readFile(path: Bytes): Attempt<Bytes> {
@@ -157,7 +161,9 @@ export class ProcessFiles implements Files {
   }
 
   remove(path: Bytes): Attempt<void> {
-    return this.#removeEntry('unlink', path, (inode, isMount) => (inode.type === 'folder' ? 'EISDIR' : isMount ? 'EBUSY' : undefined));
+    return this.#removeEntry('unlink', path, (inode, isMount) =>
+      inode.type === 'folder' ? 'EISDIR' : isMount ? 'EBUSY' : undefined,
+    );
   }
 
   rename(from: Bytes, to: Bytes): Attempt<void> {
@@ -175,7 +181,8 @@ export class ProcessFiles implements Files {
     const { inode } = place;
     const old = target.place?.inode;
     if (old?.number === inode.number) return DONE;
-    if (target.folders.some((above) => above.mount === place.mount && above.inode.number === inode.number)) return failed('EINVAL');
+    if (target.folders.some((above) => above.mount === place.mount && above.inode.number === inode.number))
+      return failed('EINVAL');
     const { volume } = into.mount;
     const { nowS } = this.#host;
     if (old !== undefined) {
@@ -214,11 +221,16 @@ export class ProcessFiles implements Files {
     });
   }
 
-  changeOwner(path: Bytes, owner: { readonly uid?: number; readonly gid?: number }, target?: ChangeTarget): Attempt<void> {
+  changeOwner(
+    path: Bytes,
+    owner: { readonly uid?: number; readonly gid?: number },
+    target?: ChangeTarget,
+  ): Attempt<void> {
     return this.#change('chown', path, target !== 'link', (inode) => {
       const { uid = inode.uid, gid = inode.gid } = owner;
       const isAllowed =
-        hasPower(this.#user, 'givesFilesAway') || (this.#user.uid === inode.uid && uid === inode.uid && isInGroup(this.#user, gid));
+        hasPower(this.#user, 'givesFilesAway') ||
+        (this.#user.uid === inode.uid && uid === inode.uid && isInGroup(this.#user, gid));
       if (!isAllowed) return 'EPERM';
       inode.uid = uid;
       inode.gid = gid;
@@ -226,7 +238,11 @@ export class ProcessFiles implements Files {
     });
   }
 
-  changeTimes(path: Bytes, times: { readonly accessedAt: number; readonly modifiedAt: number }, target?: ChangeTarget): Attempt<void> {
+  changeTimes(
+    path: Bytes,
+    times: { readonly accessedAt: number; readonly modifiedAt: number },
+    target?: ChangeTarget,
+  ): Attempt<void> {
     return this.#change('write', path, target !== 'link', (inode) => {
       if (!isOwner(inode, this.#user) && !allows(inode, this.#user, WRITE)) return 'EACCES';
       inode.accessedAt = times.accessedAt;
@@ -246,9 +262,19 @@ export class ProcessFiles implements Files {
     return this.#host.mounts.map(({ device, source, path, type, isReadOnly, volume }) => {
       // Like a real disk, it shows what all its volumes use.
       const { maxBytes, usedBytes } = volume.disk ?? volume;
-      const facts = { device, source, path, type, isReadOnly, sizeBytes: maxBytes, usedBytes, ...(path === '/' && this.#host.rootDisk) };
+      const facts = {
+        device,
+        source,
+        path,
+        type,
+        isReadOnly,
+        sizeBytes: maxBytes,
+        usedBytes,
+        ...(path === '/' && this.#host.rootDisk),
+      };
       const unusedBytes = Math.max(0, facts.sizeBytes - facts.usedBytes);
-      // Simplified: a large disk shows its real numbers until half of the simulation's limit is used, and then what can still be written.
+      // Simplified: a large disk shows its real numbers until half of the simulation's limit is used, and then what can
+      // still be written.
       const isNearLimit = volume.ownBytes >= MAX_VOLUME_BYTES / 2;
       return { ...facts, freeBytes: isNearLimit ? Math.min(unusedBytes, volume.freeBytes) : unusedBytes };
     });
@@ -335,7 +361,11 @@ export class ProcessFiles implements Files {
     return { folder: { mount, name, inode }, name: found.name, place: found.place };
   }
 
-  #removeEntry(operation: FileOperation, path: Bytes, objection: (inode: Inode, isMount: boolean) => Errno | undefined): Attempt<void> {
+  #removeEntry(
+    operation: FileOperation,
+    path: Bytes,
+    objection: (inode: Inode, isMount: boolean) => Errno | undefined,
+  ): Attempt<void> {
     const found = this.#changeable(path);
     if (typeof found === 'string') return failed(found);
     const { folder, name, place } = found;
@@ -347,7 +377,12 @@ export class ProcessFiles implements Files {
     return DONE;
   }
 
-  #change(operation: FileOperation, path: Bytes, follow: boolean, act: (inode: Inode) => Errno | undefined): Attempt<void> {
+  #change(
+    operation: FileOperation,
+    path: Bytes,
+    follow: boolean,
+    act: (inode: Inode) => Errno | undefined,
+  ): Attempt<void> {
     const place = this.#place(path, follow);
     if (typeof place === 'string') return failed(place);
     const refusal = place.mount.isReadOnly ? 'EROFS' : this.#refusal(operation, path);

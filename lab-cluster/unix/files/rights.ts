@@ -30,9 +30,13 @@ export function hasPower({ uid, rootPowers = ALL_POWERS }: FileRights, power: ke
 export const SET_GROUP = 0o2000;
 const STICKY = 0o1000;
 
-/** `wanted`: a sum of READ, WRITE and EXECUTE. Root may do everything, but can execute only files that some user may execute. */
+/**
+ * `wanted`: a sum of READ, WRITE and EXECUTE. Root may do everything, but can execute only files that some user may
+ * execute.
+ */
 export function allows(inode: Inode, user: FileRights, wanted: number): boolean {
-  if (hasPower(user, 'ignoresModes')) return (wanted & EXECUTE) === 0 || inode.type === 'folder' || (inode.mode & 0o111) !== 0;
+  if (hasPower(user, 'ignoresModes'))
+    return (wanted & EXECUTE) === 0 || inode.type === 'folder' || (inode.mode & 0o111) !== 0;
   const shift = inode.uid === user.uid ? 6 : isInGroup(user, inode.gid) ? 3 : 0;
   return ((inode.mode >> shift) & wanted) === wanted;
 }

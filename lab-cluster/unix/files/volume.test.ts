@@ -7,7 +7,9 @@ import { createMount } from './mounts.ts';
 import { ProcessFiles } from './process-files.ts';
 import { ROOT, Volume } from './volume.ts';
 
-const path = fc.array(fc.constantFrom('a', 'b', 'c', '..', '.'), { minLength: 1, maxLength: 4 }).map((names) => `/${names.join('/')}`);
+const path = fc
+  .array(fc.constantFrom('a', 'b', 'c', '..', '.'), { minLength: 1, maxLength: 4 })
+  .map((names) => `/${names.join('/')}`);
 const content = fc.nat(50).map((length) => 'x'.repeat(length));
 
 type Operation = (files: Files) => unknown;
@@ -66,7 +68,15 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
 function filesOn(volume: Volume): Files {
   const root = createMount({ path: '/', volume, isReadOnly: false, source: 'test', type: 'test' });
   const host = { root, mounts: [root], nowS: 0, openDevice: () => ({ ok: false, error: 'ENXIO' }) as const };
-  return new ProcessFiles(host, { pid: 1, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });
+  return new ProcessFiles(host, {
+    pid: 1,
+    uid: 0,
+    gid: 0,
+    groups: [],
+    folder: '/',
+    umask: 0o022,
+    descriptors: new Map(),
+  });
 }
 
 /** All inodes that have a name, with the number of their names. */
@@ -85,12 +95,18 @@ function check(volume: Volume): void {
   expect(volume.files).toBe(names.size);
   for (const [inode, count] of names) {
     if (inode.type !== 'folder') expect(inode.links).toBe(count);
-    else expect(inode.links).toBe(2 + [...inode.entries.values()].filter((number) => volume.get(number).type === 'folder').length);
+    else
+      expect(inode.links).toBe(
+        2 + [...inode.entries.values()].filter((number) => volume.get(number).type === 'folder').length,
+      );
   }
 }
 
 function bytesOf(volume: Volume): number {
-  return [...reachable(volume).keys()].reduce((sum, inode) => sum + (inode.type === 'file' ? inode.content.length : 0), 0);
+  return [...reachable(volume).keys()].reduce(
+    (sum, inode) => sum + (inode.type === 'file' ? inode.content.length : 0),
+    0,
+  );
 }
 
 test('whatever happens to files, the counters of names, files and bytes are those of the files that exist', async () => {
@@ -111,13 +127,17 @@ test('whatever happens in a copy of an image, the image and other copies stay th
       const image = new Volume();
       for (const act of before) act(filesOn(image));
       image.freeze();
-      const picture = JSON.stringify([...reachable(image).keys()], (_, value: unknown) => (value instanceof Map ? [...value] : value));
+      const picture = JSON.stringify([...reachable(image).keys()], (_, value: unknown) =>
+        value instanceof Map ? [...value] : value,
+      );
       const copy = new Volume({ base: image });
       for (const act of after) act(filesOn(copy));
       check(copy);
-      expect(JSON.stringify([...reachable(image).keys()], (_, value: unknown) => (value instanceof Map ? [...value] : value))).toBe(
-        picture,
-      );
+      expect(
+        JSON.stringify([...reachable(image).keys()], (_, value: unknown) =>
+          value instanceof Map ? [...value] : value,
+        ),
+      ).toBe(picture);
     }),
     { numRuns: 500, seed: 1 },
   );

@@ -1,4 +1,5 @@
-// A file system in memory: an image layer, a container's writable layer, an emptyDir. It checks limits, but no permissions.
+// A file system in memory: an image layer, a container's writable layer, an emptyDir. It checks limits, but no
+// permissions.
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { Disk } from './disk.ts';
@@ -8,7 +9,10 @@ import type { FilesUser } from './files-user.ts';
 import { copyInode, type FileInode, type FolderInode, type Inode } from './inode.ts';
 
 export interface VolumeOptions {
-  /** A frozen volume whose content this one begins with. An inode is copied when it first changes, so a copy costs next to nothing. */
+  /**
+   * A frozen volume whose content this one begins with. An inode is copied when it first changes, so a copy costs next
+   * to nothing.
+   */
   readonly base?: Volume;
   readonly maxBytes?: number;
   readonly maxFiles?: number;
@@ -50,7 +54,10 @@ export class Volume {
   /** Inodes that this volume does not share with its base. */
   readonly #own = new Map<number, Inode>();
   #nextNumber: number;
-  /** What the files take that this volume does not share. Like overlayfs, it copies a whole file when something in it changes. */
+  /**
+   * What the files take that this volume does not share. Like overlayfs, it copies a whole file when something in it
+   * changes.
+   */
   ownBytes = 0;
   #files: number;
   #isFrozen = false;
@@ -210,8 +217,8 @@ export class Volume {
   }
 
   /**
-   * Replaces the content of a file. Simplified: in memory, all of it counts for the container that wrote last. Linux counts each page for
-   * the first writer, and for the pod when that container has ended.
+   * Replaces the content of a file. Simplified: in memory, all of it counts for the container that wrote last. Linux
+   * counts each page for the first writer, and for the pod when that container has ended.
    */
   write(file: FileInode, content: Bytes, nowS: number, memory?: FileMemory): Errno | undefined {
     if (content.length > MAX_FILE_BYTES) return 'EFBIG';
@@ -243,7 +250,17 @@ export class Volume {
   #makeRoot(): void {
     const number = this.#nextNumber++;
     const times = { modifiedAt: 0, accessedAt: 0, changedAt: 0 };
-    this.#own.set(number, { type: 'folder', number, mode: 0o755, uid: 0, gid: 0, ...times, links: 2, entries: new Map(), parent: number });
+    this.#own.set(number, {
+      type: 'folder',
+      number,
+      mode: 0o755,
+      uid: 0,
+      gid: 0,
+      ...times,
+      links: 2,
+      entries: new Map(),
+      parent: number,
+    });
     this.#files++;
   }
 }

@@ -11,7 +11,10 @@ function read(received: string, later: string, maxBytes?: number): object {
 }
 
 test('reads to the end of the body, and keeps the next message', () => {
-  expect(read('3\r\nab', 'c\r\n1\r\nd\r\n0\r\n\r\nHTTP')).toEqual({ result: { body: 'abcd', isComplete: true }, left: 'HTTP' });
+  expect(read('3\r\nab', 'c\r\n1\r\nd\r\n0\r\n\r\nHTTP')).toEqual({
+    result: { body: 'abcd', isComplete: true },
+    left: 'HTTP',
+  });
 });
 
 test('returns all content that arrived before the connection ended', () => {

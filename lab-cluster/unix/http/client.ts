@@ -48,7 +48,9 @@ export function* exchange(connection: Connection, request: ClientRequest, maxByt
     if (status === 100) continue;
     const hasBody = request.method !== 'HEAD' && status !== 204 && status !== 304;
     const { headers } = head;
-    const { body, isComplete } = hasBody ? yield* reader.body(headers, { isResponse: true, maxBytes }) : { body: '', isComplete: true };
+    const { body, isComplete } = hasBody
+      ? yield* reader.body(headers, { isResponse: true, maxBytes })
+      : { body: '', isComplete: true };
     return { ok: true, response: { version, status, reason, headers, head: head.text, body, isComplete } };
   }
 }

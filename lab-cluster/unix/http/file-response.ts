@@ -11,7 +11,12 @@ export interface FileOptions {
   readonly entityTag?: (modifiedAt: number, sizeBytes: number) => Bytes;
 }
 
-export function fileResponse(files: Files, path: Bytes, { headers }: HttpRequest, options: FileOptions = {}): Attempt<HttpResponse> {
+export function fileResponse(
+  files: Files,
+  path: Bytes,
+  { headers }: HttpRequest,
+  options: FileOptions = {},
+): Attempt<HttpResponse> {
   const facts = files.facts(path);
   if (!facts.ok) return facts;
   if (facts.value.type === 'folder') return { ok: false, error: 'EISDIR' };
@@ -20,13 +25,18 @@ export function fileResponse(files: Files, path: Bytes, { headers }: HttpRequest
   const body = content.value;
   const modifiedAt = Math.floor(facts.value.modifiedAt);
   const tag = (options.entityTag ?? entityTag)(modifiedAt, body.length);
-  const unchanged = headerOf(headers, 'if-none-match') === tag || headerOf(headers, 'if-modified-since') === httpDate(modifiedAt);
+  const unchanged =
+    headerOf(headers, 'if-none-match') === tag || headerOf(headers, 'if-modified-since') === httpDate(modifiedAt);
   const always = [
     ['Last-Modified', httpDate(modifiedAt)],
     ['ETag', tag],
   ] as const;
   if (unchanged) return { ok: true, value: { status: 304, headers: always } };
-  const own = [['Content-Type', contentType(path, options.defaultType)], ...always, ['Accept-Ranges', 'bytes']] as const;
+  const own = [
+    ['Content-Type', contentType(path, options.defaultType)],
+    ...always,
+    ['Accept-Ranges', 'bytes'],
+  ] as const;
   return { ok: true, value: partOf(body, headerOf(headers, 'range')) ?? { status: 200, headers: own, body } };
 
   function partOf(all: Bytes, range: Bytes | undefined): HttpResponse | undefined {

@@ -1,5 +1,6 @@
 // The gRPC method grpc.health.v1.Health/Check: the call of a client and the answers of a server.
-// Simplified: HTTP/2 is only its beginning, the first bytes of both sides. After that, the call travels as a message of HTTP/1.1.
+// Simplified: HTTP/2 is only its beginning, the first bytes of both sides. After that, the call travels as a message of
+// HTTP/1.1.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import type { Bytes } from '../open-file.ts';
@@ -17,14 +18,16 @@ const CHECK = '/grpc.health.v1.Health/Check';
 const CODES = { OK: 0, NotFound: 5, Unimplemented: 12, Unavailable: 14 } as const;
 type FailureCode = Exclude<keyof typeof CODES, 'OK'>;
 
-export type HealthReply = { readonly code: 'OK'; readonly status: Bytes } | { readonly code: FailureCode; readonly message: Bytes };
+export type HealthReply =
+  { readonly code: 'OK'; readonly status: Bytes } | { readonly code: FailureCode; readonly message: Bytes };
 
 /** Returns the health of a service. The empty name means the whole server. */
 export type HealthCheck = (service: Bytes) => HealthReply;
 
 /** Knows the given services, which are all healthy. Models the health server of Go's gRPC library. */
 export function healthyServices(...services: readonly Bytes[]): HealthCheck {
-  return (service) => (services.includes(service) ? { code: 'OK', status: 'SERVING' } : { code: 'NotFound', message: 'unknown service' });
+  return (service) =>
+    services.includes(service) ? { code: 'OK', status: 'SERVING' } : { code: 'NotFound', message: 'unknown service' };
 }
 
 /** False: the server does not speak HTTP/2. */
@@ -65,7 +68,10 @@ function* answerCalls(connection: Connection, reader: MessageReader, check: Heal
     const { body: service } = yield* reader.body(head.headers, { isResponse: false });
     const reply = check(service);
     const body = reply.code === 'OK' ? reply.status : reply.message;
-    const headers = [['grpc-status', String(CODES[reply.code])] as const, ['Content-Length', String(body.length)] as const];
+    const headers = [
+      ['grpc-status', String(CODES[reply.code])] as const,
+      ['Content-Length', String(body.length)] as const,
+    ];
     if (!(yield* connection.write(formatHead('HTTP/2.0 200 OK', headers) + body)).ok) return;
   }
 }

@@ -61,10 +61,20 @@ describe('a URL', () => {
   });
 
   test('has a path that cannot leave its root, and encoded values', () => {
-    expect(['/a//./b', '/a/b/..', '/a/.', '/a/../b/', '/a/../..'].map(normalPath)).toEqual(['/a/b', '/a/', '/a/', '/b/', undefined]);
+    expect(['/a//./b', '/a/b/..', '/a/.', '/a/../b/', '/a/../..'].map(normalPath)).toEqual([
+      '/a/b',
+      '/a/',
+      '/a/',
+      '/b/',
+      undefined,
+    ]);
     expect(encodePath('/a b\t?\xe4~')).toBe('/a%20b%09%3F%E4~');
     expect(Object.fromEntries(formValues('a+b=%3D=c&&d'))).toEqual({ 'a b': '==c', d: '' });
-    expect(['a.b.PNG', 'a.css/b', 'a.constructor'].map((name) => contentType(name, '?'))).toEqual(['image/png', '?', '?']);
+    expect(['a.b.PNG', 'a.css/b', 'a.constructor'].map((name) => contentType(name, '?'))).toEqual([
+      'image/png',
+      '?',
+      '?',
+    ]);
   });
 });
 
@@ -107,7 +117,11 @@ describe('a server', () => {
   function serve(parts: readonly string[], server: Partial<HttpServer> = {}): string {
     const connection = scripted(...parts);
     const handle: HttpServer['handle'] = function* ({ path, query, body, port }) {
-      return path === '/close' ? undefined : path === '/none' ? { status: 204 } : { status: 200, body: `${path},${query},${body},${port}` };
+      return path === '/close'
+        ? undefined
+        : path === '/none'
+          ? { status: 204 }
+          : { status: 200, body: `${path},${query},${body},${port}` };
     };
     inProcess((process) => serveHttp(process, connection, { handle, ...server }));
     return connection.sent.replace(/Date: .*\r\n/g, '').replaceAll('\r\n', '|');
@@ -128,9 +142,24 @@ describe('a server', () => {
     ['two requests', [NONE + NONE], {}, `${EMPTY}|${EMPTY}|`],
     ['a last request', [message('GET /none HTTP/1.1', 'Connection: Close'), NONE], {}, `${EMPTY}Connection: close||`],
     ['HTTP/1.0', [message('GET /none HTTP/1.0'), NONE], {}, `${EMPTY}Connection: close||`],
-    ['keep-alive', [message('GET /none HTTP/1.0', 'Connection: keep-alive')], { namesKeepAlive: true }, `${EMPTY}Connection: keep-alive||`],
-    ['two requests as HTTP/1.0', [NONE, NONE], { version: '1.0', reasons: { 204: 'Own' } }, 'HTTP/1.0 204 Own|Connection: close||'],
-    ['in its order', [NONE], { headers: ['A', 'B', 'C'].map((name) => [name, '1']), headerOrder: ['c', 'b'] }, `${EMPTY}C: 1|B: 1|A: 1||`],
+    [
+      'keep-alive',
+      [message('GET /none HTTP/1.0', 'Connection: keep-alive')],
+      { namesKeepAlive: true },
+      `${EMPTY}Connection: keep-alive||`,
+    ],
+    [
+      'two requests as HTTP/1.0',
+      [NONE, NONE],
+      { version: '1.0', reasons: { 204: 'Own' } },
+      'HTTP/1.0 204 Own|Connection: close||',
+    ],
+    [
+      'in its order',
+      [NONE],
+      { headers: ['A', 'B', 'C'].map((name) => [name, '1']), headerOrder: ['c', 'b'] },
+      `${EMPTY}C: 1|B: 1|A: 1||`,
+    ],
     ['nothing if its handler does not', [message('GET /close HTTP/1.1'), NONE], {}, ''],
     ['other bytes', ['\x01', NONE], {}, `${BAD} 16|Connection: close||400 Bad Request\n`],
     ['HTTP/2', [message('PRI * HTTP/2.0')], {}, `${BAD} 16|Connection: close||400 Bad Request\n`],
@@ -138,7 +167,12 @@ describe('a server', () => {
     ['plain text on a port for TLS', [NONE, NONE], { tlsPorts: [80] }, PLAIN_TO_TLS],
     ['TLS', [TLS_HELLO.client + NONE], { acceptsTls: true }, `${TLS_HELLO.server}${EMPTY}|`],
     ['plain text if TLS is optional', [NONE], { acceptsTls: true }, `${EMPTY}|`],
-    ['TLS on a plain port', [TLS_HELLO.client], { acceptsTls: true, plainPorts: [80] }, `${BAD} 16|Connection: close||400 Bad Request\n`],
+    [
+      'TLS on a plain port',
+      [TLS_HELLO.client],
+      { acceptsTls: true, plainPorts: [80] },
+      `${BAD} 16|Connection: close||400 Bad Request\n`,
+    ],
   ])('answers %s', (_, parts, server, responses) => {
     expect(serve(parts, server)).toBe(responses);
   });
@@ -157,9 +191,22 @@ test.each<[Headers, number, string?, string?]>([
 ])('a file that is requested with %j has the status %d', (headers, status, body, range = undefined) => {
   const files = filesOf(new Volume(), { nowS: 16.5 });
   files.writeFile('/a', '0123');
-  const found = fileResponse(files, '/a', { method: 'GET', target: '', path: '', query: '', headers, body: '', client: '', port: 80 });
+  const found = fileResponse(files, '/a', {
+    method: 'GET',
+    target: '',
+    path: '',
+    query: '',
+    headers,
+    body: '',
+    client: '',
+    port: 80,
+  });
   const response = valueOf(found);
-  expect([response.status, response.body ?? '', new Map(response.headers).get('Content-Range')]).toEqual([status, body, range]);
+  expect([response.status, response.body ?? '', new Map(response.headers).get('Content-Range')]).toEqual([
+    status,
+    body,
+    range,
+  ]);
 });
 
 describe('a probe', () => {
@@ -171,12 +218,21 @@ describe('a probe', () => {
       return value === undefined ? { ok: false, error: 'ECONNREFUSED' } : { ok: true, value };
     };
     const result = resultOf(
-      probeHttp(connect, { scheme: 'http', host: 'pod', port: 80, path: 'a', userAgent: 'kube-probe/1.34', headers: [], ...options }),
+      probeHttp(connect, {
+        scheme: 'http',
+        host: 'pod',
+        port: 80,
+        path: 'a',
+        userAgent: 'kube-probe/1.34',
+        headers: [],
+        ...options,
+      }),
     );
     expect(connections.filter(({ isClosed }) => !isClosed)).toEqual([]);
     return { ...result, sent: connections.at(-1)?.sent, tcp: resultOf(probeTcp(connect, 'pod', 80)) };
   }
-  const status = (code: number, location?: string): string => message(`HTTP/1.1 ${code} X`, ...(location ? [`Location: ${location}`] : []));
+  const status = (code: number, location?: string): string =>
+    message(`HTTP/1.1 ${code} X`, ...(location ? [`Location: ${location}`] : []));
   const redirects = (count: number): string[] => Array.from({ length: count }, () => status(302, '/b'));
   const GET = 'Get "http://pod:80/a":';
 
@@ -186,13 +242,23 @@ describe('a probe', () => {
     ['399', [status(399, '/b')], true, 'HTTP 399'],
     ['400', [status(400)], false, 'HTTP probe failed with statuscode: 400'],
     ['304 with a location', [status(304, '/b')], true, 'HTTP 304'],
-    ['redirects to an error', [status(301, '/b'), status(308, 'c'), status(500)], false, 'HTTP probe failed with statuscode: 500'],
+    [
+      'redirects to an error',
+      [status(301, '/b'), status(308, 'c'), status(500)],
+      false,
+      'HTTP probe failed with statuscode: 500',
+    ],
     ['a redirect to another host', [status(302, '//other')], true, 'Probe terminated redirects, Response body: '],
     ['nine redirects', [...redirects(9), status(200)], true, 'HTTP 200'],
     ['endless redirects', redirects(11), false, 'Get "http://pod/b": stopped after 10 redirects'],
     ['no connection', [], false, `${GET} dial tcp pod:80: connect: connection refused`],
     ['no answer', [''], false, `${GET} EOF`],
-    ['another protocol', ['SSH'], false, `${GET} net/http: HTTP/1.x transport connection broken: malformed HTTP response "SSH"`],
+    [
+      'another protocol',
+      ['SSH'],
+      false,
+      `${GET} net/http: HTTP/1.x transport connection broken: malformed HTTP response "SSH"`,
+    ],
   ])('that gets %s', (_, answers, success, output) => {
     expect(probe(answers)).toMatchObject({ success, output });
   });
@@ -207,10 +273,9 @@ describe('a probe', () => {
   });
 
   test('for HTTPS needs a server with TLS', () => {
-    expect([`${TLS_HELLO.server}|${status(200)}`, status(400)].map((answer) => probe([answer], { scheme: 'https' }).output)).toEqual([
-      'HTTP 200',
-      'Get "https://pod:80/a": http: server gave HTTP response to HTTPS client',
-    ]);
+    expect(
+      [`${TLS_HELLO.server}|${status(200)}`, status(400)].map((answer) => probe([answer], { scheme: 'https' }).output),
+    ).toEqual(['HTTP 200', 'Get "https://pod:80/a": http: server gave HTTP response to HTTPS client']);
   });
 
   test('for TCP needs only a connection, which it closes', () => {
@@ -218,7 +283,10 @@ describe('a probe', () => {
     const connect: Parameters<typeof probeTcp>[0] = function* () {
       return { ok: true, value: connection };
     };
-    expect([resultOf(probeTcp(connect, 'pod', 80)), connection.isClosed]).toEqual([{ success: true, output: '' }, true]);
+    expect([resultOf(probeTcp(connect, 'pod', 80)), connection.isClosed]).toEqual([
+      { success: true, output: '' },
+      true,
+    ]);
     expect(probe([]).tcp).toEqual({ success: false, output: 'dial tcp pod:80: connect: connection refused' });
   });
 });

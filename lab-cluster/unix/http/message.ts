@@ -34,7 +34,10 @@ export class MessageReader {
     this.#received = received;
   }
 
-  /** `start`: how the message must begin. Undefined: the connection ended, or what arrived is not HTTP. `received` then has what arrived. */
+  /**
+   * `start`: how the message must begin. Undefined: the connection ended, or what arrived is not HTTP. `received` then
+   * has what arrived.
+   */
   *head(start = ''): Task<Head | undefined> {
     for (;;) {
       const text = this.#received.replace(/^(?:\r?\n)+/, '');
@@ -46,7 +49,8 @@ export class MessageReader {
         return { startLine, headers: lines.map(parseHeader), text: text.slice(0, length) };
       }
       const isOther = text.slice(0, start.length) !== start.slice(0, text.length);
-      if (isOther || text.length > MAX_HEAD_BYTES || /^[^A-Za-z]/.test(text) || !(yield* this.#receive())) return undefined;
+      if (isOther || text.length > MAX_HEAD_BYTES || /^[^A-Za-z]/.test(text) || !(yield* this.#receive()))
+        return undefined;
     }
   }
 

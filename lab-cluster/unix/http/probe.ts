@@ -51,7 +51,11 @@ export function* probeHttp(connect: Connect, probe: HttpProbe): Task<ProbeResult
       const next = resolveLocation(url, location);
       // A redirect to another host is not followed, and counts as success with a warning.
       if (parseUrl(next)?.host !== host.toLowerCase())
-        return { success: true, isWarning: true, output: `Probe terminated redirects, Response body: ${body.slice(0, MAX_BODY_BYTES)}` };
+        return {
+          success: true,
+          isWarning: true,
+          output: `Probe terminated redirects, Response body: ${body.slice(0, MAX_BODY_BYTES)}`,
+        };
       if (redirects >= MAX_REDIRECTS) return { success: false, output: `Get "${next}": stopped after 10 redirects` };
       text = next;
       continue;
@@ -83,7 +87,10 @@ function* ask(
     ['Accept', '*/*'],
     ['Connection', 'close'],
   ] as const;
-  const all = [...defaults.filter(([name]) => !given(name.toLowerCase())), ...headers.filter(([, value]) => value !== '')];
+  const all = [
+    ...defaults.filter(([name]) => !given(name.toLowerCase())),
+    ...headers.filter(([, value]) => value !== ''),
+  ];
   const reply = yield* exchange(connection, { method: 'GET', target: url.target, headers: all });
   connection.close();
   if (!reply.ok)
@@ -92,5 +99,9 @@ function* ask(
         ? 'EOF'
         : `net/http: HTTP/1.x transport connection broken: malformed HTTP response ${JSON.stringify(reply.received.slice(0, 40))}`,
     );
-  return { status: reply.response.status, location: headerOf(reply.response.headers, 'location'), body: reply.response.body };
+  return {
+    status: reply.response.status,
+    location: headerOf(reply.response.headers, 'location'),
+    body: reply.response.body,
+  };
 }

@@ -1,4 +1,5 @@
-// An HTTP/1.1 server on a connection: reads requests, asks a handler for the answers, and keeps the connection open between them.
+// An HTTP/1.1 server on a connection: reads requests, asks a handler for the answers, and keeps the connection open
+// between them.
 import type { Task } from '../../base/sim/sim.ts';
 import type { CarriedRequest, Connection, RefusingSetting, ServerFault } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';
@@ -60,8 +61,9 @@ export interface HttpServer extends TlsServer {
 }
 
 /**
- * Simplified: a busy loop starts programs ten times more slowly than a real one (`unix/system/cpu.ts`), and so sends a tenth of the
- * requests. A connection of wget or curl therefore counts like ten, which gives the server its real share of the loop's CPU time.
+ * Simplified: a busy loop starts programs ten times more slowly than a real one (`unix/system/cpu.ts`), and so sends a
+ * tenth of the requests. A connection of wget or curl therefore counts like ten, which gives the server its real share
+ * of the loop's CPU time.
  */
 const LOOP_CLIENTS = { userAgent: /^(?:Wget|curl)\b/, cpuUs: 1000 };
 
@@ -86,11 +88,14 @@ export function* serveHttp(worker: Process, connection: Connection, server: Http
     const request = { ...parseRequest(head, body, connection, port), serverName: hello.serverName };
     yield* worker.work(20 + (body.length >> 10));
     const response = hello.isRefused ? plainToHttpsPort : yield* server.handle(request, worker);
-    if (LOOP_CLIENTS.userAgent.test(headerOf(head.headers, 'user-agent') ?? '')) worker.countAtLeast(LOOP_CLIENTS.cpuUs);
+    if (LOOP_CLIENTS.userAgent.test(headerOf(head.headers, 'user-agent') ?? ''))
+      worker.countAtLeast(LOOP_CLIENTS.cpuUs);
     if (response === undefined) return;
     reportFault(request, response);
     const keepsOpen = version === '1.1' && !hello.isRefused && wantsMore(head);
-    const sent = yield* connection.write(toBytes(worker, server, response, { keepsOpen, hasBody: request.method !== 'HEAD' }));
+    const sent = yield* connection.write(
+      toBytes(worker, server, response, { keepsOpen, hasBody: request.method !== 'HEAD' }),
+    );
     if (!sent.ok || !keepsOpen) return;
   }
 }
@@ -101,7 +106,11 @@ function reportFault({ carried, path }: HttpRequest, { status, fault }: HttpResp
 }
 
 function tlsUse({ tlsPorts, acceptsTls, plainPorts = [] }: HttpServer, port: number): TlsUse {
-  return tlsPorts?.includes(port) === true ? 'required' : acceptsTls === true && !plainPorts.includes(port) ? 'optional' : 'none';
+  return tlsPorts?.includes(port) === true
+    ? 'required'
+    : acceptsTls === true && !plainPorts.includes(port)
+      ? 'optional'
+      : 'none';
 }
 
 export function textResponse(body: Bytes, status = 200, type: Bytes = 'text/plain; charset=utf-8'): HttpResponse {
@@ -152,10 +161,25 @@ function wantsMore({ startLine, headers }: Head): boolean {
   return startLine.endsWith('/1.0') ? connection === 'keep-alive' : connection !== 'close';
 }
 
-function parseRequest({ startLine, headers }: Head, body: Bytes, { remote: client, carries }: Connection, port: number): HttpRequest {
+function parseRequest(
+  { startLine, headers }: Head,
+  body: Bytes,
+  { remote: client, carries }: Connection,
+  port: number,
+): HttpRequest {
   const [method = '', target = '/'] = startLine.split(' ');
   const [path = '', ...query] = target.replace(/^https?:\/\/[^/]*/, '').split('?');
-  return { method, target, path: decodePath(path), query: query.join('?'), headers, body, client, port, carried: carries };
+  return {
+    method,
+    target,
+    path: decodePath(path),
+    query: query.join('?'),
+    headers,
+    body,
+    client,
+    port,
+    carried: carries,
+  };
 }
 
 function toBytes(
@@ -170,11 +194,16 @@ function toBytes(
     ...(server.headers ?? []),
     ['Date', httpDate(clock.calendar.dateUs(clock.nowUs) / 1_000_000)] as const,
     ...headers,
-    ...(given('content-length') || status === 204 || status === 304 ? [] : [['Content-Length', String(body.length)] as const]),
+    ...(given('content-length') || status === 204 || status === 304
+      ? []
+      : [['Content-Length', String(body.length)] as const]),
     ...(given('connection') || (keepsOpen && server.namesKeepAlive !== true)
       ? []
       : [['Connection', keepsOpen ? 'keep-alive' : 'close'] as const]),
   ];
   const reason = server.reasons?.[status] ?? reasonOf(status);
-  return formatHead(`HTTP/${server.version ?? '1.1'} ${status} ${reason}`, inOrder(all, server.headerOrder)) + (hasBody ? body : '');
+  return (
+    formatHead(`HTTP/${server.version ?? '1.1'} ${status} ${reason}`, inOrder(all, server.headerOrder)) +
+    (hasBody ? body : '')
+  );
 }

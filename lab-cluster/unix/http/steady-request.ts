@@ -1,4 +1,5 @@
-// One request of steady traffic, on a connection of its own. The sender in a pod and the client outside the cluster share it.
+// One request of steady traffic, on a connection of its own. The sender in a pod and the client outside the cluster
+// share it.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../network.ts';
 import { askForCertificate } from '../sockets/tls.ts';
@@ -22,7 +23,8 @@ export function steadyUrlText({ scheme, host, port, path }: SteadyUrl): string {
 }
 
 export function parseSteadyUrl(text: string): SteadyUrl | undefined {
-  const [, written, host, given, path = '/'] = /^(https?|tcp):\/\/([\w.-]+)(?::(\d{1,5}))?(\/[!-~]*)?$/.exec(text) ?? [];
+  const [, written, host, given, path = '/'] =
+    /^(https?|tcp):\/\/([\w.-]+)(?::(\d{1,5}))?(\/[!-~]*)?$/.exec(text) ?? [];
   if (host === undefined) return undefined;
   const scheme = written as SteadyUrl['scheme'];
   const port = Number(given ?? USUAL_PORTS[scheme]);

@@ -15,7 +15,10 @@ export interface Url {
 
 /** Undefined: the text has no host, or its port is not a number. */
 export function parseUrl(text: Bytes): Url | undefined {
-  const match = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):\/\/)?(?:([^/?#@]*)@)?(\[[^\]]*\]|[^/?#:]*)(?::(\d*))?([/?][^#]*)?(?:#.*)?$/s.exec(text);
+  const match =
+    /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):\/\/)?(?:([^/?#@]*)@)?(\[[^\]]*\]|[^/?#:]*)(?::(\d*))?([/?][^#]*)?(?:#.*)?$/s.exec(
+      text,
+    );
   const [, scheme = 'http', user = '', host = '', port = '', target = '/'] = match ?? [];
   if (host === '' || Number(port) > 65_535) return undefined;
   const lower = scheme.toLowerCase();

@@ -25,9 +25,11 @@ export function* assignTo(realm: Realm, target: Expression, value: Value, scope:
     const given = value === undefined ? yield* evaluate(realm, target.value, scope) : value;
     return yield* assignTo(realm, target.target, given, scope, options);
   }
-  if (target.kind === 'array') return yield* declareTargets(realm, target.items, yield* itemsOf(realm, value), scope, options);
+  if (target.kind === 'array')
+    return yield* declareTargets(realm, target.items, yield* itemsOf(realm, value), scope, options);
   if (target.kind !== 'object') return;
-  if (value === undefined || value === null) throw realm.error('TypeError', `Cannot destructure '${value}' as it is ${value}.`);
+  if (value === undefined || value === null)
+    throw realm.error('TypeError', `Cannot destructure '${value}' as it is ${value}.`);
   const taken = new Set<string>();
   for (const { kind, key: node, value: part } of target.properties) {
     if (part === undefined) continue;
@@ -57,7 +59,8 @@ export function* declareTargets(
   options: Options,
 ): Task<void> {
   for (const [index, target] of targets.entries()) {
-    if (target.kind === 'spread') yield* assignTo(realm, target.value, realm.array(values.slice(index)), scope, options);
+    if (target.kind === 'spread')
+      yield* assignTo(realm, target.value, realm.array(values.slice(index)), scope, options);
     else if (target.kind !== 'hole') yield* assignTo(realm, target, values[index], scope, options);
   }
 }

@@ -136,7 +136,8 @@ function* evaluateAssignment(realm: Realm, node: Of<'assign'>, scope: Scope): Ta
   const { operator, target, value: right } = node;
   if (operator === '') {
     const value = yield* evaluate(realm, right, scope);
-    if (value instanceof JsFunction && value.name === '' && target.kind === 'name') Object.assign(value, { name: target.name });
+    if (value instanceof JsFunction && value.name === '' && target.kind === 'name')
+      Object.assign(value, { name: target.name });
     yield* assignTo(realm, target, value, scope, { evaluate });
     return value;
   }
@@ -175,16 +176,20 @@ function describe(node: Expression): string {
   if (node.kind === 'name') return node.name;
   if (node.kind === 'this') return 'this';
   if (node.kind !== 'member') return '(intermediate value)';
-  return node.key.kind === 'literal' ? `${describe(node.object)}.${String(node.key.value)}` : `${describe(node.object)}[...]`;
+  return node.key.kind === 'literal'
+    ? `${describe(node.object)}.${String(node.key.value)}`
+    : `${describe(node.object)}[...]`;
 }
 
 function thisOf(scope: Scope): Value {
-  for (let from: Scope | undefined = scope; from !== undefined; from = from.parent) if (from.self !== undefined) return from.self.value;
+  for (let from: Scope | undefined = scope; from !== undefined; from = from.parent)
+    if (from.self !== undefined) return from.self.value;
   return undefined;
 }
 
 function homeOf(scope: Scope): JsObject | undefined {
-  for (let from: Scope | undefined = scope; from !== undefined; from = from.parent) if (from.home !== undefined) return from.home;
+  for (let from: Scope | undefined = scope; from !== undefined; from = from.parent)
+    if (from.home !== undefined) return from.home;
   return undefined;
 }
 
@@ -211,7 +216,8 @@ function constructorOf(value: Value): JsFunction | undefined {
 export function makeFunction(realm: Realm, syntax: FunctionSyntax, scope: Scope, home?: JsObject): JsFunction {
   const run = function* (self: Value, given: readonly Value[]): Task<Value> {
     const inner = new Scope(scope, syntax.kind === 'arrow' ? {} : { self: { value: self }, home });
-    if (syntax.kind !== 'arrow') inner.variables.set('arguments', { value: realm.array([...given]), isConstant: false, isReady: true });
+    if (syntax.kind !== 'arrow')
+      inner.variables.set('arguments', { value: realm.array([...given]), isConstant: false, isReady: true });
     yield* declareTargets(realm, syntax.parameters, given, inner, { evaluate, declares: 'let' });
     return yield* realm.runBody(realm, syntax.body, inner);
   };
@@ -236,7 +242,9 @@ function prototypeOf(type: JsFunction): JsObject | undefined {
 function* makeClass(realm: Realm, node: Of<'class'>, scope: Scope): Task<Value> {
   const base = node.base && (yield* evaluate(realm, node.base, scope));
   const prototype = new JsObject(base instanceof JsFunction ? prototypeOf(base) : realm.prototypes.Object);
-  const own = node.members.find(({ key, isStatic }) => key.kind === 'literal' && key.value === 'constructor' && isStatic !== true);
+  const own = node.members.find(
+    ({ key, isStatic }) => key.kind === 'literal' && key.value === 'constructor' && isStatic !== true,
+  );
   const start = own?.value?.kind === 'function' ? makeFunction(realm, own.value.function, scope, prototype) : undefined;
   const type = realm.function(node.name, () => {
     throw realm.error('TypeError', `Class constructor ${node.name} cannot be invoked without 'new'`);
@@ -257,7 +265,9 @@ function* makeClass(realm: Realm, node: Of<'class'>, scope: Scope): Task<Value> 
   };
   type.properties.set('prototype', prototype);
   prototype.properties.set('constructor', type);
-  const instance = node.members.filter((member) => member !== own && member.isStatic !== true && member.kind !== 'field');
+  const instance = node.members.filter(
+    (member) => member !== own && member.isStatic !== true && member.kind !== 'field',
+  );
   yield* addMembers(realm, prototype, instance, scope);
   yield* addMembers(
     realm,

@@ -36,7 +36,9 @@ function variablesOf(body: readonly Statement[]): readonly string[] {
 function namesIn(node: Statement | undefined): readonly string[] {
   switch (node?.kind) {
     case 'declare':
-      return node.how === 'var' ? node.declarations.flatMap(({ target }) => (target.kind === 'name' ? [target.name] : [])) : [];
+      return node.how === 'var'
+        ? node.declarations.flatMap(({ target }) => (target.kind === 'name' ? [target.name] : []))
+        : [];
     case 'block':
       return node.body.flatMap(namesIn);
     case 'if':
@@ -72,10 +74,15 @@ function hoist(realm: Realm, statements: readonly Statement[], scope: Scope): vo
   for (const statement of statements) {
     if (statement.kind === 'function') {
       const { name } = statement.function;
-      scope.variables.set(name, { value: makeFunction(realm, statement.function, scope), isConstant: false, isReady: true });
+      scope.variables.set(name, {
+        value: makeFunction(realm, statement.function, scope),
+        isConstant: false,
+        isReady: true,
+      });
     } else if (statement.kind === 'declare' && statement.how !== 'var') {
       for (const { target } of statement.declarations)
-        if (target.kind === 'name') scope.variables.set(target.name, { value: undefined, isConstant: false, isReady: false });
+        if (target.kind === 'name')
+          scope.variables.set(target.name, { value: undefined, isConstant: false, isReady: false });
     }
   }
 }
@@ -93,7 +100,11 @@ function* runOne(realm: Realm, node: Statement, scope: Scope): Task<Jump> {
     case 'empty':
       return undefined;
     case 'class':
-      scope.variables.set(node.name, { value: yield* evaluate(realm, node.value, scope), isConstant: false, isReady: true });
+      scope.variables.set(node.name, {
+        value: yield* evaluate(realm, node.value, scope),
+        isConstant: false,
+        isReady: true,
+      });
       return undefined;
     case 'block':
       return yield* runAll(realm, node.body, new Scope(scope));
@@ -119,7 +130,11 @@ function* runOne(realm: Realm, node: Statement, scope: Scope): Task<Jump> {
   }
 }
 
-function* runCompound(realm: Realm, node: Of<'for' | 'each' | 'while' | 'do' | 'try' | 'switch' | 'labelled'>, scope: Scope): Task<Jump> {
+function* runCompound(
+  realm: Realm,
+  node: Of<'for' | 'each' | 'while' | 'do' | 'try' | 'switch' | 'labelled'>,
+  scope: Scope,
+): Task<Jump> {
   switch (node.kind) {
     case 'for':
       return yield* runFor(realm, node, scope);
@@ -156,7 +171,8 @@ function* declare(realm: Realm, { how, declarations }: Of<'declare'>, scope: Sco
 }
 
 function nameFunction(value: Value, name: string): void {
-  if (typeof value === 'object' && value !== null && 'name' in value && value.name === '') Object.assign(value, { name });
+  if (typeof value === 'object' && value !== null && 'name' in value && value.name === '')
+    Object.assign(value, { name });
 }
 
 function endsLoop(jump: Jump, label: string | undefined): jump is NonNullable<Jump> {

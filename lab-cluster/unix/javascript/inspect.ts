@@ -1,5 +1,15 @@
 // Values as `console.log` prints them. Models util.inspect of Node: lib/internal/util/inspect.js.
-import { JsArray, JsBuffer, JsCollection, JsDate, JsFunction, JsObject, JsPattern, JsPromise, type Value } from './values.ts';
+import {
+  JsArray,
+  JsBuffer,
+  JsCollection,
+  JsDate,
+  JsFunction,
+  JsObject,
+  JsPattern,
+  JsPromise,
+  type Value,
+} from './values.ts';
 
 const LINE = 80;
 /** An object with fewer levels of others in it is printed on one line if it fits. */
@@ -32,7 +42,10 @@ export function isError(value: Value): value is JsObject {
 
 function quote(text: string): string {
   const sign = !text.includes("'") ? "'" : !text.includes('"') ? '"' : text.includes('`') ? "'" : '`';
-  const inner = text.replace(/[\\\n\t\r]/g, (character) => ({ '\n': '\\n', '\t': '\\t', '\r': '\\r' })[character] ?? '\\\\');
+  const inner = text.replace(
+    /[\\\n\t\r]/g,
+    (character) => ({ '\n': '\\n', '\t': '\\t', '\r': '\\r' })[character] ?? '\\\\',
+  );
   return sign + (sign === "'" ? inner.replaceAll("'", "\\'") : inner) + sign;
 }
 
@@ -74,7 +87,8 @@ function printObject(value: JsObject, printing: Printing, level: number): string
         ? `[class ${value.name || '(anonymous)'}]`
         : `[Function${value.name === '' ? ' (anonymous)' : `: ${value.name}`}]`
       : '';
-  const size = value instanceof JsCollection ? `(${value.entries.size})` : isList && own !== '' ? `(${value.items.length})` : '';
+  const size =
+    value instanceof JsCollection ? `(${value.entries.size})` : isList && own !== '' ? `(${value.items.length})` : '';
   const prefix = base === '' && own !== '' ? `${own}${size} ` : '';
   if (level > MAX_DEPTH) return isList ? '[Array]' : `[${own === '' ? 'Object' : own}]`;
   printing.around.push(value);
@@ -84,14 +98,20 @@ function printObject(value: JsObject, printing: Printing, level: number): string
   const output = isList ? value.items.slice(0, MAX_ITEMS).map(inner) : [];
   if (isList && value.items.length > MAX_ITEMS) output.push(`... ${value.items.length - MAX_ITEMS} more items`);
   if (value instanceof JsCollection) {
-    for (const [key, item] of value.entries) output.push(value.kind === 'Map' ? `${inner(key)} => ${inner(item)}` : inner(key));
+    for (const [key, item] of value.entries)
+      output.push(value.kind === 'Map' ? `${inner(key)} => ${inner(item)}` : inner(key));
   }
   if (value instanceof JsPromise)
     output.push(
-      value.state === 'pending' ? '<pending>' : value.state === 'rejected' ? `<rejected> ${inner(value.value)}` : inner(value.value),
+      value.state === 'pending'
+        ? '<pending>'
+        : value.state === 'rejected'
+          ? `<rejected> ${inner(value.value)}`
+          : inner(value.value),
     );
   for (const [key, item] of value.properties) {
-    if (key !== 'prototype') output.push(`${/^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : quote(key)}: ${inner(item)}`);
+    if (key !== 'prototype')
+      output.push(`${/^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : quote(key)}: ${inner(item)}`);
   }
   for (const [key, { get, set }] of value.accessors ?? [])
     output.push(`${key}: [${[get && 'Getter', set && 'Setter'].filter(Boolean).join('/')}]`);
@@ -122,8 +142,12 @@ interface Layout {
 function layOut(output: readonly string[], { open, close, base, count, printing, level }: Layout): string {
   const start = base === '' ? '' : `${base} `;
   if (printing.level - level < COMPACT && count === output.length) {
-    const length = output.reduce((sum, text) => sum + text.length, output.length * 2 + printing.indent + open.length + base.length + 10);
-    if (length <= LINE && ![base, ...output].some((text) => text.includes('\n'))) return `${start}${open} ${output.join(', ')} ${close}`;
+    const length = output.reduce(
+      (sum, text) => sum + text.length,
+      output.length * 2 + printing.indent + open.length + base.length + 10,
+    );
+    if (length <= LINE && ![base, ...output].some((text) => text.includes('\n')))
+      return `${start}${open} ${output.join(', ')} ${close}`;
   }
   const line = `\n${' '.repeat(printing.indent)}`;
   return `${start}${open}${line}  ${output.join(`,${line}  `)}${line}${close}`;
@@ -137,7 +161,12 @@ function group(output: readonly string[], list: JsArray, indent: number): readon
   const most = Math.max(...lengths) + 2;
   if (most * 3 + indent >= LINE || (total / most <= 5 && most > 8)) return output;
   const biased = Math.max(most - 3 - Math.sqrt(most - total / output.length), 1);
-  const columns = Math.min(Math.round(Math.sqrt(2.5 * biased * count) / biased), Math.floor((LINE - indent) / most), COMPACT * 4, 15);
+  const columns = Math.min(
+    Math.round(Math.sqrt(2.5 * biased * count) / biased),
+    Math.floor((LINE - indent) / most),
+    COMPACT * 4,
+    15,
+  );
   if (columns <= 1) return output;
   const widths = Array.from(
     { length: columns },
@@ -177,6 +206,8 @@ export function formatLog(given: readonly Value[]): string {
             : inspect(value);
         })
       : undefined;
-  const others = (start === undefined ? given : left).map((value) => (typeof value === 'string' ? value : inspect(value)));
+  const others = (start === undefined ? given : left).map((value) =>
+    typeof value === 'string' ? value : inspect(value),
+  );
   return [...(start === undefined ? [] : [start]), ...others].join(' ');
 }

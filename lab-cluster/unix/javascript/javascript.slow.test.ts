@@ -1,4 +1,5 @@
-// Tests the interpreter against what Node 20 printed for the same programs, and what only containers show: servers, time, memory, signals.
+// Tests the interpreter against what Node 20 printed for the same programs, and what only containers show: servers,
+// time, memory, signals.
 import { describe, expect, test } from 'vitest';
 import { toBytes, toText } from '../bytes.ts';
 import { servers } from '../servers/registry.ts';
@@ -10,17 +11,20 @@ function node(code: string, options: RunOptions = {}): RunResult {
 }
 
 describe('JavaScript prints and ends like in Node', () => {
-  test.each(recorded.map((each) => [each.code.join('\n').slice(0, 70), each] as const))('%j', (_, { code, stdout, exitCode, error }) => {
-    const result = node(code.join('\n'));
-    const line = toText(result.stderr)
-      .split('\n')
-      .find((each) => each.includes('Error:'));
-    expect({ stdout: toText(result.stdout), exitCode: result.exitCode, error: line ?? '' }).toEqual({
-      stdout: stdout.join('\n'),
-      exitCode,
-      error,
-    });
-  });
+  test.each(recorded.map((each) => [each.code.join('\n').slice(0, 70), each] as const))(
+    '%j',
+    (_, { code, stdout, exitCode, error }) => {
+      const result = node(code.join('\n'));
+      const line = toText(result.stderr)
+        .split('\n')
+        .find((each) => each.includes('Error:'));
+      expect({ stdout: toText(result.stdout), exitCode: result.exitCode, error: line ?? '' }).toEqual({
+        stdout: stdout.join('\n'),
+        exitCode,
+        error,
+      });
+    },
+  );
 });
 
 const SERVER = `
@@ -48,7 +52,9 @@ test('an HTTP server answers requests, and its port closes when an error ends th
 test('an error shows its properties, and the place in the program unless a callback gets it', () => {
   const properties = "{\n  errno: -2,\n  code: 'ENOENT',\n  syscall: 'open',\n  path: '/a/b'\n}\n";
   const text = "Error: ENOENT: no such file or directory, open '/a/b'";
-  expect(node("require('fs').writeFile('/a/b', '', (error) => console.error(error))").stderr).toBe(`[${text}] ${properties}`);
+  expect(node("require('fs').writeFile('/a/b', '', (error) => console.error(error))").stderr).toBe(
+    `[${text}] ${properties}`,
+  );
   const { stdout } = node("try { require('fs').readFileSync('/a/b') } catch (error) { console.log(error) }");
   expect(stdout.replace(/\n {4}at .*(?= \{)/, '')).toBe(`${text} ${properties}`);
 });
@@ -56,14 +62,19 @@ test('an error shows its properties, and the place in the program unless a callb
 test('timers wait in virtual time, and a handler for SIGTERM ends the program in its own way', () => {
   expect(node('setTimeout(() => {}, 90000)').durationMs).toBeGreaterThanOrEqual(90_000);
   const code = "process.on('SIGTERM', () => process.exit(5)); setInterval(() => {}, 1000)";
-  expect(runCommand(['sh', '-c', `node -e "${code}" & sleep 2; kill $!; wait $!; echo $?`], { tools: servers }).stdout).toBe('5\n');
+  expect(
+    runCommand(['sh', '-c', `node -e "${code}" & sleep 2; kill $!; wait $!; echo $?`], { tools: servers }).stdout,
+  ).toBe('5\n');
 });
 
 test('memory above the limit ends the program, and an endless loop can be killed', () => {
-  expect(node('const all = []; for (;;) all.push(Buffer.alloc(10e6))', { system: { memoryLimitBytes: 128 * 1024 * 1024 } }).exitCode).toBe(
+  expect(
+    node('const all = []; for (;;) all.push(Buffer.alloc(10e6))', { system: { memoryLimitBytes: 128 * 1024 * 1024 } })
+      .exitCode,
+  ).toBe(137);
+  expect(runCommand(['timeout', '-s', 'KILL', '20', 'node', '-e', 'for (;;) {}'], { tools: servers }).exitCode).toBe(
     137,
   );
-  expect(runCommand(['timeout', '-s', 'KILL', '20', 'node', '-e', 'for (;;) {}'], { tools: servers }).exitCode).toBe(137);
 });
 
 test.each([

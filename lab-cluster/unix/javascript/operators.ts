@@ -80,7 +80,10 @@ export function binary(realm: Realm, operator: string, left: Value, right: Value
     case 'instanceof':
       return isInstance(realm, left, right);
     case 'in':
-      return right instanceof JsObject && (getProperty(realm, right, keyOf(left)) !== undefined || right.properties.has(keyOf(left)));
+      return (
+        right instanceof JsObject &&
+        (getProperty(realm, right, keyOf(left)) !== undefined || right.properties.has(keyOf(left)))
+      );
     default:
       return ofPrimitives(realm, operator, toPrimitive(realm, left), toPrimitive(realm, right));
   }
@@ -134,7 +137,8 @@ function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
 
 function ofBigInts(realm: Realm, operator: string, a: bigint, b: bigint): Value {
   if (b === 0n && (operator === '/' || operator === '%')) throw realm.error('RangeError', 'Division by zero');
-  if ((operator === '**' || operator === '<<') && b > MAX_BITS) throw realm.error('RangeError', 'Maximum BigInt size exceeded');
+  if ((operator === '**' || operator === '<<') && b > MAX_BITS)
+    throw realm.error('RangeError', 'Maximum BigInt size exceeded');
   if (isHugeResult(operator, a, b)) throw new NotSimulated('numbers with more than a million bits');
   const results: Readonly<Record<string, () => Value>> = {
     '+': () => a + b,

@@ -92,7 +92,8 @@ export class ExpressionParser {
     let left = this.#unary();
     for (;;) {
       const { text: operator, type } = this.reader.next;
-      const level = type === 'sign' || type === 'name' ? (Object.hasOwn(LEVELS, operator) ? (LEVELS[operator] ?? 0) : 0) : 0;
+      const level =
+        type === 'sign' || type === 'name' ? (Object.hasOwn(LEVELS, operator) ? (LEVELS[operator] ?? 0) : 0) : 0;
       if (level <= least || (operator === 'in' && this.#hasNoIn)) return left;
       this.reader.take();
       const right = this.#binary(operator === '**' ? level - 1 : level);
@@ -133,7 +134,8 @@ export class ExpressionParser {
       } else if (reader.takes('[')) {
         value = { kind: 'member', object: value, key: this.sequence(), isOptional, at };
         reader.expect(']');
-      } else if (!isNew && reader.takes('(')) value = { kind: 'call', callee: value, given: this.#list(')'), isOptional, at };
+      } else if (!isNew && reader.takes('('))
+        value = { kind: 'call', callee: value, given: this.#list(')'), isOptional, at };
       else if (isOptional) return reader.fail();
       else return hasOptional ? { kind: 'chain', value, at: start.at } : value;
     }
@@ -149,7 +151,8 @@ export class ExpressionParser {
       const { at } = reader.next;
       if (end === ']' && reader.sees(',')) items.push({ kind: 'hole', at });
       else items.push(this.#item());
-      if (end === ')' && !reader.sees(',', ')')) throw new SyntaxFailure('missing ) after argument list', reader.next.at);
+      if (end === ')' && !reader.sees(',', ')'))
+        throw new SyntaxFailure('missing ) after argument list', reader.next.at);
       if (!reader.sees(end)) reader.expect(',');
     }
     this.#hasNoIn = before;
@@ -180,7 +183,9 @@ export class ExpressionParser {
     if (token.type === 'number' || token.type === 'string') return { kind: 'literal', value: token.value, at };
     if (token.type === 'pattern') return { kind: 'pattern', source: token.source, flags: token.flags, at };
     if (token.type === 'template') {
-      const values = token.codes.map((code) => new ExpressionParser(new TokenReader(code.source, code.at), this.#parseBody).sequence());
+      const values = token.codes.map((code) =>
+        new ExpressionParser(new TokenReader(code.source, code.at), this.#parseBody).sequence(),
+      );
       return { kind: 'template', texts: token.texts, values, at };
     }
     return this.#word(token.text, at);
@@ -195,7 +200,8 @@ export class ExpressionParser {
       return { kind: 'new', callee, given: reader.takes('(') ? this.#list(')') : [], isOptional: false, at };
     }
     if (text === 'function') return { kind: 'function', function: this.function('function', false), at };
-    if (text === 'async' && reader.takes('function')) return { kind: 'function', function: this.function('function', true), at };
+    if (text === 'async' && reader.takes('function'))
+      return { kind: 'function', function: this.function('function', true), at };
     if (text === 'class') return this.class(at);
     return { kind: 'name', name: text, at };
   }
@@ -203,7 +209,8 @@ export class ExpressionParser {
   /** The name, parameters and body of a function. */
   function(kind: FunctionSyntax['kind'], isAsync: boolean, given = ''): FunctionSyntax {
     const { reader } = this;
-    if (reader.sees('*')) throw limitError('generators in JavaScript', (message) => new SyntaxFailure(message, reader.next.at));
+    if (reader.sees('*'))
+      throw limitError('generators in JavaScript', (message) => new SyntaxFailure(message, reader.next.at));
     const name = given === '' && reader.isAt('name') ? reader.name() : given;
     reader.expect('(');
     const parameters = this.#list(')');
@@ -261,7 +268,9 @@ export class ExpressionParser {
     if (reader.takes(':')) return { ...common, kind, value: this.expression() };
     if (!isName) reader.fail();
     const own: Expression = { kind: 'name', name, at };
-    const value: Expression = reader.takes('=') ? { kind: 'assign', operator: '', target: own, value: this.expression(), at } : own;
+    const value: Expression = reader.takes('=')
+      ? { kind: 'assign', operator: '', target: own, value: this.expression(), at }
+      : own;
     return { ...common, kind, value };
   }
 
@@ -286,10 +295,15 @@ export class ExpressionParser {
     const first = reader.isAt('name') ? reader.name() : undefined;
     const isAsync = first === 'async' && !reader.sees('=>');
     const name = isAsync && reader.isAt('name') ? reader.name() : first;
-    const parameters = name !== undefined && !reader.sees('(') ? [{ kind: 'name', name, at } as const] : (reader.take(), this.#list(')'));
+    const parameters =
+      name !== undefined && !reader.sees('(')
+        ? [{ kind: 'name', name, at } as const]
+        : (reader.take(), this.#list(')'));
     reader.expect('=>');
     const start = reader.next.at;
-    const body = reader.sees('{') ? this.#parseBody(reader) : [{ kind: 'return', value: this.expression(), at: start } as const];
+    const body = reader.sees('{')
+      ? this.#parseBody(reader)
+      : [{ kind: 'return', value: this.expression(), at: start } as const];
     return { kind: 'function', function: { name: '', parameters, body, kind: 'arrow', isAsync }, at };
   }
 

@@ -74,7 +74,8 @@ class StatementParser {
       case 'async': {
         const back = reader.mark();
         reader.take();
-        if (reader.takes('function')) return { kind: 'function', function: this.#expressions.function('function', true), at };
+        if (reader.takes('function'))
+          return { kind: 'function', function: this.#expressions.function('function', true), at };
         back();
         return undefined;
       }
@@ -160,7 +161,8 @@ class StatementParser {
   #for(at: number): Statement {
     const { reader } = this;
     reader.take();
-    if (reader.takes('await')) throw limitError('`for await` in JavaScript', (message) => new SyntaxFailure(message, at));
+    if (reader.takes('await'))
+      throw limitError('`for await` in JavaScript', (message) => new SyntaxFailure(message, at));
     reader.expect('(');
     const how = (['var', 'let', 'const'] as const).find((word) => reader.sees(word));
     let start: Statement | undefined;
@@ -168,7 +170,12 @@ class StatementParser {
     else if (!reader.sees(';')) start = { kind: 'expression', value: this.#expressions.sequence(true), at };
     if (reader.sees('of', 'in')) {
       const over = reader.take().text === 'of' ? 'of' : 'in';
-      const target = start?.kind === 'declare' ? start.declarations[0]?.target : start?.kind === 'expression' ? start.value : undefined;
+      const target =
+        start?.kind === 'declare'
+          ? start.declarations[0]?.target
+          : start?.kind === 'expression'
+            ? start.value
+            : undefined;
       if (target === undefined) return reader.fail();
       const items = this.#expressions.sequence();
       reader.expect(')');

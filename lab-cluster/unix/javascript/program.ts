@@ -108,7 +108,9 @@ function* runEvents(realm: Realm): Task<void> {
   }
 }
 
-/** The prompt of a terminal. Simplified: a line is a whole program, and the prompt returns when all its timers are done. */
+/**
+ * The prompt of a terminal. Simplified: a line is a whole program, and the prompt returns when all its timers are done.
+ */
 function* runTyped(realm: Realm, place: Place): Task<number> {
   const { process } = realm;
   yield* process.print(`Welcome to Node.js ${versionOf(process)}.\nType ".help" for more information.\n`);
@@ -126,7 +128,8 @@ function* runTyped(realm: Realm, place: Place): Task<number> {
     try {
       const statements = parseJavaScript(line);
       const last = statements.at(-1);
-      const body = last?.kind === 'expression' ? [...statements.slice(0, -1), { ...last, kind: 'return' as const }] : statements;
+      const body =
+        last?.kind === 'expression' ? [...statements.slice(0, -1), { ...last, kind: 'return' as const }] : statements;
       const value = yield* runBody(realm, body, scope);
       yield* process.print(toBytes(`${inspect(value)}\n`));
       yield* runEvents(realm);
@@ -142,7 +145,8 @@ function* runTyped(realm: Realm, place: Place): Task<number> {
 function* runModule(realm: Realm, file: string, source: string, isExpression = false): Task<Value> {
   const module = realm.object({ exports: realm.object() });
   const scope = new Scope(undefined, { self: { value: module.properties.get('exports') } });
-  const define = (name: string, value: Value): void => void scope.variables.set(name, { value, isConstant: false, isReady: true });
+  const define = (name: string, value: Value): void =>
+    void scope.variables.set(name, { value, isConstant: false, isReady: true });
   define('module', module);
   define('exports', module.properties.get('exports'));
   define(
@@ -154,7 +158,9 @@ function* runModule(realm: Realm, file: string, source: string, isExpression = f
   const statements = parseJavaScript(source);
   const last = statements.at(-1);
   const body =
-    isExpression && last?.kind === 'expression' ? [...statements.slice(0, -1), { ...last, kind: 'return' as const }] : statements;
+    isExpression && last?.kind === 'expression'
+      ? [...statements.slice(0, -1), { ...last, kind: 'return' as const }]
+      : statements;
   // `await` outside of functions works as in an async one.
   const result = yield* runAsync(realm, runBody(realm, body, scope));
   if (result.state === 'rejected') {
@@ -191,9 +197,16 @@ function* reportEnd(realm: Realm, place: Place, error: unknown): Task<number> {
   return 1;
 }
 
-function lineAt({ source }: Place, at: number): { readonly line: number; readonly column: number; readonly text: string } {
+function lineAt(
+  { source }: Place,
+  at: number,
+): { readonly line: number; readonly column: number; readonly text: string } {
   const before = source.slice(0, at).split('\n');
-  return { line: before.length, column: (before.at(-1) ?? '').length, text: source.split('\n')[before.length - 1] ?? '' };
+  return {
+    line: before.length,
+    column: (before.at(-1) ?? '').length,
+    text: source.split('\n')[before.length - 1] ?? '',
+  };
 }
 
 function positionOf(place: Place, at: number): string {
@@ -209,14 +222,17 @@ function excerpt(place: Place, at: number): string {
 function* readCommand(process: Process, words: readonly string[]): Task<Command | undefined> {
   const at = words.findIndex((word) => !word.startsWith('-') || /^-(?:[ep]|pe|-eval|-print)$/.test(word));
   const [first, ...rest] = at < 0 ? [] : words.slice(at);
-  if (first?.startsWith('-') === true) return { source: rest[0] ?? '', file: '[eval]', argv: rest.slice(1), prints: first.includes('p') };
+  if (first?.startsWith('-') === true)
+    return { source: rest[0] ?? '', file: '[eval]', argv: rest.slice(1), prints: first.includes('p') };
   if (first === undefined) {
     const input = process.descriptors.get(0);
     const isTyped = input?.isTerminal === true;
     const source = input === undefined || isTyped ? '' : toText(yield* readAll(process, input));
     return { source, file: isTyped ? PROMPT : '[stdin]', argv: [], prints: false };
   }
-  const path = first.startsWith('/') ? first : `${toText(process.folder).replace(/\/$/, '')}/${first.replace(/^\.\//, '')}`;
+  const path = first.startsWith('/')
+    ? first
+    : `${toText(process.folder).replace(/\/$/, '')}/${first.replace(/^\.\//, '')}`;
   for (const file of [path, `${path}.js`, `${path}/index.js`]) {
     const content = process.files.readFile(toBytes(file));
     if (content.ok) return { source: toText(content.value), file, argv: [file, ...rest], prints: false };

@@ -87,7 +87,12 @@ export function* runAsync(realm: Realm, task: Task<Value>): Task<JsPromise> {
   return promise;
 }
 
-function* proceed(realm: Realm, task: Task<Value>, promise: JsPromise, begin: () => IteratorResult<Wait, Value>): Task<void> {
+function* proceed(
+  realm: Realm,
+  task: Task<Value>,
+  promise: JsPromise,
+  begin: () => IteratorResult<Wait, Value>,
+): Task<void> {
   try {
     let step = begin();
     while (step.done !== true) {

@@ -7,7 +7,8 @@ export function keyOf(value: Value): string {
 }
 
 export function getProperty(realm: Realm, object: Value, key: string): Value {
-  if (object === undefined || object === null) throw realm.error('TypeError', `Cannot read properties of ${object} (reading '${key}')`);
+  if (object === undefined || object === null)
+    throw realm.error('TypeError', `Cannot read properties of ${object} (reading '${key}')`);
   if (typeof object === 'string') {
     if (key === 'length') return object.length;
     if (/^\d+$/.test(key)) return object[Number(key)];
@@ -43,7 +44,8 @@ function find(realm: Realm, from: JsObject | undefined, key: string, self: Value
 }
 
 export function setProperty(realm: Realm, object: Value, key: string, value: Value): void {
-  if (object === undefined || object === null) throw realm.error('TypeError', `Cannot set properties of ${object} (setting '${key}')`);
+  if (object === undefined || object === null)
+    throw realm.error('TypeError', `Cannot set properties of ${object} (setting '${key}')`);
   if (!(object instanceof JsObject) || object.isFrozen) return;
   for (let from: JsObject | undefined = object; from !== undefined; from = from.prototype) {
     const accessor = from.accessors?.get(key);

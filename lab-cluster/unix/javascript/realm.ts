@@ -3,7 +3,17 @@ import type { Task, Wait } from '../../base/sim/sim.ts';
 import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Process } from '../program.ts';
 import type { Statement } from './syntax.ts';
-import { isTask, JsArray, JsFunction, JsObject, type JsPromise, NotSimulated, type Scope, Thrown, type Value } from './values.ts';
+import {
+  isTask,
+  JsArray,
+  JsFunction,
+  JsObject,
+  type JsPromise,
+  NotSimulated,
+  type Scope,
+  Thrown,
+  type Value,
+} from './values.ts';
 import { MAX_ITEMS, outOfMemory } from '../size-limits.ts';
 
 export type RunBody = (realm: Realm, body: readonly Statement[], scope: Scope) => Task<Value>;
@@ -63,10 +73,9 @@ export class Realm {
     this.process = process;
     this.runBody = runBody;
     const root = new JsObject();
-    this.prototypes = Object.fromEntries(PROTOTYPES.map((name) => [name, name === 'Object' ? root : new JsObject(root)])) as Record<
-      PrototypeName,
-      JsObject
-    >;
+    this.prototypes = Object.fromEntries(
+      PROTOTYPES.map((name) => [name, name === 'Object' ? root : new JsObject(root)]),
+    ) as Record<PrototypeName, JsObject>;
     this.globals.prototype = root;
   }
 
@@ -90,7 +99,10 @@ export class Realm {
     if (OWN_MEMORY + this.#held > limitBytes) throw outOfMemory();
   }
 
-  /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
+  /**
+   * Call this before you create a collection, or go through one in a single step. It ends the program if that is too
+   * large.
+   */
   checkItems(count: number): void {
     if (count > MAX_ITEMS) throw new NotSimulated('more than 10 million items');
   }
@@ -145,7 +157,8 @@ export class Realm {
   }
 
   *construct(callee: Value, given: readonly Value[], target?: JsFunction): Task<Value> {
-    if (!(callee instanceof JsFunction) || callee.construct === undefined) throw this.error('TypeError', 'this is not a constructor');
+    if (!(callee instanceof JsFunction) || callee.construct === undefined)
+      throw this.error('TypeError', 'this is not a constructor');
     const made = callee.construct(given, target ?? callee);
     return isTask(made) ? yield* made : made;
   }

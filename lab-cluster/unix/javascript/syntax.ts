@@ -1,4 +1,5 @@
-// The syntax tree of a JavaScript program. Patterns of a destructuring assignment are the same nodes as arrays and objects.
+// The syntax tree of a JavaScript program. Patterns of a destructuring assignment are the same nodes as arrays and
+// objects.
 
 export interface FunctionSyntax {
   readonly name: string;
@@ -24,13 +25,28 @@ type Node =
   | { readonly kind: 'array'; readonly items: readonly Expression[] }
   | { readonly kind: 'object'; readonly properties: readonly Property[] }
   | { readonly kind: 'function'; readonly function: FunctionSyntax }
-  | { readonly kind: 'class'; readonly name: string; readonly base: Expression | undefined; readonly members: readonly Property[] }
+  | {
+      readonly kind: 'class';
+      readonly name: string;
+      readonly base: Expression | undefined;
+      readonly members: readonly Property[];
+    }
   | { readonly kind: 'unary'; readonly operator: string; readonly operand: Expression }
   | { readonly kind: 'update'; readonly operator: '++' | '--'; readonly isPrefix: boolean; readonly target: Expression }
-  | { readonly kind: 'binary' | 'logical'; readonly operator: string; readonly left: Expression; readonly right: Expression }
+  | {
+      readonly kind: 'binary' | 'logical';
+      readonly operator: string;
+      readonly left: Expression;
+      readonly right: Expression;
+    }
   | { readonly kind: 'assign'; readonly operator: string; readonly target: Expression; readonly value: Expression }
   | { readonly kind: 'conditional'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
-  | { readonly kind: 'call' | 'new'; readonly callee: Expression; readonly given: readonly Expression[]; readonly isOptional: boolean }
+  | {
+      readonly kind: 'call' | 'new';
+      readonly callee: Expression;
+      readonly given: readonly Expression[];
+      readonly isOptional: boolean;
+    }
   | { readonly kind: 'member'; readonly object: Expression; readonly key: Expression; readonly isOptional: boolean }
   /** Around `a?.b.c`: it is undefined as a whole if `a` is. */
   | { readonly kind: 'chain'; readonly value: Expression }

@@ -1,4 +1,5 @@
-// Splits a JavaScript program into tokens, one at a time, because the meaning of a slash depends on what stands before it.
+// Splits a JavaScript program into tokens, one at a time, because the meaning of a slash depends on what stands before
+// it.
 
 export type Token = { readonly at: number; readonly end: number; readonly hasLineBefore: boolean } & (
   | { readonly type: 'name' | 'sign' | 'end'; readonly text: string }
@@ -24,7 +25,8 @@ export class SyntaxFailure extends Error {
 }
 
 const BLANK = /(?:\s|\/\/[^\n]*|\/\*[^]*?\*\/)+/y;
-const NUMBER = /0[xX][\da-fA-F_]+n?|0[bB][01_]+n?|0[oO][0-7_]+n?|(?:\d[\d_]*n|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][-+]?\d+)?)/y;
+const NUMBER =
+  /0[xX][\da-fA-F_]+n?|0[bB][01_]+n?|0[oO][0-7_]+n?|(?:\d[\d_]*n|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][-+]?\d+)?)/y;
 const NAME = /#?[\p{L}_$][\p{L}\p{N}_$]*/uy;
 const STRING = /"((?:[^"\\\n]|\\[^])*)"|'((?:[^'\\\n]|\\[^])*)'/y;
 const PATTERN = /\/((?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+)\/([a-z]*)/y;
@@ -32,13 +34,25 @@ const SIGN =
   />>>=|\.\.\.|===|!==|\*\*=|<<=|>>=|>>>|&&=|\|\|=|\?\?=|=>|==|!=|<=|>=|&&|\|\||\?\?|\?\.(?!\d)|\+\+|--|\+=|-=|\*=|\/=|%=|&=|\|=|\^=|<<|>>|\*\*|[-+*/%&|^!~<>=?:;,.(){}[\]@]/y;
 /** After these, a slash begins a pattern. */
 const BEFORE_PATTERN = /^(?:return|typeof|case|in|of|delete|void|throw|new|await|else|do)$/;
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f', v: '\v', 0: '\0', '\n': '' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  0: '\0',
+  '\n': '',
+};
 
 function unescape(text: string): string {
-  return text.replace(/\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{([\da-fA-F]+)\}|([^]))/g, (_, x, u, long, other: string) => {
-    const code: string | undefined = x ?? u ?? long;
-    return code === undefined ? (ESCAPES[other] ?? other) : String.fromCodePoint(Number.parseInt(code, 16));
-  });
+  return text.replace(
+    /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|u\{([\da-fA-F]+)\}|([^]))/g,
+    (_, x, u, long, other: string) => {
+      const code: string | undefined = x ?? u ?? long;
+      return code === undefined ? (ESCAPES[other] ?? other) : String.fromCodePoint(Number.parseInt(code, 16));
+    },
+  );
 }
 
 export class TokenReader {
@@ -142,7 +156,8 @@ export class TokenReader {
       };
     }
     const string = this.#match(STRING);
-    if (string !== undefined) return { type: 'string', text: string[0], value: unescape(string[1] ?? string[2] ?? ''), ...common() };
+    if (string !== undefined)
+      return { type: 'string', text: string[0], value: unescape(string[1] ?? string[2] ?? ''), ...common() };
     const name = this.#match(NAME);
     if (name !== undefined) return { type: 'name', text: name[0], ...common() };
     if (character === '/' && this.#mayBeginPattern()) {

@@ -2,7 +2,10 @@
 import path from 'node:path';
 import { testTranscripts } from '../../testing/transcripts.ts';
 
-/** `js` runs its input as a program. There, `show` prints the value or the error of each function. `error` keeps the error's line. */
+/**
+ * `js` runs its input as a program. There, `show` prints the value or the error of each function. `error` keeps the
+ * error's line.
+ */
 const setUp = `js() { { echo "const log = console.log;
 const show = (...all) => all.forEach((act) => { try { log(act()) } catch (error) { log(error.name + ':', error.message) } });"; cat; } > main.js
 node main.js; }

@@ -1,4 +1,5 @@
-// The values of JavaScript programs. Objects are never those of the lab's own JavaScript, so a program cannot reach out of its container.
+// The values of JavaScript programs. Objects are never those of the lab's own JavaScript, so a program cannot reach out
+// of its container.
 import type { Task } from '../../base/sim/sim.ts';
 
 export type Value = undefined | null | boolean | number | string | bigint | JsObject;
@@ -124,7 +125,10 @@ export class Scope {
   /** The class in which a method stands, for `super`. */
   readonly home: JsObject | undefined;
 
-  constructor(parent?: Scope, options: { readonly self?: { value: Value }; readonly home?: JsObject | undefined } = {}) {
+  constructor(
+    parent?: Scope,
+    options: { readonly self?: { value: Value }; readonly home?: JsObject | undefined } = {},
+  ) {
     this.parent = parent;
     this.self = options.self;
     this.home = options.home;

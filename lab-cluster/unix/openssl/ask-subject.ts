@@ -1,4 +1,5 @@
-// Takes the subject of a request from a configuration, and asks the user for its parts unless the configuration says `prompt = no`.
+// Takes the subject of a request from a configuration, and asks the user for its parts unless the configuration says
+// `prompt = no`.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes as Der } from '../../base/x509/der.ts';
 import type { Bytes } from '../program.ts';
@@ -34,7 +35,8 @@ export function* askSubject(call: Call, configuration: Configuration): Task<Der>
 
 function* askExtra(call: Call, section: Section): Task<void> {
   yield* call.process.complain("\nThe request can have 'extra' attributes. Leave them empty.\n");
-  for (const key of section.keys()) if (!key.includes('_') && (yield* ask(call, section, key)) !== '') notSimulated("'extra' attributes");
+  for (const key of section.keys())
+    if (!key.includes('_') && (yield* ask(call, section, key)) !== '') notSimulated("'extra' attributes");
 }
 
 function* ask(call: Call, section: Section, key: Bytes): Task<Bytes> {

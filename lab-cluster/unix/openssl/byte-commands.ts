@@ -17,7 +17,9 @@ export const rand: Command = {
     if (length > MAX_RANDOM_BYTES) notSimulated(`more than ${MAX_RANDOM_BYTES} random bytes at once`);
     yield* call.process.work(1 + (length >> 2));
     const bytes = call.random(length);
-    yield* call.write(call.has('hex') ? `${hexOf(bytes)}\n` : call.has('base64') ? inLines(fromByteArray(bytes)) : fromByteArray(bytes));
+    yield* call.write(
+      call.has('hex') ? `${hexOf(bytes)}\n` : call.has('base64') ? inLines(fromByteArray(bytes)) : fromByteArray(bytes),
+    );
   },
 };
 
@@ -27,7 +29,9 @@ export const base64: Command = {
     if (call.name === 'enc' && !call.has('a', 'base64')) notSimulated('enc without -base64');
     const path = call.value('in');
     const text = (yield* call.read(path)) ?? fail(`Can't open "${path}" for reading, No such file or directory`);
-    yield* call.write(call.has('d') ? latinOfBase64(text.replace(/\s+/g, '')) : call.has('A') ? base64OfLatin(text) : inLines(text));
+    yield* call.write(
+      call.has('d') ? latinOfBase64(text.replace(/\s+/g, '')) : call.has('A') ? base64OfLatin(text) : inLines(text),
+    );
   },
 };
 

@@ -30,7 +30,11 @@ const NAMES: Readonly<Record<string, string>> = {
   [EXTENSION.extendedKeyUsage]: 'X509v3 Extended Key Usage',
 };
 
-const LABELS: Readonly<Record<number, string>> = { [NAME_TAG.dns]: 'DNS', [NAME_TAG.email]: 'email', [NAME_TAG.uri]: 'URI' };
+const LABELS: Readonly<Record<number, string>> = {
+  [NAME_TAG.dns]: 'DNS',
+  [NAME_TAG.email]: 'email',
+  [NAME_TAG.uri]: 'URI',
+};
 
 export function certificateText(certificate: Certificate, nameFormat: Bytes | undefined): Bytes {
   const { version, serial, extensions } = certificate;
@@ -40,7 +44,10 @@ export function certificateText(certificate: Certificate, nameFormat: Bytes | un
     ...(serial.length <= 8 ? [`Serial Number: ${smallNumber(serial)}`] : block('Serial Number:', [colonHex(digits)])),
     `Signature Algorithm: ${nameOf(certificate.algorithm)}`,
     `Issuer: ${printName(certificate.issuer, nameFormat)}`,
-    ...block('Validity', [`Not Before: ${dateText(certificate.notBeforeMs)}`, `Not After : ${dateText(certificate.notAfterMs)}`]),
+    ...block('Validity', [
+      `Not Before: ${dateText(certificate.notBeforeMs)}`,
+      `Not After : ${dateText(certificate.notAfterMs)}`,
+    ]),
     ...subjectLines(certificate, nameFormat),
     ...(extensions.length === 0 ? [] : block('X509v3 extensions:', extensions.flatMap(extensionLines))),
   ];
@@ -73,7 +80,10 @@ function signedText(title: Bytes, data: readonly Bytes[], { algorithm, signature
   return linesText(block(title, [...block('Data:', data), ...end]));
 }
 
-function subjectLines({ subject, publicKey }: Pick<Certificate, 'subject' | 'publicKey'>, nameFormat: Bytes | undefined): readonly Bytes[] {
+function subjectLines(
+  { subject, publicKey }: Pick<Certificate, 'subject' | 'publicKey'>,
+  nameFormat: Bytes | undefined,
+): readonly Bytes[] {
   const key = block(`Public Key Algorithm: ${nameOf(algorithmOf(publicKey)[0] ?? '')}`, publicKeyLines(publicKey));
   return [`Subject: ${printName(subject, nameFormat)}`, ...block('Subject Public Key Info:', key)];
 }
@@ -87,9 +97,13 @@ function valueText(id: string, value: Der): Bytes {
     case EXTENSION.authorityKeyId:
       return colonHex(parts[0]?.content ?? []).toUpperCase();
     case EXTENSION.keyUsage:
-      return KEY_USAGES.flatMap(([, name], place) => (((content[1] ?? 0) & (0x80 >> place)) === 0 ? [] : [name])).join(', ');
+      return KEY_USAGES.flatMap(([, name], place) => (((content[1] ?? 0) & (0x80 >> place)) === 0 ? [] : [name])).join(
+        ', ',
+      );
     case EXTENSION.extendedKeyUsage:
-      return parts.map((part) => PURPOSES.find(([, , known]) => known === oidText(part.content))?.[1] ?? oidText(part.content)).join(', ');
+      return parts
+        .map((part) => PURPOSES.find(([, , known]) => known === oidText(part.content))?.[1] ?? oidText(part.content))
+        .join(', ');
     case EXTENSION.alternativeNames:
       return parts.map(alternativeName).join(', ');
     case EXTENSION.basicConstraints: {
@@ -102,7 +116,8 @@ function valueText(id: string, value: Der): Bytes {
 }
 
 function alternativeName({ tag, content }: Element): Bytes {
-  if (tag !== NAME_TAG.ip) return LABELS[tag] === undefined ? 'othername:<unsupported>' : `${LABELS[tag]}:${fromByteArray(content)}`;
+  if (tag !== NAME_TAG.ip)
+    return LABELS[tag] === undefined ? 'othername:<unsupported>' : `${LABELS[tag]}:${fromByteArray(content)}`;
   const groups = Array.from({ length: 8 }, (_, at) =>
     bigOf(content.slice(at * 2, at * 2 + 2))
       .toString(16)

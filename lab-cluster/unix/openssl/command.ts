@@ -46,7 +46,8 @@ export class Call {
       const [, option = '', attached] = /^--?([^=]*)(?:=([^]*))?$/.exec(words.shift() ?? '') ?? [];
       if (option === '') break;
       const takesValue = known.includes(`${option}=`);
-      if (!takesValue && !known.includes(option)) notSimulated(`the option -${option} of ${name}. It knows: ${optionList(command)}`);
+      if (!takesValue && !known.includes(option))
+        notSimulated(`the option -${option} of ${name}. It knows: ${optionList(command)}`);
       this.given.push({
         name: option,
         value: takesValue ? (attached ?? words.shift() ?? this.misuse(`Option -${option} needs a value`)) : '',
@@ -96,14 +97,25 @@ export class Call {
     return file.ok ? yield* readAll(this.process, file.value) : undefined;
   }
 
-  /** Reads a file with PEM or DER, and lets `parse` find the object in it. `what` and `after` are for the error messages. */
-  *load<T>(path: Bytes | undefined, what: string, parse: (blocks: readonly Block[]) => T | undefined, after = ''): Task<T> {
-    const text = (yield* this.read(path)) ?? fail(`Could not open file or uri for loading ${what} from ${path}${after}`);
+  /**
+   * Reads a file with PEM or DER, and lets `parse` find the object in it. `what` and `after` are for the error
+   * messages.
+   */
+  *load<T>(
+    path: Bytes | undefined,
+    what: string,
+    parse: (blocks: readonly Block[]) => T | undefined,
+    after = '',
+  ): Task<T> {
+    const text =
+      (yield* this.read(path)) ?? fail(`Could not open file or uri for loading ${what} from ${path}${after}`);
     const blocks = path === this.value('in') ? this.inputBlocks(text) : blocksOf(text);
     return parse(blocks) ?? fail(`Could not read ${what} from ${path ?? '<stdin>'}${after}${placeholderNote(text)}`);
   }
 
-  /** The blocks of the input that have the format of `-inform`. Without `usual` and that option, both formats are read. */
+  /**
+   * The blocks of the input that have the format of `-inform`. Without `usual` and that option, both formats are read.
+   */
   inputBlocks(text: Bytes, usual?: 'PEM'): readonly Block[] {
     const format = this.#format('inform') ?? usual;
     return blocksOf(text).filter(({ type }) => format === undefined || (type === '') === (format === 'DER'));

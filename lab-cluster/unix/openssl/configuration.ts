@@ -47,7 +47,8 @@ export function* loadConfiguration(call: Call, path: Bytes | undefined): Task<Co
   for (const [index, whole] of (own ?? USUAL).split('\n').entries()) {
     const line = (whole.split('#', 1)[0] ?? '').trim();
     const at = line.indexOf('=');
-    if (line.startsWith('.') || line.includes('$')) notSimulated(`variables and directives, as in line ${index + 1} of ${path}`);
+    if (line.startsWith('.') || line.includes('$'))
+      notSimulated(`variables and directives, as in line ${index + 1} of ${path}`);
     if (line.startsWith('[') && line.endsWith(']')) {
       const name = line.slice(1, -1).trim();
       sections.set(name, (section = sections.get(name) ?? new Map()));

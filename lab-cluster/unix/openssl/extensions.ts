@@ -4,7 +4,18 @@ import { digestOf } from '../../base/text/digest.ts';
 import { parseIp } from '../../base/text/ip.ts';
 import { bytesOf } from '../../base/x509/big-bytes.ts';
 import { EXTENSION, type Extension, NAME_TAG } from '../../base/x509/certificate.ts';
-import { bitString, type Bytes as Der, implicit, integer, latin, octets, oid, sequence, trueValue, write } from '../../base/x509/der.ts';
+import {
+  bitString,
+  type Bytes as Der,
+  implicit,
+  integer,
+  latin,
+  octets,
+  oid,
+  sequence,
+  trueValue,
+  write,
+} from '../../base/x509/der.ts';
 import type { Bytes } from '../program.ts';
 import { fail, notSimulated } from './command.ts';
 import type { Configuration, Section } from './configuration.ts';
@@ -50,11 +61,15 @@ export const EXTENSION_IDS: ReadonlyMap<Bytes, string> = new Map([
   ['extendedKeyUsage', EXTENSION.extendedKeyUsage],
 ]);
 
-const NAME_TAGS: ReadonlyMap<Bytes, number> = new Map(Object.entries({ DNS: NAME_TAG.dns, email: NAME_TAG.email, URI: NAME_TAG.uri }));
+const NAME_TAGS: ReadonlyMap<Bytes, number> = new Map(
+  Object.entries({ DNS: NAME_TAG.dns, email: NAME_TAG.email, URI: NAME_TAG.uri }),
+);
 
 export function extensionsOf(section: Section, sources: ExtensionSources): readonly Extension[] {
   return [...section].flatMap(([name, text]) => {
-    const id = EXTENSION_IDS.get(name) ?? notSimulated(`the extension ${name}. It knows: ${[...EXTENSION_IDS.keys()].join(', ')}`);
+    const id =
+      EXTENSION_IDS.get(name) ??
+      notSimulated(`the extension ${name}. It knows: ${[...EXTENSION_IDS.keys()].join(', ')}`);
     const items = text.split(',').map((item) => item.trim());
     const isCritical = items[0] === 'critical';
     if (text === 'none') return [];
@@ -74,7 +89,9 @@ function valueOf(id: string, items: readonly Bytes[], sources: ExtensionSources)
   if (id === EXTENSION.keyUsage) return keyUsage(items);
   if (id === EXTENSION.basicConstraints) return basicConstraints(items);
   const parts =
-    id === EXTENSION.extendedKeyUsage ? items.map(purpose) : items.flatMap((item) => alternativeNames(item, sources.configuration));
+    id === EXTENSION.extendedKeyUsage
+      ? items.map(purpose)
+      : items.flatMap((item) => alternativeNames(item, sources.configuration));
   return parts.length > 0 && parts.every((part) => part !== undefined) ? sequence(parts.flat()) : undefined;
 }
 
@@ -88,7 +105,10 @@ function keyUsage(items: readonly Bytes[]): Der | undefined {
 function basicConstraints(items: readonly Bytes[]): Der | undefined {
   const [, flag, length] = /^CA:\s*(true|false)(?:,pathlen:\s*(\d{1,4}))?$/i.exec(items.join()) ?? [];
   if (flag === undefined) return undefined;
-  return sequence(flag.toLowerCase() === 'true' ? trueValue() : [], length === undefined ? [] : integer(bytesOf(BigInt(length), 2)));
+  return sequence(
+    flag.toLowerCase() === 'true' ? trueValue() : [],
+    length === undefined ? [] : integer(bytesOf(BigInt(length), 2)),
+  );
 }
 
 function purpose(item: Bytes): Der | undefined {
@@ -98,7 +118,9 @@ function purpose(item: Bytes): Der | undefined {
 
 /** `DNS:shop.example`, or `@` and a section with lines such as `DNS.1 = shop.example`. */
 function alternativeNames(item: Bytes, configuration: Configuration): readonly (Der | undefined)[] {
-  const entries = item.startsWith('@') ? configuration.get(item.slice(1)) : [[item.replace(/:.*/, ''), item.replace(/^[^:]*:?\s*/, '')]];
+  const entries = item.startsWith('@')
+    ? configuration.get(item.slice(1))
+    : [[item.replace(/:.*/, ''), item.replace(/^[^:]*:?\s*/, '')]];
   if (entries === undefined) return [undefined];
   return [...entries].map(([numbered = '', value = '']) => {
     const type = numbered.replace(/\..*/, '');

@@ -71,19 +71,22 @@ function* convert(call: Call, type: 'RSA' | 'EC' | undefined): Task<void> {
   const after = call.has('text') && type === undefined ? describe(key, publicKey) : '';
   if (call.has('noout')) return yield* call.write(`${text}${after}`);
   if (type !== undefined) yield* call.process.complain(`writing ${type} key\n`);
-  if (key === undefined || call.has('pubout')) return yield* call.write(`${text}${call.encode('PUBLIC KEY', publicKey)}${after}`);
+  if (key === undefined || call.has('pubout'))
+    return yield* call.write(`${text}${call.encode('PUBLIC KEY', publicKey)}${after}`);
   const form = type === 'EC' || call.has('traditional') ? 'traditional' : 'pkcs8';
   yield* call.write(`${text}${privateText(call, key, form)}${after}`, PRIVATE_FILE);
 }
 
 /**
- * Simplified: `rsa -pubin -outform der` also converts an ECDSA key. The usual command for the hash in `kubeadm join` needs that, because
- * the authority of a simulated cluster has such a key.
+ * Simplified: `rsa -pubin -outform der` also converts an ECDSA key. The usual command for the hash in `kubeadm join`
+ * needs that, because the authority of a simulated cluster has such a key.
  */
 function* expectRsa(call: Call, publicKey: Der): Task<void> {
   if (isRsa(publicKey)) return;
   if (!call.has('pubin') || call.value('outform')?.toUpperCase() !== 'DER') fail('Not an RSA key');
-  yield* call.process.complain('kubelab: this is an ECDSA key. A real "openssl rsa" rejects it; "openssl pkey" converts every key\n');
+  yield* call.process.complain(
+    'kubelab: this is an ECDSA key. A real "openssl rsa" rejects it; "openssl pkey" converts every key\n',
+  );
 }
 
 function describe(key: Key | undefined, publicKey: Der): string {

@@ -4,7 +4,13 @@ import { hexOf } from '../../base/text/byte-text.ts';
 import { bigOf } from '../../base/x509/big-bytes.ts';
 import { type Bytes as Der, integer, octets, oidText, sequence, TAG } from '../../base/x509/der.ts';
 import { pemBlocks, pemOf } from '../../base/x509/pem.ts';
-import { createPrivateKey, ellipticKeyPem, partsOf, type PrivateKey, readPrivateKey } from '../../base/x509/private-key.ts';
+import {
+  createPrivateKey,
+  ellipticKeyPem,
+  partsOf,
+  type PrivateKey,
+  readPrivateKey,
+} from '../../base/x509/private-key.ts';
 import type { Bytes } from '../program.ts';
 import { type Block, type Call, fail, notSimulated } from './command.ts';
 import { hexLines } from './hex-text.ts';
@@ -26,7 +32,8 @@ const MAX_BITS = 4096;
 
 export function* generateRsa(call: Call, bits: number): Task<Key> {
   if (bits < 512) fail('Error setting RSA length');
-  if (bits > MAX_BITS || bits % 16 !== 0) notSimulated(`RSA keys of ${bits} bits. Use a multiple of 16 up to ${MAX_BITS}`);
+  if (bits > MAX_BITS || bits % 16 !== 0)
+    notSimulated(`RSA keys of ${bits} bits. Use a multiple of 16 up to ${MAX_BITS}`);
   // About as long as the search for primes takes here, so that a loop of this command cannot hold up the cluster.
   yield* call.process.compute(300 * (bits / 2048) ** 4);
   return generated(createPrivateKey('RSA', hexOf(call.random(32)), bits));
@@ -44,8 +51,12 @@ export function checkCurve(curve: Bytes | undefined): void {
 
 /** `algorithm` and the settings of `-pkeyopt`. */
 export function* generateKey(call: Call, algorithm: Bytes, defaultBits = 2048): Task<Key> {
-  const settings = new Map(call.values('pkeyopt').map((setting) => [setting.replace(/:.*/, ''), setting.replace(/^[^:]*:/, '')]));
-  const other = [...settings.keys()].find((name) => !['rsa_keygen_bits', 'ec_paramgen_curve', 'ec_param_enc'].includes(name));
+  const settings = new Map(
+    call.values('pkeyopt').map((setting) => [setting.replace(/:.*/, ''), setting.replace(/^[^:]*:/, '')]),
+  );
+  const other = [...settings.keys()].find(
+    (name) => !['rsa_keygen_bits', 'ec_paramgen_curve', 'ec_param_enc'].includes(name),
+  );
   if (other !== undefined) notSimulated(`the setting ${other}`);
   if (algorithm.toLowerCase() === 'ec') return yield* generateElliptic(call, settings.get('ec_paramgen_curve'));
   const [, bits] = /^rsa(?::(\d+))?$/i.exec(algorithm) ?? notSimulated(OTHER_KEYS);
@@ -55,8 +66,13 @@ export function* generateKey(call: Call, algorithm: Bytes, defaultBits = 2048): 
 export function loadKey(call: Call, path: Bytes | undefined, what = 'private key'): Task<Key> {
   return call.load(path, what, (blocks) => {
     const block = blocks.find(({ type }) => type === '' || type.endsWith('PRIVATE KEY'));
-    if (block?.hasHeaders === true || block?.type.startsWith('ENCRYPTED') === true) notSimulated('keys with a pass phrase');
-    return block && (keyOf(block) ?? (block.type === '' ? undefined : notSimulated(`${OTHER_KEYS}, and this key is another or damaged`)));
+    if (block?.hasHeaders === true || block?.type.startsWith('ENCRYPTED') === true)
+      notSimulated('keys with a pass phrase');
+    return (
+      block &&
+      (keyOf(block) ??
+        (block.type === '' ? undefined : notSimulated(`${OTHER_KEYS}, and this key is another or damaged`)))
+    );
   });
 }
 
@@ -64,7 +80,8 @@ export function loadPublicKey(call: Call, path: Bytes | undefined): Task<Der> {
   return call.load(
     path,
     'public key',
-    (blocks) => blocks.find(({ type, bytes }) => ['', 'PUBLIC KEY'].includes(type) && partsOf(bytes)[1]?.tag === TAG.bits)?.bytes,
+    (blocks) =>
+      blocks.find(({ type, bytes }) => ['', 'PUBLIC KEY'].includes(type) && partsOf(bytes)[1]?.tag === TAG.bits)?.bytes,
   );
 }
 
@@ -75,7 +92,11 @@ export function isRsa(publicKey: Der): boolean {
 export function pkcs8Of({ publicKey, traditional }: Key): Der {
   // The curve stands in the outer part.
   const inner = partsOf(traditional).filter(({ tag }) => tag !== 0xa0);
-  return sequence(integer([0]), partsOf(publicKey)[0]?.whole ?? [], octets(sequence(...inner.map(({ whole }) => whole))));
+  return sequence(
+    integer([0]),
+    partsOf(publicKey)[0]?.whole ?? [],
+    octets(sequence(...inner.map(({ whole }) => whole))),
+  );
 }
 
 export function keyBitsOf(publicKey: Der): Der {
@@ -89,7 +110,8 @@ export function modulusLine(publicKey: Der): Bytes {
 
 export function publicKeyLines(publicKey: Der): readonly Bytes[] {
   const bits = keyBitsOf(publicKey);
-  if (algorithmOf(publicKey)[1] === P256) return ['Public-Key: (256 bit)', 'pub:', ...numberLines(bits), ...CURVE_LINES];
+  if (algorithmOf(publicKey)[1] === P256)
+    return ['Public-Key: (256 bit)', 'pub:', ...numberLines(bits), ...CURVE_LINES];
   if (!isRsa(publicKey)) return ['(kubelab does not print this kind of key)'];
   const [modulus = [], exponent = []] = partsOf(bits).map(({ content }) => content);
   return [
@@ -102,7 +124,8 @@ export function publicKeyLines(publicKey: Der): readonly Bytes[] {
 
 export function privateKeyLines({ publicKey, traditional }: Key): readonly Bytes[] {
   const [, first = [], exponent = [], ...rest] = partsOf(traditional).map(({ content }) => content);
-  if (!isRsa(publicKey)) return ['Private-Key: (256 bit)', 'priv:', ...numberLines(first), ...publicKeyLines(publicKey).slice(1)];
+  if (!isRsa(publicKey))
+    return ['Private-Key: (256 bit)', 'priv:', ...numberLines(first), ...publicKeyLines(publicKey).slice(1)];
   return [
     `Private-Key: (${bigOf(first).toString(2).length} bit, 2 primes)`,
     ...['modulus:', ...numberLines(first), `publicExponent: ${smallNumber(exponent)}`],
@@ -134,6 +157,8 @@ function keyOf({ bytes }: Block): Key | undefined {
   const [, second, third] = partsOf(bytes);
   const inner = second?.tag === TAG.sequence ? (third?.content ?? []) : bytes;
   const publicKey = signer.publicKeyInfo();
-  const traditional = isRsa(publicKey) ? inner : (pemBlocks(ellipticKeyPem(bigOf(partsOf(inner)[1]?.content ?? [])))[0]?.bytes ?? []);
+  const traditional = isRsa(publicKey)
+    ? inner
+    : (pemBlocks(ellipticKeyPem(bigOf(partsOf(inner)[1]?.content ?? [])))[0]?.bytes ?? []);
   return { signer, publicKey, traditional };
 }

@@ -43,17 +43,21 @@ export function isAttributeName(name: Bytes): boolean {
 
 /** Reads `/CN=ann/O=dev`. */
 export function* parseSubject(call: Call, text: Bytes): Task<Der> {
-  const format = 'subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\.';
+  const format =
+    'subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\.';
   if (!text.startsWith('/')) fail(`${call.name}: ${format} This name is not in that format: '${text}'`);
   const sets: Der[][] = [];
-  for (const [, separator, name = '', sign, escaped = ''] of text.matchAll(/([/+])(?=[^])([^=]*)(=?)((?:\\[^]|[^/+\\])*)/gy)) {
+  for (const [, separator, name = '', sign, escaped = ''] of text.matchAll(
+    /([/+])(?=[^])([^=]*)(=?)((?:\\[^]|[^/+\\])*)/gy,
+  )) {
     if (sign === '') fail(`${call.name}: Missing '=' after RDN type string '${name}' in subject name string`);
     const value = escaped.replace(/\\([^])/g, '$1');
     const warn = (warning: Bytes): Task<void> => call.process.complain(`${call.name} warning: ${warning}\n`);
     if (!isAttributeName(name)) yield* warn(`Skipping unknown subject name attribute "${name}"`);
     else if (value === '') yield* warn(`No value provided for subject name attribute "${name}", skipped`);
     else {
-      const attribute = attributeOf(call, name, value) ?? fail(`${call.name}: Error adding subject name attribute "/${name}=${value}"`);
+      const attribute =
+        attributeOf(call, name, value) ?? fail(`${call.name}: Error adding subject name attribute "/${name}=${value}"`);
       if (separator === '+' && sets.length > 0) sets.at(-1)?.push(attribute);
       else sets.push([attribute]);
     }
@@ -64,7 +68,8 @@ export function* parseSubject(call: Call, text: Bytes): Task<Der> {
 /** Undefined if the value is too long or too short. Without `-utf8`, openssl takes each byte for a character. */
 export function attributeOf(call: Call, name: Bytes, value: Bytes): Der | undefined {
   const type = TYPES.find(({ short, long }) => name === short || name === long);
-  if (type === undefined || value.length > (type.maxLength ?? 128) || (type.short === 'C' && value.length < 2)) return undefined;
+  if (type === undefined || value.length > (type.maxLength ?? 128) || (type.short === 'C' && value.length < 2))
+    return undefined;
   return sequence(oid(type.id), write(type.tag ?? TAG.utf8, call.has('utf8') ? latin(value) : utf8Bytes(value)));
 }
 

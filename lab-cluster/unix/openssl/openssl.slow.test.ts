@@ -6,7 +6,9 @@ import { expect, test } from 'vitest';
 import { containerShell, testTranscripts } from '../../testing/transcripts.ts';
 
 const file = (name: string): string => path.join(import.meta.dirname, 'testdata', name);
-const copies = ['ca.crt', 'apiserver.crt', 'peer.crt'].map((name) => `printf %s '${readFileSync(file(name), 'utf8')}' > ${name}`);
+const copies = ['ca.crt', 'apiserver.crt', 'peer.crt'].map(
+  (name) => `printf %s '${readFileSync(file(name), 'utf8')}' > ${name}`,
+);
 const HIDE_RANDOM = "hide() { grep -vE '^ +([0-9a-fA-F]{2}:?)+$|Not (Before|After)'; }";
 const shell = containerShell({ toolkit: 'gnu' });
 
@@ -44,7 +46,9 @@ test.each([
   ['req -newkey rsa:512 -subj /CN=a', 'keys with a pass phrase'],
   ['req -newkey rsa:512 -nodes -subj /CN=a -addext nsComment=a', 'the extension nsComment'],
 ])('openssl %s says what is not simulated', (words, what) => {
-  expect(shell(`openssl ${words} 2>&1; echo $?`)).toMatch(new RegExp(`openssl: kubelab does not simulate ${what}.*\n1\n$`));
+  expect(shell(`openssl ${words} 2>&1; echo $?`)).toMatch(
+    new RegExp(`openssl: kubelab does not simulate ${what}.*\n1\n$`),
+  );
 });
 
 test('apk installs it', () => {

@@ -12,7 +12,10 @@ import { verify } from './verify.ts';
 import { x509 } from './x509.ts';
 import { recordError } from '../unsimulated.ts';
 
-const version: Command = { options: 'v', run: (call) => call.write('OpenSSL 3.0.19 27 Jan 2026 (Library: simulated by kubelab)\n') };
+const version: Command = {
+  options: 'v',
+  run: (call) => call.write('OpenSSL 3.0.19 27 Jan 2026 (Library: simulated by kubelab)\n'),
+};
 
 const COMMANDS: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -39,7 +42,8 @@ export function* runOpenssl(process: Process): Task<number> {
   const [, name = 'help', ...words] = process.argv;
   const names = [...COMMANDS.keys()].join(' ');
   try {
-    if (/^(?:-{0,2}help|-h)$/.test(name)) return yield* help(process, `Usage: openssl COMMAND [options]\nCommands: ${names}\n`);
+    if (/^(?:-{0,2}help|-h)$/.test(name))
+      return yield* help(process, `Usage: openssl COMMAND [options]\nCommands: ${names}\n`);
     const command = COMMANDS.get(name) ?? notSimulated(`the command ${name}. It knows: ${names}`);
     if (words.some((word) => /^--?help$/.test(word)))
       return yield* help(process, `Usage: ${name} [options]\nOptions: ${optionList(command)}\n`);

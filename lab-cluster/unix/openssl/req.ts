@@ -12,7 +12,16 @@ import { extensionsOf, keyIdOf } from './extensions.ts';
 import { PRIVATE_FILE } from './key-commands.ts';
 import { generateKey, type Key, loadKey, modulusLine, pkcs8Of } from './keys.ts';
 import { parseSubject, printName } from './names.ts';
-import { createRequest, isSelfSigned, issue, loadAuthority, loadRequest, merged, type Request, signerKeyId } from './requests.ts';
+import {
+  createRequest,
+  isSelfSigned,
+  issue,
+  loadAuthority,
+  loadRequest,
+  merged,
+  type Request,
+  signerKeyId,
+} from './requests.ts';
 
 export const req: Command = {
   options:
@@ -22,16 +31,24 @@ export const req: Command = {
     const configuration = yield* loadConfiguration(call, call.value('config'));
     const makesCertificate = call.has('x509', 'CA');
     const isNew = call.has('new', 'newkey') || (makesCertificate && !call.has('in'));
-    if (!makesCertificate && call.has('days')) yield* call.process.complain('Ignoring -days without -x509; not generating a certificate\n');
-    if (!isNew && call.has('subj', 'addext') && !makesCertificate) notSimulated('changing a request. Make another with -new');
+    if (!makesCertificate && call.has('days'))
+      yield* call.process.complain('Ignoring -days without -x509; not generating a certificate\n');
+    if (!isNew && call.has('subj', 'addext') && !makesCertificate)
+      notSimulated('changing a request. Make another with -new');
     const key = isNew || makesCertificate ? yield* keyOf(call, configuration, isNew) : undefined;
     const read = isNew ? undefined : yield* loadRequest(call, 'Unable to load X509 request');
     const given = call.value('subj');
-    const subject = given === undefined ? (read?.subject ?? (yield* askSubject(call, configuration))) : yield* parseSubject(call, given);
+    const subject =
+      given === undefined
+        ? (read?.subject ?? (yield* askSubject(call, configuration)))
+        : yield* parseSubject(call, given);
     if (key === undefined) return yield* showRequest(call, read as Request);
     const publicKey = read?.publicKey ?? key.publicKey;
     if (!makesCertificate)
-      return yield* showRequest(call, createRequest(key, subject, wanted(call, configuration, publicKey, keyIdOf(publicKey))));
+      return yield* showRequest(
+        call,
+        createRequest(key, subject, wanted(call, configuration, publicKey, keyIdOf(publicKey))),
+      );
     const authority = call.value('CA');
     const signer = authority === undefined ? { key } : yield* loadAuthority(call, authority);
     const certificate = issue(
@@ -65,7 +82,9 @@ function wanted(call: Call, configuration: Configuration, publicKey: Der, issuer
   const name = call.value(option) ?? configuration.get('req')?.get(setting);
   const failure = `Error checking ${label} extension section ${name}`;
   const section = name === undefined ? new Map<Bytes, Bytes>() : (configuration.get(name) ?? fail(failure));
-  const added = call.values('addext').map((line) => [line.replace(/=[^]*/, '').trim(), line.replace(/^[^=]*=?/, '').trim()] as const);
+  const added = call
+    .values('addext')
+    .map((line) => [line.replace(/=[^]*/, '').trim(), line.replace(/^[^=]*=?/, '').trim()] as const);
   const sources = { configuration, publicKey, issuerKeyId };
   return merged(
     extensionsOf(section, { ...sources, failure }),
@@ -75,7 +94,9 @@ function wanted(call: Call, configuration: Configuration, publicKey: Der, issuer
 
 function* showRequest(call: Call, request: Request): Task<void> {
   if (call.has('verify'))
-    yield* call.process.complain(`Certificate request self-signature verify ${isSelfSigned(request) ? 'OK' : 'failure'}\n`);
+    yield* call.process.complain(
+      `Certificate request self-signature verify ${isSelfSigned(request) ? 'OK' : 'failure'}\n`,
+    );
   yield* show(call, request, 'CERTIFICATE REQUEST', () => requestText(request, call.value('nameopt')));
 }
 

@@ -56,7 +56,9 @@ export function* loadRequest(call: Call, failure: Bytes): Task<Request> {
 }
 
 export function certificatesOf(blocks: readonly Block[]): readonly Certificate[] {
-  return blocks.flatMap(({ type, bytes }) => (['', 'CERTIFICATE'].includes(type) ? (parseCertificate(bytes) ?? []) : []));
+  return blocks.flatMap(({ type, bytes }) =>
+    ['', 'CERTIFICATE'].includes(type) ? (parseCertificate(bytes) ?? []) : [],
+  );
 }
 
 export function loadCertificate(call: Call, path: Bytes | undefined, what = 'certificate'): Task<Certificate> {
@@ -82,17 +84,25 @@ export function* loadAuthority(call: Call, path: Bytes): Task<Signer> {
 }
 
 export function signerKeyId({ key, certificate }: Signer): Der {
-  return (certificate && elementsOf(extensionOf(certificate, 'subjectKeyId') ?? [])?.[0]?.content) ?? keyIdOf(key.publicKey);
+  return (
+    (certificate && elementsOf(extensionOf(certificate, 'subjectKeyId') ?? [])?.[0]?.content) ?? keyIdOf(key.publicKey)
+  );
 }
 
 /** With `-days` and `-set_serial`. A certificate with extensions also gets the identifiers of its keys. */
-export function issue(call: Call, content: Pick<Request, 'subject' | 'publicKey' | 'extensions'>, signer: Signer): Certificate {
+export function issue(
+  call: Call,
+  content: Pick<Request, 'subject' | 'publicKey' | 'extensions'>,
+  signer: Signer,
+): Certificate {
   const { subject, publicKey } = content;
   const days = call.number(call.value('days')) ?? 30;
   if (days < -1 || days > MAX_DAYS) call.misuse(`-days ${days} is out of range`);
   const identifiers = [
     { id: EXTENSION.subjectKeyId, isCritical: false, value: octets(keyIdOf(publicKey)) },
-    ...(signer.certificate ? [{ id: EXTENSION.authorityKeyId, isCritical: false, value: sequence(implicit(0, signerKeyId(signer))) }] : []),
+    ...(signer.certificate
+      ? [{ id: EXTENSION.authorityKeyId, isCritical: false, value: sequence(implicit(0, signerKeyId(signer))) }]
+      : []),
   ].filter(({ id }) => content.extensions.length > 0 && content.extensions.every((given) => given.id !== id));
   const pem = signedCertificate(signer.key.signer, {
     serial: serialOf(call),
@@ -114,7 +124,9 @@ export function merged(...lists: readonly (readonly Extension[])[]): readonly Ex
 function serialOf(call: Call): Der {
   const given = call.value('set_serial');
   if (given === undefined) return call.random(20).map((byte, at) => (at === 0 ? (byte & 0x7f) | 0x10 : byte));
-  return /^(?:\d{1,47}|0x[\da-f]{1,40})$/i.test(given) ? bytesOf(BigInt(given), 20) : call.misuse(`Can't parse "${given}" as a number`);
+  return /^(?:\d{1,47}|0x[\da-f]{1,40})$/i.test(given)
+    ? bytesOf(BigInt(given), 20)
+    : call.misuse(`Can't parse "${given}" as a number`);
 }
 
 function encoded(extensions: readonly Extension[]): readonly Der[] {
@@ -127,5 +139,11 @@ function parseRequest(der: Der): Request | undefined {
   if (signed === undefined || subject?.tag !== TAG.sequence || publicKey?.tag !== TAG.sequence) return undefined;
   const pairs = partsOf(attributes?.whole ?? []).map(({ whole }) => partsOf(whole));
   const wanted = pairs.find(([id]) => oidText(id?.content ?? []) === EXTENSION_REQUEST)?.[1];
-  return { ...signed, der, subject: subject.whole, publicKey: publicKey.whole, extensions: parseExtensions(wanted?.content ?? []) };
+  return {
+    ...signed,
+    der,
+    subject: subject.whole,
+    publicKey: publicKey.whole,
+    extensions: parseExtensions(wanted?.content ?? []),
+  };
 }

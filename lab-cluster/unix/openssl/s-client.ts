@@ -1,5 +1,7 @@
-// `openssl s_client`: shows a server's version of TLS and its certificates, then connects it with standard input and output.
-// Simplified: the lines about keys, signatures, sizes and session tickets are left out, and each version has one cipher.
+// `openssl s_client`: shows a server's version of TLS and its certificates, then connects it with standard input and
+// output.
+// Simplified: the lines about keys, signatures, sizes and session tickets are left out, and each version has one
+// cipher.
 import type { Task } from '../../base/sim/sim.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
 import { pemOf } from '../../base/x509/pem.ts';
@@ -31,7 +33,8 @@ export const sClient: Command = {
     const versions = offeredVersions(call);
     const target = call.value('connect') ?? call.operands[0] ?? 'localhost';
     const url = parseUrl(target.includes(':') ? target : `${target}:4433`);
-    if (url === undefined || target.includes('/')) return call.misuse('-connect argument or target parameter malformed or ambiguous');
+    if (url === undefined || target.includes('/'))
+      return call.misuse('-connect argument or target parameter malformed or ambiguous');
     const { connection, close } = yield* connect(call, url.host, url.port);
     const isShort = call.has('brief', 'quiet');
     if (!isShort) yield* process.print('CONNECTED(00000003)\n');
@@ -41,11 +44,16 @@ export const sClient: Command = {
       if (!isShort) yield* process.print(NO_HANDSHAKE);
       return fail(HANDSHAKE_ERRORS[begun.why]);
     }
-    if (begun.certificate?.pem === undefined) yield* process.notSimulated(`the whole certificate of ${url.host}`, 'openssl: ');
+    if (begun.certificate?.pem === undefined)
+      yield* process.notSimulated(`the whole certificate of ${url.host}`, 'openssl: ');
     yield* describeHandshake(call, begun.version, begun.certificate);
     const waits = call.has('quiet', 'ign_eof');
     let hasInputEnded = false;
-    yield* relay(process, connection, waits ? { keepsOutput: true } : { onInputEnd: () => void (hasInputEnded = true) });
+    yield* relay(
+      process,
+      connection,
+      waits ? { keepsOutput: true } : { onInputEnd: () => void (hasInputEnded = true) },
+    );
     if (hasInputEnded) yield* process.complain('DONE\n');
     close();
     return 0;
@@ -58,7 +66,9 @@ function offeredVersions(call: Call): readonly string[] {
   const bound = (option: string, unset: number): number => {
     const value = call.value(option) ?? 'None';
     if (value === 'None') return unset;
-    return TLS_VERSIONS.includes(value) ? TLS_VERSIONS.indexOf(value) : fail(`Call to SSL_CONF_cmd(-${option}, ${value}) failed`);
+    return TLS_VERSIONS.includes(value)
+      ? TLS_VERSIONS.indexOf(value)
+      : fail(`Call to SSL_CONF_cmd(-${option}, ${value}) failed`);
   };
   const [min, max] = [bound('min_protocol', 0), bound('max_protocol', TLS_VERSIONS.length)];
   return TLS_VERSIONS.filter((_, index) => {
@@ -81,19 +91,26 @@ function* describeHandshake(call: Call, version: string, shown: Certificate | un
   const chain = certificatesOf(blocksOf(shown?.pem ?? ''));
   const [leaf] = chain;
   const trusted = yield* loadAll(call, call.values('CAfile'));
-  const problems: readonly ChainProblem[] = leaf === undefined ? [] : problemsOf(leaf, { trusted, others: chain, dateMs: call.dateMs });
+  const problems: readonly ChainProblem[] =
+    leaf === undefined ? [] : problemsOf(leaf, { trusted, others: chain, dateMs: call.dateMs });
   for (const { depth, subject, code, text } of problems)
     yield* process.complain(`depth=${depth} ${subject}\nverify error:num=${code}:${text}\n`);
   const last = problems.at(-1);
   const isVerified = last === undefined && (leaf !== undefined || shown?.isPublic === true);
   if (!isVerified && call.has('verify_return_error')) fail('error:0A000086:SSL routines::certificate verify failed');
   const verdict = last ? `Verification error: ${last.text}\n` : isVerified ? 'Verification: OK\n' : '';
-  const code = last ? `    Verify return code: ${last.code} (${last.text})\n` : isVerified ? '    Verify return code: 0 (ok)\n' : '';
+  const code = last
+    ? `    Verify return code: ${last.code} (${last.text})\n`
+    : isVerified
+      ? '    Verify return code: 0 (ok)\n'
+      : '';
   const [subject, issuer] = leaf ? [printName(leaf.subject), printName(leaf.issuer)] : [shown?.subject, shown?.issuer];
   const cipher = cipherOf(version);
   if (call.has('brief')) {
     const peer = subject === undefined ? '' : `Peer certificate: ${subject}\n`;
-    yield* process.complain(`CONNECTION ESTABLISHED\nProtocol version: ${version}\nCiphersuite: ${cipher}\n${peer}${verdict}`);
+    yield* process.complain(
+      `CONNECTION ESTABLISHED\nProtocol version: ${version}\nCiphersuite: ${cipher}\n${peer}${verdict}`,
+    );
   }
   if (call.has('brief', 'quiet')) return;
   const pems = chain.map(({ der }) => pemOf('CERTIFICATE', der));

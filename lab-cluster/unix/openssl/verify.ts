@@ -39,7 +39,9 @@ export const verify: Command = {
     for (const path of call.operands.length === 0 ? [undefined] : call.operands) {
       try {
         const problems = problemsOf(yield* loadCertificate(call, path, 'certificate file'), store);
-        const lines = problems.map(({ subject, depth, code, text }) => `${subject}\nerror ${code} at ${depth} depth lookup: ${text}\n`);
+        const lines = problems.map(
+          ({ subject, depth, code, text }) => `${subject}\nerror ${code} at ${depth} depth lookup: ${text}\n`,
+        );
         if (lines.length > 0) fail(`${lines.join('')}error ${path ?? 'stdin'}: verification failed`);
         yield* call.process.print(`${path ?? 'stdin'}: OK\n`);
       } catch (error) {
@@ -75,7 +77,14 @@ export function problemsOf(leaf: Certificate, { trusted, others, dateMs }: Store
     const issuer = [...trusted, ...others].find((candidate) => mayHaveIssued(candidate, below));
     if (issuer === undefined || chain.length > MAX_DEPTH) {
       const isTrusted = trusted.includes(top);
-      return [problem(top, chain.length - 1, isTrusted ? 2 : 20, `unable to get ${isTrusted ? '' : 'local '}issuer certificate`)];
+      return [
+        problem(
+          top,
+          chain.length - 1,
+          isTrusted ? 2 : 20,
+          `unable to get ${isTrusted ? '' : 'local '}issuer certificate`,
+        ),
+      ];
     }
     chain.push((top = issuer));
   }
@@ -89,11 +98,14 @@ export function problemsOf(leaf: Certificate, { trusted, others, dateMs }: Store
   for (const [depth, certificate] of [...chain.entries()].toReversed()) {
     const issuer = chain[depth + 1];
     const add = (code: number, text: Bytes): number => problems.push(problem(certificate, depth, code, text));
-    if (depth > 0 && !isAuthority(certificate) && (certificate.version === 3 || certificate !== top)) add(79, 'invalid CA certificate');
+    if (depth > 0 && !isAuthority(certificate) && (certificate.version === 3 || certificate !== top))
+      add(79, 'invalid CA certificate');
     const isSigned =
-      !issuer || (isSignedBy(certificate, issuer.publicKey) ?? notSimulated('other signatures than RSA and ECDSA with SHA-256'));
+      !issuer ||
+      (isSignedBy(certificate, issuer.publicKey) ?? notSimulated('other signatures than RSA and ECDSA with SHA-256'));
     if (!isSigned) return [...problems, problem(certificate, depth, 7, 'certificate signature failure')];
-    if (dateMs < certificate.notBeforeMs) return [...problems, problem(certificate, depth, 9, 'certificate is not yet valid')];
+    if (dateMs < certificate.notBeforeMs)
+      return [...problems, problem(certificate, depth, 9, 'certificate is not yet valid')];
     if (dateMs >= certificate.notAfterMs) add(10, 'certificate has expired');
   }
   return problems;
@@ -104,5 +116,8 @@ function mayHaveIssued(issuer: Certificate, certificate: Certificate): boolean {
   const wanted = partsOf(extensionOf(certificate, 'authorityKeyId') ?? []).find(({ tag }) => tag === 0x80)?.content;
   const own = elementsOf(extensionOf(issuer, 'subjectKeyId') ?? [])?.[0]?.content;
   if (wanted !== undefined && own !== undefined && !isSameBytes(wanted, own)) return false;
-  return isSameBytes(issuer.subject, certificate.issuer) && isRsa(issuer.publicKey) === certificate.algorithm.startsWith(RSA_SIGNATURES);
+  return (
+    isSameBytes(issuer.subject, certificate.issuer) &&
+    isRsa(issuer.publicKey) === certificate.algorithm.startsWith(RSA_SIGNATURES)
+  );
 }

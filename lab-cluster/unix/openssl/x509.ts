@@ -33,15 +33,20 @@ export const x509: Command = {
   *run(call) {
     call.number(call.value('days'));
     const seconds = call.number(call.value('checkend'));
-    if (!call.has('req') && call.has('CA', 'signkey', 'key')) notSimulated('signing a certificate again. Sign its request, with -req');
-    if (!call.has('req') && call.has('subj', 'set_serial', 'extfile')) notSimulated('changing a certificate. Sign its request, with -req');
+    if (!call.has('req') && call.has('CA', 'signkey', 'key'))
+      notSimulated('signing a certificate again. Sign its request, with -req');
+    if (!call.has('req') && call.has('subj', 'set_serial', 'extfile'))
+      notSimulated('changing a certificate. Sign its request, with -req');
     const certificate = call.has('req') ? yield* sign(call) : yield* loadCertificate(call, call.value('in'));
     if (call.has('ext') && shownExtensions(call, certificate).length === 0)
       yield* call.process.complain(
-        certificate.extensions.length === 0 ? 'No extensions in certificate\n' : `No extensions matched with ${call.value('ext')}\n`,
+        certificate.extensions.length === 0
+          ? 'No extensions in certificate\n'
+          : `No extensions matched with ${call.value('ext')}\n`,
       );
     const text = call.given.map(({ name }) => fieldText(call, certificate, name)).join('');
-    if (seconds === undefined) return yield* call.write(`${text}${call.has('noout') ? '' : call.encode('CERTIFICATE', certificate.der)}`);
+    if (seconds === undefined)
+      return yield* call.write(`${text}${call.has('noout') ? '' : call.encode('CERTIFICATE', certificate.der)}`);
     const expires = certificate.notAfterMs <= call.dateMs + seconds * 1000;
     yield* call.write(`${text}Certificate will ${expires ? '' : 'not '}expire\n`);
     return expires ? 1 : 0;
@@ -92,16 +97,24 @@ function* sign(call: Call): Task<Certificate> {
   if (call.has('sha1', 'md5')) notSimulated('signatures with other digests than SHA-256');
   const request = yield* loadRequest(call, 'Unable to load certificate request input');
   if (!isSelfSigned(request)) fail('Certificate request self-signature did not match the contents');
-  yield* call.process.complain(`Certificate request self-signature ok\nsubject=${printName(request.subject, call.value('nameopt'))}\n`);
+  yield* call.process.complain(
+    `Certificate request self-signature ok\nsubject=${printName(request.subject, call.value('nameopt'))}\n`,
+  );
   const [authority, own, name] = [call.value('CA'), call.value('signkey') ?? call.value('key'), call.value('subj')];
-  if (authority === undefined && own === undefined) fail('We need a private key to sign with, use -key or -CAkey or -CA with private key');
+  if (authority === undefined && own === undefined)
+    fail('We need a private key to sign with, use -key or -CAkey or -CA with private key');
   const signer = authority === undefined ? { key: yield* loadKey(call, own) } : yield* loadAuthority(call, authority);
   const publicKey = authority === undefined ? signer.key.publicKey : request.publicKey;
   const subject = name === undefined ? request.subject : yield* parseSubject(call, name);
   const copied = call.value('copy_extensions')?.startsWith('copy') === true ? request.extensions : [];
-  const certificate = issue(call, { subject, publicKey, extensions: merged(copied, yield* ofFile(call, request, signer)) }, signer);
+  const certificate = issue(
+    call,
+    { subject, publicKey, extensions: merged(copied, yield* ofFile(call, request, signer)) },
+    signer,
+  );
   const path = call.value('CAserial') ?? `${authority?.replace(/\.[^./]*$/, '')}.srl`;
-  if (authority !== undefined && call.has('CAcreateserial')) yield* call.write(`${serialText(certificate)}\n`, { path });
+  if (authority !== undefined && call.has('CAcreateserial'))
+    yield* call.write(`${serialText(certificate)}\n`, { path });
   return certificate;
 }
 
@@ -113,5 +126,10 @@ function* ofFile(call: Call, { publicKey }: Request, signer: Signer): Task<reado
   const configuration = yield* loadConfiguration(call, call.value('extfile'));
   const name = call.value('extensions') ?? configuration.get('default')?.get('extensions') ?? 'default';
   const failure = `Error checking extension section ${name}`;
-  return extensionsOf(configuration.get(name) ?? fail(failure), { configuration, publicKey, issuerKeyId: signerKeyId(signer), failure });
+  return extensionsOf(configuration.get(name) ?? fail(failure), {
+    configuration,
+    publicKey,
+    issuerKeyId: signerKeyId(signer),
+    failure,
+  });
 }

@@ -11,7 +11,19 @@ import { numberMethods } from './methods/number.ts';
 import { setMethods } from './methods/set.ts';
 import { textMethods } from './methods/text.ts';
 import { checkAttributeIsUnreal } from './missing-parts.ts';
-import { Builtin, Dict, END, Instance, Method, Module, PyClass, PyFunction, PyIterator, Tuple, type Value } from './values.ts';
+import {
+  Builtin,
+  Dict,
+  END,
+  Instance,
+  Method,
+  Module,
+  PyClass,
+  PyFunction,
+  PyIterator,
+  Tuple,
+  type Value,
+} from './values.ts';
 
 const METHODS: Readonly<Record<string, Methods>> = {
   str: textMethods,
@@ -59,7 +71,9 @@ export function findAttribute(run: Interpreter, object: Value, name: string): Va
   if (object instanceof PyClass) return findOfClass(run, object, name);
   if (name === '__class__') return run.builtins.get(typeName(object));
   if (object instanceof PyFunction)
-    return name === '__name__' ? object.syntax.name : (object.attributes.get(name) ?? (name === '__doc__' ? null : undefined));
+    return name === '__name__'
+      ? object.syntax.name
+      : (object.attributes.get(name) ?? (name === '__doc__' ? null : undefined));
   if (object instanceof PyIterator) {
     const next = run.builtins.get('next');
     if (name === 'send') return new Builtin(name, ([sent = null]) => send(object, sent));
@@ -130,12 +144,19 @@ export function setAttribute(object: Value, name: string, value: Value): void {
   if (object instanceof Instance && object.frozenFields !== undefined)
     throw new NotSimulated('the error for a change of a frozen dataclass');
   if (object instanceof Super) object.self.attributes.set(name, value);
-  else if (object instanceof Instance || object instanceof Module || object instanceof PyClass || object instanceof PyFunction)
+  else if (
+    object instanceof Instance ||
+    object instanceof Module ||
+    object instanceof PyClass ||
+    object instanceof PyFunction
+  )
     object.attributes.set(name, value);
   else raise('AttributeError', `'${typeName(object)}' object has no attribute '${name}'`);
 }
 
 export function deleteAttribute(object: Value, name: string): void {
-  const isGone = (object instanceof Instance || object instanceof Module || object instanceof PyClass) && object.attributes.delete(name);
+  const isGone =
+    (object instanceof Instance || object instanceof Module || object instanceof PyClass) &&
+    object.attributes.delete(name);
   if (!isGone) raise('AttributeError', `'${typeName(object)}' object has no attribute '${name}'`);
 }

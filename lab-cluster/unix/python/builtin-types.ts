@@ -17,12 +17,20 @@ function toInt(call: Call): Value {
   if (typeof value === 'bigint' || typeof value === 'boolean') return BigInt(value);
   if (typeof value === 'number') {
     if (Number.isNaN(value)) raise('ValueError', 'cannot convert float NaN to integer');
-    return Number.isFinite(value) ? BigInt(Math.trunc(value)) : raise('OverflowError', 'cannot convert float infinity to integer');
+    return Number.isFinite(value)
+      ? BigInt(Math.trunc(value))
+      : raise('OverflowError', 'cannot convert float infinity to integer');
   }
   const given = value instanceof PyBytes ? decode(value) : value;
   if (typeof given !== 'string') {
     const own = special(call.run, value, '__int__');
-    return own ?? raise('TypeError', `int() argument must be a string, a bytes-like object or a real number, not '${typeName(value)}'`);
+    return (
+      own ??
+      raise(
+        'TypeError',
+        `int() argument must be a string, a bytes-like object or a real number, not '${typeName(value)}'`,
+      )
+    );
   }
   const base = Number(argument(call, 1, 'base') ?? 10n);
   const [, sign = '', digits = ''] = /^([-+]?)(.*)$/s.exec(given.trim().replaceAll('_', '')) ?? [];
@@ -30,7 +38,9 @@ function toInt(call: Call): Value {
   const isValid = plain !== '' && Array.from(plain).every((digit) => Number.parseInt(digit, base) >= 0);
   if (!isValid) return raise('ValueError', `invalid literal for int() with base ${base}: ${repr(call.run, value)}`);
   const size =
-    base === 10 ? BigInt(plain) : Array.from(plain).reduce((sum, digit) => sum * BigInt(base) + BigInt(Number.parseInt(digit, base)), 0n);
+    base === 10
+      ? BigInt(plain)
+      : Array.from(plain).reduce((sum, digit) => sum * BigInt(base) + BigInt(Number.parseInt(digit, base)), 0n);
   return sign === '-' ? -size : size;
 }
 
@@ -100,7 +110,8 @@ const makers: Readonly<Record<string, Maker>> = {
     return callCarefully(() => new PySet(items));
   },
   slice: ({ given }) => new Slice(given.length === 1 ? [null, ...given] : given),
-  str: ({ run, given: [value = ''], given }) => (value instanceof PyBytes && given.length > 1 ? decode(value) : textOf(run, value)),
+  str: ({ run, given: [value = ''], given }) =>
+    value instanceof PyBytes && given.length > 1 ? decode(value) : textOf(run, value),
   *tuple(call) {
     return new Tuple(yield* toItems(call));
   },
@@ -113,7 +124,9 @@ export function types(run: Interpreter): Map<string, Value> {
     all.set(name, new PyClass(name, [objectClass], new Map<string, Value>([['__new__', maker]])));
   }
   const typeOf = new Builtin('type', ([, value = null]) =>
-    value instanceof Instance ? value.type : (run.builtins.get(typeName(value)) ?? new PyClass(typeName(value), [objectClass])),
+    value instanceof Instance
+      ? value.type
+      : (run.builtins.get(typeName(value)) ?? new PyClass(typeName(value), [objectClass])),
   );
   all.set('type', new PyClass('type', [objectClass], new Map<string, Value>([['__new__', typeOf]])));
   return all;

@@ -36,7 +36,8 @@ const MAX_MODULUS_BITS = 65_536;
 const first = ({ given }: Call): Value => given[0] ?? null;
 
 export function addBuiltins(run: Interpreter): void {
-  for (const [name, value] of [...types(run), ...exceptions, ...defineFunctions(run, functions)]) run.builtins.set(name, value);
+  for (const [name, value] of [...types(run), ...exceptions, ...defineFunctions(run, functions)])
+    run.builtins.set(name, value);
   run.builtins.set('object', objectClass);
   run.builtins.set('Ellipsis', ellipsis);
   run.builtins.set('NotImplemented', new Instance(new PyClass('NotImplementedType', [])));
@@ -79,7 +80,10 @@ function* extreme(call: Call, sign: number, name: string): Task<Value> {
     const own = key === null ? item : yield* run.call(key, [item]);
     const order = best === undefined ? sign : orderOf(run, own, bestKey);
     if (order === undefined)
-      raise('TypeError', `'${sign > 0 ? '>' : '<'}' not supported between instances of '${typeName(own)}' and '${typeName(bestKey)}'`);
+      raise(
+        'TypeError',
+        `'${sign > 0 ? '>' : '<'}' not supported between instances of '${typeName(own)}' and '${typeName(bestKey)}'`,
+      );
     if (order * sign <= 0) continue;
     best = item;
     bestKey = own;
@@ -93,12 +97,21 @@ function* extreme(call: Call, sign: number, name: string): Task<Value> {
 /** Whether a value is of a type, or of one in a tuple. */
 function isOfType(run: Interpreter, value: Value, type: Value): boolean {
   if (type instanceof Tuple) return type.items.some((each) => isOfType(run, value, each));
-  if (!(type instanceof PyClass)) return raise('TypeError', 'isinstance() arg 2 must be a type, a tuple of types, or a union');
+  if (!(type instanceof PyClass))
+    return raise('TypeError', 'isinstance() arg 2 must be a type, a tuple of types, or a union');
   const own = value instanceof Instance ? value.type : run.builtins.get(typeName(value));
-  return type === objectClass || (own instanceof PyClass && own.isA(type)) || (typeof value === 'boolean' && type.name === 'int');
+  return (
+    type === objectClass ||
+    (own instanceof PyClass && own.isA(type)) ||
+    (typeof value === 'boolean' && type.name === 'int')
+  );
 }
 
-function lazily(call: Call, type: string, next: (given: readonly Value[], index: number) => Task<Value | undefined>): PyIterator {
+function lazily(
+  call: Call,
+  type: string,
+  next: (given: readonly Value[], index: number) => Task<Value | undefined>,
+): PyIterator {
   const isStrict = type === 'zip' && call.named.get('strict') === true;
   const iterators = call.given.map((value) => iterate(call.run, value));
   let index = 0;
@@ -123,7 +136,8 @@ function* checkEqualLengths(iterators: readonly PyIterator[], ended: number): Ta
   const fail = (at: number, length: string): never =>
     raise('ValueError', `zip() argument ${at + 1} is ${length} than ${at === 1 ? 'argument 1' : `arguments 1-${at}`}`);
   if (ended > 0) fail(ended, 'shorter');
-  for (const [at, iterator] of iterators.entries()) if (at > 0 && (yield* advance(iterator)) !== END) fail(at, 'longer');
+  for (const [at, iterator] of iterators.entries())
+    if (at > 0 && (yield* advance(iterator)) !== END) fail(at, 'longer');
 }
 
 function round(call: Call): Value {
@@ -138,7 +152,8 @@ function round(call: Call): Value {
 
 const inBase = (prefix: string, base: number) => (call: Call) => {
   const value = first(call);
-  if (typeof value !== 'bigint') return raise('TypeError', `'${typeName(value)}' object cannot be interpreted as an integer`);
+  if (typeof value !== 'bigint')
+    return raise('TypeError', `'${typeName(value)}' object cannot be interpreted as an integer`);
   return `${value < 0n ? '-' : ''}${prefix}${(value < 0n ? -value : value).toString(base)}`;
 };
 
@@ -174,7 +189,10 @@ const functions: Functions = {
   classmethod: (call) => new Wrapped('class', first(call)),
   dir(call) {
     const value = first(call);
-    const names = value instanceof Module || value instanceof Instance || value instanceof PyClass ? [...value.attributes.keys()] : [];
+    const names =
+      value instanceof Module || value instanceof Instance || value instanceof PyClass
+        ? [...value.attributes.keys()]
+        : [];
     return names.sort();
   },
   divmod: ({ run, given: [a = null, b = null] }) => new Tuple([binary(run, '//', a, b), binary(run, '%', a, b)]),
@@ -195,20 +213,26 @@ const functions: Functions = {
   getattr(call) {
     const name = textArgument(call, 1);
     const standard = call.given[2];
-    return standard === undefined ? getAttribute(call.run, first(call), name) : (findAttribute(call.run, first(call), name) ?? standard);
+    return standard === undefined
+      ? getAttribute(call.run, first(call), name)
+      : (findAttribute(call.run, first(call), name) ?? standard);
   },
   hasattr: (call) => findAttribute(call.run, first(call), textArgument(call, 1)) !== undefined,
   hash(call) {
     const key = keyOf(first(call));
     let hash = 7;
-    for (const character of typeof key === 'object' && key !== null ? String(call.run.identity(first(call) as Instance)) : String(key))
+    for (const character of typeof key === 'object' && key !== null
+      ? String(call.run.identity(first(call) as Instance))
+      : String(key))
       hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193);
     return typeof key === 'number' ? BigInt(Math.trunc(key)) : BigInt(hash);
   },
   hex: inBase('0x', 16),
   id(call) {
     const value = first(call);
-    return BigInt(typeof value === 'object' && value !== null ? 0x7f0000000000 + call.run.identity(value) : 0x7f0000001000);
+    return BigInt(
+      typeof value === 'object' && value !== null ? 0x7f0000000000 + call.run.identity(value) : 0x7f0000001000,
+    );
   },
   *input({ run, given: [prompt = ''] }) {
     yield* run.write(textOf(run, prompt));
@@ -237,7 +261,8 @@ const functions: Functions = {
   max: (call) => extreme(call, 1, 'max'),
   min: (call) => extreme(call, -1, 'min'),
   *next({ given: [iterator = null, standard] }) {
-    if (!(iterator instanceof PyIterator)) return raise('TypeError', `'${typeName(iterator)}' object is not an iterator`);
+    if (!(iterator instanceof PyIterator))
+      return raise('TypeError', `'${typeName(iterator)}' object is not an iterator`);
     const step = yield* advance(iterator);
     if (step !== END) return step;
     if (standard !== undefined) return standard;
@@ -250,7 +275,8 @@ const functions: Functions = {
     if (typeof modulus !== 'bigint') return binary(run, '**', base, exponent);
     if (bitsOf(modulus) > MAX_MODULUS_BITS) throw new NotSimulated(`a modulus of more than ${MAX_MODULUS_BITS} bits`);
     let [result, power, left] = [1n, BigInt(Number(base)) % modulus, BigInt(Number(exponent))];
-    for (; left > 0n; left >>= 1n, power = (power * power) % modulus) if (left & 1n) result = (result * power) % modulus;
+    for (; left > 0n; left >>= 1n, power = (power * power) % modulus)
+      if (left & 1n) result = (result * power) % modulus;
     return result;
   },
   print,
@@ -258,7 +284,9 @@ const functions: Functions = {
   quit: leave,
   range(call) {
     const numbers = call.given.map((value) =>
-      typeof value === 'bigint' ? value : raise('TypeError', `'${typeName(value)}' object cannot be interpreted as an integer`),
+      typeof value === 'bigint'
+        ? value
+        : raise('TypeError', `'${typeName(value)}' object cannot be interpreted as an integer`),
     );
     const [start = 0n, stop = 0n, step = 1n] = numbers.length === 1 ? [0n, ...numbers] : numbers;
     return step === 0n ? raise('ValueError', 'range() arg 3 must not be zero') : new Range(start, stop, step);

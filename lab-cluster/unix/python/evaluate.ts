@@ -13,7 +13,20 @@ import { setName } from './names.ts';
 import { after, at, evaluateNow, isQuick } from './quick.ts';
 import type { Argument, Clause, Expression, FunctionSyntax, TextPart } from './syntax.ts';
 import { repr, textOf } from './text.ts';
-import { Dict, END, Instance, Method, PyBytes, PyClass, PyFunction, PySet, Scope, Slice, Tuple, type Value } from './values.ts';
+import {
+  Dict,
+  END,
+  Instance,
+  Method,
+  PyBytes,
+  PyClass,
+  PyFunction,
+  PySet,
+  Scope,
+  Slice,
+  Tuple,
+  type Value,
+} from './values.ts';
 
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
 
@@ -218,7 +231,11 @@ function* joinParts(run: Interpreter, parts: readonly TextPart[], frame: Frame):
     text +=
       part.label +
       at(frame, part.value.at, () =>
-        formatValue(run, conversion === '' ? value : conversion === 's' ? textOf(run, value) : repr(run, value), format),
+        formatValue(
+          run,
+          conversion === '' ? value : conversion === 's' ? textOf(run, value) : repr(run, value),
+          format,
+        ),
       );
   }
   run.hold(text.length);

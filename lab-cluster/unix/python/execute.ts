@@ -2,7 +2,16 @@
 import type { Task } from '../../base/sim/sim.ts';
 import { assign } from './assign.ts';
 import { deleteAttribute, getAttribute, setAttribute } from './attributes.ts';
-import { createException, keepTraceback, NotSimulated, objectClass, PyError, raise, tracebackOf, typeName } from './errors.ts';
+import {
+  createException,
+  keepTraceback,
+  NotSimulated,
+  objectClass,
+  PyError,
+  raise,
+  tracebackOf,
+  typeName,
+} from './errors.ts';
 import { evaluate, evaluateArguments, makeFunction } from './evaluate.ts';
 import { importModule } from './imports.ts';
 import { callCarefully, type Frame, type Interpreter, placeOf } from './interpreter.ts';
@@ -79,7 +88,8 @@ function* runOne(run: Interpreter, node: Statement, frame: Frame): Task<Jump> {
     case 'pass':
       return undefined;
     case 'annotate':
-      if (node.value !== undefined) yield* assign(run, node.target, yield* evaluate(run, node.value, frame), frame, evaluate);
+      if (node.value !== undefined)
+        yield* assign(run, node.target, yield* evaluate(run, node.value, frame), frame, evaluate);
       noteField(node.target, frame);
       return undefined;
     case 'try':
@@ -112,7 +122,11 @@ function* define(run: Interpreter, node: Definition, frame: Frame): Task<void> {
         yield* decorate(run, yield* makeFunction(run, node.function, frame), node.decorators, frame),
       );
     case 'class':
-      return setName(frame, node.name, yield* decorate(run, yield* makeClass(run, node, frame), node.decorators, frame));
+      return setName(
+        frame,
+        node.name,
+        yield* decorate(run, yield* makeClass(run, node, frame), node.decorators, frame),
+      );
     case 'import':
       for (const { name, as } of node.names) {
         const module = yield* importModule(run, name);
@@ -127,7 +141,9 @@ function* define(run: Interpreter, node: Definition, frame: Frame): Task<void> {
     case 'assert': {
       if (truthOf(run, yield* evaluate(run, node.test, frame))) return undefined;
       const message = node.message && (yield* evaluate(run, node.message, frame));
-      throw new PyError(message === undefined ? createException('AssertionError') : createException('AssertionError', message));
+      throw new PyError(
+        message === undefined ? createException('AssertionError') : createException('AssertionError', message),
+      );
     }
     case 'delete':
       for (const target of node.targets) yield* remove(run, target, frame);
@@ -147,7 +163,9 @@ function* decorate(run: Interpreter, value: Value, decorators: readonly Expressi
 
 function* makeClass(run: Interpreter, node: Of<'class'>, frame: Frame): Task<PyClass> {
   const { given } = yield* evaluateArguments(run, node.bases, frame);
-  const bases = given.map((base) => (base instanceof PyClass ? base : raise('TypeError', `${typeName(base)} is no class`)));
+  const bases = given.map((base) =>
+    base instanceof PyClass ? base : raise('TypeError', `${typeName(base)} is no class`),
+  );
   const scope = new Scope({ parent: frame.scope, isClass: true });
   yield* run.runFrame(node.body, run.frame(scope, frame.file, node.name));
   const type = new PyClass(
@@ -165,7 +183,8 @@ function* makeClass(run: Interpreter, node: Of<'class'>, frame: Frame): Task<PyC
 function* importNames(run: Interpreter, { module: path, names }: Of<'from'>, frame: Frame): Task<void> {
   const module = yield* importModule(run, path);
   for (const { name, as } of names) {
-    if (name === '*') for (const [key, value] of module.attributes) if (!key.startsWith('_')) setName(frame, key, value);
+    if (name === '*')
+      for (const [key, value] of module.attributes) if (!key.startsWith('_')) setName(frame, key, value);
     if (name === '*') continue;
     const found = module.attributes.get(name);
     if (found === undefined && !module.isPartial) raise('ImportError', `cannot import name '${name}' from '${path}'`);
@@ -259,7 +278,12 @@ function* runHandled(run: Interpreter, { body, handlers, otherwise }: Of<'try'>,
   return jump ?? (yield* runAll(run, otherwise, frame));
 }
 
-function* findHandler(run: Interpreter, handlers: readonly Handler[], { value }: PyError, frame: Frame): Task<Handler | undefined> {
+function* findHandler(
+  run: Interpreter,
+  handlers: readonly Handler[],
+  { value }: PyError,
+  frame: Frame,
+): Task<Handler | undefined> {
   for (const handler of handlers) {
     if (handler.type === undefined) return handler;
     const type = yield* evaluate(run, handler.type, frame);
@@ -288,7 +312,8 @@ function* runWith(run: Interpreter, node: Of<'with'>, items: Of<'with'>['items']
   if (item === undefined) return yield* runAll(run, node.body, frame);
   const manager = yield* evaluate(run, item.value, frame);
   const isManager = manager instanceof Instance && manager.type.find('__enter__') !== undefined;
-  if (!isManager) return raise('TypeError', `'${typeName(manager)}' object does not support the context manager protocol`);
+  if (!isManager)
+    return raise('TypeError', `'${typeName(manager)}' object does not support the context manager protocol`);
   const entered = yield* run.call(getAttribute(run, manager, '__enter__'), []);
   if (item.target !== undefined) yield* assign(run, item.target, entered, frame, evaluate);
   const leave = (...why: readonly Value[]): Task<Value> => run.call(getAttribute(run, manager, '__exit__'), why);

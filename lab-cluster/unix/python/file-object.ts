@@ -53,8 +53,10 @@ export class FileObject extends Instance {
 
   *write(run: Interpreter, value: Value): Task<Value> {
     if (!this.mayWrite) raise('OSError', 'not writable');
-    if (!this.isBinary && typeof value !== 'string') raise('TypeError', `write() argument must be str, not ${typeName(value)}`);
-    if (this.isBinary && !(value instanceof PyBytes)) raise('TypeError', `a bytes-like object is required, not '${typeName(value)}'`);
+    if (!this.isBinary && typeof value !== 'string')
+      raise('TypeError', `write() argument must be str, not ${typeName(value)}`);
+    if (this.isBinary && !(value instanceof PyBytes))
+      raise('TypeError', `a bytes-like object is required, not '${typeName(value)}'`);
     const bytes = value instanceof PyBytes ? value.data : toBytes(plain(value));
     checkEncoding(this.encoding, bytes);
     this.#output += bytes;
@@ -163,7 +165,8 @@ export function createFile(run: Interpreter, file: OpenFile, mode: string): File
 
 /**
  * The file that was last opened for writing, by its path.
- * Simplified: references are not counted. An unclosed file is flushed when its path is opened for writing again, or when the program ends.
+ * Simplified: references are not counted. An unclosed file is flushed when its path is opened for writing again, or
+ * when the program ends.
  */
 const openFiles = new WeakMap<Interpreter, Map<string, FileObject>>();
 

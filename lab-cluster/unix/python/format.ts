@@ -24,7 +24,8 @@ export function formatValue(run: Runtime, value: Value, text: string): string {
   if (text === '') return textOf(run, value);
   const [, fill, align, sign = '-', prefix, zero, width = '0', group, precision, type] =
     SPEC.exec(text) ?? raise('ValueError', 'Invalid format specifier');
-  const isNumber = typeof value === 'bigint' || typeof value === 'number' || (typeof value === 'boolean' && type !== undefined);
+  const isNumber =
+    typeof value === 'bigint' || typeof value === 'number' || (typeof value === 'boolean' && type !== undefined);
   const spec: Spec = {
     fill: fill ?? (zero === undefined ? ' ' : '0'),
     align: align ?? (zero !== undefined && isNumber ? '=' : undefined),
@@ -38,7 +39,8 @@ export function formatValue(run: Runtime, value: Value, text: string): string {
   if (isNumber) return formatNumber(value, spec);
   if (typeof value !== 'string' && !(value instanceof Instance) && typeof value !== 'boolean')
     raise('TypeError', `unsupported format string passed to ${typeName(value)}.__format__`);
-  if (type !== undefined && type !== 's') raise('ValueError', `Unknown format code '${type}' for object of type '${typeName(value)}'`);
+  if (type !== undefined && type !== 's')
+    raise('ValueError', `Unknown format code '${type}' for object of type '${typeName(value)}'`);
   return pad(textOf(run, value).slice(0, spec.precision), '', { ...spec, align: spec.align ?? '<' });
 }
 
@@ -46,10 +48,13 @@ function formatNumber(value: bigint | number | boolean, spec: Spec): string {
   const number = typeof value === 'boolean' ? BigInt(value) : value;
   const isNegative = number < 0 || Object.is(number, -0);
   const digits =
-    typeof number === 'bigint' && !/^[eEfFgG%]$/.test(spec.type ?? 'd') ? wholeDigits(number, spec) : floatDigits(Number(number), spec);
+    typeof number === 'bigint' && !/^[eEfFgG%]$/.test(spec.type ?? 'd')
+      ? wholeDigits(number, spec)
+      : floatDigits(Number(number), spec);
   const sign = isNegative ? '-' : spec.sign === '-' ? '' : spec.sign;
   const { group } = spec;
-  const grouped = group === undefined ? digits : digits.replace(/^\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, group));
+  const grouped =
+    group === undefined ? digits : digits.replace(/^\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, group));
   return pad(grouped, sign, { ...spec, align: spec.align ?? '>' });
 }
 
@@ -59,7 +64,8 @@ function wholeDigits(number: bigint, { type = 'd', hasPrefix }: Spec): string {
   const size = number < 0n ? -number : number;
   if (type === 'c') return String.fromCodePoint(Number(size));
   const base = BASES[type];
-  if (base === undefined && type !== 'd' && type !== 'n') raise('ValueError', `Unknown format code '${type}' for object of type 'int'`);
+  if (base === undefined && type !== 'd' && type !== 'n')
+    raise('ValueError', `Unknown format code '${type}' for object of type 'int'`);
   const digits = size.toString(base ?? 10);
   const text = hasPrefix && base !== undefined ? `0${type}${digits}` : digits;
   return type === 'X' ? text.toUpperCase() : text;
@@ -108,30 +114,34 @@ const PLACE = /%(?:\((\w+)\))?([-+ 0#]*)(\d+|\*)?(?:\.(\d+))?([a-zA-Z%])/g;
 export function formatPercent(run: Runtime, text: string, given: Value): string {
   const values = given instanceof Tuple ? [...given.items] : [given];
   const take = (): Value => values.shift() ?? raise('TypeError', 'not enough arguments for format string');
-  const made = text.replace(PLACE, (_, name: string | undefined, flags: string, width = '', precision = '', type = '') => {
-    if (type === '%') return '%';
-    const value =
-      name === undefined
-        ? values.length === 0
-          ? take()
-          : (values.shift() ?? null)
-        : given instanceof Dict
-          ? (given.get(name) ?? raise('KeyError', name))
-          : null;
-    const size = width === '*' ? plain(take()) : width;
-    const align = flags.includes('-') ? '<' : type === 's' || type === 'r' ? '>' : '';
-    const sign = flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
-    const zero = flags.includes('0') && align === '' ? '0' : '';
-    const places = precision === '' ? '' : `.${precision}`;
-    if (type === 's' || type === 'r')
-      return formatValue(run, type === 's' ? textOf(run, value) : repr(run, value), `${align}${size}${places}`);
-    if (typeof value !== 'bigint' && typeof value !== 'number' && typeof value !== 'boolean')
-      raise('TypeError', `%${type} format: a real number is required, not ${typeName(value)}`);
-    const isWhole = type === 'd' || type === 'i' || type === 'u';
-    const number = isWhole && typeof value === 'number' ? BigInt(Math.trunc(value)) : value;
-    return formatValue(run, number, `${align}${sign}${zero}${size}${isWhole ? '' : places}${isWhole ? 'd' : type}`);
-  });
-  if (values.length > 0 && !(given instanceof Dict)) raise('TypeError', 'not all arguments converted during string formatting');
+  const made = text.replace(
+    PLACE,
+    (_, name: string | undefined, flags: string, width = '', precision = '', type = '') => {
+      if (type === '%') return '%';
+      const value =
+        name === undefined
+          ? values.length === 0
+            ? take()
+            : (values.shift() ?? null)
+          : given instanceof Dict
+            ? (given.get(name) ?? raise('KeyError', name))
+            : null;
+      const size = width === '*' ? plain(take()) : width;
+      const align = flags.includes('-') ? '<' : type === 's' || type === 'r' ? '>' : '';
+      const sign = flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
+      const zero = flags.includes('0') && align === '' ? '0' : '';
+      const places = precision === '' ? '' : `.${precision}`;
+      if (type === 's' || type === 'r')
+        return formatValue(run, type === 's' ? textOf(run, value) : repr(run, value), `${align}${size}${places}`);
+      if (typeof value !== 'bigint' && typeof value !== 'number' && typeof value !== 'boolean')
+        raise('TypeError', `%${type} format: a real number is required, not ${typeName(value)}`);
+      const isWhole = type === 'd' || type === 'i' || type === 'u';
+      const number = isWhole && typeof value === 'number' ? BigInt(Math.trunc(value)) : value;
+      return formatValue(run, number, `${align}${sign}${zero}${size}${isWhole ? '' : places}${isWhole ? 'd' : type}`);
+    },
+  );
+  if (values.length > 0 && !(given instanceof Dict))
+    raise('TypeError', 'not all arguments converted during string formatting');
   return made;
 }
 

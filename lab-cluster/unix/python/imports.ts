@@ -1,4 +1,5 @@
-// Finds the modules that a Python program imports: those of the interpreter, those of its library, and files beside the program.
+// Finds the modules that a Python program imports: those of the interpreter, those of its library, and files beside the
+// program.
 import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../bytes.ts';
 import { createException, NotSimulated, PyError } from './errors.ts';
@@ -32,7 +33,9 @@ const MISSING = `abc  array ast asyncio atexit bisect calendar cmath codecs conc
  heapq hmac html http.client http.cookies imaplib importlib inspect  ipaddress keyword linecache locale lzma mimetypes mmap 
  operator pathlib pdb pickle pprint profile pwd queue  readline resource sched secrets select selectors shelve shlex  smtplib sqlite3
   stat  struct symtable sysconfig syslog tarfile telnetlib tempfile textwrap timeit tkinter token tokenize trace types typing
- unicodedata unittest urllib.robotparser venv warnings weakref webbrowser xml xmlrpc zipfile zlib zoneinfo`.split(/\s+/);
+ unicodedata unittest urllib.robotparser venv warnings weakref webbrowser xml xmlrpc zipfile zlib zoneinfo`.split(
+  /\s+/,
+);
 
 export function* importModule(run: Interpreter, name: string): Task<Module> {
   const known = run.modules.get(name);

@@ -179,7 +179,8 @@ export class Interpreter implements Runtime {
   *write(text: string): Task<void> {
     this.#output += toBytes(text);
     const isTerminal = this.process.descriptors.get(1)?.isTerminal === true;
-    if (this.#now === 0 && (this.isUnbuffered || isTerminal || this.#output.length > OUTPUT_BUFFER)) yield* this.flush();
+    if (this.#now === 0 && (this.isUnbuffered || isTerminal || this.#output.length > OUTPUT_BUFFER))
+      yield* this.flush();
   }
 
   *reportMissing({ message }: NotSimulated): Task<void> {
@@ -328,7 +329,8 @@ export function callCarefully<T>(act: () => T): T {
   try {
     return act();
   } catch (error) {
-    if (error instanceof Unhashable) throw new PyError(createException('TypeError', `unhashable type: '${typeName(error.value)}'`));
+    if (error instanceof Unhashable)
+      throw new PyError(createException('TypeError', `unhashable type: '${typeName(error.value)}'`));
     throw error;
   }
 }

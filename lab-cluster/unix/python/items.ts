@@ -21,7 +21,8 @@ export function getItem(run: Runtime, object: Value, index: Value): Value {
   if (Array.isArray(object)) return object[positionOf(index, object.length, 'list')] ?? null;
   if (object instanceof Tuple) return object.items[positionOf(index, object.items.length, 'tuple')] ?? null;
   if (object instanceof PyBytes) return BigInt(object.data.charCodeAt(positionOf(index, object.data.length, 'index')));
-  if (object instanceof Range) return object.start + BigInt(positionOf(index, object.length, 'range object')) * object.step;
+  if (object instanceof Range)
+    return object.start + BigInt(positionOf(index, object.length, 'range object')) * object.step;
   return raise('TypeError', `'${typeName(object)}' object is not subscriptable`);
 }
 
@@ -36,7 +37,8 @@ function missing(run: Runtime, dict: Dict, index: Value): Value {
 
 function positionOf(index: Value, length: number, what: string): number {
   if (typeof index !== 'bigint' && typeof index !== 'boolean') {
-    const kind = what === 'string' ? 'string indices must be integers, not' : `${what} indices must be integers or slices, not`;
+    const kind =
+      what === 'string' ? 'string indices must be integers, not' : `${what} indices must be integers or slices, not`;
     return raise('TypeError', `${kind} ${what === 'string' ? `'${typeName(index)}'` : typeName(index)}`);
   }
   const position = Number(index) < 0 ? Number(index) + length : Number(index);
@@ -44,12 +46,16 @@ function positionOf(index: Value, length: number, what: string): number {
 }
 
 /** The positions of a slice. */
-function positions({ parts: [from = null, to = null, by = null] }: Slice, length: number): { start: number; stop: number; step: number } {
+function positions(
+  { parts: [from = null, to = null, by = null] }: Slice,
+  length: number,
+): { start: number; stop: number; step: number } {
   const step = by === null ? 1 : Number(by);
   if (step === 0) raise('ValueError', 'slice step cannot be zero');
   const place = (value: Value, standard: number): number => {
     if (value === null) return standard;
-    if (typeof value !== 'bigint') return raise('TypeError', 'slice indices must be integers or None or have an __index__ method');
+    if (typeof value !== 'bigint')
+      return raise('TypeError', 'slice indices must be integers or None or have an __index__ method');
     const position = Number(value) < 0 ? Number(value) + length : Number(value);
     return Math.min(Math.max(position, step < 0 ? -1 : 0), step < 0 ? length - 1 : length);
   };
@@ -61,7 +67,9 @@ function sliceOf(run: Runtime, object: Value, slice: Slice): Value {
   if (typeof object === 'string') return partOfText(run, object, slice);
   if (object instanceof PyBytes) return new PyBytes(partOfText(run, object.data, slice), object.isMutable);
   const items =
-    object instanceof Range ? Array.from({ length: object.length }, (_, index) => object.start + BigInt(index) * object.step) : object;
+    object instanceof Range
+      ? Array.from({ length: object.length }, (_, index) => object.start + BigInt(index) * object.step)
+      : object;
   if (Array.isArray(items)) return partOf(items, slice);
   if (object instanceof Tuple) return new Tuple(partOf(object.items, slice));
   return raise('TypeError', `'${typeName(object)}' object is not subscriptable`);
@@ -89,7 +97,11 @@ export function setItem(run: Runtime, object: Value, index: Value, value: Value)
   } else if (Array.isArray(object)) {
     if (index instanceof Slice) {
       const { start, stop } = positions(index, object.length);
-      const items = Array.isArray(value) ? value : value instanceof Tuple ? value.items : raise('TypeError', 'can only assign an iterable');
+      const items = Array.isArray(value)
+        ? value
+        : value instanceof Tuple
+          ? value.items
+          : raise('TypeError', 'can only assign an iterable');
       object.splice(start, Math.max(0, stop - start), ...items);
     } else object[positionOf(index, object.length, 'list assignment')] = value;
   } else if (object instanceof PyBytes && object.isMutable) {
@@ -108,7 +120,9 @@ export function deleteItem(run: Runtime, object: Value, index: Value): void {
     if (!object.delete(index)) raise('KeyError', index);
   } else if (Array.isArray(object)) {
     const { start, stop } =
-      index instanceof Slice ? positions(index, object.length) : { start: positionOf(index, object.length, 'list assignment'), stop: -1 };
+      index instanceof Slice
+        ? positions(index, object.length)
+        : { start: positionOf(index, object.length, 'list assignment'), stop: -1 };
     object.splice(start, stop < 0 ? 1 : Math.max(0, stop - start));
   } else if (special(run, object, '__delitem__', index) === undefined) {
     raise('TypeError', `'${typeName(object)}' object doesn't support item deletion`);

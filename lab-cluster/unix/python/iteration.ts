@@ -3,7 +3,19 @@ import type { Task } from '../../base/sim/sim.ts';
 import { PyError, raise, typeName } from './errors.ts';
 import type { Interpreter } from './interpreter.ts';
 import { checkOperationIsUnreal } from './missing-parts.ts';
-import { Dict, END, Instance, isTask, PyBytes, PyIterator, PySet, Range, type Step, Tuple, type Value } from './values.ts';
+import {
+  Dict,
+  END,
+  Instance,
+  isTask,
+  PyBytes,
+  PyIterator,
+  PySet,
+  Range,
+  type Step,
+  Tuple,
+  type Value,
+} from './values.ts';
 
 export function* advance(iterator: PyIterator, sent: Value = null): Task<Step> {
   const step = iterator.advance(sent);
@@ -13,13 +25,16 @@ export function* advance(iterator: PyIterator, sent: Value = null): Task<Step> {
 /** The function `iter`. */
 export function iterate(run: Interpreter, value: Value): PyIterator {
   if (value instanceof PyIterator) return value;
-  if (Array.isArray(value)) return overItems('list_iterator', (index) => (index < value.length ? (value[index] ?? null) : END));
+  if (Array.isArray(value))
+    return overItems('list_iterator', (index) => (index < value.length ? (value[index] ?? null) : END));
   if (value instanceof Tuple) return over('tuple_iterator', value.items);
   if (typeof value === 'string') return over('str_ascii_iterator', value);
   if (value instanceof Dict) return overDict(value);
   if (value instanceof PySet) return over('set_iterator', [...value.items.values()]);
   if (value instanceof PyBytes)
-    return overItems('bytes_iterator', (index) => (index < value.data.length ? BigInt(value.data.charCodeAt(index)) : END));
+    return overItems('bytes_iterator', (index) =>
+      index < value.data.length ? BigInt(value.data.charCodeAt(index)) : END,
+    );
   if (value instanceof Range) {
     const { start, step, length } = value;
     return overItems('range_iterator', (index) => (index < length ? start + BigInt(index) * step : END));

@@ -1,4 +1,5 @@
-// Finds the variables of a Python program: those of the function, of the functions around it, of the module, and the built-in ones.
+// Finds the variables of a Python program: those of the function, of the functions around it, of the module, and the
+// built-in ones.
 import { raise } from './errors.ts';
 import type { Frame, Interpreter } from './interpreter.ts';
 import type { Span } from './syntax.ts';
@@ -18,10 +19,26 @@ export function lookUp(run: Interpreter, frame: Frame, name: string, at: Span): 
   }
   const similar = [...run.builtins.keys()].find((each) => each.toLowerCase() === name.toLowerCase());
   const forgotten = run.modules.has(name) || MODULES.has(name) ? `. Did you forget to import '${name}'?` : '';
-  return raise('NameError', `name '${name}' is not defined${similar === undefined ? forgotten : `. Did you mean: '${similar}'?`}`);
+  return raise(
+    'NameError',
+    `name '${name}' is not defined${similar === undefined ? forgotten : `. Did you mean: '${similar}'?`}`,
+  );
 }
 
-const MODULES = new Set(['os', 'sys', 'time', 'json', 'random', 'socket', 'datetime', 'math', 're', 'signal', 'subprocess', 'threading']);
+const MODULES = new Set([
+  'os',
+  'sys',
+  'time',
+  'json',
+  'random',
+  'socket',
+  'datetime',
+  'math',
+  're',
+  'signal',
+  'subprocess',
+  'threading',
+]);
 
 /** The variables of a class are visible in its body, but not in its methods. */
 function find(own: Scope, name: string): Value | undefined {

@@ -17,7 +17,12 @@ export function defineFunctions(run: Interpreter, functions: Functions): Map<str
 }
 
 /** `methods`: their first argument is the object. */
-export function defineClass(run: Interpreter, name: string, methods: Methods, { module = 'builtins', base = objectClass } = {}): PyClass {
+export function defineClass(
+  run: Interpreter,
+  name: string,
+  methods: Methods,
+  { module = 'builtins', base = objectClass } = {},
+): PyClass {
   const attributes = Object.entries(methods).map(([key, method]): [string, Value] => [
     key,
     new Builtin(key, ([self = null, ...given], named) => method({ run, given, named }, self)),
@@ -25,6 +30,11 @@ export function defineClass(run: Interpreter, name: string, methods: Methods, { 
   return Object.assign(new PyClass(name, [base], new Map(attributes), module), { isPartial: true });
 }
 
-export function defineModule(run: Interpreter, name: string, functions: Functions, values: Readonly<Record<string, Value>> = {}): Module {
+export function defineModule(
+  run: Interpreter,
+  name: string,
+  functions: Functions,
+  values: Readonly<Record<string, Value>> = {},
+): Module {
   return new Module(name, new Map([...defineFunctions(run, functions), ...Object.entries(values)]));
 }

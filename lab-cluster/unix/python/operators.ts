@@ -58,7 +58,8 @@ export function binary(run: Runtime, operator: string, left: Value, right: Value
   }
   const made = ofCollections(run, operator, left, right) ?? ofObjects(run, operator, left, right);
   if (made !== undefined) return made;
-  if (operator === '+' && typeof left === 'string') return raise('TypeError', `can only concatenate str (not "${typeName(right)}") to str`);
+  if (operator === '+' && typeof left === 'string')
+    return raise('TypeError', `can only concatenate str (not "${typeName(right)}") to str`);
   checkOperationIsUnreal(operator, left, right);
   const sign = operator === '**' ? '** or pow()' : operator;
   return raise('TypeError', `unsupported operand type(s) for ${sign}: '${typeName(left)}' and '${typeName(right)}'`);
@@ -67,7 +68,8 @@ export function binary(run: Runtime, operator: string, left: Value, right: Value
 function toNumbers(left: Value, right: Value): readonly [bigint | number, bigint | number] | undefined {
   const a = typeof left === 'boolean' ? BigInt(left) : left;
   const b = typeof right === 'boolean' ? BigInt(right) : right;
-  const areNumbers = (typeof a === 'bigint' || typeof a === 'number') && (typeof b === 'bigint' || typeof b === 'number');
+  const areNumbers =
+    (typeof a === 'bigint' || typeof a === 'number') && (typeof b === 'bigint' || typeof b === 'number');
   return areNumbers ? [a, b] : undefined;
 }
 
@@ -86,7 +88,11 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
   if (b === 0n && /^[/%]/.test(operator)) {
     raise(
       'ZeroDivisionError',
-      operator === '%' ? 'integer modulo by zero' : operator === '//' ? 'integer division or modulo by zero' : 'division by zero',
+      operator === '%'
+        ? 'integer modulo by zero'
+        : operator === '//'
+          ? 'integer division or modulo by zero'
+          : 'division by zero',
     );
   }
   switch (operator) {
@@ -123,7 +129,8 @@ function ofWholes(operator: string, a: bigint, b: bigint): Value {
 }
 
 function ofFloats(operator: string, a: number, b: number): Value {
-  if (b === 0 && /^[/%]/.test(operator)) raise('ZeroDivisionError', operator === '/' ? 'division by zero' : 'float floor division by zero');
+  if (b === 0 && /^[/%]/.test(operator))
+    raise('ZeroDivisionError', operator === '/' ? 'division by zero' : 'float floor division by zero');
   switch (operator) {
     case '+':
       return a + b;
@@ -193,7 +200,8 @@ function repeat(run: Runtime, value: Value, times: number): Value | undefined {
 
 export function ofSets(operator: string, left: PySet, right: PySet): PySet | undefined {
   const [a, b] = [[...left.items.values()], [...right.items.values()]];
-  const onlyIn = (items: readonly Value[], other: PySet): Value[] => items.filter((item) => !other.items.has(keyOf(item)));
+  const onlyIn = (items: readonly Value[], other: PySet): Value[] =>
+    items.filter((item) => !other.items.has(keyOf(item)));
   switch (operator) {
     case '|':
       return new PySet([...a, ...b]);
@@ -225,7 +233,10 @@ export function isEqual(run: Runtime, left: Value, right: Value): boolean {
   const numbers = toNumbers(left, right);
   // An int and a float can be equal.
   if (numbers !== undefined)
-    return numbers[0] === numbers[1] || (typeof numbers[0] !== typeof numbers[1] && Number(numbers[0]) === Number(numbers[1]));
+    return (
+      numbers[0] === numbers[1] ||
+      (typeof numbers[0] !== typeof numbers[1] && Number(numbers[0]) === Number(numbers[1]))
+    );
   if (left instanceof Instance || right instanceof Instance) {
     const own = special(run, left, '__eq__', right) ?? special(run, right, '__eq__', left);
     return own !== undefined && !isNotImplemented(own) && truthOf(run, own);
@@ -249,7 +260,8 @@ export function isEqual(run: Runtime, left: Value, right: Value): boolean {
 /** Negative: left is less. Undefined: the values have no order. */
 export function orderOf(run: Runtime, left: Value, right: Value): number | undefined {
   const numbers = toNumbers(left, right);
-  if (numbers !== undefined) return numbers[0] < numbers[1] ? -1 : numbers[0] > numbers[1] ? 1 : numbers[0] >= numbers[1] ? 0 : Number.NaN;
+  if (numbers !== undefined)
+    return numbers[0] < numbers[1] ? -1 : numbers[0] > numbers[1] ? 1 : numbers[0] >= numbers[1] ? 0 : Number.NaN;
   if (typeof left === 'string' && typeof right === 'string') return left < right ? -1 : left > right ? 1 : 0;
   if (left instanceof PyBytes && right instanceof PyBytes) return orderOf(run, left.data, right.data);
   const [a, b] = [left instanceof Tuple ? left.items : left, right instanceof Tuple ? right.items : right];
@@ -273,16 +285,23 @@ function contains(run: Runtime, container: Value, item: Value): boolean {
   }
   if (container instanceof Dict) return container.entries.has(keyOf(item));
   if (container instanceof PySet) return container.items.has(keyOf(item));
-  if (container instanceof PyBytes) return container.data.includes(item instanceof PyBytes ? item.data : String.fromCharCode(Number(item)));
+  if (container instanceof PyBytes)
+    return container.data.includes(item instanceof PyBytes ? item.data : String.fromCharCode(Number(item)));
   if (container instanceof Range) {
     if (typeof item !== 'bigint') return false;
     const offset = item - container.start;
-    return offset % container.step === 0n && offset / container.step >= 0n && offset / container.step < BigInt(container.length);
+    return (
+      offset % container.step === 0n &&
+      offset / container.step >= 0n &&
+      offset / container.step < BigInt(container.length)
+    );
   }
   const items = Array.isArray(container) ? container : container instanceof Tuple ? container.items : undefined;
   if (items !== undefined) return items.some((each) => isEqual(run, each, item));
   const own = special(run, container, '__contains__', item);
-  return own === undefined ? raise('TypeError', `argument of type '${typeName(container)}' is not iterable`) : truthOf(run, own);
+  return own === undefined
+    ? raise('TypeError', `argument of type '${typeName(container)}' is not iterable`)
+    : truthOf(run, own);
 }
 
 export function compare(run: Runtime, operator: Comparison, left: Value, right: Value): boolean {
@@ -305,7 +324,10 @@ export function compare(run: Runtime, operator: Comparison, left: Value, right: 
       const order = orderOf(run, left, right);
       if (order === undefined) {
         checkOperationIsUnreal(operator, left, right);
-        return raise('TypeError', `'${operator}' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`);
+        return raise(
+          'TypeError',
+          `'${operator}' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`,
+        );
       }
       return operator === '<' ? order < 0 : operator === '<=' ? order <= 0 : operator === '>' ? order > 0 : order >= 0;
     }

@@ -18,7 +18,8 @@ export function bindArguments(
   const isPartial = file.startsWith(LIBRARY_FOLDER);
   if (rest !== undefined) names.set(rest.name, new Tuple(extra));
   else if (extra.length > 0 && isPartial) throw new NotSimulated(`so many arguments of ${qualifiedName}()`);
-  else if (extra.length > 0) raise('TypeError', tooMany(qualifiedName, positional.length, standards.size, given.length));
+  else if (extra.length > 0)
+    raise('TypeError', tooMany(qualifiedName, positional.length, standards.size, given.length));
   const unknown: [Value, Value][] = [];
   for (const [name, value] of named) {
     if (!parameters.some((parameter) => parameter.name === name && parameter.stars === 0)) {

@@ -4,7 +4,14 @@ import { TokenReader } from './token-reader.ts';
 import { type RawPart, SyntaxFailure, tokenize } from './tokens.ts';
 
 /** From the operators that bind least to those that bind most. */
-const LEVELS: readonly (readonly string[])[] = [['|'], ['^'], ['&'], ['<<', '>>'], ['+', '-'], ['*', '/', '//', '%', '@']];
+const LEVELS: readonly (readonly string[])[] = [
+  ['|'],
+  ['^'],
+  ['&'],
+  ['<<', '>>'],
+  ['+', '-'],
+  ['*', '/', '//', '%', '@'],
+];
 const COMPARISONS: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', 'in', 'is'];
 const CONSTANTS: ReadonlyMap<string, null | boolean> = new Map([
   ['None', null],
@@ -18,7 +25,8 @@ export function parseExpressions(reader: TokenReader): Expression {
   if (!reader.sees(',')) return first;
   const items = [first];
   while (reader.takes(',')) {
-    if (reader.next.type === 'newline' || reader.next.type === 'end' || reader.sees(')', ']', '}', '=', ':', 'in', ';')) break;
+    if (reader.next.type === 'newline' || reader.next.type === 'end' || reader.sees(')', ']', '}', '=', ':', 'in', ';'))
+      break;
     items.push(parseItem(reader));
   }
   return { kind: 'tuple', items, at: reader.from(first.at) };
@@ -74,7 +82,11 @@ export function parseFunctionBody(
   parameters: readonly Parameter[],
   parseBody: () => FunctionSyntax['body'],
 ): FunctionSyntax {
-  const facts = { assigned: new Set(parameters.map((parameter) => parameter.name)), outer: new Set<string>(), isGenerator: false };
+  const facts = {
+    assigned: new Set(parameters.map((parameter) => parameter.name)),
+    outer: new Set<string>(),
+    isGenerator: false,
+  };
   reader.functions.push(facts);
   const body = parseBody();
   reader.functions.pop();
@@ -292,7 +304,10 @@ function parseBraces(reader: TokenReader, at: Span): Expression {
       const first = parseItem(reader);
       const value = reader.takes(':') ? parseExpression(reader) : undefined;
       if (reader.sees('for')) {
-        const made = value === undefined ? parseComprehension(reader, 'set', first) : parseComprehension(reader, 'dict', value, first);
+        const made =
+          value === undefined
+            ? parseComprehension(reader, 'set', first)
+            : parseComprehension(reader, 'dict', value, first);
         reader.expect('}');
         return { ...made, at: reader.from(at) };
       }
@@ -302,7 +317,9 @@ function parseBraces(reader: TokenReader, at: Span): Expression {
     if (!reader.takes(',')) break;
   }
   reader.expect('}', 'invalid syntax. Perhaps you forgot a comma?');
-  return items.length > 0 ? { kind: 'set', items, at: reader.from(at) } : { kind: 'dict', entries, at: reader.from(at) };
+  return items.length > 0
+    ? { kind: 'set', items, at: reader.from(at) }
+    : { kind: 'dict', entries, at: reader.from(at) };
 }
 
 function parseComprehension(
@@ -320,7 +337,14 @@ function parseComprehension(
     while (reader.takes('if')) tests.push(parseLogic(reader, 'or'));
     clauses.push({ target, items, tests });
   }
-  return { kind: 'comprehension', makes, value, clauses, ...(key === undefined ? {} : { key }), at: reader.from(value.at) };
+  return {
+    kind: 'comprehension',
+    makes,
+    value,
+    clauses,
+    ...(key === undefined ? {} : { key }),
+    at: reader.from(value.at),
+  };
 }
 
 /** What `for` assigns: names with commas between them. `in` ends them. */

@@ -44,7 +44,8 @@ function parseBlock(reader: TokenReader, of: string, at: Span): readonly Stateme
   reader.expect(':');
   if (!reader.isAt('newline')) return parseLine(reader);
   reader.take();
-  if (!reader.isAt('indent')) reader.fail(`expected an indented block after ${of} on line ${at.line}`, 'IndentationError');
+  if (!reader.isAt('indent'))
+    reader.fail(`expected an indented block after ${of} on line ${at.line}`, 'IndentationError');
   reader.take();
   const statements: Statement[] = [];
   while (!reader.isAt('dedent') && !reader.isAt('end')) statements.push(...parseLine(reader));
@@ -213,12 +214,19 @@ function parseAssignment(reader: TokenReader): Statement {
   const { at } = reader.next;
   const isMatch = reader.sees('match');
   const first = parseExpressions(reader);
-  if (isMatch && first.kind === 'name' && !reader.isAt('newline') && !reader.isAt('operator')) reader.notSimulated('match');
+  if (isMatch && first.kind === 'name' && !reader.isAt('newline') && !reader.isAt('operator'))
+    reader.notSimulated('match');
   const { type, text: operator } = reader.next;
   if (type === 'operator' && CHANGE.test(operator)) {
     reader.take();
     assignTo(reader, first);
-    return { kind: 'change', target: first, operator: operator.slice(0, -1), value: parseExpressions(reader), at: reader.from(at) };
+    return {
+      kind: 'change',
+      target: first,
+      operator: operator.slice(0, -1),
+      value: parseExpressions(reader),
+      at: reader.from(at),
+    };
   }
   if (reader.takes(':')) {
     parseExpression(reader);

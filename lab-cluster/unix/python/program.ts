@@ -101,7 +101,13 @@ function* readCommand(process: Process, words: readonly string[]): Task<Command 
   if (/^-[a-zA-Z]*c$/.test(first)) {
     const [code, ...given] = rest;
     if (code !== undefined)
-      return { ...common, isUnbuffered: isUnbuffered || first.includes('u'), source: code, file: '<string>', argv: ['-c', ...given] };
+      return {
+        ...common,
+        isUnbuffered: isUnbuffered || first.includes('u'),
+        source: code,
+        file: '<string>',
+        argv: ['-c', ...given],
+      };
     yield* process.complain('Argument expected for the -c option\n');
     return 2;
   }

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { openShell } from '../../testing/fixtures/terminal-user.ts';
 import { servers } from '../servers/registry.ts';
 
-const openPrompt = () => openShell({ shell: 'python3', tools: servers, environment: { PATH: '/usr/local/bin:/usr/bin:/bin' } });
+const openPrompt = () =>
+  openShell({ shell: 'python3', tools: servers, environment: { PATH: '/usr/local/bin:/usr/bin:/bin' } });
 
 /** What the terminal shows after the echo of each line. */
 function answers(lines: readonly string[]): readonly string[] {

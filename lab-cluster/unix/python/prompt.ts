@@ -20,7 +20,11 @@ export function* runTyped(run: Interpreter): Task<number> {
   yield* run.write(
     `Python ${versionOf(run.process)} (main) [GCC 14.2.0] on linux\nType "help", "copyright", "credits" or "license" for more information.\n`,
   );
-  const frame = run.frame(new Scope({ names: new Map<string, Value>([['__name__', '__main__']]) }), '<stdin>', '<module>');
+  const frame = run.frame(
+    new Scope({ names: new Map<string, Value>([['__name__', '__main__']]) }),
+    '<stdin>',
+    '<module>',
+  );
   let source = '';
   for (;;) {
     yield* run.write(source === '' ? '>>> ' : '... ');
@@ -45,7 +49,11 @@ function isIncomplete(source: string): boolean {
 }
 
 /** Returns an exit code when the user leaves. */
-function* runSource(run: Interpreter, source: string, frame: ReturnType<Interpreter['frame']>): Task<number | undefined> {
+function* runSource(
+  run: Interpreter,
+  source: string,
+  frame: ReturnType<Interpreter['frame']>,
+): Task<number | undefined> {
   try {
     for (const statement of parsePython(source)) {
       if (statement.kind !== 'expression') {
@@ -56,7 +64,8 @@ function* runSource(run: Interpreter, source: string, frame: ReturnType<Interpre
       if (value !== null) yield* run.write(`${repr(run, value)}\n`);
     }
   } catch (error) {
-    if (error instanceof SyntaxFailure) yield* run.process.complain(toBytes(describeSyntaxError(error, '<stdin>', source)));
+    if (error instanceof SyntaxFailure)
+      yield* run.process.complain(toBytes(describeSyntaxError(error, '<stdin>', source)));
     else if (error instanceof NotSimulated) yield* run.process.notSimulated(toBytes(`${error.message} in Python`));
     else if (!(error instanceof PyError)) throw error;
     else if (isExit(error)) return exitOf(run, error.value).code;

@@ -1,4 +1,5 @@
-// Tests the interpreter against what Python 3.11 printed for the same programs, and what only containers show: time, memory, signals.
+// Tests the interpreter against what Python 3.11 printed for the same programs, and what only containers show: time,
+// memory, signals.
 import { describe, expect, test } from 'vitest';
 import { toBytes, toText } from '../bytes.ts';
 import { servers } from '../servers/registry.ts';
@@ -27,8 +28,16 @@ describe('Python prints and ends like the real one', () => {
 test.each([
   ['at the end of the program', 'f = open("/tmp/a", "w"); f.write("x")', 'x'],
   ['at once if nothing refers to it', 'import os; open("/tmp/a", "w").write("x"); os.system("cat /tmp/a")', 'xx'],
-  ['when it is opened for writing again', 'def add(s):\n f = open("/tmp/a", "a"); f.write(s)\nadd("x"); add("y")', 'xy'],
-  ['never, if the program is killed', 'import os; f = open("/tmp/a", "w"); f.write("x"); os.system(f"kill -9 {os.getpid()}")', ''],
+  [
+    'when it is opened for writing again',
+    'def add(s):\n f = open("/tmp/a", "a"); f.write(s)\nadd("x"); add("y")',
+    'xy',
+  ],
+  [
+    'never, if the program is killed',
+    'import os; f = open("/tmp/a", "w"); f.write("x"); os.system(f"kill -9 {os.getpid()}")',
+    '',
+  ],
 ])('a file that is not closed is written %s', (_, code, printed) => {
   const script = 'python3 -c "$0"; cat /tmp/a';
   expect(runCommand(['sh', '-c', script, code], { tools: servers }).stdout).toBe(printed);
@@ -54,12 +63,17 @@ test('a program runs from a file with its arguments, and imports files beside it
   };
   expect(runCommand(['python3', '/app/main.py', 'you'], { tools: servers, files }).stdout).toBe('hello you\n');
   const missing = runCommand(['python3', 'app.py'], { tools: servers });
-  expect([missing.exitCode, missing.stderr]).toEqual([2, "python3: can't open file '/app.py': [Errno 2] No such file or directory\n"]);
+  expect([missing.exitCode, missing.stderr]).toEqual([
+    2,
+    "python3: can't open file '/app.py': [Errno 2] No such file or directory\n",
+  ]);
 });
 
 test('a program runs from standard input', () => {
   expect(runCommand(['python3', '-'], { tools: servers, stdin: 'print(6 * 7)' }).stdout).toBe('42\n');
-  expect(runCommand(['sh', '-c', "python3 <<'EOF'\nfor i in range(2):\n    print(i)\nEOF"], { tools: servers }).stdout).toBe('0\n1\n');
+  expect(
+    runCommand(['sh', '-c', "python3 <<'EOF'\nfor i in range(2):\n    print(i)\nEOF"], { tools: servers }).stdout,
+  ).toBe('0\n1\n');
 });
 
 test('subprocess.run ends the program at its timeout, also if a child of it keeps the output open', () => {
@@ -69,7 +83,10 @@ try:
 except subprocess.TimeoutExpired as error:
     print(error)`;
   const { stdout, durationMs } = python(code);
-  expect([stdout, Math.floor(durationMs / 1000)]).toEqual(["Command 'sleep 100; touch /late' timed out after 1 seconds\n", 1]);
+  expect([stdout, Math.floor(durationMs / 1000)]).toEqual([
+    "Command 'sleep 100; touch /late' timed out after 1 seconds\n",
+    1,
+  ]);
 });
 
 test('time.sleep waits in virtual time', () => {
@@ -86,7 +103,9 @@ test('memory above the limit ends the program, also when it grows in small steps
 });
 
 test('an endless loop uses CPU time and can be killed', () => {
-  const { exitCode } = runCommand(['timeout', '-s', 'KILL', '60', 'python3', '-c', 'while True: pass'], { tools: servers });
+  const { exitCode } = runCommand(['timeout', '-s', 'KILL', '60', 'python3', '-c', 'while True: pass'], {
+    tools: servers,
+  });
   expect(exitCode).toBe(137);
 });
 
@@ -159,6 +178,9 @@ except urllib.error.HTTPError as error:
 });
 
 test('a handler for SIGTERM ends the program in its own way', () => {
-  const code = 'import signal, sys, time\nsignal.signal(signal.SIGTERM, lambda *_: sys.exit(5))\nwhile True:\n    time.sleep(1)';
-  expect(runCommand(['sh', '-c', `python3 -c "${code}" & sleep 2; kill $!; wait $!; echo $?`], { tools: servers }).stdout).toBe('5\n');
+  const code =
+    'import signal, sys, time\nsignal.signal(signal.SIGTERM, lambda *_: sys.exit(5))\nwhile True:\n    time.sleep(1)';
+  expect(
+    runCommand(['sh', '-c', `python3 -c "${code}" & sleep 2; kill $!; wait $!; echo $?`], { tools: servers }).stdout,
+  ).toBe('5\n');
 });

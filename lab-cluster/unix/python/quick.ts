@@ -1,4 +1,5 @@
-// Evaluates expressions that call nothing, such as `total + i * 2`. They cannot wait, so they need no task, which makes loops much faster.
+// Evaluates expressions that call nothing, such as `total + i * 2`. They cannot wait, so they need no task, which makes
+// loops much faster.
 import { getAttribute } from './attributes.ts';
 import { raise } from './errors.ts';
 import { callCarefully, type Frame, type Interpreter } from './interpreter.ts';

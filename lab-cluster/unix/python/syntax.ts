@@ -10,7 +10,13 @@ export interface Span {
 
 /** A part of an f-string: text, or a value with its format. */
 export type TextPart =
-  string | { readonly value: Expression; readonly conversion: string; readonly format: readonly TextPart[]; readonly label: string };
+  | string
+  | {
+      readonly value: Expression;
+      readonly conversion: string;
+      readonly format: readonly TextPart[];
+      readonly label: string;
+    };
 
 export interface Argument {
   readonly value: Expression;
@@ -52,7 +58,13 @@ type ExpressionNode =
   | { readonly kind: 'name'; readonly name: string }
   | { readonly kind: 'text'; readonly parts: readonly TextPart[] }
   | { readonly kind: 'unary'; readonly operator: '-' | '+' | '~' | 'not'; readonly operand: Expression }
-  | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression; readonly sign: Span }
+  | {
+      readonly kind: 'binary';
+      readonly operator: string;
+      readonly left: Expression;
+      readonly right: Expression;
+      readonly sign: Span;
+    }
   | { readonly kind: 'and' | 'or'; readonly left: Expression; readonly right: Expression }
   | {
       readonly kind: 'compare';
@@ -97,8 +109,18 @@ type StatementNode =
   | { readonly kind: 'expression'; readonly value: Expression }
   | { readonly kind: 'assign'; readonly targets: readonly Expression[]; readonly value: Expression }
   | { readonly kind: 'change'; readonly target: Expression; readonly operator: string; readonly value: Expression }
-  | { readonly kind: 'if'; readonly test: Expression; readonly yes: readonly Statement[]; readonly no: readonly Statement[] }
-  | { readonly kind: 'while'; readonly test: Expression; readonly body: readonly Statement[]; readonly otherwise: readonly Statement[] }
+  | {
+      readonly kind: 'if';
+      readonly test: Expression;
+      readonly yes: readonly Statement[];
+      readonly no: readonly Statement[];
+    }
+  | {
+      readonly kind: 'while';
+      readonly test: Expression;
+      readonly body: readonly Statement[];
+      readonly otherwise: readonly Statement[];
+    }
   | {
       readonly kind: 'for';
       readonly target: Expression;

@@ -27,7 +27,10 @@ export interface Runtime {
   identity(value: PyObject): number;
   /** Says that a new value takes memory. */
   hold(bytes: number): void;
-  /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
+  /**
+   * Call this before you create a collection, or go through one in a single step. It ends the program if that is too
+   * large.
+   */
   checkItems(count: number): void;
 }
 
@@ -87,7 +90,8 @@ export function repr(run: Runtime, value: Value, depth = 0): string {
     return value.isFrozen ? `frozenset(${inner})` : inner === '' ? 'set()' : inner;
   }
   if (value instanceof PyBytes) run.checkItems(value.data.length);
-  if (value instanceof PyBytes) return value.isMutable ? `bytearray(b${quoted(value.data, true)})` : `b${quoted(value.data, true)}`;
+  if (value instanceof PyBytes)
+    return value.isMutable ? `bytearray(b${quoted(value.data, true)})` : `b${quoted(value.data, true)}`;
   return reprOfObject(run, value);
 }
 
@@ -105,7 +109,8 @@ function reprOfObject(run: Runtime, value: PyObject): string {
   if (value instanceof Builtin) return `<built-in function ${value.name}>`;
   if (value instanceof Method) return `<bound method ${repr(run, value.function)} of ${repr(run, value.self)}>`;
   if (value instanceof Module) return `<module '${value.name}'>`;
-  if (value instanceof Range) return `range(${value.start}, ${value.stop}${value.step === 1n ? '' : `, ${value.step}`})`;
+  if (value instanceof Range)
+    return `range(${value.start}, ${value.stop}${value.step === 1n ? '' : `, ${value.step}`})`;
   if (value instanceof Slice) return `slice(${value.parts.map((part) => repr(run, part)).join(', ')})`;
   return `<${typeName(value)} object at ${address()}>`;
 }

@@ -60,7 +60,10 @@ export class TokenReader {
     return true;
   }
 
-  expect(word: string, message = this.next.type === 'newline' || word === ':' ? `expected '${word}'` : 'invalid syntax'): void {
+  expect(
+    word: string,
+    message = this.next.type === 'newline' || word === ':' ? `expected '${word}'` : 'invalid syntax',
+  ): void {
     if (!this.takes(word)) this.fail(message);
   }
 

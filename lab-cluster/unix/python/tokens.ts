@@ -35,7 +35,8 @@ export class SyntaxFailure extends Error {
 const NUMBER = /0[xX][\da-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+|(?:\d[\d_]*(?:\.[\d_]*)?|\.\d[\d_]*)(?:[eE][-+]?\d+)?/y;
 const NAME = /[\p{L}_][\p{L}\p{N}_]*/uy;
 const STRING = /([rRbBuUfF]{0,2})('''|"""|'|")/y;
-const OPERATOR = /\*\*=|\/\/=|>>=|<<=|\.\.\.|!=|->|:=|\*\*|\/\/|>>|<<|<=|>=|==|[-+*/%@&|^]=|[-+*/%@&|^~<>()[\]{},:;.=]/y;
+const OPERATOR =
+  /\*\*=|\/\/=|>>=|<<=|\.\.\.|!=|->|:=|\*\*|\/\/|>>|<<|<=|>=|==|[-+*/%@&|^]=|[-+*/%@&|^~<>()[\]{},:;.=]/y;
 const BLANK = /(?:[ \t\f]|\\\r?\n)+|#[^\n]*/y;
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
@@ -59,13 +60,16 @@ export function tokenize(source: string, line = 1, column = 0): readonly Token[]
 }
 
 function unescape(text: string, isBytes: boolean): string {
-  return text.replace(/\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{1,3})|([^]))/g, (whole, x, u, long, octal, other) => {
-    if (x !== undefined) return String.fromCharCode(Number.parseInt(x, 16));
-    if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
-    const code: string | undefined = u ?? long;
-    if (code !== undefined) return isBytes ? whole : String.fromCodePoint(Number.parseInt(code, 16));
-    return ESCAPES[other] ?? whole;
-  });
+  return text.replace(
+    /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{1,3})|([^]))/g,
+    (whole, x, u, long, octal, other) => {
+      if (x !== undefined) return String.fromCharCode(Number.parseInt(x, 16));
+      if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
+      const code: string | undefined = u ?? long;
+      if (code !== undefined) return isBytes ? whole : String.fromCodePoint(Number.parseInt(code, 16));
+      return ESCAPES[other] ?? whole;
+    },
+  );
 }
 
 class Tokenizer {
@@ -91,7 +95,8 @@ class Tokenizer {
     while (this.#at < this.#source.length) this.#next();
     const open = this.#open.at(-1);
     if (open !== undefined) throw new SyntaxFailure(`'${open.sign}' was never closed`, open.at);
-    if (!this.#isPart && this.#tokens.length > 0 && this.#tokens.at(-1)?.type !== 'newline') this.#add('newline', '', this.#at);
+    if (!this.#isPart && this.#tokens.length > 0 && this.#tokens.at(-1)?.type !== 'newline')
+      this.#add('newline', '', this.#at);
     for (; this.#indents.length > 1; this.#indents.pop()) this.#add('dedent', '', this.#at);
     this.#add('end', '', this.#at);
     return this.#tokens;
@@ -118,7 +123,8 @@ class Tokenizer {
     pattern.lastIndex = this.#at;
     const found = pattern.exec(this.#source);
     if (found === null) return undefined;
-    for (let at = found[0].indexOf('\n'); at >= 0; at = found[0].indexOf('\n', at + 1)) this.#newLine(this.#at + at + 1);
+    for (let at = found[0].indexOf('\n'); at >= 0; at = found[0].indexOf('\n', at + 1))
+      this.#newLine(this.#at + at + 1);
     this.#at = pattern.lastIndex;
     return found;
   }
@@ -154,7 +160,11 @@ class Tokenizer {
       this.#add('dedent', '', at);
     }
     if (width === this.#indents.at(-1)) return;
-    throw new SyntaxFailure('unindent does not match any outer indentation level', this.#span(at, at + 1), 'IndentationError');
+    throw new SyntaxFailure(
+      'unindent does not match any outer indentation level',
+      this.#span(at, at + 1),
+      'IndentationError',
+    );
   }
 
   #bracket(sign: string, start: number): void {
@@ -181,7 +191,12 @@ class Tokenizer {
     const flags = prefix.toLowerCase();
     const [line, lineStart] = [this.#line, this.#lineStart];
     const isRaw = flags.includes('r');
-    const end = (): Span => ({ line, column: start - lineStart, endLine: this.#line, endColumn: this.#at - this.#lineStart });
+    const end = (): Span => ({
+      line,
+      column: start - lineStart,
+      endLine: this.#line,
+      endColumn: this.#at - this.#lineStart,
+    });
     if (flags.includes('f')) {
       const parts = this.#parts(quote, isRaw, end);
       this.#tokens.push({ type: 'format', text: '', parts, at: end() });
@@ -245,7 +260,11 @@ class Tokenizer {
       const rest = this.#source.slice(this.#at, this.#at + 2);
       if (depth === 0 && (/^[:}]/.test(rest) || /^![^=]/.test(rest))) break;
       if (rest[0] === '"' || rest[0] === "'") {
-        if (quote.startsWith(rest[0]) && quote.length === 1 && !/["'].*}/s.test(this.#source.slice(this.#at + 1).split('\n')[0] ?? ''))
+        if (
+          quote.startsWith(rest[0]) &&
+          quote.length === 1 &&
+          !/["'].*}/s.test(this.#source.slice(this.#at + 1).split('\n')[0] ?? '')
+        )
           throw new SyntaxFailure("f-string: expecting '}'", span());
         this.#at++;
         this.#until(rest[0], span);

@@ -2,7 +2,10 @@
 import path from 'node:path';
 import { testTranscripts } from '../../testing/transcripts.ts';
 
-/** `py` runs its input as a program. There, `show` prints the value or the exception of each function. `last` keeps the error's line. */
+/**
+ * `py` runs its input as a program. There, `show` prints the value or the exception of each function. `last` keeps the
+ * error's line.
+ */
 const setUp = `cat > show.py <<'EOF'
 def show(*functions):
     for function in functions:

@@ -6,7 +6,20 @@ import type { FunctionSyntax } from './syntax.ts';
 export type Value = null | boolean | bigint | number | string | PyObject;
 
 export type PyObject =
-  Value[] | Tuple | Dict | PySet | PyBytes | PyFunction | Builtin | Method | PyClass | Instance | Module | PyIterator | Range | Slice;
+  | Value[]
+  | Tuple
+  | Dict
+  | PySet
+  | PyBytes
+  | PyFunction
+  | Builtin
+  | Method
+  | PyClass
+  | Instance
+  | Module
+  | PyIterator
+  | Range
+  | Slice;
 
 export class Tuple {
   readonly items: readonly Value[];
@@ -88,7 +101,12 @@ export class Scope {
   declared: Map<string, Scope> | undefined;
   readonly isClass: boolean;
 
-  constructor({ parent, locals, names = new Map(), isClass = false }: Partial<Pick<Scope, 'parent' | 'locals' | 'names' | 'isClass'>>) {
+  constructor({
+    parent,
+    locals,
+    names = new Map(),
+    isClass = false,
+  }: Partial<Pick<Scope, 'parent' | 'locals' | 'names' | 'isClass'>>) {
     this.parent = parent;
     this.globals = parent?.globals ?? this;
     this.locals = locals;
@@ -109,7 +127,13 @@ export class PyFunction {
   readonly qualifiedName: string;
   readonly attributes = new Map<string, Value>();
 
-  constructor(syntax: FunctionSyntax, scope: Scope, standards: ReadonlyMap<string, Value>, file: string, qualifiedName: string) {
+  constructor(
+    syntax: FunctionSyntax,
+    scope: Scope,
+    standards: ReadonlyMap<string, Value>,
+    file: string,
+    qualifiedName: string,
+  ) {
     this.syntax = syntax;
     this.scope = scope;
     this.standards = standards;
@@ -260,10 +284,13 @@ export function keyOf(value: Value): unknown {
   if (typeof value === 'boolean') return value ? 1 : 0;
   if (typeof value === 'bigint') return BigInt.asIntN(53, value) === value ? Number(value) : value;
   if (value instanceof Tuple) return `\0(${value.items.map(partOfKey).join('\0')})`;
-  if (value instanceof Instance && value.frozenFields !== undefined) return keyOf(new Tuple([value.type, value.frozenFields]));
+  if (value instanceof Instance && value.frozenFields !== undefined)
+    return keyOf(new Tuple([value.type, value.frozenFields]));
   if (value instanceof PyBytes && !value.isMutable) return `\0b${value.data}`;
-  if (value instanceof PySet && value.isFrozen) return `\0{${[...value.items.values()].map(partOfKey).sort().join('\0')}}`;
-  if (Array.isArray(value) || value instanceof Dict || value instanceof PySet || value instanceof PyBytes) throw new Unhashable(value);
+  if (value instanceof PySet && value.isFrozen)
+    return `\0{${[...value.items.values()].map(partOfKey).sort().join('\0')}}`;
+  if (Array.isArray(value) || value instanceof Dict || value instanceof PySet || value instanceof PyBytes)
+    throw new Unhashable(value);
   return value;
 }
 

@@ -40,11 +40,14 @@ export function* callServices(worker: Process): Task<readonly CalledService[]> {
 }
 
 /** `ADDR=host:port`, `URL=scheme://host`, and pairs such as `DB_HOST` and `DB_PORT`. */
-function namedServices(environment: ReadonlyMap<Bytes, Bytes>): readonly (readonly [host: Bytes, port: number, variable: Bytes])[] {
+function namedServices(
+  environment: ReadonlyMap<Bytes, Bytes>,
+): readonly (readonly [host: Bytes, port: number, variable: Bytes])[] {
   const found = new Map<Bytes, readonly [Bytes, number, Bytes]>();
   for (const [name, value] of environment) {
     if (SERVICE_LINK.test(name)) continue;
-    const [, scheme = '', host = '', given] = /^(?:(\w+):\/\/)?(?:[^@/\s]*@)?([a-z][a-z0-9.-]*)(?::(\d+))?(?:[/?].*)?$/.exec(value) ?? [];
+    const [, scheme = '', host = '', given] =
+      /^(?:(\w+):\/\/)?(?:[^@/\s]*@)?([a-z][a-z0-9.-]*)(?::(\d+))?(?:[/?].*)?$/.exec(value) ?? [];
     const pair = name.endsWith('_HOST') ? environment.get(name.replace(/HOST$/, 'PORT')) : undefined;
     const port = Number(given ?? pair ?? PORT_OF_SCHEME[scheme] ?? 0);
     if (host !== '' && port > 0 && port < 65_536) found.set(`${host}:${port}`, [host, port, name]);
@@ -55,7 +58,11 @@ function namedServices(environment: ReadonlyMap<Bytes, Bytes>): readonly (readon
 function* tryService(worker: Process, host: Bytes, port: number, assumedFrom: Bytes): Task<Bytes> {
   const found = yield* resolveHost(worker, host, { assumedFrom });
   if (!found.ok) return 'unknown host';
-  const opened = yield* withDeadline(worker.system, TIMEOUT_MS, openConnection(worker, found.address, port, 'tcp', { assumedFrom }));
+  const opened = yield* withDeadline(
+    worker.system,
+    TIMEOUT_MS,
+    openConnection(worker, found.address, port, 'tcp', { assumedFrom }),
+  );
   if (opened === undefined) return 'no answer';
   const { system } = worker;
   if (!opened.ok && found.address === '127.0.0.1' && system.hasUnknownSibling())

@@ -7,7 +7,11 @@ export interface CommandOutput {
   readonly output: Bytes;
 }
 
-export function* outputOf(worker: Process, argv: readonly Bytes[], environment?: ReadonlyMap<Bytes, Bytes>): Task<CommandOutput> {
+export function* outputOf(
+  worker: Process,
+  argv: readonly Bytes[],
+  environment?: ReadonlyMap<Bytes, Bytes>,
+): Task<CommandOutput> {
   const { reader, writer } = worker.system.createPipe();
   const descriptors = new Map([
     [1, writer],

@@ -1,4 +1,5 @@
-// The file in which a simulated database keeps its data. A write that finds no space fails, and leaves the earlier content.
+// The file in which a simulated database keeps its data. A write that finds no space fails, and leaves the earlier
+// content.
 import { errorText, isDiskFull } from '../files/error-text.ts';
 import type { Bytes, Process } from '../program.ts';
 

@@ -1,4 +1,5 @@
-// Tells observers why a database has turned a client away. The client itself learns only what the real server would say.
+// Tells observers why a database has turned a client away. The client itself learns only what the real server would
+// say.
 import type { Connection, DatabaseProduct, ServerFault } from '../network.ts';
 import type { Bytes } from '../program.ts';
 
@@ -15,5 +16,6 @@ export function refusedLogin(product: DatabaseProduct, user: Bytes, { isKnown, h
 
 /** `start`: the first four bytes of a message. */
 export function noteWebClient({ carries }: Connection, expected: DatabaseProduct, start: Bytes | undefined): void {
-  if (start === 'GET ' || start === 'HEAD' || start === 'POST') carries?.onFault({ type: 'protocol', expected, got: 'HTTP' });
+  if (start === 'GET ' || start === 'HEAD' || start === 'POST')
+    carries?.onFault({ type: 'protocol', expected, got: 'HTTP' });
 }

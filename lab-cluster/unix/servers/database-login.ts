@@ -1,4 +1,5 @@
-// Logs in to a database as a client library would, and hangs up. The server itself reports a refusal to the connection's observers.
+// Logs in to a database as a client library would, and hangs up. The server itself reports a refusal to the
+// connection's observers.
 import type { Task } from '../../base/sim/sim.ts';
 import type { Connection, DatabaseLogin } from '../network.ts';
 import { encodeReply, type Reply, RespReader } from './redis/protocol.ts';
@@ -14,7 +15,12 @@ export function* logIn(connection: Connection, login: DatabaseLogin): Task<void>
       return yield* logInToMysql(connection, login);
     case 'MongoDB':
       // Only a command that reads data needs a login.
-      return void (yield* command(connection, [login.user, login.password, login.database || 'test', 'db.getCollectionNames()']));
+      return void (yield* command(connection, [
+        login.user,
+        login.password,
+        login.database || 'test',
+        'db.getCollectionNames()',
+      ]));
     case 'Redis':
       return void (yield* command(connection, redisLogin(login)));
   }

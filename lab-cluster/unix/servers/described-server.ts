@@ -52,15 +52,19 @@ export function describedServer({
   requestMs = 0,
   logLine,
 }: DescribedServer): Program {
-  if (page === undefined) return (process) => serveConnections(process, { ports, loopbackPorts, serve: listenOnly, exitCode });
+  if (page === undefined)
+    return (process) => serveConnections(process, { ports, loopbackPorts, serve: listenOnly, exitCode });
   let count = 0;
   const handle = function* handle(request: HttpRequest, worker: Process): Task<HttpResponse> {
-    const route = routes.find(({ path }) => path === request.path || (path.endsWith('/*') && request.path.startsWith(path.slice(0, -1))));
+    const route = routes.find(
+      ({ path }) => path === request.path || (path.endsWith('/*') && request.path.startsWith(path.slice(0, -1))),
+    );
     yield* worker.compute(requestMs);
     const line = logLine?.().replaceAll('{count}', String(++count));
     if (line !== undefined) yield* worker.print(`${line.replaceAll('{path}', () => request.path)}\n`);
     if (route !== undefined) return yield* runScript(request, worker, route);
-    const reviewed = request.method === 'POST' && review !== undefined ? yield* review(request.path, request.body) : undefined;
+    const reviewed =
+      request.method === 'POST' && review !== undefined ? yield* review(request.path, request.body) : undefined;
     if (reviewed === undefined) return yield* answer(request, worker, page);
     if (reviewed.delayMs > 0) yield* worker.sleep(reviewed.delayMs);
     return textResponse(
@@ -69,7 +73,8 @@ export function describedServer({
       reviewed.status === 200 ? 'application/json' : 'text/plain; charset=utf-8',
     );
   };
-  return (process) => runHttpServer(process, { ports, loopbackPorts, tlsPorts, acceptsTls, plainPorts, handle, exitCode });
+  return (process) =>
+    runHttpServer(process, { ports, loopbackPorts, tlsPorts, acceptsTls, plainPorts, handle, exitCode });
 }
 
 /** The protocol is unknown, so the server reads what a client sends and says nothing. */
@@ -96,11 +101,21 @@ function* answer({ path, client, headers }: HttpRequest, worker: Process, page: 
     iso: new Date(system.clock.calendar.dateUs(system.clock.nowUs) / 1000).toISOString(),
     services: services.map(({ host, port, result }) => `${host}:${port} ${result}\n`).join(''),
   };
-  const text = page.replace(/\{(\w+)\}/g, (all, name: string) => (Object.hasOwn(values, name) ? (values[name] ?? '') : all));
+  const text = page.replace(/\{(\w+)\}/g, (all, name: string) =>
+    Object.hasOwn(values, name) ? (values[name] ?? '') : all,
+  );
   if (isForPeople && headerOf(headers, 'accept')?.includes('text/html') === true) {
-    return textResponse(htmlPage(system.hostname, text.split('\n')[0] ?? '', services), 200, 'text/html; charset=utf-8');
+    return textResponse(
+      htmlPage(system.hostname, text.split('\n')[0] ?? '', services),
+      200,
+      'text/html; charset=utf-8',
+    );
   }
-  const type = text.trimStart().startsWith('<') ? 'text/html' : /^\s*[{[]/.test(text) ? 'application/json' : 'text/plain';
+  const type = text.trimStart().startsWith('<')
+    ? 'text/html'
+    : /^\s*[{[]/.test(text)
+      ? 'application/json'
+      : 'text/plain';
   return textResponse(text, 200, `${type}; charset=utf-8`);
 }
 

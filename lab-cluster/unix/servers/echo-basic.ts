@@ -45,5 +45,9 @@ function* handle({ path, target, query, method, headers, client }: HttpRequest, 
     const [name = '', value] = pair.trim().split(':');
     return value === undefined ? [] : [[name, value.trim()] as const];
   });
-  return { status: 200, headers: [['Content-Type', 'application/json'], ...wished], body: JSON.stringify(facts, undefined, 1) };
+  return {
+    status: 200,
+    headers: [['Content-Type', 'application/json'], ...wished],
+    body: JSON.stringify(facts, undefined, 1),
+  };
 }

@@ -30,7 +30,8 @@ export const etcd = defineServer({
       return (given ?? (name === 'listen-client-urls' ? CLIENT_URL : '')).split(',').filter((url) => url !== '');
     });
     const peers = (optionValue(argv, 'listen-peer-urls') ?? PEER_URL).split(',');
-    const folder = optionValue(argv, 'data-dir') ?? environment.get('ETCD_DATA_DIR') ?? `${process.folder}/default.etcd`;
+    const folder =
+      optionValue(argv, 'data-dir') ?? environment.get('ETCD_DATA_DIR') ?? `${process.folder}/default.etcd`;
     const keys = new Keys(process, folder);
     files.makeFolder(folder);
     return yield* runHttpServer(process, {
@@ -64,7 +65,9 @@ function* answer({ path, body }: HttpRequest, keys: Keys): Task<HttpResponse> {
       if (request?.key === undefined) return json({ error: 'etcdserver: key is not provided', code: 3 }, 400);
       const result = keys.run(path.slice(7), request);
       // Simplified: a real etcd exits when its disk is full. This one answers as if it had reached its quota.
-      return result === undefined ? json({ error: 'etcdserver: mvcc: database space exceeded', code: 8 }, 429) : json(result);
+      return result === undefined
+        ? json({ error: 'etcdserver: mvcc: database space exceeded', code: 8 }, 429)
+        : json(result);
     }
     default:
       return textResponse('404 page not found\n', 404);

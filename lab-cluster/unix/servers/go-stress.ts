@@ -5,7 +5,15 @@ import { defineServer } from '../tool.ts';
 import { cpuHog } from '../tools/processes/stress/hogs.ts';
 import { optionValue } from './option-values.ts';
 
-const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, Ki: 1024, M: 1e6, Mi: 1024 ** 2, G: 1e9, Gi: 1024 ** 3 };
+const UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  k: 1000,
+  Ki: 1024,
+  M: 1e6,
+  Mi: 1024 ** 2,
+  G: 1e9,
+  Gi: 1024 ** 3,
+};
 /** It reports its memory to the kernel this often. */
 const MAX_PARTS = 100;
 
@@ -22,7 +30,9 @@ export const goStress = defineServer({
       yield* process.complain('invalid value for an option\n');
       return 2;
     }
-    yield* process.complain(`Allocating "${total}" memory, in "${part}" chunks, with a ${pause} sleep between allocations\n`);
+    yield* process.complain(
+      `Allocating "${total}" memory, in "${part}" chunks, with a ${pause} sleep between allocations\n`,
+    );
     for (let worker = 0; worker < cpus; worker++) {
       yield* process.complain('Spawning a thread to consume CPU\n');
       process.fork(cpuHog());

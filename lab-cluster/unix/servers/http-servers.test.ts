@@ -12,10 +12,13 @@ function ask(server: string, requests: string, environment: Readonly<Record<stri
 
 test('servers and clients of databases name their release, and start no second server', () => {
   const environment = { HTTPD_VERSION: '2.4.62', PG_VERSION: '16.4', REDIS_VERSION: '8.2.1', MYSQL_VERSION: '8.4.6' };
-  const { stdout } = runCommand(['sh', '-c', 'httpd -v; postgres --version; redis-server --version; psql --version; mysql --version'], {
-    tools: servers,
-    environment,
-  });
+  const { stdout } = runCommand(
+    ['sh', '-c', 'httpd -v; postgres --version; redis-server --version; psql --version; mysql --version'],
+    {
+      tools: servers,
+      environment,
+    },
+  );
   expect(stdout.split('\n')).toEqual([
     'Server version: Apache/2.4.62 (Unix)',
     'postgres (PostgreSQL) 16.4',
@@ -81,9 +84,9 @@ test('memcached keeps values', () => {
 });
 
 test('porter serves a text on each port that its variables name', () => {
-  expect(ask('agnhost porter', 'curl -s localhost:81; curl -s localhost:82', { SERVE_PORT_81: 'one', SERVE_PORT_82: 'two' })).toBe(
-    'onetwo',
-  );
+  expect(
+    ask('agnhost porter', 'curl -s localhost:81; curl -s localhost:82', { SERVE_PORT_81: 'one', SERVE_PORT_82: 'two' }),
+  ).toBe('onetwo');
 });
 
 test('agnhost liveness fails its probes after 10 seconds', () => {
@@ -97,13 +100,17 @@ test('podinfo ignores the variable that a Service of its name sets', () => {
 
 test('podinfo accepts only its own tokens', () => {
   const validate = 'curl -sH "Authorization: Bearer $token" localhost:9898/token/validate';
-  expect(ask('podinfo', `token=$(curl -sd ann localhost:9898/token | jq -r .token); ${validate}`)).toContain('"token_name": "ann"');
+  expect(ask('podinfo', `token=$(curl -sd ann localhost:9898/token | jq -r .token); ${validate}`)).toContain(
+    '"token_name": "ann"',
+  );
   expect(ask('podinfo', `token=ann.1; ${validate}`)).toContain('invalid token');
 });
 
 test('podinfo can be made unready', () => {
   const status = 'curl -s -o /dev/null -w "%{http_code} " localhost:9898/readyz; ';
-  expect(ask('podinfo', `${status} curl -s -X POST localhost:9898/readyz/disable > /dev/null; ${status}`)).toBe('200 503 ');
+  expect(ask('podinfo', `${status} curl -s -X POST localhost:9898/readyz/disable > /dev/null; ${status}`)).toBe(
+    '200 503 ',
+  );
 });
 
 test('a described server names its pod and the services that it called', () => {
@@ -120,5 +127,7 @@ test('a described server names its pod and the services that it called', () => {
   const script =
     'described & sleep 0.1; curl -s localhost:8080; curl -s -H "Accept: text/html" localhost:8080 | grep -c "<tr>"; curl -s localhost:8080/health';
   const { stdout } = runCommand(['sh', '-c', script], { tools: [{ names: ['described'], run }], environment });
-  expect(stdout).toBe('This is test.\nnowhere:80 unknown host\nlocalhost:8080 answers\nlocalhost:1 connection refused\n3\nThis is test.\n');
+  expect(stdout).toBe(
+    'This is test.\nnowhere:80 unknown host\nlocalhost:8080 answers\nlocalhost:1 connection refused\n3\nThis is test.\n',
+  );
 });

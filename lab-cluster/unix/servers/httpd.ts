@@ -29,7 +29,9 @@ export const httpd = defineServer({
     const found = process.files.readFile(CONFIGURATION);
     const lines = (found.ok ? found.value : '').split('\n').map((line) => line.trim().split(/\s+/));
     const valuesOf = (name: string): readonly Bytes[] =>
-      lines.filter(([first]) => first?.toLowerCase() === name).map(([, ...values]) => values.join(' ').replaceAll('"', ''));
+      lines
+        .filter(([first]) => first?.toLowerCase() === name)
+        .map(([, ...values]) => values.join(' ').replaceAll('"', ''));
     const ports = valuesOf('listen').map((value) => Number(value.replace(/^.*:/, '')));
     if (ports.length === 0 || ports.some((port) => !(port > 0))) {
       yield* process.complain('no listening sockets available, shutting down\nAH00015: Unable to open logs\n');
@@ -48,7 +50,17 @@ export const httpd = defineServer({
       ports,
       handle,
       headers: [['Server', versionOf(process)]],
-      headerOrder: ['date', 'server', 'last-modified', 'etag', 'accept-ranges', 'content-length', 'location', 'connection', 'content-type'],
+      headerOrder: [
+        'date',
+        'server',
+        'last-modified',
+        'etag',
+        'accept-ranges',
+        'content-length',
+        'location',
+        'connection',
+        'content-type',
+      ],
       inUse: (port) =>
         ['[::]', '0.0.0.0']
           .map((host) => `(98)Address already in use: AH00072: make_sock: could not bind to address ${host}:${port}\n`)
@@ -82,11 +94,18 @@ function answerFile(request: HttpRequest, { files }: Process, { root, index }: S
     error = found.error;
   }
   if (error === 'EISDIR')
-    return { status: 301, headers: [['Location', `http://${headerOf(request.headers, 'host') ?? ''}${path}/`]], body: '' };
+    return {
+      status: 301,
+      headers: [['Location', `http://${headerOf(request.headers, 'host') ?? ''}${path}/`]],
+      body: '',
+    };
   const folder = path.endsWith('/') ? files.list(root + path) : undefined;
   if (folder?.ok === true) return textResponse(listPage(path, folder.value), 200, 'text/html;charset=ISO-8859-1');
   const reason = error === 'EACCES' ? 'unreadable' : 'missing';
-  return { ...errorPage(reason === 'missing' ? 404 : 403), fault: { type: 'file', path, file: names[0] ?? root, reason } };
+  return {
+    ...errorPage(reason === 'missing' ? 404 : 403),
+    fault: { type: 'file', path, file: names[0] ?? root, reason },
+  };
 }
 
 function listPage(path: Bytes, names: readonly Bytes[]): Bytes {

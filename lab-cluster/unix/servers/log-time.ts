@@ -9,5 +9,9 @@ export function commonLogTime({ clock }: System): Bytes {
 
 /** `2026/12/23 22:03:06` */
 export function plainLogTime({ clock }: System): Bytes {
-  return new Date(clock.calendar.dateUs(clock.nowUs) / 1000).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
+  return new Date(clock.calendar.dateUs(clock.nowUs) / 1000)
+    .toISOString()
+    .slice(0, 19)
+    .replaceAll('-', '/')
+    .replace('T', ' ');
 }

@@ -21,7 +21,10 @@ export const memcached = defineServer({
   run(process) {
     const items: Items = new Map();
     const port = portNumber(optionValue(process.argv, 'p', 'port'), 11_211);
-    return serveConnections(process, { ports: [port], serve: (worker, connection) => serve(worker, connection, items) });
+    return serveConnections(process, {
+      ports: [port],
+      serve: (worker, connection) => serve(worker, connection, items),
+    });
   },
 });
 

@@ -20,7 +20,8 @@ export const npm = defineServer({
     }
     const isInstall = /^(?:install|ci|i|add)$/.test(name);
     const why = isInstall ? recordLimit(process, 'packages of the npm registry') : `Missing script: "${name}"`;
-    const note = isInstall || /^(?:|run|start|test)$/.test(words[0] ?? '') ? '' : noteOnUnlisted(process.argv[0] ?? 'npm', name);
+    const note =
+      isInstall || /^(?:|run|start|test)$/.test(words[0] ?? '') ? '' : noteOnUnlisted(process.argv[0] ?? 'npm', name);
     yield* process.complain(toBytes(`npm error ${why}\n${note}`));
     return 1;
   },

@@ -11,7 +11,10 @@ export function optionValue(argv: readonly Bytes[], ...names: readonly Bytes[]):
   return found;
 }
 
-/** The port of `:8080`, `0.0.0.0:8080` or `8080`. Not that of `tcp://10.96.0.9:80`, which a Service puts into variables such as PODINFO_PORT. */
+/**
+ * The port of `:8080`, `0.0.0.0:8080` or `8080`. Not that of `tcp://10.96.0.9:80`, which a Service puts into variables
+ * such as PODINFO_PORT.
+ */
 export function portNumber(text: Bytes | undefined, unset: number): number {
   const port = Number(/^(?:[^/]*:)?(\d+)$/.exec(text ?? '')?.[1] ?? unset);
   return port > 0 && port < 65_536 ? port : unset;

@@ -8,7 +8,8 @@ export const pip = defineServer({
   *run(process) {
     const [action, ...words] = process.argv.slice(1);
     const packages = words.filter((word, index) => !word.startsWith('-') && !/^-[rci]/.test(words[index - 1] ?? ''));
-    if (action === 'install' && words.includes('-r')) recordLimit(process, 'the packages of a requirements file', 'pip: ');
+    if (action === 'install' && words.includes('-r'))
+      recordLimit(process, 'the packages of a requirements file', 'pip: ');
     if (action !== undefined && /^(?!install$)\w/.test(action)) yield* process.complain(noteOnUnlisted('pip', action));
     if (action !== 'install' || packages.every((name) => /^(?:pip|setuptools|wheel)\b/.test(name))) return 0;
     yield* process.notSimulated(`packages of the Python Package Index: ${packages.join(' ')}`, 'pip: ');

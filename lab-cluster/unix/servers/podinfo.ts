@@ -20,11 +20,15 @@ export const podinfo = defineServer({
     const metricsPort = portNumber(optionValue(argv, 'port-metrics'), 9797);
     const grpcPort = portNumber(optionValue(argv, 'grpc-port'), 9999);
     const check = healthyServices('', optionValue(argv, 'grpc-service-name') ?? 'podinfo');
-    const message = environment.get('PODINFO_UI_MESSAGE') ?? optionValue(argv, 'ui-message') ?? `greetings from podinfo v${VERSION}`;
+    const message =
+      environment.get('PODINFO_UI_MESSAGE') ?? optionValue(argv, 'ui-message') ?? `greetings from podinfo v${VERSION}`;
     const color = environment.get('PODINFO_UI_COLOR') ?? '#34577c';
     let isReady = true;
     let requests = 0;
-    const handle = function* answer({ path, method, headers, body }: HttpRequest, worker: Process): Task<HttpResponse | undefined> {
+    const handle = function* answer(
+      { path, method, headers, body }: HttpRequest,
+      worker: Process,
+    ): Task<HttpResponse | undefined> {
       requests++;
       const { system } = worker;
       const [, name = '', value = ''] = path.split('/');
@@ -44,7 +48,9 @@ export const podinfo = defineServer({
           return jsonResponse({ status: 'OK' });
         case 'readyz':
           if (value !== '' && method === 'POST') isReady = value === 'enable';
-          return isReady || method === 'POST' ? jsonResponse({ status: 'OK' }, method === 'POST' ? 202 : 200) : textResponse('', 503);
+          return isReady || method === 'POST'
+            ? jsonResponse({ status: 'OK' }, method === 'POST' ? 202 : 200)
+            : textResponse('', 503);
         case 'env':
           return jsonResponse([...worker.environment].map(([key, each]) => `${key}=${each}`));
         case 'headers':
@@ -71,7 +77,11 @@ export const podinfo = defineServer({
           return textResponse('404 page not found\n', 404);
       }
     };
-    return yield* runHttpServer(process, { ports: [...new Set([port, metricsPort])], handle, health: { port: grpcPort, check } });
+    return yield* runHttpServer(process, {
+      ports: [...new Set([port, metricsPort])],
+      handle,
+      health: { port: grpcPort, check },
+    });
   },
 });
 
@@ -83,5 +93,7 @@ function tokenOf(name: Bytes): Bytes {
 function validate(header: Bytes): HttpResponse {
   const token = header.replace(/^bearer /i, '');
   const name = token.replace(/\.\d*$/, '');
-  return token === tokenOf(name) ? jsonResponse({ token_name: name }) : jsonResponse({ code: 401, message: 'invalid token' }, 401);
+  return token === tokenOf(name)
+    ? jsonResponse({ token_name: name })
+    : jsonResponse({ code: 401, message: 'invalid token' }, 401);
 }

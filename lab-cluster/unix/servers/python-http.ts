@@ -20,9 +20,12 @@ export const python = defineServer({
   folder: '/usr/local/bin',
   *run(process) {
     const words = process.argv.slice(1).filter((word) => word !== '-u');
-    if (words[0] !== '-m' || words[1] !== 'http.server') return yield* runPython(process, process.argv.slice(1).map(toText));
+    if (words[0] !== '-m' || words[1] !== 'http.server')
+      return yield* runPython(process, process.argv.slice(1).map(toText));
     const operands = words.slice(2);
-    const port = Number(operands.find((word, index) => /^\d+$/.test(word) && !operands[index - 1]?.startsWith('-')) ?? DEFAULT_PORT);
+    const port = Number(
+      operands.find((word, index) => /^\d+$/.test(word) && !operands[index - 1]?.startsWith('-')) ?? DEFAULT_PORT,
+    );
     const folder = optionValue(operands, 'directory', 'd') ?? process.folder;
     const address = optionValue(operands, 'bind', 'b') ?? EVERY_ADDRESS;
     yield* process.print(`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...\n`);
@@ -46,13 +49,16 @@ function* answer(request: HttpRequest, worker: Process, folder: Bytes): Task<Htt
     .replace(/:(?=\d\d:\d\d:\d\d)/, ' ')
     .replace(' +0000', '');
   if (response.status === 404) yield* worker.complain(`${client} - - [${time}] code 404, message File not found\n`);
-  yield* worker.complain(`${client} - - [${time}] "${request.method} ${request.target} HTTP/1.1" ${response.status} -\n`);
+  yield* worker.complain(
+    `${client} - - [${time}] "${request.method} ${request.target} HTTP/1.1" ${response.status} -\n`,
+  );
   return response;
 }
 
 function respond(request: HttpRequest, { files }: Process, folder: Bytes): HttpResponse {
   const path = (normalPath(request.path) ?? '/').slice(1);
-  if (request.method !== 'GET' && request.method !== 'HEAD') return errorPage(501, `Unsupported method ('${request.method}')`);
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    return errorPage(501, `Unsupported method ('${request.method}')`);
   const whole = `${folder}/${path}`;
   const file = fileResponse(files, path === '' || path.endsWith('/') ? `${whole}index.html` : whole, request);
   if (file.ok) return file.value;

@@ -1,4 +1,5 @@
-// rabbitmq-server: keeps messages in queues for the amqp tools. Simplified: it speaks the protocol of Redis with them, not AMQP.
+// rabbitmq-server: keeps messages in queues for the amqp tools. Simplified: it speaks the protocol of Redis with them,
+// not AMQP.
 import type { Task } from '../../base/sim/sim.ts';
 import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Connection } from '../network.ts';
@@ -14,7 +15,10 @@ export const rabbitmq = defineServer({
   folder: '/usr/sbin',
   run(process) {
     const queues = new Queues();
-    return serveConnections(process, { ports: [AMQP_PORT], serve: (worker, connection) => queues.serve(worker, connection) });
+    return serveConnections(process, {
+      ports: [AMQP_PORT],
+      serve: (worker, connection) => queues.serve(worker, connection),
+    });
   },
 });
 

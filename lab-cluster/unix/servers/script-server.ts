@@ -12,7 +12,9 @@ export const scriptServer = defineServer({
   folder: '/usr/local/bin',
   run(process) {
     const scripts = new Map(
-      [...process.environment].flatMap(([name, path]) => (/^SCRIPT_\d+$/.test(name) ? [[Number(name.slice(7)), path] as const] : [])),
+      [...process.environment].flatMap(([name, path]) =>
+        /^SCRIPT_\d+$/.test(name) ? [[Number(name.slice(7)), path] as const] : [],
+      ),
     );
     const serve = (worker: Process, connection: Connection): Task<void> => {
       const port = Number(connection.local.replace(/^.*:/, ''));

@@ -77,7 +77,11 @@ class Sender {
       system.network.onUnresolved?.(this.#server, found.why, STEADY);
       return found.why === 'unknown' ? 'unknown host' : 'DNS timed out';
     }
-    const opened = yield* withDeadline(system, STEADY_TIMEOUT_MS, system.network.connect(found.address, url.port, 'tcp', STEADY));
+    const opened = yield* withDeadline(
+      system,
+      STEADY_TIMEOUT_MS,
+      system.network.connect(found.address, url.port, 'tcp', STEADY),
+    );
     if (opened?.ok !== true) return opened?.error === 'ECONNREFUSED' ? 'refused' : 'timed out';
     keepSocket(thread, opened.value);
     return (yield* withDeadline(system, STEADY_TIMEOUT_MS, askOnce(opened.value, url))) ?? 'timed out';

@@ -34,7 +34,10 @@ function shell(script: string): string {
 const mask = (output: string): string =>
   output.replace(/(\.\d+):[3-6]\d{4}\b/g, '$1:PORT').replace(/(\d\d:\d\d:\d\d)\.\d+( +\d+ log)/g, '$1 log');
 
-/** `start` runs a server, and `stop` ends the last one. `get` prints the status, the location and the first line of each response. */
+/**
+ * `start` runs a server, and `stop` ends the last one. `get` prints the status, the location and the first line of each
+ * response.
+ */
 const COMMON = `set -f
 start() { "$@" >>log 2>&1 & sleep 0.1; }
 stop() { kill $!; wait $!; }
@@ -50,13 +53,15 @@ get() {
 const REDIS = `ask() { for command; do echo "$command =>" $(eval redis-cli --no-raw $options "$command"); done; }`;
 
 /** `sql` prints each statement of its input, and the answer. */
-const sql = (client: string): string => `sql() { while read -r line; do echo "> $line"; ${client} "$line" </dev/null; done; }`;
+const sql = (client: string): string =>
+  `sql() { while read -r line; do echo "> $line"; ${client} "$line" </dev/null; done; }`;
 
 const NGINX = 'serve() { cat > /etc/nginx/conf.d/default.conf; start nginx; }';
 
 const setUps = {
   'small-servers': '',
-  mongo: 'mkdir -p /data/db; ask() { while read -r line; do echo "> $line"; mongosh --quiet --eval "$line" </dev/null; done; }',
+  mongo:
+    'mkdir -p /data/db; ask() { while read -r line; do echo "> $line"; mongosh --quiet --eval "$line" </dev/null; done; }',
   mysql: `mkdir -p /var/lib/mysql; MYSQL_DATABASE=shop start mysqld; ${sql('mysql shop -e')}`,
   nginx: NGINX,
   'nginx-program': NGINX,
@@ -65,4 +70,5 @@ const setUps = {
   redis: `${REDIS}; start redis-server`,
   'redis-server': REDIS,
 };
-for (const [name, setUp] of Object.entries(setUps)) testTranscripts(file(name), { shell, mask, setUp: `${COMMON}\n${setUp}` });
+for (const [name, setUp] of Object.entries(setUps))
+  testTranscripts(file(name), { shell, mask, setUp: `${COMMON}\n${setUp}` });

@@ -32,8 +32,14 @@ export const whoami = defineServer({
   },
 });
 
-function facts({ client, method, target, headers }: HttpRequest, { system }: Process, name: Bytes | undefined): unknown {
-  const values = Object.fromEntries(headers.filter(([each]) => each.toLowerCase() !== 'host').map(([each, value]) => [each, [value]]));
+function facts(
+  { client, method, target, headers }: HttpRequest,
+  { system }: Process,
+  name: Bytes | undefined,
+): unknown {
+  const values = Object.fromEntries(
+    headers.filter(([each]) => each.toLowerCase() !== 'host').map(([each, value]) => [each, [value]]),
+  );
   const host = hostOf(headers);
   return {
     hostname: system.hostname,
@@ -47,7 +53,11 @@ function facts({ client, method, target, headers }: HttpRequest, { system }: Pro
   };
 }
 
-function describe({ client, method, target, headers }: HttpRequest, { system }: Process, name: Bytes | undefined): Bytes {
+function describe(
+  { client, method, target, headers }: HttpRequest,
+  { system }: Process,
+  name: Bytes | undefined,
+): Bytes {
   const others = headers.filter(([each]) => each.toLowerCase() !== 'host').sort(([a], [b]) => (a < b ? -1 : 1));
   return [
     ...(name === undefined ? [] : [`Name: ${name}`]),

@@ -18,10 +18,17 @@ const LOGIN = '/wp-login.php';
 export const wordpress = defineServer({
   names: ['wordpress'],
   folder: '/usr/local/bin',
-  run: (process) => runHttpServer(process, { ports: portsOf(process), handle: answer, headers: [['Server', 'Apache/2.4.65 (Debian)']] }),
+  run: (process) =>
+    runHttpServer(process, {
+      ports: portsOf(process),
+      handle: answer,
+      headers: [['Server', 'Apache/2.4.65 (Debian)']],
+    }),
 });
 
-/** Simplified: of Apache's configuration, only Listen in this file has an effect. The image enables no module for TLS. */
+/**
+ * Simplified: of Apache's configuration, only Listen in this file has an effect. The image enables no module for TLS.
+ */
 function portsOf({ files, environment }: Process): readonly number[] {
   const found = files.readFile('/etc/apache2/ports.conf');
   if (!found.ok) return [80];
@@ -35,7 +42,9 @@ function* answer(request: HttpRequest, worker: Process): Task<HttpResponse> {
   const response = yield* respond(request, worker);
   const line = `"${request.method} ${request.target} HTTP/1.1" ${response.status} ${response.body?.length ?? 0}`;
   const agent = headerOf(request.headers, 'user-agent') ?? '-';
-  yield* worker.print(`${request.client.replace(/:\d+$/, '')} - - [${commonLogTime(worker.system)}] ${line} "-" "${agent}"\n`);
+  yield* worker.print(
+    `${request.client.replace(/:\d+$/, '')} - - [${commonLogTime(worker.system)}] ${line} "-" "${agent}"\n`,
+  );
   return response;
 }
 
@@ -47,7 +56,10 @@ function* respond(request: HttpRequest, worker: Process): Task<HttpResponse> {
     if (request.path === SETUP) return yield* setUp(request, database, title);
     if (title === undefined) return redirect(request, SETUP);
     if (request.path === '/' || request.path === '/index.php') {
-      return page(title, `<h1><a href="/">${title}</a></h1>\n<h2>Hello world!</h2>\n<p><a href="${LOGIN}">Log in</a></p>`);
+      return page(
+        title,
+        `<h1><a href="/">${title}</a></h1>\n<h2>Hello world!</h2>\n<p><a href="${LOGIN}">Log in</a></p>`,
+      );
     }
     if (request.path.startsWith('/wp-admin')) return redirect(request, LOGIN);
     if (request.path === LOGIN) return page(`Log In - ${title}`, `<p>${limitText('the pages behind the login')}.</p>`);
@@ -71,7 +83,12 @@ function* connect(worker: Process): Task<MysqlClient> {
   try {
     return yield* connectMysql(worker, login);
   } catch (error) {
-    if (!(error instanceof MysqlError) || !isOldImage(worker.environment) || !error.message.includes('Unknown database')) throw error;
+    if (
+      !(error instanceof MysqlError) ||
+      !isOldImage(worker.environment) ||
+      !error.message.includes('Unknown database')
+    )
+      throw error;
     const client = yield* connectMysql(worker, { ...login, database: '' });
     try {
       yield* client.query(`CREATE DATABASE IF NOT EXISTS \`${login.database}\``);
@@ -107,10 +124,17 @@ function* setUp({ method, body }: HttpRequest, database: MysqlClient, title: Byt
   const name = 'WordPress &rsaquo; Installation';
   if (title !== undefined) return page(name, `<h1>Already Installed</h1>\n<p><a href="${LOGIN}">Log In</a></p>`);
   const values = formValues(body);
-  const fields = { weblog_title: 'Site Title', user_name: 'Username', admin_password: 'Password', admin_email: 'Your Email' };
+  const fields = {
+    weblog_title: 'Site Title',
+    user_name: 'Username',
+    admin_password: 'Password',
+    admin_email: 'Your Email',
+  };
   const missing = Object.entries(fields).find(([field]) => (values.get(field) ?? '') === '');
   if (method !== 'POST' || missing !== undefined) {
-    const inputs = Object.entries(fields).map(([field, label]) => `<p><label>${label} <input name="${field}"></label></p>\n`);
+    const inputs = Object.entries(fields).map(
+      ([field, label]) => `<p><label>${label} <input name="${field}"></label></p>\n`,
+    );
     const problem = method === 'POST' ? `<p>Missing: ${missing?.[1]}</p>\n` : '';
     return page(
       name,
@@ -129,7 +153,11 @@ function* setUp({ method, body }: HttpRequest, database: MysqlClient, title: Byt
 }
 
 function redirect({ headers }: HttpRequest, path: Bytes): HttpResponse {
-  return { status: 302, headers: [['Location', `http://${headerOf(headers, 'host') ?? 'localhost'}${path}`]], body: '' };
+  return {
+    status: 302,
+    headers: [['Location', `http://${headerOf(headers, 'host') ?? 'localhost'}${path}`]],
+    body: '',
+  };
 }
 
 function page(title: Bytes, content: Bytes, status = 200): HttpResponse {

@@ -20,7 +20,10 @@ const MESSAGES: readonly (readonly [RegExp, string])[] = [
   [/^usage: printf .*$/, 'usage: printf format [arg ...]'],
   [/^invalid number '(.*)'$/, '$1: expected numeric value'],
   [/^can't kill pid (?:-?\d+): /, ''],
-  [/^you need to specify whom to kill$/, 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or\nkill -l [exitstatus]'],
+  [
+    /^you need to specify whom to kill$/,
+    'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or\nkill -l [exitstatus]',
+  ],
 ];
 
 /** Builtins of ash that dash does not have. */

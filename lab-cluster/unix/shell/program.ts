@@ -84,7 +84,9 @@ function* runStartFiles(shell: Shell, isLogin: boolean): Task<void> {
 }
 
 /** Options of `set`, and `-c`, `-s`, `-i`, `-l`. */
-function* readArguments(shell: Shell): Task<{ readonly letters: ReadonlySet<string>; readonly operands: readonly Bytes[] }> {
+function* readArguments(
+  shell: Shell,
+): Task<{ readonly letters: ReadonlySet<string>; readonly operands: readonly Bytes[] }> {
   const letters = new Set<string>();
   const words = shell.process.argv.slice(1);
   let at = 0;
@@ -137,7 +139,10 @@ function setVariables({ variables, process, dialect, isDash }: Shell): void {
     if (name === 'IFS' || variables.find(name) === undefined) variables.set(name, value);
   if (dialect === 'bash') {
     const version = ['5', '2', '15', '1', 'release', 'x86_64-pc-linux-gnu'];
-    variables.setArray('BASH_VERSINFO', { isAssociative: false, elements: new Map(version.map((part, index) => [String(index), part])) });
+    variables.setArray('BASH_VERSINFO', {
+      isAssociative: false,
+      elements: new Map(version.map((part, index) => [String(index), part])),
+    });
   }
   const folder = variables.get('PWD');
   if (folder === undefined || !process.files.facts(folder).ok) variables.set('PWD', process.folder);

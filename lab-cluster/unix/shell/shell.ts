@@ -27,12 +27,15 @@ export interface Builtin {
 }
 
 /**
- * Where a command stands. `tested`: its status is a condition, so `set -e` does not apply. `last`: the shell ends after it, so a program
- * can replace the shell.
+ * Where a command stands. `tested`: its status is a condition, so `set -e` does not apply. `last`: the shell ends after
+ * it, so a program can replace the shell.
  */
 export type Place = 'plain' | 'tested' | 'last';
 
-/** The parts of the shell that run commands. They are given to it, because commands, words and builtins contain each other. */
+/**
+ * The parts of the shell that run commands. They are given to it, because commands, words and builtins contain each
+ * other.
+ */
 export interface Interpreter {
   readonly builtins: ReadonlyMap<Bytes, Builtin>;
   run(shell: Shell, command: Command, place: Place): Task<number>;
@@ -238,7 +241,9 @@ export class Shell {
       return `${this.name}:${line} ${name === undefined || name === this.name ? '' : `${name}: `}${sayInDash(text)}\n`;
     }
     const place =
-      name === undefined ? '' : `${name === this.name ? '' : `${name}: `}${this.isInteractive ? '' : `line ${this.lineNumber}: `}`;
+      name === undefined
+        ? ''
+        : `${name === this.name ? '' : `${name}: `}${this.isInteractive ? '' : `line ${this.lineNumber}: `}`;
     return `${this.name}: ${place}${text}\n`;
   }
 

@@ -1,11 +1,18 @@
-// The syntax tree that the shell runs. It is made from unbash's tree, and contains what is left after quotes and escapes are read.
+// The syntax tree that the shell runs. It is made from unbash's tree, and contains what is left after quotes and
+// escapes are read.
 import type { Bytes } from '../program.ts';
 
-/** `sh` accepts what busybox's ash accepts, and reports the same errors. `bash` has arrays, brace expansion, `[[ ]]` and more. */
+/**
+ * `sh` accepts what busybox's ash accepts, and reports the same errors. `bash` has arrays, brace expansion, `[[ ]]` and
+ * more.
+ */
 export type Dialect = 'sh' | 'bash';
 
 export interface Script {
-  /** The shell reads, and runs, one complete command line at a time: an error in the third does not prevent the first two. */
+  /**
+   * The shell reads, and runs, one complete command line at a time: an error in the third does not prevent the first
+   * two.
+   */
   readonly lines: readonly CommandLine[];
   readonly error: SyntaxError | undefined;
   /** A here-document has no end yet. A file may end in one, but a terminal asks for more lines. */
@@ -184,7 +191,12 @@ export interface Parameter {
 
 export type ParameterOperation =
   | { readonly kind: 'length' }
-  | { readonly kind: 'default'; readonly operator: '-' | '=' | '+' | '?'; readonly alsoIfEmpty: boolean; readonly word: Word }
+  | {
+      readonly kind: 'default';
+      readonly operator: '-' | '=' | '+' | '?';
+      readonly alsoIfEmpty: boolean;
+      readonly word: Word;
+    }
   | { readonly kind: 'remove'; readonly from: 'start' | 'end'; readonly isLongest: boolean; readonly pattern: Word }
   | {
       readonly kind: 'replace';

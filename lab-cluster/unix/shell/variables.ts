@@ -21,7 +21,13 @@ export interface Variable {
 
 /** Longer chains of references count as circles. */
 const MAX_REFERENCES = 8;
-const PLAIN: Variable = { value: undefined, isExported: false, isReadOnly: false, isInteger: false, letterCase: undefined };
+const PLAIN: Variable = {
+  value: undefined,
+  isExported: false,
+  isReadOnly: false,
+  isInteger: false,
+  letterCase: undefined,
+};
 
 export class Variables {
   readonly #variables: Map<Bytes, Variable>;
@@ -121,7 +127,9 @@ export class Variables {
   environment(): ReadonlyMap<Bytes, Bytes> {
     this.#environment ??= new Map(
       [...this.#variables]
-        .flatMap(([name, { value, isExported }]): [Bytes, Bytes][] => (isExported && typeof value === 'string' ? [[name, value]] : []))
+        .flatMap(([name, { value, isExported }]): [Bytes, Bytes][] =>
+          isExported && typeof value === 'string' ? [[name, value]] : [],
+        )
         .sort(([a], [b]) => bucketOf(a) - bucketOf(b)),
     );
     return this.#environment;

@@ -14,7 +14,9 @@ test('reads owner, issuer, dates and names', () => {
     names: ['tls.example', '*.tls.example', '10.0.0.1'],
   });
   const hosts = ['tls.example', 'a.tls.example', 'a.b.tls.example', 'example'];
-  expect(hosts.filter((host) => certificate !== undefined && isCertificateFor(certificate, host))).toEqual(hosts.slice(0, 2));
+  expect(hosts.filter((host) => certificate !== undefined && isCertificateFor(certificate, host))).toEqual(
+    hosts.slice(0, 2),
+  );
 });
 
 test('finds nothing in a damaged certificate', () => {

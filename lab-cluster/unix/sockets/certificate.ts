@@ -1,4 +1,5 @@
-// Reads what an X.509 certificate says: its owner, its issuer, its dates and the names of servers. It checks no signature.
+// Reads what an X.509 certificate says: its owner, its issuer, its dates and the names of servers. It checks no
+// signature.
 import { latinOfBase64 } from '../../base/text/base64.ts';
 import { fromByteArray } from '../../base/text/byte-text.ts';
 import { elementsOf, latin } from '../../base/x509/der.ts';
@@ -34,7 +35,13 @@ export function readCertificate(pem: Bytes): Certificate | undefined {
   const [first, ...further] = blocks.map(readBlock);
   const chainIssuers = further.flatMap((each) => each?.issuer ?? []);
   const whole = `${blocks.join('\n')}\n`;
-  return first && { ...first, ...(chainIssuers.length > 0 && { chainIssuers }), ...(whole.length <= MAX_PEM_BYTES && { pem: whole }) };
+  return (
+    first && {
+      ...first,
+      ...(chainIssuers.length > 0 && { chainIssuers }),
+      ...(whole.length <= MAX_PEM_BYTES && { pem: whole }),
+    }
+  );
 }
 
 function readBlock(pem: Bytes): Certificate | undefined {
@@ -84,7 +91,9 @@ const ATTRIBUTES: Readonly<Record<string, string>> = {
 
 function printName(bytes: Bytes): string {
   const attributes = partsOf(bytes).flatMap((set) => partsOf(set.content).map((pair) => partsOf(pair.content)));
-  return attributes.map(([type, value]) => `${ATTRIBUTES[type?.content ?? ''] ?? 'UNDEF'}=${value?.content ?? ''}`).join('; ');
+  return attributes
+    .map(([type, value]) => `${ATTRIBUTES[type?.content ?? ''] ?? 'UNDEF'}=${value?.content ?? ''}`)
+    .join('; ');
 }
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -96,7 +105,8 @@ export function certificateDate(seconds: number): string {
 
 /** `261224050000Z`, or with four digits for the year. */
 function printTime(text: Bytes): string {
-  const [, year = '', month = '', day = '', hour, minute, second] = /^(\d{2}|\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(text) ?? [];
+  const [, year = '', month = '', day = '', hour, minute, second] =
+    /^(\d{2}|\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(text) ?? [];
   const century = year.length === 4 ? '' : Number(year) < 50 ? '20' : '19';
   return `${MONTHS[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${hour}:${minute}:${second} ${century}${year} GMT`;
 }

@@ -42,7 +42,9 @@ export class ConnectionEnd implements Connection {
   }
 
   read(maxBytes?: number): Task<Bytes> {
-    return this.gate === undefined && this.observer === undefined ? this.#input.read(maxBytes) : this.#readWithHooks(maxBytes);
+    return this.gate === undefined && this.observer === undefined
+      ? this.#input.read(maxBytes)
+      : this.#readWithHooks(maxBytes);
   }
 
   *#readWithHooks(maxBytes?: number): Task<Bytes> {
@@ -88,7 +90,11 @@ export class ConnectionEnd implements Connection {
 }
 
 /** The client's end and the server's end. `onClose` is called once for each. */
-export function connectEnds(client: Bytes, server: Bytes, onClose: (end: ConnectionEnd) => void): readonly [ConnectionEnd, ConnectionEnd] {
+export function connectEnds(
+  client: Bytes,
+  server: Bytes,
+  onClose: (end: ConnectionEnd) => void,
+): readonly [ConnectionEnd, ConnectionEnd] {
   const there = createPipe(ignoreSignal);
   const back = createPipe(ignoreSignal);
   return [

@@ -14,7 +14,10 @@ export function keepSocket(process: Process, socket: Connection | Listener): num
   return number;
 }
 
-/** A process that does not say which request it serves, such as a script behind nc, serves the only one that waits for it. */
+/**
+ * A process that does not say which request it serves, such as a script behind nc, serves the only one that waits for
+ * it.
+ */
 export function purposeOf({ descriptors, serves }: Process): Purpose {
   const waiting = [...descriptors.values()].flatMap((file) => {
     const { carries } = file as Partial<Connection>;

@@ -17,8 +17,10 @@ test.each([
   'nc -lk -s HOST -p 81',
 ])('%s', (server) => {
   const reached = (host: string): string => {
-    const ask = 'for to in 127.0.0.1 10.244.1.5; do nc -z $to 81 && echo $to; done; netstat -tln | grep -o "[0-9.]*:81"';
-    return runCommand(['sh', '-c', `(${server.replace('HOST', host)}) > /dev/null 2>&1 & sleep 2; ${ask}`], { tools }).stdout;
+    const ask =
+      'for to in 127.0.0.1 10.244.1.5; do nc -z $to 81 && echo $to; done; netstat -tln | grep -o "[0-9.]*:81"';
+    return runCommand(['sh', '-c', `(${server.replace('HOST', host)}) > /dev/null 2>&1 & sleep 2; ${ask}`], { tools })
+      .stdout;
   };
   expect(reached('0.0.0.0')).toBe('127.0.0.1\n10.244.1.5\n0.0.0.0:81\n');
   expect(reached('127.0.0.1')).toBe('127.0.0.1\n127.0.0.1:81\n');

@@ -1,4 +1,5 @@
-// The sockets of all pods of a machine, by address. They are a part of its kernel, so they survive a restart of the container runtime.
+// The sockets of all pods of a machine, by address. They are a part of its kernel, so they survive a restart of the
+// container runtime.
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import type { Listener } from '../network.ts';
@@ -6,7 +7,8 @@ import type { Bytes } from '../open-file.ts';
 import { NetworkNamespace } from './network-namespace.ts';
 
 /**
- * Starts a server that does not run yet although its port counts as open, and returns when it listens. So an idle server costs nothing.
+ * Starts a server that does not run yet although its port counts as open, and returns when it listens. So an idle
+ * server costs nothing.
  */
 export type StartServer = (address: Bytes, port: number) => Task<void>;
 
@@ -84,11 +86,16 @@ export function* awaken(machine: Machine, address: Bytes, port: number): Task<Ne
   if (idle?.isOpen() === false) {
     idle.listener?.close();
     idlePorts.delete(port);
-  } else if (idle !== undefined && !isListeningAt(machine, address, port)) idle.listener = (yield* idle.start()) ?? idle.listener;
+  } else if (idle !== undefined && !isListeningAt(machine, address, port))
+    idle.listener = (yield* idle.start()) ?? idle.listener;
   if (startServer !== undefined && !isListeningAt(machine, address, port)) yield* startServer(address, port);
   return socketsAt(machine, address);
 }
 
 function socketsOf(machine: Machine): MachineSockets {
-  return slot(machine.kernel, 'sockets', () => ({ idlePorts: new Map(), namespaces: new Map(), startServer: undefined }));
+  return slot(machine.kernel, 'sockets', () => ({
+    idlePorts: new Map(),
+    namespaces: new Map(),
+    startServer: undefined,
+  }));
 }

@@ -54,8 +54,8 @@ export class NetworkNamespace {
   }
 
   /**
-   * Connects a client with a port of this namespace. Returns the client's end. `from` is the client's address as the server sees it,
-   * `to` the address to which the client connected.
+   * Connects a client with a port of this namespace. Returns the client's end. `from` is the client's address as the
+   * server sees it, `to` the address to which the client connected.
    */
   open(
     port: number,
@@ -67,7 +67,8 @@ export class NetworkNamespace {
     },
   ): Attempt<ConnectionEnd> {
     const socket = this.#listeners.get(port);
-    if (socket === undefined || (this.isLoopbackOnly(port) && !isLoopback(client.to))) return { ok: false, error: 'ECONNREFUSED' };
+    if (socket === undefined || (this.isLoopbackOnly(port) && !isLoopback(client.to)))
+      return { ok: false, error: 'ECONNREFUSED' };
     const [near, far] = connectEnds(client.from, `${this.address}:${port}`, (end) => {
       this.connections.delete(end);
       client.namespace?.connections.delete(end);
@@ -88,7 +89,12 @@ export class NetworkNamespace {
       remote: '0.0.0.0:*',
       pid,
     }));
-    const open = [...this.connections].map(({ local, remote, pid }) => ({ state: 'ESTABLISHED' as const, local, remote, pid }));
+    const open = [...this.connections].map(({ local, remote, pid }) => ({
+      state: 'ESTABLISHED' as const,
+      local,
+      remote,
+      pid,
+    }));
     const udp = this.#udp?.sockets.filter(({ state }) => state === 'LISTEN') ?? [];
     return [...listening, ...open, ...udp.map((socket) => ({ ...socket, state: 'UNCONN' as const }))];
   }
@@ -96,7 +102,8 @@ export class NetworkNamespace {
   /** Ends the server of one port, with its connections. */
   closePort(port: number): void {
     this.#listeners.get(port)?.close();
-    for (const connection of [...this.connections]) if (connection.local === `${this.address}:${port}`) connection.close();
+    for (const connection of [...this.connections])
+      if (connection.local === `${this.address}:${port}`) connection.close();
   }
 
   /** Ends all connections, when the pod or machine is gone. */

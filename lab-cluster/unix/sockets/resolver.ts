@@ -1,4 +1,5 @@
-// Resolves host names as the C library does: /etc/hosts first, then the DNS servers and search list of /etc/resolv.conf.
+// Resolves host names as the C library does: /etc/hosts first, then the DNS servers and search list of
+// /etc/resolv.conf.
 import type { Task } from '../../base/sim/sim.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
 import type { DnsReply, Purpose } from '../network.ts';
@@ -16,7 +17,8 @@ export interface ResolverSettings {
 
 /** `try-again`: no server answered, or it could not ask others. */
 export type Resolved =
-  { readonly ok: true; readonly address: Bytes; readonly name: Bytes } | { readonly ok: false; readonly why: 'unknown' | 'try-again' };
+  | { readonly ok: true; readonly address: Bytes; readonly name: Bytes }
+  | { readonly ok: false; readonly why: 'unknown' | 'try-again' };
 
 export function resolverSettings({ files }: Process): ResolverSettings {
   const found = files.readFile('/etc/resolv.conf');
@@ -28,7 +30,8 @@ export function resolverSettings({ files }: Process): ResolverSettings {
       .split(/\s+/);
     if (keyword === 'nameserver') settings.servers.push(...values.slice(0, 1));
     else if (keyword === 'search') settings.search = values;
-    else if (keyword === 'options') settings.ndots = Number(/(?:^| )ndots:(\d+)/.exec(values.join(' '))?.[1] ?? settings.ndots);
+    else if (keyword === 'options')
+      settings.ndots = Number(/(?:^| )ndots:(\d+)/.exec(values.join(' '))?.[1] ?? settings.ndots);
   }
   return { ...settings, servers: settings.servers.length === 0 ? ['127.0.0.1'] : settings.servers };
 }
@@ -49,7 +52,11 @@ export function* resolveHost(process: Process, host: Bytes, purpose: Purpose = {
 }
 
 /** Undefined if the program gave up after `limitMs`. */
-export function* resolveHostWithin(process: Process, host: Bytes, limitMs: number | undefined): Task<Resolved | undefined> {
+export function* resolveHostWithin(
+  process: Process,
+  host: Bytes,
+  limitMs: number | undefined,
+): Task<Resolved | undefined> {
   const found = yield* withDeadline(process.system, limitMs, resolveHost(process, host));
   if (found === undefined) process.system.network.onUnresolved?.(host.toLowerCase(), 'try-again', purposeOf(process));
   return found;

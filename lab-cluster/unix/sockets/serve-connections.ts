@@ -1,4 +1,5 @@
-// The main loop of a server: accepts connections, and handles each in a process of its own. While it waits, it costs no events.
+// The main loop of a server: accepts connections, and handles each in a process of its own. While it waits, it costs no
+// events.
 import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Connection } from '../network.ts';
@@ -28,7 +29,10 @@ export function* serveConnections(
   const { network } = process.system;
   const listening = network.listen(...ports);
   if (!listening.ok) {
-    const busy = ports.find((port) => network.sockets.some(({ state, local }) => state === 'LISTEN' && local.endsWith(`:${port}`))) ?? 0;
+    const busy =
+      ports.find((port) =>
+        network.sockets.some(({ state, local }) => state === 'LISTEN' && local.endsWith(`:${port}`)),
+      ) ?? 0;
     const text = errorText(listening.error);
     yield* process.complain(inUse?.(busy, text) ?? `listen tcp :${busy}: bind: ${text.toLowerCase()}\n`);
     return 1;
@@ -37,7 +41,8 @@ export function* serveConnections(
   listener.loopbackPorts = isKeptOnLoopback(process.system) ? ports : loopbackPorts;
   const number = keepSocket(process, listener);
   for (const signal of ['TERM', 'INT', 'QUIT'] as const) process.onSignal(signal, () => listener.close());
-  if (onTerm !== undefined) process.onSignal('TERM', () => process.system.after(Math.max(0, onTerm()), () => listener.close()));
+  if (onTerm !== undefined)
+    process.onSignal('TERM', () => process.system.after(Math.max(0, onTerm()), () => listener.close()));
   process.onSignal('CHLD', () => listener.interrupt());
   let workers: Child[] = [];
   while (!listener.isClosed) {

@@ -24,7 +24,8 @@ describe('a connection', () => {
     const { server, client, listener, near, far } = connected();
     listener.loopbackPorts = [81];
     server.udp.listen([80]);
-    const lines = (): string[] => [...server.sockets, ...client.sockets].map(({ state, local, remote }) => `${state} ${local} ${remote}`);
+    const lines = (): string[] =>
+      [...server.sockets, ...client.sockets].map(({ state, local, remote }) => `${state} ${local} ${remote}`);
     const ports = ['LISTEN 0.0.0.0:80 0.0.0.0:*', 'LISTEN 127.0.0.1:81 0.0.0.0:*'];
     const udp = 'UNCONN 0.0.0.0:80 0.0.0.0:*';
     expect(lines()).toEqual([...ports, 'ESTABLISHED 10.0.0.1:80 10.0.0.2:1', udp, 'ESTABLISHED 10.0.0.2:1 service:8']);
@@ -76,7 +77,12 @@ describe('a port', () => {
     const { server, listener, open } = connected();
     listener.loopbackPorts = [81];
     const results = [server.listen([82, 81]), open(82), open(81), open(81, '127.0.0.1:81')];
-    expect(results.map((result) => result.ok || result.error)).toEqual(['EADDRINUSE', 'ECONNREFUSED', 'ECONNREFUSED', true]);
+    expect(results.map((result) => result.ok || result.error)).toEqual([
+      'EADDRINUSE',
+      'ECONNREFUSED',
+      'ECONNREFUSED',
+      true,
+    ]);
   });
 
   test('keeps 4,096 connections that wait, and ends them when it closes', () => {
@@ -109,8 +115,13 @@ test('a machine starts an idle server for the first connection, and forgets the 
     valueOf(socketsAt(machine, address).listen([port])).loopbackPorts = [81];
   });
   const [sockets] = [80, 80, 81].map((port) => resultOf(awaken(machine, 'pod', port)));
-  const state = () => [80, 81].flatMap((port) => [isListeningAt(machine, 'pod', port), isLoopbackOnlyAt(machine, 'pod', port)]);
-  expect([started, state(), isListeningAt(machine, 'pod', 80, 'udp')]).toEqual([[80, 81], [true, false, true, true], false]);
+  const state = () =>
+    [80, 81].flatMap((port) => [isListeningAt(machine, 'pod', port), isLoopbackOnlyAt(machine, 'pod', port)]);
+  expect([started, state(), isListeningAt(machine, 'pod', 80, 'udp')]).toEqual([
+    [80, 81],
+    [true, false, true, true],
+    false,
+  ]);
   closeSockets(machine, 'pod');
   expect([state().includes(true), sockets?.sockets, socketsAt(machine, 'pod') === sockets]).toEqual([false, [], false]);
 });
@@ -152,7 +163,9 @@ describe('the resolver', () => {
         if (server !== 'up') return { code: 'timeout', records: [] };
         asked.push(name);
         const records =
-          name === 'found.b' ? ['CNAME', type].map((each) => ({ name, type: each, ttl: 1, data: each === 'A' ? '192.0.2.9' : '' })) : [];
+          name === 'found.b'
+            ? ['CNAME', type].map((each) => ({ name, type: each, ttl: 1, data: each === 'A' ? '192.0.2.9' : '' }))
+            : [];
         return { code: name === 'failing.a' ? 'SERVFAIL' : 'NOERROR', records } satisfies DnsReply;
       },
     };

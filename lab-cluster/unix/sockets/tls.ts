@@ -6,9 +6,15 @@ import type { Bytes } from '../open-file.ts';
 import type { Certificate } from './certificate.ts';
 
 /** The first bytes of the records with which a client and a server begin TLS. */
-export const TLS_HELLO = { client: '\x16\x03\x01\x00\x04\x01\x00\x00\x00', server: '\x16\x03\x03\x00\x04\x02\x00\x00\x00' } as const;
+export const TLS_HELLO = {
+  client: '\x16\x03\x01\x00\x04\x01\x00\x00\x00',
+  server: '\x16\x03\x03\x00\x04\x02\x00\x00\x00',
+} as const;
 
-/** Simplified: a client shows its certificate and its key in this header, as base64 of their PEM, if the server asks for them. */
+/**
+ * Simplified: a client shows its certificate and its key in this header, as base64 of their PEM, if the server asks for
+ * them.
+ */
 export const CLIENT_PAIR_HEADER = 'kubelab-client-pair';
 
 /** Whether a port requires TLS, has none, or accepts clients with and without it. */
@@ -23,7 +29,10 @@ export interface Accepted {
   readonly serverName?: string;
 }
 
-/** Finds the certificate for the server name that a client asks for. The name is empty if the client has only an address. */
+/**
+ * Finds the certificate for the server name that a client asks for. The name is empty if the client has only an
+ * address.
+ */
 export type CertificateOf = (serverName: string, connection: Connection) => Task<Certificate | undefined>;
 
 export interface TlsServer {
@@ -48,7 +57,10 @@ type Handshake =
 const RECORD = { client: '\x16\x03\x01', server: '\x16\x03\x03' } as const;
 /** The type and length of a record. */
 const HEAD_BYTES = 5;
-/** Begins each field. The client's are the server's name and its own versions, the server's its certificate and the chosen version. */
+/**
+ * Begins each field. The client's are the server's name and its own versions, the server's its certificate and the
+ * chosen version.
+ */
 const MARK = '\0';
 /** The fatal alert `protocol_version`. */
 const VERSION_ALERT = '\x15\x03\x03\x00\x02\x02\x46';
@@ -56,12 +68,18 @@ const NEWEST = 'TLSv1.3';
 /** Simplified: older versions always fail, as at the default security level of OpenSSL 3. */
 const USABLE = [NEWEST, 'TLSv1.2'];
 
-export function* acceptTls(connection: Connection, use: TlsUse, { certificateOf, tlsVersionsOf }: TlsServer = {}): Task<Accepted> {
+export function* acceptTls(
+  connection: Connection,
+  use: TlsUse,
+  { certificateOf, tlsVersionsOf }: TlsServer = {},
+): Task<Accepted> {
   const received = yield* connection.read();
-  if (use === 'none' || !received.startsWith(RECORD.client)) return { received, isRefused: use === 'required' && received !== '' };
+  if (use === 'none' || !received.startsWith(RECORD.client))
+    return { received, isRefused: use === 'required' && received !== '' };
   const end = lengthOf(received);
   const [, name, offered] = received.slice(TLS_HELLO.client.length, end).split(MARK);
-  const certificate = name === undefined || certificateOf === undefined ? undefined : yield* certificateOf(name, connection);
+  const certificate =
+    name === undefined || certificateOf === undefined ? undefined : yield* certificateOf(name, connection);
   const allowed = tlsVersionsOf?.(name ?? '', connection) ?? USABLE;
   const version = USABLE.find((each) => allowed.includes(each) && (offered?.split(' ').includes(each) ?? true));
   if (version === undefined) {
@@ -99,7 +117,9 @@ export function cipherOf(version: string): string {
 
 /** Like `askForCertificate`, for a client that chooses or shows the version. */
 export function* shakeHands(connection: Connection, serverName: string, versions?: readonly string[]): Task<Handshake> {
-  yield* connection.write(recordOf(TLS_HELLO.client, `${MARK}${serverName}${versions === undefined ? '' : MARK + versions.join(' ')}`));
+  yield* connection.write(
+    recordOf(TLS_HELLO.client, `${MARK}${serverName}${versions === undefined ? '' : MARK + versions.join(' ')}`),
+  );
   let reply = '';
   while (reply.length < lengthOf(reply)) {
     const more = yield* connection.read(lengthOf(reply) - reply.length);

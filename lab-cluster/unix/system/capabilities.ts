@@ -13,7 +13,19 @@ BPF CHECKPOINT_RESTORE`
   .split(/\s+/);
 /** Those that containerd and Docker give every container. */
 export const USUAL_CAPABILITIES: readonly string[] = [
-  ...['CHOWN', 'DAC_OVERRIDE', 'FSETID', 'FOWNER', 'MKNOD', 'NET_RAW', 'SETGID', 'SETUID', 'SETFCAP', 'SETPCAP', 'NET_BIND_SERVICE'],
+  ...[
+    'CHOWN',
+    'DAC_OVERRIDE',
+    'FSETID',
+    'FOWNER',
+    'MKNOD',
+    'NET_RAW',
+    'SETGID',
+    'SETUID',
+    'SETFCAP',
+    'SETPCAP',
+    'NET_BIND_SERVICE',
+  ],
   ...['SYS_CHROOT', 'KILL', 'AUDIT_WRITE'],
 ];
 
@@ -34,8 +46,14 @@ export function hasCapability(set: string, name: string): boolean {
   return ((BigInt(`0x${set}`) >> BigInt(NAMES.indexOf(name))) & 1n) === 1n;
 }
 
-/** The capabilities after the changes, without `CAP_`, in the order of their numbers. `ALL` counts first, then the single names. */
-export function capabilityNames({ add = [], drop = [] }: CapabilityChanges = {}, usual = USUAL_CAPABILITIES): readonly string[] {
+/**
+ * The capabilities after the changes, without `CAP_`, in the order of their numbers. `ALL` counts first, then the
+ * single names.
+ */
+export function capabilityNames(
+  { add = [], drop = [] }: CapabilityChanges = {},
+  usual = USUAL_CAPABILITIES,
+): readonly string[] {
   const first = drop.includes('ALL') ? [] : add.includes('ALL') ? NAMES : usual;
   const plain = (names: readonly string[]): readonly string[] => names.map((name) => name.replace(/^CAP_/, ''));
   const added = new Set([...first, ...plain(add)]);

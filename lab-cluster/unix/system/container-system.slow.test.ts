@@ -12,7 +12,10 @@ function runProgram(run: Program, options: RunOptions = {}): RunResult {
 
 describe('a process', () => {
   test('reads files and standard input, and prints', () => {
-    const { stdout, stderr, exitCode } = runCommand(['cat', '/a/b', '-', 'missing'], { files: { '/a/b': 'file\n' }, stdin: 'input\n' });
+    const { stdout, stderr, exitCode } = runCommand(['cat', '/a/b', '-', 'missing'], {
+      files: { '/a/b': 'file\n' },
+      stdin: 'input\n',
+    });
     expect({ stdout, stderr, exitCode }).toEqual({
       stdout: 'file\ninput\n',
       stderr: "cat: can't open 'missing': No such file or directory\n",
@@ -159,7 +162,10 @@ describe('containers that share their process numbers', () => {
     const terminal = new Terminal({ output: (bytes) => (output += bytes), signal: () => {} });
     target.kernel.input('run', 'sleep', () => target.system.launch({ argv: ['sleep', '60'] }));
     debug.kernel.input('run', 'sh', () => {
-      debug.system.launch({ argv: ['sh', '-c', 'ps -o pid,args; sleep 9 & exit 3'], descriptors: new Map([[1, terminal]]) });
+      debug.system.launch({
+        argv: ['sh', '-c', 'ps -o pid,args; sleep 9 & exit 3'],
+        descriptors: new Map([[1, terminal]]),
+      });
     });
     debug.kernel.runUntil(1_000_000);
     expect(output).toContain('    1 sleep 60\r\n    2 sh -c');
@@ -215,7 +221,11 @@ describe('a container', () => {
   });
 
   test('ends a shell that collects more text than the engine can hold', () => {
-    const { stdout } = runCommand(['sh', '-c', 'sh -c "x=a; while :; do x=\\$x\\$x; done" 2>/dev/null; echo $?; x=$(yes); echo never']);
+    const { stdout } = runCommand([
+      'sh',
+      '-c',
+      'sh -c "x=a; while :; do x=\\$x\\$x; done" 2>/dev/null; echo $?; x=$(yes); echo never',
+    ]);
     expect(stdout).toBe('2\n');
   });
 

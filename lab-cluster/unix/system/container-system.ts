@@ -143,7 +143,12 @@ export class ContainerSystem implements System, ProcessHost {
     this.rootPowers = options.capabilities === undefined ? ALL_POWERS : rootPowers(options.capabilities);
     this.fileMemory.onGrowth = () => this.memoryChanged();
     const { cpus: limit = this.machine.cpus, background, cpuPool: pool, cpuWeight: weight } = options;
-    this.cpu = new Cpu(options.cpuClock ?? sim.clock, { limit, background, ...(pool && { pool }), ...(weight && { weight }) });
+    this.cpu = new Cpu(options.cpuClock ?? sim.clock, {
+      limit,
+      background,
+      ...(pool && { pool }),
+      ...(weight && { weight }),
+    });
     const table = new MountTable(options.volume, [...this.#ownMounts(), ...(options.mounts ?? [])], this.nowS);
     this.root = table.root;
     this.root.isReadOnly = options.isRootReadOnly === true;
@@ -267,7 +272,12 @@ export class ContainerSystem implements System, ProcessHost {
   launch(launch: Launch): Lookup<RunningProcess> {
     const pid = this.nextPid();
     if (pid === undefined) return { ok: false, error: 'EAGAIN' };
-    const { argv, environment = new Map<Bytes, Bytes>(), folder = '/', descriptors = new Map<number, OpenFile>() } = launch;
+    const {
+      argv,
+      environment = new Map<Bytes, Bytes>(),
+      folder = '/',
+      descriptors = new Map<number, OpenFile>(),
+    } = launch;
     const { uid = 0, gid = 0, groups = [gid] } = launch;
     const user = { uid, gid, groups, umask: 0o022 };
     const program = { programPath: '', toolkit: 'busybox', isThread: false } as const;

@@ -7,8 +7,8 @@ import { UsageMeter } from './usage-meter.ts';
 export const SLICE_US = 20_000;
 
 /**
- * Simplified: a step costs 2 µs and a new process 1 ms, but more in a container that has been busy for a while. So short computations
- * take about as long as on a real machine, and an endless loop takes little real time.
+ * Simplified: a step costs 2 µs and a new process 1 ms, but more in a container that has been busy for a while. So
+ * short computations take about as long as on a real machine, and an endless loop takes little real time.
  */
 const STEP_US = { first: 2, most: 250 };
 const START_US = { first: 1000, most: 10_000 };
@@ -17,7 +17,10 @@ const QUICK_US = 200_000;
 const SLOW_US = 3_000_000;
 /** The share of the limit that a container may always use without counting as busy. */
 const FREE_SHARE = 0.05;
-/** Later processes of the same instant wait for the CPU first. Otherwise processes that only start others would stop the clock. */
+/**
+ * Later processes of the same instant wait for the CPU first. Otherwise processes that only start others would stop the
+ * clock.
+ */
 const MAX_STARTS_AT_ONCE = 4096;
 /** As for a container without a request. */
 const MIN_WEIGHT = 2;
@@ -79,7 +82,10 @@ export class Cpu implements CpuUser {
     this.meter.add(nowUs, nowUs, us);
   }
 
-  /** Calls `act` when a process has had `us` of CPU time, of which `stepsUs` were for steps. The timer's `cancel` gives the CPU back. */
+  /**
+   * Calls `act` when a process has had `us` of CPU time, of which `stepsUs` were for steps. The timer's `cancel` gives
+   * the CPU back.
+   */
   use(us: number, stepsUs: number, act: () => void): Timer {
     const { nowUs } = this.#clock;
     this.#recentUs += stepsUs;

@@ -1,4 +1,5 @@
-// The open files of a process by number. It tells them when a process begins and stops using them, because a pipe ends with its last writer.
+// The open files of a process by number. It tells them when a process begins and stops using them, because a pipe ends
+// with its last writer.
 import type { OpenFile } from '../program.ts';
 
 export class DescriptorTable extends Map<number, OpenFile> {

@@ -28,7 +28,10 @@ const MAX_INTERPRETERS = 4;
 /** Stands before the names of GNU's tools in their program files. */
 const GNU_MARK = 'gnu ';
 
-/** The content of a program file. A copy of the file runs the same program. Text that is appended to it, such as a version, is ignored. */
+/**
+ * The content of a program file. A copy of the file runs the same program. Text that is appended to it, such as a
+ * version, is ignored.
+ */
 export function programFile(name: Bytes, toolkit: Toolkit = 'busybox'): Bytes {
   return `${ELF_HEADER}${toolkit === 'gnu' ? GNU_MARK : ''}${name}\0`;
 }
@@ -77,12 +80,18 @@ function load(
     if (program === undefined) return { ok: false, error: 'ENOEXEC' };
     return { ok: true, value: { program, argv, path, toolkit: isGnu ? 'gnu' : 'busybox' } };
   }
-  if (isRealBinary(content)) return { ok: true, value: { program: insteadOfBinary(path, programs), argv, path, toolkit: 'gnu' } };
+  if (isRealBinary(content))
+    return { ok: true, value: { program: insteadOfBinary(path, programs), argv, path, toolkit: 'gnu' } };
   if (!content.startsWith('#!')) return { ok: false, error: 'ENOEXEC' };
   if (interpreters >= MAX_INTERPRETERS) return { ok: false, error: 'ELOOP' };
   const [, interpreter, argument] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(content) ?? [];
   if (interpreter === undefined) return { ok: false, error: 'ENOEXEC' };
-  const started = [interpreter, ...(argument === undefined || argument === '' ? [] : [argument]), path, ...argv.slice(1)];
+  const started = [
+    interpreter,
+    ...(argument === undefined || argument === '' ? [] : [argument]),
+    path,
+    ...argv.slice(1),
+  ];
   const found = load(files, programs, interpreter, started, interpreters + 1);
   return !found.ok && found.error === 'ENOENT' ? { ...found, missing: { script: path, interpreter } } : found;
 }

@@ -24,7 +24,8 @@ export function noteAfter(process: Process, notes: GapNotes, error: Bytes, { com
   if (!SAYS_ABSENT.test(error)) return notes.onRejection(process, error) ?? '';
   let note: Bytes | undefined;
   if (command?.includes('/') === false && error.includes(command)) note = notes.onCommand?.(command);
-  else if (path !== undefined && error.includes(path.replace(/^.*\/(?=.)/, ''))) note = notes.onPath?.(wholePath(process, path));
+  else if (path !== undefined && error.includes(path.replace(/^.*\/(?=.)/, '')))
+    note = notes.onPath?.(wholePath(process, path));
   if (note === undefined) return '';
   process.record({ type: 'feature', text: note });
   return `kubelab: ${note}\n`;

@@ -60,9 +60,14 @@ const ALL_USERS = 4_294_967_295;
 
 /** The files of /proc/PID that show it. */
 export function isolationFiles(container: { readonly isolation: Isolation }): Readonly<Record<string, ComputedNode>> {
-  const file = (read: (isolation: Isolation) => Bytes): ComputedNode => ({ type: 'file', read: () => `${read(container.isolation)}\n` });
+  const file = (read: (isolation: Isolation) => Bytes): ComputedNode => ({
+    type: 'file',
+    read: () => `${read(container.isolation)}\n`,
+  });
   const ids = ({ firstUserId }: Isolation): Bytes =>
-    [0, firstUserId ?? 0, firstUserId === undefined ? ALL_USERS : USERS_IN_NAMESPACE].map((id) => String(id).padStart(10)).join(' ');
+    [0, firstUserId ?? 0, firstUserId === undefined ? ALL_USERS : USERS_IN_NAMESPACE]
+      .map((id) => String(id).padStart(10))
+      .join(' ');
   return {
     attr: computedFolder({ current: file(({ securityLabel }) => securityLabel) }),
     cgroup: file(({ visibleCgroup }) => `0::${visibleCgroup}`),
@@ -73,7 +78,10 @@ export function isolationFiles(container: { readonly isolation: Isolation }): Re
 }
 
 function namespaceFolder(container: { readonly isolation: Isolation }): ComputedNode {
-  const link = (name: NamespaceName): ComputedNode => ({ type: 'link', target: () => `${name}:[${container.isolation.namespaces[name]}]` });
+  const link = (name: NamespaceName): ComputedNode => ({
+    type: 'link',
+    target: () => `${name}:[${container.isolation.namespaces[name]}]`,
+  });
   return computedFolder({
     cgroup: link('cgroup'),
     ipc: link('ipc'),

@@ -1,4 +1,5 @@
-// The files of /proc/sys that `sysctl` reads and writes. Simplified: only a machine's `net.ipv4.ip_forward` has an effect.
+// The files of /proc/sys that `sysctl` reads and writes. Simplified: only a machine's `net.ipv4.ip_forward` has an
+// effect.
 import { type ComputedFolder, type ComputedNode, computedFolder } from '../files/computed-volume.ts';
 import type { Bytes } from '../program.ts';
 
@@ -62,7 +63,9 @@ export function settingsFolder(settings: KernelSettings, fixed: Readonly<Record<
       : 'EROFS',
   });
   const build = (): ComputedFolder => {
-    const files = Object.entries({ ...DEFAULTS, ...settings.more?.() }).map(([name, usual]) => [name, file(name, usual)] as const);
+    const files = Object.entries({ ...DEFAULTS, ...settings.more?.() }).map(
+      ([name, usual]) => [name, file(name, usual)] as const,
+    );
     return folderOf([...files, ...Object.entries(fixed)], 0);
   };
   if (settings.more === undefined) return build();

@@ -9,6 +9,11 @@ export interface MachineFacts {
 }
 
 /** Simplified: processes have this machine also on the larger nodes of a try or a rehearsal. */
-export const DEFAULT_MACHINE: MachineFacts = { cpus: 4, memoryBytes: 8 * 1024 ** 3, kernelRelease: '6.8.0-lab', startedAtUs: 0 };
+export const DEFAULT_MACHINE: MachineFacts = {
+  cpus: 4,
+  memoryBytes: 8 * 1024 ** 3,
+  kernelRelease: '6.8.0-lab',
+  startedAtUs: 0,
+};
 
 export const KERNEL_VERSION = '#1 SMP PREEMPT_DYNAMIC';

@@ -42,6 +42,8 @@ test('two containers share a volume', () => {
 });
 
 test('a read-only root still gets the folders of its mounts', () => {
-  const { system } = createTestSystem({ system: { isRootReadOnly: true, mounts: [{ path: '/new/folder', volume: new Volume() }] } });
+  const { system } = createTestSystem({
+    system: { isRootReadOnly: true, mounts: [{ path: '/new/folder', volume: new Volume() }] },
+  });
   expect(system.failedMounts).toEqual([]);
 });

@@ -8,7 +8,10 @@ import type { Bytes } from '../program.ts';
 export interface MountRequest {
   readonly path: Bytes;
   readonly volume: Volume;
-  /** A file or folder of the volume. A missing one becomes a folder. It stays the same file when the volume gives its name to another. */
+  /**
+   * A file or folder of the volume. A missing one becomes a folder. It stays the same file when the volume gives its
+   * name to another.
+   */
   readonly subPath?: Bytes;
   readonly isReadOnly?: boolean;
   /** As `mount` prints them. */
@@ -40,7 +43,14 @@ export class MountTable {
     }
   }
 
-  #add({ path, volume, subPath = '', isReadOnly = false, source = 'tmpfs', type = 'tmpfs' }: MountRequest): Errno | undefined {
+  #add({
+    path,
+    volume,
+    subPath = '',
+    isReadOnly = false,
+    source = 'tmpfs',
+    type = 'tmpfs',
+  }: MountRequest): Errno | undefined {
     // The kubelet makes missing folders before it mounts them, also for a read-only mount.
     const whole = createMount({ path, volume, isReadOnly: false, source, type });
     const from = subPath === '' ? whole.inode : this.#find(whole, subPath, 'folder');
@@ -51,7 +61,8 @@ export class MountTable {
     if (typeof point === 'string') return point;
     if ((point.inode.type === 'folder') !== isFolder) return 'ENOTDIR';
     // A node keeps parts of /sys on its disk, but they must not stand for that disk in `df`.
-    const device = this.mounts.find((other) => other.volume === volume && type !== 'sysfs')?.device ?? this.mounts.length + 1;
+    const device =
+      this.mounts.find((other) => other.volume === volume && type !== 'sysfs')?.device ?? this.mounts.length + 1;
     const mount = createMount({ path, volume, isReadOnly, source, type, inode, device });
     point.mount.covered.set(point.inode.number, mount);
     this.mounts.push(mount);
@@ -72,7 +83,8 @@ export class MountTable {
       const folder = found.folders.at(-1);
       if (folder === undefined || folder.inode.type !== 'folder') return 'ENOTDIR';
       if (folder.mount.isReadOnly) return 'EROFS';
-      const content = isLast && type === 'file' ? ({ type: 'file', content: '' } as const) : ({ type: 'folder' } as const);
+      const content =
+        isLast && type === 'file' ? ({ type: 'file', content: '' } as const) : ({ type: 'folder' } as const);
       // In a volume, the new folder has the rights of its parent, as the kubelet makes it.
       const { mode, gid } = root === this.root ? { mode: 0o755, gid: 0 } : folder.inode;
       const birth = { uid: 0, gid, mode, nowS: this.#nowS };

@@ -1,4 +1,5 @@
-// The numbers of processes. Containers usually have their own, but those of a pod can share them, and so does `kubectl debug --target`.
+// The numbers of processes. Containers usually have their own, but those of a pod can share them, and so does
+// `kubectl debug --target`.
 import type { RunningProcess } from './running-process.ts';
 
 const MAX_PROCESSES = 1024;

@@ -43,7 +43,9 @@ class PipeBuffer {
   }
 }
 
-/** How many descriptors refer to an end. Before the first one, it counts as open, because its creator uses it directly. */
+/**
+ * How many descriptors refer to an end. Before the first one, it counts as open, because its creator uses it directly.
+ */
 class PipeEnd {
   readonly isTerminal = false;
   isClosed = false;
@@ -150,7 +152,10 @@ export function createPipe(onBroken: () => Task<void>): { readonly reader: OpenF
   return connect(new PipeBuffer(), onBroken);
 }
 
-function connect(buffer: PipeBuffer, onBroken: () => Task<void>): { readonly reader: OpenFile; readonly writer: OpenFile } {
+function connect(
+  buffer: PipeBuffer,
+  onBroken: () => Task<void>,
+): { readonly reader: OpenFile; readonly writer: OpenFile } {
   const reader = new PipeReader(buffer);
   const writer = new PipeWriter(buffer, reader, onBroken);
   reader.writer = writer;

@@ -20,7 +20,12 @@ export interface ShownProcess extends ProcessFacts {
   readonly container?: (() => ProcessContainer) | undefined;
 }
 
-const STATES = { running: 'R (running)', sleeping: 'S (sleeping)', stopped: 'T (stopped)', zombie: 'Z (zombie)' } as const;
+const STATES = {
+  running: 'R (running)',
+  sleeping: 'S (sleeping)',
+  stopped: 'T (stopped)',
+  zombie: 'Z (zombie)',
+} as const;
 const PAGE = 4096;
 
 /** What a container's kernel knows of a process. */
@@ -50,14 +55,20 @@ export function processFolder(process: ShownProcess, viewer: Viewer): ComputedNo
     },
     comm: { type: 'file', read: () => `${process.command.slice(0, 15)}\n` },
     cwd: { type: 'link', target: () => process.folder },
-    environ: { type: 'file', read: () => [...process.environment].map(([name, value]) => `${name}=${value}\0`).join('') },
+    environ: {
+      type: 'file',
+      read: () => [...process.environment].map(([name, value]) => `${name}=${value}\0`).join(''),
+    },
     exe: { type: 'link', target: () => process.programPath },
     fd: descriptorFolder(process.descriptors),
     mounts: { type: 'file', read: () => mountTable(mounts) },
     oom_score_adj: { type: 'file', read: () => `${owner.isolation.oomScoreAdjust ?? 0}\n` },
     root: process.system === system ? { type: 'link', target: () => '/' } : foreignFolder(process.files, ''),
     stat: { type: 'file', read: () => statLine(process) },
-    statm: { type: 'file', read: () => `${Math.ceil(process.memoryBytes / PAGE)} ${Math.ceil(process.memoryBytes / PAGE)} 0 0 0 0 0\n` },
+    statm: {
+      type: 'file',
+      read: () => `${Math.ceil(process.memoryBytes / PAGE)} ${Math.ceil(process.memoryBytes / PAGE)} 0 0 0 0 0\n`,
+    },
     status: { type: 'file', read: () => status(process, owner) },
   });
 }
@@ -97,11 +108,17 @@ function descriptorFolder(descriptors: ReadonlyMap<number, OpenFile>): ComputedN
 
 function mountTable(mounts: readonly Mount[]): Bytes {
   return mounts
-    .map((mount) => `${mount.source} ${mount.path} ${mount.type} ${mountOptions({ ...mount, sizeBytes: mount.volume.maxBytes })} 0 0\n`)
+    .map(
+      (mount) =>
+        `${mount.source} ${mount.path} ${mount.type} ${mountOptions({ ...mount, sizeBytes: mount.volume.maxBytes })} 0 0\n`,
+    )
     .join('');
 }
 
-function status(process: ShownProcess, { capabilities, hasNoNewPrivileges, isolation }: Viewer | ProcessContainer): Bytes {
+function status(
+  process: ShownProcess,
+  { capabilities, hasNoNewPrivileges, isolation }: Viewer | ProcessContainer,
+): Bytes {
   const { pid, parentPid, uid, gid, groups, memoryBytes } = process;
   const kilobytes = `${String(Math.ceil(memoryBytes / 1024)).padStart(8)} kB`;
   const none = '0'.repeat(16);

@@ -122,7 +122,9 @@ function memoryInfo({ machine, memory, swapBytes = 0 }: ProcSource): Bytes {
     ['CommitLimit', Math.round(total / 2)],
     ['Committed_AS', memory.usedBytes],
   ];
-  return rows.map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`).join('');
+  return rows
+    .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
+    .join('');
 }
 
 /** Simplified: the load is that of this moment, without averages. */

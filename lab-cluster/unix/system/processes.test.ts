@@ -83,7 +83,13 @@ test('init removes the orphans that have ended', () => {
 
 test('new limits replace those that they name', () => {
   const { system: container } = createTestSystem();
-  const limits = () => [container.hasCpuLimit, container.cpus, container.cpu.weight, container.hasMemoryLimit, container.memory.limitBytes];
+  const limits = () => [
+    container.hasCpuLimit,
+    container.cpus,
+    container.cpu.weight,
+    container.hasMemoryLimit,
+    container.memory.limitBytes,
+  ];
   container.setLimits({ cpuShares: 5, cpuLimit: 2 });
   expect(limits()).toEqual([true, 2, 5, false, 8 * 1024 ** 3]);
   container.setLimits({ cpuShares: 6, memoryLimitBytes: 99 });
@@ -114,7 +120,9 @@ test('a kernel setting takes only numbers where it has one', () => {
   const user = { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0, descriptors: new Map() };
   const set = (name: string, text: string) => {
     const root = settingsFolder({ isWritable: true, valuesOf: () => values }, {});
-    const file = name.split('.').reduce((node, part) => (node.type === 'folder' && node.find(part, user)) || computedFolder({}), root);
+    const file = name
+      .split('.')
+      .reduce((node, part) => (node.type === 'folder' && node.find(part, user)) || computedFolder({}), root);
     return file.type === 'file' && typeof file.write === 'function' && [file.write(text), file.read(user)];
   };
   expect(set('vm.swappiness', 'x')).toEqual(['EINVAL', '60\n']);
@@ -147,7 +155,11 @@ describe('a terminal', () => {
     const { terminal } = create();
     terminal.type('abc');
     terminal.isRaw = true;
-    expect([resultOf(terminal.read(2)), resultOf(terminal.read(1)), terminal.read().next().done]).toEqual(['ab', 'c', false]);
+    expect([resultOf(terminal.read(2)), resultOf(terminal.read(1)), terminal.read().next().done]).toEqual([
+      'ab',
+      'c',
+      false,
+    ]);
   });
 
   test('signals a new size and a hang-up once, and then is silent', () => {

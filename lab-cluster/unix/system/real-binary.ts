@@ -3,7 +3,10 @@ import type { Bytes, Program } from '../program.ts';
 
 /** For Linux, macOS or Windows. */
 export function isRealBinary(content: Bytes): boolean {
-  return ['\x7fELF', '\xcf\xfa\xed\xfe', '\xca\xfe\xba\xbe', 'MZ\x90'].some((start) => content.startsWith(start)) && content.length > 64;
+  return (
+    ['\x7fELF', '\xcf\xfa\xed\xfe', '\xca\xfe\xba\xbe', 'MZ\x90'].some((start) => content.startsWith(start)) &&
+    content.length > 64
+  );
 }
 
 /** Tutorials install kubectl, helm or minikube over ours, which must not leave the computer without them. */
@@ -13,7 +16,9 @@ export function insteadOfBinary(path: Bytes, programs: ReadonlyMap<Bytes, Progra
     const own = process.system.network.download === undefined ? undefined : programs.get(name);
     const text = `${path} is a compiled program, and running it is not simulated`;
     process.record({ type: 'feature', text });
-    yield* process.complain(`kubelab: ${text}. ${own ? `The simulated ${name} runs instead.` : 'Run it outside kubelab.'}\n`);
+    yield* process.complain(
+      `kubelab: ${text}. ${own ? `The simulated ${name} runs instead.` : 'Run it outside kubelab.'}\n`,
+    );
     return own === undefined ? 126 : yield* own(process);
   };
 }

@@ -350,7 +350,10 @@ export class RunningProcess implements Process, ShownProcess {
     return reaction === 'ignore' || (reaction === undefined && this.pid === 1);
   }
 
-  /** Delivers a signal. `isFromOutside`: it comes from another container or the node, for which pid 1 is a process like others. */
+  /**
+   * Delivers a signal. `isFromOutside`: it comes from another container or the node, for which pid 1 is a process like
+   * others.
+   */
   signal(signal: Signal, isFromOutside = false): void {
     if (this.end.settled) return;
     const isProtected = this.pid === 1 && !(isFromOutside && (signal === 'KILL' || signal === 'STOP'));
@@ -458,7 +461,10 @@ export class RunningProcess implements Process, ShownProcess {
     }
   }
 
-  /** Runs the program until it waits. Undefined if it needed more than the engine has. An error ends only this process, not the cluster. */
+  /**
+   * Runs the program until it waits. Undefined if it needed more than the engine has. An error ends only this process,
+   * not the cluster.
+   */
   #next(task: Task<number>, value: unknown): IteratorResult<Wait, number> | Error | undefined {
     try {
       return task.next(value);
@@ -491,7 +497,10 @@ export class RunningProcess implements Process, ShownProcess {
     return written === undefined ? 'EBADF' : written.ok ? undefined : written.error;
   }
 
-  #createChild({ argv, path, toolkit }: Omit<Executable, 'program'>, options: StartOptions): RunningProcess | undefined {
+  #createChild(
+    { argv, path, toolkit }: Omit<Executable, 'program'>,
+    options: StartOptions,
+  ): RunningProcess | undefined {
     const pid = this.#host.nextPid();
     if (pid === undefined) return undefined;
     const descriptors = new Map<number, OpenFile>(this.descriptors);
@@ -581,6 +590,8 @@ function sleepUs(ms: number): Micros {
 
 /** Simplified: the process is killed for its memory, although a real one might have had enough. */
 function* reportEngineLimit(process: RunningProcess): Task<number> {
-  yield* process.notSimulated('values that are this large or this deeply nested, so it ends the program as if it were out of memory');
+  yield* process.notSimulated(
+    'values that are this large or this deeply nested, so it ends the program as if it were out of memory',
+  );
   throw outOfMemory();
 }

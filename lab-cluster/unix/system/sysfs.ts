@@ -50,7 +50,9 @@ function createRoot(source: SysSource): ComputedFolder {
   const members = (): readonly Member[] =>
     source.processes.flatMap(({ pid, container: read }) => {
       const container = read?.();
-      return container === undefined ? [] : [{ pid, container, path: container.isolation.visibleCgroup.split('/').slice(1) }];
+      return container === undefined
+        ? []
+        : [{ pid, container, path: container.isolation.visibleCgroup.split('/').slice(1) }];
     });
   return withGroups(own, members);
 }
@@ -64,7 +66,8 @@ interface Member {
 
 function withGroups(files: ComputedFolder, members: () => readonly Member[]): ComputedFolder {
   const below = (name: string): ComputedFolder | undefined => {
-    const inside = () => members().flatMap(({ path: [first, ...path], ...rest }) => (first === name ? [{ ...rest, path }] : []));
+    const inside = () =>
+      members().flatMap(({ path: [first, ...path], ...rest }) => (first === name ? [{ ...rest, path }] : []));
     const [first] = inside();
     return first && (first.path.length === 0 ? containerGroup(inside) : withGroups(computedFolder({}), inside));
   };

@@ -1,4 +1,5 @@
-// Remembers how much CPU time was used in the last windows of time, for programs that ask for an average. It needs no events.
+// Remembers how much CPU time was used in the last windows of time, for programs that ask for an average. It needs no
+// events.
 import type { Micros } from '../../base/sim/sim.ts';
 
 /** The interval at which metrics servers read what containers use. */
@@ -30,7 +31,9 @@ export class UsageMeter {
 
   /** The average of that window, at any instant. Undefined if the window is forgotten. */
   millicoresAt(atUs: Micros): number | undefined {
-    return Math.floor(atUs / WINDOW_US) - 1 <= this.#forgotten ? undefined : Math.ceil((this.lastWindowUs(atUs) * 1000) / WINDOW_US);
+    return Math.floor(atUs / WINDOW_US) - 1 <= this.#forgotten
+      ? undefined
+      : Math.ceil((this.lastWindowUs(atUs) * 1000) / WINDOW_US);
   }
 
   #forgetBefore(first: number): void {

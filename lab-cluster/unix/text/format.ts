@@ -26,23 +26,28 @@ export function formatValues(format: Bytes, values: readonly FormatValue[]): Byt
     if (text === undefined) return undefined;
     return text === '*' ? Math.trunc(take().number) : Number(text);
   };
-  return format.replace(directive, (whole, flags: string, widthText?: string, precisionText?: string, conversion?: string) => {
-    if (conversion === undefined) return '%';
-    const width = count(widthText) ?? 0;
-    const precision = count(precisionText);
-    const isLeft = flags.includes('-') || width < 0;
-    const options = { flags, precision: precision !== undefined && precision < 0 ? undefined : precision };
-    const body = formatOne(conversion, take(), options);
-    if (body === undefined) return whole;
-    const missing = Math.abs(width) - body.length;
-    if (missing <= 0) return body;
-    if (isLeft) return body + ' '.repeat(missing);
-    const zeros =
-      flags.includes('0') && /[eEfFgGaA]|[diouxX]/.test(conversion) && !(precision !== undefined && /[diouxX]/.test(conversion));
-    if (!zeros || /inf|nan/i.test(body)) return ' '.repeat(missing) + body;
-    const [, sign = '', digits = ''] = /^([-+ ]?(?:0[xX])?)(.*)$/s.exec(body) ?? [];
-    return sign + '0'.repeat(missing) + digits;
-  });
+  return format.replace(
+    directive,
+    (whole, flags: string, widthText?: string, precisionText?: string, conversion?: string) => {
+      if (conversion === undefined) return '%';
+      const width = count(widthText) ?? 0;
+      const precision = count(precisionText);
+      const isLeft = flags.includes('-') || width < 0;
+      const options = { flags, precision: precision !== undefined && precision < 0 ? undefined : precision };
+      const body = formatOne(conversion, take(), options);
+      if (body === undefined) return whole;
+      const missing = Math.abs(width) - body.length;
+      if (missing <= 0) return body;
+      if (isLeft) return body + ' '.repeat(missing);
+      const zeros =
+        flags.includes('0') &&
+        /[eEfFgGaA]|[diouxX]/.test(conversion) &&
+        !(precision !== undefined && /[diouxX]/.test(conversion));
+      if (!zeros || /inf|nan/i.test(body)) return ' '.repeat(missing) + body;
+      const [, sign = '', digits = ''] = /^([-+ ]?(?:0[xX])?)(.*)$/s.exec(body) ?? [];
+      return sign + '0'.repeat(missing) + digits;
+    },
+  );
 }
 
 interface Style {
@@ -78,7 +83,9 @@ function formatOne(conversion: string, value: FormatValue, { flags, precision }:
 
 function signed(value: number, flags: string, digits: string): string {
   const isNegative = value < 0 || Object.is(value, -0);
-  return (isNegative && !/^0*$/.test(digits) ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + digits;
+  return (
+    (isNegative && !/^0*$/.test(digits) ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + digits
+  );
 }
 
 function precisely(digits: string, precision: number | undefined): string {
@@ -87,7 +94,9 @@ function precisely(digits: string, precision: number | undefined): string {
 
 function wholeDigits(value: number, base: number): string {
   if (!Number.isFinite(value)) return base === 10 ? '9223372036854775807' : 'ffffffffffffffff';
-  return Math.trunc(value) <= Number.MAX_SAFE_INTEGER ? Math.trunc(value).toString(base) : BigInt(Math.trunc(value)).toString(base);
+  return Math.trunc(value) <= Number.MAX_SAFE_INTEGER
+    ? Math.trunc(value).toString(base)
+    : BigInt(Math.trunc(value)).toString(base);
 }
 
 function unsigned(conversion: string, value: number, { flags, precision }: Style): string {
@@ -106,7 +115,8 @@ function floating(conversion: string, value: number, { flags, precision = 6 }: S
   else if (kind === 'f') digits = fixed(size, precision);
   else if (kind === 'e') digits = exponential(size, precision);
   else digits = general(size, precision === 0 ? 1 : precision, flags.includes('#'));
-  if (flags.includes('#') && precision === 0 && kind !== 'g' && Number.isFinite(value)) digits = digits.replace(/^\d+/, '$&.');
+  if (flags.includes('#') && precision === 0 && kind !== 'g' && Number.isFinite(value))
+    digits = digits.replace(/^\d+/, '$&.');
   const isNegative = value < 0 || Object.is(value, -0);
   const whole = (isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + digits;
   return conversion === kind ? whole : whole.toUpperCase();
@@ -115,7 +125,8 @@ function floating(conversion: string, value: number, { flags, precision = 6 }: S
 /** `toFixed`, also for numbers from 1e21 and for more than 100 decimals. */
 function fixed(size: number, precision: number): string {
   const decimals = Math.min(precision, 100);
-  const text = size < 1e21 ? roundHalfEven(size, decimals) : `${BigInt(size)}${decimals > 0 ? `.${'0'.repeat(decimals)}` : ''}`;
+  const text =
+    size < 1e21 ? roundHalfEven(size, decimals) : `${BigInt(size)}${decimals > 0 ? `.${'0'.repeat(decimals)}` : ''}`;
   return text + '0'.repeat(precision - decimals);
 }
 
@@ -140,6 +151,9 @@ function exponential(size: number, precision: number): string {
 function general(size: number, precision: number, keepsZeros: boolean): string {
   const digits = Math.min(precision, 100);
   const exponent = size === 0 ? 0 : Number(size.toExponential(digits - 1).replace(/^.*e/, ''));
-  const text = exponent < -4 || exponent >= precision ? exponential(size, digits - 1) : fixed(size, Math.max(0, digits - 1 - exponent));
+  const text =
+    exponent < -4 || exponent >= precision
+      ? exponential(size, digits - 1)
+      : fixed(size, Math.max(0, digits - 1 - exponent));
   return keepsZeros ? text : text.replace(/(\.\d*?)0+(?=e|$)/, '$1').replace(/\.(?=e|$)/, '');
 }

@@ -3,10 +3,16 @@ import type { Bytes } from '../program.ts';
 
 type Rule = readonly [RegExp, string];
 
-const cannotOpenForReading: Rule = [/^(?:can't open '(.*)'|(.*)): ((?!Is a)[A-Z].*)$/, "cannot open '$1$2' for reading: $3"];
+const cannotOpenForReading: Rule = [
+  /^(?:can't open '(.*)'|(.*)): ((?!Is a)[A-Z].*)$/,
+  "cannot open '$1$2' for reading: $3",
+];
 const plainlyOpen: Rule = [/^can't open '(.*)': /, '$1: '];
 const plainlyReadable: Rule = [/^can't (?:open|read) '(.*)': /, '$1: '];
-const oneFailed: Rule = [/^WARNING: 1 of \d+ computed checksums did NOT match$/, 'WARNING: 1 computed checksum did NOT match'];
+const oneFailed: Rule = [
+  /^WARNING: 1 of \d+ computed checksums did NOT match$/,
+  'WARNING: 1 computed checksum did NOT match',
+];
 const someFailed: Rule = [/^WARNING: (\d+) of \d+ computed/, 'WARNING: $1 computed'];
 const cannot: Rule = [/^can't /, 'cannot '];
 
@@ -90,14 +96,23 @@ const MESSAGES: Readonly<Record<string, readonly Rule[]>> = {
   stat: [[/^can't stat /, 'cannot statx ']],
   tac: [[/^(?:can't open '(.*)'|(.*)): ([A-Z].*)$/, "failed to open '$1$2' for reading: $3"]],
   tar: [
-    [/^can't (?:open|change directory to) '(.*)': (.*)$/, '$1: Cannot open: $2\ntar: Error is not recoverable: exiting now'],
+    [
+      /^can't (?:open|change directory to) '(.*)': (.*)$/,
+      '$1: Cannot open: $2\ntar: Error is not recoverable: exiting now',
+    ],
     [
       /^(?:short read|invalid tar magic)$/,
       'This does not look like a tar archive\ntar: Exiting with failure status due to previous errors',
     ],
-    [/^empty archive$/, "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information."],
+    [
+      /^empty archive$/,
+      "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.",
+    ],
     [/^error exit delayed from previous errors$/, 'Exiting with failure status due to previous errors'],
-    [/^(.*): not found in archive$/, '$1: Not found in archive\ntar: Exiting with failure status due to previous errors'],
+    [
+      /^(.*): not found in archive$/,
+      '$1: Not found in archive\ntar: Exiting with failure status due to previous errors',
+    ],
     [/^removing leading '(.*)' from member names$/, "Removing leading `$1' from member names"],
     [/^(.*): (No such file.*)$/, '$1: Cannot stat: $2'],
     [/^(.*): (Permission denied)$/, '$1: Cannot open: $2'],
@@ -144,7 +159,8 @@ export function missingOperand(tool: Bytes, args: readonly Bytes[]): Bytes {
 
 /** Where a GNU tool finds help, after an error in its arguments. */
 export function helpHint(tool: Bytes): Bytes {
-  if (/^[ef]?grep$/.test(tool)) return `Usage: grep [OPTION]... PATTERNS [FILE]...\nTry '${tool} --help' for more information.\n`;
+  if (/^[ef]?grep$/.test(tool))
+    return `Usage: grep [OPTION]... PATTERNS [FILE]...\nTry '${tool} --help' for more information.\n`;
   if (tool === 'tar') return "Try 'tar --help' or 'tar --usage' for more information.\n";
   return `${tool === 'diff' ? 'diff: ' : ''}Try '${tool} --help' for more information.\n`;
 }

@@ -43,7 +43,10 @@ function fixedPattern(pattern: Bytes, { ignoreCase, wholeWords, wholeLines }: Pa
   return { test, parts: () => [pattern], ranges: () => [] };
 }
 
-function regexPattern(pattern: Bytes, { kind, ignoreCase, wholeWords, wholeLines, isGnu = false }: PatternTraits): LinePattern {
+function regexPattern(
+  pattern: Bytes,
+  { kind, ignoreCase, wholeWords, wholeLines, isGnu = false }: PatternTraits,
+): LinePattern {
   const regex = (isGnu ? compileOrFail : compileForGrep)(pattern, kind === 'extended', ignoreCase);
   const find = (line: Bytes, from: number): { readonly start: number; readonly end: number } | undefined => {
     for (let at = from; at <= line.length;) {

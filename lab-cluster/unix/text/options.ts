@@ -1,4 +1,5 @@
-// Reads the options of a tool as getopt_long does: `-ab`, `-n5`, `-n 5`, `--name=value`, `--`, and options after operands.
+// Reads the options of a tool as getopt_long does: `-ab`, `-n5`, `-n 5`, `--name=value`, `--`, and options after
+// operands.
 import { type FlagProblem, type FlagSyntax, scanFlags, type ValueKind } from '../../base/text/flags.ts';
 import type { Bytes } from '../program.ts';
 import { limitError, optionLimit } from '../unsimulated.ts';
@@ -54,8 +55,13 @@ export class Options {
 
 /** Reads the arguments after the name of the tool. */
 export function parseOptions(argv: readonly Bytes[], given: OptionSpec, isGnu = false): Options {
-  const spec = isGnu && given.gnuLetters !== undefined ? { ...given, letters: given.letters + given.gnuLetters } : given;
-  return readArguments(argv, spec, (written) => isRealOption(argv[0] ?? '', written, isGnu ? 'gnu' : 'busybox') === true);
+  const spec =
+    isGnu && given.gnuLetters !== undefined ? { ...given, letters: given.letters + given.gnuLetters } : given;
+  return readArguments(
+    argv,
+    spec,
+    (written) => isRealOption(argv[0] ?? '', written, isGnu ? 'gnu' : 'busybox') === true,
+  );
 }
 
 /** For an option that only the real tool has. */
@@ -88,15 +94,21 @@ function readArguments(argv: readonly Bytes[], spec: OptionSpec, isReal: (writte
 }
 
 /** A long name may be shortened, but not to the name of another real option. */
-function letterOf(written: Bytes, { letters, long = {} }: OptionSpec, isReal: (written: Bytes) => boolean): string | undefined {
-  if (written.length === 2) return written !== '-:' && letters.includes(written.charAt(1)) ? written.charAt(1) : undefined;
+function letterOf(
+  written: Bytes,
+  { letters, long = {} }: OptionSpec,
+  isReal: (written: Bytes) => boolean,
+): string | undefined {
+  if (written.length === 2)
+    return written !== '-:' && letters.includes(written.charAt(1)) ? written.charAt(1) : undefined;
   const name = written.slice(2);
   if (Object.hasOwn(long, name)) return long[name];
   return isReal(written) ? undefined : Object.entries(long).find(([candidate]) => candidate.startsWith(name))?.[1];
 }
 
 function problemText({ type, written }: FlagProblem): Bytes {
-  if (written.length > 2) return type === 'unknown' ? `unrecognized option '${written}'` : `option '${written}' requires an argument`;
+  if (written.length > 2)
+    return type === 'unknown' ? `unrecognized option '${written}'` : `option '${written}' requires an argument`;
   return `${type === 'unknown' ? 'invalid option' : 'option requires an argument'} -- '${written.charAt(1)}'`;
 }
 

@@ -1,5 +1,5 @@
-// The options of the real tools, so that an option which kubelab lacks is not reported as a typing mistake. An entry has the tool's
-// letters, and then its long names. Most are those that `--help` lists in Debian 12.
+// The options of the real tools, so that an option which kubelab lacks is not reported as a typing mistake. An entry
+// has the tool's letters, and then its long names. Most are those that `--help` lists in Debian 12.
 import type { Toolkit } from '../program.ts';
 
 const FULL = `
@@ -232,7 +232,15 @@ no-check-certificate post-data post-file spider who:-Ha xargs:-0EIPaenprstx xxd:
 `;
 
 const ALIASES: ReadonlyMap<string, string> = new Map(
-  Object.entries({ egrep: 'grep', fgrep: 'grep', gunzip: 'gzip', mariadb: 'mysql', mongo: 'mongosh', netcat: 'nc', zcat: 'gzip' }),
+  Object.entries({
+    egrep: 'grep',
+    fgrep: 'grep',
+    gunzip: 'gzip',
+    mariadb: 'mysql',
+    mongo: 'mongosh',
+    netcat: 'nc',
+    zcat: 'gzip',
+  }),
 );
 
 export function isOfBusybox(name: string): boolean {
@@ -243,7 +251,8 @@ export function isOfBusybox(name: string): boolean {
 export function isRealOption(program: string, written: string, toolkit: Toolkit): boolean | undefined {
   const file = program.replace(/^.*\//, '');
   const name = ALIASES.get(file) ?? file;
-  const entryIn = (table: string): string | undefined => table.split(/\s(?=\S+:)/).find((entry) => entry.startsWith(`${name}:`));
+  const entryIn = (table: string): string | undefined =>
+    table.split(/\s(?=\S+:)/).find((entry) => entry.startsWith(`${name}:`));
   const entry = (toolkit === 'busybox' ? entryIn(BUSYBOX) : undefined) ?? entryIn(FULL);
   if (entry === undefined) return undefined;
   const [letters = '', ...long] = entry

@@ -1,4 +1,5 @@
-// Regular expressions of scripting languages. They run in the lab's own JavaScript, so those that could take exponential time are rejected.
+// Regular expressions of scripting languages. They run in the lab's own JavaScript, so those that could take
+// exponential time are rejected.
 
 /** A repeated group that contains a repetition: `(a+)+`. */
 const RISKY = /\((?:[^()\\]|\\.)*[*+}](?:[^()\\]|\\.)*\)[*+{]|\([^()]*\([^()]*\)[*+{][^()]*\)[*+{]/;

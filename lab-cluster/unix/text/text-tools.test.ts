@@ -1,4 +1,5 @@
-// Tests what recorded results cannot show: endless and slow input, time limits, files that change, and tools that busybox lacks.
+// Tests what recorded results cannot show: endless and slow input, time limits, files that change, and tools that
+// busybox lacks.
 import { describe, expect, test } from 'vitest';
 import { runCommand } from '../testing.ts';
 
@@ -6,9 +7,12 @@ const run = (script: string, files: Record<string, string> = {}): ReturnType<typ
   runCommand(['sh', '-c', script], { files, folder: '/tmp' });
 
 describe('a text tool', () => {
-  test.each(['head -1', 'grep -m1 y', 'sed q', "awk '{print; exit}'"])('ends endless input that it does not need: yes | %s', (tool) => {
-    expect(run(`yes | ${tool}`).stdout).toBe('y\n');
-  });
+  test.each(['head -1', 'grep -m1 y', 'sed q', "awk '{print; exit}'"])(
+    'ends endless input that it does not need: yes | %s',
+    (tool) => {
+      expect(run(`yes | ${tool}`).stdout).toBe('y\n');
+    },
+  );
 
   test('passes a line on before the next one arrives', () => {
     const slow = '(echo a; sleep 5; echo b)';
@@ -54,9 +58,9 @@ describe('a regular expression', () => {
 
 describe('tail -f', () => {
   test('prints what is added to a file, in virtual time', () => {
-    expect(run('(sleep 3; echo b >> log; sleep 3; echo c >> log) & timeout 10 tail -f log', { '/tmp/log': 'a\n' }).stdout).toBe(
-      'a\nb\nc\n',
-    );
+    expect(
+      run('(sleep 3; echo b >> log; sleep 3; echo c >> log) & timeout 10 tail -f log', { '/tmp/log': 'a\n' }).stdout,
+    ).toBe('a\nb\nc\n');
   });
 
   test('with -F continues in a new file of the same name', () => {

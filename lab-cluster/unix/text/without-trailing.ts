@@ -1,4 +1,5 @@
-// Removes a run of characters from the end of a text. A pattern such as /x+$/ takes quadratic time for a long run elsewhere.
+// Removes a run of characters from the end of a text. A pattern such as /x+$/ takes quadratic time for a long run
+// elsewhere.
 
 export function withoutTrailing(text: string, characters: string): string {
   let end = text.length;

@@ -1,4 +1,5 @@
-// Tests that a tool which never ends takes virtual time and passes its output on, so that it cannot stop the simulation.
+// Tests that a tool which never ends takes virtual time and passes its output on, so that it cannot stop the
+// simulation.
 import { expect, test } from 'vitest';
 import { runCommand } from '../testing.ts';
 

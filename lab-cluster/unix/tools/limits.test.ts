@@ -20,7 +20,12 @@ test.each([
   [`jq ${nested('(', ')', 500)}`, '0', '', 'jq: error: the program is nested too deeply\n'],
   ['jq .*50000001', '"a"', '', 'jq: error (at <stdin>:0): Repeat string result too long\n'],
   ['jq .[10000001]=1', '[]', '', 'jq: error (at <stdin>:0): Array index too large\n'],
-  ['jq strptime("%Y")', '"2024"', '', 'jq: error (at <stdin>:0): strptime: only the format %Y-%m-%dT%H:%M:%SZ is simulated\n'],
+  [
+    'jq strptime("%Y")',
+    '"2024"',
+    '',
+    'jq: error (at <stdin>:0): strptime: only the format %Y-%m-%dT%H:%M:%SZ is simulated\n',
+  ],
   ['tar -cjf a /etc', '', '', 'tar: kubelab does not simulate compression with -j\n'],
   ['truncate -s 257M /tmp/a', '', '', 'truncate: /tmp/a: File too large\n'],
 ])('a tool works up to its limit, and then says why it stops (%#)', (command, stdin, stdout, stderr) => {

@@ -1,4 +1,5 @@
-// Every command of the containers' base system. A new one needs a file in this folder or a folder below, and a line here.
+// Every command of the containers' base system. A new one needs a file in this folder or a folder below, and a line
+// here.
 import type { Tool } from '../tool.ts';
 import { awk } from './text/awk/awk.ts';
 import { base64 } from './text/base64.ts';

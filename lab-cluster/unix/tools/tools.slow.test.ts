@@ -23,12 +23,16 @@ describe('tools for processes', () => {
   });
 
   test('a process can crash itself', () => {
-    expect(run(`sh -c 'kill -SEGV $$'; echo $?; sh -c 'kill -6 $$'; echo $?`)).toBe('139\n134\nSegmentation fault\nAborted\n');
+    expect(run(`sh -c 'kill -SEGV $$'; echo $?; sh -c 'kill -6 $$'; echo $?`)).toBe(
+      '139\n134\nSegmentation fault\nAborted\n',
+    );
   });
 
   test('top counts the CPU time between two rounds', () => {
     const output = run('while :; do :; done & top -b -n 2 -d 2; kill $!', { system: { cpus: 1 } });
-    expect(output.split('Mem: ')[2]).toMatch(/CPU: {2}(9\d|100)% usr[^]*\n +3 +2 root +R +\d+ +0% +0 +(9\d|100)% sh -c/);
+    expect(output.split('Mem: ')[2]).toMatch(
+      /CPU: {2}(9\d|100)% usr[^]*\n +3 +2 root +R +\d+ +0% +0 +(9\d|100)% sh -c/,
+    );
   });
 
   test('top rejects an interval that is no number', () => {
@@ -56,11 +60,15 @@ describe('tools for the machine', () => {
 
   test('nproc, free and uname describe the machine, not the limits of the container', () => {
     const system = { machine, cpus: 0.5, memoryLimitBytes: 1024 ** 2 * 64 };
-    expect(run('nproc; free -m | grep Mem | cut -c1-19; uname -r', { system })).toBe('3\nMem:           2048\n6.8.0-lab\n');
+    expect(run('nproc; free -m | grep Mem | cut -c1-19; uname -r', { system })).toBe(
+      '3\nMem:           2048\n6.8.0-lab\n',
+    );
   });
 
   test('df and mount list the mounts', () => {
-    const system = { mounts: [{ path: '/data', volume: new Volume({ maxBytes: 1024 ** 2 }), source: '/dev/vda1', type: 'ext4' }] };
+    const system = {
+      mounts: [{ path: '/data', volume: new Volume({ maxBytes: 1024 ** 2 }), source: '/dev/vda1', type: 'ext4' }],
+    };
     expect(run('echo x > /data/file; df /data', { system })).toBe(
       'Filesystem           1K-blocks      Used Available Use% Mounted on\n/dev/vda1                 1024         1      1024   1% /data\n',
     );
@@ -73,7 +81,10 @@ describe('tools for the machine', () => {
   test('a full volume is an error for the program that writes', () => {
     const system = { mounts: [{ path: '/small', volume: new Volume({ maxBytes: 100_000 }) }] };
     expect(
-      run('yes > /small/file; echo $?; cat /small/file > /small/copy; echo $?; dd if=/dev/zero of=/small/x 2>&1 | head -n 1', { system }),
+      run(
+        'yes > /small/file; echo $?; cat /small/file > /small/copy; echo $?; dd if=/dev/zero of=/small/x 2>&1 | head -n 1',
+        { system },
+      ),
     ).toBe(
       "1\n1\ndd: error writing '/small/x': No space left on device\nyes: standard output: No space left on device\ncat: standard output: No space left on device\n",
     );
@@ -99,9 +110,11 @@ test('watch runs a command every two seconds', () => {
 });
 
 test('split and cksum', () => {
-  expect(run('seq 5 | split -l 2 - part-; cat part-ac; ls part-*; printf abc | split -b 2; cat xaa; echo; printf hello | cksum')).toBe(
-    '5\npart-aa\npart-ab\npart-ac\nab\n3287646509 5\n',
-  );
+  expect(
+    run(
+      'seq 5 | split -l 2 - part-; cat part-ac; ls part-*; printf abc | split -b 2; cat xaa; echo; printf hello | cksum',
+    ),
+  ).toBe('5\npart-aa\npart-ab\npart-ac\nab\n3287646509 5\n');
 });
 
 test('a process that ends itself does nothing more', () => {
@@ -113,7 +126,9 @@ test('accounts can be added, used and removed', () => {
   expect(run(script)).toBe(
     'uid=1000(ann) gid=1000(ann) groups=1000(ann)\nuid=1000(ann) gid=1000(ann) groups=1000(ann),1001(dev)\nid: unknown user ann\n',
   );
-  expect(run('useradd -m bob && useradd bob; echo $?', { toolkit: 'gnu' })).toBe("9\nuseradd: user 'bob' already exists\n");
+  expect(run('useradd -m bob && useradd bob; echo $?', { toolkit: 'gnu' })).toBe(
+    "9\nuseradd: user 'bob' already exists\n",
+  );
   expect(run('su', { uid: 1000 })).toBe('su: must be suid to work properly\n');
 });
 
@@ -123,7 +138,8 @@ test('a named pipe connects processes that open it one after the other', () => {
 
 describe('package managers', () => {
   test('install the programs that the lab has', () => {
-    const script = 'rm /usr/bin/curl; curl -V; apt-get update && apt-get install -y curl ca-certificates; curl -V | head -1 | cut -c 1-6';
+    const script =
+      'rm /usr/bin/curl; curl -V; apt-get update && apt-get install -y curl ca-certificates; curl -V | head -1 | cut -c 1-6';
     const output = run(script);
     expect(output).toContain('W: Some index files failed to download.');
     expect(output).toContain('Setting up curl ...\n');
@@ -135,7 +151,9 @@ describe('package managers', () => {
     expect(run('rm /bin/jq; apt-get install -y jq nodjes; echo $?; jq')).toMatch(
       /100\nE: Unable to locate package nodjes\nkubelab: most packages are not simulated.*\nsh: jq: not found\n$/,
     );
-    expect(run('apk add --no-cache nodejs; echo $?')).toContain('ERROR: unable to select packages:\n  nodejs (no such package):\n');
+    expect(run('apk add --no-cache nodejs; echo $?')).toContain(
+      'ERROR: unable to select packages:\n  nodejs (no such package):\n',
+    );
   });
 
   test('need root', () => {

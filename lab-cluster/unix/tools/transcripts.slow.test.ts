@@ -10,6 +10,10 @@ const machine = { cpus: 2, memoryBytes: 2 * 1024 ** 3, kernelRelease: '6.8.0-lab
 const setUp = 'as() { su "$1" -s /bin/sh -c "$2"; }';
 
 describe.each(['busybox', 'gnu'] as const)('with the tools of %s', (toolkit) => {
-  const shell = toolShell({ toolkit, system: { machine, cpus: 2, memoryLimitBytes: 1024 ** 3 }, timeoutMs: 4 * 86_400_000 });
+  const shell = toolShell({
+    toolkit,
+    system: { machine, cpus: 2, memoryLimitBytes: 1024 ** 3 },
+    timeoutMs: 4 * 86_400_000,
+  });
   testTranscripts(path.join(import.meta.dirname, 'testdata', toolkit), { shell, setUp });
 });

@@ -1,5 +1,19 @@
-// Turns documents of YAML into the values of jq, and values back into YAML with the comments and quotes of the original.
-import { Document, isMap, isNode, isScalar, isSeq, type Node, Pair, parseAllDocuments, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
+// Turns documents of YAML into the values of jq, and values back into YAML with the comments and quotes of the
+// original.
+import {
+  Document,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  type Node,
+  Pair,
+  parseAllDocuments,
+  Scalar,
+  visit,
+  YAMLMap,
+  YAMLSeq,
+} from 'yaml';
 import { ToolFailure } from '../text/tool-failure.ts';
 import { isArray, isObject, type Json } from '../tools/text/jq/json.ts';
 import { notSimulated } from './expression.ts';
@@ -19,7 +33,9 @@ export function readDocuments(text: string, name: string): readonly Document[] {
   const documents = parseAllDocuments(text, SCHEMA);
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error === undefined) return documents;
-  throw new ToolFailure(`bad file '${name}': yaml: line ${error.linePos?.[0].line}: ${error.message.replace(/ at line [^]*/, '')}`);
+  throw new ToolFailure(
+    `bad file '${name}': yaml: line ${error.linePos?.[0].line}: ${error.message.replace(/ at line [^]*/, '')}`,
+  );
 }
 
 function plainValue(text: string): Json {
@@ -30,9 +46,12 @@ function plainValue(text: string): Json {
 
 export function valueOf(node: unknown): Json {
   if (!isNode(node)) return null;
-  if (isScalar<string>(node)) return node.type === 'PLAIN' && node.tag === undefined ? plainValue(node.value ?? '') : node.value;
+  if (isScalar<string>(node))
+    return node.type === 'PLAIN' && node.tag === undefined ? plainValue(node.value ?? '') : node.value;
   if (!isMap(node) && !isSeq(node)) notSimulated('aliases of YAML');
-  const value = isMap(node) ? new Map(node.items.map((pair) => [keyOf(pair), valueOf(pair.value)])) : node.items.map(valueOf);
+  const value = isMap(node)
+    ? new Map(node.items.map((pair) => [keyOf(pair), valueOf(pair.value)]))
+    : node.items.map(valueOf);
   origins.set(value, node);
   return value;
 }
@@ -40,13 +59,22 @@ export function valueOf(node: unknown): Json {
 export function nodeAt(root: unknown, path: readonly Json[]): unknown {
   return path.reduce(
     (node, key) =>
-      isSeq(node) ? node.items.at(Number(key)) : isMap(node) ? node.items.find((pair) => keyOf(pair) === key)?.value : undefined,
+      isSeq(node)
+        ? node.items.at(Number(key))
+        : isMap(node)
+          ? node.items.find((pair) => keyOf(pair) === key)?.value
+          : undefined,
     root,
   );
 }
 
 /** `old`: the node whose place the value takes. `document`: the one whose outer comments stay. */
-export function printYaml(value: Json, old: unknown, document: Document | undefined, { indent, isPretty }: YamlStyle): string {
+export function printYaml(
+  value: Json,
+  old: unknown,
+  document: Document | undefined,
+  { indent, isPretty }: YamlStyle,
+): string {
   const printed = new Document(undefined, SCHEMA);
   printed.contents = nodeOf(value, old).clone() as Node;
   printed.commentBefore = document?.commentBefore ?? null;
@@ -55,10 +83,16 @@ export function printYaml(value: Json, old: unknown, document: Document | undefi
     Node(_, node) {
       node.spaceBefore = false;
       if (isPretty && (isMap(node) || isSeq(node))) node.flow = false;
-      if (isPretty && isScalar<string>(node) && node.type?.startsWith('QUOTE') === true) node.type = styleFor(node.value);
+      if (isPretty && isScalar<string>(node) && node.type?.startsWith('QUOTE') === true)
+        node.type = styleFor(node.value);
     },
   });
-  return printed.toString({ indent, lineWidth: 0, flowCollectionPadding: false, doubleQuotedMinMultiLineLength: Number.POSITIVE_INFINITY });
+  return printed.toString({
+    indent,
+    lineWidth: 0,
+    flowCollectionPadding: false,
+    doubleQuotedMinMultiLineLength: Number.POSITIVE_INFINITY,
+  });
 }
 
 function keyOf({ key }: Pair): string {
@@ -95,7 +129,9 @@ function nodeOf(value: Json, old: unknown): Node {
 
 /** After a removal, a scalar finds its old node by its value. */
 function itemNodes(values: readonly Json[], old: readonly unknown[]): Node[] {
-  const byValue = new Map(values.length === old.length ? [] : old.filter(isScalar).map((node) => [valueOf(node), node]));
+  const byValue = new Map(
+    values.length === old.length ? [] : old.filter(isScalar).map((node) => [valueOf(node), node]),
+  );
   return values.map((value, index) => nodeOf(value, values.length === old.length ? old[index] : byValue.get(value)));
 }
 

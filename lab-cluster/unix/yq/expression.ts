@@ -1,4 +1,5 @@
-// Translates an expression of yq into a filter of our jq. The two languages look alike, but differ in names, precedence and errors.
+// Translates an expression of yq into a filter of our jq. The two languages look alike, but differ in names, precedence
+// and errors.
 import { ToolFailure } from '../text/tool-failure.ts';
 import { parseJq } from '../tools/text/jq/parse.ts';
 import type { Filter } from '../tools/text/jq/syntax.ts';
@@ -32,8 +33,17 @@ const SAME =
   'select del map sort sort_by reverse flatten join split test contains from_entries any all not min max and or as true false null';
 const FUNCTIONS = new Map([
   ...SAME.split(' ').map((name) => [name, name] as const),
-  ...['select', 'keys', 'length', 'has', 'unique', 'with', 'with_entries', 'sort_keys', 'tag'].map((name) => [name, `_${name}`] as const),
-  ...Object.entries({ type: '_tag', to_entries: '_entries', di: '_index', documentIndex: '_index', document_index: '_index', sub: 'gsub' }),
+  ...['select', 'keys', 'length', 'has', 'unique', 'with', 'with_entries', 'sort_keys', 'tag'].map(
+    (name) => [name, `_${name}`] as const,
+  ),
+  ...Object.entries({
+    type: '_tag',
+    to_entries: '_entries',
+    di: '_index',
+    documentIndex: '_index',
+    document_index: '_index',
+    sub: 'gsub',
+  }),
   ...Object.entries({
     upcase: 'ascii_upcase',
     downcase: 'ascii_downcase',
@@ -43,7 +53,8 @@ const FUNCTIONS = new Map([
   }),
   ...Object.entries({ tostring: 'tostring', '@base64': '@base64', '@base64d': '@base64d' }),
 ]);
-const TOKEN = /"(?:[^"\\]|\\.)*"|\b(?:str)?env\(\w+\)|\d+(?:\.\d+)?|\.\.\.?|\.[^\s;{}:[\],|.()=!"]*|[$@]?[A-Za-z_]\w*|\*[+dnc?]+|\s+|./gsy;
+const TOKEN =
+  /"(?:[^"\\]|\\.)*"|\b(?:str)?env\(\w+\)|\d+(?:\.\d+)?|\.\.\.?|\.[^\s;{}:[\],|.()=!"]*|[$@]?[A-Za-z_]\w*|\*[+dnc?]+|\s+|./gsy;
 const UPDATES = ['=', '|=', '+=', '-=', '*='];
 const MAX_TOKENS = 2000;
 
@@ -53,7 +64,8 @@ export function notSimulated(what: string): never {
 
 /** yq keeps a number as it was written. For Kubernetes, `0644` is not `644`, and a version `1.10` is not `1.1`. */
 export function checkNumber(written: string): void {
-  if (String(Number(written)) !== written) notSimulated(`the number ${written} in this form, which would become ${Number(written)}`);
+  if (String(Number(written)) !== written)
+    notSimulated(`the number ${written} in this form, which would become ${Number(written)}`);
 }
 
 /** A part of the expression between two pipes. */
@@ -78,7 +90,10 @@ export function compileExpression(expression: string, readVariable: (call: strin
     if (!(error instanceof ToolFailure)) throw error;
     throw limitError(
       '',
-      (limit) => new ToolFailure(`bad expression, please check expression syntax. It may also be one that ${limit.trim()}: ${expression}`),
+      (limit) =>
+        new ToolFailure(
+          `bad expression, please check expression syntax. It may also be one that ${limit.trim()}: ${expression}`,
+        ),
     );
   }
   return stagesOf(body);
@@ -86,7 +101,8 @@ export function compileExpression(expression: string, readVariable: (call: strin
 
 function stagesOf(filter: Filter): readonly Stage[] {
   if (filter.kind === 'binary' && filter.operator === '|') return [...stagesOf(filter.left), ...stagesOf(filter.right)];
-  const within = (outer: Filter): Filter => (outer.kind === 'define' ? { ...outer, body: within(outer.body) } : (adapt(filter) as Filter));
+  const within = (outer: Filter): Filter =>
+    outer.kind === 'define' ? { ...outer, body: within(outer.body) } : (adapt(filter) as Filter);
   prelude ??= parseJq(`${PRELUDE} .`);
   return [{ filter: within(prelude), keepsPlace: keepsPlace(filter) }];
 }
@@ -95,7 +111,9 @@ function translateToken(token: string, readVariable: (call: string) => string): 
   if (/^(?:str)?env\(/.test(token)) return `(${readVariable(token)})`;
   if (/^\.[^.]/.test(token)) {
     const [, key = '', optional] = /^\.(.*?)(\??)$/.exec(token) ?? [];
-    return key.includes('*') ? notSimulated('keys with *') : `.[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]${optional}`;
+    return key.includes('*')
+      ? notSimulated('keys with *')
+      : `.[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]${optional}`;
   }
   if (/^\d/.test(token)) checkNumber(token);
   if (token === '...' || /^\*./.test(token)) notSimulated(`the operator ${token}`);
@@ -103,7 +121,10 @@ function translateToken(token: string, readVariable: (call: string) => string): 
   return FUNCTIONS.get(token) ?? notSimulated(`"${token}" in an expression of yq. A text or a key needs double quotes`);
 }
 
-/** Takes the tokens up to a closing bracket. In yq, `,`, `or` and `and` bind more weakly than `|`, so their operands get brackets. */
+/**
+ * Takes the tokens up to a closing bracket. In yq, `,`, `or` and `and` bind more weakly than `|`, so their operands get
+ * brackets.
+ */
 function group(tokens: string[], opener: string): string {
   const parts = [''];
   for (let token = tokens.shift(); token !== undefined; token = tokens.shift()) {
@@ -112,16 +133,22 @@ function group(tokens: string[], opener: string): string {
       break;
     }
     const last = parts.pop() ?? '';
-    if (opener !== '{' && [',', ';', 'and', 'or'].includes(token)) parts.push(last, token === ',' && opener === 'gsub' ? ';' : token, '');
+    if (opener !== '{' && [',', ';', 'and', 'or'].includes(token))
+      parts.push(last, token === ',' && opener === 'gsub' ? ';' : token, '');
     else if (/^[([{]$/.test(token))
       parts.push(last + token + group(tokens, last.endsWith('gsub') ? 'gsub' : token) + (tokens.shift() ?? ''));
     else if (token === '.' && tokens[0]?.startsWith('"') === true) parts.push(joined(last, `.[${tokens.shift()}]`));
     else
       parts.push(
-        joined(last, token === '.' && tokens[0] === '[' ? `.${tokens.shift()}${group(tokens, '[')}${tokens.shift() ?? ''}` : token),
+        joined(
+          last,
+          token === '.' && tokens[0] === '[' ? `.${tokens.shift()}${group(tokens, '[')}${tokens.shift() ?? ''}` : token,
+        ),
       );
   }
-  return parts.length === 1 ? (parts[0] ?? '').trim() : parts.map((part, index) => (index % 2 === 0 ? `(${part})` : part)).join(' ');
+  return parts.length === 1
+    ? (parts[0] ?? '').trim()
+    : parts.map((part, index) => (index % 2 === 0 ? `(${part})` : part)).join(' ');
 }
 
 /** jq writes `.["a"]["b"]`, without a second dot. */

@@ -1,4 +1,5 @@
-// yq, version 4 by Mike Farah: runs an expression on each document of its files, and prints the results or writes them back.
+// yq, version 4 by Mike Farah: runs an expression on each document of its files, and prints the results or writes them
+// back.
 import type { Task } from '../../base/sim/sim.ts';
 import { type Document, isScalar } from 'yaml';
 import { pflagProblem, scanFlags } from '../../base/text/flags.ts';
@@ -73,11 +74,15 @@ function* run(process: Process): Task<void> {
   const documents: { readonly document: Document | undefined; readonly index: number }[] = [];
   let hasStartMark = false;
   for (const name of hasNoInput ? [] : operands.length === 0 ? ['-'] : operands) {
-    const read = name === '-' ? ({ ok: true, value: yield* readAll(process, stdin) } as const) : process.files.readFile(toBytes(name));
+    const read =
+      name === '-'
+        ? ({ ok: true, value: yield* readAll(process, stdin) } as const)
+        : process.files.readFile(toBytes(name));
     if (!read.ok) throw new ToolFailure(`open ${name}: ${errorText(read.error).toLowerCase()}`);
     hasStartMark ||= documents.length === 0 && read.value.startsWith('---');
     yield* process.work(1 + (read.value.length >> 4));
-    for (const [index, document] of readDocuments(toText(read.value), name).entries()) documents.push({ document, index });
+    for (const [index, document] of readDocuments(toText(read.value), name).entries())
+      documents.push({ document, index });
   }
   const { output, hasMatch } = yield* evaluateAll(
     process,
@@ -104,14 +109,18 @@ function* evaluateAll(
   const hasMarks = !flags.has('N') && !isJson(flags);
   let [output, hasMatch] = ['', false];
   for (const [number, { document, index }] of documents.entries()) {
-    const env = new Environment(expression, new Budget(), { now: 0, input: { take: () => undefined } }).withVariable('index', index);
+    const env = new Environment(expression, new Budget(), { now: 0, input: { take: () => undefined } }).withVariable(
+      'index',
+      index,
+    );
     let mark = output === '' ? '' : '---\n';
     for (const { value, path } of runStages(stages, { value: valueOf(document?.contents), path: [] }, env)) {
       const isWhole = path?.length === 0;
       if (isWhole && number === 0 && output === '') mark = startMark;
       const old = path && nodeAt(document?.contents, path);
       const isEmptyInput = document === undefined && value === null && expression === '.';
-      output += (hasMarks ? mark : '') + (isEmptyInput ? '\n' : printResult(value, old, isWhole ? document : undefined, flags));
+      output +=
+        (hasMarks ? mark : '') + (isEmptyInput ? '\n' : printResult(value, old, isWhole ? document : undefined, flags));
       mark = '';
       hasMatch ||= isTruthy(value);
       yield* process.work(10);
@@ -133,7 +142,8 @@ function isJson(flags: Flags): boolean {
 function printResult(value: Json, old: unknown, document: Document | undefined, flags: Flags): string {
   const indent = Number(flags.get('I') ?? 2);
   const isSimple = typeof value !== 'object' || value === null;
-  if (isSimple && (flags.has('r') || !isJson(flags))) return `${String(isScalar(old) && valueOf(old) === value ? old.value : value)}\n`;
+  if (isSimple && (flags.has('r') || !isJson(flags)))
+    return `${String(isScalar(old) && valueOf(old) === value ? old.value : value)}\n`;
   if (isJson(flags)) return `${printJson(value, { indent: indent === 0 ? undefined : ' '.repeat(indent) })}\n`;
   return printYaml(value, old, document, {
     indent: Math.max(2, indent),
@@ -155,7 +165,11 @@ function readArguments(words: readonly string[]): { readonly flags: Map<string, 
   const [flags, operands] = [new Map<string, string>(), [] as string[]];
   const find = (written: string): string | undefined =>
     Object.entries(LONG_FLAGS).find(([long, letter]) => written === `--${long}` || written === `-${letter}`)?.[1];
-  for (const token of scanFlags(words, { style: 'pflag', find, valueKind: (letter) => (letter in FLAG_VALUES ? 'required' : 'none') })) {
+  for (const token of scanFlags(words, {
+    style: 'pflag',
+    find,
+    valueKind: (letter) => (letter in FLAG_VALUES ? 'required' : 'none'),
+  })) {
     if (token.type === 'operand') operands.push(token.word);
     else if (token.type === 'flag') {
       const { flag, value = 'true' } = token;

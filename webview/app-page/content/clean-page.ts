@@ -1,4 +1,5 @@
-// Turns untrusted HTML into a tree without scripts, frames and real addresses. DOMPurify decides which elements and attributes stay.
+// Turns untrusted HTML into a tree without scripts, frames and real addresses. DOMPurify decides which elements and
+// attributes stay.
 import DOMPurify from 'dompurify';
 import { inlineCss, loadSheet } from './inline-css.ts';
 import { INERT_PREFIX, type PageElement, type PageNode, webAddress } from './page-tree.ts';
@@ -42,7 +43,9 @@ export async function cleanPage(html: string, url: string, resources: Resources)
     'element' in each ? each.element.nodeName === 'SCRIPT' : each.attribute?.name.startsWith('on'),
   );
   const base = webAddress(root.querySelector('base[href]')?.getAttribute('href') ?? '', url)?.href ?? url;
-  const refresh = /url\s*=\s*["']?([^"']+)/i.exec(root.querySelector('meta[http-equiv=refresh i]')?.getAttribute('content') ?? '')?.[1];
+  const refresh = /url\s*=\s*["']?([^"']+)/i.exec(
+    root.querySelector('meta[http-equiv=refresh i]')?.getAttribute('content') ?? '',
+  )?.[1];
   return {
     root: await cleanElement(root, { url, base, resources }),
     title: root.querySelector('title:not(svg *)')?.textContent?.trim() ?? '',
@@ -71,12 +74,21 @@ async function cleanNode(node: Node, source: Source): Promise<readonly PageNode[
   const css = isLinkedSheet
     ? loadSheet(node.getAttribute('href') ?? '', base, resources)
     : inlineCss(node.textContent ?? '', base, resources);
-  return [{ namespace: HTML, name: 'style', attributes: [['media', node.getAttribute('media') ?? 'all']], children: [await css] }];
+  return [
+    {
+      namespace: HTML,
+      name: 'style',
+      attributes: [['media', node.getAttribute('media') ?? 'all']],
+      children: [await css],
+    },
+  ];
 }
 
 async function cleanElement(element: Element, source: Source): Promise<PageElement> {
   const name = own(element, 'localName');
-  const written = new Map([...own(element, 'attributes')].map((each) => [each.name.replace(/^xlink:/, ''), each.value]));
+  const written = new Map(
+    [...own(element, 'attributes')].map((each) => [each.name.replace(/^xlink:/, ''), each.value]),
+  );
   // Simplified: an image has one source, whatever the size of the screen.
   const candidate = written.get('srcset')?.split(/,?\s/, 1)[0];
   if (candidate !== undefined && !written.has('src')) written.set('src', candidate);
@@ -89,7 +101,12 @@ async function cleanElement(element: Element, source: Source): Promise<PageEleme
 }
 
 /** Undefined drops the attribute. */
-async function cleanValue(element: string, key: string, value: string, { url, base, resources }: Source): Promise<string | undefined> {
+async function cleanValue(
+  element: string,
+  key: string,
+  value: string,
+  { url, base, resources }: Source,
+): Promise<string | undefined> {
   const inert = (address: string): string => INERT_PREFIX + (webAddress(address, base)?.href ?? address);
   switch (key) {
     case 'href':

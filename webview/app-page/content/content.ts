@@ -24,13 +24,20 @@ export async function contentOf(response: PageResponse, url: string, resources: 
   if (type.startsWith('image/')) return { kind: 'image', source: `data:${type};base64,${btoa(body)}` };
   const text = textOf(response);
   if (/[\x00-\x08]/.test(text.slice(0, 1024)))
-    return message('This file is not a page', `The server sent binary data${type && ` (${type})`}. You can save it with curl.`);
+    return message(
+      'This file is not a page',
+      `The server sent binary data${type && ` (${type})`}. You can save it with curl.`,
+    );
   const isHtml = type === '' ? /^\s*<[!a-z]/i.test(text) : type === 'text/html' || type === 'application/xhtml+xml';
   if (!isHtml) return { kind: 'text', text };
-  if ((text.match(/<[a-z]/gi)?.length ?? 0) > MAX_ELEMENTS) return tooLarge(`${MAX_ELEMENTS.toLocaleString('en')} elements`);
+  if ((text.match(/<[a-z]/gi)?.length ?? 0) > MAX_ELEMENTS)
+    return tooLarge(`${MAX_ELEMENTS.toLocaleString('en')} elements`);
   return { kind: 'page', ...(await cleanPage(text, url, resources)) };
 }
 
 function tooLarge(limit: string): Content {
-  return message('This page is too large to show', `The limit here is ${limit}. You can read it with curl in the terminal.`);
+  return message(
+    'This page is too large to show',
+    `The limit here is ${limit}. You can read it with curl in the terminal.`,
+  );
 }

@@ -1,4 +1,5 @@
-// Tests the Cmd keys in the frame of an application's page. Chromium on Linux ignores them, as VS Code on macOS does in such a frame.
+// Tests the Cmd keys in the frame of an application's page. Chromium on Linux ignores them, as VS Code on macOS does in
+// such a frame.
 import { expect, onTestFinished, test } from 'vitest';
 import { needs } from '../../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../../scripts/lib/chromium.mjs';

@@ -1,4 +1,5 @@
-// The only script in the frame of an application's page. It builds the page, and reports links, forms and keys instead of acting on them.
+// The only script in the frame of an application's page. It builds the page, and reports links, forms and keys instead
+// of acting on them.
 import { INERT_PREFIX, type PageElement, type PageNode } from './page-tree.ts';
 
 export interface SubmittedForm {
@@ -9,7 +10,10 @@ export interface SubmittedForm {
   readonly fields: readonly (readonly [name: string, value: string])[];
 }
 
-export type PressedKey = Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>;
+export type PressedKey = Pick<
+  KeyboardEvent,
+  'key' | 'code' | 'keyCode' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'
+>;
 
 export type FromPageFrame =
   | { readonly type: 'link'; readonly url: string }
@@ -19,7 +23,8 @@ export type FromPageFrame =
 
 export type ToPageFrame =
   /** `fragment`: where to scroll to, without `#`. */
-  { readonly type: 'show'; readonly root?: PageElement; readonly fragment: string } | { readonly type: 'paste'; readonly text: string };
+  | { readonly type: 'show'; readonly root?: PageElement; readonly fragment: string }
+  | { readonly type: 'paste'; readonly text: string };
 
 /** What shows the frame. */
 export type FrameHost = 'desktop VS Code' | 'browser';
@@ -43,7 +48,14 @@ function connect(parts: readonly ((port: MessagePort, prefix: string) => void)[]
  * (microsoft/vscode#129178). A frame without an origin may not read the clipboard, so it asks for the text.
  */
 function handleEditKeys(port: MessagePort): void {
-  const commands: Readonly<Record<string, string>> = { A: 'selectAll', C: 'copy', X: 'cut', V: 'paste', Z: 'undo', 'Shift+Z': 'redo' };
+  const commands: Readonly<Record<string, string>> = {
+    A: 'selectAll',
+    C: 'copy',
+    X: 'cut',
+    V: 'paste',
+    Z: 'undo',
+    'Shift+Z': 'redo',
+  };
   addEventListener('keydown', (event) => {
     // Unlike `key`, `keyCode` names a Latin letter with any keyboard layout.
     const command = commands[(event.shiftKey ? 'Shift+' : '') + String.fromCharCode(event.keyCode)];
@@ -79,13 +91,17 @@ function reportActions(port: MessagePort, prefix: string): void {
   const send = (message: FromPageFrame): void => port.postMessage(message);
   const isSubmitter = (each: unknown): each is HTMLButtonElement | HTMLInputElement =>
     (each instanceof HTMLButtonElement || each instanceof HTMLInputElement) && ['submit', 'image'].includes(each.type);
-  const isLink = (each: unknown): each is Element => each instanceof Element && Element.prototype.matches.call(each, ':any-link');
+  const isLink = (each: unknown): each is Element =>
+    each instanceof Element && Element.prototype.matches.call(each, ':any-link');
   const submit = (form: HTMLFormElement, submitter?: HTMLElement): void => {
     // A field with the name `action` hides that property of its form.
-    const read = (name: string): string | null => submitter?.getAttribute(`form${name}`) ?? Element.prototype.getAttribute.call(form, name);
+    const read = (name: string): string | null =>
+      submitter?.getAttribute(`form${name}`) ?? Element.prototype.getAttribute.call(form, name);
     if (read('novalidate') === null && !HTMLFormElement.prototype.reportValidity.call(form)) return;
     // Simplified: a file field sends only the name of its file.
-    const fields = [...new FormData(form, submitter)].map(([name, value]) => [name, value instanceof File ? value.name : value] as const);
+    const fields = [...new FormData(form, submitter)].map(
+      ([name, value]) => [name, value instanceof File ? value.name : value] as const,
+    );
     const action = read('action')?.slice(prefix.length) ?? '';
     send({ type: 'form', form: { action, method: read('method') ?? '', encoding: read('enctype') ?? '', fields } });
   };
@@ -99,10 +115,14 @@ function reportActions(port: MessagePort, prefix: string): void {
   });
   addEventListener('keydown', (event) => {
     const { target, key, code, keyCode, altKey, ctrlKey, metaKey, shiftKey } = event;
-    const isInField = target instanceof HTMLInputElement && !['submit', 'image', 'button', 'reset', 'file', 'color'].includes(target.type);
+    const isInField =
+      target instanceof HTMLInputElement &&
+      !['submit', 'image', 'button', 'reset', 'file', 'color'].includes(target.type);
     if (key === 'Enter' && isInField && target.form !== null && !event.isComposing) {
       event.preventDefault();
-      const first = [...document.querySelectorAll('button, input')].filter(isSubmitter).find(({ form }) => form === target.form);
+      const first = [...document.querySelectorAll('button, input')]
+        .filter(isSubmitter)
+        .find(({ form }) => form === target.form);
       if (first?.disabled !== true) submit(target.form, first);
     }
     const isBack = altKey && key === 'ArrowLeft' && !isInField && !(target instanceof HTMLTextAreaElement);

@@ -15,11 +15,18 @@ async function inlined(css: string, files: Record<string, string> = {}) {
       ? '404'
       : { url, response: { status: 200, reason: 'OK', headers, body, isComplete: true, isTooLarge: false } };
   });
-  return { css: await inlineCss(css, 'http://shop/', resources), asked, reasons: [...new Set(resources.missing.values())] };
+  return {
+    css: await inlineCss(css, 'http://shop/', resources),
+    asked,
+    reasons: [...new Set(resources.missing.values())],
+  };
 }
 
 test('an imported sheet keeps its conditions, and its images are relative to it', async () => {
-  const { css, asked } = await inlined('@import url("s/a.css") layer(x) print;', { 's/a.css': "a{b:URL( 'i' ),url(i)}", 's/i': 'a' });
+  const { css, asked } = await inlined('@import url("s/a.css") layer(x) print;', {
+    's/a.css': "a{b:URL( 'i' ),url(i)}",
+    's/i': 'a',
+  });
   expect(css).toBe(`@media print{@layer x{a{b:${IMAGE},${IMAGE}}}}`);
   expect(asked).toHaveLength(2);
 });
@@ -31,7 +38,10 @@ test('comments, strings, fragments, data and fonts cause no request', async () =
 
 test('a sheet that imports itself is used once, and one with another content type not at all', async () => {
   const files = { 'a.css': '@import "a.css";a{}', b: 'b{}' };
-  expect(await inlined('@import "a.css";@import "b";', files)).toMatchObject({ css: 'a{}', reasons: ['wrong content type, image/png'] });
+  expect(await inlined('@import "a.css";@import "b";', files)).toMatchObject({
+    css: 'a{}',
+    reasons: ['wrong content type, image/png'],
+  });
 });
 
 test('a page gets at most 50 files, and 16 MB of copies', async () => {

@@ -1,4 +1,5 @@
-// Puts imported sheets and images into a style sheet. The frame's content policy blocks any address that is spelled in another way.
+// Puts imported sheets and images into a style sheet. The frame's content policy blocks any address that is spelled in
+// another way.
 import type { Resources } from './resources.ts';
 
 const MAX_IMPORT_DEPTH = 4;
@@ -17,12 +18,18 @@ const PARTS = new RegExp(
 );
 
 /** `importers`: the addresses of the sheets that have led to this one. */
-export async function inlineCss(css: string, base: string, resources: Resources, importers: readonly string[] = []): Promise<string> {
+export async function inlineCss(
+  css: string,
+  base: string,
+  resources: Resources,
+  importers: readonly string[] = [],
+): Promise<string> {
   const replace = async (match: RegExpMatchArray): Promise<string> => {
     const { font, sheet, conditions = '', image } = match.groups ?? {};
     // Simplified: pages use the fonts of the computer.
     if (font !== undefined) return '';
-    if (sheet !== undefined) return withConditions(await loadSheet(addressIn(sheet), base, resources, importers), conditions);
+    if (sheet !== undefined)
+      return withConditions(await loadSheet(addressIn(sheet), base, resources, importers), conditions);
     if (image === undefined || /^(?:#|data:)/i.test(addressIn(image))) return match[0];
     return `url("${(await resources.image(addressIn(image), base)) ?? 'data:,'}")`;
   };
@@ -31,7 +38,12 @@ export async function inlineCss(css: string, base: string, resources: Resources,
   return css.replace(PARTS, () => replacements[next++] ?? '');
 }
 
-export async function loadSheet(address: string, base: string, resources: Resources, importers: readonly string[] = []): Promise<string> {
+export async function loadSheet(
+  address: string,
+  base: string,
+  resources: Resources,
+  importers: readonly string[] = [],
+): Promise<string> {
   const sheet = importers.length > MAX_IMPORT_DEPTH ? undefined : await resources.sheet(address, base);
   if (sheet === undefined || importers.includes(sheet.url)) return '';
   return inlineCss(sheet.text, sheet.url, resources, [...importers, sheet.url]);

@@ -2,7 +2,9 @@
 import { frameScript, type FromPageFrame, type ToPageFrame } from './frame-script.ts';
 import type { PageElement } from './page-tree.ts';
 
-/** It stands after our own script, so it forbids every later one. A policy stays in force when its element is removed. */
+/**
+ * It stands after our own script, so it forbids every later one. A policy stays in force when its element is removed.
+ */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
 export class PageFrame {

@@ -9,7 +9,10 @@ export interface PageElement {
   readonly children: readonly PageNode[];
 }
 
-/** Stands before the address of each link and form. The real browser then has no host to look up or to open in a new tab. */
+/**
+ * Stands before the address of each link and form. The real browser then has no host to look up or to open in a new
+ * tab.
+ */
 export const INERT_PREFIX = 'about:blank#';
 
 /** Undefined unless it is a valid address for HTTP or HTTPS. */

@@ -47,13 +47,16 @@ export class Resources {
     if (url === undefined) return undefined;
     const omit = (reason: string): undefined => void this.missing.set(url, reason);
     if (++this.#uses > MAX_USES) return omit('the page uses its files too often');
-    if (!this.#loads.has(url) && this.#loads.size >= MAX_RESOURCES) return omit(`over the limit of ${MAX_RESOURCES} files`);
+    if (!this.#loads.has(url) && this.#loads.size >= MAX_RESOURCES)
+      return omit(`over the limit of ${MAX_RESOURCES} files`);
     const loading = this.#loads.get(url) ?? this.#load(url);
     this.#loads.set(url, loading);
     const loaded = await loading;
     if (typeof loaded === 'string') return omit(loaded);
     if (!types.test(mediaType(loaded.response))) return omit(`wrong content type, ${mediaType(loaded.response)}`);
     this.#embeddedBytes += loaded.response.body.length;
-    return this.#embeddedBytes > MAX_EMBEDDED_MB * 1e6 ? omit(`over the limit of ${MAX_EMBEDDED_MB} MB in total`) : loaded;
+    return this.#embeddedBytes > MAX_EMBEDDED_MB * 1e6
+      ? omit(`over the limit of ${MAX_EMBEDDED_MB} MB in total`)
+      : loaded;
   }
 }

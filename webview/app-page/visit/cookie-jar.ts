@@ -39,7 +39,8 @@ export class CookieJar {
 
   /** The value of the header Cookie, or an empty text. */
   headerFor(url: URL, nowMs: number): string {
-    const fitsPath = ({ path }: Cookie): boolean => url.pathname === path || url.pathname.startsWith(path.replace(/\/?$/, '/'));
+    const fitsPath = ({ path }: Cookie): boolean =>
+      url.pathname === path || url.pathname.startsWith(path.replace(/\/?$/, '/'));
     return [...this.#cookies.values()]
       .filter((cookie) => cookie.expiresMs > nowMs && fitsSite(cookie, url) && fitsPath(cookie))
       .toSorted((a, b) => b.path.length - a.path.length)

@@ -10,7 +10,11 @@ export function formRequest({ action, method, encoding, fields }: SubmittedForm,
   const pairs = fields.map(([name, value]): [string, string] => [name, value.replace(/\r?\n/g, '\r\n')]);
   const query = new URLSearchParams(pairs).toString();
   if (method.toLowerCase() !== 'post') return { url: `${url.replace(/[?#].*/, '')}?${query}` };
-  const post = (type: string, text: string): Navigation => ({ url, method: 'POST', content: { type, body: utf8ByteText(text) } });
+  const post = (type: string, text: string): Navigation => ({
+    url,
+    method: 'POST',
+    content: { type, body: utf8ByteText(text) },
+  });
   switch (encoding.toLowerCase()) {
     case 'text/plain':
       return post('text/plain', pairs.map(([name, value]) => `${name}=${value}\r\n`).join(''));

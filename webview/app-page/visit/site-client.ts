@@ -51,12 +51,18 @@ export class SiteClient {
       const answer = await this.#ask(navigation, browser);
       const { response, url } = answer;
       // Without an answer, the entrance may get another address before the next try.
-      const arrival = { ...answer, redirects, navigation: response === undefined ? navigation : { ...navigation, url } };
-      const [location] = response !== undefined && REDIRECTS.has(response.status) ? headerValues(response, 'location') : [];
+      const arrival = {
+        ...answer,
+        redirects,
+        navigation: response === undefined ? navigation : { ...navigation, url },
+      };
+      const [location] =
+        response !== undefined && REDIRECTS.has(response.status) ? headerValues(response, 'location') : [];
       if (response === undefined || location === undefined) return arrival;
       const next = webAddress(location, url)?.href;
       if (next === undefined) return { ...arrival, unfollowed: `It leads to ${location}, which is not a web address.` };
-      if (redirects === MAX_REDIRECTS) return { ...arrival, unfollowed: `After ${MAX_REDIRECTS} redirects, it still leads to ${next}.` };
+      if (redirects === MAX_REDIRECTS)
+        return { ...arrival, unfollowed: `After ${MAX_REDIRECTS} redirects, it still leads to ${next}.` };
       const keepsMethod = response.status >= 307;
       navigation = keepsMethod ? { ...navigation, url: next } : { url: next };
     }

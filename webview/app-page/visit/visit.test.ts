@@ -16,11 +16,22 @@ async function started() {
       ['Location', search.slice(1)],
       ['Set-Cookie', 'id=1'],
     ] as const;
-    const response = { status: Number(pathname.slice(1)) || 200, reason: '', headers, body: pathname, isComplete: true, isTooLarge: false };
+    const response = {
+      status: Number(pathname.slice(1)) || 200,
+      reason: '',
+      headers,
+      body: pathname,
+      isComplete: true,
+      isTooLarge: false,
+    };
     return { url: href, dateMs: 0, walk: undefined, response };
   };
   const request = { headers: [['env', 'canary']] } as const;
-  const visit = new Visit(send, { object: 'ingresses/a/shop', label: '', detail: '', canOpen: true, request }, () => undefined);
+  const visit = new Visit(
+    send,
+    { object: 'ingresses/a/shop', label: '', detail: '', canOpen: true, request },
+    () => undefined,
+  );
   await visit.go({});
   return { visit, orders };
 }
@@ -88,7 +99,8 @@ test.each([
   ['Max-Age=6; Expires=Thu, 01 Jan 1970 00:00:01 GMT', 'https://a.shop.test/cart', true],
 ])('after 5 s, a cookie with "%s" goes to %s: %s', (attributes, url, isSent) => {
   const jar = new CookieJar();
-  for (const value of ['old', 'new']) jar.store(new URL('https://a.shop.test/cart/add'), `id=${value}; ${attributes}`, 0);
+  for (const value of ['old', 'new'])
+    jar.store(new URL('https://a.shop.test/cart/add'), `id=${value}; ${attributes}`, 0);
   expect(jar.headerFor(new URL(url), 5000)).toBe(isSent ? 'id=new' : '');
 });
 
@@ -98,8 +110,8 @@ test('a form replaces the query, or becomes a body in its encoding', async () =>
   expect(sent('')).toEqual({ url: 'http://shop/a?q=%C3%A9+%26' });
   for (const encoding of ['', 'multipart/form-data']) {
     const { type = '', body = '' } = sent('POST', encoding).content ?? {};
-    expect([...(await new Response(Buffer.from(body, 'latin1'), { headers: { 'content-type': type } }).formData())]).toEqual([
-      ['q', 'é &'],
-    ]);
+    expect([
+      ...(await new Response(Buffer.from(body, 'latin1'), { headers: { 'content-type': type } }).formData()),
+    ]).toEqual([['q', 'é &']]);
   }
 });

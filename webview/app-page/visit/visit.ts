@@ -50,7 +50,10 @@ export class Visit {
 
   /** The user may leave out the scheme, or type only a path. */
   goToTyped(text: string): Promise<void> {
-    const url = webAddress(/^(?:[/?]|\w+:\/\/)/.test(text) ? text : `http://${text}`, webAddress(this.page?.url ?? '')?.href)?.href;
+    const url = webAddress(
+      /^(?:[/?]|\w+:\/\/)/.test(text) ? text : `http://${text}`,
+      webAddress(this.page?.url ?? '')?.href,
+    )?.href;
     return this.go({ url: url ?? text });
   }
 
@@ -65,7 +68,10 @@ export class Visit {
 
   noteOtherHistory(): void {
     const navigation = this.#loading;
-    const content = message('The request was interrupted', 'The cluster was stopped, rewound or replaced before the page had loaded.');
+    const content = message(
+      'The request was interrupted',
+      'The cluster was stopped, rewound or replaced before the page had loaded.',
+    );
     const interrupted = navigation === undefined ? [] : [{ url: navigation.url ?? '', navigation, content }];
     this.#show([...this.#pages.map((page) => ({ ...page, isStale: page.arrival !== undefined })), ...interrupted]);
   }
@@ -88,7 +94,8 @@ export class Visit {
   }
 
   async #pageAt(wanted: Navigation): Promise<VisitedPage> {
-    if (wanted.url !== undefined && webAddress(wanted.url) === undefined) throw new Error('This is not a valid HTTP or HTTPS address.');
+    if (wanted.url !== undefined && webAddress(wanted.url) === undefined)
+      throw new Error('This is not a valid HTTP or HTTPS address.');
     const arrival = await this.client.load(wanted, 'page');
     const { url, navigation, response, unfollowed } = arrival;
     const page = { url, navigation, arrival };
@@ -101,7 +108,8 @@ export class Visit {
   async #loadResource(address: string, pageUrl: string): ReturnType<LoadResource> {
     const { url, response, detour } = await this.client.load({ url: address }, 'resource');
     // A real browser cannot load it, even if it reaches the page through a forwarded port.
-    if (detour === 'internal' && webAddress(url)?.origin !== webAddress(pageUrl)?.origin) return 'reachable only inside the cluster';
+    if (detour === 'internal' && webAddress(url)?.origin !== webAddress(pageUrl)?.origin)
+      return 'reachable only inside the cluster';
     if (response === undefined) return 'no answer in the simulated network';
     if (response.status >= 300) return `${response.status} ${response.reason}`;
     return response.isTooLarge ? `larger than ${MAX_PAGE_MB} MB` : { url, response };

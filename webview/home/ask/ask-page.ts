@@ -1,7 +1,14 @@
-// The page Ask: a field for a question, and what the host's search has found. While the field is empty, it lists all answers.
+// The page Ask: a field for a question, and what the host's search has found. While the field is empty, it lists all
+// answers.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { caveatOf, exampleOf, type Hit, type HitKind, kindText } from '../../../lab-cluster/features/manual/manual-types.ts';
+import {
+  caveatOf,
+  exampleOf,
+  type Hit,
+  type HitKind,
+  kindText,
+} from '../../../lab-cluster/features/manual/manual-types.ts';
 import { counted } from '../../lesson/protocol.ts';
 import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
@@ -72,7 +79,8 @@ function field(context: HomeContext): TemplateResult {
 }
 
 function statusOf({ hits, topics, problem }: Found): string {
-  if (topics !== undefined) return 'Ask in your own words, or pick a question below. Whatever you type stays on this computer.';
+  if (topics !== undefined)
+    return 'Ask in your own words, or pick a question below. Whatever you type stays on this computer.';
   return problem ?? caveatOf(hits) ?? counted(hits.length, 'result');
 }
 

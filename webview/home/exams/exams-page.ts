@@ -1,6 +1,12 @@
 // The page Exams: a new mock exam, the past ones, and the single tasks of each domain.
 import { html, nothing, type TemplateResult } from 'lit';
-import { curricula, type Domain, EXAM_NAMES, EXAM_TITLES, type ExamName } from '../../../lab-cluster/features/exam/curricula.ts';
+import {
+  curricula,
+  type Domain,
+  EXAM_NAMES,
+  EXAM_TITLES,
+  type ExamName,
+} from '../../../lab-cluster/features/exam/curricula.ts';
 import { PASS_PERCENT } from '../../../lab-cluster/features/exam/score.ts';
 import { EXAM_MINUTES } from '../../../lab-cluster/features/exam/sitting.ts';
 import { stepStates } from '../../../lab-cluster/features/paths/path-state.ts';
@@ -18,7 +24,11 @@ let listed: { readonly exam: ExamName; readonly domain?: string } | undefined;
 
 export function examsPage(context: HomeContext): TemplateResult {
   const { memory } = context.state;
-  const own = memory.runningExam ?? ownPath(context.state)?.exam ?? memory.attempts.findLast(({ exam }) => exam)?.exam?.name ?? 'CKA';
+  const own =
+    memory.runningExam ??
+    ownPath(context.state)?.exam ??
+    memory.attempts.findLast(({ exam }) => exam)?.exam?.name ??
+    'CKA';
   const shown = listed?.exam ?? own;
   const past = pastExams(context);
   return html`<div class="exams-page">
@@ -58,8 +68,11 @@ function list({ redraw }: HomeContext, wanted: typeof listed): void {
 
 function examCard({ state, send }: HomeContext, exam: ExamName, own: ExamName): TemplateResult {
   const isRunning = state.memory.runningExam === exam;
-  const percents = state.memory.attempts.flatMap((attempt) => (attempt.exam?.name === exam ? [attempt.exam.percent] : []));
-  const record = percents.length === 0 ? '' : `${counted(percents.length, 'attempt')} · best ${Math.max(...percents)} %`;
+  const percents = state.memory.attempts.flatMap((attempt) =>
+    attempt.exam?.name === exam ? [attempt.exam.percent] : [],
+  );
+  const record =
+    percents.length === 0 ? '' : `${counted(percents.length, 'attempt')} · best ${Math.max(...percents)} %`;
   return html`<section class="box">
     <div class="row">${pathTile(exam.toLowerCase())}<div class="grow"><h2>${exam}</h2><p class="muted smaller">${EXAM_TITLES[exam]}</p></div></div>
     <div class="row">

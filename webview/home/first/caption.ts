@@ -6,7 +6,11 @@ export function captionOf({ pods, replicas }: Pick<SmallClusterFrame, 'pods' | '
   const starting = pods.filter(({ state, node }) => state !== 'ready' && state !== 'stopping' && node !== '');
   if (ready >= replicas) return [`${replicas} again.`, 'Kubernetes keeps what you asked for.'];
   if (starting.length === 0)
-    return ['You deleted a pod.', ['No pod is left to answer.', 'The other one still answers.'][ready] ?? 'The others still answer.'];
-  const start = starting.length === 1 ? `A new one starts on ${starting[0]?.node}.` : `${starting.length} new ones start.`;
+    return [
+      'You deleted a pod.',
+      ['No pod is left to answer.', 'The other one still answers.'][ready] ?? 'The others still answer.',
+    ];
+  const start =
+    starting.length === 1 ? `A new one starts on ${starting[0]?.node}.` : `${starting.length} new ones start.`;
   return [`${replicas} wanted, ${ready} left.`, start];
 }

@@ -18,7 +18,9 @@ const BUILD_PATH = 'build';
 export function firstPage(context: HomeContext): TemplateResult {
   const { state, href, send } = context;
   const paths = shownPaths(state.course);
-  const project = paths.find((path) => path.name !== ownPath(state)?.name && firstStep(context, path)?.project !== undefined);
+  const project = paths.find(
+    (path) => path.name !== ownPath(state)?.name && firstStep(context, path)?.project !== undefined,
+  );
   const largeNames = project === undefined ? [] : [ownPath(state)?.name, BUILD_PATH, project.name];
   const large = paths.filter(({ name }) => largeNames.includes(name));
   const small = paths.filter((path) => !large.includes(path));
@@ -58,7 +60,10 @@ function firstStep({ state }: HomeContext, { stages }: Path): Step | undefined {
 function choices(context: HomeContext, paths: readonly Path[]): readonly TemplateResult[] {
   const { course, memory } = context.state;
   const steps = paths.length === 1 ? paths.flatMap((path) => pathState(course, memory, path).steps.slice(0, 3)) : [];
-  return [...steps.map((step) => stepCard(context, step, { showsKind: true })), ...paths.map((path) => pathCard(context, path))];
+  return [
+    ...steps.map((step) => stepCard(context, step, { showsKind: true })),
+    ...paths.map((path) => pathCard(context, path)),
+  ];
 }
 
 function startButton({ state, href }: HomeContext): TemplateResult | typeof nothing {

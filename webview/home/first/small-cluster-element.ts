@@ -1,4 +1,5 @@
-// The small cluster of the first screen. It asks for one frame after the other, so its cluster stands still when it stops asking.
+// The small cluster of the first screen. It asks for one frame after the other, so its cluster stands still when it
+// stops asking.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -35,7 +36,9 @@ export class SmallClusterElement extends PictureElement {
   }
 
   get #frame(): SmallClusterFrame | undefined {
-    return this.answer === undefined || 'problem' in this.answer || this.answer.command === '' ? undefined : this.answer;
+    return this.answer === undefined || 'problem' in this.answer || this.answer.command === ''
+      ? undefined
+      : this.answer;
   }
 
   get #hasFailed(): boolean {
@@ -95,10 +98,14 @@ export class SmallClusterElement extends PictureElement {
     const hadFocus = this.contains(document.activeElement);
     const isFirst = !this.hasUpdated;
     super.update(changed);
-    if (hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>('.small-pod')?.focus({ preventScroll: true });
+    if (hadFocus && !this.contains(document.activeElement))
+      this.querySelector<HTMLElement>('.small-pod')?.focus({ preventScroll: true });
     // A pod that moves or ends takes its line along.
     for (const bead of this.querySelectorAll<HTMLElement>('.beads > *'))
-      if (!this.#pods.some(({ way, isEndpoint, state }) => way === bead.dataset['way'] && isEndpoint && state === 'ready')) bead.remove();
+      if (
+        !this.#pods.some(({ way, isEndpoint, state }) => way === bead.dataset['way'] && isEndpoint && state === 'ready')
+      )
+        bead.remove();
     if (isFirst) this.#ask();
     else if (changed.has('answer')) this.#receive();
   }

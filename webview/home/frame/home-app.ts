@@ -24,7 +24,9 @@ export class HomeApp {
   }
 
   receive(changes: ToHome): void {
-    this.#state = Object.fromEntries(Object.entries({ ...this.#state, ...changes }).filter(([, value]) => value !== null));
+    this.#state = Object.fromEntries(
+      Object.entries({ ...this.#state, ...changes }).filter(([, value]) => value !== null),
+    );
     const route = readRoute(changes.route ?? '');
     if (route !== undefined && isHomePage(route) && hashOf(route) !== hashOf(this.#route)) this.#route = route;
     this.#draw();

@@ -30,10 +30,15 @@ export function pathPage(context: HomeContext, route: PathRoute): TemplateResult
   if (path === undefined) return html`<h1>Paths</h1><p class="muted">This course has no lessons.</p>`;
   if (isCafe(context, path)) return cafePage(context, path, pathSwitch(context, path));
   const progress = pathState(course, memory, path);
-  const number = named !== undefined && route.stage !== undefined && route.stage <= path.stages.length ? route.stage : progress.stage + 1;
+  const number =
+    named !== undefined && route.stage !== undefined && route.stage <= path.stages.length
+      ? route.stage
+      : progress.stage + 1;
   const stage = path.stages[number - 1];
   const inStage = stepsIn(stage === undefined ? [] : [stage]);
-  const next = [progress.next, ...progress.steps].find((state) => state?.status === 'open' && inStage.includes(state.step.id));
+  const next = [progress.next, ...progress.steps].find(
+    (state) => state?.status === 'open' && inStage.includes(state.step.id),
+  );
   const hasStages = path.stages.length > 1 || path.exam !== undefined;
   return html`
     ${route.path === undefined || named ? nothing : html`<p class="home-notice">${icon('warning')}This course has no path “${route.path}”.</p>`}

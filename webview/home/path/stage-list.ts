@@ -10,7 +10,12 @@ import { icon } from '../frame/icons.ts';
 import { stageMark, type StageState, stageStates } from '../steps/stage-mark.ts';
 
 /** `shown`: the number of the stage on the map. */
-export function stageList(context: HomeContext, path: Path, progress: PathState, shown: number | undefined): TemplateResult {
+export function stageList(
+  context: HomeContext,
+  path: Path,
+  progress: PathState,
+  shown: number | undefined,
+): TemplateResult {
   const cell = (state: StepState): TemplateResult =>
     state.status === 'missed'
       ? icon('cross')

@@ -19,7 +19,9 @@ export function stageMap(context: HomeContext, path: Path, { rows }: Stage, next
   const { exam } = path;
   const hasTasks = exam !== undefined || rows.some(({ task }) => task !== undefined);
   const listed = new Set(stepsIn(path.stages));
-  const further = [...states.values()].filter(({ step }) => !listed.has(step.id) && exam !== undefined && exam in step.domains);
+  const further = [...states.values()].filter(
+    ({ step }) => !listed.has(step.id) && exam !== undefined && exam in step.domains,
+  );
   const rowOf = (row: Stage['rows'][number]): TemplateResult => {
     const steps = STEP_KINDS.flatMap((kind) => states.get(row[kind] ?? '') ?? []);
     const more = further.filter(({ step }) => row.lesson !== undefined && step.lesson === row.lesson);
@@ -32,7 +34,8 @@ export function stageMap(context: HomeContext, path: Path, { rows }: Stage, next
   const columns = STEP_KINDS.filter((kind) => rows.some((row) => kind in row));
   const isProject = rows.every(({ lesson = '' }) => states.get(lesson)?.step.project !== undefined);
   const columnTitle = (kind: StepKind): TemplateResult => {
-    const [title, purpose] = isProject && kind === 'lesson' ? ['Milestone', 'build it yourself'] : [KIND_TITLES[kind], PURPOSES[kind]];
+    const [title, purpose] =
+      isProject && kind === 'lesson' ? ['Milestone', 'build it yourself'] : [KIND_TITLES[kind], PURPOSES[kind]];
     return html`<span class="is-${kind}"><b>${title}</b> <span class="muted">${purpose}</span></span>`;
   };
   return html`<div class="stage-map ${hasTasks ? '' : 'is-short'}" data-path=${context.state.course.paths.includes(path) ? path.name : nothing}>
@@ -49,7 +52,11 @@ function wire(from: StepState | undefined, to: StepState): TemplateResult | type
   return html`<span class="wire no-phone ${to.status === 'open' ? 'dashed' : ''}" .style=${`grid-column:${columnOf(from) + 1}/${columnOf(to)}`}></span>`;
 }
 
-function morePractice(context: HomeContext, lesson: StepState | undefined, more: readonly StepState[]): TemplateResult | typeof nothing {
+function morePractice(
+  context: HomeContext,
+  lesson: StepState | undefined,
+  more: readonly StepState[],
+): TemplateResult | typeof nothing {
   if (lesson === undefined || more.length === 0) return nothing;
   const isOpen = unfolded === lesson.step.id;
   const toggle = (): void => {

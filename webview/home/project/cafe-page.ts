@@ -1,7 +1,13 @@
-// The café's first screen: the finished café, what's behind it, the lessons to know first, and the milestones. Nothing is locked.
+// The café's first screen: the finished café, what's behind it, the lessons to know first, and the milestones. Nothing
+// is locked.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Path } from '../../../lab-cluster/features/paths/course-types.ts';
-import { type PathState, pathState, type StepState, stepStates } from '../../../lab-cluster/features/paths/path-state.ts';
+import {
+  type PathState,
+  pathState,
+  type StepState,
+  stepStates,
+} from '../../../lab-cluster/features/paths/path-state.ts';
 import type { Diagram } from '../../../lab-cluster/pictures/diagram-types.ts';
 import { harmlessPage } from '../../elements/harmless-page.ts';
 import { goalSketch } from '../../lesson/milestone/goal-sketch.ts';
@@ -65,7 +71,12 @@ function lessonsFirst({ state: { course, memory }, href }: HomeContext): Templat
     <p class="muted">Later on you’ll also use volumes, Gateways, NetworkPolicies, probes and Kustomize. We’ll point you to each lesson when you get there.</p></div>`;
 }
 
-function milestoneCard({ href }: HomeContext, { step, status, minutes }: StepState, number: number, isNext: boolean): TemplateResult {
+function milestoneCard(
+  { href }: HomeContext,
+  { step, status, minutes }: StepState,
+  number: number,
+  isNext: boolean,
+): TemplateResult {
   const mark = status === 'done' ? html`${icon('check', 'ok')}<span class="screen-reader">Done: </span>` : number;
   return html`<li><a class="cafe-milestone" aria-current=${isNext ? 'step' : nothing} href=${href({ page: 'step', step: step.id })}>
     <span class="cafe-number">${mark}</span><span><b>${step.title}</b><p>${step.summary}</p><small>${minutes} min</small></span></a></li>`;

@@ -17,7 +17,12 @@ function content(context: HomeContext): TemplateResult {
   const { runningExam } = state.memory;
   if (runningExam !== undefined) {
     const button = html`<button class="button large" @click=${() => send({ type: 'continueExam' })}>${icon('play')}Continue</button>`;
-    return offer('Where you stopped', `${runningExam} mock exam`, 'Its clock keeps running while you are away.', button);
+    return offer(
+      'Where you stopped',
+      `${runningExam} mock exam`,
+      'Its clock keeps running while you are away.',
+      button,
+    );
   }
   const next = whereToContinue(state.course, state.memory);
   if (next !== undefined) return html`${stepOffer(context, next)}${beside(context, next)}`;
@@ -37,7 +42,10 @@ function offer(above: string, title: string, sentence: string, actions: Template
   return html`<div class="offer"><p class="muted smaller">${above}</p><h1>${title}</h1><p>${sentence}</p><div class="row">${actions}</div></div>`;
 }
 
-function stepOffer({ href }: HomeContext, { step, isBegun, task, tasks, minutes, minutesLeft }: StepState): TemplateResult {
+function stepOffer(
+  { href }: HomeContext,
+  { step, isBegun, task, tasks, minutes, minutesLeft }: StepState,
+): TemplateResult {
   const button = html`<a class="button large" href=${href({ page: 'step', step: step.id })}>${icon('play')}${isBegun ? 'Continue' : 'Start'}</a>`;
   const above = isBegun ? 'Where you stopped' : 'Your next step';
   if (!isBegun || tasks < 2)

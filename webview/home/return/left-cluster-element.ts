@@ -1,4 +1,5 @@
-// Draws the cluster that the learner has left, small and still: its Application picture, or its nodes if it has no application.
+// Draws the cluster that the learner has left, small and still: its Application picture, or its nodes if it has no
+// application.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
@@ -39,7 +40,8 @@ export class LeftClusterElement extends PictureElement {
     const { picture, size } = this;
     if (picture === undefined || size.width === 0) return nothing;
     if ('nodes' in picture && picture.nodes.length === 0) return html`<p class="muted">It has no nodes yet.</p>`;
-    const { markup, box, label } = 'nodes' in picture ? this.#nodes(picture.nodes) : this.#application(picture.diagram, picture.traffic);
+    const { markup, box, label } =
+      'nodes' in picture ? this.#nodes(picture.nodes) : this.#application(picture.diagram, picture.traffic);
     const scale = this.#scaleOf({ box });
     // The painter escapes all texts.
     return html`<svg class="kl-picture" role="img" aria-label=${label} width=${box.width * scale} height=${box.height * scale}
@@ -67,7 +69,13 @@ export class LeftClusterElement extends PictureElement {
   #atLevel(diagram: Diagram, traffic: Traffic, level: Level): Painted {
     const measure = drawingMeasure();
     const folded = diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name);
-    const layout = layOut(diagram, { width: this.size.width + MARGINS, height: this.size.height + MARGINS, level, folded, measure });
+    const layout = layOut(diagram, {
+      width: this.size.width + MARGINS,
+      height: this.size.height + MARGINS,
+      level,
+      folded,
+      measure,
+    });
     const hidesCauses = this.picture?.step.startsWith('lesson/') !== true;
     const parts = paint({ diagram, layout, measure, traffic, hidesCauses, isSaved: true }).filter(
       ({ role }) => role !== 'note' && role !== 'caption',

@@ -1,6 +1,11 @@
 // Asks the questions again that the learner has missed, one at a time.
 import { html, nothing, type TemplateResult } from 'lit';
-import { answeredAgain, type DueQuestion, dueQuestions, waitingDays } from '../../../lab-cluster/features/paths/missed-questions.ts';
+import {
+  answeredAgain,
+  type DueQuestion,
+  dueQuestions,
+  waitingDays,
+} from '../../../lab-cluster/features/paths/missed-questions.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { type HomeContext, todayOf } from '../frame/context.ts';
 import { phrase, prose } from '../review/prose.ts';
@@ -14,7 +19,9 @@ const sent = new Set<string>();
 const keyOf = ({ step, question }: DueQuestion): string => `${step.id} ${question.task} ${question.atMs}`;
 
 export function missedQuestion(context: HomeContext): TemplateResult | undefined {
-  const due = dueQuestions(context.state.course, context.state.memory, todayOf(context)).filter((each) => !sent.has(keyOf(each)));
+  const due = dueQuestions(context.state.course, context.state.memory, todayOf(context)).filter(
+    (each) => !sent.has(keyOf(each)),
+  );
   const shown = answered ?? due[0];
   if (shown === undefined) return undefined;
   const { step, question } = shown;

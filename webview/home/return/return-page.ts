@@ -23,7 +23,10 @@ const SHOWN_EXAMS = 3;
 export function returnPage(context: HomeContext): TemplateResult {
   const { state, send } = context;
   const path = ownPath(state);
-  const aside = [path?.exam === undefined ? otherPaths(context, path) : strengthBars(context, path.exam), mockExams(context, path?.exam)];
+  const aside = [
+    path?.exam === undefined ? otherPaths(context, path) : strengthBars(context, path.exam),
+    mockExams(context, path?.exam),
+  ];
   const hasAside = aside.some((part) => part !== undefined);
   return html`${continueBox(context)}
     <div class="return-page ${hasAside ? 'two-columns' : ''}">

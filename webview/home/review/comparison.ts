@@ -29,7 +29,9 @@ function way(pair: Pair, side: 'wanted' | 'yours'): TemplateResult {
       ? html`<span class="wire ${to === stops.length ? colour : ''}"></span>`
       : html`<span class="wire dashed">${to === reached ? html`<span class="cut" role="img" aria-label="The request ends here">${icon('cross')}</span>` : nothing}</span>`;
   const boxes = stops.map(({ title, settings }, index) => {
-    const words = settings.map(({ text, differs }) => html`${differs ? html`<b class=${isYours ? 'wrong' : ''}>${text}</b>` : text} `);
+    const words = settings.map(
+      ({ text, differs }) => html`${differs ? html`<b class=${isYours ? 'wrong' : ''}>${text}</b>` : text} `,
+    );
     const isFaulty = isYours && settings.some(({ differs }) => differs);
     return html`${wire(index)}<div class="stop ${isFaulty ? 'faulty' : ''}"><small>${title}</small><code>${words}</code></div>`;
   });

@@ -15,7 +15,8 @@ export function examOverview(context: HomeContext, attempt: Attempt, review: Rev
   const { name = 'CKA', percent, isPassed } = attempt.exam ?? {};
   const { results } = attempt;
   const details = review?.exam;
-  const time = details === undefined ? '' : details.isTimeUp ? ', before time ran out' : `, in ${spentText(details.usedMs)}`;
+  const time =
+    details === undefined ? '' : details.isTimeUp ? ', before time ran out' : `, in ${spentText(details.usedMs)}`;
   const missed = results.findIndex(isMissed);
   const rows = results.map((result, index) => {
     const task = details?.tasks[index];

@@ -1,4 +1,5 @@
-// Shows the texts of a review. It knows only the Markdown that tasks use, because a whole parser would slow down Home's first load.
+// Shows the texts of a review. It knows only the Markdown that tasks use, because a whole parser would slow down Home's
+// first load.
 import { html, type TemplateResult } from 'lit';
 
 const ITEM = /^(?:\d+\.|[-*]) /m;
@@ -25,13 +26,18 @@ export function phrase(markdown: string): readonly unknown[] {
 export function withCode(sentence: string): readonly unknown[] {
   return sentence
     .split(CODE)
-    .map((part, index) => (index % 2 === 0 ? part : html`<code>${part.split(/(?<=[./])/).map((name) => html`${name}<wbr>`)}</code>`));
+    .map((part, index) =>
+      index % 2 === 0 ? part : html`<code>${part.split(/(?<=[./])/).map((name) => html`${name}<wbr>`)}</code>`,
+    );
 }
 
 function block(text: string): readonly TemplateResult[] {
   const [lead = '', ...items] = text.split(ITEM);
   const paragraph = lead.trim() === '' ? [] : [html`<p>${phrase(lead)}</p>`];
   if (items.length === 0) return paragraph;
-  const [start, rows] = [Number.parseInt(text.slice(lead.length), 10), items.map((item) => html`<li>${phrase(item)}</li>`)];
+  const [start, rows] = [
+    Number.parseInt(text.slice(lead.length), 10),
+    items.map((item) => html`<li>${phrase(item)}</li>`),
+  ];
   return [...paragraph, Number.isNaN(start) ? html`<ul>${rows}</ul>` : html`<ol start=${start}>${rows}</ol>`];
 }

@@ -1,4 +1,5 @@
-// The review of one exam task or drill: its goals, and for the chosen one what was wanted, what the learner did, and what to change.
+// The review of one exam task or drill: its goals, and for the chosen one what was wanted, what the learner did, and
+// what to change.
 import './styles.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -48,7 +49,15 @@ export function reviewPage(context: HomeContext, route: Extract<Route, { page: '
   if (chosen.task !== task || result?.goals[chosen.goal]?.isMet !== false)
     chosen = { task, goal: result?.goals.findIndex(({ isMet }) => !isMet) ?? -1 };
   if (index === undefined || result === undefined) return examOverview(context, attempt, review);
-  const shown: Shown = { context, attempt, index, result, step: findStep(course, result.step), review, goal: chosen.goal };
+  const shown: Shown = {
+    context,
+    attempt,
+    index,
+    result,
+    step: findStep(course, result.step),
+    review,
+    goal: chosen.goal,
+  };
   return html`<div class="review of-task">${attemptHead(shown)}
     <div class="finding" aria-busy=${review === undefined || review.pending !== undefined}>${finding(shown)}${review?.task && panes(shown, review.task)}${actions(shown)}</div>
     <div class="about">${goalList(shown)}${keyed(task, background(shown))}</div></div>`;
@@ -134,14 +143,19 @@ function panes({ context, result, review, goal }: Shown, task: TaskDetails): Tem
   const tip = isUntested
     ? html`<p>Next time, test it: a <code>curl</code> to <code>${request.host}${request.path}</code> shows this result.</p>`
     : nothing;
-  const change = task.repair ? repairPane(task.repair, result.maxPoints) : review?.pending ? searchingPane() : solutionPane(task);
+  const change = task.repair
+    ? repairPane(task.repair, result.maxPoints)
+    : review?.pending
+      ? searchingPane()
+      : solutionPane(task);
   return html`<div class="panes">${task.commands && commandsPane(context, task, tip)}${change}</div>`;
 }
 
 function actions({ context, attempt, index, step, review }: Shown): TemplateResult {
   const act = (action: 'again' | 'same' | 'cluster') => () => context.send({ type: 'review', action });
   const next = attempt.results.findIndex((result, place) => place > index && isMissed(result));
-  const link = (href: string, text: string): TemplateResult => html`<a class="link row" href=${href}>${text}${icon('right')}</a>`;
+  const link = (href: string, text: string): TemplateResult =>
+    html`<a class="link row" href=${href}>${text}${icon('right')}</a>`;
   const isOpen = step !== undefined && context.state.memory.stopped?.step === step.id;
   const last = attempt.exam
     ? link(context.href({ page: 'review', attempt: attempt.id }), 'Score by domain')

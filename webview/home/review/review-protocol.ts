@@ -1,4 +1,5 @@
-// What the host adds to an attempt for its review. Points and goal titles come from the attempt itself, which is kept much longer.
+// What the host adds to an attempt for its review. Points and goal titles come from the attempt itself, which is kept
+// much longer.
 import type { ExamScore, Repair, ReviewedGoal, TimedCommand } from '../../../lab-cluster/index.ts';
 
 export interface ReviewState {

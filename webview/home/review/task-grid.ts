@@ -7,7 +7,10 @@ import { icon } from '../frame/icons.ts';
 
 export function taskGrid(context: HomeContext, attempt: Attempt, current: number): TemplateResult {
   const cells = attempt.results.map(
-    (result, index) => html`<a href=${taskHref(context, attempt, index)} aria-current=${index === current ? 'true' : nothing}
+    (
+      result,
+      index,
+    ) => html`<a href=${taskHref(context, attempt, index)} aria-current=${index === current ? 'true' : nothing}
       aria-label="Task ${index + 1}, ${isSolved(result) ? 'passed' : isMissed(result) ? 'missed' : 'not counted'}">${index + 1}${resultMark(result)}</a>`,
   );
   return html`<div class="task-grid" role="navigation" aria-label="Tasks">${cells}</div>`;

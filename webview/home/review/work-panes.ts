@@ -12,7 +12,11 @@ import type { TaskDetails } from './review-protocol.ts';
 const MAX_COMMANDS = 500;
 const SIGNS = { kept: ' ', removed: '−', added: '+', gap: '⋮', command: '$' };
 
-export function commandsPane({ send }: HomeContext, { commands = [], repair }: TaskDetails, tip: unknown): TemplateResult {
+export function commandsPane(
+  { send }: HomeContext,
+  { commands = [], repair }: TaskDetails,
+  tip: unknown,
+): TemplateResult {
   const first = Math.max(0, commands.length - MAX_COMMANDS);
   const rows = commands.slice(first).map(({ atMs, line }, place) => {
     const command = first + place;
@@ -27,13 +31,17 @@ export function commandsPane({ send }: HomeContext, { commands = [], repair }: T
 }
 
 export function repairPane({ parts, gainedGoals }: Repair, maxPoints: number): TemplateResult {
-  const count = (change: string): number => parts.flatMap(({ lines }) => lines).filter((line) => line.change === change).length;
+  const count = (change: string): number =>
+    parts.flatMap(({ lines }) => lines).filter((line) => line.change === change).length;
   const [added, removed] = [count('added'), count('removed')];
   const size = Math.max(added, removed);
   const verb = removed === 0 ? 'add' : added === 0 ? 'remove' : 'change';
-  const title = count('command') > 0 ? 'What was left to do' : `${size === 1 ? 'One line' : `${size} lines`} to ${verb}`;
+  const title =
+    count('command') > 0 ? 'What was left to do' : `${size === 1 ? 'One line' : `${size} lines`} to ${verb}`;
   const result =
-    gainedGoals === undefined ? `${maxPoints} of ${counted(maxPoints, 'point')}` : `it meets ${counted(gainedGoals, 'more goal')}`;
+    gainedGoals === undefined
+      ? `${maxPoints} of ${counted(maxPoints, 'point')}`
+      : `it meets ${counted(gainedGoals, 'more goal')}`;
   const blocks = parts.map(
     (part) => html`${parts.length > 1 ? html`<small class="part">${part.title}</small>` : nothing}
       <div class="lines" role="group" aria-label=${part.title}>${part.lines.map(lineView)}</div>

@@ -16,7 +16,11 @@ interface CardOptions {
   readonly showsSummary?: boolean;
 }
 
-export function stepCard({ href }: HomeContext, state: StepState, { isNext, showsKind, showsSummary }: CardOptions): TemplateResult {
+export function stepCard(
+  { href }: HomeContext,
+  state: StepState,
+  { isNext, showsKind, showsSummary }: CardOptions,
+): TemplateResult {
   const { step, status, isBegun, minutes, minutesLeft } = state;
   const look = isNext === true ? 'next' : status;
   const missed = status === 'missed' ? state.latest : undefined;

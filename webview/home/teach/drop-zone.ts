@@ -3,7 +3,10 @@ import { html, type TemplateResult } from 'lit';
 import type { HomeContext } from '../frame/context.ts';
 import { chosenFiles, droppedFiles, type Found, readFiles } from './given-files.ts';
 
-/** Chromium lets no sandboxed frame list a dropped folder. A field for folders may, so one covers the page during a drag. */
+/**
+ * Chromium lets no sandboxed frame list a dropped folder. A field for folders may, so one covers the page during a
+ * drag.
+ */
 const needsField = (): boolean => origin === 'null' && navigator.userAgent.includes('Chrome/');
 
 /** All of `content` takes dropped files. */
@@ -16,8 +19,10 @@ export function dropTarget(context: HomeContext, content: TemplateResult): Templ
     event.stopPropagation();
     if (event.type === 'dragover') classList.add('is-dragged');
     // The field must still be there after this event.
-    if (event.type === 'drop' || (event.type === 'dragleave' && isOnField)) setTimeout(() => classList.remove('is-dragged'));
-    const mayBeFolder = items.length === 1 && (event.type !== 'drop' || items[0]?.webkitGetAsEntry()?.isDirectory === true);
+    if (event.type === 'drop' || (event.type === 'dragleave' && isOnField))
+      setTimeout(() => classList.remove('is-dragged'));
+    const mayBeFolder =
+      items.length === 1 && (event.type !== 'drop' || items[0]?.webkitGetAsEntry()?.isDirectory === true);
     if (isOnField && mayBeFolder && needsField()) return;
     event.preventDefault();
     if (event.type === 'drop') void droppedFiles(items).then((found) => add(context, found));

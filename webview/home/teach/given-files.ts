@@ -1,6 +1,11 @@
 // Reads the files, folders and zip archives that a teacher drops or chooses. Nothing leaves the computer.
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
-import { isArchive, isHidden, MAX_ENTRIES, sizeProblem } from '../../../lab-cluster/features/hand-in/class/file-limits.ts';
+import {
+  isArchive,
+  isHidden,
+  MAX_ENTRIES,
+  sizeProblem,
+} from '../../../lab-cluster/features/hand-in/class/file-limits.ts';
 import type { ClassAction } from './protocol.ts';
 
 /** `file`: its name in the table. */
@@ -10,7 +15,8 @@ const UNREADABLE = 'The browser cannot read it. If it is a folder, drop it alone
 const TOO_MANY = `The folder is too large: it may have ${MAX_ENTRIES} files and folders.`;
 
 export function chosenFiles(files: readonly File[]): readonly Found[] {
-  if (files.length > MAX_ENTRIES) return [{ file: files[0]?.webkitRelativePath.split('/')[0] ?? '', problem: TOO_MANY }];
+  if (files.length > MAX_ENTRIES)
+    return [{ file: files[0]?.webkitRelativePath.split('/')[0] ?? '', problem: TOO_MANY }];
   const shown = files.filter(({ webkitRelativePath: path }) => !isHidden(path.slice(path.indexOf('/'))));
   return shown.map((file) => ({ file: file.webkitRelativePath || file.name, open: async () => file }));
 }
@@ -46,7 +52,8 @@ async function filesBelow(folder: FileSystemEntry): Promise<readonly Found[]> {
     // Each call gives only some of the entries.
     const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
     for (let some = await next(); some.length > 0; some = await next())
-      if (entries.push(...some.filter(({ name }) => !isHidden(name))) > MAX_ENTRIES) return [{ file: folder.name, problem: TOO_MANY }];
+      if (entries.push(...some.filter(({ name }) => !isHidden(name))) > MAX_ENTRIES)
+        return [{ file: folder.name, problem: TOO_MANY }];
   }
   const files = entries.filter((entry): entry is FileSystemFileEntry => entry.isFile);
   if (files.length === 0) return [{ file: folder.name, problem: 'The folder has no files.' }];

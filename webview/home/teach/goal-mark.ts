@@ -13,5 +13,7 @@ export function goalMark({ title, state, found }: Pick<GradedGoal, 'title' | 'st
 
 /** The titles and hints of lessons mark code with backticks. */
 export function withCode(text: string): readonly (TemplateResult | string)[] {
-  return text.split('`').map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part.replaceAll('**', '')));
+  return text
+    .split('`')
+    .map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part.replaceAll('**', '')));
 }

@@ -14,7 +14,8 @@ let typedName: string | undefined;
 export function handInPage({ state: { handIn }, send }: HomeContext, subject: string): TemplateResult {
   const { summary, repeat, name = '', back, savedAs, problem } = handIn?.subject === subject ? handIn : {};
   const heading = html`<div><small>Homework</small><h1>Hand in${summary && `: ${summary.title}`}</h1></div>`;
-  const way = back && html`<button type="button" class="link" @click=${() => send({ type: 'leaveHandIn' })}>${back}</button>`;
+  const way =
+    back && html`<button type="button" class="link" @click=${() => send({ type: 'leaveHandIn' })}>${back}</button>`;
   const alert = problem && html`<p class="bad" role="alert">${problem}</p>`;
   const repetition = repeat && repetitionBox(repeat, send);
   if (summary === undefined)

@@ -20,7 +20,11 @@ interface TableOptions {
   readonly hidesNames: boolean;
 }
 
-export function marksTable(context: HomeContext, table: ClassTable, { only, hidesNames }: TableOptions): TemplateResult {
+export function marksTable(
+  context: HomeContext,
+  table: ClassTable,
+  { only, hidesNames }: TableOptions,
+): TemplateResult {
   const { columns, graded } = table;
   const rows = (hidesNames ? withoutNames(table.rows) : table.rows).filter(({ id }) => only?.includes(id) ?? true);
   const head = ({ title, isOptional }: TaskGrade, column: number): TemplateResult =>
@@ -41,8 +45,10 @@ function rowOf({ send }: HomeContext, table: ClassTable, row: ClassRow): Templat
   const shown = sender !== undefined && name === file ? file.replace(/.*\//, '') : name;
   const from = sender === undefined || sender === name ? nothing : html`<small class="muted"> from ${sender}</small>`;
   const head = html`<th scope="row" title=${file}><bdi>${shown}${from}</bdi></th>`;
-  const remark = (text: unknown): TemplateResult => html`<td class="remark" colspan=${table.columns.length + 3}>${text}</td>`;
-  if (grade === undefined) return html`<tr>${head}${remark(problem === undefined ? 'Grading…' : [icon('warning'), problem])}</tr>`;
+  const remark = (text: unknown): TemplateResult =>
+    html`<td class="remark" colspan=${table.columns.length + 3}>${text}</td>`;
+  if (grade === undefined)
+    return html`<tr>${head}${remark(problem === undefined ? 'Grading…' : [icon('warning'), problem])}</tr>`;
   const open = (task?: string): void => send({ type: 'teach', action: 'openCluster', row: id, task });
   const cell = (column: TaskGrade, index: number): TemplateResult => {
     const task = taskIn(row, column);
@@ -71,6 +77,10 @@ function heat({ mostMissed }: ClassTable, column: number): string {
 
 /** Notes, file names and the order of the alphabet would give names away, too. */
 function withoutNames(rows: readonly ClassRow[]): readonly ClassRow[] {
-  const graded = rows.flatMap(({ grade, ...row }) => (grade === undefined ? [] : [{ ...row, file: '', grade: { ...grade, notes: [] } }]));
-  return graded.sort((a, b) => b.grade.points - a.grade.points).map((row, index) => ({ ...row, name: `Learner ${index + 1}` }));
+  const graded = rows.flatMap(({ grade, ...row }) =>
+    grade === undefined ? [] : [{ ...row, file: '', grade: { ...grade, notes: [] } }],
+  );
+  return graded
+    .sort((a, b) => b.grade.points - a.grade.points)
+    .map((row, index) => ({ ...row, name: `Learner ${index + 1}` }));
 }

@@ -1,6 +1,10 @@
 // The goal that most learners missed, with their mistakes grouped by the hint that fits.
 import { html, nothing, type TemplateResult } from 'lit';
-import { type ClassTable, type MissedGoal, taskNumber } from '../../../lab-cluster/features/hand-in/class/class-table.ts';
+import {
+  type ClassTable,
+  type MissedGoal,
+  taskNumber,
+} from '../../../lab-cluster/features/hand-in/class/class-table.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { withCode } from './goal-mark.ts';

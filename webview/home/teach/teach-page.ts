@@ -43,7 +43,8 @@ function classPage(context: HomeContext, tables: readonly ClassTable[]): Templat
     redraw();
   };
   const { rows = [], expectedRows = rows.length } = state.teach ?? {};
-  const waiting = expectedRows - rows.filter(({ grade, problem }) => grade !== undefined || problem !== undefined).length;
+  const waiting =
+    expectedRows - rows.filter(({ grade, problem }) => grade !== undefined || problem !== undefined).length;
   const tab = (each: ClassTable): TemplateResult =>
     html`<button aria-pressed=${each === table} @click=${() => choose({ step: each.step, cause: undefined })}>${each.title} (${each.graded})</button>`;
   const only = waiting > 0 ? undefined : table.mostMissed?.causes.find(({ text }) => text === choices.cause)?.rows;
@@ -79,7 +80,10 @@ function copiedLink({ state }: HomeContext): TemplateResult {
 }
 
 /** A drill of the homework's lesson. For a mock exam, that is the lesson of the most missed task. */
-function nextDrill({ state: { course }, href }: HomeContext, { step, columns, mostMissed: missed }: ClassTable): unknown {
+function nextDrill(
+  { state: { course }, href }: HomeContext,
+  { step, columns, mostMissed: missed }: ClassTable,
+): unknown {
   const id = step.startsWith('exam/') ? `task/${columns[missed?.column ?? 0]?.key}` : step;
   const lesson = course.steps.find((each) => each.id === id)?.lesson ?? id;
   const drills = course.steps.filter((each) => each.kind === 'drill' && each.lesson === lesson && each.id !== id);

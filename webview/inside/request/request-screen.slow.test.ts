@@ -22,13 +22,19 @@ const path = madeUpPath([madeUpCall('web'), madeUpCall('api', { parent: 0 })], {
   again: { service: 'shop/web' },
   failure: { call: 1, station: 'port', cause },
 });
-const steps = packetFlow.steps.map((step, call) => ({ ...step, place: call < 2 ? { call } : ({ call: 1, station: 'answer' } as const) }));
+const steps = packetFlow.steps.map((step, call) => ({
+  ...step,
+  place: call < 2 ? { call } : ({ call: 1, station: 'answer' } as const),
+}));
 const flow: Flow = { ...packetFlow, path, steps };
 const walk = the.walkOf(['client'], { flow });
 const shown = () => texts('.crumb-here b,.step[aria-current] i');
 
 async function open(tab: Tab = 'cluster') {
-  const view = await openView(the.smallScene, { tab, answers: { packet: () => walk, failedRequest: () => walk, flow: () => flow } });
+  const view = await openView(the.smallScene, {
+    tab,
+    answers: { packet: () => walk, failedRequest: () => walk, flow: () => flow },
+  });
   await import('../box-code.ts');
   await view.receive({ type: 'packetSeen', walk });
   await vi.dynamicImportSettled();
@@ -36,12 +42,15 @@ async function open(tab: Tab = 'cluster') {
   return view;
 }
 
-test.each(['cluster', 'application'] as const)('opens over the tab %s at the deciding step, and returns to that tab', async (tab) => {
-  const view = await open(tab);
-  expect([...shown(), ...texts('.card-sentence')]).toEqual(['Request to web', '2', 'The cause is: 3000 closed.']);
-  await click(button('Back'));
-  expect([shown(), view.state.tabs.tab]).toEqual([[], tab]);
-});
+test.each(['cluster', 'application'] as const)(
+  'opens over the tab %s at the deciding step, and returns to that tab',
+  async (tab) => {
+    const view = await open(tab);
+    expect([...shown(), ...texts('.card-sentence')]).toEqual(['Request to web', '2', 'The cause is: 3000 closed.']);
+    await click(button('Back'));
+    expect([shown(), view.state.tabs.tab]).toEqual([[], tab]);
+  },
+);
 
 test.each([
   ['The next task', 'cluster-now'],
@@ -95,7 +104,10 @@ test('the card leads to the line of a field, and sends requests', async () => {
 
 test('a failed request of steady traffic opens from the card and from the timeline', async () => {
   const { conductor } = await open();
-  for (const show of [() => conductor.accept({ failedAt: 'services/shop/api' }), () => conductor.replays.showAction(flow.root)]) {
+  for (const show of [
+    () => conductor.accept({ failedAt: 'services/shop/api' }),
+    () => conductor.replays.showAction(flow.root),
+  ]) {
     await press('Escape');
     show();
     await pass(50);
@@ -140,7 +152,10 @@ test('sets two values side by side only if they should be equal', async () => {
     { title: 'Service api', name: 'externalTrafficPolicy', value: 'Local', place },
     { title: 'The ready pods have', name: 'nodeName', value: 'node-3', isContext: true },
   ] as const;
-  const other: Flow = { ...flow, path: { ...path, failure: { call: 1, station: 'port', cause: { ...cause, fields } } } };
+  const other: Flow = {
+    ...flow,
+    path: { ...path, failure: { call: 1, station: 'port', cause: { ...cause, fields } } },
+  };
   const view = await open();
   expect(evidence()).toEqual(['Service api: targetPort: 3000', 'The process: listens on: 8080']);
   await view.receive({ type: 'packetSeen', walk: the.walkOf(['client'], { flow: other }) });

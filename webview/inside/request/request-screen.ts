@@ -30,8 +30,12 @@ import { requestStory } from './request-story.ts';
 
 export class RequestScreens {
   readonly #paint = memo(
-    (path: RequestPath, place: PathPlace | undefined, measure: Measure, ...[width, height, isPlaying]: [number, number, boolean]) =>
-      paintRequest(path, place, { width, height, measure, isPlaying }),
+    (
+      path: RequestPath,
+      place: PathPlace | undefined,
+      measure: Measure,
+      ...[width, height, isPlaying]: [number, number, boolean]
+    ) => paintRequest(path, place, { width, height, measure, isPlaying }),
   );
 
   screenOf(context: ScreenContext, request: ShownRequest): Screen {
@@ -39,9 +43,22 @@ export class RequestScreens {
     const { flow, path, step } = request;
     const common = { clock: replayClock(step.atUs, view.lab), transport: transportOf(context) };
     if (view.lesson?.hidesCauses === true) {
-      const picture = this.#picture(context, request, paintClientOnly(path, { ...size, measure: drawingMeasure() }), []);
+      const picture = this.#picture(
+        context,
+        request,
+        paintClientOnly(path, { ...size, measure: drawingMeasure() }),
+        [],
+      );
       const story = hiddenStory(view);
-      return { ...common, trail: replayCrumbs(context), picture, story, explanation: undefined, track: { kind: 'history' }, menu: [] };
+      return {
+        ...common,
+        trail: replayCrumbs(context),
+        picture,
+        story,
+        explanation: undefined,
+        track: { kind: 'history' },
+        menu: [],
+      };
     }
     const sequence = sequenceLevel(context);
     const painted = () => this.#paint(path, request.place, drawingMeasure(), size.width, size.height, view.playing);
@@ -50,9 +67,13 @@ export class RequestScreens {
     return {
       ...common,
       trail: [...replayCrumbs(context), ...sequence.crumbs],
-      picture: sequence.isShown ? sequenceDiagram(view, step.number, size) : this.#picture(context, request, painted(), flow.steps),
+      picture: sequence.isShown
+        ? sequenceDiagram(view, step.number, size)
+        : this.#picture(context, request, painted(), flow.steps),
       story: isSelection ? { ...storyOf(captionOf(view)), isSelection } : this.#story(context, request),
-      explanation: isSelection ? explanationOf(context, 'Why this happened') : explanationOf(context, title, () => stationList(flow)),
+      explanation: isSelection
+        ? explanationOf(context, 'Why this happened')
+        : explanationOf(context, title, () => stationList(flow)),
       track: { kind: 'steps', flow, current: step.number },
       menu: sequence.menu,
     };
@@ -65,7 +86,12 @@ export class RequestScreens {
     return requestStory(flow, step, { fromInside: walk && insideOffer(walk, view), line });
   }
 
-  #picture({ view, conductor }: ScreenContext, { path }: ShownRequest, painted: ReturnType<typeof paintRequest>, steps: Flow['steps']) {
+  #picture(
+    { view, conductor }: ScreenContext,
+    { path }: ShownRequest,
+    painted: ReturnType<typeof paintRequest>,
+    steps: Flow['steps'],
+  ) {
     if (view.textView) return requestText(path.title, steps, painted, conductor.boxes);
     return html`<kl-box .boxes=${conductor.boxes} .kind=${'request'} .label=${path.title} .painted=${painted}
       .subject=${painted.crosses[0]} .follow=${conductor.replays.goToPlace}></kl-box>`;
@@ -74,7 +100,8 @@ export class RequestScreens {
 
 function stationList({ steps }: Flow) {
   const items = steps.map(
-    ({ number, sentence, isFailed }) => html`<li class=${isFailed ? 'failed' : ''}><i>${number}</i><span>${phrase(sentence)}</span></li>`,
+    ({ number, sentence, isFailed }) =>
+      html`<li class=${isFailed ? 'failed' : ''}><i>${number}</i><span>${phrase(sentence)}</span></li>`,
   );
   return html`<section class="section"><ol class="stations">${items}</ol></section>`;
 }

@@ -38,7 +38,12 @@ function waitingStory({ question, state }: TriedEdit): Story {
   const sign = { hexagon: 'fork', ink: 'decide' } as const;
   if (state?.stage === 'refused') {
     const back = { label: 'Back to your cluster', icon: 'close', whatIf: 'closeEdit' } as const;
-    return { tone: state.isUndecided === true ? 'plain' : 'bad', sign, sentence: markedText([state.reason]), offers: [back] };
+    return {
+      tone: state.isUndecided === true ? 'plain' : 'bad',
+      sign,
+      sentence: markedText([state.reason]),
+      offers: [back],
+    };
   }
   const what = 'broken' in question ? 'a repair of ' : '';
   return {

@@ -35,11 +35,21 @@ export function fieldStory({ offer, field, typed, state }: OpenWhatIf): Story {
   }
   const hint = field in typed ? offer.fields.find(({ name }) => name === field)?.hint : undefined;
   const sentence = markedText([`${offer.trouble} `.trimStart(), { strong: 'What if a field were different?' }]);
-  const story = { tone: 'plain', sign, sentence, note: hint ?? 'It runs on a copy of your cluster.', offers: [run] } as const;
+  const story = {
+    tone: 'plain',
+    sign,
+    sentence,
+    note: hint ?? 'It runs on a copy of your cluster.',
+    offers: [run],
+  } as const;
   if (offer.repair === undefined) return story;
   const repair = { label: 'Try the repair', tryEdit: { broken: offer.repair.object } };
   if (field in typed) return { ...story, offers: [run, repair] };
-  const proposal = markedText(['The diagnosis points to ', { strong: offer.repair.name }, '. What if that were repaired?']);
+  const proposal = markedText([
+    'The diagnosis points to ',
+    { strong: offer.repair.name },
+    '. What if that were repaired?',
+  ]);
   return { ...story, sentence: proposal, offers: [repair, run] };
 }
 

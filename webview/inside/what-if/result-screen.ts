@@ -4,7 +4,12 @@ import { periodText } from '../../../lab-cluster/pictures/inside/amounts.ts';
 import type { LaneMoment } from '../../../lab-cluster/pictures/inside/lane-types.ts';
 import { timeOnScale } from '../../../lab-cluster/pictures/inside/lanes/time-scale.ts';
 import type { Painted, TimeScale } from '../../../lab-cluster/pictures/inside/painted-types.ts';
-import { countAt, headlineText, paintWhatIf, runNames } from '../../../lab-cluster/pictures/inside/what-if/paint-what-if.ts';
+import {
+  countAt,
+  headlineText,
+  paintWhatIf,
+  runNames,
+} from '../../../lab-cluster/pictures/inside/what-if/paint-what-if.ts';
 import type { RunComparison } from '../../../lab-cluster/pictures/inside/what-if/what-if-types.ts';
 import type { Measure } from '../../../lab-cluster/pictures/layout-types.ts';
 import type { Crumb, Screen, TimeTrack, Transport } from '../../frame/screen.ts';
@@ -37,8 +42,9 @@ const tones = { good: 'ok', bad: 'bad', assumed: 'plain', plain: 'plain' } as co
 
 export class ResultScreens {
   readonly #player: InstantPlayer;
-  readonly #paint = memo((comparison: RunComparison, measure: Measure, atUs: number | undefined, ...[width, height]: [number, number]) =>
-    paintWhatIf(comparison, { width, height, measure }, atUs),
+  readonly #paint = memo(
+    (comparison: RunComparison, measure: Measure, atUs: number | undefined, ...[width, height]: [number, number]) =>
+      paintWhatIf(comparison, { width, height, measure }, atUs),
   );
 
   constructor(store: ViewStore, update: () => void) {
@@ -146,7 +152,11 @@ function resultStory({ whatIf, comparison }: Shown): Story {
   const keep = keepOffers(whatIf, comparison);
   const rows = evidence ?? (price === '' ? [] : [{ title: '', text: price, marked: undefined }]);
   const cells = rows.map(
-    ({ title, text, marked }): Cell => ({ title, value: [text], ...(marked && { highlight: { text: marked, tone: 'wrong' } }) }),
+    ({ title, text, marked }): Cell => ({
+      title,
+      value: [text],
+      ...(marked && { highlight: { text: marked, tone: 'wrong' } }),
+    }),
   );
   return {
     tone: tones[tone],
@@ -179,8 +189,22 @@ function backOffer({ kind, fields, result }: RunComparison, isRunning: boolean):
 function keepOffers({ file }: WhatIfRun, { changes }: RunComparison): readonly Offer[] {
   if (file === undefined || changes.length === 0) return [];
   if (file === '')
-    return [{ label: 'Copy the change', tooltip: 'Copies the field as YAML. No open manifest can take it.', icon: 'copy', whatIf: 'keep' }];
-  return [{ label: `Write to ${file}`, tooltip: 'Makes one edit, which you can undo. It applies nothing.', icon: 'edit', whatIf: 'keep' }];
+    return [
+      {
+        label: 'Copy the change',
+        tooltip: 'Copies the field as YAML. No open manifest can take it.',
+        icon: 'copy',
+        whatIf: 'keep',
+      },
+    ];
+  return [
+    {
+      label: `Write to ${file}`,
+      tooltip: 'Makes one edit, which you can undo. It applies nothing.',
+      icon: 'edit',
+      whatIf: 'keep',
+    },
+  ];
 }
 
 function resultText(comparison: RunComparison, { lines }: Painted): TemplateResult {
@@ -200,5 +224,7 @@ function details(comparison: RunComparison): TemplateResult {
 }
 
 function list(heading: string, items: readonly string[]) {
-  return items.length === 0 ? nothing : html`<h2 class="heading">${heading}</h2><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+  return items.length === 0
+    ? nothing
+    : html`<h2 class="heading">${heading}</h2><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
 }

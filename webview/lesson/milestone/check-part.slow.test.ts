@@ -15,10 +15,28 @@ const result = (title: string, status: RequirementResult['status'], goal?: numbe
 });
 
 test('a running check shows its results so far in place of the last ones, without links into its history', async () => {
-  const soFar = [result('Runs', 'met'), result('Heals', 'untried'), result('Rush', 'failed', 0), result('Drain', 'untried', 1)];
-  const last = { hasPassed: true, assumptions: [], requirements: soFar.map(({ title, goal }) => result(title, 'met', goal)) };
+  const soFar = [
+    result('Runs', 'met'),
+    result('Heals', 'untried'),
+    result('Rush', 'failed', 0),
+    result('Drain', 'untried', 1),
+  ];
+  const last = {
+    hasPassed: true,
+    assumptions: [],
+    requirements: soFar.map(({ title, goal }) => result(title, 'met', goal)),
+  };
   const milestone: MilestoneState = {
-    ...{ name: 'cafe', number: 2, begun: 2, passed: 1, paths: [], copies: [], place: { in: 'browser' }, differences: undefined },
+    ...{
+      name: 'cafe',
+      number: 2,
+      begun: 2,
+      passed: 1,
+      paths: [],
+      copies: [],
+      place: { in: 'browser' },
+      differences: undefined,
+    },
     requirements: soFar.map(({ title, goal }) => result(title, 'untried', goal)),
     check: { progress: { requirements: soFar, text: 'Drain' }, result: last, isStale: true, problem: '' },
   };

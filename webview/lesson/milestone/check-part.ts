@@ -21,7 +21,12 @@ export function requirementList({ check, requirements }: MilestoneState, send: S
 }
 
 /** The links lead into the check's history, which arrives only with its end. */
-function withoutLinks({ moment: _moment, place: _place, rejection: _rejection, ...result }: RequirementResult): RequirementResult {
+function withoutLinks({
+  moment: _moment,
+  place: _place,
+  rejection: _rejection,
+  ...result
+}: RequirementResult): RequirementResult {
   return result;
 }
 
@@ -34,7 +39,11 @@ function foldTitle(earlier: readonly RequirementResult[], { progress, isStale }:
 }
 
 /** An author may add goals that follow the running cluster, as in any lesson. */
-export function otherGoals({ requirements }: MilestoneState, { goals }: LessonTask, states: readonly GoalState[]): Part {
+export function otherGoals(
+  { requirements }: MilestoneState,
+  { goals }: LessonTask,
+  states: readonly GoalState[],
+): Part {
   const isOther = (_: unknown, index: number): boolean => !requirements.some(({ goal }) => goal === index);
   return goalList({ goals: goals.filter(isOther) }, states.filter(isOther), { showsFound: true, showsPoints: false });
 }
@@ -44,7 +53,9 @@ function row(
   requirement: number,
   send: Send,
 ): TemplateResult {
-  const mark = { met: icon('check', 'met'), failed: icon('broken', 'lost'), untried: html`<span class="open"></span>` }[status];
+  const mark = { met: icon('check', 'met'), failed: icon('broken', 'lost'), untried: html`<span class="open"></span>` }[
+    status
+  ];
   const found = text === '' ? nothing : html`<span class="found">${text}</span>`;
   const label = moment?.type === 'request' ? 'Show this request' : 'Look Inside at that moment';
   return html`<li class=${status}>${mark}<span><span class="screen-reader">${STATUS_WORDS[status]}</span>${inline(title)}
@@ -55,11 +66,16 @@ function row(
 }
 
 /** One button starts and cancels, so it keeps the keyboard's focus. */
-export function checkBar({ check, requirements, application }: MilestoneState, kind: 'main' | 'second', send: Send): Part {
+export function checkBar(
+  { check, requirements, application }: MilestoneState,
+  kind: 'main' | 'second',
+  send: Send,
+): Part {
   if (requirements.length === 0) return openAppButton(application, send);
   const { progress } = check;
   // The second click of a double click must not cancel.
-  const click = ({ detail }: MouseEvent): unknown => detail < 2 && send({ type: 'milestone', act: progress ? 'cancel' : 'check' });
+  const click = ({ detail }: MouseEvent): unknown =>
+    detail < 2 && send({ type: 'milestone', act: progress ? 'cancel' : 'check' });
   return html`<div class="check-bar ${kind === 'main' ? 'onwards' : ''}">
     <div class="split"><p class="small ${progress ? 'one-line' : ''}">${progress ? inline(progress.text) : checkSummary(check)}</p>
       <span class="check-links">${watchLink(check, send)}${kind === 'main' ? helpLink() : nothing}</span></div>
@@ -100,7 +116,8 @@ export function checkSummary({ result, isStale, problem }: CheckState): string {
   if (result === undefined) return 'The check uses an empty cluster.';
   if (isStale) return 'Your files have changed since the last check.';
   if (result.hasPassed) return 'Your files meet every requirement.';
-  const count = (wanted: RequirementResult['status']): number => result.requirements.filter(({ status }) => status === wanted).length;
+  const count = (wanted: RequirementResult['status']): number =>
+    result.requirements.filter(({ status }) => status === wanted).length;
   return `Last check: ${count('met')} met, ${count('failed')} failed${count('untried') === 0 ? '' : `, ${count('untried')} not tried`}.`;
 }
 

@@ -33,12 +33,16 @@ export function endPage(page: EndPage, send: Send): TemplateResult {
 
 function splitExplanation(explanation: string): readonly [headline: string, note: string] {
   const [first = '', ...rest] = explanation.trim().split(/\n\s*\n/);
-  return first !== '' && first.length <= MAX_HEADLINE ? [first, rest.join('\n\n')] : ['Your application is running!', explanation.trim()];
+  return first !== '' && first.length <= MAX_HEADLINE
+    ? [first, rest.join('\n\n')]
+    : ['Your application is running!', explanation.trim()];
 }
 
 function pride({ acts, noun, isOwnWork }: EndPage): TemplateResult {
   const served = acts.reduce((sum, act) => sum + act.served, 0);
-  const keeping = acts.some(({ hasKeptData }) => hasKeptData) ? `, and the confirmed ${noun ?? 'data'} came through safely` : '';
+  const keeping = acts.some(({ hasKeptData }) => hasKeptData)
+    ? `, and the confirmed ${noun ?? 'data'} came through safely`
+    : '';
   return html`You served <b>${counted(served, 'customer')}</b> on a very rough day${keeping}.${isOwnWork ? ' And you wrote every manifest yourself.' : ''}`;
 }
 

@@ -20,12 +20,18 @@ export function filesFold(milestone: MilestoneState, send: Send): TemplateResult
 }
 
 export function takeAlongButton({ name, place }: MilestoneState, kind: 'main' | 'link', send: Send): TemplateResult {
-  return button(place.in === 'browser' ? `Download ${name}.zip` : OPEN_FOLDER, () => send({ type: 'milestone', act: 'takeAlong' }), kind);
+  return button(
+    place.in === 'browser' ? `Download ${name}.zip` : OPEN_FOLDER,
+    () => send({ type: 'milestone', act: 'takeAlong' }),
+    kind,
+  );
 }
 
 function placeNote({ place }: MilestoneState): TemplateResult {
-  if (place.in === 'browser') return html`<p class="small">Only this browser has these files. A copy of your progress includes them.</p>`;
-  const fate = place.in === 'storage' ? 'Uninstalling Kubelab would delete that folder.' : 'They stay if you uninstall Kubelab.';
+  if (place.in === 'browser')
+    return html`<p class="small">Only this browser has these files. A copy of your progress includes them.</p>`;
+  const fate =
+    place.in === 'storage' ? 'Uninstalling Kubelab would delete that folder.' : 'They stay if you uninstall Kubelab.';
   return html`<p class="small project-place">Your files are in <code>${place.folder}</code>. ${fate}</p>`;
 }
 
@@ -40,7 +46,11 @@ export function stageNote({ number, begun, passed }: MilestoneState, send: Send)
 }
 
 function referenceButton(send: Send): TemplateResult {
-  return button('Use the reference files, and keep a copy of mine', () => send({ type: 'detour', to: 'reference' }), 'link');
+  return button(
+    'Use the reference files, and keep a copy of mine',
+    () => send({ type: 'detour', to: 'reference' }),
+    'link',
+  );
 }
 
 function tree(paths: readonly string[], folder: string, send: Send): Part {

@@ -6,12 +6,16 @@ import { WORKLOAD_COLOURS } from '../../../lab-cluster/pictures/paint/inks.ts';
 import { addStyles } from '../../theme/styles.ts';
 import { counted } from '../protocol.ts';
 
-/** `across`: the tiers stand side by side, each below its Service. `down`: each tier has a row, with its Service at the left. */
+/**
+ * `across`: the tiers stand side by side, each below its Service. `down`: each tier has a row, with its Service at the
+ * left.
+ */
 type Direction = 'across' | 'down';
 
 const MAX_TILES = 3;
 const LOOKS = Object.entries(WORKLOAD_COLOURS).map(
-  ([colour, { fill, lightLine }]) => `.look-${colour}{--look:${fill}}[data-vscode-theme-kind$=light] .look-${colour}{--wire:${lightLine}}`,
+  ([colour, { fill, lightLine }]) =>
+    `.look-${colour}{--look:${fill}}[data-vscode-theme-kind$=light] .look-${colour}{--wire:${lightLine}}`,
 );
 const SHORT_KINDS: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC' };
 
@@ -27,22 +31,32 @@ export function goalSketch(diagram: Diagram, direction: Direction): TemplateResu
 
 function entrance({ namespace, isOpen, routes }: GoalGroup, isOnly: boolean): TemplateResult {
   const name = isOnly ? nothing : html`<p class="sketch-namespace">Namespace <b>${namespace}</b></p>`;
-  const stops = routes.map((route) => html`<i class="sketch-arrow"></i><span class="sketch-stop">${routeName(route)}</span>`);
+  const stops = routes.map(
+    (route) => html`<i class="sketch-arrow"></i><span class="sketch-stop">${routeName(route)}</span>`,
+  );
   return html`${name}${isOpen ? html`<div class="sketch-entrance"><span class="sketch-pill"><b>Customers</b></span>${stops}</div>` : nothing}`;
 }
 
 function routeName({ kind, facts: [address] }: Card): TemplateResult {
-  return kind === 'Gateway' || address === undefined ? html`<b>${kind}</b>` : html`<b>${address.replace(/ \/$/, '')}</b>`;
+  return kind === 'Gateway' || address === undefined
+    ? html`<b>${kind}</b>`
+    : html`<b>${address.replace(/ \/$/, '')}</b>`;
 }
 
 function tierOf({ workload, services, data, callsNext }: GoalTier, hasDetails: boolean): TemplateResult {
   const { name, look, tags, kind } = workload;
   const count = workload.workload?.podCount ?? 1;
-  const tiles = Array.from({ length: Math.min(count, MAX_TILES) }, () => html`<span class="sketch-tile">${look?.symbol}</span>`);
-  const pills = services.map(
-    (service) => html`<span class="sketch-pill"><span><b>${service.name}</b>:${service.ports?.join()}</span><small>Service</small></span>`,
+  const tiles = Array.from(
+    { length: Math.min(count, MAX_TILES) },
+    () => html`<span class="sketch-tile">${look?.symbol}</span>`,
   );
-  const needs = data.map((card) => html`<span class="sketch-need"><b>${card.name}</b> ${SHORT_KINDS[card.kind] ?? card.kind}</span>`);
+  const pills = services.map(
+    (service) =>
+      html`<span class="sketch-pill"><span><b>${service.name}</b>:${service.ports?.join()}</span><small>Service</small></span>`,
+  );
+  const needs = data.map(
+    (card) => html`<span class="sketch-need"><b>${card.name}</b> ${SHORT_KINDS[card.kind] ?? card.kind}</span>`,
+  );
   const rules = tags.map(({ text }) => html`<span class="sketch-rule">${text}</span>`);
   return html`<div class="sketch-tier look-${look?.colour ?? 1} ${callsNext && services.length > 0 ? 'calls-next' : ''}">
     ${pills.length === 0 ? nothing : html`<div class="sketch-services">${pills}</div><i class="sketch-arrow"></i>`}

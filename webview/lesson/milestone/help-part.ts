@@ -27,25 +27,38 @@ export function hintFolds(
 
 function hintText(hint: Hint | undefined, send: Send): TemplateResult {
   const name = hint?.lesson;
-  const visit = name && button('Visit the lesson, and come back', () => send({ type: 'detour', to: 'lesson', name }), 'second');
+  const visit =
+    name && button('Visit the lesson, and come back', () => send({ type: 'detour', to: 'lesson', name }), 'second');
   return html`${text(hint?.say ?? '', send)}${visit}`;
 }
 
-export function solutionFold({ differences, paths }: MilestoneState, { solution }: LessonTask, send: Send, onSeen?: () => void): Part {
+export function solutionFold(
+  { differences, paths }: MilestoneState,
+  { solution }: LessonTask,
+  send: Send,
+  onSeen?: () => void,
+): Part {
   const onOpen = (): void => {
     onSeen?.();
     send({ type: 'milestone', act: 'compare' });
   };
-  const commands = solution.trim() === '' ? nothing : html`<p class="muted">To run it in your cluster:</p>${solutionView(solution)}`;
-  return fold('Our solution, compared with your files', html`${differences && comparison(differences, paths, send)}${commands}`, {
-    onOpen,
-  });
+  const commands =
+    solution.trim() === '' ? nothing : html`<p class="muted">To run it in your cluster:</p>${solutionView(solution)}`;
+  return fold(
+    'Our solution, compared with your files',
+    html`${differences && comparison(differences, paths, send)}${commands}`,
+    {
+      onOpen,
+    },
+  );
 }
 
 function comparison(differences: readonly Difference[], paths: readonly string[], send: Send): TemplateResult {
   if (differences.length === 0) return html`<p class="comparison">Your files say the same as ours.</p>`;
   const view = ({ change, path, object, movesTo, hunks }: Difference): TemplateResult => {
-    const file = paths.includes(path) ? button(path, () => send({ type: 'openFile', file: path }), 'link') : `${path} (a new file)`;
+    const file = paths.includes(path)
+      ? button(path, () => send({ type: 'openFile', file: path }), 'link')
+      : `${path} (a new file)`;
     const [verb, place] = { add: ['Add', 'to'], change: ['Change', 'in'], remove: ['Remove', 'from'] }[change];
     const isOnlyMoved = movesTo !== undefined && hunks.length === 0;
     const subject = object === '' ? nothing : html`<b>${object}</b> ${isOnlyMoved ? 'from' : place}`;

@@ -12,7 +12,13 @@ import { hintFolds, solutionFold } from './help-part.ts';
 
 const MAX_FILE_LINKS = 30;
 
-export function requirementsTask(page: RunningPage, milestone: MilestoneState, task: LessonTask, progress: TaskState, send: Send): Part {
+export function requirementsTask(
+  page: RunningPage,
+  milestone: MilestoneState,
+  task: LessonTask,
+  progress: TaskState,
+  send: Send,
+): Part {
   return html`${text(task.text, send)}${goalBox(page)}${requirementList(milestone, send)}${otherGoals(milestone, task, progress.goals)}
     ${checkBar(milestone, 'main', send)}${fileLinks(milestone, task, send)}
     ${hintFolds(page, milestone, task, progress, send)}${figuresFold(milestone.check.result?.figures, milestone.check)}${assumptions(milestone.check.result)}`;
@@ -37,7 +43,8 @@ function fileLinks({ paths }: MilestoneState, { open }: Partial<LessonTask>, sen
 
 /** After the last milestone, the folder is what comes next. */
 export function takeAlongCard({ milestone, next }: RunningPage, send: Send): Part {
-  if (milestone === undefined || (next?.project === milestone.name && milestone.check.result?.figures === undefined)) return nothing;
+  if (milestone === undefined || (next?.project === milestone.name && milestone.check.result?.figures === undefined))
+    return nothing;
   const { hasPassed, figures } = milestone.check.result ?? {};
   const hasEnd = hasPassed === true && figures !== undefined;
   return html`<section class="card" aria-label="Your project"><h2>Take your project along</h2>
@@ -54,10 +61,15 @@ export function afterPass({ milestone, lesson }: RunningPage, send: Send): Part 
 }
 
 export function backToMilestone({ origin }: RunningPage, kind: 'main' | 'link', send: Send): Part {
-  return origin === undefined ? nothing : button(`Back to your project: ${origin}`, () => send({ type: 'detour', to: 'milestone' }), kind);
+  return origin === undefined
+    ? nothing
+    : button(`Back to your project: ${origin}`, () => send({ type: 'detour', to: 'milestone' }), kind);
 }
 
-export function momentPage({ entry, title, text: failure, shows, isOfFilm, isBusy }: MomentPage, send: Send): TemplateResult {
+export function momentPage(
+  { entry, title, text: failure, shows, isOfFilm, isBusy }: MomentPage,
+  send: Send,
+): TemplateResult {
   const shown = shows === 'request' ? 'the path of this request' : 'the workload from inside';
   const state = `The cluster view shows ${shown}. This is the check’s cluster, paused at that moment. Changes to it are not kept, so make the repair in your files.`;
   return html`<p class="small">${placeOf(entry)}</p>${heading(isOfFilm ? 'One customer’s request' : 'The moment it failed')}

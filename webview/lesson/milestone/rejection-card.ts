@@ -1,4 +1,5 @@
-// Shows a file that couldn't be applied: its line, what is wrong and the fix, with the original error folded underneath.
+// Shows a file that couldn't be applied: its line, what is wrong and the fix, with the original error folded
+// underneath.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RejectedFile, RequirementResult } from '../../../lab-cluster/index.ts';
 import { icon } from '../../theme/icons.ts';

@@ -1,4 +1,5 @@
-// Shows the causes that the judge finds in machines, processes and etcd. They state what is down, which a drill shows too.
+// Shows the causes that the judge finds in machines, processes and etcd. They state what is down, which a drill shows
+// too.
 import type { NodeRow, ProblemRow } from '../../../lab-cluster/index.ts';
 import { availableText, etcdText, hasLostQuorum } from '../../store/etcd.ts';
 import { sentence, someOrNo } from '../../store/format.ts';
@@ -6,7 +7,13 @@ import { apiLoadBalancer, isComponentDown, isStaticInstance } from '../../store/
 import type { Picture } from '../../store/picture.ts';
 import { type Place, type PlaceKind, placeOf } from '../../store/places.ts';
 import { blankNotice, type Notice } from './notice.ts';
-import { brokenProcesses, etcdCause, memberCause, type NodeCause, nodeCause } from '../../../lab-cluster/explain/judge/machinery.ts';
+import {
+  brokenProcesses,
+  etcdCause,
+  memberCause,
+  type NodeCause,
+  nodeCause,
+} from '../../../lab-cluster/explain/judge/machinery.ts';
 import { problemText } from '../../store/verdicts.ts';
 import { OUTAGE_EFFECTS } from '../../../lab-cluster/pictures/outage-effects.ts';
 
@@ -23,8 +30,14 @@ export function etcdNotices(picture: Picture): readonly Notice[] {
     const decided = 'Reject writes until the alarm is disarmed';
     return etcdCause(picture) !== 'alarm' ? [] : [{ ...problem, saw, decided, wrote: 'Reads still work' }];
   }
-  const saw = etcd.flatMap(({ name, role, absence }) => (role === 'down' || absence ? [`${name} is ${absence ?? role}`] : [])).join(', ');
-  const facts = { saw: saw || availableText(picture), decided: 'Commit writes only with a majority', wrote: 'Pods keep running' };
+  const saw = etcd
+    .flatMap(({ name, role, absence }) => (role === 'down' || absence ? [`${name} is ${absence ?? role}`] : []))
+    .join(', ');
+  const facts = {
+    saw: saw || availableText(picture),
+    decided: 'Commit writes only with a majority',
+    wrote: 'Pods keep running',
+  };
   return etcd.length > 1 ? [{ ...problem, ...facts }] : [];
 }
 
@@ -85,7 +98,8 @@ function processNotices(picture: Picture): readonly Notice[] {
   const { components, etcd } = picture;
   return brokenProcesses(picture, ({ name, host }) => placeOf(name).node === host).flatMap(({ row, cause }) => {
     // A member of etcd has a notice of its own, and an API server is not ready because of another problem.
-    if (cause === 'not-ready' || (cause !== 'fails' && etcd.length > 1 && etcd.some(({ name }) => name === row.name))) return [];
+    if (cause === 'not-ready' || (cause !== 'fails' && etcd.length > 1 && etcd.some(({ name }) => name === row.name)))
+      return [];
     const place = placeOf(row.name);
     const texts = {
       fails: `**${place.title}** ${sentence(row.problem ?? '')}`,
@@ -93,7 +107,9 @@ function processNotices(picture: Picture): readonly Notice[] {
       down: instanceText(row, components) ?? processText(place),
     };
     const process = cause === 'fails' || isStaticInstance(components, row.name) ? '' : row.name;
-    return [{ ...blankNotice, component: row.name, text: texts[cause], saw: row.up ? '' : 'Its process has exited', process }];
+    return [
+      { ...blankNotice, component: row.name, text: texts[cause], saw: row.up ? '' : 'Its process has exited', process },
+    ];
   });
 }
 

@@ -1,4 +1,5 @@
-// One entry of the card's list of problems: a verdict of the cluster, a rejected request, a fault, or a process that is down.
+// One entry of the card's list of problems: a verdict of the cluster, a rejected request, a fault, or a process that is
+// down.
 import type { Problem as Note } from '../../../lab-cluster/pictures/diagram-types.ts';
 import type { FaultMark, ProblemRow } from '../../../lab-cluster/index.ts';
 import type { AnswerLink } from '../../../lab-cluster/base/text/answer-links.ts';

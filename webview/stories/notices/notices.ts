@@ -1,4 +1,5 @@
-// Puts the card's notices in order, the most important first. What is wrong with an object comes from the cluster's verdicts.
+// Puts the card's notices in order, the most important first. What is wrong with an object comes from the cluster's
+// verdicts.
 import type { FaultMark, ProblemRow } from '../../../lab-cluster/index.ts';
 import { faultyField } from '../../protocol.ts';
 import { noteOf, shownApplication } from '../../store/application.ts';
@@ -20,7 +21,8 @@ export function noticesOf(state: ViewData): readonly Notice[] {
   const effects = shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []) ?? [];
   const told = new Set([...effects, ...machinery.map(({ object }) => object)]);
   const isTold = ({ object, cause }: ProblemRow): boolean =>
-    told.has(object) || (machinery.length > 0 && (cause?.name === 'component-down' || cause?.name === 'node-unavailable'));
+    told.has(object) ||
+    (machinery.length > 0 && (cause?.name === 'component-down' || cause?.name === 'node-unavailable'));
   const ofRows = (rows: readonly ProblemRow[]) => rows.map((row) => verdictNotice(row, picture));
   const toldRows = shownProblems(state).filter(isTold);
   const ofFaults = faults.map((fault) =>
@@ -43,7 +45,8 @@ export function noticesOf(state: ViewData): readonly Notice[] {
   // Each root cause has one notice that counts. That of a node, a fault or a cross can stand for it.
   for (const row of toldRows) {
     const index = notices.findIndex(
-      ({ isCounted, object, link }) => !isCounted && (object === row.object || link?.note?.effects?.includes(row.object)),
+      ({ isCounted, object, link }) =>
+        !isCounted && (object === row.object || link?.note?.effects?.includes(row.object)),
     );
     const other = notices[index];
     if (other === undefined) notices.push(verdictNotice(row, picture));
@@ -82,8 +85,13 @@ function faultNotice(fault: FaultMark, effect: Notice | undefined): Notice {
 }
 
 /** A slow link or a full disk does not explain a process that is down. */
-function isEffectOf({ fault, machines, processes }: FaultMark, { object, component = object }: Notice, { components }: Picture): boolean {
-  if (object.startsWith('nodes/')) return machines.includes(nameOf(object)) || processes.includes(`kubelet/${nameOf(object)}`);
+function isEffectOf(
+  { fault, machines, processes }: FaultMark,
+  { object, component = object }: Notice,
+  { components }: Picture,
+): boolean {
+  if (object.startsWith('nodes/'))
+    return machines.includes(nameOf(object)) || processes.includes(`kubelet/${nameOf(object)}`);
   const host = components.find(({ name }) => name === component)?.host ?? '';
   return processes.includes(component) || (fault === 'switch-off' && machines.includes(host));
 }
@@ -134,6 +142,12 @@ function symptoms({ loops, pods }: Picture): readonly Notice[] {
     .filter(({ health }) => health === 'broken')
     .map((row) => {
       const object = 'uid' in row ? podObject(row) : loopObject(row);
-      return { ...blankNotice, object, manifest: object, isCounted: true, text: `**${row.name}** has the status ${row.healthReason}.` };
+      return {
+        ...blankNotice,
+        object,
+        manifest: object,
+        isCounted: true,
+        text: `**${row.name}** has the status ${row.healthReason}.`,
+      };
     });
 }

@@ -29,11 +29,29 @@ export function refusals(state: ViewData): readonly Notice[] {
   const { by, title, why } = refusal;
   const object = title.slice(title.indexOf(' ') + 1);
   const missing = /pods "([^"]+)" not found/.exec(why)?.[1];
-  const meant = missing === undefined ? undefined : [...state.picture.pods.values()].find((pod) => isShortFor(missing, pod.name));
-  const reason = meant === undefined ? sentence(rejection(why)) : `the picture shortens names. Its full name is \`${meant.name}\`.`;
-  const text = by === '' ? `Nothing answered the request for **${object}**: ${reason}` : `**${by}** refused **${object}**: ${reason}`;
+  const meant =
+    missing === undefined ? undefined : [...state.picture.pods.values()].find((pod) => isShortFor(missing, pod.name));
+  const reason =
+    meant === undefined ? sentence(rejection(why)) : `the picture shortens names. Its full name is \`${meant.name}\`.`;
+  const text =
+    by === ''
+      ? `Nothing answered the request for **${object}**: ${reason}`
+      : `**${by}** refused **${object}**: ${reason}`;
   const decided = by === '' ? '' : 'Reject it';
-  const wrote = why.includes('etcdserver: request timed out') ? 'Nothing so far. etcd may still commit it later' : 'Nothing was stored';
+  const wrote = why.includes('etcdserver: request timed out')
+    ? 'Nothing so far. etcd may still commit it later'
+    : 'Nothing was stored';
   const explained = why.includes('etcdserver: ') ? 'etcd' : '';
-  return [{ object: explained, text, saw: `A request to ${title}`, decided, wrote, manifest: '', process: '', isRefusal: true }];
+  return [
+    {
+      object: explained,
+      text,
+      saw: `A request to ${title}`,
+      decided,
+      wrote,
+      manifest: '',
+      process: '',
+      isRefusal: true,
+    },
+  ];
 }

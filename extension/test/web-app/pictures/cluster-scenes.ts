@@ -75,7 +75,11 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     window: [WIDTH, 700],
     async act(tab) {
       // Below the lower Service, the note crosses no line.
-      await applyText(tab, 'shop.yaml', SHOP.replace('cahce', 'cache').replace('selector: { app: orders', 'selector: { app: order'));
+      await applyText(
+        tab,
+        'shop.yaml',
+        SHOP.replace('cahce', 'cache').replace('selector: { app: orders', 'selector: { app: order'),
+      );
       await run(tab, 'kubectl wait --for=condition=Available deployment --all');
       const view = await liveView(tab, 'Application');
       await card(view, 'orders').waitFor();

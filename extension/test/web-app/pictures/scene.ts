@@ -6,11 +6,16 @@ import type { PageTab } from '../driver.ts';
 export interface Scene {
   /** The address in the web app at which the scene starts, in a new profile. */
   readonly address: string;
-  /** The width and the height of the window. Text stays legible in the manual if the picture is at most about 1,100 pixels wide. */
+  /**
+   * The width and the height of the window. Text stays legible in the manual if the picture is at most about 1,100
+   * pixels wide.
+   */
   readonly window: readonly [number, number];
   /** Pixels around the returned elements. */
   readonly margin?: number;
-  /** Uses the app as a user does. The picture is the rectangle around the returned elements, or else the whole window. */
+  /**
+   * Uses the app as a user does. The picture is the rectangle around the returned elements, or else the whole window.
+   */
   act(tab: PageTab): Promise<readonly Locator[] | void>;
 }
 

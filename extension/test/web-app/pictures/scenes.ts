@@ -1,4 +1,5 @@
-// The table of the scenes from which `npm run tool -- pictures` makes media/manual/NAME.png, and the function that takes one picture.
+// The table of the scenes from which `npm run tool -- pictures` makes media/manual/NAME.png, and the function that
+// takes one picture.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Locator } from 'playwright-core';
 import { newProfile, PageTab, serveSite } from '../driver.ts';
@@ -16,7 +17,11 @@ const SETTLE_MS = 2000;
 export async function takePicture(browser: Browser, scene: Scene, file: string): Promise<void> {
   const [width, height] = scene.window;
   const site = await serveSite();
-  const profile = await newProfile(browser, { viewport: { width, height }, colorScheme: 'dark', serviceWorkers: 'block' });
+  const profile = await newProfile(browser, {
+    viewport: { width, height },
+    colorScheme: 'dark',
+    serviceWorkers: 'block',
+  });
   try {
     const tab = await PageTab.open(profile, site.url + scene.address);
     const parts = await scene.act(tab).catch(async (error: unknown) => {
@@ -33,7 +38,10 @@ export async function takePicture(browser: Browser, scene: Scene, file: string):
   }
 }
 
-async function rectangleAround(parts: readonly Locator[], margin: number): Promise<Record<'x' | 'y' | 'width' | 'height', number>> {
+async function rectangleAround(
+  parts: readonly Locator[],
+  margin: number,
+): Promise<Record<'x' | 'y' | 'width' | 'height', number>> {
   const boxes = (await Promise.all(parts.map((part) => part.boundingBox()))).filter((box) => box !== null);
   const x = Math.ceil(Math.min(...boxes.map((box) => box.x))) - margin;
   const y = Math.ceil(Math.min(...boxes.map((box) => box.y))) - margin;

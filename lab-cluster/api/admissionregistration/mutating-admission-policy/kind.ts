@@ -67,7 +67,8 @@ function validatePolicy({ spec }: MutatingAdmissionPolicy, release: Release): re
   validateConditionsAndVariables(errors, spec, release);
   if (mutations.length === 0) errors.push(required('spec.mutations', 'mutations must contain at least one item'));
   const scope = { ...policyScope(spec, { release }), isMutation: true };
-  for (const [index, mutation] of mutations.entries()) validateMutation(errors, `spec.mutations[${index}]`, mutation, scope);
+  for (const [index, mutation] of mutations.entries())
+    validateMutation(errors, `spec.mutations[${index}]`, mutation, scope);
   if (reinvocationPolicy === '') errors.push(required('spec.reinvocationPolicy'));
   else if (!REINVOCATION_POLICIES.includes(reinvocationPolicy))
     errors.push(notSupported('spec.reinvocationPolicy', reinvocationPolicy, REINVOCATION_POLICIES));
@@ -77,13 +78,15 @@ function validatePolicy({ spec }: MutatingAdmissionPolicy, release: Release): re
 function validateMutation(errors: Errors, at: string, mutation: Mutation, scope: CelScope): void {
   const { patchType = '' } = mutation;
   if (patchType === '') return void errors.push(required(`${at}.patchType`));
-  if (!PATCH_TYPES.includes(patchType)) return void errors.push(notSupported(`${at}.patchType`, patchType, PATCH_TYPES));
+  if (!PATCH_TYPES.includes(patchType))
+    return void errors.push(notSupported(`${at}.patchType`, patchType, PATCH_TYPES));
   const [field, other, type] =
     patchType === 'JSONPatch'
       ? (['jsonPatch', 'applyConfiguration', listType(JSON_PATCH)] as const)
       : (['applyConfiguration', 'jsonPatch', structType('Object')] as const);
   const expression = mutation[field]?.expression?.trim() ?? '';
-  if (mutation[field] === undefined) errors.push(required(`${at}.${field}`, `must be specified when patchType is ${patchType}`));
+  if (mutation[field] === undefined)
+    errors.push(required(`${at}.${field}`, `must be specified when patchType is ${patchType}`));
   else if (expression === '') errors.push(required(`${at}.${field}.expression`));
   else validateExpression(errors, `${at}.${field}.expression`, expression, [type], scope);
   if (mutation[other] !== undefined)

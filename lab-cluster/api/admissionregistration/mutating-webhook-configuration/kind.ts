@@ -6,11 +6,12 @@ export interface MutatingWebhookConfiguration extends Configuration {
   readonly kind: 'MutatingWebhookConfiguration';
 }
 
-export const mutatingWebhookConfigurations: Kind<MutatingWebhookConfiguration> = defineKind<MutatingWebhookConfiguration>({
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  kind: 'MutatingWebhookConfiguration',
-  plural: 'mutatingwebhookconfigurations',
-  singular: 'mutatingwebhookconfiguration',
-  ...webhookConfiguration,
-});
+export const mutatingWebhookConfigurations: Kind<MutatingWebhookConfiguration> =
+  defineKind<MutatingWebhookConfiguration>({
+    group: 'admissionregistration.k8s.io',
+    version: 'v1',
+    kind: 'MutatingWebhookConfiguration',
+    plural: 'mutatingwebhookconfigurations',
+    singular: 'mutatingwebhookconfiguration',
+    ...webhookConfiguration,
+  });

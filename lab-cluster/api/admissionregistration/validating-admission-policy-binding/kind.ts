@@ -1,4 +1,5 @@
-// ValidatingAdmissionPolicyBinding: applies a policy to some requests, with parameters, and sets what happens when a request breaks it.
+// ValidatingAdmissionPolicyBinding: applies a policy to some requests, with parameters, and sets what happens when a
+// request breaks it.
 // Models pkg/apis/admissionregistration/validation ValidateValidatingAdmissionPolicyBinding.
 import { defineKind, type Kind } from '../../kind.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
@@ -12,15 +13,16 @@ export interface ValidatingAdmissionPolicyBinding extends PolicyBinding {
   readonly spec: PolicyBinding['spec'] & { readonly validationActions?: readonly string[] };
 }
 
-export const validatingAdmissionPolicyBindings: Kind<ValidatingAdmissionPolicyBinding> = defineKind<ValidatingAdmissionPolicyBinding>({
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  kind: 'ValidatingAdmissionPolicyBinding',
-  plural: 'validatingadmissionpolicybindings',
-  singular: 'validatingadmissionpolicybinding',
-  ...policyBinding,
-  ...withReservedNames(validateBinding),
-});
+export const validatingAdmissionPolicyBindings: Kind<ValidatingAdmissionPolicyBinding> =
+  defineKind<ValidatingAdmissionPolicyBinding>({
+    group: 'admissionregistration.k8s.io',
+    version: 'v1',
+    kind: 'ValidatingAdmissionPolicyBinding',
+    plural: 'validatingadmissionpolicybindings',
+    singular: 'validatingadmissionpolicybinding',
+    ...policyBinding,
+    ...withReservedNames(validateBinding),
+  });
 
 const ACTIONS = ['Audit', 'Deny', 'Warn'];
 

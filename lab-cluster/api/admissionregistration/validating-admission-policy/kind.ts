@@ -2,7 +2,13 @@
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
-import { beginGeneration, countGeneration, keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
+import {
+  beginGeneration,
+  countGeneration,
+  keepMetadata,
+  keepSpec,
+  keepStatus,
+} from '../../shared/object/generation-and-status.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { completePolicy, paramKindColumn } from '../policies.ts';
 import { withReservedNames } from '../static-names.ts';

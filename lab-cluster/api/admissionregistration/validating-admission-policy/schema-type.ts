@@ -1,5 +1,18 @@
-// Converts a kind's schema to a CEL type, so that expressions can be type-checked. Models apiserver/pkg/cel/common/schemas.go.
-import { BOOL, BYTES, type CelType, DOUBLE, DYN, INT, listType, mapType, STRING, structType, TIMESTAMP } from '../../cel/types.ts';
+// Converts a kind's schema to a CEL type, so that expressions can be type-checked. Models
+// apiserver/pkg/cel/common/schemas.go.
+import {
+  BOOL,
+  BYTES,
+  type CelType,
+  DOUBLE,
+  DYN,
+  INT,
+  listType,
+  mapType,
+  STRING,
+  structType,
+  TIMESTAMP,
+} from '../../cel/types.ts';
 import type { Kind } from '../../kind.ts';
 import { type StructSchema, structOfKind, type ValueSchema } from '../../shared/schema/schema-types.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
@@ -7,7 +20,9 @@ import { celTypeOf } from '../../custom/rules/schema-types.ts';
 import type { Release } from '../../shared/releases/release.ts';
 
 const RESERVED = new Set(
-  'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(' '),
+  'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(
+    ' ',
+  ),
 );
 const SCALARS: Readonly<Record<string, CelType>> = {
   string: STRING,
@@ -59,6 +74,11 @@ function typeOf(value: ValueSchema, path: string): CelType | undefined {
 /** The field's name in CEL. `namespace` is a reserved word there, so it becomes `__namespace__`. */
 function escapedName(name: string): string {
   if (RESERVED.has(name)) return `__${name}__`;
-  const signs: Readonly<Record<string, string>> = { __: '__underscores__', '.': '__dot__', '-': '__dash__', '/': '__slash__' };
+  const signs: Readonly<Record<string, string>> = {
+    __: '__underscores__',
+    '.': '__dot__',
+    '-': '__dash__',
+    '/': '__slash__',
+  };
   return name.replace(/__|[-./]/g, (sign) => signs[sign] ?? sign);
 }

@@ -1,4 +1,5 @@
-// Type-checks a policy's expressions against the kinds that it matches. Errors become warnings and never reject the policy.
+// Type-checks a policy's expressions against the kinds that it matches. Errors become warnings and never reject the
+// policy.
 // Models apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
 import { compileExpression } from '../../cel/environment.ts';
 import { policyScope } from '../../cel/policy-scope.ts';
@@ -43,10 +44,18 @@ export function expressionWarnings(spec: PolicySpec, kinds: KnownKinds): readonl
   return warnings;
 }
 
-function problemWith(expression: string, spec: PolicySpec, object: CelType, paramsType: CelType | undefined): string | undefined {
+function problemWith(
+  expression: string,
+  spec: PolicySpec,
+  object: CelType,
+  paramsType: CelType | undefined,
+): string | undefined {
   const known = { object, requestResource: false, ...(paramsType === undefined ? {} : { paramsType }) };
   // If the kind of the parameters is unknown, the scope has no `params`.
-  const scope = policyScope({ ...spec, ...(paramsType === undefined ? { paramKind: undefined } : {}) } as PolicySpec, known);
+  const scope = policyScope(
+    { ...spec, ...(paramsType === undefined ? { paramKind: undefined } : {}) } as PolicySpec,
+    known,
+  );
   const compiled = compileExpression(expression, scope);
   return 'problem' in compiled ? compiled.problem : undefined;
 }
@@ -65,7 +74,8 @@ function typesToCheck({ matchConstraints }: PolicySpec, kinds: KnownKinds): read
     if (named.length === MAX_TYPES) break;
   }
   const ordered = [...found].sort(
-    (left, right) => order(left.group, right.group) || order(left.version, right.version) || order(left.kind, right.kind),
+    (left, right) =>
+      order(left.group, right.group) || order(left.version, right.version) || order(left.kind, right.kind),
   );
   return ordered.flatMap((kind) => {
     const type = typeOfKind(kind, kinds.release);

@@ -20,7 +20,9 @@ export interface ValidatingAdmissionPolicy extends KubeObject {
   readonly spec: PolicySpec;
   readonly status?: {
     readonly observedGeneration?: number;
-    readonly typeChecking?: { readonly expressionWarnings?: readonly { readonly fieldRef: string; readonly warning: string }[] };
+    readonly typeChecking?: {
+      readonly expressionWarnings?: readonly { readonly fieldRef: string; readonly warning: string }[];
+    };
     readonly conditions?: readonly Condition[];
   };
 }

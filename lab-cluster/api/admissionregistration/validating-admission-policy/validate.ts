@@ -25,7 +25,8 @@ export function validatePolicy({ metadata, spec }: ValidatingAdmissionPolicy, re
     return errors;
   }
   const scope = policyScope(spec, { release });
-  for (const [index, validation] of validations.entries()) validateValidation(errors, `spec.validations[${index}]`, validation, scope);
+  for (const [index, validation] of validations.entries())
+    validateValidation(errors, `spec.validations[${index}]`, validation, scope);
   validateAnnotations(errors, 'spec.auditAnnotations', metadata.name ?? '', auditAnnotations, scope);
   return errors;
 }
@@ -52,10 +53,16 @@ function validateValidation(
   if (messageExpression !== '') {
     if (messageExpression.trim() === '') {
       errors.push(invalid(`${at}.messageExpression`, messageExpression, 'must be non-empty if specified'));
-    } else validateExpression(errors, `${at}.messageExpression`, messageExpression, [STRING], { ...scope, authorizer: false });
+    } else
+      validateExpression(errors, `${at}.messageExpression`, messageExpression, [STRING], {
+        ...scope,
+        authorizer: false,
+      });
   }
-  if (message !== '' && message.trim() === '') errors.push(invalid(`${at}.message`, message, 'must be non-empty if specified'));
-  else if (message.trim().includes('\n')) errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
+  if (message !== '' && message.trim() === '')
+    errors.push(invalid(`${at}.message`, message, 'must be non-empty if specified'));
+  else if (message.trim().includes('\n'))
+    errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
   // The field's description demands a message for an expression with line breaks, but the server never checks that.
   if (reason !== undefined && !REASONS.includes(reason)) errors.push(notSupported(`${at}.reason`, reason, REASONS));
 }
@@ -74,7 +81,8 @@ function validateAnnotations(
   for (const [index, { key = '', valueExpression = '' }] of annotations.entries()) {
     const here = `${at}[${index}]`;
     follow(errors, `${here}.key`, policy === '' ? key : `${policy}/${key}`, qualifiedName);
-    if (valueExpression.trim() === '') errors.push(required(`${here}.valueExpression`, 'valueExpression is not specified'));
+    if (valueExpression.trim() === '')
+      errors.push(required(`${here}.valueExpression`, 'valueExpression is not specified'));
     else validateExpression(errors, `${here}.valueExpression`, valueExpression, [STRING, NULL], scope);
     if (seen.has(key)) errors.push(duplicate(`${here}.key`, key));
     seen.add(key);

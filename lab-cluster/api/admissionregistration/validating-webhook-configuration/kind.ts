@@ -6,11 +6,12 @@ export interface ValidatingWebhookConfiguration extends Configuration {
   readonly kind: 'ValidatingWebhookConfiguration';
 }
 
-export const validatingWebhookConfigurations: Kind<ValidatingWebhookConfiguration> = defineKind<ValidatingWebhookConfiguration>({
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  kind: 'ValidatingWebhookConfiguration',
-  plural: 'validatingwebhookconfigurations',
-  singular: 'validatingwebhookconfiguration',
-  ...webhookConfiguration,
-});
+export const validatingWebhookConfigurations: Kind<ValidatingWebhookConfiguration> =
+  defineKind<ValidatingWebhookConfiguration>({
+    group: 'admissionregistration.k8s.io',
+    version: 'v1',
+    kind: 'ValidatingWebhookConfiguration',
+    plural: 'validatingwebhookconfigurations',
+    singular: 'validatingwebhookconfiguration',
+    ...webhookConfiguration,
+  });

@@ -22,13 +22,17 @@ export function setDefinitionDefaults(definition: WithoutDefaults<CustomResource
   const { webhook } = conversion;
   if (webhook?.clientConfig?.service !== undefined) webhook.clientConfig.service.port ??= HTTPS_PORT;
   // The internal type has no struct for the webhook, so an empty one is lost.
-  if (webhook !== undefined && webhook.clientConfig === undefined && !webhook.conversionReviewVersions?.length) delete conversion.webhook;
+  if (webhook !== undefined && webhook.clientConfig === undefined && !webhook.conversionReviewVersions?.length)
+    delete conversion.webhook;
   const status = writable((definition.status ??= {}));
   if (!status.storedVersions?.length) status.storedVersions = [...withStorageVersion([], spec)];
 }
 
 /** Adds the version in which new objects are stored. Returns `stored` itself if it has that version. */
-export function withStorageVersion(stored: readonly string[], spec: Partial<CustomResourceDefinitionSpec>): readonly string[] {
+export function withStorageVersion(
+  stored: readonly string[],
+  spec: Partial<CustomResourceDefinitionSpec>,
+): readonly string[] {
   const name = spec.versions?.find(({ storage }) => storage)?.name;
   return name === undefined || stored.includes(name) ? stored : [...stored, name];
 }

@@ -23,9 +23,18 @@ export function internalVersion(version: Partial<CustomResourceDefinitionVersion
       })),
     })),
     AdditionalPrinterColumns:
-      additionalPrinterColumns?.map(({ name = '', type, format = '', description = '', priority = 0, jsonPath = '' }) => {
-        return { Name: name, Type: type ?? '', Format: format, Description: description, Priority: priority, JSONPath: jsonPath };
-      }) ?? null,
+      additionalPrinterColumns?.map(
+        ({ name = '', type, format = '', description = '', priority = 0, jsonPath = '' }) => {
+          return {
+            Name: name,
+            Type: type ?? '',
+            Format: format,
+            Description: description,
+            Priority: priority,
+            JSONPath: jsonPath,
+          };
+        },
+      ) ?? null,
     SelectableFields: selectableFields?.map(({ jsonPath = '' }) => ({ JSONPath: jsonPath })) ?? null,
   };
 }
@@ -48,7 +57,9 @@ export function schemaFields(): readonly (readonly [go: string, json: keyof JSON
 export function internalSchema(root: JSONSchemaProps | undefined): object | null {
   const fields = schemaFields();
   const convert: Convert = (schema) =>
-    schema === undefined ? null : Object.fromEntries(fields.map(([go, json]) => [go, internalField(go, schema, schema[json], convert)]));
+    schema === undefined
+      ? null
+      : Object.fromEntries(fields.map(([go, json]) => [go, internalField(go, schema, schema[json], convert)]));
   return convert(root);
 }
 
@@ -76,10 +87,13 @@ function internalField(go: string, schema: JSONSchemaProps, value: unknown, conv
   if (/^(Properties|PatternProperties|Definitions)$/.test(go)) return mapped(convert);
   if (go.startsWith('Additional')) return { Allows: value !== false, Schema: convert(inner) };
   if (go === 'Dependencies')
-    return mapped((part) => (isPlainObject(part) ? { Schema: convert(part), Property: null } : { Schema: null, Property: part ?? null }));
+    return mapped((part) =>
+      isPlainObject(part) ? { Schema: convert(part), Property: null } : { Schema: null, Property: part ?? null },
+    );
   if (go === 'Not') return convert(inner);
   if (go === 'Items') return internalItems(value, convert);
-  if (go === 'ExternalDocs') return { Description: schema.externalDocs?.description ?? '', URL: schema.externalDocs?.url ?? '' };
+  if (go === 'ExternalDocs')
+    return { Description: schema.externalDocs?.description ?? '', URL: schema.externalDocs?.url ?? '' };
   if (go !== 'XValidations') return sortedValue(value);
   return schema['x-kubernetes-validations']?.map(
     ({ rule = '', message = '', messageExpression = '', reason, fieldPath = '', optionalOldSelf }) => ({

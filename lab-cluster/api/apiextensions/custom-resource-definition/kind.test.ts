@@ -18,13 +18,17 @@ test('keeps scope, kind and the stored versions of an established definition', (
   const versions = (...list: object[]) => valueAt(definitionManifest('Boat', { versions: list }), ['spec']);
   expect(fieldsOf(patch({ scope: 'Cluster', names: { kind: 'Ship' } }))).toEqual(['spec.scope', 'spec.names.kind']);
   expect(fieldsOf(patch(versions({ name: 'v2' })))).toEqual(['status.storedVersions[0]']);
-  expect(patch(versions({ storage: false }, { name: 'v2' })).body).toMatchObject({ status: { storedVersions: ['v1', 'v2'] } });
+  expect(patch(versions({ storage: false }, { name: 'v2' })).body).toMatchObject({
+    status: { storedVersions: ['v1', 'v2'] },
+  });
 });
 
 test('names a schema without its version if all versions share it', () => {
   const lab = createApiLab();
   const versions = [{}, { name: 'v2', storage: false, schema: { openAPIV3Schema: {} } }];
-  expect(fieldsOf(lab.post(DEFINITIONS, withField({})))).toEqual(['spec.validation.openAPIV3Schema.properties[a].type']);
+  expect(fieldsOf(lab.post(DEFINITIONS, withField({})))).toEqual([
+    'spec.validation.openAPIV3Schema.properties[a].type',
+  ]);
   expect(fieldsOf(lab.post(DEFINITIONS, definitionManifest('Boat', { versions })))).toEqual([
     'spec.versions[1].schema.openAPIV3Schema.type',
   ]);
@@ -40,7 +44,11 @@ test('warns about an unknown format, and drops an unknown field below `items` si
 test('keeps every form of a schema in protobuf, and rejects endless nesting', () => {
   const roundTrip = (value: object) => decodeProtobuf(encodeProtobuf(value) ?? new Uint8Array());
   const definition = withField({
-    ...{ items: { items: [{ minimum: 0 }] }, additionalProperties: { additionalProperties: false }, additionalItems: true },
+    ...{
+      items: { items: [{ minimum: 0 }] },
+      additionalProperties: { additionalProperties: false },
+      additionalItems: true,
+    },
     ...{ default: { a: [1] }, enum: [null, ''], dependencies: { a: ['b'], b: { type: 'string' } } },
   });
   expect(roundTrip(definition)).toMatchObject({ ok: true, value: definition });

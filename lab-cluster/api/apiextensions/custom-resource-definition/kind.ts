@@ -1,4 +1,5 @@
-// CustomResourceDefinition: adds a kind to the API. Models apiextensions-apiserver/pkg/registry/customresourcedefinition.
+// CustomResourceDefinition: adds a kind to the API. Models
+// apiextensions-apiserver/pkg/registry/customresourcedefinition.
 import { markedForDeletion } from '../../custom/conditions.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
@@ -31,7 +32,8 @@ export const customResourceDefinitions: Kind<CustomResourceDefinition> = defineK
   },
   prepareForUpdate: (next, previous) => {
     const storedVersions = withStorageVersion(previous.status.storedVersions, next.spec);
-    next.status = storedVersions === previous.status.storedVersions ? previous.status : { ...previous.status, storedVersions };
+    next.status =
+      storedVersions === previous.status.storedVersions ? previous.status : { ...previous.status, storedVersions };
     countGeneration(next, previous, !deepEqual(next.spec, previous.spec));
   },
   // Unlike those of other kinds, an update of this status can change labels, annotations and finalizers.

@@ -1,4 +1,5 @@
-// Checks that a schema is structural: every field has a type, and `anyOf` and its kin only add limits to fields that exist without them.
+// Checks that a schema is structural: every field has a type, and `anyOf` and its kin only add limits to fields that
+// exist without them.
 // Models apiextensions-apiserver/pkg/apiserver/schema: convert.go, validation.go and complete.go.
 import { goRegex } from '../../cel/regex.ts';
 import { type FieldError, fieldErrorBody, forbidden, invalid, required } from '../../shared/errors/field-errors.ts';
@@ -18,7 +19,15 @@ export function conversionProblem(root: JSONSchemaProps): string | undefined {
   });
 }
 
-const UNSUPPORTED = ['id', '$schema', '$ref', 'patternProperties', 'dependencies', 'additionalItems', 'definitions'] as const;
+const UNSUPPORTED = [
+  'id',
+  '$schema',
+  '$ref',
+  'patternProperties',
+  'dependencies',
+  'additionalItems',
+  'definitions',
+] as const;
 
 /** For a schema without a conversion problem. The errors are sorted by their text. */
 export function structuralErrors(root: JSONSchemaProps, at: string): readonly FieldError[] {
@@ -42,27 +51,37 @@ function checkNode(errors: Errors, schema: JSONSchemaProps, at: string, level: L
   else if (type === 'array') errors.push(required(`${at}.items`, 'must be specified'));
   for (const [name, one] of Object.entries(properties ?? {}))
     checkNode(errors, one, `${at}.properties[${name}]`, 'for specified object fields');
-  if (typeof additional === 'object') checkNode(errors, additional, `${at}.additionalProperties`, 'for specified object fields');
-  if (additional !== undefined && isRoot) errors.push(forbidden(`${at}.additionalProperties`, 'must not be used at the root'));
+  if (typeof additional === 'object')
+    checkNode(errors, additional, `${at}.additionalProperties`, 'for specified object fields');
+  if (additional !== undefined && isRoot)
+    errors.push(forbidden(`${at}.additionalProperties`, 'must not be used at the root'));
   if (additional !== undefined && isEmbedded)
     errors.push(forbidden(`${at}.additionalProperties`, 'must not be used if x-kubernetes-embedded-resource is set'));
-  for (const name of isIntOrString ? (['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const) : [])
-    if (schema[name] === true) errors.push(invalid(`${at}.${name}`, true, 'must be false if x-kubernetes-int-or-string is true'));
+  for (const name of isIntOrString
+    ? (['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const)
+    : [])
+    if (schema[name] === true)
+      errors.push(invalid(`${at}.${name}`, true, 'must be false if x-kubernetes-int-or-string is true'));
   checkPattern(errors, schema, at);
   // These are the only two forms in which an alternative may name a type.
   const [first, ...others] = schema.allOf ?? [];
   const allOf = first === undefined ? {} : { allOf: [withoutIntOrString(first), ...others] };
-  for (const [one, path] of alternativesOf({ ...withoutIntOrString(schema), ...allOf }, at)) checkNested(errors, one, path);
-  if (isEmbedded && type !== 'object') errors.push(wrongType(at, type, 'must be object if x-kubernetes-embedded-resource is true'));
-  else if (type === '' && !isIntOrString && !keepsUnknown) errors.push(required(`${at}.type`, `must not be empty ${level}`));
-  if (isRoot && type !== '' && type !== 'object') errors.push(invalid(`${at}.type`, type, 'must be object at the root'));
+  for (const [one, path] of alternativesOf({ ...withoutIntOrString(schema), ...allOf }, at))
+    checkNested(errors, one, path);
+  if (isEmbedded && type !== 'object')
+    errors.push(wrongType(at, type, 'must be object if x-kubernetes-embedded-resource is true'));
+  else if (type === '' && !isIntOrString && !keepsUnknown)
+    errors.push(required(`${at}.type`, `must not be empty ${level}`));
+  if (isRoot && type !== '' && type !== 'object')
+    errors.push(invalid(`${at}.type`, type, 'must be object at the root'));
   if (isRoot || isEmbedded) checkResourceFields(errors, schema, at);
   if (isRoot && !isPlainMetadata(properties?.['metadata'] ?? {})) {
     const rule = 'must not specify anything other than name and generateName, but metadata is implicitly specified';
     errors.push(forbidden(`${at}.properties[metadata]`, rule));
   }
   if (isEmbedded && !keepsUnknown && properties === undefined) {
-    const rule = 'must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields';
+    const rule =
+      'must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields';
     errors.push(required(`${at}.properties`, rule));
   }
 }
@@ -79,7 +98,8 @@ function withoutIntOrString(schema: JSONSchemaProps): JSONSchemaProps {
 
 function checkPattern(errors: Errors, { pattern }: JSONSchemaProps, at: string): void {
   const regex = pattern === undefined ? undefined : goRegex(pattern);
-  if (typeof regex === 'string') errors.push(invalid(`${at}.pattern`, pattern, `must be a valid regular expression, but isn't: ${regex}`));
+  if (typeof regex === 'string')
+    errors.push(invalid(`${at}.pattern`, pattern, `must be a valid regular expression, but isn't: ${regex}`));
 }
 
 function checkResourceFields(errors: Errors, { properties = {} }: JSONSchemaProps, at: string): void {
@@ -126,7 +146,13 @@ function checkNested(errors: Errors, schema: JSONSchemaProps, at: string): void 
 }
 
 /** Upstream checks this only for the alternatives of the root. */
-function checkComplete(errors: Errors, nested: JSONSchemaProps, nestedAt: string, schema: JSONSchemaProps | undefined, at: string): void {
+function checkComplete(
+  errors: Errors,
+  nested: JSONSchemaProps,
+  nestedAt: string,
+  schema: JSONSchemaProps | undefined,
+  at: string,
+): void {
   if (schema === undefined) {
     errors.push(required(at, `because it is defined in ${nestedAt}`));
     return;
@@ -134,5 +160,11 @@ function checkComplete(errors: Errors, nested: JSONSchemaProps, nestedAt: string
   for (const [one, path] of alternativesOf(nested, nestedAt)) checkComplete(errors, one, path, schema, at);
   if (nested.items !== undefined) checkComplete(errors, nested.items, `${nestedAt}.items`, schema.items, `${at}.items`);
   for (const [name, one] of Object.entries(nested.properties ?? {}))
-    checkComplete(errors, one, `${nestedAt}.properties[${name}]`, propertySchema(schema, name), `${at}.properties[${name}]`);
+    checkComplete(
+      errors,
+      one,
+      `${nestedAt}.properties[${name}]`,
+      propertySchema(schema, name),
+      `${at}.properties[${name}]`,
+    );
 }

@@ -18,12 +18,17 @@ export function alternativesOf(schema: JSONSchemaProps, at: string): readonly Su
   const { anyOf, allOf, oneOf, not } = schema;
   if ((anyOf ?? allOf ?? oneOf ?? not) === undefined) return [];
   const lists = Object.entries({ allOf, oneOf, anyOf });
-  const listed = lists.flatMap(([name, list = []]) => list.map((one, index): Subschema => [one, `${at}.${name}[${index}]`]));
+  const listed = lists.flatMap(([name, list = []]) =>
+    list.map((one, index): Subschema => [one, `${at}.${name}[${index}]`]),
+  );
   return not === undefined ? listed : [[not, `${at}.not`], ...listed];
 }
 
 /** Calls `visit` for the schema and all schemas below it, until it returns a value. */
-export function findInSchema<T>(schema: JSONSchemaProps, visit: (schema: JSONSchemaProps) => T | undefined): T | undefined {
+export function findInSchema<T>(
+  schema: JSONSchemaProps,
+  visit: (schema: JSONSchemaProps) => T | undefined,
+): T | undefined {
   const { items, properties, additionalProperties } = schema;
   let found = visit(schema);
   const enter = (part: unknown): void => {

@@ -20,7 +20,10 @@ export interface CustomResourceDefinitionSpec {
   readonly isBundled?: boolean;
 }
 
-/** In a stored spec, `singular` and `listKind` are set. In the status, `plural` and `kind` are empty until they are accepted. */
+/**
+ * In a stored spec, `singular` and `listKind` are set. In the status, `plural` and `kind` are empty until they are
+ * accepted.
+ */
 export interface CustomResourceDefinitionNames {
   readonly plural: string;
   readonly singular?: string;
@@ -44,7 +47,11 @@ export interface CustomResourceDefinitionVersion {
 
 export interface CustomResourceSubresources {
   readonly status?: Readonly<Record<string, never>>;
-  readonly scale?: { readonly specReplicasPath: string; readonly statusReplicasPath: string; readonly labelSelectorPath?: string };
+  readonly scale?: {
+    readonly specReplicasPath: string;
+    readonly statusReplicasPath: string;
+    readonly labelSelectorPath?: string;
+  };
 }
 
 export interface CustomResourceColumnDefinition {
@@ -61,7 +68,12 @@ export interface CustomResourceConversion {
   readonly webhook?: {
     readonly clientConfig?: {
       readonly url?: string;
-      readonly service?: { readonly namespace: string; readonly name: string; readonly path?: string; readonly port?: number };
+      readonly service?: {
+        readonly namespace: string;
+        readonly name: string;
+        readonly path?: string;
+        readonly port?: number;
+      };
       readonly caBundle?: string;
     };
     readonly conversionReviewVersions?: readonly string[] | null;
@@ -76,8 +88,9 @@ export interface CustomResourceDefinitionStatus {
 }
 
 /**
- * A schema. Validation allows only structural schemas, so code for stored definitions can rely on these types. Absent and zero values
- * mean the same for `string` and `boolean` fields, except `x-kubernetes-preserve-unknown-fields`, which is never false.
+ * A schema. Validation allows only structural schemas, so code for stored definitions can rely on these types. Absent
+ * and zero values mean the same for `string` and `boolean` fields, except `x-kubernetes-preserve-unknown-fields`, which
+ * is never false.
  */
 export interface JSONSchemaProps {
   readonly description?: string;

@@ -1,4 +1,5 @@
-// Validates how a CustomResourceDefinition converts between versions. The paths in the errors are those of upstream's internal type.
+// Validates how a CustomResourceDefinition converts between versions. The paths in the errors are those of upstream's
+// internal type.
 import { pemBlocks } from '../../../base/x509/pem.ts';
 import { forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label } from '../../shared/names/names.ts';
@@ -35,9 +36,11 @@ export function validateConversion(
   if (client === undefined) errors.push(required(CLIENT, 'required when strategy is set to Webhook'));
   else validateWebhookClient(errors, CLIENT, client);
   // A new definition may hold a placeholder, because tools inject the certificate later.
-  const isStrict = established !== undefined && bundleProblem(established.conversion?.webhook?.clientConfig?.caBundle) === undefined;
+  const isStrict =
+    established !== undefined && bundleProblem(established.conversion?.webhook?.clientConfig?.caBundle) === undefined;
   const problem = isStrict ? bundleProblem(client?.caBundle) : undefined;
-  if (problem !== undefined) errors.push(invalid(`${CLIENT}.caBundle`, client?.caBundle, `unable to load root certificates: ${problem}`));
+  if (problem !== undefined)
+    errors.push(invalid(`${CLIENT}.caBundle`, client?.caBundle, `unable to load root certificates: ${problem}`));
   validateReviewVersions(errors, versions);
 }
 

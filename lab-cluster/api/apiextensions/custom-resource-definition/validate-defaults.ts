@@ -1,5 +1,6 @@
-// Checks that the defaults in a structural schema are valid values. Models apiextensions-apiserver/pkg/apiserver/schema/defaulting.
-// As upstream, it does not look at the defaults in `additionalProperties`.
+// Checks that the defaults in a structural schema are valid values. Models
+// apiextensions-apiserver/pkg/apiserver/schema/defaulting. As upstream, it does not look at the defaults in
+// `additionalProperties`.
 import { defaultRuleErrors } from '../../custom/rules/run-rules.ts';
 import { malformedField, type Resource, resourcesIn, validateResource } from '../../custom/schema/embedded.ts';
 import { prune } from '../../custom/schema/prune.ts';
@@ -37,14 +38,22 @@ export function defaultErrors(root: JSONSchemaProps, rootAt: string, release: Re
 
 const asResource: Surround = (fields) => ({ apiVersion: 'validation/v1', kind: 'Validation', ...(fields as object) });
 
-function checkDefault(errors: Errors, node: SchemaNode, at: string, place: Surround | 'resource' | 'part', release: Release): void {
+function checkDefault(
+  errors: Errors,
+  node: SchemaNode,
+  at: string,
+  place: Surround | 'resource' | 'part',
+  release: Release,
+): void {
   const value = node.defaultValue;
   const isResource = place === 'resource';
   let found: readonly FieldError[];
   if (typeof place === 'function') {
     const ofMetadata = resourceErrors([{ fields: place(value), path: [], at: '' }]);
     found =
-      ofMetadata.length === 0 ? [] : [invalid(at, sortedValue(value), `must result in valid metadata: ${printFieldErrors(ofMetadata)}`)];
+      ofMetadata.length === 0
+        ? []
+        : [invalid(at, sortedValue(value), `must result in valid metadata: ${printFieldErrors(ofMetadata)}`)];
   } else {
     if (prune(node, value, { removes: false, isResource }).unknown.length > 0)
       errors.push(invalid(at, sortedValue(value), 'must not have unknown fields'));

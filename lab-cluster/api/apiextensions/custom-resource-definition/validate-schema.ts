@@ -22,7 +22,11 @@ interface Options {
 }
 
 /** `at` ends in `openAPIV3Schema`. */
-export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus, isUnchanged, release }: Options): readonly FieldError[] {
+export function validateSchema(
+  schema: JSONSchemaProps,
+  at: string,
+  { hasStatus, isUnchanged, release }: Options,
+): readonly FieldError[] {
   const errors: Errors = [];
   if (hasStatus) validateRootWithStatus(errors, schema, at);
   if (schema.nullable === true) errors.push(forbidden(`${at}.nullable`, 'nullable cannot be true at the root'));
@@ -34,7 +38,8 @@ export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus,
   validateNode(schemaErrors, schema, at, { isRoot: true, isInMetadata: false, noDefaults: undefined });
   append(errors, early);
   append(errors, schemaErrors);
-  if (problem === undefined && early.length === 0) append(errors, compileErrors(schema, at, { isUnchanged, schemaErrors, release }));
+  if (problem === undefined && early.length === 0)
+    append(errors, compileErrors(schema, at, { isUnchanged, schemaErrors, release }));
   return problem !== undefined && errors.length === 0 ? [invalid(at, '', problem)] : errors;
 }
 
@@ -42,14 +47,17 @@ const ALLOWED_WITH_STATUS =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems ' +
   'UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations';
 
-/** An update of the status is validated by `properties.status` alone, so the root must not say anything else about it. */
+/**
+ * An update of the status is validated by `properties.status` alone, so the root must not say anything else about it.
+ */
 function validateRootWithStatus(errors: Errors, schema: JSONSchemaProps, at: string): void {
   const allowed = ALLOWED_WITH_STATUS.split(' ');
   const isWrong = ([go, json]: readonly [string, keyof JSONSchemaProps]): boolean =>
     schema[json] !== undefined && (go === 'Type' ? schema.type !== 'object' : !allowed.includes(go));
   const [wrong] = schemaFields().find(isWrong) ?? [];
   const where = 'at the root of the schema if the status subresource is enabled';
-  if (wrong === 'Type') errors.push(invalid(`${at}.type`, schema.type, `only "object" is allowed as the type ${where}`));
+  if (wrong === 'Type')
+    errors.push(invalid(`${at}.type`, schema.type, `only "object" is allowed as the type ${where}`));
   else if (wrong !== undefined)
     errors.push(invalid(at, internalSchema(schema), `only [${ALLOWED_WITH_STATUS}] fields are allowed ${where}`));
 }
@@ -69,7 +77,9 @@ function validateNode(errors: Errors, schema: JSONSchemaProps, at: string, place
   if (properties !== undefined && additional !== undefined && additional !== true)
     errors.push(forbidden(`${at}.additionalProperties`, 'additionalProperties and properties are mutual exclusive'));
   if (typeof additional === 'object') {
-    const ofValues = place.isInMetadata ? { ...inner, noDefaults: 'inside additionalProperties applying to object metadata' } : inner;
+    const ofValues = place.isInMetadata
+      ? { ...inner, noDefaults: 'inside additionalProperties applying to object metadata' }
+      : inner;
     validateNode(errors, additional, `${at}.additionalProperties`, ofValues);
   }
   const isResource = place.isRoot || schema['x-kubernetes-embedded-resource'] === true;
@@ -82,7 +92,11 @@ function validateNode(errors: Errors, schema: JSONSchemaProps, at: string, place
   const item = itemSchema(schema);
   if (item !== undefined) validateNode(errors, item, `${at}.items`, inner);
   if ((definitions ?? dependencies) !== undefined || Array.isArray(items)) {
-    for (const [name, parts] of Object.entries({ definitions, items: item === undefined ? items : undefined, dependencies }))
+    for (const [name, parts] of Object.entries({
+      definitions,
+      items: item === undefined ? items : undefined,
+      dependencies,
+    }))
       for (const [key, one] of Object.entries(parts ?? {}))
         if (isPlainObject(one)) validateNode(errors, one, `${at}.${name}[${key}]`, inner);
   }
@@ -95,17 +109,31 @@ function validateNode(errors: Errors, schema: JSONSchemaProps, at: string, place
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 const UNSUPPORTED = ['id', 'additionalItems', 'patternProperties', 'definitions', 'dependencies', '$ref'] as const;
 
-function validateKeywords(errors: Errors, schema: JSONSchemaProps, at: string, { isInMetadata, noDefaults }: Place): void {
+function validateKeywords(
+  errors: Errors,
+  schema: JSONSchemaProps,
+  at: string,
+  { isInMetadata, noDefaults }: Place,
+): void {
   const { type } = schema;
   if (type !== undefined && !TYPES.includes(type)) errors.push(notSupported(`${at}.type`, type, TYPES));
-  if (schema.default !== undefined && noDefaults !== undefined) errors.push(forbidden(`${at}.default`, `must not be set ${noDefaults}`));
-  for (const name of UNSUPPORTED) if (schema[name] !== undefined) errors.push(forbidden(`${at}.${name}`, `${name} is not supported`));
-  if (type === 'null') errors.push(forbidden(`${at}.type`, 'type cannot be set to null, use nullable as an alternative'));
-  if (Array.isArray(schema.items)) errors.push(forbidden(`${at}.items`, 'items must be a schema object and not an array'));
+  if (schema.default !== undefined && noDefaults !== undefined)
+    errors.push(forbidden(`${at}.default`, `must not be set ${noDefaults}`));
+  for (const name of UNSUPPORTED)
+    if (schema[name] !== undefined) errors.push(forbidden(`${at}.${name}`, `${name} is not supported`));
+  if (type === 'null')
+    errors.push(forbidden(`${at}.type`, 'type cannot be set to null, use nullable as an alternative'));
+  if (Array.isArray(schema.items))
+    errors.push(forbidden(`${at}.items`, 'items must be a schema object and not an array'));
   if (isInMetadata && schema['x-kubernetes-embedded-resource'] === true)
     errors.push(forbidden(`${at}.x-kubernetes-embedded-resource`, 'must not be used inside of resource meta'));
   if (schema.uniqueItems === true)
-    errors.push(forbidden(`${at}.uniqueItems`, 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic'));
+    errors.push(
+      forbidden(
+        `${at}.uniqueItems`,
+        'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
+      ),
+    );
 }
 
 /** An update warns only about new formats. */
@@ -117,7 +145,9 @@ export function formatWarnings(
   if (definition.spec === previous?.spec) return [];
   const formats = [...unknownFormats(definition, release)];
   const known = previous === undefined || formats.length === 0 ? undefined : unknownFormats(previous, release);
-  return formats.filter((format) => known?.has(format) !== true).map((format) => `unrecognized format ${goQuote(format)}`);
+  return formats
+    .filter((format) => known?.has(format) !== true)
+    .map((format) => `unrecognized format ${goQuote(format)}`);
 }
 
 function unknownFormats({ spec }: CustomResourceDefinition, release: Release): ReadonlySet<string> {

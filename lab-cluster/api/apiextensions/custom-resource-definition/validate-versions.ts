@@ -1,5 +1,6 @@
 // Validates the versions of a CustomResourceDefinition, with their subresources, columns and selectable fields.
-// Upstream's internal type moves a part that all versions share to the spec. So an error in such a part has a path without a version.
+// Upstream's internal type moves a part that all versions share to the spec. So an error in such a part has a path
+// without a version.
 import { validFieldPath } from '../../custom/rules/field-path.ts';
 import { append } from '../../shared/append.ts';
 import { duplicate, invalid, required, tooMany } from '../../shared/errors/field-errors.ts';
@@ -35,29 +36,38 @@ export function validateVersions(
   const [first] = all;
   const sharedParts = PARTS.filter((part) => all.every((version) => deepEqual(version[part], first?.[part])));
   const shared: Parts = Object.fromEntries(sharedParts.map((part) => [part, first?.[part]]));
-  const versions = all.map((version) => ({ ...version, ...Object.fromEntries(sharedParts.map((part) => [part, undefined])) }));
+  const versions = all.map((version) => ({
+    ...version,
+    ...Object.fromEntries(sharedParts.map((part) => [part, undefined])),
+  }));
   for (const [index, { schema }] of all.entries())
     if (schema?.openAPIV3Schema === undefined) errors.push(required(`spec.versions[${index}].schema.openAPIV3Schema`));
-  const hasDefaults = (schema: JSONSchemaProps): true | undefined => findInSchema(schema, (one) => one.default !== undefined || undefined);
+  const hasDefaults = (schema: JSONSchemaProps): true | undefined =>
+    findInSchema(schema, (one) => one.default !== undefined || undefined);
   if (spec.preserveUnknownFields === true && all.some(({ schema }) => hasDefaults(schema?.openAPIV3Schema ?? {})))
     errors.push(invalid('spec.preserveUnknownFields', true, 'must be false in order to use defaults in the schema'));
   const checkSchema = (at: string, { schema }: Parts, users: typeof all): void => {
     if (schema?.openAPIV3Schema === undefined) return;
     const hasStatus = users.some(({ subresources }) => subresources?.status !== undefined);
     const isUnchanged = deepEqual(schema, previous?.versions.find(({ name }) => name === users[0]?.name)?.schema);
-    append(errors, validateSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`, { hasStatus, isUnchanged, release }));
+    append(
+      errors,
+      validateSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`, { hasStatus, isUnchanged, release }),
+    );
   };
   for (const [index, version] of versions.entries()) {
     const at = `spec.versions[${index}]`;
     validateLabel(errors, `${at}.name`, version.name);
-    for (const problem of warningProblems(version)) errors.push(invalid(`${at}.deprecationWarning`, version.deprecationWarning, problem));
+    for (const problem of warningProblems(version))
+      errors.push(invalid(`${at}.deprecationWarning`, version.deprecationWarning, problem));
     checkSchema(`${at}.schema`, version, all.slice(index, index + 1));
     validateParts(errors, at, version);
   }
   const ofList = (rule: string): number =>
     errors.push(invalid('spec.versions', all.length === 0 ? null : versions.map(internalVersion), rule));
   if (new Set(all.map(({ name }) => name)).size < all.length) ofList('must contain unique version names');
-  if (all.filter(({ storage }) => storage).length !== 1) ofList('must have exactly one version marked as storage version');
+  if (all.filter(({ storage }) => storage).length !== 1)
+    ofList('must have exactly one version marked as storage version');
   if (first?.name) validateLabel(errors, 'spec.version', first.name);
   between();
   checkSchema('spec.validation', shared, all);
@@ -100,7 +110,8 @@ function validateSelectableFields(errors: Errors, around: string, { schema: hold
   const at = `${around}.selectableFields`;
   const schema = holder?.openAPIV3Schema;
   if (schema === undefined) {
-    const when = around === 'spec' ? 'validations.schema is included' : '`version.schema.openAPIV3Schema` is not included';
+    const when =
+      around === 'spec' ? 'validations.schema is included' : '`version.schema.openAPIV3Schema` is not included';
     errors.push(invalid(at, '', `may only be set when ${when}`));
     return;
   }
@@ -113,9 +124,12 @@ function validateSelectableFields(errors: Errors, around: string, { schema: hold
     if (!jsonPath) errors.push(required(here));
     else if (typeof found === 'string') errors.push(invalid(here, jsonPath, `is an invalid path: ${found}`));
     else {
-      if (/^metadata(?:$|[.[])/.test(found.path)) errors.push(invalid(here, jsonPath, 'must not point to fields in metadata'));
-      const rule = 'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
-      if (!['string', 'boolean', 'integer'].includes(found.schema?.type ?? '')) errors.push(invalid(here, jsonPath, rule));
+      if (/^metadata(?:$|[.[])/.test(found.path))
+        errors.push(invalid(here, jsonPath, 'must not point to fields in metadata'));
+      const rule =
+        'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
+      if (!['string', 'boolean', 'integer'].includes(found.schema?.type ?? ''))
+        errors.push(invalid(here, jsonPath, rule));
       if (seen.has(found.path)) errors.push(duplicate(here, jsonPath));
       seen.add(found.path);
     }
@@ -132,7 +146,13 @@ function validateScale(errors: Errors, at: string, scale: NonNullable<CustomReso
       if (field !== 'labelSelectorPath') errors.push(required(`${at}.${field}`));
     } else if (!path.startsWith('.')) errors.push(invalid(`${at}.${field}`, path, SIMPLE_PATH));
     else if (!roots.some((root) => path.startsWith(`${root}.`)))
-      errors.push(invalid(`${at}.${field}`, path, `should be a json path under ${roots.length > 1 ? 'either ' : ''}${roots.join(' or ')}`));
+      errors.push(
+        invalid(
+          `${at}.${field}`,
+          path,
+          `should be a json path under ${roots.length > 1 ? 'either ' : ''}${roots.join(' or ')}`,
+        ),
+      );
   };
   check('specReplicasPath', ['.spec']);
   check('statusReplicasPath', ['.status']);
@@ -142,7 +162,11 @@ function validateScale(errors: Errors, at: string, scale: NonNullable<CustomReso
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 
-function validateColumn(errors: Errors, at: string, { name, type, format, jsonPath }: CustomResourceColumnDefinition): void {
+function validateColumn(
+  errors: Errors,
+  at: string,
+  { name, type, format, jsonPath }: CustomResourceColumnDefinition,
+): void {
   const oneOf = (words: readonly string[]): string => `must be one of ${words.join(',')}`;
   if (!name) errors.push(required(`${at}.name`));
   if (!type) errors.push(required(`${at}.type`, oneOf(COLUMN_TYPES)));

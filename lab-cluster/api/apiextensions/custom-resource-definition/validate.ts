@@ -1,5 +1,6 @@
-// Validates a CustomResourceDefinition: names, status and conversion. Models apiextensions-apiserver/pkg/apis/apiextensions/validation.
-// Upstream relaxes some rules for definitions that were stored through v1beta1. The lab has no such definitions.
+// Validates a CustomResourceDefinition: names, status and conversion. Models
+// apiextensions-apiserver/pkg/apis/apiextensions/validation. Upstream relaxes some rules for definitions that were
+// stored through v1beta1. The lab has no such definitions.
 import { type FieldError, goQuote, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
 import { dns1035Label, dns1123Subdomain } from '../../shared/names/names.ts';
@@ -80,19 +81,27 @@ function validateNames(errors: Errors, at: string, names: Partial<CustomResource
   for (const [field, name] of Object.entries({ kind, listKind })) {
     const problems = name ? dns1035Label(name.toLowerCase()) : [];
     if (problems.length > 0)
-      errors.push(invalid(`${at}.${field}`, name, `may have mixed case, but should otherwise match: ${problems.join(',')}`));
+      errors.push(
+        invalid(`${at}.${field}`, name, `may have mixed case, but should otherwise match: ${problems.join(',')}`),
+      );
   }
   for (const [index, name] of shortNames.entries()) validateLabel(errors, `${at}.shortNames[${index}]`, name);
-  if (kind && kind === listKind) errors.push(invalid(`${at}.listKind`, listKind, 'kind and listKind may not be the same'));
+  if (kind && kind === listKind)
+    errors.push(invalid(`${at}.listKind`, listKind, 'kind and listKind may not be the same'));
   for (const [index, name] of categories.entries()) validateLabel(errors, `${at}.categories[${index}]`, name);
 }
 
-function validateRest(errors: Errors, definition: CustomResourceDefinition, previous: CustomResourceDefinition | undefined): void {
+function validateRest(
+  errors: Errors,
+  definition: CustomResourceDefinition,
+  previous: CustomResourceDefinition | undefined,
+): void {
   errors.push(...validateDefinitionStatus(definition));
   validateStoredVersions(errors, definition);
   validateApproval(errors, definition, previous);
   if (definition.spec.preserveUnknownFields === true) {
-    const advice = 'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
+    const advice =
+      'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
     errors.push(invalid('spec.preserveUnknownFields', true, advice));
   }
 }
@@ -105,7 +114,8 @@ function validateStoredVersions(errors: Errors, { spec, status: { storedVersions
   }
   const left = new Map(storedVersions.map((name, index) => [name, index]));
   for (const { name, storage } of spec.versions ?? []) {
-    if (!left.delete(name) && storage) errors.push(invalid(at, storedVersions, `must have the storage version ${name}`));
+    if (!left.delete(name) && storage)
+      errors.push(invalid(at, storedVersions, `must have the storage version ${name}`));
   }
   for (const [name, index] of left) {
     const until = `until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;
@@ -117,7 +127,11 @@ function validateStoredVersions(errors: Errors, { spec, status: { storedVersions
 const APPROVAL = 'api-approved.kubernetes.io';
 
 /** The groups of Kubernetes itself need a link to the review of their API. Models apihelpers.GetAPIApprovalState. */
-function validateApproval(errors: Errors, definition: CustomResourceDefinition, previous: CustomResourceDefinition | undefined): void {
+function validateApproval(
+  errors: Errors,
+  definition: CustomResourceDefinition,
+  previous: CustomResourceDefinition | undefined,
+): void {
   if (!/(?:^|\.)(?:k8s|kubernetes)\.io$/.test(definition.spec.group ?? '')) return;
   const state = approvalOf(definition);
   if (state === 'given' || (previous !== undefined && approvalOf(previous) === state)) return;
@@ -126,7 +140,9 @@ function validateApproval(errors: Errors, definition: CustomResourceDefinition, 
   const link = ', see https://github.com/kubernetes/enhancements/pull/1111';
   const either = ' with either a URL or a reason starting with "unapproved"';
   errors.push(
-    state === 'missing' ? required(at, rule + link) : invalid(at, definition.metadata.annotations?.[APPROVAL], rule + either + link),
+    state === 'missing'
+      ? required(at, rule + link)
+      : invalid(at, definition.metadata.annotations?.[APPROVAL], rule + either + link),
   );
 }
 
@@ -134,5 +150,7 @@ function approvalOf({ metadata }: CustomResourceDefinition): 'missing' | 'given'
   const text = metadata.annotations?.[APPROVAL] ?? '';
   if (text === '') return 'missing';
   const url = parseGoUrl(text);
-  return text.startsWith('unapproved') || (typeof url !== 'string' && url.scheme !== '' && url.host !== '') ? 'given' : 'invalid';
+  return text.startsWith('unapproved') || (typeof url !== 'string' && url.scheme !== '' && url.host !== '')
+    ? 'given'
+    : 'invalid';
 }

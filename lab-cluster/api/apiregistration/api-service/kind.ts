@@ -35,7 +35,11 @@ const STATUSES: readonly string[] = ['True', 'False', 'Unknown'];
 export const AUTOMANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 
 /** The condition Available of an APIService without a Service. */
-export const LOCALLY_AVAILABLE = { status: 'True', reason: 'Local', message: 'Local APIServices are always available' } as const;
+export const LOCALLY_AVAILABLE = {
+  status: 'True',
+  reason: 'Local',
+  message: 'Local APIServices are always available',
+} as const;
 
 export const apiServices: Kind<APIService> = defineKind<APIService>({
   group: 'apiregistration.k8s.io',
@@ -46,7 +50,8 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   shortNames: [],
   categories: ['api-extensions'],
   namespaced: false,
-  simplified: 'The API server shows its client certificate only to servers on your computer, and passes on no upgrades of the protocol.',
+  simplified:
+    'The API server shows its client certificate only to servers on your computer, and passes on no upgrades of the protocol.',
   unconditionalUpdate: false,
   nameRule: 'path-segment',
   subresources: ['status'],
@@ -57,7 +62,11 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   },
   prepareForCreate: (service) => {
     // A group that this server serves itself is available at once.
-    const available = { type: 'Available', lastTransitionTime: service.metadata.creationTimestamp, ...LOCALLY_AVAILABLE };
+    const available = {
+      type: 'Available',
+      lastTransitionTime: service.metadata.creationTimestamp,
+      ...LOCALLY_AVAILABLE,
+    };
     service.status = service.spec.service === undefined ? { conditions: [available] } : {};
   },
   prepareForUpdate: keepStatus,
@@ -69,7 +78,9 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
   validateUpdate: validateApiService,
   validateStatusUpdate: ({ status }) =>
     (status.conditions ?? []).flatMap((condition, index) =>
-      STATUSES.includes(condition.status) ? [] : notSupported(`status.conditions[${index}].status`, condition.status ?? '', STATUSES),
+      STATUSES.includes(condition.status)
+        ? []
+        : notSupported(`status.conditions[${index}].status`, condition.status ?? '', STATUSES),
     ),
   columns: [
     nameColumn,
@@ -84,7 +95,9 @@ export const apiServices: Kind<APIService> = defineKind<APIService>({
 function printedAvailability({ status }: APIService): string {
   const condition = status.conditions?.find(({ type }) => type === 'Available');
   if (condition === undefined) return 'Unknown';
-  return condition.status === 'True' || !condition.reason ? condition.status : `${condition.status} (${condition.reason})`;
+  return condition.status === 'True' || !condition.reason
+    ? condition.status
+    : `${condition.status} (${condition.reason})`;
 }
 
 const MAX_GROUP_PRIORITY = 20_000;
@@ -107,10 +120,13 @@ function validateApiService({ metadata, spec }: APIService): readonly FieldError
   for (const field of ['generateName', 'name'] as const) {
     const given = metadata[field] ?? '';
     if (given !== '' && given !== name && pathSegment(given).length === 0)
-      errors.push(invalid(`metadata.${field}`, given, `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(name)}`));
+      errors.push(
+        invalid(`metadata.${field}`, given, `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(name)}`),
+      );
   }
   // The core group is the only one with an empty name.
-  if (group === '' && version !== 'v1') errors.push(required('spec.group', 'only v1 may have an empty group and it better be legacy kube'));
+  if (group === '' && version !== 'v1')
+    errors.push(required('spec.group', 'only v1 may have an empty group and it better be legacy kube'));
   if (group !== '') follow(errors, 'spec.group', group, dns1123Subdomain);
   follow(errors, 'spec.version', version, dns1035Label);
   if (ofGroup <= 0 || ofGroup > MAX_GROUP_PRIORITY)
@@ -119,7 +135,9 @@ function validateApiService({ metadata, spec }: APIService): readonly FieldError
     errors.push(invalid('spec.versionPriority', ofVersion, `must be positive and less than ${MAX_VERSION_PRIORITY}`));
   if (service === undefined) {
     if (caBundle)
-      errors.push(invalid('spec.caBundle', `${decodedLength(caBundle) ?? 0} bytes`, 'local APIServices may not have a caBundle'));
+      errors.push(
+        invalid('spec.caBundle', `${decodedLength(caBundle) ?? 0} bytes`, 'local APIServices may not have a caBundle'),
+      );
     if (insecureSkipTLSVerify === true)
       errors.push(invalid('spec.insecureSkipTLSVerify', true, 'local APIServices may not have insecureSkipTLSVerify'));
     return errors;

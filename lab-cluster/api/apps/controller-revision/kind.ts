@@ -37,7 +37,10 @@ export const controllerRevisions: Kind<ControllerRevision> = defineKind<Controll
   columns: [
     nameColumn,
     column('Controller', 'The controller whose state this is.', printedController),
-    { ...integerColumn<ControllerRevision>('Revision', 'The number of this revision.', (one) => one.revision), type: 'string' },
+    {
+      ...integerColumn<ControllerRevision>('Revision', 'The number of this revision.', (one) => one.revision),
+      type: 'string',
+    },
     ageColumn,
   ],
 });

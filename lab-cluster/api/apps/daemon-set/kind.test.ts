@@ -43,8 +43,17 @@ describe('a DaemonSet', () => {
     expect(errorOf(lab.patch(path, withGeneration('x'), 'merge'))).toEqual([422, expect.stringContaining(problem)]);
     expect(errorOf(lab.patch(path, withGeneration('x'), 'strategic'))).toEqual([500, problem]);
     const headers = { 'content-type': 'application/apply-patch+yaml' };
-    const applied = lab.ask({ method: 'PATCH', path, body: withGeneration('x'), headers, query: { fieldManager: 'a', force: 'true' } });
-    expect(errorOf(applied)).toEqual([500, `failed to convert to unversioned (/d; apps/v1, Kind=DaemonSet): ${problem}`]);
+    const applied = lab.ask({
+      method: 'PATCH',
+      path,
+      body: withGeneration('x'),
+      headers,
+      query: { fieldManager: 'a', force: 'true' },
+    });
+    expect(errorOf(applied)).toEqual([
+      500,
+      `failed to convert to unversioned (/d; apps/v1, Kind=DaemonSet): ${problem}`,
+    ]);
   });
 
   it('needs exactly one of maxUnavailable and maxSurge to be greater than 0', () => {
@@ -52,10 +61,18 @@ describe('a DaemonSet', () => {
     const rolling = (maxUnavailable: number, maxSurge: number): ApiResponse =>
       lab.post(`${APPS}/daemonsets`, {
         metadata: { name: 'd' },
-        spec: { selector, template: template(), updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable, maxSurge } } },
+        spec: {
+          selector,
+          template: template(),
+          updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable, maxSurge } },
+        },
       });
-    expect(refusalOf(rolling(0, 0))).toContain('rollingUpdate.maxUnavailable: Required value: cannot be 0 when maxSurge is 0');
-    expect(refusalOf(rolling(1, 1))).toContain('maxSurge: Invalid value: 1: may not be set when maxUnavailable is non-zero');
+    expect(refusalOf(rolling(0, 0))).toContain(
+      'rollingUpdate.maxUnavailable: Required value: cannot be 0 when maxSurge is 0',
+    );
+    expect(refusalOf(rolling(1, 1))).toContain(
+      'maxSurge: Invalid value: 1: may not be set when maxUnavailable is non-zero',
+    );
   });
 
   it('reports a changed selector before all other errors', () => {

@@ -43,7 +43,8 @@ export const daemonSets: Kind<DaemonSet> = defineKind<DaemonSet>({
   prepareForStatusUpdate: (next, previous) => {
     keepSpec(next, previous);
     // Upstream's internal type has this annotation in the spec, which a status update must not change.
-    if (templateGeneration(next) !== templateGeneration(previous)) writeTemplateGeneration(next, templateGeneration(previous));
+    if (templateGeneration(next) !== templateGeneration(previous))
+      writeTemplateGeneration(next, templateGeneration(previous));
   },
   validate: validateDaemonSet,
   validateUpdate: validateDaemonSetUpdate,
@@ -54,7 +55,11 @@ export const daemonSets: Kind<DaemonSet> = defineKind<DaemonSet>({
     integerColumn('Desired', 'Nodes that should run its pod.', ({ status }) => status.desiredNumberScheduled),
     integerColumn('Current', 'Nodes that run at least one of its pods.', ({ status }) => status.currentNumberScheduled),
     integerColumn('Ready', 'Nodes where its pod is ready.', ({ status }) => status.numberReady),
-    integerColumn('Up-to-date', 'Nodes with pods of the current template.', ({ status }) => status.updatedNumberScheduled ?? 0),
+    integerColumn(
+      'Up-to-date',
+      'Nodes with pods of the current template.',
+      ({ status }) => status.updatedNumberScheduled ?? 0,
+    ),
     integerColumn(
       'Available',
       'Nodes where its pod has been ready for at least minReadySeconds.',

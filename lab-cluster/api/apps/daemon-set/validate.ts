@@ -1,4 +1,5 @@
-// Rules for DaemonSets. Models pkg/apis/apps/validation/validation.go and the update rules of pkg/registry/apps/daemonset.
+// Rules for DaemonSets. Models pkg/apis/apps/validation/validation.go and the update rules of
+// pkg/registry/apps/daemonset.
 import { isUsableSelector, validateEndless } from '../../core/pod/template/validate.ts';
 import { validatePodTemplate } from '../../core/pod/validate/pod.ts';
 import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
@@ -37,7 +38,9 @@ export function validateDaemonSet({ spec }: DaemonSet, release: Release, previou
   validateSelector(errors, 'spec.selector', selector);
   const labels = template.metadata?.labels;
   if (((selector as unknown) === undefined || isUsableSelector(selector)) && !matchesSelector(selector, labels))
-    errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
+    errors.push(
+      invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'),
+    );
   if (selector !== undefined && isEmptySelector(selector))
     errors.push(invalid('spec.selector', printedLabelSelector(selector), 'empty selector is invalid for daemonset'));
   validatePodTemplate(errors, 'spec.template', template, release, previous?.spec.template);
@@ -54,7 +57,9 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: DaemonSetSpe
   const at = 'spec.updateStrategy';
   if (type === 'OnDelete') return;
   if (type !== 'RollingUpdate') {
-    errors.push(notSupported(at, internalForm('DaemonSetUpdateStrategy', updateStrategy), ['RollingUpdate', 'OnDelete']));
+    errors.push(
+      notSupported(at, internalForm('DaemonSetUpdateStrategy', updateStrategy), ['RollingUpdate', 'OnDelete']),
+    );
     return;
   }
   if (rolling === undefined) {
@@ -70,7 +75,8 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: DaemonSetSpe
   const surge = intOrPercentValue(maxSurge) !== 0;
   if (unavailable && surge)
     errors.push(invalid(`${at}.rollingUpdate.maxSurge`, maxSurge, 'may not be set when maxUnavailable is non-zero'));
-  if (!unavailable && !surge) errors.push(required(`${at}.rollingUpdate.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
+  if (!unavailable && !surge)
+    errors.push(required(`${at}.rollingUpdate.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
 }
 
 export function validateDaemonSetUpdate(next: DaemonSet, previous: DaemonSet, release: Release): readonly FieldError[] {

@@ -30,14 +30,16 @@ export const deployments: Kind<Deployment> = defineKind<Deployment>({
   },
   prepareForUpdate: (next, previous) => {
     next.status = previous.status;
-    const same = deepEqual(next.spec, previous.spec) && deepEqual(next.metadata.annotations, previous.metadata.annotations);
+    const same =
+      deepEqual(next.spec, previous.spec) && deepEqual(next.metadata.annotations, previous.metadata.annotations);
     const generation = previous.metadata.generation ?? 0;
     next.metadata = { ...next.metadata, generation: same ? generation : generation + 1 };
   },
   prepareForStatusUpdate: (next, previous, _now, release) => {
     keepSpec(next, previous);
     const { labels: _, ...metadata } = next.metadata;
-    next.metadata = previous.metadata.labels === undefined ? metadata : { ...metadata, labels: previous.metadata.labels };
+    next.metadata =
+      previous.metadata.labels === undefined ? metadata : { ...metadata, labels: previous.metadata.labels };
     dropTerminating(next, previous, release);
   },
   validate: validateDeployment,
@@ -64,7 +66,9 @@ export const deployments: Kind<Deployment> = defineKind<Deployment>({
     wideColumn('Images', 'Images in the template.', (deployment) =>
       joinContainers(deployment.spec.template.spec.containers, (one) => one.image),
     ),
-    wideColumn('Selector', 'Labels of the pods that belong to it.', (deployment) => selectorText(deployment.spec.selector)),
+    wideColumn('Selector', 'Labels of the pods that belong to it.', (deployment) =>
+      selectorText(deployment.spec.selector),
+    ),
   ],
 });
 

@@ -2,7 +2,10 @@
 import type { IntOrString } from '../../core/pod/spec/container.ts';
 import type { DeploymentStrategy } from './types.ts';
 
-/** Rounds surge up and unavailability down. If both are 0, one pod can be unavailable, because otherwise no update is possible. */
+/**
+ * Rounds surge up and unavailability down. If both are 0, one pod can be unavailable, because otherwise no update is
+ * possible.
+ */
 export function rolloutBounds(
   strategy: DeploymentStrategy | undefined,
   replicas: number,
@@ -20,7 +23,10 @@ export function podsOf(value: IntOrString | undefined, total: number): number {
   return (Number.parseInt(value, 10) * total) / 100;
 }
 
-/** How many pods of a StatefulSet may be unavailable. The controller rounds down, although the field's description says up. */
+/**
+ * How many pods of a StatefulSet may be unavailable. The controller rounds down, although the field's description says
+ * up.
+ */
 export function statefulSetMaxUnavailable(value: IntOrString | undefined, replicas: number): number {
   return Math.max(1, Math.floor(podsOf(value, replicas)));
 }

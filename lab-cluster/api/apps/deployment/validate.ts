@@ -25,7 +25,11 @@ const DEPLOYMENT_COUNTS = [
   'collisionCount',
 ] as const;
 
-export function validateDeployment({ spec }: Deployment, release: Release, previous?: Deployment): readonly FieldError[] {
+export function validateDeployment(
+  { spec }: Deployment,
+  release: Release,
+  previous?: Deployment,
+): readonly FieldError[] {
   const errors: Errors = [];
   notNegative(errors, 'spec.replicas', spec.replicas);
   validateSelectorAndTemplate(errors, spec.selector, spec.template, release, previous?.spec.template);
@@ -40,7 +44,11 @@ export function validateDeployment({ spec }: Deployment, release: Release, previ
   return errors;
 }
 
-export function validateDeploymentUpdate(next: Deployment, previous: Deployment, release: Release): readonly FieldError[] {
+export function validateDeploymentUpdate(
+  next: Deployment,
+  previous: Deployment,
+  release: Release,
+): readonly FieldError[] {
   // An update of the status keeps the stored spec, which is already valid.
   if (next.spec === previous.spec) return [];
   const errors: Errors = [...validateDeployment(next, release, previous)];
@@ -60,11 +68,14 @@ function validateStrategy(errors: Errors, strategy: DeploymentStrategy): void {
   const { type, rollingUpdate } = strategy;
   const at = 'spec.strategy.rollingUpdate';
   if (type === 'Recreate') {
-    if (rollingUpdate !== undefined) errors.push(forbidden(at, "may not be specified when strategy `type` is 'Recreate'"));
+    if (rollingUpdate !== undefined)
+      errors.push(forbidden(at, "may not be specified when strategy `type` is 'Recreate'"));
     return;
   }
   if (type !== 'RollingUpdate') {
-    errors.push(notSupported('spec.strategy', internalForm('DeploymentStrategy', strategy), ['Recreate', 'RollingUpdate']));
+    errors.push(
+      notSupported('spec.strategy', internalForm('DeploymentStrategy', strategy), ['Recreate', 'RollingUpdate']),
+    );
     return;
   }
   if (rollingUpdate === undefined) {

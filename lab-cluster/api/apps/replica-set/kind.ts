@@ -82,7 +82,9 @@ export const replicaSets: Kind<ReplicaSet> = defineKind<ReplicaSet>({
     wideColumn('Images', 'Images in the template.', (replicaSet) =>
       joinContainers(replicaSet.spec.template.spec.containers, (one) => one.image),
     ),
-    wideColumn('Selector', 'Labels of the pods that belong to it.', (replicaSet) => printSelector(replicaSet.spec.selector)),
+    wideColumn('Selector', 'Labels of the pods that belong to it.', (replicaSet) =>
+      printSelector(replicaSet.spec.selector),
+    ),
   ],
 });
 

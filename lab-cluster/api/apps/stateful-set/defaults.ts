@@ -1,4 +1,5 @@
-// Default values for a StatefulSet and its claim templates. Models pkg/apis/apps/v1/defaults.go and the defaults for claims in core.
+// Default values for a StatefulSet and its claim templates. Models pkg/apis/apps/v1/defaults.go and the defaults for
+// claims in core.
 import { setTemplateDefaults } from '../../core/pod/template/defaults.ts';
 import { setClaimSpecDefaults } from '../../core/pod/volume-defaults.ts';
 import { type WithoutDefaults, type Writable, writable } from '../../shared/object/writable.ts';
@@ -30,9 +31,13 @@ export function setStatefulSetDefaults(set: WithoutDefaults<StatefulSet>, releas
   set.spec = withMaxUnavailable(spec, release);
 }
 
-export function withMaxUnavailable<T extends Pick<StatefulSet['spec'], 'updateStrategy'>>(spec: T, release: Release): T {
+export function withMaxUnavailable<T extends Pick<StatefulSet['spec'], 'updateStrategy'>>(
+  spec: T,
+  release: Release,
+): T {
   const { type, rollingUpdate } = spec.updateStrategy ?? {};
-  const isMissing = type === 'RollingUpdate' && rollingUpdate !== undefined && rollingUpdate.maxUnavailable === undefined;
+  const isMissing =
+    type === 'RollingUpdate' && rollingUpdate !== undefined && rollingUpdate.maxUnavailable === undefined;
   if (!isMissing || !release.has('MaxUnavailableStatefulSet')) return spec;
   return { ...spec, updateStrategy: { type, rollingUpdate: { ...rollingUpdate, maxUnavailable: 1 } } };
 }

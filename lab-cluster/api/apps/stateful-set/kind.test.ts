@@ -14,12 +14,19 @@ const lab = createApiLab();
 describe('a StatefulSet', () => {
   const set = (more: object): object => ({
     metadata: { name: 's' },
-    spec: { selector: { matchLabels: { a: 'b' } }, template: { metadata: { labels: { a: 'b' } }, spec: container() }, ...more },
+    spec: {
+      selector: { matchLabels: { a: 'b' } },
+      template: { metadata: { labels: { a: 'b' } }, spec: container() },
+      ...more,
+    },
   });
 
   it('rejects a service name with dots, and lists errors in claim templates before errors in counts', () => {
     const claims = [{ metadata: { name: 'd' }, spec: { resources: { requests: { storage: '1Gi' } } } }];
-    const answer = lab.post(`${APPS}/statefulsets`, set({ serviceName: 'a.b', replicas: -1, volumeClaimTemplates: claims }));
+    const answer = lab.post(
+      `${APPS}/statefulsets`,
+      set({ serviceName: 'a.b', replicas: -1, volumeClaimTemplates: claims }),
+    );
     expect(causesOf(answer)).toEqual([
       'spec.volumeClaimTemplates[0].spec.accessModes: Required value: at least 1 access mode is required',
       'spec.replicas: Invalid value: -1: must be greater than or equal to 0',
@@ -28,7 +35,11 @@ describe('a StatefulSet', () => {
   });
 
   it('prints an empty service name, which the client that created it does not own', () => {
-    const { body } = lab.post(`${APPS}/statefulsets`, { ...set({ serviceName: '' }), metadata: { name: 'unnamed' } }, { dryRun: 'All' });
+    const { body } = lab.post(
+      `${APPS}/statefulsets`,
+      { ...set({ serviceName: '' }), metadata: { name: 'unnamed' } },
+      { dryRun: 'All' },
+    );
     const { metadata, spec } = body as StatefulSet;
     expect(spec.serviceName).toBe('');
     expect(JSON.stringify(metadata.managedFields)).not.toContain('f:serviceName');
@@ -51,7 +62,10 @@ describe('a StatefulSet', () => {
   });
 
   it('rejects a name with dots', () => {
-    const refused = lab.post(`${APPS}/statefulsets`, { metadata: { name: 'a.b' }, spec: { selector, template: template() } });
+    const refused = lab.post(`${APPS}/statefulsets`, {
+      metadata: { name: 'a.b' },
+      spec: { selector, template: template() },
+    });
     expect(refusalOf(refused)).toContain('metadata.name: Invalid value: "a.b": must not contain dots');
   });
 });

@@ -39,7 +39,11 @@ export const statefulSets: Kind<StatefulSet> = defineKind<StatefulSet>({
     keepStatus(next, previous);
     dropMaxUnavailable(next, previous, release);
     nameService(next.spec);
-    countGeneration(next, previous, !deepEqual(withMaxUnavailable(next.spec, release), withMaxUnavailable(previous.spec, release)));
+    countGeneration(
+      next,
+      previous,
+      !deepEqual(withMaxUnavailable(next.spec, release), withMaxUnavailable(previous.spec, release)),
+    );
   },
   prepareForStatusUpdate: keepSpec,
   validate: validateStatefulSet,
@@ -48,13 +52,20 @@ export const statefulSets: Kind<StatefulSet> = defineKind<StatefulSet>({
   warnings: warningsOfStatefulSet,
   columns: [
     nameColumn,
-    column('Ready', 'Pods that are ready, of those wanted.', ({ status, spec }) => `${status.readyReplicas ?? 0}/${spec.replicas ?? 0}`),
+    column(
+      'Ready',
+      'Pods that are ready, of those wanted.',
+      ({ status, spec }) => `${status.readyReplicas ?? 0}/${spec.replicas ?? 0}`,
+    ),
     ageColumn,
     ...templateColumns<StatefulSet>(({ spec }) => spec.template),
   ],
 });
 
-/** The server prints an empty service name too. It is set here and not as a default, so that no client owns a field it did not write. */
+/**
+ * The server prints an empty service name too. It is set here and not as a default, so that no client owns a field it
+ * did not write.
+ */
 function nameService(spec: Editable<StatefulSetSpec>): void {
   spec.serviceName ??= '';
 }
@@ -72,6 +83,8 @@ function warningsOfStatefulSet(set: StatefulSet, previous?: StatefulSet): readon
   for (const [index, { spec }] of volumeClaimTemplates.entries())
     warnings.push(...warningsOfClaimSpec(`spec.volumeClaimTemplates[${index}]${inside}`, spec ?? {}));
   if (revisionHistoryLimit < 0)
-    warnings.push('spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended');
+    warnings.push(
+      'spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended',
+    );
   return warnings;
 }

@@ -28,7 +28,14 @@ import { countsWithin, notDecremented } from '../common-rules.ts';
 import type { ClaimTemplate, StatefulSet, StatefulSetSpec } from './types.ts';
 
 const RETENTION = ['Retain', 'Delete'];
-const CHANGEABLE = ['replicas', 'template', 'updateStrategy', 'minReadySeconds', 'ordinals', 'persistentVolumeClaimRetentionPolicy'];
+const CHANGEABLE = [
+  'replicas',
+  'template',
+  'updateStrategy',
+  'minReadySeconds',
+  'ordinals',
+  'persistentVolumeClaimRetentionPolicy',
+];
 const FIXED_SPEC =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 
@@ -66,10 +73,14 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: StatefulSetS
   const rolling = updateStrategy?.rollingUpdate;
   const at = 'spec.updateStrategy';
   // Upstream's message prints its internal struct, so the field names start with capital letters.
-  const internal = rolling === undefined ? null : { Partition: rolling.partition ?? 0, MaxUnavailable: rolling.maxUnavailable ?? null };
+  const internal =
+    rolling === undefined
+      ? null
+      : { Partition: rolling.partition ?? 0, MaxUnavailable: rolling.maxUnavailable ?? null };
   if (type === '') errors.push(required(at));
   else if (type === 'OnDelete') {
-    if (rolling !== undefined) errors.push(invalid(`${at}.rollingUpdate`, internal, "only allowed for updateStrategy 'RollingUpdate'"));
+    if (rolling !== undefined)
+      errors.push(invalid(`${at}.rollingUpdate`, internal, "only allowed for updateStrategy 'RollingUpdate'"));
   } else if (type !== 'RollingUpdate') {
     errors.push(invalid(at, { Type: type, RollingUpdate: internal }, "must be 'RollingUpdate' or 'OnDelete'"));
   } else if (rolling !== undefined) {
@@ -77,28 +88,44 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: StatefulSetS
     const { maxUnavailable } = rolling;
     if (maxUnavailable === undefined) return;
     validateIntOrPercent(errors, `${at}.rollingUpdate.maxUnavailable`, maxUnavailable);
-    if (intOrPercentValue(maxUnavailable) === 0) errors.push(invalid(`${at}.rollingUpdate.maxUnavailable`, maxUnavailable, 'cannot be 0'));
+    if (intOrPercentValue(maxUnavailable) === 0)
+      errors.push(invalid(`${at}.rollingUpdate.maxUnavailable`, maxUnavailable, 'cannot be 0'));
     notMoreThan100Percent(errors, `${at}.rollingUpdate.maxUnavailable`, maxUnavailable);
   }
 }
 
-function validateSelectorAndTemplate(errors: Errors, spec: StatefulSetSpec, release: Release, previous: StatefulSetSpec | undefined): void {
+function validateSelectorAndTemplate(
+  errors: Errors,
+  spec: StatefulSetSpec,
+  release: Release,
+  previous: StatefulSetSpec | undefined,
+): void {
   const { selector, template, volumeClaimTemplates = [] } = spec;
   if ((selector as unknown) === undefined) errors.push(required('spec.selector'));
   else {
     validateSelector(errors, 'spec.selector', selector);
     const printed = printedLabelSelector(selector);
-    if (isEmptySelector(selector)) errors.push(invalid('spec.selector', printed, 'empty selector is invalid for statefulset'));
+    if (isEmptySelector(selector))
+      errors.push(invalid('spec.selector', printed, 'empty selector is invalid for statefulset'));
   }
-  if (selector !== undefined && !isUsableSelector(selector)) errors.push(invalid('spec.selector', printedLabelSelector(selector), ''));
+  if (selector !== undefined && !isUsableSelector(selector))
+    errors.push(invalid('spec.selector', printedLabelSelector(selector), ''));
   else {
     const labels = template.metadata?.labels;
     if (!matchesSelector(selector, labels))
-      errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
+      errors.push(
+        invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'),
+      );
     // Upstream checks the metadata of this template twice, so each error has two causes.
     validateTemplateMetadata(errors, 'spec.template', template);
     const before = errors.length;
-    validatePodTemplate(errors, 'spec.template', withClaims(template, volumeClaimTemplates), release, previous?.template);
+    validatePodTemplate(
+      errors,
+      'spec.template',
+      withClaims(template, volumeClaimTemplates),
+      release,
+      previous?.template,
+    );
     // If the stored template breaks a newer rule, upstream accepts any template.
     if (errors.length > before && previous !== undefined && isBroken(previous, release)) errors.length = before;
   }
@@ -111,7 +138,10 @@ function isBroken({ template, volumeClaimTemplates = [] }: StatefulSetSpec, rele
   return errors.length > 0;
 }
 
-/** The template with the volumes that its pods will have. A claim replaces a volume of the same name, and containers can mount it. */
+/**
+ * The template with the volumes that its pods will have. A claim replaces a volume of the same name, and containers can
+ * mount it.
+ */
 function withClaims(template: PodTemplateSpec, claims: readonly ClaimTemplate[]): PodTemplateSpec {
   if (claims.length === 0) return template;
   const own = template.spec.volumes ?? [];
@@ -124,12 +154,18 @@ function withClaims(template: PodTemplateSpec, claims: readonly ClaimTemplate[])
   return { ...template, spec: { ...template.spec, volumes: [...kept, ...added] } };
 }
 
-export function validateStatefulSetUpdate(next: StatefulSet, previous: StatefulSet, release: Release): readonly FieldError[] {
+export function validateStatefulSetUpdate(
+  next: StatefulSet,
+  previous: StatefulSet,
+  release: Release,
+): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
   const errors = rulesOf(next.spec, release, previous.spec);
   if (release.has('StatefulSetNamesImmutableFields')) return [...errors, ...changedFields(next.spec, previous.spec)];
   const fixed = (spec: StatefulSetSpec): object => {
-    const entries = Object.entries(spec).filter(([field]) => !CHANGEABLE.includes(field) && field !== 'revisionHistoryLimit');
+    const entries = Object.entries(spec).filter(
+      ([field]) => !CHANGEABLE.includes(field) && field !== 'revisionHistoryLimit',
+    );
     return Object.fromEntries(entries);
   };
   if (!deepEqual(fixed(next.spec), fixed(previous.spec))) errors.push(forbidden('spec', FIXED_SPEC));
@@ -142,7 +178,11 @@ function changedFields(next: StatefulSetSpec, previous: StatefulSetSpec): Errors
   // Simplified: upstream also prints the status of each claim.
   if (!deepEqual(next.volumeClaimTemplates, previous.volumeClaimTemplates))
     errors.push(
-      invalid('spec.volumeClaimTemplates', internalForm('[]PersistentVolumeClaimTemplate', next.volumeClaimTemplates), IMMUTABLE),
+      invalid(
+        'spec.volumeClaimTemplates',
+        internalForm('[]PersistentVolumeClaimTemplate', next.volumeClaimTemplates),
+        IMMUTABLE,
+      ),
     );
   immutable(errors, 'spec.serviceName', next.serviceName ?? '', previous.serviceName ?? '');
   immutable(errors, 'spec.podManagementPolicy', next.podManagementPolicy, previous.podManagementPolicy);
@@ -152,7 +192,8 @@ function changedFields(next: StatefulSetSpec, previous: StatefulSetSpec): Errors
 export function validateStatefulSetStatus({ status }: StatefulSet, previous: StatefulSet): readonly FieldError[] {
   const errors: Errors = [];
   const counts = ['replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
-  for (const field of [...counts, 'observedGeneration', 'collisionCount'] as const) notNegative(errors, `status.${field}`, status[field]);
+  for (const field of [...counts, 'observedGeneration', 'collisionCount'] as const)
+    notNegative(errors, `status.${field}`, status[field]);
   const parts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
   countsWithin(errors, status, parts, 'status.readyReplicas');
   notDecremented(errors, status.collisionCount, previous.status.collisionCount);

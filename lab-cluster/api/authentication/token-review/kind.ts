@@ -1,4 +1,5 @@
-// TokenReview: asks whether a token is valid, and which user it belongs to. The server answers at once and stores nothing.
+// TokenReview: asks whether a token is valid, and which user it belongs to. The server answers at once and stores
+// nothing.
 import { type Kind, defineKind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

@@ -1,4 +1,5 @@
-// LocalSubjectAccessReview: asks whether a user may do something in one namespace. The server answers at once and stores nothing.
+// LocalSubjectAccessReview: asks whether a user may do something in one namespace. The server answers at once and
+// stores nothing.
 import { type Kind, defineKind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

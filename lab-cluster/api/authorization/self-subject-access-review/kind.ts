@@ -1,4 +1,5 @@
-// SelfSubjectAccessReview: asks whether the client itself may do something, for `kubectl auth can-i`. The server stores nothing.
+// SelfSubjectAccessReview: asks whether the client itself may do something, for `kubectl auth can-i`. The server stores
+// nothing.
 import { type Kind, defineKind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

@@ -1,4 +1,5 @@
-// SelfSubjectRulesReview: lists everything that the client itself may do in a namespace. The server answers at once and stores nothing.
+// SelfSubjectRulesReview: lists everything that the client itself may do in a namespace. The server answers at once and
+// stores nothing.
 import { type Kind, defineKind } from '../../kind.ts';
 import type { PolicyRule } from '../../rbac/rules-and-subjects.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';

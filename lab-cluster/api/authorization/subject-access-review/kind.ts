@@ -1,4 +1,5 @@
-// SubjectAccessReview: asks whether a user may do something in any namespace or in the whole cluster. The server stores nothing.
+// SubjectAccessReview: asks whether a user may do something in any namespace or in the whole cluster. The server stores
+// nothing.
 import { type Kind, defineKind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

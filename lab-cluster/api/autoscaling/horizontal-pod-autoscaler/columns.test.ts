@@ -1,4 +1,5 @@
-// Tests the table row of a HorizontalPodAutoscaler with every kind of metric. Expected: formatHPAMetrics of pkg/printers/internalversion.
+// Tests the table row of a HorizontalPodAutoscaler with every kind of metric. Expected: formatHPAMetrics of
+// pkg/printers/internalversion.
 import { describe, expect, it } from 'vitest';
 import { printedRow, secondsAgo } from '../../../testing/printed-row.ts';
 import { horizontalPodAutoscalersV1 } from './kind-v1.ts';
@@ -20,7 +21,11 @@ const source = (type: string, target: object, current?: object): Metric =>
   both(type, type.toLowerCase(), { metric: { name: 'm' }, target }, current && { metric: { name: 'm' }, current });
 
 function targets(...metrics: readonly Metric[]): unknown {
-  const spec = { scaleTargetRef: { kind: 'Deployment', name: 'web' }, maxReplicas: 5, metrics: metrics.map((one) => one.spec) };
+  const spec = {
+    scaleTargetRef: { kind: 'Deployment', name: 'web' },
+    maxReplicas: 5,
+    metrics: metrics.map((one) => one.spec),
+  };
   const currentMetrics = metrics.flatMap((one) => one.status ?? []);
   return printedRow(horizontalPodAutoscalers, { spec, status: { currentMetrics } })['Targets'];
 }
@@ -28,17 +33,41 @@ function targets(...metrics: readonly Metric[]): unknown {
 describe('an autoscaler', () => {
   it('has the same row in both versions', () => {
     const metadata = { name: 'web', creationTimestamp: secondsAgo(3700) };
-    const { spec: metric, status: current } = cpu({ averageUtilization: 80 }, { averageUtilization: 10, averageValue: '10m' });
-    const spec = { scaleTargetRef: { kind: 'Deployment', name: 'web' }, minReplicas: 2, maxReplicas: 9, metrics: [metric] };
+    const { spec: metric, status: current } = cpu(
+      { averageUtilization: 80 },
+      { averageUtilization: 10, averageValue: '10m' },
+    );
+    const spec = {
+      scaleTargetRef: { kind: 'Deployment', name: 'web' },
+      minReplicas: 2,
+      maxReplicas: 9,
+      metrics: [metric],
+    };
     const object = { metadata, spec, status: { currentReplicas: 3, currentMetrics: [current] } };
-    const row = { Name: 'web', Reference: 'Deployment/web', Targets: 'cpu: 10%/80%', MinPods: '2', MaxPods: 9, Replicas: 3, Age: '61m' };
+    const row = {
+      Name: 'web',
+      Reference: 'Deployment/web',
+      Targets: 'cpu: 10%/80%',
+      MinPods: '2',
+      MaxPods: 9,
+      Replicas: 3,
+      Age: '61m',
+    };
     expect(printedRow(horizontalPodAutoscalers, object)).toEqual(row);
     expect(printedRow(horizontalPodAutoscalersV1, object)).toEqual(row);
   });
 
   it('prints placeholders without a minimum, a metric or a status', () => {
-    const row = printedRow(horizontalPodAutoscalers, { spec: { scaleTargetRef: { kind: 'StatefulSet', name: 'db' }, maxReplicas: 1 } });
-    expect(row).toMatchObject({ Reference: 'StatefulSet/db', Targets: '<none>', MinPods: '<unset>', Replicas: 0, Age: '<unknown>' });
+    const row = printedRow(horizontalPodAutoscalers, {
+      spec: { scaleTargetRef: { kind: 'StatefulSet', name: 'db' }, maxReplicas: 1 },
+    });
+    expect(row).toMatchObject({
+      Reference: 'StatefulSet/db',
+      Targets: '<none>',
+      MinPods: '<unset>',
+      Replicas: 0,
+      Age: '<unknown>',
+    });
   });
 
   it.each([

@@ -1,4 +1,5 @@
-// Prints the current and the target value of an autoscaler's metrics like kubectl: `cpu: 12%/50%`. Models printers formatHPAMetrics.
+// Prints the current and the target value of an autoscaler's metrics like kubectl: `cpu: 12%/50%`. Models printers
+// formatHPAMetrics.
 import { NONE } from '../../shared/columns.ts';
 import type { AutoscalerSpec, AutoscalerStatus, MetricSpec, MetricStatus, MetricTarget } from './types.ts';
 
@@ -35,7 +36,8 @@ interface Measured {
 }
 
 function printedValue(target: MetricTarget | undefined, measured: Measured | undefined): string {
-  if (target?.averageValue !== undefined) return `${measured?.current.averageValue ?? UNKNOWN}/${target.averageValue} (avg)`;
+  if (target?.averageValue !== undefined)
+    return `${measured?.current.averageValue ?? UNKNOWN}/${target.averageValue} (avg)`;
   return `${measuredValue(measured, 'value')}/${target?.value ?? NIL}`;
 }
 

@@ -1,8 +1,16 @@
-// Converts a metric between v2 and the form that autoscaling/v1 keeps in an annotation. That form is flat; v2 has identifiers and targets.
+// Converts a metric between v2 and the form that autoscaling/v1 keeps in an annotation. That form is flat; v2 has
+// identifiers and targets.
 // Models pkg/apis/autoscaling/v1/conversion.go, the functions for metric sources.
 import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector } from '../../shared/selectors/label-selector.ts';
-import type { CrossVersionObjectReference, Metric, MetricIdentifier, MetricSpec, MetricStatus, MetricTarget } from './types.ts';
+import type {
+  CrossVersionObjectReference,
+  Metric,
+  MetricIdentifier,
+  MetricSpec,
+  MetricStatus,
+  MetricTarget,
+} from './types.ts';
 
 interface SourceV1 {
   readonly name?: string;
@@ -47,7 +55,12 @@ export function metricToV1<W extends Word>(metric: Metric<W>, word: W): MetricV1
   });
 }
 
-function objectToV1(target: CrossVersionObjectReference, metric: MetricIdentifier, amount: MetricTarget, word: Word): SourceV1 {
+function objectToV1(
+  target: CrossVersionObjectReference,
+  metric: MetricIdentifier,
+  amount: MetricTarget,
+  word: Word,
+): SourceV1 {
   const { value = '0', averageValue } = amount;
   return defined({ target, metricName: metric.name, [`${word}Value`]: value, selector: metric.selector, averageValue });
 }
@@ -57,10 +70,18 @@ function podsToV1(metric: MetricIdentifier, { averageValue = '0' }: MetricTarget
 }
 
 function usageToV1(name: string, { averageUtilization, averageValue }: MetricTarget, word: Word): SourceV1 {
-  return defined({ name, [`${word}AverageUtilization`]: averageUtilization, [`${word}AverageValue`]: valueOrDefault(averageValue, word) });
+  return defined({
+    name,
+    [`${word}AverageUtilization`]: averageUtilization,
+    [`${word}AverageValue`]: valueOrDefault(averageValue, word),
+  });
 }
 
-function externalToV1({ name, selector }: MetricIdentifier, { value, averageValue }: MetricTarget, word: Word): SourceV1 {
+function externalToV1(
+  { name, selector }: MetricIdentifier,
+  { value, averageValue }: MetricTarget,
+  word: Word,
+): SourceV1 {
   return defined({
     metricName: name,
     metricSelector: selector,
@@ -74,8 +95,12 @@ function valueOrDefault(value: string | undefined, word: Word): string | undefin
   return word === 'current' ? (value ?? '0') : value;
 }
 
-export function metricFromV1({ type, object, pods, resource, containerResource, external }: MetricV1, release: Release): MetricSpec {
-  const isUnset = object?.averageValue !== undefined && object.targetValue === '0' && release.has('AutoscalerV1OmitsZeroValue');
+export function metricFromV1(
+  { type, object, pods, resource, containerResource, external }: MetricV1,
+  release: Release,
+): MetricSpec {
+  const isUnset =
+    object?.averageValue !== undefined && object.targetValue === '0' && release.has('AutoscalerV1OmitsZeroValue');
   return defined({
     type,
     object: object && {
@@ -96,12 +121,23 @@ export function metricFromV1({ type, object, pods, resource, containerResource, 
     },
     external: external && {
       metric: identifier(external),
-      target: target(external.targetValue === undefined ? 'AverageValue' : 'Value', external.targetValue, external.targetAverageValue),
+      target: target(
+        external.targetValue === undefined ? 'AverageValue' : 'Value',
+        external.targetValue,
+        external.targetAverageValue,
+      ),
     },
   });
 }
 
-export function metricStatusFromV1({ type, object, pods, resource, containerResource, external }: MetricV1): MetricStatus {
+export function metricStatusFromV1({
+  type,
+  object,
+  pods,
+  resource,
+  containerResource,
+  external,
+}: MetricV1): MetricStatus {
   return defined({
     type,
     object: object && {
@@ -116,7 +152,10 @@ export function metricStatusFromV1({ type, object, pods, resource, containerReso
       current: usageStatus(containerResource),
       container: containerResource.container ?? '',
     },
-    external: external && { metric: identifier(external), current: current(external.currentValue, external.currentAverageValue) },
+    external: external && {
+      metric: identifier(external),
+      current: current(external.currentValue, external.currentAverageValue),
+    },
   });
 }
 
@@ -132,11 +171,21 @@ function current(value: string | undefined, averageValue: string | undefined): M
   return defined({ value, averageValue });
 }
 
-function usageTarget({ targetAverageUtilization: averageUtilization, targetAverageValue: averageValue }: SourceV1): MetricTarget {
-  return defined({ type: averageUtilization === undefined ? 'AverageValue' : 'Utilization', averageValue, averageUtilization });
+function usageTarget({
+  targetAverageUtilization: averageUtilization,
+  targetAverageValue: averageValue,
+}: SourceV1): MetricTarget {
+  return defined({
+    type: averageUtilization === undefined ? 'AverageValue' : 'Utilization',
+    averageValue,
+    averageUtilization,
+  });
 }
 
-function usageStatus({ currentAverageUtilization: averageUtilization, currentAverageValue: averageValue }: SourceV1): MetricTarget {
+function usageStatus({
+  currentAverageUtilization: averageUtilization,
+  currentAverageValue: averageValue,
+}: SourceV1): MetricTarget {
   return defined({ averageValue, averageUtilization });
 }
 

@@ -7,7 +7,9 @@ const PERIOD_SECONDS = 15;
 
 /** Without metrics, an autoscaler aims at 80 % of the requested CPU. */
 export function defaultMetrics(): MetricSpec[] {
-  return [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: CPU_PERCENT } } }];
+  return [
+    { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: CPU_PERCENT } } },
+  ];
 }
 
 export function setAutoscalerDefaults(autoscaler: WithoutDefaults<HorizontalPodAutoscaler>): void {

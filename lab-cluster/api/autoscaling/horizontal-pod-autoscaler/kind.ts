@@ -38,8 +38,14 @@ export const horizontalPodAutoscalers: Kind<HorizontalPodAutoscaler> = defineKin
   validateStatusUpdate: validateAutoscalerStatus,
   columns: [
     nameColumn,
-    column('Reference', 'The workload that it scales.', ({ spec }) => `${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`),
-    column('Targets', 'The current and the target value of the first two metrics.', ({ spec, status }) => printedMetrics(spec, status)),
+    column(
+      'Reference',
+      'The workload that it scales.',
+      ({ spec }) => `${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`,
+    ),
+    column('Targets', 'The current and the target value of the first two metrics.', ({ spec, status }) =>
+      printedMetrics(spec, status),
+    ),
     column('MinPods', 'The smallest number of pods.', ({ spec }) =>
       spec.minReplicas === undefined ? '<unset>' : String(spec.minReplicas),
     ),

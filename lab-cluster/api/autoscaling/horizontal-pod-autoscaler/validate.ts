@@ -42,7 +42,10 @@ export function validateAutoscalerUpdate(
   previous: HorizontalPodAutoscaler,
   release: Release,
 ): readonly FieldError[] {
-  const had = versionProblem(previous.spec.scaleTargetRef, { allowInvalidVersion: false, allowCoreGroup: isCoreScalable(next.spec) });
+  const had = versionProblem(previous.spec.scaleTargetRef, {
+    allowInvalidVersion: false,
+    allowCoreGroup: isCoreScalable(next.spec),
+  });
   return validateSpec(next.spec, release, release.has('HPAScaleToZero') || previous.spec.minReplicas === 0 ? 0 : 1, {
     allowInvalidVersion: had !== undefined,
     allowCoreGroup: isCoreScalable(next.spec),
@@ -61,16 +64,28 @@ function isCoreScalable(spec: AutoscalerSpec): boolean {
   return spec.scaleTargetRef.kind === 'ReplicationController';
 }
 
-function validateSpec(spec: AutoscalerSpec, release: Release, lowest: number, rules: ReferenceRules): readonly FieldError[] {
+function validateSpec(
+  spec: AutoscalerSpec,
+  release: Release,
+  lowest: number,
+  rules: ReferenceRules,
+): readonly FieldError[] {
   const errors: Errors = [];
   const { minReplicas: min, maxReplicas: max = 0, metrics = [], behavior } = spec;
-  if (min !== undefined && min < lowest) errors.push(invalid('spec.minReplicas', min, `must be greater than or equal to ${lowest}`));
+  if (min !== undefined && min < lowest)
+    errors.push(invalid('spec.minReplicas', min, `must be greater than or equal to ${lowest}`));
   if (max < 1) errors.push(maximumError(max, release));
-  if (min !== undefined && max < min) errors.push(invalid('spec.maxReplicas', max, 'must be greater than or equal to `minReplicas`'));
+  if (min !== undefined && max < min)
+    errors.push(invalid('spec.maxReplicas', max, 'must be greater than or equal to `minReplicas`'));
   validateReference(errors, 'spec.scaleTargetRef', spec.scaleTargetRef, rules);
   for (const [index, metric] of metrics.entries()) validateMetric(errors, `spec.metrics[${index}]`, metric);
   if (min === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External')) {
-    errors.push(forbidden('spec.metrics', 'must specify at least one Object or External metric to support scaling to zero replicas'));
+    errors.push(
+      forbidden(
+        'spec.metrics',
+        'must specify at least one Object or External metric to support scaling to zero replicas',
+      ),
+    );
   }
   validateRules(errors, 'spec.behavior.scaleUp', behavior?.scaleUp);
   validateRules(errors, 'spec.behavior.scaleDown', behavior?.scaleDown);
@@ -80,10 +95,17 @@ function validateSpec(spec: AutoscalerSpec, release: Release, lowest: number, ru
 function maximumError(max: number, release: Release): FieldError {
   const at = 'spec.maxReplicas';
   if (!release.has('DeclarativeWording')) return invalid(at, max, 'must be greater than 0');
-  return max === 0 ? required(at, 'must be set and greater than 0') : invalid(at, max, 'must be greater than or equal to 1');
+  return max === 0
+    ? required(at, 'must be set and greater than 0')
+    : invalid(at, max, 'must be greater than or equal to 1');
 }
 
-function validateReference(errors: Errors, at: string, reference: CrossVersionObjectReference, rules: ReferenceRules): void {
+function validateReference(
+  errors: Errors,
+  at: string,
+  reference: CrossVersionObjectReference,
+  rules: ReferenceRules,
+): void {
   for (const field of ['kind', 'name'] as const) {
     const value = reference[field] ?? '';
     if (value === '') errors.push(required(`${at}.${field}`));
@@ -128,7 +150,10 @@ function validateMetric(errors: Errors, at: string, metric: MetricSpec): void {
 
 function validateObject(errors: Errors, at: string, { object }: MetricSpec): void {
   if (object === undefined) return;
-  validateReference(errors, `${at}.describedObject`, object.describedObject ?? {}, { allowInvalidVersion: false, allowCoreGroup: true });
+  validateReference(errors, `${at}.describedObject`, object.describedObject ?? {}, {
+    allowInvalidVersion: false,
+    allowCoreGroup: true,
+  });
   validateIdentifier(errors, `${at}.metric`, object.metric);
   const target = validateTarget(errors, `${at}.target`, object.target);
   if (target.value === undefined && target.averageValue === undefined)
@@ -149,7 +174,8 @@ function validatePods(errors: Errors, at: string, { pods }: MetricSpec): void {
   if (pods === undefined) return;
   validateIdentifier(errors, `${at}.metric`, pods.metric);
   const target = validateTarget(errors, `${at}.target`, pods.target);
-  if (target.averageValue === undefined) errors.push(required(`${at}.target.averageValue`, 'must specify a positive target averageValue'));
+  if (target.averageValue === undefined)
+    errors.push(required(`${at}.target.averageValue`, 'must specify a positive target averageValue'));
 }
 
 function validateResource(errors: Errors, at: string, { resource }: MetricSpec): void {
@@ -186,10 +212,12 @@ function validateUsage(errors: Errors, at: string, given: MetricTarget | undefin
 function validateTarget(errors: Errors, at: string, target: MetricTarget = {}): MetricTarget {
   const { type = '', averageUtilization } = target;
   if (type === '') errors.push(required(`${at}.type`, 'must specify a metric target type'));
-  if (!TARGET_TYPES.includes(type)) errors.push(invalid(`${at}.type`, type, 'must be either Utilization, Value, or AverageValue'));
+  if (!TARGET_TYPES.includes(type))
+    errors.push(invalid(`${at}.type`, type, 'must be either Utilization, Value, or AverageValue'));
   for (const field of ['value', 'averageValue'] as const) {
     const quantity = target[field];
-    if (quantity !== undefined && milliValue(quantity) <= 0) errors.push(invalid(`${at}.${field}`, quantity, 'must be positive'));
+    if (quantity !== undefined && milliValue(quantity) <= 0)
+      errors.push(invalid(`${at}.${field}`, quantity, 'must be positive'));
   }
   if (averageUtilization !== undefined && averageUtilization < 1)
     errors.push(invalid(`${at}.averageUtilization`, averageUtilization, 'must be greater than 0'));
@@ -208,7 +236,9 @@ function validateRules(errors: Errors, at: string, rules: ScalingRules | undefin
   if (window !== undefined && window < 0)
     errors.push(invalid(`${at}.stabilizationWindowSeconds`, window, 'must be greater than or equal to zero'));
   if (window !== undefined && window > MAX_WINDOW_SECONDS)
-    errors.push(invalid(`${at}.stabilizationWindowSeconds`, window, `must be less than or equal to ${MAX_WINDOW_SECONDS}`));
+    errors.push(
+      invalid(`${at}.stabilizationWindowSeconds`, window, `must be less than or equal to ${MAX_WINDOW_SECONDS}`),
+    );
   if (selectPolicy !== undefined && !SELECT_POLICIES.includes(selectPolicy))
     errors.push(notSupported(`${at}.selectPolicy`, selectPolicy, SELECT_POLICIES));
   if (policies.length === 0) errors.push(required(`${at}.policies`, 'must specify at least one Policy'));
@@ -220,5 +250,6 @@ function validateRules(errors: Errors, at: string, rules: ScalingRules | undefin
     if (period > MAX_PERIOD_SECONDS)
       errors.push(invalid(`${here}.periodSeconds`, period, `must be less than or equal to ${MAX_PERIOD_SECONDS}`));
   }
-  if (tolerance !== undefined && milliValue(tolerance) < 0) errors.push(invalid(`${at}.tolerance`, tolerance, NOT_NEGATIVE));
+  if (tolerance !== undefined && milliValue(tolerance) < 0)
+    errors.push(invalid(`${at}.tolerance`, tolerance, NOT_NEGATIVE));
 }

@@ -53,7 +53,11 @@ export const cronJobs: Kind<CronJob> = defineKind<CronJob>({
   warnings: warningsOfCronJob,
   columns: [
     nameColumn,
-    column('Schedule', 'The schedule in five fields: minute, hour, day of month, month, day of week.', ({ spec }) => spec.schedule),
+    column(
+      'Schedule',
+      'The schedule in five fields: minute, hour, day of month, month, day of week.',
+      ({ spec }) => spec.schedule,
+    ),
     column('Timezone', 'The time zone of the schedule.', ({ spec }) => spec.timeZone ?? NONE),
     suspendColumn,
     integerColumn('Active', 'Its Jobs that run now.', ({ status }) => (status.active ?? []).length),
@@ -62,7 +66,9 @@ export const cronJobs: Kind<CronJob> = defineKind<CronJob>({
     ),
     ageColumn,
     ...templateColumns<CronJob>(({ spec }) => spec.jobTemplate.spec.template),
-    wideColumn('Selector', 'Labels of the pods that belong to its Jobs.', ({ spec }) => printSelector(spec.jobTemplate.spec.selector)),
+    wideColumn('Selector', 'Labels of the pods that belong to its Jobs.', ({ spec }) =>
+      printSelector(spec.jobTemplate.spec.selector),
+    ),
   ],
 });
 

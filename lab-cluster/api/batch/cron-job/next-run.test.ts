@@ -1,4 +1,5 @@
-// Tests the dates of schedules, also where clocks change. The expected dates follow from the rules of robfig/cron and of the zones.
+// Tests the dates of schedules, also where clocks change. The expected dates follow from the rules of robfig/cron and
+// of the zones.
 import { describe, expect, test } from 'vitest';
 import { printedWallTime } from '../../shared/time/wall-clock.ts';
 import { nextRun } from './next-run.ts';
@@ -8,7 +9,11 @@ function runsAfter(text: string, after: string, { count = 1, zone = 'UTC' } = {}
   const schedule = parseSchedule(text, zone);
   if ('problem' in schedule) throw new Error(schedule.problem);
   const runs: string[] = [];
-  for (let at = nextRun(schedule, Date.parse(after) / 1000); at !== undefined && runs.length < count; at = nextRun(schedule, at))
+  for (
+    let at = nextRun(schedule, Date.parse(after) / 1000);
+    at !== undefined && runs.length < count;
+    at = nextRun(schedule, at)
+  )
     runs.push(printedWallTime(zone, at));
   return runs;
 }
@@ -17,7 +22,11 @@ describe('a schedule', () => {
   test.each([
     ['* * * * *', '2026-01-01T00:00:00Z', ['2026-01-01T00:01:00Z', '2026-01-01T00:02:00Z']],
     ['* * * * *', '2026-01-01T00:00:59.9Z', ['2026-01-01T00:01:00Z', '2026-01-01T00:02:00Z']],
-    ['*/20 9-10 * * *', '2026-01-01T09:25:00Z', ['2026-01-01T09:40:00Z', '2026-01-01T10:00:00Z', '2026-01-01T10:20:00Z']],
+    [
+      '*/20 9-10 * * *',
+      '2026-01-01T09:25:00Z',
+      ['2026-01-01T09:40:00Z', '2026-01-01T10:00:00Z', '2026-01-01T10:20:00Z'],
+    ],
     ['50/5 * * * *', '2026-01-01T00:00:00Z', ['2026-01-01T00:50:00Z', '2026-01-01T00:55:00Z', '2026-01-01T01:50:00Z']],
     ['30 6-16/4 * * 1-5', '2026-01-02T14:30:00Z', ['2026-01-05T06:30:00Z', '2026-01-05T10:30:00Z']],
     ['@hourly', '2026-01-31T23:10:00Z', ['2026-02-01T00:00:00Z']],
@@ -73,7 +82,11 @@ describe('a schedule in a time zone', () => {
   });
 
   test('runs on a day whose midnight a clock change skips', () => {
-    expect(runsAfter('0 6 * * *', '2026-03-07T12:00:00Z', { zone: 'America/Havana' })).toEqual(['2026-03-08T06:00:00-04:00']);
-    expect(runsAfter('0 6 * * *', '2026-04-23T12:00:00Z', { zone: 'Africa/Cairo' })).toEqual(['2026-04-24T06:00:00+03:00']);
+    expect(runsAfter('0 6 * * *', '2026-03-07T12:00:00Z', { zone: 'America/Havana' })).toEqual([
+      '2026-03-08T06:00:00-04:00',
+    ]);
+    expect(runsAfter('0 6 * * *', '2026-04-23T12:00:00Z', { zone: 'Africa/Cairo' })).toEqual([
+      '2026-04-24T06:00:00+03:00',
+    ]);
   });
 });

@@ -7,7 +7,10 @@ const HOUR = 3600;
 /** A schedule such as 31 February never runs. */
 const MAX_YEARS = 5;
 
-/** The first date of the schedule after `after`. Both are in seconds since 1970. Undefined if there is none in five years. */
+/**
+ * The first date of the schedule after `after`. Both are in seconds since 1970. Undefined if there is none in five
+ * years.
+ */
 export function nextRun(schedule: Schedule, after: number): number | undefined {
   const second = Math.floor(after);
   if ('everySeconds' in schedule) return second + schedule.everySeconds;
@@ -22,7 +25,10 @@ export function nextRun(schedule: Schedule, after: number): number | undefined {
   }
 }
 
-/** Undefined if the schedule runs now. Otherwise the start of the next month, day, hour or minute, whichever is the first not to match. */
+/**
+ * Undefined if the schedule runs now. Otherwise the start of the next month, day, hour or minute, whichever is the
+ * first not to match.
+ */
 function nextCandidate(fields: CronFields, at: number, wall: WallTime): number | undefined {
   const { year, month, day, hour, minute } = wall;
   if (!fields.month.values.has(month)) return midnight(fields.zone, year, month + 1, 1);

@@ -36,20 +36,32 @@ function validateSpec(spec: CronJobSpec, previous: CronJobSpec | undefined, rele
   validateJobSpec(errors, 'spec.jobTemplate.spec', jobTemplate.spec, release, previous?.jobTemplate.spec);
   const { selector, manualSelector } = jobTemplate.spec;
   if (selector !== undefined)
-    errors.push(invalid('spec.jobTemplate.spec.selector', printedLabelSelector(selector), '`selector` will be auto-generated'));
-  if (manualSelector === true) errors.push(notSupported('spec.jobTemplate.spec.manualSelector', true, ['nil', 'false']));
+    errors.push(
+      invalid('spec.jobTemplate.spec.selector', printedLabelSelector(selector), '`selector` will be auto-generated'),
+    );
+  if (manualSelector === true)
+    errors.push(notSupported('spec.jobTemplate.spec.manualSelector', true, ['nil', 'false']));
   notNegative(errors, 'spec.successfulJobsHistoryLimit', spec.successfulJobsHistoryLimit);
   notNegative(errors, 'spec.failedJobsHistoryLimit', spec.failedJobsHistoryLimit);
   return errors;
 }
 
-function validateSchedule(errors: Errors, schedule: string, timeZone: string | undefined, hadZone: boolean, release: Release): void {
+function validateSchedule(
+  errors: Errors,
+  schedule: string,
+  timeZone: string | undefined,
+  hadZone: boolean,
+  release: Release,
+): void {
   // Upstream's parser panics if nothing follows the zone.
   const panics = /^(CRON_)?TZ=[^ ]*$/.test(schedule) && release.has('ScheduleParserRecovers');
-  const problem = panics ? 'invalid schedule format: runtime error: slice bounds out of range [:-1]' : cronProblem(schedule);
+  const problem = panics
+    ? 'invalid schedule format: runtime error: slice bounds out of range [:-1]'
+    : cronProblem(schedule);
   if (problem !== undefined) errors.push(invalid('spec.schedule', schedule, problem));
   if (!schedule.includes('TZ')) return;
-  if (!hadZone) errors.push(invalid('spec.schedule', schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'));
+  if (!hadZone)
+    errors.push(invalid('spec.schedule', schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'));
   else if (timeZone !== undefined)
     errors.push(invalid('spec.schedule', schedule, 'cannot use both timeZone field and TZ or CRON_TZ in schedule'));
 }
@@ -66,7 +78,9 @@ function validateTimeZone(errors: Errors, zone: string | undefined): void {
     return;
   }
   if (zone.toLowerCase() === 'local')
-    errors.push(invalid(at, zone, 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'));
+    errors.push(
+      invalid(at, zone, 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'),
+    );
   const problem = timeZoneProblem(zone);
   if (problem !== undefined) errors.push(invalid(at, zone, problem));
 }

@@ -15,7 +15,8 @@ export function setJobDefaults(job: WithoutDefaults<Job>): void {
   setJobTemplateDefaults(spec);
   // Both share one object, by which generateJobSelector knows that the labels are the default.
   const labels = spec.template?.metadata?.labels;
-  if (labels !== undefined && Object.keys(job.metadata.labels ?? {}).length === 0) job.metadata = { ...job.metadata, labels };
+  if (labels !== undefined && Object.keys(job.metadata.labels ?? {}).length === 0)
+    job.metadata = { ...job.metadata, labels };
   spec.completionMode ??= 'NonIndexed';
   spec.suspend ??= false;
   spec.manualSelector ??= false;
@@ -25,5 +26,6 @@ export function setJobDefaults(job: WithoutDefaults<Job>): void {
 /** The defaults that a CronJob's job template gets too. The others are set when the CronJob creates a Job. */
 export function setJobTemplateDefaults(spec: Writable<Partial<JobSpec>>): void {
   setTemplateDefaults(spec);
-  for (const rule of spec.podFailurePolicy?.rules ?? []) for (const pattern of rule.onPodConditions ?? []) pattern.status ||= 'True';
+  for (const rule of spec.podFailurePolicy?.rules ?? [])
+    for (const pattern of rule.onPodConditions ?? []) pattern.status ||= 'True';
 }

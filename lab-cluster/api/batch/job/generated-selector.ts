@@ -1,4 +1,5 @@
-// Generates the labels and the selector that tie a Job to its pods. They contain the Job's uid, so no other Job can have the same.
+// Generates the labels and the selector that tie a Job to its pods. They contain the Job's uid, so no other Job can
+// have the same.
 // Models generateSelectorIfNeeded of pkg/registry/batch/job/strategy.go.
 import type { Editable } from '../../shared/object/writable.ts';
 import { type Errors, validateLabels } from '../../shared/validation/common-rules.ts';
@@ -16,9 +17,17 @@ export function generateJobSelector(job: Editable<Job>): void {
   const hasNoOwnLabels = metadata.labels === undefined || metadata.labels === spec.template.metadata?.labels;
   if (spec.manualSelector !== true) {
     const uid = metadata.uid ?? '';
-    const made = { [LEGACY_JOB_NAME]: metadata.name, [JOB_NAME]: metadata.name, [LEGACY_CONTROLLER_UID]: uid, [CONTROLLER_UID]: uid };
+    const made = {
+      [LEGACY_JOB_NAME]: metadata.name,
+      [JOB_NAME]: metadata.name,
+      [LEGACY_CONTROLLER_UID]: uid,
+      [CONTROLLER_UID]: uid,
+    };
     const template = spec.template;
-    spec.template = { ...template, metadata: { ...template.metadata, labels: { ...made, ...template.metadata?.labels } } };
+    spec.template = {
+      ...template,
+      metadata: { ...template.metadata, labels: { ...made, ...template.metadata?.labels } },
+    };
     spec.selector = { ...spec.selector, matchLabels: { [CONTROLLER_UID]: uid, ...spec.selector?.matchLabels } };
   }
   // A Job without labels of its own gets all those of its template, also the generated ones.

@@ -2,14 +2,18 @@
 import { goQuote } from '../../shared/errors/field-errors.ts';
 
 /** The first and last index of each interval, or an error message. */
-export function parseIndexes(text: string, completions: number): readonly (readonly [first: number, last: number])[] | string {
+export function parseIndexes(
+  text: string,
+  completions: number,
+): readonly (readonly [first: number, last: number])[] | string {
   const intervals: (readonly [number, number])[] = [];
   if (text === '') return intervals;
   let last: number | undefined;
   for (const part of text.split(',')) {
     const interval = parseInterval(part, completions);
     if (typeof interval === 'string') return interval;
-    if (last !== undefined && last >= interval[0]) return `non-increasing order, previous: ${last}, current: ${interval[0]}`;
+    if (last !== undefined && last >= interval[0])
+      return `non-increasing order, previous: ${last}, current: ${interval[0]}`;
     last = interval[1];
     intervals.push(interval);
   }
@@ -27,7 +31,9 @@ function parseInterval(text: string, completions: number): readonly [number, num
     values.push(Number(limit));
   }
   const [first = 0, last = first] = values;
-  return limits.length === 2 && first >= last ? `non-increasing order, previous: ${first}, current: ${last}` : [first, last];
+  return limits.length === 2 && first >= last
+    ? `non-increasing order, previous: ${first}, current: ${last}`
+    : [first, last];
 }
 
 /** The first index that both lists contain. Ignores intervals that cannot be parsed. */

@@ -36,7 +36,9 @@ describe('a Job', () => {
     expect(lab.patch(`${BATCH}/jobs/j`, elsewhere, 'merge').code).toBe(200);
     expect(lab.patch(`${BATCH}/jobs/j`, { spec: { suspend: false } }, 'merge').code).toBe(200);
     const again = { spec: { template: { spec: { nodeSelector: { disk: 'hdd' } } } } };
-    expect(refusalOf(lab.patch(`${BATCH}/jobs/j`, again, 'merge'))).toMatch(/spec.template: Invalid value: .*: field is immutable/);
+    expect(refusalOf(lab.patch(`${BATCH}/jobs/j`, again, 'merge'))).toMatch(
+      /spec.template: Invalid value: .*: field is immutable/,
+    );
   });
 
   it('rejects a status that makes a finished Job unfinished', () => {
@@ -60,7 +62,9 @@ describe('a Job', () => {
     const warned = (query: Record<string, string>): boolean => {
       const lab = createApiLab();
       lab.post(`${BATCH}/jobs`, job({}));
-      return (lab.delete(`${BATCH}/jobs/j`, undefined, query).warnings ?? []).some((text) => text.startsWith('child pods are preserved'));
+      return (lab.delete(`${BATCH}/jobs/j`, undefined, query).warnings ?? []).some((text) =>
+        text.startsWith('child pods are preserved'),
+      );
     };
     expect(warned({})).toBe(true);
     expect(warned({ propagationPolicy: 'Background' })).toBe(false);

@@ -53,7 +53,9 @@ export const jobs: Kind<Job> = defineKind<Job>({
     nameColumn,
     column('Status', 'Running, Complete, Failed or Suspended, for example.', printedStatus),
     column('Completions', 'Pods that succeeded, of those wanted.', printedCompletions),
-    column('Duration', 'From its start to its completion, or until now.', (job, dateUs) => printedDuration(job, dateUs)),
+    column('Duration', 'From its start to its completion, or until now.', (job, dateUs) =>
+      printedDuration(job, dateUs),
+    ),
     ageColumn,
     ...templateColumns<Job>(({ spec }) => spec.template),
     wideColumn('Selector', 'Labels of the pods that belong to it.', ({ spec }) => printSelector(spec.selector)),
@@ -63,7 +65,8 @@ export const jobs: Kind<Job> = defineKind<Job>({
 
 /** Models printers/internalversion printJob. */
 function printedStatus({ metadata, status }: Job): string {
-  const holds = (type: string): boolean => status.conditions?.find((condition) => condition.type === type)?.status === 'True';
+  const holds = (type: string): boolean =>
+    status.conditions?.find((condition) => condition.type === type)?.status === 'True';
   for (const type of ['Complete', 'Failed']) if (holds(type)) return type;
   if (metadata.deletionTimestamp !== undefined) return 'Terminating';
   for (const type of ['Suspended', 'FailureTarget', 'SuccessCriteriaMet']) if (holds(type)) return type;
@@ -80,5 +83,7 @@ function printedCompletions({ spec, status }: Job): string {
 function printedDuration({ status }: Job, dateUs: number): string {
   const { startTime, completionTime } = status;
   if (startTime === undefined) return '';
-  return completionTime === undefined ? ageOf(startTime, dateUs) : humanDuration(dateOf(completionTime) - dateOf(startTime));
+  return completionTime === undefined
+    ? ageOf(startTime, dateUs)
+    : humanDuration(dateOf(completionTime) - dateOf(startTime));
 }

@@ -1,6 +1,15 @@
 // Validates podFailurePolicy and successPolicy, which end a Job before all its pods have finished.
 // Models pkg/apis/batch/validation/validation.go.
-import { duplicate, goList, invalid, invalidTogether, notSupported, required, tooLong, tooMany } from '../../shared/errors/field-errors.ts';
+import {
+  duplicate,
+  goList,
+  invalid,
+  invalidTogether,
+  notSupported,
+  required,
+  tooLong,
+  tooMany,
+} from '../../shared/errors/field-errors.ts';
 import { qualifiedName } from '../../shared/names/names.ts';
 import { type Errors, follow, notNegative } from '../../shared/validation/common-rules.ts';
 import { parseIndexes } from './index-lists.ts';
@@ -33,7 +42,8 @@ function validateFailureRule(
   const { action = '', onExitCodes, onPodConditions = [] } = rule;
   if (action === '') errors.push(required(`${at}.action`, `valid values: ${goList(ACTIONS)}`));
   else if (action === 'FailIndex') {
-    if (backoffLimitPerIndex === undefined) errors.push(invalid(`${at}.action`, action, 'requires the backoffLimitPerIndex to be set'));
+    if (backoffLimitPerIndex === undefined)
+      errors.push(invalid(`${at}.action`, action, 'requires the backoffLimitPerIndex to be set'));
   } else if (!ACTIONS.includes(action)) errors.push(notSupported(`${at}.action`, action, ACTIONS));
   if (onExitCodes !== undefined) validateExitCodes(errors, `${at}.onExitCodes`, onExitCodes, names);
   if (onPodConditions.length > 0) validatePatterns(errors, `${at}.onPodConditions`, onPodConditions);
@@ -43,7 +53,11 @@ function validateFailureRule(
     errors.push(invalidTogether(at, 'specifying one of OnExitCodes and OnPodConditions is required'));
 }
 
-function validatePatterns(errors: Errors, at: string, patterns: NonNullable<PodFailurePolicyRule['onPodConditions']>): void {
+function validatePatterns(
+  errors: Errors,
+  at: string,
+  patterns: NonNullable<PodFailurePolicyRule['onPodConditions']>,
+): void {
   if (patterns.length > MAX_PATTERNS) errors.push(tooMany(at, patterns.length, MAX_PATTERNS));
   for (const [index, { type = '', status = '' }] of patterns.entries()) {
     follow(errors, `${at}[${index}].type`, type, qualifiedName);
@@ -65,11 +79,13 @@ function validateExitCodes(
     const rule = 'must be one of the container or initContainer names in the pod template';
     errors.push(invalid(`${at}.containerName`, containerName, rule));
   }
-  if (values.length === 0) errors.push(invalid(`${at}.values`, requirement.values ?? null, 'at least one value is required'));
+  if (values.length === 0)
+    errors.push(invalid(`${at}.values`, requirement.values ?? null, 'at least one value is required'));
   else if (values.length > MAX_EXIT_CODES) errors.push(tooMany(`${at}.values`, values.length, MAX_EXIT_CODES));
   const seen = new Set<number>();
   for (const [index, value] of values.entries()) {
-    if (operator === 'In' && value === 0) errors.push(invalid(`${at}.values[${index}]`, value, 'must not be 0 for the In operator'));
+    if (operator === 'In' && value === 0)
+      errors.push(invalid(`${at}.values[${index}]`, value, 'must not be 0 for the In operator'));
     if (seen.has(value)) errors.push(duplicate(`${at}.values[${index}]`, value));
     seen.add(value);
   }
@@ -79,9 +95,11 @@ function validateExitCodes(
 
 export function validateSuccessPolicy(errors: Errors, at: string, spec: JobSpec): void {
   const rules = spec.successPolicy?.rules ?? [];
-  if (rules.length === 0) errors.push(required(`${at}.rules`, 'at least one rules must be specified when the successPolicy is specified'));
+  if (rules.length === 0)
+    errors.push(required(`${at}.rules`, 'at least one rules must be specified when the successPolicy is specified'));
   if (rules.length > MAX_SUCCESS_RULES) errors.push(tooMany(`${at}.rules`, rules.length, MAX_SUCCESS_RULES));
-  for (const [index, rule] of rules.entries()) validateSuccessRule(errors, `${at}.rules[${index}]`, rule, spec.completions ?? 0);
+  for (const [index, rule] of rules.entries())
+    validateSuccessRule(errors, `${at}.rules[${index}]`, rule, spec.completions ?? 0);
 }
 
 function validateSuccessRule(errors: Errors, at: string, rule: SuccessPolicyRule, completions: number): void {
@@ -92,14 +110,17 @@ function validateSuccessRule(errors: Errors, at: string, rule: SuccessPolicyRule
   if (indexes !== undefined) {
     if (indexes.length > MAX_INDEXES_BYTES) errors.push(tooLong(`${at}.succeededIndexes`, MAX_INDEXES_BYTES));
     const parsed = parseIndexes(indexes, completions);
-    if (typeof parsed === 'string') errors.push(invalid(`${at}.succeededIndexes`, indexes, `error parsing succeededIndexes: ${parsed}`));
+    if (typeof parsed === 'string')
+      errors.push(invalid(`${at}.succeededIndexes`, indexes, `error parsing succeededIndexes: ${parsed}`));
     else total = parsed.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   }
   if (count === undefined) return;
   const here = `${at}.succeededCount`;
   notNegative(errors, here, count);
   if (count > completions)
-    errors.push(invalid(here, count, `must be less than or equal to ${completions} (the number of specified completions)`));
+    errors.push(
+      invalid(here, count, `must be less than or equal to ${completions} (the number of specified completions)`),
+    );
   if (indexes !== undefined && count > total) {
     const rule = `must be less than or equal to ${total} (the number of indexes in the specified succeededIndexes field)`;
     errors.push(invalid(here, count, rule));

@@ -28,7 +28,8 @@ export function validateJobStatus(next: Job, previous: Job, release: Release): r
   const together = (first: string, second: string, rule: string): void => {
     if (holds(status, first) && holds(status, second)) errors.push(invalidTogether('status.conditions', rule));
   };
-  if (changed('Complete') || changed('Failed')) together('Complete', 'Failed', 'cannot set Complete=True and Failed=true conditions');
+  if (changed('Complete') || changed('Failed'))
+    together('Complete', 'Failed', 'cannot set Complete=True and Failed=true conditions');
   if (changed('Complete') || changed('FailureTarget'))
     together('Complete', 'FailureTarget', 'cannot set Complete=True and FailureTarget=true conditions');
   validateTimes(errors, change, changed('Complete'));
@@ -38,12 +39,20 @@ export function validateJobStatus(next: Job, previous: Job, release: Release): r
   if (changed('Failed') || status.failedIndexes !== previous.status.failedIndexes)
     without('Failed', 'FailureTarget', 'cannot set Failed=True condition without the FailureTarget=true condition');
   if (changed('Complete') || changed('SuccessCriteriaMet'))
-    without('Complete', 'SuccessCriteriaMet', 'cannot set Complete=True condition without the SuccessCriteriaMet=true condition');
+    without(
+      'Complete',
+      'SuccessCriteriaMet',
+      'cannot set Complete=True condition without the SuccessCriteriaMet=true condition',
+    );
   validateFinished(errors, change);
   validateIndexes(errors, change);
   validatePodsLeft(errors, change);
   together('SuccessCriteriaMet', 'Failed', 'cannot set SuccessCriteriaMet=True and Failed=true conditions');
-  together('SuccessCriteriaMet', 'FailureTarget', 'cannot set SuccessCriteriaMet=True and FailureTarget=true conditions');
+  together(
+    'SuccessCriteriaMet',
+    'FailureTarget',
+    'cannot set SuccessCriteriaMet=True and FailureTarget=true conditions',
+  );
   if (next.spec.successPolicy !== undefined && !holds(status, 'SuccessCriteriaMet') && holds(status, 'Complete')) {
     const rule = 'cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True';
     errors.push(invalidTogether('status.conditions', rule));
@@ -118,11 +127,13 @@ function validateIndexes(errors: Errors, { next, previous }: Change): void {
   const failedChanged = failed !== previous.status.failedIndexes;
   if (completedChanged && completions !== undefined) {
     const parsed = parseIndexes(completed, completions);
-    if (typeof parsed === 'string') errors.push(invalid('status.completedIndexes', completed, `error parsing completedIndexes: ${parsed}`));
+    if (typeof parsed === 'string')
+      errors.push(invalid('status.completedIndexes', completed, `error parsing completedIndexes: ${parsed}`));
   }
   if (failedChanged && completions !== undefined && backoffLimitPerIndex !== undefined && failed !== undefined) {
     const parsed = parseIndexes(failed, completions);
-    if (typeof parsed === 'string') errors.push(invalid('status.failedIndexes', failed, `error parsing failedIndexes: ${parsed}`));
+    if (typeof parsed === 'string')
+      errors.push(invalid('status.failedIndexes', failed, `error parsing failedIndexes: ${parsed}`));
   }
   if (completedChanged && completed !== '' && completionMode !== 'Indexed') {
     const rule = 'cannot set non-empty completedIndexes when non-indexed completion mode';
@@ -136,7 +147,9 @@ function validateIndexes(errors: Errors, { next, previous }: Change): void {
   if ((!failedChanged && !completedChanged) || completions === undefined) return;
   const common = firstCommonIndex(completed, failed, completions);
   if (common !== undefined)
-    errors.push(invalid('status.failedIndexes', failed, `failedIndexes and completedIndexes overlap at index: ${common}`));
+    errors.push(
+      invalid('status.failedIndexes', failed, `failedIndexes and completedIndexes overlap at index: ${common}`),
+    );
 }
 
 /** Terminal conditions must stay, counters must not decrease, and times that are set must not change. */
@@ -147,7 +160,8 @@ function validateTransition(errors: Errors, { next, previous }: Change, release:
       errors.push(invalidTogether('status.conditions', `cannot disable the terminal ${type}=True condition`));
   }
   const { failed = 0, succeeded = 0, completionTime, startTime } = status;
-  if (failed < (previous.status.failed ?? 0)) errors.push(invalid('status.failed', failed, 'cannot decrease the failed counter'));
+  if (failed < (previous.status.failed ?? 0))
+    errors.push(invalid('status.failed', failed, 'cannot decrease the failed counter'));
   const mayShrink = spec.completionMode === 'Indexed' && spec.completions === spec.parallelism;
   if (!mayShrink && succeeded < (previous.status.succeeded ?? 0))
     errors.push(invalid('status.succeeded', succeeded, 'cannot decrease the succeeded counter'));
@@ -165,6 +179,15 @@ function validateTransition(errors: Errors, { next, previous }: Change, release:
     );
   if (holds(previous.status, 'SuccessCriteriaMet') && !holds(status, 'SuccessCriteriaMet'))
     errors.push(invalidTogether('status.conditions', 'cannot disable the SuccessCriteriaMet=True condition'));
-  if (holds(previous.status, 'Complete') && !holds(previous.status, 'SuccessCriteriaMet') && holds(status, 'SuccessCriteriaMet'))
-    errors.push(invalidTogether('status.conditions', 'cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions'));
+  if (
+    holds(previous.status, 'Complete') &&
+    !holds(previous.status, 'SuccessCriteriaMet') &&
+    holds(status, 'SuccessCriteriaMet')
+  )
+    errors.push(
+      invalidTogether(
+        'status.conditions',
+        'cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions',
+      ),
+    );
 }

@@ -1,4 +1,5 @@
-// Tests which fields of a Job can change. Expected: ValidateJobSpecUpdate of pkg/apis/batch/validation and the options of its strategy.
+// Tests which fields of a Job can change. Expected: ValidateJobSpecUpdate of pkg/apis/batch/validation and the options
+// of its strategy.
 import { describe, expect, it } from 'vitest';
 import { causesOf } from '../../../testing/fixtures/admission-lab.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -6,12 +7,18 @@ import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
 const lab = createApiLab();
 const zone = (...values: string[]): object => ({
-  requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'zone', operator: 'In', values }] }] },
+  requiredDuringSchedulingIgnoredDuringExecution: {
+    nodeSelectorTerms: [{ matchExpressions: [{ key: 'zone', operator: 'In', values }] }],
+  },
 });
 const apart = {
-  requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { a: 'b' } } }],
+  requiredDuringSchedulingIgnoredDuringExecution: [
+    { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { a: 'b' } } },
+  ],
 };
-const pod = (more: object = {}): object => ({ spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }], ...more } });
+const pod = (more: object = {}): object => ({
+  spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }], ...more },
+});
 const indexed = { completionMode: 'Indexed', completions: 4, parallelism: 4 };
 
 let jobs = 0;
@@ -53,7 +60,11 @@ describe('a Job', () => {
       { podFailurePolicy: { rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] }] } },
       'spec.podFailurePolicy: field is immutable',
     ],
-    [indexed, { completions: 3 }, 'spec.completions: Invalid value: 3: can only be modified in tandem with spec.parallelism'],
+    [
+      indexed,
+      { completions: 3 },
+      'spec.completions: Invalid value: 3: can only be modified in tandem with spec.parallelism',
+    ],
   ])('with %j rejects the change %j', (before, patch, rule) => {
     expect(changing(before, patch)).toContain(rule);
   });

@@ -1,4 +1,5 @@
-// Tests the validation of Jobs and CronJobs, with one or several errors at once. Expected: pkg/apis/batch/validation/validation.go.
+// Tests the validation of Jobs and CronJobs, with one or several errors at once. Expected:
+// pkg/apis/batch/validation/validation.go.
 import { describe, expect, it } from 'vitest';
 import { causesOf } from '../../../testing/fixtures/admission-lab.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -35,7 +36,10 @@ describe('a Job', () => {
         'spec.parallelism: Invalid value: 10001: must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index',
       ],
     ],
-    [{ completionMode: 'indexed' }, ['spec.completionMode: Unsupported value: "indexed": supported values: "NonIndexed", "Indexed"']],
+    [
+      { completionMode: 'indexed' },
+      ['spec.completionMode: Unsupported value: "indexed": supported values: "NonIndexed", "Indexed"'],
+    ],
     [
       { podReplacementPolicy: 'Never' },
       ['spec.podReplacementPolicy: Unsupported value: "Never": supported values: "Failed", "TerminatingOrFailed"'],
@@ -87,7 +91,10 @@ describe('a rule of a podFailurePolicy', () => {
     [{ operator: 'NotIn', values: [0], containerName: 'i' }, []],
     [{ operator: 'In', values: [0] }, ['values[0]: Invalid value: 0: must not be 0 for the In operator']],
     [{ operator: 'In' }, ['values: Invalid value: null: at least one value is required']],
-    [{ operator: 'In', values: [3, 1, 3] }, ['values[2]: Duplicate value: 3', 'values: Invalid value: [3,1,3]: must be ordered']],
+    [
+      { operator: 'In', values: [3, 1, 3] },
+      ['values[2]: Duplicate value: 3', 'values: Invalid value: [3,1,3]: must be ordered'],
+    ],
     [{ values: [1] }, ['operator: Required value: valid values: ["In" "NotIn"]']],
     [{ operator: 'Is', values: [1] }, ['operator: Unsupported value: "Is": supported values: "In", "NotIn"']],
     [
@@ -101,11 +108,15 @@ describe('a rule of a podFailurePolicy', () => {
   it('needs an action and exactly one of onExitCodes and onPodConditions', () => {
     const onExitCodes = { operator: 'In', values: [1] };
     const onPodConditions = [{ type: 'DisruptionTarget' }];
-    expect(rule({ onExitCodes })).toEqual(['rules[0].action: Required value: valid values: ["Count" "FailIndex" "FailJob" "Ignore"]']);
+    expect(rule({ onExitCodes })).toEqual([
+      'rules[0].action: Required value: valid values: ["Count" "FailIndex" "FailJob" "Ignore"]',
+    ]);
     expect(rule({ action: 'FailIndex', onExitCodes })).toEqual([
       'rules[0].action: Invalid value: "FailIndex": requires the backoffLimitPerIndex to be set',
     ]);
-    expect(rule({ action: 'Ignore' })).toEqual(['rules[0]: Invalid value: specifying one of OnExitCodes and OnPodConditions is required']);
+    expect(rule({ action: 'Ignore' })).toEqual([
+      'rules[0]: Invalid value: specifying one of OnExitCodes and OnPodConditions is required',
+    ]);
     expect(rule({ action: 'Ignore', onExitCodes, onPodConditions })).toEqual([
       'rules[0]: Invalid value: specifying both OnExitCodes and OnPodConditions is not supported',
     ]);
@@ -126,7 +137,9 @@ describe('a successPolicy', () => {
     [{}, ['rules[0]: Required value: at least one of succeededCount or succeededIndexes must be specified']],
     [
       { succeededCount: 6 },
-      ['rules[0].succeededCount: Invalid value: 6: must be less than or equal to 5 (the number of specified completions)'],
+      [
+        'rules[0].succeededCount: Invalid value: 6: must be less than or equal to 5 (the number of specified completions)',
+      ],
     ],
     [
       { succeededIndexes: '0-1', succeededCount: 3 },
@@ -140,7 +153,9 @@ describe('a successPolicy', () => {
     ],
     [
       { succeededIndexes: '1,1' },
-      ['rules[0].succeededIndexes: Invalid value: "1,1": error parsing succeededIndexes: non-increasing order, previous: 1, current: 1'],
+      [
+        'rules[0].succeededIndexes: Invalid value: "1,1": error parsing succeededIndexes: non-increasing order, previous: 1, current: 1',
+      ],
     ],
     [
       { succeededIndexes: '1-2-3' },
@@ -156,7 +171,9 @@ describe('a successPolicy', () => {
     expect(job({ successPolicy: { rules: [{ succeededCount: 1 }] } })).toEqual([
       expect.stringMatching(/^spec\.successPolicy: Invalid value: \{.*\}: requires indexed completion mode$/) as string,
     ]);
-    expect(rules()).toEqual(['rules: Required value: at least one rules must be specified when the successPolicy is specified']);
+    expect(rules()).toEqual([
+      'rules: Required value: at least one rules must be specified when the successPolicy is specified',
+    ]);
   });
 });
 
@@ -169,10 +186,15 @@ describe('the status of a Job', () => {
 
   it.each<[object, readonly string[]]>([
     [being('FailureTarget', 'Failed'), []],
-    [being('Failed'), ['status.conditions: Invalid value: cannot set Failed=True condition without the FailureTarget=true condition']],
+    [
+      being('Failed'),
+      ['status.conditions: Invalid value: cannot set Failed=True condition without the FailureTarget=true condition'],
+    ],
     [
       { ...being('Complete'), completionTime: startTime },
-      ['status.conditions: Invalid value: cannot set Complete=True condition without the SuccessCriteriaMet=true condition'],
+      [
+        'status.conditions: Invalid value: cannot set Complete=True condition without the SuccessCriteriaMet=true condition',
+      ],
     ],
     [
       { ...being('FailureTarget', 'Failed'), terminating: 1, active: 1 },
@@ -198,7 +220,9 @@ describe('a CronJob', () => {
     [{ schedule: '* * *' }, ['spec.schedule: Invalid value: "* * *": expected exactly 5 fields, found 3: [* * *]']],
     [
       { schedule: 'TZ=Europe/Berlin 0 0 * * *' },
-      ['spec.schedule: Invalid value: "TZ=Europe/Berlin 0 0 * * *": cannot use TZ or CRON_TZ in schedule, use timeZone field instead'],
+      [
+        'spec.schedule: Invalid value: "TZ=Europe/Berlin 0 0 * * *": cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
+      ],
     ],
     [
       { schedule: 'CRON_TZ=Nowhere 0 0 * * *' },
@@ -208,10 +232,15 @@ describe('a CronJob', () => {
       ],
     ],
     [{ timeZone: '' }, ['spec.timeZone: Invalid value: "": timeZone must be nil or non-empty string']],
-    [{ timeZone: 'Europe/../Berlin' }, ['spec.timeZone: Invalid value: "Europe/../Berlin": unknown time zone Europe/../Berlin']],
+    [
+      { timeZone: 'Europe/../Berlin' },
+      ['spec.timeZone: Invalid value: "Europe/../Berlin": unknown time zone Europe/../Berlin'],
+    ],
     [
       { timeZone: 'Local' },
-      ['spec.timeZone: Invalid value: "Local": timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'],
+      [
+        'spec.timeZone: Invalid value: "Local": timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones',
+      ],
     ],
     [
       { timeZone: 'local' },

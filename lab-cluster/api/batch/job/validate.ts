@@ -48,7 +48,8 @@ export function validateJob(job: Job, release: Release): readonly FieldError[] {
 
 function rulesOf({ metadata, spec }: Job, release: Release, previous: JobSpec | undefined): Errors {
   const had = previous?.template.metadata?.labels ?? {};
-  const requirePrefixedLabels = previous === undefined || (had[JOB_NAME] !== undefined && had[CONTROLLER_UID] !== undefined);
+  const requirePrefixedLabels =
+    previous === undefined || (had[JOB_NAME] !== undefined && had[CONTROLLER_UID] !== undefined);
   const errors: Errors = [];
   validateGeneratedSelector(errors, { metadata, spec }, requirePrefixedLabels);
   validateWholeSpec(errors, spec, release, previous);
@@ -62,7 +63,11 @@ function rulesOf({ metadata, spec }: Job, release: Release, previous: JobSpec | 
 }
 
 /** Models validateGeneratedSelector: the selector and labels must match the Job's name and uid. */
-function validateGeneratedSelector(errors: Errors, { metadata, spec }: Pick<Job, 'metadata' | 'spec'>, prefixed: boolean): void {
+function validateGeneratedSelector(
+  errors: Errors,
+  { metadata, spec }: Pick<Job, 'metadata' | 'spec'>,
+  prefixed: boolean,
+): void {
   const { manualSelector, selector, template } = spec;
   if (manualSelector === true || selector === undefined) return;
   const uid = metadata.uid ?? '';
@@ -86,11 +91,19 @@ function validateWholeSpec(errors: Errors, spec: JobSpec, release: Release, prev
   else validateSelector(errors, 'spec.selector', selector);
   const labels = template.metadata?.labels;
   if ((selector === undefined || isUsableSelector(selector)) && !matchesSelector(selector, labels))
-    errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
+    errors.push(
+      invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'),
+    );
 }
 
 /** Models validateJobSpec, the rules that also apply to a CronJob's job template. */
-export function validateJobSpec(errors: Errors, at: string, spec: JobSpec, release: Release, previous: JobSpec | undefined): void {
+export function validateJobSpec(
+  errors: Errors,
+  at: string,
+  spec: JobSpec,
+  release: Release,
+  previous: JobSpec | undefined,
+): void {
   for (const field of NOT_NEGATIVE_FIELDS) notNegative(errors, `${at}.${field}`, spec[field]);
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined)
     errors.push(required(`${at}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'));
@@ -115,7 +128,8 @@ function validateMode(errors: Errors, at: string, spec: JobSpec): void {
   if (mode !== undefined && !MODES.includes(mode)) errors.push(notSupported(`${at}.completionMode`, mode, MODES));
   if (mode === 'Indexed') validateIndexed(errors, at, spec);
   if (mode !== undefined && mode !== 'NonIndexed') return;
-  if (backoffLimitPerIndex !== undefined) errors.push(invalid(`${at}.backoffLimitPerIndex`, backoffLimitPerIndex, NEEDS_INDEXED));
+  if (backoffLimitPerIndex !== undefined)
+    errors.push(invalid(`${at}.backoffLimitPerIndex`, backoffLimitPerIndex, NEEDS_INDEXED));
   if (maxFailedIndexes !== undefined) errors.push(invalid(`${at}.maxFailedIndexes`, maxFailedIndexes, NEEDS_INDEXED));
 }
 
@@ -124,7 +138,11 @@ function validateIndexed(errors: Errors, at: string, spec: JobSpec): void {
   if (completions === undefined) errors.push(required(`${at}.completions`, 'when completion mode is Indexed'));
   if (parallelism > MAX_INDEXED_PARALLELISM)
     errors.push(
-      invalid(`${at}.parallelism`, parallelism, `must be less than or equal to ${MAX_INDEXED_PARALLELISM} when completion mode is Indexed`),
+      invalid(
+        `${at}.parallelism`,
+        parallelism,
+        `must be less than or equal to ${MAX_INDEXED_PARALLELISM} when completion mode is Indexed`,
+      ),
     );
   if (completions !== undefined && failed !== undefined && failed > completions)
     errors.push(invalid(`${at}.maxFailedIndexes`, failed, 'must be less than or equal to completions'));
@@ -138,7 +156,11 @@ function validateIndexed(errors: Errors, at: string, spec: JobSpec): void {
   if (failed !== undefined && failed > MAX_WITH_MANY) errors.push(invalid(`${at}.maxFailedIndexes`, failed, rule));
 }
 
-function validateReplacementPolicy(errors: Errors, at: string, { podReplacementPolicy: policy, podFailurePolicy }: JobSpec): void {
+function validateReplacementPolicy(
+  errors: Errors,
+  at: string,
+  { podReplacementPolicy: policy, podFailurePolicy }: JobSpec,
+): void {
   if (policy === undefined) return;
   const supported = podFailurePolicy === undefined ? REPLACEMENT_POLICIES : ['Failed'];
   if (!supported.includes(policy)) errors.push(notSupported(at, policy, supported));
@@ -162,7 +184,9 @@ export function validateJobUpdate(next: Job, previous: Job, release: Release): r
   validateTemplateChange(errors, next, previous, release);
   immutable(errors, 'spec.completionMode', next.spec.completionMode, previous.spec.completionMode);
   if (!deepEqual(next.spec.podFailurePolicy, previous.spec.podFailurePolicy))
-    errors.push(invalid('spec.podFailurePolicy', internalForm('*PodFailurePolicy', next.spec.podFailurePolicy), IMMUTABLE));
+    errors.push(
+      invalid('spec.podFailurePolicy', internalForm('*PodFailurePolicy', next.spec.podFailurePolicy), IMMUTABLE),
+    );
   immutable(errors, 'spec.backoffLimitPerIndex', next.spec.backoffLimitPerIndex, previous.spec.backoffLimitPerIndex);
   immutable(errors, 'spec.managedBy', next.spec.managedBy, previous.spec.managedBy);
   if (!deepEqual(next.spec.successPolicy, previous.spec.successPolicy))
@@ -172,21 +196,30 @@ export function validateJobUpdate(next: Job, previous: Job, release: Release): r
 
 /** An indexed Job can change its completions if its parallelism changes to the same value. */
 function validateCompletions(errors: Errors, next: JobSpec, previous: JobSpec): void {
-  if (next.completionMode !== 'Indexed') return immutable(errors, 'spec.completions', next.completions, previous.completions);
+  if (next.completionMode !== 'Indexed')
+    return immutable(errors, 'spec.completions', next.completions, previous.completions);
   if (next.completions === previous.completions || next.completions === undefined) return;
   if (next.completions !== next.parallelism)
     errors.push(invalid('spec.completions', next.completions, 'can only be modified in tandem with spec.parallelism'));
 }
 
 /** Placement and resources can change only while the Job is suspended and has no pods. */
-function validateTemplateChange(errors: Errors, { spec: { template } }: Job, { spec, status }: Job, release: Release): void {
+function validateTemplateChange(
+  errors: Errors,
+  { spec: { template } }: Job,
+  { spec, status }: Job,
+  release: Release,
+): void {
   const isUnstarted = status.startTime === undefined;
   const isStopped = status.conditions?.some((one) => one.type === 'Suspended' && one.status === 'True') === true;
   const isIdle = spec.suspend === true && (isUnstarted || isStopped) && !status.active;
-  const canMove = release.has('MutableSchedulingDirectivesForSuspendedJobs') ? isIdle : spec.suspend === true && isUnstarted;
+  const canMove = release.has('MutableSchedulingDirectivesForSuspendedJobs')
+    ? isIdle
+    : spec.suspend === true && isUnstarted;
   const allowed = canMove ? withPlacementOf(spec.template, template) : spec.template;
   if (!isIdle || !release.has('MutablePodResourcesForSuspendedJobs')) {
-    if (!deepEqual(template, allowed)) errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template, release), IMMUTABLE));
+    if (!deepEqual(template, allowed))
+      errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template, release), IMMUTABLE));
   } else if (!deepEqual(withoutResources(template), withoutResources(allowed)))
     errors.push(invalid('spec.template.spec', internalForm('PodSpec', template.spec, release), IMMUTABLE));
 }

@@ -64,10 +64,12 @@ class CelCidr extends CelObject {
 function ipv6Problem(text: string): string {
   const at = (rest: string): string => ` (at ${goQuote(rest)})`;
   const [stray] = /[^0-9a-fA-F:.%]/.exec(text) ?? [];
-  if (stray !== undefined) return `each colon-separated field must have at least one digit${at(text.slice(text.indexOf(stray)))}`;
+  if (stray !== undefined)
+    return `each colon-separated field must have at least one digit${at(text.slice(text.indexOf(stray)))}`;
   const tripled = text.indexOf(':::');
   if (tripled >= 0) return `each colon-separated field must have at least one digit${at(text.slice(tripled + 2))}`;
-  if (text.indexOf('::') !== text.lastIndexOf('::')) return `multiple :: in address${at(text.slice(text.lastIndexOf('::')).slice(1))}`;
+  if (text.indexOf('::') !== text.lastIndexOf('::'))
+    return `multiple :: in address${at(text.slice(text.lastIndexOf('::')).slice(1))}`;
   const fields = text.split(':');
   if (fields.some((field) => field.length > 4 && !field.includes('.'))) return 'each group must have 4 or fewer digits';
   if (fields.length > 8) return `trailing garbage after address${at(fields.slice(8).join(':'))}`;
@@ -85,7 +87,8 @@ function addressProblem(text: string): string | undefined {
   }
   const fields = text.split('.');
   const stray = /[^0-9.]/.exec(text)?.[0];
-  if (stray !== undefined) return `ParseAddr(${goQuote(text)}): unexpected character (at ${goQuote(text.slice(text.indexOf(stray)))})`;
+  if (stray !== undefined)
+    return `ParseAddr(${goQuote(text)}): unexpected character (at ${goQuote(text.slice(text.indexOf(stray)))})`;
   if (fields.some((field) => field.length > 1 && field.startsWith('0'))) return failed(LEADING_ZERO);
   if (fields.some((field) => Number(field) > 255)) return failed('IPv4 field has value >255');
   if (fields.some((field) => field === '')) return failed('IPv4 field must have at least one digit');
@@ -95,7 +98,8 @@ function addressProblem(text: string): string | undefined {
 
 function readIp(text: string): CelIp | CelError {
   const problem = addressProblem(text);
-  if (problem !== undefined) return new CelError(`IP Address ${goQuote(text)} parse error during conversion from string: ${problem}`);
+  if (problem !== undefined)
+    return new CelError(`IP Address ${goQuote(text)} parse error during conversion from string: ${problem}`);
   if (text.includes('%')) return new CelError(`IP address ${goQuote(text)} with zone value is not allowed`);
   const address = parseIp(text) as Ip;
   if (isMapped(text, address)) return new CelError(`IPv4-mapped IPv6 address ${goQuote(text)} is not allowed`);
@@ -130,19 +134,28 @@ function asks(question: (ip: Ip) => boolean): (ip: CelIp) => Value {
 
 function holdsIp(range: CelCidr, ip: Value): Value {
   const read = typeof ip === 'string' ? readIp(ip) : (ip as CelIp);
-  return read instanceof CelError ? new CelError('no such overload') : cidrContains({ ip: range.address, bits: range.bits }, read.address);
+  return read instanceof CelError
+    ? new CelError('no such overload')
+    : cidrContains({ ip: range.address, bits: range.bits }, read.address);
 }
 
 function holdsRange(range: CelCidr, other: Value): Value {
   const read = typeof other === 'string' ? readCidr(other) : (other as CelCidr);
-  return read instanceof CelError ? read : read.bits >= range.bits && cidrContains({ ip: range.address, bits: range.bits }, read.address);
+  return read instanceof CelError
+    ? read
+    : read.bits >= range.bits && cidrContains({ ip: range.address, bits: range.bits }, read.address);
 }
 
 /** The cost of comparing two addresses, and of parsing an argument that is a text. */
 function compares(times: number, more: number): (args: readonly Value[]) => number {
   return ([range, other]) => {
     const size = (range as CelCidr).size;
-    return characters(size * 2) + (times > 2 ? characters(size) : 0) + more + (typeof other === 'string' ? characters(other.length) : 0);
+    return (
+      characters(size * 2) +
+      (times > 2 ? characters(size) : 0) +
+      more +
+      (typeof other === 'string' ? characters(other.length) : 0)
+    );
   };
 }
 
@@ -173,7 +186,10 @@ const ADDRESS_FUNCTIONS: readonly Overload[] = [
   overload(`(${CIDR}).containsCIDR(${CIDR}): bool`, holdsRange, compares(3, 1)),
   overload(`(${CIDR}).ip(): ${IP}`, ({ address }: CelCidr) => new CelIp(address)),
   overload(`(${CIDR}).prefixLength(): int`, ({ bits }: CelCidr) => BigInt(bits)),
-  overload(`(${CIDR}).masked(): ${CIDR}`, ({ address, bits }: CelCidr) => new CelCidr(masked({ ip: address, bits }), bits)),
+  overload(
+    `(${CIDR}).masked(): ${CIDR}`,
+    ({ address, bits }: CelCidr) => new CelCidr(masked({ ip: address, bits }), bits),
+  ),
 ];
 
 interface UrlParts {
@@ -203,7 +219,8 @@ const WHOLE_URL = /^([a-zA-Z][a-zA-Z0-9+.-]*):(?:\/\/(?:[^@/?#]*@)?([^/?#]*))?([
 const PATH_ONLY = /^()()(\/[^?#]*)(?:\?([^#]*))?(?:#.*)?$/;
 
 function readUrl(text: string): CelUrl | CelError {
-  const failed = (why: string): CelError => new CelError(`URL parse error during conversion from string: parse ${goQuote(text)}: ${why}`);
+  const failed = (why: string): CelError =>
+    new CelError(`URL parse error during conversion from string: parse ${goQuote(text)}: ${why}`);
   if (text === '') return failed('empty url');
   if (Array.from(text).some(isControl)) return failed('net/url: invalid control character in URL');
   if (text.startsWith(':')) return failed('missing protocol scheme');
@@ -215,7 +232,8 @@ function readUrl(text: string): CelUrl | CelError {
   const stray = /[ "<>^`{|}\\]/.exec(host)?.[0];
   if (stray !== undefined) return failed(`invalid character ${goQuote(stray)} in host name`);
   const badPort = /:([^:\]]*)$/.exec(host)?.[1];
-  if (badPort !== undefined && !/^\d*$/.test(badPort)) return failed(`invalid port ${goQuote(`:${badPort}`)} after host`);
+  if (badPort !== undefined && !/^\d*$/.test(badPort))
+    return failed(`invalid port ${goQuote(`:${badPort}`)} after host`);
   // What follows a scheme without a slash, as in `mailto:a@b`, is no path.
   const isOpaque = host === '' && !path.startsWith('/');
   return new CelUrl(text, { scheme: scheme.toLowerCase(), host, path: isOpaque ? '' : path, query });

@@ -1,6 +1,6 @@
 // The functions with which policies check permissions:
-// `authorizer.group('apps').resource('deployments').check('create').allowed()`. Models apiserver/pkg/cel/library/authz.go. The
-// caller of `authorizerValue` provides the function that decides.
+// `authorizer.group('apps').resource('deployments').check('create').allowed()`. Models
+// apiserver/pkg/cel/library/authz.go. The caller of `authorizerValue` provides the function that decides.
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { parsesSelector } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
@@ -102,7 +102,9 @@ function check(asked: Check, verb: string): Decision {
 }
 
 const parts: readonly Overload[] = (['subresource', 'namespace', 'name'] as const).map((part) =>
-  overload(`(${RESOURCE_CHECK}).${part}(string): ${RESOURCE_CHECK}`, (asked: Check, value: string) => asked.with({ [part]: value })),
+  overload(`(${RESOURCE_CHECK}).${part}(string): ${RESOURCE_CHECK}`, (asked: Check, value: string) =>
+    asked.with({ [part]: value }),
+  ),
 );
 const selectors: readonly Overload[] = (['fieldSelector', 'labelSelector'] as const).map((part) =>
   overload(
@@ -116,7 +118,9 @@ export const AUTHORIZER_FUNCTIONS: readonly Overload[] = [
   overload(`(${AUTHORIZER}).path(string): ${PATH_CHECK}`, (asked: Check, path: string) =>
     path.trim() === '' ? new CelError('path must not be empty') : asked.with({ path }, PATH_CHECK),
   ),
-  overload(`(${AUTHORIZER}).group(string): ${GROUP_CHECK}`, (asked: Check, group: string) => asked.with({ group }, GROUP_CHECK)),
+  overload(`(${AUTHORIZER}).group(string): ${GROUP_CHECK}`, (asked: Check, group: string) =>
+    asked.with({ group }, GROUP_CHECK),
+  ),
   overload(`(${AUTHORIZER}).serviceAccount(string, string): ${AUTHORIZER}`, serviceAccount),
   overload(`(${GROUP_CHECK}).resource(string): ${RESOURCE_CHECK}`, (asked: Check, resource: string) =>
     resource.trim() === '' ? new CelError('resource must not be empty') : asked.with({ resource }, RESOURCE_CHECK),

@@ -23,5 +23,7 @@ test('sorting costs the square of the length', () => {
 });
 
 test.each(['[1].sort()', '[1].sortBy(x, x)'])('a new expression can use %s from 1.35', (text) => {
-  expect(RELEASES.filter((release) => 'problem' in readExpression(text, new Map(), release)).map(({ minor }) => minor)).toEqual(['1.34']);
+  expect(
+    RELEASES.filter((release) => 'problem' in readExpression(text, new Map(), release)).map(({ minor }) => minor),
+  ).toEqual(['1.34']);
 });

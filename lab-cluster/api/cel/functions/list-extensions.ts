@@ -19,7 +19,11 @@ export const LIST_EXTENSIONS: readonly Overload[] = [
     (list: List, depth: bigint) => (depth < 0n ? new CelError('level must be non-negative') : flatten(list, depth)),
     (list, depth) => list.length * Number(depth),
   ),
-  costly('lists.range(int): list<int>', (count: bigint) => Array.from({ length: Number(count) }, (_, index) => BigInt(index)), Number),
+  costly(
+    'lists.range(int): list<int>',
+    (count: bigint) => Array.from({ length: Number(count) }, (_, index) => BigInt(index)),
+    Number,
+  ),
   costly(
     '(list<T>).reverse(): list<T>',
     (list: List) => list.toReversed(),
@@ -33,7 +37,11 @@ export const LIST_EXTENSIONS: readonly Overload[] = [
 ];
 
 /** Checks the cost before the call, because a short expression can ask for billions of steps. */
-function costly<Args extends List>(signature: string, run: (...args: Args) => Value, steps: (...args: NoInfer<Args>) => number): Overload {
+function costly<Args extends List>(
+  signature: string,
+  run: (...args: Args) => Value,
+  steps: (...args: NoInfer<Args>) => number,
+): Overload {
   const cost = (args: List): number => Math.floor(Math.max(steps(...(args as Args)), 0)) + 1 + LIST_COST;
   return overload(signature, (...args: Args) => (cost(args) > PER_CALL_LIMIT ? OVER_LIMIT : run(...args)), cost);
 }

@@ -1,4 +1,5 @@
-// Functions on lists, sets and optional values. Models apiserver/pkg/cel/library/lists.go, cel-go's ext/sets.go and optional types.
+// Functions on lists, sets and optional values. Models apiserver/pkg/cel/library/lists.go, cel-go's ext/sets.go and
+// optional types.
 import { containsAll, wholeTree } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
 import {
@@ -17,7 +18,12 @@ import {
 import { evaluatedByProgram, OPERATORS } from './operators.ts';
 
 export const ORDERED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
-const SUMMED: Readonly<Record<string, Value>> = { int: 0n, uint: new CelUint(0n), double: 0, duration: new CelDuration(0n) };
+const SUMMED: Readonly<Record<string, Value>> = {
+  int: 0n,
+  uint: new CelUint(0n),
+  double: 0,
+  duration: new CelDuration(0n),
+};
 
 type List = readonly Value[];
 
@@ -27,8 +33,14 @@ const LISTS: readonly Overload[] = [
     overload(`(list<${type}>).max(): ${type}`, (list: List) => extreme('max', list, (order) => order > 0), wholeTree),
     overload(`(list<${type}>).min(): ${type}`, (list: List) => extreme('min', list, (order) => order < 0), wholeTree),
   ]),
-  ...Object.entries(SUMMED).map(([type, zero]) => overload(`(list<${type}>).sum(): ${type}`, (list: List) => sum(list, zero), wholeTree)),
-  overload('(list<A>).indexOf(A): int', (list: List, value: Value) => BigInt(list.findIndex((item) => isEqual(item, value))), wholeTree),
+  ...Object.entries(SUMMED).map(([type, zero]) =>
+    overload(`(list<${type}>).sum(): ${type}`, (list: List) => sum(list, zero), wholeTree),
+  ),
+  overload(
+    '(list<A>).indexOf(A): int',
+    (list: List, value: Value) => BigInt(list.findIndex((item) => isEqual(item, value))),
+    wholeTree,
+  ),
   overload(
     '(list<A>).lastIndexOf(A): int',
     (list: List, value: Value) => BigInt(list.findLastIndex((item) => isEqual(item, value))),
@@ -88,7 +100,9 @@ const SETS: readonly Overload[] = [
 
 const OPTIONALS: readonly Overload[] = [
   overload('optional.of(V): optional<V>', (value: Value) => new CelOptional(value)),
-  overload('optional.ofNonZeroValue(V): optional<V>', (value: Value) => (isZero(value) ? NONE : new CelOptional(value))),
+  overload('optional.ofNonZeroValue(V): optional<V>', (value: Value) =>
+    isZero(value) ? NONE : new CelOptional(value),
+  ),
   overload('optional.none(): optional<V>', () => NONE),
   overload('(optional<V>).hasValue(): bool', ({ value }: CelOptional) => value !== undefined),
   overload('(optional<V>).value(): V', ({ value }: CelOptional) =>

@@ -1,4 +1,5 @@
-// The types and the function that only the mutations of a policy can use. Models apiserver/pkg/cel/mutation and library/jsonpatch.go.
+// The types and the function that only the mutations of a policy can use. Models apiserver/pkg/cel/mutation and
+// library/jsonpatch.go.
 import { traverses } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
 import { type CelType, DYN, STRING, structType } from '../types.ts';
@@ -9,7 +10,11 @@ export const JSON_PATCH: CelType = structType('JSONPatch', (field) =>
 );
 
 export const MUTATION_FUNCTIONS: readonly Overload[] = [
-  overload('jsonpatch.escapeKey(string): string', (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'), traverses(0)),
+  overload(
+    'jsonpatch.escapeKey(string): string',
+    (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
+    traverses(0),
+  ),
 ];
 
 /** `Object` and its parts accept any field, because one policy can match many kinds. */

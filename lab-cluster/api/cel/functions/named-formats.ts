@@ -1,4 +1,5 @@
-// The named formats of Kubernetes, for example `format.dns1123Label().validate(…)`. Models apiserver/pkg/cel/library/format.go.
+// The named formats of Kubernetes, for example `format.dns1123Label().validate(…)`. Models
+// apiserver/pkg/cel/library/format.go.
 import { isBase64Line } from '../../../base/text/base64.ts';
 import { dns1035Label, dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
 import { patternCost } from '../cost.ts';
@@ -55,7 +56,9 @@ const FORMATS = new Map<string, CelFormat>(
     labelValue: new CelFormat('LabelValue', 40, labelValue),
     uri: new CelFormat('URI', 1103, (text) => {
       if (text === '') return [`parse "": empty url`];
-      return /^(?:[a-zA-Z][a-zA-Z0-9+.-]*:\/|\/)/.test(text) ? [] : [`parse ${JSON.stringify(text)}: invalid URI for request`];
+      return /^(?:[a-zA-Z][a-zA-Z0-9+.-]*:\/|\/)/.test(text)
+        ? []
+        : [`parse ${JSON.stringify(text)}: invalid URI for request`];
     }),
     uuid: new CelFormat('uuid', 70, shaped(UUID, 'does not match the UUID format')),
     byte: new CelFormat('byte', 84, (text) => (isBase64Line(text) ? [] : ['invalid base64'])),

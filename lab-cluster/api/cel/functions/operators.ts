@@ -1,5 +1,5 @@
-// The operators of CEL. They accept values of any type and return an error for unsupported ones. Models cel-go's common/stdlib and
-// common/types.
+// The operators of CEL. They accept values of any type and return an error for unsupported ones. Models cel-go's
+// common/stdlib and common/types.
 import { comparesBoth, joinsBoth, looksThrough } from '../cost.ts';
 import { MAX_INT, MAX_UINT, MIN_INT } from '../literals.ts';
 import { overload, type Overload, type Run } from '../overload.ts';
@@ -38,7 +38,9 @@ const MIN_TIME = -62_135_596_800n * 1_000_000_000n;
 const MAX_TIME = 253_402_300_800n * 1_000_000_000n;
 
 export function timestampOf(nanos: bigint, offsetMinutes: number = 0): Value {
-  return nanos < MIN_TIME || nanos >= MAX_TIME ? new CelError('timestamp overflow') : new CelTimestamp(nanos, offsetMinutes);
+  return nanos < MIN_TIME || nanos >= MAX_TIME
+    ? new CelError('timestamp overflow')
+    : new CelTimestamp(nanos, offsetMinutes);
 }
 
 export function durationOf(nanos: bigint): Value {
@@ -52,7 +54,8 @@ function add(left: Value, right: Value): Value {
   if (left instanceof CelUint) return right instanceof CelUint ? uint(left.value + right.value) : NO_OVERLOAD;
   if (left === null) return noSuchOperator('_+_');
   if (typeof left === 'object' && isList(left)) return isList(right) ? joinLists(left, right) : NO_OVERLOAD;
-  if (left instanceof Uint8Array) return right instanceof Uint8Array ? Uint8Array.from([...left, ...right]) : NO_OVERLOAD;
+  if (left instanceof Uint8Array)
+    return right instanceof Uint8Array ? Uint8Array.from([...left, ...right]) : NO_OVERLOAD;
   if (left instanceof CelTimestamp)
     return right instanceof CelDuration ? timestampOf(left.nanos + right.nanos, left.offsetMinutes) : NO_OVERLOAD;
   if (!(left instanceof CelDuration)) return noSuchOperator('_+_');
@@ -65,7 +68,8 @@ function subtract(left: Value, right: Value): Value {
     if (right instanceof CelTimestamp) return durationOf(left.nanos - right.nanos);
     return right instanceof CelDuration ? timestampOf(left.nanos - right.nanos, left.offsetMinutes) : NO_OVERLOAD;
   }
-  if (left instanceof CelDuration) return right instanceof CelDuration ? durationOf(left.nanos - right.nanos) : NO_OVERLOAD;
+  if (left instanceof CelDuration)
+    return right instanceof CelDuration ? durationOf(left.nanos - right.nanos) : NO_OVERLOAD;
   return arithmetic(
     '_-_',
     (one, other) => one - other,
@@ -115,14 +119,17 @@ const modulo = dividing('_%_', 'modulus by zero', (left, right) => left % right)
 
 function comparison(name: string, test: (order: number) => boolean): readonly Overload[] {
   const run = (left: Value, right: Value): Value => {
-    if (left === null || (typeof left === 'object' && (isList(left) || left instanceof CelMap))) return noSuchOperator(name);
+    if (left === null || (typeof left === 'object' && (isList(left) || left instanceof CelMap)))
+      return noSuchOperator(name);
     const order = compareValues(left, right);
     // NaN is neither less nor greater than another number.
     if (order === undefined) return Number.isNaN(left) || Number.isNaN(right) ? false : NO_OVERLOAD;
     return test(order);
   };
   const numbers = ['int', 'uint', 'double'];
-  const mixed = numbers.flatMap((left) => numbers.filter((right) => right !== left).map((right) => [left, right] as const));
+  const mixed = numbers.flatMap((left) =>
+    numbers.filter((right) => right !== left).map((right) => [left, right] as const),
+  );
   return [...TYPES.map((type) => [type, type] as const), ...mixed].map(([left, right]) => {
     const isText = left === 'string' || left === 'bytes';
     return overload(`${name}(${left}, ${right}): bool`, run, isText ? comparesBoth : undefined);

@@ -53,12 +53,27 @@ describe('semantic versions', () => {
 });
 
 test('orders versions by their numbers, and prereleases part by part before their release', () => {
-  const ascending = ['1.9.9', '1.9.10', '1.10.0', '2.0.0-2', '2.0.0-10', '2.0.0-a', '2.0.0-a.1', '2.0.0-a.b', '2.0.0-b', '2.0.0'];
+  const ascending = [
+    '1.9.9',
+    '1.9.10',
+    '1.10.0',
+    '2.0.0-2',
+    '2.0.0-10',
+    '2.0.0-a',
+    '2.0.0-a.1',
+    '2.0.0-a.b',
+    '2.0.0-b',
+    '2.0.0',
+  ];
   for (const [at, left] of ascending.entries()) {
     for (const [other, right] of ascending.entries()) {
-      const asked = ['compareTo', 'isLessThan', 'isGreaterThan'].map((name) => `semver('${left}').${name}(semver('${right}'))`);
+      const asked = ['compareTo', 'isLessThan', 'isGreaterThan'].map(
+        (name) => `semver('${left}').${name}(semver('${right}'))`,
+      );
       const answers = [...asked, `semver('${left}') == semver('${right}')`].map((expression) => valueOf(expression));
-      expect(answers, `${left} ${right}`).toEqual([Math.sign(at - other), at < other, at > other, at === other].map(String));
+      expect(answers, `${left} ${right}`).toEqual(
+        [Math.sign(at - other), at < other, at > other, at === other].map(String),
+      );
     }
   }
 });

@@ -64,15 +64,30 @@ const QUANTITIES: readonly Overload[] = [
   overload('isQuantity(string): bool', (text: string) => typeof parseQuantity(text) !== 'string', traverses(0)),
   // Upstream declares this one as a global function, the others as methods.
   overload(`sign(${QUANTITY}): int`, ({ nanos }: CelQuantity) => orderOf(nanos, 0n)),
-  overload(`(${QUANTITY}).isGreaterThan(${QUANTITY}): bool`, (left: CelQuantity, right: CelQuantity) => left.nanos > right.nanos),
-  overload(`(${QUANTITY}).isLessThan(${QUANTITY}): bool`, (left: CelQuantity, right: CelQuantity) => left.nanos < right.nanos),
-  overload(`(${QUANTITY}).compareTo(${QUANTITY}): int`, (left: CelQuantity, right: CelQuantity) => orderOf(left.nanos, right.nanos)),
+  overload(
+    `(${QUANTITY}).isGreaterThan(${QUANTITY}): bool`,
+    (left: CelQuantity, right: CelQuantity) => left.nanos > right.nanos,
+  ),
+  overload(
+    `(${QUANTITY}).isLessThan(${QUANTITY}): bool`,
+    (left: CelQuantity, right: CelQuantity) => left.nanos < right.nanos,
+  ),
+  overload(`(${QUANTITY}).compareTo(${QUANTITY}): int`, (left: CelQuantity, right: CelQuantity) =>
+    orderOf(left.nanos, right.nanos),
+  ),
   overload(`(${QUANTITY}).asApproximateFloat(): double`, ({ nanos }: CelQuantity) => Number(nanos) / 1e9),
-  overload(`(${QUANTITY}).asInteger(): int`, (value: CelQuantity) => wholeOf(value) ?? new CelError('cannot convert value to integer')),
+  overload(
+    `(${QUANTITY}).asInteger(): int`,
+    (value: CelQuantity) => wholeOf(value) ?? new CelError('cannot convert value to integer'),
+  ),
   overload(`(${QUANTITY}).isInteger(): bool`, (value: CelQuantity) => wholeOf(value) !== undefined),
   ...[QUANTITY, 'int'].flatMap((type) => [
-    overload(`(${QUANTITY}).add(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) => sum(left, right, 1n)),
-    overload(`(${QUANTITY}).sub(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) => sum(left, right, -1n)),
+    overload(`(${QUANTITY}).add(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) =>
+      sum(left, right, 1n),
+    ),
+    overload(`(${QUANTITY}).sub(${type}): ${QUANTITY}`, (left: CelQuantity, right: CelQuantity | bigint) =>
+      sum(left, right, -1n),
+    ),
   ]),
 ];
 
@@ -111,7 +126,8 @@ function parseVersion(text: string): CelSemver | string {
   for (const part of pre?.split('.') ?? []) {
     if (part === '') return 'Prerelease is empty';
     if (!/^[0-9A-Za-z-]+$/.test(part)) return `Invalid character(s) found in prerelease ${JSON.stringify(part)}`;
-    if (/^0\d+$/.test(part)) return `Numeric PreRelease version must not contain leading zeroes ${JSON.stringify(part)}`;
+    if (/^0\d+$/.test(part))
+      return `Numeric PreRelease version must not contain leading zeroes ${JSON.stringify(part)}`;
   }
   for (const part of build?.split('.') ?? []) {
     if (part === '') return 'Build meta data is empty';
@@ -180,9 +196,17 @@ const SEMVERS: readonly Overload[] = [
     (text: string, isLoose: boolean) => typeof readVersion(text, isLoose) !== 'string',
     traverses(0),
   ),
-  overload(`(${SEMVER}).isGreaterThan(${SEMVER}): bool`, (left: CelSemver, right: CelSemver) => compareVersions(left, right) > 0n),
-  overload(`(${SEMVER}).isLessThan(${SEMVER}): bool`, (left: CelSemver, right: CelSemver) => compareVersions(left, right) < 0n),
-  overload(`(${SEMVER}).compareTo(${SEMVER}): int`, (left: CelSemver, right: CelSemver) => compareVersions(left, right)),
+  overload(
+    `(${SEMVER}).isGreaterThan(${SEMVER}): bool`,
+    (left: CelSemver, right: CelSemver) => compareVersions(left, right) > 0n,
+  ),
+  overload(
+    `(${SEMVER}).isLessThan(${SEMVER}): bool`,
+    (left: CelSemver, right: CelSemver) => compareVersions(left, right) < 0n,
+  ),
+  overload(`(${SEMVER}).compareTo(${SEMVER}): int`, (left: CelSemver, right: CelSemver) =>
+    compareVersions(left, right),
+  ),
   ...['major', 'minor', 'patch'].map((name, index) =>
     overload(`(${SEMVER}).${name}(): int`, ({ numbers }: CelSemver) => numbers[index] ?? 0n),
   ),

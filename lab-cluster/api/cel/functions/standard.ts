@@ -4,7 +4,16 @@ import { matchesPattern, searches, traverses } from '../cost.ts';
 import { MAX_INT, MAX_UINT, MIN_INT } from '../literals.ts';
 import { overload, type Overload } from '../overload.ts';
 import { goRegex } from '../regex.ts';
-import { type CelDuration, CelError, type CelTimestamp, CelTypeValue, CelUint, sizeOf, typeNameOf, type Value } from '../values.ts';
+import {
+  type CelDuration,
+  CelError,
+  type CelTimestamp,
+  CelTypeValue,
+  CelUint,
+  sizeOf,
+  typeNameOf,
+  type Value,
+} from '../values.ts';
 import { timestampOf } from './operators.ts';
 import { celDurationOf, durationText, parseTimestamp, timestampText } from './time.ts';
 
@@ -26,11 +35,17 @@ export const STANDARD: readonly Overload[] = [
   overload('double(string): double', doubleFrom),
   overload('double(uint): double', ({ value }: CelUint) => Number(value)),
   overload('duration(duration): duration', (value: Value) => value),
-  overload('duration(string): duration', (text: string) => celDurationOf(text) ?? conversion('string', 'google.protobuf.Duration')),
+  overload(
+    'duration(string): duration',
+    (text: string) => celDurationOf(text) ?? conversion('string', 'google.protobuf.Duration'),
+  ),
   overload('int(int): int', (value: Value) => value),
   overload('int(double): int', (value: number) => wholeOf(value, MIN_INT, MAX_INT) ?? new CelError('integer overflow')),
   overload('int(duration): int', ({ nanos }: CelDuration) => nanos),
-  overload('int(string): int', (text: string) => wholeText(text, /^[+-]?\d+$/, MIN_INT, MAX_INT) ?? conversion('string', 'int')),
+  overload(
+    'int(string): int',
+    (text: string) => wholeText(text, /^[+-]?\d+$/, MIN_INT, MAX_INT) ?? conversion('string', 'int'),
+  ),
   overload('int(timestamp): int', ({ nanos }: CelTimestamp) => (nanos - (((nanos % NANOS) + NANOS) % NANOS)) / NANOS),
   overload('int(uint): int', ({ value }: CelUint) => (value > MAX_INT ? new CelError('integer overflow') : value)),
   overload('string(string): string', (value: Value) => value),
@@ -43,7 +58,10 @@ export const STANDARD: readonly Overload[] = [
   overload('string(uint): string', ({ value }: CelUint) => value.toString()),
   overload('timestamp(timestamp): timestamp', (value: Value) => value),
   overload('timestamp(int): timestamp', (seconds: bigint) => timestampOf(seconds * NANOS)),
-  overload('timestamp(string): timestamp', (text: string) => parseTimestamp(text) ?? conversion('string', 'google.protobuf.Timestamp')),
+  overload(
+    'timestamp(string): timestamp',
+    (text: string) => parseTimestamp(text) ?? conversion('string', 'google.protobuf.Timestamp'),
+  ),
   overload('uint(uint): uint', (value: Value) => value),
   overload('uint(double): uint', (value: number) => uintOf(wholeOf(value, 0n, MAX_UINT))),
   overload('uint(int): uint', (value: bigint) => uintOf(value < 0n ? undefined : value)),

@@ -4,7 +4,17 @@ import { goQuote } from '../../shared/errors/field-errors.ts';
 import { utf8Bytes } from '../../../base/text/utf8.ts';
 import type { CelIssue } from '../syntax.ts';
 import type { CelType } from '../types.ts';
-import { CelDuration, CelError, CelMap, CelTimestamp, CelTypeValue, CelUint, isList, typeNameOf, type Value } from '../values.ts';
+import {
+  CelDuration,
+  CelError,
+  CelMap,
+  CelTimestamp,
+  CelTypeValue,
+  CelUint,
+  isList,
+  typeNameOf,
+  type Value,
+} from '../values.ts';
 import { doubleText } from './standard.ts';
 import { durationText, timestampText } from './time.ts';
 
@@ -89,7 +99,8 @@ function fill<T>(text: string, values: readonly T[], print: (clause: Clause, val
 
 function readClause(text: string, start: number): Clause | CelError {
   const [, , digits, verb] = /^(\.(\d*))?([\s\S])?/.exec(text.slice(start)) ?? [];
-  if (verb === undefined) return new CelError('error while parsing precision: could not find end of precision specifier');
+  if (verb === undefined)
+    return new CelError('error while parsing precision: could not find end of precision specifier');
   if (digits === '') {
     return new CelError(
       'error while parsing precision: error while converting precision to integer: strconv.Atoi: parsing "": invalid syntax',
@@ -98,7 +109,9 @@ function readClause(text: string, start: number): Clause | CelError {
   const dotted = digits === undefined ? 0 : digits.length + 1;
   const precision = digits === undefined ? DEFAULT_PRECISION : Number(digits);
   if (precision > MAX_PRECISION) {
-    return new CelError(`error while parsing precision: precision ${digits} exceeds maximum allowed precision ${MAX_PRECISION}`);
+    return new CelError(
+      `error while parsing precision: precision ${digits} exceeds maximum allowed precision ${MAX_PRECISION}`,
+    );
   }
   if (!/^[sdfeboxX]$/.test(verb)) return new CelError(`unrecognized formatting clause "${verb}"`);
   return { verb, precision, end: start + dotted };
@@ -147,7 +160,8 @@ function hexText(verb: string, value: Value): Printed {
 }
 
 function realText(verb: 'f' | 'e', precision: number, value: Value): Printed {
-  const named = value === 'NaN' ? Number.NaN : value === 'Infinity' ? Infinity : value === '-Infinity' ? -Infinity : value;
+  const named =
+    value === 'NaN' ? Number.NaN : value === 'Infinity' ? Infinity : value === '-Infinity' ? -Infinity : value;
   if (typeof named !== 'number') return wrong(verb, value);
   if (!Number.isFinite(named)) return Number.isNaN(named) ? 'NaN' : named > 0 ? '∞' : '-∞';
   if (verb === 'f') return grouped(named.toFixed(precision));
@@ -192,7 +206,8 @@ function plainText(value: Value): Printed {
 /** Inside lists and maps, texts are quoted, and times are marked to distinguish them from texts. */
 function innerText(value: Value): Printed {
   if (typeof value === 'string') return goQuote(value);
-  if (typeof value === 'number') return Number.isFinite(value) ? value.toFixed(DEFAULT_PRECISION) : goQuote(doubleText(value));
+  if (typeof value === 'number')
+    return Number.isFinite(value) ? value.toFixed(DEFAULT_PRECISION) : goQuote(doubleText(value));
   if (value instanceof Uint8Array) return `b${goQuote(latinText(value))}`;
   if (value instanceof CelTimestamp) return `timestamp(${goQuote(timestampText(value))})`;
   if (value instanceof CelDuration) return `duration(${goQuote(durationText(value.nanos))})`;

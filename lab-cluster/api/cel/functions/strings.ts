@@ -1,4 +1,5 @@
-// String functions that are not part of the CEL standard. Models cel-go's ext/strings.go at version 2, and library/regex.go.
+// String functions that are not part of the CEL standard. Models cel-go's ext/strings.go at version 2, and
+// library/regex.go.
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { joinsResult, matchesPattern, traverses, wholeTree } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
@@ -15,27 +16,55 @@ export const STRINGS: readonly Overload[] = [
   overload('(string).charAt(int): string', charAt),
   overload('(string).indexOf(string): int', (text: string, part: string) => indexOf(text, part, 0n), wholeTree),
   overload('(string).indexOf(string, int): int', indexOf, wholeTree),
-  overload('(string).lastIndexOf(string): int', (text: string, part: string) => lastIndexOf(text, part, undefined), wholeTree),
+  overload(
+    '(string).lastIndexOf(string): int',
+    (text: string, part: string) => lastIndexOf(text, part, undefined),
+    wholeTree,
+  ),
   overload('(string).lastIndexOf(string, int): int', lastIndexOf, wholeTree),
-  overload('(string).lowerAscii(): string', (text: string) => text.replace(/[A-Z]/g, (sign) => sign.toLowerCase()), traverses(0)),
-  overload('(string).upperAscii(): string', (text: string) => text.replace(/[a-z]/g, (sign) => sign.toUpperCase()), traverses(0)),
+  overload(
+    '(string).lowerAscii(): string',
+    (text: string) => text.replace(/[A-Z]/g, (sign) => sign.toLowerCase()),
+    traverses(0),
+  ),
+  overload(
+    '(string).upperAscii(): string',
+    (text: string) => text.replace(/[a-z]/g, (sign) => sign.toUpperCase()),
+    traverses(0),
+  ),
   overload(
     '(string).replace(string, string): string',
     (text: string, old: string, fresh: string) => replace(text, old, fresh, -1n),
     traverses(0, 2),
   ),
   overload('(string).replace(string, string, int): string', replace, traverses(0, 2)),
-  overload('(string).split(string): list<string>', (text: string, separator: string) => split(text, separator, -1n), traverses(0, 2)),
+  overload(
+    '(string).split(string): list<string>',
+    (text: string, separator: string) => split(text, separator, -1n),
+    traverses(0, 2),
+  ),
   overload('(string).split(string, int): list<string>', split, traverses(0, 2)),
-  overload('(string).substring(int): string', (text: string, start: bigint) => substring(text, start, undefined), traverses(0)),
+  overload(
+    '(string).substring(int): string',
+    (text: string, start: bigint) => substring(text, start, undefined),
+    traverses(0),
+  ),
   overload('(string).substring(int, int): string', substring, traverses(0)),
   overload('(string).trim(): string', (text: string) => text.replace(OUTER_SPACE, ''), traverses(0)),
-  overload('(string).format(list<dyn>): string', (text: string, values: readonly Value[]) => formatText(text, values), traverses(0)),
+  overload(
+    '(string).format(list<dyn>): string',
+    (text: string, values: readonly Value[]) => formatText(text, values),
+    traverses(0),
+  ),
   overload('strings.quote(string): string', (text: string) => goQuote(text), traverses(0)),
   overload('(list<string>).join(): string', (list: readonly Value[]) => join(list, ''), joinsResult),
   overload('(list<string>).join(string): string', join, joinsResult),
   overload('(string).find(string): string', find, matchesPattern),
-  overload('(string).findAll(string): list<string>', (text: string, pattern: string) => findAll(text, pattern, -1n), matchesPattern),
+  overload(
+    '(string).findAll(string): list<string>',
+    (text: string, pattern: string) => findAll(text, pattern, -1n),
+    matchesPattern,
+  ),
   overload('(string).findAll(string, int): list<string>', findAll, matchesPattern),
 ];
 
@@ -58,7 +87,8 @@ function indexOf(text: string, part: string, from: bigint): Value {
   if (part === '') return from;
   if (from < 0n) return outOfRange(from);
   const [signs, wanted] = [charactersOf(text), charactersOf(part)];
-  for (let at = Number(from); at <= signs.length - wanted.length; at++) if (startsAt(signs, wanted, at)) return BigInt(at);
+  for (let at = Number(from); at <= signs.length - wanted.length; at++)
+    if (startsAt(signs, wanted, at)) return BigInt(at);
   return -1n;
 }
 
@@ -76,7 +106,9 @@ function replace(text: string, old: string, fresh: string, limit: bigint): Value
   if (limit === 0n) return text;
   const parts = old === '' ? ['', ...charactersOf(text), ''] : text.split(old);
   let done = 0n;
-  return parts.slice(1).reduce((sofar, part) => sofar + (limit < 0n || done++ < limit ? fresh : old) + part, parts[0] ?? '');
+  return parts
+    .slice(1)
+    .reduce((sofar, part) => sofar + (limit < 0n || done++ < limit ? fresh : old) + part, parts[0] ?? '');
 }
 
 function split(text: string, separator: string, limit: bigint): Value {

@@ -46,6 +46,19 @@ test.each([
   ["'-02:15'", [2024, 11, 365, 30, 31, 2, 21, 30, 6, 789]],
   ["'Asia/Tokyo'", [2025, 0, 0, 0, 1, 3, 8, 45, 6, 789]],
 ])('splits a timestamp in the zone (%s)', (zone, expected) => {
-  const parts = ['FullYear', 'Month', 'DayOfYear', 'DayOfMonth', 'Date', 'DayOfWeek', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
-  expect(parts.map((part) => Number(valueOf(`timestamp('2024-12-31T23:45:06.789Z').get${part}(${zone})`)))).toEqual(expected);
+  const parts = [
+    'FullYear',
+    'Month',
+    'DayOfYear',
+    'DayOfMonth',
+    'Date',
+    'DayOfWeek',
+    'Hours',
+    'Minutes',
+    'Seconds',
+    'Milliseconds',
+  ];
+  expect(parts.map((part) => Number(valueOf(`timestamp('2024-12-31T23:45:06.789Z').get${part}(${zone})`)))).toEqual(
+    expected,
+  );
 });

@@ -32,11 +32,24 @@ export function parseTimestamp(text: string): Value | undefined {
   const match = TIMESTAMP.exec(text);
   if (match === null) return undefined;
   const [, year, month, day, hour, minute, second, fraction = '', zone = 'Z'] = match;
-  const parts = [year, month, day, hour, minute, second].map(Number) as [number, number, number, number, number, number];
+  const parts = [year, month, day, hour, minute, second].map(Number) as [
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+  ];
   const millis = midnightMs(parts[0], parts[1] - 1, parts[2]) + Date.UTC(1970, 0, 1, parts[3], parts[4], parts[5]);
   const read = new Date(millis);
   // Date accepts the 30th of February and returns a day in March.
-  if (read.getUTCDate() !== parts[2] || read.getUTCMonth() !== parts[1] - 1 || parts[3] > 23 || parts[4] > 59 || parts[5] > 59)
+  if (
+    read.getUTCDate() !== parts[2] ||
+    read.getUTCMonth() !== parts[1] - 1 ||
+    parts[3] > 23 ||
+    parts[4] > 59 ||
+    parts[5] > 59
+  )
     return undefined;
   const offset = offsetMinutes(zone);
   if (offset === undefined) return undefined;
@@ -61,7 +74,8 @@ export function timestampText({ nanos, offsetMinutes: offset }: CelTimestamp): s
   const rest = ((nanos % NANOS) + NANOS) % NANOS;
   const whole = new Date(Number((nanos - rest) / 1_000_000n) + offset * 60_000).toISOString().slice(0, 19);
   const fraction = rest.toString().padStart(9, '0').replace(/0+$/, '');
-  const zone = offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${new Date(Math.abs(offset) * 60_000).toISOString().slice(11, 16)}`;
+  const zone =
+    offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${new Date(Math.abs(offset) * 60_000).toISOString().slice(11, 16)}`;
   return `${whole}${fraction === '' ? '' : `.${fraction}`}${zone}`;
 }
 

@@ -76,7 +76,11 @@ export function hasCondition({ status }: CertificateSigningRequest, type: string
 }
 
 function printedCondition(request: CertificateSigningRequest): string {
-  const decision = hasCondition(request, 'Denied') ? 'Denied' : hasCondition(request, 'Approved') ? 'Approved' : 'Pending';
+  const decision = hasCondition(request, 'Denied')
+    ? 'Denied'
+    : hasCondition(request, 'Approved')
+      ? 'Approved'
+      : 'Pending';
   const failed = hasCondition(request, 'Failed') ? ',Failed' : '';
   return `${decision}${failed}${(request.status.certificate ?? '') === '' ? '' : ',Issued'}`;
 }
@@ -84,14 +88,18 @@ function printedCondition(request: CertificateSigningRequest): string {
 type Conditions = CertificateSigningRequestStatus['conditions'];
 
 /**
- * An update of the status must not change the decision, so stored Approved and Denied conditions are restored. If their number
- * changed, validation rejects the update.
+ * An update of the status must not change the decision, so stored Approved and Denied conditions are restored. If their
+ * number changed, validation rejects the update.
  */
-function withDecision({ status }: CertificateSigningRequest, { status: before }: CertificateSigningRequest): Conditions {
+function withDecision(
+  { status }: CertificateSigningRequest,
+  { status: before }: CertificateSigningRequest,
+): Conditions {
   let { conditions } = status;
   for (const type of ['Approved', 'Denied']) {
     const old = (before.conditions ?? []).filter((condition) => condition.type === type);
-    if ((conditions ?? []).filter((condition) => condition.type === type).length !== old.length || old.length === 0) continue;
+    if ((conditions ?? []).filter((condition) => condition.type === type).length !== old.length || old.length === 0)
+      continue;
     let place = 0;
     conditions = conditions?.map((condition) => (condition.type === type ? (old[place++] ?? condition) : condition));
   }
@@ -108,7 +116,9 @@ function withConditions(
   const { conditions: _, ...rest } = status;
   if (conditions === undefined || conditions.length === 0) return rest;
   const dated = conditions.map((condition) => {
-    const same = before.conditions?.find(({ type, status: held }) => type === condition.type && held === condition.status);
+    const same = before.conditions?.find(
+      ({ type, status: held }) => type === condition.type && held === condition.status,
+    );
     return {
       ...condition,
       lastUpdateTime: condition.lastUpdateTime ?? now,

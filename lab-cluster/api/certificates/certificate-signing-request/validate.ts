@@ -45,7 +45,10 @@ export function validateCertificateStatusUpdate(
   return updateErrors(next, previous, { certificate: true });
 }
 
-export function validateApprovalUpdate(next: CertificateSigningRequest, previous: CertificateSigningRequest): readonly FieldError[] {
+export function validateApprovalUpdate(
+  next: CertificateSigningRequest,
+  previous: CertificateSigningRequest,
+): readonly FieldError[] {
   return updateErrors(next, previous, { decision: true });
 }
 
@@ -54,7 +57,11 @@ interface Allowed {
   readonly decision?: boolean;
 }
 
-function updateErrors(next: CertificateSigningRequest, previous: CertificateSigningRequest, allowed: Allowed): readonly FieldError[] {
+function updateErrors(
+  next: CertificateSigningRequest,
+  previous: CertificateSigningRequest,
+  allowed: Allowed,
+): readonly FieldError[] {
   const errors = specErrors(next, previous.spec.signerName === LEGACY_SIGNER);
   const counts = (request: CertificateSigningRequest, type: string): number =>
     (request.status.conditions ?? []).filter((condition) => condition.type === type).length;
@@ -70,8 +77,10 @@ function updateErrors(next: CertificateSigningRequest, previous: CertificateSign
       if (counts(next, type) > counts(previous, type))
         errors.push(forbidden('status.conditions', `updates may not add a condition of type ${goQuote(type)}`));
   if (after !== before) {
-    if (allowed.certificate !== true) errors.push(forbidden('status.certificate', 'updates may not set certificate content'));
-    else if (before !== '') errors.push(forbidden('status.certificate', 'updates may not modify existing certificate content'));
+    if (allowed.certificate !== true)
+      errors.push(forbidden('status.certificate', 'updates may not set certificate content'));
+    else if (before !== '')
+      errors.push(forbidden('status.certificate', 'updates may not modify existing certificate content'));
   }
   return errors;
 }
@@ -85,7 +94,8 @@ function specErrors({ spec }: CertificateSigningRequest, isLegacy: boolean): Err
   if (usages.length === 0) errors.push(required('spec.usages'));
   for (const [index, usage] of usages.entries())
     if (!KEY_USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${index}]`, usage, KEY_USAGES));
-  for (const [index, usage] of usages.entries()) if (usages.indexOf(usage) < index) errors.push(duplicate(`spec.usages[${index}]`, usage));
+  for (const [index, usage] of usages.entries())
+    if (usages.indexOf(usage) < index) errors.push(duplicate(`spec.usages[${index}]`, usage));
   const { signerName = '', expirationSeconds } = spec;
   if (signerName === LEGACY_SIGNER && !isLegacy)
     errors.push(invalid('spec.signerName', signerName, 'the legacy signerName is not allowed via this API version'));
@@ -108,16 +118,23 @@ export function addSignerErrors(errors: Errors, at: string, name: string): void 
   if (domain.length > MAX_DOMAIN) errors.push(tooLong(at, MAX_DOMAIN));
   const labels = domain.split('.');
   addLabelErrors(errors, domain, labels, dns1123Label);
-  if (labels.length < 2) errors.push(invalid(at, domain, 'should be a domain with at least two segments separated by dots'));
+  if (labels.length < 2)
+    errors.push(invalid(at, domain, 'should be a domain with at least two segments separated by dots'));
   addLabelErrors(errors, path, path.split('.'), dns1123Subdomain);
   if (name.length > MAX_SIGNER_NAME) errors.push(tooLong(at, MAX_SIGNER_NAME));
 }
 
 /** Reports only the first invalid label. */
-function addLabelErrors(errors: Errors, value: string, labels: readonly string[], rule: (label: string) => readonly string[]): void {
+function addLabelErrors(
+  errors: Errors,
+  value: string,
+  labels: readonly string[],
+  rule: (label: string) => readonly string[],
+): void {
   for (const label of labels) {
     const problems = rule(label);
-    for (const problem of problems) errors.push(invalid('spec.signerName', value, `validating label ${goQuote(label)}: ${problem}`));
+    for (const problem of problems)
+      errors.push(invalid('spec.signerName', value, `validating label ${goQuote(label)}: ${problem}`));
     if (problems.length > 0) return;
   }
 }
@@ -128,7 +145,8 @@ function addConditionErrors(errors: Errors, conditions: readonly CertificateRequ
     const at = `status.conditions[${index}]`;
     if (type === '') errors.push(required(`${at}.type`));
     // A decision can only be True. Without a decision the condition is absent.
-    const allowed = type === 'Approved' || type === 'Denied' || type === 'Failed' ? ['True'] : ['False', 'True', 'Unknown'];
+    const allowed =
+      type === 'Approved' || type === 'Denied' || type === 'Failed' ? ['True'] : ['False', 'True', 'Unknown'];
     if (status === '') errors.push(required(`${at}.status`));
     else if (!allowed.includes(status)) errors.push(notSupported(`${at}.status`, status, allowed));
     const other = type === 'Approved' ? 'Denied' : type === 'Denied' ? 'Approved' : undefined;

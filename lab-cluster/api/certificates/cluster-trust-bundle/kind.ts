@@ -52,13 +52,17 @@ function validateBundle({ metadata, spec: { signerName = '', trustBundle = '' } 
   if (metadata.name) follow(errors, 'metadata.name', metadata.name, (name) => nameProblems(name, signerName));
   if (signerName !== '') addSignerErrors(errors, 'spec.signerName', signerName);
   if (trustBundle.length > MAX_BYTES) errors.push(tooLong('spec.trustBundle', MAX_BYTES));
-  else for (const problem of anchorProblems(pemBlocks(trustBundle))) errors.push(invalid('spec.trustBundle', '<value omitted>', problem));
+  else
+    for (const problem of anchorProblems(pemBlocks(trustBundle)))
+      errors.push(invalid('spec.trustBundle', '<value omitted>', problem));
   return errors;
 }
 
 function nameProblems(name: string, signerName: string): readonly string[] {
   if (signerName === '')
-    return name.includes(':') ? ['ClusterTrustBundle without signer name must not have ":" in its name'] : dns1123Subdomain(name);
+    return name.includes(':')
+      ? ['ClusterTrustBundle without signer name must not have ":" in its name']
+      : dns1123Subdomain(name);
   const prefix = bundlePrefixOf(signerName);
   if (name.startsWith(prefix)) return dns1123Subdomain(name.slice(prefix.length));
   return [`ClusterTrustBundle for signerName ${signerName} must be named with prefix ${prefix}`];
@@ -66,11 +70,16 @@ function nameProblems(name: string, signerName: string): readonly string[] {
 
 function anchorProblems(blocks: readonly PemBlock[]): readonly string[] {
   if (blocks.length === 0) return ['at least one trust anchor must be provided'];
-  const problems = blocks.map(blockProblem).flatMap((problem, index) => (problem === undefined ? [] : `entry ${index} ${problem}`));
+  const problems = blocks
+    .map(blockProblem)
+    .flatMap((problem, index) => (problem === undefined ? [] : `entry ${index} ${problem}`));
   if (problems.length > 0) return problems;
   const places = new Map<string, readonly number[]>();
-  for (const [index, text] of blocks.map(({ bytes }) => bytes.join()).entries()) places.set(text, [...(places.get(text) ?? []), index]);
-  return [...places.values()].flatMap((indices) => (indices.length > 1 ? `duplicate trust anchor (indices [${indices.join(' ')}])` : []));
+  for (const [index, text] of blocks.map(({ bytes }) => bytes.join()).entries())
+    places.set(text, [...(places.get(text) ?? []), index]);
+  return [...places.values()].flatMap((indices) =>
+    indices.length > 1 ? `duplicate trust anchor (indices [${indices.join(' ')}])` : [],
+  );
 }
 
 function blockProblem({ type, hasHeaders, bytes }: PemBlock): string | undefined {

@@ -51,6 +51,8 @@ export const podCertificateRequests: Kind<PodCertificateRequest> = defineKind<Po
     column('NodeName', 'The node of the pod.', ({ spec }) => spec.nodeName ?? ''),
     column('SignerName', 'The signer for the request.', ({ spec }) => spec.signerName ?? ''),
     column('State', 'Pending, Issued, Denied or Failed.', ({ status }) => status.conditions?.[0]?.type ?? 'Pending'),
-    wideColumn('UnverifiedUserAnnotations', 'What the pod passes to the signer.', ({ spec }) => joinLabels(spec.unverifiedUserAnnotations)),
+    wideColumn('UnverifiedUserAnnotations', 'What the pod passes to the signer.', ({ spec }) =>
+      joinLabels(spec.unverifiedUserAnnotations),
+    ),
   ],
 });

@@ -1,4 +1,5 @@
-// Rules for PodCertificateRequests and the answers of their signers. Models pkg/apis/certificates/validation/validation.go.
+// Rules for PodCertificateRequests and the answers of their signers. Models
+// pkg/apis/certificates/validation/validation.go.
 // Simplified: the sizes of the fields, the curve of a key, and the names in an issued certificate are not checked.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
@@ -46,14 +47,17 @@ function stubOf({ spec }: PodCertificateRequest): ParsedRequest {
 
 function keyErrors(request: PodCertificateRequest): readonly FieldError[] {
   if (!request.spec.stubPKCS10Request)
-    return [invalidTogether('spec', 'exactly one of (stubPKCS10Request) or (pkixPublicKey, proofOfPossession) must be set')];
+    return [
+      invalidTogether('spec', 'exactly one of (stubPKCS10Request) or (pkixPublicKey, proofOfPossession) must be set'),
+    ];
   const at = 'spec.stubPKCS10Request';
   const stub = stubOf(request);
   if (!stub.ok) return [invalidTogether(at, 'must be a valid PKCS#10 CSR')];
   const [algorithm, key] = partsOf(stub.value.publicKey);
   if (oidText(partsOf(algorithm?.whole ?? [])[0]?.content ?? []) === RSA) {
     const bits = bigOf(partsOf(key?.content.slice(1) ?? [])[0]?.content ?? []).toString(2).length;
-    if (bits !== 3072 && bits !== 4096) return [invalid(at, `${bits}-bit modulus`, 'RSA keys must have modulus size 3072 or 4096')];
+    if (bits !== 3072 && bits !== 4096)
+      return [invalid(at, `${bits}-bit modulus`, 'RSA keys must have modulus size 3072 or 4096')];
   }
   return stub.value.signatureProblem === undefined ? [] : [invalidTogether(at, 'invalid signature')];
 }
@@ -67,7 +71,9 @@ export function validateAnswer(next: PodCertificateRequest, previous: PodCertifi
     if (!ANSWERS.includes(type)) errors.push(notSupported(`${at}.type`, type, ANSWERS));
     else {
       if (++answers > 1)
-        errors.push(invalid(`${at}.type`, type, 'There may be at most one condition with type "Issued", "Denied", or "Failed"'));
+        errors.push(
+          invalid(`${at}.type`, type, 'There may be at most one condition with type "Issued", "Denied", or "Failed"'),
+        );
       if (status !== 'True') errors.push(notSupported(`${at}.status`, status, ['True']));
     }
   }
@@ -77,9 +83,13 @@ export function validateAnswer(next: PodCertificateRequest, previous: PodCertifi
     deepEqual(next.status, status) ? [] : [invalidTogether('status', rule)];
   if (previous.status.conditions?.length)
     return mustEqual(previous.status, 'immutable after PodCertificateRequest is issued, denied, or failed');
-  if (answers === 0) return mustEqual(previous.status, 'status is immutable unless transitioning to "Issued", "Denied", or "Failed"');
+  if (answers === 0)
+    return mustEqual(previous.status, 'status is immutable unless transitioning to "Issued", "Denied", or "Failed"');
   if (conditions[0]?.type === 'Issued') return chainErrors(next);
-  return mustEqual({ conditions }, 'non-condition status fields must be empty when denying or failing the PodCertificateRequest');
+  return mustEqual(
+    { conditions },
+    'non-condition status fields must be empty when denying or failing the PodCertificateRequest',
+  );
 }
 
 function chainErrors(request: PodCertificateRequest): readonly FieldError[] {
@@ -94,14 +104,22 @@ function chainErrors(request: PodCertificateRequest): readonly FieldError[] {
   const stub = stubOf(request);
   if (!stub.ok || !isSameBytes(stub.value.publicKey, leaf.publicKey))
     return wrong('leaf certificate was not issued to the requested public key');
-  return others.includes(undefined) ? wrong('intermediate certificate does not parse as valid X.509') : timeErrors(request, leaf);
+  return others.includes(undefined)
+    ? wrong('intermediate certificate does not parse as valid X.509')
+    : timeErrors(request, leaf);
 }
 
-function timeErrors({ spec, status }: PodCertificateRequest, { notBeforeMs, notAfterMs }: Certificate): readonly FieldError[] {
+function timeErrors(
+  { spec, status }: PodCertificateRequest,
+  { notBeforeMs, notAfterMs }: Certificate,
+): readonly FieldError[] {
   const missing = (['notBefore', 'notAfter', 'beginRefreshAt'] as const).filter((field) => !status[field]);
   const demand = (field: string): string =>
-    field === 'beginRefreshAt' ? 'in the range [notbefore+10min, notafter-10min]' : 'consistent with the issued certificate';
-  if (missing.length > 0) return missing.map((field) => required(`status.${field}`, `must be present and ${demand(field)}`));
+    field === 'beginRefreshAt'
+      ? 'in the range [notbefore+10min, notafter-10min]'
+      : 'consistent with the issued certificate';
+  if (missing.length > 0)
+    return missing.map((field) => required(`status.${field}`, `must be present and ${demand(field)}`));
   const { notBefore = '', notAfter = '', beginRefreshAt = '' } = status;
   const { maxExpirationSeconds: longest = DAY_SECONDS } = spec;
   const seconds = (notAfterMs - notBeforeMs) / 1000;
@@ -112,7 +130,8 @@ function timeErrors({ spec, status }: PodCertificateRequest, { notBeforeMs, notA
     parseDateMs(notAfter) !== notAfterMs &&
       invalid('status.notAfter', notAfter, 'must be set to the NotAfter time encoded in the leaf certificate'),
     seconds < HOUR_SECONDS && invalid(CHAIN, seconds * 1e9, 'leaf certificate lifetime must be >= 1 hour'),
-    seconds > longest && invalid(CHAIN, seconds * 1e9, `leaf certificate lifetime must be <= spec.maxExpirationSeconds (${longest})`),
+    seconds > longest &&
+      invalid(CHAIN, seconds * 1e9, `leaf certificate lifetime must be <= spec.maxExpirationSeconds (${longest})`),
     refreshMs < notBeforeMs + REFRESH_MARGIN_MS &&
       invalid('status.beginRefreshAt', beginRefreshAt, 'must be at least 10 minutes after status.notBefore'),
     refreshMs > notAfterMs - REFRESH_MARGIN_MS &&

@@ -62,7 +62,8 @@ const STRATEGIES = ['OldestEmulationVersion'];
 function validateLease({ spec }: Lease): readonly FieldError[] {
   const errors: Errors = [];
   const { leaseDurationSeconds: duration, leaseTransitions: transitions } = spec;
-  if (duration !== undefined && duration <= 0) errors.push(invalid('spec.leaseDurationSeconds', duration, 'must be greater than 0'));
+  if (duration !== undefined && duration <= 0)
+    errors.push(invalid('spec.leaseDurationSeconds', duration, 'must be greater than 0'));
   if (transitions !== undefined && transitions < 0) {
     errors.push(invalid('spec.leaseTransitions', transitions, 'must be greater than or equal to 0'));
   }

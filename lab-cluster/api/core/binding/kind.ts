@@ -1,4 +1,5 @@
-// Binding: assigns a pod to a node. The server carries it out and does not store it. The scheduler sends its bindings to pods/binding.
+// Binding: assigns a pod to a node. The server carries it out and does not store it. The scheduler sends its bindings
+// to pods/binding.
 import { type Kind, defineKind } from '../../kind.ts';
 import { nameColumn } from '../../shared/columns.ts';
 import type { ObjectReference } from '../../shared/object/object-reference.ts';

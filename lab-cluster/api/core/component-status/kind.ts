@@ -1,4 +1,5 @@
-// ComponentStatus: whether a component of the control plane answers. Deprecated. The server asks the components at each request.
+// ComponentStatus: whether a component of the control plane answers. Deprecated. The server asks the components at each
+// request.
 import { type Kind, defineKind } from '../../kind.ts';
 import { column, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

@@ -9,7 +9,10 @@ const lab = createApiLab();
 const refusal = (path: string, object: object): string => refusalOf(lab.post(path, object));
 
 describe('a ConfigMap', () => {
-  const map = (letter: string, count: number): object => ({ metadata: { name: 'm' }, data: { a: letter.repeat(count) } });
+  const map = (letter: string, count: number): object => ({
+    metadata: { name: 'm' },
+    data: { a: letter.repeat(count) },
+  });
   const MIB = 1024 * 1024;
 
   it('has a size limit in bytes, not characters', () => {
@@ -28,7 +31,9 @@ describe('a ConfigMap', () => {
   it('has a limit in bytes for its annotations too', () => {
     const annotated = (count: number): object => ({ metadata: { name: 'm', annotations: { a: '語'.repeat(count) } } });
     expect(lab.post(`${CORE}/configmaps`, annotated(87_381), { dryRun: 'All' }).code).toBe(201);
-    expect(refusal(`${CORE}/configmaps`, annotated(87_382))).toContain('metadata.annotations: Too long: may not be more than 262144 bytes');
+    expect(refusal(`${CORE}/configmaps`, annotated(87_382))).toContain(
+      'metadata.annotations: Too long: may not be more than 262144 bytes',
+    );
   });
 
   it('reports an invalid label four times on update, because upstream checks four times', () => {

@@ -33,7 +33,11 @@ export const configMaps: Kind<ConfigMap> = defineKind<ConfigMap>({
   validateUpdate: validateConfigMapUpdate,
   columns: [
     nameColumn,
-    column('Data', 'The number of its keys.', (map) => Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length),
+    column(
+      'Data',
+      'The number of its keys.',
+      (map) => Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length,
+    ),
     ageColumn,
   ],
 });
@@ -45,7 +49,8 @@ function validateConfigMap(map: ConfigMap): readonly FieldError[] {
   let size = 0;
   for (const [key, value] of Object.entries(map.data ?? {})) {
     follow(errors, `data[${key}]`, key, configMapKey);
-    if (map.binaryData?.[key] !== undefined) errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
+    if (map.binaryData?.[key] !== undefined)
+      errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     size += utf8Length(value);
   }
   for (const [key, value] of Object.entries(map.binaryData ?? {})) {
@@ -60,7 +65,8 @@ function validateConfigMapUpdate(next: ConfigMap, previous: ConfigMap): readonly
   const errors: Errors = [];
   if (previous.immutable === true) {
     if (next.immutable !== true) errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
-    if (!deepEqual(next.data, previous.data)) errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
+    if (!deepEqual(next.data, previous.data))
+      errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
     if (!deepEqual(next.binaryData, previous.binaryData))
       errors.push(forbidden('binaryData', 'field is immutable when `immutable` is set'));
   }

@@ -10,7 +10,10 @@ const lab = createApiLab();
 const refusal = (path: string, object: object): string => refusalOf(lab.post(path, object));
 
 describe('Endpoints and EndpointSlices', () => {
-  const subset = (ip: string): object => ({ metadata: { name: 'e' }, subsets: [{ addresses: [{ ip }], ports: [{ port: 80 }] }] });
+  const subset = (ip: string): object => ({
+    metadata: { name: 'e' },
+    subsets: [{ addresses: [{ ip }], ports: [{ port: 80 }] }],
+  });
   const slice = (addressType: string, address: string): object => ({
     metadata: { name: 's' },
     addressType,

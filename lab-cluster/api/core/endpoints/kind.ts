@@ -60,10 +60,15 @@ export const endpoints: Kind<Endpoints> = defineKind<Endpoints>({
     }
   },
   validate: validateEndpoints,
-  validateUpdate: (next, previous, release) => (deepEqual(next.subsets, previous.subsets) ? [] : validateEndpoints(next, release)),
+  validateUpdate: (next, previous, release) =>
+    deepEqual(next.subsets, previous.subsets) ? [] : validateEndpoints(next, release),
   warnings: warningsOfEndpoints,
   deprecated: 'deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
-  columns: [nameColumn, column('Endpoints', 'The first three ready addresses with their ports.', printedEndpoints), ageColumn],
+  columns: [
+    nameColumn,
+    column('Endpoints', 'The first three ready addresses with their ports.', printedEndpoints),
+    ageColumn,
+  ],
 });
 
 /** Models printers/internalversion formatEndpoints. */
@@ -105,7 +110,8 @@ function validateEndpoints({ subsets = [] }: Endpoints, release: Release): reado
     const at = `subsets[${index}]`;
     if (addresses.length === 0 && notReadyAddresses.length === 0)
       errors.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
-    for (const [place, address] of addresses.entries()) validateAddress(errors, `${at}.addresses[${place}]`, address, release);
+    for (const [place, address] of addresses.entries())
+      validateAddress(errors, `${at}.addresses[${place}]`, address, release);
     for (const [place, address] of notReadyAddresses.entries())
       validateAddress(errors, `${at}.notReadyAddresses[${place}]`, address, release);
     for (const [place, { name, port, protocol, appProtocol }] of ports.entries()) {
@@ -120,7 +126,12 @@ function validateEndpoints({ subsets = [] }: Endpoints, release: Release): reado
   return errors;
 }
 
-function validateAddress(errors: Errors, at: string, { ip = '', hostname, nodeName }: EndpointAddress, release: Release): void {
+function validateAddress(
+  errors: Errors,
+  at: string,
+  { ip = '', hostname, nodeName }: EndpointAddress,
+  release: Release,
+): void {
   follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release));
   if (hostname) follow(errors, `${at}.hostname`, hostname, dns1123Label);
   if (nodeName !== undefined) follow(errors, `${at}.nodeName`, nodeName, dns1123Subdomain);

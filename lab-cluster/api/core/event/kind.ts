@@ -36,7 +36,11 @@ export const events: Kind<KubeEvent> = defineKind<KubeEvent>({
     column('Type', 'Normal, or Warning.', (event) => event.type ?? ''),
     column('Reason', 'The reason, in one word.', (event) => event.reason ?? ''),
     column('Object', 'The object of the event.', (event) => objectName(event.involvedObject)),
-    wideColumn('Subobject', 'The part of the object, like a container.', (event) => event.involvedObject.fieldPath ?? ''),
+    wideColumn(
+      'Subobject',
+      'The part of the object, like a container.',
+      (event) => event.involvedObject.fieldPath ?? '',
+    ),
     wideColumn('Source', 'The component that reported the event.', printedSource),
     column('Message', 'A description of what happened.', (event) => (event.message ?? '').trim()),
     wideColumn('First Seen', 'When the event first happened.', (event, dateUs) =>

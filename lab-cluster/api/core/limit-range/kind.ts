@@ -8,7 +8,11 @@ import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { compareQuantities, milliValue } from '../../shared/quantities/quantity.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
-import { isOvercommitAllowed, validateContainerResourceName, validateResourceName } from '../../shared/quantities/resource-names.ts';
+import {
+  isOvercommitAllowed,
+  validateContainerResourceName,
+  validateResourceName,
+} from '../../shared/quantities/resource-names.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 
 export interface LimitRangeItem {
@@ -82,7 +86,8 @@ function validateType(errors: Errors, at: string, type: string): void {
   const before = errors.length;
   follow(errors, at, type, qualifiedName);
   if (errors.length > before) return;
-  if (!type.includes('/') && !STANDARD_TYPES.has(type)) errors.push(invalid(at, type, 'must be a standard limit type or fully qualified'));
+  if (!type.includes('/') && !STANDARD_TYPES.has(type))
+    errors.push(invalid(at, type, 'must be a standard limit type or fully qualified'));
 }
 
 function validateItem(errors: Errors, at: string, item: LimitRangeItem): void {
@@ -97,7 +102,8 @@ function validateItem(errors: Errors, at: string, item: LimitRangeItem): void {
   let defaultRequest: ResourceList = item.defaultRequest ?? {};
   if (type === 'Pod') {
     for (const [field, list] of Object.entries({ default: defaults, defaultRequest })) {
-      if (Object.keys(list).length > 0) errors.push(forbidden(`${at}.${field}`, "may not be specified when `type` is 'Pod'"));
+      if (Object.keys(list).length > 0)
+        errors.push(forbidden(`${at}.${field}`, "may not be specified when `type` is 'Pod'"));
     }
     defaults = {};
     defaultRequest = {};
@@ -106,7 +112,9 @@ function validateItem(errors: Errors, at: string, item: LimitRangeItem): void {
     names('defaultRequest', defaultRequest);
   }
   if (type === 'PersistentVolumeClaim' && min['storage'] === undefined && max['storage'] === undefined) {
-    errors.push(required(`${at}.limits`, 'either minimum or maximum storage value is required, but neither was provided'));
+    errors.push(
+      required(`${at}.limits`, 'either minimum or maximum storage value is required, but neither was provided'),
+    );
   }
   names('maxLimitRequestRatio', maxLimitRequestRatio);
   const bounds = { max, min, default: defaults, defaultRequest, maxLimitRequestRatio };
@@ -128,14 +136,24 @@ function validateBounds(errors: Errors, at: string, resource: string, bounds: Bo
   if (isMore(min, max)) refuse('min', min, `min value ${min} is greater than max value ${max}`);
   if (isMore(min, request))
     refuse('defaultRequest', request as string, `min value ${min} is greater than default request value ${request}`);
-  if (isMore(request, max)) refuse('defaultRequest', request, `default request value ${request} is greater than max value ${max}`);
+  if (isMore(request, max))
+    refuse('defaultRequest', request, `default request value ${request} is greater than max value ${max}`);
   if (isMore(request, limit))
     refuse('defaultRequest', request, `default request value ${request} is greater than default limit value ${limit}`);
   if (isMore(min, limit)) refuse('default', min, `min value ${min} is greater than default value ${limit}`);
   if (isMore(limit, max)) refuse('default', max as string, `default value ${limit} is greater than max value ${max}`);
   if (ratio !== undefined) validateRatio(refuse, ratio, min, max);
-  if (!isOvercommitAllowed(resource) && limit !== undefined && request !== undefined && compareQuantities(limit, request) !== 0) {
-    refuse('defaultRequest', request, `default value ${limit} must equal to defaultRequest value ${request} in ${resource}`);
+  if (
+    !isOvercommitAllowed(resource) &&
+    limit !== undefined &&
+    request !== undefined &&
+    compareQuantities(limit, request) !== 0
+  ) {
+    refuse(
+      'defaultRequest',
+      request,
+      `default value ${limit} must equal to defaultRequest value ${request} in ${resource}`,
+    );
   }
 }
 
@@ -153,5 +171,6 @@ function validateRatio(
   if (compareQuantities(ratio, '1') < 0) refuse(field, ratio, `ratio ${ratio} is less than 1`);
   if (min === undefined || max === undefined) return;
   const most = milliValue(max) / milliValue(min);
-  if (milliValue(ratio) / 1000 > most) refuse(field, ratio, `ratio ${ratio} is greater than max/min = ${most.toFixed(6)}`);
+  if (milliValue(ratio) / 1000 > most)
+    refuse(field, ratio, `ratio ${ratio} is greater than max/min = ${most.toFixed(6)}`);
 }

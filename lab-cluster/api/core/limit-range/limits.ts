@@ -26,14 +26,21 @@ export function setLimitDefaults(pod: Pod, range: LimitRange): void {
   }
   const notes = [
     ...pod.spec.containers.flatMap((container) => completeContainer(container, 'container', requests, limits)),
-    ...(pod.spec.initContainers ?? []).flatMap((container) => completeContainer(container, 'init container', requests, limits)),
+    ...(pod.spec.initContainers ?? []).flatMap((container) =>
+      completeContainer(container, 'init container', requests, limits),
+    ),
   ];
   if (notes.length === 0) return;
   const { metadata } = writable(pod);
   metadata.annotations = { ...metadata.annotations, [ANNOTATION]: `LimitRanger plugin set: ${notes.join('; ')}` };
 }
 
-function completeContainer(container: Container, what: string, requests: ResourceList, limits: ResourceList): readonly string[] {
+function completeContainer(
+  container: Container,
+  what: string,
+  requests: ResourceList,
+  limits: ResourceList,
+): readonly string[] {
   const notes: string[] = [];
   const resources: ResourceRequirements = container.resources ?? {};
   const missing = (defaults: ResourceList, own: ResourceList | undefined): readonly string[] =>
@@ -41,8 +48,10 @@ function completeContainer(container: Container, what: string, requests: Resourc
   const missingRequests = missing(requests, resources.requests);
   const missingLimits = missing(limits, resources.limits);
   if (missingRequests.length === 0 && missingLimits.length === 0) return notes;
-  if (missingRequests.length > 0) notes.push(`${[...missingRequests].sort().join(', ')} request for ${what} ${container.name}`);
-  if (missingLimits.length > 0) notes.push(`${[...missingLimits].sort().join(', ')} limit for ${what} ${container.name}`);
+  if (missingRequests.length > 0)
+    notes.push(`${[...missingRequests].sort().join(', ')} request for ${what} ${container.name}`);
+  if (missingLimits.length > 0)
+    notes.push(`${[...missingLimits].sort().join(', ')} limit for ${what} ${container.name}`);
   writable(container).resources = {
     ...resources,
     ...(missingLimits.length > 0 ? { limits: { ...limits, ...resources.limits } } : {}),
@@ -53,13 +62,17 @@ function completeContainer(container: Container, what: string, requests: Resourc
 
 export function checkPodLimits(problems: string[], item: LimitRangeItem, { spec }: Pod): void {
   if (item.type === 'Container') {
-    for (const { resources = {} } of [...spec.containers, ...(spec.initContainers ?? [])]) checkAmounts(problems, item, resources);
+    for (const { resources = {} } of [...spec.containers, ...(spec.initContainers ?? [])])
+      checkAmounts(problems, item, resources);
   } else if (item.type === 'Pod') {
     checkAmounts(problems, item, { requests: wholePod(spec, 'requests'), limits: wholePod(spec, 'limits') });
   }
 }
 
-/** Requests and limits of the whole pod replace the sums of its containers for cpu and memory. The runtime's overhead does not count. */
+/**
+ * Requests and limits of the whole pod replace the sums of its containers for cpu and memory. The runtime's overhead
+ * does not count.
+ */
 function wholePod(spec: PodSpec, which: 'requests' | 'limits'): ResourceList {
   const whole = Object.entries(spec.resources?.[which] ?? {}).filter(([name]) => name === 'cpu' || name === 'memory');
   return { ...containerAmounts(spec, which), ...Object.fromEntries(whole) };
@@ -80,7 +93,11 @@ const BOUNDS: readonly Bound[] = [
 /** Only a claim's requests are checked, not its limits. */
 const CLAIM_BOUNDS = BOUNDS.map((bound): Bound => ({ ...bound, checked: ['request'] }));
 
-function checkAmounts(problems: string[], item: LimitRangeItem, { requests = {}, limits = {} }: ResourceRequirements): void {
+function checkAmounts(
+  problems: string[],
+  item: LimitRangeItem,
+  { requests = {}, limits = {} }: ResourceRequirements,
+): void {
   for (const bound of BOUNDS) checkBound(problems, item, bound, { requests, limits });
   for (const name of Object.keys(item.maxLimitRequestRatio ?? {}).sort())
     checkRatio(problems, item.type, name, item.maxLimitRequestRatio?.[name] ?? '0', requests[name], limits[name]);
@@ -97,7 +114,9 @@ interface Amounts {
 }
 
 function checkBound(problems: string[], item: LimitRangeItem, bound: Bound, { requests, limits }: Amounts): void {
-  for (const [name, amount = '0'] of Object.entries(item[bound.field] ?? {}).sort(([one], [other]) => (one < other ? -1 : 1))) {
+  for (const [name, amount = '0'] of Object.entries(item[bound.field] ?? {}).sort(([one], [other]) =>
+    one < other ? -1 : 1,
+  )) {
     const head = `${bound.word} ${name} usage per ${item.type} is ${amount}`;
     for (const what of bound.checked) {
       const own = what === 'request' ? requests[name] : limits[name];

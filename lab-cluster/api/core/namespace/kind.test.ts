@@ -23,7 +23,10 @@ describe('a Namespace', () => {
 
   it('rejects a finalizer without a domain, and names its index', () => {
     lab.post('/api/v1/namespaces', { metadata: { name: 'f' } });
-    const finalized = lab.put('/api/v1/namespaces/f/finalize', { metadata: { name: 'f' }, spec: { finalizers: ['kubernetes', 'mine'] } });
+    const finalized = lab.put('/api/v1/namespaces/f/finalize', {
+      metadata: { name: 'f' },
+      spec: { finalizers: ['kubernetes', 'mine'] },
+    });
     expect(refusalOf(finalized)).toBe(
       'Namespace "f" is invalid: spec.finalizers[1]: Invalid value: "mine": name is neither a standard finalizer name nor is it fully qualified',
     );

@@ -44,7 +44,10 @@ export const namespaces: Kind<Namespace> = defineKind<Namespace>({
     const draft = writable(namespace);
     draft.status = { phase: 'Active' };
     const finalizers = namespace.spec?.finalizers ?? [];
-    draft.spec = { ...namespace.spec, finalizers: finalizers.includes('kubernetes') ? [...finalizers] : [...finalizers, 'kubernetes'] };
+    draft.spec = {
+      ...namespace.spec,
+      finalizers: finalizers.includes('kubernetes') ? [...finalizers] : [...finalizers, 'kubernetes'],
+    };
   },
   prepareForUpdate: (next, previous) => {
     next.spec = previous.spec;
@@ -78,7 +81,11 @@ export const namespaces: Kind<Namespace> = defineKind<Namespace>({
   },
   columns: [
     nameColumn,
-    column('Status', 'Active, or Terminating while its contents are being deleted.', (namespace) => namespace.status.phase),
+    column(
+      'Status',
+      'Active, or Terminating while its contents are being deleted.',
+      (namespace) => namespace.status.phase,
+    ),
     ageColumn,
   ],
   selectableFields: (namespace) => ({ 'status.phase': namespace.status.phase }),
@@ -90,7 +97,10 @@ function labelWithName({ metadata }: { readonly metadata: Partial<ObjectMeta> })
   writable(metadata).labels = { ...labels, [NAMESPACE_NAME_LABEL]: name };
 }
 
-function finalizerProblems({ finalizers = [] }: Namespace['spec'], place: (index: number) => string): readonly FieldError[] {
+function finalizerProblems(
+  { finalizers = [] }: Namespace['spec'],
+  place: (index: number) => string,
+): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const [index, finalizer] of finalizers.entries()) {
     follow(errors, place(index), finalizer, qualifiedName);

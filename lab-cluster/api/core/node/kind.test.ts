@@ -26,7 +26,8 @@ describe('a Node', () => {
   it('reports an invalid taint twice on update, because upstream validates twice', () => {
     lab.post('/api/v1/nodes', { metadata: { name: 't' } });
     const taints = [{ key: 'k', effect: 'Never' }];
-    const rule = 'metadata.taints[0].effect: Unsupported value: "Never": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"';
+    const rule =
+      'metadata.taints[0].effect: Unsupported value: "Never": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"';
     expect(causesOf(lab.patch('/api/v1/nodes/t', { spec: { taints } }, 'merge'))).toEqual([rule, rule]);
   });
 });

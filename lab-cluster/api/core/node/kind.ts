@@ -37,7 +37,8 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
     node.spec ??= {};
     node.status ??= {};
     const { capacity, allocatable } = node.status;
-    if (capacity !== undefined && allocatable === undefined) node.status = { ...node.status, allocatable: { ...capacity } };
+    if (capacity !== undefined && allocatable === undefined)
+      node.status = { ...node.status, allocatable: { ...capacity } };
     // Upstream prints these fields even when they are not set, because they are not pointers.
     const status = writable(node.status);
     status.daemonEndpoints ??= {};
@@ -75,8 +76,14 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
     wideColumn('External-IP', 'Address for clients outside the cluster, if the cloud provider assigned one.', (node) =>
       addressOf(node, 'ExternalIP'),
     ),
-    wideColumn('OS-Image', 'Operating system, as the kubelet reports it.', (node) => node.status.nodeInfo?.osImage || '<unknown>'),
-    wideColumn('Kernel-Version', 'Kernel, as the kubelet reports it.', (node, _dateUs, release) => printedKernel(node, release)),
+    wideColumn(
+      'OS-Image',
+      'Operating system, as the kubelet reports it.',
+      (node) => node.status.nodeInfo?.osImage || '<unknown>',
+    ),
+    wideColumn('Kernel-Version', 'Kernel, as the kubelet reports it.', (node, _dateUs, release) =>
+      printedKernel(node, release),
+    ),
     wideColumn(
       'Container-Runtime',
       'Runtime and its version, as the kubelet reports it.',
@@ -95,7 +102,9 @@ function dropFromSpec(node: KubeNode): void {
 
 function printedKernel({ status: { nodeInfo } }: KubeNode, release: Release): string {
   const kernel = nodeInfo?.kernelVersion || '<unknown>';
-  return nodeInfo?.architecture && release.has('NodeArchitectureInTable') ? `${kernel} (${nodeInfo.architecture})` : kernel;
+  return nodeInfo?.architecture && release.has('NodeArchitectureInTable')
+    ? `${kernel} (${nodeInfo.architecture})`
+    : kernel;
 }
 
 /** For example `Ready,SchedulingDisabled`. Models printers/internalversion printNode. */
@@ -122,6 +131,7 @@ function addressOf(node: KubeNode, type: NodeAddress['type']): string {
 function warningsOfNode({ spec }: KubeNode): readonly string[] {
   const warnings: string[] = [];
   if (spec.externalID) warnings.push('spec.externalID: this field is deprecated, and is unused by Kubernetes');
-  for (const [index, cidr] of (spec.podCIDRs ?? []).entries()) warnings.push(...warningsOfCidr(`spec.podCIDRs[${index}]`, cidr));
+  for (const [index, cidr] of (spec.podCIDRs ?? []).entries())
+    warnings.push(...warningsOfCidr(`spec.podCIDRs[${index}]`, cidr));
   return warnings;
 }

@@ -1,4 +1,5 @@
-// A plain HTTP request to a kubelet, for example for `/healthz` or `/pods`, and its answer. The API server sends it for nodes/proxy.
+// A plain HTTP request to a kubelet, for example for `/healthz` or `/pods`, and its answer. The API server sends it for
+// nodes/proxy.
 
 export interface KubeletPageRequest {
   readonly path: 'page';

@@ -1,6 +1,7 @@
-// What the containers of a node use: the answer of a kubelet to the metrics server, and that of the metrics server to the API server.
-// Simplified: upstream, a metrics server reads `/metrics/resource` every 15 s, and computes averages. Here the node remembers them, so
-// that a cluster without clients that ask has nothing to do.
+// What the containers of a node use: the answer of a kubelet to the metrics server, and that of the metrics server to
+// the API server.
+// Simplified: upstream, a metrics server reads `/metrics/resource` every 15 s, and computes averages. Here the node
+// remembers them, so that a cluster without clients that ask has nothing to do.
 import type { Micros } from '../../../base/sim/sim.ts';
 
 /** Where the kubelet of a node answers the metrics server. */
@@ -24,7 +25,9 @@ export interface ContainerUsage {
   readonly memoryBytes: number;
 }
 
-/** The API server's question to the metrics server. Simplified: upstream, the metrics server watches the nodes itself. */
+/**
+ * The API server's question to the metrics server. Simplified: upstream, the metrics server watches the nodes itself.
+ */
 export interface UsageQuestion {
   /** The names of the ready nodes. */
   readonly nodes: readonly string[];

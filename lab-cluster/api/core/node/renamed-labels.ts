@@ -27,7 +27,10 @@ export function warningsOfTerm(at: string, { matchExpressions }: NodeSelectorTer
 }
 
 /** For node selectors that have the form of a pod selector. */
-export function warningsOfNodeSelector(at: string, { matchExpressions, matchLabels = {} }: LabelSelector): readonly string[] {
+export function warningsOfNodeSelector(
+  at: string,
+  { matchExpressions, matchLabels = {} }: LabelSelector,
+): readonly string[] {
   const warnings = [...warningsOfRequirements(at, matchExpressions)];
   for (const key of Object.keys(matchLabels)) {
     const message = renamedLabelWarning(key);
@@ -36,7 +39,10 @@ export function warningsOfNodeSelector(at: string, { matchExpressions, matchLabe
   return warnings;
 }
 
-function warningsOfRequirements(at: string, requirements: readonly Pick<LabelSelectorRequirement, 'key'>[] = []): readonly string[] {
+function warningsOfRequirements(
+  at: string,
+  requirements: readonly Pick<LabelSelectorRequirement, 'key'>[] = [],
+): readonly string[] {
   return requirements.flatMap(({ key }, index) => {
     const message = renamedLabelWarning(key);
     return message === undefined ? [] : [`${at}.matchExpressions[${index}].key: ${key} is ${message}`];

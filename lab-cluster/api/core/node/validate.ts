@@ -3,7 +3,15 @@
 import { parseCidr } from '../../../base/text/ip.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
 import { legacyCidr } from '../../shared/addresses/ip.ts';
-import { type FieldError, duplicate, forbidden, invalid, notSupported, required, goQuote } from '../../shared/errors/field-errors.ts';
+import {
+  type FieldError,
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  goQuote,
+} from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { qualifiedName } from '../../shared/names/names.ts';
 import type { Release } from '../../shared/releases/release.ts';
@@ -22,16 +30,20 @@ export function validateNode(node: KubeNode, release: Release): readonly FieldEr
   validateResources(errors, node);
   validateDeclaredFeatures(errors, node.status?.declaredFeatures);
   const ranges = node.spec.podCIDRs ?? [];
-  for (const [index, range] of ranges.entries()) follow(errors, `${RANGES}[${index}]`, range, () => legacyCidr(range, release));
+  for (const [index, range] of ranges.entries())
+    follow(errors, `${RANGES}[${index}]`, range, () => legacyCidr(range, release));
   if (ranges.length < 2) return errors;
   const families = new Set(ranges.map((range) => parseCidr(range)?.ip.family));
-  if (families.size < 2 || ranges.length > 2) errors.push(invalid(RANGES, ranges, 'may specify no more than one CIDR for each IP family'));
+  if (families.size < 2 || ranges.length > 2)
+    errors.push(invalid(RANGES, ranges, 'may specify no more than one CIDR for each IP family'));
   return errors;
 }
 
 /** Upstream first validates the node like a new one, then the change. */
 export function validateNodeUpdate(next: KubeNode, previous: KubeNode, release: Release): readonly FieldError[] {
-  return next.spec === previous.spec ? [] : [...validateNode(next, release), ...validateNodeStatusUpdate(next, previous)];
+  return next.spec === previous.spec
+    ? []
+    : [...validateNode(next, release), ...validateNodeStatusUpdate(next, previous)];
 }
 
 /** Models ValidateNodeUpdate. */
@@ -41,7 +53,8 @@ export function validateNodeStatusUpdate(next: KubeNode, previous: KubeNode): re
   if (next.status !== previous.status) {
     const { capacity, allocatable, addresses, declaredFeatures } = previous.status;
     if (next.status.capacity !== capacity || next.status.allocatable !== allocatable) validateResources(errors, next);
-    if (next.status.declaredFeatures !== declaredFeatures) validateDeclaredFeatures(errors, next.status.declaredFeatures);
+    if (next.status.declaredFeatures !== declaredFeatures)
+      validateDeclaredFeatures(errors, next.status.declaredFeatures);
     if (next.status.addresses !== addresses) validateNodeAddresses(errors, next);
   }
   if (next.spec === previous.spec) return errors;
@@ -54,7 +67,8 @@ export function validateNodeStatusUpdate(next: KubeNode, previous: KubeNode): re
   if (provider !== '' && provider !== next.spec.providerID)
     errors.push(forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid'));
   validateTaints(errors, next.spec.taints ?? []);
-  if ((next.spec.externalID ?? '') !== (previous.spec.externalID ?? '')) errors.push(forbidden('spec.externalID', 'may not be updated'));
+  if ((next.spec.externalID ?? '') !== (previous.spec.externalID ?? ''))
+    errors.push(forbidden('spec.externalID', 'may not be updated'));
   return errors;
 }
 
@@ -70,7 +84,10 @@ function validateTaints(errors: Errors, taints: readonly Taint[]): void {
     else if (!EFFECTS.includes(effect)) errors.push(notSupported(`${at}.effect`, effect, EFFECTS));
     const both = `${key}:${effect}`;
     if (seen.has(both))
-      errors.push({ ...duplicate(at, internalForm('Taint', taint)), detail: 'taints must be unique by key and effect pair' });
+      errors.push({
+        ...duplicate(at, internalForm('Taint', taint)),
+        detail: 'taints must be unique by key and effect pair',
+      });
     seen.add(both);
   }
 }
@@ -102,9 +119,11 @@ function validateDeclaredFeatures(errors: Errors, features: readonly string[] = 
     const at = `status.declaredFeatures[${index}]`;
     const before = features[index - 1];
     if (before === name) errors.push(duplicate(at, name));
-    else if (before !== undefined && before > name) errors.push(invalid(at, name, 'list must be sorted alphabetically'));
+    else if (before !== undefined && before > name)
+      errors.push(invalid(at, name, 'list must be sorted alphabetically'));
     const isLong = utf8Length(name) > FEATURE_MAX;
     const rule = isLong ? `must be no more than ${FEATURE_MAX} characters` : FEATURE_RULE;
-    if (isLong || !FEATURE_NAME.test(name)) errors.push(invalid(at, name, `invalid feature name ${goQuote(name)}: ${rule}`));
+    if (isLong || !FEATURE_NAME.test(name))
+      errors.push(invalid(at, name, `invalid feature name ${goQuote(name)}: ${rule}`));
   }
 }

@@ -92,7 +92,9 @@ function withNormalSources(spec: PersistentVolumeClaimSpec): PersistentVolumeCla
 function warningsOfClaim({ metadata, spec }: PersistentVolumeClaim): readonly string[] {
   const warnings: string[] = [];
   if (metadata.annotations?.[BETA_CLASS] !== undefined) {
-    warnings.push(`metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`);
+    warnings.push(
+      `metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`,
+    );
   }
   return [...warnings, ...warningsOfClaimSpec('spec', spec)];
 }

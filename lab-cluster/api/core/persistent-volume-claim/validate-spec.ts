@@ -4,7 +4,13 @@ import { forbidden, invalid, notSupported, required } from '../../shared/errors/
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import type { TypedObjectReference } from '../../shared/object/object-reference.ts';
 import { milliValue } from '../../shared/quantities/quantity.ts';
-import { type Errors, follow, validateAnnotations, validateLabels, validateSelector } from '../../shared/validation/common-rules.ts';
+import {
+  type Errors,
+  follow,
+  validateAnnotations,
+  validateLabels,
+  validateSelector,
+} from '../../shared/validation/common-rules.ts';
 import type { Source } from '../pod/validate/volume-source-fields.ts';
 import type { PersistentVolumeClaimSpec } from './types.ts';
 
@@ -34,13 +40,19 @@ export function validateClaimTemplate(errors: Errors, at: string, template: Sour
   validateLabels(errors, `${at}.metadata.labels`, metadata['labels'] as never);
   for (const [field, printed] of FORBIDDEN_METADATA) {
     const value = metadata[field];
-    if (value !== undefined && value !== null && value !== '') errors.push(forbidden(`${at}.metadata.${printed}`, 'cannot be set'));
+    if (value !== undefined && value !== null && value !== '')
+      errors.push(forbidden(`${at}.metadata.${printed}`, 'cannot be set'));
   }
   validateClaimSpec(errors, `${at}.spec`, spec, true);
 }
 
 /** `strictGroups` is false if the stored claim already names an API group. Upstream then does not check the group. */
-export function validateClaimSpec(errors: Errors, at: string, spec: PersistentVolumeClaimSpec, strictGroups: boolean): void {
+export function validateClaimSpec(
+  errors: Errors,
+  at: string,
+  spec: PersistentVolumeClaimSpec,
+  strictGroups: boolean,
+): void {
   const { accessModes = [], storageClassName, volumeMode, volumeAttributesClassName } = spec;
   if (accessModes.length === 0) errors.push(required(`${at}.accessModes`, 'at least 1 access mode is required'));
   if (spec.selector !== undefined) validateSelector(errors, `${at}.selector`, spec.selector);
@@ -53,7 +65,8 @@ export function validateClaimSpec(errors: Errors, at: string, spec: PersistentVo
   if (volumeMode !== undefined && !VOLUME_MODES.includes(volumeMode))
     errors.push(notSupported(`${at}.volumeMode`, volumeMode, VOLUME_MODES));
   validateDataSources(errors, at, spec, strictGroups);
-  if (volumeAttributesClassName) follow(errors, `${at}.volumeAttributesClassName`, volumeAttributesClassName, dns1123Subdomain);
+  if (volumeAttributesClassName)
+    follow(errors, `${at}.volumeAttributesClassName`, volumeAttributesClassName, dns1123Subdomain);
 }
 
 export function validateAccessModes(errors: Errors, at: string, modes: readonly string[]): void {
@@ -72,7 +85,8 @@ function validateDataSources(errors: Errors, at: string, spec: PersistentVolumeC
   }
   if (dataSource === undefined || dataSourceRef === undefined) return;
   // Upstream passes a path object as the value, which JSON prints as {}.
-  if (dataSourceRef.namespace) errors.push(invalid(at, {}, 'may not be specified when dataSourceRef.namespace is specified'));
+  if (dataSourceRef.namespace)
+    errors.push(invalid(at, {}, 'may not be specified when dataSourceRef.namespace is specified'));
   else if (
     dataSource.apiGroup !== dataSourceRef.apiGroup ||
     dataSource.kind !== dataSourceRef.kind ||

@@ -12,7 +12,8 @@ import { BETA_CLASS } from '../../storage/storage-class-name.ts';
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from './types.ts';
 import { validateClaimSpec } from './validate-spec.ts';
 
-const FIXED = 'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
+const FIXED =
+  'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
 const RESIZE_STATUSES = [
   'ControllerResizeInProgress',
   'ControllerResizeInfeasible',
@@ -27,13 +28,20 @@ export function validateClaim({ spec }: PersistentVolumeClaim): readonly FieldEr
   return errors;
 }
 
-export function validateClaimUpdate(next: PersistentVolumeClaim, previous: PersistentVolumeClaim): readonly FieldError[] {
+export function validateClaimUpdate(
+  next: PersistentVolumeClaim,
+  previous: PersistentVolumeClaim,
+): readonly FieldError[] {
   const errors: Errors = [];
-  const strictGroups = previous.spec.dataSource?.apiGroup === undefined && previous.spec.dataSourceRef?.apiGroup === undefined;
+  const strictGroups =
+    previous.spec.dataSource?.apiGroup === undefined && previous.spec.dataSourceRef?.apiGroup === undefined;
   validateClaimSpec(errors, 'spec', next.spec, strictGroups);
   const { before, after } = comparable(errors, next, previous);
   if (!deepEqual(after, before)) {
-    const diff = diffOfValues(internalForm('PersistentVolumeClaimSpec', before), internalForm('PersistentVolumeClaimSpec', after));
+    const diff = diffOfValues(
+      internalForm('PersistentVolumeClaimSpec', before),
+      internalForm('PersistentVolumeClaimSpec', after),
+    );
     errors.push(forbidden('spec', `${FIXED}\n${diff}`));
   }
   validateSize(errors, next, previous);
@@ -94,7 +102,8 @@ function validateSize(errors: Errors, next: PersistentVolumeClaim, previous: Per
 export function validateClaimStatusUpdate({ spec, status }: PersistentVolumeClaim): readonly FieldError[] {
   const errors: Errors = [];
   if ((spec.accessModes ?? []).length === 0) errors.push(required('Spec.accessModes'));
-  for (const [resource, quantity] of Object.entries(status.capacity ?? {})) basicResource(errors, `status.capacity[${resource}]`, quantity);
+  for (const [resource, quantity] of Object.entries(status.capacity ?? {}))
+    basicResource(errors, `status.capacity[${resource}]`, quantity);
   for (const [resource, resize] of Object.entries(status.allocatedResourceStatuses ?? {})) {
     const at = 'status.allocatedResourceStatuses';
     claimResource(errors, at, resource);
@@ -103,7 +112,8 @@ export function validateClaimStatusUpdate({ spec, status }: PersistentVolumeClai
   for (const [resource, quantity] of Object.entries(status.allocatedResources ?? {})) {
     if (!claimResource(errors, 'status.allocatedResources', resource)) continue;
     const at = `status.allocatedResources[${resource}]`;
-    if (basicResource(errors, at, quantity) && milliValue(quantity) < 0) errors.push(invalid(at, quantity, NOT_NEGATIVE));
+    if (basicResource(errors, at, quantity) && milliValue(quantity) < 0)
+      errors.push(invalid(at, quantity, NOT_NEGATIVE));
   }
   return errors;
 }

@@ -8,7 +8,8 @@ import type { PersistentVolume } from './types.ts';
 const claim = fromYaml<PersistentVolumeClaim>(`metadata: {name: c, namespace: ns, uid: u, resourceVersion: "7"},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}`);
 const RESERVED = 'claimRef: {name: c, namespace: ns}';
-const IN_ZONE_A = 'nodeAffinity: {required: {nodeSelectorTerms: [{}, {matchExpressions: [{key: zone, operator: In, values: [a]}]}]}}';
+const IN_ZONE_A =
+  'nodeAffinity: {required: {nodeSelectorTerms: [{}, {matchExpressions: [{key: zone, operator: In, values: [a]}]}]}}';
 const nodeIn = (zone: string) => ({ name: 'n', labels: { zone } });
 
 function volume(spec = '', metadata = '', phase = 'Available'): PersistentVolume {
@@ -46,11 +47,11 @@ describe('a volume', () => {
   });
 
   test('is reachable from the nodes that match one of its terms', () => {
-    expect([canReach(nodeIn('a'), volume(IN_ZONE_A)), canReach(nodeIn('b'), volume(IN_ZONE_A)), canReach(nodeIn('b'), volume())]).toEqual([
-      true,
-      false,
-      true,
-    ]);
+    expect([
+      canReach(nodeIn('a'), volume(IN_ZONE_A)),
+      canReach(nodeIn('b'), volume(IN_ZONE_A)),
+      canReach(nodeIn('b'), volume()),
+    ]).toEqual([true, false, true]);
   });
 });
 
@@ -63,12 +64,21 @@ describe('a claim', () => {
     ['the volume reserved for it, whatever its class', `${large}, ${RESERVED}, storageClassName: a`, ''],
   ])('prefers %s', (_name, better, worse) => {
     const volumes = [volume(better), volume(worse)];
-    expect([findVolumeFor(claim, volumes), findVolumeFor(claim, volumes.toReversed())]).toEqual([volumes[0], volumes[0]]);
+    expect([findVolumeFor(claim, volumes), findVolumeFor(claim, volumes.toReversed())]).toEqual([
+      volumes[0],
+      volumes[0],
+    ]);
   });
 
   test('takes the first of equal volumes that is available, not taken, and selected', () => {
     const labelled = (name: string, phase?: string) => volume('', `name: ${name}, labels: {a: b}`, phase);
-    const volumes = [labelled('released', 'Released'), labelled('taken'), volume(), labelled('first'), labelled('second')];
+    const volumes = [
+      labelled('released', 'Released'),
+      labelled('taken'),
+      volume(),
+      labelled('first'),
+      labelled('second'),
+    ];
     const choosy = { ...claim, spec: { ...claim.spec, selector: { matchLabels: { a: 'b' } } } };
     expect(findVolumeFor(choosy, volumes, { taken: new Set(['taken']) })?.metadata.name).toBe('first');
   });
@@ -76,11 +86,13 @@ describe('a claim', () => {
   test('that waits for a pod gets only a reserved volume, until it has a node that can reach the volume', () => {
     const [free, reserved] = [volume(IN_ZONE_A), volume(`${IN_ZONE_A}, ${RESERVED}`)];
     const anywhere = volume(large);
-    expect([[free], [reserved]].map((all) => findVolumeFor(claim, all, { isDelayed: true }))).toEqual([undefined, reserved]);
-    expect(['a', 'b'].map((zone) => findVolumeFor(claim, [free, anywhere], { isDelayed: true, node: nodeIn(zone) }))).toEqual([
-      free,
-      anywhere,
+    expect([[free], [reserved]].map((all) => findVolumeFor(claim, all, { isDelayed: true }))).toEqual([
+      undefined,
+      reserved,
     ]);
+    expect(
+      ['a', 'b'].map((zone) => findVolumeFor(claim, [free, anywhere], { isDelayed: true, node: nodeIn(zone) })),
+    ).toEqual([free, anywhere]);
     expect(findVolumeFor(claim, [reserved, anywhere], { node: nodeIn('b') })).toBeUndefined();
   });
 });

@@ -24,8 +24,12 @@ export interface VolumeNode {
 }
 
 /** Whether the volume refers to the claim. A reference without a uid was written by a user. */
-export function isVolumeBoundTo({ spec: { claimRef } }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
-  if (claimRef === undefined || claimRef.name !== metadata.name || claimRef.namespace !== metadata.namespace) return false;
+export function isVolumeBoundTo(
+  { spec: { claimRef } }: PersistentVolume,
+  { metadata }: PersistentVolumeClaim,
+): boolean {
+  if (claimRef === undefined || claimRef.name !== metadata.name || claimRef.namespace !== metadata.namespace)
+    return false;
   return !claimRef.uid || claimRef.uid === metadata.uid;
 }
 
@@ -38,14 +42,17 @@ export function canReach(node: VolumeNode, { spec }: PersistentVolume): boolean 
 export interface MatchOptions {
   /** The node on which the volume is needed. The controller asks without one. */
   readonly node?: VolumeNode;
-  /** Whether the storage class binds volumes only after a pod has a node. Then only the scheduler chooses a free volume. */
+  /**
+   * Whether the storage class binds volumes only after a pod has a node. Then only the scheduler chooses a free volume.
+   */
   readonly isDelayed?: boolean;
   /** Volumes that other claims of the same pod get. */
   readonly taken?: ReadonlySet<string>;
 }
 
 /**
- * The volume for a claim: one that is reserved for it, or else the free one with the fewest access modes, and the smallest of these.
+ * The volume for a claim: one that is reserved for it, or else the free one with the fewest access modes, and the
+ * smallest of these.
  * Models FindMatchingVolume, and findByClaim of pkg/controller/volume/persistentvolume/index.go.
  */
 export function findVolumeFor(
@@ -55,17 +62,26 @@ export function findVolumeFor(
 ): PersistentVolume | undefined {
   let best: PersistentVolume | undefined;
   for (const volume of volumes) {
-    if (options.taken?.has(volume.metadata.name) !== true && isUsable(volume, claim, options) && isBetter(volume, best, claim))
+    if (
+      options.taken?.has(volume.metadata.name) !== true &&
+      isUsable(volume, claim, options) &&
+      isBetter(volume, best, claim)
+    )
       best = volume;
   }
   return best !== undefined && options.node !== undefined && !canReach(options.node, best) ? undefined : best;
 }
 
-function isUsable(volume: PersistentVolume, claim: PersistentVolumeClaim, { node, isDelayed = false }: MatchOptions): boolean {
+function isUsable(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  { node, isDelayed = false }: MatchOptions,
+): boolean {
   const { metadata, spec, status } = volume;
   const isReserved = isVolumeBoundTo(volume, claim);
   if (spec.claimRef !== undefined && !isReserved) return false;
-  if (metadata.deletionTimestamp !== undefined || !hasModes(volume, claim) || !isLargeEnough(volume, claim)) return false;
+  if (metadata.deletionTimestamp !== undefined || !hasModes(volume, claim) || !isLargeEnough(volume, claim))
+    return false;
   if (!hasSameVolumeMode(volume, claim) || !hasSameAttributes(volume, claim)) return false;
   if (isReserved) return true;
   if (node === undefined && isDelayed) return false;
@@ -84,7 +100,8 @@ function isBetter(volume: PersistentVolume, best: PersistentVolume | undefined, 
 
 /** Why a volume that the claim names cannot be bound to it. Models checkVolumeSatisfyClaim. */
 export function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
-  if (volume.metadata.deletionTimestamp !== undefined) return `the volume is marked for deletion ${JSON.stringify(volume.metadata.name)}`;
+  if (volume.metadata.deletionTimestamp !== undefined)
+    return `the volume is marked for deletion ${JSON.stringify(volume.metadata.name)}`;
   if (!isLargeEnough(volume, claim)) return 'requested PV is too small';
   if (storageClassOf(volume) !== storageClassOf(claim)) return 'storageClassName does not match';
   if (!hasSameAttributes(volume, claim)) return 'volumeAttributesClassName does not match';
@@ -103,7 +120,10 @@ export function boundToClaim(volume: PersistentVolume, claim: PersistentVolumeCl
   return isMarked ? bound : withAnnotations(bound, { [BOUND_BY_CONTROLLER]: 'yes' });
 }
 
-export function withAnnotations<T extends PersistentVolume | PersistentVolumeClaim>(object: T, added: Readonly<Record<string, string>>): T {
+export function withAnnotations<T extends PersistentVolume | PersistentVolumeClaim>(
+  object: T,
+  added: Readonly<Record<string, string>>,
+): T {
   return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...added } } };
 }
 

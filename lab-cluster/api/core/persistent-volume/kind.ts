@@ -18,7 +18,8 @@ export const persistentVolumes: Kind<PersistentVolume> = defineKind<PersistentVo
   shortNames: ['pv'],
   categories: [],
   namespaced: false,
-  simplified: 'Only nodes are NFS servers, and volumes on other file servers cannot be mounted. Containers do not see raw block devices.',
+  simplified:
+    'Only nodes are NFS servers, and volumes on other file servers cannot be mounted. Containers do not see raw block devices.',
   showsDeleted: true,
   subresources: ['status'],
   setDefaults: (volume) => {
@@ -64,7 +65,11 @@ export const persistentVolumes: Kind<PersistentVolume> = defineKind<PersistentVo
       spec.claimRef === undefined ? '' : `${spec.claimRef.namespace ?? ''}/${spec.claimRef.name ?? ''}`,
     ),
     column('StorageClass', 'The storage class of the volume.', storageClassOf),
-    column('VolumeAttributesClass', 'The class of its changeable properties.', ({ spec }) => spec.volumeAttributesClassName ?? '<unset>'),
+    column(
+      'VolumeAttributesClass',
+      'The class of its changeable properties.',
+      ({ spec }) => spec.volumeAttributesClassName ?? '<unset>',
+    ),
     column('Reason', 'The reason for the status.', ({ status }) => status.reason ?? ''),
     ageColumn,
     wideColumn('VolumeMode', 'A file system, or a raw block device.', ({ spec }) => spec.volumeMode ?? '<unset>'),

@@ -1,4 +1,5 @@
-// Rules for PersistentVolumes. Models pkg/apis/core/validation ValidatePersistentVolume and ValidatePersistentVolumeUpdate.
+// Rules for PersistentVolumes. Models pkg/apis/core/validation ValidatePersistentVolume and
+// ValidatePersistentVolumeUpdate.
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { internalFields, internalForm } from '../../shared/go/internal-form.ts';
 import { diffOfValues } from '../../shared/go/line-diff.ts';
@@ -10,7 +11,14 @@ import { RENAMED_NODE_LABELS } from '../node/renamed-labels.ts';
 import { VOLUME_MODES, validateAccessModes } from '../persistent-volume-claim/validate-spec.ts';
 import type { NodeSelector } from '../pod/spec/affinity.ts';
 import { validateNodeSelector } from '../pod/validate/scheduling.ts';
-import { type Source, type SourceRule, needTexts, sourceOf, textOf, validateNoBacksteps } from '../pod/validate/volume-source-fields.ts';
+import {
+  type Source,
+  type SourceRule,
+  needTexts,
+  sourceOf,
+  textOf,
+  validateNoBacksteps,
+} from '../pod/validate/volume-source-fields.ts';
 import * as shared from '../pod/validate/volume-sources.ts';
 import type { PersistentVolume, PersistentVolumeSpec } from './types.ts';
 
@@ -39,7 +47,10 @@ const RULES: readonly SourceRule[] = [
   { field: 'azureDisk', check: shared.validateAzureDisk },
   { field: 'scaleIO', check: (errors, at, source) => needTexts(errors, at, source, 'gateway', 'system', 'volumeName') },
   { field: 'local', check: validateLocal },
-  { field: 'storageos', check: (errors, at, source) => shared.validateStorageOs(errors, at, source, NAME_AND_NAMESPACE) },
+  {
+    field: 'storageos',
+    check: (errors, at, source) => shared.validateStorageOs(errors, at, source, NAME_AND_NAMESPACE),
+  },
   { field: 'csi', check: validateCsi },
 ];
 
@@ -58,7 +69,8 @@ export function validateVolumeSpec(errors: Errors, at: string, spec: PersistentV
   if (policy && !RECLAIM_POLICIES.includes(policy))
     errors.push(notSupported(`${at}.persistentVolumeReclaimPolicy`, policy, RECLAIM_POLICIES));
   if (nodeAffinity !== undefined) {
-    if (nodeAffinity.required === undefined) errors.push(required(`${at}.nodeAffinity.required`, 'must specify required node constraints'));
+    if (nodeAffinity.required === undefined)
+      errors.push(required(`${at}.nodeAffinity.required`, 'must specify required node constraints'));
     else validateNodeSelector(errors, `${at}.nodeAffinity.required`, nodeAffinity.required);
   }
   validateSources(errors, at, spec, name);
@@ -75,11 +87,13 @@ function validateCapacity(errors: Errors, at: string, spec: PersistentVolumeSpec
   const { capacity = {} } = spec;
   const resources = Object.keys(capacity);
   if (resources.length === 0) errors.push(required(at));
-  if (capacity['storage'] === undefined || resources.length > 1) errors.push(notSupported(at, sortedMap(spec.capacity), ['storage']));
+  if (capacity['storage'] === undefined || resources.length > 1)
+    errors.push(notSupported(at, sortedMap(spec.capacity), ['storage']));
   for (const resource of resources) {
     const quantity = capacity[resource] ?? '0';
     const milli = milliValue(quantity);
-    if (milli < 0) errors.push(invalid(`${at}[${resource}]`, Math.ceil(milli / 1000), 'must be a valid resource quantity'));
+    if (milli < 0)
+      errors.push(invalid(`${at}[${resource}]`, Math.ceil(milli / 1000), 'must be a valid resource quantity'));
     if (milli <= 0) errors.push(invalid(`${at}[${resource}]`, quantity, 'must be greater than zero'));
   }
 }
@@ -90,7 +104,8 @@ function validateSources(errors: Errors, at: string, spec: PersistentVolumeSpec,
     const source = sourceOf(spec, rule.field);
     if (source === undefined) continue;
     // Upstream accepts a flexVolume together with another source.
-    if (++sources > 1 && rule.field !== 'flexVolume') shared.secondSource(errors, `${at}.${rule.forbiddenAt ?? rule.field}`);
+    if (++sources > 1 && rule.field !== 'flexVolume')
+      shared.secondSource(errors, `${at}.${rule.forbiddenAt ?? rule.field}`);
     else {
       rule.check(errors, `${at}.${rule.at ?? rule.field}`, source, name);
       if (rule.field === 'local' && spec.nodeAffinity === undefined)
@@ -100,7 +115,11 @@ function validateSources(errors: Errors, at: string, spec: PersistentVolumeSpec,
   if (sources === 0) errors.push(required(at, 'must specify a volume type'));
 }
 
-function validateAttributesClass(errors: Errors, at: string, { volumeAttributesClassName: name, csi }: PersistentVolumeSpec): void {
+function validateAttributesClass(
+  errors: Errors,
+  at: string,
+  { volumeAttributesClassName: name, csi }: PersistentVolumeSpec,
+): void {
   if (name === undefined) return;
   if (name === '') errors.push(required(`${at}.volumeAttributesClassName`, 'an empty string is disallowed'));
   else follow(errors, `${at}.volumeAttributesClassName`, name, dns1123Subdomain);
@@ -112,7 +131,13 @@ function validateGlusterfs(errors: Errors, at: string, source: Source): void {
   const namespace = source['endpointsNamespace'];
   if (typeof namespace !== 'string') return;
   if (namespace === '')
-    errors.push(invalid(`${at}.endpointsNamespace`, namespace, 'if the endpointnamespace is set, it must be a valid namespace name'));
+    errors.push(
+      invalid(
+        `${at}.endpointsNamespace`,
+        namespace,
+        'if the endpointnamespace is set, it must be a valid namespace name',
+      ),
+    );
   else follow(errors, `${at}.endpointsNamespace`, namespace, dns1123Label);
 }
 
@@ -130,7 +155,12 @@ function validateLocal(errors: Errors, at: string, source: Source): void {
 function validateCsi(errors: Errors, at: string, source: Source): void {
   shared.validateDriverName(errors, `${at}.driver`, textOf(source, 'driver'));
   needTexts(errors, at, source, 'volumeHandle');
-  for (const field of ['controllerPublishSecretRef', 'controllerExpandSecretRef', 'nodePublishSecretRef', 'nodeExpandSecretRef']) {
+  for (const field of [
+    'controllerPublishSecretRef',
+    'controllerExpandSecretRef',
+    'nodePublishSecretRef',
+    'nodeExpandSecretRef',
+  ]) {
     const secret = sourceOf(source, field);
     if (secret === undefined) continue;
     const name = textOf(secret, 'name');
@@ -142,16 +172,25 @@ function validateCsi(errors: Errors, at: string, source: Source): void {
   }
 }
 
-export function validatePersistentVolumeUpdate(next: PersistentVolume, previous: PersistentVolume): readonly FieldError[] {
-  // Upstream validates the volume like a new one and then as an update, which repeats the same checks. So each error appears twice.
+export function validatePersistentVolumeUpdate(
+  next: PersistentVolume,
+  previous: PersistentVolume,
+): readonly FieldError[] {
+  // Upstream validates the volume like a new one and then as an update, which repeats the same checks. So each error
+  // appears twice.
   const once = validatePersistentVolume(next);
   const errors: Errors = [...once, ...once];
   if (next.spec === previous.spec) return errors;
   const before = sourcesOf(previous.spec);
   const after = sourcesOf(withoutNewExpandSecret(next.spec, previous.spec));
   if (!deepEqual(after, before)) {
-    const diff = diffOfValues(internalForm('PersistentVolumeSource', before), internalForm('PersistentVolumeSource', after));
-    errors.push(forbidden('spec.persistentvolumesource', `spec.persistentvolumesource is immutable after creation\n${diff}`));
+    const diff = diffOfValues(
+      internalForm('PersistentVolumeSource', before),
+      internalForm('PersistentVolumeSource', after),
+    );
+    errors.push(
+      forbidden('spec.persistentvolumesource', `spec.persistentvolumesource is immutable after creation\n${diff}`),
+    );
   }
   immutable(errors, 'volumeMode', next.spec.volumeMode, previous.spec.volumeMode);
   const affinity = previous.spec.nodeAffinity;
@@ -170,7 +209,8 @@ function sourcesOf(spec: PersistentVolumeSpec): Source {
 
 /** `controllerExpandSecretRef` is the only secret that can be added later. */
 function withoutNewExpandSecret(next: PersistentVolumeSpec, previous: PersistentVolumeSpec): PersistentVolumeSpec {
-  if (next.csi === undefined || previous.csi === undefined || previous.csi['controllerExpandSecretRef'] !== undefined) return next;
+  if (next.csi === undefined || previous.csi === undefined || previous.csi['controllerExpandSecretRef'] !== undefined)
+    return next;
   const { controllerExpandSecretRef: _added, ...csi } = next.csi;
   return { ...next, csi: csi as NonNullable<PersistentVolumeSpec['csi']> };
 }

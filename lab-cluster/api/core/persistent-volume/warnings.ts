@@ -19,10 +19,14 @@ const OLD_DRIVERS: readonly (readonly [string, string])[] = [
 export function warningsOfVolume({ metadata, spec }: PersistentVolume): readonly string[] {
   const warnings: string[] = [];
   if (metadata.annotations?.[BETA_CLASS] !== undefined) {
-    warnings.push(`metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`);
+    warnings.push(
+      `metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`,
+    );
   }
   if (metadata.annotations?.[MOUNT_OPTIONS] !== undefined) {
-    warnings.push(`metadata.annotations[${MOUNT_OPTIONS}]: deprecated since v1.31; use "mountOptions" attribute instead`);
+    warnings.push(
+      `metadata.annotations[${MOUNT_OPTIONS}]: deprecated since v1.31; use "mountOptions" attribute instead`,
+    );
   }
   if (spec.persistentVolumeReclaimPolicy === 'Recycle') {
     warnings.push(

@@ -37,8 +37,12 @@ export const podTemplates: Kind<PodTemplate> = defineKind<PodTemplate>({
   warnings: warningsOfPodTemplate,
   columns: [
     nameColumn,
-    column('Containers', 'Containers in the template.', ({ template }) => joinContainers(template.spec.containers, (one) => one.name)),
-    column('Images', 'Images in the template.', ({ template }) => joinContainers(template.spec.containers, (one) => one.image)),
+    column('Containers', 'Containers in the template.', ({ template }) =>
+      joinContainers(template.spec.containers, (one) => one.name),
+    ),
+    column('Images', 'Images in the template.', ({ template }) =>
+      joinContainers(template.spec.containers, (one) => one.image),
+    ),
     column('Pod Labels', 'Labels in the template.', ({ template }) => joinLabels(template.metadata?.labels)),
   ],
 });

@@ -10,7 +10,8 @@ export function featuresNeededBy(spec: PodSpec): readonly string[] {
 
 export function featuresNeededByUpdate(next: PodSpec, previous: PodSpec): readonly string[] {
   const resizesInit = previous.initContainers?.some(
-    ({ restartPolicy, resources }, index) => restartPolicy !== 'Always' && !deepEqual(resources, next.initContainers?.[index]?.resources),
+    ({ restartPolicy, resources }, index) =>
+      restartPolicy !== 'Always' && !deepEqual(resources, next.initContainers?.[index]?.resources),
   );
   return [
     ...(deepEqual(next.resources, previous.resources) ? [] : ['InPlacePodLevelResourcesVerticalScaling']),

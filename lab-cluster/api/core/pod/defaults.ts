@@ -26,10 +26,14 @@ export function setPodDefaults(pod: Pod, release: Release): void {
   if (spec.hostNetwork === true) setHostPorts(spec);
 }
 
-/** With `hostNetwork`, a container's port is the node's port. Templates do not get this default; the pods made from them do. */
+/**
+ * With `hostNetwork`, a container's port is the node's port. Templates do not get this default; the pods made from them
+ * do.
+ */
 function setHostPorts({ containers, initContainers = [] }: PodSpec): void {
   for (const container of [...containers, ...initContainers])
-    for (const port of writable(container).ports ?? []) if (port.containerPort !== undefined) port.hostPort ??= port.containerPort;
+    for (const port of writable(container).ports ?? [])
+      if (port.containerPort !== undefined) port.hostPort ??= port.containerPort;
 }
 
 /** Also for pod templates. Unlike pods, their containers do not get requests from their limits. */
@@ -46,7 +50,8 @@ export function setPodSpecDefaults(spec: PodSpec): void {
   if (account !== undefined) draft.serviceAccountName = draft.serviceAccount = account;
   for (const container of spec.containers) setContainerDefaults(container);
   if (spec.initContainers !== undefined) for (const container of spec.initContainers) setContainerDefaults(container);
-  if (spec.ephemeralContainers !== undefined) for (const container of spec.ephemeralContainers) setContainerDefaults(container);
+  if (spec.ephemeralContainers !== undefined)
+    for (const container of spec.ephemeralContainers) setContainerDefaults(container);
   if (spec.volumes !== undefined) for (const volume of spec.volumes) setVolumeDefaults(volume);
 }
 
@@ -71,7 +76,10 @@ function setContainerDefaults(container: Container): void {
   setHandlerDefaults(container.lifecycle?.preStop);
 }
 
-/** Images with the tag `latest`, explicit or implied, are always pulled. Other tags, and invalid names, are pulled if not present. */
+/**
+ * Images with the tag `latest`, explicit or implied, are always pulled. Other tags, and invalid names, are pulled if
+ * not present.
+ */
 function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
   return readImageTag(image)?.tag === 'latest' ? 'Always' : 'IfNotPresent';
 }
@@ -118,7 +126,10 @@ function setVolumeDefaults(volume: Volume): void {
   if (isSourceless(volume)) draft.emptyDir = {};
 }
 
-function setDownwardDefaults(item: { fieldRef?: { apiVersion?: string }; resourceFieldRef?: { divisor?: string } }): void {
+function setDownwardDefaults(item: {
+  fieldRef?: { apiVersion?: string };
+  resourceFieldRef?: { divisor?: string };
+}): void {
   if (item.fieldRef !== undefined) item.fieldRef.apiVersion ??= 'v1';
   if (item.resourceFieldRef !== undefined) item.resourceFieldRef.divisor ??= '0';
 }

@@ -1,5 +1,7 @@
-// Drops pod fields whose feature gates are off, unless the stored object uses them. As in Kubernetes, the client gets no warning.
-// Models pkg/api/pod/util.go dropDisabledFields. Simplified: the fields of gates that the lab does not simulate are always dropped.
+// Drops pod fields whose feature gates are off, unless the stored object uses them. As in Kubernetes, the client gets
+// no warning.
+// Models pkg/api/pod/util.go dropDisabledFields. Simplified: the fields of gates that the lab does not simulate are
+// always dropped.
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
@@ -23,7 +25,8 @@ export function dropDisabledFields(object: KubeObject, previous: KubeObject | un
 }
 
 function podSpecOf(object: KubeObject): PodSpec | undefined {
-  const { kind, spec, template }: KubeObject & { readonly spec?: Templated; readonly template?: PodTemplateSpec } = object;
+  const { kind, spec, template }: KubeObject & { readonly spec?: Templated; readonly template?: PodTemplateSpec } =
+    object;
   if (kind === 'Pod') return spec as unknown as PodSpec | undefined;
   return (spec?.template ?? spec?.jobTemplate?.spec?.template ?? (kind === 'PodTemplate' ? template : undefined))?.spec;
 }
@@ -43,7 +46,11 @@ function dropFromSpec(spec: PodSpec, rules: WriteRules): void {
     dropFromContainer(container);
     for (const { valueFrom } of container.env ?? [])
       if (valueFrom?.fileKeyRef !== undefined && !allows(rules, 'EnvFiles')) drop(valueFrom, 'fileKeyRef');
-    if ((container.restartPolicy ?? container.restartPolicyRules) === undefined || allows(rules, 'ContainerRestartRules')) continue;
+    if (
+      (container.restartPolicy ?? container.restartPolicyRules) === undefined ||
+      allows(rules, 'ContainerRestartRules')
+    )
+      continue;
     drop(container, 'restartPolicyRules');
     const isSidecar = container.restartPolicy === 'Always' && spec.initContainers?.includes(container) === true;
     if (!isSidecar) drop(container, 'restartPolicy');
@@ -68,7 +75,8 @@ function dropFromVolume(volume: Volume, rules: WriteRules): void {
   drop(volume.projected, 'defaultUser');
   dropFileOwners(volume);
   for (const source of volume.projected?.sources ?? []) {
-    if (source.clusterTrustBundle !== undefined && !allows(rules, 'ClusterTrustBundleProjection')) drop(source, 'clusterTrustBundle');
+    if (source.clusterTrustBundle !== undefined && !allows(rules, 'ClusterTrustBundleProjection'))
+      drop(source, 'clusterTrustBundle');
     if (source.podCertificate !== undefined && !allows(rules, 'PodCertificateRequest')) drop(source, 'podCertificate');
     drop(source.serviceAccountToken ?? source.clusterTrustBundle ?? source.podCertificate, 'user');
     dropFileOwners(source);
@@ -106,7 +114,10 @@ export function withoutDisabledStatus(status: PodStatus, stored: PodStatus, rele
   let result = without(without(status, 'nodeAllocatableResourceClaimStatuses'), 'volumeHealth');
   if (!release.has('DRAExtendedResource') && stored.extendedResourceClaimStatus === undefined)
     result = without(result, 'extendedResourceClaimStatus');
-  if (!release.has('InPlacePodLevelResourcesVerticalScaling') && (stored.resources ?? stored.allocatedResources) === undefined)
+  if (
+    !release.has('InPlacePodLevelResourcesVerticalScaling') &&
+    (stored.resources ?? stored.allocatedResources) === undefined
+  )
     result = without(without(result, 'resources'), 'allocatedResources');
   for (const list of STATUS_LISTS) {
     if (result[list]?.some(hasDigests) === true) result = { ...result, [list]: result[list].map(withoutDigests) };

@@ -21,5 +21,8 @@ test.each([
   [{ port: 81 }, false],
 ] as const)('a port collides with one that differs in %j: %s', (difference, expected) => {
   const one = { ip: '10.0.0.1', protocol: 'TCP', port: 80, containerPort: 80 } as const;
-  expect([collide(one, { ...one, ...difference }), collide({ ...one, ...difference }, one)]).toEqual([expected, expected]);
+  expect([collide(one, { ...one, ...difference }), collide({ ...one, ...difference }, one)]).toEqual([
+    expected,
+    expected,
+  ]);
 });

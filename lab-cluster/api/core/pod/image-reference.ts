@@ -1,5 +1,6 @@
 // Parses image names like container registries do: `registry.example.com:5000/team/app:v1@sha256:…`.
-// Models distribution/reference ParseNormalizedNamed as far as Kubernetes needs it. Does not check whether the image exists.
+// Models distribution/reference ParseNormalizedNamed as far as Kubernetes needs it. Does not check whether the image
+// exists.
 
 const COMPONENT = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*';
 const HOST_PART = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
@@ -23,7 +24,10 @@ export function readImageTag(image: string): ImageTag | undefined {
 }
 
 /** The pods of a workload come one after another, with the same image. */
-let last: { readonly image: string | undefined; readonly tag: ImageTag | undefined } = { image: undefined, tag: undefined };
+let last: { readonly image: string | undefined; readonly tag: ImageTag | undefined } = {
+  image: undefined,
+  tag: undefined,
+};
 
 function parseTag(image: string): ImageTag | undefined {
   if (image.length > MAX_NAME * 4 || IDENTIFIER.test(image)) return undefined;
@@ -53,7 +57,10 @@ function isRepository(name: string): boolean {
   return path.length <= MAX_NAME && PATH.test(path) && REGISTRY.test(registry);
 }
 
-/** `nginx` means `library/nginx` at docker.io. The part before the first slash is the registry if it looks like a host name. */
+/**
+ * `nginx` means `library/nginx` at docker.io. The part before the first slash is the registry if it looks like a host
+ * name.
+ */
 export function splitRegistry(name: string): { readonly registry: string; readonly path: string } {
   const slash = name.indexOf('/');
   const first = name.slice(0, Math.max(slash, 0));

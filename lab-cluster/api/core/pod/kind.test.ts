@@ -1,7 +1,14 @@
-// Tests how the server changes and validates pods before it stores them: at creation, on updates, and in status reports of kubelets.
+// Tests how the server changes and validates pods before it stores them: at creation, on updates, and in status reports
+// of kubelets.
 import { pods } from './kind.ts';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
 import type { Pod, PodStatus, PodPhase } from './types.ts';
 
@@ -41,23 +48,32 @@ describe('a new pod', () => {
       { labels: { app: 'a', v: '1', tenant: 't' } },
     );
     const byVersion = { key: 'v', operator: 'In', values: ['1'] };
-    expect(pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.[0]?.labelSelector).toEqual({
+    expect(
+      pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.[0]?.labelSelector,
+    ).toEqual({
       matchLabels: { app: 'a' },
       matchExpressions: [byVersion, { key: 'tenant', operator: 'NotIn', values: ['t'] }],
     });
-    expect(pod.spec.topologySpreadConstraints?.map((one) => one.labelSelector?.matchExpressions)).toEqual([[byVersion]]);
+    expect(pod.spec.topologySpreadConstraints?.map((one) => one.labelSelector?.matchExpressions)).toEqual([
+      [byVersion],
+    ]);
   });
 
   it('gets its QoS class after a LimitRange has set its resources', () => {
     const lab = admissionLab();
-    const limits = [{ type: 'Container', default: { cpu: '1', memory: '1Gi' }, defaultRequest: { cpu: '1', memory: '1Gi' } }];
+    const limits = [
+      { type: 'Container', default: { cpu: '1', memory: '1Gi' }, defaultRequest: { cpu: '1', memory: '1Gi' } },
+    ];
     lab.post(path('limitranges'), { metadata: { name: 'l' }, spec: { limits } });
     expect(created(lab, container()).status.qosClass).toBe('Guaranteed');
   });
 
   it('with pod-level limits gets pod-level requests, which decide its QoS class', () => {
     const limits = { cpu: '1', memory: '1Gi' };
-    const pod = created(admissionLab(), { ...container({ resources: { requests: { cpu: '250m' } } }), resources: { limits } });
+    const pod = created(admissionLab(), {
+      ...container({ resources: { requests: { cpu: '250m' } } }),
+      resources: { limits },
+    });
     expect(pod.spec.resources).toEqual({ limits, requests: { cpu: '250m', memory: '1Gi' } });
     expect(pod.status.qosClass).toBe('Burstable');
   });
@@ -91,20 +107,24 @@ describe('a new pod', () => {
   it('loses these fields in a template too, and lists that are then empty', () => {
     const lab = admissionLab();
     const template = {
-      spec: { ...container({ volumeMounts: [{ name: 'v', mountPath: '/v' }] }), volumes: [{ name: 'v', image: { reference: 'r' } }] },
+      spec: {
+        ...container({ volumeMounts: [{ name: 'v', mountPath: '/v' }] }),
+        volumes: [{ name: 'v', image: { reference: 'r' } }],
+      },
     };
     const answer = lab.post(path('podtemplates'), { metadata: { name: 't' }, template });
     expect(refusalOf(answer)).toBe('');
     const stored = (answer.body as unknown as { template: { spec: Pod['spec'] } }).template.spec;
-    expect([Object.keys(stored).includes('volumes'), Object.keys(stored.containers[0] ?? {}).includes('volumeMounts')]).toEqual([
-      false,
-      false,
-    ]);
+    expect([
+      Object.keys(stored).includes('volumes'),
+      Object.keys(stored.containers[0] ?? {}).includes('volumeMounts'),
+    ]).toEqual([false, false]);
   });
 });
 
 describe('a status report for a pod', () => {
-  const report = (lab: AdmissionLab, status: object): ApiResponse => lab.patch(`${path('pods', 'p')}/status`, { status }, 'merge');
+  const report = (lab: AdmissionLab, status: object): ApiResponse =>
+    lab.patch(`${path('pods', 'p')}/status`, { status }, 'merge');
   const statusOf = ({ body }: ApiResponse): PodStatus => (body as Pod).status;
 
   it('keeps observedGeneration and qosClass when an old kubelet omits them', () => {
@@ -192,8 +212,12 @@ describe('a resize', () => {
   it('rejects reordered and missing containers', () => {
     const [a, b] = two;
     const rule = 'Forbidden: containers may not be renamed or reordered on resize';
-    expect(resize([{ ...b }, { ...a }])).toBe(`Pod "p" is invalid: [spec.containers[0].name: ${rule}, spec.containers[1].name: ${rule}]`);
-    expect(resize([{ ...a }])).toBe('Pod "p" is invalid: spec.containers: Forbidden: containers may not be added or removed on resize');
+    expect(resize([{ ...b }, { ...a }])).toBe(
+      `Pod "p" is invalid: [spec.containers[0].name: ${rule}, spec.containers[1].name: ${rule}]`,
+    );
+    expect(resize([{ ...a }])).toBe(
+      'Pod "p" is invalid: spec.containers: Forbidden: containers may not be added or removed on resize',
+    );
   });
 });
 
@@ -210,17 +234,34 @@ describe('a running pod', () => {
     const resized = { name: 'c', image: 'other', resources: { requests: { cpu: '150m' } } };
     const answer = lab.patch(`${path('pods', 'p')}/resize`, { spec: { containers: [resized] } }, 'strategic');
     const { spec, metadata } = answer.body as unknown as Pod;
-    expect([answer.code, spec.containers[0]?.resources?.requests?.['cpu'], spec.containers[0]?.image]).toEqual([200, '150m', 'nginx']);
+    expect([answer.code, spec.containers[0]?.resources?.requests?.['cpu'], spec.containers[0]?.image]).toEqual([
+      200,
+      '150m',
+      'nginx',
+    ]);
     expect(metadata.generation).toBe(2);
-    const gone = lab.patch(`${path('pods', 'p')}/resize`, [{ op: 'remove', path: '/spec/containers/0/resources/limits' }], 'json');
-    expect(refusalOf(gone)).toBe('Pod "p" is invalid: spec.containers[0].resources.limits: Forbidden: resource limits cannot be removed');
+    const gone = lab.patch(
+      `${path('pods', 'p')}/resize`,
+      [{ op: 'remove', path: '/spec/containers/0/resources/limits' }],
+      'json',
+    );
+    expect(refusalOf(gone)).toBe(
+      'Pod "p" is invalid: spec.containers[0].resources.limits: Forbidden: resource limits cannot be removed',
+    );
   });
 
   it('accepts ephemeral containers, but not their removal', () => {
     const debug = { spec: { ephemeralContainers: [{ name: 'debug', image: 'busybox' }] } };
     const answer = lab.patch(`${path('pods', 'p')}/ephemeralcontainers`, debug, 'strategic');
-    expect([answer.code, (answer.body as unknown as Pod).spec.ephemeralContainers?.[0]?.terminationMessagePolicy]).toEqual([200, 'File']);
-    const gone = lab.patch(`${path('pods', 'p')}/ephemeralcontainers`, [{ op: 'remove', path: '/spec/ephemeralContainers' }], 'json');
+    expect([
+      answer.code,
+      (answer.body as unknown as Pod).spec.ephemeralContainers?.[0]?.terminationMessagePolicy,
+    ]).toEqual([200, 'File']);
+    const gone = lab.patch(
+      `${path('pods', 'p')}/ephemeralcontainers`,
+      [{ op: 'remove', path: '/spec/ephemeralContainers' }],
+      'json',
+    );
     expect(refusalOf(gone)).toContain('existing ephemeral containers "debug" may not be removed');
   });
 

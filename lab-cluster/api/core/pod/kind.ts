@@ -40,7 +40,18 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   categories: ['all'],
   namespaced: true,
   showsDeleted: true,
-  subresources: ['attach', 'binding', 'ephemeralcontainers', 'eviction', 'exec', 'log', 'portforward', 'proxy', 'resize', 'status'],
+  subresources: [
+    'attach',
+    'binding',
+    'ephemeralcontainers',
+    'eviction',
+    'exec',
+    'log',
+    'portforward',
+    'proxy',
+    'resize',
+    'status',
+  ],
   assignForCheck: (pod) => {
     const { spec }: { spec?: { serviceAccountName?: string } } = pod;
     if (spec !== undefined) spec.serviceAccountName ||= 'default';
@@ -76,7 +87,9 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   columns: [
     nameColumn,
     column('Ready', 'Ready containers, of all containers.', printedReadiness),
-    column('Status', 'The state of the pod and its containers, or why they do not run.', (pod, _, release) => printedStatus(pod, release)),
+    column('Status', 'The state of the pod and its containers, or why they do not run.', (pod, _, release) =>
+      printedStatus(pod, release),
+    ),
     column('Restarts', 'How often containers were restarted, and when the last time.', printedRestarts),
     ageColumn,
     wideColumn(
@@ -115,14 +128,15 @@ export const pods: Kind<Pod> = defineKind<Pod>({
 /** Models pkg/registry/core/pod/strategy.go CheckGracefulDelete. */
 function graceSeconds(pod: Pod, asked: number | undefined): number {
   const { phase } = pod.status;
-  if (pod.spec.nodeName === undefined || pod.spec.nodeName === '' || phase === 'Failed' || phase === 'Succeeded') return 0;
+  if (pod.spec.nodeName === undefined || pod.spec.nodeName === '' || phase === 'Failed' || phase === 'Succeeded')
+    return 0;
   const seconds = asked ?? pod.spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
   return seconds < 0 ? 1 : seconds;
 }
 
 /**
- * An update of the status must not change the spec, the deletion time or the owners. Fields that old kubelets do not know keep
- * their values.
+ * An update of the status must not change the spec, the deletion time or the owners. Fields that old kubelets do not
+ * know keep their values.
  */
 function prepareStatus(next: Editable<Pod>, previous: Pod, _now: string, release: Release): void {
   next.spec = previous.spec;
@@ -134,9 +148,11 @@ function prepareStatus(next: Editable<Pod>, previous: Pod, _now: string, release
   }
   const { qosClass, observedGeneration } = previous.status;
   if (next.status.qosClass === undefined && qosClass !== undefined) next.status = { ...next.status, qosClass };
-  if (!next.status.observedGeneration && observedGeneration !== undefined) next.status = { ...next.status, observedGeneration };
+  if (!next.status.observedGeneration && observedGeneration !== undefined)
+    next.status = { ...next.status, observedGeneration };
   const conditions = keepObservedGenerations(next.status.conditions, previous.status.conditions);
-  if (conditions !== next.status.conditions) next.status = { ...next.status, ...(conditions === undefined ? {} : { conditions }) };
+  if (conditions !== next.status.conditions)
+    next.status = { ...next.status, ...(conditions === undefined ? {} : { conditions }) };
   if (release.has('PodStatusKeepsClaims'))
     for (const field of ['resourceClaimStatuses', 'extendedResourceClaimStatus'] as const)
       if (next.status[field] === undefined && previous.status[field] !== undefined)
@@ -147,14 +163,15 @@ function prepareStatus(next: Editable<Pod>, previous: Pod, _now: string, release
 type Conditions = PodStatus['conditions'];
 
 /**
- * A condition without `observedGeneration` keeps the stored value. If several conditions have the same type, they are matched in
- * order.
+ * A condition without `observedGeneration` keeps the stored value. If several conditions have the same type, they are
+ * matched in order.
  */
 function keepObservedGenerations(next: Conditions, previous: Conditions): Conditions {
   if (next === previous || next === undefined || previous === undefined) return next;
   if (next.every(({ observedGeneration }) => observedGeneration)) return next;
   const known = new Map<string, (number | undefined)[]>();
-  for (const { type, observedGeneration } of previous) known.set(type, [...(known.get(type) ?? []), observedGeneration]);
+  for (const { type, observedGeneration } of previous)
+    known.set(type, [...(known.get(type) ?? []), observedGeneration]);
   let changed = false;
   const remembering = next.map((condition) => {
     const observedGeneration = known.get(condition.type)?.shift();

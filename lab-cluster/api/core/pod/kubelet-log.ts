@@ -1,4 +1,5 @@
-// The request of an API server for a container's log, and the kubelet's answer. Both are plain values, because they travel over HTTPS.
+// The request of an API server for a container's log, and the kubelet's answer. Both are plain values, because they
+// travel over HTTPS.
 // Models the path containerLogs of pkg/kubelet/server.
 
 export interface LogQuery {

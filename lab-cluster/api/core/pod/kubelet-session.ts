@@ -1,4 +1,5 @@
-// The request of an API server for a session with a pod's processes, and the kubelet's answer. Messages of the session follow.
+// The request of an API server for a session with a pod's processes, and the kubelet's answer. Messages of the session
+// follow.
 // Models the paths exec, attach and portForward of pkg/kubelet/server.
 
 /** How a client uses the standard streams of a process. */

@@ -35,7 +35,11 @@ describe('a pod with node affinity', () => {
   test.each([
     ['may run anywhere without requirements', {}, true],
     ['needs every label of its nodeSelector', { nodeSelector: { zone: 'a', cores: '4' } }, false],
-    ['needs one term to match', needs({}, { matchExpressions: [{ key: 'cores', operator: 'Gt', values: ['4'] }] }), true],
+    [
+      'needs one term to match',
+      needs({}, { matchExpressions: [{ key: 'cores', operator: 'Gt', values: ['4'] }] }),
+      true,
+    ],
     ['is not satisfied by an empty term', needs({}), false],
     ['can name its node', needs({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['node-1'] }] }), true],
     [
@@ -55,13 +59,18 @@ describe('a pod with node affinity', () => {
 
 describe('a term of pod affinity', () => {
   const labelSelector = { matchLabels: { app: 'web' } };
-  const web = (namespace: string): { namespace: string; labels: Record<string, string> } => ({ namespace, labels: { app: 'web' } });
+  const web = (namespace: string): { namespace: string; labels: Record<string, string> } => ({
+    namespace,
+    labels: { app: 'web' },
+  });
 
   test('selects pods of the same namespace unless it names others', () => {
     const own = groupOfTerm({ topologyKey: 'zone', labelSelector }, 'shop');
     const named = groupOfTerm({ topologyKey: 'zone', labelSelector, namespaces: ['blog'] }, 'shop');
     const every = groupOfTerm({ topologyKey: 'zone', labelSelector, namespaceSelector: {} }, 'shop');
-    const found = [own, named, every].map((group) => ['shop', 'blog', 'bank'].filter((namespace) => isInGroup(group, web(namespace))));
+    const found = [own, named, every].map((group) =>
+      ['shop', 'blog', 'bank'].filter((namespace) => isInGroup(group, web(namespace))),
+    );
     expect(found).toEqual([['shop'], ['blog'], ['shop', 'blog', 'bank']]);
     expect(isInGroup(every, { namespace: 'shop', labels: { app: 'db' } })).toBe(false);
   });

@@ -32,7 +32,10 @@ export function mayRunOn({ nodeSelector, affinity }: Partial<PodSpec>, node: Nod
 }
 
 /** An empty term matches nothing. */
-export function matchesNodeTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, { name, labels }: NodeFacts): boolean {
+export function matchesNodeTerm(
+  { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
+  { name, labels }: NodeFacts,
+): boolean {
   if (matchExpressions.length === 0 && matchFields.length === 0) return false;
   return matchesRequirements(matchExpressions, labels) && matchesRequirements(matchFields, { 'metadata.name': name });
 }
@@ -45,8 +48,8 @@ export interface PodGroup {
 }
 
 /**
- * The pods that a term selects for a pod in `ownNamespace`. `labelsOfNamespaces` has the labels of each namespace, for terms that select
- * namespaces by label.
+ * The pods that a term selects for a pod in `ownNamespace`. `labelsOfNamespaces` has the labels of each namespace, for
+ * terms that select namespaces by label.
  */
 export function groupOfTerm(
   { labelSelector, namespaces = [], namespaceSelector }: PodAffinityTerm,
@@ -61,6 +64,9 @@ export function groupOfTerm(
   return { selector: labelSelector, namespaces: selected };
 }
 
-export function isInGroup({ selector, namespaces }: PodGroup, pod: { readonly namespace: string; readonly labels: Labels }): boolean {
+export function isInGroup(
+  { selector, namespaces }: PodGroup,
+  pod: { readonly namespace: string; readonly labels: Labels },
+): boolean {
   return (namespaces === undefined || namespaces.has(pod.namespace)) && matchesSelector(selector, pod.labels);
 }

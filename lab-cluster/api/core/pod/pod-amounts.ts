@@ -1,4 +1,5 @@
-// Sums the requests or limits of a pod's containers, as quantities. Models staging/src/k8s.io/component-helpers/resource.
+// Sums the requests or limits of a pod's containers, as quantities. Models
+// staging/src/k8s.io/component-helpers/resource.
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
 import { addTo, raise } from '../../shared/quantities/resource-sums.ts';
 import type { PodSpec } from './spec/pod-spec.ts';

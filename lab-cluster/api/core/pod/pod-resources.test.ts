@@ -4,17 +4,28 @@ import { podRequests, qosClassOf } from './pod-resources.ts';
 import type { Container } from './spec/container.ts';
 
 describe('the requests of a pod', () => {
-  const asking = (cpu: string, more: Partial<Container> = {}): Container => ({ name: 'c', resources: { requests: { cpu } }, ...more });
+  const asking = (cpu: string, more: Partial<Container> = {}): Container => ({
+    name: 'c',
+    resources: { requests: { cpu } },
+    ...more,
+  });
 
   it('are the sum of its containers or its largest init container, each with the sidecars', () => {
     expect(podRequests({ containers: [asking('100m'), asking('200m')] })).toEqual({ cpu: 300 });
-    expect(podRequests({ containers: [asking('100m')], initContainers: [asking('1'), asking('500m')] })).toEqual({ cpu: 1000 });
-    const spec = { containers: [asking('100m')], initContainers: [asking('200m', { restartPolicy: 'Always' }), asking('300m')] };
+    expect(podRequests({ containers: [asking('100m')], initContainers: [asking('1'), asking('500m')] })).toEqual({
+      cpu: 1000,
+    });
+    const spec = {
+      containers: [asking('100m')],
+      initContainers: [asking('200m', { restartPolicy: 'Always' }), asking('300m')],
+    };
     expect(podRequests(spec)).toEqual({ cpu: 500 });
   });
 
   it('have the overhead on top of pod-level requests', () => {
-    expect(podRequests({ containers: [asking('100m')], resources: { requests: { cpu: '1' } }, overhead: { cpu: '250m' } })).toEqual({
+    expect(
+      podRequests({ containers: [asking('100m')], resources: { requests: { cpu: '1' } }, overhead: { cpu: '250m' } }),
+    ).toEqual({
       cpu: 1250,
     });
   });

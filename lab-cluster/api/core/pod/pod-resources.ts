@@ -13,7 +13,10 @@ export type MilliResources = Readonly<Record<string, number>>;
 const NOTHING: MilliResources = Object.freeze({});
 const requestsOfSpec = new WeakMap<PodSpec, MilliResources>();
 
-/** The requests of a whole pod: the sum of its containers or its largest init container, whichever is more, plus overhead. */
+/**
+ * The requests of a whole pod: the sum of its containers or its largest init container, whichever is more, plus
+ * overhead.
+ */
 export function podRequests(spec: PodSpec): MilliResources {
   if (hasNoRequests(spec)) return NOTHING;
   const known = requestsOfSpec.get(spec);
@@ -67,11 +70,12 @@ function raise(total: Record<string, number>, other: MilliResources): void {
 }
 
 /**
- * Guaranteed if every container has limits for cpu and memory and requests the same amounts. BestEffort if no container has any
- * of them. Pod-level resources, if set, decide alone.
+ * Guaranteed if every container has limits for cpu and memory and requests the same amounts. BestEffort if no container
+ * has any of them. Pod-level resources, if set, decide alone.
  */
 export function qosClassOf(spec: PodSpec, release?: Release): QosClass {
-  const isOfPod = spec.resources !== undefined && (hasPodResources(spec) || release?.has('EmptyPodResourcesIgnoredForQos') !== true);
+  const isOfPod =
+    spec.resources !== undefined && (hasPodResources(spec) || release?.has('EmptyPodResourcesIgnoredForQos') !== true);
   let any = false;
   let guaranteed = true;
   const containers = spec.initContainers === undefined ? spec.containers : [...spec.containers, ...spec.initContainers];
@@ -83,7 +87,13 @@ export function qosClassOf(spec: PodSpec, release?: Release): QosClass {
 }
 
 /** The class that the API server gave the pod, by the rules of its release. Models GetPodQOS. */
-export function qosClassOfPod({ spec, status }: { readonly spec: PodSpec; readonly status?: { readonly qosClass?: QosClass } }): QosClass {
+export function qosClassOfPod({
+  spec,
+  status,
+}: {
+  readonly spec: PodSpec;
+  readonly status?: { readonly qosClass?: QosClass };
+}): QosClass {
   return status?.qosClass ?? qosClassOf(spec);
 }
 
@@ -101,7 +111,8 @@ function hasAnyResources({ resources }: Pick<Container, 'resources'>): boolean {
 function isGuaranteed({ resources }: Pick<Container, 'resources'>): boolean {
   for (const resource of ['cpu', 'memory']) {
     const limit = milliValue(resources?.limits?.[resource]);
-    if (limit === 0 || milliValue(resources?.requests?.[resource] ?? resources?.limits?.[resource]) !== limit) return false;
+    if (limit === 0 || milliValue(resources?.requests?.[resource] ?? resources?.limits?.[resource]) !== limit)
+      return false;
   }
   return true;
 }

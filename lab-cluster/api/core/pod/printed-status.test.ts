@@ -21,7 +21,15 @@ function pod(status: PodStatus, spec: Partial<PodSpec> = {}, deleting = false): 
 }
 
 function status(state: ContainerStatus['state'], fields: Partial<ContainerStatus> = {}): ContainerStatus {
-  return { name: 'c', image: 'nginx', imageID: '', ready: false, restartCount: 0, ...(state === undefined ? {} : { state }), ...fields };
+  return {
+    name: 'c',
+    image: 'nginx',
+    imageID: '',
+    ready: false,
+    restartCount: 0,
+    ...(state === undefined ? {} : { state }),
+    ...fields,
+  };
 }
 
 describe('the table row of a pod', () => {
@@ -29,9 +37,18 @@ describe('the table row of a pod', () => {
   const done = { terminated: { exitCode: 0, reason: 'Completed' } };
   it.each<[string, Pod]>([
     ['Pending', pod({ phase: 'Pending' })],
-    ['ContainerCreating', pod({ phase: 'Pending', containerStatuses: [status({ waiting: { reason: 'ContainerCreating' } })] })],
-    ['ImagePullBackOff', pod({ phase: 'Pending', containerStatuses: [status({ waiting: { reason: 'ImagePullBackOff' } })] })],
-    ['CrashLoopBackOff', pod({ phase: 'Running', containerStatuses: [status({ waiting: { reason: 'CrashLoopBackOff' } })] })],
+    [
+      'ContainerCreating',
+      pod({ phase: 'Pending', containerStatuses: [status({ waiting: { reason: 'ContainerCreating' } })] }),
+    ],
+    [
+      'ImagePullBackOff',
+      pod({ phase: 'Pending', containerStatuses: [status({ waiting: { reason: 'ImagePullBackOff' } })] }),
+    ],
+    [
+      'CrashLoopBackOff',
+      pod({ phase: 'Running', containerStatuses: [status({ waiting: { reason: 'CrashLoopBackOff' } })] }),
+    ],
     ['Running', pod({ phase: 'Running', containerStatuses: [status(running, { ready: true })] })],
     ['Terminating', pod({ phase: 'Running', containerStatuses: [status(running)] }, {}, true)],
     ['Completed', pod({ phase: 'Succeeded', containerStatuses: [status(done)] }, {}, true)],
@@ -40,11 +57,20 @@ describe('the table row of a pod', () => {
     ['Signal:9', pod({ phase: 'Failed', containerStatuses: [status({ terminated: { exitCode: 137, signal: 9 } })] })],
     ['Evicted', pod({ phase: 'Failed', reason: 'Evicted' })],
     ['NotReady', pod({ phase: 'Running', containerStatuses: [status(done), status(running, { ready: true })] })],
-    ['Init:0/1', pod({ phase: 'Pending', initContainerStatuses: [status(running, { name: 'i' })] }, { initContainers: [{ name: 'i' }] })],
+    [
+      'Init:0/1',
+      pod(
+        { phase: 'Pending', initContainerStatuses: [status(running, { name: 'i' })] },
+        { initContainers: [{ name: 'i' }] },
+      ),
+    ],
     [
       'Init:CrashLoopBackOff',
       pod(
-        { phase: 'Pending', initContainerStatuses: [status({ waiting: { reason: 'CrashLoopBackOff' } }, { name: 'i' })] },
+        {
+          phase: 'Pending',
+          initContainerStatuses: [status({ waiting: { reason: 'CrashLoopBackOff' } }, { name: 'i' })],
+        },
         { initContainers: [{ name: 'i' }] },
       ),
     ],
@@ -59,7 +85,10 @@ describe('the table row of a pod', () => {
         { initContainers: [{ name: 'i' }] },
       ),
     ],
-    ['SchedulingGated', pod({ phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] })],
+    [
+      'SchedulingGated',
+      pod({ phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] }),
+    ],
   ])('has the STATUS %s', (word, one) => {
     expect(printedStatus(one)).toBe(word);
   });
@@ -68,7 +97,11 @@ describe('the table row of a pod', () => {
     const one = pod({
       phase: 'Running',
       containerStatuses: [
-        status(running, { ready: true, restartCount: 2, lastState: { terminated: { exitCode: 1, finishedAt: timestamp(60 * SECOND) } } }),
+        status(running, {
+          ready: true,
+          restartCount: 2,
+          lastState: { terminated: { exitCode: 1, finishedAt: timestamp(60 * SECOND) } },
+        }),
       ],
     });
     expect(printedReadiness(one)).toBe('1/1');

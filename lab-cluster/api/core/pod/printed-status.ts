@@ -1,4 +1,5 @@
-// The columns READY, STATUS and RESTARTS of `kubectl get pods`. Tables, tree view and cluster view all use these functions.
+// The columns READY, STATUS and RESTARTS of `kubectl get pods`. Tables, tree view and cluster view all use these
+// functions.
 // Models pkg/printers/internalversion/printers.go printPod.
 import { dateOf } from '../../../base/sim/calendar.ts';
 import type { Release } from '../../shared/releases/release.ts';
@@ -7,7 +8,10 @@ import { isPodReady, podCondition } from './readiness.ts';
 import type { Container } from './spec/container.ts';
 import type { ContainerStatus, Pod } from './types.ts';
 
-/** For example `1/2`: ready containers and sidecars of all. While init containers run, only the sidecars before them count. */
+/**
+ * For example `1/2`: ready containers and sidecars of all. While init containers run, only the sidecars before them
+ * count.
+ */
 export function printedReadiness(pod: Pod): string {
   const { seen, word } = initProgress(pod);
   const sidecars = sidecarsOf(pod);
@@ -49,7 +53,9 @@ function initProgress(pod: Pod): InitProgress {
   const statuses = pod.status.initContainerStatuses ?? [];
   if (statuses.length === 0) return NO_INIT_CONTAINERS;
   const sidecars = sidecarsOf(pod);
-  const index = statuses.findIndex((one) => one.state?.terminated?.exitCode !== 0 && !(sidecars.has(one.name) && one.started === true));
+  const index = statuses.findIndex(
+    (one) => one.state?.terminated?.exitCode !== 0 && !(sidecars.has(one.name) && one.started === true),
+  );
   if (index < 0) return { word: undefined, seen: statuses };
   const { terminated, waiting } = statuses[index]?.state ?? {};
   const reason = terminated === undefined ? (waiting?.reason ?? '') : terminated.reason || exitWord(terminated);
@@ -77,7 +83,8 @@ function containersWord(pod: Pod, before: string, release: Release | undefined):
   if (word !== 'Completed') return word;
   if (running && isPodReady(pod)) return 'Running';
   const failure = statuses.find(({ state }) => state?.terminated?.exitCode)?.state?.terminated;
-  if (failure !== undefined && release?.has('PodStatusColumnShowsFailure') === true) return failure.reason || exitWord(failure);
+  if (failure !== undefined && release?.has('PodStatusColumnShowsFailure') === true)
+    return failure.reason || exitWord(failure);
   return running ? 'NotReady' : word;
 }
 
@@ -90,7 +97,9 @@ export function printedRestarts(pod: Pod, dateUs: number): string {
   const { seen, word } = initProgress(pod);
   const sidecars = sidecarsOf(pod);
   const isBusy = word !== undefined && !isInitialized(pod);
-  const counted = isBusy ? seen : [...seen.filter(({ name }) => sidecars.has(name)), ...(pod.status.containerStatuses ?? [])];
+  const counted = isBusy
+    ? seen
+    : [...seen.filter(({ name }) => sidecars.has(name)), ...(pod.status.containerStatuses ?? [])];
   let restarts = 0;
   let last: string | undefined;
   for (const { restartCount, lastState } of counted) {

@@ -8,7 +8,9 @@ const SECOND = 1_000_000;
 const calendar = new Calendar();
 
 it('a pod is available once it has been ready for minReadySeconds', () => {
-  const status: Pod['status'] = { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: calendar.timestamp(10 * SECOND) }] };
+  const status: Pod['status'] = {
+    conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: calendar.timestamp(10 * SECOND) }],
+  };
   const one = { status } as Pod;
   expect(isPodReady(one)).toBe(true);
   expect(isPodAvailable(one, 0, { nowUs: 10 * SECOND, calendar })).toBe(true);

@@ -16,7 +16,10 @@ export function isPodAvailable(pod: Pod, minReadySeconds: number, { nowUs, calen
   const ready = podCondition(pod, 'Ready');
   if (ready?.status !== 'True') return false;
   if (minReadySeconds === 0) return true;
-  return ready.lastTransitionTime !== undefined && calendar.instantOf(ready.lastTransitionTime) + minReadySeconds * 1_000_000 <= nowUs;
+  return (
+    ready.lastTransitionTime !== undefined &&
+    calendar.instantOf(ready.lastTransitionTime) + minReadySeconds * 1_000_000 <= nowUs
+  );
 }
 
 /** Whether the pod is Succeeded or Failed, so that its containers never run again. */

@@ -8,8 +8,8 @@ import type { PodSpec } from './spec/pod-spec.ts';
 import type { Pod } from './types.ts';
 
 /**
- * The stored spec with the new resources. If containers were added, removed or reordered, returns the new ones unchanged, so that
- * validation rejects them.
+ * The stored spec with the new resources. If containers were added, removed or reordered, returns the new ones
+ * unchanged, so that validation rejects them.
  */
 export function resizedSpec(next: PodSpec, previous: PodSpec, release: Release): PodSpec {
   const { containers, initContainers = [] } = next;
@@ -18,7 +18,9 @@ export function resizedSpec(next: PodSpec, previous: PodSpec, release: Release):
   const { resources: _, ...rest } = previous;
   const { resources } = next;
   return {
-    ...(release.has('InPlacePodLevelResourcesVerticalScaling') ? { ...rest, ...(resources && { resources }) } : previous),
+    ...(release.has('InPlacePodLevelResourcesVerticalScaling')
+      ? { ...rest, ...(resources && { resources }) }
+      : previous),
     containers: resized(containers, previous.containers),
     ...(previous.initContainers === undefined ? {} : { initContainers: resized(initContainers, before) }),
   };

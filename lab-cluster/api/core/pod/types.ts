@@ -37,10 +37,16 @@ export interface ContainerStatus {
   readonly resources?: unknown;
   readonly allocatedResourcesStatus?: readonly {
     readonly name?: string;
-    readonly resources?: readonly { readonly resourceID?: string; readonly health?: string; readonly message?: string }[];
+    readonly resources?: readonly {
+      readonly resourceID?: string;
+      readonly health?: string;
+      readonly message?: string;
+    }[];
   }[];
   readonly volumeMounts?: readonly unknown[];
-  readonly user?: { readonly linux?: { readonly uid?: number; readonly gid?: number; readonly supplementalGroups?: readonly number[] } };
+  readonly user?: {
+    readonly linux?: { readonly uid?: number; readonly gid?: number; readonly supplementalGroups?: readonly number[] };
+  };
 }
 
 export interface PodStatus {
@@ -64,7 +70,11 @@ export interface PodStatus {
   readonly resourceClaimStatuses?: readonly { readonly name?: string; readonly resourceClaimName?: string }[];
   readonly extendedResourceClaimStatus?: {
     readonly resourceClaimName: string;
-    readonly requestMappings: readonly { readonly containerName: string; readonly resourceName: string; readonly requestName: string }[];
+    readonly requestMappings: readonly {
+      readonly containerName: string;
+      readonly resourceName: string;
+      readonly requestName: string;
+    }[];
   };
 }
 

@@ -13,12 +13,18 @@ const template = { metadata: { labels: { a: 'b' } }, spec: container() };
 describe('a ReplicationController', () => {
   it('gets selector and labels from its template, and has a scale subresource', () => {
     const lab = createApiLab();
-    const made = lab.post(`${CORE}/replicationcontrollers`, { metadata: { name: 'r' }, spec: { template } }).body as Controller;
+    const made = lab.post(`${CORE}/replicationcontrollers`, { metadata: { name: 'r' }, spec: { template } })
+      .body as Controller;
     expect(made.spec['selector']).toEqual({ a: 'b' });
     expect(made.metadata.labels).toEqual({ a: 'b' });
     const path = `${CORE}/replicationcontrollers/r/scale`;
     const scaled = lab.patch(path, { spec: { replicas: 0 } }, 'merge').body as Controller;
-    expect(scaled).toMatchObject({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: {}, status: { replicas: 0, selector: 'a=b' } });
+    expect(scaled).toMatchObject({
+      apiVersion: 'autoscaling/v1',
+      kind: 'Scale',
+      spec: {},
+      status: { replicas: 0, selector: 'a=b' },
+    });
     expect(scaled.spec['replicas']).toBeUndefined();
   });
 

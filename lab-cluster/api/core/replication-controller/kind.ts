@@ -112,7 +112,9 @@ function validateReplicationController(
   }
   const labels = template.metadata?.labels;
   if (!isEmpty && !matchesSelector({ matchLabels: selector }, labels))
-    errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
+    errors.push(
+      invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'),
+    );
   validatePodTemplate(errors, 'spec.template', template, release, previous?.spec.template);
   validateEndless(errors, template, 'ReplicationController');
   return errors;
@@ -124,7 +126,8 @@ function validateReplicationControllerUpdate(
   release: Release,
 ): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
-  // Upstream first validates the object like a new one and then as an update, which repeats the same checks. See `skipsFirstCheck`.
+  // Upstream first validates the object like a new one and then as an update, which repeats the same checks. See
+  // `skipsFirstCheck`.
   const once = validateReplicationController(next, release, previous);
   return [...once, ...once];
 }
@@ -132,7 +135,8 @@ function validateReplicationControllerUpdate(
 function validateReplicationControllerStatus({ status }: ReplicationController): readonly FieldError[] {
   const errors: Errors = [];
   const parts = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
-  for (const field of ['replicas', ...parts, 'observedGeneration'] as const) notNegative(errors, `status.${field}`, status[field]);
+  for (const field of ['replicas', ...parts, 'observedGeneration'] as const)
+    notNegative(errors, `status.${field}`, status[field]);
   countsWithin(errors, status, parts, 'readyReplicas');
   return errors;
 }

@@ -9,7 +9,11 @@ import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { milliValue } from '../../shared/quantities/quantity.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
-import { isIntegerResource, isStandardQuotaResource, validateQuotaResourceName } from '../../shared/quantities/resource-names.ts';
+import {
+  isIntegerResource,
+  isStandardQuotaResource,
+  validateQuotaResourceName,
+} from '../../shared/quantities/resource-names.ts';
 import { type Errors, IMMUTABLE, NOT_NEGATIVE } from '../../shared/validation/common-rules.ts';
 
 export interface ScopeRequirement {
@@ -85,7 +89,15 @@ function requestsAboveLimits({ hard = {} }: ResourceQuotaSpec): readonly string[
   });
 }
 
-const POD_RESOURCES = new Set(['pods', 'cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory']);
+const POD_RESOURCES = new Set([
+  'pods',
+  'cpu',
+  'memory',
+  'limits.cpu',
+  'limits.memory',
+  'requests.cpu',
+  'requests.memory',
+]);
 const BEST_EFFORT_RESOURCES = new Set(['pods']);
 const CLAIM_RESOURCES = new Set(['persistentvolumeclaims', 'requests.storage']);
 const RESOURCES_OF_SCOPE: Readonly<Record<string, ReadonlySet<string>>> = {
@@ -97,7 +109,13 @@ const RESOURCES_OF_SCOPE: Readonly<Record<string, ReadonlySet<string>>> = {
   CrossNamespacePodAffinity: POD_RESOURCES,
   VolumeAttributesClass: CLAIM_RESOURCES,
 };
-const EXIST_ONLY = new Set(['Terminating', 'NotTerminating', 'BestEffort', 'NotBestEffort', 'CrossNamespacePodAffinity']);
+const EXIST_ONLY = new Set([
+  'Terminating',
+  'NotTerminating',
+  'BestEffort',
+  'NotBestEffort',
+  'CrossNamespacePodAffinity',
+]);
 const CONTRADICTIONS = [
   ['BestEffort', 'NotBestEffort'],
   ['NotTerminating', 'Terminating'],
@@ -116,7 +134,8 @@ function validateResourceQuota({ spec, status }: ResourceQuota): readonly FieldE
 function validateResourceQuotaUpdate(next: ResourceQuota, previous: ResourceQuota): readonly FieldError[] {
   const errors = [...validateResourceQuota(next)];
   const scopes = (quota: ResourceQuota): readonly string[] => [...new Set(quota.spec.scopes)].sort();
-  if (!deepEqual(scopes(next), scopes(previous))) errors.push(invalid('spec.scopes', next.spec.scopes ?? null, IMMUTABLE));
+  if (!deepEqual(scopes(next), scopes(previous)))
+    errors.push(invalid('spec.scopes', next.spec.scopes ?? null, IMMUTABLE));
   return errors;
 }
 
@@ -126,7 +145,8 @@ function validateAmounts(errors: Errors, at: string, list: ResourceList | undefi
     const here = `${at}[${name}]`;
     validateQuotaResourceName(errors, here, name);
     if (milliValue(amount) < 0) errors.push(invalid(here, amount, NOT_NEGATIVE));
-    if (isIntegerResource(name) && milliValue(amount) % 1000 !== 0) errors.push(invalid(here, amount, 'must be an integer'));
+    if (isIntegerResource(name) && milliValue(amount) % 1000 !== 0)
+      errors.push(invalid(here, amount, 'must be an integer'));
   }
 }
 
@@ -157,9 +177,12 @@ function validateScopeSelector(errors: Errors, spec: ResourceQuotaSpec): void {
   const { matchExpressions = [] } = spec.scopeSelector ?? {};
   const at = 'spec.scopeSelector.matchExpressions';
   for (const { scopeName = '', operator = '', values = [] } of matchExpressions) {
-    if (!Object.hasOwn(RESOURCES_OF_SCOPE, scopeName)) errors.push(invalid(`${at}.scopeName`, scopeName, 'unsupported scope'));
+    if (!Object.hasOwn(RESOURCES_OF_SCOPE, scopeName))
+      errors.push(invalid(`${at}.scopeName`, scopeName, 'unsupported scope'));
     for (const _ of resourcesOutsideScope(spec, scopeName))
-      errors.push(invalid(at, internalForm('ScopeSelector', spec.scopeSelector), 'unsupported scope applied to resource'));
+      errors.push(
+        invalid(at, internalForm('ScopeSelector', spec.scopeSelector), 'unsupported scope applied to resource'),
+      );
     if (EXIST_ONLY.has(scopeName) && operator !== 'Exists') {
       const rule =
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";

@@ -19,8 +19,14 @@ describe('a Secret with registry credentials', () => {
   it.each([
     [undefined, 'Required value'],
     ['', 'Invalid value: "<secret contents redacted>": unexpected end of JSON input'],
-    ['user:pass', 'Invalid value: "<secret contents redacted>": invalid character \'u\' looking for beginning of value'],
-    ['[]', 'Invalid value: "<secret contents redacted>": json: cannot unmarshal array into Go value of type map[string]interface {}'],
+    [
+      'user:pass',
+      'Invalid value: "<secret contents redacted>": invalid character \'u\' looking for beginning of value',
+    ],
+    [
+      '[]',
+      'Invalid value: "<secret contents redacted>": json: cannot unmarshal array into Go value of type map[string]interface {}',
+    ],
   ])('rejects data that is not a JSON object: %j', (text, rule) => {
     expect(refusal(`${CORE}/secrets`, secret(text))).toBe(`Secret "s" is invalid: data[.dockerconfigjson]: ${rule}`);
   });

@@ -47,7 +47,9 @@ export const secrets: Kind<Secret> = defineKind<Secret>({
   selectableFields: (secret) => ({ type: secret.type ?? '' }),
 });
 
-/** Each value of `stringData` replaces the value with the same key in `data`. The server does not store `stringData`. */
+/**
+ * Each value of `stringData` replaces the value with the same key in `data`. The server does not store `stringData`.
+ */
 function setSecretDefaults(secret: Secret): void {
   const draft = writable(secret);
   draft.type ||= 'Opaque';
@@ -87,11 +89,19 @@ function validateSecret(secret: Secret): readonly FieldError[] {
   for (const key of NEEDED_KEYS.get(secret.type ?? '') ?? []) {
     if (secret.data?.[key] === undefined) errors.push(required(`data[${key}]`));
   }
-  if (secret.type === 'kubernetes.io/basic-auth' && secret.data?.['username'] === undefined && secret.data?.['password'] === undefined) {
+  if (
+    secret.type === 'kubernetes.io/basic-auth' &&
+    secret.data?.['username'] === undefined &&
+    secret.data?.['password'] === undefined
+  ) {
     errors.push(required('data[username]'), required('data[password]'));
   }
-  if (secret.type === 'kubernetes.io/ssh-auth' && !secret.data?.['ssh-privatekey']) errors.push(required('data[ssh-privatekey]'));
-  if (secret.type === 'kubernetes.io/service-account-token' && !secret.metadata.annotations?.['kubernetes.io/service-account.name']) {
+  if (secret.type === 'kubernetes.io/ssh-auth' && !secret.data?.['ssh-privatekey'])
+    errors.push(required('data[ssh-privatekey]'));
+  if (
+    secret.type === 'kubernetes.io/service-account-token' &&
+    !secret.metadata.annotations?.['kubernetes.io/service-account.name']
+  ) {
     errors.push(required('metadata.annotations[kubernetes.io/service-account.name]'));
   }
   return errors;
@@ -123,7 +133,8 @@ function validateSecretUpdate(next: Secret, previous: Secret): readonly FieldErr
   if (next.type !== previous.type) errors.push(invalid('type', next.type ?? '', IMMUTABLE));
   if (previous.immutable === true) {
     if (next.immutable !== true) errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
-    if (!deepEqual(next.data, previous.data)) errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
+    if (!deepEqual(next.data, previous.data))
+      errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
   }
   return [...errors, ...validateSecret(next)];
 }

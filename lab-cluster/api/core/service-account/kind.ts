@@ -39,13 +39,17 @@ export const serviceAccounts: Kind<ServiceAccount> = defineKind<ServiceAccount>(
 
 /** A reference to a secret has only a name. The other fields of its type are removed. */
 function keepNamesOfSecrets(account: Editable<ServiceAccount>): void {
-  if (account.secrets !== undefined) account.secrets = account.secrets.map(({ name }) => (name === undefined ? {} : { name }));
+  if (account.secrets !== undefined)
+    account.secrets = account.secrets.map(({ name }) => (name === undefined ? {} : { name }));
 }
 
 const MOUNTABLE_SECRETS = 'kubernetes.io/enforce-mountable-secrets';
 
 function warningsOfServiceAccount({ metadata }: ServiceAccount, previous?: ServiceAccount): readonly string[] {
-  if (metadata.annotations?.[MOUNTABLE_SECRETS] === undefined || previous?.metadata.annotations?.[MOUNTABLE_SECRETS] !== undefined)
+  if (
+    metadata.annotations?.[MOUNTABLE_SECRETS] === undefined ||
+    previous?.metadata.annotations?.[MOUNTABLE_SECRETS] !== undefined
+  )
     return [];
   const warning = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
   return [`metadata.annotations[${MOUNTABLE_SECRETS}]: ${warning}`];

@@ -1,7 +1,8 @@
-// Creates and verifies service account tokens, which are JSON Web Tokens. API server and token controller use the same key.
+// Creates and verifies service account tokens, which are JSON Web Tokens. API server and token controller use the same
+// key.
 // Models pkg/serviceaccount/{jwt,claims,legacy}.go.
-// The RSA key (RS256) is derived from a text, which `tokenKey` returns. Inside the simulation tokens are not verified, so the key
-// is computed only when a token leaves the cluster or comes from outside.
+// The RSA key (RS256) is derived from a text, which `tokenKey` returns. Inside the simulation tokens are not verified,
+// so the key is computed only when a token leaves the cluster or comes from outside.
 import { slot } from '../../../base/sim/machine.ts';
 import type { Now, Sim } from '../../../base/sim/sim.ts';
 import { sha256Of } from '../../../base/text/digest.ts';
@@ -60,7 +61,9 @@ export interface LegacyClaims {
   readonly sub: string;
 }
 
-/** Without the cluster's secret, the key follows from the seed, and stays on the machine's disk for a restarted server. */
+/**
+ * Without the cluster's secret, the key follows from the seed, and stays on the machine's disk for a restarted server.
+ */
 export function tokenKey({ machine, rng }: Sim, secret: string | undefined): string {
   // Drawn in both cases, so that a seed gives the same names and UIDs with and without a secret.
   const ofSeed = slot(machine.disk, KEY_SLOT, () => rng.uuid());
@@ -98,11 +101,13 @@ export function signToken(key: string, claims: TokenClaims | LegacyClaims): stri
 /** The claims of a token that was signed with this key. Undefined for any other text. */
 export function readToken(key: string, token: string): TokenClaims | LegacyClaims | undefined {
   const [head, payload, signed, ...more] = token.split('.');
-  if (head === undefined || payload === undefined || signed?.length !== SIGNATURE_LENGTH || more.length > 0) return undefined;
+  if (head === undefined || payload === undefined || signed?.length !== SIGNATURE_LENGTH || more.length > 0)
+    return undefined;
   const header = fromBase64Url(head);
   if (header?.startsWith(`{"alg":"${TOKEN_ALGORITHM}"`) !== true) return undefined;
   const signature = bytesOfBase64(signed.replaceAll('-', '+').replaceAll('_', '/'));
-  if (urlSafe(signature) !== signed || !rsaVerify(latin(`${head}.${payload}`), signature, signingKey(key).rsa.modulus)) return undefined;
+  if (urlSafe(signature) !== signed || !rsaVerify(latin(`${head}.${payload}`), signature, signingKey(key).rsa.modulus))
+    return undefined;
   const text = fromBase64Url(payload);
   // The signature is valid, so this code wrote the payload, and its type is known.
   return text === undefined ? undefined : (JSON.parse(text) as TokenClaims | LegacyClaims);
@@ -111,7 +116,9 @@ export function readToken(key: string, token: string): TokenClaims | LegacyClaim
 /** The public key, with which clients can verify tokens. */
 export function publicKeySet(key: string): object {
   const { rsa, id } = signingKey(key);
-  return { keys: [{ use: 'sig', kty: 'RSA', kid: id, alg: TOKEN_ALGORITHM, n: urlSafe(modulusBytes(rsa)), e: 'AQAB' }] };
+  return {
+    keys: [{ use: 'sig', kty: 'RSA', kid: id, alg: TOKEN_ALGORITHM, n: urlSafe(modulusBytes(rsa)), e: 'AQAB' }],
+  };
 }
 
 export function isLegacy(claims: TokenClaims | LegacyClaims): claims is LegacyClaims {

@@ -1,8 +1,15 @@
-// When a Service's type changes, removes the fields that the new type does not need, unless the client changed them too.
+// When a Service's type changes, removes the fields that the new type does not need, unless the client changed them
+// too.
 // Models pkg/registry/core/service/strategy.go dropTypeDependentFields.
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { type Editable, writable } from '../../shared/object/writable.ts';
-import { isExternallyAccessible, needsAddress, needsHealthCheck, nodePortsOf, sameItems } from './derived-properties.ts';
+import {
+  isExternallyAccessible,
+  needsAddress,
+  needsHealthCheck,
+  nodePortsOf,
+  sameItems,
+} from './derived-properties.ts';
 import type { Service, ServiceSpec } from './types.ts';
 
 /** Changes `next`, so callers must pass their own copy. The status is not modified in place. */
@@ -18,19 +25,26 @@ export function dropUnneededFields(next: Editable<Service>, { spec: previous }: 
   }
   if (hasNodePorts(previous) && !hasNodePorts(draft) && sharesNodePorts(draft, previous))
     for (const port of draft.ports ?? []) delete port.nodePort;
-  if (needsHealthCheck(previous) && !needsHealthCheck(draft) && draft.healthCheckNodePort === previous.healthCheckNodePort)
+  if (
+    needsHealthCheck(previous) &&
+    !needsHealthCheck(draft) &&
+    draft.healthCheckNodePort === previous.healthCheckNodePort
+  )
     delete draft.healthCheckNodePort;
   if (previous.type === 'LoadBalancer' && draft.type !== 'LoadBalancer') {
-    if (draft.allocateLoadBalancerNodePorts === previous.allocateLoadBalancerNodePorts) delete draft.allocateLoadBalancerNodePorts;
+    if (draft.allocateLoadBalancerNodePorts === previous.allocateLoadBalancerNodePorts)
+      delete draft.allocateLoadBalancerNodePorts;
     if (draft.loadBalancerClass === previous.loadBalancerClass) delete draft.loadBalancerClass;
   }
   const wasReachable = isExternallyAccessible(previous) && !isExternallyAccessible(draft);
-  if (wasReachable && draft.externalTrafficPolicy === previous.externalTrafficPolicy) delete draft.externalTrafficPolicy;
+  if (wasReachable && draft.externalTrafficPolicy === previous.externalTrafficPolicy)
+    delete draft.externalTrafficPolicy;
   // Upstream stores this field but does not show it.
   if (draft.type === 'ExternalName') delete draft.internalTrafficPolicy;
   // The load balancer is deleted later, but its address disappears from the status at once.
   const { status } = next;
-  if (draft.type !== 'LoadBalancer' && Object.keys(status?.loadBalancer ?? {}).length > 0) next.status = { ...status, loadBalancer: {} };
+  if (draft.type !== 'LoadBalancer' && Object.keys(status?.loadBalancer ?? {}).length > 0)
+    next.status = { ...status, loadBalancer: {} };
 }
 
 /** Whether the new ports use only node ports that the Service had before. */

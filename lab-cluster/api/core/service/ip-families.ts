@@ -26,7 +26,8 @@ export function beginService(next: Service, previous: Service | undefined, relea
 function settleFamilies(next: Service, previous: Service | undefined, release: Release): readonly FieldError[] {
   const draft = writable(next.spec);
   if (!needsAddress(draft) || keepsDualStackPreference(draft, previous?.spec)) return NO_ERRORS;
-  draft.ipFamilyPolicy ??= previous?.spec.ipFamilyPolicy ?? (isHeadlessWithoutSelector(draft) ? 'RequireDualStack' : 'SingleStack');
+  draft.ipFamilyPolicy ??=
+    previous?.spec.ipFamilyPolicy ?? (isHeadlessWithoutSelector(draft) ? 'RequireDualStack' : 'SingleStack');
   const errors: Errors = [];
   validateAddresses(errors, draft, release, previous?.spec);
   if (errors.length > 0) return errors;
@@ -68,7 +69,9 @@ function keepsDualStackPreference(next: Draft, previous: ServiceSpec | undefined
   );
 }
 
-/** With SingleStack, the Service releases its second address and family. With another policy, removing them is an error. */
+/**
+ * With SingleStack, the Service releases its second address and family. With another policy, removing them is an error.
+ */
 function releaseSecond(errors: Errors, draft: Draft, previous: ServiceSpec): void {
   const { clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = draft;
   if (ipFamilyPolicy === 'SingleStack') {
@@ -98,7 +101,10 @@ function inferFamilies(errors: Errors, draft: Draft): void {
     if (index < (draft.ipFamilies ?? []).length) continue;
     const family = familyOf(address);
     if (FAMILIES.includes(family)) draft.ipFamilies = [...(draft.ipFamilies ?? []), family];
-    else errors.push(invalid(`spec.clusterIPs[${index}]`, draft.clusterIPs, `${family} is not configured on this cluster`));
+    else
+      errors.push(
+        invalid(`spec.clusterIPs[${index}]`, draft.clusterIPs, `${family} is not configured on this cluster`),
+      );
   }
 }
 
@@ -106,7 +112,8 @@ function checkCluster(errors: Errors, { ipFamilyPolicy, ipFamilies = [] }: Draft
   if (ipFamilyPolicy === 'RequireDualStack' && FAMILIES.length < 2)
     errors.push(invalid(POLICY, ipFamilyPolicy, 'this cluster is not configured for dual-stack services'));
   for (const [index, family] of ipFamilies.entries()) {
-    if (!FAMILIES.includes(family)) errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'));
+    if (!FAMILIES.includes(family))
+      errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'));
   }
 }
 

@@ -1,4 +1,5 @@
-// Keeps the values that the server assigned to a Service if an update omits them, and makes `clusterIP` and `clusterIPs` agree.
+// Keeps the values that the server assigned to a Service if an update omits them, and makes `clusterIP` and
+// `clusterIPs` agree.
 // Models pkg/registry/core/service/storage/storage.go patchAllocatedValues and normalizeClusterIPs.
 import { type Writable, writable } from '../../shared/object/writable.ts';
 import { needsAddress, needsHealthCheck, needsNodePorts, nodePortsOf, sameItems } from './derived-properties.ts';
@@ -12,14 +13,18 @@ export function keepAssigned(next: Service, previous: Service): void {
   const { spec } = previous;
   if (needsAddress(draft) && needsAddress(spec)) {
     if (!draft.clusterIP && spec.clusterIP) draft.clusterIP = spec.clusterIP;
-    if ((draft.clusterIPs ?? []).length === 0 && (spec.clusterIPs ?? []).length > 0) draft.clusterIPs = [...(spec.clusterIPs ?? [])];
+    if ((draft.clusterIPs ?? []).length === 0 && (spec.clusterIPs ?? []).length > 0)
+      draft.clusterIPs = [...(spec.clusterIPs ?? [])];
   }
   if (needsNodePorts(draft) && needsNodePorts(spec)) keepNodePorts(draft, spec);
   if (needsHealthCheck(draft) && needsHealthCheck(spec) && !draft.healthCheckNodePort && spec.healthCheckNodePort)
     draft.healthCheckNodePort = spec.healthCheckNodePort;
 }
 
-/** Finds the old node port by the port's name, because all other fields can change. Skips it if another port now uses it. */
+/**
+ * Finds the old node port by the port's name, because all other fields can change. Skips it if another port now uses
+ * it.
+ */
 function keepNodePorts(draft: Draft, spec: ServiceSpec): void {
   const now = nodePortsOf(draft);
   const before = nodePortsOf(spec);

@@ -42,7 +42,9 @@ export const services: Kind<Service> = defineKind<Service>({
     // The mode of a load balancer's address defaults to VIP.
     const { ingress } = (next.status = { ...next.status, loadBalancer: next.status?.loadBalancer ?? {} }).loadBalancer;
     if (ingress?.some(({ ip, ipMode }) => ip && ipMode === undefined) === true) {
-      const complete = ingress.map((one) => (one.ip && one.ipMode === undefined ? { ...one, ipMode: 'VIP' as const } : one));
+      const complete = ingress.map((one) =>
+        one.ip && one.ipMode === undefined ? { ...one, ipMode: 'VIP' as const } : one,
+      );
       next.status = { ...next.status, loadBalancer: { ...next.status.loadBalancer, ingress: complete } };
     }
   },
@@ -64,7 +66,10 @@ export const services: Kind<Service> = defineKind<Service>({
     ageColumn,
     wideColumn('Selector', 'Labels of the pods behind the Service.', (service) => joinLabels(service.spec.selector)),
   ],
-  selectableFields: (service) => ({ 'spec.clusterIP': service.spec.clusterIP ?? '', 'spec.type': service.spec.type ?? '' }),
+  selectableFields: (service) => ({
+    'spec.clusterIP': service.spec.clusterIP ?? '',
+    'spec.type': service.spec.type ?? '',
+  }),
 });
 
 /** Models printers/internalversion getServiceExternalIP. */
@@ -84,5 +89,7 @@ function printedExternalAddress(service: Service): string {
 function printedPorts(service: Service): string {
   const ports = service.spec.ports ?? [];
   if (ports.length === 0) return NONE;
-  return ports.map(({ port, nodePort, protocol }) => `${port}${nodePort ? `:${nodePort}` : ''}/${protocol ?? 'TCP'}`).join(',');
+  return ports
+    .map(({ port, nodePort, protocol }) => `${port}${nodePort ? `:${nodePort}` : ''}/${protocol ?? 'TCP'}`)
+    .join(',');
 }

@@ -2,7 +2,14 @@
 // Models pkg/apis/core/validation ValidateService, ValidateServiceUpdate and ValidateServiceStatusUpdate.
 import { parseIp } from '../../../base/text/ip.ts';
 import { legacyCidr, legacyIp, specialIp } from '../../shared/addresses/ip.ts';
-import { type FieldError, duplicate, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
+import {
+  type FieldError,
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../../shared/names/names.ts';
 import type { Release } from '../../shared/releases/release.ts';
@@ -31,13 +38,18 @@ export function validateService(service: Service, release: Release, previous?: S
   const hints = metadata.annotations?.[TOPOLOGY_HINTS];
   if (mode !== undefined && hints !== undefined && mode !== hints)
     errors.push(
-      invalid(`metadata.annotations[${TOPOLOGY_MODE}]`, mode, `must match annotations[${TOPOLOGY_HINTS}] when both are specified`),
+      invalid(
+        `metadata.annotations[${TOPOLOGY_MODE}]`,
+        mode,
+        `must match annotations[${TOPOLOGY_HINTS}] when both are specified`,
+      ),
     );
   const ports = spec.ports ?? [];
   if (ports.length === 0 && !isHeadless(spec) && spec.type !== 'ExternalName') errors.push(required('spec.ports'));
   validateByType(errors, spec);
   const names = new Set<string>();
-  for (const [index, port] of ports.entries()) validatePort(errors, `spec.ports[${index}]`, port, ports.length > 1, names);
+  for (const [index, port] of ports.entries())
+    validatePort(errors, `spec.ports[${index}]`, port, ports.length > 1, names);
   validateLabels(errors, 'spec.selector', spec.selector);
   validateAffinity(errors, spec);
   validateAddresses(errors, spec, release, previous?.spec);
@@ -92,7 +104,8 @@ function validatePort(errors: Errors, at: string, port: ServicePort, needsName: 
 function validateAffinity(errors: Errors, { sessionAffinity, sessionAffinityConfig }: ServiceSpec): void {
   const at = 'spec.sessionAffinityConfig';
   if (!sessionAffinity) errors.push(required('spec.sessionAffinity'));
-  else if (!AFFINITIES.includes(sessionAffinity)) errors.push(notSupported('spec.sessionAffinity', sessionAffinity, AFFINITIES));
+  else if (!AFFINITIES.includes(sessionAffinity))
+    errors.push(notSupported('spec.sessionAffinity', sessionAffinity, AFFINITIES));
   if (sessionAffinity === 'None' && sessionAffinityConfig !== undefined)
     errors.push(forbidden(at, 'must not be set when session affinity is None'));
   if (sessionAffinity !== 'ClientIP') return;
@@ -102,7 +115,9 @@ function validateAffinity(errors: Errors, { sessionAffinity, sessionAffinityConf
   else if (sessionAffinityConfig.clientIP === undefined) errors.push(required(`${at}.clientIP`, missing));
   else if (seconds === undefined) errors.push(required(`${at}.clientIP.timeoutSeconds`, missing));
   else if (seconds <= 0 || seconds > AFFINITY_MAX_SECONDS)
-    errors.push(invalid(`${at}.clientIP.timeoutSeconds`, seconds, `must be greater than 0 and less than ${AFFINITY_MAX_SECONDS}`));
+    errors.push(
+      invalid(`${at}.clientIP.timeoutSeconds`, seconds, `must be greater than 0 and less than ${AFFINITY_MAX_SECONDS}`),
+    );
 }
 
 function validateUniquePorts(errors: Errors, ports: readonly ServicePort[]): void {
@@ -114,13 +129,19 @@ function validateUniquePorts(errors: Errors, ports: readonly ServicePort[]): voi
     nodePorts.add(`${protocol}/${nodePort}`);
   }
   for (const [index, { protocol, port }] of ports.entries()) {
-    if (numbers.has(`${protocol}/${port}`)) errors.push(duplicate(`spec.ports[${index}]`, internalForm('ServicePort', { protocol, port })));
+    if (numbers.has(`${protocol}/${port}`))
+      errors.push(duplicate(`spec.ports[${index}]`, internalForm('ServicePort', { protocol, port })));
     numbers.add(`${protocol}/${port}`);
   }
 }
 
 /** Older Services have the ranges in an annotation. Upstream's path for the field starts with a capital letter. */
-function validateSourceRanges(errors: Errors, { metadata, spec }: Service, release: Release, previous: Service | undefined): void {
+function validateSourceRanges(
+  errors: Errors,
+  { metadata, spec }: Service,
+  release: Release,
+  previous: Service | undefined,
+): void {
   const ranges = spec.loadBalancerSourceRanges ?? [];
   const annotated = metadata.annotations?.[SOURCE_RANGES];
   if (ranges.length === 0 && annotated === undefined) return;
@@ -130,12 +151,14 @@ function validateSourceRanges(errors: Errors, { metadata, spec }: Service, relea
   for (const [index, range] of ranges.entries())
     follow(errors, `${at}[${index}]`, range.trim(), (text) => legacyCidr(text, release, stored));
   if (ranges.length > 0 || !annotated?.trim() || annotated === previous?.metadata.annotations?.[SOURCE_RANGES]) return;
-  for (const range of annotated.trim().split(',')) follow(errors, at, range.trim(), (text) => legacyCidr(text, release));
+  for (const range of annotated.trim().split(','))
+    follow(errors, at, range.trim(), (text) => legacyCidr(text, release));
 }
 
 function validateBalancer(errors: Errors, spec: ServiceSpec): void {
   const { type, allocateLoadBalancerNodePorts: allocates } = spec;
-  if (allocates !== undefined && type !== 'LoadBalancer') errors.push(forbidden('spec.allocateLoadBalancerNodePorts', ONLY_BALANCED));
+  if (allocates !== undefined && type !== 'LoadBalancer')
+    errors.push(forbidden('spec.allocateLoadBalancerNodePorts', ONLY_BALANCED));
   if (allocates === undefined && type === 'LoadBalancer') errors.push(required('allocateLoadBalancerNodePorts'));
   validateBalancerClass(errors, spec);
 }
@@ -161,7 +184,10 @@ function validateExternalTraffic(errors: Errors, spec: ServiceSpec): void {
   else for (const problem of portNumber(port)) errors.push(invalid(health, port, problem));
 }
 
-function validateInternalTraffic(errors: Errors, { type, internalTrafficPolicy: policy, trafficDistribution }: ServiceSpec): void {
+function validateInternalTraffic(
+  errors: Errors,
+  { type, internalTrafficPolicy: policy, trafficDistribution }: ServiceSpec,
+): void {
   const at = 'spec.internalTrafficPolicy';
   if (policy === undefined) {
     if (type === 'NodePort' || type === 'LoadBalancer' || type === 'ClusterIP') errors.push(required(at));
@@ -183,7 +209,11 @@ export function validateServiceUpdate(next: Service, previous: Service, release:
   return [...errors, ...validateService(next, release, previous)];
 }
 
-export function validateServiceStatus({ spec, status }: Service, previous: Service, release: Release): readonly FieldError[] {
+export function validateServiceStatus(
+  { spec, status }: Service,
+  previous: Service,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [];
   const ingress = status.loadBalancer.ingress ?? [];
   const stored = previous.status?.loadBalancer?.ingress?.map(({ ip = '' }) => ip);
@@ -193,11 +223,14 @@ export function validateServiceStatus({ spec, status }: Service, previous: Servi
     const at = `status.loadBalancer.ingress[${index}]`;
     if (ip !== '') follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release, stored));
     if (ip !== '' && ipMode === undefined) errors.push(required(`${at}.ipMode`, 'must be specified when `ip` is set'));
-    else if (ip === '' && ipMode !== undefined) errors.push(forbidden(`${at}.ipMode`, 'may not be specified when `ip` is not set'));
-    else if (ipMode !== undefined && !IP_MODES.includes(ipMode)) errors.push(notSupported(`${at}.ipMode`, ipMode, IP_MODES));
+    else if (ip === '' && ipMode !== undefined)
+      errors.push(forbidden(`${at}.ipMode`, 'may not be specified when `ip` is not set'));
+    else if (ipMode !== undefined && !IP_MODES.includes(ipMode))
+      errors.push(notSupported(`${at}.ipMode`, ipMode, IP_MODES));
     if (hostname === '') continue;
     follow(errors, `${at}.hostname`, hostname, dns1123Subdomain);
-    if (parseIp(hostname) !== undefined) errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
+    if (parseIp(hostname) !== undefined)
+      errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
   }
   return errors;
 }

@@ -6,8 +6,20 @@ import type { Service } from './types.ts';
 
 const HINTS = 'service.kubernetes.io/topology-aware-hints';
 
-export function warningsOfService({ metadata, spec }: Service, _previous: Service | undefined, release: Release): readonly string[] {
-  const { type, clusterIP = '', clusterIPs = [], externalIPs = [], loadBalancerIP, loadBalancerSourceRanges = [], sessionAffinity } = spec;
+export function warningsOfService(
+  { metadata, spec }: Service,
+  _previous: Service | undefined,
+  release: Release,
+): readonly string[] {
+  const {
+    type,
+    clusterIP = '',
+    clusterIPs = [],
+    externalIPs = [],
+    loadBalancerIP,
+    loadBalancerSourceRanges = [],
+    sessionAffinity,
+  } = spec;
   const warnings: string[] = [];
   if (metadata.annotations?.[HINTS] !== undefined)
     warnings.push(`annotation ${HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead`);
@@ -24,8 +36,10 @@ export function warningsOfService({ metadata, spec }: Service, _previous: Servic
   if (loadBalancerIP) warnings.push(...warningsOfIp('spec.loadBalancerIP', loadBalancerIP));
   for (const [index, cidr] of loadBalancerSourceRanges.entries())
     warnings.push(...warningsOfCidr(`spec.loadBalancerSourceRanges[${index}]`, cidr));
-  if (type === 'ExternalName' && externalIPs.length > 0) warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
-  if (type !== 'ExternalName' && spec.externalName) warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"');
+  if (type === 'ExternalName' && externalIPs.length > 0)
+    warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
+  if (type !== 'ExternalName' && spec.externalName)
+    warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"');
   if (spec.trafficDistribution === 'PreferClose' && release.has('PreferCloseWarning'))
     warnings.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"');
   return warnings;

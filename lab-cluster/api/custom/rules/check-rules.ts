@@ -1,4 +1,5 @@
-// Validates the `x-kubernetes-validations` of a CustomResourceDefinition: their fields, their expressions and their estimated cost.
+// Validates the `x-kubernetes-validations` of a CustomResourceDefinition: their fields, their expressions and their
+// estimated cost.
 // Models apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go.
 import { times } from '../../cel/estimate-call.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
@@ -24,15 +25,18 @@ export function ruleFieldErrors(schema: JSONSchemaProps, path: string): FieldErr
     const at = `${path}.x-kubernetes-validations[${index}]`;
     if (rule === '') errors.push(required(`${at}.rule`, 'rule is not specified'));
     else if (isBlank(message)) errors.push(invalid(`${at}.message`, message, 'must be non-empty if specified'));
-    else if (LINE_BREAK.test(message.trim())) errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
+    else if (LINE_BREAK.test(message.trim()))
+      errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
     else if (LINE_BREAK.test(rule) && message === '') {
       errors.push(required(`${at}.message`, 'message must be specified if rule contains line breaks'));
     }
-    if (isBlank(messageExpression)) errors.push(required(`${at}.messageExpression`, 'messageExpression must be non-empty if specified'));
+    if (isBlank(messageExpression))
+      errors.push(required(`${at}.messageExpression`, 'messageExpression must be non-empty if specified'));
     if (reason !== undefined && !REASONS.includes(reason)) errors.push(notSupported(`${at}.reason`, reason, REASONS));
     if (isBlank(fieldPath)) errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must be non-empty if specified'));
     if (LINE_BREAK.test(fieldPath)) errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must not contain line breaks'));
-    if (typeof validFieldPath(fieldPath, schema) === 'string') errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must be a valid path'));
+    if (typeof validFieldPath(fieldPath, schema) === 'string')
+      errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must be a valid path'));
   }
   return errors;
 }
@@ -71,12 +75,18 @@ export function compileErrors(root: JSONSchemaProps, path: string, options: Opti
   visit(check, root, { path, seen: asResource(root), hasRulesAbove: false, count: 1, unpairedList: undefined });
   const total = check.costs.reduce((sum, { cost }) => sum + cost, 0);
   if (total <= SCHEMA_COST_LIMIT) return check.errors;
-  const expensive = check.costs.filter(({ cost }) => cost >= SCHEMA_COST_LIMIT / 100).sort((left, right) => right.cost - left.cost);
+  const expensive = check.costs
+    .filter(({ cost }) => cost >= SCHEMA_COST_LIMIT / 100)
+    .sort((left, right) => right.cost - left.cost);
   const contributed = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
   return [
     ...check.errors,
     ...expensive.slice(0, NAMED_RULES).map((rule) => forbidden(rule.path, contributed)),
-    overBudget(path, 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema', total / SCHEMA_COST_LIMIT),
+    overBudget(
+      path,
+      'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema',
+      total / SCHEMA_COST_LIMIT,
+    ),
   ];
 }
 
@@ -84,7 +94,8 @@ function visit(check: Check, schema: JSONSchemaProps, place: Place): void {
   const { path } = place;
   const rules = schema['x-kubernetes-validations'] ?? [];
   const hasRulesAbove = place.hasRulesAbove || rules.length > 0;
-  const isCollection = schema.type === 'array' || (schema.type === 'object' && schema.additionalProperties !== undefined);
+  const isCollection =
+    schema.type === 'array' || (schema.type === 'object' && schema.additionalProperties !== undefined);
   const limit = !isCollection ? 1 : schema.type === 'array' ? schema.maxItems : schema.maxProperties;
   const count = place.count === undefined || limit === undefined ? undefined : times(place.count, Math.max(0, limit));
   const inside = (child: JSONSchemaProps, step: string, seen = child, unpairedList = place.unpairedList): void => {
@@ -95,22 +106,35 @@ function visit(check: Check, schema: JSONSchemaProps, place: Place): void {
     inside(property, `properties[${name}]`, hasRulesAbove ? propertySchema(place.seen, name) : property);
   }
   if (schema.items !== undefined) {
-    inside(schema.items, 'items', schema.items, place.unpairedList ?? (schema['x-kubernetes-list-type'] === 'map' ? undefined : path));
+    inside(
+      schema.items,
+      'items',
+      schema.items,
+      place.unpairedList ?? (schema['x-kubernetes-list-type'] === 'map' ? undefined : path),
+    );
   }
-  if (rules.length === 0 || check.schemaErrors?.some(({ field }) => `${field}.`.startsWith(`${path}.`)) === true) return;
+  if (rules.length === 0 || check.schemaErrors?.some(({ field }) => `${field}.`.startsWith(`${path}.`)) === true)
+    return;
   const compiled = compileRules(rules, place.seen, check.release);
   if (compiled === undefined) {
     const detail =
       'internal error: failed to construct type information for x-kubernetes-validations rules: unable to convert structural schema to CEL declarations';
     check.errors.push({ type: 'InternalError', field: `${path}.x-kubernetes-validations`, detail });
   }
-  for (const [index, rule] of (compiled ?? []).entries()) checkRule(check, rule, `${path}.x-kubernetes-validations[${index}]`, place);
+  for (const [index, rule] of (compiled ?? []).entries())
+    checkRule(check, rule, `${path}.x-kubernetes-validations[${index}]`, place);
 }
 
-function checkRule({ errors, costs, isUnchanged }: Check, { source, rule, message }: CompiledRule, at: string, place: Place): void {
+function checkRule(
+  { errors, costs, isUnchanged }: Check,
+  { source, rule, message }: CompiledRule,
+  at: string,
+  place: Place,
+): void {
   const charge = (field: string, cost: number): void => {
     const path = `${at}.${field}`;
-    if (cost > RULE_COST_LIMIT && isUnchanged !== true) errors.push(overBudget(path, `estimated ${field} cost`, cost / RULE_COST_LIMIT));
+    if (cost > RULE_COST_LIMIT && isUnchanged !== true)
+      errors.push(overBudget(path, `estimated ${field} cost`, cost / RULE_COST_LIMIT));
     costs.push({ path, cost });
   };
   if (typeof rule === 'string') errors.push(invalid(`${at}.rule`, asGoValue(source), rule));
@@ -119,7 +143,9 @@ function checkRule({ errors, costs, isUnchanged }: Check, { source, rule, messag
   else if (message !== undefined) charge('messageExpression', times(message.estimate(), 1));
   if (typeof rule === 'string' || !rule.usesOldSelf) {
     if (source.optionalOldSelf === undefined) return;
-    errors.push(invalid(`${at}.optionalOldSelf`, source.optionalOldSelf, 'may not be set if oldSelf is not used in rule'));
+    errors.push(
+      invalid(`${at}.optionalOldSelf`, source.optionalOldSelf, 'may not be set if oldSelf is not used in rule'),
+    );
   } else if (place.unpairedList !== undefined) {
     const detail = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${place.unpairedList}`;
     errors.push(invalid(`${at}.rule`, source.rule, detail));
@@ -127,7 +153,14 @@ function checkRule({ errors, costs, isUnchanged }: Check, { source, rule, messag
 }
 
 /** Upstream prints its internal type, which has no JSON names. */
-function asGoValue({ rule, message = '', messageExpression = '', reason, fieldPath = '', optionalOldSelf }: ValidationRule): unknown {
+function asGoValue({
+  rule,
+  message = '',
+  messageExpression = '',
+  reason,
+  fieldPath = '',
+  optionalOldSelf,
+}: ValidationRule): unknown {
   return {
     Rule: rule,
     Message: message,
@@ -140,6 +173,7 @@ function asGoValue({ rule, message = '', messageExpression = '', reason, fieldPa
 
 function overBudget(path: string, subject: string, factor: number): FieldError {
   const shown = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1);
-  const advice = 'try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared';
+  const advice =
+    'try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared';
   return forbidden(path, `${subject} exceeds budget by factor of ${shown}x (${advice})`);
 }

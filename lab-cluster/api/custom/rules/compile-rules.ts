@@ -38,7 +38,9 @@ const MAX_NAME_BYTES = 253 * 4;
 /** Upstream appends the nanoseconds of its clock, where this has a 0. */
 const SELF_TYPE_NAME = 'selfType0';
 
-/** `self` is the schema that gives the rules their types. Undefined if it has no CEL type. Stored rules need no release. */
+/**
+ * `self` is the schema that gives the rules their types. Undefined if it has no CEL type. Stored rules need no release.
+ */
 export function compileRules(
   rules: readonly ValidationRule[],
   self: JSONSchemaProps,
@@ -54,7 +56,11 @@ export function compileRules(
     const { messageExpression = '' } = source;
     const rule = compile(source.rule, RULE, variables, self, release);
     const hasMessage = typeof rule !== 'string' && messageExpression !== '';
-    return { source, rule, message: hasMessage ? compile(messageExpression, MESSAGE, variables, self, release) : undefined };
+    return {
+      source,
+      rule,
+      message: hasMessage ? compile(messageExpression, MESSAGE, variables, self, release) : undefined,
+    };
   });
 }
 
@@ -73,8 +79,11 @@ function compile(
   if (problem !== undefined) return `${role.invalidConstant}: ${problem}`;
   const sizeAt = (steps: readonly string[]): number | undefined => {
     const size = maxSizeAt(self, steps);
-    const isName = self.properties?.['apiVersion'] !== undefined && /^metadata,(?:name|generateName)$/.test(steps.join());
-    return size !== undefined && isName && release?.has('CelNameLength') === true ? Math.min(size, MAX_NAME_BYTES) : size;
+    const isName =
+      self.properties?.['apiVersion'] !== undefined && /^metadata,(?:name|generateName)$/.test(steps.join());
+    return size !== undefined && isName && release?.has('CelNameLength') === true
+      ? Math.min(size, MAX_NAME_BYTES)
+      : size;
   };
   return { program, usesOldSelf: usesOldSelf(expr), estimate: () => estimateCost(expr, checked, sizeAt) };
 }

@@ -12,11 +12,17 @@ export interface FieldPath {
 
 /** A quoted text, a delimiter, or a name. */
 const TOKEN = /'(?:[^']|(?<=\\)')*(?:'|$)|[.[\]]|[^.[\]]+/g;
-const ESCAPES = new Map(Object.entries({ a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', "'": "'", '\\': '\\' }));
+const ESCAPES = new Map(
+  Object.entries({ a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', "'": "'", '\\': '\\' }),
+);
 const TOO_SHORT = 'unexpected end of JSON path';
 
 /** Returns the field, or the problem. */
-export function validFieldPath(jsonPath: string, root: JSONSchemaProps, { arrayNotation = true } = {}): FieldPath | string {
+export function validFieldPath(
+  jsonPath: string,
+  root: JSONSchemaProps,
+  { arrayNotation = true } = {},
+): FieldPath | string {
   const tokens = (jsonPath.match(TOKEN) ?? []).reverse();
   let found: FieldPath = { path: '', schema: root };
   for (let start = tokens.pop(); start !== undefined; start = tokens.pop()) {
@@ -52,5 +58,7 @@ function childOf({ path, schema }: FieldPath, name: string): FieldPath | undefin
     return property && { path: path === '' ? name : `${path}.${name}`, schema: property };
   }
   const values = schema.additionalProperties;
-  return values === undefined ? undefined : { path: `${path}[${name}]`, schema: typeof values === 'object' ? values : undefined };
+  return values === undefined
+    ? undefined
+    : { path: `${path}[${name}]`, schema: typeof values === 'object' ? values : undefined };
 }

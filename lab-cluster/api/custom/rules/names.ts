@@ -1,4 +1,5 @@
-// The names by which rules select properties: `x-y` is `x__dash__y`, `if` is `__if__`. Models apiserver/pkg/cel/escaping.go.
+// The names by which rules select properties: `x-y` is `x__dash__y`, `if` is `__if__`. Models
+// apiserver/pkg/cel/escaping.go.
 import { isReservedWord } from '../../cel/environment.ts';
 
 const WORDS = new Map([
@@ -19,5 +20,8 @@ export function escapedName(property: string): string | undefined {
 /** The property that a name in a rule selects. */
 export function propertyName(name: string): string {
   if (!name.includes('__')) return name;
-  return name.replace(/__([^_]+)__/g, (all, word: string) => SIGNS.get(word) ?? (all === name && isReservedWord(word) ? word : all));
+  return name.replace(
+    /__([^_]+)__/g,
+    (all, word: string) => SIGNS.get(word) ?? (all === name && isReservedWord(word) ? word : all),
+  );
 }

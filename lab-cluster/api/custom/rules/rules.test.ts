@@ -9,7 +9,11 @@ import { defaultRuleErrors, runRules } from './run-rules.ts';
 
 const INTEGER = { type: 'integer' };
 const text = (maxLength: number): JSONSchemaProps => ({ type: 'string', maxLength });
-const list = (items: JSONSchemaProps, maxItems?: number): JSONSchemaProps => ({ type: 'array', items, ...(maxItems && { maxItems }) });
+const list = (items: JSONSchemaProps, maxItems?: number): JSONSchemaProps => ({
+  type: 'array',
+  items,
+  ...(maxItems && { maxItems }),
+});
 const object = (properties: Record<string, JSONSchemaProps>): JSONSchemaProps => ({ type: 'object', properties });
 const keyed = (items: JSONSchemaProps): JSONSchemaProps => ({
   ...list(items, 6),
@@ -79,7 +83,9 @@ describe('the values that rules see', () => {
     "self.?s.orValue(self.l[9]) == 'abc'",
     "!quantity('1000m').isInteger() && self.day.getHours('Europe/Berlin') == 2",
   ])('%s', (rule) => {
-    expect(run(ruled(SPEC, rule, `!(${rule})`), VALUE)).toEqual([`spec: Invalid value: "object": failed rule: !(${rule})`]);
+    expect(run(ruled(SPEC, rule, `!(${rule})`), VALUE)).toEqual([
+      `spec: Invalid value: "object": failed rule: !(${rule})`,
+    ]);
   });
 });
 
@@ -98,13 +104,18 @@ describe('the estimated cost', () => {
   it('grows with the lists around a rule, and is tolerated in an unchanged schema', () => {
     const schema = object({ spec: list(ruled(SPEC, 'self.numbers.all(x, x > 0)'), 2) });
     expect(lines(compileErrors(schema, 'root'))).toEqual([
-      expect.stringMatching(/^root.properties\[spec\].items.x-kubernetes-validations\[0\].rule: Forbidden: .* by factor of 1.6x/),
+      expect.stringMatching(
+        /^root.properties\[spec\].items.x-kubernetes-validations\[0\].rule: Forbidden: .* by factor of 1.6x/,
+      ),
     ]);
     expect(compileErrors(schema, 'root', { isUnchanged: true })).toEqual([]);
   });
 
   it('names the four most expensive rules if the total is too high', () => {
-    const errors = compileErrors(object({ spec: ruled(SPEC, ...Array<string>(13).fill('self.numbers.all(x, x > 0)')) }), 'root');
+    const errors = compileErrors(
+      object({ spec: ruled(SPEC, ...Array<string>(13).fill('self.numbers.all(x, x > 0)')) }),
+      'root',
+    );
     expect(errors.map(({ detail }) => /contributed|factor of \S+/.exec(detail)?.[0])).toEqual([
       ...Array<string>(4).fill('contributed'),
       'factor of 1.022361x',
@@ -120,7 +131,10 @@ describe('a definition with rules', () => {
     [ruled(SPEC, { rule: 'true', messageExpression: '1' }), 'messageExpression must evaluate to a string'],
     [ruled(SPEC, { rule: 'true', optionalOldSelf: false }), 'may not be set if oldSelf is not used in rule'],
     [list(ruled(INTEGER, 'self > oldSelf'), 3), 'uncorrelatable portion of the schema within root.properties[spec]'],
-    [ruled({ 'x-kubernetes-preserve-unknown-fields': true }, 'true'), 'unable to convert structural schema to CEL declarations'],
+    [
+      ruled({ 'x-kubernetes-preserve-unknown-fields': true }, 'true'),
+      'unable to convert structural schema to CEL declarations',
+    ],
   ])('is rejected: case %#', (spec, detail) => {
     expect(lines(compileErrors(object({ spec }), 'root'))).toEqual([expect.stringContaining(detail)]);
   });
@@ -170,13 +184,20 @@ describe('a rule that fails', () => {
   });
 
   it('is not run on an object that lacks a required field', () => {
-    const { errors } = runRules(ruled(SPEC, 'false'), {}, undefined, { release: BASE_RELEASE, errorsSoFar: [required('s')] });
-    expect(lines(errors)).toEqual([expect.stringContaining('<nil>: Invalid value: null: some validation rules were not checked')]);
+    const { errors } = runRules(ruled(SPEC, 'false'), {}, undefined, {
+      release: BASE_RELEASE,
+      errorsSoFar: [required('s')],
+    });
+    expect(lines(errors)).toEqual([
+      expect.stringContaining('<nil>: Invalid value: null: some validation rules were not checked'),
+    ]);
   });
 
   it('ends the validation if one rule, or all together, cost too much', () => {
     const search = ruled({ type: 'string' }, 'self.contains(self)', 'false');
-    expect(run(search, 'a'.repeat(10_010))).toEqual([expect.stringContaining('call cost exceeds limit for rule: self.contains(self)')]);
+    expect(run(search, 'a'.repeat(10_010))).toEqual([
+      expect.stringContaining('call cost exceeds limit for rule: self.contains(self)'),
+    ]);
     expect(run(list(search), Array<string>(20).fill('a'.repeat(9990))).slice(10)).toEqual([
       expect.stringContaining('spec[10]: Invalid value: "string": validation failed due to running out of cost budget'),
     ]);

@@ -2,7 +2,15 @@
 // Models apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
 import { CelError, CelOptional, NONE, type Value } from '../../cel/values.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
-import { duplicate, type FieldError, forbidden, goQuote, invalid, printFieldErrors, required } from '../../shared/errors/field-errors.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  goQuote,
+  invalid,
+  printFieldErrors,
+  required,
+} from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
 import { sortedValue } from '../../shared/object/sorted-value.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
@@ -63,13 +71,24 @@ export function runRules(
     const detail =
       'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation';
     run.errors.push(invalid(ROOT, null, detail));
-  } else visit(run, tree, { path: ROOT, value: object, old, pair: old === undefined ? undefined : correlate(schema, object, old) });
+  } else
+    visit(run, tree, {
+      path: ROOT,
+      value: object,
+      old,
+      pair: old === undefined ? undefined : correlate(schema, object, old),
+    });
   return run;
 }
 
 /** A default must pass the rules at and below its node, both as an unchanged value and as a new one. */
 // Simplified: each default has the cost budget of an object; upstream has one budget for all.
-export function defaultRuleErrors(schema: JSONSchemaProps, path: string, isResourceRoot: boolean, release: Release): FieldError[] {
+export function defaultRuleErrors(
+  schema: JSONSchemaProps,
+  path: string,
+  isResourceRoot: boolean,
+  release: Release,
+): FieldError[] {
   const tree = ruleTreeOf(schema, isResourceRoot ? 'resource' : 'part');
   if (tree === undefined) return [];
   for (const old of [schema.default, undefined]) {
@@ -88,7 +107,13 @@ function visit(run: Run, node: RuleNode, place: Place): void {
   if (Array.isArray(value) && node.elements !== undefined) {
     const oldItemOf = oldItems(node.schema, old);
     for (const [index, item] of value.entries()) {
-      visit(run, node.elements, { path: `${path}[${index}]`, value: item, old: oldItemOf(item), pair: pair?.index(index), around });
+      visit(run, node.elements, {
+        path: `${path}[${index}]`,
+        value: item,
+        old: oldItemOf(item),
+        pair: pair?.index(index),
+        around,
+      });
     }
   }
   if (!isPlainObject(value) || (node.elements === undefined && node.properties.size === 0)) return;
@@ -147,7 +172,8 @@ function runNode(run: Run, node: RuleNode, place: Place): void {
     } else if (value !== true) {
       // Upstream gives the message expression the plain `oldSelf`, even if the rule has the optional one.
       const error = failure(run, compiled, schema, place, plain);
-      if (!rule.usesOldSelf && (place.pair ?? place.around)?.isUnchanged() === true) run.warnings.push(printFieldErrors([error]));
+      if (!rule.usesOldSelf && (place.pair ?? place.around)?.isUnchanged() === true)
+        run.warnings.push(printFieldErrors([error]));
       else run.errors.push(error);
     }
     if (run.budget < 0) return;
@@ -165,7 +191,13 @@ function errorText({ message, isFatal }: CelError, source: ValidationRule): stri
 }
 
 /** The error of a rule that is false. A message expression that fails or returns an unusable text is ignored. */
-function failure(run: Run, { source, message }: CompiledRule, schema: JSONSchemaProps, place: Place, variables: Variables): FieldError {
+function failure(
+  run: Run,
+  { source, message }: CompiledRule,
+  schema: JSONSchemaProps,
+  place: Place,
+  variables: Variables,
+): FieldError {
   const field = validFieldPath(source.fieldPath ?? '', schema);
   const path = typeof field === 'string' || field.path === '' ? place.path : childPath(place.path, field.path);
   const type = schema.type ?? '';
@@ -173,7 +205,12 @@ function failure(run: Run, { source, message }: CompiledRule, schema: JSONSchema
   if (typeof message === 'object') {
     const { value, cost } = message.program(variables, CALL_COST_LIMIT);
     run.budget -= cost;
-    if (run.budget < 0) return invalid(path, type, `messageExpression evaluation failed due to running out of cost budget, ${NO_FURTHER}`);
+    if (run.budget < 0)
+      return invalid(
+        path,
+        type,
+        `messageExpression evaluation failed due to running out of cost budget, ${NO_FURTHER}`,
+      );
     if (value instanceof CelError && value.isFatal) {
       run.budget = -1;
       return invalid(

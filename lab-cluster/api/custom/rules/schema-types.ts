@@ -1,4 +1,5 @@
-// The CEL type of a structural schema, and the sizes that its values can have. Models apiserver/pkg/cel/common/schemas.go.
+// The CEL type of a structural schema, and the sizes that its values can have. Models
+// apiserver/pkg/cel/common/schemas.go.
 import { isReservedWord } from '../../cel/environment.ts';
 import {
   BOOL,
@@ -24,7 +25,10 @@ const MAX_CONTENT_BYTES = MAX_REQUEST_BYTES - 2;
 const MAX_CHARACTER_BYTES = 4;
 
 /** The formats of strings that have a type of their own, with their sizes in JSON. */
-const FORMATS = new Map<string | undefined, { readonly type: CelType; readonly minBytes: number; readonly maxBytes?: number }>([
+const FORMATS = new Map<
+  string | undefined,
+  { readonly type: CelType; readonly minBytes: number; readonly maxBytes?: number }
+>([
   ['byte', { type: BYTES, minBytes: 2 }],
   ['duration', { type: DURATION, minBytes: 3, maxBytes: 32 }],
   ['date', { type: TIMESTAMP, minBytes: 12, maxBytes: 12 }],
@@ -38,7 +42,11 @@ const SCALARS = new Map<string | undefined, CelType>([
 ]);
 
 const TEXT: JSONSchemaProps = { type: 'string' };
-const RESOURCE_FIELDS = { kind: TEXT, apiVersion: TEXT, metadata: { type: 'object', properties: { name: TEXT, generateName: TEXT } } };
+const RESOURCE_FIELDS = {
+  kind: TEXT,
+  apiVersion: TEXT,
+  metadata: { type: 'object', properties: { name: TEXT, generateName: TEXT } },
+};
 const resources = new WeakMap<JSONSchemaProps, JSONSchemaProps>();
 
 /** Adds the fields that rules can read of every resource, unless the schema declares all of them. */
@@ -69,7 +77,10 @@ export function elementSchema({ type, items, additionalProperties }: JSONSchemaP
   return type === 'object' && typeof additionalProperties === 'object' ? additionalProperties : undefined;
 }
 
-/** Undefined if rules cannot use the value, because it or its elements have no type. `name` names the type if it is an object. */
+/**
+ * Undefined if rules cannot use the value, because it or its elements have no type. `name` names the type if it is an
+ * object.
+ */
 export function celTypeOf(schema: JSONSchemaProps, name = ''): CelType | undefined {
   if (schema['x-kubernetes-int-or-string'] === true) return DYN;
   const element = elementSchema(schema);
@@ -99,7 +110,8 @@ export function maxSizeAt(root: JSONSchemaProps, steps: readonly string[]): numb
   for (const [index, step] of steps.entries()) {
     const element = elementSchema(schema);
     // Upstream gives the keys of maps no size.
-    if (step === '@keys') return element !== undefined && schema.type === 'object' && index === steps.length - 1 ? 0 : undefined;
+    if (step === '@keys')
+      return element !== undefined && schema.type === 'object' && index === steps.length - 1 ? 0 : undefined;
     schema = step === '@items' || step === '@values' ? element && asSeen(element) : fieldSchema(schema, step);
     if (schema === undefined) return undefined;
   }
@@ -117,9 +129,14 @@ function maxSize(schema: JSONSchemaProps): number {
   if (schema.type !== 'string' && !isIntOrString) return 0;
   const format = isIntOrString ? undefined : FORMATS.get(schema.format);
   if (format?.maxBytes !== undefined) return format.maxBytes;
-  if (schema.maxLength !== undefined) return Math.max(0, schema.maxLength) * (format === undefined ? MAX_CHARACTER_BYTES : 1);
-  if (format !== undefined || isIntOrString || schema.enum === undefined || schema.enum.length === 0) return MAX_CONTENT_BYTES;
-  return schema.enum.reduce<number>((longest, value) => Math.max(longest, typeof value === 'string' ? utf8Length(value) : 0), 0);
+  if (schema.maxLength !== undefined)
+    return Math.max(0, schema.maxLength) * (format === undefined ? MAX_CHARACTER_BYTES : 1);
+  if (format !== undefined || isIntOrString || schema.enum === undefined || schema.enum.length === 0)
+    return MAX_CONTENT_BYTES;
+  return schema.enum.reduce<number>(
+    (longest, value) => Math.max(longest, typeof value === 'string' ? utf8Length(value) : 0),
+    0,
+  );
 }
 
 /** How many values of the schema fit into a request. */

@@ -51,7 +51,9 @@ function wrongType(wanted: string, value: unknown): CelError {
   const number = Number.isInteger(value) ? 'int64' : 'float64';
   const container = Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
   const scalar = typeof value === 'string' ? 'string' : 'bool';
-  return invalidData(`expected ${wanted}, got ${typeof value === 'number' ? number : typeof value === 'object' ? container : scalar}`);
+  return invalidData(
+    `expected ${wanted}, got ${typeof value === 'number' ? number : typeof value === 'object' ? container : scalar}`,
+  );
 }
 
 function listOf(list: readonly unknown[], schema: JSONSchemaProps, release: Release): Value {
@@ -72,17 +74,25 @@ function formatted(text: string, format = ''): Value {
   switch (format) {
     case 'duration': {
       const nanos = durationNanos(text);
-      return nanos === undefined ? new CelError(`Invalid duration ${text}: unable to parse ${text} as duration`) : new CelDuration(nanos);
+      return nanos === undefined
+        ? new CelError(`Invalid duration ${text}: unable to parse ${text} as duration`)
+        : new CelDuration(nanos);
     }
     case 'date':
       return parseTimestamp(`${text}T00:00:00Z`) ?? invalidTime(text, format);
     case 'date-time':
-      return parseTimestamp(text === '' ? '1970-01-01T00:00:00Z' : text) ?? parseTimestamp(`${text}Z`) ?? invalidTime(text, format);
+      return (
+        parseTimestamp(text === '' ? '1970-01-01T00:00:00Z' : text) ??
+        parseTimestamp(`${text}Z`) ??
+        invalidTime(text, format)
+      );
     case 'byte': {
       // Upstream decodes with the alphabet for URLs here, although it validates with the standard one.
       const standard = text.replace(/[+/]/g, '?').replaceAll('-', '+').replaceAll('_', '/');
       if (isBase64(standard)) return Uint8Array.from(bytesOfBase64(standard));
-      return new CelError(`Invalid byte formatted string ${text}: illegal base64 data at input byte ${firstIllegalByte(standard)}`);
+      return new CelError(
+        `Invalid byte formatted string ${text}: illegal base64 data at input byte ${firstIllegalByte(standard)}`,
+      );
     }
     default:
       return text;
@@ -151,7 +161,8 @@ class SchemaMap extends CelMap {
     const value = Object.hasOwn(this.#object, name) ? this.#object[name] : undefined;
     const schema = this.#schemaOf(name);
     // A property that is null counts as absent.
-    if (value === undefined || schema === undefined || (value === null && this.#valueSchema === undefined)) return undefined;
+    if (value === undefined || schema === undefined || (value === null && this.#valueSchema === undefined))
+      return undefined;
     const converted = celValueOf(value, asSeen(schema), this.#release);
     this.#converted.set(name, converted);
     return converted;

@@ -9,7 +9,10 @@ import { malformedField, metadataProblems, type Resource, resourcesIn } from './
 import { prune } from './prune.ts';
 import { nodeOf } from './schema-node.ts';
 
-/** Changes `object`, so callers must pass their own copy. Unknown fields are in upstream's order: metadata, schema, embedded metadata. */
+/**
+ * Changes `object`, so callers must pass their own copy. Unknown fields are in upstream's order: metadata, schema,
+ * embedded metadata.
+ */
 export function coerceObject(schema: JSONSchemaProps, object: object): readonly ShapeProblem[] {
   return coerce(schema, object, { prune: true });
 }
@@ -19,7 +22,11 @@ export function checkObject(schema: JSONSchemaProps, object: object): readonly S
   return coerce(schema, object, { prune: false });
 }
 
-function coerce(schema: JSONSchemaProps, object: object, options: { readonly prune: boolean }): readonly ShapeProblem[] {
+function coerce(
+  schema: JSONSchemaProps,
+  object: object,
+  options: { readonly prune: boolean },
+): readonly ShapeProblem[] {
   const node = nodeOf(schema);
   const ofMetadata = metadataProblems({ fields: object as Resource['fields'], path: [], at: '' }, options);
   const { unknown } = prune(node, object, { removes: options.prune, isResource: true });
@@ -27,13 +34,28 @@ function coerce(schema: JSONSchemaProps, object: object, options: { readonly pru
   const pruned = unknown.map(({ path, unused }): ShapeProblem => {
     const field = printPath(path);
     const suggestion = options.prune ? undefined : nearestName(String(path.at(-1)), unused());
-    return { what: 'unknown', path, field, message: `unknown field "${field}"`, ...(suggestion === undefined ? {} : { suggestion }) };
+    return {
+      what: 'unknown',
+      path,
+      field,
+      message: `unknown field "${field}"`,
+      ...(suggestion === undefined ? {} : { suggestion }),
+    };
   });
   const embedded = resourcesIn(node, object, '').flatMap((resource): readonly ShapeProblem[] => {
     if (resource.fields === object) return [];
     const malformed = malformedField(resource);
     if (malformed === undefined) return metadataProblems(resource, options);
-    return [{ what: 'type', path: malformed.path, field: malformed.error.field, message: printFieldErrors([malformed.error]) }];
+    return [
+      {
+        what: 'type',
+        path: malformed.path,
+        field: malformed.error.field,
+        message: printFieldErrors([malformed.error]),
+      },
+    ];
   });
-  return [ofMetadata, pruned, embedded].flatMap((problems) => problems.toSorted((left, right) => (left.field < right.field ? -1 : 1)));
+  return [ofMetadata, pruned, embedded].flatMap((problems) =>
+    problems.toSorted((left, right) => (left.field < right.field ? -1 : 1)),
+  );
 }

@@ -1,5 +1,5 @@
-// Pairs the parts of an updated object with those of its old version. Errors in unchanged parts are ignored, which upstream calls
-// ratcheting. Models CorrelatedObject of apiserver/pkg/cel/common.
+// Pairs the parts of an updated object with those of its old version. Errors in unchanged parts are ignored, which
+// upstream calls ratcheting. Models CorrelatedObject of apiserver/pkg/cel/common.
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
@@ -26,7 +26,8 @@ export class Correlation {
   /** Undefined if one of the versions lacks the field, or the schema does. */
   key(name: string): Correlation | undefined {
     const { value, old } = this;
-    if (!isPlainObject(value) || !isPlainObject(old) || !Object.hasOwn(value, name) || !Object.hasOwn(old, name)) return undefined;
+    if (!isPlainObject(value) || !isPlainObject(old) || !Object.hasOwn(value, name) || !Object.hasOwn(old, name))
+      return undefined;
     return this.#child(name, this.#node.field(name), value[name], old[name]);
   }
 
@@ -39,7 +40,10 @@ export class Correlation {
     return key === undefined ? undefined : this.#child(at, this.#node.items, value[at], this.#oldItems.get(key));
   }
 
-  /** The order in a list of the type `map` does not count. An object with a field that the schema lacks counts as changed. */
+  /**
+   * The order in a list of the type `map` does not count. An object with a field that the schema lacks counts as
+   * changed.
+   */
   isUnchanged(): boolean {
     return (this.#isUnchanged ??= this.#compare());
   }
@@ -64,6 +68,8 @@ export class Correlation {
   #keyOf(item: unknown): string | undefined {
     if (!isPlainObject(item)) return undefined;
     const parts = this.#node.listKeys.map((name) => item[name]);
-    return parts.every((part) => ['string', 'number', 'boolean'].includes(typeof part)) ? JSON.stringify(parts) : undefined;
+    return parts.every((part) => ['string', 'number', 'boolean'].includes(typeof part))
+      ? JSON.stringify(parts)
+      : undefined;
   }
 }

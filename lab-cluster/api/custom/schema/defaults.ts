@@ -7,8 +7,8 @@ import { prune } from './prune.ts';
 import { nodeOf, type SchemaNode } from './schema-node.ts';
 
 /**
- * Defaults inside defaults can multiply without limit. An object with more characters of defaults than this is too large for
- * etcd anyway, so it gets no further ones.
+ * Defaults inside defaults can multiply without limit. An object with more characters of defaults than this is too
+ * large for etcd anyway, so it gets no further ones.
  */
 const MAX_ADDED_LENGTH = 4 * 1024 * 1024;
 
@@ -24,7 +24,10 @@ export function applyDefaults(schema: JSONSchemaProps, object: object): void {
   fill({ fills: true, addedLength: 0 }, nodeOf(schema), object);
 }
 
-/** The object as a read from etcd gives it: pruned and defaulted by today's schema. Returns `stored` itself if nothing changes. */
+/**
+ * The object as a read from etcd gives it: pruned and defaulted by today's schema. Returns `stored` itself if nothing
+ * changes.
+ */
 export function asRead<T extends KubeObject>(schema: JSONSchemaProps, stored: T): T {
   const node = nodeOf(schema);
   if (isSettled(node, stored)) return stored;
@@ -41,7 +44,9 @@ function isSettled(node: SchemaNode, object: object): boolean {
   fill(walk, node, object);
   if (unknown.length > 0 || hadNulls || walk.addedLength > 0) return false;
   const isValid = (resource: Resource): boolean =>
-    resource.fields['metadata'] !== null && metadataProblems(resource, { prune: false }).length === 0 && !malformedField(resource);
+    resource.fields['metadata'] !== null &&
+    metadataProblems(resource, { prune: false }).length === 0 &&
+    !malformedField(resource);
   return !node.hasEmbedded || resourcesIn(node, object, '').every(isValid);
 }
 
@@ -49,7 +54,8 @@ function fill(walk: Walk, node: SchemaNode, value: unknown): void {
   if (!node.hasDefaultsBelow || typeof value !== 'object' || value === null) return;
   const container = value as Container;
   if (Array.isArray(value)) {
-    if (node.items !== undefined) for (let index = 0; index < value.length; index++) fillPart(walk, node.items, container, index);
+    if (node.items !== undefined)
+      for (let index = 0; index < value.length; index++) fillPart(walk, node.items, container, index);
     return;
   }
   for (const [name, child] of node.defaulted)
@@ -62,7 +68,8 @@ function fill(walk: Walk, node: SchemaNode, value: unknown): void {
 
 /** A null that the schema does not allow counts as absent. */
 function fillPart(walk: Walk, node: SchemaNode, container: Container, key: string | number): void {
-  if (container[key] === null && !node.isNullable && node.defaultValue !== undefined) setDefault(walk, node, container, key);
+  if (container[key] === null && !node.isNullable && node.defaultValue !== undefined)
+    setDefault(walk, node, container, key);
   fill(walk, node, container[key]);
 }
 

@@ -24,7 +24,8 @@ export function resourcesIn(root: SchemaNode, rootValue: unknown, rootAt: string
   const found: Resource[] = [];
   const visit = (node: SchemaNode | undefined, value: unknown, path: Path, at: string): void => {
     if (node?.hasEmbedded !== true) return;
-    if (Array.isArray(value)) for (const [index, item] of value.entries()) visit(node.items, item, [...path, index], `${at}[${index}]`);
+    if (Array.isArray(value))
+      for (const [index, item] of value.entries()) visit(node.items, item, [...path, index], `${at}[${index}]`);
     if (!isPlainObject(value)) return;
     if (node.isEmbedded) found.push({ fields: value, path, at });
     for (const key in value) {
@@ -45,7 +46,10 @@ function childOf(at: string, name: string): string {
 }
 
 /** What Go's decoder finds in the metadata. With `prune` it also normalises the metadata. */
-export function metadataProblems({ fields, path, at }: Resource, options: { readonly prune: boolean }): readonly ShapeProblem[] {
+export function metadataProblems(
+  { fields, path, at }: Resource,
+  options: { readonly prune: boolean },
+): readonly ShapeProblem[] {
   if (fields['metadata'] === null && options.prune) fields['metadata'] = {};
   const problems = walkShape(structOf('ObjectMeta'), fields['metadata'] ?? {}, options);
   return problems.map((problem) => {
@@ -64,7 +68,12 @@ export function malformedField(resource: Resource): { readonly error: FieldError
       return { error: invalid(childOf(at, name), sortedValue(value), 'must be a string'), path: [...path, name] };
   }
   const problem = decodeProblem(metadataProblems(resource, { prune: false }));
-  return problem && { error: invalid(childOf(at, 'metadata'), sortedValue(fields['metadata']), problem.message), path: problem.path };
+  return (
+    problem && {
+      error: invalid(childOf(at, 'metadata'), sortedValue(fields['metadata']), problem.message),
+      path: problem.path,
+    }
+  );
 }
 
 /** For stored objects, whose schema may have been looser when they were written. */
@@ -103,7 +112,8 @@ export function validateResource(errors: FieldError[], resource: Resource): void
 
 function nameProblem(name: string, value: string): string | undefined {
   if (value === '') return 'must not be empty';
-  if (name === 'apiVersion') return value.split('/').length > 2 ? `unexpected GroupVersion string: ${value}` : undefined;
+  if (name === 'apiVersion')
+    return value.split('/').length > 2 ? `unexpected GroupVersion string: ${value}` : undefined;
   const problems = dns1035Label(value.toLowerCase());
   return problems.length === 0 ? undefined : `may have mixed case, but should otherwise match: ${problems.join(',')}`;
 }

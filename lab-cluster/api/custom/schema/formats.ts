@@ -1,5 +1,6 @@
 // The formats that the API server checks in custom resources. It ignores all others.
-// Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
+// Models kube-openapi/pkg/validation/strfmt, and the list in
+// apiextensions-apiserver/pkg/apiserver/validation/formats.go.
 import { isBase64Line } from '../../../base/text/base64.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
 import { goRegex } from '../../cel/regex.ts';
@@ -114,11 +115,13 @@ function isIsbn13(text: string): boolean {
   return /^\d{13}$/.test(digits) && checksum(digits, (digit, at) => (at % 2 === 0 ? digit : digit * 3)) % 10 === 0;
 }
 
-const CARD = /^(?:4\d{12}(?:\d{3})?|5[1-5]\d{14}|6(?:011|5\d\d)\d{12}|3[47]\d{13}|3(?:0[0-5]|[68]\d)\d{11}|(?:2131|1800|35\d{3})\d{11})$/;
+const CARD =
+  /^(?:4\d{12}(?:\d{3})?|5[1-5]\d{14}|6(?:011|5\d\d)\d{12}|3[47]\d{13}|3(?:0[0-5]|[68]\d)\d{11}|(?:2131|1800|35\d{3})\d{11})$/;
 
 function isCreditCard(text: string): boolean {
   const digits = text.replace(/\D/g, '');
-  const luhn = (digit: number, at: number): number => ((digits.length - at) % 2 === 1 ? digit : digit * 2 - (digit > 4 ? 9 : 0));
+  const luhn = (digit: number, at: number): number =>
+    (digits.length - at) % 2 === 1 ? digit : digit * 2 - (digit > 4 ? 9 : 0);
   return CARD.test(digits) && checksum(digits, luhn) % 10 === 0;
 }
 
@@ -136,5 +139,8 @@ function isDate(text: string): boolean {
 
 /** Upstream takes any sign before the fraction, and ignores what follows a second `T`. */
 function isDateTime(text: string): boolean {
-  return /^.{10}t(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[^t\n]\d+)?(?:z|[+-]\d\d:\d\d)(?:t|$)/i.test(text) && isDate(text.slice(0, 10));
+  return (
+    /^.{10}t(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[^t\n]\d+)?(?:z|[+-]\d\d:\d\d)(?:t|$)/i.test(text) &&
+    isDate(text.slice(0, 10))
+  );
 }

@@ -7,7 +7,9 @@ import { goFloat } from '../../shared/go/go-float.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { sortedValue } from '../../shared/object/sorted-value.ts';
 
-/** Makes the error. `field` is the path of the value, and `name` is what kube-openapi calls the value in its message. */
+/**
+ * Makes the error. `field` is the path of the value, and `name` is what kube-openapi calls the value in its message.
+ */
 export type Failure = (field: string, name: string) => FieldError;
 
 function should(value: unknown, rule: string): Failure {
@@ -16,7 +18,8 @@ function should(value: unknown, rule: string): Failure {
 
 /** Upstream reports only the first problem of a string. */
 export function stringFailure({ maxLength, minLength, pattern }: JSONSchemaProps, text: string): Failure | undefined {
-  if (maxLength !== undefined && text.length > maxLength && runeCount(text) > maxLength) return (field) => tooLong(field, maxLength);
+  if (maxLength !== undefined && text.length > maxLength && runeCount(text) > maxLength)
+    return (field) => tooLong(field, maxLength);
   if (minLength !== undefined && text.length < minLength * 2 && runeCount(text) < minLength)
     return should(text, `be at least ${minLength} chars long`);
   return pattern === undefined || matches(pattern, text) ? undefined : should(text, `match '${pattern}'`);
@@ -26,7 +29,10 @@ function runeCount(text: string): number {
   return text.length - (text.match(/[\u{10000}-\u{10ffff}]/gu)?.length ?? 0);
 }
 
-/** The texts that recently matched each pattern. RE2 is slow in JavaScript, and the versions of an object repeat most of their texts. */
+/**
+ * The texts that recently matched each pattern. RE2 is slow in JavaScript, and the versions of an object repeat most of
+ * their texts.
+ */
 const matched = new Map<string, Set<string>>();
 const CACHE_LIMIT = 256;
 
@@ -49,13 +55,22 @@ export function isInt64(value: number): boolean {
   return Number.isInteger(value) && value < 2 ** 63 && value >= -(2 ** 63);
 }
 
-/** Whether a float counts as an integer. Models swag.IsFloat64AJSONInteger, which forgives a small excess in positive numbers. */
+/**
+ * Whether a float counts as an integer. Models swag.IsFloat64AJSONInteger, which forgives a small excess in positive
+ * numbers.
+ */
 export function isNearInteger(value: number): boolean {
   const whole = Math.trunc(value);
-  return Math.abs(value) <= Number.MAX_SAFE_INTEGER && (value === whole || (whole > 0 && (value - whole) / (value + whole) < 1e-9));
+  return (
+    Math.abs(value) <= Number.MAX_SAFE_INTEGER &&
+    (value === whole || (whole > 0 && (value - whole) / (value + whole) < 1e-9))
+  );
 }
 
-/** Reports a value or a limit that the type of the schema cannot hold, and then returns false. `what` is upstream's word for it. */
+/**
+ * Reports a value or a limit that the type of the schema cannot hold, and then returns false. `what` is upstream's word
+ * for it.
+ */
 export type RangeCheck = (what: string, value: number) => boolean;
 
 /** Models IsValueValidAgainstRange. */
@@ -65,7 +80,12 @@ export function isInRange(type: string, format: string, value: number): boolean 
 }
 
 /** For an integer, upstream cuts off the fraction of each limit that is in range. */
-export function numberFailures(schema: JSONSchemaProps, value: number, report: (failure: Failure) => void, fits: RangeCheck): void {
+export function numberFailures(
+  schema: JSONSchemaProps,
+  value: number,
+  report: (failure: Failure) => void,
+  fits: RangeCheck,
+): void {
   const { multipleOf, minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
   const isWhole = (what: string, limit: number): boolean => fits(what, limit) && isInt64(value);
   const used = (limit: number, whole: boolean): number => (whole ? Math.trunc(limit) : limit);
@@ -74,14 +94,18 @@ export function numberFailures(schema: JSONSchemaProps, value: number, report: (
     const whole = isWhole('MultipleOf', multipleOf);
     const factor = used(multipleOf, whole);
     if (factor <= 0)
-      report((field, name) => invalid(field, factor, `factor MultipleOf declared for ${name} must be positive: ${shown(factor, whole)}`));
+      report((field, name) =>
+        invalid(field, factor, `factor MultipleOf declared for ${name} must be positive: ${shown(factor, whole)}`),
+      );
     else if (whole ? value % factor !== 0 : !isNearInteger(factor < 1 ? (1 / factor) * value : value / factor))
       report(should(value, `be a multiple of ${shown(factor, whole)}`));
   }
   if (minimum !== undefined) {
     const whole = isWhole('Minimum boundary', minimum);
     if (exclusiveMinimum === true ? value <= used(minimum, whole) : value < used(minimum, whole))
-      report(should(value, `be greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${shown(minimum, whole)}`));
+      report(
+        should(value, `be greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${shown(minimum, whole)}`),
+      );
   }
   if (maximum !== undefined) {
     const whole = isWhole('Maximum boundary', maximum);
@@ -103,8 +127,13 @@ export function sizeFailures(
 }
 
 export function enumFailure({ enum: allowed }: JSONSchemaProps, value: unknown): Failure | undefined {
-  if (allowed === undefined || (value !== null && (allowed.includes(value) || allowed.some((one) => isLike(value, one))))) return undefined;
-  const texts = (): readonly string[] => allowed.map((one) => (typeof one === 'string' ? one : JSON.stringify(sortedValue(one))));
+  if (
+    allowed === undefined ||
+    (value !== null && (allowed.includes(value) || allowed.some((one) => isLike(value, one))))
+  )
+    return undefined;
+  const texts = (): readonly string[] =>
+    allowed.map((one) => (typeof one === 'string' ? one : JSON.stringify(sortedValue(one))));
   return (field) => notSupported(field, sortedValue(value), texts());
 }
 

@@ -12,14 +12,18 @@ export interface CustomPlace {
 }
 
 /** In the three fields that all resources share, the result is the rest of the path, from that field on. */
-export function placeInSchema(schema: JSONSchemaProps, path: Path): CustomPlace | { readonly shared: Path } | undefined {
+export function placeInSchema(
+  schema: JSONSchemaProps,
+  path: Path,
+): CustomPlace | { readonly shared: Path } | undefined {
   let place: CustomPlace = { node: nodeOf(schema), isResource: true, field: undefined };
   for (const [at, step] of path.entries()) {
     const { node, field } = place;
     const name = String(step);
     if (place.isResource && isResourceField(name)) return { shared: path.slice(at) };
     const named = node.properties?.get(name);
-    const child = node.type === 'array' ? (typeof step === 'number' ? node.items : undefined) : (named ?? node.additional);
+    const child =
+      node.type === 'array' ? (typeof step === 'number' ? node.items : undefined) : (named ?? node.additional);
     if (child === undefined) return undefined;
     const own = child === named ? { name, node: child, isRequired: isRequiredIn(node, name) } : field;
     place = { node: child, isResource: child.isEmbedded, field: own };
@@ -62,10 +66,15 @@ const LIMIT_WORDS: readonly (readonly [keyof JSONSchemaProps, string])[] = [
 
 /** The limits and rules of a value, each as a word and a text. */
 export function limitsOf({ source }: SchemaNode): readonly (readonly [word: string, text: string])[] {
-  const isExclusive = { minimum: source.exclusiveMinimum, maximum: source.exclusiveMaximum } as Readonly<Record<string, unknown>>;
+  const isExclusive = { minimum: source.exclusiveMinimum, maximum: source.exclusiveMaximum } as Readonly<
+    Record<string, unknown>
+  >;
   const limits = LIMIT_WORDS.filter(([name]) => source[name] !== undefined).map(([name, word]) => {
     const value = source[name] as string | number | readonly string[];
-    return [isExclusive[name] === true ? `exclusive ${word}` : word, typeof value === 'object' ? value.join(', ') : String(value)] as const;
+    return [
+      isExclusive[name] === true ? `exclusive ${word}` : word,
+      typeof value === 'object' ? value.join(', ') : String(value),
+    ] as const;
   });
   return [...limits, ...(source['x-kubernetes-validations'] ?? []).map(({ rule }) => ['rule', rule] as const)];
 }

@@ -24,7 +24,11 @@ interface Walk extends Pruned {
 type Fields = Record<string, unknown>;
 
 /** Changes `value` only with `removes`. A resource keeps its `apiVersion`, `kind` and `metadata`. */
-export function prune(node: SchemaNode, value: unknown, options: { readonly removes: boolean; readonly isResource: boolean }): Pruned {
+export function prune(
+  node: SchemaNode,
+  value: unknown,
+  options: { readonly removes: boolean; readonly isResource: boolean },
+): Pruned {
   const walk: Walk = { unknown: [], hadNulls: false, path: [], removes: options.removes };
   if (typeof value === 'object' && value !== null) {
     if (Array.isArray(value)) pruneValue(walk, node, value, false);
@@ -47,7 +51,13 @@ function pruneValue(walk: Walk, node: SchemaNode | undefined, value: object, inh
   }
 }
 
-function pruneFields(walk: Walk, node: SchemaNode | undefined, fields: Fields, keeps: boolean, isResource: boolean): void {
+function pruneFields(
+  walk: Walk,
+  node: SchemaNode | undefined,
+  fields: Fields,
+  keeps: boolean,
+  isResource: boolean,
+): void {
   for (const key in fields) {
     const value = fields[key];
     const child = node?.field(key);
@@ -58,7 +68,8 @@ function pruneFields(walk: Walk, node: SchemaNode | undefined, fields: Fields, k
     } else if (value === undefined || (isResource && isResourceField(key))) continue;
     else if (child === undefined && node?.isMap !== true) {
       if (keeps) continue;
-      const unused = (): readonly string[] => [...(node?.properties?.keys() ?? [])].filter((name) => !Object.hasOwn(fields, name));
+      const unused = (): readonly string[] =>
+        [...(node?.properties?.keys() ?? [])].filter((name) => !Object.hasOwn(fields, name));
       walk.unknown.push({ path: [...walk.path, key], unused });
       if (walk.removes) delete fields[key];
     } else if (typeof value === 'object' && value !== null) {

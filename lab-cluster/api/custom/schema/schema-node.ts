@@ -1,4 +1,5 @@
-// Compiles a structural schema into nodes of one shape, so that the walks over objects are fast and skip parts without work.
+// Compiles a structural schema into nodes of one shape, so that the walks over objects are fast and skip parts without
+// work.
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { type Format, formatOf } from './formats.ts';
 
@@ -19,7 +20,10 @@ export class SchemaNode {
   readonly listKeys: readonly string[];
   readonly required: readonly string[];
   readonly format: Format | undefined;
-  /** The schema, if it limits a length, a size or a number, has a pattern or an enumeration, or forbids additional properties. */
+  /**
+   * The schema, if it limits a length, a size or a number, has a pattern or an enumeration, or forbids additional
+   * properties.
+   */
   readonly limits: JSONSchemaProps | undefined;
   readonly alternatives: Alternatives | undefined;
   readonly defaultValue: unknown;
@@ -49,19 +53,28 @@ export class SchemaNode {
     this.listKeys = source['x-kubernetes-list-map-keys'] ?? NONE;
     this.required = source.required ?? NONE;
     this.format = source.format === undefined ? undefined : formatOf(source.format);
-    this.limits = additionalProperties === false || LIMITS.some((name) => source[name] !== undefined) ? source : undefined;
+    this.limits =
+      additionalProperties === false || LIMITS.some((name) => source[name] !== undefined) ? source : undefined;
     this.alternatives =
       (allOf ?? anyOf ?? oneOf ?? not) === undefined
         ? undefined
-        : { allOf: nodesOf(allOf), anyOf: nodesOf(anyOf), oneOf: nodesOf(oneOf), not: not === undefined ? undefined : new SchemaNode(not) };
+        : {
+            allOf: nodesOf(allOf),
+            anyOf: nodesOf(anyOf),
+            oneOf: nodesOf(oneOf),
+            not: not === undefined ? undefined : new SchemaNode(not),
+          };
     this.defaultValue = source.default ?? undefined;
     this.defaultLength = this.defaultValue === undefined ? 0 : JSON.stringify(this.defaultValue).length;
     const defaulted = named.filter(([, node]) => node.defaultValue !== undefined);
     this.defaulted = defaulted.length === 0 ? NONE : defaulted;
-    const children = [...named.map(([, node]) => node), this.additional, this.items].filter((node) => node !== undefined);
+    const children = [...named.map(([, node]) => node), this.additional, this.items].filter(
+      (node) => node !== undefined,
+    );
     this.hasDefaultsBelow = children.some((node) => node.hasDefaultsBelow || node.defaultValue !== undefined);
     this.hasEmbedded = this.isEmbedded || children.some((node) => node.hasEmbedded);
-    this.hasUniqueLists = this.listType === 'set' || this.listType === 'map' || children.some((node) => node.hasUniqueLists);
+    this.hasUniqueLists =
+      this.listType === 'set' || this.listType === 'map' || children.some((node) => node.hasUniqueLists);
   }
 
   /** The schema of an object's field, or of a map's value. */

@@ -1,4 +1,5 @@
-// Tests pruning, defaults, validation and ratcheting of custom objects. The expected texts are those of a real 1.34 server.
+// Tests pruning, defaults, validation and ratcheting of custom objects. The expected texts are those of a real 1.34
+// server.
 import { describe, expect, test } from 'vitest';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { fieldErrorBody } from '../../shared/errors/field-errors.ts';
@@ -10,23 +11,61 @@ import { validateCustomObject } from './validate-object.ts';
 
 const TEXT = { type: 'string' };
 const KEEPS = { 'x-kubernetes-preserve-unknown-fields': true };
-const objectOf = (properties: Record<string, JSONSchemaProps>, more = {}): JSONSchemaProps => ({ type: 'object', properties, ...more });
+const objectOf = (properties: Record<string, JSONSchemaProps>, more = {}): JSONSchemaProps => ({
+  type: 'object',
+  properties,
+  ...more,
+});
 const resource = (a: unknown) =>
   ({ apiVersion: 'a.b/v1', kind: 'A', metadata: { name: 'a' }, a }) as unknown as KubeObject & { a: unknown };
 
 function errorsOf(schema: JSONSchemaProps, value: unknown, old?: unknown): readonly string[] {
-  const errors = validateCustomObject(objectOf({ a: schema }), resource(value), old === undefined ? undefined : resource(old));
+  const errors = validateCustomObject(
+    objectOf({ a: schema }),
+    resource(value),
+    old === undefined ? undefined : resource(old),
+  );
   return errors.map((error) => `${error.field}: ${fieldErrorBody(error)}`);
 }
 
 describe('decoding', () => {
   const embedded = { type: 'object', 'x-kubernetes-embedded-resource': true, ...KEEPS };
   test.each<[string, JSONSchemaProps, unknown, unknown, string[]]>([
-    ['prunes unknown fields', objectOf({ b: TEXT }), { z: 1, b: 'x', constructor: 1 }, { b: 'x' }, ['a.constructor', 'a.z']],
-    ['prunes again below a known field', objectOf({ b: objectOf({}) }, KEEPS), { z: 1, b: { z: 1 } }, { z: 1, b: {} }, ['a.b.z']],
-    ['prunes the values of a map without a schema', { type: 'object', additionalProperties: true }, { b: { c: 1 } }, { b: {} }, ['a.b.c']],
-    ['drops a null unless it is allowed', objectOf({ b: TEXT, c: { ...TEXT, nullable: true } }), { b: null, c: null }, { c: null }, []],
-    ['replaces a null by the default', { type: 'array', items: { ...TEXT, default: 'd' } }, [null, 'x'], ['d', 'x'], []],
+    [
+      'prunes unknown fields',
+      objectOf({ b: TEXT }),
+      { z: 1, b: 'x', constructor: 1 },
+      { b: 'x' },
+      ['a.constructor', 'a.z'],
+    ],
+    [
+      'prunes again below a known field',
+      objectOf({ b: objectOf({}) }, KEEPS),
+      { z: 1, b: { z: 1 } },
+      { z: 1, b: {} },
+      ['a.b.z'],
+    ],
+    [
+      'prunes the values of a map without a schema',
+      { type: 'object', additionalProperties: true },
+      { b: { c: 1 } },
+      { b: {} },
+      ['a.b.c'],
+    ],
+    [
+      'drops a null unless it is allowed',
+      objectOf({ b: TEXT, c: { ...TEXT, nullable: true } }),
+      { b: null, c: null },
+      { c: null },
+      [],
+    ],
+    [
+      'replaces a null by the default',
+      { type: 'array', items: { ...TEXT, default: 'd' } },
+      [null, 'x'],
+      ['d', 'x'],
+      [],
+    ],
     [
       'fills defaults inside defaults',
       objectOf({ b: objectOf({ c: { ...TEXT, default: 'd' } }, { default: {} }) }),
@@ -34,7 +73,13 @@ describe('decoding', () => {
       { b: { c: 'd' } },
       [],
     ],
-    ['prunes embedded metadata', embedded, { metadata: { z: 1, name: 'n' } }, { metadata: { name: 'n' } }, ['a.metadata.z']],
+    [
+      'prunes embedded metadata',
+      embedded,
+      { metadata: { z: 1, name: 'n' } },
+      { metadata: { name: 'n' } },
+      ['a.metadata.z'],
+    ],
   ])('%s', (_, part, value, expected, unknown) => {
     const schema = objectOf({ a: part });
     const stored = resource(structuredClone(value));
@@ -59,12 +104,24 @@ describe('decoding', () => {
 
 describe('validation', () => {
   test.each<[JSONSchemaProps, unknown, ...string[]]>([
-    [{ 'x-kubernetes-int-or-string': true }, true, 'a: Invalid value: "boolean": a in body must be of type integer,string: "boolean"'],
+    [
+      { 'x-kubernetes-int-or-string': true },
+      true,
+      'a: Invalid value: "boolean": a in body must be of type integer,string: "boolean"',
+    ],
     [{ type: 'string', format: 'date' }, 1, 'a: Invalid value: "int64": a in body must be of type date: "int64"'],
     [{ type: 'string', maxLength: 1, pattern: '^a' }, 'é😀', 'a: Too long: may not be more than 1 byte'],
     [{ type: 'string', maxLength: 2, pattern: '^\\pL' }, 'é😀'],
-    [{ type: 'number', maximum: 1e6 }, 2_500_000.5, 'a: Invalid value: 2.5000005e+06: a in body should be less than or equal to 1e+06'],
-    [{ type: 'number', multipleOf: 0.5 }, 1, 'a: Invalid value: 0: factor MultipleOf declared for a must be positive: 0'],
+    [
+      { type: 'number', maximum: 1e6 },
+      2_500_000.5,
+      'a: Invalid value: 2.5000005e+06: a in body should be less than or equal to 1e+06',
+    ],
+    [
+      { type: 'number', multipleOf: 0.5 },
+      1,
+      'a: Invalid value: 0: factor MultipleOf declared for a must be positive: 0',
+    ],
     [{ ...TEXT, nullable: true, enum: ['x'] }, null, 'a: Unsupported value: null: supported values: "x"'],
     [objectOf({}, { required: ['constructor'] }), {}, 'a.constructor: Required value'],
     [{ type: 'array', items: TEXT, 'x-kubernetes-list-type': 'set' }, ['x', 'x', 'x'], 'a[1]: Duplicate value: "x"'],

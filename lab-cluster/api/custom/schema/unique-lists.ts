@@ -19,17 +19,23 @@ function visit(errors: FieldError[], node: SchemaNode, value: unknown, at: strin
     }
   }
   if (!Array.isArray(value)) return;
-  if (node.listType === 'set') for (const index of repeated(value)) errors.push(duplicate(`${at}[${index}]`, sortedValue(value[index])));
+  if (node.listType === 'set')
+    for (const index of repeated(value)) errors.push(duplicate(`${at}[${index}]`, sortedValue(value[index])));
   if (node.listType === 'map') checkKeys(errors, node.listKeys, value, at);
   const { items } = node;
-  if (items?.hasUniqueLists === true) for (const [index, item] of value.entries()) visit(errors, items, item, `${at}[${index}]`);
+  if (items?.hasUniqueLists === true)
+    for (const [index, item] of value.entries()) visit(errors, items, item, `${at}[${index}]`);
 }
 
 function checkKeys(errors: FieldError[], names: readonly string[], items: readonly unknown[], at: string): void {
   const wrong = items.findIndex((item) => item !== null && !isPlainObject(item));
-  if (wrong >= 0) errors.push(invalid(`${at}[${wrong}]`, sortedValue(items[wrong]), 'must be an object for an array of list-type map'));
+  if (wrong >= 0)
+    errors.push(
+      invalid(`${at}[${wrong}]`, sortedValue(items[wrong]), 'must be an object for an array of list-type map'),
+    );
   if (wrong >= 0 || items.length < 2) return;
-  const own = (item: unknown, name: string): unknown => (isPlainObject(item) && Object.hasOwn(item, name) ? item[name] : undefined);
+  const own = (item: unknown, name: string): unknown =>
+    isPlainObject(item) && Object.hasOwn(item, name) ? item[name] : undefined;
   const keysOf = (item: unknown): object => Object.fromEntries(names.map((name) => [name, own(item, name)]));
   const only = names.length === 1 ? names[0] : undefined;
   for (const index of repeated(items.map((item) => (only === undefined ? keysOf(item) : own(item, only)))))

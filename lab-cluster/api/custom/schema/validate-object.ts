@@ -47,5 +47,7 @@ function statusErrors(
   release: Release | undefined,
 ): readonly FieldError[] {
   const node = root.properties?.get('status');
-  return node === undefined || status === undefined ? [] : validateValue(node, status, { at: 'status', correlation, release });
+  return node === undefined || status === undefined
+    ? []
+    : validateValue(node, status, { at: 'status', correlation, release });
 }

@@ -24,7 +24,10 @@ export interface ValueOptions {
   readonly at: string;
   /** Errors in parts that equal their old version are ignored. */
   readonly correlation?: () => Correlation | undefined;
-  /** Upstream checks defaults with the schema as it was written: unknown formats count, and `x-kubernetes-int-or-string` does not. */
+  /**
+   * Upstream checks defaults with the schema as it was written: unknown formats count, and `x-kubernetes-int-or-string`
+   * does not.
+   */
   readonly isDefault?: true;
   readonly release?: Release | undefined;
 }
@@ -45,7 +48,14 @@ export function validateValue(
   { at, correlation, isDefault, release = BASE_RELEASE }: ValueOptions,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const walk: Walk = { at, release, isDefault: isDefault === true, path: [], errors, report: (failure) => report(walk, failure) };
+  const walk: Walk = {
+    at,
+    release,
+    isDefault: isDefault === true,
+    path: [],
+    errors,
+    report: (failure) => report(walk, failure),
+  };
   check(walk, node, value, undefined);
   if (errors.length === 0) return errors;
   // Most updates are valid, so only an invalid one is compared with the old version.
@@ -60,7 +70,14 @@ export function validateValue(
 function nameOf({ path }: Walk): string {
   let name = '';
   for (const step of path)
-    name += typeof step === 'number' ? `[${step}]` : typeof step !== 'string' ? `.${step[0]}` : name === '' ? step : `.${step}`;
+    name +=
+      typeof step === 'number'
+        ? `[${step}]`
+        : typeof step !== 'string'
+          ? `.${step[0]}`
+          : name === ''
+            ? step
+            : `.${step}`;
   return name;
 }
 
@@ -80,7 +97,10 @@ function checkPart(walk: Walk, node: SchemaNode, value: unknown, pair: Correlati
   return score;
 }
 
-/** Returns upstream's MatchCount, which grows with each check. Of several failed alternatives, that with the highest one is reported. */
+/**
+ * Returns upstream's MatchCount, which grows with each check. Of several failed alternatives, that with the highest one
+ * is reported.
+ */
 function check(walk: Walk, node: SchemaNode, value: unknown, pair: Correlation | undefined): number {
   const { limits, alternatives } = node;
   const format = node.format !== undefined && formatNameOf(walk, node) !== undefined ? node.format : undefined;
@@ -141,7 +161,8 @@ function checkType(walk: Walk, node: SchemaNode, value: unknown): number {
     (actual === 'string' && type === 'integer,string') ||
     (actual === 'integer' && (takesIntegers || type === 'number')) ||
     (actual === 'number' && takesIntegers && isNearInteger(value as number));
-  // With a format, upstream lets strings and lists pass as any type but a number, and names the format for other values.
+  // With a format, upstream lets strings and lists pass as any type but a number, and names the format for other
+  // values.
   const isSequence = actual === 'string' || actual === 'array';
   if (fits || (format !== undefined && isSequence && !takesIntegers && type !== 'number')) return 2;
   const own = actual === 'integer' ? 'int64' : actual === 'number' ? 'float64' : '';
@@ -155,7 +176,12 @@ function typeOf(value: unknown): string {
   return value === null ? 'null' : Array.isArray(value) ? 'array' : 'object';
 }
 
-function checkItems(walk: Walk, { items, limits }: SchemaNode, list: readonly unknown[], pair: Correlation | undefined): number {
+function checkItems(
+  walk: Walk,
+  { items, limits }: SchemaNode,
+  list: readonly unknown[],
+  pair: Correlation | undefined,
+): number {
   let score = 0;
   for (let index = 0; items !== undefined && index < list.length; index++) {
     walk.path.push(index);

@@ -79,7 +79,11 @@ const BUILT_IN_CONTROLLERS = ['endpointslice-controller.k8s.io', 'endpointslicem
 
 function warningsOfEndpointSlice(slice: EndpointSlice, previous?: EndpointSlice): readonly string[] {
   const { metadata, addressType, endpoints } = slice;
-  const warnings = previous === undefined && addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
+  const warnings =
+    previous === undefined && addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
   if (BUILT_IN_CONTROLLERS.includes(metadata.labels?.[MANAGED_BY] ?? '')) return warnings;
-  return [...warnings, ...endpoints.flatMap(({ addresses = [] }, index) => warningsOfIps(`endpoints[${index}].addresses`, addresses))];
+  return [
+    ...warnings,
+    ...endpoints.flatMap(({ addresses = [] }, index) => warningsOfIps(`endpoints[${index}].addresses`, addresses)),
+  ];
 }

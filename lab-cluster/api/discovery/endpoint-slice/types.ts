@@ -11,7 +11,10 @@ export interface Endpoint {
   readonly nodeName?: string;
   readonly zone?: string;
   readonly deprecatedTopology?: Readonly<Record<string, string>>;
-  readonly hints?: { readonly forZones?: readonly { readonly name: string }[]; readonly forNodes?: readonly { readonly name: string }[] };
+  readonly hints?: {
+    readonly forZones?: readonly { readonly name: string }[];
+    readonly forNodes?: readonly { readonly name: string }[];
+  };
 }
 
 export interface EndpointSlicePort {

@@ -1,7 +1,15 @@
 // Rules for EndpointSlices. Models pkg/apis/discovery/validation/validation.go.
 import { parseIp } from '../../../base/text/ip.ts';
 import { legacyIp, specialIp } from '../../shared/addresses/ip.ts';
-import { duplicate, type FieldError, forbidden, invalid, notSupported, required, tooMany } from '../../shared/errors/field-errors.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  tooMany,
+} from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { Release } from '../../shared/releases/release.ts';
@@ -16,7 +24,11 @@ const MAX_ENDPOINTS = 1000;
 const MAX_ADDRESSES = 100;
 const MAX_PORTS = 20_000;
 
-export function validateEndpointSlice(slice: EndpointSlice, release: Release, previous?: EndpointSlice): readonly FieldError[] {
+export function validateEndpointSlice(
+  slice: EndpointSlice,
+  release: Release,
+  previous?: EndpointSlice,
+): readonly FieldError[] {
   const errors: Errors = [];
   const { addressType, endpoints = [] } = slice;
   if (!addressType) errors.push(required('addressType'));
@@ -32,11 +44,18 @@ export function validateEndpointSlice(slice: EndpointSlice, release: Release, pr
   return errors;
 }
 
-function validateSliceEndpoint(errors: Errors, at: string, endpoint: Endpoint, type: EndpointSlice['addressType'], release: Release): void {
+function validateSliceEndpoint(
+  errors: Errors,
+  at: string,
+  endpoint: Endpoint,
+  type: EndpointSlice['addressType'],
+  release: Release,
+): void {
   const { addresses = [], hostname, nodeName, deprecatedTopology, hints } = endpoint;
   if (addresses.length === 0) errors.push(required(`${at}.addresses`, 'must contain at least 1 address'));
   else if (addresses.length > MAX_ADDRESSES) errors.push(tooMany(`${at}.addresses`, addresses.length, MAX_ADDRESSES));
-  for (const [place, address] of addresses.entries()) validateSliceAddress(errors, `${at}.addresses[${place}]`, address, type, release);
+  for (const [place, address] of addresses.entries())
+    validateSliceAddress(errors, `${at}.addresses[${place}]`, address, type, release);
   if (nodeName !== undefined) follow(errors, `${at}.nodeName`, nodeName, dns1123Subdomain);
   const topology = Object.keys(deprecatedTopology ?? {}).length;
   if (topology > MAX_TOPOLOGY) errors.push(tooMany(`${at}.deprecatedTopology`, topology, MAX_TOPOLOGY));
@@ -64,7 +83,13 @@ function validateHints(
   }
 }
 
-function validateSliceAddress(errors: Errors, at: string, address: string, type: EndpointSlice['addressType'], release: Release): void {
+function validateSliceAddress(
+  errors: Errors,
+  at: string,
+  address: string,
+  type: EndpointSlice['addressType'],
+  release: Release,
+): void {
   if (type === 'FQDN') return validateDomain(errors, at, address);
   if (type !== 'IPv4' && type !== 'IPv6') return;
   const problems = legacyIp(address, release);
@@ -82,7 +107,8 @@ function validateDomain(errors: Errors, at: string, address: string): void {
   const name = address.replace(/\.$/, '');
   const problems = dns1123Subdomain(name);
   if (problems.length > 0) errors.push(invalid(at, name, problems.join(',')));
-  else if (!name.includes('.')) errors.push(invalid(at, name, 'should be a domain with at least two segments separated by dots'));
+  else if (!name.includes('.'))
+    errors.push(invalid(at, name, 'should be a domain with at least two segments separated by dots'));
   else
     for (const label of name.split('.')) {
       const wrong = dns1123Label(label);
@@ -107,12 +133,21 @@ function validateSlicePorts(errors: Errors, slice: EndpointSlice): void {
   }
 }
 
-export function validateEndpointSliceUpdate(next: EndpointSlice, previous: EndpointSlice, release: Release): readonly FieldError[] {
+export function validateEndpointSliceUpdate(
+  next: EndpointSlice,
+  previous: EndpointSlice,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [...validateEndpointSlice(next, release, previous)];
   if (next.addressType !== previous.addressType) errors.push(invalid('addressType', next.addressType, IMMUTABLE));
   for (const [index, endpoint] of (next.endpoints ?? []).entries()) {
     if (endpoint.deprecatedTopology?.['kubernetes.io/hostname'] !== undefined) {
-      errors.push(forbidden(`endpoints[${index}].deprecatedTopology`, 'kubernetes.io/hostname label is forbidden; use nodeName instead'));
+      errors.push(
+        forbidden(
+          `endpoints[${index}].deprecatedTopology`,
+          'kubernetes.io/hostname label is forbidden; use nodeName instead',
+        ),
+      );
     }
   }
   return errors;

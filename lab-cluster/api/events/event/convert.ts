@@ -1,4 +1,5 @@
-// Converts events between the core group and events.k8s.io, which has other names for some fields. Models pkg/apis/events/v1/conversion.go.
+// Converts events between the core group and events.k8s.io, which has other names for some fields. Models
+// pkg/apis/events/v1/conversion.go.
 import type { KubeEvent } from '../../core/event/types.ts';
 import type { EventV1 } from './types.ts';
 
@@ -55,7 +56,12 @@ export function eventFromV1(event: EventV1): KubeEvent {
   return convert(event, 'v1', TO_CORE, []) as KubeEvent;
 }
 
-function convert(event: KubeEvent | EventV1, apiVersion: string, renames: readonly Rename[], omitted: readonly string[]): unknown {
+function convert(
+  event: KubeEvent | EventV1,
+  apiVersion: string,
+  renames: readonly Rename[],
+  omitted: readonly string[],
+): unknown {
   const fields = event as unknown as Readonly<Record<string, unknown>>;
   const result: Record<string, unknown> = { apiVersion, kind: 'Event', metadata: event.metadata };
   for (const { to, from } of renames) {

@@ -1,4 +1,5 @@
-// Event in events.k8s.io, which has `regarding` and `note` for `involvedObject` and `message`. The server stores the core group's form.
+// Event in events.k8s.io, which has `regarding` and `note` for `involvedObject` and `message`. The server stores the
+// core group's form.
 import { events } from '../../core/event/kind.ts';
 import type { KubeEvent } from '../../core/event/types.ts';
 import { defineKind, type Kind } from '../../kind.ts';
@@ -24,7 +25,8 @@ export const eventsV1: Kind<EventV1> = defineKind<EventV1>({
     fromStored: eventToV1,
   },
   validate: (event) => validateEventV1(event as unknown as KubeEvent),
-  validateUpdate: (next, previous) => validateEventV1Update(next as unknown as KubeEvent, previous as unknown as KubeEvent),
+  validateUpdate: (next, previous) =>
+    validateEventV1Update(next as unknown as KubeEvent, previous as unknown as KubeEvent),
   columns: events.columns as unknown as Kind<EventV1>['columns'],
   selectableFields: (event) => {
     const stored = events.selectableFields?.(event as unknown as KubeEvent) ?? {};

@@ -8,12 +8,16 @@ import { type Errors, immutable } from '../../shared/validation/common-rules.ts'
 
 const UNSET = 'needs to be unset';
 
-/** The additional rules for events that are created through events.k8s.io. Models the strict half of ValidateEventCreate. */
+/**
+ * The additional rules for events that are created through events.k8s.io. Models the strict half of
+ * ValidateEventCreate.
+ */
 export function validateEventV1(event: KubeEvent): readonly FieldError[] {
   const errors: Errors = [...validateObjectMeta({ namespaced: true, plural: 'events' }, event.metadata)];
   validateSeries(errors, event);
   if (isUnset(event.eventTime)) errors.push(required('eventTime'));
-  if (event.type !== 'Normal' && event.type !== 'Warning') errors.push(invalid('type', '', `has invalid value: ${event.type ?? ''}`));
+  if (event.type !== 'Normal' && event.type !== 'Warning')
+    errors.push(invalid('type', '', `has invalid value: ${event.type ?? ''}`));
   if (!isUnset(event.firstTimestamp)) errors.push(invalid('firstTimestamp', '', UNSET));
   if (!isUnset(event.lastTimestamp)) errors.push(invalid('lastTimestamp', '', UNSET));
   if ((event.count ?? 0) !== 0) errors.push(invalid('count', '', UNSET));
@@ -27,14 +31,27 @@ function validateSeries(errors: Errors, { series }: KubeEvent): void {
   if (isUnset(series.lastObservedTime)) errors.push(required('series.lastObservedTime'));
 }
 
-/** After creation through events.k8s.io, only the series of an event can change. Models the strict half of ValidateEventUpdate. */
+/**
+ * After creation through events.k8s.io, only the series of an event can change. Models the strict half of
+ * ValidateEventUpdate.
+ */
 export function validateEventV1Update(next: KubeEvent, previous: KubeEvent): readonly FieldError[] {
   const errors: Errors = [];
   if (!deepEqual(next.series, previous.series)) validateSeries(errors, next);
   // Upstream checks `reason` twice.
-  const fields = ['involvedObject', 'reason', 'message', 'source', 'firstTimestamp', 'lastTimestamp', 'count', 'reason'] as const;
+  const fields = [
+    'involvedObject',
+    'reason',
+    'message',
+    'source',
+    'firstTimestamp',
+    'lastTimestamp',
+    'count',
+    'reason',
+  ] as const;
   for (const field of fields) immutable(errors, field, next[field], previous[field]);
-  for (const field of ['type', 'eventTime', 'action', 'related'] as const) immutable(errors, field, next[field], previous[field]);
+  for (const field of ['type', 'eventTime', 'action', 'related'] as const)
+    immutable(errors, field, next[field], previous[field]);
   immutable(errors, 'reportingController', next.reportingComponent ?? '', previous.reportingComponent ?? '');
   immutable(errors, 'reportingInstance', next.reportingInstance ?? '', previous.reportingInstance ?? '');
   return errors;

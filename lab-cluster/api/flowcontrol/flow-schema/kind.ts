@@ -41,10 +41,15 @@ export const flowSchemas: Kind<FlowSchema> = defineKind<FlowSchema>({
   validateStatusUpdate: () => [],
   // In the order in which upstream tries the schemas.
   rowOrder: (left, right) =>
-    (left.spec.matchingPrecedence ?? 0) - (right.spec.matchingPrecedence ?? 0) || (left.metadata.name < right.metadata.name ? -1 : 1),
+    (left.spec.matchingPrecedence ?? 0) - (right.spec.matchingPrecedence ?? 0) ||
+    (left.metadata.name < right.metadata.name ? -1 : 1),
   columns: [
     nameColumn,
-    column('PriorityLevel', 'The priority level of its requests.', ({ spec }) => spec.priorityLevelConfiguration?.name ?? ''),
+    column(
+      'PriorityLevel',
+      'The priority level of its requests.',
+      ({ spec }) => spec.priorityLevelConfiguration?.name ?? '',
+    ),
     column(
       'MatchingPrecedence',
       'If several schemas match, the one with the lowest number wins.',

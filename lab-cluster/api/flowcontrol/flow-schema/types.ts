@@ -19,7 +19,10 @@ export interface FlowResourceRule {
 export interface FlowRule {
   readonly subjects?: readonly FlowSubject[];
   readonly resourceRules?: readonly FlowResourceRule[];
-  readonly nonResourceRules?: readonly { readonly verbs?: readonly string[]; readonly nonResourceURLs?: readonly string[] }[];
+  readonly nonResourceRules?: readonly {
+    readonly verbs?: readonly string[];
+    readonly nonResourceURLs?: readonly string[];
+  }[];
 }
 
 export interface FlowSchemaSpec {

@@ -12,14 +12,21 @@ const MAX_PRECEDENCE = 10_000;
 
 export function validateFlowSchema({ metadata, spec }: FlowSchema): readonly FieldError[] {
   const errors: Errors = [];
-  const { matchingPrecedence: precedence = 0, distinguisherMethod: method, priorityLevelConfiguration: level, rules = [] } = spec;
+  const {
+    matchingPrecedence: precedence = 0,
+    distinguisherMethod: method,
+    priorityLevelConfiguration: level,
+    rules = [],
+  } = spec;
   const at = 'spec.matchingPrecedence';
   if (precedence <= 0) errors.push(invalid(at, precedence, 'must be a positive value'));
   if (precedence > MAX_PRECEDENCE) errors.push(invalid(at, precedence, `must not be greater than ${MAX_PRECEDENCE}`));
   if (precedence === 1 && metadata.name !== 'exempt')
     errors.push(invalid(at, precedence, "only the schema named 'exempt' may have matchingPrecedence 1"));
   if (method !== undefined && !METHODS.includes(method.type))
-    errors.push(notSupported('spec.distinguisherMethod.type', internalForm('FlowDistinguisherMethod', method), METHODS));
+    errors.push(
+      notSupported('spec.distinguisherMethod.type', internalForm('FlowDistinguisherMethod', method), METHODS),
+    );
   const here = 'spec.priorityLevelConfiguration.name';
   if (level?.name) follow(errors, here, level.name, dns1123Subdomain);
   else errors.push(required(here, 'must reference a priority level'));
@@ -27,18 +34,27 @@ export function validateFlowSchema({ metadata, spec }: FlowSchema): readonly Fie
   return errors;
 }
 
-function validateRule(errors: Errors, at: string, { subjects = [], resourceRules = [], nonResourceRules = [] }: FlowRule): void {
+function validateRule(
+  errors: Errors,
+  at: string,
+  { subjects = [], resourceRules = [], nonResourceRules = [] }: FlowRule,
+): void {
   if (subjects.length === 0) errors.push(required(`${at}.subjects`, 'subjects must contain at least one value'));
   for (const [index, subject] of subjects.entries()) validateSubject(errors, `${at}.subjects[${index}]`, subject);
   if (resourceRules.length === 0 && nonResourceRules.length === 0)
     errors.push(required(at, 'at least one of resourceRules and nonResourceRules has to be non-empty'));
-  for (const [index, rule] of resourceRules.entries()) validateResourceRule(errors, `${at}.resourceRules[${index}]`, rule);
+  for (const [index, rule] of resourceRules.entries())
+    validateResourceRule(errors, `${at}.resourceRules[${index}]`, rule);
   for (const [index, { verbs = [], nonResourceURLs = [] }] of nonResourceRules.entries()) {
     const here = `${at}.nonResourceRules[${index}]`;
     validateVerbs(errors, `${here}.verbs`, verbs);
-    if (nonResourceURLs.length === 0) errors.push(required(`${here}.nonResourceURLs`, 'nonResourceURLs must contain at least one value'));
-    else if (nonResourceURLs.includes('*')) aloneOnly(errors, `${here}.nonResourceURLs`, nonResourceURLs, 'non-resource URLs');
-    else for (const [place, url] of nonResourceURLs.entries()) validateUrl(errors, `${here}.nonResourceURLs[${place}]`, url);
+    if (nonResourceURLs.length === 0)
+      errors.push(required(`${here}.nonResourceURLs`, 'nonResourceURLs must contain at least one value'));
+    else if (nonResourceURLs.includes('*'))
+      aloneOnly(errors, `${here}.nonResourceURLs`, nonResourceURLs, 'non-resource URLs');
+    else
+      for (const [place, url] of nonResourceURLs.entries())
+        validateUrl(errors, `${here}.nonResourceURLs[${place}]`, url);
   }
 }
 
@@ -52,10 +68,13 @@ function validateSubject(errors: Errors, at: string, subject: FlowSubject): void
     const field = `${other.slice(0, 1).toLowerCase()}${other.slice(1)}` as 'user' | 'group' | 'serviceAccount';
     const value = subject[field];
     if (other !== kind) {
-      if (value !== undefined) errors.push(forbidden(`${at}.${field}`, `${field} is forbidden when subject kind is not '${other}'`));
-    } else if (value === undefined) errors.push(required(`${at}.${field}`, `${field} is required when subject kind is '${other}'`));
+      if (value !== undefined)
+        errors.push(forbidden(`${at}.${field}`, `${field} is forbidden when subject kind is not '${other}'`));
+    } else if (value === undefined)
+      errors.push(required(`${at}.${field}`, `${field} is required when subject kind is '${other}'`));
     else if (!value.name) errors.push(required(`${at}.${field}.name`));
-    else if (field === 'serviceAccount' && value.name !== '*') follow(errors, `${at}.${field}.name`, value.name, dns1123Subdomain);
+    else if (field === 'serviceAccount' && value.name !== '*')
+      follow(errors, `${at}.${field}.name`, value.name, dns1123Subdomain);
   }
   const account = subject.serviceAccount;
   if (kind !== 'ServiceAccount' || account === undefined) return;
@@ -77,12 +96,16 @@ function validateResourceRule(errors: Errors, at: string, rule: FlowResourceRule
   const { verbs = [], apiGroups = [], resources = [], clusterScope } = rule;
   const namespaces = rule.namespaces ?? [];
   validateVerbs(errors, `${at}.verbs`, verbs);
-  if (apiGroups.length === 0) errors.push(required(`${at}.apiGroups`, 'resource rules must supply at least one api group'));
+  if (apiGroups.length === 0)
+    errors.push(required(`${at}.apiGroups`, 'resource rules must supply at least one api group'));
   else if (apiGroups.includes('*')) aloneOnly(errors, `${at}.apiGroups`, apiGroups, 'api groups');
-  if (resources.length === 0) errors.push(required(`${at}.resources`, 'resource rules must supply at least one resource'));
+  if (resources.length === 0)
+    errors.push(required(`${at}.resources`, 'resource rules must supply at least one resource'));
   else if (resources.includes('*')) aloneOnly(errors, `${at}.resources`, resources, 'resources');
   if (namespaces.length === 0 && clusterScope !== true)
-    errors.push(required(`${at}.namespaces`, 'resource rules that are not cluster scoped must supply at least one namespace'));
+    errors.push(
+      required(`${at}.namespaces`, 'resource rules that are not cluster scoped must supply at least one namespace'),
+    );
   else if (namespaces.includes('*')) aloneOnly(errors, `${at}.namespaces`, namespaces, 'namespaces');
   else
     for (const [index, namespace] of namespaces.entries())
@@ -99,5 +122,6 @@ function validateUrl(errors: Errors, at: string, path: string): void {
   else if (!path.startsWith('/')) errors.push(invalid(at, path, 'must start with slash'));
   else if (path.includes(' ')) errors.push(invalid(at, path, 'must not contain white-space'));
   else if (path.includes('//')) errors.push(invalid(at, path, 'must not contain double slash'));
-  else if (stars > 1 || (stars === 1 && !path.endsWith('/*'))) errors.push(invalid(at, path, 'wildcard can only do suffix matching'));
+  else if (stars > 1 || (stars === 1 && !path.endsWith('/*')))
+    errors.push(invalid(at, path, 'wildcard can only do suffix matching'));
 }

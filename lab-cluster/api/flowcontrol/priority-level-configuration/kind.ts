@@ -84,7 +84,11 @@ export const priorityLevelConfigurations: Kind<PriorityLevelConfiguration> = def
       'Its share of the requests that run at the same time.',
       ({ spec }) => spec.limited?.nominalConcurrencyShares ?? NONE,
     ),
-    column('Queues', 'The number of queues for waiting requests.', ({ spec }) => spec.limited?.limitResponse?.queuing?.queues ?? NONE),
+    column(
+      'Queues',
+      'The number of queues for waiting requests.',
+      ({ spec }) => spec.limited?.limitResponse?.queuing?.queues ?? NONE,
+    ),
     column(
       'HandSize',
       'The number of queues from which a flow gets the shortest.',
@@ -104,7 +108,10 @@ const MAX_HASH_BITS = 60;
 const LEVEL_TYPES = ['Exempt', 'Limited'];
 const RESPONSES = ['Queue', 'Reject'];
 
-function validatePriorityLevel({ metadata, spec }: PriorityLevelConfiguration, release: Release): readonly FieldError[] {
+function validatePriorityLevel(
+  { metadata, spec }: PriorityLevelConfiguration,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [];
   const { type, limited, exempt } = spec;
   if ((metadata.name === 'exempt') !== (type === 'Exempt'))
@@ -125,21 +132,32 @@ interface Shares {
   readonly lendablePercent?: number;
 }
 
-function validateShares(errors: Errors, at: string, { nominalConcurrencyShares: shares = 0, lendablePercent: lendable }: Shares): void {
+function validateShares(
+  errors: Errors,
+  at: string,
+  { nominalConcurrencyShares: shares = 0, lendablePercent: lendable }: Shares,
+): void {
   if (shares < 0) errors.push(invalid(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'));
   if (lendable !== undefined && (lendable < 0 || lendable > 100))
     errors.push(invalid(`${at}.lendablePercent`, lendable, 'must be between 0 and 100, inclusive'));
 }
 
-function validateLimited(errors: Errors, at: string, limited: NonNullable<PriorityLevelSpec['limited']>, release: Release): void {
+function validateLimited(
+  errors: Errors,
+  at: string,
+  limited: NonNullable<PriorityLevelSpec['limited']>,
+  release: Release,
+): void {
   const { limitResponse: { type = '', queuing } = {}, borrowingLimitPercent: borrowing } = limited;
   const { lendablePercent: _lendable, ...shares } = limited;
   validateShares(errors, at, shares);
   const here = `${at}.limitResponse`;
   if (type === 'Reject') {
-    if (queuing !== undefined) errors.push(forbidden(`${here}.queuing`, 'must be nil if limited.limitResponse.type is not Limited'));
+    if (queuing !== undefined)
+      errors.push(forbidden(`${here}.queuing`, 'must be nil if limited.limitResponse.type is not Limited'));
   } else if (type === 'Queue') {
-    if (queuing === undefined) errors.push(required(`${here}.queuing`, 'must not be empty if limited.limitResponse.type is Limited'));
+    if (queuing === undefined)
+      errors.push(required(`${here}.queuing`, 'must not be empty if limited.limitResponse.type is Limited'));
     else validateQueuing(errors, `${here}.queuing`, queuing);
   } else errors.push(unknownType(`${here}.type`, type, RESPONSES, release));
   validateShares(errors, at, limited.lendablePercent === undefined ? {} : { lendablePercent: limited.lendablePercent });
@@ -147,12 +165,17 @@ function validateLimited(errors: Errors, at: string, limited: NonNullable<Priori
     errors.push(invalid(`${at}.borrowingLimitPercent`, borrowing, 'if specified, must be a non-negative integer'));
 }
 
-function validateQueuing(errors: Errors, at: string, { queues = 0, handSize = 0, queueLengthLimit = 0 }: Queuing): void {
+function validateQueuing(
+  errors: Errors,
+  at: string,
+  { queues = 0, handSize = 0, queueLengthLimit = 0 }: Queuing,
+): void {
   if (queueLengthLimit <= 0) errors.push(invalid(`${at}.queueLengthLimit`, queueLengthLimit, 'must be positive'));
   if (queues <= 0) errors.push(invalid(`${at}.queues`, queues, 'must be positive'));
   else if (queues > MAX_QUEUES) errors.push(invalid(`${at}.queues`, queues, `must not be greater than ${MAX_QUEUES}`));
   if (handSize <= 0) errors.push(invalid(`${at}.handSize`, handSize, 'must be positive'));
-  else if (handSize > queues) errors.push(invalid(`${at}.handSize`, handSize, `should not be greater than queues (${queues})`));
+  else if (handSize > queues)
+    errors.push(invalid(`${at}.handSize`, handSize, `should not be greater than queues (${queues})`));
   else if (entropyBits(queues, handSize) > MAX_HASH_BITS) {
     const rule = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${MAX_HASH_BITS}`;
     errors.push(invalid(`${at}.handSize`, handSize, rule));

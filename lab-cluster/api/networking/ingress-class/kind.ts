@@ -80,7 +80,8 @@ function validateParameters(errors: Errors, at: string, parameters: IngressClass
   else if (!SCOPES.includes(scope)) errors.push(notSupported(`${at}.scope`, scope, SCOPES));
   else if (scope === 'Cluster') {
     if (namespace !== undefined) errors.push(forbidden(`${at}.namespace`, "`parameters.scope` is set to 'Cluster'"));
-  } else if (namespace === undefined) errors.push(required(`${at}.namespace`, "`parameters.scope` is set to 'Namespace'"));
+  } else if (namespace === undefined)
+    errors.push(required(`${at}.namespace`, "`parameters.scope` is set to 'Namespace'"));
   else follow(errors, `${at}.namespace`, namespace, dns1123Label);
 }
 

@@ -16,10 +16,13 @@ test.each([
   ['public', OF_NGINX, 'ingress-nginx', undefined],
   ['alb', OF_NGINX, undefined, undefined],
   ['nginx', 'nginx.org/rewrites', undefined, 'ingress-nginx'],
-])('the class %s with the annotation %s suggests %s, and the button installs %s', (ingressClassName, key, hinted, installed) => {
-  const ingress = { metadata: { name: 'web', annotations: { [key]: 'a' } }, spec: { ingressClassName } } as Ingress;
-  expect([hintedController(ingress)?.name, controllerToInstall(ingress)?.name]).toEqual([hinted, installed]);
-});
+])(
+  'the class %s with the annotation %s suggests %s, and the button installs %s',
+  (ingressClassName, key, hinted, installed) => {
+    const ingress = { metadata: { name: 'web', annotations: { [key]: 'a' } }, spec: { ingressClassName } } as Ingress;
+    expect([hintedController(ingress)?.name, controllerToInstall(ingress)?.name]).toEqual([hinted, installed]);
+  },
+);
 
 test.each([
   ['docker.io/traefik:v3.7.11', 'Traefik'],

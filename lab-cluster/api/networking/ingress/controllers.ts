@@ -26,7 +26,9 @@ export interface IngressController {
   readonly servesWithoutAddress: boolean;
   /** The same process can also serve HTTPRoutes. */
   readonly servesGateways: boolean;
-  /** The simulated program reads the same kinds as the real one of its release, so a denied request is a true mistake. */
+  /**
+   * The simulated program reads the same kinds as the real one of its release, so a denied request is a true mistake.
+   */
   readonly readsLikeItsRelease: boolean;
   /** A sentence on which of several matching rules it chooses. */
   readonly precedence: string;
@@ -73,7 +75,8 @@ export const INGRESS_NGINX: IngressController = {
   anyController: /ingress-nginx|^k8s\.io\/.*nginx/,
   annotationPrefix: 'nginx.ingress.kubernetes.io/',
   image: /ingress-nginx\/controller(?:-chroot)?(?:[:@]|$)/,
-  manifestUrl: 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/PROVIDER/deploy.yaml',
+  manifestUrl:
+    'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/PROVIDER/deploy.yaml',
   deployment: { namespace: 'ingress-nginx', name: 'ingress-nginx-controller' },
   minikube: { addOn: 'ingress', namespace: 'ingress-nginx' },
   takesUnclassed: false,
@@ -83,7 +86,8 @@ export const INGRESS_NGINX: IngressController = {
   precedence: 'ingress-nginx prefers the longest path, and among equal paths the oldest Ingress',
   rewriting: 'the annotation rewrite-target',
   backendProtocol: { kind: 'Ingress', annotation: 'backend-protocol' },
-  caveat: 'ingress-nginx was retired in March 2026 and gets no more fixes, so a new cluster should use another controller',
+  caveat:
+    'ingress-nginx was retired in March 2026 and gets no more fixes, so a new cluster should use another controller',
 };
 
 export const INGRESS_CONTROLLERS: readonly IngressController[] = [TRAEFIK, INGRESS_NGINX];
@@ -95,13 +99,17 @@ export function classNameOf({ metadata, spec }: Ingress): string | undefined {
   return metadata.annotations?.[CLASS_ANNOTATION] ?? spec.ingressClassName;
 }
 
-/** The controller that the class or the annotations of an Ingress suggest. Undefined if they suggest none, or another product. */
+/**
+ * The controller that the class or the annotations of an Ingress suggest. Undefined if they suggest none, or another
+ * product.
+ */
 export function hintedController(ingress: Ingress): IngressController | undefined {
   const name = classNameOf(ingress) ?? '';
   const keys = Object.keys(ingress.metadata.annotations ?? {});
   if (name.includes(TRAEFIK.className)) return TRAEFIK;
   if (OTHER_CLASSES.test(name)) return undefined;
-  const annotated = (controller: IngressController): boolean => keys.some((key) => key.startsWith(controller.annotationPrefix));
+  const annotated = (controller: IngressController): boolean =>
+    keys.some((key) => key.startsWith(controller.annotationPrefix));
   // The controller of F5 has the class nginx, too.
   const isOfF5 = keys.some((key) => /^nginx\.(?:org|com)\//.test(key));
   if (name === INGRESS_NGINX.className) return isOfF5 && !annotated(INGRESS_NGINX) ? undefined : INGRESS_NGINX;
@@ -111,7 +119,9 @@ export function hintedController(ingress: Ingress): IngressController | undefine
 /** Undefined if the Ingress names a class that neither installation has. */
 export function controllerToInstall(ingress: Ingress): IngressController | undefined {
   const name = classNameOf(ingress);
-  return name === undefined ? (hintedController(ingress) ?? TRAEFIK) : INGRESS_CONTROLLERS.find(({ className }) => className === name);
+  return name === undefined
+    ? (hintedController(ingress) ?? TRAEFIK)
+    : INGRESS_CONTROLLERS.find(({ className }) => className === name);
 }
 
 export function controllerOfClass(controller: string | undefined): IngressController | undefined {

@@ -40,10 +40,16 @@ export const ingresses: Kind<Ingress> = defineKind<Ingress>({
   statusWarnings: warningsOfIngressStatus,
   columns: [
     nameColumn,
-    column('Class', 'The class, which decides which controller serves the Ingress.', ({ spec }) => spec.ingressClassName ?? NONE),
+    column(
+      'Class',
+      'The class, which decides which controller serves the Ingress.',
+      ({ spec }) => spec.ingressClassName ?? NONE,
+    ),
     column('Hosts', 'The host names in its rules.', printedHosts),
     column('Address', 'The address of its load balancer or ingress controller.', printedAddresses),
-    column('Ports', '80, and 443 if it has certificates.', ({ spec }) => ((spec.tls?.length ?? 0) > 0 ? '80, 443' : '80')),
+    column('Ports', '80, and 443 if it has certificates.', ({ spec }) =>
+      (spec.tls?.length ?? 0) > 0 ? '80, 443' : '80',
+    ),
     ageColumn,
   ],
 });
@@ -71,7 +77,12 @@ function printedAddresses({ status }: Ingress): string {
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
 function warningsOfIngress({ metadata, spec }: Ingress, previous?: Ingress): readonly string[] {
-  if (previous !== undefined || metadata.annotations?.[CLASS_ANNOTATION] === undefined || spec.ingressClassName !== undefined) return [];
+  if (
+    previous !== undefined ||
+    metadata.annotations?.[CLASS_ANNOTATION] === undefined ||
+    spec.ingressClassName !== undefined
+  )
+    return [];
   return [`annotation ${JSON.stringify(CLASS_ANNOTATION)} is deprecated, please use 'spec.ingressClassName' instead`];
 }
 

@@ -2,7 +2,14 @@
 import { parseIp } from '../../../base/text/ip.ts';
 import { legacyIp } from '../../shared/addresses/ip.ts';
 import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
-import { dns1035Label, dns1123Label, dns1123Subdomain, portName, portNumber, wildcardSubdomain } from '../../shared/names/names.ts';
+import {
+  dns1035Label,
+  dns1123Label,
+  dns1123Subdomain,
+  portName,
+  portNumber,
+  wildcardSubdomain,
+} from '../../shared/names/names.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { validateReference } from '../validate-object-reference.ts';
@@ -28,7 +35,9 @@ export function validateIngress(ingress: Ingress, release: Release): readonly Fi
   const annotation = ingress.metadata.annotations?.[CLASS_ANNOTATION];
   const { ingressClassName } = ingress.spec;
   if (annotation !== undefined && ingressClassName !== undefined && annotation !== ingressClassName)
-    errors.push(invalid(`annotations.${CLASS_ANNOTATION}`, annotation, 'must match `ingressClassName` when both are specified'));
+    errors.push(
+      invalid(`annotations.${CLASS_ANNOTATION}`, annotation, 'must match `ingressClassName` when both are specified'),
+    );
   return errors;
 }
 
@@ -40,14 +49,19 @@ export function validateIngressUpdate(next: Ingress, previous: Ingress, release:
 
 function leniencyFor({ spec }: Ingress, release: Release): Leniency {
   const rules = spec.rules ?? [];
-  const backends = [spec.defaultBackend, ...rules.flatMap(({ http }) => (http?.paths ?? []).map(({ backend }) => backend))];
+  const backends = [
+    spec.defaultBackend,
+    ...rules.flatMap(({ http }) => (http?.paths ?? []).map(({ backend }) => backend)),
+  ];
   const breaks = (check: (errors: Errors) => void): boolean => {
     const errors: Errors = [];
     check(errors);
     return errors.length > 0;
   };
   return {
-    secretNames: (spec.tls ?? []).some(({ secretName }) => Boolean(secretName) && dns1123Subdomain(secretName ?? '').length > 0),
+    secretNames: (spec.tls ?? []).some(
+      ({ secretName }) => Boolean(secretName) && dns1123Subdomain(secretName ?? '').length > 0,
+    ),
     wildcardRules: rules.some(
       (rule) => rule.host?.includes('*') === true && breaks((errors) => validateRuleValue(errors, '', rule, STRICT)),
     ),
@@ -92,7 +106,12 @@ function validateRuleValue(errors: Errors, at: string, { http }: IngressRule, le
   for (const [index, path] of paths.entries()) validatePath(errors, `${at}.http.paths[${index}]`, path, leniency);
 }
 
-function validatePath(errors: Errors, at: string, { path = '', pathType, backend }: HTTPIngressPath, leniency: Leniency): void {
+function validatePath(
+  errors: Errors,
+  at: string,
+  { path = '', pathType, backend }: HTTPIngressPath,
+  leniency: Leniency,
+): void {
   if (pathType === undefined) {
     errors.push(required(`${at}.pathType`, 'pathType must be specified'));
     return;
@@ -101,7 +120,8 @@ function validatePath(errors: Errors, at: string, { path = '', pathType, backend
     if (!path.startsWith('/')) errors.push(invalid(`${at}.path`, path, 'must be an absolute path'));
     for (const sequence of BAD_SEQUENCES)
       if (path.includes(sequence)) errors.push(invalid(`${at}.path`, path, `must not contain '${sequence}'`));
-    for (const suffix of BAD_SUFFIXES) if (path.endsWith(suffix)) errors.push(invalid(`${at}.path`, path, `cannot end with '${suffix}'`));
+    for (const suffix of BAD_SUFFIXES)
+      if (path.endsWith(suffix)) errors.push(invalid(`${at}.path`, path, `cannot end with '${suffix}'`));
   } else if (pathType === 'ImplementationSpecific') {
     if (path !== '' && !path.startsWith('/')) errors.push(invalid(`${at}.path`, path, 'must be an absolute path'));
   } else {
@@ -118,11 +138,18 @@ function validateBackend(errors: Errors, at: string, { service, resource }: Ingr
   } else if (service !== undefined) {
     const { name = '', port = {} } = service;
     if (name === '') errors.push(required(`${at}.service.name`));
-    else follow(errors, `${at}.service.name`, name, dns1035Label(name).length > 0 && leniency.serviceNames() ? dns1123Label : dns1035Label);
+    else
+      follow(
+        errors,
+        `${at}.service.name`,
+        name,
+        dns1035Label(name).length > 0 && leniency.serviceNames() ? dns1123Label : dns1035Label,
+      );
     const { name: portText = '', number = 0 } = port;
     if (portText !== '' && number !== 0) errors.push(invalid(at, '', 'cannot set both port name & port number'));
     else if (portText !== '') follow(errors, `${at}.service.port.name`, portText, portName);
-    else if (number !== 0) for (const problem of portNumber(number)) errors.push(invalid(`${at}.service.port.number`, number, problem));
+    else if (number !== 0)
+      for (const problem of portNumber(number)) errors.push(invalid(`${at}.service.port.number`, number, problem));
     else errors.push(required(at, 'port name or number is required'));
   } else {
     errors.push(invalid(at, '', 'resource or service backend is required'));
@@ -137,7 +164,8 @@ export function validateIngressStatus({ status }: Ingress, previous: Ingress, re
     if (ip !== '') follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release, stored));
     if (hostname === '') continue;
     follow(errors, `${at}.hostname`, hostname, dns1123Subdomain);
-    if (parseIp(hostname) !== undefined) errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
+    if (parseIp(hostname) !== undefined)
+      errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
   }
   return errors;
 }

@@ -30,8 +30,14 @@ export interface NetworkPolicyPeer {
 
 export interface NetworkPolicySpec {
   readonly podSelector: LabelSelector;
-  readonly ingress?: readonly { readonly ports?: readonly NetworkPolicyPort[]; readonly from?: readonly NetworkPolicyPeer[] }[];
-  readonly egress?: readonly { readonly ports?: readonly NetworkPolicyPort[]; readonly to?: readonly NetworkPolicyPeer[] }[];
+  readonly ingress?: readonly {
+    readonly ports?: readonly NetworkPolicyPort[];
+    readonly from?: readonly NetworkPolicyPeer[];
+  }[];
+  readonly egress?: readonly {
+    readonly ports?: readonly NetworkPolicyPort[];
+    readonly to?: readonly NetworkPolicyPeer[];
+  }[];
   readonly policyTypes?: readonly ('Ingress' | 'Egress')[];
 }
 
@@ -54,14 +60,17 @@ export const networkPolicies: Kind<NetworkPolicy> = defineKind<NetworkPolicy>({
   setDefaults: (policy) => {
     const spec = writable((policy.spec ??= { podSelector: {} }));
     spec.podSelector ??= {};
-    for (const { ports = [] } of [...(spec.ingress ?? []), ...(spec.egress ?? [])]) for (const port of ports) port.protocol ??= 'TCP';
+    for (const { ports = [] } of [...(spec.ingress ?? []), ...(spec.egress ?? [])])
+      for (const port of ports) port.protocol ??= 'TCP';
     // A policy without egress rules applies only to incoming connections.
-    if ((spec.policyTypes?.length ?? 0) === 0) spec.policyTypes = (spec.egress?.length ?? 0) > 0 ? ['Ingress', 'Egress'] : ['Ingress'];
+    if ((spec.policyTypes?.length ?? 0) === 0)
+      spec.policyTypes = (spec.egress?.length ?? 0) > 0 ? ['Ingress', 'Egress'] : ['Ingress'];
   },
   prepareForCreate: beginGeneration,
   prepareForUpdate: (next, previous) => countGeneration(next, previous, !deepEqual(next.spec, previous.spec)),
   validate: validateNetworkPolicy,
-  // Upstream first validates the policy like a new one and then as an update, which repeats the same checks. See `skipsFirstCheck`.
+  // Upstream first validates the policy like a new one and then as an update, which repeats the same checks. See
+  // `skipsFirstCheck`.
   validateUpdate: (next, previous, release) => {
     const once = validateNetworkPolicy(next, release, previous);
     return [...once, ...once];
@@ -79,7 +88,11 @@ type RangeRule = (range: string) => readonly string[];
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const POLICY_TYPES = ['Ingress', 'Egress'];
 
-function validateNetworkPolicy({ spec }: NetworkPolicy, release: Release, previous?: NetworkPolicy): readonly FieldError[] {
+function validateNetworkPolicy(
+  { spec }: NetworkPolicy,
+  release: Release,
+  previous?: NetworkPolicy,
+): readonly FieldError[] {
   const errors: Errors = [];
   const stored = previous && rangesOf(previous);
   const rule: RangeRule = (range) => legacyCidr(range, release, stored);
@@ -105,9 +118,11 @@ function validateNetworkPolicy({ spec }: NetworkPolicy, release: Release, previo
 }
 
 function validatePort(errors: Errors, at: string, { protocol, port, endPort }: NetworkPolicyPort): void {
-  if (protocol !== undefined && !PROTOCOLS.includes(protocol)) errors.push(notSupported(`${at}.protocol`, protocol, PROTOCOLS));
+  if (protocol !== undefined && !PROTOCOLS.includes(protocol))
+    errors.push(notSupported(`${at}.protocol`, protocol, PROTOCOLS));
   if (port === undefined) {
-    if (endPort !== undefined) errors.push(invalid(`${at}.endPort`, endPort, 'may not be specified when `port` is not specified'));
+    if (endPort !== undefined)
+      errors.push(invalid(`${at}.endPort`, endPort, 'may not be specified when `port` is not specified'));
   } else if (typeof port === 'number') {
     for (const problem of portNumber(port)) errors.push(invalid(`${at}.port`, port, problem));
     if (endPort === undefined) return;
@@ -115,7 +130,8 @@ function validatePort(errors: Errors, at: string, { protocol, port, endPort }: N
     if (endPort < port) errors.push(invalid(`${at}.endPort`, port, 'must be greater than or equal to `port`'));
     for (const problem of portNumber(endPort)) errors.push(invalid(`${at}.endPort`, endPort, problem));
   } else {
-    if (endPort !== undefined) errors.push(invalid(`${at}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));
+    if (endPort !== undefined)
+      errors.push(invalid(`${at}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));
     follow(errors, `${at}.port`, port, portName);
   }
 }
@@ -127,7 +143,8 @@ function validatePeer(errors: Errors, at: string, peer: NetworkPolicyPeer, rule:
   if (ipBlock !== undefined) validateBlock(errors, `${at}.ipBlock`, ipBlock, rule);
   const given = [podSelector, namespaceSelector, ipBlock].filter((one) => one !== undefined).length;
   if (given === 0) errors.push(required(at, 'must specify a peer'));
-  else if (given > 1 && ipBlock !== undefined) errors.push(forbidden(at, 'may not specify both ipBlock and another peer'));
+  else if (given > 1 && ipBlock !== undefined)
+    errors.push(forbidden(at, 'may not specify both ipBlock and another peer'));
 }
 
 function validateBlock(
@@ -148,12 +165,16 @@ function validateBlock(
     follow(errors, here, text, rule);
     const hole = parseCidr(text);
     if (hole === undefined) continue;
-    if (!cidrContains(range, hole.ip) || range.bits >= hole.bits) errors.push(invalid(here, text, 'must be a strict subset of `cidr`'));
+    if (!cidrContains(range, hole.ip) || range.bits >= hole.bits)
+      errors.push(invalid(here, text, 'must be a strict subset of `cidr`'));
   }
 }
 
 function rangesOf({ spec }: NetworkPolicy): readonly string[] {
-  const peers = [...(spec.ingress ?? []).flatMap(({ from }) => from ?? []), ...(spec.egress ?? []).flatMap(({ to }) => to ?? [])];
+  const peers = [
+    ...(spec.ingress ?? []).flatMap(({ from }) => from ?? []),
+    ...(spec.egress ?? []).flatMap(({ to }) => to ?? []),
+  ];
   return peers.flatMap(({ ipBlock }) => (ipBlock === undefined ? [] : [ipBlock.cidr, ...(ipBlock.except ?? [])]));
 }
 
@@ -163,7 +184,10 @@ function warningsOfNetworkPolicy({ spec }: NetworkPolicy): readonly string[] {
       if (ipBlock === undefined) return [];
       const here = `${at}[${index}].ipBlock`;
       const { cidr = '', except = [] } = ipBlock;
-      return [...warningsOfCidr(`${here}.cidr`, cidr), ...except.flatMap((one, place) => warningsOfCidr(`${here}.except[${place}]`, one))];
+      return [
+        ...warningsOfCidr(`${here}.cidr`, cidr),
+        ...except.flatMap((one, place) => warningsOfCidr(`${here}.except[${place}]`, one)),
+      ];
     });
   return [
     ...(spec.ingress ?? []).flatMap(({ from }, index) => ofPeers(`spec.ingress[${index}].from`, from)),

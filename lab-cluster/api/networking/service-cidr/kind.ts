@@ -43,7 +43,11 @@ export const serviceCidrs: Kind<ServiceCIDR> = defineKind<ServiceCIDR>({
   validate: validateServiceCidr,
   validateUpdate: validateServiceCidrUpdate,
   validateStatusUpdate: () => [],
-  columns: [nameColumn, column('CIDRs', 'The range, or one of each IP family.', ({ spec }) => spec.cidrs?.join(',') ?? ''), ageColumn],
+  columns: [
+    nameColumn,
+    column('CIDRs', 'The range, or one of each IP family.', ({ spec }) => spec.cidrs?.join(',') ?? ''),
+    ageColumn,
+  ],
 });
 
 function validateServiceCidr({ spec }: ServiceCIDR): readonly FieldError[] {
@@ -55,7 +59,9 @@ function validateServiceCidr({ spec }: ServiceCIDR): readonly FieldError[] {
   for (const [index, range] of ranges.entries()) follow(errors, `${at}[${index}]`, range, strictCidr);
   const [first, second] = ranges.map((range) => parseCidr(range)?.ip.family);
   if (ranges.length === 2 && first !== undefined && first === second)
-    errors.push(invalid(at, ranges, 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'));
+    errors.push(
+      invalid(at, ranges, 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'),
+    );
   return errors;
 }
 

@@ -36,7 +36,8 @@ export const runtimeClasses: Kind<RuntimeClass> = defineKind<RuntimeClass>({
   namespaced: false,
   createOnUpdate: true,
   unconditionalUpdate: false,
-  simplified: 'Overhead and scheduling are merged into pods; handlers such as runsc change only the kernel that containers see.',
+  simplified:
+    'Overhead and scheduling are merged into pods; handlers such as runsc change only the kernel that containers see.',
   subresources: [],
   validate: validateRuntimeClass,
   warnings: warningsOfRuntimeClass,
@@ -52,7 +53,10 @@ export const runtimeClasses: Kind<RuntimeClass> = defineKind<RuntimeClass>({
   ],
 });
 
-function validateRuntimeClass({ handler = '', overhead, scheduling }: RuntimeClass, release: Release): readonly FieldError[] {
+function validateRuntimeClass(
+  { handler = '', overhead, scheduling }: RuntimeClass,
+  release: Release,
+): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (handler === '' && release.has('DeclarativeWording')) errors.push(required('handler'));
   else follow(errors, 'handler', handler, dns1123Label);
@@ -60,13 +64,16 @@ function validateRuntimeClass({ handler = '', overhead, scheduling }: RuntimeCla
   if (scheduling === undefined) return errors;
   validateLabels(errors, 'scheduling.nodeSelector', scheduling.nodeSelector);
   const { tolerations = [] } = scheduling;
-  const at = release.has('RuntimeClassTolerationPath') ? 'scheduling.tolerations' : 'scheduling.tolerations.tolerations';
+  const at = release.has('RuntimeClassTolerationPath')
+    ? 'scheduling.tolerations'
+    : 'scheduling.tolerations.tolerations';
   validateTolerations(errors, at, tolerations, release);
   const seen = new Set<string>();
   for (const [index, { key = '', operator = '', value = '', effect = '', ...more }] of tolerations.entries()) {
     const listKey = JSON.stringify([key, operator, value, effect]);
     const whole = { key, operator, value, effect, ...more };
-    if (seen.has(listKey)) errors.push(duplicate(`scheduling.tolerations[${index}]`, internalForm('Toleration', whole)));
+    if (seen.has(listKey))
+      errors.push(duplicate(`scheduling.tolerations[${index}]`, internalForm('Toleration', whole)));
     seen.add(listKey);
   }
   return errors;

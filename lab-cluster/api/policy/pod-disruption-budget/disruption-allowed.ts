@@ -12,12 +12,20 @@ export function withDisruptionAllowed(status: PodDisruptionBudgetStatus, now: st
 }
 
 /** For a failed count of pods. Allows no evictions, because the numbers are not reliable. */
-export function withSyncFailed(status: PodDisruptionBudgetStatus, message: string, now: string): PodDisruptionBudgetStatus {
+export function withSyncFailed(
+  status: PodDisruptionBudgetStatus,
+  message: string,
+  now: string,
+): PodDisruptionBudgetStatus {
   return withCondition({ ...status, disruptionsAllowed: 0 }, 'False', 'SyncFailed', message, now);
 }
 
 /** Whether the condition matches the status. Models ConditionsAreUpToDate. */
-export function isConditionCurrent({ conditions, disruptionsAllowed, observedGeneration }: PodDisruptionBudgetStatus): boolean {
+export function isConditionCurrent({
+  conditions,
+  disruptionsAllowed,
+  observedGeneration,
+}: PodDisruptionBudgetStatus): boolean {
   const condition = conditions?.find(({ type }) => type === TYPE);
   if (condition === undefined || condition.observedGeneration !== observedGeneration) return false;
   return disruptionsAllowed > 0
@@ -43,6 +51,7 @@ function withCondition(
     reason,
     message,
   };
-  const next = had === undefined ? [...conditions, condition] : conditions.map((one) => (one === had ? condition : one));
+  const next =
+    had === undefined ? [...conditions, condition] : conditions.map((one) => (one === had ? condition : one));
   return { ...status, conditions: next };
 }

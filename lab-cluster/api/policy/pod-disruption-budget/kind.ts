@@ -59,7 +59,8 @@ export const podDisruptionBudgets: Kind<PodDisruptionBudget> = defineKind<PodDis
   setDefaults: (budget) => {
     budget.spec ??= {};
     const status = writable((budget.status ??= {}));
-    for (const count of ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const) status[count] ??= 0;
+    for (const count of ['disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'] as const)
+      status[count] ??= 0;
   },
   prepareForCreate: (budget) => {
     budget.status = {
@@ -80,8 +81,12 @@ export const podDisruptionBudgets: Kind<PodDisruptionBudget> = defineKind<PodDis
   validateStatusUpdate: validateDisruptionBudgetStatus,
   columns: [
     nameColumn,
-    column('Min Available', 'The number of pods that must stay available.', ({ spec }) => String(spec.minAvailable ?? 'N/A')),
-    column('Max Unavailable', 'The number of pods that can be unavailable.', ({ spec }) => String(spec.maxUnavailable ?? 'N/A')),
+    column('Min Available', 'The number of pods that must stay available.', ({ spec }) =>
+      String(spec.minAvailable ?? 'N/A'),
+    ),
+    column('Max Unavailable', 'The number of pods that can be unavailable.', ({ spec }) =>
+      String(spec.maxUnavailable ?? 'N/A'),
+    ),
     integerColumn('Allowed Disruptions', 'Pods that can be evicted now.', ({ status }) => status.disruptionsAllowed),
     ageColumn,
   ],

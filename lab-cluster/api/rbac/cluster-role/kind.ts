@@ -1,4 +1,5 @@
-// ClusterRole: permissions for the whole cluster, or for one namespace if a RoleBinding refers to it. It can combine other roles.
+// ClusterRole: permissions for the whole cluster, or for one namespace if a RoleBinding refers to it. It can combine
+// other roles.
 import { type Kind, defineKind } from '../../kind.ts';
 import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';

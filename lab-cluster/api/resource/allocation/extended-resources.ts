@@ -11,7 +11,11 @@ export const EXTENDED_CLAIM = 'resource.kubernetes.io/extended-resource-claim';
 export interface ExtendedClaim {
   /** It is not stored yet, so it has only the beginning of its name. */
   readonly claim: ResourceClaim;
-  readonly requestMappings: readonly { readonly containerName: string; readonly resourceName: string; readonly requestName: string }[];
+  readonly requestMappings: readonly {
+    readonly containerName: string;
+    readonly resourceName: string;
+    readonly requestName: string;
+  }[];
 }
 
 /** The name of the class for each such resource of the pod. Of several classes, the newest wins. */
@@ -46,20 +50,28 @@ export function extendedClaimOf(pod: Pod, classes: ReadonlyMap<string, string>):
   };
   const devices = { requests: requests.sort((a, b) => (a.name < b.name ? -1 : 1)) };
   return {
-    claim: { apiVersion: 'resource.k8s.io/v1', kind: 'ResourceClaim', metadata, spec: { devices }, status: {} } as unknown as ResourceClaim,
+    claim: {
+      apiVersion: 'resource.k8s.io/v1',
+      kind: 'ResourceClaim',
+      metadata,
+      spec: { devices },
+      status: {},
+    } as unknown as ResourceClaim,
     requestMappings,
   };
 }
 
 /** Init containers borrow the devices of containers that start later, and share one request for the rest. */
 function portionsOf({ spec: { initContainers = [], containers } }: Pod, resource: string) {
-  const all = [...initContainers, ...containers].map(({ name, restartPolicy, resources: { requests = {} } = {} }, index) => ({
-    index,
-    requestName: `container-${index}-request-${Object.keys(requests).sort().indexOf(resource)}`,
-    count: wholeValue(requests[resource]),
-    users: [name],
-    isLasting: index >= initContainers.length || restartPolicy === 'Always',
-  }));
+  const all = [...initContainers, ...containers].map(
+    ({ name, restartPolicy, resources: { requests = {} } = {} }, index) => ({
+      index,
+      requestName: `container-${index}-request-${Object.keys(requests).sort().indexOf(resource)}`,
+      count: wholeValue(requests[resource]),
+      users: [name],
+      isLasting: index >= initContainers.length || restartPolicy === 'Always',
+    }),
+  );
   const lasting = all.filter(({ isLasting, count }) => isLasting && count > 0);
   const brief = all.filter(({ isLasting }) => !isLasting);
   for (const init of brief) {

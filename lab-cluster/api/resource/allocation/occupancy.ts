@@ -1,4 +1,5 @@
-// Says whether a device is still free for a request: as a whole, as a share of its capacity, or as a partition that needs counters.
+// Says whether a device is still free for a request: as a whole, as a share of its capacity, or as a partition that
+// needs counters.
 // Models dynamic-resource-allocation/structured/internal.
 import { addQuantities, milliValue } from '../../shared/quantities/quantity.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
@@ -18,7 +19,10 @@ export class Occupancy {
     for (const claim of claims) {
       for (const result of allocatedDevices(claim))
         if (result.adminAccess !== true)
-          this.take(deviceKey(result), { claim, share: result.shareID === undefined ? undefined : (result.consumedCapacity ?? {}) });
+          this.take(deviceKey(result), {
+            claim,
+            share: result.shareID === undefined ? undefined : (result.consumedCapacity ?? {}),
+          });
     }
   }
 
@@ -38,16 +42,22 @@ export class Occupancy {
     if (uses.length === 0) return this.#counterBlockers(offer);
     const { capacity, allowMultipleAllocations } = offer.device;
     const fits = ([name, amount]: readonly [string, string]): boolean =>
-      uses.reduce((sum, { share }) => sum + milliValue(share?.[name]), milliValue(amount)) <= milliValue(capacity?.[name]?.value);
+      uses.reduce((sum, { share }) => sum + milliValue(share?.[name]), milliValue(amount)) <=
+      milliValue(capacity?.[name]?.value);
     const isFree =
-      allowMultipleAllocations === true && uses.every(({ share }) => share) && Object.entries(shareOf(offer, request) ?? {}).every(fits);
+      allowMultipleAllocations === true &&
+      uses.every(({ share }) => share) &&
+      Object.entries(shareOf(offer, request) ?? {}).every(fits);
     return isFree ? undefined : uses.map(({ claim }) => claim);
   }
 
   #counterBlockers({ counters, pool }: Offer): readonly ResourceClaim[] | undefined {
     for (const [counter, amount] of counters) {
       const rivals = pool.offers.filter((other) => other.counters.has(counter) && this.#usesOf(other).length > 0);
-      if (rivals.reduce((sum, other) => sum + (other.counters.get(counter) ?? 0), amount) > (pool.counters.get(counter) ?? 0))
+      if (
+        rivals.reduce((sum, other) => sum + (other.counters.get(counter) ?? 0), amount) >
+        (pool.counters.get(counter) ?? 0)
+      )
         return rivals.flatMap((other) => this.#usesOf(other).map(({ claim }) => claim));
     }
     return undefined;
@@ -65,7 +75,11 @@ export function shareOf({ device: { capacity = {} } }: Offer, request: ExactRequ
   const share: Record<string, string> = {};
   for (const [name, offered] of Object.entries(capacity)) {
     const amount = portionOf(offered, wanted.get(name));
-    if (amount === undefined || milliValue(amount) > milliValue(offered.requestPolicy?.validRange?.max ?? offered.value)) return undefined;
+    if (
+      amount === undefined ||
+      milliValue(amount) > milliValue(offered.requestPolicy?.validRange?.max ?? offered.value)
+    )
+      return undefined;
     share[name] = amount;
   }
   return share;
@@ -78,5 +92,7 @@ function portionOf({ value, requestPolicy = {} }: DeviceCapacity, wanted: string
   if (validValues !== undefined) return validValues.find((valid) => milliValue(valid) >= milliValue(wanted));
   const excess = milliValue(wanted) - milliValue(min);
   if (excess <= 0) return min;
-  return step === undefined ? wanted : addQuantities(min, `${Math.ceil(excess / milliValue(step)) * milliValue(step)}m`);
+  return step === undefined
+    ? wanted
+    : addQuantities(min, `${Math.ceil(excess / milliValue(step)) * milliValue(step)}m`);
 }

@@ -1,4 +1,5 @@
-// In testdata/search.txt, each line has the devices or slices of a node, then `=>`, then claims that are allocated one after another.
+// In testdata/search.txt, each line has the devices or slices of a node, then `=>`, then claims that are allocated one
+// after another.
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -21,7 +22,9 @@ function allocateAll(line: string): readonly string[] {
   const [offered = [], asked = []] = line.split('=>').map(read);
   const specs = offered.some((each) => 'name' in each) ? [{ devices: offered }] : offered;
   const pool = { name: 'p', generation: 1, resourceSliceCount: specs.length };
-  const slices = specs.map((spec, index) => ({ metadata: { name: String(index) }, spec: { driver: 'd', pool, ...spec } }) as ResourceSlice);
+  const slices = specs.map(
+    (spec, index) => ({ metadata: { name: String(index) }, spec: { driver: 'd', pool, ...spec } }) as ResourceSlice,
+  );
   const offers = new Supply(slices, []).offersFor({ name: 'node-1', labels: { rack: 'a' } });
   const occupancy = new Occupancy([]);
   return asked.map((wanted) => {
@@ -38,11 +41,18 @@ function allocateAll(line: string): readonly string[] {
   });
 }
 
-test('claims get the devices that the cases list', () => expectCaseFile(join(import.meta.dirname, 'testdata/search.txt'), allocateAll));
+test('claims get the devices that the cases list', () =>
+  expectCaseFile(join(import.meta.dirname, 'testdata/search.txt'), allocateAll));
 
 test('an init container borrows the extended resources of later containers', () => {
-  const container = (name: string, count: string): object => ({ name, resources: { requests: { cpu: '1', 'example.com/gpu': count } } });
-  const spec = { initContainers: [container('small', '1'), container('large', '3')], containers: [container('main', '2')] };
+  const container = (name: string, count: string): object => ({
+    name,
+    resources: { requests: { cpu: '1', 'example.com/gpu': count } },
+  });
+  const spec = {
+    initContainers: [container('small', '1'), container('large', '3')],
+    containers: [container('main', '2')],
+  };
   const { claim, requestMappings } = extendedClaimOf(
     { metadata: { name: 'a' }, spec } as unknown as Pod,
     new Map([['example.com/gpu', 'gpu']]),
@@ -51,7 +61,7 @@ test('an init container borrows the extended resources of later containers', () 
     'container-1-request-1 1',
     'container-2-request-1 2',
   ]);
-  expect(requestMappings.map(({ containerName, requestName }) => `${containerName} ${requestName.split('-')[1]}`).join()).toBe(
-    'main 2,small 2,large 2,large 1',
-  );
+  expect(
+    requestMappings.map(({ containerName, requestName }) => `${containerName} ${requestName.split('-')[1]}`).join(),
+  ).toBe('main 2,small 2,large 2,large 1');
 });

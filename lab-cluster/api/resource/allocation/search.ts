@@ -4,7 +4,14 @@
 import type { Release } from '../../shared/releases/release.ts';
 import { keyOf } from '../../shared/object/object.ts';
 import { selects } from '../selector.ts';
-import { alternativesOf, type DeviceClass, type DeviceConstraint, type ExactRequest, MAX_RESULTS, type ResourceClaim } from '../types.ts';
+import {
+  alternativesOf,
+  type DeviceClass,
+  type DeviceConstraint,
+  type ExactRequest,
+  MAX_RESULTS,
+  type ResourceClaim,
+} from '../types.ts';
 import { type Occupancy, shareOf } from './occupancy.ts';
 import type { Offer } from './supply.ts';
 import { repellingTaint } from './taints.ts';
@@ -107,7 +114,8 @@ function hasTooFew(requests: readonly (readonly Option[])[]): boolean {
 function optionOf({ classes, occupancy, release }: Stock, wish: Wish, offers: readonly Offer[]): Option | string {
   const { claim, request, name } = wish;
   const matching = offers.flatMap((offer) => {
-    const verdict = offer.pool.problem === undefined && verdictOf(classes.get(request.deviceClassName), wish, offer, release);
+    const verdict =
+      offer.pool.problem === undefined && verdictOf(classes.get(request.deviceClassName), wish, offer, release);
     return verdict === false ? [] : { offer, error: verdict === true ? undefined : verdict };
   });
   const candidates = matching.filter(
@@ -132,7 +140,8 @@ function verdictOf(
       if (verdict === true) continue;
       if (verdict === false) return false;
       const owner = selectors === request.selectors ? `claim ${keyOf(claim)}` : `class ${request.deviceClassName}`;
-      const hint = release?.has('MissingAttributeHint') === true && verdict.error.includes('no such key:') ? MISSING_KEY_HINT : '';
+      const hint =
+        release?.has('MissingAttributeHint') === true && verdict.error.includes('no such key:') ? MISSING_KEY_HINT : '';
       return `${owner}: selector #${index}: CEL runtime error: ${verdict.error}${hint}`;
     }
   }
@@ -171,9 +180,15 @@ class Search {
       if (++this.#tries > MAX_TRIES) return { type: 'gave-up' };
       if (error !== undefined) return { type: 'error', message: error };
       if (candidates.length - start - skipped < missing) return undefined;
-      if (request.adminAccess === true ? earlier.some((choice) => choice.offer === offer) : this.#occupancy.blockers(offer, request))
+      if (
+        request.adminAccess === true
+          ? earlier.some((choice) => choice.offer === offer)
+          : this.#occupancy.blockers(offer, request)
+      )
         continue;
-      if (claim.spec.devices.constraints?.some((constraint) => violates(constraint, { wish, offer }, earlier)) === true) {
+      if (
+        claim.spec.devices.constraints?.some((constraint) => violates(constraint, { wish, offer }, earlier)) === true
+      ) {
         if (request.allocationMode !== 'All') continue;
         return {
           type: 'error',
@@ -206,6 +221,9 @@ function violates(
   const value = valueOf(choice);
   return (
     value === undefined ||
-    earlier.some((other) => namesRequest(requests, other.wish.name) && (valueOf(other) === value) === (matchAttribute === undefined))
+    earlier.some(
+      (other) =>
+        namesRequest(requests, other.wish.name) && (valueOf(other) === value) === (matchAttribute === undefined),
+    )
   );
 }

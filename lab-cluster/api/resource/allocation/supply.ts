@@ -1,4 +1,5 @@
-// The devices that drivers offer, by pool and by node. Models GatherPools of dynamic-resource-allocation/structured, and its resourceslice/tracker.
+// The devices that drivers offer, by pool and by node. Models GatherPools of dynamic-resource-allocation/structured,
+// and its resourceslice/tracker.
 import { slot } from '../../../base/sim/machine.ts';
 import { matchesNodeTerm } from '../../core/pod/placement.ts';
 import { milliValue } from '../../shared/quantities/quantity.ts';
@@ -45,7 +46,8 @@ export class Supply {
   constructor(slices: readonly ResourceSlice[], rules: readonly DeviceTaintRule[]) {
     const sorted = slices.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
     const pools = new Map<string, ResourceSlice[]>();
-    for (const slice of sorted) slot<ResourceSlice[]>(pools, `${slice.spec.driver}/${slice.spec.pool.name}`, () => []).push(slice);
+    for (const slice of sorted)
+      slot<ResourceSlice[]>(pools, `${slice.spec.driver}/${slice.spec.pool.name}`, () => []).push(slice);
     this.offers = [...pools].flatMap(([name, own]) => poolOf(name, own, rules).offers);
     for (const offer of this.offers) slot<Offer[]>(this.#byNode, offer.access.nodeName ?? '', () => []).push(offer);
   }
@@ -68,7 +70,11 @@ function poolOf(name: string, slices: readonly ResourceSlice[], rules: readonly 
   const newest = Math.max(...slices.map(({ spec }) => spec.pool.generation));
   const specs = slices.map(({ spec }) => spec).filter((spec) => spec.pool.generation === newest);
   const sets = specs.flatMap(({ sharedCounters = [] }) => sharedCounters);
-  const pool: Pool = { name, offers: [], counters: new Map(sets.flatMap((set) => counterAmounts(set.name, set.counters))) };
+  const pool: Pool = {
+    name,
+    offers: [],
+    counters: new Map(sets.flatMap((set) => counterAmounts(set.name, set.counters))),
+  };
   for (const spec of specs) {
     for (const device of spec.devices ?? []) {
       const id = { driver: spec.driver, pool: spec.pool.name, device: device.name };
@@ -86,7 +92,9 @@ function poolOf(name: string, slices: readonly ResourceSlice[], rules: readonly 
     }
   }
   const names = [...pool.offers.map(({ key }) => key), ...sets.map((set) => set.name)];
-  const lacksCounter = pool.offers.some(({ counters }) => [...counters.keys()].some((counter) => !pool.counters.has(counter)));
+  const lacksCounter = pool.offers.some(({ counters }) =>
+    [...counters.keys()].some((counter) => !pool.counters.has(counter)),
+  );
   if (specs.length !== specs[0]?.pool.resourceSliceCount) pool.problem = 'being updated';
   else if (lacksCounter || new Set(names).size < names.length) pool.problem = 'invalid';
   return pool;

@@ -1,4 +1,5 @@
-// The taints of devices, and which claims tolerate them. Models dynamic-resource-allocation/resourceclaim/devicetoleration.go.
+// The taints of devices, and which claims tolerate them. Models
+// dynamic-resource-allocation/resourceclaim/devicetoleration.go.
 import type { DeviceId, DeviceTaint, DeviceTaintRule, DeviceToleration } from '../types.ts';
 
 /** A rule without a selector taints nothing, and one with an empty selector everything. */
@@ -9,7 +10,10 @@ export function taintsByRules(rules: readonly DeviceTaintRule[], id: DeviceId): 
   );
 }
 
-export function tolerationsOf(taint: DeviceTaint, tolerations: readonly DeviceToleration[] = []): readonly DeviceToleration[] {
+export function tolerationsOf(
+  taint: DeviceTaint,
+  tolerations: readonly DeviceToleration[] = [],
+): readonly DeviceToleration[] {
   return tolerations.filter(
     ({ key = taint.key, effect = taint.effect, operator, value = '' }) =>
       key === taint.key && effect === taint.effect && (operator === 'Exists' || value === (taint.value ?? '')),

@@ -22,7 +22,8 @@ export const deviceClasses: Kind<DeviceClass> = defineKind<DeviceClass>({
   namespaced: false,
   needs: 'DynamicResourceAllocation',
   showsDeleted: true,
-  simplified: 'It selects devices; the simulated driver ignores config, and a quota for its extended resource counts no claims.',
+  simplified:
+    'It selects devices; the simulated driver ignores config, and a quota for its extended resource counts no claims.',
   subresources: [],
   setDefaults: (object) => {
     object.spec ??= {};

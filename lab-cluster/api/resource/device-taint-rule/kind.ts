@@ -4,7 +4,13 @@ import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { tooMany } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
-import { beginGeneration, countGeneration, keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
+import {
+  beginGeneration,
+  countGeneration,
+  keepMetadata,
+  keepSpec,
+  keepStatus,
+} from '../../shared/object/generation-and-status.ts';
 import { validateConditions } from '../../shared/object/validate-conditions.ts';
 import { ageOf } from '../../shared/time/age.ts';
 import type { DeviceTaintRule } from '../types.ts';
@@ -48,7 +54,8 @@ export const deviceTaintRules: Kind<DeviceTaintRule> = defineKind<DeviceTaintRul
   validateStatusUpdate: ({ status: { conditions = [] } }, _, release) =>
     errorsOf(release, ({ errors }) => {
       validateConditions(errors, 'status.conditions', conditions);
-      if (conditions.length > MAX_CONDITIONS) errors.push(tooMany('status.conditions', conditions.length, MAX_CONDITIONS));
+      if (conditions.length > MAX_CONDITIONS)
+        errors.push(tooMany('status.conditions', conditions.length, MAX_CONDITIONS));
     }),
   columns: [
     nameColumn,

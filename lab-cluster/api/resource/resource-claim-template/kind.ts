@@ -1,4 +1,5 @@
-// ResourceClaimTemplate: each pod that names it gets a claim of its own. Models pkg/registry/resource/resourceclaimtemplate.
+// ResourceClaimTemplate: each pod that names it gets a claim of its own. Models
+// pkg/registry/resource/resourceclaimtemplate.
 import { writable } from '../../shared/object/writable.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, nameColumn } from '../../shared/columns.ts';
@@ -39,7 +40,10 @@ export const resourceClaimTemplates: Kind<ResourceClaimTemplate> = defineKind<Re
   validateUpdate: (next, previous, release) =>
     deepEqual(next.spec, previous.spec)
       ? []
-      : [...validateDeviceTemplate(next, release), invalid('spec', internalForm('ResourceClaimTemplateSpec', next.spec), IMMUTABLE)],
+      : [
+          ...validateDeviceTemplate(next, release),
+          invalid('spec', internalForm('ResourceClaimTemplateSpec', next.spec), IMMUTABLE),
+        ],
   columns: [nameColumn, ageColumn],
 });
 
@@ -48,7 +52,8 @@ function validateDeviceTemplate({ spec }: ResourceClaimTemplate, release: Releas
     const { annotations, labels, ...others } = spec.metadata ?? {};
     validateAnnotations(check.errors, 'spec.metadata.annotations', annotations);
     validateLabels(check.errors, 'spec.metadata.labels', labels);
-    for (const [field, value] of Object.entries(others)) if (value) check.errors.push(forbidden(`spec.metadata.${field}`, 'cannot be set'));
+    for (const [field, value] of Object.entries(others))
+      if (value) check.errors.push(forbidden(`spec.metadata.${field}`, 'cannot be set'));
     validateClaimSpec(check, 'spec.spec', spec.spec);
   });
 }

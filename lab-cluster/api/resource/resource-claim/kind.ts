@@ -1,4 +1,5 @@
-// ResourceClaim: a request for devices, and the devices that the scheduler chose. Models pkg/registry/resource/resourceclaim.
+// ResourceClaim: a request for devices, and the devices that the scheduler chose. Models
+// pkg/registry/resource/resourceclaim.
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { invalid } from '../../shared/errors/field-errors.ts';
@@ -67,12 +68,21 @@ export const resourceClaims: Kind<ResourceClaim> = defineKind<ResourceClaim>({
       check.errors.push(invalid('spec', internalForm('ResourceClaimSpec', spec), IMMUTABLE));
       if (!release.has('DeviceErrorsReworded')) validateClaimSpec(check, 'spec', spec);
     }),
-  validateStatusUpdate: (next, previous, release) => errorsOf(release, (check) => validateClaimStatus(check, next, previous)),
-  columns: [nameColumn, column('State', 'Whether the claim has devices, and whether a pod uses them.', claimState), ageColumn],
+  validateStatusUpdate: (next, previous, release) =>
+    errorsOf(release, (check) => validateClaimStatus(check, next, previous)),
+  columns: [
+    nameColumn,
+    column('State', 'Whether the claim has devices, and whether a pod uses them.', claimState),
+    ageColumn,
+  ],
 });
 
 function claimState({ metadata, status }: ResourceClaim): string {
-  const states = { deleted: metadata.deletionTimestamp, allocated: status.allocation, reserved: status.reservedFor?.[0] };
+  const states = {
+    deleted: metadata.deletionTimestamp,
+    allocated: status.allocation,
+    reserved: status.reservedFor?.[0],
+  };
   return (
     Object.entries(states)
       .flatMap(([state, sign]) => (sign === undefined ? [] : state))

@@ -1,4 +1,5 @@
-// The spec that claims and their templates share: its defaults, gated fields and rules. Models pkg/apis/resource and pkg/api/resourceclaimspec.
+// The spec that claims and their templates share: its defaults, gated fields and rules. Models pkg/apis/resource and
+// pkg/api/resourceclaimspec.
 import { invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
 import { writable } from '../../shared/object/writable.ts';
@@ -26,9 +27,12 @@ import {
 const GATED: GatedFields = {
   DRAPrioritizedList: 'requests[*].firstAvailable',
   DRAAdminAccess: 'requests[*].exactly.adminAccess',
-  DRAConsumableCapacity: 'constraints[*].distinctAttribute requests[*].exactly.capacity requests[*].firstAvailable[*].capacity',
+  DRAConsumableCapacity:
+    'constraints[*].distinctAttribute requests[*].exactly.capacity requests[*].firstAvailable[*].capacity',
 };
-const TOLERATIONS: GatedFields = { DRADeviceTaints: 'requests[*].exactly.tolerations requests[*].firstAvailable[*].tolerations' };
+const TOLERATIONS: GatedFields = {
+  DRADeviceTaints: 'requests[*].exactly.tolerations requests[*].firstAvailable[*].tolerations',
+};
 const ONE_FORM = 'exactly one of `exactly` or `firstAvailable` is required';
 
 export function setClaimDefaults(spec: Partial<ResourceClaimSpec>): void {
@@ -41,14 +45,20 @@ export function setClaimDefaults(spec: Partial<ResourceClaimSpec>): void {
   }
 }
 
-export function enabledSpec(spec: ResourceClaimSpec, previous: ResourceClaimSpec | undefined, release: Release): ResourceClaimSpec {
+export function enabledSpec(
+  spec: ResourceClaimSpec,
+  previous: ResourceClaimSpec | undefined,
+  release: Release,
+): ResourceClaimSpec {
   const fields = release.has('DeviceTolerationsGated') ? { ...GATED, ...TOLERATIONS } : GATED;
   return { devices: withoutGated(fields, spec.devices, previous?.devices, release) };
 }
 
 export function validateClaimSpec(check: Check, path: string, spec: ResourceClaimSpec): void {
   const { requests, constraints, config } = spec.devices;
-  validateList(check, `${path}.devices.requests`, requests, { max: 32, ...BY_NAME }, (at, request) => validateRequest(check, at, request));
+  validateList(check, `${path}.devices.requests`, requests, { max: 32, ...BY_NAME }, (at, request) =>
+    validateRequest(check, at, request),
+  );
   validateList(check, `${path}.devices.constraints`, constraints, { max: 32 }, (at, constraint) => {
     validateRequestNames(check, at, constraint.requests, spec);
     validateConstraint(check, at, constraint);
@@ -80,14 +90,20 @@ function validateExact(check: Check, at: string, request: ExactRequest): void {
   if (deviceClassName === '') errors.push(required(`${at}.deviceClassName`));
   else follow(errors, `${at}.deviceClassName`, deviceClassName, dns1123Subdomain);
   validateSelectors(check, `${at}.selectors`, request.selectors);
-  if (mode !== 'All' && mode !== 'ExactCount') errors.push(notSupported(`${at}.allocationMode`, mode, ['All', 'ExactCount']));
-  if (mode === 'All' && count !== 0) errors.push(invalid(`${at}.count`, count, "must not be specified when allocationMode is 'All'"));
+  if (mode !== 'All' && mode !== 'ExactCount')
+    errors.push(notSupported(`${at}.allocationMode`, mode, ['All', 'ExactCount']));
+  if (mode === 'All' && count !== 0)
+    errors.push(invalid(`${at}.count`, count, "must not be specified when allocationMode is 'All'"));
   if (mode === 'ExactCount' && count <= 0) errors.push(invalid(`${at}.count`, count, 'must be greater than zero'));
   for (const [index, toleration] of (request.tolerations ?? []).entries())
     validateDeviceToleration(check, `${at}.tolerations[${index}]`, toleration);
 }
 
-function validateDeviceToleration(check: Check, at: string, { key = '', operator, value = '', effect = '' }: DeviceToleration): void {
+function validateDeviceToleration(
+  check: Check,
+  at: string,
+  { key = '', operator, value = '', effect = '' }: DeviceToleration,
+): void {
   const { errors } = check;
   if (key !== '') follow(errors, `${at}.key`, key, qualifiedName);
   if (operator === 'Equal') follow(errors, `${at}.value`, value, labelValue);
@@ -101,18 +117,30 @@ function validateConstraint(check: Check, at: string, constraint: DeviceConstrai
   const field = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
   const name = constraint[field];
   if (name === undefined) {
-    const oneOf = required(at, 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set');
+    const oneOf = required(
+      at,
+      'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set',
+    );
     return void errors.push(release.has('DRAConsumableCapacity') ? oneOf : required(`${at}.matchAttribute`));
   }
   validateAttributeName(check, `${at}.${field}`, name);
   if (name.includes('/')) return;
   if (release.has('DeviceErrorsReworded'))
-    errors.push(invalid(`${at}.${field}`, name, 'a fully qualified name must be a domain and a name separated by a slash'));
+    errors.push(
+      invalid(`${at}.${field}`, name, 'a fully qualified name must be a domain and a name separated by a slash'),
+    );
   else if (name !== '') errors.push(invalid(`${at}.${field}`, name, 'must include a domain'));
 }
 
-export function validateRequestNames(check: Check, at: string, names: readonly string[] | undefined, spec: ResourceClaimSpec): void {
-  validateList(check, `${at}.requests`, names, { max: 32, key: String }, (here, name) => validateRequestName(check, here, name, spec));
+export function validateRequestNames(
+  check: Check,
+  at: string,
+  names: readonly string[] | undefined,
+  spec: ResourceClaimSpec,
+): void {
+  validateList(check, `${at}.requests`, names, { max: 32, key: String }, (here, name) =>
+    validateRequestName(check, here, name, spec),
+  );
 }
 
 export function validateRequestName({ errors }: Check, at: string, name: string, { devices }: ResourceClaimSpec): void {
@@ -120,7 +148,15 @@ export function validateRequestName({ errors }: Check, at: string, name: string,
   if (parts.length <= 2) for (const part of parts) follow(errors, at, part, dns1123Label);
   const request = devices.requests?.findLast((one) => (one.name ?? '') === parts[0]);
   const isKnown =
-    parts.length === 1 ? request !== undefined : parts.length === 2 && request?.firstAvailable?.some((one) => one.name === parts[1]);
+    parts.length === 1
+      ? request !== undefined
+      : parts.length === 2 && request?.firstAvailable?.some((one) => one.name === parts[1]);
   if (isKnown !== true)
-    errors.push(invalid(at, name, "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"));
+    errors.push(
+      invalid(
+        at,
+        name,
+        "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'",
+      ),
+    );
 }

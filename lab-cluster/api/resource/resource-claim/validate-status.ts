@@ -1,4 +1,5 @@
-// Validates what the scheduler and drivers write into a claim. Models validateResourceClaimStatusUpdate of pkg/apis/resource/validation.
+// Validates what the scheduler and drivers write into a claim. Models validateResourceClaimStatusUpdate of
+// pkg/apis/resource/validation.
 import { parseCidr } from '../../../base/text/ip.ts';
 import { validateNodeSelector } from '../../core/pod/validate/scheduling.ts';
 import { strictIp } from '../../shared/addresses/ip.ts';
@@ -34,9 +35,16 @@ const MAX_CONDITIONS = 8;
 export function validateClaimStatus(check: Check, next: ResourceClaim, { status: previous }: ResourceClaim): void {
   const { errors } = check;
   const { allocation, reservedFor = [], devices } = next.status;
-  validateList(check, 'status.reservedFor', reservedFor, { max: 256, key: ({ uid = '' }) => uid, field: 'uid' }, (at, consumer) => {
-    for (const field of ['resource', 'name', 'uid'] as const) if (!consumer[field]) errors.push(required(`${at}.${field}`));
-  });
+  validateList(
+    check,
+    'status.reservedFor',
+    reservedFor,
+    { max: 256, key: ({ uid = '' }) => uid, field: 'uid' },
+    (at, consumer) => {
+      for (const field of ['resource', 'name', 'uid'] as const)
+        if (!consumer[field]) errors.push(required(`${at}.${field}`));
+    },
+  );
   validateList(check, 'status.devices', devices, { max: Infinity, key: printedId, field: 'deviceID' }, (at, device) =>
     validateDeviceStatus(check, at, device, next),
   );
@@ -47,7 +55,10 @@ export function validateClaimStatus(check: Check, next: ResourceClaim, { status:
     !reservedFor.every((one) => previous.reservedFor?.some((old) => deepEqual(old, one)))
   )
     errors.push(
-      forbidden('status.reservedFor', 'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set'),
+      forbidden(
+        'status.reservedFor',
+        'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set',
+      ),
     );
   if (allocation === undefined) return;
   if (previous.allocation === undefined) validateAllocation(check, allocation, next);
@@ -74,7 +85,9 @@ function validateAllocation(check: Check, { devices, nodeSelector }: Allocation,
     validateOpaque(check, at, config);
   });
   if (nodeSelector !== undefined)
-    validateNodeSelector(check.errors, 'status.allocation.nodeSelector', { nodeSelectorTerms: nodeSelector.nodeSelectorTerms ?? [] });
+    validateNodeSelector(check.errors, 'status.allocation.nodeSelector', {
+      nodeSelectorTerms: nodeSelector.nodeSelectorTerms ?? [],
+    });
 }
 
 function validateShare({ errors }: Check, at: string, { shareID: id }: DeviceId): void {

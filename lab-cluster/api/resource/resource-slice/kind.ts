@@ -12,7 +12,8 @@ import { validateResourceSlice } from './validate.ts';
 
 const GATED: GatedFields = {
   DRADeviceTaints: 'devices[*].taints',
-  DRAPartitionableDevices: 'sharedCounters|perDeviceNodeSelection devices[*].consumesCounters|nodeName|nodeSelector|allNodes',
+  DRAPartitionableDevices:
+    'sharedCounters|perDeviceNodeSelection devices[*].consumesCounters|nodeName|nodeSelector|allNodes',
   DRADeviceBindingConditions: 'devices[*].bindingConditions|bindingFailureConditions|bindsToNode',
   DRAConsumableCapacity: 'devices[*].allowMultipleAllocations devices[*].capacity[*].requestPolicy',
   alpha:
@@ -40,7 +41,8 @@ export const resourceSlices: Kind<ResourceSlice> = defineKind<ResourceSlice>({
     const devices = spec.devices ?? [];
     const capacities = devices.flatMap(({ capacity = {} }) => Object.values(capacity));
     const sets = [...(spec.sharedCounters ?? []), ...devices.flatMap(({ consumesCounters = [] }) => consumesCounters)];
-    for (const amount of [...capacities, ...sets.flatMap(({ counters = {} }) => Object.values(counters))]) amount.value ??= '0';
+    for (const amount of [...capacities, ...sets.flatMap(({ counters = {} }) => Object.values(counters))])
+      amount.value ??= '0';
     for (const { requestPolicy } of capacities) if (requestPolicy !== undefined) requestPolicy.default ??= null;
   },
   prepareForCreate: (slice, release) => {
@@ -52,7 +54,8 @@ export const resourceSlices: Kind<ResourceSlice> = defineKind<ResourceSlice>({
     next.spec = withoutGated(GATED, next.spec, previous.spec, release);
   },
   validate: ({ spec }, release) => errorsOf(release, (check) => validateResourceSlice(check, spec, spec)),
-  validateUpdate: (next, previous, release) => errorsOf(release, (check) => validateResourceSlice(check, next.spec, previous.spec)),
+  validateUpdate: (next, previous, release) =>
+    errorsOf(release, (check) => validateResourceSlice(check, next.spec, previous.spec)),
   warnings: ({ spec: { driver } }, _, release) =>
     release.has('UppercaseDriverWarning') && driver !== driver.toLowerCase()
       ? [`spec.driver: driver names should be lowercase; ${goQuote(driver)} contains uppercase characters`]

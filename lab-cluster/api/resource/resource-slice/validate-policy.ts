@@ -1,4 +1,5 @@
-// Validates the portions in which claims can share a device's capacity. Models validateRequestPolicy of pkg/apis/resource/validation.
+// Validates the portions in which claims can share a device's capacity. Models validateRequestPolicy of
+// pkg/apis/resource/validation.
 import { forbidden, invalid, required } from '../../shared/errors/field-errors.ts';
 import { addQuantities, compareQuantities, wholeValue } from '../../shared/quantities/quantity.ts';
 import type { CapacityRange, DeviceCapacity } from '../types.ts';
@@ -9,9 +10,16 @@ export function validateRequestPolicy(check: Check, at: string, { value, request
   const { validValues, validRange, default: usual = null } = requestPolicy;
   if (validValues === undefined && validRange === undefined) return;
   if (validValues !== undefined && validRange !== undefined)
-    errors.push(forbidden(at, 'exactly one policy can be specified, cannot specify "validValues" and "validRange" at the same time'));
+    errors.push(
+      forbidden(
+        at,
+        'exactly one policy can be specified, cannot specify "validValues" and "validRange" at the same time',
+      ),
+    );
   else if (usual === null)
-    errors.push(required(`${at}.default`, `required when ${validRange === undefined ? 'validValues' : 'validRange'} is defined`));
+    errors.push(
+      required(`${at}.default`, `required when ${validRange === undefined ? 'validValues' : 'validRange'} is defined`),
+    );
   else if (validRange === undefined) validatePortions(check, `${at}.validValues`, validValues ?? [], usual, value);
   else validateSteps(check, `${at}.validRange`, validRange, usual, value);
 }
@@ -22,13 +30,20 @@ function validatePortions(check: Check, at: string, values: readonly string[], u
     if (compareQuantities(values[index - 1] ?? value, value) > 0)
       errors.push(invalid(`${at}[${index}]`, value, 'values must be sorted in ascending order'));
   validateList(check, at, values, { max: 10, key: (value) => String(wholeValue(value)) }, (here, value) => {
-    if (compareQuantities(value, capacity) > 0) errors.push(invalid(here, value, `option is larger than capacity value: ${capacity}`));
+    if (compareQuantities(value, capacity) > 0)
+      errors.push(invalid(here, value, `option is larger than capacity value: ${capacity}`));
   });
   if (!values.some((value) => compareQuantities(value, usual) === 0))
     errors.push(invalid(at, usual, 'default value is not valid according to the requestPolicy'));
 }
 
-function validateSteps({ errors }: Check, at: string, { min, max, step }: CapacityRange, usual: string, capacity: string): void {
+function validateSteps(
+  { errors }: Check,
+  at: string,
+  { min, max, step }: CapacityRange,
+  usual: string,
+  capacity: string,
+): void {
   if (min === undefined) return void errors.push(required(`${at}.min`, 'required when validRange is defined'));
   const atMost = (field: string, value: string, limit: string, detail: string, shown = value): void => {
     if (compareQuantities(value, limit) > 0) errors.push(invalid(`${at}.${field}`, shown, `${detail}: ${limit}`));

@@ -1,5 +1,6 @@
 // Validates a ResourceSlice. Models validateResourceSliceSpec of pkg/apis/resource/validation.
-// Simplified: where counters are still in the slice of their devices, they have the later limits, and only the scheduler checks references to them.
+// Simplified: where counters are still in the slice of their devices, they have the later limits, and only the
+// scheduler checks references to them.
 import { semver } from '../../cel/functions/quantities.ts';
 import { CelError } from '../../cel/values.ts';
 import { validateNodeSelector } from '../../core/pod/validate/scheduling.ts';
@@ -34,7 +35,8 @@ export function validateResourceSlice(check: Check, spec: Spec, previous: Spec):
   validatePoolName(check, 'spec.pool.name', pool.name);
   if (pool.resourceSliceCount <= 0)
     errors.push(invalid('spec.pool.resourceSliceCount', pool.resourceSliceCount, 'must be greater than zero'));
-  if (pool.generation < 0) errors.push(invalid('spec.pool.generation', pool.generation, 'must be greater than or equal to zero'));
+  if (pool.generation < 0)
+    errors.push(invalid('spec.pool.generation', pool.generation, 'must be greater than or equal to zero'));
   immutable(errors, 'spec.pool.name', pool.name, previous.pool.name);
   immutable(errors, 'spec.driver', driver, previous.driver);
   immutable(errors, 'spec.nodeName', spec.nodeName, previous.nodeName);
@@ -43,17 +45,29 @@ export function validateResourceSlice(check: Check, spec: Spec, previous: Spec):
   if (isSplit && sharedCounters !== undefined && devices.length > 0)
     errors.push(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'));
   const max = isSplit && devices.some(({ taints, consumesCounters }) => taints ?? consumesCounters) ? 64 : 128;
-  validateList(check, 'spec.devices', devices, { max, ...BY_NAME }, (at, device) => validateDevice(check, at, device, spec));
+  validateList(check, 'spec.devices', devices, { max, ...BY_NAME }, (at, device) =>
+    validateDevice(check, at, device, spec),
+  );
   validateList(check, 'spec.sharedCounters', sharedCounters, { max: 8, ...BY_NAME }, (at, set) =>
     validateCounters(check, at, 'name', set.name, set.counters),
   );
 }
 
-function validateNodeAccess({ errors }: Check, at: string, access: NodeAccess & Pick<Spec, 'perDeviceNodeSelection'>): void {
+function validateNodeAccess(
+  { errors }: Check,
+  at: string,
+  access: NodeAccess & Pick<Spec, 'perDeviceNodeSelection'>,
+): void {
   const { nodeName, nodeSelector } = access;
   const isSlice = at === 'spec';
   if (nodeName === '')
-    errors.push(invalid(`${at}.nodeName`, '', isSlice ? 'must be either unset or set to a non-empty string' : 'must not be empty'));
+    errors.push(
+      invalid(
+        `${at}.nodeName`,
+        '',
+        isSlice ? 'must be either unset or set to a non-empty string' : 'must not be empty',
+      ),
+    );
   else if (nodeName !== undefined) follow(errors, `${at}.nodeName`, nodeName, dns1123Subdomain);
   if (nodeSelector !== undefined) {
     const terms = nodeSelector.nodeSelectorTerms;
@@ -73,7 +87,8 @@ function validateNodeAccess({ errors }: Check, at: string, access: NodeAccess & 
   const present = fields.filter((field) => access[field]).map((field) => `\`${field}\``);
   const rule = `exactly one of \`nodeName\`, \`nodeSelector\`, ${isSlice ? '`allNodes`, `perDeviceNodeSelection` is required' : `or \`allNodes\` is required when ${PER_DEVICE}`}`;
   if (present.length === 0) errors.push(required(at, rule));
-  if (present.length > 1) errors.push(invalid(at, `{${present.join(', ')}}`, isSlice ? `${rule}, but multiple fields are set` : rule));
+  if (present.length > 1)
+    errors.push(invalid(at, `{${present.join(', ')}}`, isSlice ? `${rule}, but multiple fields are set` : rule));
 }
 
 function validateDevice(check: Check, at: string, device: Device, spec: Spec): void {
@@ -81,7 +96,8 @@ function validateDevice(check: Check, at: string, device: Device, spec: Spec): v
   const [attributes, capacities] = [Object.entries(device.attributes ?? {}), Object.entries(device.capacity ?? {})];
   follow(errors, `${at}.name`, device.name ?? '', dns1123Label);
   const total = attributes.length + capacities.length;
-  if (total > MAX_ENTRIES) errors.push(invalid(at, total, `the total number of attributes and capacities must not exceed ${MAX_ENTRIES}`));
+  if (total > MAX_ENTRIES)
+    errors.push(invalid(at, total, `the total number of attributes and capacities must not exceed ${MAX_ENTRIES}`));
   for (const [name, attribute] of attributes) {
     validateAttributeName(check, keyPath(check, `${at}.attributes`, name), name);
     validateAttribute(check, `${at}.attributes[${name}]`, attribute);
@@ -90,9 +106,12 @@ function validateDevice(check: Check, at: string, device: Device, spec: Spec): v
     validateAttributeName(check, keyPath(check, `${at}.capacity`, name), name);
     const here = `${at}.capacity[${name}].requestPolicy`;
     if (device.allowMultipleAllocations === true) validateRequestPolicy(check, here, capacity);
-    else if (capacity.requestPolicy !== undefined) errors.push(forbidden(here, 'allowMultipleAllocations must be true'));
+    else if (capacity.requestPolicy !== undefined)
+      errors.push(forbidden(here, 'allowMultipleAllocations must be true'));
   }
-  validateList(check, `${at}.taints`, device.taints, { max: 16 }, (here, taint) => validateDeviceTaint(check, here, taint));
+  validateList(check, `${at}.taints`, device.taints, { max: 16 }, (here, taint) =>
+    validateDeviceTaint(check, here, taint),
+  );
   validateList(
     check,
     `${at}.consumesCounters`,
@@ -127,7 +146,13 @@ function validateAttribute(check: Check, at: string, attribute: DeviceAttribute)
     StringValues: null,
     VersionValues: null,
   };
-  errors.push(invalid(at, { IntValue: int, BoolValue: bool, StringValue: string ?? null, VersionValue: version ?? null, ...lists }, rule));
+  errors.push(
+    invalid(
+      at,
+      { IntValue: int, BoolValue: bool, StringValue: string ?? null, VersionValue: version ?? null, ...lists },
+      rule,
+    ),
+  );
 }
 
 function validateCounters(check: Check, at: string, field: string, set = '', counters: Counters = {}): void {

@@ -22,7 +22,11 @@ const SYSTEM_PREFIX = 'system-';
 const POLICIES = ['PreemptLowerPriority', 'Never'];
 
 /** The two classes that every new cluster has. */
-export const SYSTEM_PRIORITY_CLASSES: readonly { readonly name: string; readonly value: number; readonly description: string }[] = [
+export const SYSTEM_PRIORITY_CLASSES: readonly {
+  readonly name: string;
+  readonly value: number;
+  readonly description: string;
+}[] = [
   {
     name: 'system-node-critical',
     value: 2 * HIGHEST_USER_PRIORITY + 1000,
@@ -31,7 +35,8 @@ export const SYSTEM_PRIORITY_CLASSES: readonly { readonly name: string; readonly
   {
     name: 'system-cluster-critical',
     value: 2 * HIGHEST_USER_PRIORITY,
-    description: 'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
+    description:
+      'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
   },
 ];
 
@@ -54,14 +59,19 @@ export const priorityClasses: Kind<PriorityClass> = defineKind<PriorityClass>({
   validate: validatePriorityClass,
   validateUpdate: (next, previous) => {
     const errors: FieldError[] = [];
-    if ((next.value ?? 0) !== (previous.value ?? 0)) errors.push(forbidden('value', 'may not be changed in an update.'));
+    if ((next.value ?? 0) !== (previous.value ?? 0))
+      errors.push(forbidden('value', 'may not be changed in an update.'));
     immutable(errors, 'preemptionPolicy', next.preemptionPolicy, previous.preemptionPolicy);
     return errors;
   },
   columns: [
     nameColumn,
     integerColumn('Value', 'The priority of pods in this class. Higher numbers win.', ({ value }) => value ?? 0),
-    booleanColumn('Global-Default', 'Whether this class applies to pods without a class.', ({ globalDefault }) => globalDefault ?? false),
+    booleanColumn(
+      'Global-Default',
+      'Whether this class applies to pods without a class.',
+      ({ globalDefault }) => globalDefault ?? false,
+    ),
     ageColumn,
     column(
       'PreemptionPolicy',
@@ -71,7 +81,12 @@ export const priorityClasses: Kind<PriorityClass> = defineKind<PriorityClass>({
   ],
 });
 
-function validatePriorityClass({ metadata, value = 0, globalDefault, preemptionPolicy }: PriorityClass): readonly FieldError[] {
+function validatePriorityClass({
+  metadata,
+  value = 0,
+  globalDefault,
+  preemptionPolicy,
+}: PriorityClass): readonly FieldError[] {
   const errors: FieldError[] = [];
   const name = metadata.name ?? '';
   if (name.startsWith(SYSTEM_PREFIX)) {

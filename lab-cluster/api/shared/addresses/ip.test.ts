@@ -65,7 +65,9 @@ describe('a range', () => {
     expect(strictCidr('10.0.0.1/8')).toEqual(['must not have bits set beyond the prefix length']);
     expect(strictCidr('10.0.0.0/08')).toEqual(['must not have leading 0s in IP or prefix length']);
     expect(legacyCidr('10.0.0.1/8', BASE_RELEASE)).toEqual([]);
-    expect(legacyCidr('10.0.0.0', BASE_RELEASE)).toEqual(['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']);
+    expect(legacyCidr('10.0.0.0', BASE_RELEASE)).toEqual([
+      'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)',
+    ]);
   });
 });
 

@@ -21,7 +21,9 @@ const SOON_INVALID = 'will be considered invalid in a future Kubernetes release'
 const NO_IP = ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
 const NO_CIDR = ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'];
 
-/** For old fields. They accept every form that Go can parse, unless the release is strict. `stored` values stay valid. */
+/**
+ * For old fields. They accept every form that Go can parse, unless the release is strict. `stored` values stay valid.
+ */
 export function legacyIp(value: string, release: Release, stored?: readonly string[]): readonly string[] {
   if (stored?.includes(value) === true) return NO_PROBLEMS;
   const ip = parseIp(value);
@@ -84,7 +86,8 @@ export function warningsOfIp(field: string, value: string): readonly string[] {
   if (ip === undefined) return NO_PROBLEMS;
   const canonical = JSON.stringify(printIp(ip));
   const text = JSON.stringify(value);
-  if (hasLeadingZeros(value) || isMapped(value, ip)) return [`${field}: non-standard IP address ${text} ${SOON_INVALID}: use ${canonical}`];
+  if (hasLeadingZeros(value) || isMapped(value, ip))
+    return [`${field}: non-standard IP address ${text} ${SOON_INVALID}: use ${canonical}`];
   if (ip.family === 6 && canonical !== text)
     return [`${field}: IPv6 address ${text} should be in RFC 5952 canonical format (${canonical})`];
   return NO_PROBLEMS;

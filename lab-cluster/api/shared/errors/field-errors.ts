@@ -1,4 +1,5 @@
-// Creates and prints field errors in Kubernetes' words: `spec.replicas: Invalid value: -1: must be greater than or equal to 0`.
+// Creates and prints field errors in Kubernetes' words: `spec.replicas: Invalid value: -1: must be greater than or
+// equal to 0`.
 // Models staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go.
 import { goQuote } from '../../../base/text/go-quote.ts';
 import { goFloat } from '../go/go-float.ts';
@@ -39,7 +40,8 @@ export function invalid(field: string, value: unknown, detail: string): FieldErr
 
 /** The message lists the supported values in the given order. */
 export function notSupported(field: string, value: unknown, supported: readonly string[]): FieldError {
-  const detail = supported.length === 0 ? '' : `supported values: ${supported.map((one) => JSON.stringify(one)).join(', ')}`;
+  const detail =
+    supported.length === 0 ? '' : `supported values: ${supported.map((one) => JSON.stringify(one)).join(', ')}`;
   return { type: 'FieldValueNotSupported', field, value, detail };
 }
 
@@ -57,17 +59,27 @@ export function notFound(field: string, value: unknown): FieldError {
 }
 
 export function tooLong(field: string, maxBytes: number): FieldError {
-  return { type: 'FieldValueTooLong', field, detail: `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}` };
+  return {
+    type: 'FieldValueTooLong',
+    field,
+    detail: `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
+  };
 }
 
 export function tooMany(field: string, count: number, max: number): FieldError {
-  return { type: 'FieldValueTooMany', field, value: count, detail: `must have at most ${max} ${max === 1 ? 'item' : 'items'}` };
+  return {
+    type: 'FieldValueTooMany',
+    field,
+    value: count,
+    detail: `must have at most ${max} ${max === 1 ? 'item' : 'items'}`,
+  };
 }
 
 /** The message without the field, for a cause in a Status. */
 export function fieldErrorBody(error: FieldError): string {
   const word = WORDS[error.type];
-  const head = WITHOUT_VALUE.has(error.type) || !Object.hasOwn(error, 'value') ? word : `${word}: ${printValue(error.value)}`;
+  const head =
+    WITHOUT_VALUE.has(error.type) || !Object.hasOwn(error, 'value') ? word : `${word}: ${printValue(error.value)}`;
   return error.detail === '' ? head : `${head}: ${error.detail}`;
 }
 

@@ -1,4 +1,5 @@
-// Rewords the messages of rules that many kinds share. Those rules use the words of the oldest release, and need no release themselves.
+// Rewords the messages of rules that many kinds share. Those rules use the words of the oldest release, and need no
+// release themselves.
 import { inBytes } from '../names/names.ts';
 import type { Release } from '../releases/release.ts';
 import { IMMUTABLE } from '../validation/common-rules.ts';
@@ -31,9 +32,11 @@ const DECLARATIVE: Readonly<Record<string, RegExp>> = {
 export function errorsIn(release: Release, resource: string, errors: readonly FieldError[]): readonly FieldError[] {
   if (errors.length === 0) return errors;
   let all = errors;
-  if (release.has('EmptyDriverNameIsOneError')) all = all.filter(({ origin, value }) => origin !== 'driver name' || value !== '');
+  if (release.has('EmptyDriverNameIsOneError'))
+    all = all.filter(({ origin, value }) => origin !== 'driver name' || value !== '');
   if (release.has('LabelKeyWording')) all = all.map(withLabelWording);
-  const covered = release.has('DeclarativeErrors') && release.has('DeclarativeValidationBeta') ? DECLARATIVE[resource] : undefined;
+  const covered =
+    release.has('DeclarativeErrors') && release.has('DeclarativeValidationBeta') ? DECLARATIVE[resource] : undefined;
   if (covered === undefined) return all;
   const isCovered = (error: FieldError): boolean => covered.test(`${error.field}: ${fieldErrorBody(error)}`);
   // Simplified: upstream sorts the declarative errors by the order of fields.
@@ -41,7 +44,8 @@ export function errorsIn(release: Release, resource: string, errors: readonly Fi
 }
 
 function withLabelWording(error: FieldError): FieldError {
-  const isAboutLabel = error.origin === 'label value' || /(name|prefix) part must|a qualified name must/.test(error.detail);
+  const isAboutLabel =
+    error.origin === 'label value' || /(name|prefix) part must|a qualified name must/.test(error.detail);
   return isAboutLabel ? { ...error, detail: newLabelMessage(error.detail) } : error;
 }
 
@@ -61,5 +65,7 @@ function asDeclarative(error: FieldError): FieldError {
 
 export function warningsIn(release: Release, warnings: readonly string[]): readonly string[] {
   if (warnings.length === 0 || !release.has('InvalidAddressWarning')) return warnings;
-  return warnings.map((warning) => warning.replace('will be considered invalid in a future Kubernetes release', 'is invalid'));
+  return warnings.map((warning) =>
+    warning.replace('will be considered invalid in a future Kubernetes release', 'is invalid'),
+  );
 }

@@ -49,7 +49,12 @@ export function notFoundStatus(kind: Named, name: string): Status {
 
 /** For a URL that the server does not serve. */
 export function noSuchResource(): Status {
-  return failure({ code: 404, reason: 'NotFound', message: 'the server could not find the requested resource', details: {} });
+  return failure({
+    code: 404,
+    reason: 'NotFound',
+    message: 'the server could not find the requested resource',
+    details: {},
+  });
 }
 
 export function alreadyExists(kind: Named, name: string): Status {
@@ -95,8 +100,8 @@ export function invalidStatus(kind: Pick<Kind, 'group' | 'kind'>, name: string, 
 }
 
 /**
- * Simplified: reports only as many errors as fit into a megabyte. Some errors quote a whole list for each of its items, so the response
- * to a small request could exceed the server's memory.
+ * Simplified: reports only as many errors as fit into a megabyte. Some errors quote a whole list for each of its items,
+ * so the response to a small request could exceed the server's memory.
  */
 const MAX_CAUSES_CHARACTERS = 1024 * 1024;
 
@@ -136,14 +141,23 @@ export function badRequest(message: string): Status {
 }
 
 /** For a body that cannot be decoded: `Deployment in version "v1" cannot be handled as a Deployment: …`. */
-export function cannotDecode(kind: Pick<Kind, 'kind' | 'version'>, why: string, writtenKind: string = kind.kind): Status {
+export function cannotDecode(
+  kind: Pick<Kind, 'kind' | 'version'>,
+  why: string,
+  writtenKind: string = kind.kind,
+): Status {
   return badRequest(`${writtenKind} in version ${goQuote(kind.version)} cannot be handled as a ${kind.kind}: ${why}`);
 }
 
 /** `why` is the text after the colon, as in `pods "p" is forbidden: no PriorityClass with name x was found`. */
 export function forbiddenStatus(kind: Named, name: string, why: string): Status {
   const subject = name === '' ? kind.resource : `${kind.resource} ${goQuote(name)}`;
-  return failure({ code: 403, reason: 'Forbidden', message: `${subject} is forbidden: ${why}`, details: resourceDetails(kind, name) });
+  return failure({
+    code: 403,
+    reason: 'Forbidden',
+    message: `${subject} is forbidden: ${why}`,
+    details: resourceDetails(kind, name),
+  });
 }
 
 /** A 429. `causes` has the reasons. */
@@ -158,7 +172,12 @@ export function unauthorized(): Status {
 
 export function methodNotAllowed(kind: Named | undefined): Status {
   const message = 'the server does not allow this method on the requested resource';
-  return failure({ code: 405, reason: 'MethodNotAllowed', message, details: kind === undefined ? {} : resourceDetails(kind, '') });
+  return failure({
+    code: 405,
+    reason: 'MethodNotAllowed',
+    message,
+    details: kind === undefined ? {} : resourceDetails(kind, ''),
+  });
 }
 
 export function unsupportedMediaType(accepted: readonly string[]): Status {
@@ -175,5 +194,9 @@ export function expired(message: string): Status {
 }
 
 export function requestTooLarge(limitBytes: number): Status {
-  return failure({ code: 413, reason: 'RequestEntityTooLarge', message: `Request entity too large: limit is ${limitBytes}` });
+  return failure({
+    code: 413,
+    reason: 'RequestEntityTooLarge',
+    message: `Request entity too large: limit is ${limitBytes}`,
+  });
 }

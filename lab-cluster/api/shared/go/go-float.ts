@@ -3,5 +3,7 @@
 export function goFloat(value: number): string {
   const [digits = '', exponent = ''] = value.toExponential().split('e');
   const power = Number(exponent);
-  return power >= -4 && power < 6 ? String(value) : `${digits}e${exponent.charAt(0)}${exponent.slice(1).padStart(2, '0')}`;
+  return power >= -4 && power < 6
+    ? String(value)
+    : `${digits}e${exponent.charAt(0)}${exponent.slice(1).padStart(2, '0')}`;
 }

@@ -10,7 +10,12 @@ test.each([
   [0.0001, '0.0001', '0.0001', 'float64'],
   [0.00005, '5e-05', '5e-05', 'float64'],
   [[1, 'a'], '[1 a]', '[]interface {}{1, "a"}', '[]interface {}'],
-  [{ b: 1, a: null, c: undefined }, 'map[a:<nil> b:1]', 'map[string]interface {}{"a":interface {}(nil), "b":1}', 'map[string]interface {}'],
+  [
+    { b: 1, a: null, c: undefined },
+    'map[a:<nil> b:1]',
+    'map[string]interface {}{"a":interface {}(nil), "b":1}',
+    'map[string]interface {}',
+  ],
 ])('prints %j plainly, as Go source and by its type', (value, ...expected) => {
   expect([plainText(value), syntaxText(value), typeName(value)]).toEqual(expected);
 });

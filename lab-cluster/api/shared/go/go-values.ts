@@ -50,7 +50,10 @@ export function structJsonText(value: unknown, indent = 4): string {
 
 /** Go's encoder escapes these characters. */
 export function escapedForHtml(json: string): string {
-  return json.replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return json.replace(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 export function sortedEntries<T>(map: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] {
@@ -88,7 +91,8 @@ export function unescaped(inside: string): string | undefined {
   };
   let isValid = true;
   const text = inside.replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|[0-7]{3}|.)/gs, (_, code: string) => {
-    if (code.length > 1) return String.fromCharCode(/^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16));
+    if (code.length > 1)
+      return String.fromCharCode(/^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16));
     isValid &&= simple[code] !== undefined;
     return simple[code] ?? '';
   });

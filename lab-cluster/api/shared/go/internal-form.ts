@@ -1,5 +1,5 @@
-// Converts a value to the JSON of Go's internal type: all fields with their Go names, in Go's order, including zero values.
-// Manifests use versioned types, but the real server works on internal ones, and its error messages quote them.
+// Converts a value to the JSON of Go's internal type: all fields with their Go names, in Go's order, including zero
+// values. Manifests use versioned types, but the real server works on internal ones, and its error messages quote them.
 import { BASE_RELEASE, type Release } from '../releases/release.ts';
 import { structOf } from '../schema/schema-types.ts';
 import { INTERNAL_TYPES } from './internal-types.ts';
@@ -64,7 +64,8 @@ function hostNamespacesInSecurityContext(spec: Fields): Fields {
 /** The internal type uses the same metadata as manifests. Its two maps are printed in sorted order. */
 function inlineMetadata(metadata: unknown): Fields {
   const fields = { ...(metadata as Fields | undefined) };
-  for (const map of ['labels', 'annotations']) if (fields[map] !== undefined) fields[map] = sorted(fields[map] as Fields);
+  for (const map of ['labels', 'annotations'])
+    if (fields[map] !== undefined) fields[map] = sorted(fields[map] as Fields);
   return fields;
 }
 
@@ -93,8 +94,10 @@ function manifestName(goName: string): string {
 }
 
 function printed(type: string, value: unknown, release: Release): unknown {
-  if (type.startsWith('*')) return value === undefined || value === null ? null : printed(type.slice(1), value, release);
-  if (type.startsWith('[]')) return Array.isArray(value) ? value.map((item) => printed(type.slice(2), item, release)) : null;
+  if (type.startsWith('*'))
+    return value === undefined || value === null ? null : printed(type.slice(1), value, release);
+  if (type.startsWith('[]'))
+    return Array.isArray(value) ? value.map((item) => printed(type.slice(2), item, release)) : null;
   if (type.startsWith('{}')) return value === undefined || value === null ? null : sorted(value as Fields);
   switch (type) {
     case 'string':

@@ -1,8 +1,8 @@
 // Lists the fields of Go's internal types in Go's order, for error messages that print them.
-// A field is `Name type`, or `Name=json type` if its name in manifests does not follow from Go's name. `*` is a pointer, `[]` a list,
-// `{}` a map. `…Type` stands for the fields of an embedded type. `json` is printed as in a manifest.
-// A field with `?` is printed only by the releases whose manifests have it. Simplified: those that 1.37 adds are missing.
-// Facts from the types.go files of pkg/apis/core, batch and others.
+// A field is `Name type`, or `Name=json type` if its name in manifests does not follow from Go's name. `*` is a
+// pointer, `[]` a list, `{}` a map. `…Type` stands for the fields of an embedded type. `json` is printed as in a
+// manifest. A field with `?` is printed only by the releases whose manifests have it. Simplified: those that 1.37 adds
+// are missing. Facts from the types.go files of pkg/apis/core, batch and others.
 
 const SECRET_REF = 'SecretRef *LocalObjectReference';
 const SECRET_REFERENCE = 'SecretRef *SecretReference';
@@ -28,7 +28,8 @@ export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   ISCSIVolumeSource: `TargetPortal string;IQN string;Lun int;ISCSIInterface string;FSType string;ReadOnly bool;Portals []string;DiscoveryCHAPAuth=chapAuthDiscovery bool;SessionCHAPAuth=chapAuthSession bool;${SECRET_REF};InitiatorName *string`,
   ISCSIPersistentVolumeSource: `TargetPortal string;IQN string;Lun int;ISCSIInterface string;FSType string;ReadOnly bool;Portals []string;DiscoveryCHAPAuth=chapAuthDiscovery bool;SessionCHAPAuth=chapAuthSession bool;${SECRET_REFERENCE};InitiatorName *string`,
   GlusterfsVolumeSource: 'EndpointsName=endpoints string;Path string;ReadOnly bool',
-  GlusterfsPersistentVolumeSource: 'EndpointsName=endpoints string;Path string;ReadOnly bool;EndpointsNamespace *string',
+  GlusterfsPersistentVolumeSource:
+    'EndpointsName=endpoints string;Path string;ReadOnly bool;EndpointsNamespace *string',
   PersistentVolumeClaimVolumeSource: 'ClaimName string;ReadOnly bool',
   RBDVolumeSource: `CephMonitors=monitors []string;RBDImage=image string;FSType string;RBDPool=pool string;RadosUser=user string;Keyring string;${SECRET_REF};ReadOnly bool`,
   RBDPersistentVolumeSource: `CephMonitors=monitors []string;RBDImage=image string;FSType string;RBDPool=pool string;RadosUser=user string;Keyring string;${SECRET_REFERENCE};ReadOnly bool`,
@@ -51,7 +52,8 @@ export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   LocalObjectReference: 'Name string',
   SecretReference: 'Name string;Namespace string',
   VsphereVirtualDiskVolumeSource: 'VolumePath string;FSType string;StoragePolicyName string;StoragePolicyID string',
-  AzureDiskVolumeSource: 'DiskName string;DataDiskURI=diskURI string;CachingMode *string;FSType *string;ReadOnly *bool;Kind *string',
+  AzureDiskVolumeSource:
+    'DiskName string;DataDiskURI=diskURI string;CachingMode *string;FSType *string;ReadOnly *bool;Kind *string',
   PhotonPersistentDiskVolumeSource: 'PdID string;FSType string',
   ProjectedVolumeSource: 'Sources []VolumeProjection;DefaultMode *int',
   VolumeProjection:
@@ -68,9 +70,12 @@ export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   ScaleIOPersistentVolumeSource: `Gateway string;System string;${SECRET_REFERENCE};SSLEnabled bool;ProtectionDomain string;StoragePool string;StorageMode string;VolumeName string;FSType string;ReadOnly bool`,
   LocalVolumeSource: 'Path string;FSType *string',
   StorageOSVolumeSource: `VolumeName string;VolumeNamespace string;FSType string;ReadOnly bool;${SECRET_REF}`,
-  StorageOSPersistentVolumeSource: 'VolumeName string;VolumeNamespace string;FSType string;ReadOnly bool;SecretRef *ObjectReference',
-  ObjectReference: 'Kind string;Namespace string;Name string;UID string;APIVersion string;ResourceVersion string;FieldPath string',
-  CSIVolumeSource: 'Driver string;ReadOnly *bool;FSType *string;VolumeAttributes {}string;NodePublishSecretRef *LocalObjectReference',
+  StorageOSPersistentVolumeSource:
+    'VolumeName string;VolumeNamespace string;FSType string;ReadOnly bool;SecretRef *ObjectReference',
+  ObjectReference:
+    'Kind string;Namespace string;Name string;UID string;APIVersion string;ResourceVersion string;FieldPath string',
+  CSIVolumeSource:
+    'Driver string;ReadOnly *bool;FSType *string;VolumeAttributes {}string;NodePublishSecretRef *LocalObjectReference',
   CSIPersistentVolumeSource:
     'Driver string;VolumeHandle string;ReadOnly bool;FSType string;VolumeAttributes {}string;ControllerPublishSecretRef *SecretReference;NodeStageSecretRef *SecretReference;NodePublishSecretRef *SecretReference;ControllerExpandSecretRef *SecretReference;NodeExpandSecretRef *SecretReference',
   EphemeralVolumeSource: 'VolumeClaimTemplate *PersistentVolumeClaimTemplate',
@@ -117,7 +122,8 @@ export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
     'Capabilities *Capabilities;Privileged *bool;SELinuxOptions *SELinuxOptions;WindowsOptions *WindowsSecurityContextOptions;RunAsUser *int;RunAsGroup *int;RunAsNonRoot *bool;ReadOnlyRootFilesystem *bool;AllowPrivilegeEscalation *bool;ProcMount *string;SeccompProfile *SeccompProfile;AppArmorProfile *AppArmorProfile',
   Capabilities: 'Add []string;Drop []string',
   SELinuxOptions: 'User string;Role string;Type string;Level string',
-  WindowsSecurityContextOptions: 'GMSACredentialSpecName *string;GMSACredentialSpec *string;RunAsUserName *string;HostProcess *bool',
+  WindowsSecurityContextOptions:
+    'GMSACredentialSpecName *string;GMSACredentialSpec *string;RunAsUserName *string;HostProcess *bool',
   SeccompProfile: 'Type string;LocalhostProfile *string',
   AppArmorProfile: 'Type string;LocalhostProfile *string',
   PodSecurityContext:

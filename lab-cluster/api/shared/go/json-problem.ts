@@ -117,7 +117,8 @@ class Scanner {
 
   #refuse(context: string): never {
     const sign = this.#peek();
-    const shown = sign === "'" ? "'\\''" : sign < ' ' ? `'\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}'` : `'${sign}'`;
+    const shown =
+      sign === "'" ? "'\\''" : sign < ' ' ? `'\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}'` : `'${sign}'`;
     throw new Stop(`invalid character ${shown} ${context}`);
   }
 }

@@ -35,7 +35,9 @@ describe('the order of keys', () => {
     const types = goStructNames();
     expect(types.length).toBeGreaterThan(400);
     const missing = types.flatMap((type) =>
-      Object.keys(structOf(type)?.fields ?? {}).flatMap((field) => (fieldOrder(type).includes(field) ? [] : [`${type}.${field}`])),
+      Object.keys(structOf(type)?.fields ?? {}).flatMap((field) =>
+        fieldOrder(type).includes(field) ? [] : [`${type}.${field}`],
+      ),
     );
     expect(missing).toEqual([]);
   });
@@ -44,7 +46,12 @@ describe('the order of keys', () => {
   lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
 
   test('is that of Go’s structs, and alphabetical in labels and data', () => {
-    const sent = { data: { b: '1', a: '2' }, metadata: { labels: { z: '', y: '' }, name: 'ordered' }, kind: 'ConfigMap', apiVersion: 'v1' };
+    const sent = {
+      data: { b: '1', a: '2' },
+      metadata: { labels: { z: '', y: '' }, name: 'ordered' },
+      kind: 'ConfigMap',
+      apiVersion: 'v1',
+    };
     expect(textOf(lab.post(MAPS, sent)).replace(/,"managedFields".*?\}\]/, '')).toBe(
       '{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"ordered","namespace":"default","uid":"<uid>",' +
         '"resourceVersion":"<version>","creationTimestamp":"<time>","labels":{"y":"","z":""}},"data":{"a":"2","b":"1"}}',
@@ -75,7 +82,9 @@ describe('the order of keys', () => {
       const [place = ''] = path.replace('/namespaces/golden/', '/namespaces/default/').split('?');
       const answer = lab.post(place, reversed(parse(body ?? '', { version: '1.1' })), DRY);
       // Some cases need objects that earlier ones created.
-      return answer.code === 201 ? [{ id, differences: orderDifferences(response, JSON.parse(textOf(answer)), '') }] : [];
+      return answer.code === 201
+        ? [{ id, differences: orderDifferences(response, JSON.parse(textOf(answer)), '') }]
+        : [];
     });
     expect(answered.filter(({ differences }) => differences.length > 0)).toEqual([]);
     expect(answered.length).toBeGreaterThan(20);
@@ -135,10 +144,14 @@ describe('a list', () => {
     const lab = createApiLab();
     lab.post(MAPS, { metadata: { name: 'a' } });
     const list = lab.get(MAPS).body;
-    expect(textOf({ body: list })).toMatch(/^\{"kind":"ConfigMapList","apiVersion":"v1",.*"items":\[\{"metadata":\{"name":"a",/);
+    expect(textOf({ body: list })).toMatch(
+      /^\{"kind":"ConfigMapList","apiVersion":"v1",.*"items":\[\{"metadata":\{"name":"a",/,
+    );
     expect(isTypedList(list as NonNullable<typeof list>)).toBe(true);
     for (const accept of ['application/yaml', 'application/json;pretty=1']) {
-      const { items } = parse(lab.ask({ method: 'GET', path: MAPS, headers: { accept } }).raw?.text ?? '') as { items: KubeObject[] };
+      const { items } = parse(lab.ask({ method: 'GET', path: MAPS, headers: { accept } }).raw?.text ?? '') as {
+        items: KubeObject[];
+      };
       expect(Object.keys(items[0] ?? {})).toEqual(['metadata']);
     }
   });

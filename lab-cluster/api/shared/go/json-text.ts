@@ -1,5 +1,5 @@
-// Writes answers as JSON, character for character like Go's encoder: fields in the order of their type, sorted map keys, and
-// escapes for HTML characters. Inside the lab objects keep the order in which they were sent.
+// Writes answers as JSON, character for character like Go's encoder: fields in the order of their type, sorted map
+// keys, and escapes for HTML characters. Inside the lab objects keep the order in which they were sent.
 // Models encoding/json, and the list items of apimachinery/pkg/runtime/serializer/json.
 import { ManagedFieldsList } from '../object/managed-fields.ts';
 import { isPlainObject } from '../object/plain-object.ts';
@@ -118,7 +118,8 @@ function formOfKind(apiVersion: string, kind: string): Form {
     kinds.set(key, form);
     return form;
   }
-  const isList = kind.endsWith('List') && structOfKind({ apiVersion, kind: kind.slice(0, -'List'.length) }) !== undefined;
+  const isList =
+    kind.endsWith('List') && structOfKind({ apiVersion, kind: kind.slice(0, -'List'.length) }) !== undefined;
   return isList ? LIST : ((Object.hasOwn(DOCUMENTS, kind) ? DOCUMENTS[kind] : undefined) ?? ANY);
 }
 
@@ -158,14 +159,26 @@ export function indentedText(object: object): string {
   });
 }
 
-function printObject(object: Partial<Pick<KubeObject, 'metadata'>> & { readonly apiVersion?: unknown; readonly kind?: unknown }): string {
+function printObject(
+  object: Partial<Pick<KubeObject, 'metadata'>> & { readonly apiVersion?: unknown; readonly kind?: unknown },
+): string {
   const { apiVersion, kind } = object;
   if (typeof apiVersion !== 'string' || typeof kind !== 'string') return print(object, ANY);
-  return print(object, kinds.get(`${apiVersion}/${kind}`) ?? (isCustom(object, apiVersion, kind) ? SORTED : formOfKind(apiVersion, kind)));
+  return print(
+    object,
+    kinds.get(`${apiVersion}/${kind}`) ?? (isCustom(object, apiVersion, kind) ? SORTED : formOfKind(apiVersion, kind)),
+  );
 }
 
-/** Whether it is a custom object or a list of them. Other documents without a Go type here, such as reviews, have no version. */
-function isCustom(object: { readonly metadata?: Partial<KubeObject['metadata']> }, apiVersion: string, kind: string): boolean {
+/**
+ * Whether it is a custom object or a list of them. Other documents without a Go type here, such as reviews, have no
+ * version.
+ */
+function isCustom(
+  object: { readonly metadata?: Partial<KubeObject['metadata']> },
+  apiVersion: string,
+  kind: string,
+): boolean {
   if (!apiVersion.includes('.') || apiVersion.startsWith('meta.k8s.io/')) return false;
   const isStored = object.metadata?.resourceVersion !== undefined || object.metadata?.uid !== undefined;
   return isStored && structOfKind({ apiVersion, kind }) === undefined && formOfKind(apiVersion, kind) !== LIST;
@@ -174,7 +187,10 @@ function isCustom(object: { readonly metadata?: Partial<KubeObject['metadata']> 
 /** Whether the body is a list of custom objects. Its items keep their kind and apiVersion. */
 export function isCustomList(body: NonNullable<ApiResponse['body']>): body is ObjectList {
   return (
-    'items' in body && Array.isArray(body.items) && body.metadata?.continue !== undefined && isCustom(body, body.apiVersion, body.kind)
+    'items' in body &&
+    Array.isArray(body.items) &&
+    body.metadata?.continue !== undefined &&
+    isCustom(body, body.apiVersion, body.kind)
   );
 }
 
@@ -199,7 +215,9 @@ function print(value: unknown, form: Form): string {
     case 'union':
       return print(value, formOf(unionFormOf(form.schema, value)?.schema));
     case 'sorted':
-      return Array.isArray(value) ? printList(value, value instanceof ManagedFieldsList ? SORTED_OWNER : form) : printSorted(value as Json);
+      return Array.isArray(value)
+        ? printList(value, value instanceof ManagedFieldsList ? SORTED_OWNER : form)
+        : printSorted(value as Json);
     case 'object':
       return printObject(value);
     case 'item':
@@ -266,7 +284,10 @@ function printMap(value: Json, item: Form): string {
   return text === '' ? '{}' : `${text}}`;
 }
 
-/** The keys of an object lead through a tree to their sorted order. Objects of a kind repeat few sequences, so most need no sorting. */
+/**
+ * The keys of an object lead through a tree to their sorted order. Objects of a kind repeat few sequences, so most need
+ * no sorting.
+ */
 interface KeySequence {
   readonly next: Map<string, KeySequence>;
   sorted?: readonly { readonly name: string; readonly label: string }[];
@@ -315,7 +336,10 @@ function printString(text: string): string {
 
 const UNSAFE = /[<>&\u2028\u2029]/;
 
-/** The test also makes the engine join the text to one flat string. Otherwise all its parts would stay in memory with it. */
+/**
+ * The test also makes the engine join the text to one flat string. Otherwise all its parts would stay in memory with
+ * it.
+ */
 function escaped(json: string): string {
   if (!UNSAFE.test(json)) return json;
   return json.replace(/[<>&\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -19,7 +19,11 @@ function everyBlock(
       if (size > best.size) best = { a: i, b: j, size };
     }
   if (best.size === 0) return [];
-  return [...everyBlock(a, b, [from, best.a, low, best.b]), best, ...everyBlock(a, b, [best.a + best.size, to, best.b + best.size, high])];
+  return [
+    ...everyBlock(a, b, [from, best.a, low, best.b]),
+    best,
+    ...everyBlock(a, b, [best.a + best.size, to, best.b + best.size, high]),
+  ];
 }
 
 /** The lines that both texts share, as pairs of line numbers. */

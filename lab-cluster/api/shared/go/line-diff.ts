@@ -1,5 +1,6 @@
 // Compares two texts line by line and prints the differences like `diff -u`, with three lines of context.
-// Models go-difflib's SequenceMatcher, which upstream uses. Finds the same longest matches, also when several are equally long.
+// Models go-difflib's SequenceMatcher, which upstream uses. Finds the same longest matches, also when several are
+// equally long.
 
 export interface Match {
   readonly a: number;
@@ -33,7 +34,9 @@ export function diffOfValues(before: unknown, after: unknown): string {
   return unifiedDiff(goJson(before), goJson(after));
 }
 
-/** Like Go, escapes characters that HTML reserves. Both Go and JSON.stringify print empty lists and objects on one line. */
+/**
+ * Like Go, escapes characters that HTML reserves. Both Go and JSON.stringify print empty lists and objects on one line.
+ */
 function goJson(value: unknown): string {
   return JSON.stringify(value, null, 1).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
@@ -96,7 +99,8 @@ function stepsOf(a: readonly string[], b: readonly string[]): readonly Step[] {
   let i = 0;
   let j = 0;
   for (const { a: ai, b: bj, size } of matchingBlocks(a, b)) {
-    if (i < ai || j < bj) steps.push({ tag: i < ai && j < bj ? 'replace' : i < ai ? 'delete' : 'insert', a1: i, a2: ai, b1: j, b2: bj });
+    if (i < ai || j < bj)
+      steps.push({ tag: i < ai && j < bj ? 'replace' : i < ai ? 'delete' : 'insert', a1: i, a2: ai, b1: j, b2: bj });
     i = ai + size;
     j = bj + size;
     if (size > 0) steps.push({ tag: 'equal', a1: ai, a2: i, b1: bj, b2: j });
@@ -162,7 +166,10 @@ class Search {
     this.#rows = new Int32Array(b.length + 1);
   }
 
-  /** Finds the first of the longest blocks. Stops at a block of length `most`, because a part of a range has none longer than the whole. */
+  /**
+   * Finds the first of the longest blocks. Stops at a block of length `most`, because a part of a range has none longer
+   * than the whole.
+   */
   longestMatch({ alo, ahi, blo, bhi, most }: Range): { readonly match: Match; readonly most: number } {
     const [a, b] = [this.#a, this.#b];
     let best: Match = { a: alo, b: blo, size: 0 };
@@ -190,7 +197,8 @@ class Search {
       const length = place > blo && this.#rows[place - 1] === row - 1 ? (this.#lengths[place - 1] as number) + 1 : 1;
       this.#lengths[place] = length;
       this.#rows[place] = row;
-      if (length > known.size && length >= best.size) best = { a: index - length + 1, b: place - length + 1, size: length };
+      if (length > known.size && length >= best.size)
+        best = { a: index - length + 1, b: place - length + 1, size: length };
     }
     return best;
   }

@@ -19,7 +19,8 @@ export function parseGoUrl(text: string): GoUrl | string {
 }
 
 function parse(text: string): GoUrl | string {
-  if (Array.from(text).some((character) => character < ' ' || character === '\x7f')) return 'net/url: invalid control character in URL';
+  if (Array.from(text).some((character) => character < ' ' || character === '\x7f'))
+    return 'net/url: invalid control character in URL';
   if (text.startsWith(':')) return 'missing protocol scheme';
   const scheme = /^[a-z][a-z0-9+.-]*(?=:)/i.exec(text)?.[0] ?? '';
   const [rest, query] = cut(scheme === '' ? text : text.slice(scheme.length + 1), '?');
@@ -51,7 +52,9 @@ function hostProblem(host: string): string | undefined {
   // Only characters outside ASCII, and the percent sign itself, can be escaped in a host.
   const [wrong] = /%(?!25|[89a-f][0-9a-f]).{0,2}|[\0-\x7f](?<![\w%!$&'()*+,;=:[\]<>"~.-])/i.exec(host) ?? [];
   if (wrong === undefined) return undefined;
-  return wrong.startsWith('%') ? `invalid URL escape ${goQuote(wrong)}` : `invalid character ${goQuote(wrong)} in host name`;
+  return wrong.startsWith('%')
+    ? `invalid URL escape ${goQuote(wrong)}`
+    : `invalid character ${goQuote(wrong)} in host name`;
 }
 
 function userProblem(user = ''): string | undefined {

@@ -6,7 +6,8 @@ export function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSel
   const labels = Object.keys(matchLabels).sort();
   const pairs = labels.map((key) => `${key}: ${matchLabels[key]},`).join('');
   const requirements = matchExpressions.map(
-    ({ key, operator, values = [] }) => `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
+    ({ key, operator, values = [] }) =>
+      `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
   );
   return `&LabelSelector{MatchLabels:map[string]string{${pairs}},MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`;
 }

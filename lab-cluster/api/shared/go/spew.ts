@@ -49,7 +49,8 @@ function printed(type: string, value: unknown, release: Release): string {
       break;
   }
   const fields = goFieldsOf(type, release);
-  if (fields !== undefined) return `{${fields.map((field) => printedField(type, field, (value ?? {}) as Fields, release)).join(' ')}}`;
+  if (fields !== undefined)
+    return `{${fields.map((field) => printedField(type, field, (value ?? {}) as Fields, release)).join(' ')}}`;
   return printed(goNamed(type)?.type ?? 'string', value, release);
 }
 
@@ -59,7 +60,8 @@ function plain(value: unknown, zero: string): string {
 }
 
 function printedField(struct: string, field: GoField | GoEmbedded, value: Fields, release: Release): string {
-  if ('embedded' in field) return `${field.embedded}:(${typeName(field.embedded)})${printed(field.embedded, value, release)}`;
+  if ('embedded' in field)
+    return `${field.embedded}:(${typeName(field.embedded)})${printed(field.embedded, value, release)}`;
   const { name, type, isPointer } = field;
   const inner = isPointer && value[name] === undefined ? NIL : printed(type, value[name], release);
   return `${goFieldName(struct, name)}:(${isPointer ? '*' : ''}${typeName(type)})${inner}`;

@@ -1,4 +1,5 @@
-// How the parser and the evaluation of JSONPath fail. Callers catch the error: kubectl prints it, and a table leaves the cell empty.
+// How the parser and the evaluation of JSONPath fail. Callers catch the error: kubectl prints it, and a table leaves
+// the cell empty.
 
 export class JsonPathError extends Error {}
 

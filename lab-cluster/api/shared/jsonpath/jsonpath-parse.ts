@@ -21,7 +21,8 @@ export function parseJsonPath(template: string): JsonPath {
   const paths: Path[] = [];
   for (let rest = template; rest !== '';) {
     const text = /^[^{]*/.exec(rest)?.[0] ?? '';
-    const [path, after] = text === '' ? parseAction(rest.slice(1)) : [[{ is: 'constant', value: text } as const], rest.slice(text.length)];
+    const [path, after] =
+      text === '' ? parseAction(rest.slice(1)) : [[{ is: 'constant', value: text } as const], rest.slice(text.length)];
     paths.push(path);
     rest = after;
   }
@@ -52,7 +53,9 @@ function parseAction(text: string): readonly [Path, string] {
     if (/^(\r|\n|$)/.test(rest)) fail('unclosed action');
     if (take(/^[ @$]/) !== undefined) continue;
     if (take(/^\[\?\(/) !== undefined) {
-      steps.push(parseFilter(take(/^((?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[^)"'\n])*)\)/) ?? fail('unterminated filter')));
+      steps.push(
+        parseFilter(take(/^((?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[^)"'\n])*)\)/) ?? fail('unterminated filter')),
+      );
       if (take(/^\]/) === undefined) fail('unclosed array expect ]');
     } else if (take(/^\.\./) !== undefined) {
       if (steps.at(-1)?.is === 'descend') fail('invalid multiple recursive descent');
@@ -61,14 +64,23 @@ function parseAction(text: string): readonly [Path, string] {
     else if (rest.startsWith('[')) steps.push(...parseBrackets(take(/^\[([^\]\n]*)\]/) ?? fail('unterminated array')));
     else if (/^["']/.test(rest)) {
       const quoted = take(/^(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')/) ?? fail('unterminated quoted string');
-      steps.push({ is: 'constant', value: unescaped(quoted.slice(1, -1)) ?? fail(`unquote string ${quoted} error invalid syntax`) });
+      steps.push({
+        is: 'constant',
+        value: unescaped(quoted.slice(1, -1)) ?? fail(`unquote string ${quoted} error invalid syntax`),
+      });
     } else if (/^[-+\d]/.test(rest)) {
       const number = take(/^[-+]?[\d.]*/) ?? '';
-      steps.push({ is: 'constant', value: Number.isNaN(Number(number)) ? fail(`cannot parse number ${number}`) : Number(number) });
+      steps.push({
+        is: 'constant',
+        value: Number.isNaN(Number(number)) ? fail(`cannot parse number ${number}`) : Number(number),
+      });
     } else {
       const code = `U+${rest.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
-      const name = take(/^[\p{L}_][^\s.,[\]$@{}]*/u) ?? fail(`unrecognized character in action: ${code} '${rest.charAt(0)}'`);
-      steps.push(name === 'true' || name === 'false' ? { is: 'constant', value: name === 'true' } : { is: 'word', name });
+      const name =
+        take(/^[\p{L}_][^\s.,[\]$@{}]*/u) ?? fail(`unrecognized character in action: ${code} '${rest.charAt(0)}'`);
+      steps.push(
+        name === 'true' || name === 'false' ? { is: 'constant', value: name === 'true' } : { is: 'word', name },
+      );
     }
   }
   return [steps, rest];
@@ -81,10 +93,16 @@ function parsePath(text: string): Path {
 function parseBrackets(text: string): Path {
   if (text.includes(',')) return [{ is: 'union', paths: text.split(',').map((part) => parsePath(`[${part.trim()}]`)) }];
   if (/^'[^']*'$/.test(text)) return parsePath(`.${text.slice(1, -1)}`);
-  const [whole, start, end, step] = /^((?:-?\d+)?)(?::((?:-?\d+)?))?(?::((?:-?\d+)?))?$/.exec(text === '*' ? ':' : text) ?? [];
+  const [whole, start, end, step] =
+    /^((?:-?\d+)?)(?::((?:-?\d+)?))?(?::((?:-?\d+)?))?$/.exec(text === '*' ? ':' : text) ?? [];
   if (whole === undefined) fail(`invalid array index ${text}`);
   return [
-    { is: 'slice', start: Number(start), end: end === undefined ? 'single' : end === '' ? 'all' : Number(end), step: Number(step || 1) },
+    {
+      is: 'slice',
+      start: Number(start),
+      end: end === undefined ? 'single' : end === '' ? 'all' : Number(end),
+      step: Number(step || 1),
+    },
   ];
 }
 

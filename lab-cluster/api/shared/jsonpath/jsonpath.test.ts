@@ -98,7 +98,13 @@ test('skips missing fields, also in filters, unless it is asked to fail', () => 
 });
 
 test('completes the short paths of --sort-by and custom columns', () => {
-  expect(['a.b', '.a.b', '{a.b}', '{.a.b}', ''].map(relaxedJsonPath)).toEqual(['{.a.b}', '{.a.b}', '{.a.b}', '{.a.b}', '']);
+  expect(['a.b', '.a.b', '{a.b}', '{.a.b}', ''].map(relaxedJsonPath)).toEqual([
+    '{.a.b}',
+    '{.a.b}',
+    '{.a.b}',
+    '{.a.b}',
+    '',
+  ]);
   expect(unlessFailing(() => relaxedJsonPath('{a}{b}'))).toBeUndefined();
 });
 

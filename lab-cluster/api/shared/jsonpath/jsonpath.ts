@@ -9,7 +9,11 @@ import type { JsonPath, Path, Step } from './jsonpath-parse.ts';
 export type Missing = 'ignore' | 'fail';
 
 /** The values of each part of the template, in the order in which they are printed. */
-export function findResults(paths: JsonPath, value: unknown, missing: Missing = 'ignore'): readonly (readonly unknown[])[] {
+export function findResults(
+  paths: JsonPath,
+  value: unknown,
+  missing: Missing = 'ignore',
+): readonly (readonly unknown[])[] {
   const results: (readonly unknown[])[] = [];
   for (let at = 0; at < paths.length; at++) {
     const path = paths[at] ?? [];
@@ -19,7 +23,8 @@ export function findResults(paths: JsonPath, value: unknown, missing: Missing = 
       continue;
     }
     const end = endOfRange(paths, at);
-    for (const item of follow(path.slice(1), [value], missing)) results.push(...findResults(paths.slice(at + 1, end), item, missing));
+    for (const item of follow(path.slice(1), [value], missing))
+      results.push(...findResults(paths.slice(at + 1, end), item, missing));
     at = end;
   }
   return results;
@@ -36,7 +41,12 @@ function compareValues(left: unknown, operator: string, right: unknown): boolean
   if (operator === '==' || operator === '!=') return (left === right) === (operator === '==');
   if (typeof left === 'boolean') fail('invalid type for comparison');
   const [one, other] = [left as string, right as string];
-  const outcomes: Readonly<Record<string, boolean>> = { '<': one < other, '<=': one <= other, '>': one > other, '>=': one >= other };
+  const outcomes: Readonly<Record<string, boolean>> = {
+    '<': one < other,
+    '<=': one <= other,
+    '>': one > other,
+    '>=': one >= other,
+  };
   return outcomes[operator] ?? fail(`unrecognized filter operator ${operator}`);
 }
 
@@ -66,13 +76,17 @@ function apply(step: Step, values: readonly unknown[], missing: Missing): readon
     case 'word':
       return fail(`unrecognized identifier ${step.name}`);
     case 'field': {
-      const found = values.flatMap((value) => (isPlainObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : []));
+      const found = values.flatMap((value) =>
+        isPlainObject(value) && Object.hasOwn(value, step.name) ? [value[step.name]] : [],
+      );
       return found.length === 0 && values.length > 0 && missing === 'fail' ? fail(`${step.name} is not found`) : found;
     }
     case 'wildcard':
       return values.flatMap(childrenOf);
     case 'descend':
-      return values.flatMap((value) => (childrenOf(value).length === 0 ? [] : [value, ...apply(step, childrenOf(value), missing)]));
+      return values.flatMap((value) =>
+        childrenOf(value).length === 0 ? [] : [value, ...apply(step, childrenOf(value), missing)],
+      );
     case 'union':
       return step.paths.flatMap((path) => follow(path, values, missing));
     case 'slice':

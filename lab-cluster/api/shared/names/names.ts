@@ -35,7 +35,9 @@ const SUBDOMAIN_RULE = regexRule(
   SUBDOMAIN_FMT,
   ['example.com'],
 );
-const HEADER_RULE = regexRule("a valid HTTP header must consist of alphanumeric characters or '-'", HEADER_FMT, ['X-Header-Name']);
+const HEADER_RULE = regexRule("a valid HTTP header must consist of alphanumeric characters or '-'", HEADER_FMT, [
+  'X-Header-Name',
+]);
 const UNDERSCORED_RULE = regexRule(
   "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character",
   UNDERSCORED_FMT,
@@ -66,12 +68,16 @@ const LABEL_VALUE_RULE = regexRule(
   LABEL_VALUE_FMT,
   ['MyValue', 'my_value', '12345'],
 );
-const CONFIG_KEY_RULE = regexRule("a valid config key must consist of alphanumeric characters, '-', '_' or '.'", CONFIG_KEY_FMT, [
-  'key.name',
-  'KEY_NAME',
-  'key-name',
-]);
-const PERCENT_RULE = regexRule("a valid percent string must be a numeric string followed by an ending '%'", PERCENT_FMT, ['1%', '93%']);
+const CONFIG_KEY_RULE = regexRule(
+  "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
+  CONFIG_KEY_FMT,
+  ['key.name', 'KEY_NAME', 'key-name'],
+);
+const PERCENT_RULE = regexRule(
+  "a valid percent string must be a numeric string followed by an ending '%'",
+  PERCENT_FMT,
+  ['1%', '93%'],
+);
 
 const CONDITION_REASON_FMT = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
 const CONDITION_REASON = whole(CONDITION_REASON_FMT);
@@ -93,7 +99,9 @@ export function dns1123Subdomain(value: string): readonly string[] {
 
 export function domainPrefixedKey(key: string): readonly string[] {
   const problems = qualifiedName(key);
-  return problems.length > 0 || key.includes('/') ? problems : ['must be a domain-prefixed key (such as "acme.io/foo")'];
+  return problems.length > 0 || key.includes('/')
+    ? problems
+    : ['must be a domain-prefixed key (such as "acme.io/foo")'];
 }
 
 /** A subdomain, in the words of declarative validation. */
@@ -142,7 +150,9 @@ export function qualifiedName(value: string): readonly string[] {
   if (hasValidName && (slash < 0 || dns1123Subdomain(value.slice(0, slash)).length === 0)) return NO_PROBLEMS;
   const parts = value.split('/');
   if (parts.length > 2)
-    return [`a qualified name ${QUALIFIED_RULE} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
+    return [
+      `a qualified name ${QUALIFIED_RULE} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+    ];
   const problems: string[] = [];
   const [prefix, name] = parts.length === 2 ? [parts[0] ?? '', parts[1] ?? ''] : [undefined, parts[0] ?? ''];
   if (prefix === '') problems.push('prefix part must be non-empty');
@@ -200,7 +210,8 @@ export function subdomainWithUnderscore(value: string): readonly string[] {
 export function portName(value: string): readonly string[] {
   const problems: string[] = [];
   if (utf8Length(value) > PORT_NAME_MAX) problems.push(maxLength(PORT_NAME_MAX));
-  if (!/^[-a-z0-9]+$/.test(value)) problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
+  if (!/^[-a-z0-9]+$/.test(value))
+    problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
   if (!/[a-z]/.test(value)) problems.push('must contain at least one letter (a-z)');
   if (value.includes('--')) problems.push('must not contain consecutive hyphens');
   if (value.startsWith('-') || value.endsWith('-')) problems.push('must not begin or end with a hyphen');

@@ -1,4 +1,5 @@
-// Compares and copies plain JSON values. Comparison is fast for shared parts, and versions of an object share most of theirs.
+// Compares and copies plain JSON values. Comparison is fast for shared parts, and versions of an object share most of
+// theirs.
 import { ManagedFieldsList } from './managed-fields.ts';
 
 /** A key with the value undefined counts as absent. The order of keys does not matter. */

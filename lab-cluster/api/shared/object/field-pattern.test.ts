@@ -39,8 +39,17 @@ test.each([
 });
 
 test('lists changed, added and removed fields, but no moved items or bookkeeping', () => {
-  const before = { metadata: { resourceVersion: '1', managedFields: [1] }, old: 1, list: [{ name: 'a', n: 1 }, { name: 'b' }] };
-  const after = { metadata: { resourceVersion: '2' }, fresh: false, none: null, list: [{ name: 'b' }, { name: 'a', n: 2 }] };
+  const before = {
+    metadata: { resourceVersion: '1', managedFields: [1] },
+    old: 1,
+    list: [{ name: 'a', n: 1 }, { name: 'b' }],
+  };
+  const after = {
+    metadata: { resourceVersion: '2' },
+    fresh: false,
+    none: null,
+    list: [{ name: 'b' }, { name: 'a', n: 2 }],
+  };
   expect(changedFields(before, after)).toEqual([
     { path: 'fresh', after: false },
     { path: 'list[name=a].n', before: 1, after: 2 },

@@ -1,4 +1,5 @@
-// Paths that select fields of an object, as users type them: `spec.containers[name=web].image`, `metadata.labels["a.b/c"]`, `ports[*].port`.
+// Paths that select fields of an object, as users type them: `spec.containers[name=web].image`,
+// `metadata.labels["a.b/c"]`, `ports[*].port`.
 import { deepEqual } from './equal-and-clone.ts';
 
 /** A key, an index, every item, or the items in which a field has a value. */
@@ -35,7 +36,9 @@ export function readFieldPattern(text: string): { readonly pattern: FieldPattern
 export function valuesAt(root: unknown, pattern: FieldPattern): readonly unknown[] {
   let values = root === undefined ? [] : [root];
   for (const step of pattern)
-    values = values.flatMap((value) => childrenOf(value, step)).filter((value) => value !== undefined && value !== null) as object[];
+    values = values
+      .flatMap((value) => childrenOf(value, step))
+      .filter((value) => value !== undefined && value !== null) as object[];
   return values;
 }
 
@@ -59,7 +62,8 @@ export function changedFields(before: unknown, after: unknown): readonly FieldCh
 }
 
 function* leavesOf(value: unknown, path: string): Generator<readonly [string, unknown]> {
-  if (value === undefined || value === null || path === 'metadata.managedFields' || path === 'metadata.resourceVersion') return;
+  if (value === undefined || value === null || path === 'metadata.managedFields' || path === 'metadata.resourceVersion')
+    return;
   if (typeof value !== 'object') return yield [path, value];
   for (const [key, inner] of Array.isArray(value) ? value.entries() : Object.entries(value))
     yield* leavesOf(inner, withStep(path, value, key));
@@ -78,9 +82,12 @@ function withStep(path: string, parent: unknown, step: string | number): string 
 
 function childrenOf(value: unknown, step: Step): readonly unknown[] {
   if (typeof value !== 'object' || value === null) return [];
-  if (typeof step !== 'object') return Object.hasOwn(value, step) ? [(value as Readonly<Record<string, unknown>>)[step]] : [];
+  if (typeof step !== 'object')
+    return Object.hasOwn(value, step) ? [(value as Readonly<Record<string, unknown>>)[step]] : [];
   const items: readonly unknown[] = Object.values(value);
-  return 'every' in step ? items : items.filter((item) => childrenOf(item, step.field).some((own) => valueText(own) === step.value));
+  return 'every' in step
+    ? items
+    : items.filter((item) => childrenOf(item, step.field).some((own) => valueText(own) === step.value));
 }
 
 /** A value as users type it: a text without quotes, anything else as JSON. */

@@ -23,7 +23,10 @@ export function keepSpec(next: { spec?: unknown }, previous: { readonly spec?: u
   next.spec = previous.spec;
 }
 
-/** For updates of the status that must not change metadata. Models metav1.ResetObjectMetaForStatus, which most older kinds do not use. */
+/**
+ * For updates of the status that must not change metadata. Models metav1.ResetObjectMetaForStatus, which most older
+ * kinds do not use.
+ */
 export function keepMetadata(next: Editable<KubeObject>, previous: KubeObject): void {
   const metadata: Partial<Record<keyof ObjectMeta, unknown>> = { ...next.metadata };
   for (const key of KEPT_METADATA) {

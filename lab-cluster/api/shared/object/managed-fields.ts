@@ -1,4 +1,5 @@
-// The lists of metadata.managedFields that the API server itself created. They are valid, sorted, shared between objects and immutable.
+// The lists of metadata.managedFields that the API server itself created. They are valid, sorted, shared between
+// objects and immutable.
 import type { ManagedFieldsEntry } from './object.ts';
 
 /** Lists of this class need no validation. Lists from clients are plain arrays and must be parsed. */

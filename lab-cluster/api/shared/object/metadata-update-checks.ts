@@ -1,9 +1,11 @@
-// Lists which metadata checks the update validation of each kind repeats, and in which order. The generic part has already made them,
-// so errors are reported several times. Found by sending invalid metadata to a Kubernetes 1.34 API server.
+// Lists which metadata checks the update validation of each kind repeats, and in which order. The generic part has
+// already made them, so errors are reported several times. Found by sending invalid metadata to a Kubernetes 1.34 API
+// server.
 import type { Release, Feature } from '../releases/release.ts';
 
 /**
- * create: the rules for new objects. update: fields that must not change. Those named `generic` accept finalizers without a domain.
+ * create: the rules for new objects. update: fields that must not change. Those named `generic` accept finalizers
+ * without a domain.
  */
 export type MetadataCheck = 'create' | 'update' | 'generic create' | 'generic update';
 
@@ -12,9 +14,15 @@ const USUAL: readonly MetadataCheck[] = ['update'];
 const CHECKS = new Map<string, readonly MetadataCheck[]>([
   ...listed('roles rolebindings clusterroles clusterrolebindings', ['create', 'create', 'update']),
   ...listed('csinodes volumeattachments persistentvolumes', ['create', 'create']),
-  ...listed('storageclasses csistoragecapacities networkpolicies replicationcontrollers jobs nodes namespaces', ['create', 'update']),
+  ...listed('storageclasses csistoragecapacities networkpolicies replicationcontrollers jobs nodes namespaces', [
+    'create',
+    'update',
+  ]),
   ...listed('volumeattributesclasses persistentvolumeclaims', ['create', 'update', 'create']),
-  ...listed('configmaps secrets serviceaccounts endpoints pods ingresses ingressclasses controllerrevisions', ['update', 'create']),
+  ...listed('configmaps secrets serviceaccounts endpoints pods ingresses ingressclasses controllerrevisions', [
+    'update',
+    'create',
+  ]),
   ...listed('certificatesigningrequests', ['update', 'create']),
   ...listed('endpointslices limitranges flowschemas prioritylevelconfigurations', ['create']),
   ...listed('validatingwebhookconfigurations mutatingwebhookconfigurations', ['generic create']),

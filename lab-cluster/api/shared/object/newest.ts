@@ -8,6 +8,7 @@ export function newestOf<T extends KubeObject>(marked: readonly T[]): T | undefi
 }
 
 function isBetter({ metadata: left }: KubeObject, { metadata: right }: KubeObject): boolean {
-  if (left.creationTimestamp !== right.creationTimestamp) return (left.creationTimestamp ?? '') > (right.creationTimestamp ?? '');
+  if (left.creationTimestamp !== right.creationTimestamp)
+    return (left.creationTimestamp ?? '') > (right.creationTimestamp ?? '');
   return left.name < right.name;
 }

@@ -1,4 +1,5 @@
-// The fields that all Kubernetes objects share. Objects are plain, immutable and shared, so code must never change one in place.
+// The fields that all Kubernetes objects share. Objects are plain, immutable and shared, so code must never change one
+// in place.
 
 export interface OwnerReference {
   readonly apiVersion: string;
@@ -73,8 +74,8 @@ export function controllerOf(object: KubeObject): OwnerReference | undefined {
 }
 
 /**
- * The object of `kind` that controls `object`. Undefined if an object of another kind does, or if the owner no longer exists, even if a
- * new object has its name. Models resolveControllerRef.
+ * The object of `kind` that controls `object`. Undefined if an object of another kind does, or if the owner no longer
+ * exists, even if a new object has its name. Models resolveControllerRef.
  */
 export function controllerIn<T extends KubeObject>(
   source: { get(key: string): T | undefined },
@@ -89,11 +90,17 @@ export function controllerIn<T extends KubeObject>(
 }
 
 /** The key in queues and stores: `namespace/name`, or just `name` for cluster-wide objects. */
-export function keyOf({ metadata }: { readonly metadata: { readonly name: string; readonly namespace?: string } }): string {
+export function keyOf({
+  metadata,
+}: {
+  readonly metadata: { readonly name: string; readonly namespace?: string };
+}): string {
   return keyIn(metadata.namespace, metadata.name);
 }
 
-/** Recent keys by name. Many maps hold the key of an object, and they find a string faster if they have seen it before. */
+/**
+ * Recent keys by name. Many maps hold the key of an object, and they find a string faster if they have seen it before.
+ */
 const recentKeys = new Map<string, { readonly namespace: string; readonly key: string }>();
 const KEY_LIMIT = 512;
 

@@ -1,4 +1,5 @@
-// Validates `metav1.Condition`, which newer kinds have in their status. Models apimachinery/pkg/apis/meta/v1/validation ValidateConditions.
+// Validates `metav1.Condition`, which newer kinds have in their status. Models apimachinery/pkg/apis/meta/v1/validation
+// ValidateConditions.
 import { duplicate, invalid, notSupported, required, tooLong } from '../errors/field-errors.ts';
 import { conditionReason, qualifiedName } from '../names/names.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
@@ -24,7 +25,8 @@ function validateCondition(errors: Errors, at: string, condition: Condition): vo
   const status: string = condition.status ?? '';
   follow(errors, `${at}.type`, type, qualifiedName);
   if (!STATUSES.includes(status)) errors.push(notSupported(`${at}.status`, status, STATUSES));
-  if (observedGeneration < 0) errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
+  if (observedGeneration < 0)
+    errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
   if (!lastTransitionTime) errors.push(required(`${at}.lastTransitionTime`));
   if (reason === '') errors.push(required(`${at}.reason`));
   else {

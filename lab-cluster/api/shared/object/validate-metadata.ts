@@ -31,7 +31,8 @@ export function validateObjectMeta(
   const { name = '', generateName = '', namespace = '', generation } = metadata;
   // Declarative validation checks only the generated name.
   if (generateName !== '' && rule !== longName) {
-    for (const problem of rule(maskTrailingDash(generateName))) errors.push(invalid('metadata.generateName', generateName, problem));
+    for (const problem of rule(maskTrailingDash(generateName)))
+      errors.push(invalid('metadata.generateName', generateName, problem));
   }
   if (name === '') errors.push(required('metadata.name', 'name or generateName is required'));
   else follow(errors, 'metadata.name', name, rule);
@@ -51,7 +52,11 @@ export function validateObjectMeta(
 
 /** The metadata of an object inside a custom resource, which needs neither name nor namespace. */
 export function validateEmbeddedMeta(metadata: Partial<ObjectMeta>): readonly FieldError[] {
-  const kind = { nameRule: 'path-segment', namespaced: metadata.namespace !== undefined, plural: 'customresourcedefinitions' } as const;
+  const kind = {
+    nameRule: 'path-segment',
+    namespaced: metadata.namespace !== undefined,
+    plural: 'customresourcedefinitions',
+  } as const;
   return validateObjectMeta(kind, { name: 'any', ...metadata });
 }
 
@@ -72,12 +77,15 @@ function validateFinalizers(errors: Errors, { finalizers }: Partial<ObjectMeta>)
   for (const finalizer of finalizers) follow(errors, 'metadata.finalizers', finalizer, qualifiedName);
   // The server cannot both keep the dependents and wait for their deletion.
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion'))
-    errors.push(invalid('metadata.finalizers', finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'));
+    errors.push(
+      invalid('metadata.finalizers', finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
+    );
 }
 
 export function validateFinalizerNames({ finalizers = [] }: Partial<ObjectMeta>): readonly FieldError[] {
   const errors: Errors = [];
-  for (const [index, finalizer] of finalizers.entries()) validateFinalizer(errors, `metadata.finalizers[${index}]`, finalizer);
+  for (const [index, finalizer] of finalizers.entries())
+    validateFinalizer(errors, `metadata.finalizers[${index}]`, finalizer);
   return errors;
 }
 
@@ -92,9 +100,11 @@ function validateOwners(errors: Errors, owners: readonly OwnerReference[]): void
   let controller: (typeof owners)[number] | undefined;
   for (const owner of owners) {
     const { group, version } = readApiVersion(owner.apiVersion ?? '');
-    if (version === '') errors.push(invalid('metadata.ownerReferences.apiVersion', owner.apiVersion ?? '', 'version must not be empty'));
+    if (version === '')
+      errors.push(invalid('metadata.ownerReferences.apiVersion', owner.apiVersion ?? '', 'version must not be empty'));
     for (const field of ['kind', 'name', 'uid'] as const) {
-      if (!owner[field]) errors.push(invalid(`metadata.ownerReferences.${field}`, owner[field] ?? '', 'must not be empty'));
+      if (!owner[field])
+        errors.push(invalid(`metadata.ownerReferences.${field}`, owner[field] ?? '', 'must not be empty'));
     }
     if (group === '' && version === 'v1' && owner.kind === 'Event')
       errors.push(invalid('metadata.ownerReferences', owner, '/v1, Kind=Event is disallowed from being an owner'));
@@ -132,7 +142,14 @@ export function validateObjectMetaUpdate(next: ObjectMeta, previous: ObjectMeta)
   if ((next.generation ?? 0) < (previous.generation ?? 0)) {
     errors.push(invalid('metadata.generation', next.generation ?? 0, 'must not be decremented'));
   }
-  for (const field of ['name', 'namespace', 'uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const) {
+  for (const field of [
+    'name',
+    'namespace',
+    'uid',
+    'creationTimestamp',
+    'deletionTimestamp',
+    'deletionGracePeriodSeconds',
+  ] as const) {
     immutable(errors, `metadata.${field}`, next[field], previous[field]);
   }
   if (hasNewParts(next, previous)) validateParts(errors, next);
@@ -143,7 +160,8 @@ export function validateObjectMetaUpdate(next: ObjectMeta, previous: ObjectMeta)
 export function validateCommonMeta(next: ObjectMeta, previous: ObjectMeta): readonly FieldError[] {
   const errors: Errors = [];
   const { generateName = '' } = next;
-  if (generateName !== '' && generateName !== previous.generateName) follow(errors, 'metadata.generateName', generateName, pathSegment);
+  if (generateName !== '' && generateName !== previous.generateName)
+    follow(errors, 'metadata.generateName', generateName, pathSegment);
   if (hasNewParts(next, previous)) validateParts(errors, next);
   if (next.finalizers !== previous.finalizers) validateFinalizers(errors, next);
   return [...errors, ...validateObjectMetaUpdate(next, previous)];
@@ -151,5 +169,9 @@ export function validateCommonMeta(next: ObjectMeta, previous: ObjectMeta): read
 
 /** Unchanged parts were validated before. */
 function hasNewParts(next: ObjectMeta, previous: ObjectMeta): boolean {
-  return next.labels !== previous.labels || next.annotations !== previous.annotations || next.ownerReferences !== previous.ownerReferences;
+  return (
+    next.labels !== previous.labels ||
+    next.annotations !== previous.annotations ||
+    next.ownerReferences !== previous.ownerReferences
+  );
 }

@@ -1,6 +1,14 @@
 // Tests how quantities are parsed, printed, compared and added.
 import { describe, expect, it } from 'vitest';
-import { addQuantities, canonicalQuantity, compareQuantities, isQuantity, milliValue, parseQuantity, wholeValue } from './quantity.ts';
+import {
+  addQuantities,
+  canonicalQuantity,
+  compareQuantities,
+  isQuantity,
+  milliValue,
+  parseQuantity,
+  wholeValue,
+} from './quantity.ts';
 
 describe('quantities', () => {
   it.each([

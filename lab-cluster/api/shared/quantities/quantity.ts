@@ -1,7 +1,15 @@
-// Parses, prints, compares and adds resource quantities like 500m, 1.5Gi or 2e3. Exact for integers of up to about 9 × 10^15 thousandths.
+// Parses, prints, compares and adds resource quantities like 500m, 1.5Gi or 2e3. Exact for integers of up to about 9 ×
+// 10^15 thousandths.
 // Models staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go.
 
-const BINARY: Readonly<Record<string, number>> = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50, Ei: 2 ** 60 };
+const BINARY: Readonly<Record<string, number>> = {
+  Ki: 2 ** 10,
+  Mi: 2 ** 20,
+  Gi: 2 ** 30,
+  Ti: 2 ** 40,
+  Pi: 2 ** 50,
+  Ei: 2 ** 60,
+};
 const DECIMAL: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 };
 const SHAPE = /^([+-]?)(\d+\.?\d*|\.\d+)(.*)$/;
 const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'] as const;
@@ -21,7 +29,8 @@ export interface Quantity {
 
 /** Go's error messages for invalid quantities. */
 export type QuantityProblem =
-  "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'" | "unable to parse quantity's suffix";
+  | "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
+  | "unable to parse quantity's suffix";
 
 export const QUANTITY_SHAPE_PROBLEM: QuantityProblem =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
@@ -34,7 +43,9 @@ export function parseQuantity(text: string | number): Quantity | QuantityProblem
   const [, sign, digits = '', suffix = ''] = match;
   const scale = scaleOf(suffix);
   if (scale === undefined)
-    return /^[eEinumkKMGTP]*[-+]?[0-9]*$/.test(suffix) || /^[A-Za-z]/.test(suffix) ? QUANTITY_SUFFIX_PROBLEM : QUANTITY_SHAPE_PROBLEM;
+    return /^[eEinumkKMGTP]*[-+]?[0-9]*$/.test(suffix) || /^[A-Za-z]/.test(suffix)
+      ? QUANTITY_SUFFIX_PROBLEM
+      : QUANTITY_SHAPE_PROBLEM;
   const [whole = '', fraction = ''] = digits.split('.');
   const mantissa = BigInt(`${whole}${fraction}` || '0');
   // nanos = mantissa × 10^-fraction.length × base^… × 10^9, in exact integers until the last division.
@@ -116,7 +127,10 @@ export function subtractQuantities(left: string, right: string): string {
   return printQuantity({ nanos: nanosOf(left) - nanosOf(right), format });
 }
 
-/** Prints a sum in thousandths like Go: whole amounts, except CPU, with binary suffixes, and all others with decimal ones. */
+/**
+ * Prints a sum in thousandths like Go: whole amounts, except CPU, with binary suffixes, and all others with decimal
+ * ones.
+ */
 export function spellMilli(resource: string, milli: number): string {
   const format = resource === 'cpu' || milli % 1000 !== 0 ? 'DecimalSI' : 'BinarySI';
   return printQuantity({ nanos: BigInt(milli) * 1_000_000n, format });

@@ -55,7 +55,9 @@ export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
-/** Devices and similar resources, like `example.com/gpu`. They are counted in whole units and cannot be overcommitted. */
+/**
+ * Devices and similar resources, like `example.com/gpu`. They are counted in whole units and cannot be overcommitted.
+ */
 export function isExtendedResource(name: string): boolean {
   return !isNativeResource(name) && !name.startsWith('requests.') && qualifiedName(`requests.${name}`).length === 0;
 }
@@ -81,7 +83,8 @@ export function validateResourceName(errors: Errors, at: string, name: string): 
 export function validateContainerResourceName(errors: Errors, at: string, name: string): void {
   validateResourceName(errors, at, name);
   if (!name.includes('/')) {
-    if (!CONTAINER_RESOURCES.has(name) && !isHugePages(name)) errors.push(invalid(at, name, 'must be a standard resource for containers'));
+    if (!CONTAINER_RESOURCES.has(name) && !isHugePages(name))
+      errors.push(invalid(at, name, 'must be a standard resource for containers'));
   } else if (!isNativeResource(name) && !isExtendedResource(name)) {
     errors.push(invalid(at, name, "doesn't follow extended resource name standard"));
   }
@@ -89,5 +92,6 @@ export function validateContainerResourceName(errors: Errors, at: string, name: 
 
 export function validateQuotaResourceName(errors: Errors, at: string, name: string): void {
   validateResourceName(errors, at, name);
-  if (!name.includes('/') && !isStandardQuotaResource(name)) errors.push(invalid(at, name, 'must be a standard resource for quota'));
+  if (!name.includes('/') && !isStandardQuotaResource(name))
+    errors.push(invalid(at, name, 'must be a standard resource for quota'));
 }

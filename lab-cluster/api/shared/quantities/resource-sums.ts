@@ -43,5 +43,7 @@ export function maskList(list: ResourceList, names: ReadonlySet<string>): Resour
 export function equalLists(left: ResourceList | undefined, right: ResourceList | undefined): boolean {
   const names = Object.keys(left ?? {});
   if (names.length !== Object.keys(right ?? {}).length) return false;
-  return names.every((name) => right?.[name] !== undefined && compareQuantities(left?.[name] ?? '0', right[name]) === 0);
+  return names.every(
+    (name) => right?.[name] !== undefined && compareQuantities(left?.[name] ?? '0', right[name]) === 0,
+  );
 }

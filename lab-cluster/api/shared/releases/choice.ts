@@ -18,7 +18,9 @@ export const VERSION_NAMES: readonly string[] = [...MINORS, 'latest'];
 export const VERSION_WORDS = `${MINORS.join(', ')} or latest`;
 const NOT_COMPARED = 'was not compared with a real server';
 /** Follows each list of versions. */
-export const COMPARISON_NOTE = RELEASES.flatMap(({ minor, table }) => (table.isCompared ? [] : `${minor} ${NOT_COMPARED}.`)).join(' ');
+export const COMPARISON_NOTE = RELEASES.flatMap(({ minor, table }) =>
+  table.isCompared ? [] : `${minor} ${NOT_COMPARED}.`,
+).join(' ');
 
 /** What new work gets if the user names no version. A saved cluster or a lesson that names none has `BASE_RELEASE`. */
 export const USUAL_CHOICE: ReleaseChoice = { kubernetes: NEWEST_RELEASE.minor };
@@ -32,9 +34,14 @@ export function chosenRelease({ kubernetes = '', featureGates = {} }: ReleaseCho
 }
 
 /** Only the choice among other options. `latest` becomes a number, because it means another release after an update. */
-export function choiceIn({ kubernetes, featureGates }: { [Name in keyof ReleaseChoice]?: ReleaseChoice[Name] | undefined }): ReleaseChoice {
+export function choiceIn({
+  kubernetes,
+  featureGates,
+}: { [Name in keyof ReleaseChoice]?: ReleaseChoice[Name] | undefined }): ReleaseChoice {
   return {
-    ...(kubernetes !== undefined && { kubernetes: kubernetes === 'latest' ? chosenRelease({ kubernetes }).minor : kubernetes }),
+    ...(kubernetes !== undefined && {
+      kubernetes: kubernetes === 'latest' ? chosenRelease({ kubernetes }).minor : kubernetes,
+    }),
     ...(featureGates !== undefined && { featureGates }),
   };
 }
@@ -54,11 +61,13 @@ export function gateMistake(release: Release): string | undefined {
   for (const [name, isOn] of Object.entries(release.switches)) {
     const { gates, minor } = release;
     const gate = gates.get(name);
-    if (gate?.isLocked === true && gate.isOn !== isOn) return `${name} is locked to ${gate.isOn} in Kubernetes ${minor}`;
+    if (gate?.isLocked === true && gate.isOn !== isOn)
+      return `${name} is locked to ${gate.isOn} in Kubernetes ${minor}`;
     if (gate !== undefined || GROUP_SWITCHES.includes(name)) continue;
     const others = RELEASES.flatMap((other) => (other.gates.has(name) ? other.minor : []));
     const meant = nearestName(name, [...gates.keys()]);
-    const advice = others.length > 0 ? `. It exists in ${listed(others)}` : meant === undefined ? '' : `. Did you mean ${meant}?`;
+    const advice =
+      others.length > 0 ? `. It exists in ${listed(others)}` : meant === undefined ? '' : `. Did you mean ${meant}?`;
     return `Kubernetes ${minor} has no feature gate ${name}${advice}`;
   }
   return Object.keys(release.switches).length === 0 ? undefined : unmetDependencies(release)[0];
@@ -69,8 +78,11 @@ export function unmetDependencies(release: Release): readonly string[] {
   const switched = release.gates;
   const words = release.tables.flatMap(({ gateDependencies }) => gateDependencies?.split(/\s+/) ?? []);
   return [...new Map(words.map((word) => word.split(':') as [string, string]))].flatMap(([name, needed]) => {
-    const missing = switched.get(name)?.isOn === true ? needed.split(',').filter((each) => switched.get(each)?.isOn === false) : [];
-    return missing.length === 0 ? [] : [`${name} is enabled, but depends on features that are disabled: [${missing.join(' ')}]`];
+    const missing =
+      switched.get(name)?.isOn === true ? needed.split(',').filter((each) => switched.get(each)?.isOn === false) : [];
+    return missing.length === 0
+      ? []
+      : [`${name} is enabled, but depends on features that are disabled: [${missing.join(' ')}]`];
   });
 }
 
@@ -79,7 +91,9 @@ export function gateWarnings(release: Release): readonly string[] {
   if (Object.keys(release.switches).length === 0) return [];
   const usual = chosenRelease({ kubernetes: release.minor }).gates;
   const simulated: readonly string[] = SIMULATED_GATES;
-  const names = [...release.gates].flatMap(([name, { isOn }]) => (isOn === usual.get(name)?.isOn || simulated.includes(name) ? [] : name));
+  const names = [...release.gates].flatMap(([name, { isOn }]) =>
+    isOn === usual.get(name)?.isOn || simulated.includes(name) ? [] : name,
+  );
   if (names.length === 0) return [];
   return names.length === 1
     ? [`the feature gate ${listed(names)} is not simulated, so switching it has no effect`]
@@ -91,7 +105,10 @@ export function releaseTitle({ minor, table }: Release): string {
   return `Kubernetes ${minor}${table.isCompared ? '' : ' (not compared with a real server)'}`;
 }
 
-/** The warnings for a start that has no line for `releaseTitle`. Throws an error if a gate is wrong. `option` names the gates in it. */
+/**
+ * The warnings for a start that has no line for `releaseTitle`. Throws an error if a gate is wrong. `option` names the
+ * gates in it.
+ */
 export function checkedWarnings(choice: ReleaseChoice, option = '--feature-gates'): readonly string[] {
   const release = chosenRelease(choice);
   const mistake = gateMistake(release);
@@ -106,7 +123,10 @@ export function newClusterWarnings(choice: ReleaseChoice): readonly string[] {
 }
 
 function limitsOf(release: Release): readonly string[] {
-  return [...(release.table.isCompared ? [] : [`the simulation of Kubernetes ${release.minor} ${NOT_COMPARED}`]), ...gateWarnings(release)];
+  return [
+    ...(release.table.isCompared ? [] : [`the simulation of Kubernetes ${release.minor} ${NOT_COMPARED}`]),
+    ...gateWarnings(release),
+  ];
 }
 
 /** Sentences about the release of a running API server. */

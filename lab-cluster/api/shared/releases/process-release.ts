@@ -38,7 +38,11 @@ export function runAs({ memory, surroundings, name, clock }: Sim, release: Relea
 }
 
 /** For observers. Undefined if the process has never called `runAs`. */
-export function releaseOfProcess({ surroundings }: Pick<Sim, 'surroundings'>, name: string, timeUs = Infinity): Release | undefined {
+export function releaseOfProcess(
+  { surroundings }: Pick<Sim, 'surroundings'>,
+  name: string,
+  timeUs = Infinity,
+): Release | undefined {
   const runs = (surroundings.get(RUNS) as Runs | undefined)?.get(name);
   return runs?.findLast(({ fromUs }, index) => index === 0 || fromUs <= timeUs)?.release;
 }

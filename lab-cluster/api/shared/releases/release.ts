@@ -44,7 +44,10 @@ export class Release {
     return (this.#facts ??= factsOf(this)).gates;
   }
 
-  /** The tables up to its own, oldest first. For data that names the minor in which it appears, such as fields and flags. */
+  /**
+   * The tables up to its own, oldest first. For data that names the minor in which it appears, such as fields and
+   * flags.
+   */
   get tables(): readonly MinorTable[] {
     return minors.slice(0, minors.findIndex(({ minor }) => minor === this.minor) + 1);
   }
@@ -55,7 +58,9 @@ export class Release {
 
   /** As with `--feature-gates`. Unknown and locked gates stay as they are. */
   withGates(switches: GateSwitches): Release {
-    return Object.keys(switches).length === 0 ? this : new Release(this.table, this.version, { ...this.switches, ...switches });
+    return Object.keys(switches).length === 0
+      ? this
+      : new Release(this.table, this.version, { ...this.switches, ...switches });
   }
 }
 
@@ -75,7 +80,9 @@ function factsOf({ tables, switches }: Release): Facts {
     }
   }
   for (const [name, gate] of gates) {
-    const isOn = gate.isLocked ? gate.isOn : (switches[name] ?? switches[SWITCH_OF_STAGE[gate.stage] ?? name] ?? gate.isOn);
+    const isOn = gate.isLocked
+      ? gate.isOn
+      : (switches[name] ?? switches[SWITCH_OF_STAGE[gate.stage] ?? name] ?? gate.isOn);
     gates.set(name, { ...gate, isOn });
     if (isOn) features.add(name);
   }
@@ -102,7 +109,10 @@ export function releaseNamed(name: string): Release | undefined {
   return otherPatches.get(version);
 }
 
-/** For the tag of an image or the version of a program, which may have a suffix. Undefined if the lab does not simulate its minor. */
+/**
+ * For the tag of an image or the version of a program, which may have a suffix. Undefined if the lab does not simulate
+ * its minor.
+ */
 export function releaseOfVersion(version: string): Release | undefined {
   return releaseNamed(/^v1\.\d+(?:\.(?:0|[1-9]\d?)\b)?/.exec(version)?.[0] ?? '');
 }

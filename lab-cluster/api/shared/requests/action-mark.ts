@@ -1,4 +1,5 @@
-// The header with which our clients say which command or click a request belongs to. It is saved with the input, and reaches no API server.
+// The header with which our clients say which command or click a request belongs to. It is saved with the input, and
+// reaches no API server.
 import type { ApiRequest } from './request.ts';
 
 const HEADER = 'kubelab-action';
@@ -8,7 +9,9 @@ const MAX_TEXT = 80;
 export interface ActionMark {
   /** Differs for each action. */
   readonly id: string;
-  /** `kubectl set image`, `helm install`, or the label of a button. If it is empty, the first request gives the verb. */
+  /**
+   * `kubectl set image`, `helm install`, or the label of a button. If it is empty, the first request gives the verb.
+   */
   readonly command: string;
   /** What follows the command in the name. Default: the objects of the requests. */
   readonly subject?: string | undefined;
@@ -25,11 +28,17 @@ export function withActionMark(request: ApiRequest, mark: ActionMark | undefined
   if (mark === undefined) return request;
   const { id, command, subject = '', objects = '', isStandIn, typed } = mark;
   const value = [id, command, objects, isStandIn ? 'stand-in' : '', subject].join('|');
-  return { ...request, headers: { ...request.headers, [HEADER]: value, ...(typed !== undefined && { [TYPED_HEADER]: typed }) } };
+  return {
+    ...request,
+    headers: { ...request.headers, [HEADER]: value, ...(typed !== undefined && { [TYPED_HEADER]: typed }) },
+  };
 }
 
 /** Separates a request from its mark. A malformed header counts as no mark. */
-export function splitActionMark(marked: ApiRequest): { readonly request: ApiRequest; readonly mark: ActionMark | undefined } {
+export function splitActionMark(marked: ApiRequest): {
+  readonly request: ApiRequest;
+  readonly mark: ActionMark | undefined;
+} {
   const { [HEADER]: own, [TYPED_HEADER]: typed, ...headers } = marked.headers ?? {};
   if (own === undefined) return { request: marked, mark: stockMark(marked) };
   return { request: { ...marked, headers }, mark: ownMark(String(own), typed) };
@@ -55,11 +64,20 @@ export function shortLine(text: string, most = MAX_TEXT): string {
 
 function ownMark(value: string, typed: unknown): ActionMark | undefined {
   const [id, command, objects, role, ...subject] = value.split('|');
-  return checkedMark({ id, command, typed, subject: subject.join('|'), objects: Number(objects), isStandIn: role === 'stand-in' });
+  return checkedMark({
+    id,
+    command,
+    typed,
+    subject: subject.join('|'),
+    objects: Number(objects),
+    isStandIn: role === 'stand-in',
+  });
 }
 
 /** A stock kubectl names its command, without the arguments, and gives it a UUID (KEP-859). */
 function stockMark({ headers }: ApiRequest): ActionMark | undefined {
   const id = headers?.['kubectl-session'];
-  return typeof id === 'string' && id.includes('-') ? checkedMark({ id, command: headers?.['kubectl-command'] }) : undefined;
+  return typeof id === 'string' && id.includes('-')
+    ? checkedMark({ id, command: headers?.['kubectl-command'] })
+    : undefined;
 }

@@ -1,4 +1,5 @@
-// The headers with which kubectl names its command (KEP-859). They tell the reads that a user asked for from those that prepare a write.
+// The headers with which kubectl names its command (KEP-859). They tell the reads that a user asked for from those that
+// prepare a write.
 import type { ApiRequest } from './request.ts';
 
 const READING = /^(?:kubectl (?:get|describe|logs|top|events|rollout history)|helm (?:list|status|get|history))\b/;
@@ -8,7 +9,10 @@ export const APPLY = 'kubectl apply';
 // Simplified: kubectl sends them with every request, and its session is a UUID.
 export function withReadingCommand(request: ApiRequest, command: string, session: number): ApiRequest {
   if (!(READING.test(command) || command === APPLY) || /\/proxy\b/.test(request.path)) return request;
-  return { ...request, headers: { ...request.headers, 'kubectl-command': command, 'kubectl-session': String(session) } };
+  return {
+    ...request,
+    headers: { ...request.headers, 'kubectl-command': command, 'kubectl-session': String(session) },
+  };
 }
 
 /** Undefined for commands that always write, and for other clients. */

@@ -1,4 +1,5 @@
-// The types of requests and responses of an API server. They are plain values, which HTTP servers and simulated clients both use.
+// The types of requests and responses of an API server. They are plain values, which HTTP servers and simulated clients
+// both use.
 import type { Status } from '../errors/status.ts';
 import type { KubeObject } from '../object/object.ts';
 
@@ -16,7 +17,9 @@ export interface ApiRequest {
   readonly body?: unknown;
   /** The identity of an already authenticated client. Outside clients omit it and authenticate with headers. */
   readonly user?: UserInfo;
-  /** The client sent a certificate that this cluster did not sign. Without other credentials the request is rejected. */
+  /**
+   * The client sent a certificate that this cluster did not sign. Without other credentials the request is rejected.
+   */
   readonly hasUnknownCertificate?: true;
   /** The body exceeded the server's limit, so `body` is absent. */
   readonly isTooLarge?: true;
@@ -38,7 +41,10 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The code of a response that stands for a failed TLS handshake. Its Status has the client's error. Real clients print the text of a 5xx. */
+/**
+ * The code of a response that stands for a failed TLS handshake. Its Status has the client's error. Real clients print
+ * the text of a 5xx.
+ */
 export const TLS_FAILURE = 525;
 
 export interface ApiResponse {
@@ -46,8 +52,8 @@ export interface ApiResponse {
   /** An object, a list, a Table or a Status. For a watch it is undefined, and frames follow. */
   readonly body: KubeObject | ObjectList | Status | undefined;
   /**
-   * The response as it is sent, if that is not the JSON of `body`: logs, health, metrics, YAML. `raw` takes precedence over `body`, and
-   * `bytes` over `text`.
+   * The response as it is sent, if that is not the JSON of `body`: logs, health, metrics, YAML. `raw` takes precedence
+   * over `body`, and `bytes` over `text`.
    */
   readonly raw?: { readonly contentType: string; readonly text: string; readonly bytes?: Uint8Array };
   readonly headers?: Readonly<Record<string, string>>;
@@ -58,7 +64,11 @@ export interface ApiResponse {
 export interface ObjectList<T extends KubeObject = KubeObject> {
   readonly apiVersion: string;
   readonly kind: string;
-  readonly metadata: { readonly resourceVersion: string; readonly continue?: string; readonly remainingItemCount?: number };
+  readonly metadata: {
+    readonly resourceVersion: string;
+    readonly continue?: string;
+    readonly remainingItemCount?: number;
+  };
   readonly items: readonly T[];
 }
 

@@ -1,4 +1,5 @@
-// Computes the HTTP headers of a response like kube-apiserver, for the servers that send it. Header names are in lower case.
+// Computes the HTTP headers of a response like kube-apiserver, for the servers that send it. Header names are in lower
+// case.
 // Models apiserver/pkg/endpoints/handlers/responsewriters, pkg/server/httplog and pkg/endpoints/filters/warning.go.
 import type { Status } from '../errors/status.ts';
 import type { ApiResponse } from './request.ts';

@@ -1,10 +1,10 @@
-// The messages of a session: byte streams between a client and the processes of a pod, for exec, attach and port-forward. They are
-// plain values, and no part of them depends on how the client is connected.
+// The messages of a session: byte streams between a client and the processes of a pod, for exec, attach and
+// port-forward. They are plain values, and no part of them depends on how the client is connected.
 import type { Status } from '../errors/status.ts';
 
 /**
- * Data of programs: each character is one byte, from 0 to 255. Text is UTF-8 in this form. Such strings need one byte for each
- * character, and logged inputs cannot change.
+ * Data of programs: each character is one byte, from 0 to 255. Text is UTF-8 in this form. Such strings need one byte
+ * for each character, and logged inputs cannot change.
  */
 export type Bytes = string;
 
@@ -24,7 +24,9 @@ export type StreamMessage =
   | { readonly type: 'data'; readonly stream: number; readonly bytes: Bytes }
   /** The sender sends no more data on this stream. */
   | { readonly type: 'end'; readonly stream: number }
-  /** The sender of this message has taken `count` more bytes of the stream, so the other side may send as many again. */
+  /**
+   * The sender of this message has taken `count` more bytes of the stream, so the other side may send as many again.
+   */
   | { readonly type: 'taken'; readonly stream: number; readonly count: number };
 
 export type ClientMessage =

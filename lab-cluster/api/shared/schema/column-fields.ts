@@ -1,8 +1,11 @@
-// Maps table columns to the fields whose descriptions upstream uses for them. The descriptions are in a package and not repeated here.
+// Maps table columns to the fields whose descriptions upstream uses for them. The descriptions are in a package and not
+// repeated here.
 
 /** The field of each column, as `type.field`, by resource and column name. */
 const COLUMN_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'certificatesigningrequests.certificates.k8s.io': { RequestedDuration: 'CertificateSigningRequestSpec.expirationSeconds' },
+  'certificatesigningrequests.certificates.k8s.io': {
+    RequestedDuration: 'CertificateSigningRequestSpec.expirationSeconds',
+  },
   configmaps: { Data: 'ConfigMap.data' },
   'cronjobs.batch': {
     Schedule: 'CronJobSpec.schedule',
@@ -30,7 +33,10 @@ const COLUMN_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> 
     Available: 'DaemonSetStatus.numberAvailable',
     'Node Selector': 'PodSpec.nodeSelector',
   },
-  'deployments.apps': { 'Up-to-date': 'DeploymentStatus.updatedReplicas', Available: 'DeploymentStatus.availableReplicas' },
+  'deployments.apps': {
+    'Up-to-date': 'DeploymentStatus.updatedReplicas',
+    Available: 'DeploymentStatus.availableReplicas',
+  },
   endpoints: { Endpoints: 'Endpoints.subsets' },
   'endpointslices.discovery.k8s.io': { Endpoints: 'EndpointSlice.endpoints' },
   events: eventColumns(),
@@ -87,7 +93,11 @@ const COLUMN_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> 
     HandSize: 'QueuingConfiguration.handSize',
     QueueLengthLimit: 'QueuingConfiguration.queueLengthLimit',
   },
-  'replicasets.apps': { Desired: 'ReplicaSetSpec.replicas', Current: 'ReplicaSetStatus.replicas', Ready: 'ReplicaSetStatus.readyReplicas' },
+  'replicasets.apps': {
+    Desired: 'ReplicaSetSpec.replicas',
+    Current: 'ReplicaSetStatus.replicas',
+    Ready: 'ReplicaSetStatus.readyReplicas',
+  },
   replicationcontrollers: {
     Desired: 'ReplicationControllerSpec.replicas',
     Current: 'ReplicationControllerStatus.replicas',

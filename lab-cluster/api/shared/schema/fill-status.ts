@@ -1,7 +1,14 @@
 // Adds the fields of a status that Go prints even when they are not set: numbers, texts and structs without omitempty.
 import type { Kind } from '../../kind.ts';
 import type { KubeObject } from '../object/object.ts';
-import { type FieldSchema, type StructSchema, type ValueSchema, emptyOf, isAlwaysThere, structOfKind } from './schema-types.ts';
+import {
+  type FieldSchema,
+  type StructSchema,
+  type ValueSchema,
+  emptyOf,
+  isAlwaysThere,
+  structOfKind,
+} from './schema-types.ts';
 
 type Fields = Record<string, unknown>;
 

@@ -42,20 +42,26 @@ describe('the Go types, compared with the OpenAPI documents', () => {
 
   it('has every type of the stable versions except lists', () => {
     const isStable = /^io\.k8s\.(api\.\w+\.v\d+|kube-aggregator\.\S+|apiextensions-apiserver\.\S+)\.\w+$/;
-    const absent = Object.keys(definitions).filter((full) => isStable.test(full) && !full.endsWith('List') && !known.has(full));
+    const absent = Object.keys(definitions).filter(
+      (full) => isStable.test(full) && !full.endsWith('List') && !known.has(full),
+    );
     // These types have special forms in JSON.
     expect(absent.filter((full) => !/\.JSON(SchemaPropsOr\w+)?$/.test(full))).toEqual([]);
     expect(shared.length).toBeGreaterThan(450);
   });
 
   it('has the same fields', () => {
-    const own = shared.flatMap(({ name }) => Object.keys(structOf(name, BASE_RELEASE)?.fields ?? {}).map((field) => `${name}.${field}`));
+    const own = shared.flatMap(({ name }) =>
+      Object.keys(structOf(name, BASE_RELEASE)?.fields ?? {}).map((field) => `${name}.${field}`),
+    );
     expect(own.sort()).toEqual(fields.map(({ key }) => key).sort());
   });
 
   it('has the same type for every field', () => {
     const wrong = fields.filter(({ field, property }) => typeOfValue(field?.value) !== typeOfProperty(property));
-    expect(wrong.map(({ key, field, property }) => `${key}: ${typeOfValue(field?.value)}, not ${typeOfProperty(property)}`)).toEqual([]);
+    expect(
+      wrong.map(({ key, field, property }) => `${key}: ${typeOfValue(field?.value)}, not ${typeOfProperty(property)}`),
+    ).toEqual([]);
   });
 
   it('requires the same fields', () => {
@@ -67,20 +73,25 @@ describe('the Go types, compared with the OpenAPI documents', () => {
     const answers = new Set(['APIResource.verbs', 'Status.details']);
     const wrong = fields.filter(({ key, field, property }) => {
       if (answers.has(key)) return false;
-      const expected = Object.entries(property).filter(([name]) => /^x-kubernetes-(list-map-keys|list-type|patch-\w+)/.test(name));
+      const expected = Object.entries(property).filter(([name]) =>
+        /^x-kubernetes-(list-map-keys|list-type|patch-\w+)/.test(name),
+      );
       return JSON.stringify(mergeFacts(field)) !== JSON.stringify(Object.fromEntries(expected.sort()));
     });
     expect(wrong.map(({ key, field, property }) => [key, mergeFacts(field), property])).toEqual([]);
   });
 
   it('has the same values for every enumeration', () => {
-    const newest = readJson<Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>('enums-from-1.36.json');
+    const newest =
+      readJson<Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>('enums-from-1.36.json');
     const found = shared.flatMap(({ name }) =>
       Object.entries(newest[definitionName(name)] ?? {}).map(([field, words]) => ({ name, field, words })),
     );
     const wrong = found.filter(({ name, field, words }) => {
       const own = structOf(name, BASE_RELEASE)?.fields[field];
-      return own !== undefined && [...validValuesOf(own, releaseNamed('1.36'))].sort().join() !== [...words].sort().join();
+      return (
+        own !== undefined && [...validValuesOf(own, releaseNamed('1.36'))].sort().join() !== [...words].sort().join()
+      );
     });
     expect(found.length).toBeGreaterThan(50);
     expect(wrong).toEqual([]);
@@ -109,7 +120,9 @@ function mergeFacts(field: FieldSchema | undefined): object {
     ...(keys !== undefined && { 'x-kubernetes-list-map-keys': keys.split(',') }),
     ...(isList && { 'x-kubernetes-list-type': type }),
     ...(merge !== undefined && merge !== '' && { 'x-kubernetes-patch-merge-key': merge }),
-    ...(strategy.some((part) => part !== '') && { 'x-kubernetes-patch-strategy': strategy.filter((part) => part !== '').join(',') }),
+    ...(strategy.some((part) => part !== '') && {
+      'x-kubernetes-patch-strategy': strategy.filter((part) => part !== '').join(','),
+    }),
   };
 }
 

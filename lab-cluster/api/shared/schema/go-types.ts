@@ -1,5 +1,6 @@
-// Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate-go-types.mjs writes.
-// A function without a release sees the fields of all releases. That suits code that prints or merges objects, which are decoded already.
+// Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate-go-types.mjs
+// writes. A function without a release sees the fields of all releases. That suits code that prints or merges objects,
+// which are decoded already.
 import { NEWEST_RELEASE, type Release } from '../releases/release.ts';
 import data from './go-types.json' with { type: 'json' };
 
@@ -60,7 +61,9 @@ interface GoPackage {
 }
 
 const packages: readonly (readonly [path: string, GoPackage])[] = Object.entries(data.packages);
-const paths = new Map(packages.flatMap(([path, { structs }]) => Object.keys(structs).map((name) => [name, path] as const)));
+const paths = new Map(
+  packages.flatMap(([path, { structs }]) => Object.keys(structs).map((name) => [name, path] as const)),
+);
 const atomic = new Set(packages.flatMap(([, one]) => one.atomic));
 const unions = new Set(packages.flatMap(([, one]) => one.unions));
 const structs = new Map(packages.flatMap(([, one]) => Object.entries(one.structs)));
@@ -82,7 +85,9 @@ function isIn(part: string, { tables }: Release): boolean {
 }
 
 function partsIn(text: string, release: Release): readonly string[] {
-  return text.split('; ').flatMap((part) => (!hasLifetime(part) ? part : isIn(part, release) ? part.replace(LIFETIME, '') : []));
+  return text
+    .split('; ')
+    .flatMap((part) => (!hasLifetime(part) ? part : isIn(part, release) ? part.replace(LIFETIME, '') : []));
 }
 
 /** All facts as one text, to detect changes. */
@@ -101,11 +106,15 @@ export function goFieldsOf(struct: string, release?: Release): readonly (GoField
   const isOwn = release !== undefined && hasLifetime(text);
   const key = isOwn ? `${struct} ${release.minor}` : struct;
   let fields = fieldsOfStructs.get(key);
-  if (fields === undefined) fieldsOfStructs.set(key, (fields = isOwn ? partsIn(text, release).map(readField) : fieldsOfAll(text)));
+  if (fields === undefined)
+    fieldsOfStructs.set(key, (fields = isOwn ? partsIn(text, release).map(readField) : fieldsOfAll(text)));
   return fields;
 }
 
-/** Each field in its oldest form. One that some releases lack counts as a pointer, so that it is printed only if it is set. */
+/**
+ * Each field in its oldest form. One that some releases lack counts as a pointer, so that it is printed only if it is
+ * set.
+ */
 function fieldsOfAll(text: string): readonly (GoField | GoEmbedded)[] {
   const parts = text === '' ? [] : text.split('; ');
   return parts.flatMap((part) => {
@@ -119,7 +128,10 @@ function fieldsOfAll(text: string): readonly (GoField | GoEmbedded)[] {
   });
 }
 
-/** Parses a field like `ports? 6 []ContainerPort merge=containerPort`, or an embedded struct like `+LocalObjectReference 1`. */
+/**
+ * Parses a field like `ports? 6 []ContainerPort merge=containerPort`, or an embedded struct like
+ * `+LocalObjectReference 1`.
+ */
 function readField(text: string): GoField | GoEmbedded {
   const [start = '', place = '', type = '', ...marks] = text.split(' ');
   const number = /^\d+$/.test(place) ? Number(place) : undefined;
@@ -140,7 +152,9 @@ export function goNamed(name: string, release?: Release): GoNamed | undefined {
   const text = named.get(name) ?? '';
   const [own = ''] = hasLifetime(text) ? partsIn(text, release ?? NEWEST_RELEASE) : [text];
   const [, sort, type, constants = ''] = /^(\w+) (\S+)(?: (.*))?$/.exec(own) ?? [];
-  return type === undefined ? undefined : { type, isEnum: sort === 'enum', constants: constants === '' ? [] : constants.split('|') };
+  return type === undefined
+    ? undefined
+    : { type, isEnum: sort === 'enum', constants: constants === '' ? [] : constants.split('|') };
 }
 
 /** Whether the struct has a single owner as a whole. */
@@ -153,13 +167,22 @@ export function isUnion(struct: string): boolean {
 }
 
 /** The struct of a kind's objects. Undefined for unknown kinds, and for types that all kinds share, such as Table. */
-export function structNameOfKind({ apiVersion, kind }: { readonly apiVersion: string; readonly kind: string }): string | undefined {
+export function structNameOfKind({
+  apiVersion,
+  kind,
+}: {
+  readonly apiVersion: string;
+  readonly kind: string;
+}): string | undefined {
   const [, group = 'core', version = ''] = /^(?:([^./]+)[^/]*\/)?(\w+)$/.exec(apiVersion) ?? [];
-  const own = group === 'meta' ? {} : (packages.find(([path]) => path.endsWith(`/${group}/${version}`))?.[1].structs ?? {});
+  const own =
+    group === 'meta' ? {} : (packages.find(([path]) => path.endsWith(`/${group}/${version}`))?.[1].structs ?? {});
   return [kind, `${group}.${kind}`, `${version}.${kind}`].find((name) => own[name] !== undefined);
 }
 
-/** Whether the release has the kind in this version. A feature gate can be older than the version that the lab serves. */
+/**
+ * Whether the release has the kind in this version. A feature gate can be older than the version that the lab serves.
+ */
 export function hasGoType(kind: { readonly apiVersion: string; readonly kind: string }, release: Release): boolean {
   const [header = ''] = structs.get(structNameOfKind(kind) ?? '')?.split('; ', 1) ?? [];
   return isIn(header, release);

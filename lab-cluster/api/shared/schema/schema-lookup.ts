@@ -1,4 +1,5 @@
-// Finds the schema's facts about a position in a document, for hover, completion and quick fixes. Only for built-in kinds.
+// Finds the schema's facts about a position in a document, for hover, completion and quick fixes. Only for built-in
+// kinds.
 import type { Kind } from '../../kind.ts';
 import { BASE_RELEASE, type Release } from '../releases/release.ts';
 import type { Path } from './field-path.ts';
@@ -116,7 +117,10 @@ const CLOSED_TYPES: ReadonlySet<string> = new Set([
 ]);
 
 /** The valid values of a field or of the items of its list. Empty if other values are valid too. */
-export function validValuesOf({ owner, name, go }: Pick<FieldSchema, 'owner' | 'name' | 'go'>, release = BASE_RELEASE): readonly string[] {
+export function validValuesOf(
+  { owner, name, go }: Pick<FieldSchema, 'owner' | 'name' | 'go'>,
+  release = BASE_RELEASE,
+): readonly string[] {
   // Go has no named type for these two values.
   if (name === 'type' && owner === 'Event') return ['Normal', 'Warning'];
   const type = go.type.replace(/^\[\]/, '');

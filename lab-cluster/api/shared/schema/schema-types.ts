@@ -4,7 +4,18 @@ import type { Kind } from '../../kind.ts';
 import type { Release } from '../releases/release.ts';
 import { type GoField, goFieldsOf, goNamed, structNameOfKind } from './go-types.ts';
 
-export type Scalar = 'string' | 'bool' | 'int32' | 'int64' | 'double' | 'Quantity' | 'IntOrString' | 'Time' | 'MicroTime' | 'bytes' | 'any';
+export type Scalar =
+  | 'string'
+  | 'bool'
+  | 'int32'
+  | 'int64'
+  | 'double'
+  | 'Quantity'
+  | 'IntOrString'
+  | 'Time'
+  | 'MicroTime'
+  | 'bytes'
+  | 'any';
 
 export type ValueSchema =
   | { readonly form: 'scalar'; readonly scalar: Scalar; readonly goType: string }
@@ -73,8 +84,14 @@ const NOT_REALLY_REQUIRED: ReadonlySet<string> = new Set([
   'TopologySpreadConstraint.whenUnsatisfiable',
 ]);
 
-/** An empty list asks the server to forget who owns what. A StatefulSet's status always has its number of available pods. */
-const KEPT_WHEN_EMPTY: ReadonlySet<string> = new Set(['ObjectMeta.managedFields', 'StatefulSetStatus.availableReplicas']);
+/**
+ * An empty list asks the server to forget who owns what. A StatefulSet's status always has its number of available
+ * pods.
+ */
+const KEPT_WHEN_EMPTY: ReadonlySet<string> = new Set([
+  'ObjectMeta.managedFields',
+  'StatefulSetStatus.availableReplicas',
+]);
 
 interface Graph {
   readonly structs: Map<string, StructSchema>;
@@ -122,10 +139,14 @@ export function structOf(name: string, release?: Release): StructSchema | undefi
 
 /** The fields of a struct, including those of embedded structs. */
 function allFieldsOf(struct: string, release?: Release): readonly GoField[] {
-  return (goFieldsOf(struct, release) ?? []).flatMap((field) => ('embedded' in field ? allFieldsOf(field.embedded, release) : field));
+  return (goFieldsOf(struct, release) ?? []).flatMap((field) =>
+    'embedded' in field ? allFieldsOf(field.embedded, release) : field,
+  );
 }
 
-/** Go prints unset times as null, even with omitempty, because they are structs. Times in metadata are omitted instead. */
+/**
+ * Go prints unset times as null, even with omitempty, because they are structs. Times in metadata are omitted instead.
+ */
 export function isPrintedTime({ value, owner, go }: Pick<FieldSchema, 'value' | 'owner' | 'go'>): boolean {
   if (value.form !== 'scalar' || (value.scalar !== 'Time' && value.scalar !== 'MicroTime')) return false;
   return owner !== 'ObjectMeta' && !go.isPointer;
@@ -137,8 +158,8 @@ export function isAlwaysThere({ value, go }: Pick<FieldSchema, 'value' | 'go'>):
 }
 
 /**
- * Whether an empty list is printed as null. That is so without omitempty, because objects are stored as protobuf, which has no empty
- * lists. Reviews are never stored, so their lists stay empty.
+ * Whether an empty list is printed as null. That is so without omitempty, because objects are stored as protobuf, which
+ * has no empty lists. Reviews are never stored, so their lists stay empty.
  */
 export function isNullable({ value, owner, go }: Pick<FieldSchema, 'value' | 'owner' | 'go'>): boolean {
   return value.form === 'list' && !go.omitEmpty && owner !== 'SubjectRulesReviewStatus';

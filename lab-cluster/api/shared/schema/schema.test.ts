@@ -22,9 +22,16 @@ describe('the strict decoder', () => {
 
   it('reports wrong types like Go, with the innermost struct and without indexes', () => {
     expect(
-      shape({ metadata: { labels: { app: 1 } }, spec: { containers: [{ ports: [{ containerPort: '80' }], command: ['a', 1] }] } }),
+      shape({
+        metadata: { labels: { app: 1 } },
+        spec: { containers: [{ ports: [{ containerPort: '80' }], command: ['a', 1] }] },
+      }),
     ).toEqual([
-      ['metadata.labels.app', 'json: cannot unmarshal number into Go struct field ObjectMeta.metadata.labels of type string', undefined],
+      [
+        'metadata.labels.app',
+        'json: cannot unmarshal number into Go struct field ObjectMeta.metadata.labels of type string',
+        undefined,
+      ],
       [
         'spec.containers[0].ports[0].containerPort',
         'json: cannot unmarshal string into Go struct field ContainerPort.spec.containers.ports.containerPort of type int32',
@@ -37,7 +44,9 @@ describe('the strict decoder', () => {
       ],
     ]);
     expect(
-      shape({ spec: { restartPolicy: true, hostNetwork: 'yes', terminationGracePeriodSeconds: 2.5 } }).map(([, message]) => message),
+      shape({ spec: { restartPolicy: true, hostNetwork: 'yes', terminationGracePeriodSeconds: 2.5 } }).map(
+        ([, message]) => message,
+      ),
     ).toEqual([
       'json: cannot unmarshal bool into Go struct field PodSpec.spec.restartPolicy of type v1.RestartPolicy',
       'json: cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool',
@@ -48,7 +57,9 @@ describe('the strict decoder', () => {
   it('reports an invalid quantity or time before wrong types', () => {
     const problems = checkShape(pods, { metadata: { creationTimestamp: 'today', labels: 3 } });
     expect(decodeProblem(problems)?.message).toMatch(/^parsing time "today" as /);
-    expect(decodeProblem(checkShape(pods, { spec: { overhead: { cpu: true } } }))?.message).toMatch(/^quantities must match/);
+    expect(decodeProblem(checkShape(pods, { spec: { overhead: { cpu: true } } }))?.message).toMatch(
+      /^quantities must match/,
+    );
   });
 
   it('reports the field but no keys of maps for types that have their own decoder', () => {
@@ -68,9 +79,13 @@ describe('the strict decoder', () => {
 
   it('reports a wrong type or invalid base64, whichever comes first', () => {
     const message = (data: object): string | undefined => decodeProblem(checkShape(secrets, { data }))?.message;
-    expect(message({ a: 5, b: 'x' })).toBe('json: cannot unmarshal number into Go struct field Secret.data of type []uint8');
+    expect(message({ a: 5, b: 'x' })).toBe(
+      'json: cannot unmarshal number into Go struct field Secret.data of type []uint8',
+    );
     expect(message({ b: 'x', a: 5 })).toBe('illegal base64 data at input byte 0');
-    expect(message({ a: [1, 300] })).toBe('json: cannot unmarshal number 300 into Go struct field Secret.data of type uint8');
+    expect(message({ a: [1, 300] })).toBe(
+      'json: cannot unmarshal number 300 into Go struct field Secret.data of type uint8',
+    );
     const bytes = { data: { a: [104, 105] } };
     expect(conformShape(secrets, bytes)).toEqual([]);
     expect(bytes.data.a).toBe('aGk=');
@@ -90,7 +105,12 @@ describe('the strict decoder', () => {
         hostNetwork: false,
         terminationGracePeriodSeconds: 0,
         containers: [
-          { name: 'c', resources: { requests: { cpu: 0.5, memory: '1024Mi' } }, ports: [{ containerPort: 0, hostPort: 0 }], env: [] },
+          {
+            name: 'c',
+            resources: { requests: { cpu: 0.5, memory: '1024Mi' } },
+            ports: [{ containerPort: 0, hostPort: 0 }],
+            env: [],
+          },
         ],
       },
       status: { conditions: [{ type: 'Ready', status: 'True', lastProbeTime: null }] },
@@ -100,7 +120,9 @@ describe('the strict decoder', () => {
       metadata: { name: 'p' },
       spec: {
         terminationGracePeriodSeconds: 0,
-        containers: [{ name: 'c', resources: { requests: { cpu: '500m', memory: '1Gi' } }, ports: [{ containerPort: 0 }] }],
+        containers: [
+          { name: 'c', resources: { requests: { cpu: '500m', memory: '1Gi' } }, ports: [{ containerPort: 0 }] },
+        ],
       },
       status: { conditions: [{ type: 'Ready', status: 'True', lastProbeTime: null, lastTransitionTime: null }] },
     };
@@ -124,7 +146,9 @@ describe('the strict decoder', () => {
   });
 
   it('handles keys like constructor and toString', () => {
-    const object = JSON.parse('{"constructor": 1, "metadata": {"labels": {"toString": "x"}}, "spec": {"hasOwnProperty": 1}}') as unknown;
+    const object = JSON.parse(
+      '{"constructor": 1, "metadata": {"labels": {"toString": "x"}}, "spec": {"hasOwnProperty": 1}}',
+    ) as unknown;
     expect(shape(object).map(([field]) => field)).toEqual(['constructor', 'spec.hasOwnProperty']);
   });
 });
@@ -137,7 +161,11 @@ describe('the lookup of a field', () => {
     });
     expect(fieldAt(pods, ['spec', 'containers', 0, 'resources', 'limits', 'cpu'])).toMatchObject({ name: 'limits' });
     expect(fieldAt(pods, ['spec', 'nope', 0])).toBeUndefined();
-    expect(fieldAt(services, ['spec', 'ports'])).toMatchObject({ type: '[]ServicePort', isList: true, hasFields: true });
+    expect(fieldAt(services, ['spec', 'ports'])).toMatchObject({
+      type: '[]ServicePort',
+      isList: true,
+      hasFields: true,
+    });
   });
 
   it('lists required fields first', () => {

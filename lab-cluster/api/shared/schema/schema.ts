@@ -24,7 +24,10 @@ import {
 import { isSchemaUnion, unionFormOf } from './schema-unions.ts';
 
 export interface ShapeProblem {
-  /** unknown: the schema has no such field. type: the value has the wrong JSON type. format: not a valid time, quantity or base64 text. */
+  /**
+   * unknown: the schema has no such field. type: the value has the wrong JSON type. format: not a valid time, quantity
+   * or base64 text.
+   */
   readonly what: 'unknown' | 'type' | 'format';
   readonly path: Path;
   /** The path as upstream prints it. */
@@ -40,19 +43,23 @@ export interface ShapeProblem {
 }
 
 /**
- * What upstream reads an object with: the decoder reads JSON. The converter reads the result of an apply or of a strategic merge, and has
- * its own messages. Models fromUnstructured of apimachinery/pkg/runtime/converter.go.
+ * What upstream reads an object with: the decoder reads JSON. The converter reads the result of an apply or of a
+ * strategic merge, and has its own messages. Models fromUnstructured of apimachinery/pkg/runtime/converter.go.
  */
 export type ShapeReader = 'decoder' | 'converter';
 
 /** All errors in `object`, in document order. Does not change it. */
-export function checkShape(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: unknown, release?: Release): readonly ShapeProblem[] {
+export function checkShape(
+  kind: Pick<Kind, 'apiVersion' | 'kind'>,
+  object: unknown,
+  release?: Release,
+): readonly ShapeProblem[] {
   return walk(structOfKind(kind, release), object, false, 'decoder', release);
 }
 
 /**
- * Returns the same errors, and normalises `object` like Go's decoder: removes unknown fields, nulls and redundant zeros, and prints
- * quantities canonically. Changes `object`, so callers must pass their own copy.
+ * Returns the same errors, and normalises `object` like Go's decoder: removes unknown fields, nulls and redundant
+ * zeros, and prints quantities canonically. Changes `object`, so callers must pass their own copy.
  */
 export function conformShape(
   kind: Pick<Kind, 'apiVersion' | 'kind'>,
@@ -64,7 +71,11 @@ export function conformShape(
 }
 
 /** Like `checkShape`, or with `prune` like `conformShape`, for a value that is no kind. */
-export function walkShape(struct: StructSchema | undefined, value: unknown, options: { readonly prune: boolean }): readonly ShapeProblem[] {
+export function walkShape(
+  struct: StructSchema | undefined,
+  value: unknown,
+  options: { readonly prune: boolean },
+): readonly ShapeProblem[] {
   return walk(struct, value, options.prune, 'decoder');
 }
 
@@ -96,7 +107,14 @@ function walk(
   release?: Release,
 ): readonly ShapeProblem[] {
   if (struct === undefined) return NONE;
-  const state: Walk = { root: { form: 'struct', struct, goType: '' }, path: [], problems: undefined, prune, reader, release };
+  const state: Walk = {
+    root: { form: 'struct', struct, goType: '' },
+    path: [],
+    problems: undefined,
+    prune,
+    reader,
+    release,
+  };
   if (typeof object !== 'object' || object === null || Array.isArray(object)) {
     return [
       {
@@ -163,7 +181,8 @@ function walkItems(state: Walk, schema: ValueSchema, items: unknown[]): void {
     const item = items[index];
     if (item === null || item === undefined) {
       // A null item becomes the zero value of its Go type.
-      if (state.prune) items[index] = schema.form === 'scalar' ? zeroOf(schema.scalar) : schema.form === 'list' ? [] : {};
+      if (state.prune)
+        items[index] = schema.form === 'scalar' ? zeroOf(schema.scalar) : schema.form === 'list' ? [] : {};
       continue;
     }
     state.path.push(index);
@@ -178,7 +197,8 @@ function walkEntries(state: Walk, schema: ValueSchema, entries: Record<string, u
   for (const key in entries) {
     const entry = entries[key];
     if (entry === null || entry === undefined) {
-      if (state.prune) entries[key] = schema.form === 'scalar' ? zeroOf(schema.scalar) : schema.form === 'list' ? [] : {};
+      if (state.prune)
+        entries[key] = schema.form === 'scalar' ? zeroOf(schema.scalar) : schema.form === 'list' ? [] : {};
       continue;
     }
     state.path.push(key);
@@ -243,7 +263,8 @@ function walkUnion(state: Walk, goType: string, value: unknown): unknown {
     const field = printPath(path);
     const message = problem.message.replace(
       /(?<=into Go )(?:struct field \w*(\S+)|value)/,
-      (_, rest = '') => `struct field ${goFieldPath(state)}${state.release?.has('FullPathsInTypeErrors') ? rest.replace(/\.$/, '') : ''}`,
+      (_, rest = '') =>
+        `struct field ${goFieldPath(state)}${state.release?.has('FullPathsInTypeErrors') ? rest.replace(/\.$/, '') : ''}`,
     );
     if (problem === broken) report(state, { ...problem, path, field, message, stops: true });
     else report(state, { ...problem, path, field, message: `unknown field ${JSON.stringify(field)}`, isIgnored: true });
@@ -304,7 +325,10 @@ function keepsNull(field: FieldSchema): boolean {
   return isPrintedTime(field) || (isNullable(field) && !field.required);
 }
 
-/** Validation rejects these maps and lists when they are empty. They differ from absent ones, which get a default or print as `null`. */
+/**
+ * Validation rejects these maps and lists when they are empty. They differ from absent ones, which get a default or
+ * print as `null`.
+ */
 function showsEmpty({ path }: Walk, { owner, name }: FieldSchema): boolean {
   if (name === 'capacity') return owner === 'PersistentVolumeSpec';
   // Only an update that empties them is rejected.
@@ -317,7 +341,8 @@ function showsEmpty({ path }: Walk, { owner, name }: FieldSchema): boolean {
 const HAS_NO_ZERO: ReadonlySet<Scalar> = new Set<Scalar>(['Quantity', 'IntOrString', 'any']);
 
 function isZero(schema: ValueSchema, value: unknown): boolean {
-  if (schema.form === 'scalar') return !HAS_NO_ZERO.has(schema.scalar) && (value === '' || value === 0 || value === false);
+  if (schema.form === 'scalar')
+    return !HAS_NO_ZERO.has(schema.scalar) && (value === '' || value === 0 || value === false);
   if (schema.form === 'list') return Array.isArray(value) && value.length === 0;
   if (schema.form !== 'map') return false;
   for (const _ in value as object) return false;
@@ -327,10 +352,19 @@ function isZero(schema: ValueSchema, value: unknown): boolean {
 function zeroOf(scalar: Scalar): unknown {
   if (scalar === 'Quantity') return '0';
   if (scalar === 'any') return null;
-  return scalar === 'bool' ? false : scalar === 'int32' || scalar === 'int64' || scalar === 'double' || scalar === 'IntOrString' ? 0 : '';
+  return scalar === 'bool'
+    ? false
+    : scalar === 'int32' || scalar === 'int64' || scalar === 'double' || scalar === 'IntOrString'
+      ? 0
+      : '';
 }
 
-function reportUnknown(state: Walk, struct: StructSchema, key: string, object: Readonly<Record<string, unknown>>): void {
+function reportUnknown(
+  state: Walk,
+  struct: StructSchema,
+  key: string,
+  object: Readonly<Record<string, unknown>>,
+): void {
   const path = [...state.path, key];
   const field = printPath(path);
   // Only the editor needs suggestions, not the server.

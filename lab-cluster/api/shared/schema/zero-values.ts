@@ -5,7 +5,10 @@ import { parsePath } from './field-path.ts';
 import { fieldSchemaAt } from './schema-lookup.ts';
 import { emptyOf } from './schema-types.ts';
 
-export function withZeroValues(kind: Pick<Kind, 'apiVersion' | 'kind'>, errors: readonly FieldError[]): readonly FieldError[] {
+export function withZeroValues(
+  kind: Pick<Kind, 'apiVersion' | 'kind'>,
+  errors: readonly FieldError[],
+): readonly FieldError[] {
   const isMissing = (error: FieldError): boolean => Object.hasOwn(error, 'value') && error.value === undefined;
   if (!errors.some(isMissing)) return errors;
   return errors.map((error) => (isMissing(error) ? { ...error, value: zeroValueAt(kind, error.field) } : error));

@@ -1,4 +1,5 @@
-// Parses the query parameter `labelSelector` in two steps, tokens and requirements, with the API server's error messages.
+// Parses the query parameter `labelSelector` in two steps, tokens and requirements, with the API server's error
+// messages.
 // Models apimachinery/pkg/labels/selector.go.
 import { goQuote } from '../errors/field-errors.ts';
 import { labelValue, qualifiedName } from '../names/names.ts';
@@ -75,13 +76,15 @@ class Parser {
     for (;;) {
       const { type, text } = this.#peek();
       if (type === 'end') break;
-      if (type !== 'word' && type !== '!') throw new Refusal(`found '${text}', expected: !, identifier, or 'end of string'`);
+      if (type !== 'word' && type !== '!')
+        throw new Refusal(`found '${text}', expected: !, identifier, or 'end of string'`);
       found.push(this.#requirement());
       const next = this.#take();
       if (next.type === 'end') break;
       if (next.type !== ',') throw new Refusal(`found '${next.text}', expected: ',' or 'end of string'`);
       const after = this.#peek();
-      if (after.type !== 'word' && after.type !== '!') throw new Refusal(`found '${after.text}', expected: identifier after ','`);
+      if (after.type !== 'word' && after.type !== '!')
+        throw new Refusal(`found '${after.text}', expected: identifier after ','`);
     }
     return found.sort((left, right) => (left.key < right.key ? -1 : left.key > right.key ? 1 : 0));
   }
@@ -114,7 +117,10 @@ class Parser {
     return value.text;
   }
 
-  /** Parses a set like `(a,,b)`, which contains an empty value. The result is sorted and has no duplicates, like upstream's sets. */
+  /**
+   * Parses a set like `(a,,b)`, which contains an empty value. The result is sorted and has no duplicates, like
+   * upstream's sets.
+   */
   #set(): readonly string[] {
     const opening = this.#take();
     if (opening.type !== '(') throw broken(`found '${opening.text}' expected: '('`);
@@ -128,7 +134,9 @@ class Parser {
       }
       if (type !== ',' && !expectsValue) throw broken(`found '${text}', expected: ',' or ')'`);
       if (type !== ',' && type !== 'word') {
-        throw broken(`found '${text}', expected: ${values.size === 0 ? "',', ')' or identifier" : "',', or identifier"}`);
+        throw broken(
+          `found '${text}', expected: ${values.size === 0 ? "',', ')' or identifier" : "',', or identifier"}`,
+        );
       }
       if (type === 'word') values.add(text);
       else if (expectsValue) values.add('');
@@ -153,12 +161,15 @@ function checkValues(key: string, operator: Requirement['operator'], values: rea
   const problems: string[] = [];
   for (const [index, value] of values.entries()) {
     if ((operator === 'Gt' || operator === 'Lt') && !/^[-+]?\d{1,18}$/.test(value)) {
-      problems.push(`values[${index}]: Invalid value: ${goQuote(value)}: for 'Gt', 'Lt' operators, the value must be an integer`);
+      problems.push(
+        `values[${index}]: Invalid value: ${goQuote(value)}: for 'Gt', 'Lt' operators, the value must be an integer`,
+      );
     }
   }
   for (const [index, value] of values.entries()) {
     const wrong = labelValue(value);
-    if (wrong.length > 0) problems.push(`values[${index}][${key}]: Invalid value: ${goQuote(value)}: ${wrong.join('; ')}`);
+    if (wrong.length > 0)
+      problems.push(`values[${index}][${key}]: Invalid value: ${goQuote(value)}: ${wrong.join('; ')}`);
   }
   if (problems.length === 0) return;
   throw broken(problems.length === 1 ? (problems[0] as string) : `[${problems.join(', ')}]`);

@@ -2,7 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import type { LabelSelector } from './label-selector.ts';
 import { parseLabelSelector } from './label-selector-text.ts';
-import { matchesFields, matchesLabels, matchesRequirements, matchesSelector, parseFieldSelector, printSelector } from './selector.ts';
+import {
+  matchesFields,
+  matchesLabels,
+  matchesRequirements,
+  matchesSelector,
+  parseFieldSelector,
+  printSelector,
+} from './selector.ts';
 
 function select(text: string, labels: Record<string, string>): boolean {
   const parsed = parseLabelSelector(text);
@@ -36,9 +43,12 @@ describe('label selectors', () => {
     expect(select(text, labels as Record<string, string>)).toBe(expected);
   });
 
-  it.each(['a b', 'a=b=c', 'a in', 'in (a)=', 'a/b/c=1', 'a=b/c', ',', 'x>abc', 'a=(b)'])('reject the text %j', (text) => {
-    expect(parseLabelSelector(text).ok).toBe(false);
-  });
+  it.each(['a b', 'a=b=c', 'a in', 'in (a)=', 'a/b/c=1', 'a=b/c', ',', 'x>abc', 'a=(b)'])(
+    'reject the text %j',
+    (text) => {
+      expect(parseLabelSelector(text).ok).toBe(false);
+    },
+  );
 
   it('match everything if empty and nothing if absent; the empty selector of a Service matches nothing', () => {
     expect(matchesSelector(undefined, { a: 'b' })).toBe(false);
@@ -48,7 +58,10 @@ describe('label selectors', () => {
   });
 
   it('match if both of their parts match', () => {
-    const selector: LabelSelector = { matchLabels: { app: 'web' }, matchExpressions: [{ key: 'tier', operator: 'NotIn', values: ['db'] }] };
+    const selector: LabelSelector = {
+      matchLabels: { app: 'web' },
+      matchExpressions: [{ key: 'tier', operator: 'NotIn', values: ['db'] }],
+    };
     expect(matchesSelector(selector, { app: 'web' })).toBe(true);
     expect(matchesSelector(selector, { app: 'web', tier: 'db' })).toBe(false);
     expect(printSelector(selector)).toBe('app=web,tier notin (db)');

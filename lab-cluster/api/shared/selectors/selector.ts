@@ -26,7 +26,10 @@ export function matchesSelector(selector: LabelSelector | undefined, labels: Lab
   return selector.matchExpressions?.every((requirement) => meets(requirement, labels)) ?? true;
 }
 
-/** Matches a Service's selector. An absent or empty one matches nothing, because such Services manage their own endpoints. */
+/**
+ * Matches a Service's selector. An absent or empty one matches nothing, because such Services manage their own
+ * endpoints.
+ */
 export function matchesLabels(pairs: Labels | undefined, labels: Labels | undefined): boolean {
   let any = false;
   for (const key in pairs) {
@@ -114,7 +117,10 @@ export function matchesFields(requirements: readonly FieldRequirement[], fields:
   return requirements.every(({ field, negated, value }) => ((fields[field] ?? '') === value) !== negated);
 }
 
-/** Prints a selector like kubectl: `a=b,c in (d,e)`, sorted by key, or `<none>` if it is empty. Models metav1.FormatLabelSelector. */
+/**
+ * Prints a selector like kubectl: `a=b,c in (d,e)`, sorted by key, or `<none>` if it is empty. Models
+ * metav1.FormatLabelSelector.
+ */
 export function printSelector(selector: LabelSelector | undefined): string {
   const printed = selectorText(selector);
   return printed === '' ? NONE : printed;
@@ -123,7 +129,8 @@ export function printSelector(selector: LabelSelector | undefined): string {
 /** The same text for the query parameter of a list request, empty for an empty selector. */
 export function selectorText(selector: LabelSelector | undefined): string {
   const requirements: { readonly key: string; readonly text: string }[] = [];
-  for (const [key, value] of Object.entries(selector?.matchLabels ?? {})) requirements.push({ key, text: `${key}=${value}` });
+  for (const [key, value] of Object.entries(selector?.matchLabels ?? {}))
+    requirements.push({ key, text: `${key}=${value}` });
   for (const requirement of selector?.matchExpressions ?? [])
     requirements.push({ key: requirement.key, text: printRequirement(requirement) });
   requirements.sort((left, right) => (left.key < right.key ? -1 : left.key > right.key ? 1 : 0));

@@ -48,6 +48,8 @@ test.each([2023, 2024])('accepts exactly the days that the months of %i have', (
   for (let month = 1; month <= 12; month++)
     for (let day = 0; day <= 32; day++) {
       const text = `${year}-${digits(month)}-${digits(day)}T10:00:00Z`;
-      expect('text' in readGoTime(text, 'Time'), text).toBe(new Date(Date.UTC(year, month - 1, day)).getUTCDate() === day);
+      expect('text' in readGoTime(text, 'Time'), text).toBe(
+        new Date(Date.UTC(year, month - 1, day)).getUTCDate() === day,
+      );
     }
 });

@@ -12,7 +12,10 @@ const ELEMENTS: Readonly<Record<GoTimeType, readonly string[]>> = {
   MicroTime: ['2006', '-', '01', '-', '02', 'T', '15', ':', '04', ':', '05', '.000000', 'Z07:00'],
 };
 
-/** The text that each element of a layout matches. Other characters match themselves. Go also accepts a fraction after the seconds. */
+/**
+ * The text that each element of a layout matches. Other characters match themselves. Go also accepts a fraction after
+ * the seconds.
+ */
 const FORMS: Readonly<Record<string, RegExp>> = {
   '2006': /^\d{4}/,
   '01': /^\d\d/,
@@ -48,10 +51,14 @@ function parse(text: string, type: GoTimeType): GoTime {
   const parts: Record<string, string> = {};
   let rest = text;
   for (const element of ELEMENTS[type]) {
-    const found = FORMS[element]?.exec(rest)?.[0] ?? (FORMS[element] === undefined && rest.startsWith(element) ? element : undefined);
+    const found =
+      FORMS[element]?.exec(rest)?.[0] ??
+      (FORMS[element] === undefined && rest.startsWith(element) ? element : undefined);
     if (found === undefined) {
       const layout = LAYOUTS[type];
-      return { problem: `parsing time ${quoted(text)} as "${layout}": cannot parse ${quoted(rest)} as ${quoted(element)}` };
+      return {
+        problem: `parsing time ${quoted(text)} as "${layout}": cannot parse ${quoted(rest)} as ${quoted(element)}`,
+      };
     }
     parts[element] = found;
     rest = rest.slice(found.length);
@@ -79,13 +86,16 @@ function outOfRange(element: string, found: string): string | undefined {
 
 /** Undefined if the month does not have this day. */
 function dateOf(parts: Readonly<Record<string, string>>): Date | undefined {
-  const [year, month, day, hour, minute, second] = ['2006', '01', '02', '15', '04', '05'].map((element) => Number(parts[element]));
+  const [year, month, day, hour, minute, second] = ['2006', '01', '02', '15', '04', '05'].map((element) =>
+    Number(parts[element]),
+  );
   const date = new Date(0);
   date.setUTCFullYear(year ?? 0, (month ?? 1) - 1, day);
   if (date.getUTCDate() !== day) return undefined;
   date.setUTCHours(hour ?? 0, minute, second);
   const zone = parts['Z07:00'] ?? 'Z';
-  const offset = zone === 'Z' ? 0 : (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4))) * (zone.startsWith('-') ? -1 : 1);
+  const offset =
+    zone === 'Z' ? 0 : (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4))) * (zone.startsWith('-') ? -1 : 1);
   return new Date(date.getTime() - offset * 60_000);
 }
 

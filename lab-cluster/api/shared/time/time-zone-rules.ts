@@ -1,6 +1,7 @@
-// The zones of the time zone database, by their current rule, which is written like the variable TZ in POSIX. A CronJob's timeZone must
-// be one of them, with the same upper and lower case. From the public domain tz database 2025b. The rules are in a table so that
-// all computers agree. Simplified: former rules of a zone are absent, and so are the clock changes of Morocco during Ramadan.
+// The zones of the time zone database, by their current rule, which is written like the variable TZ in POSIX. A
+// CronJob's timeZone must be one of them, with the same upper and lower case. From the public domain tz database 2025b.
+// The rules are in a table so that all computers agree. Simplified: former rules of a zone are absent, and so are the
+// clock changes of Morocco during Ramadan.
 
 const ZONES: Readonly<Record<string, string>> = {
   '<+00>0<+02>-2,M3.5.0/1,M10.5.0/3': 'Antarctica/Troll',
@@ -17,7 +18,8 @@ const ZONES: Readonly<Record<string, string>> = {
   '<+05>-5':
     'Antarctica/Mawson Antarctica/Vostok Asia/Almaty Asia/Aqtau Asia/Aqtobe Asia/Ashgabat Asia/Ashkhabad Asia/Atyrau Asia/Dushanbe Asia/Oral Asia/Qostanay Asia/Qyzylorda Asia/Samarkand Asia/Tashkent Asia/Yekaterinburg Etc/GMT-5 Indian/Kerguelen Indian/Maldives',
   '<+0630>-6:30': 'Asia/Rangoon Asia/Yangon Indian/Cocos',
-  '<+06>-6': 'Asia/Bishkek Asia/Dacca Asia/Dhaka Asia/Kashgar Asia/Omsk Asia/Thimbu Asia/Thimphu Asia/Urumqi Etc/GMT-6 Indian/Chagos',
+  '<+06>-6':
+    'Asia/Bishkek Asia/Dacca Asia/Dhaka Asia/Kashgar Asia/Omsk Asia/Thimbu Asia/Thimphu Asia/Urumqi Etc/GMT-6 Indian/Chagos',
   '<+07>-7':
     'Antarctica/Davis Asia/Bangkok Asia/Barnaul Asia/Ho_Chi_Minh Asia/Hovd Asia/Krasnoyarsk Asia/Novokuznetsk Asia/Novosibirsk Asia/Phnom_Penh Asia/Saigon Asia/Tomsk Asia/Vientiane Etc/GMT-7 Indian/Christmas',
   '<+0845>-8:45': 'Australia/Eucla',
@@ -46,7 +48,8 @@ const ZONES: Readonly<Record<string, string>> = {
   '<-04>4':
     'America/Boa_Vista America/Campo_Grande America/Caracas America/Cuiaba America/Guyana America/La_Paz America/Manaus America/Porto_Velho Brazil/West Etc/GMT+4',
   '<-04>4<-03>,M9.1.6/24,M4.1.6/24': 'America/Santiago Chile/Continental',
-  '<-05>5': 'America/Bogota America/Eirunepe America/Guayaquil America/Lima America/Porto_Acre America/Rio_Branco Brazil/Acre Etc/GMT+5',
+  '<-05>5':
+    'America/Bogota America/Eirunepe America/Guayaquil America/Lima America/Porto_Acre America/Rio_Branco Brazil/Acre Etc/GMT+5',
   '<-06>6': 'Etc/GMT+6 Pacific/Galapagos',
   '<-06>6<-05>,M9.1.6/22,M4.1.6/22': 'Chile/EasterIsland Pacific/Easter',
   '<-07>7': 'Etc/GMT+7',
@@ -61,7 +64,8 @@ const ZONES: Readonly<Record<string, string>> = {
   'AEST-10': 'Australia/Brisbane Australia/Lindeman Australia/Queensland',
   'AEST-10AEDT,M10.1.0,M4.1.0/3':
     'Antarctica/Macquarie Australia/ACT Australia/Canberra Australia/Currie Australia/Hobart Australia/Melbourne Australia/NSW Australia/Sydney Australia/Tasmania Australia/Victoria',
-  'AKST9AKDT,M3.2.0,M11.1.0': 'America/Anchorage America/Juneau America/Metlakatla America/Nome America/Sitka America/Yakutat US/Alaska',
+  'AKST9AKDT,M3.2.0,M11.1.0':
+    'America/Anchorage America/Juneau America/Metlakatla America/Nome America/Sitka America/Yakutat US/Alaska',
   AST4: 'America/Anguilla America/Antigua America/Aruba America/Barbados America/Blanc-Sablon America/Curacao America/Dominica America/Grenada America/Guadeloupe America/Kralendijk America/Lower_Princes America/Marigot America/Martinique America/Montserrat America/Port_of_Spain America/Puerto_Rico America/Santo_Domingo America/St_Barthelemy America/St_Kitts America/St_Lucia America/St_Thomas America/St_Vincent America/Tortola America/Virgin',
   'AST4ADT,M3.2.0,M11.1.0':
     'America/Glace_Bay America/Goose_Bay America/Halifax America/Moncton America/Thule Atlantic/Bermuda Canada/Atlantic',
@@ -90,7 +94,8 @@ const ZONES: Readonly<Record<string, string>> = {
   'EST5EDT,M3.2.0,M11.1.0':
     'America/Detroit America/Fort_Wayne America/Grand_Turk America/Indiana/Indianapolis America/Indiana/Marengo America/Indiana/Petersburg America/Indiana/Vevay America/Indiana/Vincennes America/Indiana/Winamac America/Indianapolis America/Iqaluit America/Kentucky/Louisville America/Kentucky/Monticello America/Louisville America/Montreal America/Nassau America/New_York America/Nipigon America/Pangnirtung America/Port-au-Prince America/Thunder_Bay America/Toronto Canada/Eastern EST5EDT US/East-Indiana US/Eastern US/Michigan',
   GMT0: 'Africa/Abidjan Africa/Accra Africa/Bamako Africa/Banjul Africa/Bissau Africa/Conakry Africa/Dakar Africa/Freetown Africa/Lome Africa/Monrovia Africa/Nouakchott Africa/Ouagadougou Africa/Sao_Tome Africa/Timbuktu America/Danmarkshavn Atlantic/Reykjavik Atlantic/St_Helena Etc/GMT Etc/GMT+0 Etc/GMT-0 Etc/GMT0 Etc/Greenwich GMT GMT+0 GMT-0 GMT0 Greenwich Iceland',
-  'GMT0BST,M3.5.0/1,M10.5.0': 'Europe/Belfast Europe/Guernsey Europe/Isle_of_Man Europe/Jersey Europe/London GB GB-Eire',
+  'GMT0BST,M3.5.0/1,M10.5.0':
+    'Europe/Belfast Europe/Guernsey Europe/Isle_of_Man Europe/Jersey Europe/London GB GB-Eire',
   'HKT-8': 'Asia/Hong_Kong Hongkong',
   HST10: 'HST Pacific/Honolulu Pacific/Johnston US/Hawaii',
   'HST10HDT,M3.2.0,M11.1.0': 'America/Adak America/Atka US/Aleutian',
@@ -115,7 +120,8 @@ const ZONES: Readonly<Record<string, string>> = {
   UTC0: 'Etc/UCT Etc/UTC Etc/Universal Etc/Zulu UCT UTC Universal Zulu',
   'WAT-1':
     'Africa/Bangui Africa/Brazzaville Africa/Douala Africa/Kinshasa Africa/Lagos Africa/Libreville Africa/Luanda Africa/Malabo Africa/Ndjamena Africa/Niamey Africa/Porto-Novo',
-  'WET0WEST,M3.5.0/1,M10.5.0': 'Atlantic/Canary Atlantic/Faeroe Atlantic/Faroe Atlantic/Madeira Europe/Lisbon Portugal WET',
+  'WET0WEST,M3.5.0/1,M10.5.0':
+    'Atlantic/Canary Atlantic/Faeroe Atlantic/Faroe Atlantic/Madeira Europe/Lisbon Portugal WET',
   'WIB-7': 'Asia/Jakarta Asia/Pontianak',
   'WIT-9': 'Asia/Jayapura',
   'WITA-8': 'Asia/Makassar Asia/Ujung_Pandang',
@@ -125,6 +131,8 @@ let rules: ReadonlyMap<string, string> | undefined;
 
 /** Undefined for an unknown zone. */
 export function ruleOfZone(zone: string): string | undefined {
-  rules ??= new Map(Object.entries(ZONES).flatMap(([rule, names]) => names.split(' ').map((name): [string, string] => [name, rule])));
+  rules ??= new Map(
+    Object.entries(ZONES).flatMap(([rule, names]) => names.split(' ').map((name): [string, string] => [name, rule])),
+  );
   return rules.get(zone);
 }

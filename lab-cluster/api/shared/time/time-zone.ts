@@ -3,5 +3,7 @@ import { ruleOfZone } from './time-zone-rules.ts';
 
 /** Models the error of time.LoadLocation, which needs the exact name in the database. */
 export function timeZoneProblem(name: string): string | undefined {
-  return name === '' || name === 'UTC' || name === 'Local' || ruleOfZone(name) !== undefined ? undefined : `unknown time zone ${name}`;
+  return name === '' || name === 'UTC' || name === 'Local' || ruleOfZone(name) !== undefined
+    ? undefined
+    : `unknown time zone ${name}`;
 }

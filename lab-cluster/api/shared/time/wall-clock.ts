@@ -1,4 +1,5 @@
-// Converts between dates in UTC and the wall clock of a time zone. It uses its own table of rules, so that all computers agree.
+// Converts between dates in UTC and the wall clock of a time zone. It uses its own table of rules, so that all
+// computers agree.
 import { ruleOfZone } from './time-zone-rules.ts';
 
 /** All dates here are in whole seconds since 1970. */
@@ -44,7 +45,10 @@ export function wallTime(zone: string, at: Seconds): WallTime {
   };
 }
 
-/** The date at which the clock shows this time. Months and days may be too large by one. Models time.Date of Go for skipped times. */
+/**
+ * The date at which the clock shows this time. Months and days may be too large by one. Models time.Date of Go for
+ * skipped times.
+ */
 export function dateOfWall(zone: string, year: number, month: number, day: number, hour = 0): Seconds {
   const asUtc = Date.UTC(year, month - 1, day, hour) / 1000;
   return asUtc - utcOffset(zone, asUtc - utcOffset(zone, asUtc));
@@ -95,7 +99,8 @@ function ruleOf(zone: string): Rule {
 /** For example `CET-1CEST,M3.5.0,M10.5.0/3`. POSIX counts offsets to the west. */
 function readRule(text: string): Rule {
   const [names = '', from, to] = text.split(',');
-  const [, standardText = '', summerName, summerText] = /^(?:<.*?>|[A-Za-z]+)([-+\d:]+)(<.*?>|[A-Za-z]+)?([-+\d:]+)?$/.exec(names) ?? [];
+  const [, standardText = '', summerName, summerText] =
+    /^(?:<.*?>|[A-Za-z]+)([-+\d:]+)(<.*?>|[A-Za-z]+)?([-+\d:]+)?$/.exec(names) ?? [];
   const standard = 0 - readSeconds(standardText);
   if (summerName === undefined || from === undefined || to === undefined) return { standard };
   const offset = summerText === undefined ? standard + 3600 : 0 - readSeconds(summerText);

@@ -1,4 +1,5 @@
-// Validation that many kinds share: numbers, immutability, labels, selectors, percentages. Each function adds its errors to `errors`.
+// Validation that many kinds share: numbers, immutability, labels, selectors, percentages. Each function adds its
+// errors to `errors`.
 import { type FieldError, forbidden, invalid, required, tooLong } from '../errors/field-errors.ts';
 import { dns1123Subdomain, labelValue, percentString, qualifiedName } from '../names/names.ts';
 import { deepEqual } from '../object/equal-and-clone.ts';
@@ -25,7 +26,8 @@ export function immutable(errors: Errors, field: string, next: unknown, previous
 /** Adds an error for each message that `rule` returns for `value`. */
 export function follow(errors: Errors, field: string, value: string, rule: (value: string) => readonly string[]): void {
   const problems = rule(value);
-  if (problems.length > 0) errors.push(...problems.map((problem) => (rule === labelValue ? invalidLabel : invalid)(field, value, problem)));
+  if (problems.length > 0)
+    errors.push(...problems.map((problem) => (rule === labelValue ? invalidLabel : invalid)(field, value, problem)));
 }
 
 function invalidLabel(field: string, value: string, detail: string): FieldError {
@@ -63,7 +65,8 @@ export function validateDomainPath(errors: Errors, field: string, value: string)
   else {
     follow(errors, field, value.slice(0, slash), dns1123Subdomain);
     const path = value.slice(slash + 1);
-    if (!HTTP_PATH.test(path)) errors.push(invalid(field, path, `Invalid path (regex used for validation is '${HTTP_PATH_FMT}')`));
+    if (!HTTP_PATH.test(path))
+      errors.push(invalid(field, path, `Invalid path (regex used for validation is '${HTTP_PATH_FMT}')`));
   }
 }
 
@@ -75,9 +78,11 @@ export function validateSelector(errors: Errors, field: string, selector: LabelS
     const at = `${field}.matchExpressions[${index}]`;
     const { operator, values = [] } = requirement;
     if (operator === 'In' || operator === 'NotIn') {
-      if (values.length === 0) errors.push(required(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
+      if (values.length === 0)
+        errors.push(required(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
     } else if (operator === 'Exists' || operator === 'DoesNotExist') {
-      if (values.length > 0) errors.push(forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
+      if (values.length > 0)
+        errors.push(forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
     } else {
       errors.push(invalid(`${at}.operator`, operator, 'not a valid selector operator'));
     }
@@ -110,7 +115,11 @@ export function intOrPercentValue(value: number | string | undefined): number {
 export function printedLabelSelector(selector: LabelSelector | undefined): object | null {
   if (selector === undefined) return null;
   const { matchLabels, matchExpressions } = selector;
-  const expressions = matchExpressions?.map(({ key = '', operator = '', values }) => ({ key, operator, ...(values && { values }) }));
+  const expressions = matchExpressions?.map(({ key = '', operator = '', values }) => ({
+    key,
+    operator,
+    ...(values && { values }),
+  }));
   return {
     ...(matchLabels && { matchLabels: sortedMap(matchLabels) }),
     ...(expressions && { matchExpressions: expressions }),

@@ -1,4 +1,5 @@
-// Validates a port that is a number or the name of a container's port. Models pkg/apis/core/validation ValidatePortNumOrName.
+// Validates a port that is a number or the name of a container's port. Models pkg/apis/core/validation
+// ValidatePortNumOrName.
 import { invalid, notSupported, required } from '../errors/field-errors.ts';
 import { portName, portNumber } from '../names/names.ts';
 import type { Errors } from './common-rules.ts';

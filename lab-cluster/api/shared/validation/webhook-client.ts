@@ -6,20 +6,31 @@ import type { Errors } from './common-rules.ts';
 
 interface Client {
   readonly url?: string;
-  readonly service?: { readonly namespace?: string; readonly name?: string; readonly path?: string; readonly port?: number };
+  readonly service?: {
+    readonly namespace?: string;
+    readonly name?: string;
+    readonly path?: string;
+    readonly port?: number;
+  };
 }
 
 export function validateWebhookClient(errors: Errors, at: string, { url, service }: Client): void {
-  if ((url === undefined) === (service === undefined)) errors.push(required(at, 'exactly one of url or service is required'));
+  if ((url === undefined) === (service === undefined))
+    errors.push(required(at, 'exactly one of url or service is required'));
   else if (url !== undefined) validateUrl(errors, `${at}.url`, url);
   else validateService(errors, `${at}.service`, service ?? {});
 }
 
-function validateService(errors: Errors, at: string, { name, namespace, path = '', port = 0 }: NonNullable<Client['service']>): void {
+function validateService(
+  errors: Errors,
+  at: string,
+  { name, namespace, path = '', port = 0 }: NonNullable<Client['service']>,
+): void {
   // Upstream passes these two in the wrong order, so each error names the other field.
   if (!namespace) errors.push(required(`${at}.name`));
   if (!name) errors.push(required(`${at}.namespace`));
-  if (port < 1 || port > 65_535) errors.push(invalid(`${at}.port`, port, 'port is not valid: must be between 1 and 65535, inclusive'));
+  if (port < 1 || port > 65_535)
+    errors.push(invalid(`${at}.port`, port, 'port is not valid: must be between 1 and 65535, inclusive'));
   if (path === '' || path === '/') return;
   if (!path.startsWith('/')) errors.push(invalid(`${at}.path`, path, "must start with a '/'"));
   for (const [index, step] of path.slice(1).replace(/\/$/, '').split('/').entries()) {

@@ -22,7 +22,14 @@ describe.each<[string, Read, absent: unknown, good: readonly unknown[], bad: rea
     ['x', ['x', 1], many(1001, 'x')],
     'must be a list of texts; put numbers in quotes',
   ],
-  ['number', (reader) => reader.number('a', 1, 3), undefined, [1, 3], [0.5, 4, '2'], 'must be a number from 1 to 3, not VALUE'],
+  [
+    'number',
+    (reader) => reader.number('a', 1, 3),
+    undefined,
+    [1, 3],
+    [0.5, 4, '2'],
+    'must be a number from 1 to 3, not VALUE',
+  ],
   [
     'ports',
     (reader) => reader.ports('a'),
@@ -41,17 +48,39 @@ describe.each<[string, Read, absent: unknown, good: readonly unknown[], bad: rea
     [['x'], { b: 'x', c: 1 }, entries(1001)],
     'must be a map from names to texts; put numbers in quotes',
   ],
-  ['duration', (reader) => reader.duration('a'), undefined, [], [5, '5', '5x'], 'must be a duration such as 150ms, 2s or 5m, not VALUE'],
-  ['quantity', (reader) => reader.quantity('a'), undefined, [1024], [true, '1x'], 'must be an amount of memory such as 64Mi, not VALUE'],
+  [
+    'duration',
+    (reader) => reader.duration('a'),
+    undefined,
+    [],
+    [5, '5', '5x'],
+    'must be a duration such as 150ms, 2s or 5m, not VALUE',
+  ],
+  [
+    'quantity',
+    (reader) => reader.quantity('a'),
+    undefined,
+    [1024],
+    [true, '1x'],
+    'must be an amount of memory such as 64Mi, not VALUE',
+  ],
   ['group', (reader) => reader.group('a', () => ({})), undefined, [{}], [[]], 'must be a map of fields, not VALUE'],
-  ['items', (reader) => reader.items('a', () => ({})), [], [many(1000, {})], [{}, many(1001, {})], 'must be a list, not VALUE'],
+  [
+    'items',
+    (reader) => reader.items('a', () => ({})),
+    [],
+    [many(1000, {})],
+    [{}, many(1001, {})],
+    'must be a list, not VALUE',
+  ],
 ])('%s', (_name, read, absent, good, bad, rule) => {
   test('returns valid values, and treats null as absent', () => {
     for (const a of [...good, null, undefined]) expect(outcome({ a }, read)).toEqual([a ?? absent, []]);
   });
 
   test('reports an invalid value and treats it as absent', () => {
-    for (const a of bad) expect(outcome({ a }, read)).toEqual([absent, [`a: ${rule.replace('VALUE', JSON.stringify(a).slice(0, 60))}`]]);
+    for (const a of bad)
+      expect(outcome({ a }, read)).toEqual([absent, [`a: ${rule.replace('VALUE', JSON.stringify(a).slice(0, 60))}`]]);
   });
 });
 

@@ -54,7 +54,8 @@ export class FieldReader {
   texts(field: string): readonly string[] {
     const value = this.#take(field);
     if (value === undefined) return [];
-    if (Array.isArray(value) && value.length <= MAX_ITEMS && value.every((item) => typeof item === 'string')) return value;
+    if (Array.isArray(value) && value.length <= MAX_ITEMS && value.every((item) => typeof item === 'string'))
+      return value;
     this.addProblem(field, 'must be a list of texts; put numbers in quotes');
     return [];
   }
@@ -75,7 +76,8 @@ export class FieldReader {
   ports(field: string): readonly number[] {
     const value = this.#take(field);
     if (value === undefined) return [];
-    const isPort = (item: unknown): item is number => Number.isInteger(item) && Number(item) >= 1 && Number(item) <= 65_535;
+    const isPort = (item: unknown): item is number =>
+      Number.isInteger(item) && Number(item) >= 1 && Number(item) <= 65_535;
     if (Array.isArray(value) && value.length <= MAX_ITEMS && value.every(isPort)) return value;
     this.addProblem(field, `must be a list of port numbers from 1 to 65535, not ${shown(value)}`);
     return [];
@@ -110,7 +112,8 @@ export class FieldReader {
   choice<T extends string>(field: string, choices: readonly T[]): T | undefined {
     const value = this.#take(field);
     const chosen = choices.find((choice) => choice === value);
-    if (value !== undefined && chosen === undefined) this.addProblem(field, `must be one of ${choices.join(', ')}, not ${shown(value)}`);
+    if (value !== undefined && chosen === undefined)
+      this.addProblem(field, `must be one of ${choices.join(', ')}, not ${shown(value)}`);
     return chosen;
   }
 

@@ -7,5 +7,8 @@ export function yamlEncodingProblem(text: string): EncodingProblem | undefined {
   if (problem === undefined || problem.isUtf16) return problem;
   const byte = text.charCodeAt(problem.offset) & 0xff;
   // Simplified: goyaml has other words for a sequence that is too long, or that the end of the file cuts off.
-  return { ...problem, message: `invalid ${byte >= 0xc0 && byte < 0xf8 ? 'trailing' : 'leading'} UTF-8 octet: ${problem.message}` };
+  return {
+    ...problem,
+    message: `invalid ${byte >= 0xc0 && byte < 0xf8 ? 'trailing' : 'leading'} UTF-8 octet: ${problem.message}`,
+  };
 }

@@ -9,11 +9,18 @@ import { readRecording } from '../../../testing/oracle/oracle-golden.ts';
 
 const read = (text: string): unknown => {
   const parsed = parseBody(text, 'application/yaml', { kind: 'ConfigMap' });
-  return parsed.ok ? parsed.value.value : /: yaml: (.*) \([0-9a-f.]*(?: \.\.\.)?\)$/s.exec(parsed.status.message ?? '')?.[1];
+  return parsed.ok
+    ? parsed.value.value
+    : /: yaml: (.*) \([0-9a-f.]*(?: \.\.\.)?\)$/s.exec(parsed.status.message ?? '')?.[1];
 };
 
 test('an alias stands for the last anchor with its name', () => {
-  expect(read('a: &x 1\nb: *x\nc: &x {d: 2}\ne: [*x, *x]')).toEqual({ a: 1, b: 1, c: { d: 2 }, e: [{ d: 2 }, { d: 2 }] });
+  expect(read('a: &x 1\nb: *x\nc: &x {d: 2}\ne: [*x, *x]')).toEqual({
+    a: 1,
+    b: 1,
+    c: { d: 2 },
+    e: [{ d: 2 }, { d: 2 }],
+  });
   expect(read('a: *x')).toBe("unknown anchor 'x' referenced");
   expect(read('a: &x [1, *x]')).toBe("anchor 'x' value contains itself");
   expect(read('a: &x {b: *x}')).toBe("anchor 'x' value contains itself");
@@ -54,7 +61,9 @@ test('scalars are folded, trimmed and unescaped like upstream', () => {
     b: 'xy Aé\nz',
     c: "it's so",
   });
-  expect(read('a: |\n  x\n   y\n\nb: |-\n  x\n\nc: |+\n  x\n\nd: >\n  x\n  y\n\n  z\n   w\n  v\ne: |2\n    x\n')).toEqual({
+  expect(
+    read('a: |\n  x\n   y\n\nb: |-\n  x\n\nc: |+\n  x\n\nd: >\n  x\n  y\n\n  z\n   w\n  v\ne: |2\n    x\n'),
+  ).toEqual({
     a: 'x\n y\n',
     b: 'x',
     c: 'x\n\n',
@@ -115,10 +124,35 @@ test('repeated keys are reported with their line, and the last value counts', ()
 const texts = fc.oneof(
   fc.string({ unit: fc.constantFrom(...Array.from('ab:#- \n\'"{}[],&*!|>%@`?\\\t~1.0')), maxLength: 12 }),
   fc.string({ unit: 'binary', maxLength: 8 }).map((text) => text.replace(/[^\t\n -~\u00a0-\ud7ff]/g, '')),
-  fc.constantFrom('yes', 'n', '~', '0x1', '1e3', '010', '1_0', '.5', '=', '---', '...', '- a', 'a: b', ' a ', '2020-01-01', '1:30'),
+  fc.constantFrom(
+    'yes',
+    'n',
+    '~',
+    '0x1',
+    '1e3',
+    '010',
+    '1_0',
+    '.5',
+    '=',
+    '---',
+    '...',
+    '- a',
+    'a: b',
+    ' a ',
+    '2020-01-01',
+    '1:30',
+  ),
 );
 const values = fc.letrec((tie) => ({
-  value: fc.oneof({ depthSize: 'small' }, fc.constant(null), fc.boolean(), fc.integer(), texts, tie('list'), tie('map')),
+  value: fc.oneof(
+    { depthSize: 'small' },
+    fc.constant(null),
+    fc.boolean(),
+    fc.integer(),
+    texts,
+    tie('list'),
+    tie('map'),
+  ),
   list: fc.array(tie('value'), { maxLength: 4 }),
   map: fc.dictionary(texts, tie('value'), { maxKeys: 4, noNullPrototype: true }),
 }));
@@ -126,12 +160,21 @@ const values = fc.letrec((tie) => ({
 test('texts written by another library and by this server are read back unchanged', async () => {
   const written = fc.record({
     value: values.map,
-    how: fc.constantFrom('server', 'BLOCK_LITERAL', 'BLOCK_FOLDED', 'PLAIN', 'QUOTE_DOUBLE', 'QUOTE_SINGLE', 'flow', 'json'),
+    how: fc.constantFrom(
+      'server',
+      'BLOCK_LITERAL',
+      'BLOCK_FOLDED',
+      'PLAIN',
+      'QUOTE_DOUBLE',
+      'QUOTE_SINGLE',
+      'flow',
+      'json',
+    ),
   });
   await fc.assert(
     fc.property(written, ({ value, how }) => {
-      // Upstream does not see the indentation of a block that begins with a tab. In flow style, `?` and `:` begin keys and values
-      // in YAML 1.1, but not for the other library.
+      // Upstream does not see the indentation of a block that begins with a tab. In flow style, `?` and `:` begin keys
+      // and values in YAML 1.1, but not for the other library.
       fc.pre(!how.startsWith('BLOCK') || !JSON.stringify(value).includes('\\t'));
       fc.pre(how !== 'flow' || !/[?:]/.test(JSON.stringify(value).replaceAll('":', '"')));
       const text = printed(value, how);

@@ -1,5 +1,5 @@
-// Converts the first document of a YAML text to a plain value in one pass. It builds no tree of nodes, so that a hostile text cannot
-// keep it busy for long. Models goyaml.v2/parserc.go and decode.go.
+// Converts the first document of a YAML text to a plain value in one pass. It builds no tree of nodes, so that a
+// hostile text cannot keep it busy for long. Models goyaml.v2/parserc.go and decode.go.
 import { YamlStop } from './yaml-cursor.ts';
 import { yamlEncodingProblem } from './yaml-encoding.ts';
 import { resolvePlain, resolveTagged } from './yaml-resolve.ts';
@@ -68,7 +68,8 @@ class YamlReader {
       default:
         value = this.#node(true, false);
     }
-    // Upstream also scans the first token after the document, which can contain an error, and ignores all other documents.
+    // Upstream also scans the first token after the document, which can contain an error, and ignores all other
+    // documents.
     const { type, line } = this.#scanner.peek();
     const { problem, duplicates } = this.#values;
     return problem === undefined
@@ -132,7 +133,13 @@ class YamlReader {
     return prefix === undefined ? this.#fail('found undefined tag handle') : prefix + suffix;
   }
 
-  #content(token: Token, tag: string | undefined, inBlock: boolean, mayBeIndentless: boolean, isMarked: boolean): unknown {
+  #content(
+    token: Token,
+    tag: string | undefined,
+    inBlock: boolean,
+    mayBeIndentless: boolean,
+    isMarked: boolean,
+  ): unknown {
     switch (token.type) {
       case 'plain':
       case 'quoted':
@@ -153,7 +160,9 @@ class YamlReader {
         break;
       default:
     }
-    return isMarked ? this.#scalar({ ...token, type: 'plain', text: '' }, tag) : this.#fail('did not find expected node content');
+    return isMarked
+      ? this.#scalar({ ...token, type: 'plain', text: '' }, tag)
+      : this.#fail('did not find expected node content');
   }
 
   #scalar({ type, text }: Token, tag: string | undefined): unknown {
@@ -189,14 +198,20 @@ class YamlReader {
   #mapping(): unknown {
     this.#scanner.take();
     const map = this.#values.map();
-    while (this.#is('key') || this.#is('value')) this.#pair(map, true, this.#is('key') ? ENDS.key : undefined, ENDS.value);
+    while (this.#is('key') || this.#is('value'))
+      this.#pair(map, true, this.#is('key') ? ENDS.key : undefined, ENDS.value);
     if (!this.#is('block-end')) this.#fail('did not find expected key');
     this.#scanner.take();
     return map.fields;
   }
 
   /** Reads a pair of key and value. Without `keyEnds`, the pair has no key. */
-  #pair(map: YamlMap, inBlock: boolean, keyEnds: readonly TokenType[] | undefined, valueEnds: readonly TokenType[]): void {
+  #pair(
+    map: YamlMap,
+    inBlock: boolean,
+    keyEnds: readonly TokenType[] | undefined,
+    valueEnds: readonly TokenType[],
+  ): void {
     let key: unknown = null;
     if (keyEnds !== undefined) {
       this.#scanner.take();

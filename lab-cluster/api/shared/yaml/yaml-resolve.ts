@@ -1,5 +1,5 @@
-// Converts a plain scalar of YAML 1.1 to null, a boolean, a number or a text. Models goyaml.v2/resolve.go, in which dates stay texts
-// and numbers cannot contain colons.
+// Converts a plain scalar of YAML 1.1 to null, a boolean, a number or a text. Models goyaml.v2/resolve.go, in which
+// dates stay texts and numbers cannot contain colons.
 import { isBase64, latinOfBase64 } from '../../../base/text/base64.ts';
 import { utf8Text } from '../../../base/text/utf8.ts';
 
@@ -51,7 +51,9 @@ export type Tagged = { readonly value: unknown } | { readonly problem: string };
 /** Converts a scalar with a tag. An unknown tag means text. */
 export function resolveTagged(tag: string, text: string): Tagged {
   if (tag === `${LONG}binary`)
-    return isBase64(text) ? { value: utf8Text(latinOfBase64(text)) } : { problem: '!!binary value contains invalid base64 data' };
+    return isBase64(text)
+      ? { value: utf8Text(latinOfBase64(text)) }
+      : { problem: '!!binary value contains invalid base64 data' };
   if (!RESOLVED.has(tag) || tag === `${LONG}str`) return { value: text };
   const value = resolvePlain(text);
   const found = typeName(value);

@@ -20,7 +20,9 @@ export function yamlScalar(text: string, place: Place): string {
   const shape = shapeOf(text);
   if (looksLikeAnotherType(text) || shape.special) return doubleQuoted(text, place);
   if (text === '') return place.isKey ? "''" : '""';
-  return shape.plain ? folded(text, place, false) : `'${folded(text.replaceAll("'", "''"), { ...place, column: place.column + 1 }, true)}'`;
+  return shape.plain
+    ? folded(text, place, false)
+    : `'${folded(text.replaceAll("'", "''"), { ...place, column: place.column + 1 }, true)}'`;
 }
 
 /** Whether a YAML reader would read the text as null, a boolean, a number or a time. */
@@ -43,13 +45,18 @@ function isNumber(text: string): boolean {
   const octal = /^[-+]?0[oO]?[0-7]+$/;
   const binary = /^[-+]?0[bB][-+]?[01]+$/;
   const float = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
-  return (float.test(plain) && Number.isFinite(Number(plain))) || hex.test(plain) || octal.test(plain) || binary.test(plain);
+  return (
+    (float.test(plain) && Number.isFinite(Number(plain))) || hex.test(plain) || octal.test(plain) || binary.test(plain)
+  );
 }
 
 /** Only a day that exists counts. */
 function isTime(text: string): boolean {
   const [, year, month, day] = TIME.exec(text) ?? [];
-  return day !== undefined && new Date(Date.UTC(Number(year), Number(month) - 1, Number(day))).getUTCMonth() === Number(month) - 1;
+  return (
+    day !== undefined &&
+    new Date(Date.UTC(Number(year), Number(month) - 1, Number(day))).getUTCMonth() === Number(month) - 1
+  );
 }
 
 /** Models yaml_emitter_analyze_scalar for one line. */

@@ -131,7 +131,8 @@ function takeEscape(cursor: YamlCursor): string {
   const digits = cursor.text.slice(cursor.at, cursor.at + length);
   if (digits.length < length || !/^[0-9a-fA-F]+$/.test(digits)) cursor.fail('did not find expected hexdecimal number');
   const value = Number.parseInt(digits, 16);
-  if ((value >= 0xd800 && value <= 0xdfff) || value > 0x10ffff) cursor.fail('found invalid Unicode character escape code');
+  if ((value >= 0xd800 && value <= 0xdfff) || value > 0x10ffff)
+    cursor.fail('found invalid Unicode character escape code');
   cursor.at += length;
   return String.fromCodePoint(value);
 }
@@ -190,7 +191,11 @@ export function scanBlock(cursor: YamlCursor, parentIndent: number): string {
 }
 
 /** Reads empty lines. If no indentation is given, it is that of the widest empty line or the first line of text. */
-function takeBlockBreaks(cursor: YamlCursor, given: number, parentIndent: number): { readonly indent: number; readonly breaks: string } {
+function takeBlockBreaks(
+  cursor: YamlCursor,
+  given: number,
+  parentIndent: number,
+): { readonly indent: number; readonly breaks: string } {
   let indent = given;
   let widest = 0;
   let breaks = '';

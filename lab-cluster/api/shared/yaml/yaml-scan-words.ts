@@ -63,7 +63,8 @@ function takeUri(cursor: YamlCursor, mayBeEmpty = false): string {
 }
 
 export type Directive =
-  { readonly name: 'YAML'; readonly version: string } | { readonly name: 'TAG'; readonly handle: string; readonly prefix: string };
+  | { readonly name: 'YAML'; readonly version: string }
+  | { readonly name: 'TAG'; readonly handle: string; readonly prefix: string };
 
 export function scanDirective(cursor: YamlCursor): Directive {
   const line = /%([0-9A-Za-z_-]*)([^#\r\n]*)/y;

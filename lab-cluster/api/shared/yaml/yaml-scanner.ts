@@ -1,5 +1,5 @@
-// Splits a YAML text into tokens: starts and ends of collections, keys and values. It follows upstream's scanner, so that errors have the
-// same positions. Models goyaml.v2/scannerc.go.
+// Splits a YAML text into tokens: starts and ends of collections, keys and values. It follows upstream's scanner, so
+// that errors have the same positions. Models goyaml.v2/scannerc.go.
 import { isBlankOrEnd, isBreak, TAB, YamlCursor } from './yaml-cursor.ts';
 import { scanBlock, scanPlain, scanQuoted } from './yaml-scan-scalar.ts';
 import { type Directive, scanDirective, scanName, scanTag, type TagToken } from './yaml-scan-words.ts';

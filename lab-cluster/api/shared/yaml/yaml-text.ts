@@ -9,15 +9,17 @@ export function yamlText(value: unknown): string {
 }
 
 /**
- * Writes what follows a key or a dash: on the same line if it fits there, otherwise on new lines. `indent` is the indentation of
- * these lines, `column` the current width of the line.
+ * Writes what follows a key or a dash: on the same line if it fits there, otherwise on new lines. `indent` is the
+ * indentation of these lines, `column` the current width of the line.
  */
 function block(value: unknown, indent: number, column: number): string {
   if (Array.isArray(value))
     return value.length === 0 ? '[]' : value.map((item) => `\n${' '.repeat(indent)}- ${inItem(item, indent)}`).join('');
   if (typeof value === 'object' && value !== null) {
     const entries = entriesOf(value);
-    return entries.length === 0 ? '{}' : entries.map(([key, part]) => `\n${' '.repeat(indent)}${entry(key, part, indent)}`).join('');
+    return entries.length === 0
+      ? '{}'
+      : entries.map(([key, part]) => `\n${' '.repeat(indent)}${entry(key, part, indent)}`).join('');
   }
   // A document that is only a text also indents its further lines.
   return scalar(value, Math.max(indent, 2), column);
@@ -33,7 +35,9 @@ function entry(key: string, value: unknown, indent: number): string {
   // The dashes of a list are below the first letter of its key.
   const inner = Array.isArray(value) ? indent : indent + 2;
   const isScalar = typeof value !== 'object' || value === null;
-  const text = isScalar ? scalar(value, indent + 2, indent + name.length + 2) : block(value, inner, indent + name.length + 2);
+  const text = isScalar
+    ? scalar(value, indent + 2, indent + name.length + 2)
+    : block(value, inner, indent + name.length + 2);
   return text.startsWith('\n') ? `${name}:${text}` : `${name}: ${text}`;
 }
 
@@ -49,8 +53,8 @@ function scalar(value: unknown, indent: number, column: number): string {
 }
 
 /**
- * Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. Version 3 puts them first
- * if they follow a digit.
+ * Models go-yaml's keyList: compares numbers in names by value, and puts letters after all other characters. Version 3
+ * puts them first if they follow a digit.
  */
 export function compareKeys(left: string, right: string, version: 2 | 3 = 2): number {
   let at = 0;
@@ -65,7 +69,9 @@ export function compareKeys(left: string, right: string, version: 2 | 3 = 2): nu
   while (left[before] === '0') before--;
   const lead = (one === '0' || other === '0') && /\d/.test(left.charAt(before)) ? '1' : '0';
   const [digits, otherDigits] = [digitsAt(left, at), digitsAt(right, at)];
-  return Number(lead + digits) - Number(lead + otherDigits) || digits.length - otherDigits.length || (one < other ? -1 : 1);
+  return (
+    Number(lead + digits) - Number(lead + otherDigits) || digits.length - otherDigits.length || (one < other ? -1 : 1)
+  );
 }
 
 function digitsAt(text: string, at: number): string {

@@ -1,5 +1,5 @@
-// Keeps the values while a YAML text is read: anchors, maps with merged fields, and duplicate keys. Rejects a text that becomes huge
-// through aliases. Models goyaml.v2/decode.go.
+// Keeps the values while a YAML text is read: anchors, maps with merged fields, and duplicate keys. Rejects a text that
+// becomes huge through aliases. Models goyaml.v2/decode.go.
 import { YamlStop } from './yaml-cursor.ts';
 
 type Fields = Record<string, unknown>;
@@ -63,7 +63,11 @@ export class YamlValues {
     if (anchor.size === undefined) this.fail(`anchor '${name}' value contains itself`);
     this.#nodes += anchor.size ?? 0;
     this.#aliased += anchor.size ?? 0;
-    if (this.#aliased > MIN_ALIASED && this.#nodes > MIN_NODES && this.#aliased / this.#nodes > allowedRatio(this.#nodes))
+    if (
+      this.#aliased > MIN_ALIASED &&
+      this.#nodes > MIN_NODES &&
+      this.#aliased / this.#nodes > allowedRatio(this.#nodes)
+    )
       throw new YamlStop('document contains excessive aliasing');
     return anchor.value;
   }
@@ -96,7 +100,8 @@ export class YamlMap {
     if (key === MERGE) return this.#merge(value);
     if (this.#isWritten(key)) {
       const { duplicates } = this.#values;
-      if (duplicates.length < MAX_DUPLICATES) duplicates.push(`  line ${line + 1}: key ${goSyntax(key)} already set in map`);
+      if (duplicates.length < MAX_DUPLICATES)
+        duplicates.push(`  line ${line + 1}: key ${goSyntax(key)} already set in map`);
     }
     if (typeof key === 'object' && key !== null) this.#values.fail(`invalid map key: ${goSyntax(key)}`);
     else this.#set(key === null ? '' : String(key as string | number | boolean), value);
@@ -114,7 +119,10 @@ export class YamlMap {
     return false;
   }
 
-  /** Merges fields into the map. Of several sources, the earlier ones win. Merged fields replace those written above `<<`. */
+  /**
+   * Merges fields into the map. Of several sources, the earlier ones win. Merged fields replace those written above
+   * `<<`.
+   */
   #merge(merged: unknown): void {
     const sources: readonly unknown[] = Array.isArray(merged) ? merged.toReversed() : [merged];
     for (const source of sources) {

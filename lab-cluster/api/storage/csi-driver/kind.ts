@@ -77,11 +77,22 @@ export const csiDrivers: Kind<CSIDriver> = defineKind<CSIDriver>({
       'Whether volumes must be attached before pods can use them.',
       ({ spec }) => spec.attachRequired ?? true,
     ),
-    booleanColumn('PodInfoOnMount', 'Whether the driver receives information about the pod.', ({ spec }) => spec.podInfoOnMount ?? false),
-    booleanColumn('StorageCapacity', 'Whether the scheduler considers the free storage.', ({ spec }) => spec.storageCapacity ?? false),
+    booleanColumn(
+      'PodInfoOnMount',
+      'Whether the driver receives information about the pod.',
+      ({ spec }) => spec.podInfoOnMount ?? false,
+    ),
+    booleanColumn(
+      'StorageCapacity',
+      'Whether the scheduler considers the free storage.',
+      ({ spec }) => spec.storageCapacity ?? false,
+    ),
     // An empty list is stored as absent.
-    column('TokenRequests', 'The audiences for which the driver receives tokens of the pod.', ({ spec: { tokenRequests = [] } }) =>
-      tokenRequests.length === 0 ? '<unset>' : tokenRequests.map(({ audience }) => audience ?? '').join(','),
+    column(
+      'TokenRequests',
+      'The audiences for which the driver receives tokens of the pod.',
+      ({ spec: { tokenRequests = [] } }) =>
+        tokenRequests.length === 0 ? '<unset>' : tokenRequests.map(({ audience }) => audience ?? '').join(','),
     ),
     booleanColumn(
       'RequiresRepublish',
@@ -111,9 +122,19 @@ function withGatedDefaults(spec: CSIDriverSpec, release: Release): CSIDriverSpec
   return release.has('VolumeLimitScaling') ? { preventPodSchedulingIfMissing: false, ...spec } : spec;
 }
 
-function warningsOfCsiDriver({ spec }: CSIDriver, previous: CSIDriver | undefined, release: Release): readonly string[] {
-  const hasNewRequests = Boolean(spec.tokenRequests?.length) && !deepEqual(spec.tokenRequests, previous?.spec.tokenRequests);
-  if (!hasNewRequests || spec.serviceAccountTokenInSecrets !== undefined || !release.has('CSIServiceAccountTokenSecrets')) return [];
+function warningsOfCsiDriver(
+  { spec }: CSIDriver,
+  previous: CSIDriver | undefined,
+  release: Release,
+): readonly string[] {
+  const hasNewRequests =
+    Boolean(spec.tokenRequests?.length) && !deepEqual(spec.tokenRequests, previous?.spec.tokenRequests);
+  if (
+    !hasNewRequests ||
+    spec.serviceAccountTokenInSecrets !== undefined ||
+    !release.has('CSIServiceAccountTokenSecrets')
+  )
+    return [];
   return [
     'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes',
   ];
@@ -130,17 +151,24 @@ function validateCsiDriver({ spec }: CSIDriver): readonly FieldError[] {
   if (spec.podInfoOnMount === undefined) errors.push(required('spec.podInfoOnMount'));
   if (spec.storageCapacity === undefined) errors.push(required('spec.storageCapacity'));
   const policy = spec.fsGroupPolicy;
-  if (policy !== undefined && !GROUP_POLICIES.includes(policy)) errors.push(notSupported('spec.fsGroupPolicy', policy, GROUP_POLICIES));
+  if (policy !== undefined && !GROUP_POLICIES.includes(policy))
+    errors.push(notSupported('spec.fsGroupPolicy', policy, GROUP_POLICIES));
   validateTokenRequests(errors, spec.tokenRequests ?? []);
   for (const mode of spec.volumeLifecycleModes ?? [])
     if (!LIFECYCLE_MODES.includes(mode)) errors.push(notSupported('spec.volumeLifecycleModes', mode, LIFECYCLE_MODES));
   if (spec.seLinuxMount === undefined) errors.push(required('spec.seLinuxMount'));
   const { nodeAllocatableUpdatePeriodSeconds: period, serviceAccountTokenInSecrets: inSecrets } = spec;
   if (period !== undefined && period < 10)
-    errors.push(invalid('spec.nodeAllocatableUpdatePeriodSeconds', period, 'must be greater than or equal to 10 seconds'));
+    errors.push(
+      invalid('spec.nodeAllocatableUpdatePeriodSeconds', period, 'must be greater than or equal to 10 seconds'),
+    );
   if (inSecrets !== undefined && !spec.tokenRequests?.length)
     errors.push(
-      invalid('spec.serviceAccountTokenInSecrets', inSecrets, 'serviceAccountTokenInSecrets is set but no tokenRequests are specified'),
+      invalid(
+        'spec.serviceAccountTokenInSecrets',
+        inSecrets,
+        'serviceAccountTokenInSecrets is set but no tokenRequests are specified',
+      ),
     );
   return errors;
 }

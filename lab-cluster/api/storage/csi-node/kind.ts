@@ -49,7 +49,11 @@ export const csiNodes: Kind<CSINode> = defineKind<CSINode>({
   prepareForUpdate: dropHealth,
   validate: validateCsiNode,
   validateUpdate: validateCsiNodeUpdate,
-  columns: [nameColumn, integerColumn('Drivers', 'The number of drivers on the node.', ({ spec }) => spec.drivers?.length ?? 0), ageColumn],
+  columns: [
+    nameColumn,
+    integerColumn('Drivers', 'The number of drivers on the node.', ({ spec }) => spec.drivers?.length ?? 0),
+    ageColumn,
+  ],
 });
 
 /** Simplified: the gate CSIVolumeHealth is always off. */
@@ -62,7 +66,8 @@ const MAX_NODE_ID = 256;
 function validateCsiNode({ spec }: CSINode): readonly FieldError[] {
   const errors: Errors = [];
   const names = new Set<string>();
-  for (const [index, driver] of (spec?.drivers ?? []).entries()) validateNodeDriver(errors, `spec.drivers[${index}]`, driver, names);
+  for (const [index, driver] of (spec?.drivers ?? []).entries())
+    validateNodeDriver(errors, `spec.drivers[${index}]`, driver, names);
   return errors;
 }
 
@@ -70,7 +75,8 @@ function validateNodeDriver(errors: Errors, at: string, driver: CSINodeDriver, n
   const { name = '', nodeID = '', allocatable } = driver;
   validateDriverName(errors, `${at}.name`, name);
   if (nodeID === '') errors.push(required(`${at}.nodeID`));
-  if (utf8Length(nodeID) > MAX_NODE_ID) errors.push(invalid(`${at}.nodeID`, nodeID, `must be ${MAX_NODE_ID} characters or less`));
+  if (utf8Length(nodeID) > MAX_NODE_ID)
+    errors.push(invalid(`${at}.nodeID`, nodeID, `must be ${MAX_NODE_ID} characters or less`));
   if (allocatable?.count !== undefined && allocatable.count < 0)
     errors.push(invalid(`${at}.allocatable.count`, allocatable.count, NOT_NEGATIVE));
   if (names.has(name)) errors.push(duplicate(`${at}.name`, name));

@@ -8,7 +8,14 @@ import { dns1123Subdomain } from '../../shared/names/names.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { milliValue } from '../../shared/quantities/quantity.ts';
 import type { LabelSelector } from '../../shared/selectors/label-selector.ts';
-import { type Errors, follow, immutable, immutableSelector, NOT_NEGATIVE, validateSelector } from '../../shared/validation/common-rules.ts';
+import {
+  type Errors,
+  follow,
+  immutable,
+  immutableSelector,
+  NOT_NEGATIVE,
+  validateSelector,
+} from '../../shared/validation/common-rules.ts';
 
 export interface CSIStorageCapacity extends KubeObject {
   readonly apiVersion: 'storage.k8s.io/v1';
@@ -45,7 +52,11 @@ function warningsOfCapacity({ nodeTopology = {} }: CSIStorageCapacity): readonly
   return warningsOfNodeSelector('nodeTopology', nodeTopology);
 }
 
-function validateStorageCapacity({ storageClassName = '', nodeTopology, capacity }: CSIStorageCapacity): readonly FieldError[] {
+function validateStorageCapacity({
+  storageClassName = '',
+  nodeTopology,
+  capacity,
+}: CSIStorageCapacity): readonly FieldError[] {
   const errors: Errors = [];
   if (nodeTopology !== undefined) validateSelector(errors, 'nodeTopology', nodeTopology);
   follow(errors, 'storageClassName', storageClassName, dns1123Subdomain);

@@ -3,7 +3,14 @@
 import { renamedLabelWarning } from '../../core/node/renamed-labels.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
-import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../../shared/errors/field-errors.ts';
 import { qualifiedName } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { newestOf } from '../../shared/object/newest.ts';
@@ -27,7 +34,10 @@ export interface StorageClass extends KubeObject {
   }[];
 }
 
-const DEFAULT_MARKS = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'];
+const DEFAULT_MARKS = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+];
 
 /** Whether claims without a class get this one. */
 export function isDefaultClass({ metadata }: StorageClass): boolean {
@@ -62,20 +72,34 @@ export const storageClasses: Kind<StorageClass> = defineKind<StorageClass>({
   columns: [
     { ...nameColumn, cell: printedName },
     column('Provisioner', 'The provisioner that creates its volumes.', ({ provisioner }) => provisioner ?? ''),
-    column('ReclaimPolicy', 'What happens to a volume when its claim is deleted.', ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete'),
+    column(
+      'ReclaimPolicy',
+      'What happens to a volume when its claim is deleted.',
+      ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete',
+    ),
     column(
       'VolumeBindingMode',
       'Whether a volume is created at once or when a pod needs it.',
       (one) => one.volumeBindingMode ?? 'Immediate',
     ),
-    column('AllowVolumeExpansion', 'Whether its volumes can be expanded.', ({ allowVolumeExpansion }) => allowVolumeExpansion ?? false),
+    column(
+      'AllowVolumeExpansion',
+      'Whether its volumes can be expanded.',
+      ({ allowVolumeExpansion }) => allowVolumeExpansion ?? false,
+    ),
     ageColumn,
   ],
 });
 
-function printedName(one: StorageClass, _dateUs: number, release: Release, listed: readonly StorageClass[] = [one]): string {
+function printedName(
+  one: StorageClass,
+  _dateUs: number,
+  release: Release,
+  listed: readonly StorageClass[] = [one],
+): string {
   const isMarked =
-    isDefaultClass(one) && (!release.has('OneDefaultStorageClassInTable') || newestOf(listed.filter(isDefaultClass)) === one);
+    isDefaultClass(one) &&
+    (!release.has('OneDefaultStorageClassInTable') || newestOf(listed.filter(isDefaultClass)) === one);
   return isMarked ? `${one.metadata.name} (default)` : one.metadata.name;
 }
 
@@ -83,7 +107,9 @@ function warningsOfClass({ allowedTopologies = [] }: StorageClass): readonly str
   return allowedTopologies.flatMap(({ matchLabelExpressions = [] }, index) =>
     matchLabelExpressions.flatMap(({ key }, place) => {
       const message = renamedLabelWarning(key);
-      return message === undefined ? [] : [`allowedTopologies[${index}].matchLabelExpressions[${place}].key: ${message}`];
+      return message === undefined
+        ? []
+        : [`allowedTopologies[${index}].matchLabelExpressions[${place}].key: ${message}`];
     }),
   );
 }
@@ -99,7 +125,8 @@ function validateStorageClass(storageClass: StorageClass): readonly FieldError[]
   if (reclaimPolicy && !RECLAIM_POLICIES.includes(reclaimPolicy))
     errors.push(notSupported('reclaimPolicy', reclaimPolicy, RECLAIM_POLICIES));
   if (volumeBindingMode === undefined) errors.push(required('volumeBindingMode'));
-  else if (!BINDING_MODES.includes(volumeBindingMode)) errors.push(notSupported('volumeBindingMode', volumeBindingMode, BINDING_MODES));
+  else if (!BINDING_MODES.includes(volumeBindingMode))
+    errors.push(notSupported('volumeBindingMode', volumeBindingMode, BINDING_MODES));
   validateTopologies(errors, storageClass.allowedTopologies ?? []);
   return errors;
 }
@@ -108,7 +135,8 @@ function validateStorageClass(storageClass: StorageClass): readonly FieldError[]
 const MAX_DUPLICATES = 20_000;
 
 function validateTopologies(errors: Errors, topologies: NonNullable<StorageClass['allowedTopologies']>): void {
-  // Upstream compares each term with all entries of a list that it fills on the way. An empty term equals entries that are not yet filled.
+  // Upstream compares each term with all entries of a list that it fills on the way. An empty term equals entries that
+  // are not yet filled.
   const places = new Map([['[]', topologies.length]]);
   for (const [index, { matchLabelExpressions = [] }] of topologies.entries()) {
     const at = `allowedTopologies[${index}]`;
@@ -134,13 +162,19 @@ function validateTopologies(errors: Errors, topologies: NonNullable<StorageClass
 }
 
 /** Upstream first validates the class like a new one, then the change. */
-function validateStorageClassUpdate(next: StorageClass, previous: StorageClass, release: Release): readonly FieldError[] {
+function validateStorageClassUpdate(
+  next: StorageClass,
+  previous: StorageClass,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [...validateStorageClass(next)];
   for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
     if (deepEqual(next[field], previous[field])) continue;
     const value = field === 'parameters' ? sortedMap(next.parameters) : next[field];
     errors.push(
-      release.has('DeclarativeWording') ? invalid(field, value, IMMUTABLE) : forbidden(field, `updates to ${field} are forbidden.`),
+      release.has('DeclarativeWording')
+        ? invalid(field, value, IMMUTABLE)
+        : forbidden(field, `updates to ${field} are forbidden.`),
     );
   }
   if (next.volumeBindingMode !== previous.volumeBindingMode)

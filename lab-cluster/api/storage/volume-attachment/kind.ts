@@ -65,13 +65,17 @@ export const volumeAttachments: Kind<VolumeAttachment> = defineKind<VolumeAttach
     keepSpec(next, previous);
     keepMetadata(next, previous);
     if (release.has('MutableCSINodeAllocatableCount')) return;
-    for (const error of ['attachError', 'detachError']) dropUnlessStored(next, previous, ['status', error, 'errorCode']);
+    for (const error of ['attachError', 'detachError'])
+      dropUnlessStored(next, previous, ['status', error, 'errorCode']);
   },
   validate: validateAttachment,
   validateUpdate: validateAttachmentUpdate,
   columns: [
     nameColumn,
-    { ...column('Attacher', 'The driver that attaches the volume.', ({ spec }: VolumeAttachment) => spec.attacher), format: 'name' },
+    {
+      ...column('Attacher', 'The driver that attaches the volume.', ({ spec }: VolumeAttachment) => spec.attacher),
+      format: 'name',
+    },
     column('PV', 'The volume.', ({ spec }) => spec.source?.persistentVolumeName ?? ''),
     column('Node', 'The node for the volume.', ({ spec }) => spec.nodeName),
     booleanColumn('Attached', 'Whether the volume is attached.', ({ status }) => status.attached ?? false),
@@ -107,7 +111,8 @@ function validateAttachmentSource(errors: Errors, at: string, source: VolumeAtta
   const rule = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
   if (inline === undefined && name === undefined) errors.push(required(at, rule));
   else if (inline !== undefined && name !== undefined) errors.push(forbidden(at, rule));
-  else if (name === '') errors.push(required(`${at}.persistentVolumeName`, 'must specify non empty persistentVolumeName'));
+  else if (name === '')
+    errors.push(required(`${at}.persistentVolumeName`, 'must specify non empty persistentVolumeName'));
   else if (inline !== undefined) validateInline(errors, `${at}.inlineVolumeSpec`, inline);
 }
 
@@ -116,14 +121,22 @@ function validateInline(errors: Errors, at: string, spec: PersistentVolumeSpec):
   const nowhere = 'may not be specified in the context of inline volumes';
   if (spec.claimRef !== undefined) errors.push(forbidden(`${at}.claimRef`, nowhere));
   if (Object.keys(spec.capacity ?? {}).length > 0) errors.push(forbidden(`${at}.capacity`, nowhere));
-  if (spec.csi === undefined) errors.push(required(`${at}.csi`, 'has to be specified in the context of inline volumes'));
+  if (spec.csi === undefined)
+    errors.push(required(`${at}.csi`, 'has to be specified in the context of inline volumes'));
   const policy = spec.persistentVolumeReclaimPolicy;
   if (policy !== undefined && policy !== 'Retain')
-    errors.push(forbidden(`${at}.persistentVolumeReclaimPolicy`, 'may only be Retain in the context of inline volumes'));
+    errors.push(
+      forbidden(`${at}.persistentVolumeReclaimPolicy`, 'may only be Retain in the context of inline volumes'),
+    );
   if (spec.nodeAffinity !== undefined) errors.push(forbidden(`${at}.nodeAffinity`, nowhere));
   if (spec.storageClassName) errors.push(forbidden(`${at}.storageClassName`, nowhere));
   if (spec.volumeMode !== undefined && spec.volumeMode !== 'Filesystem')
-    errors.push(forbidden(`${at}.volumeMode`, 'may not specify volumeMode other than Filesystem in the context of inline volumes'));
+    errors.push(
+      forbidden(
+        `${at}.volumeMode`,
+        'may not specify volumeMode other than Filesystem in the context of inline volumes',
+      ),
+    );
   const rest = {
     ...spec,
     capacity: { storage: '1' },
@@ -139,19 +152,26 @@ function validateAttachmentState(errors: Errors, status: VolumeAttachment['statu
   const { attachmentMetadata, attachError, detachError } = status ?? {};
   let size = 0;
   for (const [key, value] of Object.entries(attachmentMetadata ?? {})) size += utf8Length(key) + utf8Length(value);
-  if (size > MAX_ATTACHMENT_METADATA_BYTES) errors.push(tooLong('status.attachmentMetadata', MAX_ATTACHMENT_METADATA_BYTES));
+  if (size > MAX_ATTACHMENT_METADATA_BYTES)
+    errors.push(tooLong('status.attachmentMetadata', MAX_ATTACHMENT_METADATA_BYTES));
   // In older releases, the message names a different limit than the one that is checked.
   const named = release.has('AttachmentMessageLimitWording') ? MAX_MESSAGE_BYTES : MAX_ATTACHMENT_METADATA_BYTES;
   for (const [field, { message = '', errorCode = 0 } = {}] of Object.entries({ attachError, detachError })) {
     if (utf8Length(message) > MAX_MESSAGE_BYTES) errors.push(tooLong(`status.${field}.message`, named));
-    if (errorCode < 0) errors.push(invalid(`status.${field}.errorCode`, errorCode, 'must be between 0 and 2147483647, inclusive'));
+    if (errorCode < 0)
+      errors.push(invalid(`status.${field}.errorCode`, errorCode, 'must be between 0 and 2147483647, inclusive'));
   }
 }
 
-function validateAttachmentUpdate(next: VolumeAttachment, previous: VolumeAttachment, release: Release): readonly FieldError[] {
+function validateAttachmentUpdate(
+  next: VolumeAttachment,
+  previous: VolumeAttachment,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [];
   if (release.has('DeclarativeWording')) errors.push(...validateAttachment(next, release));
   else validateAttachmentOfAnyVersion(errors, next, release);
-  if (!deepEqual(next.spec, previous.spec)) errors.push(invalid('spec', internalForm('VolumeAttachmentSpec', next.spec), IMMUTABLE));
+  if (!deepEqual(next.spec, previous.spec))
+    errors.push(invalid('spec', internalForm('VolumeAttachmentSpec', next.spec), IMMUTABLE));
   return errors;
 }

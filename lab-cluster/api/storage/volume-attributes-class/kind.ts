@@ -48,9 +48,14 @@ function validateAttributesClass({ driverName, parameters }: VolumeAttributesCla
   return errors;
 }
 
-function validateAttributesClassUpdate(next: VolumeAttributesClass, previous: VolumeAttributesClass): readonly FieldError[] {
+function validateAttributesClassUpdate(
+  next: VolumeAttributesClass,
+  previous: VolumeAttributesClass,
+): readonly FieldError[] {
   const errors: Errors = [];
-  if (next.driverName !== previous.driverName) errors.push(forbidden('driverName', 'updates to driverName are forbidden.'));
-  if (!deepEqual(next.parameters, previous.parameters)) errors.push(forbidden('parameters', 'updates to parameters are forbidden.'));
+  if (next.driverName !== previous.driverName)
+    errors.push(forbidden('driverName', 'updates to driverName are forbidden.'));
+  if (!deepEqual(next.parameters, previous.parameters))
+    errors.push(forbidden('parameters', 'updates to parameters are forbidden.'));
   return [...errors, ...validateAttributesClass(next)];
 }

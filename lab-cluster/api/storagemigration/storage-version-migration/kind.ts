@@ -1,4 +1,5 @@
-// StorageVersionMigration: asks for all objects of one resource to be stored again, in today's version and with today's key.
+// StorageVersionMigration: asks for all objects of one resource to be stored again, in today's version and with today's
+// key.
 // Models pkg/apis/storagemigration/validation.
 import { defineKind, type Kind } from '../../kind.ts';
 import { column, nameColumn } from '../../shared/columns.ts';
@@ -61,7 +62,9 @@ export function migratedResource({ spec }: StorageVersionMigration): string {
 
 /** The types of its true conditions. */
 export function statesOf({ status: { conditions = [] } }: StorageVersionMigration): readonly string[] {
-  return conditions.flatMap(({ type, status }) => (status === 'True' && ['Running', 'Succeeded', 'Failed'].includes(type) ? type : []));
+  return conditions.flatMap(({ type, status }) =>
+    status === 'True' && ['Running', 'Succeeded', 'Failed'].includes(type) ? type : [],
+  );
 }
 
 function validateMigration({ spec }: StorageVersionMigration): FieldError[] {
@@ -77,15 +80,23 @@ function validateProgress(next: StorageVersionMigration, previous: StorageVersio
   const errors: FieldError[] = [];
   const { resourceVersion = '', conditions = [] } = next.status;
   if (!/^(?:[1-9]\d*)?$/.test(resourceVersion))
-    errors.push(invalid('status.resourceVersion', resourceVersion, `resource version is not well formed: ${resourceVersion}`));
+    errors.push(
+      invalid('status.resourceVersion', resourceVersion, `resource version is not well formed: ${resourceVersion}`),
+    );
   validateConditions(errors, 'status.conditions', conditions);
-  if (previous.status.resourceVersion) immutable(errors, 'status.resourceVersion', resourceVersion, previous.status.resourceVersion);
+  if (previous.status.resourceVersion)
+    immutable(errors, 'status.resourceVersion', resourceVersion, previous.status.resourceVersion);
   const states = statesOf(next);
   const isLost = (state: string): boolean => statesOf(previous).includes(state) && !states.includes(state);
   const problems = [
-    states.includes('Succeeded') && states.includes('Failed') && 'Both success and failed conditions cannot be true at the same time',
+    states.includes('Succeeded') &&
+      states.includes('Failed') &&
+      'Both success and failed conditions cannot be true at the same time',
     isLost('Succeeded') && 'Success condition cannot be set to false once it is true',
     isLost('Failed') && 'Failed condition cannot be set to false once it is true',
   ];
-  return [...errors, ...problems.flatMap((problem) => (problem === false ? [] : invalid('status.conditions', conditions, problem)))];
+  return [
+    ...errors,
+    ...problems.flatMap((problem) => (problem === false ? [] : invalid('status.conditions', conditions, problem))),
+  ];
 }

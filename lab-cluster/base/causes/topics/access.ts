@@ -19,7 +19,11 @@ export const accessCauses = {
     title: 'The command lacks a privilege.',
     observedAs: 'write-denied',
   },
-  'missing-role': { meaning: 'A binding names a role that does not exist.', in: { check: true }, title: 'The role is missing.' },
+  'missing-role': {
+    meaning: 'A binding names a role that does not exist.',
+    in: { check: true },
+    title: 'The role is missing.',
+  },
   'missing-service-account': {
     meaning: 'A pod needs a ServiceAccount that does not exist.',
     in: { check: true },
@@ -30,7 +34,10 @@ export const accessCauses = {
     in: { check: true },
     title: 'The binding’s subject is wrong.',
   },
-  'permission-lost': { meaning: 'After a change, the API server refuses requests that it allowed before.', in: { change: true } },
+  'permission-lost': {
+    meaning: 'After a change, the API server refuses requests that it allowed before.',
+    in: { change: true },
+  },
   'pod-security-violated': {
     meaning: 'A pod does not meet the Pod Security level that its namespace enforces.',
     in: { check: true },

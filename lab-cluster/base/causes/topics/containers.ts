@@ -33,7 +33,11 @@ export const containerCauses = {
     futureTitle: 'The container will never exit.',
   },
   'container-not-started': { meaning: 'The kubelet cannot create or start a container.', in: { why: true } },
-  'deadline-exceeded': { meaning: 'Work is stopped because its time has run out.', in: { why: true }, origin: 'program' },
+  'deadline-exceeded': {
+    meaning: 'Work is stopped because its time has run out.',
+    in: { why: true },
+    origin: 'program',
+  },
   'deadline-too-short': {
     meaning: 'A deadline or grace period ends before the work can.',
     in: { check: true },
@@ -45,7 +49,11 @@ export const containerCauses = {
     meaning: 'A container lacks a variable that its code needs and the compose file sets.',
     in: { test: true },
   },
-  'file-rejected': { meaning: 'A program rejects the content of one of its files.', in: { why: true }, origin: 'program' },
+  'file-rejected': {
+    meaning: 'A program rejects the content of one of its files.',
+    in: { why: true },
+    origin: 'program',
+  },
   'flag-and-value-in-one-item': {
     meaning: 'An option and its value are one item, with a space between them.',
     in: { check: true },
@@ -105,8 +113,16 @@ export const containerCauses = {
     origin: 'gap',
   },
   'keeps-restarting': { meaning: 'A container is restarted again and again.', in: { test: true }, origin: 'program' },
-  'late-exit': { meaning: 'A container exits, or may exit, only after a long time.', in: { test: true }, origin: 'program' },
-  'local-image': { meaning: 'No registry has an image, so only your own nodes can have it.', in: { remark: true }, origin: 'cluster' },
+  'late-exit': {
+    meaning: 'A container exits, or may exit, only after a long time.',
+    in: { test: true },
+    origin: 'program',
+  },
+  'local-image': {
+    meaning: 'No registry has an image, so only your own nodes can have it.',
+    in: { remark: true },
+    origin: 'cluster',
+  },
   'missing-pull-secret': {
     meaning: 'A pull secret does not exist, or has the wrong type.',
     in: { check: true },
@@ -135,7 +151,11 @@ export const containerCauses = {
     title: 'The probe misses the server.',
     observedAs: 'probe-mismatch',
   },
-  'probe-not-run': { meaning: 'A probe begins too late for kubelab to see its result.', in: { test: true }, origin: 'gap' },
+  'probe-not-run': {
+    meaning: 'A probe begins too late for kubelab to see its result.',
+    in: { test: true },
+    origin: 'gap',
+  },
   'probe-wrong-protocol': {
     meaning: 'A probe uses the wrong protocol for its port.',
     in: { check: true },
@@ -148,7 +168,10 @@ export const containerCauses = {
     origin: 'program',
   },
   'program-missing': { meaning: 'The program that a container should run does not exist.', in: { why: true } },
-  'program-not-executable': { meaning: 'The program that a container should run cannot be executed.', in: { why: true } },
+  'program-not-executable': {
+    meaning: 'The program that a container should run cannot be executed.',
+    in: { why: true },
+  },
   'schedule-too-frequent': {
     meaning: 'The schedule of a CronJob starts far more Jobs than it seems to.',
     in: { check: true },
@@ -160,13 +183,20 @@ export const containerCauses = {
     title: 'The script is not executable.',
     observedAs: 'program-not-executable',
   },
-  'script-syntax-error': { meaning: 'A shell script has a syntax error.', in: { check: true }, title: 'The script has a syntax error.' },
+  'script-syntax-error': {
+    meaning: 'A shell script has a syntax error.',
+    in: { check: true },
+    title: 'The script has a syntax error.',
+  },
   'shell-arguments': {
     meaning: 'A shell gets no script, or a script in several items.',
     in: { check: true },
     title: 'The shell script is incomplete.',
   },
-  'start-condition': { meaning: 'The settings of a container do not meet what its image needs to start or to serve.', in: { why: true } },
+  'start-condition': {
+    meaning: 'The settings of a container do not meet what its image needs to start or to serve.',
+    in: { why: true },
+  },
   starting: { meaning: 'A pod is still starting.', in: { why: true }, origin: 'program' },
   'stray-line-end': {
     meaning: 'A value ends with a newline, or a script has Windows line endings.',

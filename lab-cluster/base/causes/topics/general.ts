@@ -16,7 +16,11 @@ export const generalCauses = {
     origin: 'gap',
   },
   'fails-now': { meaning: 'An object does not work after a change.', in: { effect: true } },
-  'invented-content': { meaning: 'A program fails on content that kubelab has made up.', in: { why: true }, origin: 'gap' },
+  'invented-content': {
+    meaning: 'A program fails on content that kubelab has made up.',
+    in: { why: true },
+    origin: 'gap',
+  },
   'may-fail': { meaning: 'A change may do harm, depending on your program or your cluster.', in: { effect: true } },
   mistake: { meaning: 'An object has a mistake that `kubelab check` warns about.', in: { why: true } },
   'no-controller': {
@@ -31,5 +35,9 @@ export const generalCauses = {
   },
   'not-tried': { meaning: 'The rehearsal cannot try a part of the application.', in: { remark: true }, origin: 'gap' },
   note: { meaning: 'An object has a remark, but no known failure.', in: { why: true } },
-  unexplained: { meaning: 'Something fails, and no known cause fits.', in: { remark: true, why: true, request: 'unknown' }, origin: 'gap' },
+  unexplained: {
+    meaning: 'Something fails, and no known cause fits.',
+    in: { remark: true, why: true, request: 'unknown' },
+    origin: 'gap',
+  },
 } as const satisfies CauseEntries;

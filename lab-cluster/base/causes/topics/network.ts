@@ -2,13 +2,29 @@
 import type { CauseEntries } from '../entry.ts';
 
 export const networkCauses = {
-  'address-lost': { meaning: 'A change takes away the external address or a node port of a Service.', in: { change: true } },
-  'backends-mixed': { meaning: 'After a change, a Service selects the pods of several workloads.', in: { change: true } },
+  'address-lost': {
+    meaning: 'A change takes away the external address or a node port of a Service.',
+    in: { change: true },
+  },
+  'backends-mixed': {
+    meaning: 'After a change, a Service selects the pods of several workloads.',
+    in: { change: true },
+  },
   'call-fails': { meaning: 'A call to another program fails.', in: { why: true } },
-  'changed-service': { meaning: 'An upgrade changes the port or selector of a Service before its pods.', in: { test: true } },
-  'closed-port': { meaning: 'One of the further ports of a Service reaches no pod, for any reason.', in: { test: true } },
+  'changed-service': {
+    meaning: 'An upgrade changes the port or selector of a Service before its pods.',
+    in: { test: true },
+  },
+  'closed-port': {
+    meaning: 'One of the further ports of a Service reaches no pod, for any reason.',
+    in: { test: true },
+  },
   'dead-endpoints': { meaning: 'A Service sends requests to pods that are not ready.', in: { test: true } },
-  'dns-down': { meaning: 'A DNS query gets no answer, or none for a Service that exists.', in: { request: true }, origin: 'cluster' },
+  'dns-down': {
+    meaning: 'A DNS query gets no answer, or none for a Service that exists.',
+    in: { request: true },
+    origin: 'cluster',
+  },
   'egress-blocks-dns': {
     meaning: 'A NetworkPolicy limits egress, and no rule allows DNS.',
     in: { check: true, request: 'dns-blocked' },
@@ -16,8 +32,14 @@ export const networkCauses = {
     futureTitle: 'The policy will block DNS.',
     observedAs: 'call-fails',
   },
-  'internal-address': { meaning: 'A client outside the cluster uses an address that works only inside.', in: { request: true } },
-  'local-policy': { meaning: 'A Service keeps its traffic on a node that has none of its pods.', in: { request: true } },
+  'internal-address': {
+    meaning: 'A client outside the cluster uses an address that works only inside.',
+    in: { request: true },
+  },
+  'local-policy': {
+    meaning: 'A Service keeps its traffic on a node that has none of its pods.',
+    in: { request: true },
+  },
   'localhost-for-service': {
     meaning: 'An address says localhost, but the server runs in another pod.',
     in: { check: true, request: 'localhost' },
@@ -36,7 +58,11 @@ export const networkCauses = {
     title: 'The server listens only locally.',
     observedAs: 'port-closed',
   },
-  'lost-dns': { meaning: 'Pods fail while a pod of CoreDNS is on a dead node.', in: { remark: true }, origin: 'cluster' },
+  'lost-dns': {
+    meaning: 'Pods fail while a pod of CoreDNS is on a dead node.',
+    in: { remark: true },
+    origin: 'cluster',
+  },
   'missing-port-name': {
     meaning: 'The targetPort of a Service is a name that no container port has.',
     in: { check: true, request: true },
@@ -53,13 +79,19 @@ export const networkCauses = {
     title: 'The Service lacks this port.',
   },
   'network-down': { meaning: 'A packet is lost between machines.', in: { request: true }, origin: 'cluster' },
-  'no-entrance': { meaning: 'No node port, load balancer or route leads to the address that a client has called.', in: { request: true } },
+  'no-entrance': {
+    meaning: 'No node port, load balancer or route leads to the address that a client has called.',
+    in: { request: true },
+  },
   'no-load-balancer': {
     meaning: 'A Service of type LoadBalancer has no external address.',
     in: { why: true, request: true },
     origin: 'cluster',
   },
-  'no-pods': { meaning: 'A Service has no endpoints, because no running pod matches its selector.', in: { why: true, request: true } },
+  'no-pods': {
+    meaning: 'A Service has no endpoints, because no running pod matches its selector.',
+    in: { why: true, request: true },
+  },
   'no-requests': { meaning: 'A workload has no Service for clients, so it gets no requests.', in: { test: true } },
   'no-such-name': { meaning: 'A host name does not resolve.', in: { request: true } },
   'node-port-out-of-range': {
@@ -127,7 +159,10 @@ export const networkCauses = {
     title: 'Nothing listens on this port.',
     futureTitle: 'Nothing will listen on this port.',
   },
-  'port-renamed': { meaning: 'A change gives a Service a targetPort that its running pods do not have.', in: { change: true } },
+  'port-renamed': {
+    meaning: 'A change gives a Service a targetPort that its running pods do not have.',
+    in: { change: true },
+  },
   'port-taken': {
     meaning: 'Two containers of a pod listen on one port, or two Services ask for one node port.',
     in: { check: true, why: true },
@@ -135,7 +170,10 @@ export const networkCauses = {
   },
   'request-lost': { meaning: 'A request got no answer.', in: { why: true } },
   'request-refused': { meaning: 'The connection of a request was refused.', in: { why: true } },
-  'selector-changed': { meaning: 'The new selector of a Service matches none of the running pods.', in: { change: true } },
+  'selector-changed': {
+    meaning: 'The new selector of a Service matches none of the running pods.',
+    in: { change: true },
+  },
   'selector-matches-nothing': {
     meaning: 'A selector matches no pod.',
     in: { check: true, request: 'selector-mismatch' },
@@ -167,7 +205,10 @@ export const networkCauses = {
     in: { check: true },
     title: 'The pods lack their DNS names.',
   },
-  'traffic-denied': { meaning: 'After a change, NetworkPolicies deny traffic that they allowed before.', in: { change: true } },
+  'traffic-denied': {
+    meaning: 'After a change, NetworkPolicies deny traffic that they allowed before.',
+    in: { change: true },
+  },
   'wrong-protocol': {
     meaning: 'The two ends of a connection, such as a Service and its pods, use a port with different protocols.',
     in: { check: true, request: true },

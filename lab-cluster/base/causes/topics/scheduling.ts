@@ -2,14 +2,25 @@
 import type { CauseEntries } from '../entry.ts';
 
 export const schedulingCauses = {
-  'autoscaler-idle': { meaning: 'An autoscaler lacks its metrics, or has reached its limit.', in: { why: true }, origin: 'cluster' },
+  'autoscaler-idle': {
+    meaning: 'An autoscaler lacks its metrics, or has reached its limit.',
+    in: { why: true },
+    origin: 'cluster',
+  },
   'autoscaler-needs-request': {
     meaning: 'An autoscaler measures utilization, and a container has no request.',
     in: { check: true },
     title: 'The autoscaler needs a request.',
   },
-  'dead-machine': { meaning: 'A dead node gets requests until its failure is detected.', in: { remark: true }, origin: 'cluster' },
-  'device-claim-invalid': { meaning: 'A claim for devices, its template or its class is missing or invalid.', in: { why: true } },
+  'dead-machine': {
+    meaning: 'A dead node gets requests until its failure is detected.',
+    in: { remark: true },
+    origin: 'cluster',
+  },
+  'device-claim-invalid': {
+    meaning: 'A claim for devices, its template or its class is missing or invalid.',
+    in: { why: true },
+  },
   'limit-range-violated': {
     meaning: 'A LimitRange rejects the requests or limits of a pod.',
     in: { check: true },
@@ -65,9 +76,19 @@ export const schedulingCauses = {
     in: { check: true },
     title: 'Each apply resets the replicas.',
   },
-  'replicas-reset': { meaning: 'A change resets the replicas of a workload that has an autoscaler.', in: { change: true } },
-  'scaled-to-zero': { meaning: 'A workload has no pods, because it is scaled to zero.', in: { why: true, change: true } },
-  'two-autoscalers': { meaning: 'Two autoscalers control one workload.', in: { check: true }, title: 'Two autoscalers compete.' },
+  'replicas-reset': {
+    meaning: 'A change resets the replicas of a workload that has an autoscaler.',
+    in: { change: true },
+  },
+  'scaled-to-zero': {
+    meaning: 'A workload has no pods, because it is scaled to zero.',
+    in: { why: true, change: true },
+  },
+  'two-autoscalers': {
+    meaning: 'Two autoscalers control one workload.',
+    in: { check: true },
+    title: 'Two autoscalers compete.',
+  },
   unschedulable: { meaning: 'The scheduler finds no node for a pod.', in: { why: true } },
   'wrong-unit': {
     meaning: 'A request or limit has a unit that makes it far too small or too large.',

@@ -20,17 +20,30 @@ export const storageCauses = {
     in: { check: true },
     title: 'Two volumes name one claim.',
   },
-  'claim-recreated': { meaning: 'A change deletes a PersistentVolumeClaim, and creates it again.', in: { change: true } },
+  'claim-recreated': {
+    meaning: 'A change deletes a PersistentVolumeClaim, and creates it again.',
+    in: { change: true },
+  },
   'claim-unbound': { meaning: 'A PersistentVolumeClaim has no volume.', in: { why: true } },
   'claim-unused': { meaning: 'After a change, no workload uses a PersistentVolumeClaim.', in: { change: true } },
-  'config-invalid': { meaning: 'The configuration file of a server is invalid, so it does not start.', in: { why: true } },
-  'data-deleted': { meaning: 'A change deletes stored data, or a program starts without its data.', in: { effect: true } },
+  'config-invalid': {
+    meaning: 'The configuration file of a server is invalid, so it does not start.',
+    in: { why: true },
+  },
+  'data-deleted': {
+    meaning: 'A change deletes stored data, or a program starts without its data.',
+    in: { effect: true },
+  },
   'data-folder-shared': {
     meaning: 'Several replicas of a database use one data folder.',
     in: { check: true },
     title: 'Replicas share one data folder.',
   },
-  'data-not-kept': { meaning: 'A file in a data folder is gone in the next pod.', in: { test: true }, alsoIgnores: 'data-outside-volume' },
+  'data-not-kept': {
+    meaning: 'A file in a data folder is gone in the next pod.',
+    in: { test: true },
+    alsoIgnores: 'data-outside-volume',
+  },
   'data-outside-volume': {
     meaning: 'The program keeps its data outside the folder where its claim is mounted.',
     in: { check: true },
@@ -42,8 +55,14 @@ export const storageCauses = {
     in: { check: true },
     title: 'The pods cannot share this disk.',
   },
-  emptied: { meaning: 'A change removes all objects of an application, so Argo CD prunes none of them.', in: { change: true } },
-  'empty-volume': { meaning: 'The volume from which a web server serves has no start page.', in: { why: true, request: true } },
+  emptied: {
+    meaning: 'A change removes all objects of an application, so Argo CD prunes none of them.',
+    in: { change: true },
+  },
+  'empty-volume': {
+    meaning: 'The volume from which a web server serves has no start page.',
+    in: { why: true, request: true },
+  },
   'env-file-not-written': {
     meaning: 'A variable comes from a file in a volume that no earlier container can write to.',
     in: { check: true },
@@ -54,7 +73,10 @@ export const storageCauses = {
     in: { check: true },
     title: 'Only a folder can be mounted.',
   },
-  'file-malformed': { meaning: 'After a change, a file in a ConfigMap or Secret has a syntax error.', in: { change: true } },
+  'file-malformed': {
+    meaning: 'After a change, a file in a ConfigMap or Secret has a syntax error.',
+    in: { change: true },
+  },
   'file-missing': { meaning: 'A program needs a file that its container does not have.', in: { why: true } },
   'files-updated': { meaning: 'A change updates mounted files, but does not restart the pods.', in: { change: true } },
   'folder-in-place-of-file': {
@@ -73,7 +95,11 @@ export const storageCauses = {
     in: { check: true },
     title: 'No ConfigMap has this name.',
   },
-  'missing-key': { meaning: 'A ConfigMap or Secret lacks a key that is needed.', in: { check: true }, title: 'The key is missing.' },
+  'missing-key': {
+    meaning: 'A ConfigMap or Secret lacks a key that is needed.',
+    in: { check: true },
+    title: 'The key is missing.',
+  },
   'missing-secret': {
     meaning: 'A pod, an Ingress or a Gateway needs a Secret that does not exist.',
     in: { check: true },
@@ -106,7 +132,10 @@ export const storageCauses = {
     in: { change: true },
     origin: 'gap',
   },
-  'read-at-start': { meaning: 'A change updates values that the running pods read only when they start.', in: { change: true } },
+  'read-at-start': {
+    meaning: 'A change updates values that the running pods read only when they start.',
+    in: { change: true },
+  },
   'reference-lost': { meaning: 'A change removes an object that another one still names.', in: { change: true } },
   reloader: { meaning: 'A reloader restarts the pods whose configuration has changed.', in: { change: true } },
   'retention-policy': { meaning: 'The retention policy of a StatefulSet deletes a claim.', in: { change: true } },
@@ -126,7 +155,10 @@ export const storageCauses = {
     in: { check: true },
     title: 'The subPath is not a key.',
   },
-  'user-changed': { meaning: 'After a change, a container runs as another user than the one who wrote its files.', in: { change: true } },
+  'user-changed': {
+    meaning: 'After a change, a container runs as another user than the one who wrote its files.',
+    in: { change: true },
+  },
   'volume-full': { meaning: 'A program cannot write, because its volume has no space left.', in: { why: true } },
   'volume-not-mounted': { meaning: 'The kubelet cannot attach or mount a volume.', in: { why: true } },
   'volume-permission': {

@@ -49,15 +49,22 @@ export function* completionText<C extends CommandNode<C>, Wait = never>(
   return `${lines.map((offer) => `${offer}\n`).join('')}:${NO_FILES + (isUnfinished ? NO_SPACE : 0)}\n`;
 }
 
-/** What `PROGRAM completion SHELL` prints. Simplified: the shell asks the program itself, so the function has nothing to do. */
+/**
+ * What `PROGRAM completion SHELL` prints. Simplified: the shell asks the program itself, so the function has nothing to
+ * do.
+ */
 export function completionScript(program: string, shell: string): string {
   const note = `# The terminal of kubelab asks "${program} __complete" when you press Tab.\n`;
-  if (shell === 'bash') return `${note}__start_${program}() { :; }\ncomplete -o default -F __start_${program} ${program}\n`;
+  if (shell === 'bash')
+    return `${note}__start_${program}() { :; }\ncomplete -o default -F __start_${program} ${program}\n`;
   if (SHELLS.includes(shell)) return `# ${shell} is not simulated. Use "${program} completion bash".\n`;
   throw new CommandError(`Unsupported shell type "${shell}".`);
 }
 
-function offersOfTree<C extends CommandNode<C>>(found: FoundCommand<C>, last: string): readonly string[] | UnfinishedWord<C> {
+function offersOfTree<C extends CommandNode<C>>(
+  found: FoundCommand<C>,
+  last: string,
+): readonly string[] | UnfinishedWord<C> {
   const { command, flags, words } = found;
   if (words.includes('--')) return [];
   if (/^-[^=]*$/.test(last)) return flagOffers(flags);

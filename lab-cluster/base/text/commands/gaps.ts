@@ -1,7 +1,9 @@
 // Recognises the commands and flags that a real program has and ours lacks, so that no error calls them unknown.
 
 export interface Gap {
-  /** Without the name of the program: `repo add`. Flags also count for the subcommands, so `''` stands for all commands. */
+  /**
+   * Without the name of the program: `repo add`. Flags also count for the subcommands, so `''` stands for all commands.
+   */
   readonly commands: readonly string[];
   /** With dashes, separated by spaces: `--www -w`. Without flags, the commands themselves are missing. */
   readonly flags?: string;

@@ -11,7 +11,9 @@ export function commandHelp(found: FoundCommand): string {
     .sort((left, right) => (left.name < right.name ? -1 : 1));
   const width = Math.max(11, ...subcommands.map(({ name }) => name.length));
   const own = flagLines(command.flags ?? {});
-  const inherited = flagLines(Object.fromEntries(Object.entries(found.flags).filter(([name]) => command.flags?.[name] === undefined)));
+  const inherited = flagLines(
+    Object.fromEntries(Object.entries(found.flags).filter(([name]) => command.flags?.[name] === undefined)),
+  );
   const sections = [
     `${command.summary}.`,
     `Usage:\n  ${useLine(found)}`,
@@ -31,7 +33,11 @@ function flagLines(flags: Flags): string {
     .filter(([, flag]) => !flag.isHidden && flag.deprecated === undefined)
     .sort(([left], [right]) => (left < right ? -1 : 1))
     .map(
-      ([name, flag]) => [`  ${flag.short === undefined ? '    ' : `-${flag.short}, `}--${name}${typeText(flag)}`, flagText(flag)] as const,
+      ([name, flag]) =>
+        [
+          `  ${flag.short === undefined ? '    ' : `-${flag.short}, `}--${name}${typeText(flag)}`,
+          flagText(flag),
+        ] as const,
     );
   const width = Math.max(...rows.map(([names]) => names.length));
   return rows.map(([names, text]) => `${names.padEnd(width)}   ${text}`).join('\n');
@@ -44,5 +50,7 @@ function typeText({ type, bare }: Flag): string {
 
 function flagText({ type, help, default: value, notSimulated }: Flag): string {
   if (notSimulated !== undefined) return `${help} Not simulated: ${notSimulated}.`;
-  return value === undefined ? help : `${help} (default ${type === 'duration' ? goDuration(Number(value)) : String(value)})`;
+  return value === undefined
+    ? help
+    : `${help} (default ${type === 'duration' ? goDuration(Number(value)) : String(value)})`;
 }

@@ -12,7 +12,10 @@ export function isNoteOnIgnored(line: string): boolean {
   return /^kubelab: .* not simulated, so \S+ runs without /.test(line);
 }
 
-/** Also matches the note on an unknown option. Checks and explanations skip both, because the real program prints neither. */
+/**
+ * Also matches the note on an unknown option. Checks and explanations skip both, because the real program prints
+ * neither.
+ */
 export function isNoteOnOption(line: string): boolean {
   return line.startsWith('kubelab: if the real ') || isNoteOnIgnored(line);
 }

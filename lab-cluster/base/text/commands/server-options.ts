@@ -1,8 +1,11 @@
-// Simplified: these servers start without the options that they do not read. Their logs stay as the real ones, so the notes appear elsewhere.
+// Simplified: these servers start without the options that they do not read. Their logs stay as the real ones, so the
+// notes appear elsewhere.
 
 /** The settings whose values the simulated Redis checks. */
 const REDIS_SETTINGS: readonly string[] = [
-  ...'port bind protected-mode requirepass dir dbfilename save appendonly replicaof slaveof masterauth primaryauth'.split(' '),
+  ...'port bind protected-mode requirepass dir dbfilename save appendonly replicaof slaveof masterauth primaryauth'.split(
+    ' ',
+  ),
   ...'appendfsync databases loglevel maxmemory maxmemory-policy tcp-keepalive tcp-backlog timeout'.split(' '),
 ];
 
@@ -35,7 +38,9 @@ publish-status-address validating-webhook watch-ingress-without-class`,
   }),
 );
 
-/** No server reads these, so only the values from the usual manifests of podinfo and ingress-nginx are known to work. */
+/**
+ * No server reads these, so only the values from the usual manifests of podinfo and ingress-nginx are known to work.
+ */
 const USUAL_VALUES = [
   /^--(?:enable-metrics|random-delay|random-error)=false$/,
   /^--level=(?:debug|info|warn|error)$/,

@@ -10,10 +10,16 @@ export function unknownCommandText(found: FoundCommand, synonyms: Synonyms = {})
 
 type Synonyms = Readonly<Record<string, readonly string[]>>;
 
-export function suggestedCommands({ command, argument = '' }: FoundCommand, synonyms: Synonyms = {}): readonly string[] {
+export function suggestedCommands(
+  { command, argument = '' }: FoundCommand,
+  synonyms: Synonyms = {},
+): readonly string[] {
   const typed = argument.toLowerCase();
   return (command.subcommands ?? [])
-    .filter(({ name, isHidden }) => !isHidden && (distance(typed, name) <= 2 || name.startsWith(typed) || synonyms[name]?.includes(typed)))
+    .filter(
+      ({ name, isHidden }) =>
+        !isHidden && (distance(typed, name) <= 2 || name.startsWith(typed) || synonyms[name]?.includes(typed)),
+    )
     .map(({ name }) => name);
 }
 

@@ -7,7 +7,12 @@ import { parseFlags } from './typed-flags.ts';
 
 interface Command extends CommandNode<Command> {}
 
-const add: Command = { name: 'add', aliases: ['new'], summary: 'Add', flags: { 'dry-run': { type: 'boolean', help: 'Try' } } };
+const add: Command = {
+  name: 'add',
+  aliases: ['new'],
+  summary: 'Add',
+  flags: { 'dry-run': { type: 'boolean', help: 'Try' } },
+};
 const tree: CommandTree<Command> = {
   root: {
     name: 'tool',
@@ -35,14 +40,18 @@ test('finds a command by its alias, behind a flag whose value looks like a comma
 test('accepts an unambiguous prefix and underscores only in programs that allow them', () => {
   const lenient = { ...tree, acceptsPrefixes: true, acceptsUnderscores: true };
   expect(
-    [findCommand(tree, ['node', 'a']), findCommand(lenient, ['node', 'a']), findCommand(lenient, ['no'])].map(({ path }) => path),
+    [findCommand(tree, ['node', 'a']), findCommand(lenient, ['node', 'a']), findCommand(lenient, ['no'])].map(
+      ({ path }) => path,
+    ),
   ).toEqual(['tool node', 'tool node add', 'tool']);
   expect(parseFlags(add.flags ?? {}, ['--dry_run'], lenient).flags).toEqual({ 'dry-run': true });
   expect(() => parseFlags(add.flags ?? {}, ['--dry_run'], tree)).toThrow('unknown flag: --dry_run');
 });
 
 test('suggests similar commands', () => {
-  expect(unknownCommandText(findCommand(tree, ['node', 'ad']))).toBe('unknown command "ad" for "tool node"\n\nDid you mean this?\n\tadd\n');
+  expect(unknownCommandText(findCommand(tree, ['node', 'ad']))).toBe(
+    'unknown command "ad" for "tool node"\n\nDid you mean this?\n\tadd\n',
+  );
 });
 
 test.each([
@@ -53,9 +62,12 @@ test.each([
   expect(() => rejectGaps(tree, findCommand(tree, line.split(' ')))).toThrow(message);
 });
 
-test.each(['nodes --gpus', 'node add --gpu', 'node add -- --gpus', 'node add -o --gpus'])('sees no gap in: %s', (line) => {
-  expect(() => rejectGaps(tree, findCommand(tree, line.split(' ')))).not.toThrow();
-});
+test.each(['nodes --gpus', 'node add --gpu', 'node add -- --gpus', 'node add -o --gpus'])(
+  'sees no gap in: %s',
+  (line) => {
+    expect(() => rejectGaps(tree, findCommand(tree, line.split(' ')))).not.toThrow();
+  },
+);
 
 test.each([
   ['node ', 'add\tAdd\n:4\n'],

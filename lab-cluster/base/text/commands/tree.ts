@@ -68,7 +68,10 @@ export function withHelpFlag(words: readonly string[]): readonly string[] {
 }
 
 /** Fails if the line has a subcommand or flag that only the real program has. */
-export function rejectGaps<C extends CommandNode<C>>(tree: CommandTree<C>, { path, words, flags, argument }: FoundCommand<C>): void {
+export function rejectGaps<C extends CommandNode<C>>(
+  tree: CommandTree<C>,
+  { path, words, flags, argument }: FoundCommand<C>,
+): void {
   const { gaps = [] } = tree;
   const unknown = [...scanFlags(words, syntaxOf(flags, tree))].find(({ type }) => type === 'unknown');
   const message =

@@ -56,7 +56,11 @@ export interface FlagSpelling {
   readonly acceptsUnderscores?: boolean;
 }
 
-export function parseFlags<F extends Flags>(known: F, words: readonly string[], spelling: FlagSpelling = {}): CommandLine<F> {
+export function parseFlags<F extends Flags>(
+  known: F,
+  words: readonly string[],
+  spelling: FlagSpelling = {},
+): CommandLine<F> {
   const values = new Map(Object.entries(known).map(([name, flag]) => [name, flag.default ?? EMPTY[flag.type]]));
   const given = new Set<string>();
   const args: string[] = [];
@@ -76,7 +80,10 @@ export function parseFlags<F extends Flags>(known: F, words: readonly string[], 
   return { args, dashAt, given, flags: Object.fromEntries(values) as FlagValues<F> };
 }
 
-/** Fails for a value that the program rejects, and for a flag that is not simulated. Returns the notes about deprecated flags. */
+/**
+ * Fails for a value that the program rejects, and for a flag that is not simulated. Returns the notes about deprecated
+ * flags.
+ */
 export function checkFlags(known: Flags, { flags, given }: CommandLine): string {
   let notes = '';
   for (const name of given) {
@@ -86,7 +93,8 @@ export function checkFlags(known: Flags, { flags, given }: CommandLine): string 
       const why = problem?.(text);
       if (why !== undefined) rejectValue(name, short, text, why);
     }
-    if (notSimulated !== undefined && value !== false) throw new CommandError(`--${name} is not simulated: ${notSimulated}`);
+    if (notSimulated !== undefined && value !== false)
+      throw new CommandError(`--${name} is not simulated: ${notSimulated}`);
     if (deprecated !== undefined) notes += `Flag --${name} has been deprecated, ${deprecated}\n`;
   }
   return notes;
@@ -128,14 +136,20 @@ function readValue(name: string, flag: Flag, text: string): FlagTypes[keyof Flag
   }
   if (flag.type === 'int') {
     if (!/^[-+]?\d+$/.test(text)) return reject(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`);
-    return Math.abs(Number(text)) > 2 ** 63 ? reject(`strconv.ParseInt: parsing ${goQuote(text)}: value out of range`) : Number(text);
+    return Math.abs(Number(text)) > 2 ** 63
+      ? reject(`strconv.ParseInt: parsing ${goQuote(text)}: value out of range`)
+      : Number(text);
   }
   if (/^(1|t|T|true|True|TRUE)$/.test(text)) return true;
-  return /^(0|f|F|false|False|FALSE)$/.test(text) ? false : reject(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
+  return /^(0|f|F|false|False|FALSE)$/.test(text)
+    ? false
+    : reject(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
 }
 
 function rejectValue(name: string, short: string | undefined, text: string, why: string): never {
-  throw new CommandError(`invalid argument ${goQuote(text)} for "${short === undefined ? '' : `-${short}, `}--${name}" flag: ${why}`);
+  throw new CommandError(
+    `invalid argument ${goQuote(text)} for "${short === undefined ? '' : `-${short}, `}--${name}" flag: ${why}`,
+  );
 }
 
 /** Reads one line of CSV: a value in double quotes may contain commas. */

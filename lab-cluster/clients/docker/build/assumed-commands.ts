@@ -1,5 +1,6 @@
-// Stands in for the commands of a RUN step that the simulation does not have: compilers, package managers and downloads. It rejects what
-// the real command surely rejects, and otherwise notes where the command may have left files.
+// Stands in for the commands of a RUN step that the simulation does not have: compilers, package managers and
+// downloads. It rejects what the real command surely rejects, and otherwise notes where the command may have left
+// files.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { parsed } from '../../../components/node/images/built/image-registry.ts';
@@ -10,17 +11,25 @@ import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
 import { programFile } from '../../../unix/system/executable.ts';
 
-/** `what` names the command without its arguments, which may be secret. `printsData`: a later command of the step may read its output. */
+/**
+ * `what` names the command without its arguments, which may be secret. `printsData`: a later command of the step may
+ * read its output.
+ */
 export type Assume = (what: string, places: readonly string[], more?: { readonly printsData: boolean }) => void;
 
 /** Where installers put their files. */
 export const SYSTEM_PLACES =
-  '/bin /etc /lib /opt /root/.local /sbin /usr/bin /usr/games /usr/include /usr/lib /usr/local /usr/sbin /usr/share /var'.split(' ');
+  '/bin /etc /lib /opt /root/.local /sbin /usr/bin /usr/games /usr/include /usr/lib /usr/local /usr/sbin /usr/share /var'.split(
+    ' ',
+  );
 
-const PIP_COMMANDS = /^(?:install|download|uninstall|freeze|inspect|list|show|check|config|search|cache|index|wheel|hash|lock|debug|help)$/;
-const GO_COMMANDS = /^(?:bug|build|clean|doc|env|fix|fmt|generate|get|help|install|list|mod|run|telemetry|test|tool|version|vet|work)$/;
+const PIP_COMMANDS =
+  /^(?:install|download|uninstall|freeze|inspect|list|show|check|config|search|cache|index|wheel|hash|lock|debug|help)$/;
+const GO_COMMANDS =
+  /^(?:bug|build|clean|doc|env|fix|fmt|generate|get|help|install|list|mod|run|telemetry|test|tool|version|vet|work)$/;
 const COMPILERS = /^(?:go|gcc|g\+\+|cc|c\+\+|clang|rustc)$/;
-const WITH_SUBCOMMANDS = /^(?:pip[\d.]*|npm|yarn|pnpm|go|cargo|mvnw?|gradlew?|dotnet|git|bundle|composer|poetry|uv|gem)$/;
+const WITH_SUBCOMMANDS =
+  /^(?:pip[\d.]*|npm|yarn|pnpm|go|cargo|mvnw?|gradlew?|dotnet|git|bundle|composer|poetry|uv|gem)$/;
 
 interface Invocation {
   readonly process: Process;
@@ -33,7 +42,12 @@ interface Invocation {
 export function* assumeCommand(process: Process, assume: Assume): Task<number> {
   const all = process.argv.map(toText);
   const [first = '', ...words] = /python[\d.]*$/.test(all[0] ?? '') && all[1] === '-m' ? all.slice(2) : all;
-  const call = { process, name: first.replace(/^.*\//, ''), words, operands: words.filter((word) => !word.startsWith('-')) };
+  const call = {
+    process,
+    name: first.replace(/^.*\//, ''),
+    words,
+    operands: words.filter((word) => !word.startsWith('-')),
+  };
   const [message, code = 1] = refusalOf(call) ?? [];
   if (message !== undefined) {
     yield* process.complain(toBytes(`${message}\n`));
@@ -80,7 +94,13 @@ function valueOf(words: readonly string[], option: RegExp): string | undefined {
 
 /** The one file that the command writes, if its command line names it. */
 function outputOf({ process, name, words }: Invocation): string | undefined {
-  const option = COMPILERS.test(name) ? /^-o$/ : name === 'curl' ? /^(?:-\w*o|--output)$/ : name === 'wget' ? /^-\w*O$/ : undefined;
+  const option = COMPILERS.test(name)
+    ? /^-o$/
+    : name === 'curl'
+      ? /^(?:-\w*o|--output)$/
+      : name === 'wget'
+        ? /^-\w*O$/
+        : undefined;
   const path = option && valueOf(words, option);
   if (path === undefined || /^-$|\/$|^\/dev\//.test(path) || process.files.list(toBytes(path)).ok) return undefined;
   return absolute(process, path);
@@ -101,7 +121,9 @@ function placesOf({ process, name, words, operands: [action = 'install', next] }
   }
   if (/^(?:npm|yarn|pnpm)$/.test(name) && /^(?:install|i|ci|add|cache|config|prune)$/.test(action)) {
     const own = ['node_modules', 'package-lock.json', 'yarn.lock'].map((path) => absolute(process, path));
-    return words.some((word) => /^(?:-g|--global|global|--prefix.*)$/.test(word)) ? [...own, ...installed] : [...own, `${home}/.npm`];
+    return words.some((word) => /^(?:-g|--global|global|--prefix.*)$/.test(word))
+      ? [...own, ...installed]
+      : [...own, `${home}/.npm`];
   }
   const above = words.filter((word) => word.startsWith('../')).map((word) => absolute(process, word));
   return [toText(process.folder), ...above, ...installed, home, '/go', '/tmp'];
@@ -120,11 +142,19 @@ function refusalOf({ process, name, words, operands }: Invocation): Refusal | un
     if (file !== undefined && !file.includes('://') && lacks(file))
       return [`ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${file}'`];
   }
-  if (name === 'go' && isFirst && !GO_COMMANDS.test(action)) return [`go ${action}: unknown command\nRun 'go help' for usage.`, 2];
-  const source = COMPILERS.test(name) ? operands.find((word) => /^[\w./-]+\.(?:go|c|cc|cpp|rs)$/.test(word) && lacks(word)) : undefined;
+  if (name === 'go' && isFirst && !GO_COMMANDS.test(action))
+    return [`go ${action}: unknown command\nRun 'go help' for usage.`, 2];
+  const source = COMPILERS.test(name)
+    ? operands.find((word) => /^[\w./-]+\.(?:go|c|cc|cpp|rs)$/.test(word) && lacks(word))
+    : undefined;
   if (source !== undefined)
-    return [name === 'go' ? `stat ${source}: no such file or directory` : `${name}: error: ${source}: No such file or directory`];
-  if (name !== 'npm' || !isFirst || words.some((word) => /^(?:-g|--global|--prefix|-w|--workspace)/.test(word))) return undefined;
+    return [
+      name === 'go'
+        ? `stat ${source}: no such file or directory`
+        : `${name}: error: ${source}: No such file or directory`,
+    ];
+  if (name !== 'npm' || !isFirst || words.some((word) => /^(?:-g|--global|--prefix|-w|--workspace)/.test(word)))
+    return undefined;
   return npmRefusal(process, action, script);
 }
 
@@ -138,14 +168,17 @@ function npmRefusal(process: Process, action: string, script: string): Refusal |
     (read('package-lock.json') ?? read('npm-shrinkwrap.json')) === undefined &&
     !process.files.facts('node_modules').ok
   )
-    return ['npm error code EUSAGE\nnpm error The `npm ci` command can only install with an existing package-lock.json'];
+    return [
+      'npm error code EUSAGE\nnpm error The `npm ci` command can only install with an existing package-lock.json',
+    ];
   if (manifest === undefined && (action === 'run' || (/^(?:install|i)$/.test(action) && script === '')))
     return [
       `npm error code ENOENT\nnpm error enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${absolute(process, 'package.json')}'`,
       254,
     ];
   const content = parsed(toText(manifest ?? ''));
-  if (action !== 'run' || script === '' || !isPlainObject(content) || process.argv.includes('--if-present')) return undefined;
+  if (action !== 'run' || script === '' || !isPlainObject(content) || process.argv.includes('--if-present'))
+    return undefined;
   return isPlainObject(content['scripts']) && Object.hasOwn(content['scripts'], script)
     ? undefined
     : [`npm error Missing script: "${script}"`];

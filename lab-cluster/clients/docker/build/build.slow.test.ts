@@ -1,4 +1,5 @@
-// Tests what builds make of Dockerfiles: files and settings, errors, and the steps that they only assume. No cluster runs.
+// Tests what builds make of Dockerfiles: files and settings, errors, and the steps that they only assume. No cluster
+// runs.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { createCluster } from '../../../cluster/create-cluster.ts';
@@ -11,7 +12,13 @@ beforeAll(() => {
   cluster = createCluster({ addons: false, workers: 1 });
 });
 
-const FILES = { 'a.txt': 'A\n', 'b.txt': 'B\n', 'src/main.go': '', 'src/secret.key': 'K\n', '.dockerignore': '**/*.key\n' };
+const FILES = {
+  'a.txt': 'A\n',
+  'b.txt': 'B\n',
+  'src/main.go': '',
+  'src/secret.key': 'K\n',
+  '.dockerignore': '**/*.key\n',
+};
 
 function computerWith(Dockerfile: string, files: Readonly<Record<string, string>> = {}): ScriptRunner {
   return new ScriptRunner(cluster, { files: { ...FILES, ...files, Dockerfile } });
@@ -29,7 +36,11 @@ describe('a built image', () => {
       'RUN adduser -D -u 77 app\nCOPY --chown=app --chmod=640 a.txt /x\nCMD stat -c "%u %g %a" /x',
       '77 77 640\n',
     ],
-    ['has variables but no arguments', 'ARG A=1\nENV B="$A two" C=${D:-3}\nENV E 4 5\nCMD echo "$A|$B|$C|$E"', '|1 two|3|4 5\n'],
+    [
+      'has variables but no arguments',
+      'ARG A=1\nENV B="$A two" C=${D:-3}\nENV E 4 5\nCMD echo "$A|$B|$C|$E"',
+      '|1 two|3|4 5\n',
+    ],
     ['passes CMD to ENTRYPOINT', 'CMD ["b"]\nENTRYPOINT ["echo", "a"]', 'a b\n'],
     ['ignores CMD after an ENTRYPOINT in shell form', 'ENTRYPOINT echo a\nCMD ["b"]', 'a\n'],
     ['lacks what a later step removed', 'COPY *.txt /d/\nRUN rm /d/a.txt\nCMD ["ls", "/d"]', 'b.txt\n'],
@@ -39,8 +50,16 @@ describe('a built image', () => {
       '"1"\n2\n3\n',
     ],
     ['joins continued lines around a comment', 'RUN echo a \\\n  # note\n  b > /x\nCMD cat /x', 'a b\n'],
-    ['runs as its user', 'RUN adduser -D -u 77 app\nUSER app\nWORKDIR /w\nRUN touch x\nCMD echo $(id -u) $HOME $PWD', '77 /home/app /w\n'],
-    ['gets files of an earlier stage', 'RUN echo 1 > /x\nFROM alpine\nCOPY --from=0 /x /y\nCMD cat /y; ls /x 2>/dev/null', '1\n'],
+    [
+      'runs as its user',
+      'RUN adduser -D -u 77 app\nUSER app\nWORKDIR /w\nRUN touch x\nCMD echo $(id -u) $HOME $PWD',
+      '77 /home/app /w\n',
+    ],
+    [
+      'gets files of an earlier stage',
+      'RUN echo 1 > /x\nFROM alpine\nCOPY --from=0 /x /y\nCMD cat /y; ls /x 2>/dev/null',
+      '1\n',
+    ],
     ['keeps nothing of a mount', 'RUN --mount=source=a.txt,target=/m/a cp /m/a /x\nCMD cat /x /m/a', 'A\n'],
   ])('%s', (_, steps, output) => {
     const computer = computerWith(`FROM busybox\n${steps}\n`);
@@ -49,8 +68,12 @@ describe('a built image', () => {
   });
 
   test('is built only from the stages that its target needs', () => {
-    const computer = computerWith('ARG T=1.36\nFROM busybox:$T AS one\nARG V\nENV V=$V\nCMD echo $V\nFROM busybox\nRUN false\n');
-    expect(computer.run('podman build -q --target one --build-arg V=7 -t x . >/dev/null && podman run x').output).toBe('7\n');
+    const computer = computerWith(
+      'ARG T=1.36\nFROM busybox:$T AS one\nARG V\nENV V=$V\nCMD echo $V\nFROM busybox\nRUN false\n',
+    );
+    expect(computer.run('podman build -q --target one --build-arg V=7 -t x . >/dev/null && podman run x').output).toBe(
+      '7\n',
+    );
   });
 
   test('gets what ADD unpacks', () => {
@@ -142,7 +165,8 @@ describe('after a skipped step', () => {
 });
 
 describe('a build names what it only assumes', () => {
-  const without = (steps: string): string => `kubelab: this image was built without ${steps}. That its program works is only assumed.\n`;
+  const without = (steps: string): string =>
+    `kubelab: this image was built without ${steps}. That its program works is only assumed.\n`;
   const placeholder = (program: string): string => `kubelab: a placeholder runs instead of "${program}".\n`;
 
   test.each([
@@ -175,7 +199,9 @@ describe('a build names what it only assumes', () => {
     ['["pyhton", "app.py"]', 127],
     ['["app.py"]', 127],
   ])('and still fails at the start of CMD %s, which no step can have repaired', (command, exitCode) => {
-    const computer = computerWith(`FROM python:3.12\nWORKDIR /app\nCOPY a.txt app.py\nRUN pip install flask\nCMD ${command}\n`);
+    const computer = computerWith(
+      `FROM python:3.12\nWORKDIR /app\nCOPY a.txt app.py\nRUN pip install flask\nCMD ${command}\n`,
+    );
     expect(computer.run('docker build -q -t x . >/dev/null 2>&1; docker run x').exitCode).toBe(exitCode);
   });
 });
@@ -186,7 +212,8 @@ test.each([
   ['CMD ["nginx", "-g", "daemon off;"]', 'x\n'],
   ['RUN echo "daemon off;" >> /etc/nginx/nginx.conf\nCMD ["nginx"]', 'x\n'],
 ])('nginx keeps its container running only in the foreground: %j', (steps, running) => {
-  const script = 'docker build -q -t x . >/dev/null; docker run -d x >/dev/null; sleep 1; docker ps --format {{.Image}}';
+  const script =
+    'docker build -q -t x . >/dev/null; docker run -d x >/dev/null; sleep 1; docker ps --format {{.Image}}';
   expect(computerWith(`FROM nginx\n${steps}\n`).run(script).output).toBe(running);
 });
 
@@ -195,10 +222,16 @@ test.each([
   ['${A%.*} ${A%%.*} ${A#*.} ${A##*.}', 'x.tar x tar.gz gz'],
   ['${E:-1}${E-2}${U-3}${A:+4}${U+5}', '134'],
 ])('the word %s becomes %s', (word, expanded) => {
-  expect(expandWord(word, { escape: '\\', variables: new Map(Object.entries({ A: 'x.tar.gz', E: '' })) })).toBe(expanded);
+  expect(expandWord(word, { escape: '\\', variables: new Map(Object.entries({ A: 'x.tar.gz', E: '' })) })).toBe(
+    expanded,
+  );
 });
 
 test('the last matching line of .dockerignore decides, and a pattern begins at the context', () => {
   const paths = ['/a.md', '/README.md', '/docs/a.md', '/out/x/y', '/a/b/c.log', '/# note'];
-  expect(paths.filter(readIgnoreFile('# note\n*.md\n!README.md\n/out/\n**/*.log\n'))).toEqual(['/a.md', '/out/x/y', '/a/b/c.log']);
+  expect(paths.filter(readIgnoreFile('# note\n*.md\n!README.md\n/out/\n**/*.log\n'))).toEqual([
+    '/a.md',
+    '/out/x/y',
+    '/a/b/c.log',
+  ]);
 });

@@ -41,7 +41,10 @@ export interface BuildOrder {
   readonly leniency?: Leniency;
 }
 
-/** A step that fails, or a base that is not found, is assumed. `assume-commands` also assumes each RUN without trying it. */
+/**
+ * A step that fails, or a base that is not found, is assumed. `assume-commands` also assumes each RUN without trying
+ * it.
+ */
 export type Leniency = 'assume-failures' | 'assume-commands';
 
 const PLATFORM = { PLATFORM: 'linux/amd64', OS: 'linux', ARCH: 'amd64', VARIANT: '' };
@@ -60,7 +63,9 @@ export class Builder {
     this.#order = order;
     const { file, args: ofCommand } = order;
     let globals: ReadonlyMap<string, string> = new Map(
-      ['BUILD', 'TARGET'].flatMap((side) => Object.entries(PLATFORM).map(([name, value]) => [side + name, value] as const)),
+      ['BUILD', 'TARGET'].flatMap((side) =>
+        Object.entries(PLATFORM).map(([name, value]) => [side + name, value] as const),
+      ),
     );
     for (const at of file.globals)
       globals = withArguments(globals, at, { escape: file.escape, variables: globals }, { ofCommand, globals });
@@ -79,7 +84,8 @@ export class Builder {
       const scope = { escape: file.escape, variables: this.#given.globals };
       for (const step of source.steps) {
         at = step;
-        for (const name of this.#sourceNames(step, scope)) if (this.#indexOf(name) >= 0) yield* this.build(this.#indexOf(name));
+        for (const name of this.#sourceNames(step, scope))
+          if (this.#indexOf(name) >= 0) yield* this.build(this.#indexOf(name));
       }
       at = source.from;
       let stage = yield* this.#begin(index, at, expandWord(source.base, scope), scope);
@@ -112,7 +118,8 @@ export class Builder {
 
   *#begin(index: number, at: Instruction, name: string, scope: Scope): Task<Stage> {
     const { call, file, progress, leniency } = this.#order;
-    if (name === '' && leniency === undefined) throw new BuildError(`base name (${file.stages[index]?.base}) should not be blank`);
+    if (name === '' && leniency === undefined)
+      throw new BuildError(`base name (${file.stages[index]?.base}) should not be blank`);
     const platform = expandWord(at.flags[0]?.[1] ?? PLATFORM.PLATFORM, scope);
     if (platform !== PLATFORM.PLATFORM && leniency === undefined)
       throw new BuildError(`kubelab simulates only the platform ${PLATFORM.PLATFORM}, not ${platform}`);
@@ -126,7 +133,9 @@ export class Builder {
     );
     const stage = parent === undefined ? this.#stageOfImage(name, at) : { ...parent, hasOwnCmd: false };
     if (parent === undefined && stage.base.isUnlisted === true)
-      yield* this.#note(`the image ${name} is unknown. It is assumed to exist, with the files and programs that this build needs`);
+      yield* this.#note(
+        `the image ${name} is unknown. It is assumed to exist, with the files and programs that this build needs`,
+      );
     yield* progress.end({ key: stage.key, isCached: false });
     return stage;
   }
@@ -142,7 +151,8 @@ export class Builder {
       return { image: fetchImage(call, reference), name: full };
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
-      if (this.#order.leniency !== undefined) return { image: withDigests(plainRecipe(this.#similarBase(name)), call.catalogue), name };
+      if (this.#order.leniency !== undefined)
+        return { image: withDigests(plainRecipe(this.#similarBase(name)), call.catalogue), name };
       const why = error.message.replace(DAEMON, '').replace(/^manifest for .*/, `${full}: not found`);
       throw new BuildError(`${name}: failed to resolve source metadata for ${full}: ${why}`, {
         podman: error.texts.podman.replace(/^Error: /, ''),
@@ -158,14 +168,23 @@ export class Builder {
 
   #stageOfImage(name: string, at: Instruction): Stage {
     const { catalogue } = this.#order.call;
-    const { id, digest: _, ...plain } = name === SCRATCH ? { ...plainRecipe(SCRATCH), id: SCRATCH, digest: '' } : this.#image(name).image;
+    const {
+      id,
+      digest: _,
+      ...plain
+    } = name === SCRATCH ? { ...plainRecipe(SCRATCH), id: SCRATCH, digest: '' } : this.#image(name).image;
     const base = catalogue.baseNamed(plain.base).definition;
     const { steps, places } = plain.unknowns;
     const isNew = base.isUnlisted === true && plain.history.length === 0;
-    const recipe = { ...plain, unknowns: { steps: isNew ? [`the files of ${name} (line ${at.line})`] : steps, places } };
+    const recipe = {
+      ...plain,
+      unknowns: { steps: isNew ? [`the files of ${name} (line ${at.line})`] : steps, places },
+    };
     const volume = imageFiles(catalogue.describeRecipe(recipe).definition);
     const stage = { recipe, base, volume, args: new Map(), shell: ['/bin/sh', '-c'], hasOwnCmd: false, key: id };
-    return this.#order.leniency !== undefined && base.repository === 'docker.io/library/nginx' ? withFoldersOfNginx(stage) : stage;
+    return this.#order.leniency !== undefined && base.repository === 'docker.io/library/nginx'
+      ? withFoldersOfNginx(stage)
+      : stage;
   }
 
   *#source(name: string | undefined, at: Instruction): Task<Source> {
@@ -174,7 +193,9 @@ export class Builder {
       throw new BuildError(
         'variable expansion is not supported for --from, define a new stage with FROM using ARG from global scope as a workaround',
       );
-    return sourceOfStage(this.#indexOf(name) < 0 ? this.#stageOfImage(name, at) : yield* this.build(this.#indexOf(name)));
+    return sourceOfStage(
+      this.#indexOf(name) < 0 ? this.#stageOfImage(name, at) : yield* this.build(this.#indexOf(name)),
+    );
   }
 
   *#lenientStep(stage: Stage, at: Instruction): Task<Stage> {
@@ -193,19 +214,28 @@ export class Builder {
 
   *#step(before: Stage, at: Instruction): Task<Stage> {
     const { call, file, progress } = this.#order;
-    const scope = { escape: file.escape, variables: new Map([...before.args, ...variablesOf(before.recipe, before.base)]) };
+    const scope = {
+      escape: file.escape,
+      variables: new Map([...before.args, ...variablesOf(before.recipe, before.base)]),
+    };
     const stage = settingsStep(before, at, scope, this.#given);
     const { inputs, run } = yield* this.#plan(stage, at, scope);
-    const key = digestOfBytes(toBytes(JSON.stringify([stage.key, at.source, at.heredocs, stage.recipe.settings, inputs])));
+    const key = digestOfBytes(
+      toBytes(JSON.stringify([stage.key, at.source, at.heredocs, stage.recipe.settings, inputs])),
+    );
     const kept = hasFlag(call, 'no-cache') ? undefined : call.cache.get(key);
     // What a RUN has assumed names its line, which may have changed.
     const cached =
-      at.keyword === 'RUN' && kept?.result?.unknowns.steps.some((step) => !step.endsWith(`(line ${at.line})`)) ? undefined : kept;
+      at.keyword === 'RUN' && kept?.result?.unknowns.steps.some((step) => !step.endsWith(`(line ${at.line})`))
+        ? undefined
+        : kept;
     const done = cached ?? { result: run && (yield* run()), createdMs: nowMs(call) };
     this.#keep(key, done);
     const note =
       WITHOUT_EFFECT.get(at.keyword) ??
-      (at.flags.some(([name]) => /^(?:network|security)$/.test(name)) ? '--network and --security have no effect here' : undefined);
+      (at.flags.some(([name]) => /^(?:network|security)$/.test(name))
+        ? '--network and --security have no effect here'
+        : undefined);
     if (note !== undefined) yield* this.#note(note);
     for (const step of done.result?.unknowns.steps ?? [])
       if (step.endsWith(`(line ${at.line})`)) yield* this.#note(`not simulated, and assumed to succeed: ${step}`);
@@ -219,14 +249,25 @@ export class Builder {
     return done.result === undefined ? after : withLayer(after, done.result);
   }
 
-  /** `inputs`: what the result depends on besides the stage and the instruction. Without `run`, the step changes no files. */
-  *#plan(stage: Stage, at: Instruction, scope: Scope): Task<{ readonly inputs: unknown; readonly run?: () => Task<StepResult> }> {
+  /**
+   * `inputs`: what the result depends on besides the stage and the instruction. Without `run`, the step changes no
+   * files.
+   */
+  *#plan(
+    stage: Stage,
+    at: Instruction,
+    scope: Scope,
+  ): Task<{ readonly inputs: unknown; readonly run?: () => Task<StepResult> }> {
     const { call, progress } = this.#order;
     const volume = new Volume({ base: stage.volume, maxBytes: 2 * MAX_IMAGE_BYTES });
-    const resultOf = (unknowns: StepResult['unknowns']): StepResult => ({ layer: layerOf(changedEntries(stage.volume, volume)), unknowns });
+    const resultOf = (unknowns: StepResult['unknowns']): StepResult => ({
+      layer: layerOf(changedEntries(stage.volume, volume)),
+      unknowns,
+    });
     if (at.keyword === 'RUN') {
       const mounts: MountRequest[] = [];
-      for (const options of mountOptions(at, scope)) mounts.push(...mountOf(options, stage, yield* this.#source(options.get('from'), at)));
+      for (const options of mountOptions(at, scope))
+        mounts.push(...mountOf(options, stage, yield* this.#source(options.get('from'), at)));
       const mounted = mounts.map((mount) => layerOf(changedEntries(new Volume(), mount.volume)).digest);
       const order = { call, at, stage, scope, mounts, print: (bytes: string) => progress.output(bytes) };
       return {
@@ -240,7 +281,9 @@ export class Builder {
     else if (at.keyword !== 'COPY' && at.keyword !== 'ADD') return { inputs: undefined };
     const source = yield* this.#source(at.flags.find(([name]) => name === 'from')?.[1], at);
     const result = resultOf(
-      at.keyword === 'WORKDIR' ? NOTHING_UNKNOWN : yield* copyStep({ tool: call.tool, at, stage, scope, source }, volume),
+      at.keyword === 'WORKDIR'
+        ? NOTHING_UNKNOWN
+        : yield* copyStep({ tool: call.tool, at, stage, scope, source }, volume),
     );
     yield* call.process.work(result.layer.archiveBytes >> 10);
     return { inputs: [result.layer.digest, result.unknowns], run: () => finished(result) };
@@ -250,7 +293,8 @@ export class Builder {
     const { cache } = this.#order.call;
     cache.delete(key);
     cache.set(key, done);
-    const bytes = (): number => layerBytes({ layers: [...cache.values()].flatMap(({ result }) => result?.layer ?? []) });
+    const bytes = (): number =>
+      layerBytes({ layers: [...cache.values()].flatMap(({ result }) => result?.layer ?? []) });
     for (const oldest of cache.keys()) {
       if (cache.size <= MAX_CACHED_STEPS && bytes() <= MAX_CACHED_BYTES) return;
       cache.delete(oldest);
@@ -265,7 +309,8 @@ export class Builder {
 /** The simulated image lacks these folders, which many Dockerfiles give to another user. */
 function withFoldersOfNginx(stage: Stage): Stage {
   const volume = new Volume({ base: stage.volume });
-  for (const folder of ['/var/cache/nginx', '/var/log/nginx', '/docker-entrypoint.d']) makeFolders(filesOfStage({ volume }), folder);
+  for (const folder of ['/var/cache/nginx', '/var/log/nginx', '/docker-entrypoint.d'])
+    makeFolders(filesOfStage({ volume }), folder);
   return withLayer(stage, { layer: layerOf(changedEntries(stage.volume, volume)), unknowns: NOTHING_UNKNOWN });
 }
 
@@ -280,7 +325,9 @@ function makeWorkingFolder(stage: Stage, volume: Volume): void {
 }
 
 function withLayer(stage: Stage, { layer, unknowns }: StepResult): Stage {
-  const both = (name: 'steps' | 'places'): readonly string[] => [...new Set([...stage.recipe.unknowns[name], ...unknowns[name]])];
+  const both = (name: 'steps' | 'places'): readonly string[] => [
+    ...new Set([...stage.recipe.unknowns[name], ...unknowns[name]]),
+  ];
   const recipe: ImageRecipe = {
     ...stage.recipe,
     layers: [...stage.recipe.layers, layer],

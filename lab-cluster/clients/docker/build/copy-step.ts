@@ -1,7 +1,12 @@
 // Carries out COPY and ADD: from the build context, from another stage or image, or from a heredoc.
 // Models dispatchCopy of BuildKit's frontend/dockerfile/dockerfile2llb.
 import type { Task } from '../../../base/sim/sim.ts';
-import { type LayerEntry, MAX_IMAGE_BYTES, mayBeCreated, type Unknowns } from '../../../components/node/images/built/built-image.ts';
+import {
+  type LayerEntry,
+  MAX_IMAGE_BYTES,
+  mayBeCreated,
+  type Unknowns,
+} from '../../../components/node/images/built/built-image.ts';
 import { readTar } from '../../../components/node/images/built/read-archive.ts';
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
@@ -26,7 +31,10 @@ export interface Source {
   readonly root: Bytes;
   readonly isIgnored: IsIgnored;
   readonly stage?: Stage;
-  /** Present for the context of a project: the files that `files` leaves out. CI may also add files before the real build. */
+  /**
+   * Present for the context of a project: the files that `files` leaves out. CI may also add files before the real
+   * build.
+   */
   readonly unread?: readonly string[];
 }
 
@@ -71,7 +79,8 @@ export function* copyStep(order: CopyOrder, volume: Volume): Task<Unknowns> {
       steps.add(`the download of ADD (line ${at.line})`);
       places.add(target);
     } else {
-      if (at.flags.some(([flag]) => flag === 'checksum')) throw new BuildError('checksum requires HTTP(S) or Git sources');
+      if (at.flags.some(([flag]) => flag === 'checksum'))
+        throw new BuildError('checksum requires HTTP(S) or Git sources');
       const found = piecesOf(source, toBytes(name));
       const unknown = unknownsOf(order, name, found);
       if (found.length === 0 && unknown === undefined && !isPattern(name)) throw notFound(source, name);
@@ -103,7 +112,11 @@ export function notFound({ root }: Source, name: string): BuildError {
 }
 
 /** What a copy takes along of the assumptions of another stage. The places are relative to the target. */
-function unknownsOf({ at, source: { stage, unread } }: CopyOrder, name: string, found: readonly Piece[]): Unknowns | undefined {
+function unknownsOf(
+  { at, source: { stage, unread } }: CopyOrder,
+  name: string,
+  found: readonly Piece[],
+): Unknowns | undefined {
   const path = cleanPath(isPattern(name) ? name.replace(/[^/]*[*?[].*$/s, '') : name);
   if (unread !== undefined) {
     if (found.length === 0) return { steps: [`the copy of ${name} (line ${at.line})`], places: [''] };
@@ -111,13 +124,18 @@ function unknownsOf({ at, source: { stage, unread } }: CopyOrder, name: string, 
     const isCopied = (file: string): boolean => (isPattern(name) ? matches(pattern, file) : isWithin(file, path));
     const places = unread.filter(isCopied).map((file) => file.slice(path.length));
     const steps = [`some files of ${at.keyword} (line ${at.line})`];
-    return places.length === 0 ? undefined : { steps, places: places.length > MAX_PLACES || isPattern(name) ? [''] : places };
+    return places.length === 0
+      ? undefined
+      : { steps, places: places.length > MAX_PLACES || isPattern(name) ? [''] : places };
   }
   if (stage === undefined) return undefined;
   const { unknowns } = stage.recipe;
   if (found.length === 0) {
     if (!mayExist(stage, isPattern(name) ? cleanPath(name.replaceAll('*', 'x')) : path)) return undefined;
-    return { steps: [...(mayBeCreated(unknowns, path) ? unknowns.steps : []), `the copy of ${name} (line ${at.line})`], places: [''] };
+    return {
+      steps: [...(mayBeCreated(unknowns, path) ? unknowns.steps : []), `the copy of ${name} (line ${at.line})`],
+      places: [''],
+    };
   }
   if (!mayBeCreated(unknowns, path)) return undefined;
   const isFile = !isPattern(name) && found[0]?.entries[0]?.type === 'file';
@@ -125,7 +143,9 @@ function unknownsOf({ at, source: { stage, unread } }: CopyOrder, name: string, 
     steps: unknowns.steps,
     places: isFile
       ? []
-      : unknowns.places.flatMap((place) => (isWithin(path, place) ? [''] : isWithin(place, path) ? [place.slice(path.length)] : [])),
+      : unknowns.places.flatMap((place) =>
+          isWithin(path, place) ? [''] : isWithin(place, path) ? [place.slice(path.length)] : [],
+        ),
   };
 }
 
@@ -162,7 +182,8 @@ function entriesAt(source: Source, top: Bytes, path: Bytes, used: { bytes: numbe
   if (!facts.ok || whole === '/proc' || whole === '/sys') return [];
   const { type, mode, uid, gid } = facts.value;
   if (type !== 'file' && type !== 'folder' && type !== 'link') return [];
-  const inside = type === 'folder' ? namesIn(files, whole).flatMap((name) => entriesAt(source, top, `${path}/${name}`, used)) : [];
+  const inside =
+    type === 'folder' ? namesIn(files, whole).flatMap((name) => entriesAt(source, top, `${path}/${name}`, used)) : [];
   if (inside.length === 0 && top + path !== '' && isIgnored(top + path)) return [];
   const read = type === 'file' ? files.readFile(whole) : files.readLink(whole);
   const content = read.ok ? read.value : '';
@@ -172,7 +193,9 @@ function entriesAt(source: Source, top: Bytes, path: Bytes, used: { bytes: numbe
 }
 
 export function tooLarge(): BuildError {
-  return new BuildError(`kubelab keeps at most ${MAX_IMAGE_BYTES >> 20} MiB of files for an image. Leave some out with a .dockerignore`);
+  return new BuildError(
+    `kubelab keeps at most ${MAX_IMAGE_BYTES >> 20} MiB of files for an image. Leave some out with a .dockerignore`,
+  );
 }
 
 /** ADD unpacks a tar archive. */
@@ -183,12 +206,17 @@ function* unpacked(piece: Piece): Task<Piece> {
     throw new BuildError('kubelab unpacks only plain tar archives and those of gzip');
   const entries = yield* readTar(unzipped(file.content) ?? '');
   if (entries === undefined || entries.length === 0) return piece;
-  return { ...piece, entries: [{ ...file, type: 'folder', mode: 0o755, content: '' }, ...entries.filter(({ path }) => path !== '/')] };
+  return {
+    ...piece,
+    entries: [{ ...file, type: 'folder', mode: 0o755, content: '' }, ...entries.filter(({ path }) => path !== '/')],
+  };
 }
 
 /** Applies --chown and --chmod. */
 function changeOf({ at, stage, scope }: CopyOrder): (entry: LayerEntry) => LayerEntry {
-  const [chown, chmod] = ['chown', 'chmod'].map((flag) => expandWord(at.flags.findLast(([name]) => name === flag)?.[1] ?? '', scope));
+  const [chown, chmod] = ['chown', 'chmod'].map((flag) =>
+    expandWord(at.flags.findLast(([name]) => name === flag)?.[1] ?? '', scope),
+  );
   const owner = chown ? accountOf(stage, /^\d+$/.test(chown) ? `${chown}:${chown}` : chown) : undefined;
   if (chown && owner === undefined)
     throw new BuildError('invalid user index: -1', { podman: `looking up UID/GID for "${chown}": unknown user` });
@@ -213,7 +241,9 @@ function putPiece(volume: Volume, { name, entries }: Piece, target: Bytes): void
     const isFolderThere = there.ok && there.value.type === 'folder';
     if (there.ok && isFolderThere !== (entry.type === 'folder') && entry.type !== 'link')
       throw new BuildError(
-        isFolderThere ? `cannot replace to directory ${toText(path)} with file` : `cannot copy to non-directory: ${toText(path)}`,
+        isFolderThere
+          ? `cannot replace to directory ${toText(path)} with file`
+          : `cannot copy to non-directory: ${toText(path)}`,
       );
     // An existing target keeps its owner, and a link to a folder stays a link.
     const isKept = isFolderThere && (entry.path === '' || files.readLink(path).ok);

@@ -51,7 +51,10 @@ export class BuildError extends Error {
   at: Instruction | undefined;
   readonly exitCode: number | undefined;
 
-  constructor(message: string, more: { readonly podman?: string; readonly at?: Instruction; readonly exitCode?: number } = {}) {
+  constructor(
+    message: string,
+    more: { readonly podman?: string; readonly at?: Instruction; readonly exitCode?: number } = {},
+  ) {
     super(message);
     this.podman = more.podman ?? message;
     this.at = more.at;
@@ -77,7 +80,8 @@ const MAX_CHARACTERS = 200_000;
 Util.isUTF8BOM = (character) => character === '\ufeff';
 
 export function readDockerfile(given: string): Dockerfile {
-  if (given.length > MAX_CHARACTERS) throw new BuildError(`kubelab reads Dockerfiles of at most ${MAX_CHARACTERS} characters`);
+  if (given.length > MAX_CHARACTERS)
+    throw new BuildError(`kubelab reads Dockerfiles of at most ${MAX_CHARACTERS} characters`);
   const text = given.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
   const file = DockerfileParser.parse(text);
   const escape = file.getEscapeCharacter();
@@ -97,7 +101,11 @@ export function readDockerfile(given: string): Dockerfile {
     else (stages.at(-1)?.steps ?? globals).push(instruction);
   }
   const problem =
-    lastLine > 0 ? 'dockerfile contains no stages to build' : text === '' ? 'the Dockerfile cannot be empty' : 'file with no instructions';
+    lastLine > 0
+      ? 'dockerfile contains no stages to build'
+      : text === ''
+        ? 'the Dockerfile cannot be empty'
+        : 'file with no instructions';
   if (stages.length === 0) throw new BuildError(problem, { podman: 'no FROM statement found' });
   return { escape, globals, stages };
 }
@@ -120,7 +128,9 @@ function instructionAt(lines: readonly string[], start: number, escape: string):
   const heredocs: Heredoc[] = [];
   const instruction = { keyword, flags, text, list, heredocs, source, line: start + 1, lastLine: next };
   const markers =
-    /^(?:RUN|COPY|ADD)$/.test(keyword) && list === undefined ? text.matchAll(/"[^"]*"|'[^']*'|(?<!\S)\d*<<(-?)(["']?)([\w.-]+)\2/g) : [];
+    /^(?:RUN|COPY|ADD)$/.test(keyword) && list === undefined
+      ? text.matchAll(/"[^"]*"|'[^']*'|(?<!\S)\d*<<(-?)(["']?)([\w.-]+)\2/g)
+      : [];
   for (const [marker, dash, quote, name] of markers) {
     if (name === undefined) continue;
     const content = lines.slice(next).map((line) => (dash === '' ? line : line.replace(/^\t+/, '')));
@@ -161,11 +171,15 @@ function check(at: Instruction): void {
   if (flag !== undefined) throw parseError(at, `unknown flag: --${flag}${suggestion(flag, known)}`);
   const words = list ?? text.split(/\s+/).filter((word) => word !== '');
   if ((keyword === 'COPY' || keyword === 'ADD') && words.length < 2)
-    throw parseError(at, `${keyword} requires at least two arguments, but only one was provided. Destination could not be determined`);
+    throw parseError(
+      at,
+      `${keyword} requires at least two arguments, but only one was provided. Destination could not be determined`,
+    );
   if (keyword === 'HEALTHCHECK' && !/^(?:CMD\s|NONE$|$)/i.test(text))
     throw parseError(at, `Unknown type "${words[0]?.toUpperCase()}" in HEALTHCHECK (try CMD)`);
   if (keyword === 'SHELL' && list?.length === 0) throw parseError(at, 'SHELL requires at least one argument');
-  if (keyword === 'SHELL' && list === undefined) throw parseError(at, 'SHELL requires the arguments to be in JSON form');
+  if (keyword === 'SHELL' && list === undefined)
+    throw parseError(at, 'SHELL requires the arguments to be in JSON form');
   if ((keyword === 'ENV' || keyword === 'LABEL') && words.length === 1 && !text.includes('='))
     throw parseError(at, `${keyword} must have two arguments`);
   if (text === '' && !/^(?:FROM|CMD|ENTRYPOINT|RUN)$/.test(keyword))
@@ -177,6 +191,9 @@ function stageOf(from: Instruction): Omit<StageSource, 'steps'> {
   if (base === '' || rest.length > 0 || (as !== undefined && (as.toUpperCase() !== 'AS' || name === undefined)))
     throw parseError(from, 'FROM requires either one or three arguments');
   if (name !== undefined && !/^[a-z][\w.-]*$/i.test(name))
-    throw parseError(from, `invalid name for build stage: "${name}", name can't start with a number or contain symbols`);
+    throw parseError(
+      from,
+      `invalid name for build stage: "${name}", name can't start with a number or contain symbols`,
+    );
   return { from, base, name: name?.toLowerCase() };
 }

@@ -1,4 +1,5 @@
-// Decides which missing commands of a RUN step the real image may have. They get a stand-in for the time of the step. Others are not found.
+// Decides which missing commands of a RUN step the real image may have. They get a stand-in for the time of the step.
+// Others are not found.
 import { mayBeCreated } from '../../../components/node/images/built/built-image.ts';
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
 import { putFile, UNKNOWN_PROGRAM } from '../../../components/node/runtime/image-files.ts';
@@ -29,7 +30,8 @@ const LAUNCHERS = /\/(?:mvnw|gradlew|configure)$/;
 export function mayHaveCommand(stage: Stage, name: string): boolean {
   if (isMisspelt(name) || PACKAGE_MANAGERS.includes(name)) return false;
   const { base, unknowns } = stage.recipe;
-  const isOfBase = stage.base.contents === 'any' || FURTHER_COMMANDS.some(([bases, names]) => bases.test(base) && names.test(name));
+  const isOfBase =
+    stage.base.contents === 'any' || FURTHER_COMMANDS.some(([bases, names]) => bases.test(base) && names.test(name));
   const isInstalled = unknowns.places.some((place) => /\/s?bin$|\/node_modules$/.test(place));
   return isOfBase || isInstalled || mayBeCreated(unknowns, `/usr/local/bin/${name}`);
 }
@@ -48,7 +50,9 @@ export class ExpectedCommands {
     this.#files = filesOfStage({ volume });
     this.#folders = path.split(':');
     const names = namedCommands(argv.length === 3 ? [...argv.slice(0, 2), `${argv[2]}\n`] : argv);
-    const scripts = names.flatMap((name) => this.#read(this.#pathOf(stage, name)) ?? []).filter((content) => content.startsWith('#!'));
+    const scripts = names
+      .flatMap((name) => this.#read(this.#pathOf(stage, name)) ?? [])
+      .filter((content) => content.startsWith('#!'));
     this.#names = [...names, ...scripts.flatMap((script) => namedCommands(['sh', toText(script)]))];
   }
 
@@ -58,7 +62,11 @@ export class ExpectedCommands {
       const path = this.#pathOf(stage, name);
       const content = this.#read(path);
       if (content === undefined) {
-        if (!(name.includes('/') ? mayExist(stage, toText(path)) : mayHaveCommand(stage, name)) || this.#files.facts(path).ok) continue;
+        if (
+          !(name.includes('/') ? mayExist(stage, toText(path)) : mayHaveCommand(stage, name)) ||
+          this.#files.facts(path).ok
+        )
+          continue;
         putFile(this.#volume, path, STAND_IN, 0o755);
       } else if (programNameOf(content) === undefined && (content.startsWith('\x7fELF') || LAUNCHERS.test(path)))
         this.#files.writeFile(path, STAND_IN);
@@ -79,7 +87,8 @@ export class ExpectedCommands {
   #pathOf(stage: Stage, name: string): Bytes {
     if (name.includes('/')) return toBytes(cleanPath(name.startsWith('/') ? name : `${folderOfStage(stage)}/${name}`));
     return (
-      this.#folders.map((folder) => toBytes(`${folder}/${name}`)).find((path) => this.#files.facts(path).ok) ?? toBytes(`/usr/bin/${name}`)
+      this.#folders.map((folder) => toBytes(`${folder}/${name}`)).find((path) => this.#files.facts(path).ok) ??
+      toBytes(`/usr/bin/${name}`)
     );
   }
 

@@ -11,7 +11,9 @@ export function readIgnoreFile(text: Bytes): IsIgnored {
     const names = pattern.split('/').filter((name) => name !== '' && name !== '.');
     if (line.startsWith('#') || names.length === 0) return [];
     const parts = names.flatMap((name) => (/^\*\*./.test(name) ? ['**', name] : [name]));
-    return [{ isException: bang === '!', parts: parts.map((name) => (name === '**' ? undefined : compilePattern(name))) }];
+    return [
+      { isException: bang === '!', parts: parts.map((name) => (name === '**' ? undefined : compilePattern(name))) },
+    ];
   });
   return (path) => {
     const names = path.split('/').slice(1);

@@ -82,7 +82,13 @@ class BuildKitProgress implements Progress {
       const lines = text.split(/\r?\n/).slice(first - 1, at.lastLine + 2);
       const marked = (line: string, number: number): string =>
         ` ${String(number).padStart(3)} | ${number >= at.line && number <= at.lastLine ? '>>>' : '   '} ${line}`;
-      yield* warn(this.#call, `${name}:${at.line}`, RULE, ...lines.map((line, index) => marked(line, first + index)), RULE);
+      yield* warn(
+        this.#call,
+        `${name}:${at.line}`,
+        RULE,
+        ...lines.map((line, index) => marked(line, first + index)),
+        RULE,
+      );
     }
     yield* warn(this.#call, `ERROR: failed to build: failed to solve: ${message}`);
     return 1;
@@ -136,7 +142,12 @@ class PodmanProgress implements Progress {
   }
 
   *fail({ podman, at, exitCode = 125 }: BuildError): Task<number> {
-    const step = at === undefined ? '' : at.keyword === 'FROM' ? 'creating build container: ' : `building at STEP "${at.source}": `;
+    const step =
+      at === undefined
+        ? ''
+        : at.keyword === 'FROM'
+          ? 'creating build container: '
+          : `building at STEP "${at.source}": `;
     yield* warn(this.#call, `Error: ${step}${podman}`);
     return exitCode;
   }

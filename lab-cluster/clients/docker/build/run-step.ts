@@ -1,5 +1,5 @@
-// Carries out RUN: its command runs in the simulated shell, on the files of the stage. If it fails for a reason that a real build may not
-// have, the rest of the step is assumed instead.
+// Carries out RUN: its command runs in the simulated shell, on the files of the stage. If it fails for a reason that a
+// real build may not have, the rest of the step is assumed instead.
 import { changesVerdict } from '../../../unix/unsimulated.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { splitVariable } from '../../../components/node/images/built/built-image.ts';
@@ -60,7 +60,8 @@ const STAND_INS = [
   ...ETCD_TOOLS,
 ];
 const INTERPRETERS = ['python', 'python3', 'node', 'nodejs'];
-const MOUNT_KEYS = /^(?:type|from|source|src|target|dst|destination|readonly|ro|readwrite|rw|required|size|id|sharing|mode|uid|gid|env)$/;
+const MOUNT_KEYS =
+  /^(?:type|from|source|src|target|dst|destination|readonly|ro|readwrite|rw|required|size|id|sharing|mode|uid|gid|env)$/;
 const HEREDOC_FOLDER = '/dev/pipes';
 const KEPT_ERROR_BYTES = 2_000;
 const INTERRUPTED = 130;
@@ -72,7 +73,11 @@ export function* runStep(order: RunOrder, volume: Volume): Task<StepResult['unkn
   let hasMissingData = false;
   const current = (): Stage => {
     const { recipe } = order.stage;
-    return { ...order.stage, volume, recipe: { ...recipe, unknowns: { steps: [], places: [...recipe.unknowns.places, ...places] } } };
+    return {
+      ...order.stage,
+      volume,
+      recipe: { ...recipe, unknowns: { steps: [], places: [...recipe.unknowns.places, ...places] } },
+    };
   };
   const { argv, mounts } = commandOf(order);
   const expected = new ExpectedCommands(order.stage, volume, argv, scope.variables.get('PATH') ?? '');
@@ -83,7 +88,12 @@ export function* runStep(order: RunOrder, volume: Volume): Task<StepResult['unkn
     expected.update(current());
   };
   expected.update(current());
-  const { code, errors, hasMetLimit } = yield* execute({ ...order, mounts }, volume, argv, programsOf(order.stage, assume, current));
+  const { code, errors, hasMetLimit } = yield* execute(
+    { ...order, mounts },
+    volume,
+    argv,
+    programsOf(order.stage, assume, current),
+  );
   expected.restore();
   if (code === 0) return { steps: [...steps], places: [...places] };
   if (!hasMetLimit && !isDoubtful(current(), errors, { hasMissingData })) {
@@ -101,7 +111,9 @@ export function placesOfCommand(stage: Stage, line: string): readonly string[] {
 
 /** The options of each `--mount`. */
 export function mountOptions({ flags }: Instruction, scope: Scope): readonly ReadonlyMap<string, string>[] {
-  return flags.flatMap(([name, value]) => (name === 'mount' ? [new Map(expandWord(value, scope).split(',').map(splitVariable))] : []));
+  return flags.flatMap(([name, value]) =>
+    name === 'mount' ? [new Map(expandWord(value, scope).split(',').map(splitVariable))] : [],
+  );
 }
 
 /** Simplified: a cache starts empty in each step. Secrets and agents are never given, so their mounts stay absent. */
@@ -110,7 +122,8 @@ export function mountOf(options: ReadonlyMap<string, string>, stage: Stage, sour
   const unknown = [...options].find(([key]) => !MOUNT_KEYS.test(key));
   if (unknown !== undefined) throw new BuildError(`unexpected key '${unknown[0]}' in '${unknown.join('=')}'`);
   if (type === 'secret' || type === 'ssh') {
-    if ((options.get('required') ?? 'false') !== 'false') throw new BuildError(`${type} ${options.get('id') ?? 'default'}: not found`);
+    if ((options.get('required') ?? 'false') !== 'false')
+      throw new BuildError(`${type} ${options.get('id') ?? 'default'}: not found`);
     return [];
   }
   if (!/^(?:bind|cache|tmpfs)$/.test(type)) throw new BuildError(`unsupported mount type "${type}"`);
@@ -133,11 +146,17 @@ function commandOf({ at: { list, text, heredocs }, stage, mounts }: RunOrder): {
   if (list !== undefined) return { argv: list, mounts };
   const [first] = heredocs;
   if (first?.marker !== text)
-    return { argv: [...stage.shell, [text, ...heredocs.map(({ content, name }) => content + name)].join('\n')], mounts };
+    return {
+      argv: [...stage.shell, [text, ...heredocs.map(({ content, name }) => content + name)].join('\n')],
+      mounts,
+    };
   if (!first.content.startsWith('#!')) return { argv: [...stage.shell, first.content], mounts };
   const volume = new Volume();
   putFile(volume, `/${first.name}`, toBytes(first.content), 0o755);
-  return { argv: [...stage.shell, `${HEREDOC_FOLDER}/${first.name}`], mounts: [...mounts, { path: HEREDOC_FOLDER, volume }] };
+  return {
+    argv: [...stage.shell, `${HEREDOC_FOLDER}/${first.name}`],
+    mounts: [...mounts, { path: HEREDOC_FOLDER, volume }],
+  };
 }
 
 function programsOf({ base }: Stage, assume: Assume, current: () => Stage): ReadonlyMap<Bytes, Program> {
@@ -174,9 +193,15 @@ function* execute(
     return note;
   };
   const own = { volume, mounts, programs, gapNotes: { onRejection }, background: false, ...(cpuClock && { cpuClock }) };
-  const system = new ContainerSystem(sim, { ...own, hostname: 'buildkitsandbox', network: isolatedNetwork('127.0.0.1') });
+  const system = new ContainerSystem(sim, {
+    ...own,
+    hostname: 'buildkitsandbox',
+    network: isolatedNetwork('127.0.0.1'),
+  });
   const relay = new Relay();
-  const environment = new Map([['HOME', account.home] as const, ...scope.variables].map(([key, value]) => [toBytes(key), toBytes(value)]));
+  const environment = new Map(
+    [['HOME', account.home] as const, ...scope.variables].map(([key, value]) => [toBytes(key), toBytes(value)]),
+  );
   const descriptors = new Map([emptyInput, relay.file(1), relay.file(2)].entries());
   const { uid, gid } = account;
   const launch = { argv: argv.map(toBytes), environment, folder: toBytes(folderOfStage(stage)), descriptors, uid, gid };
@@ -200,19 +225,24 @@ function* execute(
     yield* print(bytes);
   });
   stopListening();
-  if (isInterrupted) throw new BuildError('Canceled: context canceled', { podman: 'interrupted', exitCode: INTERRUPTED });
+  if (isInterrupted)
+    throw new BuildError('Canceled: context canceled', { podman: 'interrupted', exitCode: INTERRUPTED });
   // A note on an option must not turn a failed step into an assumed one.
   const lines = errors.split('\n').filter((line) => !notes.has(`${line}\n`) && !isNoteOnIgnored(line));
   return { code, errors: toText(lines.join('\n')), hasMetLimit: system.unsimulated.some(changesVerdict) };
 }
 
-/** Whether the last error may come from what the simulation lacks: a file, a command, a user, an option, or the output of a command. */
+/**
+ * Whether the last error may come from what the simulation lacks: a file, a command, a user, an option, or the output
+ * of a command.
+ */
 function isDoubtful(stage: Stage, errors: string, { hasMissingData }: { readonly hasMissingData: boolean }): boolean {
   if (/kubelab|(?:unrecognized|unknown|invalid) option/i.test(errors)) return !/not an apk command/.test(errors);
   const lines = errors.trimEnd().split('\n');
   const last = lines.at(-1) ?? '';
   const [, command] = /([^\s:/]+): (?:command )?not found$/.exec(last) ?? [];
-  if (command !== undefined && !last.includes(`/${command}:`)) return !isMisspelt(command) && mayHaveCommand(stage, command);
+  if (command !== undefined && !last.includes(`/${command}:`))
+    return !isMisspelt(command) && mayHaveCommand(stage, command);
   if (/(?:unknown|invalid) (?:user|group)|(?:user|group) .* does not exist/.test(last))
     return stage.base.contents === 'any' || mayExist(stage, '/etc/passwd');
   if (/No module named|Cannot find module/.test(errors)) return stage.recipe.unknowns.places.length > 0;
@@ -227,6 +257,8 @@ function isDoubtful(stage: Stage, errors: string, { hasMissingData }: { readonly
   // If the error has a path, its other words are only the message, and name no file in the working folder.
   const paths = words.filter((word) => word.includes('/'));
   return (paths.length > 0 ? paths : words).some((word) =>
-    word.startsWith('/') ? mayExist(stage, cleanPath(word)) : mayExist(relativeTo, cleanPath(`${folderOfStage(stage)}/${word}`)),
+    word.startsWith('/')
+      ? mayExist(stage, cleanPath(word))
+      : mayExist(relativeTo, cleanPath(`${folderOfStage(stage)}/${word}`)),
   );
 }

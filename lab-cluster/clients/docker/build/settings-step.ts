@@ -53,7 +53,9 @@ export function settingsStep(stage: Stage, at: Instruction, scope: Scope, given:
         ],
       });
     case 'VOLUME':
-      return set({ volumes: [...new Set([...settings.volumes, ...words().map(cleanPath)])].filter((path) => path !== '/') });
+      return set({
+        volumes: [...new Set([...settings.volumes, ...words().map(cleanPath)])].filter((path) => path !== '/'),
+      });
     case 'ONBUILD':
       throw new BuildError('kubelab does not simulate ONBUILD');
     default:
@@ -75,7 +77,8 @@ export function withArguments(
   const args = new Map(old);
   for (const word of splitWords(at.text, scope.escape)) {
     const [name, usual] = splitVariable(word);
-    const value = given.ofCommand.get(name) ?? (word.includes('=') ? expandWord(usual, scope) : given.globals.get(name));
+    const value =
+      given.ofCommand.get(name) ?? (word.includes('=') ? expandWord(usual, scope) : given.globals.get(name));
     if (value !== undefined) args.set(name, value);
   }
   return args;
@@ -90,16 +93,19 @@ export function merged(old: readonly string[], added: readonly string[]): readon
 function pairsOf({ text, keyword }: Instruction, scope: Scope): readonly string[] {
   const words = splitWords(text, scope.escape);
   const [first = ''] = words;
-  if (!first.includes('=')) return [`${expandWord(first, scope)}=${expandWord(text.slice(first.length).trim(), scope)}`];
+  if (!first.includes('='))
+    return [`${expandWord(first, scope)}=${expandWord(text.slice(first.length).trim(), scope)}`];
   return words.map((word) => {
     if (word.startsWith('=')) throw new BuildError(`${keyword} names can not be blank`);
-    if (!word.includes('=')) throw new BuildError(`Syntax error - can't find = in "${word}". Must be of the form: name=value`);
+    if (!word.includes('='))
+      throw new BuildError(`Syntax error - can't find = in "${word}". Must be of the form: name=value`);
     return expandWord(word, scope);
   });
 }
 
 function portsOf(word: string): readonly string[] {
-  const [, first, last = first, protocol = 'tcp'] = /^(?:\d+:)?(\d+)(?:-(\d+))?(?:\/(tcp|udp|sctp))?$/.exec(word.toLowerCase()) ?? [];
+  const [, first, last = first, protocol = 'tcp'] =
+    /^(?:\d+:)?(\d+)(?:-(\d+))?(?:\/(tcp|udp|sctp))?$/.exec(word.toLowerCase()) ?? [];
   const count = Number(last) - Number(first) + 1;
   if (!(count > 0 && Number(last) < 65_536)) throw new BuildError(`invalid containerPort: ${word}`);
   if (count > MAX_PORTS) throw new BuildError(`kubelab simulates ranges of at most ${MAX_PORTS} ports`);

@@ -58,10 +58,12 @@ export function mayExist(stage: Stage, path: string): boolean {
   const { recipe, base } = stage;
   if (mayBeCreated(recipe.unknowns, path)) return true;
   if (base.contents === 'none' || base.repository.endsWith('/busybox')) return false;
-  if (base.contents !== 'any') return OF_DISTRIBUTIONS.test(path) || path.startsWith(`/etc/${base.repository.replace(/^.*\//, '')}/`);
+  if (base.contents !== 'any')
+    return OF_DISTRIBUTIONS.test(path) || path.startsWith(`/etc/${base.repository.replace(/^.*\//, '')}/`);
   // The base has no files in a folder that the Dockerfile has made.
   let folder = path;
-  while (folder !== '' && !filesOfStage(stage).facts(toBytes(folder)).ok) folder = folder.slice(0, folder.lastIndexOf('/'));
+  while (folder !== '' && !filesOfStage(stage).facts(toBytes(folder)).ok)
+    folder = folder.slice(0, folder.lastIndexOf('/'));
   return folder === '' || filesOfStage({ volume: imageFiles(base) }).facts(toBytes(folder)).ok;
 }
 
@@ -82,13 +84,16 @@ export function changedEntries(before: Volume, after: Volume): readonly LayerEnt
   const walk = (path: Bytes, old: FolderInode | undefined, folder: FolderInode): readonly LayerEntry[] =>
     [...new Set([...(old?.entries.keys() ?? []), ...folder.entries.keys()])].sort().flatMap((name) => {
       const [oldNumber, number] = [old?.entries.get(name), folder.entries.get(name)];
-      if (number === undefined) return [{ path: `${path}/${name}`, type: 'removed', mode: 0, uid: 0, gid: 0, content: '' } as const];
+      if (number === undefined)
+        return [{ path: `${path}/${name}`, type: 'removed', mode: 0, uid: 0, gid: 0, content: '' } as const];
       const [was, inode] = [oldNumber === undefined ? undefined : before.get(oldNumber), after.get(number)];
       if (was === inode && inode.type !== 'folder') return [];
       const [entry, earlier] = [entryOf(`${path}/${name}`, inode), was && entryOf('', was)];
       if (entry === undefined) return [];
       const inside = inode.type === 'folder' ? walk(entry.path, was?.type === 'folder' ? was : undefined, inode) : [];
-      const isSame = (['type', 'mode', 'uid', 'gid', 'content'] as const).every((field) => entry[field] === earlier?.[field]);
+      const isSame = (['type', 'mode', 'uid', 'gid', 'content'] as const).every(
+        (field) => entry[field] === earlier?.[field],
+      );
       return isSame && inside.length === 0 ? [] : [entry, ...inside];
     });
   return walk('', before.folder(ROOT), after.folder(ROOT));
@@ -98,5 +103,12 @@ export function changedEntries(before: Volume, after: Volume): readonly LayerEnt
 function entryOf(path: Bytes, inode: Inode): LayerEntry | undefined {
   const { type, mode, uid, gid } = inode;
   if (type !== 'file' && type !== 'folder' && type !== 'link') return undefined;
-  return { path, type, mode, uid, gid, content: inode.type === 'file' ? inode.content : inode.type === 'link' ? inode.target : '' };
+  return {
+    path,
+    type,
+    mode,
+    uid,
+    gid,
+    content: inode.type === 'file' ? inode.content : inode.type === 'link' ? inode.target : '',
+  };
 }

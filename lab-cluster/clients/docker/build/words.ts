@@ -1,4 +1,5 @@
-// Replaces the variables in the arguments of an instruction, and removes their quotes. Models BuildKit's frontend/dockerfile/shell.
+// Replaces the variables in the arguments of an instruction, and removes their quotes. Models BuildKit's
+// frontend/dockerfile/shell.
 import { compilePattern, matches } from '../../../unix/shell/expand/pattern.ts';
 import { BuildError } from './dockerfile.ts';
 
@@ -51,8 +52,13 @@ class Expansion {
     let result = '';
     for (let character = this.#take(); character !== end; character = this.#take()) {
       if (character === '')
-        this.#fail(end === '"' ? 'unexpected end of statement while looking for matching double-quote' : "syntax error: missing '}'");
-      if (depth > MAX_DEPTH || result.length > MAX_CHARACTERS) throw new BuildError('this instruction is too large for kubelab');
+        this.#fail(
+          end === '"'
+            ? 'unexpected end of statement while looking for matching double-quote'
+            : "syntax error: missing '}'",
+        );
+      if (depth > MAX_DEPTH || result.length > MAX_CHARACTERS)
+        throw new BuildError('this instruction is too large for kubelab');
       if (character === this.#scope.escape) result += this.#escaped(end);
       else if (character === '$') result += this.#variable(depth);
       else if (character === '"' && this.#hasQuotes) result += this.until('"', depth + 1);
@@ -86,7 +92,9 @@ class Expansion {
     if (name === '') this.#fail('syntax error: bad substitution');
     if (plain !== undefined || operator === '}') return value ?? '';
     if (operator === undefined)
-      this.#fail(this.#at === this.#text.length ? "syntax error: missing '}'" : 'kubelab does not simulate this substitution');
+      this.#fail(
+        this.#at === this.#text.length ? "syntax error: missing '}'" : 'kubelab does not simulate this substitution',
+      );
     const word = this.until('}', depth + 1);
     const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'));
     if (operator.endsWith('+')) return isSet ? word : '';
@@ -107,7 +115,13 @@ class Expansion {
 /** `${name#prefix}` and `${name%suffix}`. A doubled operator removes the longest match. */
 function trimmed(value: string, operator: string, word: string): string {
   const pattern = compilePattern(word);
-  const lengths = Array.from({ length: value.length + 1 }, (_, length) => (operator.length === 1 ? length : value.length - length));
-  if (operator.startsWith('#')) return value.slice(lengths.find((length) => matches(pattern, value.slice(0, length))) ?? 0);
-  return value.slice(0, value.length - (lengths.find((length) => matches(pattern, value.slice(value.length - length))) ?? 0));
+  const lengths = Array.from({ length: value.length + 1 }, (_, length) =>
+    operator.length === 1 ? length : value.length - length,
+  );
+  if (operator.startsWith('#'))
+    return value.slice(lengths.find((length) => matches(pattern, value.slice(0, length))) ?? 0);
+  return value.slice(
+    0,
+    value.length - (lengths.find((length) => matches(pattern, value.slice(value.length - length))) ?? 0),
+  );
 }

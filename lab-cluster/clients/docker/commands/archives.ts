@@ -1,7 +1,17 @@
 // `save` and `load`: images as tar archives, in the formats of Docker and of the OCI.
 import type { BuiltImage, LayerEntry } from '../../../components/node/images/built/built-image.ts';
-import { allLayers, digestOfBytes, MANIFEST_TYPE, manifestOf, tarOf } from '../../../components/node/images/built/image-documents.ts';
-import { NAME_ANNOTATION, type NamedImage, readImageArchive } from '../../../components/node/images/built/read-archive.ts';
+import {
+  allLayers,
+  digestOfBytes,
+  MANIFEST_TYPE,
+  manifestOf,
+  tarOf,
+} from '../../../components/node/images/built/image-documents.ts';
+import {
+  NAME_ANNOTATION,
+  type NamedImage,
+  readImageArchive,
+} from '../../../components/node/images/built/read-archive.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Errno } from '../../../unix/open-file.ts';
@@ -36,7 +46,10 @@ export const save: DockerCommand = {
     const single = tool === 'podman' && !call.flags.has('multi-image-archive') ? found[0]?.image : undefined;
     const namesOf = (image: BuiltImage): readonly string[] =>
       found.flatMap((each) => ((single ?? each.image) === image ? (each.name ?? []) : []));
-    const images = [...new Set(found.map(({ image }) => single ?? image))].map((image) => ({ image, names: namesOf(image) }));
+    const images = [...new Set(found.map(({ image }) => single ?? image))].map((image) => ({
+      image,
+      names: namesOf(image),
+    }));
     const archive = archiveOf(call, images, format);
     yield* process.work(archive.length >> 10);
     const written = output === undefined ? undefined : process.files.writeFile(toBytes(output), archive);
@@ -69,7 +82,9 @@ export const load: DockerCommand = {
       call.host.onNamed(names.filter((name) => name !== image.base));
       yield* say(
         call,
-        ...(names.length === 0 ? [`Loaded image ID: ${image.id}`] : names.map((name) => `Loaded image: ${store.shown(name)}`)),
+        ...(names.length === 0
+          ? [`Loaded image ID: ${image.id}`]
+          : names.map((name) => `Loaded image: ${store.shown(name)}`)),
       );
     }
     return 0;
@@ -103,10 +118,15 @@ function archiveOf({ store, catalogue }: Call, images: readonly NamedImage[], fo
     const RepoTags = names.map((name) => store.shown(name));
     return {
       ofOci: names.length === 0 ? [entry] : names.map(annotated),
-      ofDocker: { Config: put(configuration, '.json'), RepoTags, Layers: layers.map(({ entries }) => put(tarOf(entries), '.tar')) },
+      ofDocker: {
+        Config: put(configuration, '.json'),
+        RepoTags,
+        Layers: layers.map(({ entries }) => put(tarOf(entries), '.tar')),
+      },
     };
   });
-  if (format !== 'oci-archive') files.set('manifest.json', `${JSON.stringify(described.map(({ ofDocker }) => ofDocker))}\n`);
+  if (format !== 'oci-archive')
+    files.set('manifest.json', `${JSON.stringify(described.map(({ ofDocker }) => ofDocker))}\n`);
   if (format !== 'docker-archive') {
     files.set(
       'index.json',
@@ -124,6 +144,15 @@ function archiveOf({ store, catalogue }: Call, images: readonly NamedImage[], fo
   const names = [...files.keys()].sort();
   return tarOf([
     ...folders,
-    ...names.map((name): LayerEntry => ({ path: `/${name}`, type: 'file', mode: 0o644, uid: 0, gid: 0, content: files.get(name) ?? '' })),
+    ...names.map(
+      (name): LayerEntry => ({
+        path: `/${name}`,
+        type: 'file',
+        mode: 0o644,
+        uid: 0,
+        gid: 0,
+        content: files.get(name) ?? '',
+      }),
+    ),
   ]);
 }

@@ -50,13 +50,18 @@ export const build: DockerCommand = {
     try {
       const file = readDockerfile(read.text);
       const target = flagValue(call, 'target');
-      const index = target === undefined ? file.stages.length - 1 : file.stages.findLastIndex(({ name }) => name === target.toLowerCase());
+      const index =
+        target === undefined
+          ? file.stages.length - 1
+          : file.stages.findLastIndex(({ name }) => name === target.toLowerCase());
       if (index < 0)
         throw new BuildError(`target stage "${target}" could not be found`, {
           podman: `the target "${target}" was not found in the provided Dockerfile`,
         });
       const args = new Map(givenVariables(call, 'build-arg').map(splitVariable));
-      const stage = yield* new Builder({ call, file, context: contextOf(call, root, path), args, progress }).build(index);
+      const stage = yield* new Builder({ call, file, context: contextOf(call, root, path), args, progress }).build(
+        index,
+      );
       const image = withDigests(recipeOf(call, stage), catalogue);
       store.put(image, names);
       call.host.onNamed(localNames(call, flags.get('tag') ?? []));
@@ -85,13 +90,16 @@ export function givenVariables({ flags, process }: Call, flag: string): readonly
 
 export function assumptionLines({ steps, program }: Omit<Unknowns, 'places'>): readonly string[] {
   return [
-    ...(steps.length === 0 ? [] : [`kubelab: this image was built without ${listed(steps, 10)}. That its program works is only assumed.`]),
+    ...(steps.length === 0
+      ? []
+      : [`kubelab: this image was built without ${listed(steps, 10)}. That its program works is only assumed.`]),
     ...(program === undefined ? [] : [`kubelab: a placeholder runs instead of ${program}.`]),
   ];
 }
 
 function contextFolder({ process, operands: [path = '.'] }: Call): Bytes {
-  if (/^(?:-$|\w+:\/\/|git@)/.test(path)) throw new EngineError('kubelab builds only from a folder, not from a URL or from standard input');
+  if (/^(?:-$|\w+:\/\/|git@)/.test(path))
+    throw new EngineError('kubelab builds only from a folder, not from a URL or from standard input');
   const folder = process.files.resolve(toBytes(path));
   if (folder.ok && process.files.list(folder.value).ok) return folder.value.replace(/^\/$/, '');
   throw new EngineError(
@@ -100,14 +108,25 @@ function contextFolder({ process, operands: [path = '.'] }: Call): Bytes {
   );
 }
 
-function* readFile(call: Call, root: Bytes): Task<{ readonly name: string; readonly path: Bytes; readonly text: string }> {
+function* readFile(
+  call: Call,
+  root: Bytes,
+): Task<{ readonly name: string; readonly path: Bytes; readonly text: string }> {
   const { tool, process } = call;
   const given = flagValue(call, 'file');
   const input = process.descriptors.get(0);
   if (given === '-')
-    return { name: 'Dockerfile', path: '', text: input === undefined ? '' : textOf('Dockerfile', yield* readAll(process, input)) };
-  const usual = (tool === 'podman' ? ['Containerfile', 'Dockerfile'] : ['Dockerfile', 'dockerfile']).map((name) => `${root}/${name}`);
-  for (const path of given === undefined ? usual : [toBytes(given), ...(tool === 'podman' ? [`${root}/${toBytes(given)}`] : [])]) {
+    return {
+      name: 'Dockerfile',
+      path: '',
+      text: input === undefined ? '' : textOf('Dockerfile', yield* readAll(process, input)),
+    };
+  const usual = (tool === 'podman' ? ['Containerfile', 'Dockerfile'] : ['Dockerfile', 'dockerfile']).map(
+    (name) => `${root}/${name}`,
+  );
+  for (const path of given === undefined
+    ? usual
+    : [toBytes(given), ...(tool === 'podman' ? [`${root}/${toBytes(given)}`] : [])]) {
     const content = process.files.readFile(path);
     if (content.ok) return { name: toText(path).replace(/^.*\//, ''), path, text: textOf(path, content.value) };
   }

@@ -9,5 +9,7 @@ test.each([
   ['busybox echo a', '"echo a"'],
 ])('after docker run %s, docker ps shows the command %s', (words, command) => {
   const runner = new ScriptRunner(bootedCluster({ addons: false, workers: 1 }));
-  expect(runner.run(`docker run ${words} >/dev/null 2>&1; docker ps -a --format {{.Command}}`).output).toBe(`${command}\n`);
+  expect(runner.run(`docker run ${words} >/dev/null 2>&1; docker ps -a --format {{.Command}}`).output).toBe(
+    `${command}\n`,
+  );
 });

@@ -14,7 +14,9 @@ export const ps: DockerCommand = {
   operands: '',
   flags: ['a|all', 'q|quiet', 'format='],
   run(call) {
-    const rows = call.containers.all.filter(({ end }) => hasFlag(call, 'all') || !end.settled).map((container) => rowOf(call, container));
+    const rows = call.containers.all
+      .filter(({ end }) => hasFlag(call, 'all') || !end.settled)
+      .map((container) => rowOf(call, container));
     const nodes = call.host.nodeRows?.().filter((row) => hasFlag(call, 'all') || row['Status'] === 'Up') ?? [];
     const heads = {
       ID: 'CONTAINER ID',
@@ -38,7 +40,10 @@ function commandOf({ plan: { argv, config }, definition }: LocalContainer['order
   return words[0] === config.args[0] ? config.args : words;
 }
 
-function rowOf(call: Call, { id, name, order, end, createdMs, endedMs, exitCode }: LocalContainer): Readonly<Record<string, string>> {
+function rowOf(
+  call: Call,
+  { id, name, order, end, createdMs, endedMs, exitCode }: LocalContainer,
+): Readonly<Record<string, string>> {
   const command = shortened(call, commandOf(order).join(' '), 20);
   const ended = endedMs === undefined ? 'Created' : `Exited (${exitCode}) ${ageOf(call, endedMs)} ago`;
   return {
@@ -66,7 +71,8 @@ export const logs: DockerCommand = {
     if (hasFlag(call, 'follow') && !end.settled) followers.add(relay);
     else relay.end(0);
     onInterrupt(call.process, () => relay.end(130));
-    for (const [stream, part] of lines.slice(ends[ends.length - tail - 1] ?? 0)) yield* printTo(call.process, stream, part);
+    for (const [stream, part] of lines.slice(ends[ends.length - tail - 1] ?? 0))
+      yield* printTo(call.process, stream, part);
     const code = yield* relay.drain((stream, bytes) => printTo(call.process, stream, bytes));
     followers.delete(relay);
     return code;

@@ -40,9 +40,15 @@ export const images: DockerCommand = {
       })
       .filter(({ Repository, Tag }) => {
         const names = [Repository, Repository.replace(/^(?:localhost|docker\.io(?:\/library)?)\//, '')];
-        return pattern === undefined || names.some((name) => matches(pattern, name) || matches(pattern, `${name}:${Tag}`));
+        return (
+          pattern === undefined || names.some((name) => matches(pattern, name) || matches(pattern, `${name}:${Tag}`))
+        );
       });
-    return printRows(call, { Repository: 'REPOSITORY', Tag: 'TAG', ID: 'IMAGE ID', CreatedSince: 'CREATED', Size: 'SIZE' }, rows);
+    return printRows(
+      call,
+      { Repository: 'REPOSITORY', Tag: 'TAG', ID: 'IMAGE ID', CreatedSince: 'CREATED', Size: 'SIZE' },
+      rows,
+    );
   },
 };
 
@@ -65,7 +71,8 @@ export const rmi: DockerCommand = {
   summary: 'Remove images from the computer',
   operands: 'IMAGE [IMAGE...]',
   flags: ['f|force', 'podman:a|all'],
-  all: ({ store }) => store.images.flatMap((image) => (store.namesOf(image).length > 0 ? store.namesOf(image) : [digits(image.id)])),
+  all: ({ store }) =>
+    store.images.flatMap((image) => (store.namesOf(image).length > 0 ? store.namesOf(image) : [digits(image.id)])),
   run: (call) => forOperands(call, (word) => removeImage(call, word), 1),
 };
 
@@ -74,7 +81,8 @@ function* removeImage(call: Call, word: string): Task<void> {
   const { image, name } = store.get(word);
   const [all, id] = [store.namesOf(image), digits(image.id, 12)];
   const names = name === undefined ? all : [name];
-  const user = names.length === all.length ? containers.all.find((container) => container.image.id === image.id) : undefined;
+  const user =
+    names.length === all.length ? containers.all.find((container) => container.image.id === image.id) : undefined;
   if (!hasFlag(call, 'force')) {
     if (names.length > 1)
       throw new EngineError(
@@ -89,7 +97,8 @@ function* removeImage(call: Call, word: string): Task<void> {
   }
   for (const each of names) store.untag(each);
   if (names.length === all.length) store.remove(image);
-  const deleted = names.length === all.length ? [`Deleted: ${call.tool === 'docker' ? image.id : digits(image.id)}`] : [];
+  const deleted =
+    names.length === all.length ? [`Deleted: ${call.tool === 'docker' ? image.id : digits(image.id)}`] : [];
   yield* say(call, ...names.map((each) => `Untagged: ${store.shown(each)}`), ...deleted);
 }
 
@@ -154,6 +163,9 @@ export const history: DockerCommand = {
         sizeOf(call, entry.sizeBytes ?? 0),
         entry === base ? 'all layers of the simulated base' : '',
       ]);
-    return printTable(call, [[call.tool === 'docker' ? 'IMAGE' : 'ID', 'CREATED', 'CREATED BY', 'SIZE', 'COMMENT'], ...rows]);
+    return printTable(call, [
+      [call.tool === 'docker' ? 'IMAGE' : 'ID', 'CREATED', 'CREATED BY', 'SIZE', 'COMMENT'],
+      ...rows,
+    ]);
   },
 };

@@ -33,10 +33,14 @@ export const login: DockerCommand = {
       yield* warn(call, 'WARNING! Using --password via the CLI is insecure. Use --password-stdin.');
     const user = flagValue(call, 'username') ?? (yield* ask(call, 'Username: '));
     const password =
-      flagValue(call, 'password') ?? (yield* hasFlag(call, 'password-stdin') ? readLine(call, () => {}) : ask(call, 'Password: '));
+      flagValue(call, 'password') ??
+      (yield* hasFlag(call, 'password-stdin') ? readLine(call, () => {}) : ask(call, 'Password: '));
     const account = { user, passwordHash: hashPassword(password) };
     const isNew =
-      !catalogue.registry.hasAccount(user) && /^[a-z0-9]+(?:[._-][a-z0-9]+)*$/.test(user) && user !== PUBLIC_PROJECT && password !== '';
+      !catalogue.registry.hasAccount(user) &&
+      /^[a-z0-9]+(?:[._-][a-z0-9]+)*$/.test(user) &&
+      user !== PUBLIC_PROJECT &&
+      password !== '';
     if (isNew && host.change({ type: 'registry', change: 'account', login: account }))
       yield* warn(
         call,
@@ -47,7 +51,10 @@ export const login: DockerCommand = {
         `${DAEMON}login attempt to https://${REGISTRY_HOST}/v2/ failed with status: 401 Unauthorized`,
         `logging into "${REGISTRY_HOST}": invalid username/password`,
       );
-    storeLogins(call, { ...readLoginFile(call, loginFileOf(call)).auths, [REGISTRY_HOST]: { auth: encodeBase64(`${user}:${password}`) } });
+    storeLogins(call, {
+      ...readLoginFile(call, loginFileOf(call)).auths,
+      [REGISTRY_HOST]: { auth: encodeBase64(`${user}:${password}`) },
+    });
     return yield* say(call, tool === 'docker' ? 'Login Succeeded' : 'Login Succeeded!');
   },
 };
@@ -60,7 +67,8 @@ export const logout: DockerCommand = {
   run(call) {
     const server = serverOf(call);
     const { auths } = readLoginFile(call, loginFileOf(call));
-    if (call.tool === 'docker' && server !== REGISTRY_HOST && !Object.hasOwn(auths, server)) return say(call, `Not logged in to ${server}`);
+    if (call.tool === 'docker' && server !== REGISTRY_HOST && !Object.hasOwn(auths, server))
+      return say(call, `Not logged in to ${server}`);
     if (call.tool === 'podman' && !Object.hasOwn(auths, server)) throw new EngineError(`not logged into ${server}`);
     storeLogins(call, Object.fromEntries(Object.entries(auths).filter(([name]) => name !== server)));
     return say(call, `${call.tool === 'docker' ? 'Removing' : 'Removed'} login credentials for ${server}`);
@@ -82,7 +90,10 @@ function storeLogins(call: Call, auths: object): void {
 function* ask(call: Call, prompt: 'Username: ' | 'Password: '): Task<string> {
   const terminal = call.process.descriptors.get(0)?.terminal;
   if (terminal === undefined)
-    throw new EngineError('error: cannot perform an interactive login from a non TTY device', 'getting username and password: no terminal');
+    throw new EngineError(
+      'error: cannot perform an interactive login from a non TTY device',
+      'getting username and password: no terminal',
+    );
   terminal.show(prompt);
   if (prompt === 'Username: ') return yield* readLine(call, () => {});
   terminal.isRaw = true;

@@ -14,12 +14,15 @@ function reloadedAfter(script: string): ScriptRunner {
   return after;
 }
 
-test.each(['docker', 'podman'])('a container of an image that %s built answers before any command of that engine', (engine) => {
-  const computer = reloadedAfter(`${engine} build -t shop:1 .; ${engine} run -d --name web -p 8080:80 shop:1`);
-  expect(computer.run('sleep 1; curl -sS localhost:8080').output).toBe('menu\n');
-  expect(computer.run(`${engine} stop web; ${engine} ps -a`).output).toMatch(/shop:1.*Exited \(0\).*web\n/);
-  expect(computer.run(`${engine} images`).output).toContain('shop');
-});
+test.each(['docker', 'podman'])(
+  'a container of an image that %s built answers before any command of that engine',
+  (engine) => {
+    const computer = reloadedAfter(`${engine} build -t shop:1 .; ${engine} run -d --name web -p 8080:80 shop:1`);
+    expect(computer.run('sleep 1; curl -sS localhost:8080').output).toBe('menu\n');
+    expect(computer.run(`${engine} stop web; ${engine} ps -a`).output).toMatch(/shop:1.*Exited \(0\).*web\n/);
+    expect(computer.run(`${engine} images`).output).toContain('shop');
+  },
+);
 
 test('a crashed container keeps its exit code and log, and removed ones stay away', () => {
   const computer = reloadedAfter(`docker run -d --name db postgres:17; sleep 2
@@ -28,7 +31,10 @@ test('a crashed container keeps its exit code and log, and removed ones stay awa
   expect(computer.run('docker logs db').output).toContain('superuser password is not specified');
 });
 
-test.each(['s/^/x/', 's/"operands":/"operands":7,"x":/', 's/sha256:/&0/'])('docker works after the edit %s of its list', (edit) => {
-  const computer = reloadedAfter(`docker run -d nginx:1.27; sed -i '${edit}' /var/lib/docker/containers.json`);
-  expect(computer.run('docker ps -aq')).toMatchObject({ output: '', exitCode: 0 });
-});
+test.each(['s/^/x/', 's/"operands":/"operands":7,"x":/', 's/sha256:/&0/'])(
+  'docker works after the edit %s of its list',
+  (edit) => {
+    const computer = reloadedAfter(`docker run -d nginx:1.27; sed -i '${edit}' /var/lib/docker/containers.json`);
+    expect(computer.run('docker ps -aq')).toMatchObject({ output: '', exitCode: 0 });
+  },
+);

@@ -20,9 +20,20 @@ export function* restoreContainers(call: Call): Task<void> {
   }
 }
 
-/** Simplified: a running container starts again with the files of its image. One in the foreground has ended with its terminal. */
-function* restore(call: Call, { id, imageId, imageName, createdMs, endedMs, exitCode, log }: ListedContainer): Task<void> {
-  const container = call.containers.create(call, { ...orderOf(call, call.store.get(imageId)), id, imageName, createdMs });
+/**
+ * Simplified: a running container starts again with the files of its image. One in the foreground has ended with its
+ * terminal.
+ */
+function* restore(
+  call: Call,
+  { id, imageId, imageName, createdMs, endedMs, exitCode, log }: ListedContainer,
+): Task<void> {
+  const container = call.containers.create(call, {
+    ...orderOf(call, call.store.get(imageId)),
+    id,
+    imageName,
+    createdMs,
+  });
   if (endedMs !== undefined) {
     container.record(1, log);
     return container.finish(exitCode, endedMs);

@@ -31,7 +31,18 @@ export const run: DockerCommand = {
   names: ['run', 'container run'],
   summary: 'Start a container on the computer',
   operands: 'IMAGE [COMMAND] [ARG...]',
-  flags: ['rm', 'd|detach', 'e|env=', 'name=', 'p|publish=', 'i|interactive', 't|tty', 'entrypoint=', 'u|user=', 'w|workdir='],
+  flags: [
+    'rm',
+    'd|detach',
+    'e|env=',
+    'name=',
+    'p|publish=',
+    'i|interactive',
+    't|tty',
+    'entrypoint=',
+    'u|user=',
+    'w|workdir=',
+  ],
   stopsAtOperand: true,
   *run(call) {
     checkTerminal(call);
@@ -40,7 +51,11 @@ export const run: DockerCommand = {
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
       const docker = `docker: ${error.message}\n\nRun 'docker run --help' for more information`;
-      throw new EngineError(docker, error.texts.podman.replace(/^Error: /, ''), Math.max(error.dockerCode, NOT_STARTED));
+      throw new EngineError(
+        docker,
+        error.texts.podman.replace(/^Error: /, ''),
+        Math.max(error.dockerCode, NOT_STARTED),
+      );
     }
   },
 };
@@ -59,9 +74,13 @@ function* runContainer(call: Call): Task<number> {
   const { argv } = order.plan;
   yield* warn(call, ...assumptionLines({ steps: order.image.unknowns.steps }));
   if (runsPlaceholder(order))
-    yield* warn(call, `kubelab: a placeholder runs instead of "${argv.join(' ').slice(0, 80)}", which is not simulated.`);
+    yield* warn(
+      call,
+      `kubelab: a placeholder runs instead of "${argv.join(' ').slice(0, 80)}", which is not simulated.`,
+    );
   const [server] = call.catalogue.describe(order.image).definition.server ?? [];
-  if (argv[0] === SERVER_ENTRY && server !== undefined) yield* noteIgnored(call.process, skippedOptions(server, argv.slice(2)), server);
+  if (argv[0] === SERVER_ENTRY && server !== undefined)
+    yield* noteIgnored(call.process, skippedOptions(server, argv.slice(2)), server);
   const code = yield* startContainer(call, container);
   if (typeof code === 'number') return hasFlag(call, 'detach') ? yield* say(call, order.id) : code;
   container.finish(undefined);
@@ -124,7 +143,10 @@ export function orderOf(call: Call, { image, name: full }: StoredImage): Contain
   if (problem !== undefined)
     throw problem === 'user'
       ? unknownUser(image.settings.user)
-      : new EngineError(`${DAEMON}no command specified`, 'no command or entrypoint provided, and no CMD or ENTRYPOINT from image');
+      : new EngineError(
+          `${DAEMON}no command specified`,
+          'no command or entrypoint provided, and no CMD or ENTRYPOINT from image',
+        );
   const usual = `${MOODS[Number.parseInt(id.charAt(0), 16) % 8]}_${PEOPLE[Number.parseInt(id.charAt(1), 16) % 8]}`;
   const name = flagValue(call, 'name') ?? (containers.find(usual) === undefined ? usual : usual + id.slice(0, 4));
   if (!/^[a-zA-Z0-9][\w.-]+$/.test(name))
@@ -152,7 +174,9 @@ export function orderOf(call: Call, { image, name: full }: StoredImage): Contain
 }
 
 function portsOf(word: string): ContainerOrder['ports'][number] {
-  const [outer = 0, inner = 0] = (/^(?:(?:127\.0\.0\.1|0\.0\.0\.0):)?(\d+):(\d+)(?:\/tcp)?$/.exec(word) ?? []).slice(1).map(Number);
+  const [outer = 0, inner = 0] = (/^(?:(?:127\.0\.0\.1|0\.0\.0\.0):)?(\d+):(\d+)(?:\/tcp)?$/.exec(word) ?? [])
+    .slice(1)
+    .map(Number);
   if (Math.min(outer, inner) < 1 || Math.max(outer, inner) > 65_535)
     throw new EngineError(`kubelab simulates only -p PORT:PORT with TCP, such as 8080:80, not "${word}"`);
   return { outer, inner };

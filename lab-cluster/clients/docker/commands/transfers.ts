@@ -32,7 +32,11 @@ export const pull: DockerCommand = {
   },
 };
 
-export function* pullImage(call: Call, reference: ImageReference, print: (...lines: readonly string[]) => Task<void>): Task<BuiltImage> {
+export function* pullImage(
+  call: Call,
+  reference: ImageReference,
+  print: (...lines: readonly string[]) => Task<void>,
+): Task<BuiltImage> {
   const { tool, store, catalogue } = call;
   const { full, repository, tag, digest } = reference;
   if (tool === 'podman') yield* print(`Trying to pull ${full}...`);
@@ -44,13 +48,21 @@ export function* pullImage(call: Call, reference: ImageReference, print: (...lin
   const from = `${digest || tag}: Pulling from ${repository.slice(repository.indexOf('/') + 1)}`;
   yield* print(...(tool === 'docker' ? [from, ...layers, `Digest: ${image.digest}`, status] : copyLines(image)));
   if (image.history.length === 0 && catalogue.baseNamed(image.base).definition.isUnlisted === true)
-    yield* warn(call, `kubelab: the image ${full} is unknown. It is assumed to exist, and a placeholder runs instead of its program.`);
+    yield* warn(
+      call,
+      `kubelab: the image ${full} is unknown. It is assumed to exist, and a placeholder runs instead of its program.`,
+    );
   return image;
 }
 
 function copyLines(image: BuiltImage): readonly string[] {
   const blobs = allLayers(image).map(({ digest }) => `Copying blob ${digest}`);
-  return ['Getting image source signatures', ...blobs, `Copying config ${image.id}`, 'Writing manifest to image destination'];
+  return [
+    'Getting image source signatures',
+    ...blobs,
+    `Copying config ${image.id}`,
+    'Writing manifest to image destination',
+  ];
 }
 
 export const push: DockerCommand = {
@@ -61,15 +73,23 @@ export const push: DockerCommand = {
   *run(call) {
     const { tool, store, catalogue, host } = call;
     const [word = '', destination] = call.operands;
-    if (tool === 'docker' && destination !== undefined) throw new EngineError("docker: 'docker push' requires 1 argument");
+    if (tool === 'docker' && destination !== undefined)
+      throw new EngineError("docker: 'docker push' requires 1 argument");
     const found = store.find(word);
     const reference = referenceOf(destination?.replace(/^docker:\/\//, '') ?? found?.name ?? word);
     const { repository, full, tag } = reference;
     const isTalking = !hasFlag(call, 'quiet');
     if (tool === 'docker' && isTalking)
-      yield* say(call, ...(/:[^/]*$/.test(word) ? [] : ['Using default tag: latest']), `The push refers to repository [${repository}]`);
+      yield* say(
+        call,
+        ...(/:[^/]*$/.test(word) ? [] : ['Using default tag: latest']),
+        `The push refers to repository [${repository}]`,
+      );
     if (found === undefined)
-      throw new EngineError(`An image does not exist locally with the tag: ${store.shown(repository)}`, `${word}: image not known`);
+      throw new EngineError(
+        `An image does not exist locally with the tag: ${store.shown(repository)}`,
+        `${word}: image not known`,
+      );
     if (reference.digest !== '') throw new EngineError('cannot push a digest reference');
     needCluster(call);
     const problem = catalogue.registry.accessProblem(reference, loginsFor(call, reference));
@@ -113,5 +133,8 @@ function denied({ tool }: Call, reference: ImageReference, problem: AccessProble
   }[problem];
   const podman = problem === 'forbidden' ? 'requested access to the resource is denied' : 'authentication required';
   const hint = `\nkubelab: only the user ${projectOf(reference)} may push there, after "${tool} login ${REGISTRY_HOST}". Names below ${REGISTRY_HOST}/${PUBLIC_PROJECT}/ need no login.`;
-  return new EngineError(docker + hint, `writing blob: initiating layer upload in ${reference.repository}: ${podman}${hint}`);
+  return new EngineError(
+    docker + hint,
+    `writing blob: initiating layer upload in ${reference.repository}: ${podman}${hint}`,
+  );
 }

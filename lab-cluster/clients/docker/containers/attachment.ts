@@ -17,7 +17,9 @@ export interface AttachOrder {
   readonly onSignal?: (signal: 'INT' | 'TERM') => void;
 }
 
-/** After this many signals the client leaves, because process 1 of a container ignores those that it does not handle. */
+/**
+ * After this many signals the client leaves, because process 1 of a container ignores those that it does not handle.
+ */
 const MAX_SIGNALS = 3;
 
 export function checkTerminal(call: Call): void {
@@ -26,7 +28,9 @@ export function checkTerminal(call: Call): void {
     throw new EngineError('the input device is not a TTY');
 }
 
-/** Starts the command as the flags -i, -t and -d say. Returns its exit code, 0 at once for -d, or why it did not start. */
+/**
+ * Starts the command as the flags -i, -t and -d say. Returns its exit code, 0 at once for -d, or why it did not start.
+ */
 export function* runAttached(call: Call, system: ContainerUnix, order: AttachOrder): Task<number | Errno> {
   const { process } = call;
   const relay = new Relay();
@@ -36,7 +40,11 @@ export function* runAttached(call: Call, system: ContainerUnix, order: AttachOrd
     relay.push(1, bytes);
   };
   const terminal = hasFlag(call, 'tty')
-    ? new Terminal({ output: show, signal: signalGroup(system), ...(outer && { columns: outer.columns, rows: outer.rows }) })
+    ? new Terminal({
+        output: show,
+        signal: signalGroup(system),
+        ...(outer && { columns: outer.columns, rows: outer.rows }),
+      })
     : undefined;
   const pipe = hasFlag(call, 'interactive') && terminal === undefined ? system.createPipe() : undefined;
   pipe?.writer.retain?.();
@@ -49,7 +57,10 @@ export function* runAttached(call: Call, system: ContainerUnix, order: AttachOrd
   });
   if (hasFlag(call, 'detach')) relay.end(0);
   const descriptors = new Map(
-    (terminal === undefined ? [pipe?.reader ?? emptyInput, output(1), output(2)] : [terminal, terminal, terminal]).entries(),
+    (terminal === undefined
+      ? [pipe?.reader ?? emptyInput, output(1), output(2)]
+      : [terminal, terminal, terminal]
+    ).entries(),
   );
   const started = system.run(order.argv, descriptors, (code) => {
     order.onEnd?.(code);

@@ -6,7 +6,11 @@ import type { NetworkNamespace } from '../../../unix/sockets/network-namespace.t
 
 const GATEWAY = '172.17.0.1';
 
-export function bridgedNetwork(own: NetworkNamespace, computer: Network, others: () => readonly NetworkNamespace[]): Network {
+export function bridgedNetwork(
+  own: NetworkNamespace,
+  computer: Network,
+  others: () => readonly NetworkNamespace[],
+): Network {
   return {
     addresses: [own.address],
     get sockets() {
@@ -17,18 +21,30 @@ export function bridgedNetwork(own: NetworkNamespace, computer: Network, others:
     lookUp: (name, type, server) => computer.lookUp(name, type, server),
     route: (address) => (isLoopback(address) || address.startsWith('172.17.') ? [address] : computer.route(address)),
     *connect(address, port, protocol) {
-      const peer = isLoopback(address) || address === '0.0.0.0' ? own : others().find((other) => other.address === address);
-      if (peer === undefined) return yield* computer.connect(address === GATEWAY ? '127.0.0.1' : address, port, protocol);
-      const client = { from: `${peer === own ? address : own.address}:${own.nextPort()}`, to: `${address}:${port}`, namespace: own };
+      const peer =
+        isLoopback(address) || address === '0.0.0.0' ? own : others().find((other) => other.address === address);
+      if (peer === undefined)
+        return yield* computer.connect(address === GATEWAY ? '127.0.0.1' : address, port, protocol);
+      const client = {
+        from: `${peer === own ? address : own.address}:${own.nextPort()}`,
+        to: `${address}:${port}`,
+        namespace: own,
+      };
       return (protocol === 'udp' ? peer.udp : peer).open(port, client);
     },
   };
 }
 
-/** Passes the connections of a port of the computer on to a port of the container, until the listener is closed. Models docker-proxy. */
+/**
+ * Passes the connections of a port of the computer on to a port of the container, until the listener is closed. Models
+ * docker-proxy.
+ */
 export function* publishPort(sim: Sim, listener: Listener, container: NetworkNamespace, port: number): Task<void> {
   for (let outer = yield* listener.accept(); outer !== undefined; outer = yield* listener.accept()) {
-    const inner = container.open(port, { from: `${GATEWAY}:${container.nextPort()}`, to: `${container.address}:${port}` });
+    const inner = container.open(port, {
+      from: `${GATEWAY}:${container.nextPort()}`,
+      to: `${container.address}:${port}`,
+    });
     if (!inner.ok) outer.close();
     else {
       sim.spawn(pass(outer, inner.value, () => inner.value.endOutput()));

@@ -1,4 +1,5 @@
-// The list of containers as a file of the computer, from which they come back after a reload. The user can edit that file.
+// The list of containers as a file of the computer, from which they come back after a reload. The user can edit that
+// file.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { parsed } from '../../../components/node/images/built/image-registry.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -36,7 +37,8 @@ export function readContainerList(tool: EngineName, files: Files): readonly List
 function isListedContainer(value: unknown): value is ListedContainer {
   if (!isPlainObject(value)) return false;
   const { id, name, imageId, imageName, log, flags, operands, createdMs, endedMs = 0, exitCode } = value;
-  const hasTexts = isPlainObject(flags) && [[id, name, imageId, imageName, log], operands, ...Object.values(flags)].every(isTextList);
+  const hasTexts =
+    isPlainObject(flags) && [[id, name, imageId, imageName, log], operands, ...Object.values(flags)].every(isTextList);
   return hasTexts && [createdMs, endedMs, exitCode].every(Number.isSafeInteger);
 }
 

@@ -1,4 +1,5 @@
-// The containers that docker or podman runs on the computer. They have the same files and programs as on a node, and no part in the cluster.
+// The containers that docker or podman runs on the computer. They have the same files and programs as on a node, and no
+// part in the cluster.
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import type { BuiltImage } from '../../../components/node/images/built/built-image.ts';
@@ -6,7 +7,12 @@ import type { ImageDefinition } from '../../../components/node/images/image-defi
 import { ContainerLog } from '../../../components/node/runtime/container-log.ts';
 import { COMPUTED_ENTRY } from '../../../components/node/runtime/container-setup.ts';
 import { ContainerUnix } from '../../../components/node/runtime/container-unix.ts';
-import { OWN_PROGRAM, putProgram, SERVER_ENTRY, UNKNOWN_PROGRAM } from '../../../components/node/runtime/image-files.ts';
+import {
+  OWN_PROGRAM,
+  putProgram,
+  SERVER_ENTRY,
+  UNKNOWN_PROGRAM,
+} from '../../../components/node/runtime/image-files.ts';
 import { runStartScript } from '../../../components/node/runtime/start/start-script.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
 import { NetworkNamespace } from '../../../unix/sockets/network-namespace.ts';
@@ -59,7 +65,10 @@ export class LocalContainers {
   get(word: string): LocalContainer {
     const found = this.find(word);
     if (found === undefined)
-      throw new EngineError(`${DAEMON}No such container: ${word}`, `no container with name or ID "${word}" found: no such container`);
+      throw new EngineError(
+        `${DAEMON}No such container: ${word}`,
+        `no container with name or ID "${word}" found: no such container`,
+      );
     return found;
   }
 
@@ -113,7 +122,14 @@ export class LocalContainer {
 
   constructor(call: Call, order: ContainerOrder, namespace: NetworkNamespace) {
     const { id, name, image, definition, plan } = order;
-    [this.id, this.name, this.image, this.order, this.namespace, this.#call] = [id, name, image, order, namespace, call];
+    [this.id, this.name, this.image, this.order, this.namespace, this.#call] = [
+      id,
+      name,
+      image,
+      order,
+      namespace,
+      call,
+    ];
     this.createdMs = order.createdMs;
     this.#noteEnd = call.host.onContainer?.({
       name,
@@ -134,9 +150,16 @@ export class LocalContainer {
       hostname,
       resolvConf: 'nameserver 192.0.2.53\n',
     };
-    const sandbox = { id, config: { ...settings, qosClass: 'BestEffort' }, ip: namespace.address, state: 'ready', createdAtUs: 0 } as const;
+    const sandbox = {
+      id,
+      config: { ...settings, qosClass: 'BestEffort' },
+      ip: namespace.address,
+      state: 'ready',
+      createdAtUs: 0,
+    } as const;
     const setup = { id, sim: call.host.sim, image: definition, config: plan.config, sandbox };
-    const running = (): readonly NetworkNamespace[] => call.containers.all.flatMap((other) => (other.end.settled ? [] : [other.namespace]));
+    const running = (): readonly NetworkNamespace[] =>
+      call.containers.all.flatMap((other) => (other.end.settled ? [] : [other.namespace]));
     this.system = new ContainerUnix({
       ...setup,
       podName: hostname,
@@ -145,7 +168,8 @@ export class LocalContainer {
       log: new ContainerLog(),
       serverMemoryBytes: 0,
       start: undefined,
-      runStartScript: (env, command) => runStartScript({ ...setup, config: { ...plan.config, env }, isAlive: () => false }, command),
+      runStartScript: (env, command) =>
+        runStartScript({ ...setup, config: { ...plan.config, env }, isAlive: () => false }, command),
       isStarting: () => false,
       onServe: () => {},
       onEnd: () => {},
@@ -155,8 +179,21 @@ export class LocalContainer {
   get listed(): ListedContainer {
     const { id, name, image, order, createdMs, endedMs, exitCode } = this;
     const output = endedMs === undefined ? '' : this.log.map(([, bytes]) => bytes).join('');
-    const command = { imageName: order.imageName, flags: Object.fromEntries(this.#call.flags), operands: this.#call.operands };
-    return { id, name, imageId: image.id, ...command, createdMs, endedMs, exitCode, log: output.slice(-MAX_LISTED_LOG_BYTES) };
+    const command = {
+      imageName: order.imageName,
+      flags: Object.fromEntries(this.#call.flags),
+      operands: this.#call.operands,
+    };
+    return {
+      id,
+      name,
+      imageId: image.id,
+      ...command,
+      createdMs,
+      endedMs,
+      exitCode,
+      log: output.slice(-MAX_LISTED_LOG_BYTES),
+    };
   }
 
   /** The command line of its first process. A described program, which a node only computes, needs a file here. */
@@ -184,7 +221,8 @@ export class LocalContainer {
   record(stream: Stream, bytes: Bytes): void {
     this.log.push([stream, bytes]);
     this.#logBytes += bytes.length;
-    if (this.#logBytes > MAX_LOG_BYTES) for (const [, old] of this.log.splice(0, this.log.length >> 1)) this.#logBytes -= old.length;
+    if (this.#logBytes > MAX_LOG_BYTES)
+      for (const [, old] of this.log.splice(0, this.log.length >> 1)) this.#logBytes -= old.length;
     for (const follower of this.followers) follower.push(stream, bytes);
   }
 

@@ -35,6 +35,7 @@ export function planStart(image: ImageDefinition, given: Partial<ContainerConfig
 /** The program of a built image, if the simulation does not run it with the image's files. */
 export function placeholderOf(image: ImageDefinition): string | undefined {
   const { config, argv, runs } = planStart(image, {});
-  if (runs === 'command' || (runs === 'own' && (image.server !== undefined || image.built?.layers.length === 0))) return undefined;
+  if (runs === 'command' || (runs === 'own' && (image.server !== undefined || image.built?.layers.length === 0)))
+    return undefined;
   return config.command.length === 0 ? `the program of ${image.built?.base}` : `"${argv.join(' ').slice(0, 80)}"`;
 }

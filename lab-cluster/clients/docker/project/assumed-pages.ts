@@ -13,15 +13,22 @@ const USUAL_ROOTS = ['/usr/share/nginx/html', '/usr/local/apache2/htdocs'];
 export function withAssumedPages(stage: Stage, probedPaths: readonly string[]): ImageRecipe {
   const { recipe, base } = stage;
   if (base.server === undefined) return recipe;
-  const configurations = recipe.layers.flatMap(({ entries }) => entries).filter(({ path }) => path.startsWith('/etc/nginx/'));
+  const configurations = recipe.layers
+    .flatMap(({ entries }) => entries)
+    .filter(({ path }) => path.startsWith('/etc/nginx/'));
   const named = configurations.flatMap(({ content }) =>
     [...content.matchAll(/\b(?:root|alias)\s+"?(\/[\w./-]*)/g)].map(([, root]) => root),
   );
   const files = filesOfStage(stage);
   // A mounted configuration may name any folder that the Dockerfile has filled.
-  const filled = recipe.unknowns.places.filter((place) => /html|www|dist|build|public|app$/.test(place) && !place.includes('.'));
+  const filled = recipe.unknowns.places.filter(
+    (place) => /html|www|dist|build|public|app$/.test(place) && !place.includes('.'),
+  );
   const roots = [...USUAL_ROOTS.filter((root) => files.facts(root).ok), ...named, ...filled];
-  const pages = ['index.html', ...probedPaths.filter((path) => /\.\w+$|\/$/.test(path)).map((path) => path.replace(/\/$/, '/index.html'))];
+  const pages = [
+    'index.html',
+    ...probedPaths.filter((path) => /\.\w+$|\/$/.test(path)).map((path) => path.replace(/\/$/, '/index.html')),
+  ];
   const volume = new Volume({ base: stage.volume });
   for (const path of roots.flatMap((root) => pages.map((page) => cleanPath(`${root}/${page}`))))
     if (mayBeCreated(recipe.unknowns, path) && !files.facts(path).ok) putFile(volume, path, PAGE, 0o644);

@@ -1,4 +1,5 @@
-// Builds a Dockerfile of a project. A step that fails is assumed, because the real build may have files and tools that this one lacks.
+// Builds a Dockerfile of a project. A step that fails is assumed, because the real build may have files and tools that
+// this one lacks.
 import type { Sim } from '../../../base/sim/sim.ts';
 import { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import { putFile, putProgram } from '../../../components/node/runtime/image-files.ts';
@@ -39,9 +40,18 @@ function build(order: ProjectOrder, leniency: Leniency): Stage | undefined {
         operands: [],
       };
       const file = readDockerfile(order.text);
-      const index = file.stages.findLastIndex(({ name }) => order.target === undefined || name === order.target.toLowerCase());
+      const index = file.stages.findLastIndex(
+        ({ name }) => order.target === undefined || name === order.target.toLowerCase(),
+      );
       const args = new Map(Object.entries(order.args));
-      stage = yield* new Builder({ call, file, context: contextOf(order), args, progress: createProgress(call), leniency }).build(index);
+      stage = yield* new Builder({
+        call,
+        file,
+        context: contextOf(order),
+        args,
+        progress: createProgress(call),
+        leniency,
+      }).build(index);
       return 0;
     };
   const volume = new Volume();

@@ -4,10 +4,14 @@ import { cleanPath } from '../../../components/node/images/conditions/start-path
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import type { ContextFiles } from './project-order.ts';
 
-const RUNNER = /^(?:(?:\S*\/)?docker-entrypoint\.sh )?(?:(?:\/bin\/)?sh -c )?(?:npm|yarn|pnpm) (?:run )?([\w:-]+)(?: --(?= ))?( [^&|;]*)?$/;
+const RUNNER =
+  /^(?:(?:\S*\/)?docker-entrypoint\.sh )?(?:(?:\/bin\/)?sh -c )?(?:npm|yarn|pnpm) (?:run )?([\w:-]+)(?: --(?= ))?( [^&|;]*)?$/;
 const SERVER_SETTINGS = /\/(?:vite[\w.-]*\.[cm]?[jt]s|angular\.json)$/;
 
-/** With the further arguments of the command. Undefined if a file of settings may choose another host, because no source is analysed. */
+/**
+ * With the further arguments of the command. Undefined if a file of settings may choose another host, because no source
+ * is analysed.
+ */
 export function packageScript(
   command: readonly string[],
   { files, workingDir = '/' }: ImageDefinition,

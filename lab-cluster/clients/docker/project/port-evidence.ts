@@ -1,4 +1,5 @@
-// Collects what speaks for the ports of a program that does not run. EXPOSE alone is only a note, and is often out of date.
+// Collects what speaks for the ports of a program that does not run. EXPOSE alone is only a note, and is often out of
+// date.
 import type { ProjectImage } from '../../../components/node/images/image-definition.ts';
 import type { Stage } from '../build/stage.ts';
 import type { ProjectOrder } from './project-order.ts';
@@ -35,9 +36,14 @@ export function portEvidence(
 ): Pick<ProjectImage, 'ports' | 'otherPorts' | 'hasFixedPorts' | 'defaultPort'> {
   const { settings } = recipe;
   const portsIn = (texts: readonly string[]): readonly number[] =>
-    texts.flatMap((text) => [...text.matchAll(NAMED_PORT)].map(([, port]) => Number(port))).filter((port) => port >= 80 && port < 65_536);
+    texts
+      .flatMap((text) => [...text.matchAll(NAMED_PORT)].map(([, port]) => Number(port)))
+      .filter((port) => port >= 80 && port < 65_536);
   const line = command.join(' ');
-  const told = portsIn([line, ...settings.env.filter((variable) => /^(?:(?:SERVER_|HTTP_|APP_)?PORT|ASPNETCORE_\w+)=/.test(variable))]);
+  const told = portsIn([
+    line,
+    ...settings.env.filter((variable) => /^(?:(?:SERVER_|HTTP_|APP_)?PORT|ASPNETCORE_\w+)=/.test(variable)),
+  ]);
   const exposed = settings.ports.filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port, 10));
   const ports = [...new Set(exposed.length > 0 ? exposed : /wait/.test(line) ? [] : told)].slice(0, MAX_PORTS);
   const sources = [...context.contents].flatMap(([path, text]) => (OF_PROGRAMS.test(path) ? [text] : []));
@@ -50,10 +56,14 @@ export function portEvidence(
       ? [ofScript]
       : DEFAULTS.flatMap(([program, numbers]) => (program.test(`${recipe.base} ${line}`) ? numbers : []));
   const isVisible = !use.hasHiddenSettings && !context.unread.some((path) => path.includes('/.env'));
-  const [defaultPort, rival] = new Set(sources.flatMap((text) => [...text.matchAll(DEFAULT_OF_VARIABLE)].map(([, port]) => Number(port))));
+  const [defaultPort, rival] = new Set(
+    sources.flatMap((text) => [...text.matchAll(DEFAULT_OF_VARIABLE)].map(([, port]) => Number(port))),
+  );
   return {
     ports,
-    otherPorts: [...new Set([...(base.ports ?? []), ...usual, ...named])].filter((port) => !ports.includes(port)).slice(0, MAX_PORTS),
+    otherPorts: [...new Set([...(base.ports ?? []), ...usual, ...named])]
+      .filter((port) => !ports.includes(port))
+      .slice(0, MAX_PORTS),
     hasFixedPorts: isConfirmed && isVisible,
     ...(isVisible && defaultPort !== undefined && rival === undefined && { defaultPort }),
   };

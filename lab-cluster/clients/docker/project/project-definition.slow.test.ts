@@ -20,7 +20,16 @@ const USE = { hasOwnCommand: false, hasHiddenSettings: false, probedPaths: ['/he
 function built(text: string, more: Partial<ProjectOrder> = {}): ImageDefinition | undefined {
   const context = { contents: new Map(Object.entries(FILES)), unread: ['/site/index.html'] };
   const names = { origin: { name: 'me/a:1', dockerfile: 'Dockerfile' }, repository: 'me/a' };
-  return buildProjectImage({ ...names, text: `FROM ${text}`, ignoreText: '', context, target: undefined, args: {}, use: USE, ...more });
+  return buildProjectImage({
+    ...names,
+    text: `FROM ${text}`,
+    ignoreText: '',
+    context,
+    target: undefined,
+    args: {},
+    use: USE,
+    ...more,
+  });
 }
 
 test.each([
@@ -69,7 +78,12 @@ test('a command of the pod was not tried, so it gets a placeholder', () => {
 
 test('a placeholder keeps the settings of its target, with the arguments of the build', () => {
   const text = 'golang AS a\nARG A=1\nENV B=$A\nWORKDIR /a\nENTRYPOINT ["x"]\nCMD ["y"]\nFROM nginx';
-  const expected = { env: { B: '2' }, workingDir: '/a', tools: expect.arrayContaining(['sleep']), project: { command: ['x', 'y'] } };
+  const expected = {
+    env: { B: '2' },
+    workingDir: '/a',
+    tools: expect.arrayContaining(['sleep']),
+    project: { command: ['x', 'y'] },
+  };
   expect(built(text, { target: 'A', args: { A: '2' } })).toMatchObject(expected);
   expect(built(text, { target: 'b' })).toBeUndefined();
 });

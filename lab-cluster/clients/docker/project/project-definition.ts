@@ -1,5 +1,5 @@
-// Describes an image of the user's project. Its program runs only if the simulation has all that it needs. Otherwise a placeholder runs,
-// with the user, the variables, the command and the ports of the Dockerfile.
+// Describes an image of the user's project. Its program runs only if the simulation has all that it needs. Otherwise a
+// placeholder runs, with the user, the variables, the command and the ports of the Dockerfile.
 import { builtDefinition } from '../../../components/node/images/built/built-definition.ts';
 import { mayBeCreated, SCRATCH, splitVariable } from '../../../components/node/images/built/built-image.ts';
 import { EVERYDAY_COMMANDS, isDistroless } from '../../../components/node/images/distroless.ts';
@@ -79,6 +79,8 @@ function lackingCommands(stage: Stage, { text }: ProjectOrder): readonly string[
   if ((base !== SCRATCH && !isDistroless(base, base)) || /busybox|^COPY.* \/ \/$/im.test(text)) return [];
   const copied = { steps: [], places: unknowns.places.filter((place) => place !== '/') };
   return EVERYDAY_COMMANDS.filter(
-    (name) => !text.includes(`bin/${name} `) && !['/bin', '/usr/bin'].some((folder) => mayBeCreated(copied, `${folder}/${name}`)),
+    (name) =>
+      !text.includes(`bin/${name} `) &&
+      !['/bin', '/usr/bin'].some((folder) => mayBeCreated(copied, `${folder}/${name}`)),
   );
 }

@@ -18,7 +18,10 @@ const NULL_DEVICE: OpenFile = { ...emptyInput, write: (bytes) => finished({ ok: 
  */
 export type ShortRunEnd = 'well' | 'listens' | 'failed';
 
-export function runBriefly(contentsOf: (sim: Sim) => Pick<SystemOptions, 'volume' | 'programs'>, launch: Launch): ShortRunEnd {
+export function runBriefly(
+  contentsOf: (sim: Sim) => Pick<SystemOptions, 'volume' | 'programs'>,
+  launch: Launch,
+): ShortRunEnd {
   const kernel = createKernel({ seed: 1, traceLimit: 1 });
   const state: { system?: ContainerSystem; code?: number; hasListened?: true } = {};
   const isolated = isolatedNetwork('127.0.0.1');
@@ -37,7 +40,12 @@ export function runBriefly(contentsOf: (sim: Sim) => Pick<SystemOptions, 'volume
     if (!state.system.launch({ ...launch, descriptors, onEnd: (code) => (state.code = code) }).ok) state.code = 1;
   };
   kernel.start(kernel.machine('builder', '10.0.0.1'), { name: 'builder', run });
-  for (let events = 0; events < MAX_EVENTS && state.code === undefined && (kernel.nextUs() ?? MAX_US) < MAX_US; events++) kernel.step();
+  for (
+    let events = 0;
+    events < MAX_EVENTS && state.code === undefined && (kernel.nextUs() ?? MAX_US) < MAX_US;
+    events++
+  )
+    kernel.step();
   if (state.system?.unsimulated.some(changesVerdict) !== false) return 'failed';
   if (!state.code) return 'well';
   return state.hasListened ? 'listens' : 'failed';

@@ -6,12 +6,25 @@ const WITH_ITS_OWN_COMMAND: ConditionTests = {
   ...{ from: undefined, before: undefined, except: [], entrypoint: 'used', user: undefined, dropped: [] },
   ...{ memoryBelow: undefined, heapAboveLimit: undefined, set: [], unset: [], env: {}, option: [], noOption: [] },
   ...{ mounted: undefined, notMounted: [], notPrivate: undefined, notOwned: undefined, cannotWrite: undefined },
-  ...{ exists: undefined, missing: undefined, fileHas: {}, fileLacks: {}, data: undefined, dataBefore: undefined, dataHas: [] },
+  ...{
+    exists: undefined,
+    missing: undefined,
+    fileHas: {},
+    fileLacks: {},
+    data: undefined,
+    dataBefore: undefined,
+    dataHas: [],
+  },
 };
 
 /** `isExecuted`: the kernel reads the first line, because the command does not name Python. */
 export function startFailureOf(path: string, bytes: string, isExecuted: boolean): StartCondition | undefined {
-  const exit = { when: { ...WITH_ITS_OWN_COMMAND, notMounted: [path] }, effect: 'exit', afterMs: 50, retryMs: 0 } as const;
+  const exit = {
+    when: { ...WITH_ITS_OWN_COMMAND, notMounted: [path] },
+    effect: 'exit',
+    afterMs: 50,
+    retryMs: 0,
+  } as const;
   if (isUtf16(bytes) && path.endsWith('.py')) {
     const log = isExecuted
       ? `exec ${path}: exec format error`
@@ -27,6 +40,15 @@ export function startFailureOf(path: string, bytes: string, isExecuted: boolean)
   // The carriage return becomes part of the last word. `env -S` would drop it.
   const [, program, option] = /^#! ?(?:\S*\/env +([^\s-]\S*)|\S*\/python[\d.]* +(-[a-zA-Z]+)) *\r\n/.exec(bytes) ?? [];
   if (!isExecuted || (program ?? option) === undefined) return undefined;
-  const [code, log] = program === undefined ? [2, 'Unknown option: -'] : [127, `/usr/bin/env: '${program}\\r': No such file or directory`];
-  return { ...exit, code, log, cause: `the script ${path} has Windows line endings (CRLF)`, repair: 'Save it with LF line endings' };
+  const [code, log] =
+    program === undefined
+      ? [2, 'Unknown option: -']
+      : [127, `/usr/bin/env: '${program}\\r': No such file or directory`];
+  return {
+    ...exit,
+    code,
+    log,
+    cause: `the script ${path} has Windows line endings (CRLF)`,
+    repair: 'Save it with LF line endings',
+  };
 }

@@ -14,7 +14,8 @@ import type { ProjectOrder } from './project-order.ts';
 import { runBriefly, type ShortRunEnd } from './short-run.ts';
 import { startFailureOf } from './unstartable-script.ts';
 
-const CONFIGURATION = /^\/(?:etc\/(?:nginx|mysql|postgresql|redis|rabbitmq)|usr\/local\/(?:etc|apache2\/conf)|docker-entrypoint)/;
+const CONFIGURATION =
+  /^\/(?:etc\/(?:nginx|mysql|postgresql|redis|rabbitmq)|usr\/local\/(?:etc|apache2\/conf)|docker-entrypoint)/;
 /** The simulation lacks modules, other protocols, the hosts of the internet, and certificates that a build makes. */
 const NGINX_LIMITS =
   /\b(?:load_module|(?:fastcgi|uwsgi|grpc)_pass|ssl_certificate|(?:proxy_pass|server)\s+\S{1,200}\.(?:com|net|org|io|cloud|internal|[a-z]{2})[:/; ])/;
@@ -28,7 +29,10 @@ export function whatRuns(image: ImageDefinition, stage: Stage, order: ProjectOrd
   if (stage.hasFailedCommand || (settings.user !== '' && image.built?.account === undefined)) return 'placeholder';
   const { runs, argv } = planStart(image, {});
   const [first = ''] = [...(settings.entrypoint ?? []), ...(settings.cmd ?? [])];
-  if (image.server !== undefined && (first === '' || [first, first.replace(/^.*\//, '')].some((name) => image.executables.includes(name))))
+  if (
+    image.server !== undefined &&
+    (first === '' || [first, first.replace(/^.*\//, '')].some((name) => image.executables.includes(name)))
+  )
     return hasKnownConfiguration(image, stage) ? 'server' : 'placeholder';
   if (order.use.hasOwnCommand || runs !== 'command') return 'placeholder';
   if (surelyFails(image, stage, argv, order)) return 'command';
@@ -42,9 +46,11 @@ export function whatRuns(image: ImageDefinition, stage: Stage, order: ProjectOrd
   const end = runWith(own);
   // A server stays a placeholder, because nothing has tried the code that answers its requests.
   if (end !== 'failed') return end === 'well' ? 'command' : 'placeholder';
-  // A program that only lacks its variables must run in the pod, where a placeholder would hide that the manifest lacks one too.
+  // A program that only lacks its variables must run in the pod, where a placeholder would hide that the manifest lacks
+  // one too.
   const read = startScript(image, stage, argv)?.text?.match(READ_VARIABLE) ?? [];
-  const needsOnlyVariables = read.length > 0 && runWith([...read.map((name) => [name, ANY_VALUE] as const), ...own]) !== 'failed';
+  const needsOnlyVariables =
+    read.length > 0 && runWith([...read.map((name) => [name, ANY_VALUE] as const), ...own]) !== 'failed';
   return needsOnlyVariables ? 'command' : 'placeholder';
 }
 
@@ -53,27 +59,42 @@ function hasKnownConfiguration({ files }: ImageDefinition, { recipe, base }: Sta
   const isUnread = ([path, text]: readonly [string, string]): boolean =>
     path.startsWith('/docker-entrypoint')
       ? /\.envsh$|entrypoint\.sh$/.test(path) || text.includes('/etc/nginx')
-      : path.startsWith('/usr/local/apache2/conf') || (path.startsWith('/etc/nginx') && NGINX_LIMITS.test(text.replace(/#.*/g, '')));
+      : path.startsWith('/usr/local/apache2/conf') ||
+        (path.startsWith('/etc/nginx') && NGINX_LIMITS.test(text.replace(/#.*/g, '')));
   const own = Object.entries(files).filter(([path, text]) => base.files[path] !== text);
   return !recipe.unknowns.places.some((place) => CONFIGURATION.test(place)) && !own.some(isUnread);
 }
 
 /** The start script has Windows line ends, or the command names a Python file that the image does not have. */
-function surelyFails(image: ImageDefinition, stage: Stage, argv: readonly string[], { context }: ProjectOrder): boolean {
+function surelyFails(
+  image: ImageDefinition,
+  stage: Stage,
+  argv: readonly string[],
+  { context }: ProjectOrder,
+): boolean {
   const script = startScript(image, stage, argv);
   if (script === undefined) return false;
   const { path, text, isExecuted } = script;
   if (text !== undefined) return isExecuted && /^#!\S+\r\n/.test(text);
   // With such a file anywhere in the context, the guess of the context may be wrong.
   const others = [...context.contents.keys(), ...context.unread].filter((each) => each.endsWith('.py'));
-  return path.endsWith('.py') && others.length > 0 && !others.some((each) => each.endsWith(path.slice(path.lastIndexOf('/'))));
+  return (
+    path.endsWith('.py') &&
+    others.length > 0 &&
+    !others.some((each) => each.endsWith(path.slice(path.lastIndexOf('/'))))
+  );
 }
 
 /** Why the placeholder of an image exits, as the real program would before it runs any code. */
-export function placeholderFailure(image: ImageDefinition, stage: Stage, { use }: ProjectOrder): StartCondition | undefined {
+export function placeholderFailure(
+  image: ImageDefinition,
+  stage: Stage,
+  { use }: ProjectOrder,
+): StartCondition | undefined {
   const { argv } = planStart(image, {});
   const [shell, flag, line = ''] = argv;
-  const words = shell === '/bin/sh' && flag === '-c' && /^[\w ./=-]+$/.test(line) ? line.replace(/^exec /, '').split(' ') : argv;
+  const words =
+    shell === '/bin/sh' && flag === '-c' && /^[\w ./=-]+$/.test(line) ? line.replace(/^exec /, '').split(' ') : argv;
   const script = use.hasOwnCommand ? undefined : startScript(image, stage, words);
   if (script === undefined) return undefined;
   const bytes = filesOfStage(stage).readFile(toBytes(script.path));
@@ -88,5 +109,7 @@ function startScript(
 ): { readonly path: string; readonly text: string | undefined; readonly isExecuted: boolean } | undefined {
   const name = scriptOf(argv) ?? argv[0] ?? '';
   const path = cleanPath(name.startsWith('/') ? name : `${folderOfStage(stage)}/${name}`);
-  return mayBeCreated(stage.recipe.unknowns, path) ? undefined : { path, text: files[path], isExecuted: name === argv[0] };
+  return mayBeCreated(stage.recipe.unknowns, path)
+    ? undefined
+    : { path, text: files[path], isExecuted: name === argv[0] };
 }

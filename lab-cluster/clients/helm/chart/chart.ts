@@ -76,7 +76,10 @@ export class ChartError extends Error {
   }
 
   get failure(): RenderingFailure {
-    return { message: this.message, origin: this.place === undefined ? undefined : { place: this.place, through: [], values: [] } };
+    return {
+      message: this.message,
+      origin: this.place === undefined ? undefined : { place: this.place, through: [], values: [] },
+    };
   }
 }
 

@@ -1,6 +1,12 @@
 // Tests the stand-in for Bitnami's library chart.
 import { expect, test } from 'vitest';
-import { chartFiles, configMapText, errorPlaces, gapLines, projectWith } from '../../../testing/fixtures/project-files.ts';
+import {
+  chartFiles,
+  configMapText,
+  errorPlaces,
+  gapLines,
+  projectWith,
+} from '../../../testing/fixtures/project-files.ts';
 
 const projectOf = (call: string, repository = 'oci://example.com/bitnamicharts'): ReturnType<typeof projectWith> =>
   projectWith(
@@ -23,7 +29,10 @@ test.each([
   ],
   ['tplvalues.merge (dict "values" (list .Values.more .Values.db "a: 1\\nb: 2") "context" $)', 'a: web\nb: 2'],
   ['images.image (dict "imageRoot" .Values.image "global" .Values.global)', 'a.example/web:1'],
-  ['images.pullSecrets (dict "images" (list .Values.image) "global" .Values.global)', 'imagePullSecrets:\n  - name: a\n  - name: b'],
+  [
+    'images.pullSecrets (dict "images" (list .Values.image) "global" .Values.global)',
+    'imagePullSecrets:\n  - name: a\n  - name: b',
+  ],
   ['images.renderPullSecrets (dict "images" (list .Values.more) "context" $)', ''],
   ['storage.class (dict "persistence" (dict "storageClass" "-") "global" .Values.global)', 'storageClassName: ""'],
   ['ingress.backend (dict "serviceName" "a" "servicePort" 80)', 'service:\n  name: a\n  port:\n    number: 80'],

@@ -42,7 +42,8 @@ storageClassName: {{ trimPrefix "-" . | quote }}{{ end }}`,
   port:
     {{ ternary "name" "number" (kindIs "string" .servicePort) }}: {{ .servicePort }}`,
   'ingress.supportsPathType ingress.supportsIngressClassname': 'true',
-  'capabilities.kubeVersion': '{{ coalesce (.Values.global).kubeVersion .Values.kubeVersion .Capabilities.KubeVersion.Version }}',
+  'capabilities.kubeVersion':
+    '{{ coalesce (.Values.global).kubeVersion .Values.kubeVersion .Capabilities.KubeVersion.Version }}',
   'capabilities.deployment.apiVersion capabilities.statefulset.apiVersion capabilities.daemonset.apiVersion': 'apps/v1',
   'capabilities.ingress.apiVersion capabilities.networkPolicy.apiVersion': 'networking.k8s.io/v1',
   'capabilities.cronjob.apiVersion capabilities.job.apiVersion': 'batch/v1',

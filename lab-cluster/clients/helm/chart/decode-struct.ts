@@ -1,4 +1,5 @@
-// Reads YAML into a Go struct: names of fields ignore case, and a number or a boolean becomes a string where one is expected.
+// Reads YAML into a Go struct: names of fields ignore case, and a number or a boolean becomes a string where one is
+// expected.
 // Models sigs.k8s.io/yaml Unmarshal.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
@@ -16,7 +17,12 @@ export type Shape =
 export type Decoded =
   | { readonly ok: true; readonly value: Readonly<Record<string, unknown>> }
   /** `line` counts from 0. `path` leads to a field of the wrong type. */
-  | { readonly ok: false; readonly problem: string; readonly line?: number | undefined; readonly path?: readonly string[] };
+  | {
+      readonly ok: false;
+      readonly problem: string;
+      readonly line?: number | undefined;
+      readonly path?: readonly string[];
+    };
 
 export const STRINGS: Shape = { type: '[]string', items: 'string' };
 export const STRING_MAP: Shape = { type: 'map[string]string', entries: 'string' };
@@ -44,10 +50,17 @@ export function decodeStruct(text: string, shape: Shape): Decoded {
   const infinite = infinityProblem(text, read.value);
   if (infinite !== undefined) return { ok: false, problem: infinite };
   try {
-    return { ok: true, value: (decode(read.value, shape, { struct: '', fields: [], keys: [] }) ?? {}) as Record<string, unknown> };
+    return {
+      ok: true,
+      value: (decode(read.value, shape, { struct: '', fields: [], keys: [] }) ?? {}) as Record<string, unknown>,
+    };
   } catch (error) {
     if (!(error instanceof WrongType)) throw error;
-    return { ok: false, problem: `error unmarshaling JSON: while decoding JSON: json: ${error.message}`, path: error.path };
+    return {
+      ok: false,
+      problem: `error unmarshaling JSON: while decoding JSON: json: ${error.message}`,
+      path: error.path,
+    };
   }
 }
 
@@ -63,7 +76,10 @@ function decode(value: unknown, shape: Shape, at: Position): unknown {
   if (!isPlainObject(value)) return wrongType(value, shape.type, at);
   if ('entries' in shape)
     return Object.fromEntries(
-      Object.entries(value).map(([key, part]) => [key, decode(part, shape.entries, { ...at, keys: [...at.keys, key] }) ?? '']),
+      Object.entries(value).map(([key, part]) => [
+        key,
+        decode(part, shape.entries, { ...at, keys: [...at.keys, key] }) ?? '',
+      ]),
     );
   const keys = Object.keys(value);
   const struct = /^\w+\.(\w+)$/.exec(shape.type)?.[1] ?? '';
@@ -71,7 +87,9 @@ function decode(value: unknown, shape: Shape, at: Position): unknown {
   for (const [name, field] of Object.entries(shape.fields)) {
     const key = Object.hasOwn(value, name) ? name : keys.find((other) => other.toLowerCase() === name.toLowerCase());
     const part =
-      key === undefined ? undefined : decode(value[key], field, { struct, fields: [...at.fields, name], keys: [...at.keys, key] });
+      key === undefined
+        ? undefined
+        : decode(value[key], field, { struct, fields: [...at.fields, name], keys: [...at.keys, key] });
     if (part !== undefined) result[name] = part;
   }
   return result;
@@ -80,7 +98,9 @@ function decode(value: unknown, shape: Shape, at: Position): unknown {
 /** A fraction keeps only the digits of a float32. */
 function scalarText(value: unknown): string {
   if (typeof value !== 'number' || Number.isInteger(value)) return String(value);
-  const digits = [1, 2, 3, 4, 5, 6, 7, 8].find((count) => Math.fround(Number(value.toPrecision(count))) === Math.fround(value));
+  const digits = [1, 2, 3, 4, 5, 6, 7, 8].find(
+    (count) => Math.fround(Number(value.toPrecision(count))) === Math.fround(value),
+  );
   return textOf(Number(value.toPrecision(digits ?? 9)));
 }
 

@@ -10,7 +10,9 @@ export function readIgnoreRules(file: ChartFile | undefined): Rule {
   for (const [index, written] of (file?.text ?? '').split('\n').entries()) {
     const line = written.trim();
     if (line === '' || line.startsWith('#')) continue;
-    const rule = line.includes('**') ? 'double-star (**) syntax is not supported' : (ruleOf(line) ?? 'syntax error in pattern');
+    const rule = line.includes('**')
+      ? 'double-star (**) syntax is not supported'
+      : (ruleOf(line) ?? 'syntax error in pattern');
     if (typeof rule === 'string') throw new ChartError(rule, file && placeOfLine(file, (_, at) => at === index));
     rules.push(rule);
   }
@@ -23,6 +25,6 @@ function ruleOf(line: string): Rule | undefined {
   const matches = compileGlob(pattern.replace(/^\//, ''), 'filepath');
   if (matches === undefined) return undefined;
   return (name, kind) =>
-    ((kind === 'folder' || !line.endsWith('/')) && matches(pattern.includes('/') ? name : name.slice(name.lastIndexOf('/') + 1))) !==
-    line.startsWith('!');
+    ((kind === 'folder' || !line.endsWith('/')) &&
+      matches(pattern.includes('/') ? name : name.slice(name.lastIndexOf('/') + 1))) !== line.startsWith('!');
 }

@@ -15,7 +15,8 @@ function packed(texts: Texts): string {
     const content = bytesOfString(text);
     const owner = { uid: 0, gid: 0, userName: '', groupName: '' };
     return (
-      writeHeader({ name, type: 'file', mode: 0o644, ...owner, sizeBytes: content.length, modifiedAt: 0, target: '' }) + padded(content)
+      writeHeader({ name, type: 'file', mode: 0o644, ...owner, sizeBytes: content.length, modifiedAt: 0, target: '' }) +
+      padded(content)
     );
   });
   return stringOfBytes([...compress(entries.join('') + '\0'.repeat(1024))].join(''));
@@ -53,20 +54,35 @@ it('renders an archive inside an archive, with a binary file', () => {
     'charts/cache-1.0.0.tgz': packed({ 'cache/Chart.yaml': chartFile('cache'), 'cache/charts/db.tgz': inner }),
   });
   expect(documents).toMatchObject([
-    { template: 'shop/charts/cache/charts/db/templates/a.yaml', text: 'a: /8Op', source: '/shop/charts/cache-1.0.0.tgz' },
+    {
+      template: 'shop/charts/cache/charts/db/templates/a.yaml',
+      text: 'a: /8Op',
+      source: '/shop/charts/cache-1.0.0.tgz',
+    },
   ]);
 });
 
 it('puts the place on the include if the named template is in an archive', () => {
-  const library = packed({ 'lib/Chart.yaml': chartFile('lib'), 'lib/templates/_a.tpl': '{{ define "a" }}word{{ end }}' });
+  const library = packed({
+    'lib/Chart.yaml': chartFile('lib'),
+    'lib/templates/_a.tpl': '{{ define "a" }}word{{ end }}',
+  });
   const [document] = renderTexts({ 'charts/lib.tgz': library, 'templates/a.yaml': 'a: {{ include "a" . }}' }).documents;
-  expect(document?.originOf(3, 7)).toEqual({ place: { path: '/shop/templates/a.yaml', start: 3, end: 22 }, through: [], values: [] });
+  expect(document?.originOf(3, 7)).toEqual({
+    place: { path: '/shop/templates/a.yaml', start: 3, end: 22 },
+    through: [],
+    values: [],
+  });
 });
 
 it.each([
   ['a name that leaves the chart', packed({ 'a/../../b': '' }), 'chart illegally references parent directory'],
   ['such a name with both separators', packed({ 'a\\b/../../c': '' }), 'chart illegally references parent directory'],
-  ['a file beside the folder', packed({ 'Chart.yaml': '' }), 'chart illegally contains content outside the base directory: "Chart.yaml"'],
+  [
+    'a file beside the folder',
+    packed({ 'Chart.yaml': '' }),
+    'chart illegally contains content outside the base directory: "Chart.yaml"',
+  ],
   ['a missing end', packed({ 'a/Chart.yaml': chartFile('a') }).slice(0, 30), 'unexpected EOF'],
 ])('rejects an archive with %s', (_, archive, message) => {
   expect(problemOf({ 'a.tgz': archive }, '/shop/a.tgz')).toBe(message);
@@ -81,17 +97,24 @@ it('rejects a folder without Chart.yaml, and a path that does not exist', () => 
 
 it('stops in a folder that contains itself', () => {
   const files = { text: () => chartFile('a'), bytes: () => undefined, names: () => ['again'] };
-  expect(loadChart({ ...files, text: (path) => (path.endsWith('.helmignore') ? undefined : files.text()) }, '/shop')).toMatchObject({
+  expect(
+    loadChart({ ...files, text: (path) => (path.endsWith('.helmignore') ? undefined : files.text()) }, '/shop'),
+  ).toMatchObject({
     failure: { message: 'the simulation limits a chart to 20000 files, in folders that are at most 40 deep' },
   });
 });
 
 it('stops at archives that hold the same archive many times', () => {
-  let archive = packed({ 'a/Chart.yaml': chartFile('a'), ...Object.fromEntries(Array.from({ length: 300 }, (_, at) => [`a/${at}`, ''])) });
+  let archive = packed({
+    'a/Chart.yaml': chartFile('a'),
+    ...Object.fromEntries(Array.from({ length: 300 }, (_, at) => [`a/${at}`, ''])),
+  });
   for (let depth = 0; depth < 5; depth++)
     archive = packed({
       'a/Chart.yaml': chartFile('a'),
       ...Object.fromEntries(['b', 'c', 'd'].map((name) => [`a/charts/${name}.tgz`, archive])),
     });
-  expect(problemOf({ 'a.tgz': archive }, '/shop/a.tgz')).toMatch(/: the simulation limits the archives of a chart to 20000 files$/);
+  expect(problemOf({ 'a.tgz': archive }, '/shop/a.tgz')).toMatch(
+    /: the simulation limits the archives of a chart to 20000 files$/,
+  );
 });

@@ -34,11 +34,14 @@ interface Loading {
 /** `path` is a folder or a .tgz file. */
 export function loadChart(files: SourceFiles, path: string): LoadedChart {
   return loaded((loading) => {
-    if (files.names(path) !== undefined) return supported(chartOf(readFolder(files, path.replace(/\/$/, '')), loading, 0));
+    if (files.names(path) !== undefined)
+      return supported(chartOf(readFolder(files, path.replace(/\/$/, '')), loading, 0));
     const bytes = files.bytes(path);
     if (bytes === undefined) throw new ChartError(`path ${quoted(path)} not found`);
-    if (bytes[0] === 0x1f && bytes[1] === 0x8b) return supported(chartOf(unpacked(fromByteArray(bytes), path, loading), loading, 0));
-    if (/\.ya?ml$/.test(path)) throw new ChartError(`file '${path}' seems to be a YAML file, but expected a gzipped archive`);
+    if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+      return supported(chartOf(unpacked(fromByteArray(bytes), path, loading), loading, 0));
+    if (/\.ya?ml$/.test(path))
+      throw new ChartError(`file '${path}' seems to be a YAML file, but expected a gzipped archive`);
     throw new ChartError(`file '${path}' does not appear to be a gzipped archive; got 'application/octet-stream'`);
   });
 }
@@ -70,7 +73,9 @@ function supported(chart: Chart): Chart {
 
 function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
   if (files.text(`${root}/Chart.yaml`) === undefined)
-    throw new ChartError(`unable to detect chart at ${root}/Chart.yaml: open ${root}/Chart.yaml: no such file or directory`);
+    throw new ChartError(
+      `unable to detect chart at ${root}/Chart.yaml: open ${root}/Chart.yaml: no such file or directory`,
+    );
   const isIgnored = readIgnoreRules(readFile(files, root, '.helmignore'));
   const found: ChartFile[] = [];
   let [entries, size] = [0, 0];
@@ -82,13 +87,16 @@ function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
         `cannot load ${root}/${name}: it is a link that cannot be followed, no regular file, too large, or not readable`,
       );
     size += file.text.length;
-    if (size > MAX_CHART_BYTES) throw new ChartError(`the simulation limits the files of a chart to ${MAX_CHART_BYTES} bytes`);
+    if (size > MAX_CHART_BYTES)
+      throw new ChartError(`the simulation limits the files of a chart to ${MAX_CHART_BYTES} bytes`);
     found.push(file);
   };
   const walk = (prefix: string, names: readonly string[], depth: number): void => {
     entries += names.length;
     if (depth > MAX_NESTING || entries > MAX_FILES)
-      throw new ChartError(`the simulation limits a chart to ${MAX_FILES} files, in folders that are at most ${MAX_NESTING} deep`);
+      throw new ChartError(
+        `the simulation limits a chart to ${MAX_FILES} files, in folders that are at most ${MAX_NESTING} deep`,
+      );
     for (const name of names.toSorted().map((last) => prefix + last)) {
       const inside = files.names(`${root}/${name}`);
       if (isIgnored(name, inside === undefined ? 'file' : 'folder')) continue;
@@ -127,7 +135,8 @@ function withUtf16Decoded(file: ChartFile): ChartFile {
   const problem = encodingProblem(file.text.slice(0, 2));
   if (problem?.isUtf16 !== true) return file;
   // Simplified: Helm loads the chart, and then finds no action in the template, or no JSON in the schema.
-  if (UTF8_FILES.test(file.name)) throw new ChartError(`cannot load ${file.name}: ${problem.message}`, placeIn(file, 0, 1));
+  if (UTF8_FILES.test(file.name))
+    throw new ChartError(`cannot load ${file.name}: ${problem.message}`, placeIn(file, 0, 1));
   return PLAIN_YAML_FILES.test(file.name) ? { ...file, text: decodeText(bytesOfString(file.text)) } : file;
 }
 

@@ -44,9 +44,13 @@ export const METADATA = {
   },
 } satisfies Shape;
 
-const LOCK: Shape = { type: 'v2.Lock', fields: { generated: 'any', digest: 'string', dependencies: METADATA.fields.dependencies } };
+const LOCK: Shape = {
+  type: 'v2.Lock',
+  fields: { generated: 'any', digest: 'string', dependencies: METADATA.fields.dependencies },
+};
 
-const VERSION = /^v?\d+(\.\d+){0,2}(-(?!0\d+([.+]|$))[\da-z-]+(\.(?!0\d+([.+]|$))[\da-z-]+)*)?(\+[\da-z-]+(\.[\da-z-]+)*)?$/i;
+const VERSION =
+  /^v?\d+(\.\d+){0,2}(-(?!0\d+([.+]|$))[\da-z-]+(\.(?!0\d+([.+]|$))[\da-z-]+)*)?(\+[\da-z-]+(\.[\da-z-]+)*)?$/i;
 /** Helm leaves line breaks and control characters only in these. */
 const UNCHANGED = new Set(['annotations', 'import-values', 'alias', 'type', 'apiVersion']);
 
@@ -54,20 +58,30 @@ const UNCHANGED = new Set(['annotations', 'import-values', 'alias', 'type', 'api
 export function readMetadata(chartFile: ChartFile, requirements: ChartFile | undefined): ChartMetadata {
   const written = { ...fieldsOf(chartFile), ...(requirements === undefined ? {} : fieldsOf(requirements)) };
   written.apiVersion ||= 'v1';
-  const metadata = cleaned(Object.fromEntries(Object.keys(METADATA.fields).map((name) => [name, written[name]]))) as ChartMetadata;
+  const metadata = cleaned(
+    Object.fromEntries(Object.keys(METADATA.fields).map((name) => [name, written[name]])),
+  ) as ChartMetadata;
   const [field, problem] = problemOf(metadata) ?? [];
   if (field !== undefined)
-    throw new ChartError(`validation: ${problem}`, placeOfKey(field === 'dependencies' ? (requirements ?? chartFile) : chartFile, field));
+    throw new ChartError(
+      `validation: ${problem}`,
+      placeOfKey(field === 'dependencies' ? (requirements ?? chartFile) : chartFile, field),
+    );
   if (metadata.dependencies === undefined) return metadata;
   return { ...metadata, dependencies: metadata.dependencies.map(withRequiredFields) };
 }
 
 /** Throws a ChartError. Helm loads no chart whose lock file is damaged, for example by a merge conflict. */
-export function decodeLock(file: ChartFile): { readonly digest?: string; readonly dependencies?: readonly (Partial<Dependency> | null)[] } {
+export function decodeLock(file: ChartFile): {
+  readonly digest?: string;
+  readonly dependencies?: readonly (Partial<Dependency> | null)[];
+} {
   const { generated, ...lock } = fieldsOf(file, LOCK);
   if (generated === undefined) return lock;
   const time =
-    typeof generated === 'string' ? readGoTime(generated, 'Time') : { problem: 'Time.UnmarshalJSON: input is not a JSON string' };
+    typeof generated === 'string'
+      ? readGoTime(generated, 'Time')
+      : { problem: 'Time.UnmarshalJSON: input is not a JSON string' };
   if (!('problem' in time)) return lock;
   throw new ChartError(
     `cannot load ${file.name}: error unmarshaling JSON: while decoding JSON: ${time.problem}`,
@@ -108,7 +122,8 @@ function problemOf(metadata: Partial<ChartMetadata>): readonly [field: string, p
   if (!VERSION.test(version)) return ['version', `chart.metadata.version ${quoted(version)} is invalid`];
   if (type !== undefined && type !== 'application' && type !== 'library')
     return ['type', 'chart.metadata.type must be application or library'];
-  if (maintainers.some((maintainer) => maintainer === null)) return ['maintainers', 'maintainers must not contain empty or null nodes'];
+  if (maintainers.some((maintainer) => maintainer === null))
+    return ['maintainers', 'maintainers must not contain empty or null nodes'];
   const names = new Set<string>();
   for (const dependency of dependencies as readonly (Partial<Dependency> | null)[]) {
     if (dependency === null) return ['dependencies', 'dependencies must not contain empty or null nodes'];

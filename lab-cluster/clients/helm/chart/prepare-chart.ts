@@ -20,24 +20,35 @@ export interface MissingDependency {
 const MAX_LOADED = 200;
 const EMPTY_VERSION = '0.0.0';
 
-/** With a preparation, `file://` dependencies are loaded, and a chart without objects replaces each other one that `charts/` lacks. */
+/**
+ * With a preparation, `file://` dependencies are loaded, and a chart without objects replaces each other one that
+ * `charts/` lacks.
+ */
 export function loadRequested(files: SourceFiles, { chart: path, preparation }: ChartRequest): LoadedChart {
   const top = loadChart(files, path);
   if (!top.ok || preparation === undefined) return top;
   let count = 0;
   const local = (parent: Chart, { name, repository }: Dependency): Chart | undefined => {
     const named = cleanPath(`${fileOf(parent, 'Chart.yaml')?.path}/../${repository.slice('file://'.length)}`);
-    const isLocal = /^file:\/\/[^/\\][^\\]*$/.test(repository) && isBelow(named, preparation.root) && files.names(named) !== undefined;
+    const isLocal =
+      /^file:\/\/[^/\\][^\\]*$/.test(repository) &&
+      isBelow(named, preparation.root) &&
+      files.names(named) !== undefined;
     if (!isLocal) return undefined;
     if (++count > MAX_LOADED)
-      throw new ChartError(`the file:// dependencies form a cycle, or are more than ${MAX_LOADED}`, placeOfDependency(parent, name));
+      throw new ChartError(
+        `the file:// dependencies form a cycle, or are more than ${MAX_LOADED}`,
+        placeOfDependency(parent, name),
+      );
     const loaded = loadChart(files, named);
     if (!loaded.ok) throw new ChartError(loaded.failure.message, loaded.failure.origin?.place);
     return loaded.chart;
   };
   const prepared = (chart: Chart): Chart => {
     const { metadata } = chart;
-    const absent = (metadata.dependencies ?? []).filter(({ name }) => !chart.dependencies.some((sub) => sub.metadata.name === name));
+    const absent = (metadata.dependencies ?? []).filter(
+      ({ name }) => !chart.dependencies.some((sub) => sub.metadata.name === name),
+    );
     const added = new Map(absent.map((entry) => [entry.name, local(chart, entry) ?? standInChart(chart, entry)]));
     const subcharts = [...chart.dependencies, ...added.values()].map(prepared);
     // Simplified: a local chart counts even if it has another version.
@@ -48,7 +59,9 @@ export function loadRequested(files: SourceFiles, { chart: path, preparation }: 
     return {
       ...chart,
       metadata: dependencies === undefined ? metadata : { ...metadata, dependencies },
-      templates: chart.templates.map((file) => (preparation.skipped?.includes(file.path) ? { ...file, text: '' } : file)),
+      templates: chart.templates.map((file) =>
+        preparation.skipped?.includes(file.path) ? { ...file, text: '' } : file,
+      ),
       dependencies: subcharts,
       unresolved: absent,
     };
@@ -93,6 +106,9 @@ function standInFiles(parent: Chart, name: string, text: string | undefined): Ch
 function placeOfDependency(chart: Chart, name: string): Place | undefined {
   const file = fileOf(chart, 'requirements.yaml') ?? fileOf(chart, 'Chart.yaml');
   return (
-    file && placeOfLine(file, (line) => [...line.matchAll(/[\s{](?:name|alias):\s*["']?([\w.-]+)/g)].some((match) => match[1] === name))
+    file &&
+    placeOfLine(file, (line) =>
+      [...line.matchAll(/[\s{](?:name|alias):\s*["']?([\w.-]+)/g)].some((match) => match[1] === name),
+    )
   );
 }

@@ -10,14 +10,18 @@ import { ChartError, type ChartFile } from './chart.ts';
 export const MAX_FILE_BYTES = 5 * 1024 * 1024;
 export const MAX_CHART_BYTES = 100 * 1024 * 1024;
 
-/** `archive` has one character for each byte. `budget` counts what an archive and those inside it may still unpack. Throws a ChartError. */
+/**
+ * `archive` has one character for each byte. `budget` counts what an archive and those inside it may still unpack.
+ * Throws a ChartError.
+ */
 export function unpack(archive: string, path: string, budget: { bytes: number }): readonly ChartFile[] {
   if (!archive.startsWith(GZIP_START)) throw new ChartError(archive === '' ? 'EOF' : 'gzip: invalid header');
   const parts = decompress(archive);
   const reader = new TarReader(function* () {
     for (let part = parts.next(); part.done !== true; part = parts.next()) {
       budget.bytes -= part.value.length;
-      if (budget.bytes < 0) throw new ChartError(`decompressed chart is larger than the maximum size ${MAX_CHART_BYTES}`);
+      if (budget.bytes < 0)
+        throw new ChartError(`decompressed chart is larger than the maximum size ${MAX_CHART_BYTES}`);
       if (part.value !== '') return part.value;
     }
     return '';
@@ -32,14 +36,22 @@ export function unpack(archive: string, path: string, budget: { bytes: number })
 
 function filesOf(reader: TarReader, path: string): readonly ChartFile[] {
   const files: ChartFile[] = [];
-  for (let step = resultOf(reader.next()); step.kind !== 'end' && step.kind !== 'empty'; step = resultOf(reader.next())) {
-    if (step.kind !== 'entry') throw new ChartError(step.kind === 'short' ? 'unexpected EOF' : 'archive/tar: invalid tar header');
+  for (
+    let step = resultOf(reader.next());
+    step.kind !== 'end' && step.kind !== 'empty';
+    step = resultOf(reader.next())
+  ) {
+    if (step.kind !== 'entry')
+      throw new ChartError(step.kind === 'short' ? 'unexpected EOF' : 'archive/tar: invalid tar header');
     const written = stringOfBytes(step.entry.name);
     if (step.entry.sizeBytes > MAX_FILE_BYTES)
-      throw new ChartError(`decompressed chart file ${quoted(written)} is larger than the maximum file size ${MAX_FILE_BYTES}`);
+      throw new ChartError(
+        `decompressed chart file ${quoted(written)} is larger than the maximum file size ${MAX_FILE_BYTES}`,
+      );
     const content = resultOf(reader.content(step.entry.sizeBytes));
     if (content === undefined) throw new ChartError('unexpected EOF');
-    if (step.entry.type !== 'folder') files.push({ name: nameOf(written), text: decodeUtf8Only(content), path, offset: undefined });
+    if (step.entry.type !== 'folder')
+      files.push({ name: nameOf(written), text: decodeUtf8Only(content), path, offset: undefined });
   }
   if (files.length === 0) throw new ChartError('no files in chart archive');
   return files;
@@ -62,7 +74,8 @@ function nameOf(written: string): string {
     else if (part !== '' && part !== '.') kept.push(part);
   }
   const name = kept.join('/');
-  if (name === '') throw new ChartError(`chart illegally contains content outside the base directory: ${quoted(written)}`);
+  if (name === '')
+    throw new ChartError(`chart illegally contains content outside the base directory: ${quoted(written)}`);
   if (name.startsWith('..')) throw new ChartError('chart illegally references parent directory');
   if (/^[a-z]:\//i.test(name)) throw new ChartError('chart contains illegally named files');
   return name;

@@ -9,6 +9,8 @@ export interface HelmCommand<F extends HelmFlags = HelmFlags> extends ProgramCom
   readonly subcommands?: readonly HelmCommand[];
 }
 
-export function defineHelmCommand<const F extends HelmFlags = Record<never, never>>(command: HelmCommand<F>): HelmCommand {
+export function defineHelmCommand<const F extends HelmFlags = Record<never, never>>(
+  command: HelmCommand<F>,
+): HelmCommand {
   return command as unknown as HelmCommand;
 }

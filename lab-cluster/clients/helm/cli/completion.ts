@@ -10,7 +10,11 @@ import type { HelmCommand } from './command.ts';
 import { HelmContext } from './context.ts';
 import type { GlobalFlags } from './flags.ts';
 
-export function* offersFor(process: Process, link: ClusterLink, { found, line, flag }: UnfinishedWord<HelmCommand>): Task<Offers> {
+export function* offersFor(
+  process: Process,
+  link: ClusterLink,
+  { found, line, flag }: UnfinishedWord<HelmCommand>,
+): Task<Offers> {
   const { args, flags } = line;
   const { globals } = new HelmContext(process, link, flags as GlobalFlags).kube;
   // The terminal must not hang if the server does not answer.

@@ -36,10 +36,13 @@ export class HelmContext {
       ...parseFlags(kubectlFlags, []).flags,
       as: globals['kube-as-user'] || this.variable('HELM_KUBEASUSER'),
       'as-group':
-        globals['kube-as-group'].length > 0 ? globals['kube-as-group'] : this.variable('HELM_KUBEASGROUPS').split(',').filter(Boolean),
+        globals['kube-as-group'].length > 0
+          ? globals['kube-as-group']
+          : this.variable('HELM_KUBEASGROUPS').split(',').filter(Boolean),
       'certificate-authority': globals['kube-ca-file'] || this.variable('HELM_KUBECAFILE'),
       context: globals['kube-context'] || this.variable('HELM_KUBECONTEXT'),
-      'insecure-skip-tls-verify': globals['kube-insecure-skip-tls-verify'] || isSet('HELM_KUBEINSECURE_SKIP_TLS_VERIFY'),
+      'insecure-skip-tls-verify':
+        globals['kube-insecure-skip-tls-verify'] || isSet('HELM_KUBEINSECURE_SKIP_TLS_VERIFY'),
       kubeconfig: globals.kubeconfig,
       namespace: globals.namespace || this.variable('HELM_NAMESPACE'),
       server: globals['kube-apiserver'] || this.variable('HELM_KUBEAPISERVER'),

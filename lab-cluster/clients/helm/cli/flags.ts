@@ -10,14 +10,19 @@ const color = {
   default: 'auto',
   values: ['never', 'auto'],
   help: 'This helm prints no colours.',
-  problem: (value: string) => (value === 'never' || value === 'auto' ? undefined : 'this helm prints no colours: use never or auto'),
+  problem: (value: string) =>
+    value === 'never' || value === 'auto' ? undefined : 'this helm prints no colours: use never or auto',
 } as const;
 
 export const globalFlags = {
   'burst-limit': { type: 'int', default: 100, help: 'Has no effect: this helm does not limit its requests.' },
   color,
   colour: { ...color, isHidden: true },
-  'content-cache': { type: 'string', help: 'The folder for downloaded charts.', notSimulated: 'this helm keeps no cache of charts' },
+  'content-cache': {
+    type: 'string',
+    help: 'The folder for downloaded charts.',
+    notSimulated: 'this helm keeps no cache of charts',
+  },
   debug: {
     type: 'boolean',
     help: 'Also print the values and manifests, and the output of a template that is no valid YAML. It logs no steps.',
@@ -36,9 +41,15 @@ export const globalFlags = {
     type: 'string',
     help: 'Has no effect: this helm does not limit its requests.',
     problem: (value) =>
-      Number.isNaN(Number(value || 'none')) ? `strconv.ParseFloat: parsing ${goQuote(value)}: invalid syntax` : undefined,
+      Number.isNaN(Number(value || 'none'))
+        ? `strconv.ParseFloat: parsing ${goQuote(value)}: invalid syntax`
+        : undefined,
   },
-  'registry-config': { type: 'string', help: 'The file with logins to registries.', notSimulated: 'this helm pulls only public charts' },
+  'registry-config': {
+    type: 'string',
+    help: 'The file with logins to registries.',
+    notSimulated: 'this helm pulls only public charts',
+  },
   'repository-cache': {
     type: 'string',
     help: 'The folder with the indexes of the repositories.',

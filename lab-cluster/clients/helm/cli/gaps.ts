@@ -7,7 +7,11 @@ export const helmGaps: readonly Gap[] = [
     advice: 'it is a plugin. Compare "helm get manifest" with "helm template", or use Diff on the chart in the editor',
   },
   { commands: ['docs'], advice: 'use "helm COMMAND --help"' },
-  { commands: ['list'], flags: '--all -a', advice: 'only Helm 3 has it. Leave it out, because Helm 4 lists releases of every status' },
+  {
+    commands: ['list'],
+    flags: '--all -a',
+    advice: 'only Helm 3 has it. Leave it out, because Helm 4 lists releases of every status',
+  },
   { commands: ['plugin'], advice: 'this helm runs no plugins. "helm --help" lists its commands' },
   { commands: ['push'], advice: 'this helm uploads nothing. "helm package" makes a file that you can install' },
   { commands: ['registry'], advice: 'this helm pulls only public charts, which need no login' },

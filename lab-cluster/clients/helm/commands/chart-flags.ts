@@ -1,4 +1,5 @@
-// Turns what a user types for a chart into the chart: a folder, a .tgz file, REPOSITORY/NAME, a name with `--repo`, or a URL.
+// Turns what a user types for a chart into the chart: a folder, a .tgz file, REPOSITORY/NAME, a name with `--repo`, or
+// a URL.
 // Models ChartPathOptions.LocateChart and pkg/downloader.
 import type { Task } from '../../../base/sim/sim.ts';
 import { quoted } from '../../go-template/strings.ts';
@@ -51,7 +52,10 @@ export const chartFlags = {
   'pass-credentials': passCredentialsFlag,
   repo: { type: 'string', help: 'The address of the repository that has the chart. It need not be added first.' },
   verify: verifyFlag,
-  version: { type: 'string', help: 'The version of a chart in a repository, or a range such as ^1.0. The default is the newest.' },
+  version: {
+    type: 'string',
+    help: 'The version of a chart in a repository, or a range such as ^1.0. The default is the newest.',
+  },
 } as const satisfies HelmFlags;
 
 type ChartChoice = Pick<FlagValues<typeof chartFlags>, 'devel' | 'repo' | 'version'>;
@@ -80,7 +84,11 @@ export function missingDependencies({ metadata, dependencies }: Chart): readonly
     .filter((name) => !dependencies.some((subchart) => subchart.metadata.name === name));
 }
 
-export function* downloadChart(ctx: HelmContext, reference: string, { devel, repo, version }: ChartChoice): Task<FetchedChart> {
+export function* downloadChart(
+  ctx: HelmContext,
+  reference: string,
+  { devel, repo, version }: ChartChoice,
+): Task<FetchedChart> {
   const range = version.trim() || (devel ? '>0.0.0-0' : '');
   const isUrl = repo === '' && reference.includes('://');
   const offer = isUrl
@@ -89,7 +97,9 @@ export function* downloadChart(ctx: HelmContext, reference: string, { devel, rep
   const found = yield* fetched(ctx, offer?.fetch() ?? fetchChart(reference, range));
   const fallback = 'unable to find exact version requested; falling back to closest available version';
   if (offer !== undefined && range !== '' && range !== offer.version)
-    yield* ctx.complain(`${logLine('WARN', fallback, { chart: found.chart.metadata.name, requested: range, selected: offer.version })}\n`);
+    yield* ctx.complain(
+      `${logLine('WARN', fallback, { chart: found.chart.metadata.name, requested: range, selected: offer.version })}\n`,
+    );
   if (found.report !== undefined) yield* ctx.complain(found.report);
   return found;
 }
@@ -106,11 +116,14 @@ function* fromAddedRepository(ctx: HelmContext, reference: string, range: string
   const slash = reference.indexOf('/');
   if (slash < 0) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
   const [repository, name] = [reference.slice(0, slash), reference.slice(slash + 1)];
-  const { url } = readRepositories(ctx).find((each) => each.name === repository) ?? fail(`repo ${repository} not found`);
+  const { url } =
+    readRepositories(ctx).find((each) => each.name === repository) ?? fail(`repo ${repository} not found`);
   const offer = yield* fetched(ctx, downloaderOf(ctx).offer({ name, version: range, repository: url }));
   if (typeof offer !== 'string') return offer;
   const constraint = parseConstraint(range || '*');
   const noVersion = typeof constraint === 'string' ? constraint : `no chart version found for ${name}-${range}`;
   const reason = offer === 'no chart' ? 'no chart name found' : noVersion;
-  return fail(`chart ${quoted(name)} matching ${range} not found in ${repository} index. (try 'helm repo update'): ${reason}`);
+  return fail(
+    `chart ${quoted(name)} matching ${range} not found in ${repository} index. (try 'helm repo update'): ${reason}`,
+  );
 }

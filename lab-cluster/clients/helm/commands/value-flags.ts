@@ -16,7 +16,10 @@ import { ValuesError, type ValuesFile } from '../values/values-file.ts';
 export const valueFlags = {
   set: { type: 'array', help: 'Values such as image.tag=1.27,replicaCount=2. They win over files.' },
   'set-file': { type: 'array', help: 'Like --set, but each value is the name of a file whose content counts.' },
-  'set-json': { type: 'array', help: `Like --set, but each value is JSON: 'ports=[80,443]'. A whole JSON object also works.` },
+  'set-json': {
+    type: 'array',
+    help: `Like --set, but each value is JSON: 'ports=[80,443]'. A whole JSON object also works.`,
+  },
   'set-literal': { type: 'array', help: 'One value that is a text, in which commas and backslashes mean nothing.' },
   'set-string': { type: 'array', help: 'Like --set, but numbers, true, false and null stay texts.' },
   values: {

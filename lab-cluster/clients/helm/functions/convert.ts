@@ -72,15 +72,22 @@ export function isDeepEqual(one: GoValue, other: GoValue | undefined): boolean {
   if (one === other) return true;
   if (typeof one !== 'object' || one === null || other === undefined || typeOf(one) !== typeOf(other)) return false;
   if (isList(one) && isList(other))
-    return one.length === other.length && isNil(one) === isNil(other) && one.every((item, at) => isDeepEqual(item, other[at]));
-  if (isMap(one) && isMap(other)) return one.size === other.size && [...one].every(([key, part]) => isDeepEqual(part, other.get(key)));
-  if (one instanceof GoObject && one.parts.underlying !== undefined) return isDeepEqual(one.parts.underlying, underlyingOf(other));
+    return (
+      one.length === other.length &&
+      isNil(one) === isNil(other) &&
+      one.every((item, at) => isDeepEqual(item, other[at]))
+    );
+  if (isMap(one) && isMap(other))
+    return one.size === other.size && [...one].every(([key, part]) => isDeepEqual(part, other.get(key)));
+  if (one instanceof GoObject && one.parts.underlying !== undefined)
+    return isDeepEqual(one.parts.underlying, underlyingOf(other));
   return textOf(one) === textOf(other);
 }
 
 /** Models strconv.ParseInt with base 0. */
 function parseInteger(text: string): bigint | undefined {
-  const [, sign, digits] = /^([-+]?)(0x(?:_?[\da-f])+|0b(?:_?[01])+|0o(?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?\d)*)$/i.exec(text) ?? [];
+  const [, sign, digits] =
+    /^([-+]?)(0x(?:_?[\da-f])+|0b(?:_?[01])+|0o(?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?\d)*)$/i.exec(text) ?? [];
   if (digits === undefined || digits.length > 200) return undefined;
   const size = BigInt(digits.replaceAll('_', '').replace(/^0(?=\d)/, '0o'));
   const value = sign === '-' ? -size : size;

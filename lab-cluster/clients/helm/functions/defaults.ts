@@ -9,7 +9,9 @@ export const defaultFunctions: TemplateFunctions = {
   coalesce: defineFunction(['...any'], (...values) => values.find(isTrue) ?? null),
   all: defineFunction(['...any'], (...values) => values.every(isTrue)),
   any: defineFunction(['...any'], (...values) => values.some(isTrue)),
-  ternary: defineFunction(['any', 'any', 'bool'], (whenTrue, whenFalse, condition) => (condition ? whenTrue : whenFalse)),
+  ternary: defineFunction(['any', 'any', 'bool'], (whenTrue, whenFalse, condition) =>
+    condition ? whenTrue : whenFalse,
+  ),
   typeOf: defineFunction(['any'], typeOf),
   typeIs: defineFunction(['string', 'any'], (type, value) => typeOf(value) === type),
   typeIsLike: defineFunction(['string', 'any'], (type, value) => [type, `*${type}`].includes(typeOf(value))),

@@ -1,8 +1,22 @@
 // Sprig's functions for maps. `set`, `unset` and the merges change their first argument.
 // Simplified: `keys` and `values` are sorted by key. Go's order is random.
 import { MAX_LIST_LENGTH } from '../../go-template/limits.ts';
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
-import { type GoList, type GoMap, type GoValue, isList, isMap, isNil, sortedKeys, typeOf } from '../../go-template/values.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../go-template/template-function.ts';
+import {
+  type GoList,
+  type GoMap,
+  type GoValue,
+  isList,
+  isMap,
+  isNil,
+  sortedKeys,
+  typeOf,
+} from '../../go-template/values.ts';
 import { stringList, stringOf } from './convert.ts';
 import { isEmpty } from './defaults.ts';
 import { withMustNames } from './must.ts';
@@ -10,7 +24,8 @@ import { withMustNames } from './must.ts';
 export const dictionaryFunctions: TemplateFunctions = {
   dict: defineFunction(['...any'], (...items) => {
     const map: GoMap = new Map();
-    for (let at = 0; at < items.length; at += 2) map.set(stringOf(items[at] ?? null), at + 1 < items.length ? (items[at + 1] ?? null) : '');
+    for (let at = 0; at < items.length; at += 2)
+      map.set(stringOf(items[at] ?? null), at + 1 < items.length ? (items[at + 1] ?? null) : '');
     return map;
   }),
   get: defineFunction(['map', 'string'], (map, key) => (map.has(key) ? map.get(key) : '')),
@@ -22,14 +37,19 @@ export const dictionaryFunctions: TemplateFunctions = {
     return map;
   }),
   hasKey: defineFunction(['map', 'string'], (map, key) => map.has(key)),
-  pluck: defineFunction(['string', '...map'], (key, ...maps) => maps.filter((map) => map.has(key)).map((map) => map.get(key) ?? null)),
+  pluck: defineFunction(['string', '...map'], (key, ...maps) =>
+    maps.filter((map) => map.has(key)).map((map) => map.get(key) ?? null),
+  ),
   keys: defineFunction(['...map'], (...maps) => stringList(maps.flatMap(sortedKeys))),
   values: defineFunction(['map'], (map) => sortedKeys(map).map((key) => map.get(key) ?? null)),
   pick: defineFunction(
     ['map', '...string'],
     (map, ...keys) => new Map(keys.filter((key) => map.has(key)).map((key) => [key, map.get(key) ?? null])),
   ),
-  omit: defineFunction(['map', '...string'], (map, ...keys) => new Map([...map].filter(([key]) => !keys.includes(key)))),
+  omit: defineFunction(
+    ['map', '...string'],
+    (map, ...keys) => new Map([...map].filter(([key]) => !keys.includes(key))),
+  ),
   dig: defineFunction(['...any'], dig),
   ...withMustNames({
     merge: merging('keep'),

@@ -1,6 +1,12 @@
-// The functions that write and read YAML, JSON and TOML. Most of them hide errors: they return nothing, or the error as data.
+// The functions that write and read YAML, JSON and TOML. Most of them hide errors: they return nothing, or the error as
+// data.
 import { jsonProblem } from '../../../api/shared/go/json-problem.ts';
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../go-template/template-function.ts';
 import { type GoList, type GoMap, type GoValue, nilIfEmpty } from '../../go-template/values.ts';
 import { jsonValueOf } from '../values/set-flags.ts';
 import { type Decoded, decodeYaml, mismatchOf } from '../values/values-file.ts';
@@ -40,7 +46,10 @@ export const formatFunctions: TemplateFunctions = {
   fromToml: defineFunction(['string'], fromToml),
 };
 
-function encoding(write: (value: GoValue) => string, instead: (message: string) => string = () => ''): TemplateFunction {
+function encoding(
+  write: (value: GoValue) => string,
+  instead: (message: string) => string = () => '',
+): TemplateFunction {
   return defineFunction(['any'], (value) => {
     try {
       return write(value);

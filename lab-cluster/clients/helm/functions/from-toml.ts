@@ -1,5 +1,6 @@
 // Turns TOML into the values of templates, for `fromToml`.
-// Simplified: Helm returns a syntax error as data, in its library's words. Here such a text fails by name, and so do dates.
+// Simplified: Helm returns a syntax error as data, in its library's words. Here such a text fails by name, and so do
+// dates.
 import { isTomlTable, parseToml, type TomlValue } from '../../../base/text/toml.ts';
 import { failCall } from '../../go-template/template-function.ts';
 import { type GoList, type GoValue, Int64, typed } from '../../go-template/values.ts';

@@ -29,7 +29,8 @@ export function jsonOf(value: GoValue, { indent = '', html }: JsonOptions = {}):
 /** Throws an `UnsupportedValue` for a map that contains itself. */
 export function encodable(value: GoValue, depth: number): Encodable {
   if (typeof value !== 'object' || value === null) return value;
-  if (depth > MAX_DEPTH) throw new UnsupportedValue(`json: unsupported value: encountered a cycle via ${typeOf(value)}`);
+  if (depth > MAX_DEPTH)
+    throw new UnsupportedValue(`json: unsupported value: encountered a cycle via ${typeOf(value)}`);
   if (isMap(value) || isList(value)) return isNil(value) ? null : value;
   if (value instanceof Int64) return value.value;
   if (!(value instanceof GoObject)) return base64Of(value);
@@ -66,5 +67,7 @@ function written(given: GoValue, step: string, margin: string, depth: number): s
 /** A byte that is no valid UTF-8 becomes the replacement character. */
 function jsonString(text: string): string {
   const json = JSON.stringify(text);
-  return json.includes('\\ud') ? json.replace(/\\\\|\\ud[c-f]../g, (part) => (part === '\\\\' ? part : '\\ufffd')) : json;
+  return json.includes('\\ud')
+    ? json.replace(/\\\\|\\ud[c-f]../g, (part) => (part === '\\\\' ? part : '\\ufffd'))
+    : json;
 }

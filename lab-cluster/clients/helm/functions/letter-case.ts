@@ -1,8 +1,12 @@
-// Sprig's functions that change the case of letters and the style of names. Models huandu/xstrings and Masterminds/goutils.
+// Sprig's functions that change the case of letters and the style of names. Models huandu/xstrings and
+// Masterminds/goutils.
 import { defineFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
 
 const LOWER = String.raw`[^\P{L}\p{Lu}\p{Script=Han}]`;
-/** Separators, a number with the lower-case letters after it, a capitalised word, an abbreviation, or a run of anything else. */
+/**
+ * Separators, a number with the lower-case letters after it, a capitalised word, an abbreviation, or a run of anything
+ * else.
+ */
 const WORD = new RegExp(
   String.raw`([-_\s]+)|([^\P{P}_-]+)|(\p{N}+(?:${LOWER}(?:${LOWER}|\p{N})*)?)|\p{Lu}?${LOWER}+|\p{Lu}+?(?=\p{Lu}${LOWER})|\p{Lu}+|(?:[^\p{L}\p{N}\p{P}\s]|\p{Script=Han})+`,
   'gu',
@@ -13,23 +17,31 @@ export const letterCaseFunctions: TemplateFunctions = {
   lower: defineFunction(['string'], lower),
   title: defineFunction(['string'], (text) => text.replace(/(?<=^|[\0-/:-@[-^`{-\x7f\s])\p{Ll}/gu, upper)),
   untitle: defineFunction(['string'], (text) => text.replace(/(?<=^|\s)\S/gu, lower)),
-  swapcase: defineFunction(['string'], (text) => text.replace(/(\p{Lu})|\p{Ll}/gu, (sign, big) => (big ? lower(sign) : upper(sign)))),
+  swapcase: defineFunction(['string'], (text) =>
+    text.replace(/(\p{Lu})|\p{Ll}/gu, (sign, big) => (big ? lower(sign) : upper(sign))),
+  ),
   snakecase: defineFunction(['string'], (text) => separated(text, '_')),
   kebabcase: defineFunction(['string'], (text) => separated(text, '-')),
   camelcase: defineFunction(['string'], (text) =>
-    text.replace(/(?:^([-_\s]*)|[-_\s])(?:(\p{Lu})(\p{Lu}*)|([^-_\s]))/gu, (_, lead = '', big = '', others = '', small = '') =>
-      [lead, big, lower(others as string), upper(small as string)].join(''),
+    text.replace(
+      /(?:^([-_\s]*)|[-_\s])(?:(\p{Lu})(\p{Lu}*)|([^-_\s]))/gu,
+      (_, lead = '', big = '', others = '', small = '') =>
+        [lead, big, lower(others as string), upper(small as string)].join(''),
     ),
   ),
 };
 
 /** Go changes each character by itself, so `ß` stays. */
 function upper(text: string): string {
-  return /[^\0-\x7f]/.test(text) ? text.replace(/./gsu, (sign) => sameLength(sign, sign.toUpperCase())) : text.toUpperCase();
+  return /[^\0-\x7f]/.test(text)
+    ? text.replace(/./gsu, (sign) => sameLength(sign, sign.toUpperCase()))
+    : text.toUpperCase();
 }
 
 function lower(text: string): string {
-  return /[^\0-\x7f]/.test(text) ? text.replace(/./gsu, (sign) => sameLength(sign, sign.toLowerCase())) : text.toLowerCase();
+  return /[^\0-\x7f]/.test(text)
+    ? text.replace(/./gsu, (sign) => sameLength(sign, sign.toLowerCase()))
+    : text.toLowerCase();
 }
 
 function sameLength(sign: string, changed: string): string {

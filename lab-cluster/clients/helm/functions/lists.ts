@@ -7,7 +7,9 @@ import { isEmpty } from './defaults.ts';
 import { withMustNames } from './must.ts';
 
 const list = defineFunction(['...any'], (...items) => items);
-const append = defineFunction(['any', 'any'], (items, item) => together([itemsOf(items, 'Cannot push on type %s'), [item]]));
+const append = defineFunction(['any', 'any'], (items, item) =>
+  together([itemsOf(items, 'Cannot push on type %s'), [item]]),
+);
 
 export const listFunctions: TemplateFunctions = {
   list,
@@ -18,18 +20,25 @@ export const listFunctions: TemplateFunctions = {
   ...withMustNames({
     append,
     push: append,
-    prepend: defineFunction(['any', 'any'], (items, item) => together([[item], itemsOf(items, 'Cannot prepend on type %s')])),
+    prepend: defineFunction(['any', 'any'], (items, item) =>
+      together([[item], itemsOf(items, 'Cannot prepend on type %s')]),
+    ),
     first: defineFunction(['any'], (items) => itemsOf(items, 'Cannot find first on type %s')[0] ?? null),
     last: defineFunction(['any'], (items) => itemsOf(items, 'Cannot find last on type %s').at(-1) ?? null),
     rest: defineFunction(['any'], (items) => shortened(itemsOf(items, 'Cannot find rest on type %s'), 1, undefined)),
     initial: defineFunction(['any'], (items) => shortened(itemsOf(items, 'Cannot find initial on type %s'), 0, -1)),
     reverse: defineFunction(['any'], (items) => itemsOf(items, 'Cannot find reverse on type %s').toReversed()),
-    compact: defineFunction(['any'], (items) => itemsOf(items, 'Cannot compact on type %s').filter((item) => !isEmpty(item))),
+    compact: defineFunction(['any'], (items) =>
+      itemsOf(items, 'Cannot compact on type %s').filter((item) => !isEmpty(item)),
+    ),
     uniq: defineFunction(['any'], (items) => unique(itemsOf(items, 'Cannot find uniq on type %s'))),
     without: defineFunction(['any', '...any'], (items, ...unwanted) =>
       itemsOf(items, 'Cannot find without on type %s').filter((item) => !has(unwanted, item)),
     ),
-    has: defineFunction(['any', 'any'], (item, items) => items !== null && has(itemsOf(items, 'Cannot find has on type %s'), item)),
+    has: defineFunction(
+      ['any', 'any'],
+      (item, items) => items !== null && has(itemsOf(items, 'Cannot find has on type %s'), item),
+    ),
     slice: defineFunction(['any', '...any'], slice),
     chunk: defineFunction(['int', 'any'], (size, items) => chunks(itemsOf(items, 'Cannot chunk type %s'), size)),
   }),
@@ -69,6 +78,8 @@ function slice(value: GoValue, ...bounds: GoValue[]): GoValue {
 
 function chunks(items: readonly GoValue[], size: number): GoList {
   if (size <= 0) failCall('runtime error: makeslice: len out of range');
-  const parts = Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
+  const parts = Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>
+    items.slice(index * size, (index + 1) * size),
+  );
   return typed<GoList>('[][]interface {}', parts);
 }

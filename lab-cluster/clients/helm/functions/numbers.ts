@@ -1,7 +1,12 @@
 // Sprig's arithmetic, conversions to numbers and sequences of numbers.
 import { parseIntProblem } from '../../../api/shared/go/parse-int.ts';
 import { checkListLength } from '../../go-template/limits.ts';
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../go-template/template-function.ts';
 import { type GoList, type GoValue, Int64, typed } from '../../go-template/values.ts';
 import { float64Of, int64Of, stringOf } from './convert.ts';
 
@@ -24,7 +29,10 @@ export const numberFunctions: TemplateFunctions = {
     return new Int64(BigInt(`0o${digits}`) * (sign === '-' ? -1n : 1n));
   }),
   add1: defineFunction(['any'], (value) => new Int64(int64Of(value) + 1n)),
-  add: defineFunction(['...any'], (...values) => new Int64(values.reduce<bigint>((sum, value) => sum + int64Of(value), 0n))),
+  add: defineFunction(
+    ['...any'],
+    (...values) => new Int64(values.reduce<bigint>((sum, value) => sum + int64Of(value), 0n)),
+  ),
   sub: defineFunction(['any', 'any'], (one, other) => new Int64(int64Of(one) - int64Of(other))),
   div: defineFunction(['any', 'any'], (one, other) => new Int64(int64Of(one) / divisorOf(other))),
   mod: defineFunction(['any', 'any'], (one, other) => new Int64(int64Of(one) % divisorOf(other))),
@@ -97,7 +105,10 @@ function decimalOf(value: GoValue): Decimal {
 
 function sum(one: Decimal, other: Decimal): Decimal {
   const exponent = Math.min(one.exponent, other.exponent);
-  return { digits: shifted(one.digits, one.exponent - exponent) + shifted(other.digits, other.exponent - exponent), exponent };
+  return {
+    digits: shifted(one.digits, one.exponent - exponent) + shifted(other.digits, other.exponent - exponent),
+    exponent,
+  };
 }
 
 /** Rounds halves away from zero. */

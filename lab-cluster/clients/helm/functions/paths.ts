@@ -7,10 +7,14 @@ import { defineFunction, failCall, type TemplateFunctions } from '../../go-templ
 import { type GoMap, kindOf } from '../../go-template/values.ts';
 import { NIL_POINTER } from './convert.ts';
 
-const base = defineFunction(['string'], (path) => (path === '' ? '.' : (path.split('/').findLast((name) => name !== '') ?? '/')));
+const base = defineFunction(['string'], (path) =>
+  path === '' ? '.' : (path.split('/').findLast((name) => name !== '') ?? '/'),
+);
 const dir = defineFunction(['string'], (path) => cleanPath(path.slice(0, path.lastIndexOf('/') + 1)));
 const clean = defineFunction(['string'], cleanPath);
-const ext = defineFunction(['string'], (path) => (path.lastIndexOf('.') > path.lastIndexOf('/') ? path.slice(path.lastIndexOf('.')) : ''));
+const ext = defineFunction(['string'], (path) =>
+  path.lastIndexOf('.') > path.lastIndexOf('/') ? path.slice(path.lastIndexOf('.')) : '',
+);
 const isAbs = defineFunction(['string'], (path) => path.startsWith('/'));
 
 export const pathFunctions: TemplateFunctions = {
@@ -52,13 +56,21 @@ function parseUrl(text: string): GoMap {
 }
 
 function joinUrl(parts: GoMap): string {
-  const [scheme, host, path, query, opaque, fragment, user] = ['scheme', 'host', 'path', 'query', 'opaque', 'fragment', 'userinfo'].map(
-    (key) => {
-      const value = parts.has(key) ? parts.get(key) : '';
-      if (typeof value === 'string') return value;
-      return failCall(value === null ? NIL_POINTER : `unable to parse ${key} key, must be of type string, but ${kindOf(value)} found`);
-    },
-  ) as [string, string, string, string, string, string, string];
+  const [scheme, host, path, query, opaque, fragment, user] = [
+    'scheme',
+    'host',
+    'path',
+    'query',
+    'opaque',
+    'fragment',
+    'userinfo',
+  ].map((key) => {
+    const value = parts.has(key) ? parts.get(key) : '';
+    if (typeof value === 'string') return value;
+    return failCall(
+      value === null ? NIL_POINTER : `unable to parse ${key} key, must be of type string, but ${kindOf(value)} found`,
+    );
+  }) as [string, string, string, string, string, string, string];
   const checked = user === '' ? undefined : parseGoUrl(`proto://${user}@host`);
   if (typeof checked === 'string') failCall(`unable to parse userinfo in dict: ${checked}`);
   const authority = (user === '' ? '' : `${userinfoOf(user)}@`) + escaped(host, /[^\w.~!$&'()*+,;=:[\]<>"-]/g);
@@ -76,9 +88,14 @@ function userinfoOf(written: string): string {
 }
 
 function escaped(text: string, unsafe: RegExp): string {
-  return bytesOfString(text).replace(unsafe, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
+  return bytesOfString(text).replace(
+    unsafe,
+    (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+  );
 }
 
 function unescaped(text: string): string {
-  return stringOfBytes(bytesOfString(text).replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))));
+  return stringOfBytes(
+    bytesOfString(text).replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))),
+  );
 }

@@ -3,7 +3,12 @@ import type { Rng } from '../../../base/sim/sim.ts';
 import { base64Of } from '../../../base/text/base64.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { checkListLength } from '../../go-template/limits.ts';
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../go-template/template-function.ts';
 
 export type Random = Pick<Rng, 'below'>;
 
@@ -38,7 +43,10 @@ export function randomFunctions(random: Random): TemplateFunctions {
       return signs.join('');
     }),
     uuidv4: defineFunction([], () =>
-      hexOf(randomBytes(random, 15)).replace(/^(.{8})(.{4})(.{3})(.{3})/, `$1-$2-4$3-${'89ab'.charAt(random.below(4))}$4-`),
+      hexOf(randomBytes(random, 15)).replace(
+        /^(.{8})(.{4})(.{3})(.{3})/,
+        `$1-$2-4$3-${'89ab'.charAt(random.below(4))}$4-`,
+      ),
     ),
   };
 }

@@ -22,7 +22,10 @@ const orPanic: Compile = (pattern) => {
 };
 
 export const regexFunctions: TemplateFunctions = {
-  regexMatch: defineFunction(['string', 'string'], (pattern, text) => typeof goRegex(pattern) !== 'string' && orError(pattern).test(text)),
+  regexMatch: defineFunction(
+    ['string', 'string'],
+    (pattern, text) => typeof goRegex(pattern) !== 'string' && orError(pattern).test(text),
+  ),
   mustRegexMatch: defineFunction(['string', 'string'], (pattern, text) => orError(pattern).test(text)),
   regexQuoteMeta: defineFunction(['string'], (text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
   ...searches('regex', orPanic),
@@ -31,7 +34,10 @@ export const regexFunctions: TemplateFunctions = {
 
 function searches(prefix: string, compile: Compile): TemplateFunctions {
   return {
-    [`${prefix}Find`]: defineFunction(['string', 'string'], (pattern, text) => mapMatches(compile(pattern), text, 1, wholeMatch)[0] ?? ''),
+    [`${prefix}Find`]: defineFunction(
+      ['string', 'string'],
+      (pattern, text) => mapMatches(compile(pattern), text, 1, wholeMatch)[0] ?? '',
+    ),
     [`${prefix}FindAll`]: defineFunction(['string', 'string', 'int'], (pattern, text, count) =>
       nilIfEmpty(stringList(mapMatches(compile(pattern), text, count, wholeMatch))),
     ),
@@ -81,7 +87,8 @@ function expanded(template: string, match: Matcher): string {
   return template.replace(/\$(?:\$|\{([\p{L}\p{Nd}_]+)\}|([\p{L}\p{Nd}_]+))/gu, (_, braced?: string, bare?: string) => {
     const name = braced ?? bare;
     if (name === undefined) return '$';
-    if (/^(?:0|[1-9]\d*)$/.test(name)) return Number(name) <= match.groupCount() ? (match.group(Number(name)) ?? '') : '';
+    if (/^(?:0|[1-9]\d*)$/.test(name))
+      return Number(name) <= match.groupCount() ? (match.group(Number(name)) ?? '') : '';
     return Object.hasOwn(match.namedGroups, name) ? (match.group(name) ?? '') : '';
   });
 }

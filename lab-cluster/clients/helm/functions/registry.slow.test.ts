@@ -1,4 +1,5 @@
-// What a recording of the real helm cannot show: random values, the date, generated keys, and the limits of the simulation.
+// What a recording of the real helm cannot show: random values, the date, generated keys, and the limits of the
+// simulation.
 import { describe, expect, it } from 'vitest';
 import { createRng } from '../../../base/sim/rng.ts';
 import { certificateProblem } from '../../../base/x509/verify.ts';
@@ -10,7 +11,10 @@ const NOW_MS = Date.UTC(2026, 2, 4, 5, 6, 7);
 const DAY_MS = 86_400_000;
 
 function run(text: string, seed = 1): string {
-  const set = new TemplateSet({ functions: createHelmFunctions({ random: createRng(seed, 'test'), nowMs: NOW_MS }), missingKey: 'zero' });
+  const set = new TemplateSet({
+    functions: createHelmFunctions({ random: createRng(seed, 'test'), nowMs: NOW_MS }),
+    missingKey: 'zero',
+  });
   return set.execute(set.add({ name: 'test', text }), null);
 }
 

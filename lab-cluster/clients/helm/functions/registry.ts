@@ -1,4 +1,5 @@
-// Sprig's functions as Helm offers them, and Helm's own. Those that call the engine, such as `include`, are the engine's.
+// Sprig's functions as Helm offers them, and Helm's own. Those that call the engine, such as `include`, are the
+// engine's.
 import type { TemplateFunctions } from '../../go-template/template-function.ts';
 import { cryptoFunctions } from './crypto/functions.ts';
 import { defaultFunctions } from './defaults.ts';

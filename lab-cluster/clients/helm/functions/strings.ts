@@ -7,7 +7,8 @@ import { type GoMap, type GoValue, isList, typed } from '../../go-template/value
 import { stringList, stringOf, stringsOf } from './convert.ts';
 
 /** The characters of Go's unicode.IsSpace. */
-const SPACES = '\t\n\v\f\r \x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000';
+const SPACES =
+  '\t\n\v\f\r \x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000';
 
 const trimAll = defineFunction(['string', 'string'], (signs, text) => trimmed(text, signs));
 
@@ -18,16 +19,24 @@ export const stringFunctions: TemplateFunctions = {
   trim: defineFunction(['string'], (text) => trimmed(text, SPACES)),
   trimAll,
   trimall: trimAll,
-  trimPrefix: defineFunction(['string', 'string'], (prefix, text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)),
-  trimSuffix: defineFunction(['string', 'string'], (end, text) => (text.endsWith(end) ? text.slice(0, text.length - end.length) : text)),
+  trimPrefix: defineFunction(['string', 'string'], (prefix, text) =>
+    text.startsWith(prefix) ? text.slice(prefix.length) : text,
+  ),
+  trimSuffix: defineFunction(['string', 'string'], (end, text) =>
+    text.endsWith(end) ? text.slice(0, text.length - end.length) : text,
+  ),
   contains: defineFunction(['string', 'string'], (part, text) => text.includes(part)),
   hasPrefix: defineFunction(['string', 'string'], (prefix, text) => text.startsWith(prefix)),
   hasSuffix: defineFunction(['string', 'string'], (suffix, text) => text.endsWith(suffix)),
   trunc: defineFunction(['int', 'string'], (count, text) =>
     onBytes(text, (bytes) => (count < 0 ? bytes.slice(count) : bytes.slice(0, count))),
   ),
-  substr: defineFunction(['int', 'int', 'string'], (start, end, text) => onBytes(text, (bytes) => substring(bytes, start, end))),
-  abbrev: defineFunction(['int', 'string'], (width, text) => (width < 4 ? text : onBytes(text, (bytes) => abbreviated(bytes, 0, width)))),
+  substr: defineFunction(['int', 'int', 'string'], (start, end, text) =>
+    onBytes(text, (bytes) => substring(bytes, start, end)),
+  ),
+  abbrev: defineFunction(['int', 'string'], (width, text) =>
+    width < 4 ? text : onBytes(text, (bytes) => abbreviated(bytes, 0, width)),
+  ),
   abbrevboth: defineFunction(['int', 'int', 'string'], (left, width, text) =>
     width < 4 || (left > 0 && width < 7) ? text : onBytes(text, (bytes) => abbreviated(bytes, left, width)),
   ),
@@ -40,8 +49,12 @@ export const stringFunctions: TemplateFunctions = {
     const kept = bytes.replace(/[\t-\r \x85\xa0]/g, '');
     return kept === bytes ? text : kept;
   }),
-  initials: defineFunction(['string'], (text) => bytesOfString(text).replace(/[\t-\r \x85\xa0]+|(.)[^\t-\r \x85\xa0]*/gs, '$1')),
-  wrap: defineFunction(['int', 'string'], (width, text) => onBytes(text, (bytes) => wrapped(bytes, width, '\n', 'keep'))),
+  initials: defineFunction(['string'], (text) =>
+    bytesOfString(text).replace(/[\t-\r \x85\xa0]+|(.)[^\t-\r \x85\xa0]*/gs, '$1'),
+  ),
+  wrap: defineFunction(['int', 'string'], (width, text) =>
+    onBytes(text, (bytes) => wrapped(bytes, width, '\n', 'keep')),
+  ),
   wrapWith: defineFunction(['int', 'string', 'string'], (width, newline, text) =>
     onBytes(text, (bytes) => wrapped(bytes, width, bytesOfString(newline) || '\n', 'cut')),
   ),
@@ -55,7 +68,9 @@ export const stringFunctions: TemplateFunctions = {
   join: defineFunction(['string', 'any'], (separator, list) => joined(stringsOf(list), separator)),
   splitList: defineFunction(['string', 'string'], (separator, text) => stringList(split(text, separator, -1))),
   split: defineFunction(['string', 'string'], (separator, text) => numbered(split(text, separator, -1))),
-  splitn: defineFunction(['string', 'int', 'string'], (separator, count, text) => numbered(split(text, separator, count))),
+  splitn: defineFunction(['string', 'int', 'string'], (separator, count, text) =>
+    numbered(split(text, separator, count)),
+  ),
   sortAlpha: defineFunction(['any'], (list) => {
     // Go sorts a list of strings in place.
     if (isList(list) && list.goType === '[]string') return (list as string[]).sort();
@@ -142,7 +157,9 @@ function split(text: string, separator: string, count: number): readonly string[
   if (count === 0) return [];
   const parts = separator === '' ? Array.from(text) : text.split(separator);
   checkListLength(parts.length);
-  return count < 0 || parts.length <= count ? parts : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)];
+  return count < 0 || parts.length <= count
+    ? parts
+    : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)];
 }
 
 function numbered(parts: readonly string[]): GoMap {

@@ -2,7 +2,15 @@
 import { goFloat } from '../../../api/shared/go/go-float.ts';
 import { checkTextLength } from '../../go-template/limits.ts';
 import { failCall } from '../../go-template/template-function.ts';
-import { type GoMap, GoObject, type GoValue, isList, isMap, sortedKeys, underlyingOf } from '../../go-template/values.ts';
+import {
+  type GoMap,
+  GoObject,
+  type GoValue,
+  isList,
+  isMap,
+  sortedKeys,
+  underlyingOf,
+} from '../../go-template/values.ts';
 import { encodable, UnsupportedValue } from './json-text.ts';
 
 export function tomlOf(given: GoValue): string {
@@ -28,7 +36,10 @@ function isTableList(value: GoValue): value is GoMap[] {
 function entriesOf(table: GoMap): readonly (readonly [string, GoValue])[] {
   const entries = sortedKeys(table).map((key) => [key, plain(table.get(key))] as const);
   const isNested = (value: GoValue): boolean => isMap(value) || isTableList(value);
-  return [...entries.filter(([, value]) => value !== null && !isNested(value)), ...entries.filter(([, value]) => isNested(value))];
+  return [
+    ...entries.filter(([, value]) => value !== null && !isNested(value)),
+    ...entries.filter(([, value]) => isNested(value)),
+  ];
 }
 
 function writeTable(output: { text: string }, table: GoMap, path: readonly string[]): void {

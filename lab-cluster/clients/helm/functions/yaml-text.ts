@@ -1,5 +1,5 @@
-// Writes the values of templates as YAML, character for character like Helm: `toYaml` goes through JSON and go-yaml 2, and
-// `toYamlPretty` uses go-yaml 3, which indents lists and folds no lines.
+// Writes the values of templates as YAML, character for character like Helm: `toYaml` goes through JSON and go-yaml 2,
+// and `toYamlPretty` uses go-yaml 3, which indents lists and folds no lines.
 import { goFloat } from '../../../api/shared/go/go-float.ts';
 import { yamlScalar } from '../../../api/shared/yaml/yaml-scalar.ts';
 import { compareKeys } from '../../../api/shared/yaml/yaml-text.ts';
@@ -44,9 +44,12 @@ class YamlWriter {
     let text = '';
     const add = (part: string): void => checkTextLength((text += text === '' ? part : newline + part).length);
     if ('size' in value)
-      for (const key of [...value.keys()].sort((one, other) => compareKeys(one, other, this.#style === 'pretty' ? 3 : 2)))
+      for (const key of [...value.keys()].sort((one, other) =>
+        compareKeys(one, other, this.#style === 'pretty' ? 3 : 2),
+      ))
         add(this.#entry(key, value.get(key) ?? null, indent, depth + 1));
-    else for (const item of value) add(`- ${this.node(this.content(item, depth + 1), indent + 2, indent + 2, depth + 1)}`);
+    else
+      for (const item of value) add(`- ${this.node(this.content(item, depth + 1), indent + 2, indent + 2, depth + 1)}`);
     return text || ('size' in value ? '{}' : '[]');
   }
 
@@ -67,7 +70,8 @@ class YamlWriter {
     if (this.#style === 'plain') return yamlScalar(valid, { indent, column, isKey });
     const place = { indent, column: -Infinity, isKey };
     // go-yaml 3 allows tabs in a block.
-    const block = valid.includes('\t') && !valid.includes(TAB_MARK) ? yamlScalar(valid.replaceAll('\t', TAB_MARK), place) : '';
+    const block =
+      valid.includes('\t') && !valid.includes(TAB_MARK) ? yamlScalar(valid.replaceAll('\t', TAB_MARK), place) : '';
     return block.startsWith('|') ? block.replaceAll(TAB_MARK, '\t') : yamlScalar(valid, place);
   }
 
@@ -76,6 +80,8 @@ class YamlWriter {
       return Number.isFinite(value) ? goFloat(value) : Number.isNaN(value) ? '.nan' : value > 0 ? '.inf' : '-.inf';
     const json = jsonNumber(value);
     // The way through JSON turns a whole number into an integer if it fits into 64 bits.
-    return Number.isInteger(value) && value < 2 ** 64 && value > -(2 ** 63) ? json.replace(/^-0$/, '0') : goFloat(value);
+    return Number.isInteger(value) && value < 2 ** 64 && value > -(2 ** 63)
+      ? json.replace(/^-0$/, '0')
+      : goFloat(value);
   }
 }

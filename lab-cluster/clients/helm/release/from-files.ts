@@ -10,7 +10,14 @@ import { readUserValues } from '../values/user-values.ts';
 import { ValuesError } from '../values/values-file.ts';
 import { install, type InstallOptions, objectsToInstall } from './install.ts';
 import { prefixed, ReleaseClient } from './release-client.ts';
-import type { BlockingReleaseApi, ChartRequest, ReleaseApi, ReleaseName, ReleaseResult, ReleaseSummary } from './release-requests.ts';
+import type {
+  BlockingReleaseApi,
+  ChartRequest,
+  ReleaseApi,
+  ReleaseName,
+  ReleaseResult,
+  ReleaseSummary,
+} from './release-requests.ts';
 import { releaseText } from './release-text.ts';
 import { DEFAULT_MAX_HISTORY, DEFAULT_TIMEOUT_MS, type Release } from './release-types.ts';
 import type { ChartInput } from './render-release.ts';
@@ -31,7 +38,11 @@ const options: InstallOptions & UpgradeOptions = {
 };
 
 /** `helm upgrade --install --reset-values --create-namespace`. */
-export function installOrUpgrade(api: ReleaseApi | BlockingReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
+export function installOrUpgrade(
+  api: ReleaseApi | BlockingReleaseApi,
+  files: SourceFiles,
+  request: ChartRequest,
+): Promise<ReleaseResult> {
   const { name, namespace, forcesConflicts } = request;
   return perform(api, request, function* (client, print) {
     const input = inputOf(api, files, request);
@@ -45,13 +56,21 @@ export function installOrUpgrade(api: ReleaseApi | BlockingReleaseApi, files: So
     }
     print(`Release "${name}" does not exist. Installing it now.`);
     const createsNamespace = (yield* client.find(`/api/v1/namespaces/${namespace}`)) === undefined;
-    const release = yield* install(client, name, input, { ...options, forcesConflicts, createsNamespace, reusesName: true });
+    const release = yield* install(client, name, input, {
+      ...options,
+      forcesConflicts,
+      createsNamespace,
+      reusesName: true,
+    });
     print(releaseText(release));
     return release;
   });
 }
 
-/** The outcomes say what `installOrUpgrade` would do to each object, apart from hooks. The server computes them, and stores nothing. */
+/**
+ * The outcomes say what `installOrUpgrade` would do to each object, apart from hooks. The server computes them, and
+ * stores nothing.
+ */
 export async function diffRelease(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Promise<ReleaseResult> {
   const { name, namespace } = request;
   // The caller also needs it if the server rejects an object.
@@ -71,7 +90,8 @@ export async function diffRelease(api: ReleaseApi, files: SourceFiles, request: 
     // The server would refuse objects in a namespace that the installation has not created yet.
     const hasNamespace = (yield* client.find(`/api/v1/namespaces/${namespace}`)) !== undefined;
     const unchecked = new Set(hasNamespace ? [] : objects.filter((object) => object.namespace === namespace));
-    for (const object of unchecked) client.outcomes.push({ ...outcomeOf(object, 'created'), after: object.manifest as never });
+    for (const object of unchecked)
+      client.outcomes.push({ ...outcomeOf(object, 'created'), after: object.manifest as never });
     const to = objects.filter((object) => !unchecked.has(object));
     yield* updateObjects(client, { from: existing, to }, { isServerSide: true, isDryRun: true });
     return release;
@@ -88,26 +108,35 @@ export function uninstallRelease(api: ReleaseApi, request: ReleaseName): Promise
 
 /** `secrets` is a list of the API server. */
 export function listReleases(secrets: unknown): readonly ReleaseSummary[] {
-  return newestOf(releasesIn(secrets)).map(({ name, namespace, version: revision, info, chart: { metadata }, config, manifest = '' }) => {
-    return {
-      name,
-      namespace,
-      revision,
-      status: info.status,
-      ...(info.description?.startsWith('Rollback to ') && { isRollback: true }),
-      chart: metadata.name,
-      version: metadata.version,
-      values: config ?? {},
-      manifest,
-    };
-  });
+  return newestOf(releasesIn(secrets)).map(
+    ({ name, namespace, version: revision, info, chart: { metadata }, config, manifest = '' }) => {
+      return {
+        name,
+        namespace,
+        revision,
+        status: info.status,
+        ...(info.description?.startsWith('Rollback to ') && { isRollback: true }),
+        chart: metadata.name,
+        version: metadata.version,
+        values: config ?? {},
+        manifest,
+      };
+    },
+  );
 }
 
-export function inputOf(api: Pick<ReleaseApi, 'dateMs' | 'seed'>, files: SourceFiles, request: ChartRequest): ChartInput {
+export function inputOf(
+  api: Pick<ReleaseApi, 'dateMs' | 'seed'>,
+  files: SourceFiles,
+  request: ChartRequest,
+): ChartInput {
   const { valueFiles, set = [], preparation } = request;
   const loaded = loadRequested(files, request);
   if (!loaded.ok) return fail(loaded.failure.message);
-  const texts = valueFiles.map((path) => ({ path, text: utf8OnlyText(files, path) ?? fail(`open ${path}: no such file or directory`) }));
+  const texts = valueFiles.map((path) => ({
+    path,
+    text: utf8OnlyText(files, path) ?? fail(`open ${path}: no such file or directory`),
+  }));
   try {
     return {
       chart: loaded.chart,
@@ -123,7 +152,11 @@ export function inputOf(api: Pick<ReleaseApi, 'dateMs' | 'seed'>, files: SourceF
 
 type Action = (client: ReleaseClient, print: (text: string) => void) => Task<Release | undefined>;
 
-async function perform(api: ReleaseApi | BlockingReleaseApi, release: ReleaseName, action: Action): Promise<ReleaseResult> {
+async function perform(
+  api: ReleaseApi | BlockingReleaseApi,
+  release: ReleaseName,
+  action: Action,
+): Promise<ReleaseResult> {
   const task = performing(api, release, action);
   let step = task.next();
   while (step.done !== true) step = task.next(await new Promise(step.value));
@@ -136,7 +169,11 @@ export function performNow(api: BlockingReleaseApi, release: ReleaseName, action
   return step.value;
 }
 
-function* performing(api: ReleaseApi | BlockingReleaseApi, { namespace }: ReleaseName, action: Action): Task<ReleaseResult> {
+function* performing(
+  api: ReleaseApi | BlockingReleaseApi,
+  { namespace }: ReleaseName,
+  action: Action,
+): Task<ReleaseResult> {
   const lines: string[] = [];
   const print = (text: string): void => void lines.push(...text.replace(/\n$/, '').split('\n'));
   const client = new ReleaseClient(

@@ -29,7 +29,10 @@ export function* runHooks(client: ReleaseClient, release: Release, event: string
 export function hooksOf({ hooks = [] }: Release, event: string): readonly Hook[] {
   return hooks
     .filter(({ events }) => events?.includes(event))
-    .sort((left, right) => (left.weight ?? 0) - (right.weight ?? 0) || (left.name < right.name ? -1 : Number(left.name > right.name)));
+    .sort(
+      (left, right) =>
+        (left.weight ?? 0) - (right.weight ?? 0) || (left.name < right.name ? -1 : Number(left.name > right.name)),
+    );
 }
 
 /** Stops at the first hook that fails. */
@@ -83,15 +86,20 @@ function* deleteByPolicy(client: ReleaseClient, hook: Hook, policy: string, time
 }
 
 function objectsOf(client: ReleaseClient, { path, manifest }: Hook): Task<readonly ReleaseObject[]> {
-  return prefixed(`unable to build kubernetes object for deleting hook ${path}`, buildObjects(client, manifest, { validates: false }));
+  return prefixed(
+    `unable to build kubernetes object for deleting hook ${path}`,
+    buildObjects(client, manifest, { validates: false }),
+  );
 }
 
 function* printLogs(client: ReleaseClient, hook: Hook): Task<void> {
   if (hook.kind !== 'Job' && hook.kind !== 'Pod') return;
   const [{ namespace = client.namespace } = {}] = yield* objectsOf(client, hook);
-  const query = hook.kind === 'Job' ? { labelSelector: `job-name=${hook.name}` } : { fieldSelector: `metadata.name=${hook.name}` };
+  const query =
+    hook.kind === 'Job' ? { labelSelector: `job-name=${hook.name}` } : { fieldSelector: `metadata.name=${hook.name}` };
   const path = `/api/v1/namespaces/${namespace}/pods`;
-  for (const pod of (yield* client.request<{ readonly items: readonly KubeObject[] }>({ method: 'GET', path, query })).items) {
+  for (const pod of (yield* client.request<{ readonly items: readonly KubeObject[] }>({ method: 'GET', path, query }))
+    .items) {
     for (const container of new Fields(pod).list('spec.containers')) {
       const log = yield* podLog(client, `${path}/${pod.metadata.name}`, { container: container.text('name') });
       if (log !== '') yield* client.log('INFO', log.replace(/\n$/, ''));
@@ -99,6 +107,10 @@ function* printLogs(client: ReleaseClient, hook: Hook): Task<void> {
   }
 }
 
-export function* podLog(client: ReleaseClient, podPath: string, query: Readonly<Record<string, string>> = {}): Task<string> {
+export function* podLog(
+  client: ReleaseClient,
+  podPath: string,
+  query: Readonly<Record<string, string>> = {},
+): Task<string> {
   return accepted(yield* client.send({ method: 'GET', path: `${podPath}/log`, query })).raw?.text ?? '';
 }

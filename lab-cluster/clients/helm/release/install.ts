@@ -42,26 +42,44 @@ export interface InstallOptions extends ChartActionOptions {
 
 const CRD_TIMEOUT_MS = 60_000;
 
-export function* install(client: ReleaseClient, name: string, input: ChartInput, options: InstallOptions): Task<Release> {
+export function* install(
+  client: ReleaseClient,
+  name: string,
+  input: ChartInput,
+  options: InstallOptions,
+): Task<Release> {
   const { namespace } = client;
   const { dryRun } = options;
   if (dryRun !== 'client') yield* prefixed('cluster reachability check failed', connect(client));
   const history = dryRun === 'none' ? yield* readableHistory(client, name) : [];
   const last = history.at(-1);
-  const isFree = last === undefined || (options.reusesName && (last.info.status === 'uninstalled' || last.info.status === 'failed'));
+  const isFree =
+    last === undefined || (options.reusesName && (last.info.status === 'uninstalled' || last.info.status === 'failed'));
   yield* checkName(client, name, isFree ? undefined : 'cannot reuse a name that is still in use');
   const facts = { name, namespace };
-  const writing: WriteOptions = { isServerSide: options.serverSide !== 'false', forcesConflicts: options.forcesConflicts };
+  const writing: WriteOptions = {
+    isServerSide: options.serverSide !== 'false',
+    forcesConflicts: options.forcesConflicts,
+  };
   if (dryRun !== 'client' && !options.skipsCrds && hasCrds(input.chart))
     yield* installCrds(client, input, facts, dryRun === 'none' ? writing : undefined);
-  const rendering = dryRun === 'client' ? renderAlone(client, input, { release: facts }) : yield* renderWithCluster(client, input, facts);
+  const rendering =
+    dryRun === 'client'
+      ? renderAlone(client, input, { release: facts })
+      : yield* renderWithCluster(client, input, facts);
   yield* checkRendering(client, rendering);
   checkLabels(options.labels);
   const { now } = client;
   const description = dryRun === 'none' ? 'Initial install underway' : 'Dry run complete';
   const release: Release = {
     name,
-    info: { first_deployed: now, last_deployed: now, description, status: 'pending-install', notes: notesOf(rendering, input) },
+    info: {
+      first_deployed: now,
+      last_deployed: now,
+      description,
+      status: 'pending-install',
+      notes: notesOf(rendering, input),
+    },
     ...contentOf(rendering, input),
     version: (last?.version ?? 0) + 1,
     namespace,
@@ -72,7 +90,8 @@ export function* install(client: ReleaseClient, name: string, input: ChartInput,
   const { objects, existing } = yield* objectsToInstall(client, release, options);
   if (dryRun === 'server') return release;
   client.beginAction('install', name);
-  if (options.createsNamespace) yield* createMissing(client, yield* buildObjects(client, namespaceManifest(namespace)), writing);
+  if (options.createsNamespace)
+    yield* createMissing(client, yield* buildObjects(client, namespaceManifest(namespace)), writing);
   if (last?.info.status === 'uninstalled') {
     Object.assign(last.info, { status: 'superseded', description: 'superseded by new release' });
     yield* recordRelease(client, last);
@@ -115,7 +134,10 @@ export function* objectsToInstall(
     buildObjects(client, release.manifest, options),
   );
   const objects = built.map((object) => withOwner(object, release));
-  return { objects, existing: yield* prefixed('unable to continue with install', adoptable(client, objects, release, options)) };
+  return {
+    objects,
+    existing: yield* prefixed('unable to continue with install', adoptable(client, objects, release, options)),
+  };
 }
 
 /** Helm goes on if it may not read the history. */
@@ -136,12 +158,20 @@ const CRD_CONFLICT_NOTE =
   'kubelab: these CRDs already exist. Helm 3 skips them, but this is Helm 4, which applies them. To replace them, add --force-conflicts.';
 
 /** Without `writing`, it is a dry run. */
-function* installCrds(client: ReleaseClient, input: ChartInput, release: ReleaseFacts, writing: WriteOptions | undefined): Task<void> {
+function* installCrds(
+  client: ReleaseClient,
+  input: ChartInput,
+  release: ReleaseFacts,
+  writing: WriteOptions | undefined,
+): Task<void> {
   // Only the values say which subcharts count.
   const { crds } = renderAlone(client, input, { release, capabilities: yield* capabilitiesOf(client) });
   if (crds.length === 0) return;
   if (writing === undefined)
-    return yield* client.log('WARN', 'This chart or one of its subcharts contains CRDs. Rendering may fail or contain inaccuracies.');
+    return yield* client.log(
+      'WARN',
+      'This chart or one of its subcharts contains CRDs. Rendering may fail or contain inaccuracies.',
+    );
   client.beginAction('install', release.name);
   const all: ReleaseObject[] = [];
   const installFile = function* ({ text }: ChartDocument, options: WriteOptions): Task<void> {
@@ -156,7 +186,10 @@ function* installCrds(client: ReleaseClient, input: ChartInput, release: Release
     all.push(...objects);
   };
   for (const file of crds)
-    yield* prefixed(`failed to install CRD ${file.template.replace(/^.*\/(?=crds\/)/, '')}`, installFile(file, writing));
+    yield* prefixed(
+      `failed to install CRD ${file.template.replace(/^.*\/(?=crds\/)/, '')}`,
+      installFile(file, writing),
+    );
   yield* waitFor(client, all, 'ready', CRD_TIMEOUT_MS);
   client.forgetResources();
 }
@@ -164,7 +197,8 @@ function* installCrds(client: ReleaseClient, input: ChartInput, release: Release
 /** Server-side apply also changes the objects that exist. */
 function* createMissing(client: ReleaseClient, objects: readonly ReleaseObject[], options: WriteOptions): Task<void> {
   const missing: ReleaseObject[] = [];
-  for (const object of objects) if (options.isServerSide || (yield* liveObject(client, object)) === undefined) missing.push(object);
+  for (const object of objects)
+    if (options.isServerSide || (yield* liveObject(client, object)) === undefined) missing.push(object);
   yield* createObjects(client, missing, options);
 }
 

@@ -19,7 +19,11 @@ type Owner = Pick<Release, 'name' | 'namespace'>;
 const MANAGED_BY = 'app.kubernetes.io/managed-by';
 
 /** Fails with the problems of all documents. `validates` only chooses the words for a missing kind. */
-export function* buildObjects(client: ReleaseClient, manifest = '', { validates = true } = {}): Task<readonly ReleaseObject[]> {
+export function* buildObjects(
+  client: ReleaseClient,
+  manifest = '',
+  { validates = true } = {},
+): Task<readonly ReleaseObject[]> {
   const { objects, errors } = readObjects(manifest, '');
   if (errors.length > 0) fail(errors.join().replace(/^error: /, ''));
   const built: (ReleaseObject | string)[] = [];
@@ -50,7 +54,12 @@ function buildObject(
   if (resource === undefined)
     return `resource mapping not found for name: "${name}" namespace: "${own}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
   const namespace = resource.namespaced ? own || defaultNamespace : undefined;
-  return { resource, namespace, name, manifest: { ...object, metadata: { ...metadata, ...(namespace !== undefined && { namespace }) } } };
+  return {
+    resource,
+    namespace,
+    name,
+    manifest: { ...object, metadata: { ...metadata, ...(namespace !== undefined && { namespace }) } },
+  };
 }
 
 /** A template that forgets `quote` makes a number of a label. The client refuses that before the server sees it. */
@@ -102,7 +111,10 @@ export function withOwner<T extends Pick<ReleaseObject, 'manifest'>>(object: T, 
   return { ...object, manifest: { ...object.manifest, metadata: { ...metadata, labels, annotations } } };
 }
 
-/** Returns those of the objects that exist already. Fails if one of them belongs to another release or to none, unless `takesOwnership`. */
+/**
+ * Returns those of the objects that exist already. Fails if one of them belongs to another release or to none, unless
+ * `takesOwnership`.
+ */
 export function* adoptable(
   client: ReleaseClient,
   objects: readonly ReleaseObject[],
@@ -112,7 +124,10 @@ export function* adoptable(
   const existing: ReleaseObject[] = [];
   for (const object of objects) {
     if (object.name === '' && stringAt(object.manifest['metadata'], 'generateName')) continue;
-    const live = yield* prefixed(`could not get information about the resource ${described(object)}`, liveObject(client, object));
+    const live = yield* prefixed(
+      `could not get information about the resource ${described(object)}`,
+      liveObject(client, object),
+    );
     if (live === undefined) continue;
     const problem = takesOwnership ? undefined : objectProblem(object, live, owner);
     if (problem !== undefined) fail(problem);
@@ -149,6 +164,8 @@ function ownershipProblems({ metadata }: KubeObject, owner: Owner): readonly str
   };
   return [
     ...check('label', MANAGED_BY, 'Helm', metadata.labels?.[MANAGED_BY]),
-    ...Object.entries(annotationsOf(owner)).flatMap(([key, wanted]) => check('annotation', key, wanted, metadata.annotations?.[key])),
+    ...Object.entries(annotationsOf(owner)).flatMap(([key, wanted]) =>
+      check('annotation', key, wanted, metadata.annotations?.[key]),
+    ),
   ];
 }

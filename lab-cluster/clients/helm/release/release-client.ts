@@ -22,7 +22,10 @@ export interface ClusterAccess {
   /** Fails only if no response arrives. */
   send(request: ApiRequest): Task<ApiResponse>;
   dateMs(): number;
-  /** Waits until the object may differ from `seen`, for about `limitMs` at most. Returns how long. Fails if the user interrupts helm. */
+  /**
+   * Waits until the object may differ from `seen`, for about `limitMs` at most. Returns how long. Fails if the user
+   * interrupts helm.
+   */
   awaitChange(address: ObjectAddress, seen: KubeObject | undefined, limitMs: number): Task<number>;
   /** Prints a line to standard error. */
   log(line: string): Task<void>;
@@ -48,12 +51,18 @@ export class ReleaseClient {
 
   /** The cluster view shows all later writes as one action. Only the first call counts. */
   beginAction(verb: string, release: string): void {
-    this.#mark ??= { id: `${Math.floor(this.access.dateMs()).toString(36)}.${release}`, command: `helm ${verb}`, subject: release };
+    this.#mark ??= {
+      id: `${Math.floor(this.access.dateMs()).toString(36)}.${release}`,
+      command: `helm ${verb}`,
+      subject: release,
+    };
   }
 
   send(request: ApiRequest): Task<ApiResponse> {
     const mark = request.method === 'GET' ? undefined : this.#mark;
-    return this.access.send(withActionMark({ ...request, headers: { 'user-agent': USER_AGENT, ...request.headers } }, mark));
+    return this.access.send(
+      withActionMark({ ...request, headers: { 'user-agent': USER_AGENT, ...request.headers } }, mark),
+    );
   }
 
   /** Returns the body of the response. Fails if the server refuses. */

@@ -1,4 +1,5 @@
-// Converts between a release and the Secret that holds it: JSON, compressed by gzip, and in base64 once more than any Secret.
+// Converts between a release and the Secret that holds it: JSON, compressed by gzip, and in base64 once more than any
+// Secret.
 // Models pkg/storage/driver.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
@@ -47,10 +48,17 @@ export function surelyFits(release: Release): boolean {
 /** A command stores a revision several times, and only its small parts change in between. */
 const packedCharts = new WeakMap<StoredChart, { readonly text: string; readonly blocks: string }>();
 
-/** The large charts that fit into a Secret with the real helm must fit here, too. So this needs more than the gzip of containers. */
+/**
+ * The large charts that fit into a Secret with the real helm must fit here, too. So this needs more than the gzip of
+ * containers.
+ */
 function packed({ name, info, chart, config, manifest, ...rest }: Omit<Release, 'labels'>): string {
   const fieldsOf = (part: object): string => toBytes(JSON.stringify(part).slice(1, -1));
-  const [head, text, tail] = [`{${fieldsOf({ name, info })},`, fieldsOf({ chart, config, manifest }), `,${fieldsOf(rest)}}`];
+  const [head, text, tail] = [
+    `{${fieldsOf({ name, info })},`,
+    fieldsOf({ chart, config, manifest }),
+    `,${fieldsOf(rest)}}`,
+  ];
   const known = packedCharts.get(chart);
   const blocks = known?.text === text ? known.blocks : tightBlocks(text);
   packedCharts.set(chart, { text, blocks });
@@ -64,7 +72,10 @@ export function releaseOf(secret: KubeObject): Release | undefined {
   // Helm 3 writes an empty text for a time that is not set.
   const hooks = data.hooks?.map((hook) => {
     const { started_at, completed_at, phase = '' } = hook.last_run ?? {};
-    return { ...hook, last_run: { started_at: started_at || undefined, completed_at: completed_at || undefined, phase } };
+    return {
+      ...hook,
+      last_run: { started_at: started_at || undefined, completed_at: completed_at || undefined, phase },
+    };
   });
   const { first_deployed, last_deployed, deleted, description, status, notes } = data.info;
   const info = { first_deployed, last_deployed, deleted: deleted || undefined, description, status, notes };
@@ -86,9 +97,12 @@ function jsonIn(bytes: string): unknown {
 }
 
 function isRelease(data: unknown): data is Release {
-  const has = (value: unknown, ...keys: readonly string[]): boolean => keys.every((key) => stringAt(value, key) !== undefined);
+  const has = (value: unknown, ...keys: readonly string[]): boolean =>
+    keys.every((key) => stringAt(value, key) !== undefined);
   const mayHave = (value: unknown, type: string, ...keys: readonly string[]): boolean =>
-    keys.map((key) => valueAt(value, [key])).every((one) => one === undefined || (Array.isArray(one) ? 'list' : typeof one) === type);
+    keys
+      .map((key) => valueAt(value, [key]))
+      .every((one) => one === undefined || (Array.isArray(one) ? 'list' : typeof one) === type);
   const isHook = (hook: unknown): boolean =>
     has(hook, 'path', 'manifest') && mayHave(hook, 'list', 'events', 'delete_policies', 'output_log_policies');
   if (!isMap(data) || !has(data, 'name', 'namespace') || !Number.isInteger(data['version'])) return false;

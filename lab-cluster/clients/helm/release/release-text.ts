@@ -36,7 +36,8 @@ export function releaseText(release: Release, { hasChart, hasValues, hidesNotes,
     `DESCRIPTION: ${info.description ?? ''}`,
     resources && `RESOURCES:\n${resources}`,
     ...testLines(release),
-    hasValues && `USER-SUPPLIED VALUES:\n${yamlOf(fromJson(config ?? {}))}\nCOMPUTED VALUES:\n${yamlOf(computedValues(release))}`,
+    hasValues &&
+      `USER-SUPPLIED VALUES:\n${yamlOf(fromJson(config ?? {}))}\nCOMPUTED VALUES:\n${yamlOf(computedValues(release))}`,
     hasManifest && `HOOKS:\n${hooksText(release)}MANIFEST:\n${manifest}`,
     !hidesNotes && info.notes && `NOTES:\n${info.notes.trim()}`,
   ];

@@ -13,7 +13,14 @@ import { type Chart, type ChartFile, fileOf } from '../chart/chart.ts';
 import { jsonOf } from '../functions/json-text.ts';
 import { manifestText } from '../render/documents.ts';
 import { renderChart } from '../render/render-chart.ts';
-import type { Capabilities, ChartOptions, ChartRendering, HookDocument, Lookup, ReleaseFacts } from '../render/render-types.ts';
+import type {
+  Capabilities,
+  ChartOptions,
+  ChartRendering,
+  HookDocument,
+  Lookup,
+  ReleaseFacts,
+} from '../render/render-types.ts';
 import type { UserValues } from '../values/user-values.ts';
 import { prefixed, type ReleaseClient } from './release-client.ts';
 import type { Hook, ReleaseContent, StoredChart, StoredFile } from './release-types.ts';
@@ -51,8 +58,14 @@ export function renderAlone(
   return renderChart(chart, { ...options, values, random, skipsSchema, nowMs: access.dateMs() });
 }
 
-/** A template cannot wait for a response. So the chart is rendered again with the objects that `lookup` has asked for. */
-export function* renderWithCluster(client: ReleaseClient, input: ChartInput, release: ReleaseFacts): Task<ChartRendering> {
+/**
+ * A template cannot wait for a response. So the chart is rendered again with the objects that `lookup` has asked for.
+ */
+export function* renderWithCluster(
+  client: ReleaseClient,
+  input: ChartInput,
+  release: ReleaseFacts,
+): Task<ChartRendering> {
   const capabilities = yield* capabilitiesOf(client);
   const answers = new Map<string, object | string | undefined>();
   const draws: number[] = [];
@@ -64,7 +77,11 @@ export function* renderWithCluster(client: ReleaseClient, input: ChartInput, rel
       const answer = answers.get(key);
       return typeof answer === 'string' ? failCall(answer) : answer;
     };
-    const rendering = renderAlone(client, { ...input, random: repeating(input.random, draws) }, { release, capabilities, lookup });
+    const rendering = renderAlone(
+      client,
+      { ...input, random: repeating(input.random, draws) },
+      { release, capabilities, lookup },
+    );
     if (missed.size === 0) return rendering;
     for (const [key, question] of missed) answers.set(key, yield* lookUp(client, ...question));
   }
@@ -78,7 +95,10 @@ function repeating(random: ChartInput['random'], draws: number[]): ChartInput['r
 }
 
 /** Returns the text of an error, or undefined if there is no such object. */
-function* lookUp(client: ReleaseClient, ...[apiVersion, kind, namespace, name]: Parameters<Lookup>): Task<object | string | undefined> {
+function* lookUp(
+  client: ReleaseClient,
+  ...[apiVersion, kind, namespace, name]: Parameters<Lookup>
+): Task<object | string | undefined> {
   const served = (yield* client.resources()).filter((resource) => apiVersionOf(resource) === apiVersion);
   const resource = served.find((one) => one.kind === kind);
   if (resource === undefined) {
@@ -113,7 +133,10 @@ export function contentOf(rendering: ChartRendering, { values }: Pick<ChartInput
   };
 }
 
-export function notesOf({ notes, subchartNotes }: ChartRendering, { hasSubchartNotes }: ChartInput): string | undefined {
+export function notesOf(
+  { notes, subchartNotes }: ChartRendering,
+  { hasSubchartNotes }: ChartInput,
+): string | undefined {
   return [...(hasSubchartNotes ? subchartNotes : []), notes].filter((text) => text !== '').join('\n') || undefined;
 }
 
@@ -137,7 +160,16 @@ function storedChart(chart: Chart): StoredChart {
   };
 }
 
-function storedHook({ name, kind, template, text, events, weight, deletePolicies, outputLogPolicies }: HookDocument): Hook {
+function storedHook({
+  name,
+  kind,
+  template,
+  text,
+  events,
+  weight,
+  deletePolicies,
+  outputLogPolicies,
+}: HookDocument): Hook {
   const some = (list: readonly string[]): readonly string[] | undefined => (list.length === 0 ? undefined : list);
   return {
     name,

@@ -1,4 +1,5 @@
-// Renders and stores the revisions of a release for the installer of projects, which writes the objects by the rules of the user's tool.
+// Renders and stores the revisions of a release for the installer of projects, which writes the objects by the rules of
+// the user's tool.
 import { createRng } from '../../../base/sim/rng.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
 import { manifestText } from '../render/documents.ts';
@@ -50,10 +51,16 @@ export function renderRevision(
       : renderAlone(client, input, { release, capabilities: yield* capabilitiesOf(client) });
     if (options.isSettled && history?.length === 0 && hasUnsettledChecksums(rendering)) {
       const capabilities = yield* capabilitiesOf(client);
-      rendering = withSettledChecksums(rendering, (lookup) => renderAlone(client, input, { release, capabilities, lookup }));
+      rendering = withSettledChecksums(rendering, (lookup) =>
+        renderAlone(client, input, { release, capabilities, lookup }),
+      );
     }
     const { crds, documents, hooks } = rendering;
-    rendered = { crds: manifestText(crds), text: manifestText([...documents, ...hooks]), content: history && contentOf(rendering, input) };
+    rendered = {
+      crds: manifestText(crds),
+      text: manifestText([...documents, ...hooks]),
+      content: history && contentOf(rendering, input),
+    };
     yield* checkRendering(client, rendering);
     return undefined;
   });
@@ -65,14 +72,22 @@ export function addRevision(
   api: BlockingReleaseApi,
   { name, namespace }: ReleaseName,
   history: readonly Release[],
-  { content, hasFailed, isServerSide }: { readonly content: ReleaseContent; readonly hasFailed: boolean; readonly isServerSide: boolean },
+  {
+    content,
+    hasFailed,
+    isServerSide,
+  }: { readonly content: ReleaseContent; readonly hasFailed: boolean; readonly isServerSide: boolean },
 ): readonly Release[] {
   const all = [...history];
   performNow(api, { name, namespace }, function* (client) {
     const { now } = client;
     const release: Release = {
       name,
-      info: { first_deployed: history[0]?.info.first_deployed ?? now, last_deployed: now, status: hasFailed ? 'failed' : 'deployed' },
+      info: {
+        first_deployed: history[0]?.info.first_deployed ?? now,
+        last_deployed: now,
+        status: hasFailed ? 'failed' : 'deployed',
+      },
       ...content,
       version: history.length + 1,
       namespace,

@@ -58,12 +58,17 @@ export function* rollBack(
 
 function* change(client: ReleaseClient, current: Release, release: Release, options: ActionOptions): Task<void> {
   const build = (which: string, { manifest }: Release): Task<readonly ReleaseObject[]> =>
-    prefixed(`unable to build kubernetes objects from ${which} release manifest`, buildObjects(client, manifest, { validates: false }));
+    prefixed(
+      `unable to build kubernetes objects from ${which} release manifest`,
+      buildObjects(client, manifest, { validates: false }),
+    );
   const from = yield* build('current', current);
   const to = (yield* build('new', release)).map((object) => withOwner(object, release));
   yield* runHooks(client, release, 'pre-rollback', options);
   const created: ReleaseObject[] = [];
-  const refused = yield* problemOf(updateObjects(client, { from, to, created }, writeOptionsOf(options, current, release)));
+  const refused = yield* problemOf(
+    updateObjects(client, { from, to, created }, writeOptionsOf(options, current, release)),
+  );
   if (refused !== undefined) {
     current.info.status = 'superseded';
     yield* recordRelease(client, current);
@@ -88,10 +93,20 @@ export function* markFailed(client: ReleaseClient, release: Release, description
 
 export function applyMethodOf({ serverSide = 'auto' }: ActionOptions, earlier: Release): 'ssa' | 'csa' {
   if (serverSide === 'auto') return earlier.apply_method === 'ssa' ? 'ssa' : 'csa';
-  if (serverSide !== 'true' && serverSide !== 'false') fail(`invalid/unknown release server-side apply method: ${serverSide}`);
+  if (serverSide !== 'true' && serverSide !== 'false')
+    fail(`invalid/unknown release server-side apply method: ${serverSide}`);
   return serverSide === 'true' ? 'ssa' : 'csa';
 }
 
-export function writeOptionsOf({ forcesConflicts, replaces }: ActionOptions, current: Release, next: Release): WriteOptions {
-  return { isServerSide: next.apply_method === 'ssa', movesToServerSide: current.apply_method !== 'ssa', forcesConflicts, replaces };
+export function writeOptionsOf(
+  { forcesConflicts, replaces }: ActionOptions,
+  current: Release,
+  next: Release,
+): WriteOptions {
+  return {
+    isServerSide: next.apply_method === 'ssa',
+    movesToServerSide: current.apply_method !== 'ssa',
+    forcesConflicts,
+    replaces,
+  };
 }

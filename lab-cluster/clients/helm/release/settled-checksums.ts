@@ -1,6 +1,6 @@
 // Gives a first installation the checksums of a release that has run for long.
-// A chart that keeps a random password with `lookup` draws it twice at first: for the Secret, and for the checksum in the pod template.
-// So only its first upgrade replaces the pods, whatever that upgrade changes.
+// A chart that keeps a random password with `lookup` draws it twice at first: for the Secret, and for the checksum in
+// the pod template. So only its first upgrade replaces the pods, whatever that upgrade changes.
 import { readDocument } from '../../kubectl/yaml-documents.ts';
 import type { Chart } from '../chart/chart.ts';
 import type { ChartDocument, ChartRendering, Lookup } from '../render/render-types.ts';
@@ -14,7 +14,10 @@ export function hasUnsettledChecksums({ chart, documents }: ChartRendering): boo
 }
 
 /** Only checksums change, and only while all Secrets stay the same. */
-export function withSettledChecksums(first: ChartRendering, render: (lookup: Lookup) => ChartRendering): ChartRendering {
+export function withSettledChecksums(
+  first: ChartRendering,
+  render: (lookup: Lookup) => ChartRendering,
+): ChartRendering {
   const secrets = first.documents.filter(({ kind }) => kind === 'Secret');
   const second = render((_version, kind, _namespace, name) => {
     const read = readDocument(secrets.find((each) => each.kind === kind && each.name === name)?.text ?? '');

@@ -37,7 +37,11 @@ export function newestOf(releases: readonly Release[]): readonly Release[] {
 }
 
 export function* allReleases(client: ReleaseClient, namespace: string | undefined): Task<readonly Release[]> {
-  const request = client.request({ method: 'GET', path: secretsPath(namespace), query: { labelSelector: 'owner=helm' } });
+  const request = client.request({
+    method: 'GET',
+    path: secretsPath(namespace),
+    query: { labelSelector: 'owner=helm' },
+  });
   return releasesIn(yield* prefixed('list: failed to list', request));
 }
 
@@ -64,20 +68,30 @@ export function* readRelease(client: ReleaseClient, name: string, revision = 0):
 
 export function* createRelease(client: ReleaseClient, release: Release): Task<void> {
   const body = secretOf(release, { createdAt: secondsOf(client) });
-  const problem = yield* problemOf(client.request({ method: 'POST', path: secretsPath(client.namespace), headers, body }));
-  if (problem !== undefined) fail(problem.endsWith(' already exists') ? EXISTS : `create: failed to create: ${problem}`);
+  const problem = yield* problemOf(
+    client.request({ method: 'POST', path: secretsPath(client.namespace), headers, body }),
+  );
+  if (problem !== undefined)
+    fail(problem.endsWith(' already exists') ? EXISTS : `create: failed to create: ${problem}`);
 }
 
 export function* updateRelease(client: ReleaseClient, release: Release): Task<void> {
   const body = secretOf(release, { modifiedAt: secondsOf(client) });
-  yield* prefixed('update: failed to update', client.request({ method: 'PUT', path: pathOf(client, release), headers, body }));
+  yield* prefixed(
+    'update: failed to update',
+    client.request({ method: 'PUT', path: pathOf(client, release), headers, body }),
+  );
 }
 
 /** Like `updateRelease`, but a failure is only logged, because the action has a result of its own to report. */
 export function* recordRelease(client: ReleaseClient, release: Release): Task<void> {
   const error = yield* problemOf(updateRelease(client, release));
   if (error !== undefined)
-    yield* client.log('WARN', 'failed to update release', { name: release.name, revision: String(release.version), error });
+    yield* client.log('WARN', 'failed to update release', {
+      name: release.name,
+      revision: String(release.version),
+      error,
+    });
 }
 
 export function* deleteRelease(client: ReleaseClient, release: Release): Task<void> {
@@ -85,7 +99,11 @@ export function* deleteRelease(client: ReleaseClient, release: Release): Task<vo
 }
 
 /** Makes room for one more revision, and returns those that remain. The deployed revision always stays. */
-export function* pruneHistory(client: ReleaseClient, history: readonly Release[], maxHistory = 0): Task<readonly Release[]> {
+export function* pruneHistory(
+  client: ReleaseClient,
+  history: readonly Release[],
+  maxHistory = 0,
+): Task<readonly Release[]> {
   const deployed = history.findLast(({ info }) => info.status === 'deployed');
   const surplus = maxHistory <= 0 ? 0 : Math.max(0, history.length - (maxHistory - 1));
   const oldest = new Set(history.filter((one) => one !== deployed).slice(0, surplus));

@@ -17,7 +17,8 @@ export interface UninstallOptions extends ActionOptions {
 }
 
 /** Other kinds come last. So a custom resource may outlive its operator, as with the real helm. */
-const ORDER = `ValidatingWebhookConfiguration MutatingWebhookConfiguration APIService Ingress IngressClass Service CronJob Job StatefulSet
+const ORDER =
+  `ValidatingWebhookConfiguration MutatingWebhookConfiguration APIService Ingress IngressClass Service CronJob Job StatefulSet
 HorizontalPodAutoscaler Deployment ReplicaSet ReplicationController Pod DaemonSet RoleBinding Role ClusterRoleBinding ClusterRole
 CustomResourceDefinition PersistentVolumeClaim PersistentVolume StorageClass ConfigMap Secret ServiceAccount PodDisruptionBudget LimitRange
 ResourceQuota NetworkPolicy Namespace PriorityClass`.split(/\s/);
@@ -28,14 +29,19 @@ export function* uninstall(client: ReleaseClient, name: string, options: Uninsta
   const history = yield* prefixed(`uninstall: Release not loaded: ${name}`, historyOf(client, name));
   const release = history.at(-1);
   const done = `release "${name}" uninstalled\n`;
-  if (release === undefined) return options.ignoresNotFound ? done : fail(`uninstall: Release not loaded: ${name}: ${NOT_FOUND}`);
+  if (release === undefined)
+    return options.ignoresNotFound ? done : fail(`uninstall: Release not loaded: ${name}: ${NOT_FOUND}`);
   client.beginAction('uninstall', name);
   if (release.info.status === 'uninstalled') {
     if (options.keepsHistory) fail(`the release named "${name}" is already deleted`);
     yield* purge(client, history);
     return done;
   }
-  Object.assign(release.info, { status: 'uninstalling', deleted: client.now, description: 'Deletion in progress (or silently failed)' });
+  Object.assign(release.info, {
+    status: 'uninstalling',
+    deleted: client.now,
+    description: 'Deletion in progress (or silently failed)',
+  });
   yield* runHooks(client, release, 'pre-delete', options);
   yield* recordRelease(client, release);
   const { deleted, kept } = yield* deleteObjects(client, release, options);
@@ -58,16 +64,22 @@ function* deleteObjects(
   { name, manifest }: Release,
   { propagationPolicy }: UninstallOptions,
 ): Task<Record<'deleted' | 'kept', readonly ReleaseObject[]>> {
-  const rank = ({ resource }: ReleaseObject): number => (ORDER.includes(resource.kind) ? ORDER.indexOf(resource.kind) : ORDER.length);
-  const objects = yield* prefixed(`failed to delete release: ${name}`, buildObjects(client, manifest, { validates: false }));
+  const rank = ({ resource }: ReleaseObject): number =>
+    ORDER.includes(resource.kind) ? ORDER.indexOf(resource.kind) : ORDER.length;
+  const objects = yield* prefixed(
+    `failed to delete release: ${name}`,
+    buildObjects(client, manifest, { validates: false }),
+  );
   const sorted = objects.toSorted((left, right) => rank(left) - rank(right));
   const deleted = sorted.filter((object) => !isKept(object.manifest));
   let hasFailed = false;
-  for (const object of deleted) hasFailed = (yield* problemOf(deleteObject(client, object, propagationPolicy))) !== undefined || hasFailed;
+  for (const object of deleted)
+    hasFailed = (yield* problemOf(deleteObject(client, object, propagationPolicy))) !== undefined || hasFailed;
   if (hasFailed) fail(`failed to delete release: ${name}`);
   return { deleted, kept: sorted.filter((object) => isKept(object.manifest)) };
 }
 
 function* purge(client: ReleaseClient, history: readonly Release[]): Task<void> {
-  for (const release of history) yield* prefixed('uninstall: Failed to purge the release', deleteRelease(client, release));
+  for (const release of history)
+    yield* prefixed('uninstall: Failed to purge the release', deleteRelease(client, release));
 }

@@ -39,7 +39,12 @@ export interface UpgradePlan {
   readonly to: readonly ReleaseObject[];
 }
 
-export function* upgrade(client: ReleaseClient, name: string, input: ChartInput, options: UpgradeOptions): Task<Release> {
+export function* upgrade(
+  client: ReleaseClient,
+  name: string,
+  input: ChartInput,
+  options: UpgradeOptions,
+): Task<Release> {
   const plan = yield* planUpgrade(client, name, input, options);
   const { history, current, release } = plan;
   if (options.dryRun !== 'none') {
@@ -61,7 +66,12 @@ export function* upgrade(client: ReleaseClient, name: string, input: ChartInput,
 }
 
 /** Renders the next revision, and checks that it may have its objects. Writes nothing. */
-export function* planUpgrade(client: ReleaseClient, name: string, given: ChartInput, options: UpgradeOptions): Task<UpgradePlan> {
+export function* planUpgrade(
+  client: ReleaseClient,
+  name: string,
+  given: ChartInput,
+  options: UpgradeOptions,
+): Task<UpgradePlan> {
   yield* connect(client);
   if (nameProblem(name) !== undefined) fail(`release name is invalid: ${name}`);
   const history = yield* historyOf(client, name);
@@ -92,7 +102,9 @@ export function* planUpgrade(client: ReleaseClient, name: string, given: ChartIn
     version: facts.revision,
     namespace: facts.namespace,
     apply_method: applyMethodOf(options, last),
-    labels: Object.fromEntries(Object.entries({ ...last.labels, ...options.labels }).filter(([, value]) => value !== 'null')),
+    labels: Object.fromEntries(
+      Object.entries({ ...last.labels, ...options.labels }).filter(([, value]) => value !== 'null'),
+    ),
   };
   const to = (yield* buildObjects(client, release.manifest, options)).map((object) => withOwner(object, release));
   const old = yield* prefixed(
@@ -112,7 +124,11 @@ export function computedValues({ chart, config }: Release): GoMap {
 }
 
 /** Stored values are JSON. So a whole number of an earlier `--set` comes back as a float, as with the real helm. */
-export function withOldValues(input: ChartInput, current: Release, { oldValues }: Pick<UpgradeOptions, 'oldValues'>): ChartInput {
+export function withOldValues(
+  input: ChartInput,
+  current: Release,
+  { oldValues }: Pick<UpgradeOptions, 'oldValues'>,
+): ChartInput {
   const given = input.values.values;
   if (oldValues === 'reset' || (oldValues === undefined && given.size > 0)) return input;
   const values = coalesceTables(copyOf(given), fromJson(current.config ?? {}) as GoMap);
@@ -146,8 +162,11 @@ function* failUpgrade(
   for (const object of options.cleansUp ? created : [])
     yield* prefixed(`an error occurred while cleaning up resources. ${original}`, deleteObject(client, object));
   if (!options.rollsBackOnFailure) fail(problem);
-  const good = (yield* historyOf(client, name)).findLast(({ info }) => info.status === 'deployed' || info.status === 'superseded');
-  if (good === undefined) return fail(`unable to find a previously successful release when attempting to rollback. ${original}`);
+  const good = (yield* historyOf(client, name)).findLast(
+    ({ info }) => info.status === 'deployed' || info.status === 'superseded',
+  );
+  if (good === undefined)
+    return fail(`unable to find a previously successful release when attempting to rollback. ${original}`);
   const back = rollBack(client, name, good.version, { ...options, maxHistory: 0, cleansUp: false });
   yield* prefixed(`an error occurred while rolling back the release. ${original}`, back);
   return fail(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${problem}`);

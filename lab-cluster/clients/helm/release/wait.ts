@@ -13,18 +13,29 @@ import type { ActionOptions } from './release-types.ts';
 const FALLBACK_TIMEOUT_MS = 30_000;
 
 /** Does nothing without `--wait`. */
-export function* waitIfAsked(client: ReleaseClient, objects: readonly ReleaseObject[], options: ActionOptions): Task<void> {
+export function* waitIfAsked(
+  client: ReleaseClient,
+  objects: readonly ReleaseObject[],
+  options: ActionOptions,
+): Task<void> {
   if (options.waits) yield* waitFor(client, objects, options.waitsForJobs ? 'jobs' : 'ready', options.timeoutMs);
 }
 
 /** Ends when each object has reached the goal or failed, or at the timeout. Fails unless all have reached the goal. */
-export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[], goal: WaitGoal | 'gone', timeoutMs: number): Task<void> {
+export function* waitFor(
+  client: ReleaseClient,
+  objects: readonly ReleaseObject[],
+  goal: WaitGoal | 'gone',
+  timeoutMs: number,
+): Task<void> {
   const { access } = client;
   // The date does not count, because it stands still in an idle cluster at full speed.
   let leftMs = timeoutMs || FALLBACK_TIMEOUT_MS;
   const wanted = goal === 'gone' ? 'NotFound' : 'Current';
   const isOpen = ({ status }: Readiness): boolean => status !== wanted && (status !== 'Failed' || goal === 'gone');
-  function* look(object: ReleaseObject): Task<Readiness & { readonly object: ReleaseObject; readonly live: KubeObject | undefined }> {
+  function* look(
+    object: ReleaseObject,
+  ): Task<Readiness & { readonly object: ReleaseObject; readonly live: KubeObject | undefined }> {
     const live = yield* liveObject(client, object);
     return { ...readinessOf(live, goal === 'gone' ? 'ready' : goal, access.dateMs()), object, live };
   }
@@ -41,7 +52,8 @@ export function* waitFor(client: ReleaseClient, objects: readonly ReleaseObject[
         .map(({ object: { resource, namespace = '', name }, status, message }) => {
           return `resource ${resource.kind}/${namespace}/${name} ${goal === 'gone' ? 'still exists' : 'not ready'}. status: ${status}, message: ${message}`;
         });
-      if (problems.length > 0) fail([...problems, ...(open.length > 0 ? ['context deadline exceeded'] : [])].join('\n'));
+      if (problems.length > 0)
+        fail([...problems, ...(open.length > 0 ? ['context deadline exceeded'] : [])].join('\n'));
       return;
     }
     let [state] = open;

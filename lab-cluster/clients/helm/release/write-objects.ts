@@ -31,7 +31,11 @@ export interface WriteOptions {
 const fieldManager = 'helm';
 
 /** Goes on after a failure, and fails with all of them. */
-export function* createObjects(client: ReleaseClient, objects: readonly ReleaseObject[], options: WriteOptions): Task<void> {
+export function* createObjects(
+  client: ReleaseClient,
+  objects: readonly ReleaseObject[],
+  options: WriteOptions,
+): Task<void> {
   const problems: string[] = [];
   for (const object of objects) {
     const problem = yield* problemOf(createObject(client, object, options));
@@ -47,12 +51,17 @@ export function* updateObjects(
     from,
     to,
     created = [],
-  }: { readonly from: readonly ReleaseObject[]; readonly to: readonly ReleaseObject[]; readonly created?: ReleaseObject[] },
+  }: {
+    readonly from: readonly ReleaseObject[];
+    readonly to: readonly ReleaseObject[];
+    readonly created?: ReleaseObject[];
+  },
   options: WriteOptions,
 ): Task<void> {
   if (options.forcesConflicts && !options.isServerSide)
     fail('invalid client update option(s): forceConflicts enabled when serverSideApply disabled');
-  if (options.replaces && options.isServerSide) fail('invalid operation: cannot use server-side apply and force replace together');
+  if (options.replaces && options.isServerSide)
+    fail('invalid operation: cannot use server-side apply and force replace together');
   const dropped = new Map(from.map((object) => [keyOf(object), object]));
   const earlier = new Map(dropped);
   const problems: string[] = [];
@@ -78,12 +87,21 @@ export function* updateObjects(
 }
 
 /** An object that is gone already is no failure. */
-export function* deleteObject(client: ReleaseClient, object: ObjectAddress, propagationPolicy = 'Background'): Task<void> {
+export function* deleteObject(
+  client: ReleaseClient,
+  object: ObjectAddress,
+  propagationPolicy = 'Background',
+): Task<void> {
   const path = pathOf(object);
   // The cluster view would show the deletion of a missing object as a rejected write.
   if ((yield* client.send({ method: 'GET', path })).code === 404) return;
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy };
-  const response = yield* client.send({ method: 'DELETE', path, headers: { 'content-type': 'application/json' }, body });
+  const response = yield* client.send({
+    method: 'DELETE',
+    path,
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
   if (response.code >= 400 && response.code !== 404) throw refusal(client, object, statusOf(response));
   client.outcomes.push(outcomeOf(object, 'deleted'));
 }
@@ -91,7 +109,11 @@ export function* deleteObject(client: ReleaseClient, object: ObjectAddress, prop
 function* createObject(client: ReleaseClient, object: ReleaseObject, options: WriteOptions): Task<void> {
   if (options.isServerSide) return yield* applyOnServer(client, object, undefined, options);
   const path = collectionPath(object.resource, object.namespace);
-  yield* write(client, object, undefined, { method: 'POST', path, ...bodyOf(withoutVersion(object.manifest), 'json', options) });
+  yield* write(client, object, undefined, {
+    method: 'POST',
+    path,
+    ...bodyOf(withoutVersion(object.manifest), 'json', options),
+  });
 }
 
 function* updateObject(
@@ -105,16 +127,22 @@ function* updateObject(
   const path = pathOf(object);
   if (options.isServerSide) {
     const patch = options.movesToServerSide ? handedOverFields(live, fieldManager) : undefined;
-    if (patch !== undefined) yield* client.request({ method: 'PATCH', path, ...bodyOf(patch, 'json-patch+json', options) });
+    if (patch !== undefined)
+      yield* client.request({ method: 'PATCH', path, ...bodyOf(patch, 'json-patch+json', options) });
     return yield* applyOnServer(client, object, live, options);
   }
   if (options.replaces) {
     const metadata = { resourceVersion: live.metadata.resourceVersion, ...(manifest['metadata'] as JsonMap) };
-    const request = { method: 'PUT', path, ...bodyOf({ ...manifest, metadata }, 'json', options, { fieldValidation: 'Strict' }) } as const;
+    const request = {
+      method: 'PUT',
+      path,
+      ...bodyOf({ ...manifest, metadata }, 'json', options, { fieldValidation: 'Strict' }),
+    } as const;
     return yield* prefixed('failed to replace object', write(client, object, live, request));
   }
   const { type, patch } = patchOf(object, earlier.manifest, live, options);
-  if (Object.keys(patch).length === 0) return void client.outcomes.push({ ...outcomeOf(object, 'unchanged'), before: live, after: live });
+  if (Object.keys(patch).length === 0)
+    return void client.outcomes.push({ ...outcomeOf(object, 'unchanged'), before: live, after: live });
   const request = { method: 'PATCH', path, ...bodyOf(patch, type, options) } as const;
   yield* prefixed(`cannot patch "${name}" with kind ${resource.kind}`, write(client, object, live, request));
 }
@@ -128,12 +156,18 @@ export function patchOf(
 ): { readonly type: string; readonly patch: JsonMap } {
   const states = [earlier, manifest, live as unknown as JsonMap] as const;
   const isStrategic = hasGoType({ apiVersion: apiVersionOf(resource), kind: resource.kind });
-  const mergePatch = (): JsonMap => (options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier, manifest));
+  const mergePatch = (): JsonMap =>
+    options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier, manifest);
   const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : mergePatch();
   return { type: `${isStrategic ? 'strategic-' : ''}merge-patch+json`, patch };
 }
 
-function* applyOnServer(client: ReleaseClient, object: ReleaseObject, live: KubeObject | undefined, options: WriteOptions): Task<void> {
+function* applyOnServer(
+  client: ReleaseClient,
+  object: ReleaseObject,
+  live: KubeObject | undefined,
+  options: WriteOptions,
+): Task<void> {
   const { resource, namespace = '', name } = object;
   const query = { fieldValidation: 'Strict', force: String(options.forcesConflicts ?? false) };
   function* apply(): Task<void> {
@@ -145,12 +179,21 @@ function* applyOnServer(client: ReleaseClient, object: ReleaseObject, live: Kube
   }
   const problem = yield* problemOf(apply());
   if (problem === undefined) return;
-  const what = problem.startsWith('Apply failed with ') ? 'conflict occurred while applying' : 'server-side apply failed for';
-  fail(`${what} object ${namespace}/${name} ${typeText({ apiVersion: apiVersionOf(resource), kind: resource.kind })}: ${problem}`);
+  const what = problem.startsWith('Apply failed with ')
+    ? 'conflict occurred while applying'
+    : 'server-side apply failed for';
+  fail(
+    `${what} object ${namespace}/${name} ${typeText({ apiVersion: apiVersionOf(resource), kind: resource.kind })}: ${problem}`,
+  );
 }
 
 /** As text, the body gets the same decoding errors as that of a client outside the simulation. */
-function bodyOf(value: unknown, type: string, { isDryRun }: WriteOptions, query = {}): Pick<ApiRequest, 'query' | 'headers' | 'body'> {
+function bodyOf(
+  value: unknown,
+  type: string,
+  { isDryRun }: WriteOptions,
+  query = {},
+): Pick<ApiRequest, 'query' | 'headers' | 'body'> {
   return {
     query: { fieldManager, ...query, ...(isDryRun && { dryRun: 'All' }) },
     headers: { 'content-type': `application/${type}` },
@@ -158,12 +201,21 @@ function bodyOf(value: unknown, type: string, { isDryRun }: WriteOptions, query 
   };
 }
 
-function* write(client: ReleaseClient, object: ReleaseObject, before: KubeObject | undefined, request: ApiRequest): Task<void> {
+function* write(
+  client: ReleaseClient,
+  object: ReleaseObject,
+  before: KubeObject | undefined,
+  request: ApiRequest,
+): Task<void> {
   const response = yield* client.send(request);
   if (response.code >= 400) throw refusal(client, object, statusOf(response));
   const after = response.body as KubeObject;
-  const content = (one: KubeObject): object => ({ ...one, metadata: { ...one.metadata, managedFields: 0, resourceVersion: 0 } });
-  const change = before === undefined ? 'created' : isEqual(content(before), content(after)) ? 'unchanged' : 'configured';
+  const content = (one: KubeObject): object => ({
+    ...one,
+    metadata: { ...one.metadata, managedFields: 0, resourceVersion: 0 },
+  });
+  const change =
+    before === undefined ? 'created' : isEqual(content(before), content(after)) ? 'unchanged' : 'configured';
   client.outcomes.push({ ...outcomeOf(object, change), ...(before && { before }), after });
 }
 

@@ -39,12 +39,17 @@ const KNOWN_VERSIONS: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io': 'v1beta1 v1',
 };
 
-/** Simplified: without a cluster, Helm assumes the Kubernetes of its client library. This one assumes the chosen or default release. */
+/**
+ * Simplified: without a cluster, Helm assumes the Kubernetes of its client library. This one assumes the chosen or
+ * default release.
+ */
 export const DEFAULT_CAPABILITIES: Capabilities = {
   kubeVersion: `v${BASE_RELEASE.minor}.0`,
   apiVersions: [
     'v1',
-    ...Object.entries(KNOWN_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`)),
+    ...Object.entries(KNOWN_VERSIONS).flatMap(([group, versions]) =>
+      versions.split(' ').map((version) => `${group}/${version}`),
+    ),
   ],
 };
 

@@ -1,4 +1,5 @@
-// Lists the templates of a chart and of its subcharts, each with the dot that it gets. Models recAllTpls of pkg/engine/engine.go.
+// Lists the templates of a chart and of its subcharts, each with the dot that it gets. Models recAllTpls of
+// pkg/engine/engine.go.
 import type { TemplateSource } from '../../go-template/trace.ts';
 import { fromJson, type GoMap, type GoValue, isMap, typed } from '../../go-template/values.ts';
 import type { Chart, ChartFile, ChartMetadata } from '../chart/chart.ts';
@@ -16,8 +17,16 @@ export interface ChartTemplate extends TemplateSource {
   readonly values: GoMap;
 }
 
-/** In the order in which Helm parses and runs them: the deepest first, so that a parent's definitions replace those of a subchart. */
-export function templatesOf(root: Chart, values: GoMap, release: ReleaseFacts, capabilities: Capabilities): readonly ChartTemplate[] {
+/**
+ * In the order in which Helm parses and runs them: the deepest first, so that a parent's definitions replace those of a
+ * subchart.
+ */
+export function templatesOf(
+  root: Chart,
+  values: GoMap,
+  release: ReleaseFacts,
+  capabilities: Capabilities,
+): readonly ChartTemplate[] {
   const templates = new Map<string, ChartTemplate & { readonly depth: number }>();
   const shared = { Release: releaseValue(release), Capabilities: capabilitiesValue(capabilities) };
   const visit = (chart: Chart, folder: string, own: GoValue | undefined): GoMap => {
@@ -74,7 +83,11 @@ function metadataValue(metadata: ChartMetadata): GoMap {
     Version: metadata.version,
     Description: metadata.description ?? '',
     Keywords: metadata.keywords ?? [],
-    Maintainers: (metadata.maintainers ?? []).map(({ name = '', email = '', url = '' }) => ({ Name: name, Email: email, URL: url })),
+    Maintainers: (metadata.maintainers ?? []).map(({ name = '', email = '', url = '' }) => ({
+      Name: name,
+      Email: email,
+      URL: url,
+    })),
     Icon: metadata.icon ?? '',
     APIVersion: metadata.apiVersion,
     Condition: metadata.condition ?? '',

@@ -1,4 +1,5 @@
-// Decides which subcharts take part and under which names, and imports their values. Models pkg/chart/v2/util/dependencies.go.
+// Decides which subcharts take part and under which names, and imports their values. Models
+// pkg/chart/v2/util/dependencies.go.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { textOf } from '../../go-template/format.ts';
 import { quoted } from '../../go-template/strings.ts';
@@ -44,12 +45,20 @@ export function resolveDependencies(chart: Chart, values: GoMap, warn: Warn): Ch
 
 export function chartValuesOf(chart: Chart): ChartValues {
   const [valuesFile, schemaFile] = [fileOf(chart, 'values.yaml'), fileOf(chart, 'values.schema.json')];
-  return { name: chart.metadata.name, values: chart.values, valuesFile, schemaFile, subcharts: chart.dependencies.map(chartValuesOf) };
+  return {
+    name: chart.metadata.name,
+    values: chart.values,
+    valuesFile,
+    schemaFile,
+    subcharts: chart.dependencies.map(chartValuesOf),
+  };
 }
 
 /** The value at a path with dots, such as `cache.enabled`. */
 export function valueAtPath(values: GoMap, path: string): GoValue | undefined {
-  return path.split('.').reduce<GoValue | undefined>((value, key) => (isMap(value) ? value.get(key) : undefined), values);
+  return path
+    .split('.')
+    .reduce<GoValue | undefined>((value, key) => (isMap(value) ? value.get(key) : undefined), values);
 }
 
 function withEnabled(chart: Chart, values: GoMap, prefix: string, resolving: Resolving): Chart {
@@ -60,14 +69,23 @@ function withEnabled(chart: Chart, values: GoMap, prefix: string, resolving: Res
   const unlisted = chart.dependencies.filter((subchart) => !wanted.some((dependency) => fits(subchart, dependency)));
   const listed = wanted.flatMap((dependency) => {
     const subchart = chart.dependencies.find((other) => fits(other, dependency));
-    return subchart === undefined ? [] : [{ ...subchart, metadata: { ...subchart.metadata, name: dependency.alias ?? dependency.name } }];
+    return subchart === undefined
+      ? []
+      : [{ ...subchart, metadata: { ...subchart.metadata, name: dependency.alias ?? dependency.name } }];
   });
   const subcharts = [...unlisted, ...listed];
   resolving.subcharts += subcharts.length;
-  if (resolving.subcharts > MAX_SUBCHARTS) throw new ChartError(`the simulation limits a chart to ${MAX_SUBCHARTS} subcharts`);
+  if (resolving.subcharts > MAX_SUBCHARTS)
+    throw new ChartError(`the simulation limits a chart to ${MAX_SUBCHARTS} subcharts`);
   const coalesced = coalesceValues(chartValuesOf({ ...chart, dependencies: subcharts }), values);
-  const named = wanted.map((dependency) => ({ ...dependency, name: dependency.alias ?? dependency.name, enabled: true }));
-  const disabled = new Set(named.filter((dependency) => !isEnabled(dependency, coalesced, prefix, resolving.warn)).map(({ name }) => name));
+  const named = wanted.map((dependency) => ({
+    ...dependency,
+    name: dependency.alias ?? dependency.name,
+    enabled: true,
+  }));
+  const disabled = new Set(
+    named.filter((dependency) => !isEnabled(dependency, coalesced, prefix, resolving.warn)).map(({ name }) => name),
+  );
   return {
     ...chart,
     metadata: { ...chart.metadata, dependencies: named.filter(({ name }) => !disabled.has(name)) },
@@ -78,16 +96,23 @@ function withEnabled(chart: Chart, values: GoMap, prefix: string, resolving: Res
 }
 
 /** The first condition that is set decides. Otherwise one true tag is enough. */
-function isEnabled({ name, condition = '', tags = [] }: Dependency, values: GoMap, prefix: string, warn: Warn): boolean {
+function isEnabled(
+  { name, condition = '', tags = [] }: Dependency,
+  values: GoMap,
+  prefix: string,
+  warn: Warn,
+): boolean {
   for (const path of condition.trim().split(',')) {
     const value = path === '' ? undefined : valueAtPath(values, prefix + path);
     if (typeof value === 'boolean') return value;
-    if (value !== undefined && !isMap(value)) warn(`level=WARN msg="returned non-bool value" path=${path} chart=${name}`);
+    if (value !== undefined && !isMap(value))
+      warn(`level=WARN msg="returned non-bool value" path=${path} chart=${name}`);
   }
   const table = values.get('tags');
   const states = tags.map((tag) => (isMap(table) ? table.get(tag) : undefined));
   for (const [at, state] of states.entries())
-    if (state !== undefined && typeof state !== 'boolean') warn(`level=WARN msg="returned non-bool value" tag=${tags[at]} chart=${name}`);
+    if (state !== undefined && typeof state !== 'boolean')
+      warn(`level=WARN msg="returned non-bool value" tag=${tags[at]} chart=${name}`);
   return states.includes(true) || !states.includes(false);
 }
 
@@ -100,7 +125,10 @@ function withImports(given: Chart, warn: Warn): Chart {
   for (const { name, 'import-values': entries = [] } of dependencies) {
     for (const { child, parent } of entries.flatMap(importOf)) {
       const table = valueAtPath(defaults, `${name}.${child}`);
-      if (!isMap(table)) warn(`level=WARN msg="ImportValues missing table from chart" chart=${name} error="\\"${child}\\" is not a table"`);
+      if (!isMap(table))
+        warn(
+          `level=WARN msg="ImportValues missing table from chart" chart=${name} error="\\"${child}\\" is not a table"`,
+        );
       else {
         const keys = parent === '.' ? [] : parent.split('.');
         coalesceTables(

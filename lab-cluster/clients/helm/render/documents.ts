@@ -44,7 +44,11 @@ export function sortDocuments(outputs: readonly TemplateOutput[], warn: (message
     for (const { start, end } of rangesOfManifests(output.text)) {
       const text = output.text.slice(start, end);
       const head = heads.get(text, () => decodeStruct(text, HEAD));
-      const { apiVersion = '', kind = '', metadata: { name = '', annotations = {} } = {} }: Head = head.ok ? head.value : {};
+      const {
+        apiVersion = '',
+        kind = '',
+        metadata: { name = '', annotations = {} } = {},
+      }: Head = head.ok ? head.value : {};
       const originOf = (from: number, to: number): Origin => output.originOf(start + from, start + to);
       const document = { text, source: output.source, template: output.template, apiVersion, kind, name, originOf };
       if (!head.ok) failures.push(failureOf(document, head));
@@ -95,7 +99,8 @@ function hookOf(document: ChartDocument, annotations: Readonly<Record<string, st
 }
 
 function byKind({ kind: left }: ChartDocument, { kind: right }: ChartDocument): number {
-  const rankOf = (kind: string): number => (INSTALL_ORDER.includes(kind) ? INSTALL_ORDER.indexOf(kind) : INSTALL_ORDER.length);
+  const rankOf = (kind: string): number =>
+    INSTALL_ORDER.includes(kind) ? INSTALL_ORDER.indexOf(kind) : INSTALL_ORDER.length;
   return rankOf(left) - rankOf(right) || (left === right ? 0 : left < right ? -1 : 1);
 }
 

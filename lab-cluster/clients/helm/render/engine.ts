@@ -3,7 +3,13 @@ import { ExecError } from '../../go-template/frame.ts';
 import { ParseError } from '../../go-template/parser.ts';
 import { quoted } from '../../go-template/strings.ts';
 import type { Body, ParsedTemplate } from '../../go-template/syntax.ts';
-import { CallError, defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
+import {
+  CallError,
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../go-template/template-function.ts';
 import { TemplateSet } from '../../go-template/template-set.ts';
 import { TextCache } from '../../go-template/text-cache.ts';
 import type { Traced } from '../../go-template/trace.ts';
@@ -45,7 +51,11 @@ export class ChartEngine {
 
   constructor(templates: readonly ChartTemplate[], options: EngineOptions) {
     const { tracer, watch } = options;
-    const functions = { ...createHelmFunctions(options), ...checkFunctions(options), ...callFunctions(() => this.#set, tracer) };
+    const functions = {
+      ...createHelmFunctions(options),
+      ...checkFunctions(options),
+      ...callFunctions(() => this.#set, tracer),
+    };
     this.#set = new TemplateSet({
       functions: watch?.functions(functions) ?? functions,
       missingKey: 'zero',
@@ -93,14 +103,19 @@ function runFile(set: TemplateSet, { name, basePath, dot, values }: ChartTemplat
 
 function withoutNoValue(output: Output): Output {
   if (!output.value.includes(NO_VALUE)) return output;
-  return { value: output.value.replaceAll(NO_VALUE, ''), trace: { is: 'call', name: NO_VALUE, site: undefined, inputs: [output] } };
+  return {
+    value: output.value.replaceAll(NO_VALUE, ''),
+    trace: { is: 'call', name: NO_VALUE, site: undefined, inputs: [output] },
+  };
 }
 
 function callFunctions(getSet: () => TemplateSet, tracer: ValueTracer | undefined): TemplateFunctions {
   return {
     include: defineFunction(['string', 'any'], (name, dot) => {
       const set = getSet();
-      const template = set.find(name) ?? failCall(`template: no template ${quoted(name)} associated with template ${quoted(ROOT_NAME)}`);
+      const template =
+        set.find(name) ??
+        failCall(`template: no template ${quoted(name)} associated with template ${quoted(ROOT_NAME)}`);
       return set.execute(template, dot, tracer?.inputs[1]?.trace);
     }),
     tpl: defineFunction(['string', 'any'], (text, dot) => {
@@ -108,7 +123,9 @@ function callFunctions(getSet: () => TemplateSet, tracer: ValueTracer | undefine
       const [computed, given] = tracer?.inputs ?? [];
       const source = { name: ROOT_NAME, text, computed };
       try {
-        const value = text.includes('{{') ? set.temporarily(() => set.execute(set.add(source), dot, given?.trace)) : text;
+        const value = text.includes('{{')
+          ? set.temporarily(() => set.execute(set.add(source), dot, given?.trace))
+          : text;
         const result = withoutNoValue({ value, trace: text.includes('{{') ? tracer?.last : computed?.trace });
         if (tracer !== undefined) tracer.last = result.trace;
         return result.value;
@@ -136,7 +153,9 @@ function checkFunctions({ isLint, lookup, warn, waivedRefusals }: EngineOptions)
         : value,
     ),
     fail: defineFunction(['string'], (message) => refuse(message, 'level=INFO msg="funcMap fail"')),
-    lookup: defineFunction(['string', 'string', 'string', 'string'], (...names) => fromJson(lookup?.(...names) ?? {}, 'int64')),
+    lookup: defineFunction(['string', 'string', 'string', 'string'], (...names) =>
+      fromJson(lookup?.(...names) ?? {}, 'int64'),
+    ),
   };
 }
 
@@ -144,12 +163,15 @@ function methodOf(map: GoMap, name: string): TemplateFunction | undefined {
   if (map.goType !== VALUES_TYPE) return undefined;
   const at = (path: string, isWanted: (value: GoValue) => boolean, noun: string): GoValue => {
     const value = valueAtPath(map, path);
-    if (value === undefined || !isWanted(value)) throw new CallError(`${quoted(path.split('.').at(-1) ?? '')} is not a ${noun}`);
+    if (value === undefined || !isWanted(value))
+      throw new CallError(`${quoted(path.split('.').at(-1) ?? '')} is not a ${noun}`);
     return value;
   };
   // Simplified: AsMap gives a copy of the top level, because a map has only one type here.
   if (name === 'AsMap') return defineFunction([], () => new Map(map));
   if (name === 'YAML') return defineFunction([], () => yamlOf(map));
   if (name === 'Table') return defineFunction(['string'], (path) => at(path, isMap, 'table'));
-  return name === 'PathValue' ? defineFunction(['string'], (path) => at(path, (value) => !isMap(value), 'value')) : undefined;
+  return name === 'PathValue'
+    ? defineFunction(['string'], (path) => at(path, (value) => !isMap(value), 'value'))
+    : undefined;
 }

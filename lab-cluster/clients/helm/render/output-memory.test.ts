@@ -20,7 +20,9 @@ function textsOf(chart: string, changes: Readonly<Record<string, string>>): read
   const files = filesInMemory(
     Object.fromEntries(Object.entries({ ...CHART, ...changes }).map(([name, text]) => [`${chart}/${name}`, text])),
   );
-  return previewChart(files, { chart, name: 'r', namespace: 'default', valueFiles: [] }).rendering.documents.map(({ text }) => text);
+  return previewChart(files, { chart, name: 'r', namespace: 'default', valueFiles: [] }).rendering.documents.map(
+    ({ text }) => text,
+  );
 }
 
 test.each([
@@ -37,5 +39,9 @@ test.each([
   const chart = `/${name.length}-${text.length}`;
   const [before, after] = [textsOf(chart, {}), textsOf(`${chart}-fresh`, { [name]: text })];
   expect(after).not.toEqual(before);
-  expect([textsOf(chart, { [name]: text }), textsOf(chart, { [name]: text }), textsOf(chart, {})]).toEqual([after, after, before]);
+  expect([textsOf(chart, { [name]: text }), textsOf(chart, { [name]: text }), textsOf(chart, {})]).toEqual([
+    after,
+    after,
+    before,
+  ]);
 });

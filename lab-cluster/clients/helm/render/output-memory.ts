@@ -1,4 +1,5 @@
-// Remembers what each template wrote, so that a keystroke runs only the templates that it can change. The result is that of a full run.
+// Remembers what each template wrote, so that a keystroke runs only the templates that it can change. The result is
+// that of a full run.
 import type { Rng } from '../../../base/sim/sim.ts';
 import type { Body } from '../../go-template/syntax.ts';
 import type { TemplateFunction, TemplateFunctions } from '../../go-template/template-function.ts';
@@ -22,14 +23,21 @@ export class OutputMemory<T> {
   #inputs: readonly string[] = [];
   #entries = new Map<string, Entry<T>>();
 
-  /** Forgets all unless these texts are the same as before. They must cover all that templates can read, apart from each other. */
+  /**
+   * Forgets all unless these texts are the same as before. They must cover all that templates can read, apart from each
+   * other.
+   */
   expect(inputs: readonly string[]): void {
-    if (inputs.length !== this.#inputs.length || inputs.some((input, at) => input !== this.#inputs[at])) this.#entries.clear();
+    if (inputs.length !== this.#inputs.length || inputs.some((input, at) => input !== this.#inputs[at]))
+      this.#entries.clear();
     this.#inputs = inputs;
   }
 
   /** Returns the function to call for each template, in Helm's order. */
-  begin(watch: RunWatch, bodyOf: (name: string) => Body | undefined): (template: Runnable, run: () => T | undefined) => T | undefined {
+  begin(
+    watch: RunWatch,
+    bodyOf: (name: string) => Body | undefined,
+  ): (template: Runnable, run: () => T | undefined) => T | undefined {
     const before = this.#entries;
     this.#entries = new Map();
     let isStateKnown = true;
@@ -95,6 +103,7 @@ export class RunWatch {
 function partsOf(values: readonly GoValue[]): Set<GoValue> {
   const parts = new Set(values);
   for (const value of parts)
-    if (isMap(value) || isList(value)) for (const part of value.values()) if (isMap(part) || isList(part)) parts.add(part);
+    if (isMap(value) || isList(value))
+      for (const part of value.values()) if (isMap(part) || isList(part)) parts.add(part);
   return parts;
 }

@@ -10,14 +10,17 @@ import { DEFAULT_CAPABILITIES } from './capabilities.ts';
 import { manifestText } from './documents.ts';
 import { renderTexts, type Texts, withChartFiles } from './testing.ts';
 
-const VALUES = '{big: 1000000, half: 0.5, port: 80, word: héllo, none: "", list: [a, null, 3], map: {b: 2, a: {c: x}, "10": t, "9": f}}';
+const VALUES =
+  '{big: 1000000, half: 0.5, port: 80, word: héllo, none: "", list: [a, null, 3], map: {b: 2, a: {c: x}, "10": t, "9": f}}';
 const { HELM } = process.env;
 const RECORDING_MS = 600_000;
 
 function ourAnswer(texts: Texts): string {
   try {
     const { documents, hooks, failures } = renderTexts(texts);
-    return failures[0] === undefined ? `${manifestText(documents).trim()}\n${manifestText(hooks)}` : `Error: ${failures[0].message}`;
+    return failures[0] === undefined
+      ? `${manifestText(documents).trim()}\n${manifestText(hooks)}`
+      : `Error: ${failures[0].message}`;
   } catch (error) {
     return `Error: ${(error as Error).message}`;
   }
@@ -46,7 +49,10 @@ function answer(texts: Texts): string {
 
 it('runs and rejects templates as helm does', { timeout: RECORDING_MS }, () =>
   expectCaseFile(path.join(import.meta.dirname, 'testdata/templates.txt'), (line) => [
-    answer({ 'values.yaml': VALUES, 'templates/a.yaml': `#${line.replaceAll('↵', '\n')}` }).replace(/^---\n# Source: .*\n#/, ''),
+    answer({ 'values.yaml': VALUES, 'templates/a.yaml': `#${line.replaceAll('↵', '\n')}` }).replace(
+      /^---\n# Source: .*\n#/,
+      '',
+    ),
   ]),
 );
 

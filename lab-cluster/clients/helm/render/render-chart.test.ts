@@ -6,10 +6,18 @@ import { renderTexts } from './testing.ts';
 it('reads the events, the weight and the policies of a hook', () => {
   const annotations =
     '{helm.sh/hook: "pre-install, test-success", helm.sh/hook-weight: -5, helm.sh/hook-delete-policy: "Hook-Failed, hook-succeeded"}';
-  const { documents, hooks } = renderTexts({ 'templates/a.yaml': `kind: Job\nmetadata: {name: migrate, annotations: ${annotations}}` });
+  const { documents, hooks } = renderTexts({
+    'templates/a.yaml': `kind: Job\nmetadata: {name: migrate, annotations: ${annotations}}`,
+  });
   expect(documents).toEqual([]);
   expect(hooks).toMatchObject([
-    { kind: 'Job', name: 'migrate', events: ['pre-install', 'test'], weight: -5, deletePolicies: ['hook-failed', 'hook-succeeded'] },
+    {
+      kind: 'Job',
+      name: 'migrate',
+      events: ['pre-install', 'test'],
+      weight: -5,
+      deletePolicies: ['hook-failed', 'hook-succeeded'],
+    },
   ]);
 });
 
@@ -31,14 +39,20 @@ it('gives the notes and the definitions of the chart and of its subcharts', () =
 it('gives lookup the numbers of an object as int64, and reports its error', () => {
   const texts = { 'templates/a.yaml': 'a: {{ (lookup "v1" "Service" "web" "db").port }}' };
   expect(
-    renderTexts(texts, { lookup: (...names) => ({ port: names.join() === 'v1,Service,web,db' ? 1_000_000 : 0 }) }).documents[0]?.text,
+    renderTexts(texts, { lookup: (...names) => ({ port: names.join() === 'v1,Service,web,db' ? 1_000_000 : 0 }) })
+      .documents[0]?.text,
   ).toBe('a: 1000000');
-  expect(renderTexts(texts, { lookup: () => failCall('forbidden') }).failures[0]?.message).toMatch(/error calling lookup: forbidden$/);
+  expect(renderTexts(texts, { lookup: () => failCall('forbidden') }).failures[0]?.message).toMatch(
+    /error calling lookup: forbidden$/,
+  );
 });
 
 it('only warns of required values for lint', () => {
   const rendering = renderTexts({ 'templates/a.yaml': 'a: {{ required "set a" .Values.a }}' }, { isLint: true });
-  expect(rendering).toMatchObject({ failures: [], warnings: ['level=WARN msg="missing required value" message="set a"'] });
+  expect(rendering).toMatchObject({
+    failures: [],
+    warnings: ['level=WARN msg="missing required value" message="set a"'],
+  });
 });
 
 it('reports the error of each template, and still renders the others', () => {
@@ -55,17 +69,27 @@ it('reports the error of each template, and still renders the others', () => {
 });
 
 it('leaves the values of the chart unchanged when a template sets one', () => {
-  const texts = { 'values.yaml': 'a: {k: 1}', 'templates/a.yaml': '{{ $_ := set .Values.a "k" (add1 .Values.a.k) }}k: {{ .Values.a.k }}' };
+  const texts = {
+    'values.yaml': 'a: {k: 1}',
+    'templates/a.yaml': '{{ $_ := set .Values.a "k" (add1 .Values.a.k) }}k: {{ .Values.a.k }}',
+  };
   expect([renderTexts(texts), renderTexts(texts)].map(({ documents }) => documents[0]?.text)).toEqual(['k: 2', 'k: 2']);
 });
 
 it('lets a template replace the values by a plain map, which dig accepts', () => {
-  const texts = { 'templates/b.yaml': '{{ $_ := set $ "Values" (dict "k" 1) }}', 'templates/a.yaml': 'a: {{ dig "k" 0 .Values }}' };
+  const texts = {
+    'templates/b.yaml': '{{ $_ := set $ "Values" (dict "k" 1) }}',
+    'templates/a.yaml': 'a: {{ dig "k" 0 .Values }}',
+  };
   expect(renderTexts(texts).documents[0]?.text).toBe('a: 1');
 });
 
 it.each([
-  ['an include of itself', '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', 'limits templates to a depth of 300 calls'],
+  [
+    'an include of itself',
+    '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}',
+    'limits templates to a depth of 300 calls',
+  ],
   ['a tpl of itself', '{{ tpl "{{ tpl . . }}" "{{ tpl . . }}" }}', 'limits templates to a depth of 300 calls'],
   ['a map that contains itself', '{{ $a := dict }}{{ set $a "a" $a }}', 'limits the size and the depth of a value'],
 ])('stops %s with a short message and a place', (_, text, limit) => {
@@ -78,6 +102,10 @@ it.each([
 it('stops at aliases that multiply a subchart at each depth', () => {
   const aliases = Array.from({ length: 40 }, (_, at) => `{name: a, version: 1.0.0, alias: a${at}}`);
   const chartFile = `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [${aliases.join()}]}`;
-  const { failures } = renderTexts({ 'Chart.yaml': chartFile, 'charts/a/Chart.yaml': chartFile, 'charts/a/charts/a/values.yaml': '' });
+  const { failures } = renderTexts({
+    'Chart.yaml': chartFile,
+    'charts/a/Chart.yaml': chartFile,
+    'charts/a/charts/a/values.yaml': '',
+  });
   expect(failures.map(({ message }) => message)).toEqual(['the simulation limits a chart to 1000 subcharts']);
 });

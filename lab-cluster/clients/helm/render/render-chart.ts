@@ -1,4 +1,5 @@
-// Renders a chart as `helm template` and `helm install` do: checks it, combines its values, runs its templates and sorts the documents.
+// Renders a chart as `helm template` and `helm install` do: checks it, combines its values, runs its templates and
+// sorts the documents.
 import { ExecError } from '../../go-template/frame.ts';
 import type { GoMap } from '../../go-template/values.ts';
 import type { Origin, Place, RenderingFailure } from '../../rendering/rendering.ts';
@@ -26,7 +27,9 @@ import { isInRange } from './version-range.ts';
 
 const NO_VALUES: UserValues = { values: new Map(), layers: [] };
 
-/** Helm reports only the first of the failures. After an error in one template, the others still give their documents. */
+/**
+ * Helm reports only the first of the failures. After an error in one template, the others still give their documents.
+ */
 export function renderChart(given: Chart, options: ChartOptions): ChartRendering {
   const user = options.values ?? NO_VALUES;
   const warnings: string[] = [];
@@ -36,7 +39,16 @@ export function renderChart(given: Chart, options: ChartOptions): ChartRendering
   let defaults = chartValuesOf(chart);
   const placeOf = (path: ValuePath): Place | undefined => userPlaceOf(given, placeOfValue(defaults, user, path));
   const result = (parts: Partial<ChartRendering>): ChartRendering => ({
-    ...{ documents: [], hooks: [], crds: [], notes: '', subchartNotes: [], outputs: new Map(), failures: [], unknown: [] },
+    ...{
+      documents: [],
+      hooks: [],
+      crds: [],
+      notes: '',
+      subchartNotes: [],
+      outputs: new Map(),
+      failures: [],
+      unknown: [],
+    },
     ...{ warnings, chart, values, placeOfValue: placeOf },
     ...parts,
   });
@@ -45,7 +57,8 @@ export function renderChart(given: Chart, options: ChartOptions): ChartRendering
     chart = resolveDependencies(chart, user.values, warn);
     defaults = chartValuesOf(chart);
     values = coalesceValues(defaults, user.values, { warn });
-    const schema = options.skipsSchema === true ? { failures: [], unknown: [] } : schemaFindings(defaults, values, placeOf);
+    const schema =
+      options.skipsSchema === true ? { failures: [], unknown: [] } : schemaFindings(defaults, values, placeOf);
     if (schema.failures.length > 0) return result(schema);
     if (options.isLint !== true && !given.waived?.kubeVersion) checkKubeVersion(chart, options);
     return result({
@@ -59,7 +72,8 @@ export function renderChart(given: Chart, options: ChartOptions): ChartRendering
 }
 
 function checkInstallable(chart: Chart): void {
-  if (chart.metadata.type === 'library') throw new ChartError('library charts are not installable', placeInMetadata(chart, 'type'));
+  if (chart.metadata.type === 'library')
+    throw new ChartError('library charts are not installable', placeInMetadata(chart, 'type'));
   checkDependencies(chart);
 }
 
@@ -113,7 +127,10 @@ function rendered(
   const runs = new TracedRuns(() => {
     const own = copyOf(values);
     const tracer = new ValueTracer(own);
-    return { engine: new ChartEngine(templatesWith(own), { ...options, ...inputs.again(), warn: () => undefined, tracer }), tracer };
+    return {
+      engine: new ChartEngine(templatesWith(own), { ...options, ...inputs.again(), warn: () => undefined, tracer }),
+      tracer,
+    };
   });
   const origins = new ChartOrigins(placeOf, runs);
   const { outputs, errors } = runAll(templatesWith(copyOf(values)), { ...options, ...inputs.first }, origins);
@@ -144,9 +161,17 @@ interface Results {
   readonly errors: readonly TemplateFailure[];
 }
 
-function runAll(templates: readonly ChartTemplate[], options: ChartOptions & EngineOptions, origins: ChartOrigins): Results {
+function runAll(
+  templates: readonly ChartTemplate[],
+  options: ChartOptions & EngineOptions,
+  origins: ChartOrigins,
+): Results {
   const watch = options.memory && new RunWatch(templates);
-  const engine = new ChartEngine(templates, { ...options, watch, random: watch?.random(options.random) ?? options.random });
+  const engine = new ChartEngine(templates, {
+    ...options,
+    watch,
+    random: watch?.random(options.random) ?? options.random,
+  });
   const outputs = new Map<string, TemplateOutput>();
   const errors = [...engine.syntaxErrors];
   const run = (template: ChartTemplate): TemplateOutput | undefined => {
@@ -156,7 +181,8 @@ function runAll(templates: readonly ChartTemplate[], options: ChartOptions & Eng
     return { template: template.name, source: template.file.path, text: result.value, originOf };
   };
   // A half-typed action is a syntax error. The memory must outlast it.
-  const remembered = watch && errors.length === 0 ? options.memory?.begin(watch, (name) => engine.bodyOf(name)) : undefined;
+  const remembered =
+    watch && errors.length === 0 ? options.memory?.begin(watch, (name) => engine.bodyOf(name)) : undefined;
   for (const template of engine.runnable) {
     const output = remembered === undefined ? run(template) : remembered(template, () => run(template));
     if (output !== undefined) outputs.set(template.name, output);
@@ -173,5 +199,8 @@ function crdsOf(chart: Chart, folder: string): readonly ChartDocument[] {
       ...{ text: file.text, source: file.path, template: `${folder}/${file.name}`, apiVersion: '', kind: '', name: '' },
       originOf: (start: number, end: number) => ({ place: placeIn(file, start, end), through: [], values: [] }),
     }));
-  return [...own, ...chart.dependencies.flatMap((subchart) => crdsOf(subchart, `${folder}/charts/${subchart.metadata.name}`))];
+  return [
+    ...own,
+    ...chart.dependencies.flatMap((subchart) => crdsOf(subchart, `${folder}/charts/${subchart.metadata.name}`)),
+  ];
 }

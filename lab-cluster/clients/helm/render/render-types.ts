@@ -22,7 +22,10 @@ export interface Capabilities {
   readonly apiVersions: readonly string[];
 }
 
-/** Returns an object, or a list if `name` is empty, or undefined if there is none. `failCall` reports an error of the API server. */
+/**
+ * Returns an object, or a list if `name` is empty, or undefined if there is none. `failCall` reports an error of the
+ * API server.
+ */
 export type Lookup = (apiVersion: string, kind: string, namespace: string, name: string) => object | undefined;
 
 export interface ChartOptions {
@@ -38,7 +41,9 @@ export interface ChartOptions {
   /** For the editor, which renders one chart again and again without `lookup`. */
   readonly memory?: OutputMemory<TemplateOutput> | undefined;
   readonly skipsSchema?: boolean | undefined;
-  /** As in `helm lint`: `required` and `fail` only warn, dependencies may be missing, and a library chart is rendered. */
+  /**
+   * As in `helm lint`: `required` and `fail` only warn, dependencies may be missing, and a library chart is rendered.
+   */
   readonly isLint?: boolean | undefined;
 }
 

@@ -13,11 +13,17 @@ export type Texts = Readonly<Record<string, string>>;
 /** Adds a Chart.yaml to the top folder and to each folder in `charts/` that has none. */
 export function withChartFiles(texts: Texts): Texts {
   const folders = Object.keys(texts).flatMap((name) => /^(charts\/[^/]+\/)+/.exec(name)?.[0] ?? []);
-  const chartFile = (folder: string): string => `apiVersion: v2\nname: ${folder.split('/').at(-2) ?? 'shop'}\nversion: 1.0.0\n`;
-  return { ...Object.fromEntries(['', ...folders].map((folder) => [`${folder}Chart.yaml`, chartFile(folder)])), ...texts };
+  const chartFile = (folder: string): string =>
+    `apiVersion: v2\nname: ${folder.split('/').at(-2) ?? 'shop'}\nversion: 1.0.0\n`;
+  return {
+    ...Object.fromEntries(['', ...folders].map((folder) => [`${folder}Chart.yaml`, chartFile(folder)])),
+    ...texts,
+  };
 }
 
-/** The chart is in the folder `/shop`. Its file `mine.yaml` has the user's values. Throws if the chart does not load. */
+/**
+ * The chart is in the folder `/shop`. Its file `mine.yaml` has the user's values. Throws if the chart does not load.
+ */
 export function renderTexts(texts: Texts, options: Partial<ChartOptions> = {}): ChartRendering {
   const loaded = loadChart(filesOfChart(withChartFiles(texts)), '/shop');
   if (!loaded.ok) throw new Error(loaded.failure.message);
@@ -39,7 +45,9 @@ export function filesOfChart(texts: Texts): SourceFiles {
     bytes: (path) => (files.has(path) ? toByteArray(bytesOfString(files.get(path) ?? '')) : undefined),
     names(folder) {
       const inside = [...files.keys()].filter((path) => path.startsWith(`${folder}/`));
-      return inside.length === 0 ? undefined : [...new Set(inside.map((path) => path.slice(folder.length + 1).replace(/\/.*/, '')))];
+      return inside.length === 0
+        ? undefined
+        : [...new Set(inside.map((path) => path.slice(folder.length + 1).replace(/\/.*/, '')))];
     },
   };
 }

@@ -1,4 +1,5 @@
-// Reads and writes Chart.lock, which names the exact version of each dependency. Its digest is Helm's, so the real helm accepts it.
+// Reads and writes Chart.lock, which names the exact version of each dependency. Its digest is Helm's, so the real helm
+// accepts it.
 import { jsonText } from '../../../api/shared/go/go-values.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
@@ -38,7 +39,10 @@ export function lockOf(wanted: readonly Dependency[], locked: readonly Dependenc
 
 /** Helm 2 hashed only requirements.yaml, and old charts still have such locks. */
 export function isLockOfHelm2({ metadata }: Chart, { digest }: ChartLock): boolean {
-  return metadata.apiVersion === 'v1' && digest === `sha256:${hexOf(sha256(`{"dependencies":${listJson(metadata.dependencies ?? [])}}`))}`;
+  return (
+    metadata.apiVersion === 'v1' &&
+    digest === `sha256:${hexOf(sha256(`{"dependencies":${listJson(metadata.dependencies ?? [])}}`))}`
+  );
 }
 
 /** The fields of each dependency must be in the order of Helm's type. */

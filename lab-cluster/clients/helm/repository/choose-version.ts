@@ -26,7 +26,10 @@ export function inRange<T extends Versioned>(offered: readonly T[], range: strin
   });
 }
 
-/** The version with exactly this text, or else the first in the range. An empty range means every version that is no prerelease. */
+/**
+ * The version with exactly this text, or else the first in the range. An empty range means every version that is no
+ * prerelease.
+ */
 export function chooseVersion<T extends Versioned>(offered: readonly T[], range: string): T | undefined {
   return offered.find(({ version }) => version === range) ?? inRange(offered, range || '*')[0];
 }

@@ -41,14 +41,18 @@ export function* updateDependencies(ctx: HelmContext, folder: string, options: F
     wanted,
     found.map(({ locked }) => locked),
   );
-  if (readLock(chart)?.digest !== lock.digest) ctx.writeFile(joinPath(folder, lockNameOf(chart)), lockText(lock, ctx.dateMs));
+  if (readLock(chart)?.digest !== lock.digest)
+    ctx.writeFile(joinPath(folder, lockNameOf(chart)), lockText(lock, ctx.dateMs));
 }
 
 export function* buildDependencies(ctx: HelmContext, folder: string, options: FetchOptions): Task<void> {
   const chart = yield* readFolder(ctx, folder);
   const lock = readLock(chart);
   if (lock === undefined) return yield* updateDependencies(ctx, folder, options);
-  if (lockOf(withUrls(ctx, chart.metadata.dependencies ?? []), lock.dependencies).digest !== lock.digest && !isLockOfHelm2(chart, lock)) {
+  if (
+    lockOf(withUrls(ctx, chart.metadata.dependencies ?? []), lock.dependencies).digest !== lock.digest &&
+    !isLockOfHelm2(chart, lock)
+  ) {
     const source = chart.metadata.apiVersion === 'v1' ? 'requirements.yaml' : 'Chart.yaml';
     fail(
       `the lock file (${lockNameOf(chart)}) is out of sync with the dependencies file (${source}). ` +
@@ -56,7 +60,8 @@ export function* buildDependencies(ctx: HelmContext, folder: string, options: Fe
     );
   }
   const unmanaged = unmanagedUrls(ctx, lock.dependencies);
-  if (unmanaged.length > 0) fail(`no repository definition for ${unmanaged.join(', ')}. Please add the missing repos via 'helm repo add'`);
+  if (unmanaged.length > 0)
+    fail(`no repository definition for ${unmanaged.join(', ')}. Please add the missing repos via 'helm repo add'`);
   const downloader = downloaderOf(ctx);
   const say = (text: string): Task<void> => ctx.print(text);
   if (options.skipsRefresh !== true) yield* refreshAdded(ctx, downloader, say);
@@ -87,14 +92,17 @@ function withUrls(ctx: HelmContext, dependencies: readonly Dependency[]): readon
   return dependencies.map((dependency) => {
     const { repository } = dependency;
     if (repository === '' || repository.includes('://')) return dependency;
-    const url = readRepositories(ctx).find(({ name }) => repository === `@${name}` || repository === `alias:${name}`)?.url;
+    const url = readRepositories(ctx).find(
+      ({ name }) => repository === `@${name}` || repository === `alias:${name}`,
+    )?.url;
     const advice = /^(?:@|alias:)/.test(repository)
       ? ''
       : '\nNote that repositories must be URLs or aliases. For example, to refer to the "example"\n' +
         'repository, use "https://charts.example.com/" or "@example" instead of\n"example". Don\'t forget to add the repo, too (\'helm repo add\').';
     return {
       ...dependency,
-      repository: url ?? fail(`no repository definition for ${repository}. Please add them via 'helm repo add'${advice}`),
+      repository:
+        url ?? fail(`no repository definition for ${repository}. Please add them via 'helm repo add'${advice}`),
     };
   });
 }
@@ -115,9 +123,11 @@ function* resolve(
   const missing: string[] = [];
   for (const { name, version = '', repository } of dependencies) {
     const constraint = parseConstraint(version);
-    if (typeof constraint === 'string') fail(`dependency ${quoted(name)} has an invalid version/constraint format: ${constraint}`);
+    if (typeof constraint === 'string')
+      fail(`dependency ${quoted(name)} has an invalid version/constraint format: ${constraint}`);
     const offer = yield* offerOf(ctx, downloader, folder, { name, version, repository });
-    if (offer === 'no version') missing.push(`${quoted(name)} (repository ${quoted(repository)}, version ${quoted(version)})`);
+    if (offer === 'no version')
+      missing.push(`${quoted(name)} (repository ${quoted(repository)}, version ${quoted(version)})`);
     else found.push({ locked: { name, version: repository === '' ? version : offer.version, repository }, offer });
   }
   if (missing.length === 0) return found;
@@ -127,10 +137,18 @@ function* resolve(
   );
 }
 
-function* offerOf(ctx: HelmContext, downloader: ChartDownloader, folder: string, wanted: Dependency): Task<Offer | 'no version'> {
+function* offerOf(
+  ctx: HelmContext,
+  downloader: ChartDownloader,
+  folder: string,
+  wanted: Dependency,
+): Task<Offer | 'no version'> {
   const { name, version = '', repository } = wanted;
   if (repository !== '' && !repository.startsWith('file://')) {
-    const offer = yield* fetched(ctx, explained(`could not download ${name} into ${joinPath(folder, 'charts')}`, downloader.offer(wanted)));
+    const offer = yield* fetched(
+      ctx,
+      explained(`could not download ${name} into ${joinPath(folder, 'charts')}`, downloader.offer(wanted)),
+    );
     return offer === 'no chart' ? fail(`${name} chart not found in repo ${repository}`) : offer;
   }
   const written = repository === '' ? `charts/${name}` : repository.slice('file://'.length);
@@ -146,7 +164,12 @@ function* offerOf(ctx: HelmContext, downloader: ChartDownloader, folder: string,
 }
 
 /** `charts/` changes only after all downloads have succeeded. */
-function* save(ctx: HelmContext, folder: string, found: readonly Found[], say: (text: string) => Task<void>): Task<void> {
+function* save(
+  ctx: HelmContext,
+  folder: string,
+  found: readonly Found[],
+  say: (text: string) => Task<void>,
+): Task<void> {
   const target = joinPath(folder, 'charts');
   const [saved, seen] = [new Map<string, Uint8Array>(), new Set<string>()];
   yield* say(`Saving ${found.length} charts\n`);
@@ -157,9 +180,13 @@ function* save(ctx: HelmContext, folder: string, found: readonly Found[], say: (
       continue;
     }
     const isNew = seen.size < seen.add(JSON.stringify(locked)).size;
-    if (!repository.startsWith('file://')) yield* say(`${isNew ? 'Downloading' : 'Already downloaded'} ${name} from repo ${repository}\n`);
+    if (!repository.startsWith('file://'))
+      yield* say(`${isNew ? 'Downloading' : 'Already downloaded'} ${name} from repo ${repository}\n`);
     if (!isNew) continue;
-    const { chart, fileName, archive, report } = yield* fetched(ctx, explained(`could not download ${name}`, offer.fetch()));
+    const { chart, fileName, archive, report } = yield* fetched(
+      ctx,
+      explained(`could not download ${name}`, offer.fetch()),
+    );
     if (report !== undefined) yield* ctx.complain(report);
     saved.set(fileName, archive ?? packChart(chart, ctx.dateMs));
   }
@@ -167,6 +194,7 @@ function* save(ctx: HelmContext, folder: string, found: readonly Found[], say: (
   yield* say('Deleting outdated charts\n');
   for (const name of ctx.files.names(ctx.absolute(target)) ?? []) {
     const path = `${target}/${name}`;
-    if (!saved.has(name) && !isFolder(ctx, path) && loadChart(ctx.files, ctx.absolute(path)).ok) ctx.process.files.remove(toBytes(path));
+    if (!saved.has(name) && !isFolder(ctx, path) && loadChart(ctx.files, ctx.absolute(path)).ok)
+      ctx.process.files.remove(toBytes(path));
   }
 }

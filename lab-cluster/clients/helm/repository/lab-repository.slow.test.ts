@@ -1,4 +1,5 @@
-// Installs the charts of the simulated repository and the starter chart, and tries addresses that the simulation cannot reach.
+// Installs the charts of the simulated repository and the starter chart, and tries addresses that the simulation cannot
+// reach.
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../cluster/create-cluster.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
@@ -44,7 +45,8 @@ describe('a chart on the internet, where downloads are off', () => {
     'dependency update .',
   ])('fails with advice for helm %s', (words) => {
     const files = {
-      'Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, version: 1.x, repository: "oci://other.test"}]',
+      'Chart.yaml':
+        'apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, version: 1.x, repository: "oci://other.test"}]',
     };
     const { stderr, exitCode } = new ScriptRunner(createCluster({ addons: false }), { files }).run(`helm ${words}`);
     expect(stderr).toMatch(/^Error: .*download.*\.\n.*\n.*helm repo add lab https:\/\/charts\.lab\.example\n$/);

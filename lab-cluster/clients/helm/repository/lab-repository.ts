@@ -1,5 +1,6 @@
 // The chart repository that the simulated helm reaches without a download.
-// Simplified: only helm knows this address. It asks no server and keeps no cache of the index, and `curl` does not find it.
+// Simplified: only helm knows this address. It asks no server and keeps no cache of the index, and `curl` does not find
+// it.
 import { invariant } from '../../../base/sim/invariant.ts';
 import type { Chart } from '../chart/chart.ts';
 import { chartOfFiles } from '../chart/load-chart.ts';
@@ -16,7 +17,9 @@ let charts: readonly Chart[] | undefined;
 export function chartsAt(url: string): readonly Chart[] | undefined {
   if (!isSameUrl(url, LAB_REPOSITORY)) return undefined;
   charts ??= [...backupsCharts(), ...cacheCharts(), ...commonCharts(), ...webCharts()].map((texts) => {
-    const loaded = chartOfFiles(Object.entries(texts).map(([name, text]) => ({ name, text, path: LAB_REPOSITORY, offset: undefined })));
+    const loaded = chartOfFiles(
+      Object.entries(texts).map(([name, text]) => ({ name, text, path: LAB_REPOSITORY, offset: undefined })),
+    );
     invariant(loaded.ok, () => 'a chart of the simulated repository is invalid');
     return loaded.chart;
   });

@@ -32,6 +32,10 @@ export function* readLocalChart(ctx: HelmContext, path: string): Task<Chart> {
   return loaded.chart;
 }
 
-export function writeChartFiles(ctx: HelmContext, folder: string, files: readonly Pick<ChartFile, 'name' | 'text'>[]): void {
+export function writeChartFiles(
+  ctx: HelmContext,
+  folder: string,
+  files: readonly Pick<ChartFile, 'name' | 'text'>[],
+): void {
   for (const { name, text } of files) ctx.writeFile(`${folder}/${name}`, toByteArray(bytesOfString(text)));
 }

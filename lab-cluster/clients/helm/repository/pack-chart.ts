@@ -19,7 +19,10 @@ export function packChart(chart: Chart, dateMs: number): Uint8Array {
   } as const;
   const entries = packedFiles(chart).map(({ name, text }) => {
     const content = bytesOfString(text);
-    return writeHeader({ ...facts, name: bytesOfString(`${chart.metadata.name}/${name}`), sizeBytes: content.length }) + padded(content);
+    return (
+      writeHeader({ ...facts, name: bytesOfString(`${chart.metadata.name}/${name}`), sizeBytes: content.length }) +
+      padded(content)
+    );
   });
   return toByteArray([...compress(entries.join('') + '\0'.repeat(2 * BLOCK_BYTES))].join(''));
 }

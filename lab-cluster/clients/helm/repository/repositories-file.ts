@@ -28,11 +28,17 @@ export function helmFolder(ctx: HelmContext, kind: keyof typeof DEFAULT_FOLDERS)
 }
 
 export function repositoriesPath(ctx: HelmContext): string {
-  return ctx.globals['repository-config'] || ctx.variable('HELM_REPOSITORY_CONFIG') || `${helmFolder(ctx, 'CONFIG')}/repositories.yaml`;
+  return (
+    ctx.globals['repository-config'] ||
+    ctx.variable('HELM_REPOSITORY_CONFIG') ||
+    `${helmFolder(ctx, 'CONFIG')}/repositories.yaml`
+  );
 }
 
 export function indexFolder(ctx: HelmContext): string {
-  return ctx.globals['repository-cache'] || ctx.variable('HELM_REPOSITORY_CACHE') || `${helmFolder(ctx, 'CACHE')}/repository`;
+  return (
+    ctx.globals['repository-cache'] || ctx.variable('HELM_REPOSITORY_CACHE') || `${helmFolder(ctx, 'CACHE')}/repository`
+  );
 }
 
 export function indexPath(ctx: HelmContext, repository: string): string {

@@ -30,7 +30,9 @@ export function coalesceValues(chart: ChartValues, values: GoMap, options: Coale
   return result;
 }
 
-/** Adds to `target` what only `defaults` has, and returns it. It changes both. Models CoalesceTables and MergeTables. */
+/**
+ * Adds to `target` what only `defaults` has, and returns it. It changes both. Models CoalesceTables and MergeTables.
+ */
 export function coalesceTables(target: GoMap, defaults: GoMap, options: CoalesceOptions = {}, prefix = ''): GoMap {
   for (const [key, value] of defaults) {
     const given = target.get(key);
@@ -39,9 +41,12 @@ export function coalesceTables(target: GoMap, defaults: GoMap, options: Coalesce
       defaults.set(key, null);
       if (value !== null && options.nulls !== 'keep') target.delete(key);
     } else if (isMap(value) && isMap(given)) coalesceTables(given, value, options, joined(prefix, key));
-    else if (isMap(value)) options.warn?.(`warning: cannot overwrite table with non table for ${joined(prefix, key)} (${textOf(value)})`);
+    else if (isMap(value))
+      options.warn?.(`warning: cannot overwrite table with non table for ${joined(prefix, key)} (${textOf(value)})`);
     else if (isMap(given) && value !== null)
-      options.warn?.(`warning: destination for ${joined(prefix, key)} is a table. Ignoring non-table value (${textOf(value)})`);
+      options.warn?.(
+        `warning: destination for ${joined(prefix, key)} is a table. Ignoring non-table value (${textOf(value)})`,
+      );
   }
   return target;
 }
@@ -69,8 +74,14 @@ function addDefaults(chart: ChartValues, values: GoMap, prefix: string, options:
     else if (isMap(given) && isMap(value)) {
       // A null for a subchart must survive until that subchart's defaults are added.
       const keeps = keepsNull || chart.subcharts.some(({ name }) => name === key);
-      coalesceTables(given, keeps ? value : withoutNulls(value), { ...options, nulls: keeps ? 'keep' : 'remove' }, joined(prefix, key));
-    } else if (isMap(given) && value !== null) options.warn?.(`warning: skipped value for ${prefix}.${key}: Not a table.`);
+      coalesceTables(
+        given,
+        keeps ? value : withoutNulls(value),
+        { ...options, nulls: keeps ? 'keep' : 'remove' },
+        joined(prefix, key),
+      );
+    } else if (isMap(given) && value !== null)
+      options.warn?.(`warning: skipped value for ${prefix}.${key}: Not a table.`);
   }
 }
 
@@ -84,7 +95,8 @@ function addGlobals(inner: GoMap, outer: GoMap, prefix: string, { warn }: Coales
       if (isMap(old)) warn?.(`key ${key} is table. Skipping`);
       else own.set(key, value);
     } else if (old === undefined) own.set(key, new Map(value));
-    else if (isMap(old)) own.set(key, coalesceTables(new Map(value), old, { nulls: 'keep', warn }, joined(prefix, key)));
+    else if (isMap(old))
+      own.set(key, coalesceTables(new Map(value), old, { nulls: 'keep', warn }, joined(prefix, key)));
     else warn?.(`Conflict: cannot merge map onto non-map for ${quoted(key)}. Skipping.`);
   }
   inner.set('global', own);

@@ -1,7 +1,16 @@
 // Reads the text of `--set` and its relatives, such as `a.b[0]=x,c={1,2}`, into values. Models pkg/strvals.
 import { parseIntProblem } from '../../../api/shared/go/parse-int.ts';
 import { quoted } from '../../go-template/strings.ts';
-import { fromJson, type GoList, type GoMap, type GoValue, Int64, isList, isMap, typeOf } from '../../go-template/values.ts';
+import {
+  fromJson,
+  type GoList,
+  type GoMap,
+  type GoValue,
+  Int64,
+  isList,
+  isMap,
+  typeOf,
+} from '../../go-template/values.ts';
 import { ValuesError } from './values-file.ts';
 
 export type SetFlag = 'set' | 'set-string' | 'set-file' | 'set-json' | 'set-literal';
@@ -14,7 +23,12 @@ const MAX_NESTING = 30;
 const JSON_TOKEN = /\s*(?:"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*|true|false|null|[[\]{},:])/y;
 
 /** Changes `values`, and returns the paths that the text sets. Throws a `ValuesError`. */
-export function applySetFlag(values: GoMap, flag: SetFlag, text: string, readFile: (name: string) => string): readonly ValuePath[] {
+export function applySetFlag(
+  values: GoMap,
+  flag: SetFlag,
+  text: string,
+  readFile: (name: string) => string,
+): readonly ValuePath[] {
   const parser = new SetParser(flag, text, readFile);
   while (!parser.isAtEnd) parser.readKey(values, [], 0);
   return parser.paths;
@@ -45,10 +59,12 @@ class SetParser {
     if (stop === '=') set(this.#value([...path, key]));
     if (stop === '[') {
       const index = this.#index();
-      if (index !== undefined) set(this.#item(map.has(key) ? listFrom(map.get(key)) : [], index, [...path, key], level));
+      if (index !== undefined)
+        set(this.#item(map.has(key) ? listFrom(map.get(key)) : [], index, [...path, key], level));
     }
     if (stop !== '.') return;
-    if (level >= MAX_NESTING) fail(`value name nested level is greater than maximum supported nested level of ${MAX_NESTING}`);
+    if (level >= MAX_NESTING)
+      fail(`value name nested level is greater than maximum supported nested level of ${MAX_NESTING}`);
     const inner = map.has(key) ? map.get(key) : new Map<string, GoValue>();
     if (!isMap(inner)) return failConversion(inner, 'map[string]interface {}');
     const wasAtEnd = this.isAtEnd;
@@ -73,7 +89,8 @@ class SetParser {
     // Simplified: Helm does not limit the depth of lists.
     if (path.length > 4 * MAX_NESTING) fail(`the simulation limits a key to ${4 * MAX_NESTING} parts`);
     const [rest, stop] = this.#until('[.=');
-    if (rest !== '') fail(`unexpected data at end of array index: [${Array.from(rest, (sign) => `'${sign}'`).join(' ')}]`);
+    if (rest !== '')
+      fail(`unexpected data at end of array index: [${Array.from(rest, (sign) => `'${sign}'`).join(' ')}]`);
     const old = list[index] ?? null;
     let item: GoValue;
     if (stop === '=') item = this.#value(path);
@@ -168,7 +185,9 @@ function listFrom(value: GoValue | undefined): GoList {
 }
 
 function failConversion(value: GoValue | undefined, wanted: string): never {
-  fail(`unable to parse key: interface conversion: interface {} is ${value === null ? 'nil' : typeOf(value)}, not ${wanted}`);
+  fail(
+    `unable to parse key: interface conversion: interface {} is ${value === null ? 'nil' : typeOf(value)}, not ${wanted}`,
+  );
 }
 
 function fail(message: string): never {

@@ -1,4 +1,5 @@
-// Merges the values that a user gives: files, then the `--set` flags in Helm's order of their kinds. Models pkg/cli/values.
+// Merges the values that a user gives: files, then the `--set` flags in Helm's order of their kinds. Models
+// pkg/cli/values.
 import { fromJson, type GoMap, isMap } from '../../go-template/values.ts';
 import type { InlineValues } from '../release/release-requests.ts';
 import { applySetFlag, jsonValueOf, type SetFlag, type ValuePath } from './set-flags.ts';
@@ -16,7 +17,8 @@ export interface ValueInputs {
 }
 
 /** One file or flag. */
-export type ValueLayer = { readonly values: GoMap; readonly file?: ValuesFile | undefined } | { readonly paths: readonly ValuePath[] };
+export type ValueLayer =
+  { readonly values: GoMap; readonly file?: ValuesFile | undefined } | { readonly paths: readonly ValuePath[] };
 
 export interface UserValues {
   readonly values: GoMap;

@@ -8,7 +8,8 @@ import { keyOfPath, placeOfValue } from './value-places.ts';
 import { readValuesFile } from './values-file.ts';
 
 const TEXTS: Readonly<Record<string, string>> = {
-  '/top': 'base: &base\n  port: 80\nweb:\n  <<: *base\n  tags: [a, b]\n  empty:\nglobal:\n  zone: top\ncache:\n  size: 2\n',
+  '/top':
+    'base: &base\n  port: 80\nweb:\n  <<: *base\n  tags: [a, b]\n  empty:\nglobal:\n  zone: top\ncache:\n  size: 2\n',
   '/cache': 'size: 1\nimage: redis\nglobal:\n  zone: own\n  only: own\n',
   '/user': 'web:\n  port: 81\n---\nweb:\n  port: 82\n  tags: [c]\n',
 };
@@ -32,7 +33,12 @@ describe('the place of a value', () => {
     ['the last document of a file of the user', ['web', 'port'], { files }, '/user 82'],
     ['the list that replaces the one with the item', ['web', 'tags', 1], { files }, '/user tags'],
     ['nothing for a value of a flag', ['web', 'port'], { files, flags: { set: ['web.port=1'] } }, undefined],
-    ['the file if a flag sets another key of the map', ['web', 'port'], { files, flags: { set: ['web.other=1'] } }, '/user 82'],
+    [
+      'the file if a flag sets another key of the map',
+      ['web', 'port'],
+      { files, flags: { set: ['web.other=1'] } },
+      '/user 82',
+    ],
     ['the parent that overrides a subchart', ['cache', 'size'], {}, '/top 2'],
     ['the default of a subchart', ['cache', 'image'], {}, '/cache redis'],
     ['the global of the parent', ['cache', 'global', 'zone'], {}, '/top top'],
@@ -49,21 +55,29 @@ describe('the place of a value', () => {
 
 describe('the check of a schema', () => {
   const checked = (schema: object): ReturnType<typeof checkValues> => {
-    const withSchema = { ...chart, subcharts: [{ ...chartOf('cache'), schemaFile: { path: '/schema', text: JSON.stringify(schema) } }] };
+    const withSchema = {
+      ...chart,
+      subcharts: [{ ...chartOf('cache'), schemaFile: { path: '/schema', text: JSON.stringify(schema) } }],
+    };
     return checkValues(withSchema, coalesceValues(withSchema, new Map()));
   };
 
   it('gives the path of each wrong value from the top chart', () => {
-    const { problems } = checked({ properties: { size: { type: 'string' }, global: true }, additionalProperties: false });
+    const { problems } = checked({
+      properties: { size: { type: 'string' }, global: true },
+      additionalProperties: false,
+    });
     expect(problems.map(({ path }) => keyOfPath(path))).toEqual(['cache.size', 'cache.image']);
   });
 
-  it.each([{ $ref: 'https://schemas.example/a.json#/b' }, { $id: 'https://schemas.example/chart.json', $ref: 'a.json' }])(
-    'names the reference to the internet in %j as unknown',
-    (schema) => {
-      const { message, unknown } = checked(schema);
-      expect(message).toBeUndefined();
-      expect(unknown.map(({ place }) => JSON.stringify(schema).slice(place.start, place.end))).toEqual([`"${schema.$ref}"`]);
-    },
-  );
+  it.each([
+    { $ref: 'https://schemas.example/a.json#/b' },
+    { $id: 'https://schemas.example/chart.json', $ref: 'a.json' },
+  ])('names the reference to the internet in %j as unknown', (schema) => {
+    const { message, unknown } = checked(schema);
+    expect(message).toBeUndefined();
+    expect(unknown.map(({ place }) => JSON.stringify(schema).slice(place.start, place.end))).toEqual([
+      `"${schema.$ref}"`,
+    ]);
+  });
 });

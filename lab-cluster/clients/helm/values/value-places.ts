@@ -1,4 +1,5 @@
-// Finds where the value that counts was written. A file is parsed for its positions only when a caller first asks for one.
+// Finds where the value that counts was written. A file is parsed for its positions only when a caller first asks for
+// one.
 import { isAlias, isMap as isYamlMap, isNode, isScalar, isSeq, type Node, type Pair } from 'yaml';
 import { type GoValue, isMap } from '../../go-template/values.ts';
 import { keyText, parseYaml, type YamlDocument } from '../../kubectl/yaml-documents.ts';
@@ -26,14 +27,15 @@ const documentsByText = new Map<string, readonly PlacedDocument[]>();
 const layersByFile = new WeakMap<ValuesFile, ValueLayer>();
 
 /**
- * `path` begins at the top chart. The place is a scalar, or the key of a map or a list. Undefined if a flag sets the value, or if no
- * file has it.
+ * `path` begins at the top chart. The place is a scalar, or the key of a map or a list. Undefined if a flag sets the
+ * value, or if no file has it.
  */
 export function placeOfValue(chart: ChartValues, user: UserValues, path: ValuePath): Place | undefined {
   const charts = chartsAlong(chart, path);
   const depth = charts.length - 1;
   // The globals of an outer chart win over those of an inner one.
-  const paths = path[depth] === 'global' ? charts.map((_, outer) => [...path.slice(0, outer), ...path.slice(depth)]) : [path];
+  const paths =
+    path[depth] === 'global' ? charts.map((_, outer) => [...path.slice(0, outer), ...path.slice(depth)]) : [path];
   for (const [index, candidate] of paths.entries()) {
     const owners = paths.length > 1 ? charts.slice(0, index + 1) : charts;
     const layers = [
@@ -41,7 +43,8 @@ export function placeOfValue(chart: ChartValues, user: UserValues, path: ValuePa
       ...owners.map((owner, level) => ({ layer: defaultsOf(owner), inner: candidate.slice(level) })),
     ];
     const found = layers.find(({ layer, inner }) => decides(layer, inner));
-    if (found !== undefined) return 'file' in found.layer && found.layer.file ? placeInFile(found.layer.file, found.inner) : undefined;
+    if (found !== undefined)
+      return 'file' in found.layer && found.layer.file ? placeInFile(found.layer.file, found.inner) : undefined;
   }
   return undefined;
 }
@@ -64,7 +67,9 @@ export function placeInFile(file: ValuesFile, path: ValuePath): Place | undefine
 /** A path as `--set` names it, such as `ports[0].name`. */
 export function keyOfPath(path: ValuePath): string {
   return path
-    .map((step, at) => (typeof step === 'number' ? `[${step}]` : (at > 0 ? '.' : '') + step.replace(/[.,=[\\]/g, '\\$&')))
+    .map((step, at) =>
+      typeof step === 'number' ? `[${step}]` : (at > 0 ? '.' : '') + step.replace(/[.,=[\\]/g, '\\$&'),
+    )
     .join('');
 }
 
@@ -118,7 +123,11 @@ function entryOf(document: YamlDocument, parent: unknown, step: string, merges: 
   return undefined;
 }
 
-function rangeOf({ key, value }: Entry, text: string, offset: number): { readonly start: number; readonly end: number } | undefined {
+function rangeOf(
+  { key, value }: Entry,
+  text: string,
+  offset: number,
+): { readonly start: number; readonly end: number } | undefined {
   const isWritten = isScalar(value) && value.range?.[0] !== value.range?.[1];
   const node = isWritten || !isNode(key) ? value : key;
   const range = isNode(node) ? (node as Node).range : undefined;

@@ -47,12 +47,16 @@ export function readValuesFile({ path, text }: ValuesFile, prefix: string): GoMa
     fail(`cannot unmarshal yaml document: error converting YAML to JSON: yaml: ${cause}`, invalid.offset);
   }
   const separator = BAD_SEPARATOR.exec(text);
-  if (separator !== null) fail(`error reading yaml document: invalid Yaml document separator: ${separator[1]?.trimEnd()}`, separator.index);
+  if (separator !== null)
+    fail(`error reading yaml document: invalid Yaml document separator: ${separator[1]?.trimEnd()}`, separator.index);
   let values: GoMap = new Map();
   for (const segment of splitDocuments(text)) {
     const read = decodeYaml(withLastLineEnded(segment.text), 'map[string]interface {}');
     if ('problem' in read)
-      fail(`cannot unmarshal yaml document: ${read.problem}`, segment.start + startOfLine(segment.text, read.line ?? 0));
+      fail(
+        `cannot unmarshal yaml document: ${read.problem}`,
+        segment.start + startOfLine(segment.text, read.line ?? 0),
+      );
     else if (isMap(read.value)) values = values.size === 0 ? read.value : mergeMaps(values, read.value);
   }
   return values;
@@ -106,7 +110,8 @@ export function copyOf<T extends GoValue>(value: T): T {
 }
 
 function firstInfinite(value: GoValue): string | undefined {
-  if (typeof value === 'number' && !Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
+  if (typeof value === 'number' && !Number.isFinite(value))
+    return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
   if (!isMap(value) && !isList(value)) return undefined;
   return [...value.values()].map(firstInfinite).find((found) => found !== undefined);
 }

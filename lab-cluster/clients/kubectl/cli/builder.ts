@@ -102,7 +102,9 @@ export function* findObjects(ctx: Context, selection: Selection): Task<Found> {
       const body = yield* fetchQuery(ctx, query, requestOf(query, selection));
       for (const object of itemsOf(query, body)) {
         if (selection.isTyped === true && !hasGoType(object))
-          fail(`no kind "${object.kind}" is registered for version "${object.apiVersion}" in scheme "pkg/scheme/scheme.go:28"`);
+          fail(
+            `no kind "${object.kind}" is registered for version "${object.apiVersion}" in scheme "pkg/scheme/scheme.go:28"`,
+          );
         targets.push({ ...query, namespace: object.metadata.namespace, name: object.metadata.name, object });
       }
     } catch (error) {
@@ -115,9 +117,11 @@ export function* findObjects(ctx: Context, selection: Selection): Task<Found> {
 /** Resolves types and reads files, without asking the server for objects. */
 export function* planQueries(ctx: Context, selection: Selection): Task<Plan> {
   const { args = [], filename = [] } = selection;
-  if (filename.length === 0 && !selection.kustomize && selection.files === undefined) return yield* planArguments(ctx, selection);
+  if (filename.length === 0 && !selection.kustomize && selection.files === undefined)
+    return yield* planArguments(ctx, selection);
   const files = [...(yield* selectedFiles(ctx, selection)), ...(selection.files ?? [])];
-  if (args.length > 0) fail('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well');
+  if (args.length > 0)
+    fail('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well');
   const queries: (Query | KubectlError)[] = [];
   for (const file of files)
     for (const object of objectsOfFile(file))
@@ -126,9 +130,14 @@ export function* planQueries(ctx: Context, selection: Selection): Task<Plan> {
   const parsed = parseLabelSelector(selector);
   if (!parsed.ok) return fail(`the provided selector "${selector}" is not valid: ${parsed.problem}`);
   const selected = queries.filter(
-    (query) => query instanceof KubectlError || matchesRequirements(parsed.value, (query.manifest as Partial<KubeObject>).metadata?.labels),
+    (query) =>
+      query instanceof KubectlError ||
+      matchesRequirements(parsed.value, (query.manifest as Partial<KubeObject>).metadata?.labels),
   );
-  return { queries: selected, isSingle: queries.length === 1 && (filename.length === 0 || files[0]?.source === filename[0]) };
+  return {
+    queries: selected,
+    isSingle: queries.length === 1 && (filename.length === 0 || files[0]?.source === filename[0]),
+  };
 }
 
 /** The texts that `-f` or `-k` names. */
@@ -154,17 +163,25 @@ export function requestOf(query: Query, { selector, 'field-selector': fields }: 
 }
 
 /** Sends the request of a query, and words a refusal like kubectl. */
-export function* fetchQuery(ctx: Context, { resource, namespace, name }: Query, request: ApiRequest): Task<KubeObject | ObjectList> {
+export function* fetchQuery(
+  ctx: Context,
+  { resource, namespace, name }: Query,
+  request: ApiRequest,
+): Task<KubeObject | ObjectList> {
   const response = yield* ctx.send(request);
   if (response.code < 400) return decoded(response.body, name);
   const status = statusOf(response);
   if (name === undefined && (status.code === 400 || status.code === 404)) {
     const what = `"${resource.group}/${resource.version}, Resource=${resource.plural}"`;
-    const [labels, fields] = ['labelSelector', 'fieldSelector'].map((key) => JSON.stringify(request.query?.[key] ?? ''));
+    const [labels, fields] = ['labelSelector', 'fieldSelector'].map((key) =>
+      JSON.stringify(request.query?.[key] ?? ''),
+    );
     const isSelected = labels !== '""' || fields !== '""';
     throw statusError(
       status,
-      isSelected ? `Unable to find ${what} that match label selector ${labels}, field selector ${fields}: ` : `Unable to list ${what}: `,
+      isSelected
+        ? `Unable to find ${what} that match label selector ${labels}, field selector ${fields}: `
+        : `Unable to list ${what}: `,
     );
   }
   if (status.code === 404 && namespace !== undefined && namespace !== 'default') {
@@ -180,7 +197,9 @@ function decoded(body: unknown, name: string | undefined): KubeObject | ObjectLi
   const { kind, items } = body;
   const isList = name === undefined && kind !== 'Table';
   const whole = hasMetadata(body) ? body : { ...body, metadata: {} };
-  return (isList ? { ...whole, items: Array.isArray(items) ? items.filter(hasMetadata) : [] } : whole) as unknown as KubeObject;
+  return (isList
+    ? { ...whole, items: Array.isArray(items) ? items.filter(hasMetadata) : [] }
+    : whole) as unknown as KubeObject;
 }
 
 function hasMetadata(item: unknown): boolean {
@@ -190,7 +209,9 @@ function hasMetadata(item: unknown): boolean {
 /** The objects of a response, each with its kind. */
 export function itemsOf({ resource, name }: Query, body: KubeObject | ObjectList): readonly KubeObject[] {
   if (name !== undefined) return [asSent(body as KubeObject)];
-  return (body as ObjectList).items.map((item) => asSent({ ...item, apiVersion: apiVersionOf(resource), kind: resource.kind }));
+  return (body as ObjectList).items.map((item) =>
+    asSent({ ...item, apiVersion: apiVersionOf(resource), kind: resource.kind }),
+  );
 }
 
 /** The object as it arrives over HTTP, where some empty lists are null and no field is undefined. */
@@ -202,7 +223,8 @@ function* planArguments(ctx: Context, selection: Selection): Task<Plan> {
   const { args = [], selector = '', 'field-selector': fields = '' } = selection;
   const [types, ...names] = args;
   const isSelected = selector !== '' || fields !== '' || selection.all === true;
-  if (types === undefined) return fail(isSelected ? 'at least one resource must be specified to use a selector' : NO_RESOURCES);
+  if (types === undefined)
+    return fail(isSelected ? 'at least one resource must be specified to use a selector' : NO_RESOURCES);
   const pairs: (readonly [ApiResource, string | undefined])[] = [];
   if (args.some((arg) => arg.includes('/'))) {
     if (!args.every((arg) => arg.includes('/')))
@@ -218,14 +240,16 @@ function* planArguments(ctx: Context, selection: Selection): Task<Plan> {
     const expanded: ApiResource[] = [];
     for (const type of new Set(types.split(','))) expanded.push(...(yield* resolveResources(ctx, type)));
     if (names.length > 0 && expanded.length > 1 && !types.includes(',')) fail('you must specify only one resource');
-    for (const resource of new Set(expanded)) for (const name of names.length > 0 ? names : [undefined]) pairs.push([resource, name]);
+    for (const resource of new Set(expanded))
+      for (const name of names.length > 0 ? names : [undefined]) pairs.push([resource, name]);
   }
   const queries: Query[] = [];
   for (const [resource, name] of pairs) {
     const isEverywhere = selection['all-namespaces'] === true;
     if (name === undefined && !isSelected && selection.listsByDefault !== true)
       fail('resource(s) were provided, but no name was specified');
-    if (name !== undefined && isEverywhere && resource.namespaced) fail('a resource cannot be retrieved by name across all namespaces');
+    if (name !== undefined && isEverywhere && resource.namespaced)
+      fail('a resource cannot be retrieved by name across all namespaces');
     queries.push({ resource, name, namespace: resource.namespaced && !isEverywhere ? ctx.namespace : undefined });
   }
   return { queries, isSingle: queries.length === 1 && queries[0]?.name !== undefined };
@@ -234,14 +258,16 @@ function* planArguments(ctx: Context, selection: Selection): Task<Plan> {
 function splitTypeAndName(arg: string): readonly [string, string] {
   const [type = '', name = '', ...more] = arg.split('/');
   if (more.length > 0) fail('arguments in resource/name form may not have more than one slash');
-  if (type === '' || name === '' || type.includes(',')) fail('arguments in resource/name form must have a single resource and name');
+  if (type === '' || name === '' || type.includes(','))
+    fail('arguments in resource/name form must have a single resource and name');
   return [type, name];
 }
 
 function* manifestQuery(ctx: Context, object: JsonMap, source: string): Task<Query | KubectlError> {
   const [apiVersion = '', kind = ''] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')];
   const [name = '', written = ''] = [stringAt(object['metadata'], 'name'), stringAt(object['metadata'], 'namespace')];
-  if (kind === '') return new KubectlError(`unable to decode "${source}": Object 'Kind' is missing in '${sortedJson(object)}'`);
+  if (kind === '')
+    return new KubectlError(`unable to decode "${source}": Object 'Kind' is missing in '${sortedJson(object)}'`);
   const resource = yield* resourceOfKind(ctx, apiVersion, kind);
   if (resource === undefined)
     return new KubectlError(

@@ -6,18 +6,28 @@ import type { Context } from './context.ts';
 import type { CommandLine, Flags } from './flags.ts';
 
 /**
- * What the terminal offers for the arguments. `objects`: a type and then names, or TYPE/NAME. `namesOf`: the objects of one resource,
- * such as `pods`.
+ * What the terminal offers for the arguments. `objects`: a type and then names, or TYPE/NAME. `namesOf`: the objects of
+ * one resource, such as `pods`.
  */
 export type Completes =
-  'objects' | 'types' | 'contexts' | 'clusters' | 'users' | 'files' | { readonly namesOf: string } | { readonly words: readonly string[] };
+  | 'objects'
+  | 'types'
+  | 'contexts'
+  | 'clusters'
+  | 'users'
+  | 'files'
+  | { readonly namesOf: string }
+  | { readonly words: readonly string[] };
 
 export interface Command<F extends Flags = Flags> extends CommandNode<Command> {
   readonly flags?: F;
   readonly completes?: Completes;
   /** For a command of the first level that only some releases have. */
   readonly isIn?: (release: Release) => boolean;
-  /** Returns the exit code, or nothing for 0. It fails by throwing a `KubectlError`. Without it, the command lists its subcommands. */
+  /**
+   * Returns the exit code, or nothing for 0. It fails by throwing a `KubectlError`. Without it, the command lists its
+   * subcommands.
+   */
   run?(ctx: Context, line: CommandLine<F>): Task<number | void>;
 }
 

@@ -29,17 +29,31 @@ const FLAG_VALUES: Readonly<Record<string, Completes>> = {
   'patch-file': 'files',
 };
 
-export function* offersFor(process: Process, link: ClusterLink, { found, line, flag, typed }: UnfinishedWord<Command>): Task<Offers> {
+export function* offersFor(
+  process: Process,
+  link: ClusterLink,
+  { found, line, flag, typed }: UnfinishedWord<Command>,
+): Task<Offers> {
   const { args, flags } = line;
   // The terminal must not hang if the server does not answer.
-  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, 'kubectl');
+  const ctx = new Context(
+    process,
+    link,
+    { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' },
+    'kubectl',
+  );
   if (flag === 'container') return yield* containerNames(ctx, args[0] ?? '');
   if (flag !== undefined) return yield* candidates(ctx, FLAG_VALUES[flag], [], typed);
   const offers = yield* candidates(ctx, found.command.completes, args, typed);
   return offers === 'files' ? offers : offers.filter((offer) => !args.includes(offer));
 }
 
-function* candidates(ctx: Context, completes: Completes | undefined, args: readonly string[], typed: string): Task<Offers> {
+function* candidates(
+  ctx: Context,
+  completes: Completes | undefined,
+  args: readonly string[],
+  typed: string,
+): Task<Offers> {
   if (completes === undefined || completes === 'files') return completes ?? [];
   if (typeof completes === 'object' && 'words' in completes) return args.length === 0 ? completes.words : [];
   if (completes === 'contexts' || completes === 'clusters' || completes === 'users')
@@ -51,7 +65,9 @@ function* candidates(ctx: Context, completes: Completes | undefined, args: reado
   if (first !== undefined && !first.includes('/')) return completes === 'objects' ? yield* namesOf(ctx, first) : [];
   const resources = preferredResources(yield* discover(ctx)).filter(({ verbs }) => verbs.includes('get'));
   const earlier = typed.slice(0, typed.lastIndexOf(',') + 1);
-  return resources.map((resource) => `${earlier}${qualified(resource.plural, resource)}${first === undefined ? '' : '/'}`).sort();
+  return resources
+    .map((resource) => `${earlier}${qualified(resource.plural, resource)}${first === undefined ? '' : '/'}`)
+    .sort();
 }
 
 export function* namesOf(ctx: Context, type: string): Task<readonly string[]> {

@@ -17,7 +17,10 @@ beforeAll(() => {
 });
 
 /** `answer` replaces the answer to each request except those of discovery. Without one, the request gets none. */
-function run(script: string, answer?: object | string): { readonly output: string; readonly requests: readonly ApiRequest[] } {
+function run(
+  script: string,
+  answer?: object | string,
+): { readonly output: string; readonly requests: readonly ApiRequest[] } {
   const direct = createDirectLink(cluster);
   const requests: ApiRequest[] = [];
   const send: typeof direct.send = (request, done) => {
@@ -35,14 +38,21 @@ const CAUSES = [
   { field: 'a', message: 'one' },
   { field: 'b', message: 'two' },
 ];
-const REFUSED = 'The connection to the server kube-apiserver:6443 was refused - did you specify the right host or port?';
+const REFUSED =
+  'The connection to the server kube-apiserver:6443 was refused - did you specify the right host or port?';
 
 test.each([
   [plain(400), 'Error from server (BadRequest): the server rejected our request for an unknown reason'],
-  [plain(401), 'error: You must be logged in to the server (the server has asked for the client to provide credentials)'],
+  [
+    plain(401),
+    'error: You must be logged in to the server (the server has asked for the client to provide credentials)',
+  ],
   [plain(403), 'Error from server (Forbidden): no'],
   [plain(405), 'Error from server (MethodNotAllowed): the server does not allow this method on the requested resource'],
-  [plain(502), 'Error from server (InternalError): an error on the server ("no") has prevented the request from succeeding'],
+  [
+    plain(502),
+    'Error from server (InternalError): an error on the server ("no") has prevented the request from succeeding',
+  ],
   [plain(503), 'Error from server (ServiceUnavailable): the server is currently unable to handle the request'],
   [status(500, { message: 'etcd is away' }), 'Error from server: etcd is away'],
   [invalid({}), 'The request is invalid: bad'],
@@ -64,7 +74,9 @@ test('names the request in an error that a command wraps', () => {
 });
 
 test('version and cluster-info print what they know before the error', () => {
-  expect(run('kubectl version | cut -d: -f1', 'refused').output).toBe(`${REFUSED}\nClient Version\nKustomize Version\n`);
+  expect(run('kubectl version | cut -d: -f1', 'refused').output).toBe(
+    `${REFUSED}\nClient Version\nKustomize Version\n`,
+  );
   expect(run('kubectl cluster-info', 'refused').output).toBe(
     `\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n${REFUSED}\n`,
   );
@@ -97,7 +109,10 @@ test('prints each warning once, and counts them with --warnings-as-errors', () =
 test.each([
   [{ items: [{ metadata: { name: 'a' } }, 5] }, 'NAME   AGE\na      <unknown>\n'],
   [{ items: null }, 'No resources found in default namespace.\n'],
-  [{ kind: 'Table', columnDefinitions: [{ name: 'Note', priority: 0 }], rows: [{ cells: ['one\ntwo'] }] }, 'NOTE\none...\n'],
+  [
+    { kind: 'Table', columnDefinitions: [{ name: 'Note', priority: 0 }], rows: [{ cells: ['one\ntwo'] }] },
+    'NOTE\none...\n',
+  ],
   ['text', 'error: the server sent a response that is no Kubernetes object\n'],
 ])('get copes with the body %j of an aggregated server', (body, output) => {
   expect(run('kubectl get pods', { code: 200, body }).output).toBe(output);
@@ -135,7 +150,12 @@ test.each([
 ] as const)('a certificate from %s with the flags "%s" gives the credentials %j', (issuer, flags, expected) => {
   const pki = clusterPkiOf(cluster.parts.machines.laptop);
   const key = pki.key('ann');
-  const pem = certify(templateOf(clientProfile('ann', ['dev', 'ops'])), key, validityFrom(cluster.dateMs), pki.authority(issuer));
+  const pem = certify(
+    templateOf(clientProfile('ann', ['dev', 'ops'])),
+    key,
+    validityFrom(cluster.dateMs),
+    pki.authority(issuer),
+  );
   const setUp = `echo '${pem}${key}' > own; kubectl config set-credentials ann --client-certificate=own --client-key=own`;
   const [request] = run(`${setUp}; kubectl get --raw /a --user=ann ${flags}`, { code: 200 }).requests;
   const { user, headers, hasUnknownCertificate } = request ?? {};
@@ -154,11 +174,21 @@ test('a kubeconfig without an authority still reaches the usual server, with a w
 test('a user without credentials is anonymous, and the log hides a token', () => {
   const user = 'kubectl config set-credentials none; kubectl get --raw /a --user=none';
   expect(run(user, { code: 200 }).requests).toMatchObject([{ headers: { authorization: '' } }]);
-  expect(run(`${user} --token=secret -v=7 2>&1 | grep Auth`, { code: 200 }).output).toContain('\n\tAuthorization: Bearer <masked>\n');
+  expect(run(`${user} --token=secret -v=7 2>&1 | grep Auth`, { code: 200 }).output).toContain(
+    '\n\tAuthorization: Bearer <masked>\n',
+  );
 });
 
 test('the help of commands, which is our own, has the layout of a stock kubectl', async () => {
-  const script = ['', 'help create secret', 'rollout status -h', 'create deploy --help', 'options', 'auth', 'completion bash']
+  const script = [
+    '',
+    'help create secret',
+    'rollout status -h',
+    'create deploy --help',
+    'options',
+    'auth',
+    'completion bash',
+  ]
     .map((words) => `echo '$ kubectl ${words}'; kubectl ${words}; echo "? $?"`)
     .join('\n');
   await expect(run(script).output).toMatchFileSnapshot(`${import.meta.dirname}/../testdata/help.txt`);
@@ -191,7 +221,12 @@ test.each([
 });
 
 test.each(['little', 'big'])('reads a manifest in %s-endian UTF-16 with CRLF, as PowerShell writes it', (order) => {
-  const bytes = Buffer.from('\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {a: größe}\r\n', 'utf16le');
+  const bytes = Buffer.from(
+    '\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\ndata: {a: größe}\r\n',
+    'utf16le',
+  );
   const encoded = (order === 'big' ? bytes.swap16() : bytes).toString('base64');
-  expect(run(`echo ${encoded} | base64 -d > a.yaml; kubectl create -f a.yaml --dry-run=client -o jsonpath={.data.a}`).output).toBe('größe');
+  expect(
+    run(`echo ${encoded} | base64 -d > a.yaml; kubectl create -f a.yaml --dry-run=client -o jsonpath={.data.a}`).output,
+  ).toBe('größe');
 });

@@ -1,4 +1,5 @@
-// What a running kubectl command uses: its streams, its namespace and the API server. All texts here are Unicode, not bytes.
+// What a running kubectl command uses: its streams, its namespace and the API server. All texts here are Unicode, not
+// bytes.
 import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -139,7 +140,10 @@ export class Context {
     return { response: accepted(response), next: () => inbox.next(), close };
   }
 
-  /** Opens a session for exec, attach or port-forward. Fails if the server refuses. The session closes when the process ends. */
+  /**
+   * Opens a session for exec, attach or port-forward. Fails if the server refuses. The session closes when the process
+   * ends.
+   */
   *connect(request: ApiRequest): Task<Session> {
     const inbox = new Inbox<ServerMessage>();
     let session: SessionLink | undefined;
@@ -167,7 +171,8 @@ export class Context {
     const { server } = this.config;
     const { credentials, isAdministrator, isUnverified } = this.config.security();
     const unreached = this.link.dial && (yield* this.link.dial(server));
-    const connected = unreached === undefined ? this.link.handshake(credentials) : ({ ok: false, problem: unreached } as const);
+    const connected =
+      unreached === undefined ? this.link.handshake(credentials) : ({ ok: false, problem: unreached } as const);
     if (connected?.ok === false) {
       const { problem } = connected;
       if (problem === PLAIN_HTTP) throw statusError(statusOf({ code: 400, body: undefined }));
@@ -177,7 +182,9 @@ export class Context {
     }
     if (isUnverified) yield* this.warn(UNVERIFIED);
     // A request without credentials is one of the administrator.
-    const identity: Connected['identity'] = isAdministrator ? {} : (connected?.value.identity ?? { headers: { authorization: '' } });
+    const identity: Connected['identity'] = isAdministrator
+      ? {}
+      : (connected?.value.identity ?? { headers: { authorization: '' } });
     const whole = { ...identity, headers: { ...this.config.impersonation(), ...identity.headers } };
     if (connected !== undefined) this.#identity = whole;
     return whole;
@@ -223,13 +230,17 @@ export class Context {
     yield* this.complain(requestLog(log, whole));
     const answer = new Promised<RequestResult>();
     const timer = timeoutMs > 0 ? this.process.system.after(timeoutMs, () => answer.settle('timeout')) : undefined;
-    start(withReadingCommand(this.action?.marked(whole) ?? whole, this.commandPath, this.process.pid), (result) => answer.settle(result));
+    start(withReadingCommand(this.action?.marked(whole) ?? whole, this.commandPath, this.process.pid), (result) =>
+      answer.settle(result),
+    );
     const result = yield* answer.wait();
     timer?.cancel();
     this.action?.noteResult(request, result);
-    if (log.level >= 6) yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
+    if (log.level >= 6)
+      yield* this.complain(responseLog({ ...log, dateMs: this.dateMs }, whole, result, this.dateMs - log.dateMs));
     if (typeof result === 'string') throw faultError(result, server, request);
-    if (result.code === TLS_FAILURE) throw connectionError((result.body as Status | undefined)?.message ?? '', server, request);
+    if (result.code === TLS_FAILURE)
+      throw connectionError((result.body as Status | undefined)?.message ?? '', server, request);
     const waitMs = retries < MAX_RETRIES ? throttledMs(result) : undefined;
     if (waitMs !== undefined) {
       const waited = new Promised<void>();
@@ -254,7 +265,8 @@ export function accepted(response: ApiResponse): ApiResponse {
 /** The Status of a refusal. Models how client-go describes a response that has none. */
 export function statusOf({ code, body, raw }: ApiResponse): Status {
   // The answers for an unknown path and for an aggregated server that is away are plain text over HTTP.
-  const isPlain = raw?.contentType.startsWith('text/') === true || (body as Status | undefined)?.message === '404 page not found';
+  const isPlain =
+    raw?.contentType.startsWith('text/') === true || (body as Status | undefined)?.message === '404 page not found';
   if (body?.kind === 'Status' && !isPlain) return body as Status;
   const text = raw?.text.trim() ?? 'unknown';
   const known: Readonly<Record<number, readonly [string, string]>> = {
@@ -265,7 +277,10 @@ export function statusOf({ code, body, raw }: ApiResponse): Status {
     405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
     429: ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'],
     503: ['ServiceUnavailable', 'the server is currently unable to handle the request'],
-    504: ['Timeout', 'the server was unable to return a response in the time allotted, but may still be processing the request'],
+    504: [
+      'Timeout',
+      'the server was unable to return a response in the time allotted, but may still be processing the request',
+    ],
   };
   const [reason, message] = known[code] ?? [
     'InternalError',
@@ -276,9 +291,11 @@ export function statusOf({ code, body, raw }: ApiResponse): Status {
 
 function faultError(fault: NetFault, server: string, request: ApiRequest, note?: string): KubectlError {
   const host = server.replace(/^\w+:\/\/|\/$/g, '');
-  const cause = { refused: `dial tcp ${host}: connect: connection refused`, reset: 'unexpected EOF', timeout: 'context deadline exceeded' }[
-    fault
-  ];
+  const cause = {
+    refused: `dial tcp ${host}: connect: connection refused`,
+    reset: 'unexpected EOF',
+    timeout: 'context deadline exceeded',
+  }[fault];
   if (fault !== 'refused') return connectionError(cause, server, request);
   return connectionError(
     cause,
@@ -294,7 +311,10 @@ function connectionError(
   request: ApiRequest,
   printed = `Unable to connect to the server: ${cause}`,
 ): KubectlError {
-  return new KubectlError(`${request.method.charAt(0)}${request.method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${cause}`, {
-    printed,
-  });
+  return new KubectlError(
+    `${request.method.charAt(0)}${request.method.slice(1).toLowerCase()} "${urlOf(server, request)}": ${cause}`,
+    {
+      printed,
+    },
+  );
 }

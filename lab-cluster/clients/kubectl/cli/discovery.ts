@@ -39,8 +39,8 @@ interface DiscoveredGroups {
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
 /**
- * Like kubectl's cache on disk, this saves two requests for each command. Custom kinds come and go, so a cluster that has some is asked
- * once by each command.
+ * Like kubectl's cache on disk, this saves two requests for each command. Custom kinds come and go, so a cluster that
+ * has some is asked once by each command.
  */
 const cache = new WeakMap<ClusterLink | Context, readonly ApiResource[]>();
 
@@ -91,7 +91,9 @@ export function* resolveResources(ctx: Context, typed: string): Task<readonly Ap
 export function* findResource(ctx: Context, typed: string): Task<ApiResource | undefined> {
   const found = yield* lookUp(ctx, (resources) => matchResource(resources, typed));
   if (found?.shortNames.includes(typed) !== true || found.plural === typed || found.singular === typed) return found;
-  for (const other of preferredResources((yield* discover(ctx)).filter(({ shortNames }) => shortNames.includes(typed))).slice(1)) {
+  for (const other of preferredResources(
+    (yield* discover(ctx)).filter(({ shortNames }) => shortNames.includes(typed)),
+  ).slice(1)) {
     // Two groups serve the same events.
     if (other.group === 'events.k8s.io') continue;
     const text = `short name "${typed}" could also match lower priority resource ${qualified(other.plural, other)}`;
@@ -104,17 +106,22 @@ export function* findResource(ctx: Context, typed: string): Task<ApiResource | u
 /** Like `findResource`, but fails if the server has no such resource. */
 export function* resolveResource(ctx: Context, typed: string): Task<ApiResource> {
   const [type, ...group] = typed.split('.');
-  const where = group.join('') !== '' && ctx.release.has('UnknownTypeNamesGroup') ? ` in group "${group.join('.')}"` : '';
+  const where =
+    group.join('') !== '' && ctx.release.has('UnknownTypeNamesGroup') ? ` in group "${group.join('.')}"` : '';
   return (yield* findResource(ctx, typed)) ?? fail(`the server doesn't have a resource type "${type}"${where}`);
 }
 
 export function* resourceOfKind(ctx: Context, apiVersion: string, kind: string): Task<ApiResource | undefined> {
-  return yield* lookUp(ctx, (resources) => resources.find((resource) => resource.kind === kind && apiVersionOf(resource) === apiVersion));
+  return yield* lookUp(ctx, (resources) =>
+    resources.find((resource) => resource.kind === kind && apiVersionOf(resource) === apiVersion),
+  );
 }
 
 /** Only the preferred version of each resource. */
 export function preferredResources(resources: readonly ApiResource[]): readonly ApiResource[] {
-  return resources.filter((one, at) => resources.findIndex((other) => other.group === one.group && other.plural === one.plural) === at);
+  return resources.filter(
+    (one, at) => resources.findIndex((other) => other.group === one.group && other.plural === one.plural) === at,
+  );
 }
 
 function matchResource(resources: readonly ApiResource[], typed: string): ApiResource | undefined {

@@ -22,7 +22,8 @@ const namedInputs = new WeakMap<object, Bytes>();
 export function* readNamedInput(process: Process): Task<void> {
   const first = process.argv.find((word) => word === '--' || word.endsWith(STDIN_PATH));
   const input = process.descriptors.get(0);
-  if (first !== undefined && first !== '--' && input !== undefined) namedInputs.set(process, yield* readAll(process, input));
+  if (first !== undefined && first !== '--' && input !== undefined)
+    namedInputs.set(process, yield* readAll(process, input));
 }
 
 export function readBytes(process: Pick<Process, 'files'>, path: string): Bytes {

@@ -18,6 +18,9 @@ export function flagsIn(release: Release, flags: Flags): Flags {
   return Object.fromEntries(
     Object.entries(flags)
       .filter(([, { needs }]) => needs === undefined || release.has(needs))
-      .map(([name, flag]) => [name, flag.since !== undefined && release.has(flag.since[0]) ? { ...flag, ...flag.since[1] } : flag]),
+      .map(([name, flag]) => [
+        name,
+        flag.since !== undefined && release.has(flag.since[0]) ? { ...flag, ...flag.since[1] } : flag,
+      ]),
   );
 }

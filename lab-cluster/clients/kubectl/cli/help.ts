@@ -27,7 +27,10 @@ export function flagsText(flags: Flags): string {
   return Object.entries(flags)
     .filter(([, flag]) => !flag.isHidden)
     .sort(([left], [right]) => (left < right ? -1 : 1))
-    .map(([name, flag]) => `    ${flag.short === undefined ? '' : `-${flag.short}, `}--${name}=${defaultText(flag)}:\n\t${flag.help}`)
+    .map(
+      ([name, flag]) =>
+        `    ${flag.short === undefined ? '' : `-${flag.short}, `}--${name}=${defaultText(flag)}:\n\t${flag.help}`,
+    )
     .join('\n\n');
 }
 

@@ -36,14 +36,19 @@ export function* readManifestFiles(
       const file = yield* readUrl(ctx, path);
       if (file instanceof KubectlError) errors.push(file);
       else files.push(file);
-    } else if (!ctx.process.files.facts(toBytes(path)).ok) errors.push(new KubectlError(`the path "${path}" does not exist`));
+    } else if (!ctx.process.files.facts(toBytes(path)).ok)
+      errors.push(new KubectlError(`the path "${path}" does not exist`));
     else {
-      const sources = isFolder(ctx, path) ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0) : [path];
+      const sources = isFolder(ctx, path)
+        ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0)
+        : [path];
       for (const source of sources) files.push(yield* decoded(ctx, source, readBytes(ctx.process, source)));
     }
   }
   if (files.length === 0 && errors.length === 0)
-    errors.push(new KubectlError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`));
+    errors.push(
+      new KubectlError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`),
+    );
   failIfAny(errors);
   return files;
 }
@@ -58,7 +63,8 @@ function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> 
   const failure = `unable to read URL "${withoutLogin(url)}"`;
   if (!response.ok) return new KubectlError(`${failure}: ${response.sentence}`);
   const { status, body } = response;
-  if (status !== 200) return new KubectlError(`${failure}, server reported ${status} ${reasonOf(status)}, status code=${status}`);
+  if (status !== 200)
+    return new KubectlError(`${failure}, server reported ${status} ${reasonOf(status)}, status code=${status}`);
   return yield* decoded(ctx, url, body);
 }
 
@@ -70,7 +76,10 @@ function* decoded(ctx: Context, source: string, bytes: Bytes): Task<ManifestFile
   return { source, text: withReplacementCharacters(text) };
 }
 
-/** The objects of a file in order, with the items of a List in its place. Reading stops at a document with a syntax error. */
+/**
+ * The objects of a file in order, with the items of a List in its place. Reading stops at a document with a syntax
+ * error.
+ */
 export function objectsOfFile({ source, text }: ManifestFile): readonly (JsonMap | KubectlError)[] {
   const objects: (JsonMap | KubectlError)[] = [];
   for (const document of documentsOf(text)) {
@@ -91,7 +100,9 @@ function documentsOf(text: string): readonly string[] {
 
 function flattened(object: JsonMap): readonly JsonMap[] {
   const { items } = object;
-  return Array.isArray(items) && String(object['kind']).endsWith('List') ? items.filter(isMap).flatMap(flattened) : [object];
+  return Array.isArray(items) && String(object['kind']).endsWith('List')
+    ? items.filter(isMap).flatMap(flattened)
+    : [object];
 }
 
 function isFolder(ctx: Context, path: string): boolean {

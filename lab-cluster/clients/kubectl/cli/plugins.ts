@@ -31,15 +31,23 @@ export function pluginFiles({ environment, files }: Process): readonly PluginFil
   });
 }
 
-/** Replaces kubectl by the plugin with the longest matching name. Returns only if there is none. `unknown`: the word that is no command. */
+/**
+ * Replaces kubectl by the plugin with the longest matching name. Returns only if there is none. `unknown`: the word
+ * that is no command.
+ */
 export function* runPlugin(process: Process, line: readonly string[], unknown: string): Task<void> {
-  const plugins = pluginFiles(process).filter(({ isExecutable, words }) => isExecutable && words.includes(withDashes(unknown)));
-  if (line[0]?.startsWith('-') && plugins.length > 0) failToStart(`flags cannot be placed before plugin name: ${line[0]}`);
+  const plugins = pluginFiles(process).filter(
+    ({ isExecutable, words }) => isExecutable && words.includes(withDashes(unknown)),
+  );
+  if (line[0]?.startsWith('-') && plugins.length > 0)
+    failToStart(`flags cannot be placed before plugin name: ${line[0]}`);
   const [plugin] = plugins
     .filter(({ words }) => words.every((word, at) => word === withDashes(line[at] ?? '')))
     .sort((left, right) => right.words.length - left.words.length);
   if (plugin === undefined) return;
-  failToStart(errorText(yield* process.exec([plugin.path, ...line.slice(plugin.words.length)].map(toBytes))).toLowerCase());
+  failToStart(
+    errorText(yield* process.exec([plugin.path, ...line.slice(plugin.words.length)].map(toBytes))).toLowerCase(),
+  );
 }
 
 function withDashes(word: string): string {

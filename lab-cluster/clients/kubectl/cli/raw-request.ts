@@ -5,7 +5,11 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { accepted, type Context } from './context.ts';
 
-export function* printRaw(ctx: Context, target: string, request: Omit<ApiRequest, 'path' | 'query'> = { method: 'GET' }): Task<void> {
+export function* printRaw(
+  ctx: Context,
+  target: string,
+  request: Omit<ApiRequest, 'path' | 'query'> = { method: 'GET' },
+): Task<void> {
   const [, path = '', search = ''] = /^(?:https?:\/\/[^/]*)?([^?]*)\??(.*)$/s.exec(target) ?? [];
   const query = new Map<string, string[]>();
   for (const pair of search.split('&').filter((part) => part !== '')) {
@@ -24,7 +28,10 @@ export function* printRaw(ctx: Context, target: string, request: Omit<ApiRequest
   if (stream === undefined) return;
   for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next()) {
     if ('bytes' in frame) yield* ctx.process.print(fromByteArray(frame.bytes));
-    else yield* ctx.print('text' in frame ? frame.text : `{"type":"${frame.type}","object":${objectText(frame.object)}}\n`);
+    else
+      yield* ctx.print(
+        'text' in frame ? frame.text : `{"type":"${frame.type}","object":${objectText(frame.object)}}\n`,
+      );
   }
 }
 

@@ -32,7 +32,11 @@ export function requestLog(settings: LogSettings, request: ApiRequest): string {
 export function responseLog(settings: LogSettings, request: ApiRequest, result: RequestResult, tookMs: number): string {
   const status = typeof result === 'string' ? '' : `${result.code} ${reasonOf(result.code)}`;
   const target = settings.level < 7 ? ` verb="${request.method}" url="${urlOf(settings.server, request)}"` : '';
-  const head = line(settings, 'round_trippers.go:632', `"Response"${target} status="${status}" milliseconds=${Math.round(tookMs)}`);
+  const head = line(
+    settings,
+    'round_trippers.go:632',
+    `"Response"${target} status="${status}" milliseconds=${Math.round(tookMs)}`,
+  );
   return head + (typeof result === 'string' ? '' : bodyLog(settings, 'Response', result.raw?.text ?? result.body));
 }
 

@@ -44,7 +44,8 @@ export class TypedAction {
   noteLine({ args, dashAt, flags, given }: CommandLine): void {
     const { command } = this.#mark;
     // An argument behind a flag may be the second half of a value without quotes.
-    if (!given.has('from-literal') && !given.has('docker-password')) this.#names = leadingNames(command, args.slice(0, dashAt));
+    if (!given.has('from-literal') && !given.has('docker-password'))
+      this.#names = leadingNames(command, args.slice(0, dashAt));
     const files = [flags['kustomize'], flags['filename']].flat().filter((file) => typeof file === 'string');
     const subject = files.flatMap(fileTitle).join(', ') || undefined;
     this.#mark = { ...this.#mark, subject, command: withDecidingFlag(command, flags) };
@@ -60,7 +61,10 @@ export class TypedAction {
   marked(request: ApiRequest): ApiRequest {
     const { command } = this.#mark;
     if (this.#link.endAction === undefined || command === 'kubectl proxy') return request;
-    return withActionMark(request, request.method === 'GET' || OF_ANOTHER_OBJECT.test(command) ? this.#asTyped : this.#mark);
+    return withActionMark(
+      request,
+      request.method === 'GET' || OF_ANOTHER_OBJECT.test(command) ? this.#asTyped : this.#mark,
+    );
   }
 
   noteResult({ method }: ApiRequest, result: RequestResult): void {
@@ -75,7 +79,8 @@ export class TypedAction {
   }
 
   fail(output: string): void {
-    if (output === '' || this.#isEndTold || UNLISTED.test(this.#mark.command) || this.#words[0] === '__complete') return;
+    if (output === '' || this.#isEndTold || UNLISTED.test(this.#mark.command) || this.#words[0] === '__complete')
+      return;
     this.#link.endAction?.({ mark: this.#asTyped, error: this.#withoutValues(output) });
   }
 
@@ -99,8 +104,12 @@ export class TypedAction {
     const { command, subject = '' } = this.#asTyped;
     const shown = new Set(`${command} ${subject}`.split(' '));
     const values = this.#words.flatMap((word) => word.replace(/^--?[\w-]+(?:=|$)/, '').split('='));
-    const hidden = values.filter((value) => value.length > 2 && !shown.has(value)).sort((one, other) => other.length - one.length);
-    const unquoted = plain.replace(/"((?:[^"\\]|\\.)*)"/g, (quoted, text: string) => (shown.has(text) ? quoted : '"…"'));
+    const hidden = values
+      .filter((value) => value.length > 2 && !shown.has(value))
+      .sort((one, other) => other.length - one.length);
+    const unquoted = plain.replace(/"((?:[^"\\]|\\.)*)"/g, (quoted, text: string) =>
+      shown.has(text) ? quoted : '"…"',
+    );
     return hidden.reduce((text, value) => text.replaceAll(value, '…'), unquoted);
   }
 }

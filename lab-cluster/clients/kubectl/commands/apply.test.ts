@@ -33,13 +33,20 @@ test('apply leaves an object unchanged, and then changes it', () => {
 test('each apply or delete of a file with several objects is one request for the cluster view', () => {
   const write = (value: number): string =>
     `for name in a b; do echo ---; kubectl create configmap $name --from-literal=n=${value} --dry-run=client -o yaml; done > both.yaml`;
-  output(`${write(1)}; kubectl apply -f both.yaml; ${write(2)}; kubectl apply -f - < both.yaml; kubectl delete -f both.yaml`);
-  expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['delete both.yaml', 'apply 2 configmaps', 'apply both.yaml']);
+  output(
+    `${write(1)}; kubectl apply -f both.yaml; ${write(2)}; kubectl apply -f - < both.yaml; kubectl delete -f both.yaml`,
+  );
+  expect(cluster.episodes(3).map(({ title }) => title)).toEqual([
+    'delete both.yaml',
+    'apply 2 configmaps',
+    'apply both.yaml',
+  ]);
 });
 
 test('create names the file of an object that exists', () => {
   expect(runner.run('kubectl create -f web.yaml')).toMatchObject({
-    stderr: 'Error from server (AlreadyExists): error when creating "web.yaml": deployments.apps "web" already exists\n',
+    stderr:
+      'Error from server (AlreadyExists): error when creating "web.yaml": deployments.apps "web" already exists\n',
     exitCode: 1,
   });
 });
@@ -51,7 +58,9 @@ test('scale and patch change the stored object, and a dry run does not', () => {
 });
 
 test('label needs --overwrite for a new value', () => {
-  expect(output('for pair in a=1 a=1 a=2 "a=2 --overwrite" a-; do kubectl label deploy web $pair; done').split('\n')).toEqual([
+  expect(
+    output('for pair in a=1 a=1 a=2 "a=2 --overwrite" a-; do kubectl label deploy web $pair; done').split('\n'),
+  ).toEqual([
     'deployment.apps/web labeled',
     'deployment.apps/web not labeled',
     "error: 'a' already has a value (1), and --overwrite is false",

@@ -15,7 +15,15 @@ import { migrateToServerSide } from '../write/migrate-to-server-side.ts';
 import { deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
 import { findPrunable, pruneFlags } from '../write/prune.ts';
 import { findTargets, forEach, type Manifest, readManifests, withSource } from '../write/targets.ts';
-import { allFlag, createWriter, dryRunFlag, recordFlag, validateFlag, writeFlags, type Writer } from '../write/writer.ts';
+import {
+  allFlag,
+  createWriter,
+  dryRunFlag,
+  recordFlag,
+  validateFlag,
+  writeFlags,
+  type Writer,
+} from '../write/writer.ts';
 import { readDocument } from '../yaml-documents.ts';
 
 const applyFlags = {
@@ -26,7 +34,11 @@ const applyFlags = {
   ...validateFlag,
   ...recordFlag,
   ...serverSideFlags,
-  overwrite: { type: 'boolean', default: true, help: 'The manifest wins over changes to the live object. false is not simulated.' },
+  overwrite: {
+    type: 'boolean',
+    default: true,
+    help: 'The manifest wins over changes to the live object. false is not simulated.',
+  },
   ...pruneFlags,
   ...deletionFlags,
   force: { type: 'boolean', help: 'Delete and create an object if the server refuses to change it.' },
@@ -39,7 +51,12 @@ const viewLastApplied = defineCommand({
   summary: 'View the latest last-applied-configuration annotations of a resource/object',
   usage: '(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)',
   completes: 'objects',
-  flags: { ...fileFlags, ...selectorFlag, ...allFlag, output: { type: 'string', short: 'o', default: 'yaml', help: 'yaml or json.' } },
+  flags: {
+    ...fileFlags,
+    ...selectorFlag,
+    ...allFlag,
+    output: { type: 'string', short: 'o', default: 'yaml', help: 'yaml or json.' },
+  },
   *run(ctx, { args, flags }) {
     if (flags.output !== 'yaml' && flags.output !== 'json')
       throw ctx.usageError(`Unexpected -o output mode: ${flags.output}, the flag 'output' must be one of yaml|json`);
@@ -75,7 +92,10 @@ const setLastApplied = defineCommand({
           `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
         );
       const annotations = { [lastApplied]: `${escapedForHtml(sortedJson(target.manifest))}\n` };
-      yield* writer.report(writer.isLocal ? live : yield* writer.patch(target, 'merge', { metadata: { annotations } }), 'configured');
+      yield* writer.report(
+        writer.isLocal ? live : yield* writer.patch(target, 'merge', { metadata: { annotations } }),
+        'configured',
+      );
     });
   },
 });
@@ -97,14 +117,19 @@ export const apply = defineCommand({
     const printsObjects = flags.output !== '' && flags.output !== 'name';
     const objects: KubeObject[] = [];
     yield* forEach(manifests, errors, function* (target) {
-      const { change, after } = yield* applyOne(writer, { ...target, manifest: writer.annotated(target.manifest) }, flags);
+      const { change, after } = yield* applyOne(
+        writer,
+        { ...target, manifest: writer.annotated(target.manifest) },
+        flags,
+      );
       if (after.metadata.deletionTimestamp !== undefined)
         yield* ctx.warn(`Detected changes to resource ${target.name} which is currently being deleted.`);
       objects.push(after);
       if (writer.dryRun === 'none') ctx.link.noteApplied?.(ctx.process, target.source, ctx.namespace);
       if (!printsObjects) yield* writer.report(after, change);
     });
-    if (printsObjects) yield* writer.report((objects.length === 1 && objects[0]) || { ...listOf(objects), metadata: {} }, '');
+    if (printsObjects)
+      yield* writer.report((objects.length === 1 && objects[0]) || { ...listOf(objects), metadata: {} }, '');
     for (const target of flags.prune ? yield* findPrunable(ctx, manifests, flags) : []) {
       yield* deleteObject(writer, target, deleteOptions(flags));
       yield* writer.report(target.object, 'pruned');
@@ -124,18 +149,28 @@ function checkFlags(flags: ApplyFlags, { dryRun }: Writer): void {
     fail(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
-  if (flags['server-side']) fail("--prune is in alpha and doesn't currently work on objects created by server-side apply");
+  if (flags['server-side'])
+    fail("--prune is in alpha and doesn't currently work on objects created by server-side apply");
 }
 
-function* applyOne(writer: Writer, target: Manifest, flags: ApplyFlags): Task<{ readonly change: string; readonly after: KubeObject }> {
-  if (!flags.overwrite) fail('--overwrite=false is not simulated: use "kubectl diff" first, or --server-side, which reports conflicts');
+function* applyOne(
+  writer: Writer,
+  target: Manifest,
+  flags: ApplyFlags,
+): Task<{ readonly change: string; readonly after: KubeObject }> {
+  if (!flags.overwrite)
+    fail('--overwrite=false is not simulated: use "kubectl diff" first, or --server-side, which reports conflicts');
   if (flags['server-side'])
-    return { change: 'serverside-applied', after: yield* migrateToServerSide(writer, target, yield* applyOnServer(writer, target)) };
+    return {
+      change: 'serverside-applied',
+      after: yield* migrateToServerSide(writer, target, yield* applyOnServer(writer, target)),
+    };
   try {
     return yield* applyOnClient(writer, target, 'apply');
   } catch (error) {
     const { status, message } = caught(error);
-    const isRefusedChange = (status?.code === 409 || status?.code === 422) && message.startsWith('error when applying patch');
+    const isRefusedChange =
+      (status?.code === 409 || status?.code === 422) && message.startsWith('error when applying patch');
     if (!flags.force || !isRefusedChange) throw error;
     return { change: 'configured', after: yield* recreate(writer, target, flags) };
   }

@@ -16,7 +16,8 @@ kubectl attach -it tools`,
   flags: { ...containerFlag, ...streamFlags, ...podTimeoutFlag, ...detachKeysFlag },
   *run(ctx, { args, flags }) {
     if (args.length === 0) fail('at least 1 argument is required for attach');
-    if (args.length > 2) fail(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`);
+    if (args.length > 2)
+      fail(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`);
     const object = yield* findObject(ctx, { args: args.length === 1 ? args.map(withPodType) : args });
     const [pod] = yield* podsOf(ctx, object, { purpose: 'session', timeoutMs: flags['pod-running-timeout'] });
     checkNotCompleted(pod, 'attach');

@@ -14,7 +14,9 @@ import { createPrinter, printFlags } from '../print/printer.ts';
 import { tableText } from '../print/tab-writer.ts';
 
 const RESOURCE_VERBS =
-  'get list watch create update patch delete deletecollection use bind impersonate approve sign escalate attest *'.split(' ');
+  'get list watch create update patch delete deletecollection use bind impersonate approve sign escalate attest *'.split(
+    ' ',
+  );
 const URL_VERBS = 'get put post head options delete patch *'.split(' ');
 
 const canI = defineCommand({
@@ -39,10 +41,16 @@ kubectl auth can-i --list -n shop`,
       if (flags.quiet || flags['all-namespaces'] || flags.subresource !== '')
         fail("list option can't be specified with neither quiet, all-namespaces nor subresource options");
       if (args.length > 0) fail('list option must be specified with no arguments');
-      const status = (yield* review(ctx, 'authorization', 'SelfSubjectRulesReview', { namespace: ctx.namespace })).at('status');
+      const status = (yield* review(ctx, 'authorization', 'SelfSubjectRulesReview', { namespace: ctx.namespace })).at(
+        'status',
+      );
       const header = flags['no-headers'] ? [] : ['Resources\tNon-Resource URLs\tResource Names\tVerbs'];
       return yield* ctx.print(
-        tableText([...header, ...ruleRows([...status.list('resourceRules'), ...status.list('nonResourceRules')])].map((row) => [row])),
+        tableText(
+          [...header, ...ruleRows([...status.list('resourceRules'), ...status.list('nonResourceRules')])].map((row) => [
+            row,
+          ]),
+        ),
       );
     }
     const [verb = '', target = ''] = args;
@@ -56,10 +64,19 @@ kubectl auth can-i --list -n shop`,
     const namespace = flags['all-namespaces'] ? '' : ctx.namespace;
     const spec = isUrl
       ? { nonResourceAttributes: { verb, path: target } }
-      : { resourceAttributes: { namespace, verb, subresource: flags.subresource, ...(yield* resourceAttributes(ctx, target, namespace)) } };
+      : {
+          resourceAttributes: {
+            namespace,
+            verb,
+            subresource: flags.subresource,
+            ...(yield* resourceAttributes(ctx, target, namespace)),
+          },
+        };
     if (!(isUrl ? URL_VERBS : RESOURCE_VERBS).includes(verb)) yield* ctx.warn(`verb '${verb}' is not a known verb\n`);
     const status = (yield* review(ctx, 'authorization', 'SelfSubjectAccessReview', spec)).at('status');
-    const refusal = ['no', status.text('reason'), status.text('evaluationError')].filter((part) => part !== '').join(' - ');
+    const refusal = ['no', status.text('reason'), status.text('evaluationError')]
+      .filter((part) => part !== '')
+      .join(' - ');
     if (!flags.quiet) yield* ctx.print(`${status.flag('allowed') ? 'yes' : refusal}\n`);
     return status.flag('allowed') ? 0 : 1;
   },
@@ -71,7 +88,8 @@ const whoami = defineCommand({
   flags: printFlags,
   *run(ctx, { flags }) {
     const answer = yield* review(ctx, 'authentication', 'SelfSubjectReview', undefined);
-    if (flags.output === 'kyaml') return yield* ctx.print(createPrinter(ctx, flags)(typed(answer.value as JsonMap), '', 'given'));
+    if (flags.output === 'kyaml')
+      return yield* ctx.print(createPrinter(ctx, flags)(typed(answer.value as JsonMap), '', 'given'));
     if (flags.output !== '') return yield* ctx.print(createPrinter(ctx, flags)(asSent(answer.value as object)));
     const user = answer.at('status.userInfo');
     const extra = user.entries('extra').map(([key, values]) => [`Extra: ${key}`, values]);

@@ -46,19 +46,31 @@ export const autoscale = defineCommand({
       const type = `${resource.group}/${resource.version}, Resource=${resource.plural}`;
       if (!resource.subresources.includes('scale'))
         fail(`cannot autoscale a ${kind}: could not find scale subresource for ${type} in discovery information`);
-      const spec = { scaleTargetRef: { apiVersion, kind, name }, minReplicas: min > 0 ? min : undefined, maxReplicas: max, metrics };
+      const spec = {
+        scaleTargetRef: { apiVersion, kind, name },
+        minReplicas: min > 0 ? min : undefined,
+        maxReplicas: max,
+        metrics,
+      };
       const fields = { metadata: { name: flags.name || name }, spec };
-      yield* writer.reportTyped(yield* createObject(writer, 'horizontalpodautoscalers', fields, { namespace }), 'autoscaled');
+      yield* writer.reportTyped(
+        yield* createObject(writer, 'horizontalpodautoscalers', fields, { namespace }),
+        'autoscaled',
+      );
       // Simplified: the placeholder for an unknown image does little work for a request.
       for (const image of imagesOf(object).filter((one) => ctx.link.isUnknownImage?.(one) === true))
-        yield* ctx.complain(`kubelab does not know the image ${image}, and only assumes its CPU and memory use. ${LOAD_ADVICE}\n`);
+        yield* ctx.complain(
+          `kubelab does not know the image ${image}, and only assumes its CPU and memory use. ${LOAD_ADVICE}\n`,
+        );
     });
   },
 });
 
 function imagesOf(workload: unknown): readonly string[] {
   const containers = valueAt(workload, ['spec', 'template', 'spec', 'containers']);
-  return Array.isArray(containers) ? containers.map((one) => valueAt(one, ['image'])).filter((image) => typeof image === 'string') : [];
+  return Array.isArray(containers)
+    ? containers.map((one) => valueAt(one, ['image'])).filter((image) => typeof image === 'string')
+    : [];
 }
 
 /** A plain number means millicores or mebibytes. */
@@ -72,5 +84,7 @@ function metricOf(name: 'cpu' | 'memory', text: string): readonly JsonMap[] {
       : fail(`invalid percentage value: ${share}`);
   }
   const averageValue = /^[\d.]+$/.test(text) ? `${text}${name === 'cpu' ? 'm' : 'Mi'}` : text;
-  return isQuantity(averageValue) ? metric({ type: 'AverageValue', averageValue }) : fail(`invalid resource ${name} value: ${text}`);
+  return isQuantity(averageValue)
+    ? metric({ type: 'AverageValue', averageValue })
+    : fail(`invalid resource ${name} value: ${text}`);
 }

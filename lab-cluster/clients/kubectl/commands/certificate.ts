@@ -21,11 +21,16 @@ function defineDecision(verb: string, type: string, opposite: string): Command {
     summary: `${verb} a certificate signing request`,
     usage: '(-f FILENAME | NAME)',
     completes: { namesOf: 'certificatesigningrequests' },
-    flags: { ...printFlags, ...fileFlags, force: { type: 'boolean', help: `Update the request even if it is already ${done}.` } },
+    flags: {
+      ...printFlags,
+      ...fileFlags,
+      force: { type: 'boolean', help: `Update the request even if it is already ${done}.` },
+    },
     *run(ctx, line) {
       const { flags } = line;
       const writer = yield* createWriter(ctx, line);
-      if (line.args.length === 0 && !hasFiles(flags)) fail('one or more CSRs must be specified as <name> or -f <filename>');
+      if (line.args.length === 0 && !hasFiles(flags))
+        fail('one or more CSRs must be specified as <name> or -f <filename>');
       const args = line.args.map((arg) => (arg.includes('/') ? arg : `certificatesigningrequests/${arg}`));
       const { targets, errors } = yield* findTargets(ctx, { ...flags, args });
       yield* forEach(targets, errors, function* (target) {
@@ -34,7 +39,8 @@ function defineDecision(verb: string, type: string, opposite: string): Command {
         const present = (status?.['conditions'] ?? []) as readonly Condition[];
         if (object.kind !== 'CertificateSigningRequest')
           fail(`can only handle certificates.k8s.io CertificateSigningRequest objects, got ${object.kind}`);
-        if (present.some((one) => one.type === opposite)) fail(`certificate signing request "${target.name}" is already ${opposite}`);
+        if (present.some((one) => one.type === opposite))
+          fail(`certificate signing request "${target.name}" is already ${opposite}`);
         const isDecided = present.some((one) => one.type === type);
         const decision = {
           type,
@@ -43,7 +49,8 @@ function defineDecision(verb: string, type: string, opposite: string): Command {
           message: `This CSR was ${done} by kubectl certificate ${name}.`,
         };
         const conditions = isDecided ? present : [...present, decision];
-        if (!isDecided || flags.force) yield* writer.replace(target, { ...object, status: { ...status, conditions } }, 'approval');
+        if (!isDecided || flags.force)
+          yield* writer.replace(target, { ...object, status: { ...status, conditions } }, 'approval');
         yield* writer.report(object, done);
       });
     },

@@ -11,7 +11,14 @@ import { createPrinter, printFlags } from '../print/printer.ts';
 
 const [CORE, APPS] = ['/api/v1', '/apis/apps/v1'];
 /** By the name of the file. */
-const LISTS = { events: CORE, 'replication-controllers': CORE, services: CORE, daemonsets: APPS, deployments: APPS, replicasets: APPS };
+const LISTS = {
+  events: CORE,
+  'replication-controllers': CORE,
+  services: CORE,
+  daemonsets: APPS,
+  deployments: APPS,
+  replicasets: APPS,
+};
 
 export const clusterInfoDump = defineCommand({
   name: 'dump',
@@ -33,11 +40,16 @@ export const clusterInfoDump = defineCommand({
     function* dump(file: string, path: string): Task<readonly Fields[]> {
       const list = yield* ctx.request<ObjectList>({ method: 'GET', path });
       const items = output === 'name' ? list.items : list.items.map(({ apiVersion: _, kind: __, ...item }) => item);
-      yield* write(`${file}.${['json', 'yaml'].includes(output) ? output : 'txt'}`, printer({ ...list, items }, '', 'given'));
+      yield* write(
+        `${file}.${['json', 'yaml'].includes(output) ? output : 'txt'}`,
+        printer({ ...list, items }, '', 'given'),
+      );
       return new Fields(list).list('items');
     }
     yield* dump('nodes', `${CORE}/nodes`);
-    const all = flags['all-namespaces'] ? yield* ctx.request<ObjectList>({ method: 'GET', path: `${CORE}/namespaces` }) : undefined;
+    const all = flags['all-namespaces']
+      ? yield* ctx.request<ObjectList>({ method: 'GET', path: `${CORE}/namespaces` })
+      : undefined;
     const named = flags.namespaces.length > 0 ? flags.namespaces : ['kube-system', ctx.namespace];
     for (const namespace of all?.items.map(({ metadata }) => metadata.name) ?? named) {
       for (const [file, api] of Object.entries(LISTS))
@@ -52,7 +64,9 @@ export const clusterInfoDump = defineCommand({
 function* logsOf(ctx: Context, namespace: string, pod: Fields): Task<string> {
   const path = `${CORE}/namespaces/${namespace}/pods/${pod.name}/log`;
   let text = '';
-  for (const container of [...pod.list('spec.initContainers'), ...pod.list('spec.containers')].map((each) => each.text('name'))) {
+  for (const container of [...pod.list('spec.initContainers'), ...pod.list('spec.containers')].map((each) =>
+    each.text('name'),
+  )) {
     const title = `logs for container ${container} of pod ${namespace}/${pod.name}`;
     const { code, raw, body } = yield* ctx.send({ method: 'GET', path, query: { container } });
     const log = code < 400 ? (raw?.text ?? '') : `Request log error: ${new Fields(body).text('message')}\n`;

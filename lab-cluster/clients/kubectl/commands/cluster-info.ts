@@ -14,7 +14,11 @@ export const clusterInfo = defineCommand({
     const namespace = ctx.globals.namespace || 'kube-system';
     const path = `/api/v1/namespaces/${namespace}/services`;
     try {
-      const list = yield* ctx.request({ method: 'GET', path, query: { labelSelector: 'kubernetes.io/cluster-service=true' } });
+      const list = yield* ctx.request({
+        method: 'GET',
+        path,
+        query: { labelSelector: 'kubernetes.io/cluster-service=true' },
+      });
       yield* ctx.print(`Kubernetes control plane is running at ${server}\n`);
       for (const service of new Fields(list).list('items')) {
         const port = service.list('spec.ports')[0];

@@ -2,7 +2,8 @@
 import { completionScript } from '../../../base/text/commands/completion.ts';
 import { defineCommand } from '../cli/command.ts';
 
-const LOADER = '_init_completion() { :; }\nfor _script in /etc/bash_completion.d/*; do . "$_script"; done\nunset _script\n';
+const LOADER =
+  '_init_completion() { :; }\nfor _script in /etc/bash_completion.d/*; do . "$_script"; done\nunset _script\n';
 
 /** Simplified: of the package bash-completion, the computer has only the files that guides load or write. */
 export const completionFiles = {

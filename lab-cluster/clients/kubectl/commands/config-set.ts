@@ -12,7 +12,9 @@ import { KubeconfigEditor } from '../config/kubeconfig-editor.ts';
 import type { JsonMap } from '../values.ts';
 
 const FILE_FIELDS = ['certificate-authority', 'client-certificate', 'client-key'];
-const embedFlag = { 'embed-certs': { type: 'boolean', help: 'Store the contents of the files instead of their paths.' } } as const;
+const embedFlag = {
+  'embed-certs': { type: 'boolean', help: 'Store the contents of the files instead of their paths.' },
+} as const;
 
 export const setContext = defineCommand({
   name: 'set-context',
@@ -39,7 +41,9 @@ export const setCluster = defineCommand({
   completes: 'clusters',
   flags: embedFlag,
   run: (ctx, line) =>
-    ctx.print(`Cluster "${setEntry(ctx, line, 'clusters', ['server', 'certificate-authority', 'insecure-skip-tls-verify'])}" set.\n`),
+    ctx.print(
+      `Cluster "${setEntry(ctx, line, 'clusters', ['server', 'certificate-authority', 'insecure-skip-tls-verify'])}" set.\n`,
+    ),
 });
 
 export const setCredentials = defineCommand({
@@ -55,7 +59,9 @@ kubectl config set-credentials reader --token="$(kubectl create token reader)"`,
     password: { type: 'string', help: 'The password for basic authentication.' },
   },
   run: (ctx, line) =>
-    ctx.print(`User "${setEntry(ctx, line, 'users', ['token', 'client-certificate', 'client-key', 'username', 'password'])}" set.\n`),
+    ctx.print(
+      `User "${setEntry(ctx, line, 'users', ['token', 'client-certificate', 'client-key', 'username', 'password'])}" set.\n`,
+    ),
 });
 
 export const set = defineCommand({
@@ -130,13 +136,18 @@ function givenFields({ flags, given }: CommandLine, names: readonly string[]): J
 }
 
 /** Splits `contexts.NAME.namespace`. The name may contain dots. */
-function propertyOf(property: string): { readonly section: Section; readonly name: string; readonly field: string | undefined } {
+function propertyOf(property: string): {
+  readonly section: Section;
+  readonly name: string;
+  readonly field: string | undefined;
+} {
   const [, first, name = '', field] =
     /^([^.]+)\.(.+?)(?:\.(cluster|user|namespace|server|token|tokenFile|as|username|password|insecure-skip-tls-verify|(?:certificate-authority|client-certificate|client-key)(?:-data)?))?$/.exec(
       property,
     ) ?? [];
   return {
-    section: SECTIONS.find((section) => section === first) ?? fail(`unable to parse one or more field values of ${property}`),
+    section:
+      SECTIONS.find((section) => section === first) ?? fail(`unable to parse one or more field values of ${property}`),
     name,
     field,
   };

@@ -25,7 +25,8 @@ const view = defineCommand({
     const loaded = loadKubeconfig(ctx.process, ctx.globals.kubeconfig);
     const shown = flags.minify ? minified(loaded, ctx.globals.context || loaded.currentContext) : loaded;
     for (const entries of [shown.clusters, shown.users])
-      for (const [name, entry] of entries) entries.set(name, flags.flatten ? embedded(ctx, entry) : flags.raw ? entry : redacted(entry));
+      for (const [name, entry] of entries)
+        entries.set(name, flags.flatten ? embedded(ctx, entry) : flags.raw ? entry : redacted(entry));
     const object = kubeconfigObject(shown);
     yield* ctx.print(createPrinter(ctx, flags)(object, '', 'given'));
   },
@@ -47,7 +48,9 @@ const getContexts = defineCommand({
   },
   *run(ctx, { args, flags }) {
     if (flags.output !== '' && flags.output !== 'name')
-      fail(`--output ${flags.output} is not available in kubectl config get-contexts; resetting to default output format`);
+      fail(
+        `--output ${flags.output} is not available in kubectl config get-contexts; resetting to default output format`,
+      );
     const { contexts, currentContext: current } = new KubeconfigEditor(ctx).merged;
     const names = (args.length > 0 ? args : [...contexts.keys()]).filter((name) => contexts.has(name)).sort();
     const rows = names.map((name) => [
@@ -86,7 +89,8 @@ const renameContext = defineCommand({
     const [name = '', newName = ''] = args;
     if (args.length !== 2) throw ctx.usageError(`Unexpected args: [${args.join(' ')}]`);
     const editor = new KubeconfigEditor(ctx);
-    const context = editor.merged.contexts.get(name) ?? fail(`cannot rename the context "${name}", it's not in ${editor.main.path}`);
+    const context =
+      editor.merged.contexts.get(name) ?? fail(`cannot rename the context "${name}", it's not in ${editor.main.path}`);
     if (editor.merged.contexts.has(newName))
       fail(`cannot rename the context "${name}", the context "${newName}" already exists in ${editor.main.path}`);
     editor.update('contexts', newName, context);
@@ -124,7 +128,8 @@ function namesCommand(section: Section): Command {
   return defineCommand({
     name: `get-${section}`,
     summary: `Display ${section} defined in the kubeconfig`,
-    run: (ctx) => ctx.print(`${['NAME', ...[...new KubeconfigEditor(ctx).merged[section].keys()].sort()].join('\n')}\n`),
+    run: (ctx) =>
+      ctx.print(`${['NAME', ...[...new KubeconfigEditor(ctx).merged[section].keys()].sort()].join('\n')}\n`),
   });
 }
 
@@ -141,7 +146,9 @@ function deleteCommand(section: Section): Command {
       const editor = new KubeconfigEditor(ctx);
       if (!editor.merged[section].has(name)) fail(`cannot delete ${noun} ${name}, not in ${editor.main.path}`);
       if (section === 'contexts' && editor.merged.currentContext === name)
-        yield* ctx.complain('warning: this removed your active context, use "kubectl config use-context" to select a different one\n');
+        yield* ctx.complain(
+          'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
+        );
       editor.remove(section, name);
       yield* ctx.print(`deleted ${noun} ${name} from ${editor.main.path}\n`);
     },

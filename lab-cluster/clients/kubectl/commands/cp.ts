@@ -39,7 +39,10 @@ kubectl cp shop/web:/etc/nginx nginx`,
   completes: 'files',
   flags: {
     ...containerFlag,
-    'no-preserve': { type: 'boolean', help: 'Do not keep the owner and the permissions of the files in the container.' },
+    'no-preserve': {
+      type: 'boolean',
+      help: 'Do not keep the owner and the permissions of the files in the container.',
+    },
     retries: { type: 'int', help: 'Has no effect, because a simulated copy breaks only with its container.' },
   },
   *run(ctx, { args, flags }) {
@@ -48,15 +51,20 @@ kubectl cp shop/web:/etc/nginx nginx`,
     if (from.pod !== undefined && to.pod !== undefined) fail('one of src or dest must be a local file specification');
     if (from.path === '' || to.path === '') fail('filepath can not be empty');
     const { namespace, name } = from.pod ?? to.pod ?? fail('one of src or dest must be a remote file specification');
-    if (from.pod === undefined && !ctx.process.files.facts(toBytes(from.path)).ok) fail(`${from.path} doesn't exist in local filesystem`);
+    if (from.pod === undefined && !ctx.process.files.facts(toBytes(from.path)).ok)
+      fail(`${from.path} doesn't exist in local filesystem`);
     const pod = yield* ctx.request<Pod>({ method: 'GET', path: podPath(namespace, name) });
     checkNotCompleted(pod, 'exec into');
     const container = flags.container || (yield* defaultContainer(ctx, pod, { isQuiet: false }));
     const remote: Remote = (command, streams) =>
-      withSession(ctx, commandRequest(pod, { container, command, stdin: streams.input !== undefined, tty: false }), function* (session) {
-        yield* copyStreams(session, streams);
-        return session;
-      });
+      withSession(
+        ctx,
+        commandRequest(pod, { container, command, stdin: streams.input !== undefined, tty: false }),
+        function* (session) {
+          yield* copyStreams(session, streams);
+          return session;
+        },
+      );
     if (from.pod !== undefined) yield* copyFromPod(ctx, remote, from, to.path);
     else yield* copyToPod(ctx, remote, { from: from.path, to: to.path, keepsOwner: !flags['no-preserve'] });
   },
@@ -90,14 +98,28 @@ function* copyToPod(
     const link = process.files.readLink(path);
     const entry = { type, mode, uid, gid, modifiedAt, userName: '', groupName: '', sizeBytes: content.length };
     const names = type === 'folder' ? process.files.list(path) : undefined;
-    if (names?.ok === true && names.value.length > 0) for (const each of names.value) pack(`${path}/${each}`, `${packedAs}/${each}`);
+    if (names?.ok === true && names.value.length > 0)
+      for (const each of names.value) pack(`${path}/${each}`, `${packedAs}/${each}`);
     else parts.push(writeHeader({ ...entry, name: packedAs, target: link.ok ? link.value : '' }) + padded(content));
   }
   pack(toBytes(from), toBytes(name));
   parts.push('\0'.repeat(2 * BLOCK_BYTES));
-  const command = ['tar', ...(keepsOwner ? [] : ['--no-same-permissions', '--no-same-owner']), '-xmf', '-', '-C', folder];
+  const command = [
+    'tar',
+    ...(keepsOwner ? [] : ['--no-same-permissions', '--no-same-owner']),
+    '-xmf',
+    '-',
+    '-C',
+    folder,
+  ];
   const input = (): Task<Bytes> => finished(parts.shift() ?? '');
-  checkEnd(yield* remote(command, { input, output: (bytes) => process.print(bytes), errors: (bytes) => process.complain(bytes) }));
+  checkEnd(
+    yield* remote(command, {
+      input,
+      output: (bytes) => process.print(bytes),
+      errors: (bytes) => process.complain(bytes),
+    }),
+  );
 }
 
 function* copyFromPod(ctx: Context, remote: Remote, from: FileSpec, to: string): Task<void> {
@@ -105,7 +127,11 @@ function* copyFromPod(ctx: Context, remote: Remote, from: FileSpec, to: string):
   const parts: Bytes[] = [];
   const output = (bytes: Bytes): Task<number> => finished(parts.push(bytes));
   // kubectl prints the messages of the remote tar on standard output.
-  const session = yield* remote(['tar', 'cf', '-', from.path], { input: undefined, output, errors: (bytes) => ctx.process.print(bytes) });
+  const session = yield* remote(['tar', 'cf', '-', from.path], {
+    input: undefined,
+    output,
+    errors: (bytes) => ctx.process.print(bytes),
+  });
   const prefix = namesOf(from.path).filter((name) => name !== '..');
   const reader = new TarReader(() => finished(parts.shift() ?? ''));
   for (let step = yield* reader.next(); step.kind === 'entry'; step = yield* reader.next()) {

@@ -57,12 +57,18 @@ export const create = defineCommand({
     const { manifests, errors } = yield* readManifests(ctx, { ...line.flags, args: line.args });
     if (manifests.length === 0 && errors.length === 0) fail('no objects passed to create');
     ctx.action?.noteManifests(manifests.length);
-    yield* forEach(manifests, errors, (target) => (line.flags.edit ? editAndCreate(writer, target) : createObject(writer, target)));
+    yield* forEach(manifests, errors, (target) =>
+      line.flags.edit ? editAndCreate(writer, target) : createObject(writer, target),
+    );
   },
 });
 
 function* createObject(writer: Writer, target: Manifest): Task<void> {
-  const created = yield* withSource('creating', target.source, writer.create(target, writer.annotated(target.manifest)));
+  const created = yield* withSource(
+    'creating',
+    target.source,
+    writer.create(target, writer.annotated(target.manifest)),
+  );
   const { ctx, dryRun } = writer;
   if (dryRun === 'none') ctx.link.noteApplied?.(ctx.process, target.source, ctx.namespace);
   yield* writer.report(created, 'created');

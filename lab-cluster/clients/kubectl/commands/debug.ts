@@ -18,7 +18,11 @@ const debugFlags = {
   ...streamFlags,
   filename: fileFlags.filename,
   image: { type: 'string', help: 'The image of the debug container.' },
-  'image-pull-policy': { type: 'string', values: ['Always', 'IfNotPresent', 'Never'], help: 'When the kubelet pulls the image.' },
+  'image-pull-policy': {
+    type: 'string',
+    values: ['Always', 'IfNotPresent', 'Never'],
+    help: 'When the kubelet pulls the image.',
+  },
   container: { type: 'string', short: 'c', help: 'The name of the debug container.' },
   target: { type: 'string', help: 'The container whose processes the ephemeral container sees.' },
   env: { type: 'strings', help: 'Variables of the debug container, as NAME=VALUE.' },
@@ -35,7 +39,11 @@ const debugFlags = {
   'set-image': { type: 'strings', help: 'Images of the copy, as CONTAINER=IMAGE. * stands for all containers.' },
   replace: { type: 'boolean', help: 'Delete the pod after it is copied.' },
   'same-node': { type: 'boolean', help: 'Run the copy on the node of the pod.' },
-  'share-processes': { type: 'boolean', default: true, help: 'The containers of the copy see the processes of each other.' },
+  'share-processes': {
+    type: 'boolean',
+    default: true,
+    help: 'The containers of the copy see the processes of each other.',
+  },
   'keep-labels': { type: 'boolean', help: 'The copy keeps the labels.' },
   'keep-annotations': { type: 'boolean', help: 'The copy keeps the annotations.' },
   'keep-liveness': { type: 'boolean', help: 'The copy keeps the liveness probes.' },
@@ -101,7 +109,8 @@ function* checkFlags({ ctx, flags, command }: Order, names: readonly string[]): 
   const setsImages = flags['set-image'].length > 0;
   if (flags.attach && image === '' && container === '')
     fail('you must specify --container or create a new container using --image in order to attach.');
-  if (isCopy && image === '' && !setsImages && command.length === 0) fail('you must specify --image, --set-image or command arguments.');
+  if (isCopy && image === '' && !setsImages && command.length === 0)
+    fail('you must specify --image, --set-image or command arguments.');
   if (isCopy && image === '' && container === '' && command.length > 0)
     fail('you must specify an existing container or a new image when specifying args.');
   const forCopies = flags.replace ? 'replace' : flags['same-node'] ? 'same-node' : setsImages ? 'set-image' : undefined;
@@ -117,13 +126,17 @@ function* checkFlags({ ctx, flags, command }: Order, names: readonly string[]): 
       `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     );
   if (flags.tty && !flags.stdin) fail('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.profile === 'legacy') yield* ctx.complain(ctx.release.has('DebugProfileGeneral') ? REMOVAL_NOTICE : LEGACY_NOTICE);
+  if (flags.profile === 'legacy')
+    yield* ctx.complain(ctx.release.has('DebugProfileGeneral') ? REMOVAL_NOTICE : LEGACY_NOTICE);
 }
 
 function create(order: Order, object: KubeObject): Task<Created> {
   if (object.kind === 'Node') return debugNode(order, object.metadata.name);
-  if (object.kind === 'Pod') return order.flags['copy-to'] === '' ? addEphemeral(order, object as Pod) : copyPod(order, object as Pod);
-  return fail(`"${object.apiVersion.includes('/') ? '' : '/'}${object.apiVersion}, Kind=${object.kind}" not supported by debug`);
+  if (object.kind === 'Pod')
+    return order.flags['copy-to'] === '' ? addEphemeral(order, object as Pod) : copyPod(order, object as Pod);
+  return fail(
+    `"${object.apiVersion.includes('/') ? '' : '/'}${object.apiVersion}, Kind=${object.kind}" not supported by debug`,
+  );
 }
 
 function* addEphemeral(order: Order, { metadata, spec }: Pod): Task<Created> {
@@ -152,7 +165,8 @@ function* copyPod(order: Order, original: Pod): Task<Created> {
   const isKnown = containersOf(original).some(({ name }) => name === flags.container);
   if (!isKnown && flags.image === '' && images.size === 0) fail('you must specify image when creating new container');
   const name = isKnown || flags.image !== '' ? yield* containerName(order) : '';
-  // A profile applies only if there is a debug container. The legacy profile removes only the labels, also with --keep-labels.
+  // A profile applies only if there is a debug container. The legacy profile removes only the labels, also with
+  // --keep-labels.
   const isUnchanged = name === '' || flags.profile === 'legacy';
   const withImage = (container: Container): Container => {
     const image = images.get(container.name) ?? images.get('*');
@@ -161,7 +175,10 @@ function* copyPod(order: Order, original: Pod): Task<Created> {
   const change = (container: Container): Container => {
     const copy = isUnchanged ? container : withoutProbes(container, flags);
     if (container.name !== name) return copy;
-    return { ...debugContainer(order, copy), ...(profile.inPod && { securityContext: { ...copy.securityContext, ...profile.inPod } }) };
+    return {
+      ...debugContainer(order, copy),
+      ...(profile.inPod && { securityContext: { ...copy.securityContext, ...profile.inPod } }),
+    };
   };
   const sharesProcesses = given.has('share-processes') ? flags['share-processes'] : isUnchanged ? undefined : true;
   const pod = yield* createPod(ctx, {
@@ -173,14 +190,21 @@ function* copyPod(order: Order, original: Pod): Task<Created> {
     },
     spec: {
       ...spec,
-      containers: [...spec.containers.map(withImage), ...(isKnown || name === '' ? [] : [{ name, image: flags.image }])].map(change),
+      containers: [
+        ...spec.containers.map(withImage),
+        ...(isKnown || name === '' ? [] : [{ name, image: flags.image }]),
+      ].map(change),
       ...((flags['keep-init-containers'] || isUnchanged) && { initContainers: initContainers?.map(change) }),
       ...(flags['same-node'] && { nodeName }),
       ...(sharesProcesses !== undefined && { shareProcessNamespace: sharesProcesses }),
     },
   });
   if (flags.replace)
-    yield* ctx.request({ method: 'DELETE', path: podPath(namespace, original.metadata.name), query: { gracePeriodSeconds: '0' } });
+    yield* ctx.request({
+      method: 'DELETE',
+      path: podPath(namespace, original.metadata.name),
+      query: { gracePeriodSeconds: '0' },
+    });
   return { pod, container: name };
 }
 
@@ -188,7 +212,8 @@ function* debugNode(order: Order, nodeName: string): Task<Created> {
   const { ctx, flags, profile } = order;
   const container = flags.container || 'debugger';
   const name = `node-debugger-${nodeName}-${ctx.process.system.rng.suffix(5)}`;
-  if (!flags.quiet) yield* ctx.print(`Creating debugging pod ${name} with container ${container} on node ${nodeName}.\n`);
+  if (!flags.quiet)
+    yield* ctx.print(`Creating debugging pod ${name} with container ${container} on node ${nodeName}.\n`);
   const hasFiles = profile.shares === 'files';
   const extras = {
     ...(profile.onNode && { securityContext: profile.onNode }),
@@ -240,7 +265,10 @@ function debugContainer({ flags, command }: Order, base: Container): Container {
   } as Container;
 }
 
-function withoutProbes({ livenessProbe, readinessProbe, startupProbe, ...container }: Container, flags: Order['flags']): Container {
+function withoutProbes(
+  { livenessProbe, readinessProbe, startupProbe, ...container }: Container,
+  flags: Order['flags'],
+): Container {
   return {
     ...container,
     ...(flags['keep-liveness'] && livenessProbe && { livenessProbe }),

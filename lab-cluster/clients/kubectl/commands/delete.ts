@@ -47,7 +47,8 @@ export const deleteCommand = defineCommand({
     const { args, flags } = line;
     if (line.flags.raw !== '') return yield* sendRaw(ctx, 'DELETE', line.flags);
     const options = deleteOptions({ ...flags, 'grace-period': gracePeriodOf(flags) });
-    if (flags.output !== '' && flags.output !== 'name') fail(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
+    if (flags.output !== '' && flags.output !== 'name')
+      fail(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
     if (flags.all && flags.selector !== '') fail('cannot set --all and --selector at the same time');
     if (flags.all && flags['field-selector'] !== '') fail('cannot set --all and --field-selector at the same time');
     const writer = yield* createWriter(ctx, line);
@@ -69,7 +70,9 @@ export const deleteCommand = defineCommand({
         throw error;
       }
       const text =
-        flags.output === 'name' ? objectName(place.resource, place.name ?? '') : `${deletedText(place, options)}${writer.suffix}`;
+        flags.output === 'name'
+          ? objectName(place.resource, place.name ?? '')
+          : `${deletedText(place, options)}${writer.suffix}`;
       yield* ctx.print(`${text}\n`);
     });
     if (!flags.wait || writer.dryRun !== 'none') return;
@@ -80,7 +83,11 @@ export const deleteCommand = defineCommand({
 });
 
 /** Only `--force` deletes without any grace period. */
-function gracePeriodOf(flags: { readonly now: boolean; readonly force: boolean; readonly 'grace-period': number }): number {
+function gracePeriodOf(flags: {
+  readonly now: boolean;
+  readonly force: boolean;
+  readonly 'grace-period': number;
+}): number {
   if (flags.now && flags['grace-period'] !== -1) fail('--now and --grace-period cannot be specified together');
   const seconds = flags.now ? 1 : flags['grace-period'];
   if (!flags.force) return seconds === 0 ? 1 : seconds;
@@ -88,16 +95,22 @@ function gracePeriodOf(flags: { readonly now: boolean; readonly force: boolean; 
 }
 
 /** Named objects are not read first, so the right to delete them is enough. */
-function* placesOf(ctx: Context, selection: Selection): Task<{ readonly places: readonly Query[]; readonly errors: KubectlError[] }> {
+function* placesOf(
+  ctx: Context,
+  selection: Selection,
+): Task<{ readonly places: readonly Query[]; readonly errors: KubectlError[] }> {
   const { queries } = yield* planQueries(ctx, selection);
   const places = queries.filter((query): query is Query => !(query instanceof KubectlError));
-  if (places.every(({ name }) => name !== undefined)) return { places, errors: queries.filter((query) => query instanceof KubectlError) };
+  if (places.every(({ name }) => name !== undefined))
+    return { places, errors: queries.filter((query) => query instanceof KubectlError) };
   const { targets, errors } = yield* findObjects(ctx, selection);
   return { places: targets, errors };
 }
 
 function* confirm(ctx: Context, places: readonly Query[]): Task<boolean> {
   const names = places.map(({ resource, name }) => `${objectName(resource, name ?? '')}\n`).join('');
-  yield* ctx.print(`You are about to delete the following ${places.length} resource(s):\n${names}Do you want to continue? (y/N): `);
+  yield* ctx.print(
+    `You are about to delete the following ${places.length} resource(s):\n${names}Do you want to continue? (y/N): `,
+  );
   return /^\s*y\s/i.test(`${yield* ctx.process.read()}\n`);
 }

@@ -1,4 +1,5 @@
-// `kubectl diff`: shows what `kubectl apply` would change. It exits with 1 if something differs, and with 2 after an error.
+// `kubectl diff`: shows what `kubectl apply` would change. It exits with 1 if something differs, and with 2 after an
+// error.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -68,14 +69,20 @@ function* previewPairs(ctx: Context, line: CommandLine<typeof diffFlags>): Task<
   return [...pairs, ...pruned.map((place) => ({ place, live: place.object, merged: undefined }))];
 }
 
-function* showDifferences({ process }: Context, pairs: readonly Pair[], flags: FlagValues<typeof diffFlags>): Task<number> {
+function* showDifferences(
+  { process }: Context,
+  pairs: readonly Pair[],
+  flags: FlagValues<typeof diffFlags>,
+): Task<number> {
   const folders = [temporaryPath(process, 'LIVE-'), temporaryPath(process, 'MERGED-')];
   const paths: string[] = [];
   for (const folder of folders) process.files.makeFolder(toBytes(folder));
   for (const { place, live, merged } of pairs) {
     const { group, version, kind } = place.resource;
     const name = `${group && `${group}.`}${version}.${kind}.${place.namespace ?? ''}.${place.name}`;
-    const sides = flags['show-secrets'] ? [live, merged] : [masked(live, merged, 'before'), masked(merged, live, 'after')];
+    const sides = flags['show-secrets']
+      ? [live, merged]
+      : [masked(live, merged, 'before'), masked(merged, live, 'after')];
     for (const [side, object] of sides.entries()) {
       const managedFields = flags['show-managed-fields'] ? object?.metadata.managedFields : undefined;
       const path = `${folders[side]}/${name}`;

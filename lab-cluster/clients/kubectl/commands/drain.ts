@@ -25,9 +25,16 @@ const drainFlags = {
   'ignore-daemonsets': { type: 'boolean', help: 'Leave the pods of DaemonSets on the node.' },
   'delete-emptydir-data': { type: 'boolean', help: 'Also remove pods with emptyDir volumes, whose data is lost.' },
   'disable-eviction': { type: 'boolean', help: 'Delete the pods, which ignores PodDisruptionBudgets.' },
-  'grace-period': { type: 'int', default: -1, help: 'The seconds that a pod has to stop. A negative number means its own setting.' },
+  'grace-period': {
+    type: 'int',
+    default: -1,
+    help: 'The seconds that a pod has to stop. A negative number means its own setting.',
+  },
   'pod-selector': { type: 'string', help: 'Remove only the pods with these labels.' },
-  'skip-wait-for-delete-timeout': { type: 'int', help: 'Do not wait for pods whose deletion is overdue by this many seconds.' },
+  'skip-wait-for-delete-timeout': {
+    type: 'int',
+    help: 'Do not wait for pods whose deletion is overdue by this many seconds.',
+  },
   timeout: { type: 'duration', help: 'How long to try. 0 means no limit.' },
 } as const;
 
@@ -45,7 +52,8 @@ function defineCordon(name: 'cordon' | 'uncordon', summary: string): Command {
     flags: { ...dryRunFlag, ...selectorFlag },
     *run(ctx, line) {
       const writer = yield* createWriter(ctx, line);
-      for (const node of yield* findNodes(ctx, name, line.args, line.flags.selector)) yield* markNode(writer, node, name);
+      for (const node of yield* findNodes(ctx, name, line.args, line.flags.selector))
+        yield* markNode(writer, node, name);
     },
   });
 }
@@ -67,11 +75,15 @@ export const drain = defineCommand({
       if (errors.length === 0) yield* writer.report(object, 'drained');
       else {
         failures.set(name, errors);
-        yield* ctx.complain(`error: unable to drain node "${name}" due to error: ${aggregate(errors)}, continuing command...\n`);
+        yield* ctx.complain(
+          `error: unable to drain node "${name}" due to error: ${aggregate(errors)}, continuing command...\n`,
+        );
       }
     }
     if (failures.size === 0) return;
-    yield* ctx.complain(`There are pending nodes to be drained:\n${[...failures.keys()].map((name) => ` ${name}\n`).join('')}`);
+    yield* ctx.complain(
+      `There are pending nodes to be drained:\n${[...failures.keys()].map((name) => ` ${name}\n`).join('')}`,
+    );
     const printed = [...failures.values()].flat().join('\n');
     throw new KubectlError(printed, { printed });
   },
@@ -79,7 +91,8 @@ export const drain = defineCommand({
 
 function* findNodes(ctx: Context, command: string, args: readonly string[], selector: string): Task<readonly Target[]> {
   if (args.length === 0 && selector === '') throw ctx.usageError(`USAGE: ${command} NODE [flags]`);
-  if (args.length > 0 && selector !== '') throw ctx.usageError('error: cannot specify both a node name and a --selector option');
+  if (args.length > 0 && selector !== '')
+    throw ctx.usageError('error: cannot specify both a node name and a --selector option');
   const named = args.length === 0 ? ['nodes'] : args.map((arg) => (arg.includes('/') ? arg : `nodes/${arg}`));
   const { targets, errors } = yield* findObjects(ctx, { args: named, selector });
   failIfAny(errors);
@@ -94,7 +107,8 @@ function* markNode(writer: Writer, node: Target, verb: 'cordon' | 'uncordon'): T
   const isClosed = valueAt(node.object, ['spec', 'unschedulable']) === true;
   if (isClosed === (verb === 'cordon')) return yield* writer.report(node.object, `already ${verb}ed`);
   try {
-    if (!writer.isLocal) yield* writer.patch(node, 'strategic-merge', { spec: { unschedulable: isClosed ? null : true } });
+    if (!writer.isLocal)
+      yield* writer.patch(node, 'strategic-merge', { spec: { unschedulable: isClosed ? null : true } });
     yield* writer.report(node.object, `${verb}ed`);
   } catch (error) {
     yield* writer.ctx.complain(`error: unable to ${verb} node "${node.name}": ${caught(error).message}\n`);
@@ -108,13 +122,17 @@ function* drainNode(writer: Writer, node: string, flags: DrainFlags): Task<reado
   if (errors.length > 0) return errors;
   if (warnings.length > 0) yield* ctx.warn(warnings.join('; '));
   if (writer.isLocal) {
-    yield* ctx.print(pods.map(({ metadata }) => `evicting pod ${metadata.namespace}/${metadata.name} (dry run)\n`).join(''));
+    yield* ctx.print(
+      pods.map(({ metadata }) => `evicting pod ${metadata.namespace}/${metadata.name} (dry run)\n`).join(''),
+    );
     return [];
   }
   const failures = yield* removePods(writer, pods, flags);
   if (failures.length === 0) return [];
   const pending = (yield* planFor(ctx, node, flags)).pods.map(({ metadata }) => `pod/${metadata.name}\n`).join('');
-  yield* ctx.complain(`There are pending pods in node "${node}" when an error occurred: ${aggregate(failures)}\n${pending}`);
+  yield* ctx.complain(
+    `There are pending pods in node "${node}" when an error occurred: ${aggregate(failures)}\n${pending}`,
+  );
   return failures;
 }
 
@@ -129,10 +147,17 @@ function* planFor(ctx: Context, node: string, flags: DrainFlags): Task<DrainPlan
 }
 
 function isOverdue(ctx: Context, { metadata }: Pod, { 'skip-wait-for-delete-timeout': seconds }: DrainFlags): boolean {
-  return seconds > 0 && metadata.deletionTimestamp !== undefined && ctx.dateMs - parseDateMs(metadata.deletionTimestamp) > seconds * 1000;
+  return (
+    seconds > 0 &&
+    metadata.deletionTimestamp !== undefined &&
+    ctx.dateMs - parseDateMs(metadata.deletionTimestamp) > seconds * 1000
+  );
 }
 
-/** Handles all pods side by side: each second it retries the refused evictions that are due, and looks for the evicted pods. */
+/**
+ * Handles all pods side by side: each second it retries the refused evictions that are due, and looks for the evicted
+ * pods.
+ */
 function* removePods(writer: Writer, pods: readonly Pod[], flags: DrainFlags): Task<readonly string[]> {
   const { ctx } = writer;
   const endMs = flags.timeout > 0 ? ctx.dateMs + flags.timeout : Number.POSITIVE_INFINITY;
@@ -147,12 +172,22 @@ function* removePods(writer: Writer, pods: readonly Pod[], flags: DrainFlags): T
       try {
         if (state === 'accepted') {
           if (yield* isGone(ctx, pod, flags)) next = 'done';
-          else if (isLate) fail(`error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`);
+          else if (isLate)
+            fail(
+              `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
+            );
           if (next === 'done') yield* ctx.print(`pod/${name} ${flags['disable-eviction'] ? 'deleted' : 'evicted'}\n`);
         } else if (ctx.dateMs >= state) {
           if (!flags['disable-eviction']) yield* ctx.print(`evicting pod ${namespace}/${name}${writer.suffix}\n`);
-          if (isLate) fail(`error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${goDuration(flags.timeout)}`);
-          next = !(yield* requestRemoval(writer, pod, flags)) ? ctx.dateMs + RETRY_MS : writer.dryRun === 'server' ? 'done' : 'accepted';
+          if (isLate)
+            fail(
+              `error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${goDuration(flags.timeout)}`,
+            );
+          next = !(yield* requestRemoval(writer, pod, flags))
+            ? ctx.dateMs + RETRY_MS
+            : writer.dryRun === 'server'
+              ? 'done'
+              : 'accepted';
         }
       } catch (error) {
         failures.push(caught(error).message);
@@ -174,7 +209,10 @@ function podPath({ metadata }: Pod): string {
 function* requestRemoval({ ctx, dryRun }: Writer, pod: Pod, flags: DrainFlags): Task<boolean> {
   const { name, namespace } = pod.metadata;
   const seconds = flags['grace-period'];
-  const deleteOptions = { ...(seconds >= 0 && { gracePeriodSeconds: seconds }), ...(dryRun === 'server' && { dryRun: ['All'] }) };
+  const deleteOptions = {
+    ...(seconds >= 0 && { gracePeriodSeconds: seconds }),
+    ...(dryRun === 'server' && { dryRun: ['All'] }),
+  };
   const headers = { 'content-type': 'application/json' };
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions };
   const response = yield* ctx.send(

@@ -1,4 +1,5 @@
-// `kubectl edit`: opens objects in the user's editor and sends the changes. After an error it opens the file again, with the reasons.
+// `kubectl edit`: opens objects in the user's editor and sends the changes. After an error it opens the file again,
+// with the reasons.
 // Models kubectl/pkg/cmd/util/editor.
 import { createPrinter, kyamlFormat } from '../print/printer.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -15,7 +16,15 @@ import { hasGoType, qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson, valueAt } from '../values.ts';
 import { runEditor, temporaryPath } from '../write/temporary-files.ts';
-import { createWriter, managerFlag, recordFlag, saveConfigFlag, subpath, validateFlag, type Writer } from '../write/writer.ts';
+import {
+  createWriter,
+  managerFlag,
+  recordFlag,
+  saveConfigFlag,
+  subpath,
+  validateFlag,
+  type Writer,
+} from '../write/writer.ts';
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
 # and an empty file will abort the edit. If an error occurs while saving this file will be
@@ -34,7 +43,10 @@ const editFlags = {
     short: 'o',
     values: ['yaml', 'json'],
     help: 'The format of the file: yaml or json.',
-    since: ['KyamlByDefault', { values: ['yaml', 'kyaml', 'json'], help: 'The format of the file: yaml, kyaml or json.' }],
+    since: [
+      'KyamlByDefault',
+      { values: ['yaml', 'kyaml', 'json'], help: 'The format of the file: yaml, kyaml or json.' },
+    ],
   },
   'output-patch': { type: 'boolean', help: 'Print the patch.' },
   subresource: { type: 'string', values: ['status', 'scale', 'resize'], help: 'Edit this subresource of the object.' },
@@ -57,7 +69,8 @@ export const edit = defineCommand({
   flags: editFlags,
   *run(ctx, line) {
     const { args, flags } = line;
-    if (!['', 'yaml', 'json', ...kyamlFormat(ctx)].includes(flags.output)) fail("the flag 'output' must be one of yaml|json");
+    if (!['', 'yaml', 'json', ...kyamlFormat(ctx)].includes(flags.output))
+      fail("the flag 'output' must be one of yaml|json");
     const writer = yield* createWriter(ctx, line, 'kubectl-edit');
     const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
     failIfAny(errors);
@@ -65,8 +78,13 @@ export const edit = defineCommand({
     const edits: Edited[] = [];
     for (const target of targets) {
       const object =
-        flags.subresource === '' ? target.object : yield* ctx.request({ method: 'GET', path: subpath(target, flags.subresource) });
-      edits.push({ target, original: asSent({ ...object, metadata: { ...object.metadata, managedFields: undefined } }) });
+        flags.subresource === ''
+          ? target.object
+          : yield* ctx.request({ method: 'GET', path: subpath(target, flags.subresource) });
+      edits.push({
+        target,
+        original: asSent({ ...object, metadata: { ...object.metadata, managedFields: undefined } }),
+      });
     }
     const path = temporaryPath(ctx.process, 'kubectl-edit-', flags.output === 'json' ? '.json' : '.yaml');
     try {
@@ -83,7 +101,12 @@ export const edit = defineCommand({
 function* editUntilSaved(writer: Writer, edits: readonly Edited[], path: string, flags: EditFlags): Task<void> {
   const { ctx } = writer;
   const originals = edits.map(({ original }) => original);
-  const shown = (originals.length === 1 && originals[0]) || { apiVersion: 'v1', items: originals, kind: 'List', metadata: {} };
+  const shown = (originals.length === 1 && originals[0]) || {
+    apiVersion: 'v1',
+    items: originals,
+    kind: 'List',
+    metadata: {},
+  };
   const first = createPrinter(ctx, { output: flags.output || 'yaml' })(shown);
   let [text, reasons] = [first, ''];
   for (;;) {
@@ -110,12 +133,16 @@ function* save(
   const { ctx } = writer;
   const broken = objects.find((object) => object instanceof KubectlError);
   if (broken !== undefined && edits[0] !== undefined)
-    return yield* reject(ctx, edits[0].target, [`<nil>: Invalid value: "The edited file failed validation": ${broken.message}`]);
+    return yield* reject(ctx, edits[0].target, [
+      `<nil>: Invalid value: "The edited file failed validation": ${broken.message}`,
+    ]);
   let reasons = '';
   for (const object of objects as readonly JsonMap[]) {
     const { target, original } = originalOf(edits, object);
     const [isStrategic, edited] = [hasGoType(target.object), writer.annotated(object)];
-    const patch = isStrategic ? threeWayPatch(String(original['kind']), original, edited, original) : mergePatchBetween(original, edited);
+    const patch = isStrategic
+      ? threeWayPatch(String(original['kind']), original, edited, original)
+      : mergePatchBetween(original, edited);
     if (Object.keys(patch).length === 0) {
       yield* writer.report(object, 'skipped');
       continue;
@@ -124,10 +151,14 @@ function* save(
       fail('At least one of apiVersion, kind and name was changed');
     if (options['output-patch']) yield* ctx.print(`Patch: ${sortedJson(patch)}\n`);
     try {
-      yield* writer.report(yield* writer.patch(target, isStrategic ? 'strategic-merge' : 'merge', patch, options.subresource), 'edited');
+      yield* writer.report(
+        yield* writer.patch(target, isStrategic ? 'strategic-merge' : 'merge', patch, options.subresource),
+        'edited',
+      );
     } catch (thrown) {
       const { status, message } = caught(thrown);
-      if (status?.reason !== 'Invalid') throw finalError(target, status?.code === 404 ? undefined : message, options.path);
+      if (status?.reason !== 'Invalid')
+        throw finalError(target, status?.code === 404 ? undefined : message, options.path);
       reasons += yield* reject(
         ctx,
         target,

@@ -42,7 +42,11 @@ kubectl events -A --types=Warning`,
     const order = flags.output === 'kyaml' ? 'given' : 'sorted';
     const shown = ({ value }: Fields): object => (order === 'given' ? typed(value as JsonMap) : (value as JsonMap));
     const isEverywhere = flags['all-namespaces'];
-    const query = { resource: yield* resolveResource(ctx, 'events'), namespace: isEverywhere ? undefined : ctx.namespace, name: undefined };
+    const query = {
+      resource: yield* resolveResource(ctx, 'events'),
+      namespace: isEverywhere ? undefined : ctx.namespace,
+      name: undefined,
+    };
     const selection = flags.for === '' ? {} : { fieldSelector: yield* selectorFor(ctx, flags.for) };
     const isWanted = (event: Fields): boolean => types.length === 0 || types.includes(event.text('type').toLowerCase());
     const widths: number[] = [];
@@ -59,7 +63,8 @@ kubectl events -A --types=Warning`,
       const changes = yield* watchQuery(ctx, query, { query: selection });
       for (let change = yield* changes.next(); change !== undefined; change = yield* changes.next()) {
         const event = new Fields(change.object);
-        if (change.type !== 'DELETED' && isWanted(event)) yield* ctx.print(printer?.(shown(event), '', order) ?? table([event]));
+        if (change.type !== 'DELETED' && isWanted(event))
+          yield* ctx.print(printer?.(shown(event), '', order) ?? table([event]));
       }
       return;
     }
@@ -70,10 +75,12 @@ kubectl events -A --types=Warning`,
         .filter(isWanted),
       (left, right) => timeOf(left) < timeOf(right),
     );
-    if (found.length === 0) yield* ctx.complain(isEverywhere ? 'No events found.\n' : `No events found in ${ctx.namespace} namespace.\n`);
+    if (found.length === 0)
+      yield* ctx.complain(isEverywhere ? 'No events found.\n' : `No events found in ${ctx.namespace} namespace.\n`);
     else
       yield* ctx.print(
-        printer?.({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(shown) }, '', order) ?? table(found),
+        printer?.({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(shown) }, '', order) ??
+          table(found),
       );
   },
 });
@@ -94,7 +101,12 @@ function timeOf(event: Fields): number {
 
 function cellsOf(event: Fields, nowMs: number): string[] {
   const object = `${event.text('involvedObject.kind')}/${event.text('involvedObject.name')}`;
-  return [event.namespace, eventAge(event, nowMs), event.text('type'), event.text('reason'), object, event.text('message').trim()].map(
-    escapeTerminal,
-  );
+  return [
+    event.namespace,
+    eventAge(event, nowMs),
+    event.text('type'),
+    event.text('reason'),
+    object,
+    event.text('message').trim(),
+  ].map(escapeTerminal);
 }

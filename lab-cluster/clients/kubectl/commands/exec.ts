@@ -4,8 +4,23 @@ import { fileFlags } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { joinProcess } from '../client-session.ts';
-import { checkContainer, containerFlag, defaultContainer, findObject, podsOf, podTimeoutFlag, withPodType } from '../pods/find-pods.ts';
-import { checkEnd, checkNotCompleted, commandRequest, streamFlags, usesTerminal, withSession } from '../pods/pod-session.ts';
+import {
+  checkContainer,
+  containerFlag,
+  defaultContainer,
+  findObject,
+  podsOf,
+  podTimeoutFlag,
+  withPodType,
+} from '../pods/find-pods.ts';
+import {
+  checkEnd,
+  checkNotCompleted,
+  commandRequest,
+  streamFlags,
+  usesTerminal,
+  withSession,
+} from '../pods/pod-session.ts';
 
 export const exec = defineCommand({
   name: 'exec',
@@ -21,7 +36,11 @@ kubectl exec -it deploy/web -- sh`,
   *run(ctx, { args, dashAt, flags }) {
     const { filename, stdin } = flags;
     const name = dashAt === 0 ? undefined : args[0];
-    if (dashAt === undefined ? args.length > (filename.length > 0 ? 0 : 1) : dashAt > 1 && ctx.release.has('ExecRejectsExtraArguments'))
+    if (
+      dashAt === undefined
+        ? args.length > (filename.length > 0 ? 0 : 1)
+        : dashAt > 1 && ctx.release.has('ExecRejectsExtraArguments')
+    )
       throw ctx.usageError('exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
     const command = args.slice(dashAt ?? args.length);
     if (name === undefined && filename.length === 0) fail('pod, type/name or --filename must be specified');

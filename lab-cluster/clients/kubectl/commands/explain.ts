@@ -19,7 +19,11 @@ interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly items?: Schema;
   readonly additionalProperties?: Schema | boolean;
-  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly group: string; readonly version: string; readonly kind: string }[];
+  readonly 'x-kubernetes-group-version-kind'?: readonly {
+    readonly group: string;
+    readonly version: string;
+    readonly kind: string;
+  }[];
 }
 
 type Schemas = Readonly<Record<string, Schema>>;
@@ -77,18 +81,26 @@ kubectl explain deployment.spec.strategy --recursive`,
       namesakes.find((one) => apiVersionOf(one) === wanted) ??
       fail(`GVR (${wanted.includes('/') ? '' : '/'}${wanted}, Resource=${named.plural}) not found in OpenAPI schema`);
     const { group, version, kind } = resource;
-    const { raw, body } = accepted(yield* ctx.send({ method: 'GET', path: `/openapi/v3/${group === '' ? 'api' : 'apis'}/${wanted}` }));
-    const { schemas } = ((raw === undefined ? body : JSON.parse(raw.text)) as { components: { schemas: Schemas } }).components;
+    const { raw, body } = accepted(
+      yield* ctx.send({ method: 'GET', path: `/openapi/v3/${group === '' ? 'api' : 'apis'}/${wanted}` }),
+    );
+    const { schemas } = ((raw === undefined ? body : JSON.parse(raw.text)) as { components: { schemas: Schemas } })
+      .components;
     let schema =
       Object.values(schemas).find((one) =>
-        one['x-kubernetes-group-version-kind']?.some((of) => of.group === group && of.version === version && of.kind === kind),
+        one['x-kubernetes-group-version-kind']?.some(
+          (of) => of.group === group && of.version === version && of.kind === kind,
+        ),
       ) ?? fail(`the server has no schema for ${qualified(resource.plural, resource)}`);
     yield* ctx.print(`${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n\n`);
     for (const name of path) {
       const { properties = {} } = layersOf(schemas, schema).at(-1) ?? {};
-      schema = (Object.hasOwn(properties, name) ? properties[name] : undefined) ?? fail(`field "${path.at(-1)}" does not exist`);
+      schema =
+        (Object.hasOwn(properties, name) ? properties[name] : undefined) ??
+        fail(`field "${path.at(-1)}" does not exist`);
     }
-    const values = schema.enum === undefined ? '' : `ENUM:${schema.enum.map((value) => `\n    ${enumText(value)}`).join('')}`;
+    const values =
+      schema.enum === undefined ? '' : `ENUM:${schema.enum.map((value) => `\n    ${enumText(value)}`).join('')}`;
     const title = path.length === 0 ? '' : `FIELD: ${path.at(-1)} <${typeOf(schemas, schema)}>\n${values}\n\n`;
     const description = layersOf(schemas, schema)
       .map((layer) => (layer.description ? `${layer.description}\n` : ''))
@@ -105,7 +117,9 @@ kubectl explain deployment.spec.strategy --recursive`,
 /** A schema, then what it refers to or contains, down to the type with the fields. */
 function layersOf(schemas: Schemas, schema: Schema): readonly Schema[] {
   const inner =
-    schema.$ref === undefined ? (schema.items ?? valuesOf(schema) ?? wrappedIn(schema)) : schemas[schema.$ref.replace(/.*\//, '')];
+    schema.$ref === undefined
+      ? (schema.items ?? valuesOf(schema) ?? wrappedIn(schema))
+      : schemas[schema.$ref.replace(/.*\//, '')];
   return inner === undefined ? [schema] : [schema, ...layersOf(schemas, inner)];
 }
 
@@ -129,7 +143,10 @@ function fieldList(listing: Listing, schema: Schema, above: readonly Schema[] | 
 function externalDocsText({ externalDocs }: Schema, titleMargin: string, margin: string): string {
   if (externalDocs === undefined) return '';
   const { description, url } = externalDocs;
-  const lines = [...(description ? wrapped(description, 80 - margin.length).split('\n') : []), ...(url ? [`URL: ${url}`] : [])];
+  const lines = [
+    ...(description ? wrapped(description, 80 - margin.length).split('\n') : []),
+    ...(url ? [`URL: ${url}`] : []),
+  ];
   return `\n${titleMargin}EXTERNAL DOCS:\n${lines.map((line) => `${margin}${line}\n`).join('')}`;
 }
 

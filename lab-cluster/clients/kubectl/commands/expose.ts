@@ -23,13 +23,21 @@ const serviceFlags = {
   port: { type: 'string', help: 'The port of the Service. The default is the ports of the containers.' },
   'target-port': { type: 'string', help: 'The number or name of the port in the pods. The default is --port.' },
   protocol: { type: 'string', values: ['TCP', 'UDP', 'SCTP'], help: 'TCP, UDP or SCTP.' },
-  type: { type: 'string', values: ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'], help: 'The type of the Service.' },
+  type: {
+    type: 'string',
+    values: ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'],
+    help: 'The type of the Service.',
+  },
   selector: { type: 'string', help: "The labels of the pods. The default is the object's selector." },
   labels: { type: 'string', short: 'l', help: "The labels of the Service. The default is the object's labels." },
   'cluster-ip': { type: 'string', help: 'The cluster IP, or None for a headless Service.' },
   'external-ip': { type: 'string', help: 'A further address at which the nodes accept the traffic.' },
   'load-balancer-ip': { type: 'string', help: 'The address to ask the load balancer for.' },
-  'session-affinity': { type: 'string', values: ['None', 'ClientIP'], help: 'ClientIP sends each client to the same pod.' },
+  'session-affinity': {
+    type: 'string',
+    values: ['None', 'ClientIP'],
+    help: 'ClientIP sends each client to the same pod.',
+  },
 } as const;
 
 type ServiceFlags = FlagValues<typeof serviceFlags>;
@@ -53,7 +61,10 @@ export const expose = defineCommand({
     yield* forEach(targets, errors, function* ({ object, resource, namespace = ctx.namespace }) {
       if (!KINDS.includes(object.kind)) fail(`cannot expose a ${qualified(object.kind, resource)}`);
       const change = (service: JsonMap): JsonMap => overridden(service, flags);
-      yield* writer.reportTyped(yield* createObject(writer, 'services', serviceFor(object, flags), { namespace, change }), 'exposed');
+      yield* writer.reportTyped(
+        yield* createObject(writer, 'services', serviceFor(object, flags), { namespace, change }),
+        'exposed',
+      );
     });
   },
 });
@@ -70,7 +81,10 @@ function serviceFor(object: KubeObject, flags: ServiceFlags): JsonMap {
     },
     spec: {
       selector,
-      ports: ports.map((port) => ({ ...port, targetPort: flags['target-port'] === '' ? port.port : intOrString(flags['target-port']) })),
+      ports: ports.map((port) => ({
+        ...port,
+        targetPort: flags['target-port'] === '' ? port.port : intOrString(flags['target-port']),
+      })),
       type: flags.type,
       clusterIP: flags['cluster-ip'],
       externalIPs: flags['external-ip'] === '' ? [] : [flags['external-ip']],
@@ -81,10 +95,12 @@ function serviceFor(object: KubeObject, flags: ServiceFlags): JsonMap {
 }
 
 function selectorFor(object: KubeObject): Labels {
-  const reject = (why: string): never => fail(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
+  const reject = (why: string): never =>
+    fail(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   if (object.kind === 'Pod') return object.metadata.labels ?? reject('the pod has no labels and cannot be exposed');
   const selector = valueAt(object, ['spec', 'selector']);
-  if (object.apiVersion === 'v1') return (selector as Labels | undefined) ?? reject('the service has no pod selector set');
+  if (object.apiVersion === 'v1')
+    return (selector as Labels | undefined) ?? reject('the service has no pod selector set');
   const { matchLabels, matchExpressions = [] } = selector as LabelSelector;
   if (matchLabels !== undefined && matchExpressions.length === 0) return matchLabels;
   const written = matchExpressions.map(
@@ -102,7 +118,8 @@ function portsFor(object: KubeObject, flags: ServiceFlags): readonly (Port & { r
     (valueAt(object, ['spec', 'ports']) as readonly Port[] | undefined) ??
     [];
   const numbers = flags.port === '' ? [...new Set(own.map(({ port }) => port))] : flags.port.split(',').map(integerOf);
-  if (numbers.length === 0 && flags['cluster-ip'] !== 'None') fail("couldn't find port via --port flag or introspection");
+  if (numbers.length === 0 && flags['cluster-ip'] !== 'None')
+    fail("couldn't find port via --port flag or introspection");
   return numbers.flatMap((port, index) => {
     const used = [...new Set(own.filter((one) => one.port === port).map(({ protocol }) => protocol ?? 'TCP'))];
     const name = `port-${index + 1}`;

@@ -117,7 +117,8 @@ kubectl get pods -l app=web --watch`,
       ctx.release.has('GetRejectsLabelsInCustomColumns')
     )
       fail(`--label-columns option cannot be used with ${flags.output} printer`);
-    if (flags['output-watch-events'] && !isWatch) fail('--output-watch-events option can only be used with --watch or --watch-only');
+    if (flags['output-watch-events'] && !isWatch)
+      fail('--output-watch-events option can only be used with --watch or --watch-only');
     const plan = yield* planQueries(ctx, { ...flags, args, listsByDefault: true });
     const printer = printerOf(ctx, flags);
     if (isWatch) return yield* watch(ctx, plan, printer, flags);
@@ -130,9 +131,12 @@ kubectl get pods -l app=web --watch`,
           flags['sort-by'],
           (object) => object,
         ) ?? fail(`couldn't find any field with path "${relaxedJsonPath(flags['sort-by'])}" in the list of objects`);
-      if (objects.length > 0 || !flags['ignore-not-found']) yield* ctx.print(printer((plan.isSingle && objects[0]) || listOf(objects)));
+      if (objects.length > 0 || !flags['ignore-not-found'])
+        yield* ctx.print(printer((plan.isSingle && objects[0]) || listOf(objects)));
     }
-    return printer === undefined && errors.some((error) => plan.queries.includes(error)) ? failWithEach(errors) : failIfAny(errors);
+    return printer === undefined && errors.some((error) => plan.queries.includes(error))
+      ? failWithEach(errors)
+      : failIfAny(errors);
   },
 });
 
@@ -142,7 +146,10 @@ function printerOf(ctx: Context, options: Options): Printer | undefined {
   if ((output === '' && template === '') || output === 'wide') return undefined;
   const [whole, isFile, spec = ''] = /^custom-columns(-file)?(?:=(.*))?$/s.exec(output) ?? [];
   if (whole === undefined) return createPrinter(ctx, options, ['custom-columns', 'custom-columns-file', 'wide']);
-  return customColumnsPrinter(isFile && spec !== '' ? customColumnsSpec(toText(readBytes(ctx.process, spec))) : spec, options);
+  return customColumnsPrinter(
+    isFile && spec !== '' ? customColumnsSpec(toText(readBytes(ctx.process, spec))) : spec,
+    options,
+  );
 }
 
 function requestFor(query: Query, printer: Printer | undefined, options: Options): ApiRequest {
@@ -164,7 +171,8 @@ function* fetchAll(
   for (const query of plan.queries) {
     try {
       if (query instanceof KubectlError) throw query;
-      if (options.subresource !== '' && query.name === undefined) fail('subresource cannot be used when bulk resources are specified');
+      if (options.subresource !== '' && query.name === undefined)
+        fail('subresource cannot be used when bulk resources are specified');
       answers.push({ query, body: yield* fetchQuery(ctx, query, requestFor(query, printer, options)) });
     } catch (thrown) {
       const error = caught(thrown);
@@ -174,12 +182,18 @@ function* fetchAll(
   return { answers, errors };
 }
 
-function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly KubectlError[], options: Options): Task<void> {
+function* printTables(
+  ctx: Context,
+  answers: readonly Answer[],
+  errors: readonly KubectlError[],
+  options: Options,
+): Task<void> {
   const showsKind = options['show-kind'] || answers.some(({ query }) => query.resource !== answers[0]?.query.resource);
   const blocks: (readonly string[])[][] = [];
   for (const [at, { query, body }] of answers.entries()) {
     // After a namespaced type, kubectl keeps the column for all later types.
-    const hasNamespace = options['all-namespaces'] && answers.slice(0, at + 1).some((one) => one.query.resource.namespaced);
+    const hasNamespace =
+      options['all-namespaces'] && answers.slice(0, at + 1).some((one) => one.query.resource.namespaced);
     const [header = [], ...rows] = cellsOf(asTable(body, ctx.dateMs), query, {
       ...options,
       'show-kind': showsKind,
@@ -196,7 +210,11 @@ function* printTables(ctx: Context, answers: readonly Answer[], errors: readonly
 }
 
 function cellsOf(table: Table, { resource }: Query, options: Options): readonly (readonly string[])[] {
-  return tableCells({ ...table, rows: sortedBy(table.rows, options['sort-by'], (row) => row.object) ?? [] }, resource, options);
+  return tableCells(
+    { ...table, rows: sortedBy(table.rows, options['sort-by'], (row) => row.object) ?? [] },
+    resource,
+    options,
+  );
 }
 
 function* watch(ctx: Context, { queries }: Plan, printer: Printer | undefined, options: Options): Task<void> {
@@ -222,7 +240,8 @@ function* watch(ctx: Context, { queries }: Plan, printer: Printer | undefined, o
   };
   if (!options['watch-only'])
     for (const object of printer === undefined ? [body] : itemsOf(query, body)) yield* ctx.print(text('ADDED', object));
-  // The version of a single object may be too old for a watch. So that watch starts with the current state, which is skipped.
+  // The version of a single object may be too old for a watch. So that watch starts with the current state, which is
+  // skipped.
   const resourceVersion = query.name === undefined ? body.metadata.resourceVersion : '0';
   const changes = yield* watchQuery(ctx, query, { ...request, query: { ...request.query, resourceVersion } });
   if (query.name !== undefined) yield* changes.next();

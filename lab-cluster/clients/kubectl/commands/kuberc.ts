@@ -40,7 +40,11 @@ const setFlags = {
     values: POLICIES,
     help: 'Which credential plugins may run. Only stored: this kubectl runs none.',
   },
-  'allowlist-entry': { type: 'array', needs: 'KubercLeavesAlpha', help: 'A plugin that the policy Allowlist permits, as command=NAME.' },
+  'allowlist-entry': {
+    type: 'array',
+    needs: 'KubercLeavesAlpha',
+    help: 'A plugin that the policy Allowlist permits, as command=NAME.',
+  },
 } as const satisfies Flags;
 
 type SetFlags = FlagValues<typeof setFlags>;
@@ -73,7 +77,8 @@ const set = defineCommand({
     requireFlags(line, hasPolicies ? ['section'] : ['command', 'section']);
     const { path, exists } = fileOf(ctx);
     const before = exists ? readPreferences(ctx.process, path) : {};
-    if (hasPolicies && flags.section === 'credentialplugin') return yield* save(ctx, path, { ...before, ...policyOf(flags) });
+    if (hasPolicies && flags.section === 'credentialplugin')
+      return yield* save(ctx, path, { ...before, ...policyOf(flags) });
     if (flags.section !== 'defaults' && flags.section !== 'aliases')
       return fail(
         `--section must be "defaults"${hasPolicies ? ', "aliases", or "credentialplugin"' : ' or "aliases"'}, got: ${flags.section}`,
@@ -110,11 +115,15 @@ function withEntry({ release }: Context, entries: readonly Alias[], flags: SetFl
   const isAlias = flags.section === 'aliases';
   if (isAlias && name === '') fail('--name is required when --section=aliases');
   if (!isAlias && name !== '') fail('--name should not be specified when --section=defaults');
-  if (!isAlias && prependArgs.length + appendArgs.length > 0) fail('--prependarg and --appendarg are only valid for --section=aliases');
+  if (!isAlias && prependArgs.length + appendArgs.length > 0)
+    fail('--prependarg and --appendarg are only valid for --section=aliases');
   if (command === '') fail('--command is required when --section=aliases or --section=defaults');
   const options = flags.option.map((text) => {
     const [flag, value] = cut(text, '=');
-    return { name: flag.replace(/^-+/, ''), default: value ?? fail(`invalid option format "${text}", expected flag=value`) };
+    return {
+      name: flag.replace(/^-+/, ''),
+      default: value ?? fail(`invalid option format "${text}", expected flag=value`),
+    };
   });
   const given: Alias = Object.fromEntries(
     Object.entries({ name, command, prependArgs, appendArgs, options }).filter(([, { length }]) => length > 0),
@@ -122,7 +131,9 @@ function withEntry({ release }: Context, entries: readonly Alias[], flags: SetFl
   const at = entries.findIndex((entry) => (isAlias ? entry.name === name : entry.command === command));
   if (at < 0) return [...entries, given];
   if (!flags.overwrite)
-    fail(`${isAlias ? `alias "${name}" already exists` : `defaults for command "${command}" already exist`}, use --overwrite to replace`);
+    fail(
+      `${isAlias ? `alias "${name}" already exists` : `defaults for command "${command}" already exist`}, use --overwrite to replace`,
+    );
   return entries.with(at, { ...(release.has('KubercLeavesAlpha') && entries[at]), ...given });
 }
 
@@ -131,7 +142,9 @@ function policyOf({ policy, 'allowlist-entry': written }: SetFlags): Preferences
   if (!POLICIES.includes(policy)) fail(` --policy must be  "AllowAll", "DenyAll", or "Allowlist", got: ${policy}`);
   const hasList = written.length > 0;
   if (hasList !== (policy === 'Allowlist'))
-    fail(`--allowlist-entry ${hasList ? 'may only be used' : 'is required'} when --section=credentialplugin and --policy=Allowlist`);
+    fail(
+      `--allowlist-entry ${hasList ? 'may only be used' : 'is required'} when --section=credentialplugin and --policy=Allowlist`,
+    );
   const list = written
     .flatMap((text) => text.split(','))
     .map((text) => {

@@ -48,11 +48,14 @@ function definePairCommand(name: string, noun: Noun): Command {
       if (changes.size === 0 && !flags.list) fail(`at least one ${noun} update is required`);
       const { targets, errors } = yield* findTargets(ctx, { ...flags, args: objects });
       const resourceVersion = flags['resource-version'];
-      if (resourceVersion !== '' && targets.length > 1) fail('--resource-version may only be used with a single resource');
+      if (resourceVersion !== '' && targets.length > 1)
+        fail('--resource-version may only be used with a single resource');
       yield* forEach(targets, errors, function* (target) {
         const before = target.object.metadata[`${noun}s`] ?? {};
         if (!flags.overwrite) checkOverwrites(before, changes, noun);
-        const patch = { metadata: { [`${noun}s`]: Object.fromEntries(changes), ...(resourceVersion !== '' && { resourceVersion }) } };
+        const patch = {
+          metadata: { [`${noun}s`]: Object.fromEntries(changes), ...(resourceVersion !== '' && { resourceVersion }) },
+        };
         const changed = patchLocally(target.object as unknown as JsonMap, 'merge', patch);
         const after = (changed['metadata'] as Record<string, JsonMap>)[`${noun}s`] ?? {};
         if (flags.list) return yield* list(writer, target, after, targets.length > 1 ? noun : undefined);
@@ -60,8 +63,13 @@ function definePairCommand(name: string, noun: Noun): Command {
           if (value === null && !Object.hasOwn(before, key)) yield* ctx.print(`label "${key}" not found.\n`);
         const isExact = noun === 'label' && ctx.release.has('LabelReportsModified');
         const result =
-          writer.isLocal || (isExact && isEqual(before, after)) ? changed : yield* writer.patch(target, 'merge', writer.annotated(patch));
-        yield* writer.report(result, noun === 'label' ? (isExact ? exactLabelVerb : labelVerb)(before, after) : 'annotated');
+          writer.isLocal || (isExact && isEqual(before, after))
+            ? changed
+            : yield* writer.patch(target, 'merge', writer.annotated(patch));
+        yield* writer.report(
+          result,
+          noun === 'label' ? (isExact ? exactLabelVerb : labelVerb)(before, after) : 'annotated',
+        );
       });
     },
   });
@@ -86,7 +94,9 @@ function parseChanges(written: readonly string[], noun: Noun): Changes {
 
 function checkOverwrites(present: Readonly<Record<string, string>>, changes: Changes, noun: Noun): void {
   const conflicts = [...changes]
-    .filter(([key, value]) => value !== null && Object.hasOwn(present, key) && present[key] !== value && key !== CHANGE_CAUSE)
+    .filter(
+      ([key, value]) => value !== null && Object.hasOwn(present, key) && present[key] !== value && key !== CHANGE_CAUSE,
+    )
     .map(([key]) => `'${key}' already has a value (${present[key]})`);
   if (conflicts.length === 0) return;
   if (noun === 'label') failIfAny(conflicts.map((text) => new KubectlError(`${text}, and --overwrite is false`)));
@@ -101,7 +111,8 @@ function exactLabelVerb(before: JsonMap, after: JsonMap): string {
 
 function labelVerb(before: JsonMap, after: JsonMap): string {
   if (isEqual(before, after)) return 'not labeled';
-  return JSON.stringify(after).length < JSON.stringify(before).length && Object.keys(after).length < Object.keys(before).length
+  return JSON.stringify(after).length < JSON.stringify(before).length &&
+    Object.keys(after).length < Object.keys(before).length
     ? 'unlabeled'
     : 'labeled';
 }
@@ -109,6 +120,8 @@ function labelVerb(before: JsonMap, after: JsonMap): string {
 /** With a noun, the pairs are indented below a heading. */
 function list({ ctx }: Writer, { resource, name }: Target, pairs: JsonMap, noun: Noun | undefined): Task<void> {
   const heading = noun === undefined ? '' : `Listing ${noun}s for ${resource.kind}.${resource.group}/${name}:\n`;
-  const lines = Object.entries(pairs).map(([key, value]) => `${noun === undefined ? '' : ' '}${key}=${String(value)}\n`);
+  const lines = Object.entries(pairs).map(
+    ([key, value]) => `${noun === undefined ? '' : ' '}${key}=${String(value)}\n`,
+  );
   return ctx.print(`${heading}${lines.join('')}`);
 }

@@ -11,7 +11,15 @@ import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { CommandLine, Flags, FlagValues } from '../cli/flags.ts';
-import { checkContainer, containerFlag, containersOf, defaultContainer, podsOf, podTimeoutFlag, withPodType } from '../pods/find-pods.ts';
+import {
+  checkContainer,
+  containerFlag,
+  containersOf,
+  defaultContainer,
+  podsOf,
+  podTimeoutFlag,
+  withPodType,
+} from '../pods/find-pods.ts';
 import { type LogSource, printLog } from '../pods/pod-log.ts';
 
 const USAGE = '[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]';
@@ -58,14 +66,17 @@ kubectl logs -l app=web --prefix`,
     const [name, inline] = args;
     if (args.length > 2 || (name === undefined && flags.selector === ''))
       throw ctx.usageError(`expected 'logs ${USAGE}'.\nPOD or TYPE/NAME is a required argument for the logs command`);
-    if (args.length === 1 && flags.selector !== '') throw ctx.usageError('only a selector (-l) or a POD name is allowed');
+    if (args.length === 1 && flags.selector !== '')
+      throw ctx.usageError('only a selector (-l) or a POD name is allowed');
     const pods = yield* findPods(ctx, name, flags);
     const container = inline ?? flags.container;
-    if (flags['all-containers'] && container !== '') fail(`--all-containers=true should not be specified with container name ${container}`);
+    if (flags['all-containers'] && container !== '')
+      fail(`--all-containers=true should not be specified with container name ${container}`);
     if (inline !== undefined && given.has('container')) fail('only one of -c or an inline [CONTAINER] arg is allowed');
     const query = queryOf(line);
     const sources: LogSource[] = [];
-    for (const pod of pods) for (const each of yield* chooseContainers(ctx, pod, container, flags)) sources.push({ pod, container: each });
+    for (const pod of pods)
+      for (const each of yield* chooseContainers(ctx, pod, container, flags)) sources.push({ pod, container: each });
     yield* printLogs(ctx, sources, query, flags);
   },
 });
@@ -77,7 +88,8 @@ function* findPods(ctx: Context, name: string | undefined, flags: LogFlags): Tas
     name === undefined ? { args: ['pods'], selector } : { args: [withPodType(name)], isTyped: true },
   );
   const [error] = errors;
-  if (error?.status?.reason === 'NotFound') fail(`error from server (NotFound): ${error.message} in namespace "${ctx.namespace}"`);
+  if (error?.status?.reason === 'NotFound')
+    fail(`error from server (NotFound): ${error.message} in namespace "${ctx.namespace}"`);
   failIfAny(errors);
   const [first] = targets;
   if (first === undefined) yield* ctx.complain(`No resources found in ${ctx.namespace} namespace.\n`);
@@ -113,7 +125,9 @@ function* chooseContainers(ctx: Context, pod: Pod, container: string, flags: Log
   if (flags['all-containers']) return names;
   if (container === '') return [yield* defaultContainer(ctx, pod, { isQuiet: flags['all-pods'], isForLogs: true })];
   checkContainer(ctx, pod, container);
-  return names.includes(container) ? [container] : fail(`container ${container} is not valid for pod ${pod.metadata.name}`);
+  return names.includes(container)
+    ? [container]
+    : fail(`container ${container} is not valid for pod ${pod.metadata.name}`);
 }
 
 function* printLogs(ctx: Context, sources: readonly LogSource[], query: Parameters, flags: LogFlags): Task<void> {
@@ -123,7 +137,8 @@ function* printLogs(ctx: Context, sources: readonly LogSource[], query: Paramete
   function* print(source: LogSource): Task<void> {
     const prefix = hasPrefix ? `[pod/${source.pod.metadata.name}/${source.container}] ` : isParallel ? '' : undefined;
     try {
-      const attempt = (): Task<void> => printLog(ctx, source, query, prefix === undefined ? undefined : (line) => prefix + line);
+      const attempt = (): Task<void> =>
+        printLog(ctx, source, query, prefix === undefined ? undefined : (line) => prefix + line);
       yield* retries ? retryWhileRejected(ctx, flags['pod-running-timeout'], attempt) : attempt();
     } catch (error) {
       if (!flags['ignore-errors']) throw error;

@@ -8,5 +8,8 @@ export const options = defineCommand({
   name: 'options',
   summary: 'Print the flags that all commands accept',
   isHidden: true,
-  run: (ctx) => ctx.print(`The following options can be passed to any command:\n\n${flagsText(flagsIn(ctx.release, globalFlags))}\n\n`),
+  run: (ctx) =>
+    ctx.print(
+      `The following options can be passed to any command:\n\n${flagsText(flagsIn(ctx.release, globalFlags))}\n\n`,
+    ),
 });

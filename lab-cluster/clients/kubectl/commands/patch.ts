@@ -30,21 +30,28 @@ export const patch = defineCommand({
       values: [...PATCH_TYPES.keys()],
       help: 'The type of the patch: json, merge or strategic.',
     },
-    subresource: { type: 'string', values: ['status', 'scale', 'resize'], help: 'Patch this subresource of the object.' },
+    subresource: {
+      type: 'string',
+      values: ['status', 'scale', 'resize'],
+      help: 'Patch this subresource of the object.',
+    },
   },
   *run(ctx, line) {
     const { args, flags } = line;
     const writer = yield* createWriter(ctx, line, 'kubectl-patch');
     const text = patchText(ctx, flags.patch, flags['patch-file']);
     if (flags.local && args.length > 0) fail('cannot specify --local and server resources');
-    const type = PATCH_TYPES.get(flags.type.toLowerCase()) ?? fail(`--type must be one of [json merge strategic], not "${flags.type}"`);
+    const type =
+      PATCH_TYPES.get(flags.type.toLowerCase()) ??
+      fail(`--type must be one of [json merge strategic], not "${flags.type}"`);
     const { targets, errors } = yield* findTargets(ctx, { ...flags, args });
     if (targets.length === 0 && errors.length === 0) fail('no objects passed to patch');
     // Text that begins like a JSON object is sent unchanged, and the server reports its errors.
     const body = text.trimStart().startsWith('{') ? text : JSON.stringify(valueOf(text));
     yield* forEach(targets, errors, function* (target) {
       const { subresource } = flags;
-      const before = subresource === '' ? target.object : yield* ctx.request({ method: 'GET', path: subpath(target, subresource) });
+      const before =
+        subresource === '' ? target.object : yield* ctx.request({ method: 'GET', path: subpath(target, subresource) });
       if (writer.isLocal && type === 'strategic-merge' && !hasGoType(before))
         fail(`strategic merge patch is not supported for ${typeText(before)} locally, try --type merge`);
       let after: object;

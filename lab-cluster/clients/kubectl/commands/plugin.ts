@@ -25,7 +25,11 @@ export function createPluginCommand(builtIn: () => readonly Command[]): Command 
       if (count > 0) fail(count === 1 ? 'one plugin warning was found' : `${count} plugin warnings were found`);
     },
   });
-  return { name: 'plugin', summary: 'Work with plugins: programs on the PATH that are named kubectl-NAME', subcommands: [list] };
+  return {
+    name: 'plugin',
+    summary: 'Work with plugins: programs on the PATH that are named kubectl-NAME',
+    subcommands: [list],
+  };
 }
 
 function warningsAbout(

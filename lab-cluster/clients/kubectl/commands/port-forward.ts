@@ -36,14 +36,19 @@ export const portForward = defineCommand({
 kubectl port-forward service/web 8080:80 &
 curl localhost:8080`,
   completes: { namesOf: 'pods' },
-  flags: { ...podTimeoutFlag, address: { type: 'strings', default: ['localhost'], help: 'The addresses to listen on.' } },
+  flags: {
+    ...podTimeoutFlag,
+    address: { type: 'strings', default: ['localhost'], help: 'The addresses to listen on.' },
+  },
   *run(ctx, { args, flags }) {
     const [name, ...ports] = args;
-    if (name === undefined || ports.length === 0) throw ctx.usageError('TYPE/NAME and list of ports are required for port-forward');
+    if (name === undefined || ports.length === 0)
+      throw ctx.usageError('TYPE/NAME and list of ports are required for port-forward');
     const object = yield* findObject(ctx, { args: [withPodType(name)] });
     const [pod] = yield* podsOf(ctx, object, { purpose: 'session', timeoutMs: flags['pod-running-timeout'] });
     const forwards = ports.map((text) => forwardOf(text, object, pod));
-    if (pod.status?.phase !== 'Running') fail(`unable to forward port because pod is not running. Current status=${pod.status?.phase}`);
+    if (pod.status?.phase !== 'Running')
+      fail(`unable to forward port because pod is not running. Current status=${pod.status?.phase}`);
     const hosts = flags.address.flatMap(hostsOf);
     const path = podPath(pod.metadata.namespace, pod.metadata.name, 'portforward');
     yield* withSession(ctx, { path }, function* (session, group) {
@@ -88,7 +93,11 @@ function podPort(pod: Pod, text: string): { readonly port: number; readonly remo
   return { port, remote: port };
 }
 
-function servicePort({ metadata, spec }: Service, text: string, pod: Pod): { readonly port: number; readonly remote: number } {
+function servicePort(
+  { metadata, spec }: Service,
+  text: string,
+  pod: Pod,
+): { readonly port: number; readonly remote: number } {
   const isNumber = /^\d+$/.test(text);
   const found = spec.ports?.filter(({ name, port }) => (isNumber ? port === Number(text) : name === text)) ?? [];
   if (found.length === 0)
@@ -97,7 +106,8 @@ function servicePort({ metadata, spec }: Service, text: string, pod: Pod): { rea
         ? `Service ${metadata.name} does not have a service port ${text}`
         : `Service '${metadata.name}' does not have a named port '${text}'`,
     );
-  const { port, targetPort = port } = found.find(({ protocol }) => protocol !== 'UDP') ?? fail(`UDP protocol is not supported for ${text}`);
+  const { port, targetPort = port } =
+    found.find(({ protocol }) => protocol !== 'UDP') ?? fail(`UDP protocol is not supported for ${text}`);
   return { port, remote: spec.clusterIP === 'None' ? port : podPort(pod, String(targetPort)).remote };
 }
 
@@ -121,9 +131,12 @@ function* listen(ctx: Context, forwards: readonly Forward[], hosts: readonly str
       continue;
     }
     const errors = hosts.map(
-      (host) => `unable to create listener: Error listen tcp${host.startsWith('[') ? 6 : 4} ${host}:${local}: bind: address already in use`,
+      (host) =>
+        `unable to create listener: Error listen tcp${host.startsWith('[') ? 6 : 4} ${host}:${local}: bind: address already in use`,
     );
-    yield* ctx.complain(`Unable to listen on port ${local}: Listeners failed to create with the following errors: [${errors.join(' ')}]\n`);
+    yield* ctx.complain(
+      `Unable to listen on port ${local}: Listeners failed to create with the following errors: [${errors.join(' ')}]\n`,
+    );
   }
   const all = forwards.map(({ local, remote }) => `{${local} ${remote}}`).join(' ');
   return open.length > 0 ? open : fail(`unable to listen on any of the requested ports: [${all}]`);
@@ -138,11 +151,19 @@ interface Forwarder {
 }
 
 function* accept(forwarder: Forwarder, forward: OpenForward): Task<void> {
-  for (let connection = yield* forward.listener.accept(); connection !== undefined; connection = yield* forward.listener.accept())
+  for (
+    let connection = yield* forward.listener.accept();
+    connection !== undefined;
+    connection = yield* forward.listener.accept()
+  )
     forwarder.group.spawn(pass(forwarder, forward, connection));
 }
 
-function* pass({ ctx, session, connections }: Forwarder, { local, remote }: Forward, connection: Connection): Task<void> {
+function* pass(
+  { ctx, session, connections }: Forwarder,
+  { local, remote }: Forward,
+  connection: Connection,
+): Task<void> {
   const stream = ++connections.count;
   const descriptor = keepSocket(ctx.process, connection);
   yield* ctx.print(`Handling connection for ${local}\n`);
@@ -153,7 +174,9 @@ function* pass({ ctx, session, connections }: Forwarder, { local, remote }: Forw
   if (failure === undefined) return;
   const time = new Date(ctx.dateMs).toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3000');
   const error = JSON.stringify(`an error occurred forwarding ${local} -> ${remote}: ${failure}`);
-  yield* ctx.complain(`E${time} ${String(ctx.process.pid).padStart(7)} portforward.go:424] "Unhandled Error" err=${error}\n`);
+  yield* ctx.complain(
+    `E${time} ${String(ctx.process.pid).padStart(7)} portforward.go:424] "Unhandled Error" err=${error}\n`,
+  );
   session.close();
 }
 
@@ -168,5 +191,7 @@ function* shareWithRealComputer(ctx: Context, path: string, { local, remote }: F
   ctx.atExit(close);
   const port = yield* opened.wait();
   if (port !== local)
-    yield* ctx.complain(`Port ${local} of your real computer is not free. Your browser reaches the pod at 127.0.0.1:${port}\n`);
+    yield* ctx.complain(
+      `Port ${local} of your real computer is not free. Your browser reaches the pod at 127.0.0.1:${port}\n`,
+    );
 }

@@ -26,7 +26,11 @@ const filterFlags = {
     default: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
     help: 'Regular expressions for the paths to reject.',
   },
-  'reject-methods': { type: 'string', default: '^$', help: 'Regular expressions for the methods to reject, such as POST,PUT.' },
+  'reject-methods': {
+    type: 'string',
+    default: '^$',
+    help: 'Regular expressions for the methods to reject, such as POST,PUT.',
+  },
   'disable-filter': { type: 'boolean', help: 'Accept every request.' },
 } as const satisfies Flags;
 
@@ -52,7 +56,8 @@ curl localhost:8001/api/v1/namespaces/default/pods`,
     yield* ctx.print(`Starting to serve on ${flags.address}:${port}\n`);
     return yield* serveConnections(process, {
       ports: [port],
-      serve: (worker, connection) => serveHttp(worker, connection, { handle: (request) => pass(ctx, request, accepts) }),
+      serve: (worker, connection) =>
+        serveHttp(worker, connection, { handle: (request) => pass(ctx, request, accepts) }),
     });
   },
 });
@@ -81,7 +86,9 @@ function* pass(ctx: Context, received: HttpRequest, accepts: (request: HttpReque
   // Simplified: the HTTP server of the simulated computer sends whole responses only.
   if (['watch', 'follow'].some((name) => /^(1|true)$/.test(parameters[name] ?? '')))
     return textResponse('This kubectl proxy does not stream. Use kubectl get --watch or kubectl logs -f.\n', 501);
-  const passed = headers.map(([name, value]) => [name.toLowerCase(), value] as const).filter(([name]) => PASSED_HEADERS.includes(name));
+  const passed = headers
+    .map(([name, value]) => [name.toLowerCase(), value] as const)
+    .filter(([name]) => PASSED_HEADERS.includes(name));
   const request = {
     path: toText(path),
     query: parameters,
@@ -90,7 +97,11 @@ function* pass(ctx: Context, received: HttpRequest, accepts: (request: HttpReque
   };
   try {
     const { code, raw, body: object } = yield* ctx.send({ ...request, method: method as ApiRequest['method'] });
-    return textResponse(toBytes(raw?.text ?? JSON.stringify(object, undefined, 2) ?? ''), code, raw?.contentType ?? 'application/json');
+    return textResponse(
+      toBytes(raw?.text ?? JSON.stringify(object, undefined, 2) ?? ''),
+      code,
+      raw?.contentType ?? 'application/json',
+    );
   } catch (error) {
     return textResponse(toBytes(`${caught(error).message}\n`), 500);
   }

@@ -8,7 +8,15 @@ import { deletedText, deleteObject, deleteOptions, deletionFlags, waitUntilGone 
 import { rawFlag, sendRaw } from '../write/raw-write.ts';
 import { forEach, hasFiles, type Manifest, readManifests, withSource } from '../write/targets.ts';
 import { fileFlags } from '../cli/builder.ts';
-import { createWriter, recordFlag, saveConfigFlag, subpath, validateFlag, writeFlags, type Writer } from '../write/writer.ts';
+import {
+  createWriter,
+  recordFlag,
+  saveConfigFlag,
+  subpath,
+  validateFlag,
+  writeFlags,
+  type Writer,
+} from '../write/writer.ts';
 
 export const replace = defineCommand({
   name: 'replace',
@@ -53,11 +61,20 @@ export const replace = defineCommand({
 function* overwrite(writer: Writer, target: Manifest, manifest: KubeObject, subresource: string): Task<KubeObject> {
   if (target.name === '') fail('resource name may not be empty');
   if (writer.isLocal || manifest.metadata.resourceVersion) return yield* writer.replace(target, manifest, subresource);
-  const { resourceVersion } = (yield* writer.ctx.request({ method: 'GET', path: subpath(target, subresource) })).metadata;
-  return yield* writer.replace(target, { ...manifest, metadata: { ...manifest.metadata, resourceVersion } }, subresource);
+  const { resourceVersion } = (yield* writer.ctx.request({ method: 'GET', path: subpath(target, subresource) }))
+    .metadata;
+  return yield* writer.replace(
+    target,
+    { ...manifest, metadata: { ...manifest.metadata, resourceVersion } },
+    subresource,
+  );
 }
 
-function* deleteAll(writer: Writer, manifests: readonly Manifest[], flags: FlagValues<typeof deletionFlags>): Task<void> {
+function* deleteAll(
+  writer: Writer,
+  manifests: readonly Manifest[],
+  flags: FlagValues<typeof deletionFlags>,
+): Task<void> {
   const options = deleteOptions(flags);
   const uids = new Map<Manifest, string | undefined>();
   yield* forEach(manifests, [], function* (target) {

@@ -1,4 +1,5 @@
-// `kubectl rollout`: follows, lists, undoes, restarts and pauses the rollouts of Deployments, DaemonSets and StatefulSets.
+// `kubectl rollout`: follows, lists, undoes, restarts and pauses the rollouts of Deployments, DaemonSets and
+// StatefulSets.
 import { lastApplied } from '../apply-object.ts';
 import type { PodTemplateSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -67,13 +68,22 @@ const history = defineCommand({
       const shown = all.filter(({ number }) => flags.revision === 0 || number === flags.revision);
       const [first] = shown;
       if (flags.revision > 0 && first === undefined) fail('unable to find the specified revision');
-      if (flags.output !== '') for (const revision of shown) yield* writer.reportTyped(objectAt(target.object, revision), '');
+      if (flags.output !== '')
+        for (const revision of shown) yield* writer.reportTyped(objectAt(target.object, revision), '');
       else if (first === undefined) yield* writer.report(target.object, '\nNo rollout history found.');
       else if (flags.revision > 0)
-        yield* writer.report(target.object, `with revision #${first.number}\n${templateText(writer, recordedTemplate(first))}`);
+        yield* writer.report(
+          target.object,
+          `with revision #${first.number}\n${templateText(writer, recordedTemplate(first))}`,
+        );
       else {
-        const rows = shown.map(({ number, record }) => `${number}\t${record.metadata.annotations?.[CHANGE_CAUSE] ?? '<none>'}\n`);
-        yield* writer.report(target.object, `\n${alignTabs(`REVISION\tCHANGE-CAUSE\n${rows.join('')}`, { padding: 2, minWidth: 0 })}`);
+        const rows = shown.map(
+          ({ number, record }) => `${number}\t${record.metadata.annotations?.[CHANGE_CAUSE] ?? '<none>'}\n`,
+        );
+        yield* writer.report(
+          target.object,
+          `\n${alignTabs(`REVISION\tCHANGE-CAUSE\n${rows.join('')}`, { padding: 2, minWidth: 0 })}`,
+        );
       }
     });
   },
@@ -150,7 +160,10 @@ function definePatch(
         const { resource, object } = target;
         const spec = specPatch(object, ctx);
         if (typeof spec === 'string') fail(`error: ${qualified(resource.plural, resource)} "${target.name}" ${spec}`);
-        yield* writer.reportTyped(yield* withPrefix('failed to patch: ', writer.patch(target, 'strategic-merge', { spec })), operation);
+        yield* writer.reportTyped(
+          yield* withPrefix('failed to patch: ', writer.patch(target, 'strategic-merge', { spec })),
+          operation,
+        );
       });
     },
   });
@@ -159,7 +172,8 @@ function definePatch(
 function* findWorkloads(ctx: Context, selection: Selection): Task<Found> {
   if (selection.args?.length === 0 && !hasFiles(selection)) fail('required resource not specified');
   const found = yield* findObjects(ctx, { ...selection, listsByDefault: true, isTyped: true });
-  if (found.targets.length + found.errors.length === 0) yield* ctx.complain(`No resources found in ${ctx.namespace} namespace.\n`);
+  if (found.targets.length + found.errors.length === 0)
+    yield* ctx.complain(`No resources found in ${ctx.namespace} namespace.\n`);
   return found;
 }
 
@@ -168,10 +182,18 @@ function isPaused(object: KubeObject): boolean {
 }
 
 /** `feature` names what another kind lacks. */
-function* readRevisions(ctx: Context, { object, resource, namespace }: Target, feature: string): Task<readonly Revision[]> {
-  if (!KINDS.includes(object.kind)) fail(`no ${feature} has been implemented for "${qualified(object.kind, resource)}"`);
+function* readRevisions(
+  ctx: Context,
+  { object, resource, namespace }: Target,
+  feature: string,
+): Task<readonly Revision[]> {
+  if (!KINDS.includes(object.kind))
+    fail(`no ${feature} has been implemented for "${qualified(object.kind, resource)}"`);
   const kind = object.kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision';
-  const { items } = yield* ctx.request<ObjectList>({ method: 'GET', path: `/apis/apps/v1/namespaces/${namespace}/${kind.toLowerCase()}s` });
+  const { items } = yield* ctx.request<ObjectList>({
+    method: 'GET',
+    path: `/apis/apps/v1/namespaces/${namespace}/${kind.toLowerCase()}s`,
+  });
   return revisionsOf(
     object,
     items.map((item) => ({ ...item, apiVersion: 'apps/v1', kind })),
@@ -201,12 +223,17 @@ function* rollBack(writer: Writer, target: Target, wanted: number): Task<string>
   const revision = wanted === 0 ? revisions[1] : revisions.find(({ number }) => number === wanted);
   if (revision === undefined && wanted !== 0) fail(`unable to find specified revision ${wanted} in history`);
   if (revision === undefined)
-    fail(isDeployment ? `no rollout history found for deployment "${target.name}"` : 'no last revision to roll back to');
+    fail(
+      isDeployment ? `no rollout history found for deployment "${target.name}"` : 'no last revision to roll back to',
+    );
   if (writer.isLocal) {
-    const template = isDeployment ? (valueAt(revision.record, ['spec', 'template']) as PodTemplateSpec) : revision.template;
+    const template = isDeployment
+      ? (valueAt(revision.record, ['spec', 'template']) as PodTemplateSpec)
+      : revision.template;
     return `${isDeployment ? '' : 'will roll back to '}${templateText(writer, template)}`;
   }
-  if (isPaused(object)) fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
+  if (isPaused(object))
+    fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
   if (isEqual(revision.template, valueAt(object, ['spec', 'template'])))
     return `skipped rollback (current template already matches revision ${wanted})`;
   yield* withPrefix(

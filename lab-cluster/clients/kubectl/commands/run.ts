@@ -43,7 +43,12 @@ const runFlags = {
   port: { type: 'string', help: 'The port on which the container listens.' },
   expose: { type: 'boolean', help: 'Also create a Service for --port.' },
   privileged: { type: 'boolean', help: 'Run the container with all rights on the node.' },
-  restart: { type: 'string', default: 'Always', values: RESTART_POLICIES, help: 'The restart policy: Always, OnFailure or Never.' },
+  restart: {
+    type: 'string',
+    default: 'Always',
+    values: RESTART_POLICIES,
+    help: 'The restart policy: Always, OnFailure or Never.',
+  },
   attach: { type: 'boolean', help: 'Wait for the container and show its output. -i implies it.' },
   rm: { type: 'boolean', help: 'Delete the pod when the attached session ends.' },
   'leave-stdin-open': { type: 'boolean', help: "Keep the container's standard input open after the first session." },
@@ -84,7 +89,8 @@ export const run = defineCommand({
       failure = caught(error);
     }
     if (flags.rm)
-      for (const type of flags.expose ? ['pods', 'services'] : ['pods']) yield* remove(writer, yield* placeOf(ctx, type, pod), flags);
+      for (const type of flags.expose ? ['pods', 'services'] : ['pods'])
+        yield* remove(writer, yield* placeOf(ctx, type, pod), flags);
     if (failure !== undefined) throw failure;
   },
 });
@@ -97,12 +103,17 @@ function checkFlags({ ctx, dryRun }: Writer, flags: RunFlags): void {
   if (flags.tty && !flags.stdin) throw misuse(ctx, '-i/--stdin is required for containers with -t/--tty=true');
   if (flags.expose && flags.port === '') throw misuse(ctx, '--port must be set when exposing a service');
   if (isReworded && !/^(?:[-+]?\d+)?$/.test(flags.port)) fail('--port must be a number');
-  if (!RESTART_POLICIES.includes(flags.restart)) throw misuse(ctx, `invalid restart policy: ${flags.restart}`, RESTART_POLICIES);
+  if (!RESTART_POLICIES.includes(flags.restart))
+    throw misuse(ctx, `invalid restart policy: ${flags.restart}`, RESTART_POLICIES);
   if (flags.rm && !flags.attach) throw misuse(ctx, '--rm should only be used for attached containers');
   if (flags.attach && dryRun !== 'none')
-    throw misuse(ctx, "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
+    throw misuse(
+      ctx,
+      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+    );
   const policy = flags['image-pull-policy'];
-  if (policy !== '' && !PULL_POLICIES.includes(policy)) throw misuse(ctx, `invalid image pull policy: ${policy}`, PULL_POLICIES);
+  if (policy !== '' && !PULL_POLICIES.includes(policy))
+    throw misuse(ctx, `invalid image pull policy: ${policy}`, PULL_POLICIES);
 }
 
 function misuse(ctx: Context, message: string, valid?: readonly string[]): KubectlError {
@@ -157,11 +168,17 @@ function* attach(ctx: Context, pod: Pod, flags: RunFlags): Task<void> {
   const place = yield* placeOf(ctx, 'pods', pod);
   let latest = pod;
   function* waitFor(isReached: (status: Pod['status']) => boolean): Task<void> {
-    const check = (found: Pod | undefined) => finished(isReached((latest = found ?? fail(`pods "${place.name}" not found`)).status));
-    if (!(yield* followObject<Pod>(ctx, place, flags['pod-running-timeout'], check))) fail('timed out waiting for the condition');
+    const check = (found: Pod | undefined) =>
+      finished(isReached((latest = found ?? fail(`pods "${place.name}" not found`)).status));
+    if (!(yield* followObject<Pod>(ctx, place, flags['pod-running-timeout'], check)))
+      fail('timed out waiting for the condition');
   }
   yield* waitFor(({ phase }) => phase !== 'Pending');
-  yield* attachWhenStarted(ctx, latest, { ...flags, container: '', printsEarlyLog: ctx.release.has('RunPrintsEarlyLogs') });
+  yield* attachWhenStarted(ctx, latest, {
+    ...flags,
+    container: '',
+    printsEarlyLog: ctx.release.has('RunPrintsEarlyLogs'),
+  });
   if (flags['leave-stdin-open'] || flags.restart === 'Always') return;
   yield* waitFor(({ phase }) => phase === 'Succeeded' || (phase === 'Failed' && flags.restart === 'Never'));
   if (latest.status.phase === 'Succeeded') return;

@@ -43,22 +43,30 @@ export const scale = defineCommand({
     if (targets.length === 0 && ctx.release.has('ScaleReportsServerError')) failIfAny(errors);
     const reasons = errors.map(({ message }) => message);
     if (targets.length === 0)
-      fail(`no objects passed to scale${reasons.length > 1 ? ` [${reasons.join(', ')}]` : reasons.map((text) => ` ${text}`).join('')}`);
+      fail(
+        `no objects passed to scale${reasons.length > 1 ? ` [${reasons.join(', ')}]` : reasons.map((text) => ` ${text}`).join('')}`,
+      );
     for (const target of targets) {
       if (!writer.isLocal) {
         if (current === -1 && version === '') yield* writer.patch(target, 'merge', { spec: { replicas } }, 'scale');
         else yield* scaleIfUnchanged(writer, target, { replicas, current, version });
-        if (flags.record) yield* writer.patch(target, 'merge', { metadata: { annotations: { [CHANGE_CAUSE]: writer.changeCause } } });
+        if (flags.record)
+          yield* writer.patch(target, 'merge', { metadata: { annotations: { [CHANGE_CAUSE]: writer.changeCause } } });
       }
       const isScaled = function* (object?: KubeObject): Task<boolean> {
         // A custom kind can have its replicas anywhere in its status.
-        const shown = hasGoType(target.object) ? object : yield* ctx.request({ method: 'GET', path: subpath(target, 'scale') });
+        const shown = hasGoType(target.object)
+          ? object
+          : yield* ctx.request({ method: 'GET', path: subpath(target, 'scale') });
         return (valueAt(shown, ['status', 'replicas']) ?? 0) === replicas;
       };
       if (flags.timeout > 0 && writer.dryRun === 'none' && !(yield* followObject(ctx, target, flags.timeout, isScaled)))
         fail(`timed out waiting for "${target.name}" to be synced`);
       const showsResult = ctx.release.has('ScalePrintsNewReplicas') && ['', 'apps'].includes(target.resource.group);
-      yield* writer.report(showsResult ? patchLocally({ ...target.object }, 'merge', { spec: { replicas } }) : target.object, 'scaled');
+      yield* writer.report(
+        showsResult ? patchLocally({ ...target.object }, 'merge', { spec: { replicas } }) : target.object,
+        'scaled',
+      );
     }
     failIfAny(errors);
   },
@@ -69,9 +77,13 @@ function* scaleIfUnchanged(
   target: Target,
   { replicas, current, version }: { readonly replicas: number; readonly current: number; readonly version: string },
 ): Task<void> {
-  const found = yield* writer.ctx.request<KubeObject & { spec: { replicas?: number } }>({ method: 'GET', path: subpath(target, 'scale') });
+  const found = yield* writer.ctx.request<KubeObject & { spec: { replicas?: number } }>({
+    method: 'GET',
+    path: subpath(target, 'scale'),
+  });
   const [present, { resourceVersion }] = [found.spec.replicas ?? 0, found.metadata];
   if (current !== -1 && present !== current) fail(`Expected replicas to be ${current}, was ${present}`);
-  if (version !== '' && resourceVersion !== version) fail(`Expected resource version to be ${version}, was ${resourceVersion}`);
+  if (version !== '' && resourceVersion !== version)
+    fail(`Expected resource version to be ${version}, was ${resourceVersion}`);
   yield* writer.replace(target, { ...found, spec: { replicas } }, 'scale');
 }

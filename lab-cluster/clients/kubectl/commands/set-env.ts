@@ -40,17 +40,22 @@ export const setEnv = defineCommand({
     const writer = yield* createWriter(ctx, line, 'kubectl-set');
     const isChange = (arg: string): boolean => arg.includes('=') || arg.endsWith('-');
     const objects = args.filter((arg) => !isChange(arg));
-    if (args.slice(0, objects.length).some(isChange)) fail(`all resources must be specified before environment changes: ${args.join(' ')}`);
-    if (objects.length === 0 && !hasFiles(flags)) fail('one or more resources must be specified as <resource> <name> or <resource>/<name>');
+    if (args.slice(0, objects.length).some(isChange))
+      fail(`all resources must be specified before environment changes: ${args.join(' ')}`);
+    if (objects.length === 0 && !hasFiles(flags))
+      fail('one or more resources must be specified as <resource> <name> or <resource>/<name>');
     if (flags.list && flags.output !== '') fail('--list and --output may not be specified together');
-    if (flags.keys.length > 0 && flags.from === '') fail('when specifying --keys, a configmap or secret must be provided with --from');
+    if (flags.keys.length > 0 && flags.from === '')
+      fail('when specifying --keys, a configmap or secret must be provided with --from');
     const { added, removed } = yield* readChanges(ctx, [...flags.env, ...args.filter(isChange)]);
     if (flags.from !== '') added.push(...(yield* referencesTo(ctx, flags.from, flags.keys)));
     const variables = added.map((variable) => ({ ...variable, name: `${flags.prefix}${variable.name}` }));
     const found = yield* findTargets(ctx, { ...flags, isTyped: true, args: objects });
     for (const target of found.targets)
       if (containersNamed(podSpecIn(target.object, target), flags.containers).length === 0)
-        yield* ctx.warn(`${target.object.kind}/${target.name} does not have any containers matching ${JSON.stringify(flags.containers)}`);
+        yield* ctx.warn(
+          `${target.object.kind}/${target.name} does not have any containers matching ${JSON.stringify(flags.containers)}`,
+        );
     if (flags.list) return yield* forEach(found.targets, found.errors, (target) => list(ctx, target, flags));
     yield* changeObjects(writer, found, {
       operation: 'env updated',
@@ -59,7 +64,9 @@ export const setEnv = defineCommand({
         for (const container of containersNamed(podSpecIn(copy, target), flags.containers)) {
           const present = container.env ?? [];
           const replacement = (old: EnvVar): EnvVar | undefined => variables.findLast(({ name }) => name === old.name);
-          const clash = flags.overwrite ? undefined : present.find((old) => replacement(old) && replacement(old)?.value !== old.value);
+          const clash = flags.overwrite
+            ? undefined
+            : present.find((old) => replacement(old) && replacement(old)?.value !== old.value);
           if (clash !== undefined)
             fail(
               `${target.resource.plural}/${target.name} '${clash.name}' already has a value (${clash.value ?? ''}), and --overwrite is false`,
@@ -74,8 +81,13 @@ export const setEnv = defineCommand({
   },
 });
 
-function* readChanges(ctx: Context, texts: readonly string[]): Task<{ readonly added: EnvVar[]; readonly removed: readonly string[] }> {
-  const piped = texts.includes('-') ? (yield* ctx.readInput()).split(/\r?\n/).map((line) => line.replace(/#.*/, '')) : [];
+function* readChanges(
+  ctx: Context,
+  texts: readonly string[],
+): Task<{ readonly added: EnvVar[]; readonly removed: readonly string[] }> {
+  const piped = texts.includes('-')
+    ? (yield* ctx.readInput()).split(/\r?\n/).map((line) => line.replace(/#.*/, ''))
+    : [];
   const all = texts.flatMap((text) => (text === '-' ? piped.filter((line) => line.includes('=')) : [text]));
   const removed = all
     .filter((text) => !text.includes('='))
@@ -85,7 +97,8 @@ function* readChanges(ctx: Context, texts: readonly string[]): Task<{ readonly a
     .map((text) => {
       const [name, value = ''] = cut(text, '=');
       checkVariableName(name);
-      if (removed.includes(name)) fail('can not both modify and remove the same environment variable in the same command');
+      if (removed.includes(name))
+        fail('can not both modify and remove the same environment variable in the same command');
       return { name, ...(value !== '' && { value }) };
     });
   return { added, removed };
@@ -101,13 +114,20 @@ function* referencesTo(ctx: Context, from: string, keys: readonly string[]): Tas
       if (keys.length > 0 && !keys.includes(key)) continue;
       const name = key.replace(/\W/g, '_').toUpperCase();
       if (name !== key) yield* ctx.warn(`key ${key} transferred to ${name}`);
-      variables.push({ name, valueFrom: { [object.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef']: { name: source, key } } });
+      variables.push({
+        name,
+        valueFrom: { [object.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef']: { name: source, key } },
+      });
     }
   }
   return variables;
 }
 
-function* list(ctx: Context, target: Target, flags: { readonly containers: string; readonly resolve: boolean }): Task<void> {
+function* list(
+  ctx: Context,
+  target: Target,
+  flags: { readonly containers: string; readonly resolve: boolean },
+): Task<void> {
   const problems: string[] = [];
   for (const container of containersNamed(podSpecIn(target.object, target), flags.containers)) {
     yield* ctx.print(`# ${target.object.kind} ${target.name}, container ${container.name}\n`);
@@ -134,7 +154,11 @@ function sourceText({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef 
 }
 
 // Simplified: only ConfigMaps and Secrets are resolved. A field of the pod is listed by its path.
-function* resolved(ctx: Context, { namespace }: Target, { configMapKeyRef, secretKeyRef }: Source): Task<string | undefined> {
+function* resolved(
+  ctx: Context,
+  { namespace }: Target,
+  { configMapKeyRef, secretKeyRef }: Source,
+): Task<string | undefined> {
   const { name = '', key } = configMapKeyRef ?? secretKeyRef ?? {};
   if (key === undefined) return undefined;
   const type = secretKeyRef === undefined ? 'configmap' : 'secret';
@@ -143,6 +167,7 @@ function* resolved(ctx: Context, { namespace }: Target, { configMapKeyRef, secre
     path: `/api/v1/namespaces/${namespace}/${type}s/${encodeURIComponent(name)}`,
   });
   const value = valueAt(object, ['data', key]);
-  if (typeof value !== 'string') return fail(`key ${key} not found in ${type === 'secret' ? type : 'config map'} ${name}`);
+  if (typeof value !== 'string')
+    return fail(`key ${key} not found in ${type === 'secret' ? type : 'config map'} ${name}`);
   return type === 'secret' ? toText(latinOfBase64(value)) : value;
 }

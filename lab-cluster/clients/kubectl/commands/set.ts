@@ -23,7 +23,9 @@ const image = defineCommand({
   *run(ctx, line) {
     const writer = yield* createWriter(ctx, line, MANAGER);
     const { objects, changes } = splitChanges(line.args, 'image');
-    const images = new Map(changes.map((text) => (text.includes('=') ? cut(text, '=') : fail(`invalid image format: ${text}`))));
+    const images = new Map(
+      changes.map((text) => (text.includes('=') ? cut(text, '=') : fail(`invalid image format: ${text}`))),
+    );
     const found = yield* findTargets(ctx, { ...line.flags, isTyped: true, args: objects });
     if (found.errors.length === 0 && images.size === 0) fail('at least one image update is required');
     if (images.size > 1 && images.has('*'))
@@ -33,7 +35,9 @@ const image = defineCommand({
       errorPrefix: 'failed to patch image update to pod template: ',
       edit: (copy, target) =>
         [...images].flatMap(([name, text]) => {
-          const containers = containersNamed(podSpecIn(copy, target), '*').filter((one) => name === '*' || one.name === name);
+          const containers = containersNamed(podSpecIn(copy, target), '*').filter(
+            (one) => name === '*' || one.name === name,
+          );
           for (const container of containers) Object.assign(container, { image: text });
           return containers.length > 0 ? [] : [`unable to find container named ${JSON.stringify(name)}`];
         }),
@@ -59,7 +63,8 @@ const resources = defineCommand({
     const given = (['limits', 'requests'] as const)
       .filter((side) => flags[side] !== '')
       .map((side) => [side, quantitiesOf(flags[side])] as const);
-    if (given.length === 0) fail('you must specify an update to requests or limits (in the form of --requests/--limits)');
+    if (given.length === 0)
+      fail('you must specify an update to requests or limits (in the form of --requests/--limits)');
     yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, isTyped: true, args }), {
       operation: 'resource requirements updated',
       errorPrefix: 'failed to patch resources update to pod template ',
@@ -67,7 +72,9 @@ const resources = defineCommand({
         const containers = containersNamed(podSpecIn(copy, target), flags.containers);
         for (const container of containers)
           for (const [side, amounts] of given)
-            Object.assign(container, { resources: { ...container.resources, [side]: { ...container.resources?.[side], ...amounts } } });
+            Object.assign(container, {
+              resources: { ...container.resources, [side]: { ...container.resources?.[side], ...amounts } },
+            });
         return containers.length > 0 ? [] : [`unable to find container named ${flags.containers}`];
       },
     });
@@ -104,31 +111,42 @@ const selector = defineCommand({
   *run(ctx, line) {
     const writer = yield* createWriter(ctx, line, MANAGER);
     const { matchLabels, matchExpressions = [] } = selectorOf(line.args.at(-1) ?? fail('one selector is required'));
-    const expressions = matchExpressions.map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`);
-    yield* changeObjects(writer, yield* findTargets(ctx, { ...line.flags, isTyped: true, args: line.args.slice(0, -1) }), {
-      operation: 'selector updated',
-      errorPrefix: '',
-      reportsUnchanged: true,
-      edit(copy) {
-        if (copy.kind !== 'Service') fail('setting a selector is only supported for Services');
-        if (expressions.length > 0) fail(`match expression [${expressions.join(' ')}] not supported on this object`);
-        Object.assign(copy, { spec: { ...(valueAt(copy, ['spec']) as JsonMap), selector: matchLabels } });
+    const expressions = matchExpressions.map(
+      ({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`,
+    );
+    yield* changeObjects(
+      writer,
+      yield* findTargets(ctx, { ...line.flags, isTyped: true, args: line.args.slice(0, -1) }),
+      {
+        operation: 'selector updated',
+        errorPrefix: '',
+        reportsUnchanged: true,
+        edit(copy) {
+          if (copy.kind !== 'Service') fail('setting a selector is only supported for Services');
+          if (expressions.length > 0) fail(`match expression [${expressions.join(' ')}] not supported on this object`);
+          Object.assign(copy, { spec: { ...(valueAt(copy, ['spec']) as JsonMap), selector: matchLabels } });
+        },
       },
-    });
+    );
   },
 });
 
 const subject = defineCommand({
   name: 'subject',
   summary: 'Update the user, group, or service account in a role binding or cluster role binding',
-  usage: '(-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
+  usage:
+    '(-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
   completes: 'objects',
   flags: { ...setFlags, ...subjectFlags },
   *run(ctx, line) {
     const { args, flags } = line;
     const writer = yield* createWriter(ctx, line, MANAGER);
     const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
-    const added = subjectsOf({ user: sorted(flags.user), group: sorted(flags.group), serviceaccount: sorted(flags.serviceaccount) });
+    const added = subjectsOf({
+      user: sorted(flags.user),
+      group: sorted(flags.group),
+      serviceaccount: sorted(flags.serviceaccount),
+    });
     if (added.length === 0) fail('you must specify at least one value of user, group or serviceaccount');
     yield* changeObjects(writer, yield* findTargets(ctx, { ...flags, isTyped: true, args }), {
       operation: 'subjects updated',
@@ -137,7 +155,9 @@ const subject = defineCommand({
         if (!copy.kind.endsWith('RoleBinding'))
           fail(`${resource.plural}/${name} setting subjects is only supported for RoleBinding/ClusterRoleBinding`);
         const present = (valueAt(copy, ['subjects']) ?? []) as readonly JsonMap[];
-        Object.assign(copy, { subjects: [...present, ...added.filter((one) => !present.some((other) => isEqual(one, other)))] });
+        Object.assign(copy, {
+          subjects: [...present, ...added.filter((one) => !present.some((other) => isEqual(one, other)))],
+        });
       },
     });
   },

@@ -22,7 +22,8 @@ export const taint = defineCommand({
   name: 'taint',
   summary: 'Update the taints on one or more nodes',
   usage: 'NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N',
-  example: 'kubectl taint node node-1 gpu=yes:NoSchedule\n\n# Remove the taint\nkubectl taint node node-1 gpu:NoSchedule-',
+  example:
+    'kubectl taint node node-1 gpu=yes:NoSchedule\n\n# Remove the taint\nkubectl taint node node-1 gpu:NoSchedule-',
   completes: 'objects',
   flags: {
     ...writeFlags,
@@ -44,15 +45,20 @@ export const taint = defineCommand({
     if (flags.all && flags.selector !== '') fail("setting 'all' parameter with a non empty selector is prohibited");
     if (!flags.all && flags.selector === '' && objects.length < 2)
       fail("at least one resource name must be specified since 'all' parameter is not set");
-    if ((yield* findResource(ctx, type))?.kind !== 'Node') fail(`invalid resource type ${type}, only node types are supported`);
+    if ((yield* findResource(ctx, type))?.kind !== 'Node')
+      fail(`invalid resource type ${type}, only node types are supported`);
     const { targets, errors } = yield* findTargets(ctx, { ...flags, args: objects });
     yield* forEach(targets, errors, function* (target) {
       const present = (valueAt(target.object, ['spec', 'taints']) ?? []) as readonly Taint[];
       const existing = added.filter((one) => present.some((old) => matches(one, old))).map(({ key }) => key);
       if (existing.length > 0 && !flags.overwrite)
-        fail(`node ${target.name} already has ${existing.join(',')} taint(s) with same effect(s) and --overwrite is false`);
+        fail(
+          `node ${target.name} already has ${existing.join(',')} taint(s) with same effect(s) and --overwrite is false`,
+        );
       const missing = removed.filter((one) => !present.some((old) => matches(one, old)));
-      failIfAny(missing.map(({ key, effect }) => new KubectlError(`taint "${key}${effect && `:${effect}`}" not found`)));
+      failIfAny(
+        missing.map(({ key, effect }) => new KubectlError(`taint "${key}${effect && `:${effect}`}" not found`)),
+      );
       const taints = [...added, ...present.filter((old) => ![...added, ...removed].some((one) => matches(one, old)))];
       const patch = { spec: { taints: taints.length > 0 ? taints : null } };
       const result = writer.isLocal
@@ -68,7 +74,10 @@ function matches({ key, effect }: Taint, other: Taint): boolean {
   return key === other.key && (effect === '' || effect === other.effect);
 }
 
-function parseTaints(ctx: Context, texts: readonly string[]): { readonly added: readonly Taint[]; readonly removed: readonly Taint[] } {
+function parseTaints(
+  ctx: Context,
+  texts: readonly string[],
+): { readonly added: readonly Taint[]; readonly removed: readonly Taint[] } {
   const removed = texts.filter((text) => text.endsWith('-')).map((text) => parseTaint(ctx, text.slice(0, -1)));
   const added: Taint[] = [];
   for (const text of texts.filter((one) => !one.endsWith('-'))) {
@@ -77,7 +86,8 @@ function parseTaints(ctx: Context, texts: readonly string[]): { readonly added: 
     if (added.some((other) => matches(parsed, other)))
       throw ctx.usageError(`duplicated taints with the same key and effect: {${key} ${value} ${effect} <nil>}`);
     const removal = removed.find((other) => matches(other, parsed));
-    if (removal !== undefined) fail(`can not both modify and remove the following taint(s) in the same command: ${key}=${removal.effect}`);
+    if (removal !== undefined)
+      fail(`can not both modify and remove the following taint(s) in the same command: ${key}=${removal.effect}`);
     added.push(parsed);
   }
   return { added, removed };

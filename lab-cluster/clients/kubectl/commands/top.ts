@@ -51,7 +51,10 @@ const node = defineCommand({
     const unknown = nodes
       .filter(({ name }) => !metrics.some((one) => one.name === name))
       .map(({ name }) => [name, ...Array<string>(4).fill('<unknown>')]);
-    yield* print(ctx, flags['no-headers'] ? [] : ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], [...rows, ...unknown]);
+    yield* print(ctx, flags['no-headers'] ? [] : ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'], [
+      ...rows,
+      ...unknown,
+    ]);
   },
 });
 
@@ -76,7 +79,9 @@ kubectl top pod -A --sort-by=memory`,
     const isEverywhere = flags['all-namespaces'];
     if (metrics.length === 0) {
       if ((yield* read(ctx, 'pods', { ...flags, args })).length > 0) fail('metrics not available yet');
-      return yield* ctx.complain(isEverywhere ? 'No resources found\n' : `No resources found in ${ctx.namespace} namespace.\n`);
+      return yield* ctx.complain(
+        isEverywhere ? 'No resources found\n' : `No resources found in ${ctx.namespace} namespace.\n`,
+      );
     }
     const rows = sorted(metrics, flags['sort-by'], (one) => usageOf(one.list('containers'))).flatMap((one) => {
       const start = [...(isEverywhere ? [one.namespace] : []), one.name];
@@ -90,12 +95,19 @@ kubectl top pod -A --sort-by=memory`,
     const titles = [...(isEverywhere ? ['NAMESPACE'] : []), ...(flags.containers ? ['POD'] : []), 'NAME'];
     const blank = titles.map(() => '');
     if (flags.sum)
-      rows.push([...blank, '________', '________'], [...blank, ...cellsOf(usageOf(metrics.flatMap((one) => one.list('containers'))))]);
+      rows.push(
+        [...blank, '________', '________'],
+        [...blank, ...cellsOf(usageOf(metrics.flatMap((one) => one.list('containers'))))],
+      );
     return yield* print(ctx, flags['no-headers'] ? [] : [...titles, 'CPU(cores)', 'MEMORY(bytes)'], rows);
   },
 });
 
-export const top = defineCommand({ name: 'top', summary: 'Display resource (CPU/memory) usage', subcommands: [node, pod] });
+export const top = defineCommand({
+  name: 'top',
+  summary: 'Display resource (CPU/memory) usage',
+  subcommands: [node, pod],
+});
 
 function check(
   ctx: Context,
@@ -112,9 +124,12 @@ function check(
 
 /** The metrics API knows only the names of pods, so a newer kubectl selects by other fields itself. */
 function* readPodMetrics(ctx: Context, selection: Selection): Task<readonly Fields[]> {
-  if (!selection['field-selector'] || !ctx.release.has('TopSelectsPodFields')) return yield* read(ctx, 'pods.metrics.k8s.io', selection);
+  if (!selection['field-selector'] || !ctx.release.has('TopSelectsPodFields'))
+    return yield* read(ctx, 'pods.metrics.k8s.io', selection);
   const metrics = yield* read(ctx, 'pods.metrics.k8s.io', { ...selection, 'field-selector': '' });
-  const selected = new Set((yield* read(ctx, 'pods', { ...selection, args: [] })).map(({ namespace, name }) => `${namespace}/${name}`));
+  const selected = new Set(
+    (yield* read(ctx, 'pods', { ...selection, args: [] })).map(({ namespace, name }) => `${namespace}/${name}`),
+  );
   return metrics.filter(({ namespace, name }) => selected.has(`${namespace}/${name}`));
 }
 
@@ -122,7 +137,11 @@ function* read(ctx: Context, type: string, selection: Selection): Task<readonly 
   const resource = type.includes('.')
     ? ((yield* findResource(ctx, type)) ?? (yield* failWithoutMetrics(ctx, type)))
     : yield* resolveResource(ctx, type);
-  const query = { resource, namespace: selection['all-namespaces'] === true ? undefined : ctx.namespace, name: selection.args?.[0] };
+  const query = {
+    resource,
+    namespace: selection['all-namespaces'] === true ? undefined : ctx.namespace,
+    name: selection.args?.[0],
+  };
   const response = yield* ctx.send(requestOf(query, selection));
   if (response.code === 503) fail('Metrics API not available');
   const body = new Fields(accepted(response).body);
@@ -146,7 +165,9 @@ function usageOf(parts: readonly Fields[], path = 'usage'): Usage {
 
 function sorted(items: readonly Fields[], by: string, usage: (item: Fields) => Usage): readonly Fields[] {
   const key = (item: Fields): string => `${item.namespace} ${item.name || item.text('name')}`;
-  return goSorted(items, (left, right) => (by === 'cpu' || by === 'memory' ? usage(left)[by] > usage(right)[by] : key(left) < key(right)));
+  return goSorted(items, (left, right) =>
+    by === 'cpu' || by === 'memory' ? usage(left)[by] > usage(right)[by] : key(left) < key(right),
+  );
 }
 
 function cellsOf({ cpu, memory }: Usage): string[] {

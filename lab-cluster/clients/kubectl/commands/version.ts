@@ -33,7 +33,8 @@ export const version = defineCommand({
       serverVersion,
     };
     const server = serverVersion === undefined ? '' : `Server Version: ${stringAt(serverVersion, 'gitVersion')}\n`;
-    if (flags.output === '') yield* ctx.print(`Client Version: ${gitVersion}\nKustomize Version: ${kustomizeVersion}\n${server}`);
+    if (flags.output === '')
+      yield* ctx.print(`Client Version: ${gitVersion}\nKustomize Version: ${kustomizeVersion}\n${server}`);
     else yield* ctx.print(`${flags.output === 'json' ? structJsonText(versions, 2) : yamlText(versions)}\n`);
     failIfAny(errors);
     const serverMinor = stringAt(serverVersion, 'gitVersion')?.split('.')[1] ?? minor;

@@ -32,7 +32,8 @@ const POLL_MS = 500;
 export const wait = defineCommand({
   name: 'wait',
   summary: 'Wait for a specific condition on one or many resources',
-  usage: "(-f FILENAME | TYPE/NAME | TYPE [-l label | --all]) --for=create|delete|condition=NAME[=VALUE]|jsonpath='{PATH}'[=VALUE]",
+  usage:
+    "(-f FILENAME | TYPE/NAME | TYPE [-l label | --all]) --for=create|delete|condition=NAME[=VALUE]|jsonpath='{PATH}'[=VALUE]",
   example: `# Wait until a pod is ready
 kubectl wait --for=condition=Ready pod/web --timeout=60s
 
@@ -52,14 +53,20 @@ kubectl wait --for=jsonpath='{.status.loadBalancer.ingress}' service/web`,
       help: 'What to wait for.',
       since: ['WaitForSeveral', { type: 'array', help: 'What to wait for. Repeat the flag to wait for each in turn.' }],
     },
-    timeout: { type: 'duration', default: 30_000, help: 'How long to wait. 0 checks once, and a negative time waits for a week.' },
+    timeout: {
+      type: 'duration',
+      default: 30_000,
+      help: 'How long to wait. 0 checks once, and a negative time waits for a week.',
+    },
   },
   *run(ctx, { args, flags }) {
     const printer = createPrinter(ctx, flags);
     const written = [flags.for].flat();
     if (written.length === 0) fail('unrecognized condition: []');
     const goals = written.map(goalOf);
-    const [isForCreate, isForDelete] = ['create', 'delete'].map((word) => written.some((text) => text.toLowerCase() === word));
+    const [isForCreate, isForDelete] = ['create', 'delete'].map((word) =>
+      written.some((text) => text.toLowerCase() === word),
+    );
     const deadlineMs = ctx.dateMs + (flags.timeout < 0 ? WEEK_MS : flags.timeout);
     const isMissing = (error: KubectlError): boolean => error.status?.reason === 'NotFound';
     let found = yield* findObjects(ctx, { ...flags, args });
@@ -122,7 +129,8 @@ function goalOf(text: string): Goal {
       const condition = fields.list('status.conditions').find((one) => one.text('type').toLowerCase() === type);
       const observed = condition?.text('observedGeneration') || fields.text('status.observedGeneration');
       return (
-        condition?.text('status').toLowerCase() === value && (observed === '' || Number(observed) >= fields.number('metadata.generation'))
+        condition?.text('status').toLowerCase() === value &&
+        (observed === '' || Number(observed) >= fields.number('metadata.generation'))
       );
     };
   }
@@ -134,15 +142,19 @@ function goalOf(text: string): Goal {
 function jsonPathGoal(text: string): Goal {
   const [path = '', written, ...more] = text.split(/(?<![=!<>])=(?!=)/);
   if (more.length > 0)
-    fail("jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'");
+    fail(
+      "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
+    );
   if (path === '') fail('jsonpath expression cannot be empty');
-  if (written === '') fail("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3");
+  if (written === '')
+    fail("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3");
   const parsed = parseJsonPath(relaxedJsonPath(path));
   return (object) => {
     const values = object === undefined ? [] : (findResults(parsed, object)[0] ?? []);
     if (values.length > 1) fail('given jsonpath expression matches more than one value');
     if (values.length === 0 || written === undefined) return values.length > 0;
-    if (typeof values[0] === 'object' && values[0] !== null) fail('jsonpath leads to a nested object or list which is not supported');
+    if (typeof values[0] === 'object' && values[0] !== null)
+      fail('jsonpath leads to a nested object or list which is not supported');
     return plainText(values[0]).trim() === written.replace(/^['"]+|['"]+$/g, '').trim();
   };
 }

@@ -1,4 +1,5 @@
-// Tests the generators and the commands for workloads and nodes against a whole cluster. The expected texts are those of a stock kubectl.
+// Tests the generators and the commands for workloads and nodes against a whole cluster. The expected texts are those
+// of a stock kubectl.
 import { beforeAll, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
@@ -14,7 +15,9 @@ const runner = new ScriptRunner(bootedCluster(), {
 });
 const output = (script: string): string => runner.run(script).output;
 
-beforeAll(() => void output('kubectl create deploy web --image=nginx:1.27 --port=80; kubectl rollout status deploy/web'));
+beforeAll(
+  () => void output('kubectl create deploy web --image=nginx:1.27 --port=80; kubectl rollout status deploy/web'),
+);
 
 test('a client dry run prints the empty structs of the Go types', () => {
   expect(output('kubectl run web --image=nginx --dry-run=client -o yaml')).toBe(`apiVersion: v1
@@ -34,13 +37,19 @@ status: {}
 `);
 });
 
-test.each(['create', 'apply'])('kubectl %s makes a copy from the output of get, which has a resourceVersion', (verb) => {
-  const copy = `kubectl get serviceaccount default -o yaml | sed 's/name: default/name: by-${verb}/' | kubectl ${verb} -f -`;
-  expect(output(copy)).toBe(`serviceaccount/by-${verb} created\n`);
-});
+test.each(['create', 'apply'])(
+  'kubectl %s makes a copy from the output of get, which has a resourceVersion',
+  (verb) => {
+    const copy = `kubectl get serviceaccount default -o yaml | sed 's/name: default/name: by-${verb}/' | kubectl ${verb} -f -`;
+    expect(output(copy)).toBe(`serviceaccount/by-${verb} created\n`);
+  },
+);
 
 test.each([
-  ['create cm c --from-literal=a=1 --from-literal=on=true --append-hash --dry-run=client', 'configmap/c-cgkm4cc72c created (dry run)'],
+  [
+    'create cm c --from-literal=a=1 --from-literal=on=true --append-hash --dry-run=client',
+    'configmap/c-cgkm4cc72c created (dry run)',
+  ],
   ['create cj tick', 'error: required flag(s) "image", "schedule" not set'],
   ['create role r --verb=bind --resource=pods', "error: can not perform 'bind' on 'pods' in group ''"],
   ['taint node node-1 gpu-', 'error: taint "gpu" not found'],
@@ -51,7 +60,9 @@ test.each([
 test('rollout undo returns to the image before set image', () => {
   output('kubectl create deploy back --image=nginx:1.27; sleep 1; kubectl set image deploy/back nginx=nginx:1.28');
   expect(
-    output('kubectl rollout status deploy/back | tail -1; kubectl rollout undo deploy/back; sleep 1; kubectl rollout history deploy/back'),
+    output(
+      'kubectl rollout status deploy/back | tail -1; kubectl rollout undo deploy/back; sleep 1; kubectl rollout history deploy/back',
+    ),
   ).toBe(
     'deployment "back" successfully rolled out\ndeployment.apps/back rolled back\ndeployment.apps/back \nREVISION  CHANGE-CAUSE\n2         <none>\n3         <none>\n\n',
   );
@@ -63,7 +74,9 @@ test('expose takes the selector and the port from the Deployment', () => {
 });
 
 test('drain retries an eviction that a budget refuses, and succeeds without the budget', () => {
-  output('kubectl rollout status deploy/web; sleep 40; kubectl create pdb web --selector=app=web --min-available=1; sleep 1');
+  output(
+    'kubectl rollout status deploy/web; sleep 40; kubectl create pdb web --selector=app=web --min-available=1; sleep 1',
+  );
   const drain = 'kubectl drain $(kubectl get pods -l app=web -o jsonpath={..spec.nodeName}) --pod-selector=app=web';
   const refused = runner.run(`${drain} --timeout=7s`);
   expect(refused.exitCode).toBe(1);
@@ -72,7 +85,9 @@ test('drain retries an eviction that a budget refuses, and succeeds without the 
 });
 
 test('run --rm ends with the exit code of the container, and deletes the pod', () => {
-  expect(runner.run("kubectl run once --image=busybox --restart=Never --rm --attach -- sh -c 'sleep 5; echo hi; exit 3'")).toMatchObject({
+  expect(
+    runner.run("kubectl run once --image=busybox --restart=Never --rm --attach -- sh -c 'sleep 5; echo hi; exit 3'"),
+  ).toMatchObject({
     stdout: 'hi\npod "once" deleted from default namespace\n',
     exitCode: 3,
   });
@@ -83,17 +98,21 @@ test('edit opens the file again with the reason, and keeps it if the user gives 
   expect(result.stderr).toMatch(
     /^error: deployments.apps "web" is invalid\nA copy .*\nerror: Edit cancelled, no valid changes were saved.\n$/,
   );
-  expect(output('cat /tmp/kubectl-edit-*')).toContain('# * spec.template.spec.restartPolicy: Unsupported value: "Never"');
+  expect(output('cat /tmp/kubectl-edit-*')).toContain(
+    '# * spec.template.spec.restartPolicy: Unsupported value: "Never"',
+  );
   expect(output("EDITOR='sed -i s/nginx:1.27/nginx:1.29/' kubectl edit deploy web -o json --output-patch")).toContain(
     '"image":"nginx:1.29"',
   );
 });
 
 test('diff exits with 1 until the kustomization is applied, and the pod finds its renamed ConfigMap', () => {
-  expect(output('kubectl diff -k test >/dev/null; echo $?; kubectl apply -k test >/dev/null; kubectl diff -k test; echo $?')).toBe(
-    '1\n0\n',
+  expect(
+    output('kubectl diff -k test >/dev/null; echo $?; kubectl apply -k test >/dev/null; kubectl diff -k test; echo $?'),
+  ).toBe('1\n0\n');
+  expect(output("kubectl get pod test-p -o jsonpath='{.spec..image} {..configMapRef.name}'")).toMatch(
+    /^nginx:1.28 test-settings-\w{10}$/,
   );
-  expect(output("kubectl get pod test-p -o jsonpath='{.spec..image} {..configMapRef.name}'")).toMatch(/^nginx:1.28 test-settings-\w{10}$/);
 });
 
 test('kustomize renders no chart without its flag', () => {

@@ -8,13 +8,20 @@ import { previousChoice, savePreviousChoice } from './previous-choice.ts';
 
 export const kubectx: Companion = {
   errorPrefix: 'error: ',
-  gaps: [{ commands: [''], flags: '--version -V --shell -s --readonly -r', advice: '"kubectx --help" lists what this kubectx can do' }],
+  gaps: [
+    {
+      commands: [''],
+      flags: '--version -V --shell -s --readonly -r',
+      advice: '"kubectx --help" lists what this kubectx can do',
+    },
+  ],
   *offers(ctx) {
     return contextNames(ctx);
   },
   root: defineRoot({
     name: 'kubectx',
-    summary: 'List the contexts of the kubeconfig, or switch to one. "-" is the previous context, and "." the current one',
+    summary:
+      'List the contexts of the kubeconfig, or switch to one. "-" is the previous context, and "." the current one',
     usage: '[NAME | - | NEW_NAME=NAME] [flags]',
     flags: {
       current: { type: 'boolean', short: 'c', help: 'Print the current context.' },
@@ -24,7 +31,8 @@ export const kubectx: Companion = {
     *run(ctx, { args, flags }) {
       const editor = new KubeconfigEditor(ctx);
       const [word] = args;
-      if (flags.current) return yield* ctx.print(`${editor.merged.currentContext || fail('current-context is not set')}\n`);
+      if (flags.current)
+        return yield* ctx.print(`${editor.merged.currentContext || fail('current-context is not set')}\n`);
       if (flags.unset) {
         editor.useContext('');
         return yield* ctx.complain('✔ Active context unset for kubectl.\n');
@@ -39,7 +47,11 @@ export const kubectx: Companion = {
         );
       if (!flags.delete && args.length > 1) fail('too many arguments');
       for (const each of args) {
-        const result = flags.delete ? remove(editor, each) : /^[^=]+=[^=]+$/.test(each) ? rename(editor, each) : use(ctx, editor, each);
+        const result = flags.delete
+          ? remove(editor, each)
+          : /^[^=]+=[^=]+$/.test(each)
+            ? rename(editor, each)
+            : use(ctx, editor, each);
         yield* ctx.complain(`✔ ${result}\n`);
       }
     },
@@ -51,7 +63,10 @@ function contextNames(ctx: Context): readonly string[] {
 }
 
 function use({ process }: Context, editor: KubeconfigEditor, word: string): string {
-  const name = existing(editor, word === '-' ? (previousChoice(process, 'kubectx') ?? fail('no previous context found')) : word);
+  const name = existing(
+    editor,
+    word === '-' ? (previousChoice(process, 'kubectx') ?? fail('no previous context found')) : word,
+  );
   const { currentContext } = editor.merged;
   editor.useContext(name);
   if (name !== currentContext) savePreviousChoice(process, 'kubectx', currentContext);

@@ -27,10 +27,13 @@ export const kubens: Companion = {
       const current = ctx.namespace;
       if (flags.current) return yield* ctx.print(`${current}\n`);
       const word = flags.unset ? 'default' : args[0];
-      if (word === undefined) return yield* ctx.print((yield* namesOf(ctx, 'namespaces')).map((name) => `${name}\n`).join(''));
+      if (word === undefined)
+        return yield* ctx.print((yield* namesOf(ctx, 'namespaces')).map((name) => `${name}\n`).join(''));
       const file = `kubens/${context.replaceAll('/', '-')}`;
       const name =
-        word === '-' ? (previousChoice(ctx.process, file) ?? fail(`No previous namespace found for current context (${context})`)) : word;
+        word === '-'
+          ? (previousChoice(ctx.process, file) ?? fail(`No previous namespace found for current context (${context})`))
+          : word;
       if (!flags.force && !flags.unset) {
         const response = yield* ctx.send({ method: 'GET', path: `/api/v1/namespaces/${encodeURIComponent(name)}` });
         if (response.code === 404 || name === '') fail(`no namespace exists with name "${name}"`);

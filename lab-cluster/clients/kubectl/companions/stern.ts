@@ -88,7 +88,11 @@ export const stern: Companion = {
       const search = yield* searchFor(ctx, word ?? '', flags);
       const print = createLogPrinter(ctx, flags);
       if (!flags['no-follow']) return yield* follow(ctx, search, print, flags['max-log-requests']);
-      const { items } = yield* ctx.request<{ readonly items: readonly Pod[] }>({ method: 'GET', path: search.path, query: search.query });
+      const { items } = yield* ctx.request<{ readonly items: readonly Pod[] }>({
+        method: 'GET',
+        path: search.path,
+        query: search.query,
+      });
       for (const source of items.flatMap(search.newSources)) yield* print(source);
     },
   }),
@@ -97,7 +101,10 @@ export const stern: Companion = {
 function* searchFor(ctx: Context, word: string, flags: SternFlags): Task<Search> {
   const owner = word.includes('/') ? yield* findObject(ctx, { args: [word] }) : undefined;
   const isPod = owner?.kind === 'Pod';
-  const wantsPod = createFilter(owner === undefined ? [word] : isPod ? [`^${owner.metadata.name}$`] : [], flags['exclude-pod']);
+  const wantsPod = createFilter(
+    owner === undefined ? [word] : isPod ? [`^${owner.metadata.name}$`] : [],
+    flags['exclude-pod'],
+  );
   const wantsContainer = createFilter([flags.container], flags['exclude-container']);
   const seen = new Set<string>();
   return {
@@ -109,20 +116,28 @@ function* searchFor(ctx: Context, word: string, flags: SternFlags): Task<Search>
     newSources(pod) {
       if (!wantsPod(pod.metadata.name)) return [];
       const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status ?? {};
-      return [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses].flatMap(({ name, containerID }) => {
-        if (!containerID || seen.has(containerID) || !wantsContainer(name)) return [];
-        seen.add(containerID);
-        return [{ pod, container: name }];
-      });
+      return [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses].flatMap(
+        ({ name, containerID }) => {
+          if (!containerID || seen.has(containerID) || !wantsContainer(name)) return [];
+          seen.add(containerID);
+          return [{ pod, container: name }];
+        },
+      );
     },
   };
 }
 
-function* follow(ctx: Context, { path, query, newSources }: Search, print: (source: LogSource) => Task<void>, limit: number): Task<void> {
+function* follow(
+  ctx: Context,
+  { path, query, newSources }: Search,
+  print: (source: LogSource) => Task<void>,
+  limit: number,
+): Task<void> {
   const group = new TaskGroup();
   let open = 0;
   function* followOne(source: LogSource): Task<void> {
-    if (++open > limit) fail(`stern reached the maximum number of log requests (${limit}), use --max-log-requests to increase the limit`);
+    if (++open > limit)
+      fail(`stern reached the maximum number of log requests (${limit}), use --max-log-requests to increase the limit`);
     try {
       yield* print(source);
     } catch (error) {
@@ -158,7 +173,14 @@ function createLogPrinter(ctx: Context, flags: SternFlags): (source: LogSource) 
     const { pod, container } = source;
     const { namespace, name, labels, annotations } = pod.metadata;
     const title = flags['all-namespaces'] ? `${namespace} ${name}` : name;
-    const fields = { nodeName: pod.spec.nodeName, namespace, podName: name, containerName: container, labels, annotations };
+    const fields = {
+      nodeName: pod.spec.nodeName,
+      namespace,
+      podName: name,
+      containerName: container,
+      labels,
+      annotations,
+    };
     if (!flags['only-log-lines']) yield* ctx.complain(`+ ${title} › ${container}\n`);
     yield* printLog(ctx, source, query, (line) => {
       const message = line.replace(/\n$/, '');
@@ -174,8 +196,11 @@ function createLogPrinter(ctx: Context, flags: SternFlags): (source: LogSource) 
 function createFilter(included: readonly string[], excluded: readonly string[]): (text: string) => boolean {
   const compile = (pattern: string): ((text: string) => boolean) => {
     const regex = goRegex(pattern);
-    return typeof regex === 'string' ? fail(`failed to compile regular expression: ${regex}`) : (text) => regex.matcher(text).find();
+    return typeof regex === 'string'
+      ? fail(`failed to compile regular expression: ${regex}`)
+      : (text) => regex.matcher(text).find();
   };
   const [wanted, unwanted] = [included.map(compile), excluded.map(compile)];
-  return (text) => (wanted.length === 0 || wanted.some((matches) => matches(text))) && !unwanted.some((matches) => matches(text));
+  return (text) =>
+    (wanted.length === 0 || wanted.some((matches) => matches(text))) && !unwanted.some((matches) => matches(text));
 }

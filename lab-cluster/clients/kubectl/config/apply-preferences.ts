@@ -22,12 +22,15 @@ export function* findPreferredCommand(
   const found = findCommand(tree, [...words, ...(alias?.appendArgs ?? [])]);
   if (found.command === root) {
     if (alias === undefined) return found;
-    failAtStart(`command "${alias.command ?? ''}" not found to set alias "${alias.name}": [${wordsOf(alias).join(' ')}]`);
+    failAtStart(
+      `command "${alias.command ?? ''}" not found to set alias "${alias.name}": [${wordsOf(alias).join(' ')}]`,
+    );
   }
   const entries: Alias[] = alias === undefined ? [] : [alias];
   for (const entry of preferences.defaults ?? []) {
     const { command } = findCommand(tree, wordsOf(entry));
-    if (command === root) yield* process.complain(toBytes(`Warning: command "${entry.command ?? ''}" not found to set kuberc override\n`));
+    if (command === root)
+      yield* process.complain(toBytes(`Warning: command "${entry.command ?? ''}" not found to set kuberc override\n`));
     else if (alias === undefined && command.name === found.command.name) entries.push(entry);
   }
   return { ...found, words: [...entries.flatMap((entry) => addedFlags(entry, found.flags, typed)), ...found.words] };
@@ -50,12 +53,18 @@ function wordsOf({ command = '' }: Defaults): readonly string[] {
   return command.match(/\S+/g) ?? [];
 }
 
-function addedFlags({ name: alias, command, options = [] }: Alias, known: Flags, typed: readonly string[]): readonly string[] {
+function addedFlags(
+  { name: alias, command, options = [] }: Alias,
+  known: Flags,
+  typed: readonly string[],
+): readonly string[] {
   return options.flatMap(({ name = '', default: value = '' }) => {
     // A stock kubectl names the program where it means the alias.
     const flag =
       flagNamed(known, name) ??
-      failAtStart(alias ? `invalid alias flag ${name} in alias kubectl` : `invalid flag ${name} for command ${command}`);
+      failAtStart(
+        alias ? `invalid alias flag ${name} in alias kubectl` : `invalid flag ${name} for command ${command}`,
+      );
     if (typed.some((word) => setsFlag(word, name, flag))) return [];
     const added = [`--${name}=${value}`];
     try {

@@ -4,7 +4,12 @@ import { cut } from '../write/flag-values.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Parameters } from '../../../api/shared/requests/request.ts';
 import { API_HOST, parseServer, STAND_IN_AUTHORITY } from '../../../components/client/credentials/handshake.ts';
-import { type Credentials, credentialsOf, type Entry, tlsSetupProblem } from '../../../components/client/credentials/kubeconfig.ts';
+import {
+  type Credentials,
+  credentialsOf,
+  type Entry,
+  tlsSetupProblem,
+} from '../../../components/client/credentials/kubeconfig.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
 import { fail, KubectlError } from '../cli/errors.ts';
@@ -59,7 +64,9 @@ export function clientConfig(process: Process, flags: GlobalFlags, release: Rele
   const lacksCluster = !named && clusterName !== '' && others !== '' && !config.clusters.has(clusterName);
   return {
     server,
-    note: lacksCluster ? `kubelab: the context names the cluster "${clusterName}", but the kubeconfig has only: ${others}.` : undefined,
+    note: lacksCluster
+      ? `kubelab: the context names the cluster "${clusterName}", but the kubeconfig has only: ${others}.`
+      : undefined,
     namespace: flags.namespace || stringAt(context, 'namespace') || pod?.namespace || 'default',
     impersonation: () => impersonation(flags, user),
     security: () => securityOf(process, cluster, user),
@@ -74,7 +81,10 @@ function inClusterConfig({ environment, files }: Process): Pick<ClientConfig, 's
   const [host, port] = [environment.get('KUBERNETES_SERVICE_HOST'), environment.get('KUBERNETES_SERVICE_PORT')];
   if (!host || !port || !files.facts(TOKEN_FILE).ok) return undefined;
   const file = files.readFile(`${ACCOUNT_FOLDER}/namespace`);
-  return { server: `https://${host}:${port}`, namespace: environment.get('POD_NAMESPACE') || (file.ok ? file.value.trim() : '') };
+  return {
+    server: `https://${host}:${port}`,
+    namespace: environment.get('POD_NAMESPACE') || (file.ok ? file.value.trim() : ''),
+  };
 }
 
 function impersonation(flags: GlobalFlags, { name, fields }: Entry): Parameters {
@@ -98,9 +108,17 @@ function impersonation(flags: GlobalFlags, { name, fields }: Entry): Parameters 
 /** A flag for the authority replaces all that the kubeconfig says about it. */
 function clusterWithFlags(fields: JsonMap, flags: GlobalFlags): JsonMap {
   const { 'certificate-authority': path, 'insecure-skip-tls-verify': isInsecure } = flags;
-  const trust = { 'certificate-authority': path, 'certificate-authority-data': '', 'insecure-skip-tls-verify': isInsecure };
+  const trust = {
+    'certificate-authority': path,
+    'certificate-authority-data': '',
+    'insecure-skip-tls-verify': isInsecure,
+  };
   const name = flags['tls-server-name'];
-  return { ...fields, ...((path !== '' || isInsecure) && trust), ...((name !== '' || flags.server !== '') && { 'tls-server-name': name }) };
+  return {
+    ...fields,
+    ...((path !== '' || isInsecure) && trust),
+    ...((name !== '' || flags.server !== '') && { 'tls-server-name': name }),
+  };
 }
 
 function userWithFlags(fields: JsonMap, flags: GlobalFlags, release: Release): JsonMap {
@@ -108,7 +126,11 @@ function userWithFlags(fields: JsonMap, flags: GlobalFlags, release: Release): J
   const replaced = release.has('CredentialFlagsReplaceData')
     ? given.map((name) => [name === 'token' ? 'tokenFile' : `${name}-data`, ''])
     : [];
-  return { ...fields, ...Object.fromEntries(replaced), ...Object.fromEntries(given.map((name) => [name, flags[name]])) };
+  return {
+    ...fields,
+    ...Object.fromEntries(replaced),
+    ...Object.fromEntries(given.map((name) => [name, flags[name]])),
+  };
 }
 
 function securityOf({ files }: Process, cluster: Entry, user: Entry): Security {
@@ -120,10 +142,18 @@ function securityOf({ files }: Process, cluster: Entry, user: Entry): Security {
   if (!found.ok) return failInConfiguration(found.problems);
   const isAdministrator = found.value.certificate === ADMIN_CERTIFICATE;
   const credentials = isAdministrator ? { ...found.value, certificate: '', key: '', token: '' } : found.value;
-  const problem = tlsSetupProblem({ ...credentials, ...(credentials.authority === STAND_IN_AUTHORITY && { authority: '' }) });
+  const problem = tlsSetupProblem({
+    ...credentials,
+    ...(credentials.authority === STAND_IN_AUTHORITY && { authority: '' }),
+  });
   if (problem !== undefined) fail(problem);
-  const isUnverified = credentials.authority === '' && !credentials.isInsecure && parseServer(credentials.server)?.host === API_HOST;
-  return { credentials: isUnverified ? { ...credentials, isInsecure: true } : credentials, isAdministrator, isUnverified };
+  const isUnverified =
+    credentials.authority === '' && !credentials.isInsecure && parseServer(credentials.server)?.host === API_HOST;
+  return {
+    credentials: isUnverified ? { ...credentials, isInsecure: true } : credentials,
+    isAdministrator,
+    isUnverified,
+  };
 }
 
 function failInConfiguration(problems: readonly string[]): never {

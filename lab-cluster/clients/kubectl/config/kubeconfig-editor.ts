@@ -51,7 +51,8 @@ export class KubeconfigEditor {
   }
 
   useContext(name: string): void {
-    const file = (name === '' ? this.#files.find(({ config }) => config.currentContext !== '') : undefined) ?? this.main;
+    const file =
+      (name === '' ? this.#files.find(({ config }) => config.currentContext !== '') : undefined) ?? this.main;
     file.config.currentContext = name;
     this.#save(file);
   }

@@ -34,7 +34,11 @@ export const initialKubeconfig = yamlText(kubeconfigObject(adminKubeconfig()));
 
 /** minikube and kind give one name to the context, the cluster and the user. */
 export function adminKubeconfig(name?: string): Kubeconfig {
-  const [currentContext, cluster, user] = [name ?? 'kubernetes-admin@kubelab', name ?? 'kubelab', name ?? 'kubelab-admin'];
+  const [currentContext, cluster, user] = [
+    name ?? 'kubernetes-admin@kubelab',
+    name ?? 'kubelab',
+    name ?? 'kubelab-admin',
+  ];
   const keys = {
     'client-certificate-data': encodeBase64(ADMIN_CERTIFICATE),
     'client-key-data': encodeBase64('The key of kubernetes-admin.\n'),
@@ -54,7 +58,8 @@ export function adminKubeconfig(name?: string): Kubeconfig {
 export function loadKubeconfigFiles(process: Process, explicitPath: string): readonly KubeconfigFile[] {
   if (explicitPath !== '') return [loadFile(process, explicitPath)];
   const listed = toText(process.environment.get('KUBECONFIG') ?? '').split(':');
-  if (listed.some((path) => path !== '')) return [...new Set(listed)].filter((path) => path !== '').map((path) => loadFile(process, path));
+  if (listed.some((path) => path !== ''))
+    return [...new Set(listed)].filter((path) => path !== '').map((path) => loadFile(process, path));
   const path = `${toText(process.environment.get('HOME') ?? '/root')}/.kube/config`;
   if (!process.files.facts(toBytes(path)).ok) writeText(process, path, initialKubeconfig);
   return [loadFile(process, path)];
@@ -75,7 +80,8 @@ function resolved({ path, config }: KubeconfigFile): Kubeconfig {
 }
 
 export function mergeKubeconfigs(files: readonly KubeconfigFile[]): Kubeconfig {
-  const merged = (section: Section): Map<string, JsonMap> => new Map(files.toReversed().flatMap(({ config }) => [...config[section]]));
+  const merged = (section: Section): Map<string, JsonMap> =>
+    new Map(files.toReversed().flatMap(({ config }) => [...config[section]]));
   const currentContext = files.find(({ config }) => config.currentContext !== '')?.config.currentContext ?? '';
   return { clusters: merged('clusters'), contexts: merged('contexts'), users: merged('users'), currentContext };
 }
@@ -100,7 +106,10 @@ export function kubeconfigObject(config: Kubeconfig): JsonMap {
   };
 }
 
-/** The namespace of the current context in the text of a kubeconfig. Undefined if it has none, or if the text is invalid. */
+/**
+ * The namespace of the current context in the text of a kubeconfig. Undefined if it has none, or if the text is
+ * invalid.
+ */
 export function contextNamespace(text: string): string | undefined {
   const read = text.includes('namespace') ? readYaml(text) : undefined;
   const config = read?.ok === true && isMap(read.value) ? read.value : {};
@@ -116,7 +125,8 @@ function loadFile(process: Process, path: string): KubeconfigFile {
   const read = readYaml(exists ? readText(process, path) : '');
   if (!read.ok) return fail(`error loading config file "${path}": yaml: ${read.problem}`);
   const { value } = read;
-  if (value !== null && !isMap(value)) return fail(`error loading config file "${path}": the file must be a map of fields`);
+  if (value !== null && !isMap(value))
+    return fail(`error loading config file "${path}": the file must be a map of fields`);
   const entries = (section: Section): Map<string, JsonMap> => {
     const list = value?.[section] ?? [];
     if (!Array.isArray(list)) return fail(`error loading config file "${path}": ${section} must be a list`);
@@ -135,7 +145,11 @@ function loadFile(process: Process, path: string): KubeconfigFile {
   };
 }
 
-/** Without this, a client in a pod or on a node would create the administrator's kubeconfig, as it does on the user's computer. */
+/**
+ * Without this, a client in a pod or on a node would create the administrator's kubeconfig, as it does on the user's
+ * computer.
+ */
 export function useOwnKubeconfig({ environment }: Process): void {
-  if (!environment.get('KUBECONFIG')?.replaceAll(':', '')) environment.set('KUBECONFIG', `${environment.get('HOME') ?? ''}/.kube/config`);
+  if (!environment.get('KUBECONFIG')?.replaceAll(':', ''))
+    environment.set('KUBECONFIG', `${environment.get('HOME') ?? ''}/.kube/config`);
 }

@@ -45,12 +45,18 @@ const SHAPES = new Map<unknown, Shape>([
       credentialPluginAllowlist: [{ name: '', command: '' }],
     },
   ],
-  ['kubectl.config.k8s.io/v1alpha1', { overrides: [{ command: '', flags: OPTIONS }], aliases: [{ ...ALIAS, flags: OPTIONS }] }],
+  [
+    'kubectl.config.k8s.io/v1alpha1',
+    { overrides: [{ command: '', flags: OPTIONS }], aliases: [{ ...ALIAS, flags: OPTIONS }] },
+  ],
 ]);
 const RENAMED: Readonly<Record<string, string>> = { overrides: 'defaults', flags: 'options' };
 
 /** `flag` is the value of --kuberc. Undefined if the user has turned the file off. */
-export function kubercFile({ environment, files }: Process, flag: string): { path: string; isNamed: boolean; exists: boolean } | undefined {
+export function kubercFile(
+  { environment, files }: Process,
+  flag: string,
+): { path: string; isNamed: boolean; exists: boolean } | undefined {
   const variable = toText(environment.get('KUBERC') ?? '');
   if (variable === 'off' && flag !== '')
     failAtStart('kuberc error disabling kuberc via KUBERC=off and passing kuberc flag are mutually exclusive');
@@ -61,7 +67,10 @@ export function kubercFile({ environment, files }: Process, flag: string): { pat
 
 /** A broken file is an error only if the user has named it. */
 export function* loadPreferences(process: Process, words: readonly string[], release: Release): Task<Preferences> {
-  const file = process.environment.get('KUBECTL_KUBERC')?.toLowerCase() === 'false' ? undefined : kubercFile(process, flagIn(words));
+  const file =
+    process.environment.get('KUBECTL_KUBERC')?.toLowerCase() === 'false'
+      ? undefined
+      : kubercFile(process, flagIn(words));
   if (file === undefined || (!file.exists && !file.isNamed)) return {};
   const unknown: string[] = [];
   let preferences: Preferences = {};
@@ -76,7 +85,9 @@ export function* loadPreferences(process: Process, words: readonly string[], rel
     .map((path) => `unknown field "${path.slice(1)}"`)
     .join(', ');
   if (fields !== '')
-    yield* process.complain(toBytes(`kuberc: ignoring strict decoding error in ${file.path}: strict decoding error: ${fields}`));
+    yield* process.complain(
+      toBytes(`kuberc: ignoring strict decoding error in ${file.path}: strict decoding error: ${fields}`),
+    );
   const problem = nameProblem(preferences) ?? (release.has('KubercCommand') ? policyProblem(preferences) : undefined);
   return problem === undefined ? preferences : failAtStart(problem);
 }
@@ -109,7 +120,9 @@ function flagIn(words: readonly string[]): string {
 function decode(value: unknown, shape: Shape, path: string, unknown: string[]): unknown {
   if (shape === '') return typeof value === 'string' ? value : undefined;
   if (Array.isArray(shape)) {
-    const items = Array.isArray(value) ? value.map((item, at) => decode(item, shape[0] as Shape, `${path}[${at}]`, unknown)) : [undefined];
+    const items = Array.isArray(value)
+      ? value.map((item, at) => decode(item, shape[0] as Shape, `${path}[${at}]`, unknown))
+      : [undefined];
     return items.includes(undefined) ? undefined : items;
   }
   if (!isMap(value)) return undefined;
@@ -122,14 +135,20 @@ function decode(value: unknown, shape: Shape, path: string, unknown: string[]): 
 
 function nameProblem({ aliases = [], defaults = [] }: Preferences): string | undefined {
   const names = aliases.map(({ name = '' }) => name);
-  if (names.some((name) => !/^[a-zA-Z]+$/.test(name))) return 'invalid alias name, can only include alphabetical characters';
+  if (names.some((name) => !/^[a-zA-Z]+$/.test(name)))
+    return 'invalid alias name, can only include alphabetical characters';
   const repeated = names.find((name, at) => names.indexOf(name) < at);
   if (repeated !== undefined) return `duplicate alias name ${repeated}`;
-  const dashed = [...aliases, ...defaults].flatMap(({ options = [] }) => options).find(({ name }) => name?.startsWith('-'));
+  const dashed = [...aliases, ...defaults]
+    .flatMap(({ options = [] }) => options)
+    .find(({ name }) => name?.startsWith('-'));
   return dashed && `flag name ${dashed.name} should be in long form without dashes`;
 }
 
-function policyProblem({ credentialPluginPolicy: policy = '', credentialPluginAllowlist: list }: Preferences): string | undefined {
+function policyProblem({
+  credentialPluginPolicy: policy = '',
+  credentialPluginAllowlist: list,
+}: Preferences): string | undefined {
   if (['', 'AllowAll', 'DenyAll'].includes(policy))
     return list && `misconfigured credential plugin allowlist: plugin policy is "${policy}" but allowlist is non-nil`;
   if (policy !== 'Allowlist') return `unknown plugin policy: "${policy}"`;

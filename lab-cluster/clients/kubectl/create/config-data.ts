@@ -30,7 +30,8 @@ export const configMap = defineGenerator({
   usage: 'NAME [--from-file=[key=]source] [--from-literal=key1=value1]',
   example: 'kubectl create configmap settings --from-literal=color=blue --from-file=nginx.conf',
   flags: sourceFlags,
-  build: ({ name, flags }, ctx) => hashed({ kind: 'ConfigMap', name, ...collect(ctx, 'ConfigMap', name, flags) }, flags),
+  build: ({ name, flags }, ctx) =>
+    hashed({ kind: 'ConfigMap', name, ...collect(ctx, 'ConfigMap', name, flags) }, flags),
 });
 
 const generic = defineGenerator({
@@ -40,7 +41,8 @@ const generic = defineGenerator({
   usage: 'NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1]',
   example: 'kubectl create secret generic login --from-literal=user=ann --from-literal=password=secret',
   flags: { ...sourceFlags, type: { type: 'string', help: 'The type of the Secret.' } },
-  build: ({ name, flags }, ctx) => hashed({ kind: 'Secret', name, type: flags.type, ...collect(ctx, 'Secret', name, flags) }, flags),
+  build: ({ name, flags }, ctx) =>
+    hashed({ kind: 'Secret', name, type: flags.type, ...collect(ctx, 'Secret', name, flags) }, flags),
 });
 
 const dockerRegistry = defineGenerator({
@@ -57,12 +59,20 @@ const dockerRegistry = defineGenerator({
     'docker-server': { type: 'string', default: 'https://index.docker.io/v1/', help: 'The address of the registry.' },
   },
   build({ name, flags }, ctx) {
-    const { 'docker-username': username, 'docker-password': password, 'docker-email': email, 'docker-server': server } = flags;
+    const {
+      'docker-username': username,
+      'docker-password': password,
+      'docker-email': email,
+      'docker-server': server,
+    } = flags;
     const files = flags['from-file'].map((source) => (source.includes('=') ? source : `.dockerconfigjson=${source}`));
     if (files.length === 0 && (username === '' || password === '' || server === ''))
-      fail('either --from-file or the combination of --docker-username, --docker-password and --docker-server is required');
+      fail(
+        'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
+      );
     const login = { username, password, ...(email !== '' && { email }), auth: encodeBase64(`${username}:${password}`) };
-    const literals = files.length > 0 ? [] : [`.dockerconfigjson=${escapedForHtml(JSON.stringify({ auths: { [server]: login } }))}`];
+    const literals =
+      files.length > 0 ? [] : [`.dockerconfigjson=${escapedForHtml(JSON.stringify({ auths: { [server]: login } }))}`];
     const data = collect(ctx, 'Secret', name, { 'from-file': files, 'from-literal': literals, 'from-env-file': [] });
     return hashed({ kind: 'Secret', name, type: 'kubernetes.io/dockerconfigjson', ...data }, flags);
   },
@@ -85,7 +95,9 @@ const tls = defineGenerator({
     const has = (text: Bytes, type: string): boolean => pemBlocks(text).some((block) => block.type.endsWith(type));
     if (!has(certificate, '')) fail('tls: failed to find any PEM data in certificate input');
     if (!has(certificate, 'CERTIFICATE'))
-      fail('tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched');
+      fail(
+        'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched',
+      );
     if (!has(key, '')) fail('tls: failed to find any PEM data in key input');
     if (!has(key, 'PRIVATE KEY')) fail('tls: found a certificate rather than a key in the PEM for the private key');
     const data = { 'tls.crt': base64OfLatin(certificate), 'tls.key': base64OfLatin(key) };

@@ -24,7 +24,12 @@ export interface DataSources {
 type Entry = readonly [key: string, value: Bytes];
 
 /** Returns the fields `data` and `binaryData`. `name` is the object's, for errors. */
-export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', name: string, sources: DataSources): JsonMap {
+export function dataFields(
+  process: FileReader,
+  kind: 'ConfigMap' | 'Secret',
+  name: string,
+  sources: DataSources,
+): JsonMap {
   const entries = [
     ...sources['from-file'].flatMap((source) => fromFile(process, source)),
     ...sources['from-literal'].map(fromLiteral),
@@ -39,19 +44,28 @@ export function dataFields(process: FileReader, kind: 'ConfigMap' | 'Secret', na
       );
     if (entries.findIndex(([other]) => other === key) === index) continue;
     const exists = 'another key by that name already exists';
-    fail(kind === 'Secret' ? `cannot add key ${key}, ${exists}` : `cannot add key ${quoted}, ${exists} in Data for ConfigMap "${name}"`);
+    fail(
+      kind === 'Secret'
+        ? `cannot add key ${key}, ${exists}`
+        : `cannot add key ${quoted}, ${exists} in Data for ConfigMap "${name}"`,
+    );
   }
   const mapOf = (some: readonly Entry[], encode: (value: Bytes) => string): JsonMap =>
     Object.fromEntries(some.map(([key, value]) => [key, encode(value)]));
   if (kind === 'Secret') return { data: mapOf(entries, base64OfLatin) };
   const isText = ([, value]: Entry): boolean => toBytes(toText(value)) === value;
   const binary = entries.filter((entry) => !isText(entry));
-  return { data: mapOf(entries.filter(isText), toText), ...(binary.length > 0 && { binaryData: mapOf(binary, base64OfLatin) }) };
+  return {
+    data: mapOf(entries.filter(isText), toText),
+    ...(binary.length > 0 && { binaryData: mapOf(binary, base64OfLatin) }),
+  };
 }
 
 function fromLiteral(source: string): Entry {
   const [key, value] = cut(source, '=');
-  return key === '' || value === undefined ? fail(`invalid literal source ${source}, expected key=value`) : [key, toBytes(value)];
+  return key === '' || value === undefined
+    ? fail(`invalid literal source ${source}, expected key=value`)
+    : [key, toBytes(value)];
 }
 
 function fromFile(process: FileReader, source: string): readonly Entry[] {
@@ -60,12 +74,15 @@ function fromFile(process: FileReader, source: string): readonly Entry[] {
   if (second !== undefined && first === '') fail(`key name for file path ${second} missing`);
   if (second === '') fail(`file path for key name ${first} missing`);
   const path = second ?? first;
-  if (!isFolder(process, path)) return [[second === undefined ? path.slice(path.lastIndexOf('/') + 1) : first, readBytes(process, path)]];
+  if (!isFolder(process, path))
+    return [[second === undefined ? path.slice(path.lastIndexOf('/') + 1) : first, readBytes(process, path)]];
   if (second !== undefined) fail('cannot give a key name for a directory path');
   const listed = process.files.list(toBytes(path));
   return (listed.ok ? listed.value : []).flatMap((name): Entry[] => {
     const facts = process.files.linkFacts(`${toBytes(path)}/${name}`);
-    return facts.ok && facts.value.type === 'file' ? [[toText(name), readBytes(process, `${path}/${toText(name)}`)]] : [];
+    return facts.ok && facts.value.type === 'file'
+      ? [[toText(name), readBytes(process, `${path}/${toText(name)}`)]]
+      : [];
   });
 }
 
@@ -89,5 +106,7 @@ function fromEnvFile(process: FileReader, path: string, checkName: DataSources['
 
 function isFolder(process: FileReader, path: string): boolean {
   const facts = process.files.facts(toBytes(path));
-  return facts.ok ? facts.value.type === 'folder' : fail(`error reading ${path}: ${errorText(facts.error).toLowerCase()}`);
+  return facts.ok
+    ? facts.value.type === 'folder'
+    : fail(`error reading ${path}: ${errorText(facts.error).toLowerCase()}`);
 }

@@ -26,7 +26,9 @@ interface GeneratorDefinition<F extends Flags> extends Omit<Command<F>, 'run'> {
   build(input: GeneratorInput<F>, ctx: Context): JsonMap | Task<JsonMap>;
 }
 
-export function defineGenerator<const F extends Flags = Record<never, never>>(definition: GeneratorDefinition<F>): Command {
+export function defineGenerator<const F extends Flags = Record<never, never>>(
+  definition: GeneratorDefinition<F>,
+): Command {
   const { plural, required = [], errorPrefix = `failed to create ${definition.name}: ` } = definition;
   return defineCommand<Flags>({
     usage: 'NAME',
@@ -56,7 +58,10 @@ export function onlyName(ctx: Context, { args, dashAt }: Pick<CommandLine, 'args
   return args[0] || fail('name must be specified');
 }
 
-/** Creates an object of a built-in resource. The object names its namespace only if the user did. `change` edits it last. */
+/**
+ * Creates an object of a built-in resource. The object names its namespace only if the user did. `change` edits it
+ * last.
+ */
 export function createObject(
   writer: Writer,
   plural: string,

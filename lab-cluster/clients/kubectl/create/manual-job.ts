@@ -1,4 +1,5 @@
-// Builds the fields of the Job that `kubectl create job --from=cronjob/NAME` creates. The editor's Run CronJob Now shares it.
+// Builds the fields of the Job that `kubectl create job --from=cronjob/NAME` creates. The editor's Run CronJob Now
+// shares it.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isMap, type JsonMap, valueAt } from '../values.ts';
 

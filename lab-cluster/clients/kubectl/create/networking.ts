@@ -12,8 +12,12 @@ export const service = defineCommand({
   aliases: ['svc'],
   summary: 'Create a service using a specified subcommand',
   subcommands: [
-    defineService('ClusterIP', { clusterip: { type: 'string', help: 'The cluster IP, or None for a headless Service.' } }),
-    defineService('ExternalName', { 'external-name': { type: 'string', help: 'The DNS name for which the Service stands.' } }),
+    defineService('ClusterIP', {
+      clusterip: { type: 'string', help: 'The cluster IP, or None for a headless Service.' },
+    }),
+    defineService('ExternalName', {
+      'external-name': { type: 'string', help: 'The DNS name for which the Service stands.' },
+    }),
     defineService('LoadBalancer', {}),
     defineService('NodePort', { 'node-port': { type: 'int', help: 'The port on each node.' } }),
   ],
@@ -30,11 +34,15 @@ function defineService(type: string, own: Flags): Command {
     flags: { ...own, tcp: { type: 'strings', help: 'A port, as PORT or PORT:TARGET_PORT.' } } as Flags,
     build({ name, flags: { tcp, clusterip: clusterIP, 'external-name': externalName, 'node-port': nodePort } }) {
       const pairs = tcp as readonly string[];
-      if (pairs.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') fail('at least one tcp port specifier must be provided');
+      if (pairs.length === 0 && clusterIP !== 'None' && type !== 'ExternalName')
+        fail('at least one tcp port specifier must be provided');
       if (typeof externalName === 'string' && dns1123Subdomain(externalName).length > 0)
         fail(`invalid service external name ${externalName}`);
       const ports = pairs.map((pair) => ({ ...servicePort(pair), nodePort }));
-      return { metadata: { labels: { app: name } }, spec: { type, selector: { app: name }, ports, clusterIP, externalName } };
+      return {
+        metadata: { labels: { app: name } },
+        spec: { type, selector: { app: name }, ports, clusterIP, externalName },
+      };
     },
   });
 }
@@ -43,7 +51,9 @@ function servicePort(pair: string): JsonMap {
   const [text = '', target = text] = pair.split(':');
   const port = Number(text);
   if (!/^\d+$/.test(text) || port > 65_535)
-    fail(`strconv.ParseUint: parsing ${JSON.stringify(text)}: ${/^\d+$/.test(text) ? 'value out of range' : 'invalid syntax'}`);
+    fail(
+      `strconv.ParseUint: parsing ${JSON.stringify(text)}: ${/^\d+$/.test(text) ? 'value out of range' : 'invalid syntax'}`,
+    );
   const targetPort = intOrString(target);
   const problems = typeof targetPort === 'number' ? portNumber(targetPort) : portName(targetPort);
   if (problems.length > 0) fail(problems.join(','));
@@ -80,8 +90,10 @@ export const ingress = defineGenerator({
     const annotations = flags.annotation.map((text) =>
       text.includes('=') ? cut(text, '=') : fail(`annotation ${text} is invalid and should be in format key=[value]`),
     );
-    if (fallback !== '' && fallback.split(':').length !== 2) fail('default-backend should be in format servicename:serviceport');
-    const pathsOf = (host: string): readonly JsonMap[] => rules.filter((rule) => rule.host === host).map(({ path }) => path);
+    if (fallback !== '' && fallback.split(':').length !== 2)
+      fail('default-backend should be in format servicename:serviceport');
+    const pathsOf = (host: string): readonly JsonMap[] =>
+      rules.filter((rule) => rule.host === host).map(({ path }) => path);
     return {
       metadata: { annotations: Object.fromEntries(annotations) },
       spec: {
@@ -96,11 +108,16 @@ export const ingress = defineGenerator({
 
 function ruleOf(text: string): Rule {
   const [, host = '', path = '', backend, options] = /^([\w*.-]*)(\/[^=,]*)=([\w-]+:[\w-]+)(?:,(.*))?/.exec(text) ?? [];
-  if (backend === undefined) return fail(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
+  if (backend === undefined)
+    return fail(`rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
   const isPrefix = path.endsWith('*');
   return {
     host,
-    path: { path: isPrefix ? path.slice(0, -1) : path, pathType: isPrefix ? 'Prefix' : 'Exact', backend: backendOf(backend) },
+    path: {
+      path: isPrefix ? path.slice(0, -1) : path,
+      pathType: isPrefix ? 'Prefix' : 'Exact',
+      backend: backendOf(backend),
+    },
     secretName: options === undefined ? undefined : (cut(options, '=')[1] ?? ''),
   };
 }

@@ -1,4 +1,5 @@
-// `kubectl create namespace`, and the objects that limit or rank pods: `quota`, `poddisruptionbudget` and `priorityclass`.
+// `kubectl create namespace`, and the objects that limit or rank pods: `quota`, `poddisruptionbudget` and
+// `priorityclass`.
 import { fail } from '../cli/errors.ts';
 import { intOrString, quantitiesOf, selectorOf } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';

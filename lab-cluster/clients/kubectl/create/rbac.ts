@@ -9,7 +9,9 @@ import { cut, labelsOf } from '../write/flag-values.ts';
 import { defineGenerator } from './generator.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
-const VERBS = '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(' ');
+const VERBS = '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(
+  ' ',
+);
 const URL_VERBS = '* get post put delete patch head options'.split(' ');
 /** These verbs have a meaning only for some resources. Not all of those are in discovery. */
 const SPECIAL_VERBS: ReadonlyMap<string, readonly string[]> = new Map([
@@ -72,7 +74,8 @@ export const clusterRole = defineGenerator({
     if (urls.length === 0) return { rules };
     for (const verb of verbs) if (!URL_VERBS.includes(verb)) fail(`invalid verb: '${verb}' for nonResourceURL`);
     if (urls.some((url) => url !== '*' && !url.startsWith('/'))) fail('nonResourceURL should start with /');
-    if (urls.some((url) => url.slice(0, -1).includes('*'))) fail("nonResourceURL only supports wildcard matches when '*' is at the end");
+    if (urls.some((url) => url.slice(0, -1).includes('*')))
+      fail("nonResourceURL only supports wildcard matches when '*' is at the end");
     return { rules: [...rules, { verbs, nonResourceURLs: urls }] };
   },
 });
@@ -95,7 +98,8 @@ function* resourceRules(ctx: Context, flags: FlagValues<typeof ruleFlags>): Task
     const { plural, group } = found ?? { plural: name, group: written };
     const special = name === '*' ? [] : verbs.filter((verb) => SPECIAL_VERBS.has(verb));
     for (const verb of special)
-      if (!SPECIAL_VERBS.get(verb)?.includes(`${plural}.${group}`)) fail(`can not perform '${verb}' on '${plural}' in group '${group}'`);
+      if (!SPECIAL_VERBS.get(verb)?.includes(`${plural}.${group}`))
+        fail(`can not perform '${verb}' on '${plural}' in group '${group}'`);
     if (found === undefined && name !== '*' && special.length === 0) {
       const printed = `the server doesn't have a resource type "${name}"${written === '' ? '' : ` in group "${written}"`}`;
       throw new KubectlError(printed, { printed });
@@ -112,11 +116,13 @@ export const roleBinding = defineGenerator({
   name: 'rolebinding',
   plural: 'rolebindings',
   summary: 'Create a role binding for a particular role or cluster role',
-  usage: 'NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
+  usage:
+    'NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
   example: 'kubectl create rolebinding reader --role=reader --serviceaccount=default:robot',
   flags: { ...subjectFlags, clusterrole, role: { type: 'string', help: 'The Role to grant.' } },
   build({ flags }) {
-    if ((flags.role === '') === (flags.clusterrole === '')) fail('exactly one of clusterrole or role must be specified');
+    if ((flags.role === '') === (flags.clusterrole === ''))
+      fail('exactly one of clusterrole or role must be specified');
     const kind = flags.role === '' ? 'ClusterRole' : 'Role';
     return { roleRef: { apiGroup: GROUP, kind, name: flags.role || flags.clusterrole }, subjects: subjectsOf(flags) };
   },
@@ -126,10 +132,14 @@ export const clusterRoleBinding = defineGenerator({
   name: 'clusterrolebinding',
   plural: 'clusterrolebindings',
   summary: 'Create a cluster role binding for a particular cluster role',
-  usage: 'NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
+  usage:
+    'NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname]',
   required: ['clusterrole'],
   flags: { ...subjectFlags, clusterrole },
-  build: ({ flags }) => ({ roleRef: { apiGroup: GROUP, kind: 'ClusterRole', name: flags.clusterrole }, subjects: subjectsOf(flags) }),
+  build: ({ flags }) => ({
+    roleRef: { apiGroup: GROUP, kind: 'ClusterRole', name: flags.clusterrole },
+    subjects: subjectsOf(flags),
+  }),
 });
 
 export function subjectsOf(flags: FlagValues<typeof subjectFlags>): readonly JsonMap[] {

@@ -25,20 +25,32 @@ export const token = defineCommand({
     ...printFlags,
     audience: { type: 'array', help: 'An audience of the token. The default is the API server.' },
     duration: { type: 'duration', help: 'How long the token is valid. With 0 the server decides.' },
-    'bound-object-kind': { type: 'string', values: BOUND_KINDS, help: 'The kind of an object with which the token expires.' },
+    'bound-object-kind': {
+      type: 'string',
+      values: BOUND_KINDS,
+      help: 'The kind of an object with which the token expires.',
+    },
     'bound-object-name': { type: 'string', help: 'The name of that object.' },
     'bound-object-uid': { type: 'string', help: 'The UID of that object.' },
   },
   *run(ctx, line) {
     const account = onlyName(ctx, line);
     const writer = yield* createWriter(ctx, line);
-    const { audience, duration, output, 'bound-object-kind': kind, 'bound-object-name': name, 'bound-object-uid': uid } = line.flags;
+    const {
+      audience,
+      duration,
+      output,
+      'bound-object-kind': kind,
+      'bound-object-name': name,
+      'bound-object-uid': uid,
+    } = line.flags;
     if (duration < 0) fail('--duration must be greater than or equal to 0');
     if (duration % 1000 !== 0) fail('--duration cannot be expressed in units less than seconds');
     if (audience.includes('')) fail('--audience must not be an empty string');
     if (kind === '' && name + uid !== '')
       fail(`--bound-object-${name === '' ? 'uid' : 'name'} can only be set if --bound-object-kind is provided`);
-    if (kind !== '' && !BOUND_KINDS.includes(kind)) fail(`supported --bound-object-kind values are ${BOUND_KINDS.join(', ')}`);
+    if (kind !== '' && !BOUND_KINDS.includes(kind))
+      fail(`supported --bound-object-kind values are ${BOUND_KINDS.join(', ')}`);
     if (kind !== '' && name === '') fail('--bound-object-name is required if --bound-object-kind is provided');
     const spec = {
       audiences: audience,

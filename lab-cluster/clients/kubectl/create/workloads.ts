@@ -74,7 +74,11 @@ export const cronJob = defineGenerator({
   flags: {
     image,
     schedule: { type: 'string', help: 'When to run, in the format of cron.' },
-    restart: { type: 'string', values: ['OnFailure', 'Never'], help: 'The restart policy of the pods: OnFailure or Never.' },
+    restart: {
+      type: 'string',
+      values: ['OnFailure', 'Never'],
+      help: 'The restart policy of the pods: OnFailure or Never.',
+    },
   },
   build({ name, command, flags }) {
     const spec = jobSpec({ name, image: flags.image, command }, flags.restart || 'OnFailure');

@@ -12,14 +12,19 @@ export const accessDescribers: readonly Describer[] = [
     kind: 'ServiceAccount',
     *lines(account, _, release) {
       const pullSecrets = account.list('imagePullSecrets').map((one) => one.text('name'));
-      if (release.has('DescribeAccountWithoutSecrets')) return [...head(account), ...column('Image pull secrets', pullSecrets)];
+      if (release.has('DescribeAccountWithoutSecrets'))
+        return [...head(account), ...column('Image pull secrets', pullSecrets)];
       const secrets = yield* readList('secrets', account.namespace);
       const listed = (path: string): Lines =>
         account
           .list(path)
-          .map((one) => `${one.text('name')}${secrets.some(({ name }) => name === one.text('name')) ? '' : ' (not found)'}`);
+          .map(
+            (one) =>
+              `${one.text('name')}${secrets.some(({ name }) => name === one.text('name')) ? '' : ' (not found)'}`,
+          );
       const tokens = secrets.filter(
-        (one) => one.entry('metadata.annotations', 'kubernetes.io/service-account.uid') === account.text('metadata.uid'),
+        (one) =>
+          one.entry('metadata.annotations', 'kubernetes.io/service-account.uid') === account.text('metadata.uid'),
       );
       return [
         ...head(account),
@@ -64,7 +69,11 @@ export const accessDescribers: readonly Describer[] = [
 
 function roleLines(role: Fields): Lines {
   const header = 'Resources\tNon-Resource URLs\tResource Names\tVerbs';
-  return [`Name:\t${role.name}`, ...labelsAndAnnotations(role), ...section('PolicyRule', table(header, ruleRows(role.list('rules'))))];
+  return [
+    `Name:\t${role.name}`,
+    ...labelsAndAnnotations(role),
+    ...section('PolicyRule', table(header, ruleRows(role.list('rules')))),
+  ];
 }
 
 function bindingLines(binding: Fields): Lines {

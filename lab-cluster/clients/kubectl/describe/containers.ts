@@ -27,7 +27,10 @@ export function containerLines(
 }
 
 export function resourceLines(resources: Fields): Lines {
-  return [...section('Limits', entryLines(resources, 'limits')), ...section('Requests', entryLines(resources, 'requests'))];
+  return [
+    ...section('Limits', entryLines(resources, 'limits')),
+    ...section('Requests', entryLines(resources, 'requests')),
+  ];
 }
 
 function oneContainer(container: Fields, status: Fields | undefined, pod: Fields | undefined, release: Release): Lines {
@@ -69,7 +72,9 @@ function sectionOrNone(title: string, lines: Lines): Lines {
 function portLine(title: string, container: Fields, field: string): string {
   const ports = container
     .list('ports')
-    .map((port) => `${port.number(field)}/${port.text('protocol')}${port.has('name') ? ` (${port.text('name')})` : ''}`);
+    .map(
+      (port) => `${port.number(field)}/${port.text('protocol')}${port.has('name') ? ` (${port.text('name')})` : ''}`,
+    );
   return `${title}${ports.length > 1 ? 's' : ''}:\t${ports.join(', ') || '<none>'}`;
 }
 
@@ -84,7 +89,8 @@ function statusLines(status: Fields): Lines {
 
 function stateLines(title: string, state: Fields): Lines {
   if (state.has('running')) return [`${title}:\tRunning`, `  Started:\t${dateText(state.text('running.startedAt'))}`];
-  if (!state.has('terminated')) return [`${title}:\tWaiting`, ...indented(optional('Reason', state.text('waiting.reason')))];
+  if (!state.has('terminated'))
+    return [`${title}:\tWaiting`, ...indented(optional('Reason', state.text('waiting.reason')))];
   const end = state.at('terminated');
   return [
     `${title}:\tTerminated`,
@@ -101,12 +107,15 @@ function stateLines(title: string, state: Fields): Lines {
 
 function probeText(probe: Fields, release: Release): string {
   if (probe.value === undefined) return '';
-  const [success, failure] = release.has('DescribeProbeThresholds') ? ['successThreshold', 'failureThreshold'] : ['#success', '#failure'];
+  const [success, failure] = release.has('DescribeProbeThresholds')
+    ? ['successThreshold', 'failureThreshold']
+    : ['#success', '#failure'];
   const timing =
     `delay=${probe.number('initialDelaySeconds')}s timeout=${probe.number('timeoutSeconds')}s period=${probe.number('periodSeconds')}s ` +
     `${success}=${probe.number('successThreshold')} ${failure}=${probe.number('failureThreshold')}`;
   if (probe.has('exec')) return `exec ${probe.text('exec.command', '[]')} ${timing}`;
-  if (probe.has('tcpSocket')) return `tcp-socket ${probe.text('tcpSocket.host')}:${probe.text('tcpSocket.port')} ${timing}`;
+  if (probe.has('tcpSocket'))
+    return `tcp-socket ${probe.text('tcpSocket.host')}:${probe.text('tcpSocket.port')} ${timing}`;
   if (probe.has('grpc')) return `grpc <pod>:${probe.text('grpc.port')} ${probe.text('grpc.service')} ${timing}`;
   if (!probe.has('httpGet')) return `unknown ${timing}`;
   const get = probe.at('httpGet');
@@ -117,7 +126,9 @@ function probeText(probe: Fields, release: Release): string {
 }
 
 function environmentSource(source: Fields): string {
-  const [type, from] = source.has('configMapRef') ? ['ConfigMap', source.at('configMapRef')] : ['Secret', source.at('secretRef')];
+  const [type, from] = source.has('configMapRef')
+    ? ['ConfigMap', source.at('configMapRef')]
+    : ['Secret', source.at('secretRef')];
   const prefix = source.has('prefix') ? ` with prefix '${source.text('prefix')}'` : '';
   return `${from.text('name')}\t${type}${prefix}\tOptional: ${from.flag('optional')}`;
 }
@@ -127,18 +138,24 @@ function variableLines(variable: Fields, container: Fields, pod: Fields | undefi
   const from = variable.at('valueFrom');
   if (from.has('fieldRef')) {
     const path = from.text('fieldRef.fieldPath');
-    return [`${title}\t${pod === undefined ? '' : metadataValue(pod, path)} (${from.text('fieldRef.apiVersion')}:${path})`];
+    return [
+      `${title}\t${pod === undefined ? '' : metadataValue(pod, path)} (${from.text('fieldRef.apiVersion')}:${path})`,
+    ];
   }
   if (from.has('resourceFieldRef')) {
     const resource = from.text('resourceFieldRef.resource');
     const divisor = milliValue(from.text('resourceFieldRef.divisor', '0')) || 1000;
     const value = Math.ceil(milliValue(container.text(`resources.${resource}`, '0')) / divisor);
-    return [`${title}\t${value === 0 && /^limits\.(cpu|memory)$/.test(resource) ? 'node allocatable' : value} (${resource})`];
+    return [
+      `${title}\t${value === 0 && /^limits\.(cpu|memory)$/.test(resource) ? 'node allocatable' : value} (${resource})`,
+    ];
   }
   for (const [field, where] of Object.entries({ secretKeyRef: 'in secret', configMapKeyRef: 'of config map' })) {
     const key = from.at(field);
     if (from.has(field))
-      return [`${title}\t<set to the key '${key.text('key')}' ${where} '${key.text('name')}'>\tOptional: ${key.flag('optional')}`];
+      return [
+        `${title}\t<set to the key '${key.text('key')}' ${where} '${key.text('name')}'>\tOptional: ${key.flag('optional')}`,
+      ];
   }
   // kubectl omits a variable from a file.
   if (from.has('fileKeyRef')) return [];

@@ -35,14 +35,18 @@ export interface DescribeOptions {
   readonly more?: Lines;
 }
 
-export function* describeObject(described: KubeObject, { nowMs, release, showsEvents, more = [] }: DescribeOptions): Reading<string> {
+export function* describeObject(
+  described: KubeObject,
+  { nowMs, release, showsEvents, more = [] }: DescribeOptions,
+): Reading<string> {
   const object = new Fields(described);
   // A custom kind can have the name of a built-in one.
   const isBuiltIn = resourceByKind(described.apiVersion, described.kind) !== undefined;
   const describer = isBuiltIn ? describers.find(({ kind }) => kind === described.kind) : undefined;
   const own = describer === undefined ? genericLines(object, release) : describer.lines(object, nowMs, release);
   const lines = 'next' in own ? yield* own : own;
-  const events = showsEvents && describer?.omitsEvents !== true ? eventLines(yield* eventsOf(object), nowMs, release) : [];
+  const events =
+    showsEvents && describer?.omitsEvents !== true ? eventLines(yield* eventsOf(object), nowMs, release) : [];
   return alignTabs(escapeTerminal(`${[...lines, ...events, ...more].join('\n')}\n`), { padding: 2, minWidth: 0 });
 }
 

@@ -1,4 +1,5 @@
-// What a describer of a kind is, and how it reads related objects. It yields its requests, so that kubectl and the editor can both run it.
+// What a describer of a kind is, and how it reads related objects. It yields its requests, so that kubectl and the
+// editor can both run it.
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { collectionPath, objectPath, resourceByPlural } from '../resources.ts';
@@ -17,7 +18,11 @@ export interface Describer {
 }
 
 /** The list is empty if the server refuses. An empty namespace means all. */
-export function* readList(plural: string, namespace: string, query: Readonly<Record<string, string>> = {}): Reading<readonly Fields[]> {
+export function* readList(
+  plural: string,
+  namespace: string,
+  query: Readonly<Record<string, string>> = {},
+): Reading<readonly Fields[]> {
   const resource = resourceByPlural(plural);
   if (resource === undefined) return [];
   const response = yield { method: 'GET', path: collectionPath(resource, namespace || undefined), query };

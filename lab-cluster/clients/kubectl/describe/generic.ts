@@ -11,9 +11,20 @@ const ACRONYMS = ['API', 'URL', 'UID', 'OSB', 'GUID'];
 
 export function genericLines(object: Fields, release: Release): Lines {
   const whole = object.value as JsonMap;
-  const shownAbove = { name: undefined, namespace: undefined, labels: undefined, annotations: undefined, managedFields: undefined };
+  const shownAbove = {
+    name: undefined,
+    namespace: undefined,
+    labels: undefined,
+    annotations: undefined,
+    managedFields: undefined,
+  };
   const rest = { ...whole, metadata: { ...(whole['metadata'] as JsonMap), ...shownAbove } };
-  return [`Name:\t${object.name}`, `Namespace:\t${object.namespace}`, ...labelsAndAnnotations(object), ...fieldLines(rest, release)];
+  return [
+    `Name:\t${object.name}`,
+    `Namespace:\t${object.namespace}`,
+    ...labelsAndAnnotations(object),
+    ...fieldLines(rest, release),
+  ];
 }
 
 function fieldLines(map: JsonMap, release: Release): Lines {
@@ -36,6 +47,10 @@ function titleOf(key: string, release: Release): string {
     keepsAcronyms ? /\p{Lu}{3,}\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-+/gu : /\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-+/gu,
   ) ?? [key];
   return words
-    .map((word) => (ACRONYMS.includes(word.toUpperCase()) ? word.toUpperCase() : upperFirst(lowersAcronyms ? word.toLowerCase() : word)))
+    .map((word) =>
+      ACRONYMS.includes(word.toUpperCase())
+        ? word.toUpperCase()
+        : upperFirst(lowersAcronyms ? word.toLowerCase() : word),
+    )
     .join(' ');
 }

@@ -8,7 +8,8 @@ const SCOPES: Readonly<Record<string, string>> = {
     'Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.',
   NotTerminating:
     'Matches all pods that do not have an active deadline. These pods usually include long running pods whose container command is not expected to terminate.',
-  BestEffort: 'Matches all pods that do not have resource requirements set. These pods have a best effort quality of service.',
+  BestEffort:
+    'Matches all pods that do not have resource requirements set. These pods have a best effort quality of service.',
   NotBestEffort:
     'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 };
@@ -23,23 +24,38 @@ export const limitDescribers: readonly Describer[] = [
       const conditions = namespace
         .list('status.conditions')
         .map((one) =>
-          [one.text('type'), one.text('status'), dateText(one.text('lastTransitionTime')), one.text('reason'), one.text('message')].join(
-            '\t',
-          ),
+          [
+            one.text('type'),
+            one.text('status'),
+            dateText(one.text('lastTransitionTime')),
+            one.text('reason'),
+            one.text('message'),
+          ].join('\t'),
         );
       return [
         ...head(namespace),
         `Status:\t${namespace.text('status.phase')}`,
-        ...(conditions.length === 0 ? [] : section('Conditions', table('Type\tStatus\tLastTransitionTime\tReason\tMessage', conditions))),
+        ...(conditions.length === 0
+          ? []
+          : section('Conditions', table('Type\tStatus\tLastTransitionTime\tReason\tMessage', conditions))),
         quotas.length === 0 ? '\nNo resource quota.' : '\nResource Quotas',
         ...indented(
-          quotas.flatMap((quota) => [`Name:\t${quota.name}`, ...quotaLines(quota, '--------\t---\t---').map((line) => line.trimStart())]),
+          quotas.flatMap((quota) => [
+            `Name:\t${quota.name}`,
+            ...quotaLines(quota, '--------\t---\t---').map((line) => line.trimStart()),
+          ]),
         ),
-        ...(ranges.length === 0 ? ['\nNo LimitRange resource.'] : ['\nResource Limits', ...indented(rangeLines(ranges), ' ')]),
+        ...(ranges.length === 0
+          ? ['\nNo LimitRange resource.']
+          : ['\nResource Limits', ...indented(rangeLines(ranges), ' ')]),
       ];
     },
   },
-  { kind: 'ResourceQuota', omitsEvents: true, lines: (quota) => [...names(quota), ...quotaLines(quota, '--------\t----\t----')] },
+  {
+    kind: 'ResourceQuota',
+    omitsEvents: true,
+    lines: (quota) => [...names(quota), ...quotaLines(quota, '--------\t----\t----')],
+  },
   { kind: 'LimitRange', omitsEvents: true, lines: (range) => [...names(range), ...rangeLines([range])] },
   {
     kind: 'PodDisruptionBudget',
@@ -76,7 +92,9 @@ function quotaLines(quota: Fields, dashes: string): Lines {
     ...scopes.flatMap((scope) => (SCOPES[scope] === undefined ? [] : [` * ${SCOPES[scope]}`])),
     'Resource\tUsed\tHard',
     dashes,
-    ...quota.entries('status.hard').map(([name, hard]) => `${name}\t${quota.entry('status.used', name) ?? '0'}\t${hard}`),
+    ...quota
+      .entries('status.hard')
+      .map(([name, hard]) => `${name}\t${quota.entry('status.used', name) ?? '0'}\t${hard}`),
   ];
 }
 
@@ -86,7 +104,9 @@ function rangeLines(ranges: readonly Fields[]): Lines {
     .flatMap((range) => range.list('spec.limits'))
     .flatMap((limit) => {
       const resources = new Set(fields.flatMap((field) => limit.entries(field).map(([name]) => name)));
-      return [...resources].map((name) => [limit.text('type'), name, ...fields.map((field) => limit.entry(field, name) ?? '-')].join('\t'));
+      return [...resources].map((name) =>
+        [limit.text('type'), name, ...fields.map((field) => limit.entry(field, name) ?? '-')].join('\t'),
+      );
     });
   return table('Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio', rows);
 }
@@ -120,7 +140,10 @@ function metricLine(metric: Fields, status: Fields | undefined): string {
   const current = (path: string): string => status?.text(`${field}.current.${path}`) || '<unknown>';
   const measure = source.has('target.averageValue') ? 'averageValue' : 'value';
   const values = `${current(measure)} / ${source.text(`target.${measure}`)}`;
-  const [name, target] = [JSON.stringify(source.text('metric.name')), measure === 'value' ? '(target value)' : '(target average value)'];
+  const [name, target] = [
+    JSON.stringify(source.text('metric.name')),
+    measure === 'value' ? '(target value)' : '(target average value)',
+  ];
   if (field === 'pods') return `${name} on pods:\t${values}`;
   if (field === 'external') return `${name} ${target}:\t${values}`;
   if (field === 'object')
@@ -128,16 +151,24 @@ function metricLine(metric: Fields, status: Fields | undefined): string {
   const title = `resource ${source.text('name')}${source.has('container') ? ` of container "${source.text('container')}"` : ''} on pods`;
   if (measure === 'averageValue') return `${title}:\t${values}`;
   const used =
-    current('averageUtilization') === '<unknown>' ? '<unknown>' : `${current('averageUtilization')}% (${current('averageValue')})`;
+    current('averageUtilization') === '<unknown>'
+      ? '<unknown>'
+      : `${current('averageUtilization')}% (${current('averageValue')})`;
   return `${title}  (as a percentage of request):\t${used} / ${source.text('target.averageUtilization')}%`;
 }
 
 function behaviorLines(title: string, rules: Fields): Lines {
   const policies = rules
     .list('policies')
-    .map((one) => `- Type: ${one.text('type')}\tValue: ${one.text('value')}\tPeriod: ${one.text('periodSeconds')} seconds`);
+    .map(
+      (one) => `- Type: ${one.text('type')}\tValue: ${one.text('value')}\tPeriod: ${one.text('periodSeconds')} seconds`,
+    );
   return section(title, [
-    ...(rules.has('stabilizationWindowSeconds') ? [`Stabilization Window: ${rules.text('stabilizationWindowSeconds')} seconds`] : []),
-    ...(policies.length === 0 ? [] : [`Select Policy: ${rules.text('selectPolicy', 'Max')}`, ...section('Policies', policies)]),
+    ...(rules.has('stabilizationWindowSeconds')
+      ? [`Stabilization Window: ${rules.text('stabilizationWindowSeconds')} seconds`]
+      : []),
+    ...(policies.length === 0
+      ? []
+      : [`Select Policy: ${rules.text('selectPolicy', 'Max')}`, ...section('Policies', policies)]),
   ]);
 }

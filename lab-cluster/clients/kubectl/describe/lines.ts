@@ -27,7 +27,9 @@ export function section(title: string, lines: Lines): Lines {
 
 /** The first value stands beside the title, and the others below it. */
 export function column(title: string, values: Lines): Lines {
-  return values.length === 0 ? [`${title}:\t<none>`] : values.map((value, at) => `${at === 0 ? `${title}:` : ''}\t${value}`);
+  return values.length === 0
+    ? [`${title}:\t<none>`]
+    : values.map((value, at) => `${at === 0 ? `${title}:` : ''}\t${value}`);
 }
 
 /** A header, dashes below it, and rows. */
@@ -53,7 +55,10 @@ export function annotations(object: Fields): Lines {
     if (key === LAST_APPLIED) return [];
     if (key.length + value.length + 2 <= ANNOTATION_WIDTH && !value.includes('\n')) return [`${key}: ${value}`];
     const width = ANNOTATION_WIDTH - 2;
-    return [`${key}:`, ...value.split('\n').map((line) => `  ${line.length > width ? `${line.slice(0, width)}...` : line}`)];
+    return [
+      `${key}:`,
+      ...value.split('\n').map((line) => `  ${line.length > width ? `${line.slice(0, width)}...` : line}`),
+    ];
   });
   return column('Annotations', values);
 }
@@ -83,7 +88,9 @@ export function controlledBy(object: Fields): Lines {
 
 /** `Fri, 20 Nov 2026 12:17:23 +0000`. */
 export function dateText(time: string): string {
-  return time === '' ? 'Mon, 01 Jan 0001 00:00:00 +0000' : new Date(parseDateMs(time)).toUTCString().replace('GMT', '+0000');
+  return time === ''
+    ? 'Mon, 01 Jan 0001 00:00:00 +0000'
+    : new Date(parseDateMs(time)).toUTCString().replace('GMT', '+0000');
 }
 
 export function created(object: Fields, title = 'CreationTimestamp'): string {
@@ -101,7 +108,9 @@ export function statusLine(object: Fields, nowMs: number): string {
 }
 
 export function conditionReasons(object: Fields): Lines {
-  const rows = object.list('status.conditions').map((one) => `${one.text('type')} \t${one.text('status')}\t${one.text('reason')}`);
+  const rows = object
+    .list('status.conditions')
+    .map((one) => `${one.text('type')} \t${one.text('status')}\t${one.text('reason')}`);
   return rows.length === 0 ? [] : section('Conditions', table('Type\tStatus\tReason', rows));
 }
 
@@ -121,11 +130,13 @@ export function timedConditions(object: Fields, first: string): Lines {
 
 export function eventLines(events: readonly Fields[], nowMs: number, release: Release): Lines {
   if (events.length === 0) return ['Events:\t<none>'];
-  const rows = goSorted(events, (left, right) => left.text('lastTimestamp') < right.text('lastTimestamp')).map((event) => {
-    const source = event.text('source.component') || event.text('reportingComponent');
-    const part = release.has('DescribeEventFieldPath') ? event.text('involvedObject.fieldPath') : '';
-    return `${event.text('type')}\t${event.text('reason')}\t${eventAge(event, nowMs)}\t${source}\t${part && `${part}: `}${event.text('message').trim()}`;
-  });
+  const rows = goSorted(events, (left, right) => left.text('lastTimestamp') < right.text('lastTimestamp')).map(
+    (event) => {
+      const source = event.text('source.component') || event.text('reportingComponent');
+      const part = release.has('DescribeEventFieldPath') ? event.text('involvedObject.fieldPath') : '';
+      return `${event.text('type')}\t${event.text('reason')}\t${eventAge(event, nowMs)}\t${source}\t${part && `${part}: `}${event.text('message').trim()}`;
+    },
+  );
   return section('Events', ['Type\tReason\tAge\tFrom\tMessage', '----\t------\t----\t----\t-------', ...rows]);
 }
 

@@ -21,7 +21,10 @@ const SHOWN_ENDPOINTS = 3;
 
 export const networkDescribers: readonly Describer[] = [
   { kind: 'Service', lines: serviceLines },
-  { kind: 'Endpoints', lines: (endpoints) => [...head(endpoints), 'Subsets:', ...endpoints.list('subsets').flatMap(subsetLines)] },
+  {
+    kind: 'Endpoints',
+    lines: (endpoints) => [...head(endpoints), 'Subsets:', ...endpoints.list('subsets').flatMap(subsetLines)],
+  },
   {
     kind: 'EndpointSlice',
     lines(slice) {
@@ -49,14 +52,19 @@ export const networkDescribers: readonly Describer[] = [
     ],
   },
   { kind: 'NetworkPolicy', omitsEvents: true, lines: policyLines },
-  { kind: 'ServiceCIDR', lines: (range) => [...head(range), `CIDRs:\t${range.texts('spec.cidrs').join(', ')}`, ...rangeConditions(range)] },
+  {
+    kind: 'ServiceCIDR',
+    lines: (range) => [...head(range), `CIDRs:\t${range.texts('spec.cidrs').join(', ')}`, ...rangeConditions(range)],
+  },
   {
     kind: 'IPAddress',
     lines: (address) => [
       ...head(address),
       ...section(
         'Parent Reference',
-        ['Group', 'Resource', 'Namespace', 'Name'].map((title) => `${title}:\t${address.text(`spec.parentRef.${title.toLowerCase()}`)}`),
+        ['Group', 'Resource', 'Namespace', 'Name'].map(
+          (title) => `${title}:\t${address.text(`spec.parentRef.${title.toLowerCase()}`)}`,
+        ),
       ),
     ],
   },
@@ -67,7 +75,9 @@ function* serviceLines(service: Fields, _: number, release: Release): Reading<Li
   const slices = yield* slicesOf(service);
   const balancers = service
     .list('status.loadBalancer.ingress')
-    .map((one) => (one.has('ip') ? `${one.text('ip')}${one.has('ipMode') ? ` (${one.text('ipMode')})` : ''}` : one.text('hostname')));
+    .map((one) =>
+      one.has('ip') ? `${one.text('ip')}${one.has('ipMode') ? ` (${one.text('ipMode')})` : ''}` : one.text('hostname'),
+    );
   return [
     ...head(service),
     `Selector:\t${pairs(spec, 'selector').join(',') || '<none>'}`,
@@ -108,7 +118,9 @@ function endpointsText(slices: readonly Fields[], portName: string | undefined):
   const all = slices.flatMap((slice) => {
     const ports = slice.list('ports');
     const suffixes =
-      ports.length === 0 ? [''] : ports.filter((port) => port.text('name') === portName).map((port) => `:${port.text('port')}`);
+      ports.length === 0
+        ? ['']
+        : ports.filter((port) => port.text('name') === portName).map((port) => `:${port.text('port')}`);
     const ready = slice.list('endpoints').filter((endpoint) => endpoint.text('conditions.ready') !== 'false');
     return suffixes.flatMap((suffix) => ready.map((endpoint) => `${endpoint.texts('addresses')[0]}${suffix}`));
   });
@@ -117,7 +129,9 @@ function endpointsText(slices: readonly Fields[], portName: string | undefined):
 }
 
 function portTable(ports: readonly Fields[]): Lines {
-  const rows = ports.map((port) => `${port.text('name', '<unset>')}\t${port.text('port', '<unset>')}\t${port.text('protocol')}`);
+  const rows = ports.map(
+    (port) => `${port.text('name', '<unset>')}\t${port.text('port', '<unset>')}\t${port.text('protocol')}`,
+  );
   return rows.length === 0 ? [] : section('Ports', table('Name\tPort\tProtocol', rows));
 }
 
@@ -143,7 +157,9 @@ function endpointLines(endpoint: Fields): Lines {
     ...indented([
       ...section('Conditions', [`Ready:\t${endpoint.text('conditions.ready', '<unset>')}`]),
       `Hostname:\t${endpoint.text('hostname', '<unset>')}`,
-      ...(endpoint.has('targetRef') ? [`TargetRef:\t${endpoint.text('targetRef.kind')}/${endpoint.text('targetRef.name')}`] : []),
+      ...(endpoint.has('targetRef')
+        ? [`TargetRef:\t${endpoint.text('targetRef.kind')}/${endpoint.text('targetRef.name')}`]
+        : []),
       `NodeName:\t${endpoint.text('nodeName', '<unset>')}`,
       `Zone:\t${endpoint.text('zone', '<unset>')}`,
     ]),
@@ -156,12 +172,16 @@ function* ingressLines(ingress: Fields): Reading<Lines> {
   const rules: string[] = [];
   for (const rule of spec.list('rules').filter((one) => one.has('http'))) {
     rules.push(`${rule.text('host', '*')}\t`);
-    for (const path of rule.list('http.paths')) rules.push(`  \t${path.text('path')} \t${yield* backendText(ingress, path.at('backend'))}`);
+    for (const path of rule.list('http.paths'))
+      rules.push(`  \t${path.text('path')} \t${yield* backendText(ingress, path.at('backend'))}`);
   }
   const addresses = ingress.list('status.loadBalancer.ingress').map((one) => one.text('ip') || one.text('hostname'));
   const secured = spec
     .list('tls')
-    .map((tls) => `${tls.has('secretName') ? `${tls.text('secretName')} terminates` : 'SNI routes'} ${tls.texts('hosts').join(',')}`);
+    .map(
+      (tls) =>
+        `${tls.has('secretName') ? `${tls.text('secretName')} terminates` : 'SNI routes'} ${tls.texts('hosts').join(',')}`,
+    );
   return [
     `Name:\t${ingress.name}`,
     ...column('Labels', pairs(ingress, 'metadata.labels')),
@@ -192,7 +212,9 @@ function policyLines(policy: Fields): Lines {
   const direction = (type: string, peers: string, side: string): Lines => {
     const name = type.toLowerCase();
     if (!types.includes(type)) return [`Not affecting ${name} traffic`];
-    const rules = policy.list(`spec.${name}`).flatMap((rule, at) => [...(at > 0 ? ['----------'] : []), ...ruleLines(rule, peers, side)]);
+    const rules = policy
+      .list(`spec.${name}`)
+      .flatMap((rule, at) => [...(at > 0 ? ['----------'] : []), ...ruleLines(rule, peers, side)]);
     return section(
       `Allowing ${name} traffic`,
       rules.length === 0 ? [`<none> (Selected pods are isolated for ${name} connectivity)`] : rules,
@@ -214,7 +236,9 @@ function policyLines(policy: Fields): Lines {
 function ruleLines(rule: Fields, title: string, side: string): Lines {
   const ports = rule.list('ports').map((port) => {
     const [number, protocol] = [port.text('port', '<nil>'), port.text('protocol', 'TCP')];
-    return port.has('endPort') ? `To Port Range: ${number}-${port.text('endPort')}/${protocol}` : `To Port: ${number}/${protocol}`;
+    return port.has('endPort')
+      ? `To Port Range: ${number}-${port.text('endPort')}/${protocol}`
+      : `To Port: ${number}/${protocol}`;
   });
   const peers = rule
     .list(title.toLowerCase())
@@ -223,7 +247,10 @@ function ruleLines(rule: Fields, title: string, side: string): Lines {
         ...(peer.has('namespaceSelector') ? [`NamespaceSelector: ${selectorOf(peer, 'namespaceSelector')}`] : []),
         ...(peer.has('podSelector') ? [`PodSelector: ${selectorOf(peer, 'podSelector')}`] : []),
         ...(peer.has('ipBlock')
-          ? section('IPBlock', [`CIDR: ${peer.text('ipBlock.cidr')}`, `Except: ${peer.texts('ipBlock.except').join(', ')}`])
+          ? section('IPBlock', [
+              `CIDR: ${peer.text('ipBlock.cidr')}`,
+              `Except: ${peer.texts('ipBlock.except').join(', ')}`,
+            ])
           : []),
       ]),
     );
@@ -237,7 +264,15 @@ function rangeConditions(range: Fields): Lines {
   const rows = range
     .list('status.conditions')
     .map((one) =>
-      [one.text('type'), one.text('status'), dateText(one.text('lastTransitionTime')), one.text('reason'), one.text('message')].join('\t'),
+      [
+        one.text('type'),
+        one.text('status'),
+        dateText(one.text('lastTransitionTime')),
+        one.text('reason'),
+        one.text('message'),
+      ].join('\t'),
     );
-  return rows.length === 0 ? [] : ['Status:', ...section('Conditions', table('Type\tStatus\tLastTransitionTime\tReason\tMessage', rows))];
+  return rows.length === 0
+    ? []
+    : ['Status:', ...section('Conditions', table('Type\tStatus\tLastTransitionTime\tReason\tMessage', rows))];
 }

@@ -38,10 +38,14 @@ export const nodeDescriber: Describer = {
     const hasMore = release.has('DescribeMoreFields');
     const [spec, status] = [node.at('spec'), node.at('status')];
     const lease = yield* readObject('leases', 'kube-node-lease', node.name);
-    const pods = yield* readList('pods', '', { fieldSelector: `spec.nodeName=${node.name},status.phase!=Failed,status.phase!=Succeeded` });
+    const pods = yield* readList('pods', '', {
+      fieldSelector: `spec.nodeName=${node.name},status.phase!=Failed,status.phase!=Succeeded`,
+    });
     const roles = node
       .entries('metadata.labels')
-      .map(([key, value]) => (key === 'kubernetes.io/role' ? value : (/^node-role\.kubernetes\.io\/(.+)/.exec(key)?.[1] ?? '')));
+      .map(([key, value]) =>
+        key === 'kubernetes.io/role' ? value : (/^node-role\.kubernetes\.io\/(.+)/.exec(key)?.[1] ?? ''),
+      );
     const taints = spec
       .list('taints')
       .map(
@@ -70,7 +74,9 @@ export const nodeDescriber: Describer = {
       ...status.list('addresses').map((address) => `  ${address.text('type')}:\t${address.text('address')}`),
       ...section('Capacity', entryLines(status, 'capacity')),
       ...section('Allocatable', entryLines(status, 'allocatable')),
-      ...(hasMore ? poolLines(yield* readList('resourceslices', '', { fieldSelector: `spec.nodeName=${node.name}` })) : []),
+      ...(hasMore
+        ? poolLines(yield* readList('resourceslices', '', { fieldSelector: `spec.nodeName=${node.name}` }))
+        : []),
       ...section(
         'System Info',
         Object.entries(SYSTEM_INFO).map(([title, field]) => `${title}:\t${status.text(`nodeInfo.${field}`)}`),
@@ -106,14 +112,21 @@ function leaseLines(lease: Fields): Lines {
 
 function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number, release: Release): Lines {
   const allocatable = new Map(node.entries(node.has('status.allocatable') ? 'status.allocatable' : 'status.capacity'));
-  const standard = ['cpu', 'memory', 'ephemeral-storage', ...[...allocatable.keys()].filter((name) => name.startsWith('hugepages-'))];
+  const standard = [
+    'cpu',
+    'memory',
+    'ephemeral-storage',
+    ...[...allocatable.keys()].filter((name) => name.startsWith('hugepages-')),
+  ];
   const extended = [...allocatable.keys()].filter((name) => name !== 'pods' && !standard.includes(name));
   const cells = (some: readonly Fields[], resource: string): string =>
     (['requests', 'limits'] as const)
       .map((side) => {
         const amount = some.map((pod) => amountOf(pod, side, resource, release)).reduce(sum, '0');
         const whole = milliValue(allocatable.get(resource));
-        return standard.includes(resource) ? `${amount} (${whole === 0 ? 0 : Math.trunc((milliValue(amount) / whole) * 100)}%)` : amount;
+        return standard.includes(resource)
+          ? `${amount} (${whole === 0 ? 0 : Math.trunc((milliValue(amount) / whole) * 100)}%)`
+          : amount;
       })
       .join('\t');
   const podRows = pods.map(

@@ -27,7 +27,9 @@ export const podDescriber: Describer = {
     const addresses = status.list('podIPs').map((address) => `IP:\t${address.text('ip')}`);
     const conditions = new Map(status.list('conditions').map((one) => [one.text('type'), one.text('status')]));
     const states = (title: string, types: readonly string[]): Lines =>
-      types.length === 0 ? [] : section(title, ['Type\tStatus', ...types.map((type) => `${type} \t${conditions.get(type) ?? '<none>'} `)]);
+      types.length === 0
+        ? []
+        : section(title, ['Type\tStatus', ...types.map((type) => `${type} \t${conditions.get(type) ?? '<none>'} `)]);
     return [
       ...names(pod),
       ...optional('Priority', spec.text('priority')),
@@ -49,9 +51,21 @@ export const podDescriber: Describer = {
       ...controlledBy(pod),
       ...optional('NominatedNodeName', status.text('nominatedNodeName')),
       ...section('Resources', resourceLines(spec.at('resources'))),
-      ...containerLines('Init Containers', spec.list('initContainers'), status.list('initContainerStatuses'), pod, release),
+      ...containerLines(
+        'Init Containers',
+        spec.list('initContainers'),
+        status.list('initContainerStatuses'),
+        pod,
+        release,
+      ),
       ...containerLines('Containers', spec.list('containers'), status.list('containerStatuses'), pod, release),
-      ...containerLines('Ephemeral Containers', spec.list('ephemeralContainers'), status.list('ephemeralContainerStatuses'), pod, release),
+      ...containerLines(
+        'Ephemeral Containers',
+        spec.list('ephemeralContainers'),
+        status.list('ephemeralContainerStatuses'),
+        pod,
+        release,
+      ),
       ...states(
         'Readiness Gates',
         spec.list('readinessGates').map((gate) => gate.text('conditionType')),
@@ -79,7 +93,11 @@ export function podTemplateLines(template: Fields, release: Release): Lines {
     ...containerLines('Init Containers', spec.list('initContainers'), [], undefined, release),
     ...containerLines('Containers', spec.list('containers'), [], undefined, release),
     ...volumeLines(spec, '  '),
-    ...indented([...spreadLines(spec), ...optional('Priority Class Name', spec.text('priorityClassName')), ...placementLines(spec)]),
+    ...indented([
+      ...spreadLines(spec),
+      ...optional('Priority Class Name', spec.text('priorityClassName')),
+      ...placementLines(spec),
+    ]),
   ];
 }
 
@@ -102,5 +120,7 @@ function spreadLines(spec: Fields): Lines {
 }
 
 function sortedByField(items: readonly Fields[], field: string): readonly Fields[] {
-  return items.toSorted((left, right) => Number(left.text(field) > right.text(field)) - Number(left.text(field) < right.text(field)));
+  return items.toSorted(
+    (left, right) => Number(left.text(field) > right.text(field)) - Number(left.text(field) < right.text(field)),
+  );
 }

@@ -33,7 +33,8 @@ export const storageDescribers: readonly Describer[] = [
     kind: 'Secret',
     omitsEvents: true,
     lines(secret) {
-      const isToken = (key: string): boolean => key === 'token' && secret.text('type') === 'kubernetes.io/service-account-token';
+      const isToken = (key: string): boolean =>
+        key === 'token' && secret.text('type') === 'kubernetes.io/service-account-token';
       return [
         ...head(secret),
         `\nType:\t${secret.text('type')}`,
@@ -73,8 +74,9 @@ export const storageDescribers: readonly Describer[] = [
           .list('spec.volumes')
           .some(
             (volume) =>
-              (volume.has('ephemeral') ? `${pod.name}-${volume.text('name')}` : volume.text('persistentVolumeClaim.claimName')) ===
-              claim.name,
+              (volume.has('ephemeral')
+                ? `${pod.name}-${volume.text('name')}`
+                : volume.text('persistentVolumeClaim.claimName')) === claim.name,
           );
       const users = (yield* readList('pods', claim.namespace)).filter(isUser);
       const source = claim.at('spec.dataSource');
@@ -105,7 +107,8 @@ export const storageDescribers: readonly Describer[] = [
     kind: 'StorageClass',
     lines(storageClass) {
       const options = storageClass.texts('mountOptions');
-      const isDefault = storageClass.entry('metadata.annotations', 'storageclass.kubernetes.io/is-default-class') === 'true';
+      const isDefault =
+        storageClass.entry('metadata.annotations', 'storageclass.kubernetes.io/is-default-class') === 'true';
       const expansion = storageClass.flag('allowVolumeExpansion') ? 'True' : 'False';
       const topologies = storageClass.list('allowedTopologies').flatMap((term, at) =>
         column(

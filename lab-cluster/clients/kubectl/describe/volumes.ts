@@ -38,13 +38,19 @@ const SOURCES: Readonly<Record<string, (source: Fields) => Lines>> = {
     `Path:\t${source.text('path')}`,
     `ReadOnly:\t${source.flag('readOnly')}`,
   ],
-  local: (source) => ['Type:\tLocalVolume (a persistent volume backed by local storage on a node)', `Path:\t${source.text('path')}`],
+  local: (source) => [
+    'Type:\tLocalVolume (a persistent volume backed by local storage on a node)',
+    `Path:\t${source.text('path')}`,
+  ],
   downwardAPI: (source) => [
     'Type:\tDownwardAPI (a volume populated by information about the pod)',
     'Items:',
     ...source
       .list('items')
-      .map((item) => `  ${item.text('fieldRef.fieldPath') || item.text('resourceFieldRef.resource')} -> ${item.text('path')}`),
+      .map(
+        (item) =>
+          `  ${item.text('fieldRef.fieldPath') || item.text('resourceFieldRef.resource')} -> ${item.text('path')}`,
+      ),
   ],
   projected: (source) => [
     'Type:\tProjected (a volume that contains injected data from multiple sources)',
@@ -104,9 +110,11 @@ function shifted(line: string): string {
 }
 
 function projectedLines(source: Fields): Lines {
-  if (source.has('secret')) return [`SecretName:\t${source.text('secret.name')}`, `Optional:\t${source.flag('secret.optional')}`];
+  if (source.has('secret'))
+    return [`SecretName:\t${source.text('secret.name')}`, `Optional:\t${source.flag('secret.optional')}`];
   if (source.has('configMap'))
     return [`ConfigMapName:\t${source.text('configMap.name')}`, `Optional:\t${source.flag('configMap.optional')}`];
-  if (source.has('serviceAccountToken')) return [`TokenExpirationSeconds:\t${source.number('serviceAccountToken.expirationSeconds')}`];
+  if (source.has('serviceAccountToken'))
+    return [`TokenExpirationSeconds:\t${source.number('serviceAccountToken.expirationSeconds')}`];
   return source.has('downwardAPI') ? ['DownwardAPI:\ttrue'] : [];
 }

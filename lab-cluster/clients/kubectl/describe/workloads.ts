@@ -42,7 +42,9 @@ export const workloadDescribers: readonly Describer[] = [
         `MinReadySeconds:\t${spec.number('minReadySeconds')}`,
         ...(rolling.value === undefined
           ? []
-          : [`RollingUpdateStrategy:\t${rolling.text('maxUnavailable')} max unavailable, ${rolling.text('maxSurge')} max surge`]),
+          : [
+              `RollingUpdateStrategy:\t${rolling.text('maxUnavailable')} max unavailable, ${rolling.text('maxSurge')} max surge`,
+            ]),
         ...podTemplateLines(spec.at('template'), release),
         ...conditionReasons(deployment),
         ...(sets.length === 0
@@ -54,7 +56,10 @@ export const workloadDescribers: readonly Describer[] = [
       ];
     },
   },
-  { kind: 'ReplicaSet', lines: (set, _, release) => replicaLines(set, release, selectorOf(set, 'spec.selector'), controlledBy(set)) },
+  {
+    kind: 'ReplicaSet',
+    lines: (set, _, release) => replicaLines(set, release, selectorOf(set, 'spec.selector'), controlledBy(set)),
+  },
   {
     kind: 'ReplicationController',
     lines: (set, _, release) => replicaLines(set, release, pairs(set, 'spec.selector').join(',') || '<none>', []),
@@ -126,7 +131,9 @@ export const workloadDescribers: readonly Describer[] = [
         ...optional('Duration', start && end && humanDuration((parseDateMs(end) - parseDateMs(start)) * 1000)),
         ...optional('Active Deadline Seconds', seconds(spec, 'activeDeadlineSeconds')),
         `Pods Statuses:\t${status.number('active')} Active${ready} / ${status.number('succeeded')} Succeeded / ${status.number('failed')} Failed`,
-        ...(spec.text('completionMode') === 'Indexed' ? [`Completed Indexes:\t${status.text('completedIndexes', '<none>')}`] : []),
+        ...(spec.text('completionMode') === 'Indexed'
+          ? [`Completed Indexes:\t${status.text('completedIndexes', '<none>')}`]
+          : []),
         ...podTemplateLines(spec.at('template'), release),
       ];
     },
@@ -176,7 +183,9 @@ function* replicaLines(set: Fields, release: Release, selector: string, owner: L
 }
 
 function* owned(plural: string, owner: Fields): Reading<readonly Fields[]> {
-  return (yield* readList(plural, owner.namespace)).filter((object) => controller(object)?.text('uid') === owner.text('metadata.uid'));
+  return (yield* readList(plural, owner.namespace)).filter(
+    (object) => controller(object)?.text('uid') === owner.text('metadata.uid'),
+  );
 }
 
 function* podPhases(owner: Fields): Reading<string> {
@@ -200,8 +209,9 @@ function hasTemplate(set: Fields, template: Fields): boolean {
 
 function setNames(sets: readonly Fields[]): string {
   return (
-    sets.map((set) => `${set.name} (${set.number('status.replicas')}/${set.number('spec.replicas')} replicas created)`).join(', ') ||
-    '<none>'
+    sets
+      .map((set) => `${set.name} (${set.number('status.replicas')}/${set.number('spec.replicas')} replicas created)`)
+      .join(', ') || '<none>'
   );
 }
 

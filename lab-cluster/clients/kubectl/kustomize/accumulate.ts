@@ -1,4 +1,5 @@
-// Collects the objects of one kustomization: its resources and bases, its generators, its components, and then its changes.
+// Collects the objects of one kustomization: its resources and bases, its generators, its components, and then its
+// changes.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { applyChanges } from './changes/apply-changes.ts';
 import { DEFAULT_FIELDS, type Fields } from './changes/default-fields.ts';
@@ -11,7 +12,16 @@ import { runGenerator, runTransformer } from './plugins.ts';
 import { configuredBy, noteTransformer, transformersOf } from './provenance.ts';
 import { configuredFields, joinedFields } from './reading/configurations.ts';
 import { placed, spotOf } from './reading/decode.ts';
-import { allowedPath, type Folder, inlineSource, isFolder, missingFile, openFolder, pathFromTop, readFile } from './reading/folder.ts';
+import {
+  allowedPath,
+  type Folder,
+  inlineSource,
+  isFolder,
+  missingFile,
+  openFolder,
+  pathFromTop,
+  readFile,
+} from './reading/folder.ts';
 import type { Kustomization, Variable } from './reading/kustomization-types.ts';
 import { readKustomization } from './reading/kustomization.ts';
 import { objectsIn } from './reading/objects.ts';
@@ -41,9 +51,11 @@ export function accumulate(folder: Folder, file: Kustomization, all: Accumulated
   const { ctx } = folder;
   const inherited = { ...given, namespace: file.namespace || given.namespace };
   const { path: schemaPath, version } = file.openapi ?? {};
-  if (version && schemaPath) fail('builtin version and custom schema provided, cannot use both', spotOf(file, 'openapi'));
+  if (version && schemaPath)
+    fail('builtin version and custom schema provided, cannot use both', spotOf(file, 'openapi'));
   if (version && version !== 'v1.21.2') fail('the specified OpenAPI version is not built in', spotOf(file, 'openapi'));
-  const readSchemas = (): unknown => (ctx.schemas ??= schemasIn(parseDocuments(readFile(folder, schemaPath ?? '', undefined), '1.1')[0]));
+  const readSchemas = (): unknown =>
+    (ctx.schemas ??= schemasIn(parseDocuments(readFile(folder, schemaPath ?? '', undefined), '1.1')[0]));
   if (schemaPath !== undefined)
     ctx.step(
       () => during(spotOf(file, 'openapi'), readSchemas),
@@ -100,7 +112,8 @@ function transform(folder: Folder, file: Kustomization, all: Accumulated, inheri
   }
   for (const [, spot] of placed(file.validators))
     ctx.step(
-      () => refuse('cannot run a validator: this kustomize runs no plugins', spot, { type: 'plugin', name: 'a validator' }),
+      () =>
+        refuse('cannot run a validator: this kustomize runs no plugins', spot, { type: 'plugin', name: 'a validator' }),
       () => [],
     );
   for (const [variable, spot] of placed(file.vars)) {
@@ -135,7 +148,11 @@ function addEntry(folder: Folder, entry: string, spot: Spot, all: Accumulated, i
     };
     during(spot, join, (message) => `recursed merging from path '${inner.path}': ${message}`);
   };
-  during(isFolder(folder, entry) ? spot : asFile.spot, add, (message) => `accumulation err='${asFile.message}': ${message}`);
+  during(
+    isFolder(folder, entry) ? spot : asFile.spot,
+    add,
+    (message) => `accumulation err='${asFile.message}': ${message}`,
+  );
 }
 
 function addFile(folder: Folder, entry: string, spot: Spot, resources: Resources, { buildMetadata }: Inherited): void {
@@ -187,7 +204,12 @@ function addFolder(folder: Folder, role: 'Kustomization' | 'Component', all: Acc
   );
 }
 
-function generate(folder: Folder, file: Kustomization, resources: Resources, { namespace, buildMetadata }: Inherited): void {
+function generate(
+  folder: Folder,
+  file: Kustomization,
+  resources: Resources,
+  { namespace, buildMetadata }: Inherited,
+): void {
   const { ctx } = folder;
   for (const [kind, generators] of [
     ['ConfigMap', file.configMapGenerator],
@@ -212,10 +234,14 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
       ctx.step(add, () => resources.named(generator.name ?? ''));
     }
   const shared = { chartHome: file.helmGlobals?.chartHome ?? '', namespace };
-  for (const [chart, spot] of placed(file.helmCharts)) ctx.adding(() => during(spot, () => addChart(folder, resources, chart, shared)));
+  for (const [chart, spot] of placed(file.helmCharts))
+    ctx.adding(() => during(spot, () => addChart(folder, resources, chart, shared)));
   if (file.helmChartInflationGenerator !== undefined)
     ctx.adding(() =>
-      refuse('helmChartInflationGenerator is not implemented. Use helmCharts.', spotOf(file, 'helmChartInflationGenerator')),
+      refuse(
+        'helmChartInflationGenerator is not implemented. Use helmCharts.',
+        spotOf(file, 'helmChartInflationGenerator'),
+      ),
     );
   for (const [entry, spot] of placed(file.generators))
     ctx.adding(() => {
@@ -230,7 +256,8 @@ function generate(folder: Folder, file: Kustomization, resources: Resources, { n
 
 /** An entry is the configuration of plugins, or names a file or a kustomization with such. */
 function pluginsOf(folder: Folder, entry: string, spot: Spot): readonly Resource[] {
-  if (entry.includes('\n')) return objectsIn(inlineSource(entry, spot)).map((node) => createResource(node, spot.source.path));
+  if (entry.includes('\n'))
+    return objectsIn(inlineSource(entry, spot)).map((node) => createResource(node, spot.source.path));
   if (folder.ctx.options.draft !== undefined && !isFolder(folder, entry))
     return objectsIn(readFile(folder, entry, spot)).map((node) => createResource(node, spot.source.path));
   const found = nothingAccumulated();

@@ -1,4 +1,5 @@
-// Builds the kustomization at the top: collects its objects, gives them their final names, and follows these in the references.
+// Builds the kustomization at the top: collects its objects, gives them their final names, and follows these in the
+// references.
 import { contentHash } from '../create/content-hash.ts';
 import { accumulate, type Accumulated, nothingAccumulated } from './accumulate.ts';
 import { followNames } from './changes/name-references.ts';
@@ -101,7 +102,8 @@ function finishMetadata(ctx: Context, { node, provenance, transformations }: Res
   const annotations = entriesAt(metadata, 'annotations')
     .filter(([key]) => !INTERNAL.test(key))
     .map(([key, value]) => [key, scalar(value.form === 'scalar' ? value.text : '', value.spot)] as const);
-  if (transformations !== undefined) annotations.push(['alpha.config.kubernetes.io/transformations', scalar(transformations, spot)]);
+  if (transformations !== undefined)
+    annotations.push(['alpha.config.kubernetes.io/transformations', scalar(transformations, spot)]);
   if (provenance !== undefined && file.buildMetadata?.includes('originAnnotations') === true)
     annotations.push(['config.kubernetes.io/origin', scalar(provenance, spot)]);
   if (annotations.length === 0) metadata.fields.delete('annotations');

@@ -1,4 +1,5 @@
-// What kustomize asks of helm for an entry of `helmCharts`. The caller supplies it, so that helm loads only for such an entry.
+// What kustomize asks of helm for an entry of `helmCharts`. The caller supplies it, so that helm loads only for such an
+// entry.
 import type { Rendering, SourceFiles } from '../../rendering/rendering.ts';
 
 export interface ChartEntry {

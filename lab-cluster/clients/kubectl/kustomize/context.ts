@@ -24,9 +24,15 @@ export interface BuildOptions {
   /** Given with `--enable-helm`. */
   readonly renderChart?: ChartRenderer | undefined;
   readonly additions?: Additions | undefined;
-  /** For the reader of a project. An absent file that the repository keeps out on purpose is left out, like a remote base. */
+  /**
+   * For the reader of a project. An absent file that the repository keeps out on purpose is left out, like a remote
+   * base.
+   */
   readonly isKeptOut?: (path: string) => boolean;
-  /** For files that the user is still typing. A step that fails is skipped, and objects keep their names without affixes or hash. */
+  /**
+   * For files that the user is still typing. A step that fails is skipped, and objects keep their names without affixes
+   * or hash.
+   */
   readonly draft?: {
     /** The manifests of a resource file, which the caller has already parsed. */
     manifestsIn(path: string): readonly unknown[] | undefined;
@@ -41,7 +47,8 @@ const MAX_COPIED_SIZE = 50_000_000;
 /** A kustomization can name one file any number of times. */
 const MAX_READ_SIZE = 100_000_000;
 
-const ABOUT_FILES = /no such file or directory|MalformedYAMLError|invalid Kustomization|unable to find one of|already registered id/;
+const ABOUT_FILES =
+  /no such file or directory|MalformedYAMLError|invalid Kustomization|unable to find one of|already registered id/;
 
 export class Context {
   readonly files: SourceFiles;
@@ -71,8 +78,8 @@ export class Context {
   }
 
   /**
-   * Runs a step. The build goes on without a step that needs a network. It then also skips the steps that fail, because they may
-   * need the missing objects. `affected` returns the objects that the skipped step might have changed.
+   * Runs a step. The build goes on without a step that needs a network. It then also skips the steps that fail, because
+   * they may need the missing objects. `affected` returns the objects that the skipped step might have changed.
    */
   step(work: () => void, affected: () => readonly Resource[]): void {
     const failure = attempt(work);
@@ -94,11 +101,13 @@ export class Context {
 
   countRead(size: number): void {
     this.#readSize += size;
-    if (this.#readSize > MAX_READ_SIZE) fail('the build reads more than 100 MB of files, which is the limit of this kustomize');
+    if (this.#readSize > MAX_READ_SIZE)
+      fail('the build reads more than 100 MB of files, which is the limit of this kustomize');
   }
 
   countCopy(size: number): void {
     this.#copiedSize += size;
-    if (this.#copiedSize > MAX_COPIED_SIZE) fail('the build copies more than 50 MB of values, which is the limit of this kustomize');
+    if (this.#copiedSize > MAX_COPIED_SIZE)
+      fail('the build copies more than 50 MB of values, which is the limit of this kustomize');
   }
 }

@@ -31,7 +31,9 @@ export function buildDraft(
   const objects = built.map((resource): DraftObject => {
     const { node, source, index, isHashed, isUnsure = false, plainName = '' } = resource;
     const hashedName = isHashed === true ? idOf(resource).name : undefined;
-    const otherNames = [...new Set(allIdsOf(resource).map(({ name }) => name))].filter((name) => name !== plainName && name !== hashedName);
+    const otherNames = [...new Set(allIdsOf(resource).map(({ name }) => name))].filter(
+      (name) => name !== plainName && name !== hashedName,
+    );
     setMetadata(resource, 'name', plainName, node.spot);
     return { manifest: valueOf(node) as JsonMap, source, index, otherNames, hashedName, isUnsure };
   });

@@ -21,7 +21,11 @@ interface Entry {
 }
 
 /** The object without its data. */
-export function emptyGenerated(kind: Kind, generator: DataGenerator, shared: Kustomization['generatorOptions']): Resource {
+export function emptyGenerated(
+  kind: Kind,
+  generator: DataGenerator,
+  shared: Kustomization['generatorOptions'],
+): Resource {
   const spot = spotOf(generator, 'name');
   const text = (key: 'name' | 'namespace' | 'type'): Node => scalar(generator[key] || 'Opaque', spotOf(generator, key));
   const metadata = mapping(spot, [['name', generator.name ? text('name') : scalar('', spot)]]);
@@ -36,7 +40,10 @@ export function emptyGenerated(kind: Kind, generator: DataGenerator, shared: Kus
   for (const options of all) {
     for (const field of ['labels', 'annotations'] as const)
       for (const [key, value] of Object.entries(options[field] ?? {}))
-        mapIn(metadata, field, spotOf(options, field)).fields.set(key, scalar(value, spotOf(options[field] ?? {}, key)));
+        mapIn(metadata, field, spotOf(options, field)).fields.set(
+          key,
+          scalar(value, spotOf(options[field] ?? {}, key)),
+        );
     if (options.immutable === true) node.fields.set('immutable', scalar('true', spotOf(options, 'immutable'), 'bool'));
   }
   return { ...createResource(node, spot.source.path), isHashed: !all.some((options) => options.disableNameSuffixHash) };
@@ -55,7 +62,10 @@ export function addData(folder: Folder, resource: Resource, generator: DataGener
     keys.add(key);
     const isText = kind === 'ConfigMap' && isUtf8(bytes);
     const field = isText || kind === 'Secret' ? 'data' : 'binaryData';
-    mapIn(resource.node, field, resource.node.spot).fields.set(key, scalar(isText ? utf8Text(bytes) : wrappedBase64(bytes), spot));
+    mapIn(resource.node, field, resource.node.spot).fields.set(
+      key,
+      scalar(isText ? utf8Text(bytes) : wrappedBase64(bytes), spot),
+    );
   }
 }
 
@@ -70,13 +80,17 @@ function wrappedBase64(bytes: string): string {
 }
 
 function entriesOf(folder: Folder, kind: string, generator: DataGenerator): readonly Entry[] {
-  const envs = [...placed(generator.envs), ...(generator.env ? [[generator.env, spotOf(generator, 'env')] as const] : [])];
+  const envs = [
+    ...placed(generator.envs),
+    ...(generator.env ? [[generator.env, spotOf(generator, 'env')] as const] : []),
+  ];
   const each = (
     sources: readonly (readonly [string, Spot])[],
     what: string,
     read: (text: string, spot: Spot) => readonly Entry[],
   ): readonly Entry[] => {
-    const listed = (): string => (kind === 'Secret' && what === 'literal sources' ? '…' : sources.map(([text]) => text).join(' '));
+    const listed = (): string =>
+      kind === 'Secret' && what === 'literal sources' ? '…' : sources.map(([text]) => text).join(' ');
     return sources.flatMap(([text, spot]) =>
       during(
         spot,
@@ -89,7 +103,8 @@ function entriesOf(folder: Folder, kind: string, generator: DataGenerator): read
     ...each(envs, 'env source files:', (path, spot) => linesOf(folder, path, spot)),
     ...each(placed(generator.literals), 'literal sources', (literal, spot) => {
       const [key, value] = cut(literal, '=');
-      if (key === '' || value === undefined) fail(`invalid literal source ${kind === 'Secret' ? '…' : literal}, expected key=value`);
+      if (key === '' || value === undefined)
+        fail(`invalid literal source ${kind === 'Secret' ? '…' : literal}, expected key=value`);
       return [{ key, bytes: utf8ByteText(value.replace(/^(["'])(.*)\1$/s, '$2')), spot }];
     }),
     ...each(placed(generator.files), 'file sources:', (source, spot) => [fileEntry(folder, source, spot)]),
@@ -103,7 +118,12 @@ function linesOf(folder: Folder, path: string, through: Spot): readonly Entry[] 
   if (invalid !== undefined) fail(`a line has invalid utf8 bytes: ${path}: ${invalid.message}`);
   return [...source.text.matchAll(/[^\s][^\n]*/g)].flatMap(({ 0: line, index: start }) => {
     const [key, value = ''] = cut(line.replace(/\r$/, ''), '=');
-    const spot = { source, start, valueStart: Math.min(start + key.length + 1, start + line.length - 1), end: start + line.length };
+    const spot = {
+      source,
+      start,
+      valueStart: Math.min(start + key.length + 1, start + line.length - 1),
+      end: start + line.length,
+    };
     return key === '' || key.startsWith('#') ? [] : [{ key, bytes: utf8ByteText(value), spot }];
   });
 }
@@ -130,7 +150,8 @@ export function absorb(resources: Resources, generated: Resource, behavior: stri
   const [old, second] = resources.withId(id);
   const isChange = behavior === 'merge' || behavior === 'replace';
   if (second !== undefined) fail(`found multiple objects that could accept merge of ${idText(id)}`);
-  if (old === undefined) return isChange ? fail(`id ${goText(id)} does not exist; cannot merge or replace`) : resources.add(generated);
+  if (old === undefined)
+    return isChange ? fail(`id ${goText(id)} does not exist; cannot merge or replace`) : resources.add(generated);
   if (!isChange)
     fail(
       `id ${goText(id)} exists; can not use behavior: '${behavior === 'create' ? behavior : 'unspecified'}', behavior must be merge or replace`,
@@ -147,7 +168,8 @@ export function absorb(resources: Resources, generated: Resource, behavior: stri
   for (const key of ['labels', 'annotations']) inherit(metadata, key, nodeAt(old.node, 'metadata'));
   if (behavior === 'merge') for (const key of ['data', 'binaryData']) inherit(node, key, old.node);
   metadata.fields.delete('namespace');
-  for (const [key, value] of entriesAt(old.node, 'metadata')) if (key === 'name' || key === 'namespace') metadata.fields.set(key, value);
+  for (const [key, value] of entriesAt(old.node, 'metadata'))
+    if (key === 'name' || key === 'namespace') metadata.fields.set(key, value);
   old.node = node;
   old.isHashed = old.isHashed === true && generated.isHashed === true;
   old.isUnsure = generated.isUnsure === true || (behavior === 'merge' && old.isUnsure === true);

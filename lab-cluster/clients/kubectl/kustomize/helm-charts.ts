@@ -37,7 +37,9 @@ export function addChart(folder: Folder, resources: Resources, chart: HelmChart,
   const inline = spotOf(chart, 'valuesInline');
   const corrected = (origin: Origin): Origin => ({
     ...origin,
-    values: origin.values.map((value) => (value.place?.path === inline.source.path ? { ...value, place: originOf(inline).place } : value)),
+    values: origin.values.map((value) =>
+      value.place?.path === inline.source.path ? { ...value, place: originOf(inline).place } : value,
+    ),
   });
   const { documents, failures, unknown } = render(files, entry);
   for (const failure of [...failures, ...unknown]) {
@@ -78,7 +80,9 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   if (hasInline) {
     const written = base && parseDocuments(base, '1.2')[0];
     const merged =
-      valuesMerge === 'merge' ? merge(copyOf(valuesInline), written, undefined) : merge(written, copyOf(valuesInline), undefined);
+      valuesMerge === 'merge'
+        ? merge(copyOf(valuesInline), written, undefined)
+        : merge(written, copyOf(valuesInline), undefined);
     first = {
       path: valuesInline.spot.source.path,
       text: yamlText(valueOf(valuesMerge === 'replace' ? valuesInline : (merged ?? valuesInline))),

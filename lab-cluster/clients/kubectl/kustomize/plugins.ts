@@ -1,4 +1,5 @@
-// The built-in generators and transformers that a kustomization configures with files of their own. Other plugins are refused.
+// The built-in generators and transformers that a kustomization configures with files of their own. Other plugins are
+// refused.
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { addAffix, addPairs, setNamespace, setReplicas } from './changes/common-fields.ts';
 import { changeImages } from './changes/images.ts';
@@ -58,10 +59,14 @@ const SETTINGS = struct('Plugin', 'prefix suffix patches setRoleBindingSubjects'
 function kindOfBuiltIn(plugin: Resource): string {
   const id = idOf(plugin);
   if (id.group === '' && id.version === 'builtin') return id.kind;
-  return refuse(`cannot run the plugin ${idText(id)}: this kustomize has only the built-in generators and transformers`, plugin.node.spot, {
-    type: 'plugin',
-    name: `the plugin ${id.kind}`,
-  });
+  return refuse(
+    `cannot run the plugin ${idText(id)}: this kustomize has only the built-in generators and transformers`,
+    plugin.node.spot,
+    {
+      type: 'plugin',
+      name: `the plugin ${id.kind}`,
+    },
+  );
 }
 
 function unknownKind(kind: string, role: 'generator' | 'transformer'): never {
@@ -74,7 +79,10 @@ export function runGenerator(folder: Folder, resources: Resources, plugin: Resou
   const { node } = plugin;
   const kind = kindOfBuiltIn(plugin);
   if (kind === 'HelmChartInflationGenerator')
-    return addChart(folder, resources, decode(node, HELM_CHART, 'lenient'), { chartHome: textAt(node, 'chartHome'), namespace: '' });
+    return addChart(folder, resources, decode(node, HELM_CHART, 'lenient'), {
+      chartHome: textAt(node, 'chartHome'),
+      namespace: '',
+    });
   if (kind !== 'ConfigMapGenerator' && kind !== 'SecretGenerator') unknownKind(kind, 'generator');
   const named = mapping(node.spot, [...entriesAt(node, 'metadata'), ...node.fields]);
   const generator = decode<DataGenerator>(named, SECRET_GENERATOR, 'lenient');
@@ -109,7 +117,12 @@ function transform(folder: Folder, resources: Resources, kind: string, node: Map
       return;
     case 'NamespaceTransformer': {
       const namespace = nodeAt(node, 'metadata', 'namespace');
-      return setNamespace(resources, { ...settings, fieldSpecs, namespace: textAt(namespace), spot: (namespace ?? node).spot });
+      return setNamespace(resources, {
+        ...settings,
+        fieldSpecs,
+        namespace: textAt(namespace),
+        spot: (namespace ?? node).spot,
+      });
     }
     case 'ImageTagTransformer':
       return changeImages(resources, settings.imageTag === undefined ? [] : [settings.imageTag], fieldSpecs);

@@ -1,4 +1,5 @@
-// The annotations of `buildMetadata`, which name the file or the generator of an object, and the transformers that ran over it.
+// The annotations of `buildMetadata`, which name the file or the generator of an object, and the transformers that ran
+// over it.
 import { type Folder, pathFromTop } from './reading/folder.ts';
 import type { Kustomization } from './reading/kustomization-types.ts';
 import { idOf, type Resource, type Resources } from './resources.ts';
@@ -6,7 +7,9 @@ import { idOf, type Resource, type Resources } from './resources.ts';
 /** `plugin` is the configuration of a generator or transformer that is no field of the kustomization. */
 export function configuredBy(folder: Folder, path: string, kind: string, plugin?: Resource): string {
   const { name = '', namespace = '' } = plugin === undefined ? {} : idOf(plugin);
-  const lines = Object.entries({ apiVersion: 'builtin', kind, name, namespace }).map(([key, text]) => text && `  ${key}: ${text}\n`);
+  const lines = Object.entries({ apiVersion: 'builtin', kind, name, namespace }).map(
+    ([key, text]) => text && `  ${key}: ${text}\n`,
+  );
   return `configuredIn: ${pathFromTop(folder, path)}\nconfiguredBy:\n${lines.join('')}`;
 }
 
@@ -32,5 +35,7 @@ export function transformersOf(file: Kustomization): readonly string[] {
     ImageTag: (file.images?.length ?? 0) + (file.imageTags?.length ?? 0),
     Replacement: file.replacements?.length && 1,
   };
-  return Object.entries(counts).flatMap(([kind, count]) => Array.from({ length: count || 0 }, () => `${kind}Transformer`));
+  return Object.entries(counts).flatMap(([kind, count]) =>
+    Array.from({ length: count || 0 }, () => `${kind}Transformer`),
+  );
 }

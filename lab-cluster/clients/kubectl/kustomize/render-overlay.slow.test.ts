@@ -1,4 +1,5 @@
-// Origins, failures and limits. `testing/kubectl-comparison/kustomize.yaml` compares the objects with those of a stock kubectl.
+// Origins, failures and limits. `testing/kubectl-comparison/kustomize.yaml` compares the objects with those of a stock
+// kubectl.
 import { describe, expect, test } from 'vitest';
 import { costOf, growthOf, MAX_GROWTH } from '../../../testing/growth.ts';
 import { loadHelm } from '../../helm/load-helm.ts';
@@ -26,13 +27,20 @@ spec:
   '/prod/app.env': '# note\nMODE=fast\n',
   '/prod/charts/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0\n',
   '/prod/charts/c/values.yaml': 'size: 1\n',
-  '/prod/charts/c/templates/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  size: s{{ .Values.size }}\n',
+  '/prod/charts/c/templates/a.yaml':
+    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  size: s{{ .Values.size }}\n',
 };
 
-function overlay(fields: string, more: Files = {}): OverlayRendering & { readonly shown: (place: Place | undefined) => string } {
+function overlay(
+  fields: string,
+  more: Files = {},
+): OverlayRendering & { readonly shown: (place: Place | undefined) => string } {
   const files: Files = { ...BASE, '/prod/kustomization.yaml': `resources:\n- ../base\n${fields}`, ...more };
   const rendering = renderOverlay(filesInMemory(files), '/prod', { renderChart: loadHelm().renderChartEntry });
-  return { ...rendering, shown: (place) => `${place?.path} ${files[place?.path ?? '']?.slice(place?.start, place?.end)}` };
+  return {
+    ...rendering,
+    shown: (place) => `${place?.path} ${files[place?.path ?? '']?.slice(place?.start, place?.end)}`,
+  };
 }
 
 function originOf({ documents }: OverlayRendering, field: string): Origin | undefined {
@@ -50,7 +58,11 @@ describe('the origin of a field is what set it last', () => {
     ['', 'nginx:1.27', '/base/web.yaml nginx:1.27'],
     ['', 'containers:', '/base/web.yaml containers'],
     ['patches: [{path: size.yaml}]', 'replicas: 4', '/prod/size.yaml replicas: 4'],
-    ['patches: [{path: size.yaml}]\nreplicas: [{name: web, count: 5}]', 'replicas: 5', '/prod/kustomization.yaml count: 5'],
+    [
+      'patches: [{path: size.yaml}]\nreplicas: [{name: web, count: 5}]',
+      'replicas: 5',
+      '/prod/kustomization.yaml count: 5',
+    ],
     ['images: [{name: nginx, newTag: v2}]', 'nginx:v2', '/prod/kustomization.yaml v2'],
     ['namePrefix: x-', 'name: x-web', '/prod/kustomization.yaml namePrefix: x-'],
     ['namespace: shop', 'namespace: shop', '/prod/kustomization.yaml namespace: shop'],
@@ -62,8 +74,16 @@ describe('the origin of a field is what set it last', () => {
       'paused',
       '/prod/kustomization.yaml paused: true',
     ],
-    [`patches: [{target: {}, patch: '[{"op": "add", "path": "/a", "value": 7}]'}]`, '7\napi', '/prod/kustomization.yaml 7'],
-    [replacing('spec.template.spec.containers.0.image'), 'image: web', '/prod/kustomization.yaml spec.template.spec.containers.0.image'],
+    [
+      `patches: [{target: {}, patch: '[{"op": "add", "path": "/a", "value": 7}]'}]`,
+      '7\napi',
+      '/prod/kustomization.yaml 7',
+    ],
+    [
+      replacing('spec.template.spec.containers.0.image'),
+      'image: web',
+      '/prod/kustomization.yaml spec.template.spec.containers.0.image',
+    ],
     ['helmCharts: [{name: c, valuesInline: {size: 2}}]', 'name: a', '/prod/charts/c/templates/a.yaml name: a'],
   ])('%j: %s', (fields, field, expected) => {
     const rendering = overlay(fields);
@@ -81,7 +101,9 @@ describe('the origin of a field is what set it last', () => {
     ['helmCharts: [{name: c, valuesInline: {size: 2}}]', 's2', 'size /prod/kustomization.yaml valuesInline'],
   ])('%j names the value that it used', (fields, field, expected) => {
     const rendering = overlay(fields);
-    expect(originOf(rendering, field)?.values.map(({ key, place }) => `${key} ${rendering.shown(place)}`)).toEqual([expected]);
+    expect(originOf(rendering, field)?.values.map(({ key, place }) => `${key} ${rendering.shown(place)}`)).toEqual([
+      expected,
+    ]);
   });
 });
 
@@ -91,7 +113,11 @@ test.each<[string, string, Files?]>([
   ['', '/base/kustomization.yaml resource', { '/base/kustomization.yaml': 'resource: [a]' }],
   ['images: [{name: a, newTag: 1}]', '/prod/kustomization.yaml newTag: 1'],
   ['patches: [{path: gone.yaml}]', '/prod/kustomization.yaml path: gone.yaml'],
-  ['patches: [{path: p.yaml}]', '/prod/p.yaml name: wbe', { '/prod/p.yaml': 'kind: Deployment\nmetadata:\n  name: wbe\n' }],
+  [
+    'patches: [{path: p.yaml}]',
+    '/prod/p.yaml name: wbe',
+    { '/prod/p.yaml': 'kind: Deployment\nmetadata:\n  name: wbe\n' },
+  ],
   ['patches:\n- target: {}\n  patch: |\n    - op: remove\n      path: /a', '/prod/kustomization.yaml path: /a'],
   ['replicas: [{name: wbe}]', '/prod/kustomization.yaml name: wbe'],
   [replacing('spec.nope'), '/prod/kustomization.yaml spec.nope'],
@@ -102,12 +128,19 @@ test.each<[string, string, Files?]>([
 });
 
 test.each([
-  ['- https://example.com/a.yaml\npatches: [{patch: "{kind: Job, metadata: {name: a}}"}]', "cannot read 'https://example.com/a.yaml'"],
+  [
+    '- https://example.com/a.yaml\npatches: [{patch: "{kind: Job, metadata: {name: a}}"}]',
+    "cannot read 'https://example.com/a.yaml'",
+  ],
   ['helmCharts: [{name: far, repo: "https://example.com"}]', "cannot pull the chart 'far'"],
   ['generators: ["apiVersion: a/v1\\nkind: Vault\\nmetadata: {name: a}"]', 'cannot run the plugin Vault.v1.a/a'],
 ])('%j is refused by name, and the other objects are built', (fields, start) => {
   const { unknown, failures, documents } = overlay(fields);
-  expect([unknown.map(({ message }) => message.slice(0, start.length)), failures, documents.length]).toEqual([[start], [], 1]);
+  expect([unknown.map(({ message }) => message.slice(0, start.length)), failures, documents.length]).toEqual([
+    [start],
+    [],
+    1,
+  ]);
 });
 
 test.each([
@@ -126,7 +159,10 @@ replacements: [{source: {kind: Deployment}, targets: [{select: {kind: Config.*},
 
 test('an env file must be UTF-8, with or without a byte order mark', () => {
   const messagesFor = (bytes: readonly number[]): readonly string[] => {
-    const files = { '/a/kustomization.yaml': 'secretGenerator: [{name: a, envs: [a.env]}]', '/a/a.env': Uint8Array.from(bytes) };
+    const files = {
+      '/a/kustomization.yaml': 'secretGenerator: [{name: a, envs: [a.env]}]',
+      '/a/a.env': Uint8Array.from(bytes),
+    };
     return renderOverlay(filesInMemory(files), '/a').failures.map(({ message }) => message);
   };
   expect(messagesFor([0xef, 0xbb, 0xbf, 65, 61, 0xc3, 0xa4])).toEqual([]);
@@ -143,7 +179,9 @@ test('a chart renders on a drive of Windows', () => {
 });
 
 test('the size of the files that are read has a limit', () => {
-  const { failures } = overlay('configMapGenerator: [{name: a, envs: [long.env]}]', { '/prod/long.env': 'x'.repeat(100_000_000) });
+  const { failures } = overlay('configMapGenerator: [{name: a, envs: [long.env]}]', {
+    '/prod/long.env': 'x'.repeat(100_000_000),
+  });
   expect(failures.map(({ message }) => message.split(': ').at(-1))).toEqual([
     'the build reads more than 100 MB of files, which is the limit of this kustomize',
   ]);
@@ -160,7 +198,8 @@ test('copies of copies end at a limit', () => {
 
 test('the time grows no faster than the numbers of objects, patches and images', async () => {
   const costAt = (size: number): Promise<number> => {
-    const each = (line: (name: string) => string): string => Array.from({ length: size }, (_, at) => line(`n${at}`)).join('\n');
+    const each = (line: (name: string) => string): string =>
+      Array.from({ length: size }, (_, at) => line(`n${at}`)).join('\n');
     const pod = (name: string): string =>
       `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: a, image: ${name}, envFrom: [{configMapRef: {name: ${name}}}]}]}}`;
     const fields = `- pods.yaml\nnamePrefix: x-\nnamespace: a
@@ -168,7 +207,9 @@ configMapGenerator:\n${each((name) => `- name: ${name}`)}
 images:\n${each((name) => `- {name: ${name}, newTag: a}`)}
 patches:\n${each((name) => `- patch: '${pod(name)}'`)}`;
     return costOf(() =>
-      expect(overlay(fields, { '/prod/pods.yaml': each((name) => `---\n${pod(name)}`) }).documents).toHaveLength(2 * size + 1),
+      expect(overlay(fields, { '/prod/pods.yaml': each((name) => `---\n${pod(name)}`) }).documents).toHaveLength(
+        2 * size + 1,
+      ),
     );
   };
   expect(await growthOf(400, costAt)).toBeLessThan(MAX_GROWTH);

@@ -14,12 +14,17 @@ export interface OverlayRendering extends Rendering {
 }
 
 /** `folder` is absolute, and has the kustomization. */
-export function renderOverlay(files: SourceFiles, folder: string, options: Omit<BuildOptions, 'draft'> = {}): OverlayRendering {
+export function renderOverlay(
+  files: SourceFiles,
+  folder: string,
+  options: Omit<BuildOptions, 'draft'> = {},
+): OverlayRendering {
   const ctx = new Context(files, options);
   const built = attempt(() => build(ctx, folder));
   const { warnings } = ctx;
   const unknown = ctx.unknown.map(failureOf);
-  if (built instanceof BuildFailure) return { documents: [], failures: ctx.isCertain(built) ? [failureOf(built)] : [], unknown, warnings };
+  if (built instanceof BuildFailure)
+    return { documents: [], failures: ctx.isCertain(built) ? [failureOf(built)] : [], unknown, warnings };
   return { documents: built.map(documentOf), failures: [], unknown, warnings };
 }
 

@@ -40,7 +40,15 @@ export interface Resource {
 }
 
 export function createResource(node: Mapping, source: string, index?: number): Resource {
-  return { node, source, ...(index !== undefined && { index }), earlier: [], prefixes: [], suffixes: [], variables: [] };
+  return {
+    node,
+    source,
+    ...(index !== undefined && { index }),
+    earlier: [],
+    prefixes: [],
+    suffixes: [],
+    variables: [],
+  };
 }
 
 export function typeOf(apiVersion: string, kind: string): Required<Type> {
@@ -50,7 +58,13 @@ export function typeOf(apiVersion: string, kind: string): Required<Type> {
 
 export function idOf({ node }: { readonly node: Mapping }): Id {
   const { group, version, kind } = typeOf(textAt(node, 'apiVersion'), textAt(node, 'kind'));
-  return { group, version, kind, name: textAt(node, 'metadata', 'name'), namespace: textAt(node, 'metadata', 'namespace') };
+  return {
+    group,
+    version,
+    kind,
+    name: textAt(node, 'metadata', 'name'),
+    namespace: textAt(node, 'metadata', 'namespace'),
+  };
 }
 
 export function allIdsOf(resource: Resource): readonly Id[] {
@@ -139,7 +153,8 @@ export class Resources {
     this.#count(this.#keys.get(resource), -1);
     this.#count(key, 1);
     this.#keys.set(resource, key);
-    for (const { name } of allIdsOf(resource)) this.#byName.set(name, (this.#byName.get(name) ?? new Set<Resource>()).add(resource));
+    for (const { name } of allIdsOf(resource))
+      this.#byName.set(name, (this.#byName.get(name) ?? new Set<Resource>()).add(resource));
   }
 
   remove(resource: Resource): void {
@@ -153,7 +168,9 @@ export class Resources {
 
   /** The objects that have or once had the name. */
   named(name: string): readonly Resource[] {
-    return [...(this.#byName.get(name) ?? [])].filter((one) => this.#keys.has(one) && allIdsOf(one).some((id) => id.name === name));
+    return [...(this.#byName.get(name) ?? [])].filter(
+      (one) => this.#keys.has(one) && allIdsOf(one).some((id) => id.name === name),
+    );
   }
 
   /** The objects that have or once had the identity. */

@@ -5,7 +5,8 @@ import type { SortOptions } from './reading/kustomization-types.ts';
 import { idOf, type Resource } from './resources.ts';
 
 const USUAL = {
-  orderFirst: `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role ClusterRole RoleBinding
+  orderFirst:
+    `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role ClusterRole RoleBinding
 ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet
 CronJob PodDisruptionBudget`.split(/\s/),
   orderLast: ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
@@ -13,7 +14,10 @@ CronJob PodDisruptionBudget`.split(/\s/),
 
 export function sorted(all: readonly Resource[], options: SortOptions | undefined): readonly Resource[] {
   if (options?.order === 'fifo' && options.legacySortOptions !== undefined)
-    fail("the field 'sortOptions.legacySortOptions' is set but the selected sort order is 'fifo', not 'legacy'", spotOf(options));
+    fail(
+      "the field 'sortOptions.legacySortOptions' is set but the selected sort order is 'fifo', not 'legacy'",
+      spotOf(options),
+    );
   if (options?.order === 'fifo') return all;
   if (options !== undefined && options.order !== 'legacy')
     fail("the field 'sortOptions.order' must be one of [fifo, legacy]", spotOf(options, 'order'));
@@ -27,5 +31,7 @@ export function sorted(all: readonly Resource[], options: SortOptions | undefine
     const type = `${group || (kind === 'Namespace' ? '' : '~G')}_${version || '~V'}_${kind}`;
     return { resource, rank: ranks.get(kind) ?? 0, key: `${type}\0${namespace || '~X'}|${name}` };
   });
-  return keyed.sort((left, right) => left.rank - right.rank || (left.key < right.key ? -1 : 1)).map(({ resource }) => resource);
+  return keyed
+    .sort((left, right) => left.rank - right.rank || (left.key < right.key ? -1 : 1))
+    .map(({ resource }) => resource);
 }

@@ -28,7 +28,8 @@ export function* attachToPod(ctx: Context, pod: Pod, options: AttachOptions): Ta
   const container = options.container || (yield* defaultContainer(ctx, pod, { isQuiet: quiet }));
   checkContainer(ctx, pod, container, 'cannot attach to the container: ');
   const found = containersOf(pod).find((each) => each.name === container);
-  if (found === undefined) return fail(`cannot attach to the container: container ${container} not found in pod ${name}`);
+  if (found === undefined)
+    return fail(`cannot attach to the container: container ${container} not found in pod ${name}`);
   if (options.tty && found.tty !== true && !quiet)
     yield* ctx.complain(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
   const tty = yield* usesTerminal(ctx, { ...options, tty: found.tty === true });
@@ -38,7 +39,8 @@ export function* attachToPod(ctx: Context, pod: Pod, options: AttachOptions): Ta
   yield* withSession(ctx, commandRequest(pod, { container, stdin, tty }), function* (session) {
     const terminal = tty ? ctx.process.descriptors.get(0)?.terminal : undefined;
     // A change of the size makes a shell print its prompt again.
-    if (terminal !== undefined) session.send({ type: 'resize', columns: terminal.columns + 1, rows: terminal.rows + 1 });
+    if (terminal !== undefined)
+      session.send({ type: 'resize', columns: terminal.columns + 1, rows: terminal.rows + 1 });
     yield* joinProcess(ctx.process, session, { stdin, tty }, read);
     checkEnd(session);
   });
@@ -49,12 +51,14 @@ export function* attachToPod(ctx: Context, pod: Pod, options: AttachOptions): Ta
     : `resume using ${again} command`;
   if (canDetach && !quiet) yield* ctx.print(`Session ended, ${advice}\n`);
   else if (tty && !quiet && !isEphemeral && pod.spec.restartPolicy === 'Always')
-    yield* ctx.print(`Session ended, resume using 'kubectl attach ${name} -c ${container} -i -t' command when the pod is running\n`);
+    yield* ctx.print(
+      `Session ended, resume using 'kubectl attach ${name} -c ${container} -i -t' command when the pod is running\n`,
+    );
 }
 
 /**
- * Waits until a new container has started, and attaches to it. If it has ended by then, this prints its log instead. `onWaiting` gets
- * the kubelet's message while the container waits.
+ * Waits until a new container has started, and attaches to it. If it has ended by then, this prints its log instead.
+ * `onWaiting` gets the kubelet's message while the container waits.
  */
 export function* attachWhenStarted(
   ctx: Context,

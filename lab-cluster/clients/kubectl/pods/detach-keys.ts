@@ -8,7 +8,12 @@ import type { Flags } from '../cli/flags.ts';
 const DEFAULT_KEYS = 'ctrl-p,ctrl-q';
 
 export const detachKeysFlag = {
-  'detach-keys': { type: 'string', needs: 'AttachDetachKeys', default: DEFAULT_KEYS, help: 'The keys that end a session with a terminal.' },
+  'detach-keys': {
+    type: 'string',
+    needs: 'AttachDetachKeys',
+    default: DEFAULT_KEYS,
+    help: 'The keys that end a session with a terminal.',
+  },
 } as const satisfies Flags;
 
 export function detachableInput(read: () => Task<Bytes>, keys = ''): () => Task<Bytes> {

@@ -14,7 +14,11 @@ import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
 
 export const containerFlag = {
-  container: { type: 'string', short: 'c', help: 'The container. Without it: the default container of the pod, or its first one.' },
+  container: {
+    type: 'string',
+    short: 'c',
+    help: 'The container. Without it: the default container of the pod, or its first one.',
+  },
 } as const satisfies Flags;
 
 export const podTimeoutFlag = {
@@ -52,7 +56,11 @@ export interface PodChoice {
 }
 
 /** The pods of a workload or Service, the most useful one first. Waits until there is one. */
-export function* podsOf(ctx: Context, object: KubeObject, { purpose, timeoutMs }: PodChoice): Task<readonly [Pod, ...Pod[]]> {
+export function* podsOf(
+  ctx: Context,
+  object: KubeObject,
+  { purpose, timeoutMs }: PodChoice,
+): Task<readonly [Pod, ...Pod[]]> {
   const tooShort = '--pod-running-timeout must be higher than zero';
   if (timeoutMs <= 0) throw purpose === 'logs' ? new KubectlError(tooShort) : ctx.usageError(tooShort);
   if (object.kind === 'Pod') return [object as Pod];
@@ -61,7 +69,11 @@ export function* podsOf(ctx: Context, object: KubeObject, { purpose, timeoutMs }
   const { items, metadata } = yield* ctx.request<ObjectList<Pod>>({ method: 'GET', path, query });
   const [first, ...others] = items.toSorted((left, right) => comparePods(left, right, purpose));
   if (first !== undefined) return [first, ...others];
-  const watch = yield* ctx.stream({ method: 'GET', path, query: { ...query, watch: 'true', resourceVersion: metadata.resourceVersion } });
+  const watch = yield* ctx.stream({
+    method: 'GET',
+    path,
+    query: { ...query, watch: 'true', resourceVersion: metadata.resourceVersion },
+  });
   const timer = ctx.process.system.after(timeoutMs, () => watch.close());
   const frame = yield* watch.next();
   timer.cancel();
@@ -77,10 +89,18 @@ export function* waitForPod(ctx: Context, { metadata }: KubeObject, isReached: (
   for (;;) {
     let pod = yield* ctx.request<Pod>({ method: 'GET', path: podPath(namespace, name) });
     if (yield* isReached(pod)) return pod;
-    const query = { fieldSelector: `metadata.name=${name}`, watch: 'true', resourceVersion: pod.metadata.resourceVersion ?? '' };
+    const query = {
+      fieldSelector: `metadata.name=${name}`,
+      watch: 'true',
+      resourceVersion: pod.metadata.resourceVersion ?? '',
+    };
     const watch = yield* ctx.stream({ method: 'GET', path: podsPath(namespace), query });
     let frame = yield* watch.next();
-    for (; frame !== undefined && 'type' in frame && frame.type !== 'ERROR' && frame.type !== 'DELETED'; frame = yield* watch.next()) {
+    for (
+      ;
+      frame !== undefined && 'type' in frame && frame.type !== 'ERROR' && frame.type !== 'DELETED';
+      frame = yield* watch.next()
+    ) {
       pod = frame.object as Pod;
       if (!(yield* isReached(pod))) continue;
       watch.close();
@@ -97,13 +117,23 @@ export function containersOf({ spec }: Pod): readonly Container[] {
 
 /** `web, helper, setup (init)` */
 function containerNames({ spec }: Pod): string {
-  const names = (containers: readonly Container[] = [], note = ''): readonly string[] => containers.map(({ name }) => name + note);
-  return [...names(spec.containers), ...names(spec.ephemeralContainers, ' (ephem)'), ...names(spec.initContainers, ' (init)')].join(', ');
+  const names = (containers: readonly Container[] = [], note = ''): readonly string[] =>
+    containers.map(({ name }) => name + note);
+  return [
+    ...names(spec.containers),
+    ...names(spec.ephemeralContainers, ' (ephem)'),
+    ...names(spec.initContainers, ' (init)'),
+  ].join(', ');
 }
 
 /** Fails with the names of the pod's containers if it lacks this one. An older kubectl has other checks, or none. */
 export function checkContainer({ release }: Context, pod: Pod, container: string, prefix = ''): void {
-  if (container === '' || !release.has('ContainerErrorsListNames') || containersOf(pod).some(({ name }) => name === container)) return;
+  if (
+    container === '' ||
+    !release.has('ContainerErrorsListNames') ||
+    containersOf(pod).some(({ name }) => name === container)
+  )
+    return;
   fail(`${prefix}container ${container} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`);
 }
 
@@ -120,7 +150,8 @@ export function* defaultContainer(
   const name = pod.spec.containers[0]?.name ?? '';
   if (annotated !== '' && !isQuiet && isForLogs)
     yield* ctx.complain(`Default container name "${annotated}" not found in pod ${pod.metadata.name}\n`);
-  if (containers.length > 1 && !isQuiet) yield* ctx.complain(`Defaulted container "${name}" out of: ${containerNames(pod)}\n`);
+  if (containers.length > 1 && !isQuiet)
+    yield* ctx.complain(`Defaulted container "${name}" out of: ${containerNames(pod)}\n`);
   return name;
 }
 
@@ -130,7 +161,8 @@ export function selectorOf(object: KubeObject, purpose: PodChoice['purpose']): s
   if (WORKLOADS.includes(kind)) return selectorText(selector as LabelSelector);
   const type = `*${apiVersion.replace(/^.*\//, '')}.${kind}`;
   const failure = purpose === 'logs' ? `cannot get the logs from ${type}` : `cannot attach to ${type}`;
-  if (kind !== 'Service' && kind !== 'ReplicationController') return fail(`${failure}: selector for ${type} not implemented`);
+  if (kind !== 'Service' && kind !== 'ReplicationController')
+    return fail(`${failure}: selector for ${type} not implemented`);
   const text = selectorText({ matchLabels: (selector ?? {}) as Labels });
   return text || fail(`${failure}: invalid service '${metadata.name}': Service is defined without a selector`);
 }

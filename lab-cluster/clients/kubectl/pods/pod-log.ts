@@ -10,8 +10,16 @@ export interface LogSource {
   readonly container: string;
 }
 
-/** With `format`, it prints whole lines only, so that the lines of several logs do not mix. `format` gets a line with its line break. */
-export function* printLog(ctx: Context, source: LogSource, query: Parameters, format?: (line: string) => string): Task<void> {
+/**
+ * With `format`, it prints whole lines only, so that the lines of several logs do not mix. `format` gets a line with
+ * its line break.
+ */
+export function* printLog(
+  ctx: Context,
+  source: LogSource,
+  query: Parameters,
+  format?: (line: string) => string,
+): Task<void> {
   let unfinished = '';
   function* print(text: string): Task<void> {
     if (format === undefined) return yield* ctx.print(text);
@@ -23,7 +31,8 @@ export function* printLog(ctx: Context, source: LogSource, query: Parameters, fo
   else {
     const stream = yield* ctx.stream(logRequest(source, query));
     yield* print(stream.response.raw?.text ?? '');
-    for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next()) if ('text' in frame) yield* print(frame.text);
+    for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next())
+      if ('text' in frame) yield* print(frame.text);
     stream.close();
   }
   if (format !== undefined && unfinished !== '') yield* ctx.print(format(unfinished));
@@ -34,5 +43,9 @@ export function* readLog(ctx: Context, source: LogSource, query: Parameters = {}
 }
 
 function logRequest({ pod, container }: LogSource, query: Parameters): ApiRequest {
-  return { method: 'GET', path: podPath(pod.metadata.namespace, pod.metadata.name, 'log'), query: { container, ...query } };
+  return {
+    method: 'GET',
+    path: podPath(pod.metadata.namespace, pod.metadata.name, 'log'),
+    query: { container, ...query },
+  };
 }

@@ -27,7 +27,12 @@ export type SessionRequest = Omit<ApiRequest, 'method'>;
 /** `command`: undefined for attach. */
 export function commandRequest(
   { metadata }: Pod,
-  { container, command, stdin, tty }: Omit<StreamOptions, 'quiet'> & { readonly container: string; readonly command?: readonly string[] },
+  {
+    container,
+    command,
+    stdin,
+    tty,
+  }: Omit<StreamOptions, 'quiet'> & { readonly container: string; readonly command?: readonly string[] },
 ): SessionRequest {
   const streams = { stdout: 'true', ...(stdin && { stdin: 'true' }), ...(tty ? { tty: 'true' } : { stderr: 'true' }) };
   return {
@@ -47,7 +52,8 @@ export function* withSession<Result>(
   const session = new ClientSession((receiver) => {
     group.spawn(
       (function* receive(): Task<void> {
-        for (let message = yield* link.next(); message !== undefined; message = yield* link.next()) receiver.message(message);
+        for (let message = yield* link.next(); message !== undefined; message = yield* link.next())
+          receiver.message(message);
         receiver.end();
       })(),
     );
@@ -64,7 +70,9 @@ export function* withSession<Result>(
 export function checkEnd({ exitCode, status }: ClientSession): void {
   if (exitCode === 0) return;
   if (exitCode === undefined)
-    return fail(status?.message ?? 'error reading from error stream: websocket: close 1006 (abnormal closure): unexpected EOF');
+    return fail(
+      status?.message ?? 'error reading from error stream: websocket: close 1006 (abnormal closure): unexpected EOF',
+    );
   const message = `command terminated with exit code ${exitCode}`;
   throw new KubectlError(message, { printed: message, exitCode });
 }
@@ -80,7 +88,11 @@ export function* usesTerminal(ctx: Context, { stdin, tty, quiet }: StreamOptions
 /** kubectl tries WebSocket, which is a GET, and then SPDY, which is a POST. It reports only the second refusal. */
 function* connect(ctx: Context, request: SessionRequest): Task<Session> {
   try {
-    return yield* ctx.connect({ ...request, method: 'GET', headers: { 'sec-websocket-protocol': 'v5.channel.k8s.io' } });
+    return yield* ctx.connect({
+      ...request,
+      method: 'GET',
+      headers: { 'sec-websocket-protocol': 'v5.channel.k8s.io' },
+    });
   } catch (error) {
     if (caught(error).status === undefined) throw error;
   }

@@ -1,4 +1,5 @@
-// Tests that the model of Go's sort orders any list. The comparison with a stock kubectl checks the order of equal items.
+// Tests that the model of Go's sort orders any list. The comparison with a stock kubectl checks the order of equal
+// items.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { goSorted } from './go-sort.ts';

@@ -1,4 +1,5 @@
-// Sorts like Go's `sort.Sort`, a pattern-defeating quicksort. It is not stable, and kubectl shows the order that it gives equal items.
+// Sorts like Go's `sort.Sort`, a pattern-defeating quicksort. It is not stable, and kubectl shows the order that it
+// gives equal items.
 // Simplified: Go changes to heapsort after many unbalanced partitions, which lists of objects hardly cause.
 
 const SHORT = 12;
@@ -66,7 +67,11 @@ class Sorter<T> {
   }
 
   /** Moves the items after the pivot at `from` for which `isLeft` holds before the others. */
-  #split(from: number, to: number, isLeft: (at: number) => boolean): { readonly boundary: number; readonly swaps: number } {
+  #split(
+    from: number,
+    to: number,
+    isLeft: (at: number) => boolean,
+  ): { readonly boundary: number; readonly swaps: number } {
     let [low, high] = [from + 1, to - 1];
     for (let swaps = 0; ; swaps++) {
       while (low <= high && isLeft(low)) low++;
@@ -76,7 +81,10 @@ class Sorter<T> {
     }
   }
 
-  /** The median of three items, or of three medians in a long range. The comparisons also hint at the order of the range. */
+  /**
+   * The median of three items, or of three medians in a long range. The comparisons also hint at the order of the
+   * range.
+   */
   #choosePivot(from: number, to: number): { pivot: number; order: 'rising' | 'falling' | 'unknown' } {
     let inversions = 0;
     const ordered = (one: number, other: number): readonly [number, number] => {

@@ -33,7 +33,9 @@ export function goTemplatePrinter(text: string, missing: Missing): (object: obje
     } catch (error) {
       if (!(error instanceof ExecError)) throw error;
       // The Go of this kubectl does not name the two types.
-      return fail(`error executing template ${goQuote(text)}: ${error.message.replace(/(incompatible types for comparison): .*$/, '$1')}`);
+      return fail(
+        `error executing template ${goQuote(text)}: ${error.message.replace(/(incompatible types for comparison): .*$/, '$1')}`,
+      );
     }
   };
 }

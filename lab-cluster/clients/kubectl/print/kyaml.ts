@@ -42,14 +42,17 @@ function keyText(key: string): string {
 /** Each line of a text gets a line of its own. A backslash keeps the white space at its start. */
 function stringText(text: string, margin: string): string {
   if (!text.includes('\n')) return `"${escaped(text)}"`;
-  const lines = text.split(/(?<=\n)/).map((line) => `${margin}${/^(?!\n)\p{White_Space}/u.test(line) ? '\\' : ' '}${escaped(line)}\\\n`);
+  const lines = text
+    .split(/(?<=\n)/)
+    .map((line) => `${margin}${/^(?!\n)\p{White_Space}/u.test(line) ? '\\' : ' '}${escaped(line)}\\\n`);
   return `"\\\n${lines.join('')}${margin}"`;
 }
 
 function escaped(text: string): string {
   return text.replace(/["\\]|(?![ \t])[\p{C}\p{Z}]/gu, (character) => {
     const code = character.codePointAt(0) ?? 0;
-    const [letter, digits] = code < 0x80 ? (['x', 2] as const) : code < 0x10000 ? (['u', 4] as const) : (['U', 8] as const);
+    const [letter, digits] =
+      code < 0x80 ? (['x', 2] as const) : code < 0x10000 ? (['u', 4] as const) : (['U', 8] as const);
     return `\\${ESCAPES[ESCAPED.indexOf(character)] ?? letter + code.toString(16).padStart(digits, '0')}`;
   });
 }

@@ -41,7 +41,11 @@ export const printFlags = {
     ],
   },
   template: { type: 'string', help: 'The template for -o jsonpath or -o go-template.' },
-  'allow-missing-template-keys': { type: 'boolean', default: true, help: 'Ignore fields that a template names and the object lacks.' },
+  'allow-missing-template-keys': {
+    type: 'boolean',
+    default: true,
+    help: 'Ignore fields that a template names and the object lacks.',
+  },
   'show-managed-fields': { type: 'boolean', help: 'Keep metadata.managedFields in JSON and YAML.' },
 } as const satisfies Flags;
 
@@ -53,17 +57,20 @@ export type Printer = (object: object, operation?: string, order?: KeyOrder) => 
 /** Fails if the format is unknown. `moreFormats` are those that the command handles itself, for the error message. */
 export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: readonly string[] = []): Printer {
   const output = options.output || (options.template ? 'go-template' : '');
-  const shown = (object: object): object => (options['show-managed-fields'] === true ? object : withoutManagedFields(object as JsonMap));
+  const shown = (object: object): object =>
+    options['show-managed-fields'] === true ? object : withoutManagedFields(object as JsonMap);
   const format = output.toLowerCase();
   if (format === '') return (object, operation) => nameLines(object as JsonMap, operation);
   if (format === 'name') return (object) => nameLines(object as JsonMap);
-  if (format === 'json') return (object, _, order) => `${(order === 'given' ? structJsonText : jsonText)(shown(object))}\n`;
+  if (format === 'json')
+    return (object, _, order) => `${(order === 'given' ? structJsonText : jsonText)(shown(object))}\n`;
   if (kyamlFormat(ctx).includes(format)) return (object, _, order = 'sorted') => kyamlText(shown(object), order);
   if (format === 'yaml') {
     let count = 0;
     return (object) => `${count++ > 0 ? '---\n' : ''}${yamlText(shown(object))}`;
   }
-  const [, name, inline] = /^((?:jsonpath|go-template)(?:-file)?|jsonpath-as-json|template(?:file)?)(?:=(.*))?$/s.exec(output) ?? [];
+  const [, name, inline] =
+    /^((?:jsonpath|go-template)(?:-file)?|jsonpath-as-json|template(?:file)?)(?:=(.*))?$/s.exec(output) ?? [];
   if (name !== undefined) {
     const given = options.template || inline || fail('template format specified but no template given');
     const template = name.endsWith('file') ? toText(readBytes(ctx.process, given)) : given;
@@ -78,7 +85,9 @@ export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: 
 /** Empty if the format is turned off. */
 export function kyamlFormat({ release, process }: Context): readonly string[] {
   const variable = process.environment.get('KUBECTL_KYAML')?.toLowerCase();
-  return release.has('KyamlAlways') || (release.has('KyamlByDefault') ? variable !== 'false' : variable === 'true') ? ['kyaml'] : [];
+  return release.has('KyamlAlways') || (release.has('KyamlByDefault') ? variable !== 'false' : variable === 'true')
+    ? ['kyaml']
+    : [];
 }
 
 /** The List in which kubectl prints several objects. */

@@ -15,7 +15,9 @@ const PLAIN_COLUMNS = [
 
 export interface Table {
   readonly metadata: { readonly resourceVersion?: string };
-  readonly columnDefinitions: readonly { readonly name: string; readonly format: string; readonly priority: number }[] | null;
+  readonly columnDefinitions:
+    | readonly { readonly name: string; readonly format: string; readonly priority: number }[]
+    | null;
   readonly rows: readonly { readonly cells: readonly unknown[]; readonly object: KubeObject }[];
 }
 
@@ -29,10 +31,17 @@ export interface TableOptions {
 
 /** An aggregated server may send its objects instead of a table. kubectl then prints their names and ages. */
 export function asTable(body: object, dateMs: number): Table {
-  const { kind, rows, items = [body] } = body as { kind?: string; rows?: Partial<Table['rows'][number]>[] | null; items?: object[] };
+  const {
+    kind,
+    rows,
+    items = [body],
+  } = body as { kind?: string; rows?: Partial<Table['rows'][number]>[] | null; items?: object[] };
   const withMetadata = (object: object | null | undefined): KubeObject => ({ metadata: {}, ...object }) as KubeObject;
   if (kind === 'Table')
-    return { ...(body as Table), rows: (rows ?? []).map(({ cells, object }) => ({ cells: cells ?? [], object: withMetadata(object) })) };
+    return {
+      ...(body as Table),
+      rows: (rows ?? []).map(({ cells, object }) => ({ cells: cells ?? [], object: withMetadata(object) })),
+    };
   const rowOf = (object: KubeObject): Table['rows'][number] => {
     const { name, creationTimestamp } = object.metadata;
     return { cells: [name, ageOf(creationTimestamp, dateMs * 1000)], object };
@@ -41,7 +50,11 @@ export function asTable(body: object, dateMs: number): Table {
 }
 
 /** The cells of the header, and then those of each row. */
-export function tableCells({ columnDefinitions, rows }: Table, resource: Resource, options: TableOptions): readonly (readonly string[])[] {
+export function tableCells(
+  { columnDefinitions, rows }: Table,
+  resource: Resource,
+  options: TableOptions,
+): readonly (readonly string[])[] {
   const columns = (columnDefinitions ?? [])
     .map((column, at) => ({ ...column, at }))
     .filter(({ priority }) => priority === 0 || options.output === 'wide');

@@ -15,7 +15,8 @@ export function jsonPathPrinter(template: string, missing: Missing, form: 'text'
     () => parseJsonPath(template),
     (problem) => `error parsing jsonpath ${template}, ${problem}\n`,
   );
-  const print = (values: readonly unknown[]): string => (form === 'json' ? `${jsonText(values)}\n` : values.map(resultText).join(' '));
+  const print = (values: readonly unknown[]): string =>
+    form === 'json' ? `${jsonText(values)}\n` : values.map(resultText).join(' ');
   return (object) =>
     reworded(
       () => findResults(paths, object, missing).map(print).join(''),
@@ -53,7 +54,8 @@ export function customColumnsPrinter(spec: string, options: { readonly 'no-heade
 /** Converts a file with a line of headers and a line of paths to the form of the command line. */
 export function customColumnsSpec(text: string): string {
   const [headers = [], paths = []] = text.split('\n').map((line) => line.split(/\s+/).filter((word) => word !== ''));
-  if (headers.length !== paths.length) fail(`number of headers (${headers.length}) and field specifications (${paths.length}) don't match`);
+  if (headers.length !== paths.length)
+    fail(`number of headers (${headers.length}) and field specifications (${paths.length}) don't match`);
   return headers.map((header, at) => `${header}:${paths[at]}`).join(',');
 }
 

@@ -81,13 +81,20 @@ function withAnnotations(manifest: JsonMap): JsonMap {
 function checkName(target: Manifest): void {
   if (target.name !== '') return;
   const generated = stringAt(target.manifest['metadata'], 'generateName');
-  fail(generated ? `from ${generated}: cannot use generate name with apply` : `${readingText(target)}resource name may not be empty`);
+  fail(
+    generated
+      ? `from ${generated}: cannot use generate name with apply`
+      : `${readingText(target)}resource name may not be empty`,
+  );
 }
 
 function failureOf(failure: Extract<Applied, { change: 'failed' }>, target: Manifest): KubectlError {
   const file = JSON.stringify(target.source);
   if (failure.doing !== 'applying patch of')
-    return statusError(failure.status, failure.doing === 'creating' ? `error when creating ${file}: ` : readingText(target));
+    return statusError(
+      failure.status,
+      failure.doing === 'creating' ? `error when creating ${file}: ` : readingText(target),
+    );
   const patch = escapedForHtml(sortedJson(failure.patch));
   return statusError(
     failure.status,

@@ -35,17 +35,23 @@ export function* changeObjects(
     const after = writer.annotated(copy as unknown as JsonMap);
     const patch = threeWayPatch(copy.kind, before, after, before);
     if (Object.keys(patch).length > 0 || change.reportsUnchanged === true) {
-      const result = writer.isLocal ? typed(after) : yield* withPrefix(change.errorPrefix, writer.patch(target, 'strategic-merge', patch));
+      const result = writer.isLocal
+        ? typed(after)
+        : yield* withPrefix(change.errorPrefix, writer.patch(target, 'strategic-merge', patch));
       yield* writer.reportTyped(result, change.operation);
     }
-    if (problems.length > 1) throw new KubectlError(problems.join('\n'), { printed: problems.map((text) => `error: ${text}`).join('\n') });
+    if (problems.length > 1)
+      throw new KubectlError(problems.join('\n'), { printed: problems.map((text) => `error: ${text}`).join('\n') });
     for (const problem of problems) fail(problem);
   });
 }
 
 /** Fails for kinds without pods. */
 export function podSpecIn(copy: KubeObject, { resource, name }: Target): PodSpec {
-  return podSpecOf(copy) ?? fail(`${resource.plural}/${name} the object is not a pod or does not have a pod template: *v1.${copy.kind}`);
+  return (
+    podSpecOf(copy) ??
+    fail(`${resource.plural}/${name} the object is not a pod or does not have a pod template: *v1.${copy.kind}`)
+  );
 }
 
 /** The containers whose name matches a pattern with `*`, init containers last. */

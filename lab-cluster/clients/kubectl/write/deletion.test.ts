@@ -5,10 +5,12 @@ import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 import { workloadManifest } from '../../../testing/fixtures/manifests.ts';
 
-// A stock kubectl up to 1.35 can wait for the deletion of the replacement, because it does not compare the uid in its list.
+// A stock kubectl up to 1.35 can wait for the deletion of the replacement, because it does not compare the uid in its
+// list.
 test('delete returns when a StatefulSet has replaced the pods that it waits for', () => {
   const client = new ClusterClient(bootedCluster({ workers: 1 }));
-  const uids = (): readonly string[] => client.list('/api/v1/namespaces/default/pods').map(({ metadata }) => metadata.uid);
+  const uids = (): readonly string[] =>
+    client.list('/api/v1/namespaces/default/pods').map(({ metadata }) => metadata.uid);
   client.post(
     '/apis/apps/v1/namespaces/default/statefulsets',
     workloadManifest('StatefulSet', 'web', { replicas: 3, podManagementPolicy: 'Parallel' }),

@@ -20,7 +20,11 @@ export const deletionFlags = {
     help: 'When dependent objects are deleted: background (afterwards), foreground (first) or orphan (never).',
   },
   force: { type: 'boolean', help: 'Remove the objects at once, without waiting for their containers to stop.' },
-  'grace-period': { type: 'int', default: -1, help: 'The seconds that a pod has to stop. A negative number means its own setting.' },
+  'grace-period': {
+    type: 'int',
+    default: -1,
+    help: 'The seconds that a pod has to stop. A negative number means its own setting.',
+  },
   timeout: { type: 'duration', help: 'How long to wait for the deletion. 0 means no limit.' },
   wait: { type: 'boolean', help: 'Wait until the objects are gone.' },
 } as const satisfies Flags;
@@ -31,7 +35,13 @@ export interface DeleteOptions {
 }
 
 const POLICIES: ReadonlyMap<string, string> = new Map(
-  Object.entries({ background: 'Background', true: 'Background', foreground: 'Foreground', orphan: 'Orphan', false: 'Orphan' }),
+  Object.entries({
+    background: 'Background',
+    true: 'Background',
+    foreground: 'Foreground',
+    orphan: 'Orphan',
+    false: 'Orphan',
+  }),
 );
 
 export function deleteOptions({
@@ -39,7 +49,8 @@ export function deleteOptions({
   'grace-period': seconds,
 }: Pick<FlagValues<typeof deletionFlags>, 'cascade' | 'grace-period'>): DeleteOptions {
   const propagationPolicy =
-    POLICIES.get(cascade) ?? fail(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
+    POLICIES.get(cascade) ??
+    fail(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
   return { propagationPolicy, ...(seconds >= 0 && { gracePeriodSeconds: seconds }) };
 }
 
@@ -47,9 +58,19 @@ export function deleteOptions({
 export function* deleteObject(writer: Writer, place: Place, options: DeleteOptions): Task<string | undefined> {
   if (writer.isLocal) return undefined;
   if (place.name === '') fail('resource name may not be empty');
-  const body = { kind: 'DeleteOptions', apiVersion: 'v1', ...options, ...(writer.dryRun === 'server' && { dryRun: ['All'] }) };
+  const body = {
+    kind: 'DeleteOptions',
+    apiVersion: 'v1',
+    ...options,
+    ...(writer.dryRun === 'server' && { dryRun: ['All'] }),
+  };
   const headers = { 'content-type': 'application/json' };
-  const answer = yield* writer.ctx.request<KubeObject | Status>({ method: 'DELETE', path: subpath(place), headers, body });
+  const answer = yield* writer.ctx.request<KubeObject | Status>({
+    method: 'DELETE',
+    path: subpath(place),
+    headers,
+    body,
+  });
   return answer.kind === 'Status' ? (answer as Status).details?.uid : (answer as KubeObject).metadata.uid;
 }
 
@@ -62,7 +83,8 @@ export function deletedText({ resource, namespace, name }: Place, { gracePeriodS
 /** An object of the same name with another UID is a successor. A user who may not watch does not wait. */
 export function* waitUntilGone(ctx: Context, place: Place, uid: string | undefined, timeoutMs: number): Task<void> {
   try {
-    const isGone = (object: KubeObject | undefined) => finished(object === undefined || (uid !== undefined && object.metadata.uid !== uid));
+    const isGone = (object: KubeObject | undefined) =>
+      finished(object === undefined || (uid !== undefined && object.metadata.uid !== uid));
     if (!(yield* followObject(ctx, place, timeoutMs, isGone)))
       fail(`timed out waiting for the condition on ${place.resource.plural}/${place.name}`);
   } catch (error) {

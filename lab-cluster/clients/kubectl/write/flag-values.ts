@@ -21,7 +21,8 @@ export function quantitiesOf(text: string): Labels {
   return Object.fromEntries(
     (text === '' ? [] : text.split(',')).map((pair) => {
       const [key = '', value, ...rest] = pair.split('=');
-      if (value === undefined || rest.length > 0) return fail(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+      if (value === undefined || rest.length > 0)
+        return fail(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
       const parsed = parseQuantity(value);
       return [key, typeof parsed === 'string' ? fail(parsed) : canonicalQuantity(value)];
     }),
@@ -33,9 +34,12 @@ export function selectorOf(text: string): LabelSelector {
   const parsed = parseLabelSelector(text);
   if (!parsed.ok) return fail(`couldn't parse the selector string "${text}": ${parsed.problem}`);
   if (text.includes('!=')) fail('"!=" is not a valid label selector operator');
-  const isPair = (key: string): boolean => text.split(',').some((part) => part.includes('=') && part.split('=')[0]?.trim() === key);
+  const isPair = (key: string): boolean =>
+    text.split(',').some((part) => part.includes('=') && part.split('=')[0]?.trim() === key);
   return {
-    matchLabels: Object.fromEntries(parsed.value.filter(({ key }) => isPair(key)).map(({ key, values }) => [key, values[0] ?? ''])),
+    matchLabels: Object.fromEntries(
+      parsed.value.filter(({ key }) => isPair(key)).map(({ key, values }) => [key, values[0] ?? '']),
+    ),
     matchExpressions: parsed.value.filter(({ key }) => !isPair(key)) as NonNullable<LabelSelector['matchExpressions']>,
   };
 }
@@ -54,7 +58,10 @@ export function cut(text: string, separator: string): readonly [string, string |
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + separator.length)];
 }
 
-/** kubectl still has the rule for the names of variables that the API server has relaxed. Models validation.IsEnvVarName. */
+/**
+ * kubectl still has the rule for the names of variables that the API server has relaxed. Models
+ * validation.IsEnvVarName.
+ */
 export function isVariableName(name: string): boolean {
   return /^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name);
 }
@@ -62,6 +69,7 @@ export function isVariableName(name: string): boolean {
 export function checkVariableName(name: string): void {
   if (isVariableName(name)) return;
   const rule = "must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit";
-  const examples = "e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*'";
+  const examples =
+    "e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*'";
   fail(`${JSON.stringify(name)} is not a valid key name: a valid environment variable name ${rule} (${examples})`);
 }

@@ -9,8 +9,8 @@ import type { Place } from './writer.ts';
 const RETRY_MS = 1000;
 
 /**
- * Calls `isDone` with the present state and with each later one: undefined if the object does not exist. Returns false if `timeoutMs`
- * passes first. 0 means no limit.
+ * Calls `isDone` with the present state and with each later one: undefined if the object does not exist. Returns false
+ * if `timeoutMs` passes first. 0 means no limit.
  */
 export function* followObject<T extends KubeObject = KubeObject>(
   ctx: Context,
@@ -37,7 +37,8 @@ export function* followObject<T extends KubeObject = KubeObject>(
       while (!state.isLate) {
         const frame = yield* stream.next();
         if (frame === undefined || !('type' in frame) || frame.type === 'ERROR') break;
-        if (frame.type !== 'BOOKMARK' && (yield* isDone(frame.type === 'DELETED' ? undefined : (frame.object as T)))) return true;
+        if (frame.type !== 'BOOKMARK' && (yield* isDone(frame.type === 'DELETED' ? undefined : (frame.object as T))))
+          return true;
       }
       if (state.isLate) return false;
       stream.close();

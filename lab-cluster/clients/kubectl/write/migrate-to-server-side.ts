@@ -1,4 +1,5 @@
-// After a server-side apply, takes over the fields of earlier client-side applies, so that those that left the manifest are removed.
+// After a server-side apply, takes over the fields of earlier client-side applies, so that those that left the manifest
+// are removed.
 // Models kubectl/pkg/cmd/apply.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -22,7 +23,9 @@ export function* migrateToServerSide(writer: Writer, target: Manifest, applied: 
     failure = 'failed to re-apply configuration after performing Server-Side Apply migration';
     return yield* writer.patch(target, 'apply', sortedJson(target.manifest));
   } catch (error) {
-    yield* writer.ctx.warn(`${failure}. This is non-fatal and will be retried next time you apply. Error: ${caught(error).message}`);
+    yield* writer.ctx.warn(
+      `${failure}. This is non-fatal and will be retried next time you apply. Error: ${caught(error).message}`,
+    );
     return live;
   }
 }
@@ -31,8 +34,17 @@ export function* migrateToServerSide(writer: Writer, target: Manifest, applied: 
 function* keepLastApplied(writer: Writer, target: Manifest, live: KubeObject): Task<KubeObject> {
   const { apiVersion, kind, metadata } = live;
   const text = metadata.annotations?.[lastApplied];
-  if (text === undefined || writer.query['fieldManager'] !== 'kubectl' || updatersOfAnnotation(live, lastApplied).length === 0) return live;
-  const body = { apiVersion, kind, metadata: { name: metadata.name, namespace: metadata.namespace, annotations: { [lastApplied]: text } } };
+  if (
+    text === undefined ||
+    writer.query['fieldManager'] !== 'kubectl' ||
+    updatersOfAnnotation(live, lastApplied).length === 0
+  )
+    return live;
+  const body = {
+    apiVersion,
+    kind,
+    metadata: { name: metadata.name, namespace: metadata.namespace, annotations: { [lastApplied]: text } },
+  };
   return yield* patchUnforced(writer, target, 'apply-patch+yaml', body, { fieldManager: 'kubectl-last-applied' });
 }
 
@@ -54,7 +66,19 @@ function* takeOverFields(writer: Writer, target: Manifest, applied: KubeObject):
 }
 
 /** `--force-conflicts` counts only for the user's manifest. */
-function patchUnforced({ ctx, query }: Writer, target: Manifest, type: string, body: object, more = {}): Task<KubeObject> {
+function patchUnforced(
+  { ctx, query }: Writer,
+  target: Manifest,
+  type: string,
+  body: object,
+  more = {},
+): Task<KubeObject> {
   const headers = { 'content-type': `application/${type}` };
-  return ctx.request({ method: 'PATCH', path: subpath(target), query: { ...query, ...more }, headers, body: JSON.stringify(body) });
+  return ctx.request({
+    method: 'PATCH',
+    path: subpath(target),
+    query: { ...query, ...more },
+    headers,
+    body: JSON.stringify(body),
+  });
 }

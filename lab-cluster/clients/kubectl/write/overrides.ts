@@ -6,10 +6,18 @@ import { PATCH_TYPES, patchLocally } from './local-patch.ts';
 
 export const overrideFlags = {
   overrides: { type: 'string', help: 'JSON that is merged into the generated object.' },
-  'override-type': { type: 'string', default: 'merge', values: [...PATCH_TYPES.keys()], help: 'How to merge: json, merge or strategic.' },
+  'override-type': {
+    type: 'string',
+    default: 'merge',
+    values: [...PATCH_TYPES.keys()],
+    help: 'How to merge: json, merge or strategic.',
+  },
 } as const satisfies Flags;
 
-export function overridden(object: JsonMap, { overrides, 'override-type': name }: FlagValues<typeof overrideFlags>): JsonMap {
+export function overridden(
+  object: JsonMap,
+  { overrides, 'override-type': name }: FlagValues<typeof overrideFlags>,
+): JsonMap {
   if (overrides === '') return object;
   const type = PATCH_TYPES.get(name) ?? fail(`invalid override type: ${name}`);
   let patch: unknown;

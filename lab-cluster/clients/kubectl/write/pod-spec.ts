@@ -9,7 +9,11 @@ const WITH_TEMPLATE = ['Deployment', 'DaemonSet', 'ReplicaSet', 'StatefulSet', '
 export function podSpecOf(object: Pick<KubeObject, 'kind'>): PodSpec | undefined {
   const { kind } = object;
   const holder =
-    kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : WITH_TEMPLATE.includes(kind) ? ['spec', 'template'] : [];
+    kind === 'CronJob'
+      ? ['spec', 'jobTemplate', 'spec', 'template']
+      : WITH_TEMPLATE.includes(kind)
+        ? ['spec', 'template']
+        : [];
   const spec = holder.length > 0 || kind === 'Pod' ? valueAt(object, [...holder, 'spec']) : undefined;
   return isMap(spec) && Array.isArray(spec['containers']) ? (spec as unknown as PodSpec) : undefined;
 }

@@ -27,14 +27,21 @@ const USUAL_KINDS = [
 export function* findPrunable(
   ctx: Context,
   manifests: readonly Manifest[],
-  { selector, 'prune-allowlist': allowed }: { readonly selector: string; readonly 'prune-allowlist': readonly string[] },
+  {
+    selector,
+    'prune-allowlist': allowed,
+  }: { readonly selector: string; readonly 'prune-allowlist': readonly string[] },
 ): Task<readonly Target[]> {
   const resources = [];
   for (const text of allowed.length > 0 ? allowed : USUAL_KINDS) {
     const [group, version = '', kind = '', ...rest] = text.split('/');
-    if (kind === '' || rest.length > 0) fail(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
+    if (kind === '' || rest.length > 0)
+      fail(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
     const apiVersion = group === 'core' ? version : `${group}/${version}`;
-    resources.push((yield* resourceOfKind(ctx, apiVersion, kind)) ?? fail(`no matches for kind "${kind}" in version "${apiVersion}"`));
+    resources.push(
+      (yield* resourceOfKind(ctx, apiVersion, kind)) ??
+        fail(`no matches for kind "${kind}" in version "${apiVersion}"`),
+    );
   }
   const namespaces = new Set(manifests.flatMap(({ namespace }) => namespace ?? []).sort());
   const found: Target[] = [];

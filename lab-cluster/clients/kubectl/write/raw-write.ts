@@ -7,7 +7,9 @@ import { readBytes } from '../cli/files.ts';
 import type { Flags } from '../cli/flags.ts';
 import { printRaw } from '../cli/raw-request.ts';
 
-export const rawFlag = { raw: { type: 'string', help: 'A path of the server to which the file of -f is sent.' } } as const satisfies Flags;
+export const rawFlag = {
+  raw: { type: 'string', help: 'A path of the server to which the file of -f is sent.' },
+} as const satisfies Flags;
 
 export function* sendRaw(
   ctx: Context,
@@ -16,7 +18,8 @@ export function* sendRaw(
 ): Task<void> {
   const [path] = filename;
   if (filename.length > 1) fail('--raw can only use a single local file or stdin');
-  if (path === undefined) return method === 'DELETE' ? yield* printRaw(ctx, raw, { method }) : fail('must specify one of -f and -k');
+  if (path === undefined)
+    return method === 'DELETE' ? yield* printRaw(ctx, raw, { method }) : fail('must specify one of -f and -k');
   const body = path === '-' ? yield* ctx.readInput() : toText(readBytes(ctx.process, path));
   yield* printRaw(ctx, raw, { method, headers: { 'content-type': 'application/json' }, body });
 }

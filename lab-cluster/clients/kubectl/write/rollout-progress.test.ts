@@ -20,14 +20,22 @@ const COMPLETE = { updatedReplicas: 3, replicas: 3, availableReplicas: 3 };
 
 test.each([
   ['Deployment', { observedGeneration: 1 }, 'waiting: Waiting for deployment spec update to be observed...'],
-  ['Deployment', { conditions: [{ reason: 'ProgressDeadlineExceeded' }] }, 'failed: deployment "web" exceeded its progress deadline'],
+  [
+    'Deployment',
+    { conditions: [{ reason: 'ProgressDeadlineExceeded' }] },
+    'failed: deployment "web" exceeded its progress deadline',
+  ],
   ['Deployment', { updatedReplicas: 2 }, `${DEPLOYMENT} 2 out of 3 new replicas have been updated...`],
   ['Deployment', { ...COMPLETE, replicas: 4 }, `${DEPLOYMENT} 1 old replicas are pending termination...`],
   ['Deployment', { ...COMPLETE, availableReplicas: 2 }, `${DEPLOYMENT} 2 of 3 updated replicas are available...`],
   ['Deployment', COMPLETE, 'done: deployment "web" successfully rolled out'],
   ['DaemonSet', { observedGeneration: 1 }, 'waiting: Waiting for daemon set spec update to be observed...'],
   ['DaemonSet', { desiredNumberScheduled: 1 }, `${DAEMON_SET} 0 out of 1 new pods have been updated...`],
-  ['DaemonSet', { desiredNumberScheduled: 1, updatedNumberScheduled: 1 }, `${DAEMON_SET} 0 of 1 updated pods are available...`],
+  [
+    'DaemonSet',
+    { desiredNumberScheduled: 1, updatedNumberScheduled: 1 },
+    `${DAEMON_SET} 0 of 1 updated pods are available...`,
+  ],
   ['DaemonSet', { desiredNumberScheduled: 0 }, 'done: daemon set "web" successfully rolled out'],
   ['StatefulSet', { observedGeneration: 1 }, 'waiting: Waiting for statefulset spec update to be observed...'],
   ['StatefulSet', { readyReplicas: 2 }, 'waiting: Waiting for 1 pods to be ready...'],
@@ -47,10 +55,12 @@ test.each([
 
 test('a partitioned StatefulSet waits only for the pods above its partition', () => {
   const spec = { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 1 } } };
-  expect([1, 2].map((updatedReplicas) => progress('StatefulSet', { readyReplicas: 3, updatedReplicas }, spec))).toEqual([
-    'waiting: Waiting for partitioned roll out to finish: 1 out of 2 new pods have been updated...',
-    'done: partitioned roll out complete: 2 new pods have been updated...',
-  ]);
+  expect([1, 2].map((updatedReplicas) => progress('StatefulSet', { readyReplicas: 3, updatedReplicas }, spec))).toEqual(
+    [
+      'waiting: Waiting for partitioned roll out to finish: 1 out of 2 new pods have been updated...',
+      'done: partitioned roll out complete: 2 new pods have been updated...',
+    ],
+  );
 });
 
 test('fails for the strategy OnDelete, and for another revision than the wanted one', () => {

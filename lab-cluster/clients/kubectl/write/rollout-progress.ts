@@ -36,15 +36,21 @@ function ofDeployment({ metadata, spec, status }: Deployment): Progress {
   const { updatedReplicas: updated = 0, replicas = 0, availableReplicas: available = 0, conditions = [] } = status;
   const subject = `deployment "${metadata.name}"`;
   const start = `Waiting for ${subject} rollout to finish:`;
-  if (conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded')) return failed(`${subject} exceeded its progress deadline`);
-  if (updated < (spec.replicas ?? 1)) return waiting(`${start} ${updated} out of ${spec.replicas} new replicas have been updated`);
+  if (conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
+    return failed(`${subject} exceeded its progress deadline`);
+  if (updated < (spec.replicas ?? 1))
+    return waiting(`${start} ${updated} out of ${spec.replicas} new replicas have been updated`);
   if (replicas > updated) return waiting(`${start} ${replicas - updated} old replicas are pending termination`);
   if (available < updated) return waiting(`${start} ${available} of ${updated} updated replicas are available`);
   return { state: 'done', text: `${subject} successfully rolled out` };
 }
 
 function ofDaemonSet({ metadata, status }: DaemonSet): Progress {
-  const { updatedNumberScheduled: updated = 0, desiredNumberScheduled: desired, numberAvailable: available = 0 } = status;
+  const {
+    updatedNumberScheduled: updated = 0,
+    desiredNumberScheduled: desired,
+    numberAvailable: available = 0,
+  } = status;
   const subject = `daemon set "${metadata.name}"`;
   const start = `Waiting for ${subject} rollout to finish:`;
   if (updated < desired) return waiting(`${start} ${updated} out of ${desired} new pods have been updated`);
@@ -53,17 +59,28 @@ function ofDaemonSet({ metadata, status }: DaemonSet): Progress {
 }
 
 function ofStatefulSet({ spec, status }: StatefulSet): Progress {
-  const { readyReplicas: ready = 0, updatedReplicas: updated = 0, currentReplicas = 0, currentRevision, updateRevision } = status;
+  const {
+    readyReplicas: ready = 0,
+    updatedReplicas: updated = 0,
+    currentReplicas = 0,
+    currentRevision,
+    updateRevision,
+  } = status;
   const replicas = spec.replicas ?? 1;
   if (ready < replicas) return waiting(`Waiting for ${replicas - ready} pods to be ready`);
   const rolling = spec.updateStrategy?.rollingUpdate;
   if (rolling !== undefined) {
     const wanted = replicas - (rolling.partition ?? replicas);
     if (updated < wanted)
-      return waiting(`Waiting for partitioned roll out to finish: ${updated} out of ${wanted} new pods have been updated`);
+      return waiting(
+        `Waiting for partitioned roll out to finish: ${updated} out of ${wanted} new pods have been updated`,
+      );
     return { state: 'done', text: `partitioned roll out complete: ${updated} new pods have been updated...` };
   }
   if (updateRevision !== currentRevision)
     return waiting(`waiting for statefulset rolling update to complete ${updated} pods at revision ${updateRevision}`);
-  return { state: 'done', text: `statefulset rolling update complete ${currentReplicas} pods at revision ${currentRevision}...` };
+  return {
+    state: 'done',
+    text: `statefulset rolling update complete ${currentReplicas} pods at revision ${currentRevision}...`,
+  };
 }

@@ -2,7 +2,15 @@
 import { structJsonText } from '../../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import { findObjects, type Found, planQueries, type Query, selectedFiles, type Selection, type Target } from '../cli/builder.ts';
+import {
+  findObjects,
+  type Found,
+  planQueries,
+  type Query,
+  selectedFiles,
+  type Selection,
+  type Target,
+} from '../cli/builder.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny, KubectlError, statusError } from '../cli/errors.ts';
 import type { Flags } from '../cli/flags.ts';
@@ -46,7 +54,10 @@ export function* readManifests(ctx: Context, selection: Selection & { readonly v
       if (object instanceof KubectlError) found.push(object);
       else if (isValidated && missing.length > 0) found.push(invalidManifest(file.source, missing));
       else
-        found.push(...(yield* planQueries(ctx, { selector, files: [{ source: file.source, text: structJsonText(object, 0) }] })).queries);
+        found.push(
+          ...(yield* planQueries(ctx, { selector, files: [{ source: file.source, text: structJsonText(object, 0) }] }))
+            .queries,
+        );
     }
   return {
     manifests: found.filter((query): query is Manifest => !(query instanceof KubectlError)),
@@ -61,7 +72,10 @@ function invalidManifest(source: string, problems: readonly string[]): KubectlEr
 }
 
 /** Like `findObjects`. With `--local` the objects are those of the files. */
-export function* findTargets(ctx: Context, selection: Selection & { readonly local?: boolean }): Task<Omit<Found, 'isSingle'>> {
+export function* findTargets(
+  ctx: Context,
+  selection: Selection & { readonly local?: boolean },
+): Task<Omit<Found, 'isSingle'>> {
   if (selection.all === true && selection.selector) fail('cannot set --all and --selector at the same time');
   if (selection.local !== true) return yield* findObjects(ctx, selection);
   if (!hasFiles(selection) || (selection.args ?? []).length > 0) fail(LOCAL_NEEDS_FILE);
@@ -72,14 +86,23 @@ export function* findTargets(ctx: Context, selection: Selection & { readonly loc
       const files = [{ source: file.source, text: structJsonText(object, 0) }];
       for (const query of object instanceof KubectlError ? [object] : (yield* planQueries(ctx, { files })).queries) {
         if (query instanceof KubectlError) errors.push(query);
-        else targets.push({ ...query, name: query.name ?? '', object: { metadata: {}, ...(object as JsonMap) } as unknown as KubeObject });
+        else
+          targets.push({
+            ...query,
+            name: query.name ?? '',
+            object: { metadata: {}, ...(object as JsonMap) } as unknown as KubeObject,
+          });
       }
     }
   return { targets, errors };
 }
 
 /** Calls `act` for each item. Then it fails with `errors` and the errors of the calls, if there are any. */
-export function* forEach<T>(items: readonly T[], errors: readonly KubectlError[], act: (item: T) => Task<void>): Task<void> {
+export function* forEach<T>(
+  items: readonly T[],
+  errors: readonly KubectlError[],
+  act: (item: T) => Task<void>,
+): Task<void> {
   const all = [...errors];
   for (const item of items) {
     try {
@@ -99,7 +122,9 @@ export function* withSource<T>(doing: string, source: string | undefined, task: 
     const error = caught(thrown);
     if (source === undefined) throw error;
     const prefix = `error when ${doing} ${JSON.stringify(source)}: `;
-    throw error.status === undefined ? new KubectlError(`${prefix}${error.message}`) : statusError(error.status, prefix);
+    throw error.status === undefined
+      ? new KubectlError(`${prefix}${error.message}`)
+      : statusError(error.status, prefix);
   }
 }
 
@@ -114,7 +139,10 @@ export function* withPrefix<T>(prefix: string, task: Task<T>): Task<T> {
 }
 
 /** Separates `pod web a=b c-` into the objects and the changes. `what` names the changes in errors. */
-export function splitChanges(args: readonly string[], what: string): { readonly objects: string[]; readonly changes: string[] } {
+export function splitChanges(
+  args: readonly string[],
+  what: string,
+): { readonly objects: string[]; readonly changes: string[] } {
   const isChange = (arg: string): boolean => arg.indexOf('=') > 0 || (arg.endsWith('-') && arg !== '-');
   const first = args.some(isChange) ? args.findIndex(isChange) : args.length;
   const late = args.slice(first).find((arg) => !isChange(arg));

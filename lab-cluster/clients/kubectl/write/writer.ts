@@ -1,4 +1,5 @@
-// What all writing commands share: the flags for dry runs and validation, the requests that carry them, and the printed result.
+// What all writing commands share: the flags for dry runs and validation, the requests that carry them, and the printed
+// result.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { withLastApplied, withoutVersion } from '../apply-object.ts';
@@ -23,7 +24,10 @@ export const dryRunFlag = {
 } as const satisfies Flags;
 
 export const managerFlag = {
-  'field-manager': { type: 'string', help: 'The name under which the server records the fields that this command sets.' },
+  'field-manager': {
+    type: 'string',
+    help: 'The name under which the server records the fields that this command sets.',
+  },
 } as const satisfies Flags;
 
 export const validateFlag = {
@@ -37,14 +41,19 @@ export const validateFlag = {
 } as const satisfies Flags;
 
 export const saveConfigFlag = {
-  'save-config': { type: 'boolean', help: 'Store the object in an annotation, so that kubectl apply can change it later.' },
+  'save-config': {
+    type: 'boolean',
+    help: 'Store the object in an annotation, so that kubectl apply can change it later.',
+  },
 } as const satisfies Flags;
 
 export const recordFlag = {
   record: { type: 'boolean', isHidden: true, help: 'Store the command in the annotation kubernetes.io/change-cause.' },
 } as const satisfies Flags;
 
-export const allFlag = { all: { type: 'boolean', help: 'Select all objects of the type in the namespace.' } } as const satisfies Flags;
+export const allFlag = {
+  all: { type: 'boolean', help: 'Select all objects of the type in the namespace.' },
+} as const satisfies Flags;
 
 export const writeFlags = { ...printFlags, ...dryRunFlag, ...managerFlag } as const satisfies Flags;
 
@@ -59,14 +68,22 @@ const VALIDATIONS: ReadonlyMap<unknown, string> = new Map(
 
 /** `manager` is the default of `--field-manager`. */
 export function* createWriter(ctx: Context, line: CommandLine, manager = ''): Task<Writer> {
-  if (line.given.has('record')) yield* ctx.complain('Flag --record has been deprecated, --record will be removed in the future\n');
+  if (line.given.has('record'))
+    yield* ctx.complain('Flag --record has been deprecated, --record will be removed in the future\n');
   const mode = String(line.flags['dry-run'] ?? 'none');
-  if (mode === 'unchanged') yield* logWarning(ctx, 'helpers.go:731', '--dry-run is deprecated and can be replaced with --dry-run=client.');
+  if (mode === 'unchanged')
+    yield* logWarning(ctx, 'helpers.go:731', '--dry-run is deprecated and can be replaced with --dry-run=client.');
   else if (mode === 'true' || mode === 'false') {
     const advice = `--dry-run=${mode} is deprecated (boolean value) and can be replaced with --dry-run=${mode === 'true' ? 'client' : 'none'}.`;
     yield* logWarning(ctx, 'helpers.go:746', advice);
-  } else if (!['none', 'server', 'client'].includes(mode)) fail(`Invalid dry-run value (${mode}). Must be "none", "server", or "client".`);
-  return new Writer(ctx, line, manager, mode === 'server' ? mode : mode === 'none' || mode === 'false' ? 'none' : 'client');
+  } else if (!['none', 'server', 'client'].includes(mode))
+    fail(`Invalid dry-run value (${mode}). Must be "none", "server", or "client".`);
+  return new Writer(
+    ctx,
+    line,
+    manager,
+    mode === 'server' ? mode : mode === 'none' || mode === 'false' ? 'none' : 'client',
+  );
 }
 
 /** Writes a warning in the format of Kubernetes' logs. */
@@ -96,8 +113,11 @@ export class Writer {
     const { validate, local } = line.flags;
     const fieldValidation = VALIDATIONS.get(validate);
     if (validate !== undefined && fieldValidation === undefined)
-      fail(`invalid - validate option "${String(validate)}"; must be one of: strict (or true), warn, ignore (or false)`);
-    if (local === true && dryRun === 'server') fail('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
+      fail(
+        `invalid - validate option "${String(validate)}"; must be one of: strict (or true), warn, ignore (or false)`,
+      );
+    if (local === true && dryRun === 'server')
+      fail('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
     const fieldManager = String(line.flags['field-manager'] ?? '') || manager;
     this.ctx = ctx;
     this.dryRun = dryRun;
@@ -143,7 +163,9 @@ export class Writer {
   }
 
   *create({ resource, namespace }: Omit<Place, 'name'>, body: object): Task<KubeObject> {
-    return this.isLocal ? (body as KubeObject) : yield* this.#send('POST', collectionPath(resource, namespace), withoutVersion(body));
+    return this.isLocal
+      ? (body as KubeObject)
+      : yield* this.#send('POST', collectionPath(resource, namespace), withoutVersion(body));
   }
 
   *replace(place: Place, body: object, subresource = ''): Task<KubeObject> {
@@ -152,13 +174,24 @@ export class Writer {
 
   /** `body` is a value or the text that the user wrote. */
   patch(place: Place, type: PatchType, body: unknown, subresource = ''): Task<KubeObject> {
-    return this.#send('PATCH', subpath(place, subresource), body, `application/${type}-patch+${type === 'apply' ? 'yaml' : 'json'}`);
+    return this.#send(
+      'PATCH',
+      subpath(place, subresource),
+      body,
+      `application/${type}-patch+${type === 'apply' ? 'yaml' : 'json'}`,
+    );
   }
 
   #send(method: 'POST' | 'PUT' | 'PATCH', path: string, body: unknown, type = 'application/json'): Task<KubeObject> {
     const force = this.#line.flags['force-conflicts'] === true ? { force: 'true' } : {};
     const text = typeof body === 'string' ? body : JSON.stringify(body);
-    return this.ctx.request({ method, path, query: { ...this.query, ...force }, headers: { 'content-type': type }, body: text });
+    return this.ctx.request({
+      method,
+      path,
+      query: { ...this.query, ...force },
+      headers: { 'content-type': type },
+      body: text,
+    });
   }
 }
 

@@ -50,7 +50,10 @@ test('only living kubelets send heartbeats', () => {
   lab.begin('kill kubelet/node-2');
   const before = lab.cluster.picture().heartbeats ?? {};
   lab.run(11);
-  expect(Object.keys(before).filter((node) => lab.cluster.picture().heartbeats?.[node] !== before[node])).toEqual(['node-1', 'node-3']);
+  expect(Object.keys(before).filter((node) => lab.cluster.picture().heartbeats?.[node] !== before[node])).toEqual([
+    'node-1',
+    'node-3',
+  ]);
 });
 
 test('counts down the Lease of a leader only when it has failed', () => {

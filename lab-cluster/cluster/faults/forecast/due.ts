@@ -1,4 +1,5 @@
-// What is due in the live cluster: the deadlines of components that will pass unless something changes, and repairs with a set time.
+// What is due in the live cluster: the deadlines of components that will pass unless something changes, and repairs
+// with a set time.
 // Simplified: a picture of the past has no countdowns.
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
@@ -36,7 +37,9 @@ export function dueRows(world: World, faults: readonly FaultRecord[]): readonly 
     const process = processes.get(`${program} ${machine}`);
     return process !== undefined && reach.hasApi(process);
   };
-  const notes = openDeadlines(kernel, kernel.nowUs).filter(({ deadline, owner }) => works(programFor(deadline), owner.machine.name));
+  const notes = openDeadlines(kernel, kernel.nowUs).filter(({ deadline, owner }) =>
+    works(programFor(deadline), owner.machine.name),
+  );
   const rows = [
     ...silentNodeRows(world, notes, works),
     ...notes.flatMap((note) => rowOf(world, note, works) ?? []),
@@ -55,19 +58,33 @@ function nameIn(object: string): string {
 
 function silentNodeRows(world: World, notes: readonly NotedDeadline[], works: Works): readonly DueRow[] {
   // A late heartbeat alone proves nothing: the controller's watch may be behind, as after an election in etcd.
-  const troubled = new Set(world.machines.nodes.flatMap((machine) => (troubleOf(machine) === undefined ? [] : [machine.name])));
+  const troubled = new Set(
+    world.machines.nodes.flatMap((machine) => (troubleOf(machine) === undefined ? [] : [machine.name])),
+  );
   const isSilent = ({ object, sinceUs }: Deadline): boolean =>
     !works('kubelet', nameIn(object)) || (troubled.has(nameIn(object)) && world.kernel.nowUs - sinceUs > OVERDUE_US);
-  const silent = notes.map(({ deadline }) => deadline).filter((deadline) => deadline.kind === 'not-ready' && isSilent(deadline));
+  const silent = notes
+    .map(({ deadline }) => deadline)
+    .filter((deadline) => deadline.kind === 'not-ready' && isSilent(deadline));
   const ready = new Set(silent.length === 0 ? [] : readyNodes(world));
   return silent.flatMap(({ object, sinceUs, atUs }): readonly DueRow[] => {
     const node = nameIn(object);
     if (!ready.has(node)) return [];
     // Nodes of a zone get their taints in turns, so the evictions of several nodes are known only once they have them.
     const pods = silent.length > 1 || isOutage(world, [node]) ? [] : podsOn(world, [node]);
-    const evictions = pods.map((pod) => evictionRow(pod, sinceUs, atUs + toleratedS(pod, 'node.kubernetes.io/unreachable') * SECOND_US));
+    const evictions = pods.map((pod) =>
+      evictionRow(pod, sinceUs, atUs + toleratedS(pod, 'node.kubernetes.io/unreachable') * SECOND_US),
+    );
     return [
-      { kind: 'not-ready', title: 'NotReady', effect: 'Services drop its pods', sinceUs, atUs, node, objects: [object] },
+      {
+        kind: 'not-ready',
+        title: 'NotReady',
+        effect: 'Services drop its pods',
+        sinceUs,
+        atUs,
+        node,
+        objects: [object],
+      },
       ...evictions.filter((row) => Number.isFinite(row.atUs)),
     ];
   });
@@ -78,8 +95,10 @@ function rowOf(world: World, { deadline, owner }: NotedDeadline, works: Works): 
   const found = kind === 'not-ready' ? undefined : world.store.objectAt(object);
   if (found === undefined || found.metadata.deletionTimestamp !== undefined) return undefined;
   const row = { kind, sinceUs, atUs, objects: [object] };
-  if (kind === 'eviction') return isNodeBack(world, found as Pod) ? undefined : evictionRow(found as Pod, sinceUs, atUs);
-  if (kind === 'schedule') return (found as CronJob).spec.suspend ? undefined : { ...row, title: 'Next run', effect: 'A new Job is due' };
+  if (kind === 'eviction')
+    return isNodeBack(world, found as Pod) ? undefined : evictionRow(found as Pod, sinceUs, atUs);
+  if (kind === 'schedule')
+    return (found as CronJob).spec.suspend ? undefined : { ...row, title: 'Next run', effect: 'A new Job is due' };
   if (kind === 'retry')
     return isBackingOff(found as Pod)
       ? { ...row, title: 'Back-off ends', effect: 'The kubelet may try again', node: owner.machine.name }
@@ -93,7 +112,12 @@ function rowOf(world: World, { deadline, owner }: NotedDeadline, works: Works): 
 function isNodeBack({ store }: World, pod: Pod): boolean {
   const node = store.objectAt(`nodes/${pod.spec.nodeName}`) as KubeNode | undefined;
   const isReady = node?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-  return isReady && (node.spec.taints ?? []).every(({ key, effect }) => effect !== 'NoExecute' || /\/(unreachable|not-ready)$/.test(key));
+  return (
+    isReady &&
+    (node.spec.taints ?? []).every(
+      ({ key, effect }) => effect !== 'NoExecute' || /\/(unreachable|not-ready)$/.test(key),
+    )
+  );
 }
 
 function isBackingOff({ status: { containerStatuses = [], initContainerStatuses = [] } }: Pod): boolean {
@@ -103,15 +127,27 @@ function isBackingOff({ status: { containerStatuses = [], initContainerStatuses 
 
 function evictionRow(pod: Pod, sinceUs: number, atUs: number): DueRow {
   const effect = REPLACING.includes(controllerOf(pod)?.kind ?? '') ? 'Its pods are replaced' : 'Its pods are deleted';
-  return { kind: 'eviction', title: 'Eviction', effect, sinceUs, atUs, node: pod.spec.nodeName ?? '', objects: [`pods/${keyOf(pod)}`] };
+  return {
+    kind: 'eviction',
+    title: 'Eviction',
+    effect,
+    sinceUs,
+    atUs,
+    node: pod.spec.nodeName ?? '',
+    objects: [`pods/${keyOf(pod)}`],
+  };
 }
 
 function repairRows({ values, beganUs, plan }: FaultRecord): readonly DueRow[] {
   const forUs = millisOf(values['for']) * 1000;
-  return forUs > 0 ? [{ kind: 'repair', title: 'Repair', effect: plan.repair, sinceUs: beganUs, atUs: beganUs + forUs, objects: [] }] : [];
+  return forUs > 0
+    ? [{ kind: 'repair', title: 'Repair', effect: plan.repair, sinceUs: beganUs, atUs: beganUs + forUs, objects: [] }]
+    : [];
 }
 
-/** The evictions of a node within a second are one row. Of the instances that wait for a Lease, the first one counts. */
+/**
+ * The evictions of a node within a second are one row. Of the instances that wait for a Lease, the first one counts.
+ */
 function merged(rows: readonly DueRow[]): readonly DueRow[] {
   const all: DueRow[] = [];
   const newest = new Map<string, { effect: string; readonly atUs: number; readonly objects: string[] }>();

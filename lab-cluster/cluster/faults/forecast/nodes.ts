@@ -22,19 +22,29 @@ interface Watcher {
 }
 
 /** For nodes whose kubelet sends no more heartbeats. */
-export function silentNodes(world: World, silent: readonly string[], { isWatched, takeoverS }: Watcher): readonly Prediction[] {
+export function silentNodes(
+  world: World,
+  silent: readonly string[],
+  { isWatched, takeoverS }: Watcher,
+): readonly Prediction[] {
   const names = readyNodes(world).filter((name) => silent.includes(name));
   if (names.length === 0) return [];
   const concerns = names.map((name) => `node/${name}` as const);
   const stop = `The heartbeats of ${listed(names)} stop`;
   if (!isWatched) return [{ text: `${stop}, but no controller manager is left to notice it.`, concerns }];
-  const afterS = takeoverS === undefined ? Math.max(...names.map((name) => graceLeftS(world, name))) : takeoverS + GRACE_S;
+  const afterS =
+    takeoverS === undefined ? Math.max(...names.map((name) => graceLeftS(world, name))) : takeoverS + GRACE_S;
   const text = `After about ${afterS} s, ${listed(names)} ${names.length === 1 ? 'is' : 'are'} NotReady, and Services drop the pods there.`;
-  return [{ text: `${stop}.`, concerns }, { text, sign: 'nodeNotReady', names, afterS }, ...evictions(world, names, 'unreachable', afterS)];
+  return [
+    { text: `${stop}.`, concerns },
+    { text, sign: 'nodeNotReady', names, afterS },
+    ...evictions(world, names, 'unreachable', afterS),
+  ];
 }
 
 export function readyNodes({ store }: World): readonly string[] {
-  const isReady = ({ status }: KubeNode): boolean => status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+  const isReady = ({ status }: KubeNode): boolean =>
+    status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
   return store.listAt<KubeNode>('nodes').flatMap((node) => (isReady(node) ? [node.metadata.name] : []));
 }
 
@@ -42,7 +52,10 @@ export function readyNodes({ store }: World): readonly string[] {
 export function podsOn({ store }: World, nodes: readonly string[]): readonly Pod[] {
   return store
     .listAt<Pod>('pods')
-    .filter((pod) => nodes.includes(pod.spec.nodeName ?? '') && !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined);
+    .filter(
+      (pod) =>
+        nodes.includes(pod.spec.nodeName ?? '') && !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined,
+    );
 }
 
 export function podNames(pods: readonly Pod[]): readonly string[] {
@@ -50,9 +63,18 @@ export function podNames(pods: readonly Pod[]): readonly string[] {
 }
 
 /** For nodes that get the taint `node.kubernetes.io/REASON:NoExecute` after `taintS`. */
-export function evictions(world: World, nodes: readonly string[], reason: string, taintS: number): readonly Prediction[] {
+export function evictions(
+  world: World,
+  nodes: readonly string[],
+  reason: string,
+  taintS: number,
+): readonly Prediction[] {
   if (isOutage(world, nodes))
-    return [{ text: 'No pod is evicted: with so many nodes NotReady, the controller suspects the network and not the nodes.' }];
+    return [
+      {
+        text: 'No pod is evicted: with so many nodes NotReady, the controller suspects the network and not the nodes.',
+      },
+    ];
   const byTime = new Map<number, Pod[]>();
   for (const pod of podsOn(world, nodes)) {
     const seconds = toleratedS(pod, `node.kubernetes.io/${reason}`);
@@ -75,7 +97,10 @@ function evicted(pods: readonly Pod[], afterS: number): readonly Prediction[] {
       sign: 'created',
       afterS,
     },
-    stateful.length > 0 && { text: `A StatefulSet replaces ${listed(stateful)} only after the kubelet confirms termination.`, afterS },
+    stateful.length > 0 && {
+      text: `A StatefulSet replaces ${listed(stateful)} only after the kubelet confirms termination.`,
+      afterS,
+    },
     bare.length > 0 && { text: `Nothing replaces ${listed(bare)}, which no workload owns.`, afterS },
   ];
   return all.filter((prediction) => prediction !== false);
@@ -97,12 +122,16 @@ function graceLeftS({ kernel, store }: World, node: string): number {
 export function isOutage(world: World, failing: readonly string[]): boolean {
   const { store } = world;
   const reach = new Reach(world);
-  const silent = new Set(instancesOf(world, 'kubelet').flatMap((kubelet) => (reach.hasApi(kubelet) ? [] : [kubelet.machine.name])));
+  const silent = new Set(
+    instancesOf(world, 'kubelet').flatMap((kubelet) => (reach.hasApi(kubelet) ? [] : [kubelet.machine.name])),
+  );
   const tally = new ZoneTally();
   const nodes = store.listAt<KubeNode>('nodes');
   const fails = ({ metadata }: KubeNode): boolean => failing.includes(metadata.name);
   for (const node of nodes)
-    tally.see(fails(node) || silent.has(node.metadata.name) ? { ...node, status: { ...node.status, conditions: [] } } : node);
+    tally.see(
+      fails(node) || silent.has(node.metadata.name) ? { ...node, status: { ...node.status, conditions: [] } } : node,
+    );
   const outages = tally.outages();
   return nodes.filter(fails).every((node) => outageOf(node, outages) !== 'none');
 }

@@ -1,4 +1,5 @@
-// Computes which parts of the control plane can work, now or after a loss: the quorum of etcd, the API servers, and their clients.
+// Computes which parts of the control plane can work, now or after a loss: the quorum of etcd, the API servers, and
+// their clients.
 import { viewEtcd } from '../../observe/observe-etcd.ts';
 import type { ProcessState } from '../../../base/sim/kernel.ts';
 import { type Machine, slot } from '../../../base/sim/machine.ts';
@@ -73,7 +74,8 @@ export class Reach {
   hasApi(process: ProcessState): boolean {
     if (!this.works(process) || this.#loss.locksOut?.includes(process.name) === true) return false;
     if (lockedOut(this.#world).has(process.name)) return false;
-    const reachesServer = (from: Machine): boolean => this.apiServers.some(({ machine }) => this.connects(from, machine));
+    const reachesServer = (from: Machine): boolean =>
+      this.apiServers.some(({ machine }) => this.connects(from, machine));
     const isReplicated = this.#balancers.length > 0 || instancesOf(this.#world, 'kube-apiserver').length > 1;
     if (!isReplicated) return reachesServer(process.machine);
     // These use the API server of their own machine.
@@ -81,7 +83,11 @@ export class Reach {
       return this.apiServers.some(({ machine }) => machine === process.machine);
     // Without a load balancer, the others know only the address of the first machine.
     if (this.#balancers.length === 0)
-      return this.apiServers.some(({ name, machine }) => name === API_SERVER && this.connects(process.machine, machine));
-    return this.#balancers.some((each) => this.works(each) && this.connects(process.machine, each.machine) && reachesServer(each.machine));
+      return this.apiServers.some(
+        ({ name, machine }) => name === API_SERVER && this.connects(process.machine, machine),
+      );
+    return this.#balancers.some(
+      (each) => this.works(each) && this.connects(process.machine, each.machine) && reachesServer(each.machine),
+    );
   }
 }

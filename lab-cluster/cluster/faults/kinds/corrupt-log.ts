@@ -1,4 +1,5 @@
-// Damages the middle of a member's write-ahead log. A member reads its log only when it starts, so the fault also restarts it.
+// Damages the middle of a member's write-ahead log. A member reads its log only when it starts, so the fault also
+// restarts it.
 import { diskCondition, setDiskCondition } from '../../../base/sim/disk.ts';
 import { defineFault } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';

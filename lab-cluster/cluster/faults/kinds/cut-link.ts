@@ -26,7 +26,9 @@ export const cutLink = defineFault({
           {
             text: `Affected requests time out.${cuts === 'both' ? '' : ' The other direction works for another 45 s, until its connections close.'}`,
           },
-          ...(pods === undefined ? [] : [{ text: `Connections between ${pods} hang.`, concerns: ['traffic' as const] }]),
+          ...(pods === undefined
+            ? []
+            : [{ text: `Connections between ${pods} hang.`, concerns: ['traffic' as const] }]),
           ...consequences(world, { separates: link.joins }),
         ];
       },

@@ -1,7 +1,15 @@
 // Lets the certificate of the API server, or of one of its clients, expire.
 import { recordChange } from '../../../base/sim/last-changes.ts';
 import { expiredByFault } from '../../../components/kubeadm/pki/expired-by-fault.ts';
-import { connectsAfter, failedHandshake, hinder, observeRejections, rejectedClient, WITH_CERTIFICATE, x509Error } from '../certificates.ts';
+import {
+  connectsAfter,
+  failedHandshake,
+  hinder,
+  observeRejections,
+  rejectedClient,
+  WITH_CERTIFICATE,
+  x509Error,
+} from '../certificates.ts';
 import { defineFault, type Prediction, type World } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';
 import { lockOut } from '../forecast/reach.ts';
@@ -41,11 +49,13 @@ export const expireCertificate = defineFault({
         const expired = expiredByFault(kernel.surroundings);
         expired.set(file, validity.untilUs / 1000);
         const renew = hinder(world, ({ from, request, server, user, hasCertificate }) => {
-          // `kubeadm certs renew` has replaced the certificate. Simplified: a client then uses the new one without a restart.
+          // `kubeadm certs renew` has replaced the certificate. Simplified: a client then uses the new one without a
+          // restart.
           if (!expired.has(file)) return undefined;
           if (isServer) {
             const isKubectl = String(request.headers?.['user-agent']).startsWith('kubectl/');
-            if (server.name !== name || !connectsAfter(world, isKubectl ? 'kubectl' : from, name, sinceUs)) return undefined;
+            if (server.name !== name || !connectsAfter(world, isKubectl ? 'kubectl' : from, name, sinceUs))
+              return undefined;
             return failedHandshake(x509Error(world, processNamed(world, from)?.machine ?? server.machine, validity));
           }
           // Controllers get their tokens with the certificate of their manager. Simplified: these tokens end with it.
@@ -73,12 +83,20 @@ function fileOf(world: World, name: string, process: string): string {
 function serverForecast(world: World, name: string): readonly Prediction[] {
   const share = instancesOf(world, 'kube-apiserver').length > 1 ? ` when the load balancer picks ${name}` : '';
   return [
-    { text: `kubectl and programs in pods fail with "x509: certificate has expired or is not yet valid"${share}.`, concerns: ['all'] },
-    { text: `Components check the certificate only when they connect. They keep working until they or ${name} restart.` },
+    {
+      text: `kubectl and programs in pods fail with "x509: certificate has expired or is not yet valid"${share}.`,
+      concerns: ['all'],
+    },
+    {
+      text: `Components check the certificate only when they connect. They keep working until they or ${name} restart.`,
+    },
   ];
 }
 
 function clientForecast(world: World, process: string, owner: string): readonly Prediction[] {
   const text = `The API server answers ${owner} with 401 Unauthorized. Only its trace names the reason, "x509: certificate has expired".`;
-  return [{ text, ...(process === 'kubectl' ? {} : { sign: 'certificateRejected' }) }, ...consequences(world, { locksOut: [process] })];
+  return [
+    { text, ...(process === 'kubectl' ? {} : { sign: 'certificateRejected' }) },
+    ...consequences(world, { locksOut: [process] }),
+  ];
 }

@@ -40,7 +40,11 @@ export const fillDisk = defineFault({
         const ofEtcd = member === undefined ? [] : memberLoss(world, member);
         const isRecorded = new Reach(world, { stops: member === undefined ? [] : [member] }).apiServers.length > 0;
         const isNode = world.machines.nodes.includes(machine);
-        return [{ text: `The disk on ${name} has ${free} left.` }, ...ofEtcd, ...(isNode && isRecorded ? pressure(world, name) : [])];
+        return [
+          { text: `The disk on ${name} has ${free} left.` },
+          ...ofEtcd,
+          ...(isNode && isRecorded ? pressure(world, name) : []),
+        ];
       },
       begin(ctx) {
         recordChange(world.kernel, 'changed disk', name, ctx.span);
@@ -66,7 +70,8 @@ function pressure(world: World, node: string): readonly Prediction[] {
   if (!readyNodes(world).includes(node)) return [{ text: 'No kubelet reports from there, so no pod is evicted.' }];
   const names = podNames(
     podsOn(world, [node]).filter(
-      ({ spec, metadata }) => (spec.priority ?? 0) < CRITICAL && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined,
+      ({ spec, metadata }) =>
+        (spec.priority ?? 0) < CRITICAL && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined,
     ),
   );
   const text = `After about ${NOTICED_S} s, the node has DiskPressure and takes no new pods. That lasts until 5 minutes after the repair.`;

@@ -25,7 +25,11 @@ export const killProgram = defineFault({
       forecast: () => [
         { text: 'The container ends with exit code 137.', concerns },
         restarts
-          ? { text: `The kubelet restarts it ${when}, in the same pod.`, sign: 'containerRestarted', names: [pod.metadata.name] }
+          ? {
+              text: `The kubelet restarts it ${when}, in the same pod.`,
+              sign: 'containerRestarted',
+              names: [pod.metadata.name],
+            }
           : { text: 'The kubelet does not restart it.' },
       ],
       begin(ctx) {

@@ -21,13 +21,17 @@ export const kill = defineFault({
     return {
       title: `${name} is killed`,
       badge: 'killed',
-      repair: isSupervised ? `Wait until the kubelet restarts ${name}` : `Restart ${name.replace(/^kubelet\//, 'the kubelet on ')}`,
+      repair: isSupervised
+        ? `Wait until the kubelet restarts ${name}`
+        : `Restart ${name.replace(/^kubelet\//, 'the kubelet on ')}`,
       action: ['kill', name],
       reverse: ['restart', name],
       processes: [name],
       ends: isSupervised ? [] : [name],
       forecast: () => [
-        isSupervised ? containerRestart(world, process) : { text: `${name} exits, and stays down until you repair the fault.` },
+        isSupervised
+          ? containerRestart(world, process)
+          : { text: `${name} exits, and stays down until you repair the fault.` },
         ...consequences(world, { stops: [name], isBrief: isSupervised }),
       ],
       begin(ctx) {
@@ -42,8 +46,13 @@ export const kill = defineFault({
 /** The kubelet restarts a container at once the first time. Then it waits 10 s, and twice as long each further time. */
 export function containerRestart({ store }: World, { name, machine }: ProcessState): Prediction {
   const isIts = ({ metadata, spec }: Pod): boolean =>
-    spec.nodeName === machine.name && (name.endsWith(`/${metadata.name}`) || metadata.name.startsWith(`${programOf(name)}-`));
+    spec.nodeName === machine.name &&
+    (name.endsWith(`/${metadata.name}`) || metadata.name.startsWith(`${programOf(name)}-`));
   const restarts = store.listAt<Pod>('pods').find(isIts)?.status.containerStatuses?.[0]?.restartCount ?? 0;
   const when = restarts === 0 ? 'within seconds' : `after a back-off of up to ${Math.min(300, 5 * 2 ** restarts)} s`;
-  return { text: `${name} exits with its container. The kubelet restarts it ${when}.`, sign: 'processStarted', names: [name] };
+  return {
+    text: `${name} exits with its container. The kubelet restarts it ${when}.`,
+    sign: 'processStarted',
+    names: [name],
+  };
 }

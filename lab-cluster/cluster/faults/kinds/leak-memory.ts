@@ -62,12 +62,20 @@ export const leakMemory = defineFault({
 function forecast({ pod, spec, record, concerns }: TargetProgram, afterS: number): readonly Prediction[] {
   const growth = { text: 'Its memory grows steadily. kubectl top shows that.', concerns };
   if (record.config.memoryLimitBytes === undefined)
-    return [growth, { text: `It has no limit, so it fills its node within ${afterS} s. Then it is evicted or killed.`, afterS }];
+    return [
+      growth,
+      { text: `It has no limit, so it fills its node within ${afterS} s. Then it is evicted or killed.`, afterS },
+    ];
   const kill = { text: `After about ${afterS} s it reaches its limit, and the kernel kills it: OOMKilled.`, afterS };
   if (!restartsAfter(pod.spec, spec, 137)) return [growth, kill];
   return [
     growth,
     kill,
-    { text: 'The kubelet restarts it, and it leaks again.', sign: 'containerRestarted', names: [pod.metadata.name], afterS },
+    {
+      text: 'The kubelet restarts it, and it leaks again.',
+      sign: 'containerRestarted',
+      names: [pod.metadata.name],
+      afterS,
+    },
   ];
 }

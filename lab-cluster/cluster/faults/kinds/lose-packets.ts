@@ -27,9 +27,12 @@ export const losePackets = defineFault({
       forecast() {
         const names = kubeletsUsing(world, link);
         const pods = podEnds(world, link);
-        const beats = loss < SEVERE ? 'Heartbeats still arrive in time' : 'Some requests time out, so a node may become NotReady';
+        const beats =
+          loss < SEVERE ? 'Heartbeats still arrive in time' : 'Some requests time out, so a node may become NotReady';
         const all: readonly (Prediction | false)[] = [
-          { text: `TCP retransmits lost packets, so ${eitherWay} of the affected requests take at least 200 ms longer.` },
+          {
+            text: `TCP retransmits lost packets, so ${eitherWay} of the affected requests take at least 200 ms longer.`,
+          },
           names.length > 0 && { text: `That slows down ${listed(names)}. ${beats}.`, sign: 'slower', names },
           joinsMembers(world, link) && { text: 'Some etcd heartbeats arrive late, so etcd may elect a new leader.' },
           pods !== undefined && {

@@ -1,5 +1,6 @@
 // Fills priority levels of the API server with requests. API Priority and Fairness protects the other levels.
-// Simplified: the flood itself is not simulated, and it hits all flows of a level alike. Real queues also keep the flows of one level apart.
+// Simplified: the flood itself is not simulated, and it hits all flows of a level alike. Real queues also keep the
+// flows of one level apart.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { MAX_RETRIES } from '../../../api/shared/requests/throttling.ts';
 import { classify } from '../../../components/apiserver/flow-control.ts';
@@ -67,7 +68,9 @@ export const overload = defineFault({
 });
 
 function limitedLevels({ store }: World): readonly string[] {
-  const levels = store.listAt<KubeObject & { readonly spec: { readonly type?: string } }>('prioritylevelconfigurations');
+  const levels = store.listAt<KubeObject & { readonly spec: { readonly type?: string } }>(
+    'prioritylevelconfigurations',
+  );
   return levels.filter(({ spec }) => spec.type === 'Limited').map(({ metadata }) => metadata.name);
 }
 
@@ -77,8 +80,12 @@ function forecast(full: readonly string[], share: number, delay: string): readon
   const hit = (level: string, text: string, spared: string, concerns: Prediction['concerns'] = []): Prediction =>
     full.includes(level) ? { text, concerns } : { text: spared };
   return [
-    { text: `At the priority levels ${listed(full, 8)}, ${percent(share)} of the requests get 429 with "Retry-After: 1".${others}` },
-    { text: `Clients try ${MAX_RETRIES} more times, so ${percent(share ** (MAX_RETRIES + 1))} of their calls fail in the end.` },
+    {
+      text: `At the priority levels ${listed(full, 8)}, ${percent(share)} of the requests get 429 with "Retry-After: 1".${others}`,
+    },
+    {
+      text: `Clients try ${MAX_RETRIES} more times, so ${percent(share ** (MAX_RETRIES + 1))} of their calls fail in the end.`,
+    },
     hit(
       'global-default',
       'Your kubectl is affected: kubernetes-admin is at global-default. Only system:masters is exempt.',
@@ -90,7 +97,11 @@ function forecast(full: readonly string[], share: number, delay: string): readon
       'Controllers and the scheduler are not affected.',
       ['controllers', 'scheduling'],
     ),
-    hit('leader-election', 'Leaders may lose their Leases.', 'Leader election has its own level, so the leaders keep their Leases.'),
+    hit(
+      'leader-election',
+      'Leaders may lose their Leases.',
+      'Leader election has its own level, so the leaders keep their Leases.',
+    ),
     hit(
       'node-high',
       'Heartbeats are affected, so nodes may become NotReady.',

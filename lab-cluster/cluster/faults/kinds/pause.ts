@@ -1,4 +1,5 @@
-// Freezes a process, as SIGSTOP or a long garbage collection does. Unlike a killed process it keeps its memory and its ports.
+// Freezes a process, as SIGSTOP or a long garbage collection does. Unlike a killed process it keeps its memory and its
+// ports.
 // Simplified: the probes of a paused process's container keep succeeding, so the kubelet does not restart it.
 import { defineFault, type Prediction } from '../fault.ts';
 import { consequences } from '../forecast/consequences.ts';
@@ -23,12 +24,18 @@ export const pause = defineFault({
       processes: [name],
       forecast(): readonly Prediction[] {
         const follows = consequences(world, { stops: [name], isSilent: true });
-        const losesLease = follows.some(({ sign, names }) => sign === 'leaderChanged' && names?.[0] === programOf(name));
+        const losesLease = follows.some(
+          ({ sign, names }) => sign === 'leaderChanged' && names?.[0] === programOf(name),
+        );
         return [
           { text: `Timers and messages for ${name} are on hold. Requests to it hang, then time out after up to 45 s.` },
           ...follows,
           ...(losesLease
-            ? [{ text: `When ${name} resumes, it acts as the leader until it reads the Lease. Then it exits and restarts.` }]
+            ? [
+                {
+                  text: `When ${name} resumes, it acts as the leader until it reads the Lease. Then it exits and restarts.`,
+                },
+              ]
             : []),
         ];
       },

@@ -22,7 +22,11 @@ export const restart = defineFault({
       forecast: () => [
         process.isSupervised
           ? containerRestart(world, process)
-          : { text: `${name} restarts immediately, and loses its in-memory state.`, sign: 'processStarted', names: [name] },
+          : {
+              text: `${name} restarts immediately, and loses its in-memory state.`,
+              sign: 'processStarted',
+              names: [name],
+            },
         ...consequences(world, { stops: [name], isBrief: true }),
       ],
       begin(ctx) {

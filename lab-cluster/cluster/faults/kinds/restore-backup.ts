@@ -1,5 +1,6 @@
 // Restores a backup of etcd, and restarts the components, as Kubernetes' documentation advises.
-// Simplified: as with etcdutl's --bump-revision, the revision does not go back. Each key that differs gets a new revision.
+// Simplified: as with etcdutl's --bump-revision, the revision does not go back. Each key that differs gets a new
+// revision.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { KeyValue } from '../../../components/etcd/api.ts';
 import { stateOf } from '../../../components/etcd/data.ts';
@@ -24,7 +25,8 @@ interface Difference {
 export const restoreBackup = defineFault({
   name: 'restore-backup',
   title: 'Restore an etcd backup',
-  summary: 'Replaces the data in etcd with a backup, and restarts the components. Take one with "kubelab fault backup".',
+  summary:
+    'Replaces the data in etcd with a backup, and restarts the components. Take one with "kubelab fault backup".',
   target: 'backup',
   targets: (world) => namesOf(backupsOf(world)),
   plan(world, name, _values, memory) {
@@ -77,12 +79,14 @@ function restore(world: World, backup: Backup, ctx: Context): void {
   for (const { key, value, lease } of [...back, ...reverted]) {
     if (lease !== 0) apply({ op: 'leaseGrant', id: lease, ttlSeconds: backup.ttlSeconds.get(lease) ?? 0 });
     // The store writes the revision into the metadata of its value.
-    const copy = typeof value === 'string' ? value : { ...(value as KubeObject), metadata: { ...(value as KubeObject).metadata } };
+    const copy =
+      typeof value === 'string' ? value : { ...(value as KubeObject), metadata: { ...(value as KubeObject).metadata } };
     apply({ op: 'txn', compare: [], success: [{ type: 'put', key, value: copy, lease }] });
   }
   restoreMembers(machines.etcd, state);
   for (const { name, isSupervised } of members) if (!isSupervised) switches.changeProcess('restart', name, ctx);
-  for (const { name, up } of RESTARTED.flatMap((program) => instancesOf(world, program))) if (up) crash(world, name, ctx);
+  for (const { name, up } of RESTARTED.flatMap((program) => instancesOf(world, program)))
+    if (up) crash(world, name, ctx);
 }
 
 function forecast({ date, revision }: Backup, { gone, back, reverted }: Difference): readonly Prediction[] {
@@ -91,11 +95,16 @@ function forecast({ date, revision }: Backup, { gone, back, reverted }: Differen
     return names.length === 0 ? [] : [{ text: `${words} (${names.length}): ${listed(names)}.` }];
   };
   return [
-    { text: `etcd returns to its state at ${date}, revision ${revision}. Every write since then is lost.`, sign: 'restored' },
+    {
+      text: `etcd returns to its state at ${date}, revision ${revision}. Every write since then is lost.`,
+      sign: 'restored',
+    },
     ...line(gone, 'These objects disappear'),
     ...line(back, 'These deleted objects come back'),
     ...line(reverted, 'These objects return to their old state'),
-    { text: 'The control plane and the kubelets restart. They stop the containers of pods that are gone, and start those that are back.' },
+    {
+      text: 'The control plane and the kubelets restart. They stop the containers of pods that are gone, and start those that are back.',
+    },
     { text: 'The files in volumes are not part of a backup, and stay as they are.' },
   ];
 }

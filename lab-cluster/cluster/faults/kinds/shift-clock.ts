@@ -1,4 +1,5 @@
-// Sets the clock of a machine wrong. Timers and timeouts are not affected, because programs measure them with a monotonic clock.
+// Sets the clock of a machine wrong. Timers and timeouts are not affected, because programs measure them with a
+// monotonic clock.
 import type { Lease } from '../../../api/coordination/lease/kind.ts';
 import { backendsOf } from '../../../components/network/api-load-balancer.ts';
 import { dateOf } from '../../../base/sim/calendar.ts';
@@ -20,7 +21,10 @@ import { consequences, leaderOf } from '../forecast/consequences.ts';
 import { duration, millisOf } from '../parameters.ts';
 import { instancesOf, machineNamed, machineNames, namesOf, processesOn, processNamed, programOf } from '../targets.ts';
 
-/** kubeadm dates certificates 5 minutes back. Simplified: they are renewed all the time, so they always have a year left. */
+/**
+ * kubeadm dates certificates 5 minutes back. Simplified: they are renewed all the time, so they always have a year
+ * left.
+ */
 const BACKDATED_US = 300_000_000;
 const YEAR_US = 365 * 86_400_000_000;
 
@@ -79,7 +83,8 @@ function validity({ kernel: { calendar, nowUs } }: World): Validity {
 }
 
 function timestamps(world: World, machine: Machine, seconds: number, amount: string): readonly Prediction[] {
-  const has = (program: string): boolean => processesOn(world, machine).some(({ name, up }) => up && programOf(name) === program);
+  const has = (program: string): boolean =>
+    processesOn(world, machine).some(({ name, up }) => up && programOf(name) === program);
   const runsControllers = leaderOf(world, 'kube-controller-manager')?.machine === machine;
   const cronJobs = world.store.listAt('cronjobs').map(({ metadata }) => metadata.name);
   const schedule =
@@ -102,7 +107,10 @@ function timestamps(world: World, machine: Machine, seconds: number, amount: str
       ...(isValid(world, seconds) ? { sign: 'wrongTime' } : {}),
     },
     runsControllers &&
-      cronJobs.length > 0 && { text: `CronJobs follow this clock (${listed(cronJobs)}). ${schedule}.`, concerns: ['schedules'] },
+      cronJobs.length > 0 && {
+        text: `CronJobs follow this clock (${listed(cronJobs)}). ${schedule}.`,
+        concerns: ['schedules'],
+      },
   ];
   return all.filter((prediction) => prediction !== false);
 }
@@ -118,12 +126,17 @@ function certificates(world: World, machine: Machine, seconds: number): readonly
   const state = `By this clock, the cluster's certificates ${seconds > 0 ? 'have expired' : 'are not valid yet'}`;
   const servers = instancesOf(world, 'kube-apiserver');
   if (!servers.some((server) => server.machine === machine))
-    return [{ text: `${state}. Open connections keep working, but a process that restarts there cannot connect to the API server.` }];
+    return [
+      {
+        text: `${state}. Open connections keep working, but a process that restarts there cannot connect to the API server.`,
+      },
+    ];
   const text = `${state}. Its API server answers kubectl, the kubelets, the scheduler and the controller manager with 401.`;
   const clients = WITH_CERTIFICATE.flatMap((program) => instancesOf(world, program));
   const { loadBalancer } = world.machines;
   // Behind a load balancer, a component keeps its connection to one server, whose health checks still succeed.
-  const own = loadBalancer && backendsOf(loadBalancer).find(({ process }) => process.endsWith(`/${machine.name}`))?.clients;
+  const own =
+    loadBalancer && backendsOf(loadBalancer).find(({ process }) => process.endsWith(`/${machine.name}`))?.clients;
   const isLocal = (client: ProcessState): boolean => client.machine === machine && programOf(client.name) !== 'kubelet';
   const locksOut = namesOf(clients.filter((client) => own === undefined || own.has(client.name) || isLocal(client)));
   return [
@@ -133,7 +146,11 @@ function certificates(world: World, machine: Machine, seconds: number): readonly
 }
 
 /** The first Lease that the machine renewed with a wrong time. */
-function observeLeases({ store, kernel }: World, { name }: Machine, { beganUs, endedUs }: Window): readonly Observation[] {
+function observeLeases(
+  { store, kernel }: World,
+  { name }: Machine,
+  { beganUs, endedUs }: Window,
+): readonly Observation[] {
   const since = store.revisionAt(beganUs);
   const times = new Map(store.revisions(since).map(({ revision, timeUs }) => [revision, timeUs]));
   for (const { plural, next, revision } of store.changesSince(since)) {

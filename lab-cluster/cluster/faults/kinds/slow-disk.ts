@@ -1,4 +1,5 @@
-// Makes each flush of a machine's disk slow. etcd flushes before it acknowledges a write, and a runtime for each layer of an image.
+// Makes each flush of a machine's disk slow. etcd flushes before it acknowledges a write, and a runtime for each layer
+// of an image.
 import { memberName } from '../../wiring/machines.ts';
 import { viewEtcd } from '../../observe/observe-etcd.ts';
 import { FLUSHES_OF_A_PULL } from '../../../components/node/runtime/image-service.ts';
@@ -46,9 +47,12 @@ export const slowDisk = defineFault({
 function writes(world: World, machine: Machine): Prediction {
   const { quorum } = viewEtcd(world);
   const member = memberName(machine);
-  const isFast = (name: string): boolean => name !== member && diskCondition(machineOfMember(world, name) ?? machine).syncDelayUs === 0;
+  const isFast = (name: string): boolean =>
+    name !== member && diskCondition(machineOfMember(world, name) ?? machine).syncDelayUs === 0;
   // A leader sends its entries before it has flushed them, so the others can commit without it, too.
   if (new Reach(world).quorum.filter(isFast).length >= quorum)
-    return { text: `${member} falls behind. The other members are a majority, so only the clients of ${member} wait longer.` };
+    return {
+      text: `${member} falls behind. The other members are a majority, so only the clients of ${member} wait longer.`,
+    };
   return { text: `Writes wait for these flushes, because etcd needs ${member} for a majority.`, sign: 'slower' };
 }

@@ -25,11 +25,18 @@ export const slowLink = defineFault({
       forecast() {
         const names = kubeletsUsing(world, link);
         const pods = podEnds(world, link);
-        const election = delayMs < UNSTABLE_MS ? 'It keeps its leader.' : 'Its members miss heartbeats, so it may lose its leader.';
+        const election =
+          delayMs < UNSTABLE_MS ? 'It keeps its leader.' : 'Its members miss heartbeats, so it may lose its leader.';
         const all: readonly (Prediction | false)[] = [
           { text: `Each affected request takes ${2 * delayMs} ms longer.` },
-          names.length > 0 && { text: `That slows down ${listed(names)}. Heartbeats still arrive in time.`, sign: 'slower', names },
-          joinsMembers(world, link) && { text: `A write in etcd is slower if its majority needs this link. ${election}` },
+          names.length > 0 && {
+            text: `That slows down ${listed(names)}. Heartbeats still arrive in time.`,
+            sign: 'slower',
+            names,
+          },
+          joinsMembers(world, link) && {
+            text: `A write in etcd is slower if its majority needs this link. ${election}`,
+          },
           pods !== undefined && { text: `It also delays the traffic between ${pods}.` },
         ];
         return all.filter((prediction) => prediction !== false);

@@ -18,7 +18,9 @@ export const slowRules = defineFault({
     action: ['slow down', 'the Service rules'],
     reverse: ['repair', 'the Service rules'],
     forecast: () => [
-      { text: `A deleted pod gets requests for ${RULES_LAG_MS / 1000} s longer. They fail if it closes its port at once.` },
+      {
+        text: `A deleted pod gets requests for ${RULES_LAG_MS / 1000} s longer. They fail if it closes its port at once.`,
+      },
       { text: 'A preStop hook that sleeps keeps the port open until the rules have changed.' },
     ],
     begin: () => beginRulesLag(world.kernel, RULES_LAG_MS),

@@ -24,7 +24,9 @@ export const stopRegistry = defineFault({
 });
 
 export function failingPulls({ store }: World, error: string): readonly Prediction[] {
-  const images = new Set(store.listAt<KubeNode>('nodes').flatMap(({ status }) => (status.images ?? []).map(({ names }) => names?.at(-1))));
+  const images = new Set(
+    store.listAt<KubeNode>('nodes').flatMap(({ status }) => (status.images ?? []).map(({ names }) => names?.at(-1))),
+  );
   const always = podNames(
     store.listAt<Pod>('pods').filter(({ spec }) => spec.containers.some((each) => each.imagePullPolicy === 'Always')),
   );
@@ -36,7 +38,9 @@ export function failingPulls({ store }: World, error: string): readonly Predicti
     {
       text: `Running containers are not affected. The nodes have ${counted(images.size, 'image')} on their disks, which still start there.`,
     },
-    ...(always.length === 0 ? [] : [{ text: `With imagePullPolicy Always, no container can restart: ${listed(always)}.` }]),
+    ...(always.length === 0
+      ? []
+      : [{ text: `With imagePullPolicy Always, no container can restart: ${listed(always)}.` }]),
     { text: 'After the repair, a pod waits for its next attempt, up to 5 minutes.' },
   ];
 }

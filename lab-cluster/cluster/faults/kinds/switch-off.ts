@@ -26,8 +26,12 @@ export const switchOff = defineFault({
       ends: stops,
       forecast() {
         const { length } = podsOn(world, [name]);
-        const pods = length === 0 ? '' : `, with the containers of ${counted(length, 'pod')}. Their Pod objects still say Running`;
-        return [{ text: `All processes on ${name} stop${pods}.`, concerns: [`node/${name}`] }, ...consequences(world, { stops })];
+        const pods =
+          length === 0 ? '' : `, with the containers of ${counted(length, 'pod')}. Their Pod objects still say Running`;
+        return [
+          { text: `All processes on ${name} stop${pods}.`, concerns: [`node/${name}`] },
+          ...consequences(world, { stops }),
+        ];
       },
       begin(ctx) {
         switches.changeMachine('switchOff', name, ctx);

@@ -34,7 +34,8 @@ export const tearLog = defineFault({
         crash(world, name, ctx);
         return () => setDiskCondition(machine, { tearsAtCrash: false });
       },
-      endedUs: () => (diskCondition(machine).tearsAtCrash ? undefined : (processNamed(world, name)?.startedUs ?? kernel.nowUs)),
+      endedUs: () =>
+        diskCondition(machine).tearsAtCrash ? undefined : (processNamed(world, name)?.startedUs ?? kernel.nowUs),
       observe: (window) => observeLog(world, machine, 'repaired WAL', window),
     };
   },

@@ -19,7 +19,12 @@ type Detect<T> = (before: T | undefined, after: T) => readonly (Change | false)[
 
 const ONE_LINE_US = 20_000_000;
 
-const DETECTORS: Readonly<Record<string, Detect<never>>> = { nodes: nodeChanges, pods: podChanges, leases: leaseChanges, jobs: jobChanges };
+const DETECTORS: Readonly<Record<string, Detect<never>>> = {
+  nodes: nodeChanges,
+  pods: podChanges,
+  leases: leaseChanges,
+  jobs: jobChanges,
+};
 
 export function observeObjects({ store }: World, { beganUs, untilUs }: Window): readonly Observation[] {
   const since = store.revisionAt(beganUs);
@@ -45,27 +50,31 @@ export function observeObjects({ store }: World, { beganUs, untilUs }: Window): 
     sign,
     atUs,
     names,
-    text: plural === 'pods' ? `${counted(names.length, 'pod')} ${words}: ${listed(names)}` : `${listed(names)} ${words}`,
+    text:
+      plural === 'pods' ? `${counted(names.length, 'pod')} ${words}: ${listed(names)}` : `${listed(names)} ${words}`,
   }));
   return [...seen, ...unscheduled(store.listAt<Pod>('pods', untilUs), store.listAt<Pod>('pods', beganUs), untilUs)];
 }
 
 function nodeChanges(before: KubeNode | undefined, after: KubeNode): ReturnType<Detect<KubeNode>> {
   if (before === undefined) return [];
-  const has = ({ status }: KubeNode, wanted: string): boolean => status.conditions?.find(({ type }) => type === wanted)?.status === 'True';
+  const has = ({ status }: KubeNode, wanted: string): boolean =>
+    status.conditions?.find(({ type }) => type === wanted)?.status === 'True';
   const gains = (from: KubeNode, to: KubeNode, type: string): boolean => !has(from, type) && has(to, type);
   return [
     gains(after, before, 'Ready') && { sign: 'nodeNotReady', words: 'became NotReady' },
     gains(before, after, 'Ready') && { sign: 'nodeReady', words: 'became Ready' },
     gains(before, after, 'DiskPressure') && { sign: 'diskPressure', words: 'reported DiskPressure' },
-    gains(after, before, 'DiskPressure') && has(after, 'Ready') && { sign: 'diskRelief', words: 'cleared DiskPressure' },
+    gains(after, before, 'DiskPressure') &&
+      has(after, 'Ready') && { sign: 'diskRelief', words: 'cleared DiskPressure' },
   ];
 }
 
 function podChanges(before: Pod | undefined, after: Pod): ReturnType<Detect<Pod>> {
   if (before === undefined) return [{ sign: 'created', words: 'created' }];
   const isEvicted = ({ status }: Pod): boolean =>
-    status.reason === 'Evicted' || status.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True') === true;
+    status.reason === 'Evicted' ||
+    status.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True') === true;
   const restarts = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0);
   const isRejected = before.status.startTime === undefined && after.status.reason === 'Evicted';
   const isStaying = after.metadata.deletionTimestamp === undefined && after.status.phase === 'Running';
@@ -79,14 +88,23 @@ function podChanges(before: Pod | undefined, after: Pod): ReturnType<Detect<Pod>
   ];
 }
 
-function leaseChanges(before: Lease | undefined, { metadata, spec: { holderIdentity = '' } }: Lease): ReturnType<Detect<Lease>> {
+function leaseChanges(
+  before: Lease | undefined,
+  { metadata, spec: { holderIdentity = '' } }: Lease,
+): ReturnType<Detect<Lease>> {
   const [machine] = holderIdentity.split('_');
-  const isTaken = before !== undefined && metadata.namespace === 'kube-system' && machine !== before.spec.holderIdentity?.split('_')[0];
+  const isTaken =
+    before !== undefined &&
+    metadata.namespace === 'kube-system' &&
+    machine !== before.spec.holderIdentity?.split('_')[0];
   return [isTaken && machine !== '' && { sign: 'leaderChanged', words: `got a new leader on ${machine}` }];
 }
 
 function jobChanges(before: KubeObject | undefined, after: KubeObject): ReturnType<Detect<KubeObject>> {
-  return [before === undefined && controllerOf(after)?.kind === 'CronJob' && { sign: 'jobStarted', words: 'started by a CronJob' }];
+  return [
+    before === undefined &&
+      controllerOf(after)?.kind === 'CronJob' && { sign: 'jobStarted', words: 'started by a CronJob' },
+  ];
 }
 
 function unscheduled(pods: readonly Pod[], earlier: readonly Pod[], atUs: Micros): readonly Observation[] {
@@ -96,5 +114,12 @@ function unscheduled(pods: readonly Pod[], earlier: readonly Pod[], atUs: Micros
     .map(({ metadata }) => metadata.name);
   return names.length === 0
     ? []
-    : [{ sign: 'unscheduled', atUs, names, text: `${counted(names.length, 'new pod')} still without a node: ${listed(names)}` }];
+    : [
+        {
+          sign: 'unscheduled',
+          atUs,
+          names,
+          text: `${counted(names.length, 'new pod')} still without a node: ${listed(names)}`,
+        },
+      ];
 }

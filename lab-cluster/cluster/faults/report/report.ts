@@ -33,7 +33,9 @@ export function reportLines({ world, records }: FaultBoard, record: FaultRecord)
   const { beganUs, endedUs, forecast } = record;
   const { untilUs } = windowOf(world, record);
   const observations = observationsOf(world, record);
-  const firsts = new Map(forecast.map((prediction) => [prediction, observations.find((each) => fulfils(each, prediction))]));
+  const firsts = new Map(
+    forecast.map((prediction) => [prediction, observations.find((each) => fulfils(each, prediction))]),
+  );
   const timed = observations.slice(0, MAX_LINES).map((each) => {
     const afterS = forecast.find((prediction) => firsts.get(prediction) === each)?.afterS;
     return { atUs: each.atUs, text: `${each.text}${afterS === undefined ? '' : ` (forecast: ${afterS} s)`}` };
@@ -44,12 +46,19 @@ export function reportLines({ world, records }: FaultBoard, record: FaultRecord)
     .map(({ atUs, text }) => `${String(Math.round((atUs - beganUs) / 1_000_000)).padStart(5)} s  ${text}`);
   if (observations.length > MAX_LINES) lines.push(`${observations.length - MAX_LINES} later changes are left out.`);
   if (observations.length === 0)
-    lines.push(`No node, pod or leader changed and no request failed in ${Math.round((untilUs - beganUs) / 1_000_000)} s.`);
+    lines.push(
+      `No node, pod or leader changed and no request failed in ${Math.round((untilUs - beganUs) / 1_000_000)} s.`,
+    );
   for (const [{ sign, text }, seen] of firsts) {
-    if (sign !== undefined && seen === undefined) lines.push(`${endedUs === undefined ? 'Not yet' : 'Not seen'}: ${text}`);
+    if (sign !== undefined && seen === undefined)
+      lines.push(`${endedUs === undefined ? 'Not yet' : 'Not seen'}: ${text}`);
   }
-  const others = records.filter((other) => other !== record && other.beganUs < untilUs && (other.endedUs ?? untilUs) > beganUs);
+  const others = records.filter(
+    (other) => other !== record && other.beganUs < untilUs && (other.endedUs ?? untilUs) > beganUs,
+  );
   if (others.length > 0)
-    lines.push(`Other faults may have caused some of this: ${listed(others.map(({ id, plan }) => `${id} (${plan.title})`))}.`);
+    lines.push(
+      `Other faults may have caused some of this: ${listed(others.map(({ id, plan }) => `${id} (${plan.title})`))}.`,
+    );
   return lines;
 }

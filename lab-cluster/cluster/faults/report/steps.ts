@@ -1,4 +1,5 @@
-// Finds the consequences of a fault in the trace: failed and slow requests, lost packets, failed pulls and started processes.
+// Finds the consequences of a fault in the trace: failed and slow requests, lost packets, failed pulls and started
+// processes.
 import { wordsOf } from '../../../base/sim/decision.ts';
 import { answerReceived, requestFailed } from '../../../components/client/request-decisions.ts';
 import { TLS_FAILURE } from '../../../api/shared/requests/request.ts';
@@ -25,7 +26,10 @@ const USUAL_US = 60_000_000;
 export function observeSteps(world: World, window: Window): readonly Observation[] {
   const { beganUs, endedUs, untilUs } = window;
   const spans = spansOf(world, beganUs, untilUs);
-  const groups = new Map<string, { readonly first: Failure; readonly atUs: Micros; readonly names: Set<string>; count: number }>();
+  const groups = new Map<
+    string,
+    { readonly first: Failure; readonly atUs: Micros; readonly names: Set<string>; count: number }
+  >();
   for (const span of spans) {
     const failure = failureOf(span);
     if (failure === undefined) continue;
@@ -35,12 +39,14 @@ export function observeSteps(world: World, window: Window): readonly Observation
     group.names.add(failure.name);
     group.count++;
   }
-  const failures = [...groups.values()].map(({ first: { sign, noun, words, error }, atUs, names: [...names], count }) => ({
-    sign,
-    atUs,
-    names,
-    text: `${counted(count, noun)} ${words} (${listed(names)})${error === undefined ? '' : `: ${error}`}`,
-  }));
+  const failures = [...groups.values()].map(
+    ({ first: { sign, noun, words, error }, atUs, names: [...names], count }) => ({
+      sign,
+      atUs,
+      names,
+      text: `${counted(count, noun)} ${words} (${listed(names)})${error === undefined ? '' : `: ${error}`}`,
+    }),
+  );
   const during = spans.filter(({ startUs }) => startUs <= endedUs);
   return [...failures, ...slowdown(spansOf(world, beganUs - USUAL_US, beganUs - 1), during), ...starts(world, window)];
 }
@@ -65,15 +71,20 @@ function failureOf({ kind, verb, object, component: name, end }: SpanRecord): Fa
     const ends = detail as PacketEnds | undefined;
     if (ends === undefined || ends.outcome === 'answered') return undefined;
     const lost = { words: 'failed', name: ends.sender, error: withoutStop(wordsOf(end).decided) };
-    return ends.isLookUp ? { sign: 'lookupsFailed', noun: 'DNS lookup', ...lost } : { sign: 'packetsLost', noun: 'connection', ...lost };
+    return ends.isLookUp
+      ? { sign: 'lookupsFailed', noun: 'DNS lookup', ...lost }
+      : { sign: 'packetsLost', noun: 'connection', ...lost };
   }
   if (kind !== 'request' || code === undefined) return undefined;
   const noun = 'request';
   const error = (answerReceived.factsOf(end) ?? requestFailed.factsOf(end))?.message ?? wordsOf(end).saw;
   if (code === 429) return { sign: 'throttled', noun, words: 'got 429 Too Many Requests', name };
   if (code === 401) return { sign: 'certificateRejected', noun, words: 'got 401 Unauthorized', name };
-  if (code === TLS_FAILURE) return { sign: 'certificateRejected', noun, words: 'failed in the TLS handshake', name, error };
-  return code === 0 || code >= 500 ? { sign: 'requestsFailed', noun, words: 'to the API server failed', name, error } : undefined;
+  if (code === TLS_FAILURE)
+    return { sign: 'certificateRejected', noun, words: 'failed in the TLS handshake', name, error };
+  return code === 0 || code >= 500
+    ? { sign: 'requestsFailed', noun, words: 'to the API server failed', name, error }
+    : undefined;
 }
 
 /** Names the clients whose requests took much longer than before. */
@@ -103,7 +114,12 @@ function starts({ kernel }: World, { beganUs, untilUs }: Window): readonly Obser
     bySecond.set(second, group);
     group.names.push(name);
   }
-  return [...bySecond.values()].map(({ atUs, names }) => ({ sign: 'processStarted', atUs, names, text: `${listed(names)} started` }));
+  return [...bySecond.values()].map(({ atUs, names }) => ({
+    sign: 'processStarted',
+    atUs,
+    names,
+    text: `${listed(names)} started`,
+  }));
 }
 
 function withoutStop(text: string | undefined): string | undefined {

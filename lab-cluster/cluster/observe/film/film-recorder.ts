@@ -1,4 +1,5 @@
-// Records the footage of a film for any application. It only reads the store's history and the log of requests, so it changes nothing.
+// Records the footage of a film for any application. It only reads the store's history and the log of requests, so it
+// changes nothing.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { coversPod } from '../../../api/policy/pod-disruption-budget/covers-pod.ts';
@@ -42,10 +43,17 @@ export class FilmRecorder {
     const { namespace, fromUs, toUs } = stretch;
     const pods = seenPods(store, stretch).filter(({ object }) => rank?.(object) !== -1);
     const objects = pods.map(({ object }) => object);
-    const samples = [...grouped(objects, (pod) => [workloadNameOf(pod)])].map(([name, own]) => ({ name, own, pod: own.at(-1) as Pod }));
+    const samples = [...grouped(objects, (pod) => [workloadNameOf(pod)])].map(([name, own]) => ({
+      name,
+      own,
+      pod: own.at(-1) as Pod,
+    }));
     const inNamespace = <T extends KubeObject>(plural: string): readonly T[] =>
       store.listAt<T>(plural).filter(({ metadata }) => metadata.namespace === namespace);
-    const [services, budgets] = [inNamespace<Service>('services'), inNamespace<PodDisruptionBudget>('poddisruptionbudgets')];
+    const [services, budgets] = [
+      inNamespace<Service>('services'),
+      inNamespace<PodDisruptionBudget>('poddisruptionbudgets'),
+    ];
     const ends = new RequestEnds(store, undefined);
     const lookUp = {
       pod: (key: string) => objects.find(({ metadata }) => key === `${namespace}/${metadata.name}`),
@@ -57,15 +65,21 @@ export class FilmRecorder {
     };
     const requests = seen.map((each) => requestFootage(each, toUs, lookUp)).sort((a, b) => a.endUs - b.endUs);
     for (const { request } of seen) this.#noteEntrance(namespace, request);
-    const chains = requests.map(({ way, missed }) => [...way.map(({ workload }) => workload), ...(missed ? [missed] : [])]);
-    for (const chain of chains) for (const [index, name] of chain.entries()) this.#callersOf(namespace, name).add(chain[index - 1] ?? '');
+    const chains = requests.map(({ way, missed }) => [
+      ...way.map(({ workload }) => workload),
+      ...(missed ? [missed] : []),
+    ]);
+    for (const chain of chains)
+      for (const [index, name] of chain.entries()) this.#callersOf(namespace, name).add(chain[index - 1] ?? '');
     const wishes = samples.map(({ name, pod }) => ({ ...lookWishOf(pod), name }));
     for (const [key, look] of newLooks(wishes, this.#looks)) this.#looks.set(key, look);
     const depthOf = (name: string): number => Math.max(...chains.map((chain) => chain.indexOf(name)), -1);
     const ranked = samples.map((sample) => ({ ...sample, place: rank?.(sample.pod) ?? depthOf(sample.name) }));
     const shown = ranked.filter(({ place }) => place >= 0).sort((a, b) => a.place - b.place);
     const workloads = shown.map(({ name, own, pod }): FilmWorkload => {
-      const claims = own.flatMap(({ spec }) => spec.volumes ?? []).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []);
+      const claims = own
+        .flatMap(({ spec }) => spec.volumes ?? [])
+        .flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []);
       const selecting = services.filter((service) => selects(service, pod));
       return {
         name,
@@ -89,7 +103,11 @@ export class FilmRecorder {
 
   #noteEntrance(namespace: string, { choice: { route, asked } = {} }: LoggedRequest): void {
     if (route !== undefined)
-      this.#entrances.set(namespace, { kind: route.kind, name: route.key.replace(/^.*\//, ''), host: asked?.host ?? '' });
+      this.#entrances.set(namespace, {
+        kind: route.kind,
+        name: route.key.replace(/^.*\//, ''),
+        host: asked?.host ?? '',
+      });
   }
 }
 
@@ -99,7 +117,11 @@ interface LookUp {
   missed(request: LoggedRequest): string | undefined;
 }
 
-function requestFootage({ request, first = request, ...answer }: SeenRequest, toUs: number, lookUp: LookUp): FilmRequest {
+function requestFootage(
+  { request, first = request, ...answer }: SeenRequest,
+  toUs: number,
+  lookUp: LookUp,
+): FilmRequest {
   const chain = answer.isServed ? longestChain(first) : failedChain(request);
   const pods = chain.flatMap(({ pod }) => lookUp.pod(pod) ?? []);
   const last = chain.at(-1) ?? request;

@@ -31,7 +31,12 @@ export function workloadNameOf(pod: Pod): string {
 /** The pods that keep running. A Job's pods serve no requests. */
 export function seenPods(store: StoreObserver, stretch: Stretch): readonly SeenPod[] {
   const lives = new Map<string | undefined, { object: Pod; changes: SeenPod['changes'][number][] }>();
-  for (const versions of store.versionsIn('pods', stretch.namespace, stretch.toUs, (pod) => (pod as Pod).spec.restartPolicy === 'Always')) {
+  for (const versions of store.versionsIn(
+    'pods',
+    stretch.namespace,
+    stretch.toUs,
+    (pod) => (pod as Pod).spec.restartPolicy === 'Always',
+  )) {
     let life: ReturnType<typeof lives.get>;
     for (const { value, timeUs: atUs } of versions) {
       const object = value as Pod | undefined;
@@ -49,7 +54,10 @@ export function seenPods(store: StoreObserver, stretch: Stretch): readonly SeenP
     }
   }
   return [...lives.values()]
-    .map(({ object, changes }) => ({ object, changes: within(changes, stretch, ({ state, node }) => `${state} ${node}`) }))
+    .map(({ object, changes }) => ({
+      object,
+      changes: within(changes, stretch, ({ state, node }) => `${state} ${node}`),
+    }))
     .filter(({ changes: [first] }) => first !== undefined && first.state !== 'gone');
 }
 
@@ -59,7 +67,8 @@ export function seatedPods(pods: readonly SeenPod[], seats: Map<string, number>)
     [...new Set(changes.map(({ node }) => node))].map((node) => {
       const first = changes.findIndex((change) => change.node === node);
       const fromUs = changes[first]?.atUs ?? 0;
-      const toUs = changes.slice(first).find((change) => change.node !== node || change.state === 'gone')?.atUs ?? Infinity;
+      const toUs =
+        changes.slice(first).find((change) => change.node !== node || change.state === 'gone')?.atUs ?? Infinity;
       return { key: `${object.metadata.uid} ${node}`, cell: `${workloadNameOf(object)} ${node}`, fromUs, toUs };
     }),
   );
@@ -87,7 +96,9 @@ export function nodeFootage(store: StoreObserver, machine: Machine, stretch: Str
     const node = versions.findLast(({ timeUs }) => timeUs <= atUs)?.value;
     return valueAt(node, ['spec', 'unschedulable']) === true ? 'cordoned' : 'on';
   };
-  const times = [...versions.map(({ timeUs }) => timeUs), ...power.map(({ atUs }) => atUs)].filter((atUs) => atUs > stretch.fromUs);
+  const times = [...versions.map(({ timeUs }) => timeUs), ...power.map(({ atUs }) => atUs)].filter(
+    (atUs) => atUs > stretch.fromUs,
+  );
   const changes = [stretch.fromUs, ...times.sort((a, b) => a - b)].map((atUs) => ({ atUs, state: stateAt(atUs) }));
   return { name: machine.name, states: within(changes, stretch, ({ state }) => state) };
 }
@@ -99,6 +110,9 @@ function within<Change extends { readonly atUs: number }>(
   keyOf: (change: Change) => string,
 ): readonly Change[] {
   const first = changes.findLast(({ atUs }) => atUs <= fromUs);
-  const all = [...(first ? [{ ...first, atUs: fromUs }] : []), ...changes.filter(({ atUs }) => atUs > fromUs && atUs <= toUs)];
+  const all = [
+    ...(first ? [{ ...first, atUs: fromUs }] : []),
+    ...changes.filter(({ atUs }) => atUs > fromUs && atUs <= toUs),
+  ];
   return all.filter((change, index) => index === 0 || keyOf(change) !== keyOf(all[index - 1] ?? change));
 }

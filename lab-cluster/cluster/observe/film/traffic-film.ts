@@ -13,14 +13,20 @@ export function trafficFilm({ parts, nowUs, diagrams }: Cluster): Film | undefin
   const logged = [...parts.packets.requests.since(nowUs - WINDOW_US)];
   const calls = new Set(logged.flatMap((request) => request.calls ?? []));
   const ends = new RequestEnds(parts.store, undefined);
-  const namespaceOf = (request: LoggedRequest) => (request.choice?.route?.key ?? ends.serviceOf(request))?.split('/')[0];
-  const ended = logged.filter((each) => each.result !== undefined && each.origin !== 'assumed' && !each.isReplaced && !calls.has(each));
+  const namespaceOf = (request: LoggedRequest) =>
+    (request.choice?.route?.key ?? ends.serviceOf(request))?.split('/')[0];
+  const ended = logged.filter(
+    (each) => each.result !== undefined && each.origin !== 'assumed' && !each.isReplaced && !calls.has(each),
+  );
   const namespace = ended.map(namespaceOf).findLast((each) => each !== undefined);
   const requests = ended.filter((request) => namespaceOf(request) === namespace).slice(-MAX_REQUESTS);
   const [first] = requests;
   if (namespace === undefined || first === undefined) return undefined;
   const seen = requests.map((request) => ({ request, isServed: request.result?.failure === '' }));
-  const footage = new FilmRecorder(parts, diagrams.looks.all).record({ namespace, fromUs: first.startUs, toUs: nowUs }, seen);
+  const footage = new FilmRecorder(parts, diagrams.looks.all).record(
+    { namespace, fromUs: first.startUs, toUs: nowUs },
+    seen,
+  );
   const act = { ...footage, title: 'Your traffic', demand: '', pageBefore: undefined };
   return { acts: [{ ...act, event: { type: 'traffic' }, verdict: { type: 'unjudged' } }], pages: [], noun: undefined };
 }

@@ -1,4 +1,5 @@
-// Tells start-up from failure. Kubernetes starts pods in no fixed order, so a correct application calls Services that are not ready yet.
+// Tells start-up from failure. Kubernetes starts pods in no fixed order, so a correct application calls Services that
+// are not ready yet.
 import type { Service } from '../../../api/core/service/types.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Diagram } from '../../../pictures/diagram-types.ts';
@@ -15,7 +16,11 @@ const RULES_LAG_US = 1_500_000;
  * Whether a new Service refused a pod's call for lack of endpoints, before any call got through, and has endpoints now.
  * The returned function must get all requests, oldest first.
  */
-export function createEarlyCallTest(store: StoreObserver, ends: RequestEnds, { lines }: Diagram): (request: LoggedRequest) => boolean {
+export function createEarlyCallTest(
+  store: StoreObserver,
+  ends: RequestEnds,
+  { lines }: Diagram,
+): (request: LoggedRequest) => boolean {
   const ready = new Set(lines.filter(({ endpoints }) => endpoints?.length).map(({ from }) => from));
   const reached = new Set<string>();
   return (request) => {
@@ -24,10 +29,12 @@ export function createEarlyCallTest(store: StoreObserver, ends: RequestEnds, { l
     const isRejected = address !== '' && (outcome === 'refused' || outcome === 'unroutable');
     if (!isRejected || reached.has(address) || origin === 'user' || from.kind === 'internet') return false;
     const name = ends.serviceOf(request);
-    const before = (plural: string, byUs: number) => (startUs < byUs ? undefined : store.objectAt(`${plural}/${name}`, startUs - byUs));
+    const before = (plural: string, byUs: number) =>
+      startUs < byUs ? undefined : store.objectAt(`${plural}/${name}`, startUs - byUs);
     if (!ready.has(`services/${name}`) || before('services', START_US) !== undefined) return false;
     // A wrong port or a stopped kube-proxy gives the same errors, and those are failures.
-    const hasPort = (before('services', 0) as Service | undefined)?.spec.ports?.some((each) => each.port === port) === true;
+    const hasPort =
+      (before('services', 0) as Service | undefined)?.spec.ports?.some((each) => each.port === port) === true;
     return hasPort && valueAt(before('endpoints', RULES_LAG_US), ['subsets', 0, 'addresses', 0]) === undefined;
   };
 }

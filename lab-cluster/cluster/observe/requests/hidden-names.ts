@@ -1,4 +1,5 @@
-// Paths end up in screenshots. So they hide a host name that a pod has from a Secret, unless it is the name of a Service.
+// Paths end up in screenshots. So they hide a host name that a pod has from a Secret, unless it is the name of a
+// Service.
 import { CLUSTER_DOMAIN } from '../../../components/network/dns.ts';
 import type { RecordedCall } from '../../../components/network/record/record-types.ts';
 import { hasPart, withoutValuesOf } from '../../../explain/judge/hidden-secrets.ts';
@@ -12,7 +13,12 @@ import { secretsAround } from '../pod-secrets.ts';
 /** Each `request` stays the same object, so its names must not be shown. */
 export function withHiddenNames(source: WhySource, call: RecordedCall): RecordedCall {
   const lookup = shownLookup(source, call);
-  return { ...call, lookup, hidesHost: lookup !== call.lookup, calls: call.calls.map((each) => withHiddenNames(source, each)) };
+  return {
+    ...call,
+    lookup,
+    hidesHost: lookup !== call.lookup,
+    calls: call.calls.map((each) => withHiddenNames(source, each)),
+  };
 }
 
 /** The list of actions asks for many titles, so this reads only the sender's Secrets. */
@@ -34,5 +40,9 @@ function shownLookup(source: WhySource, { lookup, request }: RecordedCall): Reco
   if (lookup === undefined || foundService(lookup)) return lookup;
   const asked = shownAddress(callOf(request, source), lookup.asked);
   if (asked === brief(lookup.asked)) return lookup;
-  return { ...lookup, asked, queries: lookup.queries.map((query) => ({ ...query, name: asked + query.name.slice(lookup.asked.length) })) };
+  return {
+    ...lookup,
+    asked,
+    queries: lookup.queries.map((query) => ({ ...query, name: asked + query.name.slice(lookup.asked.length) })),
+  };
 }

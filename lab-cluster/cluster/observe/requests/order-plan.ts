@@ -41,14 +41,20 @@ function draftOf(parts: WayParts, order: PacketOrder, url: Url | undefined): Dra
   const { entrance, service, toPod } = order;
   if (entrance !== undefined) return routeDraft(parts, order, entrance, url);
   if (url !== undefined && (service ?? toPod) === undefined) return { order, ...addressWay(parts, order, url) };
-  const port = order.port ?? (parts.store.objectAt(`services/${service}`) as Service | undefined)?.spec.ports?.[0]?.port ?? 80;
-  return { order, ...objectWay(parts, order), scheme: service === undefined ? undefined : schemeOf(parts, { service, port }) };
+  const port =
+    order.port ?? (parts.store.objectAt(`services/${service}`) as Service | undefined)?.spec.ports?.[0]?.port ?? 80;
+  return {
+    order,
+    ...objectWay(parts, order),
+    scheme: service === undefined ? undefined : schemeOf(parts, { service, port }),
+  };
 }
 
 function routeDraft(parts: WayParts, given: PacketOrder, key: string, url: Url | undefined): Draft {
   const [plural = '', ...names] = key.split('/');
   const route = parts.store.objectAt(key);
-  if (route === undefined) return unsendable(given, names.join('/'), { type: 'noTarget', plural, key: names.join('/') });
+  if (route === undefined)
+    return unsendable(given, names.join('/'), { type: 'noTarget', plural, key: names.join('/') });
   const rules = entrancesOf(route).map(({ request }) => request);
   const ofHost = rules.filter(({ host }) => host === (given.host ?? host));
   const ofPath = ofHost.filter(({ path }) => path === (given.path ?? path));
@@ -59,16 +65,24 @@ function routeDraft(parts: WayParts, given: PacketOrder, key: string, url: Url |
   const { entry, urls } = entered;
   const usual = urls.find(({ scheme }) => scheme === (order.scheme ?? scheme));
   const scheme = order.scheme ?? (usual?.scheme === 'https' ? 'https' : 'http');
-  const writtenPort = url?.authority === url?.host ? undefined : entry.spec.ports?.find(({ port }) => port === url?.port)?.port;
+  const writtenPort =
+    url?.authority === url?.host ? undefined : entry.spec.ports?.find(({ port }) => port === url?.port)?.port;
   const way = proxyWay(parts, order, entry, order.port ?? writtenPort ?? usual?.port ?? USUAL_PORTS[scheme]);
   // Without a host of its own, a route has that of its listener.
   const host = route.kind === 'Ingress' || usual?.host === entry.metadata.name ? undefined : usual?.host;
   const title = `Request to ${route.kind} ${keyOf(route)} from ${senderText(way.planned.ok ? way.planned.request.from : senderOf(parts, order))}`;
-  return { ...way, planned: withTitle(way.planned, title), scheme, order: { ...(host !== undefined && { host }), ...order } };
+  return {
+    ...way,
+    planned: withTitle(way.planned, title),
+    scheme,
+    order: { ...(host !== undefined && { host }), ...order },
+  };
 }
 
 function withTitle(planned: Planned, title: string): Planned {
-  return planned.ok ? { ok: true, request: { ...planned.request, title } } : { ok: false, walk: changedWalk(planned.walk, { title }) };
+  return planned.ok
+    ? { ok: true, request: { ...planned.request, title } }
+    : { ok: false, walk: changedWalk(planned.walk, { title }) };
 }
 
 function unsendable(order: PacketOrder, name: string, end: WalkEnd): Draft {

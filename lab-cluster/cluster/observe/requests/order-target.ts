@@ -29,9 +29,12 @@ export function withTarget(parts: Parts, given: PacketOrder, url: Url | undefine
   return service !== undefined && isUsable ? { ...order, service: keyOf(service), port: url.port } : order;
 }
 
-/** Steady traffic skips the rules that need a header, a method or a pattern. They have the same listener as the others. */
+/**
+ * Steady traffic skips the rules that need a header, a method or a pattern. They have the same listener as the others.
+ */
 export function enterAnyRule(parts: Parts, route: KubeObject): ReturnType<typeof enterTarget> {
-  const matchingAll = route.kind === 'HTTPRoute' ? { ...route, spec: { ...(route as HttpRoute).spec, rules: [{}] } } : route;
+  const matchingAll =
+    route.kind === 'HTTPRoute' ? { ...route, spec: { ...(route as HttpRoute).spec, rules: [{}] } } : route;
   return enterTarget(parts, matchingAll, { action: 'start' });
 }
 

@@ -31,7 +31,8 @@ export function objectWay(parts: WayParts, order: PacketOrder): OrderWay {
   const { planned } = direct;
   if (planned.ok) {
     const { from, port } = planned.request;
-    const isNodePort = from.kind === 'internet' && service.spec.ports?.some(({ nodePort }) => nodePort === port) === true;
+    const isNodePort =
+      from.kind === 'internet' && service.spec.ports?.some(({ nodePort }) => nodePort === port) === true;
     if (!isNodePort) return direct;
     const isPending = service.spec.type === 'LoadBalancer' && !service.status.loadBalancer.ingress?.length;
     return { ...direct, planned: planNodePort(parts, service, order.port), detour: isPending ? 'pending' : undefined };
@@ -47,18 +48,24 @@ export function objectWay(parts: WayParts, order: PacketOrder): OrderWay {
 /** A headless or ExternalName Service needs no ports, and only a pod can resolve it. */
 function nameWay(parts: WayParts, order: PacketOrder, service: Service): OrderWay | undefined {
   const { metadata, spec } = service;
-  const running = parts.store.listAt<Pod>('pods').filter((pod) => pod.status.phase === 'Running' && pod.spec.hostNetwork !== true);
+  const running = parts.store
+    .listAt<Pod>('pods')
+    .filter((pod) => pod.status.phase === 'Running' && pod.spec.hostNetwork !== true);
   const near = running.filter((pod) => pod.metadata.namespace === metadata.namespace);
   const isSelected = (pod: Pod): boolean => matchesLabels(spec.selector, pod.metadata.labels);
   const sender = order.browser && (near.find((pod) => !isSelected(pod)) ?? near[0] ?? running[0]);
   const fromPod = order.fromPod ?? (sender && keyOf(sender));
   if (fromPod === undefined) return undefined;
-  const { port = order.port ?? 80, targetPort = port } = spec.ports?.find((each) => each.port === (order.port ?? each.port)) ?? {};
+  const { port = order.port ?? 80, targetPort = port } =
+    spec.ports?.find((each) => each.port === (order.port ?? each.port)) ?? {};
   const named = near
     .filter(isSelected)
     .flatMap(portsOf)
     .find(({ name }) => name === targetPort)?.containerPort;
-  const address = { host: `${metadata.name}.${metadata.namespace}`, port: typeof targetPort === 'number' ? targetPort : (named ?? port) };
+  const address = {
+    host: `${metadata.name}.${metadata.namespace}`,
+    port: typeof targetPort === 'number' ? targetPort : (named ?? port),
+  };
   return {
     ...addressWay(parts, { fromPod }, address),
     service: keyOf(service),
@@ -76,12 +83,17 @@ export function proxyWay(parts: WayParts, order: PacketOrder, entry: Service, po
     portsOf(pod).some(({ hostPort }) => hostPort === port);
   const needsNode = senderOf(parts, order).kind === 'internet' && status.loadBalancer.ingress?.[0]?.ip === undefined;
   const host = needsNode ? parts.store.listAt<Pod>('pods').find(hasHostPort)?.status.hostIP : undefined;
-  return host === undefined ? objectWay(parts, { ...order, service: keyOf(entry), port }) : addressWay(parts, order, { host, port });
+  return host === undefined
+    ? objectWay(parts, { ...order, service: keyOf(entry), port })
+    : addressWay(parts, order, { host, port });
 }
 
 export function addressWay(parts: WayParts, order: PacketOrder, { host, port }: Pick<Url, 'host' | 'port'>): OrderWay {
   const from = senderOf(parts, order);
-  const heading = { title: `Request to ${host}:${port} from ${senderText(from)}`, target: { kind: 'host', name: host } } as const;
+  const heading = {
+    title: `Request to ${host}:${port} from ${senderText(from)}`,
+    target: { kind: 'host', name: host },
+  } as const;
   const to =
     order.fromPod === undefined
       ? outsideAddress(parts, host, port)
@@ -90,7 +102,11 @@ export function addressWay(parts: WayParts, order: PacketOrder, { host, port }: 
   return { planned: { ok: true, request: { ...heading, from, ...to, protocol: 'tcp' } } };
 }
 
-function outsideAddress({ machines }: WayParts, host: string, port: number): { readonly to: string; readonly port: number } | undefined {
+function outsideAddress(
+  { machines }: WayParts,
+  host: string,
+  port: number,
+): { readonly to: string; readonly port: number } | undefined {
   const isLocal = host === 'localhost' || host.startsWith('127.');
   for (const { name, address } of machines.nodes) {
     if (name === host) return { to: address, port };

@@ -34,10 +34,13 @@ export function pathSource(cluster: Cluster, atUs: Micros): PathSource {
       isWorker: machines.workers.includes(node) || machines.workers.length === 0,
     })),
     lookOf: (pod) =>
-      controllerOf(pod)?.kind === 'ReplicaSet' ? slot(known, controllerOf(pod)?.uid ?? '', () => lookOf(pod)) : lookOf(pod),
+      controllerOf(pod)?.kind === 'ReplicaSet'
+        ? slot(known, controllerOf(pod)?.uid ?? '', () => lookOf(pod))
+        : lookOf(pod),
     serviceOf: (request) => ends.serviceOf(request),
     backendOf: (request) => ends.backendOf(request),
-    mappedPort: (node, port) => localNode(machines.local, node)?.ports?.find(({ containerPort }) => containerPort === port)?.hostPort,
+    mappedPort: (node, port) =>
+      localNode(machines.local, node)?.ports?.find(({ containerPort }) => containerPort === port)?.hostPort,
     masked: (pod, text) => withoutCutValuesOf(secretsAround(store, store.objectAt(`pods/${pod}`, atUs), []), text),
   };
 }

@@ -6,7 +6,8 @@ import { readRequests } from './read-requests.ts';
 const OTHER_READER = { basis: 'another box', read: () => undefined };
 
 function withTraffic(): WorkloadLab {
-  const start = 'kubectl create deployment web --image=nginx:1.27 --replicas=2; kubectl expose deployment web --port=80';
+  const start =
+    'kubectl create deployment web --image=nginx:1.27 --replicas=2; kubectl expose deployment web --port=80';
   return new WorkloadLab('deployments/web').play([start, 20, 'kubelab traffic start service/web', 40]);
 }
 
@@ -28,10 +29,23 @@ test('a second reading takes only the requests since the first', () => {
 
 test('a box that stays open equals a new one through stalled requests, timeouts, a rollout and a changed Service', () => {
   const [open, reopened] = [withTraffic(), withTraffic()];
-  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'deny' }, spec: { podSelector: {} } };
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny' },
+    spec: { podSelector: {} },
+  };
   const steps: readonly WorkloadStep[] = [
     ...[policy, 1, 3, 8, 15, 30, 'kubectl delete networkpolicy deny', 2, 40],
-    ...['kubectl set image deployment/web nginx=nginx:1.28', 1, 2, 10, 'kubectl scale deployment web --replicas=0', 5, 5],
+    ...[
+      'kubectl set image deployment/web nginx=nginx:1.28',
+      1,
+      2,
+      10,
+      'kubectl scale deployment web --replicas=0',
+      5,
+      5,
+    ],
     ...['kubectl delete service web', 3, 'kubectl scale deployment web --replicas=1', 10],
   ];
   const summaries = new Set<string>();

@@ -1,4 +1,5 @@
-// Remembers what the box of a workload has read from the log of requests, so that its next reading takes only new and changed ones.
+// Remembers what the box of a workload has read from the log of requests, so that its next reading takes only new and
+// changed ones.
 import type { RequestLog } from '../../../components/network/request-log.ts';
 import type { RequestReader, FoundRequest } from '../../../explain/boxes/workload/workload-source.ts';
 

@@ -1,4 +1,5 @@
-// Finds the objects at the ends of logged requests, at one instant: the Service that was called, and the owners of a pod.
+// Finds the objects at the ends of logged requests, at one instant: the Service that was called, and the owners of a
+// pod.
 import type { Service } from '../../../api/core/service/types.ts';
 import { GATEWAY_GROUP, type HttpRoute } from '../../../api/gateway/types.ts';
 import { findKind } from '../../../api/registry.ts';
@@ -38,7 +39,9 @@ export class RequestEnds {
   backendOf({ choice: { route, backend } = {}, startUs }: LoggedRequest): string | undefined {
     if (typeof backend !== 'object') return backend;
     const key = `${ROUTE_PLURALS.HTTPRoute}/${route?.key}`;
-    const found = (this.#store.objectAt(key, startUs) ?? this.#store.objectAt(key, this.#timeUs)) as HttpRoute | undefined;
+    const found = (this.#store.objectAt(key, startUs) ?? this.#store.objectAt(key, this.#timeUs)) as
+      | HttpRoute
+      | undefined;
     const reference = found?.spec.rules?.[backend.rule]?.backendRefs?.[backend.index];
     return reference && `${reference.namespace ?? found?.metadata.namespace}/${reference.name}`;
   }
@@ -66,7 +69,8 @@ export class RequestEnds {
       const { clusterIP, externalIPs = [], ports = [] } = service.spec;
       const balancers = (service.status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip);
       const nodePorts = ports.map(({ nodePort }) => nodePort && `:${nodePort}`);
-      for (const way of [clusterIP, ...externalIPs, ...balancers, ...nodePorts]) if (way) services.set(way, keyOf(service));
+      for (const way of [clusterIP, ...externalIPs, ...balancers, ...nodePorts])
+        if (way) services.set(way, keyOf(service));
     }
     return services;
   }

@@ -6,7 +6,10 @@ import type { CardKey, Diagram, Line } from '../../../pictures/diagram-types.ts'
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import { type RequestEnds, ROUTE_PLURALS } from './request-ends.ts';
 
-/** The keys of the lines for each part of the way. A part is empty if the request did not get there, or the diagram has no line for it. */
+/**
+ * The keys of the lines for each part of the way. A part is empty if the request did not get there, or the diagram has
+ * no line for it.
+ */
 export interface TakenLines {
   readonly toService: readonly string[];
   readonly toPod: readonly string[];
@@ -43,8 +46,10 @@ export class RequestLines {
     const route = choice?.route && this.#index.cards.get(`${ROUTE_PLURALS[choice.route.kind]}/${choice.route.key}`);
     const backend = this.#cardOfService(this.#ends.backendOf(request));
     const last = choice?.backend === undefined ? undefined : request.calls?.at(-1);
-    // Many programs have variables for optional Services. So an assumed call to a missing one counts only if the link is known to be broken.
-    const isDoubtful = request.origin === 'assumed' && request.address === '' && this.#line(sender, service)?.isBroken !== true;
+    // Many programs have variables for optional Services. So an assumed call to a missing one counts only if the link
+    // is known to be broken.
+    const isDoubtful =
+      request.origin === 'assumed' && request.address === '' && this.#line(sender, service)?.isBroken !== true;
     return {
       toService: isDoubtful ? [] : this.#direct(sender, service ?? server),
       toPod: this.#direct(service, server),

@@ -1,4 +1,5 @@
-// Describes the content of a file as pieces that fit into JSON. What an earlier version of the file already has becomes a reference to it.
+// Describes the content of a file as pieces that fit into JSON. What an earlier version of the file already has becomes
+// a reference to it.
 import { base64OfLatin } from '../../../base/text/base64.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 
@@ -24,8 +25,16 @@ export function* piecesOf(content: Bytes, earlier: Bytes = ''): Generator<Piece>
   yield* changedPieces(content, earlier, 0, { searches: MAX_SEARCHES });
 }
 
-/** `earlier` begins at `offset` of the earlier version. The function splits both at a place that they share, and compares the halves. */
-function* changedPieces(content: Bytes, earlier: Bytes, offset: number, budget: { searches: number }): Generator<Piece> {
+/**
+ * `earlier` begins at `offset` of the earlier version. The function splits both at a place that they share, and
+ * compares the halves.
+ */
+function* changedPieces(
+  content: Bytes,
+  earlier: Bytes,
+  offset: number,
+  budget: { searches: number },
+): Generator<Piece> {
   const head = sharedLength(content, earlier, 'start');
   const tail = sharedLength(content.slice(head), earlier.slice(head), 'end');
   const [now, before] = [content.slice(head, content.length - tail), earlier.slice(head, earlier.length - tail)];
@@ -39,19 +48,27 @@ function* changedPieces(content: Bytes, earlier: Bytes, offset: number, budget: 
   if (tail > 0) yield { from: offset + earlier.length - tail, length: tail };
 }
 
-/** It compares slices, which the engine does far faster than a loop over characters. 0 if they share too little for a reference. */
+/**
+ * It compares slices, which the engine does far faster than a loop over characters. 0 if they share too little for a
+ * reference.
+ */
 function sharedLength(one: Bytes, other: Bytes, side: 'start' | 'end'): number {
   const part = (text: Bytes, from: number, to: number): Bytes =>
     side === 'start' ? text.slice(from, to) : text.slice(text.length - to, text.length - from);
   const most = Math.min(one.length, other.length);
   let length = 0;
   for (let step = 65_536; step >= 1; step /= 16)
-    while (length + step <= most && part(one, length, length + step) === part(other, length, length + step)) length += step;
+    while (length + step <= most && part(one, length, length + step) === part(other, length, length + step))
+      length += step;
   return length < MIN_COPY_BYTES ? 0 : length;
 }
 
 /** Where a sample of `now` is in both. In repetitive data, a match near the sample's own position is the likeliest. */
-function sharedPlace(now: Bytes, before: Bytes, budget: { searches: number }): { now: number; before: number } | undefined {
+function sharedPlace(
+  now: Bytes,
+  before: Bytes,
+  budget: { searches: number },
+): { now: number; before: number } | undefined {
   if (Math.min(now.length, before.length) < 16 * MIN_COPY_BYTES) return undefined;
   for (const fraction of SAMPLE_PLACES) {
     if (budget.searches-- <= 0) return undefined;
@@ -64,7 +81,10 @@ function sharedPlace(now: Bytes, before: Bytes, budget: { searches: number }): {
   return undefined;
 }
 
-/** JSON needs six characters for a control character, so binary data becomes base64. That has no room for characters above 255. */
+/**
+ * JSON needs six characters for a control character, so binary data becomes base64. That has no room for characters
+ * above 255.
+ */
 function* literalPieces(content: Bytes): Generator<Piece> {
   for (let at = 0; at < content.length; at += MAX_PIECE_BYTES) {
     const bytes = content.slice(at, at + MAX_PIECE_BYTES);

@@ -24,12 +24,17 @@ export class VolumesTooLarge extends Error {
     const sizes = Object.entries(volumes).map(([name, files]) => ({ name, bytes: savedBytes({ [name]: files }) }));
     const [largest] = sizes.sort((a, b) => b.bytes - a.bytes);
     const mib = (bytes = 0): string => `${Math.round(bytes / 2 ** 20)} MiB`;
-    super(`its volumes have ${mib(savedBytes(volumes))} of files, and the largest is ${largest?.name} with ${mib(largest?.bytes)}`);
+    super(
+      `its volumes have ${mib(savedBytes(volumes))} of files, and the largest is ${largest?.name} with ${mib(largest?.bytes)}`,
+    );
   }
 }
 
 /** Throws `VolumesTooLarge` as soon as the files exceed the limit, before their copies could fill the memory. */
-export function packState(state: SavedState, { earlier = {}, maxCharacters = MAX_CHARACTERS }: PackOptions = {}): PackedState {
+export function packState(
+  state: SavedState,
+  { earlier = {}, maxCharacters = MAX_CHARACTERS }: PackOptions = {},
+): PackedState {
   const volumes: VolumeChange[] = [];
   let characters = 0;
   for (const change of volumeChanges(earlier, state.volumes)) {
@@ -42,5 +47,8 @@ export function packState(state: SavedState, { earlier = {}, maxCharacters = MAX
 
 /** `earlier` must be what `packState` got. Throws an error if the volumes are damaged. */
 export function unpackState({ volumes, ...state }: PackedState, earlier: SavedVolumes = {}): SavedState {
-  return { ...state, ...(volumes === undefined ? migrateVolumeTexts(state) : { volumes: withVolumeChanges(earlier, volumes) }) };
+  return {
+    ...state,
+    ...(volumes === undefined ? migrateVolumeTexts(state) : { volumes: withVolumeChanges(earlier, volumes) }),
+  };
 }

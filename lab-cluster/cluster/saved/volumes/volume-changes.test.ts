@@ -11,7 +11,8 @@ const noise = (seed: string, bytes: number): string =>
 const diskWith = (files: Readonly<Record<string, string>>): SavedVolumes => ({
   'disk/a': inTreeOrder(Object.entries(files).map(([path, content]) => [path, 0o644, 0, 0, 0, 'file', content])),
 });
-const asJson = (earlier: SavedVolumes, volumes: SavedVolumes): string => JSON.stringify([...volumeChanges(earlier, volumes)]);
+const asJson = (earlier: SavedVolumes, volumes: SavedVolumes): string =>
+  JSON.stringify([...volumeChanges(earlier, volumes)]);
 
 /** Also checks that the changes lead to `volumes`. */
 function charactersOfChange(earlier: SavedVolumes, volumes: SavedVolumes): number {
@@ -38,7 +39,8 @@ test.each([
 });
 
 test('a database that rewrites its file for a row in each of its tables adds only those rows', () => {
-  const database = (count: number) => diskWith({ '/tables.json': ['orders', 'items', 'users'].map((name) => rows(name, count)).join() });
+  const database = (count: number) =>
+    diskWith({ '/tables.json': ['orders', 'items', 'users'].map((name) => rows(name, count)).join() });
   expect(charactersOfChange(database(5000), database(5001))).toBeLessThan(2000);
 });
 
@@ -52,8 +54,12 @@ test.each([
 });
 
 test('no change is much longer than a megabyte, for one large file or many small ones', () => {
-  const small = Object.fromEntries(Array.from({ length: 3000 }, (_, index) => [`/${index}`, LARGE.slice(index, index + 1000)]));
-  const lengths = [...volumeChanges({}, diskWith({ ...small, '/large': LARGE + LARGE }))].map((change) => JSON.stringify(change).length);
+  const small = Object.fromEntries(
+    Array.from({ length: 3000 }, (_, index) => [`/${index}`, LARGE.slice(index, index + 1000)]),
+  );
+  const lengths = [...volumeChanges({}, diskWith({ ...small, '/large': LARGE + LARGE }))].map(
+    (change) => JSON.stringify(change).length,
+  );
   expect(Math.max(...lengths)).toBeLessThan(2_000_000);
 });
 
@@ -72,7 +78,8 @@ test('a long series of random edits, renames and deletions is rebuilt after each
       const content = files[path] ?? '';
       const at = rng.below(content.length + 1);
       const added = rng.below(2) === 0 ? LARGE.slice(at, at + rng.below(3000)) : 'ab'.repeat(rng.below(1000));
-      if (rng.below(15) > 0) files[rng.below(8) === 0 ? other : path] = content.slice(0, at) + added + content.slice(at + rng.below(500));
+      if (rng.below(15) > 0)
+        files[rng.below(8) === 0 ? other : path] = content.slice(0, at) + added + content.slice(at + rng.below(500));
       else delete files[path];
     }
     const volumes = diskWith(files);

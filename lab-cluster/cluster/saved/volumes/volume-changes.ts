@@ -1,10 +1,13 @@
-// Describes how the files of volumes differ from those of an earlier save. Every format stores volumes as such changes, and the first
-// save as its changes from nothing. `volume-sum.ts` applies them.
+// Describes how the files of volumes differ from those of an earlier save. Every format stores volumes as such changes,
+// and the first save as its changes from nothing. `volume-sum.ts` applies them.
 import type { SavedEntry, SavedFiles, SavedVolumes } from '../../../unix/files/saved-entries.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { MAX_PIECE_BYTES, MIN_COPY_BYTES, type Piece, pieceCharacters, piecesOf } from './content-pieces.ts';
 
-/** A saved entry with its content in pieces. `source` is the path of its earlier version, if the file was renamed or copied. */
+/**
+ * A saved entry with its content in pieces. `source` is the path of its earlier version, if the file was renamed or
+ * copied.
+ */
 export type ChangedEntry = readonly [
   path: string,
   mode: number,
@@ -16,7 +19,10 @@ export type ChangedEntry = readonly [
   source?: string,
 ];
 
-/** About a megabyte of JSON at most. If a path appears again in the next change of the same save, its content continues there. */
+/**
+ * About a megabyte of JSON at most. If a path appears again in the next change of the same save, its content continues
+ * there.
+ */
 export interface VolumeChange {
   readonly volume: string;
   /** The whole volume was deleted. */
@@ -43,7 +49,8 @@ export function* volumeChanges(earlier: SavedVolumes, volumes: SavedVolumes): Ge
 export function savedBytes(volumes: SavedVolumes): number {
   let total = 0;
   for (const files of Object.values(volumes)) {
-    const bytes = sizes.get(files) ?? files.reduce((sum, entry) => sum + ENTRY_CHARACTERS + entry[0].length + entry[6].length, 0);
+    const bytes =
+      sizes.get(files) ?? files.reduce((sum, entry) => sum + ENTRY_CHARACTERS + entry[0].length + entry[6].length, 0);
     sizes.set(files, bytes);
     total += bytes;
   }

@@ -1,4 +1,5 @@
-// Rebuilds the files of volumes from the changes of one save after another. It checks them, because they come from files and links.
+// Rebuilds the files of volumes from the changes of one save after another. It checks them, because they come from
+// files and links.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { ENTRY_TYPES, inTreeOrder, type SavedEntry, type SavedVolumes } from '../../../unix/files/saved-entries.ts';
@@ -31,7 +32,10 @@ export class VolumeSum {
     this.#unchanged = new Map(Object.entries(earlier));
   }
 
-  /** The change counts only after `commit`, so an unfinished save leaves no trace. Throws an error if it is not a valid change. */
+  /**
+   * The change counts only after `commit`, so an unfinished save leaves no trace. Throws an error if it is not a valid
+   * change.
+   */
   add(change: unknown): void {
     need(isChange(change), 'a volume must have a name, and lists of files');
     const { volume, isGone, removed = [], entries = [] } = change;
@@ -70,7 +74,9 @@ export class VolumeSum {
       // Unlike `join`, `+` copies nothing until a program reads the file.
       return [path, mode, uid, gid, modifiedAt, type, parts.reduce((content, part) => content + part, '')];
     };
-    const changed = [...this.#changed].map(([volume, files]) => [volume, inTreeOrder([...files.values()].map(joined))] as const);
+    const changed = [...this.#changed].map(
+      ([volume, files]) => [volume, inTreeOrder([...files.values()].map(joined))] as const,
+    );
     return Object.fromEntries([...this.#unchanged, ...changed]);
   }
 
@@ -78,7 +84,10 @@ export class VolumeSum {
     const files = this.#unchanged.get(volume);
     if (files !== undefined) {
       this.#unchanged.delete(volume);
-      this.#changed.set(volume, new Map(files.map((entry) => [entry[0], { entry, parts: [entry[6]], bytes: entry[6].length }])));
+      this.#changed.set(
+        volume,
+        new Map(files.map((entry) => [entry[0], { entry, parts: [entry[6]], bytes: entry[6].length }])),
+      );
     }
     return this.#changed.get(volume);
   }
@@ -117,11 +126,19 @@ function* partsOf(piece: Piece, earlier: PartedFile | undefined): Generator<Byte
 function isChange(value: unknown): value is VolumeChange {
   if (!isPlainObject(value)) return false;
   const { volume, removed = [], entries = [] } = value;
-  return isText(volume) && Array.isArray(removed) && removed.every(isText) && Array.isArray(entries) && entries.every(isEntry);
+  return (
+    isText(volume) &&
+    Array.isArray(removed) &&
+    removed.every(isText) &&
+    Array.isArray(entries) &&
+    entries.every(isEntry)
+  );
 }
 
 function isEntry(value: unknown): value is ChangedEntry {
-  const [path, mode, uid, gid, modifiedAt, type, pieces, source = ''] = Array.isArray(value) ? (value as unknown[]) : [];
+  const [path, mode, uid, gid, modifiedAt, type, pieces, source = ''] = Array.isArray(value)
+    ? (value as unknown[])
+    : [];
   const hasNumbers = [mode, uid, gid, modifiedAt].every((field) => typeof field === 'number');
   const hasType = ENTRY_TYPES.some((known) => known === type);
   return isText(path) && isText(source) && hasNumbers && hasType && Array.isArray(pieces) && pieces.every(isPiece);

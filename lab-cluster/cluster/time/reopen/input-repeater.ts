@@ -1,5 +1,6 @@
-// Applies the inputs of a saved history at their times. While the cluster counts the same events as the recorded one, that is an exact
-// replay. After that, each input waits for the answer to the one before, and is adapted to the objects that this cluster has.
+// Applies the inputs of a saved history at their times. While the cluster counts the same events as the recorded one,
+// that is an exact replay. After that, each input waits for the answer to the one before, and is adapted to the objects
+// that this cluster has.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cluster, Input, LoggedInput } from '../../cluster-types.ts';
 import { planOrder } from '../../faults/order.ts';
@@ -27,7 +28,10 @@ export class InputRepeater {
   readonly #inputs: readonly LoggedInput[];
   readonly #endUs: Micros;
   readonly #endedSessions = new Set<number>();
-  /** The faults whose process has another generated name here, by their recorded number. Undefined if they are over at the end. */
+  /**
+   * The faults whose process has another generated name here, by their recorded number. Undefined if they are over at
+   * the end.
+   */
   readonly #skippedFaults = new Map<number, SavedFault | undefined>();
   #applied = 0;
   /** How many more events this cluster had run at the last input than the recorded one. */
@@ -61,7 +65,10 @@ export class InputRepeater {
     if (!(yield* this.#reach(place)) && (place.eventCount !== undefined || !this.isExact)) yield* this.#waitForAnswer();
   }
 
-  /** Returns whether as many events have run since the last input as in the recorded history. The sender then waited for nothing else. */
+  /**
+   * Returns whether as many events have run since the last input as in the recorded history. The sender then waited for
+   * nothing else.
+   */
   *#reach({ atUs, eventCount = Number.NaN }: RecordedPlace): Generator<void, boolean> {
     const cluster = this.#cluster;
     const untilUs = Math.min(atUs, this.#endUs);
@@ -78,7 +85,8 @@ export class InputRepeater {
     yield* this.#waitForAnswer();
     if (input.type === 'api' && !this.#hasSentRequest && cluster.apiServer === 'starting')
       yield* runTo(cluster, cluster.nowUs + LATE_START_US, () => cluster.apiServer === 'up');
-    if (input.type === 'disconnect') yield* runTo(cluster, cluster.nowUs + ANSWER_US, () => this.#endedSessions.has(input.session));
+    if (input.type === 'disconnect')
+      yield* runTo(cluster, cluster.nowUs + ANSWER_US, () => this.#endedSessions.has(input.session));
   }
 
   *#waitForAnswer(): Generator<void, void> {
@@ -94,7 +102,8 @@ export class InputRepeater {
     this.#cluster.apply(input, (output) => {
       last.isAnswered = true;
       if (output.type === 'end' && 'session' in input) this.#endedSessions.add(input.session);
-      if (output.type === 'api' && output.response.code >= 400 && 'request' in input && input.request.method !== 'GET') this.rejected++;
+      if (output.type === 'api' && output.response.code >= 400 && 'request' in input && input.request.method !== 'GET')
+        this.rejected++;
     });
   }
 
@@ -107,7 +116,8 @@ export class InputRepeater {
     if (input.type === 'fault' && typeof planOrder(faults.world, input.order, faults.active) === 'string') {
       const { fault, target = '', parameters } = input.order;
       // The kubelet restarts the process of a pod.
-      const isOver = fault === 'kill' || fault === 'restart' || atUs + millisOf(parameters?.['for']) * 1000 <= this.#endUs;
+      const isOver =
+        fault === 'kill' || fault === 'restart' || atUs + millisOf(parameters?.['for']) * 1000 <= this.#endUs;
       const id = (faults.records.at(-1)?.id ?? 0) + skipped.size + 1;
       skipped.set(id, isOver ? undefined : { ...input.order, title: oneLine(`${fault} ${target}`.trim()) });
     }
@@ -115,6 +125,8 @@ export class InputRepeater {
     const { id } = input;
     for (const each of skipped.keys()) if (id === 'all' || id === each) skipped.set(each, undefined);
     if (id === 'all') return input;
-    return skipped.has(id) ? undefined : { type: 'repair', id: id - [...skipped.keys()].filter((each) => each < id).length };
+    return skipped.has(id)
+      ? undefined
+      : { type: 'repair', id: id - [...skipped.keys()].filter((each) => each < id).length };
   }
 }

@@ -1,5 +1,6 @@
-// Opens a saved history in the first of three ways that works. It replays exactly. Or its inputs are repeated at their times, and end
-// in the stored state. Or that state is the present, and the repetition is its past. One run of the inputs decides between them.
+// Opens a saved history in the first of three ways that works. It replays exactly. Or its inputs are repeated at their
+// times, and end in the stored state. Or that state is the present, and the repetition is its past. One run of the
+// inputs decides between them.
 import { RELEASE } from '../../../base/release.ts';
 import { withRepeatedFaults } from '../../../migrations/unsaved-faults.ts';
 import type { Cluster, ClusterOptions } from '../../cluster-types.ts';
@@ -34,18 +35,28 @@ export interface StoredEnd {
 }
 
 /** It yields after some events, so that the caller can do other work. */
-export function* reopen(history: SavedHistory | undefined, end: StoredEnd, guard: Guard = unguarded): Generator<void, Reopened> {
+export function* reopen(
+  history: SavedHistory | undefined,
+  end: StoredEnd,
+  guard: Guard = unguarded,
+): Generator<void, Reopened> {
   const { past, failure } = history === undefined ? {} : yield* tryToRepeat(history, guard);
   const way = history && past && wayOf(history, past, end.written ?? end.snapshot);
   if (past !== undefined && way !== undefined) return { ...past, way };
   const snapshot = withRepeatedFaults(end.snapshot, past);
   const started = yield* startSnapshot(end.settings, snapshot, guard);
-  return { ...started, way: 'stored', snapshot, failure, ...(history && past && { past: { ...past, options: asRepeated(history) } }) };
+  return {
+    ...started,
+    way: 'stored',
+    snapshot,
+    failure,
+    ...(history && past && { past: { ...past, options: asRepeated(history) } }),
+  };
 }
 
 /**
- * Undefined if the repetition has not reached the stored state. The hash covers when objects were written, but neither their values nor
- * any files. So in another release, a matching hash is not enough.
+ * Undefined if the repetition has not reached the stored state. The hash covers when objects were written, but neither
+ * their values nor any files. So in another release, a matching hash is not enough.
  */
 export function wayOf(
   { release, end }: SavedHistory,
@@ -57,7 +68,10 @@ export function wayOf(
   return hasSameHash ? 'replayed' : 'repeated';
 }
 
-export function* tryToRepeat(history: SavedHistory, guard: Guard = unguarded): Generator<void, Pick<StoredPresent, 'past' | 'failure'>> {
+export function* tryToRepeat(
+  history: SavedHistory,
+  guard: Guard = unguarded,
+): Generator<void, Pick<StoredPresent, 'past' | 'failure'>> {
   try {
     return { past: yield* repeatHistory(history, guard) };
   } catch (failure) {

@@ -12,7 +12,9 @@ export type ReopenOutcome =
   | { readonly type: 'stored'; readonly hasPast: boolean; readonly missing: readonly Missing[] };
 
 export function outcomeOf(opened: Reopened): ReopenOutcome {
-  return opened.way === 'stored' ? { type: 'stored', hasPast: opened.past !== undefined, missing: opened.missing } : { type: opened.way };
+  return opened.way === 'stored'
+    ? { type: 'stored', hasPast: opened.past !== undefined, missing: opened.missing }
+    : { type: opened.way };
 }
 
 /** Empty after an exact replay that lacks nothing. */
@@ -20,8 +22,12 @@ export function reopenedText(outcome: ReopenOutcome, missing: readonly Missing[]
   if (outcome.type !== 'stored') {
     const result =
       'This version repeated its commands, and got the same objects and files. Times, events, logs and restart counts may differ.';
-    return [outcome.type === 'repeated' && result, missing.length > 0 && `Missing: ${missingList(missing)}.`].filter(Boolean).join(' ');
+    return [outcome.type === 'repeated' && result, missing.length > 0 && `Missing: ${missingList(missing)}.`]
+      .filter(Boolean)
+      .join(' ');
   }
-  const past = outcome.hasPast ? ` For an approximate past, repeated by this version, go to the bookmark “${REPEATED_PAST}”.` : '';
+  const past = outcome.hasPast
+    ? ` For an approximate past, repeated by this version, go to the bookmark “${REPEATED_PAST}”.`
+    : '';
   return `You get its stored state. ${missingText(missing)}${past}`;
 }

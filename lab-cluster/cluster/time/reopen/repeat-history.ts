@@ -1,5 +1,5 @@
-// Repeats a saved history in today's simulator, by applying its inputs at their times. The cluster logs them as its own history,
-// so rewinds and bookmarks work in it as usual.
+// Repeats a saved history in today's simulator, by applying its inputs at their times. The cluster logs them as its own
+// history, so rewinds and bookmarks work in it as usual.
 import type { Micros } from '../../../base/sim/sim.ts';
 import { RELEASE } from '../../../base/release.ts';
 import type { Cluster, ClusterOptions, LoggedInput } from '../../cluster-types.ts';
@@ -85,5 +85,9 @@ function inOrder(a: SavedMoment, b: SavedMoment): number {
 
 function momentOf(cluster: Cluster, stored: Snapshot | undefined): RepeatedMoment {
   const { inputs, eventCount, nowUs, revision } = cluster;
-  return { recording: { inputs: [...inputs], end: { eventCount, atUs: nowUs } }, revision, snapshot: stored ?? takeSnapshot(cluster) };
+  return {
+    recording: { inputs: [...inputs], end: { eventCount, atUs: nowUs } },
+    revision,
+    snapshot: stored ?? takeSnapshot(cluster),
+  };
 }

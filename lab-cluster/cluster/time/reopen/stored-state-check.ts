@@ -1,5 +1,5 @@
-// Checks whether a cluster has reached a stored state: the same objects, files and faults. It ignores what the simulator only computes,
-// such as exact times, versions, Events and heartbeats.
+// Checks whether a cluster has reached a stored state: the same objects, files and faults. It ignores what the
+// simulator only computes, such as exact times, versions, Events and heartbeats.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -15,11 +15,24 @@ import type { Snapshot } from '../snapshots/snapshot.ts';
 const COMPUTED_KEY = /^(?:\/registry\/(?:events|leases|masterleases)\/|compact_rev_key$)/;
 const COMPUTED_FIELDS: ReadonlySet<string> = new Set(['resourceVersion', 'managedFields']);
 /** A container in a crash loop can be at another point of its cycle. */
-const CONTAINER_RUN_FIELDS: ReadonlySet<string> = new Set(['containerID', 'state', 'lastState', 'started', 'restartCount']);
+const CONTAINER_RUN_FIELDS: ReadonlySet<string> = new Set([
+  'containerID',
+  'state',
+  'lastState',
+  'started',
+  'restartCount',
+]);
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 
-/** `atUs` is the instant that the snapshot stands for. A bookmark that was set in the past has later files, so these don't count. */
-export function hasStoredState(cluster: Cluster, { state, faults }: Pick<Snapshot, 'state' | 'faults'>, atUs?: Micros): boolean {
+/**
+ * `atUs` is the instant that the snapshot stands for. A bookmark that was set in the past has later files, so these
+ * don't count.
+ */
+export function hasStoredState(
+  cluster: Cluster,
+  { state, faults }: Pick<Snapshot, 'state' | 'faults'>,
+  atUs?: Micros,
+): boolean {
   const reached = cluster.save();
   if (reached === undefined) return false;
   const hasLaterFiles = atUs !== undefined && state.timeUs > atUs;
@@ -35,7 +48,9 @@ function hasSameObjects(stored: SavedData, reached: SavedData): boolean {
     new Map(keys.filter(({ key }) => !COMPUTED_KEY.test(key)).map(({ key, value }) => [key, value]));
   const [wanted, found] = [valuesOf(stored), valuesOf(reached)];
   // A start from the stored state would also add the defaults that an earlier release lacked.
-  const hasOthers = [...found].some(([key, value]) => !wanted.has(key) && !isDefaultObject(value as Partial<KubeObject>));
+  const hasOthers = [...found].some(
+    ([key, value]) => !wanted.has(key) && !isDefaultObject(value as Partial<KubeObject>),
+  );
   return !hasOthers && [...wanted].every(([key, value]) => isSame(value, found.get(key), ''));
 }
 
@@ -45,13 +60,16 @@ function isSame(stored: unknown, reached: unknown, field: string): boolean {
   if (field === 'data') return JSON.stringify(stored) === JSON.stringify(reached);
   // A link leaves out the uids that nothing refers to.
   if (field === 'uid' && stored === '') return true;
-  if (typeof stored === 'string' && typeof reached === 'string') return TIMESTAMP.test(stored) && TIMESTAMP.test(reached);
+  if (typeof stored === 'string' && typeof reached === 'string')
+    return TIMESTAMP.test(stored) && TIMESTAMP.test(reached);
   if (Array.isArray(stored) && Array.isArray(reached))
     return stored.length === reached.length && stored.every((item, at) => isSame(item, reached[at], field));
   if (!isPlainObject(stored) || !isPlainObject(reached)) return false;
   const isComputed = (name: string): boolean =>
     COMPUTED_FIELDS.has(name) || (/^(?:initC|c)ontainerStatuses$/.test(field) && CONTAINER_RUN_FIELDS.has(name));
-  return Object.keys({ ...stored, ...reached }).every((name) => isComputed(name) || isSame(stored[name], reached[name], name));
+  return Object.keys({ ...stored, ...reached }).every(
+    (name) => isComputed(name) || isSame(stored[name], reached[name], name),
+  );
 }
 
 /** The cluster may also have the files that an earlier release did not save. */

@@ -23,13 +23,26 @@ export function missingList(missing: readonly Missing[]): string {
   };
   const parts = [
     named('fault', 'the fault', 'the faults'),
-    named('pull', 'the earlier result of the image pull of the pod', 'the earlier results of the image pulls of the pods'),
+    named(
+      'pull',
+      'the earlier result of the image pull of the pod',
+      'the earlier results of the image pulls of the pods',
+    ),
     has('unknownFaults') && 'any faults that were active',
     named('bookmark', 'the bookmark', 'the bookmarks'),
-    named('room', 'the space to keep this bookmark after a reload:', 'the space to keep these bookmarks after a reload:'),
+    named(
+      'room',
+      'the space to keep this bookmark after a reload:',
+      'the space to keep these bookmarks after a reload:',
+    ),
     has('earlierFiles') && 'the files of that instant (volumes and nodes have later ones)',
-    named('files', 'the files that an earlier release did not save on', 'the files that an earlier release did not save on'),
-    has('unknownFiles') && 'any files in emptyDir volumes or on disks over 8 MiB, which an earlier release did not save',
+    named(
+      'files',
+      'the files that an earlier release did not save on',
+      'the files that an earlier release did not save on',
+    ),
+    has('unknownFiles') &&
+      'any files in emptyDir volumes or on disks over 8 MiB, which an earlier release did not save',
   ].filter((part) => part !== false);
   return parts.join('; ');
 }
@@ -40,6 +53,9 @@ export function missingFiles({ lostFiles = [] }: { readonly lostFiles?: LostFile
 }
 
 /** A bookmark that was set in the past can have the disks and the clock of the moment at which it was set. */
-export function missingAt(bookmark: { readonly timeUs: number }, state: { readonly timeUs: number }): readonly Missing[] {
+export function missingAt(
+  bookmark: { readonly timeUs: number },
+  state: { readonly timeUs: number },
+): readonly Missing[] {
   return state.timeUs > bookmark.timeUs ? [{ type: 'earlierFiles' }] : [];
 }

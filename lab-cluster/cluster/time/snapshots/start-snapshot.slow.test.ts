@@ -11,7 +11,8 @@ import { startSnapshot } from './start-snapshot.ts';
 
 const restarted = ({ cluster, options }: TypedLab, change: Partial<Snapshot> = {}) =>
   finished(startSnapshot(options, { ...(JSON.parse(JSON.stringify(takeSnapshot(cluster))) as Snapshot), ...change }));
-const faultsOf = ({ faults }: Cluster): string[] => faults.active.map(({ kind, plan }) => `${kind.name}: ${plan.title}`).sort();
+const faultsOf = ({ faults }: Cluster): string[] =>
+  faults.active.map(({ kind, plan }) => `${kind.name}: ${plan.title}`).sort();
 const processOf = ({ cluster }: TypedLab, start: string): string =>
   cluster.parts.kernel.processes().find(({ name }) => name.startsWith(start))?.name ?? '';
 
@@ -28,7 +29,11 @@ test.each(faultKinds)('$name on the control plane is active again, and can be re
   expect([missing, faultsOf(cluster), cluster.faults.active.length]).toEqual([[], faultsOf(lab.cluster), 1]);
   cluster.apply({ type: 'repair', id: 'all' });
   cluster.runUntil(cluster.nowUs + 30_000_000);
-  expect([faultsOf(cluster), cluster.apiServer, cluster.objectAt('configmaps/default/late')?.kind]).toEqual([[], 'up', 'ConfigMap']);
+  expect([faultsOf(cluster), cluster.apiServer, cluster.objectAt('configmaps/default/late')?.kind]).toEqual([
+    [],
+    'up',
+    'ConfigMap',
+  ]);
 });
 
 test('keeps a paused pod on an unplugged node, and a large file, and names an impossible fault', async () => {

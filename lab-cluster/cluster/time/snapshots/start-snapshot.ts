@@ -19,7 +19,11 @@ export interface StartedSnapshot {
 }
 
 /** It yields after some events. */
-export function* startSnapshot(settings: ClusterOptions, snapshot: Snapshot, guard: Guard = unguarded): Generator<void, StartedSnapshot> {
+export function* startSnapshot(
+  settings: ClusterOptions,
+  snapshot: Snapshot,
+  guard: Guard = unguarded,
+): Generator<void, StartedSnapshot> {
   const { state, dateMs, faults = [] } = snapshot;
   const options = optionsToResume(settings, state, dateMs);
   function* start(early: readonly SavedFault[]): Generator<void, StartedSnapshot> {
@@ -30,13 +34,19 @@ export function* startSnapshot(settings: ClusterOptions, snapshot: Snapshot, gua
       runTo(cluster, cluster.nowUs + RESTART_LIMIT_US, () => resumed.advance()),
     );
     const impossible = resumed.finish().map(({ title }): Missing => ({ type: 'fault', name: title }));
-    return { cluster, options, missing: [...impossible, ...(faults.some(stopsService) ? otherPulls(state, cluster) : [])] };
+    return {
+      cluster,
+      options,
+      missing: [...impossible, ...(faults.some(stopsService) ? otherPulls(state, cluster) : [])],
+    };
   }
   const first = yield* start(earlyFaults(state, faults));
   // An early fault can keep the target of another from starting, or a running pod from pulling its image again.
-  const second = first.missing.length > 0 && (faults.length > 1 || faults.some(stopsService)) ? yield* start([]) : first;
+  const second =
+    first.missing.length > 0 && (faults.length > 1 || faults.some(stopsService)) ? yield* start([]) : first;
   const lostFaults = ({ missing }: StartedSnapshot): number => missing.filter(({ type }) => type === 'fault').length;
-  const best = (lostFaults(second) - lostFaults(first) || second.missing.length - first.missing.length) < 0 ? second : first;
+  const best =
+    (lostFaults(second) - lostFaults(first) || second.missing.length - first.missing.length) < 0 ? second : first;
   const unknown: Missing[] = snapshot.faults === undefined ? [{ type: 'unknownFaults' }] : [];
   return { ...best, missing: [...best.missing, ...unknown, ...missingFiles(state)] };
 }

@@ -2,7 +2,9 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { SavedState } from '../../saved/saved-state.ts';
 
-/** Its keys and files are only the new and the changed ones. Its volumes are complete: `packState` finds their changes. */
+/**
+ * Its keys and files are only the new and the changed ones. Its volumes are complete: `packState` finds their changes.
+ */
 export interface StateChanges extends SavedState {
   readonly absentKeys: readonly string[];
   readonly absentFiles: readonly string[];

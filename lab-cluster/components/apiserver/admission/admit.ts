@@ -16,9 +16,16 @@ const READY_ATTEMPTS = 10;
 const READY_PAUSE_MS = 100;
 
 /** The part of an admission request that depends on the operation. The call contains the rest. */
-export type AdmissionSubject = Pick<AdmissionRequest, 'operation' | 'name' | 'requestName' | 'object' | 'oldObject' | 'dryRun'>;
+export type AdmissionSubject = Pick<
+  AdmissionRequest,
+  'operation' | 'name' | 'requestName' | 'object' | 'oldObject' | 'dryRun'
+>;
 
-export function admissionOf(call: ResourceCall, subject: AdmissionSubject, options?: AdmissionRequest['options']): AdmissionRequest {
+export function admissionOf(
+  call: ResourceCall,
+  subject: AdmissionSubject,
+  options?: AdmissionRequest['options'],
+): AdmissionRequest {
   const { kind, subresource, namespace } = call.route;
   const { operation, name, requestName, object, oldObject, dryRun } = subject;
   return {
@@ -43,7 +50,10 @@ export function admissionOf(call: ResourceCall, subject: AdmissionSubject, optio
  * A patch has the options of a create or an update, depending on what it does. Models patchToCreateOptions and
  * patchToUpdateOptions of apiserver/pkg/endpoints/handlers/patch.go.
  */
-export function writeOptions(operation: AdmissionRequest['operation'], query: ApiRequest['query']): Readonly<Record<string, unknown>> {
+export function writeOptions(
+  operation: AdmissionRequest['operation'],
+  query: ApiRequest['query'],
+): Readonly<Record<string, unknown>> {
   const dryRun = queryTexts(query, 'dryRun');
   const named = (field: string): object => (queryText(query, field) === '' ? {} : { [field]: queryText(query, field) });
   return {
@@ -73,9 +83,14 @@ export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
   };
 }
 
-/** Waits a limited time for objects that plugins need and controllers create. Returns undefined if none is missing, which is usual. */
+/**
+ * Waits a limited time for objects that plugins need and controllers create. Returns undefined if none is missing,
+ * which is usual.
+ */
 export function untilReady(request: AdmissionRequest, env: AdmissionEnv, server: Server): Task<undefined> | undefined {
-  const isReady = env.plugins.of(request.kind).ready.every((plugin) => !plugin.handles(request, env) || plugin.ready?.(request, env));
+  const isReady = env.plugins
+    .of(request.kind)
+    .ready.every((plugin) => !plugin.handles(request, env) || plugin.ready?.(request, env));
   return isReady ? undefined : waitForPlugins(request, env, server);
 }
 
@@ -108,8 +123,8 @@ export function callPlugins(request: AdmissionRequest, env: AdmissionEnv, phase:
 }
 
 /**
- * Reserves what the object needs of quotas, after all plugins have accepted it. Returns undefined if no quota applies, which is
- * usual.
+ * Reserves what the object needs of quotas, after all plugins have accepted it. Returns undefined if no quota applies,
+ * which is usual.
  */
 export function reservationFor(request: AdmissionRequest, env: AdmissionEnv): Task<Status | undefined> | undefined {
   // Only the quota plugin reserves something.
@@ -126,7 +141,14 @@ export function admitSubresource(
   phase: Phase,
 ): Status | undefined {
   const { name = object.metadata.name } = call.route;
-  const request = admissionOf(call, { operation: 'CREATE', name, requestName: name, object, oldObject: undefined, dryRun });
+  const request = admissionOf(call, {
+    operation: 'CREATE',
+    name,
+    requestName: name,
+    object,
+    oldObject: undefined,
+    dryRun,
+  });
   noteSecret(call, object);
   const outcome = callPlugins(request, admissionEnv(server, call.ctx), phase);
   return noteStep(call, phase === 'mutate' ? 'mutating admission' : 'validating admission', outcome);

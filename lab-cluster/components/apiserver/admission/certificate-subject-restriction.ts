@@ -1,4 +1,5 @@
-// CertificateSubjectRestriction: rejects requests for client certificates of the group `system:masters`, which may do everything.
+// CertificateSubjectRestriction: rejects requests for client certificates of the group `system:masters`, which may do
+// everything.
 // Models plugin/pkg/admission/certificates/subjectrestriction.
 import { certificateSigningRequests } from '../../../api/certificates/certificate-signing-request/kind.ts';
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';

@@ -39,7 +39,11 @@ function userWith(lab: ApiLab, name: string, verbs: readonly string[], resourceN
   const rules = [
     {
       apiGroups: [group],
-      resources: ['certificatesigningrequests', 'certificatesigningrequests/approval', 'certificatesigningrequests/status'],
+      resources: [
+        'certificatesigningrequests',
+        'certificatesigningrequests/approval',
+        'certificatesigningrequests/status',
+      ],
       verbs: ['*'],
     },
     { apiGroups: [group], resources: ['signers'], resourceNames, verbs },
@@ -66,7 +70,10 @@ describe('a CertificateSigningRequest', () => {
       body: { ...body('a', spec), status: { conditions } },
       user: { ...asker, uid: 'u-1' },
     });
-    expect(answer.body).toMatchObject({ spec: { username: 'asker', groups: ['system:authenticated'], uid: 'u-1' }, status: {} });
+    expect(answer.body).toMatchObject({
+      spec: { username: 'asker', groups: ['system:authenticated'], uid: 'u-1' },
+      status: {},
+    });
     const stored = answer.body as CertificateSigningRequest;
     expect(stored.spec.extra).toBeUndefined();
     expect(stored.status.conditions).toBeUndefined();
@@ -101,13 +108,19 @@ describe('a CertificateSigningRequest', () => {
     const lab = createApiLab();
     const request = created(lab, 'a', { expirationSeconds: 86_400 });
     const printed = (): readonly unknown[] => {
-      const answer = lab.ask({ method: 'GET', path: PATH, headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' } });
+      const answer = lab.ask({
+        method: 'GET',
+        path: PATH,
+        headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
+      });
       return (answer.body as unknown as { rows: { cells: unknown[] }[] }).rows[0]?.cells.toSpliced(1, 1) ?? [];
     };
     expect(printed()).toEqual(['a', CLIENT, 'admin', '24h', 'Pending']);
     expect(refusalOf(lab.put(`${PATH}/a/approval`, withCondition(request, 'Approved')))).toBe('');
     expect(printed()).toEqual(['a', CLIENT, 'admin', '24h', 'Approved']);
-    expect(lab.get(PATH, { fieldSelector: `spec.signerName=${CLIENT}` }).body).toMatchObject({ items: [{ metadata: { name: 'a' } }] });
+    expect(lab.get(PATH, { fieldSelector: `spec.signerName=${CLIENT}` }).body).toMatchObject({
+      items: [{ metadata: { name: 'a' } }],
+    });
     expect(lab.get(PATH, { fieldSelector: 'spec.signerName=other' }).body).toMatchObject({ items: [] });
   });
 
@@ -135,7 +148,9 @@ describe('a CertificateSigningRequest', () => {
       'status.conditions: Forbidden: updates may not remove a condition of type "Approved"',
     );
     const certificate = Buffer.from('nothing').toString('base64');
-    expect(refusalOf(lab.put(`${PATH}/a/status`, { ...approved, status: { ...approved.status, certificate } }))).toContain(
+    expect(
+      refusalOf(lab.put(`${PATH}/a/status`, { ...approved, status: { ...approved.status, certificate } })),
+    ).toContain(
       'status.certificate: Invalid value: "<certificate data>": must contain at least one CERTIFICATE PEM block',
     );
   });
@@ -147,11 +162,23 @@ describe('CertificateApproval and CertificateSigning', () => {
     const request = created(lab, 'a');
     const approve = (user: UserInfo): string =>
       refusalOf(
-        lab.ask({ method: 'PUT', path: `${PATH}/a/approval`, body: withCondition(request, 'Approved'), user, query: { dryRun: 'All' } }),
+        lab.ask({
+          method: 'PUT',
+          path: `${PATH}/a/approval`,
+          body: withCondition(request, 'Approved'),
+          user,
+          query: { dryRun: 'All' },
+        }),
       );
     const fail = (user: UserInfo): string =>
       refusalOf(
-        lab.ask({ method: 'PUT', path: `${PATH}/a/status`, body: withCondition(request, 'Failed'), user, query: { dryRun: 'All' } }),
+        lab.ask({
+          method: 'PUT',
+          path: `${PATH}/a/status`,
+          body: withCondition(request, 'Failed'),
+          user,
+          query: { dryRun: 'All' },
+        }),
       );
     const none = userWith(lab, 'none', ['approve', 'sign'], ['example.com/other']);
     const subject = 'certificatesigningrequests.certificates.k8s.io "a" is forbidden: user not permitted to';

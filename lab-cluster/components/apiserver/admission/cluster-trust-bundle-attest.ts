@@ -13,7 +13,8 @@ export const clusterTrustBundleAttest: AdmissionPlugin<ClusterTrustBundle> = {
   handles: ({ operation }) => operation !== 'DELETE',
   validate({ kind, name, user, object, oldObject }, { authorizers }) {
     const { signerName } = object.spec;
-    if (!signerName || (oldObject !== undefined && deepEqual(contentOf(object), contentOf(oldObject)))) return undefined;
+    if (!signerName || (oldObject !== undefined && deepEqual(contentOf(object), contentOf(oldObject))))
+      return undefined;
     if (mayDoForSigner(authorizers, user, 'attest', signerName)) return undefined;
     return forbiddenStatus(kind, name, `user not permitted to attest for signerName "${signerName}"`);
   },

@@ -58,7 +58,10 @@ export function actWords(act: AdmissionAct): AdmissionWords {
       return { fact: `LimitRange ${act.by.name} added ${listed(added)}`, short: 'Defaults added', note };
     }
     case 'class':
-      return { fact: `it names no class, so it got the default ${act.kind} ${act.by.name}`, short: 'Default class added' };
+      return {
+        fact: `it names no class, so it got the default ${act.kind} ${act.by.name}`,
+        short: 'Default class added',
+      };
     case 'priority':
       return {
         fact: `${act.isDefault ? 'the default ' : ''}PriorityClass ${act.by.name} set the priority to ${act.value}`,
@@ -92,7 +95,10 @@ export function actWords(act: AdmissionAct): AdmissionWords {
 export function objectionWords(objection: Objection): AdmissionWords {
   switch (objection.type) {
     case 'limits':
-      return { fact: `its resources are outside the bounds of LimitRange ${objection.by.name}`, short: 'A LimitRange refuses it' };
+      return {
+        fact: `its resources are outside the bounds of LimitRange ${objection.by.name}`,
+        short: 'A LimitRange refuses it',
+      };
     case 'quotaExceeded': {
       const { by, resource, asked, used, hard } = objection;
       return {

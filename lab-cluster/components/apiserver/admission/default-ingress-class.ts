@@ -1,4 +1,5 @@
-// DefaultIngressClass: gives an Ingress without a class the default class. If several are marked as default, the newest counts.
+// DefaultIngressClass: gives an Ingress without a class the default class. If several are marked as default, the newest
+// counts.
 // Models plugin/pkg/admission/network/defaultingressclass.
 import { ingresses } from '../../../api/networking/ingress/kind.ts';
 import { ingressClasses } from '../../../api/networking/ingress-class/kind.ts';
@@ -18,7 +19,9 @@ export const defaultIngressClass: AdmissionPlugin<Ingress> = {
   handles: (request) => creates(request, ingresses),
   mutate: ({ object: { metadata, spec }, detail }, { cache }) => {
     if (spec.ingressClassName !== undefined || metadata.annotations?.[OLD_CLASS] !== undefined) return undefined;
-    const found = newestOf(cache.of(ingressClasses).list(undefined, (one) => one.metadata.annotations?.[IS_DEFAULT] === 'true'));
+    const found = newestOf(
+      cache.of(ingressClasses).list(undefined, (one) => one.metadata.annotations?.[IS_DEFAULT] === 'true'),
+    );
     if (found === undefined) return undefined;
     writable(spec).ingressClassName = found.metadata.name;
     detail.noteAct({ type: 'class', by: ruleSource(found), kind: found.kind });

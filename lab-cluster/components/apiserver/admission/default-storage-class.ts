@@ -1,4 +1,5 @@
-// DefaultStorageClass: gives a claim without a class the default class. If several are marked as default, the newest counts.
+// DefaultStorageClass: gives a claim without a class the default class. If several are marked as default, the newest
+// counts.
 // Models plugin/pkg/admission/storage/storageclass/setdefault and pkg/volume/util GetDefaultClass.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -15,7 +16,8 @@ export const defaultStorageClass: AdmissionPlugin<PersistentVolumeClaim> = {
   handles: (request) => creates(request, persistentVolumeClaims),
   mutate: ({ object: claim, detail }, { cache }) => {
     // An empty name counts as a class: such a claim asks for a volume without a class.
-    if (claim.metadata.annotations?.[BETA_CLASS] !== undefined || claim.spec.storageClassName !== undefined) return undefined;
+    if (claim.metadata.annotations?.[BETA_CLASS] !== undefined || claim.spec.storageClassName !== undefined)
+      return undefined;
     const found = newestOf(cache.of(storageClasses).list(undefined, isDefaultClass));
     if (found === undefined) return undefined;
     writable(claim.spec).storageClassName = found.metadata.name;

@@ -20,7 +20,9 @@ export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
   handles: (request) =>
     writes(request, pods) &&
     (request.operation === 'CREATE' ||
-      (request.operation === 'UPDATE' && request.object !== request.oldObject && lacking(request.object.spec).length > 0)),
+      (request.operation === 'UPDATE' &&
+        request.object !== request.oldObject &&
+        lacking(request.object.spec).length > 0)),
   mutate: ({ object, operation }) => {
     const pod: Editable<Pod> = object;
     const { spec } = pod;

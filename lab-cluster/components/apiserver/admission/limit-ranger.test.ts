@@ -14,9 +14,13 @@ const resources = (requests: object | undefined, limits?: object): object => ({ 
 
 describe('LimitRanger', () => {
   it("sets a container's default requests and limits, and lists them in an annotation", () => {
-    const lab = labWith([{ type: 'Container', default: { cpu: '200m', memory: '512Mi' }, defaultRequest: { cpu: '100m' } }]);
-    const pod = lab.createPod({ ...container(), initContainers: [{ name: 'i', image: 'busybox', ...resources({ cpu: '10m' }) }] })
-      .body as Pod;
+    const lab = labWith([
+      { type: 'Container', default: { cpu: '200m', memory: '512Mi' }, defaultRequest: { cpu: '100m' } },
+    ]);
+    const pod = lab.createPod({
+      ...container(),
+      initContainers: [{ name: 'i', image: 'busybox', ...resources({ cpu: '10m' }) }],
+    }).body as Pod;
     expect(pod.spec.containers[0]?.resources).toEqual({
       requests: { cpu: '100m', memory: '512Mi' },
       limits: { cpu: '200m', memory: '512Mi' },
@@ -28,8 +32,18 @@ describe('LimitRanger', () => {
   });
 
   it.each([
-    ['min', { min: { cpu: '50m' } }, resources({ cpu: '40m' }), 'minimum cpu usage per Container is 50m, but request is 40m'],
-    ['max', { max: { cpu: '1' } }, resources({ cpu: '500m' }, { cpu: '2' }), 'maximum cpu usage per Container is 1, but limit is 2'],
+    [
+      'min',
+      { min: { cpu: '50m' } },
+      resources({ cpu: '40m' }),
+      'minimum cpu usage per Container is 50m, but request is 40m',
+    ],
+    [
+      'max',
+      { max: { cpu: '1' } },
+      resources({ cpu: '500m' }, { cpu: '2' }),
+      'maximum cpu usage per Container is 1, but limit is 2',
+    ],
     [
       'ratio',
       { maxLimitRequestRatio: { cpu: '1500m' } },
@@ -49,14 +63,24 @@ describe('LimitRanger', () => {
       '[maximum cpu usage per Container is 1, but limit is 2, maximum memory usage per Container is 1Gi, but limit is 2Gi]',
     ],
   ])('rejects a container that violates %s', (_, bounds, more, expected) => {
-    expect(labWith([{ type: 'Container', ...bounds }]).tryPod(container(more))).toBe(`pods "p" is forbidden: ${expected}`);
+    expect(labWith([{ type: 'Container', ...bounds }]).tryPod(container(more))).toBe(
+      `pods "p" is forbidden: ${expected}`,
+    );
   });
 
   it('compares limits of type Pod with the sum of the containers', () => {
     const lab = labWith([{ type: 'Pod', max: { memory: '1Gi' } }]);
-    const two = ['a', 'b'].map((name) => ({ name, image: 'nginx', ...resources({ memory: '600Mi' }, { memory: '600Mi' }) }));
-    expect(lab.tryPod({ containers: two })).toBe('pods "p" is forbidden: maximum memory usage per Pod is 1Gi, but limit is 1200Mi');
-    expect(lab.tryPod(container())).toBe('pods "p" is forbidden: maximum memory usage per Pod is 1Gi.  No limit is specified');
+    const two = ['a', 'b'].map((name) => ({
+      name,
+      image: 'nginx',
+      ...resources({ memory: '600Mi' }, { memory: '600Mi' }),
+    }));
+    expect(lab.tryPod({ containers: two })).toBe(
+      'pods "p" is forbidden: maximum memory usage per Pod is 1Gi, but limit is 1200Mi',
+    );
+    expect(lab.tryPod(container())).toBe(
+      'pods "p" is forbidden: maximum memory usage per Pod is 1Gi.  No limit is specified',
+    );
   });
 
   it('uses the requests and limits of the whole pod instead of the sum', () => {
@@ -90,10 +114,12 @@ describe('LimitRanger', () => {
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
       }).body;
     expect(claim('512Mi')).toMatchObject({
-      message: 'persistentvolumeclaims "c" is forbidden: minimum storage usage per PersistentVolumeClaim is 1Gi, but request is 512Mi',
+      message:
+        'persistentvolumeclaims "c" is forbidden: minimum storage usage per PersistentVolumeClaim is 1Gi, but request is 512Mi',
     });
     expect(claim('3Gi')).toMatchObject({
-      message: 'persistentvolumeclaims "c" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 3Gi',
+      message:
+        'persistentvolumeclaims "c" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 3Gi',
     });
   });
 

@@ -1,4 +1,5 @@
-// LimitRanger: sets the namespace's default requests and limits in containers without them, and rejects values out of bounds.
+// LimitRanger: sets the namespace's default requests and limits in containers without them, and rejects values out of
+// bounds.
 // Models plugin/pkg/admission/limitranger.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -20,7 +21,9 @@ export const limitRanger: AdmissionPlugin = {
   handles: (request) =>
     creates(request, pods) ||
     (request.operation === 'UPDATE' && request.kind.collection === 'pods' && request.subresource === 'resize') ||
-    (request.kind.collection === 'persistentvolumeclaims' && request.operation !== 'DELETE' && request.subresource === undefined),
+    (request.kind.collection === 'persistentvolumeclaims' &&
+      request.operation !== 'DELETE' &&
+      request.subresource === undefined),
   mutate: (request, env) => {
     if (!isAbout(request, pods) || request.oldObject?.metadata.deletionTimestamp !== undefined) return undefined;
     const ranges = rangesOf(request, env);
@@ -59,10 +62,14 @@ function completeNew({ object: pod, detail }: AdmissionRequest<Pod>, range: Limi
   detail.noteAct({ type: 'limits', by: ruleSource(range), requests: added('requests'), limits: added('limits') });
 }
 
-/** A resize also sets missing defaults, but adds no annotation. The containers are copied, as the previous version may share them. */
+/**
+ * A resize also sets missing defaults, but adds no annotation. The containers are copied, as the previous version may
+ * share them.
+ */
 function completeResized(pod: Editable<Pod>, ranges: readonly LimitRange[]): void {
   const { spec, metadata } = pod;
-  const copied = (containers: readonly Container[]): readonly Container[] => containers.map((container) => ({ ...container }));
+  const copied = (containers: readonly Container[]): readonly Container[] =>
+    containers.map((container) => ({ ...container }));
   const copy = {
     ...spec,
     containers: copied(spec.containers),

@@ -8,7 +8,8 @@ export function mergeTolerations(first: readonly Toleration[], second: readonly 
   const merged: Toleration[] = [];
   for (const [index, one] of all.entries()) {
     const isCovered =
-      merged.some((other) => includes(other, one)) || all.slice(index + 1).some((other) => !deepEqual(one, other) && includes(other, one));
+      merged.some((other) => includes(other, one)) ||
+      all.slice(index + 1).some((other) => !deepEqual(one, other) && includes(other, one));
     if (!isCovered) merged.push(one);
   }
   return merged;

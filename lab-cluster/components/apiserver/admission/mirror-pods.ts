@@ -1,5 +1,5 @@
-// Rules for mirror pods, with which a kubelet reports the static pods of its own files. They may use no service account and no
-// secrets.
+// Rules for mirror pods, with which a kubelet reports the static pods of its own files. They may use no service account
+// and no secrets.
 // Models the mirror pod rules of plugin/pkg/admission/serviceaccount.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { MIRROR } from '../../../api/core/pod/validate/annotations.ts';
@@ -16,7 +16,9 @@ export function mirrorProblem(pod: Pod): string | undefined {
   visitReferences(pod, (resource) => (holdsSecrets ||= resource === 'secrets'));
   if (holdsSecrets) return 'a mirror pod may not reference secrets';
   const tokens = (spec.volumes ?? []).some((volume) =>
-    (volume.projected?.sources ?? []).some((source) => 'serviceAccountToken' in source && source.serviceAccountToken !== undefined),
+    (volume.projected?.sources ?? []).some(
+      (source) => 'serviceAccountToken' in source && source.serviceAccountToken !== undefined,
+    ),
   );
   return tokens ? 'a mirror pod may not use ServiceAccountToken volume projections' : undefined;
 }

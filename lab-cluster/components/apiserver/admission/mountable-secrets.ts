@@ -1,4 +1,5 @@
-// Service accounts can list the only secrets that their pods may use. This file finds the secrets of a pod that are not listed.
+// Service accounts can list the only secrets that their pods may use. This file finds the secrets of a pod that are not
+// listed.
 // Models limitSecretReferences of plugin/pkg/admission/serviceaccount.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -22,7 +23,8 @@ export function foreignSecret({ spec }: Pod, account: ServiceAccount): string | 
     return `volume with secret.secretName="${secretName}" is not allowed because service account ${name} does not reference that secret`;
   }
   const inContainers =
-    foreignSecretIn(spec.initContainers, 'init container', account) ?? foreignSecretIn(spec.containers, 'container', account);
+    foreignSecretIn(spec.initContainers, 'init container', account) ??
+    foreignSecretIn(spec.containers, 'container', account);
   if (inContainers !== undefined) return inContainers;
   const pulls = new Set((account.imagePullSecrets ?? []).map((secret) => secret.name ?? ''));
   for (const [index, secret] of (spec.imagePullSecrets ?? []).entries()) {
@@ -32,7 +34,11 @@ export function foreignSecret({ spec }: Pod, account: ServiceAccount): string | 
   return undefined;
 }
 
-export function foreignSecretIn(containers: readonly Container[] | undefined, what: string, account: ServiceAccount): string | undefined {
+export function foreignSecretIn(
+  containers: readonly Container[] | undefined,
+  what: string,
+  account: ServiceAccount,
+): string | undefined {
   const allowed = secretNames(account);
   for (const container of containers ?? []) {
     for (const { name, valueFrom } of container.env ?? []) {

@@ -1,5 +1,5 @@
-// MutatingAdmissionPolicy: makes the changes that users of the cluster wrote in CEL. Like mutating webhooks, policies replace the object
-// and may run twice. So webhooks/mutating.ts runs them, and this entry only switches them on.
+// MutatingAdmissionPolicy: makes the changes that users of the cluster wrote in CEL. Like mutating webhooks, policies
+// replace the object and may run twice. So webhooks/mutating.ts runs them, and this entry only switches them on.
 import type { AdmissionPlugin } from './plugin.ts';
 
 export const mutatingAdmissionPolicy: AdmissionPlugin = {

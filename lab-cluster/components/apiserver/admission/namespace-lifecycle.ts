@@ -11,10 +11,14 @@ const PERMANENT = new Set(['default', 'kube-system', 'kube-public']);
 export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   handles: (request) =>
-    request.operation === 'DELETE' ? request.kind.collection === 'namespaces' : request.operation !== 'CONNECT' && request.kind.namespaced,
+    request.operation === 'DELETE'
+      ? request.kind.collection === 'namespaces'
+      : request.operation !== 'CONNECT' && request.kind.namespaced,
   mutate: (request, { cache, release }) => {
     if (request.operation === 'DELETE') {
-      return PERMANENT.has(request.name) ? forbiddenStatus(namespaces, request.name, 'this namespace may not be deleted') : undefined;
+      return PERMANENT.has(request.name)
+        ? forbiddenStatus(namespaces, request.name, 'this namespace may not be deleted')
+        : undefined;
     }
     if (request.operation === 'UPDATE' && release.has('UpdatesWithoutNamespace')) return undefined;
     const name = request.namespace ?? '';
@@ -27,6 +31,10 @@ export const namespaceLifecycle: AdmissionPlugin = {
 };
 
 function terminating(status: Status, namespace: string): Status {
-  const cause = { reason: 'NamespaceTerminating', message: `namespace ${namespace} is being terminated`, field: 'metadata.namespace' };
+  const cause = {
+    reason: 'NamespaceTerminating',
+    message: `namespace ${namespace} is being terminated`,
+    field: 'metadata.namespace',
+  };
   return { ...status, details: { ...status.details, causes: [cause] } };
 }

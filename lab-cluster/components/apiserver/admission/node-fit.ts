@@ -1,4 +1,5 @@
-// Two plugins reject a change of a pod that its node could never carry out. Models plugin/pkg/admission/{nodedeclaredfeatures,podresize}.
+// Two plugins reject a change of a pod that its node could never carry out. Models
+// plugin/pkg/admission/{nodedeclaredfeatures,podresize}.
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { featuresNeededByUpdate } from '../../../api/core/pod/declared-features.ts';
@@ -40,11 +41,16 @@ export const podResizeValidator: AdmissionPlugin<Pod> = {
       };
       const system = metadata.labels?.['kubernetes.io/os'] ?? 'linux';
       if (system !== 'linux')
-        return refusal('UnsupportedPlatform', `pod resize is only supported on linux nodes, node "${metadata.name}" is "${system}"`);
+        return refusal(
+          'UnsupportedPlatform',
+          `pod resize is only supported on linux nodes, node "${metadata.name}" is "${system}"`,
+        );
       const requests = podRequests(request.object.spec);
       const excesses = Object.entries({ cpu: 1, memory: 1000 }).flatMap(([name, unit]) => {
         const [wanted, room] = [requests[name] ?? 0, milliValue(status.allocatable?.[name])];
-        return wanted > room ? `${name}, requested: ${Math.ceil(wanted / unit)}, allocatable: ${Math.ceil(room / unit)}` : [];
+        return wanted > room
+          ? `${name}, requested: ${Math.ceil(wanted / unit)}, allocatable: ${Math.ceil(room / unit)}`
+          : [];
       });
       return excesses.length === 0
         ? undefined

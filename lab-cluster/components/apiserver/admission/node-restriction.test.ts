@@ -28,12 +28,25 @@ const said = (answer: ApiResponse): string => refusalOf(answer);
 
 describe('a kubelet that writes its Node', () => {
   const register = (metadata: object, spec = {}): string =>
-    said(lab.ask({ method: 'POST', path: '/api/v1/nodes', user: kubelet, body: { metadata, spec }, query: { dryRun: 'All' } }));
+    said(
+      lab.ask({
+        method: 'POST',
+        path: '/api/v1/nodes',
+        user: kubelet,
+        body: { metadata, spec },
+        query: { dryRun: 'All' },
+      }),
+    );
   const change = (body: object): string => said(ask('PATCH', '/api/v1/nodes/oak', body));
 
   test('may not register another Node, or set labels that attract pods', () => {
     expect(register({ name: 'elm' })).toBe('nodes "elm" is forbidden: node "oak" is not allowed to modify node "elm"');
-    const labels = { 'node-restriction.kubernetes.io/zone': 'x', 'a.k8s.io/b': 'y', 'topology.kubernetes.io/zone': 'z', plain: '1' };
+    const labels = {
+      'node-restriction.kubernetes.io/zone': 'x',
+      'a.k8s.io/b': 'y',
+      'topology.kubernetes.io/zone': 'z',
+      plain: '1',
+    };
     const listed = 'a.k8s.io/b, node-restriction.kubernetes.io/zone';
     expect(register({ name: 'oak', labels })).toBe(
       `nodes "oak" is forbidden: node "oak" is not allowed to set the following labels: ${listed}`,
@@ -46,7 +59,9 @@ describe('a kubelet that writes its Node', () => {
 
   test('may not change taints, owners and restricted labels', () => {
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u' };
-    expect(change({ spec: { taints: [] } })).toBe('nodes "oak" is forbidden: node "oak" is not allowed to modify taints');
+    expect(change({ spec: { taints: [] } })).toBe(
+      'nodes "oak" is forbidden: node "oak" is not allowed to modify taints',
+    );
     expect(change({ metadata: { ownerReferences: [owner], labels: { 'k8s.io/x': '1' } } })).toBe(
       'nodes "oak" is forbidden: node "oak" is not allowed to modify ownerReferences',
     );
@@ -74,11 +89,19 @@ describe('a kubelet that handles pods', () => {
   test.each([
     [undefined, {}, 'node "oak" can only create pods with an owner reference set to itself'],
     [{ ...owner, name: 'elm' }, {}, 'node "oak" can only create pods with an owner reference set to itself'],
-    [{ ...owner, controller: false }, {}, 'node "oak" can only create pods with a controller owner reference set to itself'],
+    [
+      { ...owner, controller: false },
+      {},
+      'node "oak" can only create pods with a controller owner reference set to itself',
+    ],
     [{ ...owner, blockOwnerDeletion: true }, {}, 'node "oak" must not set blockOwnerDeletion on an owner reference'],
     [{ ...owner, uid: 'old' }, {}, `node oak UID mismatch: expected old got ${owner.uid}`],
     [owner, { nodeName: 'elm' }, 'node "oak" can only create pods with spec.nodeName set to itself'],
-    [owner, { volumes: [{ name: 'v', configMap: { name: 'm' } }] }, 'node "oak" can not create pods that reference configmaps'],
+    [
+      owner,
+      { volumes: [{ name: 'v', configMap: { name: 'm' } }] },
+      'node "oak" can not create pods that reference configmaps',
+    ],
     [
       owner,
       { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }] },
@@ -125,7 +148,9 @@ describe('a kubelet that handles pods', () => {
     expect(said(ask('POST', `${CORE}/pods/far/eviction`, { metadata: { name: 'far' } }))).toBe(
       'pods "far" is forbidden: node oak can only evict pods with spec.nodeName set to itself',
     );
-    expect(said(ask('POST', `${CORE}/pods/none/eviction`, { metadata: { name: 'none' } }))).toBe('pod "none" not found');
+    expect(said(ask('POST', `${CORE}/pods/none/eviction`, { metadata: { name: 'none' } }))).toBe(
+      'pod "none" not found',
+    );
     expect(said(ask('PATCH', `${CORE}/pods/far/status`, { status: { message: 'x' } }))).toBe(
       'pods "far" is forbidden: node "oak" can only update pod status for pods with spec.nodeName set to itself',
     );
@@ -137,7 +162,10 @@ describe('a kubelet that handles pods', () => {
 
 describe('a token that a kubelet requests', () => {
   const token = (spec: object): string =>
-    said(ask('POST', `${CORE}/serviceaccounts/robot/token`, { spec })).replace('serviceaccounts "robot" is forbidden: ', '');
+    said(ask('POST', `${CORE}/serviceaccounts/robot/token`, { spec })).replace(
+      'serviceaccounts "robot" is forbidden: ',
+      '',
+    );
   const bound = (name: string, uid = uidOf(`${CORE}/pods/${name}`)): object => ({
     boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name, uid },
   });
@@ -167,7 +195,9 @@ describe('a kubelet that writes other objects', () => {
     expect(said(ask('POST', leases, { metadata: { name: 'elm' } }))).toBe(
       'leases.coordination.k8s.io "elm" is forbidden: can only access node lease with the same name as the requesting node',
     );
-    expect(said(ask('POST', '/apis/storage.k8s.io/v1/csinodes', { metadata: { name: 'elm' }, spec: { drivers: [] } }))).toBe(
+    expect(
+      said(ask('POST', '/apis/storage.k8s.io/v1/csinodes', { metadata: { name: 'elm' }, spec: { drivers: [] } })),
+    ).toBe(
       'csinodes.storage.k8s.io "elm" is forbidden: can only access CSINode with the same name as the requesting node',
     );
   });

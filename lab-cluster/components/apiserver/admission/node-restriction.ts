@@ -1,5 +1,5 @@
-// NodeRestriction: a kubelet may write only its own Node, its own lease and the pods bound to its node. It may not give its node
-// labels that attract pods. Models plugin/pkg/admission/noderestriction.
+// NodeRestriction: a kubelet may write only its own Node, its own lease and the pods bound to its node. It may not give
+// its node labels that attract pods. Models plugin/pkg/admission/noderestriction.
 // Simplified: the error for a rejected update of a claim does not list the changed fields.
 import { certificateSigningRequests } from '../../../api/certificates/certificate-signing-request/kind.ts';
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
@@ -22,7 +22,10 @@ import { tokenObjection } from './node-restriction/tokens.ts';
 import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, isAbout } from './plugin.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
-const KUBELET_SIGNERS: ReadonlySet<string> = new Set(['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']);
+const KUBELET_SIGNERS: ReadonlySet<string> = new Set([
+  'kubernetes.io/kubelet-serving',
+  'kubernetes.io/kube-apiserver-client-kubelet',
+]);
 
 export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
@@ -31,7 +34,10 @@ export const nodeRestriction: AdmissionPlugin = {
   // This plugin changes nothing, but upstream runs it among the mutating ones, before the object is validated.
   mutate: (request, env) => {
     const node = nodeOf(request.user) ?? '';
-    const why = node === '' ? `could not determine node from user ${JSON.stringify(request.user.name)}` : objection(request, node, env);
+    const why =
+      node === ''
+        ? `could not determine node from user ${JSON.stringify(request.user.name)}`
+        : objection(request, node, env);
     return typeof why === 'string' ? forbiddenStatus(request.kind, request.name, why) : why;
   },
 };
@@ -47,7 +53,8 @@ function objection(request: AdmissionRequest, node: string, env: AdmissionEnv): 
     case 'serviceaccounts':
       return tokenObjection(request, node, env);
     case 'leases.coordination.k8s.io':
-      if (request.namespace !== LEASE_NAMESPACE) return `can only access leases in the ${JSON.stringify(LEASE_NAMESPACE)} system namespace`;
+      if (request.namespace !== LEASE_NAMESPACE)
+        return `can only access leases in the ${JSON.stringify(LEASE_NAMESPACE)} system namespace`;
       return request.name === node ? undefined : 'can only access node lease with the same name as the requesting node';
     case 'csinodes.storage.k8s.io':
       return request.name === node ? undefined : 'can only access CSINode with the same name as the requesting node';
@@ -56,17 +63,28 @@ function objection(request: AdmissionRequest, node: string, env: AdmissionEnv): 
   }
 }
 
-function sliceObjection({ operation, object, oldObject = object }: AdmissionRequest<ResourceSlice>, node: string): Objection {
+function sliceObjection(
+  { operation, object, oldObject = object }: AdmissionRequest<ResourceSlice>,
+  node: string,
+): Objection {
   if (operation === 'UPDATE' || oldObject.spec.nodeName === node) return undefined;
   return `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }
 
-function claimObjection({ operation, subresource, object, oldObject }: AdmissionRequest<PersistentVolumeClaim>, node: string): Objection {
+function claimObjection(
+  { operation, subresource, object, oldObject }: AdmissionRequest<PersistentVolumeClaim>,
+  node: string,
+): Objection {
   if (subresource !== 'status') return 'may only update PVC status';
   if (operation !== 'UPDATE' || oldObject === undefined) return `unexpected operation "${operation}"`;
   const fixed = (claim: PersistentVolumeClaim): object => {
     const { resourceVersion: _version, managedFields: _owners, ...metadata } = claim.metadata;
-    const { capacity: _capacity, conditions: _conditions, allocatedResourceStatuses: _states, ...rest } = claim.status ?? {};
+    const {
+      capacity: _capacity,
+      conditions: _conditions,
+      allocatedResourceStatuses: _states,
+      ...rest
+    } = claim.status ?? {};
     const { allocatedResources: _allocated, ...status } = rest;
     return { ...claim, metadata, status };
   };

@@ -9,7 +9,8 @@ import { registryKey } from '../storage/registry-key.ts';
 import type { AdmissionEnv, AdmissionPlugin } from './plugin.ts';
 
 const NOT_BOUND = 'Only bound persistent volume claims can be expanded';
-const CANNOT_GROW = 'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
+const CANNOT_GROW =
+  'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
 
 export const persistentVolumeClaimResize: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'PersistentVolumeClaimResize',
@@ -17,7 +18,12 @@ export const persistentVolumeClaimResize: AdmissionPlugin<PersistentVolumeClaim>
   handles: ({ operation, subresource }) => operation === 'UPDATE' && subresource === undefined,
   validate: (request, env) => {
     const { object: claim, oldObject: previous } = request;
-    if (previous === undefined || claim.spec === previous.spec || compareQuantities(sizeOf(claim), sizeOf(previous)) <= 0) return undefined;
+    if (
+      previous === undefined ||
+      claim.spec === previous.spec ||
+      compareQuantities(sizeOf(claim), sizeOf(previous)) <= 0
+    )
+      return undefined;
     if (previous.status.phase !== 'Bound') return forbiddenStatus(request.kind, request.name, NOT_BOUND);
     return canGrow(claim, previous, env) ? undefined : forbiddenStatus(request.kind, request.name, CANNOT_GROW);
   },

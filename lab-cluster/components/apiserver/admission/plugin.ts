@@ -16,13 +16,16 @@ export interface AdmissionRequest<T extends KubeObject = KubeObject> {
   readonly kind: Kind;
   readonly namespace: string | undefined;
   readonly name: string;
-  /** The name in the request, as policies see it. Empty if the server generates the name, or if the request deletes a collection. */
+  /**
+   * The name in the request, as policies see it. Empty if the server generates the name, or if the request deletes a
+   * collection.
+   */
   readonly requestName: string;
   readonly subresource: string | undefined;
   readonly user: UserInfo;
   /**
-   * The object to store, the body of a subresource, or on DELETE the object to delete. Mutating plugins may write into it only on
-   * CREATE. On UPDATE it may share parts with `oldObject`.
+   * The object to store, the body of a subresource, or on DELETE the object to delete. Mutating plugins may write into
+   * it only on CREATE. On UPDATE it may share parts with `oldObject`.
    */
   readonly object: T;
   /** The stored object; undefined on CREATE. */
@@ -57,7 +60,10 @@ export interface AdmissionEnv extends Now {
 /** Sends one request from the server to itself. */
 export type Loopback = (request: ApiRequest, ctx: Context) => Task<ApiResponse>;
 
-/** `T` is the type of the objects that the plugin handles. Its functions are methods so that any plugin is an `AdmissionPlugin`. */
+/**
+ * `T` is the type of the objects that the plugin handles. Its functions are methods so that any plugin is an
+ * `AdmissionPlugin`.
+ */
 export interface AdmissionPlugin<T extends KubeObject = KubeObject> {
   readonly name: string;
   /** What the lab leaves out compared to Kubernetes, in a sentence for learners. Undefined if nothing. */
@@ -68,7 +74,10 @@ export interface AdmissionPlugin<T extends KubeObject = KubeObject> {
   readonly plurals?: readonly string[];
   /** Whether the plugin applies to this request. */
   handles(request: AdmissionRequest, env: AdmissionEnv): boolean;
-  /** False while a controller still creates an object that the plugin needs. The server then asks again a few times, shortly after. */
+  /**
+   * False while a controller still creates an object that the plugin needs. The server then asks again a few times,
+   * shortly after.
+   */
   ready?(request: AdmissionRequest<T>, env: AdmissionEnv): boolean;
   /** Creates what `ready` waits for. */
   prepare?(request: AdmissionRequest<T>, env: AdmissionEnv): Task<void>;
@@ -77,8 +86,8 @@ export interface AdmissionPlugin<T extends KubeObject = KubeObject> {
   /** Checks the object as it will be stored. A returned Status rejects the request. */
   validate?(request: AdmissionRequest<T>, env: AdmissionEnv): Status | undefined;
   /**
-   * Runs after `validate` of all plugins. Unlike `validate`, it may write objects and wait. Returns undefined if there is nothing
-   * to do.
+   * Runs after `validate` of all plugins. Unlike `validate`, it may write objects and wait. Returns undefined if there
+   * is nothing to do.
    */
   reserve?(request: AdmissionRequest<T>, env: AdmissionEnv): Task<Status | undefined> | undefined;
 }
@@ -93,7 +102,9 @@ export interface PluginCall {
 }
 
 /** The plugins that see the requests for one kind, by what they do. */
-export type KindPlugins = Readonly<Record<Phase, readonly PluginCall[]> & Record<'ready' | 'reserve', readonly AdmissionPlugin[]>>;
+export type KindPlugins = Readonly<
+  Record<Phase, readonly PluginCall[]> & Record<'ready' | 'reserve', readonly AdmissionPlugin[]>
+>;
 
 export interface EnabledPlugins {
   has(plugin: AdmissionPlugin): boolean;
@@ -103,7 +114,10 @@ export interface EnabledPlugins {
 }
 
 /** Whether the request creates an object of this kind, not a subresource of it. */
-export function creates<T extends KubeObject>(request: AdmissionRequest, kind: Kind<T>): request is AdmissionRequest<T> {
+export function creates<T extends KubeObject>(
+  request: AdmissionRequest,
+  kind: Kind<T>,
+): request is AdmissionRequest<T> {
   return request.operation === 'CREATE' && writes(request, kind);
 }
 
@@ -112,7 +126,13 @@ export function writes<T extends KubeObject>(request: AdmissionRequest, kind: Ki
   return request.subresource === undefined && isAbout(request, kind);
 }
 
-/** Also for subresources that send the whole object, like `status` and `resize`. Other subresources have objects of other types. */
-export function isAbout<T extends KubeObject>(request: AdmissionRequest, kind: Kind<T>): request is AdmissionRequest<T> {
+/**
+ * Also for subresources that send the whole object, like `status` and `resize`. Other subresources have objects of
+ * other types.
+ */
+export function isAbout<T extends KubeObject>(
+  request: AdmissionRequest,
+  kind: Kind<T>,
+): request is AdmissionRequest<T> {
   return request.kind.resource === kind.resource;
 }

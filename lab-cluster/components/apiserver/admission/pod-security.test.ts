@@ -1,6 +1,13 @@
-// Tests of the Pod Security Standards: errors, warnings and versions, with the messages that upstream's own tests expect.
+// Tests of the Pod Security Standards: errors, warnings and versions, with the messages that upstream's own tests
+// expect.
 import { describe, expect, it } from 'vitest';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 
 const enforce = (level: string, more: object = {}): AdmissionLab =>
   admissionLab({ 'pod-security.kubernetes.io/enforce': level, ...more } as Record<string, string>);
@@ -20,14 +27,20 @@ describe('PodSecurity', () => {
     expect(enforce('restricted').tryPod(container({ securityContext: HARDENED }))).toBe('');
   });
 
-  const two = (securityContext: object): object => ({ containers: ['a', 'b'].map((name) => ({ name, image: 'nginx', securityContext })) });
+  const two = (securityContext: object): object => ({
+    containers: ['a', 'b'].map((name) => ({ name, image: 'nginx', securityContext })),
+  });
   it.each<[string, object, string]>([
     [
       'hostNamespaces',
       { ...container(), hostNetwork: true, hostPID: true, hostIPC: true },
       'host namespaces (hostNetwork=true, hostPID=true, hostIPC=true)',
     ],
-    ['hostPathVolumes', { ...container(), volumes: [{ name: 'v', hostPath: { path: '/' } }] }, 'hostPath volumes (volume "v")'],
+    [
+      'hostPathVolumes',
+      { ...container(), volumes: [{ name: 'v', hostPath: { path: '/' } }] },
+      'hostPath volumes (volume "v")',
+    ],
     [
       'hostPorts',
       container({
@@ -38,7 +51,11 @@ describe('PodSecurity', () => {
       }),
       'hostPort (container "c" uses hostPorts 80, 8080)',
     ],
-    ['privileged', two({ privileged: true }), 'privileged (containers "a", "b" must not set securityContext.privileged=true)'],
+    [
+      'privileged',
+      two({ privileged: true }),
+      'privileged (containers "a", "b" must not set securityContext.privileged=true)',
+    ],
     [
       'capabilities',
       two({ capabilities: { add: ['SYS_ADMIN', 'CHOWN', 'NET_RAW'] } }),
@@ -51,7 +68,10 @@ describe('PodSecurity', () => {
     ],
     [
       'seccomp',
-      { ...two({ seccompProfile: { type: 'Unconfined' } }), securityContext: { seccompProfile: { type: 'Unconfined' } } },
+      {
+        ...two({ seccompProfile: { type: 'Unconfined' } }),
+        securityContext: { seccompProfile: { type: 'Unconfined' } },
+      },
       'seccompProfile (pod and containers "a", "b" must not set securityContext.seccompProfile.type to "Unconfined")',
     ],
     [
@@ -59,14 +79,20 @@ describe('PodSecurity', () => {
       container({ securityContext: { appArmorProfile: { type: 'Unconfined' } } }),
       'forbidden AppArmor profile (container "c" must not set AppArmor profile type to "Unconfined")',
     ],
-    ['sysctls', { ...container(), securityContext: { sysctls: [{ name: 'a.b', value: '1' }] } }, 'forbidden sysctls (a.b)'],
+    [
+      'sysctls',
+      { ...container(), securityContext: { sysctls: [{ name: 'a.b', value: '1' }] } },
+      'forbidden sysctls (a.b)',
+    ],
     [
       'probe hosts',
       container({ livenessProbe: { httpGet: { port: 80, host: '10.0.0.1' } } }),
       'probe or lifecycle host (container "c" uses probe or lifecycle host "10.0.0.1")',
     ],
   ])('rejects %s at level baseline', (_, spec, finding) => {
-    expect(enforce('baseline').tryPod(spec)).toBe(`pods "p" is forbidden: violates PodSecurity "baseline:latest": ${finding}`);
+    expect(enforce('baseline').tryPod(spec)).toBe(
+      `pods "p" is forbidden: violates PodSecurity "baseline:latest": ${finding}`,
+    );
   });
 
   it('lists forbidden volume types and root users at level restricted', () => {
@@ -101,8 +127,13 @@ describe('PodSecurity', () => {
       spec,
     });
     expect(answer.code).toBe(201);
-    expect(answer.warnings).toContain('would violate PodSecurity "baseline:latest": host namespaces (hostNetwork=true)');
-    const warning = admissionLab({ 'pod-security.kubernetes.io/warn': 'baseline' }).createPod({ ...container(), hostPID: true });
+    expect(answer.warnings).toContain(
+      'would violate PodSecurity "baseline:latest": host namespaces (hostNetwork=true)',
+    );
+    const warning = admissionLab({ 'pod-security.kubernetes.io/warn': 'baseline' }).createPod({
+      ...container(),
+      hostPID: true,
+    });
     expect([warning.code, warning.warnings]).toEqual([
       201,
       ['would violate PodSecurity "baseline:latest": host namespaces (hostPID=true)'],
@@ -111,9 +142,14 @@ describe('PodSecurity', () => {
 
   it('rejects invalid labels, and lists violating pods when a namespace becomes stricter', () => {
     const lab = admissionLab();
-    for (const name of ['a', 'b', 'c']) lab.createPod(container(name === 'c' ? { securityContext: { privileged: true } } : {}), { name });
+    for (const name of ['a', 'b', 'c'])
+      lab.createPod(container(name === 'c' ? { securityContext: { privileged: true } } : {}), { name });
     const label = (value: string): ReturnType<AdmissionLab['patch']> =>
-      lab.patch('/api/v1/namespaces/shop', { metadata: { labels: { 'pod-security.kubernetes.io/enforce': value } } }, 'merge');
+      lab.patch(
+        '/api/v1/namespaces/shop',
+        { metadata: { labels: { 'pod-security.kubernetes.io/enforce': value } } },
+        'merge',
+      );
     expect(refusalOf(label('strict'))).toBe(
       'Namespace "shop" is invalid: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value: "strict": must be one of privileged, baseline, restricted',
     );
@@ -124,6 +160,8 @@ describe('PodSecurity', () => {
     ]);
     // Labels of an existing pod may still change, but not its image.
     expect(lab.patch(path('pods', 'a'), { metadata: { labels: { x: 'y' } } }, 'merge').code).toBe(200);
-    expect(lab.patch(path('pods', 'a'), { spec: { containers: [{ name: 'c', image: 'other' }] } }, 'strategic').code).toBe(403);
+    expect(
+      lab.patch(path('pods', 'a'), { spec: { containers: [{ name: 'c', image: 'other' }] } }, 'strategic').code,
+    ).toBe(403);
   });
 });

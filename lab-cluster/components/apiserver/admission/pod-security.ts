@@ -1,5 +1,5 @@
-// PodSecurity: rejects pods that violate the security level of their namespace, and warns about workloads that would create such
-// pods.
+// PodSecurity: rejects pods that violate the security level of their namespace, and warns about workloads that would
+// create such pods.
 // Models k8s.io/pod-security-admission/admission and plugin/pkg/admission/security/podsecurity.
 import { forbiddenStatus, invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import { printFieldErrors } from '../../../api/shared/errors/field-errors.ts';
@@ -26,7 +26,16 @@ import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, isAbout
 
 /** When a namespace becomes stricter, at most this many of its pods are checked. */
 const MAX_PODS = 3000;
-const IGNORED_SUBRESOURCES = new Set(['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status']);
+const IGNORED_SUBRESOURCES = new Set([
+  'exec',
+  'attach',
+  'binding',
+  'eviction',
+  'log',
+  'portforward',
+  'proxy',
+  'status',
+]);
 const CONTROLLERS = new Set([
   'replicationcontrollers',
   'podtemplates',
@@ -57,7 +66,8 @@ export const podSecurity: AdmissionPlugin = {
     }
     const { enforce, audit, warn } = policy;
     const isPod = isAbout(request, pods);
-    const open = audit.level === 'privileged' && warn.level === 'privileged' && (!isPod || enforce.level === 'privileged');
+    const open =
+      audit.level === 'privileged' && warn.level === 'privileged' && (!isPod || enforce.level === 'privileged');
     if (errors.length === 0 && open) {
       if (isPod) request.annotate(annotationKey('enforce-policy'), 'privileged:latest');
       return undefined;
@@ -65,7 +75,8 @@ export const podSecurity: AdmissionPlugin = {
     const checked = isPod ? request.object : templateOf(request.object);
     if (checked === undefined) return undefined;
     if (isPod && request.oldObject !== undefined && !isSignificant(request.object, request.oldObject)) return undefined;
-    if (errors.length > 0) request.annotate(annotationKey('error'), `Failed to parse policy: ${printFieldErrors(errors)}`);
+    if (errors.length > 0)
+      request.annotate(annotationKey('error'), `Failed to parse policy: ${printFieldErrors(errors)}`);
     return checkPod(request, checked, isPod ? enforce : undefined, policy, env);
   },
 };
@@ -87,9 +98,11 @@ function checkPod(
   { audit, warn }: Policy,
   { release }: AdmissionEnv,
 ): Status | undefined {
-  const found = (level: LevelVersion): string => printFindings(evaluatePod(level, spec, metadata?.annotations, release));
+  const found = (level: LevelVersion): string =>
+    printFindings(evaluatePod(level, spec, metadata?.annotations, release));
   const audited = found(audit);
-  if (audited !== '') request.annotate(annotationKey('audit-violations'), `would violate PodSecurity "${printLevel(audit)}": ${audited}`);
+  if (audited !== '')
+    request.annotate(annotationKey('audit-violations'), `would violate PodSecurity "${printLevel(audit)}": ${audited}`);
   if (enforce !== undefined) {
     request.annotate(annotationKey('enforce-policy'), printLevel(enforce));
     const broken = found(enforce);
@@ -121,7 +134,10 @@ function templateOf(object: KubeObject): PodParts | undefined {
   return found?.spec === undefined ? undefined : found;
 }
 
-/** An update of a pod matters only if it changes an image or adds an ephemeral container. Other relevant fields cannot change. */
+/**
+ * An update of a pod matters only if it changes an image or adds an ephemeral container. Other relevant fields cannot
+ * change.
+ */
 function isSignificant(pod: Pod, old: Pod): boolean {
   const images = ({ containers, initContainers }: PodSpec): readonly string[] =>
     [...containers, ...(initContainers ?? [])].map((container) => container.image ?? '');
@@ -142,7 +158,8 @@ function validateNamespace(request: AdmissionRequest, env: AdmissionEnv): Status
   if (refused !== undefined && printFieldErrors(errors) !== printFieldErrors(before.errors)) return refused;
   const { enforce } = policy;
   const old = before.policy.enforce;
-  if (isSame(enforce, old) || enforce.level === 'privileged' || exemptions.namespaces.includes(request.name)) return undefined;
+  if (isSame(enforce, old) || enforce.level === 'privileged' || exemptions.namespaces.includes(request.name))
+    return undefined;
   if (enforce.version === old.version && !isStricter(enforce.level, old.level)) return undefined;
   for (const warning of warningsOfPods(request.name, enforce, env)) request.warn(warning);
   return undefined;
@@ -159,14 +176,20 @@ function warningsOfPods(namespace: string, enforce: LevelVersion, { cache, relea
   }
   const warnings: string[] = [];
   if (checked.length < present.length) {
-    warnings.push(`new PodSecurity enforce level only checked against the first ${checked.length} of ${present.length} existing pods`);
+    warnings.push(
+      `new PodSecurity enforce level only checked against the first ${checked.length} of ${present.length} existing pods`,
+    );
   }
   if (found.size === 0) return warnings;
-  warnings.push(`existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${printLevel(enforce)}"`);
+  warnings.push(
+    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${printLevel(enforce)}"`,
+  );
   const lines = [...found].map(([reasons, names]) => {
     const [first] = [...names].sort();
     const others = names.length - 1;
-    return others === 0 ? `${first}: ${reasons}` : `${first} (and ${others} other ${others === 1 ? 'pod' : 'pods'}): ${reasons}`;
+    return others === 0
+      ? `${first}: ${reasons}`
+      : `${first} (and ${others} other ${others === 1 ? 'pod' : 'pods'}): ${reasons}`;
   });
   return [...warnings, ...lines.sort()];
 }

@@ -1,12 +1,26 @@
 // Tests of how a pod gets its priority, and which values it may not set itself.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 
 const CLASSES = '/apis/scheduling.k8s.io/v1/priorityclasses';
 
 function addClass(lab: AdmissionLab, name: string, value: number, more: object = {}): string {
-  return refusalOf(lab.post(CLASSES, { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name }, value, ...more }));
+  return refusalOf(
+    lab.post(CLASSES, {
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name },
+      value,
+      ...more,
+    }),
+  );
 }
 
 describe('Priority', () => {

@@ -1,4 +1,5 @@
-// Priority: sets a pod's priority, the number that the scheduler compares, from its priority class. Models plugin/pkg/admission/priority.
+// Priority: sets a pod's priority, the number that the scheduler compares, from its priority class. Models
+// plugin/pkg/admission/priority.
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { type PriorityClass, priorityClasses } from '../../../api/scheduling/priority-class/kind.ts';
@@ -29,11 +30,18 @@ export const priority: AdmissionPlugin = {
   },
 };
 
-function resolve({ object: { spec }, kind: named, name, detail }: AdmissionRequest<Pod>, env: AdmissionEnv): Status | undefined {
+function resolve(
+  { object: { spec }, kind: named, name, detail }: AdmissionRequest<Pod>,
+  env: AdmissionEnv,
+): Status | undefined {
   const draft = writable(spec);
   const requested = spec.priorityClassName ?? '';
-  const found = requested === '' ? globalDefault(env) : env.cache.get(priorityClasses, registryKey(priorityClasses, undefined, requested));
-  if (found === undefined && requested !== '') return forbiddenStatus(named, name, `no PriorityClass with name ${requested} was found`);
+  const found =
+    requested === ''
+      ? globalDefault(env)
+      : env.cache.get(priorityClasses, registryKey(priorityClasses, undefined, requested));
+  if (found === undefined && requested !== '')
+    return forbiddenStatus(named, name, `no PriorityClass with name ${requested} was found`);
   if (found !== undefined) draft.priorityClassName = found.metadata.name;
   const computed = found?.value ?? 0;
   if (spec.priority !== undefined && spec.priority !== null && spec.priority !== computed) {
@@ -43,7 +51,9 @@ function resolve({ object: { spec }, kind: named, name, detail }: AdmissionReque
   if (found !== undefined && spec.priority !== computed)
     detail.noteAct({ type: 'priority', by: ruleSource(found), value: computed, isDefault: requested === '' });
   draft.priority = computed;
-  const policy = (found === undefined ? 'PreemptLowerPriority' : found.preemptionPolicy) as Pod['spec']['preemptionPolicy'];
+  const policy = (
+    found === undefined ? 'PreemptLowerPriority' : found.preemptionPolicy
+  ) as Pod['spec']['preemptionPolicy'];
   if (policy === undefined) return undefined;
   if (spec.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy) {
     const why = `the string value of PreemptionPolicy (${spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`;
@@ -61,13 +71,17 @@ function keep({ object, oldObject }: AdmissionRequest<Pod>): undefined {
   const lacksNumber = pod.spec.priority === undefined && number !== undefined;
   const lacksPolicy = pod.spec.preemptionPolicy === undefined && preemptionPolicy !== undefined;
   if (!lacksNumber && !lacksPolicy) return;
-  const spec = { ...pod.spec, ...(lacksNumber ? { priority: number } : {}), ...(lacksPolicy ? { preemptionPolicy } : {}) };
+  const spec = {
+    ...pod.spec,
+    ...(lacksNumber ? { priority: number } : {}),
+    ...(lacksPolicy ? { preemptionPolicy } : {}),
+  };
   pod.spec = spec;
 }
 
 /**
- * Returns the global default class, or the one with the lowest value if there are several. Clusters have few classes, so a search
- * is fast.
+ * Returns the global default class, or the one with the lowest value if there are several. Clusters have few classes,
+ * so a search is fast.
  */
 function globalDefault({ cache }: AdmissionEnv): PriorityClass | undefined {
   const classes = cache.of(priorityClasses);

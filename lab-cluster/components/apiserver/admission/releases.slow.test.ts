@@ -5,7 +5,14 @@ import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { createAuthority } from '../../../base/x509/authority.ts';
 import { issueCertificate } from '../../../base/x509/issue.ts';
-import { type AdmissionLab, admissionLab, causesOf, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  causesOf,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 import { requesterKey, requestFor } from '../../../testing/fixtures/certificate-requests.ts';
 import { minimalObject } from '../../../testing/fixtures/minimal-objects.ts';
 import { answerOf, requestsOf } from '../../../testing/fixtures/mutation-cases.ts';
@@ -47,8 +54,14 @@ test.each([
   const lab = labOf(minor, gates);
   lab.createPod({ ...container(), nodeName: 'n' }, { name: 'placed' });
   lab.createPod(container());
-  lab.post(path('pods', 'p/binding'), { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'p' }, target: { kind: 'Node', name: 'n' } });
-  for (const name of ['p', 'placed']) expect(valueAt(lab.get(path('pods', name)).body, ['metadata', 'labels'])).toEqual(labels);
+  lab.post(path('pods', 'p/binding'), {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name: 'p' },
+    target: { kind: 'Node', name: 'n' },
+  });
+  for (const name of ['p', 'placed'])
+    expect(valueAt(lab.get(path('pods', name)).body, ['metadata', 'labels'])).toEqual(labels);
 });
 
 test.each([
@@ -80,9 +93,17 @@ test.each([
   ['1.37', 'restricted', 'latest', 'procMount'],
   ['1.37', 'restricted', 'v1.34', 'procMount sysctls runAsNonRoot runAsUser'],
 ])('Pod Security in %s at %s:%s objects to "%s" in a user namespace', (minor, level, version, reasons) => {
-  const lab = labOf(minor, {}, { 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/enforce-version': version });
+  const lab = labOf(
+    minor,
+    {},
+    { 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/enforce-version': version },
+  );
   const securityContext = { runAsUser: 0, sysctls: [{ name: 'net.ipv4.tcp_notsent_lowat', value: '1' }] };
-  const refusal = lab.tryPod({ hostUsers: false, securityContext, ...container({ securityContext: { procMount: 'Unmasked' } }) });
+  const refusal = lab.tryPod({
+    hostUsers: false,
+    securityContext,
+    ...container({ securityContext: { procMount: 'Unmasked' } }),
+  });
   expect([...new Set(refusal.match(/procMount|sysctls|runAsNonRoot|runAsUser/g))].join(' ')).toBe(reasons);
 });
 
@@ -93,7 +114,9 @@ test.each([
   const lab = labOf(minor);
   const answers = (): ReadonlySet<string> =>
     new Set(
-      ['exec', 'attach', 'portforward'].map((name) => refusalOf(lab.ask({ method: 'GET', path: path('pods', `p/${name}`), user: ANN }))),
+      ['exec', 'attach', 'portforward'].map((name) =>
+        refusalOf(lab.ask({ method: 'GET', path: path('pods', `p/${name}`), user: ANN })),
+      ),
     );
   grant(lab, 'ann', 'get *');
   expect(answers()).toEqual(new Set([answer]));
@@ -115,18 +138,38 @@ describe('constrained impersonation', () => {
       { user: 'bob' },
       'cannot impersonate-on:user-info:create resource "selfsubjectreviews"',
     ],
-    ['a group', rights('user-info', 'users'), { user: 'bob', group: 'dev' }, 'cannot impersonate:user-info resource "groups"'],
+    [
+      'a group',
+      rights('user-info', 'users'),
+      { user: 'bob', group: 'dev' },
+      'cannot impersonate:user-info resource "groups"',
+    ],
     [
       'the masters',
       rights('user-info', '*'),
       { user: 'bob', group: 'system:masters' },
       'impersonating the system:masters group is not allowed',
     ],
-    ['a plain extra', rights('user-info', '*'), { user: 'bob', 'extra-a': 'b' }, 'impersonating an invalid key in extra is not allowed'],
-    ['an account', rights('serviceaccount', 'serviceaccounts'), { user: 'system:serviceaccount:a:b' }, '"system:serviceaccounts:a"'],
+    [
+      'a plain extra',
+      rights('user-info', '*'),
+      { user: 'bob', 'extra-a': 'b' },
+      'impersonating an invalid key in extra is not allowed',
+    ],
+    [
+      'an account',
+      rights('serviceaccount', 'serviceaccounts'),
+      { user: 'system:serviceaccount:a:b' },
+      '"system:serviceaccounts:a"',
+    ],
     ['any node', rights('arbitrary-node', 'nodes'), { user: 'system:node:m' }, '["system:nodes",'],
     ['its own node', rights('associated-node', 'nodes'), { user: 'system:node:n' }, '["system:nodes",'],
-    ['another node', rights('associated-node', 'nodes'), { user: 'system:node:m' }, 'cannot impersonate-on:arbitrary-node:create'],
+    [
+      'another node',
+      rights('associated-node', 'nodes'),
+      { user: 'system:node:m' },
+      'cannot impersonate-on:arbitrary-node:create',
+    ],
     ['the old verb', ['impersonate users'], { user: 'system:node:m' }, '["system:authenticated"]'],
     [
       'no user',
@@ -144,35 +187,47 @@ describe('constrained impersonation', () => {
       user: { ...ANN, name, extra: { 'authentication.kubernetes.io/node-name': ['n'] } },
       headers: Object.fromEntries(Object.entries(wanted).map(([key, value]) => [`impersonate-${key}`, value])),
     });
-    expect(refusalOf(response) || JSON.stringify(valueAt(response.body, ['status', 'userInfo', 'groups']))).toContain(expected);
+    expect(refusalOf(response) || JSON.stringify(valueAt(response.body, ['status', 'userInfo', 'groups']))).toContain(
+      expected,
+    );
   });
 });
 
 test.each([
   ['1.36', 500, 404],
   ['1.37', 201, 200],
-])('%s answers a review behind a broken webhook with %i, and an update in a lost namespace with %i', (minor, review, update) => {
-  const lab = labOf(minor);
-  const rules = [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['selfsubjectreviews'] }];
-  const webhook = {
-    name: 'a.example.com',
-    rules,
-    sideEffects: 'None',
-    admissionReviewVersions: ['v1'],
-    clientConfig: { service: { namespace: 'shop', name: 'none' } },
-  };
-  lab.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', { metadata: { name: 'a' }, webhooks: [webhook] });
-  expect(lab.post('/apis/authentication.k8s.io/v1/selfsubjectreviews', {}).code).toBe(review);
-  lab.put('/api/v1/namespaces/shop/finalize', { ...(lab.delete('/api/v1/namespaces/shop').body as object), spec: {} });
-  expect(lab.patch(path('serviceaccounts', 'default'), { metadata: { labels: ZONE } }, 'merge').code).toBe(update);
-});
+])(
+  '%s answers a review behind a broken webhook with %i, and an update in a lost namespace with %i',
+  (minor, review, update) => {
+    const lab = labOf(minor);
+    const rules = [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['selfsubjectreviews'] }];
+    const webhook = {
+      name: 'a.example.com',
+      rules,
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+      clientConfig: { service: { namespace: 'shop', name: 'none' } },
+    };
+    lab.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', {
+      metadata: { name: 'a' },
+      webhooks: [webhook],
+    });
+    expect(lab.post('/apis/authentication.k8s.io/v1/selfsubjectreviews', {}).code).toBe(review);
+    lab.put('/api/v1/namespaces/shop/finalize', {
+      ...(lab.delete('/api/v1/namespaces/shop').body as object),
+      spec: {},
+    });
+    expect(lab.patch(path('serviceaccounts', 'default'), { metadata: { labels: ZONE } }, 'merge').code).toBe(update);
+  },
+);
 
 describe('1.37', () => {
   const lab = labOf('1.37');
   grant(lab, 'ann', 'create *', 'patch *');
 
   test('lets a JSONPatch add a list of objects', () => {
-    const patch = '[JSONPatch{op: "add", path: "/spec/tolerations", value: [Object.spec.tolerations{operator: "Exists"}]}]';
+    const patch =
+      '[JSONPatch{op: "add", path: "/spec/tolerations", value: [Object.spec.tolerations{operator: "Exists"}]}]';
     const example = { patch, of: 'pods', show: 'spec.tolerations' };
     const { setup, writes } = requestsOf('lists', example);
     expect(
@@ -184,7 +239,10 @@ describe('1.37', () => {
   });
 
   test('lets a user bind only parameters that they may read', () => {
-    const body = { metadata: { name: 'a' }, spec: { policyName: 'none', paramRef: { selector: {}, parameterNotFoundAction: 'Deny' } } };
+    const body = {
+      metadata: { name: 'a' },
+      spec: { policyName: 'none', paramRef: { selector: {}, parameterNotFoundAction: 'Deny' } },
+    };
     const response = lab.ask({
       method: 'POST',
       path: '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings',
@@ -209,10 +267,16 @@ describe('1.37', () => {
   test('lets a node request a certificate for its pod, and the signer answer once', () => {
     const requests = `${CERTIFICATES}/namespaces/shop/podcertificaterequests`;
     const podCertificate = { signerName: 'example.com/nobody', keyType: 'ECDSAP256', credentialBundlePath: 'a' };
-    lab.createPod({ ...container(), nodeName: 'n', volumes: [{ name: 'v', projected: { sources: [{ podCertificate }] } }] });
-    const [podUID, nodeUID, serviceAccountUID] = [path('pods', 'p'), '/api/v1/nodes/n', path('serviceaccounts', 'default')].map((at) =>
-      valueAt(lab.get(at).body, ['metadata', 'uid']),
-    );
+    lab.createPod({
+      ...container(),
+      nodeName: 'n',
+      volumes: [{ name: 'v', projected: { sources: [{ podCertificate }] } }],
+    });
+    const [podUID, nodeUID, serviceAccountUID] = [
+      path('pods', 'p'),
+      '/api/v1/nodes/n',
+      path('serviceaccounts', 'default'),
+    ].map((at) => valueAt(lab.get(at).body, ['metadata', 'uid']));
     const spec = {
       ...(valueAt(minimalObject('certificates.k8s.io', 'v1', 'PodCertificateRequest'), ['spec']) as object),
       podUID,
@@ -229,10 +293,18 @@ describe('1.37', () => {
       {},
     ];
     const codes = changes.map(
-      (change) => lab.ask({ method: 'POST', path: requests, user, body: { metadata: { name: 'r' }, spec: { ...spec, ...change } } }).code,
+      (change) =>
+        lab.ask({
+          method: 'POST',
+          path: requests,
+          user,
+          body: { metadata: { name: 'r' }, spec: { ...spec, ...change } },
+        }).code,
     );
     expect(codes).toEqual([403, 500, 500, 403, 403, 201]);
-    expect([requests, `${requests}/r`].map((at) => lab.ask({ method: 'GET', path: at, user }).code)).toEqual([403, 200]);
+    expect([requests, `${requests}/r`].map((at) => lab.ask({ method: 'GET', path: at, user }).code)).toEqual([
+      403, 200,
+    ]);
 
     const nowMs = Date.parse(lab.server.sim.clock.timestamp);
     const answer = (...minutes: readonly number[]): string => {

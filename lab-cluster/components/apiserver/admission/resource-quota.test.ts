@@ -1,7 +1,13 @@
 // Tests of what quotas reject, with upstream's messages, and of the usage that they record.
 import { describe, expect, it } from 'vitest';
 import type { ResourceQuota } from '../../../api/core/resource-quota/kind.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 
 const zeros = (hard: object): object => Object.fromEntries(Object.keys(hard).map((name) => [name, '0']));
 
@@ -9,11 +15,14 @@ const zeros = (hard: object): object => Object.fromEntries(Object.keys(hard).map
 function labWith(hard: object, spec: object = {}, name = 'q', lab: AdmissionLab = admissionLab()): AdmissionLab {
   const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name }, spec: { hard, ...spec } };
   expect(lab.post(path('resourcequotas'), quota).code).toBe(201);
-  expect(lab.patch(path('resourcequotas', `${name}/status`), { status: { hard, used: zeros(hard) } }, 'merge').code).toBe(200);
+  expect(
+    lab.patch(path('resourcequotas', `${name}/status`), { status: { hard, used: zeros(hard) } }, 'merge').code,
+  ).toBe(200);
   return lab;
 }
 
-const usedOf = (lab: AdmissionLab, name = 'q'): unknown => (lab.get(path('resourcequotas', name)).body as ResourceQuota).status.used;
+const usedOf = (lab: AdmissionLab, name = 'q'): unknown =>
+  (lab.get(path('resourcequotas', name)).body as ResourceQuota).status.used;
 const asking = (requests: object, limits?: object): object => container({ resources: { requests, limits } });
 
 describe('ResourceQuota', () => {
@@ -34,20 +43,30 @@ describe('ResourceQuota', () => {
   it('charges a pod that gets a deadline to the quota of terminating pods', () => {
     const lab = labWith({ pods: '1' }, { scopes: ['Terminating'] });
     for (const name of ['a', 'b']) lab.tryPod(asking({}), { name });
-    const codes = ['a', 'b'].map((name) => lab.patch(path('pods', name), { spec: { activeDeadlineSeconds: 9 } }, 'merge').code);
+    const codes = ['a', 'b'].map(
+      (name) => lab.patch(path('pods', name), { spec: { activeDeadlineSeconds: 9 } }, 'merge').code,
+    );
     expect(codes).toEqual([200, 403]);
   });
 
   it('rejects containers that do not set a limited resource', () => {
     const lab = labWith({ 'limits.cpu': '1', 'requests.memory': '1Gi' });
     const two = {
-      containers: ['a', 'b'].map((name) => ({ name, image: 'nginx', resources: name === 'a' ? { limits: { cpu: '1' } } : {} })),
+      containers: ['a', 'b'].map((name) => ({
+        name,
+        image: 'nginx',
+        resources: name === 'a' ? { limits: { cpu: '1' } } : {},
+      })),
     };
-    expect(lab.tryPod(two)).toBe('pods "p" is forbidden: failed quota: q: must specify limits.cpu for: b; requests.memory for: a,b');
+    expect(lab.tryPod(two)).toBe(
+      'pods "p" is forbidden: failed quota: q: must specify limits.cpu for: b; requests.memory for: a,b',
+    );
   });
 
   it('charges the whole usage if an update brings an object under a quota', () => {
-    const scopeSelector = { matchExpressions: [{ scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] }] };
+    const scopeSelector = {
+      matchExpressions: [{ scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] }],
+    };
     const lab = labWith({ 'requests.storage': '1Gi' }, { scopeSelector });
     const claim = {
       metadata: { name: 'c' },
@@ -55,7 +74,11 @@ describe('ResourceQuota', () => {
     };
     expect(refusalOf(lab.post(path('persistentvolumeclaims'), claim))).toBe('');
     lab.patch(path('persistentvolumeclaims', 'c/status'), { status: { phase: 'Bound' } }, 'merge');
-    const changed = lab.patch(path('persistentvolumeclaims', 'c'), { spec: { volumeAttributesClassName: 'gold' } }, 'merge');
+    const changed = lab.patch(
+      path('persistentvolumeclaims', 'c'),
+      { spec: { volumeAttributesClassName: 'gold' } },
+      'merge',
+    );
     expect(refusalOf(changed)).toBe(
       'persistentvolumeclaims "c" is forbidden: exceeded quota: q, requested: requests.storage=2Gi, used: requests.storage=0, limited: requests.storage=1Gi',
     );
@@ -109,7 +132,9 @@ describe('ResourceQuota', () => {
   });
 
   it('selects pods by priority class if a scope selector names one', () => {
-    const scopeSelector = { matchExpressions: [{ scopeName: 'PriorityClass', operator: 'In', values: ['system-cluster-critical'] }] };
+    const scopeSelector = {
+      matchExpressions: [{ scopeName: 'PriorityClass', operator: 'In', values: ['system-cluster-critical'] }],
+    };
     const lab = labWith({ pods: '0' }, { scopeSelector });
     expect(lab.tryPod({ ...container(), priorityClassName: 'system-node-critical' }, { name: 'a' })).toBe('');
     expect(lab.tryPod({ ...container(), priorityClassName: 'system-cluster-critical' })).toContain('exceeded quota: q');
@@ -120,8 +145,9 @@ describe('ResourceQuota', () => {
     const codes: number[] = [];
     for (const name of ['a', 'b', 'c']) {
       const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: container() };
-      lab.send({ method: 'POST', path: path('pods'), body, user: { name: 'admin', groups: ['system:masters'] } }, ({ code }) =>
-        codes.push(code),
+      lab.send(
+        { method: 'POST', path: path('pods'), body, user: { name: 'admin', groups: ['system:masters'] } },
+        ({ code }) => codes.push(code),
       );
     }
     lab.settle();

@@ -1,5 +1,5 @@
-// ResourceQuota: rejects requests that exceed a namespace's quota. It records allowed usage in the quota before the object is
-// stored.
+// ResourceQuota: rejects requests that exceed a namespace's quota. It records allowed usage in the quota before the
+// object is stored.
 // Models apiserver/pkg/admission/plugin/resourcequota.
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';
 import { type ResourceQuota, resourceQuotas } from '../../../api/core/resource-quota/kind.ts';
@@ -61,7 +61,10 @@ function ledgerOf({ cache }: AdmissionEnv): Ledger {
   return ledger;
 }
 
-/** Charges one request at a time in each namespace, like upstream's workers. So two requests cannot use the same remaining quota. */
+/**
+ * Charges one request at a time in each namespace, like upstream's workers. So two requests cannot use the same
+ * remaining quota.
+ */
 function* charge(request: AdmissionRequest, env: AdmissionEnv, evaluator: QuotaEvaluator): Task<Status | undefined> {
   const ledger = ledgerOf(env);
   const namespace = request.namespace ?? '';
@@ -73,10 +76,17 @@ function* charge(request: AdmissionRequest, env: AdmissionEnv, evaluator: QuotaE
   return refused;
 }
 
-function* chargeAlone(request: AdmissionRequest, env: AdmissionEnv, evaluator: QuotaEvaluator, ledger: Ledger): Task<Status | undefined> {
+function* chargeAlone(
+  request: AdmissionRequest,
+  env: AdmissionEnv,
+  evaluator: QuotaEvaluator,
+  ledger: Ledger,
+): Task<Status | undefined> {
   let pending: ReadonlySet<string> | undefined;
   for (let attempt = 1; ; attempt++) {
-    const quotas = newestQuotas(request.namespace, env, ledger).filter(({ metadata }) => pending?.has(metadata.name) ?? true);
+    const quotas = newestQuotas(request.namespace, env, ledger).filter(
+      ({ metadata }) => pending?.has(metadata.name) ?? true,
+    );
     const checked = checkRequest(request, quotas, evaluator, env);
     if (!checked.ok) return checked.status;
     if (request.dryRun) return undefined;
@@ -95,7 +105,11 @@ function* chargeAlone(request: AdmissionRequest, env: AdmissionEnv, evaluator: Q
 }
 
 /** The cache may not yet contain the latest writes of this server. */
-function newestQuotas(namespace: string | undefined, { cache }: AdmissionEnv, ledger: Ledger): readonly ResourceQuota[] {
+function newestQuotas(
+  namespace: string | undefined,
+  { cache }: AdmissionEnv,
+  ledger: Ledger,
+): readonly ResourceQuota[] {
   return cache
     .of(resourceQuotas)
     .list(namespace, everything)
@@ -131,7 +145,10 @@ function checkRequest(
   now: Now,
 ): Result<readonly ResourceQuota[]> {
   const { object } = request;
-  const refuse = (why: string): Result<never> => ({ ok: false, status: forbiddenStatus(request.kind, request.name, why) });
+  const refuse = (why: string): Result<never> => ({
+    ok: false,
+    status: forbiddenStatus(request.kind, request.name, why),
+  });
   const concerned = quotas.filter((quota) => quotaMatches(quota, quota.status.hard, evaluator, object));
   for (const quota of concerned) {
     const { metadata, status } = quota;
@@ -159,15 +176,28 @@ function checkRequest(
     const asked = maskList(isKnown ? more : all, new Set(Object.keys(hard)));
     if (Object.keys(asked).length === 0) continue;
     const next = addLists(used, asked);
-    const exceeded = new Set(Object.keys(asked).filter((name) => compareQuantities(next[name] ?? '0', hard[name] ?? '0') > 0));
+    const exceeded = new Set(
+      Object.keys(asked).filter((name) => compareQuantities(next[name] ?? '0', hard[name] ?? '0') > 0),
+    );
     const [resource = ''] = exceeded.size > 0 ? exceeded : Object.keys(asked);
     const limit = { by: ruleSource(quota), resource, hard: hard[resource] ?? '0' };
     if (exceeded.size > 0) {
-      request.detail.objection = { type: 'quotaExceeded', ...limit, used: used[resource] ?? '0', asked: asked[resource] ?? '0' };
+      request.detail.objection = {
+        type: 'quotaExceeded',
+        ...limit,
+        used: used[resource] ?? '0',
+        asked: asked[resource] ?? '0',
+      };
       const parts = [asked, used, hard].map((list) => printList(maskList(list, exceeded)));
-      return refuse(`exceeded quota: ${quota.metadata.name}, requested: ${parts[0]}, used: ${parts[1]}, limited: ${parts[2]}`);
+      return refuse(
+        `exceeded quota: ${quota.metadata.name}, requested: ${parts[0]}, used: ${parts[1]}, limited: ${parts[2]}`,
+      );
     }
-    const uses = Object.keys(asked).map((name) => ({ resource: name, used: next[name] ?? '0', hard: hard[name] ?? '0' }));
+    const uses = Object.keys(asked).map((name) => ({
+      resource: name,
+      used: next[name] ?? '0',
+      hard: hard[name] ?? '0',
+    }));
     if (!request.dryRun) request.detail.noteAct({ type: 'quota', by: limit.by, uses });
     charged.push({ ...quota, status: { ...quota.status, used: next } });
   }

@@ -5,7 +5,13 @@ import { type AdmissionLab, admissionLab, container } from '../../../testing/fix
 
 function labWith(more: object): AdmissionLab {
   const lab = admissionLab();
-  const body = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata: { name: 'walled' }, handler: 'walled', ...more };
+  const body = {
+    apiVersion: 'node.k8s.io/v1',
+    kind: 'RuntimeClass',
+    metadata: { name: 'walled' },
+    handler: 'walled',
+    ...more,
+  };
   expect(lab.post('/apis/node.k8s.io/v1/runtimeclasses', body).code).toBe(201);
   return lab;
 }
@@ -17,11 +23,14 @@ describe('RuntimeClass', () => {
       overhead: { podFixed: { memory: '120Mi' } },
       scheduling: { nodeSelector: { walls: 'yes' }, tolerations: [toleration] },
     });
-    const { spec } = lab.createPod({ ...container(), runtimeClassName: 'walled', nodeSelector: { disk: 'ssd' } }).body as Pod;
+    const { spec } = lab.createPod({ ...container(), runtimeClassName: 'walled', nodeSelector: { disk: 'ssd' } })
+      .body as Pod;
     expect(spec.overhead).toEqual({ memory: '120Mi' });
     expect(spec.nodeSelector).toEqual({ disk: 'ssd', walls: 'yes' });
     expect(spec.tolerations).toContainEqual(toleration);
-    expect(lab.tryPod({ ...container(), runtimeClassName: 'walled', nodeSelector: { walls: 'no' } }, { name: 'q' })).toBe(
+    expect(
+      lab.tryPod({ ...container(), runtimeClassName: 'walled', nodeSelector: { walls: 'no' } }, { name: 'q' }),
+    ).toBe(
       'pods "q" is forbidden: conflict: runtimeClass.scheduling.nodeSelector[walls] = yes; pod.spec.nodeSelector[walls] = no',
     );
     expect(lab.tryPod({ ...container(), runtimeClassName: 'walled', overhead: { memory: '1Mi' } }, { name: 'q' })).toBe(
@@ -31,7 +40,9 @@ describe('RuntimeClass', () => {
 
   it('drops a toleration that another one covers', () => {
     const all = { operator: 'Exists', effect: 'NoExecute' };
-    const lab = labWith({ scheduling: { tolerations: [all, { key: 'a', operator: 'Equal', value: '1', effect: 'NoSchedule' }] } });
+    const lab = labWith({
+      scheduling: { tolerations: [all, { key: 'a', operator: 'Equal', value: '1', effect: 'NoSchedule' }] },
+    });
     const own = { key: 'a', operator: 'Exists' };
     const { spec } = lab.createPod({ ...container(), runtimeClassName: 'walled', tolerations: [own] }).body as Pod;
     // The two default tolerations of every pod are missing, because `all` covers them.

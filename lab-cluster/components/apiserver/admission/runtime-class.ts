@@ -17,7 +17,8 @@ export const runtimeClass: AdmissionPlugin<Pod> = {
   name: 'RuntimeClass',
   plurals: ['pods'],
   handles: (request) =>
-    creates(request, pods) && (request.object.spec.runtimeClassName !== undefined || request.object.spec.overhead !== undefined),
+    creates(request, pods) &&
+    (request.object.spec.runtimeClassName !== undefined || request.object.spec.overhead !== undefined),
   mutate: (request, env) => {
     const { spec } = request.object;
     const { runtimeClassName } = spec;
@@ -26,7 +27,8 @@ export const runtimeClass: AdmissionPlugin<Pod> = {
     if (found === undefined) return refuse(request, `pod rejected: RuntimeClass "${runtimeClassName}" not found`);
     const overhead = found.overhead?.podFixed;
     if (overhead !== undefined) {
-      if (Object.keys(spec.overhead ?? {}).length > 0 && !equalLists(spec.overhead, overhead)) return refuse(request, OTHER_OVERHEAD);
+      if (Object.keys(spec.overhead ?? {}).length > 0 && !equalLists(spec.overhead, overhead))
+        return refuse(request, OTHER_OVERHEAD);
       writable(spec).overhead = overhead;
     }
     return found.scheduling === undefined ? undefined : mergeScheduling(request, found);
@@ -34,7 +36,8 @@ export const runtimeClass: AdmissionPlugin<Pod> = {
   validate: (request, env) => {
     const { spec } = request.object;
     const overhead = spec.runtimeClassName === undefined ? undefined : classOf(request, env)?.overhead?.podFixed;
-    if (overhead !== undefined) return equalLists(spec.overhead, overhead) ? undefined : refuse(request, OTHER_OVERHEAD);
+    if (overhead !== undefined)
+      return equalLists(spec.overhead, overhead) ? undefined : refuse(request, OTHER_OVERHEAD);
     if (Object.keys(spec.overhead ?? {}).length === 0) return undefined;
     return refuse(request, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
   },

@@ -18,7 +18,9 @@ describe('ServiceAccount', () => {
     expect(lab.tryPod({ ...container(), serviceAccountName: 'ghost' }, unnamed)).toBe(
       'pods "web-7d9-" is forbidden: error looking up service account shop/ghost: serviceaccount "ghost" not found',
     );
-    expect(lab.tryPod({ ...container(), serviceAccountName: 'ghost' }, { name: undefined })).toMatch(/^pods "Unknown" is forbidden: /);
+    expect(lab.tryPod({ ...container(), serviceAccountName: 'ghost' }, { name: undefined })).toMatch(
+      /^pods "Unknown" is forbidden: /,
+    );
     const account = { hard: { pods: '0' } };
     lab.post('/api/v1/namespaces/shop/resourcequotas', { metadata: { name: 'none' }, spec: account, status: account });
     lab.put('/api/v1/namespaces/shop/resourcequotas/none/status', {
@@ -27,7 +29,9 @@ describe('ServiceAccount', () => {
       metadata: { name: 'none', namespace: 'shop' },
       status: { ...account, used: { pods: '0' } },
     });
-    expect(lab.tryPod(container(), unnamed)).toMatch(/^pods "web-7d9-[a-z0-9]{5}" is forbidden: exceeded quota: none, /);
+    expect(lab.tryPod(container(), unnamed)).toMatch(
+      /^pods "web-7d9-[a-z0-9]{5}" is forbidden: exceeded quota: none, /,
+    );
   });
 
   it('rejects mirror pods with service accounts, secrets or tokens', () => {
@@ -49,9 +53,14 @@ describe('ServiceAccount', () => {
   it('allows only the listed secrets if the account enforces its list', () => {
     const lab = admissionLab();
     const annotations = { 'kubernetes.io/enforce-mountable-secrets': 'true' };
-    addAccount(lab, { name: 'strict', annotations }, { secrets: [{ name: 'mine' }], imagePullSecrets: [{ name: 'pull' }] });
+    addAccount(
+      lab,
+      { name: 'strict', annotations },
+      { secrets: [{ name: 'mine' }], imagePullSecrets: [{ name: 'pull' }] },
+    );
     const tried = (more: object): string => lab.tryPod({ ...container(), serviceAccountName: 'strict', ...more });
-    const env = (name: string): object => container({ env: [{ name: 'E', valueFrom: { secretKeyRef: { name, key: 'k' } } }] });
+    const env = (name: string): object =>
+      container({ env: [{ name: 'E', valueFrom: { secretKeyRef: { name, key: 'k' } } }] });
     const tail = 'is not allowed because service account strict does not reference that';
     expect(tried({ volumes: [{ name: 'v', secret: { secretName: 'other' } }] })).toBe(
       `pods "p" is forbidden: volume with secret.secretName="other" ${tail} secret`,
@@ -60,7 +69,9 @@ describe('ServiceAccount', () => {
       `pods "p" is forbidden: container c with envVar E referencing secret.secretName="other" ${tail} secret`,
     );
     // This check runs before the plugin that looks up the priority class.
-    expect(tried({ ...env('other'), priorityClassName: 'none' })).toContain(`referencing secret.secretName="other" ${tail} secret`);
+    expect(tried({ ...env('other'), priorityClassName: 'none' })).toContain(
+      `referencing secret.secretName="other" ${tail} secret`,
+    );
     expect(tried({ imagePullSecrets: [{ name: 'pull' }, { name: 'other' }] })).toBe(
       `pods "p" is forbidden: imagePullSecrets[1].name="other" ${tail} imagePullSecret`,
     );
@@ -73,8 +84,10 @@ describe('ServiceAccount', () => {
     const pod = lab.createPod({ ...container(), serviceAccountName: 'quiet' }).body as Pod;
     expect(pod.spec.volumes).toBeUndefined();
     expect(pod.spec.imagePullSecrets).toEqual([{ name: 'pull' }]);
-    const loud = lab.createPod({ ...container(), serviceAccountName: 'quiet', automountServiceAccountToken: true }, { name: 'q' })
-      .body as Pod;
+    const loud = lab.createPod(
+      { ...container(), serviceAccountName: 'quiet', automountServiceAccountToken: true },
+      { name: 'q' },
+    ).body as Pod;
     expect(loud.spec.containers[0]?.volumeMounts?.[0]?.mountPath).toBe('/var/run/secrets/kubernetes.io/serviceaccount');
   });
 

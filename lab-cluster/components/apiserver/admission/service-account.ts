@@ -21,7 +21,8 @@ const TOKEN_SECONDS = 3607;
 export const serviceAccount: AdmissionPlugin<Pod> = {
   name: 'ServiceAccount',
   plurals: ['pods'],
-  handles: (request) => (request.subresource === undefined ? request.operation === 'CREATE' : addsEphemeralContainers(request)),
+  handles: (request) =>
+    request.subresource === undefined ? request.operation === 'CREATE' : addsEphemeralContainers(request),
   // A controller creates the default account of a new namespace a moment after the namespace.
   ready: (request, env) =>
     request.operation !== 'CREATE' || accountName(request) !== DEFAULT_ACCOUNT || accountOf(request, env) !== undefined,
@@ -46,7 +47,11 @@ export const serviceAccount: AdmissionPlugin<Pod> = {
     const pod = request.object;
     if (request.operation === 'CREATE' && isMirror(pod)) return checkMirror(request);
     if ((pod.spec.serviceAccountName ?? '') === '' && request.operation === 'CREATE') {
-      return forbiddenStatus(request.kind, request.name, `no service account specified for pod ${request.namespace}/${pod.metadata.name}`);
+      return forbiddenStatus(
+        request.kind,
+        request.name,
+        `no service account specified for pod ${request.namespace}/${pod.metadata.name}`,
+      );
     }
     const account = accountOf(request, env);
     if (account === undefined) return unknownAccount(request);
@@ -55,10 +60,15 @@ export const serviceAccount: AdmissionPlugin<Pod> = {
 };
 
 /** Upstream checks this twice: before other plugins change the pod, and after. */
-function checkSecrets({ kind: named, name, operation, object: pod }: AdmissionRequest<Pod>, account: ServiceAccount): Status | undefined {
+function checkSecrets(
+  { kind: named, name, operation, object: pod }: AdmissionRequest<Pod>,
+  account: ServiceAccount,
+): Status | undefined {
   if (!enforcesSecrets(account)) return undefined;
   const why =
-    operation === 'CREATE' ? foreignSecret(pod, account) : foreignSecretIn(pod.spec.ephemeralContainers, 'ephemeral container', account);
+    operation === 'CREATE'
+      ? foreignSecret(pod, account)
+      : foreignSecretIn(pod.spec.ephemeralContainers, 'ephemeral container', account);
   return why === undefined ? undefined : forbiddenStatus(named, name, why);
 }
 
@@ -87,8 +97,11 @@ function accountOf(request: AdmissionRequest<Pod>, { cache }: AdmissionEnv): Ser
 
 function mountToken(pod: Pod, { rng }: AdmissionEnv): void {
   const spec = writable(pod).spec;
-  const mounted = (container: Container): boolean => container.volumeMounts?.some((mount) => mount.mountPath === MOUNT_PATH) ?? false;
-  const bare = [...(pod.spec.initContainers ?? []), ...(pod.spec.containers ?? [])].filter((container) => !mounted(container));
+  const mounted = (container: Container): boolean =>
+    container.volumeMounts?.some((mount) => mount.mountPath === MOUNT_PATH) ?? false;
+  const bare = [...(pod.spec.initContainers ?? []), ...(pod.spec.containers ?? [])].filter(
+    (container) => !mounted(container),
+  );
   if (bare.length === 0) return;
   // A copied pod manifest may already contain such a volume. It is used instead of a second one.
   const present = pod.spec.volumes?.find((volume) => (volume.name ?? '').startsWith(VOLUME_PREFIX));
@@ -105,7 +118,9 @@ const TOKEN_SOURCES = {
   sources: [
     { serviceAccountToken: { expirationSeconds: TOKEN_SECONDS, path: 'token' } },
     { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-    { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
+    {
+      downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] },
+    },
   ],
   defaultMode: 0o644,
 };

@@ -1,4 +1,5 @@
-// Whether a user may approve or sign for a signer, given by its full name or its whole domain. Models pkg/certauthorization.
+// Whether a user may approve or sign for a signer, given by its full name or its whole domain. Models
+// pkg/certauthorization.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Authorizers } from '../authz/authorize.ts';
@@ -30,8 +31,15 @@ export function mayDoForSigner(authorizers: Authorizers, user: UserInfo, verb: s
 
 const CLOCK_SKEW_MS = 300_000;
 
-/** The rules for the answer to a PodCertificateRequest that need a clock or an authoriser. Undefined for all other writes. */
-export function podCertificateAccess(request: AdmissionRequest, { authorizers }: AdmissionEnv, clock: Sim['clock']): Status | undefined {
+/**
+ * The rules for the answer to a PodCertificateRequest that need a clock or an authoriser. Undefined for all other
+ * writes.
+ */
+export function podCertificateAccess(
+  request: AdmissionRequest,
+  { authorizers }: AdmissionEnv,
+  clock: Sim['clock'],
+): Status | undefined {
   if (request.subresource !== 'status' || !isAbout(request, podCertificateRequests)) return undefined;
   const { kind, name, user, object, oldObject } = request;
   if (deepEqual(object.status, oldObject?.status)) return undefined;

@@ -1,4 +1,5 @@
-// StorageObjectInUseProtection: adds a finalizer to claims, volumes and attribute classes, so that none is removed while in use.
+// StorageObjectInUseProtection: adds a finalizer to claims, volumes and attribute classes, so that none is removed
+// while in use.
 // Models plugin/pkg/admission/storage/storageobjectinuseprotection.
 import type { ObjectMeta } from '../../../api/shared/object/object.ts';
 import { writable } from '../../../api/shared/object/writable.ts';

@@ -8,7 +8,13 @@ const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 
 function addClass(lab: AdmissionLab, name: string, annotations: object = {}, more: object = {}): void {
-  const body = { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name, annotations }, provisioner: 'lab/disk', ...more };
+  const body = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name, annotations },
+    provisioner: 'lab/disk',
+    ...more,
+  };
   expect(refusalOf(lab.post(CLASSES, body))).toBe('');
 }
 
@@ -40,7 +46,9 @@ describe('DefaultStorageClass', () => {
     expect(addClaim(lab, 'a').spec.storageClassName).toBe('new');
     expect(addClaim(lab, 'b', { storageClassName: '' }).spec.storageClassName).toBe('');
     expect(addClaim(lab, 'c', { storageClassName: 'plain' }).spec.storageClassName).toBe('plain');
-    expect(addClaim(lab, 'd', {}, { 'volume.beta.kubernetes.io/storage-class': 'plain' }).spec.storageClassName).toBeUndefined();
+    expect(
+      addClaim(lab, 'd', {}, { 'volume.beta.kubernetes.io/storage-class': 'plain' }).spec.storageClassName,
+    ).toBeUndefined();
   });
 
   it('chooses the first by name among equally new classes', () => {
@@ -67,7 +75,9 @@ describe('StorageObjectInUseProtection', () => {
 
 describe('PersistentVolumeClaimResize', () => {
   const grow = (lab: AdmissionLab, name: string, storage: string): string =>
-    refusalOf(lab.patch(path('persistentvolumeclaims', name), { spec: { resources: { requests: { storage } } } }, 'merge'));
+    refusalOf(
+      lab.patch(path('persistentvolumeclaims', name), { spec: { resources: { requests: { storage } } } }, 'merge'),
+    );
   const bind = (lab: AdmissionLab, name: string): void => {
     const status = { phase: 'Bound', accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } };
     expect(lab.patch(`${path('persistentvolumeclaims', name)}/status`, { status }, 'merge').code).toBe(200);
@@ -80,7 +90,9 @@ describe('PersistentVolumeClaimResize', () => {
     for (const storageClassName of ['grows', 'fixed', 'absent']) {
       addClaim(lab, storageClassName, { storageClassName, volumeName: `volume-${storageClassName}` });
       // Validation runs first and rejects the request with its own message.
-      expect(grow(lab, storageClassName, '2Gi')).toContain('spec is immutable after creation except resources.requests');
+      expect(grow(lab, storageClassName, '2Gi')).toContain(
+        'spec is immutable after creation except resources.requests',
+      );
       bind(lab, storageClassName);
     }
     expect(grow(lab, 'grows', '2Gi')).toBe('');
@@ -90,16 +102,28 @@ describe('PersistentVolumeClaimResize', () => {
         `persistentvolumeclaims "${name}" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize`,
       );
       // An update that does not ask for more storage does not depend on the class.
-      expect(lab.patch(path('persistentvolumeclaims', name), { metadata: { labels: { a: 'b' } } }, 'merge').code).toBe(200);
+      expect(lab.patch(path('persistentvolumeclaims', name), { metadata: { labels: { a: 'b' } } }, 'merge').code).toBe(
+        200,
+      );
     }
   });
 });
 
 describe('DefaultIngressClass', () => {
-  const addIngress = (lab: AdmissionLab, name: string, spec: object = {}, annotations: object = {}): ReturnType<AdmissionLab['post']> => {
+  const addIngress = (
+    lab: AdmissionLab,
+    name: string,
+    spec: object = {},
+    annotations: object = {},
+  ): ReturnType<AdmissionLab['post']> => {
     const backend = { service: { name: 'web', port: { number: 80 } } };
     const metadata = { name, annotations };
-    const body = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec: { defaultBackend: backend, ...spec } };
+    const body = {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata,
+      spec: { defaultBackend: backend, ...spec },
+    };
     return lab.post('/apis/networking.k8s.io/v1/namespaces/shop/ingresses', body);
   };
   const addIngressClass = (lab: AdmissionLab, name: string): void => {
@@ -112,7 +136,8 @@ describe('DefaultIngressClass', () => {
     };
     expect(lab.post('/apis/networking.k8s.io/v1/ingressclasses', body).code).toBe(201);
   };
-  const classOf = (answer: ReturnType<AdmissionLab['post']>): string | undefined => (answer.body as Ingress).spec.ingressClassName;
+  const classOf = (answer: ReturnType<AdmissionLab['post']>): string | undefined =>
+    (answer.body as Ingress).spec.ingressClassName;
 
   it('sets the default class, unless the Ingress names a class by field or annotation', () => {
     const lab = admissionLab();

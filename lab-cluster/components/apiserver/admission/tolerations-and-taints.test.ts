@@ -2,13 +2,23 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 
 const NOT_READY = 'node.kubernetes.io/not-ready';
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const fiveMinutes = (key: string): object => ({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
 
-function tolerationsOf(lab: AdmissionLab, name: string, tolerations?: readonly object[]): readonly object[] | undefined {
+function tolerationsOf(
+  lab: AdmissionLab,
+  name: string,
+  tolerations?: readonly object[],
+): readonly object[] | undefined {
   const spec = { ...container(), ...(tolerations === undefined ? {} : { tolerations }) };
   return (lab.createPod(spec, { name }).body as Pod).spec.tolerations;
 }

@@ -1,10 +1,21 @@
 // Tests of policies in CEL: what they reject, warn about and allow.
 import { describe, expect, it } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
+import {
+  type AdmissionLab,
+  admissionLab,
+  container,
+  path,
+  refusalOf,
+} from '../../../testing/fixtures/admission-lab.ts';
 
 const BASE = '/apis/admissionregistration.k8s.io/v1';
-const RULE = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['configmaps', 'pods'] };
+const RULE = {
+  apiGroups: [''],
+  apiVersions: ['v1'],
+  operations: ['CREATE', 'UPDATE'],
+  resources: ['configmaps', 'pods'],
+};
 
 function policy(spec: object, rule: object = {}): object {
   const matchConstraints = { resourceRules: [{ ...RULE, ...rule }] };
@@ -31,7 +42,8 @@ function labWith(spec: object, bindingSpec: object = {}, rule: object = {}): Adm
 }
 
 const map = (data: object, name = 'm'): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data });
-const tryMap = (lab: AdmissionLab, data: object, name?: string): string => refusalOf(lab.post(path('configmaps'), map(data, name)));
+const tryMap = (lab: AdmissionLab, data: object, name?: string): string =>
+  refusalOf(lab.post(path('configmaps'), map(data, name)));
 const denied = (message: string, name = 'm'): string =>
   `configmaps "${name}" is forbidden: ValidatingAdmissionPolicy 'rules' with binding 'here' denied request: ${message}`;
 
@@ -40,7 +52,11 @@ describe('ValidatingAdmissionPolicy', () => {
     const lab = labWith({ validations: [{ expression: 'size(object.data) <= 1' }] });
     const answer = lab.post(path('configmaps'), map({ a: '1', b: '2' }));
     const { message, reason, details } = answer.body as Status;
-    expect([answer.code, reason, message]).toEqual([422, 'Invalid', denied('failed expression: size(object.data) <= 1')]);
+    expect([answer.code, reason, message]).toEqual([
+      422,
+      'Invalid',
+      denied('failed expression: size(object.data) <= 1'),
+    ]);
     expect(details?.causes).toEqual([{ message: message?.replace('configmaps "m" is forbidden: ', '') }]);
     expect(tryMap(lab, { a: '1' })).toBe('');
     expect(lab.patch(path('configmaps', 'm'), { data: { b: '2' } }, 'merge').code).toBe(422);
@@ -48,18 +64,30 @@ describe('ValidatingAdmissionPolicy', () => {
 
   it('uses the message expression, then the message, and the reason of the policy', () => {
     const validations = [
-      { expression: "!('a' in object.data)", message: 'no a', messageExpression: "'a is ' + object.data.a", reason: 'Forbidden' },
+      {
+        expression: "!('a' in object.data)",
+        message: 'no a',
+        messageExpression: "'a is ' + object.data.a",
+        reason: 'Forbidden',
+      },
     ];
     const answer = labWith({ validations }).post(path('configmaps'), map({ a: '1' }));
     expect([answer.code, refusalOf(answer)]).toEqual([403, denied('a is 1')]);
     expect(
-      tryMap(labWith({ validations: [{ expression: 'false', message: 'never', messageExpression: 'string(object.nosuch)' }] }), {}),
+      tryMap(
+        labWith({
+          validations: [{ expression: 'false', message: 'never', messageExpression: 'string(object.nosuch)' }],
+        }),
+        {},
+      ),
     ).toBe(denied('never'));
   });
 
   it('treats an evaluation error as a violation, unless the policy ignores failures', () => {
     const validations = [{ expression: 'object.spec.replicas > 1' }];
-    expect(tryMap(labWith({ validations }), {})).toBe(denied("expression 'object.spec.replicas > 1' resulted in error: no such key: spec"));
+    expect(tryMap(labWith({ validations }), {})).toBe(
+      denied("expression 'object.spec.replicas > 1' resulted in error: no such key: spec"),
+    );
     expect(tryMap(labWith({ validations, failurePolicy: 'Ignore' }), {})).toBe('');
   });
 
@@ -83,8 +111,13 @@ describe('ValidatingAdmissionPolicy', () => {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       validations: [{ expression: 'int(params.data.max) >= size(object.spec.containers)' }],
     };
-    const lab = labWith(spec, { paramRef: { name: 'limits', parameterNotFoundAction: 'Deny' } }, { resources: ['pods'] });
-    const missing = 'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction';
+    const lab = labWith(
+      spec,
+      { paramRef: { name: 'limits', parameterNotFoundAction: 'Deny' } },
+      { resources: ['pods'] },
+    );
+    const missing =
+      'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction';
     expect(lab.tryPod(container())).toContain(missing);
     lab.post(path('configmaps'), map({ max: '0' }, 'limits'));
     expect(lab.tryPod(container())).toContain('failed expression');
@@ -94,7 +127,10 @@ describe('ValidatingAdmissionPolicy', () => {
 
   it('can check further permissions of the user', () => {
     const validations = [
-      { expression: "authorizer.group('').resource('secrets').namespace('lab').check('get').allowed()", message: 'no secrets' },
+      {
+        expression: "authorizer.group('').resource('secrets').namespace('lab').check('get').allowed()",
+        message: 'no secrets',
+      },
       {
         expression:
           "authorizer.requestResource.check('create').allowed() && !authorizer.serviceAccount('lab', 'default').path('/x').check('get').allowed()",
@@ -103,7 +139,12 @@ describe('ValidatingAdmissionPolicy', () => {
     const lab = labWith({ validations });
     expect(tryMap(lab, {}, 'by-admin')).toBe('');
     const verbs = { apiGroups: [''], resources: ['configmaps'], verbs: ['create'] };
-    const role = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: 'maps' }, rules: [verbs] };
+    const role = {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRole',
+      metadata: { name: 'maps' },
+      rules: [verbs],
+    };
     expect(refusalOf(lab.post('/apis/rbac.authorization.k8s.io/v1/clusterroles', role))).toBe('');
     const subjects = [{ kind: 'User', name: 'ann', apiGroup: 'rbac.authorization.k8s.io' }];
     const roleRef = { kind: 'ClusterRole', name: 'maps', apiGroup: 'rbac.authorization.k8s.io' };
@@ -116,7 +157,9 @@ describe('ValidatingAdmissionPolicy', () => {
     };
     expect(refusalOf(lab.post('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', binding))).toBe('');
     const ann = { name: 'ann', groups: ['system:authenticated'] };
-    expect(refusalOf(lab.ask({ method: 'POST', path: path('configmaps'), body: map({}), user: ann }))).toBe(denied('no secrets'));
+    expect(refusalOf(lab.ask({ method: 'POST', path: path('configmaps'), body: map({}), user: ann }))).toBe(
+      denied('no secrets'),
+    );
   });
 
   it('limits the cost of each expression and of all together', () => {
@@ -130,7 +173,9 @@ describe('ValidatingAdmissionPolicy', () => {
     expect(tryMap(labWith({ validations: new Array<object>(15).fill(two) }), {})).toBe(denied(spent));
     expect(tryMap(labWith({ validations: new Array<object>(14).fill(two) }), {})).toBe('');
     const conditions = ['a', 'b', 'c', 'd'].map((name) => ({ name, ...two }));
-    expect(tryMap(labWith({ validations: [{ expression: 'true' }], matchConditions: conditions }), {})).toBe(denied(spent));
+    expect(tryMap(labWith({ validations: [{ expression: 'true' }], matchConditions: conditions }), {})).toBe(
+      denied(spent),
+    );
   });
 
   it('converts a request to the version of its rules, unless matchPolicy is Exact', () => {
@@ -169,14 +214,21 @@ describe('ValidatingAdmissionPolicy', () => {
     const roleRef = { kind: 'ClusterRole', name: 'rules', apiGroup: 'rbac.authorization.k8s.io' };
     lab.post(`${RBAC}/clusterrolebindings`, { metadata: { name: 'rules' }, roleRef, subjects });
     const user = { name: 'ann', groups: ['system:authenticated'] };
-    const write = (plural: string, body: object): string => refusalOf(lab.ask({ method: 'POST', path: `${BASE}/${plural}`, body, user }));
-    const body = policy({ paramKind: { apiVersion: 'v1', kind: 'ConfigMap' }, validations: [{ expression: 'params == null' }] });
+    const write = (plural: string, body: object): string =>
+      refusalOf(lab.ask({ method: 'POST', path: `${BASE}/${plural}`, body, user }));
+    const body = policy({
+      paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
+      validations: [{ expression: 'params == null' }],
+    });
     expect(write('validatingadmissionpolicies', body)).toBe(
       'ValidatingAdmissionPolicy.admissionregistration.k8s.io "rules" is invalid: spec.paramKind: Forbidden: user &{ann  [system:authenticated] map[]} must have "get" permission on all objects of the referenced paramKind (kind=ConfigMap, apiVersion=v1)',
     );
     lab.post(`${BASE}/validatingadmissionpolicies`, body);
     const paramRef = { name: 'limits', namespace: 'lab', parameterNotFoundAction: 'Deny' };
-    const binding = { metadata: { name: 'here' }, spec: { policyName: 'rules', validationActions: ['Deny'], paramRef } };
+    const binding = {
+      metadata: { name: 'here' },
+      spec: { policyName: 'rules', validationActions: ['Deny'], paramRef },
+    };
     expect(write('validatingadmissionpolicybindings', binding)).toBe(
       'ValidatingAdmissionPolicyBinding.admissionregistration.k8s.io "here" is invalid: spec.paramRef: Forbidden: user &{ann  [system:authenticated] map[]} does not have "get" permission on the object referenced by paramRef',
     );
@@ -187,10 +239,20 @@ describe('ValidatingAdmissionPolicy', () => {
   it('does not apply to policies, but applies to webhook configurations', () => {
     const rule = { apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] };
     const lab = labWith({ validations: [{ expression: "object.metadata.name.startsWith('ok')" }] }, {}, rule);
-    const webhooks = { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration', metadata: { name: 'w' } };
-    expect(refusalOf(lab.post(`${BASE}/validatingwebhookconfigurations`, webhooks))).toContain('denied request: failed expression');
-    expect(refusalOf(lab.post(`${BASE}/validatingwebhookconfigurations`, { ...webhooks, metadata: { name: 'ok' } }))).toBe('');
-    expect(lab.patch(`${BASE}/validatingadmissionpolicies/rules`, { metadata: { labels: { a: 'b' } } }, 'merge').code).toBe(200);
+    const webhooks = {
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'w' },
+    };
+    expect(refusalOf(lab.post(`${BASE}/validatingwebhookconfigurations`, webhooks))).toContain(
+      'denied request: failed expression',
+    );
+    expect(
+      refusalOf(lab.post(`${BASE}/validatingwebhookconfigurations`, { ...webhooks, metadata: { name: 'ok' } })),
+    ).toBe('');
+    expect(
+      lab.patch(`${BASE}/validatingadmissionpolicies/rules`, { metadata: { labels: { a: 'b' } } }, 'merge').code,
+    ).toBe(200);
     expect(lab.delete(`${BASE}/validatingadmissionpolicybindings/here`).code).toBe(200);
   });
 
@@ -210,7 +272,10 @@ describe('ValidatingAdmissionPolicy', () => {
   });
 
   it('can only warn, matches by namespace labels, and sees deletions', () => {
-    const warning = labWith({ validations: [{ expression: 'false', message: 'hm' }] }, { validationActions: ['Warn', 'Audit'] });
+    const warning = labWith(
+      { validations: [{ expression: 'false', message: 'hm' }] },
+      { validationActions: ['Warn', 'Audit'] },
+    );
     const answer = warning.post(path('configmaps'), map({}));
     expect([answer.code, answer.warnings]).toEqual([
       201,
@@ -218,7 +283,11 @@ describe('ValidatingAdmissionPolicy', () => {
     ]);
     const elsewhere = { matchResources: { namespaceSelector: { matchLabels: { team: 'b' } } } };
     expect(tryMap(labWith({ validations: [{ expression: 'false' }] }, elsewhere), {})).toBe('');
-    const keep = labWith({ validations: [{ expression: "oldObject.metadata.name != 'm'" }] }, {}, { operations: ['DELETE'] });
+    const keep = labWith(
+      { validations: [{ expression: "oldObject.metadata.name != 'm'" }] },
+      {},
+      { operations: ['DELETE'] },
+    );
     expect(tryMap(keep, {})).toBe('');
     expect(keep.delete(path('configmaps', 'm')).code).toBe(422);
   });

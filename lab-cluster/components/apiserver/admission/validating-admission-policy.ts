@@ -29,7 +29,12 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   validate: (request, env) => {
     const broken: Broken[] = [];
     const values = new Map<Kind, RequestValues>();
-    for (const { policy, bindings } of boundPolicies(validatingAdmissionPolicies, validatingAdmissionPolicyBindings, request.kind, env)) {
+    for (const { policy, bindings } of boundPolicies(
+      validatingAdmissionPolicies,
+      validatingAdmissionPolicyBindings,
+      request.kind,
+      env,
+    )) {
       const { matchConstraints } = policy.spec;
       if (matchConstraints === undefined) continue;
       const kind = matchedKind(matchConstraints, request, env);
@@ -41,7 +46,11 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
       }
       const notes: Notes = new Map();
       for (const binding of bindings) {
-        if (binding.spec.matchResources !== undefined && matchedKind(binding.spec.matchResources, request, env) === undefined) continue;
+        if (
+          binding.spec.matchResources !== undefined &&
+          matchedKind(binding.spec.matchResources, request, env) === undefined
+        )
+          continue;
         const seen = values.get(kind) ?? requestValues(request, kind, env);
         values.set(kind, seen);
         broken.push(...applyBinding(policy, binding, request, env, seen, notes));
@@ -68,7 +77,9 @@ type Notes = Map<string, string[]>;
 /** An invalid policy or binding rejects the request, whatever the binding's `validationActions` are. */
 function unusable(policy: ValidatingAdmissionPolicy, binding: string | undefined, message: string): readonly Broken[] {
   if (policy.spec.failurePolicy === 'Ignore') return [];
-  return [{ policy: policy.metadata.name, binding, violation: { index: 0, message, reason: 'Invalid' }, actions: ['Deny'] }];
+  return [
+    { policy: policy.metadata.name, binding, violation: { index: 0, message, reason: 'Invalid' }, actions: ['Deny'] },
+  ];
 }
 
 function applyBinding(
@@ -87,7 +98,11 @@ function applyBinding(
     for (const { key, value } of annotations) note(notes, key, value.slice(0, MAX_NOTE));
     return [
       ...violations.map((violation) => ({ ...names, violation, actions: binding.spec.validationActions ?? [] })),
-      ...failedNotes.map((message) => ({ ...names, violation: { index: 0, message, reason: 'Invalid' }, actions: ['Deny'] })),
+      ...failedNotes.map((message) => ({
+        ...names,
+        violation: { index: 0, message, reason: 'Invalid' },
+        actions: ['Deny'],
+      })),
     ];
   });
 }
@@ -106,7 +121,8 @@ function report(request: AdmissionRequest, broken: readonly Broken[]): Status | 
     if (actions.includes('Warn')) {
       request.warn(`Validation failed for ValidatingAdmissionPolicy '${policy}' with binding '${binding}': ${message}`);
     }
-    if (actions.includes('Audit')) noted.push({ message, policy, binding, expressionIndex: index, validationActions: actions });
+    if (actions.includes('Audit'))
+      noted.push({ message, policy, binding, expressionIndex: index, validationActions: actions });
   }
   if (noted.length > 0) request.annotate(FAILURE_ANNOTATION, JSON.stringify(noted.slice(0, MAX_FAILURES)));
   const denied = broken.find(({ actions }) => actions.includes('Deny'));

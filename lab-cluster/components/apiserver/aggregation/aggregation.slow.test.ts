@@ -1,4 +1,5 @@
-// Aggregated API servers in a whole cluster: the metrics server, and a server on the user's computer that the test plays.
+// Aggregated API servers in a whole cluster: the metrics server, and a server on the user's computer that the test
+// plays.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { APIService } from '../../../api/apiregistration/api-service/kind.ts';
 import type { Namespace } from '../../../api/core/namespace/kind.ts';
@@ -18,8 +19,15 @@ const conditionOf = (name: string) => client.get<APIService>(`${API_SERVICES}/${
 const hasNamespace = (name: string): boolean => client.cluster.objectAt(`namespaces/${name}`) !== undefined;
 
 function freshnessOf(group: string): string | undefined {
-  const answer = client.cluster.readAs({ method: 'GET', path: '/apis', headers: AGGREGATED, user: { name: 'ann', groups: [] } });
-  const { items } = (answer as { body: unknown }).body as { items: { metadata: { name: string }; versions: { freshness: string }[] }[] };
+  const answer = client.cluster.readAs({
+    method: 'GET',
+    path: '/apis',
+    headers: AGGREGATED,
+    user: { name: 'ann', groups: [] },
+  });
+  const { items } = (answer as { body: unknown }).body as {
+    items: { metadata: { name: string }; versions: { freshness: string }[] }[];
+  };
   return items.find(({ metadata }) => metadata.name === group)?.versions[0]?.freshness;
 }
 
@@ -51,7 +59,9 @@ test('without its pod, the metrics API is unavailable and holds back the deletio
   kubectl('create namespace shop');
   kubectl('delete namespace shop --wait=false');
   client.run(20);
-  expect(client.get<Namespace>('/api/v1/namespaces/shop').status.conditions?.[0]).toMatchObject({ reason: 'DiscoveryFailed' });
+  expect(client.get<Namespace>('/api/v1/namespaces/shop').status.conditions?.[0]).toMatchObject({
+    reason: 'DiscoveryFailed',
+  });
   expect(runner.run('kubelab why namespace/shop').output).toContain('kubectl get apiservices');
 
   kubectl('-n kube-system scale deployment metrics-server --replicas=1');
@@ -83,8 +93,15 @@ describe('a server on the computer', () => {
     cluster.computerCalls.caller = (call, request) => {
       requests.push(request);
       const body = answers?.[request.target.replace(/\?.*/, '')];
-      const reply = { ok: true, code: body === undefined ? 404 : 200, headers: [['Content-Type', 'application/json']] } as const;
-      const answer = answers === undefined ? ({ ok: false, problem: 'EOF' } as const) : { ...reply, body: JSON.stringify(body ?? {}) };
+      const reply = {
+        ok: true,
+        code: body === undefined ? 404 : 200,
+        headers: [['Content-Type', 'application/json']],
+      } as const;
+      const answer =
+        answers === undefined
+          ? ({ ok: false, problem: 'EOF' } as const)
+          : { ...reply, body: JSON.stringify(body ?? {}) };
       cluster.apply({ type: 'reply', call, answer: { ...answer, tookMs: 1 } });
       return true;
     };
@@ -123,7 +140,9 @@ describe('a server on the computer', () => {
     kubectl('delete namespace shop --wait=false');
     client.run(10);
     expect(requests.filter(({ method }) => method === 'DELETE').map(({ target }) => target)).toContain(`${path}/desk`);
-    expect(JSON.stringify(client.get('/api/v1/namespaces/shop'))).toContain('lamps.lights.example has 1 resource instances');
+    expect(JSON.stringify(client.get('/api/v1/namespaces/shop'))).toContain(
+      'lamps.lights.example has 1 resource instances',
+    );
     answers = { ...answers, [path]: { items: [] } };
     client.runUntil(() => !hasNamespace('shop'));
   });
@@ -143,7 +162,10 @@ describe('a server on the computer', () => {
     const external = { metric: { name: 'queue' }, target: { type: 'AverageValue', averageValue: '10' } };
     const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'worker' };
     const spec = { scaleTargetRef, maxReplicas: 9, metrics: [{ type: 'External', external }] };
-    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', { metadata: { name: 'worker' }, spec });
+    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', {
+      metadata: { name: 'worker' },
+      spec,
+    });
     client.run(50);
     expect(kubectl('get hpa worker --no-headers')).toMatch(/10\/10 \(avg\) +1 +9 +3 /);
   });
@@ -157,7 +179,10 @@ describe('a server on the computer', () => {
     const pods = { metric: { name: 'requests' }, target: { type: 'AverageValue', averageValue: '100' } };
     const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'worker' };
     const spec = { scaleTargetRef, maxReplicas: 9, metrics: [{ type: 'Pods', pods }] };
-    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', { metadata: { name: 'worker' }, spec });
+    client.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', {
+      metadata: { name: 'worker' },
+      spec,
+    });
     client.run(50);
     expect(kubectl('get hpa worker --no-headers')).toMatch(/200\/100 +1 +9 +2 /);
   });

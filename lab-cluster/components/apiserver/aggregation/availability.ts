@@ -1,6 +1,7 @@
 // Keeps the condition Available of each APIService, and what discovery says about its server.
 // Models kube-aggregator/pkg/controllers/status and its discovery manager.
-// Simplified: the metrics server counts as available while it has a ready endpoint, until a request to it fails. So it needs no timer.
+// Simplified: the metrics server counts as available while it has a ready endpoint, until a request to it fails. So it
+// needs no timer.
 import { type APIService, apiServices, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
@@ -10,7 +11,14 @@ import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Micros, Task, Timer } from '../../../base/sim/sim.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
-import { answeringEndpoint, type Finding, leadsToMetricsServer, PASSED, SERVICE_NAME, serviceProblem } from './check.ts';
+import {
+  answeringEndpoint,
+  type Finding,
+  leadsToMetricsServer,
+  PASSED,
+  SERVICE_NAME,
+  serviceProblem,
+} from './check.ts';
 import { discoverRemote } from './remote-discovery.ts';
 import { apiVersionOf, notSimulatedText, type Remote } from './remotes.ts';
 
@@ -136,26 +144,43 @@ class Checker {
     }
     if ('reason' in endpoint) return endpoint;
     // It stays available, as in a real cluster. Otherwise no namespace could be deleted.
-    return remote.isNotSimulated === true && !remote.isMetricsServer ? { ...PASSED, message: notSimulatedText(apiService) } : PASSED;
+    return remote.isNotSimulated === true && !remote.isMetricsServer
+      ? { ...PASSED, message: notSimulatedText(apiService) }
+      : PASSED;
   }
 
   #isOutdated({ apiService, resources }: Remote): boolean {
     const { atUs = 0, spec } = this.#discovered ?? {};
-    return resources === undefined || !deepEqual(spec, apiService.spec) || this.#server.sim.clock.nowUs - atUs >= DISCOVERY_US;
+    return (
+      resources === undefined ||
+      !deepEqual(spec, apiService.spec) ||
+      this.#server.sim.clock.nowUs - atUs >= DISCOVERY_US
+    );
   }
 
-  /** Writes nothing if the condition says it already, or if the APIService has changed. Returns false if the write failed. */
+  /**
+   * Writes nothing if the condition says it already, or if the APIService has changed. Returns false if the write
+   * failed.
+   */
   *#report(checked: APIService, finding: Finding, ctx: Context): Task<boolean> {
     const apiService = this.#current();
     if (apiService === undefined || !deepEqual(apiService.spec, checked.spec) || says(apiService, finding)) return true;
     const { conditions = [] } = apiService.status;
     const known = conditions.find(({ type }) => type === 'Available');
-    const lastTransitionTime = known?.status === finding.status ? known.lastTransitionTime : this.#server.sim.clock.timestamp;
-    const status = { conditions: [{ type: 'Available', lastTransitionTime, ...finding }, ...conditions.filter((each) => each !== known)] };
+    const lastTransitionTime =
+      known?.status === finding.status ? known.lastTransitionTime : this.#server.sim.clock.timestamp;
+    const status = {
+      conditions: [
+        { type: 'Available', lastTransitionTime, ...finding },
+        ...conditions.filter((each) => each !== known),
+      ],
+    };
     const path = pathOf(apiServices, undefined, this.#name, 'status');
     return (
-      (yield* this.#server.ask({ method: 'PUT', path, headers: ownHeaders(this.#server.release), body: { ...apiService, status } }, ctx))
-        .code < 300
+      (yield* this.#server.ask(
+        { method: 'PUT', path, headers: ownHeaders(this.#server.release), body: { ...apiService, status } },
+        ctx,
+      )).code < 300
     );
   }
 

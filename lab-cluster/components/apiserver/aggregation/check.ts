@@ -1,4 +1,5 @@
-// Finds out whether the server behind an APIService is available. Models sync of kube-aggregator/pkg/controllers/status/remote.
+// Finds out whether the server behind an APIService is available. Models sync of
+// kube-aggregator/pkg/controllers/status/remote.
 import type { APIService } from '../../../api/apiregistration/api-service/kind.ts';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { metricsServerAddress, type UsageQuestion } from '../../../api/core/node/kubelet-usage.ts';
@@ -21,7 +22,11 @@ export type Finding = Required<Pick<Condition, 'status' | 'reason' | 'message'>>
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 export const PASSED: Finding = { status: 'True', reason: 'Passed', message: 'all checks passed' };
 
-const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };
+const FAULTS: Readonly<Record<NetFault, string>> = {
+  refused: 'connect: connection refused',
+  reset: 'EOF',
+  timeout: 'i/o timeout',
+};
 const ATTEMPTS = 5;
 const STARTING_US = 60_000_000;
 
@@ -38,7 +43,8 @@ export function serviceProblem({ cache }: Server, { spec }: APIService): Finding
   if (slices.length === 0) return unavailable('EndpointsNotFound', `cannot find endpointslices for ${named}`);
   const { name: portName = '' } = declared;
   const serves = ({ endpoints, ports }: EndpointSlice): boolean =>
-    (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) && (ports ?? []).some((each) => (each.name ?? '') === portName);
+    (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
+    (ports ?? []).some((each) => (each.name ?? '') === portName);
   if (slices.some(serves)) return undefined;
   return unavailable('MissingEndpoints', `endpointslices for ${named} have no addresses with port name "${portName}"`);
 }
@@ -50,15 +56,23 @@ export function leadsToMetricsServer({ cache }: Server, { spec }: APIService): b
   const targets = slicesOf(cache, namespace, name).flatMap(({ endpoints }) =>
     (endpoints ?? []).map(({ targetRef }) => targetRef?.name ?? ''),
   );
-  return targets.some((pod) => cache.get(pods, registryKey(pods, namespace, pod))?.spec.containers.some(runsMetricsServer));
+  return targets.some((pod) =>
+    cache.get(pods, registryKey(pods, namespace, pod))?.spec.containers.some(runsMetricsServer),
+  );
 }
 
 /**
- * Simplified: for a minute after the API server's start, discovery lists the resources of a metrics server that is not ready.
- * Otherwise `kubectl api-resources` would fail, and no namespace could be deleted, just when a user begins to use the cluster.
+ * Simplified: for a minute after the API server's start, discovery lists the resources of a metrics server that is not
+ * ready. Otherwise `kubectl api-resources` would fail, and no namespace could be deleted, just when a user begins to
+ * use the cluster.
  */
 export function isStartingMetricsServer({ cache, sim, startedUs }: Server, apiService: APIService): boolean {
-  if (sim.clock.nowUs - startedUs > STARTING_US || apiService.metadata.name !== METRICS_SERVICE || isAvailable(apiService)) return false;
+  if (
+    sim.clock.nowUs - startedUs > STARTING_US ||
+    apiService.metadata.name !== METRICS_SERVICE ||
+    isAvailable(apiService)
+  )
+    return false;
   const { namespace, name = '' } = apiService.spec.service ?? {};
   const spec = cache.get(deployments, registryKey(deployments, namespace, name))?.spec;
   return spec !== undefined && spec.replicas !== 0 && spec.template.spec.containers.some(runsMetricsServer);
@@ -90,7 +104,13 @@ export function* answeringEndpoint(server: Server, apiService: APIService, ctx: 
 }
 
 /** Upstream does not verify the certificate here. So a wrong `caBundle` fails only the requests of clients. */
-function* askServer(server: Server, apiService: APIService, to: Endpoint, path: string, ctx: Context): Task<string | number | undefined> {
+function* askServer(
+  server: Server,
+  apiService: APIService,
+  to: Endpoint,
+  path: string,
+  ctx: Context,
+): Task<string | number | undefined> {
   const trusting = { ...apiService, spec: { ...apiService.spec, insecureSkipTLSVerify: true } };
   const answer = yield* sendTo(server, trusting, to, ownRequest(path), ctx);
   if (!answer.ok) return answer.problem;
@@ -103,7 +123,11 @@ function* askMetricsServer({ sim }: Server, { host, port }: Endpoint, ctx: Conte
   return answer.ok ? undefined : `dial tcp ${host}:${port}: ${FAULTS[answer.fault]}`;
 }
 
-function slicesOf(cache: Server['cache'], namespace: string | undefined, name: string | undefined): readonly EndpointSlice[] {
+function slicesOf(
+  cache: Server['cache'],
+  namespace: string | undefined,
+  name: string | undefined,
+): readonly EndpointSlice[] {
   return cache.of(endpointSlices).list(namespace, ({ metadata }) => metadata.labels?.[SERVICE_NAME] === name);
 }
 

@@ -1,4 +1,5 @@
-// Discovery and OpenAPI of the whole cluster: this server's documents, with the versions that APIServices add or take over.
+// Discovery and OpenAPI of the whole cluster: this server's documents, with the versions that APIServices add or take
+// over.
 // Models apisHandler and the discovery manager of kube-aggregator/pkg/apiserver.
 import { apiServices } from '../../../api/apiregistration/api-service/kind.ts';
 import { podMetrics } from '../../../api/metrics/pod-metrics/kind.ts';
@@ -39,16 +40,22 @@ export function discoverAll(server: Server, path: string, request: Asked): ApiRe
   if (path === 'openapi/v3') return openApiAnswer(path, request, catalog, documentsOf(server));
   const [root, group, version, ...more] = path.split('/');
   if (path !== '' && (root !== 'apis' || more.length > 0)) return discover(path, request, catalog, tokens);
-  if (version !== undefined) return group === podMetrics.group && !hasMetrics ? undefined : discover(path, request, catalog, tokens);
+  if (version !== undefined)
+    return group === podMetrics.group && !hasMetrics ? undefined : discover(path, request, catalog, tokens);
   if (path === '') return mergedPaths(server);
   const ofGroup = group === undefined ? undefined : discover(path, request, catalog);
   if (ofGroup?.code === 406) return ofGroup;
-  const local = discover('apis', { headers: { accept: group === undefined ? headerOf(request, 'accept') : '' } }, catalog);
+  const local = discover(
+    'apis',
+    { headers: { accept: group === undefined ? headerOf(request, 'accept') : '' } },
+    catalog,
+  );
   if (local?.code !== 200) return local;
   if (local.headers?.['etag'] !== undefined) return mergedAggregated(server, local, request);
   const groups = plainGroups(server).map(([name, versions]) => ({ name, versions, preferredVersion: versions[0] }));
   const named = groups.find(({ name }) => name === group);
-  const body = group === undefined ? { ...local.body, groups } : named && { kind: 'APIGroup', apiVersion: 'v1', ...named };
+  const body =
+    group === undefined ? { ...local.body, groups } : named && { kind: 'APIGroup', apiVersion: 'v1', ...named };
   return body && { code: 200, body: body as unknown as ApiResponse['body'] };
 }
 
@@ -60,14 +67,18 @@ function documentsOf({ remotes }: Server): Readonly<Record<string, string>> {
 
 function isAnsweredHere(server: Server, { apiService, isMetricsServer }: Remote): boolean {
   return (
-    (isMetricsServer && apiService.spec.service !== undefined && isAvailable(apiService)) || isStartingMetricsServer(server, apiService)
+    (isMetricsServer && apiService.spec.service !== undefined && isAvailable(apiService)) ||
+    isStartingMetricsServer(server, apiService)
   );
 }
 
 function plainGroups(server: Server): Groups {
   const { groups } = plainDocument('apis', server.cache.catalog) as { groups: { name: string; versions: Version[] }[] };
   const local = groups.map(({ name, versions }) => [name, versions] as const);
-  return merged(server, local, ({ apiService }) => ({ groupVersion: apiVersionOf(apiService), version: apiService.spec.version ?? '' }));
+  return merged(server, local, ({ apiService }) => ({
+    groupVersion: apiVersionOf(apiService),
+    version: apiService.spec.version ?? '',
+  }));
 }
 
 function mergedPaths(server: Server): ApiResponse {
@@ -77,11 +88,17 @@ function mergedPaths(server: Server): ApiResponse {
     ...versions.map((each) => `/apis/${each.groupVersion}`),
   ]);
   const body = { paths: [...paths.filter((path) => !/^\/apis\/./.test(path)), ...ofGroups].sort() };
-  return { code: 200, body: body as unknown as ApiResponse['body'], raw: { contentType: 'application/json', text: indentedText(body) } };
+  return {
+    code: 200,
+    body: body as unknown as ApiResponse['body'],
+    raw: { contentType: 'application/json', text: indentedText(body) },
+  };
 }
 
 function mergedAggregated(server: Server, local: ApiResponse, request: Asked): ApiResponse {
-  const { items } = local.body as unknown as { items: readonly { metadata: { name: string }; versions: readonly Version[] }[] };
+  const { items } = local.body as unknown as {
+    items: readonly { metadata: { name: string }; versions: readonly Version[] }[];
+  };
   const entryOf = ({ apiService, resources }: Remote): Version | undefined => {
     const { version = '', service } = apiService.spec;
     const isCurrent = isAvailable(apiService) && resources !== undefined;
@@ -94,7 +111,10 @@ function mergedAggregated(server: Server, local: ApiResponse, request: Asked): A
     items.map(({ metadata, versions }) => [metadata.name, versions] as const),
     entryOf,
   );
-  const added = server.remotes.all.map((remote) => [remote.apiService.spec, isAnsweredHere(server, remote) || entryOf(remote)]);
+  const added = server.remotes.all.map((remote) => [
+    remote.apiService.spec,
+    isAnsweredHere(server, remote) || entryOf(remote),
+  ]);
   const etag = `"${fingerprint(`${local.headers?.['etag']}${JSON.stringify(added)}`)}"`;
   const { 'content-type': _type, ...cached } = { ...local.headers, etag } as Record<string, string>;
   if (headerOf(request, 'if-none-match') === etag) return { code: 304, body: undefined, headers: cached };
@@ -102,16 +122,21 @@ function mergedAggregated(server: Server, local: ApiResponse, request: Asked): A
   return { code: 200, body: body as unknown as ApiResponse['body'], headers: { ...local.headers, etag } };
 }
 
-/** Groups and versions by falling priority. A remote version replaces the local one, unless `entryOf` has none for it. */
+/**
+ * Groups and versions by falling priority. A remote version replaces the local one, unless `entryOf` has none for it.
+ */
 function merged(server: Server, local: Groups, entryOf: (remote: Remote) => Version | undefined): Groups {
   const { remotes, cache } = server;
   const metrics = remotes.get(podMetrics.apiVersion);
-  const own = local.filter(([name]) => name !== podMetrics.group || (metrics !== undefined && isAnsweredHere(server, metrics)));
+  const own = local.filter(
+    ([name]) => name !== podMetrics.group || (metrics !== undefined && isAnsweredHere(server, metrics)),
+  );
   const groups = new Map(own);
   for (const remote of remotes.all) {
     const { group = '' } = remote.apiService.spec;
     const entry = isAnsweredHere(server, remote) ? undefined : entryOf(remote);
-    if (entry !== undefined) groups.set(group, [...(groups.get(group) ?? []).filter(({ version }) => version !== entry.version), entry]);
+    if (entry !== undefined)
+      groups.set(group, [...(groups.get(group) ?? []).filter(({ version }) => version !== entry.version), entry]);
   }
   const specs = new Map(
     cache
@@ -121,7 +146,8 @@ function merged(server: Server, local: Groups, entryOf: (remote: Remote) => Vers
   );
   const ranked = [...groups].map(([name, versions]) => {
     const of = ({ version }: Version): typeof CUSTOM_PRIORITIES => specs.get(`${version}.${name}`) ?? CUSTOM_PRIORITIES;
-    const priority = name === apiServices.group ? OWN_PRIORITY : Math.max(...versions.map((each) => of(each).groupPriorityMinimum));
+    const priority =
+      name === apiServices.group ? OWN_PRIORITY : Math.max(...versions.map((each) => of(each).groupPriorityMinimum));
     const sorted = versions.toSorted(
       (one, other) => of(other).versionPriority - of(one).versionPriority || byVersion(one.version, other.version),
     );

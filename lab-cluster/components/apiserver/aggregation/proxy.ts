@@ -1,7 +1,15 @@
-// Passes an authorised request on to an aggregated server, and its answer back. Models proxyHandler of kube-aggregator/pkg/apiserver.
+// Passes an authorised request on to an aggregated server, and its answer back. Models proxyHandler of
+// kube-aggregator/pkg/apiserver.
 // Simplified: the API server does not pass on requests that change the protocol.
 import type { Status } from '../../../api/shared/errors/status.ts';
-import type { ApiRequest, ApiResponse, BytesFrame, Parameters, StreamFrame, TextFrame } from '../../../api/shared/requests/request.ts';
+import type {
+  ApiRequest,
+  ApiResponse,
+  BytesFrame,
+  Parameters,
+  StreamFrame,
+  TextFrame,
+} from '../../../api/shared/requests/request.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { utf8ByteText, utf8Text } from '../../../base/text/utf8.ts';
@@ -44,12 +52,19 @@ export function passOn(call: Call, server: Server, remote: Remote): Task<Answer>
   return remote.isMetricsServer ? undefined : proxy(call, server, remote);
 }
 
-/** Clients cannot decode the pod's page. Discovery gets an empty list, and each other request an error that says why. */
+/**
+ * Clients cannot decode the pod's page. Discovery gets an empty list, and each other request an error that says why.
+ */
 function standInAnswer(call: Call, { apiService }: Remote): Answer {
   const groupVersion = apiVersionOf(apiService);
   if (call.request.path.replace(/\/$/, '') !== `/apis/${groupVersion}`)
     return refusal(call, plainFailure(501, notSimulatedText(apiService)));
-  const body = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] } as unknown as ApiResponse['body'];
+  const body = {
+    kind: 'APIResourceList',
+    apiVersion: 'v1',
+    groupVersion,
+    resources: [],
+  } as unknown as ApiResponse['body'];
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -64,7 +79,13 @@ function* proxy(call: Call, server: Server, remote: Remote): Task<Answer> {
   const place = hostWithPort(endpoint.host, endpoint.port);
   const auditId = call.audit?.id ?? givenAuditId(request) ?? server.sim.rng.uuid();
   const headers: Headers = [...passedHeaders(request), ['Audit-Id', auditId], ...forwardedHeaders(call, place)];
-  const sent = { method: request.method, target: request.path + sortedQuery(request.query), headers, body: bodyOf(request), user };
+  const sent = {
+    method: request.method,
+    target: request.path + sortedQuery(request.query),
+    headers,
+    body: bodyOf(request),
+    user,
+  };
   const reply = yield* sendTo(
     server,
     apiService,
@@ -76,18 +97,25 @@ function* proxy(call: Call, server: Server, remote: Remote): Task<Answer> {
     remote.suspect();
     return refusal(
       call,
-      reply.problem === TIMED_OUT ? timedOut({ verb: 'get' }) : plainFailure(503, `error trying to reach service: ${reply.problem}`),
+      reply.problem === TIMED_OUT
+        ? timedOut({ verb: 'get' })
+        : plainFailure(503, `error trying to reach service: ${reply.problem}`),
     );
   }
   if (remote.isNotSimulated === true && reply.code === 200 && jsonObjectOf(utf8Text(reply.body)) === undefined)
     return standInAnswer(call, remote);
   const passed = { ...passedBack(reply.headers), 'audit-id': auditId };
   if (reply.code >= 300 && reply.code < 400 && 'location' in passed) return plainAnswer(call, 502, REDIRECTED);
-  const target = { place, pod: endpoint.type === 'pod' ? endpoint.pod : undefined, isOnComputer: endpoint.type === 'computer' };
+  const target = {
+    place,
+    pod: endpoint.type === 'pod' ? endpoint.pod : undefined,
+    isOnComputer: endpoint.type === 'computer',
+  };
   const end = serveEnd(call, requestAggregated({ apiService: apiService.metadata.name, ...target }), reply.code);
   const { rest } = reply;
   if (rest?.type !== 'stream') return { response: responseOf(reply, passed), end };
-  const isWatch = call.route.verb === 'watch' && headerOf({ headers: passed }, 'content-type').startsWith('application/json');
+  const isWatch =
+    call.route.verb === 'watch' && headerOf({ headers: passed }, 'content-type').startsWith('application/json');
   const stream = (client: FrameSink): (() => void) => rest.start(isWatch ? eventSink(client) : client);
   return { response: { code: reply.code, body: undefined, headers: passed }, stream, end };
 }
@@ -125,19 +153,29 @@ function sortedQuery(query: Parameters = {}): string {
 function responseOf({ code, body: content }: Reply, headers: Readonly<Record<string, string>>): ApiResponse {
   const { 'content-type': contentType = PLAIN_TEXT } = headers;
   const text = utf8Text(content);
-  const bytes = /^[\0-\x7f]*$/.test(content) ? {} : { bytes: Uint8Array.from(content, (character) => character.charCodeAt(0)) };
+  const bytes = /^[\0-\x7f]*$/.test(content)
+    ? {}
+    : { bytes: Uint8Array.from(content, (character) => character.charCodeAt(0)) };
   const parsed = /^application\/json/i.test(contentType) ? jsonObjectOf(text) : undefined;
-  const body = code >= 400 && parsed?.['kind'] !== 'Status' ? plainFailure(code, text.trim()) : (parsed as ApiResponse['body']);
+  const body =
+    code >= 400 && parsed?.['kind'] !== 'Status' ? plainFailure(code, text.trim()) : (parsed as ApiResponse['body']);
   return { code, body, raw: { contentType, text, ...bytes }, headers };
 }
 
-/** Splits a watch into its lines. A line that is an event becomes one for clients in the simulation, and keeps its text for the others. */
-function eventSink(client: FrameSink): { send(frame: BytesFrame | TextFrame, ctx: Context): void; end(ctx: Context): void } {
+/**
+ * Splits a watch into its lines. A line that is an event becomes one for clients in the simulation, and keeps its text
+ * for the others.
+ */
+function eventSink(client: FrameSink): {
+  send(frame: BytesFrame | TextFrame, ctx: Context): void;
+  end(ctx: Context): void;
+} {
   let pending = '';
   const send = (line: string, ctx: Context): void => {
     const text = utf8Text(line);
     const { type, object } = jsonObjectOf(text) ?? {};
-    const frame: StreamFrame = typeof type === 'string' && isPlainObject(object) ? Object.assign({ type, object }, { text }) : { text };
+    const frame: StreamFrame =
+      typeof type === 'string' && isPlainObject(object) ? Object.assign({ type, object }, { text }) : { text };
     client.send(frame, ctx);
   };
   return {

@@ -10,7 +10,9 @@ import { type Endpoint, ownRequest, sendTo } from './send.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const AGGREGATED = ['v2', 'v2beta1'].map((version) => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`);
+const AGGREGATED = ['v2', 'v2beta1'].map(
+  (version) => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`,
+);
 
 export function* discoverRemote(
   server: Server,
@@ -29,7 +31,8 @@ export function* discoverRemote(
     return hasPage ? {} : document;
   };
   const all = yield* read('/apis', AGGREGATED.join(','));
-  const resources = all?.['kind'] === 'APIGroupDiscoveryList' ? ofVersion(all, apiService) : ofPlainList(yield* read(`/${path}`));
+  const resources =
+    all?.['kind'] === 'APIGroupDiscoveryList' ? ofVersion(all, apiService) : ofPlainList(yield* read(`/${path}`));
   const isNotSimulated = resources !== undefined && hasPage;
   if (resources === undefined) return { resources, isNotSimulated, openApi: undefined };
   const address = fieldsOf(fieldsOf((yield* read('/openapi/v3'))?.['paths'])[path])['serverRelativeURL'];
@@ -50,8 +53,17 @@ function ofVersion(document: Fields, { spec }: APIService): readonly DiscoveredR
   const group = objectsOf(document['items']).find(({ metadata }) => fieldsOf(metadata)['name'] === spec.group);
   const version = objectsOf(group?.['versions']).find((each) => each['version'] === spec.version);
   return objectsOf(version?.['resources']).map((row) => {
-    const below = objectsOf(row['subresources']).map((each) => subresourceOf(each['subresource'], fieldsOf(each['responseKind']), each));
-    return resourceOf(row['resource'], fieldsOf(row['responseKind']), row['scope'] === 'Namespaced', row['singularResource'], row, below);
+    const below = objectsOf(row['subresources']).map((each) =>
+      subresourceOf(each['subresource'], fieldsOf(each['responseKind']), each),
+    );
+    return resourceOf(
+      row['resource'],
+      fieldsOf(row['responseKind']),
+      row['scope'] === 'Namespaced',
+      row['singularResource'],
+      row,
+      below,
+    );
   });
 }
 

@@ -1,4 +1,5 @@
-// The versions of API groups that users have registered with an APIService, and what the API server has learned about their servers.
+// The versions of API groups that users have registered with an APIService, and what the API server has learned about
+// their servers.
 import { type APIService, AUTOMANAGED } from '../../../api/apiregistration/api-service/kind.ts';
 import { METRICS_SERVICE } from '../../../api/metrics/api-service-name.ts';
 import type { Route } from '../request/route.ts';
@@ -39,7 +40,9 @@ export class Remotes {
       const described = this.#byVersion.get(target.path.slice(DOCUMENTS.length));
       return described?.openApi === undefined ? undefined : described;
     }
-    const remote = this.#byVersion.get(target.type === 'resource' ? target.kind.apiVersion : (apiVersionOfPath(target) ?? ''));
+    const remote = this.#byVersion.get(
+      target.type === 'resource' ? target.kind.apiVersion : (apiVersionOfPath(target) ?? ''),
+    );
     return remote?.apiService.spec.service === undefined ? undefined : remote;
   }
 
@@ -73,11 +76,16 @@ export function isAvailable({ status }: APIService): boolean {
 }
 
 /**
- * A user's APIService without a Service counts, too, because discovery lists its group. The aggregator answers for its own group first.
+ * A user's APIService without a Service counts, too, because discovery lists its group. The aggregator answers for its
+ * own group first.
  * Simplified: no other server can take over the core group.
  */
 function isRemote({ metadata, spec: { group = '', service } }: APIService): boolean {
-  return group !== '' && group !== 'apiregistration.k8s.io' && (service !== undefined || metadata.labels?.[AUTOMANAGED] === undefined);
+  return (
+    group !== '' &&
+    group !== 'apiregistration.k8s.io' &&
+    (service !== undefined || metadata.labels?.[AUTOMANAGED] === undefined)
+  );
 }
 
 function apiVersionOfPath(target: Exclude<Route, { type: 'resource' }>): string | undefined {

@@ -1,4 +1,5 @@
-// Sends one request to the server behind an APIService, in the name of a user. Models client-go's authProxyRoundTripper.
+// Sends one request to the server behind an APIService, in the name of a user. Models client-go's
+// authProxyRoundTripper.
 import type { APIService } from '../../../api/apiregistration/api-service/kind.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import { utf8ByteText } from '../../../base/text/utf8.ts';
@@ -11,7 +12,8 @@ import { type DialAnswer, type DialRequest, hostWithPort } from '../webhooks/dia
 
 export type Endpoint = Exclude<OutPlace, { type: 'service' }>;
 
-export interface RemoteRequest extends Pick<DialRequest, 'method' | 'target' | 'headers' | 'body' | 'timeoutMs' | 'canStream'> {
+export interface RemoteRequest
+  extends Pick<DialRequest, 'method' | 'target' | 'headers' | 'body' | 'timeoutMs' | 'canStream'> {
   readonly user: UserInfo;
 }
 
@@ -43,7 +45,15 @@ export function sendTo(
 /** A request of the aggregator itself. */
 export function ownRequest(target: string, headers: Headers = []): RemoteRequest {
   const all = [['User-Agent', 'Go-http-client/1.1'] as const, ...headers];
-  return { method: 'GET', target, headers: all, body: '', timeoutMs: CHECK_TIMEOUT_MS, canStream: false, user: AGGREGATOR };
+  return {
+    method: 'GET',
+    target,
+    headers: all,
+    body: '',
+    timeoutMs: CHECK_TIMEOUT_MS,
+    canStream: false,
+    user: AGGREGATOR,
+  };
 }
 
 function userHeaders({ name, uid = '', groups, extra = {} }: UserInfo): Headers {
@@ -51,13 +61,18 @@ function userHeaders({ name, uid = '', groups, extra = {} }: UserInfo): Headers 
     ['X-Remote-User', name],
     ...(uid === '' ? [] : [['X-Remote-Uid', uid] as const]),
     ...groups.map((group) => ['X-Remote-Group', group] as const),
-    ...Object.entries(extra).flatMap(([key, values]) => values.map((value) => [`X-Remote-Extra-${headerName(key)}`, value] as const)),
+    ...Object.entries(extra).flatMap(([key, values]) =>
+      values.map((value) => [`X-Remote-Extra-${headerName(key)}`, value] as const),
+    ),
   ];
   return all.map(([key, value]) => [key, utf8ByteText(value)]);
 }
 
 /** Escapes what a header's name cannot hold, and capitalises it as Go does. */
 export function headerName(text: string): string {
-  const escaped = utf8ByteText(text).replace(/[^\w!#$&'*+.^`|~-]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`);
+  const escaped = utf8ByteText(text).replace(
+    /[^\w!#$&'*+.^`|~-]/g,
+    (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
   return escaped.toLowerCase().replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());
 }

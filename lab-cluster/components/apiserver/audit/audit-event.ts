@@ -1,6 +1,6 @@
 // Builds the events of the audit log. Models apiserver/pkg/audit/request.go.
-// Simplified: Secrets and tokens are redacted, while upstream logs them. An object applied as YAML is logged as JSON, while
-// upstream fails to write the event. Events of slow requests do not say how long each layer took.
+// Simplified: Secrets and tokens are redacted, while upstream logs them. An object applied as YAML is logged as JSON,
+// while upstream fails to write the event. Events of slow requests do not say how long each layer took.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -24,7 +24,13 @@ const KINDS_WITH_SECRETS: Readonly<Record<string, KindWithSecrets>> = {
   'tokenreviews.authentication.k8s.io': 'TokenReview',
 };
 
-export function auditEvent(record: AuditRecord, call: Call, stage: AuditEvent['stage'], response: ApiResponse, now: Now): AuditEvent {
+export function auditEvent(
+  record: AuditRecord,
+  call: Call,
+  stage: AuditEvent['stage'],
+  response: ApiResponse,
+  now: Now,
+): AuditEvent {
   const bodies = redactedBodies(call, record, bodiesOf(call, record, response));
   const annotations = annotationsOf(call, stage, bodies.redactText);
   return {
@@ -38,7 +44,10 @@ export function auditEvent(record: AuditRecord, call: Call, stage: AuditEvent['s
   };
 }
 
-/** The event of the stage RequestReceived. The request is neither authorised nor read yet, so the event describes only its head. */
+/**
+ * The event of the stage RequestReceived. The request is neither authorised nor read yet, so the event describes only
+ * its head.
+ */
 export function receivedEvent(record: AuditRecord, call: Call, calendar: Calendar): AuditEvent {
   const annotations = annotationsOf(call, 'RequestReceived', (text) => text);
   const receivedAt = calendar.microTimestamp(record.arrival.timeUs);
@@ -104,7 +113,8 @@ function sourceIps(request: ApiRequest, address: string): readonly string[] {
 function objectRefOf({ request, route, user }: Call, { requestObject }: AuditRecord): AuditObjectRef | undefined {
   const { isResource, group, resource, namespace, name, subresource } = accessOf(request, route, user);
   if (!isResource) return undefined;
-  const version = route.type === 'resource' ? route.kind.version : route.type === 'refused' ? route.requested?.version : undefined;
+  const version =
+    route.type === 'resource' ? route.kind.version : route.type === 'refused' ? route.requested?.version : undefined;
   const metadata = requestObject?.metadata as Readonly<Record<string, unknown>> | undefined;
   const sent = (field: string): string => (typeof metadata?.[field] === 'string' ? metadata[field] : '');
   const all = {
@@ -125,9 +135,14 @@ interface Bodies {
   readonly answer: unknown;
 }
 
-function bodiesOf({ request, route, opinion }: Call, { requestObject }: AuditRecord, { body, raw }: ApiResponse): Bodies {
+function bodiesOf(
+  { request, route, opinion }: Call,
+  { requestObject }: AuditRecord,
+  { body, raw }: ApiResponse,
+): Bodies {
   // Plain text and documents without a kind are not logged as objects.
-  const isObject = isPlainObject(body) && typeof body.kind === 'string' && raw?.contentType.startsWith('text/') !== true;
+  const isObject =
+    isPlainObject(body) && typeof body.kind === 'string' && raw?.contentType.startsWith('text/') !== true;
   const isPatch = route.verb === 'patch' && opinion?.decision === 'allow' && request.body !== undefined;
   const patch = isPatch ? readPatchBody(request, languageOf(request), PATCH) : undefined;
   const value = patch?.ok === true ? patch.value.value : undefined;
@@ -153,7 +168,11 @@ function redactedBodies(call: Call, record: AuditRecord, { sent, answer }: Bodie
   if (!isDelete) redaction.learn(sent);
   for (const secret of record.secrets) redaction.learn(secret);
   const redactText = (text: string): string => redaction.sentence(text);
-  return { sent: isDelete ? sent : redaction.object(sent), answer: redactedAnswer(call, redaction, sent, answer), redactText };
+  return {
+    sent: isDelete ? sent : redaction.object(sent),
+    answer: redactedAnswer(call, redaction, sent, answer),
+    redactText,
+  };
 }
 
 function redactedAnswer(call: Call, redaction: Redaction, sent: unknown, answer: unknown): unknown {
@@ -165,7 +184,8 @@ function redactedAnswer(call: Call, redaction: Redaction, sent: unknown, answer:
     const read = readBody(call.request, PATCH);
     const isEchoed = status.message?.includes('is unrecognized') === true;
     // The body is not an object, and the message may quote any part of it.
-    if (call.opinion?.decision === 'allow' && (!read.ok || isEchoed)) return { ...status, message: REDACTED, details: {} };
+    if (call.opinion?.decision === 'allow' && (!read.ok || isEchoed))
+      return { ...status, message: REDACTED, details: {} };
     if (read.ok) redaction.learn(read.value.value);
   }
   return redaction.status(status);
@@ -202,7 +222,8 @@ function annotationsOf(
   if (opinion === undefined) return noted.length === 0 ? undefined : Object.fromEntries(noted);
   const isAllowed = opinion.decision === 'allow';
   // Upstream adds this annotation at the end of the request. Models metrics.MonitorRequest.
-  const isDeprecated = isAllowed && stage === 'ResponseComplete' && route.type === 'resource' && route.kind.deprecated !== undefined;
+  const isDeprecated =
+    isAllowed && stage === 'ResponseComplete' && route.type === 'resource' && route.kind.deprecated !== undefined;
   return {
     'authorization.k8s.io/decision': isAllowed ? 'allow' : 'forbid',
     'authorization.k8s.io/reason': opinion.reason,

@@ -30,8 +30,8 @@ export interface AuditEvent {
   readonly level: 'RequestResponse';
   readonly auditID: string;
   /**
-   * RequestReceived: the user is authenticated, and nothing else is checked yet. ResponseStarted: a request that can take long,
-   * such as a watch, is answered. It is also the only stage of a request that failed authentication.
+   * RequestReceived: the user is authenticated, and nothing else is checked yet. ResponseStarted: a request that can
+   * take long, such as a watch, is answered. It is also the only stage of a request that failed authentication.
    */
   readonly stage: 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
   readonly requestURI: string;

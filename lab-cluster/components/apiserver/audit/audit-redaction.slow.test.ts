@@ -1,4 +1,5 @@
-// Tests that the audit log contains no secrets, however a request sends or returns them, and that it contains everything else.
+// Tests that the audit log contains no secrets, however a request sends or returns them, and that it contains
+// everything else.
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
@@ -28,8 +29,12 @@ beforeAll(() => {
   const made = lab.post(`${POLICIES}/validatingadmissionpolicies`, {
     metadata: { name: 'chatty' },
     spec: {
-      matchConstraints: { resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['secrets'] }] },
-      matchConditions: [{ name: 'named', expression: "request.operation != 'DELETE' && object.metadata.name == 'quoted'" }],
+      matchConstraints: {
+        resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['secrets'] }],
+      },
+      matchConditions: [
+        { name: 'named', expression: "request.operation != 'DELETE' && object.metadata.name == 'quoted'" },
+      ],
       validations: [{ expression: "object.type == 'quote/me'", messageExpression: QUOTE }],
       auditAnnotations: [{ key: 'said', valueExpression: QUOTE }],
     },
@@ -41,21 +46,42 @@ beforeAll(() => {
 const QUOTE =
   "'is ' + ('a' in object.data ? string(object.data.a) : '-') + ' was ' + (oldObject != null && 'a' in oldObject.data ? string(oldObject.data.a) : '-')";
 
-function ask(method: ApiRequest['method'], path: string, body?: unknown, contentType = 'application/json', accept?: string): ApiResponse {
+function ask(
+  method: ApiRequest['method'],
+  path: string,
+  body?: unknown,
+  contentType = 'application/json',
+  accept?: string,
+): ApiResponse {
   const headers = { 'content-type': contentType, ...(accept === undefined ? {} : { accept }) };
   return lab.ask({ method, path, headers, ...(body === undefined ? {} : { body }) });
 }
 
-const secret = (part: object, name = 'held'): object => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, ...part });
+const secret = (part: object, name = 'held'): object => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name },
+  ...part,
+});
 
 /** All ways in which requests send, return or quote a secret. Each request must leave an event. */
 const WAYS: Readonly<Record<string, (mark: string) => ApiResponse | readonly ApiResponse[]>> = {
   'create, as JSON': (mark) => ask('POST', SECRETS, JSON.stringify(secret({ stringData: { a: mark } }))),
   'create, as a value': (mark) => ask('POST', SECRETS, secret({ data: { a: base64(mark) } }, 'second')),
   'create, as YAML': (mark) =>
-    ask('POST', SECRETS, `apiVersion: v1\nkind: Secret\nmetadata: {name: third}\nstringData:\n  a: ${mark}\n`, 'application/yaml'),
+    ask(
+      'POST',
+      SECRETS,
+      `apiVersion: v1\nkind: Secret\nmetadata: {name: third}\nstringData:\n  a: ${mark}\n`,
+      'application/yaml',
+    ),
   'create, as protobuf': (mark) =>
-    ask('POST', SECRETS, encodeProtobuf(secret({ data: { a: base64(mark) } }, 'fourth') as never), 'application/vnd.kubernetes.protobuf'),
+    ask(
+      'POST',
+      SECRETS,
+      encodeProtobuf(secret({ data: { a: base64(mark) } }, 'fourth') as never),
+      'application/vnd.kubernetes.protobuf',
+    ),
   'create, as a dry run': (mark) => lab.post(SECRETS, secret({ stringData: { a: mark } }, 'dry'), { dryRun: 'All' }),
   'create, with the annotation of apply': (mark) =>
     ask('POST', SECRETS, {
@@ -63,9 +89,11 @@ const WAYS: Readonly<Record<string, (mark: string) => ApiResponse | readonly Api
       kind: 'Secret',
       metadata: { name: 'fifth', annotations: { [LAST_APPLIED]: JSON.stringify(secret({ stringData: { a: mark } })) } },
     }),
-  update: (mark) => ask('PUT', SECRET, JSON.stringify(secret({ data: { a: base64(mark) }, stringData: { b: `${mark}\n${mark}` } }))),
+  update: (mark) =>
+    ask('PUT', SECRET, JSON.stringify(secret({ data: { a: base64(mark) }, stringData: { b: `${mark}\n${mark}` } }))),
   'JSON patch of a value': (mark) => patch('json-patch+json', [{ op: 'add', path: '/data/c', value: base64(mark) }]),
-  'JSON patch of all data': (mark) => patch('json-patch+json', [{ op: 'add', path: '/stringData', value: { c: mark } }]),
+  'JSON patch of all data': (mark) =>
+    patch('json-patch+json', [{ op: 'add', path: '/stringData', value: { c: mark } }]),
   'JSON patch of the whole object': (mark) =>
     patch('json-patch+json', [{ op: 'replace', path: '', value: secret({ stringData: { a: mark } }) }]),
   'JSON patch that copies into an annotation': (mark) => [
@@ -93,9 +121,11 @@ const WAYS: Readonly<Record<string, (mark: string) => ApiResponse | readonly Api
   'list, as YAML': () => ask('GET', SECRETS, undefined, '', 'application/yaml'),
   'list, as a Table of objects': () =>
     lab.ask({ method: 'GET', path: SECRETS, query: { includeObject: 'Object' }, headers: { accept: TABLE } }),
-  'list of metadata': () => ask('GET', SECRETS, undefined, '', 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'),
+  'list of metadata': () =>
+    ask('GET', SECRETS, undefined, '', 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'),
   'a token': () => ask('POST', `${CORE}/serviceaccounts/robot/token`, { spec: {} }),
-  'a review of a token': (mark) => ask('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: mark } }),
+  'a review of a token': (mark) =>
+    ask('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: mark } }),
   'bad base64': (mark) => ask('POST', SECRETS, secret({ data: { a: `${mark}!` } }, 'bad')),
   'data that is a text': (mark) => ask('POST', SECRETS, JSON.stringify(secret({ data: mark }, 'bad'))),
   'apply of data that is a text': (mark) => patch('apply-patch+yaml', secret({ data: mark })),
@@ -111,7 +141,12 @@ const WAYS: Readonly<Record<string, (mark: string) => ApiResponse | readonly Api
     ask('POST', SECRETS, secret({ stringData: { a: mark }, data: { a: base64(mark) } }, 'quoted')),
   'a policy that quotes the old object': (mark) => [
     ask('POST', SECRETS, secret({ type: 'quote/me', data: { a: base64(mark) } }, 'quoted')),
-    ask('PATCH', `${SECRETS}/quoted`, { data: { a: null }, metadata: { labels: { x: 'y' } } }, 'application/merge-patch+json'),
+    ask(
+      'PATCH',
+      `${SECRETS}/quoted`,
+      { data: { a: null }, metadata: { labels: { x: 'y' } } },
+      'application/merge-patch+json',
+    ),
     ask('DELETE', `${SECRETS}/quoted`),
   ],
   'deletion of all Secrets': () => lab.delete(SECRETS),
@@ -164,7 +199,11 @@ describe('the audit log', () => {
 
   it('contains everything else of a Secret and of its patches', () => {
     const labels = { app: 'x', copy: 'hunter2' };
-    const applied = { [LAST_APPLIED]: '{"stringData":{"password":"hunter2"}}', note: 'said hunter2 aloud', other: 'kept' };
+    const applied = {
+      [LAST_APPLIED]: '{"stringData":{"password":"hunter2"}}',
+      note: 'said hunter2 aloud',
+      other: 'kept',
+    };
     const metadata = { name: 'whole', labels, annotations: applied };
     events = [];
     ask('POST', SECRETS, { metadata, type: 'a/b', stringData: { password: 'hunter2', empty: '' }, immutable: false });
@@ -182,11 +221,23 @@ describe('the audit log', () => {
       metadata: { name: 'whole', labels: { app: 'x', copy: REDACTED }, annotations: redacted },
     };
     const [created, patched, deleted] = events;
-    expect(created?.requestObject).toEqual({ kind: 'Secret', apiVersion: 'v1', ...rest, data: { password: REDACTED, empty: '' } });
+    expect(created?.requestObject).toEqual({
+      kind: 'Secret',
+      apiVersion: 'v1',
+      ...rest,
+      data: { password: REDACTED, empty: '' },
+    });
     expect(created?.responseObject).toMatchObject({ ...rest, data: { password: REDACTED, empty: '' } });
-    expect(patched?.requestObject).toEqual({ data: { password: null, pin: REDACTED }, metadata: { labels: { app: null } } });
+    expect(patched?.requestObject).toEqual({
+      data: { password: null, pin: REDACTED },
+      metadata: { labels: { app: null } },
+    });
     expect(patched?.responseObject).toMatchObject({ data: { empty: '', pin: REDACTED }, type: 'a/b' });
-    expect(deleted?.requestObject).toEqual({ kind: 'DeleteOptions', apiVersion: 'meta.k8s.io/v1', propagationPolicy: 'Background' });
+    expect(deleted?.requestObject).toEqual({
+      kind: 'DeleteOptions',
+      apiVersion: 'meta.k8s.io/v1',
+      propagationPolicy: 'Background',
+    });
   });
 
   it('contains everything else of tokens, lists and errors', () => {
@@ -207,7 +258,9 @@ describe('the audit log', () => {
     expect(quoted?.responseStatus.message).toMatch(/denied request: is REDACTED was -$/);
     expect(Object.keys(quoted?.annotations ?? {})).toContain('chatty/said');
     expect(quoted?.annotations?.['chatty/said']).toBe('is REDACTED was -');
-    expect(refused?.responseStatus.message).toBe(bad.body?.kind === 'Status' && 'message' in bad.body ? bad.body.message : '');
+    expect(refused?.responseStatus.message).toBe(
+      bad.body?.kind === 'Status' && 'message' in bad.body ? bad.body.message : '',
+    );
     expect(refused?.responseStatus.message).toMatch(/illegal base64 data/);
   });
 });

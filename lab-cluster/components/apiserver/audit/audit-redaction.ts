@@ -1,5 +1,5 @@
-// Replaces the contents of Secrets, and tokens, before they reach the audit log. Upstream logs them. Keys, metadata and all other
-// fields stay.
+// Replaces the contents of Secrets, and tokens, before they reach the audit log. Upstream logs them. Keys, metadata and
+// all other fields stay.
 import { encodeBase64, bytesOfBase64, isBase64 } from '../../../base/text/base64.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { LAST_APPLIED } from '../fields/last-applied.ts';
@@ -121,7 +121,8 @@ function hideCopies(entries: unknown, hidden: Hidden): unknown {
   if (!isPlainObject(entries)) return hideValues(entries, hidden);
   return mapFields(entries, (text, name) => {
     if (name === LAST_APPLIED) return hideApplied(text, hidden);
-    return typeof text === 'string' && [...hidden].some((secret) => secret.length >= MIN_SECRET_LENGTH && text.includes(secret))
+    return typeof text === 'string' &&
+      [...hidden].some((secret) => secret.length >= MIN_SECRET_LENGTH && text.includes(secret))
       ? REDACTED
       : text;
   });
@@ -144,7 +145,8 @@ function hideOperation(operation: unknown, hidden: Hidden): unknown {
   if (!isPlainObject(operation)) return hideValues(operation, hidden);
   const { path } = operation;
   return mapFields(operation, (part, field) => {
-    if (field === 'op' || field === 'path' || field === 'from') return typeof part === 'string' ? part : hideValues(part, hidden);
+    if (field === 'op' || field === 'path' || field === 'from')
+      return typeof part === 'string' ? part : hideValues(part, hidden);
     return field === 'value' && typeof path === 'string' ? hideAt(path, part, hidden) : hideValues(part, hidden);
   });
 }
@@ -155,7 +157,10 @@ function hideAt(path: string, value: unknown, hidden: Hidden): unknown {
     .slice(1)
     .map((place) => place.replaceAll('~1', '/').replaceAll('~0', '~'));
   const whole = places.reduceRight<unknown>((inner, place) => ({ [place]: inner }), value);
-  return places.reduce<unknown>((outer, place) => (isPlainObject(outer) ? outer[place] : outer), hideSecret(whole, hidden));
+  return places.reduce<unknown>(
+    (outer, place) => (isPlainObject(outer) ? outer[place] : outer),
+    hideSecret(whole, hidden),
+  );
 }
 
 /** Redacts all values. Keys stay, and so do null and empty values, because they delete fields in a patch. */

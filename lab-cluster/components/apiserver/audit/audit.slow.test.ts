@@ -32,7 +32,12 @@ describe('an audit event', () => {
         groups: ['system:masters', 'system:authenticated'],
         extra: { 'example.com/team': ['a', 'b'] },
       },
-      impersonatedUser: { username: 'carol', uid: 'u-2', groups: ['x', 'y', 'system:authenticated'], extra: { role: ['r'] } },
+      impersonatedUser: {
+        username: 'carol',
+        uid: 'u-2',
+        groups: ['x', 'y', 'system:authenticated'],
+        extra: { role: ['r'] },
+      },
     });
   });
 
@@ -46,7 +51,9 @@ describe('an audit event', () => {
 
   it('has one stage and no user if authentication failed', () => {
     lab.ask({ method: 'GET', path: `${CORE}/pods`, user: null, headers: { authorization: 'Bearer nonsense' } });
-    expect(events.map(({ stage, user, responseStatus }) => [stage, user, responseStatus.code])).toEqual([['ResponseStarted', {}, 401]]);
+    expect(events.map(({ stage, user, responseStatus }) => [stage, user, responseStatus.code])).toEqual([
+      ['ResponseStarted', {}, 401],
+    ]);
     expect(JSON.stringify(events)).not.toContain('nonsense');
   });
 
@@ -75,7 +82,11 @@ describe('an audit event', () => {
   });
 
   it('has the id that the client chose, and the addresses of proxies', () => {
-    const headers = { 'audit-id': 'mine', 'x-forwarded-for': '10.1.1.1, nonsense, 2001:DB8::1', 'x-real-ip': '10.1.1.1' };
+    const headers = {
+      'audit-id': 'mine',
+      'x-forwarded-for': '10.1.1.1, nonsense, 2001:DB8::1',
+      'x-real-ip': '10.1.1.1',
+    };
     const answer = lab.ask({ method: 'GET', path: `${CORE}/configmaps`, headers });
     expect(answer.headers?.['audit-id']).toBe('mine');
     expect(events[0]).toMatchObject({ auditID: 'mine', sourceIPs: ['10.1.1.1', '2001:db8::1', '10.0.0.2'] });
@@ -96,7 +107,14 @@ describe('an audit event', () => {
       { resource: 'configmaps', namespace: 'default', name: 'c', apiVersion: 'v1' },
       { resource: 'namespaces', namespace: 'n', name: 'n', apiVersion: 'v1' },
       { resource: 'configmaps', namespace: 'default', name: 'c', apiVersion: 'v1' },
-      { resource: 'things', namespace: 'x', name: 'y', apiGroup: 'example.com', apiVersion: 'v2', subresource: 'status' },
+      {
+        resource: 'things',
+        namespace: 'x',
+        name: 'y',
+        apiGroup: 'example.com',
+        apiVersion: 'v2',
+        subresource: 'status',
+      },
       { resource: 'nonsense', apiVersion: 'v1' },
       undefined,
     ]);
@@ -108,7 +126,13 @@ describe('an audit event', () => {
     const apply = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'applied' } };
     const headers = { 'content-type': 'application/apply-patch+yaml' };
     const path = `${CORE}/configmaps/applied`;
-    lab.ask({ method: 'PATCH', path, query: { fieldManager: 'me' }, headers, body: `kind: ConfigMap\n${JSON.stringify(apply)}` });
+    lab.ask({
+      method: 'PATCH',
+      path,
+      query: { fieldManager: 'me' },
+      headers,
+      body: `kind: ConfigMap\n${JSON.stringify(apply)}`,
+    });
     lab.ask({
       method: 'PATCH',
       path,
@@ -119,10 +143,17 @@ describe('an audit event', () => {
     lab.post(`${CORE}/configmaps`, { kind: 'Pod', apiVersion: 'v1' });
     lab.ask({ method: 'PATCH', path, headers, body: '{}', user: { name: 'bob', groups: [] } });
     const [service, elsewhere, broken, applied, other, forbidden] = events;
-    expect(service?.requestObject).toMatchObject({ spec: { type: 'ClusterIP', ports: [{ port: 80, protocol: 'TCP' }] } });
-    expect(elsewhere).toMatchObject({ requestObject: { metadata: { namespace: 'other' } }, responseStatus: { code: 400 } });
+    expect(service?.requestObject).toMatchObject({
+      spec: { type: 'ClusterIP', ports: [{ port: 80, protocol: 'TCP' }] },
+    });
+    expect(elsewhere).toMatchObject({
+      requestObject: { metadata: { namespace: 'other' } },
+      responseStatus: { code: 400 },
+    });
     expect(applied).toMatchObject({ requestObject: apply, responseStatus: { code: 201 } });
-    expect([broken?.responseStatus.code, other?.responseStatus.code, forbidden?.responseStatus.code]).toEqual([400, 400, 403]);
+    expect([broken?.responseStatus.code, other?.responseStatus.code, forbidden?.responseStatus.code]).toEqual([
+      400, 400, 403,
+    ]);
     for (const event of [broken, other, forbidden]) expect(event).not.toHaveProperty('requestObject');
   });
 
@@ -130,7 +161,12 @@ describe('an audit event', () => {
     lab.post(`${CORE}/services`, { metadata: { name: 's' }, spec: { ports: [{ port: 80 }] } });
     const service = lab.get(`${CORE}/services/s`).body;
     lab.put(`${CORE}/services/s/status`, service);
-    lab.delete(`${CORE}/services/s`, { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 3, nonsense: true });
+    lab.delete(`${CORE}/services/s`, {
+      kind: 'DeleteOptions',
+      apiVersion: 'v1',
+      gracePeriodSeconds: 3,
+      nonsense: true,
+    });
     const [, , updated, deleted] = events;
     expect(updated?.requestObject).toEqual(service);
     expect(updated?.objectRef).toMatchObject({
@@ -146,14 +182,19 @@ describe('an audit event', () => {
     lab.get('/nothing/here');
     lab.get('/version');
     const [endpoints, nothing, version] = events;
-    expect(endpoints?.annotations).toMatchObject({ 'k8s.io/deprecated': 'true', 'authorization.k8s.io/decision': 'allow' });
+    expect(endpoints?.annotations).toMatchObject({
+      'k8s.io/deprecated': 'true',
+      'authorization.k8s.io/decision': 'allow',
+    });
     expect(nothing?.responseStatus).toEqual({ metadata: {}, code: 404 });
     for (const event of [nothing, version]) expect(event).not.toHaveProperty('responseObject');
   });
 
   it('has one stage and no user if the timeout parameter is invalid', () => {
     lab.get(`${CORE}/pods`, { timeout: 'soon' });
-    expect(events.map(({ stage, user, responseStatus }) => [stage, user, responseStatus.code])).toEqual([['ResponseStarted', {}, 400]]);
+    expect(events.map(({ stage, user, responseStatus }) => [stage, user, responseStatus.code])).toEqual([
+      ['ResponseStarted', {}, 400],
+    ]);
   });
 
   it('can be written for a deeply nested patch', () => {
@@ -176,7 +217,13 @@ describe('the stage RequestReceived', () => {
     stages.length = 0;
     const headers = { 'impersonate-user': 'carol', 'user-agent': 'me' };
     const user = { name: 'alice', groups: ['system:masters'] };
-    second.ask({ method: 'POST', path: `${CORE}/configmaps`, user, headers, body: { metadata: { name: 'c' }, data: { k: 'v' } } });
+    second.ask({
+      method: 'POST',
+      path: `${CORE}/configmaps`,
+      user,
+      headers,
+      body: { metadata: { name: 'c' }, data: { k: 'v' } },
+    });
     const [received, complete] = stages;
     expect(stages.map(({ stage }) => stage)).toEqual(['RequestReceived', 'ResponseComplete']);
     expect(received).toEqual({
@@ -221,15 +268,22 @@ describe('a token in the audit log', () => {
     expect(issued).toMatch(/^JTI=[0-9a-f-]{36}$/);
     lab.ask({ method: 'GET', path: `${CORE}/pods`, user: null, headers: { authorization: `Bearer ${token}` } });
     expect(events.at(-1)?.user).toMatchObject({ extra: { 'authentication.kubernetes.io/credential-id': [issued] } });
-    expect(Object.keys(events.at(-1)?.annotations ?? {}).filter((key) => key.startsWith('authentication.'))).toEqual([]);
+    expect(Object.keys(events.at(-1)?.annotations ?? {}).filter((key) => key.startsWith('authentication.'))).toEqual(
+      [],
+    );
   });
 
   it('is reported as stale if the kubelet should have renewed it', () => {
     lab.post(`${CORE}/serviceaccounts`, { metadata: { name: 'robot' } });
-    const pod = { metadata: { name: 'p' }, spec: { serviceAccountName: 'robot', containers: [{ name: 'c', image: 'i' }] } };
+    const pod = {
+      metadata: { name: 'p' },
+      spec: { serviceAccountName: 'robot', containers: [{ name: 'c', image: 'i' }] },
+    };
     const { uid } = (lab.post(`${CORE}/pods`, pod).body as { readonly metadata: { readonly uid: string } }).metadata;
     const boundObjectRef = { kind: 'Pod', apiVersion: 'v1', name: 'p', uid };
-    const { body } = lab.post(`${CORE}/serviceaccounts/robot/token`, { spec: { expirationSeconds: 3607, boundObjectRef } });
+    const { body } = lab.post(`${CORE}/serviceaccounts/robot/token`, {
+      spec: { expirationSeconds: 3607, boundObjectRef },
+    });
     const { token } = (body as unknown as { readonly status: { readonly token: string } }).status;
     const look = (): AnsweredEvent | undefined => {
       lab.ask({ method: 'GET', path: '/version', user: null, headers: { authorization: `Bearer ${token}` } });

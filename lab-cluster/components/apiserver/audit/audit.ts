@@ -1,6 +1,7 @@
-// Sends an audit.k8s.io/v1 event for each stage of a request to the listener of the audit log, and to the server's own file.
-// Models apiserver/pkg/audit and pkg/endpoints/filters/{audit,authn_audit,audit_init}.go. The listener gets everything at level
-// RequestResponse.
+// Sends an audit.k8s.io/v1 event for each stage of a request to the listener of the audit log, and to the server's own
+// file.
+// Models apiserver/pkg/audit and pkg/endpoints/filters/{audit,authn_audit,audit_init}.go. The listener gets everything
+// at level RequestResponse.
 import type { Kind } from '../../../api/kind.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -50,7 +51,8 @@ export class Auditor {
   logAnswer(record: AuditRecord, call: Call, response: ApiResponse, streams: boolean): void {
     // A request that failed authentication has no stage ResponseComplete.
     const isUnauthenticated = call.detail.user === '';
-    if (isLongRunning(call.route) || streams || isUnauthenticated) this.logStage(record, call, 'ResponseStarted', response);
+    if (isLongRunning(call.route) || streams || isUnauthenticated)
+      this.logStage(record, call, 'ResponseStarted', response);
     if (!streams && !isUnauthenticated) this.logStage(record, call, 'ResponseComplete', response);
   }
 
@@ -59,7 +61,12 @@ export class Auditor {
   }
 
   /** A policy names the user who has authenticated, and not an impersonated one. */
-  #send({ impersonator }: AuditRecord, { request, route, user }: Call, stage: AuditEvent['stage'], event: () => AuditEvent): void {
+  #send(
+    { impersonator }: AuditRecord,
+    { request, route, user }: Call,
+    stage: AuditEvent['stage'],
+    event: () => AuditEvent,
+  ): void {
     this.#log.listener?.(event());
     this.#backend?.log(accessOf(request, route, impersonator ?? user), stage, event);
   }

@@ -15,7 +15,8 @@ test.each([
 });
 
 test('replaces the whole message if it or the secrets are too long to search', () => {
-  const isReplaced = (text: number, secret: number): boolean => withoutSecrets('a'.repeat(text), ['b'.repeat(secret)], '*') === '*';
+  const isReplaced = (text: number, secret: number): boolean =>
+    withoutSecrets('a'.repeat(text), ['b'.repeat(secret)], '*') === '*';
   expect([isReplaced(65_536, 1), isReplaced(65_537, 1)]).toEqual([false, true]);
   expect([isReplaced(1, 262_144), isReplaced(1, 262_145)]).toEqual([false, true]);
 });

@@ -1,4 +1,5 @@
-// Finds out which user sent a request: the user of a client certificate, the owner of a bearer token, or an anonymous user.
+// Finds out which user sent a request: the user of a client certificate, the owner of a bearer token, or an anonymous
+// user.
 // Models apiserver/pkg/authentication and pkg/serviceaccount/{claims,legacy}.go.
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { unauthorized } from '../../../api/shared/errors/status-errors.ts';
@@ -28,7 +29,10 @@ import type { Server } from '../server-state.ts';
 export const ANONYMOUS: UserInfo = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 export const AUTHENTICATED = 'system:authenticated';
 export const UNAUTHENTICATED = 'system:unauthenticated';
-/** The allowed difference between clocks. Tokens, and the objects they are bound to, count as valid for this much longer. */
+/**
+ * The allowed difference between clocks. Tokens, and the objects they are bound to, count as valid for this much
+ * longer.
+ */
 const LEEWAY_SECONDS = 60;
 const INVALID_TOKEN = 'invalid bearer token';
 const EXTRA_SPACE = 'the provided Authorization header contains extra space before the bearer token, and is ignored';
@@ -42,8 +46,8 @@ export interface TokenNotes {
 }
 
 /**
- * Accepts the user that the transport has authenticated, as with a client certificate. Otherwise a bearer token must be valid.
- * Requests without a token are anonymous, but an unknown certificate is rejected.
+ * Accepts the user that the transport has authenticated, as with a client certificate. Otherwise a bearer token must be
+ * valid. Requests without a token are anonymous, but an unknown certificate is rejected.
  */
 export function authenticate(request: ApiRequest, server: Server, notes: TokenNotes): Result<UserInfo> {
   const { acceptsCertificates, allowsAnonymous } = server.settings;
@@ -76,10 +80,15 @@ interface TokenBearer {
 }
 
 /**
- * Returns the token's user and the audiences for which it is valid, or an error. A token becomes invalid when its account, or the
- * object it is bound to, is deleted.
+ * Returns the token's user and the audiences for which it is valid, or an error. A token becomes invalid when its
+ * account, or the object it is bound to, is deleted.
  */
-export function authenticateToken(server: Server, token: string, audiences: readonly string[], notes: TokenNotes): TokenBearer | string {
+export function authenticateToken(
+  server: Server,
+  token: string,
+  audiences: readonly string[],
+  notes: TokenNotes,
+): TokenBearer | string {
   const { staticTokens, acceptsBootstrapTokens, issuer } = server.settings;
   const bearer = staticTokens.get(token) ?? (acceptsBootstrapTokens ? bootstrapUser(server, token) : undefined);
   if (bearer !== undefined && audiences.includes(issuer))
@@ -96,7 +105,8 @@ export function authenticateToken(server: Server, token: string, audiences: read
     noteStaleness(server, claims, notes);
     return { user: userOf(claims), audiences: shared };
   }
-  // Upstream asks two authenticators and joins their errors. The one for the server's own tokens only says that the token is invalid.
+  // Upstream asks two authenticators and joins their errors. The one for the server's own tokens only says that the
+  // token is invalid.
   return aggregate([INVALID_TOKEN, problem]);
 }
 
@@ -114,10 +124,14 @@ function problemOf(server: Server, claims: TokenClaims): string | undefined {
 }
 
 /**
- * Kubelets request tokens for an hour, but get them for a year. The audit log notes use after the hour, because the longer
- * validity is temporary.
+ * Kubelets request tokens for an hour, but get them for a year. The audit log notes use after the hour, because the
+ * longer validity is temporary.
  */
-function noteStaleness(server: Server, { sub, 'kubernetes.io': { warnafter = 0 } }: TokenClaims, { annotate }: TokenNotes): void {
+function noteStaleness(
+  server: Server,
+  { sub, 'kubernetes.io': { warnafter = 0 } }: TokenClaims,
+  { annotate }: TokenNotes,
+): void {
   const lateSeconds = secondsSinceEpoch(server.sim.clock) - warnafter;
   if (warnafter === 0 || lateSeconds <= 0) return;
   annotate('authentication.k8s.io/stale-token', `subject: ${sub}, seconds after warning threshold: ${lateSeconds}`);
@@ -127,13 +141,19 @@ function accountProblem(server: Server, namespace: string, { name, uid }: TokenR
   const kind = serviceAccounts;
   const account = server.cache.get(kind, registryKey(kind, namespace, name));
   if (account === undefined) return `serviceaccounts ${goQuote(name)} not found`;
-  if (account.metadata.uid !== uid) return `service account UID (${account.metadata.uid}) does not match claim (${uid})`;
+  if (account.metadata.uid !== uid)
+    return `service account UID (${account.metadata.uid}) does not match claim (${uid})`;
   return isGone(server, account) ? `service account ${namespace}/${name} has been deleted` : undefined;
 }
 
 const INVALIDATED = 'service account token has been invalidated';
 
-function boundProblem(server: Server, kind: Kind, namespace: string | undefined, ref: TokenRef | undefined): string | undefined {
+function boundProblem(
+  server: Server,
+  kind: Kind,
+  namespace: string | undefined,
+  ref: TokenRef | undefined,
+): string | undefined {
   if (ref === undefined) return undefined;
   const object = server.cache.get(kind, registryKey(kind, namespace, ref.name));
   if (object === undefined) return INVALIDATED;
@@ -182,17 +202,23 @@ interface TokenContext {
 }
 
 /**
- * Returns the user of a legacy token. It is valid as long as its Secret contains it, and only for the API server, because it
- * names no audience.
+ * Returns the user of a legacy token. It is valid as long as its Secret contains it, and only for the API server,
+ * because it names no audience.
  * Simplified: the Secret gets no label with the date of the token's last use.
  */
-function legacyUser(server: Server, token: string, claims: LegacyClaims, { audiences, notes }: TokenContext): TokenBearer | undefined {
+function legacyUser(
+  server: Server,
+  token: string,
+  claims: LegacyClaims,
+  { audiences, notes }: TokenContext,
+): TokenBearer | undefined {
   notes.annotate('authentication.k8s.io/legacy-token', claims.sub);
   if (!audiences.includes(server.settings.issuer)) return undefined;
   const namespace = claims['kubernetes.io/serviceaccount/namespace'];
   const key = registryKey(secrets, namespace, claims['kubernetes.io/serviceaccount/secret.name']);
   const secret = server.cache.get(secrets, key);
-  if (secret?.metadata.deletionTimestamp !== undefined || secret?.data?.['token'] !== encodeBase64(token)) return undefined;
+  if (secret?.metadata.deletionTimestamp !== undefined || secret?.data?.['token'] !== encodeBase64(token))
+    return undefined;
   const account = {
     name: claims['kubernetes.io/serviceaccount/service-account.name'],
     uid: claims['kubernetes.io/serviceaccount/service-account.uid'],

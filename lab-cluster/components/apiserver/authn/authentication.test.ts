@@ -1,4 +1,5 @@
-// Tests of authentication: tokens and what makes them invalid, impersonation, and the reviews that report on users and permissions.
+// Tests of authentication: tokens and what makes them invalid, impersonation, and the reviews that report on users and
+// permissions.
 import { createPublicKey, verify } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
@@ -22,7 +23,8 @@ function tokenFor(spec: object): string {
 
 const whoIs = (token: string): ApiResponse =>
   lab.ask({ method: 'POST', path: WHOAMI, body: {}, headers: { authorization: `Bearer ${token}` }, user: null });
-const claimsOf = (token: string): unknown => JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()) as unknown;
+const claimsOf = (token: string): unknown =>
+  JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()) as unknown;
 
 describe('a service account token', () => {
   test('is a JSON Web Token with the same claims as a real one', () => {
@@ -47,14 +49,24 @@ describe('a service account token', () => {
     const token = tokenFor({});
     const [head = '', payload = '', signature = ''] = token.split('.');
     const { kid } = JSON.parse(Buffer.from(head, 'base64url').toString()) as { kid: string };
-    const { keys } = lab.get('/openid/v1/jwks').body as unknown as { keys: readonly Readonly<Record<string, string>>[] };
+    const { keys } = lab.get('/openid/v1/jwks').body as unknown as {
+      keys: readonly Readonly<Record<string, string>>[];
+    };
     expect(keys.map((key) => key['kid'])).toEqual([kid]);
     const key = createPublicKey({ key: keys[0] ?? {}, format: 'jwk' });
-    const isSigned = (text: string): boolean => verify('sha256', Buffer.from(text), key, Buffer.from(signature, 'base64url'));
+    const isSigned = (text: string): boolean =>
+      verify('sha256', Buffer.from(text), key, Buffer.from(signature, 'base64url'));
     expect([isSigned(`${head}.${payload}`), isSigned(`${head}.${payload}x`)]).toEqual([true, false]);
     expect(whoIs(token).code).toBe(201);
-    const altered = Buffer.from(JSON.stringify({ ...(claimsOf(token) as object), sub: 'system:admin' })).toString('base64url');
-    for (const wrong of [`${head}.${altered}.${signature}`, `${head}.${payload}.${'A'.repeat(342)}`, `${head}.${payload}`, `${token}A`]) {
+    const altered = Buffer.from(JSON.stringify({ ...(claimsOf(token) as object), sub: 'system:admin' })).toString(
+      'base64url',
+    );
+    for (const wrong of [
+      `${head}.${altered}.${signature}`,
+      `${head}.${payload}.${'A'.repeat(342)}`,
+      `${head}.${payload}`,
+      `${token}A`,
+    ]) {
       expect(whoIs(wrong).code).toBe(401);
     }
   });
@@ -81,7 +93,8 @@ describe('a service account token', () => {
     const review = (audiences: string[]): ApiResponse =>
       lab.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token, audiences } });
     expect(review(['vault']).body).toMatchObject({ status: { authenticated: true, audiences: ['vault'] } });
-    const error = '[invalid bearer token, token audiences ["vault"] is invalid for the target audiences ["bank" "mint"]]';
+    const error =
+      '[invalid bearer token, token audiences ["vault"] is invalid for the target audiences ["bank" "mint"]]';
     expect(review(['bank', 'mint']).body).toMatchObject({ status: { error, user: {} } });
   });
 
@@ -94,10 +107,22 @@ describe('a service account token', () => {
   });
 
   test.each([
-    [{ expirationSeconds: 10 }, 422, 'spec.expirationSeconds: Invalid value: 10: may not specify a duration less than 10 minutes'],
+    [
+      { expirationSeconds: 10 },
+      422,
+      'spec.expirationSeconds: Invalid value: 10: may not specify a duration less than 10 minutes',
+    ],
     [{ boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: 'none' } }, 404, 'pods "none" not found'],
-    [{ boundObjectRef: { kind: 'Job', apiVersion: 'batch/v1', name: 'j' } }, 400, 'cannot bind token to object of type batch/v1, Kind=Job'],
-    [{ boundObjectRef: { kind: 'Cup', apiVersion: 'v1', name: 'j' } }, 400, 'cannot bind token to object of type /v1, Kind=Cup'],
+    [
+      { boundObjectRef: { kind: 'Job', apiVersion: 'batch/v1', name: 'j' } },
+      400,
+      'cannot bind token to object of type batch/v1, Kind=Job',
+    ],
+    [
+      { boundObjectRef: { kind: 'Cup', apiVersion: 'v1', name: 'j' } },
+      400,
+      'cannot bind token to object of type /v1, Kind=Cup',
+    ],
     [
       { boundObjectRef: { kind: 'constructor', apiVersion: 'v1', name: 'j' } },
       400,
@@ -110,8 +135,16 @@ describe('a service account token', () => {
   });
 
   test.each([
-    [{ name: 'other' }, 422, 'TokenRequest.authentication.k8s.io "robot" is invalid: metadata.name: Invalid value: "other": must match'],
-    [{ namespace: 'other' }, 400, 'the namespace of the provided object does not match the namespace sent on the request'],
+    [
+      { name: 'other' },
+      422,
+      'TokenRequest.authentication.k8s.io "robot" is invalid: metadata.name: Invalid value: "other": must match',
+    ],
+    [
+      { namespace: 'other' },
+      400,
+      'the namespace of the provided object does not match the namespace sent on the request',
+    ],
     [
       { uid: 'old' },
       409,
@@ -125,14 +158,17 @@ describe('a service account token', () => {
 
   test('names its account in the answer, and is not issued in a terminating namespace', () => {
     const { uid } = (lab.get(`${CORE}/serviceaccounts/robot`).body as { metadata: { uid: string } }).metadata;
-    expect(lab.post(`${CORE}/serviceaccounts/robot/token`, {}).body).toMatchObject({ metadata: { name: 'robot', uid } });
+    expect(lab.post(`${CORE}/serviceaccounts/robot/token`, {}).body).toMatchObject({
+      metadata: { name: 'robot', uid },
+    });
     lab.post('/api/v1/namespaces', { metadata: { name: 'ending' } });
     lab.post('/api/v1/namespaces/ending/serviceaccounts', { metadata: { name: 'late' } });
     lab.delete('/api/v1/namespaces/ending');
     expect(lab.post('/api/v1/namespaces/ending/serviceaccounts/late/token', {})).toMatchObject({
       code: 403,
       body: {
-        message: 'serviceaccounts "late" is forbidden: unable to create new content in namespace ending because it is being terminated',
+        message:
+          'serviceaccounts "late" is forbidden: unable to create new content in namespace ending because it is being terminated',
       },
     });
   });
@@ -140,7 +176,11 @@ describe('a service account token', () => {
 
 describe('a TokenReview', () => {
   const review = (token: string): unknown =>
-    (lab.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token } }).body as unknown as { status: unknown }).status;
+    (
+      lab.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token } }).body as unknown as {
+        status: unknown;
+      }
+    ).status;
 
   test('says why a token is invalid', () => {
     expect(review('rubbish')).toEqual({ user: {}, error: 'invalid bearer token' });
@@ -154,9 +194,12 @@ describe('a TokenReview', () => {
     own.run(650_000);
     expect(reviewed()).toMatchObject({ status: { authenticated: true } });
     own.run(20_000);
-    expect(reviewed()).toMatchObject({ status: { error: '[invalid bearer token, service account token has expired]' } });
+    expect(reviewed()).toMatchObject({
+      status: { error: '[invalid bearer token, service account token has expired]' },
+    });
     const later = own.post(`${CORE}/serviceaccounts/robot/token`, {}).body as unknown as { status: { token: string } };
-    const again = (): unknown => own.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: later.status.token } }).body;
+    const again = (): unknown =>
+      own.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: later.status.token } }).body;
     own.delete(`${CORE}/serviceaccounts/robot`);
     expect(again()).toMatchObject({ status: { error: '[invalid bearer token, serviceaccounts "robot" not found]' } });
     own.post(`${CORE}/serviceaccounts`, { metadata: { name: 'robot' } });
@@ -169,7 +212,10 @@ describe('a TokenReview', () => {
     lab.post(`${CORE}/secrets`, { metadata: { name: 'gone' } });
     const token = tokenFor({ boundObjectRef: { kind: 'Secret', apiVersion: 'v1', name: 'gone' } });
     lab.delete(`${CORE}/secrets/gone`);
-    expect(review(token)).toEqual({ user: {}, error: '[invalid bearer token, service account token has been invalidated]' });
+    expect(review(token)).toEqual({
+      user: {},
+      error: '[invalid bearer token, service account token has been invalidated]',
+    });
   });
 });
 
@@ -177,12 +223,15 @@ describe('an Authorization header', () => {
   const shown = (authorization: string): ApiResponse =>
     lab.ask({ method: 'GET', path: `${CORE}/pods`, headers: { authorization }, user: null });
 
-  test.each(['Basic YTpi', 'Bearer', 'token', 'Bearer  two-spaces'])('without a bearer token makes the request anonymous: %s', (header) => {
-    expect(shown(header)).toMatchObject({
-      code: 403,
-      body: { message: expect.stringContaining('User "system:anonymous" cannot list resource "pods"') as string },
-    });
-  });
+  test.each(['Basic YTpi', 'Bearer', 'token', 'Bearer  two-spaces'])(
+    'without a bearer token makes the request anonymous: %s',
+    (header) => {
+      expect(shown(header)).toMatchObject({
+        code: 403,
+        body: { message: expect.stringContaining('User "system:anonymous" cannot list resource "pods"') as string },
+      });
+    },
+  );
 
   test('with an extra space causes a warning', () => {
     expect(shown('Bearer  x').warnings).toEqual([
@@ -193,7 +242,13 @@ describe('an Authorization header', () => {
 
   test('is read up to the next space', () => {
     const token = tokenFor({});
-    const answer = lab.ask({ method: 'POST', path: WHOAMI, body: {}, headers: { authorization: ` bearer ${token} more` }, user: null });
+    const answer = lab.ask({
+      method: 'POST',
+      path: WHOAMI,
+      body: {},
+      headers: { authorization: ` bearer ${token} more` },
+      user: null,
+    });
     expect(answer.body).toMatchObject({ status: { userInfo: { username: 'system:serviceaccount:default:robot' } } });
     expect(shown('Bearer rubbish').code).toBe(401);
   });
@@ -217,7 +272,11 @@ describe('impersonation', () => {
   });
 
   test('decodes the escaped names of extra fields', () => {
-    const headers = { 'impersonate-user': 'carol', 'impersonate-extra-acme.com%2fTeam%41': 'x', 'impersonate-extra-odd%zz': 'y' };
+    const headers = {
+      'impersonate-user': 'carol',
+      'impersonate-extra-acme.com%2fTeam%41': 'x',
+      'impersonate-extra-odd%zz': 'y',
+    };
     expect(lab.ask({ method: 'POST', path: WHOAMI, body: {}, headers }).body).toMatchObject({
       status: { userInfo: { extra: { 'acme.com/teamA': ['x'], 'odd%zz': ['y'] } } },
     });
@@ -239,10 +298,16 @@ describe('impersonation', () => {
       method: 'POST',
       path: WHOAMI,
       body: {},
-      headers: { 'impersonate-user': 'carol', 'impersonate-group': ['a', 'b, c'], 'impersonate-extra-scopes': ['x', 'y'] },
+      headers: {
+        'impersonate-user': 'carol',
+        'impersonate-group': ['a', 'b, c'],
+        'impersonate-extra-scopes': ['x', 'y'],
+      },
     });
     expect(asCarol.body).toMatchObject({
-      status: { userInfo: { username: 'carol', groups: ['a', 'b, c', 'system:authenticated'], extra: { scopes: ['x', 'y'] } } },
+      status: {
+        userInfo: { username: 'carol', groups: ['a', 'b, c', 'system:authenticated'], extra: { scopes: ['x', 'y'] } },
+      },
     });
     const asRobot = lab.ask({
       method: 'POST',
@@ -251,7 +316,9 @@ describe('impersonation', () => {
       headers: { 'impersonate-user': 'system:serviceaccount:default:robot' },
     });
     expect(asRobot.body).toMatchObject({
-      status: { userInfo: { groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'] } },
+      status: {
+        userInfo: { groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'] },
+      },
     });
   });
 
@@ -289,7 +356,10 @@ describe('a review', () => {
   });
 
   test.each([
-    [{}, 'spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified'],
+    [
+      {},
+      'spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
+    ],
     [{}, 'spec.user: Invalid value: "": at least one of user or group must be specified'],
   ])('of access without a question is rejected: %j', (spec, message) => {
     const refused = lab.post(`${REVIEWS}/subjectaccessreviews`, { spec });
@@ -301,7 +371,9 @@ describe('a review', () => {
   test.each([
     [
       { fieldSelector: {} },
-      [`${SELECTOR}.requirements: Required value: when ${SELECTOR} is specified, requirements or rawSelector is required`],
+      [
+        `${SELECTOR}.requirements: Required value: when ${SELECTOR} is specified, requirements or rawSelector is required`,
+      ],
     ],
     [
       { fieldSelector: { rawSelector: 'a=b', requirements: [{ key: '', operator: 'In' }] } },
@@ -372,7 +444,12 @@ describe('a review', () => {
 
   test('of rules returns a new object, incomplete only if another authoriser also decides', () => {
     const rules = (user: { name: string; groups: string[] }): unknown =>
-      lab.ask({ method: 'POST', path: `${REVIEWS}/selfsubjectrulesreviews`, body: { spec: { namespace: 'default' } }, user }).body;
+      lab.ask({
+        method: 'POST',
+        path: `${REVIEWS}/selfsubjectrulesreviews`,
+        body: { spec: { namespace: 'default' } },
+        user,
+      }).body;
     lab.post('/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings', {
       metadata: { name: 'empty' },
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'nowhere' },
@@ -400,7 +477,11 @@ describe('a review', () => {
       status: {
         incomplete: false,
         resourceRules: [
-          { verbs: ['create'], apiGroups: ['authorization.k8s.io'], resources: ['selfsubjectaccessreviews', 'selfsubjectrulesreviews'] },
+          {
+            verbs: ['create'],
+            apiGroups: ['authorization.k8s.io'],
+            resources: ['selfsubjectaccessreviews', 'selfsubjectrulesreviews'],
+          },
           { verbs: ['create'], apiGroups: ['authentication.k8s.io'], resources: ['selfsubjectreviews'] },
         ],
       },

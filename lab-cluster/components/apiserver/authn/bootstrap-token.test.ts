@@ -51,7 +51,12 @@ describe('a bootstrap token', () => {
     ]);
   });
 
-  test.each<readonly [string, { readonly data?: object; readonly token?: string; readonly type?: string; readonly name?: string }]>([
+  test.each<
+    readonly [
+      string,
+      { readonly data?: object; readonly token?: string; readonly type?: string; readonly name?: string },
+    ]
+  >([
     ['a wrong secret part', { token: 'abcdef.0123456789abcdee' }],
     ['a wrong format', { token: 'abcdef.0123456789abcde' }],
     ['another id in the Secret', { data: { 'token-id': 'abcdeg' } }],
@@ -70,7 +75,9 @@ describe('a bootstrap token', () => {
     onTestFinished(() => void lab.delete(`${SECRETS}/bootstrap-token-abcdef`));
     const review = (spec: object): unknown =>
       lab.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: TOKEN, ...spec } }).body;
-    expect(review({})).toMatchObject({ status: { authenticated: true, user: { username: 'system:bootstrap:abcdef' } } });
+    expect(review({})).toMatchObject({
+      status: { authenticated: true, user: { username: 'system:bootstrap:abcdef' } },
+    });
     expect(review({ audiences: ['vault'] })).toMatchObject({ status: { user: {} } });
     expect(review({ audiences: ['vault'] })).not.toHaveProperty('status.authenticated');
   });

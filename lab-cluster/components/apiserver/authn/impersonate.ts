@@ -1,5 +1,5 @@
-// Impersonation: with Impersonate-* headers a request acts as another user. The sender needs a permission for each header.
-// Constrained impersonation has other verbs, and also needs a permission for what the request does.
+// Impersonation: with Impersonate-* headers a request acts as another user. The sender needs a permission for each
+// header. Constrained impersonation has other verbs, and also needs a permission for what the request does.
 // Models apiserver/pkg/endpoints/filters/impersonation.
 import { dns1123Label, dns1123Subdomain } from '../../../api/shared/names/names.ts';
 import type { ApiRequest, UserInfo } from '../../../api/shared/requests/request.ts';
@@ -40,11 +40,15 @@ export interface Acting {
 }
 
 /** Returns the user to impersonate, or an error. Undefined if the request has no such headers. */
-export function impersonate({ request, route, user, release }: Call, authorizers: Authorizers): Result<Acting> | undefined {
+export function impersonate(
+  { request, route, user, release }: Call,
+  authorizers: Authorizers,
+): Result<Acting> | undefined {
   const wanted = readHeaders(request.headers);
   if (wanted === undefined) return undefined;
   const isConstrained = release.has('ConstrainedImpersonation');
-  if (wanted.user === '') return { ok: false, status: isConstrained ? withoutName(wanted) : withoutUser(request, wanted) };
+  if (wanted.user === '')
+    return { ok: false, status: isConstrained ? withoutName(wanted) : withoutUser(request, wanted) };
   const parts = accessesFor(wanted, user);
   const node = nodeNamed(wanted.user);
   // Simplified: upstream first tries the mode that last worked for this user, and may report the error of that mode.
@@ -56,11 +60,16 @@ export function impersonate({ request, route, user, release }: Call, authorizers
     const identity = parts.map((part) => ({ ...part, ...asNode, verb: constraint, group: AUTHENTICATION }));
     const refused = refusalOf([{ ...action, verb: `impersonate-on:${mode}:${action.verb}` }, ...identity], authorizers);
     if (refused === undefined)
-      return { ok: true, value: { user: userOf(node === undefined ? wanted : { ...wanted, groups: ['system:nodes'] }), constraint } };
+      return {
+        ok: true,
+        value: { user: userOf(node === undefined ? wanted : { ...wanted, groups: ['system:nodes'] }), constraint },
+      };
     first ??= refused;
   }
   const refused = refusalOf(parts, authorizers);
-  return refused === undefined ? { ok: true, value: { user: userOf(wanted) } } : { ok: false, status: first ?? refused };
+  return refused === undefined
+    ? { ok: true, value: { user: userOf(wanted) } }
+    : { ok: false, status: first ?? refused };
 }
 
 function nodeNamed(user: string): string | undefined {
@@ -74,7 +83,8 @@ function modesFor({ user, uid, groups, extra }: Impersonation, sender: UserInfo)
   if (node === undefined && accountOf(user) === undefined) return ['user-info'];
   if (uid !== '' || groups.length + Object.keys(extra).length > 0) return [];
   if (node === undefined) return ['serviceaccount'];
-  const isOwnNode = accountOf(sender.name) !== undefined && sender.extra?.['authentication.kubernetes.io/node-name']?.join() === node;
+  const isOwnNode =
+    accountOf(sender.name) !== undefined && sender.extra?.['authentication.kubernetes.io/node-name']?.join() === node;
   return isOwnNode ? ['associated-node', 'arbitrary-node'] : ['arbitrary-node'];
 }
 
@@ -94,8 +104,10 @@ function exclusionOf(access: Access): Status | undefined {
   if (resource === 'groups' && (name === '' || name === MASTERS))
     return forbiddenFor(access, `impersonating the ${name || 'empty string'} group is not allowed`);
   if (resource !== 'userextras') return undefined;
-  const refused = (why: string): Status => forbiddenFor({ ...access, subresource: '', name: '' }, `impersonating ${why}`);
-  if (/^[a-z0-9.-]+\/[^A-Z]+$/.test(key)) return name === '' ? refused('the empty string value in extra is not allowed') : undefined;
+  const refused = (why: string): Status =>
+    forbiddenFor({ ...access, subresource: '', name: '' }, `impersonating ${why}`);
+  if (/^[a-z0-9.-]+\/[^A-Z]+$/.test(key))
+    return name === '' ? refused('the empty string value in extra is not allowed') : undefined;
   return refused(
     `an invalid key in extra is not allowed: extra.key: Invalid value: ${goQuote(key)}: must be a domain-prefixed path (such as "acme.io/foo")`,
   );
@@ -103,7 +115,12 @@ function exclusionOf(access: Access): Status | undefined {
 
 function userOf(wanted: Impersonation): UserInfo {
   const { user: name, uid, extra } = wanted;
-  return { name, groups: groupsOf(wanted), ...(uid === '' ? {} : { uid }), ...(Object.keys(extra).length === 0 ? {} : { extra }) };
+  return {
+    name,
+    groups: groupsOf(wanted),
+    ...(uid === '' ? {} : { uid }),
+    ...(Object.keys(extra).length === 0 ? {} : { extra }),
+  };
 }
 
 function readHeaders(headers: ApiRequest['headers']): Impersonation | undefined {
@@ -116,9 +133,15 @@ function readHeaders(headers: ApiRequest['headers']): Impersonation | undefined 
   }
   if (extra === undefined) return undefined;
   const text = (name: string): string => listOf(headers[name])[0] ?? '';
-  const wanted = { user: text('impersonate-user'), uid: text('impersonate-uid'), groups: listOf(headers['impersonate-group']), extra };
+  const wanted = {
+    user: text('impersonate-user'),
+    uid: text('impersonate-uid'),
+    groups: listOf(headers['impersonate-group']),
+    extra,
+  };
   // Headers with empty values ask for no impersonation.
-  const isEmpty = wanted.user === '' && wanted.uid === '' && wanted.groups.length === 0 && Object.keys(extra).length === 0;
+  const isEmpty =
+    wanted.user === '' && wanted.uid === '' && wanted.groups.length === 0 && Object.keys(extra).length === 0;
   return isEmpty ? undefined : wanted;
 }
 
@@ -142,9 +165,13 @@ function unescaped(text: string): string {
 function accessesFor({ user: name, uid, groups, extra }: Impersonation, user: UserInfo): Access[] {
   const account = accountOf(name);
   const first =
-    account === undefined ? accessTo(user, { resource: 'users', name }) : accessTo(user, { resource: 'serviceaccounts', ...account });
+    account === undefined
+      ? accessTo(user, { resource: 'users', name })
+      : accessTo(user, { resource: 'serviceaccounts', ...account });
   const extras = Object.entries(extra).flatMap(([key, values]) =>
-    values.map((value) => accessTo(user, { group: AUTHENTICATION, resource: 'userextras', subresource: key, name: value })),
+    values.map((value) =>
+      accessTo(user, { group: AUTHENTICATION, resource: 'userextras', subresource: key, name: value }),
+    ),
   );
   return [
     first,
@@ -173,7 +200,9 @@ function accessTo(user: UserInfo, target: Partial<Access> & Pick<Access, 'resour
 function groupsOf({ user, groups }: Impersonation): readonly string[] {
   const account = accountOf(user);
   const chosen =
-    groups.length === 0 && account !== undefined ? ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`] : groups;
+    groups.length === 0 && account !== undefined
+      ? ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`]
+      : groups;
   if (user === ANONYMOUS.name) return chosen.includes(UNAUTHENTICATED) ? chosen : [...chosen, UNAUTHENTICATED];
   return chosen.includes(AUTHENTICATED) || chosen.includes(UNAUTHENTICATED) ? chosen : [...chosen, AUTHENTICATED];
 }
@@ -183,7 +212,9 @@ function withoutUser(request: ApiRequest, { groups, extra, uid }: Impersonation)
   const version = `${AUTHENTICATION}/v1`;
   const references = [
     ...groups.map((group) => `{Group  ${group}    }`),
-    ...Object.entries(extra).flatMap(([key, values]) => values.map((value) => `{UserExtra  ${value}  ${version}  ${key}}`)),
+    ...Object.entries(extra).flatMap(([key, values]) =>
+      values.map((value) => `{UserExtra  ${value}  ${version}  ${key}}`),
+    ),
     ...(uid === '' ? [] : [`{UID  ${uid}  ${version}  }`]),
   ];
   const message = `Internal Server Error: ${JSON.stringify(requestUri(request))}: requested [${references.join(' ')}] without impersonating a user`;

@@ -1,4 +1,5 @@
-// Issues and reads service account tokens. authenticate.ts checks whether the objects that they are bound to still exist.
+// Issues and reads service account tokens. authenticate.ts checks whether the objects that they are bound to still
+// exist.
 import type { Now, Rng } from '../../../base/sim/sim.ts';
 import {
   accountUserName,
@@ -16,7 +17,10 @@ export interface TokenSpec {
   readonly expirationSeconds: number;
 }
 
-/** Kubelets request tokens for pods with this duration. Such a token is valid for a year, and its use after the hour is noted. */
+/**
+ * Kubelets request tokens for pods with this duration. Such a token is valid for a year, and its use after the hour is
+ * noted.
+ */
 const EXTENDED_FROM_SECONDS = 3607;
 const EXTENDED_TO_SECONDS = 365 * 24 * 60 * 60;
 
@@ -44,7 +48,15 @@ export class TokenAuthority {
 
   issue(subject: TokenSubject, { audiences, expirationSeconds }: TokenSpec, now: Now): IssuedToken {
     const jti = this.#rng.uuid();
-    const grant = { key: this.#key, issuer: this.issuer, subject, audiences, expirationSeconds, issued: secondsSinceEpoch(now), jti };
+    const grant = {
+      key: this.#key,
+      issuer: this.issuer,
+      subject,
+      audiences,
+      expirationSeconds,
+      issued: secondsSinceEpoch(now),
+      jti,
+    };
     const end = now.calendar.timestamp(now.nowUs + expirationSeconds * 1_000_000);
     return { credentialId: credentialIdOf(jti), status: new TokenStatus(grant, end) };
   }
@@ -54,7 +66,10 @@ export class TokenAuthority {
     return publicKeySet(this.#key);
   }
 
-  /** Returns the claims of a token, even of an expired one. Undefined if this server did not issue the token, or if it was changed. */
+  /**
+   * Returns the claims of a token, even of an expired one. Undefined if this server did not issue the token, or if it
+   * was changed.
+   */
   read(token: string): TokenClaims | LegacyClaims | undefined {
     return readToken(this.#key, token);
   }
@@ -71,7 +86,9 @@ interface Grant extends TokenSpec {
 
 /** Signs the token only when it is read. Kubelets hold thousands of tokens that are never read. */
 class TokenStatus {
-  /** Copies and JSON texts take only own properties. With one getter for all, the objects still have the same layout. */
+  /**
+   * Copies and JSON texts take only own properties. With one getter for all, the objects still have the same layout.
+   */
   static readonly #property: PropertyDescriptor = {
     enumerable: true,
     get(this: TokenStatus) {

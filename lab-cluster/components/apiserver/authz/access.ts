@@ -1,5 +1,5 @@
-// One question to the authorisers: may this user do this to this resource or path? Requests and access reviews are converted to
-// it.
+// One question to the authorisers: may this user do this to this resource or path? Requests and access reviews are
+// converted to it.
 // Models apiserver/pkg/authorization/authorizer.Attributes.
 import { pathSegment } from '../../../api/shared/names/names.ts';
 import type { ApiRequest, UserInfo } from '../../../api/shared/requests/request.ts';
@@ -23,7 +23,8 @@ export interface Access {
 
 export function accessOf(request: ApiRequest, target: Route, user: UserInfo): Access {
   const nothing = '';
-  const requested = target.type === 'resource' ? requestedOf(target) : target.type === 'refused' ? target.requested : undefined;
+  const requested =
+    target.type === 'resource' ? requestedOf(target) : target.type === 'refused' ? target.requested : undefined;
   if (requested === undefined) {
     const path = typeof request.path === 'string' ? request.path : nothing;
     return {
@@ -63,7 +64,8 @@ function requestedOf({ kind, namespace, name = '', subresource = '' }: ResourceR
     version: kind.version,
     resource: kind.plural,
     subresource,
-    // A Namespace object counts as being in the namespace of its own name, so that roles in that namespace can permit access to it.
+    // A Namespace object counts as being in the namespace of its own name, so that roles in that namespace can permit
+    // access to it.
     namespace: namespace ?? (kind.plural === 'namespaces' && kind.group === '' ? name : ''),
     name,
   };

@@ -1,5 +1,5 @@
-// Decides which requests are allowed. The authorisers are asked in order until one decides; without a decision the request is
-// rejected.
+// Decides which requests are allowed. The authorisers are asked in order until one decides; without a decision the
+// request is rejected.
 // Models apiserver/pkg/authorization/union and pkg/endpoints/filters/authorization.go.
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
@@ -28,7 +28,11 @@ const EVERYTHING: readonly PolicyRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 const ALWAYS: Opinion = { decision: 'allow', reason: '', permission: { by: 'AlwaysAllow' } };
-const alwaysAllow: Authorizer = { name: 'AlwaysAllow', authorize: () => ALWAYS, rulesFor: () => ({ rules: EVERYTHING }) };
+const alwaysAllow: Authorizer = {
+  name: 'AlwaysAllow',
+  authorize: () => ALWAYS,
+  rulesFor: () => ({ rules: EVERYTHING }),
+};
 const alwaysDeny: Authorizer = {
   name: 'AlwaysDeny',
   authorize: () => noOpinion('Everything is forbidden.'),
@@ -71,7 +75,11 @@ export class Authorizers {
   rulesFor(user: UserInfo, namespace: string): AllRules {
     const answers = this.#all.map((authorizer) => authorizer.rulesFor(user, namespace));
     const problems = answers.flatMap(({ problem }) => (problem === undefined ? [] : [problem]));
-    return { rules: answers.flatMap(({ rules }) => rules), problems, isIncomplete: answers.some((answer) => answer.isIncomplete === true) };
+    return {
+      rules: answers.flatMap(({ rules }) => rules),
+      problems,
+      isIncomplete: answers.some((answer) => answer.isIncomplete === true),
+    };
   }
 }
 
@@ -81,7 +89,16 @@ export function forbiddenFor(access: Access, reason: string): Status {
   const because = reason === '' ? '' : `: ${reason}`;
   if (!access.isResource) {
     const message = `forbidden: ${escapeHtml(`User ${goQuote(user.name)} cannot ${verb} path ${goQuote(path)}`)}${because}`;
-    return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'Forbidden', details: {}, code: 403 };
+    return {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata: {},
+      status: 'Failure',
+      message,
+      reason: 'Forbidden',
+      details: {},
+      code: 403,
+    };
   }
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
   const scope = namespace === '' ? 'at the cluster scope' : `in the namespace ${goQuote(namespace)}`;

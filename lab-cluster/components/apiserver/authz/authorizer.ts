@@ -23,7 +23,10 @@ export interface KnownRules {
   readonly rules: readonly PolicyRule[];
   /** An error that occurred while the permissions were collected. */
   readonly problem?: string;
-  /** True if the authoriser also allows things that are not in the list. A missing role does not count, because it allows nothing. */
+  /**
+   * True if the authoriser also allows things that are not in the list. A missing role does not count, because it
+   * allows nothing.
+   */
   readonly isIncomplete?: boolean;
 }
 

@@ -1,14 +1,19 @@
-// How features change the default roles of the oldest release. The notation of rules is explained in bootstrap-roles.ts.
+// How features change the default roles of the oldest release. The notation of rules is explained in
+// bootstrap-roles.ts.
 // Models plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
 import type { Feature } from '../../../api/shared/releases/release.ts';
 
-/** Adds rules, separated by `; `, at the end of a role, which may be new. With `replaced`, they take the place of that text. */
+/**
+ * Adds rules, separated by `; `, at the end of a role, which may be new. With `replaced`, they take the place of that
+ * text.
+ */
 type RoleChange = readonly [role: string, rules: string, replaced?: string | RegExp];
 
 export const TRUST_BUNDLE_READER = 'system:cluster-trust-bundle-discovery';
 
 const EVENTS = 'core,events.k8s.io: events';
-const LEADER = 'read,create,update coordination.k8s.io: leases; read,create,update coordination.k8s.io: leasecandidates';
+const LEADER =
+  'read,create,update coordination.k8s.io: leases; read,create,update coordination.k8s.io: leasecandidates';
 const READ_BUNDLES = 'read certificates.k8s.io: clustertrustbundles';
 const BIND_CLAIMS = 'patch,update resource.k8s.io: resourceclaims/binding';
 const READ_TAINT_RULES = 'read resource.k8s.io: devicetaintrules';
@@ -28,7 +33,11 @@ export const ROLE_CHANGES: Readonly<Partial<Record<Feature, readonly RoleChange[
   VolumeControllerRights: [
     ['system:controller:expand-controller', '', 'get core: services'],
     ['system:controller:persistent-volume-binder', '', 'get core: services'],
-    ['system:controller:pvc-protection-controller', 'update core: persistentvolumeclaims/status; read core: pods', 'read core: pods'],
+    [
+      'system:controller:pvc-protection-controller',
+      'update core: persistentvolumeclaims/status; read core: pods',
+      'read core: pods',
+    ],
   ],
   ComponentFlagz: [['system:monitoring', 'on /flagz ', 'on ']],
   ComponentStatusz: [['system:monitoring', '/readyz/* /statusz', '/readyz/*']],
@@ -42,7 +51,10 @@ export const ROLE_CHANGES: Readonly<Partial<Record<Feature, readonly RoleChange[
   ],
   DRADeviceTaintRules: [
     ['system:kube-scheduler', READ_TAINT_RULES],
-    ['system:controller:device-taint-eviction-controller', `patch,update resource.k8s.io: devicetaintrules/status; ${READ_TAINT_RULES}`],
+    [
+      'system:controller:device-taint-eviction-controller',
+      `patch,update resource.k8s.io: devicetaintrules/status; ${READ_TAINT_RULES}`,
+    ],
   ],
   DRAResourceClaimGranularStatusAuthorization: [
     ['system:kube-scheduler', BIND_CLAIMS],

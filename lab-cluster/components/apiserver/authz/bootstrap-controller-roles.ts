@@ -1,5 +1,5 @@
-// The permissions of each controller of kube-controller-manager, which runs as a service account in kube-system. The notation is
-// explained in bootstrap-roles.ts. Each role is named `system:controller:` and the account. Models
+// The permissions of each controller of kube-controller-manager, which runs as a service account in kube-system. The
+// notation is explained in bootstrap-roles.ts. Each role is named `system:controller:` and the account. Models
 // plugin/pkg/auth/authorizer/rbac/bootstrappolicy/controller_policy.go.
 
 export const CONTROLLER_ROLES = `

@@ -14,15 +14,26 @@ const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 
 /** Roles of the distribution that was recorded. Kubernetes does not have them. */
 const FOREIGN = /openshift|:service-ca-cert-publisher$/;
-/** Roles that the recording lacks, because kubeadm did not set up the recorded cluster. Namespaced roles were not recorded either. */
-const ADDED = new Set(['kubeadm:cluster-admins', 'system:coredns', 'csi-disk-controller', 'cluster-autoscaler', 'network-agent']);
+/**
+ * Roles that the recording lacks, because kubeadm did not set up the recorded cluster. Namespaced roles were not
+ * recorded either.
+ */
+const ADDED = new Set([
+  'kubeadm:cluster-admins',
+  'system:coredns',
+  'csi-disk-controller',
+  'cluster-autoscaler',
+  'network-agent',
+]);
 
 describe('the bootstrap policy, compared with a real API server', () => {
   test('has the same cluster roles and bindings, with labels and annotations', () => {
     const { items } = JSON.parse(readFileSync(recording, 'utf8')) as { items: readonly KubeObject[] };
     const real = items.filter(({ metadata }) => !FOREIGN.test(metadata.name));
     expect(real.length).toBeGreaterThan(100);
-    const ours = new Map(bootstrapPolicy(BASE_RELEASE).map(({ object }) => [`${object.kind} ${object.metadata.name}`, object]));
+    const ours = new Map(
+      bootstrapPolicy(BASE_RELEASE).map(({ object }) => [`${object.kind} ${object.metadata.name}`, object]),
+    );
     for (const item of real) {
       const { uid: _uid, resourceVersion: _version, creationTimestamp: _time, ...metadata } = item.metadata;
       const expected = { ...item, metadata } as Record<string, unknown>;

@@ -1,4 +1,5 @@
-// The roles and bindings that every cluster has, as objects. They are created once from the tables in this folder, and shared.
+// The roles and bindings that every cluster has, as objects. They are created once from the tables in this folder, and
+// shared.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type PolicyRule, type Subject, RBAC_GROUP } from '../../../api/rbac/rules-and-subjects.ts';
 import { clusterRoleBindings } from '../../../api/rbac/cluster-role-binding/kind.ts';
@@ -7,7 +8,13 @@ import { roleBindings } from '../../../api/rbac/role-binding/kind.ts';
 import { roles } from '../../../api/rbac/role/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { CONTROLLER_ROLES } from './bootstrap-controller-roles.ts';
-import { AGGREGATION, BOOTSTRAP_BINDINGS, BOOTSTRAP_ROLES, NAMESPACED_BINDINGS, NAMESPACED_ROLES } from './bootstrap-roles.ts';
+import {
+  AGGREGATION,
+  BOOTSTRAP_BINDINGS,
+  BOOTSTRAP_ROLES,
+  NAMESPACED_BINDINGS,
+  NAMESPACED_ROLES,
+} from './bootstrap-roles.ts';
 import type { Feature, Release } from '../../../api/shared/releases/release.ts';
 import { ROLE_CHANGES, TRUST_BUNDLE_READER } from './bootstrap-changes.ts';
 
@@ -52,14 +59,24 @@ export function bootstrapPolicy(release: Release): readonly PolicyObject[] {
   let all = made.get(release);
   if (all === undefined) {
     const table = rolesOf(release);
-    all = [...makeClusterRoles(table), ...makeClusterRoleBindings(table), ...makeRoles(table), ...makeRoleBindings(), ...makeAddons()];
+    all = [
+      ...makeClusterRoles(table),
+      ...makeClusterRoleBindings(table),
+      ...makeRoles(table),
+      ...makeRoleBindings(),
+      ...makeAddons(),
+    ];
     made.set(release, all);
   }
   return all;
 }
 
 function rolesOf(release: Release): Table {
-  const table = new Map([...readTable(BOOTSTRAP_ROLES), ...readTable(CONTROLLER_ROLES, CONTROLLER_PREFIX), ...readTable(NAMESPACED_ROLES)]);
+  const table = new Map([
+    ...readTable(BOOTSTRAP_ROLES),
+    ...readTable(CONTROLLER_ROLES, CONTROLLER_PREFIX),
+    ...readTable(NAMESPACED_ROLES),
+  ]);
   for (const [feature, changes] of Object.entries(ROLE_CHANGES)) {
     for (const [role, rules, replaced] of release.has(feature as Feature) ? changes : []) {
       const before = table.get(role) ?? '';
@@ -71,7 +88,9 @@ function rolesOf(release: Release): Table {
 
 /** The rules of one of the default cluster roles. */
 export function bootstrapRules(role: string, release: Release): readonly PolicyRule[] {
-  const found = bootstrapPolicy(release).find(({ kind, object }) => kind === clusterRoles && object.metadata.name === role);
+  const found = bootstrapPolicy(release).find(
+    ({ kind, object }) => kind === clusterRoles && object.metadata.name === role,
+  );
   return (found?.object as ClusterRole | undefined)?.rules ?? [];
 }
 
@@ -80,8 +99,15 @@ function makeClusterRoles(table: Table): PolicyObject[] {
     if (name.includes('/')) return [];
     const { sumOf, partOf } = AGGREGATION[name] ?? {};
     const labels = partOf === undefined ? LABELS : { ...LABELS, [`${AGGREGATE_TO}${partOf}`]: 'true' };
-    const sum = { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { [`${AGGREGATE_TO}${sumOf}`]: 'true' } }] }, rules: null };
-    return policy(clusterRoles, { name, labels, annotations: ANNOTATIONS }, sumOf === undefined ? { rules: readRules(rules) } : sum);
+    const sum = {
+      aggregationRule: { clusterRoleSelectors: [{ matchLabels: { [`${AGGREGATE_TO}${sumOf}`]: 'true' } }] },
+      rules: null,
+    };
+    return policy(
+      clusterRoles,
+      { name, labels, annotations: ANNOTATIONS },
+      sumOf === undefined ? { rules: readRules(rules) } : sum,
+    );
   });
 }
 
@@ -89,9 +115,15 @@ function makeClusterRoleBindings(table: Table): PolicyObject[] {
   const controllers = [...table.keys()]
     .filter((name) => name.startsWith(CONTROLLER_PREFIX))
     .map((name) => [name, [`ServiceAccount kube-system/${name.slice(CONTROLLER_PREFIX.length)}`]] as const);
-  const readers = table.has(TRUST_BUNDLE_READER) ? [[TRUST_BUNDLE_READER, ['Group system:serviceaccounts']] as const] : [];
+  const readers = table.has(TRUST_BUNDLE_READER)
+    ? [[TRUST_BUNDLE_READER, ['Group system:serviceaccounts']] as const]
+    : [];
   return [...Object.entries(BOOTSTRAP_BINDINGS), ...readers, ...controllers].map(([name, subjects]) =>
-    policy(clusterRoleBindings, { name, labels: LABELS, annotations: ANNOTATIONS }, bindingParts('ClusterRole', name, subjects)),
+    policy(
+      clusterRoleBindings,
+      { name, labels: LABELS, annotations: ANNOTATIONS },
+      bindingParts('ClusterRole', name, subjects),
+    ),
   );
 }
 
@@ -131,7 +163,10 @@ network-agent
   read networking.k8s.io: networkpolicies
 `;
 
-/** The objects that kubeadm and the provider add: the binding of administrators, and the roles of CoreDNS and of plugins. */
+/**
+ * The objects that kubeadm and the provider add: the binding of administrators, and the roles of CoreDNS and of
+ * plugins.
+ */
 function makeAddons(): PolicyObject[] {
   const dns: readonly PolicyRule[] = [
     { verbs: ['list', 'watch'], apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'] },
@@ -141,7 +176,12 @@ function makeAddons(): PolicyObject[] {
     policy(clusterRoles, { name }, { rules: readRules(rules) }),
     policy(clusterRoleBindings, { name }, bindingParts('ClusterRole', name, [`ServiceAccount kube-system/${name}`])),
   ]);
-  const ownConfiguration = { verbs: ['get'], apiGroups: [''], resources: ['configmaps'], resourceNames: ['kube-proxy'] };
+  const ownConfiguration = {
+    verbs: ['get'],
+    apiGroups: [''],
+    resources: ['configmaps'],
+    resourceNames: ['kube-proxy'],
+  };
   const proxy = { name: 'kube-proxy', namespace: 'kube-system' };
   return [
     ...plugins,

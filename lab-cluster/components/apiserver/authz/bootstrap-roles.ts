@@ -1,6 +1,6 @@
-// The ClusterRoles that every cluster has, except those of the controllers: which verbs a role allows on which resources. A line
-// without indentation names a role, and the lines below it are its rules. `read` is get, list and watch. `write` is create,
-// delete, deletecollection, patch and update. `core` is the group without a name. Models
+// The ClusterRoles that every cluster has, except those of the controllers: which verbs a role allows on which
+// resources. A line without indentation names a role, and the lines below it are its rules. `read` is get, list and
+// watch. `write` is create, delete, deletecollection, patch and update. `core` is the group without a name. Models
 // plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
 
 export const BOOTSTRAP_ROLES = `
@@ -168,8 +168,8 @@ view
 `;
 
 /**
- * Aggregation of roles. `sumOf` names the role whose parts a role collects, `partOf` the role it belongs to, by the label
- * `rbac.authorization.k8s.io/aggregate-to-…`.
+ * Aggregation of roles. `sumOf` names the role whose parts a role collects, `partOf` the role it belongs to, by the
+ * label `rbac.authorization.k8s.io/aggregate-to-…`.
  */
 export const AGGREGATION: Readonly<Record<string, { readonly sumOf?: string; readonly partOf?: string }>> = {
   admin: { sumOf: 'admin' },
@@ -222,7 +222,11 @@ kube-system/system:controller:token-cleaner
 
 /** Each binding, its role, and its subjects. */
 export const NAMESPACED_BINDINGS: readonly (readonly [string, string, readonly string[]])[] = [
-  ['kube-public/system:controller:bootstrap-signer', 'system:controller:bootstrap-signer', ['ServiceAccount kube-system/bootstrap-signer']],
+  [
+    'kube-public/system:controller:bootstrap-signer',
+    'system:controller:bootstrap-signer',
+    ['ServiceAccount kube-system/bootstrap-signer'],
+  ],
   [
     'kube-system/system::extension-apiserver-authentication-reader',
     'extension-apiserver-authentication-reader',
@@ -238,7 +242,19 @@ export const NAMESPACED_BINDINGS: readonly (readonly [string, string, readonly s
     'system::leader-locking-kube-scheduler',
     ['User system:kube-scheduler', 'ServiceAccount kube-system/kube-scheduler'],
   ],
-  ['kube-system/system:controller:bootstrap-signer', 'system:controller:bootstrap-signer', ['ServiceAccount kube-system/bootstrap-signer']],
-  ['kube-system/system:controller:cloud-provider', 'system:controller:cloud-provider', ['ServiceAccount kube-system/cloud-provider']],
-  ['kube-system/system:controller:token-cleaner', 'system:controller:token-cleaner', ['ServiceAccount kube-system/token-cleaner']],
+  [
+    'kube-system/system:controller:bootstrap-signer',
+    'system:controller:bootstrap-signer',
+    ['ServiceAccount kube-system/bootstrap-signer'],
+  ],
+  [
+    'kube-system/system:controller:cloud-provider',
+    'system:controller:cloud-provider',
+    ['ServiceAccount kube-system/cloud-provider'],
+  ],
+  [
+    'kube-system/system:controller:token-cleaner',
+    'system:controller:token-cleaner',
+    ['ServiceAccount kube-system/token-cleaner'],
+  ],
 ];

@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import { compacted, ruleText, uncovered } from './covers.ts';
 
-const pods = (more: Partial<PolicyRule> = {}): PolicyRule => ({ apiGroups: [''], resources: ['pods'], verbs: ['get'], ...more });
+const pods = (more: Partial<PolicyRule> = {}): PolicyRule => ({
+  apiGroups: [''],
+  resources: ['pods'],
+  verbs: ['get'],
+  ...more,
+});
 const url = (path: string): PolicyRule => ({ nonResourceURLs: [path], verbs: ['get'] });
 
 test.each<[string, PolicyRule, PolicyRule]>([
@@ -34,7 +39,11 @@ test('several rules together cover a rule', () => {
 });
 
 test('missing verbs are printed together for each resource and name', () => {
-  const wanted = [pods({ verbs: ['get', 'list', 'watch'] }), pods({ verbs: ['delete'], resourceNames: ['a'] }), url('/logs')];
+  const wanted = [
+    pods({ verbs: ['get', 'list', 'watch'] }),
+    pods({ verbs: ['delete'], resourceNames: ['a'] }),
+    url('/logs'),
+  ];
   expect(compacted(uncovered([pods()], wanted)).map(ruleText)).toEqual([
     '{NonResourceURLs:["/logs"], Verbs:["get"]}',
     '{APIGroups:[""], Resources:["pods"], Verbs:["list" "watch"]}',

@@ -1,5 +1,6 @@
 // Finds out which rules a user's own rules do not cover. This decides whether the user may grant them to others. Pure.
-// Models component-helpers/auth/rbac/validation/policy_comparator.go and pkg/registry/rbac/validation/policy_compact.go.
+// Models component-helpers/auth/rbac/validation/policy_comparator.go and
+// pkg/registry/rbac/validation/policy_compact.go.
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import { goList } from '../../../api/shared/errors/field-errors.ts';
 
@@ -21,7 +22,8 @@ function splitRule(rule: Partial<PolicyRule>): PolicyRule[] {
       }
     }
   }
-  for (const path of rule.nonResourceURLs ?? []) for (const verb of verbs) parts.push({ nonResourceURLs: [path], verbs: [verb] });
+  for (const path of rule.nonResourceURLs ?? [])
+    for (const verb of verbs) parts.push({ nonResourceURLs: [path], verbs: [verb] });
   return parts;
 }
 
@@ -79,6 +81,8 @@ export function ruleText(rule: PolicyRule): string {
     ['ResourceNames', rule.resourceNames],
     ['Verbs', rule.verbs],
   ];
-  const shown = parts.filter(([, list]) => (list ?? []).length > 0).map(([name, list]) => `${name}:${goList(list ?? [])}`);
+  const shown = parts
+    .filter(([, list]) => (list ?? []).length > 0)
+    .map(([name, list]) => `${name}:${goList(list ?? [])}`);
   return `{${shown.join(', ')}}`;
 }

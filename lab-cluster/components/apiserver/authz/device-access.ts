@@ -1,8 +1,14 @@
-// The permissions that a write of a ResourceClaim needs beyond the request's own. Models pkg/registry/resource/utils.go.
+// The permissions that a write of a ResourceClaim needs beyond the request's own. Models
+// pkg/registry/resource/utils.go.
 import { namespaces } from '../../../api/core/namespace/kind.ts';
 import { resourceClaimTemplates } from '../../../api/resource/resource-claim-template/kind.ts';
 import { resourceClaims } from '../../../api/resource/resource-claim/kind.ts';
-import { ADMIN_ACCESS_LABEL, allocatedDevices, type ResourceClaim, type ResourceClaimSpec } from '../../../api/resource/types.ts';
+import {
+  ADMIN_ACCESS_LABEL,
+  allocatedDevices,
+  type ResourceClaim,
+  type ResourceClaimSpec,
+} from '../../../api/resource/types.ts';
 import { type FieldError, forbidden } from '../../../api/shared/errors/field-errors.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { type AdmissionEnv, type AdmissionRequest, isAbout } from '../admission/plugin.ts';
@@ -14,8 +20,9 @@ export function deviceAccessErrors(request: AdmissionRequest, env: AdmissionEnv,
   const admin = (list: string, index: number): readonly FieldError[] => {
     if (
       index < 0 ||
-      env.cache.get(namespaces, registryKey(namespaces, undefined, request.namespace ?? ''))?.metadata.labels?.[ADMIN_ACCESS_LABEL] ===
-        'true'
+      env.cache.get(namespaces, registryKey(namespaces, undefined, request.namespace ?? ''))?.metadata.labels?.[
+        ADMIN_ACCESS_LABEL
+      ] === 'true'
     )
       return [];
     return [
@@ -30,14 +37,18 @@ export function deviceAccessErrors(request: AdmissionRequest, env: AdmissionEnv,
       'spec.devices.requests',
       (devices.requests ?? []).findIndex(({ exactly }) => exactly?.adminAccess),
     );
-  if (request.operation === 'CREATE' && isAbout(request, resourceClaimTemplates)) return ofSpec(request.object.spec.spec);
+  if (request.operation === 'CREATE' && isAbout(request, resourceClaimTemplates))
+    return ofSpec(request.object.spec.spec);
   if (!isAbout(request, resourceClaims)) return [];
   const { object, oldObject } = request;
   if (oldObject === undefined) return ofSpec(object.spec);
-  const firstAdmin = (claim: ResourceClaim): number => allocatedDevices(claim).findIndex(({ adminAccess }) => adminAccess);
+  const firstAdmin = (claim: ResourceClaim): number =>
+    allocatedDevices(claim).findIndex(({ adminAccess }) => adminAccess);
   return [
     ...(firstAdmin(oldObject) < 0 ? admin('status.allocation.devices.results', firstAdmin(object)) : []),
-    ...(env.release.has('DRAResourceClaimGranularStatusAuthorization') ? statusAccessErrors(request, oldObject, env, verb) : []),
+    ...(env.release.has('DRAResourceClaimGranularStatusAuthorization')
+      ? statusAccessErrors(request, oldObject, env, verb)
+      : []),
   ];
 }
 
@@ -67,11 +78,17 @@ function* statusAccessErrors(
       `changing status.allocation or status.reservedFor requires resource="resourceclaims/binding", verb="${verb}" permission: ${why}`,
     );
   if (status.allocation === undefined) return;
-  const ownNode = { key: 'metadata.name', operator: 'In', values: user.extra?.['authentication.kubernetes.io/node-name'] };
+  const ownNode = {
+    key: 'metadata.name',
+    operator: 'In',
+    values: user.extra?.['authentication.kubernetes.io/node-name'],
+  };
   const isOnNode = deepEqual(status.allocation.nodeSelector?.nodeSelectorTerms, [{ matchFields: [ownNode] }]);
   const verbs = [...(isOnNode ? [`associated-node:${verb}`] : []), `arbitrary-node:${verb}`];
   const both = [...(status.devices ?? []), ...(old.devices ?? [])];
-  const changed = both.filter((device) => ![status, old].every(({ devices }) => devices?.some((other) => deepEqual(device, other))));
+  const changed = both.filter(
+    (device) => ![status, old].every(({ devices }) => devices?.some((other) => deepEqual(device, other))),
+  );
   for (const name of new Set(changed.map(({ driver }) => driver).sort())) {
     const refusals = verbs.map((each) => refusal({ verb: each, subresource: 'driver', namespace, name }));
     if (!refusals.includes(undefined))

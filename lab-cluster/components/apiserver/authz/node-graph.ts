@@ -1,5 +1,5 @@
-// The objects that each node may read, because pods bound to it use them: Secrets, ConfigMaps, claims and service accounts. They
-// are counted per node as pods change. Models plugin/pkg/auth/authorizer/node/graph.go.
+// The objects that each node may read, because pods bound to it use them: Secrets, ConfigMaps, claims and service
+// accounts. They are counted per node as pods change. Models plugin/pkg/auth/authorizer/node/graph.go.
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { MIRROR } from '../../../api/core/pod/validate/annotations.ts';
@@ -14,7 +14,9 @@ export class NodeGraph {
   constructor(cache: WatchCache) {
     cache.of(pods).observe(({ previous: before, object: after }) => {
       // Once a pod has a node, only ephemeral containers and generated ResourceClaims can still add references.
-      const same = before?.spec.nodeName === after?.spec.nodeName && before?.spec.ephemeralContainers === after?.spec.ephemeralContainers;
+      const same =
+        before?.spec.nodeName === after?.spec.nodeName &&
+        before?.spec.ephemeralContainers === after?.spec.ephemeralContainers;
       if (same && before?.status.resourceClaimStatuses === after?.status.resourceClaimStatuses) return;
       if (before?.spec.nodeName) this.#count(before, -1);
       if (after?.spec.nodeName) this.#count(after, 1);
@@ -29,7 +31,8 @@ export class NodeGraph {
   claims(node: string): readonly string[] {
     const prefix = 'persistentvolumeclaims/';
     const found: string[] = [];
-    for (const key of this.#byNode.get(node)?.keys() ?? []) if (key.startsWith(prefix)) found.push(key.slice(prefix.length));
+    for (const key of this.#byNode.get(node)?.keys() ?? [])
+      if (key.startsWith(prefix)) found.push(key.slice(prefix.length));
     return found;
   }
 
@@ -46,7 +49,10 @@ export class NodeGraph {
   }
 }
 
-/** The objects that a pod uses, each once. The mirror of a static pod counts as using none, because its node wrote it itself. */
+/**
+ * The objects that a pod uses, each once. The mirror of a static pod counts as using none, because its node wrote it
+ * itself.
+ */
 function objectsUsedBy(pod: Pod): ReadonlySet<string> {
   const { namespace = '', name, annotations } = pod.metadata;
   const used = new Set<string>([`pods/${namespace}/${name}`]);

@@ -15,10 +15,15 @@ beforeEach(() => {
   lab.post(`${CORE}/pods`, { metadata: { name: 'web' }, spec: { serviceAccountName: 'robot', containers, volumes } });
 });
 
-const bindPod = () => lab.post(`${CORE}/pods/web/binding`, { metadata: { name: 'web' }, target: { kind: 'Node', name: 'node-1' } });
-const ask = (method: 'GET' | 'POST' | 'DELETE', path: string, more: { body?: unknown; query?: Record<string, string> } = {}) =>
-  lab.ask({ method, path, user: kubelet, ...more });
-const why = (response: { body?: unknown }): string => (response.body as { message: string }).message.split(': ').slice(2).join(': ');
+const bindPod = () =>
+  lab.post(`${CORE}/pods/web/binding`, { metadata: { name: 'web' }, target: { kind: 'Node', name: 'node-1' } });
+const ask = (
+  method: 'GET' | 'POST' | 'DELETE',
+  path: string,
+  more: { body?: unknown; query?: Record<string, string> } = {},
+) => lab.ask({ method, path, user: kubelet, ...more });
+const why = (response: { body?: unknown }): string =>
+  (response.body as { message: string }).message.split(': ').slice(2).join(': ');
 
 describe('a kubelet', () => {
   test('may not read a pod on another node, or what it uses', () => {
@@ -37,7 +42,9 @@ describe('a kubelet', () => {
     expect(ask('POST', `${CORE}/serviceaccounts/robot/token`, { body: { spec: { boundObjectRef } } }).code).toBe(201);
     expect(ask('GET', `${CORE}/secrets/other`).code).toBe(403);
     expect(why(ask('GET', `${CORE}/secrets`))).toBe('No Object name found');
-    expect(lab.ask({ method: 'GET', path: `${CORE}/secrets/mine`, user: { ...kubelet, name: 'system:node:node-2' } }).code).toBe(403);
+    expect(
+      lab.ask({ method: 'GET', path: `${CORE}/secrets/mine`, user: { ...kubelet, name: 'system:node:node-2' } }).code,
+    ).toBe(403);
   });
 
   test('may list only the pods of its node', () => {
@@ -48,7 +55,9 @@ describe('a kubelet', () => {
 
   test('may read only its own Node and its own lease', () => {
     expect(ask('GET', '/api/v1/nodes/node-1').code).toBe(404);
-    expect(why(ask('GET', '/api/v1/nodes/node-2'))).toBe("node 'node-1' cannot read 'node-2', only its own Node object");
+    expect(why(ask('GET', '/api/v1/nodes/node-2'))).toBe(
+      "node 'node-1' cannot read 'node-2', only its own Node object",
+    );
     expect(why(ask('GET', '/api/v1/nodes'))).toBe("node 'node-1' cannot read all nodes, only its own Node object");
     expect(ask('GET', '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-2').code).toBe(403);
     expect(ask('GET', '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1').code).toBe(404);

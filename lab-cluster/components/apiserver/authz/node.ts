@@ -21,7 +21,10 @@ const LEASE_NAMESPACE = 'kube-node-lease';
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch']);
 const OWN_THINGS: ReadonlySet<string> = new Set(['get', 'create', 'update', 'patch', 'delete']);
 
-/** The name of a kubelet's node. Empty if the user is in the group of nodes but names none, undefined for all other users. */
+/**
+ * The name of a kubelet's node. Empty if the user is in the group of nodes but names none, undefined for all other
+ * users.
+ */
 export function nodeOf({ name, groups }: UserInfo): string | undefined {
   return name.startsWith(USER_PREFIX) && groups.includes(GROUP) ? name.slice(USER_PREFIX.length) : undefined;
 }
@@ -112,7 +115,8 @@ export class NodeAuthorizer implements Authorizer {
   }
 
   #token(access: Access, node: string): Opinion {
-    if (access.verb !== 'create' || access.name === '') return noOpinion('can only create tokens for individual service accounts');
+    if (access.verb !== 'create' || access.name === '')
+      return noOpinion('can only create tokens for individual service accounts');
     if (access.subresource !== 'token') return noOpinion('can only create token subresource of serviceaccount');
     return this.#ifUsed(access, node, 'serviceaccounts');
   }
@@ -166,8 +170,11 @@ export class NodeAuthorizer implements Authorizer {
       return this.#cache.get(resourceSlices, registryKey(resourceSlices, undefined, name))?.spec.nodeName === node
         ? ALLOWED
         : unrelated(node);
-    const isOwn = (READS.has(verb) || verb === 'deletecollection') && selectedValue(fieldSelector, 'spec.nodeName') === node;
-    return isOwn ? ALLOWED : noOpinion('can only list/watch/deletecollection resourceslices with nodeName field selector');
+    const isOwn =
+      (READS.has(verb) || verb === 'deletecollection') && selectedValue(fieldSelector, 'spec.nodeName') === node;
+    return isOwn
+      ? ALLOWED
+      : noOpinion('can only list/watch/deletecollection resourceslices with nodeName field selector');
   }
 
   #attachment(access: Access, node: string): Opinion {
@@ -194,15 +201,18 @@ function ownNode({ verb, subresource, name }: Access, node: string): Opinion {
 
 function ownLease({ verb, namespace, name }: Access, node: string): Opinion {
   if (!OWN_THINGS.has(verb)) return noOpinion('can only get, create, update, patch, or delete a node lease');
-  if (namespace !== LEASE_NAMESPACE) return noOpinion(`can only access leases in the ${JSON.stringify(LEASE_NAMESPACE)} system namespace`);
+  if (namespace !== LEASE_NAMESPACE)
+    return noOpinion(`can only access leases in the ${JSON.stringify(LEASE_NAMESPACE)} system namespace`);
   // On create the name is in the body, which admission checks.
-  if (verb !== 'create' && name !== node) return noOpinion('can only access node lease with the same name as the requesting node');
+  if (verb !== 'create' && name !== node)
+    return noOpinion('can only access node lease with the same name as the requesting node');
   return ALLOWED;
 }
 
 function ownCsiNode({ verb, subresource, name }: Access, node: string): Opinion {
   if (!OWN_THINGS.has(verb)) return noOpinion('can only get, create, update, patch, or delete a CSINode');
   if (subresource !== '') return noOpinion('cannot authorize CSINode subresources');
-  if (verb !== 'create' && name !== node) return noOpinion('can only access CSINode with the same name as the requesting node');
+  if (verb !== 'create' && name !== node)
+    return noOpinion('can only access CSINode with the same name as the requesting node');
   return ALLOWED;
 }

@@ -1,5 +1,5 @@
-// A policy can reveal the objects that it reads as parameters. So users may write a policy or binding only if they may read these
-// objects. Models pkg/registry/admissionregistration/*admissionpolicy*/authz.go.
+// A policy can reveal the objects that it reads as parameters. So users may write a policy or binding only if they may
+// read these objects. Models pkg/registry/admissionregistration/*admissionpolicy*/authz.go.
 import { invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { forbidden } from '../../../api/shared/errors/field-errors.ts';
@@ -23,8 +23,10 @@ export function paramAccess(request: AdmissionRequest, env: AdmissionEnv): Statu
   if ((operation !== 'CREATE' && operation !== 'UPDATE') || user.groups.includes(MASTERS)) return undefined;
   if (writes(request, validatingAdmissionPolicies) || writes(request, mutatingAdmissionPolicies))
     return refusalOf(request, 'spec.paramKind', policyProblem(request, env));
-  if (writes(request, validatingAdmissionPolicyBindings)) return refusalOf(request, 'spec.paramRef', bindingProblem(request, env));
-  if (writes(request, mutatingAdmissionPolicyBindings)) return refusalOf(request, 'spec.paramRef', mutatingBindingProblem(request, env));
+  if (writes(request, validatingAdmissionPolicyBindings))
+    return refusalOf(request, 'spec.paramRef', bindingProblem(request, env));
+  if (writes(request, mutatingAdmissionPolicyBindings))
+    return refusalOf(request, 'spec.paramRef', mutatingBindingProblem(request, env));
   return undefined;
 }
 
@@ -35,7 +37,8 @@ function refusalOf({ kind, name }: AdmissionRequest, field: string, problem: str
 function policyProblem(request: AdmissionRequest<AdmissionPolicy>, env: AdmissionEnv): string | undefined {
   const { paramKind } = request.object.spec;
   const before = request.oldObject?.spec.paramKind;
-  if (paramKind === undefined || deepEqual(paramKind, before) || mayRead(request, env, paramKind, '*', '*')) return undefined;
+  if (paramKind === undefined || deepEqual(paramKind, before) || mayRead(request, env, paramKind, '*', '*'))
+    return undefined;
   const { kind = '', apiVersion = '' } = paramKind;
   return `user ${userText(request.user)} must have "get" permission on all objects of the referenced paramKind (kind=${kind}, apiVersion=${apiVersion})`;
 }
@@ -43,20 +46,31 @@ function policyProblem(request: AdmissionRequest<AdmissionPolicy>, env: Admissio
 function bindingProblem(request: AdmissionRequest<PolicyBinding>, env: AdmissionEnv): string | undefined {
   const { paramRef, policyName = '' } = request.object.spec;
   const before = request.oldObject?.spec;
-  if (paramRef === undefined || (deepEqual(paramRef, before?.paramRef) && before?.policyName === policyName)) return undefined;
-  const policy = env.cache.get(validatingAdmissionPolicies, registryKey(validatingAdmissionPolicies, undefined, policyName));
+  if (paramRef === undefined || (deepEqual(paramRef, before?.paramRef) && before?.policyName === policyName))
+    return undefined;
+  const policy = env.cache.get(
+    validatingAdmissionPolicies,
+    registryKey(validatingAdmissionPolicies, undefined, policyName),
+  );
   if (mayRead(request, env, policy?.spec.paramKind, paramRef.namespace ?? '', paramRef.name ?? '')) return undefined;
   return `user ${userText(request.user)} does not have "get" permission on the object referenced by paramRef`;
 }
 
 function mutatingBindingProblem(request: AdmissionRequest<PolicyBinding>, env: AdmissionEnv): string | undefined {
   const { paramRef, policyName = '' } = request.object.spec;
-  const policy = env.cache.get(mutatingAdmissionPolicies, registryKey(mutatingAdmissionPolicies, undefined, policyName));
+  const policy = env.cache.get(
+    mutatingAdmissionPolicies,
+    registryKey(mutatingAdmissionPolicies, undefined, policyName),
+  );
   const [verb, user] = [paramRef?.name ? 'get' : 'list', userText(request.user)];
-  if (paramRef === undefined || mayRead(request, env, policy?.spec.paramKind, paramRef.namespace ?? '', paramRef.name ?? '', verb))
+  if (
+    paramRef === undefined ||
+    mayRead(request, env, policy?.spec.paramKind, paramRef.namespace ?? '', paramRef.name ?? '', verb)
+  )
     return undefined;
   // Upstream swaps the user and the verb here.
-  if (policy !== undefined) return `user ${verb} does not have "${user}" permission on the object referenced by paramRef`;
+  if (policy !== undefined)
+    return `user ${verb} does not have "${user}" permission on the object referenced by paramRef`;
   return `unable to get policy ${policyName} to determine minimum required permissions and user ${user} does not have "${verb}" permission for all groups, versions and resources`;
 }
 
@@ -72,7 +86,18 @@ function mayRead(
   const { apiVersion, kind = '' } = paramKind ?? {};
   const group = apiVersion === undefined ? '*' : apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : '';
   const resource = cache.catalog.kindOf(apiVersion ?? '', kind)?.plural ?? '*';
-  const access = { user, verb, isResource: true, group, resource, subresource: '', namespace, name, path: '', fieldSelector: '' };
+  const access = {
+    user,
+    verb,
+    isResource: true,
+    group,
+    resource,
+    subresource: '',
+    namespace,
+    name,
+    path: '',
+    fieldSelector: '',
+  };
   return authorizers.authorize(access).decision === 'allow';
 }
 

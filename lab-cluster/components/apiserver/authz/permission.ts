@@ -5,7 +5,12 @@ export type Permission =
   | { readonly by: 'masters' | 'AlwaysAllow' | 'Node' }
   | {
       readonly by: 'RBAC';
-      readonly binding: { readonly kind: string; readonly name: string; readonly uid: string; readonly revision: number };
+      readonly binding: {
+        readonly kind: string;
+        readonly name: string;
+        readonly uid: string;
+        readonly revision: number;
+      };
       readonly role: { readonly kind: string; readonly name: string };
       /** Set if the binding names a group of the user. */
       readonly group: string | undefined;
@@ -14,7 +19,8 @@ export type Permission =
 /** The rights of the cluster's administrator, which allow everything. */
 export function isAdministrator(permission: Permission): boolean {
   return permission.by === 'RBAC'
-    ? permission.role.name === 'cluster-admin' && /^(?:kubeadm:cluster-admins|system:masters)$/.test(permission.group ?? '')
+    ? permission.role.name === 'cluster-admin' &&
+        /^(?:kubeadm:cluster-admins|system:masters)$/.test(permission.group ?? '')
     : permission.by === 'masters';
 }
 

@@ -6,7 +6,8 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 
 /** Resources that a node may read because its pods use them. */
-export type ReferencedResource = 'secrets' | 'configmaps' | 'persistentvolumeclaims' | 'resourceclaims' | 'serviceaccounts' | 'pods';
+export type ReferencedResource =
+  'secrets' | 'configmaps' | 'persistentvolumeclaims' | 'resourceclaims' | 'serviceaccounts' | 'pods';
 type Visit = (resource: ReferencedResource, name: string) => void;
 type Add = (resource: ReferencedResource, name: string | undefined) => void;
 
@@ -16,7 +17,11 @@ export function visitReferences({ metadata, spec }: Pick<Pod, 'metadata' | 'spec
   };
   add('serviceaccounts', spec.serviceAccountName);
   for (const secret of spec.imagePullSecrets ?? []) add('secrets', secret.name);
-  for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? []), ...(spec.ephemeralContainers ?? [])]) {
+  for (const container of [
+    ...(spec.initContainers ?? []),
+    ...(spec.containers ?? []),
+    ...(spec.ephemeralContainers ?? []),
+  ]) {
     addOfContainer(container, add);
   }
   for (const volume of spec.volumes ?? []) addOfVolume(volume, claimNameOf({ metadata }, volume), add);

@@ -1,4 +1,5 @@
-// Compares RBAC, which uses indexes and caches, with a simple model that reads all bindings for each decision. Also tests escalation.
+// Compares RBAC, which uses indexes and caches, with a simple model that reads all bindings for each decision. Also
+// tests escalation.
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PolicyRule, RoleRef, Subject } from '../../../api/rbac/rules-and-subjects.ts';
@@ -54,7 +55,10 @@ type Change = typeof change extends fc.Arbitrary<infer T> ? T : never;
 
 interface Model {
   readonly roles: Map<string, readonly PolicyRule[]>;
-  readonly bindings: Map<string, { readonly subjects: readonly Subject[]; readonly roleRef: RoleRef; readonly namespace: string }>;
+  readonly bindings: Map<
+    string,
+    { readonly subjects: readonly Subject[]; readonly roleRef: RoleRef; readonly namespace: string }
+  >;
 }
 
 /** Applies the change to the API server and to the simple model. */
@@ -67,7 +71,11 @@ function apply(lab: ApiLab, model: Model, { what, name, namespace, gone, rules, 
   lab.delete(`${scope}/${plural}/${name}`);
   model[isRole ? 'roles' : 'bindings'].delete(key);
   if (gone) return;
-  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: isCluster || toCluster ? 'ClusterRole' : 'Role', name };
+  const roleRef = {
+    apiGroup: 'rbac.authorization.k8s.io',
+    kind: isCluster || toCluster ? 'ClusterRole' : 'Role',
+    name,
+  };
   const made = lab.post(`${scope}/${plural}`, { metadata: { name }, ...(isRole ? { rules } : { roleRef, subjects }) });
   expect(made.code).toBe(201);
   if (isRole) model.roles.set(key, rules);
@@ -102,22 +110,25 @@ test('decides like a model that reads all bindings, after every change', async (
   const lab = createApiLab();
   const seen = { allowed: 0, refused: 0 };
   await fc.assert(
-    fc.property(fc.array(fc.tuple(change, fc.array(access, { minLength: 5, maxLength: 5 })), { minLength: 8, maxLength: 16 }), (steps) => {
-      const model: Model = { roles: new Map(), bindings: new Map() };
-      for (const kind of ['role', 'clusterrole', 'binding', 'clusterbinding'] as const)
-        for (const name of ['one'] as const)
-          for (const namespace of NAMESPACES)
-            apply(lab, model, { what: kind, name, namespace, gone: true, rules: [], subjects: [], toCluster: false });
-      for (const [step, asks] of steps) {
-        apply(lab, model, step);
-        for (const ask of asks) {
-          const request: Access = { ...ask, isResource: true, path: '', fieldSelector: '' };
-          const expected = modelAllows(model, request);
-          seen[expected ? 'allowed' : 'refused']++;
-          expect(lab.server.authorizers.authorize(request).decision).toBe(expected ? 'allow' : 'none');
+    fc.property(
+      fc.array(fc.tuple(change, fc.array(access, { minLength: 5, maxLength: 5 })), { minLength: 8, maxLength: 16 }),
+      (steps) => {
+        const model: Model = { roles: new Map(), bindings: new Map() };
+        for (const kind of ['role', 'clusterrole', 'binding', 'clusterbinding'] as const)
+          for (const name of ['one'] as const)
+            for (const namespace of NAMESPACES)
+              apply(lab, model, { what: kind, name, namespace, gone: true, rules: [], subjects: [], toCluster: false });
+        for (const [step, asks] of steps) {
+          apply(lab, model, step);
+          for (const ask of asks) {
+            const request: Access = { ...ask, isResource: true, path: '', fieldSelector: '' };
+            const expected = modelAllows(model, request);
+            seen[expected ? 'allowed' : 'refused']++;
+            expect(lab.server.authorizers.authorize(request).decision).toBe(expected ? 'allow' : 'none');
+          }
         }
-      }
-    }),
+      },
+    ),
     { numRuns: 12, seed: 7 },
   );
   expect(Math.min(seen.allowed, seen.refused)).toBeGreaterThan(20);
@@ -128,7 +139,11 @@ describe('granting permissions', () => {
   const alice = { name: 'alice', groups: [] };
   const roles = `${RBAC}/namespaces/default/roles`;
   const bindings = `${RBAC}/namespaces/default/rolebindings`;
-  const manage = { apiGroups: ['rbac.authorization.k8s.io'], resources: ['roles', 'rolebindings'], verbs: ['create', 'update'] };
+  const manage = {
+    apiGroups: ['rbac.authorization.k8s.io'],
+    resources: ['roles', 'rolebindings'],
+    verbs: ['create', 'update'],
+  };
   lab.post(roles, { metadata: { name: 'manager' }, rules: [manage] });
   lab.post(bindings, {
     metadata: { name: 'manager' },
@@ -152,12 +167,27 @@ describe('granting permissions', () => {
   });
 
   test('requires the same when a binding grants them', () => {
-    const binding = { metadata: { name: 'b' }, roleRef: { kind: 'ClusterRole', name: 'system:basic-user' }, subjects: [] };
+    const binding = {
+      metadata: { name: 'b' },
+      roleRef: { kind: 'ClusterRole', name: 'system:basic-user' },
+      subjects: [],
+    };
     expect(asAlice(bindings, binding).code).toBe(201);
-    const more = asAlice(bindings, { ...binding, metadata: { name: 'c' }, roleRef: { kind: 'ClusterRole', name: 'cluster-admin' } });
+    const more = asAlice(bindings, {
+      ...binding,
+      metadata: { name: 'c' },
+      roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+    });
     expect(more.code).toBe(403);
-    const nobody = asAlice(bindings, { ...binding, metadata: { name: 'd' }, roleRef: { kind: 'ClusterRole', name: 'nobody' } });
-    expect(nobody).toMatchObject({ code: 404, body: { message: 'clusterrole.rbac.authorization.k8s.io "nobody" not found' } });
+    const nobody = asAlice(bindings, {
+      ...binding,
+      metadata: { name: 'd' },
+      roleRef: { kind: 'ClusterRole', name: 'nobody' },
+    });
+    expect(nobody).toMatchObject({
+      code: 404,
+      body: { message: 'clusterrole.rbac.authorization.k8s.io "nobody" not found' },
+    });
   });
 
   test.each([
@@ -177,7 +207,11 @@ describe('granting permissions', () => {
       verbs: ['bind'],
     };
     lab.patch(`${roles}/manager`, { rules: [manage, bind] }, 'merge');
-    const binding = { metadata: { name: 'e' }, roleRef: { kind: 'ClusterRole', name: 'system:kube-dns' }, subjects: [] };
+    const binding = {
+      metadata: { name: 'e' },
+      roleRef: { kind: 'ClusterRole', name: 'system:kube-dns' },
+      subjects: [],
+    };
     expect(asAlice(bindings, binding).code).toBe(201);
   });
 });
@@ -193,8 +227,13 @@ test('a role that allows nothing passes the escalation check, and then fails val
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'maker' },
     subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'alice' }],
   });
-  const body = { metadata: { name: 'idle' }, rules: [{ apiGroups: [''], resources: ['pods'] }, { nonResourceURLs: ['/healthz'] }] };
-  expect(lab.ask({ method: 'POST', path: `${RBAC}/clusterroles`, body, user: { name: 'alice', groups: [] } }).body).toMatchObject({
+  const body = {
+    metadata: { name: 'idle' },
+    rules: [{ apiGroups: [''], resources: ['pods'] }, { nonResourceURLs: ['/healthz'] }],
+  };
+  expect(
+    lab.ask({ method: 'POST', path: `${RBAC}/clusterroles`, body, user: { name: 'alice', groups: [] } }).body,
+  ).toMatchObject({
     message:
       'ClusterRole.rbac.authorization.k8s.io "idle" is invalid: [rules[0].verbs: Required value: verbs must contain at least one value, rules[1].verbs: Required value: verbs must contain at least one value]',
   });
@@ -203,8 +242,16 @@ test('a role that allows nothing passes the escalation check, and then fails val
 test('an error names the missing role of a binding', () => {
   const lab = createApiLab();
   const bindings = `${RBAC}/namespaces/default/rolebindings`;
-  lab.post(bindings, { metadata: { name: 'lost' }, roleRef: { kind: 'Role', name: 'lost' }, subjects: [{ kind: 'User', name: 'alice' }] });
-  const response = lab.ask({ method: 'GET', path: '/api/v1/namespaces/default/pods', user: { name: 'alice', groups: [] } });
+  lab.post(bindings, {
+    metadata: { name: 'lost' },
+    roleRef: { kind: 'Role', name: 'lost' },
+    subjects: [{ kind: 'User', name: 'alice' }],
+  });
+  const response = lab.ask({
+    method: 'GET',
+    path: '/api/v1/namespaces/default/pods',
+    user: { name: 'alice', groups: [] },
+  });
   expect(response.body).toMatchObject({
     message:
       'pods is forbidden: User "alice" cannot list resource "pods" in API group "" in the namespace "default": RBAC: role.rbac.authorization.k8s.io "lost" not found',
@@ -217,7 +264,14 @@ test('permission for one name allows a list of that object, but not a deletecoll
   const maps = '/api/v1/namespaces/default/configmaps';
   lab.post(`${RBAC}/namespaces/default/roles`, {
     metadata: { name: 'one' },
-    rules: [{ apiGroups: [''], resources: ['configmaps'], resourceNames: ['mine'], verbs: ['list', 'watch', 'deletecollection'] }],
+    rules: [
+      {
+        apiGroups: [''],
+        resources: ['configmaps'],
+        resourceNames: ['mine'],
+        verbs: ['list', 'watch', 'deletecollection'],
+      },
+    ],
   });
   lab.post(`${RBAC}/namespaces/default/rolebindings`, {
     metadata: { name: 'one' },
@@ -239,7 +293,8 @@ test('permission for one name allows a list of that object, but not a deletecoll
 test('an error escapes HTML in user names', () => {
   const user = { name: '<b>&', groups: [] };
   expect(createApiLab().ask({ method: 'GET', path: '/api/v1/nodes', user }).body).toMatchObject({
-    message: 'nodes is forbidden: User "&lt;b&gt;&amp;" cannot list resource "nodes" in API group "" at the cluster scope',
+    message:
+      'nodes is forbidden: User "&lt;b&gt;&amp;" cannot list resource "nodes" in API group "" at the cluster scope',
   });
 });
 
@@ -249,7 +304,10 @@ test.each([
 ])('with the verb %s, OPTIONS on the proxy of a missing pod gets %i', (verb, code) => {
   const lab = createApiLab();
   const metadata = { name: 'one' };
-  lab.post(`${RBAC}/clusterroles`, { metadata, rules: [{ apiGroups: [''], resources: ['pods/proxy'], verbs: [verb] }] });
+  lab.post(`${RBAC}/clusterroles`, {
+    metadata,
+    rules: [{ apiGroups: [''], resources: ['pods/proxy'], verbs: [verb] }],
+  });
   lab.post(`${RBAC}/clusterrolebindings`, {
     metadata,
     roleRef: { kind: 'ClusterRole', name: 'one' },

@@ -30,7 +30,10 @@ interface Granted {
   readonly missing: readonly string[];
 }
 
-/** The number of users whose grants are cached. Tokens and certificates create a new object for the same user with each request. */
+/**
+ * The number of users whose grants are cached. Tokens and certificates create a new object for the same user with each
+ * request.
+ */
 const KNOWN_LIMIT = 4096;
 
 export class RbacAuthorizer implements Authorizer {

@@ -6,7 +6,9 @@ import type { Access } from './access.ts';
 export function matchesExceptName(rule: PolicyRule, access: Access): boolean {
   if (!includesOrAll(rule.verbs, access.verb)) return false;
   if (!access.isResource) return matchesPath(rule.nonResourceURLs, access.path);
-  return includesOrAll(rule.apiGroups, access.group) && matchesResource(rule.resources, access.resource, access.subresource);
+  return (
+    includesOrAll(rule.apiGroups, access.group) && matchesResource(rule.resources, access.resource, access.subresource)
+  );
 }
 
 /** A rule without names applies to every object. A rule with names does not apply to collections. */
@@ -32,5 +34,7 @@ function matchesResource(list: readonly string[] | undefined, resource: string, 
 
 function matchesPath(list: readonly string[] | undefined, path: string): boolean {
   if (list === undefined) return false;
-  return list.some((known) => known === '*' || known === path || (known.endsWith('*') && path.startsWith(known.replace(/\*+$/, ''))));
+  return list.some(
+    (known) => known === '*' || known === path || (known.endsWith('*') && path.startsWith(known.replace(/\*+$/, ''))),
+  );
 }

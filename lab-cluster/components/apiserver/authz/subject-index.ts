@@ -39,7 +39,8 @@ export class SubjectIndex {
   of(user: UserInfo): readonly Binding[] {
     const found = new Map<string, Binding>();
     for (const [key, binding] of this.#bySubject.get(`User ${user.name}`) ?? []) found.set(key, binding);
-    for (const group of user.groups) for (const [key, binding] of this.#bySubject.get(`Group ${group}`) ?? []) found.set(key, binding);
+    for (const group of user.groups)
+      for (const [key, binding] of this.#bySubject.get(`Group ${group}`) ?? []) found.set(key, binding);
     return [...found.entries()].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, binding]) => binding);
   }
 

@@ -18,7 +18,8 @@ const DATA = {
   'requestheader-username-headers': '["X-Remote-User"]',
 };
 
-const start = (options: ClusterOptions = {}): ClusterClient => new ClusterClient(bootedCluster({ workers: 1, ...options }));
+const start = (options: ClusterOptions = {}): ClusterClient =>
+  new ClusterClient(bootedCluster({ workers: 1, ...options }));
 
 function mapAfter(client: ClusterClient, seconds: number): ConfigMap {
   client.run(seconds);
@@ -29,17 +30,26 @@ function restarted({ cluster }: ClusterClient, options: ClusterOptions = {}): Cl
   return start({ ...options, resume: cluster.save() as NonNullable<ClusterOptions['resume']> });
 }
 
-it.each(['managed', 'stacked'])('a new cluster of the preset %s has it, and a restart does not write it again', (preset) => {
-  const client = start({ preset });
-  const map = mapAfter(client, 0);
-  expect(map.data).toEqual(DATA);
-  expect(mapAfter(restarted(client, { preset }), 1)).toEqual(map);
-});
+it.each(['managed', 'stacked'])(
+  'a new cluster of the preset %s has it, and a restart does not write it again',
+  (preset) => {
+    const client = start({ preset });
+    const map = mapAfter(client, 0);
+    expect(map.data).toEqual(DATA);
+    expect(mapAfter(restarted(client, { preset }), 1)).toEqual(map);
+  },
+);
 
 it('keeps added certificates and names, restores its own, and drops unknown keys', () => {
   const client = start();
-  const added = { 'requestheader-allowed-names': '["mine"]', 'requestheader-uid-headers': '["X-Remote-Uid"]', 'client-ca-file': OTHER };
-  client.patch(PATH, { data: { ...added, 'requestheader-group-headers': '[', 'requestheader-client-ca-file': null, colour: 'red' } });
+  const added = {
+    'requestheader-allowed-names': '["mine"]',
+    'requestheader-uid-headers': '["X-Remote-Uid"]',
+    'client-ca-file': OTHER,
+  };
+  client.patch(PATH, {
+    data: { ...added, 'requestheader-group-headers': '[', 'requestheader-client-ca-file': null, colour: 'red' },
+  });
   expect(mapAfter(client, 1).data).toEqual({
     ...DATA,
     ...added,

@@ -1,7 +1,8 @@
-// Keeps the ConfigMap kube-system/extension-apiserver-authentication. Aggregated servers read from it which certificates and headers to trust.
+// Keeps the ConfigMap kube-system/extension-apiserver-authentication. Aggregated servers read from it which
+// certificates and headers to trust.
 // Models pkg/controlplane/controller/clusterauthenticationtrust, with the flags that kubeadm sets.
-// Simplified: a damaged value is replaced, while upstream stops repairing the ConfigMap. Bundles drop their oldest certificates,
-// not the expired ones.
+// Simplified: a damaged value is replaced, while upstream stops repairing the ConfigMap. Bundles drop their oldest
+// certificates, not the expired ones.
 import { type ConfigMap, configMaps } from '../../../api/core/config-map/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -37,17 +38,26 @@ export function newAuthenticationMap(server: Server): KubeObject {
   const now = sim.clock.timestamp;
   const data = completed(server, {});
   const fieldsV1 = { 'f:data': Object.fromEntries([['.', {}], ...Object.keys(data).map((key) => [`f:${key}`, {}])]) };
-  const managedFields = [{ manager: 'kube-apiserver', operation: 'Update', apiVersion: 'v1', time: now, fieldsType: 'FieldsV1', fieldsV1 }];
+  const managedFields = [
+    { manager: 'kube-apiserver', operation: 'Update', apiVersion: 'v1', time: now, fieldsType: 'FieldsV1', fieldsV1 },
+  ];
   // Its own random numbers leave the generated names of each seed as they are in lessons and docs.
   const uid = sim.child('authentication').rng.uuid();
-  return { ...EMPTY, metadata: { ...NAMED, uid, resourceVersion: '', creationTimestamp: now, managedFields }, data } as KubeObject;
+  return {
+    ...EMPTY,
+    metadata: { ...NAMED, uid, resourceVersion: '', creationTimestamp: now, managedFields },
+    data,
+  } as KubeObject;
 }
 
 export function storedAuthenticationMap({ cache }: Server): ConfigMap | undefined {
   return cache.get(configMaps, registryKey(configMaps, NAMED.namespace, NAMED.name));
 }
 
-/** Checks the ConfigMap after the server's start and after each change. A saved cluster may lack it, or have another authority now. */
+/**
+ * Checks the ConfigMap after the server's start and after each change. A saved cluster may lack it, or have another
+ * authority now.
+ */
 export function keepAuthenticationMap(server: Server, life: Context): void {
   let isDue = false;
   let isRunning = false;
@@ -81,20 +91,31 @@ function* write(server: Server, ctx: Context): Task<boolean> {
     present === undefined
       ? ({ method: 'POST', path: pathOf(configMaps, namespace) } as const)
       : ({ method: 'PUT', path: pathOf(configMaps, namespace, name) } as const);
-  const { code } = yield* server.ask({ ...target, headers: ownHeaders(server.release), body: { ...(present ?? EMPTY), data } }, ctx);
+  const { code } = yield* server.ask(
+    { ...target, headers: ownHeaders(server.release), body: { ...(present ?? EMPTY), data } },
+    ctx,
+  );
   return code < 300;
 }
 
 /** Keeps the certificates and names that others have added, and drops unknown keys. */
 function completed({ clientAuthority, keySecret }: Server, present: Data): Data {
-  const bundles = { 'client-ca-file': clientAuthority(), 'requestheader-client-ca-file': frontProxyAuthority(keySecret) };
+  const bundles = {
+    'client-ca-file': clientAuthority(),
+    'requestheader-client-ca-file': frontProxyAuthority(keySecret),
+  };
   // A backup from before the cluster got its secret has the authority whose key is public.
-  const earlier = (key: string): string => (present[key] ?? '').replace(keySecret === undefined ? '' : GUESSABLE_AUTHORITY, '');
+  const earlier = (key: string): string =>
+    (present[key] ?? '').replace(keySecret === undefined ? '' : GUESSABLE_AUTHORITY, '');
   const entries = [
     ...Object.entries(bundles).map(([key, own]) => [key, joinedBundle(earlier(key), own)] as const),
-    ...Object.entries(LISTS).map(([key, own]) => [key, JSON.stringify([...new Set([...listOf(present[key]), ...own])])] as const),
+    ...Object.entries(LISTS).map(
+      ([key, own]) => [key, JSON.stringify([...new Set([...listOf(present[key]), ...own])])] as const,
+    ),
   ];
-  return Object.fromEntries(entries.filter(([, value]) => value !== '' && value !== '[]').sort(([one], [other]) => (one < other ? -1 : 1)));
+  return Object.fromEntries(
+    entries.filter(([, value]) => value !== '' && value !== '[]').sort(([one], [other]) => (one < other ? -1 : 1)),
+  );
 }
 
 function joinedBundle(present: string, own: string): string {
@@ -104,7 +125,9 @@ function joinedBundle(present: string, own: string): string {
 }
 
 function certificatesIn(bundle: string): readonly string[] {
-  return [...new Set(pemBlocks(bundle).flatMap(({ type, bytes }) => (type === 'CERTIFICATE' ? [pemOf(type, bytes)] : [])))];
+  return [
+    ...new Set(pemBlocks(bundle).flatMap(({ type, bytes }) => (type === 'CERTIFICATE' ? [pemOf(type, bytes)] : []))),
+  ];
 }
 
 function listOf(text = '[]'): readonly string[] {

@@ -1,5 +1,5 @@
-// Creates the objects that every cluster has from the start: four namespaces, two priority classes, and the Service `kubernetes`
-// for the API server itself. Models pkg/controlplane/controller/{systemnamespaces,kubernetesservice} and
+// Creates the objects that every cluster has from the start: four namespaces, two priority classes, and the Service
+// `kubernetes` for the API server itself. Models pkg/controlplane/controller/{systemnamespaces,kubernetesservice} and
 // pkg/registry/scheduling/rest.
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import { endpoints } from '../../../api/core/endpoints/kind.ts';
@@ -40,7 +40,8 @@ export function* bootstrap(server: Server, ctx: Context): Task<void> {
   keepOwnService(server);
   server.bootstrapped = true;
   // No client waits for these objects, so they come last.
-  while (!((yield* server.cache.waitUntilFresh(ctx)) && (yield* ensureInitialObjects(server, ctx)))) yield* sleep(server.sim, RETRY_MS);
+  while (!((yield* server.cache.waitUntilFresh(ctx)) && (yield* ensureInitialObjects(server, ctx))))
+    yield* sleep(server.sim, RETRY_MS);
 }
 
 /** Creates the Service `kubernetes` and its endpoints, which point to this server. */
@@ -66,8 +67,8 @@ function* ensureOwnService(server: Server, ctx: Context): Task<void> {
 }
 
 /**
- * Creates these objects again when one is deleted. Upstream checks every ten seconds. Here only a deletion starts a timer, which
- * ends when upstream would check.
+ * Creates these objects again when one is deleted. Upstream checks every ten seconds. Here only a deletion starts a
+ * timer, which ends when upstream would check.
  */
 function keepOwnService(server: Server): void {
   const { cache, sim } = server;
@@ -76,7 +77,12 @@ function keepOwnService(server: Server): void {
   const kinds: readonly Kind[] = [services, endpoints, endpointSlices];
   for (const kind of kinds) {
     cache.of(kind).observe(({ object, previous, ctx }) => {
-      if (object !== undefined || previous?.metadata.name !== 'kubernetes' || previous.metadata.namespace !== 'default' || isPlanned)
+      if (
+        object !== undefined ||
+        previous?.metadata.name !== 'kubernetes' ||
+        previous.metadata.namespace !== 'default' ||
+        isPlanned
+      )
         return;
       isPlanned = true;
       const waitUs = RECONCILE_US - ((sim.clock.nowUs - startUs) % RECONCILE_US);
@@ -92,7 +98,9 @@ function keepOwnService(server: Server): void {
 function* ensureRoles(server: Server, ctx: Context): Task<void> {
   for (;;) {
     const done =
-      (yield* server.cache.waitUntilFresh(ctx)) && (yield* ensurePolicy(server, ctx)).ok && (yield* server.cache.waitUntilFresh(ctx));
+      (yield* server.cache.waitUntilFresh(ctx)) &&
+      (yield* ensurePolicy(server, ctx)).ok &&
+      (yield* server.cache.waitUntilFresh(ctx));
     if (done) break;
     yield* sleep(server.sim, RETRY_MS);
   }

@@ -14,8 +14,8 @@ import { withIdentity } from './with-identity.ts';
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 /**
- * A new API server skips this many uids. With other random numbers, a seed would put the add-ons on other nodes, and a teacher's lesson
- * that drains a node could fail.
+ * A new API server skips this many uids. With other random numbers, a seed would put the add-ons on other nodes, and a
+ * teacher's lesson that drains a node could fail.
  */
 const SKIPPED_UIDS = 2;
 
@@ -49,7 +49,9 @@ function reconciled(found: RbacObject, wanted: RbacObject): RbacObject {
   const annotations = { ...wanted.metadata.annotations, ...found.metadata.annotations };
   const parts = wanted.roleRef === undefined ? reconciledRules(found, wanted) : reconciledSubjects(found, wanted);
   const complete =
-    deepEqual(labels, found.metadata.labels ?? {}) && deepEqual(annotations, found.metadata.annotations ?? {}) && parts === undefined;
+    deepEqual(labels, found.metadata.labels ?? {}) &&
+    deepEqual(annotations, found.metadata.annotations ?? {}) &&
+    parts === undefined;
   return complete ? found : { ...found, ...parts, metadata: { ...found.metadata, labels, annotations } };
 }
 

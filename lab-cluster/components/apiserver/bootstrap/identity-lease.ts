@@ -1,6 +1,8 @@
-// Each of several API servers holds a Lease in kube-system that says where it runs, and deletes the expired Leases of the others.
+// Each of several API servers holds a Lease in kube-system that says where it runs, and deletes the expired Leases of
+// the others.
 // Models the identity lease controller of pkg/controlplane/apiserver, and pkg/controlplane/controller/apiserverleasegc.
-// Simplified: a single API server has no such Lease, because its renewals would be a large part of an idle cluster's writes.
+// Simplified: a single API server has no such Lease, because its renewals would be a large part of an idle cluster's
+// writes.
 import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
 import { ownHeaders } from '../../../api/shared/requests/release.ts';
@@ -24,9 +26,18 @@ export function* keepIdentityLease(server: Server, ctx: Context): Task<void> {
   const holderIdentity = `${name}_${sim.rng.uuid()}`;
   const labels = { [IDENTITY]: COMPONENT, 'kubernetes.io/hostname': sim.machine.name };
   for (;;) {
-    const spec = { holderIdentity, leaseDurationSeconds: DURATION_SECONDS, renewTime: sim.clock.calendar.microTimestamp(sim.clock.nowUs) };
+    const spec = {
+      holderIdentity,
+      leaseDurationSeconds: DURATION_SECONDS,
+      renewTime: sim.clock.calendar.microTimestamp(sim.clock.nowUs),
+    };
     const known = cache.get(leases, registryKey(leases, NAMESPACE, name));
-    const body = { apiVersion: leases.apiVersion, kind: leases.kind, metadata: known?.metadata ?? { name, labels }, spec };
+    const body = {
+      apiVersion: leases.apiVersion,
+      kind: leases.kind,
+      metadata: known?.metadata ?? { name, labels },
+      spec,
+    };
     const path = known === undefined ? pathOf(leases, NAMESPACE) : pathOf(leases, NAMESPACE, name);
     const written = yield* server.ask(
       { method: known === undefined ? 'POST' : 'PUT', path, headers: ownHeaders(server.release), body },
@@ -43,7 +54,10 @@ function* deleteExpired(server: Server, ctx: Context, own: string): Task<void> {
   const isExpired = ({ metadata, spec }: Lease): boolean =>
     metadata.labels?.[IDENTITY] === COMPONENT && metadata.name !== own && (spec.renewTime ?? '') < limit;
   for (const { metadata } of server.cache.of(leases).list(NAMESPACE, isExpired))
-    yield* server.ask({ method: 'DELETE', path: pathOf(leases, NAMESPACE, metadata.name), headers: ownHeaders(server.release) }, ctx);
+    yield* server.ask(
+      { method: 'DELETE', path: pathOf(leases, NAMESPACE, metadata.name), headers: ownHeaders(server.release) },
+      ctx,
+    );
 }
 
 /** The hash covers each text after its length in two bytes. */

@@ -1,5 +1,5 @@
-// The default configuration of API priority and fairness: which requests belong to which priority level, and the share of each
-// level.
+// The default configuration of API priority and fairness: which requests belong to which priority level, and the share
+// of each level.
 // Models apiserver/pkg/apis/flowcontrol/bootstrap/default.go.
 
 export interface InitialObject {
@@ -21,7 +21,13 @@ const ALL = ['*'];
 const ANY_OBJECT = { apiGroups: ALL, clusterScope: true, namespaces: ALL, resources: ALL, verbs: ALL };
 const ANYTHING = { nonResourceRules: [{ nonResourceURLs: ALL, verbs: ALL }], resourceRules: [ANY_OBJECT] };
 const LEASES = { apiGroups: ['coordination.k8s.io'], namespaces: ALL, resources: ['leases'] };
-const NODES = { apiGroups: [''], clusterScope: true, namespaces: ALL, resources: ['nodes', 'nodes/status'], verbs: ALL };
+const NODES = {
+  apiGroups: [''],
+  clusterScope: true,
+  namespaces: ALL,
+  resources: ['nodes', 'nodes/status'],
+  verbs: ALL,
+};
 const PROBES = { nonResourceURLs: ['/healthz', '/readyz', '/livez'], verbs: ['get'] };
 const EVERYBODY = [group('system:unauthenticated'), group('system:authenticated')];
 const MANAGER = user('system:kube-controller-manager');
@@ -30,7 +36,14 @@ const SYSTEM_ACCOUNTS = { kind: 'ServiceAccount', serviceAccount: { name: '*', n
 
 type Method = 'ByUser' | 'ByNamespace' | undefined;
 
-const SCHEMAS: readonly (readonly [name: string, level: string, precedence: number, by: Method, rule: object, subjects: object[]])[] = [
+const SCHEMAS: readonly (readonly [
+  name: string,
+  level: string,
+  precedence: number,
+  by: Method,
+  rule: object,
+  subjects: object[],
+])[] = [
   ['exempt', 'exempt', 1, undefined, ANYTHING, [group('system:masters')]],
   ['probes', 'exempt', 2, undefined, { nonResourceRules: [PROBES] }, EVERYBODY],
   [
@@ -41,7 +54,14 @@ const SCHEMAS: readonly (readonly [name: string, level: string, precedence: numb
     { resourceRules: [{ ...LEASES, verbs: ['get', 'create', 'update'] }] },
     [MANAGER, SCHEDULER, SYSTEM_ACCOUNTS],
   ],
-  ['system-node-high', 'node-high', 400, 'ByUser', { resourceRules: [NODES, { ...LEASES, verbs: ALL }] }, [group('system:nodes')]],
+  [
+    'system-node-high',
+    'node-high',
+    400,
+    'ByUser',
+    { resourceRules: [NODES, { ...LEASES, verbs: ALL }] },
+    [group('system:nodes')],
+  ],
   ['system-nodes', 'system', 500, 'ByUser', ANYTHING, [group('system:nodes')]],
   ['kube-controller-manager', 'workload-high', 800, 'ByNamespace', ANYTHING, [MANAGER]],
   ['kube-scheduler', 'workload-high', 800, 'ByNamespace', ANYTHING, [SCHEDULER]],
@@ -51,8 +71,17 @@ const SCHEMAS: readonly (readonly [name: string, level: string, precedence: numb
   ['catch-all', 'catch-all', 10_000, 'ByUser', ANYTHING, EVERYBODY],
 ];
 
-/** Each level's shares, the percentage that other levels may borrow, the number of its queues, and how many of them one flow uses. */
-const LEVELS: readonly (readonly [name: string, shares: number, lendable: number, queues?: number, handSize?: number])[] = [
+/**
+ * Each level's shares, the percentage that other levels may borrow, the number of its queues, and how many of them one
+ * flow uses.
+ */
+const LEVELS: readonly (readonly [
+  name: string,
+  shares: number,
+  lendable: number,
+  queues?: number,
+  handSize?: number,
+])[] = [
   ['leader-election', 10, 0, 16, 4],
   ['node-high', 40, 25, 64, 6],
   ['system', 30, 33, 64, 6],
@@ -84,7 +113,9 @@ export function fairnessObjects(now: string): readonly InitialObject[] {
         limited: {
           lendablePercent,
           limitResponse:
-            queues === undefined ? { type: 'Reject' } : { type: 'Queue', queuing: { handSize, queueLengthLimit: QUEUE_LENGTH, queues } },
+            queues === undefined
+              ? { type: 'Reject' }
+              : { type: 'Queue', queuing: { handSize, queueLengthLimit: QUEUE_LENGTH, queues } },
           nominalConcurrencyShares,
         },
       },

@@ -1,8 +1,9 @@
-// Creates objects that the API server keeps about itself: an APIService for each group version, the default configuration of
-// priority and fairness, and the address range of Services. Models kube-aggregator/pkg/controllers/autoregister,
-// apiserver/pkg/apis/flowcontrol/bootstrap and pkg/controlplane/controller/defaultservicecidr.
-// Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
-// later. The address range has its finalizer from the start, while upstream's controller adds it.
+// Creates objects that the API server keeps about itself: an APIService for each group version, the default
+// configuration of priority and fairness, and the address range of Services. Models
+// kube-aggregator/pkg/controllers/autoregister, apiserver/pkg/apis/flowcontrol/bootstrap and
+// pkg/controlplane/controller/defaultservicecidr.
+// Simplified: writes all objects at once directly into the store, while upstream sends a request for each and
+// reconciles them later. The address range has its finalizer from the start, while upstream's controller adds it.
 import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
 import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -41,14 +42,18 @@ const PRIORITIES: Readonly<Record<string, readonly [group: number, version: numb
   'storagemigration.k8s.io/v1': [15_800, 15],
 };
 
-/** Creates all missing objects in one write. Those of the provider are created only in a new cluster, because users may delete them. Returns false if it failed. Needs a complete watch cache. */
+/**
+ * Creates all missing objects in one write. Those of the provider are created only in a new cluster, because users may
+ * delete them. Returns false if it failed. Needs a complete watch cache.
+ */
 export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolean> {
   const now = server.sim.clock.timestamp;
   const missing: KubeObject[] = [];
   const range = serviceRange(server.settings.serviceRange, now);
   const rangeKind = kindOf(range.apiVersion, range.kind);
   const isNew =
-    rangeKind !== undefined && server.cache.get(rangeKind, registryKey(rangeKind, undefined, range.metadata.name)) === undefined;
+    rangeKind !== undefined &&
+    server.cache.get(rangeKind, registryKey(rangeKind, undefined, range.metadata.name)) === undefined;
   for (const object of [
     ...apiServiceObjects(builtInCatalogOf(server.release).kinds, now),
     ...fairnessObjects(now),
@@ -56,14 +61,18 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
     ...(isNew ? server.providerObjects : []),
   ]) {
     const kind = kindOf(object.apiVersion, object.kind);
-    if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined) continue;
+    if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined)
+      continue;
     missing.push(withIdentity(streamOf(server, object), object));
   }
   if (isNew && storedAuthenticationMap(server) === undefined) missing.push(newAuthenticationMap(server));
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;
 }
 
-/** In 1.34, one APIService draws its uid from a stream of its own. Otherwise the seeds of teachers' lessons would give other names and nodes. */
+/**
+ * In 1.34, one APIService draws its uid from a stream of its own. Otherwise the seeds of teachers' lessons would give
+ * other names and nodes.
+ */
 function streamOf({ sim, release }: Server, { metadata }: InitialObject): Sim {
   return metadata.name === 'v1.resource.k8s.io' && release.minor === '1.34' ? sim.child('AllApiServicesAtStart') : sim;
 }
@@ -73,7 +82,12 @@ function apiServiceObjects(kinds: readonly Kind[], now: string): readonly Initia
     const priorities = PRIORITIES[apiVersion];
     if (priorities === undefined) return [];
     const [version = '', group = ''] = apiVersion.split('/').toReversed();
-    const ofSpec = { ...(group === '' ? {} : { 'f:group': {} }), 'f:groupPriorityMinimum': {}, 'f:version': {}, 'f:versionPriority': {} };
+    const ofSpec = {
+      ...(group === '' ? {} : { 'f:group': {} }),
+      'f:groupPriorityMinimum': {},
+      'f:version': {},
+      'f:versionPriority': {},
+    };
     const fieldsV1 = { 'f:metadata': { 'f:labels': { '.': {}, [`f:${AUTOMANAGED}`]: {} } }, 'f:spec': ofSpec };
     const owner = { manager: 'kube-apiserver', operation: 'Update', apiVersion: apiServices.apiVersion, time: now };
     const managedFields = [{ ...owner, fieldsType: 'FieldsV1', fieldsV1 }];
@@ -95,7 +109,13 @@ function apiServiceObjects(kinds: readonly Kind[], now: string): readonly Initia
 }
 
 function serviceRange(cidr: string, now: string): InitialObject {
-  const ready = { type: 'Ready', status: 'True', reason: '', message: 'Kubernetes Service CIDR is ready', lastTransitionTime: now };
+  const ready = {
+    type: 'Ready',
+    status: 'True',
+    reason: '',
+    message: 'Kubernetes Service CIDR is ready',
+    lastTransitionTime: now,
+  };
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'ServiceCIDR',

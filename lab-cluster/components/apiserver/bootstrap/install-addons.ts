@@ -1,4 +1,5 @@
-// Creates the add-ons in kube-system that the cluster has never had. Users can change and delete them, so each is installed only once.
+// Creates the add-ons in kube-system that the cluster has never had. Users can change and delete them, so each is
+// installed only once.
 // Simplified: upstream kubeadm or a provider's add-on manager sends these requests.
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
@@ -26,8 +27,8 @@ const MAX_TRIES = 40;
 
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
   const { disk } = server.sim.machine;
-  // A cluster that was saved before add-ons existed has no storage classes either. This must also run in a new cluster: if its cache
-  // lags, the rejected request draws random numbers, and the names and nodes of some seeds depend on that.
+  // A cluster that was saved before add-ons existed has no storage classes either. This must also run in a new cluster:
+  // if its cache lags, the rejected request draws random numbers, and the names and nodes of some seeds depend on that.
   if (addons.length > 0 && !disk.has(ADDON_RECORD))
     for (const object of server.providerObjects) if (!exists(server, object)) yield* create(server, object, ctx);
   for (const addon of addons) {
@@ -42,8 +43,8 @@ export function* installAddons(server: Server, addons: readonly InstalledAddon[]
 }
 
 /**
- * Waits until the nodes take pods, because the scheduler would only try in vain before. So the cluster is ready for its user as fast as one
- * without add-ons. Simplified: kubeadm does not wait.
+ * Waits until the nodes take pods, because the scheduler would only try in vain before. So the cluster is ready for its
+ * user as fast as one without add-ons. Simplified: kubeadm does not wait.
  */
 function* waitForNodes({ cache, sim }: Server): Task<void> {
   for (let tries = 0; tries < MAX_TRIES; tries++) {

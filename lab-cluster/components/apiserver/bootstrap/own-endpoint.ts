@@ -1,4 +1,5 @@
-// Lists all running API servers in the endpoints of the Service `kubernetes`. Each server keeps a key in etcd that expires without it.
+// Lists all running API servers in the endpoints of the Service `kubernetes`. Each server keeps a key in etcd that
+// expires without it.
 // Models pkg/controlplane/reconcilers/lease.go.
 import { endpoints } from '../../../api/core/endpoints/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
@@ -24,14 +25,16 @@ export function keepOwnEndpoint(server: Server, life: Context): void {
   function* renew(ctx: Context): Task<void> {
     while (!isEnding) {
       const granted = yield* etcd.leaseGrant(ctx, { op: 'leaseGrant', ttlSeconds: TTL_SECONDS });
-      const put = granted.ok && !isEnding && ({ type: 'put', key, value: sim.machine.address, lease: granted.value.id } as const);
+      const put =
+        granted.ok && !isEnding && ({ type: 'put', key, value: sim.machine.address, lease: granted.value.id } as const);
       if (put && (yield* etcd.txn(ctx, { op: 'txn', compare: [], success: [put] })).ok) yield* reconcile(server, ctx);
       yield* sleep(sim, INTERVAL_MS, true);
     }
   }
   function* leave(ctx: Context): Task<void> {
     isEnding = true;
-    if ((yield* etcd.txn(ctx, { op: 'txn', compare: [], success: [{ type: 'delete', key }] })).ok) yield* reconcile(server, ctx);
+    if ((yield* etcd.txn(ctx, { op: 'txn', compare: [], success: [{ type: 'delete', key }] })).ok)
+      yield* reconcile(server, ctx);
     sim.exit(ctx, 'end');
   }
   sim.spawn(renew({ span: life.span, background: true }));
@@ -52,5 +55,8 @@ function* setField(server: Server, ctx: Context, kind: Kind, field: string, valu
   const present = server.cache.get(kind, registryKey(kind, 'default', 'kubernetes'));
   if (present === undefined || deepEqual(Reflect.get(present, field), value)) return;
   const body = { ...present, [field]: value };
-  yield* server.ask({ method: 'PUT', path: pathOf(kind, 'default', 'kubernetes'), headers: ownHeaders(server.release), body }, ctx);
+  yield* server.ask(
+    { method: 'PUT', path: pathOf(kind, 'default', 'kubernetes'), headers: ownHeaders(server.release), body },
+    ctx,
+  );
 }

@@ -1,11 +1,15 @@
-// What the access reviews have in common: their validation, and the conversion of their attributes to a question for the
-// authorisers.
+// What the access reviews have in common: their validation, and the conversion of their attributes to a question for
+// the authorisers.
 // Models pkg/apis/authorization/validation and pkg/registry/authorization/util.
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { type FieldError, invalid } from '../../../api/shared/errors/field-errors.ts';
 import type { ObjectMeta } from '../../../api/shared/object/object.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
-import type { AccessReviewSpec, AccessReviewStatus, ResourceAttributes } from '../../../api/authorization/access-review.ts';
+import type {
+  AccessReviewSpec,
+  AccessReviewStatus,
+  ResourceAttributes,
+} from '../../../api/authorization/access-review.ts';
 import type { Access } from '../authz/access.ts';
 import type { Server } from '../server-state.ts';
 import { readSelectors } from './selector-attributes.ts';
@@ -14,10 +18,22 @@ import type { Call } from '../call.ts';
 export function validateAttributes(spec: AccessReviewSpec): FieldError[] {
   const { resourceAttributes, nonResourceAttributes } = spec;
   if (resourceAttributes !== undefined && nonResourceAttributes !== undefined) {
-    return [invalid('spec.nonResourceAttributes', nonResourceAttributes, 'cannot be specified in combination with resourceAttributes')];
+    return [
+      invalid(
+        'spec.nonResourceAttributes',
+        nonResourceAttributes,
+        'cannot be specified in combination with resourceAttributes',
+      ),
+    ];
   }
   if (resourceAttributes !== undefined || nonResourceAttributes !== undefined) return [];
-  return [invalid('spec.resourceAttributes', null, 'exactly one of nonResourceAttributes or resourceAttributes must be specified')];
+  return [
+    invalid(
+      'spec.resourceAttributes',
+      null,
+      'exactly one of nonResourceAttributes or resourceAttributes must be specified',
+    ),
+  ];
 }
 
 export function validateSubject({ user, groups }: AccessReviewSpec): FieldError[] {
@@ -26,7 +42,10 @@ export function validateSubject({ user, groups }: AccessReviewSpec): FieldError[
 }
 
 /** Reviews are not objects: they have no name and no labels, and only local ones have a namespace. */
-export function validateNoMetadata(metadata: Partial<ObjectMeta>, how: { readonly local?: boolean } = {}): FieldError[] {
+export function validateNoMetadata(
+  metadata: Partial<ObjectMeta>,
+  how: { readonly local?: boolean } = {},
+): FieldError[] {
   const isAllowed = (key: string): boolean =>
     key === 'managedFields' || key === 'creationTimestamp' || (how.local === true && key === 'namespace');
   if (Object.keys(metadata).every(isAllowed)) return [];
@@ -69,5 +88,16 @@ function resourceAccess(user: UserInfo, attributes: ResourceAttributes, fieldSel
 }
 
 function pathAccess(user: UserInfo, path: string, verb: string): Access {
-  return { user, verb, isResource: false, group: '', resource: '', subresource: '', namespace: '', name: '', path, fieldSelector: '' };
+  return {
+    user,
+    verb,
+    isResource: false,
+    group: '',
+    resource: '',
+    subresource: '',
+    namespace: '',
+    name: '',
+    path,
+    fieldSelector: '',
+  };
 }

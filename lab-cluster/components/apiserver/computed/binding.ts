@@ -1,4 +1,5 @@
-// bindings: the deprecated path of pods/binding, where the body names the pod. Models LegacyBindingREST of pkg/registry/core/pod/storage.
+// bindings: the deprecated path of pods/binding, where the body names the pod. Models LegacyBindingREST of
+// pkg/registry/core/pod/storage.
 import { bindings } from '../../../api/core/binding/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';

@@ -21,8 +21,12 @@ it('lists which components are healthy, and warns that the kind is deprecated', 
 it('reports a component as healthy as long as its process runs', () => {
   const lab = createApiLab();
   lab.kernel.start(lab.controlPlane, { name: 'kube-scheduler', run: (sim) => serveHealth(sim, 'kube-scheduler') });
-  const condition = (): unknown => (lab.get('/api/v1/componentstatuses/scheduler').body as unknown as ComponentStatus).conditions?.[0];
+  const condition = (): unknown =>
+    (lab.get('/api/v1/componentstatuses/scheduler').body as unknown as ComponentStatus).conditions?.[0];
   expect(condition()).toEqual({ type: 'Healthy', status: 'True', message: 'ok' });
   lab.kernel.kill('kube-scheduler');
-  expect(condition()).toMatchObject({ status: 'False', message: expect.stringContaining('connect: connection refused') as string });
+  expect(condition()).toMatchObject({
+    status: 'False',
+    message: expect.stringContaining('connect: connection refused') as string,
+  });
 });

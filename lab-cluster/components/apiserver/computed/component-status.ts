@@ -44,7 +44,11 @@ function* list(call: ResourceCall, server: Server): Task<Answer> {
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
   return {
     response: { code: 200, body },
-    end: serveEnd(call, objectsListed({ count: items.length, plural: kind.plural, areDeleted: false, selector: undefined }), 200),
+    end: serveEnd(
+      call,
+      objectsListed({ count: items.length, plural: kind.plural, areDeleted: false, selector: undefined }),
+      200,
+    ),
   };
 }
 
@@ -55,13 +59,19 @@ function* allOf({ sim, cache, etcd }: Server, ctx: Context): Task<readonly KubeO
     found.push(statusOf(name, HEALTH_PORTS[component], answer.ok));
   }
   for (const [index, address] of etcd.addresses.toSorted().entries())
-    found.push(statusOf(`etcd-${index}`, ETCD_PORT, etcd.isReplicated ? yield* etcd.isHealthy(ctx, address) : cache.connected));
+    found.push(
+      statusOf(`etcd-${index}`, ETCD_PORT, etcd.isReplicated ? yield* etcd.isHealthy(ctx, address) : cache.connected),
+    );
   return found;
 }
 
 function statusOf(name: string, port: number, isHealthy: boolean): KubeObject {
   const refused = `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`;
-  const healthy = { type: 'Healthy', status: isHealthy ? 'True' : 'False', message: isHealthy ? 'ok' : refused } as const;
+  const healthy = {
+    type: 'Healthy',
+    status: isHealthy ? 'True' : 'False',
+    message: isHealthy ? 'ok' : refused,
+  } as const;
   const status = { apiVersion: 'v1', kind: 'ComponentStatus', metadata: { name }, conditions: [healthy] } as const;
   return status as unknown as ComponentStatus;
 }

@@ -1,4 +1,5 @@
-// Defines computed resources: kinds whose answers are computed for each request and never stored, such as access reviews.
+// Defines computed resources: kinds whose answers are computed for each request and never stored, such as access
+// reviews.
 import type { Kind, ResourceVerb } from '../../../api/kind.ts';
 import type { Operation } from '../operation.ts';
 

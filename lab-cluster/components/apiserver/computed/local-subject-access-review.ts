@@ -1,4 +1,5 @@
-// localsubjectaccessreviews: may a user do something in this namespace? Models pkg/registry/authorization/localsubjectaccessreview.
+// localsubjectaccessreviews: may a user do something in this namespace? Models
+// pkg/registry/authorization/localsubjectaccessreview.
 import { localSubjectAccessReviews } from '../../../api/authorization/local-subject-access-review/kind.ts';
 import { invalid } from '../../../api/shared/errors/field-errors.ts';
 import { decide, subjectOf, validateAttributes, validateNoMetadata, validateSubject } from './access-review.ts';
@@ -19,7 +20,13 @@ export const localSubjectAccessReview = defineComputed({
       ];
       const { resourceAttributes, nonResourceAttributes } = spec;
       if (resourceAttributes !== undefined && (resourceAttributes.namespace ?? '') !== (metadata.namespace ?? '')) {
-        errors.push(invalid('spec.resourceAttributes.namespace', resourceAttributes.namespace ?? '', 'must match metadata.namespace'));
+        errors.push(
+          invalid(
+            'spec.resourceAttributes.namespace',
+            resourceAttributes.namespace ?? '',
+            'must match metadata.namespace',
+          ),
+        );
       }
       if (nonResourceAttributes !== undefined) {
         errors.push(invalid('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request'));

@@ -39,7 +39,10 @@ function usageOf(name: string): { cpu: number; memory: number } | undefined {
   const found = ask('GET', `${METRICS}/namespaces/default/pods/${name}`);
   if (found?.code !== 200) return undefined;
   const container = (found.body as unknown as PodMetrics).containers[0];
-  return { cpu: milliValue(container?.usage['cpu']), memory: Math.round(milliValue(container?.usage['memory']) / 1000 / MEBIBYTE) };
+  return {
+    cpu: milliValue(container?.usage['cpu']),
+    memory: Math.round(milliValue(container?.usage['memory']) / 1000 / MEBIBYTE),
+  };
 }
 
 function availability(): unknown {
@@ -80,7 +83,10 @@ describe('metrics', () => {
   test('show the CPU time and the memory that the processes of a container use', () => {
     createPod('limited', { command: ['sh', '-c', 'while :; do :; done'], resources: { limits: { cpu: '200m' } } });
     createPod('threads', { image: 'vish/stress', args: ['-cpus', '2'] });
-    createPod('memory', { image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '150M', '--vm-hang', '1'] });
+    createPod('memory', {
+      image: 'polinux/stress',
+      command: ['stress', '--vm', '1', '--vm-bytes', '150M', '--vm-hang', '1'],
+    });
     createPod('web', { image: 'nginx:1.27' });
     createPod('sleeping', { command: ['sleep', '1d'] });
     run(SERVER_START_SECONDS + 36);
@@ -95,7 +101,8 @@ describe('metrics', () => {
   test('rise with the requests that a server gets', () => {
     createPod('php', { image: 'registry.k8s.io/hpa-example', resources: { limits: { cpu: '500m' } } });
     run(SERVER_START_SECONDS);
-    const { podIP = '' } = (cluster.objectAt('pods/default/php') as { status?: { podIP?: string } } | undefined)?.status ?? {};
+    const { podIP = '' } =
+      (cluster.objectAt('pods/default/php') as { status?: { podIP?: string } } | undefined)?.status ?? {};
     createPod('clients', { command: ['sh', '-c', `while sleep 0.01; do wget -q -O- http://${podIP}; done`] });
     run(35);
     expect(usageOf('php')?.cpu).toBeGreaterThan(200);
@@ -106,8 +113,12 @@ describe('metrics', () => {
     for (const name of ['one', 'two']) createPod(name, { command: ['sleep', '1d'] });
     run(SERVER_START_SECONDS + 15);
     const page = ask('GET', '/api/v1/nodes/node-1/proxy/metrics/resource')?.raw?.text ?? '';
-    expect(page).toMatch(/^container_cpu_usage_seconds_total\{container="c",namespace="default",pod="\w+"\} [\d.]+ \d+$/m);
-    const summary = JSON.parse(ask('GET', '/api/v1/nodes/node-1/proxy/stats/summary')?.raw?.text ?? '') as { pods: unknown[] };
+    expect(page).toMatch(
+      /^container_cpu_usage_seconds_total\{container="c",namespace="default",pod="\w+"\} [\d.]+ \d+$/m,
+    );
+    const summary = JSON.parse(ask('GET', '/api/v1/nodes/node-1/proxy/stats/summary')?.raw?.text ?? '') as {
+      pods: unknown[];
+    };
     expect(summary.pods.length).toBeGreaterThan(0);
     expect(nodeNames()).toEqual(['node-1', 'node-2']);
     cluster.apply({ type: 'kill', process: 'kubelet/node-1' });

@@ -1,5 +1,6 @@
 // The metrics of nodes and pods: what their containers use, as the kubelets measure it.
-// Simplified: the metrics server only collects the figures. The API server makes the objects, while upstream it passes requests on.
+// Simplified: the metrics server only collects the figures. The API server makes the objects, while upstream it passes
+// requests on.
 import {
   type ContainerUsage,
   type KubeletUsage,
@@ -66,10 +67,19 @@ function* readOne(call: ResourceCall, server: Server, measure: Measure): Task<An
     const fullName = namespace === undefined ? name : `${namespace}/${name}`;
     return refusal(
       call,
-      notFoundStatus({ ...kind, plural: kind.kind.toLowerCase(), resource: `${kind.kind.toLowerCase()}.${kind.group}` }, fullName),
+      notFoundStatus(
+        { ...kind, plural: kind.kind.toLowerCase(), resource: `${kind.kind.toLowerCase()}.${kind.group}` },
+        fullName,
+      ),
     );
   }
-  const body = representObject(kind, { ...found, apiVersion: kind.apiVersion }, form.value, server.sim.clock, server.release);
+  const body = representObject(
+    kind,
+    { ...found, apiVersion: kind.apiVersion },
+    form.value,
+    server.sim.clock,
+    server.release,
+  );
   return { response: { code: 200, body }, end: serveEnd(call, usageRead({ count: 1, plural: kind.plural }), 200) };
 }
 
@@ -82,10 +92,15 @@ function* readAll(call: ResourceCall, server: Server, measure: Measure): Task<An
   const matches = createMatcher(kind, { namespace, labels: query.value.labels, fields: query.value.fields });
   const measured = yield* measure(call, server);
   if (measured === undefined) return refusal(call, UNAVAILABLE);
-  const items = measured.filter((object) => matches(object)).map((object) => ({ ...object, apiVersion: kind.apiVersion }));
+  const items = measured
+    .filter((object) => matches(object))
+    .map((object) => ({ ...object, apiVersion: kind.apiVersion }));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
-  return { response: { code: 200, body }, end: serveEnd(call, usageRead({ count: items.length, plural: kind.plural }), 200) };
+  return {
+    response: { code: 200, body },
+    end: serveEnd(call, usageRead({ count: items.length, plural: kind.plural }), 200),
+  };
 }
 
 function* measureNodes({ ctx }: ResourceCall, server: Server): Task<readonly KubeObject[] | undefined> {
@@ -96,12 +111,18 @@ function* measureNodes({ ctx }: ResourceCall, server: Server): Task<readonly Kub
     const found = used.get(node.metadata.name);
     if (found === undefined) return [];
     const { windowUs, containers } = found;
-    const usage = sumUsage([systemUsage(node.metadata.uid, found), ...containers.map((each) => usageOf(each, windowUs))]);
+    const usage = sumUsage([
+      systemUsage(node.metadata.uid, found),
+      ...containers.map((each) => usageOf(each, windowUs)),
+    ]);
     return { ...measurement('NodeMetrics', node, found, server), usage: usageList(usage) } as unknown as KubeObject;
   });
 }
 
-function* measurePods({ ctx, route: { namespace } }: ResourceCall, server: Server): Task<readonly KubeObject[] | undefined> {
+function* measurePods(
+  { ctx, route: { namespace } }: ResourceCall,
+  server: Server,
+): Task<readonly KubeObject[] | undefined> {
   const used = yield* usageOfNodes(server, ctx);
   if (used === undefined) return undefined;
   const byPod = new Map<string, ContainerUsage[]>();
@@ -123,11 +144,19 @@ function* measurePods({ ctx, route: { namespace } }: ResourceCall, server: Serve
 }
 
 /** Undefined until all running containers have figures. */
-function metricsOfPod(pod: Pod, containers: readonly ContainerUsage[], node: KubeletUsage, server: Server): KubeObject | undefined {
+function metricsOfPod(
+  pod: Pod,
+  containers: readonly ContainerUsage[],
+  node: KubeletUsage,
+  server: Server,
+): KubeObject | undefined {
   const windows = containers.flatMap((each) => windowOf(each, node) ?? []);
   if (windows.length < containers.length) return undefined;
   const window = { ...node, windowUs: Math.min(...windows) };
-  const list = containers.map((each, index) => ({ name: each.name, usage: usageList(usageOf(each, windows[index] ?? node.windowUs)) }));
+  const list = containers.map((each, index) => ({
+    name: each.name,
+    usage: usageList(usageOf(each, windows[index] ?? node.windowUs)),
+  }));
   return { ...measurement('PodMetrics', pod, window, server), containers: list } as unknown as KubeObject;
 }
 

@@ -26,7 +26,12 @@ export function reviewOperation<T extends KubeObject>(kind: Kind<T>, answer: Rev
   return (call, server) => answerReview(kind, call, server, answer);
 }
 
-function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, server: Server, answer: Reviewer<T>): Task<Answer> {
+function* answerReview<T extends KubeObject>(
+  kind: Kind<T>,
+  call: ResourceCall,
+  server: Server,
+  answer: Reviewer<T>,
+): Task<Answer> {
   const { namespace } = call.route;
   const form = negotiateWithoutTable(call.request);
   if (!form.ok) return refusal(call, form.status);
@@ -45,7 +50,8 @@ function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, 
   const owned = owners === undefined ? review : { ...review, metadata: { ...review.metadata, managedFields: owners } };
   if (hasWebhooks(call, server, 'CREATE')) {
     const body = { kind, object: owned, query: query.value };
-    const refused = (yield* passPosted(call, server, body, 'mutate')) ?? (yield* passPosted(call, server, body, 'validate'));
+    const refused =
+      (yield* passPosted(call, server, body, 'mutate')) ?? (yield* passPosted(call, server, body, 'validate'));
     if (refused !== undefined) return refusal(call, refused);
   }
   const completed = answer(call, server, owned);

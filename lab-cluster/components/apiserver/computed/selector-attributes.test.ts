@@ -12,7 +12,10 @@ test.each([
     [],
   ],
   ['fieldSelector: {}', ['fieldSelector.requirements: Required value']],
-  ['labelSelector: {rawSelector: a, requirements: [{key: a, operator: x}]}', ['labelSelector.rawSelector: Invalid value']],
+  [
+    'labelSelector: {rawSelector: a, requirements: [{key: a, operator: x}]}',
+    ['labelSelector.rawSelector: Invalid value'],
+  ],
   [
     'fieldSelector: {requirements: [{operator: In}, {key: -a, operator: Exists, values: [-b]}]}',
     [
@@ -27,14 +30,20 @@ test.each([
   ],
 ])('%s has the errors %j', (attributes, expected) => {
   const errors = validateSelectors(fromYaml(attributes));
-  expect(errors.map((error) => `${error.field.replace(AT, '')}: ${fieldErrorBody(error).split(':')[0]}`)).toEqual(expected);
+  expect(errors.map((error) => `${error.field.replace(AT, '')}: ${fieldErrorBody(error).split(':')[0]}`)).toEqual(
+    expected,
+  );
 });
 
 test.each([
   ['', '', []],
   ['fieldSelector: {rawSelector: a=b}, labelSelector: {rawSelector: a}', 'a=b', []],
   ['fieldSelector: {rawSelector: a}, labelSelector: {rawSelector: "a in"}', '', ['fieldSelector', 'labelSelector']],
-  ['fieldSelector: {requirements: [{key: a, operator: In, values: [b]}, {key: c, operator: NotIn, values: [d]}]}', 'a=b,c!=d', []],
+  [
+    'fieldSelector: {requirements: [{key: a, operator: In, values: [b]}, {key: c, operator: NotIn, values: [d]}]}',
+    'a=b,c!=d',
+    [],
+  ],
   [
     'fieldSelector: {requirements: [{key: a, operator: In, values: [b]}, {key: c, operator: In, values: [d, e]}]}',
     'a=b',

@@ -14,12 +14,18 @@ const TAKES_NO_VALUES: ReadonlySet<string> = new Set(['Exists', 'DoesNotExist'])
 
 export function validateSelectors({ fieldSelector, labelSelector }: ResourceAttributes = {}): FieldError[] {
   return [
-    ...validateSelector(`${AT}.fieldSelector`, fieldSelector, (at, { key }) => (key ? [] : [required(`${at}.key`, 'must be specified')])),
+    ...validateSelector(`${AT}.fieldSelector`, fieldSelector, (at, { key }) =>
+      key ? [] : [required(`${at}.key`, 'must be specified')],
+    ),
     ...validateSelector(`${AT}.labelSelector`, labelSelector),
   ];
 }
 
-function validateSelector(at: string, selector: SelectorAttributes | undefined, ofField?: typeof ofLabel): FieldError[] {
+function validateSelector(
+  at: string,
+  selector: SelectorAttributes | undefined,
+  ofField?: typeof ofLabel,
+): FieldError[] {
   if (selector === undefined) return [];
   const { rawSelector = '', requirements = [] } = selector;
   const errors: FieldError[] = [];
@@ -43,13 +49,17 @@ function valueErrors(at: string, { operator, values = [] }: Requirement): FieldE
     return [required(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'")];
   }
   const tooMany = TAKES_NO_VALUES.has(operator) && values.length > 0;
-  return tooMany ? [forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")] : [];
+  return tooMany
+    ? [forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")]
+    : [];
 }
 
 function ofLabel(at: string, { key, values = [] }: Requirement): FieldError[] {
   return [
     ...qualifiedName(key ?? '').map((problem) => invalid(`${at}.key`, key ?? '', problem)),
-    ...values.flatMap((value, index) => labelValue(value).map((problem) => invalid(`${at}.values[${index}]`, value, problem))),
+    ...values.flatMap((value, index) =>
+      labelValue(value).map((problem) => invalid(`${at}.values[${index}]`, value, problem)),
+    ),
   ];
 }
 

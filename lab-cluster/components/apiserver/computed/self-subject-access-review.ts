@@ -10,7 +10,11 @@ export const selfSubjectAccessReview = defineComputed({
   operations: {
     create: reviewOperation(selfSubjectAccessReviews, (call, server, review) => {
       const { spec, metadata } = review;
-      const errors = [...validateAttributes(spec), ...validateSelectors(spec.resourceAttributes), ...validateNoMetadata(metadata)];
+      const errors = [
+        ...validateAttributes(spec),
+        ...validateSelectors(spec.resourceAttributes),
+        ...validateNoMetadata(metadata),
+      ];
       return completeReview(call, review, errors, () => decide(call, server, call.user, spec));
     }),
   },

@@ -11,7 +11,11 @@ export const selfSubjectReview = defineComputed({
   operations: {
     create: reviewOperation(selfSubjectReviews, (call, { sim }, { apiVersion, kind }) => {
       // Upstream answers with a new review, whatever was sent.
-      const review = { kind, apiVersion, metadata: { creationTimestamp: sim.clock.timestamp } } as unknown as KubeObject;
+      const review = {
+        kind,
+        apiVersion,
+        metadata: { creationTimestamp: sim.clock.timestamp },
+      } as unknown as KubeObject;
       return completeReview(call, review, [], () => ({ userInfo: shownUser(call.user) }));
     }),
   },

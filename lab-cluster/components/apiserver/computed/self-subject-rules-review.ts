@@ -1,4 +1,5 @@
-// selfsubjectrulesreviews: what may the sender do in this namespace? Models pkg/registry/authorization/selfsubjectrulesreview.
+// selfsubjectrulesreviews: what may the sender do in this namespace? Models
+// pkg/registry/authorization/selfsubjectrulesreview.
 import { selfSubjectRulesReviews } from '../../../api/authorization/self-subject-rules-review/kind.ts';
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
@@ -30,7 +31,12 @@ export const selfSubjectRulesReview = defineComputed({
 });
 
 function resourceRule({ verbs, apiGroups, resources, resourceNames }: PolicyRule): object {
-  return { verbs, ...(apiGroups === undefined ? {} : { apiGroups }), resources, ...(resourceNames === undefined ? {} : { resourceNames }) };
+  return {
+    verbs,
+    ...(apiGroups === undefined ? {} : { apiGroups }),
+    resources,
+    ...(resourceNames === undefined ? {} : { resourceNames }),
+  };
 }
 
 function nonResourceRule({ verbs, nonResourceURLs }: PolicyRule): object {

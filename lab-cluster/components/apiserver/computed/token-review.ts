@@ -19,7 +19,11 @@ export const tokenReview = defineComputed({
   },
 });
 
-function statusOf(server: Server, { token = '', audiences }: TokenReview['spec'], notes: TokenNotes): NonNullable<TokenReview['status']> {
+function statusOf(
+  server: Server,
+  { token = '', audiences }: TokenReview['spec'],
+  notes: TokenNotes,
+): NonNullable<TokenReview['status']> {
   const accepted = audiences === undefined || audiences.length === 0 ? [server.settings.issuer] : audiences;
   const found = authenticateToken(server, token, accepted, notes);
   if (typeof found === 'string') return { user: {}, error: found };

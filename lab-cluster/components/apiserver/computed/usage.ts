@@ -33,10 +33,13 @@ export function systemUsage(uid: string, { untilUs, windowUs }: KubeletUsage): U
 }
 
 export function sumUsage(usages: readonly Usage[]): Usage {
-  return usages.reduce((sum, one) => ({ nanoCores: sum.nanoCores + one.nanoCores, kibibytes: sum.kibibytes + one.kibibytes }), {
-    nanoCores: 0,
-    kibibytes: 0,
-  });
+  return usages.reduce(
+    (sum, one) => ({ nanoCores: sum.nanoCores + one.nanoCores, kibibytes: sum.kibibytes + one.kibibytes }),
+    {
+      nanoCores: 0,
+      kibibytes: 0,
+    },
+  );
 }
 
 export function usageList({ nanoCores, kibibytes }: Usage): ResourceList {

@@ -23,7 +23,8 @@ export interface CoverageRow {
   readonly since?: string;
 }
 
-const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of servers on your computer and of agnhost are verified';
+const WEBHOOKS =
+  'answers are limited to 8 MiB, and only the certificates of servers on your computer and of agnhost are verified';
 
 /** Every row, area by area, in the order of the registries. */
 export function coverage(): readonly CoverageRow[] {
@@ -35,7 +36,9 @@ export function coverage(): readonly CoverageRow[] {
       }),
     ),
     ...kinds.flatMap((kind) =>
-      kind.subresources.map((name) => row('Subresources', `${kind.apiVersion} ${kind.plural}/${name}`, subresourceOf(name)?.simplified)),
+      kind.subresources.map((name) =>
+        row('Subresources', `${kind.apiVersion} ${kind.plural}/${name}`, subresourceOf(name)?.simplified),
+      ),
     ),
     ...admissionPlugins.map(({ name, simplified, needs }) => ({
       ...row('Admission', name, simplified),

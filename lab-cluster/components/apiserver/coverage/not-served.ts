@@ -9,5 +9,9 @@ export interface NotServed {
 export const NOT_SERVED: readonly NotServed[] = [
   { area: 'Kinds', name: 'Alpha and beta APIs, such as Workload and PodGroup', why: 'Off by default.' },
   { area: 'Protocol', name: 'Answers as CBOR', why: 'Off by default.' },
-  { area: 'Protocol', name: 'API priority and fairness (queueing)', why: 'Its objects exist, but requests are never queued.' },
+  {
+    area: 'Protocol',
+    name: 'API priority and fairness (queueing)',
+    why: 'Its objects exist, but requests are never queued.',
+  },
 ];

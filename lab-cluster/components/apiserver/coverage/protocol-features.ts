@@ -11,7 +11,10 @@ export interface ProtocolFeature {
 const here = 'lab-cluster/components/apiserver';
 
 export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
-  { name: 'Defaults, validation and error messages, word for word', test: 'lab-cluster/components/apiserver/recorded-writes.slow.test.ts' },
+  {
+    name: 'Defaults, validation and error messages, word for word',
+    test: 'lab-cluster/components/apiserver/recorded-writes.slow.test.ts',
+  },
   { name: 'Warnings', test: 'lab-cluster/api/tests/warnings.test.ts' },
   { name: 'Lists in pages, resource versions, selectors', test: `${here}/rest/list.slow.test.ts` },
   { name: 'Watches: bookmarks, initial events, 410 Gone', test: `${here}/rest/watch.slow.test.ts` },
@@ -28,7 +31,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: "etcd's v3 API over gRPC: keys, transactions, watches, leases, quota, alarms, defragmentation, snapshots",
-    simplified: 'There are no users or roles, and sizes are estimates. See [etcdctl](../use/etcd.md#back-up-and-restore).',
+    simplified:
+      'There are no users or roles, and sizes are estimates. See [etcdctl](../use/etcd.md#back-up-and-restore).',
     test: 'lab-cluster/host/node/grpc/ports.slow.test.ts',
   },
   {
@@ -38,7 +42,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: 'The size of a cluster',
-    simplified: 'The API server rejects more than 40,000 pods, and workloads that ask for more. The flag `--pod-limit` changes the number.',
+    simplified:
+      'The API server rejects more than 40,000 pods, and workloads that ask for more. The flag `--pod-limit` changes the number.',
     test: `${here}/write/pod-limit.test.ts`,
   },
   {
@@ -58,7 +63,10 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
       'Pods get its settings, but image pulls and the kubelet’s own lookups ignore it. If `/etc/resolv.conf` or the file of systemd-resolved is missing, pods get the installed DNS server.',
     test: 'lab-cluster/components/network/dns-failures.slow.test.ts',
   },
-  { name: 'Members of etcd: add, remove, learners, a new leader on request', test: 'lab-cluster/components/etcd/member-changes.test.ts' },
+  {
+    name: 'Members of etcd: add, remove, learners, a new leader on request',
+    test: 'lab-cluster/components/etcd/member-changes.test.ts',
+  },
   { name: 'Errors for invalid bodies, patches and paths, word for word', test: `${here}/rest/errors.slow.test.ts` },
   { name: 'Deletes: propagation, preconditions, finalizers, collections', test: `${here}/rest/delete.slow.test.ts` },
   { name: 'JSON, merge and strategic merge patches', test: `${here}/patch/strategic-merge-patch.slow.test.ts` },
@@ -74,7 +82,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: 'OpenAPI v3 and v2',
-    simplified: 'The deprecated watch paths and the paths below proxy are left out, and parameters are described briefly.',
+    simplified:
+      'The deprecated watch paths and the paths below proxy are left out, and parameters are described briefly.',
     test: `${here}/openapi/openapi.slow.test.ts`,
   },
   { name: 'JSON, YAML, Table and metadata answers', test: `${here}/encoding/negotiation.test.ts` },
@@ -115,6 +124,12 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
       'computes them. Ages that a client computes, as `kubectl describe` does, then read `<invalid>`.',
     test: 'lab-cluster/host/lab-host.slow.test.ts',
   },
-  { name: 'HTTP/1.1 and HTTP/2 over TLS, gzip, watches with back-pressure', test: 'lab-cluster/host/node/https/https.slow.test.ts' },
-  { name: 'Limits against slow, many and malformed clients', test: 'lab-cluster/host/node/https/hardening.slow.test.ts' },
+  {
+    name: 'HTTP/1.1 and HTTP/2 over TLS, gzip, watches with back-pressure',
+    test: 'lab-cluster/host/node/https/https.slow.test.ts',
+  },
+  {
+    name: 'Limits against slow, many and malformed clients',
+    test: 'lab-cluster/host/node/https/hardening.slow.test.ts',
+  },
 ];

@@ -30,7 +30,9 @@ function boat(name: string, spec: object = {}, metadata: object = {}): object {
 }
 
 function reasons(lab: ApiLab, name: string): readonly string[] {
-  const { status } = lab.get(`${DEFINITIONS}/${name}`).body as unknown as { status: { conditions: { reason: string }[] } };
+  const { status } = lab.get(`${DEFINITIONS}/${name}`).body as unknown as {
+    status: { conditions: { reason: string }[] };
+  };
   return status.conditions.map(({ reason }) => reason);
 }
 
@@ -42,25 +44,36 @@ describe('a custom object', () => {
   test('is pruned and defaulted, and written with sorted keys', () => {
     const { body, warnings } = lab.post(BOATS, boat('ada', { sails: 2, colour: 'red' }));
     expect(warnings).toEqual(['unknown field "spec.sails"']);
-    expect(objectText(body ?? {})).toMatch(/^{"apiVersion":.*"metadata":{"creationTimestamp":.*"spec":{"colour":"red","crew":2}}$/);
+    expect(objectText(body ?? {})).toMatch(
+      /^{"apiVersion":.*"metadata":{"creationTimestamp":.*"spec":{"colour":"red","crew":2}}$/,
+    );
   });
 
   test('counts changes of its spec, also through its scale, but not of its status', () => {
     lab.post(BOATS, boat('bea'));
     const reported = lab.patch(`${BOATS}/bea/status`, { spec: { crew: 9 }, status: { crew: 1 } }, 'merge');
     expect(reported.body).toMatchObject({ metadata: { generation: 1 }, spec: { crew: 2 }, status: { crew: 1 } });
-    expect(lab.patch(`${BOATS}/bea/scale`, { spec: { replicas: 5 } }, 'merge').body).toMatchObject({ status: { replicas: 1 } });
+    expect(lab.patch(`${BOATS}/bea/scale`, { spec: { replicas: 5 } }, 'merge').body).toMatchObject({
+      status: { replicas: 1 },
+    });
     expect(lab.get(`${BOATS}/bea`).body).toMatchObject({ metadata: { generation: 2 }, spec: { crew: 5 } });
   });
 
   test('has no strategic merge patch and no protobuf', () => {
     expect(lab.patch(`${BOATS}/ada`, {}, 'strategic').code).toBe(415);
-    expect(lab.ask({ method: 'GET', path: BOATS, headers: { accept: 'application/vnd.kubernetes.protobuf' } }).code).toBe(406);
+    expect(
+      lab.ask({ method: 'GET', path: BOATS, headers: { accept: 'application/vnd.kubernetes.protobuf' } }).code,
+    ).toBe(406);
   });
 
   test('is listed in pages and tables, and selected by its fields', () => {
-    expect(lab.get(BOATS, { limit: '1' }).body).toMatchObject({ kind: 'BoatList', metadata: { remainingItemCount: 1 } });
-    expect(lab.get(BOATS, { fieldSelector: 'spec.colour=' }).body).toMatchObject({ items: [{ metadata: { name: 'bea' } }] });
+    expect(lab.get(BOATS, { limit: '1' }).body).toMatchObject({
+      kind: 'BoatList',
+      metadata: { remainingItemCount: 1 },
+    });
+    expect(lab.get(BOATS, { fieldSelector: 'spec.colour=' }).body).toMatchObject({
+      items: [{ metadata: { name: 'bea' } }],
+    });
     expect(lab.get(BOATS, { fieldSelector: 'spec.crew=2' }).code).toBe(400);
     const { body } = lab.ask({ method: 'GET', path: BOATS, headers: TABLE });
     expect(body).toMatchObject({ rows: [{ cells: ['ada', 'red'] }, { cells: ['bea', null] }] });
@@ -68,7 +81,8 @@ describe('a custom object', () => {
 
   test('enters and leaves a watch with a selector', () => {
     const { events } = lab.watch(BOATS, { fieldSelector: 'spec.colour=blue' });
-    for (const spec of [{ colour: 'blue' }, { crew: 3 }, { colour: 'red' }, { crew: 4 }]) lab.patch(`${BOATS}/ada`, { spec }, 'merge');
+    for (const spec of [{ colour: 'blue' }, { crew: 3 }, { colour: 'red' }, { crew: 4 }])
+      lab.patch(`${BOATS}/ada`, { spec }, 'merge');
     lab.settle();
     expect(events.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
   });
@@ -95,8 +109,12 @@ describe('a definition', () => {
   });
 
   test('with another storage version moves an object there at its next update', () => {
-    const lab = labWith(definitionManifest('Boat', { schema, versions: [{ deprecated: true }, { name: 'v2', storage: false }] }));
-    expect(lab.post(BOATS, boat('ada')).warnings).toEqual(['harbor.example/v1 Boat is deprecated; use harbor.example/v2 Boat']);
+    const lab = labWith(
+      definitionManifest('Boat', { schema, versions: [{ deprecated: true }, { name: 'v2', storage: false }] }),
+    );
+    expect(lab.post(BOATS, boat('ada')).warnings).toEqual([
+      'harbor.example/v1 Boat is deprecated; use harbor.example/v2 Boat',
+    ]);
     const moved = [false, true].map((value, at) => ({ op: 'replace', path: `/spec/versions/${at}/storage`, value }));
     expect(lab.patch(DEFINITION, moved, 'json').body).toMatchObject({ status: { storedVersions: ['v1', 'v2'] } });
     lab.settle();
@@ -135,7 +153,12 @@ describe('a definition', () => {
 
   test('that is deleted rejects new objects, waits for the last one, and leaves discovery', () => {
     const lab = labWith(definitionManifest('Boat'));
-    const paths = [DEFINITION, BOATS, '/apis/harbor.example', '/apis/apiregistration.k8s.io/v1/apiservices/v1.harbor.example'];
+    const paths = [
+      DEFINITION,
+      BOATS,
+      '/apis/harbor.example',
+      '/apis/apiregistration.k8s.io/v1/apiservices/v1.harbor.example',
+    ];
     lab.post(BOATS, boat('held', {}, { finalizers: ['harbor.example/hold'] }));
     lab.delete(DEFINITION);
     lab.run(10_000);

@@ -20,9 +20,13 @@ export function needsCleanup({ metadata }: CustomResourceDefinition): boolean {
   return metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(CLEANUP_FINALIZER) === true;
 }
 
-/** Runs until the finalizer is gone. Objects can keep their own finalizers for ever, so only the first round is foreground work. */
+/**
+ * Runs until the finalizer is gone. Objects can keep their own finalizers for ever, so only the first round is
+ * foreground work.
+ */
 export function* cleanUp(server: Server, cause: Context, name: string): Task<void> {
-  const pending = (): CustomResourceDefinition | undefined => [definitionNamed(server, name)].find((one) => one && needsCleanup(one));
+  const pending = (): CustomResourceDefinition | undefined =>
+    [definitionNamed(server, name)].find((one) => one && needsCleanup(one));
   for (let round = 0, definition = pending(); definition !== undefined; round++, definition = pending()) {
     const ctx = round < 2 ? cause : { span: cause.span, background: true };
     const begun = terminating('True', 'InstanceDeletionInProgress', 'CustomResource deletion is in progress');
@@ -31,9 +35,12 @@ export function* cleanUp(server: Server, cause: Context, name: string): Task<voi
     const latest = pending();
     if (latest === undefined) return;
     const finalizers =
-      latest.metadata.finalizers?.filter((finalizer) => outcome?.status === 'True' || finalizer !== CLEANUP_FINALIZER) ?? [];
+      latest.metadata.finalizers?.filter(
+        (finalizer) => outcome?.status === 'True' || finalizer !== CLEANUP_FINALIZER,
+      ) ?? [];
     const code = outcome && (yield* writeStatus(server, ctx, latest, { findings: [outcome], finalizers }));
-    if (code !== 200 || outcome?.status === 'True') yield* sleep(server.sim, Math.min(10 * 4 ** round, POLL_MS), ctx.background);
+    if (code !== 200 || outcome?.status === 'True')
+      yield* sleep(server.sim, Math.min(10 * 4 ** round, POLL_MS), ctx.background);
   }
 }
 
@@ -45,18 +52,29 @@ function* deleteInstances(server: Server, ctx: Context, definition: CustomResour
   if (kind === undefined) return terminating('False', 'NeverEstablished', 'resource was never established');
   const objects = server.cache.of(kind);
   const listed = yield* server.versions.read(ctx, kind, objects.list(undefined, everything));
-  if (!listed.ok) return terminating('True', 'InstanceDeletionFailed', `could not list instances: ${listed.status.message ?? ''}`);
+  if (!listed.ok)
+    return terminating('True', 'InstanceDeletionFailed', `could not list instances: ${listed.status.message ?? ''}`);
   for (const object of listed.value) {
     const problem = yield* deleteInstance(server, ctx, kind, object);
-    if (problem !== undefined) return terminating('True', 'InstanceDeletionFailed', `could not issue all deletes: ${problem}`);
+    if (problem !== undefined)
+      return terminating('True', 'InstanceDeletionFailed', `could not issue all deletes: ${problem}`);
   }
   yield* server.cache.waitUntilFresh(ctx);
   for (let poll = 0; poll < POLLS && objects.size > 0; poll++) yield* sleep(server.sim, POLL_MS, ctx.background);
   if (objects.size === 0) return terminating('False', 'InstanceDeletionCompleted', 'removed all instances');
-  return terminating('True', 'InstanceDeletionCheck', 'could not confirm zero CustomResources remaining: context deadline exceeded');
+  return terminating(
+    'True',
+    'InstanceDeletionCheck',
+    'could not confirm zero CustomResources remaining: context deadline exceeded',
+  );
 }
 
-function* deleteInstance({ storage, sim }: Server, ctx: Context, kind: Kind, { metadata }: KubeObject): Task<string | undefined> {
+function* deleteInstance(
+  { storage, sim }: Server,
+  ctx: Context,
+  kind: Kind,
+  { metadata }: KubeObject,
+): Task<string | undefined> {
   const remove = (existing: KubeObject) => plainDeletion(kind, existing, sim.clock);
   const removed = yield* storage.update(ctx, kind, metadata.namespace, metadata.name, remove, { dryRun: false });
   return removed.ok || removed.status.reason === 'NotFound' ? undefined : (removed.status.message ?? '');

@@ -1,5 +1,6 @@
-// The controllers inside the API server that take a CustomResourceDefinition from its creation to its deletion. They follow the watch
-// cache, so they cost nothing in a cluster without definitions. Models apiextensions-apiserver/pkg/controller.
+// The controllers inside the API server that take a CustomResourceDefinition from its creation to its deletion. They
+// follow the watch cache, so they cost nothing in a cluster without definitions. Models
+// apiextensions-apiserver/pkg/controller.
 import { customResourceDefinitions } from '../../../api/apiextensions/custom-resource-definition/kind.ts';
 import type { CustomResourceDefinition } from '../../../api/apiextensions/custom-resource-definition/types.ts';
 import { apiServices } from '../../../api/apiregistration/api-service/kind.ts';
@@ -28,7 +29,10 @@ class Lifecycle {
   readonly #server: Server;
   /** Names can conflict only inside a group. Each group has its definitions by name. */
   readonly #groups = new Map<string, Map<string, CustomResourceDefinition>>();
-  /** The cause of the work for each definition, by name. A name that begins with a dot stands for the APIServices of a group. */
+  /**
+   * The cause of the work for each definition, by name. A name that begins with a dot stands for the APIServices of a
+   * group.
+   */
   readonly #queue = new Map<string, Context>();
   readonly #failures = new Map<string, number>();
   readonly #inCleanup = new Set<string>();
@@ -60,10 +64,15 @@ class Lifecycle {
     this.#add(metadata.name, ctx);
     const hasOtherSpec = !deepEqual(object?.spec, previous?.spec);
     if (hasOtherSpec) this.#add(`.${spec.group}`, ctx);
-    if (previous === undefined || (!hasOtherSpec && deepEqual(object?.status.acceptedNames, previous.status.acceptedNames))) return;
+    if (
+      previous === undefined ||
+      (!hasOtherSpec && deepEqual(object?.status.acceptedNames, previous.status.acceptedNames))
+    )
+      return;
     this.#endWatches(metadata.name, ctx);
     // Names may have become free.
-    if (previous.status.acceptedNames.plural !== '') for (const [name, other] of group) if (waitsForNames(other)) this.#add(name, ctx);
+    if (previous.status.acceptedNames.plural !== '')
+      for (const [name, other] of group) if (waitsForNames(other)) this.#add(name, ctx);
   }
 
   /** Clients then watch again, and get objects by the new schema. */

@@ -7,7 +7,10 @@ import { chooseForm, headerOf, notAcceptable, PROTOBUF } from '../encoding/negot
 
 const PATCH_TYPES = ['application/json-patch+json', 'application/merge-patch+json', 'application/apply-patch+yaml'];
 
-/** Metadata can be sent as protobuf, and a Scale can be read from it. Upstream closes the connection at any other body in protobuf. */
+/**
+ * Metadata can be sent as protobuf, and a Scale can be read from it. Upstream closes the connection at any other body
+ * in protobuf.
+ */
 export function mediaTypeProblem({ request, route }: ResourceCall): Status | undefined {
   const { verb, subresource } = route;
   const sent = verb === 'get' ? '' : mediaTypeOf(headerOf(request, 'content-type'));
@@ -16,5 +19,7 @@ export function mediaTypeProblem({ request, route }: ResourceCall): Status | und
     return unsupportedMediaType(['application/json', 'application/yaml']);
   const accept = headerOf(request, 'accept');
   if (accept === 'application/json') return undefined;
-  return chooseForm(accept, (type, convert) => type !== PROTOBUF || convert !== undefined) === undefined ? notAcceptable() : undefined;
+  return chooseForm(accept, (type, convert) => type !== PROTOBUF || convert !== undefined) === undefined
+    ? notAcceptable()
+    : undefined;
 }

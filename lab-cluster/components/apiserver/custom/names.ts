@@ -35,18 +35,33 @@ export function nextChange(
   const established: Finding =
     bundleProblem(definition.spec.conversion?.webhook?.clientConfig?.caBundle) === undefined
       ? { type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: ACCEPTED }
-      : { type: 'Established', status: 'False', reason: 'InvalidCABundle', message: 'The conversion webhook CABundle is invalid' };
+      : {
+          type: 'Established',
+          status: 'False',
+          reason: 'InvalidCABundle',
+          message: 'The conversion webhook CABundle is invalid',
+        };
   return isReported(definition, established) ? undefined : { findings: [established] };
 }
 
-function namesChange(definition: CustomResourceDefinition, group: readonly CustomResourceDefinition[]): StatusChange | undefined {
+function namesChange(
+  definition: CustomResourceDefinition,
+  group: readonly CustomResourceDefinition[],
+): StatusChange | undefined {
   const taken = group.map(({ status }) => status.acceptedNames);
-  const resources = new Set(taken.flatMap(({ plural, singular, shortNames = [] }) => [plural, singular, ...shortNames]));
+  const resources = new Set(
+    taken.flatMap(({ plural, singular, shortNames = [] }) => [plural, singular, ...shortNames]),
+  );
   const kinds = new Set(taken.flatMap(({ kind, listKind }) => [kind, listKind]));
   const wanted = definition.spec.names;
   const held = definition.status.acceptedNames;
   const names: Record<string, unknown> = { ...held, categories: wanted.categories };
-  let verdict: Finding = { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
+  let verdict: Finding = {
+    type: 'NamesAccepted',
+    status: 'True',
+    reason: 'NoConflicts',
+    message: 'no conflicts found',
+  };
   // The condition names only the last conflict.
   for (const [field, reason, used] of [
     ['plural', 'PluralConflict', resources],
@@ -56,10 +71,18 @@ function namesChange(definition: CustomResourceDefinition, group: readonly Custo
     ['listKind', 'ListKindConflict', kinds],
   ] as const) {
     const own = [held[field] ?? []].flat();
-    const conflicts = [...new Set([wanted[field] ?? []].flat())].filter((name) => used.has(name) && !own.includes(name));
+    const conflicts = [...new Set([wanted[field] ?? []].flat())].filter(
+      (name) => used.has(name) && !own.includes(name),
+    );
     const text = conflicts.map((name) => `${goQuote(name)} is already in use`).join(', ');
     if (conflicts.length === 0) names[field] = wanted[field];
-    else verdict = { type: 'NamesAccepted', status: 'False', reason, message: conflicts.length === 1 ? text : `[${text}]` };
+    else
+      verdict = {
+        type: 'NamesAccepted',
+        status: 'False',
+        reason,
+        message: conflicts.length === 1 ? text : `[${text}]`,
+      };
   }
   if (deepEqual(names, held) && isReported(definition, verdict)) return undefined;
   return {
@@ -72,13 +95,17 @@ function namesChange(definition: CustomResourceDefinition, group: readonly Custo
 function notYetEstablished(definition: CustomResourceDefinition, names: Finding): readonly Finding[] {
   const known = conditionOf(definition, 'Established');
   if (known?.status === 'True') return [];
-  if (names.status === 'True') return [{ type: 'Established', status: 'False', reason: 'Installing', message: ACCEPTED }];
+  if (names.status === 'True')
+    return [{ type: 'Established', status: 'False', reason: 'Installing', message: ACCEPTED }];
   return known === undefined
     ? [{ type: 'Established', status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' }]
     : [];
 }
 
-/** Groups of the Kubernetes project need an annotation. Validation has made sure that it is a URL or begins with "unapproved". */
+/**
+ * Groups of the Kubernetes project need an annotation. Validation has made sure that it is a URL or begins with
+ * "unapproved".
+ */
 function approvalOf({ spec, metadata }: CustomResourceDefinition): Finding | undefined {
   const annotation = metadata.annotations?.[APPROVAL];
   if (annotation === undefined || !/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group)) return undefined;

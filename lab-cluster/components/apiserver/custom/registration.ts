@@ -15,17 +15,32 @@ export function isRegistration({ metadata }: APIService): boolean {
 }
 
 /** `definitions` are all of the group. Returns false if a request failed. */
-export function* register(server: Server, ctx: Context, group: string, definitions: readonly CustomResourceDefinition[]): Task<boolean> {
-  const versions = new Set(definitions.flatMap(({ spec }) => spec.versions.flatMap(({ name, served }) => (served ? name : []))));
+export function* register(
+  server: Server,
+  ctx: Context,
+  group: string,
+  definitions: readonly CustomResourceDefinition[],
+): Task<boolean> {
+  const versions = new Set(
+    definitions.flatMap(({ spec }) => spec.versions.flatMap(({ name, served }) => (served ? name : []))),
+  );
   const cache = server.cache.of(apiServices);
   const codes: number[] = [];
   for (const version of versions) {
     const name = `${version}.${group}`;
     if (cache.get(registryKey(apiServices, undefined, name)) !== undefined) continue;
     const spec = { group, version, groupPriorityMinimum: 1000, versionPriority: 100 };
-    const body = { apiVersion: apiServices.apiVersion, kind: apiServices.kind, metadata: { name, labels: { [MANAGED]: 'true' } }, spec };
+    const body = {
+      apiVersion: apiServices.apiVersion,
+      kind: apiServices.kind,
+      metadata: { name, labels: { [MANAGED]: 'true' } },
+      spec,
+    };
     codes.push(
-      (yield* server.ask({ method: 'POST', path: pathOf(apiServices, undefined), headers: ownHeaders(server.release), body }, ctx)).code,
+      (yield* server.ask(
+        { method: 'POST', path: pathOf(apiServices, undefined), headers: ownHeaders(server.release), body },
+        ctx,
+      )).code,
     );
   }
   for (const { metadata } of cache.list(

@@ -1,6 +1,15 @@
-// Converts custom objects at the edge of storage. etcd and the watch cache hold each object in the version in which it was last written.
-// Everything above them works in the version of the request. Models the storage codec of apiextensions-apiserver.
-import { hasConversionWebhook, pruned, readAs, refreshed, renamed, storageApiVersion, versionNamed } from '../../../api/custom/versions.ts';
+// Converts custom objects at the edge of storage. etcd and the watch cache hold each object in the version in which it
+// was last written. Everything above them works in the version of the request. Models the storage codec of
+// apiextensions-apiserver.
+import {
+  hasConversionWebhook,
+  pruned,
+  readAs,
+  refreshed,
+  renamed,
+  storageApiVersion,
+  versionNamed,
+} from '../../../api/custom/versions.ts';
 import type { CustomKind, Kind } from '../../../api/kind.ts';
 import { plainFailure } from '../../../api/shared/errors/status-errors.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
@@ -73,7 +82,10 @@ export class CustomVersions {
     const others = objects.filter((object) => object.apiVersion !== apiVersion);
     const lost = others.find((object) => versionNamed(spec, object.apiVersion) === undefined);
     if (lost !== undefined)
-      return { ok: false, status: plainFailure(`request to convert CR from an invalid group/version: ${lost.apiVersion}`) };
+      return {
+        ok: false,
+        status: plainFailure(`request to convert CR from an invalid group/version: ${lost.apiVersion}`),
+      };
     if (others.length === 0 || !hasConversionWebhook(kind))
       return { ok: true, value: objects.map((object) => renamed(spec, object, apiVersion)) };
     const answer = yield* this.#callWebhook(ctx, kind, others, apiVersion);
@@ -81,7 +93,9 @@ export class CustomVersions {
     let next = 0;
     return {
       ok: true,
-      value: objects.map((object) => (object.apiVersion === apiVersion ? object : pruned(spec, answer.value[next++] as KubeObject))),
+      value: objects.map((object) =>
+        object.apiVersion === apiVersion ? object : pruned(spec, answer.value[next++] as KubeObject),
+      ),
     };
   }
 }

@@ -1,5 +1,5 @@
-// Turns the changes of stored custom objects into the events of one watch: converts them to its version, and then applies its selectors.
-// Events that wait for a conversion webhook hold back all later ones.
+// Turns the changes of stored custom objects into the events of one watch: converts them to its version, and then
+// applies its selectors. Events that wait for a conversion webhook hold back all later ones.
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { StreamFrame } from '../../../api/shared/requests/request.ts';
@@ -17,7 +17,13 @@ interface Pending {
 }
 
 /** `matches` is undefined for a watch without selectors. `stop` closes the watch in the cache. */
-export function inRequestVersion(server: Server, kind: Kind, matches: Matches | undefined, sink: FrameSink, stop: () => void): FrameSink {
+export function inRequestVersion(
+  server: Server,
+  kind: Kind,
+  matches: Matches | undefined,
+  sink: FrameSink,
+  stop: () => void,
+): FrameSink {
   const { versions } = server;
   const queue: Pending[] = [];
   const emit = ({ frame, ctx }: Pending, objects: readonly KubeObject[]): void => {
@@ -56,7 +62,11 @@ export function inRequestVersion(server: Server, kind: Kind, matches: Matches | 
   };
 }
 
-function storedOf(frame: StreamFrame, previous: KubeObject | undefined, matches: Matches | undefined): readonly KubeObject[] {
+function storedOf(
+  frame: StreamFrame,
+  previous: KubeObject | undefined,
+  matches: Matches | undefined,
+): readonly KubeObject[] {
   if (!('type' in frame) || frame.type === 'ERROR' || frame.type === 'BOOKMARK') return [];
   if (frame.type === 'DELETED') return [previous ?? frame.object];
   return matches === undefined || previous === undefined ? [frame.object] : [frame.object, previous];
@@ -70,7 +80,8 @@ function eventOf(
 ): StreamFrame | undefined {
   if (!('type' in frame) || frame.type === 'ERROR') return frame;
   const { type, object: stored } = frame;
-  if (object === undefined) return { type, object: { apiVersion: kind.apiVersion, kind: kind.kind, metadata: stored.metadata } };
+  if (object === undefined)
+    return { type, object: { apiVersion: kind.apiVersion, kind: kind.kind, metadata: stored.metadata } };
   const deleted = (last: KubeObject): StreamFrame => ({
     type: 'DELETED',
     object: { ...last, metadata: { ...last.metadata, resourceVersion: stored.metadata.resourceVersion } },

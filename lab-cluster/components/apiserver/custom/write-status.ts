@@ -14,8 +14,8 @@ export function definitionNamed({ cache }: Server, name: string): CustomResource
 }
 
 /**
- * Returns the code of the answer, once the cache has the write. Simplified: sends a patch, because a spec can have a megabyte. Upstream
- * sends the whole object.
+ * Returns the code of the answer, once the cache has the write. Simplified: sends a patch, because a spec can have a
+ * megabyte. Upstream sends the whole object.
  */
 export function* writeStatus(
   server: Server,
@@ -28,7 +28,10 @@ export function* writeStatus(
   const { shortNames = null, categories = null } = acceptedNames ?? {};
   const body = {
     metadata: { resourceVersion: metadata.resourceVersion, ...(finalizers === undefined ? {} : { finalizers }) },
-    status: { conditions, ...(acceptedNames === undefined ? {} : { acceptedNames: { ...acceptedNames, shortNames, categories } }) },
+    status: {
+      conditions,
+      ...(acceptedNames === undefined ? {} : { acceptedNames: { ...acceptedNames, shortNames, categories } }),
+    },
   };
   const path = pathOf(customResourceDefinitions, undefined, metadata.name, 'status');
   const headers = { ...ownHeaders(server.release), 'content-type': 'application/merge-patch+json' };

@@ -13,7 +13,9 @@ const VERSIONS = ['v2', 'v2beta1'];
 
 /** Whether a client asks for the aggregated form. */
 export function isAggregated(convert: Conversion | undefined): convert is Conversion {
-  return convert !== undefined && convert.group === GROUP && convert.kind === KIND && VERSIONS.includes(convert.version);
+  return (
+    convert !== undefined && convert.group === GROUP && convert.kind === KIND && VERSIONS.includes(convert.version)
+  );
 }
 
 export interface AggregatedDocument {
@@ -36,7 +38,11 @@ export function aggregatedDocument(root: 'api' | 'apis', version: string, catalo
       .filter(({ name }) => (name === '') === (root === 'api'))
       .map((group) => describeGroup(group, catalog));
     const body = { kind: KIND, apiVersion: `${GROUP}/${version}`, metadata: {}, items };
-    document = { etag: `"${fingerprint(JSON.stringify(items))}"`, parameters: `g=${GROUP};v=${version};as=${KIND}`, body };
+    document = {
+      etag: `"${fingerprint(JSON.stringify(items))}"`,
+      parameters: `g=${GROUP};v=${version};as=${KIND}`,
+      body,
+    };
     documents.set(key, document);
   }
   return document;

@@ -39,7 +39,10 @@ export function discover(
   return form === undefined ? { code: 406, body: notAcceptable() } : answer(document);
 }
 
-/** Whether upstream's router of resources serves the document. The others accept every method, and choose the format themselves. */
+/**
+ * Whether upstream's router of resources serves the document. The others accept every method, and choose the format
+ * themselves.
+ */
 export function isRouted(path: string, release: Release): boolean {
   return (
     path === 'version' ||
@@ -58,7 +61,12 @@ function indented(document: object): ApiResponse {
   return { ...answer(document), raw: { contentType: 'application/json', text: indentedText(document) } };
 }
 
-function aggregated(root: 'api' | 'apis', version: string, request: Pick<ApiRequest, 'headers'>, catalog: Catalog): ApiResponse {
+function aggregated(
+  root: 'api' | 'apis',
+  version: string,
+  request: Pick<ApiRequest, 'headers'>,
+  catalog: Catalog,
+): ApiResponse {
   const { etag, parameters, body } = aggregatedDocument(root, version, catalog);
   const headers = { etag, vary: 'Accept', 'cache-control': 'public' };
   if (headerOf(request, 'if-none-match') === etag) return { code: 304, body: undefined, headers };

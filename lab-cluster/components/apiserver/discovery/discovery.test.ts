@@ -14,12 +14,18 @@ interface Resource {
 }
 
 interface Aggregated {
-  readonly items: readonly { readonly metadata: { readonly name?: string }; readonly versions: readonly AggregatedVersion[] }[];
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string };
+    readonly versions: readonly AggregatedVersion[];
+  }[];
 }
 
 interface AggregatedVersion {
   readonly version: string;
-  readonly resources: readonly { readonly resource: string; readonly subresources?: readonly { readonly subresource: string }[] }[];
+  readonly resources: readonly {
+    readonly resource: string;
+    readonly subresources?: readonly { readonly subresource: string }[];
+  }[];
 }
 
 const groupVersions = [...new Set(kinds.map((kind) => kind.basePath.slice(1)))];
@@ -56,7 +62,9 @@ describe('discovery, compared with a real API server', () => {
   it.each(['api', 'apis'])('describes all of /%s in one document like the real server', (root) => {
     const real = read(`${root}.aggregated.json`) as Aggregated;
     const ours = bodyOf<Aggregated>(root, AGGREGATED('v2'));
-    const known = ours.items.filter(({ metadata }) => real.items.some((group) => group.metadata.name === metadata.name));
+    const known = ours.items.filter(({ metadata }) =>
+      real.items.some((group) => group.metadata.name === metadata.name),
+    );
     expect(known.length).toBeGreaterThan(0);
     expect({ ...ours, items: known }).toEqual({ ...real, items: servedPart(real.items, known) });
   });
@@ -99,9 +107,17 @@ describe('discovery', () => {
     const first = lab.ask({ method: 'GET', path: '/apis', ...AGGREGATED('v2') });
     const etag = first.headers?.['etag'] ?? '';
     expect(etag).toMatch(/^"[0-9A-F]{64}"$/);
-    const again = lab.ask({ method: 'GET', path: '/apis', headers: { ...AGGREGATED('v2').headers, 'if-none-match': etag } });
+    const again = lab.ask({
+      method: 'GET',
+      path: '/apis',
+      headers: { ...AGGREGATED('v2').headers, 'if-none-match': etag },
+    });
     expect(again).toMatchObject({ code: 304, body: undefined });
-    const other = lab.ask({ method: 'GET', path: '/api', headers: { ...AGGREGATED('v2').headers, 'if-none-match': etag } });
+    const other = lab.ask({
+      method: 'GET',
+      path: '/api',
+      headers: { ...AGGREGATED('v2').headers, 'if-none-match': etag },
+    });
     expect(other.code).toBe(200);
   });
 
@@ -113,6 +129,7 @@ describe('discovery', () => {
   });
 
   it('has no document for unknown paths', () => {
-    for (const path of ['apis/nope', 'apis/apps/v9', 'api/v2', 'nope', 'apis//v1']) expect(discover(path), path).toBeUndefined();
+    for (const path of ['apis/nope', 'apis/apps/v9', 'api/v2', 'nope', 'apis//v1'])
+      expect(discover(path), path).toBeUndefined();
   });
 });

@@ -4,7 +4,10 @@ import { builtInCatalog, type Catalog } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { byVersion } from '../../../api/shared/names/version-order.ts';
 
-/** By falling priority. Clients that find a name in several groups use the first group. Custom groups follow by name, then all others. */
+/**
+ * By falling priority. Clients that find a name in several groups use the first group. Custom groups follow by name,
+ * then all others.
+ */
 const GROUP_ORDER = [
   'apiregistration.k8s.io',
   'apps',
@@ -68,7 +71,9 @@ function readGroups(kinds: readonly Kind[]): readonly Group[] {
     if (!members.has(kind.group)) members.set(kind.group, []);
     members.get(kind.group)?.push(kind);
   }
-  const sorted = [...members].sort(([left, [one]], [right, [other]]) => rank(left, one) - rank(right, other) || (left < right ? -1 : 1));
+  const sorted = [...members].sort(
+    ([left, [one]], [right, [other]]) => rank(left, one) - rank(right, other) || (left < right ? -1 : 1),
+  );
   return sorted.map(([name, ofGroup]) => readGroup(name, ofGroup));
 }
 
@@ -83,6 +88,8 @@ function readGroup(name: string, members: readonly Kind[]): Group {
 }
 
 function readVersion(group: string, version: string, members: readonly Kind[]): GroupVersion {
-  const served = members.filter((kind) => kind.version === version).sort((left, right) => (left.plural < right.plural ? -1 : 1));
+  const served = members
+    .filter((kind) => kind.version === version)
+    .sort((left, right) => (left.plural < right.plural ? -1 : 1));
   return { group, version, apiVersion: group === '' ? version : `${group}/${version}`, kinds: served };
 }

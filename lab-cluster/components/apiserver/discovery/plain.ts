@@ -13,7 +13,8 @@ const SERVER_ADDRESS = 'kube-apiserver:6443';
 export function plainDocument(path: string, catalog: Catalog = builtInCatalog): object | undefined {
   const [root, first, second, ...more] = path.split('/');
   if (more.length > 0) return undefined;
-  if (root === 'api') return first === undefined ? coreVersions() : second === undefined ? resourceList(catalog, '', first) : undefined;
+  if (root === 'api')
+    return first === undefined ? coreVersions() : second === undefined ? resourceList(catalog, '', first) : undefined;
   if (root !== 'apis') return undefined;
   if (first === undefined) return groupList(catalog);
   if (first === '') return undefined;
@@ -24,7 +25,11 @@ export function plainDocument(path: string, catalog: Catalog = builtInCatalog): 
 
 function coreVersions(): object {
   const versions = groupNamed('')?.versions.map(({ version }) => version);
-  return { kind: 'APIVersions', versions, serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: SERVER_ADDRESS }] };
+  return {
+    kind: 'APIVersions',
+    versions,
+    serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: SERVER_ADDRESS }],
+  };
 }
 
 function groupList(catalog: Catalog): object {
@@ -43,8 +48,15 @@ function resourceList(catalog: Catalog, group: string, version: string): object 
 }
 
 function describeResources({ group, apiVersion, kinds }: GroupVersion, catalog: Catalog): object {
-  const resources = kinds.map((kind) => resourceFacts(kind, catalog)).flatMap((facts) => describeResource(facts, catalog.release));
-  return { kind: 'APIResourceList', ...(group === '' ? {} : { apiVersion: 'v1' }), groupVersion: apiVersion, resources };
+  const resources = kinds
+    .map((kind) => resourceFacts(kind, catalog))
+    .flatMap((facts) => describeResource(facts, catalog.release));
+  return {
+    kind: 'APIResourceList',
+    ...(group === '' ? {} : { apiVersion: 'v1' }),
+    groupVersion: apiVersion,
+    resources,
+  };
 }
 
 function describeResource({ kind, verbs, subresources }: ResourceFacts, release: Release): readonly object[] {

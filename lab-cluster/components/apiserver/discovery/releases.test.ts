@@ -11,7 +11,11 @@ import { typedProblem } from '../fields/typed-problems.ts';
 import { encodeProtobuf } from '../protobuf/encode-protobuf.ts';
 import { discover } from './discover.ts';
 
-const NEW_FIELDS = { workloadRef: { name: 'a' }, schedulingGroup: { podGroupName: 'a' }, evictionResponders: [{ name: 'a' }] };
+const NEW_FIELDS = {
+  workloadRef: { name: 'a' },
+  schedulingGroup: { podGroupName: 'a' },
+  evictionResponders: [{ name: 'a' }],
+};
 const NAMES = Object.keys(NEW_FIELDS);
 const podWith = (spec: object) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec });
 
@@ -23,14 +27,17 @@ describe.each([
 ])('$minor', ({ minor, fields, operators, isNewer }) => {
   const release = releaseNamed(minor) ?? expect.unreachable();
   const get = (path: string): unknown => discover(path, {}, builtInCatalogOf(release))?.body;
-  const newIn = (value: unknown, ...path: string[]) => NAMES.filter((name) => valueAt(value, [...path, name]) !== undefined);
+  const newIn = (value: unknown, ...path: string[]) =>
+    NAMES.filter((name) => valueAt(value, [...path, name]) !== undefined);
 
   test('warns about the fields of other releases in JSON, and skips them silently in protobuf', () => {
     const pod = podWith(NEW_FIELDS);
-    const decoded = [{ body: pod }, { body: encodeProtobuf(pod), headers: { 'content-type': PROTOBUF } }].map((request) => {
-      const result = decodeObject(pods, { method: 'POST', path: '', ...request }, 'Warn', release);
-      return result.ok && [newIn(result.value.object, 'spec'), result.value.warnings.length];
-    });
+    const decoded = [{ body: pod }, { body: encodeProtobuf(pod), headers: { 'content-type': PROTOBUF } }].map(
+      (request) => {
+        const result = decodeObject(pods, { method: 'POST', path: '', ...request }, 'Warn', release);
+        return result.ok && [newIn(result.value.object, 'spec'), result.value.warnings.length];
+      },
+    );
     expect(decoded).toEqual([
       [fields, NAMES.length - fields.length],
       [fields, 0],
@@ -39,7 +46,9 @@ describe.each([
 
   test('applies only its own fields', () => {
     const type = mergeTypeOf(pods, release);
-    const accepted = Object.entries(NEW_FIELDS).filter(([name, value]) => typedProblem(type, podWith({ [name]: value })) === undefined);
+    const accepted = Object.entries(NEW_FIELDS).filter(
+      ([name, value]) => typedProblem(type, podWith({ [name]: value })) === undefined,
+    );
     expect(accepted.map(([name]) => name)).toEqual(fields);
   });
 
@@ -54,7 +63,9 @@ describe.each([
 
   test('names its version and its kinds', () => {
     expect(get('version')).toMatchObject({ minor: minor.slice(2), gitVersion: `${release.version}+kubelab` });
-    expect(JSON.stringify(get('apis/admissionregistration.k8s.io/v1')).includes('mutatingadmissionpolicies')).toBe(isNewer);
+    expect(JSON.stringify(get('apis/admissionregistration.k8s.io/v1')).includes('mutatingadmissionpolicies')).toBe(
+      isNewer,
+    );
   });
 
   test('has the storage version hash of a real server', () => {
@@ -63,6 +74,8 @@ describe.each([
 
   test.each([true, false])('serves a kind whose gate is %s only if it has that version of it', (isOn) => {
     const catalog = builtInCatalogOf(release.withGates({ MutatingAdmissionPolicy: isOn }));
-    expect(catalog.findKind('mutatingadmissionpolicy') !== undefined).toBe(isNewer && catalog.release.has('MutatingAdmissionPolicy'));
+    expect(catalog.findKind('mutatingadmissionpolicy') !== undefined).toBe(
+      isNewer && catalog.release.has('MutatingAdmissionPolicy'),
+    );
   });
 });

@@ -30,10 +30,12 @@ const CUSTOM_VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'cre
 const TERMINATING_VERBS = ['delete', 'deletecollection', 'get', 'list', 'watch'];
 
 export function resourceFacts(kind: Kind, catalog: Catalog = builtInCatalog): ResourceFacts {
-  const subresources = (kind.custom === undefined ? kind.subresources.toSorted() : kind.subresources).flatMap((name) => {
-    const definition = subresourceOf(name);
-    return definition === undefined ? [] : [subresourceFacts(kind, definition)];
-  });
+  const subresources = (kind.custom === undefined ? kind.subresources.toSorted() : kind.subresources).flatMap(
+    (name) => {
+      const definition = subresourceOf(name);
+      return definition === undefined ? [] : [subresourceFacts(kind, definition)];
+    },
+  );
   if (kind.custom !== undefined) {
     const definition = catalog.definitionOf(kind);
     return {

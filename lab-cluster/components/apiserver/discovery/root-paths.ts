@@ -18,7 +18,10 @@ const FIXED = [
 ];
 
 export function statusPaths(release: Release): readonly string[] {
-  return [...(release.has('ComponentFlagz') ? ['/flagz'] : []), ...(release.has('ComponentStatusz') ? ['/statusz'] : [])];
+  return [
+    ...(release.has('ComponentFlagz') ? ['/flagz'] : []),
+    ...(release.has('ComponentStatusz') ? ['/statusz'] : []),
+  ];
 }
 
 export function rootPaths(catalog: Catalog): readonly string[] {

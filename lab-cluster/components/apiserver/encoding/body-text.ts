@@ -22,7 +22,8 @@ export interface ParsedText {
 
 /** `status` is the error for the client, `problem` only the message of the parser. */
 export type ReadBody =
-  { readonly ok: true; readonly value: ParsedText } | { readonly ok: false; readonly status: Status; readonly problem?: string };
+  | { readonly ok: true; readonly value: ParsedText }
+  | { readonly ok: false; readonly status: Status; readonly problem?: string };
 
 /** Models the apiserver's limit on request bodies. */
 export const MAX_BYTES = 3 * 1024 * 1024;
@@ -37,12 +38,21 @@ export function mediaTypeOf(contentType: string): string {
 }
 
 /** Parses bytes: either protobuf, which typed clients send, or text. */
-export function parseBytes(bytes: Uint8Array, contentType: string, kind: Pick<Kind, 'kind'>, release?: Release): ReadBody {
+export function parseBytes(
+  bytes: Uint8Array,
+  contentType: string,
+  kind: Pick<Kind, 'kind'>,
+  release?: Release,
+): ReadBody {
   if (mediaTypeOf(contentType) !== PROTOBUF) return parseBody(decodeUtf8(bytes), contentType, kind);
   if (bytes.length > MAX_BYTES) return { ok: false, status: requestTooLarge(MAX_BYTES) };
   const decoded = decodeProtobuf(bytes, release);
   if (decoded.ok) return { ok: true, value: { value: decoded.value, duplicates: [], isYaml: false } };
-  return { ok: false, status: unrecognised(kind, decoded.problem, shownBytes(decodeUtf8(bytes))), problem: decoded.problem };
+  return {
+    ok: false,
+    status: unrecognised(kind, decoded.problem, shownBytes(decodeUtf8(bytes))),
+    problem: decoded.problem,
+  };
 }
 
 /** A body without a type counts as JSON. Models NegotiateInputSerializer. */
@@ -70,7 +80,10 @@ export function parseJson(sent: string, kind: Pick<Kind, 'kind'>): ReadBody {
   if (inspected.problem !== undefined) return brokenJson(kind, inspected.problem, text);
   // Most texts have no repeated keys, and need no search for them.
   const duplicates = keyCount(text) === inspected.keys ? [] : duplicateKeys(text);
-  return { ok: true, value: { value, duplicates, isYaml: false, ...(duplicates.length === 0 ? {} : { repeating: text }) } };
+  return {
+    ok: true,
+    value: { value, duplicates, isYaml: false, ...(duplicates.length === 0 ? {} : { repeating: text }) },
+  };
 }
 
 /** Replaces each half of a surrogate pair by U+FFFD, like Go. */
@@ -81,11 +94,19 @@ function replaceLoneSurrogates(json: string): string {
 }
 
 function brokenJson(kind: Pick<Kind, 'kind'>, problem: string, text: string): ReadBody {
-  return { ok: false, status: unrecognised(kind, `couldn't get version/kind; json parse error: ${problem}`, shownBody(text)), problem };
+  return {
+    ok: false,
+    status: unrecognised(kind, `couldn't get version/kind; json parse error: ${problem}`, shownBody(text)),
+    problem,
+  };
 }
 
 function parseYaml(text: string, kind: Pick<Kind, 'kind'>): ReadBody {
-  const broken = (problem: string): ReadBody => ({ ok: false, status: unrecognised(kind, problem, shownBytes(text)), problem });
+  const broken = (problem: string): ReadBody => ({
+    ok: false,
+    status: unrecognised(kind, problem, shownBytes(text)),
+    problem,
+  });
   const read = readYaml(text);
   if (!read.ok) return broken(`yaml: ${read.problem}`);
   const copied = copyJson(read.value);

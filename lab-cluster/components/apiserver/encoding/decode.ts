@@ -1,5 +1,5 @@
-// Decodes a request body to an object of the kind that the URL names, or returns an error. The object is a private copy whose
-// field types are checked. Models apiserver/pkg/endpoints/handlers/create.go and the strict decoders behind it.
+// Decodes a request body to an object of the kind that the URL names, or returns an error. The object is a private copy
+// whose field types are checked. Models apiserver/pkg/endpoints/handlers/create.go and the strict decoders behind it.
 import { badRequest, cannotDecode } from '../../../api/shared/errors/status-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -12,7 +12,16 @@ import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { asStored, internalTypeName, storedKindOf } from '../../../api/stored-version.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
-import { mediaTypeOf, type ParsedText, parseBody, parseBytes, parseText, type ReadBody, shownBody, unrecognised } from './body-text.ts';
+import {
+  mediaTypeOf,
+  type ParsedText,
+  parseBody,
+  parseBytes,
+  parseText,
+  type ReadBody,
+  shownBody,
+  unrecognised,
+} from './body-text.ts';
 import { copyJson, jsonTypeName } from './json-value.ts';
 import { strictProblems } from './strict-json.ts';
 import type { FieldValidation } from '../rest/options.ts';
@@ -24,7 +33,10 @@ export interface Decoded {
   readonly warnings: readonly string[];
 }
 
-/** A failure says which step of decoding it ended, because patches and applies have their own status and message for each. */
+/**
+ * A failure says which step of decoding it ended, because patches and applies have their own status and message for
+ * each.
+ */
 export interface FailedDecode {
   readonly ok: false;
   readonly status: Status;
@@ -32,14 +44,18 @@ export interface FailedDecode {
 }
 
 export interface DecodeFailure {
-  /** types: a field has a wrong type, or the kind is unknown. conversion: upstream's internal type cannot hold the object. */
+  /**
+   * types: a field has a wrong type, or the kind is unknown. conversion: upstream's internal type cannot hold the
+   * object.
+   */
   readonly step: 'types' | 'conversion' | 'strict';
   readonly why: string;
 }
 
 /** Models sigs.k8s.io/json, which collects no more strict errors than these. */
 const MAX_PROBLEMS = 100;
-export const TYPE_META = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
+export const TYPE_META =
+  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 
 /** Returns the body as a private plain value, whatever its format is. */
 export function readBody(request: ApiRequest, kind: Pick<Kind, 'kind'>, release?: Release): ReadBody {
@@ -69,7 +85,8 @@ export function contentTypeOf(request: ApiRequest): string {
 }
 
 /** A custom object of another version is rejected only after it was decoded, so its failure has warnings. */
-type DecodeResult = { readonly ok: true; readonly value: Decoded } | (FailedDecode & { readonly warnings?: readonly string[] });
+type DecodeResult =
+  { readonly ok: true; readonly value: Decoded } | (FailedDecode & { readonly warnings?: readonly string[] });
 
 /** Returns the object in the version in which its kind is stored. */
 export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): DecodeResult {
@@ -95,7 +112,11 @@ export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValida
   }
   const decoded = conform(kind, value ?? {}, release, level, body.value);
   if (decoded.ok && kind.custom !== undefined && decoded.value.object.apiVersion !== kind.apiVersion)
-    return { ok: false, status: otherVersion(kind, decoded.value.object.apiVersion ?? ''), warnings: decoded.value.warnings };
+    return {
+      ok: false,
+      status: otherVersion(kind, decoded.value.object.apiVersion ?? ''),
+      warnings: decoded.value.warnings,
+    };
   if (!decoded.ok || kind.storedAs === undefined) return decoded;
   return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object, release) } };
 }
@@ -107,8 +128,8 @@ function isMissing(request: ApiRequest): boolean {
 }
 
 /**
- * Fills in and checks apiVersion and kind, then checks the field types. Parts that are shared with `known` were checked before
- * and are skipped.
+ * Fills in and checks apiVersion and kind, then checks the field types. Parts that are shared with `known` were checked
+ * before and are skipped.
  */
 export function conform(
   kind: Kind,
@@ -131,14 +152,23 @@ export function conform(
   const unconvertible = conversionProblem(kind, shape.value.object);
   if (unconvertible !== undefined) return failed(kind, 'conversion', unconvertible);
   const problems = strictErrors(kind, shape.value.unknown, body, release);
-  if (level === 'Strict' && problems.length > 0) return failed(kind, 'strict', `strict decoding error: ${problems.join(', ')}`);
+  if (level === 'Strict' && problems.length > 0)
+    return failed(kind, 'strict', `strict decoding error: ${problems.join(', ')}`);
   return {
     ok: true,
-    value: { object: shape.value.object, warnings: level === 'Warn' && problems.length > 0 ? problems.flatMap(asWarnings) : [] },
+    value: {
+      object: shape.value.object,
+      warnings: level === 'Warn' && problems.length > 0 ? problems.flatMap(asWarnings) : [],
+    },
   };
 }
 
-function failed(kind: Pick<Kind, 'kind' | 'version'>, step: DecodeFailure['step'], why: string, writtenKind?: string): FailedDecode {
+function failed(
+  kind: Pick<Kind, 'kind' | 'version'>,
+  step: DecodeFailure['step'],
+  why: string,
+  writtenKind?: string,
+): FailedDecode {
   return { ok: false, status: cannotDecode(kind, why, writtenKind), failure: { step, why } };
 }
 
@@ -154,8 +184,12 @@ function strictErrors(
   release: Release,
 ): readonly string[] {
   if (duplicates.length + unknown.length === 0) return unknown;
-  if (repeating !== undefined && kind.custom === undefined) return strictProblems(kind, repeating, release).slice(0, MAX_PROBLEMS);
-  return [...new Set([...duplicates, ...(isYaml && kind.custom === undefined ? unknown.toSorted() : unknown)])].slice(0, MAX_PROBLEMS);
+  if (repeating !== undefined && kind.custom === undefined)
+    return strictProblems(kind, repeating, release).slice(0, MAX_PROBLEMS);
+  return [...new Set([...duplicates, ...(isYaml && kind.custom === undefined ? unknown.toSorted() : unknown)])].slice(
+    0,
+    MAX_PROBLEMS,
+  );
 }
 
 /** A YAML error with several lines becomes a warning for each line. Models parseYAMLWarnings. */
@@ -185,7 +219,10 @@ function checkType(kind: Kind, value: Readonly<Record<string, unknown>>): Failed
   const name = value['kind'] ?? kind.kind;
   if (apiVersion === kind.apiVersion && name === kind.kind) return undefined;
   if (typeof apiVersion !== 'string' || typeof name !== 'string')
-    return { ok: false, status: badRequest(`couldn't get version/kind; json parse error: ${typeMetaProblem(value) ?? ''}`) };
+    return {
+      ok: false,
+      status: badRequest(`couldn't get version/kind; json parse error: ${typeMetaProblem(value) ?? ''}`),
+    };
   if (apiVersion === '' || name === '')
     return apiVersion === '' && name === ''
       ? undefined
@@ -212,13 +249,19 @@ function checkCustomType(kind: Kind, value: Readonly<Record<string, unknown>>): 
 }
 
 function otherVersion(kind: Kind, apiVersion: string): Status {
-  return badRequest(`the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`);
+  return badRequest(
+    `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`,
+  );
 }
 
 /** The error for a value whose apiVersion or kind is not a string. */
 export function typeMetaProblem(value: Readonly<Record<string, unknown>>): string | undefined {
   const wrong =
-    typeof (value['apiVersion'] ?? '') !== 'string' ? 'apiVersion' : typeof (value['kind'] ?? '') !== 'string' ? 'kind' : undefined;
+    typeof (value['apiVersion'] ?? '') !== 'string'
+      ? 'apiVersion'
+      : typeof (value['kind'] ?? '') !== 'string'
+        ? 'kind'
+        : undefined;
   return wrong === undefined
     ? undefined
     : `json: cannot unmarshal ${jsonTypeName(value[wrong])} into Go struct field .${wrong} of type string`;

@@ -8,8 +8,8 @@ import { indentedText, objectText } from '../../../api/shared/go/json-text.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 
 /**
- * Only chooses the encoding, because the resource has already negotiated the rest. If no accepted format is possible, the answer
- * is JSON, like errors.
+ * Only chooses the encoding, because the resource has already negotiated the rest. If no accepted format is possible,
+ * the answer is JSON, like errors.
  */
 export function encodeAnswer(request: ApiRequest, response: ApiResponse): ApiResponse {
   const { body, raw } = response;
@@ -29,7 +29,10 @@ export function encodeAnswer(request: ApiRequest, response: ApiResponse): ApiRes
   return { ...response, raw: { contentType: 'application/json', text: indentedText(body) } };
 }
 
-/** Models negotiation.isPrettyPrint: the query parameter decides, otherwise whether the client is a browser, curl or Wget. */
+/**
+ * Models negotiation.isPrettyPrint: the query parameter decides, otherwise whether the client is a browser, curl or
+ * Wget.
+ */
 function isForPeople(request: ApiRequest): boolean {
   const pretty = queryText(request.query, 'pretty');
   if (pretty !== '') return ['1', 't', 'T', 'true', 'TRUE', 'True'].includes(pretty);

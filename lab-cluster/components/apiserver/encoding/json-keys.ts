@@ -1,4 +1,5 @@
-// Finds repeated keys in the objects of a JSON text, in one pass over the text. Models sigs.k8s.io/json's strict errors.
+// Finds repeated keys in the objects of a JSON text, in one pass over the text. Models sigs.k8s.io/json's strict
+// errors.
 
 /** Upstream reports no more than these. */
 const MAX_PROBLEMS = 100;
@@ -23,7 +24,8 @@ export function duplicateKeys(text: string): readonly string[] {
     const level = levels.at(-1);
     if (sign === '"') {
       const end = endOfString(text, at);
-      if (level?.keys !== undefined && isKey(text, end)) path = keyPath(level, JSON.parse(text.slice(at, end)) as string, found);
+      if (level?.keys !== undefined && isKey(text, end))
+        path = keyPath(level, JSON.parse(text.slice(at, end)) as string, found);
       at = end - 1;
     } else if (sign === '{' || sign === '[') {
       const innerPath = level === undefined || level.keys !== undefined ? path : `${level.path}[${level.index}]`;

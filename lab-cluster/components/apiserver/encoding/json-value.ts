@@ -1,4 +1,5 @@
-// Copies values from clients before other code reads them. Limits their depth, and rejects values that JSON does not have.
+// Copies values from clients before other code reads them. Limits their depth, and rejects values that JSON does not
+// have.
 import { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 
 /** Deeper than any Kubernetes object. The limit of upstream's decoder is 10,000. */
@@ -64,7 +65,8 @@ function copyDefined(value: Readonly<Record<string, unknown>>, depth: number): R
 /** Checks a value without a copy. For values that are only read, or copied later. */
 export function jsonValueProblem(value: unknown, depth = 0): string | undefined {
   if (typeof value !== 'object' || value === null) {
-    if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint') return `a ${typeof value} is not JSON`;
+    if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint')
+      return `a ${typeof value} is not JSON`;
     return typeof value === 'number' && !Number.isFinite(value) ? unsupported(value) : undefined;
   }
   if (depth > MAX_DEPTH) return 'exceeded max depth';
@@ -82,7 +84,10 @@ export function jsonValueProblem(value: unknown, depth = 0): string | undefined 
   return undefined;
 }
 
-/** Checks a value that was just parsed from a JSON text, and counts its keys. It needs no copy, because nothing else refers to it. */
+/**
+ * Checks a value that was just parsed from a JSON text, and counts its keys. It needs no copy, because nothing else
+ * refers to it.
+ */
 export function inspectJson(value: unknown): { readonly problem: string | undefined; readonly keys: number } {
   let keys = 0;
   const problemOf = (part: unknown, depth: number): string | undefined => {

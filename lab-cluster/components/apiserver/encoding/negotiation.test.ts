@@ -53,7 +53,15 @@ describe('an Accept header', () => {
       const message = `only the following media types are accepted: ${types}`;
       expect([code, body]).toEqual([
         406,
-        { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'NotAcceptable', code: 406 },
+        {
+          kind: 'Status',
+          apiVersion: 'v1',
+          metadata: {},
+          status: 'Failure',
+          message,
+          reason: 'NotAcceptable',
+          code: 406,
+        },
       ]);
     },
   );
@@ -74,16 +82,21 @@ describe('an Accept header', () => {
     expect(ask(LIST, many)).toMatchObject({ code: 200, body: { kind: 'PartialObjectMetadataList' } });
     expect(ask(LIST, one)).toMatchObject({
       code: 406,
-      body: { message: 'you requested PartialObjectMetadata, but the requested object is a list (*core.ConfigMapList)' },
+      body: {
+        message: 'you requested PartialObjectMetadata, but the requested object is a list (*core.ConfigMapList)',
+      },
     });
     expect(ask(OBJECT, many)).toMatchObject({
       code: 406,
-      body: { message: 'you requested PartialObjectMetadataList, but the requested object is not a list (*core.ConfigMap)' },
+      body: {
+        message: 'you requested PartialObjectMetadataList, but the requested object is not a list (*core.ConfigMap)',
+      },
     });
   });
 
   it('for a Table returns the objects that includeObject asks for', () => {
-    const rows = (includeObject: string) => (ask(LIST, TABLE, { includeObject }).body as unknown as { rows: object[] }).rows;
+    const rows = (includeObject: string) =>
+      (ask(LIST, TABLE, { includeObject }).body as unknown as { rows: object[] }).rows;
     const kindsOf = (includeObject: string) =>
       rows(includeObject).map((row) => ('object' in row ? (row.object as { kind: string }).kind : null));
     expect(new Set(kindsOf(''))).toEqual(new Set(['PartialObjectMetadata']));
@@ -118,7 +131,16 @@ describe('an answer in another encoding', () => {
   });
 
   it('is rejected for a watch if the format cannot be streamed', () => {
-    const response = lab.ask({ method: 'GET', path: LIST, query: { watch: '1' }, headers: { accept: 'application/yaml' }, user: ADMIN });
-    expect(response).toMatchObject({ code: 406, body: { message: `only the following media types are accepted: ${streams}` } });
+    const response = lab.ask({
+      method: 'GET',
+      path: LIST,
+      query: { watch: '1' },
+      headers: { accept: 'application/yaml' },
+      user: ADMIN,
+    });
+    expect(response).toMatchObject({
+      code: 406,
+      body: { message: `only the following media types are accepted: ${streams}` },
+    });
   });
 });

@@ -47,7 +47,12 @@ export function chooseForm(
   for (const clause of parseAccept(accept)) {
     for (const mediaType of MEDIA_TYPES) {
       const { parameters } = clause;
-      if (!covers(clause, mediaType) || (parameters['sv'] ?? '') !== '' || !isStreamable(parameters['stream'] ?? '', mediaType)) continue;
+      if (
+        !covers(clause, mediaType) ||
+        (parameters['sv'] ?? '') !== '' ||
+        !isStreamable(parameters['stream'] ?? '', mediaType)
+      )
+        continue;
       const convert = conversionOf(parameters);
       if (allows(mediaType, convert)) return { mediaType, convert, pretty: parameters['pretty'] === '1' };
     }
@@ -99,13 +104,19 @@ function conversionOf(parameters: Readonly<Record<string, string>>): Conversion 
 
 /**
  * Returns the format in which an answer is written.
- * Simplified: uses protobuf only if the client accepts its answer in no other format, because JavaScript engines write JSON fast.
- * Upstream follows the order of the clauses. Tables are never written as protobuf.
+ * Simplified: uses protobuf only if the client accepts its answer in no other format, because JavaScript engines write
+ * JSON fast. Upstream follows the order of the clauses. Tables are never written as protobuf.
  */
-export function chooseServedForm(accept: string, allows: (convert: Conversion | undefined) => boolean): Negotiated | undefined {
+export function chooseServedForm(
+  accept: string,
+  allows: (convert: Conversion | undefined) => boolean,
+): Negotiated | undefined {
   const text = chooseForm(accept, (mediaType, convert) => mediaType !== PROTOBUF && allows(convert));
   if (text !== undefined && (text.convert !== undefined || !accept.includes('PartialObjectMetadata'))) return text;
-  const first = chooseForm(accept, (mediaType, convert) => (mediaType !== PROTOBUF || convert?.kind !== 'Table') && allows(convert));
+  const first = chooseForm(
+    accept,
+    (mediaType, convert) => (mediaType !== PROTOBUF || convert?.kind !== 'Table') && allows(convert),
+  );
   return first?.convert === undefined ? (text ?? first) : first;
 }
 
@@ -114,9 +125,13 @@ const STREAMED = MEDIA_TYPES.filter((type) => type !== 'application/yaml').map((
 /** The router checks only the media types, before the negotiation. Models restful.Route.matchesAccept. */
 export function unroutable(accept: string, mayBeWatched: boolean): Status | undefined {
   const named = accept.split(',').map((clause) => clause.split(';')[0]?.trim() ?? '');
-  if (accept === '' || named.some((type) => type === '*/*' || MEDIA_TYPES.some((known) => known === type))) return undefined;
+  if (accept === '' || named.some((type) => type === '*/*' || MEDIA_TYPES.some((known) => known === type)))
+    return undefined;
   const available = mayBeWatched ? [...MEDIA_TYPES, ...STREAMED] : MEDIA_TYPES;
-  return { ...notAcceptableBecause(`406: Not Acceptable\n\nAvailable representations: ${available.join(', ')}`), details: {} };
+  return {
+    ...notAcceptableBecause(`406: Not Acceptable\n\nAvailable representations: ${available.join(', ')}`),
+    details: {},
+  };
 }
 
 /** The error of the negotiation if no clause can be served. */
@@ -130,5 +145,13 @@ export function notAcceptableStream(): Status {
 }
 
 export function notAcceptableBecause(message: string): Status {
-  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'NotAcceptable', code: 406 };
+  return {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason: 'NotAcceptable',
+    code: 406,
+  };
 }

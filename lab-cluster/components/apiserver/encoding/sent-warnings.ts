@@ -1,4 +1,5 @@
-// Chooses the warnings that are sent with an answer: each only once, and each truncated if all together are too long for headers.
+// Chooses the warnings that are sent with an answer: each only once, and each truncated if all together are too long
+// for headers.
 // Models apiserver/pkg/endpoints/filters/warning.go.
 
 const MAX_CHARACTERS = 4 * 1024;

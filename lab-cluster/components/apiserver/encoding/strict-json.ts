@@ -1,12 +1,16 @@
-// Finds unknown and repeated fields in a JSON text, in the order of the text. `JSON.parse` cannot help: it drops all but the last
-// value of a repeated key, and the unknown fields inside. Models sigs.k8s.io/json UnmarshalStrict.
+// Finds unknown and repeated fields in a JSON text, in the order of the text. `JSON.parse` cannot help: it drops all
+// but the last value of a repeated key, and the unknown fields inside. Models sigs.k8s.io/json UnmarshalStrict.
 import type { Kind } from '../../../api/kind.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { structOfKind, type ValueSchema } from '../../../api/shared/schema/schema-types.ts';
 import { endOfString } from './json-keys.ts';
 
 /** `text` must be valid JSON of limited depth. Fields inside an unknown field are not reported. */
-export function strictProblems(kind: Pick<Kind, 'apiVersion' | 'kind'>, text: string, release: Release): readonly string[] {
+export function strictProblems(
+  kind: Pick<Kind, 'apiVersion' | 'kind'>,
+  text: string,
+  release: Release,
+): readonly string[] {
   const struct = structOfKind(kind, release);
   const reader: Reader = { text, at: 0, problems: new Set() };
   readValue(reader, struct === undefined ? undefined : { form: 'struct', struct, goType: '' }, '');
@@ -43,7 +47,8 @@ function readFields(reader: Reader, schema: ValueSchema | undefined, path: strin
     reader.at = end;
     nextPart(reader, ':');
     const place = path === '' ? key : `${path}.${key}`;
-    const inner = schema?.form === 'struct' ? schema.struct.fields[key]?.value : schema?.form === 'map' ? schema.item : undefined;
+    const inner =
+      schema?.form === 'struct' ? schema.struct.fields[key]?.value : schema?.form === 'map' ? schema.item : undefined;
     if (schema?.form === 'struct' && inner === undefined) reader.problems.add(`unknown field ${JSON.stringify(place)}`);
     else if (inner !== undefined && seen.has(key)) reader.problems.add(`duplicate field ${JSON.stringify(place)}`);
     seen.add(key);
@@ -55,7 +60,10 @@ function readItems(reader: Reader, item: ValueSchema | undefined, path: string):
   for (let index = 0; nextPart(reader, ']'); index++) readValue(reader, item, `${path}[${index}]`);
 }
 
-/** Moves past the bracket, comma or colon before the next part. Returns false if there is no next part, and moves past `end`. */
+/**
+ * Moves past the bracket, comma or colon before the next part. Returns false if there is no next part, and moves past
+ * `end`.
+ */
 function nextPart(reader: Reader, end: string): boolean {
   skipSpace(reader);
   const isEnd = reader.text[reader.at++] === end;

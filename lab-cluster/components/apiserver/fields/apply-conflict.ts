@@ -1,5 +1,5 @@
-// The error 409 for an apply that would take fields from other managers. It names them and their fields. Models apimachinery's
-// managedfields NewConflictError.
+// The error 409 for an apply that would take fields from other managers. It names them and their fields. Models
+// apimachinery's managedfields NewConflictError.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Conflict } from './apply.ts';
 import { type FieldSet, isMember, SELF } from './field-set.ts';
@@ -8,17 +8,32 @@ import { printElements } from './path-element.ts';
 
 export function applyConflict(conflicts: readonly Conflict[]): Status {
   const sorted = conflicts.toSorted((one, other) => (identityOf(one.owner) < identityOf(other.owner) ? -1 : 1));
-  const named = sorted.map(({ owner, fields }) => ({ owner: printOwner(owner), fields: membersFirst(fields).map(printElements) }));
+  const named = sorted.map(({ owner, fields }) => ({
+    owner: printOwner(owner),
+    fields: membersFirst(fields).map(printElements),
+  }));
   const causes = named.flatMap(({ owner, fields }) =>
     fields.map((field) => ({ reason: 'FieldManagerConflict', message: `conflict with ${owner}`, field })),
   );
   const [only] = causes;
-  const lines = named.flatMap(({ owner, fields }) => [`conflicts with ${owner}:`, ...fields.map((field) => `- ${field}`)]);
+  const lines = named.flatMap(({ owner, fields }) => [
+    `conflicts with ${owner}:`,
+    ...fields.map((field) => `- ${field}`),
+  ]);
   const message =
     causes.length === 1 && only !== undefined
       ? `Apply failed with 1 conflict: ${only.message}: ${only.field}`
       : `Apply failed with ${causes.length} conflicts: ${lines.join('\n')}`;
-  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'Conflict', details: { causes }, code: 409 };
+  return {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason: 'Conflict',
+    details: { causes },
+    code: 409,
+  };
 }
 
 /** The key by which upstream sorts managers. */
@@ -28,7 +43,9 @@ function identityOf({ manager, operation, apiVersion, subresource }: OwnerEntry)
 
 function printOwner({ manager, operation, apiVersion, subresource }: OwnerEntry): string {
   const named =
-    subresource === undefined ? JSON.stringify(manager) : `${JSON.stringify(manager)} with subresource ${JSON.stringify(subresource)}`;
+    subresource === undefined
+      ? JSON.stringify(manager)
+      : `${JSON.stringify(manager)} with subresource ${JSON.stringify(subresource)}`;
   return operation === 'Update' ? `${named} using ${apiVersion}` : named;
 }
 

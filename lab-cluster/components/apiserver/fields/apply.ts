@@ -1,6 +1,7 @@
-// Server-side apply: merges a configuration into the live object, and removes what its manager no longer applies. Returns the
-// object with its new field owners, or the conflicts.
-// Models apimachinery/pkg/util/managedfields/internal (structuredmerge, skipnonapplied) and structured-merge-diff/merge Apply.
+// Server-side apply: merges a configuration into the live object, and removes what its manager no longer applies.
+// Returns the object with its new field owners, or the conflicts.
+// Models apimachinery/pkg/util/managedfields/internal (structuredmerge, skipnonapplied) and structured-merge-diff/merge
+// Apply.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -44,9 +45,16 @@ export function applyConfiguration(request: ApplyRequest): ApplyOutcome {
   const { type, live = NO_OBJECT, config, writer } = request;
   const entries = presentEntries(request);
   const mine = entries.find((entry) => isSameOwner(entry, writer));
-  const managed = entries.reduce((all, entry) => (entry === mine ? all : union(all, entry.fieldsV1)), appliedSet(request));
+  const managed = entries.reduce(
+    (all, entry) => (entry === mine ? all : union(all, entry.fieldsV1)),
+    appliedSet(request),
+  );
   const merged = mergeValues(type, live, config);
-  return settleOwners(request, entries, (mine === undefined ? merged : prune(merged, { type, fields: mine.fieldsV1 }, managed)) as Json);
+  return settleOwners(
+    request,
+    entries,
+    (mine === undefined ? merged : prune(merged, { type, fields: mine.fieldsV1 }, managed)) as Json,
+  );
 }
 
 export function appliedSet({ type, config, reset }: ApplyRequest): FieldSet | undefined {
@@ -74,7 +82,8 @@ export function settleOwners(
   for (const entry of others) {
     const { taken, removed } = changesFor(entry);
     const remaining = difference(difference(entry.fieldsV1, taken), removed);
-    if (remaining !== undefined) next.push(remaining === entry.fieldsV1 ? entry : entryOf(entry, entry.time, remaining));
+    if (remaining !== undefined)
+      next.push(remaining === entry.fieldsV1 ? entry : entryOf(entry, entry.time, remaining));
   }
   const applied = withoutUnowned(appliedSet(request));
   // An apply that changes nothing keeps the time of the last one.
@@ -89,5 +98,7 @@ export function presentEntries({ type, live, writer, reset }: ApplyRequest): rea
   const entries = decodeEntries(live.metadata.managedFields) ?? [];
   if (entries.length > 0) return entries;
   const all = withoutUnowned(withoutReset(compareObjects(type, NO_OBJECT, live).taken, reset));
-  return all === undefined ? [] : [entryOf({ ...writer, manager: BEFORE_FIRST_APPLY, operation: 'Update' }, writer.time, all)];
+  return all === undefined
+    ? []
+    : [entryOf({ ...writer, manager: BEFORE_FIRST_APPLY, operation: 'Update' }, writer.time, all)];
 }

@@ -1,5 +1,5 @@
-// Builds the nodes of field sets so that equal nodes are the same object. Objects from one template have equal fields, and a
-// cluster contains thousands of them. A new node is searched for among the last few of the same type.
+// Builds the nodes of field sets so that equal nodes are the same object. Objects from one template have equal fields,
+// and a cluster contains thousands of them. A new node is searched for among the last few of the same type.
 import { type FieldSet, isNew, LEAF, nodeOf, SELF } from './field-set.ts';
 
 /** The last nodes of one type, newest first. */
@@ -31,7 +31,10 @@ export function addChild(element: string, set: FieldSet): void {
   top++;
 }
 
-/** Returns the node of everything that was added since `start`. Undefined if that is nothing and the node itself is no member. */
+/**
+ * Returns the node of everything that was added since `start`. Undefined if that is nothing and the node itself is no
+ * member.
+ */
 export function endNode(start: number, isMember: boolean, recent: RecentNodes): FieldSet | undefined {
   if (top === start) return isMember ? LEAF : undefined;
   const node = findRecent(start, isMember, recent) ?? makeNode(start, isMember, recent);
@@ -46,7 +49,8 @@ function findRecent(start: number, isMember: boolean, recent: RecentNodes): Fiel
     const candidate = recent[place] as RecentNode;
     if (candidate.isMember !== isMember || candidate.elements.length !== count) continue;
     for (let index = 0; index < count; index++) {
-      if (candidate.sets[index] !== sets[start + index] || candidate.elements[index] !== elements[start + index]) continue candidates;
+      if (candidate.sets[index] !== sets[start + index] || candidate.elements[index] !== elements[start + index])
+        continue candidates;
     }
     if (place > 0) {
       recent.splice(place, 1);

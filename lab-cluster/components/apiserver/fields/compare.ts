@@ -1,6 +1,6 @@
-// Finds the fields that a write has set, and those that it has removed, to decide who owns them. Skips parts that both states
-// share. Models structured-merge-diff/typed Compare, but with added and modified fields in one set, because no caller
-// distinguishes them.
+// Finds the fields that a write has set, and those that it has removed, to decide who owns them. Skips parts that both
+// states share. Models structured-merge-diff/typed Compare, but with added and modified fields in one set, because no
+// caller distinguishes them.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject, ownField } from '../../../api/shared/object/plain-object.ts';
 import { addChild, beginNode, endNode, type RecentNodes } from './build-set.ts';
@@ -88,7 +88,8 @@ function allEntries(type: KeyedType, entries: Fields): FieldSet {
   const start = beginNode();
   for (const name in entries) {
     const item = entryType(type, name);
-    if (item !== undefined && entries[name] !== undefined) addChild(fieldElement(name), everythingIn(item, entries[name]));
+    if (item !== undefined && entries[name] !== undefined)
+      addChild(fieldElement(name), everythingIn(item, entries[name]));
   }
   return endNode(start, true, recentOf(type)) ?? LEAF;
 }
@@ -111,12 +112,15 @@ function compareValues(type: MergeType, before: unknown, after: unknown): Change
       return compareStructs(type, fieldsOf(before), fieldsOf(after));
     case 'list':
       // Custom resources tell null from an empty list.
-      if ((before === null || after === null) && itemsOf(before ?? after).length === 0) return { taken: LEAF, removed: undefined };
+      if ((before === null || after === null) && itemsOf(before ?? after).length === 0)
+        return { taken: LEAF, removed: undefined };
       return compareLists(type, itemsOf(before), itemsOf(after));
     case 'map':
       return compareMaps(type, fieldsOf(before), fieldsOf(after));
     case 'object':
-      return isPlainObject(before) && isPlainObject(after) ? compareMaps(type, before, after) : compareUnlike(type, before, after);
+      return isPlainObject(before) && isPlainObject(after)
+        ? compareMaps(type, before, after)
+        : compareUnlike(type, before, after);
   }
 }
 
@@ -191,7 +195,9 @@ function compareMaps(type: KeyedType, before: Fields, after: Fields, reset?: str
 }
 
 function compareLists(type: ListType, before: readonly unknown[], after: readonly unknown[]): Changes {
-  const known = recentLists.find((recent) => recent.after === after && recent.before === before && recent.type === type);
+  const known = recentLists.find(
+    (recent) => recent.after === after && recent.before === before && recent.type === type,
+  );
   if (known !== undefined) return known.changes;
   const changes = compareInPlace(type, before, after) ?? compareByElement(type, before, after);
   if (
@@ -232,7 +238,8 @@ function sameKeys({ keys }: ListType, one: unknown, other: unknown): boolean {
 }
 
 function isAlone(type: ListType, items: readonly unknown[], at: number): boolean {
-  for (let index = 0; index < items.length; index++) if (index !== at && sameKeys(type, items[index], items[at])) return false;
+  for (let index = 0; index < items.length; index++)
+    if (index !== at && sameKeys(type, items[index], items[at])) return false;
   return true;
 }
 
@@ -271,10 +278,14 @@ function changesOf(taken: FieldSet | undefined, removed: Readonly<Record<string,
 
 /** Several items with the same key cannot be distinguished, so they count as one value. */
 function compareItems({ item }: ListType, before: readonly unknown[], after: readonly unknown[]): Changes {
-  if (before.length > 1 && after.length > 1) return deepEqual(before, after) ? NO_CHANGES : { taken: LEAF, removed: undefined };
+  if (before.length > 1 && after.length > 1)
+    return deepEqual(before, after) ? NO_CHANGES : { taken: LEAF, removed: undefined };
   if (before.length > 1) return { taken: everythingIn(item, after[0]), removed: LEAF };
-  if (after.length > 1) return { taken: LEAF, removed: before.length === 0 ? undefined : everythingIn(item, before[0]) };
-  return before.length === 0 ? { taken: everythingIn(item, after[0]), removed: undefined } : compareValues(item, before[0], after[0]);
+  if (after.length > 1)
+    return { taken: LEAF, removed: before.length === 0 ? undefined : everythingIn(item, before[0]) };
+  return before.length === 0
+    ? { taken: everythingIn(item, after[0]), removed: undefined }
+    : compareValues(item, before[0], after[0]);
 }
 
 /** Groups items by path element, in order of first appearance. Items without a valid path element have no owner. */

@@ -9,10 +9,19 @@ const TEXT = { type: 'string' };
 const lab = createApiLab();
 
 function define(ropes: string): void {
-  const port = { type: 'object', required: ['name'], properties: { name: TEXT, side: { ...TEXT, default: 'left' }, note: TEXT } };
+  const port = {
+    type: 'object',
+    required: ['name'],
+    properties: { name: TEXT, side: { ...TEXT, default: 'left' }, note: TEXT },
+  };
   const properties = {
     ropes: { type: 'array', items: TEXT, 'x-kubernetes-list-type': ropes },
-    ports: { type: 'array', items: port, 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name', 'side'] },
+    ports: {
+      type: 'array',
+      items: port,
+      'x-kubernetes-list-type': 'map',
+      'x-kubernetes-list-map-keys': ['name', 'side'],
+    },
     hull: { type: 'object', properties: { a: TEXT, b: TEXT }, 'x-kubernetes-map-type': 'atomic' },
     cargo: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
     constructor: TEXT,
@@ -28,13 +37,25 @@ function define(ropes: string): void {
 }
 
 function send(path: string, fieldManager: string, body: object): ApiResponse {
-  return lab.ask({ method: 'PATCH', path, query: { fieldManager }, headers: { 'content-type': 'application/apply-patch+yaml' }, body });
+  return lab.ask({
+    method: 'PATCH',
+    path,
+    query: { fieldManager },
+    headers: { 'content-type': 'application/apply-patch+yaml' },
+    body,
+  });
 }
 
-const pathOf = (name: string, version = 'v1'): string => `/apis/harbor.example/${version}/namespaces/default/boats/${name}`;
+const pathOf = (name: string, version = 'v1'): string =>
+  `/apis/harbor.example/${version}/namespaces/default/boats/${name}`;
 
 function apply(name: string, manager: string, spec: object, version = 'v1'): ApiResponse {
-  return send(pathOf(name, version), manager, { apiVersion: `harbor.example/${version}`, kind: 'Boat', metadata: { name }, spec });
+  return send(pathOf(name, version), manager, {
+    apiVersion: `harbor.example/${version}`,
+    kind: 'Boat',
+    metadata: { name },
+    spec,
+  });
 }
 
 function owned({ body }: ApiResponse): unknown {
@@ -48,7 +69,11 @@ describe('an apply to a custom object', () => {
 
   test('merges sets, items with defaulted keys, and unknown fields', () => {
     apply('ada', 'one', { ropes: ['a'], ports: [{ name: 'p' }], cargo: { x: 1 }, constructor: 'c' });
-    const merged = apply('ada', 'two', { ropes: ['b'], ports: [{ name: 'p', side: 'left', note: 'n' }], cargo: { y: [1] } });
+    const merged = apply('ada', 'two', {
+      ropes: ['b'],
+      ports: [{ name: 'p', side: 'left', note: 'n' }],
+      cargo: { y: [1] },
+    });
     expect(merged.body).toMatchObject({ spec: { ropes: ['a', 'b'], ports: [{ note: 'n' }], cargo: { x: 1, y: [1] } } });
     const { spec } = apply('ada', 'one', { ropes: ['c'] }).body as unknown as { spec: object };
     expect(spec).toEqual({ ropes: ['b', 'c'], ports: [{ name: 'p', side: 'left', note: 'n' }], cargo: { y: [1] } });
@@ -62,7 +87,10 @@ describe('an apply to a custom object', () => {
   });
 
   test('is rejected if it has a null', () => {
-    expect(apply('cleo', 'one', { hull: null }).body).toMatchObject({ code: 422, details: { causes: [{ field: 'spec.hull' }] } });
+    expect(apply('cleo', 'one', { hull: null }).body).toMatchObject({
+      code: 422,
+      details: { causes: [{ field: 'spec.hull' }] },
+    });
   });
 
   test("fails for a field that another manager's version lacks, where an update drops all owners", () => {
@@ -76,6 +104,9 @@ describe('an apply to a custom object', () => {
   test('gives the owner of an item the whole list once that is atomic', () => {
     expect(owned(apply('edda', 'one', { ropes: ['a'] }))).toEqual({ one: { 'f:ropes': { 'v:"a"': {} } } });
     define('atomic');
-    expect(owned(apply('edda', 'two', { constructor: 'c' }))).toEqual({ one: { 'f:ropes': {} }, two: { 'f:constructor': {} } });
+    expect(owned(apply('edda', 'two', { constructor: 'c' }))).toEqual({
+      one: { 'f:ropes': {} },
+      two: { 'f:constructor': {} },
+    });
   });
 });

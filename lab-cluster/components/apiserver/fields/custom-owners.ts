@@ -1,5 +1,5 @@
-// Computes the field owners of custom objects, which can take calls of a conversion webhook. Models the field manager that
-// apiextensions-apiserver/pkg/apiserver/customresource_handler.go creates.
+// Computes the field owners of custom objects, which can take calls of a conversion webhook. Models the field manager
+// that apiextensions-apiserver/pkg/apiserver/customresource_handler.go creates.
 import type { CustomKind, Kind } from '../../../api/kind.ts';
 import type { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -29,8 +29,8 @@ export function ownerVersionsOf(call: ResourceCall, server: Server, custom: Cust
 }
 
 /**
- * The owners after an update, for the object as the client sent it. As upstream, an object loses all its owners if it does not fit
- * the schema of one of them. `versions` is undefined for a built-in kind.
+ * The owners after an update, for the object as the client sent it. As upstream, an object loses all its owners if it
+ * does not fit the schema of one of them. `versions` is undefined for a built-in kind.
  */
 export function* ownersOfSent(
   kind: Kind,
@@ -48,7 +48,10 @@ export function* ownersOfSent(
   if (typeof entries === 'string') return undefined;
   const elsewhere = versions && (yield* versions.changes(entries, existing, sent));
   if (typeof elsewhere === 'string') return undefined;
-  const changes = withoutResetFields(compareObjects(type, existing, sent), resetFieldsOf(kind, writer.subresource, release));
+  const changes = withoutResetFields(
+    compareObjects(type, existing, sent),
+    resetFieldsOf(kind, writer.subresource, release),
+  );
   return updatedList(entries, live, changes, writer, elsewhere?.size === 0 ? undefined : elsewhere);
 }
 

@@ -1,5 +1,6 @@
-// The owners of a custom object may have written it in different versions, and its schema may have changed since. So each owner's
-// fields are compared in that owner's version. Models structured-merge-diff/merge/update.go and typed/reconcile_schema.go.
+// The owners of a custom object may have written it in different versions, and its schema may have changed since. So
+// each owner's fields are compared in that owner's version. Models structured-merge-diff/merge/update.go and
+// typed/reconcile_schema.go.
 import { schemaOf, versionNamed } from '../../../api/custom/versions.ts';
 import type { CustomKind } from '../../../api/kind.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
@@ -88,11 +89,15 @@ export class OwnerVersions {
     return resourceType(schemaOf(versionNamed(this.#custom.spec, apiVersion)));
   }
 
-  /** Unlike the conversion of a stored object, this one keeps fields that the other version lacks, and fails because of them. */
+  /**
+   * Unlike the conversion of a stored object, this one keeps fields that the other version lacks, and fails because of
+   * them.
+   */
   *#inVersion(object: object, apiVersion: string): Task<Json | string> {
     const { spec } = this.#custom;
     if ((object as KubeObject).apiVersion === apiVersion) return object as Json;
-    if (versionNamed(spec, apiVersion) === undefined) return `request to convert CR to an invalid group/version: ${apiVersion}`;
+    if (versionNamed(spec, apiVersion) === undefined)
+      return `request to convert CR to an invalid group/version: ${apiVersion}`;
     let converted: object = { ...object, apiVersion };
     if (spec.conversion?.strategy === 'Webhook') {
       // Pruning can remove the metadata for a moment. Upstream then rejects the webhook's answer, by accident.
@@ -116,7 +121,8 @@ const fitting = new WeakMap<FieldSet, MergeType>();
 /** The owner of a part of a list or object that has become atomic owns all of it. */
 function reconciledSet(type: MergeType, set: FieldSet): FieldSet {
   if (isLeaf(set) || fitting.get(set) === type) return set;
-  if (type.form === 'atomic') return type.inner.form === 'object' && !type.isList && isSchemaless(type.inner) ? set : LEAF;
+  if (type.form === 'atomic')
+    return type.inner.form === 'object' && !type.isList && isSchemaless(type.inner) ? set : LEAF;
   let changed: Record<string, FieldSet> | undefined;
   for (const [element, child] of Object.entries(set)) {
     const inner = element === SELF ? undefined : typeAt(type, element);

@@ -24,7 +24,9 @@ test('dry runs of large objects with ever new fields do not fill the memory', ()
     expect(lab.post(path, body, { dryRun: 'All' }).code).toBe(201);
     const headers = { 'content-type': 'application/apply-patch+yaml' };
     const query = { dryRun: 'All', fieldManager: 'test' };
-    expect(lab.ask({ method: 'PATCH', path: `${path}/large`, query, headers, body: JSON.stringify(body) }).code).toBe(201);
+    expect(lab.ask({ method: 'PATCH', path: `${path}/large`, query, headers, body: JSON.stringify(body) }).code).toBe(
+      201,
+    );
   };
   for (let round = 0; round < 20; round++) write(round);
   const before = usedBytes();

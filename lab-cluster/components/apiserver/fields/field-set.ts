@@ -1,10 +1,10 @@
-// Sets of fields in the format FieldsV1: trees whose keys are path elements. A set is the JSON value that is stored. It is shared
-// and must not be changed. Models structured-merge-diff/fieldpath Set.
+// Sets of fields in the format FieldsV1: trees whose keys are path elements. A set is the JSON value that is stored. It
+// is shared and must not be changed. Models structured-merge-diff/fieldpath Set.
 import { compareElements } from './path-element.ts';
 
 /**
- * A leaf is a member of the set. A node with children is a member only if it has the key `.`. The root stands for no field, and
- * an empty set is `undefined`.
+ * A leaf is a member of the set. A node with children is a member only if it has the key `.`. The root stands for no
+ * field, and an empty set is `undefined`.
  */
 export interface FieldSet {
   readonly [element: string]: FieldSet;
@@ -50,8 +50,8 @@ function inOrder(children: Readonly<Record<string, FieldSet>>, keys: string[]): 
 }
 
 /**
- * The last nodes, by their number of keys, newest first. Thousands of objects have the same few shapes, so their nodes are found
- * here again. Nodes are compared by the identity of their children, which were shared before.
+ * The last nodes, by their number of keys, newest first. Thousands of objects have the same few shapes, so their nodes
+ * are found here again. Nodes are compared by the identity of their children, which were shared before.
  */
 const sharedNodes: { readonly node: FieldSet; readonly keysLength: number }[][] = [];
 const SHARED_LIMIT = 20;
@@ -60,8 +60,8 @@ const SHARED_KEYS = 64;
 const SHARED_WEIGHT = 8_000;
 
 /**
- * The last nodes that have occurred only once. Many never occur again, such as the one with the address of a pod. So the nodes that
- * contain them are neither searched for nor shared.
+ * The last nodes that have occurred only once. Many never occur again, such as the one with the address of a pod. So
+ * the nodes that contain them are neither searched for nor shared.
  */
 const newNodes = new Array<FieldSet | undefined>(8).fill(undefined);
 let nextNew = 0;
@@ -70,7 +70,10 @@ export function isNew(set: FieldSet | undefined): boolean {
   return newNodes.includes(set);
 }
 
-/** The total length of the keys rules out most candidates. Reading their properties is slow, because each has another layout. */
+/**
+ * The total length of the keys rules out most candidates. Reading their properties is slow, because each has another
+ * layout.
+ */
 function findShared(node: FieldSet, keysLength: number, count: number): FieldSet | undefined {
   const candidates = sharedNodes[count];
   if (candidates === undefined) return undefined;
@@ -106,7 +109,8 @@ function weightOf(node: FieldSet, most: number): number {
 }
 
 function isSorted(keys: readonly string[]): boolean {
-  for (let index = 1; index < keys.length; index++) if (compareElements(keys[index - 1] as string, keys[index] as string) > 0) return false;
+  for (let index = 1; index < keys.length; index++)
+    if (compareElements(keys[index - 1] as string, keys[index] as string) > 0) return false;
   return true;
 }
 

@@ -1,5 +1,5 @@
-// The merge type of any kind. That of a custom kind follows its schema. Models kube-openapi/pkg/schemaconv, with the fields that
-// apiextensions-apiserver/pkg/controller/openapi/builder adds to resources.
+// The merge type of any kind. That of a custom kind follows its schema. Models kube-openapi/pkg/schemaconv, with the
+// fields that apiextensions-apiserver/pkg/controller/openapi/builder adds to resources.
 import type { JSONSchemaProps } from '../../../api/apiextensions/custom-resource-definition/types.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
@@ -24,7 +24,8 @@ export function mergeTypeOf(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>, 
 
 export function resourceType(schema: JSONSchemaProps): ObjectType {
   let type = roots.get(schema);
-  if (type === undefined) roots.set(schema, (type = objectType({ ...schema, 'x-kubernetes-embedded-resource': true }, false)));
+  if (type === undefined)
+    roots.set(schema, (type = objectType({ ...schema, 'x-kubernetes-embedded-resource': true }, false)));
   return type;
 }
 
@@ -53,7 +54,9 @@ function scalar(name: Scalar): MergeType {
 
 function objectType(schema: JSONSchemaProps, isInOpen: boolean): ObjectType {
   const isOpen = isInOpen || schema['x-kubernetes-preserve-unknown-fields'] === true;
-  const fields = new Map(Object.entries(schema.properties ?? {}).map(([name, property]) => [name, typeOf(property, isOpen)]));
+  const fields = new Map(
+    Object.entries(schema.properties ?? {}).map(([name, property]) => [name, typeOf(property, isOpen)]),
+  );
   if (schema['x-kubernetes-embedded-resource'] === true) {
     fields.set('apiVersion', scalar('string')).set('kind', scalar('string')).set('metadata', metadataType());
   }
@@ -72,7 +75,9 @@ function metadataType(): StructType {
   for (const field of Object.values(builtIn.fields)) {
     const { type } = field;
     fields[field.name] =
-      type.form === 'map' ? { ...field, type: { form: 'object', fields: new Map(), rest: type.item, isUntyped: false } } : field;
+      type.form === 'map'
+        ? { ...field, type: { form: 'object', fields: new Map(), rest: type.item, isUntyped: false } }
+        : field;
   }
   return (metadata = { ...builtIn, fields });
 }

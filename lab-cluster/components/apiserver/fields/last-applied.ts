@@ -1,5 +1,5 @@
-// Supports the change from client-side to server-side apply. kubectl may take over the fields that its annotation lists, even
-// if another manager owns them. The annotation is kept up to date.
+// Supports the change from client-side to server-side apply. kubectl may take over the fields that its annotation
+// lists, even if another manager owns them. The annotation is kept up to date.
 // Models apimachinery/pkg/util/managedfields/internal (lastappliedmanager, lastappliedupdater).
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
@@ -36,7 +36,8 @@ export function conflictsBeyondLastApplied(
 function allowedSet(type: RootType, live: KubeObject): FieldSet | undefined {
   const text = live.metadata.annotations?.[LAST_APPLIED];
   const applied = text === undefined ? undefined : parsed(text);
-  if (!isPlainObject(applied) || applied['apiVersion'] !== live.apiVersion || typedProblem(type, applied) !== undefined) return undefined;
+  if (!isPlainObject(applied) || applied['apiVersion'] !== live.apiVersion || typedProblem(type, applied) !== undefined)
+    return undefined;
   const { taken, removed } = compareObjects(type, applied, live);
   return difference(difference(toFieldSet(type, applied), taken), removed);
 }
@@ -45,7 +46,8 @@ function allowedSet(type: RootType, live: KubeObject): FieldSet | undefined {
 export function withLastApplied(object: Json, config: Json, manager: string): Json {
   const metadata = object['metadata'];
   const annotations = isPlainObject(metadata) ? metadata['annotations'] : undefined;
-  if (manager !== KUBECTL || !isPlainObject(metadata) || !isPlainObject(annotations) || !annotations[LAST_APPLIED]) return object;
+  if (manager !== KUBECTL || !isPlainObject(metadata) || !isPlainObject(annotations) || !annotations[LAST_APPLIED])
+    return object;
   const value = `${JSON.stringify(sortedKeys(withoutAnnotation(config)))}\n`;
   if (annotations[LAST_APPLIED] === value) return object;
   return { ...object, metadata: { ...metadata, annotations: { ...annotations, [LAST_APPLIED]: value } } };

@@ -8,9 +8,12 @@ function isShared(one: object, other: object): boolean {
 }
 
 test('objects that differ only in values outside of lists share a result', () => {
-  expect(isShared({ name: 'a', spec: { size: 1, ports: [{ port: 80 }] } }, { name: 'b', spec: { size: 2, ports: [{ port: 80 }] } })).toBe(
-    true,
-  );
+  expect(
+    isShared(
+      { name: 'a', spec: { size: 1, ports: [{ port: 80 }] } },
+      { name: 'b', spec: { size: 2, ports: [{ port: 80 }] } },
+    ),
+  ).toBe(true);
 });
 
 test.each([
@@ -24,5 +27,6 @@ test.each([
 });
 
 test('large objects are not remembered', () => {
-  for (const large of [{ a: ['x'.repeat(1000)] }, { a: Array.from({ length: 1000 }, () => 1) }]) expect(isShared(large, large)).toBe(false);
+  for (const large of [{ a: ['x'.repeat(1000)] }, { a: Array.from({ length: 1000 }, () => 1) }])
+    expect(isShared(large, large)).toBe(false);
 });

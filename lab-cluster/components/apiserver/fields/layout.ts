@@ -1,5 +1,5 @@
-// Recognises new objects that have the same fields as an earlier one, such as most events, or the pods of one template. Comparing
-// their layouts takes much less time than finding their fields with the schema.
+// Recognises new objects that have the same fields as an earlier one, such as most events, or the pods of one template.
+// Comparing their layouts takes much less time than finding their fields with the schema.
 
 /** The keys and brackets of an object in order. Values count only inside lists, where they can identify items. */
 type Layout = unknown[];

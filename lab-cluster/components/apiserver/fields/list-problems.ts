@@ -21,7 +21,8 @@ export function cannotKey(type: ListType, item: unknown): ElementProblem | undef
   if (item === null || item === undefined) return NULL_IN_KEYED;
   if (typeof item !== 'object' || Array.isArray(item)) return NOT_A_MAP;
   const fields = item as Readonly<Record<string, unknown>>;
-  if (type.keys.some((name, index) => fields[name] !== undefined || type.defaults[index] !== undefined)) return undefined;
+  if (type.keys.some((name, index) => fields[name] !== undefined || type.defaults[index] !== undefined))
+    return undefined;
   const names = type.keys.map((name) => JSON.stringify(name)).join(' ');
   return {
     problem: `associative list with keys has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`,

@@ -1,4 +1,5 @@
-// Lists of managedFields entries: decodes what a client sent, sorts the entries, limits their number, and shares equal ones.
+// Lists of managedFields entries: decodes what a client sent, sorts the entries, limits their number, and shares equal
+// ones.
 // Models apimachinery/pkg/util/managedfields/internal (managedfields, capmanagers).
 import { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 import type { ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
@@ -22,8 +23,8 @@ const OLD_UPDATES_MANAGER = 'ancient-changes';
 const MAX_DEPTH = 200;
 
 /**
- * Creates the fields in the order in which Go writes them. Each layout has its own literal, because V8 gives objects built by
- * spreading a hidden class each.
+ * Creates the fields in the order in which Go writes them. Each layout has its own literal, because V8 gives objects
+ * built by spreading a hidden class each.
  */
 export function entryOf(owner: Owner, time: string | undefined, fieldsV1: FieldSet): OwnerEntry {
   const { manager, operation, apiVersion, subresource } = owner;
@@ -36,7 +37,10 @@ export function entryOf(owner: Owner, time: string | undefined, fieldsV1: FieldS
   return { manager, operation, apiVersion, time, fieldsType, fieldsV1, subresource };
 }
 
-/** Whether both are the same owner. For an apply the version does not matter, because each manager has one entry for applies. */
+/**
+ * Whether both are the same owner. For an apply the version does not matter, because each manager has one entry for
+ * applies.
+ */
 export function isSameOwner(entry: Owner, owner: Owner): boolean {
   return (
     entry.manager === owner.manager &&
@@ -86,7 +90,9 @@ export function capUpdates(entries: readonly OwnerEntry[]): readonly OwnerEntry[
   if (entries.length <= UPDATE_MANAGER_LIMIT) return entries;
   const updates = entries.filter((entry) => entry.operation === 'Update');
   if (updates.length <= UPDATE_MANAGER_LIMIT) return entries;
-  const oldest = updates.toSorted((one, other) => secondOf(one) - secondOf(other) || order(identity(one), identity(other)));
+  const oldest = updates.toSorted(
+    (one, other) => secondOf(one) - secondOf(other) || order(identity(one), identity(other)),
+  );
   const firstOfVersion = new Map<string, OwnerEntry>();
   const buckets = new Map<string, OwnerEntry>();
   const merged = new Set<OwnerEntry>();
@@ -132,7 +138,8 @@ export function decodeEntries(sent: unknown): readonly OwnerEntry[] | undefined 
 function decodeEntry(item: unknown): OwnerEntry | undefined {
   if (typeof item !== 'object' || item === null) return undefined;
   const { manager = '', operation, apiVersion, time, fieldsType, fieldsV1, subresource }: ManagedFieldsEntry = item;
-  if ((operation !== 'Apply' && operation !== 'Update') || typeof apiVersion !== 'string' || apiVersion === '') return undefined;
+  if ((operation !== 'Apply' && operation !== 'Update') || typeof apiVersion !== 'string' || apiVersion === '')
+    return undefined;
   if (fieldsType !== 'FieldsV1' || typeof manager !== 'string') return undefined;
   const set = fieldsV1 === undefined ? LEAF : readSet(fieldsV1, 0);
   if (set === undefined) return undefined;

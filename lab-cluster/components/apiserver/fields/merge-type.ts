@@ -19,7 +19,9 @@ export type MergeType =
   | { readonly form: 'map'; readonly item: MergeType }
   | ListType
   | ObjectType
-  /** A list or object of a custom resource that is owned as a whole. `inner` is the type of an item, or of the object. */
+  /**
+   * A list or object of a custom resource that is owned as a whole. `inner` is the type of an item, or of the object.
+   */
   | { readonly form: 'atomic'; readonly isList: boolean; readonly inner: MergeType };
 
 export type RootType = StructType | ObjectType;

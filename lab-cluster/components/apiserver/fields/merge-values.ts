@@ -1,5 +1,5 @@
-// Merges an applied configuration into the live object: its values replace the live ones, and everything else stays. Unchanged
-// parts are shared with the live object. Models structured-merge-diff/typed Merge.
+// Merges an applied configuration into the live object: its values replace the live ones, and everything else stays.
+// Unchanged parts are shared with the live object. Models structured-merge-diff/typed Merge.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject, ownField } from '../../../api/shared/object/plain-object.ts';
 import { elementOf } from './list-items.ts';
@@ -20,7 +20,8 @@ export function mergeValues(type: MergeType, live: unknown, applied: unknown): u
       return mergeFields(live, applied, () => type.item);
     case 'object':
       // Null replaces only an empty object.
-      if (!isPlainObject(applied) && (applied !== null || !isPlainObject(live) || Object.keys(live).length === 0)) return applied;
+      if (!isPlainObject(applied) && (applied !== null || !isPlainObject(live) || Object.keys(live).length === 0))
+        return applied;
       return mergeFields(live, applied, (name) => typeOfField(type, name));
     case 'list':
       if (!Array.isArray(live) || (live.length === 0 && applied === null)) return applied;
@@ -41,15 +42,20 @@ function mergeFields(live: unknown, applied: unknown, typeOf: (name: string) => 
 }
 
 /**
- * Keeps the live order unless the configuration has another one. Then its order counts, and other items keep their places.
- * Undefined if nothing changes.
+ * Keeps the live order unless the configuration has another one. Then its order counts, and other items keep their
+ * places. Undefined if nothing changes.
  */
-function mergeLists(type: ListType, live: readonly unknown[], applied: readonly unknown[]): readonly unknown[] | undefined {
+function mergeLists(
+  type: ListType,
+  live: readonly unknown[],
+  applied: readonly unknown[],
+): readonly unknown[] | undefined {
   const left = live.map((item) => elementOf(type, item) as string);
   const right = applied.map((item) => elementOf(type, item) as string);
   const leftItems = new Map<string, unknown>();
   // Live items with the same key cannot be distinguished. They are replaced, not merged.
-  for (const [index, element] of left.entries()) leftItems.set(element, leftItems.has(element) ? undefined : live[index]);
+  for (const [index, element] of left.entries())
+    leftItems.set(element, leftItems.has(element) ? undefined : live[index]);
   const rightItems = new Map(right.map((element, index) => [element, applied[index]]));
   const shared = right.filter((element) => leftItems.has(element));
   const done = new Set<string>();

@@ -1,11 +1,20 @@
-// Computes the field owners after a write that is no apply: the writer gets the fields that it changed, and other managers lose
-// them.
-// Models apimachinery/pkg/util/managedfields/internal: fieldmanager, managedfieldsupdater, stripmeta and skipnonapplied.
+// Computes the field owners after a write that is no apply: the writer gets the fields that it changed, and other
+// managers lose them.
+// Models apimachinery/pkg/util/managedfields/internal: fieldmanager, managedfieldsupdater, stripmeta and
+// skipnonapplied.
 import { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
 import { type Changes, compareObjects } from './compare.ts';
 import { difference, type FieldSet, isLeaf, union } from './field-set.ts';
-import { capUpdates, decodeEntries, entryOf, isSameOwner, listOf, type Owner, type OwnerEntry } from './managed-entries.ts';
+import {
+  capUpdates,
+  decodeEntries,
+  entryOf,
+  isSameOwner,
+  listOf,
+  type Owner,
+  type OwnerEntry,
+} from './managed-entries.ts';
 import type { RootType } from './merge-type.ts';
 import { fieldElement } from './path-element.ts';
 import { LayoutCache } from './layout.ts';
@@ -24,9 +33,17 @@ const UNOWNED: FieldSet = Object.freeze({
   [fieldElement('metadata')]: Object.freeze({
     '.': NO_OBJECT,
     ...Object.fromEntries(
-      ['name', 'namespace', 'creationTimestamp', 'selfLink', 'uid', 'clusterName', 'generation', 'managedFields', 'resourceVersion'].map(
-        (name) => [fieldElement(name), NO_OBJECT],
-      ),
+      [
+        'name',
+        'namespace',
+        'creationTimestamp',
+        'selfLink',
+        'uid',
+        'clusterName',
+        'generation',
+        'managedFields',
+        'resourceVersion',
+      ].map((name) => [fieldElement(name), NO_OBJECT]),
     ),
   }),
 });
@@ -37,18 +54,27 @@ export function withoutUnowned(set: FieldSet | undefined): FieldSet | undefined 
 }
 
 /** The owners of a new object. `reset` names the top-level field that the kind's strategy resets. */
-export function ownersOfNew(type: RootType, object: object, writer: Writer, reset: string | undefined): ManagedFieldsList | undefined {
+export function ownersOfNew(
+  type: RootType,
+  object: object,
+  writer: Writer,
+  reset: string | undefined,
+): ManagedFieldsList | undefined {
   let known = fieldsOfNew.get(type);
-  if (known === undefined || known.reset !== reset) fieldsOfNew.set(type, (known = { reset, cache: new LayoutCache() }));
+  if (known === undefined || known.reset !== reset)
+    fieldsOfNew.set(type, (known = { reset, cache: new LayoutCache() }));
   const changes = known.cache.get(object, () => compareObjects(type, NO_OBJECT, object, reset));
   return updatedList(NONE, undefined, changes, writer);
 }
 
-const fieldsOfNew = new WeakMap<RootType, { readonly reset: string | undefined; readonly cache: LayoutCache<Changes> }>();
+const fieldsOfNew = new WeakMap<
+  RootType,
+  { readonly reset: string | undefined; readonly cache: LayoutCache<Changes> }
+>();
 
 /**
- * The owners of an object after an update. `sent` is the list in the request: clients may edit the list with the whole object,
- * but not through a subresource.
+ * The owners of an object after an update. `sent` is the list in the request: clients may edit the list with the whole
+ * object, but not through a subresource.
  */
 export function ownersAfterUpdate(
   type: RootType,
@@ -124,13 +150,18 @@ function findRecent(
   if (recent.time !== writer.time) return undefined;
   for (let at = Math.min(recent.count, RECENT_LIMIT) - 1; at >= 0; at--) {
     const update = recent.updates[at] as Update;
-    if (update.base === base && update.taken === taken && update.removed === removed && isSameWriter(update, writer)) return update;
+    if (update.base === base && update.taken === taken && update.removed === removed && isSameWriter(update, writer))
+      return update;
   }
   return undefined;
 }
 
 function isSameWriter({ writer }: Update, other: Writer): boolean {
-  return writer.manager === other.manager && writer.subresource === other.subresource && writer.apiVersion === other.apiVersion;
+  return (
+    writer.manager === other.manager &&
+    writer.subresource === other.subresource &&
+    writer.apiVersion === other.apiVersion
+  );
 }
 
 function isSameList(list: readonly ManagedFieldsEntry[], live: readonly ManagedFieldsEntry[] | undefined): boolean {
@@ -158,7 +189,11 @@ function updatedEntries(
       const set = union(remaining, changed);
       if (set !== undefined)
         entries.push(
-          changed === undefined ? (remaining === before ? entry : entryOf(entry, entry.time, set)) : updatedEntry(entry, writer, set),
+          changed === undefined
+            ? remaining === before
+              ? entry
+              : entryOf(entry, entry.time, set)
+            : updatedEntry(entry, writer, set),
         );
     } else if (remaining !== undefined) {
       entries.push(remaining === before ? entry : entryOf(entry, entry.time, remaining));

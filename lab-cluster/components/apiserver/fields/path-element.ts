@@ -37,7 +37,10 @@ export function valueElement(value: unknown): string {
 /** Go's encoder escapes characters that could end a script in an HTML page. */
 function goJson(value: unknown): string {
   if (typeof value === 'string' && /^[\w.:/-]*$/.test(value)) return `"${value}"`;
-  return JSON.stringify(value).replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return JSON.stringify(value).replace(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 export type Element =
@@ -58,7 +61,10 @@ export function parseElement(text: string): Element | undefined {
     case 'k': {
       const fields = parsed(rest);
       if (typeof fields !== 'object' || fields === null || Array.isArray(fields)) return undefined;
-      return { type: 'key', fields: Object.entries(fields as Record<string, KeyValue>).sort(([one], [other]) => order(one, other)) };
+      return {
+        type: 'key',
+        fields: Object.entries(fields as Record<string, KeyValue>).sort(([one], [other]) => order(one, other)),
+      };
     }
     case 'v': {
       const value = parsed(rest);
@@ -139,7 +145,8 @@ export function compareElements(one: string, other: string): number {
 
 /** Numbers come first, then texts, booleans and null. */
 function compareValues(one: KeyValue, other: KeyValue): number {
-  const rankOf = (value: KeyValue): number => (typeof value === 'number' ? 0 : typeof value === 'string' ? 1 : value === null ? 3 : 2);
+  const rankOf = (value: KeyValue): number =>
+    typeof value === 'number' ? 0 : typeof value === 'string' ? 1 : value === null ? 3 : 2;
   const rank = rankOf(one) - rankOf(other);
   if (rank !== 0 || one === null || other === null) return rank;
   if (typeof one === 'number') return one - Number(other);

@@ -25,14 +25,23 @@ export function withoutLast(merged: unknown, { type, fields }: LastApplied): unk
 }
 
 /** Restores the parts of `merged` that are managed. */
-export function withOwnedBack(type: MergeType, merged: unknown, pruned: unknown, managed: FieldSet | undefined): unknown {
+export function withOwnedBack(
+  type: MergeType,
+  merged: unknown,
+  pruned: unknown,
+  managed: FieldSet | undefined,
+): unknown {
   const remaining = union(fieldsIn(type, pruned), withNamedFields(type, managed));
   return removeItems(type, merged, difference(fieldsIn(type, merged), remaining));
 }
 
 /** Removes what `pruned` lacks, but only if the manager applied it. So parts without any owner stay. */
 export function withoutDangling(merged: unknown, pruned: unknown, { type, fields }: LastApplied): unknown {
-  return removeItems(type, merged, intersection(difference(fieldsIn(type, merged), fieldsIn(type, pruned)), withNamedFields(type, fields)));
+  return removeItems(
+    type,
+    merged,
+    intersection(difference(fieldsIn(type, merged), fieldsIn(type, pruned)), withNamedFields(type, fields)),
+  );
 }
 
 function fieldsIn(type: MergeType, value: unknown): FieldSet | undefined {

@@ -1,5 +1,5 @@
-// Compares managedFields with those of a real API server, for all objects that were created or changed while recording. Also
-// reads all other recorded lists.
+// Compares managedFields with those of a real API server, for all objects that were created or changed while recording.
+// Also reads all other recorded lists.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -44,7 +44,10 @@ describe('managedFields, compared with a real API server', () => {
   });
 });
 
-function preparedLab(setup: readonly { readonly path: string; readonly body: string }[], paths: readonly string[]): ApiLab {
+function preparedLab(
+  setup: readonly { readonly path: string; readonly body: string }[],
+  paths: readonly string[],
+): ApiLab {
   const lab = createApiLab();
   const named = paths.flatMap((path) => /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? []);
   for (const name of new Set([...named, 'golden'])) {
@@ -55,7 +58,14 @@ function preparedLab(setup: readonly { readonly path: string; readonly body: str
   return lab;
 }
 
-function ask(lab: ApiLab, method: ApiRequest['method'], path: string, contentType: string, body: string | undefined, userAgent: string) {
+function ask(
+  lab: ApiLab,
+  method: ApiRequest['method'],
+  path: string,
+  contentType: string,
+  body: string | undefined,
+  userAgent: string,
+) {
   const url = new URL(path, 'https://127.0.0.1');
   return lab.ask({
     method,
@@ -82,7 +92,9 @@ function ownersOf(body: unknown): unknown {
     metadata?: { managedFields?: readonly object[] };
   };
   if (metadata?.managedFields === undefined || kindOf(apiVersion ?? '', kind ?? '') === undefined) return undefined;
-  return metadata.managedFields.filter((entry) => !('subresource' in entry)).map((entry) => ({ ...entry, time: undefined }));
+  return metadata.managedFields
+    .filter((entry) => !('subresource' in entry))
+    .map((entry) => ({ ...entry, time: undefined }));
 }
 
 function recordedLists(): readonly object[][] {
@@ -91,13 +103,15 @@ function recordedLists(): readonly object[][] {
     if (typeof value !== 'object' || value === null) return;
     for (const [key, inner] of Object.entries(value)) {
       // Copies with blanked times are not sorted.
-      if (key === 'managedFields' && Array.isArray(inner) && !JSON.stringify(inner).includes('<time>')) lists.push(inner as object[]);
+      if (key === 'managedFields' && Array.isArray(inner) && !JSON.stringify(inner).includes('<time>'))
+        lists.push(inner as object[]);
       else collect(inner);
     }
   };
   for (const name of ['golden', 'protocol', 'tables', 'discovery', 'traces']) {
     const inside = join(folder, name);
-    for (const file of readdirSync(inside)) if (file.endsWith('.json')) collect(parsed(readFileSync(join(inside, file), 'utf8')));
+    for (const file of readdirSync(inside))
+      if (file.endsWith('.json')) collect(parsed(readFileSync(join(inside, file), 'utf8')));
   }
   return lists;
 }

@@ -1,5 +1,5 @@
-// The fields that a write cannot own, because the kind's strategy resets them: the status in writes of the object, and everything
-// else in writes of the status. Models the GetResetFields of pkg/registry/*/*/strategy.go.
+// The fields that a write cannot own, because the kind's strategy resets them: the status in writes of the object, and
+// everything else in writes of the status. Models the GetResetFields of pkg/registry/*/*/strategy.go.
 import type { Kind } from '../../../api/kind.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Changes } from './compare.ts';
@@ -25,7 +25,9 @@ export function resetFieldsOf(kind: Kind, subresource: string | undefined, relea
   const special = OF_SUBRESOURCE[`${kind.resource}/${subresource}`];
   if (special !== undefined) return special;
   if (subresource !== 'status') return undefined;
-  const keepsMetadata = release.has('CustomStatusOwnsNoMetadata') ? kind.custom !== undefined : kind.group === 'apiextensions.k8s.io';
+  const keepsMetadata = release.has('CustomStatusOwnsNoMetadata')
+    ? kind.custom !== undefined
+    : kind.group === 'apiextensions.k8s.io';
   if (keepsMetadata) return METADATA_AND_SPEC;
   const metadata = STATUS_METADATA[kind.resource] ?? [];
   if (metadata.length === 0) return SPEC;

@@ -24,8 +24,8 @@ export function ownersOfScale(parent: List, kind: Kind): readonly OwnerEntry[] {
 }
 
 /**
- * The owners of a workload after a change of its scale. To upstream, a manager that updated the workload is another owner than
- * the same manager in the scale. So fields that it still owns in the scale get a separate entry.
+ * The owners of a workload after a change of its scale. To upstream, a manager that updated the workload is another
+ * owner than the same manager in the scale. So fields that it still owns in the scale get a separate entry.
  */
 export function ownersOfScaled(parent: List, scale: List, kind: Kind): List {
   const path = pathIn(kind, kind.apiVersion) ?? [];

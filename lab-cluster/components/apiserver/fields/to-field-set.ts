@@ -1,4 +1,5 @@
-// The fields that an applied configuration contains. Models structured-merge-diff/typed ToFieldSet and Set.EnsureNamedFieldsAreMembers.
+// The fields that an applied configuration contains. Models structured-merge-diff/typed ToFieldSet and
+// Set.EnsureNamedFieldsAreMembers.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { type FieldSet, isLeaf, isMember, LEAF, nodeOf, SELF } from './field-set.ts';
 import { elementOf } from './list-items.ts';
@@ -82,7 +83,8 @@ export function withNamedFields(type: MergeType, set: FieldSet | undefined): Fie
     const child = set[element] as FieldSet;
     const inner = typeAt(type, element);
     const named = inner === undefined || isLeaf(child) ? child : (withNamedFields(inner, child) as FieldSet);
-    const isDeclared = type.form === 'object' ? type.fields.has(element.slice(2)) : type.form === 'struct' && inner !== undefined;
+    const isDeclared =
+      type.form === 'object' ? type.fields.has(element.slice(2)) : type.form === 'struct' && inner !== undefined;
     children[element] = isDeclared ? asMember(named) : named;
   }
   return nodeOf(children);

@@ -1,4 +1,5 @@
-// Errors for wrong types in an applied configuration, with upstream's messages. Models structured-merge-diff/typed Validate.
+// Errors for wrong types in an applied configuration, with upstream's messages. Models structured-merge-diff/typed
+// Validate.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { Scalar, ValueSchema } from '../../../api/shared/schema/schema-types.ts';
 import { elementOf } from './list-items.ts';
@@ -9,7 +10,11 @@ import { fieldElement, printElement } from './path-element.ts';
 const DUPLICATE = 'duplicate entries for key';
 
 /** Returns one problem in a line, and several below a heading. Stored objects may have items with the same key. */
-export function typedProblem(type: MergeType, value: unknown, source: 'applied' | 'stored' = 'applied'): string | undefined {
+export function typedProblem(
+  type: MergeType,
+  value: unknown,
+  source: 'applied' | 'stored' = 'applied',
+): string | undefined {
   const all: string[] = [];
   check(type, value, '', all);
   const problems = source === 'applied' ? all : all.filter((problem) => !problem.includes(`: ${DUPLICATE} `));
@@ -17,7 +22,9 @@ export function typedProblem(type: MergeType, value: unknown, source: 'applied' 
   return problems.length === 1 ? problems[0] : ['errors:', ...problems.map((problem) => `  ${problem}`)].join('\n');
 }
 
-/** A fast test for a decoded object, whose parts with a Go type always fit. It skips the parts shared with `fitting`. */
+/**
+ * A fast test for a decoded object, whose parts with a Go type always fit. It skips the parts shared with `fitting`.
+ */
 export function fitsType(type: MergeType, value: unknown, fitting?: unknown): boolean {
   if (value === null || value === undefined || value === fitting) return true;
   switch (type.form) {
@@ -27,15 +34,20 @@ export function fitsType(type: MergeType, value: unknown, fitting?: unknown): bo
     case 'whole':
       return type.schema.form !== 'scalar' || scalarProblem(type.schema.scalar, value) === undefined;
     case 'list':
-      return Array.isArray(value) && value.every((item) => cannotKey(type, item) === undefined && fitsType(type.item, item));
+      return (
+        Array.isArray(value) && value.every((item) => cannotKey(type, item) === undefined && fitsType(type.item, item))
+      );
     case 'atomic':
-      return type.isList ? Array.isArray(value) && value.every((item) => fitsType(type.inner, item)) : fitsType(type.inner, value);
+      return type.isList
+        ? Array.isArray(value) && value.every((item) => fitsType(type.inner, item))
+        : fitsType(type.inner, value);
     case 'object':
       if (type === FREE || !isPlainObject(value)) return type.isUntyped;
       for (const name in value) {
         const field = typeOfField(type, name);
         if (value[name] === undefined) continue;
-        if (field === undefined || !fitsType(field, value[name], isPlainObject(fitting) ? fitting[name] : undefined)) return false;
+        if (field === undefined || !fitsType(field, value[name], isPlainObject(fitting) ? fitting[name] : undefined))
+          return false;
       }
       return true;
   }
@@ -50,7 +62,8 @@ function check(type: MergeType, value: unknown, path: string, problems: string[]
     case 'atomic':
       if (!type.isList) return check(type.inner, value, path, problems);
       if (!Array.isArray(value)) return report(problems, path, `expected list, got ${shown(value)}`);
-      for (const [index, item] of (value as unknown[]).entries()) check(type.inner, item, `${path}[${index}]`, problems);
+      for (const [index, item] of (value as unknown[]).entries())
+        check(type.inner, item, `${path}[${index}]`, problems);
       return;
     case 'whole':
       return checkSchema(type.schema, value, path, problems);
@@ -63,7 +76,12 @@ function check(type: MergeType, value: unknown, path: string, problems: string[]
   }
 }
 
-function checkFields(value: unknown, path: string, problems: string[], typeOf: (name: string) => MergeType | undefined): void {
+function checkFields(
+  value: unknown,
+  path: string,
+  problems: string[],
+  typeOf: (name: string) => MergeType | undefined,
+): void {
   if (!isPlainObject(value)) return report(problems, path, `expected map, got ${shown(value)}`);
   for (const name of Object.keys(value)) {
     const at = path + printElement(fieldElement(name));
@@ -74,7 +92,12 @@ function checkFields(value: unknown, path: string, problems: string[], typeOf: (
   }
 }
 
-function checkItems(type: MergeType & { readonly form: 'list' }, value: unknown, path: string, problems: string[]): void {
+function checkItems(
+  type: MergeType & { readonly form: 'list' },
+  value: unknown,
+  path: string,
+  problems: string[],
+): void {
   if (!Array.isArray(value)) return report(problems, path, `expected list, got ${shown(value)}`);
   const seen = new Set<string>();
   for (const [index, item] of (value as unknown[]).entries()) {
@@ -110,7 +133,8 @@ function checkSchema(schema: ValueSchema, value: unknown, path: string, problems
       return;
     case 'list':
       if (!Array.isArray(value)) return report(problems, path, `expected list, got ${shown(value)}`);
-      for (let index = 0; index < value.length; index++) checkSchema(schema.item, value[index], `${path}[${index}]`, problems);
+      for (let index = 0; index < value.length; index++)
+        checkSchema(schema.item, value[index], `${path}[${index}]`, problems);
   }
 }
 
@@ -120,7 +144,9 @@ function scalarProblem(scalar: Scalar, value: unknown): string | undefined {
     case 'bytes':
     case 'Time':
     case 'MicroTime':
-      return typeof value === 'string' ? undefined : `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`;
+      return typeof value === 'string'
+        ? undefined
+        : `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`;
     case 'bool':
       return typeof value === 'boolean' ? undefined : `expected boolean, got ${shown(value)}`;
     case 'int32':

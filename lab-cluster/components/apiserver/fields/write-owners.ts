@@ -27,7 +27,8 @@ export function ownersOfCreated(kind: Kind, object: KubeObject, writer: Writer):
 }
 
 /**
- * The owners of an object that becomes `next`. `sent` is the list in the request. Fields are owned in the version of the request.
+ * The owners of an object that becomes `next`. `sent` is the list in the request. Fields are owned in the version of
+ * the request.
  * Simplified: entries of another version are compared by the field names of this one.
  */
 export function ownersOfChanged(

@@ -71,7 +71,10 @@ const CHECKS: Readonly<Record<string, readonly Check[]>> = {
   readyz: [...ALIVE, { name: 'informer-sync', holds: isConnected }, ...HOOKS, { name: 'shutdown' }],
 };
 
-/** The recorded server has no checks of etcd in /readyz. A server that can lose its quorum needs them, and the cache stays filled. */
+/**
+ * The recorded server has no checks of etcd in /readyz. A server that can lose its quorum needs them, and the cache
+ * stays filled.
+ */
 const REPLICATED_CHECKS: typeof CHECKS = {
   ...CHECKS,
   readyz: [
@@ -102,7 +105,12 @@ export function answerHealth(server: Server, path: string, query: Query, etcd: E
   return passes(single) ? text(200, 'ok', {}) : text(500, 'internal server error: the check failed\n', NO_SNIFFING);
 }
 
-function allTogether(passes: (check: Check) => boolean, root: string, checks: readonly Check[], query: Query): ApiResponse {
+function allTogether(
+  passes: (check: Check) => boolean,
+  root: string,
+  checks: readonly Check[],
+  query: Query,
+): ApiResponse {
   const excluded = new Set(queryTexts(query, 'exclude'));
   const lines: string[] = [];
   let failed = false;

@@ -1,4 +1,5 @@
-// Counts what this server has done since its start, in the format that Prometheus reads at /metrics. All values are measured here.
+// Counts what this server has done since its start, in the format that Prometheus reads at /metrics. All values are
+// measured here.
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { featureMetric } from '../../../api/shared/requests/feature-gates.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -8,7 +9,9 @@ import type { Catalog } from '../../../api/catalog.ts';
 
 const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 /** Upper bounds in seconds; models the API server's request duration buckets. */
-const BUCKETS = [0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60] as const;
+const BUCKETS = [
+  0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
+] as const;
 
 interface Histogram {
   readonly counts: number[];
@@ -55,7 +58,8 @@ export class Metrics {
     const scope = scopeOf(route);
     let known = this.#ofKind.get(kind);
     if (known === undefined) this.#ofKind.set(kind, (known = []));
-    for (const one of known) if (one.verb === verb && one.subresource === subresource && one.scope === scope) return one.series;
+    for (const one of known)
+      if (one.verb === verb && one.subresource === subresource && one.scope === scope) return one.series;
     const series = this.#series(`${verb} ${kind.resource}/${subresource ?? ''} ${scope}`, route, method);
     known.push({ verb, subresource, scope, series });
     return series;
@@ -98,12 +102,17 @@ export class Metrics {
       if (kind.computed === true || kind.custom?.isPreferred === false) continue;
       page.sample('apiserver_resource_objects', `group="${kind.group}",resource="${kind.plural}"`, countOf(kind));
     }
-    page.family('etcd_request_duration_seconds', 'histogram', 'Time from asking etcd to its answer, in seconds, by operation.');
+    page.family(
+      'etcd_request_duration_seconds',
+      'histogram',
+      'Time from asking etcd to its answer, in seconds, by operation.',
+    );
     for (const [operation, histogram] of sorted(this.#etcd)) {
       page.histogram('etcd_request_duration_seconds', `operation="${operation}"`, histogram);
     }
     page.family('etcd_requests_total', 'counter', 'Requests to etcd, by operation.');
-    for (const [operation, { count }] of sorted(this.#etcd)) page.sample('etcd_requests_total', `operation="${operation}"`, count);
+    for (const [operation, { count }] of sorted(this.#etcd))
+      page.sample('etcd_requests_total', `operation="${operation}"`, count);
     page.family('kubernetes_build_info', 'gauge', 'Always 1. The labels contain the version.');
     page.sample('kubernetes_build_info', `major="1",minor="${release.minor.split('.')[1]}"`, 1);
     page.text += featureMetric(release);
@@ -113,14 +122,23 @@ export class Metrics {
   }
 
   #printRequests(page: Page): void {
-    page.family('apiserver_request_total', 'counter', 'Number of answered requests, by verb, resource and status code.');
+    page.family(
+      'apiserver_request_total',
+      'counter',
+      'Number of answered requests, by verb, resource and status code.',
+    );
     for (const [, { labels, byCode }] of sorted(this.#requests)) {
       for (const [code, count] of [...byCode].sort(([left], [right]) => left - right)) {
         page.sample('apiserver_request_total', `code="${code}",${labels}`, count);
       }
     }
-    page.family('apiserver_request_duration_seconds', 'histogram', 'Time from the arrival of a request to its answer, in seconds.');
-    for (const [, { labels, seconds }] of sorted(this.#requests)) page.histogram('apiserver_request_duration_seconds', labels, seconds);
+    page.family(
+      'apiserver_request_duration_seconds',
+      'histogram',
+      'Time from the arrival of a request to its answer, in seconds.',
+    );
+    for (const [, { labels, seconds }] of sorted(this.#requests))
+      page.histogram('apiserver_request_duration_seconds', labels, seconds);
   }
 }
 

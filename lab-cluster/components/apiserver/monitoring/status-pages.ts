@@ -20,7 +20,8 @@ export function statusPage(server: Server, path: string, { headers }: ApiRequest
   if (!statusPaths(server.release).includes(`/${path}`)) return undefined;
   const { kind, fields, lines } = path === 'flagz' ? flagsOf(server) : statusOf(server);
   const accepted: unknown = headers?.['accept'];
-  const [, version] = (typeof accepted === 'string' && accepted.includes(`as=${kind}`) && /\bv=(v1(?:alpha|beta)1)/.exec(accepted)) || [];
+  const [, version] =
+    (typeof accepted === 'string' && accepted.includes(`as=${kind}`) && /\bv=(v1(?:alpha|beta)1)/.exec(accepted)) || [];
   const raw =
     version === undefined
       ? { contentType: 'text/plain; charset=utf-8', text: ['', `${NAME} ${path}`, WARNING, ...lines, ''].join('\n') }
@@ -44,7 +45,9 @@ function statusOf({ sim: { clock }, startedUs, release }: Server): Page {
     paths,
   };
   const [weekday, day = '', month, year, time] = new Date(startTime).toUTCString().split(/,? /);
-  const [minutes, seconds] = [uptimeSeconds / 60, uptimeSeconds].map((count) => String(Math.floor(count) % 60).padStart(2, '0'));
+  const [minutes, seconds] = [uptimeSeconds / 60, uptimeSeconds].map((count) =>
+    String(Math.floor(count) % 60).padStart(2, '0'),
+  );
   const lines = [
     '',
     `Started: ${weekday} ${month} ${day.replace(/^0/, ' ')} ${time} UTC ${year}`,
@@ -59,10 +62,14 @@ function statusOf({ sim: { clock }, startedUs, release }: Server): Page {
 
 function flagsOf({ settings, release }: Server): Page {
   const { argv = [], authorizationModes, issuer, serviceRange, nodePorts } = settings;
-  const tokens = [...scanFlags(argv, { style: 'pflag', find: (written) => written.replace(/^-+/, ''), valueKind: () => 'optional' })];
+  const tokens = [
+    ...scanFlags(argv, { style: 'pflag', find: (written) => written.replace(/^-+/, ''), valueKind: () => 'optional' }),
+  ];
   const given = tokens.flatMap((token, index) => {
     const next = tokens[index + 1];
-    return token.type === 'flag' ? [[token.flag, token.value ?? (next?.type === 'operand' ? next.word : 'true')] as const] : [];
+    return token.type === 'flag'
+      ? [[token.flag, token.value ?? (next?.type === 'operand' ? next.word : 'true')] as const]
+      : [];
   });
   const flags = {
     'authorization-mode': authorizationModes.join(),

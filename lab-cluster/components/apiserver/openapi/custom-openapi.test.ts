@@ -38,8 +38,9 @@ test('a definition adds its schemas, changes their hashes when it changes, and t
     required: ['note'],
     properties: { size: { default: 3, anyOf: [{ type: 'integer' }, { type: 'string' }] }, note: properties.note },
   });
-  const inV2 = read<{ definitions: Record<string, { required?: string[]; properties: Record<string, object> }> }>('/openapi/v2')
-    .definitions[NAME];
+  const inV2 = read<{ definitions: Record<string, { required?: string[]; properties: Record<string, object> }> }>(
+    '/openapi/v2',
+  ).definitions[NAME];
   expect([inV2?.required, inV2?.properties['size'], inV2?.properties['note']]).toEqual([
     undefined,
     { 'x-kubernetes-int-or-string': true },

@@ -18,7 +18,9 @@ export function customPart(known: WeakMap<Kind, Part>, kind: Kind, dialect: Dial
   if (part === undefined) {
     const collector = new SchemaCollector(dialect);
     const tag = `${tagOf(kind.group)}_${kind.version}`;
-    const paths = Object.fromEntries(customPathsOf(kind).map((item) => [item.path, describePath(item, tag, collector)]));
+    const paths = Object.fromEntries(
+      customPathsOf(kind).map((item) => [item.path, describePath(item, tag, collector)]),
+    );
     part = { paths, schemas: collector.schemas };
     known.set(kind, part);
   }

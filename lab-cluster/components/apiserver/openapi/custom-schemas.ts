@@ -68,11 +68,15 @@ export function customName({ group, version }: Kind, name: string): string {
 
 export function customSchema(kind: Kind, custom: CustomKind, references: References): Schema {
   const marks = marksOf(kind, custom, kind.kind);
-  const keepsAll = custom.schema['x-kubernetes-preserve-unknown-fields'] === true || custom.spec.preserveUnknownFields === true;
+  const keepsAll =
+    custom.schema['x-kubernetes-preserve-unknown-fields'] === true || custom.spec.preserveUnknownFields === true;
   // kubectl would reject every field that version 2 does not list.
   if (references.dialect === 'v2' && keepsAll) return { type: 'object', ...marks };
   const root = published(custom.schema, references);
-  const own = custom.schema['x-kubernetes-embedded-resource'] === true ? {} : { ...typeFields(), metadata: objectMetaOf(references) };
+  const own =
+    custom.schema['x-kubernetes-embedded-resource'] === true
+      ? {}
+      : { ...typeFields(), metadata: objectMetaOf(references) };
   return ordered({ ...root, properties: { ...(root['properties'] as Draft | undefined), ...own }, ...marks });
 }
 
@@ -86,13 +90,19 @@ export function customListSchema(kind: Kind, custom: CustomKind, references: Ref
     description: `${custom.listKind} is a list of ${kind.kind}`,
     type: 'object',
     required: ['items'],
-    properties: { ...typeFields(), items, metadata: described(references, references.listMeta, prose('Status.metadata')) },
+    properties: {
+      ...typeFields(),
+      items,
+      metadata: described(references, references.listMeta, prose('Status.metadata')),
+    },
     ...marksOf(kind, custom, custom.listKind),
   });
 }
 
 function marksOf({ group, version }: Kind, custom: CustomKind, kind: string): Draft {
-  const selectable = (custom.version.selectableFields ?? []).map(({ jsonPath }) => ({ fieldPath: jsonPath.replace(/^\./, '') }));
+  const selectable = (custom.version.selectableFields ?? []).map(({ jsonPath }) => ({
+    fieldPath: jsonPath.replace(/^\./, ''),
+  }));
   return {
     'x-kubernetes-group-version-kind': [{ group, kind, version }],
     ...(selectable.length === 0 ? {} : { 'x-kubernetes-selectable-fields': selectable }),
@@ -114,7 +124,10 @@ function published(stored: JSONSchemaProps, references: References): Schema {
     properties: Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, inner(each)])),
     additionalProperties: typeof others === 'object' ? inner(others) : others,
   };
-  if (schema['x-kubernetes-embedded-resource'] !== true || (isV2 && schema['x-kubernetes-preserve-unknown-fields'] === true))
+  if (
+    schema['x-kubernetes-embedded-resource'] !== true ||
+    (isV2 && schema['x-kubernetes-preserve-unknown-fields'] === true)
+  )
     return ordered(result);
   const own = { ...typeFields(EMBEDDED_VERSION, EMBEDDED_KIND), metadata: objectMetaOf(references) };
   const all = [...required, ...['kind', 'apiVersion'].filter((name) => !required.includes(name))];
@@ -125,17 +138,30 @@ function published(stored: JSONSchemaProps, references: References): Schema {
 function unfolded(schema: JSONSchemaProps): JSONSchemaProps {
   const isBoth = (options: readonly JSONSchemaProps[] | undefined): boolean =>
     JSON.stringify(options) === JSON.stringify(INTEGER_OR_STRING);
-  if (schema['x-kubernetes-int-or-string'] !== true || isBoth(schema.anyOf) || isBoth(schema.allOf?.[0]?.anyOf)) return schema;
+  if (schema['x-kubernetes-int-or-string'] !== true || isBoth(schema.anyOf) || isBoth(schema.allOf?.[0]?.anyOf))
+    return schema;
   if (schema.anyOf === undefined) return { ...schema, anyOf: INTEGER_OR_STRING };
   return { ...schema, allOf: [{ anyOf: INTEGER_OR_STRING }, ...(schema.allOf ?? [])] };
 }
 
 /** Removes what version 2 cannot express, so that kubectl rejects no valid object. */
 function forVersion2(schema: JSONSchemaProps): JSONSchemaProps {
-  const { allOf: _all, oneOf: _one, anyOf: _any, not: _not, default: _default, nullable, type, items, properties, ...rest } = schema;
+  const {
+    allOf: _all,
+    oneOf: _one,
+    anyOf: _any,
+    not: _not,
+    default: _default,
+    nullable,
+    type,
+    items,
+    properties,
+    ...rest
+  } = schema;
   const keepsAll = schema['x-kubernetes-preserve-unknown-fields'] === true;
   const isOpen = nullable === true || keepsAll;
-  const isUntyped = nullable === true || (type === 'array' && (keepsAll || items === undefined)) || (type === 'object' && keepsAll);
+  const isUntyped =
+    nullable === true || (type === 'array' && (keepsAll || items === undefined)) || (type === 'object' && keepsAll);
   const { additionalProperties: others, required = [] } = schema;
   const isNullable = (name: string): boolean => !isOpen && properties?.[name]?.nullable === true;
   return {
@@ -143,7 +169,8 @@ function forVersion2(schema: JSONSchemaProps): JSONSchemaProps {
     ...(isUntyped || type === undefined ? {} : { type }),
     ...(isOpen || items === undefined ? {} : { items }),
     ...(isOpen || properties === undefined ? {} : { properties }),
-    required: typeof others === 'object' && others.nullable === true ? [] : required.filter((name) => !isNullable(name)),
+    required:
+      typeof others === 'object' && others.nullable === true ? [] : required.filter((name) => !isNullable(name)),
   };
 }
 
@@ -169,7 +196,9 @@ function ordered(schema: Draft): Schema {
     const isEmpty = value === false || value === '' || (typeof value === 'object' && Object.keys(value).length === 0);
     if (isEmpty && !['default', 'additionalProperties', 'items', 'not'].includes(key)) continue;
     result[key] =
-      key === 'properties' ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1))) : value;
+      key === 'properties'
+        ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)))
+        : value;
   }
   return result;
 }

@@ -17,7 +17,9 @@ const texts = (dialect: Dialect): Schema => ({
 const atomic = (schema: Schema): Schema => ({ ...schema, 'x-kubernetes-list-type': 'atomic' });
 const listOf = (dialect: Dialect, $ref: string): Schema =>
   atomic({ type: 'array', items: dialect === 'v3' ? { default: {}, allOf: [{ $ref }] } : { $ref } });
-const kindMark = (kind: string): Schema => ({ 'x-kubernetes-group-version-kind': [{ group: '', kind, version: 'v1' }] });
+const kindMark = (kind: string): Schema => ({
+  'x-kubernetes-group-version-kind': [{ group: '', kind, version: 'v1' }],
+});
 
 const FORM = { apiVersion: TEXT, kind: TEXT };
 
@@ -92,7 +94,17 @@ export const DISCOVERY_SCHEMAS: Readonly<Record<string, Describe>> = {
   }),
   [VERSION_INFO]: (dialect) => ({
     type: 'object',
-    required: ['major', 'minor', 'gitVersion', 'gitCommit', 'gitTreeState', 'buildDate', 'goVersion', 'compiler', 'platform'],
+    required: [
+      'major',
+      'minor',
+      'gitVersion',
+      'gitCommit',
+      'gitTreeState',
+      'buildDate',
+      'goVersion',
+      'compiler',
+      'platform',
+    ],
     properties: {
       ...requiredTexts(dialect, ['buildDate', 'compiler']),
       emulationMajor: TEXT,
@@ -106,5 +118,7 @@ export const DISCOVERY_SCHEMAS: Readonly<Record<string, Describe>> = {
 };
 
 function requiredTexts(dialect: Dialect, names: readonly string[]): Schema {
-  return Object.fromEntries(names.map((name) => [name, { type: 'string', ...(dialect === 'v3' ? { default: '' } : {}) }]));
+  return Object.fromEntries(
+    names.map((name) => [name, { type: 'string', ...(dialect === 'v3' ? { default: '' } : {}) }]),
+  );
 }

@@ -1,4 +1,5 @@
-// The OpenAPI version 2 document of the whole API, for helm and for kubectl up to 1.28. Its parts are built at the first request.
+// The OpenAPI version 2 document of the whole API, for helm and for kubectl up to 1.28. Its parts are built at the
+// first request.
 import { builtInCatalog, builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { perRelease } from '../../../api/shared/releases/per-release.ts';
@@ -51,7 +52,8 @@ function describe(release: Release): DocumentV2 {
     paths[`/${resources.document}/`] = describeRoot(resources, collector);
     for (const item of served.kinds.flatMap(pathsOf)) paths[item.path] = describePath(item, tag, collector);
   }
-  for (const operation of rootOperations(builtInCatalogOf(release))) paths[`/${operation.document}/`] = describeRoot(operation, collector);
+  for (const operation of rootOperations(builtInCatalogOf(release)))
+    paths[`/${operation.document}/`] = describeRoot(operation, collector);
   const ordered = Object.fromEntries(Object.entries(paths).sort(([left], [right]) => (left < right ? -1 : 1)));
   const security = [{ BearerToken: [] }];
   return {
@@ -64,7 +66,10 @@ function describe(release: Release): DocumentV2 {
   };
 }
 
-function describeRoot({ tag, description, operationId, types, schema }: RootOperation, collector: SchemaCollector): Schema {
+function describeRoot(
+  { tag, description, operationId, types, schema }: RootOperation,
+  collector: SchemaCollector,
+): Schema {
   const answer = schema === undefined ? { type: 'string' } : { $ref: collector.refTo(collector.addStandard(schema)) };
   const mediaTypes = [...types].sort((left, right) => V2_TYPES.indexOf(left) - V2_TYPES.indexOf(right));
   const get = {
@@ -83,7 +88,9 @@ function describeRoot({ tag, description, operationId, types, schema }: RootOper
 const V2_TYPES = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
 
 function describePath({ parameters, operations }: PathItem, tag: string, collector: SchemaCollector): Schema {
-  const methods = operations.map((operation) => [operation.method, describeOperation(operation, tag, collector)] as const);
+  const methods = operations.map(
+    (operation) => [operation.method, describeOperation(operation, tag, collector)] as const,
+  );
   return { ...Object.fromEntries(methods), parameters: parameters.map(describeParameter) };
 }
 

@@ -24,14 +24,15 @@ import { SchemaCollector } from './schemas.ts';
 const documents = perRelease(() => new Map<string, object>());
 
 /**
- * `path` is, for example, `api/v1`, `apis/apps/v1`, `apis/apps` or `version`. A document is built at its first request and then
- * reused, because the registries do not change.
+ * `path` is, for example, `api/v1`, `apis/apps/v1`, `apis/apps` or `version`. A document is built at its first request
+ * and then reused, because the registries do not change.
  */
 export function documentV3(path: string, release = BASE_RELEASE): object | undefined {
   const known = documents(release).get(path);
   if (known !== undefined) return known;
   const served = servedVersions(builtInCatalogOf(release)).find((one) => pathOf(one) === path);
-  const root = served === undefined ? rootOperations(builtInCatalogOf(release)).find((one) => one.document === path) : undefined;
+  const root =
+    served === undefined ? rootOperations(builtInCatalogOf(release)).find((one) => one.document === path) : undefined;
   if (served === undefined && root === undefined) return undefined;
   const document = served === undefined ? describeRoot(root as RootOperation, release) : describe(served, release);
   documents(release).set(path, document);
@@ -61,26 +62,46 @@ function describe(served: GroupVersion, release: Release): object {
     [`/${resources.document}/`]: describeRootPath(resources, collector),
     ...Object.fromEntries(items.map((item) => [item.path, describePath(item, tag, collector)])),
   };
-  return { openapi: '3.0.0', info: infoOf(release), paths, components: { schemas: collector.schemas, securitySchemes: SECURITY_SCHEMES } };
+  return {
+    openapi: '3.0.0',
+    info: infoOf(release),
+    paths,
+    components: { schemas: collector.schemas, securitySchemes: SECURITY_SCHEMES },
+  };
 }
 
 function describeRoot(operation: RootOperation, release: Release): object {
   const collector = new SchemaCollector('v3', release);
   const paths = { [`/${operation.document}/`]: describeRootPath(operation, collector) };
   const schemas = operation.schema === undefined ? {} : { schemas: collector.schemas };
-  return { openapi: '3.0.0', info: infoOf(release), paths, components: { ...schemas, securitySchemes: SECURITY_SCHEMES } };
+  return {
+    openapi: '3.0.0',
+    info: infoOf(release),
+    paths,
+    components: { ...schemas, securitySchemes: SECURITY_SCHEMES },
+  };
 }
 
-function describeRootPath({ tag, description, operationId, types, schema }: RootOperation, collector: SchemaCollector): Schema {
-  const answer = { schema: schema === undefined ? { type: 'string' } : { $ref: collector.refTo(collector.addStandard(schema)) } };
+function describeRootPath(
+  { tag, description, operationId, types, schema }: RootOperation,
+  collector: SchemaCollector,
+): Schema {
+  const answer = {
+    schema: schema === undefined ? { type: 'string' } : { $ref: collector.refTo(collector.addStandard(schema)) },
+  };
   const content = Object.fromEntries(types.map((type) => [type, answer]));
   const responses = { 200: { description: 'OK', content }, 401: { description: 'Unauthorized' } };
   return { get: { tags: [tag], description, operationId, responses } };
 }
 
 function describePath({ parameters, operations }: PathItem, tag: string, collector: SchemaCollector): Schema {
-  const methods = operations.map((operation) => [operation.method, describeOperation(operation, tag, collector)] as const);
-  return { ...Object.fromEntries(methods), ...(parameters.length === 0 ? {} : { parameters: parameters.map(describeParameter) }) };
+  const methods = operations.map(
+    (operation) => [operation.method, describeOperation(operation, tag, collector)] as const,
+  );
+  return {
+    ...Object.fromEntries(methods),
+    ...(parameters.length === 0 ? {} : { parameters: parameters.map(describeParameter) }),
+  };
 }
 
 function describeOperation(operation: Operation, tag: string, collector: SchemaCollector): Schema {
@@ -122,5 +143,11 @@ function describeRequest(operation: Operation, collector: SchemaCollector): Sche
 }
 
 function describeParameter({ name, in: place, type, description }: Parameter): Schema {
-  return { name, in: place, description, ...(place === 'path' ? { required: true } : {}), schema: { type, uniqueItems: true } };
+  return {
+    name,
+    in: place,
+    description,
+    ...(place === 'path' ? { required: true } : {}),
+    schema: { type, uniqueItems: true },
+  };
 }

@@ -1,5 +1,5 @@
-// Compares the OpenAPI documents with those of a real API server: all schemas and paths that the lab serves, but not their
-// descriptions.
+// Compares the OpenAPI documents with those of a real API server: all schemas and paths that the lab serves, but not
+// their descriptions.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -49,7 +49,8 @@ describe('OpenAPI version 3, compared with a real API server', () => {
     const found: string[] = [];
     const schemas = Object.entries(ours.components.schemas ?? {});
     expect(schemas.length).toBeGreaterThan(roots.includes(path) ? -1 : 5);
-    for (const [name, schema] of schemas) compare(real.components.schemas?.[name], schema, name.split('.').at(-1) ?? '', found);
+    for (const [name, schema] of schemas)
+      compare(real.components.schemas?.[name], schema, name.split('.').at(-1) ?? '', found);
     const paths = Object.entries(ours.paths);
     expect(paths.length).toBeGreaterThan(0);
     for (const [name, item] of paths) compare(real.paths[name], item, name, found);
@@ -74,11 +75,13 @@ describe('OpenAPI version 2, compared with a real API server', () => {
   it('has the same descriptions for nine in ten types and fields', () => {
     const { definitions: real } = JSON.parse(readFileSync(join(folder, 'v2.json'), 'utf8')) as DocumentTwo;
     const there = descriptionsOf(real);
-    const ours = [...descriptionsOf(documentV2().definitions as DocumentTwo['definitions'])].filter(([name]) => there.has(name));
-    expect(ours.length).toBeGreaterThan(2500);
-    expect(ours.filter(([name, text]) => digestOf(text ?? '') === digestOf(there.get(name) ?? '')).length / ours.length).toBeGreaterThan(
-      0.9,
+    const ours = [...descriptionsOf(documentV2().definitions as DocumentTwo['definitions'])].filter(([name]) =>
+      there.has(name),
     );
+    expect(ours.length).toBeGreaterThan(2500);
+    expect(
+      ours.filter(([name, text]) => digestOf(text ?? '') === digestOf(there.get(name) ?? '')).length / ours.length,
+    ).toBeGreaterThan(0.9);
   });
 });
 
@@ -86,7 +89,9 @@ describe('OpenAPI', () => {
   const lab = createApiLab();
 
   it('has an index with the address of every document, and answers 304 to clients that have it', () => {
-    const { paths } = lab.get('/openapi/v3').body as unknown as { paths: Readonly<Record<string, { serverRelativeURL: string }>> };
+    const { paths } = lab.get('/openapi/v3').body as unknown as {
+      paths: Readonly<Record<string, { serverRelativeURL: string }>>;
+    };
     expect(Object.keys(paths)).toContain('apis/apps/v1');
     for (const { serverRelativeURL } of Object.values(paths)) {
       const [path = '', hash] = serverRelativeURL.split('?hash=');
@@ -106,13 +111,17 @@ describe('OpenAPI', () => {
       contentType: 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf',
     });
     expect(Buffer.compare(raw?.bytes ?? new Uint8Array(), encodeDocumentV2(documentV2()))).toBe(0);
-    expect(lab.ask({ method: 'GET', path: '/openapi/v2', headers: { accept: 'application/json' } }).body).toMatchObject({ swagger: '2.0' });
+    expect(lab.ask({ method: 'GET', path: '/openapi/v2', headers: { accept: 'application/json' } }).body).toMatchObject(
+      { swagger: '2.0' },
+    );
   });
 
   it('defines every schema that it refers to', () => {
     for (const path of servedVersions().map(pathOf)) {
       const document = documentV3(path) as Document;
-      const references = [...JSON.stringify(document).matchAll(/"#\/components\/schemas\/([^"]+)"/g)].map(([, name]) => name);
+      const references = [...JSON.stringify(document).matchAll(/"#\/components\/schemas\/([^"]+)"/g)].map(
+        ([, name]) => name,
+      );
       expect(references.length).toBeGreaterThan(0);
       expect(references.filter((name) => !Object.hasOwn(document.components.schemas ?? {}, name ?? ''))).toEqual([]);
     }
@@ -122,7 +131,9 @@ describe('OpenAPI', () => {
 /** The descriptions, by type and by type/field. */
 function descriptionsOf(definitions: DocumentTwo['definitions']): ReadonlyMap<string, string | undefined> {
   const found = new Map<string, string | undefined>();
-  for (const [name, { description, properties = {} }] of Object.entries(definitions as Readonly<Record<string, Described>>)) {
+  for (const [name, { description, properties = {} }] of Object.entries(
+    definitions as Readonly<Record<string, Described>>,
+  )) {
     found.set(name, description);
     for (const [field, property] of Object.entries(properties)) found.set(`${name}/${field}`, property.description);
   }
@@ -136,7 +147,9 @@ function fileOf(path: string): string {
 /** Removes differences in notation: the order of required fields, and `allOf` around a reference. */
 function plain(value: unknown, path: string): unknown {
   if (path.endsWith('/required') && Array.isArray(value)) return value.toSorted();
-  return isPlainObject(value) && Array.isArray(value['allOf']) ? { ...value, allOf: undefined, ...(value['allOf'][0] as object) } : value;
+  return isPlainObject(value) && Array.isArray(value['allOf'])
+    ? { ...value, allOf: undefined, ...(value['allOf'][0] as object) }
+    : value;
 }
 
 /** Collects all differences, except those in descriptions. */

@@ -39,7 +39,12 @@ export interface PathItem {
 /** No generated schema has this name, while a custom kind may be named like any of them. */
 export const CUSTOM_TYPE = '(custom)';
 
-const query = (name: string, type: Parameter['type'], description: string): Parameter => ({ name, in: 'query', type, description });
+const query = (name: string, type: Parameter['type'], description: string): Parameter => ({
+  name,
+  in: 'query',
+  type,
+  description,
+});
 const inPath = (name: string, description: string): Parameter => ({ name, in: 'path', type: 'string', description });
 
 const asQuery = ({ name, type, description }: ReadParameter): Parameter => query(name, type, description);
@@ -71,7 +76,11 @@ const LIST = sorted([
 const DELETE = [
   DRY_RUN,
   query('gracePeriodSeconds', 'integer', 'How long the object may take to terminate.'),
-  query('ignoreStoreReadErrorWithClusterBreakingPotential', 'boolean', 'Whether to delete an object that cannot be read.'),
+  query(
+    'ignoreStoreReadErrorWithClusterBreakingPotential',
+    'boolean',
+    'Whether to delete an object that cannot be read.',
+  ),
   query('orphanDependents', 'boolean', 'The older form of propagationPolicy.'),
   query('propagationPolicy', 'string', 'What happens with dependents: Orphan, Background or Foreground.'),
 ];
@@ -109,7 +118,9 @@ export function pathsOf(kind: Kind): readonly PathItem[] {
 /** Moves parameters that all operations of a path share to the path. */
 export function sharing({ path, parameters, operations }: PathItem): PathItem {
   const [first, ...others] = operations;
-  const shared = (first?.parameters ?? []).filter((one) => others.every((operation) => operation.parameters.includes(one)));
+  const shared = (first?.parameters ?? []).filter((one) =>
+    others.every((operation) => operation.parameters.includes(one)),
+  );
   const remaining = operations.map((operation) => ({
     ...operation,
     parameters: operation.parameters.filter((one) => !shared.includes(one)),
@@ -133,14 +144,25 @@ class Describer {
     const operations: Operation[] = [];
     if (this.#verbs.has('list')) operations.push(this.#list(this.#id('list'), LIST));
     if (this.#verbs.has('create')) {
-      const about = { method: 'post', action: 'post', operationId: this.#id('create'), description: `create ${article(kind)}` } as const;
+      const about = {
+        method: 'post',
+        action: 'post',
+        operationId: this.#id('create'),
+        description: `create ${article(kind)}`,
+      } as const;
       operations.push(this.#operation({ ...about, parameters: WRITE, body: this.#type, codes: [200, 201, 202] }));
     }
     if (this.#verbs.has('deletecollection')) {
-      const about = { method: 'delete', action: 'deletecollection', description: `delete collection of ${kind}` } as const;
+      const about = {
+        method: 'delete',
+        action: 'deletecollection',
+        description: `delete collection of ${kind}`,
+      } as const;
       const answers = { type: 'Status', as: 'status' } as const;
       const operationId = this.#id('delete', 'Collection');
-      operations.push(this.#operation({ ...about, operationId, parameters: DELETE_COLLECTION, body: 'DeleteOptions', answers }));
+      operations.push(
+        this.#operation({ ...about, operationId, parameters: DELETE_COLLECTION, body: 'DeleteOptions', answers }),
+      );
     }
     return operations;
   }
@@ -161,8 +183,12 @@ class Describer {
         operationId: this.#id('delete'),
         description: `delete ${article(kind)}`,
       } as const;
-      const answers = showsDeleted ? ({ type: this.#type, as: 'object' } as const) : ({ type: 'Status', as: 'status' } as const);
-      operations.push(this.#operation({ ...about, parameters: DELETE, body: 'DeleteOptions', answers, codes: [200, 202] }));
+      const answers = showsDeleted
+        ? ({ type: this.#type, as: 'object' } as const)
+        : ({ type: 'Status', as: 'status' } as const);
+      operations.push(
+        this.#operation({ ...about, parameters: DELETE, body: 'DeleteOptions', answers, codes: [200, 202] }),
+      );
     }
     if (this.#verbs.has('patch')) operations.push(this.#patch('', kind, {}));
     return operations;
@@ -173,18 +199,25 @@ class Describer {
     const suffix = capital(name);
     const gvk = { group: bodyKind.group ?? group, version: bodyKind.version ?? version, kind: bodyKind.kind };
     if (connects !== undefined)
-      return CONNECT_METHODS.filter(([verb]) => verbs.includes(verb)).map(([, method]) => this.#connect(method, name, gvk));
+      return CONNECT_METHODS.filter(([verb]) => verbs.includes(verb)).map(([, method]) =>
+        this.#connect(method, name, gvk),
+      );
     const type = bodyKind.kind === kind ? this.#type : bodyType(gvk);
     const parameters = text?.map(asQuery);
     const common: Partial<Operation> =
-      parameters === undefined ? { gvk, answers: { type, as: 'object' } } : { gvk, answers: { type, as: 'text' }, parameters };
+      parameters === undefined
+        ? { gvk, answers: { type, as: 'object' } }
+        : { gvk, answers: { type, as: 'text' }, parameters };
     const operations: Operation[] = [];
     if (verbs.includes('get')) operations.push(this.#read(suffix, `${name} of the specified ${kind}`, common));
-    if (verbs.includes('update')) operations.push(this.#replace(suffix, `${name} of the specified ${kind}`, { ...common, body: type }));
+    if (verbs.includes('update'))
+      operations.push(this.#replace(suffix, `${name} of the specified ${kind}`, { ...common, body: type }));
     if (verbs.includes('create')) {
       const about = { method: 'post', action: 'post', operationId: this.#id('create', '', undefined, suffix) } as const;
       const description = `create ${name} of ${article(kind)}`;
-      operations.push(this.#operation({ ...common, ...about, description, parameters: WRITE, body: type, codes: [200, 201, 202] }));
+      operations.push(
+        this.#operation({ ...common, ...about, description, parameters: WRITE, body: type, codes: [200, 201, 202] }),
+      );
     }
     if (verbs.includes('patch')) operations.push(this.#patch(suffix, `${name} of the specified ${kind}`, common));
     return operations;
@@ -193,7 +226,14 @@ class Describer {
   #connect(method: Operation['method'], name: string, gvk: GroupVersionKind): Operation {
     const operationId = this.#id('connect', capital(method), undefined, capital(name));
     const description = `connect ${method.toUpperCase()} requests to ${name} of ${this.#kind.kind}`;
-    return this.#operation({ method, action: 'connect', operationId, description, gvk, answers: { type: '', as: 'session' } });
+    return this.#operation({
+      method,
+      action: 'connect',
+      operationId,
+      description,
+      gvk,
+      answers: { type: '', as: 'session' },
+    });
   }
 
   #list(operationId: string, parameters: readonly Parameter[]): Operation {
@@ -222,10 +262,19 @@ class Describer {
   #patch(suffix: string, what: string, more: Partial<Operation>): Operation {
     const about = { method: 'patch', action: 'patch', operationId: this.#id('patch', '', undefined, suffix) } as const;
     const description = `partially update ${suffix === '' ? 'the specified ' : ''}${what}`;
-    return this.#operation({ ...more, ...about, description, parameters: [...WRITE, FORCE], body: 'Patch', codes: [200, 201] });
+    return this.#operation({
+      ...more,
+      ...about,
+      description,
+      parameters: [...WRITE, FORCE],
+      body: 'Patch',
+      codes: [200, 201],
+    });
   }
 
-  #operation(given: Partial<Operation> & Pick<Operation, 'method' | 'action' | 'operationId' | 'description'>): Operation {
+  #operation(
+    given: Partial<Operation> & Pick<Operation, 'method' | 'action' | 'operationId' | 'description'>,
+  ): Operation {
     const { group, version, kind } = this.#kind;
     const answers = { type: this.#type, as: 'object' } as const;
     return { gvk: { group, version, kind }, parameters: [], body: undefined, answers, codes: [200], ...given };

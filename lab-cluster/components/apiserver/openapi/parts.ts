@@ -41,7 +41,8 @@ export function bodyTypes({ body, custom }: Operation): readonly string[] {
 export function describeBody({ body = '', gvk, custom }: Operation, collector: SchemaCollector): string {
   if (body === 'Patch') return collector.refTo(collector.addStandard(`${META}.Patch`));
   if (body !== 'DeleteOptions') return collector.refTo(addObject(collector, body, gvk, custom));
-  const versions = custom === undefined ? servedVersions(builtInCatalogOf(collector.release)) : versionsKnownToBuilder();
+  const versions =
+    custom === undefined ? servedVersions(builtInCatalogOf(collector.release)) : versionsKnownToBuilder();
   const kinds = versions.map(({ group, version }) => ({ group, version, kind: body }));
   return collector.refTo(collector.addType(body, kinds));
 }
@@ -60,7 +61,11 @@ export function describeAnswer({ answers, gvk, custom }: Operation, collector: S
     case 'status':
       return { $ref: collector.refTo(collector.addStandard(`${META}.Status`)) };
     case 'list':
-      return { $ref: collector.refTo(custom === undefined ? collector.addList(answers.type, gvk) : collector.addCustom(custom, 'list')) };
+      return {
+        $ref: collector.refTo(
+          custom === undefined ? collector.addList(answers.type, gvk) : collector.addCustom(custom, 'list'),
+        ),
+      };
     case 'object':
       return { $ref: collector.refTo(addObject(collector, answers.type, gvk, custom)) };
   }

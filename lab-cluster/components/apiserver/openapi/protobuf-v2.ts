@@ -9,13 +9,37 @@ import type { Schema } from './schema-description.ts';
 const DOCUMENT = { swagger: 1, info: 2, paths: 8, definitions: 9 } as const;
 const INFO = { title: 1, version: 2 } as const;
 const PATH_ITEM = { get: 2, put: 3, post: 4, delete: 5, patch: 8, parameters: 9 } as const;
-const OPERATION = { tags: 1, description: 3, operationId: 5, produces: 6, consumes: 7, parameters: 8, responses: 9, schemes: 10 } as const;
+const OPERATION = {
+  tags: 1,
+  description: 3,
+  operationId: 5,
+  produces: 6,
+  consumes: 7,
+  parameters: 8,
+  responses: 9,
+  schemes: 10,
+} as const;
 const OPERATION_EXTENSIONS = 13;
 const SCHEMA = { $ref: 1, format: 2, title: 3, description: 4, pattern: 13 } as const;
 const SCHEMA_DOUBLES = { multipleOf: 6, maximum: 7, minimum: 9 } as const;
 const SCHEMA_FLAGS = { exclusiveMaximum: 8, exclusiveMinimum: 10, uniqueItems: 16 } as const;
-const SCHEMA_COUNTS = { maxLength: 11, minLength: 12, maxItems: 14, minItems: 15, maxProperties: 17, minProperties: 18 } as const;
-const SCHEMA_PARTS = { required: 19, enum: 20, additionalProperties: 21, type: 22, items: 23, properties: 25, extensions: 31 } as const;
+const SCHEMA_COUNTS = {
+  maxLength: 11,
+  minLength: 12,
+  maxItems: 14,
+  minItems: 15,
+  maxProperties: 17,
+  minProperties: 18,
+} as const;
+const SCHEMA_PARTS = {
+  required: 19,
+  enum: 20,
+  additionalProperties: 21,
+  type: 22,
+  items: 23,
+  properties: 25,
+  extensions: 31,
+} as const;
 
 const METHODS = ['get', 'put', 'post', 'delete', 'patch'] as const;
 
@@ -44,7 +68,8 @@ function named(name: string, value: WireWriter): WireWriter {
 
 function texts(fields: Readonly<Record<string, number>>, value: Schema): WireWriter {
   const writer = new WireWriter();
-  for (const [name, number] of Object.entries(fields)) if (typeof value[name] === 'string') writer.text(number, value[name]);
+  for (const [name, number] of Object.entries(fields))
+    if (typeof value[name] === 'string') writer.text(number, value[name]);
   return writer;
 }
 
@@ -57,24 +82,29 @@ function namedSchemas(schemas: Readonly<Record<string, Schema>>): WireWriter {
 function encodeSchema(schema: Schema): WireWriter {
   const writer = texts(SCHEMA, schema);
   const { required, properties, items, additionalProperties, type } = schema;
-  for (const [name, field] of Object.entries(SCHEMA_DOUBLES)) if (typeof schema[name] === 'number') writer.double(field, schema[name]);
+  for (const [name, field] of Object.entries(SCHEMA_DOUBLES))
+    if (typeof schema[name] === 'number') writer.double(field, schema[name]);
   for (const [name, field] of Object.entries(SCHEMA_FLAGS)) writer.flag(field, schema[name] === true);
-  for (const [name, field] of Object.entries(SCHEMA_COUNTS)) if (typeof schema[name] === 'number') writer.integer(field, schema[name]);
+  for (const [name, field] of Object.entries(SCHEMA_COUNTS))
+    if (typeof schema[name] === 'number') writer.integer(field, schema[name]);
   if (Array.isArray(required)) writer.texts(SCHEMA_PARTS.required, required as string[]);
-  if (Array.isArray(schema['enum'])) for (const word of schema['enum']) writer.message(SCHEMA_PARTS.enum, yamlValue(word));
+  if (Array.isArray(schema['enum']))
+    for (const word of schema['enum']) writer.message(SCHEMA_PARTS.enum, yamlValue(word));
   if (isSchema(additionalProperties))
     writer.message(SCHEMA_PARTS.additionalProperties, new WireWriter().message(1, encodeSchema(additionalProperties)));
   if (typeof additionalProperties === 'boolean')
     writer.message(SCHEMA_PARTS.additionalProperties, new WireWriter().integer(2, Number(additionalProperties)));
   if (typeof type === 'string') writer.message(SCHEMA_PARTS.type, new WireWriter().text(1, type));
   if (isSchema(items)) writer.message(SCHEMA_PARTS.items, new WireWriter().message(1, encodeSchema(items)));
-  if (isSchema(properties)) writer.message(SCHEMA_PARTS.properties, namedSchemas(properties as Readonly<Record<string, Schema>>));
+  if (isSchema(properties))
+    writer.message(SCHEMA_PARTS.properties, namedSchemas(properties as Readonly<Record<string, Schema>>));
   return extensions(writer, SCHEMA_PARTS.extensions, schema);
 }
 
 /** Extensions are YAML texts inside the protobuf messages. */
 function extensions(writer: WireWriter, field: number, value: Schema): WireWriter {
-  for (const [name, part] of Object.entries(value)) if (name.startsWith('x-')) writer.message(field, named(name, yamlValue(part)));
+  for (const [name, part] of Object.entries(value))
+    if (name.startsWith('x-')) writer.message(field, named(name, yamlValue(part)));
   return writer;
 }
 

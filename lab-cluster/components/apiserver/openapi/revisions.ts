@@ -1,5 +1,5 @@
-// The hash and the date of each OpenAPI document. They are computed from what a document is built from, so that the index does not need
-// the documents themselves.
+// The hash and the date of each OpenAPI document. They are computed from what a document is built from, so that the
+// index does not need the documents themselves.
 import { builtInCatalogOf, type Catalog } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { perRelease } from '../../../api/shared/releases/per-release.ts';
@@ -58,11 +58,17 @@ function revisionOf(catalog: Catalog, kinds: readonly Kind[]): Revision {
     return [metadata?.creationTimestamp ?? '', ...(metadata?.managedFields ?? []).map(({ time }) => time ?? '')];
   });
   const modified = times.reduce((newest, time) => (time > newest ? time : newest), BUILD_DATE);
-  return { hash: fingerprint([hashOfBuiltIn(catalog.release), ...kinds.map(hashOfKind).sort()].join()), modified, kinds };
+  return {
+    hash: fingerprint([hashOfBuiltIn(catalog.release), ...kinds.map(hashOfKind).sort()].join()),
+    modified,
+    kinds,
+  };
 }
 
 const hashOfBuiltIn = perRelease((release) =>
-  fingerprint([release.version, ...builtInCatalogOf(release).kinds.map(({ resource }) => resource), goTypesText()].join()),
+  fingerprint(
+    [release.version, ...builtInCatalogOf(release).kinds.map(({ resource }) => resource), goTypesText()].join(),
+  ),
 );
 
 function hashOfKind(kind: Kind): string {
@@ -70,7 +76,14 @@ function hashOfKind(kind: Kind): string {
   if (hash === undefined) {
     const { resource, namespaced, custom } = kind;
     hash = fingerprint(
-      JSON.stringify([resource, kind.kind, namespaced, custom?.listKind, custom?.spec.preserveUnknownFields, custom?.version]),
+      JSON.stringify([
+        resource,
+        kind.kind,
+        namespaced,
+        custom?.listKind,
+        custom?.spec.preserveUnknownFields,
+        custom?.version,
+      ]),
     );
     kindHashes.set(kind, hash);
   }

@@ -1,5 +1,6 @@
-// Describes requests that concern no object: versions, groups, resources, the server's version, and the documents of the token
-// issuer. Both OpenAPI versions are written from these descriptions. Models apiserver/pkg/endpoints/discovery and pkg/routes.
+// Describes requests that concern no object: versions, groups, resources, the server's version, and the documents of
+// the token issuer. Both OpenAPI versions are written from these descriptions. Models apiserver/pkg/endpoints/discovery
+// and pkg/routes.
 import type { Catalog } from '../../../api/catalog.ts';
 import { groups, type GroupVersion } from '../discovery/groups.ts';
 import { tagOf } from './operations.ts';

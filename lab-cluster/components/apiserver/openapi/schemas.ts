@@ -1,4 +1,5 @@
-// Writes the generated schemas in the notation of OpenAPI: descriptions, required fields, and how lists and maps are merged.
+// Writes the generated schemas in the notation of OpenAPI: descriptions, required fields, and how lists and maps are
+// merged.
 // Models kube-openapi's generator and the extensions that client-go reads.
 // Simplified: the values of enumerations have no descriptions.
 import type { Kind } from '../../../api/kind.ts';
@@ -58,8 +59,8 @@ export class SchemaCollector {
   }
 
   /**
-   * Adds a type of the generated schemas and returns its full name. `kinds` are the kinds that have this type. Clients find the
-   * schema by them.
+   * Adds a type of the generated schemas and returns its full name. `kinds` are the kinds that have this type. Clients
+   * find the schema by them.
    */
   addType(type: string, kinds: readonly GroupVersionKind[] = []): string {
     const name = definitionName(type);
@@ -107,7 +108,9 @@ export class SchemaCollector {
         listMeta: this.addType('ListMeta'),
         refTo: (other: string) => this.refTo(other),
       };
-      this.#schemas.set(name, customSchema(kind, custom, references)).set(list, customListSchema(kind, custom, references));
+      this.#schemas
+        .set(name, customSchema(kind, custom, references))
+        .set(list, customListSchema(kind, custom, references));
     }
     return wanted === 'list' ? list : name;
   }
@@ -116,10 +119,15 @@ export class SchemaCollector {
   addStandard(name: string): string {
     if (name === definitionName('ListMeta')) return this.addType('ListMeta');
     if (this.#schemas.has(name)) return name;
-    const schema = (STANDARD_SCHEMAS[name] ?? DISCOVERY_SCHEMAS[name])?.(this.#dialect, (other) => this.refTo(this.addStandard(other)));
+    const schema = (STANDARD_SCHEMAS[name] ?? DISCOVERY_SCHEMAS[name])?.(this.#dialect, (other) =>
+      this.refTo(this.addStandard(other)),
+    );
     this.#schemas.set(
       name,
-      withProse(name.slice(name.lastIndexOf('.') + 1), schema ?? (name.startsWith(EXTENSIONS) ? {} : { type: 'object' })),
+      withProse(
+        name.slice(name.lastIndexOf('.') + 1),
+        schema ?? (name.startsWith(EXTENSIONS) ? {} : { type: 'object' }),
+      ),
     );
     return name;
   }
@@ -136,7 +144,9 @@ export class SchemaCollector {
       ...described(type),
       type: 'object',
       ...(required.length === 0 ? {} : { required }),
-      ...(fields.length === 0 ? {} : { properties: Object.fromEntries(fields.map((field) => [field.name, this.#property(field)])) }),
+      ...(fields.length === 0
+        ? {}
+        : { properties: Object.fromEntries(fields.map((field) => [field.name, this.#property(field)])) }),
       ...(isAtomic(type) ? { 'x-kubernetes-map-type': 'atomic' } : {}),
       ...unionOf(type),
       ...(isEmbeddedKind(type) ? { [MARK]: [{ group: '', kind: type, version: 'v1' }] } : {}),
@@ -162,7 +172,9 @@ export class SchemaCollector {
       ...(zero === undefined ? {} : { default: zero }),
       ...(words === undefined ? {} : { enum: words }),
       ...(isList ? listExtensions(go.marks) : {}),
-      ...(atomic === undefined ? {} : { [value.form === 'map' ? 'x-kubernetes-map-type' : 'x-kubernetes-list-type']: 'atomic' }),
+      ...(atomic === undefined
+        ? {}
+        : { [value.form === 'map' ? 'x-kubernetes-map-type' : 'x-kubernetes-list-type']: 'atomic' }),
       ...(granular === undefined ? {} : { 'x-kubernetes-map-type': 'granular' }),
       ...(replace === undefined ? {} : { 'x-kubernetes-patch-strategy': 'replace' }),
       ...(retainKeys === undefined || isList ? {} : { 'x-kubernetes-patch-strategy': 'retainKeys' }),
@@ -180,7 +192,9 @@ export class SchemaCollector {
         return { ...text, type: 'object', additionalProperties: this.#item(value.item) };
       case 'scalar': {
         const name =
-          value.scalar === 'any' && value.goType.startsWith('v1.JSON') ? `${EXTENSIONS}.${value.goType}` : NAMED_SCALARS[value.scalar];
+          value.scalar === 'any' && value.goType.startsWith('v1.JSON')
+            ? `${EXTENSIONS}.${value.goType}`
+            : NAMED_SCALARS[value.scalar];
         return name === undefined
           ? { ...text, ...scalarSchema(value.scalar) }
           : this.#reference(this.addStandard(name), description, false);
@@ -214,7 +228,12 @@ function enumOf(type: string, release: Release): readonly string[] | undefined {
 /** Whether a kind is embedded in others, like a claim in a StatefulSet. Upstream marks such kinds too. */
 function isEmbeddedKind(type: string): boolean {
   const fields = structOf(type)?.fields ?? {};
-  return definitionName(type) === `io.k8s.api.core.v1.${type}` && 'apiVersion' in fields && 'kind' in fields && 'metadata' in fields;
+  return (
+    definitionName(type) === `io.k8s.api.core.v1.${type}` &&
+    'apiVersion' in fields &&
+    'kind' in fields &&
+    'metadata' in fields
+  );
 }
 
 /** The description of a type or field, if there is one. */
@@ -229,7 +248,9 @@ function withProse(type: string, { properties, ...schema }: Schema): Schema {
   return {
     ...described(type),
     ...schema,
-    properties: Object.fromEntries(fields.map(([name, field]) => [name, { ...described(`${type}.${name}`), ...field }])),
+    properties: Object.fromEntries(
+      fields.map(([name, field]) => [name, { ...described(`${type}.${name}`), ...field }]),
+    ),
   };
 }
 

@@ -1,4 +1,5 @@
-// Schemas of types that every group version uses and that are no Kubernetes objects: times, quantities, Status, options.
+// Schemas of types that every group version uses and that are no Kubernetes objects: times, quantities, Status,
+// options.
 import type { Describe, Dialect, Schema } from './schema-description.ts';
 
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
@@ -32,7 +33,9 @@ export const STANDARD_SCHEMAS: Readonly<Record<string, Describe>> = {
       kind: TEXT,
       message: TEXT,
       metadata:
-        dialect === 'v2' ? referring(dialect, ref(`${META}.ListMeta`)) : { ...referring(dialect, ref(`${META}.ListMeta`)), default: {} },
+        dialect === 'v2'
+          ? referring(dialect, ref(`${META}.ListMeta`))
+          : { ...referring(dialect, ref(`${META}.ListMeta`)), default: {} },
       reason: TEXT,
       status: TEXT,
     },
@@ -43,7 +46,10 @@ export const STANDARD_SCHEMAS: Readonly<Record<string, Describe>> = {
     properties: {
       causes: {
         type: 'array',
-        items: dialect === 'v2' ? { $ref: ref(`${META}.StatusCause`) } : { default: {}, allOf: [{ $ref: ref(`${META}.StatusCause`) }] },
+        items:
+          dialect === 'v2'
+            ? { $ref: ref(`${META}.StatusCause`) }
+            : { default: {}, allOf: [{ $ref: ref(`${META}.StatusCause`) }] },
         'x-kubernetes-list-type': 'atomic',
       },
       group: TEXT,

@@ -1,11 +1,14 @@
-// Sorts a merged list: items that the patch names follow the patch's order, and other items keep their place among their
-// neighbours. Models apimachinery/pkg/util/strategicpatch normalizeElementOrder.
+// Sorts a merged list: items that the patch names follow the patch's order, and other items keep their place among
+// their neighbours. Models apimachinery/pkg/util/strategicpatch normalizeElementOrder.
 import { append } from '../../../api/shared/append.ts';
 
 /** For longer lists, sorting is faster than checking the order first. */
 const SHORT = 16;
 
-/** `idOf` returns what identifies an item: its merge key or the value itself. `named` contains the ids in the patch's order. */
+/**
+ * `idOf` returns what identifies an item: its merge key or the value itself. `named` contains the ids in the patch's
+ * order.
+ */
 export function inElementOrder(
   items: readonly unknown[],
   named: readonly unknown[],
@@ -25,14 +28,18 @@ export function inElementOrder(
   for (const item of ours) {
     const at = place.get(idOf(item));
     // A new item comes before the remaining items of the server.
-    while (at !== undefined && next < theirs.length && (place.get(idOf(theirs[next])) ?? Infinity) < at) merged.push(theirs[next++]);
+    while (at !== undefined && next < theirs.length && (place.get(idOf(theirs[next])) ?? Infinity) < at)
+      merged.push(theirs[next++]);
     merged.push(item);
   }
   append(merged, theirs.slice(next));
   return merged;
 }
 
-/** Checks for the usual case: the patch names every item, in the present order. Lists with repeated ids are sorted instead. */
+/**
+ * Checks for the usual case: the patch names every item, in the present order. Lists with repeated ids are sorted
+ * instead.
+ */
 function isInOrder(items: readonly unknown[], named: readonly unknown[], idOf: (item: unknown) => unknown): boolean {
   if (items.length !== named.length || items.length > SHORT) return false;
   for (let index = 0; index < items.length; index++) {

@@ -40,7 +40,10 @@ test.each<[Operation | null, string]>([
     `error in add for path: '/list/x': value was not a proper array index: 'x': strconv.Atoi: parsing "x": invalid syntax`,
   ],
   [{ op: 'remove', path: '/list/-3' }, `error in remove for path: '/list/-3': ${badIndex(-3)}`],
-  [{ op: 'remove', path: '/map/b' }, "error in remove for path: '/map/b': Unable to remove nonexistent key: b: missing value"],
+  [
+    { op: 'remove', path: '/map/b' },
+    "error in remove for path: '/map/b': Unable to remove nonexistent key: b: missing value",
+  ],
   [{ op: 'replace', path: '/list/2' }, 'replace operation does not apply: doc is missing key: /list/2: missing value'],
   [{ op: 'replace', path: '/x/y' }, 'replace operation does not apply: doc is missing path: /x/y: missing value'],
   [{ op: 'test', path: '/x/y' }, 'test operation does not apply: is missing path: /x/y: missing value'],
@@ -53,7 +56,10 @@ test.each<[Operation | null, string]>([
   [{ op: 'move', from: '/map' }, 'move operation failed to decode path: operation missing path field: missing value'],
   [{ op: 'move', from: '/map', path: '/list/3' }, `error in move for path: '/list/3': ${badIndex(3)}`],
   [{ op: 'copy', from: '/list/2' }, `error in copy for from: '/list/2': ${badIndex(2)}`],
-  [{ op: 'copy', from: '/map', path: '/x/y' }, 'copy operation does not apply: doc is missing destination path: /x/y: missing value'],
+  [
+    { op: 'copy', from: '/map', path: '/x/y' },
+    'copy operation does not apply: doc is missing destination path: /x/y: missing value',
+  ],
   [{ op: 'copy', from: '/map', path: '/list/3' }, `error while adding value during copy: ${badIndex(3)}`],
 ])('%j fails', (operation, problem) => {
   expect(patched(operation)).toEqual({ problem });
@@ -67,6 +73,7 @@ test('later operations do not change the values in the patch', () => {
 
 test('copies may add up to the limit, and no more', () => {
   const copy = (from: string) => ({ op: 'copy', from, path: '/copy' });
-  const after = (...copies: Operation[]) => 'problem' in explainedPatch({ long: 'x'.repeat(MAX_COPIED_BYTES - 2), digit: 1 }, copies);
+  const after = (...copies: Operation[]) =>
+    'problem' in explainedPatch({ long: 'x'.repeat(MAX_COPIED_BYTES - 2), digit: 1 }, copies);
   expect([after(copy('/long')), after(copy('/long'), copy('/digit'))]).toEqual([false, true]);
 });

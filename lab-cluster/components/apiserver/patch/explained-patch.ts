@@ -1,5 +1,5 @@
-// Applies a JSON patch, and says why an operation does not apply. Only the patches of webhooks have such errors: clients of PATCH get
-// a general one. Models Patch.Apply of evanphx/json-patch v4.
+// Applies a JSON patch, and says why an operation does not apply. Only the patches of webhooks have such errors:
+// clients of PATCH get a general one. Models Patch.Apply of evanphx/json-patch v4.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
@@ -49,7 +49,8 @@ function apply(document: Document, { op, path, from, value = null }: Operation):
     const shown = name === 'add' || name === 'remove' ? `"${path}"` : path;
     return `${name} operation does not apply: ${name === 'test' ? '' : 'doc '}is missing path: ${shown}: ${MISSING}`;
   }
-  const within = (problem: string | undefined): string | undefined => problem && `error in ${name} for path: '${path}': ${problem}`;
+  const within = (problem: string | undefined): string | undefined =>
+    problem && `error in ${name} for path: '${path}': ${problem}`;
   if (name === 'add') return within(add(place, structuredCopy(value)));
   if (name === 'remove') return within(remove(place));
   const unreadable = indexProblem(place, 0);
@@ -59,7 +60,8 @@ function apply(document: Document, { op, path, from, value = null }: Operation):
 }
 
 function transfer(document: Document, name: 'move' | 'copy', from: unknown, path: unknown): string | undefined {
-  if (typeof from !== 'string') return `${name} operation failed to decode from: operation, missing from field: ${MISSING}`;
+  if (typeof from !== 'string')
+    return `${name} operation failed to decode from: operation, missing from field: ${MISSING}`;
   const source = placeOf(document, from);
   if (source === undefined) return `${name} operation does not apply: doc is missing from path: ${from}: ${MISSING}`;
   const unreadable = indexProblem(source, 0);
@@ -70,7 +72,8 @@ function transfer(document: Document, name: 'move' | 'copy', from: unknown, path
   if (typeof path !== 'string')
     return `${name} operation failed to decode path: ${name === 'move' ? 'operation missing path field: ' : ''}${MISSING}`;
   const target = placeOf(document, path);
-  if (target === undefined) return `${name} operation does not apply: doc is missing destination path: ${path}: ${MISSING}`;
+  if (target === undefined)
+    return `${name} operation does not apply: doc is missing destination path: ${path}: ${MISSING}`;
   if (name === 'move') {
     const refused = add(target, value);
     return refused && `error in move for path: '${path}': ${refused}`;
@@ -108,7 +111,9 @@ function indexProblem({ parent, key }: Place, extra: number): string | undefined
   if (!Array.isArray(parent)) return undefined;
   if (!/^[-+]?\d+$/.test(key)) return `strconv.Atoi: parsing ${goQuote(key)}: invalid syntax`;
   const [index, size] = [Number(key), parent.length + extra];
-  return index >= size || index < -size ? `Unable to access invalid index: ${index}: invalid index referenced` : undefined;
+  return index >= size || index < -size
+    ? `Unable to access invalid index: ${index}: invalid index referenced`
+    : undefined;
 }
 
 function indexOf(key: string, size: number): number {

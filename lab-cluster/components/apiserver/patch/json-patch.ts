@@ -13,10 +13,15 @@ const OPERATIONS = new Set(['add', 'remove', 'replace', 'move', 'copy', 'test'])
 
 const FIELDS: readonly string[] = ['op', 'path', 'from', 'value'];
 
-/** The error for a value that is no list of operations. With strict validation another decoder reads it first, with its own message. */
+/**
+ * The error for a value that is no list of operations. With strict validation another decoder reads it first, with its
+ * own message.
+ */
 export function operationsProblem(patch: unknown, isStrict: boolean): string | undefined {
-  const into = (value: unknown, type: string): string => `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${type}`;
-  if (!Array.isArray(patch)) return patch === null ? undefined : into(patch, isStrict ? '[]handlers.jsonPatchOp' : 'jsonpatch.Patch');
+  const into = (value: unknown, type: string): string =>
+    `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${type}`;
+  if (!Array.isArray(patch))
+    return patch === null ? undefined : into(patch, isStrict ? '[]handlers.jsonPatchOp' : 'jsonpatch.Patch');
   const other = patch.find((operation) => !isPlainObject(operation) && operation !== null);
   if (other !== undefined) return into(other, isStrict ? 'handlers.jsonPatchOp' : 'jsonpatch.Operation');
   if (!isStrict) return undefined;
@@ -67,7 +72,9 @@ function isAbsentField(document: unknown, path: string): boolean {
 
 const NEGATIVE = /\/-\d+(?=\/|$)/;
 
-/** Converts negative list indexes, which count from the end: -1 is the last item, or for additions the place after it. */
+/**
+ * Converts negative list indexes, which count from the end: -1 is the last item, or for additions the place after it.
+ */
 function fromTheEnd(document: unknown, operation: Operation): Operation {
   const counted = (path: string, extra: number): string => {
     let rest = path;
@@ -137,5 +144,13 @@ function copiesTooMuch(bytes: number): Status {
 }
 
 function tooLarge(message: string): Status {
-  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'RequestEntityTooLarge', code: 413 };
+  return {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason: 'RequestEntityTooLarge',
+    code: 413,
+  };
 }

@@ -1,4 +1,5 @@
-// Tests how errors quote a patched object: parts that the patch has opened are sorted, and others are in Go's order or as sent.
+// Tests how errors quote a patched object: parts that the patch has opened are sorted, and others are in Go's order or
+// as sent.
 import { describe, expect, it } from 'vitest';
 import { pods } from '../../../api/core/pod/kind.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -9,7 +10,14 @@ const POD = {
   kind: 'Pod',
   metadata: { name: 'p', namespace: 'n', labels: { b: '1', a: '<2>' } },
   spec: {
-    containers: [{ image: 'i', name: 'c', env: [{ value: '1', name: 'E' }], ports: [{ protocol: 'TCP', containerPort: 80, name: 'w' }] }],
+    containers: [
+      {
+        image: 'i',
+        name: 'c',
+        env: [{ value: '1', name: 'E' }],
+        ports: [{ protocol: 'TCP', containerPort: 80, name: 'w' }],
+      },
+    ],
     restartPolicy: 'Always',
     nodeName: 'n',
   },
@@ -18,7 +26,8 @@ const POD = {
 const METADATA = '"metadata":{"name":"p","namespace":"n","labels":{"a":"\\u003c2\\u003e","b":"1"}}';
 const PORT = '"ports":[{"name":"w","containerPort":80,"protocol":"TCP"}]';
 const CONTAINER = `{"name":"c","image":"i",${PORT},"env":[{"name":"E","value":"1"}]}`;
-const podWith = (spec: string, metadata = METADATA): string => `{"apiVersion":"v1","kind":"Pod",${metadata},"spec":${spec}}`;
+const podWith = (spec: string, metadata = METADATA): string =>
+  `{"apiVersion":"v1","kind":"Pod",${metadata},"spec":${spec}}`;
 const merge = (patch: object): string => mergePatchedText(pods, POD, patch);
 const apply = (...operations: PatchOperation[]): string => jsonPatchedText(pods, POD, operations);
 
@@ -59,7 +68,10 @@ describe('a JSON patch', () => {
     );
     const copied = apply({ op: 'copy', from: '/spec/containers/0', path: '/spec/containers/1' });
     expect(copied).toContain(`"containers":[${CONTAINER},${CONTAINER}]`);
-    const moved = apply({ op: 'move', from: '/metadata/labels', path: '/spec/x' }, { op: 'remove', path: '/spec/nodeName' });
+    const moved = apply(
+      { op: 'move', from: '/metadata/labels', path: '/spec/x' },
+      { op: 'remove', path: '/spec/nodeName' },
+    );
     expect(moved).toContain('"restartPolicy":"Always","x":{"a":"\\u003c2\\u003e","b":"1"}}');
   });
 });
@@ -96,6 +108,8 @@ describe('a patch of an existing object', () => {
   it('with a repeated field is rejected in strict mode, and otherwise causes a warning', () => {
     const twice = '{"data":{"a":"2","a":"2"}}';
     expect(message(twice, 'merge')).toMatch(/: strict decoding error: duplicate field "data.a"$/);
-    expect(lab.patch(`${path}/m`, twice, 'merge', { fieldValidation: 'Warn' }).warnings).toEqual(['duplicate field "data.a"']);
+    expect(lab.patch(`${path}/m`, twice, 'merge', { fieldValidation: 'Warn' }).warnings).toEqual([
+      'duplicate field "data.a"',
+    ]);
   });
 });

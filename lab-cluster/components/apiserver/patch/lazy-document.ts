@@ -1,6 +1,7 @@
-// Prints a patched object like the patch library of upstream, for errors that quote it. The library keeps each part as text until
-// an operation needs its fields. Parts that were opened are printed with sorted fields. Others stay as they were: the object in
-// Go's order, values of the patch as sent. Models evanphx/json-patch lazyNode, MergePatch and Patch.Apply.
+// Prints a patched object like the patch library of upstream, for errors that quote it. The library keeps each part as
+// text until an operation needs its fields. Parts that were opened are printed with sorted fields. Others stay as they
+// were: the object in Go's order, values of the patch as sent. Models evanphx/json-patch lazyNode, MergePatch and
+// Patch.Apply.
 import type { Kind } from '../../../api/kind.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { structOfKind, type ValueSchema } from '../../../api/shared/schema/schema-types.ts';
@@ -34,9 +35,14 @@ export function jsonPatchedText(kind: Kind, object: unknown, operations: readonl
 }
 
 function storedRoot(kind: Kind, value: unknown): Lazy {
-  if (kind.custom !== undefined) return { form: 'stored', value: JSON.parse(objectText(value as object)), schema: undefined };
+  if (kind.custom !== undefined)
+    return { form: 'stored', value: JSON.parse(objectText(value as object)), schema: undefined };
   const struct = structOfKind(kind);
-  return { form: 'stored', value, schema: struct === undefined ? undefined : { form: 'struct', struct, goType: struct.goName } };
+  return {
+    form: 'stored',
+    value,
+    schema: struct === undefined ? undefined : { form: 'struct', struct, goType: struct.goName },
+  };
 }
 
 /** Opens a value one level deep. Plain values stay as they are. */
@@ -44,7 +50,9 @@ function opened(lazy: Lazy): Lazy {
   if (lazy.form === 'fields' || lazy.form === 'items') return lazy;
   const { value } = lazy;
   const part = (inner: unknown, key: string | undefined): Lazy =>
-    lazy.form === 'sent' ? { form: 'sent', value: inner } : { form: 'stored', value: inner, schema: schemaWithin(lazy.schema, key) };
+    lazy.form === 'sent'
+      ? { form: 'sent', value: inner }
+      : { form: 'stored', value: inner, schema: schemaWithin(lazy.schema, key) };
   if (Array.isArray(value)) return { form: 'items', items: value.map((item) => part(item, undefined)) };
   if (!isPlainObject(value)) return lazy;
   return { form: 'fields', fields: new Map(Object.entries(value).map(([key, inner]) => [key, part(inner, key)])) };
@@ -71,7 +79,8 @@ function merged(current: Lazy, patch: Lazy): Lazy {
 /** Removes the nulls from a value that replaces nothing, where they have no meaning. */
 function withoutNulls(lazy: Lazy): Lazy {
   const open = opened(lazy);
-  if (open.form === 'items') return { form: 'items', items: open.items.map((item) => (isNull(item) ? item : withoutNulls(item))) };
+  if (open.form === 'items')
+    return { form: 'items', items: open.items.map((item) => (isNull(item) ? item : withoutNulls(item))) };
   if (open.form !== 'fields') return open;
   const present = [...open.fields].filter(([, value]) => !isNull(value));
   return { form: 'fields', fields: new Map(present.map(([key, value]) => [key, withoutNulls(value)])) };
@@ -164,6 +173,9 @@ function printed(lazy: Lazy): string {
   }
 }
 
-function printedFields<T>(entries: readonly (readonly [string, T])[], print: (value: T, key: string) => string): string {
+function printedFields<T>(
+  entries: readonly (readonly [string, T])[],
+  print: (value: T, key: string) => string,
+): string {
   return `{${entries.map(([key, value]) => `${valueText(key, undefined)}:${print(value, key)}`).join(',')}}`;
 }

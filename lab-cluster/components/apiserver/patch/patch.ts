@@ -1,4 +1,5 @@
-// Converts a PATCH request to a function that applies the patch to the current object. Models apiserver/pkg/endpoints/handlers/patch.go.
+// Converts a PATCH request to a function that applies the patch to the current object. Models
+// apiserver/pkg/endpoints/handlers/patch.go.
 import { badRequest, invalidStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { invalid } from '../../../api/shared/errors/field-errors.ts';
@@ -38,7 +39,10 @@ export function unknownPatchType(request: ApiRequest): Status | undefined {
   return MEDIA_TYPES.includes(patchTypeOf(request)) ? undefined : unsupported();
 }
 
-/** Parses the patch once. The returned function can be called for every attempt, and also returns the errors of the patch. */
+/**
+ * Parses the patch once. The returned function can be called for every attempt, and also returns the errors of the
+ * patch.
+ */
 export function readPatch(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): ApplyPatch {
   const patch = parsePatch(kind, request, patchTypeOf(request), level, release);
   // Errors of the patch are returned later, because the server first checks whether the object exists.
@@ -51,7 +55,13 @@ export function patchTypeOf(request: ApiRequest): string {
   return MEDIA_TYPES.includes(type) ? type : (type.split(';')[0]?.trim() ?? '');
 }
 
-function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldValidation, release: Release): Result<SentPatch> {
+function parsePatch(
+  kind: Kind,
+  request: ApiRequest,
+  type: string,
+  level: FieldValidation,
+  release: Release,
+): Result<SentPatch> {
   const refused = (why: string): Result<SentPatch> => ({
     ok: false,
     status: badRequest(type === STRATEGIC_PATCH ? why : `error decoding patch: ${why}`),
@@ -59,7 +69,9 @@ function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldV
   // Patches from inside the lab are not copied here. Their values are copied when they are added to an object.
   if (typeof request.body !== 'string' && !(request.body instanceof Uint8Array)) {
     const problem = jsonValueProblem(request.body) ?? typeProblem(type, request.body, level);
-    return problem === undefined ? { ok: true, value: { type, value: request.body, level, problems: [] } } : refused(problem);
+    return problem === undefined
+      ? { ok: true, value: { type, value: request.body, level, problems: [] } }
+      : refused(problem);
   }
   const unreadable = (why: string): Result<SentPatch> =>
     release.has('PatchErrorWording') ? { ok: false, status: badRequest('invalid JSON patch') } : refused(why);
@@ -70,13 +82,18 @@ function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldV
   const problem = typeProblem(type, value, level);
   if (problem !== undefined) return refused(problem);
   if (level === 'Ignore') return { ok: true, value: { type, value, level, problems: [] } };
-  const problems = type === JSON_PATCH ? [...duplicates, ...unknownOperationFields(value)].map((one) => `json patch ${one}`) : duplicates;
+  const problems =
+    type === JSON_PATCH
+      ? [...duplicates, ...unknownOperationFields(value)].map((one) => `json patch ${one}`)
+      : duplicates;
   return { ok: true, value: { type, value, level, problems } };
 }
 
 function typeProblem(type: string, value: unknown, level: FieldValidation): string | undefined {
   if (type === JSON_PATCH) return operationsProblem(value, level !== 'Ignore');
-  return isPlainObject(value) ? undefined : `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type map[string]interface {}`;
+  return isPlainObject(value)
+    ? undefined
+    : `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type map[string]interface {}`;
 }
 
 /** Applies a patch in the version of the request, for which it was written. */
@@ -87,7 +104,10 @@ function inVersion(kind: Kind, release: Release, apply: ApplyPatch): ApplyPatch 
     const patched = apply(shown);
     if (!patched.ok) return patched;
     const { object, warnings } = patched.value;
-    return { ok: true, value: { object: object === shown ? existing : asStored(kind, cloneValue(object), release), warnings } };
+    return {
+      ok: true,
+      value: { object: object === shown ? existing : asStored(kind, cloneValue(object), release), warnings },
+    };
   };
 }
 
@@ -98,7 +118,8 @@ function applyTo(kind: Kind, existing: KubeObject, patch: SentPatch, release: Re
   if (!isPlainObject(value)) return { ok: false, status: badRequest('the patched document is no object') };
   const { level, problems } = patch;
   // An unchanged object needs no check, because it was checked when it was stored.
-  if (value === (existing as unknown) && problems.length === 0) return { ok: true, value: { object: existing, warnings: [] } };
+  if (value === (existing as unknown) && problems.length === 0)
+    return { ok: true, value: { object: existing, warnings: [] } };
   const isStrategic = patch.type === STRATEGIC_PATCH;
   const body = { duplicates: problems, isYaml: isStrategic, reader: isStrategic ? 'converter' : 'decoder' } as const;
   const decoded = conform(kind, value, release, level, body, existing);
@@ -115,7 +136,9 @@ function patchedState(kind: Kind, existing: KubeObject, { type, value }: SentPat
   if (type === MERGE_PATCH) return { ok: true, value: mergePatch(target, value) };
   const merged = strategicMergePatch(kind, target, value);
   // Upstream ignores it if such a patch changes the kind.
-  return merged.ok && merged.value['kind'] !== target['kind'] ? { ok: true, value: { ...merged.value, kind: kind.kind } } : merged;
+  return merged.ok && merged.value['kind'] !== target['kind']
+    ? { ok: true, value: { ...merged.value, kind: kind.kind } }
+    : merged;
 }
 
 /** Errors quote a strategic patch as it was sent. For other patches they quote the patched object. */
@@ -126,7 +149,10 @@ function quoted(kind: Kind, existing: KubeObject, { type, value }: SentPatch): s
     : mergePatchedText(kind, existing, value);
 }
 
-/** If the patched object is invalid, the error blames the patch. Models the field error `patch` of applyPatchToCurrentObject. */
+/**
+ * If the patched object is invalid, the error blames the patch. Models the field error `patch` of
+ * applyPatchToCurrentObject.
+ */
 function patchInvalid(shown: string, why: string): Status {
   return invalidStatus({ group: '', kind: '' }, '', [invalid('patch', shown, why)]);
 }

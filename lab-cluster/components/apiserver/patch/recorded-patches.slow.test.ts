@@ -1,4 +1,5 @@
-// Tests patches. Repeats all recorded patches of a real cluster, and applies kubectl's patch between two random objects.
+// Tests patches. Repeats all recorded patches of a real cluster, and applies kubectl's patch between two random
+// objects.
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -25,11 +25,12 @@ describe('a list with a merge key', () => {
   });
 
   it('is sorted in the order that the patch gives', () => {
-    expect(patched([A, B], { containers: [C], '$setElementOrder/containers': [{ name: 'b' }, { name: 'c' }, { name: 'a' }] })).toEqual([
-      B,
-      C,
-      A,
-    ]);
+    expect(
+      patched([A, B], {
+        containers: [C],
+        '$setElementOrder/containers': [{ name: 'b' }, { name: 'c' }, { name: 'a' }],
+      }),
+    ).toEqual([B, C, A]);
   });
 
   it('keeps items that the patch does not name next to their neighbours', () => {
@@ -51,17 +52,37 @@ describe('a list with a merge key', () => {
   });
 
   it.each<[string, Json, number, string]>([
-    ['an item without its key', { containers: [{ image: 'y' }] }, 500, 'map: map[image:y] does not contain declared merge key: name'],
+    [
+      'an item without its key',
+      { containers: [{ image: 'y' }] },
+      500,
+      'map: map[image:y] does not contain declared merge key: name',
+    ],
     [
       'an unknown directive',
       { containers: [{ name: 'a', $patch: 'burn' }] },
       500,
       'unknown patch type: burn in map: map[$patch:burn name:a]',
     ],
-    ['merging by directive', { containers: [{ name: 'a', $patch: 'merge' }] }, 500, 'merging lists cannot yet be specified in the patch'],
+    [
+      'merging by directive',
+      { containers: [{ name: 'a', $patch: 'merge' }] },
+      500,
+      'merging lists cannot yet be specified in the patch',
+    ],
     ['retained keys that are not a list', { $retainKeys: 'x' }, 400, 'invalid patch format of retainKeys'],
-    ['a key that is set and not retained', { $retainKeys: ['volumes'], containers: [] }, 400, 'invalid patch format of retainKeys'],
-    ['an order that is not a list', { '$setElementOrder/containers': 'a' }, 500, 'expected a []interface {}, but received a string'],
+    [
+      'a key that is set and not retained',
+      { $retainKeys: ['volumes'], containers: [] },
+      400,
+      'invalid patch format of retainKeys',
+    ],
+    [
+      'an order that is not a list',
+      { '$setElementOrder/containers': 'a' },
+      500,
+      'expected a []interface {}, but received a string',
+    ],
   ])('rejects %s', (_, patch, code, message) => {
     expect(patched([A], patch)).toEqual([code, message]);
   });
@@ -70,7 +91,11 @@ describe('a list with a merge key', () => {
 it('directives replace or empty a map, and remove values from a set', () => {
   const target = { metadata: { labels: { a: '1' }, annotations: { a: '1' }, finalizers: ['f/1', 'f/2'] } };
   const patch = {
-    metadata: { labels: { b: '2', $patch: 'replace' }, annotations: { $patch: 'delete' }, '$deleteFromPrimitiveList/finalizers': ['f/1'] },
+    metadata: {
+      labels: { b: '2', $patch: 'replace' },
+      annotations: { $patch: 'delete' },
+      '$deleteFromPrimitiveList/finalizers': ['f/1'],
+    },
   };
   expect(strategicMergePatch(deployments, target, patch)).toEqual({
     ok: true,
@@ -91,6 +116,10 @@ it('removes 50,000 keys of a map, and leaves the stored map as it is', () => {
   const keys = Array.from({ length: 50_000 }, (_, index) => `key-${index}`);
   const withValue = (value: unknown): Json => Object.fromEntries(keys.map((key) => [key, value]));
   const annotations = Object.freeze({ ...withValue('x'), kept: 'y' });
-  const result = strategicMergePatch(deployments, { metadata: { annotations } }, { metadata: { annotations: withValue(null) } });
+  const result = strategicMergePatch(
+    deployments,
+    { metadata: { annotations } },
+    { metadata: { annotations: withValue(null) } },
+  );
   expect(result).toEqual({ ok: true, value: { metadata: { annotations: { kept: 'y' } } } });
 });

@@ -5,10 +5,23 @@ import { badRequest } from '../../../api/shared/errors/status-errors.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import { type FieldSchema, type StructSchema, structOfKind, type ValueSchema } from '../../../api/shared/schema/schema-types.ts';
+import {
+  type FieldSchema,
+  type StructSchema,
+  structOfKind,
+  type ValueSchema,
+} from '../../../api/shared/schema/schema-types.ts';
 import { inElementOrder } from './element-order.ts';
 import { goValue } from './go-value.ts';
-import { BAD_ELEMENT_ORDER, BAD_RETAIN_KEYS, badDirective, badType, goTypeOf, noMergeKey, PatchProblem } from './patch-problem.ts';
+import {
+  BAD_ELEMENT_ORDER,
+  BAD_RETAIN_KEYS,
+  badDirective,
+  badType,
+  goTypeOf,
+  noMergeKey,
+  PatchProblem,
+} from './patch-problem.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 type List = readonly unknown[];
@@ -21,14 +34,24 @@ const ELEMENT_ORDER = '$setElementOrder/';
 const NO_KEYS: ReadonlySet<string> = new Set();
 
 /** The kind's schema decides which lists have merge keys. */
-export function strategicMergePatch(kind: Pick<Kind, 'apiVersion' | 'kind'>, target: Json, patch: unknown): Result<Json> {
+export function strategicMergePatch(
+  kind: Pick<Kind, 'apiVersion' | 'kind'>,
+  target: Json,
+  patch: unknown,
+): Result<Json> {
   if (!isPlainObject(patch))
-    return { ok: false, status: badRequest('json: cannot unmarshal array into Go value of type map[string]interface {}') };
+    return {
+      ok: false,
+      status: badRequest('json: cannot unmarshal array into Go value of type map[string]interface {}'),
+    };
   const result = mergeMap(target, patch, structOfKind(kind));
   return result instanceof PatchProblem ? { ok: false, status: result.status() } : { ok: true, value: result };
 }
 
-/** After `delete`, V8 stores an object as a hash table, which is larger and slower. So the first removals make a copy instead. */
+/**
+ * After `delete`, V8 stores an object as a hash table, which is larger and slower. So the first removals make a copy
+ * instead.
+ */
 const MAX_COPIES = 3;
 
 /** A map that is copied when it changes for the first time. */
@@ -106,7 +129,11 @@ function retainKeys(draft: Draft, patch: Json): PatchProblem | undefined {
 }
 
 /** Merges the lists for which the patch gives an order. Returns their keys, or an error. */
-function mergeOrderedLists(draft: Draft, patch: Json, struct: StructSchema | undefined): ReadonlySet<string> | PatchProblem {
+function mergeOrderedLists(
+  draft: Draft,
+  patch: Json,
+  struct: StructSchema | undefined,
+): ReadonlySet<string> | PatchProblem {
   let done: Set<string> | undefined;
   for (const directive of Object.keys(patch)) {
     if (!directive.startsWith('$') || !directive.startsWith(ELEMENT_ORDER)) continue;
@@ -147,10 +174,15 @@ function mergeOrderedLists(draft: Draft, patch: Json, struct: StructSchema | und
 const SHORT = 16;
 
 /**
- * Merges the usual case in one pass: a short list of objects, whose order names each item of both lists once. Undefined for other cases,
- * and for errors.
+ * Merges the usual case in one pass: a short list of objects, whose order names each item of both lists once. Undefined
+ * for other cases, and for errors.
  */
-function mergeInOrder(present: List | undefined, given: List | undefined, order: List, field: FieldSchema | undefined): List | undefined {
+function mergeInOrder(
+  present: List | undefined,
+  given: List | undefined,
+  order: List,
+  field: FieldSchema | undefined,
+): List | undefined {
   const key = mergeKeyOf(field);
   if (!key || present === undefined || given === undefined || order.length > SHORT) return undefined;
   const ids = idsOf(order, key);
@@ -165,7 +197,8 @@ function mergeInOrder(present: List | undefined, given: List | undefined, order:
     const old = presentIds.includes(id) ? (present[presentIds.indexOf(id)] as Json) : undefined;
     const change = givenIds[next] === id ? (given[next++] as Json) : undefined;
     if (old !== undefined) kept++;
-    const item = old === undefined || change === undefined ? (old ?? change) : mergeMap(old, change, innerStruct(field?.value));
+    const item =
+      old === undefined || change === undefined ? (old ?? change) : mergeMap(old, change, innerStruct(field?.value));
     if (item === undefined || item instanceof PatchProblem || item[key] !== id) return undefined;
     merged.push(item);
   }
@@ -193,7 +226,9 @@ function checkOrder(given: List, order: List, mergeKey: string): PatchProblem | 
     if (next < items.length && idOf(items[next]) === idOf(item)) next++;
   }
   if (next === items.length) return undefined;
-  return new PatchProblem(`The order in patch list:\n${goValue(given)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`);
+  return new PatchProblem(
+    `The order in patch list:\n${goValue(given)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`,
+  );
 }
 
 function deleteFrom(draft: Draft, key: string, doomed: unknown): PatchProblem | undefined {
@@ -209,7 +244,12 @@ function deleteFrom(draft: Draft, key: string, doomed: unknown): PatchProblem | 
   return undefined;
 }
 
-function mergeField(draft: Draft, key: string, value: unknown, field: FieldSchema | undefined): PatchProblem | undefined {
+function mergeField(
+  draft: Draft,
+  key: string,
+  value: unknown,
+  field: FieldSchema | undefined,
+): PatchProblem | undefined {
   if (value === null || value === undefined) {
     draft.remove(key);
     return undefined;
@@ -229,7 +269,8 @@ function mergeField(draft: Draft, key: string, value: unknown, field: FieldSchem
 /** Undefined if the patch's value is a directive that leaves nothing. */
 function mergeValue(present: unknown, value: unknown, field: FieldSchema | undefined): unknown {
   const isReplaced = field?.go.marks.replace !== undefined;
-  if (isPlainObject(present) && isPlainObject(value) && !isReplaced) return mergeMap(present, value, innerStruct(field?.value));
+  if (isPlainObject(present) && isPlainObject(value) && !isReplaced)
+    return mergeMap(present, value, innerStruct(field?.value));
   if (Array.isArray(present) && Array.isArray(value)) return mergeLists(present, value, field);
   return present === value ? present : withoutDirectives(value);
 }
@@ -257,7 +298,10 @@ function hasDirectives(value: unknown): boolean {
   return false;
 }
 
-/** The key that identifies the items of a list. It is '' for sets of plain values, and undefined for lists that are replaced. */
+/**
+ * The key that identifies the items of a list. It is '' for sets of plain values, and undefined for lists that are
+ * replaced.
+ */
 function mergeKeyOf(field: FieldSchema | undefined): string | undefined {
   return field?.value.form === 'list' ? field.go.marks.merge : undefined;
 }
@@ -270,7 +314,12 @@ function innerStruct(value: ValueSchema | undefined): StructSchema | undefined {
 /** For lists that are sorted afterwards. */
 const unsorted: typeof inElementOrder = (items) => items;
 
-function mergeLists(present: List, patch: List, field: FieldSchema | undefined, arrange = inElementOrder): List | PatchProblem {
+function mergeLists(
+  present: List,
+  patch: List,
+  field: FieldSchema | undefined,
+  arrange = inElementOrder,
+): List | PatchProblem {
   const key = mergeKeyOf(field);
   if (key === undefined) return deepEqual(present, patch) ? present : patch;
   if (present.length === 0 && patch.length === 0) return present;
@@ -358,5 +407,7 @@ function idBy(mergeKey: string): (item: unknown) => unknown {
 }
 
 function sameItems(list: List, present: unknown): boolean {
-  return Array.isArray(present) && list.length === present.length && list.every((item, index) => item === present[index]);
+  return (
+    Array.isArray(present) && list.length === present.length && list.every((item, index) => item === present[index])
+  );
 }

@@ -20,7 +20,9 @@ const { bodies } = JSON.parse(readFileSync(file, 'utf8')) as { readonly bodies: 
 const bytesOf = (encoded: string) => new Uint8Array(Buffer.from(encoded, 'base64'));
 const PROTOBUF = { 'content-type': 'application/vnd.kubernetes.protobuf' };
 // Kinds that are not served yet have no schema to decode them with.
-const readable = bodies.filter(({ json }) => structOfKind(json) !== undefined || structOf(`authentication.${json.kind}`) !== undefined);
+const readable = bodies.filter(
+  ({ json }) => structOfKind(json) !== undefined || structOf(`authentication.${json.kind}`) !== undefined,
+);
 
 describe('a protobuf body', () => {
   it('is recorded for many kinds', () => expect(readable.length).toBeGreaterThan(12));
@@ -34,7 +36,13 @@ describe('a protobuf body', () => {
     const { protobuf } = bodies.find(({ command }) => command.startsWith('kubectl create deployment')) as Recorded;
     const lab = createApiLab();
     const path = '/apis/apps/v1/namespaces/default/deployments';
-    const created = lab.ask({ method: 'POST', path, headers: PROTOBUF, body: bytesOf(protobuf), query: { fieldValidation: 'Strict' } });
+    const created = lab.ask({
+      method: 'POST',
+      path,
+      headers: PROTOBUF,
+      body: bytesOf(protobuf),
+      query: { fieldValidation: 'Strict' },
+    });
     expect(created).toMatchObject({
       code: 201,
       body: { kind: 'Deployment', spec: { replicas: 2, template: { spec: { dnsPolicy: 'ClusterFirst' } } } },

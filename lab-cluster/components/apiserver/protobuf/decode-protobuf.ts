@@ -17,7 +17,8 @@ import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import { inspectJson } from '../encoding/json-value.ts';
 import { fieldNumbers } from './field-numbers.ts';
 
-export type Decoded = { readonly ok: true; readonly value: Record<string, unknown> } | { readonly ok: false; readonly problem: string };
+export type Decoded =
+  { readonly ok: true; readonly value: Record<string, unknown> } | { readonly ok: false; readonly problem: string };
 
 /** `k8s` and a zero byte, which precede the envelope (runtime.Unknown). */
 const MAGIC = [0x6b, 0x38, 0x73, 0];
@@ -27,7 +28,9 @@ const ENVELOPE_RAW = 2;
 const EARLIEST_SECOND = -62_135_596_800;
 const LATEST_SECOND = 253_402_300_799;
 
-/** A schema can contain schemas without end. Each message is up to two levels in JSON, where the limit is twice this. */
+/**
+ * A schema can contain schemas without end. Each message is up to two levels in JSON, where the limit is twice this.
+ */
 const MAX_DEPTH = 100;
 let depth = 0;
 
@@ -64,10 +67,15 @@ function readEnvelope(bytes: Uint8Array, release?: Release): Record<string, unkn
   return object;
 }
 
-/** Options and bodies of subresources are not kinds of the registry. Their structs are found by name, with or without the group. */
+/**
+ * Options and bodies of subresources are not kinds of the registry. Their structs are found by name, with or without
+ * the group.
+ */
 function structNamed(apiVersion: string, kind: string, release?: Release): StructSchema | undefined {
   const group = /^([a-z]+)[^/]*\//.exec(apiVersion)?.[1] ?? '';
-  return structOfKind({ apiVersion, kind }, release) ?? structOf(`${group}.${kind}`, release) ?? structOf(kind, release);
+  return (
+    structOfKind({ apiVersion, kind }, release) ?? structOf(`${group}.${kind}`, release) ?? structOf(kind, release)
+  );
 }
 
 /** Reads the fields of the message `type` into `target`, a value of `struct`. */
@@ -185,7 +193,9 @@ function union(schema: ValueSchema, bytes: Uint8Array): unknown {
 }
 
 function isVarint(schema: ValueSchema): boolean {
-  return schema.form === 'scalar' && (schema.scalar === 'bool' || schema.scalar === 'int32' || schema.scalar === 'int64');
+  return (
+    schema.form === 'scalar' && (schema.scalar === 'bool' || schema.scalar === 'int32' || schema.scalar === 'int64')
+  );
 }
 
 function varintOf(value: Varint, schema: ValueSchema): number | boolean {
@@ -229,14 +239,17 @@ function instant(bytes: Uint8Array, scalar: 'Time' | 'MicroTime'): string | null
     if (field === 1) seconds = Number(value.value);
     if (field === 2) nanos = Number(value.value);
   });
-  if (seconds < EARLIEST_SECOND || seconds > LATEST_SECOND) throw new Malformed('the time is outside of the years 1 to 9999');
+  if (seconds < EARLIEST_SECOND || seconds > LATEST_SECOND)
+    throw new Malformed('the time is outside of the years 1 to 9999');
   if (nanos < 0 || nanos >= 1e9) throw new Malformed('the nanoseconds of the time are not between 0 and 999999999');
   const text = new Date(seconds * 1000).toISOString();
   if (scalar === 'Time') return `${text.slice(0, 19)}Z`;
   return `${text.slice(0, 19)}.${String(Math.floor(nanos / 1000)).padStart(6, '0')}Z`;
 }
 
-/** JSON texts inside protobuf: raw extensions and the trees of managed fields. The same limits apply as for JSON bodies. */
+/**
+ * JSON texts inside protobuf: raw extensions and the trees of managed fields. The same limits apply as for JSON bodies.
+ */
 function embedded(bytes: Uint8Array): unknown {
   const text = firstText(bytes);
   if (text === '') return null;

@@ -54,22 +54,35 @@ describe('a watch in protobuf', () => {
     expect(stream.response).toMatchObject({ code: 200, headers: { 'content-type': `${PROTOBUF};stream=watch` } });
     const frames = framesOf(stream);
     expect(frames.map(({ type }) => type)).toEqual(['ADDED', 'BOOKMARK', 'MODIFIED', 'DELETED']);
-    expect(frames[0]?.object).toMatchObject({ kind: 'ConfigMap', metadata: { name: 'a', labels: { x: 'y' } }, data: { k: 'v' } });
-    expect(frames[1]?.object).toMatchObject({ kind: 'ConfigMap', metadata: { annotations: { 'k8s.io/initial-events-end': 'true' } } });
+    expect(frames[0]?.object).toMatchObject({
+      kind: 'ConfigMap',
+      metadata: { name: 'a', labels: { x: 'y' } },
+      data: { k: 'v' },
+    });
+    expect(frames[1]?.object).toMatchObject({
+      kind: 'ConfigMap',
+      metadata: { annotations: { 'k8s.io/initial-events-end': 'true' } },
+    });
     expect(withoutTimes(frames[2]?.object)).toMatchObject(withoutTimes(changed) as object);
   });
 
   it('can send metadata only, and sends errors', () => {
     const lab = createApiLab();
     lab.post(MAPS, { metadata: { name: 'a' }, data: { k: 'v' } });
-    const metadata = lab.watch(MAPS, { resourceVersion: '0' }, { accept: `${PROTOBUF};as=PartialObjectMetadata;g=meta.k8s.io;v=v1` });
+    const metadata = lab.watch(
+      MAPS,
+      { resourceVersion: '0' },
+      { accept: `${PROTOBUF};as=PartialObjectMetadata;g=meta.k8s.io;v=v1` },
+    );
     const query = { resourceVersion: '1000000', sendInitialEvents: 'true', resourceVersionMatch: 'NotOlderThan' };
     const early = lab.watch(MAPS, query, { accept: PROTOBUF });
     lab.run(5000);
     const [first] = framesOf(metadata);
     expect(first).toMatchObject({ type: 'ADDED' });
     expect(metadata.response?.headers?.['content-type']).toBe(`${PROTOBUF};stream=watch`);
-    expect(framesOf(early)).toMatchObject([{ type: 'ERROR', object: { kind: 'Status', reason: 'Timeout', code: 504 } }]);
+    expect(framesOf(early)).toMatchObject([
+      { type: 'ERROR', object: { kind: 'Status', reason: 'Timeout', code: 504 } },
+    ]);
   });
 
   it('is not used if the client also accepts JSON, and is rejected for tables', () => {

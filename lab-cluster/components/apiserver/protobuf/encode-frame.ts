@@ -1,5 +1,6 @@
-// Encodes an event of a watch as a protobuf frame: the length, then the type of the event and the object. Models apimachinery's
-// LengthDelimitedFramer and the raw serializer of metav1.WatchEvent, where the object has its own envelope.
+// Encodes an event of a watch as a protobuf frame: the length, then the type of the event and the object. Models
+// apimachinery's LengthDelimitedFramer and the raw serializer of metav1.WatchEvent, where the object has its own
+// envelope.
 import type { WatchEvent } from '../../../api/shared/requests/request.ts';
 import { WireWriter } from '../../../base/protobuf/wire-writer.ts';
 import { encodeProtobuf } from './encode-protobuf.ts';

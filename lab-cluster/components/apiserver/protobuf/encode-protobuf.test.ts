@@ -27,7 +27,9 @@ describe('an object as protobuf', () => {
 
   it('is sent to clients that accept nothing else, and has the same content as JSON', () => {
     const lab = createApiLab();
-    const spec = { containers: [{ name: 'c', image: 'nginx', resources: { limits: { cpu: '1' } }, ports: [{ containerPort: 80 }] }] };
+    const spec = {
+      containers: [{ name: 'c', image: 'nginx', resources: { limits: { cpu: '1' } }, ports: [{ containerPort: 80 }] }],
+    };
     lab.post('/api/v1/namespaces', { metadata: { name: 'n', labels: { b: '2', a: '1' } } });
     const path = '/apis/apps/v1/namespaces/n/deployments/d';
     const labels = { app: 'd' };
@@ -39,7 +41,10 @@ describe('an object as protobuf', () => {
     const only = { accept: 'application/vnd.kubernetes.protobuf' };
     const { code, raw } = lab.ask({ method: 'GET', path, headers: only });
     expect({ code, contentType: raw?.contentType }).toEqual({ code: 200, contentType: only.accept });
-    expect(withoutNulls(decodeProtobuf(raw?.bytes ?? new Uint8Array()))).toEqual({ ok: true, value: withoutNulls(body) });
+    expect(withoutNulls(decodeProtobuf(raw?.bytes ?? new Uint8Array()))).toEqual({
+      ok: true,
+      value: withoutNulls(body),
+    });
     const both = lab.ask({ method: 'GET', path, headers: { accept: `${only.accept},application/json` } });
     expect(both.raw).toBeUndefined();
   });

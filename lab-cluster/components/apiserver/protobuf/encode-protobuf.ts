@@ -1,6 +1,7 @@
 // Encodes an answer as protobuf like Go: an envelope, and in it the object, field by field.
 // Models apimachinery/pkg/runtime/serializer/protobuf and the generated Marshal methods.
-// Simplified: of the unset times that are not pointers, only creationTimestamp is written. Readers decode both to the same value.
+// Simplified: of the unset times that are not pointers, only creationTimestamp is written. Readers decode both to the
+// same value.
 import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import {
   emptyOf,
@@ -44,9 +45,11 @@ export function isInProtobuf(kind: { readonly apiVersion: string; readonly kind:
 
 function encodeBody(object: Value, apiVersion: string, kind: string): WireWriter | undefined {
   const { items } = object;
-  if (Array.isArray(items) && kind.endsWith('List')) return encodeList(object, items, apiVersion, kind.slice(0, -'List'.length));
+  if (Array.isArray(items) && kind.endsWith('List'))
+    return encodeList(object, items, apiVersion, kind.slice(0, -'List'.length));
   const struct = kind === 'Status' ? structOf('Status') : structOfKind({ apiVersion, kind });
-  if (struct !== undefined) return fieldNumbers(struct.name).size === 0 ? undefined : encodeStruct(object, struct, struct.name);
+  if (struct !== undefined)
+    return fieldNumbers(struct.name).size === 0 ? undefined : encodeStruct(object, struct, struct.name);
   const meta = structOf('ObjectMeta');
   return kind === 'PartialObjectMetadata' && meta !== undefined
     ? new WireWriter().message(1, encodeStruct(object['metadata'] as Value, meta, meta.name))

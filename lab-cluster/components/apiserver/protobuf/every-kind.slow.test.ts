@@ -1,4 +1,5 @@
-// Typed Go clients send protobuf for every kind that supports it. So every endpoint that accepts an object must accept protobuf too.
+// Typed Go clients send protobuf for every kind that supports it. So every endpoint that accepts an object must accept
+// protobuf too.
 import { expect, it } from 'vitest';
 import { type Kind, pathOf } from '../../../api/kind.ts';
 import { kinds } from '../../../api/registry.ts';
@@ -40,8 +41,10 @@ it('every kind and every subresource accepts a protobuf body', () => {
     for (const name of namesOfSubresources(kind).filter((one) => !CONNECTING.has(one))) {
       const subresource = subresourceOf(name);
       const shown = subresource?.get === undefined ? lab.get(at) : lab.get(`${at}/${name}`);
-      if (subresource?.update !== undefined) note(`PUT ${kind.resource}/${name}`, send('PUT', `${at}/${name}`, shown.body));
-      if (subresource?.create !== undefined) note(`POST ${kind.resource}/${name}`, send('POST', `${at}/${name}`, POSTED[name]));
+      if (subresource?.update !== undefined)
+        note(`PUT ${kind.resource}/${name}`, send('PUT', `${at}/${name}`, shown.body));
+      if (subresource?.create !== undefined)
+        note(`POST ${kind.resource}/${name}`, send('POST', `${at}/${name}`, POSTED[name]));
     }
     // Another version of the kind may follow, which uses the same name.
     lab.delete(at);

@@ -9,7 +9,9 @@ const known = new Map<string, ReadonlyMap<number, NumberedField>>();
 export function fieldNumbers(struct: string): ReadonlyMap<number, NumberedField> {
   let fields = known.get(struct);
   if (fields === undefined) {
-    const numbered = (goFieldsOf(struct) ?? []).flatMap((field) => (field.number === undefined ? [] : [[field.number, field] as const]));
+    const numbered = (goFieldsOf(struct) ?? []).flatMap((field) =>
+      field.number === undefined ? [] : [[field.number, field] as const],
+    );
     fields = new Map(numbered.sort(([left], [right]) => left - right));
     known.set(struct, fields);
   }

@@ -1,7 +1,7 @@
-// Whether a request may take any time. Such requests have no timeout, and the audit log has an event for their start and their
-// end.
-// Models apiserver/pkg/server/filters/longrunning.go with kube-apiserver's settings: a request for logs counts even if it does
-// not follow them.
+// Whether a request may take any time. Such requests have no timeout, and the audit log has an event for their start
+// and their end.
+// Models apiserver/pkg/server/filters/longrunning.go with kube-apiserver's settings: a request for logs counts even if
+// it does not follow them.
 import type { Route } from './route.ts';
 
 const LONG_RUNNING: readonly string[] = ['attach', 'exec', 'proxy', 'log', 'portforward'];

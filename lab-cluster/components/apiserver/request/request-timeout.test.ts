@@ -38,19 +38,27 @@ describe('a request', () => {
     expect(answer).toMatchObject({ code: 504, body: { message: WRITE, reason: 'Timeout', code: 504 } });
     expect(ms).toBeGreaterThanOrEqual(200);
     expect(ms).toBeLessThan(210);
-    expect(events.filter(({ verb }) => verb === 'create').map(({ responseStatus }) => responseStatus.code)).toEqual([504]);
+    expect(events.filter(({ verb }) => verb === 'create').map(({ responseStatus }) => responseStatus.code)).toEqual([
+      504,
+    ]);
   });
 
   test('for a read of a future revision times out too', () => {
     const { answer, ms } = ask('GET', '1s', { resourceVersion: '1000000' });
-    expect(answer?.body).toMatchObject({ message: 'Timeout: request did not complete within the allotted timeout', code: 504 });
+    expect(answer?.body).toMatchObject({
+      message: 'Timeout: request did not complete within the allotted timeout',
+      code: 504,
+    });
     expect(ms).toBeLessThan(1010);
   });
 
-  test.each([undefined, '0', '0s', '-1s', '2m', '60s'])('with timeout %s waits until the server gives up', (timeout) => {
-    lab.kernel.kill('etcd-0');
-    expect(ask('POST', timeout).answer).toMatchObject({ code: 500 });
-  });
+  test.each([undefined, '0', '0s', '-1s', '2m', '60s'])(
+    'with timeout %s waits until the server gives up',
+    (timeout) => {
+      lab.kernel.kill('etcd-0');
+      expect(ask('POST', timeout).answer).toMatchObject({ code: 500 });
+    },
+  );
 
   test('that finishes before its timeout gets the usual answer', () => {
     const { answer } = ask('POST', '1s');

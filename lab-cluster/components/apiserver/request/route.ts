@@ -2,7 +2,12 @@
 // Models apiserver/pkg/endpoints/request/requestinfo.go.
 import { builtInCatalog, builtInCatalogOf, type Catalog } from '../../../api/catalog.ts';
 import type { Kind, ResourceVerb } from '../../../api/kind.ts';
-import { badRequest, methodNotAllowed, noSuchResource, notFoundStatus } from '../../../api/shared/errors/status-errors.ts';
+import {
+  badRequest,
+  methodNotAllowed,
+  noSuchResource,
+  notFoundStatus,
+} from '../../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { isSet } from '../rest/options.ts';
@@ -69,23 +74,33 @@ export function route(request: ApiRequest, catalog: Catalog = builtInCatalog): R
   if ('plain' in found) return { type: 'nonResource', verb: String(request.method).toLowerCase(), path: found.plain };
   const verb = verbOfMethod(request, found);
   if (verb === undefined)
-    return refused(request, found.kind.custom === undefined ? methodNotAllowed(undefined) : unsupported(found.kind, ''));
+    return refused(
+      request,
+      found.kind.custom === undefined ? methodNotAllowed(undefined) : unsupported(found.kind, ''),
+    );
   const { kind, namespace, subresource, object } = found;
   // A new custom object has its name from the body, even if the path has one.
   const name = kind.custom !== undefined && verb === 'create' && subresource === undefined ? undefined : found.name;
-  const exact = found.watched === true ? watchVerb(verb) : verbOf(verb, name, subresource, isSet(request.query, 'watch'));
+  const exact =
+    found.watched === true ? watchVerb(verb) : verbOf(verb, name, subresource, isSet(request.query, 'watch'));
   const everywhere = kind.namespaced && namespace === undefined;
   const problem = kind.custom === undefined ? undefined : customProblem(found, exact ?? verb);
   if (problem !== undefined) return refused(request, problem);
-  if (exact === undefined || (everywhere && exact !== 'list' && exact !== 'watch')) return refused(request, methodNotAllowed(undefined));
+  if (exact === undefined || (everywhere && exact !== 'list' && exact !== 'watch'))
+    return refused(request, methodNotAllowed(undefined));
   return { type: 'resource', verb: exact, kind, namespace, name, subresource, object };
 }
 
-/** Custom resources have a router of their own, with other errors. Models crdHandler.ServeHTTP of apiextensions-apiserver. */
+/**
+ * Custom resources have a router of their own, with other errors. Models crdHandler.ServeHTTP of
+ * apiextensions-apiserver.
+ */
 function customProblem({ kind, namespace, name, subresource }: Place, verb: Verb): Status | undefined {
   if (kind.namespaced && namespace === undefined && verb !== 'list' && verb !== 'watch') return plainNotFound();
   if (subresource === undefined)
-    return name === undefined && (verb === 'update' || verb === 'patch') ? badRequest('name must be provided') : undefined;
+    return name === undefined && (verb === 'update' || verb === 'patch')
+      ? badRequest('name must be provided')
+      : undefined;
   if (!kind.subresources.includes(subresource)) return notFoundStatus(kind, name ?? '');
   return verb === 'create' || verb === 'delete' ? unsupported(kind, verb) : undefined;
 }
@@ -105,7 +120,14 @@ function verbOfMethod(request: ApiRequest, { kind, subresource }: Place): Method
 
 /** Upstream answers unknown paths in plain text. As a Status this is a message without a reason. */
 export function plainNotFound(): Status {
-  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message: '404 page not found', code: 404 };
+  return {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message: '404 page not found',
+    code: 404,
+  };
 }
 
 function refused(request: ApiRequest, status: Status): RefusedRequest {
@@ -135,7 +157,15 @@ function readRequested(path: string): (RequestedResource & { readonly watched: b
   const [resource = '', name = '', subresource = ''] = inside ? all.slice(2) : all;
   const namespace = below ? (all[1] as string) : '';
   const version = segments[root === 'api' ? 1 : 2] as string;
-  return { group: root === 'api' ? '' : group, version, namespace, resource, name, subresource: watched ? '' : subresource, watched };
+  return {
+    group: root === 'api' ? '' : group,
+    version,
+    namespace,
+    resource,
+    name,
+    subresource: watched ? '' : subresource,
+    watched,
+  };
 }
 
 type Location = Place | Status | { readonly plain: string };
@@ -193,7 +223,10 @@ function readPlace(catalog: Catalog, group: string, version: string, all: readon
 }
 
 function placeOf(catalog: Catalog, group: string, version: string, parts: readonly string[]): Location {
-  const scoped = parts[0] === 'namespaces' && parts.length > 2 && !(parts.length === 3 && NAMESPACE_SUBRESOURCES.has(parts[2] as string));
+  const scoped =
+    parts[0] === 'namespaces' &&
+    parts.length > 2 &&
+    !(parts.length === 3 && NAMESPACE_SUBRESOURCES.has(parts[2] as string));
   const at = scoped ? 2 : 0;
   const namespace = scoped ? parts[1] : undefined;
   const plural = parts[at] as string;
@@ -204,7 +237,8 @@ function placeOf(catalog: Catalog, group: string, version: string, parts: readon
   if (kind === undefined || (scoped && !kind.namespaced))
     return builtInCatalogOf(catalog.release).isServedGroup(group) ? noSuchResource() : plainNotFound();
   const isUnknown = parts.length > at + 3 || (subresource !== undefined && !kind.subresources.includes(subresource));
-  if (kind.custom === undefined && (isUnknown || (!scoped && kind.namespaced && name !== undefined))) return noSuchResource();
+  if (kind.custom === undefined && (isUnknown || (!scoped && kind.namespaced && name !== undefined)))
+    return noSuchResource();
   let object = kind.collection;
   if (namespace !== undefined) object += `/${namespace}`;
   if (name !== undefined) object += `/${name}`;
@@ -212,7 +246,12 @@ function placeOf(catalog: Catalog, group: string, version: string, parts: readon
   return { kind, namespace, name, subresource, object };
 }
 
-function verbOf(method: MethodVerb, name: string | undefined, subresource: string | undefined, watch: boolean): Verb | undefined {
+function verbOf(
+  method: MethodVerb,
+  name: string | undefined,
+  subresource: string | undefined,
+  watch: boolean,
+): Verb | undefined {
   if (subresource !== undefined) return method;
   if (name !== undefined) return method === 'create' ? undefined : method;
   if (method === 'get') return watch ? 'watch' : 'list';

@@ -12,7 +12,11 @@ const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch']);
 export function storesObjects(request: ApiRequest): boolean {
   const target = route(request, builtInCatalogOf(NEWEST_RELEASE));
   // This needs no catalog: every unknown resource of another group counts as a custom one.
-  if (target.type === 'refused' && target.requested?.group.includes('.') === true && !isServedGroup(target.requested.group))
+  if (
+    target.type === 'refused' &&
+    target.requested?.group.includes('.') === true &&
+    !isServedGroup(target.requested.group)
+  )
     return request.method !== 'GET' && !isSet(request.query, 'dryRun');
   if (target.type !== 'resource' || READS.has(target.verb)) return false;
   return target.kind.computed !== true && target.subresource !== 'token' && !isSet(request.query, 'dryRun');

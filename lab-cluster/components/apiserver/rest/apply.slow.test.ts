@@ -9,7 +9,13 @@ import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts'
 const WEB = '/apis/apps/v1/namespaces/default/deployments/web';
 const MAP = '/api/v1/namespaces/default/configmaps/m';
 
-function apply(lab: ApiLab, path: string, body: unknown, fieldManager: string, query: Record<string, string> = {}): ApiResponse {
+function apply(
+  lab: ApiLab,
+  path: string,
+  body: unknown,
+  fieldManager: string,
+  query: Record<string, string> = {},
+): ApiResponse {
   return lab.ask({
     method: 'PATCH',
     path,
@@ -62,7 +68,13 @@ describe('creating an object by an apply', () => {
     lab.post(`/apis/${api}/v1/clusterroles`, { apiVersion: `${api}/v1`, kind: 'ClusterRole', metadata, rules });
     const roleRef = { apiGroup: api, kind: 'ClusterRole', name: 'patcher' };
     const subjects = [{ apiGroup: api, kind: 'User', name: 'jane' }];
-    lab.post(`/apis/${api}/v1/clusterrolebindings`, { apiVersion: `${api}/v1`, kind: 'ClusterRoleBinding', metadata, roleRef, subjects });
+    lab.post(`/apis/${api}/v1/clusterrolebindings`, {
+      apiVersion: `${api}/v1`,
+      kind: 'ClusterRoleBinding',
+      metadata,
+      roleRef,
+      subjects,
+    });
     const asJane = (): ApiResponse =>
       lab.ask({
         method: 'PATCH',
@@ -85,7 +97,12 @@ describe('creating an object by an apply', () => {
 describe('an apply', () => {
   it('creates a missing object, and owns only the fields that it sets', () => {
     const lab = createApiLab();
-    const created = apply(lab, MAP, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}\ndata: {k: v1, only: a}\n', 'a');
+    const created = apply(
+      lab,
+      MAP,
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}\ndata: {k: v1, only: a}\n',
+      'a',
+    );
     expect(created.code).toBe(201);
     expect(ownersOf(created).map(({ manager, operation, fieldsV1 }) => ({ manager, operation, fieldsV1 }))).toEqual([
       { manager: 'a', operation: 'Apply', fieldsV1: { 'f:data': { 'f:k': {}, 'f:only': {} } } },
@@ -103,7 +120,10 @@ describe('an apply', () => {
     const lab = createApiLab();
     apply(lab, MAP, configMap({ k: 'v1', l: 'v1' }), 'a');
     const one = apply(lab, MAP, configMap({ k: 'v2' }), 'b');
-    expect([one.code, statusOf(one).message]).toEqual([409, 'Apply failed with 1 conflict: conflict with "a": .data.k']);
+    expect([one.code, statusOf(one).message]).toEqual([
+      409,
+      'Apply failed with 1 conflict: conflict with "a": .data.k',
+    ]);
     const two = apply(lab, MAP, configMap({ k: 'v2', l: 'v2' }), 'b');
     expect(statusOf(two).message).toBe('Apply failed with 2 conflicts: conflicts with "a":\n- .data.k\n- .data.l');
     expect(statusOf(two).details?.causes).toEqual([
@@ -116,7 +136,9 @@ describe('an apply', () => {
     const lab = createApiLab();
     lab.post('/apis/apps/v1/namespaces/default/deployments', deployment([C], { replicas: 2 }));
     const refused = apply(lab, WEB, deployment([C], { replicas: 3 }), 'b');
-    expect(statusOf(refused).message).toBe('Apply failed with 1 conflict: conflict with "unknown" using apps/v1: .spec.replicas');
+    expect(statusOf(refused).message).toBe(
+      'Apply failed with 1 conflict: conflict with "unknown" using apps/v1: .spec.replicas',
+    );
   });
 
   it('with force takes fields from their owner', () => {
@@ -124,7 +146,10 @@ describe('an apply', () => {
     apply(lab, MAP, configMap({ k: 'v1', only: 'a' }), 'a');
     const forced = apply(lab, MAP, configMap({ k: 'v2' }), 'b', { force: 'true' });
     expect(dataOf(forced)).toEqual({ k: 'v2', only: 'a' });
-    expect(ownersOf(forced).map(({ fieldsV1 }) => fieldsV1)).toEqual([{ 'f:data': { 'f:only': {} } }, { 'f:data': { 'f:k': {} } }]);
+    expect(ownersOf(forced).map(({ fieldsV1 }) => fieldsV1)).toEqual([
+      { 'f:data': { 'f:only': {} } },
+      { 'f:data': { 'f:k': {} } },
+    ]);
   });
 
   it('removes the fields that it no longer contains, unless another manager owns them', () => {
@@ -161,29 +186,53 @@ describe('an apply', () => {
   it('of the status owns status fields under its subresource, and cannot set the spec', () => {
     const lab = createApiLab();
     apply(lab, WEB, deployment([C], { replicas: 1 }), 'a');
-    const status = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: { replicas: 9 }, status: { replicas: 1 } };
+    const status = {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: 'web' },
+      spec: { replicas: 9 },
+      status: { replicas: 1 },
+    };
     const answer = apply(lab, `${WEB}/status`, status, 'controller');
     expect((answer.body as unknown as { spec: { replicas: number } }).spec.replicas).toBe(1);
     const entry = ownersOf(answer).find(({ manager }) => manager === 'controller');
-    expect(entry).toMatchObject({ subresource: 'status', operation: 'Apply', fieldsV1: { 'f:status': { 'f:replicas': {} } } });
+    expect(entry).toMatchObject({
+      subresource: 'status',
+      operation: 'Apply',
+      fieldsV1: { 'f:status': { 'f:replicas': {} } },
+    });
     expect(entry?.fieldsV1).not.toHaveProperty('f:spec');
   });
 
   it('by kubectl takes over fields of client-side apply, and keeps its annotation up to date', () => {
     const lab = createApiLab();
-    const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(deployment([C], { replicas: 2 })) };
+    const annotations = {
+      'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(deployment([C], { replicas: 2 })),
+    };
     const before = deployment([C], { replicas: 2 }) as { metadata: object };
     const query = { fieldManager: 'kubectl-client-side-apply' };
-    lab.post('/apis/apps/v1/namespaces/default/deployments', { ...before, metadata: { name: 'web', annotations } }, query);
+    lab.post(
+      '/apis/apps/v1/namespaces/default/deployments',
+      { ...before, metadata: { name: 'web', annotations } },
+      query,
+    );
     expect(apply(lab, WEB, deployment([C], { replicas: 3 }), 'someone').code).toBe(409);
     const moved = apply(lab, WEB, deployment([C], { replicas: 3 }), 'kubectl');
     expect(moved.code).toBe(200);
-    const lastApplied = (moved.body as KubeObject).metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
+    const lastApplied = (moved.body as KubeObject).metadata.annotations?.[
+      'kubectl.kubernetes.io/last-applied-configuration'
+    ];
     expect(JSON.parse(lastApplied ?? '')).toMatchObject({ spec: { replicas: 3 } });
   });
 
   it.each<[string, unknown, Record<string, string>, number, string]>([
-    ['without a manager', configMap({}), { fieldManager: '' }, 422, 'fieldManager: Required value: is required for apply patch'],
+    [
+      'without a manager',
+      configMap({}),
+      { fieldManager: '' },
+      422,
+      'fieldManager: Required value: is required for apply patch',
+    ],
     [
       'with managedFields',
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm', managedFields: [{}] } },
@@ -191,7 +240,13 @@ describe('an apply', () => {
       400,
       'metadata.managedFields must be nil',
     ],
-    ['of another kind', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'm' } }, {}, 400, 'invalid object type: /v1, Kind=Secret'],
+    [
+      'of another kind',
+      { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'm' } },
+      {},
+      400,
+      'invalid object type: /v1, Kind=Secret',
+    ],
     [
       'of another name',
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x' } },
@@ -242,12 +297,20 @@ describe('an apply', () => {
 
   it('adds an item if a key is null, because only an absent key has a default', () => {
     const lab = createApiLab();
-    const service = (port: object): unknown => ({ apiVersion: 'v1', kind: 'Service', metadata: { name: 's' }, spec: { ports: [port] } });
+    const service = (port: object): unknown => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 's' },
+      spec: { ports: [port] },
+    });
     const path = '/api/v1/namespaces/default/services/s';
     expect(apply(lab, path, service({ port: 80 }), 'a').code).toBe(201);
     expect(apply(lab, path, service({ port: 80 }), 'b').code).toBe(200);
     const refused = apply(lab, path, service({ port: 80, protocol: null }), 'b');
-    expect([refused.code, statusOf(refused).message]).toEqual([422, expect.stringContaining('spec.ports[1]: Duplicate value')]);
+    expect([refused.code, statusOf(refused).message]).toEqual([
+      422,
+      expect.stringContaining('spec.ports[1]: Duplicate value'),
+    ]);
   });
 
   it('accepts managedFields with an unreadable entry, and ignores them', () => {
@@ -304,7 +367,8 @@ describe('applies of random configurations', () => {
           const others = [...configurations].filter(([name]) => name !== manager).map(([, owned]) => owned);
           // After an apply with force, managers with another value no longer own the field.
           for (const owned of others)
-            for (const key of Object.keys(wanted)) if (owned[key] !== undefined && live[key] !== wanted[key]) delete owned[key];
+            for (const key of Object.keys(wanted))
+              if (owned[key] !== undefined && live[key] !== wanted[key]) delete owned[key];
           const dropped = Object.keys(before).filter(
             (key) => wanted[key] === undefined && others.every((owned) => owned[key] === undefined),
           );
@@ -333,7 +397,8 @@ describe('applies of random configurations', () => {
         const other = Object.fromEntries(Object.entries(all).filter(([key]) => !chosen.includes(key)));
         const inOrder = (steps: readonly (readonly [string, Record<string, string>])[]): unknown => {
           const lab = createApiLab();
-          for (const [manager, wanted] of steps) expect(apply(lab, MAP, configMap(wanted), manager).code).toBeLessThan(300);
+          for (const [manager, wanted] of steps)
+            expect(apply(lab, MAP, configMap(wanted), manager).code).toBeLessThan(300);
           const left = lab.get(MAP);
           return [
             dataOf(left) ?? {},

@@ -89,10 +89,17 @@ function* applyAny(
 }
 
 function isAbsence(status: Status, kind: Kind, name: string): boolean {
-  return status.reason === 'NotFound' && status.details?.name === name && status.details.kind === storedKindOf(kind).plural;
+  return (
+    status.reason === 'NotFound' && status.details?.name === name && status.details.kind === storedKindOf(kind).plural
+  );
 }
 
-function* createApplied(call: ResourceCall, server: Server, query: WriteQuery, config: Configuration): Task<Result<Written>> {
+function* createApplied(
+  call: ResourceCall,
+  server: Server,
+  query: WriteQuery,
+  config: Configuration,
+): Task<Result<Written>> {
   const { kind, namespace, name = '' } = call.route;
   const applied = yield* appliedState(call, server, query, config, undefined);
   if (!applied.ok) return applied;
@@ -109,7 +116,12 @@ function* createApplied(call: ResourceCall, server: Server, query: WriteQuery, c
 }
 
 /** Parses the configuration. Repeated keys are reported after all other problems, like upstream. */
-export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQuery, release: Release): Result<Configuration> {
+export function readConfiguration(
+  kind: Kind,
+  request: ApiRequest,
+  query: WriteQuery,
+  release: Release,
+): Result<Configuration> {
   const body = readPatchBody(request, 'yaml', kind);
   const noun = release.has('PatchErrorWording') ? 'patch' : 'YAML';
   if (!body.ok) {
@@ -120,15 +132,26 @@ export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQ
   const { value, duplicates } = body.value;
   if (value !== null && !isPlainObject(value)) {
     const why = `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type map[string]interface {}`;
-    return { ok: false, status: badRequest(`error decoding ${noun}: error unmarshaling JSON: while decoding JSON: ${why}`) };
+    return {
+      ok: false,
+      status: badRequest(`error decoding ${noun}: error unmarshaling JSON: while decoding JSON: ${why}`),
+    };
   }
   const config = value ?? {};
-  const problem = checkConfiguration(kind, config) ?? checkTypes(kind, config, release) ?? strictProblem(duplicates, query, noun);
+  const problem =
+    checkConfiguration(kind, config) ?? checkTypes(kind, config, release) ?? strictProblem(duplicates, query, noun);
   if (problem !== undefined) return { ok: false, status: problem };
-  return { ok: true, value: { value: config, warnings: query.fieldValidation === 'Warn' ? duplicates.flatMap(asWarnings) : [] } };
+  return {
+    ok: true,
+    value: { value: config, warnings: query.fieldValidation === 'Warn' ? duplicates.flatMap(asWarnings) : [] },
+  };
 }
 
-function strictProblem(duplicates: ParsedText['duplicates'], { fieldValidation }: WriteQuery, noun: string): Status | undefined {
+function strictProblem(
+  duplicates: ParsedText['duplicates'],
+  { fieldValidation }: WriteQuery,
+  noun: string,
+): Status | undefined {
   if (fieldValidation !== 'Strict' || duplicates.length === 0) return undefined;
   return badRequest(`error strict decoding ${noun}: error converting YAML to JSON: ${duplicates.join('\n')}`);
 }
@@ -139,7 +162,9 @@ function checkConfiguration(kind: Kind, config: Json): Status | undefined {
     return badRequest(`invalid object type: ${groupVersionKind(apiVersion, name)}`);
   }
   const managed = isPlainObject(metadata) ? metadata['managedFields'] : undefined;
-  return Array.isArray(managed) && areReadable(kind, managed) ? badRequest('metadata.managedFields must be nil') : undefined;
+  return Array.isArray(managed) && areReadable(kind, managed)
+    ? badRequest('metadata.managedFields must be nil')
+    : undefined;
 }
 
 /** For upstream, a list with an unreadable entry is absent. Models GetManagedFields of an Unstructured. */
@@ -179,7 +204,10 @@ function* appliedState(
   const type = mergeTypeOf(kind);
   if (!fitsType(type, live)) {
     const problem = typedProblem(type, live, 'stored');
-    return { ok: false, status: plainFailure(`failed to create typed live object (${subjectOf(kind, { ...live })}): ${problem}`) };
+    return {
+      ok: false,
+      status: plainFailure(`failed to create typed live object (${subjectOf(kind, { ...live })}): ${problem}`),
+    };
   }
   const merge = (force: boolean): Task<ApplyOutcome | string> => {
     const request: ApplyRequest = {
@@ -219,9 +247,16 @@ function* appliedState(
   };
 }
 
-export function decodeApplied(kind: Kind, merged: Json, live: KubeObject | undefined, config: Json, release: Release): Result<Decoded> {
+export function decodeApplied(
+  kind: Kind,
+  merged: Json,
+  live: KubeObject | undefined,
+  config: Json,
+  release: Release,
+): Result<Decoded> {
   if (merged === (live as unknown)) return { ok: true, value: { object: live as KubeObject, warnings: [] } };
-  // A new object must be a private copy, because later steps write into it. Decoding changes a custom one, whose nulls are still needed.
+  // A new object must be a private copy, because later steps write into it. Decoding changes a custom one, whose nulls
+  // are still needed.
   const value = live === undefined || kind.custom !== undefined ? (cloneValue(merged) as Json) : merged;
   const decoded = conform(kind, value, release, 'Ignore', { duplicates: [], isYaml: false, reader: 'converter' }, live);
   if (decoded.ok && kind.custom !== undefined)
@@ -230,10 +265,14 @@ export function decodeApplied(kind: Kind, merged: Json, live: KubeObject | undef
   return { ok: false, status: unreadableResult(kind, config, decoded.failure) };
 }
 
-/** Decoding drops the nulls of a custom object. Upstream does not decode what an apply has merged, so its validation rejects them. */
+/**
+ * Decoding drops the nulls of a custom object. Upstream does not decode what an apply has merged, so its validation
+ * rejects them.
+ */
 function withNulls<T>(decoded: T, merged: unknown): T {
   if (decoded === merged) return decoded;
-  if (Array.isArray(decoded) && Array.isArray(merged)) return decoded.map((item: unknown, at) => withNulls(item, merged[at])) as T;
+  if (Array.isArray(decoded) && Array.isArray(merged))
+    return decoded.map((item: unknown, at) => withNulls(item, merged[at])) as T;
   if (!isPlainObject(decoded) || !isPlainObject(merged)) return decoded;
   const result: Record<string, unknown> = { ...decoded };
   for (const [name, value] of Object.entries(merged)) {
@@ -244,7 +283,10 @@ function withNulls<T>(decoded: T, merged: unknown): T {
   return result as T;
 }
 
-/** Upstream checks formats like times and quantities when it converts the merged object, and reports a failed conversion as its own error. */
+/**
+ * Upstream checks formats like times and quantities when it converts the merged object, and reports a failed conversion
+ * as its own error.
+ */
 function unreadableResult(kind: Kind, config: Json, { step, why }: DecodeFailure): Status {
   const subject = subjectOf(kind, config);
   if (step === 'conversion') return plainFailure(`failed to convert to unversioned (${subject}): ${why}`);

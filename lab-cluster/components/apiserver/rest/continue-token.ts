@@ -1,4 +1,5 @@
-// The continue token of a list: an opaque text that tells where the next page begins. Models apiserver/pkg/storage/continue.go.
+// The continue token of a list: an opaque text that tells where the next page begins. Models
+// apiserver/pkg/storage/continue.go.
 import { jsonProblem } from '../../../api/shared/go/json-problem.ts';
 import { base64Url, bytesFromBase64Url, fromBase64Url } from '../../../base/text/base64url.ts';
 
@@ -26,7 +27,8 @@ export function restartedToken({ startKey }: PagePlace): string {
 
 export function readContinueToken(token: string): ReadToken {
   const undecodable = base64Problem(token);
-  if (undecodable !== undefined) return { ok: false, problem: `${INVALID}: illegal base64 data at input byte ${undecodable}` };
+  if (undecodable !== undefined)
+    return { ok: false, problem: `${INVALID}: illegal base64 data at input byte ${undecodable}` };
   const text = fromBase64Url(token) ?? bytesFromBase64Url(token) ?? '';
   const problem = jsonProblem(text);
   if (problem !== undefined) return { ok: false, problem: `${INVALID}: ${problem}` };
@@ -34,12 +36,16 @@ export function readContinueToken(token: string): ReadToken {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return { ok: false, problem: INVALID };
   const { v, rv, start }: { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown } = value;
   if (v !== VERSION) {
-    return { ok: false, problem: `${INVALID}: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}` };
+    return {
+      ok: false,
+      problem: `${INVALID}: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`,
+    };
   }
   if (typeof rv !== 'number' || !Number.isSafeInteger(rv) || rv === 0) {
     return { ok: false, problem: `${INVALID}: incorrect encoded start resourceVersion (version ${VERSION})` };
   }
-  if (typeof start !== 'string' || start === '') return { ok: false, problem: `${INVALID}: encoded start key empty (version ${VERSION})` };
+  if (typeof start !== 'string' || start === '')
+    return { ok: false, problem: `${INVALID}: encoded start key empty (version ${VERSION})` };
   const key = start.startsWith('/') ? start : `/${start}`;
   // A key that leaves its collection could reveal objects that the client may not read.
   if (/\/(?:\.{0,2})(?:\/|$)/.test(key)) return { ok: false, problem: `${INVALID}: ${start}` };

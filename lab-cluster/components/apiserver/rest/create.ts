@@ -1,4 +1,5 @@
-// Handles POST: reads the object from the request, stores it, and returns it. The steps in between are in write/steps.ts.
+// Handles POST: reads the object from the request, stores it, and returns it. The steps in between are in
+// write/steps.ts.
 import type { Task } from '../../../base/sim/sim.ts';
 import { noteRequestObject } from '../audit/audit.ts';
 import { decodeObject } from '../encoding/decode.ts';
@@ -32,9 +33,17 @@ export function* create(call: ResourceCall, server: Server): Task<Answer> {
   return written.ok ? created(call, server, written.value, query.value, form.value) : refusal(call, written.status);
 }
 
-export function created(call: ResourceCall, server: Server, written: Written, query: WriteQuery, form: Representation): Answer {
+export function created(
+  call: ResourceCall,
+  server: Server,
+  written: Written,
+  query: WriteQuery,
+  form: Representation,
+): Answer {
   const { object, revision } = written;
   const body = representObject(call.route.kind, object, form, server.sim.clock, server.release);
-  const end = query.dryRun ? serveEnd(call, objectWritten('dryRun'), 201) : serveEnd(call, objectWritten('created'), 201, revision);
+  const end = query.dryRun
+    ? serveEnd(call, objectWritten('dryRun'), 201)
+    : serveEnd(call, objectWritten('created'), 201, revision);
   return { response: { code: 201, body }, end };
 }

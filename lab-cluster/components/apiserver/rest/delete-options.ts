@@ -22,7 +22,15 @@ export interface DeleteQuery {
   readonly preconditions: { readonly uid?: string; readonly resourceVersion?: string } | undefined;
 }
 
-const FIELDS = ['kind', 'apiVersion', 'gracePeriodSeconds', 'preconditions', 'orphanDependents', 'propagationPolicy', 'dryRun'] as const;
+const FIELDS = [
+  'kind',
+  'apiVersion',
+  'gracePeriodSeconds',
+  'preconditions',
+  'orphanDependents',
+  'propagationPolicy',
+  'dryRun',
+] as const;
 export const UNSAFE = 'ignoreStoreReadErrorWithClusterBreakingPotential';
 const POLICIES = ['Foreground', 'Background', 'Orphan'];
 
@@ -44,15 +52,21 @@ function decodeOptions(call: Call): Result<DeleteQuery> {
   // Options in the query only count if there is no body.
   if (value === null) return fromQuery(request);
   if (!isPlainObject(value))
-    return { ok: false, status: unknownKind(`json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${TYPE_META}`) };
+    return {
+      ok: false,
+      status: unknownKind(`json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${TYPE_META}`),
+    };
   const { kind = '', apiVersion = 'v1' } = value;
   if (kind !== '' && kind !== 'DeleteOptions') {
     const why = `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme ${JSON.stringify(SCHEME)}`;
     return { ok: false, status: plainFailure(why) };
   }
   const options = deleteOptionsOf(value);
-  if (options.ok || options.status.code === 422) noteOptions(call, { apiVersion: META_VERSION, ...value, kind: 'DeleteOptions' });
-  return options.ok || options.status.code !== 400 ? options : { ok: false, status: plainFailure(options.status.message ?? '') };
+  if (options.ok || options.status.code === 422)
+    noteOptions(call, { apiVersion: META_VERSION, ...value, kind: 'DeleteOptions' });
+  return options.ok || options.status.code !== 400
+    ? options
+    : { ok: false, status: plainFailure(options.status.message ?? '') };
 }
 
 /** Stores the known options for the audit log. */
@@ -132,9 +146,14 @@ export function shownOptions(options: DeleteQuery): Readonly<Record<string, unkn
 function preconditionsOf(given: unknown): DeleteQuery['preconditions'] {
   if (!isPlainObject(given)) return undefined;
   const { uid, resourceVersion } = given;
-  return { ...(typeof uid === 'string' ? { uid } : {}), ...(typeof resourceVersion === 'string' ? { resourceVersion } : {}) };
+  return {
+    ...(typeof uid === 'string' ? { uid } : {}),
+    ...(typeof resourceVersion === 'string' ? { resourceVersion } : {}),
+  };
 }
 
 function wrongType(field: string, type: string, value: unknown): ReturnType<typeof badRequest> {
-  return badRequest(`json: cannot unmarshal ${jsonTypeName(value)} into Go struct field DeleteOptions.${field} of type ${type}`);
+  return badRequest(
+    `json: cannot unmarshal ${jsonTypeName(value)} into Go struct field DeleteOptions.${field} of type ${type}`,
+  );
 }

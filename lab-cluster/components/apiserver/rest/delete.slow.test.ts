@@ -16,14 +16,25 @@ beforeEach(() => {
 });
 
 const objectOf = ({ body }: ApiResponse): KubeObject => body as KubeObject;
-const messageOf = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [code, (body as Status).message];
-const put = (name: string, metadata: object = {}): KubeObject => objectOf(lab.post(MAPS, { metadata: { name, ...metadata } }));
-const names = (response: ApiResponse): readonly string[] => (response.body as ObjectList).items.map(({ metadata }) => metadata.name);
+const messageOf = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [
+  code,
+  (body as Status).message,
+];
+const put = (name: string, metadata: object = {}): KubeObject =>
+  objectOf(lab.post(MAPS, { metadata: { name, ...metadata } }));
+const names = (response: ApiResponse): readonly string[] =>
+  (response.body as ObjectList).items.map(({ metadata }) => metadata.name);
 
 describe('the answer to a deletion', () => {
   test('is a Status that names the deleted object, without a code', () => {
     const { uid } = put('a').metadata;
-    const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details: { name: 'a', kind: 'configmaps', uid } };
+    const body = {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata: {},
+      status: 'Success',
+      details: { name: 'a', kind: 'configmaps', uid },
+    };
     expect(lab.delete(`${MAPS}/a`)).toMatchObject({ code: 200, body });
     expect(lab.get(`${MAPS}/a`).code).toBe(404);
   });
@@ -92,7 +103,10 @@ describe('an invalid deletion', () => {
     [{ dryRun: ['Some'] }, 'dryRun: Unsupported value: ["Some"]: supported values: "All"'],
   ])('with %o is rejected', (options, why) => {
     put('a');
-    expect(messageOf(lab.delete(`${MAPS}/a`, options))).toEqual([422, `DeleteOptions.meta.k8s.io "" is invalid: ${why}`]);
+    expect(messageOf(lab.delete(`${MAPS}/a`, options))).toEqual([
+      422,
+      `DeleteOptions.meta.k8s.io "" is invalid: ${why}`,
+    ]);
   });
 
   test('is rejected with the precondition that failed', () => {
@@ -102,7 +116,9 @@ describe('an invalid deletion', () => {
       409,
       `Operation cannot be fulfilled on ConfigMap "a": the UID in the precondition (x) does not match the UID in record (${uid}). The object might have been deleted and then recreated`,
     ]);
-    expect(messageOf(lab.delete(`${MAPS}/a`, { preconditions: { resourceVersion: '1' } }))[1]).toContain(`in record (${resourceVersion})`);
+    expect(messageOf(lab.delete(`${MAPS}/a`, { preconditions: { resourceVersion: '1' } }))[1]).toContain(
+      `in record (${resourceVersion})`,
+    );
     expect(lab.delete(`${MAPS}/a`, { preconditions: { uid, resourceVersion } }).code).toBe(200);
   });
 
@@ -117,7 +133,10 @@ describe('an invalid deletion', () => {
 
 describe('a graceful deletion', () => {
   const pod = { metadata: { name: 'p' }, spec: { nodeName: 'node-1', containers: [{ name: 'c', image: 'nginx' }] } };
-  const grace = (response: ApiResponse): unknown => [response.code, objectOf(response).metadata.deletionGracePeriodSeconds];
+  const grace = (response: ApiResponse): unknown => [
+    response.code,
+    objectOf(response).metadata.deletionGracePeriodSeconds,
+  ];
 
   test('can become shorter but not longer', () => {
     lab.post(PODS, pod);
@@ -157,7 +176,8 @@ describe('a graceful deletion', () => {
 
 describe('the deletion of a collection', () => {
   test('returns the selected objects as they were before', () => {
-    for (const name of ['a', 'b', 'c']) put(name, { labels: { n: name }, ...(name === 'b' ? { finalizers: ['example.com/hold'] } : {}) });
+    for (const name of ['a', 'b', 'c'])
+      put(name, { labels: { n: name }, ...(name === 'b' ? { finalizers: ['example.com/hold'] } : {}) });
     const answer = lab.delete(MAPS, undefined, { labelSelector: 'n in (a,b)' });
     expect(names(answer)).toEqual(['a', 'b']);
     expect((answer.body as ObjectList).items[1]?.metadata.deletionTimestamp).toBeUndefined();
@@ -166,7 +186,10 @@ describe('the deletion of a collection', () => {
 
   test('reports an invalid selection before invalid options', () => {
     const [code, message] = messageOf(lab.delete(MAPS, { propagationPolicy: 'Never' }, { fieldSelector: 'data.k=v' }));
-    expect([code, message]).toEqual([400, '"data.k" is not a known field selector: only "metadata.name", "metadata.namespace"']);
+    expect([code, message]).toEqual([
+      400,
+      '"data.k" is not a known field selector: only "metadata.name", "metadata.namespace"',
+    ]);
   });
 
   test('with a limit deletes one page and returns a token for the next', () => {
@@ -188,7 +211,10 @@ describe('a PUT to a free name', () => {
     const path = '/apis/coordination.k8s.io/v1/namespaces/default/leases/l';
     const answer = lab.put(path, { metadata: { name: 'l' }, spec: { holderIdentity: 'me' } });
     expect(answer).toMatchObject({ code: 201, body: { metadata: { name: 'l' } } });
-    const service = lab.put('/api/v1/namespaces/default/services/s', { metadata: { name: 's' }, spec: { ports: [{ port: 80 }] } });
+    const service = lab.put('/api/v1/namespaces/default/services/s', {
+      metadata: { name: 's' },
+      spec: { ports: [{ port: 80 }] },
+    });
     expect([service.code, (service.body as unknown as { spec: { clusterIP: string } }).spec.clusterIP]).toEqual([
       201,
       expect.stringMatching(/^10\./),
@@ -206,7 +232,10 @@ describe('a PUT to a free name', () => {
   });
 
   test('is rejected with code 404 for other kinds, even with a uid', () => {
-    expect(messageOf(lab.put(`${MAPS}/new`, { metadata: { name: 'new' } }))).toEqual([404, 'configmaps "new" not found']);
+    expect(messageOf(lab.put(`${MAPS}/new`, { metadata: { name: 'new' } }))).toEqual([
+      404,
+      'configmaps "new" not found',
+    ]);
     expect(lab.put(`${MAPS}/new`, { metadata: { name: 'new', uid: 'x' } }).code).toBe(404);
   });
 

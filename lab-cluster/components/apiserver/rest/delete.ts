@@ -41,7 +41,8 @@ export function* remove(call: ResourceCall, server: Server): Task<Answer> {
   const { object, revision, deleted } = written.value;
   const result = options.value.dryRun ? 'dryRun' : deleted ? 'deleted' : 'marked';
   const shown = (): KubeObject => representObject(kind, object, form.value, server.sim.clock, server.release);
-  const body = isUnread || (deleted && kind.showsDeleted !== true) ? deletedStatus(storedKindOf(kind), object) : shown();
+  const body =
+    isUnread || (deleted && kind.showsDeleted !== true) ? deletedStatus(storedKindOf(kind), object) : shown();
   // With the deprecated option `orphanDependents: false`, the code tells that the deletion is not complete.
   const code = !deleted && options.value.deletesDependants ? 202 : 200;
   return { response: { code, body }, end: serveEnd(call, objectWritten(result), code, revision) };
@@ -75,7 +76,12 @@ function warnOfPropagation(call: ResourceCall, { propagationPolicy }: DeleteQuer
   if (propagationPolicy === undefined && propagationWarning !== undefined) warn(call, propagationWarning);
 }
 
-export function* removeObject(call: ResourceCall, server: Server, name: string, options: DeleteQuery): Task<Result<Written>> {
+export function* removeObject(
+  call: ResourceCall,
+  server: Server,
+  name: string,
+  options: DeleteQuery,
+): Task<Result<Written>> {
   const { namespace } = call.route;
   const kind = storedKindOf(call.route.kind);
   const { nowUs, calendar } = server.sim.clock;
@@ -106,7 +112,9 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
   const removed = yield* storeDeletion(deletion, sameAgain, { dryRun: false, from: last });
   noteStorage(call, key, removed);
   // If another request has deleted the object first, the deletion still succeeded.
-  return !removed.ok && removed.status.reason === 'NotFound' ? { ok: true, value: { ...marked.value, deleted: true } } : removed;
+  return !removed.ok && removed.status.reason === 'NotFound'
+    ? { ok: true, value: { ...marked.value, deleted: true } }
+    : removed;
 }
 
 /** What a delete without options makes of an object whose kind has no grace period. */
@@ -136,7 +144,8 @@ function nextStep(kind: Kind, existing: KubeObject, options: StepOptions, now: N
     return { type: 'write', object: { ...existing, metadata: overdue(metadata, finalizers, now) } };
   }
   const requested = options.gracePeriodSeconds;
-  // The grace period of a terminating object can only become shorter. Then the requested time counts, even if a finished pod needs none.
+  // The grace period of a terminating object can only become shorter. Then the requested time counts, even if a
+  // finished pod needs none.
   const seconds = terminating
     ? Math.max(requested ?? pending, requested === 0 ? 0 : 1)
     : (kind.deletionGraceSeconds?.(existing, requested) ?? 0);
@@ -156,14 +165,21 @@ function emptyingStep({ mark, isHeld }: Emptied, existing: KubeObject, options: 
   return isHeld(existing) || finalizers.length > 0 ? { type: 'write', object: existing } : { type: 'delete' };
 }
 
-function marked(metadata: ObjectMeta, finalizers: readonly string[], seconds: number | undefined, now: Now): ObjectMeta {
+function marked(
+  metadata: ObjectMeta,
+  finalizers: readonly string[],
+  seconds: number | undefined,
+  now: Now,
+): ObjectMeta {
   const { nowUs, calendar } = now;
   const next: Meta = { ...metadata };
   const had = metadata.deletionTimestamp;
   // A shorter grace period counts from the first request, but the deletion time cannot be in the past.
-  const beganUs = had === undefined ? nowUs : calendar.instantOf(had) - (metadata.deletionGracePeriodSeconds ?? 0) * 1_000_000;
+  const beganUs =
+    had === undefined ? nowUs : calendar.instantOf(had) - (metadata.deletionGracePeriodSeconds ?? 0) * 1_000_000;
   const endUs = beganUs + (seconds ?? 0) * 1_000_000;
-  next.deletionTimestamp = had !== undefined && seconds === undefined ? had : calendar.timestamp(Math.max(endUs, nowUs));
+  next.deletionTimestamp =
+    had !== undefined && seconds === undefined ? had : calendar.timestamp(Math.max(endUs, nowUs));
   if (seconds !== undefined) next.deletionGracePeriodSeconds = endUs < nowUs && seconds > 0 ? 1 : seconds;
   if (had === undefined && (metadata.generation ?? 0) > 0) next.generation = (metadata.generation ?? 0) + 1;
   if (finalizers.length > 0) next.finalizers = finalizers;
@@ -182,7 +198,8 @@ function overdue(metadata: ObjectMeta, finalizers: readonly string[], now: Now):
 function finalizersFor(kind: Kind | undefined, present: readonly string[], options: StepOptions): readonly string[] {
   // Objects of this kind cannot be owners, so they have no dependants.
   const policy = kind?.defaultPropagation === 'Unsupported' ? 'Background' : options.propagationPolicy;
-  const orphan = policy === undefined ? present.includes(ORPHAN) || kind?.defaultPropagation === 'Orphan' : policy === 'Orphan';
+  const orphan =
+    policy === undefined ? present.includes(ORPHAN) || kind?.defaultPropagation === 'Orphan' : policy === 'Orphan';
   const foreground = policy === undefined ? present.includes(FOREGROUND) : policy === 'Foreground';
   if (orphan === present.includes(ORPHAN) && foreground === present.includes(FOREGROUND)) return present;
   const others = present.filter((finalizer) => finalizer !== ORPHAN && finalizer !== FOREGROUND);
@@ -195,7 +212,11 @@ function checkPreconditions(kind: Kind, existing: KubeObject, { preconditions }:
   // Upstream deletes such kinds with separate code, which has its own messages.
   if (kind.emptiedFirst !== undefined || kind.markedFirst !== undefined) {
     const differs = (what: string, requested: string, actual: string): Status =>
-      conflict(kind, metadata.name, `Precondition failed: ${what} in precondition: ${requested}, ${what} in object meta: ${actual}`);
+      conflict(
+        kind,
+        metadata.name,
+        `Precondition failed: ${what} in precondition: ${requested}, ${what} in object meta: ${actual}`,
+      );
     if (uid !== undefined && uid !== metadata.uid) return differs('UID', uid, metadata.uid);
     if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion) return undefined;
     return differs('ResourceVersion', resourceVersion, metadata.resourceVersion);
@@ -222,7 +243,14 @@ function admitDelete(call: ResourceCall, server: Server, object: KubeObject, opt
   const isOne = call.route.name !== undefined;
   const name = isOne ? object.metadata.name : 'Unknown';
   const requestName = isOne ? name : '';
-  const subject = { operation: 'DELETE', name, requestName, object, oldObject: object, dryRun: options.dryRun } as const;
+  const subject = {
+    operation: 'DELETE',
+    name,
+    requestName,
+    object,
+    oldObject: object,
+    dryRun: options.dryRun,
+  } as const;
   const request = admissionOf(call, subject, () => shownOptions(options));
   for (const phase of ['mutate', 'validate'] as const) {
     const outcome = callPlugins(request, env, phase);
@@ -236,7 +264,12 @@ function gone(kind: Kind, existing: KubeObject, last: KubeObject): Status {
 }
 
 function deletedStatus(kind: Kind, { metadata }: KubeObject): Status {
-  const details = { name: metadata.name, ...(kind.group === '' ? {} : { group: kind.group }), kind: kind.plural, uid: metadata.uid };
+  const details = {
+    name: metadata.name,
+    ...(kind.group === '' ? {} : { group: kind.group }),
+    kind: kind.plural,
+    uid: metadata.uid,
+  };
   // Upstream sets no code here.
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details } as Status;
 }

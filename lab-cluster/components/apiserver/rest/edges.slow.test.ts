@@ -20,7 +20,9 @@ beforeEach(() => {
 
 /** Returns the part of an answer's object at a path with dots. */
 function at(answer: ApiResponse, path: string): unknown {
-  return path.split('.').reduce<unknown>((part, key) => (part as Record<string, unknown> | undefined)?.[key], answer.body);
+  return path
+    .split('.')
+    .reduce<unknown>((part, key) => (part as Record<string, unknown> | undefined)?.[key], answer.body);
 }
 
 function messageOf(answer: ApiResponse): string {
@@ -32,26 +34,40 @@ function pod(spec: object, container: object = {}): object {
 }
 
 function template(spec: object = {}, container: object = {}): object {
-  return { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'c', image: 'nginx', ...container }], ...spec } };
+  return {
+    metadata: { labels: { app: 'a' } },
+    spec: { containers: [{ name: 'c', image: 'nginx', ...container }], ...spec },
+  };
 }
 
 describe('times', () => {
   test('are stored in UTC, in whole seconds', () => {
-    const event = { metadata: { name: 'e' }, involvedObject: { namespace: 'default' }, firstTimestamp: '2024-01-01T01:00:00.9+02:00' };
+    const event = {
+      metadata: { name: 'e' },
+      involvedObject: { namespace: 'default' },
+      firstTimestamp: '2024-01-01T01:00:00.9+02:00',
+    };
     expect(at(lab.post(`${NS}/events`, event), 'firstTimestamp')).toBe('2023-12-31T23:00:00Z');
   });
 
   test('that do not exist are rejected', () => {
-    const event = { metadata: { name: 'e' }, involvedObject: { namespace: 'default' }, firstTimestamp: '2023-02-29T01:00:00Z' };
+    const event = {
+      metadata: { name: 'e' },
+      involvedObject: { namespace: 'default' },
+      firstTimestamp: '2023-02-29T01:00:00Z',
+    };
     const refused = lab.post(`${NS}/events`, event);
     expect(refused.code).toBe(400);
     expect(messageOf(refused)).toContain('handled as a Event: parsing time "2023-02-29T01:00:00Z": day out of range');
   });
 
   test('of leases need exactly six digits after the second', () => {
-    const lease = (renewTime: unknown): ApiResponse => lab.post(LEASES, { metadata: { name: 'l' }, spec: { renewTime } });
+    const lease = (renewTime: unknown): ApiResponse =>
+      lab.post(LEASES, { metadata: { name: 'l' }, spec: { renewTime } });
     expect(messageOf(lease('2024-01-01T01:00:00Z'))).toContain('cannot parse "Z" as ".000000"');
-    expect(messageOf(lease(5))).toContain('json: cannot unmarshal number into Go struct field LeaseSpec.spec.renewTime of type string');
+    expect(messageOf(lease(5))).toContain(
+      'json: cannot unmarshal number into Go struct field LeaseSpec.spec.renewTime of type string',
+    );
     expect(at(lease('2024-01-01T01:00:00.500000+01:00'), 'spec.renewTime')).toBe('2024-01-01T00:00:00.500000Z');
   });
 });
@@ -92,13 +108,19 @@ describe('pods', () => {
   });
 
   test('use serviceAccountName if both names of the service account are set', () => {
-    const spec = { selector: { matchLabels: { app: 'a' } }, template: template({ serviceAccount: 'old', serviceAccountName: 'new' }) };
+    const spec = {
+      selector: { matchLabels: { app: 'a' } },
+      template: template({ serviceAccount: 'old', serviceAccountName: 'new' }),
+    };
     const made = lab.post('/apis/apps/v1/namespaces/default/deployments', { metadata: { name: 'd' }, spec });
     expect(at(made, 'spec.template.spec')).toMatchObject({ serviceAccount: 'new', serviceAccountName: 'new' });
   });
 
   test('need whenUnsatisfiable in a spread constraint, because it has no default', () => {
-    const refused = lab.post(PODS, pod({ topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', labelSelector: {} }] }));
+    const refused = lab.post(
+      PODS,
+      pod({ topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', labelSelector: {} }] }),
+    );
     expect(messageOf(refused)).toContain(
       'spec.topologySpreadConstraints[0].whenUnsatisfiable: Unsupported value: "": supported values: "DoNotSchedule", "ScheduleAnyway"',
     );
@@ -106,7 +128,10 @@ describe('pods', () => {
 
   test.each([
     [{ apiVersion: 'v2', fieldPath: 'metadata.name' }, 'error converting fieldPath: unsupported pod version: v2'],
-    [{ fieldPath: "spec.nodeName['x']" }, "error converting fieldPath: field label does not support subscript: spec.nodeName['x']"],
+    [
+      { fieldPath: "spec.nodeName['x']" },
+      "error converting fieldPath: field label does not support subscript: spec.nodeName['x']",
+    ],
     [{ fieldPath: 'spec.hostname' }, 'error converting fieldPath: field label not supported: spec.hostname'],
     [{ fieldPath: "metadata.labels['a['b']" }, `Invalid value: "a['b": name part must consist of`],
   ])('cannot have a variable from %j', (fieldRef, why) => {
@@ -129,8 +154,16 @@ describe('owner references', () => {
   });
 
   test('with two controllers are rejected', () => {
-    const ownerReferences = ['Boat', 'Ship'].map((kind) => ({ apiVersion: 'a.b/v1', kind, name: 'x', uid: kind, controller: true }));
-    expect(messageOf(lab.post(MAPS, { metadata: { name: 'm', ownerReferences } }))).toContain('in references for Boat/x and Ship/x');
+    const ownerReferences = ['Boat', 'Ship'].map((kind) => ({
+      apiVersion: 'a.b/v1',
+      kind,
+      name: 'x',
+      uid: kind,
+      controller: true,
+    }));
+    expect(messageOf(lab.post(MAPS, { metadata: { name: 'm', ownerReferences } }))).toContain(
+      'in references for Boat/x and Ship/x',
+    );
   });
 });
 
@@ -142,18 +175,35 @@ describe('lengths are measured in bytes', () => {
   });
 
   test('for the reason of an event', () => {
-    const rest = { reportingController: 'a/b', reportingInstance: 'x', action: 'a', type: 'Normal', regarding: { namespace: 'default' } };
+    const rest = {
+      reportingController: 'a/b',
+      reportingInstance: 'x',
+      action: 'a',
+      type: 'Normal',
+      regarding: { namespace: 'default' },
+    };
     const event = { metadata: { name: 'e' }, eventTime: '2024-01-01T10:00:00.000000Z', ...rest };
     const events = '/apis/events.k8s.io/v1/namespaces/default/events';
-    expect(messageOf(lab.post(events, { ...event, reason: 'é'.repeat(65) }))).toContain('reason: Invalid value: "": can have at most 128');
+    expect(messageOf(lab.post(events, { ...event, reason: 'é'.repeat(65) }))).toContain(
+      'reason: Invalid value: "": can have at most 128',
+    );
     expect(lab.post(events, { ...event, reason: 'é'.repeat(64) }).code).toBe(201);
   });
 });
 
 describe('tolerations of a runtime class', () => {
   test('count as duplicates if they differ only in their seconds', () => {
-    const tolerations = [10, 20].map((tolerationSeconds) => ({ key: 'a', operator: 'Exists', effect: 'NoExecute', tolerationSeconds }));
-    const refused = lab.post('/apis/node.k8s.io/v1/runtimeclasses', { metadata: { name: 'r' }, handler: 'h', scheduling: { tolerations } });
+    const tolerations = [10, 20].map((tolerationSeconds) => ({
+      key: 'a',
+      operator: 'Exists',
+      effect: 'NoExecute',
+      tolerationSeconds,
+    }));
+    const refused = lab.post('/apis/node.k8s.io/v1/runtimeclasses', {
+      metadata: { name: 'r' },
+      handler: 'h',
+      scheduling: { tolerations },
+    });
     const value = '{"Key":"a","Operator":"Exists","Value":"","Effect":"NoExecute","TolerationSeconds":20}';
     expect(messageOf(refused)).toContain(`scheduling.tolerations[1]: Duplicate value: ${value}`);
   });
@@ -261,15 +311,26 @@ describe('metadata in updates', () => {
   });
 
   test.each([
-    ['/apis/apiregistration.k8s.io/v1/apiservices/v1.apps', { status: { conditions: [{ type: 'Available', status: 'False' }] } }],
+    [
+      '/apis/apiregistration.k8s.io/v1/apiservices/v1.apps',
+      { status: { conditions: [{ type: 'Available', status: 'False' }] } },
+    ],
     ['/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/p', { status: { observedGeneration: 3 } }],
     ['/apis/storage.k8s.io/v1/volumeattachments/v', { status: { attached: true } }],
   ])('cannot change in an update of the status of %s', (path, status) => {
-    const matchConstraints = { resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }] };
+    const matchConstraints = {
+      resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }],
+    };
     const policy = { matchConstraints, validations: [{ expression: 'true' }] };
-    lab.post('/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies', { metadata: { name: 'p' }, spec: policy });
+    lab.post('/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies', {
+      metadata: { name: 'p' },
+      spec: policy,
+    });
     const attachment = { attacher: 'a.b', nodeName: 'n', source: { persistentVolumeName: 'v' } };
-    lab.post('/apis/storage.k8s.io/v1/volumeattachments', { metadata: { name: 'v', finalizers: ['a.b/c'] }, spec: attachment });
+    lab.post('/apis/storage.k8s.io/v1/volumeattachments', {
+      metadata: { name: 'v', finalizers: ['a.b/c'] },
+      spec: attachment,
+    });
     const before = lab.get(path);
     const metadata = { labels: { a: 'b' }, annotations: { a: 'b' }, finalizers: ['d.e/f'] };
     const after = lab.patch(`${path}/status`, { metadata, ...status }, 'merge');
@@ -280,7 +341,9 @@ describe('metadata in updates', () => {
   });
 
   test('the status of a policy is validated', () => {
-    const matchConstraints = { resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }] };
+    const matchConstraints = {
+      resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }],
+    };
     const spec = { matchConstraints, validations: [{ expression: 'true' }] };
     lab.post('/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies', { metadata: { name: 'p' }, spec });
     const status = { typeChecking: { expressionWarnings: [{}] }, conditions: [{ type: 'Ready', status: 'True' }] };

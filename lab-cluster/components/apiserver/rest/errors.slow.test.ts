@@ -24,7 +24,10 @@ beforeEach(() => {
   lab = createApiLab();
 });
 
-const codeAndMessage = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [code, (body as Status).message];
+const codeAndMessage = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [
+  code,
+  (body as Status).message,
+];
 const metadataOf = ({ body }: ApiResponse): KubeObject['metadata'] => (body as KubeObject).metadata;
 const send = (
   method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
@@ -33,12 +36,21 @@ const send = (
   type?: string,
   query?: Record<string, string>,
 ): ApiResponse =>
-  lab.ask({ method, path, body, headers: type === undefined ? {} : { 'content-type': type }, ...(query === undefined ? {} : { query }) });
+  lab.ask({
+    method,
+    path,
+    body,
+    headers: type === undefined ? {} : { 'content-type': type },
+    ...(query === undefined ? {} : { query }),
+  });
 
 describe('a new object', () => {
   test('cannot have a version, except in a dry run, which does not check it', () => {
     const body = { metadata: { name: 'a', resourceVersion: '7' } };
-    expect(codeAndMessage(lab.post(MAPS, body))).toEqual([500, 'resourceVersion should not be set on objects to be created']);
+    expect(codeAndMessage(lab.post(MAPS, body))).toEqual([
+      500,
+      'resourceVersion should not be set on objects to be created',
+    ]);
     expect(lab.post(MAPS, body, { dryRun: 'All' }).code).toBe(201);
     expect(lab.get(`${MAPS}/a`).code).toBe(404);
     expect(lab.post(MAPS, { metadata: { name: 'a', resourceVersion: '0' } }).code).toBe(201);
@@ -79,9 +91,13 @@ describe('a new object', () => {
     expect(post('autoscaling/v2', 'HorizontalPodAutoscaler', DEPLOYMENTS)).toBe(
       'HorizontalPodAutoscaler in version "v2" cannot be handled as a Deployment: converting (v2.HorizontalPodAutoscaler) to (apps.Deployment): unknown conversion',
     );
-    expect(post('autoscaling/v1', 'HorizontalPodAutoscaler', '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers')).toBe(
-      'the API version in the data (autoscaling/v1) does not match the expected API version (autoscaling/v2)',
-    );
+    expect(
+      post(
+        'autoscaling/v1',
+        'HorizontalPodAutoscaler',
+        '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers',
+      ),
+    ).toBe('the API version in the data (autoscaling/v1) does not match the expected API version (autoscaling/v2)');
     expect(post('apps/v1', 'Thing')).toBe(
       'Thing in version "v1" cannot be handled as a ConfigMap: no kind "Thing" is registered for version "apps/v1" in scheme "pkg/api/legacyscheme/scheme.go:30"',
     );
@@ -120,7 +136,9 @@ describe('owner references', () => {
   test('that are repeated are stored once, with a warning', () => {
     const created = lab.post(MAPS, { metadata: { name: 'a', ownerReferences: [owner, { ...owner }] } });
     expect([created.warnings, metadataOf(created).ownerReferences]).toEqual([[warning('')], [owner]]);
-    const replaced = lab.put(`${MAPS}/a`, { metadata: { name: 'a', ownerReferences: [owner, { ...owner, controller: true }, owner] } });
+    const replaced = lab.put(`${MAPS}/a`, {
+      metadata: { name: 'a', ownerReferences: [owner, { ...owner, controller: true }, owner] },
+    });
     expect([replaced.warnings, metadataOf(replaced).ownerReferences?.length]).toEqual([[warning('')], 2]);
   });
 
@@ -135,7 +153,10 @@ describe('owner references', () => {
   test('that are repeated after a patch cause another warning', () => {
     lab.post(MAPS, { metadata: { name: 'a' } });
     const patched = lab.patch(`${MAPS}/a`, { metadata: { ownerReferences: [owner, owner] } }, 'merge');
-    expect([patched.warnings, metadataOf(patched).ownerReferences]).toEqual([[warning(' after mutating admission happens')], [owner]]);
+    expect([patched.warnings, metadataOf(patched).ownerReferences]).toEqual([
+      [warning(' after mutating admission happens')],
+      [owner],
+    ]);
   });
 });
 
@@ -145,10 +166,9 @@ describe('an update', () => {
     const nameless = [400, 'the name of the object (a based on URL) was undeterminable: name must be provided'];
     expect(codeAndMessage(lab.put(`${MAPS}/a`, { data: { k: 'v' } }))).toEqual(nameless);
     expect(codeAndMessage(lab.patch(`${MAPS}/a`, { metadata: { name: null } }, 'merge'))).toEqual(nameless);
-    expect(codeAndMessage(lab.patch(`${MAPS}/a`, [{ op: 'replace', path: '/metadata/name', value: 'b' }], 'json'))).toEqual([
-      400,
-      'the name of the object (b) does not match the name on the URL (a)',
-    ]);
+    expect(
+      codeAndMessage(lab.patch(`${MAPS}/a`, [{ op: 'replace', path: '/metadata/name', value: 'b' }], 'json')),
+    ).toEqual([400, 'the name of the object (b) does not match the name on the URL (a)']);
   });
 
   test('without a version or with version 0 overwrites the object, and an invalid version is an error', () => {
@@ -189,15 +209,26 @@ describe('a patch', () => {
     [merge, '', 'error decoding patch: unexpected end of JSON input'],
     [strategic, 'spec: {}', "invalid character 's' looking for beginning of value"],
     [strategic, '"x"', 'json: cannot unmarshal string into Go value of type map[string]interface {}'],
-    [json, '{"op":"add"}', 'error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp'],
+    [
+      json,
+      '{"op":"add"}',
+      'error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp',
+    ],
     [json, '["add"]', 'error decoding patch: json: cannot unmarshal string into Go value of type handlers.jsonPatchOp'],
-    [json, '[{"op":1}]', 'error decoding patch: json: cannot unmarshal number into Go struct field jsonPatchOp.op of type string'],
+    [
+      json,
+      '[{"op":1}]',
+      'error decoding patch: json: cannot unmarshal number into Go struct field jsonPatchOp.op of type string',
+    ],
   ])('of type %s with the body %j is rejected', (type, body, message) => {
     expect(codeAndMessage(send('PATCH', `${DEPLOYMENTS}/web`, body, type))).toEqual([400, message]);
   });
 
   test('of a missing object is not parsed', () => {
-    expect(codeAndMessage(send('PATCH', `${DEPLOYMENTS}/none`, '{', merge))).toEqual([404, 'deployments.apps "none" not found']);
+    expect(codeAndMessage(send('PATCH', `${DEPLOYMENTS}/none`, '{', merge))).toEqual([
+      404,
+      'deployments.apps "none" not found',
+    ]);
   });
 
   test.each<readonly [object, string, string]>([
@@ -224,14 +255,20 @@ describe('a patch', () => {
   });
 
   test('keeps the lowest 32 bits of a number that it merges strategically', () => {
-    const patch = (minReadySeconds: number): ApiResponse => lab.patch(`${DEPLOYMENTS}/web`, { spec: { minReadySeconds } }, 'strategic');
+    const patch = (minReadySeconds: number): ApiResponse =>
+      lab.patch(`${DEPLOYMENTS}/web`, { spec: { minReadySeconds } }, 'strategic');
     expect(patch(4_294_967_299).body).toMatchObject({ spec: { minReadySeconds: 3 } });
-    expect(codeAndMessage(patch(2_147_483_648))).toEqual([422, expect.stringContaining('Invalid value: -2147483648: must be greater')]);
+    expect(codeAndMessage(patch(2_147_483_648))).toEqual([
+      422,
+      expect.stringContaining('Invalid value: -2147483648: must be greater'),
+    ]);
   });
 
   test('with a value of a wrong type is rejected with the patched object in the error', () => {
     lab.post(MAPS, { metadata: { name: 'a' }, data: { z: '1', b: '<' } });
-    const { name, namespace, uid, resourceVersion, creationTimestamp, managedFields } = metadataOf(lab.get(`${MAPS}/a`));
+    const { name, namespace, uid, resourceVersion, creationTimestamp, managedFields } = metadataOf(
+      lab.get(`${MAPS}/a`),
+    );
     const metadata = { name, namespace, uid, resourceVersion, creationTimestamp, managedFields };
     const [code, message] = codeAndMessage(lab.patch(`${MAPS}/a`, { data: { k: 5 } }, 'merge'));
     const document = `{"apiVersion":"v1","data":{"b":"\\u003c","k":5,"z":"1"},"kind":"ConfigMap","metadata":${JSON.stringify(metadata)}}`;
@@ -246,11 +283,18 @@ describe('a patch', () => {
     const warnings = ['duplicate field "spec.replicas"', 'unknown field "foo"'];
     expect(send('PATCH', `${DEPLOYMENTS}/web`, body, merge).warnings).toEqual(warnings);
     expect(send('PATCH', `${DEPLOYMENTS}/web`, body, merge, { fieldValidation: 'Ignore' }).warnings).toBeUndefined();
-    const [code, message] = codeAndMessage(send('PATCH', `${DEPLOYMENTS}/web`, body, strategic, { fieldValidation: 'Strict' }));
+    const [code, message] = codeAndMessage(
+      send('PATCH', `${DEPLOYMENTS}/web`, body, strategic, { fieldValidation: 'Strict' }),
+    );
     const why = `strict decoding error: ${warnings.join(', ')}`;
-    expect([code, message]).toEqual([422, ` "" is invalid: patch: Invalid value: "map[foo:1 spec:map[replicas:2]]": ${why}`]);
+    expect([code, message]).toEqual([
+      422,
+      ` "" is invalid: patch: Invalid value: "map[foo:1 spec:map[replicas:2]]": ${why}`,
+    ]);
     const operation = '[{"op":"add","path":"/metadata/labels","value":{},"note":"x"}]';
-    expect(send('PATCH', `${DEPLOYMENTS}/web`, operation, json).warnings).toEqual(['json patch unknown field "[0].note"']);
+    expect(send('PATCH', `${DEPLOYMENTS}/web`, operation, json).warnings).toEqual([
+      'json patch unknown field "[0].note"',
+    ]);
   });
 
   test('of an unknown type is rejected before its options are checked', () => {
@@ -274,8 +318,13 @@ describe('a patch', () => {
     );
     const { spec } = patched.body as unknown as { spec: { template: { spec: { containers: { name: string }[] } } } };
     expect(spec.template.spec.containers.map(({ name }) => name)).toEqual(['first', 'last']);
-    const test = (path: string, value: unknown): number => lab.patch(`${DEPLOYMENTS}/web`, [{ op: 'test', path, value }], 'json').code;
-    expect([test('/metadata/annotations', null), test('/metadata/name', null), test('/metadata/no/thing', null)]).toEqual([200, 422, 422]);
+    const test = (path: string, value: unknown): number =>
+      lab.patch(`${DEPLOYMENTS}/web`, [{ op: 'test', path, value }], 'json').code;
+    expect([
+      test('/metadata/annotations', null),
+      test('/metadata/name', null),
+      test('/metadata/no/thing', null),
+    ]).toEqual([200, 422, 422]);
   });
 
   test('of type strategic cannot change the kind', () => {
@@ -297,7 +346,10 @@ describe('an apply', () => {
       'error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal array into Go value of type map[string]interface {}',
     ],
     ['', 'invalid object type: /, Kind='],
-    ['apiVersion: v1\nkind: ConfigMap\ndata: {}\n', 'the name of the object (a based on URL) was undeterminable: name must be provided'],
+    [
+      'apiVersion: v1\nkind: ConfigMap\ndata: {}\n',
+      'the name of the object (a based on URL) was undeterminable: name must be provided',
+    ],
   ])('of %j is rejected', (body, message) => {
     expect(codeAndMessage(apply(`${MAPS}/a`, body))).toEqual([400, message]);
   });
@@ -337,7 +389,8 @@ describe('a deletion', () => {
   test('of a namespace has its own message for a failed precondition', () => {
     lab.post('/api/v1/namespaces', { metadata: { name: 'team' } });
     const { uid, resourceVersion } = metadataOf(lab.get('/api/v1/namespaces/team'));
-    const refused = (preconditions: object): readonly unknown[] => codeAndMessage(lab.delete('/api/v1/namespaces/team', { preconditions }));
+    const refused = (preconditions: object): readonly unknown[] =>
+      codeAndMessage(lab.delete('/api/v1/namespaces/team', { preconditions }));
     const head = 'Operation cannot be fulfilled on namespaces "team": Precondition failed:';
     expect(refused({ uid: 'x' })).toEqual([409, `${head} UID in precondition: x, UID in object meta: ${uid}`]);
     expect(refused({ resourceVersion: '1' })).toEqual([
@@ -352,11 +405,18 @@ describe('a scale', () => {
     lab.post(DEPLOYMENTS, DEPLOYMENT);
   });
 
-  const scale = { kind: 'Scale', apiVersion: 'autoscaling/v1', metadata: { name: 'web', namespace: 'default' }, spec: { replicas: 1 } };
+  const scale = {
+    kind: 'Scale',
+    apiVersion: 'autoscaling/v1',
+    metadata: { name: 'web', namespace: 'default' },
+    spec: { replicas: 1 },
+  };
 
   test('must have the kind Scale and the name of its object', () => {
     const put = (body: object): readonly unknown[] => codeAndMessage(lab.put(`${DEPLOYMENTS}/web/scale`, body));
-    expect(put({ ...scale, metadata: {} })[1]).toBe('the name of the object (web based on URL) was undeterminable: name must be provided');
+    expect(put({ ...scale, metadata: {} })[1]).toBe(
+      'the name of the object (web based on URL) was undeterminable: name must be provided',
+    );
     expect(put({ ...scale, metadata: { name: 'web', namespace: 'other' } })[0]).toBe(400);
     expect(put({ ...scale, spec: { replicas: 'one' } })).toEqual([
       400,
@@ -371,7 +431,10 @@ describe('a scale', () => {
       ['strategic', { spec: { replicas: 5 } }, 5],
       ['json', [{ op: 'replace', path: '/spec/replicas', value: 6 }], 6],
     ] as const) {
-      expect(lab.patch(`${DEPLOYMENTS}/web/scale`, patch, type).body).toMatchObject({ kind: 'Scale', spec: { replicas } });
+      expect(lab.patch(`${DEPLOYMENTS}/web/scale`, patch, type).body).toMatchObject({
+        kind: 'Scale',
+        spec: { replicas },
+      });
     }
     expect(lab.patch(`${DEPLOYMENTS}/web/scale`, { spec: { replicas: 6, min: 1 } }, 'merge').warnings).toEqual([
       'unknown field "spec.min"',
@@ -423,7 +486,10 @@ describe('a path', () => {
     ['soon', 'time: invalid duration "soon"'],
     ['-', 'time: invalid duration "-"'],
   ])('with a timeout of %s is rejected', (timeout, why) => {
-    expect(codeAndMessage(lab.get(MAPS, { timeout }))).toEqual([400, `invalid timeout specified in the request URL - ${why}`]);
+    expect(codeAndMessage(lab.get(MAPS, { timeout }))).toEqual([
+      400,
+      `invalid timeout specified in the request URL - ${why}`,
+    ]);
     expect(lab.get(MAPS, { timeout: '1m30.5s' }).code).toBe(200);
     // Watches ignore the timeout.
     expect(lab.get(MAPS, { timeout, watch: '1' }).code).toBe(200);

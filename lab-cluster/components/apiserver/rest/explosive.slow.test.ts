@@ -1,4 +1,5 @@
-// Requests that are small, but would become very large when expanded. Each gets an answer, in a time that fits its length.
+// Requests that are small, but would become very large when expanded. Each gets an answer, in a time that fits its
+// length.
 import { expect, test } from 'vitest';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
@@ -20,13 +21,24 @@ function nestedAliases(): string {
 }
 
 function copiesOfCopies(): string {
-  const copies = Array.from({ length: 60 }, (_, index) => ({ op: 'copy', from: '/data', path: `/data/${index % 2 === 0 ? 'a' : 'b'}` }));
+  const copies = Array.from({ length: 60 }, (_, index) => ({
+    op: 'copy',
+    from: '/data',
+    path: `/data/${index % 2 === 0 ? 'a' : 'b'}`,
+  }));
   return JSON.stringify([{ op: 'add', path: '/data', value: { k: 'v' } }, ...copies]);
 }
 
-const REQUESTS: Readonly<Record<string, { readonly request: Omit<ApiRequest, 'user'>; readonly code: number; readonly words: string }>> = {
+const REQUESTS: Readonly<
+  Record<string, { readonly request: Omit<ApiRequest, 'user'>; readonly code: number; readonly words: string }>
+> = {
   'JSON in JSON': {
-    request: { method: 'POST', path: MAPS, headers: JSON_TYPE, body: '{"a":'.repeat(300_000) + '1' + '}'.repeat(300_000) },
+    request: {
+      method: 'POST',
+      path: MAPS,
+      headers: JSON_TYPE,
+      body: '{"a":'.repeat(300_000) + '1' + '}'.repeat(300_000),
+    },
     code: 400,
     words: 'exceeded max depth',
   },
@@ -41,7 +53,12 @@ const REQUESTS: Readonly<Record<string, { readonly request: Omit<ApiRequest, 'us
     words: 'document contains excessive aliasing',
   },
   'copies of copies': {
-    request: { method: 'PATCH', path: `${MAPS}/x`, headers: { 'content-type': 'application/json-patch+json' }, body: copiesOfCopies() },
+    request: {
+      method: 'PATCH',
+      path: `${MAPS}/x`,
+      headers: { 'content-type': 'application/json-patch+json' },
+      body: copiesOfCopies(),
+    },
     code: 413,
     words: 'exceeding the limit 3145728',
   },
@@ -58,7 +75,10 @@ const REQUESTS: Readonly<Record<string, { readonly request: Omit<ApiRequest, 'us
   },
 };
 
-/** Expanding such a request would take almost for ever or fill the memory. Requests that are only long need a small part of this time. */
+/**
+ * Expanding such a request would take almost for ever or fill the memory. Requests that are only long need a small part
+ * of this time.
+ */
 const MAX_COST_FACTOR = 400;
 
 /** A megabyte of ordinary JSON, whose parsing time is the unit of cost. */

@@ -1,4 +1,5 @@
-// Tests that the time for a request grows with its length, not with the square of it. Each case compares a large and a small request.
+// Tests that the time for a request grows with its length, not with the square of it. Each case compares a large and a
+// small request.
 import { expect, test } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -22,7 +23,8 @@ const ROLES = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const JSON_TYPE = 'application/json';
 
-const many = <T>(count: number, make: (at: number) => T): readonly T[] => Array.from({ length: count }, (_, at) => make(at));
+const many = <T>(count: number, make: (at: number) => T): readonly T[] =>
+  Array.from({ length: count }, (_, at) => make(at));
 const send = (
   method: ApiRequest['method'],
   path: string,
@@ -44,10 +46,14 @@ const deployment = (list: readonly object[]): object => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'd' },
-  spec: { selector: { matchLabels: { a: 'b' } }, template: { metadata: { labels: { a: 'b' } }, spec: { containers: list } } },
+  spec: {
+    selector: { matchLabels: { a: 'b' } },
+    template: { metadata: { labels: { a: 'b' } }, spec: { containers: list } },
+  },
 });
 const yaml = (text: string): Request => send('POST', MAPS, text, 'application/yaml');
-const strategic = (path: string, body: unknown): Request => send('PATCH', path, body, 'application/strategic-merge-patch+json');
+const strategic = (path: string, body: unknown): Request =>
+  send('PATCH', path, body, 'application/strategic-merge-patch+json');
 const template = (list: readonly object[]): object => ({ spec: { template: { spec: { containers: list } } } });
 
 const CASES: Readonly<Record<string, Case>> = {
@@ -55,8 +61,16 @@ const CASES: Readonly<Record<string, Case>> = {
   'YAML with many errors in a list': { size: 200_000, code: 400, request: (size) => yaml(`[${','.repeat(size)}]`) },
   // Only the first document is read, like upstream.
   'YAML with many documents': { size: 80_000, code: 422, request: (size) => yaml('---\na: b\n'.repeat(size / 8)) },
-  'YAML with many aliases': { size: 24_000, code: 422, request: (size) => yaml(`a: &a x\nb:\n${'- *a\n'.repeat(size)}`) },
-  'YAML with many anchors': { size: 12_000, code: 422, request: (size) => yaml(many(size, (at) => `a${at}: &a${at} x\n`).join('')) },
+  'YAML with many aliases': {
+    size: 24_000,
+    code: 422,
+    request: (size) => yaml(`a: &a x\nb:\n${'- *a\n'.repeat(size)}`),
+  },
+  'YAML with many anchors': {
+    size: 12_000,
+    code: 422,
+    request: (size) => yaml(many(size, (at) => `a${at}: &a${at} x\n`).join('')),
+  },
   'JSON with many quotes in a text': {
     size: 160_000,
     code: 201,
@@ -77,7 +91,11 @@ const CASES: Readonly<Record<string, Case>> = {
     code: 201,
     request: (size) => send('POST', PODS, oneContainer({ ports: many(size, (at) => ({ containerPort: at + 1 })) })),
   },
-  'containers of a pod': { size: 8_000, code: 201, request: (size) => send('POST', PODS, pod({ containers: containers(size) })) },
+  'containers of a pod': {
+    size: 8_000,
+    code: 201,
+    request: (size) => send('POST', PODS, pod({ containers: containers(size) })),
+  },
   'warnings about one variable': {
     size: 16_000,
     code: 201,
@@ -110,7 +128,8 @@ const CASES: Readonly<Record<string, Case>> = {
     size: 8_000,
     code: 200,
     before: (size) => send('POST', DEPLOYMENTS, deployment(containers(size))),
-    request: (size) => strategic(`${DEPLOYMENTS}/d`, template(many(size - 1, (at) => ({ name: `c${at}`, $patch: 'delete' })))),
+    request: (size) =>
+      strategic(`${DEPLOYMENTS}/d`, template(many(size - 1, (at) => ({ name: `c${at}`, $patch: 'delete' })))),
   },
   'an apply of a long list': {
     size: 6_000,
@@ -137,17 +156,26 @@ const CASES: Readonly<Record<string, Case>> = {
   'equal topologies of a StorageClass': {
     size: 64_000,
     code: 422,
-    request: (size) => send('POST', CLASSES, map({}, { provisioner: 'a/b', allowedTopologies: many(size, () => ({})) })),
+    request: (size) =>
+      send('POST', CLASSES, map({}, { provisioner: 'a/b', allowedTopologies: many(size, () => ({})) })),
   },
   'a label selector': {
     size: 32_000,
     code: 200,
-    request: (size) => ({ method: 'GET', path: MAPS, query: { labelSelector: many(size, (at) => `a${at}=b`).join(',') } }),
+    request: (size) => ({
+      method: 'GET',
+      path: MAPS,
+      query: { labelSelector: many(size, (at) => `a${at}=b`).join(',') },
+    }),
   },
   'a field selector': {
     size: 32_000,
     code: 200,
-    request: (size) => ({ method: 'GET', path: MAPS, query: { fieldSelector: many(size, () => 'metadata.name=b').join(',') } }),
+    request: (size) => ({
+      method: 'GET',
+      path: MAPS,
+      query: { fieldSelector: many(size, () => 'metadata.name=b').join(',') },
+    }),
   },
   'an invalid continue token': {
     size: 400_000,

@@ -9,7 +9,8 @@ const MAPS = '/api/v1/namespaces/default/configmaps';
 let lab: ApiLab;
 beforeEach(() => {
   lab = createApiLab({ historyLimit: 40 });
-  for (const name of ['a', 'b', 'c', 'd', 'e']) lab.post(MAPS, { metadata: { name, labels: { n: name, big: name > 'c' ? 'yes' : 'no' } } });
+  for (const name of ['a', 'b', 'c', 'd', 'e'])
+    lab.post(MAPS, { metadata: { name, labels: { n: name, big: name > 'c' ? 'yes' : 'no' } } });
 });
 
 const list = (query: Record<string, string>, path = MAPS): ObjectList => lab.get(path, query).body as ObjectList;
@@ -20,7 +21,8 @@ const refusal = (query: Record<string, string>, path = MAPS): readonly [number, 
 };
 
 function outrunHistory(): void {
-  for (let round = 0; round < 60; round++) lab.put(`${MAPS}/e`, { metadata: { name: 'e' }, data: { round: String(round) } });
+  for (let round = 0; round < 60; round++)
+    lab.put(`${MAPS}/e`, { metadata: { name: 'e' }, data: { round: String(round) } });
 }
 
 describe('pages', () => {
@@ -76,7 +78,10 @@ describe('pages', () => {
     expect([names(first), first.metadata.continue]).toEqual([['a'], undefined]);
     expect(list({ limit: '1', fieldSelector: 'spec.nodeName!=n-2' }, pods).metadata.continue).toBeDefined();
     expect(names(list({ fieldSelector: 'spec.host=n-2' }, pods))).toEqual(['b']);
-    expect(refusal({ fieldSelector: 'name=default' }, '/api/v1/namespaces')).toEqual([400, 'field label not supported: name']);
+    expect(refusal({ fieldSelector: 'name=default' }, '/api/v1/namespaces')).toEqual([
+      400,
+      'field label not supported: name',
+    ]);
   });
 
   test('with several errors report invalid numbers first', () => {
@@ -111,7 +116,10 @@ describe('pages', () => {
     ['a', 'illegal base64 data at input byte 0'],
     ['a$bc', 'illegal base64 data at input byte 1'],
     [token({ v: 'v2' }), 'server does not recognize this encoded version v2'],
-    [token({ v: 'meta.k8s.io/v1', rv: 0, start: 'a' }), 'incorrect encoded start resourceVersion (version meta.k8s.io/v1)'],
+    [
+      token({ v: 'meta.k8s.io/v1', rv: 0, start: 'a' }),
+      'incorrect encoded start resourceVersion (version meta.k8s.io/v1)',
+    ],
     [token({ v: 'meta.k8s.io/v1', rv: 1, start: '' }), 'encoded start key empty (version meta.k8s.io/v1)'],
     [token({ v: 'meta.k8s.io/v1', rv: 1, start: '../secrets' }), '../secrets'],
   ])('reject the token %s', (text, why) => {
@@ -123,7 +131,8 @@ describe('versions', () => {
   test('Exact returns the past state, and otherwise the present one is returned', () => {
     const before = list({}).metadata.resourceVersion;
     lab.post(MAPS, { metadata: { name: 'f' } });
-    const shown = (query: Record<string, string>): boolean => names(list({ resourceVersion: before, ...query })).includes('f');
+    const shown = (query: Record<string, string>): boolean =>
+      names(list({ resourceVersion: before, ...query })).includes('f');
     expect(shown({ resourceVersionMatch: 'Exact' })).toBe(false);
     expect(shown({ resourceVersionMatch: 'NotOlderThan' })).toBe(true);
     expect(shown({})).toBe(true);
@@ -174,7 +183,11 @@ describe('versions', () => {
       'ListOptions.meta.k8s.io "" is invalid: sendInitialEvents: Forbidden: sendInitialEvents is forbidden for list',
     ],
     [{ limit: '1.5' }, 400, 'strconv.ParseInt: parsing "1.5": invalid syntax'],
-    [{ timeoutSeconds: '9999999999999999999' }, 400, 'strconv.ParseInt: parsing "9999999999999999999": value out of range'],
+    [
+      { timeoutSeconds: '9999999999999999999' },
+      400,
+      'strconv.ParseInt: parsing "9999999999999999999": value out of range',
+    ],
     [
       { fieldSelector: 'spec.x=1', resourceVersionMatch: 'Exact' },
       422,
@@ -211,14 +224,17 @@ describe('selectors', () => {
 
   test('an invalid label key is rejected with all its errors', () => {
     const [code, message] = refusal({ labelSelector: '-a=1' });
-    expect([code, message.startsWith('unable to parse requirement: <nil>: Invalid value: "-a": name part must consist of')]).toEqual([
-      400,
-      true,
-    ]);
+    expect([
+      code,
+      message.startsWith('unable to parse requirement: <nil>: Invalid value: "-a": name part must consist of'),
+    ]).toEqual([400, true]);
   });
 
   test('kinds with selectable fields have their own messages', () => {
-    expect(refusal({ fieldSelector: 'spec.containers=x' }, '/api/v1/pods')).toEqual([400, 'field label not supported: spec.containers']);
+    expect(refusal({ fieldSelector: 'spec.containers=x' }, '/api/v1/pods')).toEqual([
+      400,
+      'field label not supported: spec.containers',
+    ]);
     expect(refusal({ fieldSelector: 'metadata.namespace=x' }, '/api/v1/nodes')).toEqual([
       400,
       'field label not supported: metadata.namespace',

@@ -24,6 +24,7 @@ export function matchNamespace(kind: Kind, object: KubeObject, namespace: string
 export function matchName({ metadata }: KubeObject, name: string): Status | undefined {
   const { name: sentName = '' }: SentMeta = metadata;
   if (sentName === name) return undefined;
-  if (sentName === '') return badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
+  if (sentName === '')
+    return badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
   return badRequest(`the name of the object (${sentName}) does not match the name on the URL (${name})`);
 }

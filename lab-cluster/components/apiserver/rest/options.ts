@@ -2,7 +2,13 @@
 // Models apimachinery/pkg/apis/meta/v1/validation and internalversion/validation.
 import { labelMessageIn } from '../../../api/shared/errors/release-wording.ts';
 import { badRequest, invalidStatus } from '../../../api/shared/errors/status-errors.ts';
-import { forbidden, goQuote, notSupported, required, type FieldError } from '../../../api/shared/errors/field-errors.ts';
+import {
+  forbidden,
+  goQuote,
+  notSupported,
+  required,
+  type FieldError,
+} from '../../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import { parseLabelSelector } from '../../../api/shared/selectors/label-selector-text.ts';
@@ -42,7 +48,9 @@ export interface ListQuery {
   readonly sendInitialEvents: boolean | undefined;
 }
 
-/** Returns the first value of a parameter. Values that are no text do not count. Models Convert_Slice_string_To_string. */
+/**
+ * Returns the first value of a parameter. Values that are no text do not count. Models Convert_Slice_string_To_string.
+ */
 export function queryText(query: Query, name: string): string {
   return query === undefined ? '' : (queryTexts(query, name)[0] ?? '');
 }
@@ -77,10 +85,16 @@ export function parseWriteQuery(query: Query, optionsKind: WriteOptionsKind, isA
   }
   if (errors.length > 0) return { ok: false, status: invalidOptions(optionsKind, errors) };
   const level = fieldValidation === '' ? 'Warn' : (fieldValidation as FieldValidation);
-  return { ok: true, value: { dryRun: dryRun.length > 0, fieldValidation: level, fieldManager, force: isSet(query, 'force') } };
+  return {
+    ok: true,
+    value: { dryRun: dryRun.length > 0, fieldValidation: level, fieldManager, force: isSet(query, 'force') },
+  };
 }
 
-/** The options of a list, a watch or a deletecollection. Errors come in upstream's order: syntax, rules, labels, versions. */
+/**
+ * The options of a list, a watch or a deletecollection. Errors come in upstream's order: syntax, rules, labels,
+ * versions.
+ */
 export function parseListQuery(kind: Kind, query: Query, watch: boolean, release = BASE_RELEASE): Result<ListQuery> {
   // Upstream parses numbers before selectors, because it first converts the query to the options of a version.
   const timeout = wholeNumber(query, 'timeoutSeconds');
@@ -97,7 +111,10 @@ export function parseListQuery(kind: Kind, query: Query, watch: boolean, release
   if (unknown !== undefined) return { ok: false, status: badRequest(unknownField(kind, unknown.field)) };
   const version = parseVersion(queryText(query, 'resourceVersion'));
   if (!version.ok)
-    return { ok: false, status: watch ? versionFailure(version.problem) : badRequest(`invalid resource version: ${version.problem}`) };
+    return {
+      ok: false,
+      status: watch ? versionFailure(version.problem) : badRequest(`invalid resource version: ${version.problem}`),
+    };
   const value: ListQuery = {
     labels: labels.value,
     fields: fields.value,
@@ -148,14 +165,17 @@ function checkListQuery(query: Query): readonly FieldError[] {
   const version = queryText(query, 'resourceVersion');
   const errors: FieldError[] = [];
   if (match !== '') {
-    if (version === '') errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden unless resourceVersion is provided'));
-    if (queryText(query, 'continue') !== '') errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided'));
+    if (version === '')
+      errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden unless resourceVersion is provided'));
+    if (queryText(query, 'continue') !== '')
+      errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided'));
     if (match !== 'Exact' && match !== NOT_OLDER) errors.push(notSupported(MATCH, match, ['Exact', NOT_OLDER, '']));
     if (match === 'Exact' && version === '0') {
       errors.push(forbidden(MATCH, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"'));
     }
   }
-  if (hasQuery(query, 'sendInitialEvents')) errors.push(forbidden('sendInitialEvents', 'sendInitialEvents is forbidden for list'));
+  if (hasQuery(query, 'sendInitialEvents'))
+    errors.push(forbidden('sendInitialEvents', 'sendInitialEvents is forbidden for list'));
   return errors;
 }
 
@@ -167,9 +187,11 @@ function checkWatchQuery(query: Query): readonly FieldError[] {
     errors.push(forbidden(MATCH, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'));
   }
   if (match === '') return errors;
-  if (!initial) errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided'));
+  if (!initial)
+    errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided'));
   if (match !== NOT_OLDER) errors.push(notSupported(MATCH, match, [NOT_OLDER]));
-  if (queryText(query, 'continue') !== '') errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided'));
+  if (queryText(query, 'continue') !== '')
+    errors.push(forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided'));
   return errors;
 }
 
@@ -177,9 +199,16 @@ function parseVersion(
   text: string,
 ): { readonly ok: true; readonly value: number | undefined } | { readonly ok: false; readonly problem: string } {
   if (text === '') return { ok: true, value: undefined };
-  const why = !/^\d+$/.test(text) ? 'invalid syntax' : BigInt(text) !== BigInt.asUintN(64, BigInt(text)) ? 'value out of range' : '';
+  const why = !/^\d+$/.test(text)
+    ? 'invalid syntax'
+    : BigInt(text) !== BigInt.asUintN(64, BigInt(text))
+      ? 'value out of range'
+      : '';
   if (why === '') return { ok: true, value: Number(text) };
-  return { ok: false, problem: `resourceVersion: Invalid value: ${goQuote(text)}: strconv.ParseUint: parsing ${goQuote(text)}: ${why}` };
+  return {
+    ok: false,
+    problem: `resourceVersion: Invalid value: ${goQuote(text)}: strconv.ParseUint: parsing ${goQuote(text)}: ${why}`,
+  };
 }
 
 /** For watches and gets, upstream answers an invalid version with an internal error. */
@@ -204,7 +233,14 @@ const selectable = new WeakMap<Kind, ReadonlySet<string>>();
 function selectableNames(kind: Kind): ReadonlySet<string> {
   let names = selectable.get(kind);
   if (names === undefined) {
-    const blank = { apiVersion: kind.apiVersion, kind: kind.kind, metadata: {}, spec: {}, status: {}, involvedObject: {} };
+    const blank = {
+      apiVersion: kind.apiVersion,
+      kind: kind.kind,
+      metadata: {},
+      spec: {},
+      status: {},
+      involvedObject: {},
+    };
     names = new Set(Object.keys(kind.selectableFields?.(blank as never) ?? {}));
     selectable.set(kind, names);
   }
@@ -213,7 +249,8 @@ function selectableNames(kind: Kind): ReadonlySet<string> {
 
 /** Kinds that register a conversion of field labels have another message than all others. */
 function unknownField(kind: Kind, field: string): string {
-  if (kind.collection === 'resourceslices') return `field label not supported for ${kind.apiVersion}, Kind=${kind.kind}: ${field}`;
+  if (kind.collection === 'resourceslices')
+    return `field label not supported for ${kind.apiVersion}, Kind=${kind.kind}: ${field}`;
   if (kind.collection === 'jobs') return `field label ${goQuote(field)} not supported for Job`;
   if (kind.selectableFields === undefined)
     return `${JSON.stringify(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`;

@@ -28,11 +28,15 @@ describe('a repeated parameter', () => {
       422,
       'CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["All","Some"]: supported values: "All"',
     ]);
-    expect(codeAndMessage(post({ dryRun: '' }))[1]).toContain('dryRun: Unsupported value: [""]: supported values: "All"');
+    expect(codeAndMessage(post({ dryRun: '' }))[1]).toContain(
+      'dryRun: Unsupported value: [""]: supported values: "All"',
+    );
     expect(post({ dryRun: ['All', 'All'] }).code).toBe(201);
     expect(lab.get(`${MAPS}/c`).code).toBe(404);
     post({});
-    expect(codeAndMessage(lab.ask({ method: 'DELETE', path: `${MAPS}/c`, query: { dryRun: ['All', 'x'] } }))[0]).toBe(422);
+    expect(codeAndMessage(lab.ask({ method: 'DELETE', path: `${MAPS}/c`, query: { dryRun: ['All', 'x'] } }))[0]).toBe(
+      422,
+    );
     expect(lab.ask({ method: 'DELETE', path: `${MAPS}/c`, query: { dryRun: ['All', 'All'] } }).code).toBe(200);
     expect(lab.get(`${MAPS}/c`).code).toBe(200);
   });
@@ -51,7 +55,8 @@ describe('a repeated parameter', () => {
 
   it('excludes several health checks, and reports unknown ones', () => {
     const text =
-      lab.ask({ method: 'GET', path: '/readyz', query: { exclude: ['ping', 'z', 'log', 'a'], verbose: ['', ''] } }).raw?.text ?? '';
+      lab.ask({ method: 'GET', path: '/readyz', query: { exclude: ['ping', 'z', 'log', 'a'], verbose: ['', ''] } }).raw
+        ?.text ?? '';
     expect(text).toContain('[+]ping excluded: ok\n[+]log excluded: ok\n');
     expect(text).toContain('warn: some health checks cannot be excluded: no matches for "a", "z"\n');
   });
@@ -74,10 +79,12 @@ describe('an object without a name', () => {
     }
     expect(seen).toBeGreaterThan(40);
     const limits = '/api/v1/namespaces/default/limitranges';
-    const made = [lab.post(limits, {}), lab.post(limits, { metadata: { labels: { a: 'b' } } })].map(({ code, body }) => {
-      expect(code).toBe(201);
-      return (body as KubeObject).metadata.name;
-    });
+    const made = [lab.post(limits, {}), lab.post(limits, { metadata: { labels: { a: 'b' } } })].map(
+      ({ code, body }) => {
+        expect(code).toBe(201);
+        return (body as KubeObject).metadata.name;
+      },
+    );
     for (const name of made) expect(lab.get(`${limits}/${name}`).code).toBe(200);
     expect(made[0]).toMatch(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
     expect(made[0]).not.toBe(made[1]);

@@ -7,9 +7,14 @@ import { matchName, matchNamespace } from './match-url.ts';
 import { dropRepeatedOwners } from './repeated-owners.ts';
 
 /** A patch cannot rename an object. For a subresource that writes only a part of the object, the rest stays shared. */
-export function patchedObject(call: ResourceCall, existing: KubeObject, object: KubeObject): Result<{ readonly object: KubeObject }> {
+export function patchedObject(
+  call: ResourceCall,
+  existing: KubeObject,
+  object: KubeObject,
+): Result<{ readonly object: KubeObject }> {
   const { kind, subresource } = call.route;
-  const renamed = matchNamespace(kind, object, existing.metadata.namespace) ?? matchName(object, existing.metadata.name);
+  const renamed =
+    matchNamespace(kind, object, existing.metadata.namespace) ?? matchName(object, existing.metadata.name);
   if (renamed !== undefined) return { ok: false, status: renamed };
   const isPart = subresource !== undefined && kind.subresourceRules?.[subresource] === undefined;
   // A converted custom object lacks the defaults of its new version, and setting them would change the shared parts.

@@ -11,7 +11,12 @@ interface ObjectId {
 }
 
 export function otherUid(kind: Kind, { namespace, name, uid: present }: ObjectId, uid: string, dryRun = false): Status {
-  return brokenPrecondition(kind, { namespace, name }, `UID in precondition: ${uid}, UID in object meta: ${present}`, dryRun);
+  return brokenPrecondition(
+    kind,
+    { namespace, name },
+    `UID in precondition: ${uid}, UID in object meta: ${present}`,
+    dryRun,
+  );
 }
 
 /** The error of the storage for an object that does not meet the preconditions. */
@@ -20,9 +25,18 @@ export function brokenPrecondition(kind: Kind, id: Omit<ObjectId, 'uid'>, which:
 }
 
 /** Models storage.NewInvalidObjError. */
-export function invalidStored(kind: Kind, { namespace, name }: Omit<ObjectId, 'uid'>, why: string, dryRun = false): Status {
+export function invalidStored(
+  kind: Kind,
+  { namespace, name }: Omit<ObjectId, 'uid'>,
+  why: string,
+  dryRun = false,
+): Status {
   const stored = registryKey(kind, namespace, name);
   // Upstream's storage for dry runs omits the common prefix of all keys.
   const key = dryRun ? stored.replace(/^\/registry/, '') : stored;
-  return conflict(kind, name, `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`);
+  return conflict(
+    kind,
+    name,
+    `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`,
+  );
 }

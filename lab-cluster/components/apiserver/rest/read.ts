@@ -8,7 +8,15 @@ import { storedKindOf } from '../../../api/stored-version.ts';
 import type { ClientMessage, ServerMessage } from '../../../api/shared/requests/session.ts';
 import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { type PagePlace, readContinueToken, restartedToken, writeContinueToken } from './continue-token.ts';
-import { bucketOf, createMatcher, everything, exactValue, indexedValue, indexValueOf, type Selection } from '../storage/matcher.ts';
+import {
+  bucketOf,
+  createMatcher,
+  everything,
+  exactValue,
+  indexedValue,
+  indexValueOf,
+  type Selection,
+} from '../storage/matcher.ts';
 import { isSet, type ListQuery, parseGetVersion, parseListQuery, queryText } from './options.ts';
 import type { Call, ResourceCall } from '../call.ts';
 import { registryKey, registryPrefix } from '../storage/registry-key.ts';
@@ -49,17 +57,25 @@ export function refusal(call: Call, status: Status): Answer {
     response: { code: status.code, body: status, ...(raw === undefined ? {} : { raw, headers: NO_SNIFFING }) },
     end: serveEnd(
       call,
-      requestRefused({ status: withoutSecretValues(status, call.request.path), mismatch: selectorMismatch(call.request.body, status) }),
+      requestRefused({
+        status: withoutSecretValues(status, call.request.path),
+        mismatch: selectorMismatch(call.request.body, status),
+      }),
       status.code,
     ),
   };
 }
 
-/** Waits until the cache is as new as the request needs. Without a resource version, it must contain all earlier writes. */
+/**
+ * Waits until the cache is as new as the request needs. Without a resource version, it must contain all earlier writes.
+ */
 export function* caughtUp(call: ResourceCall, server: Server, version: number | undefined): Task<Status | undefined> {
   if (version === 0) return undefined;
-  if (version === undefined) return server.cache.isFresh && !server.cache.mayBeStale ? undefined : yield* server.cache.catchUp(call.ctx);
-  return (yield* server.cache.waitForRevision(version, call.ctx)) ? undefined : tooLargeVersion(version, server.cache.revision);
+  if (version === undefined)
+    return server.cache.isFresh && !server.cache.mayBeStale ? undefined : yield* server.cache.catchUp(call.ctx);
+  return (yield* server.cache.waitForRevision(version, call.ctx))
+    ? undefined
+    : tooLargeVersion(version, server.cache.revision);
 }
 
 /** Finds the object of a GET. */
@@ -83,7 +99,9 @@ function* findStored(call: ResourceCall, server: Server): Task<Result<KubeObject
   if (late !== undefined) return { ok: false, status: late };
   const object = server.cache.get(kind, registryKey(kind, namespace, name));
   call.detail.noteRead('watch cache', object === undefined ? 'absent' : 'found');
-  return object === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: object };
+  return object === undefined
+    ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) }
+    : { ok: true, value: object };
 }
 
 function* findInEtcd(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
@@ -91,7 +109,9 @@ function* findInEtcd(call: ResourceCall, server: Server): Task<Result<KubeObject
   const read = yield* server.storage.read(call.ctx, kind, registryKey(kind, namespace, name));
   if (!read.ok) return read;
   call.detail.noteRead('storage', read.value === undefined ? 'absent' : 'found');
-  return read.value === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: read.value };
+  return read.value === undefined
+    ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) }
+    : { ok: true, value: read.value };
 }
 
 export function* get(call: ResourceCall, server: Server): Task<Answer> {
@@ -137,7 +157,8 @@ export function* select(call: ResourceCall, server: Server): Task<Result<PageOfO
   const { revision } = server.cache;
   // Selectors see a custom object in the version of the request.
   const early = kind.custom === undefined ? matches : everything;
-  let items: readonly KubeObject[] = bucket.by === 'name' ? cache.named(bucket.value, early) : cache.list(namespace, early);
+  let items: readonly KubeObject[] =
+    bucket.by === 'name' ? cache.named(bucket.value, early) : cache.list(namespace, early);
   if (kind.custom !== undefined) {
     const read = yield* server.versions.read(call.ctx, kind, items);
     if (!read.ok) return read;
@@ -164,7 +185,11 @@ interface PageRequest {
 }
 
 /** Reads a page at one revision from etcd. So all pages are consistent, even if objects change in the meantime. */
-function* page(call: ResourceCall, server: Server, { query, selection, form }: PageRequest): Task<Result<PageOfObjects>> {
+function* page(
+  call: ResourceCall,
+  server: Server,
+  { query, selection, form }: PageRequest,
+): Task<Result<PageOfObjects>> {
   const fail = (status: Status): Result<never> => ({ ok: false, status });
   const { kind } = call.route;
   const { namespace } = selection;
@@ -185,7 +210,10 @@ function* page(call: ResourceCall, server: Server, { query, selection, form }: P
   const read = yield* server.storage.page(call.ctx, kind, { namespace, startKey: start.startKey, limit, revision });
   if (!read.ok) return fail(read.status.code === 410 && !isFirst ? outdatedPage(start) : read.status);
   const { items: stored, remaining } = read.value;
-  const items = kind.custom === undefined ? ({ ok: true, value: stored } as const) : yield* server.versions.read(call.ctx, kind, stored);
+  const items =
+    kind.custom === undefined
+      ? ({ ok: true, value: stored } as const)
+      : yield* server.versions.read(call.ctx, kind, stored);
   if (!items.ok) return items;
   const cut = filtered
     ? cutPage(kind, indexed(kind, selection, items.value, isFirst && revision === 0), selection, query.limit)
@@ -195,17 +223,31 @@ function* page(call: ResourceCall, server: Server, { query, selection, form }: P
   const next =
     cut.remaining === 0 || last === undefined
       ? undefined
-      : { token: writeContinueToken(read.value.revision, keyBelow(kind, namespace, last)), remaining: filtered ? 0 : cut.remaining };
+      : {
+          token: writeContinueToken(read.value.revision, keyBelow(kind, namespace, last)),
+          remaining: filtered ? 0 : cut.remaining,
+        };
   return { ok: true, value: { form, items: cut.items, revision: read.value.revision, next } };
 }
 
-/** If a selector uses the kind's indexed field, the first page of the newest state comes from the index. Models MatcherIndex. */
-function indexed(kind: Kind, { fields }: Selection, items: readonly KubeObject[], isNewest: boolean): readonly KubeObject[] {
+/**
+ * If a selector uses the kind's indexed field, the first page of the newest state comes from the index. Models
+ * MatcherIndex.
+ */
+function indexed(
+  kind: Kind,
+  { fields }: Selection,
+  items: readonly KubeObject[],
+  isNewest: boolean,
+): readonly KubeObject[] {
   const value = isNewest ? indexedValue(kind, fields) : undefined;
   return value === undefined ? items : items.filter((object) => indexValueOf(kind, object) === value);
 }
 
-/** Cuts the list after `limit` matches. If any object follows the last match, there is another page, even if nothing there matches. */
+/**
+ * Cuts the list after `limit` matches. If any object follows the last match, there is another page, even if nothing
+ * there matches.
+ */
 function cutPage(
   kind: Kind,
   read: readonly KubeObject[],
@@ -250,5 +292,7 @@ export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjec
 
 /** The key of an object, without the prefix of its collection. */
 export function keyBelow(kind: Kind, namespace: string | undefined, object: KubeObject): string {
-  return registryKey(kind, object.metadata.namespace, object.metadata.name).slice(registryPrefix(kind, namespace).length);
+  return registryKey(kind, object.metadata.namespace, object.metadata.name).slice(
+    registryPrefix(kind, namespace).length,
+  );
 }

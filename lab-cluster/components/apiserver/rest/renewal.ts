@@ -1,5 +1,5 @@
-// Recognises a component that only renews its own Lease. Nearly all writes of a cluster are of this kind, so they skip the steps
-// that cannot change them.
+// Recognises a component that only renews its own Lease. Nearly all writes of a cluster are of this kind, so they skip
+// the steps that cannot change them.
 import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
@@ -11,12 +11,18 @@ import type { Wanted } from '../write/write.ts';
 import type { WriteQuery } from './options.ts';
 
 /** Undefined unless the body is `present` itself with another `renewTime`, from the only owner of its fields. */
-export function renewalOf(call: ResourceCall, query: WriteQuery, present: KubeObject | undefined, now: string): Wanted | undefined {
+export function renewalOf(
+  call: ResourceCall,
+  query: WriteQuery,
+  present: KubeObject | undefined,
+  now: string,
+): Wanted | undefined {
   const { body } = call.request;
   if (call.route.kind !== leases || present === undefined || !isPlainObject(body)) return undefined;
   const { spec } = present as Lease;
   const sent = body['spec'];
-  if (!differsOnlyIn('spec', body, present) || !isPlainObject(sent) || !differsOnlyIn('renewTime', sent, spec)) return undefined;
+  if (!differsOnlyIn('spec', body, present) || !isPlainObject(sent) || !differsOnlyIn('renewTime', sent, spec))
+    return undefined;
   const renewTime = sent['renewTime'];
   if (typeof renewTime !== 'string' || spec.renewTime === undefined) return undefined;
   const time = readGoTime(renewTime, 'MicroTime');
@@ -26,7 +32,12 @@ export function renewalOf(call: ResourceCall, query: WriteQuery, present: KubeOb
   const writer = writerOf(call, query, now);
   if (entry?.fieldsV1['f:spec']?.['f:renewTime'] === undefined || !isSameOwner(entry, writer)) return undefined;
   const metadata = { ...present.metadata, managedFields: listOf([entryOf(writer, now, entry.fieldsV1)]) ?? [] };
-  const object: Lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec: { ...spec, renewTime: time.text } };
+  const object: Lease = {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata,
+    spec: { ...spec, renewTime: time.text },
+  };
   return { object, isRenewal: true };
 }
 

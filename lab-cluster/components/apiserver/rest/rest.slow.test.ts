@@ -1,4 +1,5 @@
-// Tests of the operations that every kind has: create, read, update, patch, delete and list, and the rules between them.
+// Tests of the operations that every kind has: create, read, update, patch, delete and list, and the rules between
+// them.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -45,7 +46,11 @@ function refusal(response: ApiResponse): [number, string | undefined, string | u
 describe('create', () => {
   test('sets the metadata that only the server may set', () => {
     const created = as<Pod>(lab.post(PODS, POD));
-    expect(created.metadata).toMatchObject({ namespace: 'default', uid: expect.stringMatching(/^[0-9a-f-]{36}$/), generation: 1 });
+    expect(created.metadata).toMatchObject({
+      namespace: 'default',
+      uid: expect.stringMatching(/^[0-9a-f-]{36}$/),
+      generation: 1,
+    });
     expect(Number(created.metadata.resourceVersion)).toBeGreaterThan(1);
     // There is one object for each version, so every reader gets the same one.
     expect(lab.get(`${PODS}/web`).body).toBe(created);
@@ -61,8 +66,14 @@ describe('create', () => {
 
   test('rejects a name that exists, and generates another one if the client gave only a prefix', () => {
     lab.post(CONFIG_MAPS, { metadata: { name: 'a' } });
-    expect(refusal(lab.post(CONFIG_MAPS, { metadata: { name: 'a' } }))).toEqual([409, 'AlreadyExists', 'configmaps "a" already exists']);
-    const names = [1, 2].map(() => as<KubeObject>(lab.post(CONFIG_MAPS, { metadata: { generateName: 'g-' } })).metadata.name);
+    expect(refusal(lab.post(CONFIG_MAPS, { metadata: { name: 'a' } }))).toEqual([
+      409,
+      'AlreadyExists',
+      'configmaps "a" already exists',
+    ]);
+    const names = [1, 2].map(
+      () => as<KubeObject>(lab.post(CONFIG_MAPS, { metadata: { generateName: 'g-' } })).metadata.name,
+    );
     expect(names[0]).toMatch(/^g-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
     expect(names[0]).not.toBe(names[1]);
   });
@@ -91,8 +102,14 @@ describe('create', () => {
       'ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "spek"',
     ]);
     const warned = lab.post(CONFIG_MAPS, body);
-    expect([warned.code, warned.warnings, 'spek' in as<object>(warned)]).toEqual([201, ['unknown field "spek"'], false]);
-    expect(lab.post(CONFIG_MAPS, { ...body, metadata: { name: 'b' } }, { fieldValidation: 'Ignore' }).warnings).toBeUndefined();
+    expect([warned.code, warned.warnings, 'spek' in as<object>(warned)]).toEqual([
+      201,
+      ['unknown field "spek"'],
+      false,
+    ]);
+    expect(
+      lab.post(CONFIG_MAPS, { ...body, metadata: { name: 'b' } }, { fieldValidation: 'Ignore' }).warnings,
+    ).toBeUndefined();
   });
 
   test('stores nothing in a dry run', () => {
@@ -117,7 +134,11 @@ describe('create', () => {
 
   test('a pod gets a service account, its token, tolerations and a priority', () => {
     const { spec } = as<Pod>(lab.post(PODS, POD));
-    expect(spec).toMatchObject({ serviceAccountName: 'default', priority: 0, preemptionPolicy: 'PreemptLowerPriority' });
+    expect(spec).toMatchObject({
+      serviceAccountName: 'default',
+      priority: 0,
+      preemptionPolicy: 'PreemptLowerPriority',
+    });
     expect(spec.tolerations?.map((toleration) => [toleration.key, toleration.tolerationSeconds])).toEqual([
       ['node.kubernetes.io/not-ready', 300],
       ['node.kubernetes.io/unreachable', 300],
@@ -130,7 +151,12 @@ describe('create', () => {
     lab.post('/api/v1/namespaces', { metadata: { name: 'team' } });
     let pod: ApiResponse | undefined;
     lab.send(
-      { method: 'POST', path: '/api/v1/namespaces/team/pods', body: POD, user: { name: 'admin', groups: ['system:masters'] } },
+      {
+        method: 'POST',
+        path: '/api/v1/namespaces/team/pods',
+        body: POD,
+        user: { name: 'admin', groups: ['system:masters'] },
+      },
       (answer) => (pod = answer),
     );
     lab.run(150);
@@ -173,9 +199,13 @@ describe('update', () => {
 
   test('increases the generation for a new spec, but not for a new status', () => {
     const created = as<Deployment>(lab.post(DEPLOYMENTS, DEPLOYMENT));
-    const scaled = as<Deployment>(lab.put(`${DEPLOYMENTS}/web`, { ...created, spec: { ...created.spec, replicas: 5 } }));
+    const scaled = as<Deployment>(
+      lab.put(`${DEPLOYMENTS}/web`, { ...created, spec: { ...created.spec, replicas: 5 } }),
+    );
     expect(scaled.metadata.generation).toBe(2);
-    const reported = as<Deployment>(lab.put(`${DEPLOYMENTS}/web/status`, { ...scaled, spec: { replicas: 9 }, status: { replicas: 3 } }));
+    const reported = as<Deployment>(
+      lab.put(`${DEPLOYMENTS}/web/status`, { ...scaled, spec: { replicas: 9 }, status: { replicas: 3 } }),
+    );
     expect([reported.metadata.generation, reported.spec.replicas, reported.status.replicas]).toEqual([2, 5, 3]);
     // The new version shares unchanged parts with the old one.
     expect(reported.spec).toBe(scaled.spec);
@@ -183,7 +213,9 @@ describe('update', () => {
 
   test('rejects another name than the one in the URL', () => {
     const first = as<KubeObject>(lab.post(CONFIG_MAPS, { metadata: { name: 'a' } }));
-    expect(refusal(lab.put(`${CONFIG_MAPS}/b`, first))[2]).toBe('the name of the object (a) does not match the name on the URL (b)');
+    expect(refusal(lab.put(`${CONFIG_MAPS}/b`, first))[2]).toBe(
+      'the name of the object (a) does not match the name on the URL (b)',
+    );
     expect(refusal(lab.put(`${CONFIG_MAPS}/zz`, { metadata: { name: 'zz' } }))[0]).toBe(404);
   });
 
@@ -201,8 +233,12 @@ describe('update', () => {
     // The deletion time of a terminating object stays as it is.
     lab.post(PODS, { ...POD, metadata: { name: 'held', finalizers: ['a.b/c'] } });
     const held = lab.delete(`${PODS}/held`).body as KubeObject;
-    const again = lab.patch(`${PODS}/held`, { metadata: { deletionTimestamp: null, labels: { a: 'b' } } }, 'merge').body as KubeObject;
-    expect([again.metadata.labels, again.metadata.deletionTimestamp]).toEqual([{ a: 'b' }, held.metadata.deletionTimestamp]);
+    const again = lab.patch(`${PODS}/held`, { metadata: { deletionTimestamp: null, labels: { a: 'b' } } }, 'merge')
+      .body as KubeObject;
+    expect([again.metadata.labels, again.metadata.deletionTimestamp]).toEqual([
+      { a: 'b' },
+      held.metadata.deletionTimestamp,
+    ]);
     const reported = { metadata: { deletionTimestamp: '2030-01-01T00:00:00Z' }, status: { phase: 'Running' } };
     lab.post(PODS, POD);
     expect((lab.patch(`${PODS}/web/status`, reported, 'merge').body as Pod).metadata.deletionTimestamp).toBeUndefined();
@@ -213,8 +249,15 @@ describe('update', () => {
     const codes: number[] = [];
     for (let index = 0; index < 20; index++) {
       const headers = { 'content-type': 'application/merge-patch+json' };
-      const request = { method: 'PATCH', path: `${CONFIG_MAPS}/a`, body: { data: { [`k${index}`]: 'v' } }, headers } as const;
-      lab.send({ ...request, user: { name: 'admin', groups: ['system:masters'] } }, (answer) => codes.push(answer.code));
+      const request = {
+        method: 'PATCH',
+        path: `${CONFIG_MAPS}/a`,
+        body: { data: { [`k${index}`]: 'v' } },
+        headers,
+      } as const;
+      lab.send({ ...request, user: { name: 'admin', groups: ['system:masters'] } }, (answer) =>
+        codes.push(answer.code),
+      );
     }
     lab.settle();
     expect(codes).toEqual(new Array(20).fill(200));
@@ -253,7 +296,9 @@ describe('patch', () => {
       { name: 'c', image: 'nginx:1.27', ports: [{ containerPort: 443 }] },
       { name: 'side', image: 'busybox' },
     ];
-    const patched = as<Deployment>(lab.patch(`${DEPLOYMENTS}/web`, { spec: { template: { spec: { containers } } } }, 'strategic'));
+    const patched = as<Deployment>(
+      lab.patch(`${DEPLOYMENTS}/web`, { spec: { template: { spec: { containers } } } }, 'strategic'),
+    );
     const spec = patched.spec.template.spec;
     expect(spec?.containers.map((container) => [container.name, container.image])).toEqual([
       ['c', 'nginx:1.27'],
@@ -275,7 +320,12 @@ describe('patch', () => {
       422,
       ' "" is invalid: patch: Invalid value: "map[spec:map[replicas:three]]": unrecognized type: int32',
     ]);
-    const other = lab.ask({ method: 'PATCH', path: `${DEPLOYMENTS}/web`, body: {}, headers: { 'content-type': 'text/plain' } });
+    const other = lab.ask({
+      method: 'PATCH',
+      path: `${DEPLOYMENTS}/web`,
+      body: {},
+      headers: { 'content-type': 'text/plain' },
+    });
     expect(other.code).toBe(415);
   });
 });
@@ -319,7 +369,9 @@ describe('delete', () => {
       ['Orphan', 'orphan'],
     ] as const) {
       lab.post(DEPLOYMENTS, { ...DEPLOYMENT, metadata: { name: policy.toLowerCase() } });
-      const ending = as<KubeObject>(lab.delete(`${DEPLOYMENTS}/${policy.toLowerCase()}`, { propagationPolicy: policy }));
+      const ending = as<KubeObject>(
+        lab.delete(`${DEPLOYMENTS}/${policy.toLowerCase()}`, { propagationPolicy: policy }),
+      );
       expect([ending.metadata.finalizers, ending.metadata.generation]).toEqual([[finalizer], 2]);
     }
   });
@@ -329,7 +381,9 @@ describe('delete', () => {
     const [code, , message] = refusal(lab.delete(`${CONFIG_MAPS}/a`, { preconditions: { uid: 'x' } }));
     expect([code, message]).toEqual([
       409,
-      expect.stringContaining('Operation cannot be fulfilled on ConfigMap "a": the UID in the precondition (x) does not match'),
+      expect.stringContaining(
+        'Operation cannot be fulfilled on ConfigMap "a": the UID in the precondition (x) does not match',
+      ),
     ]);
   });
 
@@ -337,7 +391,11 @@ describe('delete', () => {
     lab.post('/api/v1/namespaces', { metadata: { name: 'team' } });
     const ending = as<KubeObject & { status: { phase: string } }>(lab.delete('/api/v1/namespaces/team'));
     expect(ending.status.phase).toBe('Terminating');
-    lab.ask({ method: 'PUT', path: '/api/v1/namespaces/team/finalize', body: { metadata: { name: 'team' }, spec: { finalizers: [] } } });
+    lab.ask({
+      method: 'PUT',
+      path: '/api/v1/namespaces/team/finalize',
+      body: { metadata: { name: 'team' }, spec: { finalizers: [] } },
+    });
     expect(lab.get('/api/v1/namespaces/team').code).toBe(404);
     expect(refusal(lab.delete('/api/v1/namespaces/default'))).toEqual([
       403,
@@ -353,17 +411,19 @@ describe('delete', () => {
       ['c', '1'],
     ])
       lab.post(CONFIG_MAPS, { metadata: { name, labels: { odd } } });
-    expect(as<ObjectList>(lab.delete(CONFIG_MAPS, undefined, { labelSelector: 'odd=1' })).items.map((item) => item.metadata.name)).toEqual([
-      'a',
-      'c',
-    ]);
+    expect(
+      as<ObjectList>(lab.delete(CONFIG_MAPS, undefined, { labelSelector: 'odd=1' })).items.map(
+        (item) => item.metadata.name,
+      ),
+    ).toEqual(['a', 'c']);
     expect(as<ObjectList>(lab.get(CONFIG_MAPS)).items.map((item) => item.metadata.name)).toEqual(['b']);
   });
 });
 
 describe('list', () => {
   beforeEach(() => {
-    for (let index = 0; index < 5; index++) lab.post(CONFIG_MAPS, { metadata: { name: `c${index}`, labels: { odd: String(index % 2) } } });
+    for (let index = 0; index < 5; index++)
+      lab.post(CONFIG_MAPS, { metadata: { name: `c${index}`, labels: { odd: String(index % 2) } } });
   });
 
   const names = (response: ApiResponse): string[] => as<ObjectList>(response).items.map((item) => item.metadata.name);
@@ -375,12 +435,17 @@ describe('list', () => {
     expect(refusal(lab.get(CONFIG_MAPS, { fieldSelector: 'data.k=v' }))[2]).toBe(
       '"data.k" is not a known field selector: only "metadata.name", "metadata.namespace"',
     );
-    expect(refusal(lab.get('/api/v1/pods', { fieldSelector: 'spec.containers=x' }))[2]).toBe('field label not supported: spec.containers');
+    expect(refusal(lab.get('/api/v1/pods', { fieldSelector: 'spec.containers=x' }))[2]).toBe(
+      'field label not supported: spec.containers',
+    );
   });
 
   test('in consistent pages, even if objects change in the meantime', () => {
     const first = as<ObjectList>(lab.get(CONFIG_MAPS, { limit: '2' }));
-    expect([first.items.map((item) => item.metadata.name), first.metadata.remainingItemCount]).toEqual([['c0', 'c1'], 3]);
+    expect([first.items.map((item) => item.metadata.name), first.metadata.remainingItemCount]).toEqual([
+      ['c0', 'c1'],
+      3,
+    ]);
     lab.post(CONFIG_MAPS, { metadata: { name: 'c2-late' } });
     lab.delete(`${CONFIG_MAPS}/c3`);
     const second = as<ObjectList>(lab.get(CONFIG_MAPS, { limit: '2', continue: first.metadata.continue ?? '' }));
@@ -405,7 +470,9 @@ describe('list', () => {
   });
 
   test('as a table, or only as metadata', () => {
-    const accept = (as: string): Record<string, string> => ({ accept: `application/json;as=${as};v=v1;g=meta.k8s.io,application/json` });
+    const accept = (as: string): Record<string, string> => ({
+      accept: `application/json;as=${as};v=v1;g=meta.k8s.io,application/json`,
+    });
     const table = lab.ask({ method: 'GET', path: CONFIG_MAPS, headers: accept('Table') }).body as unknown as {
       kind: string;
       rows: { cells: unknown[] }[];
@@ -433,7 +500,9 @@ describe('services', () => {
   });
 
   test('an address or node port is allocated once, and free again after its Service is deleted', () => {
-    expect(service('a', { clusterIP: '10.96.0.50', type: 'NodePort', ports: [{ port: 80, nodePort: 30081 }] }).code).toBe(201);
+    expect(
+      service('a', { clusterIP: '10.96.0.50', type: 'NodePort', ports: [{ port: 80, nodePort: 30081 }] }).code,
+    ).toBe(201);
     expect(refusal(service('b', { clusterIP: '10.96.0.50' }))[2]).toBe(
       'Service "b" is invalid: spec.clusterIPs: Invalid value: ["10.96.0.50"]: failed to allocate IP 10.96.0.50: provided IP is already allocated',
     );
@@ -444,13 +513,18 @@ describe('services', () => {
       'The range of valid ports is 30000-32767',
     );
     lab.delete(`${SERVICES}/a`);
-    expect(service('b', { clusterIP: '10.96.0.50', type: 'NodePort', ports: [{ port: 80, nodePort: 30081 }] }).code).toBe(201);
+    expect(
+      service('b', { clusterIP: '10.96.0.50', type: 'NodePort', ports: [{ port: 80, nodePort: 30081 }] }).code,
+    ).toBe(201);
   });
 
   test('allocated values survive updates without them, and a restart of the server', () => {
     const first = as<Service>(service('a', { type: 'NodePort' }));
     const patched = as<Service>(lab.patch(`${SERVICES}/a`, { spec: { selector: { app: 'web' } } }, 'merge'));
-    expect([patched.spec.clusterIP, patched.spec.ports?.[0]?.nodePort]).toEqual([first.spec.clusterIP, first.spec.ports?.[0]?.nodePort]);
+    expect([patched.spec.clusterIP, patched.spec.ports?.[0]?.nodePort]).toEqual([
+      first.spec.clusterIP,
+      first.spec.ports?.[0]?.nodePort,
+    ]);
     lab.kernel.kill('kube-apiserver');
     lab.kernel.restart('kube-apiserver');
     lab.settle();
@@ -474,7 +548,12 @@ describe('a large body', () => {
     const headers = { 'content-type': 'application/json' };
     const lab = createApiLab();
     lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
-    const { code, body } = lab.ask({ method: 'POST', path: '/api/v1/namespaces/default/pods', headers, body: sized(bytes) });
+    const { code, body } = lab.ask({
+      method: 'POST',
+      path: '/api/v1/namespaces/default/pods',
+      headers,
+      body: sized(bytes),
+    });
     return [code, (body as { message?: string }).message];
   };
 

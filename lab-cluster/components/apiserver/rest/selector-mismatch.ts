@@ -1,5 +1,5 @@
-// Names both sides when a workload is refused because its selector does not match the labels of its template. The message for clients
-// is that of Kubernetes, which names only the labels. They are for the trace.
+// Names both sides when a workload is refused because its selector does not match the labels of its template. The
+// message for clients is that of Kubernetes, which names only the labels. They are for the trace.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { LabelMismatch } from '../decisions.ts';
@@ -32,5 +32,8 @@ function parsed(body: unknown): unknown {
 }
 
 function fieldOf(value: unknown, path: readonly string[]): unknown {
-  return path.reduce<unknown>((inside, name) => (isPlainObject(inside) && Object.hasOwn(inside, name) ? inside[name] : undefined), value);
+  return path.reduce<unknown>(
+    (inside, name) => (isPlainObject(inside) && Object.hasOwn(inside, name) ? inside[name] : undefined),
+    value,
+  );
 }

@@ -8,8 +8,8 @@ import { structOfKind } from '../../../api/shared/schema/schema-types.ts';
 import { conformToKind, type ConformResult } from '../../../api/validate-object.ts';
 
 /**
- * Converts a private value to an object of its kind. With `known`, the value may share parts with that stored object. Then only
- * top-level fields that differ are copied and checked.
+ * Converts a private value to an object of its kind. With `known`, the value may share parts with that stored object.
+ * Then only top-level fields that differ are copied and checked.
  */
 export function conformObject(
   kind: Kind,
@@ -30,7 +30,11 @@ export function conformObject(
     if (value[key] === before[key]) object[key] = value[key];
     else if (Object.hasOwn(fresh, key)) object[key] = fresh[key];
   }
-  return withParts(kind, { ok: true, value: { object: object as unknown as KubeObject, unknown: shaped.value.unknown } }, release);
+  return withParts(
+    kind,
+    { ok: true, value: { object: object as unknown as KubeObject, unknown: shaped.value.unknown } },
+    release,
+  );
 }
 
 /** In Go a spec and a status always exist, even if they are empty. Later code relies on this. */

@@ -1,13 +1,13 @@
-// Tests the columns of every table: names, order, types, formats, and which ones only `-o wide` shows. Models AddHandlers of
-// pkg/printers/internalversion, and the table convertors of kinds that have no printer there.
+// Tests the columns of every table: names, order, types, formats, and which ones only `-o wide` shows. Models
+// AddHandlers of pkg/printers/internalversion, and the table convertors of kinds that have no printer there.
 import { describe, expect, it } from 'vitest';
 import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { scaleKind } from '../subresources/scale-object.ts';
 import { columnsOf, type Kind } from '../../../api/kind.ts';
 import { kinds } from '../../../api/registry.ts';
 
-// The notation is `heading:type`, without the type if it is string. Columns after `|` are only shown with `-o wide`. `_` stands
-// for a space, `!` for the format `name`.
+// The notation is `heading:type`, without the type if it is string. Columns after `|` are only shown with `-o wide`.
+// `_` stands for a space, `!` for the format `name`.
 const TEMPLATE = 'Containers Images';
 const PLAIN = 'Name! Created_At:date';
 const BINDING = 'Name! Role Age | Users Groups ServiceAccounts';
@@ -36,8 +36,10 @@ const HEADINGS: Readonly<Record<string, string>> = {
   namespaces: 'Name! Status Age',
   secrets: 'Name! Type Data Age',
   serviceaccounts: 'Name! Secrets Age',
-  persistentvolumes: 'Name! Capacity Access_Modes Reclaim_Policy Status Claim StorageClass VolumeAttributesClass Reason Age | VolumeMode',
-  persistentvolumeclaims: 'Name! Status Volume Capacity Access_Modes StorageClass VolumeAttributesClass Age | VolumeMode',
+  persistentvolumes:
+    'Name! Capacity Access_Modes Reclaim_Policy Status Claim StorageClass VolumeAttributesClass Reason Age | VolumeMode',
+  persistentvolumeclaims:
+    'Name! Status Volume Capacity Access_Modes StorageClass VolumeAttributesClass Age | VolumeMode',
   componentstatuses: 'Name! Status Message Error',
   'deployments.apps': `Name! Ready Up-to-date Available Age | ${TEMPLATE} Selector`,
   'horizontalpodautoscalers.autoscaling': AUTOSCALER,
@@ -69,12 +71,15 @@ const HEADINGS: Readonly<Record<string, string>> = {
   'mutatingadmissionpolicies.admissionregistration.k8s.io': 'Name! Mutations:integer ParamKind Age',
   'mutatingadmissionpolicybindings.admissionregistration.k8s.io': 'Name! PolicyName ParamRef Age',
   'clustertrustbundles.certificates.k8s.io': 'Name! SignerName',
-  'podcertificaterequests.certificates.k8s.io': 'Name! PodName ServiceAccountName NodeName SignerName State |UnverifiedUserAnnotations',
+  'podcertificaterequests.certificates.k8s.io':
+    'Name! PodName ServiceAccountName NodeName SignerName State |UnverifiedUserAnnotations',
   'storageversionmigrations.storagemigration.k8s.io': 'Name Resource Status',
   'validatingadmissionpolicies.admissionregistration.k8s.io': 'Name! Validations:integer ParamKind Age',
   'validatingadmissionpolicybindings.admissionregistration.k8s.io': 'Name! PolicyName ParamRef Age',
-  'flowschemas.flowcontrol.apiserver.k8s.io': 'Name! PriorityLevel MatchingPrecedence DistinguisherMethod Age MissingPL',
-  'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io': 'Name! Type NominalConcurrencyShares Queues HandSize QueueLengthLimit Age',
+  'flowschemas.flowcontrol.apiserver.k8s.io':
+    'Name! PriorityLevel MatchingPrecedence DistinguisherMethod Age MissingPL',
+  'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io':
+    'Name! Type NominalConcurrencyShares Queues HandSize QueueLengthLimit Age',
   'servicecidrs.networking.k8s.io': 'Name! CIDRs Age',
   'ipaddresses.networking.k8s.io': 'Name! ParentRef',
   'apiservices.apiregistration.k8s.io': 'Name! Service Available Age',
@@ -103,16 +108,20 @@ const headingsOf = (kind: Kind): readonly object[] =>
 
 describe('the headings of', () => {
   const listed = kinds.filter(({ verbs }) => verbs === undefined || verbs.includes('get') || verbs.includes('list'));
-  const expected = ({ resource }: Kind): string | undefined => HEADINGS[resource] ?? (PRINTED_PLAINLY.test(resource) ? PLAIN : undefined);
+  const expected = ({ resource }: Kind): string | undefined =>
+    HEADINGS[resource] ?? (PRINTED_PLAINLY.test(resource) ? PLAIN : undefined);
 
   it('all tables are listed above', () => {
     expect(listed.length).toBeGreaterThan(50);
     expect(listed.filter((kind) => expected(kind) === undefined).map(({ resource }) => resource)).toEqual([]);
   });
 
-  it.each(listed.map((kind) => [`${kind.resource} ${kind.version}`, kind] as const))('%s are the same as upstream', (_, kind) => {
-    expect(headingsOf(kind)).toEqual(declared(expected(kind) ?? ''));
-  });
+  it.each(listed.map((kind) => [`${kind.resource} ${kind.version}`, kind] as const))(
+    '%s are the same as upstream',
+    (_, kind) => {
+      expect(headingsOf(kind)).toEqual(declared(expected(kind) ?? ''));
+    },
+  );
 
   it('scales are the same as upstream', () => {
     expect(headingsOf(scaleKind)).toEqual(declared('Name Desired:integer Available:integer Age'));

@@ -29,7 +29,8 @@ const ask = (path: string, query: Record<string, string> = {}, form = accept): T
   tableOf(lab.ask({ method: 'GET', path, query, headers: { accept: form } }));
 
 lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
-for (const name of ['a', 'b', 'c']) lab.post(CONFIG_MAPS, { metadata: { name, labels: { of: 'test' } }, data: { k: 'v' } });
+for (const name of ['a', 'b', 'c'])
+  lab.post(CONFIG_MAPS, { metadata: { name, labels: { of: 'test' } }, data: { k: 'v' } });
 const MINE = { labelSelector: 'of=test' };
 
 describe('a table of a list', () => {
@@ -45,7 +46,9 @@ describe('a table of a list', () => {
 
   it.each(['v1', 'v1beta1'])('contains the objects in the requested form, in %s', (version) => {
     const form = accept.replace('v=v1', `v=${version}`);
-    const [none, meta, whole] = ['None', 'Metadata', 'Object'].map((includeObject) => ask(CONFIG_MAPS, { ...MINE, includeObject }, form));
+    const [none, meta, whole] = ['None', 'Metadata', 'Object'].map((includeObject) =>
+      ask(CONFIG_MAPS, { ...MINE, includeObject }, form),
+    );
     expect([none?.apiVersion, none?.rows[0]?.object]).toEqual([`meta.k8s.io/${version}`, null]);
     expect(meta?.rows[0]?.object).toMatchObject({
       kind: 'PartialObjectMetadata',
@@ -102,7 +105,10 @@ describe('a table of one object', () => {
   it('can show a scale', () => {
     const template = { metadata: { labels: { app: 'w' } }, spec: { containers: [{ name: 'c', image: 'i' }] } };
     const path = '/apis/apps/v1/namespaces/default/deployments';
-    lab.post(path, { metadata: { name: 'w' }, spec: { replicas: 4, selector: { matchLabels: { app: 'w' } }, template } });
+    lab.post(path, {
+      metadata: { name: 'w' },
+      spec: { replicas: 4, selector: { matchLabels: { app: 'w' } }, template },
+    });
     const { columnDefinitions, rows } = ask(`${path}/w/scale`);
     expect(columnDefinitions?.map(({ name }) => name)).toEqual(['Name', 'Desired', 'Available', 'Age']);
     expect(rows[0]?.cells.slice(0, 3)).toEqual(['w', 4, 0]);
@@ -110,18 +116,27 @@ describe('a table of one object', () => {
 });
 
 describe('an empty object', () => {
-  const watched = kinds.filter(({ verbs, computed }) => computed !== true && (verbs === undefined || verbs.includes('watch')));
+  const watched = kinds.filter(
+    ({ verbs, computed }) => computed !== true && (verbs === undefined || verbs.includes('watch')),
+  );
   const form = { as: 'table', version: 'v1', includeObject: '' } as const;
 
-  it.each(watched.map((kind) => [`${kind.resource} ${kind.version}`, kind] as const))('can be printed in the table of %s', (_, kind) => {
-    const bookmark = { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { resourceVersion: '7' } } as unknown as KubeObject;
-    const { metadata, rows } = representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table;
-    expect(metadata).toEqual({ resourceVersion: '7' });
-    expect(rows[0]?.cells.length).toBe(columnsOf(kind, BASE_RELEASE).length);
-    const holes = rows[0]?.cells.filter((cell) => cell === undefined || JSON.stringify(cell).includes('undefined'));
-    expect(holes).toEqual([]);
-    expect(rows[0]?.object?.metadata).toEqual({ resourceVersion: '7' });
-  });
+  it.each(watched.map((kind) => [`${kind.resource} ${kind.version}`, kind] as const))(
+    'can be printed in the table of %s',
+    (_, kind) => {
+      const bookmark = {
+        apiVersion: kind.apiVersion,
+        kind: kind.kind,
+        metadata: { resourceVersion: '7' },
+      } as unknown as KubeObject;
+      const { metadata, rows } = representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table;
+      expect(metadata).toEqual({ resourceVersion: '7' });
+      expect(rows[0]?.cells.length).toBe(columnsOf(kind, BASE_RELEASE).length);
+      const holes = rows[0]?.cells.filter((cell) => cell === undefined || JSON.stringify(cell).includes('undefined'));
+      expect(holes).toEqual([]);
+      expect(rows[0]?.object?.metadata).toEqual({ resourceVersion: '7' });
+    },
+  );
 
   it('is printed like upstream', () => {
     const row = (resource: string): readonly unknown[] => {
@@ -129,7 +144,8 @@ describe('an empty object', () => {
       const bookmark = { metadata: { resourceVersion: '7' } } as unknown as KubeObject;
       return kind === undefined
         ? []
-        : ((representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table).rows[0]?.cells ?? []);
+        : ((representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table).rows[0]?.cells ??
+            []);
     };
     expect(row('pods')).toEqual(['', '0/0', '', '0', '<unknown>', '<none>', '<none>', '<none>', '<none>']);
     expect(row('services')).toEqual(['', '', '<none>', '<unknown>', '<none>', '<unknown>', '<none>']);

@@ -25,7 +25,8 @@ import { isInProtobuf } from '../protobuf/encode-protobuf.ts';
 import { prose } from '../openapi/prose.ts';
 import { queryText } from './options.ts';
 
-export type Representation = { readonly as: 'object' } | AsTable | { readonly as: 'metadata'; readonly version: string };
+export type Representation =
+  { readonly as: 'object' } | AsTable | { readonly as: 'metadata'; readonly version: string };
 
 interface AsTable {
   readonly as: 'table';
@@ -47,15 +48,22 @@ export function negotiate(request: ApiRequest, expected?: Expected): Result<Repr
   return negotiateAmong(request, allowsConversion, expected);
 }
 
-function negotiateAmong(request: ApiRequest, allows: typeof allowsConversion, expected?: Expected): Result<Representation> {
+function negotiateAmong(
+  request: ApiRequest,
+  allows: typeof allowsConversion,
+  expected?: Expected,
+): Result<Representation> {
   const accept = headerOf(request, 'accept');
   if (accept === '') return { ok: true, value: PLAIN };
   const refused =
-    expected?.kind.custom !== undefined ? undefined : unroutable(accept, expected?.shape === 'list' || expected?.shape === 'stream');
+    expected?.kind.custom !== undefined
+      ? undefined
+      : unroutable(accept, expected?.shape === 'list' || expected?.shape === 'stream');
   if (refused !== undefined) return { ok: false, status: refused };
   const form = chooseServedForm(accept, allows);
   if (form === undefined) return { ok: false, status: notAcceptable() };
-  if (expected?.shape === 'stream' && !isStreamable(form.mediaType, expected.kind)) return { ok: false, status: notAcceptableStream() };
+  if (expected?.shape === 'stream' && !isStreamable(form.mediaType, expected.kind))
+    return { ok: false, status: notAcceptableStream() };
   return form.convert === undefined ? { ok: true, value: PLAIN } : representationOf(form.convert, request, expected);
 }
 
@@ -66,7 +74,9 @@ export function negotiateWithoutTable(request: ApiRequest): Result<Representatio
 
 /** YAML cannot be streamed. */
 function isStreamable(mediaType: MediaType, kind: Kind): boolean {
-  return mediaType === 'application/json' || (mediaType === PROTOBUF && (kind.custom !== undefined || isInProtobuf(kind)));
+  return (
+    mediaType === 'application/json' || (mediaType === PROTOBUF && (kind.custom !== undefined || isInProtobuf(kind)))
+  );
 }
 
 /** Whether the events of an accepted watch are sent as protobuf. */
@@ -82,7 +92,11 @@ function allowsConversion(convert: Conversion | undefined): boolean {
   return ['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList'].includes(convert.kind);
 }
 
-function representationOf({ kind, version }: Conversion, request: ApiRequest, expected: Expected | undefined): Result<Representation> {
+function representationOf(
+  { kind, version }: Conversion,
+  request: ApiRequest,
+  expected: Expected | undefined,
+): Result<Representation> {
   if (kind === 'Table') {
     const includeObject = queryText(request.query, 'includeObject');
     if (INCLUDED.includes(includeObject)) return { ok: true, value: { as: 'table', version, includeObject } };
@@ -101,7 +115,13 @@ function representationOf({ kind, version }: Conversion, request: ApiRequest, ex
 }
 
 /** Converts one object to a representation. */
-export function representObject(kind: Kind, object: KubeObject, form: Representation, now: Now, release: Release): KubeObject {
+export function representObject(
+  kind: Kind,
+  object: KubeObject,
+  form: Representation,
+  now: Now,
+  release: Release,
+): KubeObject {
   if (form.as === 'object') return asServed(kind, object);
   if (form.as === 'metadata') return metadataOf(object, form.version);
   const metadata = { resourceVersion: object.metadata.resourceVersion };
@@ -109,7 +129,13 @@ export function representObject(kind: Kind, object: KubeObject, form: Representa
 }
 
 /** Converts a bookmark, which is an object with only a version. A table prints it like any other object. */
-export function representBookmark(kind: Kind, bookmark: KubeObject, form: Representation, now: Now, release: Release): KubeObject {
+export function representBookmark(
+  kind: Kind,
+  bookmark: KubeObject,
+  form: Representation,
+  now: Now,
+  release: Release,
+): KubeObject {
   const served = { ...bookmark, apiVersion: kind.apiVersion };
   if (form.as !== 'table') return form.as === 'object' ? served : metadataOf(served, form.version);
   const { cells } = rowOf(
@@ -134,7 +160,12 @@ const POD_TEMPLATE = { spec: { containers: [] } };
 const NAMED = { kind: '', name: '' };
 const NOTHING = {
   spec: {
-    ...{ template: POD_TEMPLATE, jobTemplate: { spec: { template: POD_TEMPLATE } }, scaleTargetRef: NAMED, maxReplicas: 0 },
+    ...{
+      template: POD_TEMPLATE,
+      jobTemplate: { spec: { template: POD_TEMPLATE } },
+      scaleTargetRef: NAMED,
+      maxReplicas: 0,
+    },
     ...{ schedule: '', type: '', attacher: '', nodeName: '', controller: '' },
   },
   status: {
@@ -154,13 +185,19 @@ export function representList(
   if (form.as === 'object') return listOf(kind, list);
   if (form.as === 'table') return tableOf(kind, list.items, list.metadata, form, now, release) as unknown as ObjectList;
   const items = list.items.map((object) => metadataOf(object, form.version));
-  return { kind: 'PartialObjectMetadataList', apiVersion: `meta.k8s.io/${form.version}`, metadata: list.metadata, items };
+  return {
+    kind: 'PartialObjectMetadataList',
+    apiVersion: `meta.k8s.io/${form.version}`,
+    metadata: list.metadata,
+    items,
+  };
 }
 
 function listOf(kind: Kind, { metadata, items }: Pick<ObjectList, 'metadata' | 'items'>): ObjectList {
   const { apiVersion, custom } = kind;
   // A list of custom objects has no Go type that would omit an empty token.
-  if (custom !== undefined) return { apiVersion, items, kind: custom.listKind, metadata: { continue: '', ...metadata } };
+  if (custom !== undefined)
+    return { apiVersion, items, kind: custom.listKind, metadata: { continue: '', ...metadata } };
   const served = kind.storedAs === undefined ? items : items.map((object) => asServed(kind, object));
   return { kind: `${kind.kind}List`, apiVersion, metadata, items: served };
 }
@@ -169,7 +206,14 @@ function metadataOf(object: KubeObject, version: string): KubeObject {
   return { kind: 'PartialObjectMetadata', apiVersion: `meta.k8s.io/${version}`, metadata: object.metadata };
 }
 
-function tableOf(kind: Kind, objects: readonly KubeObject[], metadata: object, form: AsTable, now: Now, release: Release): object {
+function tableOf(
+  kind: Kind,
+  objects: readonly KubeObject[],
+  metadata: object,
+  form: AsTable,
+  now: Now,
+  release: Release,
+): object {
   const dateUs = now.calendar.dateUs(now.nowUs);
   const inOrder = kind.rowOrder === undefined ? objects : [...objects].sort(kind.rowOrder);
   return tableWith(
@@ -182,7 +226,13 @@ function tableOf(kind: Kind, objects: readonly KubeObject[], metadata: object, f
 }
 
 function tableWith(kind: Kind, rows: readonly Row[], metadata: object, form: AsTable, release: Release): object {
-  return { kind: 'Table', apiVersion: `meta.k8s.io/${form.version}`, metadata, columnDefinitions: definitionsOf(kind, release), rows };
+  return {
+    kind: 'Table',
+    apiVersion: `meta.k8s.io/${form.version}`,
+    metadata,
+    columnDefinitions: definitionsOf(kind, release),
+    rows,
+  };
 }
 
 interface Row {
@@ -191,7 +241,14 @@ interface Row {
   readonly object: KubeObject | null;
 }
 
-function rowOf(kind: Kind, object: KubeObject, form: AsTable, dateUs: number, release: Release, listed?: readonly KubeObject[]): Row {
+function rowOf(
+  kind: Kind,
+  object: KubeObject,
+  form: AsTable,
+  dateUs: number,
+  release: Release,
+  listed?: readonly KubeObject[],
+): Row {
   const cells = columnsOf(kind, release).map((column) => column.cell(object, dateUs, release, listed));
   const conditions = kind.rowConditions?.(object) ?? [];
   return { cells, ...(conditions.length === 0 ? {} : { conditions }), object: includedObject(kind, object, form) };

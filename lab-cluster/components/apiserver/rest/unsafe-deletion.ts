@@ -1,4 +1,5 @@
-// Deletes an object that the server cannot read, such as one whose encryption key is lost. It skips admission and finalizers.
+// Deletes an object that the server cannot read, such as one whose encryption key is lost. It skips admission and
+// finalizers.
 // Models corrupt_obj_deleter.go of apiserver/pkg/registry/generic/registry.
 import { invalid } from '../../../api/shared/errors/field-errors.ts';
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';
@@ -20,7 +21,9 @@ const VERB = 'unsafe-delete-ignore-read-errors';
 const DECODABLE = 'unsafe deletion is not allowed because the object is decodable from storage';
 
 export function isUnsafe({ release, route }: ResourceCall, options: DeleteQuery): boolean {
-  return options.isUnsafe === true && route.subresource === undefined && release.has('AllowUnsafeMalformedObjectDeletion');
+  return (
+    options.isUnsafe === true && route.subresource === undefined && release.has('AllowUnsafeMalformedObjectDeletion')
+  );
 }
 
 export function ignoresReadErrors(call: ResourceCall): boolean {
@@ -28,20 +31,31 @@ export function ignoresReadErrors(call: ResourceCall): boolean {
   return options?.ok === true && isUnsafe(call, options.value);
 }
 
-export function* removeUnreadable(call: ResourceCall, server: Server, name: string, options: DeleteQuery): Task<Result<Written>> {
+export function* removeUnreadable(
+  call: ResourceCall,
+  server: Server,
+  name: string,
+  options: DeleteQuery,
+): Task<Result<Written>> {
   const { route } = call;
   const errors = (['propagationPolicy', 'gracePeriodSeconds', 'preconditions'] as const)
     .filter((field) => options[field] !== undefined)
     .map((field) => invalid(UNSAFE, true, `cannot be set together with .${field}`));
   if (errors.length > 0) return { ok: false, status: invalidOptions('DeleteOptions', errors) };
   const kind = storedKindOf(route.kind);
-  const { decision, reason } = server.authorizers.authorize({ ...accessOf(call.request, route, call.user), verb: VERB });
-  if (decision !== 'allow') return { ok: false, status: forbiddenStatus(kind, name, `not permitted to do "${VERB}", reason: ${reason}`) };
+  const { decision, reason } = server.authorizers.authorize({
+    ...accessOf(call.request, route, call.user),
+    verb: VERB,
+  });
+  if (decision !== 'allow')
+    return { ok: false, status: forbiddenStatus(kind, name, `not permitted to do "${VERB}", reason: ${reason}`) };
   const attempt = (object: KubeObject): Attempt =>
     server.encryption.canRead(kind, object)
       ? { type: 'fail', status: invalidStored(kind, object.metadata, DECODABLE) }
       : { type: 'delete', object };
-  const written = yield* server.storage.update(call.ctx, kind, route.namespace, name, attempt, { dryRun: options.dryRun });
+  const written = yield* server.storage.update(call.ctx, kind, route.namespace, name, attempt, {
+    dryRun: options.dryRun,
+  });
   noteStorage(call, registryKey(kind, route.namespace, name), written);
   return written;
 }

@@ -1,4 +1,5 @@
-// Handles PUT of an object or a subresource: reads what the client wants and stores it. The steps in between are in write/steps.ts.
+// Handles PUT of an object or a subresource: reads what the client wants and stores it. The steps in between are in
+// write/steps.ts.
 import type { Result } from '../../../api/shared/errors/status.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -30,13 +31,15 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace, name = '', subresource } = call.route;
   const query = parseWriteQuery(call.request.query, 'UpdateOptions');
   if (!query.ok) return finished(refusal(call, query.status));
-  const request = subresource === 'status' && !hasWebhooks(call, server, 'UPDATE') ? withoutSpec(call.request) : call.request;
+  const request =
+    subresource === 'status' && !hasWebhooks(call, server, 'UPDATE') ? withoutSpec(call.request) : call.request;
   const stored = storedKindOf(kind);
   const present = server.cache.get(stored, registryKey(stored, namespace, name));
   const renewal = renewalOf(call, query.value, present, server.sim.clock.timestamp);
   if (renewal !== undefined) {
     noteRequestObject(call, kind, renewal.object);
-    const renew = (existing: KubeObject): Wanted => (existing === present ? renewal : { object: cloneValue(renewal.object) });
+    const renew = (existing: KubeObject): Wanted =>
+      existing === present ? renewal : { object: cloneValue(renewal.object) };
     return change(call, server, query.value, (existing) => ({ ok: true, value: renew(existing) }));
   }
   const decoded = decodeObject(kind, request, query.value.fieldValidation, call.release);
@@ -75,7 +78,9 @@ function* createInstead(call: ResourceCall, server: Server, object: KubeObject, 
   return written.ok ? created(call, server, written.value, query, form.value) : refusal(call, written.status);
 }
 
-/** The status endpoint accepts only status and metadata. For requests from inside the lab, the rest need not be decoded. */
+/**
+ * The status endpoint accepts only status and metadata. For requests from inside the lab, the rest need not be decoded.
+ */
 function withoutSpec(request: ApiRequest): ApiRequest {
   const { body } = request;
   if (!isPlainObject(body)) return request;

@@ -15,7 +15,10 @@ type Any = KubeObject & {
 };
 
 const target = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
-const memory = { type: 'Resource', resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '100Mi' } } };
+const memory = {
+  type: 'Resource',
+  resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '100Mi' } },
+};
 const cpu = { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } };
 
 function autoscaler(version: 'v1' | 'v2', spec: object): object {
@@ -25,7 +28,10 @@ function autoscaler(version: 'v1' | 'v2', spec: object): object {
 describe('an autoscaler', () => {
   it('written as v1 has a cpu metric in v2, and is read back unchanged', () => {
     const lab = createApiLab();
-    const created = lab.post(V1, autoscaler('v1', { scaleTargetRef: target, maxReplicas: 5, targetCPUUtilizationPercentage: 50 }));
+    const created = lab.post(
+      V1,
+      autoscaler('v1', { scaleTargetRef: target, maxReplicas: 5, targetCPUUtilizationPercentage: 50 }),
+    );
     expect(created.code).toBe(201);
     expect(created.body).toMatchObject({
       apiVersion: 'autoscaling/v1',
@@ -64,22 +70,34 @@ describe('an autoscaler', () => {
     const lab = createApiLab();
     const metric = { name: 'm', selector: { matchLabels: { a: 'b' } } };
     const metrics = (word: string): object[] => [
-      { type: 'Object', object: { describedObject: { kind: 'Service', name: 's' }, metric, [word]: amount(word, { value: '1' }) } },
+      {
+        type: 'Object',
+        object: { describedObject: { kind: 'Service', name: 's' }, metric, [word]: amount(word, { value: '1' }) },
+      },
       { type: 'Pods', pods: { metric, [word]: amount(word, { averageValue: '2' }) } },
       { type: 'Resource', resource: { name: 'memory', [word]: amount(word, { averageValue: '3' }) } },
       {
         type: 'ContainerResource',
-        containerResource: { name: 'cpu', container: 'c', [word]: amount(word, { averageUtilization: 4, averageValue: '5' }) },
+        containerResource: {
+          name: 'cpu',
+          container: 'c',
+          [word]: amount(word, { averageUtilization: 4, averageValue: '5' }),
+        },
       },
       { type: 'External', external: { metric, [word]: amount(word, { averageValue: '6' }) } },
     ];
-    const amount = (word: string, values: { averageUtilization?: number; averageValue?: string; value?: string }): object => {
+    const amount = (
+      word: string,
+      values: { averageUtilization?: number; averageValue?: string; value?: string },
+    ): object => {
       if (word === 'current') return values;
       const { averageUtilization, ...rest } = values;
       if (averageUtilization !== undefined) return { type: 'Utilization', averageUtilization };
       return { type: rest.value === undefined ? 'AverageValue' : 'Value', ...rest };
     };
-    expect(lab.post(V2, autoscaler('v2', { scaleTargetRef: target, maxReplicas: 5, metrics: metrics('target') })).code).toBe(201);
+    expect(
+      lab.post(V2, autoscaler('v2', { scaleTargetRef: target, maxReplicas: 5, metrics: metrics('target') })).code,
+    ).toBe(201);
     const status = { currentReplicas: 1, desiredReplicas: 1, currentMetrics: metrics('current') };
     expect(lab.patch(`${V2}/web/status`, { status }, 'merge').code).toBe(200);
     const { annotations = {} } = (lab.get(`${V1}/web`).body as Any).metadata;
@@ -114,10 +132,15 @@ describe('an autoscaler', () => {
 
   it('is rejected with the errors of the stored version', () => {
     const lab = createApiLab();
-    const refused = lab.post(V1, autoscaler('v1', { scaleTargetRef: target, maxReplicas: 5, targetCPUUtilizationPercentage: -1 }));
+    const refused = lab.post(
+      V1,
+      autoscaler('v1', { scaleTargetRef: target, maxReplicas: 5, targetCPUUtilizationPercentage: -1 }),
+    );
     expect(refused.code).toBe(422);
     expect(refused.body).toMatchObject({
-      message: expect.stringContaining('spec.metrics[0].resource.target.averageUtilization: Invalid value: -1: must be greater than 0'),
+      message: expect.stringContaining(
+        'spec.metrics[0].resource.target.averageUtilization: Invalid value: -1: must be greater than 0',
+      ),
     });
   });
 
@@ -127,12 +150,20 @@ describe('an autoscaler', () => {
     lab.run(50);
     lab.post(V2, autoscaler('v2', { scaleTargetRef: target, maxReplicas: 5 }));
     lab.settle();
-    expect(watched.events.map(({ type, object }) => [type, (object as Any).apiVersion])).toEqual([['ADDED', 'autoscaling/v1']]);
+    expect(watched.events.map(({ type, object }) => [type, (object as Any).apiVersion])).toEqual([
+      ['ADDED', 'autoscaling/v1'],
+    ]);
     const list = lab.get(V1).body as unknown as Any;
     expect(list.apiVersion).toBe('autoscaling/v1');
     expect(list.items.map((item) => item.apiVersion)).toEqual(['autoscaling/v1']);
-    const table = lab.ask({ method: 'GET', path: V1, headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' } });
-    expect(table.body).toMatchObject({ rows: [{ cells: ['web', 'Deployment/web', 'cpu: <unknown>/80%', '1', 5, 0, expect.any(String)] }] });
+    const table = lab.ask({
+      method: 'GET',
+      path: V1,
+      headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
+    });
+    expect(table.body).toMatchObject({
+      rows: [{ cells: ['web', 'Deployment/web', 'cpu: <unknown>/80%', '1', 5, 0, expect.any(String)] }],
+    });
     expect(lab.delete(`${V1}/web`).code).toBe(200);
     lab.settle();
     expect(lab.get(`${V2}/web`).code).toBe(404);
@@ -157,7 +188,11 @@ describe('an event', () => {
 
   it('written through events.k8s.io has other field names in the core group', () => {
     const lab = createApiLab();
-    expect(lab.post(EVENTS, note).body).toMatchObject({ ...note, deprecatedFirstTimestamp: null, deprecatedSource: {} });
+    expect(lab.post(EVENTS, note).body).toMatchObject({
+      ...note,
+      deprecatedFirstTimestamp: null,
+      deprecatedSource: {},
+    });
     expect(lab.get(`${CORE_EVENTS}/e`).body).toMatchObject({
       apiVersion: 'v1',
       involvedObject: note.regarding,
@@ -166,7 +201,9 @@ describe('an event', () => {
       firstTimestamp: null,
     });
     expect((lab.get(EVENTS, { fieldSelector: 'regarding.name=p' }).body as unknown as Any).items).toHaveLength(1);
-    expect((lab.get(CORE_EVENTS, { fieldSelector: 'involvedObject.name=q' }).body as unknown as Any).items).toHaveLength(0);
+    expect(
+      (lab.get(CORE_EVENTS, { fieldSelector: 'involvedObject.name=q' }).body as unknown as Any).items,
+    ).toHaveLength(0);
     expect(lab.get(EVENTS, { fieldSelector: 'involvedObject.name=p' }).code).toBe(400);
   });
 
@@ -177,7 +214,14 @@ describe('an event', () => {
       message:
         'Event "e" is invalid: [eventTime: Required value, type: Invalid value: "": has invalid value: Odd, count: Invalid value: "": needs to be unset]',
     });
-    const core = { apiVersion: 'v1', kind: 'Event', metadata: { name: 'e' }, involvedObject: note.regarding, type: 'Odd', count: 2 };
+    const core = {
+      apiVersion: 'v1',
+      kind: 'Event',
+      metadata: { name: 'e' },
+      involvedObject: note.regarding,
+      type: 'Odd',
+      count: 2,
+    };
     expect(lab.post(CORE_EVENTS, core).code).toBe(201);
     const changed = { ...(lab.get(`${EVENTS}/e`).body as object), note: 'Something else.' };
     expect(lab.put(`${EVENTS}/e`, changed).body).toMatchObject({

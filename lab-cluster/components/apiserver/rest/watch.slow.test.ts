@@ -16,7 +16,8 @@ beforeEach(() => {
 
 function eventTexts(events: readonly WatchEvent[]): string[] {
   return events.map(
-    (event) => `${event.type} ${(event.object as KubeObject).metadata.name ?? (event.object as { message?: string }).message}`,
+    (event) =>
+      `${event.type} ${(event.object as KubeObject).metadata.name ?? (event.object as { message?: string }).message}`,
   );
 }
 
@@ -103,7 +104,9 @@ describe('a watch', () => {
     for (const path of [CONFIG_MAPS, '/api/v1/namespaces/team/configmaps'])
       for (const name of ['a', 'b']) lab.post(path, { metadata: { name } });
     lab.settle();
-    expect([eventTexts(one.events).length, eventTexts(some.events).length, eventTexts(all.events).length]).toEqual([1, 2, 4]);
+    expect([eventTexts(one.events).length, eventTexts(some.events).length, eventTexts(all.events).length]).toEqual([
+      1, 2, 4,
+    ]);
   });
 
   test('sends each event with the commit that caused it', () => {
@@ -119,7 +122,10 @@ describe('a watch', () => {
   });
 
   test('sends the same event object to all watchers of a change', () => {
-    const [one, two] = [lab.watch(CONFIG_MAPS, { resourceVersion: now() }), lab.watch(CONFIG_MAPS, { resourceVersion: now() })];
+    const [one, two] = [
+      lab.watch(CONFIG_MAPS, { resourceVersion: now() }),
+      lab.watch(CONFIG_MAPS, { resourceVersion: now() }),
+    ];
     lab.settle();
     const created = lab.post(CONFIG_MAPS, { metadata: { name: 'a' } }).body;
     lab.settle();
@@ -160,7 +166,10 @@ describe('a watch', () => {
 
   test('sends a last bookmark two seconds before its timeout', () => {
     const query = { resourceVersion: now(), timeoutSeconds: '10' };
-    const [watch, plain] = [lab.watch(CONFIG_MAPS, { ...query, allowWatchBookmarks: 'true' }), lab.watch(CONFIG_MAPS, query)];
+    const [watch, plain] = [
+      lab.watch(CONFIG_MAPS, { ...query, allowWatchBookmarks: 'true' }),
+      lab.watch(CONFIG_MAPS, query),
+    ];
     lab.post('/api/v1/namespaces/default/secrets', { metadata: { name: 'a' } });
     lab.run(9000);
     expect(watch.events).toMatchObject([{ type: 'BOOKMARK', object: { metadata: { resourceVersion: now() } } }]);
@@ -180,7 +189,14 @@ describe('a watch from an old version', () => {
     const watch = lab.watch(CONFIG_MAPS, { resourceVersion: '2' });
     lab.settle();
     expect(watch.events).toMatchObject([
-      { type: 'ERROR', object: { code: 410, reason: 'Expired', message: expect.stringMatching(/^too old resource version: 2 \(\d+\)$/) } },
+      {
+        type: 'ERROR',
+        object: {
+          code: 410,
+          reason: 'Expired',
+          message: expect.stringMatching(/^too old resource version: 2 \(\d+\)$/),
+        },
+      },
     ]);
     expect(watch.closed).toBe(true);
   });
@@ -198,7 +214,10 @@ describe('a watch from an old version', () => {
 
 describe('a watch in another representation', () => {
   const table = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
-  type Shown = KubeObject & { readonly columnDefinitions: unknown; readonly rows: readonly { readonly cells: readonly unknown[] }[] };
+  type Shown = KubeObject & {
+    readonly columnDefinitions: unknown;
+    readonly rows: readonly { readonly cells: readonly unknown[] }[];
+  };
   const shown = (events: readonly WatchEvent[]): readonly Shown[] => events.map(({ object }) => object as Shown);
 
   test('as a table has column definitions only in its first event', () => {
@@ -270,6 +289,9 @@ describe('an invalid watch', () => {
   ])('with %o is rejected', (query, why) => {
     const watch = lab.watch(CONFIG_MAPS, query);
     lab.settle();
-    expect(watch.response).toMatchObject({ code: 422, body: { message: `ListOptions.meta.k8s.io "" is invalid: ${why}` } });
+    expect(watch.response).toMatchObject({
+      code: 422,
+      body: { message: `ListOptions.meta.k8s.io "" is invalid: ${why}` },
+    });
   });
 });

@@ -1,5 +1,5 @@
-// Handles watches: sends the present objects if requested, and then every change, until the client or the server closes the
-// stream.
+// Handles watches: sends the present objects if requested, and then every change, until the client or the server closes
+// the stream.
 // Models apiserver/pkg/endpoints/handlers/watch.go.
 import { badRequest } from '../../../api/shared/errors/status-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -53,9 +53,18 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
   call.detail.noteRead('watch cache', after === undefined ? 'everything' : 'changes');
   const stream = (sink: FrameSink): (() => void) => {
     const encoded = isProtobuf ? inProtobuf(sink) : sink;
-    const shaped = form.value.as === 'object' && kind.storedAs === undefined ? encoded : converted(kind, encoded, form.value, server);
+    const shaped =
+      form.value.as === 'object' && kind.storedAs === undefined
+        ? encoded
+        : converted(kind, encoded, form.value, server);
     if (kind.custom === undefined) return openWatch(call.ctx, server, kind, options, shaped, timeoutSeconds);
-    const custom = inRequestVersion(server, kind, labels.length + fields.length === 0 ? undefined : matches, shaped, () => close());
+    const custom = inRequestVersion(
+      server,
+      kind,
+      labels.length + fields.length === 0 ? undefined : matches,
+      shaped,
+      () => close(),
+    );
     const close = openWatch(call.ctx, server, kind, options, custom, timeoutSeconds);
     return close;
   };
@@ -164,6 +173,9 @@ function converted(kind: Kind, sink: FrameSink, form: Representation, server: Se
   return {
     end: (ctx) => sink.end(ctx),
     send: (event, ctx) =>
-      sink.send(!('type' in event) || event.type === 'ERROR' ? event : { type: event.type, object: shapeOf(event) }, ctx),
+      sink.send(
+        !('type' in event) || event.type === 'ERROR' ? event : { type: event.type, object: shapeOf(event) },
+        ctx,
+      ),
   };
 }

@@ -14,7 +14,11 @@ describe('the IPAddress of a Service', () => {
   it('exists as long as the Service has the address', () => {
     expect(namesIn(addresses)).toEqual(['10.96.0.1']);
     lab.post(services, { metadata: { name: 'web' }, spec: { clusterIP: '10.96.0.77', ports: [{ port: 80 }] } });
-    lab.post(services, { metadata: { name: 'dry' }, spec: { clusterIP: '10.96.0.78', ports: [{ port: 80 }] } }, { dryRun: 'All' });
+    lab.post(
+      services,
+      { metadata: { name: 'dry' }, spec: { clusterIP: '10.96.0.78', ports: [{ port: 80 }] } },
+      { dryRun: 'All' },
+    );
     expect(namesIn(addresses)).toEqual(['10.96.0.1', '10.96.0.77']);
     const named = { type: 'ExternalName', externalName: 'example.org', clusterIP: null, clusterIPs: null };
     expect(lab.patch(`${services}/web`, { spec: named }, 'merge').code).toBe(200);

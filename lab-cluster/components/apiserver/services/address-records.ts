@@ -1,5 +1,6 @@
 // Maintains one IPAddress for each address of a Service. It is created before the Service, and deleted after it.
-// Models pkg/registry/core/service/ipallocator. Simplified: writes directly into the store, so the fields have no owner.
+// Models pkg/registry/core/service/ipallocator. Simplified: writes directly into the store, so the fields have no
+// owner.
 import { type IPAddress, ipAddresses } from '../../../api/networking/ip-address/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -10,18 +11,35 @@ import { RACED } from '../storage/storage.ts';
 import type { Server } from '../server-state.ts';
 
 /** Creates the records that the addresses lack. */
-export function recordAddresses(server: Server, ctx: Context, object: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
-  const missing = ips.filter((ip) => server.cache.get(ipAddresses, registryKey(ipAddresses, undefined, ip)) === undefined);
+export function recordAddresses(
+  server: Server,
+  ctx: Context,
+  object: KubeObject,
+  ips: readonly string[],
+): Task<Result<undefined>> {
+  const missing = ips.filter(
+    (ip) => server.cache.get(ipAddresses, registryKey(ipAddresses, undefined, ip)) === undefined,
+  );
   return createRecords(server, ctx, object, missing);
 }
 
 /** Of several API servers that allocate the same address, only the one that creates its record gets it. */
-export function* claimAddresses(server: Server, ctx: Context, object: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
+export function* claimAddresses(
+  server: Server,
+  ctx: Context,
+  object: KubeObject,
+  ips: readonly string[],
+): Task<Result<undefined>> {
   const created = yield* createRecords(server, ctx, object, ips);
   return !created.ok && created.status.reason === 'Conflict' ? { ok: false, status: RACED } : created;
 }
 
-function* createRecords(server: Server, ctx: Context, { metadata }: KubeObject, ips: readonly string[]): Task<Result<undefined>> {
+function* createRecords(
+  server: Server,
+  ctx: Context,
+  { metadata }: KubeObject,
+  ips: readonly string[],
+): Task<Result<undefined>> {
   if (ips.length === 0) return { ok: true, value: undefined };
   const { namespace, name } = metadata;
   const parentRef = { resource: 'services', ...(namespace === undefined ? {} : { namespace }), name };
@@ -31,7 +49,10 @@ function* createRecords(server: Server, ctx: Context, { metadata }: KubeObject, 
       kind: 'IPAddress',
       metadata: {
         name: ip,
-        labels: { 'ipaddress.kubernetes.io/ip-family': 'IPv4', 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' },
+        labels: {
+          'ipaddress.kubernetes.io/ip-family': 'IPv4',
+          'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+        },
         uid: server.sim.rng.uuid(),
         resourceVersion: '',
         creationTimestamp: server.sim.clock.timestamp,
@@ -44,7 +65,9 @@ function* createRecords(server: Server, ctx: Context, { metadata }: KubeObject, 
 
 export function* releaseAddresses(server: Server, ctx: Context, ips: readonly string[]): Task<void> {
   for (const ip of ips)
-    yield* server.storage.update(ctx, ipAddresses, undefined, ip, (object) => ({ type: 'delete', object }), { dryRun: false });
+    yield* server.storage.update(ctx, ipAddresses, undefined, ip, (object) => ({ type: 'delete', object }), {
+      dryRun: false,
+    });
 }
 
 /** The addresses that a Service had before and has lost. `now` is undefined if the Service was deleted. */

@@ -1,5 +1,5 @@
-// Allocates cluster IPs and node ports. It reads those in use from the stored Services and IPAddresses, so a restart loses
-// nothing. Models pkg/registry/core/service/{ipallocator,portallocator}.
+// Allocates cluster IPs and node ports. It reads those in use from the stored Services and IPAddresses, so a restart
+// loses nothing. Models pkg/registry/core/service/{ipallocator,portallocator}.
 // Allocations in progress are kept in memory. Between several API servers, etcd decides (hooks.ts).
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -162,14 +162,17 @@ export class Allocation implements Taken {
     const { first, last } = this.#allocator.nodePorts;
     const isInRange = port >= first && port <= last;
     // In a dry run the port may even be outside the range.
-    if (!isInRange && !this.#dryRun) return `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
+    if (!isInRange && !this.#dryRun)
+      return `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
     if (this.#allocator.isPortTaken(port) || this.ports.includes(port)) return 'provided port is already allocated';
     this.#hold([], [port]);
     return undefined;
   }
 
   allocatePort(): number | undefined {
-    const port = this.#dryRun ? Math.max(...(this.ports.length === 0 ? [DRY_RUN_PORT] : this.ports)) + 1 : this.#allocator.freePort();
+    const port = this.#dryRun
+      ? Math.max(...(this.ports.length === 0 ? [DRY_RUN_PORT] : this.ports)) + 1
+      : this.#allocator.freePort();
     if (port !== undefined) this.#hold([], [port]);
     return port;
   }

@@ -1,5 +1,5 @@
-// Allocates the addresses of a Service when it is written. Models pkg/registry/core/service/storage/alloc.go allocClusterIPs and
-// updateClusterIPs. Addresses that it no longer needs become free when it is stored without them.
+// Allocates the addresses of a Service when it is written. Models pkg/registry/core/service/storage/alloc.go
+// allocClusterIPs and updateClusterIPs. Addresses that it no longer needs become free when it is stored without them.
 import { services } from '../../../api/core/service/kind.ts';
 import { HEADLESS, needsAddress } from '../../../api/core/service/derived-properties.ts';
 import type { Service } from '../../../api/core/service/types.ts';
@@ -9,10 +9,14 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import { writable } from '../../../api/shared/object/writable.ts';
 import type { Allocation } from './allocator.ts';
 
-/** Writes the addresses into `next`, which must be a private copy with known IP families. Returns an error if it cannot allocate them. */
+/**
+ * Writes the addresses into `next`, which must be a private copy with known IP families. Returns an error if it cannot
+ * allocate them.
+ */
 export function takeClusterIps(next: Service, previous: Service | undefined, taken: Allocation): Status | undefined {
   if (!needsAddress(next.spec)) return undefined;
-  // A Service keeps its addresses as long as its type needs them. The lab has only one IP family, so no address is added later.
+  // A Service keeps its addresses as long as its type needs them. The lab has only one IP family, so no address is
+  // added later.
   const hasAddresses = previous !== undefined && needsAddress(previous.spec);
   if (hasAddresses || next.spec.clusterIPs?.[0] === HEADLESS) return undefined;
   const draft = writable(next.spec);
@@ -24,9 +28,12 @@ export function takeClusterIps(next: Service, previous: Service | undefined, tak
     const why = requested === '' ? undefined : taken.takeIp(requested);
     const { name } = next.metadata;
     if (why !== undefined)
-      return invalidStatus(services, name, [invalid('spec.clusterIPs', addresses, `failed to allocate IP ${requested}: ${why}`)]);
+      return invalidStatus(services, name, [
+        invalid('spec.clusterIPs', addresses, `failed to allocate IP ${requested}: ${why}`),
+      ]);
     const address = requested === '' ? taken.allocateIp() : requested;
-    if (address === undefined) return internalError(`failed to allocate a serviceIP for Service ${JSON.stringify(name)}: range is full`);
+    if (address === undefined)
+      return internalError(`failed to allocate a serviceIP for Service ${JSON.stringify(name)}: range is full`);
     addresses[index] = address;
   }
   const [first] = addresses;

@@ -1,5 +1,5 @@
-// What happens when a Service is written. Addresses and node ports are allocated before it is validated, and each address gets an
-// IPAddress. Deleting the Service also deletes its Endpoints.
+// What happens when a Service is written. Addresses and node ports are allocated before it is validated, and each
+// address gets an IPAddress. Deleting the Service also deletes its Endpoints.
 // Models pkg/registry/core/service/storage/storage.go beginCreate, beginUpdate, afterDelete.
 import { endpoints } from '../../../api/core/endpoints/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
@@ -12,7 +12,10 @@ import { addressesLost, claimAddresses, recordAddresses, releaseAddresses } from
 import { takeClusterIps } from './cluster-ips.ts';
 import { takeNodePorts } from './node-ports.ts';
 
-/** Simplified: upstream keeps all node ports in one bitmap at this key. Here each port that was ever allocated has a key below it. */
+/**
+ * Simplified: upstream keeps all node ports in one bitmap at this key. Here each port that was ever allocated has a key
+ * below it.
+ */
 const NODE_PORT_KEYS = '/registry/ranges/servicenodeports/';
 
 export const serviceHooks: StorageHooks = {
@@ -26,8 +29,11 @@ export const serviceHooks: StorageHooks = {
     const isShared = server.hasPeers && !dryRun && !taken.isEmpty;
     const claim: Claim = {
       isEmpty: taken.isEmpty,
-      guard: isShared ? { keys: taken.ports.map((port) => `${NODE_PORT_KEYS}${port}`), revision: server.cache.revision } : undefined,
-      record: (ctx, object) => (isShared ? claimAddresses : recordAddresses)(server, ctx, object, dryRun ? [] : taken.ips),
+      guard: isShared
+        ? { keys: taken.ports.map((port) => `${NODE_PORT_KEYS}${port}`), revision: server.cache.revision }
+        : undefined,
+      record: (ctx, object) =>
+        (isShared ? claimAddresses : recordAddresses)(server, ctx, object, dryRun ? [] : taken.ips),
       withdraw: (ctx) => releaseAddresses(server, ctx, dryRun ? [] : taken.ips),
       settle: () => taken.settle(),
     };
@@ -41,9 +47,12 @@ export const serviceHooks: StorageHooks = {
 
   *afterDelete(server: Server, ctx: Context, last: Service): Task<void> {
     const { namespace, name } = last.metadata;
-    // The endpoints controller may be late. Without this, a new Service with the same name would find the old endpoints.
+    // The endpoints controller may be late. Without this, a new Service with the same name would find the old
+    // endpoints.
     if (server.cache.get(endpoints, registryKey(endpoints, namespace, name)) !== undefined)
-      yield* server.storage.update(ctx, endpoints, namespace, name, (object) => ({ type: 'delete', object }), { dryRun: false });
+      yield* server.storage.update(ctx, endpoints, namespace, name, (object) => ({ type: 'delete', object }), {
+        dryRun: false,
+      });
     yield* releaseAddresses(server, ctx, addressesLost(last, undefined));
   },
 };

@@ -15,7 +15,11 @@ type Port = Writable<ServicePort>;
 export function takeNodePorts(next: Service, previous: Service | undefined, taken: Allocation): Status | undefined {
   const { type } = next.spec;
   const mayHave = type === 'NodePort' || type === 'LoadBalancer';
-  const problem = !mayHave ? undefined : previous === undefined ? firstPorts(next, taken) : changedPorts(next, previous, taken);
+  const problem = !mayHave
+    ? undefined
+    : previous === undefined
+      ? firstPorts(next, taken)
+      : changedPorts(next, previous, taken);
   return problem ?? takeHealthCheckPort(next, previous, taken);
 }
 
@@ -66,7 +70,9 @@ function changedPorts(next: Service, previous: Service, taken: Allocation): Stat
 
 function take({ metadata }: Service, index: number, port: number, taken: Allocation): Status | undefined {
   const why = taken.takePort(port);
-  return why === undefined ? undefined : invalidStatus(services, metadata.name, [invalid(`spec.ports[${index}].nodePort`, port, why)]);
+  return why === undefined
+    ? undefined
+    : invalidStatus(services, metadata.name, [invalid(`spec.ports[${index}].nodePort`, port, why)]);
 }
 
 function draw(port: Port, taken: Allocation): Status | undefined {
@@ -82,7 +88,9 @@ function takeHealthCheckPort(next: Service, previous: Service | undefined, taken
   const requested = draft.healthCheckNodePort ?? 0;
   if (requested !== 0) {
     const why = taken.takePort(requested);
-    return why === undefined ? undefined : internalError(`failed to allocate requested HealthCheck NodePort ${requested}: ${why}`);
+    return why === undefined
+      ? undefined
+      : internalError(`failed to allocate requested HealthCheck NodePort ${requested}: ${why}`);
   }
   const drawn = taken.allocatePort();
   if (drawn === undefined) return internalError('failed to allocate a HealthCheck NodePort 0: range is full');

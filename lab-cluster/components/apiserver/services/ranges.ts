@@ -1,5 +1,5 @@
-// The ranges from which Services get addresses: those of all ready ServiceCIDRs. If none exists, the cluster's default range is
-// used.
+// The ranges from which Services get addresses: those of all ready ServiceCIDRs. If none exists, the cluster's default
+// range is used.
 // Models pkg/registry/core/service/ipallocator/{cidrallocator,ipallocator}.go.
 import type { ServiceCIDR } from '../../../api/networking/service-cidr/kind.ts';
 import { addressNumber, formatAddress } from '../../../base/sim/address.ts';
@@ -79,7 +79,8 @@ function rangeOf(text: string): AddressRange | undefined {
   const size = 2 ** (IPV4_BITS - cidr.bits);
   const base = Math.floor(addressNumber(cidr.ip.bytes) / size) * size;
   const hosts = Math.max(0, size - 2);
-  const reserved = hosts < MIN_STATIC ? 0 : Math.min(MAX_STATIC, Math.max(MIN_STATIC, Math.floor(hosts / STATIC_SHARE)));
+  const reserved =
+    hosts < MIN_STATIC ? 0 : Math.min(MAX_STATIC, Math.max(MIN_STATIC, Math.floor(hosts / STATIC_SHARE)));
   return { text: printCidr(cidr), base, first: base + 1, last: base + size - 2, dynamic: base + 1 + reserved };
 }
 

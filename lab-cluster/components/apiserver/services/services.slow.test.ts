@@ -22,9 +22,12 @@ const stored = ({ code, body }: ApiResponse): Service => {
   return body as unknown as Service;
 };
 const messageOf = ({ body }: ApiResponse): string | undefined => (body as Status | undefined)?.message;
-const nodePorts = (response: ApiResponse): (number | undefined)[] => (stored(response).spec.ports ?? []).map(({ nodePort }) => nodePort);
+const nodePorts = (response: ApiResponse): (number | undefined)[] =>
+  (stored(response).spec.ports ?? []).map(({ nodePort }) => nodePort);
 const reserved = (): string[] =>
-  (lab.get(ADDRESSES).body as unknown as { items: { metadata: { name: string } }[] }).items.map(({ metadata }) => metadata.name);
+  (lab.get(ADDRESSES).body as unknown as { items: { metadata: { name: string } }[] }).items.map(
+    ({ metadata }) => metadata.name,
+  );
 
 describe('IP families in a cluster with only IPv4', () => {
   test.each([
@@ -54,8 +57,14 @@ describe('IP families in a cluster with only IPv4', () => {
       { ipFamilies: ['IPv4', 'IPv6'] },
       "spec.ipFamilyPolicy: Invalid value: \"SingleStack\": must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified",
     ],
-    [{ clusterIP: 'fd00::9' }, 'spec.clusterIPs[0]: Invalid value: ["fd00::9"]: IPv6 is not configured on this cluster'],
-    [{ clusterIPs: ['10.96.3.3'] }, 'spec.clusterIPs: Invalid value: ["10.96.3.3"]: must be empty when `clusterIP` is not specified'],
+    [
+      { clusterIP: 'fd00::9' },
+      'spec.clusterIPs[0]: Invalid value: ["fd00::9"]: IPv6 is not configured on this cluster',
+    ],
+    [
+      { clusterIPs: ['10.96.3.3'] },
+      'spec.clusterIPs: Invalid value: ["10.96.3.3"]: must be empty when `clusterIP` is not specified',
+    ],
     [
       { clusterIP: '10.96.3.3', clusterIPs: ['10.96.3.4'] },
       'spec.clusterIPs: Invalid value: ["10.96.3.4"]: first value must match `clusterIP`',
@@ -74,7 +83,9 @@ describe('IP families in a cluster with only IPv4', () => {
   });
 
   test('an invalid policy is reported before all other errors', () => {
-    expect(messageOf(create('a', { ipFamilyPolicy: 'RequireDualStack', sessionAffinity: 'Cookie' }))).not.toContain('Cookie');
+    expect(messageOf(create('a', { ipFamilyPolicy: 'RequireDualStack', sessionAffinity: 'Cookie' }))).not.toContain(
+      'Cookie',
+    );
   });
 
   test('an update without a policy keeps the previous one', () => {
@@ -91,7 +102,9 @@ describe('IP families in a cluster with only IPv4', () => {
     expect(stored(merge('h', { ipFamilyPolicy: 'SingleStack' })).spec.ipFamilies).toEqual(['IPv4']);
     expect(stored(merge('h', { ipFamilies: ['IPv6'] })).spec.ipFamilies).toEqual(['IPv6']);
     stored(create('a', {}));
-    expect(messageOf(merge('a', { ipFamilies: ['IPv6'] }))).toContain('expected an IPv6 value as indicated by `ipFamilies[0]`');
+    expect(messageOf(merge('a', { ipFamilies: ['IPv6'] }))).toContain(
+      'expected an IPv6 value as indicated by `ipFamilies[0]`',
+    );
   });
 });
 
@@ -110,7 +123,10 @@ describe('cluster IPs', () => {
   });
 
   test('an address with an IPAddress of another owner is in use until that is deleted', () => {
-    const record = { metadata: { name: '10.96.0.60' }, spec: { parentRef: { resource: 'gateways', group: 'example.com', name: 'g' } } };
+    const record = {
+      metadata: { name: '10.96.0.60' },
+      spec: { parentRef: { resource: 'gateways', group: 'example.com', name: 'g' } },
+    };
     expect(lab.post(ADDRESSES, record).code).toBe(201);
     expect(messageOf(create('a', { clusterIP: '10.96.0.60' }))).toContain('provided IP is already allocated');
     lab.delete(`${ADDRESSES}/10.96.0.60`);
@@ -129,7 +145,9 @@ describe('cluster IPs', () => {
     expect(messageOf(put({ clusterIP: '10.96.9.9' }))).toBe(
       'Service "a" is invalid: spec.clusterIPs[0]: Invalid value: ["10.96.9.9"]: may not change once set',
     );
-    expect(messageOf(put({ clusterIP: 'None' }))).toContain('spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set');
+    expect(messageOf(put({ clusterIP: 'None' }))).toContain(
+      'spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
+    );
   });
 
   test('a Service loses its address with the type that needs one, and gets a new one later', () => {
@@ -148,13 +166,25 @@ describe('cluster IPs', () => {
   test('fields that a change of type removes cannot change in the same request', () => {
     stored(create('a', {}));
     expect(
-      messageOf(merge('a', { type: 'ExternalName', externalName: 'example.com', clusterIP: '10.96.1.1', clusterIPs: ['10.96.1.1'] })),
+      messageOf(
+        merge('a', {
+          type: 'ExternalName',
+          externalName: 'example.com',
+          clusterIP: '10.96.1.1',
+          clusterIPs: ['10.96.1.1'],
+        }),
+      ),
     ).toContain('spec.clusterIPs: Forbidden: may not be set for ExternalName services');
   });
 
   test('a rejected Service allocates nothing', () => {
     expect(
-      create('a', { clusterIP: '10.96.0.9', type: 'NodePort', ports: [{ port: 80, nodePort: 30_300 }], sessionAffinity: 'x' }).code,
+      create('a', {
+        clusterIP: '10.96.0.9',
+        type: 'NodePort',
+        ports: [{ port: 80, nodePort: 30_300 }],
+        sessionAffinity: 'x',
+      }).code,
     ).toBe(422);
     expect(reserved()).not.toContain('10.96.0.9');
     stored(create('b', { clusterIP: '10.96.0.9', type: 'NodePort', ports: [{ port: 80, nodePort: 30_300 }] }));
@@ -198,7 +228,9 @@ describe('node ports', () => {
   test('a dry run checks ports, returns ports out of range, and allocates none', () => {
     stored(create('a', { type: 'NodePort', ports: [{ port: 80, nodePort: 30_081 }] }));
     const dryRun = { dryRun: 'All' };
-    expect(messageOf(create('b', { type: 'NodePort', ports: [{ port: 80, nodePort: 30_081 }] }, dryRun))).toContain('already allocated');
+    expect(messageOf(create('b', { type: 'NodePort', ports: [{ port: 80, nodePort: 30_081 }] }, dryRun))).toContain(
+      'already allocated',
+    );
     expect(nodePorts(create('b', dns({}, {}), dryRun))).toEqual([32_769, 32_769]);
     const { clusterIP } = stored(create('b', {}, dryRun)).spec;
     expect(clusterIP).toBe('10.96.0.0');
@@ -297,7 +329,9 @@ describe('health check node ports', () => {
     expect(messageOf(create('b', clash))).toContain('failed to allocate requested HealthCheck NodePort 30777');
     const put = lab.put(`${SERVICES}/a`, { metadata: { name: 'a' }, spec: { ...local, ports: [{ port: 8080 }] } });
     expect(stored(put).spec.healthCheckNodePort).toBe(first);
-    expect(messageOf(merge('a', { healthCheckNodePort: 30_888 }))).toContain('spec.healthCheckNodePort: Forbidden: field is immutable');
+    expect(messageOf(merge('a', { healthCheckNodePort: 30_888 }))).toContain(
+      'spec.healthCheckNodePort: Forbidden: field is immutable',
+    );
   });
 
   test('are released with the policy that needs them', () => {
@@ -319,19 +353,22 @@ test('a Service that is no longer a load balancer loses its load balancer status
   expect(stored(merge('a', { type: 'NodePort' })).status.loadBalancer).toEqual({});
 });
 
-test.each([1, 2, 3, 4, 5])('a Service whose generated name is taken gets another name and keeps its address (seed %i)', (seed) => {
-  const generateAfter = (name: string): Service => {
-    lab = createApiLab({ seed });
-    create(name, {});
-    return stored(lab.post(SERVICES, { metadata: { generateName: 'web-' }, spec: { ports: [{ port: 80 }] } }));
-  };
-  const first = generateAfter('other');
-  const second = generateAfter(first.metadata.name);
-  expect(second.metadata.name).toMatch(/^web-\w{5}$/);
-  expect(second.metadata.name).not.toBe(first.metadata.name);
-  expect(second.spec.clusterIP).toBe(first.spec.clusterIP);
-  expect(reserved()).toContain(second.spec.clusterIP);
-});
+test.each([1, 2, 3, 4, 5])(
+  'a Service whose generated name is taken gets another name and keeps its address (seed %i)',
+  (seed) => {
+    const generateAfter = (name: string): Service => {
+      lab = createApiLab({ seed });
+      create(name, {});
+      return stored(lab.post(SERVICES, { metadata: { generateName: 'web-' }, spec: { ports: [{ port: 80 }] } }));
+    };
+    const first = generateAfter('other');
+    const second = generateAfter(first.metadata.name);
+    expect(second.metadata.name).toMatch(/^web-\w{5}$/);
+    expect(second.metadata.name).not.toBe(first.metadata.name);
+    expect(second.spec.clusterIP).toBe(first.spec.clusterIP);
+    expect(reserved()).toContain(second.spec.clusterIP);
+  },
+);
 
 test('deleting a Service deletes its endpoints and releases its address', () => {
   const { clusterIP } = stored(create('a', {})).spec;
@@ -343,7 +380,10 @@ test('deleting a Service deletes its endpoints and releases its address', () => 
 });
 
 test('a Service with a finalizer releases its address when the finalizer is removed', () => {
-  lab.post(SERVICES, { metadata: { name: 'a', finalizers: ['example.com/x'] }, spec: { clusterIP: '10.96.0.200', ports: [{ port: 80 }] } });
+  lab.post(SERVICES, {
+    metadata: { name: 'a', finalizers: ['example.com/x'] },
+    spec: { clusterIP: '10.96.0.200', ports: [{ port: 80 }] },
+  });
   lab.delete(`${SERVICES}/a`);
   expect(reserved()).toContain('10.96.0.200');
   lab.patch(`${SERVICES}/a`, { metadata: { finalizers: null } }, 'merge');
@@ -353,10 +393,13 @@ test('a Service with a finalizer releases its address when the finalizer is remo
 
 describe('additional ranges', () => {
   const RANGES = '/apis/networking.k8s.io/v1/servicecidrs';
-  const range = (name: string, ...cidrs: string[]): number => lab.post(RANGES, { metadata: { name }, spec: { cidrs } }).code;
+  const range = (name: string, ...cidrs: string[]): number =>
+    lab.post(RANGES, { metadata: { name }, spec: { cidrs } }).code;
 
   test('provide requested addresses within their own limits', () => {
-    expect(messageOf(create('a', { clusterIP: '10.200.0.9' }))).toContain('the provided network does not match the current range');
+    expect(messageOf(create('a', { clusterIP: '10.200.0.9' }))).toContain(
+      'the provided network does not match the current range',
+    );
     expect(range('more', '10.200.0.0/28')).toBe(201);
     expect(stored(create('a', { clusterIP: '10.200.0.9' })).spec.clusterIPs).toEqual(['10.200.0.9']);
     expect(messageOf(create('b', { clusterIP: '10.200.0.9' }))).toContain('provided IP is already allocated');

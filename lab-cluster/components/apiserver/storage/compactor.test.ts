@@ -1,4 +1,5 @@
-// Tests that old revisions are compacted like upstream. Reads of compacted revisions get a 410 error, and current objects are kept.
+// Tests that old revisions are compacted like upstream. Reads of compacted revisions get a 410 error, and current
+// objects are kept.
 import { describe, expect, test } from 'vitest';
 import { readStore } from '../../etcd/data.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -36,7 +37,9 @@ describe('compaction', () => {
     const next = lab.get(MAPS, { limit: '2', continue: page.metadata.continue });
     expect(next).toMatchObject({ code: 410, body: { reason: 'Expired' } });
     const again = (next.body as Status & { metadata: { continue: string } }).metadata.continue;
-    expect((lab.get(MAPS, { limit: '2', continue: again }).body as unknown as { items: KubeObject[] }).items).toHaveLength(2);
+    expect(
+      (lab.get(MAPS, { limit: '2', continue: again }).body as unknown as { items: KubeObject[] }).items,
+    ).toHaveLength(2);
     const exact = { resourceVersion: page.metadata.resourceVersion, resourceVersionMatch: 'Exact', limit: '2' };
     expect(lab.get(MAPS, exact)).toMatchObject({
       code: 410,

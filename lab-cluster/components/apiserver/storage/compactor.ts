@@ -1,6 +1,7 @@
-// At every interval, tells etcd to delete revisions that were replaced more than one interval ago, so that the history stays
-// limited.
-// Models apiserver/pkg/storage/etcd3/compact.go: of several API servers, only the one whose comparison succeeds compacts.
+// At every interval, tells etcd to delete revisions that were replaced more than one interval ago, so that the history
+// stays limited.
+// Models apiserver/pkg/storage/etcd3/compact.go: of several API servers, only the one whose comparison succeeds
+// compacts.
 import type { TxnRequest } from '../../etcd/api.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';

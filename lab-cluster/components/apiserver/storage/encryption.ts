@@ -40,7 +40,9 @@ export class Encryption {
     return first === 'identity' ? undefined : first;
   }
 
-  /** Whether another provider or key would write the object now. An update then writes it, even if nothing has changed. */
+  /**
+   * Whether another provider or key would write the object now. An update then writes it, even if nothing has changed.
+   */
   isStale(kind: Kind, stored: KubeObject): boolean {
     const [has, wanted] = [sealOf(stored), this.sealFor(kind)];
     return has?.prefix !== wanted?.prefix || has?.keyId !== wanted?.keyId;
@@ -55,7 +57,10 @@ export class Encryption {
     if (!cache.hasSeals && this.rules.length === 0) return undefined;
     if (kind.computed === true || verb === 'watch' || verb === 'create') return undefined;
     const providers = this.#providersOf(kind);
-    const objects = name === undefined ? cache.of(kind).list(namespace, everything) : [cache.get(kind, registryKey(kind, namespace, name))];
+    const objects =
+      name === undefined
+        ? cache.of(kind).list(namespace, everything)
+        : [cache.get(kind, registryKey(kind, namespace, name))];
     for (const object of objects) {
       const problem = object && problemOf(providers, sealOf(object));
       if (object === undefined || problem === undefined) continue;
@@ -68,7 +73,9 @@ export class Encryption {
   #providersOf({ group, plural }: Kind): Providers {
     if (this.rules.length === 0) return PLAIN;
     const names = [group === '' ? plural : `${plural}.${group}`, `*.${group}`, '*.*'];
-    const rules = names.map((name) => this.rules.filter(({ resources }) => resources.includes(name))).find((found) => found.length > 0);
+    const rules = names
+      .map((name) => this.rules.filter(({ resources }) => resources.includes(name)))
+      .find((found) => found.length > 0);
     return rules?.flatMap(({ providers }) => providers) ?? PLAIN;
   }
 }
@@ -82,5 +89,7 @@ function problemOf(providers: Providers, seal: Seal | undefined): string | undef
   const cipher = seal.prefix.split(':')[2] ?? '';
   if (named.length > 0) return WRONG_KEY[cipher] ?? NO_PREFIX;
   const hasCipher = keys.some(({ prefix }) => prefix.startsWith(`k8s:enc:${cipher}:`));
-  return hasCipher ? `no matching key was found for the provided ${cipher === 'secretbox' ? 'Secretbox' : 'AES'} transformer` : NO_PREFIX;
+  return hasCipher
+    ? `no matching key was found for the provided ${cipher === 'secretbox' ? 'Secretbox' : 'AES'} transformer`
+    : NO_PREFIX;
 }

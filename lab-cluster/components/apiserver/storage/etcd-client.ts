@@ -1,5 +1,7 @@
-// Sends typed requests to etcd over the simulated network, and fails over between its members. Errors have upstream's messages.
-// Models go.etcd.io/etcd/client/v3. Simplified: all requests go to one member until it fails, while upstream takes the members in turn.
+// Sends typed requests to etcd over the simulated network, and fails over between its members. Errors have upstream's
+// messages.
+// Models go.etcd.io/etcd/client/v3. Simplified: all requests go to one member until it fails, while upstream takes the
+// members in turn.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type {
   CompactRequest,
@@ -41,7 +43,10 @@ const UNDECIDED: ReadonlySet<EtcdError['reason']> = new Set(['leaderChanged', 's
 export interface EtcdEndpoints {
   /** As in --etcd-servers. The client begins with the first one. */
   readonly addresses: readonly string[];
-  /** Whether etcd has several members, or the cluster several API servers. The cache alone then cannot tell that it is up to date. */
+  /**
+   * Whether etcd has several members, or the cluster several API servers. The cache alone then cannot tell that it is
+   * up to date.
+   */
   readonly isReplicated: boolean;
   /** Where a connection to one of `addresses` leads now. Nothing listens there if a port or a certificate is wrong. */
   readonly route?: ((address: string) => string) | undefined;
@@ -84,7 +89,12 @@ export class EtcdClient {
 
   /** Whether a member answers a linearizable read in time. The default is the member in use. */
   *isHealthy(ctx: Context, address = this.#address): Task<boolean> {
-    const result = yield* this.#sim.net.call<EtcdReply<RangeResult>>(this.#route(address), HEALTH_CHECK, ctx, HEALTH_TIMEOUT_MS);
+    const result = yield* this.#sim.net.call<EtcdReply<RangeResult>>(
+      this.#route(address),
+      HEALTH_CHECK,
+      ctx,
+      HEALTH_TIMEOUT_MS,
+    );
     if (result.ok && result.value.ok) return true;
     this.#leave(address);
     return false;
@@ -124,7 +134,12 @@ export class EtcdClient {
     const members = this.addresses.length;
     for (let attempt = 1; ; attempt++) {
       const address = members > 1 ? this.#chooseMember() : this.#address;
-      const result: CallResult<EtcdReply<T>> = yield* this.#sim.net.call<EtcdReply<T>>(this.#route(address), request, ctx, this.#timeoutMs);
+      const result: CallResult<EtcdReply<T>> = yield* this.#sim.net.call<EtcdReply<T>>(
+        this.#route(address),
+        request,
+        ctx,
+        this.#timeoutMs,
+      );
       if (result.ok) this.#metrics.etcdAnswered(request.op, this.#sim.clock.nowUs - askedUs);
       if (result.ok && address === this.#address) this.#silentSinceUs = undefined;
       if (result.ok && result.value.ok) return result.value;

@@ -1,7 +1,13 @@
-// Decides which objects a list or watch contains. Scope, labels and fields become one test, and an index reduces the objects to test.
+// Decides which objects a list or watch contains. Scope, labels and fields become one test, and an index reduces the
+// objects to test.
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { type FieldRequirement, type Requirement, matchesFields, matchesRequirements } from '../../../api/shared/selectors/selector.ts';
+import {
+  type FieldRequirement,
+  type Requirement,
+  matchesFields,
+  matchesRequirements,
+} from '../../../api/shared/selectors/selector.ts';
 
 export interface Selection {
   readonly namespace: string | undefined;
@@ -25,7 +31,9 @@ export function indexValueOf(kind: Kind, object: KubeObject | undefined): string
   return object === undefined ? '' : (kind.index?.value(object) ?? '');
 }
 
-/** The value that a field must have. Undefined if the selector does not require exactly one. Models RequiresExactMatch. */
+/**
+ * The value that a field must have. Undefined if the selector does not require exactly one. Models RequiresExactMatch.
+ */
 export function exactValue(fields: readonly FieldRequirement[], field: string): string | undefined {
   return fields.find((requirement) => requirement.field === field && !requirement.negated)?.value;
 }
@@ -53,7 +61,9 @@ function fieldsOf(kind: Kind, object: KubeObject): Readonly<Record<string, strin
 
 export function createMatcher(kind: Kind, selection: Selection): Matches {
   const { namespace, labels, fields } = selection;
-  const others = fields.filter((requirement) => requirement.field !== 'metadata.name' && requirement.field !== kind.index?.field);
+  const others = fields.filter(
+    (requirement) => requirement.field !== 'metadata.name' && requirement.field !== kind.index?.field,
+  );
   const direct = fields.filter((requirement) => !others.includes(requirement));
   if (namespace === undefined && labels.length === 0 && fields.length === 0) return () => true;
   return (object) => {

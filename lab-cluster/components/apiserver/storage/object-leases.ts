@@ -1,4 +1,5 @@
-// Stores objects with a limited lifetime, such as events, under an etcd lease. Objects of about one minute share a lease.
+// Stores objects with a limited lifetime, such as events, under an etcd lease. Objects of about one minute share a
+// lease.
 // Models apiserver/pkg/storage/etcd3/lease_manager.go.
 import type { Kind } from '../../../api/kind.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
@@ -22,7 +23,10 @@ export class ObjectLeases {
     this.#etcd = etcd;
   }
 
-  /** The lease for one more object of this kind: 0 for kinds without a limited lifetime. Undefined if `grant` must get a new one. */
+  /**
+   * The lease for one more object of this kind: 0 for kinds without a limited lifetime. Undefined if `grant` must get a
+   * new one.
+   */
   take({ ttlSeconds }: Kind): number | undefined {
     if (ttlSeconds === undefined) return NO_LEASE;
     const neededUs = this.#sim.clock.nowUs + ttlSeconds * 1_000_000;

@@ -1,4 +1,5 @@
-// Gives a stored value the defaults that the release which wrote it did not know. Upstream sets all defaults whenever it decodes.
+// Gives a stored value the defaults that the release which wrote it did not know. Upstream sets all defaults whenever
+// it decodes.
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { perRelease } from '../../../api/shared/releases/per-release.ts';

@@ -1,5 +1,5 @@
-// The keys of objects in etcd, for example `/registry/pods/default/web`. Some resources have keys with older names. Keys contain
-// the group, except for Kubernetes' own groups.
+// The keys of objects in etcd, for example `/registry/pods/default/web`. Some resources have keys with older names.
+// Keys contain the group, except for Kubernetes' own groups.
 // Models pkg/kubeapiserver/default_storage_factory_builder.go and the RESTOptions of the aggregator and of
 // apiextensions-apiserver.
 import type { Kind } from '../../../api/kind.ts';
@@ -39,7 +39,10 @@ const OWN_GROUPS: ReadonlySet<string> = new Set([
   'storagemigration.k8s.io',
 ]);
 
-/** The prefix of a kind, and its last key. A request needs its key several times, and maps find a string faster if they have seen it. */
+/**
+ * The prefix of a kind, and its last key. A request needs its key several times, and maps find a string faster if they
+ * have seen it.
+ */
 interface KindKeys {
   readonly prefix: string;
   namespace: string | undefined;
@@ -56,7 +59,10 @@ function keysOf(kind: Keyed): KindKeys {
   if (keys === undefined) {
     const isOwn = kind.custom === undefined && kind.isCustom !== true && OWN_GROUPS.has(kind.group);
     const resource = isOwn ? (HISTORICAL_PREFIX[kind.plural] ?? kind.plural) : `${kind.group}/${kind.plural}`;
-    keysOfKinds.set(kind, (keys = { prefix: `${REGISTRY}${resource}/`, namespace: undefined, name: undefined, key: '' }));
+    keysOfKinds.set(
+      kind,
+      (keys = { prefix: `${REGISTRY}${resource}/`, namespace: undefined, name: undefined, key: '' }),
+    );
   }
   return keys;
 }
@@ -80,7 +86,11 @@ export function customResourceOfKey(key: string): string | undefined {
 }
 
 /** The key of one object. */
-export function registryKey(kind: Keyed & Pick<Kind, 'namespaced'>, namespace: string | undefined, name: string): string {
+export function registryKey(
+  kind: Keyed & Pick<Kind, 'namespaced'>,
+  namespace: string | undefined,
+  name: string,
+): string {
   const keys = keysOf(kind);
   if (keys.key === '' || keys.name !== name || keys.namespace !== namespace) {
     keys.namespace = namespace;

@@ -20,7 +20,10 @@ function filled(kind: typeof configMaps | typeof pods, objects: readonly object[
 function put(cache: ResourceCache, revision: number, object: object): void {
   const { metadata } = object as KubeObject;
   const key = registryKey(cache.kind, metadata.namespace, metadata.name);
-  cache.apply({ key, value: object, createRevision: revision, modRevision: revision, version: 1, lease: 0, commit: ctx } as never, 0);
+  cache.apply(
+    { key, value: object, createRevision: revision, modRevision: revision, version: 1, lease: 0, commit: ctx } as never,
+    0,
+  );
 }
 
 function named(name: string, spec: object = {}): object {
@@ -28,11 +31,21 @@ function named(name: string, spec: object = {}): object {
 }
 
 /** Opens a watch with this field selector. Records the events that it gets, and the objects that it checks. */
-function watch(cache: ResourceCache, field: string, value: string): { readonly sent: string[]; readonly checked: string[] } {
+function watch(
+  cache: ResourceCache,
+  field: string,
+  value: string,
+): { readonly sent: string[]; readonly checked: string[] } {
   const selection = { namespace: 'default', labels: [], fields: [{ field, negated: false, value }] };
   const [sent, checked]: [string[], string[]] = [[], []];
   const matches = ({ metadata }: KubeObject): boolean => checked.push(metadata.name) > 0;
-  const options = { bucket: bucketOf(cache.kind, selection), matches, after: undefined, bookmarks: false, announceInitialEnd: false };
+  const options = {
+    bucket: bucketOf(cache.kind, selection),
+    matches,
+    after: undefined,
+    bookmarks: false,
+    announceInitialEnd: false,
+  };
   const send = (frame: unknown): void => {
     const { type, object } = frame as WatchEvent;
     sent.push(`${type} ${(object as KubeObject).metadata.name}`);

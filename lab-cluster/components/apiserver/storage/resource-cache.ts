@@ -1,4 +1,5 @@
-// Keeps the newest state of one resource in memory, and sends changes to its watchers. It gets its data only from etcd's watch.
+// Keeps the newest state of one resource in memory, and sends changes to its watchers. It gets its data only from
+// etcd's watch.
 // Models apiserver/pkg/storage/cacher.
 import type { Kind } from '../../../api/kind.ts';
 import { expired } from '../../../api/shared/errors/status-errors.ts';
@@ -124,7 +125,9 @@ export class ResourceCache<T extends KubeObject = KubeObject> {
     for (const buckets of Object.values(this.#byBucket)) buckets.clear();
   }
 
-  /** Opens a watch and returns a function that closes it. `ctx` is the cause of the events that are sent immediately. */
+  /**
+   * Opens a watch and returns a function that closes it. `ctx` is the cause of the events that are sent immediately.
+   */
   watch(options: WatchOptions, sink: FrameSink, revision: number, ctx: Context): () => void {
     const watcher: Watcher = { sink, ...options };
     if (options.after === undefined) this.#sendPresent(watcher, revision, ctx);
@@ -237,7 +240,10 @@ function createChange<T extends KubeObject>(
   return { revision, timeUs, object, previous, ctx, event: undefined };
 }
 
-/** To a watcher with selectors, objects can also appear and disappear by an update. Models cacheWatcher.convertToWatchEvent. */
+/**
+ * To a watcher with selectors, objects can also appear and disappear by an update. Models
+ * cacheWatcher.convertToWatchEvent.
+ */
 function deliver(watcher: Watcher, change: Change): void {
   if (watcher.after !== undefined && change.revision <= watcher.after) return;
   const { object, previous } = change;
@@ -246,7 +252,8 @@ function deliver(watcher: Watcher, change: Change): void {
     const type = was ? 'MODIFIED' : 'ADDED';
     if (change.event?.type !== type) change.event = { type, object };
   } else if (!was) return;
-  else if (change.event?.type !== 'DELETED') change.event = { type: 'DELETED', object: lastState(previous, change.revision) };
+  else if (change.event?.type !== 'DELETED')
+    change.event = { type: 'DELETED', object: lastState(previous, change.revision) };
   watcher.sink.send(change.event, change.ctx, previous);
 }
 

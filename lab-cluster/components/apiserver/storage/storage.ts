@@ -1,14 +1,28 @@
-// Stores objects in etcd: creates, updates with retries, deletes, and reads at a revision. Each version of an object exists once,
-// and is shared.
+// Stores objects in etcd: creates, updates with retries, deletes, and reads at a revision. Each version of an object
+// exists once, and is shared.
 // Models apiserver/pkg/storage/etcd3/store.go.
-import { alreadyExists, conflict, expired, notFoundStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
+import {
+  alreadyExists,
+  conflict,
+  expired,
+  notFoundStatus,
+  plainFailure,
+} from '../../../api/shared/errors/status-errors.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { kindOf } from '../../../api/registry.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
-import { type KeyValue, type TxnRequest, type TxnResult, COMPACTED, FUTURE_REVISION, holdsObject, prefixEnd } from '../../etcd/api.ts';
+import {
+  type KeyValue,
+  type TxnRequest,
+  type TxnResult,
+  COMPACTED,
+  FUTURE_REVISION,
+  holdsObject,
+  prefixEnd,
+} from '../../etcd/api.ts';
 import { type Seal, sealed } from '../../etcd/seals.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
@@ -59,7 +73,10 @@ export interface Written {
 
 export interface WriteOptions {
   readonly dryRun: boolean;
-  /** The state to begin with, if the caller has just written it. Otherwise the update begins with the state in the watch cache. */
+  /**
+   * The state to begin with, if the caller has just written it. Otherwise the update begins with the state in the watch
+   * cache.
+   */
   readonly from?: KubeObject;
   readonly guard?: Guard | undefined;
 }
@@ -79,7 +96,9 @@ export interface Page {
   readonly remaining: number;
 }
 
-/** Limits the retries of one update when others change the same object. Upstream has no limit, but here it reveals bugs. */
+/**
+ * Limits the retries of one update when others change the same object. Upstream has no limit, but here it reveals bugs.
+ */
 const ATTEMPT_LIMIT = 1000;
 
 interface StorageParts {
@@ -108,7 +127,9 @@ export class Storage {
 
   /** Stores `draft` itself, so the caller must not change it afterwards. */
   create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
-    return kind.custom === undefined ? this.#create(ctx, kind, draft, options) : this.#createCustom(ctx, kind, draft, options);
+    return kind.custom === undefined
+      ? this.#create(ctx, kind, draft, options)
+      : this.#createCustom(ctx, kind, draft, options);
   }
 
   *#createCustom(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
@@ -120,7 +141,9 @@ export class Storage {
     if (!written.ok) return written;
     const read = yield* this.#versions.readOne(ctx, kind, written.value.object);
     if (!read.ok) return read;
-    return read.value === written.value.object ? written : { ok: true, value: { ...written.value, object: read.value } };
+    return read.value === written.value.object
+      ? written
+      : { ok: true, value: { ...written.value, object: read.value } };
   }
 
   *#create(ctx: Context, kind: Kind, draft: KubeObject, options: WriteOptions): Task<Result<Written>> {
@@ -141,7 +164,8 @@ export class Storage {
     const answer = yield* this.#etcd.txn(ctx, guard === undefined ? request : guarded(request, key, guard));
     if (!answer.ok) return answer;
     const { succeeded, found } = answer.value;
-    if (!succeeded) return { ok: false, status: guard !== undefined && found.length === 0 ? RACED : alreadyExists(kind, name) };
+    if (!succeeded)
+      return { ok: false, status: guard !== undefined && found.length === 0 ? RACED : alreadyExists(kind, name) };
     return { ok: true, value: this.#written(answer.value) };
   }
 
@@ -156,15 +180,17 @@ export class Storage {
   ): Task<Result<Written>> {
     const store = (existing: KubeObject): Task<Stored> => {
       const next = attempt(existing);
-      return next.type === 'fail' ? finished({ type: 'refused', status: next.status }) : this.replace(ctx, kind, existing, next, options);
+      return next.type === 'fail'
+        ? finished({ type: 'refused', status: next.status })
+        : this.replace(ctx, kind, existing, next, options);
     };
     return this.retry(ctx, kind, namespace, name, store, options.from);
   }
 
   /**
-   * Tries to store a new state of an object, again and again until no other request comes in between. The first attempt uses the
-   * state in the watch cache. If it is rejected, the state is read from etcd and checked again. `from` is the state to begin with,
-   * if the caller has just written it.
+   * Tries to store a new state of an object, again and again until no other request comes in between. The first attempt
+   * uses the state in the watch cache. If it is rejected, the state is read from etcd and checked again. `from` is the
+   * state to begin with, if the caller has just written it.
    */
   *retry(
     ctx: Context,
@@ -197,7 +223,12 @@ export class Storage {
     invariant(false, () => `${ATTEMPT_LIMIT} attempts to update ${key}`);
   }
 
-  *#attemptCustom(ctx: Context, kind: Kind, stored: KubeObject, attempt: (existing: KubeObject) => Task<Stored>): Task<Stored> {
+  *#attemptCustom(
+    ctx: Context,
+    kind: Kind,
+    stored: KubeObject,
+    attempt: (existing: KubeObject) => Task<Stored>,
+  ): Task<Stored> {
     const read = yield* this.#versions.readOne(ctx, kind, stored);
     if (!read.ok) return { type: 'settled', result: read };
     if (read.value !== stored) this.#storedForms.set(read.value, stored);
@@ -207,11 +238,19 @@ export class Storage {
   /** Stores the next state of an object unless another request has written it since `existing`. */
   replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, options: WriteOptions): Task<Stored> {
     const isConverted = kind.custom !== undefined && next.type === 'write';
-    return isConverted ? this.#replaceCustom(ctx, kind, existing, next.object, options) : this.#replace(ctx, kind, existing, next, options);
+    return isConverted
+      ? this.#replaceCustom(ctx, kind, existing, next.object, options)
+      : this.#replace(ctx, kind, existing, next, options);
   }
 
   /** Compares stored forms. So an update without changes moves an object to the present storage version. */
-  *#replaceCustom(ctx: Context, kind: Kind, existing: KubeObject, object: KubeObject, options: WriteOptions): Task<Stored> {
+  *#replaceCustom(
+    ctx: Context,
+    kind: Kind,
+    existing: KubeObject,
+    object: KubeObject,
+    options: WriteOptions,
+  ): Task<Stored> {
     const next = yield* this.#versions.toStore(ctx, kind, object);
     if (!next.ok) return { type: 'settled', result: next };
     const stored = yield* this.#replace(
@@ -221,15 +260,28 @@ export class Storage {
       { type: 'write', object: next.value },
       options,
     );
-    return stored.type === 'settled' ? { type: 'settled', result: yield* this.#readBack(ctx, kind, stored.result) } : stored;
+    return stored.type === 'settled'
+      ? { type: 'settled', result: yield* this.#readBack(ctx, kind, stored.result) }
+      : stored;
   }
 
-  *#replace(ctx: Context, kind: Kind, existing: KubeObject, next: NextState, { dryRun, guard }: WriteOptions): Task<Stored> {
+  *#replace(
+    ctx: Context,
+    kind: Kind,
+    existing: KubeObject,
+    next: NextState,
+    { dryRun, guard }: WriteOptions,
+  ): Task<Stored> {
     const { object } = next;
     const isDeleted = next.type === 'delete';
     const isUnchanged = !isDeleted && sameButVersion(object, existing) && !this.#encryption.isStale(kind, existing);
     if (isUnchanged || dryRun) {
-      const value = { object: isUnchanged ? existing : object, revision: revisionOf(existing), deleted: isDeleted, changed: false };
+      const value = {
+        object: isUnchanged ? existing : object,
+        revision: revisionOf(existing),
+        deleted: isDeleted,
+        changed: false,
+      };
       return { type: 'settled', result: { ok: true, value } };
     }
     const lease = isDeleted ? NO_LEASE : (this.#leases.take(kind) ?? (yield* this.#leases.grant(ctx, kind)));
@@ -253,7 +305,9 @@ export class Storage {
     return { type: 'settled', result: { ok: true, value } };
   }
 
-  /** Writes many objects in one revision, or none. `created` must not exist yet, and `replaced` must not have changed. */
+  /**
+   * Writes many objects in one revision, or none. `created` must not exist yet, and `replaced` must not have changed.
+   */
   *writeMany(ctx: Context, created: readonly KubeObject[], replaced: readonly KubeObject[]): Task<Result<undefined>> {
     const keyed = (object: KubeObject): string => {
       const kind = kindOf(object.apiVersion, object.kind) as Kind;
@@ -261,7 +315,9 @@ export class Storage {
     };
     const compare = [
       ...created.map((object) => ({ key: keyed(object), target: 'modRevision', result: '=', value: 0 }) as const),
-      ...replaced.map((object) => ({ key: keyed(object), target: 'modRevision', result: '=', value: revisionOf(object) }) as const),
+      ...replaced.map(
+        (object) => ({ key: keyed(object), target: 'modRevision', result: '=', value: revisionOf(object) }) as const,
+      ),
     ];
     const success = [...created, ...replaced].map((object) =>
       put(keyed(object), object, NO_LEASE, this.#encryption.sealFor(kindOf(object.apiVersion, object.kind) as Kind)),
@@ -285,17 +341,26 @@ export class Storage {
     });
     if (!answer.ok) return { ok: false, status: pageFailure(answer.status, from, this.#cache.revision) };
     const { items, count, revision } = answer.value;
-    const objects = items.filter(holdsObject).map((version) => withReadDefaults(kind, version, this.#cache.release).value as KubeObject);
+    const objects = items
+      .filter(holdsObject)
+      .map((version) => withReadDefaults(kind, version, this.#cache.release).value as KubeObject);
     if (objects.length < items.length && count > items.length) {
       // Keys without objects have taken places of the page.
       const all = yield* this.page(ctx, kind, { ...from, limit: 0 });
       if (!all.ok) return all;
       const { items: rest } = all.value;
-      return { ok: true, value: { ...all.value, items: rest.slice(0, from.limit), remaining: Math.max(0, rest.length - from.limit) } };
+      return {
+        ok: true,
+        value: { ...all.value, items: rest.slice(0, from.limit), remaining: Math.max(0, rest.length - from.limit) },
+      };
     }
     return {
       ok: true,
-      value: { items: objects, revision: from.revision === 0 ? revision : from.revision, remaining: count - items.length },
+      value: {
+        items: objects,
+        revision: from.revision === 0 ? revision : from.revision,
+        remaining: count - items.length,
+      },
     };
   }
 
@@ -312,7 +377,13 @@ export class Storage {
   #written(result: TxnResult): Written {
     this.#cache.noteWritten(result.revision);
     const version = result.written[0] as KeyValue;
-    return { object: version.value as KubeObject, revision: version.modRevision, deleted: false, changed: true, key: version.key };
+    return {
+      object: version.value as KubeObject,
+      revision: version.modRevision,
+      deleted: false,
+      changed: true,
+      key: version.key,
+    };
   }
 }
 
@@ -329,7 +400,10 @@ export interface PageStart {
 function guarded({ compare, success }: TxnRequest, key: string, { keys, revision }: Guard): TxnRequest {
   return {
     op: 'txn',
-    compare: [...compare, ...keys.map((each) => ({ key: each, target: 'modRevision', result: '<', value: revision + 1 }) as const)],
+    compare: [
+      ...compare,
+      ...keys.map((each) => ({ key: each, target: 'modRevision', result: '<', value: revision + 1 }) as const),
+    ],
     success: [...success, ...keys.map((each) => ({ type: 'put', key: each, value: key }) as const)],
     failure: [{ type: 'range', key }],
   };
@@ -346,7 +420,12 @@ function put(
   lease: number,
   seal: Seal | undefined,
 ): { type: 'put'; key: string; value: KubeObject; lease: number } {
-  return { type: 'put', key, value: sealed({ ...draft, metadata: { ...draft.metadata, resourceVersion: '' } }, seal), lease };
+  return {
+    type: 'put',
+    key,
+    value: sealed({ ...draft, metadata: { ...draft.metadata, resourceVersion: '' } }, seal),
+    lease,
+  };
 }
 
 function objectOf(version: KeyValue | undefined): KubeObject | undefined {
@@ -358,7 +437,8 @@ function sameButVersion(next: KubeObject, existing: KubeObject): boolean {
   if (next === existing) return true;
   const { metadata } = next;
   const { resourceVersion } = existing.metadata;
-  const comparable = metadata.resourceVersion === resourceVersion ? next : { ...next, metadata: { ...metadata, resourceVersion } };
+  const comparable =
+    metadata.resourceVersion === resourceVersion ? next : { ...next, metadata: { ...metadata, resourceVersion } };
   return deepEqual(comparable, existing);
 }
 
@@ -383,7 +463,10 @@ export function tooLargeVersion(requested: number, current: number): Status {
     status: 'Failure',
     message: `Timeout: Too large resource version: ${requested}, current: ${current}`,
     reason: 'Timeout',
-    details: { causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }], retryAfterSeconds: 1 },
+    details: {
+      causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
+      retryAfterSeconds: 1,
+    },
     code: 504,
   };
 }

@@ -17,8 +17,8 @@ import { ResourceCache } from './resource-cache.ts';
 
 const RECONNECT_MS = 250;
 /**
- * While etcd is not reachable, this many reconnects are foreground work. Later ones are background work, so that the cluster can
- * become idle.
+ * While etcd is not reachable, this many reconnects are foreground work. Later ones are background work, so that the
+ * cluster can become idle.
  */
 const URGENT_RECONNECTS = 120;
 /** How often and how long a read waits until the cache contains earlier writes. */
@@ -26,7 +26,10 @@ const FRESH_POLL_MS = 1;
 const QUICK_POLLS = 20;
 const SLOW_POLL_MS = 20;
 const FRESH_POLLS = QUICK_POLLS + 149;
-/** With these, the cache sees every revision. Simplified: upstream watches only its own keys, and asks etcd for the progress. */
+/**
+ * With these, the cache sees every revision. Simplified: upstream watches only its own keys, and asks etcd for the
+ * progress.
+ */
 const ALL_KEYS = { key: '\0', end: '\uffff' } as const;
 const OWN_KEYS = { key: REGISTRY, end: prefixEnd(REGISTRY) } as const;
 const BOOKMARK_PERIOD_US = 60_000_000;
@@ -48,7 +51,10 @@ export class WatchCache {
   /** The newest revision that a write of this server has returned. */
   #written = 0;
   #connected = false;
-  /** Whether etcd went back to an older revision. As upstream, the cache keeps the newer objects until the server restarts. */
+  /**
+   * Whether etcd went back to an older revision. As upstream, the cache keeps the newer objects until the server
+   * restarts.
+   */
   #isAhead = false;
 
   constructor(sim: Sim, etcd: EtcdClient, kinds: readonly Kind[]) {
@@ -59,7 +65,8 @@ export class WatchCache {
     this.of(customResourceDefinitions).observe(({ object, revision }) => {
       this.#catalog = undefined;
       // As upstream, a watch cannot begin before its resource existed.
-      if (object !== undefined && this.ofCustom(object.metadata.name) === undefined) this.#addCustom(object.metadata.name, revision);
+      if (object !== undefined && this.ofCustom(object.metadata.name) === undefined)
+        this.#addCustom(object.metadata.name, revision);
     });
   }
 
@@ -91,7 +98,8 @@ export class WatchCache {
     let cache = this.#byKind.get(kind);
     if (cache === undefined && kind.custom !== undefined)
       cache = this.#byPrefix.get(registryPrefix(kind)) ?? this.#addCustom(kind.resource);
-    if (cache === undefined) this.#byKind.set(kind, (cache = this.#byPrefix.get(registryPrefix(kind)) as ResourceCache));
+    if (cache === undefined)
+      this.#byKind.set(kind, (cache = this.#byPrefix.get(registryPrefix(kind)) as ResourceCache));
     return cache as unknown as ResourceCache<T>;
   }
 
@@ -114,9 +122,14 @@ export class WatchCache {
     return this.#connected && this.#revision >= this.#written;
   }
 
-  /** Waits until the cache contains all earlier writes of every server. Models the consistent reads of the cacher. Returns an error. */
+  /**
+   * Waits until the cache contains all earlier writes of every server. Models the consistent reads of the cacher.
+   * Returns an error.
+   */
   *catchUp(ctx: Context): Task<Status | undefined> {
-    const newest = this.#etcd.isReplicated ? yield* this.#etcd.revision(ctx) : ({ ok: true, value: this.#written } as const);
+    const newest = this.#etcd.isReplicated
+      ? yield* this.#etcd.revision(ctx)
+      : ({ ok: true, value: this.#written } as const);
     if (!newest.ok) return newest.status;
     return (yield* this.waitForRevision(newest.value, ctx)) ? undefined : etcdFailure('etcdserver: request timed out');
   }
@@ -140,7 +153,8 @@ export class WatchCache {
   *run(ctx: Context): Task<void> {
     let failures = 0;
     for (;;) {
-      // Without a quorum, the cache moves from member to member for ever. Requests that need it keep the cluster busy themselves.
+      // Without a quorum, the cache moves from member to member for ever. Requests that need it keep the cluster busy
+      // themselves.
       const isUrgent = failures < URGENT_RECONNECTS && (this.#revision === 0 || this.#etcd.addresses.length === 1);
       const cause = isUrgent ? ctx : { span: ctx.span, background: true };
       const synced = this.#revision === 0 ? yield* this.#list(cause) : true;
@@ -148,7 +162,8 @@ export class WatchCache {
       else failures++;
       // Another member may answer at once.
       const hasOthers = this.#etcd.addresses.length > failures + 1;
-      if (!hasOthers) yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS || (!isUrgent && this.#etcd.isReplicated));
+      if (!hasOthers)
+        yield* sleep(this.#sim, RECONNECT_MS, failures >= URGENT_RECONNECTS || (!isUrgent && this.#etcd.isReplicated));
     }
   }
 
@@ -237,11 +252,28 @@ export class WatchCache {
     return resource === undefined ? below : this.#addCustom(resource);
   }
 
-  /** The cache of a custom resource holds objects as they are stored. So it needs no definition, and outlives its changes. */
+  /**
+   * The cache of a custom resource holds objects as they are stored. So it needs no definition, and outlives its
+   * changes.
+   */
   #addCustom(resource: string, since = this.#listedAt): ResourceCache {
     const dot = resource.indexOf('.');
-    const names = { group: resource.slice(dot + 1), plural: resource.slice(0, dot), version: '', kind: '', singular: '' };
-    const kind = defineKind({ ...names, isCustom: true, namespaced: true, shortNames: [], categories: [], subresources: [], columns: [] });
+    const names = {
+      group: resource.slice(dot + 1),
+      plural: resource.slice(0, dot),
+      version: '',
+      kind: '',
+      singular: '',
+    };
+    const kind = defineKind({
+      ...names,
+      isCustom: true,
+      namespaced: true,
+      shortNames: [],
+      categories: [],
+      subresources: [],
+      columns: [],
+    });
     const cache = new ResourceCache(kind, since);
     this.#byPrefix.set(registryPrefix(kind), cache);
     return cache;

@@ -1,5 +1,5 @@
-// Keeps the recent changes of one resource, for watches that begin at an older revision. Old changes are dropped, and watches
-// from before them fail.
+// Keeps the recent changes of one resource, for watches that begin at an older revision. Old changes are dropped, and
+// watches from before them fail.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import type { WatchEvent } from '../../../api/shared/requests/request.ts';

@@ -26,7 +26,9 @@ test('names are checked first, then the whole target, whose errors are a plain f
 });
 
 test('a binding for another pod with the same name is rejected', () => {
-  const { uid, resourceVersion } = (lab.get(`${PODS}/web`).body as { metadata: { uid: string; resourceVersion: string } }).metadata;
+  const { uid, resourceVersion } = (
+    lab.get(`${PODS}/web`).body as { metadata: { uid: string; resourceVersion: string } }
+  ).metadata;
   const head =
     'Operation cannot be fulfilled on pods "web": StorageError: invalid object, Code: 4, Key: /registry/pods/default/web, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: ';
   expect(bind('web', { uid: 'old' })).toEqual([409, `${head}UID in precondition: old, UID in object meta: ${uid}`]);

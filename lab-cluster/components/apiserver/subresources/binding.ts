@@ -46,7 +46,8 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
     checkBinding(call, binding) ??
     (yield* admitPosted(original, server, posted, 'validate'));
   if (problem !== undefined) return refusal(call, problem);
-  // The binding has passed all checks, so the pod is written without the steps of other writes. Models setPodNodeAndMetadata.
+  // The binding has passed all checks, so the pod is written without the steps of other writes. Models
+  // setPodNodeAndMetadata.
   const attempt = (existing: KubeObject): Attempt => {
     const pod = existing as Pod;
     const status = otherPod(kind, pod, binding) ?? objection(kind, pod);
@@ -57,7 +58,8 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
   };
   const written = yield* server.storage.update(call.ctx, kind, namespace, name, attempt, query.value);
   noteStorage(call, registryKey(kind, namespace, name), written);
-  if (!written.ok) return refusal(call, written.status.reason === 'NotFound' ? notFoundStatus(kind, name) : written.status);
+  if (!written.ok)
+    return refusal(call, written.status.reason === 'NotFound' ? notFoundStatus(kind, name) : written.status);
   const { revision } = written.value;
   const body: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
   return {
@@ -75,7 +77,8 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
 function checkBinding({ route, release }: ResourceCall, { metadata, target = {} }: Binding): Status | undefined {
   if (metadata.name !== route.name) return badRequest('name in URL does not match name in Binding object');
   const errors: FieldError[] = [];
-  if ((target.kind ?? '') !== '' && target.kind !== 'Node') errors.push(notSupported('target.kind', target.kind, ['Node', '<empty>']));
+  if ((target.kind ?? '') !== '' && target.kind !== 'Node')
+    errors.push(notSupported('target.kind', target.kind, ['Node', '<empty>']));
   if ((target.name ?? '') === '') errors.push(required('target.name'));
   if (release.has('BindingValidation')) {
     if (target.name) follow(errors, 'target.name', target.name, dns1123Subdomain);
@@ -103,7 +106,12 @@ function objection(kind: Kind, { metadata: { name, deletionTimestamp }, spec }: 
   return why === undefined ? undefined : conflict({ ...kind, resource: 'pods/binding' }, name, why);
 }
 
-function bound(pod: Pod, { metadata: { annotations = {}, labels }, target }: Binding, now: string, release: Release): KubeObject {
+function bound(
+  pod: Pod,
+  { metadata: { annotations = {}, labels }, target }: Binding,
+  now: string,
+  release: Release,
+): KubeObject {
   const scheduled: Condition = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now };
   const conditions = pod.status.conditions ?? [];
   const at = conditions.findIndex((condition) => condition.type === 'PodScheduled');
@@ -121,7 +129,10 @@ function bound(pod: Pod, { metadata: { annotations = {}, labels }, target }: Bin
   return { ...pod, metadata, spec, status } as KubeObject;
 }
 
-/** Copies field by field, because V8 gives each spread copy with a new field its own hidden class, for thousands of pods. */
+/**
+ * Copies field by field, because V8 gives each spread copy with a new field its own hidden class, for thousands of
+ * pods.
+ */
 function withField<T extends object, Key extends keyof T>(object: T, key: Key, value: T[Key]): T {
   const copy = {} as T;
   for (const field in object) copy[field] = object[field];

@@ -1,4 +1,5 @@
-// Tests of evictions: they are accepted as long as the pod's budget allows them, and rejected with Kubernetes' messages otherwise.
+// Tests of evictions: they are accepted as long as the pod's budget allows them, and rejected with Kubernetes' messages
+// otherwise.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../../api/policy/pod-disruption-budget/kind.ts';
@@ -12,7 +13,11 @@ const BUDGETS = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
 function addPod(lab: ApiLab, name: string, ready: boolean): void {
   const account = lab.get('/api/v1/namespaces/default/serviceaccounts/default').code;
   if (account === 404) lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
-  const spec = { containers: [{ name: 'c', image: 'nginx:1.27' }], nodeName: 'node-1', terminationGracePeriodSeconds: 30 };
+  const spec = {
+    containers: [{ name: 'c', image: 'nginx:1.27' }],
+    nodeName: 'node-1',
+    terminationGracePeriodSeconds: 30,
+  };
   expect(lab.post(PODS, { metadata: { name, labels: { app: 'web' } }, spec }).code).toBe(201);
   const conditions = [{ type: 'Ready', status: ready ? 'True' : 'False' }];
   expect(lab.patch(`${PODS}/${name}/status`, { status: { phase: 'Running', conditions } }, 'strategic').code).toBe(200);
@@ -27,7 +32,12 @@ function addBudget(lab: ApiLab, name: string, status: Partial<PodDisruptionBudge
 }
 
 function evict(lab: ApiLab, name: string, deleteOptions?: object, query?: Record<string, string>): ApiResponse {
-  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, ...(deleteOptions === undefined ? {} : { deleteOptions }) };
+  const body = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name },
+    ...(deleteOptions === undefined ? {} : { deleteOptions }),
+  };
   return lab.post(`${PODS}/${name}/eviction`, body, query);
 }
 
@@ -56,7 +66,9 @@ describe('an eviction', () => {
     const { status } = lab.get(`${BUDGETS}/web`).body as PodDisruptionBudget;
     expect(status.disruptionsAllowed).toBe(0);
     expect(Object.keys(status.disruptedPods ?? {})).toEqual(['a']);
-    expect(status.conditions).toMatchObject([{ type: 'DisruptionAllowed', status: 'False', reason: 'InsufficientPods' }]);
+    expect(status.conditions).toMatchObject([
+      { type: 'DisruptionAllowed', status: 'False', reason: 'InsufficientPods' },
+    ]);
   });
 
   it('is rejected with 429 if the budget allows no disruption', () => {
@@ -69,7 +81,12 @@ describe('an eviction', () => {
         reason: 'TooManyRequests',
         message: "Cannot evict pod as it would violate the pod's disruption budget.",
         details: {
-          causes: [{ reason: 'DisruptionBudget', message: 'The disruption budget web needs 1 healthy pods and has 1 currently' }],
+          causes: [
+            {
+              reason: 'DisruptionBudget',
+              message: 'The disruption budget web needs 1 healthy pods and has 1 currently',
+            },
+          ],
         },
       },
     });

@@ -1,5 +1,11 @@
 // pods/eviction: deletes a pod if its disruption budget allows it. Models pkg/registry/core/pod/storage/eviction.go.
-import { badRequest, conflict, forbiddenStatus, notFoundStatus, tooManyRequests } from '../../../api/shared/errors/status-errors.ts';
+import {
+  badRequest,
+  conflict,
+  forbiddenStatus,
+  notFoundStatus,
+  tooManyRequests,
+} from '../../../api/shared/errors/status-errors.ts';
 import { withDisruptionAllowed } from '../../../api/policy/pod-disruption-budget/disruption-allowed.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { pathOf } from '../../../api/kind.ts';
@@ -77,8 +83,13 @@ function inCurrentVersion(call: ResourceCall): ResourceCall {
   return { ...call, request: { ...call.request, body: { ...body.value.value, apiVersion: 'policy/v1' } } };
 }
 
-function readOptions(call: ResourceCall, { metadata, deleteOptions = {} }: Eviction, isDryRun: boolean): Result<DeleteQuery> {
-  if (metadata.name !== call.route.name) return { ok: false, status: badRequest('name in URL does not match name in Eviction object') };
+function readOptions(
+  call: ResourceCall,
+  { metadata, deleteOptions = {} }: Eviction,
+  isDryRun: boolean,
+): Result<DeleteQuery> {
+  if (metadata.name !== call.route.name)
+    return { ok: false, status: badRequest('name in URL does not match name in Eviction object') };
   const options = deleteOptionsOf(deleteOptions);
   return options.ok ? { ok: true, value: { ...options.value, dryRun: options.value.dryRun || isDryRun } } : options;
 }
@@ -99,13 +110,16 @@ function* evictPod(call: ResourceCall, server: Server, pod: Pod, options: Delete
   if (budgets.length > 1)
     return {
       ok: false,
-      status: internal('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'),
+      status: internal(
+        'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
+      ),
     };
   const [budget] = budgets;
   if (budget === undefined) return yield* deletePod(call, server, pod, options);
   if (!isPodReady(pod) && mayLoseUnready(budget)) {
     const written = yield* deletePod(call, server, pod, unchangedSince(options, pod));
-    const changed = !written.ok && written.status.reason === 'Conflict' && options.preconditions?.resourceVersion === undefined;
+    const changed =
+      !written.ok && written.status.reason === 'Conflict' && options.preconditions?.resourceVersion === undefined;
     return changed ? { ok: false, status: stillProcessed(budget.metadata.name) } : written;
   }
   const refused = yield* spend(call, server, pod, budget.metadata.name, options.dryRun);
@@ -172,10 +186,15 @@ function objection({ metadata, status }: PodDisruptionBudget, release: Release):
 }
 
 function stillProcessed(name: string): Status {
-  return tooManyRequests(WOULD_VIOLATE, 10, [budgetCause(`The disruption budget ${name} is still being processed by the server.`)]);
+  return tooManyRequests(WOULD_VIOLATE, 10, [
+    budgetCause(`The disruption budget ${name} is still being processed by the server.`),
+  ]);
 }
 
-function exhausted(name: string, { conditions, currentHealthy, desiredHealthy }: PodDisruptionBudget['status']): Status {
+function exhausted(
+  name: string,
+  { conditions, currentHealthy, desiredHealthy }: PodDisruptionBudget['status'],
+): Status {
   const condition = conditions?.find(({ type }) => type === 'DisruptionAllowed');
   const message = condition?.status === 'False' ? (condition.message ?? '') : '';
   const refuses = `The disruption budget ${name} does not allow evicting pods currently`;
@@ -207,7 +226,8 @@ function* deletePod(call: ResourceCall, server: Server, pod: Pod, options: Delet
     (existing: KubeObject) => {
       const { metadata } = existing;
       const stale =
-        (uid !== undefined && uid !== metadata.uid) || (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion);
+        (uid !== undefined && uid !== metadata.uid) ||
+        (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion);
       if (stale) return { type: 'fail', status: conflict(kind, name) };
       return { type: 'write', object: withCondition(existing as Pod, now) };
     },
@@ -217,7 +237,10 @@ function* deletePod(call: ResourceCall, server: Server, pod: Pod, options: Delet
   const bumped =
     resourceVersion === undefined
       ? options
-      : { ...options, preconditions: { ...options.preconditions, resourceVersion: marked.value.object.metadata.resourceVersion } };
+      : {
+          ...options,
+          preconditions: { ...options.preconditions, resourceVersion: marked.value.object.metadata.resourceVersion },
+        };
   return yield* removeObject(call, server, name, bumped);
 }
 

@@ -8,7 +8,14 @@ test('passes the options on, down to their lowest values', () => {
   const lab = kubeletLab();
   lab.startKubelet({ code: 200, text: 'line\n' });
   expect(lab.get(LOG).raw).toEqual({ contentType: 'text/plain', text: 'line\n' });
-  lab.get(LOG, { container: 'app', previous: 'true', timestamps: 'true', tailLines: '0', limitBytes: '1', sinceSeconds: '1' });
+  lab.get(LOG, {
+    container: 'app',
+    previous: 'true',
+    timestamps: 'true',
+    tailLines: '0',
+    limitBytes: '1',
+    sinceSeconds: '1',
+  });
   lab.get(LOG, { sinceTime: lab.server.sim.clock.calendar.timestamp(5_000_000) });
   const plain = { follow: false, previous: false, timestamps: false };
   const queries = [
@@ -48,5 +55,8 @@ test('follows a log until the kubelet or the client ends it', () => {
   lab.exchanges[0]?.end(CONTEXT);
   leaving?.stream?.cancel();
   lab.run(100);
-  expect([staying?.received, lab.exchanges[1]?.open]).toEqual([[{ text: 'old\n' }, { text: 'new\n' }, 'closed'], false]);
+  expect([staying?.received, lab.exchanges[1]?.open]).toEqual([
+    [{ text: 'old\n' }, { text: 'new\n' }, 'closed'],
+    false,
+  ]);
 });

@@ -8,16 +8,22 @@ const PODS = '/api/v1/namespaces/default/pods';
 lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
 const named = (...names: string[]): object[] => names.map((name) => ({ name, image: 'i' }));
 lab.post(PODS, { metadata: { name: 'one' }, spec: { containers: named('app') } });
-lab.post(PODS, { metadata: { name: 'two' }, spec: { containers: named('app', 'side'), initContainers: named('first') } });
+lab.post(PODS, {
+  metadata: { name: 'two' },
+  spec: { containers: named('app', 'side'), initContainers: named('first') },
+});
 lab.post(PODS, { metadata: { name: 'lost' }, spec: { containers: named('app'), nodeName: 'elm' } });
 
-const ask = (pod: string, query: Record<string, string> = {}): string => refusalOf(lab.get(`${PODS}/${pod}/log`, query));
+const ask = (pod: string, query: Record<string, string> = {}): string =>
+  refusalOf(lab.get(`${PODS}/${pod}/log`, query));
 
 test('options are checked before the pod, and all their errors are reported', () => {
   expect(ask('none', { tailLines: '-3', limitBytes: '0', sinceSeconds: '0' })).toBe(
     'PodLogOptions "none" is invalid: [tailLines: Invalid value: -3: must be greater than or equal to 0, limitBytes: Invalid value: 0: must be greater than 0, sinceSeconds: Invalid value: 0: must be greater than 0]',
   );
-  expect(ask('one', { stream: 'Stdout' })).toBe('PodLogOptions "one" is invalid: stream: Forbidden: may not be specified');
+  expect(ask('one', { stream: 'Stdout' })).toBe(
+    'PodLogOptions "one" is invalid: stream: Forbidden: may not be specified',
+  );
   expect(ask('none')).toBe('pods "none" not found');
 });
 

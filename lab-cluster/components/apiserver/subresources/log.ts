@@ -27,11 +27,16 @@ import { logRead, kubeletRefused, serveEnd } from '../decisions.ts';
 
 export const log = defineSubresource({
   name: 'log',
-  simplified: 'Commands log what they print, up to 10 MB. The servers of most images log only what their image files describe.',
+  simplified:
+    'Commands log what they print, up to 10 MB. The servers of most images log only what their image files describe.',
   text: [
     { name: 'container', type: 'string', description: 'The name of the container. Optional if the pod has only one.' },
     { name: 'follow', type: 'boolean', description: 'Whether to send later output too.' },
-    { name: 'insecureSkipTLSVerifyBackend', type: 'boolean', description: 'Whether to accept any certificate of the kubelet.' },
+    {
+      name: 'insecureSkipTLSVerifyBackend',
+      type: 'boolean',
+      description: 'Whether to accept any certificate of the kubelet.',
+    },
     { name: 'limitBytes', type: 'integer', description: 'The maximum number of bytes.' },
     { name: 'previous', type: 'boolean', description: 'Whether to return the log from before the last restart.' },
     { name: 'sinceSeconds', type: 'integer', description: 'The maximum age of the output, in seconds.' },
@@ -55,32 +60,49 @@ function* readLog(call: ResourceCall, server: Server): Task<Answer> {
   const nodeName = pod.spec.nodeName ?? '';
   // A pod without a node has printed nothing.
   if (nodeName === '')
-    return { response: { code: 204, body: undefined, raw: { contentType: '', text: '' } }, end: { code: 204, detail: call.detail } };
+    return {
+      response: { code: 204, body: undefined, raw: { contentType: '', text: '' } },
+      end: { code: 204, detail: call.detail },
+    };
   if (server.cache.get(nodes, registryKey(nodes, undefined, nodeName)) === undefined) {
     return refusal(call, notFoundStatus(nodes, nodeName));
   }
-  const request: KubeletLogRequest = { path: 'containerLogs', namespace, pod: name, container: container.value, query: query.value };
+  const request: KubeletLogRequest = {
+    path: 'containerLogs',
+    namespace,
+    pod: name,
+    container: container.value,
+    query: query.value,
+  };
   const kubelet = new Backend<KubeletLogAnswer, TextFrame>();
   const opened = yield* kubelet.open(server.sim.net, kubeletAddress(nodeName), request, call.ctx);
   if (typeof opened === 'string') return refusal(call, failure(500, unreachable(server, nodeName, request, opened)));
   if (opened.code === 400)
-    return { ...refusal(call, badRequest(opened.text)), end: serveEnd(call, kubeletRefused({ node: nodeName, error: opened.text }), 400) };
+    return {
+      ...refusal(call, badRequest(opened.text)),
+      end: serveEnd(call, kubeletRefused({ node: nodeName, error: opened.text }), 400),
+    };
   if (opened.code === 401)
     return refusal(call, {
       ...failure(401, `the server has asked for the client to provide credentials ( pods/log ${name})`),
       reason: 'Unauthorized',
     });
-  if (opened.code === 403) return refusal(call, { ...failure(403, `${opened.text} ( pods/log ${name})`), reason: 'Forbidden' });
+  if (opened.code === 403)
+    return refusal(call, { ...failure(403, `${opened.text} ( pods/log ${name})`), reason: 'Forbidden' });
   const { follow: isFollowed, previous: isPrevious } = query.value;
   const end = serveEnd(
     call,
     logRead({ node: nodeName, container: container.value, characters: opened.text.length, isFollowed, isPrevious }),
     200,
   );
-  if (!isFollowed) return { response: { code: 200, body: undefined, raw: { contentType: PLAIN, text: opened.text } }, end };
+  if (!isFollowed)
+    return { response: { code: 200, body: undefined, raw: { contentType: PLAIN, text: opened.text } }, end };
   const stream = (sink: FrameSink): (() => void) => {
     if (opened.text !== '') sink.send({ text: opened.text }, call.ctx);
-    kubelet.pass({ send: (frame, ctx) => sink.send(frame, ctx), end: () => sink.end({ span: call.ctx.span, background: true }) });
+    kubelet.pass({
+      send: (frame, ctx) => sink.send(frame, ctx),
+      end: () => sink.end({ span: call.ctx.span, background: true }),
+    });
     return () => kubelet.cancel();
   };
   return { response: { code: 200, body: undefined, headers: { 'content-type': PLAIN } }, stream, end };
@@ -95,18 +117,25 @@ function parseQuery({ request: { query }, route: { name = '' } }: ResourceCall, 
   const sinceUs = sinceTime === '' ? undefined : calendar.instantOf(sinceTime);
   if (Number.isNaN(sinceUs)) {
     const layout = '2006-01-02T15:04:05Z07:00';
-    return { ok: false, status: badRequest(`parsing time "${sinceTime}" as "${layout}": cannot parse "${sinceTime}" as "2006"`) };
+    return {
+      ok: false,
+      status: badRequest(`parsing time "${sinceTime}" as "${layout}": cannot parse "${sinceTime}" as "2006"`),
+    };
   }
   const errors: FieldError[] = [];
   const { tailLines, limitBytes, sinceSeconds } = numbers;
-  if (tailLines !== undefined && tailLines < 0) errors.push(invalid('tailLines', tailLines, 'must be greater than or equal to 0'));
-  if (limitBytes !== undefined && limitBytes < 1) errors.push(invalid('limitBytes', limitBytes, 'must be greater than 0'));
+  if (tailLines !== undefined && tailLines < 0)
+    errors.push(invalid('tailLines', tailLines, 'must be greater than or equal to 0'));
+  if (limitBytes !== undefined && limitBytes < 1)
+    errors.push(invalid('limitBytes', limitBytes, 'must be greater than 0'));
   if (sinceSeconds !== undefined && sinceUs !== undefined)
     errors.push(forbidden('', 'at most one of `sinceTime` or `sinceSeconds` may be specified'));
-  else if (sinceSeconds !== undefined && sinceSeconds < 1) errors.push(invalid('sinceSeconds', sinceSeconds, 'must be greater than 0'));
+  else if (sinceSeconds !== undefined && sinceSeconds < 1)
+    errors.push(invalid('sinceSeconds', sinceSeconds, 'must be greater than 0'));
   // This parameter needs a feature gate that is off by default.
   if (hasQuery(query, 'stream')) errors.push(forbidden('stream', 'may not be specified'));
-  if (errors.length > 0) return { ok: false, status: invalidStatus({ group: '', kind: 'PodLogOptions' }, name, errors) };
+  if (errors.length > 0)
+    return { ok: false, status: invalidStatus({ group: '', kind: 'PodLogOptions' }, name, errors) };
   const switches = {
     follow: isSet(query, 'follow'),
     previous: isSet(query, 'previous'),
@@ -140,16 +169,28 @@ export function chooseContainer({ metadata: { name }, spec }: Pod, requested: st
   if (only !== undefined && containers.length === 1) return { ok: true, value: only.name };
   const names = (of: readonly { readonly name: string }[]): string => `[${of.map((each) => each.name).join(' ')}]`;
   const or = initContainers.length === 0 ? '' : ` or one of the init containers: ${names(initContainers)}`;
-  return { ok: false, status: badRequest(`a container name must be specified for pod ${name}, choose one of: ${names(containers)}${or}`) };
+  return {
+    ok: false,
+    status: badRequest(`a container name must be specified for pod ${name}, choose one of: ${names(containers)}${or}`),
+  };
 }
 
 function failure(code: number, message: string): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code };
 }
 
-const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };
+const FAULTS: Readonly<Record<NetFault, string>> = {
+  refused: 'connect: connection refused',
+  reset: 'EOF',
+  timeout: 'i/o timeout',
+};
 
-function unreachable(server: Server, nodeName: string, { namespace, pod, container }: KubeletLogRequest, fault: NetFault): string {
+function unreachable(
+  server: Server,
+  nodeName: string,
+  { namespace, pod, container }: KubeletLogRequest,
+  fault: NetFault,
+): string {
   const node = server.cache.get(nodes, registryKey(nodes, undefined, nodeName));
   const address = node?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? nodeName;
   const url = `https://${address}:${KUBELET_PORT}/containerLogs/${namespace}/${pod}/${container}`;

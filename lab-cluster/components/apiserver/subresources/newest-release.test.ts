@@ -13,7 +13,11 @@ const lab = createApiLab({
 const WEB = `${PODS}/web`;
 lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
 lab.post(PODS, { metadata: { name: 'web' }, spec: { containers: [{ name: 'c', image: 'i' }] } });
-lab.patch(`${WEB}/status`, { status: { phase: 'Running', podIP: '192.0.2.5', conditions: [{ type: 'Ready', status: 'True' }] } }, 'merge');
+lab.patch(
+  `${WEB}/status`,
+  { status: { phase: 'Running', podIP: '192.0.2.5', conditions: [{ type: 'Ready', status: 'True' }] } },
+  'merge',
+);
 
 test('rejects a binding with an invalid node name or label', () => {
   const bind = (name: string, labels: object) =>
@@ -24,11 +28,17 @@ test('rejects a binding with an invalid node name or label', () => {
 
 test('names the budget as the cause of a forbidden eviction', () => {
   const budgets = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
-  const disruptedPods = Object.fromEntries(Array.from({ length: 2001 }, (_, index) => [`p${index}`, '2026-01-01T00:00:00Z']));
+  const disruptedPods = Object.fromEntries(
+    Array.from({ length: 2001 }, (_, index) => [`p${index}`, '2026-01-01T00:00:00Z']),
+  );
   lab.post(budgets, { metadata: { name: 'all' }, spec: { selector: {}, minAvailable: 1 } });
   lab.patch(`${budgets}/all/status`, { status: { observedGeneration: 1, disruptedPods } }, 'merge');
   lab.run(100);
-  const { body } = lab.post(`${WEB}/eviction`, { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'web' } });
+  const { body } = lab.post(`${WEB}/eviction`, {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name: 'web' },
+  });
   const message =
     'The disruption budget all does not allow evicting pods currently: too many pending evictions not confirmed by PDB controller';
   expect((body as Status).details?.causes).toEqual([{ reason: 'DisruptionBudget', message }]);
@@ -42,7 +52,13 @@ test.each([
     metadata: { name, labels: { 'kubernetes.io/service-name': name } },
     addressType: 'IPv4',
     ports: [{ name: 'http', port: 8080 }],
-    endpoints: [{ addresses: ['192.0.2.5'], conditions: { ready }, targetRef: { kind: 'Pod', namespace: 'default', name: 'web' } }],
+    endpoints: [
+      {
+        addresses: ['192.0.2.5'],
+        conditions: { ready },
+        targetRef: { kind: 'Pod', namespace: 'default', name: 'web' },
+      },
+    ],
   });
   lab.run(100);
   expect(outcomeOf(lab.get(`/api/v1/namespaces/default/services/${name}:http/proxy/a`))).toBe(outcome);
@@ -65,9 +81,19 @@ test('rejects an unsafe deletion of a sound object, and of a collection', () => 
 test('marks only the newest of two default StorageClasses', () => {
   const path = '/apis/storage.k8s.io/v1/storageclasses';
   for (const name of ['a', 'b']) {
-    lab.post(path, { metadata: { name, annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } }, provisioner: 'p' });
+    lab.post(path, {
+      metadata: { name, annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+      provisioner: 'p',
+    });
     lab.run(1000);
   }
-  const { body } = lab.ask({ method: 'GET', path, headers: { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' } });
-  expect((body as unknown as { rows: { cells: string[] }[] }).rows.map(({ cells }) => cells[0])).toEqual(['a', 'b (default)']);
+  const { body } = lab.ask({
+    method: 'GET',
+    path,
+    headers: { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' },
+  });
+  expect((body as unknown as { rows: { cells: string[] }[] }).rows.map(({ cells }) => cells[0])).toEqual([
+    'a',
+    'b (default)',
+  ]);
 });

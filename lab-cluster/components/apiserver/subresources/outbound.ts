@@ -1,5 +1,5 @@
-// How the API server sends HTTP requests to pods. The composition root provides it, because the API server knows nothing of their
-// network.
+// How the API server sends HTTP requests to pods. The composition root provides it, because the API server knows
+// nothing of their network.
 import type { BytesFrame, TextFrame } from '../../../api/shared/requests/request.ts';
 import type { Bytes, ClientMessage, ServerMessage } from '../../../api/shared/requests/session.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
@@ -20,7 +20,13 @@ export interface OutboundRequest {
 }
 
 export type OutboundAnswer =
-  | { readonly ok: true; readonly code: number; readonly headers: Headers; readonly body: Bytes; readonly rest?: RestOfAnswer }
+  | {
+      readonly ok: true;
+      readonly code: number;
+      readonly headers: Headers;
+      readonly body: Bytes;
+      readonly rest?: RestOfAnswer;
+    }
   /** In the words of Go's HTTP client: `dial tcp 10.244.1.2:80: connect: connection refused`. */
   | { readonly ok: false; readonly problem: string };
 

@@ -1,6 +1,13 @@
 // Tests how the API server connects a client with a kubelet for exec, attach and port-forward.
 import { describe, expect, test } from 'vitest';
-import { CONTEXT, type KubeletLab, kubeletLab, type OpenRequest, outcomeOf, PODS } from '../../../testing/fixtures/kubelet-lab.ts';
+import {
+  CONTEXT,
+  type KubeletLab,
+  kubeletLab,
+  type OpenRequest,
+  outcomeOf,
+  PODS,
+} from '../../../testing/fixtures/kubelet-lab.ts';
 
 const V5 = { 'sec-websocket-protocol': 'v4.channel.k8s.io, v5.channel.k8s.io' };
 const REFUSED = 'dial tcp 192.0.2.11:10250: connect: connection refused';
@@ -99,7 +106,11 @@ describe('a session of version 5', () => {
     [{ status: 'Success' }, 'Success'],
     [{ status: 'Failure', message: 'no such file' }, 'Internal error occurred: no such file'],
     [
-      { status: 'Failure', reason: 'NonZeroExitCode', details: { causes: [{ reason: 'Other' }, { reason: 'ExitCode', message: '3' }] } },
+      {
+        status: 'Failure',
+        reason: 'NonZeroExitCode',
+        details: { causes: [{ reason: 'Other' }, { reason: 'ExitCode', message: '3' }] },
+      },
       'command terminated with non-zero exit code: command terminated with exit code 3',
     ],
   ])("ends with one status if the kubelet's is %j", (status, expected) => {

@@ -1,8 +1,15 @@
-// pods/exec, pods/attach and pods/portforward: connects clients with the processes of a pod, through the kubelet of its node.
-// Models pkg/registry/core/pod/rest/subresources.go, and streamLocation and PortForwardLocation of pkg/registry/core/pod/strategy.go.
+// pods/exec, pods/attach and pods/portforward: connects clients with the processes of a pod, through the kubelet of its
+// node.
+// Models pkg/registry/core/pod/rest/subresources.go, and streamLocation and PortForwardLocation of
+// pkg/registry/core/pod/strategy.go.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { KUBELET_PORT, kubeletAddress } from '../../../api/core/pod/kubelet-log.ts';
-import type { KubeletSessionAnswer, KubeletSessionRequest, SessionTarget, StandardStreams } from '../../../api/core/pod/kubelet-session.ts';
+import type {
+  KubeletSessionAnswer,
+  KubeletSessionRequest,
+  SessionTarget,
+  StandardStreams,
+} from '../../../api/core/pod/kubelet-session.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { badRequest, forbiddenStatus, notFoundStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
@@ -64,23 +71,39 @@ function* connectPod(call: ResourceCall, server: Server, optionsKind: string): T
 }
 
 type SessionOptions = Partial<
-  StandardStreams & { readonly container: string; readonly command: readonly string[]; readonly ports: readonly number[] }
+  StandardStreams & {
+    readonly container: string;
+    readonly command: readonly string[];
+    readonly ports: readonly number[];
+  }
 >;
 
 /** The fields of PodExecOptions, PodAttachOptions or PodPortForwardOptions that are not empty. */
 function optionsOf({ request: { query }, route: { subresource } }: ResourceCall): SessionOptions {
   const ports = queryTexts(query, 'ports').flatMap((text) => text.split(',').map(Number).filter(Number.isInteger));
   if (subresource === 'portforward') return ports.length === 0 ? {} : { ports };
-  const streams = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isSet(query, name)).map((name) => [name, true] as const);
-  const [container, command] = [queryText(query, 'container'), subresource === 'exec' ? queryTexts(query, 'command') : []];
-  return { ...Object.fromEntries(streams), ...(container !== '' && { container }), ...(command.length > 0 && { command }) };
+  const streams = ['stdin', 'stdout', 'stderr', 'tty']
+    .filter((name) => isSet(query, name))
+    .map((name) => [name, true] as const);
+  const [container, command] = [
+    queryText(query, 'container'),
+    subresource === 'exec' ? queryTexts(query, 'command') : [],
+  ];
+  return {
+    ...Object.fromEntries(streams),
+    ...(container !== '' && { container }),
+    ...(command.length > 0 && { command }),
+  };
 }
 
 function* connectAdmitted(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace = '', name = '' } = call.route;
   // A WebSocket begins with a GET, which a role for reading would allow.
   if (call.route.verb !== 'create' && server.release.has('AuthorizePodWebsocketUpgradeCreatePermission')) {
-    const { decision, reason } = server.authorizers.authorize({ ...accessOf(call.request, call.route, call.user), verb: 'create' });
+    const { decision, reason } = server.authorizers.authorize({
+      ...accessOf(call.request, call.route, call.user),
+      verb: 'create',
+    });
     const refused = decision === 'allow' ? undefined : noteStep(call, 'authorise', forbiddenStatus(kind, name, reason));
     if (refused !== undefined) return refusal(call, refused);
   }
@@ -101,7 +124,9 @@ function* connectAdmitted(call: ResourceCall, server: Server): Task<Answer> {
   const problem = typeof opened === 'string' ? dialError(address, opened) : opened.code === 101 ? undefined : opened;
   if (reportsInSession(call)) return translated(call, kubelet, problem, urlOf(address, request));
   if (problem !== undefined)
-    return typeof problem === 'string' ? refusal(call, plainFailure(`error dialing backend: ${problem}`)) : passOn(call, problem);
+    return typeof problem === 'string'
+      ? refusal(call, plainFailure(`error dialing backend: ${problem}`))
+      : passOn(call, problem);
   return {
     response: { code: 101, body: undefined },
     session: (client) => {
@@ -121,7 +146,9 @@ function admit(call: ResourceCall, server: Server, kind: string): Status | undef
     apiVersion: 'v1',
     kind,
     metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
-    ...(kind === 'PodPortForwardOptions' ? {} : { ...streamsOf(call), container: queryText(query, 'container'), stdout: true }),
+    ...(kind === 'PodPortForwardOptions'
+      ? {}
+      : { ...streamsOf(call), container: queryText(query, 'container'), stdout: true }),
     ...(command.length === 0 ? {} : { command }),
   };
   const subject = {
@@ -157,7 +184,11 @@ function passOn(call: ResourceCall, { code, text }: KubeletSessionAnswer): Answe
   return { response: { code, body: undefined, raw }, end: serveEnd(call, kubeletRefused({ error: text }), code) };
 }
 
-const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };
+const FAULTS: Readonly<Record<NetFault, string>> = {
+  refused: 'connect: connection refused',
+  reset: 'EOF',
+  timeout: 'i/o timeout',
+};
 
 function dialError(address: string, fault: NetFault): string {
   return `dial tcp ${address}: ${FAULTS[fault]}`;
@@ -169,7 +200,15 @@ function urlOf(address: string, request: KubeletSessionRequest): string {
   if (request.path === 'portForward') return `https://${address}/portForward/${namespace}/${pod}`;
   const { container, stdin, tty } = request;
   const command =
-    request.path === 'exec' ? request.command.map((word) => `command=${encodeURIComponent(word).replaceAll('%20', '+')}`) : [];
-  const query = [...command, ...(tty ? [] : ['error=1']), ...(stdin ? ['input=1'] : []), 'output=1', ...(tty ? ['tty=1'] : [])];
+    request.path === 'exec'
+      ? request.command.map((word) => `command=${encodeURIComponent(word).replaceAll('%20', '+')}`)
+      : [];
+  const query = [
+    ...command,
+    ...(tty ? [] : ['error=1']),
+    ...(stdin ? ['input=1'] : []),
+    'output=1',
+    ...(tty ? ['tty=1'] : []),
+  ];
   return `https://${address}/${request.path}/${namespace}/${pod}/${container}?${query.join('&')}`;
 }

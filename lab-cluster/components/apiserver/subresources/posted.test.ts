@@ -26,7 +26,9 @@ test('a value of a wrong type is rejected', () => {
     'TokenRequest in version "v1" cannot be handled as a TokenRequest: json: cannot unmarshal string into Go struct field TokenRequestSpec.spec.expirationSeconds of type int64',
   );
   expect(
-    refusalOf(lab.post(`${CORE}/pods/web/eviction`, { metadata: { name: 'web' }, deleteOptions: { gracePeriodSeconds: '5' } })),
+    refusalOf(
+      lab.post(`${CORE}/pods/web/eviction`, { metadata: { name: 'web' }, deleteOptions: { gracePeriodSeconds: '5' } }),
+    ),
   ).toContain('gracePeriodSeconds of type int64');
 });
 

@@ -22,7 +22,12 @@ export interface TokenRequest extends KubeObject {
     readonly attestations?: object;
     readonly audiences?: readonly string[];
     readonly expirationSeconds?: number;
-    readonly boundObjectRef?: { readonly kind?: string; readonly apiVersion?: string; readonly name?: string; readonly uid?: string };
+    readonly boundObjectRef?: {
+      readonly kind?: string;
+      readonly apiVersion?: string;
+      readonly name?: string;
+      readonly uid?: string;
+    };
   };
 }
 
@@ -35,7 +40,11 @@ export interface Eviction extends KubeObject {
 export const evictionKind: Kind<Eviction> = unlistedKind('policy', 'Eviction');
 
 /** Returns a private object of the kind, in the namespace of the URL. */
-export function readPosted<T extends KubeObject>(call: ResourceCall, kind: Kind<T>, { fieldValidation }: WriteQuery): Result<T> {
+export function readPosted<T extends KubeObject>(
+  call: ResourceCall,
+  kind: Kind<T>,
+  { fieldValidation }: WriteQuery,
+): Result<T> {
   const form = negotiateWithoutTable(call.request);
   if (!form.ok) return form;
   const decoded = decodeObject(kind, call.request, fieldValidation, call.release);

@@ -1,4 +1,5 @@
-// Changes the links in a proxied answer, so that a browser follows them through the proxy: redirects, and addresses in HTML pages.
+// Changes the links in a proxied answer, so that a browser follows them through the proxy: redirects, and addresses in
+// HTML pages.
 // Models apimachinery/pkg/util/proxy/transport.go.
 
 /** The attributes with an address, by element. */
@@ -29,8 +30,8 @@ export interface ProxyPlace {
 }
 
 /**
- * Only absolute paths on the same server change. Simplified: upstream also compares the port, so it misses the redirects of servers that
- * leave out port 80.
+ * Only absolute paths on the same server change. Simplified: upstream also compares the port, so it misses the
+ * redirects of servers that leave out port 80.
  */
 export function proxiedLink(link: string, { host, prefix }: ProxyPlace): string {
   const [, own, path = ''] = /^(?:[a-z][a-z0-9+.-]*:)?(?:\/\/([^/?#]*))?(.*)$/is.exec(link) ?? [];
@@ -47,7 +48,9 @@ export function withProxiedLinks(page: string, place: ProxyPlace): string {
     const changed = attributes.replace(
       /(\s)([a-z]+)(\s*=\s*)(?:"([^"]*)"|'([^']*)')/gi,
       (attribute, space: string, name: string, equals: string, double?: string, single?: string) =>
-        links.includes(name.toLowerCase()) ? `${space}${name}${equals}"${proxiedLink(double ?? single ?? '', place)}"` : attribute,
+        links.includes(name.toLowerCase())
+          ? `${space}${name}${equals}"${proxiedLink(double ?? single ?? '', place)}"`
+          : attribute,
     );
     return `<${element}${changed}>`;
   });

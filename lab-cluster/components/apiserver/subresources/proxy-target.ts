@@ -50,13 +50,19 @@ function podTarget(server: Server, namespace: string, { scheme, name, port }: Re
   return at(scheme, address, port === '' ? (declared ?? DEFAULT_PORTS[scheme]) : port);
 }
 
-function serviceTarget(server: Server, namespace: string, id: string, { scheme, name, port }: Requested): Result<ProxyTarget> {
+function serviceTarget(
+  server: Server,
+  namespace: string,
+  id: string,
+  { scheme, name, port }: Requested,
+): Result<ProxyTarget> {
   let portName = port;
   if (/^\d+$/.test(port)) {
     const service = server.cache.get(services, registryKey(services, namespace, name));
     if (service === undefined) return failed(notFoundStatus(services, name));
     const declared = service.spec.ports?.find((each) => each.port === Number(port));
-    if (declared === undefined) return failed(serviceUnavailable(`no service port ${Number(port)} found for service "${name}"`));
+    if (declared === undefined)
+      return failed(serviceUnavailable(`no service port ${Number(port)} found for service "${name}"`));
     portName = declared.name ?? '';
   }
   const readsSlices = server.release.has('ServiceProxyReadsSlices');
@@ -68,12 +74,15 @@ function serviceTarget(server: Server, namespace: string, id: string, { scheme, 
   if (subsets.length === 0) return failed(serviceUnavailable(`no endpoints available for service "${name}"`));
   const choices = subsets.flatMap((subset) => podsOf(server, subset, portName));
   const choice = choices[choices.length < 2 ? 0 : server.sim.rng.below(choices.length)];
-  if (choice === undefined) return failed(serviceUnavailable(`no endpoints available for service "${readsSlices ? name : id}"`));
+  if (choice === undefined)
+    return failed(serviceUnavailable(`no endpoints available for service "${readsSlices ? name : id}"`));
   return at(scheme, choice.address, choice.port);
 }
 
 function subsetsOfSlices({ cache }: Server, namespace: string, service: string): readonly EndpointSubset[] {
-  const slices = cache.of(endpointSlices).list(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service);
+  const slices = cache
+    .of(endpointSlices)
+    .list(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service);
   return slices.map((slice) => ({
     ports: (slice.ports ?? []).flatMap(({ name = '', port }) => (port === undefined ? [] : [{ name, port }])),
     addresses: (slice.endpoints ?? []).flatMap(({ addresses: [ip = ''], conditions, targetRef }) =>
@@ -82,7 +91,9 @@ function subsetsOfSlices({ cache }: Server, namespace: string, service: string):
   }));
 }
 
-/** Only addresses that belong to a pod. So a Service with addresses that its user wrote does not lead to other servers. */
+/**
+ * Only addresses that belong to a pod. So a Service with addresses that its user wrote does not lead to other servers.
+ */
 function podsOf(
   server: Server,
   { addresses = [], ports = [] }: EndpointSubset,

@@ -9,7 +9,8 @@ const WEB = `${PODS}/web/proxy`;
 
 function answering(answer: (request: OutboundRequest) => Partial<OutboundAnswer>): KubeletLab {
   return kubeletLab({
-    outbound: (request) => finished({ ok: true, code: 200, headers: [], body: '', ...answer(request) } as OutboundAnswer),
+    outbound: (request) =>
+      finished({ ok: true, code: 200, headers: [], body: '', ...answer(request) } as OutboundAnswer),
   });
 }
 
@@ -137,9 +138,16 @@ test('upgrades the connection if the pod does', () => {
   const lab = answering(({ headers }) => ({
     code: 101,
     headers: [['Date', 'x'], ...headers.filter(([name]) => name === 'upgrade')],
-    rest: { type: 'session', start: (client) => ({ send: (message, ctx) => client.send(message as never, ctx), end: () => {} }) },
+    rest: {
+      type: 'session',
+      start: (client) => ({ send: (message, ctx) => client.send(message as never, ctx), end: () => {} }),
+    },
   }));
-  const { response, stream, received } = lab.open({ path: `${WEB}/echo`, headers: { upgrade: 'websocket' }, canUpgrade: true });
+  const { response, stream, received } = lab.open({
+    path: `${WEB}/echo`,
+    headers: { upgrade: 'websocket' },
+    canUpgrade: true,
+  });
   stream?.write({ type: 'data', stream: 1, bytes: 'a' }, CONTEXT);
   lab.run(100);
   expect(response).toMatchObject({ code: 101, headers: { connection: 'Upgrade', upgrade: 'websocket' } });

@@ -1,4 +1,5 @@
-// pods/proxy, services/proxy and nodes/proxy: passes a request on to a server in a pod or to a kubelet, and its answer back.
+// pods/proxy, services/proxy and nodes/proxy: passes a request on to a server in a pod or to a kubelet, and its answer
+// back.
 // Models pkg/registry/core/{pod,service,node}/rest/proxy.go and apimachinery/pkg/util/proxy/upgradeaware.go.
 import type { KubeletPage, KubeletPageRequest } from '../../../api/core/node/kubelet-page.ts';
 import { KUBELET_PORT, kubeletAddress } from '../../../api/core/pod/kubelet-log.ts';
@@ -40,7 +41,12 @@ function* passOn(call: ResourceCall, server: Server): Task<Answer> {
   const rejected = noteStep(call, 'validating admission', admit(call, server, path));
   if (rejected !== undefined) return refusal(call, rejected);
   if (hasWebhooks(call, server, 'CONNECT')) {
-    const passed = yield* passConnection<{ path?: string }>(call, server, `${kind.kind}ProxyOptions`, path === '' ? {} : { path });
+    const passed = yield* passConnection<{ path?: string }>(
+      call,
+      server,
+      `${kind.kind}ProxyOptions`,
+      path === '' ? {} : { path },
+    );
     if (!passed.ok) return refusal(call, passed.status);
     path = passed.value.path ?? '';
   }
@@ -69,7 +75,10 @@ function openAnswer(call: ResourceCall, { code, headers }: Passed, rest: RestOfA
     const type = { 'content-type': passed['content-type'] ?? 'text/plain; charset=utf-8' };
     return { response: { code, body: undefined, headers: { ...passed, ...type } }, stream: rest.start, end };
   }
-  const upgrade = { connection: 'Upgrade', upgrade: headers.find(([name]) => name.toLowerCase() === 'upgrade')?.[1] ?? '' };
+  const upgrade = {
+    connection: 'Upgrade',
+    upgrade: headers.find(([name]) => name.toLowerCase() === 'upgrade')?.[1] ?? '',
+  };
   return { response: { code, body: undefined, headers: { ...passed, ...upgrade } }, session: rest.start, end };
 }
 
@@ -77,7 +86,14 @@ function admit(call: ResourceCall, server: Server, path: string): ReturnType<typ
   const { kind, namespace, name = '' } = call.route;
   const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
   const object = { apiVersion: 'v1', kind: `${kind.kind}ProxyOptions`, metadata, path } as unknown as KubeObject;
-  const subject = { operation: 'CONNECT', name, requestName: name, object, oldObject: undefined, dryRun: false } as const;
+  const subject = {
+    operation: 'CONNECT',
+    name,
+    requestName: name,
+    object,
+    oldObject: undefined,
+    dryRun: false,
+  } as const;
   return callPlugins(
     admissionOf(call, subject, () => ({})),
     admissionEnv(server, call.ctx),
@@ -89,7 +105,10 @@ function* ask({ request, ctx }: ResourceCall, server: Server, to: ProxyTarget, t
   if (to.type === 'server') {
     const headers: Headers = [...passedHeaders(request), ['X-Forwarded-Uri', request.path]];
     const canStream = request.canStream === true;
-    return yield* server.outbound({ ...to, method: request.method, target, headers, body: bodyOf(request), canStream }, ctx);
+    return yield* server.outbound(
+      { ...to, method: request.method, target, headers, body: bodyOf(request), canStream },
+      ctx,
+    );
   }
   const question: KubeletPageRequest = { path: 'page', method: request.method, target };
   const kubelet = new Backend<KubeletPage, TextFrame>();
@@ -109,14 +128,23 @@ function* ask({ request, ctx }: ResourceCall, server: Server, to: ProxyTarget, t
   return { ...answer, body: '', rest: { type: 'stream', start } };
 }
 
-const FAULTS: Readonly<Record<NetFault, string>> = { refused: 'connect: connection refused', reset: 'EOF', timeout: 'i/o timeout' };
+const FAULTS: Readonly<Record<NetFault, string>> = {
+  refused: 'connect: connection refused',
+  reset: 'EOF',
+  timeout: 'i/o timeout',
+};
 
 function placeOf(target: ProxyTarget): string {
   return target.type === 'kubelet' ? `${target.nodeName}:${KUBELET_PORT}` : `${target.address}:${target.port}`;
 }
 
 function redirect(call: ResourceCall, location: string): Answer {
-  const response: ApiResponse = { code: 301, body: undefined, raw: { contentType: 'text/plain', text: '' }, headers: { location } };
+  const response: ApiResponse = {
+    code: 301,
+    body: undefined,
+    raw: { contentType: 'text/plain', text: '' },
+    headers: { location },
+  };
   return { response, end: serveEnd(call, requestRedirected({ location }), 301) };
 }
 
@@ -146,7 +174,8 @@ export function bodyOf({ body }: Pick<ApiRequest, 'body'>): Bytes {
 }
 
 /** Headers of the connection between proxy and server, and those that would let other web sites read the answer. */
-const DROPPED = /^(?:connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade|content-length|access-control-allow-.*)$/;
+const DROPPED =
+  /^(?:connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade|content-length|access-control-allow-.*)$/;
 
 export function passedBack(headers: Headers): Record<string, string> {
   const passed: Record<string, string> = {};
@@ -167,6 +196,8 @@ function responseOf({ code, headers, body }: Passed, place: ProxyPlace): ApiResp
   if (location !== undefined) passed['location'] = proxiedLink(location, place);
   const isPage = location === undefined && /^text\/html\s*(?:;|$)/i.test(contentType);
   const content = isPage ? withProxiedLinks(body, place) : body;
-  const bytes = /^[\0-\x7f]*$/.test(content) ? {} : { bytes: Uint8Array.from(content, (character) => character.charCodeAt(0)) };
+  const bytes = /^[\0-\x7f]*$/.test(content)
+    ? {}
+    : { bytes: Uint8Array.from(content, (character) => character.charCodeAt(0)) };
   return { code, body: undefined, raw: { contentType, text: utf8Text(content), ...bytes }, headers: passed };
 }

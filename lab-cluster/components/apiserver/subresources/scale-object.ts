@@ -17,7 +17,9 @@ export interface Scalable extends KubeObject {
   readonly status?: { readonly replicas?: number };
 }
 
-/** No URL names this kind, so it is not in the registry. Its rules model pkg/apis/autoscaling/validation ValidateScale. */
+/**
+ * No URL names this kind, so it is not in the registry. Its rules model pkg/apis/autoscaling/validation ValidateScale.
+ */
 export const scaleKind: Kind<Scale> = defineKind<Scale>({
   group: 'autoscaling',
   version: 'v1',
@@ -44,17 +46,31 @@ export const customScaleKind: Kind<Scale> = defineKind<Scale>({
   ...scaleKind,
   columns: [
     nameColumn,
-    { name: 'Desired', type: 'integer', description: 'Number of desired replicas', priority: 0, cell: ({ spec }) => spec.replicas ?? null },
+    {
+      name: 'Desired',
+      type: 'integer',
+      description: 'Number of desired replicas',
+      priority: 0,
+      cell: ({ spec }) => spec.replicas ?? null,
+    },
     integerColumn('Available', 'Number of actual replicas', ({ status }) => status.replicas),
     AGE,
   ],
 });
 
 /** An absent number counts as 0. */
-export function customScaleOf(object: KubeObject, paths: ScalePaths, managedFields?: readonly ManagedFieldsEntry[]): KubeObject {
+export function customScaleOf(
+  object: KubeObject,
+  paths: ScalePaths,
+  managedFields?: readonly ManagedFieldsEntry[],
+): KubeObject {
   const replicas = replicasAt(object, paths.specReplicasPath).value ?? 0;
   const status = { replicas: replicasAt(object, paths.statusReplicasPath).value ?? 0 };
-  return scaleWith({ ...object, spec: { replicas }, status }, selectorAt(object, paths.labelSelectorPath).value ?? '', managedFields);
+  return scaleWith(
+    { ...object, spec: { replicas }, status },
+    selectorAt(object, paths.labelSelectorPath).value ?? '',
+    managedFields,
+  );
 }
 
 /** `managedFields` is only set for writes, because clients do not see these owners. */
@@ -62,7 +78,9 @@ export function scaleOf(workload: Scalable, managedFields?: readonly ManagedFiel
   const { kind, spec } = workload;
   // A ReplicationController has a selector of plain labels.
   const isPlain = kind === 'ReplicationController';
-  const selector = selectorText(isPlain ? { matchLabels: (spec.selector ?? {}) as Labels } : (spec.selector as LabelSelector | undefined));
+  const selector = selectorText(
+    isPlain ? { matchLabels: (spec.selector ?? {}) as Labels } : (spec.selector as LabelSelector | undefined),
+  );
   return scaleWith(workload, selector, managedFields);
 }
 

@@ -16,8 +16,16 @@ beforeEach(() => {
 
 const create = (plural: string, spec: object = { replicas: 3 }): ApiResponse =>
   plural === 'replicationcontrollers'
-    ? lab.post(`/api/v1/namespaces/default/${plural}`, { metadata: { name: 'w' }, spec: { template, ...spec } }, { fieldManager: 'maker' })
-    : lab.post(`${APPS}/${plural}`, { metadata: { name: 'w' }, spec: { selector, template, ...spec } }, { fieldManager: 'maker' });
+    ? lab.post(
+        `/api/v1/namespaces/default/${plural}`,
+        { metadata: { name: 'w' }, spec: { template, ...spec } },
+        { fieldManager: 'maker' },
+      )
+    : lab.post(
+        `${APPS}/${plural}`,
+        { metadata: { name: 'w' }, spec: { selector, template, ...spec } },
+        { fieldManager: 'maker' },
+      );
 const pathOf = (plural: string): string =>
   plural === 'replicationcontrollers' ? `/api/v1/namespaces/default/${plural}/w` : `${APPS}/${plural}/w`;
 const SCALE = `${pathOf('deployments')}/scale`;
@@ -40,14 +48,17 @@ const codeAndMessage = ({ code, body }: ApiResponse): readonly [number, string |
   code,
   (body as Status | undefined)?.message,
 ];
-const replicasOf = ({ body }: ApiResponse): number | undefined => (body as unknown as { spec: { replicas?: number } }).spec.replicas;
+const replicasOf = ({ body }: ApiResponse): number | undefined =>
+  (body as unknown as { spec: { replicas?: number } }).spec.replicas;
 
 /** The owners of the replicas: manager, operation, version, subresource, and whether they have a time. */
 function owners(plural = 'deployments'): readonly string[] {
   const { metadata } = lab.get(pathOf(plural)).body as KubeObject;
   return ((metadata.managedFields ?? []) as readonly ManagedFieldsEntry[])
     .filter(
-      ({ fieldsV1 }) => JSON.stringify(fieldsV1).includes('"f:spec":{"f:replicas":{}') || JSON.stringify(fieldsV1).includes('f:replicas'),
+      ({ fieldsV1 }) =>
+        JSON.stringify(fieldsV1).includes('"f:spec":{"f:replicas":{}') ||
+        JSON.stringify(fieldsV1).includes('f:replicas'),
     )
     .map(({ manager, operation, apiVersion, subresource, time }) =>
       [manager, operation, apiVersion, subresource ?? '-', time === undefined ? 'no time' : 'a time'].join(' '),
@@ -75,7 +86,12 @@ describe('applying a scale', () => {
   });
 
   it('shares the replicas with another manager that applies the same number', () => {
-    const config = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'w' }, spec: { replicas: 2, selector, template } };
+    const config = {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: 'w' },
+      spec: { replicas: 2, selector, template },
+    };
     apply(config, { fieldManager: 'a' }, pathOf('deployments'));
     expect(apply(scaleBody({ replicas: 2 }), { fieldManager: 'b' }).code).toBe(200);
     expect(owners()).toEqual(['b Apply apps/v1 scale no time', 'a Apply apps/v1 - a time']);
@@ -112,7 +128,10 @@ describe('applying a scale', () => {
   });
 
   it.each([
-    [{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'w' } }, 'invalid object type: apps/v1, Kind=Deployment'],
+    [
+      { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'w' } },
+      'invalid object type: apps/v1, Kind=Deployment',
+    ],
     [scaleBody({ replicas: 1 }, { managedFields: [] }), 'metadata.managedFields must be nil'],
     [scaleBody({ replicas: 1 }, { name: 'x' }), 'the name of the object (x) does not match the name on the URL (w)'],
   ])('rejects %j', (body, message) => {
@@ -122,7 +141,9 @@ describe('applying a scale', () => {
 
   it('accepts only the fields of a scale', () => {
     create('deployments');
-    const [code, message] = codeAndMessage(apply(scaleBody({ replicas: 1, paused: true }), { fieldManager: 'me', force: 'true' }));
+    const [code, message] = codeAndMessage(
+      apply(scaleBody({ replicas: 1, paused: true }), { fieldManager: 'me', force: 'true' }),
+    );
     expect([code, message]).toEqual([
       500,
       'failed to create typed patch object (/w; autoscaling/v1, Kind=Scale): .spec.paused: field not declared in schema',
@@ -136,7 +157,9 @@ describe('applying a scale', () => {
         }),
       )[0],
     ).toBe(400);
-    expect(codeAndMessage(apply(scaleBody({ replicas: 1 }), {}))[1]).toContain('fieldManager: Required value: is required for apply patch');
+    expect(codeAndMessage(apply(scaleBody({ replicas: 1 }), {}))[1]).toContain(
+      'fieldManager: Required value: is required for apply patch',
+    );
   });
 });
 
@@ -159,7 +182,8 @@ describe('updating a scale', () => {
 
   it('reports unknown fields as warnings or errors', () => {
     create('deployments');
-    const put = (fieldValidation: string): ApiResponse => lab.put(SCALE, scaleBody({ replicas: 1, paused: true }), { fieldValidation });
+    const put = (fieldValidation: string): ApiResponse =>
+      lab.put(SCALE, scaleBody({ replicas: 1, paused: true }), { fieldValidation });
     expect(put('Warn').warnings).toEqual(['unknown field "spec.paused"']);
     expect(put('Ignore').warnings).toBeUndefined();
     expect(codeAndMessage(put('Strict'))).toEqual([
@@ -182,11 +206,12 @@ describe('updating a scale', () => {
     expect(codeAndMessage(lab.put(SCALE, scaleBody({ replicas: 1 }, { labels: { 'a b': 'c' } })))[1]).toMatch(
       /^Scale\.autoscaling "w" is invalid: metadata\.labels: Invalid value: "a b"/,
     );
-    expect(codeAndMessage(lab.put(SCALE, { ...scaleBody({ replicas: 1 }), apiVersion: 'apps/v1', kind: 'Deployment' }))[0]).toBe(400);
-    expect(codeAndMessage(lab.put(SCALE, { apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 1 } }))).toEqual([
-      400,
-      'the name of the object (w based on URL) was undeterminable: name must be provided',
-    ]);
+    expect(
+      codeAndMessage(lab.put(SCALE, { ...scaleBody({ replicas: 1 }), apiVersion: 'apps/v1', kind: 'Deployment' }))[0],
+    ).toBe(400);
+    expect(
+      codeAndMessage(lab.put(SCALE, { apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 1 } })),
+    ).toEqual([400, 'the name of the object (w based on URL) was undeterminable: name must be provided']);
     expect(codeAndMessage(lab.put(SCALE, scaleBody({ replicas: 1 }, { namespace: 'other' })))[1]).toBe(
       'the namespace of the provided object does not match the namespace sent on the request',
     );
@@ -197,12 +222,17 @@ describe('updating a scale', () => {
     expect(codeAndMessage(lab.patch(SCALE, { metadata: { uid: 'x' }, spec: { replicas: 1 } }, 'merge'))[1]).toMatch(
       /^Operation cannot be fulfilled on deployments\/scale\.apps "w": Precondition failed: UID in precondition: x, UID in object meta: /,
     );
-    expect(codeAndMessage(lab.put(SCALE, scaleBody({ replicas: 1 }, { uid: 'x' })))[1]).toContain('StorageError: invalid object, Code: 4');
+    expect(codeAndMessage(lab.put(SCALE, scaleBody({ replicas: 1 }, { uid: 'x' })))[1]).toContain(
+      'StorageError: invalid object, Code: 4',
+    );
     expect(codeAndMessage(lab.put(SCALE, scaleBody({ replicas: 1 }, { resourceVersion: '1' })))[0]).toBe(409);
   });
 
   it('reports a missing workload', () => {
-    expect(codeAndMessage(lab.patch(SCALE, { spec: { replicas: 1 } }, 'merge'))).toEqual([404, 'deployments/scale.apps "w" not found']);
+    expect(codeAndMessage(lab.patch(SCALE, { spec: { replicas: 1 } }, 'merge'))).toEqual([
+      404,
+      'deployments/scale.apps "w" not found',
+    ]);
     expect(codeAndMessage(apply(scaleBody({ replicas: 1 }), { fieldManager: 'me' }))).toEqual([
       404,
       'deployments/scale.apps "w" not found',
@@ -234,6 +264,8 @@ describe('the name of an object', () => {
     expect(codeAndMessage(lab.patch(`${MAPS}/c`, { metadata: { name: null } }, 'merge'))).toEqual([400, nameRequired]);
     const nameless = { apiVersion: 'v1', kind: 'ConfigMap', data: { a: 'b' } };
     expect(apply(nameless, { fieldManager: 'me' }, `${MAPS}/c`).code).toBe(200);
-    expect(codeAndMessage(apply(nameless, { fieldManager: 'me' }, `${MAPS}/d`))[1]).toBe(nameRequired.replace('(c ', '(d '));
+    expect(codeAndMessage(apply(nameless, { fieldManager: 'me' }, `${MAPS}/d`))[1]).toBe(
+      nameRequired.replace('(c ', '(d '),
+    );
   });
 });

@@ -1,4 +1,5 @@
-// …/scale of workloads with replicas: reads and changes only their number. Models pkg/registry/apps/*/storage ScaleREST.
+// …/scale of workloads with replicas: reads and changes only their number. Models pkg/registry/apps/*/storage
+// ScaleREST.
 import {
   badRequest,
   conflict,
@@ -105,7 +106,12 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
   const isApply = verb === 'patch' && contentTypeOf(call.request).split(';')[0]?.trim() === APPLY;
   const query = parseWriteQuery(call.request.query, verb === 'update' ? 'UpdateOptions' : 'PatchOptions', isApply);
   if (!query.ok) return refusal(call, query.status);
-  const read = verb === 'update' ? replacing(call, query.value) : isApply ? applying(call, query.value) : patching(call, query.value);
+  const read =
+    verb === 'update'
+      ? replacing(call, query.value)
+      : isApply
+        ? applying(call, query.value)
+        : patching(call, query.value);
   if (!read.ok) return refusal(call, read.status);
   const writer = { ...writerOf(call, query.value, server.sim.clock.timestamp), apiVersion: scaleKind.apiVersion };
   const replicasPath = fieldsOfPath(pathsOf(kind)?.specReplicasPath ?? '.spec.replicas');
@@ -113,7 +119,10 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
     const { managedFields } = existing.metadata;
     const present = scaleFor(kind, existing, ownersOfScale(managedFields, kind));
     const missing = missingReplicas(kind, existing);
-    const changed = read.value(missing === undefined ? present : ({ ...present, spec: { replicas: UNSET } } as KubeObject), writer);
+    const changed = read.value(
+      missing === undefined ? present : ({ ...present, spec: { replicas: UNSET } } as KubeObject),
+      writer,
+    );
     if (!changed.ok) return changed;
     if (missing !== undefined && (changed.value.scale as Scalable).spec.replicas === UNSET)
       return { ok: false, status: badRequest(`the spec replicas field "${missing}" cannot be empty`) };
@@ -159,7 +168,8 @@ function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
     ok: true,
     value: (present, writer) => {
       // A replacement with a uid only applies to the object with this uid.
-      if (uid !== '' && uid !== present.metadata.uid) return { ok: false, status: otherUid(kind, present.metadata, uid) };
+      if (uid !== '' && uid !== present.metadata.uid)
+        return { ok: false, status: otherUid(kind, present.metadata, uid) };
       return updated(present, cloneValue(object), writer, warnings);
     },
   };
@@ -178,7 +188,12 @@ function patching(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
   };
 }
 
-function updated(present: KubeObject, next: KubeObject, writer: Writer, warnings: readonly string[]): Result<ChangedScale> {
+function updated(
+  present: KubeObject,
+  next: KubeObject,
+  writer: Writer,
+  warnings: readonly string[],
+): Result<ChangedScale> {
   const owners = ownersAfterUpdate(mergeTypeOf(scaleKind), present, next, undefined, writer);
   return { ok: true, value: { scale: next, owners, warnings } };
 }
@@ -191,11 +206,21 @@ function applying(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
     ok: true,
     value: (live, client) => {
       const writer = { ...client, operation: 'Apply' as const };
-      const outcome = applyConfiguration({ type, live, config: config.value.value, writer, reset: undefined, force: query.force });
+      const outcome = applyConfiguration({
+        type,
+        live,
+        config: config.value.value,
+        writer,
+        reset: undefined,
+        force: query.force,
+      });
       if (outcome.type === 'conflicts') return { ok: false, status: applyConflict(outcome.conflicts) };
       const merged = decodeApplied(scaleKind, outcome.object, live, config.value.value, call.release);
       if (!merged.ok) return merged;
-      return { ok: true, value: { scale: merged.value.object, owners: outcome.owners, warnings: config.value.warnings } };
+      return {
+        ok: true,
+        value: { scale: merged.value.object, owners: outcome.owners, warnings: config.value.warnings },
+      };
     },
   };
 }
@@ -210,18 +235,36 @@ function checkScale(kind: Kind, changed: KubeObject, { metadata }: KubeObject, r
 }
 
 /** Copies only the number of replicas and the version. A custom object needs a version, but its Scale does not. */
-function scaled(kind: Kind, existing: KubeObject, { spec, metadata }: Scalable, replicasPath: readonly string[]): KubeObject {
-  const resourceVersion = metadata.resourceVersion || (kind.custom === undefined ? '' : existing.metadata.resourceVersion);
-  return withReplicas({ ...existing, metadata: { ...existing.metadata, resourceVersion } }, replicasPath, spec.replicas ?? 0) as KubeObject;
+function scaled(
+  kind: Kind,
+  existing: KubeObject,
+  { spec, metadata }: Scalable,
+  replicasPath: readonly string[],
+): KubeObject {
+  const resourceVersion =
+    metadata.resourceVersion || (kind.custom === undefined ? '' : existing.metadata.resourceVersion);
+  return withReplicas(
+    { ...existing, metadata: { ...existing.metadata, resourceVersion } },
+    replicasPath,
+    spec.replicas ?? 0,
+  ) as KubeObject;
 }
 
 /** If the workload is missing, the error names its scale. */
 function withoutParent(kind: Kind, name: string, status: Status): Status {
   const isMissing =
-    kind.custom === undefined && status.reason === 'NotFound' && status.details?.kind === kind.plural && status.details.name === name;
+    kind.custom === undefined &&
+    status.reason === 'NotFound' &&
+    status.details?.kind === kind.plural &&
+    status.details.name === name;
   return isMissing ? notFoundStatus(ofScale(kind), name) : status;
 }
 
 function ofScale({ plural, group, kind }: Kind): Named {
-  return { plural: `${plural}/scale`, group, kind, resource: group === '' ? `${plural}/scale` : `${plural}/scale.${group}` };
+  return {
+    plural: `${plural}/scale`,
+    group,
+    kind,
+    resource: group === '' ? `${plural}/scale` : `${plural}/scale.${group}`,
+  };
 }

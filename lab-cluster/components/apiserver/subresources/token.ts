@@ -1,4 +1,5 @@
-// serviceaccounts/token: issues a token for a service account. Models pkg/registry/core/serviceaccount/storage/token.go.
+// serviceaccounts/token: issues a token for a service account. Models
+// pkg/registry/core/serviceaccount/storage/token.go.
 import { badRequest, conflict, invalidStatus, notFoundStatus } from '../../../api/shared/errors/status-errors.ts';
 import { type FieldError, goQuote, invalid } from '../../../api/shared/errors/field-errors.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
@@ -54,7 +55,8 @@ type BoundParts = Pick<TokenSubject, 'pod' | 'secret' | 'node'>;
 
 function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace = '', name = '' } = call.route;
-  if (!server.cache.isFresh && !(yield* server.cache.waitUntilFresh(call.ctx))) return refusal(call, notFoundStatus(kind, name));
+  if (!server.cache.isFresh && !(yield* server.cache.waitUntilFresh(call.ctx)))
+    return refusal(call, notFoundStatus(kind, name));
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
   const posted = readPosted(call, tokenRequestKind, query.value);
@@ -67,7 +69,8 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   const wanted = wantedBy(server.settings.issuer, posted.value);
   const { request, audiences, expirationSeconds, bound } = wanted;
   const account = server.cache.get(kind, registryKey(kind, namespace, name));
-  const problem = refused ?? checkRequest(call, wanted, account) ?? (yield* admitPosted(call, server, sent, 'validate'));
+  const problem =
+    refused ?? checkRequest(call, wanted, account) ?? (yield* admitPosted(call, server, sent, 'validate'));
   if (problem !== undefined || account === undefined) return refusal(call, problem ?? notFoundStatus(kind, name));
   const parts = bound === undefined ? { ok: true as const, value: {} } : boundParts(call, server, bound);
   if (!parts.ok) return refusal(call, parts.status);
@@ -87,7 +90,11 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
     response: { code: 201, body },
     end: serveEnd(
       call,
-      tokenIssued({ account: name, boundTo: bound && { kind: bound.kind, name: bound.name }, until: status.expirationTimestamp }),
+      tokenIssued({
+        account: name,
+        boundTo: bound && { kind: bound.kind, name: bound.name },
+        until: status.expirationTimestamp,
+      }),
       201,
     ),
   };
@@ -105,17 +112,27 @@ function wantedBy(ownAudience: string, request: TokenRequest): Wanted {
 }
 
 /** Checks the names, then the account, then the rules of the request. Returns the first error. */
-function checkRequest(call: ResourceCall, { request, expirationSeconds }: Wanted, account: KubeObject | undefined): Status | undefined {
+function checkRequest(
+  call: ResourceCall,
+  { request, expirationSeconds }: Wanted,
+  account: KubeObject | undefined,
+): Status | undefined {
   const { kind, name = '' } = call.route;
   const sent: Partial<KubeObject['metadata']> = request.metadata;
   if (sent.name && sent.name !== name) {
-    return invalidStatus(REQUEST, name, [invalid('metadata.name', sent.name, 'must match the service account name if specified')]);
+    return invalidStatus(REQUEST, name, [
+      invalid('metadata.name', sent.name, 'must match the service account name if specified'),
+    ]);
   }
   if (account === undefined) return notFoundStatus(kind, name);
   const { uid } = account.metadata;
   if (sent.uid && sent.uid !== uid) {
     const named = { ...REQUEST, plural: REQUEST.kind, resource: `${REQUEST.kind}.${REQUEST.group}` };
-    return conflict(named, name, `the UID in the token request (${sent.uid}) does not match the UID of the service account (${uid})`);
+    return conflict(
+      named,
+      name,
+      `the UID in the token request (${sent.uid}) does not match the UID of the service account (${uid})`,
+    );
   }
   const errors = validateSeconds(expirationSeconds);
   return errors.length === 0 ? undefined : invalidStatus(REQUEST, '', errors);
@@ -132,7 +149,8 @@ function boundParts(call: ResourceCall, server: Server, bound: BoundRef): Result
   const { namespace, name: account } = call.route;
   // In the core group, any version is accepted.
   const kind = bound.apiVersion.includes('/') ? undefined : BINDABLE.find((one) => one.kind === bound.kind);
-  if (kind === undefined) return { ok: false, status: badRequest(`cannot bind token to object of type ${typeText(bound)}`) };
+  if (kind === undefined)
+    return { ok: false, status: badRequest(`cannot bind token to object of type ${typeText(bound)}`) };
   const object = server.cache.get(kind, registryKey(kind, namespace, bound.name));
   if (object === undefined) return { ok: false, status: notFoundStatus(kind, bound.name) };
   if (kind === pods && (object as Pod).spec.serviceAccountName !== account) {

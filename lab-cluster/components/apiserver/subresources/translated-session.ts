@@ -1,5 +1,5 @@
-// Sessions of clients that use version 5 of the remote command protocol. The API server accepts them before it has reached the
-// kubelet, so it reports the kubelet's errors inside the session.
+// Sessions of clients that use version 5 of the remote command protocol. The API server accepts them before it has
+// reached the kubelet, so it reports the kubelet's errors inside the session.
 // Models apiserver/pkg/util/proxy/streamtranslator.go.
 import type { KubeletSessionAnswer } from '../../../api/core/pod/kubelet-session.ts';
 import { internalError } from '../../../api/shared/errors/status-errors.ts';
@@ -11,7 +11,10 @@ import type { Answer } from '../rest/read.ts';
 import { sessionOpened, serveEnd } from '../decisions.ts';
 
 export function reportsInSession({ request, route }: ResourceCall): boolean {
-  return route.subresource !== 'portforward' && headerOf(request, 'sec-websocket-protocol').split(/,\s*/).includes('v5.channel.k8s.io');
+  return (
+    route.subresource !== 'portforward' &&
+    headerOf(request, 'sec-websocket-protocol').split(/,\s*/).includes('v5.channel.k8s.io')
+  );
 }
 
 /** `problem`: the kubelet's error, or why it could not be reached. */
@@ -60,5 +63,8 @@ function reworded(status: SessionStatus): SessionStatus {
   if (status.status === 'Success') return status;
   const code = status.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message;
   if (status.reason !== 'NonZeroExitCode' || code === undefined) return statusOf(internalError(status.message ?? ''));
-  return { ...status, message: `command terminated with non-zero exit code: command terminated with exit code ${code}` };
+  return {
+    ...status,
+    message: `command terminated with non-zero exit code: command terminated with exit code ${code}`,
+  };
 }

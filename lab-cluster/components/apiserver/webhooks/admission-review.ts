@@ -31,7 +31,12 @@ const GROUP = 'admission.k8s.io';
 /** Go's HTTP server cannot send a higher code. */
 const LAST_CODE = 999;
 
-export function reviewText({ uid, version }: Question, request: AdmissionRequest, seenAs: Kind, { object, oldObject }: Shown): string {
+export function reviewText(
+  { uid, version }: Question,
+  request: AdmissionRequest,
+  seenAs: Kind,
+  { object, oldObject }: Shown,
+): string {
   const facts = JSON.stringify({ uid, ...requestFacts(request, seenAs) }).slice(0, -1);
   const options = JSON.stringify(request.operation === 'CONNECT' ? null : request.options());
   const rest = `"object":${object},"oldObject":${oldObject},"dryRun":${request.dryRun},"options":${options}`;
@@ -56,7 +61,10 @@ export function responseIn(text: string, { uid, version }: Question, hookType: H
 function reviewType(version: string): ReviewType {
   const response = struct(version, 'AdmissionResponse', {
     ...{ uid: 'types.UID', allowed: 'bool', status: STATUS, patch: '[]uint8', patchType: `${version}.PatchType` },
-    ...{ auditAnnotations: { map: 'string', name: 'map[string]string' }, warnings: { list: 'string', name: '[]string' } },
+    ...{
+      auditAnnotations: { map: 'string', name: 'map[string]string' },
+      warnings: { list: 'string', name: '[]string' },
+    },
   });
   return { group: GROUP, version, kind: 'AdmissionReview', response };
 }

@@ -1,4 +1,5 @@
-// Tests admission webhooks in a whole cluster. `npm run tool -- oracle --only crd/webhooks` compares them with a real API server.
+// Tests admission webhooks in a whole cluster. `npm run tool -- oracle --only crd/webhooks` compares them with a real
+// API server.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -34,7 +35,8 @@ beforeEach(() => {
 });
 
 it('accepts a rule that lists a resource before `*`, and rejects the other order', () => {
-  const codeFor = (...resources: string[]): number => lab.ask(registration('Validating', 'all', { rules: rulesFor(...resources) })).code;
+  const codeFor = (...resources: string[]): number =>
+    lab.ask(registration('Validating', 'all', { rules: rulesFor(...resources) })).code;
   expect([codeFor('*', 'pods'), codeFor('pods', '*')]).toEqual([422, 201]);
 });
 
@@ -47,23 +49,37 @@ describe('mutating webhooks', () => {
 
   it('may begin their answer with a byte order mark', () => {
     const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview' };
-    lab.responders.set('marked', ({ uid }) => http(200, `\xef\xbb\xbf${JSON.stringify({ ...review, response: { uid, allowed: true } })}`));
+    lab.responders.set('marked', ({ uid }) =>
+      http(200, `\xef\xbb\xbf${JSON.stringify({ ...review, response: { uid, allowed: true } })}`),
+    );
     lab.register('Mutating', 'marked', {});
     expect(lab.post(CONFIG_MAPS, configMap('marked')).code).toBe(201);
   });
 
   it('get a new object without identity, and the plugins complete what they add', () => {
-    lab.responders.set('inject', () => patching({ op: 'add', path: '/spec/containers/-', value: { name: 'side', image: 'busybox:1' } }));
+    lab.responders.set('inject', () =>
+      patching({ op: 'add', path: '/spec/containers/-', value: { name: 'side', image: 'busybox:1' } }),
+    );
     const rules = [{ ...rulesFor('pods')[0], operations: ['CREATE'] }];
     lab.register('Mutating', 'a', { name: 'look', rules, reinvocationPolicy: 'IfNeeded' }, { name: 'inject', rules });
     const { metadata, spec } = lab.post(PODS, pod({ generateName: 'web-' })).body as Pod;
     expect(names()).toEqual(['look', 'inject', 'look']);
-    expect(Object.keys(lab.calls[0]?.review.object?.metadata ?? {})).toEqual(['generateName', 'namespace', 'managedFields']);
+    expect(Object.keys(lab.calls[0]?.review.object?.metadata ?? {})).toEqual([
+      'generateName',
+      'namespace',
+      'managedFields',
+    ]);
     expect(metadata.name).toMatch(/^web-.{5}$/);
     expect(spec.containers[1]).toMatchObject({ imagePullPolicy: 'IfNotPresent', volumeMounts: [{ readOnly: true }] });
     expect(JSON.stringify(metadata.managedFields)).not.toContain('side');
     expect(lab.details.slice(-2)).toMatchObject([
-      { webhook: 'inject.example.com', type: 'mutating', where: 'computer', verdict: 'patched', patch: expect.stringContaining('busybox') },
+      {
+        webhook: 'inject.example.com',
+        type: 'mutating',
+        where: 'computer',
+        verdict: 'patched',
+        patch: expect.stringContaining('busybox'),
+      },
       { webhook: 'look.example.com', verdict: 'allowed', isReinvocation: true },
     ]);
   });
@@ -81,7 +97,10 @@ describe('mutating webhooks', () => {
   it('change the Scale of a workload, and the target of a token', () => {
     const template = pod({ labels: { app: 'd' } });
     const deployments = '/apis/apps/v1/namespaces/default/deployments';
-    lab.post(deployments, { metadata: { name: 'd' }, spec: { replicas: 0, selector: { matchLabels: { app: 'd' } }, template } });
+    lab.post(deployments, {
+      metadata: { name: 'd' },
+      spec: { replicas: 0, selector: { matchLabels: { app: 'd' } }, template },
+    });
     lab.responders.set('cap', () => patching({ op: 'replace', path: '/spec/replicas', value: 1 }));
     lab.responders.set('aim', () => patching({ op: 'add', path: '/spec/audiences', value: ['vault'] }));
     const matchConditions = [{ name: 'admin', expression: '!request.userInfo.username.startsWith("system:")' }];
@@ -91,7 +110,9 @@ describe('mutating webhooks', () => {
       { name: 'cap', rules: rulesFor('*/scale') },
       { name: 'aim', rules: rulesFor('*/token'), matchConditions },
     );
-    expect(lab.patch(`${deployments}/d/scale`, { spec: { replicas: 9 } }).body).toMatchObject({ spec: { replicas: 1 } });
+    expect(lab.patch(`${deployments}/d/scale`, { spec: { replicas: 9 } }).body).toMatchObject({
+      spec: { replicas: 1 },
+    });
     expect(lab.post('/api/v1/namespaces/default/serviceaccounts/default/token', { spec: {} }).body).toMatchObject({
       spec: { audiences: ['vault'] },
     });
@@ -99,10 +120,15 @@ describe('mutating webhooks', () => {
 
   it('get the object in the version of their rule', () => {
     const rules = [{ operations: ['CREATE'], apiGroups: ['autoscaling'], apiVersions: ['v1'], resources: ['*'] }];
-    lab.responders.set('old', () => patching({ op: 'replace', path: '/spec/targetCPUUtilizationPercentage', value: 55 }));
+    lab.responders.set('old', () =>
+      patching({ op: 'replace', path: '/spec/targetCPUUtilizationPercentage', value: 55 }),
+    );
     lab.register('Mutating', 'versions', { name: 'old', rules }, { name: 'exact', rules, matchPolicy: 'Exact' });
     const spec = { maxReplicas: 2, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'none' } };
-    const { body } = lab.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', { metadata: { name: 'h' }, spec });
+    const { body } = lab.post('/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', {
+      metadata: { name: 'h' },
+      spec,
+    });
     expect(names()).toEqual(['old']);
     expect(body).toMatchObject({ spec: { metrics: [{ resource: { target: { averageUtilization: 55 } } }] } });
   });
@@ -115,11 +141,14 @@ describe('mutating webhooks', () => {
     [{ op: 'test', path: '/kind', value: 'Pod' }, 'testing value /kind failed: test failed'],
     [{ op: 'add', path: '/__proto__/polluted', value: 1 }, 'doc is missing path'],
     [{ op: 'add', path: '/data', value: [] }, 'cannot unmarshal array into Go struct field ConfigMap.data'],
-  ])('fail the request with a patch that cannot be stored, whatever their failure policy (%#)', (operation, message) => {
-    lab.responders.set('bad', () => patching(operation));
-    lab.register('Mutating', 'bad', { failurePolicy: 'Ignore' });
-    expect(messageOf(lab.post(CONFIG_MAPS, configMap('bad', { a: '1' })))).toContain(message);
-  });
+  ])(
+    'fail the request with a patch that cannot be stored, whatever their failure policy (%#)',
+    (operation, message) => {
+      lab.responders.set('bad', () => patching(operation));
+      lab.register('Mutating', 'bad', { failurePolicy: 'Ignore' });
+      expect(messageOf(lab.post(CONFIG_MAPS, configMap('bad', { a: '1' })))).toContain(message);
+    },
+  );
 
   it('leave annotations in the audit log, without the values for a Secret', () => {
     const events: AuditEvent[] = [];
@@ -136,7 +165,8 @@ describe('mutating webhooks', () => {
     const { annotations } = events.findLast(({ objectRef }) => objectRef?.resource === 'secrets') ?? {};
     expect(annotations).toMatchObject({
       'note.example.com/by': 'me',
-      'mutation.webhook.admission.k8s.io/round_0_index_0': '{"configuration":"audit","webhook":"note.example.com","mutated":true}',
+      'mutation.webhook.admission.k8s.io/round_0_index_0':
+        '{"configuration":"audit","webhook":"note.example.com","mutated":true}',
       'failed-open.mutation.webhook.admission.k8s.io/round_0_index_1': 'down.example.com',
     });
     expect(JSON.stringify([annotations, lab.details])).not.toContain('c2VjcmV0');
@@ -145,7 +175,11 @@ describe('mutating webhooks', () => {
 
 describe('validating webhooks', () => {
   it('deny with their own code, reason and warnings', () => {
-    lab.responders.set('no', () => ({ allowed: false, status: { code: 404, message: 'not here' }, warnings: ['careful'] }));
+    lab.responders.set('no', () => ({
+      allowed: false,
+      status: { code: 404, message: 'not here' },
+      warnings: ['careful'],
+    }));
     lab.register('Validating', 'no', {});
     const answer = lab.post(CONFIG_MAPS, configMap('denied'));
     expect(answer).toMatchObject({
@@ -171,7 +205,9 @@ describe('validating webhooks', () => {
     lab.ask({ method: 'GET', path: `${PODS}/p/proxy/` });
     lab.post(`${PODS}/p/eviction`, { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'p' } });
     lab.run(5);
-    expect([...new Set(lab.calls.map(({ name, review }) => `${name} ${review.operation} ${review.kind.kind}`))]).toEqual(
+    expect([
+      ...new Set(lab.calls.map(({ name, review }) => `${name} ${review.operation} ${review.kind.kind}`)),
+    ]).toEqual(
       [
         'CREATE Pod',
         'CREATE Binding',
@@ -197,7 +233,10 @@ describe('validating webhooks', () => {
     ],
     [http(200, '{"response":'), "couldn't get version/kind; json parse error: unexpected end of JSON input"],
     [http(404, 'no'), 'the server could not find the requested resource'],
-    [http(503, '', ['Retry-After', '4']), 'Post "https://localhost:8443/broken?timeout=10s": context deadline exceeded'],
+    [
+      http(503, '', ['Retry-After', '4']),
+      'Post "https://localhost:8443/broken?timeout=10s": context deadline exceeded',
+    ],
     [http(307, '', ['Location', '/broken']), 'Post "/broken": stopped after 10 redirects'],
     [
       http(307, '', ['Location', 'https://example.com/']),
@@ -246,8 +285,8 @@ describe('calls to the computer', () => {
     expect(messageOf(alone.post(CONFIG_MAPS, configMap('a')))).toContain(
       'connect: connection refused (kubelab calls servers on this computer only',
     );
-    expect(replay(createCluster, OPTIONS, cluster.inputs, { eventCount: cluster.eventCount, atUs: cluster.nowUs }).traceHash).toBe(
-      cluster.traceHash,
-    );
+    expect(
+      replay(createCluster, OPTIONS, cluster.inputs, { eventCount: cluster.eventCount, atUs: cluster.nowUs }).traceHash,
+    ).toBe(cluster.traceHash);
   });
 });

@@ -40,7 +40,12 @@ const DEFAULT_TIMEOUT_SECONDS = 10;
 export function* ask(invocation: Invocation): Task<Allowed | Status | undefined> {
   const { hook, subject, shown } = invocation;
   const { call, server, request } = subject;
-  const { name, clientConfig = {}, admissionReviewVersions = [], timeoutSeconds = DEFAULT_TIMEOUT_SECONDS } = hook.webhook;
+  const {
+    name,
+    clientConfig = {},
+    admissionReviewVersions = [],
+    timeoutSeconds = DEFAULT_TIMEOUT_SECONDS,
+  } = hook.webhook;
   if (server.skipWebhook !== undefined) {
     server.skipWebhook(name);
     return undefined;
@@ -50,20 +55,28 @@ export function* ask(invocation: Invocation): Task<Allowed | Status | undefined>
   const version = admissionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1') ?? 'v1';
   const question = { uid: server.sim.rng.uuid(), version };
   const object = objectOf(subject);
-  const span = server.sim.trace.start('webhook', call.ctx, { verb: hook.type === 'mutating' ? 'mutate' : 'validate', object });
+  const span = server.sim.trace.start('webhook', call.ctx, {
+    verb: hook.type === 'mutating' ? 'mutate' : 'validate',
+    object,
+  });
   const endCall = beginCall(call, object);
   const review = reviewText(question, request, hook.seenAs, shown);
   const way = yield* postReview(server, clientConfig, review, Math.min(timeoutSeconds * 1000, leftMs), span);
   endCall(way.tookMs);
   const open = { ...invocation, span, way, warnings: [] };
-  if ('problem' in way) return endFailed(open, `${way.isUnsent ? 'could not get REST client' : 'failed to call webhook'}: ${way.problem}`);
+  if ('problem' in way)
+    return endFailed(open, `${way.isUnsent ? 'could not get REST client' : 'failed to call webhook'}: ${way.problem}`);
   const response = responseIn(way.text, question, hook.type);
   if (typeof response === 'string') return endFailed(open, response);
-  for (const [key, value] of Object.entries(response.auditAnnotations ?? {})) annotate(subject, `${name}/${key}`, value);
+  for (const [key, value] of Object.entries(response.auditAnnotations ?? {}))
+    annotate(subject, `${name}/${key}`, value);
   const warnings = (response.warnings ?? []).filter((text) => text !== undefined);
   for (const text of warnings) request.warn(text);
   if (response.allowed === true) return { ...open, warnings, response };
-  end({ ...open, warnings }, { verdict: 'denied', message: response.status?.message || (response.status?.reason ?? '') });
+  end(
+    { ...open, warnings },
+    { verdict: 'denied', message: response.status?.message || (response.status?.reason ?? '') },
+  );
   return denial(name, response);
 }
 
@@ -92,7 +105,8 @@ export function annotationKey(prefix: string, { isReinvocation, index }: Invocat
 
 /** The first value of a key stays. */
 export function annotate({ call }: Subject, key: string, value: string): void {
-  if (qualifiedName(key).length === 0 && call.detail.auditAnnotations?.[key] === undefined) call.detail.annotate(key, value);
+  if (qualifiedName(key).length === 0 && call.detail.auditAnnotations?.[key] === undefined)
+    call.detail.annotate(key, value);
 }
 
 function objectOf({ request }: Subject): string {

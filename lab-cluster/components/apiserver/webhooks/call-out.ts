@@ -1,6 +1,8 @@
-// Sends a request from the API server to a URL, or to a server behind a Service. Webhooks and aggregated servers are called this way.
+// Sends a request from the API server to a URL, or to a server behind a Service. Webhooks and aggregated servers are
+// called this way.
 // Models apiserver/pkg/util/webhook/client.go, and ResolveEndpoint of apiserver/pkg/util/proxy.
-// Simplified: the API server always picks an endpoint itself, as with --enable-aggregator-routing. It never uses the cluster IP.
+// Simplified: the API server always picks an endpoint itself, as with --enable-aggregator-routing. It never uses the
+// cluster IP.
 import { services } from '../../../api/core/service/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
@@ -67,7 +69,9 @@ export function placeOfService({ cache, sim }: Server, { namespace, name, port }
   if (type === 'ExternalName') return placeAt(externalName, port);
   const declared = ports.find((each) => each.port === port);
   if (declared === undefined) return `no service port ${port} found for service ${goQuote(name)}`;
-  const slices = cache.of(endpointSlices).list(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
+  const slices = cache
+    .of(endpointSlices)
+    .list(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name);
   const places = slices.flatMap(({ ports: slicePorts, endpoints }) => {
     const target = slicePorts?.find((each) => (each.name ?? '') === (declared.name ?? ''))?.port;
     return (endpoints ?? []).flatMap(({ addresses: [host], conditions, targetRef }): Found[] => {
@@ -76,5 +80,8 @@ export function placeOfService({ cache, sim }: Server, { namespace, name, port }
       return [{ type: 'pod', host, port: target, pod: `${targetRef.namespace ?? namespace}/${targetRef.name ?? ''}` }];
     });
   });
-  return places[places.length < 2 ? 0 : sim.rng.below(places.length)] ?? `no endpoints available for service ${goQuote(name)}`;
+  return (
+    places[places.length < 2 ? 0 : sim.rng.below(places.length)] ??
+    `no endpoints available for service ${goQuote(name)}`
+  );
 }

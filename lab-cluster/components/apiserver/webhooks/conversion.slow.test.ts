@@ -6,7 +6,13 @@ import { messageOf, patching, WebhookLab } from '../../../testing/fixtures/webho
 
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
 const scale = { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' };
-const versions = ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema, subresources: { scale } }));
+const versions = ['v1', 'v2'].map((name) => ({
+  name,
+  served: true,
+  storage: name === 'v1',
+  schema,
+  subresources: { scale },
+}));
 const webhook = { clientConfig: { url: 'https://localhost:8443/convert' }, conversionReviewVersions: ['v1'] };
 const names = { plural: 'sites', kind: 'Site' };
 const spec = { group: 'example.com', scope: 'Cluster', names, versions, conversion: { strategy: 'Webhook', webhook } };
@@ -14,22 +20,38 @@ const spec = { group: 'example.com', scope: 'Cluster', names, versions, conversi
 let lab: WebhookLab;
 beforeEach(() => {
   lab = new WebhookLab(bootedCluster({ workers: 0, addons: false }));
-  lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { metadata: { name: 'sites.example.com' }, spec });
+  lab.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+    metadata: { name: 'sites.example.com' },
+    spec,
+  });
   lab.run(3);
   convertWith((object) => object);
 });
 
 function convertWith(change: (object: KubeObject) => object, response: object = {}): void {
   lab.responders.set('convert', (review) => {
-    const { objects, desiredAPIVersion: apiVersion } = review as unknown as { objects: KubeObject[]; desiredAPIVersion: string };
-    return { result: { status: 'Success' }, convertedObjects: objects.map((object) => change({ ...object, apiVersion })), ...response };
+    const { objects, desiredAPIVersion: apiVersion } = review as unknown as {
+      objects: KubeObject[];
+      desiredAPIVersion: string;
+    };
+    return {
+      result: { status: 'Success' },
+      convertedObjects: objects.map((object) => change({ ...object, apiVersion })),
+      ...response,
+    };
   });
 }
 
-const create = (name: string) => lab.post('/apis/example.com/v2/sites', { apiVersion: 'example.com/v2', kind: 'Site', metadata: { name } });
+const create = (name: string) =>
+  lab.post('/apis/example.com/v2/sites', { apiVersion: 'example.com/v2', kind: 'Site', metadata: { name } });
 const registerForOldVersion = () =>
-  lab.register('Mutating', 'old', { rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }] });
-const withMetadata = (fields: object) => (object: KubeObject) => ({ ...object, metadata: { ...object.metadata, ...fields } });
+  lab.register('Mutating', 'old', {
+    rules: [{ operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['v1'], resources: ['sites'] }],
+  });
+const withMetadata = (fields: object) => (object: KubeObject) => ({
+  ...object,
+  metadata: { ...object.metadata, ...fields },
+});
 
 describe('a conversion webhook', () => {
   it('can change labels, and no other metadata', () => {
@@ -42,7 +64,11 @@ describe('a conversion webhook', () => {
     [{}, { result: { status: 'Failure', message: 'too old' } }, 'failed: too old'],
     [{}, { convertedObjects: [] }, 'returned 0 objects, expected 1'],
     [{ name: 'other' }, {}, 'returned invalid object: must have the same name: a != other'],
-    [{ labels: { a: 1 } }, {}, 'returned invalid metadata: metadata.labels[a] must be a string, but is int64 in converted object'],
+    [
+      { labels: { a: 1 } },
+      {},
+      'returned invalid metadata: metadata.labels[a] must be a string, but is int64 in converted object',
+    ],
   ])('fails the request with a wrong answer (%#)', (metadata, response, why) => {
     convertWith(withMetadata(metadata), response);
     expect(messageOf(create('a'))).toBe(`conversion webhook for example.com/v2, Kind=Site ${why}`);
@@ -50,7 +76,9 @@ describe('a conversion webhook', () => {
   });
 
   it('converts an object for a mutating webhook of another version, and back', () => {
-    lab.responders.set('old', ({ object }) => patching({ op: 'add', path: '/spec', value: { seenAs: object?.apiVersion } }));
+    lab.responders.set('old', ({ object }) =>
+      patching({ op: 'add', path: '/spec', value: { seenAs: object?.apiVersion } }),
+    );
     registerForOldVersion();
     expect(create('mutated').body).toMatchObject({ apiVersion: 'example.com/v2', spec: { seenAs: 'example.com/v1' } });
   });
@@ -78,12 +106,17 @@ it('a webhook for the scale of another version gets the resource in that version
   lab.register('Validating', 'scale', { rules });
   lab.patch('/apis/example.com/v2/sites/scaled/scale', { spec: { replicas: 2 } });
   const review = lab.calls.find(({ name }) => name === 'scale')?.review;
-  expect(review).toMatchObject({ kind: { kind: 'Scale' }, resource: { version: 'v1' }, requestResource: { version: 'v2' } });
+  expect(review).toMatchObject({
+    kind: { kind: 'Scale' },
+    resource: { version: 'v1' },
+    requestResource: { version: 'v2' },
+  });
 });
 
 describe('a paused cluster', () => {
   const user = { name: 'ann', groups: ['system:masters'] };
-  const read = (version: string) => lab.cluster.readAs({ method: 'GET', path: `/apis/example.com/${version}/sites`, user });
+  const read = (version: string) =>
+    lab.cluster.readAs({ method: 'GET', path: `/apis/example.com/${version}/sites`, user });
   const changeVersions = (...changes: readonly object[]): void => {
     const body = { spec: { versions: versions.map((version, at) => ({ ...version, ...changes[at] })) } };
     lab.patch('/apis/apiextensions.k8s.io/v1/customresourcedefinitions/sites.example.com', body);
@@ -92,7 +125,10 @@ describe('a paused cluster', () => {
 
   it('warns of a deprecated version', () => {
     changeVersions({ deprecated: true });
-    expect(read('v1')).toMatchObject({ code: 200, warnings: ['example.com/v1 Site is deprecated; use example.com/v2 Site'] });
+    expect(read('v1')).toMatchObject({
+      code: 200,
+      warnings: ['example.com/v1 Site is deprecated; use example.com/v2 Site'],
+    });
   });
 
   it('answers no read that needs the conversion webhook, even in a new storage version', () => {

@@ -41,12 +41,22 @@ const TIMEOUT_MS = 30_000;
 const PART_CHARACTERS = MAX_ANSWER_BYTES / 8;
 
 /** `objects` have other versions than `apiVersion`, and are not changed. Returns private objects in the same order. */
-export function* convertObjects(server: Server, ctx: Context, kind: Kind, objects: Objects, apiVersion: string): Task<Result<Objects>> {
+export function* convertObjects(
+  server: Server,
+  ctx: Context,
+  kind: Kind,
+  objects: Objects,
+  apiVersion: string,
+): Task<Result<Objects>> {
   const texts = objects.map(objectText);
   const converted: Objects[] = [];
   for (let from = 0, to = 0; from < objects.length; from = to) {
     for (let size = 0; to < objects.length && size < PART_CHARACTERS; to++) size += texts[to]?.length ?? 0;
-    const part = yield* convertPart(server, ctx, kind, { objects: objects.slice(from, to), texts: texts.slice(from, to), apiVersion });
+    const part = yield* convertPart(server, ctx, kind, {
+      objects: objects.slice(from, to),
+      texts: texts.slice(from, to),
+      apiVersion,
+    });
     if (typeof part === 'string') return { ok: false, status: plainFailure(part) };
     converted.push(part);
   }
@@ -59,7 +69,12 @@ interface Part {
   readonly apiVersion: string;
 }
 
-function* convertPart(server: Server, ctx: Context, kind: Kind, { objects, texts, apiVersion }: Part): Task<Objects | string> {
+function* convertPart(
+  server: Server,
+  ctx: Context,
+  kind: Kind,
+  { objects, texts, apiVersion }: Part,
+): Task<Objects | string> {
   const { sim } = server;
   const { clientConfig = {}, conversionReviewVersions } = kind.custom?.spec.conversion?.webhook ?? {};
   // Unlike for admission, a bundle of white space counts as none.
@@ -101,33 +116,45 @@ function objectsIn(text: string, { uid, type, objects, apiVersion }: Question): 
   const { uid: answered = '', convertedObjects = [], result: { status = '', message = '' } = {} } = response;
   if (isStrict && answered !== uid) return `failed: expected response.uid=${goQuote(uid)}, got ${goQuote(answered)}`;
   if (status !== 'Success') return `failed: ${message || `response.result.status was '${status}', not 'Success'`}`;
-  if (convertedObjects.length !== objects.length) return `returned ${convertedObjects.length} objects, expected ${objects.length}`;
+  if (convertedObjects.length !== objects.length)
+    return `returned ${convertedObjects.length} objects, expected ${objects.length}`;
   const checked = objects.map((original, index) => checkedObject(original, convertedObjects[index], apiVersion));
   return checked.find((each) => typeof each === 'string') ?? (checked as Objects);
 }
 
-/** Simplified: the errors are those for a single object, also in a list. Upstream's watch cache converts objects one by one, too. */
+/**
+ * Simplified: the errors are those for a single object, also in a list. Upstream's watch cache converts objects one by
+ * one, too.
+ */
 function checkedObject(original: KubeObject, converted: unknown, apiVersion: string): KubeObject | string {
   const invalid = (why: string): string => `returned invalid object at index 0: ${why}`;
   if (!isPlainObject(converted))
-    return invalid(`json: cannot unmarshal ${jsonTypeName(converted ?? null)} into Go value of type map[string]interface {}`);
-  const textOf = (from: unknown, field: string): string => (isPlainObject(from) && typeof from[field] === 'string' ? from[field] : '');
+    return invalid(
+      `json: cannot unmarshal ${jsonTypeName(converted ?? null)} into Go value of type map[string]interface {}`,
+    );
+  const textOf = (from: unknown, field: string): string =>
+    isPlainObject(from) && typeof from[field] === 'string' ? from[field] : '';
   const [version, kind] = [textOf(converted, 'apiVersion'), textOf(converted, 'kind')];
   if (kind === '') return invalid(`Object 'Kind' is missing in '${JSON.stringify(converted)}'`);
   if (version !== apiVersion) return invalid(`invalid groupVersion (expected ${apiVersion}, received ${version})`);
   if (kind !== original.kind) return invalid(`invalid kind (expected ${original.kind}, received ${kind})`);
   for (const field of ['name', 'namespace', 'uid']) {
     const [before, after] = [textOf(original.metadata, field), textOf(converted['metadata'], field)];
-    if (before !== after) return `returned invalid object: must have the same ${field.replace('uid', 'UID')}: ${before} != ${after}`;
+    if (before !== after)
+      return `returned invalid object: must have the same ${field.replace('uid', 'UID')}: ${before} != ${after}`;
   }
   const metadata = restoredMetadata(original, converted['metadata']);
-  return typeof metadata === 'string' ? `returned invalid metadata: ${metadata}` : ({ ...converted, metadata } as unknown as KubeObject);
+  return typeof metadata === 'string'
+    ? `returned invalid metadata: ${metadata}`
+    : ({ ...converted, metadata } as unknown as KubeObject);
 }
 
 /** A webhook can change only labels and annotations. */
 function restoredMetadata(original: KubeObject, sent: unknown): Json | string {
   if (!isPlainObject(sent))
-    return sent === undefined ? 'missing metadata in converted object' : `invalid metadata of type ${goTypeOf(sent)} in converted object`;
+    return sent === undefined
+      ? 'missing metadata in converted object'
+      : `invalid metadata of type ${goTypeOf(sent)} in converted object`;
   const metadata: Record<string, unknown> = { ...cloneValue(original.metadata) };
   for (const field of ['labels', 'annotations'] as const) {
     const map = sent[field] ?? undefined;

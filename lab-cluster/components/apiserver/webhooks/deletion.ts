@@ -1,4 +1,5 @@
-// Calls the admission webhooks for each step of a deletion. Models AdmissionToValidateObjectDeleteFunc of apiserver/pkg/registry/rest.
+// Calls the admission webhooks for each step of a deletion. Models AdmissionToValidateObjectDeleteFunc of
+// apiserver/pkg/registry/rest.
 import type { Result } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { storedKindOf } from '../../../api/stored-version.ts';
@@ -17,8 +18,15 @@ export interface Deletion {
   readonly options: DeleteQuery;
 }
 
-/** Like `Storage.update`, but webhooks can refuse each attempt. They are asked about an eviction, and not about its deletion. */
-export function storeDeletion(deletion: Deletion, attempt: (existing: KubeObject) => Attempt, how: WriteOptions): Task<Result<Written>> {
+/**
+ * Like `Storage.update`, but webhooks can refuse each attempt. They are asked about an eviction, and not about its
+ * deletion.
+ */
+export function storeDeletion(
+  deletion: Deletion,
+  attempt: (existing: KubeObject) => Attempt,
+  how: WriteOptions,
+): Task<Result<Written>> {
   const { call, server, name } = deletion;
   const [kind, namespace] = [storedKindOf(call.route.kind), call.route.namespace];
   if (call.route.verb === 'create' || !hasWebhooks(call, server, 'DELETE'))
@@ -36,13 +44,19 @@ export function storeDeletion(deletion: Deletion, attempt: (existing: KubeObject
   return server.storage.retry(call.ctx, kind, namespace, name, store, how.from);
 }
 
-function askAbout({ call, server, name, options }: Deletion, object: KubeObject, next: KubeObject): Task<Result<KubeObject>> {
+function askAbout(
+  { call, server, name, options }: Deletion,
+  object: KubeObject,
+  next: KubeObject,
+): Task<Result<KubeObject>> {
   const isGraceful = call.route.kind.deletionGraceSeconds !== undefined;
   const gracePeriodSeconds = isGraceful ? next.metadata.deletionGracePeriodSeconds : options.gracePeriodSeconds;
   // Upstream adds the uid for kinds that it deletes with code of their own.
   const { emptiedFirst, markedFirst } = call.route.kind;
   const preconditions =
-    (emptiedFirst ?? markedFirst) === undefined ? options.preconditions : { uid: object.metadata.uid, ...options.preconditions };
+    (emptiedFirst ?? markedFirst) === undefined
+      ? options.preconditions
+      : { uid: object.metadata.uid, ...options.preconditions };
   const subject = {
     operation: 'DELETE',
     name,

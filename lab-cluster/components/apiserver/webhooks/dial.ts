@@ -1,5 +1,5 @@
-// How the API server sends one HTTPS request to a webhook or to an aggregated server. The composition root provides the function,
-// because the API server knows nothing of the network.
+// How the API server sends one HTTPS request to a webhook or to an aggregated server. The composition root provides the
+// function, because the API server knows nothing of the network.
 import type { Bytes } from '../../../api/shared/requests/session.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { ClientCertificate } from '../../../base/x509/front-proxy.ts';
@@ -35,7 +35,13 @@ export interface DialRequest {
 
 /** `tookMs` is real time for a server on the user's computer, otherwise virtual time. */
 export type DialAnswer = { readonly tookMs: number } & (
-  | { readonly ok: true; readonly code: number; readonly headers: Headers; readonly body: Bytes; readonly rest?: RestOfAnswer }
+  | {
+      readonly ok: true;
+      readonly code: number;
+      readonly headers: Headers;
+      readonly body: Bytes;
+      readonly rest?: RestOfAnswer;
+    }
   /** `problem` has the words of Go's HTTP client: `dial tcp 10.244.1.2:443: connect: connection refused`. */
   | { readonly ok: false; readonly problem: string }
 );

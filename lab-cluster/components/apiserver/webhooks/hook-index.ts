@@ -56,7 +56,8 @@ export class HookIndex {
 
   of(type: HookType, request: Asked): readonly Hook[] {
     // Webhooks are not asked about webhooks and policies. Otherwise a faulty one could block its own repair.
-    if (this.isEmpty || !this.#enabled.includes(type) || request.kind.group === 'admissionregistration.k8s.io') return NONE;
+    if (this.isEmpty || !this.#enabled.includes(type) || request.kind.group === 'admissionregistration.k8s.io')
+      return NONE;
     const ofKind = this.#found.get(request.kind) ?? new Map<string, readonly Hook[]>();
     this.#found.set(request.kind, ofKind);
     const key = `${type} ${request.operation} ${request.subresource ?? ''}`;
@@ -80,7 +81,9 @@ export class HookIndex {
     return this.#cache
       .of(CONFIGURATIONS[type])
       .list(undefined, everything)
-      .flatMap((one) => ((one as Configuration).webhooks ?? []).map((webhook) => ({ type, webhook, configuration: one.metadata.name })))
+      .flatMap((one) =>
+        ((one as Configuration).webhooks ?? []).map((webhook) => ({ type, webhook, configuration: one.metadata.name })),
+      )
       .flatMap((hook, index) => {
         const seenAs = versionFor(hook.webhook);
         return seenAs === undefined ? [] : { ...hook, index, seenAs };

@@ -29,7 +29,10 @@ import { fromVersion, show, type Shown, type Subject } from './subject.ts';
 import { decodePatched } from './take-patch.ts';
 
 /** Whether the rules of a bound policy name this operation on the resource. */
-export function hasMutatingPolicies({ cache, plugins, settings }: Server, { kind, subresource, operation }: Asked): boolean {
+export function hasMutatingPolicies(
+  { cache, plugins, settings }: Server,
+  { kind, subresource, operation }: Asked,
+): boolean {
   if (!plugins.has(mutatingAdmissionPolicy)) return false;
   const sources = { cache, staticPolicies: settings.staticPolicies };
   if (!mayHavePolicies(mutatingAdmissionPolicyBindings, kind, sources)) return false;
@@ -37,7 +40,9 @@ export function hasMutatingPolicies({ cache, plugins, settings }: Server, { kind
   return boundPolicies(mutatingAdmissionPolicies, mutatingAdmissionPolicyBindings, kind, sources)
     .flatMap(({ policy }) => policy.spec.matchConstraints?.resourceRules ?? [])
     .some((rule) =>
-      versions.some((version) => matchesRule({ ...rule, resourceNames: [] }, version, { subresource, operation, requestName: '' })),
+      versions.some((version) =>
+        matchesRule({ ...rule, resourceNames: [] }, version, { subresource, operation, requestName: '' }),
+      ),
     );
 }
 
@@ -51,7 +56,10 @@ interface Invocation {
 
 /** What the rounds of one request share. */
 export interface PolicyRecord {
-  /** The invocations with reinvocationPolicy IfNeeded that have run. After any change, even their own, they run once more. */
+  /**
+   * The invocations with reinvocationPolicy IfNeeded that have run. After any change, even their own, they run once
+   * more.
+   */
   readonly repeatable: Set<string>;
 }
 
@@ -78,7 +86,12 @@ export class PolicyRound {
       const met = matchesConditions(policy.spec, this.#values(invocation, shown.value));
       if (typeof met === 'string') this.#fail(policy, binding, met);
       const key = `${policy.metadata.name} ${binding} ${params?.metadata.uid}`;
-      if (met !== true || this.#subject.request.operation === 'DELETE' || (isReinvocation && !this.#record.repeatable.has(key))) continue;
+      if (
+        met !== true ||
+        this.#subject.request.operation === 'DELETE' ||
+        (isReinvocation && !this.#record.repeatable.has(key))
+      )
+        continue;
       for (const mutation of policy.spec.mutations ?? []) {
         const status = yield* this.#mutate(invocation, mutation);
         if (status !== undefined) return { ok: false, status };
@@ -95,18 +108,20 @@ export class PolicyRound {
 
   #choose(): readonly Invocation[] {
     const [{ request }, env] = [this.#subject, this.#env];
-    return boundPolicies(mutatingAdmissionPolicies, mutatingAdmissionPolicyBindings, request.kind, env).flatMap(({ policy, bindings }) => {
-      const seenAs = matchedKind(policy.spec.matchConstraints ?? {}, request, env);
-      if (seenAs === undefined) return [];
-      const problem = paramKindProblem(policy.spec, env);
-      if (problem !== undefined) return this.#fail(policy, undefined, `failed to configure policy: ${problem}`) ?? [];
-      return bindings.flatMap(({ metadata: { name: binding }, spec }) => {
-        if (matchedKind(spec.matchResources ?? {}, request, env) === undefined) return [];
-        const all = paramsOf(policy.spec, spec.paramRef, request, env);
-        if ('problem' in all) return this.#fail(policy, binding, `failed to configure binding: ${all.problem}`) ?? [];
-        return all.found.map((params) => ({ policy, binding, params, seenAs }));
-      });
-    });
+    return boundPolicies(mutatingAdmissionPolicies, mutatingAdmissionPolicyBindings, request.kind, env).flatMap(
+      ({ policy, bindings }) => {
+        const seenAs = matchedKind(policy.spec.matchConstraints ?? {}, request, env);
+        if (seenAs === undefined) return [];
+        const problem = paramKindProblem(policy.spec, env);
+        if (problem !== undefined) return this.#fail(policy, undefined, `failed to configure policy: ${problem}`) ?? [];
+        return bindings.flatMap(({ metadata: { name: binding }, spec }) => {
+          if (matchedKind(spec.matchResources ?? {}, request, env) === undefined) return [];
+          const all = paramsOf(policy.spec, spec.paramRef, request, env);
+          if ('problem' in all) return this.#fail(policy, binding, `failed to configure binding: ${all.problem}`) ?? [];
+          return all.found.map((params) => ({ policy, binding, params, seenAs }));
+        });
+      },
+    );
   }
 
   /** A returned Status rejects the request, whatever the failure policy is. */
@@ -117,14 +132,19 @@ export class PolicyRound {
     if (!shown.ok) return shown.status;
     const { expression = '' } = mutation.jsonPatch ?? mutation.applyConfiguration ?? {};
     const result = evaluateMutation(policy.spec, expression, this.#values(invocation, shown.value));
-    const [before, kind, isJsonPatch] = [shown.value.object, subject.bodyKind ?? seenAs, mutation.jsonPatch !== undefined];
+    const [before, kind, isJsonPatch] = [
+      shown.value.object,
+      subject.bodyKind ?? seenAs,
+      mutation.jsonPatch !== undefined,
+    ];
     const patched =
       'problem' in result
         ? result
         : isJsonPatch
           ? applyJsonPatch(before, result.value, this.#env.release)
           : applyConfiguration(before, result.value, kind);
-    if ('problem' in patched) return 'isFatal' in patched ? internalError(patched.problem) : this.#fail(policy, binding, patched.problem);
+    if ('problem' in patched)
+      return 'isFatal' in patched ? internalError(patched.problem) : this.#fail(policy, binding, patched.problem);
     const object = decodePatched(subject, kind, before, patched.value, kind.custom === undefined ? 'Strict' : 'Ignore');
     if (object === undefined) return undefined;
     if (typeof object === 'string')
@@ -144,18 +164,28 @@ export class PolicyRound {
   }
 
   #values({ seenAs, params }: Invocation, { object, oldObject }: Shown): RequestValues {
-    const objects = { object: fromJson(JSON.parse(object)), oldObject: fromJson(JSON.parse(oldObject)), params: fromJson(params) };
+    const objects = {
+      object: fromJson(JSON.parse(object)),
+      oldObject: fromJson(JSON.parse(oldObject)),
+      params: fromJson(params),
+    };
     return requestValues(this.#subject.request, seenAs, this.#env, objects);
   }
 
-  #fail({ metadata: { name }, spec }: MutatingAdmissionPolicy, binding: string | undefined, problem: string): undefined {
+  #fail(
+    { metadata: { name }, spec }: MutatingAdmissionPolicy,
+    binding: string | undefined,
+    problem: string,
+  ): undefined {
     const { detail } = this.#subject.call;
     if (spec.failurePolicy === 'Ignore') {
       detail.noteAct({ type: 'policyIgnored', policy: name });
       return undefined;
     }
     detail.objection ??= { type: 'policy', policy: name, phase: 'mutate' };
-    this.#failures.push(`policy ${binding === undefined ? `"${name}"` : `'${name}' with binding '${binding}'`} denied request: ${problem}`);
+    this.#failures.push(
+      `policy ${binding === undefined ? `"${name}"` : `'${name}' with binding '${binding}'`} denied request: ${problem}`,
+    );
   }
 }
 

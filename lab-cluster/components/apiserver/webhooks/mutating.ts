@@ -1,5 +1,5 @@
-// Runs the mutating policies and webhooks of a request one after the other. If one changes the object, the plugins run again, and then
-// those policies and webhooks that ask for it and have not seen the last change.
+// Runs the mutating policies and webhooks of a request one after the other. If one changes the object, the plugins run
+// again, and then those policies and webhooks that ask for it and have not seen the last change.
 // Models apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go and admission/reinvocation.go.
 import type { Webhook } from '../../../api/admissionregistration/webhooks.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
@@ -54,7 +54,10 @@ class Mutation {
       if (!shown.ok) return shown.status;
       const met = meetsConditions(hook, subject, shown.value);
       if (met === false) continue;
-      const refused = met === true ? yield* this.#call({ hook, subject, shown: shown.value, isReinvocation, index: hook.index }) : met;
+      const refused =
+        met === true
+          ? yield* this.#call({ hook, subject, shown: shown.value, isReinvocation, index: hook.index })
+          : met;
       if (refused !== undefined) return refused;
     }
     return undefined;
@@ -78,7 +81,8 @@ class Mutation {
     const { webhook, configuration } = hook;
     this.called.push(hook);
     const answer = yield* ask(invocation);
-    const outcome = answer !== undefined && 'response' in answer ? yield* takePatch(answer) : answer && { refused: answer };
+    const outcome =
+      answer !== undefined && 'response' in answer ? yield* takePatch(answer) : answer && { refused: answer };
     const object = outcome !== undefined && 'object' in outcome ? outcome.object : undefined;
     const noted = { configuration, webhook: webhook.name, mutated: object !== undefined };
     annotate(subject, annotationKey('mutation', invocation), JSON.stringify(noted));

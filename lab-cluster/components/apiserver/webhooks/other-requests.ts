@@ -1,5 +1,5 @@
-// Calls the admission webhooks for requests that do not pass the steps of a write: deletions, connections, and bodies that are posted
-// but not stored.
+// Calls the admission webhooks for requests that do not pass the steps of a write: deletions, connections, and bodies
+// that are posted but not stored.
 import type { Kind } from '../../../api/kind.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -18,7 +18,11 @@ import { validateByWebhooks } from './validating.ts';
 import { hasMutatingPolicies } from './mutating-policies.ts';
 
 /** Whether the rules of a webhook or a mutating policy name this operation on the resource of the request. */
-export function hasWebhooks({ route }: ResourceCall, server: Server, operation: AdmissionRequest['operation']): boolean {
+export function hasWebhooks(
+  { route }: ResourceCall,
+  server: Server,
+  operation: AdmissionRequest['operation'],
+): boolean {
   const asked = { kind: route.kind, subresource: route.subresource, operation };
   return server.webhooks.names(asked) || hasMutatingPolicies(server, asked);
 }
@@ -41,8 +45,20 @@ export function* passConnection<Options extends object>(
   const { namespace, name = '' } = call.route;
   const object = { kind, apiVersion: 'v1', ...options } as unknown as KubeObject;
   const named = { ...object, metadata: { name, namespace } } as KubeObject;
-  const request = admissionOf(call, { operation: 'CONNECT', name, requestName: name, object: named, oldObject: undefined, dryRun: false });
-  const passed = yield* passWebhooks({ call, server, request: { ...request, object }, bodyKind: unlistedKind('', kind) });
+  const request = admissionOf(call, {
+    operation: 'CONNECT',
+    name,
+    requestName: name,
+    object: named,
+    oldObject: undefined,
+    dryRun: false,
+  });
+  const passed = yield* passWebhooks({
+    call,
+    server,
+    request: { ...request, object },
+    bodyKind: unlistedKind('', kind),
+  });
   return passed as Result<Options>;
 }
 
@@ -57,17 +73,30 @@ export interface PostedBody {
 }
 
 /** One phase of admission: the plugins, and then the webhooks. */
-export function admitPosted(call: ResourceCall, server: Server, body: PostedBody, phase: Phase): Task<Status | undefined> {
+export function admitPosted(
+  call: ResourceCall,
+  server: Server,
+  body: PostedBody,
+  phase: Phase,
+): Task<Status | undefined> {
   const refused = admitSubresource(call, server, body.object, body.query.dryRun, phase);
-  return refused === undefined && hasWebhooks(call, server, 'CREATE') ? passPosted(call, server, body, phase) : finished(refused);
+  return refused === undefined && hasWebhooks(call, server, 'CREATE')
+    ? passPosted(call, server, body, phase)
+    : finished(refused);
 }
 
-export function* passPosted(call: ResourceCall, server: Server, body: PostedBody, phase: Phase): Task<Status | undefined> {
+export function* passPosted(
+  call: ResourceCall,
+  server: Server,
+  body: PostedBody,
+  phase: Phase,
+): Task<Status | undefined> {
   const { kind, object, query } = body;
   const name = call.route.name ?? object.metadata.name ?? '';
   const writer = { ...writerOf(call, query, server.sim.clock.timestamp), apiVersion: kind.apiVersion };
   const { managedFields = ownersOfCreated(kind, object, writer), ...rest } = object.metadata;
-  const owned = (managedFields?.length ?? 0) === 0 ? object : ({ ...object, metadata: { ...rest, managedFields } } as KubeObject);
+  const owned =
+    (managedFields?.length ?? 0) === 0 ? object : ({ ...object, metadata: { ...rest, managedFields } } as KubeObject);
   const request = admissionOf(call, {
     operation: 'CREATE',
     name,

@@ -1,4 +1,5 @@
-// Sends a review to a webhook as upstream's REST client does: with a time limit, redirects and retries, and with its errors.
+// Sends a review to a webhook as upstream's REST client does: with a time limit, redirects and retries, and with its
+// errors.
 // Models client-go/rest/request.go, net/http Client, and apiserver/pkg/util/webhook/client.go.
 import type { ClientConfig } from '../../../api/admissionregistration/webhooks.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
@@ -36,14 +37,24 @@ const MAX_RETRIES = 10;
 const MAX_REQUESTS = 10;
 const REDIRECTS = [301, 302, 303, 307, 308];
 
-export function* postReview(server: Server, config: ClientConfig, review: string, timeoutMs: number, ctx: Context): Task<Posted> {
+export function* postReview(
+  server: Server,
+  config: ClientConfig,
+  review: string,
+  timeoutMs: number,
+  ctx: Context,
+): Task<Posted> {
   const { to, path } = addressOf(config);
   const { caBundle = '' } = config;
   const target = `${path}?timeout=${Math.ceil(timeoutMs / 1000)}s`;
   const first: Step = { to, method: 'POST', target, headers: HEADERS, body: utf8ByteText(review) };
   const url = `https://${hostOf(to)}${path}`;
   const place = typeof to === 'string' ? placeOfHost(to) : ({ type: 'service' } as const);
-  if (place.type === 'computer' && caBundle !== '' && !latinOfBase64(caBundle).includes('-----BEGIN CERTIFICATE-----')) {
+  if (
+    place.type === 'computer' &&
+    caBundle !== '' &&
+    !latinOfBase64(caBundle).includes('-----BEGIN CERTIFICATE-----')
+  ) {
     const problem = 'unable to load root certificates: unable to parse bytes as PEM block';
     return { url, place, code: 0, tookMs: 0, problem, isUnsent: true };
   }
@@ -55,7 +66,8 @@ export function* postReview(server: Server, config: ClientConfig, review: string
     const location = REDIRECTS.includes(answer.code) ? headerOf(answer, 'location') : '';
     const pauseMs = retries < MAX_RETRIES ? retryPauseMs(answer) : undefined;
     if (location !== '') {
-      const next = requests++ < MAX_REQUESTS ? redirected(step, answer.code, location) : `stopped after ${MAX_REQUESTS} redirects`;
+      const next =
+        requests++ < MAX_REQUESTS ? redirected(step, answer.code, location) : `stopped after ${MAX_REQUESTS} redirects`;
       if (typeof next === 'string') return { ...way, tookMs, problem: `Post ${goQuote(location)}: ${next}` };
       step = next;
     } else if (pauseMs === undefined) return { ...way, tookMs, ...outcomeOf(answer) };
@@ -103,7 +115,8 @@ function urlOf({ to, target }: Step): string {
 }
 
 function requestProblem(step: Step, problem: string): string {
-  if (problem === 'unexpected EOF') return `unexpected error when reading response body. Please retry. Original error: ${problem}`;
+  if (problem === 'unexpected EOF')
+    return `unexpected error when reading response body. Please retry. Original error: ${problem}`;
   return `Post ${goQuote(urlOf(step))}: ${problem}`;
 }
 
@@ -115,7 +128,8 @@ function retryPauseMs(answer: Answered): number | undefined {
 
 /** Simplified: a redirect is followed only to the same server, or from one port of the user's computer to another. */
 function redirected(step: Step, code: number, location: string): Step | string {
-  const [, scheme = 'https', host, rest = ''] = /^(?:([a-z][a-z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^#]*)/i.exec(location) ?? [];
+  const [, scheme = 'https', host, rest = ''] =
+    /^(?:([a-z][a-z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^#]*)/i.exec(location) ?? [];
   const isComputer = (to: OutRequest['to']): boolean => typeof to === 'string' && placeOfHost(to).type === 'computer';
   const isSame = host === undefined || host === hostOf(step.to) || `${host}:443` === hostOf(step.to);
   if (scheme.toLowerCase() !== 'https' || !(isSame || (isComputer(step.to) && isComputer(host))))

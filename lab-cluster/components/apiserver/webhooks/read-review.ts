@@ -52,7 +52,8 @@ export function readReview<Response>(answer: string, type: ReviewType): Review<R
   const body = isJson ? parseJson(text, NAMED) : parseText(text, 'yaml', NAMED);
   if (!body.ok) return `${isJson ? UNKNOWN_KIND : ''}${body.problem ?? body.status.message ?? ''}`;
   const sent = body.value.value ?? {};
-  if (!isPlainObject(sent)) return `${UNKNOWN_KIND}json: cannot unmarshal ${jsonTypeName(sent)} into Go value of type ${TYPE_META}`;
+  if (!isPlainObject(sent))
+    return `${UNKNOWN_KIND}json: cannot unmarshal ${jsonTypeName(sent)} into Go value of type ${TYPE_META}`;
   const untyped = typeMetaProblem(sent);
   if (untyped !== undefined) return `${UNKNOWN_KIND}${untyped}`;
   const [apiVersion, kind] = [(sent['apiVersion'] ?? '') as string, (sent['kind'] ?? '') as string];
@@ -85,13 +86,15 @@ function decode(value: unknown, type: GoType, at: readonly [string, string], pro
     void problems.push(`json: cannot unmarshal ${shown} into Go struct field ${at.join('.')} of type ${name}`);
   if (type === 'any') return value;
   if (type === 'bool') return typeof value === 'boolean' ? value : wrong(type);
-  if (type === 'int32' && typeof value === 'number') return (value | 0) === value ? value : wrong(type, `number ${value}`);
+  if (type === 'int32' && typeof value === 'number')
+    return (value | 0) === value ? value : wrong(type, `number ${value}`);
   if (type === '[]uint8' && Array.isArray(value) && value.length > 0) return wrong('uint8', jsonTypeName(value[0]));
   if (type === '[]uint8' && Array.isArray(value)) return '';
   if (type === '[]uint8' && typeof value === 'string' && !isBase64(value))
     return void problems.push(`illegal base64 data at input byte ${firstIllegalByte(value)}`);
   if (typeof type === 'string') return typeof value === 'string' && type !== 'int32' ? value : wrong(type);
-  if ('list' in type) return Array.isArray(value) ? value.map((item) => decode(item, type.list, at, problems)) : wrong(type.name);
+  if ('list' in type)
+    return Array.isArray(value) ? value.map((item) => decode(item, type.list, at, problems)) : wrong(type.name);
   if (!isPlainObject(value)) return wrong(type.name);
   const fields = Object.entries(value).map(([name, field]) => {
     if ('map' in type) return [name, decode(field, type.map, at, problems) ?? ''];
@@ -119,7 +122,8 @@ export function statusProblem(code: number, contentType: string, text: string): 
   const body = parseJson(text, NAMED);
   const status = body.ok && isPlainObject(body.value.value) ? body.value.value : {};
   const { kind, apiVersion = 'v1', message = '' } = status;
-  if (kind === 'Status' && apiVersion === 'v1' && status['status'] === 'Failure' && typeof message === 'string') return message;
+  if (kind === 'Status' && apiVersion === 'v1' && status['status'] === 'Failure' && typeof message === 'string')
+    return message;
   const said = contentType === '' || /^text\//i.test(contentType) ? text.slice(0, MAX_QUOTED).trim() : 'unknown';
   if (code === 406 && (said === '' || said === 'unknown'))
     return 'the server was unable to respond with a content type that the client supports';

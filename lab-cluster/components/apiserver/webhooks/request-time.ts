@@ -1,12 +1,15 @@
-// How much time a request has left for webhooks. It counts the durations of their calls instead of reading the clock, because a
-// server on the user's computer takes real time at any speed of the simulation.
+// How much time a request has left for webhooks. It counts the durations of their calls instead of reading the clock,
+// because a server on the user's computer takes real time at any speed of the simulation.
 // Models requestTimeoutUpperBound of apiserver/pkg/endpoints/handlers.
 import type { Call, ResourceCall } from '../call.ts';
 import { timeoutUs } from '../request/request-timeout.ts';
 
 const WRITE_MS = 34_000;
 const COLLECTION_MS = 60_000;
-/** A webhook that changes the object itself causes conflict after conflict. Its request ends after this many calls for one object. */
+/**
+ * A webhook that changes the object itself causes conflict after conflict. Its request ends after this many calls for
+ * one object.
+ */
 const MAX_CALLS = 500;
 
 interface Spent {
@@ -26,7 +29,9 @@ function spentBy(call: Call): Spent {
 export function timeLeftMs(call: ResourceCall): number {
   const { ms, calls } = spentBy(call);
   const limitMs = call.route.verb === 'deletecollection' ? COLLECTION_MS : WRITE_MS;
-  return calls >= MAX_CALLS ? 0 : Math.min(limitMs, (timeoutUs(call.request, call.route) ?? Number.POSITIVE_INFINITY) / 1000) - ms;
+  return calls >= MAX_CALLS
+    ? 0
+    : Math.min(limitMs, (timeoutUs(call.request, call.route) ?? Number.POSITIVE_INFINITY) / 1000) - ms;
 }
 
 /** The returned function ends the call. Of calls that run at the same time, only the longest counts. */

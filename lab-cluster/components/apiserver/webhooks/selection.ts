@@ -26,11 +26,17 @@ export function isSelected({ webhook }: Hook, { server, request }: Subject): boo
   if (isEmptySelector(namespaceSelector) || (!isNamespace && name === undefined)) return true;
   const isWritten = isNamespace && subresource === undefined && operation !== 'DELETE';
   const namespace = isWritten ? object : server.cache.get(namespaces, registryKey(namespaces, undefined, name ?? ''));
-  return namespace === undefined ? notFoundStatus(namespaces, name ?? '') : matchesSelector(namespaceSelector, namespace.metadata.labels);
+  return namespace === undefined
+    ? notFoundStatus(namespaces, name ?? '')
+    : matchesSelector(namespaceSelector, namespace.metadata.labels);
 }
 
 /** A Status rejects the request. */
-export function meetsConditions({ webhook, seenAs }: Hook, { call, server, request }: Subject, shown: Shown): boolean | Status {
+export function meetsConditions(
+  { webhook, seenAs }: Hook,
+  { call, server, request }: Subject,
+  shown: Shown,
+): boolean | Status {
   const { matchConditions = [], failurePolicy = 'Fail' } = webhook;
   if (matchConditions.length === 0) return true;
   const objects = { object: fromJson(JSON.parse(shown.object)), oldObject: fromJson(JSON.parse(shown.oldObject)) };

@@ -15,7 +15,9 @@ import type { Server } from '../server-state.ts';
 export interface Subject {
   readonly call: ResourceCall;
   readonly server: Server;
-  /** Its objects have the version in which the API server works on them. The options of a connection have no metadata. */
+  /**
+   * Its objects have the version in which the API server works on them. The options of a connection have no metadata.
+   */
   readonly request: AdmissionRequest;
   /** Set if the object is not of the request's kind, such as a Scale. It is then the same in all versions. */
   readonly bodyKind?: Kind | undefined;
@@ -43,7 +45,9 @@ export function fromVersion(subject: Subject, seenAs: Kind, object: KubeObject):
   const kind = subject.bodyKind ?? seenAs;
   const stored = asStored(kind, object, subject.server.release);
   storedKindOf(kind).setDefaults?.(stored, subject.server.release);
-  return kind.custom === undefined ? finished({ ok: true, value: stored }) : inVersion(subject, subject.request.kind, stored);
+  return kind.custom === undefined
+    ? finished({ ok: true, value: stored })
+    : inVersion(subject, subject.request.kind, stored);
 }
 
 function* inVersion({ call, server, bodyKind }: Subject, kind: Kind, object: KubeObject): Task<Result<KubeObject>> {

@@ -43,7 +43,9 @@ export function* takePatch(allowed: Allowed): Task<Taken> {
   const isDeletion = subject.request.operation === 'DELETE';
   if (!isDeletion && patchType !== 'JSONPatch') return failed(`unsupported patch type ${goQuote(patchType)}`);
   const hidesValues = KINDS_WITH_SECRETS.includes(subject.request.kind.kind);
-  const shownPatch = hidesValues ? operations.map((operation) => ({ op: operation?.['op'], path: operation?.['path'] })) : operations;
+  const shownPatch = hidesValues
+    ? operations.map((operation) => ({ op: operation?.['op'], path: operation?.['path'] }))
+    : operations;
   const patch = JSON.stringify(shownPatch);
   const object = isDeletion
     ? `admission webhook ${goQuote(hook.webhook.name)} attempted to modify the object, which is not supported for this operation`
@@ -89,11 +91,13 @@ export function decodePatched(
   const copied = copyJson(patched);
   if (!copied.ok) return copied.problem;
   const { value } = copied;
-  if (!isPlainObject(value)) return `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type jsonpatch.partialDoc`;
+  if (!isPlainObject(value))
+    return `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type jsonpatch.partialDoc`;
   if (deepEqual(value, JSON.parse(before))) return undefined;
   // Upstream decodes the object as the kind that it names, and then fails to convert it.
   const named = kind.custom === undefined ? kindOf(String(value['apiVersion']), String(value['kind'])) : undefined;
-  const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value), subject.server.release);
+  const other =
+    named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value), subject.server.release);
   if (other?.ok === false) return other.problem;
   // As upstream, a custom object silently loses a field of its metadata that has the wrong type.
   if (kind.custom !== undefined) dropMalformed({ fields: value, path: [], at: '' });

@@ -34,11 +34,20 @@ function requestFor(write: Write, name: string): AdmissionRequest {
   const { call, operation, requestName, object, oldObject, dryRun, shownAs } = write;
   if (shownAs === undefined && name === write.name) return write;
   const shown = (one: KubeObject): KubeObject => shownAs?.(one) ?? one;
-  const subject = { operation, name, requestName, object: shown(object), oldObject: oldObject && shown(oldObject), dryRun };
+  const subject = {
+    operation,
+    name,
+    requestName,
+    object: shown(object),
+    oldObject: oldObject && shown(oldObject),
+    dryRun,
+  };
   return admissionOf(call, subject);
 }
 
-/** An update or apply that creates the object needs the right to create. Models withAuthorization of handlers/update.go. */
+/**
+ * An update or apply that creates the object needs the right to create. Models withAuthorization of handlers/update.go.
+ */
 function mayCreate({ operation, call, server }: Write): Status | undefined {
   if (operation !== 'CREATE' || call.route.verb === 'create') return undefined;
   const access = { ...accessOf(call.request, call.route, call.user), verb: 'create' };

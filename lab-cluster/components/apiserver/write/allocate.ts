@@ -22,7 +22,8 @@ export function allocate(write: Write): Status | undefined {
   if (kind.beginWrite === undefined || subresource !== undefined) return undefined;
   if (oldObject !== undefined) write.unassigned = cloneValue(object);
   const errors = kind.beginWrite(object, oldObject, server.release);
-  if (errors.length > 0) return noteStep(call, 'schema and validation', invalidStatus(kind, object.metadata.name, errors));
+  if (errors.length > 0)
+    return noteStep(call, 'schema and validation', invalidStatus(kind, object.metadata.name, errors));
   const begun = hooksOf(kind)?.begin(server, object, oldObject, dryRun);
   if (begun?.ok === false) return noteStep(call, 'schema and validation', begun.status);
   if (begun !== undefined) write.claim = begun.value;

@@ -1,5 +1,6 @@
 // Gives the taints of devices their time, from which tolerations count. It is the only default that needs a clock.
-// Models SetDefaults_DeviceTaint of pkg/apis/resource/v1, and PrepareForUpdate of pkg/registry/resource/devicetaintrule.
+// Models SetDefaults_DeviceTaint of pkg/apis/resource/v1, and PrepareForUpdate of
+// pkg/registry/resource/devicetaintrule.
 import { deviceTaintRules } from '../../../api/resource/device-taint-rule/kind.ts';
 import { resourceSlices } from '../../../api/resource/resource-slice/kind.ts';
 import type { DeviceTaintRule, ResourceSlice } from '../../../api/resource/types.ts';

@@ -18,12 +18,13 @@ export function ownSentFields(write: Write): undefined {
 }
 
 /**
- * The strategies of custom kinds and their definitions change fields that upstream does not exempt. So their owners come from the
- * object as it was sent.
+ * The strategies of custom kinds and their definitions change fields that upstream does not exempt. So their owners
+ * come from the object as it was sent.
  */
 export function decideCustomOwners(write: Change): Task<undefined> | undefined {
   const { kind, wanted } = write;
-  if (wanted.owners !== undefined || (kind.custom === undefined && kind.group !== 'apiextensions.k8s.io')) return undefined;
+  if (wanted.owners !== undefined || (kind.custom === undefined && kind.group !== 'apiextensions.k8s.io'))
+    return undefined;
   return decide(write);
 }
 
@@ -57,7 +58,11 @@ export function ownChangedFields(write: Change): undefined {
 }
 
 function withOwners(next: KubeObject, existing: KubeObject, owners: Owners): KubeObject {
-  if (owners === next.metadata.managedFields || (next === existing && isSameButTimes(owners, existing.metadata.managedFields))) return next;
+  if (
+    owners === next.metadata.managedFields ||
+    (next === existing && isSameButTimes(owners, existing.metadata.managedFields))
+  )
+    return next;
   if (owners !== undefined) return { ...next, metadata: { ...next.metadata, managedFields: owners } };
   const { managedFields: _, ...metadata } = next.metadata;
   return { ...next, metadata };

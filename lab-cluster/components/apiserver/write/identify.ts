@@ -10,7 +10,13 @@ import type { Change, Write } from './write.ts';
 const SUFFIX_LENGTH = 5;
 const MAX_GENERATED_PREFIX = 58;
 /** Removed from new objects. */
-const SERVER_FIELDS = new Set(['deletionTimestamp', 'deletionGracePeriodSeconds', 'resourceVersion', 'selfLink', 'generation']);
+const SERVER_FIELDS = new Set([
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+  'resourceVersion',
+  'selfLink',
+  'generation',
+]);
 
 /** Metadata that is being filled. Old clients still send `selfLink`. */
 type OpenMeta = { -readonly [Key in keyof ObjectMeta]: ObjectMeta[Key] } & { selfLink?: unknown };
@@ -75,7 +81,10 @@ function versionMissing(kind: Kind, existing: KubeObject): Status {
   return invalidStatus({ group: kind.group, kind: kind.plural }, existing.metadata.name, [error]);
 }
 
-/** If the client sends a uid, a deletion time or a grace period that the stored object does not have, validation checks it. */
+/**
+ * If the client sends a uid, a deletion time or a grace period that the stored object does not have, validation checks
+ * it.
+ */
 export function withSystemFields(wanted: ObjectMeta, existing: ObjectMeta): ObjectMeta {
   const metadata: OpenMeta = { ...wanted };
   metadata.name = existing.name;
@@ -88,7 +97,8 @@ export function withSystemFields(wanted: ObjectMeta, existing: ObjectMeta): Obje
   if (existing.managedFields === undefined) delete metadata.managedFields;
   else metadata.managedFields = existing.managedFields;
   if (existing.deletionTimestamp !== undefined) metadata.deletionTimestamp = existing.deletionTimestamp;
-  if (existing.deletionGracePeriodSeconds !== undefined) metadata.deletionGracePeriodSeconds ??= existing.deletionGracePeriodSeconds;
+  if (existing.deletionGracePeriodSeconds !== undefined)
+    metadata.deletionGracePeriodSeconds ??= existing.deletionGracePeriodSeconds;
   delete metadata.selfLink;
   return metadata;
 }

@@ -9,13 +9,17 @@ import { podLimitProblem } from './pod-limit.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
-const message = expect.stringContaining('asks for 1000000 pods, but kubelab simulates at most 40,000 pods in a cluster. A real cluster');
+const message = expect.stringContaining(
+  'asks for 1000000 pods, but kubelab simulates at most 40,000 pods in a cluster. A real cluster',
+);
 const refusal = { code: 403, body: { message } };
 
 test('rejects workloads that want more pods at once than the limit', () => {
   const lab = createApiLab();
   expect(lab.post(`${APPS}/deployments`, deploymentManifest('web', 1e6))).toMatchObject(refusal);
-  expect(lab.post(`${APPS}/statefulsets`, workloadManifest('StatefulSet', 'db', { replicas: 1e6 }))).toMatchObject(refusal);
+  expect(lab.post(`${APPS}/statefulsets`, workloadManifest('StatefulSet', 'db', { replicas: 1e6 }))).toMatchObject(
+    refusal,
+  );
   expect(lab.post(JOBS, jobManifest('wide', 'true', { parallelism: 1e6 }))).toMatchObject(refusal);
   expect(lab.post(JOBS, jobManifest('long', 'true', { parallelism: 2, completions: 1e6 })).code).toBe(201);
   expect(lab.post(JOBS, jobManifest('short', 'true', { parallelism: 1e6, completions: 2 })).code).toBe(201);

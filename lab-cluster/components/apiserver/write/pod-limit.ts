@@ -25,7 +25,8 @@ interface Counts {
 }
 
 const podsOfSet = ({ replicas = 1 }: Counts): number => replicas;
-const podsOfJob = ({ parallelism = 1, completions = parallelism }: Counts): number => Math.min(parallelism, completions);
+const podsOfJob = ({ parallelism = 1, completions = parallelism }: Counts): number =>
+  Math.min(parallelism, completions);
 
 /** How many pods a workload wants at the same time, by its resource. */
 const WANTED_PODS: ReadonlyMap<string, (spec: Counts) => number> = new Map([
@@ -38,7 +39,10 @@ const WANTED_PODS: ReadonlyMap<string, (spec: Counts) => number> = new Map([
 ]);
 
 export function checkPodLimit({ call, server, storedKind, object, oldObject }: Write): Status | undefined {
-  const problem = podLimitProblem(storedKind, object, oldObject, { count: server.cache.of(pods).size, limit: server.podLimit });
+  const problem = podLimitProblem(storedKind, object, oldObject, {
+    count: server.cache.of(pods).size,
+    limit: server.podLimit,
+  });
   return problem === undefined
     ? undefined
     : noteStep(call, 'validating admission', forbiddenStatus(storedKind, object.metadata.name, problem));
@@ -57,7 +61,9 @@ export function podLimitProblem(
       : undefined;
   const wantedBy = WANTED_PODS.get(kind.resource);
   if (wantedBy === undefined) return undefined;
-  const [wanted = 0, before = 0] = [object, oldObject].map((one) => one && wantedBy((one as { readonly spec?: Counts }).spec ?? {}));
+  const [wanted = 0, before = 0] = [object, oldObject].map(
+    (one) => one && wantedBy((one as { readonly spec?: Counts }).spec ?? {}),
+  );
   return wanted > Math.max(limit, before)
     ? `it asks for ${wanted} pods, but ${limitText(limit)}. A real cluster would accept it`
     : undefined;

@@ -1,4 +1,5 @@
-// Steps of a write: set defaults, and the fields that the kind's strategy sets, keeps or drops, whatever the client sent.
+// Steps of a write: set defaults, and the fields that the kind's strategy sets, keeps or drops, whatever the client
+// sent.
 import { prepareForCreate, prepareForUpdate } from '../../../api/prepare-object.ts';
 import { warn } from '../pipeline.ts';
 import { reuse } from './reuse.ts';
@@ -7,7 +8,8 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 
 /** Fills the fields that the client left out. Subresources that write only a part of the object have no defaults. */
 export function setDefaults({ server, storedKind: kind, subresource, object, oldObject }: Write): undefined {
-  const isWhole = subresource === undefined || subresource === 'status' || kind.subresourceRules?.[subresource] !== undefined;
+  const isWhole =
+    subresource === undefined || subresource === 'status' || kind.subresourceRules?.[subresource] !== undefined;
   const hasAll = object === oldObject || (kind.defaultsOnlySpec === true && specOf(object) === specOf(oldObject));
   if (isWhole && !hasAll) kind.setDefaults?.(object, server.release);
 }

@@ -19,7 +19,10 @@ describe('reuse', () => {
   });
 
   test('shares unchanged parts and replaces changed ones', () => {
-    const previous = { spec: { a: [1, { b: 2 }] }, status: { conditions: [{ type: 'A' }, { type: 'B', status: 'False' }] } };
+    const previous = {
+      spec: { a: [1, { b: 2 }] },
+      status: { conditions: [{ type: 'A' }, { type: 'B', status: 'False' }] },
+    };
     const next = cloneValue(previous);
     (next.status.conditions[1] as { status: string }).status = 'True';
     const shared = reuse(next, previous) as typeof previous;

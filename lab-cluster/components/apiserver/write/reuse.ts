@@ -1,15 +1,23 @@
-// Lets versions of an object share unchanged parts, so that a hundred versions do not need the memory of a hundred objects.
+// Lets versions of an object share unchanged parts, so that a hundred versions do not need the memory of a hundred
+// objects.
 
 /**
- * Returns a value equal to `next` that uses parts of `previous` wherever they are equal, or `previous` itself if everything is.
- * Changes `next`, which must be private except for parts that it already shares with `previous`.
+ * Returns a value equal to `next` that uses parts of `previous` wherever they are equal, or `previous` itself if
+ * everything is. Changes `next`, which must be private except for parts that it already shares with `previous`.
  */
 export function reuse<T>(next: T, previous: T): T {
   return reuseAny(next, previous) as T;
 }
 
 function reuseAny(next: unknown, previous: unknown): unknown {
-  if (next === previous || typeof next !== 'object' || typeof previous !== 'object' || next === null || previous === null) return next;
+  if (
+    next === previous ||
+    typeof next !== 'object' ||
+    typeof previous !== 'object' ||
+    next === null ||
+    previous === null
+  )
+    return next;
   if (Array.isArray(next)) return Array.isArray(previous) ? reuseItems(next, previous) : next;
   if (Array.isArray(previous)) return next;
   return reuseFields(next as Record<string, unknown>, previous as Record<string, unknown>);
@@ -28,7 +36,10 @@ function reuseItems(next: unknown[], previous: readonly unknown[]): readonly unk
   return same ? previous : next;
 }
 
-function reuseFields(next: Record<string, unknown>, previous: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+function reuseFields(
+  next: Record<string, unknown>,
+  previous: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> {
   let same = true;
   let surplus = 0;
   for (const key in next) {

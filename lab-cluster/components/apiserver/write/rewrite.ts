@@ -1,4 +1,5 @@
-// A step of a write that only the copy of a What if has: it changes what a client has sent, as if its file had been different.
+// A step of a write that only the copy of a What if has: it changes what a client has sent, as if its file had been
+// different.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import type { Write } from './write.ts';

@@ -5,7 +5,13 @@ import { Siblings } from './siblings.ts';
 
 function pod(name: string, image: string, status: object = {}): Pod {
   const metadata = { name, generateName: 'web-', labels: { app: 'web' } };
-  return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'c', image }] }, status } as unknown as Pod;
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { containers: [{ name: 'c', image }] },
+    status,
+  } as unknown as Pod;
 }
 
 test('a new object shares the equal parts of the last one with its prefix', () => {

@@ -1,5 +1,6 @@
-// Lists everything that happens to an object between the request that writes it and etcd. The handlers of create, update, patch, apply and
-// subresources only work out the object that the client wants, and pass it to `createObject` or `changeObject` below.
+// Lists everything that happens to an object between the request that writes it and etcd. The handlers of create,
+// update, patch, apply and subresources only work out the object that the client wants, and pass it to `createObject`
+// or `changeObject` below.
 import { generateNameConflict } from '../../../api/shared/errors/status-errors.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -38,8 +39,9 @@ interface Row {
 }
 
 /**
- * The steps run from top to bottom, and the first error ends the write. For a new object, owners and admission come early,
- * because fields that plugins add have no owner. A changed object first gets the form in which it would be stored.
+ * The steps run from top to bottom, and the first error ends the write. For a new object, owners and admission come
+ * early, because fields that plugins add have no owner. A changed object first gets the form in which it would be
+ * stored.
  */
 const steps: readonly Row[] = [
   { create: once(setDefaults), change: setDefaults }, // fields that the client left out
@@ -93,32 +95,47 @@ function* takeSteps<W extends Write>(write: W, all: readonly Step<W>[]): Task<St
 const NAME_ATTEMPTS = 8;
 
 /** Stores a new object. */
-export function* createObject(call: ResourceCall, server: Server, query: WriteQuery, wanted: Wanted): Task<Result<Written>> {
+export function* createObject(
+  call: ResourceCall,
+  server: Server,
+  query: WriteQuery,
+  wanted: Wanted,
+): Task<Result<Written>> {
   const request: WriteRequest = { call, server, env: admissionEnv(server, call.ctx), query, shownAs: undefined };
   const write = newWrite(request, wanted, undefined);
   for (let attempt = 1; ; attempt++) {
     const stored = yield* takeSteps(write, createSteps);
     invariant(stored.type !== 'overtaken', () => 'a new object replaces none that another request could have changed');
-    // A webhook may deny with the reason AlreadyExists. Another attempt would skip the mutating webhooks, and so ignore the denial.
+    // A webhook may deny with the reason AlreadyExists. Another attempt would skip the mutating webhooks, and so ignore
+    // the denial.
     if (stored.type === 'refused') return { ok: false, status: stored.status };
     const { result } = stored;
     if (result.ok || result.status.reason !== 'AlreadyExists') return result;
-    if (write.requestName !== '' || attempt === NAME_ATTEMPTS) return { ok: false, status: takenName(write, result.status) };
+    if (write.requestName !== '' || attempt === NAME_ATTEMPTS)
+      return { ok: false, status: takenName(write, result.status) };
     write.isRenamed = true;
     // The steps change the object, which now shares parts with others.
     write.object = cloneValue(write.object);
   }
 }
 
-/** The error for a name that exists. It says whether the existing object is being deleted, and whether the name was generated. */
+/**
+ * The error for a name that exists. It says whether the existing object is being deleted, and whether the name was
+ * generated.
+ */
 function takenName({ server, storedKind: kind, object }: Write, status: Status): Status {
   const { name, namespace, generateName = '' } = object.metadata;
   const taken = generateName === '' ? status : generateNameConflict(kind, name, 1);
   const holder = server.cache.get(kind, registryKey(kind, namespace, name));
-  return holder?.metadata.deletionTimestamp === undefined ? taken : { ...taken, message: `object is being deleted: ${taken.message}` };
+  return holder?.metadata.deletionTimestamp === undefined
+    ? taken
+    : { ...taken, message: `object is being deleted: ${taken.message}` };
 }
 
-/** Stores the object that `want` returns for the present object. Tries again if another request changes the object in between. */
+/**
+ * Stores the object that `want` returns for the present object. Tries again if another request changes the object in
+ * between.
+ */
 export function* changeObject(
   call: ResourceCall,
   server: Server,
@@ -133,7 +150,8 @@ export function* changeObject(
     if ('next' in wanted) return attemptLater(wanted, (later) => attempt(existing, later));
     if (!wanted.ok) return finished({ type: 'refused', status: wanted.status });
     const { object, owners, isRenewal } = wanted.value;
-    // Webhooks are also asked about a renewal, and about a write that changes nothing. So are the rules of a custom kind.
+    // Webhooks are also asked about a renewal, and about a write that changes nothing. So are the rules of a custom
+    // kind.
     if ((isRenewal || object === existing) && (kind.custom !== undefined || hasWebhooks(call, server, 'UPDATE')))
       return takeSteps(newWrite(request, { ...wanted.value, object: cloneValue(object) }, existing), changeSteps);
     // If the request decides the owners of fields, the owners can change even if nothing else does.

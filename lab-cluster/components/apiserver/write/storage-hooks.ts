@@ -1,4 +1,5 @@
-// What the storage of a kind does besides writing the object: it allocates values before validation, and cleans up after a write.
+// What the storage of a kind does besides writing the object: it allocates values before validation, and cleans up
+// after a write.
 // Models the BeginCreate, BeginUpdate and AfterDelete of apiserver/pkg/registry/generic/registry.
 import type { Result } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -29,7 +30,10 @@ export const NOTHING_TAKEN: Claim = {
 };
 
 export interface StorageHooks {
-  /** Allocates what the object needs and writes it into `next`, which is private. If it returns an error, nothing is allocated. */
+  /**
+   * Allocates what the object needs and writes it into `next`, which is private. If it returns an error, nothing is
+   * allocated.
+   */
   begin(server: Server, next: KubeObject, previous: KubeObject | undefined, dryRun: boolean): Result<Claim>;
   /** Called after a change was stored. */
   afterUpdate(server: Server, ctx: Context, before: KubeObject, now: KubeObject): Task<void>;

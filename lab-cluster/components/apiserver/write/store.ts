@@ -20,7 +20,12 @@ export function* storeNew(write: Write): Task<Status | undefined> {
     return undefined;
   }
   server.siblings.shareParts(object);
-  const result = yield* server.storage.create(call.ctx, kind, object, claim.isEmpty ? write : { dryRun: write.dryRun, guard: claim.guard });
+  const result = yield* server.storage.create(
+    call.ctx,
+    kind,
+    object,
+    claim.isEmpty ? write : { dryRun: write.dryRun, guard: claim.guard },
+  );
   write.stored = { type: 'settled', result };
   noteStorage(call, registryKey(kind, object.metadata.namespace, object.metadata.name), result);
   if (claim.isEmpty) return undefined;
@@ -49,14 +54,17 @@ export function* storeChange(write: Change): Task<undefined> {
   const { object: now, changed, deleted } = write.stored.result.value;
   const hooks = changed ? hooksOf(kind) : undefined;
   if (hooks !== undefined)
-    yield* deleted ? hooks.afterDelete(server, call.ctx, oldObject) : hooks.afterUpdate(server, call.ctx, oldObject, now);
+    yield* deleted
+      ? hooks.afterDelete(server, call.ctx, oldObject)
+      : hooks.afterUpdate(server, call.ctx, oldObject, now);
   if (!claim.isEmpty) yield* server.cache.waitUntilFresh(call.ctx);
 }
 
 /** Whether a terminating object has lost its last finalizer. Models ShouldDeleteDuringUpdate. */
 function isFinished(kind: Kind, next: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = next.metadata;
-  if (deletionTimestamp === undefined || (deletionGracePeriodSeconds ?? 0) > 0 || (finalizers?.length ?? 0) > 0) return false;
+  if (deletionTimestamp === undefined || (deletionGracePeriodSeconds ?? 0) > 0 || (finalizers?.length ?? 0) > 0)
+    return false;
   return kind.emptiedFirst?.isHeld(next) !== true;
 }
 

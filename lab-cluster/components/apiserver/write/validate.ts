@@ -4,7 +4,12 @@ import type { FieldError } from '../../../api/shared/errors/field-errors.ts';
 import { invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { withZeroValues } from '../../../api/shared/schema/zero-values.ts';
-import { validateCreate, validateStatusUpdate, validateSubresource, validateUpdate } from '../../../api/validate-object.ts';
+import {
+  validateCreate,
+  validateStatusUpdate,
+  validateSubresource,
+  validateUpdate,
+} from '../../../api/validate-object.ts';
 import { podCertificateAccess } from '../admission/signer-access.ts';
 import { deviceAccessErrors } from '../authz/device-access.ts';
 import { escalation } from '../authz/escalation.ts';
@@ -22,7 +27,8 @@ export function validate(write: Write): Status | undefined {
     checkRules(write) ??
     paramAccess(write, env) ??
     podCertificateAccess(write, env, write.server.sim.clock);
-  if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object, call.release)) warn(call, text);
+  if (storedKind.validationWarnings !== undefined)
+    for (const text of storedKind.validationWarnings(object, call.release)) warn(call, text);
   if (broken === undefined && call.request.ignoresWarnings !== true)
     for (const text of warningsOf(storedKind, object, oldObject, subresource, call.release)) warn(call, text);
   return noteStep(call, STEP, broken ?? '');
@@ -37,7 +43,10 @@ function checkRules(write: Write): Status | undefined {
   const { kind: served, storedKind: kind, object, name } = write;
   // Some rules apply only to clients of this version.
   const broken = served === kind ? brokenRules(write) : [...brokenRules(write), ...versionRules(write)];
-  const errors = kind.group === 'resource.k8s.io' ? [...deviceAccessErrors(write, write.env, write.call.route.verb), ...broken] : broken;
+  const errors =
+    kind.group === 'resource.k8s.io'
+      ? [...deviceAccessErrors(write, write.env, write.call.route.verb), ...broken]
+      : broken;
   if (errors.length === 0) return undefined;
   // The strategies of some kinds set the name of an object without one.
   // The error of a custom object names the kind that it claims to have.
@@ -48,7 +57,13 @@ function checkRules(write: Write): Status | undefined {
   );
 }
 
-function brokenRules({ server: { release }, storedKind: kind, object, oldObject, subresource }: Write): readonly FieldError[] {
+function brokenRules({
+  server: { release },
+  storedKind: kind,
+  object,
+  oldObject,
+  subresource,
+}: Write): readonly FieldError[] {
   if (oldObject === undefined) return validateCreate(kind, object, release);
   if (subresource === undefined) return validateUpdate(kind, object, oldObject, release);
   return subresource === 'status'
@@ -57,7 +72,10 @@ function brokenRules({ server: { release }, storedKind: kind, object, oldObject,
 }
 
 function versionRules({ server: { release }, kind, object, oldObject }: Write): readonly FieldError[] {
-  return (oldObject === undefined ? kind.validate?.(object, release) : kind.validateUpdate?.(object, oldObject, release)) ?? [];
+  return (
+    (oldObject === undefined ? kind.validate?.(object, release) : kind.validateUpdate?.(object, oldObject, release)) ??
+    []
+  );
 }
 
 /** The largest request that etcd accepts. */

@@ -1,5 +1,5 @@
-// Steps of a write: admission webhooks change the object, and accept it. Upstream calls mutating webhooks before the storage has touched
-// the object. So they get it without the fields that earlier steps of the list have set.
+// Steps of a write: admission webhooks change the object, and accept it. Upstream calls mutating webhooks before the
+// storage has touched the object. So they get it without the fields that earlier steps of the list have set.
 // Models create.go, update.go and patch.go of apiserver/pkg/endpoints/handlers.
 import { goQuote, invalid } from '../../../api/shared/errors/field-errors.ts';
 import { invalidStatus } from '../../../api/shared/errors/status-errors.ts';
@@ -56,7 +56,10 @@ function subjectOf(write: Write, object: KubeObject, oldObject: KubeObject | und
 function* askAboutNew(write: Write): Task<Status | undefined> {
   const { call, storedKind: kind, requestName } = write;
   const { uid, creationTimestamp, name, ...rest } = write.object.metadata;
-  const sent = { ...withStatus(write, write.object), metadata: requestName === '' ? rest : { name, ...rest } } as KubeObject;
+  const sent = {
+    ...withStatus(write, write.object),
+    metadata: requestName === '' ? rest : { name, ...rest },
+  } as KubeObject;
   const mutated = yield* mutateByWebhooks(subjectOf(write, sent, undefined, requestName));
   write.isMutated = true;
   if (!mutated.ok) return mutated.status;
@@ -74,16 +77,21 @@ function* askAboutNew(write: Write): Task<Status | undefined> {
 
 function* askAboutChange(write: Change): Task<Status | undefined> {
   const { call, storedKind: kind, oldObject, wanted, name } = write;
-  // The later steps, on a copy: the plugins come before the webhooks, and the client owns only what it has changed itself.
+  // The later steps, on a copy: the plugins come before the webhooks, and the client owns only what it has changed
+  // itself.
   const copy = cloneValue(write.object);
-  const trial: Change = { ...write, object: { ...copy, metadata: withSystemFields(copy.metadata, oldObject.metadata) } };
+  const trial: Change = {
+    ...write,
+    object: { ...copy, metadata: withSystemFields(copy.metadata, oldObject.metadata) },
+  };
   prepareChanged(trial);
   ownChangedFields(trial);
   const refused = mutate(trial);
   if (refused !== undefined) return refused;
   const owners = trial.object.metadata.managedFields;
   const { part } = wanted;
-  const sent = part === undefined ? withOwners(withStatus(write, write.object), owners) : withOwners(part.sent, part.owners);
+  const sent =
+    part === undefined ? withOwners(withStatus(write, write.object), owners) : withOwners(part.sent, part.owners);
   const mutated = yield* mutateByWebhooks(subjectOf(write, sent, part?.present ?? oldObject, name));
   write.isMutated = true;
   if (!mutated.ok) return mutated.status;
@@ -109,12 +117,17 @@ function checkedOwners({ call }: Write, { metadata }: KubeObject, before: Owners
   if (entries !== undefined) return listOf(entries);
   warn(
     call,
-    INVALID_OWNERS + ((metadata.managedFields ?? []).map(entryProblem).find((problem) => problem !== undefined) ?? 'error decoding set'),
+    INVALID_OWNERS +
+      ((metadata.managedFields ?? []).map(entryProblem).find((problem) => problem !== undefined) ??
+        'error decoding set'),
   );
   return before;
 }
 
-function entryProblem({ operation, apiVersion = '', fieldsType }: ManagedFieldsEntry, index: number): string | undefined {
+function entryProblem(
+  { operation, apiVersion = '', fieldsType }: ManagedFieldsEntry,
+  index: number,
+): string | undefined {
   if (operation !== 'Apply' && operation !== 'Update') return 'operation must be `Apply` or `Update`';
   if (apiVersion === '') return 'apiVersion must not be empty';
   const wrong = fieldsType === undefined ? 'missing fieldsType' : `invalid fieldsType ${goQuote(fieldsType)}`;

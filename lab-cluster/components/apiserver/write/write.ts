@@ -16,7 +16,10 @@ import { type Claim, NOTHING_TAKEN } from './storage-hooks.ts';
 export interface Wanted {
   /** Private to the write, unless it is the stored object itself. */
   readonly object: KubeObject;
-  /** The owners of the fields, if the request decides them, as an apply does. Otherwise the client owns the fields that it changes. */
+  /**
+   * The owners of the fields, if the request decides them, as an apply does. Otherwise the client owns the fields that
+   * it changes.
+   */
   readonly owners?: readonly ManagedFieldsEntry[];
   /** The object is the stored Lease with a later time and its owner, and shares its other parts. */
   readonly isRenewal?: true;
@@ -54,7 +57,9 @@ export interface Write extends WriteRequest, AdmissionRequest {
   readonly storedKind: Kind;
   /** Mutating webhooks may replace it. */
   wanted: Wanted;
-  /** The object without values that its storage allocates, which have no owner. Undefined if the storage allocates none. */
+  /**
+   * The object without values that its storage allocates, which have no owner. Undefined if the storage allocates none.
+   */
   unassigned: KubeObject | undefined;
   /** What the storage has allocated for the object, such as node ports. */
   claim: Claim;

@@ -1,4 +1,5 @@
-// Reads certificates and keys from the files of a program, with Go's error messages. Models client-go/util/cert and crypto/tls.
+// Reads certificates and keys from the files of a program, with Go's error messages. Models client-go/util/cert and
+// crypto/tls.
 import { certificatesIn } from '../../../base/x509/certificate.ts';
 import { keyPairProblem } from '../../../base/x509/key-pair.ts';
 

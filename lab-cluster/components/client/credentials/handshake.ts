@@ -1,5 +1,7 @@
-// What happens when a client connects to an API server with its credentials: the address, the server's certificate, and the client's.
-// Simplified: no TLS travels over the simulated network. This check stands for it, and the requests then name their user.
+// What happens when a client connects to an API server with its credentials: the address, the server's certificate, and
+// the client's.
+// Simplified: no TLS travels over the simulated network. This check stands for it, and the requests then name their
+// user.
 import type { ApiRequest, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import { utf8Text } from '../../../base/text/utf8.ts';
@@ -63,7 +65,9 @@ export function announcedServing({ kernel }: Machine): Partial<Serving> | undefi
 
 export function findServer(machine: Machine, host: string, port: number): Checked<FoundServer> {
   const find = machine.disk.get(FINDER) as FindServer | undefined;
-  return find?.(machine, host, port) ?? { ok: false, problem: `dial tcp ${host}:${port}: connect: network is unreachable` };
+  return (
+    find?.(machine, host, port) ?? { ok: false, problem: `dial tcp ${host}:${port}: connect: network is unreachable` }
+  );
 }
 
 /** The API server of the machine itself. */
@@ -72,7 +76,9 @@ export function ownServer(machine: Machine): FoundServer | undefined {
   return found.ok ? found.value : undefined;
 }
 
-/** The problem is what Go prints after `Get "URL": `. A server that is down is no problem here: the requests will fail. */
+/**
+ * The problem is what Go prints after `Get "URL": `. A server that is down is no problem here: the requests will fail.
+ */
 export function handshake(machine: Machine, credentials: Credentials, dateMs: number): Checked<Connected> {
   const { server, certificate, token } = credentials;
   const address = parseServer(server);
@@ -90,8 +96,11 @@ export function handshake(machine: Machine, credentials: Credentials, dateMs: nu
   return { ok: true, value: { identity: { headers, hasUnknownCertificate: true }, rejection: user.problem } };
 }
 
-export function parseServer(server: string): { readonly scheme: string; readonly host: string; readonly port: number } | undefined {
-  const [, scheme = 'https', name, port] = /^(?:(https?):\/\/)?([\w.-]+|\[[\da-f:]+\])(?::(\d{1,5}))?(?:\/.*)?$/i.exec(server) ?? [];
+export function parseServer(
+  server: string,
+): { readonly scheme: string; readonly host: string; readonly port: number } | undefined {
+  const [, scheme = 'https', name, port] =
+    /^(?:(https?):\/\/)?([\w.-]+|\[[\da-f:]+\])(?::(\d{1,5}))?(?:\/.*)?$/i.exec(server) ?? [];
   return name === undefined
     ? undefined
     : { scheme, host: name.replace(/^\[|\]$/g, ''), port: Number(port ?? (scheme === 'http' ? 80 : 443)) };
@@ -121,6 +130,7 @@ export function verifiedUser(certificate: string, authorities: string, dateMs: n
 /** The user that a certificate names. It verifies nothing. */
 function subjectOf(certificate: string): UserInfo {
   const attributes = attributesOf(certificatesIn(certificate)[0]?.subject ?? []);
-  const values = (wanted: string): string[] => attributes.filter(({ id }) => id === wanted).map(({ value }) => utf8Text(value));
+  const values = (wanted: string): string[] =>
+    attributes.filter(({ id }) => id === wanted).map(({ value }) => utf8Text(value));
   return { name: values('2.5.4.3').at(-1) ?? '', groups: values('2.5.4.10') };
 }

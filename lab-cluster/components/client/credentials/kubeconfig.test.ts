@@ -9,21 +9,41 @@ const { certificate, key } = pki.authority('etcd/ca');
 function read(cluster: string, user: string): ReturnType<typeof readKubeconfig> {
   const config = `{current-context: a, contexts: [{name: a, context: {cluster: c, user: u}}],
     clusters: [{name: c, cluster: {${cluster}}}], users: [{name: u, user: {${user}}}]}`;
-  const files = new Map(Object.entries({ '/k/a.conf': config, '/k/a.crt': certificate, '/k/a.key': key, '/k/b.key': pki.key('b') }));
+  const files = new Map(
+    Object.entries({ '/k/a.conf': config, '/k/a.crt': certificate, '/k/a.key': key, '/k/b.key': pki.key('b') }),
+  );
   return readKubeconfig((path) => files.get(path), '/k/a.conf');
 }
 
 test('reads files relative to the kubeconfig', () => {
-  expect(read('server: "https://a", certificate-authority: a.crt', 'client-certificate: a.crt, client-key: /k/a.key')).toEqual({
+  expect(
+    read('server: "https://a", certificate-authority: a.crt', 'client-certificate: a.crt, client-key: /k/a.key'),
+  ).toEqual({
     ok: true,
-    value: { server: 'https://a', authority: certificate, serverName: '', isInsecure: false, certificate, key, token: '' },
+    value: {
+      server: 'https://a',
+      authority: certificate,
+      serverName: '',
+      isInsecure: false,
+      certificate,
+      key,
+      token: '',
+    },
   });
 });
 
 test.each([
   ['', '', 'invalid configuration: no server found for cluster "c"'],
-  ['server: a, certificate-authority: a.key', '', 'unable to load root certificates: unable to parse bytes as PEM block'],
-  ['server: a, certificate-authority-data: a!', '', 'error loading config file "/k/a.conf": illegal base64 data at input byte 1'],
+  [
+    'server: a, certificate-authority: a.key',
+    '',
+    'unable to load root certificates: unable to parse bytes as PEM block',
+  ],
+  [
+    'server: a, certificate-authority-data: a!',
+    '',
+    'error loading config file "/k/a.conf": illegal base64 data at input byte 1',
+  ],
   ['server: a', 'client-certificate: a.crt, client-key: b.key', 'tls: private key does not match public key'],
   [
     'server: a',

@@ -39,17 +39,22 @@ export const NO_CREDENTIALS: Credentials = {
   token: '',
 };
 
-const EMPTY = 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
+const EMPTY =
+  'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
 const DATA_FIELDS = ['certificate-authority-data', 'client-certificate-data', 'client-key-data'];
 
 export function readKubeconfig(readFile: ReadFile, path: string): Checked<Credentials> {
   const text = readFile(path);
   if (text === undefined) return { ok: false, problem: `stat ${path}: no such file or directory` };
-  const unreadable = (why: string): Checked<never> => ({ ok: false, problem: `error loading config file "${path}": ${why}` });
+  const unreadable = (why: string): Checked<never> => ({
+    ok: false,
+    problem: `error loading config file "${path}": ${why}`,
+  });
   const read = readYaml(text);
   if (!read.ok) return unreadable(`yaml: ${read.problem}`);
   const config = read.value ?? {};
-  if (!isPlainObject(config)) return unreadable("couldn't get version/kind; json parse error: the file is not a map of fields");
+  if (!isPlainObject(config))
+    return unreadable("couldn't get version/kind; json parse error: the file is not a map of fields");
   const current = textAt(config, 'current-context');
   const context = entryOf(config, 'context', current);
   if (context === undefined) {
@@ -61,7 +66,8 @@ export function readKubeconfig(readFile: ReadFile, path: string): Checked<Creden
   const user = entryOf(config, 'user', textAt(context.fields, 'user')) ?? { name: '', fields: {} };
   const damage = base64Problem({ ...cluster.fields, ...user.fields });
   if (damage !== undefined) return unreadable(damage);
-  if (!cluster.fields['server']) return { ok: false, problem: `invalid configuration: no server found for cluster "${cluster.name}"` };
+  if (!cluster.fields['server'])
+    return { ok: false, problem: `invalid configuration: no server found for cluster "${cluster.name}"` };
   const found = credentialsOf(readFile, withFullPaths(cluster, path), withFullPaths(user, path));
   if (!found.ok) return { ok: false, problem: `invalid configuration: ${aggregate(found.problems)}` };
   const problem = tlsSetupProblem(found.value);
@@ -79,7 +85,10 @@ export function withFullPaths({ name, fields }: Entry, kubeconfigPath: string): 
   const relative = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'].filter((field) =>
     /^[^/]/.test(textAt(fields, field)),
   );
-  return { name, fields: { ...fields, ...Object.fromEntries(relative.map((field) => [field, `${folder}${textAt(fields, field)}`])) } };
+  return {
+    name,
+    fields: { ...fields, ...Object.fromEntries(relative.map((field) => [field, `${folder}${textAt(fields, field)}`])) },
+  };
 }
 
 /** Reads the files that the entries name. */
@@ -94,16 +103,25 @@ export function credentialsOf(
     if (path === '') return latinOfBase64(data);
     if (data !== '') problems.push(`${label}-data and ${label} are both specified for ${name}${advice}`);
     const text = readFile(path);
-    if (text === undefined) problems.push(`unable to read ${label} ${path} for ${name} due to ${missingFile(path).problem}`);
+    if (text === undefined)
+      problems.push(`unable to read ${label} ${path} for ${name} due to ${missingFile(path).problem}`);
     return text ?? '';
   };
-  const has = (field: string): boolean => textAt(user.fields, field) !== '' || textAt(user.fields, `${field}-data`) !== '';
+  const has = (field: string): boolean =>
+    textAt(user.fields, field) !== '' || textAt(user.fields, `${field}-data`) !== '';
   const hasCertificate = has('client-certificate');
   const certificate = read(user, 'client-certificate', 'client-cert', '. client-cert-data will override.');
   if (hasCertificate && !has('client-key'))
-    problems.push(`client-key-data or client-key must be specified for ${user.name} to use the clientCert authentication method.`);
+    problems.push(
+      `client-key-data or client-key must be specified for ${user.name} to use the clientCert authentication method.`,
+    );
   const key = hasCertificate ? read(user, 'client-key', 'client-key', '; client-key-data will override') : '';
-  const authority = read(cluster, 'certificate-authority', 'certificate-authority', '. certificate-authority-data will override.');
+  const authority = read(
+    cluster,
+    'certificate-authority',
+    'certificate-authority',
+    '. certificate-authority-data will override.',
+  );
   if (problems.length > 0) return { ok: false, problems };
   const tokenFile = textAt(user.fields, 'tokenFile');
   const token = textAt(user.fields, 'token') || (tokenFile === '' ? '' : readFile(tokenFile)?.trim());
@@ -115,7 +133,8 @@ export function credentialsOf(
 
 /** Why a client cannot use these certificates, before it connects. */
 export function tlsSetupProblem({ authority, isInsecure, certificate, key }: Credentials): string | undefined {
-  if (authority !== '' && isInsecure) return 'specifying a root certificates file with the insecure flag is not allowed';
+  if (authority !== '' && isInsecure)
+    return 'specifying a root certificates file with the insecure flag is not allowed';
   if (authority !== '' && certificatesIn(authority).length === 0)
     return 'unable to load root certificates: unable to parse bytes as PEM block';
   return certificate === '' ? undefined : keyPairProblem(certificate, key);

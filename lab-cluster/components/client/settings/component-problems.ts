@@ -1,4 +1,5 @@
-// Keeps on a machine why a component does not start or work. The API server may be that component, so no status can say it.
+// Keeps on a machine why a component does not start or work. The API server may be that component, so no status can say
+// it.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 

@@ -4,13 +4,17 @@ import type { GateSwitches, Release } from '../../../api/shared/releases/release
 import { SIMULATED_GATES } from '../../../api/shared/releases/simulated-gates.ts';
 import { unmetDependencies } from '../../../api/shared/releases/choice.ts';
 
-/** Go's error for the first gate that is unknown or locked to the other value, or else for all that lack a gate they depend on. */
+/**
+ * Go's error for the first gate that is unknown or locked to the other value, or else for all that lack a gate they
+ * depend on.
+ */
 export function featureGatesProblem(gates: GateSwitches, release: Release): string | undefined {
   if (Object.keys(gates).length === 0) return undefined;
   for (const [name, isOn] of Object.entries(gates)) {
     const gate = release.gates.get(name);
     if (gate === undefined && name !== 'AllAlpha' && name !== 'AllBeta') return `unrecognized feature gate: ${name}`;
-    if (gate?.isLocked === true && gate.isOn !== isOn) return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
+    if (gate?.isLocked === true && gate.isOn !== isOn)
+      return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
   }
   const problems = unmetDependencies(release.withGates(gates));
   return problems.length === 0 ? undefined : aggregate(problems);
@@ -20,6 +24,8 @@ export function featureGatesProblem(gates: GateSwitches, release: Release): stri
 export function gateNotes(release: Release): readonly string[] {
   const simulated: readonly string[] = SIMULATED_GATES;
   return Object.entries(release.switches).flatMap(([name, isOn]) =>
-    simulated.includes(name) || release.withDefaultGates.gates.get(name)?.isOn === isOn ? [] : [`the feature gate ${name}`],
+    simulated.includes(name) || release.withDefaultGates.gates.get(name)?.isOn === isOn
+      ? []
+      : [`the feature gate ${name}`],
   );
 }

@@ -14,11 +14,15 @@ export function isTrue(text: string): boolean {
 /** Undefined if the value fits the type. */
 export function valueProblem(type: SettingType, text: string): string | undefined {
   const quoted = JSON.stringify(text);
-  if (type === 'bool') return TRUE.test(text) || FALSE.test(text) ? undefined : `strconv.ParseBool: parsing ${quoted}: invalid syntax`;
+  if (type === 'bool')
+    return TRUE.test(text) || FALSE.test(text) ? undefined : `strconv.ParseBool: parsing ${quoted}: invalid syntax`;
   if (type === 'int' || type === 'int32' || type === 'uint') return numberProblem(type, text);
-  if (type === 'ip') return text === '' || parseIp(text.trim()) !== undefined ? undefined : `failed to parse IP: ${quoted}`;
+  if (type === 'ip')
+    return text === '' || parseIp(text.trim()) !== undefined ? undefined : `failed to parse IP: ${quoted}`;
   if (type === 'float') {
-    return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? undefined : `strconv.ParseFloat: parsing ${quoted}: invalid syntax`;
+    return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text)
+      ? undefined
+      : `strconv.ParseFloat: parsing ${quoted}: invalid syntax`;
   }
   const duration = type === 'duration' ? parseDuration(text) : undefined;
   return typeof duration === 'string' ? duration : undefined;

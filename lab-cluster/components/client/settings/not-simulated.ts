@@ -1,4 +1,5 @@
-// Tells the user which settings of a running component have no effect: in its log, and through the machine in the answers of `why`.
+// Tells the user which settings of a running component have no effect: in its log, and through the machine in the
+// answers of `why`.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 

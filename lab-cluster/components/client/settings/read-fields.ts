@@ -1,4 +1,5 @@
-// Compares a parsed configuration file with its table. Each program words its own errors, and decides whether an unknown field is one.
+// Compares a parsed configuration file with its table. Each program words its own errors, and decides whether an
+// unknown field is one.
 import { valueProblem } from './flag-values.ts';
 import type { SettingsTable, SettingType } from './table.ts';
 
@@ -34,11 +35,14 @@ export function readFields(table: SettingsTable, document: Readonly<Record<strin
     if (wanted === undefined) return void unknown.push(place);
     if (value === null || value === undefined) return;
     if (!fits(wanted, value)) mistyped.push({ path: name.replaceAll('[]', ''), value, found: jsonType(value), wanted });
-    else if (wanted === 'list') for (const [index, item] of (value as unknown[]).entries()) visit(item, `${name}[]`, `${place}[${index}]`);
-    else if (wanted === 'struct') for (const [key, inner] of Object.entries(value)) visit(inner, `${name}.${key}`, `${place}.${key}`);
+    else if (wanted === 'list')
+      for (const [index, item] of (value as unknown[]).entries()) visit(item, `${name}[]`, `${place}[${index}]`);
+    else if (wanted === 'struct')
+      for (const [key, inner] of Object.entries(value)) visit(inner, `${name}.${key}`, `${place}.${key}`);
     else if (setting?.takesEffect === false && textOf(value) !== (setting.usual ?? '')) notSimulated.add(name);
   };
-  for (const [key, value] of Object.entries(document)) if (key !== 'apiVersion' && key !== 'kind') visit(value, key, key);
+  for (const [key, value] of Object.entries(document))
+    if (key !== 'apiVersion' && key !== 'kind') visit(value, key, key);
   return { unknown, mistyped, notSimulated: [...notSimulated] };
 }
 
@@ -61,7 +65,8 @@ function fits(type: MistypedField['wanted'], value: unknown): boolean {
   if (type === 'any') return true;
   if (type === 'list') return found === 'array';
   if (type === 'struct' || type === 'map') return found === 'object';
-  if (type === 'strings' || type === 'stringArray') return Array.isArray(value) && value.every((item) => typeof item === 'string');
+  if (type === 'strings' || type === 'stringArray')
+    return Array.isArray(value) && value.every((item) => typeof item === 'string');
   if (type === 'string' || type === 'ip') return found === 'string';
   if (type === 'bool') return found === 'bool';
   return found === (type === 'duration' ? 'string' : 'number') && valueProblem(type, String(value)) === undefined;

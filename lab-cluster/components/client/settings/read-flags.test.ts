@@ -22,7 +22,12 @@ test('the last value wins, lists add up, and only unusual values are named as no
     '--wait=5s',
     '--colour=red',
   ]);
-  const read = flags.type === 'flags' && [flags.number('port'), flags.list('modes'), flags.bool('quiet'), flags.notSimulated];
+  const read = flags.type === 'flags' && [
+    flags.number('port'),
+    flags.list('modes'),
+    flags.bool('quiet'),
+    flags.notSimulated,
+  ];
   expect(read).toEqual([16, ['a', 'b', 'c'], true, ['--colour']]);
 });
 
@@ -39,7 +44,9 @@ test('finds the unknown, mistyped and ignored fields of a file', () => {
     takesEffect: 'rules[].port:int',
     notSimulated: 'log.level=info log.file',
   });
-  expect(readFields(fields, { kind: 'Tool', rules: [{ port: '80' }, { prot: 80 }], log: { level: 'info', file: 'a' } })).toEqual({
+  expect(
+    readFields(fields, { kind: 'Tool', rules: [{ port: '80' }, { prot: 80 }], log: { level: 'info', file: 'a' } }),
+  ).toEqual({
     unknown: ['rules[1].prot'],
     mistyped: [{ path: 'rules.port', value: '80', found: 'string', wanted: 'int' }],
     notSimulated: ['log.file'],

@@ -55,7 +55,11 @@ export function readFlags(table: SettingsTable, argv: readonly string[], { versi
   const flags = flagsOf(table, given, operands);
   if (flags.bool('help') === true) return { type: 'exit', lines: helpLines(table), exitCode: 0 };
   if (flags.bool('version') !== true && flags.text('version') !== 'raw') return flags;
-  return { type: 'exit', lines: [isGo ? `${table.program} Version: ${version}` : `Kubernetes ${version}`], exitCode: 0 };
+  return {
+    type: 'exit',
+    lines: [isGo ? `${table.program} Version: ${version}` : `Kubernetes ${version}`],
+    exitCode: 0,
+  };
 }
 
 function find(table: SettingsTable, written: string): Setting | undefined {
@@ -66,7 +70,9 @@ function find(table: SettingsTable, written: string): Setting | undefined {
 }
 
 function refusal({ syntax }: SettingsTable, problem: string): Exit {
-  return syntax === 'go' ? { type: 'exit', lines: [problem], exitCode: 2 } : { type: 'exit', lines: [`Error: ${problem}`], exitCode: 1 };
+  return syntax === 'go'
+    ? { type: 'exit', lines: [problem], exitCode: 2 }
+    : { type: 'exit', lines: [`Error: ${problem}`], exitCode: 1 };
 }
 
 function goProblem({ type, written, word }: FlagProblem): string {
@@ -74,7 +80,12 @@ function goProblem({ type, written, word }: FlagProblem): string {
   return `${type === 'unknown' ? 'flag provided but not defined' : 'flag needs an argument'}: ${written.replace(/^--/, '-')}`;
 }
 
-function invalidValue({ syntax, shorthands = {} }: SettingsTable, { name, type }: Setting, value: string, problem: string): string {
+function invalidValue(
+  { syntax, shorthands = {} }: SettingsTable,
+  { name, type }: Setting,
+  value: string,
+  problem: string,
+): string {
   const quoted = JSON.stringify(value);
   if (syntax === 'go') {
     const reason = problem.endsWith('out of range') ? 'value out of range' : 'parse error';
@@ -86,7 +97,11 @@ function invalidValue({ syntax, shorthands = {} }: SettingsTable, { name, type }
   return `invalid argument ${quoted} for "${letter === undefined ? '' : `-${letter}, `}--${name}" flag: ${problem}`;
 }
 
-function flagsOf(table: SettingsTable, given: ReadonlyMap<string, readonly string[]>, operands: readonly string[]): Flags {
+function flagsOf(
+  table: SettingsTable,
+  given: ReadonlyMap<string, readonly string[]>,
+  operands: readonly string[],
+): Flags {
   const last = <T>(name: string, convert: (text: string) => T): T | undefined => {
     const text = given.get(name)?.at(-1);
     return text === undefined ? undefined : convert(text);

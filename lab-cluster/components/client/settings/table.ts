@@ -1,10 +1,25 @@
-// Defines the flags of a program, or the fields of its configuration file. A setting that is not in the table is unknown.
+// Defines the flags of a program, or the fields of its configuration file. A setting that is not in the table is
+// unknown.
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { slot } from '../../../base/sim/machine.ts';
 
-/** `strings` is a list with commas, `stringArray` a flag that repeats, and `map` is `a=1,b=2`. A field of type `any` may have any content. */
+/**
+ * `strings` is a list with commas, `stringArray` a flag that repeats, and `map` is `a=1,b=2`. A field of type `any` may
+ * have any content.
+ */
 export type SettingType =
-  'string' | 'bool' | 'int' | 'int32' | 'uint' | 'float' | 'duration' | 'ip' | 'strings' | 'stringArray' | 'map' | 'any';
+  | 'string'
+  | 'bool'
+  | 'int'
+  | 'int32'
+  | 'uint'
+  | 'float'
+  | 'duration'
+  | 'ip'
+  | 'strings'
+  | 'stringArray'
+  | 'map'
+  | 'any';
 
 export interface Setting {
   /** A flag without its dashes, or the path of a field: `authentication.x509.clientCAFile`, `rules[].level`. */
@@ -58,8 +73,14 @@ export function settingsIn(table: SettingsTable, { minor, tables }: Release): Se
   const words = tables.flatMap(({ settings }) => settings?.[key]?.split(/\s+/) ?? []);
   if (words.length === 0) return table;
   const present = (text: string): string =>
-    text.replace(/([^\s:=]+)\S*/g, (word, name: string) => (word.startsWith('-') || words.includes(`-${name}`) ? '' : word));
+    text.replace(/([^\s:=]+)\S*/g, (word, name: string) =>
+      word.startsWith('-') || words.includes(`-${name}`) ? '' : word,
+    );
   return slot(ofMinors, `${key} ${minor}`, () =>
-    defineSettings({ ...table, takesEffect: present(table.takesEffect), notSimulated: present([table.notSimulated, ...words].join(' ')) }),
+    defineSettings({
+      ...table,
+      takesEffect: present(table.takesEffect),
+      notSimulated: present([table.notSimulated, ...words].join(' ')),
+    }),
   );
 }

@@ -1,4 +1,5 @@
-// Tests in a whole cluster that claims get disks of the cloud provider, and that their data outlives pods and moves between nodes.
+// Tests in a whole cluster that claims get disks of the cloud provider, and that their data outlives pods and moves
+// between nodes.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { VolumeAttachment } from '../../../api/storage/volume-attachment/kind.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
@@ -18,7 +19,10 @@ describe('the default storage class', () => {
   test('creates a disk when a pod needs it, and the next pod reads its data on another node', () => {
     lab.claim('data');
     lab.run(1);
-    expect(lab.claimNamed('data')).toMatchObject({ spec: { storageClassName: 'standard' }, status: { phase: 'Pending' } });
+    expect(lab.claimNamed('data')).toMatchObject({
+      spec: { storageClassName: 'standard' },
+      status: { phase: 'Pending' },
+    });
     lab.pod('writer', ['data'], 'echo kept > /data/file', on('node-1'));
     lab.run(12);
     expect([phaseOf('writer'), lab.claimNamed('data')?.status.phase]).toEqual(['Succeeded', 'Bound']);
@@ -43,10 +47,14 @@ describe('the default storage class', () => {
     lab.delete('pods', 'reader');
     lab.run(15);
     expect(lab.logs('third')).toBe('kept\n');
-    expect(lab.events('third')).toContain(`SuccessfulAttachVolume: AttachVolume.Attach succeeded for volume "${name}" `);
+    expect(lab.events('third')).toContain(
+      `SuccessfulAttachVolume: AttachVolume.Attach succeeded for volume "${name}" `,
+    );
 
     // A larger request expands the disk, then the file system.
-    lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', { spec: { resources: { requests: { storage: '3Gi' } } } });
+    lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', {
+      spec: { resources: { requests: { storage: '3Gi' } } },
+    });
     lab.run(3);
     expect(lab.claimNamed('data')?.status).toMatchObject({
       capacity: { storage: '1Gi' },
@@ -57,16 +65,28 @@ describe('the default storage class', () => {
     expect(lab.claimNamed('data')?.status.capacity).toEqual({ storage: '3Gi' });
     expect(lab.claimNamed('data')?.status.conditions).toBeUndefined();
     expect(lab.events('data').map((event) => event.split(':')[0])).toEqual(
-      expect.arrayContaining(['ExternalExpanding', 'Resizing', 'FileSystemResizeRequired', 'FileSystemResizeSuccessful']),
+      expect.arrayContaining([
+        'ExternalExpanding',
+        'Resizing',
+        'FileSystemResizeRequired',
+        'FileSystemResizeSuccessful',
+      ]),
     );
 
     // The volume gets the attributes class that its claim names later.
-    lab.create('storage.k8s.io/v1', 'VolumeAttributesClass', 'fast', { driverName: 'disk.csi.cloud.lab', parameters: { speed: 'high' } });
-    lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', { spec: { volumeAttributesClassName: 'fast' } });
+    lab.create('storage.k8s.io/v1', 'VolumeAttributesClass', 'fast', {
+      driverName: 'disk.csi.cloud.lab',
+      parameters: { speed: 'high' },
+    });
+    lab.send('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/data', {
+      spec: { volumeAttributesClassName: 'fast' },
+    });
     lab.run(2);
     expect(lab.claimNamed('data')?.status.currentVolumeAttributesClassName).toBe('fast');
     expect(lab.volumeNamed(lab.claimNamed('data')?.spec.volumeName ?? '')?.spec.volumeAttributesClassName).toBe('fast');
-    expect(lab.events('data')).toContain('VolumeModifySuccessful: external resizer modified volume data with vac fast successfully');
+    expect(lab.events('data')).toContain(
+      'VolumeModifySuccessful: external resizer modified volume data with vac fast successfully',
+    );
 
     // The disk is deleted with the claim, after the last pod.
     lab.delete('persistentvolumeclaims', 'data');
@@ -152,7 +172,12 @@ describe('mounts', () => {
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     const volumes = [{ name: 'scratch', ephemeral: { volumeClaimTemplate: { spec } } }];
     const volumeMounts = [{ name: 'scratch', mountPath: '/scratch' }];
-    const container = { name: 'c', image: 'busybox', command: ['sh', '-c', 'echo ok > /scratch/x; cat /scratch/x'], volumeMounts };
+    const container = {
+      name: 'c',
+      image: 'busybox',
+      command: ['sh', '-c', 'echo ok > /scratch/x; cat /scratch/x'],
+      volumeMounts,
+    };
     lab.pod('own', [], '', { containers: [container], volumes });
     lab.run(15);
     expect(lab.logs('own')).toBe('ok\n');
@@ -174,9 +199,18 @@ describe('mounts', () => {
   });
 
   test('a local volume belongs to its node, and its pods go there', () => {
-    const required = { nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['node-3'] }] }] };
+    const required = {
+      nodeSelectorTerms: [
+        { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['node-3'] }] },
+      ],
+    };
     lab.storageClass('local', 'kubernetes.io/no-provisioner', { volumeBindingMode: 'WaitForFirstConsumer' });
-    lab.volume('ssd', '5Gi', { storageClassName: 'local', hostPath: undefined, local: { path: '/mnt' }, nodeAffinity: { required } });
+    lab.volume('ssd', '5Gi', {
+      storageClassName: 'local',
+      hostPath: undefined,
+      local: { path: '/mnt' },
+      nodeAffinity: { required },
+    });
     lab.claim('local', { storageClassName: 'local' });
     lab.pod('local', ['local'], 'echo here > /local/file');
     lab.run(8);
@@ -194,7 +228,11 @@ describe('a disk in use', () => {
     lab.run(15);
     lab.cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
     lab.run(60);
-    lab.send('DELETE', '/api/v1/namespaces/default/pods/lost', { apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 0 });
+    lab.send('DELETE', '/api/v1/namespaces/default/pods/lost', {
+      apiVersion: 'v1',
+      kind: 'DeleteOptions',
+      gracePeriodSeconds: 0,
+    });
     lab.pod('heir', ['stuck'], 'cat /stuck/file; sleep 100000', on('node-2'));
     lab.run(340);
     const why = "Volume is already exclusively attached to one node and can't be attached to another";

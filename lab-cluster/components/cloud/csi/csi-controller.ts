@@ -1,5 +1,6 @@
-// The controller of the provider's storage driver: it creates, attaches and expands disks for claims. In a managed cluster the provider
-// runs it. Models the sidecars external-provisioner, external-attacher and external-resizer of kubernetes-csi, in one process.
+// The controller of the provider's storage driver: it creates, attaches and expands disks for claims. In a managed
+// cluster the provider runs it. Models the sidecars external-provisioner, external-attacher and external-resizer of
+// kubernetes-csi, in one process.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { Kind } from '../../../api/kind.ts';

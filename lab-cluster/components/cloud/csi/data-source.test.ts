@@ -23,7 +23,11 @@ test('a clone begins with the files of its source, and changes only its own copy
 test.each([
   ['small', dataSource, 'requested 1073741824 but source is 2147483648'],
   ['lost', { ...dataSource, name: 'nothing' }, 'persistentvolumeclaim "nothing" not found'],
-  ['restored', { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: 'old' }, 'error getting snapshot old'],
+  [
+    'restored',
+    { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: 'old' },
+    'error getting snapshot old',
+  ],
 ])('the claim %s stays pending, and an event names the problem of its source', (name, source, problem) => {
   lab.claim(name, { dataSource: source });
   lab.pod(`uses-${name}`, [name], 'true');

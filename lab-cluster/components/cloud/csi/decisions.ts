@@ -2,7 +2,9 @@
 import { decisionType } from '../../../base/sim/decision.ts';
 import type { NamedObject } from '../../client/pass-decisions.ts';
 
-export const otherDriver = decisionType('csi.other-driver', 'unchanged', () => ({ decided: 'it does not belong to this driver' }))();
+export const otherDriver = decisionType('csi.other-driver', 'unchanged', () => ({
+  decided: 'it does not belong to this driver',
+}))();
 export const diskKept = decisionType('csi.keep', 'unchanged', () => ({ decided: 'keep the disk' }))();
 export const volumeLetGo = decisionType('csi.let-go', 'acted', () => ({ decided: 'let the volume go' }))();
 export const chosenNodeGone = decisionType('csi.node-gone', 'waits', () => ({
@@ -47,23 +49,29 @@ export const diskModified = decisionType<{ key: string; volume: string; volumeUi
   }),
 );
 
-export const diskCreated = decisionType<{ claim: string; volume: string; volumeUid?: string; gib: number; storageClass: NamedObject }>(
-  'csi.create',
-  'acted',
-  ({ claim, volume, gib, storageClass }) => ({
-    did: `created a disk of ${gib}Gi for claim ${claim}`,
-    saw: `the claim asks for the class ${storageClass.name}`,
-    decided: 'create a disk and a PersistentVolume',
-    wrote: `persistentvolumes/${volume}`,
+export const diskCreated = decisionType<{
+  claim: string;
+  volume: string;
+  volumeUid?: string;
+  gib: number;
+  storageClass: NamedObject;
+}>('csi.create', 'acted', ({ claim, volume, gib, storageClass }) => ({
+  did: `created a disk of ${gib}Gi for claim ${claim}`,
+  saw: `the claim asks for the class ${storageClass.name}`,
+  decided: 'create a disk and a PersistentVolume',
+  wrote: `persistentvolumes/${volume}`,
+}));
+
+export const modeUnsupported = decisionType<{ claim: string; mode: string }>(
+  'csi.access-mode',
+  'failed',
+  ({ claim, mode }) => ({
+    did: `created no disk for claim ${claim}`,
+    because: `its disks do not support ${mode}`,
+    saw: `the claim asks for ${mode}`,
+    note: 'A disk attaches to one node at a time. The claim stays Pending.',
   }),
 );
-
-export const modeUnsupported = decisionType<{ claim: string; mode: string }>('csi.access-mode', 'failed', ({ claim, mode }) => ({
-  did: `created no disk for claim ${claim}`,
-  because: `its disks do not support ${mode}`,
-  saw: `the claim asks for ${mode}`,
-  note: 'A disk attaches to one node at a time. The claim stays Pending.',
-}));
 
 export const diskDeleted = decisionType<string>('csi.delete', 'acted', (volume) => ({
   did: `deleted disk ${volume}`,

@@ -16,9 +16,10 @@ export const MAX_DISKS = 127;
 const ZONAL: ReadonlySet<string> = new Set(['ebs.csi.aws.com', 'pd.csi.storage.gke.io', 'disk.csi.azure.com']);
 
 /**
- * The provisioners whose claims get disks of this driver: its own, and those that are part of other clusters, such as minikube. Manifests
- * written for such clusters name them without installing them, so their claims would wait forever.
- * Simplified: the volumes are this provider's disks, with its access modes. The class's parameters for the other provisioner have no effect.
+ * The provisioners whose claims get disks of this driver: its own, and those that are part of other clusters, such as
+ * minikube. Manifests written for such clusters name them without installing them, so their claims would wait forever.
+ * Simplified: the volumes are this provider's disks, with its access modes. The class's parameters for the other
+ * provisioner have no effect.
  */
 const PROVISIONERS: ReadonlySet<string> = new Set([
   DRIVER,

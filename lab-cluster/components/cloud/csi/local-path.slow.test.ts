@@ -1,4 +1,5 @@
-// Tests in a whole cluster that a provisioner in a pod can create volumes: the image local-path-provisioner is a script that asks the API server.
+// Tests in a whole cluster that a provisioner in a pod can create volumes: the image local-path-provisioner is a script
+// that asks the API server.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';

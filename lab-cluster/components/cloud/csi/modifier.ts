@@ -1,4 +1,5 @@
-// Changes the properties of a disk when its claim names another VolumeAttributesClass. Models kubernetes-csi/external-resizer/pkg/modifycontroller.
+// Changes the properties of a disk when its claim names another VolumeAttributesClass. Models
+// kubernetes-csi/external-resizer/pkg/modifycontroller.
 // Simplified: the parameters of a class have no effect on the simulated disks.
 import { operationConditions } from '../../../api/core/persistent-volume-claim/operation-conditions.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
@@ -26,17 +27,30 @@ export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Ta
   const report = diskModified({ key, volume: name, volumeUid: bound.metadata.uid, wanted });
   const known = yield* client.get(ctx, volumeAttributesClasses, undefined, wanted);
   if (!known.ok) {
-    if (known.status.reason === 'NotFound') recorder.event(ctx, claim, 'Warning', 'VolumeModifyFailed', `VAC ${wanted} does not exist.`);
-    yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus: { status: 'Pending', targetVolumeAttributesClassName: wanted } });
+    if (known.status.reason === 'NotFound')
+      recorder.event(ctx, claim, 'Warning', 'VolumeModifyFailed', `VAC ${wanted} does not exist.`);
+    yield* writeStatus(tools, ctx, claim, {
+      modifyVolumeStatus: { status: 'Pending', targetVolumeAttributesClassName: wanted },
+    });
     return retry(known.status, attempted(report));
   }
   const condition = { type: 'ModifyingVolume', status: 'True', lastTransitionTime: sim.clock.timestamp };
   const modifyVolumeStatus = { status: 'InProgress', targetVolumeAttributesClassName: wanted };
-  const begun = yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus, conditions: operationConditions(claim.status, condition) });
+  const begun = yield* writeStatus(tools, ctx, claim, {
+    modifyVolumeStatus,
+    conditions: operationConditions(claim.status, condition),
+  });
   if (!begun.ok) return retry(begun.status, attempted(report));
   const about = `${claim.metadata.name} with vac ${wanted}`;
   recorder.event(ctx, claim, 'Normal', 'VolumeModify', `external resizer is modifying volume ${about}`);
-  const written = yield* client.patch(ctx, persistentVolumes, undefined, name, { spec: { volumeAttributesClassName: wanted } }, 'merge');
+  const written = yield* client.patch(
+    ctx,
+    persistentVolumes,
+    undefined,
+    name,
+    { spec: { volumeAttributesClassName: wanted } },
+    'merge',
+  );
   if (!written.ok) return retry(written.status, attempted(report));
   const ended = yield* writeStatus(tools, ctx, claim, {
     currentVolumeAttributesClassName: wanted,
@@ -44,7 +58,13 @@ export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Ta
     conditions: operationConditions(claim.status),
   });
   if (!ended.ok) return retry(ended.status, attempted(report));
-  recorder.event(ctx, claim, 'Normal', 'VolumeModifySuccessful', `external resizer modified volume ${about} successfully`);
+  recorder.event(
+    ctx,
+    claim,
+    'Normal',
+    'VolumeModifySuccessful',
+    `external resizer modified volume ${about} successfully`,
+  );
   return done(report);
 }
 

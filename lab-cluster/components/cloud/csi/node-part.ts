@@ -1,4 +1,5 @@
-// What the provider's machines bring for its storage driver: the driver's part on each node, and the labels that say where a node is.
+// What the provider's machines bring for its storage driver: the driver's part on each node, and the labels that say
+// where a node is.
 import type { Machine } from '../../../base/sim/machine.ts';
 import { attachedDisks, type CloudDisk } from '../disks.ts';
 import { REGION_NAME, zoneOfMachine } from '../zones.ts';

@@ -1,9 +1,15 @@
-// Creates a disk and a PersistentVolume for each claim that asks this driver, and deletes both when the volume is released.
+// Creates a disk and a PersistentVolume for each claim that asks this driver, and deletes both when the volume is
+// released.
 // Models sig-storage-lib-external-provisioner and kubernetes-csi/external-provisioner.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
-import { PROVISIONED_BY, SELECTED_NODE, STORAGE_PROVISIONER, withoutAnnotation } from '../../../api/core/persistent-volume/binding.ts';
+import {
+  PROVISIONED_BY,
+  SELECTED_NODE,
+  STORAGE_PROVISIONER,
+  withoutAnnotation,
+} from '../../../api/core/persistent-volume/binding.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { fnv32 } from '../../../api/shared/go/hash.ts';
@@ -21,7 +27,15 @@ import { DRIVER, isServed, isZonal, ZONE } from './disk-driver.ts';
 import { removeFinalizer } from './finalizers.ts';
 import { attempted, namedObject } from '../../client/pass-decisions.ts';
 import { nothingToDo } from '../../client/routine-decisions.ts';
-import { chosenNodeGone, diskCreated, diskDeleted, diskKept, modeUnsupported, otherDriver, populatorAwaited } from './decisions.ts';
+import {
+  chosenNodeGone,
+  diskCreated,
+  diskDeleted,
+  diskKept,
+  modeUnsupported,
+  otherDriver,
+  populatorAwaited,
+} from './decisions.ts';
 
 const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
 /** A disk can be attached to one machine at a time. */
@@ -34,9 +48,20 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
   if (claim === undefined || storageClass === undefined || !isWanted(claim, storageClass)) return done(nothingToDo);
   const name = `pvc-${claim.metadata.uid}`;
   if (informers.informer(persistentVolumes).get(name) !== undefined) return done(nothingToDo);
-  const disk = { claim: claim.metadata.name, volume: name, gib: sizeOf(claim) / 2 ** 30, storageClass: namedObject(storageClass) };
+  const disk = {
+    claim: claim.metadata.name,
+    volume: name,
+    gib: sizeOf(claim) / 2 ** 30,
+    storageClass: namedObject(storageClass),
+  };
   const report = diskCreated(disk);
-  recorder.event(ctx, claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim ${JSON.stringify(key)}`);
+  recorder.event(
+    ctx,
+    claim,
+    'Normal',
+    'Provisioning',
+    `External provisioner is provisioning volume for claim ${JSON.stringify(key)}`,
+  );
   const zone = yield* zoneFor(tools, ctx, claim);
   if (zone === undefined) {
     // The chosen node is gone, so the scheduler must choose again.
@@ -61,12 +86,24 @@ export function* provisionVolume(tools: DriverTools, ctx: Context, key: string):
 }
 
 /** Returns why there is no disk. */
-function* createDisk(tools: DriverTools, ctx: Context, claim: PersistentVolumeClaim, zone: string): Task<string | undefined> {
+function* createDisk(
+  tools: DriverTools,
+  ctx: Context,
+  claim: PersistentVolumeClaim,
+  zone: string,
+): Task<string | undefined> {
   const data = dataSourceOf(tools, claim);
   if ('problem' in data) return data.problem;
   const unsupported = unsupportedMode(claim);
-  if (unsupported !== undefined) return `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`;
-  const made = yield* tools.ask(ctx, { do: 'create-disk', name: `pvc-${claim.metadata.uid}`, sizeBytes: sizeOf(claim), zone, ...data });
+  if (unsupported !== undefined)
+    return `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`;
+  const made = yield* tools.ask(ctx, {
+    do: 'create-disk',
+    name: `pvc-${claim.metadata.uid}`,
+    sizeBytes: sizeOf(claim),
+    zone,
+    ...data,
+  });
   return made.ok ? undefined : `rpc error: code = Internal desc = ${made.message}`;
 }
 
@@ -82,8 +119,8 @@ function isWanted(claim: PersistentVolumeClaim, storageClass: StorageClass): boo
 }
 
 /**
- * The zone of the node that the scheduler chose. Undefined if this node does not exist. A class with immediate binding has no such node:
- * then the claim's name decides, and the claims of a StatefulSet take turns.
+ * The zone of the node that the scheduler chose. Undefined if this node does not exist. A class with immediate binding
+ * has no such node: then the claim's name decides, and the claims of a StatefulSet take turns.
  */
 function* zoneFor({ client }: DriverTools, ctx: Context, claim: PersistentVolumeClaim): Task<string | undefined> {
   const chosen = claim.metadata.annotations?.[SELECTED_NODE];
@@ -113,7 +150,9 @@ function volumeFor(claim: PersistentVolumeClaim, storageClass: StorageClass, zon
   const { name, namespace = '', uid, resourceVersion } = claim.metadata;
   const handle = `pvc-${uid}`;
   const reachable = isZonal(storageClass) ? [zone] : ZONE_NAMES;
-  const nodeSelectorTerms = reachable.map((name) => ({ matchExpressions: [{ key: ZONE, operator: 'In' as const, values: [name] }] }));
+  const nodeSelectorTerms = reachable.map((name) => ({
+    matchExpressions: [{ key: ZONE, operator: 'In' as const, values: [name] }],
+  }));
   const { parameters = {}, mountOptions } = storageClass;
   return {
     apiVersion: 'v1',
@@ -142,7 +181,9 @@ function volumeFor(claim: PersistentVolumeClaim, storageClass: StorageClass, zon
       },
       ...(mountOptions === undefined ? {} : { mountOptions }),
       ...(zone === '' ? {} : { nodeAffinity: { required: { nodeSelectorTerms } } }),
-      ...(claim.spec.volumeAttributesClassName ? { volumeAttributesClassName: claim.spec.volumeAttributesClassName } : {}),
+      ...(claim.spec.volumeAttributesClassName
+        ? { volumeAttributesClassName: claim.spec.volumeAttributesClassName }
+        : {}),
       persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
       storageClassName: storageClass.metadata.name,
       volumeMode: claim.spec.volumeMode ?? 'Filesystem',
@@ -163,11 +204,16 @@ export function* deleteVolume(tools: DriverTools, ctx: Context, name: string): T
   const isDone = volume.metadata.deletionTimestamp !== undefined && !isProtected;
   if (volume.status.phase !== 'Released' || isDone) return done(nothingToDo);
   const report = diskDeleted(name);
-  const attached = [...informers.informer(volumeAttachments).list()].find(({ spec }) => spec.source.persistentVolumeName === name);
+  const attached = [...informers.informer(volumeAttachments).list()].find(
+    ({ spec }) => spec.source.persistentVolumeName === name,
+  );
   const deleted =
     attached === undefined
       ? yield* tools.ask(ctx, { do: 'delete-disk', name: volume.spec.csi.volumeHandle })
-      : ({ ok: false, message: `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}` } as const);
+      : ({
+          ok: false,
+          message: `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`,
+        } as const);
   if (!deleted.ok) {
     recorder.event(ctx, volume, 'Warning', 'VolumeFailedDelete', deleted.message);
     return retry(deleted.message, attempted(report));

@@ -1,4 +1,5 @@
-// Expands the disk of a claim that asks for more space. The kubelet then grows the file system. Models kubernetes-csi/external-resizer.
+// Expands the disk of a claim that asks for more space. The kubelet then grows the file system. Models
+// kubernetes-csi/external-resizer.
 import { operationConditions } from '../../../api/core/persistent-volume-claim/operation-conditions.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -25,9 +26,15 @@ export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Ta
   const name = claim.spec.volumeName ?? '';
   const volume = informers.informer(persistentVolumes).get(name);
   const isExpanded = claim.status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
-  const isLargeEnough = volume !== undefined && compareQuantities(volume.spec.capacity?.['storage'] ?? '0', wanted) >= 0;
+  const isLargeEnough =
+    volume !== undefined && compareQuantities(volume.spec.capacity?.['storage'] ?? '0', wanted) >= 0;
   if (volume?.spec.csi?.driver !== DRIVER || (isExpanded && isLargeEnough)) return done(nothingToDo);
-  const report = diskExpanded({ key, volume: namedObject(volume), from: claim.status.capacity?.['storage'] ?? '0', to: wanted });
+  const report = diskExpanded({
+    key,
+    volume: namedObject(volume),
+    from: claim.status.capacity?.['storage'] ?? '0',
+    to: wanted,
+  });
   recorder.event(ctx, claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
   const now = sim.clock.timestamp;
   const begun = yield* reportState(tools, ctx, claim, 'ControllerResizeInProgress', {
@@ -36,15 +43,31 @@ export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Ta
     lastTransitionTime: now,
   });
   if (!begun.ok) return retry(begun.status, attempted(report));
-  const answer = yield* tools.ask(ctx, { do: 'resize-disk', name: volume.spec.csi.volumeHandle, sizeBytes: milliValue(wanted) / 1000 });
+  const answer = yield* tools.ask(ctx, {
+    do: 'resize-disk',
+    name: volume.spec.csi.volumeHandle,
+    sizeBytes: milliValue(wanted) / 1000,
+  });
   if (!answer.ok) {
     const why = `resize volume ${JSON.stringify(name)} by resizer ${JSON.stringify(DRIVER)} failed: rpc error: code = Internal desc = ${answer.message}`;
     recorder.event(ctx, claim, 'Warning', 'VolumeResizeFailed', why);
     return retry(answer.message, attempted(report));
   }
-  const grown = yield* client.patch(ctx, persistentVolumes, undefined, name, { spec: { capacity: { storage: wanted } } }, 'merge');
+  const grown = yield* client.patch(
+    ctx,
+    persistentVolumes,
+    undefined,
+    name,
+    { spec: { capacity: { storage: wanted } } },
+    'merge',
+  );
   if (!grown.ok) return retry(grown.status, attempted(report));
-  const pending = { type: 'FileSystemResizePending', status: 'True', lastTransitionTime: now, message: PENDING } as const;
+  const pending = {
+    type: 'FileSystemResizePending',
+    status: 'True',
+    lastTransitionTime: now,
+    message: PENDING,
+  } as const;
   const ended = yield* reportState(tools, ctx, claim, 'NodeResizePending', pending);
   if (!ended.ok) return retry(ended.status, attempted(report));
   recorder.event(ctx, claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');

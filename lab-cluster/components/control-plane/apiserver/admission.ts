@@ -1,4 +1,5 @@
-// Chooses the admission plugins by the flags of the API server, and reads their configuration. Models pkg/kubeapiserver/options.
+// Chooses the admission plugins by the flags of the API server, and reads their configuration. Models
+// pkg/kubeapiserver/options.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import type { AdmissionPlugin } from '../../apiserver/admission/plugin.ts';
@@ -50,7 +51,9 @@ const OPTIONAL: readonly AdmissionPlugin[] = [
   denyServiceExternalIps,
   alwaysDeny,
 ];
-const NOT_SIMULATED = ALL.filter((name) => name !== 'AlwaysAdmit' && !DEFAULTS.includes(name) && pluginNamed(name) === undefined);
+const NOT_SIMULATED = ALL.filter(
+  (name) => name !== 'AlwaysAdmit' && !DEFAULTS.includes(name) && pluginNamed(name) === undefined,
+);
 /** These do not start without a configuration. */
 const NEEDS = new Map([
   ['ImagePolicyWebhook', 'no config specified'],
@@ -62,7 +65,9 @@ export const admissionFields = defineSettings({
   kind: 'AdmissionConfiguration',
   takesEffect: 'plugins[].name plugins[].path plugins[].configuration:map',
   notSimulated: '',
-  remarks: () => ({ 'plugins[].name': 'Only the configurations of PodSecurity and of admission policies take effect.' }),
+  remarks: () => ({
+    'plugins[].name': 'Only the configurations of PodSecurity and of admission policies take effect.',
+  }),
 });
 
 const TYPE = {
@@ -78,19 +83,29 @@ export function pluginsRemark(): string {
 }
 
 export function admissionProblems({ flags, release }: Start): readonly (string | false)[] {
-  const isKnown = (name: string): boolean => ALL.includes(name) && (LATER[name] === undefined || release.has(LATER[name]));
-  const [enabled = [], disabled = []] = [flags.list('enable-admission-plugins'), flags.list('disable-admission-plugins')];
+  const isKnown = (name: string): boolean =>
+    ALL.includes(name) && (LATER[name] === undefined || release.has(LATER[name]));
+  const [enabled = [], disabled = []] = [
+    flags.list('enable-admission-plugins'),
+    flags.list('disable-admission-plugins'),
+  ];
   const both = enabled.filter((name) => disabled.includes(name));
   return [
     ...enabled.map((name) => !isKnown(name) && `enable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
     ...disabled.map((name) => !isKnown(name) && `disable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
-    both.length > 0 && `[${both.toSorted().join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`,
+    both.length > 0 &&
+      `[${both.toSorted().join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`,
   ];
 }
 
-export function readAdmission(start: Start): Pick<ServerSettings, 'admissionPlugins' | 'webhookTypes' | 'podSecurity' | 'staticPolicies'> {
+export function readAdmission(
+  start: Start,
+): Pick<ServerSettings, 'admissionPlugins' | 'webhookTypes' | 'podSecurity' | 'staticPolicies'> {
   const { flags, notes } = start;
-  const [enabled = [], disabled = []] = [flags.list('enable-admission-plugins'), flags.list('disable-admission-plugins')];
+  const [enabled = [], disabled = []] = [
+    flags.list('enable-admission-plugins'),
+    flags.list('disable-admission-plugins'),
+  ];
   const names = ALL.filter((name) => enabled.includes(name) || (DEFAULTS.includes(name) && !disabled.includes(name)));
   const configurations = readConfigurations(start, names);
   const folders: (() => readonly KubeObject[])[] = [];

@@ -18,7 +18,8 @@ export function auditProblems({ flags }: Start): readonly (string | false)[] {
     (flags.number(flag) ?? 0) < 0 && `--${flag} ${flags.number(flag)} can't be a negative number`;
   const mode = flags.text('audit-log-mode') ?? 'blocking';
   return [
-    !/^(?:batch|blocking(?:-strict)?)$/.test(mode) && `invalid audit log mode ${mode}, allowed modes are "batch,blocking,blocking-strict"`,
+    !/^(?:batch|blocking(?:-strict)?)$/.test(mode) &&
+      `invalid audit log mode ${mode}, allowed modes are "batch,blocking,blocking-strict"`,
     format !== 'json' && format !== 'legacy' && `invalid audit log format ${format}, allowed formats are "legacy,json"`,
     ...['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize'].map(negative),
   ];
@@ -32,22 +33,35 @@ export function readAudit(start: Start): AuditBackend | undefined {
     (problem, path) => `loading audit policy file: failed to read file path "${path}": ${problem}`,
   );
   const policy = file && readAuditPolicy(file.text());
-  if (typeof policy === 'string') fail(`loading audit policy file: ${policy}: from file ${flags.text('audit-policy-file')}`);
+  if (typeof policy === 'string')
+    fail(`loading audit policy file: ${policy}: from file ${flags.text('audit-policy-file')}`);
   if (policy?.warning !== undefined)
     container.print(
-      klogLine(sim, 'W', 'reader.go:76', `Audit policy contains errors, falling back to lenient decoding: ${policy.warning}`),
+      klogLine(
+        sim,
+        'W',
+        'reader.go:76',
+        `Audit policy contains errors, falling back to lenient decoding: ${policy.warning}`,
+      ),
     );
   const path = flags.text('audit-log-path') ?? '';
-  const write = path === '' ? undefined : path === '-' ? container.print : (start.openLog?.(path) ?? fileWriter(start, path));
+  const write =
+    path === '' ? undefined : path === '-' ? container.print : (start.openLog?.(path) ?? fileWriter(start, path));
   if (policy === undefined && path !== '')
-    container.print(klogLine(sim, 'W', 'audit.go:304', 'No audit policy file provided, no events will be recorded for log backend'));
+    container.print(
+      klogLine(sim, 'W', 'audit.go:304', 'No audit policy file provided, no events will be recorded for log backend'),
+    );
   return policy && write && backendOf(policy, write);
 }
 
 function backendOf(policy: AuditPolicy, write: (line: string) => void): AuditBackend {
   return {
     log(access, stage, event) {
-      const { level = 'None', omitStages = [], omitManagedFields = policy.omitManagedFields } = ruleFor(policy, access) ?? {};
+      const {
+        level = 'None',
+        omitStages = [],
+        omitManagedFields = policy.omitManagedFields,
+      } = ruleFor(policy, access) ?? {};
       if (level === 'None' || omitStages.includes(stage) || policy.omitStages?.includes(stage) === true) return;
       const omit = (key: string, value: unknown): unknown => (key === 'managedFields' ? undefined : value);
       write(JSON.stringify(atLevel(event(), level), omitManagedFields === true ? omit : undefined));
@@ -57,10 +71,18 @@ function backendOf(policy: AuditPolicy, write: (line: string) => void): AuditBac
 
 function atLevel(event: AuditEvent, level: string): object {
   const requestObject = level === 'Metadata' ? undefined : event.requestObject;
-  return { ...event, level, requestObject, responseObject: level === 'RequestResponse' ? event.responseObject : undefined };
+  return {
+    ...event,
+    level,
+    requestObject,
+    responseObject: level === 'RequestResponse' ? event.responseObject : undefined,
+  };
 }
 
-/** Undefined if the file is in no volume. Upstream then writes it into the container, which has no program that could read it. */
+/**
+ * Undefined if the file is in no volume. Upstream then writes it into the container, which has no program that could
+ * read it.
+ */
 function fileWriter({ container, sim, flags }: Start, path: string): ((line: string) => void) | undefined {
   const place = container.mounted(path);
   if (place === undefined) {
@@ -73,7 +95,9 @@ function fileWriter({ container, sim, flags }: Start, path: string): ((line: str
   const opened = files.open(file, { append: true, create: true, mode: 0o600 });
   if (!opened.ok) fail(`ensureLogFile: open ${path}: ${errorText(opened.error).toLowerCase()}`);
   const backups = Math.min(flags.number('audit-log-maxbackup') || MAX_BACKUPS, MAX_BACKUPS);
-  container.print(`kubelab: the audit log hides the values of Secrets and tokens, is rotated at 1 MB, and keeps ${backups} older files`);
+  container.print(
+    `kubelab: the audit log hides the values of Secrets and tokens, is rotated at 1 MB, and keeps ${backups} older files`,
+  );
   return (line) => {
     // The files of a new call have the present time.
     const now = container.mounted(path)?.files ?? files;

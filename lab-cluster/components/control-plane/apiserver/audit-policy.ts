@@ -1,5 +1,12 @@
-// Reads an audit policy, and finds the rule for a request. Models apiserver/pkg/audit/policy and pkg/apis/audit/validation.
-import { type FieldError, invalid, notSupported, printFieldErrors, required } from '../../../api/shared/errors/field-errors.ts';
+// Reads an audit policy, and finds the rule for a request. Models apiserver/pkg/audit/policy and
+// pkg/apis/audit/validation.
+import {
+  type FieldError,
+  invalid,
+  notSupported,
+  printFieldErrors,
+  required,
+} from '../../../api/shared/errors/field-errors.ts';
 import { dns1123Subdomain } from '../../../api/shared/names/names.ts';
 import type { Access } from '../../apiserver/authz/access.ts';
 import { defineSettings } from '../../client/settings/table.ts';
@@ -18,7 +25,9 @@ export interface AuditPolicy extends Omissions {
   readonly warning?: string | undefined;
 }
 
-interface AuditRule extends Omissions, Partial<Record<'users' | 'userGroups' | 'verbs' | 'namespaces' | 'nonResourceURLs', Names>> {
+interface AuditRule
+  extends Omissions,
+    Partial<Record<'users' | 'userGroups' | 'verbs' | 'namespaces' | 'nonResourceURLs', Names>> {
   readonly level?: string;
   readonly resources?: readonly GroupResources[];
 }
@@ -54,9 +63,14 @@ export function readAuditPolicy(text: string): AuditPolicy | string {
   const decoded = decodeDocument<AuditPolicy>(TYPE, text);
   if (typeof decoded === 'string') return `failed decoding: ${decoded}`;
   const { rules = [], omitStages } = decoded.value;
-  const errors = [...stageErrors('omitStages', omitStages), ...rules.flatMap((rule, index) => ruleErrors(`rules[${index}]`, rule))];
+  const errors = [
+    ...stageErrors('omitStages', omitStages),
+    ...rules.flatMap((rule, index) => ruleErrors(`rules[${index}]`, rule)),
+  ];
   if (errors.length > 0) return printFieldErrors(errors);
-  return rules.length === 0 ? 'loaded illegal policy with 0 rules' : { ...decoded.value, warning: decoded.strictProblem };
+  return rules.length === 0
+    ? 'loaded illegal policy with 0 rules'
+    : { ...decoded.value, warning: decoded.strictProblem };
 }
 
 /** The first rule that matches. */
@@ -68,7 +82,8 @@ export function ruleFor({ rules = [] }: AuditPolicy, access: Access): AuditRule 
       const isNamed = resources.length === 0 || resources.some((each) => names(each, access));
       return access.isResource && allows(namespaces, access.namespace) && isNamed;
     }
-    const isPath = (url: string): boolean => (url.endsWith('*') ? access.path.startsWith(url.slice(0, -1)) : url === access.path);
+    const isPath = (url: string): boolean =>
+      url.endsWith('*') ? access.path.startsWith(url.slice(0, -1)) : url === access.path;
     return nonResourceURLs.length === 0 || (!access.isResource && nonResourceURLs.some(isPath));
   });
 }
@@ -80,7 +95,11 @@ function allows(list: Names = [], value: string): boolean {
 function names({ group = '', resources = [], resourceNames }: GroupResources, access: Access): boolean {
   if (group !== access.group) return false;
   const { resource, subresource, name } = access;
-  const forms = ['*', `${resource}/*`, ...(subresource === '' ? [resource] : [`${resource}/${subresource}`, `*/${subresource}`])];
+  const forms = [
+    '*',
+    `${resource}/*`,
+    ...(subresource === '' ? [resource] : [`${resource}/${subresource}`, `*/${subresource}`]),
+  ];
   return resources.length === 0 || (allows(resourceNames, name) && resources.some((each) => forms.includes(each)));
 }
 
@@ -95,10 +114,12 @@ function ruleErrors(
   { level = '', nonResourceURLs: urls = [], resources = [], namespaces = [], omitStages }: AuditRule,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  if (!LEVELS.includes(level)) errors.push(level === '' ? required(`${path}.level`) : notSupported(`${path}.level`, level, LEVELS));
+  if (!LEVELS.includes(level))
+    errors.push(level === '' ? required(`${path}.level`) : notSupported(`${path}.level`, level, LEVELS));
   for (const [index, url] of urls.entries()) {
     const place = `${path}.nonResourceURLs[${index}]`;
-    if (url !== '*' && !url.startsWith('/')) errors.push(invalid(place, url, "non-resource URL rules must begin with a '/' character"));
+    if (url !== '*' && !url.startsWith('/'))
+      errors.push(invalid(place, url, "non-resource URL rules must begin with a '/' character"));
     if (url.slice(0, -1).includes('*'))
       errors.push(invalid(place, url, "non-resource URL wildcards '*' must be the final character of the rule"));
   }
@@ -106,10 +127,14 @@ function ruleErrors(
     const problems = group === '' ? [] : dns1123Subdomain(group);
     if (problems.length > 0) errors.push(invalid(`${path}.resources.group`, group, problems.join(',')));
     if (resourceNames.length > 0 && plurals.length === 0)
-      errors.push(invalid(`${path}.resources.resourceNames`, resourceNames, 'using resourceNames requires at least one resource'));
+      errors.push(
+        invalid(`${path}.resources.resourceNames`, resourceNames, 'using resourceNames requires at least one resource'),
+      );
   }
   errors.push(...stageErrors(`${path}.omitStages`, omitStages));
   if (urls.length > 0 && resources.length + namespaces.length > 0)
-    errors.push(invalid(`${path}.nonResourceURLs`, urls, 'rules cannot apply to both regular resources and non-resource URLs'));
+    errors.push(
+      invalid(`${path}.nonResourceURLs`, urls, 'rules cannot apply to both regular resources and non-resource URLs'),
+    );
   return errors;
 }

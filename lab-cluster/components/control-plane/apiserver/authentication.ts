@@ -24,11 +24,15 @@ export function accessProblems({ flags }: Start): readonly (string | false)[] {
   ];
   const ofModes = [
     ...modes.map((mode) => !MODES.includes(mode) && `authorization-mode ${JSON.stringify(mode)} is not a valid mode`),
-    modes.includes('ABAC') && !has('authorization-policy-file') && "authorization-mode ABAC's authorization policy file not passed",
+    modes.includes('ABAC') &&
+      !has('authorization-policy-file') &&
+      "authorization-mode ABAC's authorization policy file not passed",
     modes.includes('Webhook') &&
       !has('authorization-webhook-config-file') &&
       "authorization-mode Webhook's authorization config file not passed",
-    has('authorization-policy-file') && !modes.includes('ABAC') && 'cannot specify --authorization-policy-file without mode ABAC',
+    has('authorization-policy-file') &&
+      !modes.includes('ABAC') &&
+      'cannot specify --authorization-policy-file without mode ABAC',
     has('authorization-webhook-config-file') &&
       !modes.includes('Webhook') &&
       'cannot specify --authorization-webhook-config-file without mode Webhook',
@@ -57,12 +61,18 @@ export function accessProblems({ flags }: Start): readonly (string | false)[] {
 export function bundleOf(start: Start, flag: string, name: string): OpenedFile | undefined {
   const file = fileOf(start, flag);
   const problem = authoritiesProblem(file);
-  return problem === undefined ? file : fail(`error loading CA bundle for "${name}::${start.flags.text(flag)}": ${problem}`);
+  return problem === undefined
+    ? file
+    : fail(`error loading CA bundle for "${name}::${start.flags.text(flag)}": ${problem}`);
 }
 
 export function readAccess(start: Start, clientAuthorities: OpenedFile | undefined): Access {
   const { flags, notes } = start;
-  fileOf(start, 'authentication-config', (problem, path) => `failed to load authentication configuration from file "${path}": ${problem}`);
+  fileOf(
+    start,
+    'authentication-config',
+    (problem, path) => `failed to load authentication configuration from file "${path}": ${problem}`,
+  );
   for (const path of flags.list('service-account-key-file') ?? []) {
     const file = start.open(path) ?? fail(missingFile(path).problem);
     if (file.installedAt?.endsWith('.conf') ?? pemBlocks(file.text()).length === 0)
@@ -72,7 +82,11 @@ export function readAccess(start: Start, clientAuthorities: OpenedFile | undefin
   for (const flag of ['authorization-policy-file', 'authorization-webhook-config-file'])
     fileOf(start, flag, (problem) => `invalid authorization config: ${problem}`);
   const hasFile =
-    fileOf(start, 'authorization-config', (problem) => `failed to load AuthorizationConfiguration from file: ${problem}`) !== undefined;
+    fileOf(
+      start,
+      'authorization-config',
+      (problem) => `failed to load AuthorizationConfiguration from file: ${problem}`,
+    ) !== undefined;
   const given = flags.list('authorization-mode') ?? [];
   const modes = given.length > 0 ? given : hasFile ? ['Node', 'RBAC'] : ['AlwaysAllow'];
   for (const mode of modes) if (mode === 'ABAC' || mode === 'Webhook') notes.push(`the authorization mode ${mode}`);
@@ -85,18 +99,24 @@ export function readAccess(start: Start, clientAuthorities: OpenedFile | undefin
   };
 }
 
-/** Simplified: clients that have no files, such as the tree, count as signed by the authority in the machine's ca.crt. */
+/**
+ * Simplified: clients that have no files, such as the tree, count as signed by the authority in the machine's ca.crt.
+ */
 function trustsCluster(start: Start, authorities: OpenedFile | undefined): boolean {
   if (isInstalledAs(authorities, 'pki/ca.crt')) return true;
   const [own] = certificatesIn(start.openOnHost('/etc/kubernetes/pki/ca.crt')?.text() ?? '');
-  return certificatesIn(authorities?.text() ?? '').some(({ publicKey }) => own === undefined || isSameBytes(publicKey, own.publicKey));
+  return certificatesIn(authorities?.text() ?? '').some(
+    ({ publicKey }) => own === undefined || isSameBytes(publicKey, own.publicKey),
+  );
 }
 
 /** Each line is `token,user,uid,"group,group"`. */
 function readTokens(start: Start): ReadonlyMap<string, UserInfo> {
   const lines = (fileOf(start, 'token-auth-file')?.text() ?? '').split(/\r?\n/).filter((line) => line !== '');
   const users = lines.map((line) => {
-    const columns = [...line.matchAll(/(?:^|,)(?:"([^"]*)"|([^,]*))/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
+    const columns = [...line.matchAll(/(?:^|,)(?:"([^"]*)"|([^,]*))/g)].map(
+      ([, quoted, plain]) => quoted ?? plain ?? '',
+    );
     const [token = '', name = '', uid, groups] = columns;
     if (uid === undefined)
       fail(
@@ -105,6 +125,8 @@ function readTokens(start: Start): ReadonlyMap<string, UserInfo> {
     return [token, { name, uid, groups: groups?.split(',') ?? [] }] as const;
   });
   if (users.length > 0)
-    start.container.print('kubelab: the tokens of --token-auth-file also open the port of this cluster on your computer');
+    start.container.print(
+      'kubelab: the tokens of --token-auth-file also open the port of this cluster on your computer',
+    );
   return new Map(users);
 }

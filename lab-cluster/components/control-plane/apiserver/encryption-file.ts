@@ -10,10 +10,13 @@ import { decodeDocument } from '../documents.ts';
 import { fail, fileOf, type Start } from '../start.ts';
 
 const KEY_LENGTHS = { aesgcm: [16, 24, 32], aescbc: [16, 24, 32], secretbox: [32] } as const;
-const OVERLAP = "using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked";
+const OVERLAP =
+  "using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked";
 const CIPHERS = ['aesgcm', 'aescbc', 'secretbox'] as const;
 
-type Provider = Partial<Record<(typeof CIPHERS)[number], { readonly keys?: readonly Key[] }> & Record<'identity' | 'kms', object>>;
+type Provider = Partial<
+  Record<(typeof CIPHERS)[number], { readonly keys?: readonly Key[] }> & Record<'identity' | 'kms', object>
+>;
 
 interface Key {
   readonly name?: string;
@@ -44,7 +47,8 @@ export function readEncryption(start: Start): readonly EncryptionRule[] {
   const unread = `error while parsing file: error while loading file: error reading encryption provider configuration file ${path}: `;
   const text = fileOf(start, 'encryption-provider-config', (problem) => unread + problem)?.text();
   if (text === undefined) return [];
-  if (text === '') fail(`error while parsing file: error while loading file: encryption provider configuration file ${path} is empty`);
+  if (text === '')
+    fail(`error while parsing file: error while loading file: encryption provider configuration file ${path} is empty`);
   const decoded = decodeDocument<Configuration>(TYPE, text);
   if (typeof decoded === 'string' || decoded.strictProblem !== undefined) {
     const problem = typeof decoded === 'string' ? decoded : decoded.strictProblem;
@@ -77,7 +81,8 @@ function validate({ resources = [] }: Configuration): readonly FieldError[] {
       ...(names.length === 0 ? [atLeastOne(`${path}.resources`)] : []),
       ...(names.some(
         (name) =>
-          name !== '*.*' && (names.includes('*.*') || (!name.startsWith('*') && names.includes(`*.${name.replace(/^[^.]*\.?/, '')}`))),
+          name !== '*.*' &&
+          (names.includes('*.*') || (!name.startsWith('*') && names.includes(`*.${name.replace(/^[^.]*\.?/, '')}`))),
       )
         ? [invalid(`${path}.resources`, names, OVERLAP)]
         : []),
@@ -100,10 +105,22 @@ function providerErrors(path: string, provider: Provider): readonly FieldError[]
   const count = Object.keys(provider).length;
   if (count === 0) {
     const empty = { AESGCM: null, AESCBC: null, Secretbox: null, Identity: null, KMS: null };
-    return [invalid(path, empty, 'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity')];
+    return [
+      invalid(
+        path,
+        empty,
+        'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity',
+      ),
+    ];
   }
   if (count > 1)
-    return [invalid(path, 'REDACTED', 'more than one provider specified in a single element, should split into different list elements')];
+    return [
+      invalid(
+        path,
+        'REDACTED',
+        'more than one provider specified in a single element, should split into different list elements',
+      ),
+    ];
   return CIPHERS.filter((cipher) => provider[cipher] !== undefined).flatMap((cipher) => {
     const keys = provider[cipher]?.keys ?? [];
     if (keys.length === 0) return [required(`${path}.${cipher}.keys`, 'at least one keys is required')];

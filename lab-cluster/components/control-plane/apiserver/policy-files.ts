@@ -1,4 +1,5 @@
-// Reads admission policies and their bindings from the folder in `staticManifestsDir`. The API can neither show nor remove them.
+// Reads admission policies and their bindings from the folder in `staticManifestsDir`. The API can neither show nor
+// remove them.
 // Models apiserver/pkg/admission/plugin/{manifest,policy/manifest,policy/config}.
 import type { PolicyBinding } from '../../../api/admissionregistration/bindings.ts';
 import type { AdmissionPolicy } from '../../../api/admissionregistration/policies.ts';
@@ -23,15 +24,19 @@ export function readPolicyFolder(
   plugin: string,
   configuration: Fields | undefined,
 ): (() => readonly KubeObject[]) | undefined {
-  if (configuration === undefined || !plugin.endsWith('AdmissionPolicy') || !start.release.has('ReservedStaticNames')) return undefined;
-  const refuse = (problem: string): never => fail(`failed to apply admission: couldn't init admission plugin "${plugin}": ${problem}`);
+  if (configuration === undefined || !plugin.endsWith('AdmissionPolicy') || !start.release.has('ReservedStaticNames'))
+    return undefined;
+  const refuse = (problem: string): never =>
+    fail(`failed to apply admission: couldn't init admission plugin "${plugin}": ${problem}`);
   const { apiVersion, kind, staticManifestsDir: folder, ...unknown } = configuration;
   if (apiVersion !== 'apiserver.config.k8s.io/v1' || kind !== `${plugin}Configuration`)
     refuse(`no kind "${String(kind)}" is registered for version "${String(apiVersion)}"`);
   for (const field of Object.keys(unknown)) refuse(`strict decoding error: unknown field "${field}"`);
   if (typeof folder !== 'string' || folder === '') return undefined;
   if (!start.release.has('ManifestBasedAdmissionControlConfig'))
-    refuse('staticManifestsDir: Forbidden: staticManifestsDir requires the ManifestBasedAdmissionControlConfig feature gate to be enabled');
+    refuse(
+      'staticManifestsDir: Forbidden: staticManifestsDir requires the ManifestBasedAdmissionControlConfig feature gate to be enabled',
+    );
   const invalid = (why: string): never => refuse(`staticManifestsDir: Invalid value: "${folder}": ${why}`);
   if (!folder.startsWith('/')) invalid('must be an absolute file path');
   // Simplified: a server on the user's computer cannot list folders.
@@ -52,7 +57,10 @@ export function readPolicyFolder(
     const next = load(start, plugin, now);
     // After a faulty edit, the last valid policies stay in force.
     if (typeof next !== 'string') objects = next;
-    else start.container.print(klogLine(start.sim, 'E', 'source.go:157', `"reloading manifest config" err=${JSON.stringify(next)}`));
+    else
+      start.container.print(
+        klogLine(start.sim, 'E', 'source.go:157', `"reloading manifest config" err=${JSON.stringify(next)}`),
+      );
     return objects;
   };
 }
@@ -61,7 +69,9 @@ function filesIn({ container, open }: Start, folder: string): Files | undefined 
   const mounted = container.mounted(folder);
   const names = mounted?.files.list(mounted.path);
   if (names?.ok !== true) return undefined;
-  const paths = names.value.filter((name) => /\.(?:ya?ml|json)$/i.test(name)).map((name) => `${folder.replace(/\/+$/, '')}/${name}`);
+  const paths = names.value
+    .filter((name) => /\.(?:ya?ml|json)$/i.test(name))
+    .map((name) => `${folder.replace(/\/+$/, '')}/${name}`);
   return paths.sort().map((path) => [path, open(path)?.text() ?? '']);
 }
 
@@ -110,13 +120,19 @@ function decode({ release }: Start, plugin: string, value: Fields): Manifest | s
   if (unknown.length > 0) return `strict decoding error: ${unknown.join(', ')}`;
   kind.setDefaults?.(object, release);
   // The rules for updates are those for new objects, but allow the reserved names.
-  const errors = [...validateObjectMeta(kind, object.metadata), ...(kind.validateUpdate?.(object, object, release) ?? [])];
-  return errors.length === 0 ? (object as Manifest) : `${named} "${object.metadata.name ?? ''}": ${printFieldErrors(errors)}`;
+  const errors = [
+    ...validateObjectMeta(kind, object.metadata),
+    ...(kind.validateUpdate?.(object, object, release) ?? []),
+  ];
+  return errors.length === 0
+    ? (object as Manifest)
+    : `${named} "${object.metadata.name ?? ''}": ${printFieldErrors(errors)}`;
 }
 
 /** Files must work without etcd, so they cannot refer to stored objects. */
 function limitOfFiles({ kind, metadata: { name }, spec }: Manifest, path: string): string | undefined {
-  if (!name.endsWith(STATIC_SUFFIX)) return `"${name}" in file "${path}" must have a name ending with "${STATIC_SUFFIX}"`;
+  if (!name.endsWith(STATIC_SUFFIX))
+    return `"${name}" in file "${path}" must have a name ending with "${STATIC_SUFFIX}"`;
   if (spec.paramKind !== undefined) return `${kind} "${name}": spec.paramKind is not supported for static manifests`;
   if (spec.policyName?.endsWith(STATIC_SUFFIX) === false)
     return `binding "${name}": spec.policyName "${spec.policyName}" must end with "${STATIC_SUFFIX}"`;

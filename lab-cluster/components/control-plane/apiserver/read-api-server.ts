@@ -1,4 +1,5 @@
-// Reads the flags and files of kube-apiserver, in the order in which it finds their mistakes. Models cmd/kube-apiserver/app.
+// Reads the flags and files of kube-apiserver, in the order in which it finds their mistakes. Models
+// cmd/kube-apiserver/app.
 import { specialIp } from '../../../api/shared/addresses/ip.ts';
 import { parseCidr, printCidr } from '../../../base/text/ip.ts';
 import { type PortRange, USUAL_SETTINGS } from '../../apiserver/server-settings.ts';
@@ -39,8 +40,19 @@ export function readApiServer(place: StartPlace): ApiServerStart {
   const clientAuthorities = bundleOf(start, 'client-ca-file', 'client-ca-bundle');
   bundleOf(start, 'requestheader-client-ca-file', 'request-header');
   const access = readAccess(start, clientAuthorities);
-  const settings = { ...USUAL_SETTINGS, ...access, audit: readAudit(start), ...readAdmission(start), encryption, serviceRange, nodePorts };
-  const [forEtcd, ofLeases] = ['Error creating leases: error creating storage factory: ', fatal(start, 'instance.go:232')];
+  const settings = {
+    ...USUAL_SETTINGS,
+    ...access,
+    audit: readAudit(start),
+    ...readAdmission(start),
+    encryption,
+    serviceRange,
+    nodePorts,
+  };
+  const [forEtcd, ofLeases] = [
+    'Error creating leases: error creating storage factory: ',
+    fatal(start, 'instance.go:232'),
+  ];
   if (!flags.text('etcd-certfile') !== !flags.text('etcd-keyfile'))
     fail(forEtcd + halfPair(flags.text('etcd-certfile'), flags.text('etcd-keyfile')), ofLeases);
   const etcdKeys = {
@@ -96,25 +108,36 @@ function validate(start: Start, { first, last }: PortRange): void {
     ...accessProblems(start),
     ...auditProblems(start),
     ...admissionProblems(start),
-    ownPort > 0 && (ownPort < first || ownPort > last) && `kubernetes service node port range ${first}-${last} doesn't contain ${ownPort}`,
+    ownPort > 0 &&
+      (ownPort < first || ownPort > last) &&
+      `kubernetes service node port range ${first}-${last} doesn't contain ${ownPort}`,
   ]);
 }
 
-/** The address must fit into the Endpoints of the Service `kubernetes`. Simplified: the changelog does not give the message. */
+/**
+ * The address must fit into the Endpoints of the Service `kubernetes`. Simplified: the changelog does not give the
+ * message.
+ */
 function addressProblems({ flags, release }: Start): readonly string[] {
   const address = flags.text('advertise-address') ?? '';
   // The server replaces an unspecified address with that of its machine.
   const isStored = !['', '0.0.0.0', '::'].includes(address) && flags.text('endpoint-reconciler-type') !== 'none';
-  return isStored && release.has('AdvertiseAddressValidated') ? specialIp(address).map((rule) => `--advertise-address ${rule}`) : [];
+  return isStored && release.has('AdvertiseAddressValidated')
+    ? specialIp(address).map((rule) => `--advertise-address ${rule}`)
+    : [];
 }
 
 function serviceRangeOf({ flags, notes }: Start): string {
   const texts = (flags.text('service-cluster-ip-range') || '10.0.0.0/24').split(',');
-  const ranges = texts.map((text, index) => parseCidr(text) ?? fail(`service-cluster-ip-range[${index}] is not a valid cidr`));
+  const ranges = texts.map(
+    (text, index) => parseCidr(text) ?? fail(`service-cluster-ip-range[${index}] is not a valid cidr`),
+  );
   if (ranges.some(({ ip }) => ip.family !== 4)) notes.push('IPv6 in --service-cluster-ip-range');
   const range = ranges.find(({ ip }) => ip.family === 4);
   if (range !== undefined && range.bits > 29)
-    fail('error determining service IP ranges for primary service cidr: the service cluster IP range must be at least 8 IP addresses');
+    fail(
+      'error determining service IP ranges for primary service cidr: the service cluster IP range must be at least 8 IP addresses',
+    );
   return range === undefined ? USUAL_SETTINGS.serviceRange : printCidr(range);
 }
 

@@ -38,7 +38,14 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   const sockets = [delegatingSocket(start, 10_257, OWN)];
   checkElection(start);
   const wording: Wording = (problem) => ({
-    lines: [klogLine(place.sim, 'E', 'controllermanager.go:250', `"Error starting controllers" err=${JSON.stringify(problem)}`)],
+    lines: [
+      klogLine(
+        place.sim,
+        'E',
+        'controllermanager.go:250',
+        `"Error starting controllers" err=${JSON.stringify(problem)}`,
+      ),
+    ],
     exitCode: 1,
   });
   checkTokenKey(start, wording);
@@ -49,14 +56,19 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   return {
     client: {
       ...client,
-      ...(flags.bool('use-service-account-credentials') !== true && { usesServiceAccounts: false, isAsInstalled: false }),
+      ...(flags.bool('use-service-account-credentials') !== true && {
+        usesServiceAccounts: false,
+        isAsInstalled: false,
+      }),
     },
     controllers: chosen.filter(({ name }) => allocates || name !== IPAM),
     podRanges,
     rootCertificate,
     sockets,
     // They change nothing that the simulation has: a cloud's names, and a range that the pod ranges must avoid.
-    notSimulated: notSimulatedOf(start).filter((flag) => flag !== '--cluster-name' && flag !== '--service-cluster-ip-range'),
+    notSimulated: notSimulatedOf(start).filter(
+      (flag) => flag !== '--cluster-name' && flag !== '--service-cluster-ip-range',
+    ),
   };
 }
 
@@ -68,17 +80,28 @@ export function chosenControllers(words: readonly string[], release: Release, no
   const known = controllerNames(release);
   const entries = words.map((word) => {
     const given = word.replace(/^-/, '');
-    return { word, given, isOn: given === word, named: known.find(({ name, alias }) => name === given || alias === given) };
+    return {
+      word,
+      given,
+      isOn: given === word,
+      named: known.find(({ name, alias }) => name === given || alias === given),
+    };
   });
   failWithAll(
-    entries.map(({ word, given, named }) => word !== '*' && named === undefined && `"${given}" is not in the list of known controllers`),
+    entries.map(
+      ({ word, given, named }) =>
+        word !== '*' && named === undefined && `"${given}" is not in the list of known controllers`,
+    ),
   );
-  for (const { word, isOn, named } of entries) if (isOn && named?.simulated === '') notes.push(`the controller ${word}`);
+  for (const { word, isOn, named } of entries)
+    if (isOn && named?.simulated === '') notes.push(`the controller ${word}`);
   const hasStar = entries.some(({ word }) => word === '*');
   const enabled = known.filter(
     (each) => entries.find(({ named }) => named === each)?.isOn ?? (hasStar && !OFF_BY_DEFAULT.includes(each.name)),
   );
-  return [...controllers, ...controllersOffByDefault].filter(({ name }) => enabled.some(({ simulated }) => simulated === name));
+  return [...controllers, ...controllersOffByDefault].filter(({ name }) =>
+    enabled.some(({ simulated }) => simulated === name),
+  );
 }
 
 function checkTokenKey(start: Start, wording: Wording): void {
@@ -106,7 +129,8 @@ function checkSigner(start: Start, wording: Wording): void {
   const forSigner = `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${file}": `;
   const signer = keyPairOf(start, 'cluster-signing-cert-file', 'cluster-signing-key-file', forSigner, wording);
   if (signer === undefined || isInstalledAs(signer, 'pki/ca.crt')) return;
-  if (publicKeyPins(signer.text())[0] !== ownPin(start)) start.notes.push('another authority in --cluster-signing-cert-file');
+  if (publicKeyPins(signer.text())[0] !== ownPin(start))
+    start.notes.push('another authority in --cluster-signing-cert-file');
 }
 
 /** Undefined for the installer's range. */
@@ -119,7 +143,8 @@ function podRangesOf({ flags, notes }: Start, wording: Wording): PodRanges | und
   if (ranges.some(({ ip }) => ip.family !== 4)) notes.push('IPv6 in --cluster-cidr');
   const nodeBits = flags.number('node-cidr-mask-size') || flags.number('node-cidr-mask-size-ipv4') || 24;
   if ((ranges[index]?.bits ?? 0) > nodeBits || nodeBits > 32) {
-    const rule = 'mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family';
+    const rule =
+      'mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family';
     fail(`Controller: Invalid --cluster-cidr, ${rule}`, wording);
   }
   const cidr = texts[index];

@@ -1,4 +1,5 @@
-// Reads the flags and files of a member of etcd. Models server/etcdmain and server/embed. Its data directory is opened afterwards.
+// Reads the flags and files of a member of etcd. Models server/etcdmain and server/embed. Its data directory is opened
+// afterwards.
 import { parseIp } from '../../../base/text/ip.ts';
 import { type EtcdUrl, etcdUrlOf } from '../running/etcd-connection.ts';
 import { ETCD_HEALTH } from '../running/installed-starts.ts';
@@ -35,7 +36,8 @@ export function readEtcd(place: StartPlace): EtcdStart {
     fail(problem, () => ({ lines: [etcdLine(sim, 'warn', 'failed to verify flags', problem)], exitCode: 1 }));
   if (flags.operands.length > 0) refuse(`'${flags.operands[0]}' is not a valid flag`);
   const named = [...urls, ...peers, ...metrics].find(({ host }) => parseIp(host.replace(/^\[|\]$/g, '')) === undefined);
-  if (named !== undefined) refuse(`expected IP in URL for binding (http${named.isTls ? 's' : ''}://${named.host}:${named.port})`);
+  if (named !== undefined)
+    refuse(`expected IP in URL for binding (http${named.isTls ? 's' : ''}://${named.host}:${named.port})`);
   if (urls.length > 0 && flags.text('advertise-client-urls') === undefined)
     refuse('--advertise-client-urls is required when --listen-client-urls is set explicitly');
   const [heartbeat = 100, election = 1000] = [flags.number('heartbeat-interval'), flags.number('election-timeout')];
@@ -65,7 +67,11 @@ export function readEtcd(place: StartPlace): EtcdStart {
   return {
     serving: { urls: served, ...keys },
     sockets: [
-      ...[...served, ...peers].map(({ host, port, isTls }) => ({ address: host, port, ...(isTls ? { isTls } : ETCD_HEALTH) })),
+      ...[...served, ...peers].map(({ host, port, isTls }) => ({
+        address: host,
+        port,
+        ...(isTls ? { isTls } : ETCD_HEALTH),
+      })),
       ...metrics.map(({ host, port, isTls }) => ({ address: host, port, ...ETCD_HEALTH, isTls })),
     ],
     notSimulated: notSimulatedOf(start).filter((flag) => !OF_MEMBERSHIP.includes(flag)),
@@ -81,7 +87,10 @@ function urlsOf({ flags }: Start, flag: string): readonly EtcdUrl[] {
 }
 
 function refuseValue(flag: string, value: string, problem: string): never {
-  return fail(`invalid value ${JSON.stringify(value)} for flag -${flag}: ${problem}`, (line) => ({ lines: [line], exitCode: 2 }));
+  return fail(`invalid value ${JSON.stringify(value)} for flag -${flag}: ${problem}`, (line) => ({
+    lines: [line],
+    exitCode: 2,
+  }));
 }
 
 /** Models client/pkg/types.NewURLs. */

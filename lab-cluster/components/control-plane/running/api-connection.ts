@@ -1,4 +1,5 @@
-// The connection of the controller manager or the scheduler to the API server: its kubeconfig decides whether it works, and as which user.
+// The connection of the controller manager or the scheduler to the API server: its kubeconfig decides whether it works,
+// and as which user.
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import type { Transport } from '../../client/client.ts';
@@ -22,7 +23,12 @@ const NOWHERE = 'nowhere:0';
 /** The dates of the certificates are checked again after this time. */
 const CHECK_MS = 10_000;
 
-export function apiConnection(sim: Sim, address: string, settings: ClientSettings, print: (line: string) => void): Transport {
+export function apiConnection(
+  sim: Sim,
+  address: string,
+  settings: ClientSettings,
+  print: (line: string) => void,
+): Transport {
   const [open, closed] = [createNetTransport(sim, address), createNetTransport(sim, NOWHERE)];
   const connect = connector(sim, settings, print);
   const prepared = (request: ApiRequest): readonly [Transport, ApiRequest] => {
@@ -31,7 +37,10 @@ export function apiConnection(sim: Sim, address: string, settings: ClientSetting
     if (!connected.ok) return [closed, request];
     const { identity, rejection } = connected.value;
     const { user, ...rest } = request;
-    const hasToken = settings.usesServiceAccounts && rejection === undefined && user?.name.startsWith('system:serviceaccount:') === true;
+    const hasToken =
+      settings.usesServiceAccounts &&
+      rejection === undefined &&
+      user?.name.startsWith('system:serviceaccount:') === true;
     return [open, hasToken ? request : { ...rest, ...identity, headers: { ...rest.headers, ...identity.headers } }];
   };
   return {
@@ -47,12 +56,17 @@ export function apiConnection(sim: Sim, address: string, settings: ClientSetting
 }
 
 /** The function returns undefined while both sides are as installed, so that no key is computed. */
-function connector(sim: Sim, settings: ClientSettings, print: (line: string) => void): () => Checked<Connected> | undefined {
+function connector(
+  sim: Sim,
+  settings: ClientSettings,
+  print: (line: string) => void,
+): () => Checked<Connected> | undefined {
   let last: { readonly serving: unknown; readonly dateMs: number; readonly result: Checked<Connected> } | undefined;
   return () => {
     const serving = announcedServing(sim.machine);
     const dateMs = dateMsOf(sim);
-    const isUsualServer = (serving?.port ?? 6443) === 6443 && (serving?.certificate ?? serving?.clientAuthorities) === undefined;
+    const isUsualServer =
+      (serving?.port ?? 6443) === 6443 && (serving?.certificate ?? serving?.clientAuthorities) === undefined;
     if (settings.isAsInstalled && isUsualServer && !haveInstalledCertificatesExpired(sim.machine, dateMs)) {
       if (last !== undefined) reportProblem(sim, undefined);
       return (last = undefined);
@@ -64,10 +78,14 @@ function connector(sim: Sim, settings: ClientSettings, print: (line: string) => 
     const problem = result.ok ? result.value.rejection : result.problem;
     reportProblem(
       sim,
-      problem === undefined ? undefined : { state: result.ok ? 'is rejected by the API server' : 'cannot reach the API server', problem },
+      problem === undefined
+        ? undefined
+        : { state: result.ok ? 'is rejected by the API server' : 'cannot reach the API server', problem },
     );
     if (problem !== undefined) {
-      const error = result.ok ? 'Unauthorized' : `Get "${credentials.ok ? credentials.value.server : ''}/api?timeout=5s": ${problem}`;
+      const error = result.ok
+        ? 'Unauthorized'
+        : `Get "${credentials.ok ? credentials.value.server : ''}/api?timeout=5s": ${problem}`;
       print(klogLine(sim, 'E', 'reflector.go:205', `"Failed to watch" err=${JSON.stringify(error)}`));
     }
     return result;

@@ -1,4 +1,5 @@
-// Keeps on a machine which controllers its controller manager runs, so that `why` can name one that --controllers leaves out.
+// Keeps on a machine which controllers its controller manager runs, so that `why` can name one that --controllers
+// leaves out.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Controller } from '../../controllers/define-controller.ts';
 
@@ -11,6 +12,7 @@ export function announceControllers({ kernel }: Machine, chosen: readonly Contro
 /** The first machine with a controller manager in a static pod, if none of these runs the controller. */
 export function machineWithout(machines: readonly Machine[], controller: string): Machine | undefined {
   const managers = machines.filter(({ kernel }) => kernel.has(SLOT));
-  const runs = ({ kernel }: Machine): boolean => (kernel.get(SLOT) as readonly Controller[]).some(({ name }) => name === controller);
+  const runs = ({ kernel }: Machine): boolean =>
+    (kernel.get(SLOT) as readonly Controller[]).some(({ name }) => name === controller);
   return managers.some(runs) ? undefined : managers[0];
 }

@@ -1,4 +1,5 @@
-// Decides whether an API server reaches a member of etcd: the URL, and the certificates of both sides. The errors are those of gRPC.
+// Decides whether an API server reaches a member of etcd: the URL, and the certificates of both sides. The errors are
+// those of gRPC.
 import type { Machine } from '../../../base/sim/machine.ts';
 import { certificateProblem } from '../../../base/x509/verify.ts';
 import { clusterPkiOf } from '../../kubeadm/pki/cluster-pki.ts';
@@ -52,26 +53,39 @@ export function etcdDialProblem(dial: EtcdDial, dateMs: number): string | undefi
   const host = url.host === to?.name ? to.address : url.host;
   const urls = serving?.urls ?? (to === undefined ? [] : [{ isTls: true, host, port: ETCD_PORT }]);
   const listener = urls.find((each) => each.port === url.port && (each.host === host || each.host === '0.0.0.0'));
-  if (listener === undefined) return `transport: Error while dialing: dial tcp ${host}:${url.port}: connect: connection refused`;
+  if (listener === undefined)
+    return `transport: Error while dialing: dial tcp ${host}:${url.port}: connect: connection refused`;
   if (!url.isTls) return listener.isTls ? 'error reading server preface: EOF' : undefined;
   if (!listener.isTls) return 'transport: authentication handshake failed: EOF';
   const trusts = ({ authorities }: EtcdKeys): boolean => isInstalledAs(authorities, 'pki/etcd/ca.crt');
   const isUsualClient = trusts(keys) && isInstalledAs(keys.certificate, 'pki/apiserver-etcd-client.crt');
-  const isUsualMember = serving === undefined || (trusts(serving) && isInstalledAs(serving.certificate, 'pki/etcd/server.crt'));
-  return isUsualClient && isUsualMember && !haveInstalledCertificatesExpired(from, dateMs) ? undefined : tlsProblem(dial, serving, dateMs);
+  const isUsualMember =
+    serving === undefined || (trusts(serving) && isInstalledAs(serving.certificate, 'pki/etcd/server.crt'));
+  return isUsualClient && isUsualMember && !haveInstalledCertificatesExpired(from, dateMs)
+    ? undefined
+    : tlsProblem(dial, serving, dateMs);
 }
 
 /** Simplified: a member outside a static pod has a valid certificate of the installed authority. */
-function tlsProblem({ from, url: { host }, keys }: EtcdDial, serving: EtcdServing | undefined, dateMs: number): string | undefined {
+function tlsProblem(
+  { from, url: { host }, keys }: EtcdDial,
+  serving: EtcdServing | undefined,
+  dateMs: number,
+): string | undefined {
   const trusted = keys.authorities?.text() ?? '';
-  const authorities = serving === undefined ? clusterPkiOf(from).authority('etcd/ca').certificate : serving.authorities?.text();
-  const unknown = trusted.includes(authorities?.trim() ?? '') ? undefined : 'x509: certificate signed by unknown authority';
+  const authorities =
+    serving === undefined ? clusterPkiOf(from).authority('etcd/ca').certificate : serving.authorities?.text();
+  const unknown = trusted.includes(authorities?.trim() ?? '')
+    ? undefined
+    : 'x509: certificate signed by unknown authority';
   const ofMember = serving
     ? certificateProblem(serving.certificate?.text() ?? '', { authorities: trusted, dateMs, use: 'server', host })
     : unknown;
-  if (ofMember !== undefined) return `transport: authentication handshake failed: tls: failed to verify certificate: ${ofMember}`;
+  if (ofMember !== undefined)
+    return `transport: authentication handshake failed: tls: failed to verify certificate: ${ofMember}`;
   if (authorities === undefined) return undefined;
-  const ofClient = keys.certificate && certificateProblem(keys.certificate.text(), { authorities, dateMs, use: 'client' });
+  const ofClient =
+    keys.certificate && certificateProblem(keys.certificate.text(), { authorities, dateMs, use: 'client' });
   if (keys.certificate !== undefined && ofClient === undefined) return undefined;
   const alert = ofClient?.includes('expired') === true ? 'expired certificate' : 'certificate required';
   return `error reading server preface: remote error: tls: ${alert}`;

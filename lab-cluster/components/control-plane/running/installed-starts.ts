@@ -1,4 +1,5 @@
-// What the programs find while their command line and their files are as the installer wrote them. It needs no table and no key.
+// What the programs find while their command line and their files are as the installer wrote them. It needs no table
+// and no key.
 import { USUAL_SETTINGS } from '../../apiserver/server-settings.ts';
 import { readKubeconfig } from '../../client/credentials/kubeconfig.ts';
 import { controllers, controllersOffByDefault } from '../../controllers/registry.ts';
@@ -60,13 +61,21 @@ export function installedControllerManager(place: StartPlace): ControllerManager
 }
 
 export function installedScheduler(place: StartPlace): SchedulerStart {
-  return { sockets: [secureSocket('127.0.0.1', 10259)], notSimulated: [], client: installedClient(place, valueOf(place, 'kubeconfig')) };
+  return {
+    sockets: [secureSocket('127.0.0.1', 10259)],
+    notSimulated: [],
+    client: installedClient(place, valueOf(place, 'kubeconfig')),
+  };
 }
 
 export function installedClient({ open }: StartPlace, path: string): ClientSettings {
   const file = open(path);
   let read: ReturnType<ClientSettings['credentials']> | undefined;
-  return { credentials: () => (read ??= readKubeconfig(() => file?.text(), path)), isAsInstalled: true, usesServiceAccounts: true };
+  return {
+    credentials: () => (read ??= readKubeconfig(() => file?.text(), path)),
+    isAsInstalled: true,
+    usesServiceAccounts: true,
+  };
 }
 
 function valueOf({ installedArgv }: StartPlace, flag: string): string {

@@ -1,4 +1,5 @@
-// The files that a program of the control plane sees in its container. An installed key is computed only when its text is needed.
+// The files that a program of the control plane sees in its container. An installed key is computed only when its text
+// is needed.
 import type { Machine } from '../../../base/sim/machine.ts';
 import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { clusterPkiOf } from '../../kubeadm/pki/cluster-pki.ts';
@@ -23,7 +24,8 @@ export function openInContainer(machine: Machine, container: ComponentContainer,
 
 export function openOnHost(machine: Machine, path: string): OpenedFile | undefined {
   const isKey = /\.(?:crt|key|pub|conf)$/.test(path);
-  if (isKey && isAsInstalled(machine, path)) return { installedAt: path, text: () => installedContent(machine, path) ?? '' };
+  if (isKey && isAsInstalled(machine, path))
+    return { installedAt: path, text: () => installedContent(machine, path) ?? '' };
   const read = readHostFile(machine, path);
   return read.ok ? { installedAt: undefined, text: () => stringOfBytes(read.value) } : undefined;
 }

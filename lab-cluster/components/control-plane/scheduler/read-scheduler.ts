@@ -18,7 +18,8 @@ export function readScheduler(place: StartPlace): SchedulerStart {
   const start = begin(schedulerFlags, place);
   checkCommonFlags(start);
   const port = start.flags.number('secure-port') ?? 0;
-  if (port < 0 || port > 65_535) fail(`--secure-port ${port} must be between 0 and 65535, inclusive. 0 for turning off secure port`);
+  if (port < 0 || port > 65_535)
+    fail(`--secure-port ${port} must be between 0 and 65535, inclusive. 0 for turning off secure port`);
   const configuration = fileOf(start, 'config')?.text();
   const settings = configuration === undefined ? undefined : readConfiguration(configuration, start.release);
   if (typeof settings === 'string') fail(settings);
@@ -29,5 +30,10 @@ export function readScheduler(place: StartPlace): SchedulerStart {
   const path = configuration === undefined ? start.flags.text('kubeconfig') : clientConnection?.kubeconfig;
   const client = clientOf(start, path ?? '', OWN);
   checkElection(start);
-  return { client, configuration, sockets: [delegatingSocket(start, 10_259, OWN)], notSimulated: notSimulatedOf(start) };
+  return {
+    client,
+    configuration,
+    sockets: [delegatingSocket(start, 10_259, OWN)],
+    notSimulated: notSimulatedOf(start),
+  };
 }

@@ -1,7 +1,14 @@
-// The controllers for bootstrap tokens: one signs the ConfigMap cluster-info with each token, the other deletes expired tokens.
+// The controllers for bootstrap tokens: one signs the ConfigMap cluster-info with each token, the other deletes expired
+// tokens.
 // Models pkg/controller/bootstrap.
 import { configMaps } from '../../../api/core/config-map/kind.ts';
-import { CLUSTER_INFO, SIGNATURE_PREFIX, signatureOf, TOKEN_TYPE, tokenField } from '../../../api/core/secret/bootstrap-token.ts';
+import {
+  CLUSTER_INFO,
+  SIGNATURE_PREFIX,
+  signatureOf,
+  TOKEN_TYPE,
+  tokenField,
+} from '../../../api/core/secret/bootstrap-token.ts';
 import { secrets } from '../../../api/core/secret/kind.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { done, retry } from '../../client/reconcile-loop.ts';
@@ -13,7 +20,13 @@ import { clusterInfoSigned, tokenExpired, tokenValid } from './decisions.ts';
 
 const CLUSTER_INFO_KEY = `kube-public/${CLUSTER_INFO}`;
 
-function isToken({ type, metadata }: { readonly type?: string; readonly metadata: { readonly namespace?: string } }): boolean {
+function isToken({
+  type,
+  metadata,
+}: {
+  readonly type?: string;
+  readonly metadata: { readonly namespace?: string };
+}): boolean {
   return type === TOKEN_TYPE && metadata.namespace === 'kube-system';
 }
 
@@ -42,7 +55,8 @@ export const bootstrapSigner = defineController({
     });
     const old = Object.entries(map.data ?? {});
     const data = Object.fromEntries([...old.filter(([name]) => !name.startsWith(SIGNATURE_PREFIX)), ...signatures]);
-    if (old.length === Object.keys(data).length && old.every(([name, value]) => data[name] === value)) return done(nothingToDo);
+    if (old.length === Object.keys(data).length && old.every(([name, value]) => data[name] === value))
+      return done(nothingToDo);
     const written = yield* tools.client.update(ctx, configMaps, { ...map, data });
     const report = clusterInfoSigned(tokens.length);
     return afterWrite(written, report);

@@ -10,7 +10,13 @@ import { createAuthority } from '../../../base/x509/authority.ts';
 const PATH = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const second = 1_000_000;
 
-function ask(cluster: Cluster, method: 'POST' | 'PUT', path: string, body: unknown, user?: { name: string; groups: string[] }): void {
+function ask(
+  cluster: Cluster,
+  method: 'POST' | 'PUT',
+  path: string,
+  body: unknown,
+  user?: { name: string; groups: string[] },
+): void {
   const request = { method, path, body, ...(user === undefined ? {} : { user }) };
   cluster.apply({ type: 'api', request }, (output) => {
     if (output.type === 'api') expect(output.response.code, JSON.stringify(output.response.body)).toBeLessThan(300);
@@ -19,7 +25,12 @@ function ask(cluster: Cluster, method: 'POST' | 'PUT', path: string, body: unkno
 }
 
 function submit(cluster: Cluster, spec: object, user?: { name: string; groups: string[] }): CertificateSigningRequest {
-  const body = { apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', metadata: { name: 'r' }, spec };
+  const body = {
+    apiVersion: 'certificates.k8s.io/v1',
+    kind: 'CertificateSigningRequest',
+    metadata: { name: 'r' },
+    spec,
+  };
   ask(cluster, 'POST', PATH, body, user);
   return stored(cluster);
 }
@@ -31,7 +42,12 @@ function stored(cluster: Cluster): CertificateSigningRequest {
 function approve(cluster: Cluster): CertificateSigningRequest {
   const request = stored(cluster);
   const conditions = [
-    { type: 'Approved', status: 'True', reason: 'KubectlApprove', message: 'This CSR was approved by kubectl certificate approve.' },
+    {
+      type: 'Approved',
+      status: 'True',
+      reason: 'KubectlApprove',
+      message: 'This CSR was approved by kubectl certificate approve.',
+    },
   ];
   ask(cluster, 'PUT', `${PATH}/r/approval`, { ...request, status: { conditions } });
   return stored(cluster);
@@ -45,7 +61,12 @@ describe('certificates', () => {
   test('a request is signed after its approval, with the requested lifetime', () => {
     const cluster = bootedCluster();
     const request = requestFor('jane', ['developers']);
-    const spec = { request, signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'], expirationSeconds: 3600 };
+    const spec = {
+      request,
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['client auth'],
+      expirationSeconds: 3600,
+    };
     expect(submit(cluster, spec).status).toEqual({});
     const certificate = certificateOf(approve(cluster));
     expect(certificate.subject).toBe('O=developers\nCN=jane');
@@ -56,7 +77,11 @@ describe('certificates', () => {
 
   test('a request that breaks the signer’s rules fails, and one for an unknown signer stays unsigned', () => {
     const wrong = bootedCluster();
-    submit(wrong, { request: requestFor('jane'), signerName: 'kubernetes.io/kube-apiserver-client', usages: ['server auth'] });
+    submit(wrong, {
+      request: requestFor('jane'),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['server auth'],
+    });
     expect(approve(wrong).status.conditions?.map(({ type, reason, message }) => [type, reason, message])).toEqual([
       ['Approved', 'KubectlApprove', 'This CSR was approved by kubectl certificate approve.'],
       ['Failed', 'SignerValidationFailure', 'invalid usage for client certificate: server auth'],
@@ -70,7 +95,11 @@ describe('certificates', () => {
     const cluster = bootedCluster();
     const api = 'rbac.authorization.k8s.io';
     const name = 'kubeadm:node-autoapprove-certificate-rotation';
-    const roleRef = { apiGroup: api, kind: 'ClusterRole', name: 'system:certificates.k8s.io:certificatesigningrequests:selfnodeclient' };
+    const roleRef = {
+      apiGroup: api,
+      kind: 'ClusterRole',
+      name: 'system:certificates.k8s.io:certificatesigningrequests:selfnodeclient',
+    };
     const subjects = [{ apiGroup: api, kind: 'Group', name: 'system:nodes' }];
     const binding = { apiVersion: `${api}/v1`, kind: 'ClusterRoleBinding', metadata: { name }, roleRef, subjects };
     ask(cluster, 'POST', `/apis/${api}/v1/clusterrolebindings`, binding);

@@ -1,6 +1,10 @@
-// The approver: approves the certificate requests of kubelets if RBAC allows them. Models pkg/controller/certificates/approver.
+// The approver: approves the certificate requests of kubelets if RBAC allows them. Models
+// pkg/controller/certificates/approver.
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
-import { certificateSigningRequests, hasCondition } from '../../../api/certificates/certificate-signing-request/kind.ts';
+import {
+  certificateSigningRequests,
+  hasCondition,
+} from '../../../api/certificates/certificate-signing-request/kind.ts';
 import { subjectAccessReviews } from '../../../api/authorization/subject-access-review/kind.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
@@ -14,7 +18,10 @@ import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
 import { approvalAwaited, requestApproved } from './decisions.ts';
 
 const RECOGNIZED = [
-  { permission: 'selfnodeclient', message: 'Auto approving self kubelet client certificate after SubjectAccessReview.' },
+  {
+    permission: 'selfnodeclient',
+    message: 'Auto approving self kubelet client certificate after SubjectAccessReview.',
+  },
   { permission: 'nodeclient', message: 'Auto approving kubelet client certificate after SubjectAccessReview.' },
 ] as const;
 
@@ -31,11 +38,17 @@ export const csrApprovingController = defineController({
   *reconcile(tools, ctx, name) {
     const request = tools.informer(certificateSigningRequests).get(name);
     if (request === undefined) return done(objectGone({ kind: 'request', key: name }));
-    if ((request.status.certificate ?? '') !== '' || hasCondition(request, 'Approved') || hasCondition(request, 'Denied')) {
+    if (
+      (request.status.certificate ?? '') !== '' ||
+      hasCondition(request, 'Approved') ||
+      hasCondition(request, 'Denied')
+    ) {
       return done(nothingToDo);
     }
     const parsed = parseRequest(latinOfBase64(request.spec.request));
-    const recognized = parsed.ok ? RECOGNIZED.filter(({ permission }) => recognizes(permission, request, parsed.value)) : [];
+    const recognized = parsed.ok
+      ? RECOGNIZED.filter(({ permission }) => recognizes(permission, request, parsed.value))
+      : [];
     for (const { permission, message } of recognized) {
       const allowed = yield* isAllowed(tools, ctx, request, permission);
       if (!allowed.ok) return retry(allowed.status);
@@ -43,7 +56,12 @@ export const csrApprovingController = defineController({
       const condition = { type: 'Approved', status: 'True', reason: 'AutoApproved', message };
       const status = { ...request.status, conditions: [...(request.status.conditions ?? []), condition] };
       const report = requestApproved({ name, user: request.spec.username ?? '' });
-      const written = yield* tools.client.updateSubresource(ctx, certificateSigningRequests, { ...request, status }, 'approval');
+      const written = yield* tools.client.updateSubresource(
+        ctx,
+        certificateSigningRequests,
+        { ...request, status },
+        'approval',
+      );
       return afterWrite(written, report);
     }
     return done(approvalAwaited({ name, user: request.spec.username ?? '', isOfKubelet: recognized.length > 0 }));
@@ -51,13 +69,24 @@ export const csrApprovingController = defineController({
 });
 
 function recognizes(permission: string, { spec }: CertificateSigningRequest, parsed: CertificateRequest): boolean {
-  if (spec.signerName !== SIGNERS.kubeletClient || kubeletClientProblem(parsed, spec.usages ?? []) !== undefined) return false;
+  if (spec.signerName !== SIGNERS.kubeletClient || kubeletClientProblem(parsed, spec.usages ?? []) !== undefined)
+    return false;
   return permission === 'nodeclient' || spec.username === parsed.commonName;
 }
 
-function* isAllowed(tools: Tools<unknown>, ctx: Context, { spec }: CertificateSigningRequest, subresource: string): Task<Result<boolean>> {
+function* isAllowed(
+  tools: Tools<unknown>,
+  ctx: Context,
+  { spec }: CertificateSigningRequest,
+  subresource: string,
+): Task<Result<boolean>> {
   const { username = '', uid = '', groups = [], extra = {} } = spec;
-  const resourceAttributes = { group: 'certificates.k8s.io', resource: 'certificatesigningrequests', verb: 'create', subresource };
+  const resourceAttributes = {
+    group: 'certificates.k8s.io',
+    resource: 'certificatesigningrequests',
+    verb: 'create',
+    subresource,
+  };
   const review = yield* tools.client.create(ctx, subjectAccessReviews, {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SubjectAccessReview',

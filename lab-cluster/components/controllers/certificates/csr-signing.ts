@@ -1,6 +1,10 @@
 // The signer: issues certificates for approved requests, by the rules of each of Kubernetes' own signers.
-// Models pkg/controller/certificates/signer. Simplified: one controller for the four signers, and one certificate authority for all.
-import { certificateSigningRequests, hasCondition } from '../../../api/certificates/certificate-signing-request/kind.ts';
+// Models pkg/controller/certificates/signer. Simplified: one controller for the four signers, and one certificate
+// authority for all.
+import {
+  certificateSigningRequests,
+  hasCondition,
+} from '../../../api/certificates/certificate-signing-request/kind.ts';
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
 import { secondsSinceEpoch } from '../../../api/core/service-account/token.ts';
 import { encodeBase64, latinOfBase64 } from '../../../base/text/base64.ts';
@@ -26,7 +30,8 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
 const MAX_SECONDS = 365 * 86_400;
 const MIN_SECONDS = 600;
 /**
- * Certificates are valid from five minutes ago, because clocks differ. The end is five minutes earlier too, except for short lifetimes.
+ * Certificates are valid from five minutes ago, because clocks differ. The end is five minutes earlier too, except for
+ * short lifetimes.
  */
 const BACKDATED_SECONDS = 300;
 const SHORT_SECONDS = 8 * 3600;

@@ -8,7 +8,10 @@ export const clusterInfoSigned = decisionType<number>('bootstrap.sign', 'acted',
   wrote: 'configmaps/kube-public/cluster-info',
 }));
 
-export const tokenValid = decisionType('bootstrap.valid', 'unchanged', () => ({ saw: 'the token has not expired yet', decided: 'wait' }))();
+export const tokenValid = decisionType('bootstrap.valid', 'unchanged', () => ({
+  saw: 'the token has not expired yet',
+  decided: 'wait',
+}))();
 
 export const tokenExpired = decisionType<string>('bootstrap.expire', 'acted', (key) => ({
   did: 'deleted a bootstrap token',
@@ -17,20 +20,26 @@ export const tokenExpired = decisionType<string>('bootstrap.expire', 'acted', (k
   wrote: `secrets/${key}`,
 }));
 
-export const requestApproved = decisionType<{ name: string; user: string }>('csr.approve', 'acted', ({ name, user }) => ({
-  did: `approved request ${name}`,
-  because: 'RBAC lets its sender ask for a kubelet’s certificate',
-  saw: `${user} requests a kubelet's certificate`,
-  decided: 'approve it',
-  wrote: `certificatesigningrequests/${name} approval`,
-}));
+export const requestApproved = decisionType<{ name: string; user: string }>(
+  'csr.approve',
+  'acted',
+  ({ name, user }) => ({
+    did: `approved request ${name}`,
+    because: 'RBAC lets its sender ask for a kubelet’s certificate',
+    saw: `${user} requests a kubelet's certificate`,
+    decided: 'approve it',
+    wrote: `certificatesigningrequests/${name} approval`,
+  }),
+);
 
 export const approvalAwaited = decisionType<{ name: string; user: string; isOfKubelet: boolean }>(
   'csr.pending',
   'waits',
   ({ name, user, isOfKubelet }) => ({
     did: `left request ${name} Pending`,
-    because: isOfKubelet ? 'RBAC does not allow an automatic approval' : 'it approves only the client certificates of kubelets',
+    because: isOfKubelet
+      ? 'RBAC does not allow an automatic approval'
+      : 'it approves only the client certificates of kubelets',
     saw: `${user} requests a certificate`,
     decided: 'leave the decision to a user',
     note: 'No certificate is issued until you run kubectl certificate approve.',
@@ -44,12 +53,16 @@ export const requestDenied = decisionType<string>('csr.denied', 'unchanged', (na
   note: 'A denial is final. The user must send a new request.',
 }));
 
-export const signerUnknown = decisionType<{ name: string; signer: string }>('csr.other-signer', 'unchanged', ({ name, signer }) => ({
-  did: `issues no certificate for request ${name}`,
-  because: `${signer} is not a built-in signer`,
-  saw: `request ${name} is for ${signer}`,
-  decided: 'leave it to that signer',
-}));
+export const signerUnknown = decisionType<{ name: string; signer: string }>(
+  'csr.other-signer',
+  'unchanged',
+  ({ name, signer }) => ({
+    did: `issues no certificate for request ${name}`,
+    because: `${signer} is not a built-in signer`,
+    saw: `request ${name} is for ${signer}`,
+    decided: 'leave it to that signer',
+  }),
+);
 
 export const certificateIssued = decisionType<{ name: string; subject: string; signer: string }>(
   'csr.sign',
@@ -64,24 +77,32 @@ export const certificateIssued = decisionType<{ name: string; subject: string; s
   }),
 );
 
-export const signingRefused = decisionType<{ name: string; message: string }>('csr.fail', 'failed', ({ name, message }) => ({
-  did: `marked request ${name} as failed`,
-  because: 'it breaks a rule of its signer',
-  saw: message,
-  decided: 'mark it as failed',
-  wrote: `certificatesigningrequests/${name} status`,
-}));
+export const signingRefused = decisionType<{ name: string; message: string }>(
+  'csr.fail',
+  'failed',
+  ({ name, message }) => ({
+    did: `marked request ${name} as failed`,
+    because: 'it breaks a rule of its signer',
+    saw: message,
+    decided: 'mark it as failed',
+    wrote: `certificatesigningrequests/${name} status`,
+  }),
+);
 
 export const podRequestKept = decisionType<string>('pod-certificate.keep', 'unchanged', (name) => ({
   saw: `${name} is recent`,
   decided: 'keep it for now',
 }));
 
-export const podRequestDeleted = decisionType<{ key: string; minutes: number }>('pod-certificate.delete', 'acted', ({ key, minutes }) => ({
-  saw: `${key} is ${minutes} minutes old`,
-  decided: 'delete it',
-  wrote: `podcertificaterequests/${key}`,
-}));
+export const podRequestDeleted = decisionType<{ key: string; minutes: number }>(
+  'pod-certificate.delete',
+  'acted',
+  ({ key, minutes }) => ({
+    saw: `${key} is ${minutes} minutes old`,
+    decided: 'delete it',
+    wrote: `podcertificaterequests/${key}`,
+  }),
+);
 
 export const rootPublished = decisionType<{ namespace: string; map: string; isNew: boolean }>(
   'root-ca.publish',

@@ -24,7 +24,11 @@ test.each<[object, string | undefined, string | undefined]>([
   [{ ipAddresses: ['10.0.0.1'] }, 'IP subjectAltNames are not allowed', undefined],
   [{ organizations: ['system:nodes', 'system:masters'] }, ORGANIZATION, ORGANIZATION],
   [{ organizations: ['other'] }, ORGANIZATION, ORGANIZATION],
-  [{ emailAddresses: ['a'], ipAddresses: ['10.0.0.1'] }, 'Email subjectAltNames are not allowed', 'Email subjectAltNames are not allowed'],
+  [
+    { emailAddresses: ['a'], ipAddresses: ['10.0.0.1'] },
+    'Email subjectAltNames are not allowed',
+    'Email subjectAltNames are not allowed',
+  ],
   [{ uris: ['a'] }, 'URI subjectAltNames are not allowed', 'DNS or IP subjectAltName is required'],
   [{ uris: ['a'], dnsNames }, 'DNS subjectAltNames are not allowed', 'URI subjectAltNames are not allowed'],
   [{ commonName: 'ada' }, NAME, 'DNS or IP subjectAltName is required'],
@@ -42,5 +46,8 @@ test.each<[Usages, string | undefined, string | undefined]>([
   [['digital signature'], MISMATCH, 'missing required usage for client certificate: client auth'],
   [['client auth', 'digital signature', 'server auth'], MISMATCH, 'invalid usage for client certificate: server auth'],
 ])('the usages %j have the problem "%s" for a kubelet and "%s" for a user', (usages, forKubelet, forUser) => {
-  expect([kubeletClientProblem(request({}), usages), clientProblem(request({}), usages)]).toEqual([forKubelet, forUser]);
+  expect([kubeletClientProblem(request({}), usages), clientProblem(request({}), usages)]).toEqual([
+    forKubelet,
+    forUser,
+  ]);
 });

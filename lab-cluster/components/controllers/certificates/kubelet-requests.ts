@@ -28,13 +28,16 @@ export function kubeletServingProblem(request: CertificateRequest, usages: Usage
   if (request.emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
   if (request.uris.length > 0) return 'URI subjectAltNames are not allowed';
   return (
-    usagesProblem(usages, 'server auth') ?? (isNamedAsNode(request) ? undefined : 'subject common name does not begin with system:node:')
+    usagesProblem(usages, 'server auth') ??
+    (isNamedAsNode(request) ? undefined : 'subject common name does not begin with system:node:')
   );
 }
 
 /** Models validAPIServerClientUsages of pkg/controller/certificates/signer. */
 export function clientProblem(_: CertificateRequest, usages: Usages): string | undefined {
-  const other = usages.find((usage) => usage !== 'digital signature' && usage !== 'key encipherment' && usage !== 'client auth');
+  const other = usages.find(
+    (usage) => usage !== 'digital signature' && usage !== 'key encipherment' && usage !== 'client auth',
+  );
   if (other !== undefined) return `invalid usage for client certificate: ${other}`;
   return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth';
 }

@@ -31,7 +31,9 @@ export const podCertificateCleaner = defineController({
       return done(podRequestKept(name));
     }
     const report = podRequestDeleted({ key, minutes: LIFETIME_MS / 60_000 });
-    const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, { preconditions: { uid } });
+    const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, {
+      preconditions: { uid },
+    });
     return afterWrite(deleted, report);
   },
 });

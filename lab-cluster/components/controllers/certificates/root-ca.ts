@@ -1,4 +1,5 @@
-// The root CA publisher: writes the certificate of the cluster's authority into every namespace, so that pods can verify the API server.
+// The root CA publisher: writes the certificate of the cluster's authority into every namespace, so that pods can
+// verify the API server.
 // Models pkg/controller/certificates/rootcacertpublisher/publisher.go.
 import { configMaps } from '../../../api/core/config-map/kind.ts';
 import { namespaces } from '../../../api/core/namespace/kind.ts';
@@ -16,7 +17,10 @@ const description =
 
 export const rootCaController = defineController({
   name: 'root-ca-cert-publisher',
-  watches: [watch(namespaces), watchFor(configMaps, (map) => (map.metadata.name === mapName ? [map.metadata.namespace ?? ''] : []))],
+  watches: [
+    watch(namespaces),
+    watchFor(configMaps, (map) => (map.metadata.name === mapName ? [map.metadata.namespace ?? ''] : [])),
+  ],
   workers: 1,
   *reconcile(tools, ctx, name) {
     const namespace = tools.informer(namespaces).get(name);

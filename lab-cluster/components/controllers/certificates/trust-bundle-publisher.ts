@@ -1,4 +1,5 @@
-// Publishes the authority of the API server as a ClusterTrustBundle. Models pkg/controller/certificates/clustertrustbundlepublisher.
+// Publishes the authority of the API server as a ClusterTrustBundle. Models
+// pkg/controller/certificates/clustertrustbundlepublisher.
 import { bundlePrefixOf, clusterTrustBundles } from '../../../api/certificates/cluster-trust-bundle/kind.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';

@@ -17,7 +17,8 @@ export function* cleanHistory(pass: CronPass, children: readonly Job[]): Task<vo
     const limit = pass.cronJob.spec[field];
     if (limit === undefined) continue;
     const finished = children.filter((job) => finishedCondition(job)?.type === type).sort(byStart);
-    for (const job of finished.slice(0, Math.max(0, finished.length - limit))) yield* deleteJob(pass, job, { field, value: limit });
+    for (const job of finished.slice(0, Math.max(0, finished.length - limit)))
+      yield* deleteJob(pass, job, { field, value: limit });
   }
 }
 
@@ -55,7 +56,12 @@ function* reportUnexpected(pass: CronPass, { metadata }: Job): Task<Status | und
     pass.cronJob = fresh.value;
     return undefined;
   }
-  reportCron(pass, 'Warning', 'UnexpectedJob', `Saw a job that the controller did not create or forgot: ${metadata.name}`);
+  reportCron(
+    pass,
+    'Warning',
+    'UnexpectedJob',
+    `Saw a job that the controller did not create or forgot: ${metadata.name}`,
+  );
   return undefined;
 }
 
@@ -63,7 +69,8 @@ function noteSuccess(pass: CronPass, job: Job): void {
   const { completionTime } = job.status;
   const { lastSuccessfulTime } = pass.cronJob.status;
   if (!isJobFinished(job) || completionTime === undefined) return;
-  if (lastSuccessfulTime === undefined || completionTime > lastSuccessfulTime) setCronStatus(pass, { lastSuccessfulTime: completionTime });
+  if (lastSuccessfulTime === undefined || completionTime > lastSuccessfulTime)
+    setCronStatus(pass, { lastSuccessfulTime: completionTime });
 }
 
 function* removeMissing(pass: CronPass, children: readonly Job[]): Task<Status | undefined> {

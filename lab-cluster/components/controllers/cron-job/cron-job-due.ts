@@ -30,7 +30,11 @@ export function dueRun(cronJob: CronJob, schedule: Schedule, now: number, from: 
   const interval = second - first;
   const missed = Math.floor((now - first) / interval) + 1;
   let date: number | undefined;
-  for (let run = nextRun(schedule, first + (missed - 2) * interval); run !== undefined && run <= now; run = nextRun(schedule, run))
+  for (
+    let run = nextRun(schedule, first + (missed - 2) * interval);
+    run !== undefined && run <= now;
+    run = nextRun(schedule, run)
+  )
     date = run;
   return { ...(date === undefined ? {} : { date }), missed: missed > MANY ? 'many' : 'few' };
 }

@@ -25,7 +25,12 @@ export function scheduleOf(pass: CronPass): Schedule | undefined {
   if (metadata.deletionTimestamp !== undefined) return decide('deleting');
   const zoneProblem = spec.timeZone === undefined ? undefined : timeZoneProblem(spec.timeZone);
   if (zoneProblem !== undefined) {
-    reportCron(pass, 'Warning', 'UnknownTimeZone', `invalid timeZone: ${JSON.stringify(spec.timeZone)}: ${zoneProblem}`);
+    reportCron(
+      pass,
+      'Warning',
+      'UnknownTimeZone',
+      `invalid timeZone: ${JSON.stringify(spec.timeZone)}: ${zoneProblem}`,
+    );
     return decide('invalid-zone');
   }
   if (spec.suspend === true) return decide('suspended');
@@ -36,7 +41,12 @@ export function scheduleOf(pass: CronPass): Schedule | undefined {
   }
   const schedule = parseSchedule(spec.schedule, spec.timeZone);
   if (!('problem' in schedule)) return schedule;
-  reportCron(pass, 'Warning', 'UnparseableSchedule', `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${schedule.problem}`);
+  reportCron(
+    pass,
+    'Warning',
+    'UnparseableSchedule',
+    `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${schedule.problem}`,
+  );
   return decide('invalid-schedule');
 }
 
@@ -67,7 +77,8 @@ export function* startDueRun(pass: CronPass, schedule: Schedule, now: number): T
   }
   const name = nameOfRun(pass.cronJob, date);
   const isStarted = status.active?.some((job) => job.name === name) === true;
-  if (isStarted || (status.lastScheduleTime !== undefined && dateOf(status.lastScheduleTime) === date * 1_000_000)) return atSchedule;
+  if (isStarted || (status.lastScheduleTime !== undefined && dateOf(status.lastScheduleTime) === date * 1_000_000))
+    return atSchedule;
   if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {
     const text = 'Not starting job because prior execution is running and concurrency policy is Forbid';
     reportCron(pass, 'Normal', 'JobAlreadyActive', text);
@@ -111,10 +122,12 @@ function* createRun(pass: CronPass, date: number): Task<Started> {
     const found = yield* tools.client.get(ctx, jobs, cronJob.metadata.namespace, draft.metadata.name ?? '');
     if (!found.ok) return { problem: found.status };
     job = found.value;
-    if (controllerOf(job)?.uid !== cronJob.metadata.uid || isListed(cronJob, job.metadata.uid)) return { next: 'never' };
+    if (controllerOf(job)?.uid !== cronJob.metadata.uid || isListed(cronJob, job.metadata.uid))
+      return { next: 'never' };
   } else {
     const { status } = created;
-    if (!isNamespaceTerminating(status)) reportCron(pass, 'Warning', 'FailedCreate', `Error creating job: ${status.message ?? ''}`);
+    if (!isNamespaceTerminating(status))
+      reportCron(pass, 'Warning', 'FailedCreate', `Error creating job: ${status.message ?? ''}`);
     return { problem: status };
   }
   const lastScheduleTime = `${new Date(date * 1000).toISOString().slice(0, 19)}Z`;

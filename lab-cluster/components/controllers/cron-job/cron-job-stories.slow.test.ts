@@ -11,7 +11,9 @@ const cronJob = (spec: object = {}) => ({ spec: { schedule: '* * * * *', jobTemp
 function finish(s: ControlPlaneStory, how: 'Complete' | 'Failed', job = s.names('jobs').at(-1) ?? ''): void {
   const types = how === 'Complete' ? ['SuccessCriteriaMet', how] : ['FailureTarget', how];
   const times = { startTime: s.timestamp, ...(how === 'Complete' && { completionTime: s.timestamp }) };
-  s.step(`${job} is ${how}`, () => s.setStatus(job, { ...times, conditions: types.map((type) => ({ type, status: 'True' })) }));
+  s.step(`${job} is ${how}`, () =>
+    s.setStatus(job, { ...times, conditions: types.map((type) => ({ type, status: 'True' })) }),
+  );
 }
 
 story('history', 'a CronJob starts a Job each minute and keeps as many finished ones as its limits say', (s) => {
@@ -43,16 +45,20 @@ story('replace', 'with the policy Replace, a run deletes the one before, and a l
   s.wait(60);
 });
 
-story('suspend', 'a resumed CronJob starts only its last missed run, and a new schedule starts none from the past', (s) => {
-  s.create(CRON, cronJob({ suspend: true }));
-  s.wait(101 * 60);
-  s.patch(CRON, { spec: { suspend: false } });
-  s.patch(CRON, { spec: { schedule: '50 * * * *' } });
-  s.wait(600);
-  s.patch(CRON, { metadata: { finalizers: ['example.com/keep'] } });
-  s.delete(CRON);
-  s.wait(3600);
-});
+story(
+  'suspend',
+  'a resumed CronJob starts only its last missed run, and a new schedule starts none from the past',
+  (s) => {
+    s.create(CRON, cronJob({ suspend: true }));
+    s.wait(101 * 60);
+    s.patch(CRON, { spec: { suspend: false } });
+    s.patch(CRON, { spec: { schedule: '50 * * * *' } });
+    s.wait(600);
+    s.patch(CRON, { metadata: { finalizers: ['example.com/keep'] } });
+    s.delete(CRON);
+    s.wait(3600);
+  },
+);
 
 story('no-dates', 'a CronJob reports a schedule without dates, and a Job that it did not create', (s) => {
   s.create(CRON, cronJob({ schedule: '0 0 31 2 *' }));

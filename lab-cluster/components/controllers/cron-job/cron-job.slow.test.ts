@@ -47,7 +47,9 @@ describe('a CronJob', () => {
     expect(statusOf('good')?.active).toBeUndefined();
     expect(lab.events('good').slice(0, 3)).toEqual(['SuccessfulCreate', 'SawCompletedJob', 'SuccessfulCreate']);
     const [job] = lab.list<Job>(jobsPath);
-    expect(job?.metadata.annotations).toEqual({ 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-01-01T00:03:00Z' });
+    expect(job?.metadata.annotations).toEqual({
+      'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-01-01T00:03:00Z',
+    });
 
     // It is the reason why a pod of its Job runs, with the user who created it.
     const [pod] = lab.list('/api/v1/namespaces/default/pods');
@@ -149,7 +151,10 @@ describe('the runs that are due', () => {
 
   test('are estimated, so some are not found on an irregular schedule', () => {
     const irregular = schedule('0,5,50 * * * *');
-    expect(dueRun(cronJob(last), irregular, at('01:52:00'), 'deadline')).toEqual({ date: at('01:50:00'), missed: 'few' });
+    expect(dueRun(cronJob(last), irregular, at('01:52:00'), 'deadline')).toEqual({
+      date: at('01:50:00'),
+      missed: 'few',
+    });
     expect(dueRun(cronJob(last), irregular, at('02:20:00'), 'deadline')).toEqual({ missed: 'few' });
     expect(nextPass(cronJob(last), irregular, at('02:20:00'))).toBeCloseTo(at('02:50:00') + 0.1, 3);
   });

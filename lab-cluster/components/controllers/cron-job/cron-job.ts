@@ -19,10 +19,16 @@ import { objectGone } from '../../client/routine-decisions.ts';
 import { recorded } from '../shared/workload-decisions.ts';
 import { cronJobSynced } from './cron-job-decisions.ts';
 
-/** Jobs by `namespace/name` of their controller. As upstream, a new CronJob with an old name sees the Jobs of the old one. */
+/**
+ * Jobs by `namespace/name` of their controller. As upstream, a new CronJob with an old name sees the Jobs of the old
+ * one.
+ */
 const byOwnerName = 'controller-name';
 const MINUTE_US = 60_000_000;
-/** A user may watch the first runs. Later ones are background work, so that the cluster can be idle while their pods run. */
+/**
+ * A user may watch the first runs. Later ones are background work, so that the cluster can be idle while their pods
+ * run.
+ */
 const WATCHED_PASSES = 3;
 
 export const cronJobController = defineController<CronMemory>({
@@ -57,11 +63,18 @@ function cronJobHandlers(tools: Tools<CronMemory>): InformerHandlers<CronJob> {
     update(cronJob, previous, ctx) {
       const { schedule, timeZone } = cronJob.spec;
       if (cronJob.metadata.generation !== previous.metadata.generation) remember(cronJob, ctx);
-      if (schedule === previous.spec.schedule && timeZone === previous.spec.timeZone) return queue.add(keyOf(cronJob), ctx);
+      if (schedule === previous.spec.schedule && timeZone === previous.spec.timeZone)
+        return queue.add(keyOf(cronJob), ctx);
       // A new schedule starts no run that it would have had in the past.
       const parsed = parseSchedule(schedule, timeZone);
       if (!('problem' in parsed)) return passAtSchedule(tools, cronJob, parsed);
-      recorder.event(ctx, cronJob, 'Warning', 'UnParseableCronJobSchedule', `unparseable schedule for cronjob: ${schedule}`);
+      recorder.event(
+        ctx,
+        cronJob,
+        'Warning',
+        'UnParseableCronJobSchedule',
+        `unparseable schedule for cronjob: ${schedule}`,
+      );
     },
     delete(cronJob) {
       const key = keyOf(cronJob);
@@ -82,7 +95,8 @@ function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<O
   yield* cleanHistory(pass, children);
   const lost = yield* updateActive(pass, children);
   const schedule = lost === undefined ? scheduleOf(pass) : undefined;
-  const started: Started = schedule === undefined ? { next: 'never' } : yield* startDueRun(pass, schedule, dateSeconds(tools.sim.clock));
+  const started: Started =
+    schedule === undefined ? { next: 'never' } : yield* startDueRun(pass, schedule, dateSeconds(tools.sim.clock));
   const unwritten = pass.changed ? yield* writeCronStatus(pass) : undefined;
   const report = cronJobSynced({
     key,
@@ -98,7 +112,8 @@ function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<O
   });
   const problem = unwritten ?? lost ?? ('problem' in started ? started.problem : undefined);
   if (problem !== undefined) return retry(problem, report);
-  if (schedule !== undefined && 'next' in started && started.next === 'at-schedule') passAtSchedule(tools, pass.cronJob, schedule);
+  if (schedule !== undefined && 'next' in started && started.next === 'at-schedule')
+    passAtSchedule(tools, pass.cronJob, schedule);
   return done(report);
 }
 

@@ -101,7 +101,9 @@ export function removalText(reasons: readonly RemovalReason[]): string {
 
 function actOutcome(act: DaemonAct): DecisionOutcome {
   if ('pods' in act) return batchOutcome(act.pods);
-  return ({ adopt: 'acted', release: 'acted', hold: 'waits', revision: 'unchanged', status: 'unchanged' } as const)[act.type];
+  return ({ adopt: 'acted', release: 'acted', hold: 'waits', revision: 'unchanged', status: 'unchanged' } as const)[
+    act.type
+  ];
 }
 
 function actWords(act: DaemonAct, suitable: number): Words {
@@ -120,7 +122,9 @@ function actWords(act: DaemonAct, suitable: number): Words {
     case 'hold':
       return { decided: 'keep the old pods until more new ones are available' };
     case 'revision':
-      return { wrote: `${act.renumbered === undefined ? '' : `revision ${act.renumbered} on `}ControllerRevision ${act.object.name}` };
+      return {
+        wrote: `${act.renumbered === undefined ? '' : `revision ${act.renumbered} on `}ControllerRevision ${act.object.name}`,
+      };
     case 'status':
       return { wrote: `status: ${act.ready} of ${suitable} ready, ${act.updated} of the new template` };
   }

@@ -22,7 +22,11 @@ const tolerated: readonly Toleration[] = [
   { key: 'node.kubernetes.io/pid-pressure', operator: 'Exists', effect: 'NoSchedule' },
   { key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' },
 ];
-const toleratedWithHostNetwork: Toleration = { key: 'node.kubernetes.io/network-unavailable', operator: 'Exists', effect: 'NoSchedule' };
+const toleratedWithHostNetwork: Toleration = {
+  key: 'node.kubernetes.io/network-unavailable',
+  operator: 'Exists',
+  effect: 'NoSchedule',
+};
 
 export interface NodeFit {
   /** Whether the node should get a pod if it has none. */
@@ -38,10 +42,17 @@ export function nodeFitOf(set: DaemonSet): (node: KubeNode) => NodeFit {
   const tolerations = daemonTolerations(spec);
   const { affinity: _, ...withoutAffinity } = spec;
   return ({ metadata, spec: { taints = [] } }) => {
-    if ((spec.nodeName ?? '') !== '' && spec.nodeName !== metadata.name) return { starts: false, keeps: false, obstacle: 'nodeName' };
+    if ((spec.nodeName ?? '') !== '' && spec.nodeName !== metadata.name)
+      return { starts: false, keeps: false, obstacle: 'nodeName' };
     if (!mayRunOn(spec, metadata))
-      return { starts: false, keeps: false, obstacle: mayRunOn(withoutAffinity, metadata) ? 'nodeAffinity' : 'nodeSelector' };
-    const repelling = taints.filter((taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(tolerations, taint));
+      return {
+        starts: false,
+        keeps: false,
+        obstacle: mayRunOn(withoutAffinity, metadata) ? 'nodeAffinity' : 'nodeSelector',
+      };
+    const repelling = taints.filter(
+      (taint) => taint.effect !== 'PreferNoSchedule' && !toleratesAny(tolerations, taint),
+    );
     const evicting = repelling.find((taint) => taint.effect === 'NoExecute');
     return { starts: repelling.length === 0, keeps: evicting === undefined, obstacle: evicting ?? repelling[0] };
   };
@@ -56,7 +67,10 @@ function daemonTolerations({ tolerations = [], hostNetwork }: PodSpec): readonly
 /** Models MatchToleration, which does not compare tolerationSeconds. */
 function isSameToleration(left: Toleration, right: Toleration): boolean {
   return (
-    left.key === right.key && left.effect === right.effect && left.operator === right.operator && (left.value ?? '') === (right.value ?? '')
+    left.key === right.key &&
+    left.effect === right.effect &&
+    left.operator === right.operator &&
+    (left.value ?? '') === (right.value ?? '')
   );
 }
 
@@ -65,18 +79,31 @@ export function templateForNode(set: DaemonSet, hash: string, node: string): Pod
   const { metadata, spec } = set.spec.template;
   const generation = set.metadata.annotations?.[TEMPLATE_GENERATION];
   // With a spread at the start, V8 would give each pod a layout of its own.
-  const labels = Object.assign({}, metadata?.labels, generation === undefined ? {} : { [GENERATION_LABEL]: generation }, {
-    [REVISION_HASH_LABEL]: hash,
-  });
+  const labels = Object.assign(
+    {},
+    metadata?.labels,
+    generation === undefined ? {} : { [GENERATION_LABEL]: generation },
+    {
+      [REVISION_HASH_LABEL]: hash,
+    },
+  );
   return {
     metadata: { ...metadata, labels },
-    spec: Object.assign({}, spec, { tolerations: daemonTolerations(spec), affinity: affinityToNode(spec.affinity, node) }),
+    spec: Object.assign({}, spec, {
+      tolerations: daemonTolerations(spec),
+      affinity: affinityToNode(spec.affinity, node),
+    }),
   };
 }
 
 function affinityToNode(affinity: Affinity | undefined, node: string): Affinity {
-  const only: NodeSelector = { nodeSelectorTerms: [{ matchFields: [{ key: NODE_NAME_FIELD, operator: 'In', values: [node] }] }] };
-  return { ...affinity, nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: only } };
+  const only: NodeSelector = {
+    nodeSelectorTerms: [{ matchFields: [{ key: NODE_NAME_FIELD, operator: 'In', values: [node] }] }],
+  };
+  return {
+    ...affinity,
+    nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: only },
+  };
 }
 
 /** The node that a daemon pod is for, even if the scheduler has not bound it yet. */

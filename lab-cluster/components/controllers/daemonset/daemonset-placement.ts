@@ -10,7 +10,10 @@ import { type NodeFit, REVISION_HASH_LABEL } from './daemonset-nodes.ts';
 import { applyChanges, type DaemonSetPass, podsByNode, type PodsByNode, type Removal } from './daemonset-pass.ts';
 import { maxSurge } from './daemonset-limits.ts';
 
-/** A longer wait for the next pod is background work, so that the cluster can be idle although a daemon fails again and again. */
+/**
+ * A longer wait for the next pod is background work, so that the cluster can be idle although a daemon fails again and
+ * again.
+ */
 const foregroundWaitMs = 30_000;
 
 /** Creates missing pods and deletes those that should not run. */
@@ -77,12 +80,16 @@ function removeIfStopped({ tools, ctx, set }: DaemonSetPass, node: string, pod: 
   return true;
 }
 
-/** In an update with surge, a node keeps two pods only while the old one is ready and the new one is not yet available. */
+/**
+ * In an update with surge, a node keeps two pods only while the old one is ready and the new one is not yet available.
+ */
 function surplusInSurge({ tools, set }: DaemonSetPass, running: readonly Pod[], hash: string): readonly Removal[] {
   const isNew = (pod: Pod): boolean => pod.metadata.labels?.[REVISION_HASH_LABEL] === hash;
   const newest = running.find(isNew);
   const old = running.find((pod) => !isNew(pod));
-  const removals: Removal[] = running.filter((pod) => pod !== newest && pod !== old).map((pod) => ({ pod, why: 'surplus' }));
+  const removals: Removal[] = running
+    .filter((pod) => pod !== newest && pod !== old)
+    .map((pod) => ({ pod, why: 'surplus' }));
   if (newest === undefined || old === undefined) return removals;
   if (!isPodReady(old)) removals.push({ pod: old, why: 'unready' });
   else if (isPodAvailable(newest, minReadySeconds(set), tools.sim.clock)) removals.push({ pod: old, why: 'replaced' });

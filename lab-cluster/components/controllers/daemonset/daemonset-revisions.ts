@@ -40,7 +40,8 @@ export function* findRevisions(pass: DaemonSetPass): Task<Result<History>> {
     (hasPatch(labeled.value, patch) ? same : old).push(labeled.value);
   }
   const number = old.reduce((most, { revision }) => Math.max(most, revision), 0) + 1;
-  const current = same.length === 0 ? yield* createRevision(pass, patch, number) : yield* keepRevision(pass, same, number);
+  const current =
+    same.length === 0 ? yield* createRevision(pass, patch, number) : yield* keepRevision(pass, same, number);
   return current.ok ? { ok: true, value: { current: current.value, old } } : current;
 }
 
@@ -52,7 +53,11 @@ function* withHashLabel({ tools, ctx }: DaemonSetPass, revision: ControllerRevis
   return yield* tools.client.update(ctx, controllerRevisions, { ...revision, metadata: { ...metadata, labels } });
 }
 
-function* keepRevision(pass: DaemonSetPass, same: readonly ControllerRevision[], number: number): Task<Result<ControllerRevision>> {
+function* keepRevision(
+  pass: DaemonSetPass,
+  same: readonly ControllerRevision[],
+  number: number,
+): Task<Result<ControllerRevision>> {
   const { tools, ctx } = pass;
   const [kept, ...duplicates] = [...same].sort(byRevision).reverse() as [ControllerRevision, ...ControllerRevision[]];
   const problem = duplicates.length === 0 ? undefined : yield* mergeDuplicates(pass, kept, duplicates);
@@ -85,7 +90,11 @@ function* mergeDuplicates(
   return undefined;
 }
 
-function* createRevision(pass: DaemonSetPass, patch: TemplatePatch, revision: number): Task<Result<ControllerRevision>> {
+function* createRevision(
+  pass: DaemonSetPass,
+  patch: TemplatePatch,
+  revision: number,
+): Task<Result<ControllerRevision>> {
   const { tools, ctx, set } = pass;
   const { namespace, name } = set.metadata;
   const hash = podTemplateHash(set.spec.template, set.status.collisionCount, releaseOf(tools.sim));

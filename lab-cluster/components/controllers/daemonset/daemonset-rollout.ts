@@ -1,11 +1,19 @@
-// Replaces the pods of a DaemonSet's old template, a few at a time. Models rollingUpdate of pkg/controller/daemon/update.go.
+// Replaces the pods of a DaemonSet's old template, a few at a time. Models rollingUpdate of
+// pkg/controller/daemon/update.go.
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import { isPodAvailable } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { isUpdated } from './daemonset-nodes.ts';
-import { applyChanges, type Changes, type DaemonSetPass, podsByNode, type PodsByNode, type Removal } from './daemonset-pass.ts';
+import {
+  applyChanges,
+  type Changes,
+  type DaemonSetPass,
+  podsByNode,
+  type PodsByNode,
+  type Removal,
+} from './daemonset-pass.ts';
 import { maxSurge, maxUnavailable } from './daemonset-limits.ts';
 
 /** Makes one step. The next pass sees the result. */
@@ -56,7 +64,8 @@ function replace(pass: DaemonSetPass, pairs: readonly Pair[], wanted: number): C
     } else if (pods.old !== undefined && unavailable < most) candidates.push(pods.old);
   }
   const replaced = [...broken, ...candidates.slice(0, Math.max(0, most - unavailable))];
-  if (replaced.length === 0 && pairs.some(({ pods }) => pods?.old !== undefined)) pass.acts.push({ type: 'hold', unavailable });
+  if (replaced.length === 0 && pairs.some(({ pods }) => pods?.old !== undefined))
+    pass.acts.push({ type: 'hold', unavailable });
   return { nodes: [], isSurge: false, removals: replaced.map((pod) => ({ pod, why: 'outdated' })) };
 }
 

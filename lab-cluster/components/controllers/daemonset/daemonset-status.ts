@@ -1,4 +1,5 @@
-// Calculates and writes a DaemonSet's status. Models updateDaemonSetStatus of pkg/controller/daemon/daemon_controller.go.
+// Calculates and writes a DaemonSet's status. Models updateDaemonSetStatus of
+// pkg/controller/daemon/daemon_controller.go.
 import { daemonSets } from '../../../api/apps/daemon-set/kind.ts';
 import type { DaemonSet, DaemonSetStatus } from '../../../api/apps/daemon-set/types.ts';
 import { isPodAvailable, isPodReady } from '../../../api/core/pod/readiness.ts';
@@ -18,7 +19,11 @@ export interface StatusOutcome {
 }
 
 /** `observed` tells whether this pass has acted on the current spec. */
-export function* writeDaemonSetStatus(pass: DaemonSetPass, hash: string, observed: 'observed' | 'waiting'): Task<StatusOutcome> {
+export function* writeDaemonSetStatus(
+  pass: DaemonSetPass,
+  hash: string,
+  observed: 'observed' | 'waiting',
+): Task<StatusOutcome> {
   const found = yield* podsByNode(pass);
   if (!found.ok) return { problem: found.status };
   const counts = countPods(pass, found.value, hash);
@@ -31,7 +36,11 @@ export function* writeDaemonSetStatus(pass: DaemonSetPass, hash: string, observe
 }
 
 /** Writes the status. After a failure, reads the object again and tries once more. */
-function* store({ tools, ctx, set, acts }: DaemonSetPass, counts: Counts, generation: number | undefined): Task<Status | undefined> {
+function* store(
+  { tools, ctx, set, acts }: DaemonSetPass,
+  counts: Counts,
+  generation: number | undefined,
+): Task<Status | undefined> {
   const first = yield* tools.client.updateStatus(ctx, daemonSets, withStatus(set, counts, generation));
   if (!first.ok) {
     const { namespace, name } = set.metadata;

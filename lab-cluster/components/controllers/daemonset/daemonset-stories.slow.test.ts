@@ -20,20 +20,26 @@ function running(s: ControlPlaneStory, nodes: number, spec: object = {}): void {
   });
 }
 
-story('placement', 'a daemon pod stays under a NoSchedule taint, and leaves under NoExecute or without its node', (s) => {
-  s.addNode('node-1', { labels: WEB });
-  s.addNode('node-2');
-  const tolerations = [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }];
-  s.reject(/POST .*pods/);
-  s.create(SET, workload({}, { nodeSelector: WEB, hostNetwork: true, tolerations }));
-  s.runPods();
-  for (const effect of ['PreferNoSchedule', 'NoSchedule']) s.patch('nodes/node-1', taint(effect));
-  s.reject(/DELETE/);
-  s.patch('nodes/node-1', taint('NoExecute'));
-  s.patch('nodes/node-2', { metadata: { labels: WEB } });
-  s.whileDown('node-2 is deleted', () => s.delete('nodes/node-2'));
-  s.delete(SET);
-});
+story(
+  'placement',
+  'a daemon pod stays under a NoSchedule taint, and leaves under NoExecute or without its node',
+  (s) => {
+    s.addNode('node-1', { labels: WEB });
+    s.addNode('node-2');
+    const tolerations = [
+      { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 },
+    ];
+    s.reject(/POST .*pods/);
+    s.create(SET, workload({}, { nodeSelector: WEB, hostNetwork: true, tolerations }));
+    s.runPods();
+    for (const effect of ['PreferNoSchedule', 'NoSchedule']) s.patch('nodes/node-1', taint(effect));
+    s.reject(/DELETE/);
+    s.patch('nodes/node-1', taint('NoExecute'));
+    s.patch('nodes/node-2', { metadata: { labels: WEB } });
+    s.whileDown('node-2 is deleted', () => s.delete('nodes/node-2'));
+    s.delete(SET);
+  },
+);
 
 story('ended-pods', 'a daemon pod that ends is replaced, after a back-off if it failed again', (s) => {
   running(s, 1);
@@ -64,13 +70,17 @@ story('surge', 'an update with a surge keeps each old daemon until its replaceme
   s.runPods();
 });
 
-story('surge-off-node', 'during a surge, an old daemon on a node that gets no new one stays until the others are available', (s) => {
-  running(s, 2, update({ maxSurge: 1, maxUnavailable: 0 }));
-  s.setStatus(podOn(s, 'node-1'), unready);
-  s.patch('nodes/node-2', taint('NoSchedule'));
-  s.patch(SET, withImage('httpd'));
-  s.runPods();
-});
+story(
+  'surge-off-node',
+  'during a surge, an old daemon on a node that gets no new one stays until the others are available',
+  (s) => {
+    running(s, 2, update({ maxSurge: 1, maxUnavailable: 0 }));
+    s.setStatus(podOn(s, 'node-1'), unready);
+    s.patch('nodes/node-2', taint('NoSchedule'));
+    s.patch(SET, withImage('httpd'));
+    s.runPods();
+  },
+);
 
 story('revisions', 'a DaemonSet merges equal revisions, reuses old ones and counts collisions of names', (s) => {
   running(s, 1, { updateStrategy: { type: 'OnDelete' } });

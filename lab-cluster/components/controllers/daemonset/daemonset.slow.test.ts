@@ -1,4 +1,5 @@
-// Tests DaemonSets in a whole cluster: where their pods run, how updates replace them, and what happens when nodes fail.
+// Tests DaemonSets in a whole cluster: where their pods run, how updates replace them, and what happens when nodes
+// fail.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
@@ -18,9 +19,11 @@ beforeEach(() => {
   client = new ClusterClient(bootedCluster());
 });
 
-const agent = (name: string, spec: object = {}, podSpec: object = {}): unknown => workloadManifest('DaemonSet', name, spec, podSpec);
+const agent = (name: string, spec: object = {}, podSpec: object = {}): unknown =>
+  workloadManifest('DaemonSet', name, spec, podSpec);
 const setOf = (name: string): DaemonSet => client.get(`${SETS}/${name}`);
-const podsOf = (name: string): readonly Pod[] => client.list<Pod>(PODS).filter((pod) => pod.metadata.labels?.['app'] === name);
+const podsOf = (name: string): readonly Pod[] =>
+  client.list<Pod>(PODS).filter((pod) => pod.metadata.labels?.['app'] === name);
 const nodesOf = (name: string): readonly (string | undefined)[] =>
   podsOf(name)
     .map((pod) => pod.spec.nodeName)
@@ -30,7 +33,11 @@ const setImage = (name: string, image: string): void =>
 
 function isRolledOut(name: string, nodes = 3): boolean {
   const { metadata, status } = setOf(name);
-  return status.observedGeneration === metadata.generation && status.updatedNumberScheduled === nodes && status.numberAvailable === nodes;
+  return (
+    status.observedGeneration === metadata.generation &&
+    status.updatedNumberScheduled === nodes &&
+    status.numberAvailable === nodes
+  );
 }
 
 function create(name: string, spec: object = {}, podSpec: object = {}): void {
@@ -40,10 +47,17 @@ function create(name: string, spec: object = {}, podSpec: object = {}): void {
 
 describe('a DaemonSet', () => {
   test('ends a rollout with maxSurge whose new pods must be ready for some seconds', () => {
-    create('agent', { minReadySeconds: 10, updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } });
+    create('agent', {
+      minReadySeconds: 10,
+      updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
+    });
     setImage('agent', 'nginx:1.28');
     client.runUntil(() => isRolledOut('agent') && podsOf('agent').length === 3);
-    expect(podsOf('agent').map(({ spec }) => spec.containers[0]?.image)).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
+    expect(podsOf('agent').map(({ spec }) => spec.containers[0]?.image)).toEqual([
+      'nginx:1.28',
+      'nginx:1.28',
+      'nginx:1.28',
+    ]);
   });
 
   test('runs one pod on each node, and records its template in a revision', () => {
@@ -114,7 +128,9 @@ describe('a DaemonSet', () => {
     client.run(10);
     expect(setOf('manual').status.updatedNumberScheduled ?? 0).toBe(0);
     client.delete(`${PODS}/${podsOf('manual')[0]?.metadata.name}`);
-    client.runUntil(() => setOf('manual').status.updatedNumberScheduled === 1 && setOf('manual').status.numberReady === 3);
+    client.runUntil(
+      () => setOf('manual').status.updatedNumberScheduled === 1 && setOf('manual').status.numberReady === 3,
+    );
   });
 
   test('waits minReadySeconds before it replaces the next pod', () => {
@@ -178,7 +194,9 @@ test('a failed daemon pod is replaced, and a Warning says so', () => {
   client.run(2);
   client.cluster.apply({ type: 'restart', process: `kubelet/${pod?.spec.nodeName}` });
   client.runUntil(() => isRolledOut('agent'));
-  const messages = client.list<KubeEvent>('/api/v1/namespaces/default/events').map((event) => `${event.reason}: ${event.message}`);
+  const messages = client
+    .list<KubeEvent>('/api/v1/namespaces/default/events')
+    .map((event) => `${event.reason}: ${event.message}`);
   expect(messages).toContain(
     `FailedDaemonPod: Found failed daemon pod default/${pod?.metadata.name} on node ${pod?.spec.nodeName}, will try to kill it`,
   );

@@ -59,7 +59,13 @@ function* reconcile(tools: Tools<DaemonSetMemory>, ctx: Context, key: string): T
   const set = tools.informer(daemonSets).get(key);
   if (set === undefined) return done(objectGone({ kind: 'DaemonSet', key }));
   if (isEmptySelector(set.spec.selector)) {
-    tools.recorder.event(ctx, set, 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
+    tools.recorder.event(
+      ctx,
+      set,
+      'Warning',
+      'SelectingAll',
+      'This daemon set is selecting all pods. A non-empty selector is required.',
+    );
     return done(daemonSetIgnored('selects-all'));
   }
   // The garbage collector may already have deleted its revisions, without which the status cannot be calculated.
@@ -80,12 +86,18 @@ function* reconcile(tools: Tools<DaemonSetMemory>, ctx: Context, key: string): T
   const { minReadySeconds = 0 } = set.spec;
   // The status counts only the oldest pod of each node, but a surge waits for the newest.
   const isWaiting = (pod: Pod): boolean => isPodReady(pod) && !isPodAvailable(pod, minReadySeconds, tools.sim.clock);
-  const surges = (): boolean => [...(pass.found?.values() ?? [])].some((there) => there.length > 1 && there.some(isWaiting));
+  const surges = (): boolean =>
+    [...(pass.found?.values() ?? [])].some((there) => there.length > 1 && there.some(isWaiting));
   const waits = minReadySeconds > 0 && (counts?.numberReady !== counts?.numberAvailable || surges());
   return waits ? requeueAfter(minReadySeconds * 1000, report) : done(report);
 }
 
-function* update(pass: DaemonSetPass, key: string, hash: string, old: readonly ControllerRevision[]): Task<Status | undefined> {
+function* update(
+  pass: DaemonSetPass,
+  key: string,
+  hash: string,
+  old: readonly ControllerRevision[],
+): Task<Status | undefined> {
   const { set, tools } = pass;
   const misplaced = yield* placePods(pass, hash);
   if (misplaced !== undefined) return misplaced;

@@ -1,4 +1,5 @@
-// The annotations that a Deployment writes on its ReplicaSets: revisions for rollbacks, and sizes for proportional scaling.
+// The annotations that a Deployment writes on its ReplicaSets: revisions for rollbacks, and sizes for proportional
+// scaling.
 // Models pkg/controller/deployment/util/deployment_util.go.
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
@@ -37,8 +38,15 @@ export function maxRevision(sets: readonly ReplicaSet[]): bigint {
   return sets.map(revisionOf).reduce((most, revision) => (revision > most ? revision : most), 0n);
 }
 
-/** The annotations for the ReplicaSet of `revision`, copied from the Deployment. Returns the same object if nothing changes. */
-export function revisionAnnotations(deployment: Deployment, before: Annotations | undefined, revision: bigint): Annotations | undefined {
+/**
+ * The annotations for the ReplicaSet of `revision`, copied from the Deployment. Returns the same object if nothing
+ * changes.
+ */
+export function revisionAnnotations(
+  deployment: Deployment,
+  before: Annotations | undefined,
+  revision: bigint,
+): Annotations | undefined {
   const next: Record<string, string> = { ...before };
   let changed = false;
   for (const [key, value] of Object.entries(deployment.metadata.annotations ?? {})) {
@@ -51,14 +59,16 @@ export function revisionAnnotations(deployment: Deployment, before: Annotations 
     next[revisionAnnotation] = String(revision);
     changed = true;
     // A ReplicaSet that is used again after a rollback keeps a list of its earlier revisions.
-    if (previous !== undefined) next[revisionHistoryAnnotation] = withRevision(before?.[revisionHistoryAnnotation], previous);
+    if (previous !== undefined)
+      next[revisionHistoryAnnotation] = withRevision(before?.[revisionHistoryAnnotation], previous);
   }
   return changed ? next : before;
 }
 
 /** Adds the sizes that proportional scaling needs. Returns the same object if nothing changes. */
 export function sizeAnnotations(before: Annotations | undefined, desired: number, most: number): Annotations {
-  if (before?.[desiredReplicasAnnotation] === String(desired) && before[maxReplicasAnnotation] === String(most)) return before;
+  if (before?.[desiredReplicasAnnotation] === String(desired) && before[maxReplicasAnnotation] === String(most))
+    return before;
   return { ...before, [desiredReplicasAnnotation]: String(desired), [maxReplicasAnnotation]: String(most) };
 }
 

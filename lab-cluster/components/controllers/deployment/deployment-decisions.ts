@@ -11,7 +11,8 @@ import { listedFirst, type OwnerChange, ownerWords, passOutcome, passWords } fro
  * - `surge`, `spare`, `unhealthy`: a rolling update adds new pods, or removes old ones that are or are not available.
  * - `replaced`: all new pods are available.
  */
-export type ScaleRule = 'replicas' | 'proportion' | 'restore' | 'surge' | 'spare' | 'unhealthy' | 'replaced' | 'recreate';
+export type ScaleRule =
+  'replicas' | 'proportion' | 'restore' | 'surge' | 'spare' | 'unhealthy' | 'replaced' | 'recreate';
 
 interface SetWrite {
   readonly set: NamedObject;
@@ -29,7 +30,12 @@ export type DeploymentAct =
   | OwnerChange
   | StatusAct
   /** `previous` had the Deployment's revision until now. */
-  | (SetWrite & { readonly type: 'create'; readonly size: number; readonly previous: NamedObject | undefined; readonly isFirst: boolean })
+  | (SetWrite & {
+      readonly type: 'create';
+      readonly size: number;
+      readonly previous: NamedObject | undefined;
+      readonly isFirst: boolean;
+    })
   | (SetWrite & { readonly type: 'annotate'; readonly revision: string; readonly was: string | undefined })
   | (SetWrite & { readonly type: 'scale'; readonly from: number; readonly to: number; readonly rule: ScaleRule })
   | { readonly type: 'prune'; readonly set: NamedObject; readonly revision: string; readonly limit: number }

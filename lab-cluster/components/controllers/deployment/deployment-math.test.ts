@@ -12,7 +12,8 @@ const deployment = (replicas: number, surge: unknown, unavailable: unknown, stat
     spec: { replicas, strategy: { rollingUpdate: { maxSurge: surge, maxUnavailable: unavailable } } },
     status,
   });
-const set = (replicas: number, metadata = {}): ReplicaSet => plainObject('ReplicaSet', 'web', { metadata, spec: { replicas } });
+const set = (replicas: number, metadata = {}): ReplicaSet =>
+  plainObject('ReplicaSet', 'web', { metadata, spec: { replicas } });
 
 test.each([
   [10, '25%', '25%', [3, 2]],
@@ -49,12 +50,16 @@ test.each([
 test('the history of revisions drops its oldest entries beyond 2,000 characters', () => {
   const HISTORY = 'deployment.kubernetes.io/revision-history';
   const after = (history: string) =>
-    revisionAnnotations(deployment(1, 1, 1), { 'deployment.kubernetes.io/revision': '7', [HISTORY]: history }, 9n)?.[HISTORY];
+    revisionAnnotations(deployment(1, 1, 1), { 'deployment.kubernetes.io/revision': '7', [HISTORY]: history }, 9n)?.[
+      HISTORY
+    ];
   const [fits, full] = [`10${',2'.repeat(998)}`, `100${',2'.repeat(998)}`];
   expect([after(''), after(fits), after(full)]).toEqual(['7', `${fits},7`, `${full.slice(4)},7`]);
 });
 
 test('ReplicaSets are ordered by their creation, then by name', () => {
-  const sets = Object.entries({ a: 2, c: 1, b: 1, d: 1 }).map(([name, second]) => set(1, { name, creationTimestamp: timestampAt(second) }));
+  const sets = Object.entries({ a: 2, c: 1, b: 1, d: 1 }).map(([name, second]) =>
+    set(1, { name, creationTimestamp: timestampAt(second) }),
+  );
   expect(namesOf(sets.sort(byCreation))).toEqual(['b', 'c', 'd', 'a']);
 });

@@ -12,8 +12,8 @@ export interface DeploymentPass {
   readonly tools: Tools;
   readonly ctx: Context;
   /**
-   * The Deployment with this pass's changes. As upstream, a status update within a pass does not update its resourceVersion. The next
-   * write then causes a conflict, and the pass is repeated with fresh data.
+   * The Deployment with this pass's changes. As upstream, a status update within a pass does not update its
+   * resourceVersion. The next write then causes a conflict, and the pass is repeated with fresh data.
    */
   deployment: Deployment;
   /** The ReplicaSet that already had the current template. */

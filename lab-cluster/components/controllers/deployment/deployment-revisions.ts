@@ -26,8 +26,15 @@ import {
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
 import { namedObject } from '../../client/pass-decisions.ts';
 
-/** Finds the ReplicaSet with the current template, and updates revision numbers. Creates it if it is missing and `create` is set. */
-export function* findRollout(pass: DeploymentPass, sets: readonly ReplicaSet[], create: 'create' | 'leave'): Task<Step<Rollout>> {
+/**
+ * Finds the ReplicaSet with the current template, and updates revision numbers. Creates it if it is missing and
+ * `create` is set.
+ */
+export function* findRollout(
+  pass: DeploymentPass,
+  sets: readonly ReplicaSet[],
+  create: 'create' | 'leave',
+): Task<Step<Rollout>> {
   const existing = [...sets].sort(byCreation).find((set) => hasTemplate(set, pass.deployment.spec.template));
   pass.current = existing;
   const old = sets.filter((set) => set.metadata.uid !== existing?.metadata.uid);
@@ -72,7 +79,10 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
     return updated;
   }
   let changed = setRevision(pass, set.metadata.annotations?.[revisionAnnotation] ?? '');
-  if (hasProgressDeadline(pass.deployment) && conditionOf(pass.deployment.status.conditions, 'Progressing') === undefined) {
+  if (
+    hasProgressDeadline(pass.deployment) &&
+    conditionOf(pass.deployment.status.conditions, 'Progressing') === undefined
+  ) {
     setProgress(pass, 'FoundNewReplicaSet', `Found new replica set "${set.metadata.name}"`);
     changed = true;
   }
@@ -101,14 +111,22 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
       isFirst: old.length === 0 && pass.deployment.status.observedGeneration === undefined,
     });
     if (wanted > 0)
-      tools.recorder.event(ctx, pass.deployment, 'Normal', 'ScalingReplicaSet', `Scaled up replica set ${name} from 0 to ${wanted}`);
+      tools.recorder.event(
+        ctx,
+        pass.deployment,
+        'Normal',
+        'ScalingReplicaSet',
+        `Scaled up replica set ${name} from 0 to ${wanted}`,
+      );
   } else {
     const same =
       created.status.reason === 'AlreadyExists'
         ? tools.informer(replicaSets).get(`${pass.deployment.metadata.namespace}/${name}`)
         : undefined;
     const isOwn =
-      same !== undefined && controllerOf(same)?.uid === pass.deployment.metadata.uid && hasTemplate(same, pass.deployment.spec.template);
+      same !== undefined &&
+      controllerOf(same)?.uid === pass.deployment.metadata.uid &&
+      hasTemplate(same, pass.deployment.spec.template);
     if (!isOwn) return { ok: false, status: yield* creationFailed(pass, name, created.status) };
     set = same;
   }
@@ -123,7 +141,9 @@ function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revisi
   return problem === undefined ? step(set) : { ok: false, status: problem };
 }
 
-/** Reports that the ReplicaSet could not be created. A name collision is counted, and other errors become a condition. */
+/**
+ * Reports that the ReplicaSet could not be created. A name collision is counted, and other errors become a condition.
+ */
 function* creationFailed(pass: DeploymentPass, name: string, status: Status): Task<Status> {
   const { deployment, tools, ctx } = pass;
   if (status.reason === 'AlreadyExists') {
@@ -156,7 +176,11 @@ function replicaSetFor(
   const hash = podTemplateHash(template, deployment.status.collisionCount, release);
   const labels = { ...template.metadata?.labels, [POD_TEMPLATE_HASH_LABEL]: hash };
   const wanted = replicasOf(deployment);
-  const annotations = sizeAnnotations(revisionAnnotations(deployment, undefined, revision), wanted, wanted + maxSurge(deployment));
+  const annotations = sizeAnnotations(
+    revisionAnnotations(deployment, undefined, revision),
+    wanted,
+    wanted + maxSurge(deployment),
+  );
   const { namespace, name } = deployment.metadata;
   return {
     apiVersion: 'apps/v1',
@@ -187,6 +211,9 @@ function setRevision(pass: DeploymentPass, revision: string): boolean {
 
 function setProgress(pass: DeploymentPass, reason: string, message: string): void {
   const { deployment } = pass;
-  const conditions = withCondition(deployment.status.conditions, deploymentCondition(pass, 'Progressing', 'True', reason, message));
+  const conditions = withCondition(
+    deployment.status.conditions,
+    deploymentCondition(pass, 'Progressing', 'True', reason, message),
+  );
   pass.deployment = { ...deployment, status: { ...deployment.status, conditions } };
 }

@@ -42,7 +42,9 @@ export function* replaceAll(
     if (!scaled.ok) return scaled.status;
   }
   if (active.length > 0) return yield* writeRolloutStatus(pass, before.value);
-  const lingering = before.value.old.some((set) => set.status.replicas > 0 || podsOf(set).some((pod) => !isPodTerminal(pod)));
+  const lingering = before.value.old.some(
+    (set) => set.status.replicas > 0 || podsOf(set).some((pod) => !isPodTerminal(pod)),
+  );
   if (lingering) {
     pass.acts.push({ type: 'await-stop' });
     return yield* writeRolloutStatus(pass, before.value);
@@ -71,11 +73,19 @@ function* growCurrent(pass: DeploymentPass, rollout: Rollout, current: ReplicaSe
   if (size === wanted) return step(false);
   const next = size > wanted ? wanted : newReplicasWanted(pass.deployment, allOf(rollout), size);
   if (next === size) return step(false);
-  const scaled = yield* scaleTo(pass, current, next, next > size && wantedReplicas(rollout.old) > 0 ? 'surge' : 'restore');
+  const scaled = yield* scaleTo(
+    pass,
+    current,
+    next,
+    next > size && wantedReplicas(rollout.old) > 0 ? 'surge' : 'restore',
+  );
   return scaled.ok ? step(true) : scaled;
 }
 
-/** Scales old ReplicaSets down: first unavailable pods, then as many others as availability allows. Returns whether a size changed. */
+/**
+ * Scales old ReplicaSets down: first unavailable pods, then as many others as availability allows. Returns whether a
+ * size changed.
+ */
 function* shrinkOld(pass: DeploymentPass, rollout: Rollout, current: ReplicaSet): Task<Step<boolean>> {
   const active = activeOf(rollout.old);
   if (wantedReplicas(active) === 0) return step(false);
@@ -101,7 +111,12 @@ interface Shrunk {
 }
 
 /** Removes at most `most` pods, from the oldest ReplicaSet first. With `unhealthy`, the available pods stay. */
-function* shrink(pass: DeploymentPass, sets: readonly ReplicaSet[], most: number, rule: 'unhealthy' | 'spare'): Task<Step<Shrunk>> {
+function* shrink(
+  pass: DeploymentPass,
+  sets: readonly ReplicaSet[],
+  most: number,
+  rule: 'unhealthy' | 'spare',
+): Task<Step<Shrunk>> {
   const after: ReplicaSet[] = [];
   let removed = 0;
   for (const set of sets) {

@@ -4,7 +4,14 @@ import { replicaSets, type ReplicaSet } from '../../../api/apps/replica-set/kind
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { desiredReplicasAnnotation, revisionOf, sizeAnnotations } from './deployment-annotations.ts';
-import { hasRevisionHistoryLimit, isRollingUpdate, maxSurge, proportionOf, replicasOf, wantedReplicas } from './deployment-math.ts';
+import {
+  hasRevisionHistoryLimit,
+  isRollingUpdate,
+  maxSurge,
+  proportionOf,
+  replicasOf,
+  wantedReplicas,
+} from './deployment-math.ts';
 import { activeOf, allOf, byCreation, step, type DeploymentPass, type Rollout, type Step } from './deployment-pass.ts';
 import { namedObject } from '../../client/pass-decisions.ts';
 import type { ScaleRule } from './deployment-decisions.ts';
@@ -15,13 +22,23 @@ export function* scaleTo(pass: DeploymentPass, set: ReplicaSet, size: number, ru
   return yield* resize(pass, set, size, size > replicasOf(set) ? 'up' : 'down', rule);
 }
 
-function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction: 'up' | 'down', rule: ScaleRule): Task<Step<ReplicaSet>> {
+function* resize(
+  pass: DeploymentPass,
+  set: ReplicaSet,
+  size: number,
+  direction: 'up' | 'down',
+  rule: ScaleRule,
+): Task<Step<ReplicaSet>> {
   const { tools, ctx, deployment } = pass;
   const wanted = replicasOf(deployment);
   const before = replicasOf(set);
   const annotations = sizeAnnotations(set.metadata.annotations, wanted, wanted + maxSurge(deployment));
   if (before === size && annotations === set.metadata.annotations) return step(set);
-  const next: ReplicaSet = { ...set, metadata: { ...set.metadata, annotations }, spec: { ...set.spec, replicas: size } };
+  const next: ReplicaSet = {
+    ...set,
+    metadata: { ...set.metadata, annotations },
+    spec: { ...set.spec, replicas: size },
+  };
   const updated = yield* tools.client.update(ctx, replicaSets, next);
   if (!updated.ok || before === size) return updated;
   const { name } = set.metadata;
@@ -33,7 +50,13 @@ function* resize(pass: DeploymentPass, set: ReplicaSet, size: number, direction:
     to: size,
     rule,
   });
-  tools.recorder.event(ctx, deployment, 'Normal', 'ScalingReplicaSet', `Scaled ${direction} replica set ${name} from ${before} to ${size}`);
+  tools.recorder.event(
+    ctx,
+    deployment,
+    'Normal',
+    'ScalingReplicaSet',
+    `Scaled ${direction} replica set ${name} from ${before} to ${size}`,
+  );
   return updated;
 }
 
@@ -65,12 +88,17 @@ export function* scaleRollout(pass: DeploymentPass, rollout: Rollout): Task<Stat
   return isRollingUpdate(deployment) ? yield* scaleInProportion(pass, activeOf(allOf(rollout)), wanted) : undefined;
 }
 
-function* scaleInProportion(pass: DeploymentPass, sets: readonly ReplicaSet[], wanted: number): Task<Status | undefined> {
+function* scaleInProportion(
+  pass: DeploymentPass,
+  sets: readonly ReplicaSet[],
+  wanted: number,
+): Task<Status | undefined> {
   const allowed = wanted > 0 ? wanted + maxSurge(pass.deployment) : 0;
   const toAdd = allowed - wantedReplicas(sets);
   const growing = toAdd > 0;
   const ordered = [...sets].sort(
-    (left, right) => replicasOf(right) - replicasOf(left) || (growing ? byCreation(right, left) : byCreation(left, right)),
+    (left, right) =>
+      replicasOf(right) - replicasOf(left) || (growing ? byCreation(right, left) : byCreation(left, right)),
   );
   const sizes: number[] = [];
   let added = 0;
@@ -112,10 +140,16 @@ export function* deleteOldRevisions(pass: DeploymentPass, old: readonly ReplicaS
   const oldest = [...alive].sort((left, right) => Number(revisionOf(left) - revisionOf(right))).slice(0, surplus);
   for (const set of oldest) {
     const { namespace, name, generation = 0 } = set.metadata;
-    if (set.status.replicas !== 0 || replicasOf(set) !== 0 || generation > (set.status.observedGeneration ?? 0)) continue;
+    if (set.status.replicas !== 0 || replicasOf(set) !== 0 || generation > (set.status.observedGeneration ?? 0))
+      continue;
     const deleted = yield* tools.client.delete(ctx, replicaSets, namespace, name);
     if (!deleted.ok && deleted.status.reason !== 'NotFound') return deleted.status;
-    pass.acts.push({ type: 'prune', set: namedObject(set), revision: String(revisionOf(set)), limit: alive.length - surplus });
+    pass.acts.push({
+      type: 'prune',
+      set: namedObject(set),
+      revision: String(revisionOf(set)),
+      limit: alive.length - surplus,
+    });
   }
   return undefined;
 }

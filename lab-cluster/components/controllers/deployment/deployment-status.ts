@@ -7,8 +7,20 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { type Condition, keyOf } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { conditionOf, withCondition, withoutCondition } from '../shared/conditions.ts';
-import { availableReplicas, hasProgressDeadline, maxUnavailable, replicasOf, wantedReplicas } from './deployment-math.ts';
-import { allOf, deploymentCondition, writeDeploymentStatus, type DeploymentPass, type Rollout } from './deployment-pass.ts';
+import {
+  availableReplicas,
+  hasProgressDeadline,
+  maxUnavailable,
+  replicasOf,
+  wantedReplicas,
+} from './deployment-math.ts';
+import {
+  allOf,
+  deploymentCondition,
+  writeDeploymentStatus,
+  type DeploymentPass,
+  type Rollout,
+} from './deployment-pass.ts';
 
 /** Whether all wanted pods have the new template and are available, and no other pods exist. */
 export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
@@ -33,10 +45,13 @@ export function* writeRolloutStatus(pass: DeploymentPass, rollout: Rollout): Tas
   let conditions = counted.conditions ?? [];
   if (!hasProgressDeadline(deployment)) conditions = withoutCondition(conditions, 'Progressing');
   const present = conditionOf(deployment.status.conditions, 'Progressing');
-  const wasComplete = (counted.replicas ?? 0) === (counted.updatedReplicas ?? 0) && present?.reason === 'NewReplicaSetAvailable';
-  if (hasProgressDeadline(deployment) && !wasComplete) conditions = withProgress(pass, rollout, counted, conditions, present);
+  const wasComplete =
+    (counted.replicas ?? 0) === (counted.updatedReplicas ?? 0) && present?.reason === 'NewReplicaSetAvailable';
+  if (hasProgressDeadline(deployment) && !wasComplete)
+    conditions = withProgress(pass, rollout, counted, conditions, present);
   const failure = replicaFailure(rollout);
-  conditions = failure === undefined ? withoutCondition(conditions, 'ReplicaFailure') : withCondition(conditions, failure);
+  conditions =
+    failure === undefined ? withoutCondition(conditions, 'ReplicaFailure') : withCondition(conditions, failure);
   const status = { ...counted, conditions };
   if (deepEqual(deployment.status, status)) {
     requeueAtDeadline(pass);
@@ -67,7 +82,13 @@ function calculateStatus(pass: DeploymentPass, rollout: Rollout): DeploymentStat
   const enough = available >= replicasOf(deployment) - maxUnavailable(deployment);
   const condition = enough
     ? deploymentCondition(pass, 'Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
-    : deploymentCondition(pass, 'Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.');
+    : deploymentCondition(
+        pass,
+        'Available',
+        'False',
+        'MinimumReplicasUnavailable',
+        'Deployment does not have minimum availability.',
+      );
   const { collisionCount } = deployment.status;
   return {
     ...(deployment.metadata.generation === undefined ? {} : { observedGeneration: deployment.metadata.generation }),
@@ -100,27 +121,45 @@ function withProgress(
   present: Condition | undefined,
 ): readonly Condition[] {
   const { deployment } = pass;
-  const what = current === undefined ? `Deployment "${deployment.metadata.name}"` : `ReplicaSet "${current.metadata.name}"`;
+  const what =
+    current === undefined ? `Deployment "${deployment.metadata.name}"` : `ReplicaSet "${current.metadata.name}"`;
   if (isComplete(deployment, status)) {
     return withCondition(
       conditions,
-      deploymentCondition(pass, 'Progressing', 'True', 'NewReplicaSetAvailable', `${what} has successfully progressed.`),
+      deploymentCondition(
+        pass,
+        'Progressing',
+        'True',
+        'NewReplicaSetAvailable',
+        `${what} has successfully progressed.`,
+      ),
     );
   }
   if (madeProgress(deployment.status, status)) {
     const condition = deploymentCondition(pass, 'Progressing', 'True', 'ReplicaSetUpdated', `${what} is progressing.`);
     const since = present?.status === 'True' ? present.lastTransitionTime : undefined;
-    // Removed first, so that lastUpdateTime changes although status and reason stay the same. The deadline counts from that time.
+    // Removed first, so that lastUpdateTime changes although status and reason stay the same. The deadline counts from
+    // that time.
     return withCondition(
       withoutCondition(conditions, 'Progressing'),
       since === undefined ? condition : { ...condition, lastTransitionTime: since },
     );
   }
   if (hasTimedOut(pass, present)) {
-    pass.acts.push({ type: 'time-out', seconds: deployment.spec.progressDeadlineSeconds ?? 0, isNew: hasDeadline(present) });
+    pass.acts.push({
+      type: 'time-out',
+      seconds: deployment.spec.progressDeadlineSeconds ?? 0,
+      isNew: hasDeadline(present),
+    });
     return withCondition(
       conditions,
-      deploymentCondition(pass, 'Progressing', 'False', 'ProgressDeadlineExceeded', `${what} has timed out progressing.`),
+      deploymentCondition(
+        pass,
+        'Progressing',
+        'False',
+        'ProgressDeadlineExceeded',
+        `${what} has timed out progressing.`,
+      ),
     );
   }
   return conditions;
@@ -143,7 +182,11 @@ function hasTimedOut(pass: DeploymentPass, present: Condition | undefined): bool
 
 /** A finished rollout stays finished even if pods fail later. A rollout that has timed out cannot time out again. */
 function hasDeadline(present: Condition | undefined): present is Condition {
-  return present !== undefined && present.reason !== 'NewReplicaSetAvailable' && present.reason !== 'ProgressDeadlineExceeded';
+  return (
+    present !== undefined &&
+    present.reason !== 'NewReplicaSetAvailable' &&
+    present.reason !== 'ProgressDeadlineExceeded'
+  );
 }
 
 function deadlineUs({ deployment, tools }: DeploymentPass, condition: Condition): number {
@@ -154,8 +197,8 @@ function deadlineUs({ deployment, tools }: DeploymentPass, condition: Condition)
 }
 
 /**
- * Models requeueStuckDeployment. Upstream also requeues finished rollouts whose pods fail later. After the deadline that causes endless
- * passes, none of which can change anything, so this function does not.
+ * Models requeueStuckDeployment. Upstream also requeues finished rollouts whose pods fail later. After the deadline
+ * that causes endless passes, none of which can change anything, so this function does not.
  */
 function requeueAtDeadline(pass: DeploymentPass): void {
   const { deployment, tools, ctx } = pass;

@@ -6,7 +6,9 @@ import { deploymentController } from './deployment.ts';
 
 const story = controllerStories(import.meta.dirname, deploymentController);
 const DEPLOYMENT = 'deployments/web';
-const rolling = (maxSurge: unknown, maxUnavailable: unknown): object => ({ strategy: { rollingUpdate: { maxSurge, maxUnavailable } } });
+const rolling = (maxSurge: unknown, maxUnavailable: unknown): object => ({
+  strategy: { rollingUpdate: { maxSurge, maxUnavailable } },
+});
 
 /** Each ReplicaSet gets the pods that it wants. Those of the image `broken` never become ready. */
 function followSets(s: ControlPlaneStory, rounds = 1): void {
@@ -14,7 +16,12 @@ function followSets(s: ControlPlaneStory, rounds = 1): void {
     s.step('the ReplicaSets get their pods', () => {
       for (const { metadata, spec } of s.list<ReplicaSet>('replicasets')) {
         const ready = spec.template.spec.containers[0]?.image === 'broken' ? 0 : spec.replicas;
-        const status = { replicas: spec.replicas, readyReplicas: ready, availableReplicas: ready, observedGeneration: metadata.generation };
+        const status = {
+          replicas: spec.replicas,
+          readyReplicas: ready,
+          availableReplicas: ready,
+          observedGeneration: metadata.generation,
+        };
         s.setStatus(`replicasets/${metadata.name}`, status);
       }
     });
@@ -32,16 +39,20 @@ function running(s: ControlPlaneStory, spec: object, ...updates: string[]): void
   });
 }
 
-story('rolling-update', 'a rolling update adds a pod, removes an old one when it is available, and deletes the old revision', (s) => {
-  const metadata = { annotations: { note: 'first', 'kubectl.kubernetes.io/last-applied-configuration': '{}' } };
-  s.create(DEPLOYMENT, { metadata, ...workload({ replicas: 2, revisionHistoryLimit: 0, minReadySeconds: 3 }) });
-  followSets(s);
-  s.patch(DEPLOYMENT, withImage('httpd'));
-  followSets(s, 2);
-  s.reject(/DELETE/);
-  followSets(s);
-  s.patch(DEPLOYMENT, { spec: { minReadySeconds: 0 } });
-});
+story(
+  'rolling-update',
+  'a rolling update adds a pod, removes an old one when it is available, and deletes the old revision',
+  (s) => {
+    const metadata = { annotations: { note: 'first', 'kubectl.kubernetes.io/last-applied-configuration': '{}' } };
+    s.create(DEPLOYMENT, { metadata, ...workload({ replicas: 2, revisionHistoryLimit: 0, minReadySeconds: 3 }) });
+    followSets(s);
+    s.patch(DEPLOYMENT, withImage('httpd'));
+    followSets(s, 2);
+    s.reject(/DELETE/);
+    followSets(s);
+    s.patch(DEPLOYMENT, { spec: { minReadySeconds: 0 } });
+  },
+);
 
 story('deadline', 'a rollout times out after its deadline, and a rollback removes the unavailable pods first', (s) => {
   running(s, { replicas: 4, progressDeadlineSeconds: 10, ...rolling(1, 1) });
@@ -79,21 +90,35 @@ story('recreate', 'with the strategy Recreate, the new ReplicaSet waits until th
   followSets(s);
 });
 
-story('failures', 'a Deployment reports a ReplicaSet that cannot be created, and the failures of its ReplicaSet', (s) => {
-  s.reject(/POST .*replicasets/, 'Forbidden');
-  s.reject(/POST .*replicasets/, 'AlreadyExists');
-  s.create(DEPLOYMENT, workload());
-  const [set = ''] = s.names('replicasets');
-  const failure = { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message: 'quota', lastTransitionTime: s.timestamp };
-  s.setStatus(set, { conditions: [failure] });
-  s.setStatus(set, { conditions: null });
-  s.patch(DEPLOYMENT, { spec: { progressDeadlineSeconds: 2_147_483_647 } });
-});
+story(
+  'failures',
+  'a Deployment reports a ReplicaSet that cannot be created, and the failures of its ReplicaSet',
+  (s) => {
+    s.reject(/POST .*replicasets/, 'Forbidden');
+    s.reject(/POST .*replicasets/, 'AlreadyExists');
+    s.create(DEPLOYMENT, workload());
+    const [set = ''] = s.names('replicasets');
+    const failure = {
+      type: 'ReplicaFailure',
+      status: 'True',
+      reason: 'FailedCreate',
+      message: 'quota',
+      lastTransitionTime: s.timestamp,
+    };
+    s.setStatus(set, { conditions: [failure] });
+    s.setStatus(set, { conditions: null });
+    s.patch(DEPLOYMENT, { spec: { progressDeadlineSeconds: 2_147_483_647 } });
+  },
+);
 
-story('adoption', 'a Deployment adopts a ReplicaSet with its template, and only counts once it is being deleted', (s) => {
-  s.create('replicasets/manual', { metadata: { labels: WEB }, ...workload({ replicas: 3 }) });
-  s.create(DEPLOYMENT, { metadata: { finalizers: ['example.com/keep'] }, ...workload() });
-  s.create('replicasets/late', { metadata: { labels: WEB }, ...workload({ replicas: 0 }, { hostname: 'late' }) });
-  s.delete(DEPLOYMENT);
-  s.delete('replicasets/manual');
-});
+story(
+  'adoption',
+  'a Deployment adopts a ReplicaSet with its template, and only counts once it is being deleted',
+  (s) => {
+    s.create('replicasets/manual', { metadata: { labels: WEB }, ...workload({ replicas: 3 }) });
+    s.create(DEPLOYMENT, { metadata: { finalizers: ['example.com/keep'] }, ...workload() });
+    s.create('replicasets/late', { metadata: { labels: WEB }, ...workload({ replicas: 0 }, { hostname: 'late' }) });
+    s.delete(DEPLOYMENT);
+    s.delete('replicasets/manual');
+  },
+);

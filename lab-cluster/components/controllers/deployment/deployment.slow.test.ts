@@ -26,7 +26,8 @@ function list<T extends KubeObject>(cluster: Cluster, where: string): readonly T
 }
 
 const podsOf = (cluster: Cluster): readonly Pod[] => list<Pod>(cluster, '/api/v1/namespaces/default/pods');
-const setsOf = (cluster: Cluster): readonly ReplicaSet[] => list<ReplicaSet>(cluster, '/apis/apps/v1/namespaces/default/replicasets');
+const setsOf = (cluster: Cluster): readonly ReplicaSet[] =>
+  list<ReplicaSet>(cluster, '/apis/apps/v1/namespaces/default/replicasets');
 /** The wanted sizes of all ReplicaSets, smallest first. */
 const sizesOf = (cluster: Cluster): number[] =>
   setsOf(cluster)
@@ -58,7 +59,9 @@ function started(replicas: number, spec: object = {}): Cluster {
 
 describe('a Deployment', () => {
   test('respects maxUnavailable and maxSurge during a rolling update', () => {
-    const cluster = started(4, { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } } });
+    const cluster = started(4, {
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } },
+    });
     ask(cluster, 'PATCH', `${path}/web`, withImage('httpd:2.4'));
     const endUs = cluster.nowUs + 120 * second;
     let most = 0;
@@ -123,7 +126,9 @@ describe('a Deployment', () => {
   });
 
   test('distributes new pods in proportion when it is scaled during a rolling update', () => {
-    const cluster = started(10, { strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } } });
+    const cluster = started(10, {
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } },
+    });
     ask(cluster, 'PATCH', `${path}/web`, withImage('nginx:does-not-exist'));
     run(cluster, 5);
     expect(sizesOf(cluster)).toEqual([5, 8]);

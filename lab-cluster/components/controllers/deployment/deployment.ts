@@ -39,8 +39,8 @@ export const deploymentController = defineController({
 });
 
 /**
- * Runs one pass for the Deployment with this key. Like all work in the simulation, it is a generator: `yield*` waits in virtual time,
- * as `await` would in real time.
+ * Runs one pass for the Deployment with this key. Like all work in the simulation, it is a generator: `yield*` waits in
+ * virtual time, as `await` would in real time.
  */
 function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const deployment = tools.informer(deployments).get(key);
@@ -86,7 +86,10 @@ function reportOf({ deployment, current, acts }: DeploymentPass, sets: readonly 
   });
 }
 
-/** Decides whether to roll out, only to scale, or only to update the status. Returns the error of a request that failed, if any. */
+/**
+ * Decides whether to roll out, only to scale, or only to update the status. Returns the error of a request that failed,
+ * if any.
+ */
 function* sync(pass: DeploymentPass, sets: readonly ReplicaSet[]): Task<Status | undefined> {
   const { deployment } = pass;
   if (isEmptySelector(deployment.spec.selector)) return yield* rejectEmptySelector(pass);
@@ -143,7 +146,9 @@ function* rejectEmptySelector(pass: DeploymentPass): Task<Status | undefined> {
   return yield* writeDeploymentStatus(pass, { type: 'selects-all' });
 }
 
-/** Writes a condition when a rollout is paused or resumed, because the progress deadline does not run during a pause. */
+/**
+ * Writes a condition when a rollout is paused or resumed, because the progress deadline does not run during a pause.
+ */
 function* writePauseCondition(pass: DeploymentPass): Task<Status | undefined> {
   const { deployment } = pass;
   const present = conditionOf(deployment.status.conditions, 'Progressing');
@@ -153,7 +158,10 @@ function* writePauseCondition(pass: DeploymentPass): Task<Status | undefined> {
   const reason = paused ? 'DeploymentPaused' : 'DeploymentResumed';
   const message = paused ? 'Deployment is paused' : 'Deployment is resumed';
   const condition = deploymentCondition(pass, 'Progressing', 'Unknown', reason, message);
-  pass.deployment = { ...deployment, status: { ...deployment.status, conditions: withCondition(deployment.status.conditions, condition) } };
+  pass.deployment = {
+    ...deployment,
+    status: { ...deployment.status, conditions: withCondition(deployment.status.conditions, condition) },
+  };
   return yield* writeDeploymentStatus(pass, { type: paused ? 'pause' : 'resume' });
 }
 
@@ -164,7 +172,8 @@ function keysOfReplicaSet(set: ReplicaSet, tools: Tools): readonly string[] {
   if (owner !== undefined) return owner.kind === 'Deployment' ? [`${namespace}/${owner.name}`] : [];
   const keys: string[] = [];
   for (const deployment of tools.informer(deployments).list()) {
-    if (deployment.metadata.namespace === namespace && matchesSelector(deployment.spec.selector, labels)) keys.push(keyOf(deployment));
+    if (deployment.metadata.namespace === namespace && matchesSelector(deployment.spec.selector, labels))
+      keys.push(keyOf(deployment));
   }
   return keys;
 }

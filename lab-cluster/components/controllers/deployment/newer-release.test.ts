@@ -13,7 +13,10 @@ test('workloads keep their pods, and only a new ReplicaSet gets another hash', (
   const client = new ClusterClient(cluster);
   const create = (plural: string): void => {
     const template = { metadata: { labels: { plural } }, spec: { containers: [{ name: 'a', image: 'nginx:1.27' }] } };
-    client.post(`${APPS}/${plural}`, { metadata: { name: 'a' }, spec: { selector: { matchLabels: { plural } }, template } });
+    client.post(`${APPS}/${plural}`, {
+      metadata: { name: 'a' },
+      spec: { selector: { matchLabels: { plural } }, template },
+    });
   };
   const pods = () => client.list('/api/v1/namespaces/default/pods').map(({ metadata }) => metadata.uid);
   const sets = () => client.list(`${APPS}/replicasets`).map(({ metadata }) => metadata.name);

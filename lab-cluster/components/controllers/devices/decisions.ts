@@ -14,10 +14,14 @@ function sawTaint({ pod, device, taint }: Tainted): string {
   return `device ${deviceKey(device)} of pod ${pod} has the taint ${deviceTaintText(taint)}`;
 }
 
-export const deviceTaintTolerated = decisionType<Tainted & { seconds: number }>('device-taint.wait', 'waits', (facts) => ({
-  saw: sawTaint(facts),
-  decided: `its claim tolerates that for another ${facts.seconds} s`,
-}));
+export const deviceTaintTolerated = decisionType<Tainted & { seconds: number }>(
+  'device-taint.wait',
+  'waits',
+  (facts) => ({
+    saw: sawTaint(facts),
+    decided: `its claim tolerates that for another ${facts.seconds} s`,
+  }),
+);
 
 export const evictedFromDevice = decisionType<Tainted>('device-taint.evict', 'acted', (facts) => ({
   did: `evicted pod ${facts.pod}`,
@@ -27,11 +31,15 @@ export const evictedFromDevice = decisionType<Tainted>('device-taint.evict', 'ac
   wrote: `deleted pod ${facts.pod}`,
 }));
 
-export const taintRuleReported = decisionType<{ name: string; message: string }>('device-taint.report', 'acted', ({ name, message }) => ({
-  saw: message || 'the rule affects no pod',
-  decided: 'update its status',
-  wrote: `status of ${name}`,
-}));
+export const taintRuleReported = decisionType<{ name: string; message: string }>(
+  'device-taint.report',
+  'acted',
+  ({ name, message }) => ({
+    saw: message || 'the rule affects no pod',
+    decided: 'update its status',
+    wrote: `status of ${name}`,
+  }),
+);
 
 export const deviceClaimsCreated = decisionType<{ pod: string; claims: readonly string[] }>(
   'resource-claim.create',
@@ -75,9 +83,13 @@ export const deviceClaimDeleted = decisionType<string>('resource-claim.delete', 
   wrote: `deleted ${name}`,
 }));
 
-export const devicesFreed = decisionType<{ name: string; devices: number }>('resource-claim.free', 'acted', ({ name, devices }) => ({
-  did: `freed ${counted(devices, 'device')} of ResourceClaim ${name}`,
-  saw: 'no pod uses the claim',
-  decided: 'free its devices',
-  wrote: `status and finalizer of ${name}`,
-}));
+export const devicesFreed = decisionType<{ name: string; devices: number }>(
+  'resource-claim.free',
+  'acted',
+  ({ name, devices }) => ({
+    did: `freed ${counted(devices, 'device')} of ResourceClaim ${name}`,
+    saw: 'no pod uses the claim',
+    decided: 'free its devices',
+    wrote: `status and finalizer of ${name}`,
+  }),
+);

@@ -1,4 +1,5 @@
-// Deletes pods whose devices have a NoExecute taint that their claims do not tolerate, and reports the progress in DeviceTaintRules.
+// Deletes pods whose devices have a NoExecute taint that their claims do not tolerate, and reports the progress in
+// DeviceTaintRules.
 // Models pkg/controller/devicetainteviction.
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -74,7 +75,10 @@ function activeRules(tools: Tools<Memory>): readonly DeviceTaintRule[] {
   return followsRules(tools) ? [...tools.informer(deviceTaintRules).list()] : [];
 }
 
-function consumers(tools: Tools<Memory>, claims: Iterable<ResourceClaim> = tools.informer(resourceClaims).list()): readonly Pod[] {
+function consumers(
+  tools: Tools<Memory>,
+  claims: Iterable<ResourceClaim> = tools.informer(resourceClaims).list(),
+): readonly Pod[] {
   const keys = [...claims].flatMap(({ metadata, status }) =>
     (status.reservedFor ?? []).filter(isPodConsumer).map(({ name }) => `${metadata.namespace}/${name}`),
   );
@@ -83,7 +87,9 @@ function consumers(tools: Tools<Memory>, claims: Iterable<ResourceClaim> = tools
 
 function affectedKeys(tools: Tools<Memory>, candidates: readonly Pod[]): readonly string[] {
   return candidates
-    .filter((pod) => tools.memory.planned.has(keyOf(pod)) || evictionsOf(tools, pod, (id) => allTaints(tools, id)).length > 0)
+    .filter(
+      (pod) => tools.memory.planned.has(keyOf(pod)) || evictionsOf(tools, pod, (id) => allTaints(tools, id)).length > 0,
+    )
     .map(keyOf);
 }
 
@@ -101,7 +107,9 @@ function evictionsOf(tools: Tools<Memory>, pod: Pod, taintsOf: (id: DeviceId) =>
   if (!pod.spec.nodeName || pod.metadata.deletionTimestamp !== undefined) return [];
   const claims = resourceClaimKeys(pod).flatMap((key) => tools.informer(resourceClaims).get(key) ?? []);
   const results = claims.filter((claim) => isReservedFor(claim, pod)).flatMap(allocatedDevices);
-  const evictions = results.flatMap((result) => taintsOf(result).map((taint) => ({ result, taint, atMs: evictionTimeMs(result, taint) })));
+  const evictions = results.flatMap((result) =>
+    taintsOf(result).map((taint) => ({ result, taint, atMs: evictionTimeMs(result, taint) })),
+  );
   return evictions.filter(({ atMs }) => atMs < Infinity).sort((a, b) => a.atMs - b.atMs);
 }
 
@@ -138,9 +146,23 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
   recorder.event(ctx, pod, 'Normal', REASON, 'Marking for deletion');
   const message = 'Device Taint manager: deleting due to NoExecute taint';
   const conditions = [
-    { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByDeviceTaintManager', message, lastTransitionTime: sim.clock.timestamp },
+    {
+      type: 'DisruptionTarget',
+      status: 'True',
+      reason: 'DeletionByDeviceTaintManager',
+      message,
+      lastTransitionTime: sim.clock.timestamp,
+    },
   ];
-  const marked = yield* client.patch(ctx, pods, namespace, name, { metadata: { uid }, status: { conditions } }, 'strategic', 'status');
+  const marked = yield* client.patch(
+    ctx,
+    pods,
+    namespace,
+    name,
+    { metadata: { uid }, status: { conditions } },
+    'strategic',
+    'status',
+  );
   const deleted = marked.ok ? yield* client.delete(ctx, pods, namespace, name, { preconditions: { uid } }) : marked;
   if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status);
   for (const { metadata, spec } of rules)
@@ -155,12 +177,21 @@ function* reportProgress(tools: Tools<Memory>, ctx: Context, name: string): Task
   const { uid, generation } = rule.metadata;
   const count = tools.memory.evicted.get(uid)?.size ?? 0;
   const [reason, text] = progressOf(tools, rule, count);
-  const message = `${text} ${count === 0 ? '' : `${counted(count, 'pod')} evicted since starting the controller.`}`.trim();
+  const message =
+    `${text} ${count === 0 ? '' : `${counted(count, 'pod')} evicted since starting the controller.`}`.trim();
   const old: Condition | undefined = conditionOf(rule.status.conditions, PROGRESS);
-  if (old?.observedGeneration === generation && (reason === 'NoEffect' || (old?.message ?? '') === message)) return done(nothingToDo);
+  if (old?.observedGeneration === generation && (reason === 'NoEffect' || (old?.message ?? '') === message))
+    return done(nothingToDo);
   const status = reason === 'PodsPendingEviction' ? 'True' : 'False';
   const conditions = [
-    { type: PROGRESS, status, reason, message, observedGeneration: generation, lastTransitionTime: tools.sim.clock.timestamp },
+    {
+      type: PROGRESS,
+      status,
+      reason,
+      message,
+      observedGeneration: generation,
+      lastTransitionTime: tools.sim.clock.timestamp,
+    },
   ];
   const written = yield* tools.client.patch(
     ctx,
@@ -174,10 +205,15 @@ function* reportProgress(tools: Tools<Memory>, ctx: Context, name: string): Task
   return written.ok ? done(taintRuleReported({ name, message })) : retry(written.status);
 }
 
-function progressOf(tools: Tools<Memory>, rule: DeviceTaintRule, evicted: number): readonly [reason: string, message: string] {
+function progressOf(
+  tools: Tools<Memory>,
+  rule: DeviceTaintRule,
+  evicted: number,
+): readonly [reason: string, message: string] {
   const { effect } = rule.spec.taint;
   if (effect === 'NoSchedule') return ['OtherEffect', 'Eviction only happens for the NoExecute effect.'];
-  const taintsOf = (id: DeviceId): readonly DeviceTaint[] => taintsByRules([rule], id).map((taint) => ({ ...taint, effect: 'NoExecute' }));
+  const taintsOf = (id: DeviceId): readonly DeviceTaint[] =>
+    taintsByRules([rule], id).map((taint) => ({ ...taint, effect: 'NoExecute' }));
   const doomed = consumers(tools).filter((pod) => evictionsOf(tools, pod, taintsOf).length > 0);
   const { size } = new Set(doomed.map(({ metadata }) => metadata.namespace));
   const [subject, where] = [counted(doomed.length, 'pod'), size === 1 ? '1 namespace' : `${size} different namespaces`];
@@ -191,5 +227,8 @@ function progressOf(tools: Tools<Memory>, rule: DeviceTaintRule, evicted: number
     'allocated device',
   );
   const forecast = `${published} selected. ${allocated} selected. ${subject} would be evicted in ${where} if the effect was NoExecute.`;
-  return ['NoEffect', `${forecast} This information will not be updated again. Recreate the DeviceTaintRule to trigger an update.`];
+  return [
+    'NoEffect',
+    `${forecast} This information will not be updated again. Recreate the DeviceTaintRule to trigger an update.`,
+  ];
 }

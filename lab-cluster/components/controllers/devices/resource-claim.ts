@@ -1,4 +1,5 @@
-// The ResourceClaim controller: creates the claims of pods from templates, and frees their devices when the pods are done.
+// The ResourceClaim controller: creates the claims of pods from templates, and frees their devices when the pods are
+// done.
 // Models pkg/controller/resourceclaim/controller.go.
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -66,7 +67,8 @@ export const resourceClaimController = defineController<Memory>({
       const see = (pod: Pod, ctx: Context): void => {
         if (!usesDevices(pod)) return;
         if (isDone(pod)) freeClaims(pod, ctx);
-        else if (lackingEntries(tools, pod).length + unreservedKeys(tools, pod).length > 0) tools.queue.add(POD + keyOf(pod), ctx);
+        else if (lackingEntries(tools, pod).length + unreservedKeys(tools, pod).length > 0)
+          tools.queue.add(POD + keyOf(pod), ctx);
       };
       return { add: see, update: (pod, _, ctx) => see(pod, ctx), delete: freeClaims };
     }),
@@ -111,14 +113,18 @@ function generatedClaim(tools: Tools<Memory>, pod: Pod, { name }: PodResourceCla
 
 function lackingEntries(tools: Tools<Memory>, pod: Pod): readonly PodResourceClaim[] {
   return (pod.spec.resourceClaims ?? []).filter(
-    (entry) => resourceClaimName(pod, entry) !== (entry.resourceClaimName ?? generatedClaim(tools, pod, entry)?.metadata.name ?? ''),
+    (entry) =>
+      resourceClaimName(pod, entry) !==
+      (entry.resourceClaimName ?? generatedClaim(tools, pod, entry)?.metadata.name ?? ''),
   );
 }
 
 /** A pod that was created with a node has bypassed the scheduler, which reserves claims. */
 function unreservedKeys(tools: Tools<Memory>, pod: Pod): readonly string[] {
   const isOpen = (claim: ResourceClaim | undefined): boolean => claim === undefined || !isReservedFor(claim, pod);
-  return pod.spec.nodeName ? resourceClaimKeys(pod).filter((key) => isOpen(tools.informer(resourceClaims).get(key))) : [];
+  return pod.spec.nodeName
+    ? resourceClaimKeys(pod).filter((key) => isOpen(tools.informer(resourceClaims).get(key)))
+    : [];
 }
 
 function* equipPod(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
@@ -132,7 +138,13 @@ function* equipPod(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcom
     const claim = generatedClaim(tools, pod, entry) ?? (yield* claimFromTemplate(tools, ctx, pod, entry));
     if (typeof claim === 'string') {
       memory.waiting.add(key);
-      tools.recorder.event(ctx, pod, 'Warning', 'FailedResourceClaimCreation', `PodResourceClaim ${entry.name}: ${claim}`);
+      tools.recorder.event(
+        ctx,
+        pod,
+        'Warning',
+        'FailedResourceClaimCreation',
+        `PodResourceClaim ${entry.name}: ${claim}`,
+      );
       return retry(claim);
     }
     resourceClaimStatuses.push({ name: entry.name, resourceClaimName: claim.metadata.name });
@@ -147,7 +159,10 @@ function* equipPod(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcom
     'strategic',
     'status',
   );
-  const report = deviceClaimsCreated({ pod: name, claims: resourceClaimStatuses.map((entry) => entry.resourceClaimName ?? '') });
+  const report = deviceClaimsCreated({
+    pod: name,
+    claims: resourceClaimStatuses.map((entry) => entry.resourceClaimName ?? ''),
+  });
   return afterWrite(patched, report);
 }
 
@@ -160,7 +175,8 @@ function* claimFromTemplate(
 ): Task<ResourceClaim | string> {
   const { namespace = '' } = pod.metadata;
   const template = tools.informer(resourceClaimTemplates).get(`${namespace}/${source}`)?.spec;
-  if (template === undefined) return `resource claim template "${source}": resourceclaimtemplate.resource.k8s.io "${source}" not found`;
+  if (template === undefined)
+    return `resource claim template "${source}": resourceclaimtemplate.resource.k8s.io "${source}" not found`;
   const whole = `${pod.metadata.name}-${name}-`;
   const generateName =
     whole.length <= MAX_PREFIX
@@ -207,20 +223,30 @@ function* freeClaim(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
     const known = tools.informer(pods).get(`${namespace}/${consumer.name}`);
     // The informer may not have a new pod yet.
     const live =
-      isPodConsumer(consumer) && known?.metadata.uid !== consumer.uid ? yield* client.get(ctx, pods, namespace, consumer.name) : undefined;
+      isPodConsumer(consumer) && known?.metadata.uid !== consumer.uid
+        ? yield* client.get(ctx, pods, namespace, consumer.name)
+        : undefined;
     if (live?.ok === false && live.status.reason !== 'NotFound') return retry(live.status);
     const pod = live?.ok === true ? live.value : known;
     if (!isPodConsumer(consumer) || (pod?.metadata.uid === consumer.uid && !isDone(pod))) reservedFor.push(consumer);
   }
   const hasLostPod = reservedFor.length < (claim.status.reservedFor?.length ?? 0);
-  if (reservedFor.length === 0 && finalizers.includes(CLAIM_FINALIZER) && (hasLostPod || deletionTimestamp !== undefined))
+  if (
+    reservedFor.length === 0 &&
+    finalizers.includes(CLAIM_FINALIZER) &&
+    (hasLostPod || deletionTimestamp !== undefined)
+  )
     return yield* deallocate(tools, ctx, claim);
   if (hasLostPod) {
-    const written = yield* client.updateStatus(ctx, resourceClaims, { ...claim, status: { ...claim.status, reservedFor } });
+    const written = yield* client.updateStatus(ctx, resourceClaims, {
+      ...claim,
+      status: { ...claim.status, reservedFor },
+    });
     return written.ok ? done(reservationsRemoved({ name, users: reservedFor.length })) : retry(written.status);
   }
   const owner = ownerPod(tools, claim);
-  if (reservedFor.length > 0 || owner === undefined || !isDone(owner) || deletionTimestamp !== undefined) return done(nothingToDo);
+  if (reservedFor.length > 0 || owner === undefined || !isDone(owner) || deletionTimestamp !== undefined)
+    return done(nothingToDo);
   const deleted = yield* client.delete(ctx, resourceClaims, namespace, name);
   return deleted.ok || deleted.status.reason === 'NotFound' ? done(deviceClaimDeleted(name)) : retry(deleted.status);
 }
@@ -228,6 +254,8 @@ function* freeClaim(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
 function* deallocate({ client }: Tools<Memory>, ctx: Context, claim: ResourceClaim): Task<Outcome> {
   const { name } = claim.metadata;
   const cleared = yield* client.updateStatus(ctx, resourceClaims, { ...claim, status: {} });
-  const written = cleared.ok ? yield* client.update(ctx, resourceClaims, withoutFinalizer(cleared.value, CLAIM_FINALIZER)) : cleared;
+  const written = cleared.ok
+    ? yield* client.update(ctx, resourceClaims, withoutFinalizer(cleared.value, CLAIM_FINALIZER))
+    : cleared;
   return afterWrite(written, devicesFreed({ name, devices: allocatedDevices(claim).length }));
 }

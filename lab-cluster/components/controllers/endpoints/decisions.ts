@@ -25,15 +25,23 @@ export const endpointsDeleted = decisionType<string>('endpoints.delete', 'acted'
   wrote: `deleted endpoints/${key}`,
 }));
 
-export const endpointsMirrored = decisionType<{ key: string; addresses: number }>('mirroring.copy', 'acted', ({ key, addresses }) => ({
-  saw: `${counted(addresses, 'address')} in endpoints ${key}`,
-  decided: 'copy them to EndpointSlices',
-}));
+export const endpointsMirrored = decisionType<{ key: string; addresses: number }>(
+  'mirroring.copy',
+  'acted',
+  ({ key, addresses }) => ({
+    saw: `${counted(addresses, 'address')} in endpoints ${key}`,
+    decided: 'copy them to EndpointSlices',
+  }),
+);
 
-export const mirrorsDeleted = decisionType<{ key: string; slices: number }>('mirroring.delete', 'acted', ({ key, slices }) => ({
-  saw: `endpoints ${key} need no copy`,
-  decided: `delete ${counted(slices, 'slice')}`,
-}));
+export const mirrorsDeleted = decisionType<{ key: string; slices: number }>(
+  'mirroring.delete',
+  'acted',
+  ({ key, slices }) => ({
+    saw: `endpoints ${key} need no copy`,
+    decided: `delete ${counted(slices, 'slice')}`,
+  }),
+);
 
 export const nothingSelected = decisionType<{ service: string; externalName: string | undefined }>(
   'endpointslice.no-selector',
@@ -50,8 +58,9 @@ export const nothingSelected = decisionType<{ service: string; externalName: str
 );
 
 /**
- * What a pass of the EndpointSlice controller records. It counts the pods and doesn't list them, because a Service can have thousands.
- * `explain/request-flow/endpoint-change.ts` finds the addresses that came or left in the stored versions.
+ * What a pass of the EndpointSlice controller records. It counts the pods and doesn't list them, because a Service can
+ * have thousands. `explain/request-flow/endpoint-change.ts` finds the addresses that came or left in the stored
+ * versions.
  */
 interface SliceSync {
   readonly key: string;
@@ -69,7 +78,9 @@ export const slicesSynced = defineDecision<SliceSync>({
   outcome: ({ created, updated, deleted }) => (created + updated + deleted > 0 ? 'acted' : 'unchanged'),
   words({ key, service, endpoints, slices, created, updated, deleted }) {
     const saw = `${counted(endpoints, 'endpoint')} behind service ${key}, ${counted(slices, 'slice')}`;
-    const changes = Object.entries({ create: created, update: updated, delete: deleted }).filter(([, count]) => count > 0);
+    const changes = Object.entries({ create: created, update: updated, delete: deleted }).filter(
+      ([, count]) => count > 0,
+    );
     if (changes.length === 0) return { saw, decided: 'its slices are up to date' };
     return {
       did: `listed ${counted(endpoints, 'pod')} behind Service ${service}`,

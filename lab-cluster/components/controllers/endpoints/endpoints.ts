@@ -1,4 +1,5 @@
-// The Endpoints controller: writes the addresses behind a Service into one object, for clients that do not read EndpointSlices.
+// The Endpoints controller: writes the addresses behind a Service into one object, for clients that do not read
+// EndpointSlices.
 // Models pkg/controller/endpoint/endpoints_controller.go.
 import {
   endpoints,
@@ -61,7 +62,11 @@ function* reconcile(tools: Tools<ServiceMembers>, ctx: Context, key: string): Ta
   const { subsets, ready, truncated } = subsetsOf(service, tools.memory.of(key));
   const current = tools.informer(endpoints).get(key);
   const labels = labelsOf(service);
-  if (current !== undefined && sameSubsets(current.subsets ?? [], subsets) && deepEqual(current.metadata.labels, labels)) {
+  if (
+    current !== undefined &&
+    sameSubsets(current.subsets ?? [], subsets) &&
+    deepEqual(current.metadata.labels, labels)
+  ) {
     return done(endpointsSynced({ key, ready, verb: undefined }));
   }
   const annotations = {
@@ -80,17 +85,28 @@ interface Wanted {
   readonly subsets: readonly EndpointSubset[];
 }
 
-function* write(tools: Tools<ServiceMembers>, ctx: Context, service: Service, wanted: Wanted, report: Decision): Task<Outcome> {
+function* write(
+  tools: Tools<ServiceMembers>,
+  ctx: Context,
+  service: Service,
+  wanted: Wanted,
+  report: Decision,
+): Task<Outcome> {
   const { current, labels, annotations, subsets } = wanted;
   const { name, namespace = '' } = service.metadata;
   const metadata = { name, namespace, labels, annotations };
   const written =
     current === undefined
       ? yield* tools.client.create(ctx, endpoints, { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets })
-      : yield* tools.client.update(ctx, endpoints, { ...current, metadata: { ...current.metadata, labels, annotations }, subsets });
+      : yield* tools.client.update(ctx, endpoints, {
+          ...current,
+          metadata: { ...current.metadata, labels, annotations },
+          subsets,
+        });
   if (written.ok) return done(report);
   if (isNamespaceTerminating(written.status)) return done(attempted(report));
-  const [reason, verb] = current === undefined ? ['FailedToCreateEndpoint', 'create'] : ['FailedToUpdateEndpoint', 'update'];
+  const [reason, verb] =
+    current === undefined ? ['FailedToCreateEndpoint', 'create'] : ['FailedToUpdateEndpoint', 'update'];
   tools.recorder.event(
     ctx,
     current ?? service,

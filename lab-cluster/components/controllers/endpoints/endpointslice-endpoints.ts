@@ -8,13 +8,19 @@ import type { PortGroup } from './endpointslice-plan.ts';
 import { hasEndpoint, hostnameOf, PortGroups, resolvePorts } from './service-members.ts';
 
 /** The endpoints of a Service's pods, by their ports. */
-export function groupsOf(service: Service, members: Iterable<Pod>, zoneOf: (node: string) => string | undefined): readonly PortGroup[] {
+export function groupsOf(
+  service: Service,
+  members: Iterable<Pod>,
+  zoneOf: (node: string) => string | undefined,
+): readonly PortGroup[] {
   const groups = new PortGroups<{ readonly ports: PortGroup['ports']; readonly endpoints: Endpoint[] }>();
   for (const pod of members) {
     if (!hasEndpoint(pod, 'with-terminating')) continue;
     const ports = resolvePorts(service, pod);
     // A pod that lacks the named ports is listed too, in a slice without ports.
-    groups.of(ports, () => ({ ports, endpoints: [] })).endpoints.push(endpointOf(service, pod, zoneOf(pod.spec.nodeName ?? '')));
+    groups
+      .of(ports, () => ({ ports, endpoints: [] }))
+      .endpoints.push(endpointOf(service, pod, zoneOf(pod.spec.nodeName ?? '')));
   }
   return groups.all();
 }
@@ -22,10 +28,13 @@ export function groupsOf(service: Service, members: Iterable<Pod>, zoneOf: (node
 /** Caches one object for each version of a pod, so that a pass over a large Service creates none. */
 const endpointsOfPods = new WeakMap<Pod, Endpoint>();
 
-/** The hints for kube-proxy that spec.trafficDistribution asks for. Models staging/src/k8s.io/endpointslice/trafficdist. */
+/**
+ * The hints for kube-proxy that spec.trafficDistribution asks for. Models staging/src/k8s.io/endpointslice/trafficdist.
+ */
 function hintsOf({ spec }: Service, { conditions, zone, nodeName }: Endpoint): Endpoint['hints'] {
   if (spec.trafficDistribution === undefined || conditions?.ready !== true) return undefined;
-  const forNodes = spec.trafficDistribution === 'PreferSameNode' && nodeName !== undefined ? { forNodes: [{ name: nodeName }] } : {};
+  const forNodes =
+    spec.trafficDistribution === 'PreferSameNode' && nodeName !== undefined ? { forNodes: [{ name: nodeName }] } : {};
   if (zone === undefined && forNodes.forNodes === undefined) return undefined;
   return { ...(zone === undefined ? {} : { forZones: [{ name: zone }] }), ...forNodes };
 }

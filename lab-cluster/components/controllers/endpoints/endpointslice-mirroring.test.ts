@@ -9,7 +9,10 @@ const CORE = '/api/v1/namespaces/default';
 
 function ask(cluster: Cluster, method: 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: unknown): void {
   const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
-  cluster.apply({ type: 'api', request: { method, path: `${CORE}/${path}`, headers, ...(body === undefined ? {} : { body }) } });
+  cluster.apply({
+    type: 'api',
+    request: { method, path: `${CORE}/${path}`, headers, ...(body === undefined ? {} : { body }) },
+  });
   cluster.runUntil(cluster.nowUs + 1_000_000);
 }
 
@@ -23,7 +26,10 @@ function addresses(cluster: Cluster): readonly string[] {
   return mirrors(cluster).flatMap(({ endpoints }) => endpoints.map((endpoint) => endpoint.addresses[0] ?? ''));
 }
 
-const subset = (...ips: readonly string[]): object => ({ addresses: ips.map((ip) => ({ ip })), ports: [{ port: 5432 }] });
+const subset = (...ips: readonly string[]): object => ({
+  addresses: ips.map((ip) => ({ ip })),
+  ports: [{ port: 5432 }],
+});
 
 test('the addresses of a Service without a selector are copied, changed and removed with its Endpoints', () => {
   const cluster = bootedCluster();
@@ -38,7 +44,9 @@ test('the addresses of a Service without a selector are copied, changed and remo
   ask(cluster, 'PUT', 'endpoints/database', { ...endpoints, subsets: [subset('192.0.2.8')] });
   expect(addresses(cluster)).toEqual(['192.0.2.8']);
 
-  ask(cluster, 'PATCH', 'endpoints/database', { metadata: { labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } } });
+  ask(cluster, 'PATCH', 'endpoints/database', {
+    metadata: { labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
+  });
   expect(mirrors(cluster)).toEqual([]);
   ask(cluster, 'PATCH', 'endpoints/database', { metadata: { labels: null } });
   expect(addresses(cluster)).toEqual(['192.0.2.8']);

@@ -1,7 +1,12 @@
-// The EndpointSlice mirroring controller: copies the addresses that users write into Endpoints to EndpointSlices, which kube-proxy and
-// the DNS server read. It leaves Services with a selector to the EndpointSlice controller.
+// The EndpointSlice mirroring controller: copies the addresses that users write into Endpoints to EndpointSlices, which
+// kube-proxy and the DNS server read. It leaves Services with a selector to the EndpointSlice controller.
 // Models pkg/controller/endpointslicemirroring.
-import { type EndpointAddress, endpoints, type Endpoints, type EndpointSubset } from '../../../api/core/endpoints/kind.ts';
+import {
+  type EndpointAddress,
+  endpoints,
+  type Endpoints,
+  type EndpointSubset,
+} from '../../../api/core/endpoints/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import type { Endpoint, EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
@@ -24,7 +29,10 @@ const serviceNameLabel = 'kubernetes.io/service-name';
 const skipLabel = 'endpointslice.kubernetes.io/skip-mirror';
 const leaderAnnotation = 'control-plane.alpha.kubernetes.io/leader';
 /** Annotations of the Endpoints that say nothing about the slices. */
-const ownAnnotations = ['endpoints.kubernetes.io/last-change-trigger-time', 'kubectl.kubernetes.io/last-applied-configuration'];
+const ownAnnotations = [
+  'endpoints.kubernetes.io/last-change-trigger-time',
+  'kubectl.kubernetes.io/last-applied-configuration',
+];
 /** --mirroring-max-endpoints-per-subset */
 const addressesMost = 1_000;
 const byService = 'mirrored-service';
@@ -44,7 +52,8 @@ export const endpointSliceMirroringController = defineController({
 function changed(tools: Tools) {
   const see = (object: KubeObject, ctx: Context): void => {
     const key = keyOf(object);
-    if (tools.informer(services).get(key)?.spec.selector === undefined || mirrorsOf(tools, key).length > 0) tools.queue.add(key, ctx);
+    if (tools.informer(services).get(key)?.spec.selector === undefined || mirrorsOf(tools, key).length > 0)
+      tools.queue.add(key, ctx);
   };
   return { add: see, update: (object: KubeObject, _: KubeObject, ctx: Context): void => see(object, ctx), delete: see };
 }
@@ -73,7 +82,8 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   const source = tools.informer(endpoints).get(key);
   const service = tools.informer(services).get(key);
   const present = mirrorsOf(tools, key);
-  const isMirrored = source !== undefined && isWanted(source) && service !== undefined && service.spec.selector === undefined;
+  const isMirrored =
+    source !== undefined && isWanted(source) && service !== undefined && service.spec.selector === undefined;
   const groups = isMirrored ? (source.subsets ?? []).map(groupOf) : [];
   const count = groups.reduce((sum, group) => sum + group.endpoints.length, 0);
   if (!isMirrored || count === 0) {
@@ -95,7 +105,10 @@ function isWanted({ metadata: { labels = {}, annotations = {} } }: Endpoints): b
 }
 
 function groupOf({ addresses = [], notReadyAddresses = [], ports = [] }: EndpointSubset): PortGroup {
-  const all = [...addresses.map((address) => endpointOf(address, true)), ...notReadyAddresses.map((address) => endpointOf(address, false))];
+  const all = [
+    ...addresses.map((address) => endpointOf(address, true)),
+    ...notReadyAddresses.map((address) => endpointOf(address, false)),
+  ];
   return {
     ports: ports.map(({ name = '', port, protocol = 'TCP', ...rest }) => ({ name, port, protocol, ...rest })),
     endpoints: all.slice(0, addressesMost),
@@ -113,7 +126,9 @@ function endpointOf({ ip, hostname, nodeName, targetRef }: EndpointAddress, read
 }
 
 function reportSkipped({ recorder }: Tools, ctx: Context, source: Endpoints): void {
-  const sizes = (source.subsets ?? []).map(({ addresses = [], notReadyAddresses = [] }) => addresses.length + notReadyAddresses.length);
+  const sizes = (source.subsets ?? []).map(
+    ({ addresses = [], notReadyAddresses = [] }) => addresses.length + notReadyAddresses.length,
+  );
   const skipped = sizes.reduce((sum, size) => sum + Math.max(0, size - addressesMost), 0);
   if (skipped === 0) return;
   const limit = `A max of ${addressesMost} addresses can be mirrored to EndpointSlices per Endpoints subset.`;
@@ -126,14 +141,20 @@ interface Mirrored {
   readonly present: readonly EndpointSlice[];
 }
 
-function* write(tools: Tools, ctx: Context, source: Endpoints, { addressType, groups, present }: Mirrored): Task<Status | undefined> {
+function* write(
+  tools: Tools,
+  ctx: Context,
+  source: Endpoints,
+  { addressType, groups, present }: Mirrored,
+): Task<Status | undefined> {
   const { client } = tools;
   const { name, namespace = '' } = source.metadata;
   const labels = { ...source.metadata.labels, [serviceNameLabel]: name, [managedByLabel]: MANAGED_BY };
   const annotations = Object.fromEntries(
     Object.entries(source.metadata.annotations ?? {}).filter(([annotation]) => !ownAnnotations.includes(annotation)),
   );
-  const isOfType = ({ addresses }: Endpoint): boolean => (addresses[0] ?? '').includes(':') === (addressType === 'IPv6');
+  const isOfType = ({ addresses }: Endpoint): boolean =>
+    (addresses[0] ?? '').includes(':') === (addressType === 'IPv6');
   const wanted = groups
     .map((group) => ({ ...group, endpoints: group.endpoints.filter(isOfType) }))
     .filter((group) => group.endpoints.length > 0);
@@ -143,13 +164,28 @@ function* write(tools: Tools, ctx: Context, source: Endpoints, { addressType, gr
     !deepEqual(metadata.labels, labels) || !deepEqual(metadata.annotations ?? {}, annotations);
   const plan = planSlices(slices, wanted, { isStale, hints: 'replace' });
   for (const slice of plan.create) {
-    const metadata = { generateName: `${name}-`, namespace, labels, annotations, ownerReferences: [controllerReference(source)] };
-    const draft = { apiVersion: 'discovery.k8s.io/v1', kind: 'EndpointSlice', metadata, addressType, ...slice } as const;
+    const metadata = {
+      generateName: `${name}-`,
+      namespace,
+      labels,
+      annotations,
+      ownerReferences: [controllerReference(source)],
+    };
+    const draft = {
+      apiVersion: 'discovery.k8s.io/v1',
+      kind: 'EndpointSlice',
+      metadata,
+      addressType,
+      ...slice,
+    } as const;
     const created = yield* client.create(ctx, endpointSlices, draft);
     if (!created.ok) return created.status;
   }
   for (const slice of plan.update) {
-    const updated = yield* client.update(ctx, endpointSlices, { ...slice, metadata: { ...slice.metadata, labels, annotations } });
+    const updated = yield* client.update(ctx, endpointSlices, {
+      ...slice,
+      metadata: { ...slice.metadata, labels, annotations },
+    });
     if (!updated.ok) return updated.status;
   }
   return yield* remove(tools, ctx, plan.remove);

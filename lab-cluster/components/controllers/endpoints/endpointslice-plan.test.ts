@@ -6,11 +6,16 @@ import { planSlices } from './endpointslice-plan.ts';
 type Range = readonly [from: number, until: number];
 
 const ports = [{ name: '', port: 80, protocol: 'TCP' }] as const;
-const endpointsOf = ([from, until]: Range) => Array.from({ length: until - from }, (_, index) => ({ addresses: [`ip-${from + index}`] }));
+const endpointsOf = ([from, until]: Range) =>
+  Array.from({ length: until - from }, (_, index) => ({ addresses: [`ip-${from + index}`] }));
 const slice = (name: string, endpoints: object[], own: readonly object[] = ports) =>
   ({ metadata: { name }, ports: own, endpoints }) as unknown as EndpointSlice;
 
-function planned(existing: EndpointSlice[], endpoints: { addresses: string[] }[], hints: 'keep' | 'replace' = 'replace'): string {
+function planned(
+  existing: EndpointSlice[],
+  endpoints: { addresses: string[] }[],
+  hints: 'keep' | 'replace' = 'replace',
+): string {
   const { create, update, remove } = planSlices(existing, endpoints.length === 0 ? [] : [{ ports, endpoints }], {
     isStale: () => false,
     hints,

@@ -1,4 +1,5 @@
-// Distributes a Service's endpoints over slices of at most 100, and changes as few slices as possible. Pure: it writes nothing.
+// Distributes a Service's endpoints over slices of at most 100, and changes as few slices as possible. Pure: it writes
+// nothing.
 // Models staging/src/k8s.io/endpointslice/reconciler.go.
 import type { Endpoint, EndpointSlice, EndpointSlicePort } from '../../../api/discovery/endpoint-slice/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -20,11 +21,18 @@ const endpointsPerSlice = 100;
 interface PlanRules {
   /** Whether a slice needs an update even if its endpoints are correct. */
   readonly isStale: (slice: EndpointSlice) => boolean;
-  /** `keep`: another step adds hints, so present endpoints keep theirs. `replace`: the hints of `groups` are the correct ones. */
+  /**
+   * `keep`: another step adds hints, so present endpoints keep theirs. `replace`: the hints of `groups` are the correct
+   * ones.
+   */
   readonly hints: 'keep' | 'replace';
 }
 
-export function planSlices(existing: readonly EndpointSlice[], groups: readonly PortGroup[], rules: PlanRules): SlicePlan {
+export function planSlices(
+  existing: readonly EndpointSlice[],
+  groups: readonly PortGroup[],
+  rules: PlanRules,
+): SlicePlan {
   const create: SlicePlan['create'][number][] = [];
   const update: EndpointSlice[] = [];
   const remove: EndpointSlice[] = [];
@@ -44,7 +52,12 @@ interface MutablePlan {
   readonly remove: EndpointSlice[];
 }
 
-function fit(slices: readonly EndpointSlice[], { ports, endpoints }: PortGroup, { isStale, hints }: PlanRules, plan: MutablePlan): void {
+function fit(
+  slices: readonly EndpointSlice[],
+  { ports, endpoints }: PortGroup,
+  { isStale, hints }: PlanRules,
+  plan: MutablePlan,
+): void {
   const wanted = new Map(endpoints.map((endpoint) => [identityOf(endpoint), endpoint]));
   const kept = slices.map((slice) => {
     let changed = isStale(slice);
@@ -53,14 +66,18 @@ function fit(slices: readonly EndpointSlice[], { ports, endpoints }: PortGroup, 
       const identity = identityOf(endpoint);
       const next = wanted.get(identity);
       wanted.delete(identity);
-      const same = next !== undefined && sameEndpoint(next, endpoint) && (hints === 'keep' || sameHints(next.hints, endpoint.hints));
+      const same =
+        next !== undefined &&
+        sameEndpoint(next, endpoint) &&
+        (hints === 'keep' || sameHints(next.hints, endpoint.hints));
       if (!same) changed = true;
       if (next !== undefined) present.push(same ? endpoint : next);
     }
     return { slice, present, changed };
   });
   const left = [...wanted.values()];
-  // New endpoints go into slices that change anyway, then into the fullest slice with room for all the others, then into new slices.
+  // New endpoints go into slices that change anyway, then into the fullest slice with room for all the others, then
+  // into new slices.
   for (const entry of kept) {
     if (!entry.changed || entry.present.length === 0) continue;
     entry.present.push(...left.splice(0, endpointsPerSlice - entry.present.length));
@@ -93,7 +110,9 @@ function reuseSlices({ create, update, remove }: MutablePlan): MutablePlan {
   return { create, update, remove };
 }
 
-/** A Service without endpoints keeps one empty slice. It tells clients that there are none, not that they are unknown. */
+/**
+ * A Service without endpoints keeps one empty slice. It tells clients that there are none, not that they are unknown.
+ */
 function keepPlaceholder(existing: readonly EndpointSlice[], plan: MutablePlan): SlicePlan {
   const remaining = existing.length - plan.remove.length + plan.create.length;
   if (remaining > 0) return plan;

@@ -1,4 +1,5 @@
-// The EndpointSlice controller: writes the addresses behind a Service into slices, so that a changed pod updates only one slice.
+// The EndpointSlice controller: writes the addresses behind a Service into slices, so that a changed pod updates only
+// one slice.
 // Models pkg/controller/endpointslice/endpointslice_controller.go.
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
@@ -17,7 +18,14 @@ import { groupsOf } from './endpointslice-endpoints.ts';
 import { planSlices, type SlicePlan } from './endpointslice-plan.ts';
 import { isNamespaceTerminating } from '../shared/pod-writes.ts';
 import { createServiceMembers, isHeadless, triggerTime, type ServiceMembers } from './service-members.ts';
-import { addTopologyHints, capacityText, type CountByZone, isOverloaded, wantsTopologyHints, zoneShares } from './topology-hints.ts';
+import {
+  addTopologyHints,
+  capacityText,
+  type CountByZone,
+  isOverloaded,
+  wantsTopologyHints,
+  zoneShares,
+} from './topology-hints.ts';
 import { attempted } from '../../client/pass-decisions.ts';
 import { objectGone, objectLeaving } from '../../client/routine-decisions.ts';
 import { nothingSelected, slicesSynced } from './decisions.ts';
@@ -56,7 +64,8 @@ export const endpointSliceController = defineController<Memory>({
       update(slice, _, ctx) {
         const ours = memory.written.get(serviceKeyOf(slice))?.get(keyOf(slice));
         // Another client changed one of this controller's slices.
-        if (typeof ours === 'number' && Number(slice.metadata.resourceVersion) > ours) queue.add(serviceKeyOf(slice), ctx);
+        if (typeof ours === 'number' && Number(slice.metadata.resourceVersion) > ours)
+          queue.add(serviceKeyOf(slice), ctx);
       },
       delete(slice, ctx) {
         const own = memory.written.get(serviceKeyOf(slice));
@@ -83,7 +92,10 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const { type, selector } = service.spec;
   if (type === 'ExternalName' || selector === undefined)
     return done(
-      nothingSelected({ service: service.metadata.name, externalName: type === 'ExternalName' ? service.spec.externalName : undefined }),
+      nothingSelected({
+        service: service.metadata.name,
+        externalName: type === 'ExternalName' ? service.spec.externalName : undefined,
+      }),
     );
   if (service.metadata.deletionTimestamp !== undefined) return done(objectLeaving({ kind: 'service', key }));
   const present = presentSlices(tools, key);
@@ -95,7 +107,8 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const isStale = (slice: EndpointSlice): boolean => !deepEqual(slice.metadata.labels, labels);
   const planned = planSlices(present, groups, { isStale, hints: withTopology ? 'keep' : 'replace' });
   const plan = withTopology ? planWithTopology(tools, ctx, service, { planned, present }) : planned;
-  if (!withTopology && tools.memory.hinted.delete(key)) reportHints(tools, ctx, service, 'Topology Aware Hints has been disabled');
+  if (!withTopology && tools.memory.hinted.delete(key))
+    reportHints(tools, ctx, service, 'Topology Aware Hints has been disabled');
   const endpointCount = groups.reduce((sum, group) => sum + group.endpoints.length, 0);
   const problem = yield* carryOut(tools, ctx, service, plan, labels);
   const report = slicesSynced({
@@ -124,7 +137,12 @@ interface Planned {
   readonly present: readonly EndpointSlice[];
 }
 
-function planWithTopology(tools: Tools<Memory>, ctx: Context, service: Service, { planned, present }: Planned): SlicePlan {
+function planWithTopology(
+  tools: Tools<Memory>,
+  ctx: Context,
+  service: Service,
+  { planned, present }: Planned,
+): SlicePlan {
   const { hinted } = tools.memory;
   const key = keyOf(service);
   const changing = new Set([...planned.update, ...planned.remove].map(({ metadata }) => metadata.name));
@@ -155,7 +173,9 @@ function presentSlices({ memory, informer }: Tools<Memory>, key: string): readon
     if (slice === undefined || Number(slice.metadata.resourceVersion) < revision) return undefined;
   }
   const shown = informer(endpointSlices).byIndex(byService, key);
-  return shown.filter((slice) => written?.get(keyOf(slice)) !== 'deleted' && slice.metadata.deletionTimestamp === undefined);
+  return shown.filter(
+    (slice) => written?.get(keyOf(slice)) !== 'deleted' && slice.metadata.deletionTimestamp === undefined,
+  );
 }
 
 function* carryOut(
@@ -174,7 +194,13 @@ function* carryOut(
     const created = yield* client.create(ctx, endpointSlices, {
       apiVersion: 'discovery.k8s.io/v1',
       kind: 'EndpointSlice',
-      metadata: { generateName: `${name}-`, namespace, labels, annotations, ownerReferences: [controllerReference(service)] },
+      metadata: {
+        generateName: `${name}-`,
+        namespace,
+        labels,
+        annotations,
+        ownerReferences: [controllerReference(service)],
+      },
       addressType: 'IPv4',
       endpoints,
       ports,

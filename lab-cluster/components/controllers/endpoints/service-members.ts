@@ -82,7 +82,9 @@ export function createServiceMembers(tools: Tools): ServiceMembers {
   };
 }
 
-/** Simplified: upstream reconciles at once for any number of pods, at a cost that grows with the square of the number. */
+/**
+ * Simplified: upstream reconciles at once for any number of pods, at a cost that grows with the square of the number.
+ */
 function delayMs(members: number): number {
   return members <= membersAtOnce ? 0 : Math.min(members, maxWaitMs);
 }
@@ -100,7 +102,10 @@ function endpointChanged(pod: Pod, previous: Pod): boolean {
   );
 }
 
-/** Whether the pod has an endpoint: it has an address and has not finished. Terminating pods count only with `with-terminating`. */
+/**
+ * Whether the pod has an endpoint: it has an address and has not finished. Terminating pods count only with
+ * `with-terminating`.
+ */
 export function hasEndpoint(pod: Pod, terminating: 'with-terminating' | 'without-terminating'): boolean {
   if (terminating === 'without-terminating' && pod.metadata.deletionTimestamp !== undefined) return false;
   return pod.status.podIP !== undefined && pod.status.podIP !== '' && !isPodTerminal(pod);
@@ -170,7 +175,8 @@ export function hostnameOf(service: Service, pod: Pod): string | undefined {
 }
 
 /**
- * The time of the latest change that the endpoints contain. With it, clients measure how long a change takes to reach the nodes.
+ * The time of the latest change that the endpoints contain. With it, clients measure how long a change takes to reach
+ * the nodes.
  * Simplified: considers only the readiness of pods and the creation of the Service, not every change.
  */
 export function triggerTime(service: Service, members: Iterable<Pod>): string {

@@ -16,7 +16,8 @@ const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 export type CountByZone = ReadonlyMap<string, number>;
 
 export function wantsTopologyHints({ metadata: { annotations = {} } }: Service): boolean {
-  const mode = annotations['service.kubernetes.io/topology-aware-hints'] ?? annotations['service.kubernetes.io/topology-mode'];
+  const mode =
+    annotations['service.kubernetes.io/topology-aware-hints'] ?? annotations['service.kubernetes.io/topology-mode'];
   return mode === 'Auto' || mode === 'auto';
 }
 
@@ -26,7 +27,10 @@ export function capacityText({ metadata: { labels = {} }, status }: KubeNode): s
   return isReady && !(CONTROL_PLANE in labels) ? `${labels[ZONE] ?? ''} ${status.allocatable?.['cpu'] ?? '0'}` : '';
 }
 
-/** The share of each zone in the CPUs of all ready nodes. Undefined if a node does not say its zone, or if there is only one zone. */
+/**
+ * The share of each zone in the CPUs of all ready nodes. Undefined if a node does not say its zone, or if there is only
+ * one zone.
+ */
 export function zoneShares(nodes: Iterable<KubeNode>): CountByZone | undefined {
   const cpus = new Map<string, number>();
   let total = 0;
@@ -57,12 +61,18 @@ interface Allocation {
 
 /** The number of endpoints that each zone should have, or why that is impossible. */
 function allocate(shares: CountByZone | undefined, endpoints: number): ReadonlyMap<string, Allocation> | string {
-  if (shares === undefined) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes';
+  if (shares === undefined)
+    return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes';
   const counts = `(${endpoints} endpoints, ${shares.size} zones)`;
   if (shares.size > endpoints) return `Insufficient number of endpoints ${counts}`;
-  const minima = [...shares].map(([zone, share]) => ({ zone, share, minimum: Math.ceil((share * endpoints) / (1 + OVERLOAD)) }));
+  const minima = [...shares].map(([zone, share]) => ({
+    zone,
+    share,
+    minimum: Math.ceil((share * endpoints) / (1 + OVERLOAD)),
+  }));
   const spare = minima.reduce((left, { minimum }) => left - minimum, endpoints);
-  if (spare < 0) return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${counts}`;
+  if (spare < 0)
+    return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${counts}`;
   return new Map(
     minima.map(({ zone, share, minimum }) => {
       return [zone, { minimum, maximum: minimum + spare, desired: Math.max(share * endpoints, minimum) }];
@@ -76,8 +86,15 @@ export interface HintedPlan {
   readonly result: CountByZone | string;
 }
 
-/** Adds hints to the plan. `unchanged` are the slices that the plan keeps. They are updated, too, if their hints are outdated. */
-export function addTopologyHints(plan: SlicePlan, unchanged: readonly EndpointSlice[], shares: CountByZone | undefined): HintedPlan {
+/**
+ * Adds hints to the plan. `unchanged` are the slices that the plan keeps. They are updated, too, if their hints are
+ * outdated.
+ */
+export function addTopologyHints(
+  plan: SlicePlan,
+  unchanged: readonly EndpointSlice[],
+  shares: CountByZone | undefined,
+): HintedPlan {
   const all = [...plan.create, ...plan.update, ...unchanged].flatMap(({ endpoints }) => endpoints);
   const allocations = allocate(shares, all.filter(isReady).length);
   if (typeof allocations === 'string') return { plan: removeHints(plan, unchanged), result: allocations };
@@ -116,8 +133,15 @@ function increase(counts: Map<string, number>, zone: string, by: number): void {
   counts.set(zone, (counts.get(zone) ?? 0) + by);
 }
 
-/** Adds the hints of a slice to `counts`. Returns false, and adds nothing, if one is missing or if a zone would get too many. */
-function countValidHints({ endpoints }: EndpointSlice, allocations: ReadonlyMap<string, Allocation>, counts: Map<string, number>): boolean {
+/**
+ * Adds the hints of a slice to `counts`. Returns false, and adds nothing, if one is missing or if a zone would get too
+ * many.
+ */
+function countValidHints(
+  { endpoints }: EndpointSlice,
+  allocations: ReadonlyMap<string, Allocation>,
+  counts: Map<string, number>,
+): boolean {
   const own = new Map<string, number>();
   for (const endpoint of endpoints) {
     if (!isReady(endpoint)) continue;
@@ -125,12 +149,17 @@ function countValidHints({ endpoints }: EndpointSlice, allocations: ReadonlyMap<
     if (zones.length === 0) return false;
     for (const { name } of zones) increase(own, name, 1);
   }
-  for (const [zone, count] of own) if (count + (counts.get(zone) ?? 0) > (allocations.get(zone)?.maximum ?? 0)) return false;
+  for (const [zone, count] of own)
+    if (count + (counts.get(zone) ?? 0) > (allocations.get(zone)?.maximum ?? 0)) return false;
   for (const [zone, count] of own) increase(counts, zone, count);
   return true;
 }
 
-function moveEndpoints(served: Map<Endpoint, string>, allocations: ReadonlyMap<string, Allocation>, counts: Map<string, number>): void {
+function moveEndpoints(
+  served: Map<Endpoint, string>,
+  allocations: ReadonlyMap<string, Allocation>,
+  counts: Map<string, number>,
+): void {
   const surplus = new Map([...allocations].map(([zone, { desired }]) => [zone, (counts.get(zone) ?? 0) - desired]));
   for (;;) {
     const [from, tooMany] = [...surplus].reduce((most, entry) => (entry[1] > most[1] ? entry : most), ['', 0]);

@@ -34,32 +34,32 @@ export const stillOwned = decisionType<readonly Collected[]>('garbage.keep', 'un
   decided: 'keep it',
 }));
 
-export const ownersDropped = decisionType<{ object: Collected; solid: readonly Collected[]; lost: readonly Collected[] }>(
-  'garbage.drop-owners',
-  'acted',
-  ({ object, solid, lost }) => ({
-    did: `kept ${titles(object)}`,
-    because: `it still belongs to ${titles(...solid)}`,
-    saw: `it has lost ${titles(...lost)}`,
-    decided: 'keep it, and remove its references to deleted owners',
-    wrote: 'its ownerReferences',
-  }),
-);
+export const ownersDropped = decisionType<{
+  object: Collected;
+  solid: readonly Collected[];
+  lost: readonly Collected[];
+}>('garbage.drop-owners', 'acted', ({ object, solid, lost }) => ({
+  did: `kept ${titles(object)}`,
+  because: `it still belongs to ${titles(...solid)}`,
+  saw: `it has lost ${titles(...lost)}`,
+  decided: 'keep it, and remove its references to deleted owners',
+  wrote: 'its ownerReferences',
+}));
 
-export const dependentDeleted = decisionType<{ object: Collected; owners: readonly Collected[]; isForeground: boolean }>(
-  'garbage.delete',
-  'acted',
-  ({ object, owners, isForeground }) => ({
-    did: `deleted ${titles(object)}`,
-    because: `its owner ${isForeground ? 'is being deleted in the foreground' : 'is gone'}`,
-    saw: `its ownerReferences name ${titles(...owners)}`,
-    decided: 'delete it',
-    wrote: `deleted ${titles(object)}`,
-    note: isForeground
-      ? 'The finalizer foregroundDeletion keeps the owner until its dependents are gone.'
-      : 'By default the owner goes first, and its dependents follow in the background.',
-  }),
-);
+export const dependentDeleted = decisionType<{
+  object: Collected;
+  owners: readonly Collected[];
+  isForeground: boolean;
+}>('garbage.delete', 'acted', ({ object, owners, isForeground }) => ({
+  did: `deleted ${titles(object)}`,
+  because: `its owner ${isForeground ? 'is being deleted in the foreground' : 'is gone'}`,
+  saw: `its ownerReferences name ${titles(...owners)}`,
+  decided: 'delete it',
+  wrote: `deleted ${titles(object)}`,
+  note: isForeground
+    ? 'The finalizer foregroundDeletion keeps the owner until its dependents are gone.'
+    : 'By default the owner goes first, and its dependents follow in the background.',
+}));
 
 export const dependentsAwaited = decisionType<{ object: Collected; dependents: number }>(
   'garbage.wait',

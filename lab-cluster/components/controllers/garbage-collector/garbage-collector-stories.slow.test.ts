@@ -4,8 +4,15 @@ import { garbageCollector } from './garbage-collector.ts';
 
 const story = controllerStories(import.meta.dirname, garbageCollector);
 
-function addMap(s: ControlPlaneStory, name: string, owners: string[] = [], { blocks = true, finalizers = [] as string[] } = {}): void {
-  const ownerReferences = owners.flatMap((owner) => s.ownedBy(`configmaps/${owner}`, { blockOwnerDeletion: blocks }).ownerReferences);
+function addMap(
+  s: ControlPlaneStory,
+  name: string,
+  owners: string[] = [],
+  { blocks = true, finalizers = [] as string[] } = {},
+): void {
+  const ownerReferences = owners.flatMap(
+    (owner) => s.ownedBy(`configmaps/${owner}`, { blockOwnerDeletion: blocks }).ownerReferences,
+  );
   s.step(`${name} is created, owned by [${owners.join()}]`, () =>
     s.create(`configmaps/${name}`, { metadata: { ownerReferences, finalizers } }),
   );
@@ -36,20 +43,30 @@ story('foreground', 'an owner that is deleted in the foreground waits only for d
   s.patch('configmaps/grandchild', { metadata: { ownerReferences: null } });
 });
 
-story('orphan', 'an owner that is deleted with the policy Orphan stays until its dependents have lost the reference', (s) => {
-  addMap(s, 'owner', [], { finalizers: ['example.com/keep'] });
-  addMap(s, 'child', ['owner']);
-  s.reject(/PATCH .*child/);
-  s.reject(/GET .*owner/);
-  s.reject(/PATCH .*owner/);
-  s.delete('configmaps/owner', { propagationPolicy: 'Orphan' });
-});
+story(
+  'orphan',
+  'an owner that is deleted with the policy Orphan stays until its dependents have lost the reference',
+  (s) => {
+    addMap(s, 'owner', [], { finalizers: ['example.com/keep'] });
+    addMap(s, 'child', ['owner']);
+    s.reject(/PATCH .*child/);
+    s.reject(/GET .*owner/);
+    s.reject(/PATCH .*owner/);
+    s.delete('configmaps/owner', { propagationPolicy: 'Orphan' });
+  },
+);
 
-story('odd-owners', 'an owner of an unknown kind or scope keeps its dependent, and one with another uid or namespace does not', (s) => {
-  addMap(s, 'owner');
-  const reference = (kind: string, uid: string) => ({ ownerReferences: [{ apiVersion: 'v1', kind, name: 'owner', uid }] });
-  s.create('configmaps/unknown-kind', { metadata: reference('Boat', 'boat') });
-  s.create('configmaps/other-uid', { metadata: reference('ConfigMap', 'earlier') });
-  s.create('configmaps/kube-public/elsewhere', { metadata: s.ownedBy('configmaps/owner') });
-  s.create('clusterroles/wider', { metadata: s.ownedBy('configmaps/owner') });
-});
+story(
+  'odd-owners',
+  'an owner of an unknown kind or scope keeps its dependent, and one with another uid or namespace does not',
+  (s) => {
+    addMap(s, 'owner');
+    const reference = (kind: string, uid: string) => ({
+      ownerReferences: [{ apiVersion: 'v1', kind, name: 'owner', uid }],
+    });
+    s.create('configmaps/unknown-kind', { metadata: reference('Boat', 'boat') });
+    s.create('configmaps/other-uid', { metadata: reference('ConfigMap', 'earlier') });
+    s.create('configmaps/kube-public/elsewhere', { metadata: s.ownedBy('configmaps/owner') });
+    s.create('clusterroles/wider', { metadata: s.ownedBy('configmaps/owner') });
+  },
+);

@@ -39,19 +39,24 @@ test('an owner in another namespace counts as gone for that dependent only, and 
   expect(namesIn(client, `${elsewhere}/configmaps`)).not.toContain('far');
   expect(namesIn(client, roles)).toContain('wide');
   expect(namesIn(client, MAPS)).toContain('near');
-  expect(client.list<KubeEvent>(`${elsewhere}/events`).map(({ reason }) => reason)).toEqual(['OwnerRefInvalidNamespace']);
+  expect(client.list<KubeEvent>(`${elsewhere}/events`).map(({ reason }) => reason)).toEqual([
+    'OwnerRefInvalidNamespace',
+  ]);
   client.delete(`${MAPS}/owner`);
   client.run(2);
   expect(namesIn(client, MAPS)).not.toContain('near');
   expect(namesIn(client, roles)).toContain('wide');
 });
 
-/** Deletes an owner in the foreground, and lets its dependents go one by one. Returns the number of simulated events. */
+/**
+ * Deletes an owner in the foreground, and lets its dependents go one by one. Returns the number of simulated events.
+ */
 function eventsOfForegroundDelete(dependents: number): number {
   const client = new ClusterClient(bootedCluster({ workers: 1 }));
   const names = Array.from({ length: dependents }, (_, index) => `part-${index}`);
   client.post(MAPS, { metadata: { name: 'owner' } });
-  for (const name of names) client.post(MAPS, { metadata: { name, finalizers: ['example.com/hold'], ...ownedBy(client, 'owner') } });
+  for (const name of names)
+    client.post(MAPS, { metadata: { name, finalizers: ['example.com/hold'], ...ownedBy(client, 'owner') } });
   const before = client.cluster.eventCount;
   client.delete(`${MAPS}/owner`, { propagationPolicy: 'Foreground' });
   client.run(dependents / 10);
@@ -82,7 +87,10 @@ test('a dependent that is added during a delete in the foreground is deleted too
 test('a reference may name the kind of its owner in lower case', () => {
   const client = new ClusterClient(bootedCluster({ workers: 1 }));
   client.post(MAPS, {
-    metadata: { name: 'left', ownerReferences: [{ apiVersion: 'apps/v1', kind: 'deployment', name: 'gone', uid: '1' }] },
+    metadata: {
+      name: 'left',
+      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'deployment', name: 'gone', uid: '1' }],
+    },
   });
   client.run(1);
   expect(namesIn(client, MAPS)).not.toContain('left');

@@ -1,4 +1,5 @@
-// The garbage collector: deletes objects whose last owner was deleted, and carries out foreground and orphaning deletes.
+// The garbage collector: deletes objects whose last owner was deleted, and carries out foreground and orphaning
+// deletes.
 // Models pkg/controller/garbagecollector/garbagecollector.go.
 import { events } from '../../../api/core/event/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -73,7 +74,8 @@ function linkHandlers({ memory, queue }: Tools<OwnerGraph>): InformerHandlers<Ku
   };
 }
 
-// Simplified: if a reference names a version that its definition does not serve, another version is read. Upstream retries for ever.
+// Simplified: if a reference names a version that its definition does not serve, another version is read. Upstream
+// retries for ever.
 function kindNamed(
   { sim, custom }: Tools<OwnerGraph>,
   { apiVersion, kind }: Pick<OwnerReference, 'apiVersion' | 'kind'>,
@@ -88,7 +90,10 @@ function kindNamed(
   return found !== undefined && isUnknown(sim, found) ? undefined : found;
 }
 
-/** An older API server, or one with the kind's gate off, also answers 404 for an object that etcd still has. It names no object then. */
+/**
+ * An older API server, or one with the kind's gate off, also answers 404 for an object that etcd still has. It names no
+ * object then.
+ */
 function isAbsent({ needs }: Kind, { reason, details }: Status): boolean {
   return reason === 'NotFound' && (needs === undefined || details?.name !== undefined);
 }
@@ -123,7 +128,13 @@ interface Owners {
 }
 
 /** Deletes the object if all its owners were deleted. */
-function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode, live: KubeObject): Task<Outcome> {
+function* collectIfUnowned(
+  tools: Tools<OwnerGraph>,
+  ctx: Context,
+  kind: Kind,
+  node: GraphNode,
+  live: KubeObject,
+): Task<Outcome> {
   const references = live.metadata.ownerReferences ?? [];
   if (references.length === 0) return done(nothingToDo);
   const owners = yield* classify(tools, ctx, node, references);
@@ -159,9 +170,17 @@ function* collectIfUnowned(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
 }
 
 /** Objects that own each other would wait for each other for ever, so this one stops blocking its owners. */
-function* breakCycle({ client }: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode, live: KubeObject): Task<Result<KubeObject>> {
+function* breakCycle(
+  { client }: Tools<OwnerGraph>,
+  ctx: Context,
+  kind: Kind,
+  node: GraphNode,
+  live: KubeObject,
+): Task<Result<KubeObject>> {
   if (![...node.dependents].some(({ deletingDependents }) => deletingDependents)) return { ok: true, value: live };
-  const ownerReferences = node.owners.map((owner) => (owner.blockOwnerDeletion === true ? { ...owner, blockOwnerDeletion: false } : owner));
+  const ownerReferences = node.owners.map((owner) =>
+    owner.blockOwnerDeletion === true ? { ...owner, blockOwnerDeletion: false } : owner,
+  );
   return yield* client.patch(
     ctx,
     kind,
@@ -180,7 +199,8 @@ function* removeOwners(
   { namespace, name, uid }: GraphNode,
   owners: readonly string[],
 ): Task<Result<KubeObject>> {
-  if (kind.custom === undefined) return yield* client.patch(ctx, kind, namespace, name, ownerRemoval(uid, owners), 'strategic');
+  if (kind.custom === undefined)
+    return yield* client.patch(ctx, kind, namespace, name, ownerRemoval(uid, owners), 'strategic');
   const live = yield* client.get(ctx, kind, namespace, name);
   if (!live.ok) return live;
   const { resourceVersion, ownerReferences = [] } = live.value.metadata;
@@ -214,12 +234,21 @@ function* deleteAsSeen(
   if (deleted.ok || deleted.status.reason !== 'Conflict') return deleted;
   const fresh = yield* tools.client.get(ctx, kind, node.namespace, node.name);
   if (!fresh.ok) return fresh;
-  const owners = (object: KubeObject): string => (object.metadata.ownerReferences ?? []).map((owner) => owner.uid).join();
+  const owners = (object: KubeObject): string =>
+    (object.metadata.ownerReferences ?? []).map((owner) => owner.uid).join();
   if (fresh.value.metadata.uid !== uid || owners(fresh.value) !== owners(live)) return deleted;
-  return yield* tools.client.delete(ctx, kind, node.namespace, node.name, { preconditions: { uid }, propagationPolicy });
+  return yield* tools.client.delete(ctx, kind, node.namespace, node.name, {
+    preconditions: { uid },
+    propagationPolicy,
+  });
 }
 
-function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, references: readonly OwnerReference[]): Task<Result<Owners>> {
+function* classify(
+  tools: Tools<OwnerGraph>,
+  ctx: Context,
+  node: GraphNode,
+  references: readonly OwnerReference[],
+): Task<Result<Owners>> {
   const solid: OwnerReference[] = [];
   const gone: OwnerReference[] = [];
   const waiting: OwnerReference[] = [];
@@ -264,7 +293,10 @@ function reportNamespace({ recorder }: Tools<OwnerGraph>, ctx: Context, node: Gr
   );
 }
 
-/** Carries out a foreground delete: the graph has queued the dependents, and the object loses its finalizer after the last one. */
+/**
+ * Carries out a foreground delete: the graph has queued the dependents, and the object loses its finalizer after the
+ * last one.
+ */
 function* deleteDependents(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, node: GraphNode): Task<Outcome> {
   const { size } = node.blockers;
   if (size > 0) {
@@ -278,7 +310,11 @@ function* deleteDependents(tools: Tools<OwnerGraph>, ctx: Context, kind: Kind, n
 /** Carries out an orphaning delete: the dependents lose their owner reference and continue to exist. */
 function* orphanDependents(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode): Task<Outcome> {
   const [first] = node.dependents;
-  const report = dependentsOrphaned({ object: factsOf(node), dependents: node.dependents.size, first: first && factsOf(first) });
+  const report = dependentsOrphaned({
+    object: factsOf(node),
+    dependents: node.dependents.size,
+    first: first && factsOf(first),
+  });
   for (const dependent of [...node.dependents]) {
     const kind = kindNamed(tools, dependent);
     if (kind === undefined) continue;

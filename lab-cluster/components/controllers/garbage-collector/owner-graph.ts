@@ -1,4 +1,5 @@
-// Keeps a graph of owners and dependents for all objects of the cluster, from watch events. It makes no decisions and no requests.
+// Keeps a graph of owners and dependents for all objects of the cluster, from watch events. It makes no decisions and
+// no requests.
 // Models pkg/controller/garbagecollector/graph_builder.go.
 import { append } from '../../../api/shared/append.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -158,7 +159,8 @@ export class OwnerGraph {
 
 /** Simplified: upstream checks the owner and all its blockers again after each one, which takes quadratic time. */
 function unblock(owner: GraphNode | undefined, dependent: GraphNode, touched: GraphNode[]): void {
-  if (owner?.blockers.delete(dependent) === true && owner.blockers.size === 0 && owner.deletingDependents) touched.push(owner);
+  if (owner?.blockers.delete(dependent) === true && owner.blockers.size === 0 && owner.deletingDependents)
+    touched.push(owner);
 }
 
 function virtualOwner(reference: OwnerReference, namespace: string | undefined): GraphNode {

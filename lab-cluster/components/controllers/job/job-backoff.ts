@@ -1,4 +1,5 @@
-// How long a Job waits before it replaces failed pods: 10 s after the first failure, then 20 s, 40 s … up to 10 minutes.
+// How long a Job waits before it replaces failed pods: 10 s after the first failure, then 20 s, 40 s … up to 10
+// minutes.
 // Models pkg/controller/job/backoff_utils.go.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Calendar } from '../../../base/sim/calendar.ts';
@@ -17,7 +18,12 @@ export interface Backoff {
 export const noBackoff: Backoff = { failures: 0, lastFailureUs: 0 };
 
 /** The back-off after more pods have ended. A success resets it, unless pods failed later. */
-export function nextBackoff(known: Backoff, succeeded: readonly Pod[], failed: readonly Pod[], calendar: Calendar): Backoff {
+export function nextBackoff(
+  known: Backoff,
+  succeeded: readonly Pod[],
+  failed: readonly Pod[],
+  calendar: Calendar,
+): Backoff {
   if (succeeded.length === 0 && failed.length === 0) return known;
   const failures = failed.map((pod) => endedUs(pod, calendar));
   const base = succeeded.length === 0 ? known.failures : 0;

@@ -15,8 +15,8 @@ import {
 } from '../shared/workload-decisions.ts';
 
 /**
- * A Job gets SuccessCriteriaMet or FailureTarget as soon as its end is certain, and Complete or Failed when all its pods have ended.
- * `isNew` is false if the Job has the first condition already.
+ * A Job gets SuccessCriteriaMet or FailureTarget as soon as its end is certain, and Complete or Failed when all its
+ * pods have ended. `isNew` is false if the Job has the first condition already.
  */
 export interface JobEnd {
   readonly outcome: 'success' | 'failure';
@@ -26,7 +26,9 @@ export interface JobEnd {
 }
 
 export type JobDeletion =
-  { readonly rule: 'suspended' } | { readonly rule: 'surplus'; readonly needed: number } | { readonly rule: 'ended'; readonly end: JobEnd };
+  | { readonly rule: 'suspended' }
+  | { readonly rule: 'surplus'; readonly needed: number }
+  | { readonly rule: 'ended'; readonly end: JobEnd };
 
 export type JobAct =
   | OwnerChange
@@ -59,7 +61,11 @@ export const jobSynced = defineDecision<JobFacts>({
   name: 'job.sync',
   outcome: ({ acts }) => passOutcome(acts.map(actOutcome)),
   words({ active, succeeded, failed, acts, retry }) {
-    const words = passWords(acts.map(actWords), `${counted(active, 'active pod')}, ${succeeded} succeeded, ${failed} failed`, KEEP_PODS);
+    const words = passWords(
+      acts.map(actWords),
+      `${counted(active, 'active pod')}, ${succeeded} succeeded, ${failed} failed`,
+      KEEP_PODS,
+    );
     return retry === undefined
       ? words
       : { ...words, decided: `${words.decided}; try again in ${retry.seconds} s, because ${retry.message}` };
@@ -76,9 +82,13 @@ export const jobIgnored = defineDecision<{ readonly key: string; readonly manage
       : { saw: `Job ${key} is managed by ${managedBy}`, decided: 'leave it alone' },
 });
 
-export const orphanChecked = defineDecision<{ readonly key: string; readonly finalizer: 'absent' | 'needed' | 'removed' | 'stuck' }>({
+export const orphanChecked = defineDecision<{
+  readonly key: string;
+  readonly finalizer: 'absent' | 'needed' | 'removed' | 'stuck';
+}>({
   name: 'job.orphan',
-  outcome: ({ finalizer }) => (({ absent: 'unchanged', needed: 'unchanged', removed: 'acted', stuck: 'waits' }) as const)[finalizer],
+  outcome: ({ finalizer }) =>
+    (({ absent: 'unchanged', needed: 'unchanged', removed: 'acted', stuck: 'waits' }) as const)[finalizer],
   words({ key, finalizer }) {
     if (finalizer === 'absent') return { saw: `pod ${key} has no finalizer of a Job`, decided: NOTHING_TO_DO };
     if (finalizer === 'needed') return { saw: `pod ${key} has a controller`, decided: 'keep its finalizer' };
@@ -114,7 +124,10 @@ function actWords(act: JobAct): Words {
     case 'status':
       return { wrote: `status: ${act.active} active, ${act.succeeded} succeeded, ${act.failed} failed` };
     case 'end':
-      return { did: act.end.outcome === 'success' ? 'marked the Job as complete' : `marked the Job as failed: ${act.end.message}` };
+      return {
+        did:
+          act.end.outcome === 'success' ? 'marked the Job as complete' : `marked the Job as failed: ${act.end.message}`,
+      };
   }
 }
 

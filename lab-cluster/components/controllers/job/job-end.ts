@@ -1,4 +1,5 @@
-// Decides whether a Job has reached its end, and why. Models the first part of syncJob in pkg/controller/job/job_controller.go.
+// Decides whether a Job has reached its end, and why. Models the first part of syncJob in
+// pkg/controller/job/job_controller.go.
 import { trueCondition } from '../../../api/batch/job/finished.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -32,7 +33,8 @@ export function endOfJob(job: Job, pods: readonly Pod[], survey: JobSurvey, now:
 
 /** When activeDeadlineSeconds end. The time does not run while the Job is suspended. */
 export function deadlineOf({ spec, status }: Job, { calendar }: Now): Micros | undefined {
-  if (spec.activeDeadlineSeconds === undefined || status.startTime === undefined || spec.suspend === true) return undefined;
+  if (spec.activeDeadlineSeconds === undefined || status.startTime === undefined || spec.suspend === true)
+    return undefined;
   return calendar.instantOf(status.startTime) + spec.activeDeadlineSeconds * 1_000_000;
 }
 
@@ -75,7 +77,8 @@ function endByIndexes(job: Job, { indexes }: JobSurvey): JobEnd | undefined {
   const failed = countIndexes(indexes.failed ?? []);
   if (indexes.failed !== undefined && maxFailedIndexes !== undefined && failed > maxFailedIndexes)
     return failure('MaxFailedIndexesExceeded', 'Job has exceeded the specified maximal number of failed indexes');
-  if (failed > 0 && failed + countIndexes(indexes.succeeded) >= completions) return failure('FailedIndexes', 'Job has failed indexes');
+  if (failed > 0 && failed + countIndexes(indexes.succeeded) >= completions)
+    return failure('FailedIndexes', 'Job has failed indexes');
   const message = metSuccessRule(job, indexes.succeeded);
   return message === undefined ? undefined : { outcome: 'success', isNew: true, reason: 'SuccessPolicy', message };
 }

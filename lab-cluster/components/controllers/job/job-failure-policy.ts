@@ -19,14 +19,18 @@ export function judgeFailure({ spec }: Job, pod: Pod): FailureVerdict {
     if (match === undefined) continue;
     if (rule.action === 'Ignore') return { counts: false };
     if (rule.action === 'FailIndex') return { counts: true, failsIndex: true };
-    if (rule.action === 'FailJob') return { counts: true, jobFailure: `${match} matching FailJob rule at index ${position}` };
+    if (rule.action === 'FailJob')
+      return { counts: true, jobFailure: `${match} matching FailJob rule at index ${position}` };
     return counted;
   }
   return counted;
 }
 
 /** What matched, as the first half of a message. */
-function matchOf({ onExitCodes, onPodConditions }: PodFailurePolicyRule, { metadata, status }: Pod): string | undefined {
+function matchOf(
+  { onExitCodes, onPodConditions }: PodFailurePolicyRule,
+  { metadata, status }: Pod,
+): string | undefined {
   const name = `${metadata.namespace}/${metadata.name}`;
   if (onExitCodes !== undefined) {
     const { containerName, operator, values = [] } = onExitCodes;
@@ -36,7 +40,9 @@ function matchOf({ onExitCodes, onPodConditions }: PodFailurePolicyRule, { metad
       return values.includes(code) === (operator === 'In');
     };
     const found = status.containerStatuses?.find(matches) ?? status.initContainerStatuses?.find(matches);
-    return found && `Container ${found.name} for pod ${name} failed with exit code ${found.state?.terminated?.exitCode}`;
+    return (
+      found && `Container ${found.name} for pod ${name} failed with exit code ${found.state?.terminated?.exitCode}`
+    );
   }
   const condition = status.conditions?.find((one) =>
     onPodConditions?.some((pattern) => pattern.type === one.type && pattern.status === one.status),

@@ -54,7 +54,8 @@ export function podHandlers({ queue, memory, informer }: Tools<JobMemory>): Info
     for (const job of informer(jobs).list()) {
       const { selector } = job.spec;
       const isSameNamespace = job.metadata.namespace === pod.metadata.namespace;
-      if (isSameNamespace && selector !== undefined && matchesSelector(selector, pod.metadata.labels)) passSoon(job, ctx);
+      if (isSameNamespace && selector !== undefined && matchesSelector(selector, pod.metadata.labels))
+        passSoon(job, ctx);
     }
   }
 

@@ -21,7 +21,9 @@ export function readIndexes(text: string, completions: number): Indexes {
 }
 
 export function indexesText(indexes: Indexes): string {
-  return indexes.map(({ first, last }) => (first === last ? `${first}` : `${first}${last === first + 1 ? ',' : '-'}${last}`)).join(',');
+  return indexes
+    .map(({ first, last }) => (first === last ? `${first}` : `${first}${last === first + 1 ? ',' : '-'}${last}`))
+    .join(',');
 }
 
 export function countIndexes(indexes: Indexes): number {

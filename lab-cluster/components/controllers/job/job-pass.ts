@@ -50,7 +50,10 @@ export function setStatus(pass: JobPass, changes: Partial<JobStatus>): void {
 
 /** Writes the status of this pass, and goes on with the version that the server returns. */
 export function* writeStatus(pass: JobPass): Task<Status | undefined> {
-  const written = yield* pass.tools.client.updateStatus(pass.ctx, jobs, { ...pass.job, status: withoutZeros(pass.job.status) });
+  const written = yield* pass.tools.client.updateStatus(pass.ctx, jobs, {
+    ...pass.job,
+    status: withoutZeros(pass.job.status),
+  });
   if (!written.ok) return written.status;
   pass.job = written.value;
   const { active = 0, succeeded = 0, failed = 0 } = written.value.status;
@@ -59,7 +62,15 @@ export function* writeStatus(pass: JobPass): Task<Status | undefined> {
 }
 
 /** Go leaves out these fields when they are empty. */
-function withoutZeros({ active, succeeded, failed, completedIndexes, conditions, uncountedTerminatedPods, ...rest }: JobStatus): JobStatus {
+function withoutZeros({
+  active,
+  succeeded,
+  failed,
+  completedIndexes,
+  conditions,
+  uncountedTerminatedPods,
+  ...rest
+}: JobStatus): JobStatus {
   const { succeeded: ended = [], failed: broken = [] } = uncountedTerminatedPods ?? {};
   return {
     ...rest,
@@ -68,7 +79,10 @@ function withoutZeros({ active, succeeded, failed, completedIndexes, conditions,
     ...(failed ? { failed } : {}),
     ...(completedIndexes ? { completedIndexes } : {}),
     ...(conditions !== undefined && conditions.length > 0 ? { conditions } : {}),
-    uncountedTerminatedPods: { ...(ended.length > 0 ? { succeeded: ended } : {}), ...(broken.length > 0 ? { failed: broken } : {}) },
+    uncountedTerminatedPods: {
+      ...(ended.length > 0 ? { succeeded: ended } : {}),
+      ...(broken.length > 0 ? { failed: broken } : {}),
+    },
   };
 }
 

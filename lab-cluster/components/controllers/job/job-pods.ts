@@ -1,4 +1,5 @@
-// What the Job controller reads from a pod: its index, whether it is counted already, whether it failed, and when it ended.
+// What the Job controller reads from a pod: its index, whether it is counted already, whether it failed, and when it
+// ended.
 import type { Job } from '../../../api/batch/job/types.ts';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -62,13 +63,18 @@ export function isTerminating({ status, metadata }: Pod): boolean {
   return metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded' && status.phase !== 'Failed';
 }
 
-/** When the pod ended: with its last container, or else the best estimate. Models getFinishedTime of backoff_utils.go. */
+/**
+ * When the pod ended: with its last container, or else the best estimate. Models getFinishedTime of backoff_utils.go.
+ */
 export function endedUs(pod: Pod, calendar: Calendar): Micros {
   const ends = (pod.status.containerStatuses ?? []).map(({ state }) => state?.terminated?.finishedAt ?? undefined);
-  if (ends.length > 0 && ends.every((end) => end !== undefined)) return Math.max(...ends.map((end) => calendar.instantOf(end)));
+  if (ends.length > 0 && ends.every((end) => end !== undefined))
+    return Math.max(...ends.map((end) => calendar.instantOf(end)));
   const ready = podCondition(pod, 'Ready');
-  if (ready?.status === 'False' && ready.lastTransitionTime !== undefined) return calendar.instantOf(ready.lastTransitionTime);
+  if (ready?.status === 'False' && ready.lastTransitionTime !== undefined)
+    return calendar.instantOf(ready.lastTransitionTime);
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata;
-  if (deletionTimestamp !== undefined) return calendar.instantOf(deletionTimestamp) - deletionGracePeriodSeconds * 1_000_000;
+  if (deletionTimestamp !== undefined)
+    return calendar.instantOf(deletionTimestamp) - deletionGracePeriodSeconds * 1_000_000;
   return calendar.instantOf(creationTimestamp);
 }

@@ -6,7 +6,10 @@ import { unneededPods } from './job-removal.ts';
 
 const at = (minute: number): string => `2026-01-01T00:0${minute}:00Z`;
 
-function pod(name: string, { nodeName = 'a', phase = 'Running', ready = 'True', since = 1, restarts = 0, created = 1 } = {}): Pod {
+function pod(
+  name: string,
+  { nodeName = 'a', phase = 'Running', ready = 'True', since = 1, restarts = 0, created = 1 } = {},
+): Pod {
   return plainPod(name, {
     metadata: { creationTimestamp: at(created) },
     spec: { nodeName },

@@ -15,8 +15,8 @@ import { batchOf } from '../shared/workload-decisions.ts';
 import type { JobDeletion } from './job-decisions.ts';
 
 /**
- * Deletes pods, and updates the counts of the pass. Pods that the Job does not need (`unneeded`) lose their finalizer first, so
- * that they count neither as succeeded nor as failed. Returns a failed request, if any.
+ * Deletes pods, and updates the counts of the pass. Pods that the Job does not need (`unneeded`) lose their finalizer
+ * first, so that they count neither as succeeded nor as failed. Returns a failed request, if any.
  */
 export function* deletePods(
   pass: JobPass,
@@ -61,7 +61,14 @@ export function* releasePod(
   pod: Pod,
 ): Task<Status | undefined> {
   const { namespace, name } = pod.metadata;
-  const patched = yield* tools.client.patch(ctx, pods, namespace, name, { metadata: finalizerRemoval(TRACKING_FINALIZER) }, 'strategic');
+  const patched = yield* tools.client.patch(
+    ctx,
+    pods,
+    namespace,
+    name,
+    { metadata: finalizerRemoval(TRACKING_FINALIZER) },
+    'strategic',
+  );
   return patched.ok ? undefined : patched.status;
 }
 
@@ -82,13 +89,17 @@ export function unneededPods({ job, activePods }: JobPass, count: number): reado
 
 const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
-/** Negative if `left` is less useful: unassigned, pending, not ready, young. Models the order of controller.ActivePods. */
+/**
+ * Negative if `left` is less useful: unassigned, pending, not ready, young. Models the order of controller.ActivePods.
+ */
 function byUse(left: Pod, right: Pod): number {
   const assigned = (pod: Pod): number => (pod.spec.nodeName ? 1 : 0);
   const phase = (pod: Pod): number => phaseOrder[pod.status.phase ?? 'Unknown'] ?? 1;
   const ready = (pod: Pod): number => (isPodReady(pod) ? 1 : 0);
-  const readySince = (pod: Pod): string => (isPodReady(pod) ? (podCondition(pod, 'Ready')?.lastTransitionTime ?? '') : '');
-  const restarts = (pod: Pod): number => Math.max(0, ...(pod.status.containerStatuses ?? []).map((one) => one.restartCount));
+  const readySince = (pod: Pod): string =>
+    isPodReady(pod) ? (podCondition(pod, 'Ready')?.lastTransitionTime ?? '') : '';
+  const restarts = (pod: Pod): number =>
+    Math.max(0, ...(pod.status.containerStatuses ?? []).map((one) => one.restartCount));
   return (
     assigned(left) - assigned(right) ||
     phase(left) - phase(right) ||

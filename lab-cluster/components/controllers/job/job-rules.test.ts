@@ -5,7 +5,15 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { Calendar } from '../../../base/sim/calendar.ts';
 import { nextBackoff, noBackoff, remainingMs } from './job-backoff.ts';
 import { judgeFailure } from './job-failure-policy.ts';
-import { countCommon, countIndexes, firstMissing, hasIndex, indexesText, readIndexes, withIndexes } from './job-indexes.ts';
+import {
+  countCommon,
+  countIndexes,
+  firstMissing,
+  hasIndex,
+  indexesText,
+  readIndexes,
+  withIndexes,
+} from './job-indexes.ts';
 import { metSuccessRule } from './job-success-policy.ts';
 
 const jobWith = (spec: Partial<JobSpec>): Job => ({ metadata: { name: 'j' }, spec, status: {} }) as Job;
@@ -29,7 +37,14 @@ describe('a set of indexes', () => {
 
   test('finds members, missing indexes and those in common with another set', () => {
     const indexes = readIndexes('1,3-5', 10);
-    expect([0, 1, 2, 3, 5, 6].map((index) => hasIndex(indexes, index))).toEqual([false, true, false, true, true, false]);
+    expect([0, 1, 2, 3, 5, 6].map((index) => hasIndex(indexes, index))).toEqual([
+      false,
+      true,
+      false,
+      true,
+      true,
+      false,
+    ]);
     expect(firstMissing(indexes, 4, 8)).toEqual([0, 2, 6, 7]);
     expect(firstMissing(indexes, 2, 8)).toEqual([0, 2]);
     expect(countCommon(indexes, readIndexes('0-3,5-9', 10))).toBe(3);
@@ -40,7 +55,10 @@ describe('the back-off', () => {
   const calendar = new Calendar();
   const endedAt = (second: number): Pod => {
     const finishedAt = calendar.timestamp(second * 1_000_000);
-    return { metadata: {}, status: { containerStatuses: [{ state: { terminated: { exitCode: 1, finishedAt } } }] } } as unknown as Pod;
+    return {
+      metadata: {},
+      status: { containerStatuses: [{ state: { terminated: { exitCode: 1, finishedAt } } }] },
+    } as unknown as Pod;
   };
   const failuresAt = (...seconds: readonly number[]) => nextBackoff(noBackoff, [], seconds.map(endedAt), calendar);
 
@@ -81,7 +99,10 @@ describe('a failure policy', () => {
   ];
   const judge = (name: string, exitCode: number, conditions: readonly object[] = []) => {
     const containerStatuses = [{ name, state: { terminated: { exitCode } } }];
-    const pod = { metadata: { namespace: 'default', name: 'p' }, status: { conditions, containerStatuses } } as unknown as Pod;
+    const pod = {
+      metadata: { namespace: 'default', name: 'p' },
+      status: { conditions, containerStatuses },
+    } as unknown as Pod;
     return judgeFailure(jobWith({ podFailurePolicy: { rules } }), pod);
   };
 
@@ -90,7 +111,9 @@ describe('a failure policy', () => {
     expect(judge('c', 7)).toEqual({ counts: true, failsIndex: true });
     expect(judge('side', 9)).toEqual({ counts: true });
     expect(judge('c', 1)).toEqual({ counts: true });
-    expect(judge('c', 9).jobFailure).toBe('Container c for pod default/p failed with exit code 9 matching FailJob rule at index 3');
+    expect(judge('c', 9).jobFailure).toBe(
+      'Container c for pod default/p failed with exit code 9 matching FailJob rule at index 3',
+    );
   });
 });
 

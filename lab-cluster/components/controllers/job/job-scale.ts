@@ -1,4 +1,5 @@
-// Creates and deletes pods until the number of active ones fits the Job. Models manageJob of pkg/controller/job/job_controller.go.
+// Creates and deletes pods until the number of active ones fits the Job. Models manageJob of
+// pkg/controller/job/job_controller.go.
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -20,7 +21,8 @@ const MAX_PODS = 500;
 /** Either creates or deletes pods. Returns the failed request that ended it, if any. */
 export function* scaleJob(pass: JobPass, survey: JobSurvey): Task<Status | undefined> {
   const { job, counts } = pass;
-  if (job.spec.suspend === true) return yield* deletePods(pass, unneededPods(pass, counts.active), 'unneeded', { rule: 'suspended' });
+  if (job.spec.suspend === true)
+    return yield* deletePods(pass, unneededPods(pass, counts.active), 'unneeded', { rule: 'suspended' });
   const wanted = wantedPods(job, survey.succeeded, counts.active);
   const surplus = unneededPods(pass, Math.max(0, counts.active - wanted)).slice(0, MAX_PODS);
   if (surplus.length > 0) return yield* deletePods(pass, surplus, 'unneeded', { rule: 'surplus', needed: wanted });
@@ -41,7 +43,8 @@ function* createPods(pass: JobPass, survey: JobSurvey, missing: number): Task<St
   if (waitMs > 0) {
     pass.acts.push({ type: 'back-off', seconds: Math.ceil(waitMs / 1000) });
     tools.queue.addAfter(key, Math.max(waitMs, BATCH_MS), ctx, 'background');
-    // As upstream, the status then shows no active pods. If one is ready, the server rejects this status until the wait is over.
+    // As upstream, the status then shows no active pods. If one is ready, the server rejects this status until the wait
+    // is over.
     counts.active = 0;
     return undefined;
   }
@@ -73,14 +76,20 @@ function draftsOf(pass: JobPass, { backoff, indexes }: JobSurvey, missing: numbe
     return { drafts: Array.from({ length: missing }, () => draft), waitMs: 0 };
   }
   const pending = pendingIndexes(pass, indexes, missing);
-  const waits = pending.map((index) => (perIndex ? remainingMs(backoffOfIndex(indexes.toReplace.get(index), clock.calendar), clock) : 0));
+  const waits = pending.map((index) =>
+    perIndex ? remainingMs(backoffOfIndex(indexes.toReplace.get(index), clock.calendar), clock) : 0,
+  );
   const ready = pending.filter((_, position) => waits[position] === 0);
   if (ready.length === 0 && pending.length > 0) return { drafts: [], waitMs: Math.min(...waits) };
   return { drafts: ready.map((index) => podOfIndex(job, index, indexes.toReplace.get(index))), waitMs: 0 };
 }
 
 /** The first indexes that have neither ended nor a pod. */
-function pendingIndexes({ job, pods, activePods }: JobPass, { succeeded, failed = [] }: JobIndexes, count: number): readonly number[] {
+function pendingIndexes(
+  { job, pods, activePods }: JobPass,
+  { succeeded, failed = [] }: JobIndexes,
+  count: number,
+): readonly number[] {
   const occupied = replacesOnlyEnded(job) ? [...activePods, ...pods.filter(isTerminating)] : activePods;
   const busy = withIndexes(union(succeeded, failed), indexesOf(occupied));
   return firstMissing(busy, count, job.spec.completions ?? 0);

@@ -6,10 +6,13 @@ import { countCommon, countIndexes, type Indexes, readIndexes } from './job-inde
 export function metSuccessRule({ spec }: Job, succeeded: Indexes): string | undefined {
   if (succeeded.length === 0) return undefined;
   const position = (spec.successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {
-    if (succeededIndexes === undefined) return succeededCount !== undefined && countIndexes(succeeded) >= succeededCount;
+    if (succeededIndexes === undefined)
+      return succeededCount !== undefined && countIndexes(succeeded) >= succeededCount;
     const required = readIndexes(succeededIndexes, spec.completions ?? 0);
     const met = countCommon(required, succeeded);
-    return required.length > 0 && (met === countIndexes(required) || (succeededCount !== undefined && met >= succeededCount));
+    return (
+      required.length > 0 && (met === countIndexes(required) || (succeededCount !== undefined && met >= succeededCount))
+    );
   });
   return position === -1 ? undefined : `Matched rules at index ${position}`;
 }

@@ -33,8 +33,8 @@ export interface JobIndexes {
   /** Only with backoffLimitPerIndex. */
   readonly failed?: Indexes;
   /**
-   * The last failed pod of each index that must run again. It keeps its finalizer until its replacement exists, because the
-   * replacement takes over its number of failures.
+   * The last failed pod of each index that must run again. It keeps its finalizer until its replacement exists, because
+   * the replacement takes over its number of failures.
    */
   readonly toReplace: ReadonlyMap<number, Pod>;
 }
@@ -48,9 +48,17 @@ export function surveyJob(pass: JobPass): JobSurvey {
   const counting = failedPods.filter((pod) => judgeFailure(job, pod).counts);
   const indexes = isIndexed(job) ? surveyIndexes(pass) : undefined;
   return {
-    succeeded: indexes === undefined ? (status.succeeded ?? 0) + succeededPods.length + ended.length : countIndexes(indexes.succeeded),
+    succeeded:
+      indexes === undefined
+        ? (status.succeeded ?? 0) + succeededPods.length + ended.length
+        : countIndexes(indexes.succeeded),
     failed: (status.failed ?? 0) + counting.length + broken.length,
-    backoff: nextBackoff(tools.memory.backoffs.get(key) ?? noBackoff, succeededPods, failedPods, tools.sim.clock.calendar),
+    backoff: nextBackoff(
+      tools.memory.backoffs.get(key) ?? noBackoff,
+      succeededPods,
+      failedPods,
+      tools.sim.clock.calendar,
+    ),
     ...(indexes === undefined ? {} : { indexes }),
   };
 }
@@ -60,7 +68,12 @@ function uncounted({ job, pods, released }: JobPass, listed: readonly string[]):
   const known = new Set(listed);
   return pods.filter((pod) => {
     const { uid } = pod.metadata;
-    return isTracked(pod) && !known.has(uid) && !released.has(uid) && (!isIndexed(job) || validIndexOf(pod, job) !== undefined);
+    return (
+      isTracked(pod) &&
+      !known.has(uid) &&
+      !released.has(uid) &&
+      (!isIndexed(job) || validIndexOf(pod, job) !== undefined)
+    );
   });
 }
 
@@ -90,16 +103,29 @@ function failsIndex(job: Job, pod: Pod, limit: number): boolean {
   return failsAtOnce || (counts && failureCount(pod, INDEX_FAILURES) >= limit);
 }
 
-function podsToReplace(pass: JobPass, succeeded: Indexes, failed: Indexes, calendar: Calendar): ReadonlyMap<number, Pod> {
+function podsToReplace(
+  pass: JobPass,
+  succeeded: Indexes,
+  failed: Indexes,
+  calendar: Calendar,
+): ReadonlyMap<number, Pod> {
   const { job, activePods } = pass;
   const active = indexesOf(activePods);
   const latest = new Map<number, Pod>();
   const failures = (pod: Pod): number => failureCount(pod, INDEX_FAILURES) + failureCount(pod, IGNORED_FAILURES);
   for (const pod of uncounted(pass, [])) {
     const index = validIndexOf(pod, job);
-    if (index === undefined || !isFailed(pod, job) || active.has(index) || hasIndex(succeeded, index) || hasIndex(failed, index)) continue;
+    if (
+      index === undefined ||
+      !isFailed(pod, job) ||
+      active.has(index) ||
+      hasIndex(succeeded, index) ||
+      hasIndex(failed, index)
+    )
+      continue;
     const other = latest.get(index);
-    const isLater = other === undefined || (failures(pod) >= failures(other) && endedUs(pod, calendar) >= endedUs(other, calendar));
+    const isLater =
+      other === undefined || (failures(pod) >= failures(other) && endedUs(pod, calendar) >= endedUs(other, calendar));
     if (isLater) latest.set(index, pod);
   }
   return latest;

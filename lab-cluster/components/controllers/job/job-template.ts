@@ -1,5 +1,5 @@
-// Makes the pods of a Job from its template. The pods of an indexed Job know their index from an annotation, a label, a variable
-// and their hostname. Models manageJob and the end of pkg/controller/job/indexed_job_utils.go.
+// Makes the pods of a Job from its template. The pods of an indexed Job know their index from an annotation, a label, a
+// variable and their hostname. Models manageJob and the end of pkg/controller/job/indexed_job_utils.go.
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { PodTemplateSpec } from '../../../api/core/pod/spec/pod-spec.ts';

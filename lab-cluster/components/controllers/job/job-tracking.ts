@@ -1,5 +1,6 @@
 // Counts pods that have ended in the Job's status, exactly once each, even if the controller is killed at any moment:
-// it lists them as uncounted, removes their finalizers, then counts them. At last it marks the Job as Complete or Failed.
+// it lists them as uncounted, removes their finalizers, then counts them. At last it marks the Job as Complete or
+// Failed.
 // Models trackJobStatusAndRemoveFinalizers of pkg/controller/job/job_controller.go.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -59,11 +60,18 @@ function isUncounted({ released }: JobPass, pod: Pod): boolean {
 function countReleased(pass: JobPass, unreleased: ReadonlySet<string>): boolean {
   const { uncountedTerminatedPods, succeeded = 0, failed = 0 } = pass.job.status;
   const { succeeded: ended = [], failed: broken = [] } = uncountedTerminatedPods ?? {};
-  const left = { succeeded: ended.filter((uid) => unreleased.has(uid)), failed: broken.filter((uid) => unreleased.has(uid)) };
+  const left = {
+    succeeded: ended.filter((uid) => unreleased.has(uid)),
+    failed: broken.filter((uid) => unreleased.has(uid)),
+  };
   const newlySucceeded = ended.length - left.succeeded.length;
   const newlyFailed = broken.length - left.failed.length;
   if (newlySucceeded + newlyFailed === 0) return false;
-  setStatus(pass, { succeeded: succeeded + newlySucceeded, failed: failed + newlyFailed, uncountedTerminatedPods: left });
+  setStatus(pass, {
+    succeeded: succeeded + newlySucceeded,
+    failed: failed + newlyFailed,
+    uncountedTerminatedPods: left,
+  });
   return true;
 }
 
@@ -84,7 +92,9 @@ function listEnded(pass: JobPass, survey: JobSurvey, end: JobEnd | undefined): E
   const toRelease: Pod[] = [];
   const tracked = pass.pods.filter((pod) => isUncounted(pass, pod) && canRelease(pass, survey, end, pod));
   const isFull = (): boolean => newIndexes.size + succeeded.size + failed.size >= MAX_UNCOUNTED;
-  for (const pod of isIndexed(job) ? tracked.toSorted((one, other) => indexOrder(pass, one) - indexOrder(pass, other)) : tracked) {
+  for (const pod of isIndexed(job)
+    ? tracked.toSorted((one, other) => indexOrder(pass, one) - indexOrder(pass, other))
+    : tracked) {
     toRelease.push(pod);
     const { uid } = pod.metadata;
     const index = validIndexOf(pod, job);
@@ -107,7 +117,8 @@ function indexOrder({ job }: JobPass, pod: Pod): number {
 }
 
 function canRelease({ job }: JobPass, { indexes }: JobSurvey, end: JobEnd | undefined, pod: Pod): boolean {
-  if (job.metadata.deletionTimestamp !== undefined || end !== undefined || pod.status.phase === 'Succeeded') return true;
+  if (job.metadata.deletionTimestamp !== undefined || end !== undefined || pod.status.phase === 'Succeeded')
+    return true;
   const index = validIndexOf(pod, job);
   const waits = index !== undefined && indexes?.toReplace.get(index)?.metadata.uid === pod.metadata.uid;
   return isFailed(pod, job) && !waits;

@@ -19,7 +19,11 @@ describe('a Job', () => {
     lab.createJob('work', { completions: 3, parallelism: 2 }, 'sleep 2');
     lab.createJob('fails', { backoffLimit: 2 }, 'exit 3');
     lab.createJob('slow', { activeDeadlineSeconds: 6 }, 'sleep 600');
-    lab.createJob('indexed', { completionMode: 'Indexed', completions: 4, parallelism: 3 }, 'echo index $JOB_COMPLETION_INDEX; sleep 2');
+    lab.createJob(
+      'indexed',
+      { completionMode: 'Indexed', completions: 4, parallelism: 3 },
+      'echo index $JOB_COMPLETION_INDEX; sleep 2',
+    );
     const perIndex = { completionMode: 'Indexed', completions: 3, parallelism: 3, backoffLimitPerIndex: 1 } as const;
     lab.createJob('one-bad', perIndex, 'test $JOB_COMPLETION_INDEX != 1');
     const rule = { action: 'FailJob', onExitCodes: { containerName: 'c', operator: 'In', values: [42] } };
@@ -67,7 +71,12 @@ describe('a Job', () => {
   });
 
   test('fails with its failed indexes after all others have succeeded', () => {
-    expect(lab.status('one-bad')).toMatchObject({ completedIndexes: '0,2', failedIndexes: '1', succeeded: 2, failed: 2 });
+    expect(lab.status('one-bad')).toMatchObject({
+      completedIndexes: '0,2',
+      failedIndexes: '1',
+      succeeded: 2,
+      failed: 2,
+    });
     expect(lab.conditions('one-bad')).toEqual(failedWith('FailedIndexes'));
   });
 
@@ -106,7 +115,9 @@ describe('a Job', () => {
     expect(lab.conditions('paused')).toEqual(completed);
     expect(lab.status('paused')?.startTime).not.toBe(started);
     expect(lab.status('paused')?.failed).toBeUndefined();
-    expect(lab.events('paused')).toEqual(expect.arrayContaining(['Suspended', 'Resumed', 'SuccessfulDelete', 'Completed']));
+    expect(lab.events('paused')).toEqual(
+      expect.arrayContaining(['Suspended', 'Resumed', 'SuccessfulDelete', 'Completed']),
+    );
   });
 
   test('grows and shrinks, if it is indexed', () => {

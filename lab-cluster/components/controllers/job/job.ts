@@ -37,7 +37,12 @@ export const jobController = defineController<JobMemory>({
   watches: [watchWith(jobs, jobHandlers), watchWith(pods, podHandlers)],
   memory(tools) {
     indexByController(tools.informer(pods));
-    return { expectations: createExpectations(tools.sim), released: new Map(), backoffs: new Map(), failures: new Map() };
+    return {
+      expectations: createExpectations(tools.sim),
+      released: new Map(),
+      backoffs: new Map(),
+      failures: new Map(),
+    };
   },
   role: {
     plain: 'It runs the pods of Jobs until enough of them have succeeded, and replaces those that fail.',
@@ -77,7 +82,14 @@ function* reconcile(tools: Tools<JobMemory>, ctx: Context, key: string): Task<Ou
 }
 
 function factsOf({ job, activePods, acts }: JobPass, { succeeded, failed }: JobSurvey): JobFacts {
-  const { completions, parallelism = 1, backoffLimit = 0, backoffLimitPerIndex, activeDeadlineSeconds, template } = job.spec;
+  const {
+    completions,
+    parallelism = 1,
+    backoffLimit = 0,
+    backoffLimitPerIndex,
+    activeDeadlineSeconds,
+    template,
+  } = job.spec;
   return {
     active: activePods.length,
     succeeded,
@@ -117,13 +129,20 @@ function createPass(tools: Tools<JobMemory>, ctx: Context, { key, job, objects, 
     pods: own,
     activePods,
     released: new Set(tools.memory.released.get(key)),
-    counts: { active: activePods.length, ready: activePods.filter(isPodReady).length, terminating: own.filter(isTerminating).length },
+    counts: {
+      active: activePods.length,
+      ready: activePods.filter(isPodReady).length,
+      terminating: own.filter(isTerminating).length,
+    },
     acts,
   };
 }
 
 function withTracking(pod: Pod): Pod {
-  return { ...pod, metadata: { ...pod.metadata, finalizers: [...(pod.metadata.finalizers ?? []), TRACKING_FINALIZER] } };
+  return {
+    ...pod,
+    metadata: { ...pod.metadata, finalizers: [...(pod.metadata.finalizers ?? []), TRACKING_FINALIZER] },
+  };
 }
 
 /** Brings the pods closer to what the Job wants, then writes the status. Returns a failed request, if any. */
@@ -147,7 +166,10 @@ function* sync(pass: JobPass, survey: JobSurvey, settled: boolean): Task<Status 
     if (isComplete(pass, survey)) end = completionsReached;
     else if (scales) changed = writeSuspension(pass);
   }
-  changed ||= counts.active !== (before.active ?? 0) || counts.ready !== before.ready || counts.terminating !== before.terminating;
+  changed ||=
+    counts.active !== (before.active ?? 0) ||
+    counts.ready !== before.ready ||
+    counts.terminating !== before.terminating;
   setStatus(pass, { ...counts });
   return (yield* trackPods(pass, { survey, end, changed })) ?? problem;
 }
@@ -166,7 +188,9 @@ function isComplete({ job, counts }: JobPass, { succeeded }: JobSurvey): boolean
 function writeSuspension(pass: JobPass): boolean {
   const { tools, ctx } = pass;
   const isSuspended = pass.job.spec.suspend === true;
-  const text = isSuspended ? { reason: 'JobSuspended', message: 'Job suspended' } : { reason: 'JobResumed', message: 'Job resumed' };
+  const text = isSuspended
+    ? { reason: 'JobSuspended', message: 'Job suspended' }
+    : { reason: 'JobResumed', message: 'Job resumed' };
   if (!ensureCondition(pass, newCondition(tools.sim, 'Suspended', isSuspended ? 'True' : 'False', text))) return false;
   tools.recorder.event(ctx, pass.job, 'Normal', isSuspended ? 'Suspended' : 'Resumed', text.message);
   pass.acts.push({ type: isSuspended ? 'suspend' : 'resume' });
@@ -199,6 +223,7 @@ function* releaseOrphan(tools: Tools<JobMemory>, ctx: Context, key: string): Tas
   if (isOther || (job !== undefined && (isManagedElsewhere(job) || !isJobFinished(job))))
     return done(orphanChecked({ key, finalizer: 'needed' }));
   const problem = yield* releasePod({ tools, ctx }, pod);
-  if (problem !== undefined && problem.reason !== 'NotFound') return retry(problem, orphanChecked({ key, finalizer: 'stuck' }));
+  if (problem !== undefined && problem.reason !== 'NotFound')
+    return retry(problem, orphanChecked({ key, finalizer: 'stuck' }));
   return done(orphanChecked({ key, finalizer: 'removed' }));
 }

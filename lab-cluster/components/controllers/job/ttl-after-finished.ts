@@ -32,7 +32,8 @@ function handlers({ queue, sim }: Tools) {
 function expiryOf(job: Job, { calendar }: Now): Micros | undefined {
   const { ttlSecondsAfterFinished } = job.spec;
   const finishedAt = finishedCondition(job)?.lastTransitionTime;
-  if (ttlSecondsAfterFinished === undefined || finishedAt === undefined || job.metadata.deletionTimestamp !== undefined) return undefined;
+  if (ttlSecondsAfterFinished === undefined || finishedAt === undefined || job.metadata.deletionTimestamp !== undefined)
+    return undefined;
   return calendar.instantOf(finishedAt) + ttlSecondsAfterFinished * 1_000_000;
 }
 
@@ -44,10 +45,14 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   // The local copy may be stale, and a deleted Job cannot be restored.
   const { namespace, name } = job.metadata;
   const fresh = yield* client.get(ctx, jobs, namespace, name);
-  if (!fresh.ok) return fresh.status.reason === 'NotFound' ? done(objectGone({ kind: 'Job', key })) : retry(fresh.status);
+  if (!fresh.ok)
+    return fresh.status.reason === 'NotFound' ? done(objectGone({ kind: 'Job', key })) : retry(fresh.status);
   if (!isExpired(tools, ctx, fresh.value)) return keep(tools, fresh.value);
   const { uid } = fresh.value.metadata;
-  const deleted = yield* client.delete(ctx, jobs, namespace, name, { propagationPolicy: 'Foreground', preconditions: { uid } });
+  const deleted = yield* client.delete(ctx, jobs, namespace, name, {
+    propagationPolicy: 'Foreground',
+    preconditions: { uid },
+  });
   if (!deleted.ok && deleted.status.reason !== 'NotFound') return retry(deleted.status);
   const seconds = fresh.value.spec.ttlSecondsAfterFinished ?? 0;
   return done({ ...jobExpired({ job: name, seconds }), reads: [Number(fresh.value.metadata.resourceVersion)] });

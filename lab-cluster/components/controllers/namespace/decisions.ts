@@ -20,9 +20,16 @@ export const namespaceKept = decisionType<Omit<Content, 'failures'> & { name: st
       };
     }
     if (remaining.length === 0)
-      return { saw: `objects in namespace ${name} could not be deleted`, decided: 'keep the namespace and retry', wrote };
+      return {
+        saw: `objects in namespace ${name} could not be deleted`,
+        decided: 'keep the namespace and retry',
+        wrote,
+      };
     return {
-      ...(finalizers[0] && { did, because: `the finalizer ${finalizers[0].name} holds ${counted(finalizers[0].count, 'object')} in it` }),
+      ...(finalizers[0] && {
+        did,
+        because: `the finalizer ${finalizers[0].name} holds ${counted(finalizers[0].count, 'object')} in it`,
+      }),
       saw: `namespace ${name} still has ${listed(
         remaining.map(({ resource, count }) => `${resource} (${count})`),
         3,
@@ -33,11 +40,15 @@ export const namespaceKept = decisionType<Omit<Content, 'failures'> & { name: st
   },
 );
 
-export const namespaceEmptied = decisionType<{ name: string; finalizer: string }>('namespace.finalize', 'acted', ({ name, finalizer }) => ({
-  did: `removed the finalizer ${finalizer} from namespace ${name}`,
-  because: 'it is empty',
-  saw: `namespace ${name} is empty`,
-  decided: 'remove its finalizer',
-  wrote: `removed finalizer ${finalizer}`,
-  note: 'The API server removes a deleted object once it has no finalizers.',
-}));
+export const namespaceEmptied = decisionType<{ name: string; finalizer: string }>(
+  'namespace.finalize',
+  'acted',
+  ({ name, finalizer }) => ({
+    did: `removed the finalizer ${finalizer} from namespace ${name}`,
+    because: 'it is empty',
+    saw: `namespace ${name} is empty`,
+    decided: 'remove its finalizer',
+    wrote: `removed finalizer ${finalizer}`,
+    note: 'The API server removes a deleted object once it has no finalizers.',
+  }),
+);

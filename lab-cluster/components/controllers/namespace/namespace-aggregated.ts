@@ -1,4 +1,5 @@
-// The contents of a namespace that aggregated API servers hold. The namespace controller learns of them only by discovery.
+// The contents of a namespace that aggregated API servers hold. The namespace controller learns of them only by
+// discovery.
 // Models pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 import { isServed } from '../../../api/registry.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -14,7 +15,11 @@ interface Discovered {
     readonly versions: readonly {
       readonly version: string;
       readonly freshness: string;
-      readonly resources?: readonly { readonly resource: string; readonly scope: string; readonly verbs: readonly string[] }[];
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly scope: string;
+        readonly verbs: readonly string[];
+      }[];
     }[];
   }[];
 }
@@ -48,7 +53,12 @@ export function* deleteAggregated(tools: Tools, ctx: Context, namespace: string,
 }
 
 /** Returns the names that remain. */
-function* deleteAll(tools: Tools, ctx: Context, path: string, verbs: readonly string[]): Task<readonly string[] | Status> {
+function* deleteAll(
+  tools: Tools,
+  ctx: Context,
+  path: string,
+  verbs: readonly string[],
+): Task<readonly string[] | Status> {
   const names = verbs.includes('deletecollection') ? undefined : yield* namesAt(tools, ctx, path);
   if (names !== undefined && 'code' in names) return names;
   for (const target of names?.map((name) => `${path}/${encodeURIComponent(name)}`) ?? [path]) {
@@ -62,8 +72,9 @@ function* namesAt(tools: Tools, ctx: Context, path: string): Task<readonly strin
   const listed = yield* send(tools, ctx, { method: 'GET', path });
   if ('failure' in listed) return isAbsent(listed.failure) ? [] : listed.failure;
   const items: unknown = isPlainObject(listed.body) ? listed.body['items'] : undefined;
-  return (Array.isArray(items) ? items : []).flatMap((item: { readonly metadata?: { readonly name?: unknown } } | null) =>
-    typeof item?.metadata?.name === 'string' ? item.metadata.name : [],
+  return (Array.isArray(items) ? items : []).flatMap(
+    (item: { readonly metadata?: { readonly name?: unknown } } | null) =>
+      typeof item?.metadata?.name === 'string' ? item.metadata.name : [],
   );
 }
 
@@ -76,5 +87,14 @@ function* send({ client }: Tools, ctx: Context, request: ApiRequest): Task<Reply
   if (sent.ok && sent.value.code < 400) return { body: sent.value.body };
   const said: unknown = sent.ok ? (sent.value.body as Status | undefined)?.message : undefined;
   const message = typeof said === 'string' ? said : 'the server is currently unable to handle the request';
-  return { failure: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', message, code: sent.ok ? sent.value.code : 0 } };
+  return {
+    failure: {
+      apiVersion: 'v1',
+      kind: 'Status',
+      metadata: {},
+      status: 'Failure',
+      message,
+      code: sent.ok ? sent.value.code : 0,
+    },
+  };
 }

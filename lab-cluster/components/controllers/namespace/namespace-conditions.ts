@@ -21,14 +21,22 @@ export function namespaceConditions(
 ): readonly Condition[] | undefined {
   const wanted = [
     discoveryFailure(content),
-    healthy('NamespaceDeletionGroupVersionParsingFailure', 'ParsedGroupVersions', 'All legacy kube types successfully parsed'),
+    healthy(
+      'NamespaceDeletionGroupVersionParsingFailure',
+      'ParsedGroupVersions',
+      'All legacy kube types successfully parsed',
+    ),
     contentFailure(content),
     contentRemaining(content),
     finalizersRemaining(content),
   ];
   const same = wanted.every((condition) => {
     const present = conditionOf(before, condition.type);
-    return present?.status === condition.status && present.reason === condition.reason && present.message === condition.message;
+    return (
+      present?.status === condition.status &&
+      present.reason === condition.reason &&
+      present.message === condition.message
+    );
   });
   if (same) return before;
   const others = (before ?? []).filter((condition) => !wanted.some((one) => one.type === condition.type));
@@ -62,7 +70,8 @@ function discoveryFailure(content: Content): Condition {
 
 function contentFailure({ failures }: Content): Condition {
   const type = 'NamespaceDeletionContentFailure';
-  if (failures.length === 0) return healthy(type, 'ContentDeleted', 'All content successfully deleted, may be waiting on finalization');
+  if (failures.length === 0)
+    return healthy(type, 'ContentDeleted', 'All content successfully deleted, may be waiting on finalization');
   const texts = failures.map((failure) => failure.message ?? failure.reason ?? '').sort();
   const message = `Failed to delete all resource types, ${failures.length} remaining: ${texts.join(', ')}`;
   return { type, status: 'True', reason: 'ContentDeletionFailed', message };
@@ -74,12 +83,18 @@ function contentRemaining({ remaining }: Content): Condition {
   const texts = remaining
     .map(({ resource, count }) => `${resource}${resource.includes('.') ? '' : '.'} has ${count} resource instances`)
     .sort();
-  return { type, status: 'True', reason: 'SomeResourcesRemain', message: `Some resources are remaining: ${texts.join(', ')}` };
+  return {
+    type,
+    status: 'True',
+    reason: 'SomeResourcesRemain',
+    message: `Some resources are remaining: ${texts.join(', ')}`,
+  };
 }
 
 function finalizersRemaining({ finalizers }: Content): Condition {
   const type = 'NamespaceFinalizersRemaining';
-  if (finalizers.length === 0) return healthy(type, 'ContentHasNoFinalizers', 'All content-preserving finalizers finished');
+  if (finalizers.length === 0)
+    return healthy(type, 'ContentHasNoFinalizers', 'All content-preserving finalizers finished');
   const texts = finalizers.map(({ name, count }) => `${name} in ${count} resource instances`).sort();
   return {
     type,

@@ -1,4 +1,5 @@
-// The namespace controller: deletes the contents of a namespace that is being deleted, pods first, and then removes its finalizer.
+// The namespace controller: deletes the contents of a namespace that is being deleted, pods first, and then removes its
+// finalizer.
 // Models pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 import { namespaces, type Namespace } from '../../../api/core/namespace/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -46,7 +47,8 @@ export const namespaceController = defineController({
     }),
   ],
   workers: 10,
-  // The controller sends two requests for each kind in each namespace. Models startNamespaceController, which raises the limits for it.
+  // The controller sends two requests for each kind in each namespace. Models startNamespaceController, which raises
+  // the limits for it.
   clientLimits: { qps: 20 * 20, burst: 100 * 30 },
   retryDelays: { firstMs: 5, maxMs: 60_000 },
   reconcile,
@@ -55,7 +57,8 @@ export const namespaceController = defineController({
 function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   if (tools.informer(namespaces).get(name) === undefined) return done(objectGone({ kind: 'namespace', key: name }));
   const live = yield* tools.client.get(ctx, namespaces, undefined, name);
-  if (!live.ok) return live.status.reason === 'NotFound' ? done(objectGone({ kind: 'namespace', key: name })) : retry(live.status);
+  if (!live.ok)
+    return live.status.reason === 'NotFound' ? done(objectGone({ kind: 'namespace', key: name })) : retry(live.status);
   const namespace = live.value;
   if (namespace.metadata.deletionTimestamp === undefined) return done(nothingToDo);
   if (!(namespace.spec.finalizers ?? []).includes(finalizer)) return done(nothingToDo);
@@ -63,8 +66,11 @@ function* reconcile(tools: Tools, ctx: Context, name: string): Task<Outcome> {
   // Pods are deleted first, because they may need their secrets, config maps and volumes for a clean shutdown.
   const first = yield* deleteContent(tools, ctx, name, podResource);
   if (!isEmpty(first)) return yield* wait(tools, ctx, namespace, first, { reported: emptyContent, waitMs: podsWaitMs });
-  // Upstream reads the version that discovery prefers. So it needs the conversion webhook if objects are stored in another one.
-  const customKinds = tools.custom.catalog.customKinds.filter(({ namespaced, custom }) => namespaced && custom?.isPreferred === true);
+  // Upstream reads the version that discovery prefers. So it needs the conversion webhook if objects are stored in
+  // another one.
+  const customKinds = tools.custom.catalog.customKinds.filter(
+    ({ namespaced, custom }) => namespaced && custom?.isPreferred === true,
+  );
   const stored = yield* deleteContent(tools, ctx, name, [...customKinds, ...otherResources]);
   const rest = yield* deleteAggregated(tools, ctx, name, stored);
   if (!isEmpty(rest)) return yield* wait(tools, ctx, namespace, rest, { reported: rest, waitMs: finalizersWaitMs });
@@ -100,7 +106,12 @@ function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources
       for (const held of object.metadata.finalizers ?? []) finalizers.set(held, (finalizers.get(held) ?? 0) + 1);
     }
   }
-  return { remaining, failures, finalizers: [...finalizers].map(([name, count]) => ({ name, count })), undiscovered: [] };
+  return {
+    remaining,
+    failures,
+    finalizers: [...finalizers].map(([name, count]) => ({ name, count })),
+    undiscovered: [],
+  };
 }
 
 interface Waiting {
@@ -110,18 +121,36 @@ interface Waiting {
 }
 
 /** Writes the conditions with the remaining contents, and checks again later. */
-function* wait(tools: Tools, ctx: Context, namespace: Namespace, content: Content, { reported, waitMs }: Waiting): Task<Outcome> {
+function* wait(
+  tools: Tools,
+  ctx: Context,
+  namespace: Namespace,
+  content: Content,
+  { reported, waitMs }: Waiting,
+): Task<Outcome> {
   const { name } = namespace.metadata;
   const { remaining, finalizers, undiscovered } = content;
   const updated = yield* writeConditions(tools, ctx, namespace, reported);
-  const kept = namespaceKept({ name, remaining, finalizers, undiscovered, isReported: updated.ok && updated.value !== namespace });
+  const kept = namespaceKept({
+    name,
+    remaining,
+    finalizers,
+    undiscovered,
+    isReported: updated.ok && updated.value !== namespace,
+  });
   if (!updated.ok) return retry(updated.status, kept);
-  const [problem = content.undiscovered.length > 0 ? serviceUnavailable(discoveryProblem(content)) : undefined] = content.failures;
+  const [problem = content.undiscovered.length > 0 ? serviceUnavailable(discoveryProblem(content)) : undefined] =
+    content.failures;
   return problem === undefined ? requeueAfter(waitMs, kept) : retry(problem, kept);
 }
 
 /** Returns `namespace` itself if its conditions are up to date. */
-function* writeConditions({ client, sim }: Tools, ctx: Context, namespace: Namespace, content: Content): Task<Result<Namespace>> {
+function* writeConditions(
+  { client, sim }: Tools,
+  ctx: Context,
+  namespace: Namespace,
+  content: Content,
+): Task<Result<Namespace>> {
   const conditions = namespaceConditions(namespace.status.conditions, content, sim.clock.timestamp);
   if (conditions === undefined || conditions === namespace.status.conditions) return { ok: true, value: namespace };
   return yield* client.updateStatus(ctx, namespaces, { ...namespace, status: { ...namespace.status, conditions } });
@@ -133,7 +162,10 @@ function* finalize(tools: Tools, ctx: Context, namespace: Namespace): Task<Outco
   const updated = yield* writeConditions(tools, ctx, namespace, emptyContent);
   if (!updated.ok) return retry(updated.status, attempted(report));
   const { spec } = updated.value;
-  const next = { ...updated.value, spec: { ...spec, finalizers: (spec.finalizers ?? []).filter((held) => held !== finalizer) } };
+  const next = {
+    ...updated.value,
+    spec: { ...spec, finalizers: (spec.finalizers ?? []).filter((held) => held !== finalizer) },
+  };
   const finalized = yield* tools.client.updateSubresource(ctx, namespaces, next, 'finalize');
   if (finalized.ok || finalized.status.reason === 'NotFound') return done(report);
   return retry(finalized.status, attempted(report));

@@ -9,13 +9,19 @@ export const podRangeReleased = decisionType<string>('node-range.release', 'unch
   decided: 'release its range',
 }));
 
-export const podRangeLacking = decisionType<string>('node-range.none', 'failed', (node) => ({ saw: `node ${node} has no range` }));
-
-export const podRangeAssigned = decisionType<{ node: string; cidr: string }>('node-range.assign', 'acted', ({ node, cidr }) => ({
+export const podRangeLacking = decisionType<string>('node-range.none', 'failed', (node) => ({
   saw: `node ${node} has no range`,
-  decided: `assign ${cidr}, the first free range`,
-  wrote: `nodes/${node}`,
 }));
+
+export const podRangeAssigned = decisionType<{ node: string; cidr: string }>(
+  'node-range.assign',
+  'acted',
+  ({ node, cidr }) => ({
+    saw: `node ${node} has no range`,
+    decided: `assign ${cidr}, the first free range`,
+    wrote: `nodes/${node}`,
+  }),
+);
 
 export const cacheTimeSet = decisionType<{ node: string; nodes: number; seconds: string }>(
   'node-ttl.set',
@@ -121,9 +127,14 @@ export const taintJudged = defineDecision<TaintVerdict>({
       return {
         saw,
         decided:
-          seconds === 'forever' ? 'keep it, because it tolerates the taint' : `wait, because it tolerates the taint for ${seconds} s`,
+          seconds === 'forever'
+            ? 'keep it, because it tolerates the taint'
+            : `wait, because it tolerates the taint for ${seconds} s`,
       };
-    const because = seconds === 0 ? `it does not tolerate ${taintList(taints)}` : `it tolerates ${taintList(taints)} for only ${seconds} s`;
+    const because =
+      seconds === 0
+        ? `it does not tolerate ${taintList(taints)}`
+        : `it tolerates ${taintList(taints)} for only ${seconds} s`;
     return { did: `deleted ${pod}`, because, saw, decided: 'delete it', wrote: `deleted pod ${pod}` };
   },
 });

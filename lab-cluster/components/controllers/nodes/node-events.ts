@@ -6,7 +6,9 @@ import type { Tools } from '../define-controller.ts';
 import { nodeReference } from './node-reference.ts';
 
 export interface NodeEvents {
-  /** Must be called when a node is added or deleted. A node that was added and deleted between two checks gets no event. */
+  /**
+   * Must be called when a node is added or deleted. A node that was added and deleted between two checks gets no event.
+   */
   changed(node: string, ctx: Context): void;
 }
 

@@ -32,7 +32,9 @@ export interface HeartbeatOptions {
   missed(node: string, ctx: Context): void;
 }
 
-/** Calls `missed` after `graceUs` without a heartbeat. In the trace, the cause is the step that stopped the heartbeats. */
+/**
+ * Calls `missed` after `graceUs` without a heartbeat. In the trace, the cause is the step that stopped the heartbeats.
+ */
 export function createHeartbeats(sim: Sim, { graceUs, overdueUs, silencedBy, missed }: HeartbeatOptions): Heartbeats {
   const heartbeats = new Map<string, NodeHeartbeat>();
 

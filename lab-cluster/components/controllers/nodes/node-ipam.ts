@@ -15,7 +15,9 @@ interface Memory {
   takenBelow: number;
 }
 
-/** `count` ranges from the address `first` on. Number 0 is the range at `offset`, and the first range follows the last. */
+/**
+ * `count` ranges from the address `first` on. Number 0 is the range at `offset`, and the first range follows the last.
+ */
 interface Ranges {
   readonly first: number;
   readonly count: number;
@@ -24,8 +26,8 @@ interface Ranges {
 }
 
 /**
- * Simplified: with the installer's flags, the ranges start at 10.244.0.0 and go on beyond its /16, so that large clusters fit.
- * After 10.255.255.0 they continue at 10.224.0.0, and so remain private addresses.
+ * Simplified: with the installer's flags, the ranges start at 10.244.0.0 and go on beyond its /16, so that large
+ * clusters fit. After 10.255.255.0 they continue at 10.224.0.0, and so remain private addresses.
  */
 export const USUAL: Ranges = { first: 0x0ae00000, count: 32 * 256, offset: 20 * 256, nodeBits: 24 };
 const BY_RANGE = 'podCIDR';
@@ -54,7 +56,14 @@ export const nodeIpamController = defineController<Memory>({
     }
     const cidr = rangeText(rangesOf(tools), number);
     tools.memory.assigned.set(number, name);
-    const patched = yield* tools.client.patch(ctx, nodes, undefined, name, { spec: { podCIDR: cidr, podCIDRs: [cidr] } }, 'strategic');
+    const patched = yield* tools.client.patch(
+      ctx,
+      nodes,
+      undefined,
+      name,
+      { spec: { podCIDR: cidr, podCIDRs: [cidr] } },
+      'strategic',
+    );
     const report = podRangeAssigned({ node: name, cidr });
     if (patched.ok) return done(report);
     tools.memory.assigned.delete(number);
@@ -81,7 +90,8 @@ function createMemory(tools: Tools): Memory {
 function firstFree(tools: Tools<Memory>, name: string): number | undefined {
   const { memory } = tools;
   const ranges = rangesOf(tools);
-  const isTaken = (number: number): boolean => tools.informer(nodes).byIndex(BY_RANGE, rangeText(ranges, number)).length > 0;
+  const isTaken = (number: number): boolean =>
+    tools.informer(nodes).byIndex(BY_RANGE, rangeText(ranges, number)).length > 0;
   while (memory.takenBelow < ranges.count && isTaken(memory.takenBelow)) memory.takenBelow++;
   for (let number = memory.takenBelow; number < ranges.count; number++) {
     const owner = memory.assigned.get(number);
@@ -93,7 +103,12 @@ function firstFree(tools: Tools<Memory>, name: string): number | undefined {
 function rangesOf({ podRanges }: Tools<Memory>): Ranges {
   const range = podRanges && parseRange(podRanges.cidr);
   if (podRanges === undefined || range === undefined) return USUAL;
-  return { first: range.first, count: range.size / 2 ** (32 - podRanges.nodeBits), offset: 0, nodeBits: podRanges.nodeBits };
+  return {
+    first: range.first,
+    count: range.size / 2 ** (32 - podRanges.nodeBits),
+    offset: 0,
+    nodeBits: podRanges.nodeBits,
+  };
 }
 
 export function rangeText({ first, count, offset, nodeBits }: Ranges, number: number): string {

@@ -1,4 +1,5 @@
-// The node lifecycle controller: detects nodes without heartbeats, updates their conditions, and adds taints that keep pods away.
+// The node lifecycle controller: detects nodes without heartbeats, updates their conditions, and adds taints that keep
+// pods away.
 // Models pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 import { lastChange } from '../../../base/sim/last-changes.ts';
 import { alongWith } from '../../../base/sim/further-causes.ts';
@@ -22,7 +23,14 @@ import { taintsBeyond } from '../../../api/core/node/taint-difference.ts';
 import { afterWrite } from '../../client/after-write.ts';
 import { attempted } from '../../client/pass-decisions.ts';
 import { objectGone } from '../../client/routine-decisions.ts';
-import { markedUnreachable, type NodeHealth, taintsChanged, taintsCurrent, taintsPostponed, taintsThrottled } from './decisions.ts';
+import {
+  markedUnreachable,
+  type NodeHealth,
+  taintsChanged,
+  taintsCurrent,
+  taintsPostponed,
+  taintsThrottled,
+} from './decisions.ts';
 
 interface Memory {
   readonly heartbeats: Heartbeats;
@@ -53,7 +61,8 @@ export const nodeLifecycleController = defineController<Memory>({
       overdueUs,
       silencedBy: (node) => tools.sim.trace.endOf(kubeletOf(node)) ?? tools.informer(leases).lostBy,
       missed(node, ctx) {
-        const fault = tools.sim.trace.cutOf(kubeletOf(node))?.span ?? lastChange(tools.sim, 'expired certificate', kubeletOf(node));
+        const fault =
+          tools.sim.trace.cutOf(kubeletOf(node))?.span ?? lastChange(tools.sim, 'expired certificate', kubeletOf(node));
         tools.queue.add(node, alongWith(ctx, fault));
       },
     });
@@ -144,7 +153,8 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, name: string): Task<Outc
   const silentUs = tools.sim.clock.nowUs - lastUs;
   const ready = conditionOf(node.status.conditions, 'Ready');
   if (silentUs >= graceUs && ready?.status !== 'Unknown') return yield* markUnknown(tools, ctx, node, silentUs);
-  const marked = ready !== undefined && ready.status !== 'True' ? yield* markPodsNotReady(tools, ctx, node) : { count: 0 };
+  const marked =
+    ready !== undefined && ready.status !== 'True' ? yield* markPodsNotReady(tools, ctx, node) : { count: 0 };
   if (marked.problem !== undefined) return retry(marked.problem);
   return yield* setTaints(tools, ctx, node, marked.count);
 }
@@ -183,7 +193,13 @@ function* markUnknown(tools: Tools<Memory>, ctx: Context, node: KubeNode, silent
   if (!updated.ok) return retry(updated.status, attempted(markedUnreachable(silence)));
   // A node that was never ready does not become unready.
   if (conditionOf(present, 'Ready')?.status === 'True') {
-    tools.recorder.event(ctx, nodeReference(name, node.metadata.uid), 'Normal', 'NodeNotReady', `Node ${name} status is now: NodeNotReady`);
+    tools.recorder.event(
+      ctx,
+      nodeReference(name, node.metadata.uid),
+      'Normal',
+      'NodeNotReady',
+      `Node ${name} status is now: NodeNotReady`,
+    );
   }
   const marked = yield* markPodsNotReady(tools, ctx, node);
   const finished = markedUnreachable({ ...silence, pods: marked.count });
@@ -229,8 +245,11 @@ function* setTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, markedPo
     memory.executeAtUs.delete(name);
     return done(taintsCurrent(health));
   }
-  // Without heartbeats the taint follows at once. A change between Ready and NotReady is handled at the next check, every five seconds.
-  const atUs = memory.executeAtUs.get(name) ?? sim.clock.nowUs + (ready === 'Unknown' ? evictionPeriodMs * 1000 : untilNextCheckUs(sim));
+  // Without heartbeats the taint follows at once. A change between Ready and NotReady is handled at the next check,
+  // every five seconds.
+  const atUs =
+    memory.executeAtUs.get(name) ??
+    sim.clock.nowUs + (ready === 'Unknown' ? evictionPeriodMs * 1000 : untilNextCheckUs(sim));
   if (sim.clock.nowUs < atUs) {
     memory.executeAtUs.set(name, atUs);
     return requeueAfter((atUs - sim.clock.nowUs) / 1000, taintsPostponed(health));
@@ -244,14 +263,24 @@ function* setTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, markedPo
 
 function sameTaints(one: readonly Taint[], other: readonly Taint[]): boolean {
   return (
-    one.length === other.length && one.every((taint, index) => taint.key === other[index]?.key && taint.effect === other[index]?.effect)
+    one.length === other.length &&
+    one.every((taint, index) => taint.key === other[index]?.key && taint.effect === other[index]?.effect)
   );
 }
 
-function* patchTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, taints: readonly Taint[], health: NodeHealth): Task<Outcome> {
+function* patchTaints(
+  tools: Tools<Memory>,
+  ctx: Context,
+  node: KubeNode,
+  taints: readonly Taint[],
+  health: NodeHealth,
+): Task<Outcome> {
   const { name, resourceVersion } = node.metadata;
   const change = { metadata: { resourceVersion }, spec: { taints: taints.length === 0 ? null : taints } };
   const patched = yield* tools.client.patch(ctx, nodes, undefined, name, change, 'strategic');
   const old = node.spec.taints ?? [];
-  return afterWrite(patched, taintsChanged({ ...health, added: taintsBeyond(taints, old), removed: taintsBeyond(old, taints) }));
+  return afterWrite(
+    patched,
+    taintsChanged({ ...health, added: taintsBeyond(taints, old), removed: taintsBeyond(old, taints) }),
+  );
 }

@@ -11,36 +11,46 @@ const condition = (s: ControlPlaneStory, type: string, status: string) => ({
   conditions: [{ type, status, lastHeartbeatTime: s.timestamp }],
 });
 
-story('silent-node', 'a node is unreachable 50 s after its last heartbeat, and loses its taints when it reports again', (s) => {
-  s.addNode('node-1');
-  s.addNode('node-2');
-  s.given('a ready pod on node-1', () => {
-    s.create('pods/p', webPod());
-    s.runPods();
-  });
-  s.wait(30);
-  s.create('leases/kube-node-lease/node-2', { spec: {} });
-  s.create('leases/node-1', { spec: {} });
-  s.reject(/PUT .*nodes/, 'Conflict');
-  s.reject(/PUT .*pods/, 'Conflict');
-  s.reject(/PATCH .*nodes/, 'Conflict');
-  s.wait(20);
-  s.setStatus('nodes/node-1', condition(s, 'Ready', 'True'));
-  s.wait(5);
-  s.delete('nodes/node-1');
-  s.wait(5);
-});
+story(
+  'silent-node',
+  'a node is unreachable 50 s after its last heartbeat, and loses its taints when it reports again',
+  (s) => {
+    s.addNode('node-1');
+    s.addNode('node-2');
+    s.given('a ready pod on node-1', () => {
+      s.create('pods/p', webPod());
+      s.runPods();
+    });
+    s.wait(30);
+    s.create('leases/kube-node-lease/node-2', { spec: {} });
+    s.create('leases/node-1', { spec: {} });
+    s.reject(/PUT .*nodes/, 'Conflict');
+    s.reject(/PUT .*pods/, 'Conflict');
+    s.reject(/PATCH .*nodes/, 'Conflict');
+    s.wait(20);
+    s.setStatus('nodes/node-1', condition(s, 'Ready', 'True'));
+    s.wait(5);
+    s.delete('nodes/node-1');
+    s.wait(5);
+  },
+);
 
-story('conditions', 'conditions and a cordon become taints, and no pod is evicted while all nodes are not ready', (s) => {
-  s.given('two nodes', () => ['node-1', 'node-2'].forEach((name) => s.addNode(name, { taints: [{ key: 'own', effect: 'NoExecute' }] })));
-  s.setStatus('nodes/node-1', condition(s, 'DiskPressure', 'True'));
-  s.patch('nodes/node-1', { spec: { unschedulable: true } });
-  s.setStatus('nodes/node-2', condition(s, 'Ready', 'False'));
-  s.wait(5);
-  s.setStatus('nodes/node-1', condition(s, 'Ready', 'False'));
-  s.wait(5);
-  s.delete('nodes/node-1');
-});
+story(
+  'conditions',
+  'conditions and a cordon become taints, and no pod is evicted while all nodes are not ready',
+  (s) => {
+    s.given('two nodes', () =>
+      ['node-1', 'node-2'].forEach((name) => s.addNode(name, { taints: [{ key: 'own', effect: 'NoExecute' }] })),
+    );
+    s.setStatus('nodes/node-1', condition(s, 'DiskPressure', 'True'));
+    s.patch('nodes/node-1', { spec: { unschedulable: true } });
+    s.setStatus('nodes/node-2', condition(s, 'Ready', 'False'));
+    s.wait(5);
+    s.setStatus('nodes/node-1', condition(s, 'Ready', 'False'));
+    s.wait(5);
+    s.delete('nodes/node-1');
+  },
+);
 
 controllerStories(import.meta.dirname, taintEvictionController)(
   'taints',
@@ -52,7 +62,11 @@ controllerStories(import.meta.dirname, taintEvictionController)(
         {},
         {
           nodeName: 'node-1',
-          tolerations: Object.entries(seconds).map(([key, tolerationSeconds]) => ({ key, effect: 'NoExecute', tolerationSeconds })),
+          tolerations: Object.entries(seconds).map(([key, tolerationSeconds]) => ({
+            key,
+            effect: 'NoExecute',
+            tolerationSeconds,
+          })),
         },
       );
     s.addNode('node-1');

@@ -22,14 +22,20 @@ const managed: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The node's taints, corrected for one effect. Returns the same list if nothing changes. */
-export function wantedTaints(node: KubeNode, effect: 'NoSchedule' | 'NoExecute', now: string, outage: Outage = 'none'): readonly Taint[] {
+export function wantedTaints(
+  node: KubeNode,
+  effect: 'NoSchedule' | 'NoExecute',
+  now: string,
+  outage: Outage = 'none',
+): readonly Taint[] {
   const present = node.spec.taints ?? [];
   const keys = effect === 'NoSchedule' ? noScheduleKeys(node) : evictingKeys(node, outage);
   const missing = new Set(keys);
   const wanted: Taint[] = [];
   for (const taint of present) {
     if (taint.effect === effect) missing.delete(taint.key);
-    if (taint.effect !== effect || keys.includes(taint.key) || managed[effect]?.includes(taint.key) !== true) wanted.push(taint);
+    if (taint.effect !== effect || keys.includes(taint.key) || managed[effect]?.includes(taint.key) !== true)
+      wanted.push(taint);
   }
   if (missing.size === 0 && wanted.length === present.length) return present;
   for (const key of missing) wanted.push({ key, effect, timeAdded: now });
@@ -46,15 +52,21 @@ function readinessKeys(node: KubeNode): readonly string[] {
 function evictingKeys(node: KubeNode, outage: Outage): readonly string[] {
   if (outage === 'all') return [];
   if (outage === 'none') return readinessKeys(node);
-  return readinessKeys(node).filter((key) => node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute'));
+  return readinessKeys(node).filter((key) =>
+    node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute'),
+  );
 }
 
 function noScheduleKeys(node: KubeNode): readonly string[] {
   const keys = [...readinessKeys(node)];
   // A node that has never been ready keeps the taint from its creation.
-  if (conditionOf(node.status.conditions, 'Ready') === undefined && (node.spec.taints ?? []).some((taint) => taint.key === notReady))
+  if (
+    conditionOf(node.status.conditions, 'Ready') === undefined &&
+    (node.spec.taints ?? []).some((taint) => taint.key === notReady)
+  )
     keys.push(notReady);
-  for (const type in pressures) if (conditionOf(node.status.conditions, type)?.status === 'True') keys.push(pressures[type] as string);
+  for (const type in pressures)
+    if (conditionOf(node.status.conditions, type)?.status === 'True') keys.push(pressures[type] as string);
   if (node.spec.unschedulable === true) keys.push(unschedulable);
   return keys;
 }

@@ -18,7 +18,9 @@ function run(cluster: Cluster, seconds: number): void {
 
 /** The events of a node, as `source: reason ×count`. */
 function eventsOf(cluster: Cluster, node: string): readonly string[] {
-  const events = (cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' }).body as ObjectList<KubeEvent>).items;
+  const events = (
+    cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' }).body as ObjectList<KubeEvent>
+  ).items;
   return events
     .filter(({ involvedObject }) => involvedObject.kind === 'Node' && involvedObject.name === node)
     .map(
@@ -62,7 +64,8 @@ describe('a node', () => {
 
   test('has a longer cache time in a larger cluster', () => {
     const cluster = bootedCluster();
-    for (let i = 0; i < 98; i++) ask(cluster, 'POST', '/api/v1/nodes', { ...extraNode, metadata: { name: `extra-node-${i}` } });
+    for (let i = 0; i < 98; i++)
+      ask(cluster, 'POST', '/api/v1/nodes', { ...extraNode, metadata: { name: `extra-node-${i}` } });
     run(cluster, 20);
     const nodes = (cluster.read({ method: 'GET', path: '/api/v1/nodes' }).body as ObjectList<KubeNode>).items;
     expect(nodes).toHaveLength(101);
@@ -81,8 +84,14 @@ describe('a node', () => {
       'kubelet: Starting',
       'node-controller: RegisteredNode',
     ]);
-    const events = (cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' }).body as ObjectList<KubeEvent>).items;
-    expect(events.find(({ reason }) => reason === 'NodeReady')?.involvedObject).toEqual({ kind: 'Node', name: 'node-1', uid: 'node-1' });
+    const events = (
+      cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events' }).body as ObjectList<KubeEvent>
+    ).items;
+    expect(events.find(({ reason }) => reason === 'NodeReady')?.involvedObject).toEqual({
+      kind: 'Node',
+      name: 'node-1',
+      uid: 'node-1',
+    });
   });
 
   test('has an event at the next check after its creation, and another after its deletion', () => {
@@ -93,7 +102,10 @@ describe('a node', () => {
     expect(eventsOf(cluster, 'extra-node')).toEqual(['node-controller: RegisteredNode']);
     ask(cluster, 'DELETE', '/api/v1/nodes/extra-node');
     run(cluster, 6);
-    expect(eventsOf(cluster, 'extra-node')).toEqual(['node-controller: RegisteredNode', 'node-controller: RemovingNode']);
+    expect(eventsOf(cluster, 'extra-node')).toEqual([
+      'node-controller: RegisteredNode',
+      'node-controller: RemovingNode',
+    ]);
   });
 
   test('has no events if it is deleted before the next check', () => {

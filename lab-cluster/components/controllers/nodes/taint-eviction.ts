@@ -1,4 +1,5 @@
-// Taint eviction: deletes pods that do not tolerate a NoExecute taint of their node, at once or when their tolerationSeconds are over.
+// Taint eviction: deletes pods that do not tolerate a NoExecute taint of their node, at once or when their
+// tolerationSeconds are over.
 // Models pkg/controller/tainteviction/taint_eviction.go.
 import { dropDeadline, noteDeadline } from '../../../base/sim/deadlines.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
@@ -38,12 +39,14 @@ export const taintEvictionController = defineController<Memory>({
 function podHandlers({ queue, memory, informer, sim }: Tools<Memory>) {
   const see = (pod: Pod, ctx: Context): void => {
     const node = pod.spec.nodeName === undefined ? undefined : informer(nodes).get(pod.spec.nodeName);
-    if (memory.since.has(keyOf(pod)) || (node !== undefined && noExecuteTaints(node).length > 0)) queue.add(keyOf(pod), ctx);
+    if (memory.since.has(keyOf(pod)) || (node !== undefined && noExecuteTaints(node).length > 0))
+      queue.add(keyOf(pod), ctx);
   };
   return {
     add: see,
     update: (pod: Pod, previous: Pod, ctx: Context): void => {
-      if (pod.spec !== previous.spec || pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) see(pod, ctx);
+      if (pod.spec !== previous.spec || pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp)
+        see(pod, ctx);
     },
     delete: (pod: Pod): void => {
       if (memory.since.delete(keyOf(pod))) dropDeadline(sim, { kind: 'eviction', object: `pods/${keyOf(pod)}` });
@@ -80,7 +83,13 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const taints = node === undefined ? [] : noExecuteTaints(node);
   const seconds = toleratedSeconds(pod, taints);
   const deciding = taints.filter((taint) => toleratedSeconds(pod, [taint]) === seconds);
-  const verdict = { pod: pod.metadata.name, node: pod.spec.nodeName ?? '', taints: deciding, seconds, isEvicted: false };
+  const verdict = {
+    pod: pod.metadata.name,
+    node: pod.spec.nodeName ?? '',
+    taints: deciding,
+    seconds,
+    isEvicted: false,
+  };
   if (seconds === 'forever' || seconds === 0) cancel(tools, ctx, pod);
   if (seconds === 'forever') return done(taintJudged(verdict));
   const since = memory.since.get(key) ?? sim.clock.nowUs;

@@ -1,4 +1,5 @@
-// Writes on each node how long its kubelet can cache Secrets and ConfigMaps. The time grows with the size of the cluster.
+// Writes on each node how long its kubelet can cache Secrets and ConfigMaps. The time grows with the size of the
+// cluster.
 // Models pkg/controller/ttl/ttl_controller.go.
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';

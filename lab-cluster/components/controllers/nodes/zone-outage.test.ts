@@ -22,18 +22,29 @@ test.each([
   [50, 49, 'zone', 100],
   [51, 50, 'none', 100],
   [4, 4, 'all', 10],
-])('%d nodes of which %d are not ready are the outage %s, with a taint every %d s', (size, notReady, outage, seconds) => {
-  const tally = tallyOf(size, notReady);
-  const any = node('n0', 'Unknown');
-  expect(outageOf(any, tally.outages())).toBe(outage);
-  expect(sameOutages(tally.outages(), NO_OUTAGES)).toBe(outage === 'none');
-  expect([0, 0, seconds * 1e6 - 1, seconds * 1e6].map((nowUs) => tally.takeTurn(any, nowUs))).toEqual([0, 10e6, 1, 0]);
-});
+])(
+  '%d nodes of which %d are not ready are the outage %s, with a taint every %d s',
+  (size, notReady, outage, seconds) => {
+    const tally = tallyOf(size, notReady);
+    const any = node('n0', 'Unknown');
+    expect(outageOf(any, tally.outages())).toBe(outage);
+    expect(sameOutages(tally.outages(), NO_OUTAGES)).toBe(outage === 'none');
+    expect([0, 0, seconds * 1e6 - 1, seconds * 1e6].map((nowUs) => tally.takeTurn(any, nowUs))).toEqual([
+      0, 10e6, 1, 0,
+    ]);
+  },
+);
 
 test('a node counts once, in its present zone, and not at all with the label exclude-disruption', () => {
   const tally = tallyOf(1, 1);
-  const [elsewhere, excluded] = [{ 'topology.kubernetes.io/zone': 'b' }, { 'node.kubernetes.io/exclude-disruption': '' }];
-  const steps = [{}, {}, elsewhere, excluded, excluded].map((labels) => [tally.see(node('ready', 'True', labels)), tally.outages().isAll]);
+  const [elsewhere, excluded] = [
+    { 'topology.kubernetes.io/zone': 'b' },
+    { 'node.kubernetes.io/exclude-disruption': '' },
+  ];
+  const steps = [{}, {}, elsewhere, excluded, excluded].map((labels) => [
+    tally.see(node('ready', 'True', labels)),
+    tally.outages().isAll,
+  ]);
   expect(steps.map(String)).toEqual(['true,false', 'false,false', 'true,false', 'true,true', 'false,true']);
 });
 

@@ -1,9 +1,11 @@
-// Detects outages, in which so many nodes are not ready that pods should not be evicted. The cause is then probably the network or the
-// control plane. Models ComputeZoneState and handleDisruption of pkg/controller/nodelifecycle.
+// Detects outages, in which so many nodes are not ready that pods should not be evicted. The cause is then probably the
+// network or the control plane. Models ComputeZoneState and handleDisruption of pkg/controller/nodelifecycle.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { conditionOf } from '../shared/conditions.ts';
 
-/** `all`: no node of the cluster is ready (master disruption mode). `zone`: most nodes of a small zone are not ready. */
+/**
+ * `all`: no node of the cluster is ready (master disruption mode). `zone`: most nodes of a small zone are not ready.
+ */
 export type Outage = 'none' | 'zone' | 'all';
 
 const REGION = 'topology.kubernetes.io/region';
@@ -15,7 +17,10 @@ const TOLERATED_NODES = 2;
 const LARGE_ZONE = 50;
 /** Nodes with this label do not count for outages. */
 const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
-/** The time between two NoExecute taints in a zone: --node-eviction-rate, and --secondary-node-eviction-rate in an outage. */
+/**
+ * The time between two NoExecute taints in a zone: --node-eviction-rate, and --secondary-node-eviction-rate in an
+ * outage.
+ */
 const TAINT_PERIOD_US = 10_000_000;
 const SLOW_TAINT_PERIOD_US = 100_000_000;
 
@@ -37,7 +42,10 @@ interface ZoneCount {
   readonly notReady: number;
 }
 
-/** Counts the nodes in each zone that are not ready. It updates the counts for single nodes, because large clusters change often. */
+/**
+ * Counts the nodes in each zone that are not ready. It updates the counts for single nodes, because large clusters
+ * change often.
+ */
 export class ZoneTally {
   readonly #nodes = new Map<string, SeenNode>();
   readonly #zones = new Map<string, ZoneCount>();
@@ -98,7 +106,11 @@ function isMostlyDown({ size, notReady }: ZoneCount): boolean {
 }
 
 export function sameOutages(one: Outages, other: Outages): boolean {
-  return one.isAll === other.isAll && one.zones.size === other.zones.size && [...one.zones].every((zone) => other.zones.has(zone));
+  return (
+    one.isAll === other.isAll &&
+    one.zones.size === other.zones.size &&
+    [...one.zones].every((zone) => other.zones.has(zone))
+  );
 }
 
 export function outageOf(node: KubeNode, { isAll, zones }: Outages): Outage {

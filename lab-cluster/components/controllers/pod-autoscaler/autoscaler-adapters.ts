@@ -1,6 +1,10 @@
 // The metrics of an autoscaler that an adapter serves: those of pods, of one object, and external ones.
 // Models pkg/controller/podautoscaler (horizontal.go, replica_calculator.go) and the clients of k8s.io/metrics.
-import type { MetricSpec, MetricStatus, MetricTarget } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type {
+  MetricSpec,
+  MetricStatus,
+  MetricTarget,
+} from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Catalog } from '../../../api/catalog.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -34,11 +38,18 @@ export function* measureByAdapter(adapters: Adapters, spec: MetricSpec, target: 
 
 /** The message of a client in Go. If the server does not have the API, the client names the request. */
 export function clientError({ code, message = '', reason, details }: Status, resource: string): string {
-  if (code === 503 && reason === undefined) return `the server is currently unable to handle the request (get ${resource})`;
-  return code === 404 && details?.name === undefined ? `the server could not find the requested resource (get ${resource})` : message;
+  if (code === 503 && reason === undefined)
+    return `the server is currently unable to handle the request (get ${resource})`;
+  return code === 404 && details?.name === undefined
+    ? `the server could not find the requested resource (get ${resource})`
+    : message;
 }
 
-function* measurePods(adapters: Adapters, { metric, target: wanted }: NonNullable<MetricSpec['pods']>, target: Target): Task<Measured> {
+function* measurePods(
+  adapters: Adapters,
+  { metric, target: wanted }: NonNullable<MetricSpec['pods']>,
+  target: Target,
+): Task<Measured> {
   const failed = (problem: string): Measured => ({
     reason: 'FailedGetPodsMetric',
     problem,
@@ -65,12 +76,15 @@ function* measureObject(adapters: Adapters, source: NonNullable<MetricSpec['obje
   const group = apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   const resource = adapters.catalog.kinds.find((each) => each.group === group && each.kind === kind)?.resource;
   const parts =
-    resource === 'namespaces' ? [target.namespace, 'metrics', metric.name] : [target.namespace, resource ?? '', name, metric.name];
+    resource === 'namespaces'
+      ? [target.namespace, 'metrics', metric.name]
+      : [target.namespace, resource ?? '', name, metric.name];
   const values =
     resource === undefined
       ? `unable to fetch metrics from custom metrics API: no matches for kind "${kind}" in group "${group}"`
       : yield* readCustom(adapters, parts, { metricLabelSelector: textOf(metric.selector) });
-  if (typeof values === 'string') return failed(`unable to get metric ${metric.name} on ${kind} ${target.namespace}/${name}: ${values}`);
+  if (typeof values === 'string')
+    return failed(`unable to get metric ${metric.name} on ${kind} ${target.namespace}/${name}: ${values}`);
   const { replicas, current } = proposalFor(values.slice(0, 1), wanted, target);
   const status: MetricStatus = { type: 'Object', object: { metric, current, describedObject } };
   return {
@@ -80,7 +94,11 @@ function* measureObject(adapters: Adapters, source: NonNullable<MetricSpec['obje
   };
 }
 
-function* measureExternal(adapters: Adapters, source: NonNullable<MetricSpec['external']>, target: Target): Task<Measured> {
+function* measureExternal(
+  adapters: Adapters,
+  source: NonNullable<MetricSpec['external']>,
+  target: Target,
+): Task<Measured> {
   const { metric, target: wanted } = source;
   const { name, selector } = metric;
   const path = `/apis/${EXTERNAL}/v1beta1/namespaces/${target.namespace}/${encodeURIComponent(name)}`;
@@ -88,11 +106,22 @@ function* measureExternal(adapters: Adapters, source: NonNullable<MetricSpec['ex
   const values = valuesOf(found, 'external', `${name}.${EXTERNAL}`);
   if (typeof values === 'string') {
     const problem = `unable to get external metric ${target.namespace}/${name}/${printed(selector)}: ${values}`;
-    const detail = wanted.averageValue === undefined ? `failed to get external metric ${name}` : `failed to get ${name} external metric`;
-    return { reason: 'FailedGetExternalMetric', problem, whole: `failed to get ${name} external metric value: ${detail}: ${problem}` };
+    const detail =
+      wanted.averageValue === undefined
+        ? `failed to get external metric ${name}`
+        : `failed to get ${name} external metric`;
+    return {
+      reason: 'FailedGetExternalMetric',
+      problem,
+      whole: `failed to get ${name} external metric value: ${detail}: ${problem}`,
+    };
   }
   const { replicas, current } = proposalFor(values, wanted, target);
-  return { replicas, metric: `external metric ${name}(${printed(selector)})`, status: { type: 'External', external: { metric, current } } };
+  return {
+    replicas,
+    metric: `external metric ${name}(${printed(selector)})`,
+    status: { type: 'External', external: { metric, current } },
+  };
 }
 
 /** For a metric that belongs to no pod. Its target is a total, or a value for each pod. */
@@ -105,7 +134,8 @@ function proposalFor(
   if (wanted.averageValue === undefined) {
     const ratio = milli / milliValue(wanted.value);
     const ready = pods.filter((pod) => pod.status.phase === 'Running' && isPodReady(pod)).length;
-    const replicas = current === 0 ? Math.ceil(ratio) : isTolerated(ratio, tolerances) ? current : Math.ceil(ratio * ready);
+    const replicas =
+      current === 0 ? Math.ceil(ratio) : isTolerated(ratio, tolerances) ? current : Math.ceil(ratio * ready);
     return { replicas, current: { value: quantityOf(milli) } };
   }
   const needed = milli / milliValue(wanted.averageValue);
@@ -115,11 +145,21 @@ function proposalFor(
 }
 
 /** `parts` follow `namespaces` in the path. The client uses the version that the server prefers. */
-function* readCustom(adapters: Adapters, parts: readonly string[], query: Readonly<Record<string, string>>): Task<Values | string> {
+function* readCustom(
+  adapters: Adapters,
+  parts: readonly string[],
+  query: Readonly<Record<string, string>>,
+): Task<Values | string> {
   const group = yield* read(adapters, `/apis/${CUSTOM}`, {});
-  if ('failure' in group) return `unable to fetch metrics from custom metrics API: no custom metrics API (${CUSTOM}) registered`;
-  const { groupVersion } = (group.body as { readonly preferredVersion: { readonly groupVersion: string } }).preferredVersion;
-  const found = yield* read(adapters, `/apis/${groupVersion}/namespaces/${parts.map(encodeURIComponent).join('/')}`, query);
+  if ('failure' in group)
+    return `unable to fetch metrics from custom metrics API: no custom metrics API (${CUSTOM}) registered`;
+  const { groupVersion } = (group.body as { readonly preferredVersion: { readonly groupVersion: string } })
+    .preferredVersion;
+  const found = yield* read(
+    adapters,
+    `/apis/${groupVersion}/namespaces/${parts.map(encodeURIComponent).join('/')}`,
+    query,
+  );
   return valuesOf(found, 'custom', `${parts[1]}.${CUSTOM} ${parts[2]}`);
 }
 
@@ -129,12 +169,15 @@ function* read({ client, ctx }: Adapters, path: string, query: Readonly<Record<s
   const given = Object.fromEntries(Object.entries(query).filter(([, value]) => value !== ''));
   const sent = yield* client.transport.send({ method: 'GET', path, query: given }, ctx);
   if (!sent.ok) return { failure: { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', code: 503 } };
-  return sent.value.code < 400 ? { body: sent.value.body } : { failure: { ...(sent.value.body as Status), code: sent.value.code } };
+  return sent.value.code < 400
+    ? { body: sent.value.body }
+    : { failure: { ...(sent.value.body as Status), code: sent.value.code } };
 }
 
 /** An adapter can answer anything, so only items with a quantity count. */
 function valuesOf(reply: Reply, api: 'custom' | 'external', resource: string): Values | string {
-  if ('failure' in reply) return `unable to fetch metrics from ${api} metrics API: ${clientError(reply.failure, resource)}`;
+  if ('failure' in reply)
+    return `unable to fetch metrics from ${api} metrics API: ${clientError(reply.failure, resource)}`;
   const items: unknown = isPlainObject(reply.body) ? reply.body['items'] : undefined;
   const values = (Array.isArray(items) ? items : []).filter(isPlainObject).flatMap(({ value, describedObject }) => {
     if ((typeof value !== 'string' && typeof value !== 'number') || !isQuantity(value)) return [];

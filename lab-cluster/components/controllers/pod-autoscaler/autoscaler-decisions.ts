@@ -21,7 +21,12 @@ export type Finding =
   | { readonly type: 'no-metric'; readonly message: string; readonly missingRequest: string | undefined }
   | { readonly type: 'zero' }
   | { readonly type: 'out-of-bounds'; readonly limit: ScaleLimit }
-  | { readonly type: 'measured'; readonly reading: Reading | undefined; readonly desired: number; readonly limit: ScaleLimit | undefined };
+  | {
+      readonly type: 'measured';
+      readonly reading: Reading | undefined;
+      readonly desired: number;
+      readonly limit: ScaleLimit | undefined;
+    };
 
 export interface AutoscalerFacts {
   readonly kind: string;

@@ -1,13 +1,19 @@
 // The rules of an autoscaler that depend on the release: its own tolerances, and scaling to zero and back.
 // Models tolerancesForHpa and shouldComputeMetricsForZeroReplicas of pkg/controller/podautoscaler/horizontal.go.
-import type { AutoscalerSpec, HorizontalPodAutoscaler, ScalingRules } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type {
+  AutoscalerSpec,
+  HorizontalPodAutoscaler,
+  ScalingRules,
+} from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { parseQuantity } from '../../../api/shared/quantities/quantity.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { conditionOf } from '../shared/conditions.ts';
 import type { Tolerances } from './autoscaler-replicas.ts';
 
 export function tolerancesOf({ behavior }: AutoscalerSpec, release: Release): Tolerances {
-  return release.has('HPAConfigurableTolerance') ? { up: toleranceOf(behavior?.scaleUp), down: toleranceOf(behavior?.scaleDown) } : {};
+  return release.has('HPAConfigurableTolerance')
+    ? { up: toleranceOf(behavior?.scaleUp), down: toleranceOf(behavior?.scaleDown) }
+    : {};
 }
 
 function toleranceOf(rules: ScalingRules | undefined): number | undefined {

@@ -1,5 +1,7 @@
-// Limits how fast and how far an autoscaler changes the number of pods: its minimum and maximum, stabilization windows, and policies.
-// Models normalizeDesiredReplicas and normalizeDesiredReplicasWithBehaviors of pkg/controller/podautoscaler/horizontal.go.
+// Limits how fast and how far an autoscaler changes the number of pods: its minimum and maximum, stabilization windows,
+// and policies.
+// Models normalizeDesiredReplicas and normalizeDesiredReplicasWithBehaviors of
+// pkg/controller/podautoscaler/horizontal.go.
 import type { AutoscalerSpec, ScalingRules } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -43,7 +45,8 @@ const MIN_UP = 4;
 export function limitReplicas(wish: Wish): Limited {
   const { spec, desired } = wish;
   const stable = stabilize(wish);
-  const limit = spec.behavior === undefined ? limitByRules(wish, stable.replicas) : limitByPolicies(wish, stable.replicas);
+  const limit =
+    spec.behavior === undefined ? limitByRules(wish, stable.replicas) : limitByPolicies(wish, stable.replicas);
   const isLimited = limit.replicas !== stable.replicas;
   const steady = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
   return {
@@ -57,17 +60,25 @@ export function limitReplicas(wish: Wish): Limited {
 }
 
 /** A bound comes first, because it still holds when the window is over. */
-function decidingLimit({ spec, desired }: Wish, allowed: number, windowSeconds: number | undefined): ScaleLimit | undefined {
+function decidingLimit(
+  { spec, desired }: Wish,
+  allowed: number,
+  windowSeconds: number | undefined,
+): ScaleLimit | undefined {
   if (allowed === desired) return undefined;
   if (desired < allowed && allowed === (spec.minReplicas ?? 1)) return { rule: 'minReplicas', value: allowed };
   if (desired > allowed && allowed === spec.maxReplicas) return { rule: 'maxReplicas', value: allowed };
-  return windowSeconds === undefined ? { rule: 'rate', value: allowed } : { rule: 'stabilizationWindowSeconds', value: windowSeconds };
+  return windowSeconds === undefined
+    ? { rule: 'rate', value: allowed }
+    : { rule: 'stabilizationWindowSeconds', value: windowSeconds };
 }
 
 /** Notes a change of the number of pods, for the policies of `behavior`. */
 export function noteChange(history: ScaleHistory, { behavior }: AutoscalerSpec, change: Recommendation): void {
   if (behavior === undefined) return;
-  const periods = [behavior.scaleUp, behavior.scaleDown].flatMap((rules) => rules?.policies ?? []).map((policy) => policy.periodSeconds);
+  const periods = [behavior.scaleUp, behavior.scaleDown]
+    .flatMap((rules) => rules?.policies ?? [])
+    .map((policy) => policy.periodSeconds);
   const oldestUs = change.atUs - Math.max(0, ...periods) * SECOND;
   history.changes = [...history.changes.filter(({ atUs }) => atUs >= oldestUs), change];
 }
@@ -86,7 +97,10 @@ function stabilize({ spec, history, nowUs, current, desired }: Wish): Limit & { 
   const least = Math.min(desired, ...within(upSeconds));
   const most = Math.max(desired, ...within(downSeconds));
   const oldestUs = nowUs - Math.max(upSeconds, downSeconds) * SECOND;
-  history.recommendations = [...history.recommendations.filter(({ atUs }) => atUs >= oldestUs), { atUs: nowUs, replicas: desired }];
+  history.recommendations = [
+    ...history.recommendations.filter(({ atUs }) => atUs >= oldestUs),
+    { atUs: nowUs, replicas: desired },
+  ];
   const isUp = spec.behavior !== undefined && desired >= current;
   const [lower, lowest] = isUp ? ['lower', 'lowest'] : ['higher', 'highest'];
   return {
@@ -101,10 +115,22 @@ function stabilize({ spec, history, nowUs, current, desired }: Wish): Limit & { 
 }
 
 const within = { reason: 'DesiredWithinRange', message: 'the desired count is within the acceptable range' };
-const tooMany = { reason: 'TooManyReplicas', message: 'the desired replica count is more than the maximum replica count' };
-const tooFew = { reason: 'TooFewReplicas', message: 'the desired replica count is less than the minimum replica count' };
-const tooFast = { reason: 'ScaleUpLimit', message: 'the desired replica count is increasing faster than the maximum scale rate' };
-const tooFastDown = { reason: 'ScaleDownLimit', message: 'the desired replica count is decreasing faster than the maximum scale rate' };
+const tooMany = {
+  reason: 'TooManyReplicas',
+  message: 'the desired replica count is more than the maximum replica count',
+};
+const tooFew = {
+  reason: 'TooFewReplicas',
+  message: 'the desired replica count is less than the minimum replica count',
+};
+const tooFast = {
+  reason: 'ScaleUpLimit',
+  message: 'the desired replica count is increasing faster than the maximum scale rate',
+};
+const tooFastDown = {
+  reason: 'ScaleDownLimit',
+  message: 'the desired replica count is decreasing faster than the maximum scale rate',
+};
 
 function limitByRules({ spec, current }: Wish, desired: number): Limit {
   const { minReplicas = 1, maxReplicas } = spec;

@@ -26,7 +26,11 @@ export function* measure(adapters: Adapters, spec: MetricSpec, target: Target): 
     const { name, target: wanted } = spec.resource;
     const found = yield* measureResource(client, ctx, target, { name, wanted, container: '' });
     if (typeof found === 'string')
-      return { reason: 'FailedGetResourceMetric', problem: found, whole: `failed to get ${name} resource metric value: ${found}` };
+      return {
+        reason: 'FailedGetResourceMetric',
+        problem: found,
+        whole: `failed to get ${name} resource metric value: ${found}`,
+      };
     const unit = wanted.averageValue === undefined ? ' utilization (percentage of request)' : '';
     return {
       replicas: found.replicas,
@@ -43,7 +47,9 @@ export function* measure(adapters: Adapters, spec: MetricSpec, target: Target): 
       return { reason: 'FailedGetContainerResourceMetric', problem: found, whole };
     }
     const metric =
-      wanted.averageValue === undefined ? `${name} container resource utilization (percentage of request)` : `${name} resource`;
+      wanted.averageValue === undefined
+        ? `${name} container resource utilization (percentage of request)`
+        : `${name} resource`;
     return {
       replicas: found.replicas,
       usage: found.usage,
@@ -80,7 +86,9 @@ function* measureResource(
     averageValue === undefined
       ? replicasForUtilization(question, averageUtilization ?? 0, container)
       : replicasForAverage(question, milliValue(averageValue));
-  return 'problem' in proposed ? `${failed}: ${proposed.problem}` : { ...proposed, usage: usageOf(question, container) };
+  return 'problem' in proposed
+    ? `${failed}: ${proposed.problem}`
+    : { ...proposed, usage: usageOf(question, container) };
 }
 
 /** A user's own server may be behind the APIService, and it can answer anything. */
@@ -107,11 +115,18 @@ function samplesOf(items: readonly PodMetrics[], resource: string, container: st
     const amounts = counted.map(({ usage }) => usage[resource]);
     if (amounts.length === 0 || amounts.includes(undefined)) continue;
     const milli = amounts.reduce((sum, amount) => sum + milliValue(amount), 0);
-    samples.set(metadata.name, { milli, atUs: calendar.instantOf(timestamp), windowUs: Math.round(Number.parseFloat(window) * 1_000_000) });
+    samples.set(metadata.name, {
+      milli,
+      atUs: calendar.instantOf(timestamp),
+      windowUs: Math.round(Number.parseFloat(window) * 1_000_000),
+    });
   }
   return samples;
 }
 
 function currentOf({ averageMilli, utilization }: Proposal): MetricTarget {
-  return { averageValue: canonicalQuantity(`${averageMilli}m`), ...(utilization === undefined ? {} : { averageUtilization: utilization }) };
+  return {
+    averageValue: canonicalQuantity(`${averageMilli}m`),
+    ...(utilization === undefined ? {} : { averageUtilization: utilization }),
+  };
 }

@@ -26,7 +26,8 @@ export function autoscalerRecords(place: Place, uid: string): readonly Autoscale
 export function recordPass(place: Place, uid: string, record: AutoscalerRecord): void {
   const book = bookOf(place);
   const records = book.get(uid) ?? [];
-  if (!deepEqual({ ...records.at(-1), atUs: record.atUs }, record) && records.push(record) > MAX_RECORDS) records.shift();
+  if (!deepEqual({ ...records.at(-1), atUs: record.atUs }, record) && records.push(record) > MAX_RECORDS)
+    records.shift();
   // The autoscaler whose last pass is the oldest goes first.
   book.delete(uid);
   book.set(uid, records);

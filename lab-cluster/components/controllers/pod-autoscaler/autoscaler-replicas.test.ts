@@ -21,7 +21,9 @@ function proposal(members: readonly Member[], current = members.length): number 
     plainPod(`p${index}`, { spec: requesting({ cpu: '100m' }), ...since(0, 'True', 0), ...parts }),
   );
   const samples = new Map(
-    members.flatMap(([milli], index) => (milli === undefined ? [] : [[`p${index}`, { milli, atUs: 1000e6, windowUs: 15e6 }]])),
+    members.flatMap(([milli], index) =>
+      milli === undefined ? [] : [[`p${index}`, { milli, atUs: 1000e6, windowUs: 15e6 }]],
+    ),
   );
   const proposed = replicasForUtilization({ pods, samples, resource: 'cpu', current, now: nowAt(1000) }, 50);
   return 'problem' in proposed ? proposed.problem : proposed.replicas;
@@ -56,9 +58,17 @@ test.each<[string, Member[], number | string]>([
     [[200, { spec: { ...requesting({ cpu: '100m' }), initContainers: [sidecar, { name: 'init' }] } }]],
     2,
   ],
-  ['a request of the pod replaces those of its containers', [[600, { spec: { resources: { requests: { cpu: '400m' } } } }]], 3],
+  [
+    'a request of the pod replaces those of its containers',
+    [[600, { spec: { resources: { requests: { cpu: '400m' } } } }]],
+    3,
+  ],
   ['no pods are a problem', [], 'no pods returned by selector while calculating replica count'],
-  ['only unready pods are a problem', [[1, pending]], 'did not receive metrics for targeted pods (pods might be unready)'],
+  [
+    'only unready pods are a problem',
+    [[1, pending]],
+    'did not receive metrics for targeted pods (pods might be unready)',
+  ],
 ])('%s', (_, members, expected) => {
   expect(proposal(members)).toBe(expected);
 });
@@ -72,7 +82,9 @@ const policies = [
   { type: 'Pods', value: 2, periodSeconds: 60 },
   { type: 'Percent', value: 55, periodSeconds: 60 },
 ];
-const behavior = (selectPolicy: string) => ({ behavior: { scaleUp: { selectPolicy, policies }, scaleDown: { selectPolicy, policies } } });
+const behavior = (selectPolicy: string) => ({
+  behavior: { scaleUp: { selectPolicy, policies }, scaleDown: { selectPolicy, policies } },
+});
 
 test.each<[object, number, string]>([
   [{ maxReplicas: 30 }, 20, '20 DesiredWithinRange'],
@@ -106,7 +118,10 @@ test.each([
   [59, '11 ScaleUpStabilized'],
   [60, '12 ReadyForNewScale'],
 ])('%d s after a lower recommendation, a window of 60 s gives %s', (seconds, expected) => {
-  const spec = { maxReplicas: 100, behavior: { scaleUp: { stabilizationWindowSeconds: 60, policies } } } as unknown as Wish['spec'];
+  const spec = {
+    maxReplicas: 100,
+    behavior: { scaleUp: { stabilizationWindowSeconds: 60, policies } },
+  } as unknown as Wish['spec'];
   const history = { recommendations: [{ atUs: 0, replicas: 11 }], changes: [] };
   const { replicas, conditions } = limitReplicas({ spec, history, nowUs: seconds * 1e6, current: 10, desired: 12 });
   expect(`${replicas} ${conditions[0]?.reason}`).toBe(expected);

@@ -32,7 +32,11 @@ export type Measured =
 /** For observers: the number of pods whose samples count, and the first of them. */
 export interface Usage {
   readonly count: number;
-  readonly pods: readonly { readonly name: string; readonly milli: number; readonly requestMilli: number | undefined }[];
+  readonly pods: readonly {
+    readonly name: string;
+    readonly milli: number;
+    readonly requestMilli: number | undefined;
+  }[];
 }
 
 /** What a pod used in a window of time. */
@@ -132,7 +136,8 @@ function propose(
   const growsWithUnready = unready.length > 0 && ratio > 1;
   if (!growsWithUnready && missing.length === 0)
     return isTolerated(ratio, tolerances) ? keep : { replicas: Math.ceil(ratio * ready), ...seen };
-  // Unknown pods are assumed to be idle before pods are added, and busy before pods are removed. So both happen carefully.
+  // Unknown pods are assumed to be idle before pods are added, and busy before pods are removed. So both happen
+  // carefully.
   if (ratio !== 1) for (const pod of missing) amounts.set(pod, ratio < 1 ? full(pod) : 0);
   if (growsWithUnready) for (const pod of unready) amounts.set(pod, 0);
   const careful = measure(amounts);
@@ -208,7 +213,9 @@ function requestsOf(
   const amounts: Amounts = new Map();
   for (const pod of pods) {
     const request =
-      container === '' && pod.spec.resources?.requests !== undefined ? podLevel(pod, resource) : sumOf(pod, resource, container);
+      container === '' && pod.spec.resources?.requests !== undefined
+        ? podLevel(pod, resource)
+        : sumOf(pod, resource, container);
     if (typeof request === 'string') return { problem: request };
     amounts.set(pod.metadata.name, request);
   }

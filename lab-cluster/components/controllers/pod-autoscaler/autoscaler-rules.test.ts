@@ -24,7 +24,9 @@ function question(told: readonly Told[], request = '100m'): Question {
     const name = `p${index}`;
     if (milli !== undefined) samples.set(name, { milli, atUs: now.nowUs, windowUs: 15 * SECOND });
     const since = calendar.timestamp(now.nowUs - (unreadyFor ?? 1800) * SECOND);
-    const conditions = [{ type: 'Ready', status: unreadyFor === undefined ? 'True' : 'False', lastTransitionTime: since }];
+    const conditions = [
+      { type: 'Ready', status: unreadyFor === undefined ? 'True' : 'False', lastTransitionTime: since },
+    ];
     return {
       metadata: { name },
       spec: { containers: [{ name: 'c', resources: { requests: { cpu: request } } }] },

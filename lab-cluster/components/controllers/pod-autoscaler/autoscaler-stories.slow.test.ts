@@ -26,14 +26,18 @@ function autoscaled(s: ControlPlaneStory, metrics: object[], spec: object = {}):
 function serve(s: ControlPlaneStory, title: string, path: RegExp, body: unknown, code?: number): void {
   s.step(title, () => {
     s.patch('deployments/web', { spec: { replicas: 2 } });
-    s.answer(/GET \/apis\/custom.metrics.k8s.io$/, { preferredVersion: { groupVersion: 'custom.metrics.k8s.io/v1beta2' } });
+    s.answer(/GET \/apis\/custom.metrics.k8s.io$/, {
+      preferredVersion: { groupVersion: 'custom.metrics.k8s.io/v1beta2' },
+    });
     s.answer(path, body, code);
   });
   s.wait(14);
 }
 
 const measure = (s: ControlPlaneStory, next: object): void => s.patch(AUTOSCALER, { spec: { metrics: [next] } });
-const values = (...amounts: string[]) => ({ items: amounts.map((value, index) => ({ value, describedObject: { name: 'ab'[index] } })) });
+const values = (...amounts: string[]) => ({
+  items: amounts.map((value, index) => ({ value, describedObject: { name: 'ab'[index] } })),
+});
 
 story('resources', 'the use of a resource is compared with the requests of pods or of one container', (s) => {
   const usage = (name: string, memory: string) => ({
@@ -64,9 +68,15 @@ story('custom-metrics', 'metrics of pods and objects come from the custom metric
   serve(s, 'the pods have 10 and 20 jobs', /v1beta2\/namespaces\/default\/pods\/\*\/jobs$/, values('10', '20'));
   measure(s, { type: 'Object', object: { metric, describedObject: scaleTargetRef, target: total('10') } });
   serve(s, 'the Deployment has 20 jobs', /default\/deployments.apps\/web\/jobs$/, values('20', '99'));
-  measure(s, { type: 'Object', object: { metric, describedObject: { kind: 'Namespace', name: 'default' }, target: average('10') } });
+  measure(s, {
+    type: 'Object',
+    object: { metric, describedObject: { kind: 'Namespace', name: 'default' }, target: average('10') },
+  });
   serve(s, 'the namespace has 21 jobs', /default\/metrics\/jobs$/, values('21'));
-  measure(s, { type: 'Object', object: { metric, describedObject: { kind: 'Boat', name: 'b' }, target: average('10') } });
+  measure(s, {
+    type: 'Object',
+    object: { metric, describedObject: { kind: 'Boat', name: 'b' }, target: average('10') },
+  });
   s.wait(15);
 });
 

@@ -1,4 +1,5 @@
-// Tests horizontal pod autoscalers in a whole cluster: their limits, their conditions, and what follows when metrics are missing.
+// Tests horizontal pod autoscalers in a whole cluster: their limits, their conditions, and what follows when metrics
+// are missing.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HorizontalPodAutoscaler, MetricSpec } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
@@ -12,16 +13,31 @@ const autoscalers = '/apis/autoscaling/v2/namespaces/default/horizontalpodautosc
 describe('a HorizontalPodAutoscaler', () => {
   let lab: ControllerLab;
 
-  function autoscale(name: string, metrics: readonly MetricSpec[], { kind = 'Deployment', target = name, minReplicas = 2 } = {}): void {
-    const spec = { scaleTargetRef: { apiVersion: 'apps/v1', kind, name: target }, minReplicas, maxReplicas: 5, metrics };
-    lab.ask('POST', autoscalers, { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name }, spec });
+  function autoscale(
+    name: string,
+    metrics: readonly MetricSpec[],
+    { kind = 'Deployment', target = name, minReplicas = 2 } = {},
+  ): void {
+    const spec = {
+      scaleTargetRef: { apiVersion: 'apps/v1', kind, name: target },
+      minReplicas,
+      maxReplicas: 5,
+      metrics,
+    };
+    lab.ask('POST', autoscalers, {
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name },
+      spec,
+    });
   }
 
   const statusOf = (name: string) =>
     (lab.cluster.objectAt(`horizontalpodautoscalers/default/${name}`) as HorizontalPodAutoscaler | undefined)?.status;
   const conditionsOf = (name: string) =>
     (statusOf(name)?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`);
-  const replicasOf = (name: string) => (lab.cluster.objectAt(`deployments/default/${name}`) as Deployment | undefined)?.spec.replicas;
+  const replicasOf = (name: string) =>
+    (lab.cluster.objectAt(`deployments/default/${name}`) as Deployment | undefined)?.spec.replicas;
 
   beforeEach(() => {
     lab = controllerLab({ addons: true });
@@ -58,17 +74,28 @@ describe('a HorizontalPodAutoscaler', () => {
     // It changes nothing without the API of its metric, and reports that.
     const text =
       'unable to get metric requests: unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
-    expect(conditionsOf('custom')).toEqual(['AbleToScale=True SucceededGetScale', 'ScalingActive=False FailedGetPodsMetric']);
-    expect(statusOf('custom')?.conditions?.[1]?.message).toBe(`the HPA was unable to compute the replica count: ${text}`);
-    expect(lab.events('custom')).toEqual(expect.arrayContaining(['FailedGetPodsMetric', 'FailedComputeMetricsReplicas']));
+    expect(conditionsOf('custom')).toEqual([
+      'AbleToScale=True SucceededGetScale',
+      'ScalingActive=False FailedGetPodsMetric',
+    ]);
+    expect(statusOf('custom')?.conditions?.[1]?.message).toBe(
+      `the HPA was unable to compute the replica count: ${text}`,
+    );
+    expect(lab.events('custom')).toEqual(
+      expect.arrayContaining(['FailedGetPodsMetric', 'FailedComputeMetricsReplicas']),
+    );
     expect(replicasOf('custom')).toBe(3);
   });
 
   test('does not share its pods with another one, and needs the API of metrics', () => {
     lab.run(18);
-    const messages = ['shared', 'rival'].map((name) => statusOf(name)?.conditions?.find(({ type }) => type === 'ScalingActive')?.message);
+    const messages = ['shared', 'rival'].map(
+      (name) => statusOf(name)?.conditions?.find(({ type }) => type === 'ScalingActive')?.message,
+    );
     for (const message of messages)
-      expect(message).toBe('pods by selector app=shared are controlled by multiple HPAs: [default/rival default/shared]');
+      expect(message).toBe(
+        'pods by selector app=shared are controlled by multiple HPAs: [default/rival default/shared]',
+      );
 
     // It reports that there are no metrics if their APIService is deleted.
     lab.ask('DELETE', '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io');
@@ -93,25 +120,39 @@ test('an autoscaler adds pods while clients use much CPU, and removes them five 
     resources: { requests: { cpu: '200m' } },
   };
   const metadata = { name: 'php-apache' };
-  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [container] } } };
+  const spec = {
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [container] } },
+  };
   lab.ask('POST', deployments, { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec });
-  lab.ask('POST', '/api/v1/namespaces/default/services', { metadata, spec: { ports: [{ port: 80 }], selector: labels } });
+  lab.ask('POST', '/api/v1/namespaces/default/services', {
+    metadata,
+    spec: { ports: [{ port: 80 }], selector: labels },
+  });
   const target = { type: 'Utilization', averageUtilization: 50 };
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'php-apache' };
   const metrics = [{ type: 'Resource', resource: { name: 'cpu', target } }];
   lab.ask('POST', autoscalers, { metadata, spec: { scaleTargetRef, minReplicas: 1, maxReplicas: 10, metrics } });
-  const replicas = (): number => (lab.cluster.objectAt('deployments/default/php-apache') as Deployment).spec.replicas ?? 0;
+  const replicas = (): number =>
+    (lab.cluster.objectAt('deployments/default/php-apache') as Deployment).spec.replicas ?? 0;
   lab.run(60);
   expect(replicas()).toBe(1);
 
   const command = ['/bin/sh', '-c', 'while sleep 0.01; do wget -q -O- http://php-apache; done'];
-  const load = { restartPolicy: 'Never', terminationGracePeriodSeconds: 1, containers: [{ name: 'c', image: 'busybox:1.28', command }] };
+  const load = {
+    restartPolicy: 'Never',
+    terminationGracePeriodSeconds: 1,
+    containers: [{ name: 'c', image: 'busybox:1.28', command }],
+  };
   lab.ask('POST', '/api/v1/namespaces/default/pods', { metadata: { name: 'load-generator' }, spec: load });
   lab.run(120);
   const most = replicas();
   expect(most).toBeGreaterThanOrEqual(3);
-  const born = (one: KubeObject): string => (one.metadata.name.startsWith('php-apache') ? one.metadata.creationTimestamp : '');
-  const [pod] = lab.list('/api/v1/namespaces/default/pods').toSorted((one, other) => (born(one) < born(other) ? 1 : -1));
+  const born = (one: KubeObject): string =>
+    one.metadata.name.startsWith('php-apache') ? one.metadata.creationTimestamp : '';
+  const [pod] = lab
+    .list('/api/v1/namespaces/default/pods')
+    .toSorted((one, other) => (born(one) < born(other) ? 1 : -1));
   const { reasons } = lab.cluster.explain({ object: `pods/default/${pod?.metadata.name}` });
   expect(reasons.map(({ text }) => text).join('\n')).toMatch(
     /pod autoscaler scaled php-apache from \d to \d, because CPU is at \d+% and the target is 50%/,

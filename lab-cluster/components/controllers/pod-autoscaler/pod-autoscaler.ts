@@ -6,7 +6,11 @@ import { withoutCondition } from '../shared/conditions.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Scale } from '../../../api/autoscaling/scale/types.ts';
 import { horizontalPodAutoscalers } from '../../../api/autoscaling/horizontal-pod-autoscaler/kind.ts';
-import type { AutoscalerStatus, HorizontalPodAutoscaler, MetricStatus } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
+import type {
+  AutoscalerStatus,
+  HorizontalPodAutoscaler,
+  MetricStatus,
+} from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -97,7 +101,11 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   for (const { reason, message } of scaled.later) tools.recorder.event(ctx, stored, 'Warning', reason, message);
   tools.queue.addAfter(key, PERIOD_MS, tools.memory.causes.get(key) ?? ctx, 'background');
   const facts = { kind, name, current: pass.status.currentReplicas ?? 0, finding: pass.finding, scaled: pass.scaled };
-  recordPass(tools.sim, stored.metadata.uid, { ...facts, atUs, usage: pass.finding.type === 'measured' ? pass.usage : undefined });
+  recordPass(tools.sim, stored.metadata.uid, {
+    ...facts,
+    atUs,
+    usage: pass.finding.type === 'measured' ? pass.usage : undefined,
+  });
   return done({ ...autoscalerSynced(facts), reads: pass.reads });
 }
 
@@ -124,7 +132,13 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
     pass.finding = { type: 'no-target', message: found };
     return nothingLater;
   }
-  setCondition(pass, 'AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
+  setCondition(
+    pass,
+    'AbleToScale',
+    'True',
+    'SucceededGetScale',
+    "the HPA controller was able to get the target's current scale",
+  );
   const current = found.scale.spec.replicas ?? 0;
   const { conditions, currentReplicas = 0, desiredReplicas } = stored.status;
   const isResized = conditions !== undefined && current !== currentReplicas && current !== desiredReplicas;
@@ -132,7 +146,13 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   const history = historyOf(pass, current);
   if (current === 0 && !mayScaleFromZero(stored, releaseOf(tools.sim))) {
     dropDisabledCondition(pass);
-    setCondition(pass, 'ScalingActive', 'False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
+    setCondition(
+      pass,
+      'ScalingActive',
+      'False',
+      'ScalingDisabled',
+      'scaling is disabled since the replica count of the target is zero',
+    );
     pass.finding = { type: 'zero' };
     setCounts(pass, current, current, null);
     return nothingLater;
@@ -151,13 +171,21 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
     pass.finding = { type: 'no-metric', message: wish.problem, missingRequest: wish.missingRequest };
     return { later: [{ reason: 'FailedComputeMetricsReplicas', message: wish.problem }] };
   }
-  const limited = limitReplicas({ spec: stored.spec, history, nowUs: tools.sim.clock.nowUs, current, desired: wish.replicas });
+  const limited = limitReplicas({
+    spec: stored.spec,
+    history,
+    nowUs: tools.sim.clock.nowUs,
+    current,
+    desired: wish.replicas,
+  });
   for (const { type, status, reason, message } of limited.conditions) setCondition(pass, type, status, reason, message);
   pass.finding = { type: 'measured', reading: wish.reading, desired: wish.replicas, limit: limited.limit };
-  const reason = wish.replicas > current ? `${wish.metric} above target` : wish.replicas < current ? 'All metrics below target' : '';
+  const reason =
+    wish.replicas > current ? `${wish.metric} above target` : wish.replicas < current ? 'All metrics below target' : '';
   if (current === 0 && limited.replicas < minReplicas)
     return yield* rescale(pass, found, minReplicas, { reason: reason || BELOW_MINIMUM, statuses: wish.statuses });
-  if (limited.replicas !== current) return yield* rescale(pass, found, limited.replicas, { reason, statuses: wish.statuses });
+  if (limited.replicas !== current)
+    return yield* rescale(pass, found, limited.replicas, { reason, statuses: wish.statuses });
   setCounts(pass, current, current, wish.statuses);
   return nothingLater;
 }
@@ -203,8 +231,20 @@ function* rescale(pass: Pass, { kind, scale }: FoundScale, replicas: number, { r
   const written = yield* tools.client.updateScale(visible, kind, { ...scale, spec: { replicas } });
   if (!written.ok) {
     const problem = written.status.message ?? '';
-    tools.recorder.event(ctx, stored, 'Warning', 'FailedRescale', `New size: ${replicas}; reason: ${reason}; error: ${problem}`);
-    setCondition(pass, 'AbleToScale', 'False', 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${problem}`);
+    tools.recorder.event(
+      ctx,
+      stored,
+      'Warning',
+      'FailedRescale',
+      `New size: ${replicas}; reason: ${reason}; error: ${problem}`,
+    );
+    setCondition(
+      pass,
+      'AbleToScale',
+      'False',
+      'FailedUpdateScale',
+      `the HPA controller was unable to update the target scale: ${problem}`,
+    );
     setCounts(pass, current, pass.status.desiredReplicas, statuses ?? null);
     return nothingLater;
   }
@@ -224,7 +264,14 @@ function noteScaledToZero(pass: Pass, replicas: number): void {
   if (!release.has('ScaledToZeroCondition') || !release.has('HPAScaleToZero')) dropDisabledCondition(pass);
   else if (replicas === 0 && measuresWithoutPods(pass.stored.spec))
     setCondition(pass, 'ScaledToZero', 'True', 'ScaledToZero', 'the HPA controller scaled the workload to zero');
-  else setCondition(pass, 'ScaledToZero', 'False', 'NotScaledToZero', 'the HPA controller did not scale the workload to zero');
+  else
+    setCondition(
+      pass,
+      'ScaledToZero',
+      'False',
+      'NotScaledToZero',
+      'the HPA controller did not scale the workload to zero',
+    );
 }
 
 function dropDisabledCondition(pass: Pass): void {
@@ -239,7 +286,11 @@ type Wished =
       readonly reading: Reading | undefined;
       readonly statuses: readonly MetricStatus[];
     }
-  | { readonly problem: string; readonly missingRequest?: string | undefined; readonly statuses: readonly MetricStatus[] | null };
+  | {
+      readonly problem: string;
+      readonly missingRequest?: string | undefined;
+      readonly statuses: readonly MetricStatus[] | null;
+    };
 
 /** The largest number of pods that any metric asks for. */
 function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
@@ -249,7 +300,14 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
   const { namespace = '' } = stored.metadata;
   const current = spec.replicas ?? 0;
   const tolerances = tolerancesOf(stored.spec, releaseOf(tools.sim));
-  const target = { namespace, selector: status.selector ?? '', pods: selected.pods, current, tolerances, now: tools.sim.clock };
+  const target = {
+    namespace,
+    selector: status.selector ?? '',
+    pods: selected.pods,
+    current,
+    tolerances,
+    now: tools.sim.clock,
+  };
   const metrics = stored.spec.metrics ?? [];
   const statuses: MetricStatus[] = [];
   const failures: { readonly reason: string; readonly problem: string; readonly whole: string }[] = [];
@@ -273,9 +331,19 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
   const [first] = failures;
   // If some metrics are missing, the others can only add pods.
   if (first !== undefined && (failures.length >= metrics.length || best.replicas < current)) {
-    setCondition(pass, 'ScalingActive', 'False', first.reason, `the HPA was unable to compute the replica count: ${first.problem}`);
+    setCondition(
+      pass,
+      'ScalingActive',
+      'False',
+      first.reason,
+      `the HPA was unable to compute the replica count: ${first.problem}`,
+    );
     const problem = `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: ${first.whole}`;
-    return { problem, statuses, missingRequest: metrics.map((metric) => missingRequestOf(metric, selected.pods)).find(Boolean) };
+    return {
+      problem,
+      statuses,
+      missingRequest: metrics.map((metric) => missingRequestOf(metric, selected.pods)).find(Boolean),
+    };
   }
   const text = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
   setCondition(pass, 'ScalingActive', 'True', 'ValidMetricFound', text);
@@ -305,7 +373,8 @@ function selectPods(pass: Pass, selector: string): { readonly pods: readonly Pod
   );
   const rivals = [...selectors].filter(
     ([other, requirements]) =>
-      other.startsWith(`${namespace}/`) && found.some(({ metadata }) => matchesRequirements(requirements, metadata.labels)),
+      other.startsWith(`${namespace}/`) &&
+      found.some(({ metadata }) => matchesRequirements(requirements, metadata.labels)),
   );
   if (rivals.length <= 1) return { pods: found };
   const names = rivals

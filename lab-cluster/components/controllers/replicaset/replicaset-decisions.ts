@@ -28,7 +28,8 @@ export interface ReplicaFacts {
 
 export const replicasSynced = defineDecision<ReplicaFacts>({
   name: 'replicaset.sync',
-  outcome: ({ acts }) => passOutcome(acts.map((act): DecisionOutcome => ('pods' in act ? batchOutcome(act.pods) : 'acted'))),
+  outcome: ({ acts }) =>
+    passOutcome(acts.map((act): DecisionOutcome => ('pods' in act ? batchOutcome(act.pods) : 'acted'))),
   words({ kind, wanted, active, ready, state, wroteStatus, acts }) {
     const otherwise = {
       settled: 'change nothing, because the number of pods is right',

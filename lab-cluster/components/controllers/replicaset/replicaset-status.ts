@@ -56,7 +56,10 @@ export function replicaSetStatus(
   };
 }
 
-/** Writes the status if it changed. After a conflict, reads the object again and writes the status into the newer version. */
+/**
+ * Writes the status if it changed. After a conflict, reads the object again and writes the status into the newer
+ * version.
+ */
 export function* writeReplicaSetStatus(
   ctx: Context,
   client: Client,

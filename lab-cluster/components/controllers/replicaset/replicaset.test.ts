@@ -6,13 +6,17 @@ import { replicaSetController } from './replicaset.ts';
 const story = controllerStories(import.meta.dirname, replicaSetController);
 const SET = 'replicasets/web';
 
-story('scale', 'a ReplicaSet creates missing pods, replaces failed ones and deletes those that are not ready first', (s) => {
-  s.create(SET, workload({ replicas: 2 }));
-  s.startPod(s.pod());
-  s.patch(SET, { spec: { replicas: 1 } });
-  s.endPod(s.pod(), 1);
-  s.delete(SET);
-});
+story(
+  'scale',
+  'a ReplicaSet creates missing pods, replaces failed ones and deletes those that are not ready first',
+  (s) => {
+    s.create(SET, workload({ replicas: 2 }));
+    s.startPod(s.pod());
+    s.patch(SET, { spec: { replicas: 1 } });
+    s.endPod(s.pod(), 1);
+    s.delete(SET);
+  },
+);
 
 story('adoption', 'a ReplicaSet adopts orphans that match, and releases pods that no longer match', (s) => {
   s.create('pods/orphan', webPod());

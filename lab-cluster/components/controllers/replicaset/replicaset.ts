@@ -83,13 +83,15 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   if (managed !== undefined) acts.push(managed.act);
   const report = reportOf(deleting ? 'deleting' : settled ? 'settled' : 'unsettled', written?.ok === true);
   if (managed?.failure !== undefined) return retry(managed.failure.problem, report);
-  if (written !== undefined && !written.ok) return written.status.reason === 'NotFound' ? done(report) : retry(written.status, report);
+  if (written !== undefined && !written.ok)
+    return written.status.reason === 'NotFound' ? done(report) : retry(written.status, report);
   return survey.nextAvailableMs === undefined ? done(report) : requeueAfter(survey.nextAvailableMs, report);
 }
 
 /** Undefined if the status has no such field. */
 function countTerminating({ sim, memory }: Tools<Memory>, replicaSet: Replicated): number | undefined {
-  if (memory.kind.kind !== 'ReplicaSet' || !releaseOf(sim).has('DeploymentReplicaSetTerminatingReplicas')) return undefined;
+  if (memory.kind.kind !== 'ReplicaSet' || !releaseOf(sim).has('DeploymentReplicaSetTerminatingReplicas'))
+    return undefined;
   let terminating = 0;
   for (const { labels, count } of memory.tally.terminatingSets(replicaSet.metadata.uid))
     if (matchesSelector(selectorOf(replicaSet), labels)) terminating += count;
@@ -105,7 +107,9 @@ interface Survey {
   readonly problem?: Status;
 }
 
-/** Counts the ReplicaSet's pods. Uses the tally if no pod must be adopted or released, and counts one by one otherwise. */
+/**
+ * Counts the ReplicaSet's pods. Uses the tally if no pod must be adopted or released, and counts one by one otherwise.
+ */
 function* countPods(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, acts: ReplicaAct[]): Task<Survey> {
   const { uid } = replicaSet.metadata;
   const selector = selectorOf(replicaSet);
@@ -170,10 +174,16 @@ interface Managed {
   readonly failure?: ReplicaFailure;
 }
 
-function* manage(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, survey: Survey): Task<Managed | undefined> {
+function* manage(
+  tools: Tools<Memory>,
+  ctx: Context,
+  replicaSet: Replicated,
+  survey: Survey,
+): Task<Managed | undefined> {
   const missing = (replicaSet.spec.replicas ?? 1) - survey.counts.active;
   if (missing > 0) return yield* createMissing(tools, ctx, replicaSet, Math.min(missing, burstReplicas));
-  if (missing < 0) return yield* deleteSurplus(tools, ctx, replicaSet, survey.pods(), Math.min(-missing, burstReplicas));
+  if (missing < 0)
+    return yield* deleteSurplus(tools, ctx, replicaSet, survey.pods(), Math.min(-missing, burstReplicas));
   return undefined;
 }
 
@@ -188,7 +198,13 @@ function* createMissing(tools: Tools<Memory>, ctx: Context, replicaSet: Replicat
   return problem === undefined ? { act } : { act, failure: { reason: 'FailedCreate', problem } };
 }
 
-function* deleteSurplus(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated, active: readonly Pod[], count: number): Task<Managed> {
+function* deleteSurplus(
+  tools: Tools<Memory>,
+  ctx: Context,
+  replicaSet: Replicated,
+  active: readonly Pod[],
+  count: number,
+): Task<Managed> {
   const key = keyOf(replicaSet);
   const { expectations } = tools.memory;
   const victims = podsToDelete(active, relatedPods(tools, replicaSet), count, tools.sim.clock);

@@ -1,4 +1,5 @@
-// The ReplicationController controller: works like that of ReplicaSets. Models pkg/controller/replication/replication_controller.go.
+// The ReplicationController controller: works like that of ReplicaSets. Models
+// pkg/controller/replication/replication_controller.go.
 import { replicationControllers } from '../../../api/core/replication-controller/kind.ts';
 import { defineReplicaController } from './replicaset.ts';
 

@@ -1,4 +1,5 @@
-// Updates owner references: adopts orphans that a controller's selector matches, and releases objects that it no longer matches.
+// Updates owner references: adopts orphans that a controller's selector matches, and releases objects that it no longer
+// matches.
 // Models pkg/controller/controller_ref_manager.go.
 import type { Kind } from '../../../api/kind.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
@@ -46,11 +47,17 @@ export function* claim<Owner extends KubeObject, Owned extends KubeObject>(
   for (const object of ownedBy(owned, owner.metadata.uid)) {
     if (!wanted(object)) continue;
     if (matchesSelector(selector, object.metadata.labels)) objects.push(object);
-    else if (owner.metadata.deletionTimestamp === undefined) problem = (yield* release(ctx, request, object)) ?? problem;
+    else if (owner.metadata.deletionTimestamp === undefined)
+      problem = (yield* release(ctx, request, object)) ?? problem;
   }
   if (owner.metadata.deletionTimestamp !== undefined) return { objects };
   for (const object of orphansIn(owned, owner.metadata.namespace)) {
-    if (object.metadata.deletionTimestamp !== undefined || !wanted(object) || !matchesSelector(selector, object.metadata.labels)) continue;
+    if (
+      object.metadata.deletionTimestamp !== undefined ||
+      !wanted(object) ||
+      !matchesSelector(selector, object.metadata.labels)
+    )
+      continue;
     const refused = yield* adopt(ctx, request, object);
     if (refused === undefined) objects.push(object);
     else if (refused.reason !== 'NotFound') problem = refused;
@@ -70,7 +77,8 @@ function* adopt<Owner extends KubeObject, Owned extends KubeObject>(
   { client, ownerKind, owner, ownedKind, finalizer, selector, acts }: Claim<Owner, Owned>,
   object: Owned,
 ): Task<Status | undefined> {
-  // The informer's data may be stale, so this asks the server. Only an existing owner that is not being deleted can adopt.
+  // The informer's data may be stale, so this asks the server. Only an existing owner that is not being deleted can
+  // adopt.
   const fresh = yield* client.get(ctx, ownerKind, owner.metadata.namespace, owner.metadata.name);
   if (!fresh.ok) return fresh.status;
   if (fresh.value.metadata.uid !== owner.metadata.uid || fresh.value.metadata.deletionTimestamp !== undefined) {
@@ -98,7 +106,10 @@ function* release<Owner extends KubeObject, Owned extends KubeObject>(
   return patched.status;
 }
 
-/** A strategic merge patch that removes owners, and a finalizer if given, from an object. It fails if another object has the name now. */
+/**
+ * A strategic merge patch that removes owners, and a finalizer if given, from an object. It fails if another object has
+ * the name now.
+ */
 export function ownerRemoval(uid: string, owners: readonly string[], finalizer?: string): unknown {
   const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner }));
   return { metadata: { uid, ownerReferences, ...(finalizer === undefined ? {} : finalizerRemoval(finalizer)) } };

@@ -4,7 +4,11 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Now } from '../../../base/sim/sim.ts';
 
 /** In milliseconds from now. Undefined if no pod waits for `minReadySeconds`. */
-export function nextAvailability(minReadySeconds: number, active: readonly Pod[], { nowUs, calendar }: Now): number | undefined {
+export function nextAvailability(
+  minReadySeconds: number,
+  active: readonly Pod[],
+  { nowUs, calendar }: Now,
+): number | undefined {
   const waitUs = minReadySeconds * 1_000_000;
   let nextUs: number | undefined;
   for (const pod of active) {

@@ -50,7 +50,9 @@ function candidateOf(pod: Pod, podsByNode: ReadonlyMap<string, number>, now: Now
   };
 }
 
-/** Compares ages only by powers of two, so that the choice among pods of similar age does not depend on their exact age. */
+/**
+ * Compares ages only by powers of two, so that the choice among pods of similar age does not depend on their exact age.
+ */
 function ageRank(since: string | undefined, now: Now): number {
   if (since === undefined) return -1;
   const ageNanos = (now.nowUs - now.calendar.instantOf(since)) * 1000;

@@ -2,7 +2,15 @@
 import { expect, test } from 'vitest';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { namesOf, nowAt, type Parts, plainObject, plainPod, readySince, timestampAt } from '../../../testing/fixtures/plain-objects.ts';
+import {
+  namesOf,
+  nowAt,
+  type Parts,
+  plainObject,
+  plainPod,
+  readySince,
+  timestampAt,
+} from '../../../testing/fixtures/plain-objects.ts';
 import { byAge } from '../daemonset/daemonset-placement.ts';
 import type { JobPass } from '../job/job-pass.ts';
 import { unneededPods } from '../job/job-removal.ts';
@@ -11,7 +19,8 @@ import { byRevision, patchText, templatePatch } from './template-patch.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { listed } from './trace-texts.ts';
 
-const pod = (name: string, parts: Parts = {}): Pod => plainPod(name, { spec: { nodeName: name }, status: readySince(0), ...parts });
+const pod = (name: string, parts: Parts = {}): Pod =>
+  plainPod(name, { spec: { nodeName: name }, status: readySince(0), ...parts });
 const createdAt = (seconds: number) => ({ metadata: { creationTimestamp: timestampAt(seconds) } });
 
 /** Each is less useful than the next. */
@@ -50,19 +59,32 @@ test('revisions are ordered by number, age and name', () => {
     ...plainObject<ControllerRevision>('', name, createdAt(second)),
     revision: number,
   });
-  const revisions = [revision('a', 2, 0), revision('b', 1, 5), revision('d', 1, 0), revision('c', 1, 0), revision('e', 1, 0)];
+  const revisions = [
+    revision('a', 2, 0),
+    revision('b', 1, 5),
+    revision('d', 1, 0),
+    revision('c', 1, 0),
+    revision('e', 1, 0),
+  ];
   expect(namesOf(revisions.sort(byRevision))).toEqual(['c', 'd', 'e', 'b', 'a']);
 });
 
 test('the patch of a template is printed as Go prints it', () => {
-  const template = { spec: { containers: [{ name: 'c', args: ['a<b&c'] }], hostname: undefined }, metadata: { creationTimestamp: null } };
+  const template = {
+    spec: { containers: [{ name: 'c', args: ['a<b&c'] }], hostname: undefined },
+    metadata: { creationTimestamp: null },
+  };
   expect(patchText(templatePatch(template as never))).toBe(
     '{"spec":{"template":{"$patch":"replace","metadata":{"creationTimestamp":null},"spec":{"containers":[{"args":["a\\u003cb\\u0026c"],"name":"c"}]}}}}',
   );
 });
 
 test('counts and lists read as English', () => {
-  expect([counted(0, 'pod'), counted(1, 'address'), counted(2, 'address')]).toEqual(['0 pods', '1 address', '2 addresses']);
+  expect([counted(0, 'pod'), counted(1, 'address'), counted(2, 'address')]).toEqual([
+    '0 pods',
+    '1 address',
+    '2 addresses',
+  ]);
   expect(['', 'a', 'ab', 'abc', 'abcd'].map((names) => listed(names.split('')))).toEqual([
     '',
     'a',

@@ -34,8 +34,16 @@ export function createPodsSlowly(
   );
 }
 
-/** Creates 1 pod, then 2, then 4, … in parallel. Stops at the first batch with a failure, to avoid many failing requests. */
-export function* createSlowly(tools: Tools<unknown>, ctx: Context, owner: KubeObject, drafts: readonly Draft<Pod>[]): Task<BatchResult> {
+/**
+ * Creates 1 pod, then 2, then 4, … in parallel. Stops at the first batch with a failure, to avoid many failing
+ * requests.
+ */
+export function* createSlowly(
+  tools: Tools<unknown>,
+  ctx: Context,
+  owner: KubeObject,
+  drafts: readonly Draft<Pod>[],
+): Task<BatchResult> {
   const created: Pod[] = [];
   let left = drafts.length;
   for (let start = 0, batch = 1; start < drafts.length; start += batch, batch *= 2) {
@@ -44,7 +52,8 @@ export function* createSlowly(tools: Tools<unknown>, ctx: Context, owner: KubeOb
     let problem: Status | undefined;
     for (const result of results) {
       if (result.ok) created.push(result.value);
-      // As upstream, a failure in a terminating namespace does not count as missed, so that the controller does not retry.
+      // As upstream, a failure in a terminating namespace does not count as missed, so that the controller does not
+      // retry.
       if (result.ok || isNamespaceTerminating(result.status)) left -= 1;
       else problem ??= result.status;
     }
@@ -71,7 +80,8 @@ export function isNamespaceTerminating(status: Status): boolean {
 
 function* createPod(tools: Tools<unknown>, ctx: Context, owner: KubeObject, draft: Draft<Pod>): Task<Result<Pod>> {
   const result = yield* tools.client.create(ctx, pods, draft);
-  if (result.ok) tools.recorder.event(ctx, owner, 'Normal', 'SuccessfulCreate', `Created pod: ${result.value.metadata.name}`);
+  if (result.ok)
+    tools.recorder.event(ctx, owner, 'Normal', 'SuccessfulCreate', `Created pod: ${result.value.metadata.name}`);
   else if (!isNamespaceTerminating(result.status)) {
     tools.recorder.event(ctx, owner, 'Warning', 'FailedCreate', `Error creating: ${result.status.message ?? ''}`);
   }

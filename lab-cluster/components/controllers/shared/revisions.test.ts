@@ -15,10 +15,14 @@ beforeAll(() => {
 });
 
 const revisionsOf = (app: string): readonly ControllerRevision[] =>
-  client.list<ControllerRevision>(`${APPS}/controllerrevisions`).filter(({ metadata }) => metadata.labels?.['app'] === app);
+  client
+    .list<ControllerRevision>(`${APPS}/controllerrevisions`)
+    .filter(({ metadata }) => metadata.labels?.['app'] === app);
 
 const podsOf = (app: string): readonly string[] =>
-  client.list('/api/v1/namespaces/default/pods').flatMap(({ metadata }) => (metadata.labels?.['app'] === app ? [metadata.uid] : []));
+  client
+    .list('/api/v1/namespaces/default/pods')
+    .flatMap(({ metadata }) => (metadata.labels?.['app'] === app ? [metadata.uid] : []));
 
 test.each(['DaemonSet', 'StatefulSet'] as const)(
   'the revision of a %s has sorted keys, and one in the earlier order rolls no pod',

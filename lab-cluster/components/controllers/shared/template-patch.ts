@@ -17,9 +17,15 @@ export function templatePatch(template: PodTemplateSpec): TemplatePatch {
   return { spec: { template: { ...template, $patch: 'replace' } } };
 }
 
-/** The patch as Go writes it: with sorted keys, and with escapes for HTML characters. Names of revisions contain its hash. */
+/**
+ * The patch as Go writes it: with sorted keys, and with escapes for HTML characters. Names of revisions contain its
+ * hash.
+ */
 export function patchText(patch: TemplatePatch): string {
-  return sortedText(patch).replace(/[<>&\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return sortedText(patch).replace(
+    /[<>&\u2028\u2029]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 function sortedText(value: unknown): string {

@@ -1,4 +1,5 @@
-// Watches pods for a controller that creates them: reconciles the owner of a changed pod, or all objects that could adopt an orphan.
+// Watches pods for a controller that creates them: reconciles the owner of a changed pod, or all objects that could
+// adopt an orphan.
 // Models addPod, updatePod and deletePod, which upstream repeats for each workload.
 import type { Kind } from '../../../api/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -20,7 +21,10 @@ interface Observer<Memory> {
   deleted?(tools: Tools<Memory>, owner: string, pod: Pod): void;
 }
 
-export function watchOwnedPods<T extends Workload, Memory>(kind: Kind<T>, observer: Observer<Memory> = {}): Watch<Memory> {
+export function watchOwnedPods<T extends Workload, Memory>(
+  kind: Kind<T>,
+  observer: Observer<Memory> = {},
+): Watch<Memory> {
   return watchWith(pods, (tools: Tools<Memory>) => {
     const ownerKey = (pod: Pod): string | undefined => {
       const owner = controllerIn(tools.informer(kind), kind, pod);
@@ -60,7 +64,12 @@ export function watchOwnedPods<T extends Workload, Memory>(kind: Kind<T>, observ
 }
 
 /** Reconciles all objects of `kind` whose selector matches an object without an owner. */
-export function enqueueAdopters<T extends Workload, Memory>(tools: Tools<Memory>, kind: Kind<T>, orphan: KubeObject, ctx: Context): void {
+export function enqueueAdopters<T extends Workload, Memory>(
+  tools: Tools<Memory>,
+  kind: Kind<T>,
+  orphan: KubeObject,
+  ctx: Context,
+): void {
   for (const owner of tools.informer(kind).list()) {
     if (owner.metadata.namespace !== orphan.metadata.namespace) continue;
     if (matchesSelector(owner.spec.selector, orphan.metadata.labels)) tools.queue.add(keyOf(owner), ctx);

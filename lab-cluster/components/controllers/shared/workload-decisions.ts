@@ -1,4 +1,5 @@
-// What the decisions of all workload controllers share. A pass has a list of acts, and its words join those of the acts.
+// What the decisions of all workload controllers share. A pass has a list of acts, and its words join those of the
+// acts.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import type { DecisionOutcome, Words } from '../../../base/sim/decision.ts';
@@ -70,7 +71,11 @@ export function passWords(acts: readonly Words[], saw: string, otherwise: string
   const [only] = activities;
   return {
     ...(activities.length > 1
-      ? { did: listed(activities.map(({ did = '', because }) => (because === undefined ? did : `${did}, because ${because}`))) }
+      ? {
+          did: listed(
+            activities.map(({ did = '', because }) => (because === undefined ? did : `${did}, because ${because}`)),
+          ),
+        }
       : { did: only?.did, because: only?.because }),
     saw,
     decided: listed(acts.flatMap(({ decided }) => decided ?? [])) || otherwise,

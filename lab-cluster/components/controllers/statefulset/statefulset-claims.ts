@@ -1,4 +1,5 @@
-// Creates the claims of a StatefulSet's pods, and changes their owners. Models pkg/controller/statefulset/stateful_pod_control.go.
+// Creates the claims of a StatefulSet's pods, and changes their owners. Models
+// pkg/controller/statefulset/stateful_pod_control.go.
 import type { ClaimTemplate, StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -59,13 +60,16 @@ function claimDraft(set: StatefulSet, template: ClaimTemplate, ordinal: number):
 /** The claims of a pod that exist. */
 export function* claimsOfPod({ tools, set }: StatefulSetPass, ordinal: number): Iterable<PersistentVolumeClaim> {
   for (const template of set.spec.volumeClaimTemplates ?? []) {
-    const claim = tools.informer(persistentVolumeClaims).get(`${set.metadata.namespace}/${claimName(set, template, ordinal)}`);
+    const claim = tools
+      .informer(persistentVolumeClaims)
+      .get(`${set.metadata.namespace}/${claimName(set, template, ordinal)}`);
     if (claim !== undefined) yield claim;
   }
 }
 
 export function hasRightOwners(pass: StatefulSetPass, pod: KubeObject, ordinal: number): boolean {
-  for (const claim of claimsOfPod(pass, ordinal)) if (ownersOfClaim(pass.set, pod, claim) !== claim.metadata.ownerReferences) return false;
+  for (const claim of claimsOfPod(pass, ordinal))
+    if (ownersOfClaim(pass.set, pod, claim) !== claim.metadata.ownerReferences) return false;
   return true;
 }
 
@@ -78,16 +82,21 @@ export function* updateOwners(pass: StatefulSetPass, pod: KubeObject, ordinal: n
       tools.recorder.event(ctx, set, 'Warning', 'ConflictingController', message);
     }
     const problem = yield* writeOwners(pass, pod, claim);
-    if (problem !== undefined) return `could not update claim ${claim.metadata.name} for delete policy ownerRefs: ${problem}`;
+    if (problem !== undefined)
+      return `could not update claim ${claim.metadata.name} for delete policy ownerRefs: ${problem}`;
   }
   return undefined;
 }
 
 /**
- * The volume binder writes to a new claim at the same time. In a real cluster the informer shows that write sooner than the pod is
- * created, so the conflict is rare. Here this waits for it.
+ * The volume binder writes to a new claim at the same time. In a real cluster the informer shows that write sooner than
+ * the pod is created, so the conflict is rare. Here this waits for it.
  */
-function* writeOwners({ tools, ctx, set }: StatefulSetPass, pod: KubeObject, claim: PersistentVolumeClaim): Task<string | undefined> {
+function* writeOwners(
+  { tools, ctx, set }: StatefulSetPass,
+  pod: KubeObject,
+  claim: PersistentVolumeClaim,
+): Task<string | undefined> {
   let latest: PersistentVolumeClaim | undefined = claim;
   for (let attempt = 1; latest !== undefined; attempt++) {
     const owners = ownersOfClaim(set, pod, latest);
@@ -102,9 +111,12 @@ function* writeOwners({ tools, ctx, set }: StatefulSetPass, pod: KubeObject, cla
   return undefined;
 }
 
-/** Whether a claim still belongs to the deleted pod that had this name. The new pod must wait until the claim is gone. */
+/**
+ * Whether a claim still belongs to the deleted pod that had this name. The new pod must wait until the claim is gone.
+ */
 export function hasStaleClaim(pass: StatefulSetPass, ordinal: number): boolean {
   if (pass.set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false;
-  for (const claim of claimsOfPod(pass, ordinal)) if (isClaimOfEarlierPod(claim, podName(pass.set, ordinal), undefined)) return true;
+  for (const claim of claimsOfPod(pass, ordinal))
+    if (isClaimOfEarlierPod(claim, podName(pass.set, ordinal), undefined)) return true;
   return false;
 }

@@ -4,7 +4,12 @@ import { counted } from '../../../base/text/phrases.ts';
 import type { NamedObject } from '../../client/pass-decisions.ts';
 import { KEEP_PODS, type OwnerChange, ownerWords, passOutcome, passWords } from '../shared/workload-decisions.ts';
 
-const DELETIONS = { failed: 'it failed', ended: 'it ended', surplus: 'fewer pods are wanted', outdated: 'the template changed' };
+const DELETIONS = {
+  failed: 'it failed',
+  ended: 'it ended',
+  surplus: 'fewer pods are wanted',
+  outdated: 'the template changed',
+};
 export type Deletion = keyof typeof DELETIONS;
 export type Awaited = 'stopped' | 'ready' | 'min-ready' | 'available';
 
@@ -12,7 +17,12 @@ export type StatefulAct =
   | OwnerChange
   | { readonly type: 'try-create' | 'await-claims'; readonly name: string }
   /** `keptClaim` existed before the pod. */
-  | { readonly type: 'create'; readonly pod: NamedObject; readonly keptClaim: NamedObject | undefined; readonly isUpdated: boolean }
+  | {
+      readonly type: 'create';
+      readonly pod: NamedObject;
+      readonly keptClaim: NamedObject | undefined;
+      readonly isUpdated: boolean;
+    }
   | { readonly type: 'claim'; readonly claim: NamedObject }
   /** `revision` names the pod's ControllerRevision. */
   | {
@@ -57,7 +67,8 @@ const OUTCOMES: Readonly<Record<StatefulAct['type'], DecisionOutcome>> = {
 
 export const statefulSetSynced = defineDecision<StatefulFacts>({
   name: 'statefulset.sync',
-  outcome: ({ acts }) => passOutcome(acts.map((act) => (act.type === 'delete' && !act.isDone ? 'waits' : OUTCOMES[act.type]))),
+  outcome: ({ acts }) =>
+    passOutcome(acts.map((act) => (act.type === 'delete' && !act.isDone ? 'waits' : OUTCOMES[act.type]))),
   words: (facts) =>
     passWords(
       facts.acts.map((act) => actWords(act, facts)),
@@ -67,9 +78,12 @@ export const statefulSetSynced = defineDecision<StatefulFacts>({
 });
 
 export function awaitedText(until: Awaited, { minReadySeconds }: StatefulFacts): string {
-  return { stopped: 'has stopped', ready: 'is ready', 'min-ready': `has been ready for ${minReadySeconds} s`, available: 'is available' }[
-    until
-  ];
+  return {
+    stopped: 'has stopped',
+    ready: 'is ready',
+    'min-ready': `has been ready for ${minReadySeconds} s`,
+    available: 'is available',
+  }[until];
 }
 
 function actWords(act: StatefulAct, facts: StatefulFacts): Words {
@@ -92,7 +106,9 @@ function actWords(act: StatefulAct, facts: StatefulFacts): Words {
     case 'await':
       return { decided: `wait until ${act.pod.name} ${awaitedText(act.until, facts)}` };
     case 'hold':
-      return { decided: `wait, because it has ${counted(act.unavailable, 'unavailable pod')} and maxUnavailable is ${act.limit}` };
+      return {
+        decided: `wait, because it has ${counted(act.unavailable, 'unavailable pod')} and maxUnavailable is ${act.limit}`,
+      };
     case 'status':
       return { wrote: `status: ${facts.ready} of ${facts.wanted} ready, ${act.updated} of the new template` };
   }

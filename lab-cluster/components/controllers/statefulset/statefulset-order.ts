@@ -23,12 +23,17 @@ export interface Step {
 /** Makes the next step: first towards the right number of pods, then towards the new template. */
 export function* takeStep(pass: StatefulSetPass, members: Members): Task<Step> {
   const { slots, surplus } = members;
-  const firstUnavailable = [...slots.map(({ pod }) => pod), ...[...surplus].reverse()].find((pod) => isUnavailable(pass, pod));
+  const firstUnavailable = [...slots.map(({ pod }) => pod), ...[...surplus].reverse()].find((pod) =>
+    isUnavailable(pass, pod),
+  );
   let progress = yield* forEach(pass, slots, (slot) => fillSlot(pass, slot));
   if (progress === 'next') progress = yield* forEach(pass, surplus, (pod) => releaseClaims(pass, pod));
-  if (progress === 'next') progress = yield* forEach(pass, surplus, (pod) => removeSurplus(pass, pod, firstUnavailable));
+  if (progress === 'next')
+    progress = yield* forEach(pass, surplus, (pod) => removeSurplus(pass, pod, firstUnavailable));
   if (progress !== 'next' || pass.set.spec.updateStrategy?.type === 'OnDelete') return { progress, replaced: 0 };
-  return yield* releaseOf(pass.tools.sim).has('MaxUnavailableStatefulSet') ? replaceSeveral(pass, slots) : replaceOne(pass, slots);
+  return yield* releaseOf(pass.tools.sim).has('MaxUnavailableStatefulSet')
+    ? replaceSeveral(pass, slots)
+    : replaceOne(pass, slots);
 }
 
 export function isOrdered({ set }: StatefulSetPass): boolean {
@@ -124,7 +129,10 @@ function* replaceOne(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> 
   return { progress: 'next', replaced: 0 };
 }
 
-/** Deletes the highest pods of an old template, until `maxUnavailable` pods are unavailable. Those below the partition count too. */
+/**
+ * Deletes the highest pods of an old template, until `maxUnavailable` pods are unavailable. Those below the partition
+ * count too.
+ */
 function* replaceSeveral(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> {
   const { partition = 0, maxUnavailable } = pass.set.spec.updateStrategy?.rollingUpdate ?? {};
   const outdated = slots
@@ -139,7 +147,10 @@ function* replaceSeveral(pass: StatefulSetPass, slots: readonly Slot[]): Task<St
   // Replacing a broken pod costs no availability. An ordered set gets here only if it has none.
   const replacesBroken = releaseOf(pass.tools.sim).has('StatefulSetReplacesBrokenPodsFirst');
   const isFree = (pod: Pod): boolean => replacesBroken && isUnavailable(pass, pod);
-  const chosen = [...outdated.filter(isFree), ...outdated.filter((pod) => !isFree(pod)).slice(0, Math.max(0, limit - unavailable))];
+  const chosen = [
+    ...outdated.filter(isFree),
+    ...outdated.filter((pod) => !isFree(pod)).slice(0, Math.max(0, limit - unavailable)),
+  ];
   if (chosen.length === 0) pass.acts.push({ type: 'hold', unavailable, limit });
   for (const [replaced, pod] of chosen.entries()) {
     const progress = yield* deletePod(pass, pod, 'outdated');

@@ -7,7 +7,15 @@ import type { PodTemplateSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { Tools } from '../define-controller.ts';
-import { firstOrdinal, isTerminating, isWanted, ordinalOf, replicasOf, REVISION_LABEL, isAvailable } from './statefulset-pods.ts';
+import {
+  firstOrdinal,
+  isTerminating,
+  isWanted,
+  ordinalOf,
+  replicasOf,
+  REVISION_LABEL,
+  isAvailable,
+} from './statefulset-pods.ts';
 import type { StatefulAct } from './statefulset-decisions.ts';
 
 export interface StatefulSetPass {
@@ -18,7 +26,10 @@ export interface StatefulSetPass {
   readonly acts: StatefulAct[];
 }
 
-/** `current` is the revision before an update, `update` the one of the set's template. They are equal when no update is running. */
+/**
+ * `current` is the revision before an update, `update` the one of the set's template. They are equal when no update is
+ * running.
+ */
 export interface Revisions {
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
@@ -40,7 +51,9 @@ export interface Members {
   readonly surplus: readonly Pod[];
 }
 
-/** What happens after a slot or pod: the pass goes on, or ends because the set must wait or because something failed. */
+/**
+ * What happens after a slot or pod: the pass goes on, or ends because the set must wait or because something failed.
+ */
 export type Progress = 'next' | 'wait' | { readonly problem: string };
 
 export function membersOf(set: StatefulSet, pods: readonly Pod[], revisions: Revisions): Members {
@@ -53,7 +66,9 @@ export function membersOf(set: StatefulSet, pods: readonly Pod[], revisions: Rev
     const ordinal = firstOrdinal(set) + index;
     const pod = byOrdinal.get(ordinal);
     const revision =
-      pod === undefined ? revisionOfNewPod(set, revisions, ordinal).metadata.name : (pod.metadata.labels?.[REVISION_LABEL] ?? '');
+      pod === undefined
+        ? revisionOfNewPod(set, revisions, ordinal).metadata.name
+        : (pod.metadata.labels?.[REVISION_LABEL] ?? '');
     return { ordinal, pod, revision };
   });
   const surplus = [...byOrdinal]

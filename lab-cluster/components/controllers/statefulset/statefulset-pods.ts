@@ -46,7 +46,11 @@ export function podDraft(set: StatefulSet, template: PodTemplateSpec, revision: 
   const { serviceName = '' } = set.spec;
   return {
     ...draft,
-    metadata: { ...draft.metadata, name, labels: { ...identityLabels(draft.metadata.labels, name, ordinal), [REVISION_LABEL]: revision } },
+    metadata: {
+      ...draft.metadata,
+      name,
+      labels: { ...identityLabels(draft.metadata.labels, name, ordinal), [REVISION_LABEL]: revision },
+    },
     spec: {
       ...draft.spec,
       hostname: name,
@@ -79,7 +83,11 @@ function identityLabels(labels: Labels | undefined, name: string, ordinal: numbe
 }
 
 /** The volumes of the pod's claims come first. They replace volumes of the same name. */
-function volumesWith(set: StatefulSet, volumes: readonly Volume[] | undefined, ordinal: number): { readonly volumes?: readonly Volume[] } {
+function volumesWith(
+  set: StatefulSet,
+  volumes: readonly Volume[] | undefined,
+  ordinal: number,
+): { readonly volumes?: readonly Volume[] } {
   const templates = set.spec.volumeClaimTemplates ?? [];
   if (templates.length === 0) return volumes === undefined ? {} : { volumes };
   const claimed = templates.map((claim): Volume => {

@@ -1,4 +1,5 @@
-// Decides who owns the claims of a StatefulSet's pods, so that the garbage collector deletes them at the right time. Pure functions.
+// Decides who owns the claims of a StatefulSet's pods, so that the garbage collector deletes them at the right time.
+// Pure functions.
 // Models isClaimOwnerUpToDate and updateClaimOwnerRefForSetAndPod of pkg/controller/statefulset/stateful_set_utils.go.
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -12,7 +13,8 @@ type References = readonly OwnerReference[];
 export function ownersOfClaim(set: StatefulSet, pod: KubeObject, claim: PersistentVolumeClaim): References | undefined {
   const present = claim.metadata.ownerReferences;
   const own = present ?? [];
-  // References to an earlier set or pod of the same name: the claim belongs to the past, and the garbage collector decides.
+  // References to an earlier set or pod of the same name: the claim belongs to the past, and the garbage collector
+  // decides.
   if (own.some((reference) => isStale(reference, set) || isStale(reference, pod))) return present;
   const others = own.filter((reference) => !refersTo(reference, set) && !refersTo(reference, pod));
   const wanted = hasOtherController(set, pod, claim) ? undefined : ownerOf(set, pod);
@@ -30,10 +32,13 @@ export function hasOtherController(set: StatefulSet, pod: KubeObject, claim: Per
   });
 }
 
-/** Whether the claim belongs to an earlier pod of this name, and will be deleted with it. A new pod must wait for that. */
+/**
+ * Whether the claim belongs to an earlier pod of this name, and will be deleted with it. A new pod must wait for that.
+ */
 export function isClaimOfEarlierPod(claim: PersistentVolumeClaim, podName: string, uid: string | undefined): boolean {
   return (claim.metadata.ownerReferences ?? []).some(
-    (reference) => reference.apiVersion === 'v1' && reference.kind === 'Pod' && reference.name === podName && reference.uid !== uid,
+    (reference) =>
+      reference.apiVersion === 'v1' && reference.kind === 'Pod' && reference.name === podName && reference.uid !== uid,
   );
 }
 
@@ -45,7 +50,11 @@ function ownerOf(set: StatefulSet, pod: KubeObject): KubeObject | undefined {
 }
 
 function refersTo(reference: OwnerReference, object: KubeObject): boolean {
-  return reference.apiVersion === object.apiVersion && reference.kind === object.kind && reference.name === object.metadata.name;
+  return (
+    reference.apiVersion === object.apiVersion &&
+    reference.kind === object.kind &&
+    reference.name === object.metadata.name
+  );
 }
 
 function isStale(reference: OwnerReference, object: KubeObject): boolean {
@@ -54,6 +63,7 @@ function isStale(reference: OwnerReference, object: KubeObject): boolean {
 
 function isSame(left: References, right: References): boolean {
   return (
-    left.length === right.length && left.every(({ uid, controller }, at) => uid === right[at]?.uid && controller === right[at].controller)
+    left.length === right.length &&
+    left.every(({ uid, controller }, at) => uid === right[at]?.uid && controller === right[at].controller)
   );
 }

@@ -13,12 +13,23 @@ import { claim } from '../shared/adoption.ts';
 import type { Tools } from '../define-controller.ts';
 import type { Revisions } from './statefulset-pass.ts';
 import { REVISION_LABEL } from './statefulset-pods.ts';
-import { byRevision, hasPatch, patchText, revisionDraft, type TemplatePatch, templatePatch } from '../shared/template-patch.ts';
+import {
+  byRevision,
+  hasPatch,
+  patchText,
+  revisionDraft,
+  type TemplatePatch,
+  templatePatch,
+} from '../shared/template-patch.ts';
 
 const HASH_LABEL = 'controller.kubernetes.io/hash';
 
 /** The set's revisions, from the oldest to the newest. Adopts those without an owner. */
-export function* listRevisions(tools: Tools, ctx: Context, set: StatefulSet): Task<Result<readonly ControllerRevision[]>> {
+export function* listRevisions(
+  tools: Tools,
+  ctx: Context,
+  set: StatefulSet,
+): Task<Result<readonly ControllerRevision[]>> {
   const { selector } = set.spec;
   const { objects, problem } = yield* claim<StatefulSet, ControllerRevision>(ctx, {
     client: tools.client,

@@ -24,15 +24,21 @@ const compared = [
 ] as const;
 
 /** `replaced` pods had the old template when the pass started, and were deleted since. */
-export function statusOf({ set, revisions, tools }: StatefulSetPass, pods: readonly Pod[], replaced: number): StatefulSetStatus {
+export function statusOf(
+  { set, revisions, tools }: StatefulSetPass,
+  pods: readonly Pod[],
+  replaced: number,
+): StatefulSetStatus {
   const { current, update, collisionCount } = revisions;
   const count = (matches: (pod: Pod) => boolean): number => pods.filter(matches).length;
-  const ofRevision = (name: string): number => count((pod) => !isTerminating(pod) && pod.metadata.labels?.[REVISION_LABEL] === name);
+  const ofRevision = (name: string): number =>
+    count((pod) => !isTerminating(pod) && pod.metadata.labels?.[REVISION_LABEL] === name);
   const replicas = pods.length;
   const readyReplicas = count(isRunningAndReady);
   const updatedReplicas = ofRevision(update.metadata.name);
   const wanted = replicasOf(set);
-  const canComplete = set.spec.updateStrategy?.type === 'RollingUpdate' || releaseOf(tools.sim).has('OnDeleteCompletesRevision');
+  const canComplete =
+    set.spec.updateStrategy?.type === 'RollingUpdate' || releaseOf(tools.sim).has('OnDeleteCompletesRevision');
   const isComplete = canComplete && [updatedReplicas, readyReplicas, replicas].every((number) => number === wanted);
   const currentReplicas = isComplete ? updatedReplicas : Math.max(0, ofRevision(current.metadata.name) - replaced);
   return {
@@ -49,7 +55,10 @@ export function statusOf({ set, revisions, tools }: StatefulSetPass, pods: reado
 }
 
 /** Writes the status if it changed. After a conflict, writes it into the newer version of the object. */
-export function* writeStatus({ tools, ctx, set, acts }: StatefulSetPass, status: StatefulSetStatus): Task<Status | undefined> {
+export function* writeStatus(
+  { tools, ctx, set, acts }: StatefulSetPass,
+  status: StatefulSetStatus,
+): Task<Status | undefined> {
   const { observedGeneration = 0 } = set.status;
   const isSame = compared.every((field) => (status[field] ?? 0) === (set.status[field] ?? 0));
   if (isSame && (status.observedGeneration ?? 0) <= observedGeneration) return undefined;

@@ -34,7 +34,9 @@ story('order', 'a StatefulSet creates a pod when the one before is available, an
 
 story('shrink', 'a StatefulSet shrinks from the top, but keeps an unready pod while a lower one is unready', (s) => {
   running(s, 3);
-  s.step('web-1 and web-2 become unready', () => ['pods/web-1', 'pods/web-2'].forEach((pod) => s.setStatus(pod, unready)));
+  s.step('web-1 and web-2 become unready', () =>
+    ['pods/web-1', 'pods/web-2'].forEach((pod) => s.setStatus(pod, unready)),
+  );
   s.patch(SET, { spec: { replicas: 1 } });
   s.reject(/PUT .*status/, 'Conflict', 6);
   s.startPod('pods/web-1');
@@ -51,18 +53,22 @@ story('parallel', 'with the policy Parallel, pods are created and deleted togeth
   s.runPods();
 });
 
-story('partition', 'pods below the partition keep the old template, and the old revision goes after the update', (s) => {
-  running(s, 2, { revisionHistoryLimit: 0, updateStrategy: { rollingUpdate: { partition: 1 } } });
-  s.reject(/POST .*controllerrevisions/);
-  s.patch(SET, withImage('httpd'));
-  s.given('web-1 is replaced', () => [1, 2].forEach(() => s.runPods()));
-  s.delete('pods/web-0', { gracePeriodSeconds: 0 });
-  s.patch(SET, { spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
-  s.runPods();
-  s.runPods();
-  s.reject(/DELETE .*controllerrevisions/);
-  s.runPods();
-});
+story(
+  'partition',
+  'pods below the partition keep the old template, and the old revision goes after the update',
+  (s) => {
+    running(s, 2, { revisionHistoryLimit: 0, updateStrategy: { rollingUpdate: { partition: 1 } } });
+    s.reject(/POST .*controllerrevisions/);
+    s.patch(SET, withImage('httpd'));
+    s.given('web-1 is replaced', () => [1, 2].forEach(() => s.runPods()));
+    s.delete('pods/web-0', { gracePeriodSeconds: 0 });
+    s.patch(SET, { spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
+    s.runPods();
+    s.runPods();
+    s.reject(/DELETE .*controllerrevisions/);
+    s.runPods();
+  },
+);
 
 story('collision', 'a StatefulSet whose revision name is taken counts a collision', (s) => {
   running(s, 0);
@@ -86,12 +92,16 @@ story('claims', 'claims are created before their pod, and get the owner that the
   s.patch(SET, { spec: { replicas: 1 } });
 });
 
-story('foreign-claim', 'a StatefulSet leaves a claim to its other controller, and waits for one that is being deleted', (s) => {
-  s.create('configmaps/keeper');
-  s.create('persistentvolumeclaims/data-web-0', { metadata: s.ownedBy('configmaps/keeper'), spec: claimSpec });
-  s.create(SET, workload({ volumeClaimTemplates, ...retention('Delete', 'Retain') }));
-  s.delete('persistentvolumeclaims/data-web-0');
-  s.delete('pods/web-0');
-  s.patch('persistentvolumeclaims/data-web-0', { metadata: { finalizers: null } });
-  s.wait(2);
-});
+story(
+  'foreign-claim',
+  'a StatefulSet leaves a claim to its other controller, and waits for one that is being deleted',
+  (s) => {
+    s.create('configmaps/keeper');
+    s.create('persistentvolumeclaims/data-web-0', { metadata: s.ownedBy('configmaps/keeper'), spec: claimSpec });
+    s.create(SET, workload({ volumeClaimTemplates, ...retention('Delete', 'Retain') }));
+    s.delete('persistentvolumeclaims/data-web-0');
+    s.delete('pods/web-0');
+    s.patch('persistentvolumeclaims/data-web-0', { metadata: { finalizers: null } });
+    s.wait(2);
+  },
+);

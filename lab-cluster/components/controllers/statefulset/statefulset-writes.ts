@@ -70,13 +70,25 @@ export function* correctPod(pass: StatefulSetPass, pod: Pod, ordinal: number): T
 export function* deletePod(pass: StatefulSetPass, pod: Pod, why: Deletion): Task<Progress> {
   const { namespace, name } = pod.metadata;
   const deleted = yield* pass.tools.client.delete(pass.ctx, pods, namespace, name);
-  pass.acts.push({ type: 'delete', pod: namedObject(pod), why, revision: pod.metadata.labels?.[REVISION_LABEL], isDone: deleted.ok });
-  const isGone = deleted.ok || (deleted.status.reason === 'NotFound' && releaseOf(pass.tools.sim).has('StatefulSetIgnoresGonePod'));
+  pass.acts.push({
+    type: 'delete',
+    pod: namedObject(pod),
+    why,
+    revision: pod.metadata.labels?.[REVISION_LABEL],
+    isDone: deleted.ok,
+  });
+  const isGone =
+    deleted.ok || (deleted.status.reason === 'NotFound' && releaseOf(pass.tools.sim).has('StatefulSetIgnoresGonePod'));
   return report(pass, 'delete', name, isGone ? undefined : (deleted.status.message ?? ''));
 }
 
 /** Records an event about the pod, and returns the problem if there is one. */
-function report({ tools, ctx, set }: StatefulSetPass, verb: 'create' | 'update' | 'delete', name: string, problem?: string): Progress {
+function report(
+  { tools, ctx, set }: StatefulSetPass,
+  verb: 'create' | 'update' | 'delete',
+  name: string,
+  problem?: string,
+): Progress {
   const title = `${verb[0]?.toUpperCase()}${verb.slice(1)}`;
   const what = `${eventVerb(tools, verb)} Pod ${name} in StatefulSet ${set.metadata.name}`;
   if (problem === undefined) {

@@ -1,4 +1,5 @@
-// Tests StatefulSets in a whole cluster: the order of their pods, updates, claims, and restarts of the controller manager.
+// Tests StatefulSets in a whole cluster: the order of their pods, updates, claims, and restarts of the controller
+// manager.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
@@ -24,9 +25,11 @@ const database = (name: string, spec: object = {}): unknown =>
   workloadManifest('StatefulSet', name, { replicas: 3, serviceName: name, ...spec });
 
 const setOf = (name: string): StatefulSet => client.get(`${SETS}/${name}`);
-const podsOf = (name: string): readonly Pod[] => client.list<Pod>(PODS).filter((pod) => pod.metadata.labels?.['app'] === name);
+const podsOf = (name: string): readonly Pod[] =>
+  client.list<Pod>(PODS).filter((pod) => pod.metadata.labels?.['app'] === name);
 const namesOf = (name: string): readonly string[] => podsOf(name).map((pod) => pod.metadata.name);
-const imagesOf = (name: string): readonly (string | undefined)[] => podsOf(name).map((pod) => pod.spec.containers[0]?.image);
+const imagesOf = (name: string): readonly (string | undefined)[] =>
+  podsOf(name).map((pod) => pod.spec.containers[0]?.image);
 const scale = (name: string, replicas: number): void => client.patch(`${SETS}/${name}`, { spec: { replicas } });
 const setImage = (name: string, image: string): void =>
   client.patch(`${SETS}/${name}`, { spec: { template: { spec: { containers: [{ name: 'c', image }] } } } });
@@ -71,7 +74,9 @@ describe('a StatefulSet', () => {
     });
 
     // The causes of its pods lead back to the user, also if each waited for another.
-    const spans = new Map(client.cluster.spans(0, client.cluster.nowUs, Number.POSITIVE_INFINITY, false).map((span) => [span.id, span]));
+    const spans = new Map(
+      client.cluster.spans(0, client.cluster.nowUs, Number.POSITIVE_INFINITY, false).map((span) => [span.id, span]),
+    );
     for (const name of ['db-0', 'db-1', 'db-2']) {
       let span = [...spans.values()].findLast(
         ({ object, component }) => object === `pods/default/${name}/status` && component.startsWith('kubelet'),
@@ -105,7 +110,11 @@ describe('a StatefulSet', () => {
     client.run(20);
     expect(createdSince(startUs)).toEqual(['db-2', 'db-1']);
     expect(imagesOf('db')).toEqual(['nginx:1.27', 'nginx:1.28', 'nginx:1.28']);
-    expect(setOf('db').status).toMatchObject({ currentRevision: 'db-67956f8f98', updateRevision: 'db-65f65559f9', currentReplicas: 1 });
+    expect(setOf('db').status).toMatchObject({
+      currentRevision: 'db-67956f8f98',
+      updateRevision: 'db-65f65559f9',
+      currentReplicas: 1,
+    });
     client.patch(`${SETS}/db`, { spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
     client.runUntil(() => setOf('db').status.currentRevision === 'db-65f65559f9');
     expect(imagesOf('db')).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
@@ -183,18 +192,26 @@ describe('a StatefulSet', () => {
 
 describe('the claims of a StatefulSet', () => {
   const volumeClaimTemplates = [
-    { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
+    {
+      metadata: { name: 'data' },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    },
   ];
   const claimsOf = (name: string): readonly PersistentVolumeClaim[] =>
     client.list<PersistentVolumeClaim>(CLAIMS).filter(({ metadata }) => metadata.labels?.['app'] === name);
   const ownersOf = (name: string): readonly (string | undefined)[] =>
-    claimsOf(name).map(({ metadata }) => metadata.ownerReferences?.map((owner) => `${owner.kind}/${owner.name}`).join());
+    claimsOf(name).map(({ metadata }) =>
+      metadata.ownerReferences?.map((owner) => `${owner.kind}/${owner.name}`).join(),
+    );
 
   test('are created before their pod, and outlive it', () => {
     client.post(SETS, database('disk', { replicas: 2, podManagementPolicy: 'Parallel', volumeClaimTemplates }));
     client.run(2);
     expect(claimsOf('disk').map(({ metadata }) => metadata.name)).toEqual(['data-disk-0', 'data-disk-1']);
-    expect(podsOf('disk')[0]?.spec.volumes?.[0]).toEqual({ name: 'data', persistentVolumeClaim: { claimName: 'data-disk-0' } });
+    expect(podsOf('disk')[0]?.spec.volumes?.[0]).toEqual({
+      name: 'data',
+      persistentVolumeClaim: { claimName: 'data-disk-0' },
+    });
     const messages = client.list<KubeEvent>('/api/v1/namespaces/default/events').map((event) => event.message);
     expect(messages).toContain('create Claim data-disk-0 Pod disk-0 in StatefulSet disk success');
     expect(ownersOf('disk')).toEqual([undefined, undefined]);
@@ -206,14 +223,21 @@ describe('the claims of a StatefulSet', () => {
 
   test('belong to a pod that is no longer wanted, and are deleted with it, if whenScaled is Delete', () => {
     const persistentVolumeClaimRetentionPolicy = { whenScaled: 'Delete', whenDeleted: 'Delete' };
-    const spec = { replicas: 2, podManagementPolicy: 'Parallel', volumeClaimTemplates, persistentVolumeClaimRetentionPolicy };
+    const spec = {
+      replicas: 2,
+      podManagementPolicy: 'Parallel',
+      volumeClaimTemplates,
+      persistentVolumeClaimRetentionPolicy,
+    };
     client.post(SETS, database('temp', spec));
     client.run(2);
     expect(ownersOf('temp')).toEqual(['StatefulSet/temp', 'StatefulSet/temp']);
     const { revision } = client.cluster;
     scale('temp', 1);
     client.runUntil(() => claimsOf('temp').length === 1);
-    const changes = client.cluster.changesSince(revision).filter(({ object }) => object === 'persistentvolumeclaims/default/data-temp-1');
+    const changes = client.cluster
+      .changesSince(revision)
+      .filter(({ object }) => object === 'persistentvolumeclaims/default/data-temp-1');
     expect(changes[0]?.next?.metadata.ownerReferences).toMatchObject([{ kind: 'Pod', name: 'temp-1' }]);
     client.delete(`${SETS}/temp`);
     client.run(60);

@@ -59,7 +59,9 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   // A pod that becomes available during this pass needs another one.
   const passStart = { nowUs: tools.sim.clock.nowUs, calendar: tools.sim.clock.calendar };
   const isDeleted = set.metadata.deletionTimestamp !== undefined;
-  const step: Step = isDeleted ? { progress: 'wait', replaced: 0 } : yield* takeStep(pass, membersOf(set, objects, revisions.value));
+  const step: Step = isDeleted
+    ? { progress: 'wait', replaced: 0 }
+    : yield* takeStep(pass, membersOf(set, objects, revisions.value));
   const status = statusOf(pass, objects, step.replaced);
   const unwritten = yield* writeStatus(pass, status);
   const untidied = yield* deleteOldRevisions(tools, ctx, set, known.value, revisions.value, objects);
@@ -78,17 +80,24 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
 
 function reportOf(pass: StatefulSetPass, found: readonly Pod[], ready: number): PassReport {
   const { set, revisions, acts } = pass;
-  const { updateStrategy, minReadySeconds = 0, volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy } = set.spec;
+  const {
+    updateStrategy,
+    minReadySeconds = 0,
+    volumeClaimTemplates = [],
+    persistentVolumeClaimRetentionPolicy,
+  } = set.spec;
   return statefulSetSynced({
     wanted: replicasOf(set),
     pods: found.length,
     ready,
-    outdated: found.filter(({ metadata }) => metadata.labels?.[REVISION_LABEL] !== revisions.update.metadata.name).length,
+    outdated: found.filter(({ metadata }) => metadata.labels?.[REVISION_LABEL] !== revisions.update.metadata.name)
+      .length,
     isOrdered: isOrdered(pass),
     isOnDelete: updateStrategy?.type === 'OnDelete',
     partition: updateStrategy?.rollingUpdate?.partition ?? 0,
     minReadySeconds,
-    whenScaled: volumeClaimTemplates.length === 0 ? undefined : (persistentVolumeClaimRetentionPolicy?.whenScaled ?? 'Retain'),
+    whenScaled:
+      volumeClaimTemplates.length === 0 ? undefined : (persistentVolumeClaimRetentionPolicy?.whenScaled ?? 'Retain'),
     isDeleting: set.metadata.deletionTimestamp !== undefined,
     acts: recorded(acts),
   });

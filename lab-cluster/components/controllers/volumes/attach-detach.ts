@@ -1,4 +1,5 @@
-// The attach-detach controller: attaches the volumes of pods to their nodes, and detaches those that no pod on the node needs.
+// The attach-detach controller: attaches the volumes of pods to their nodes, and detaches those that no pod on the node
+// needs.
 // Models pkg/controller/volume/attachdetach. Level-based: a VolumeAttachment is the only memory of an attached volume.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
@@ -61,7 +62,10 @@ export const attachDetachController = defineController<AttachMemory>({
 
 /** Most pods have no claims, so this must be fast for them. */
 function enqueueVolumes({ queue, informer }: Tools<AttachMemory>, pod: Pod, ctx: Context): void {
-  if (!pod.spec.volumes?.some((volume) => volume.persistentVolumeClaim !== undefined || volume['ephemeral'] !== undefined)) return;
+  if (
+    !pod.spec.volumes?.some((volume) => volume.persistentVolumeClaim !== undefined || volume['ephemeral'] !== undefined)
+  )
+    return;
   for (const key of claimsOf(pod)) {
     const name = informer(persistentVolumeClaims).get(key)?.spec.volumeName;
     if (name) queue.add(name, ctx);

@@ -79,7 +79,11 @@ export function* syncAttachments(tools: AttachTools, ctx: Context, name: string)
       const other = attachments[0];
       if (other !== undefined && !canBeShared(volume)) {
         reportSecondNode(tools, ctx, volume, nodeName, here, users);
-        changes.push({ type: 'blocked', node: namedNode(tools, nodeName), holder: namedNode(tools, other.spec.nodeName) });
+        changes.push({
+          type: 'blocked',
+          node: namedNode(tools, nodeName),
+          holder: namedNode(tools, other.spec.nodeName),
+        });
         continue;
       }
       const problem = yield* attach(tools, ctx, volume, nodeName);
@@ -110,7 +114,12 @@ function canBeShared({ spec: { accessModes = [] } }: PersistentVolume): boolean 
   return accessModes.some((mode) => mode === 'ReadOnlyMany' || mode === 'ReadWriteMany');
 }
 
-function* attach({ client }: AttachTools, ctx: Context, volume: PersistentVolume, nodeName: string): Task<Status | undefined> {
+function* attach(
+  { client }: AttachTools,
+  ctx: Context,
+  volume: PersistentVolume,
+  nodeName: string,
+): Task<Status | undefined> {
   const { driver = '', volumeHandle = '' } = volume.spec.csi ?? {};
   const created = yield* client.create(ctx, volumeAttachments, {
     apiVersion: 'storage.k8s.io/v1',
@@ -137,7 +146,13 @@ function* noteAttached(
   if (!status.attached && message !== undefined && memory.reported.get(key) !== message) {
     memory.reported.set(key, message);
     for (const pod of here)
-      recorder.event(ctx, pod, 'Warning', 'FailedAttachVolume', `AttachVolume.Attach failed for volume ${volume} : ${message}`);
+      recorder.event(
+        ctx,
+        pod,
+        'Warning',
+        'FailedAttachVolume',
+        `AttachVolume.Attach failed for volume ${volume} : ${message}`,
+      );
   }
   const isKnown = node?.status.volumesAttached?.some(({ name }) => name === unique) === true;
   if (!status.attached || node === undefined || isKnown || memory.reported.get(key) === ATTACHED) return undefined;
@@ -159,11 +174,20 @@ function* writeAttached(
   const volumesAttached = informer(volumeAttachments)
     .byIndex(BY_NODE, nodeName)
     .filter(
-      ({ metadata, status }) => status.attached && metadata.deletionTimestamp === undefined && metadata.name !== leaving?.metadata.name,
+      ({ metadata, status }) =>
+        status.attached && metadata.deletionTimestamp === undefined && metadata.name !== leaving?.metadata.name,
     )
     .flatMap(({ spec }) => informer(persistentVolumes).get(spec.source.persistentVolumeName ?? '') ?? [])
     .map((volume) => ({ name: uniqueVolumeName(volume), devicePath: '' }));
-  const written = yield* client.patch(ctx, nodes, undefined, nodeName, { status: { volumesAttached } }, 'strategic', 'status');
+  const written = yield* client.patch(
+    ctx,
+    nodes,
+    undefined,
+    nodeName,
+    { status: { volumesAttached } },
+    'strategic',
+    'status',
+  );
   return written.ok || written.status.reason === 'NotFound' ? undefined : written.status;
 }
 
@@ -181,7 +205,9 @@ function timeUntilSafe({ memory, sim }: AttachTools, key: string, node: KubeNode
 
 /** First the node's status changes, so that the kubelet does not mount the volume any more. */
 function* detach(tools: AttachTools, ctx: Context, attachment: VolumeAttachment): Task<Status | undefined> {
-  const problem = attachment.status.attached ? yield* writeAttached(tools, ctx, attachment.spec.nodeName, attachment) : undefined;
+  const problem = attachment.status.attached
+    ? yield* writeAttached(tools, ctx, attachment.spec.nodeName, attachment)
+    : undefined;
   if (problem !== undefined) return problem;
   const deleted = yield* tools.client.delete(ctx, volumeAttachments, undefined, attachment.metadata.name);
   return deleted.ok || deleted.status.reason === 'NotFound' ? undefined : deleted.status;
@@ -205,7 +231,13 @@ function reportSecondNode(
   if (memory.reported.get(key) === 'second node') return;
   memory.reported.set(key, 'second node');
   for (const pod of here)
-    recorder.event(ctx, pod, 'Warning', 'FailedAttachVolume', `Multi-Attach error for volume ${JSON.stringify(name)} ${why}`);
+    recorder.event(
+      ctx,
+      pod,
+      'Warning',
+      'FailedAttachVolume',
+      `Multi-Attach error for volume ${JSON.stringify(name)} ${why}`,
+    );
 }
 
 /** A node that is gone has no UID. */

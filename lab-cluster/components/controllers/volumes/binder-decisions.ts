@@ -14,7 +14,12 @@ interface Wish {
 
 export function claimWish(claim: PersistentVolumeClaim): Wish {
   const { resources, accessModes: modes = [] } = claim.spec;
-  return { claim: claim.metadata.name, size: resources?.requests?.['storage'] ?? '0', modes, storageClass: storageClassOf(claim) };
+  return {
+    claim: claim.metadata.name,
+    size: resources?.requests?.['storage'] ?? '0',
+    modes,
+    storageClass: storageClassOf(claim),
+  };
 }
 
 function wishText({ size, modes, storageClass }: Wish): string {
@@ -22,22 +27,22 @@ function wishText({ size, modes, storageClass }: Wish): string {
 }
 
 /** `named`: the claim names the volume. `reserved`: the volume names the claim. */
-export const claimBound = decisionType<Wish & { volume: NamedObject; capacity: string; match: 'named' | 'reserved' | 'fits' }>(
-  'claim.bind',
-  'acted',
-  (facts) => ({
-    did: `bound claim ${facts.claim} to volume ${facts.volume.name}`,
-    because: {
-      named: 'the claim names it in volumeName',
-      reserved: undefined,
-      fits: `it offers ${wishText({ ...facts, size: facts.capacity })}`,
-    }[facts.match],
-    saw: `the claim asks for ${wishText(facts)}`,
-    decided: 'bind the two',
-    note:
-      facts.capacity === facts.size ? 'A volume belongs to one claim at a time.' : `The claim gets the whole volume of ${facts.capacity}.`,
-  }),
-);
+export const claimBound = decisionType<
+  Wish & { volume: NamedObject; capacity: string; match: 'named' | 'reserved' | 'fits' }
+>('claim.bind', 'acted', (facts) => ({
+  did: `bound claim ${facts.claim} to volume ${facts.volume.name}`,
+  because: {
+    named: 'the claim names it in volumeName',
+    reserved: undefined,
+    fits: `it offers ${wishText({ ...facts, size: facts.capacity })}`,
+  }[facts.match],
+  saw: `the claim asks for ${wishText(facts)}`,
+  decided: 'bind the two',
+  note:
+    facts.capacity === facts.size
+      ? 'A volume belongs to one claim at a time.'
+      : `The claim gets the whole volume of ${facts.capacity}.`,
+}));
 
 export type ClaimObstacle =
   | { readonly type: 'noConsumer' | 'noVolume' | 'noClass' }
@@ -98,12 +103,16 @@ export const volumeOrdered = defineDecision<Wish & { provisioner: string; node: 
   }),
 });
 
-export const claimLost = decisionType<{ claim: string; message: string }>('claim.lose', 'failed', ({ claim, message }) => ({
-  did: `marked claim ${claim} as Lost`,
-  because: 'it no longer has its volume',
-  saw: message,
-  decided: 'the claim is lost',
-}));
+export const claimLost = decisionType<{ claim: string; message: string }>(
+  'claim.lose',
+  'failed',
+  ({ claim, message }) => ({
+    did: `marked claim ${claim} as Lost`,
+    because: 'it no longer has its volume',
+    saw: message,
+    decided: 'the claim is lost',
+  }),
+);
 
 export const volumeAvailable = defineDecision<{ volume: string; isNew: boolean }>({
   name: 'volume.available',
@@ -135,13 +144,23 @@ const POLICIES: Readonly<Record<string, string>> = {
   Recycle: 'With Recycle, the files are erased and the volume is offered again, if its type allows that.',
 };
 
-export const volumeReleased = defineDecision<{ volume: string; claim: NamedObject; isGone: boolean; policy: string; isNew: boolean }>({
+export const volumeReleased = defineDecision<{
+  volume: string;
+  claim: NamedObject;
+  isGone: boolean;
+  policy: string;
+  isNew: boolean;
+}>({
   name: 'volume.release',
   outcome: ({ isNew }) => (isNew ? 'acted' : 'unchanged'),
   words({ volume, claim, isGone, policy, isNew }) {
     const saw = `claim ${claim.name} ${isGone ? 'is gone' : 'has another volume'}`;
     return {
-      ...(isNew && { did: `released volume ${volume} with the reclaim policy ${policy}`, because: saw, note: POLICIES[policy] }),
+      ...(isNew && {
+        did: `released volume ${volume} with the reclaim policy ${policy}`,
+        because: saw,
+        note: POLICIES[policy],
+      }),
       saw,
       decided: `release the volume; its policy is ${policy}`,
     };

@@ -1,4 +1,5 @@
-// What the parts of the controller that binds volumes share: the newest versions of claims and volumes, and its running operations.
+// What the parts of the controller that binds volumes share: the newest versions of claims and volumes, and its running
+// operations.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
@@ -48,7 +49,10 @@ export function createBinderMemory(tools: Tools): BinderMemory {
 }
 
 /** The volumes that a claim can get: those reserved for it, and free ones of its class. */
-export function candidatesFor({ informer, memory }: BinderTools, claim: PersistentVolumeClaim): readonly PersistentVolume[] {
+export function candidatesFor(
+  { informer, memory }: BinderTools,
+  claim: PersistentVolumeClaim,
+): readonly PersistentVolume[] {
   const known = informer(persistentVolumes);
   const reserved = known.byIndex(BY_OWNER, `claim ${keyOf(claim)}`);
   const free = known.byIndex(BY_OWNER, `class ${storageClassOf(claim)}`);
@@ -57,7 +61,9 @@ export function candidatesFor({ informer, memory }: BinderTools, claim: Persiste
 
 function ownerOf(volume: PersistentVolume): string {
   const { claimRef } = volume.spec;
-  return claimRef === undefined ? `class ${storageClassOf(volume)}` : `claim ${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`;
+  return claimRef === undefined
+    ? `class ${storageClassOf(volume)}`
+    : `claim ${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`;
 }
 
 /** The active pods that refer to a claim. */
@@ -68,7 +74,12 @@ export function podsOfClaim({ informer }: BinderTools, claimKey: string) {
 }
 
 /** Runs an operation beside the workers, unless it runs already. */
-export function runOnce({ sim, memory }: BinderTools, name: string, ctx: Context, operation: (ctx: Context) => Task<void>): void {
+export function runOnce(
+  { sim, memory }: BinderTools,
+  name: string,
+  ctx: Context,
+  operation: (ctx: Context) => Task<void>,
+): void {
   if (memory.running.has(name)) return;
   memory.running.add(name);
   sim.spawn(

@@ -1,7 +1,12 @@
-// The writes that bind a claim and a volume, or undo it. Each writes only what has changed, and returns the newest version.
-// Models bind, unbindVolume, updateVolumePhase and updateClaimStatus of pkg/controller/volume/persistentvolume/pv_controller.go.
+// The writes that bind a claim and a volume, or undo it. Each writes only what has changed, and returns the newest
+// version.
+// Models bind, unbindVolume, updateVolumePhase and updateClaimStatus of
+// pkg/controller/volume/persistentvolume/pv_controller.go.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
-import type { PersistentVolumeClaim, PersistentVolumeClaimStatus } from '../../../api/core/persistent-volume-claim/types.ts';
+import type {
+  PersistentVolumeClaim,
+  PersistentVolumeClaimStatus,
+} from '../../../api/core/persistent-volume-claim/types.ts';
 import {
   BIND_COMPLETED,
   BOUND_BY_CONTROLLER,
@@ -21,12 +26,18 @@ import type { BinderTools } from './binder-memory.ts';
 const PRE_RESIZE_CAPACITY = 'volume.alpha.kubernetes.io/pre-resize-capacity';
 
 /**
- * The worker for volumes sees the first write and sets the phase of a volume that its claim names. In recordings of a real cluster it is
- * faster, so the second write here is a conflict, and such a claim stays Pending until the next resync.
+ * The worker for volumes sees the first write and sets the phase of a volume that its claim names. In recordings of a
+ * real cluster it is faster, so the second write here is a conflict, and such a claim stays Pending until the next
+ * resync.
  */
 const BETWEEN_WRITES_MS = 2;
 
-export function* bind(tools: BinderTools, ctx: Context, volume: PersistentVolume, claim: PersistentVolumeClaim): Task<Result<unknown>> {
+export function* bind(
+  tools: BinderTools,
+  ctx: Context,
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): Task<Result<unknown>> {
   const reserved = yield* saveVolume(tools, ctx, volume, boundToClaim(volume, claim));
   if (!reserved.ok) return reserved;
   if (reserved.value !== volume) yield* sleep(tools.sim, BETWEEN_WRITES_MS, ctx.background);
@@ -41,7 +52,9 @@ export function* unbind(tools: BinderTools, ctx: Context, volume: PersistentVolu
   const { claimRef = {}, ...spec } = volume.spec;
   const { uid: _uid, ...reference } = claimRef;
   const isOurs = volume.metadata.annotations?.[BOUND_BY_CONTROLLER] !== undefined;
-  const next = isOurs ? withoutAnnotation({ ...volume, spec }, BOUND_BY_CONTROLLER) : { ...volume, spec: { ...spec, claimRef: reference } };
+  const next = isOurs
+    ? withoutAnnotation({ ...volume, spec }, BOUND_BY_CONTROLLER)
+    : { ...volume, spec: { ...spec, claimRef: reference } };
   const saved = yield* saveVolume(tools, ctx, volume, next);
   return saved.ok ? yield* setVolumePhase(tools, ctx, saved.value, 'Available') : saved;
 }
@@ -100,8 +113,16 @@ export function* setClaimPhase(
   return written;
 }
 
-function emptied(claim: PersistentVolumeClaim, phase: NonNullable<PersistentVolumeClaimStatus['phase']>): PersistentVolumeClaimStatus {
-  const { accessModes: _modes, capacity: _capacity, currentVolumeAttributesClassName: _attributes, ...rest } = claim.status;
+function emptied(
+  claim: PersistentVolumeClaim,
+  phase: NonNullable<PersistentVolumeClaimStatus['phase']>,
+): PersistentVolumeClaimStatus {
+  const {
+    accessModes: _modes,
+    capacity: _capacity,
+    currentVolumeAttributesClassName: _attributes,
+    ...rest
+  } = claim.status;
   return { ...rest, phase };
 }
 

@@ -1,5 +1,6 @@
 // One pass over a claim: finds a volume and binds the two, asks for a new volume, or says why the claim waits.
-// Models syncClaim of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated at the next resync.
+// Models syncClaim of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated at the next
+// resync.
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import {
@@ -24,7 +25,15 @@ import { provision } from './provisioning.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import { attempted, namedObject } from '../../client/pass-decisions.ts';
 import { nothingToDo, objectGone } from '../../client/routine-decisions.ts';
-import { bindingKept, claimBound, claimLost, type ClaimObstacle, claimWaits, claimWish, defaultClassGiven } from './binder-decisions.ts';
+import {
+  bindingKept,
+  claimBound,
+  claimLost,
+  type ClaimObstacle,
+  claimWaits,
+  claimWish,
+  defaultClassGiven,
+} from './binder-decisions.ts';
 
 /** What a pass decided, and its last write. */
 interface Step {
@@ -82,20 +91,36 @@ function waits(claim: PersistentVolumeClaim, obstacle: ClaimObstacle): Decision 
 
 function* bindTo(tools: BinderTools, ctx: Context, volume: PersistentVolume, claim: PersistentVolumeClaim): Task<Step> {
   const match = claim.spec.volumeName ? 'named' : volume.spec.claimRef ? 'reserved' : 'fits';
-  const bound = claimBound({ ...claimWish(claim), volume: namedObject(volume), capacity: volume.spec.capacity?.['storage'] ?? '0', match });
-  return { report: { ...bound, reads: [Number(volume.metadata.resourceVersion)] }, written: yield* bind(tools, ctx, volume, claim) };
+  const bound = claimBound({
+    ...claimWish(claim),
+    volume: namedObject(volume),
+    capacity: volume.spec.capacity?.['storage'] ?? '0',
+    match,
+  });
+  return {
+    report: { ...bound, reads: [Number(volume.metadata.resourceVersion)] },
+    written: yield* bind(tools, ctx, volume, claim),
+  };
 }
 
-function whyDelayed(tools: BinderTools, claim: PersistentVolumeClaim): { readonly reason: string; readonly message: string } {
+function whyDelayed(
+  tools: BinderTools,
+  claim: PersistentVolumeClaim,
+): { readonly reason: string; readonly message: string } {
   const waiting = podsOfClaim(tools, keyOf(claim)).filter(({ spec }) => !spec.nodeName);
   const names = waiting.map(({ metadata }) => metadata.name).join(',');
-  if (waiting.length === 0) return { reason: 'WaitForFirstConsumer', message: 'waiting for first consumer to be created before binding' };
-  return { reason: 'WaitForPodScheduled', message: `waiting for pod${waiting.length > 1 ? 's' : ''} ${names} to be scheduled` };
+  if (waiting.length === 0)
+    return { reason: 'WaitForFirstConsumer', message: 'waiting for first consumer to be created before binding' };
+  return {
+    reason: 'WaitForPodScheduled',
+    message: `waiting for pod${waiting.length > 1 ? 's' : ''} ${names} to be scheduled`,
+  };
 }
 
 /** A claim from before there was a default class gets it now. */
 function* assignDefaultClass(tools: BinderTools, ctx: Context, claim: PersistentVolumeClaim): Task<Step | undefined> {
-  if (claim.spec.storageClassName !== undefined || claim.metadata.annotations?.[BETA_CLASS] !== undefined) return undefined;
+  if (claim.spec.storageClassName !== undefined || claim.metadata.annotations?.[BETA_CLASS] !== undefined)
+    return undefined;
   const found = newestOf([...tools.informer(storageClasses).list()].filter(isDefaultClass));
   if (found === undefined) return undefined;
   const storageClassName = found.metadata.name;
@@ -103,7 +128,10 @@ function* assignDefaultClass(tools: BinderTools, ctx: Context, claim: Persistent
     ...defaultClassGiven({ claim: claim.metadata.name, storageClass: namedObject(found) }),
     reads: [Number(found.metadata.resourceVersion)],
   };
-  return { report, written: yield* saveClaim(tools, ctx, claim, { ...claim, spec: { ...claim.spec, storageClassName } }) };
+  return {
+    report,
+    written: yield* saveClaim(tools, ctx, claim, { ...claim, spec: { ...claim.spec, storageClassName } }),
+  };
 }
 
 /** The claim names a volume. */
@@ -118,12 +146,23 @@ function* syncNamedVolume(tools: BinderTools, ctx: Context, claim: PersistentVol
     const message = `volume ${JSON.stringify(name)} already bound to a different claim.`;
     tools.recorder.event(ctx, claim, 'Warning', 'FailedBinding', message);
     const report = waits(claim, { type: 'taken', volume: namedObject(volume), owner: claimRef.name ?? '' });
-    return claim.metadata.annotations?.[BOUND_BY_CONTROLLER] === undefined ? { report, written: yield* pending() } : { report };
+    return claim.metadata.annotations?.[BOUND_BY_CONTROLLER] === undefined
+      ? { report, written: yield* pending() }
+      : { report };
   }
   const mismatch = claimRef === undefined ? mismatchOf(volume, claim) : undefined;
   if (mismatch !== undefined) {
-    tools.recorder.event(ctx, claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume ${JSON.stringify(name)}: ${mismatch}`);
-    return { report: waits(claim, { type: 'mismatch', volume: namedObject(volume), message: mismatch }), written: yield* pending() };
+    tools.recorder.event(
+      ctx,
+      claim,
+      'Warning',
+      'VolumeMismatch',
+      `Cannot bind to requested volume ${JSON.stringify(name)}: ${mismatch}`,
+    );
+    return {
+      report: waits(claim, { type: 'mismatch', volume: namedObject(volume), message: mismatch }),
+      written: yield* pending(),
+    };
   }
   return yield* bindTo(tools, ctx, volume, claim);
 }
@@ -132,17 +171,41 @@ function* syncBoundClaim(tools: BinderTools, ctx: Context, claim: PersistentVolu
   const { volumeName } = claim.spec;
   const volume = volumeName ? tools.memory.volumes.get(volumeName) : undefined;
   if (!volumeName)
-    return yield* lose(tools, ctx, claim, 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
+    return yield* lose(
+      tools,
+      ctx,
+      claim,
+      'ClaimLost',
+      'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!',
+    );
   if (volume === undefined)
-    return yield* lose(tools, ctx, claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!');
+    return yield* lose(
+      tools,
+      ctx,
+      claim,
+      'ClaimLost',
+      'Bound claim has lost its PersistentVolume. Data on the volume is lost!',
+    );
   const { claimRef } = volume.spec;
   if (claimRef !== undefined && claimRef.uid !== claim.metadata.uid)
-    return yield* lose(tools, ctx, claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
+    return yield* lose(
+      tools,
+      ctx,
+      claim,
+      'ClaimMisbound',
+      'Two claims are bound to the same volume, this one is bound incorrectly',
+    );
   const report = bindingKept({ claim: claim.metadata.name, volume: volumeName, partnerUid: volume.metadata.uid });
   return { report, written: yield* bind(tools, ctx, volume, claim) };
 }
 
-function* lose(tools: BinderTools, ctx: Context, claim: PersistentVolumeClaim, reason: string, message: string): Task<Step> {
+function* lose(
+  tools: BinderTools,
+  ctx: Context,
+  claim: PersistentVolumeClaim,
+  reason: string,
+  message: string,
+): Task<Step> {
   const report = claimLost({ claim: claim.metadata.name, message });
   if (claim.status.phase === 'Lost') return { report: nothingToDo };
   const written = yield* setClaimPhase(tools, ctx, claim, 'Lost');

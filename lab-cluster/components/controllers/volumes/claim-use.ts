@@ -1,4 +1,5 @@
-// Finds the claims that a pod refers to, and whether it still uses them. Models podUsesPVC of pkg/controller/volume/pvcprotection.
+// Finds the claims that a pod refers to, and whether it still uses them. Models podUsesPVC of
+// pkg/controller/volume/pvcprotection.
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
@@ -25,12 +26,16 @@ export function claimsOf(pod: Pod): readonly string[] {
   return keys;
 }
 
-/** A pod without a node does not use its claims, because a kubelet does not start a pod whose claim is being deleted. */
+/**
+ * A pod without a node does not use its claims, because a kubelet does not start a pod whose claim is being deleted.
+ */
 export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if ((pod.spec.nodeName ?? '') === '') return false;
   return (pod.spec.volumes ?? []).some((volume) => {
     if (claimNameOf(pod, volume) !== claim.metadata.name) return false;
-    return volume.persistentVolumeClaim !== undefined || (!isShutDown(pod) && controllerOf(claim)?.uid === pod.metadata.uid);
+    return (
+      volume.persistentVolumeClaim !== undefined || (!isShutDown(pod) && controllerOf(claim)?.uid === pod.metadata.uid)
+    );
   });
 }
 
@@ -39,7 +44,8 @@ export function needsClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if (isPodTerminal(pod)) return false;
   const isOwner = controllerOf(claim)?.uid === pod.metadata.uid;
   return (pod.spec.volumes ?? []).some(
-    (volume) => claimNameOf(pod, volume) === claim.metadata.name && (volume.persistentVolumeClaim !== undefined || isOwner),
+    (volume) =>
+      claimNameOf(pod, volume) === claim.metadata.name && (volume.persistentVolumeClaim !== undefined || isOwner),
   );
 }
 

@@ -3,7 +3,9 @@ import { decisionType, defineDecision } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { NamedObject } from '../../client/pass-decisions.ts';
 
-export const volumeUnchecked = decisionType('volume.unchecked', 'waits', () => ({ decided: 'check its finalizer and its claim' }))();
+export const volumeUnchecked = decisionType('volume.unchecked', 'waits', () => ({
+  decided: 'check its finalizer and its claim',
+}))();
 
 export type AttachmentChange =
   | { readonly type: 'attach' | 'detach'; readonly node: NamedObject }
@@ -15,15 +17,25 @@ const CHANGES: Readonly<Record<AttachmentChange['type'], (volume: string, node: 
   blocked: (volume, node) => `cannot attach volume ${volume} to ${node} yet`,
 };
 
-export const attachmentsSynced = defineDecision<{ volume: string; needing: number; having: number; changes: readonly AttachmentChange[] }>({
+export const attachmentsSynced = defineDecision<{
+  volume: string;
+  needing: number;
+  having: number;
+  changes: readonly AttachmentChange[];
+}>({
   name: 'volume.attachments',
   weight: () => 'minor',
-  outcome: ({ changes }) => (changes.length === 0 ? 'unchanged' : changes.every(({ type }) => type === 'blocked') ? 'waits' : 'acted'),
+  outcome: ({ changes }) =>
+    changes.length === 0 ? 'unchanged' : changes.every(({ type }) => type === 'blocked') ? 'waits' : 'acted',
   words({ volume, needing, having, changes }) {
     const saw = `${needing} ${needing === 1 ? 'node needs' : 'nodes need'} volume ${volume}, ${having} ${having === 1 ? 'has' : 'have'} it`;
     const made = changes.filter(({ type }) => type !== 'blocked');
     if (made.length > 0)
-      return { did: listed(made.map(({ type, node }) => CHANGES[type](volume, node.name))), saw, decided: `${made[0]?.type} it` };
+      return {
+        did: listed(made.map(({ type, node }) => CHANGES[type](volume, node.name))),
+        saw,
+        decided: `${made[0]?.type} it`,
+      };
     const [first] = changes;
     if (first?.type !== 'blocked') return { saw, decided: 'change nothing' };
     return {
@@ -48,10 +60,14 @@ export const ephemeralClaimsCreated = decisionType<{ pod: string; claims: readon
   }),
 );
 
-export const expansionNoticed = decisionType<{ key: string; size: string }>('claim.expand', 'waits', ({ key, size }) => ({
-  saw: `claim ${key} asks for ${size}`,
-  decided: 'leave it to the driver',
-}));
+export const expansionNoticed = decisionType<{ key: string; size: string }>(
+  'claim.expand',
+  'waits',
+  ({ key, size }) => ({
+    saw: `claim ${key} asks for ${size}`,
+    decided: 'leave it to the driver',
+  }),
+);
 
 interface Protected {
   readonly kind: 'claim' | 'volume' | 'class';

@@ -1,4 +1,5 @@
-// The ephemeral volume controller: creates the claims for generic ephemeral volumes of pods. The garbage collector deletes them with the pod.
+// The ephemeral volume controller: creates the claims for generic ephemeral volumes of pods. The garbage collector
+// deletes them with the pod.
 // Models pkg/controller/volume/ephemeral.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaimSpec } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -33,7 +34,9 @@ export const ephemeralVolumeController = defineController({
   },
   watches: [
     watchFor(pods, ({ metadata, spec }) => {
-      const wants = metadata.deletionTimestamp === undefined && spec.volumes?.some((volume) => volume['ephemeral'] !== undefined) === true;
+      const wants =
+        metadata.deletionTimestamp === undefined &&
+        spec.volumes?.some((volume) => volume['ephemeral'] !== undefined) === true;
       return wants ? [`${metadata.namespace ?? ''}/${metadata.name}`] : none;
     }),
   ],
@@ -43,11 +46,13 @@ export const ephemeralVolumeController = defineController({
   },
   *reconcile(tools, ctx, key) {
     const pod = tools.informer(pods).get(key);
-    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return done(objectGone({ kind: 'pod', key }));
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined)
+      return done(objectGone({ kind: 'pod', key }));
     const { name: podName, namespace = '', uid } = pod.metadata;
     const claims: NamedObject[] = [];
     for (const volume of pod.spec.volumes ?? []) {
-      const template = (volume['ephemeral'] as { readonly volumeClaimTemplate?: Template } | undefined)?.volumeClaimTemplate;
+      const template = (volume['ephemeral'] as { readonly volumeClaimTemplate?: Template } | undefined)
+        ?.volumeClaimTemplate;
       if (template === undefined) continue;
       const name = claimNameOf(pod, volume) ?? '';
       const known = tools.informer(persistentVolumeClaims).get(`${namespace}/${name}`);

@@ -1,4 +1,5 @@
-// The expand controller: says that a claim with a larger request waits for its driver. No driver is left inside the controller manager.
+// The expand controller: says that a claim with a larger request waits for its driver. No driver is left inside the
+// controller manager.
 // Models pkg/controller/volume/expand.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -20,7 +21,8 @@ export const expandController = defineController({
     watchWith(persistentVolumeClaims, ({ queue }: Tools) => ({
       update(claim: PersistentVolumeClaim, previous: PersistentVolumeClaim, ctx) {
         const grows = compareQuantities(requestOf(claim), requestOf(previous)) > 0;
-        if (grows && claim.status.phase === 'Bound') queue.add(`${claim.metadata.namespace ?? ''}/${claim.metadata.name}`, ctx);
+        if (grows && claim.status.phase === 'Bound')
+          queue.add(`${claim.metadata.namespace ?? ''}/${claim.metadata.name}`, ctx);
       },
     })),
   ],
@@ -28,7 +30,13 @@ export const expandController = defineController({
     const claim = tools.informer(persistentVolumeClaims).get(key);
     if (claim === undefined || compareQuantities(requestOf(claim), claim.status.capacity?.['storage'] ?? '0') <= 0)
       return done(nothingToDo);
-    tools.recorder.event(ctx, claim, 'Normal', 'ExternalExpanding', 'waiting for an external controller to expand this PVC');
+    tools.recorder.event(
+      ctx,
+      claim,
+      'Normal',
+      'ExternalExpanding',
+      'waiting for an external controller to expand this PVC',
+    );
     return done(expansionNoticed({ key, size: requestOf(claim) }));
   },
 });

@@ -1,5 +1,6 @@
-// Volumes of the only provisioner inside the controller manager, `kubernetes.io/host-path`, which upstream has for tests
-// (--enable-hostpath-provisioner). Models pkg/volume/hostpath/host_path.go, and the finalizer of volumes from in-tree provisioners.
+// Volumes of the only provisioner inside the controller manager, `kubernetes.io/host-path`, which upstream has for
+// tests (--enable-hostpath-provisioner). Models pkg/volume/hostpath/host_path.go, and the finalizer of volumes from
+// in-tree provisioners.
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { BOUND_BY_CONTROLLER, PROVISIONED_BY } from '../../../api/core/persistent-volume/binding.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
@@ -16,7 +17,11 @@ export function isInTree(provisioner: string): boolean {
 }
 
 /** The volume for a claim, in a folder with a random name. It is valid only on the node that writes it, as upstream. */
-export function hostPathVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, folder: string): Draft<PersistentVolume> {
+export function hostPathVolume(
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  folder: string,
+): Draft<PersistentVolume> {
   const { name, namespace = '', uid, resourceVersion } = claim.metadata;
   const policy = storageClass.reclaimPolicy ?? 'Delete';
   return {
@@ -24,7 +29,11 @@ export function hostPathVolume(claim: PersistentVolumeClaim, storageClass: Stora
     kind: 'PersistentVolume',
     metadata: {
       name: `pvc-${uid}`,
-      annotations: { 'kubernetes.io/createdby': 'hostpath-dynamic-provisioner', [BOUND_BY_CONTROLLER]: 'yes', [PROVISIONED_BY]: HOST_PATH },
+      annotations: {
+        'kubernetes.io/createdby': 'hostpath-dynamic-provisioner',
+        [BOUND_BY_CONTROLLER]: 'yes',
+        [PROVISIONED_BY]: HOST_PATH,
+      },
       ...(policy === 'Delete' ? { finalizers: [DELETION_FINALIZER] } : {}),
     },
     spec: {
@@ -38,7 +47,9 @@ export function hostPathVolume(claim: PersistentVolumeClaim, storageClass: Stora
   };
 }
 
-/** The volume with the finalizer that its reclaim policy asks for, or the same volume. Models modifyDeletionFinalizers. */
+/**
+ * The volume with the finalizer that its reclaim policy asks for, or the same volume. Models modifyDeletionFinalizers.
+ */
 export function withDeletionFinalizer(volume: PersistentVolume): PersistentVolume {
   if (!isInTree(volume.metadata.annotations?.[PROVISIONED_BY] ?? '')) return volume;
   const isProtected = volume.metadata.finalizers?.includes(DELETION_FINALIZER) === true;

@@ -19,7 +19,10 @@ describe('static volumes', () => {
     lab.claim('fits', { storageClassName: 'manual', resources: { requests: { storage: '1500Mi' } } });
     lab.claim('huge', { storageClassName: 'manual', resources: { requests: { storage: '9Gi' } } });
     lab.run(1);
-    expect(lab.claimNamed('fits')).toMatchObject({ spec: { volumeName: 'mid' }, status: { phase: 'Bound', capacity: { storage: '2Gi' } } });
+    expect(lab.claimNamed('fits')).toMatchObject({
+      spec: { volumeName: 'mid' },
+      status: { phase: 'Bound', capacity: { storage: '2Gi' } },
+    });
     expect(lab.events('huge')).toEqual(['ProvisioningFailed: storageclass.storage.k8s.io "manual" not found']);
     lab.volume('huge', '10Gi');
     lab.run(1);
@@ -41,9 +44,15 @@ describe('static volumes', () => {
   test('a volume that does not fit the claim that names it is not bound', () => {
     lab.volume('small', '1Gi');
     lab.run(1);
-    lab.claim('greedy', { storageClassName: 'manual', volumeName: 'small', resources: { requests: { storage: '3Gi' } } });
+    lab.claim('greedy', {
+      storageClassName: 'manual',
+      volumeName: 'small',
+      resources: { requests: { storage: '3Gi' } },
+    });
     lab.run(1);
-    expect(lab.events('greedy')).toEqual(['VolumeMismatch: Cannot bind to requested volume "small": requested PV is too small']);
+    expect(lab.events('greedy')).toEqual([
+      'VolumeMismatch: Cannot bind to requested volume "small": requested PV is too small',
+    ]);
   });
 
   test('a selector restricts the volumes, and a reserved volume waits for its claim', () => {
@@ -80,7 +89,9 @@ describe('static volumes', () => {
     lab.send('PATCH', '/api/v1/persistentvolumes/huge', { metadata: { finalizers: null } });
     lab.run(1);
     expect(phaseOf('huge')).toBe('Lost');
-    expect(lab.events('huge')).toContain('ClaimLost: Bound claim has lost its PersistentVolume. Data on the volume is lost!');
+    expect(lab.events('huge')).toContain(
+      'ClaimLost: Bound claim has lost its PersistentVolume. Data on the volume is lost!',
+    );
   });
 });
 
@@ -92,7 +103,9 @@ describe('reclaiming', () => {
     lab.delete('persistentvolumeclaims', 'doomed');
     lab.run(1);
     expect(volumePhase('fixed')).toBe('Failed');
-    expect(lab.events('fixed')).toEqual(['VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /mnt/fixed']);
+    expect(lab.events('fixed')).toEqual([
+      'VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /mnt/fixed',
+    ]);
   });
 
   test('a recycled volume is emptied by a pod and available again', () => {
@@ -113,7 +126,9 @@ describe('provisioning', () => {
     lab.run(1);
     const name = lab.claimNamed('dynamic')?.spec.volumeName ?? '';
     expect(name).toBe(`pvc-${lab.claimNamed('dynamic')?.metadata.uid}`);
-    expect(lab.events('dynamic')).toEqual([`ProvisioningSucceeded: Successfully provisioned volume ${name} using kubernetes.io/host-path`]);
+    expect(lab.events('dynamic')).toEqual([
+      `ProvisioningSucceeded: Successfully provisioned volume ${name} using kubernetes.io/host-path`,
+    ]);
     lab.delete('persistentvolumeclaims', 'dynamic');
     lab.run(2);
     expect(lab.volumeNamed(name)).toBeUndefined();
@@ -123,7 +138,9 @@ describe('provisioning', () => {
     lab.storageClass('far', 'example.com/disk');
     lab.claim('far', { storageClassName: 'far' });
     lab.run(1);
-    expect(lab.claimNamed('far')?.metadata.annotations).toMatchObject({ 'volume.kubernetes.io/storage-provisioner': 'example.com/disk' });
+    expect(lab.claimNamed('far')?.metadata.annotations).toMatchObject({
+      'volume.kubernetes.io/storage-provisioner': 'example.com/disk',
+    });
     expect(lab.events('far').join()).toContain(
       "ExternalProvisioning: Waiting for a volume to be created either by the external provisioner 'example.com/disk'",
     );
@@ -133,7 +150,9 @@ describe('provisioning', () => {
     lab.storageClass('late', 'example.com/disk', { volumeBindingMode: 'WaitForFirstConsumer' });
     lab.claim('late', { storageClassName: 'late' });
     lab.run(1);
-    expect(lab.events('late')).toEqual(['WaitForFirstConsumer: waiting for first consumer to be created before binding']);
+    expect(lab.events('late')).toEqual([
+      'WaitForFirstConsumer: waiting for first consumer to be created before binding',
+    ]);
   });
 
   test('no claim stays unbound and none gets two volumes when the controller manager is killed while it binds', () => {

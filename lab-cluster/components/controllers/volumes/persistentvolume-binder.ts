@@ -1,4 +1,5 @@
-// The PersistentVolume controller: binds claims to volumes, asks provisioners for new volumes, and reclaims released ones.
+// The PersistentVolume controller: binds claims to volumes, asks provisioners for new volumes, and reclaims released
+// ones.
 // Models pkg/controller/volume/persistentvolume.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -16,7 +17,8 @@ export const persistentVolumeBinder = defineController<BinderMemory>({
   name: 'persistent-volume-binder',
   eventSource: 'persistentvolume-controller',
   role: {
-    plain: 'It finds or requests a PersistentVolume for each PersistentVolumeClaim, and reclaims volumes whose claim is deleted.',
+    plain:
+      'It finds or requests a PersistentVolume for each PersistentVolumeClaim, and reclaims volumes whose claim is deleted.',
     port: 'Gives each company that asks for storage a yard of the right size, and takes back the yards of those that left.',
     office: 'Hands out the cabinets, orders new ones, and clears out those whose owner has left.',
   },

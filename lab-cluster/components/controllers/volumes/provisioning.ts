@@ -1,4 +1,5 @@
-// Gets a new volume for a claim: from the provisioner inside this process, or from an external one, which an annotation asks.
+// Gets a new volume for a claim: from the provisioner inside this process, or from an external one, which an annotation
+// asks.
 // Models provisionClaim of pkg/controller/volume/persistentvolume/pv_controller.go.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -40,7 +41,9 @@ export function provision(
   }
   const { provisioner } = storageClass;
   runOnce(tools, `provision ${claim.metadata.uid}`, ctx, (cause) =>
-    provisioner === HOST_PATH ? createHostPath(tools, cause, claim, storageClass) : askProvisioner(tools, cause, claim, provisioner),
+    provisioner === HOST_PATH
+      ? createHostPath(tools, cause, claim, storageClass)
+      : askProvisioner(tools, cause, claim, provisioner),
   );
   const ordered = volumeOrdered({ ...wish, provisioner, node: claim.metadata.annotations?.[SELECTED_NODE] });
   const classRevision = Number(storageClass.metadata.resourceVersion);
@@ -51,13 +54,26 @@ export function provision(
 function problemOf(name: string, storageClass: StorageClass | undefined): string | undefined {
   if (storageClass === undefined) return `storageclass.storage.k8s.io ${JSON.stringify(name)} not found`;
   const { provisioner } = storageClass;
-  return isInTree(provisioner) && provisioner !== HOST_PATH ? `no volume plugin matched name: ${provisioner}` : undefined;
+  return isInTree(provisioner) && provisioner !== HOST_PATH
+    ? `no volume plugin matched name: ${provisioner}`
+    : undefined;
 }
 
-function* askProvisioner(tools: BinderTools, ctx: Context, claim: PersistentVolumeClaim, provisioner: string): Task<void> {
+function* askProvisioner(
+  tools: BinderTools,
+  ctx: Context,
+  claim: PersistentVolumeClaim,
+  provisioner: string,
+): Task<void> {
   const asked = yield* nameProvisioner(tools, ctx, claim, provisioner);
   if (!asked.ok) {
-    tools.recorder.event(ctx, claim, 'Warning', 'ProvisioningFailed', `Error saving claim: ${asked.status.message ?? ''}`);
+    tools.recorder.event(
+      ctx,
+      claim,
+      'Warning',
+      'ProvisioningFailed',
+      `Error saving claim: ${asked.status.message ?? ''}`,
+    );
     return;
   }
   const message =
@@ -78,7 +94,12 @@ function* nameProvisioner(
   return yield* saveClaim(tools, ctx, claim, withAnnotations(claim, names));
 }
 
-function* createHostPath(tools: BinderTools, ctx: Context, asking: PersistentVolumeClaim, storageClass: StorageClass): Task<void> {
+function* createHostPath(
+  tools: BinderTools,
+  ctx: Context,
+  asking: PersistentVolumeClaim,
+  storageClass: StorageClass,
+): Task<void> {
   const { client, recorder, sim, memory } = tools;
   const asked = yield* nameProvisioner(tools, ctx, asking, HOST_PATH);
   if (!asked.ok) return memory.resync.add(keyOf(asking), ctx);

@@ -26,7 +26,8 @@ export const pvProtectionController = defineController({
     const facts = { kind: 'volume', name, finalizer: FINALIZER } as const;
     const { name: claim = '', uid = '' } = volume.spec.claimRef ?? {};
     const isDeleted = waitsForFinalizer(volume, FINALIZER);
-    if (isDeleted && volume.status.phase === 'Bound') return done(protectionKept({ ...facts, user: { name: claim, uid } }));
+    if (isDeleted && volume.status.phase === 'Bound')
+      return done(protectionKept({ ...facts, user: { name: claim, uid } }));
     if (!isDeleted && !lacksFinalizer(volume, FINALIZER)) return done(nothingToDo);
     const report = isDeleted ? protectionRemoved(facts) : protectionAdded(facts);
     const next = isDeleted ? withoutFinalizer(volume, FINALIZER) : withFinalizer(volume, FINALIZER);

@@ -1,4 +1,5 @@
-// The claim protection controller: keeps a deleted PersistentVolumeClaim until no pod on a node uses it, and reports unused claims.
+// The claim protection controller: keeps a deleted PersistentVolumeClaim until no pod on a node uses it, and reports
+// unused claims.
 // Models pkg/controller/volume/pvcprotection.
 import { conditionOf, withCondition } from '../shared/conditions.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
@@ -21,7 +22,11 @@ import { claimUseReported, protectionAdded, protectionKept, protectionRemoved } 
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
 const IN_USE = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' } as const;
-const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' } as const;
+const UNUSED = {
+  status: 'True',
+  reason: 'NoPodsUsingPVC',
+  message: 'No pods are currently referencing this PVC',
+} as const;
 
 export const pvcProtectionController = defineController({
   name: 'pvc-protection-controller',
@@ -85,7 +90,11 @@ function enqueueClaims(tools: Tools, pod: Pod, ctx: Context): void {
 /** Whether the condition Unused is missing, or disagrees with the pods of the informer. */
 function hasStaleUse(tools: Tools, claim: PersistentVolumeClaim | undefined): boolean {
   const release = releaseOf(tools.sim);
-  if (!release.has('PersistentVolumeClaimUnusedSinceTime') || claim === undefined || claim.metadata.deletionTimestamp !== undefined)
+  if (
+    !release.has('PersistentVolumeClaimUnusedSinceTime') ||
+    claim === undefined ||
+    claim.metadata.deletionTimestamp !== undefined
+  )
     return false;
   if (claim.status.phase !== 'Bound' && release.has('UnusedOnlyWhenBound')) return false;
   const isUsed = tools
@@ -100,8 +109,15 @@ function* reportUse(tools: Tools, ctx: Context, claim: PersistentVolumeClaim): T
   if (!user.ok) return retry(user.status);
   const use = user.value === undefined ? UNUSED : IN_USE;
   const report = claimUseReported(user.value && namedObject(user.value));
-  const conditions = withCondition(claim.status.conditions, { type: 'Unused', ...use, lastTransitionTime: tools.sim.clock.timestamp });
-  const written = yield* tools.client.updateStatus(ctx, persistentVolumeClaims, { ...claim, status: { ...claim.status, conditions } });
+  const conditions = withCondition(claim.status.conditions, {
+    type: 'Unused',
+    ...use,
+    lastTransitionTime: tools.sim.clock.timestamp,
+  });
+  const written = yield* tools.client.updateStatus(ctx, persistentVolumeClaims, {
+    ...claim,
+    status: { ...claim.status, conditions },
+  });
   return afterWrite(written, report);
 }
 
@@ -111,7 +127,12 @@ function mayReleaseClaims(pod: Pod): boolean {
 }
 
 /** A pod that uses the claim. If the informer shows none, asks the server, because the informer may be stale. */
-function* userOf(tools: Tools<unknown>, ctx: Context, claim: PersistentVolumeClaim, uses: typeof usesClaim): Task<Result<Pod | undefined>> {
+function* userOf(
+  tools: Tools<unknown>,
+  ctx: Context,
+  claim: PersistentVolumeClaim,
+  uses: typeof usesClaim,
+): Task<Result<Pod | undefined>> {
   const known = tools
     .informer(pods)
     .byIndex(BY_CLAIM, keyOf(claim))

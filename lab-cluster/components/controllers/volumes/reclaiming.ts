@@ -1,5 +1,6 @@
-// Reclaims released volumes: deletes those of this process's own provisioner, or empties them for the next claim. External provisioners
-// delete their own. Models reclaimVolume of pkg/controller/volume/persistentvolume/pv_controller.go.
+// Reclaims released volumes: deletes those of this process's own provisioner, or empties them for the next claim.
+// External provisioners delete their own. Models reclaimVolume of
+// pkg/controller/volume/persistentvolume/pv_controller.go.
 import { PROVISIONED_BY } from '../../../api/core/persistent-volume/binding.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
@@ -64,12 +65,15 @@ function* deleteVolume(tools: BinderTools, ctx: Context, volume: PersistentVolum
 function deleterOf({ metadata, spec }: PersistentVolume): 'own' | 'external' | { readonly problem: string } {
   const provisioner = metadata.annotations?.[PROVISIONED_BY] ?? '';
   if (provisioner !== '' && !isInTree(provisioner)) return 'external';
-  if (provisioner !== '' && provisioner !== HOST_PATH) return { problem: `no volume plugin matched name: ${provisioner}` };
+  if (provisioner !== '' && provisioner !== HOST_PATH)
+    return { problem: `no volume plugin matched name: ${provisioner}` };
   if (provisioner === '' && spec.csi !== undefined) return 'external';
   if (spec.hostPath === undefined) {
     const volume = JSON.stringify(metadata.name);
     return { problem: `error getting deleter volume plugin for volume ${volume}: no deletable volume plugin matched` };
   }
   const { path } = spec.hostPath;
-  return /\/tmp\/.+/.test(path) ? 'own' : { problem: `host_path deleter only supports /tmp/.+ but received provided ${path}` };
+  return /\/tmp\/.+/.test(path)
+    ? 'own'
+    : { problem: `host_path deleter only supports /tmp/.+ but received provided ${path}` };
 }

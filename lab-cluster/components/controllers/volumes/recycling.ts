@@ -1,4 +1,5 @@
-// Empties a released volume with a pod that deletes its files, and makes it available again. Deprecated, but still in Kubernetes.
+// Empties a released volume with a pod that deletes its files, and makes it available again. Deprecated, but still in
+// Kubernetes.
 // Models recycleVolumeOperation of pkg/controller/volume/persistentvolume, and pkg/volume/util/recyclerclient.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -26,7 +27,8 @@ export function* recycle(tools: BinderTools, ctx: Context, volume: PersistentVol
   const problem = isSupported ? yield* scrub(tools, ctx, volume) : 'No recycler plugin found for the volume!';
   if (problem !== undefined) {
     const failed = yield* setVolumePhase(tools, ctx, volume, 'Failed', problem);
-    if (failed.ok && volume.status.phase !== 'Failed') recorder.event(ctx, failed.value, 'Warning', 'VolumeFailedRecycle', problem);
+    if (failed.ok && volume.status.phase !== 'Failed')
+      recorder.event(ctx, failed.value, 'Warning', 'VolumeFailedRecycle', problem);
     return;
   }
   recorder.event(ctx, volume, 'Normal', 'VolumeRecycled', 'Volume recycled');

@@ -1,5 +1,5 @@
-// Repeats the passes over unfinished claims every 15 seconds, as upstream does for all claims and volumes. Finished ones would not change,
-// so without unfinished claims there is no timer.
+// Repeats the passes over unfinished claims every 15 seconds, as upstream does for all claims and volumes. Finished
+// ones would not change, so without unfinished claims there is no timer.
 // Models resync of pkg/controller/volume/persistentvolume/pv_controller_base.go.
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
 

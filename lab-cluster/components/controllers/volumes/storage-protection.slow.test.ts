@@ -11,9 +11,12 @@ const volumes = '/api/v1/persistentvolumes';
 
 function ask(cluster: Cluster, method: 'POST' | 'PATCH' | 'DELETE', path: string, body?: unknown): void {
   const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
-  cluster.apply({ type: 'api', request: { method, path, headers, ...(body === undefined ? {} : { body }) } }, (output) => {
-    if (output.type === 'api') expect(output.response.code, JSON.stringify(output.response.body)).toBeLessThan(300);
-  });
+  cluster.apply(
+    { type: 'api', request: { method, path, headers, ...(body === undefined ? {} : { body }) } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code, JSON.stringify(output.response.body)).toBeLessThan(300);
+    },
+  );
   cluster.runUntil(cluster.nowUs + 5 * second);
 }
 
@@ -70,7 +73,12 @@ describe('volume protection', () => {
     const cluster = withClaim();
     const spec = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } };
     const claimRef = { namespace: 'default', name: 'data' };
-    ask(cluster, 'POST', volumes, { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'held' }, spec: { ...spec, claimRef } });
+    ask(cluster, 'POST', volumes, {
+      apiVersion: 'v1',
+      kind: 'PersistentVolume',
+      metadata: { name: 'held' },
+      spec: { ...spec, claimRef },
+    });
     cluster.runUntil(cluster.nowUs + 15 * second);
     expect(claim(cluster)?.status.phase).toBe('Bound');
     ask(cluster, 'POST', volumes, { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'free' }, spec });
@@ -99,7 +107,12 @@ describe('attribute class protection', () => {
       storageClassName: '',
       volumeAttributesClassName: 'fast',
     };
-    ask(cluster, 'POST', claims, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'quick' }, spec });
+    ask(cluster, 'POST', claims, {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'quick' },
+      spec,
+    });
     ask(cluster, 'DELETE', `${classes}/fast`);
     expect(cluster.objectAt('volumeattributesclasses/fast')?.metadata.deletionTimestamp).toBeDefined();
     ask(cluster, 'DELETE', `${claims}/quick`);

@@ -4,7 +4,10 @@ import { persistentVolumeClaims } from '../../../api/core/persistent-volume-clai
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { type VolumeAttributesClass, volumeAttributesClasses } from '../../../api/storage/volume-attributes-class/kind.ts';
+import {
+  type VolumeAttributesClass,
+  volumeAttributesClasses,
+} from '../../../api/storage/volume-attributes-class/kind.ts';
 import { done } from '../../client/reconcile-loop.ts';
 import { defineController, type Tools, watchFor } from '../define-controller.ts';
 import { lacksFinalizer, waitsForFinalizer, withFinalizer, withoutFinalizer } from '../shared/finalizer.ts';
@@ -61,7 +64,9 @@ function classesOfClaim({ spec, status }: PersistentVolumeClaim): readonly strin
 }
 
 function classesOfVolume({ spec }: PersistentVolume): readonly string[] {
-  return spec.volumeAttributesClassName === undefined || spec.volumeAttributesClassName === '' ? [] : [spec.volumeAttributesClassName];
+  return spec.volumeAttributesClassName === undefined || spec.volumeAttributesClassName === ''
+    ? []
+    : [spec.volumeAttributesClassName];
 }
 
 function isUsed(tools: Tools<unknown>, name: string): boolean {

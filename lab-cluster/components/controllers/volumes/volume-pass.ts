@@ -1,5 +1,6 @@
 // One pass over a volume: sets its phase, which says whether a claim has it, and reclaims it when its claim is gone.
-// Models syncVolume of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated after the next change.
+// Models syncVolume of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated after the
+// next change.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { hasSameVolumeMode, PROVISIONED_BY } from '../../../api/core/persistent-volume/binding.ts';
@@ -33,7 +34,9 @@ export function* syncVolume(tools: BinderTools, ctx: Context, name: string): Tas
     return done(objectGone({ kind: 'volume', key: name }));
   }
   const volume = yield* saveVolume(tools, ctx, known, withDeletionFinalizer(known));
-  const { report, written } = volume.ok ? yield* syncPhase(tools, ctx, volume.value) : { report: volumeUnchecked, written: volume };
+  const { report, written } = volume.ok
+    ? yield* syncPhase(tools, ctx, volume.value)
+    : { report: volumeUnchecked, written: volume };
   // After a conflict, the change that caused it starts another pass.
   if (written.ok || written.status.reason === 'Conflict' || written.status.code === 422)
     return done(written.ok ? report : attempted(report));
@@ -55,11 +58,16 @@ function* syncPhase(tools: BinderTools, ctx: Context, volume: PersistentVolume):
   if (claim.value === undefined) return yield* release(tools, ctx, volume, { isGone: true });
   if (!claim.value.spec.volumeName) return finishBinding(tools, ctx, volume, claim.value);
   if (claim.value.spec.volumeName === name) {
-    const report = bindingKept({ claim: claim.value.metadata.name, volume: name, partnerUid: claim.value.metadata.uid });
+    const report = bindingKept({
+      claim: claim.value.metadata.name,
+      volume: name,
+      partnerUid: claim.value.metadata.uid,
+    });
     return { report, written: yield* setVolumePhase(tools, ctx, volume, 'Bound') };
   }
   const isProvisioned = volume.metadata.annotations?.[PROVISIONED_BY] !== undefined;
-  if (isProvisioned && volume.spec.persistentVolumeReclaimPolicy === 'Delete') return yield* release(tools, ctx, volume, { isGone: false });
+  if (isProvisioned && volume.spec.persistentVolumeReclaimPolicy === 'Delete')
+    return yield* release(tools, ctx, volume, { isGone: false });
   return { report: volumeFreed(namedObject(claim.value)), written: yield* unbind(tools, ctx, volume) };
 }
 
@@ -89,12 +97,25 @@ function finishBinding(tools: BinderTools, ctx: Context, volume: PersistentVolum
   return { report, written: NOTHING };
 }
 
-function* release(tools: BinderTools, ctx: Context, volume: PersistentVolume, { isGone }: { readonly isGone: boolean }): Task<Step> {
+function* release(
+  tools: BinderTools,
+  ctx: Context,
+  volume: PersistentVolume,
+  { isGone }: { readonly isGone: boolean },
+): Task<Step> {
   const isKnown = volume.status.phase === 'Released' || volume.status.phase === 'Failed';
   const policy = volume.spec.persistentVolumeReclaimPolicy ?? 'Retain';
   const { name = '', uid = '' } = volume.spec.claimRef ?? {};
-  const report = volumeReleased({ volume: volume.metadata.name, claim: { name, uid }, isGone, policy, isNew: !isKnown });
-  const released = isKnown ? ({ ok: true, value: volume } as const) : yield* setVolumePhase(tools, ctx, volume, 'Released');
+  const report = volumeReleased({
+    volume: volume.metadata.name,
+    claim: { name, uid },
+    isGone,
+    policy,
+    isNew: !isKnown,
+  });
+  const released = isKnown
+    ? ({ ok: true, value: volume } as const)
+    : yield* setVolumePhase(tools, ctx, volume, 'Released');
   if (released.ok) reclaim(tools, ctx, released.value);
   return { report, written: released };
 }

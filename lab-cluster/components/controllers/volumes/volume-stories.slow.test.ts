@@ -13,7 +13,9 @@ const storyOf = (...controllers: Controller[]) => controllerStories(import.meta.
 const story = storyOf(persistentVolumeBinder);
 const accessModes = ['ReadWriteOnce'];
 const claim = (spec: object = {}) => ({ spec: { accessModes, resources: { requests: { storage: '1Gi' } }, ...spec } });
-const volume = (spec: object = {}) => ({ spec: { accessModes, capacity: { storage: '2Gi' }, hostPath: { path: '/tmp/v' }, ...spec } });
+const volume = (spec: object = {}) => ({
+  spec: { accessModes, capacity: { storage: '2Gi' }, hostPath: { path: '/tmp/v' }, ...spec },
+});
 const csi = { hostPath: undefined, csi: { driver: 'disks.example.com', volumeHandle: 'h' } };
 const reference = (name: string, uid?: string) => ({ claimRef: { namespace: 'default', name, uid } });
 const using = (claimName: string, spec: object = {}) =>
@@ -46,30 +48,41 @@ story('named-volume', 'a claim that names a volume waits until that exists and f
   remove(s, 'pvc/c');
 });
 
-story('reserved', 'a volume that is reserved for a claim with another volume is freed, and one of another mode is not bound', (s) => {
-  s.given('a bound claim c, and a claim for a block device', () => {
-    s.create('pv/first', volume());
-    s.create('pvc/c', claim());
-    s.create('pvc/block', claim({ volumeMode: 'Block' }));
-  });
-  const uidOf = (name: string): string => s.get(`pvc/${name}`).metadata.uid;
-  s.create('pv/second', volume(reference('c', uidOf('c'))));
-  const metadata = { annotations: { 'pv.kubernetes.io/provisioned-by': 'disks.example.com' } };
-  s.create('pv/surplus', { metadata, ...volume({ ...reference('c', uidOf('c')), persistentVolumeReclaimPolicy: 'Delete' }) });
-  s.create('pv/files', volume(reference('block', uidOf('block'))));
-});
+story(
+  'reserved',
+  'a volume that is reserved for a claim with another volume is freed, and one of another mode is not bound',
+  (s) => {
+    s.given('a bound claim c, and a claim for a block device', () => {
+      s.create('pv/first', volume());
+      s.create('pvc/c', claim());
+      s.create('pvc/block', claim({ volumeMode: 'Block' }));
+    });
+    const uidOf = (name: string): string => s.get(`pvc/${name}`).metadata.uid;
+    s.create('pv/second', volume(reference('c', uidOf('c'))));
+    const metadata = { annotations: { 'pv.kubernetes.io/provisioned-by': 'disks.example.com' } };
+    s.create('pv/surplus', {
+      metadata,
+      ...volume({ ...reference('c', uidOf('c')), persistentVolumeReclaimPolicy: 'Delete' }),
+    });
+    s.create('pv/files', volume(reference('block', uidOf('block'))));
+  },
+);
 
-story('provisioning', 'the in-tree provisioner creates a volume for the default class, and deletes it after its claim', (s) => {
-  s.create('pvc/c', claim());
-  const metadata = { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } };
-  s.create('storageclasses/local', { metadata, provisioner: 'kubernetes.io/host-path' });
-  s.reject(/POST .*persistentvolumes/);
-  s.wait(45);
-  s.reject(/GET .*claims\/c/);
-  s.reject(/DELETE .*persistentvolumes/);
-  remove(s, 'pvc/c');
-  s.wait(15);
-});
+story(
+  'provisioning',
+  'the in-tree provisioner creates a volume for the default class, and deletes it after its claim',
+  (s) => {
+    s.create('pvc/c', claim());
+    const metadata = { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } };
+    s.create('storageclasses/local', { metadata, provisioner: 'kubernetes.io/host-path' });
+    s.reject(/POST .*persistentvolumes/);
+    s.wait(45);
+    s.reject(/GET .*claims\/c/);
+    s.reject(/DELETE .*persistentvolumes/);
+    remove(s, 'pvc/c');
+    s.wait(15);
+  },
+);
 
 story('no-provisioning', 'a claim says why its class creates no volume', (s) => {
   const provisioner = 'kubernetes.io/host-path';
@@ -139,25 +152,32 @@ attachStory('attach', 'a disk moves to the next node only after the first one ha
   s.setStatus('nodes/node-1', { volumesInUse: null });
 });
 
-attachStory('force-detach', 'a disk in use leaves a failed node after six minutes, or at once if that is out of service', (s) => {
-  givenDisk(s, { accessModes: ['ReadWriteMany'] });
-  for (const nodeName of ['node-1', 'node-2']) {
-    s.create(`pods/on-${nodeName}`, using('c', { nodeName }));
-    s.setStatus(`nodes/${nodeName}`, { volumesInUse: [UNIQUE], conditions: [{ type: 'Ready', status: 'Unknown' }] });
-  }
-  s.patch('nodes/node-2', { spec: { taints: [{ key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' }] } });
-  for (const pod of s.names('pods')) s.delete(pod, { gracePeriodSeconds: 0 });
-  s.wait(400);
-  s.create('csidrivers/disks.example.com', { spec: { attachRequired: false } });
-  s.create('pods/direct', using('c', { nodeName: 'node-1' }));
-});
+attachStory(
+  'force-detach',
+  'a disk in use leaves a failed node after six minutes, or at once if that is out of service',
+  (s) => {
+    givenDisk(s, { accessModes: ['ReadWriteMany'] });
+    for (const nodeName of ['node-1', 'node-2']) {
+      s.create(`pods/on-${nodeName}`, using('c', { nodeName }));
+      s.setStatus(`nodes/${nodeName}`, { volumesInUse: [UNIQUE], conditions: [{ type: 'Ready', status: 'Unknown' }] });
+    }
+    s.patch('nodes/node-2', { spec: { taints: [{ key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' }] } });
+    for (const pod of s.names('pods')) s.delete(pod, { gracePeriodSeconds: 0 });
+    s.wait(400);
+    s.create('csidrivers/disks.example.com', { spec: { attachRequired: false } });
+    s.create('pods/direct', using('c', { nodeName: 'node-1' }));
+  },
+);
 
 storyOf(ephemeralVolumeController, pvcProtectionController)(
   'ephemeral',
   'a pod gets the claim of its ephemeral volume, but not that of another owner',
   (s) => {
     const ephemeral = { volumeClaimTemplate: { metadata: { labels: { a: 'b' } }, ...claim() } };
-    const pod = webPod({ finalizers: ['example.com/keep'] }, { nodeName: 'node-1', volumes: [{ name: 'v', ephemeral }] });
+    const pod = webPod(
+      { finalizers: ['example.com/keep'] },
+      { nodeName: 'node-1', volumes: [{ name: 'v', ephemeral }] },
+    );
     s.create('pvc/p-v', claim());
     s.create('pods/p', pod);
     s.reject(/GET .*pods$/);

@@ -4,7 +4,14 @@ import { type Flag, type Flags, type FlagValues, parseFlags } from '../../../bas
 import type { Bytes } from '../messages.ts';
 
 /** Models pkg/cobrautl. */
-export const EXIT = { error: 1, badConnection: 2, invalidInput: 3, badFeature: 4, interrupted: 5, badArguments: 128 } as const;
+export const EXIT = {
+  error: 1,
+  badConnection: 2,
+  invalidInput: 3,
+  badFeature: 4,
+  interrupted: 5,
+  badArguments: 128,
+} as const;
 
 /** Ends the program. Without a message, it prints nothing. */
 export class Failure extends CommandError {}
@@ -64,7 +71,9 @@ export class CommandLine {
   /** A value gets its type only here, because it may also come from the environment. */
   #valueAs(name: string, type: Flag['type']): FlagValues<Flags>[string] | undefined {
     const text = this.text(name);
-    return text === undefined ? undefined : parseFlags<Flags>({ [name]: { type, help: '' } }, [`--${name}=${text}`]).flags[name];
+    return text === undefined
+      ? undefined
+      : parseFlags<Flags>({ [name]: { type, help: '' } }, [`--${name}=${text}`]).flags[name];
   }
 }
 

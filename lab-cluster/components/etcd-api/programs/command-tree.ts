@@ -2,7 +2,13 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { completionText } from '../../../base/text/commands/completion.ts';
 import type { Gap } from '../../../base/text/commands/gaps.ts';
-import { type CommandNode, findCommand, type FoundCommand, rejectGaps, withHelpFlag } from '../../../base/text/commands/tree.ts';
+import {
+  type CommandNode,
+  findCommand,
+  type FoundCommand,
+  rejectGaps,
+  withHelpFlag,
+} from '../../../base/text/commands/tree.ts';
 import { type Flags, parseFlags } from '../../../base/text/commands/typed-flags.ts';
 import { goQuote } from '../../../base/text/go-quote.ts';
 import type { Bytes } from '../messages.ts';
@@ -25,7 +31,11 @@ export function* chooseCommand<Command extends CommandSyntax>(
   { name, flags, commands, gaps }: EtcdProgram<Command>,
   words: readonly Bytes[],
 ): Task<{ readonly command: Command; readonly words: readonly Bytes[] } | { readonly text: string }> {
-  const tree = { root: { ...branchOf(name, commands, 0), sharedFlags: typedFlags([...flags, 'help,h']) }, gaps, acceptsPrefixes: true };
+  const tree = {
+    root: { ...branchOf(name, commands, 0), sharedFlags: typedFlags([...flags, 'help,h']) },
+    gaps,
+    acceptsPrefixes: true,
+  };
   if (words[0] === '__complete') return { text: yield* completionText<Branch<Command>>(tree, words.slice(1)) };
   const found = findCommand<Branch<Command>>(tree, withHelpFlag(words));
   const { path, argument } = found;
@@ -41,10 +51,16 @@ export function* chooseCommand<Command extends CommandSyntax>(
   }
   if (!parseFlags(found.flags, found.words).given.has('help')) return { command, words: found.words };
   const usage = `NAME:\n\t${command.name} - ${command.summary}\n\nUSAGE:\n\t${path} ${command.operands ?? '[flags]'}\n`;
-  return { text: usage + flagLines('OPTIONS', typedFlags(command.flags)) + flagLines('GLOBAL OPTIONS', typedFlags(flags)) };
+  return {
+    text: usage + flagLines('OPTIONS', typedFlags(command.flags)) + flagLines('GLOBAL OPTIONS', typedFlags(flags)),
+  };
 }
 
-function branchOf<Command extends CommandSyntax>(name: string, members: readonly Command[], depth: number): Branch<Command> {
+function branchOf<Command extends CommandSyntax>(
+  name: string,
+  members: readonly Command[],
+  depth: number,
+): Branch<Command> {
   const wordOf = (command: Command): string => command.name.split(' ')[depth] ?? '';
   const leaf = members.find((command) => wordOf(command) === '');
   if (leaf !== undefined) return { name, members, summary: leaf.summary, flags: typedFlags(leaf.flags) };
@@ -61,7 +77,8 @@ function groupHelp({ path, command }: FoundCommand<Branch<CommandSyntax>>): stri
 
 function flagLines(title: string, flags: Flags): string {
   const lines = Object.entries(flags).map(
-    ([name, { type, short }]) => `\t${short === undefined ? '   ' : `-${short},`} --${name}${type === 'boolean' ? '' : '='}\n`,
+    ([name, { type, short }]) =>
+      `\t${short === undefined ? '   ' : `-${short},`} --${name}${type === 'boolean' ? '' : '='}\n`,
   );
   return lines.length === 0 ? '' : `\n${title}:\n${lines.join('')}`;
 }

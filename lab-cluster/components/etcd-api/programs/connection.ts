@@ -1,5 +1,6 @@
 // etcdctl's connection to its endpoints: certificates, retries and the time limit of a command.
-// Models client/v3. Simplified: it tries the endpoints in their order, where the real client takes any that it can reach.
+// Models client/v3. Simplified: it tries the endpoints in their order, where the real client takes any that it can
+// reach.
 import type { Task } from '../../../base/sim/sim.ts';
 import { Signal } from '../../../base/sim/task.ts';
 import { atExit } from '../../../unix/at-exit.ts';
@@ -22,7 +23,9 @@ export interface EtcdHost {
   readonly open: OpenCall;
   /** The member that answers at 127.0.0.1. */
   readonly localMember: () => string;
-  /** The PEM of etcd's authority, if clients need certificates. Simplified: a member's own certificate is always valid. */
+  /**
+   * The PEM of etcd's authority, if clients need certificates. Simplified: a member's own certificate is always valid.
+   */
   readonly authority?: () => string;
   /** The PEM with which the member of this machine serves. */
   readonly localCertificate?: () => string;
@@ -79,12 +82,16 @@ export class Connection {
   #asOnNode(member: Message<'Member'>): Message<'Member'> {
     const node = this.#host.nodeOf?.(member.name ?? '');
     if (node === undefined) return member;
-    const onNode = (urls: readonly string[] = []): string[] => urls.map((url) => url.replace(`//${member.name}:`, `//${node.address}:`));
+    const onNode = (urls: readonly string[] = []): string[] =>
+      urls.map((url) => url.replace(`//${member.name}:`, `//${node.address}:`));
     return { ...member, name: node.name, peerURLs: onNode(member.peerURLs), clientURLs: onNode(member.clientURLs) };
   }
 
   /** The time limit is for the first response. */
-  *stream<M extends Method>(method: M, request: RequestOf<M>): Task<{ readonly first: ResponseOf<M>; readonly rest: Responses<M> }> {
+  *stream<M extends Method>(
+    method: M,
+    request: RequestOf<M>,
+  ): Task<{ readonly first: ResponseOf<M>; readonly rest: Responses<M> }> {
     const { clock } = this.process.system;
     const endUs = clock.nowUs + this.#line.durationMs('command-timeout', COMMAND_TIMEOUT_MS) * 1000;
     let problem = DEADLINE;
@@ -97,7 +104,8 @@ export class Connection {
         rest.close();
         if (rest.status === undefined) break;
         const { code, message } = rest.status;
-        if (code !== CODES.Unavailable || !(REPEATABLE.has(method) || message.startsWith('connection error'))) throw failureOf(rest.status);
+        if (code !== CODES.Unavailable || !(REPEATABLE.has(method) || message.startsWith('connection error')))
+          throw failureOf(rest.status);
         problem = message;
       } else problem = place.problem;
       if ((attempt + 1) % this.endpoints.length === 0) yield* this.process.sleep(RETRY_MS);
@@ -117,7 +125,9 @@ export class Connection {
     const member = ['127.0.0.1', 'localhost', ''].includes(host) ? this.#host.localMember() : host;
     const tlsProblem = this.#host.authority && this.#tlsProblem(scheme, this.#host.authority(), member);
     if (port !== '2379')
-      return { problem: `connection error: desc = "transport: Error while dialing: dial tcp ${endpoint}: connect: connection refused"` };
+      return {
+        problem: `connection error: desc = "transport: Error while dialing: dial tcp ${endpoint}: connect: connection refused"`,
+      };
     if (tlsProblem !== undefined) return { problem: `connection error: desc = "${tlsProblem}"` };
     return { member };
   }
@@ -129,7 +139,8 @@ export class Connection {
       throw new Failure('KeyFile and CertFile must both be present', EXIT.badConnection);
     const pairProblem = certificate === undefined ? undefined : keyPairProblem(certificate, key ?? '');
     if (pairProblem !== undefined) throw new Failure(pairProblem, EXIT.badConnection);
-    if (scheme === 'http' || (scheme === undefined && (authority ?? certificate) === undefined)) return 'error reading server preface: EOF';
+    if (scheme === 'http' || (scheme === undefined && (authority ?? certificate) === undefined))
+      return 'error reading server preface: EOF';
     // Go also trusts a server whose own certificate is given as the authority.
     const served = member === this.#host.localMember() ? this.#host.localCertificate?.() : undefined;
     const accepted = [authorities, served ?? ''].flatMap((text) => certificatesIn(text).slice(0, 1));
@@ -141,7 +152,11 @@ export class Connection {
     const refusal = 'error reading server preface: remote error: tls:';
     if (certificate === undefined) return `${refusal} certificate required`;
     const { calendar, nowUs } = this.process.system.clock;
-    const problem = certificateProblem(certificate, { authorities, dateMs: calendar.dateUs(nowUs) / 1000, use: 'client' });
+    const problem = certificateProblem(certificate, {
+      authorities,
+      dateMs: calendar.dateUs(nowUs) / 1000,
+      use: 'client',
+    });
     if (problem === undefined) return undefined;
     if (problem.includes('has expired')) return `${refusal} expired certificate`;
     return `${refusal} ${problem.includes('unknown authority') ? 'unknown certificate authority' : 'bad certificate'}`;
@@ -181,11 +196,14 @@ class Responses<M extends Method> {
     this.#process = process;
     this.#method = method;
     let hasEnded = false;
-    this.#call = open({ member, method, request: encode<(typeof METHODS)[M][1]>(METHODS[method][1], request) }, (event) => {
-      hasEnded = 'status' in event;
-      this.#events.push(event);
-      this.#arrived.wake();
-    });
+    this.#call = open(
+      { member, method, request: encode<(typeof METHODS)[M][1]>(METHODS[method][1], request) },
+      (event) => {
+        hasEnded = 'status' in event;
+        this.#events.push(event);
+        this.#arrived.wake();
+      },
+    );
     this.close = atExit(process, () => (hasEnded ? undefined : this.#call.close()));
   }
 

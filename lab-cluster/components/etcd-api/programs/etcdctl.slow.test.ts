@@ -8,7 +8,10 @@ import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 function start(options: ClusterOptions = {}) {
   const cluster = bootedCluster({ workers: 1, ...options });
   const runner = new ScriptRunner(cluster);
-  return { cluster, run: (script: string): string => runner.run(script, 300_000).output.replace(/^\{"level".*\n/gm, '') };
+  return {
+    cluster,
+    run: (script: string): string => runner.run(script, 300_000).output.replace(/^\{"level".*\n/gm, ''),
+  };
 }
 
 test('a key ends with its lease, unless the lease is renewed', () => {
@@ -19,7 +22,9 @@ test('a key ends with its lease, unless the lease is renewed', () => {
 
 test('a lock has one holder at a time, also for longer than its lease', () => {
   const hold = (name: string): string => `etcdctl lock m -- sh -c 'echo ${name} in; sleep 15; echo ${name} out'`;
-  expect(start().run(`${hold('a')} & sleep 1; ${hold('b')}; wait; etcdctl get m --prefix`)).toBe('a in\na out\nb in\nb out\n');
+  expect(start().run(`${hold('a')} & sleep 1; ${hold('b')}; wait; etcdctl get m --prefix`)).toBe(
+    'a in\na out\nb in\nb out\n',
+  );
 });
 
 test('the next candidate leads when the leader of an election resigns', () => {
@@ -33,7 +38,9 @@ test('a machine without a member and a damaged snapshot are named', () => {
   expect(run('etcdctl get a --endpoints node-1:2379')).toContain('context deadline exceeded');
   expect(run('etcdctl snapshot restore f')).toContain('open f: no such file or directory');
   expect(run('echo no > f; etcdutl snapshot status f')).toContain('invalid database');
-  expect(run('etcdctl snapshot save s.db; head -c 9000 s.db > f; etcdutl snapshot status f')).toContain('integrity check failed');
+  expect(run('etcdctl snapshot save s.db; head -c 9000 s.db > f; etcdutl snapshot status f')).toContain(
+    'integrity check failed',
+  );
   expect(run('(head -c -1 s.db; printf x) > f; etcdutl snapshot restore f')).toContain('expected sha256');
 });
 
@@ -46,7 +53,9 @@ describe("Kubernetes' objects", () => {
     expect(run('head -c 4 c.bin')).toBe('k8s\0');
     expect(run(`etcdctl del ${key}; kubectl get cm c`)).toContain('NotFound');
     expect(run(`etcdctl put ${key} < c.bin; kubectl get cm c -o jsonpath={.data.a}`)).toBe('OK\nü');
-    expect(run('etcdctl get /registry/apiregistration.k8s.io/ --prefix --limit 1 --print-value-only | jq -r .kind')).toBe('APIService\n');
+    expect(
+      run('etcdctl get /registry/apiregistration.k8s.io/ --prefix --limit 1 --print-value-only | jq -r .kind'),
+    ).toBe('APIService\n');
   });
 
   test('are shown to the editor in folders, and as YAML', () => {
@@ -54,7 +63,10 @@ describe("Kubernetes' objects", () => {
     run(`kubectl create configmap c --from-literal=a=ü; printf '\\0\\377' | etcdctl put $'/b/\\xff'`);
     const { machines } = cluster.parts;
     expect(listKeys(machines, '', 99).rows.map(({ name }) => name)).toContain('/registry/');
-    expect(listKeys(machines, '/registry/configmaps/default/', 1)).toMatchObject({ rows: [{ path: key, name: 'c' }], more: 1 });
+    expect(listKeys(machines, '/registry/configmaps/default/', 1)).toMatchObject({
+      rows: [{ path: key, name: 'c' }],
+      more: 1,
+    });
     expect(describeKey(machines, key)).toMatch(/^version: 1 .*^encoding: protobuf.*a: ü/ms);
     expect(describeKey(machines, '/b/\xff')).toContain('encoding: base64\nvalue: AP8=');
   });
@@ -62,17 +74,25 @@ describe("Kubernetes' objects", () => {
   test('are not disturbed by other values below /registry, which are saved', () => {
     const { cluster, run } = start();
     const noPod = '{"kind":"Pod","apiVersion":"v1","metadata":{"name":"p","namespace":"default"}}';
-    run(`for name in a b c; do etcdctl put /registry/configmaps/default/$name junk; done; etcdctl put /registry/pods/default/p '${noPod}'`);
+    run(
+      `for name in a b c; do etcdctl put /registry/configmaps/default/$name junk; done; etcdctl put /registry/pods/default/p '${noPod}'`,
+    );
     expect(run('kubectl get cm,pods -o name --chunk-size 1')).toBe('configmap/kube-root-ca.crt\n');
     expect(cluster.picture().pods).toEqual([]);
-    const again = start({ resume: JSON.parse(JSON.stringify(cluster.save())) as NonNullable<ClusterOptions['resume']> });
-    expect(again.run(`kubectl get cm,pods -o name; etcdctl get ${key}`)).toBe(`configmap/kube-root-ca.crt\n${key}\njunk\n`);
+    const again = start({
+      resume: JSON.parse(JSON.stringify(cluster.save())) as NonNullable<ClusterOptions['resume']>,
+    });
+    expect(again.run(`kubectl get cm,pods -o name; etcdctl get ${key}`)).toBe(
+      `configmap/kube-root-ca.crt\n${key}\njunk\n`,
+    );
   });
 });
 
 test('calls replay to the same history', () => {
   const { cluster, run } = start();
-  run('etcdctl put a 1; etcdctl lock m -- etcdctl del a; timeout 1 etcdctl watch a --rev 1; etcdctl snapshot save s.db');
+  run(
+    'etcdctl put a 1; etcdctl lock m -- etcdctl del a; timeout 1 etcdctl watch a --rev 1; etcdctl snapshot save s.db',
+  );
   const again = replay(createCluster, { addons: false, workers: 1 }, cluster.inputs, { timeUs: cluster.nowUs });
   cluster.runUntil(cluster.nowUs);
   expect(again.traceHash).toBe(cluster.traceHash);
@@ -83,11 +103,15 @@ test('a full database rejects writes until it is compacted, defragmented and dis
   const full = 'etcdserver: mvcc: database space exceeded';
   expect(small.run('while head -c 100000 /dev/zero | etcdctl put big >/dev/null; do :; done')).toBe(`Error: ${full}\n`);
   expect(small.run('kubectl create configmap c')).toContain(full);
-  expect(small.run('etcdctl alarm list; etcdctl endpoint health')).toMatch(/alarm:NOSPACE.*Active Alarm\(s\): NOSPACE/s);
-  const isSparse = 'etcdctl endpoint status -w json | jq ".[0].Status | .dbSize > .dbSizeInUse + 300000"';
-  expect(small.run(`etcdctl compact ${small.cluster.revision} >/dev/null; ${isSparse}; etcdctl defrag >/dev/null; ${isSparse}`)).toBe(
-    'true\nfalse\n',
+  expect(small.run('etcdctl alarm list; etcdctl endpoint health')).toMatch(
+    /alarm:NOSPACE.*Active Alarm\(s\): NOSPACE/s,
   );
+  const isSparse = 'etcdctl endpoint status -w json | jq ".[0].Status | .dbSize > .dbSizeInUse + 300000"';
+  expect(
+    small.run(
+      `etcdctl compact ${small.cluster.revision} >/dev/null; ${isSparse}; etcdctl defrag >/dev/null; ${isSparse}`,
+    ),
+  ).toBe('true\nfalse\n');
   expect(small.run('etcdctl alarm disarm >/dev/null; kubectl create configmap c')).toBe('configmap/c created\n');
 });
 
@@ -95,11 +119,13 @@ test('three members have one hash, hand over the leadership, and take a learner'
   const three = start({ etcdMembers: 3 });
   const idOf = (isLeader: boolean): string =>
     three.run(`etcdctl endpoint status --cluster | awk -F', ' '$9 == "${isLeader}" { print $2; exit }'`).trim();
-  expect(three.run(`etcdctl endpoint hashkv --cluster --rev ${three.cluster.revision - 1} | cut -d, -f2 | uniq -c`)).toMatch(
-    /^ *3 +\d+\n$/,
-  );
+  expect(
+    three.run(`etcdctl endpoint hashkv --cluster --rev ${three.cluster.revision - 1} | cut -d, -f2 | uniq -c`),
+  ).toMatch(/^ *3 +\d+\n$/);
   const follower = idOf(false);
-  expect(three.run(`etcdctl --endpoints etcd-0:2379,etcd-1:2379,etcd-2:2379 move-leader ${follower}`)).toContain('Leadership transferred');
+  expect(three.run(`etcdctl --endpoints etcd-0:2379,etcd-1:2379,etcd-2:2379 move-leader ${follower}`)).toContain(
+    'Leadership transferred',
+  );
   expect(idOf(true)).toBe(follower);
   const added = three.run('sleep 6; etcdctl member add absent --learner --peer-urls https://absent:2380');
   const id = /^Member +(\w+) added as learner/.exec(added)?.[1];
@@ -118,7 +144,9 @@ test('the advice of `kubelab why etcd` brings back the quorum that an absent sec
 
 test('an added member gets a machine, can be promoted, and is part of the saved cluster', () => {
   const grown = start({ etcdMembers: 3 });
-  const id = /^Member +(\w+)/.exec(grown.run('etcdctl member add etcd-7 --learner --peer-urls https://etcd-7:2380'))?.[1];
+  const id = /^Member +(\w+)/.exec(
+    grown.run('etcdctl member add etcd-7 --learner --peer-urls https://etcd-7:2380'),
+  )?.[1];
   expect(grown.run(`sleep 3; etcdctl member promote ${id}`)).toContain('promoted');
   const members = grown.run('etcdctl member list');
   expect(members).toContain(`${id}, started, etcd-7`);

@@ -45,7 +45,9 @@ const movedCommands = snapshotCommands.map(
     ...moved,
     summary: `Deprecated: use etcdutl ${moved.name}`,
     *run({ process, line }) {
-      yield* process.complain(`Deprecated: Use \`etcdutl ${moved.name}\` instead. The real etcdctl 3.6 does not have this command.\n\n`);
+      yield* process.complain(
+        `Deprecated: Use \`etcdutl ${moved.name}\` instead. The real etcdctl 3.6 does not have this command.\n\n`,
+      );
       yield* moved.run(process, line);
     },
   }),
@@ -67,7 +69,10 @@ export function runEtcdctl(process: Process, host: EtcdHost): Task<number> {
 }
 
 function* run(process: Process, host: EtcdHost): Task<unknown> {
-  const found = yield* chooseCommand({ name: 'etcdctl', flags: FLAGS, commands, gaps: etcdctlGaps }, process.argv.slice(1));
+  const found = yield* chooseCommand(
+    { name: 'etcdctl', flags: FLAGS, commands, gaps: etcdctlGaps },
+    process.argv.slice(1),
+  );
   if ('text' in found) return yield* process.print(found.text);
   const names = FLAGS.map((flag) => flag.split(/[,=]/)[0] ?? '');
   const variables = names.map((name) => [name, process.environment.get(variableOf(name)) ?? ''] as const);
@@ -80,5 +85,11 @@ function* run(process: Process, host: EtcdHost): Task<unknown> {
   formatOf(line);
   yield* noteIgnored(process, line.has('debug') ? ['--debug'] : []);
   const etcd = new Connection(process, host, line);
-  return yield* found.command.run({ process, line, etcd, host, show: (output) => process.print(outputText(line, output)) });
+  return yield* found.command.run({
+    process,
+    line,
+    etcd,
+    host,
+    show: (output) => process.print(outputText(line, output)),
+  });
 }

@@ -7,7 +7,13 @@ import type { Process } from '../../../unix/program.ts';
 import { ETCD_VERSION } from '../answers.ts';
 import { DATA_FOLDERS, DATABASE_FILE, LOG_FILE, markText } from '../data-folder.ts';
 import type { Bytes } from '../messages.ts';
-import { hashProblem, readSnapshot, type SnapshotContent, snapshotStatus, writeDatabase } from '../snapshot/snapshot-file.ts';
+import {
+  hashProblem,
+  readSnapshot,
+  type SnapshotContent,
+  snapshotStatus,
+  writeDatabase,
+} from '../snapshot/snapshot-file.ts';
 import { exitCodeOf, operandOf } from './command.ts';
 import { badArguments, CommandLine, type CommandSyntax, Failure } from './command-line.ts';
 import { chooseCommand } from './command-tree.ts';
@@ -19,13 +25,17 @@ const DEFAULT_PEER_URL = 'http://localhost:2380';
 /** Revisions must stay exact in a number. */
 const MAX_BUMP = 1e15;
 
-export const snapshotCommands: readonly (CommandSyntax & { readonly run: (process: Process, line: CommandLine) => Task<unknown> })[] = [
+export const snapshotCommands: readonly (CommandSyntax & {
+  readonly run: (process: Process, line: CommandLine) => Task<unknown>;
+})[] = [
   {
     name: 'snapshot status',
     operands: '<filename>',
     summary: 'Prints the hash, revision, number of keys and size of a snapshot',
     run: (process, line) =>
-      process.print(statusText(readFile(process, operandOf(line, 'snapshot status requires exactly one argument')), line)),
+      process.print(
+        statusText(readFile(process, operandOf(line, 'snapshot status requires exactly one argument')), line),
+      ),
   },
   {
     name: 'snapshot restore',
@@ -80,7 +90,8 @@ export function statusText(file: Bytes, line: CommandLine): Bytes {
 /** Checks the file, and applies --bump-revision. */
 export function restoredContent(file: Bytes, line: CommandLine): SnapshotContent {
   const bump = line.number('bump-revision');
-  if (bump < 0 || bump > MAX_BUMP) throw badArguments(`--bump-revision takes 0 to ${MAX_BUMP}, not ${line.text('bump-revision')}`);
+  if (bump < 0 || bump > MAX_BUMP)
+    throw badArguments(`--bump-revision takes 0 to ${MAX_BUMP}, not ${line.text('bump-revision')}`);
   if (bump > 0 !== line.has('mark-compacted')) throw badArguments('--mark-compacted required if --revision-bump > 0');
   const problem = line.has('skip-hash-check') ? undefined : hashProblem(file);
   if (problem !== undefined) throw new Failure(problem);
@@ -104,24 +115,33 @@ function* restore(process: Process, line: CommandLine): Task<void> {
   const above = [...folder.matchAll(/[^/]+/g)].map((part) => folder.slice(0, part.index + part[0].length));
   for (const each of [...above, ...DATA_FOLDERS.map((inner) => `${folder}/${inner}`)])
     if (!files.facts(each).ok) expectDone(`mkdir ${each}`, files.makeFolder(each, 0o700));
-  for (const [file, content] of Object.entries({ [DATABASE_FILE]: database, [LOG_FILE]: markText({ id: system.rng.uuid(), restoredFor }) }))
+  for (const [file, content] of Object.entries({
+    [DATABASE_FILE]: database,
+    [LOG_FILE]: markText({ id: system.rng.uuid(), restoredFor }),
+  }))
     expectDone(`open ${folder}/${file}`, files.writeFile(`${folder}/${file}`, content));
   yield* process.complain(logLine(process, 'info', 'restored snapshot', fields));
 }
 
 /** Models ServerConfig.VerifyBootstrap. */
 function peerHosts(name: string, line: CommandLine): readonly string[] {
-  const cluster = (line.text('initial-cluster') ?? `default=${DEFAULT_PEER_URL}`).split(',').map((entry) => entry.split('='));
+  const cluster = (line.text('initial-cluster') ?? `default=${DEFAULT_PEER_URL}`)
+    .split(',')
+    .map((entry) => entry.split('='));
   const advertised = line.text('initial-advertise-peer-urls') ?? DEFAULT_PEER_URL;
   const hosts = cluster.map(([, url = '']) => {
     const host = /^https?:\/\/([\w.-]+):\d+$/.exec(url)?.[1];
-    if (host === undefined) throw new Failure(`URL scheme must be http or https, and the address must have the form "host:port": ${url}`);
+    if (host === undefined)
+      throw new Failure(`URL scheme must be http or https, and the address must have the form "host:port": ${url}`);
     return host;
   });
   const own = cluster.find(([each]) => each === name)?.[1];
-  if (own === undefined) throw new Failure(`couldn't find local name ${goQuote(name)} in the initial cluster configuration`);
+  if (own === undefined)
+    throw new Failure(`couldn't find local name ${goQuote(name)} in the initial cluster configuration`);
   if (own !== advertised)
-    throw new Failure(`--initial-cluster has ${name}=${own} but missing from --initial-advertise-peer-urls=${advertised}`);
+    throw new Failure(
+      `--initial-cluster has ${name}=${own} but missing from --initial-advertise-peer-urls=${advertised}`,
+    );
   return hosts;
 }
 

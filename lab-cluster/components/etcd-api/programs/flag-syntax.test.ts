@@ -3,11 +3,17 @@ import { expect, test } from 'vitest';
 import { CommandError } from '../../../base/text/commands/command-error.ts';
 import { CommandLine } from './command-line.ts';
 
-const read = (line: string): CommandLine => new CommandLine(line.split(' '), ['interactive,i', 'write-out,w=', 'timeout=']);
+const read = (line: string): CommandLine =>
+  new CommandLine(line.split(' '), ['interactive,i', 'write-out,w=', 'timeout=']);
 
 test('letters may share a dash, and the words after -- are kept apart', () => {
   const line = read('key -iw json -- echo -i');
-  expect([line.has('interactive'), line.text('write-out'), line.operands, line.rest]).toEqual([true, 'json', ['key'], ['echo', '-i']]);
+  expect([line.has('interactive'), line.text('write-out'), line.operands, line.rest]).toEqual([
+    true,
+    'json',
+    ['key'],
+    ['echo', '-i'],
+  ]);
 });
 
 test.each([

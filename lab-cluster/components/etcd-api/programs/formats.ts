@@ -55,9 +55,13 @@ export function jsonOf<Name extends MessageName>(name: Name, message: Message<Na
   const members = fieldsOf(name).flatMap(({ name: field, type, isList }) => {
     const value = (message as Readonly<Record<string, unknown>>)[field];
     if (isDefault(value)) return [];
-    const text = isList ? `[${(value as readonly unknown[]).map((item) => jsonValue(type, item)).join(',')}]` : jsonValue(type, value);
+    const text = isList
+      ? `[${(value as readonly unknown[]).map((item) => jsonValue(type, item)).join(',')}]`
+      : jsonValue(type, value);
     return [
-      name === 'ResponseOp' ? `"Response":{"response_${field === 'delete' ? 'delete_range' : field}":${text}}` : `"${field}":${text}`,
+      name === 'ResponseOp'
+        ? `"Response":{"response_${field === 'delete' ? 'delete_range' : field}":${text}}`
+        : `"${field}":${text}`,
     ];
   });
   return `{${members.join(',')}}`;
@@ -76,7 +80,12 @@ export function fieldLines(values: Readonly<Record<string, string | number | boo
 }
 
 export function headerFields(header: Message<'Header'> = {}): Bytes {
-  return fieldLines({ ClusterID: header.cluster_id, MemberID: header.member_id, Revision: header.revision, RaftTerm: header.raft_term });
+  return fieldLines({
+    ClusterID: header.cluster_id,
+    MemberID: header.member_id,
+    Revision: header.revision,
+    RaftTerm: header.raft_term,
+  });
 }
 
 /** Models go-humanize: `2.1 GB`, `348 kB`. */

@@ -9,7 +9,18 @@ import { badArguments, CommandLine, EXIT, Failure } from './command-line.ts';
 import { fieldLines, formatOf, headerFields, jsonOf } from './formats.ts';
 
 const GET_FLAGS = [
-  ...['consistency=', 'order=', 'sort-by=', 'limit=', 'prefix', 'from-key', 'rev=', 'keys-only', 'count-only', 'print-value-only'],
+  ...[
+    'consistency=',
+    'order=',
+    'sort-by=',
+    'limit=',
+    'prefix',
+    'from-key',
+    'rev=',
+    'keys-only',
+    'count-only',
+    'print-value-only',
+  ],
   ...['min-create-rev=', 'max-create-rev=', 'min-mod-rev=', 'max-mod-rev='],
 ];
 const PUT_FLAGS = ['lease=', 'prev-kv', 'ignore-value', 'ignore-lease'];
@@ -23,7 +34,8 @@ export const keyCommands: readonly Command[] = [
     summary: 'Reads a key or a range of keys',
     flags: GET_FLAGS,
     *run({ line, etcd, show }) {
-      if (line.has('count-only') && formatOf(line) !== 'fields') throw badArguments('--count-only is only for `--write-out=fields`');
+      if (line.has('count-only') && formatOf(line) !== 'fields')
+        throw badArguments('--count-only is only for `--write-out=fields`');
       const range = yield* etcd.call('Range', rangeRequest(line));
       const fields = (): Bytes =>
         headerFields(range.header) +
@@ -41,7 +53,11 @@ export const keyCommands: readonly Command[] = [
       const input = process.descriptors.get(0);
       const isPiped = line.all.length === 1 && !line.has('ignore-value') && input !== undefined;
       const put = yield* etcd.call('Put', putRequest(line, isPiped ? yield* readAll(process, input) : ''));
-      yield* show({ simple: responseText(line, { put }), json: () => jsonOf('PutResponse', put), fields: () => headerFields(put.header) });
+      yield* show({
+        simple: responseText(line, { put }),
+        json: () => jsonOf('PutResponse', put),
+        fields: () => headerFields(put.header),
+      });
     },
   },
   {
@@ -52,10 +68,19 @@ export const keyCommands: readonly Command[] = [
     *run({ line, etcd, show }) {
       const deleted = yield* etcd.call('DeleteRange', deleteRequest(line));
       const fields = (): Bytes => headerFields(deleted.header) + fieldLines({ Deleted: deleted.deleted });
-      yield* show({ simple: responseText(line, { delete: deleted }), json: () => jsonOf('DeleteResponse', deleted), fields });
+      yield* show({
+        simple: responseText(line, { delete: deleted }),
+        json: () => jsonOf('DeleteResponse', deleted),
+        fields,
+      });
     },
   },
-  { name: 'txn', summary: 'Reads conditions and two lists of requests, and runs one list at once', flags: ['interactive,i'], run: runTxn },
+  {
+    name: 'txn',
+    summary: 'Reads conditions and two lists of requests, and runs one list at once',
+    flags: ['interactive,i'],
+    run: runTxn,
+  },
   {
     name: 'compaction',
     operands: '<revision>',
@@ -80,17 +105,24 @@ export function prefixRange(prefix: Bytes): { readonly key: Bytes; readonly rang
 function keysOf(line: CommandLine, command: string): Pick<Message<'RangeRequest'>, 'key' | 'range_end'> {
   const [key, end] = line.all;
   const [isPrefix, isFromKey] = [line.has('prefix'), line.has('from-key')];
-  if (key === undefined) throw badArguments(`${command} command needs one argument as key and an optional argument as range_end`);
-  if (isPrefix && isFromKey) throw badArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one');
+  if (key === undefined)
+    throw badArguments(`${command} command needs one argument as key and an optional argument as range_end`);
+  if (isPrefix && isFromKey)
+    throw badArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one');
   if (end !== undefined && (isPrefix || isFromKey))
     throw badArguments('too many arguments, only accept one argument when `--prefix` or `--from-key` is set');
-  return isPrefix ? prefixRange(key) : isFromKey ? { key: key === '' ? '\0' : key, range_end: '\0' } : { key, range_end: end };
+  return isPrefix
+    ? prefixRange(key)
+    : isFromKey
+      ? { key: key === '' ? '\0' : key, range_end: '\0' }
+      : { key, range_end: end };
 }
 
 function rangeRequest(line: CommandLine): Message<'RangeRequest'> {
   const choice = (flag: string, what: string, names: readonly string[]): number => {
     const text = line.text(flag) ?? '';
-    if (text !== '' && !names.includes(text.toUpperCase())) throw new Failure(`bad sort ${what} ${text}`, EXIT.badFeature);
+    if (text !== '' && !names.includes(text.toUpperCase()))
+      throw new Failure(`bad sort ${what} ${text}`, EXIT.badFeature);
     return Math.max(0, names.indexOf(text.toUpperCase()));
   };
   return {
@@ -111,14 +143,16 @@ function rangeRequest(line: CommandLine): Message<'RangeRequest'> {
 
 export function isSerializable(line: CommandLine): boolean {
   const consistency = line.text('consistency') ?? 'l';
-  if (consistency !== 'l' && consistency !== 's') throw new Failure(`unknown consistency flag ${goQuote(consistency)}`, EXIT.badFeature);
+  if (consistency !== 'l' && consistency !== 's')
+    throw new Failure(`unknown consistency flag ${goQuote(consistency)}`, EXIT.badFeature);
   return consistency === 's';
 }
 
 function putRequest(line: CommandLine, piped: Bytes): Message<'PutRequest'> {
   const [key, value] = line.all;
   const keepsValue = line.has('ignore-value');
-  if (keepsValue && value !== undefined) throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
+  if (keepsValue && value !== undefined)
+    throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   if (key === undefined || (value === undefined && piped === '' && !keepsValue)) throw badArguments(PUT_USAGE);
   const lease = hexIdOf(line.text('lease') ?? '0', 'lease');
   return {
@@ -168,7 +202,8 @@ function* runTxn({ process, line, etcd, show }: Invocation): Task<void> {
 const TARGET_WORDS = [/^ver(sion)?$/, /^c(reate)?$/, /^m(od)?$/, /^val(ue)?$/, /^lease$/];
 
 function compareOf(text: Bytes): Message<'Compare'> {
-  const [, word = '', key = '', sign, quoted = ''] = /^(\w+)\(("(?:[^"\\]|\\.)*")\) +(\S+) +("(?:[^"\\]|\\.)*")$/.exec(text) ?? [];
+  const [, word = '', key = '', sign, quoted = ''] =
+    /^(\w+)\(("(?:[^"\\]|\\.)*")\) +(\S+) +("(?:[^"\\]|\\.)*")$/.exec(text) ?? [];
   const target = TARGET_WORDS.findIndex((pattern) => pattern.test(word));
   const result = COMPARE_RESULTS.findIndex((each) => each === sign);
   if (target < 0 || result < 0) throw new Failure(`malformed comparison: ${text}`, EXIT.invalidInput);
@@ -194,13 +229,17 @@ function unquoted(word: Bytes): Bytes {
   return word
     .slice(1, -1)
     .replace(/\\(x[\da-f]{2}|.)/gi, (_, code: string) =>
-      code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : ({ n: '\n', t: '\t', r: '\r' }[code] ?? code),
+      code.length > 1
+        ? String.fromCharCode(Number.parseInt(code.slice(1), 16))
+        : ({ n: '\n', t: '\t', r: '\r' }[code] ?? code),
     );
 }
 
 function responseText(line: CommandLine, { range, put, delete: deleted }: Message<'ResponseOp'>): Bytes {
   if (put !== undefined) return `OK\n${keysText(line, [put.prev_kv])}`;
-  return deleted === undefined ? keysText(line, range?.kvs) : `${deleted.deleted ?? 0}\n${keysText(line, deleted.prev_kvs)}`;
+  return deleted === undefined
+    ? keysText(line, range?.kvs)
+    : `${deleted.deleted ?? 0}\n${keysText(line, deleted.prev_kvs)}`;
 }
 
 /** A line with each key, and one with its value. */
@@ -208,11 +247,27 @@ export function keysText(line: CommandLine, versions: readonly (Message<'KeyValu
   const shown = (bytes: Bytes = ''): Bytes =>
     `${line.has('hex') ? bytes.replace(/[^]/g, (byte) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`) : bytes}\n`;
   return versions
-    .map((version) => (version === undefined ? '' : (line.has('print-value-only') ? '' : shown(version.key)) + shown(version.value)))
+    .map((version) =>
+      version === undefined ? '' : (line.has('print-value-only') ? '' : shown(version.key)) + shown(version.value),
+    )
     .join('');
 }
 
-function keyFields({ key, create_revision: CreateRevision, mod_revision: ModRevision, version, value, lease }: Message<'KeyValue'>): Bytes {
+function keyFields({
+  key,
+  create_revision: CreateRevision,
+  mod_revision: ModRevision,
+  version,
+  value,
+  lease,
+}: Message<'KeyValue'>): Bytes {
   const quoted = (bytes: Bytes = ''): Bytes => toBytes(goQuote(toText(bytes)));
-  return fieldLines({ Key: quoted(key), CreateRevision, ModRevision, Version: version, Value: quoted(value), Lease: lease });
+  return fieldLines({
+    Key: quoted(key),
+    CreateRevision,
+    ModRevision,
+    Version: version,
+    Value: quoted(value),
+    Lease: lease,
+  });
 }

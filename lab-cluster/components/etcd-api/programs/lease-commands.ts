@@ -23,8 +23,12 @@ export const leaseCommands: readonly Command[] = [
     summary: 'Creates a lease that ends after this many seconds',
     *run({ line, etcd, show }) {
       const text = operandOf(line, 'lease grant command needs TTL argument');
-      if (!/^\d{1,18}$/.test(text)) throw badArguments(`bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`);
-      const { header, ID, TTL } = yield* explained('failed to grant lease', etcd.call('LeaseGrant', { TTL: Number(text) }));
+      if (!/^\d{1,18}$/.test(text))
+        throw badArguments(`bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`);
+      const { header, ID, TTL } = yield* explained(
+        'failed to grant lease',
+        etcd.call('LeaseGrant', { TTL: Number(text) }),
+      );
       yield* show({
         simple: `lease ${hex(ID)} granted with TTL(${TTL}s)\n`,
         json: () => afterHeader(header, `"ID":${ID},"TTL":${TTL},"Error":""`),
@@ -48,7 +52,12 @@ export const leaseCommands: readonly Command[] = [
     flags: ['keys'],
     *run({ line, etcd, show }) {
       const ID = hexIdOf(operandOf(line, 'lease timetolive command needs lease ID as argument'), 'lease');
-      const { header, TTL = 0, grantedTTL = 0, keys = [] } = yield* etcd.call('LeaseTimeToLive', { ID, keys: line.has('keys') });
+      const {
+        header,
+        TTL = 0,
+        grantedTTL = 0,
+        keys = [],
+      } = yield* etcd.call('LeaseTimeToLive', { ID, keys: line.has('keys') });
       const attached = line.has('keys') ? `, attached keys([${keys.join(' ')}])` : '';
       const state = TTL < 0 ? 'already expired' : `granted with TTL(${grantedTTL}s), remaining(${TTL}s)${attached}`;
       const list = keys.length === 0 ? 'null' : `[${keys.map((key) => jsonValue('bytes', key)).join(',')}]`;
@@ -64,7 +73,10 @@ export const leaseCommands: readonly Command[] = [
     *run({ etcd, show }) {
       const { header, leases = [] } = yield* etcd.call('LeaseLeases', {});
       const simple = `found ${leases.length} leases\n${leases.map(({ ID }) => `${hex(ID)}\n`).join('')}`;
-      yield* show({ simple, json: () => afterHeader(header, `"leases":[${leases.map(({ ID }) => `{"id":${ID}}`).join(',')}]`) });
+      yield* show({
+        simple,
+        json: () => afterHeader(header, `"leases":[${leases.map(({ ID }) => `{"id":${ID}}`).join(',')}]`),
+      });
     },
   },
   {
@@ -102,7 +114,11 @@ export const leaseCommands: readonly Command[] = [
         { name, value: '', ttlSeconds: line.number('ttl', LOCK_TTL_SECONDS) },
         function* ({ key = '', create_revision: revision }) {
           if (command.length > 0)
-            return yield* runProgram(process, command, Object.entries({ ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(revision) }));
+            return yield* runProgram(
+              process,
+              command,
+              Object.entries({ ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(revision) }),
+            );
           yield* process.print(keysText(line, [{ key }]));
           for (;;) yield* process.pause();
         },
@@ -120,7 +136,9 @@ export const leaseCommands: readonly Command[] = [
       if (name === undefined || more.length > 0)
         throw badArguments('elect takes one election name argument and an optional proposal argument');
       if (line.has('listen') !== (value === undefined))
-        throw badArguments(value === undefined ? 'no proposal argument but -l not set' : 'proposal given but -l is set');
+        throw badArguments(
+          value === undefined ? 'no proposal argument but -l not set' : 'proposal given but -l is set',
+        );
       if (value === undefined) return yield* observe(invocation, name);
       yield* hold(invocation, { name, value, ttlSeconds: ELECTION_TTL_SECONDS }, function* (own) {
         yield* process.print(keysText(line, [own]));
@@ -136,8 +154,15 @@ interface Candidate {
   readonly ttlSeconds: number;
 }
 
-/** Renews a lease while a thread waits for its turn and then runs `act`. At the end it revokes the lease, so the next candidate wins at once. */
-function* hold({ process, etcd }: Invocation, candidate: Candidate, act: (own: Message<'KeyValue'>) => Task<void>): Task<void> {
+/**
+ * Renews a lease while a thread waits for its turn and then runs `act`. At the end it revokes the lease, so the next
+ * candidate wins at once.
+ */
+function* hold(
+  { process, etcd }: Invocation,
+  candidate: Candidate,
+  act: (own: Message<'KeyValue'>) => Task<void>,
+): Task<void> {
   const { name, value, ttlSeconds } = candidate;
   const { ID = 0 } = yield* etcd.call('LeaseGrant', { TTL: ttlSeconds });
   const key = `${name}/${BigInt(ID).toString(16)}`;

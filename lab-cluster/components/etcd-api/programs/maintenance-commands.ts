@@ -11,7 +11,18 @@ import { type Connection, failureOf } from './connection.ts';
 import { fieldLines, formatOf, headerFields, jsonOf, logLine, type Output, sizeText } from './formats.ts';
 
 const STATUS_TITLES = [
-  ...['endpoint', 'ID', 'version', 'storage version', 'db size', 'in use', 'percentage not in use', 'quota', 'is leader', 'is learner'],
+  ...[
+    'endpoint',
+    'ID',
+    'version',
+    'storage version',
+    'db size',
+    'in use',
+    'percentage not in use',
+    'quota',
+    'is leader',
+    'is learner',
+  ],
   ...['raft term', 'raft index', 'raft applied index', 'errors', 'downgrade target version', 'downgrade enabled'],
 ];
 
@@ -64,7 +75,8 @@ export const maintenanceCommands: readonly Command[] = [
     *run(invocation) {
       const { process } = invocation;
       const { answers, failures } = yield* askEach(invocation, (etcd) => etcd.call('Defragment', {}));
-      for (const { endpoint, took } of answers) yield* process.print(`Finished defragmenting etcd member[${endpoint}]. took ${took}\n`);
+      for (const { endpoint, took } of answers)
+        yield* process.print(`Finished defragmenting etcd member[${endpoint}]. took ${took}\n`);
       for (const { endpoint, took, problem } of failures)
         yield* process.complain(`Failed to defragment etcd member[${endpoint}]. took ${took}. (${problem})\n`);
       if (failures.length > 0) throw new Failure('');
@@ -86,7 +98,12 @@ export const maintenanceCommands: readonly Command[] = [
       yield* show(alarmOutput({ alarms }));
     },
   },
-  { name: 'snapshot save', operands: '<filename>', summary: 'Saves all keys of one member in a file', run: saveSnapshot },
+  {
+    name: 'snapshot save',
+    operands: '<filename>',
+    summary: 'Saves all keys of one member in a file',
+    run: saveSnapshot,
+  },
 ];
 
 interface Asked {
@@ -106,7 +123,9 @@ function* askEach<T>(
   for (const endpoint of members?.flatMap(({ clientURLs = [] }) => clientURLs) ?? etcd.endpoints) {
     const startUs = clock.nowUs;
     const took = (): string =>
-      clock.nowUs - startUs < 1_000_000 ? `${(clock.nowUs - startUs) / 1000}ms` : `${(clock.nowUs - startUs) / 1_000_000}s`;
+      clock.nowUs - startUs < 1_000_000
+        ? `${(clock.nowUs - startUs) / 1000}ms`
+        : `${(clock.nowUs - startUs) / 1_000_000}s`;
     try {
       answers.push({ endpoint, value: yield* ask(etcd.to(endpoint)), took: took() });
     } catch (error) {
@@ -153,7 +172,12 @@ function statusRow(status: Message<'StatusResponse'>): readonly (string | number
 function statusFields(endpoint: string, status: Message<'StatusResponse'>): string {
   const versions = { Version: `"${status.version}"`, StorageVersion: `"${status.storageVersion}"` };
   const sizes = { DBSize: status.dbSize, DBSizeInUse: status.dbSizeInUse, DBSizeQuota: status.dbSizeQuota };
-  const raft = { Leader: status.leader, IsLearner: status.isLearner ?? false, RaftIndex: status.raftIndex, RaftTerm: status.raftTerm };
+  const raft = {
+    Leader: status.leader,
+    IsLearner: status.isLearner ?? false,
+    RaftIndex: status.raftIndex,
+    RaftTerm: status.raftTerm,
+  };
   const rest = {
     RaftAppliedIndex: status.raftAppliedIndex,
     Errors: `[${status.errors?.join(' ') ?? ''}]`,
@@ -167,14 +191,17 @@ function* checkHealth(invocation: Invocation): Task<void> {
   const { answers, failures } = yield* askEach(invocation, function* (etcd) {
     yield* etcd.call('Range', { key: 'health' });
     const { alarms = [] } = yield* etcd.call('Alarm', {});
-    if (alarms.length > 0) throw new Failure(`Active Alarm(s): ${alarms.map(({ alarm = 0 }) => `${ALARM_TYPES[alarm]} `).join('')}`);
+    if (alarms.length > 0)
+      throw new Failure(`Active Alarm(s): ${alarms.map(({ alarm = 0 }) => `${ALARM_TYPES[alarm]} `).join('')}`);
   });
   const all = [...answers, ...failures].map(({ endpoint, took, ...rest }) => {
     const error = 'problem' in rest ? rest.problem : undefined;
     return { endpoint, health: error === undefined, took, error };
   });
   yield* show({
-    simple: answers.map(({ endpoint, took }) => `${endpoint} is healthy: successfully committed proposal: took = ${took}\n`).join(''),
+    simple: answers
+      .map(({ endpoint, took }) => `${endpoint} is healthy: successfully committed proposal: took = ${took}\n`)
+      .join(''),
     table: {
       titles: ['endpoint', 'health', 'took', 'error'],
       rows: all.map(({ endpoint, health, took, error = '' }) => [endpoint, health, took, error]),
@@ -199,11 +226,15 @@ function* saveSnapshot({ process, line, etcd }: Invocation): Task<void> {
   const path = operandOf(line, 'snapshot save expects one argument <filename>');
   const [endpoint, ...others] = etcd.endpoints;
   if (others.length > 0)
-    throw new Failure(`snapshot must be requested to one selected node, not multiple [${etcd.endpoints.join(' ')}]`, EXIT.interrupted);
+    throw new Failure(
+      `snapshot must be requested to one selected node, not multiple [${etcd.endpoints.join(' ')}]`,
+      EXIT.interrupted,
+    );
   const { first, rest } = yield* etcd.stream('Snapshot', {});
   yield* process.complain(logLine(process, 'info', 'fetching snapshot', { endpoint }));
   let content = '';
-  for (let chunk: typeof first | undefined = first; chunk !== undefined; chunk = yield* rest.next()) content += chunk.blob ?? '';
+  for (let chunk: typeof first | undefined = first; chunk !== undefined; chunk = yield* rest.next())
+    content += chunk.blob ?? '';
   if (rest.status !== undefined && rest.status.code !== CODES.OK) throw failureOf(rest.status);
   // An older file of this name stays until the new one is complete.
   const part = `${path}.part`;

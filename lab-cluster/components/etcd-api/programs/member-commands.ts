@@ -13,14 +13,16 @@ export const memberCommands: readonly Command[] = [
     flags: ['consistency='],
     *run({ line, etcd, show }) {
       const response = yield* etcd.call('MemberList', { linearizable: !isSerializable(line) });
-      const rows = (response.members ?? []).map(({ ID, name = '', peerURLs = [], clientURLs = [], isLearner = false }) => [
-        hexOfId(ID),
-        name === '' ? 'unstarted' : 'started',
-        name,
-        peerURLs.join(),
-        clientURLs.join(),
-        isLearner,
-      ]);
+      const rows = (response.members ?? []).map(
+        ({ ID, name = '', peerURLs = [], clientURLs = [], isLearner = false }) => [
+          hexOfId(ID),
+          name === '' ? 'unstarted' : 'started',
+          name,
+          peerURLs.join(),
+          clientURLs.join(),
+          isLearner,
+        ],
+      );
       const titles = ['ID', 'status', 'name', 'peer addrs', 'client addrs', 'is learner'];
       yield* show({ table: { titles, rows }, json: () => jsonOf('MembersResponse', response) });
     },

@@ -6,11 +6,17 @@ import { testTranscripts } from '../../../testing/transcripts.ts';
 import { sizeText } from './formats.ts';
 
 const file = (name: string): string => path.join(import.meta.dirname, 'testdata', `${name}.txt`);
-const mask = (output: string): string => output.replace(/"ts":"[^"]*",/g, '').replace(/ *\b\d+(?:\.\d+)?(m?s)\b(?!\))/g, ' TIME$1');
+const mask = (output: string): string =>
+  output.replace(/"ts":"[^"]*",/g, '').replace(/ *\b\d+(?:\.\d+)?(m?s)\b(?!\))/g, ' TIME$1');
 
-for (const name of ['keys', 'leases', 'maintenance', 'command-line']) testTranscripts(file(name), { shell: etcdShell(), mask });
+for (const name of ['keys', 'leases', 'maintenance', 'command-line'])
+  testTranscripts(file(name), { shell: etcdShell(), mask });
 testTranscripts(file('members'), { shell: etcdShell({ members: 3 }), mask });
-testTranscripts(file('certificates'), { shell: etcdShell({ needsCertificates: true }), mask, setUp: 'cd /etc/kubernetes/pki/etcd' });
+testTranscripts(file('certificates'), {
+  shell: etcdShell({ needsCertificates: true }),
+  mask,
+  setUp: 'cd /etc/kubernetes/pki/etcd',
+});
 
 test.each([
   [9, '9 B'],

@@ -17,7 +17,8 @@ export const watchCommand: Command = {
   *run({ process, line, etcd, show }) {
     const [key, end] = line.operands;
     if (key === undefined) throw badArguments('bad number of arguments');
-    if (end !== undefined && line.has('prefix')) throw badArguments('`range_end` and `--prefix` are mutually exclusive');
+    if (end !== undefined && line.has('prefix'))
+      throw badArguments('`range_end` and `--prefix` are mutually exclusive');
     const range = line.has('prefix') ? prefixRange(key) : { key, range_end: end };
     yield* follow(
       etcd,
@@ -32,7 +33,9 @@ export const watchCommand: Command = {
         yield* show({ simple, json });
         for (const { type = 0, kv } of line.rest.length > 0 ? events : []) {
           const quoted = { EVENT_TYPE: EVENT_TYPES[type], KEY: kv?.key, VALUE: kv?.value };
-          const variables = Object.entries(quoted).map(([name, text = '']) => [`ETCD_WATCH_${name}`, JSON.stringify(text)] as const);
+          const variables = Object.entries(quoted).map(
+            ([name, text = '']) => [`ETCD_WATCH_${name}`, JSON.stringify(text)] as const,
+          );
           yield* runProgram(process, line.rest, [['ETCD_WATCH_REVISION', String(header?.revision)], ...variables]);
         }
         return 'continue';
@@ -67,7 +70,11 @@ export function* follow(
 }
 
 /** Throws if the program fails. */
-export function* runProgram(process: Process, argv: readonly Bytes[], variables: readonly (readonly [Bytes, Bytes])[]): Task<void> {
+export function* runProgram(
+  process: Process,
+  argv: readonly Bytes[],
+  variables: readonly (readonly [Bytes, Bytes])[],
+): Task<void> {
   const child = process.start(argv, { environment: new Map([...process.environment, ...variables]) });
   if (!child.ok) throw new Failure(`exec: ${JSON.stringify(argv[0])}: ${errorText(child.error).toLowerCase()}`);
   const code = yield* child.value.wait();

@@ -20,11 +20,15 @@ const META_BYTES = 56;
 
 export function writeBolt(buckets: Buckets): Bytes {
   const file = new PageFile();
-  const roots = [...buckets].map(([name, entries]): Entry => [name, little(writeTree(file, entries, 0), 8) + little(0, 8)]);
+  const roots = [...buckets].map(
+    ([name, entries]): Entry => [name, little(writeTree(file, entries, 0), 8) + little(0, 8)],
+  );
   const root = writeTree(file, roots, IS_BUCKET);
   const meta = (id: number): Bytes => {
     const words = [MAGIC, FORMAT, PAGE_BYTES, 0].map((value) => little(value, 4));
-    const content = [...words, ...[root, 0, FREE_LIST_PAGE, file.nextId, id + 1].map((value) => little(value, 8))].join('');
+    const content = [...words, ...[root, 0, FREE_LIST_PAGE, file.nextId, id + 1].map((value) => little(value, 8))].join(
+      '',
+    );
     return pageOf(id, PAGE_TYPES.meta, 0, content + little(checksum(content), 8));
   };
   return [meta(0), meta(1), pageOf(FREE_LIST_PAGE, PAGE_TYPES.freeList, 0, ''), ...file.pages].join('');
@@ -46,19 +50,27 @@ class PageFile {
 
 function pageOf(id: number, type: number, count: number, content: Bytes): Bytes {
   const pages = Math.ceil((HEADER_BYTES + content.length) / PAGE_BYTES);
-  return (little(id, 8) + little(type, 2) + little(count, 2) + little(pages - 1, 4) + content).padEnd(pages * PAGE_BYTES, '\0');
+  return (little(id, 8) + little(type, 2) + little(count, 2) + little(pages - 1, 4) + content).padEnd(
+    pages * PAGE_BYTES,
+    '\0',
+  );
 }
 
 /** Returns the id of the root page. */
 function writeTree(file: PageFile, entries: readonly Entry[], flags: number): number {
   let level = groupsOf(entries, ([key, value]) => key.length + value.length).map((group) => {
-    const content = contentOf(group, ([key, value], offset) => [flags, offset, key.length, value.length].map((n) => little(n, 4)).join(''));
+    const content = contentOf(group, ([key, value], offset) =>
+      [flags, offset, key.length, value.length].map((n) => little(n, 4)).join(''),
+    );
     return { key: group[0]?.[0] ?? '', id: file.add(PAGE_TYPES.leaf, group.length, content) };
   });
   while (level.length > 1) {
     level = groupsOf(level, ({ key }) => key.length).map((group) => {
       const keys = group.map(({ key }): Entry => [key, '']);
-      const content = contentOf(keys, ([key], offset, at) => little(offset, 4) + little(key.length, 4) + little(group[at]?.id ?? 0, 8));
+      const content = contentOf(
+        keys,
+        ([key], offset, at) => little(offset, 4) + little(key.length, 4) + little(group[at]?.id ?? 0, 8),
+      );
       return { key: group[0]?.key ?? '', id: file.add(PAGE_TYPES.branch, group.length, content) };
     });
   }
@@ -101,18 +113,23 @@ function little(value: number | bigint, length: number): Bytes {
 
 /** FNV-1a with 64 bits. */
 function checksum(bytes: Bytes): bigint {
-  return toByteArray(bytes).reduce((hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n), 0xcbf29ce484222325n);
+  return toByteArray(bytes).reduce(
+    (hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n),
+    0xcbf29ce484222325n,
+  );
 }
 
 /** Throws an error if the file is no database, or is damaged. `sizeBytes` is the length of its pages. */
 export function readBolt(file: Bytes): { readonly buckets: Buckets; readonly sizeBytes: number } {
   const first = metaAt(file, 0);
   const second = metaAt(file, first?.pageBytes ?? PAGE_BYTES);
-  const meta = first !== undefined && (second === undefined || first.transaction >= second.transaction) ? first : second;
+  const meta =
+    first !== undefined && (second === undefined || first.transaction >= second.transaction) ? first : second;
   if (meta === undefined) throw new Error('invalid database');
   const visited = new Set<number>();
   const readPage = (id: number, entries: Entry[]): Entry[] => {
-    if (id < FREE_LIST_PAGE || id >= meta.pages || visited.has(id)) throw damaged(`page ${id}: out of bounds, or multiple references`);
+    if (id < FREE_LIST_PAGE || id >= meta.pages || visited.has(id))
+      throw damaged(`page ${id}: out of bounds, or multiple references`);
     visited.add(id);
     const start = id * meta.pageBytes;
     if (numberAt(file, start, 8) !== id) throw damaged(`page ${id}: unexpected page id`);
@@ -126,16 +143,25 @@ export function readBolt(file: Bytes): { readonly buckets: Buckets; readonly siz
   return { buckets: new Map(buckets), sizeBytes: meta.pages * meta.pageBytes };
 }
 
-function metaAt(file: Bytes, start: number): Readonly<Record<'pageBytes' | 'root' | 'pages' | 'transaction', number>> | undefined {
+function metaAt(
+  file: Bytes,
+  start: number,
+): Readonly<Record<'pageBytes' | 'root' | 'pages' | 'transaction', number>> | undefined {
   const meta = file.slice(start + HEADER_BYTES, start + HEADER_BYTES + META_BYTES + 8);
   if (meta.slice(META_BYTES) !== little(checksum(meta.slice(0, META_BYTES)), 8)) return undefined;
   if (numberAt(meta, 0, 4) !== MAGIC || numberAt(meta, 4, 4) !== FORMAT) return undefined;
-  return { pageBytes: numberAt(meta, 8, 4), root: numberAt(meta, 16, 8), pages: numberAt(meta, 40, 8), transaction: numberAt(meta, 48, 8) };
+  return {
+    pageBytes: numberAt(meta, 8, 4),
+    root: numberAt(meta, 16, 8),
+    pages: numberAt(meta, 40, 8),
+    transaction: numberAt(meta, 48, 8),
+  };
 }
 
 function readElements(page: Bytes, entries: Entry[], readPage: (id: number, entries: Entry[]) => void): Entry[] {
   const type = numberAt(page, 8, 2);
-  if (type !== PAGE_TYPES.branch && type !== PAGE_TYPES.leaf) throw damaged(`page ${numberAt(page, 0, 8)}: invalid type`);
+  if (type !== PAGE_TYPES.branch && type !== PAGE_TYPES.leaf)
+    throw damaged(`page ${numberAt(page, 0, 8)}: invalid type`);
   const end = HEADER_BYTES * (1 + numberAt(page, 10, 2));
   for (let at = HEADER_BYTES; at < end; at += HEADER_BYTES) {
     if (type === PAGE_TYPES.branch) readPage(numberAt(page, at + 8, 8), entries);

@@ -13,7 +13,9 @@ export function snapshotFileOf({ revision, keys, leases }: SnapshotResult): Byte
     revision,
     keys: keys.map((version) => keyValueOf(version)),
     leases: leases.map(({ id, ttlSeconds }) => ({ ID: id, TTL: ttlSeconds })),
-    foreignKeys: keys.filter(({ key, value }) => typeof value === 'string' && key.startsWith(REGISTRY)).map(({ key }) => keyBytes(key)),
+    foreignKeys: keys
+      .filter(({ key, value }) => typeof value === 'string' && key.startsWith(REGISTRY))
+      .map(({ key }) => keyBytes(key)),
   });
   return database + hashOf(database);
 }
@@ -22,15 +24,26 @@ export function snapshotFileOf({ revision, keys, leases }: SnapshotResult): Byte
 export function savedDataOf({ revision, keys, leases, foreignKeys }: SnapshotContent, identity: Identity): SavedData {
   const foreign = new Set(foreignKeys);
   const leaseIds = new Set(leases.map(({ ID }) => ID));
-  const saved = keys.map(({ key: bytes = '', value: content = '', mod_revision: modRevision = 1, lease = 0, ...rest }): SavedKey => {
-    const key = storedKey(bytes);
-    // What the lab's API server has stored is not validated again, because its rules for updates allow more than those for new objects.
-    const own = (): KubeObject | Bytes => (foreign.has(bytes) ? content : (decodeStored(key, content)?.object ?? content));
-    const value = foreignKeys === undefined ? storedValue(key, content, identity) : own();
-    stampResourceVersion(value, modRevision);
-    const { create_revision: createRevision = modRevision, version = 1 } = rest;
-    return { key, value, createRevision, modRevision, version: Math.max(1, version), lease: leaseIds.has(lease) ? lease : 0 };
-  });
+  const saved = keys.map(
+    ({ key: bytes = '', value: content = '', mod_revision: modRevision = 1, lease = 0, ...rest }): SavedKey => {
+      const key = storedKey(bytes);
+      // What the lab's API server has stored is not validated again, because its rules for updates allow more than
+      // those for new objects.
+      const own = (): KubeObject | Bytes =>
+        foreign.has(bytes) ? content : (decodeStored(key, content)?.object ?? content);
+      const value = foreignKeys === undefined ? storedValue(key, content, identity) : own();
+      stampResourceVersion(value, modRevision);
+      const { create_revision: createRevision = modRevision, version = 1 } = rest;
+      return {
+        key,
+        value,
+        createRevision,
+        modRevision,
+        version: Math.max(1, version),
+        lease: leaseIds.has(lease) ? lease : 0,
+      };
+    },
+  );
   const granted = leases.map(({ ID = 0, TTL = 0 }) => ({ id: ID, ttlSeconds: TTL }));
   return { revision, term: 1, index: 1, leases: { lastId: 0, leases: granted }, whole: true, keys: saved };
 }

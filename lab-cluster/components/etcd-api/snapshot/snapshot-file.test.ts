@@ -1,4 +1,5 @@
-// Tests snapshot files: their pages, the history of keys in them, damage, and the data with which a restored member begins.
+// Tests snapshot files: their pages, the history of keys in them, damage, and the data with which a restored member
+// begins.
 import { describe, expect, test } from 'vitest';
 import { markText, readMark } from '../data-folder.ts';
 import { keyBytes, storedKey } from '../stored-values.ts';
@@ -10,7 +11,8 @@ import { hashOf, hashProblem, readSnapshot, type SnapshotContent, writeDatabase 
 const PAGE = 4096;
 const entries = (count: number, bytes: number): Entry[] =>
   Array.from({ length: count }, (_, at) => [String(at).padStart(bytes, '0'), `value ${at}`]);
-const changed = (file: string, at: number, bytes: string): string => file.slice(0, at) + bytes + file.slice(at + bytes.length);
+const changed = (file: string, at: number, bytes: string): string =>
+  file.slice(0, at) + bytes + file.slice(at + bytes.length);
 
 describe('a database', () => {
   // Three pages come first, and the list of buckets last.
@@ -38,14 +40,23 @@ describe('a database', () => {
     [file.slice(0, -1), 'unexpected end of a page'],
     [changed(file, 3 * PAGE, '\x04'), 'page 3: unexpected page id'],
     [changed(file, 3 * PAGE + 8, '\x10'), 'page 3: invalid type'],
-    ...[1, 4, 5].map((id) => [changed(file, 4 * PAGE + 33, String.fromCharCode(id)), `page ${id}: out of bounds, or multiple references`]),
+    ...[1, 4, 5].map((id) => [
+      changed(file, 4 * PAGE + 33, String.fromCharCode(id)),
+      `page ${id}: out of bounds, or multiple references`,
+    ]),
   ])('with damage %# is rejected', (damaged = '', problem) => {
     expect(() => readBolt(damaged)).toThrow(problem);
   });
 });
 
 describe('a snapshot', () => {
-  const version = (key: string, revision: number) => ({ key, value: 'v', mod_revision: revision, create_revision: 2, version: 3 });
+  const version = (key: string, revision: number) => ({
+    key,
+    value: 'v',
+    mod_revision: revision,
+    create_revision: 2,
+    version: 3,
+  });
   const place = (revision: number, sub = 0): string =>
     `\0\0\0\0\0\0\0${String.fromCharCode(revision)}_\0\0\0\0\0\0\0${String.fromCharCode(sub)}`;
 
@@ -62,7 +73,10 @@ describe('a snapshot', () => {
   });
 
   test('of a real etcd has a history, of which only the newest versions count', () => {
-    const entry = (key: string, revision: number, end = ''): Entry => [place(revision) + end, encode('KeyValue', version(key, revision))];
+    const entry = (key: string, revision: number, end = ''): Entry => [
+      place(revision) + end,
+      encode('KeyValue', version(key, revision)),
+    ];
     const file = writeBolt(new Map([['key', [entry('a', 2), entry('b', 3), entry('a', 4), entry('b', 5, 't')]]]));
     expect(readSnapshot(file)).toEqual({ revision: 5, keys: [version('a', 4)], leases: [], foreignKeys: undefined });
   });
@@ -79,7 +93,10 @@ describe('a snapshot', () => {
   test('ends with its SHA-256', () => {
     expect(hashOf('').slice(0, 4)).toBe('\xe3\xb0\xc4\x42');
     const sector = 'x'.repeat(512);
-    expect([sector + hashOf(sector), sector].map(hashProblem)).toEqual([undefined, 'snapshot missing hash but --skip-hash-check=false']);
+    expect([sector + hashOf(sector), sector].map(hashProblem)).toEqual([
+      undefined,
+      'snapshot missing hash but --skip-hash-check=false',
+    ]);
   });
 });
 

@@ -44,7 +44,8 @@ export function writeDatabase({ revision, keys, leases, foreignKeys }: SnapshotC
     return [revisionKey(version.mod_revision ?? 0, place), encode('KeyValue', version)];
   });
   // Readers take the snapshot's revision from its last version, but that revision may have deleted a key.
-  if (sorted.at(-1)?.mod_revision !== revision) versions.push([`${revisionKey(revision, 0)}t`, encode('KeyValue', { key: NO_KEY })]);
+  if (sorted.at(-1)?.mod_revision !== revision)
+    versions.push([`${revisionKey(revision, 0)}t`, encode('KeyValue', { key: NO_KEY })]);
   const leaseEntries = leases.map((lease): Entry => [big(BigInt(lease.ID ?? 0)), encode('Lease', lease)]);
   const compacted = revisionKey(revision, 0);
   const empty = (...names: Bytes[]): [Bytes, Entry[]][] => names.map((name) => [name, []]);
@@ -58,7 +59,9 @@ export function writeDatabase({ revision, keys, leases, foreignKeys }: SnapshotC
     new Map([
       ...empty('alarm', 'auth', 'authRoles', 'authUsers', 'cluster'),
       ['key', versions],
-      ...(foreignKeys === undefined ? [] : [[FOREIGN_KEYS, foreignKeys.toSorted().map((key): Entry => [key, ''])] as const]),
+      ...(foreignKeys === undefined
+        ? []
+        : [[FOREIGN_KEYS, foreignKeys.toSorted().map((key): Entry => [key, ''])] as const]),
       ['lease', leaseEntries.sort(([a], [b]) => (a < b ? -1 : 1))],
       ...empty('members', 'members_removed'),
       ['meta', Object.entries(meta)],
@@ -73,7 +76,9 @@ export function hashOf(database: Bytes): Bytes {
 /** Why the hash at the end of the file does not confirm its content. Undefined if it does. */
 export function hashProblem(file: Bytes): string | undefined {
   if (file.length % SECTOR_BYTES !== HASH_BYTES) return 'snapshot missing hash but --skip-hash-check=false';
-  const [expected, actual] = [file.slice(-HASH_BYTES), hashOf(file.slice(0, -HASH_BYTES))].map((hash) => toByteArray(hash).join(' '));
+  const [expected, actual] = [file.slice(-HASH_BYTES), hashOf(file.slice(0, -HASH_BYTES))].map((hash) =>
+    toByteArray(hash).join(' '),
+  );
   return expected === actual ? undefined : `expected sha256 [${expected}], got [${actual}]`;
 }
 
@@ -86,9 +91,16 @@ export function readSnapshot(file: Bytes): SnapshotContent {
 export function snapshotStatus(file: Bytes): SnapshotStatus {
   const { buckets, sizeBytes } = readBolt(file);
   let hash = 0;
-  for (const [name, entries] of buckets) hash = entries.reduce((sum, [key, value]) => crc32c(key + value, sum), crc32c(name, hash));
+  for (const [name, entries] of buckets)
+    hash = entries.reduce((sum, [key, value]) => crc32c(key + value, sum), crc32c(name, hash));
   const { revision, keys } = contentOf(buckets);
-  return { hash, revision, totalKey: keys.length, totalSize: sizeBytes, version: new Map(buckets.get('meta')).get('storageVersion') ?? '' };
+  return {
+    hash,
+    revision,
+    totalKey: keys.length,
+    totalSize: sizeBytes,
+    version: new Map(buckets.get('meta')).get('storageVersion') ?? '',
+  };
 }
 
 function contentOf(buckets: Buckets): SnapshotContent {

@@ -1,12 +1,24 @@
-// What a member does for one term as the leader: it replicates and commits entries, confirms reads, and hands over to a successor.
+// What a member does for one term as the leader: it replicates and commits entries, confirms reads, and hands over to a
+// successor.
 import type { RaftLog } from './log.ts';
 import { changeMembership, quorumOf } from './membership.ts';
 import type { Outbox } from './outbox.ts';
 import { Progress } from './progress.ts';
 import type { Settings } from './settings.ts';
-import type { Entry, FollowerStatus, MemberId, Membership, MembershipChange, Message, ProposalResult } from './types.ts';
+import type {
+  Entry,
+  FollowerStatus,
+  MemberId,
+  Membership,
+  MembershipChange,
+  Message,
+  ProposalResult,
+} from './types.ts';
 
-/** Members count whole ticks that start at different instants. So a lease ends this many ticks before a follower may vote again. */
+/**
+ * Members count whole ticks that start at different instants. So a lease ends this many ticks before a follower may
+ * vote again.
+ */
 const LEASE_MARGIN_TICKS = 2;
 
 interface PendingRead {
@@ -208,7 +220,16 @@ export class Leader<V, S> {
       if (prevIndex < log.base.index) return this.#sendSnapshot(follower);
       const entries = this.#batchFrom(follower.next);
       const prevTerm = log.termAt(prevIndex);
-      this.#outbox.send({ type: 'append', from, to: follower.id, term, prevIndex, prevTerm, entries, commit: log.commit });
+      this.#outbox.send({
+        type: 'append',
+        from,
+        to: follower.id,
+        term,
+        prevIndex,
+        prevTerm,
+        entries,
+        commit: log.commit,
+      });
       follower.sent(prevIndex + entries.length, this.#now);
       if (follower.state === 'replicate') follower.sentCommit = Math.min(log.commit, follower.next - 1);
     }
@@ -265,7 +286,8 @@ export class Leader<V, S> {
     const { state, inflight, sentAt } = follower;
     if (inflight.length === 0) return this.#handOverIfCaughtUp(follower);
     if (heartbeatSentAt - sentAt < (state === 'snapshot' ? this.#settings.electionTicks : 1)) return;
-    // In the state `replicate` this probe has no entries, unless new ones wait. A follower that is only slow gets no entry twice.
+    // In the state `replicate` this probe has no entries, unless new ones wait. A follower that is only slow gets no
+    // entry twice.
     follower.probe(follower.next);
   }
 

@@ -58,7 +58,8 @@ export class RaftLog<V> {
     this.#entries.push(entry);
     this.lastIndex++;
     if (entry.membership === undefined) return;
-    // A leader proposes a change only after the previous one is committed. A crash can lose the commit index, but not this proof.
+    // A leader proposes a change only after the previous one is committed. A crash can lose the commit index, but not
+    // this proof.
     this.commitTo(this.lastChangeIndex);
     this.#changes.push(entry);
   }
@@ -80,7 +81,10 @@ export class RaftLog<V> {
     this.commit = index;
   }
 
-  /** The last index up to `index` whose term is at most `term`. With it, a leader skips a whole term of conflicts in one round trip. */
+  /**
+   * The last index up to `index` whose term is at most `term`. With it, a leader skips a whole term of conflicts in one
+   * round trip.
+   */
   lastPossibleMatch(index: number, term: number): number {
     let candidate = Math.min(index, this.lastIndex);
     while (this.termAt(candidate) > term) candidate--;
@@ -88,7 +92,10 @@ export class RaftLog<V> {
   }
 
   metaAt(index: number): SnapshotMeta {
-    invariant(index >= this.base.index && index <= this.applied, () => 'a snapshot must end at an applied entry that is still in the log');
+    invariant(
+      index >= this.base.index && index <= this.applied,
+      () => 'a snapshot must end at an applied entry that is still in the log',
+    );
     return { index, term: this.termAt(index), membership: this.#membershipAt(index) };
   }
 

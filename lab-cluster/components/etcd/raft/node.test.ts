@@ -93,7 +93,8 @@ class Group {
     if (ready === undefined) return false;
     member.writing ||= ready.write !== undefined;
     if (ready.restore !== undefined) member.values = [...ready.restore.data];
-    for (const { value, membership } of ready.committed) if (value !== undefined && membership === undefined) member.values.push(value);
+    for (const { value, membership } of ready.committed)
+      if (value !== undefined && membership === undefined) member.values.push(value);
     member.reads.push(...ready.reads);
     this.sent.push(...ready.messages);
     for (const message of ready.messages) if (!this.drops(message)) this.#members.get(message.to)?.node.step(message);
@@ -127,7 +128,10 @@ describe('a single voter', () => {
     for (const value of ['b', 'c']) node.propose(value);
     expect(node.ready()).toBeUndefined();
     node.advance();
-    expect(node.ready()).toMatchObject({ committed: [{ value: 'a' }], write: { entries: [{ value: 'b' }, { value: 'c' }] } });
+    expect(node.ready()).toMatchObject({
+      committed: [{ value: 'a' }],
+      write: { entries: [{ value: 'b' }, { value: 'c' }] },
+    });
   });
 
   test('rejects options that cannot work', () => {
@@ -138,7 +142,9 @@ describe('a single voter', () => {
 
 describe('elections', () => {
   test('start after a random time-out between 1 and 2 times electionTicks', () => {
-    const timeouts = [0, 9].map((drawn) => new Group(3, { random: (limit) => Math.min(drawn, limit - 1) }).node(2).ticksUntilDue);
+    const timeouts = [0, 9].map(
+      (drawn) => new Group(3, { random: (limit) => Math.min(drawn, limit - 1) }).node(2).ticksUntilDue,
+    );
     expect(timeouts).toEqual([10, 19]);
   });
 
@@ -309,7 +315,12 @@ describe('membership', () => {
 
   test('a member that restarts with two changes in its log knows that the first is committed', () => {
     const group = new Group(1);
-    const entries = [[1, 2], [2]].map((voters, at) => ({ index: 2 + at, term: 1, value: '', membership: { voters, learners: [] } }));
+    const entries = [[1, 2], [2]].map((voters, at) => ({
+      index: 2 + at,
+      term: 1,
+      value: '',
+      membership: { voters, learners: [] },
+    }));
     group.add(1, { ...foundingState([1]), entries });
     expect(group.node(1).status()).toMatchObject({ role: 'follower', membership: { voters: [1, 2] } });
   });

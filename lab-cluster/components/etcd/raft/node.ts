@@ -1,5 +1,5 @@
-// One member of a Raft cluster, without network, disk or clock. Models RawNode of etcd-io/raft with asynchronous writes.
-// The host calls `step`, `tick`, `propose`, `read` or `advance`, and then `ready` until that returns undefined.
+// One member of a Raft cluster, without network, disk or clock. Models RawNode of etcd-io/raft with asynchronous
+// writes. The host calls `step`, `tick`, `propose`, `read` or `advance`, and then `ready` until that returns undefined.
 import { Leader } from './leader.ts';
 import { RaftLog } from './log.ts';
 import { quorumOf } from './membership.ts';
@@ -84,12 +84,17 @@ export class RaftNode<V, S> {
     return this.#log.membership;
   }
 
-  /** True if the state machine may answer a linearizable read now, without `read`: on the only voter, or under a lease. */
+  /**
+   * True if the state machine may answer a linearizable read now, without `read`: on the only voter, or under a lease.
+   */
   get canReadNow(): boolean {
     return this.#leader !== undefined && this.#log.applied === this.#log.commit && this.#leader.isUnrivalled;
   }
 
-  /** A host may sleep this long, if it passes the elapsed ticks to `tick` before any other call. Infinity if nothing is due. */
+  /**
+   * A host may sleep this long, if it passes the elapsed ticks to `tick` before any other call. Infinity if nothing is
+   * due.
+   */
   get ticksUntilDue(): number {
     if (this.#leader !== undefined) return this.#leader.ticksUntilDue;
     if (!this.#isVoter() && this.#leaderId === 0) return Infinity;
@@ -108,18 +113,32 @@ export class RaftNode<V, S> {
 
   /** Starts an election without waiting for the time-out. */
   campaign(): void {
-    if (this.#isVoter() && !this.#isLoyal() && this.#leader === undefined) this.#campaign(this.#settings.preVote ? 'preVote' : 'election');
+    if (this.#isVoter() && !this.#isLoyal() && this.#leader === undefined)
+      this.#campaign(this.#settings.preVote ? 'preVote' : 'election');
   }
 
-  /** Proposes an entry, which may also change the members. A follower forwards it, and does not learn if the leader rejects it. */
+  /**
+   * Proposes an entry, which may also change the members. A follower forwards it, and does not learn if the leader
+   * rejects it.
+   */
   propose(value: V, change?: MembershipChange): ProposalResult {
     if (this.#leader !== undefined) return this.#leader.propose(value, change);
     if (this.#leaderId === 0) return 'noLeader';
-    this.#outbox.send({ type: 'propose', from: this.#settings.id, to: this.#leaderId, term: this.#term, value, change });
+    this.#outbox.send({
+      type: 'propose',
+      from: this.#settings.id,
+      to: this.#leaderId,
+      term: this.#term,
+      value,
+      change,
+    });
     return 'accepted';
   }
 
-  /** Starts a linearizable read; `Ready.reads` returns the token. False without a leader. A change of the leader can lose the read. */
+  /**
+   * Starts a linearizable read; `Ready.reads` returns the token. False without a leader. A change of the leader can
+   * lose the read.
+   */
   read(token: number): boolean {
     if (this.#leader !== undefined) {
       this.#leader.read(this.#settings.id, token, 0);
@@ -135,7 +154,9 @@ export class RaftNode<V, S> {
     return this.membership.voters.includes(target) && this.#forward({ type: 'transfer', target });
   }
 
-  /** Optional: tells a leader that a message could not be delivered, so that it stops streaming entries to that member. */
+  /**
+   * Optional: tells a leader that a message could not be delivered, so that it stops streaming entries to that member.
+   */
   reportUnreachable(id: MemberId): void {
     this.#leader?.unreachable(id);
   }
@@ -245,7 +266,9 @@ export class RaftNode<V, S> {
     if (term < this.#term) {
       if (type === 'append' || type === 'heartbeat') this.#send(from, { type: 'staleTerm' });
       // The refusal tells a candidate the current term, and a commit index is true in any term.
-      return type === 'preVote' || type === 'vote' || type === 'preVoteReply' || type === 'voteReply' || type === 'propose';
+      return (
+        type === 'preVote' || type === 'vote' || type === 'preVoteReply' || type === 'voteReply' || type === 'propose'
+      );
     }
     if ((type === 'vote' || type === 'preVote') && !message.forced && this.#isLoyal()) return false;
     // A pre-vote and its grant carry a term that has not begun.
@@ -287,14 +310,20 @@ export class RaftNode<V, S> {
     if (alone) return this.#become('leader', id);
     this.#become(kind === 'preVote' ? 'preCandidate' : 'candidate', 0);
     this.#votes = new Map([[id, true]]);
-    const request = { type: kind === 'preVote' ? 'preVote' : 'vote', lastIndex, lastTerm, forced: kind === 'transfer' } as const;
+    const request = {
+      type: kind === 'preVote' ? 'preVote' : 'vote',
+      lastIndex,
+      lastTerm,
+      forced: kind === 'transfer',
+    } as const;
     for (const voter of membership.voters) if (voter !== id) this.#send(voter, request, term);
   }
 
   /** A learner votes too: the candidate may know of a promotion that has not reached the learner. */
   #answerCandidate({ type, from, term, lastIndex, lastTerm }: MessageOf<V, S, 'preVote' | 'vote'>): void {
     const log = this.#log;
-    const free = term > this.#term || (term === this.#term && (this.#vote === from || (this.#vote === 0 && this.#leaderId === 0)));
+    const free =
+      term > this.#term || (term === this.#term && (this.#vote === from || (this.#vote === 0 && this.#leaderId === 0)));
     const granted = free && (lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex));
     if (granted && type === 'vote') {
       this.#setVote(term, from);
@@ -313,7 +342,8 @@ export class RaftNode<V, S> {
     if (this.#role !== (type === 'voteReply' ? 'candidate' : 'preCandidate')) return;
     if (term !== (type === 'preVoteReply' && granted ? this.#term + 1 : this.#term)) return;
     this.#votes.set(from, granted);
-    const count = (answer: boolean): number => membership.voters.filter((voter) => this.#votes.get(voter) === answer).length;
+    const count = (answer: boolean): number =>
+      membership.voters.filter((voter) => this.#votes.get(voter) === answer).length;
     const quorum = quorumOf(membership);
     if (count(false) > membership.voters.length - quorum) this.#becomeFollower(this.#term, 0);
     else if (count(true) < quorum) return;
@@ -341,10 +371,19 @@ export class RaftNode<V, S> {
       if (!this.#commitIfMatching(snapshot.index, snapshot.term)) this.#outbox.install(snapshot);
       return this.#outbox.send({ type: 'appendReply', from, to, term, index: this.#log.commit });
     }
-    // A heartbeat names only entries that this member has acknowledged. They can be missing only if its disk was damaged.
+    // A heartbeat names only entries that this member has acknowledged. They can be missing only if its disk was
+    // damaged.
     const lostEntries = !this.#commitIfMatching(message.commit, message.commitTerm);
     if (message.type === 'commit') return;
-    this.#outbox.send({ type: 'heartbeatReply', from, to, term, round: message.round, sentAt: message.sentAt, lostEntries });
+    this.#outbox.send({
+      type: 'heartbeatReply',
+      from,
+      to,
+      term,
+      round: message.round,
+      sentAt: message.sentAt,
+      lostEntries,
+    });
   }
 
   #append({ from: to, term, prevIndex, prevTerm, entries, commit }: MessageOf<V, S, 'append'>): void {

@@ -31,7 +31,9 @@ export class Outbox<V, S> {
     this.#snapshotWritten = false;
   }
 
-  /** Every message states the term. A leader's appends do not wait for its entries, so all disks write at the same time. */
+  /**
+   * Every message states the term. A leader's appends do not wait for its entries, so all disks write at the same time.
+   */
   send(message: Message<V, S>): void {
     const log = this.#log;
     const promised = message.type === 'appendReply' ? message.index : 0;
@@ -59,7 +61,8 @@ export class Outbox<V, S> {
     const reads = this.#reads.length === 0 ? NONE : this.#takeReads();
     const messages = this.#messages.length === 0 ? NONE : this.#messages;
     if (messages.length > 0) this.#messages = [];
-    else if (write === undefined && restore === undefined && committed.length === 0 && reads.length === 0) return undefined;
+    else if (write === undefined && restore === undefined && committed.length === 0 && reads.length === 0)
+      return undefined;
     return { write, messages, restore, committed, reads };
   }
 

@@ -56,7 +56,8 @@ export class Progress {
   rejected(index: number, hint: number): void {
     if (this.state === 'replicate') {
       if (index > this.match) this.probe(this.match + 1);
-    } else if (this.state === 'probe' && index === this.next - 1) this.probe(Math.max(Math.min(index, hint + 1), this.match + 1));
+    } else if (this.state === 'probe' && index === this.next - 1)
+      this.probe(Math.max(Math.min(index, hint + 1), this.match + 1));
   }
 
   probe(next: number): void {

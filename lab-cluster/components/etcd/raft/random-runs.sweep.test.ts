@@ -38,13 +38,17 @@ const BUGS: readonly (readonly [bug: string, property: string, createNode: Creat
     'a follower does not compare the entry before an append',
     'log matching',
     misreading((message, node) =>
-      message.type === 'append' ? { ...message, prevTerm: node.entryAt(message.prevIndex)?.term ?? message.prevTerm } : message,
+      message.type === 'append'
+        ? { ...message, prevTerm: node.entryAt(message.prevIndex)?.term ?? message.prevTerm }
+        : message,
     ),
   ],
   [
     'a voter ignores the log of a candidate',
     'leader completeness',
-    misreading((message) => (message.type === 'vote' || message.type === 'preVote' ? { ...message, lastTerm: Infinity } : message)),
+    misreading((message) =>
+      message.type === 'vote' || message.type === 'preVote' ? { ...message, lastTerm: Infinity } : message,
+    ),
   ],
   [
     'a follower commits entries when it receives them',

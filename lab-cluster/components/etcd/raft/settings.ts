@@ -20,7 +20,10 @@ export function settingsOf<V, S>(options: RaftOptions<V, S>): Settings<V, S> {
   for (const name of ['id', 'heartbeatTicks', 'maxMessageSize', 'maxInflight', 'maxUncommitted'] as const) {
     invariant(settings[name] >= 1, () => `${name} must be at least 1`);
   }
-  invariant(settings.electionTicks > settings.heartbeatTicks, () => 'electionTicks must be greater than heartbeatTicks');
+  invariant(
+    settings.electionTicks > settings.heartbeatTicks,
+    () => 'electionTicks must be greater than heartbeatTicks',
+  );
   invariant(settings.readMode === 'index' || settings.checkQuorum, () => 'readMode "lease" needs checkQuorum');
   return settings;
 }

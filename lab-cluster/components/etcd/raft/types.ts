@@ -1,4 +1,5 @@
-// The data that the Raft core exchanges with its host. `V` is the value of an entry, `S` the data of a snapshot. The core reads neither.
+// The data that the Raft core exchanges with its host. `V` is the value of an entry, `S` the data of a snapshot. The
+// core reads neither.
 
 /** A positive integer. 0 means "no member". The ID of a removed member must never be used again. */
 export type MemberId = number;
@@ -56,8 +57,18 @@ export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
 export type MessageBody<V, S> =
   /** `forced` marks an election that the leader asked for. Voters then vote although they have a leader. */
-  | { readonly type: 'preVote' | 'vote'; readonly lastIndex: number; readonly lastTerm: number; readonly forced: boolean }
-  | { readonly type: 'preVoteReply' | 'voteReply'; readonly granted: boolean; readonly commit: number; readonly commitTerm: number }
+  | {
+      readonly type: 'preVote' | 'vote';
+      readonly lastIndex: number;
+      readonly lastTerm: number;
+      readonly forced: boolean;
+    }
+  | {
+      readonly type: 'preVoteReply' | 'voteReply';
+      readonly granted: boolean;
+      readonly commit: number;
+      readonly commitTerm: number;
+    }
   | {
       readonly type: 'append';
       readonly prevIndex: number;
@@ -71,7 +82,13 @@ export type MessageBody<V, S> =
   /** Announces a new commit index. It needs no reply. */
   | { readonly type: 'commit'; readonly commit: number; readonly commitTerm: number }
   /** The reply repeats `round`, which confirms reads, and `sentAt`, the leader's tick, which extends its lease. */
-  | { readonly type: 'heartbeat'; readonly commit: number; readonly commitTerm: number; readonly round: number; readonly sentAt: number }
+  | {
+      readonly type: 'heartbeat';
+      readonly commit: number;
+      readonly commitTerm: number;
+      readonly round: number;
+      readonly sentAt: number;
+    }
   | { readonly type: 'heartbeatReply'; readonly round: number; readonly sentAt: number; readonly lostEntries: boolean }
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<S> }
   /** Tells a deposed leader the current term. */
@@ -82,8 +99,13 @@ export type MessageBody<V, S> =
   | { readonly type: 'read'; readonly token: number; readonly session: number }
   | { readonly type: 'readReply'; readonly token: number; readonly session: number; readonly index: number };
 
-/** Messages may be lost, delayed, reordered or duplicated. Only a duplicate of `propose` has an effect: a second entry. */
-export type Message<V, S> = { readonly from: MemberId; readonly to: MemberId; readonly term: number } & MessageBody<V, S>;
+/**
+ * Messages may be lost, delayed, reordered or duplicated. Only a duplicate of `propose` has an effect: a second entry.
+ */
+export type Message<V, S> = { readonly from: MemberId; readonly to: MemberId; readonly term: number } & MessageBody<
+  V,
+  S
+>;
 
 /** One write to disk. A crash may keep any prefix of it, in the order: hard state, snapshot, entries. */
 export interface Write<V, S> {
@@ -122,7 +144,10 @@ export interface RaftOptions<V, S> {
   readonly preVote?: boolean;
   /** A leader steps down when no quorum answers, and followers with a leader ignore candidates. Default: true. */
   readonly checkQuorum?: boolean;
-  /** `index` (default) asks a quorum for each read. `lease` saves that, but is correct only if all members tick at the same rate. */
+  /**
+   * `index` (default) asks a quorum for each read. `lease` saves that, but is correct only if all members tick at the
+   * same rate.
+   */
   readonly readMode?: 'index' | 'lease';
   /** The size of a value, in the unit of `maxMessageSize`. Default: 1. */
   readonly sizeOf?: (value: V) => number;
@@ -139,7 +164,10 @@ export type ProposalResult = 'accepted' | 'noLeader' | 'transferring' | 'overloa
 
 export type ChangeError = 'memberExists' | 'memberNotFound' | 'notLearner' | 'lastVoter';
 
-/** `probe`: one append at a time, until the logs match. `replicate`: a stream of appends. `snapshot`: waits for a snapshot's reply. */
+/**
+ * `probe`: one append at a time, until the logs match. `replicate`: a stream of appends. `snapshot`: waits for a
+ * snapshot's reply.
+ */
 export type FlowState = 'probe' | 'replicate' | 'snapshot';
 
 export interface FollowerStatus {

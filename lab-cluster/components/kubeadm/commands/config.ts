@@ -1,4 +1,5 @@
-// `kubeadm config`: prints and checks configuration files, and lists and pulls the images. Models cmd/kubeadm/app/cmd/config.go.
+// `kubeadm config`: prints and checks configuration files, and lists and pulls the images. Models
+// cmd/kubeadm/app/cmd/config.go.
 import { EXAMPLE_TOKEN } from '../../../api/core/secret/bootstrap-token.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -46,7 +47,10 @@ const print: Subcommand = {
       flags: { 'component-configs': { type: 'strings', help: 'Also KubeletConfiguration or KubeProxyConfiguration.' } },
       run: (call) =>
         call.say(
-          [...initDefaults(call).map(yamlText), ...call.list('component-configs').map((kind) => componentDefaults(call, kind))]
+          [
+            ...initDefaults(call).map(yamlText),
+            ...call.list('component-configs').map((kind) => componentDefaults(call, kind)),
+          ]
             .join('---\n')
             .trimEnd(),
         ),
@@ -55,10 +59,18 @@ const print: Subcommand = {
       name: 'join-defaults',
       summary: 'That of kubeadm join',
       run(call) {
-        const bootstrapToken = { apiServerEndpoint: `kube-apiserver:${API_PORT}`, token: EXAMPLE_TOKEN, unsafeSkipCAVerification: true };
+        const bootstrapToken = {
+          apiServerEndpoint: `kube-apiserver:${API_PORT}`,
+          token: EXAMPLE_TOKEN,
+          unsafeSkipCAVerification: true,
+        };
         const discovery = { bootstrapToken, tlsBootstrapToken: EXAMPLE_TOKEN };
         return call.say(
-          yamlText({ ...nodeDefaults(call, 'JoinConfiguration', call.sim.machine.name), caCertPath: `${PKI}/ca.crt`, discovery }).trimEnd(),
+          yamlText({
+            ...nodeDefaults(call, 'JoinConfiguration', call.sim.machine.name),
+            caCertPath: `${PKI}/ca.crt`,
+            discovery,
+          }).trimEnd(),
         );
       },
     },
@@ -73,12 +85,19 @@ export const config: Subcommand = {
     {
       name: 'migrate',
       summary: 'Rewrites a file of v1beta3 for v1beta4',
-      flags: { 'old-config': { type: 'string', help: 'The file to read.' }, 'new-config': { type: 'string', help: 'The file to write.' } },
+      flags: {
+        'old-config': { type: 'string', help: 'The file to read.' },
+        'new-config': { type: 'string', help: 'The file to write.' },
+      },
       *run(call) {
         const path = call.flag('old-config') || fail('the --old-config flag is mandatory');
-        const documents = yield* parseDocuments(call, call.readFile(path) ?? fail(`open ${path}: no such file or directory`), {
-          isStrict: true,
-        });
+        const documents = yield* parseDocuments(
+          call,
+          call.readFile(path) ?? fail(`open ${path}: no such file or directory`),
+          {
+            isStrict: true,
+          },
+        );
         const text = settingsIn(call, documents).map(yamlText).join('---\n');
         if (call.isGiven('new-config')) call.writeFile(call.flag('new-config'), text, 0o644);
         else yield* call.say(text.trimEnd());
@@ -130,7 +149,13 @@ function nodeDefaults(call: Call, kind: string, name: string): object {
   const node = defaultNode(call, kind);
   return {
     ...node,
-    nodeRegistration: { ...node.nodeRegistration, name, imagePullPolicy: 'IfNotPresent', imagePullSerial: true, taints: null },
+    nodeRegistration: {
+      ...node.nodeRegistration,
+      name,
+      imagePullPolicy: 'IfNotPresent',
+      imagePullSerial: true,
+      taints: null,
+    },
   };
 }
 
@@ -147,7 +172,8 @@ function initDefaults(call: Call): readonly object[] {
 
 function componentDefaults({ sim, release }: Call, kind: string): string {
   if (kind === 'KubeletConfiguration') return kubeletConfiguration({ socket: runtimeOf(sim.machine).socket });
-  if (kind !== 'KubeProxyConfiguration') fail(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
+  if (kind !== 'KubeProxyConfiguration')
+    fail(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
   const map = proxyObjects(DEFAULT_CONFIGURATION, release, '', undefined).find((object) => object.kind === 'ConfigMap');
   return (map?.['data'] as Readonly<Record<string, string>> | undefined)?.['config.conf'] ?? '';
 }

@@ -1,4 +1,5 @@
-// `kubeadm init`: makes a machine the first control plane of a new cluster. Models cmd/kubeadm/app/cmd/init.go and phases/init.
+// `kubeadm init`: makes a machine the first control plane of a new cluster. Models cmd/kubeadm/app/cmd/init.go and
+// phases/init.
 import { machineRelease } from '../../../api/shared/releases/process-release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
@@ -10,7 +11,12 @@ import { type Documents, overlaid, readDocuments } from '../configuration/docume
 import { NODE_FLAGS, type TokenOrder } from '../configuration/node-configuration.ts';
 import { initSettings, type InitSettings } from '../configuration/read-configuration.ts';
 import { checkSimulated } from '../configuration/validate.ts';
-import { clusterInfoObjects, configurationObjects, joiningRights, kubeletObjects } from '../installed/cluster-objects.ts';
+import {
+  clusterInfoObjects,
+  configurationObjects,
+  joiningRights,
+  kubeletObjects,
+} from '../installed/cluster-objects.ts';
 import { surroundingsOf } from '../installed/surroundings.ts';
 import { type Phase, workflowCommand } from '../phases.ts';
 import { CERTIFICATE_PHASES, KUBECONFIG_PHASES, writeCertificate, writeKubeconfig } from '../pki-phases.ts';
@@ -50,7 +56,10 @@ const FLAGS: Flags = {
   'skip-certificate-key-print': { type: 'boolean', help: 'Does not print the key for the Secret kubeadm-certs.' },
   'skip-token-print': { type: 'boolean', help: 'Does not print the token.' },
   'token-ttl': { type: 'duration', default: 24 * 3_600_000, help: 'How long the token is valid. 0: for ever.' },
-  'upload-certs': { type: 'boolean', help: 'Stores the authorities in the Secret kubeadm-certs, for more control-plane nodes.' },
+  'upload-certs': {
+    type: 'boolean',
+    help: 'Stores the authorities in the Secret kubeadm-certs, for more control-plane nodes.',
+  },
 };
 
 const apiOf = ({ call }: Init): Api => openApi(call, call.flag('kubeconfig'));
@@ -124,7 +133,11 @@ const machinePhases: readonly Phase<Init>[] = [
 ];
 
 const clusterPhases: readonly Phase<Init>[] = [
-  { name: 'upload-config/kubeadm', summary: 'Writes the ConfigMap kubeadm-config', run: (data) => uploadConfiguration(data, apiOf(data)) },
+  {
+    name: 'upload-config/kubeadm',
+    summary: 'Writes the ConfigMap kubeadm-config',
+    run: (data) => uploadConfiguration(data, apiOf(data)),
+  },
   {
     name: 'upload-config/kubelet',
     summary: 'Writes the ConfigMap kubelet-config',
@@ -135,9 +148,11 @@ const clusterPhases: readonly Phase<Init>[] = [
     summary: 'Writes the Secret kubeadm-certs',
     *run(data) {
       const { call, cluster, certificateKey } = data;
-      if (!call.isOn('upload-certs')) return yield* call.say('[upload-certs] Skipping phase. Please see --upload-certs');
+      if (!call.isOn('upload-certs'))
+        return yield* call.say('[upload-certs] Skipping phase. Please see --upload-certs');
       yield* uploadCertificates(call, apiOf(data), cluster, certificateKey);
-      if (!call.isOn('skip-certificate-key-print')) yield* call.say('[upload-certs] Using certificate key:', certificateKey);
+      if (!call.isOn('skip-certificate-key-print'))
+        yield* call.say('[upload-certs] Using certificate key:', certificateKey);
     },
   },
   {
@@ -151,7 +166,8 @@ const clusterPhases: readonly Phase<Init>[] = [
     *run(data) {
       const { call, tokens } = data;
       const api = apiOf(data);
-      if (!call.isOn('skip-token-print')) yield* call.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(' ')}`);
+      if (!call.isOn('skip-token-print'))
+        yield* call.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(' ')}`);
       yield* call.say('[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
       for (const token of tokens) yield* storeToken(call, api, token);
       yield* allowJoining(call, api);
@@ -226,13 +242,19 @@ function checkOneCluster(call: Call): void {
 }
 
 function kubeletText({ call, cluster, documents }: Init): string {
-  const facts = { socket: runtimeOf(call.sim.machine).socket, clusterDns: dnsAddress(cluster), domain: cluster.networking.dnsDomain };
+  const facts = {
+    socket: runtimeOf(call.sim.machine).socket,
+    clusterDns: dnsAddress(cluster),
+    domain: cluster.networking.dnsDomain,
+  };
   const read = readYaml(kubeletConfiguration({ ...facts, featureGates: machineRelease(call.sim.machine).switches }));
   return yamlText(overlaid(read.ok ? read.value : {}, documents.get('KubeletConfiguration')));
 }
 
 export function* uploadConfiguration({ call, cluster }: files.ControlPlaneMachine, api: Api): Task<void> {
-  yield* call.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  yield* call.say(
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
+  );
   yield* api.put(configurationObjects(cluster));
 }
 
@@ -250,7 +272,9 @@ export function* allowJoining(call: Call, api: Api): Task<void> {
     'Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials',
     'the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
     'certificate rotation for all node client certificates in the cluster',
-    ...(call.release.has('KubeadmKubeletClientRole') ? ['the API server kubelet client certificate to access the kubelet API'] : []),
+    ...(call.release.has('KubeadmKubeletClientRole')
+      ? ['the API server kubelet client certificate to access the kubelet API']
+      : []),
   ];
   yield* call.say(...rights.map((right) => `[bootstrap-token] Configured RBAC rules to allow ${right}`));
 }
@@ -259,16 +283,23 @@ export function* allowJoining(call: Call, api: Api): Task<void> {
 function* finalizeKubelet({ call, cluster }: Init): Task<void> {
   const { server, authority, certificate, key } = openApi(call, KUBELET_CONF).credentials;
   const path = `${files.KUBELET_FOLDER}/pki/kubelet-client-current.pem`;
-  yield* call.say(`[kubelet-finalize] Updating "${KUBELET_CONF}" to point to a rotatable kubelet client certificate and key`);
+  yield* call.say(
+    `[kubelet-finalize] Updating "${KUBELET_CONF}" to point to a rotatable kubelet client certificate and key`,
+  );
   call.writeFile(path, `${certificate}${key}`);
   const userName = `system:node:${call.sim.machine.name}`;
-  call.writeFile(KUBELET_CONF, kubeconfigText({ server, authority, userName, user: { path }, clusterName: cluster.clusterName }));
+  call.writeFile(
+    KUBELET_CONF,
+    kubeconfigText({ server, authority, userName, user: { path }, clusterName: cluster.clusterName }),
+  );
 }
 
 function closingText(data: Init): string {
   const { call, cluster, tokens, certificateKey } = data;
   const withheld = (flag: string, secret: string): string => (call.isOn(flag) ? '<value withheld>' : secret);
-  const join = joinCommand(apiOf(data).credentials, withheld('skip-token-print', tokens[0]?.token ?? '')).join(' \\\n\t');
+  const join = joinCommand(apiOf(data).credentials, withheld('skip-token-print', tokens[0]?.token ?? '')).join(
+    ' \\\n\t',
+  );
   const isUploaded = call.isOn('upload-certs');
   const more = `You can now join any number of control-plane nodes ${isUploaded ? 'running' : 'by copying certificate authorities\nand service account keys on each node and then running'} the following on each as root:
 

@@ -1,4 +1,5 @@
-// `kubeadm join`: makes a machine a worker, or a further control plane. Models cmd/kubeadm/app/cmd/join.go and phases/join.
+// `kubeadm join`: makes a machine a worker, or a further control plane. Models cmd/kubeadm/app/cmd/join.go and
+// phases/join.
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -15,7 +16,14 @@ import { kubeconfigText } from '../pki/kubeconfig-text.ts';
 import { discover } from '../steps/discovery.ts';
 import { withDryRun } from '../steps/dry-run.ts';
 import * as files from '../steps/node-files.ts';
-import { controlPlaneFindings, fileFindings, machineFindings, MANIFESTS, pullImages, report } from '../steps/preflight.ts';
+import {
+  controlPlaneFindings,
+  fileFindings,
+  machineFindings,
+  MANIFESTS,
+  pullImages,
+  report,
+} from '../steps/preflight.ts';
 import { downloadCertificates, sharedFiles } from '../steps/shared-certificates.ts';
 import { type Call, fail } from '../subcommand.ts';
 
@@ -76,8 +84,12 @@ const phases: readonly Phase<Join>[] = [
     for (const name of own) yield* writeCertificate(call, name, files.placeOf(data));
   }),
   controlPlanePhase('control-plane-prepare/kubeconfig', 'Writes the kubeconfigs', function* (data) {
-    yield* data.call.say('[kubeconfig] Generating kubeconfig files', '[kubeconfig] Using kubeconfig folder "/etc/kubernetes"');
-    for (const name of ['admin', 'controller-manager', 'scheduler'] as const) yield* writeKubeconfig(data.call, name, files.placeOf(data));
+    yield* data.call.say(
+      '[kubeconfig] Generating kubeconfig files',
+      '[kubeconfig] Using kubeconfig folder "/etc/kubernetes"',
+    );
+    for (const name of ['admin', 'controller-manager', 'scheduler'] as const)
+      yield* writeKubeconfig(data.call, name, files.placeOf(data));
   }),
   controlPlanePhase('control-plane-prepare/control-plane', 'Writes the static pods', function* (data) {
     yield* data.call.say(`[control-plane] Using manifest folder "${MANIFESTS}"`);
@@ -88,18 +100,31 @@ const phases: readonly Phase<Join>[] = [
   }),
   { name: 'kubelet-start', summary: 'Starts the kubelet, which asks for its certificate', run: startKubelet },
   { ...controlPlanePhase('etcd-join', 'Adds a member to etcd', joinEtcd), isIn: hasOwnPhases },
-  { name: 'kubelet-wait-bootstrap', summary: 'Waits until the kubelet has its certificate', run: awaitKubelet, isIn: hasOwnPhases },
   {
-    ...controlPlanePhase('control-plane-join/etcd', 'Adds a member to etcd, unless the phase etcd-join exists', function* (data) {
-      if (!hasOwnPhases(data.call.release)) yield* joinEtcd(data);
-    }),
+    name: 'kubelet-wait-bootstrap',
+    summary: 'Waits until the kubelet has its certificate',
+    run: awaitKubelet,
+    isIn: hasOwnPhases,
+  },
+  {
+    ...controlPlanePhase(
+      'control-plane-join/etcd',
+      'Adds a member to etcd, unless the phase etcd-join exists',
+      function* (data) {
+        if (!hasOwnPhases(data.call.release)) yield* joinEtcd(data);
+      },
+    ),
     isIn: (kubeadm) => !kubeadm.has('KubeadmWithoutOldEtcdPhase'),
   },
   controlPlanePhase('control-plane-join/mark-control-plane', 'Gives the Node its labels and taint', ({ call, join }) =>
     files.markControlPlane(call, openApi(call, ADMIN_CONF), join.nodeRegistration),
   ),
   controlPlanePhase('wait-control-plane', 'Waits for the static pods', (data) =>
-    files.waitForControlPlane(data, openApi(data.call, ADMIN_CONF), data.join.timeouts.controlPlaneComponentHealthCheck),
+    files.waitForControlPlane(
+      data,
+      openApi(data.call, ADMIN_CONF),
+      data.join.timeouts.controlPlaneComponentHealthCheck,
+    ),
   ),
 ];
 
@@ -151,7 +176,9 @@ function* preflight(data: Join): Task<void> {
   const { cluster } = yield* findCluster(data);
   if (controlPlane === undefined) return;
   const missing =
-    controlPlane.certificateKey === undefined ? sharedFiles(cluster).find(([, path]) => call.readFile(path) === undefined) : undefined;
+    controlPlane.certificateKey === undefined
+      ? sharedFiles(cluster).find(([, path]) => call.readFile(path) === undefined)
+      : undefined;
   const problem =
     cluster.controlPlaneEndpoint === undefined
       ? "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
@@ -179,12 +206,18 @@ function* startKubelet(data: Join): Task<void> {
   const { api } = yield* findCluster(data);
   const { server, authority, token } = api.credentials;
   const node = yield* api.get(nodes, undefined, registration.name);
-  if (node.ok && node.value.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true)
+  if (
+    node.ok &&
+    node.value.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true
+  )
     fail(
       `a Node with name "${registration.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
   const configuration = yield* files.storedKubeletConfiguration(api, `${FETCHING}failed to get component configs`);
-  call.writeFile(BOOTSTRAP_CONF, kubeconfigText({ server, authority, userName: 'tls-bootstrap-token-user', user: { token } }));
+  call.writeFile(
+    BOOTSTRAP_CONF,
+    kubeconfigText({ server, authority, userName: 'tls-bootstrap-token-user', user: { token } }),
+  );
   if (call.readFile(`${PKI}/ca.crt`) === undefined) call.writeFile(`${PKI}/ca.crt`, authority, 0o644);
   yield* files.writeKubeletConfiguration(call, configuration, registration.criSocket);
   yield* files.writeKubeletFlags(call, registration, controlPlane === undefined ? registration.taints : []);
@@ -200,7 +233,8 @@ function* awaitKubelet(data: Join): Task<void> {
   if (call.isOn('dry-run')) return;
   yield* call.say('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
   const joined = yield* waitFor<unknown>(call, millisOf(timeouts.tlsBootstrap), function* () {
-    if (call.readFile(KUBELET_CONF) === undefined) return notYet('the kubelet has no certificate. See: kubectl get csr');
+    if (call.readFile(KUBELET_CONF) === undefined)
+      return notYet('the kubelet has no certificate. See: kubectl get csr');
     return yield* api.get(nodes, undefined, registration.name);
   });
   call.process.files.remove(BOOTSTRAP_CONF);
@@ -210,7 +244,8 @@ function* awaitKubelet(data: Join): Task<void> {
 function* joinEtcd(data: JoiningControlPlane): Task<void> {
   const { call } = data;
   const text = files.manifestFor(data, 'etcd', { joins: true });
-  if (text === undefined) return yield* call.say('[control-plane-join] Using external etcd - no local stacked instance added');
+  if (text === undefined)
+    return yield* call.say('[control-plane-join] Using external etcd - no local stacked instance added');
   const failure = 'error creating local etcd static pod manifest file';
   must(yield* changeOwnMember(call, 'memberAdd'), failure);
   yield* call.say('[etcd] Announced new etcd member joining to the existing etcd cluster');
@@ -226,7 +261,11 @@ export function* changeOwnMember(call: Call, change: MemberChange): Task<typeof 
   if (call.isOn('dry-run')) return DONE;
   const { sim, ctx } = call;
   const surroundings = surroundingsOf(sim.machine);
-  const order = { member: surroundings.member, others: () => surroundings.otherMembers(), endUs: sim.clock.nowUs + 120_000_000 };
+  const order = {
+    member: surroundings.member,
+    others: () => surroundings.otherMembers(),
+    endUs: sim.clock.nowUs + 120_000_000,
+  };
   const outcome = yield* changeMember(sim, ctx, change, order);
   return outcome.ok ? DONE : notYet(outcome.problem);
 }

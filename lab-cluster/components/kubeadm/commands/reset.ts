@@ -58,7 +58,10 @@ export const reset = workflowCommand<Reset>({
   *prepare(call) {
     yield* call.process.work(1);
     const manifest = call.readFile(`${MANIFESTS}/etcd.yaml`);
-    return { call, etcdFolder: manifest && (/path: (\/[^\s,]+)\n(?:.*\n)? +name: etcd-data/.exec(manifest)?.[1] ?? '/var/lib/etcd') };
+    return {
+      call,
+      etcdFolder: manifest && (/path: (\/[^\s,]+)\n(?:.*\n)? +name: etcd-data/.exec(manifest)?.[1] ?? '/var/lib/etcd'),
+    };
   },
   finish: ({ call }) =>
     call.say(
@@ -80,9 +83,14 @@ export function* confirm({ process }: Call, action: string): Task<void> {
 
 function* removeMember({ call, etcdFolder }: Reset): Task<void> {
   if (etcdFolder === undefined)
-    return yield* call.logWarning('removeetcdmember.go:105', '[reset] No kubeadm config, using etcd pod spec to get data directory');
+    return yield* call.logWarning(
+      'removeetcdmember.go:105',
+      '[reset] No kubeadm config, using etcd pod spec to get data directory',
+    );
   if (call.isOn('dry-run'))
-    return yield* call.say(`[dryrun] Would remove the etcd member, and delete contents of the etcd data directory: ${etcdFolder}`);
+    return yield* call.say(
+      `[dryrun] Would remove the etcd member, and delete contents of the etcd data directory: ${etcdFolder}`,
+    );
   if (surroundingsOf(call.sim.machine).otherMembers().length > 0) {
     const removed = yield* changeOwnMember(call, 'memberRemove');
     if (!removed.ok)
@@ -101,7 +109,12 @@ function* cleanUp({ call }: Reset): Task<void> {
     process: { files },
     ctx,
   } = call;
-  const folders = [MANIFESTS, KUBELET_FOLDER, call.flag('cert-dir'), ...(call.isOn('cleanup-tmp-dir') ? ['/etc/kubernetes/tmp'] : [])];
+  const folders = [
+    MANIFESTS,
+    KUBELET_FOLDER,
+    call.flag('cert-dir'),
+    ...(call.isOn('cleanup-tmp-dir') ? ['/etc/kubernetes/tmp'] : []),
+  ];
   const deleting = [`contents of directories: [${folders.join(' ')}]`, `files: [${KUBECONFIGS.join(' ')}]`];
   if (call.isOn('dry-run'))
     return yield* call.say(
@@ -109,7 +122,10 @@ function* cleanUp({ call }: Reset): Task<void> {
       '[dryrun] Would remove Kubernetes-managed containers',
       ...deleting.map((what) => `[dryrun] Would delete ${what}`),
     );
-  yield* call.say('[reset] Stopping the kubelet service', `[reset] Unmounting mounted directories in "${KUBELET_FOLDER}"`);
+  yield* call.say(
+    '[reset] Stopping the kubelet service',
+    `[reset] Unmounting mounted directories in "${KUBELET_FOLDER}"`,
+  );
   systemdOf(machine)?.stop('kubelet', ctx);
   yield* call.process.sleep(100);
   yield* removeContainers(call);
@@ -122,12 +138,17 @@ function* cleanUp({ call }: Reset): Task<void> {
 }
 
 function* removeContainers(call: Call): Task<void> {
-  const problem = yield* runtimeProblem(call, call.flag('cri-socket') || defaultNode(call, '').nodeRegistration.criSocket);
-  if (problem !== undefined) return yield* call.logWarning('cleanupnode.go:104', `[reset] Failed to remove containers: ${problem}`);
+  const problem = yield* runtimeProblem(
+    call,
+    call.flag('cri-socket') || defaultNode(call, '').nodeRegistration.criSocket,
+  );
+  if (problem !== undefined)
+    return yield* call.logWarning('cleanupnode.go:104', `[reset] Failed to remove containers: ${problem}`);
   const runtime = runtimeClient(call);
   const sandboxes = yield* runtime.call(call.ctx, 'ListPodSandboxes', {});
   for (const { id: sandboxId } of sandboxes.ok ? sandboxes.value : [])
-    for (const step of ['StopPodSandbox', 'RemovePodSandbox'] as const) yield* runtime.call(call.ctx, step, { sandboxId });
+    for (const step of ['StopPodSandbox', 'RemovePodSandbox'] as const)
+      yield* runtime.call(call.ctx, step, { sandboxId });
 }
 
 function empty(files: Files, folder: string): void {

@@ -41,7 +41,8 @@ const create: Subcommand = {
     const api = apiOf(call);
     checkToken(order);
     const key = call.flag('certificate-key');
-    if (key !== '' && !call.isOn('print-join-command')) fail('cannot use --certificate-key without --print-join-command');
+    if (key !== '' && !call.isOn('print-join-command'))
+      fail('cannot use --certificate-key without --print-join-command');
     yield* storeToken(call, api, order, { mustBeNew: true });
     const command = `${joinCommand(api.credentials, token).join(' ')} ${key === '' ? '' : `--control-plane --certificate-key ${key}`}`;
     yield* call.say(call.isOn('print-join-command') ? command : token);
@@ -53,11 +54,13 @@ const remove: Subcommand = {
   summary: 'Deletes tokens',
   operands: '[token-value] ...',
   *run(call) {
-    if (call.operands.length === 0) fail(`missing argument; 'token delete' is missing token of form ${TOKEN_FORM} or ${ID_FORM}`);
+    if (call.operands.length === 0)
+      fail(`missing argument; 'token delete' is missing token of form ${TOKEN_FORM} or ${ID_FORM}`);
     const api = apiOf(call);
     for (const word of call.operands) {
       const id =
-        (TOKEN.exec(word) ?? /^([a-z0-9]{6})$/.exec(word))?.[1] ?? fail(`given token didn't match pattern ${TOKEN_FORM} or ${ID_FORM}`);
+        (TOKEN.exec(word) ?? /^([a-z0-9]{6})$/.exec(word))?.[1] ??
+        fail(`given token didn't match pattern ${TOKEN_FORM} or ${ID_FORM}`);
       must(yield* api.delete(secrets, NAMESPACE, `bootstrap-token-${id}`), `failed to delete bootstrap token "${id}"`);
       yield* call.say(`bootstrap token "${id}" deleted`);
     }
@@ -74,7 +77,11 @@ export const token: Subcommand = {
   subcommands: [
     create,
     remove,
-    { name: 'generate', summary: 'Prints a random token, and does not store it', run: (call) => call.say(newToken(call)) },
+    {
+      name: 'generate',
+      summary: 'Prints a random token, and does not store it',
+      run: (call) => call.say(newToken(call)),
+    },
     {
       name: 'list',
       summary: 'Lists the tokens',
@@ -122,5 +129,6 @@ function* list(call: Call): Task<void> {
     description ?? '<none>',
     groups?.join() ?? '<none>',
   ]);
-  if (rows.length > 0) yield* call.say(...columns([['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'], ...rows]));
+  if (rows.length > 0)
+    yield* call.say(...columns([['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'], ...rows]));
 }

@@ -1,4 +1,5 @@
-// `kubeadm upgrade plan`: says which versions run, and to which one the cluster can go. Models cmd/kubeadm/app/cmd/upgrade/plan.go.
+// `kubeadm upgrade plan`: says which versions run, and to which one the cluster can go. Models
+// cmd/kubeadm/app/cmd/upgrade/plan.go.
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -20,7 +21,12 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
     operands: [wanted],
   } = call;
   yield* call.say('[preflight] Running pre-flight checks.');
-  const { kubernetesVersion: current } = yield* storedConfiguration(call, api, 'upgrade/config', '[upgrade/init config] FATAL: ');
+  const { kubernetesVersion: current } = yield* storedConfiguration(
+    call,
+    api,
+    'upgrade/config',
+    '[upgrade/init config] FATAL: ',
+  );
   yield* checkHealth(call, api);
   const stable = versionOf(wanted ?? 'stable', release);
   const patch = versionOf(wanted ?? `stable-1.${minorOf(current)}`, release);
@@ -28,7 +34,11 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   checkSimulated(stable);
   const remote = versionOf('stable', NEWEST_RELEASE);
   if (wanted === undefined && stable !== remote)
-    yield* call.logWarning('version.go:260', `remote version is much newer: ${remote}; falling back to: stable-${release.minor}`, 'I');
+    yield* call.logWarning(
+      'version.go:260',
+      `remote version is much newer: ${remote}; falling back to: stable-${release.minor}`,
+      'I',
+    );
   yield* call.say(
     '[upgrade] Fetching available versions to upgrade to',
     `[upgrade/versions] Cluster version: ${current.slice(1)}`,
@@ -73,13 +83,20 @@ function offer(call: Call, running: readonly Running[], target: string, descript
     '',
     `Upgrade to the latest ${description}:`,
     '',
-    ...columns([HEAD, ...[...COMPONENTS, 'kube-proxy'].flatMap((name) => rows(name)), ...rows('CoreDNS', images.coredns), ...etcd]),
+    ...columns([
+      HEAD,
+      ...[...COMPONENTS, 'kube-proxy'].flatMap((name) => rows(name)),
+      ...rows('CoreDNS', images.coredns),
+      ...etcd,
+    ]),
     '',
     'You can now apply the upgrade by executing the following command:',
     '',
     `\tkubeadm upgrade apply ${target}`,
     '',
-    ...(isNewer(target, own) ? [`Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.`, ''] : []),
+    ...(isNewer(target, own)
+      ? [`Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.`, '']
+      : []),
     '_'.repeat(69),
     '',
   ];

@@ -77,13 +77,15 @@ test('a cluster goes through all minors under traffic, is saved half-way, and lo
   let shell = start(options);
   shell.run(`kubectl apply -f application.yaml; kubectl expose deployment web --port 80 --type NodePort
     kubectl create pdb web --selector app=web --min-available 1; kubectl create secret generic key --from-literal a=b; sleep 25`);
-  const revisions = (): string => shell.run('kubectl get replicasets,controllerrevisions -o name; kubectl get pods -l app=agent -o name');
+  const revisions = (): string =>
+    shell.run('kubectl get replicasets,controllerrevisions -o name; kubectl get pods -l app=agent -o name');
   const [before, revisionsBefore] = [shell.watched.objects, revisions()];
   const failures: string[] = [];
   const send = (): string => shell.run('kubelab traffic start service/web --rate 2');
   const stop = (): void => {
     shell.run('kubelab traffic stop; sleep 3');
-    for (const { result, loss } of shell.cluster.parts.packets.requests.after(0)) failures.push(result?.failure ?? lossText(loss));
+    for (const { result, loss } of shell.cluster.parts.packets.requests.after(0))
+      failures.push(result?.failure ?? lossText(loss));
   };
   send();
   for (const { minor } of RELEASES.slice(1)) {
@@ -93,7 +95,10 @@ test('a cluster goes through all minors under traffic, is saved half-way, and lo
       // A restored cluster starts all its containers again.
       stop();
       shell = start({ ...options, kubernetes: 'latest' }, shell);
-      expect([presentRelease(shell.cluster.parts).version, shell.run(KUBELETS)]).toEqual(['v1.36.4', 'v1.36.4 v1.36.4 v1.35.8']);
+      expect([presentRelease(shell.cluster.parts).version, shell.run(KUBELETS)]).toEqual([
+        'v1.36.4',
+        'v1.36.4 v1.36.4 v1.35.8',
+      ]);
       send();
     }
   }
@@ -103,35 +108,53 @@ test('a cluster goes through all minors under traffic, is saved half-way, and lo
   const after = watched.objects;
   // Drains replace pods, and events expire.
   const lasting = [...before].filter(([name]) => !/^(?:pods|events)\//.test(name));
-  expect(lasting.filter(([name, { metadata }]) => after.get(name)?.metadata.uid !== metadata.uid).map(([name]) => name)).toEqual([]);
+  expect(
+    lasting.filter(([name, { metadata }]) => after.get(name)?.metadata.uid !== metadata.uid).map(([name]) => name),
+  ).toEqual([]);
   expect(failures.filter((failure) => failure !== '')).toEqual([]);
   expect(Math.min(lasting.length, failures.length)).toBeGreaterThan(200);
   expect(revisions()).toBe(revisionsBefore);
   const { minor, newestPatch, images } = NEWEST_RELEASE.table;
-  const tags = run(`${KUBELETS}; echo; kubectl -n kube-system get pods -o jsonpath='{.items[*].spec.containers[*].image}'`);
-  expect(new Set(tags.replace(/\S+:/g, '').split(/\s/))).toEqual(new Set([`v${minor}.${newestPatch}`, images.coredns, images.etcd]));
+  const tags = run(
+    `${KUBELETS}; echo; kubectl -n kube-system get pods -o jsonpath='{.items[*].spec.containers[*].image}'`,
+  );
+  expect(new Set(tags.replace(/\S+:/g, '').split(/\s/))).toEqual(
+    new Set([`v${minor}.${newestPatch}`, images.coredns, images.etcd]),
+  );
   expect(run('kubectl -n kube-system get configmap kube-proxy -o yaml')).toContain('mode: iptables');
-  expect(run('ssh -n control-plane cat /etc/kubernetes/manifests/kube-controller-manager.yaml')).not.toContain('flexvolume');
-  run('kubectl label networkpolicy sloppy still=valid; kubectl apply -f newer.yaml; kubectl wait pod/reader --for condition=Ready');
+  expect(run('ssh -n control-plane cat /etc/kubernetes/manifests/kube-controller-manager.yaml')).not.toContain(
+    'flexvolume',
+  );
+  run(
+    'kubectl label networkpolicy sloppy still=valid; kubectl apply -f newer.yaml; kubectl wait pod/reader --for condition=Ready',
+  );
   expect(run('kubectl exec reader -- ls /site/etc/nginx')).toContain('nginx.conf');
   expect(run('kubectl create configmap new -o jsonpath={.metadata.labels.team}')).toBe('shop');
 });
 
 test('kubeadm refuses to skip a minor, and a kubelet that is upgraded too early does not start', () => {
   const { run } = start({ preset: 'kubeadm', workers: 1, featureGates: { ImageVolume: true } });
-  expect(run('ssh -n control-plane "grep -l ImageVolume /etc/kubernetes/manifests/* /var/lib/kubelet/config.yaml" | wc -l')).toBe('4');
+  expect(
+    run('ssh -n control-plane "grep -l ImageVolume /etc/kubernetes/manifests/* /var/lib/kubelet/config.yaml" | wc -l'),
+  ).toBe('4');
   const plan = (minor: string): string =>
     run(`${install('control-plane', minor, 'kubeadm')}; ssh -n control-plane kubeadm upgrade plan || true`);
   expect(plan('1.36')).toContain('control plane version >= 1.35.0. Current version: v1.34.9');
-  expect(plan('1.35')).toMatch(/apply v1\.34\.11.*latest stable version.*v1\.12\.1 +v1\.13\.1.*3\.6\.5-0 +3\.6\.6-0.*apply v1\.35\.8/s);
+  expect(plan('1.35')).toMatch(
+    /apply v1\.34\.11.*latest stable version.*v1\.12\.1 +v1\.13\.1.*3\.6\.5-0 +3\.6\.6-0.*apply v1\.35\.8/s,
+  );
   const why = (script: string): string => run(`${script}; sleep 15; kubelab why node/node-1 || true`);
   expect(why(`${install('node-1', '1.35', 'kubelet')}; ssh -n node-1 systemctl restart kubelet`)).toMatch(
     /unknown flag: --pod-infra-container-image.*Kubernetes 1\.35 removed this flag\. Run "kubeadm upgrade"/s,
   );
-  expect(why(`${install('node-1', '1.35', 'kubeadm')}; ssh -n node-1 kubeadm upgrade node`)).toContain('version skew policy forbids');
+  expect(why(`${install('node-1', '1.35', 'kubeadm')}; ssh -n node-1 kubeadm upgrade node`)).toContain(
+    'version skew policy forbids',
+  );
   run(`ssh -n node-1 "printf 'apiVersion: kubeadm.k8s.io/v1beta3\\nkind: InitConfiguration' > old.yaml"`);
   const validate = (minor: string, flags = ''): string =>
-    run(`${install('node-1', minor, 'kubeadm')}; ssh -n node-1 kubeadm config validate --config old.yaml ${flags} || true`);
+    run(
+      `${install('node-1', minor, 'kubeadm')}; ssh -n node-1 kubeadm config validate --config old.yaml ${flags} || true`,
+    );
   expect(validate('1.35', '--allow-deprecated-api')).toContain('unknown flag');
   expect(validate('1.36')).toMatch(/deprecated API spec.*\nok$/);
   expect(validate('1.36', '--allow-deprecated-api')).toBe('ok');
@@ -146,7 +169,9 @@ test('the add-ons wait for the last control-plane node, and a later worker has t
     ssh -n $node 'echo KUBELET_EXTRA_ARGS=--file-check-frequency=1s > /etc/default/kubelet; systemctl restart kubelet'; done`);
   const upgrade = (node: string, how: string): string =>
     shell.run(`${install(node, '1.37', 'kubeadm')}; ssh -n ${node} kubeadm upgrade ${how}`);
-  expect(upgrade('control-plane', 'apply -y v1.37.3')).toContain('[control-plane-2 control-plane-3] have not been upgraded');
+  expect(upgrade('control-plane', 'apply -y v1.37.3')).toContain(
+    '[control-plane-2 control-plane-3] have not been upgraded',
+  );
   expect(shell.run('etcdctl endpoint status --cluster | cut -d, -f3 | sort | xargs')).toBe('3.6.8 3.6.8 3.7.0');
   upgrade('control-plane-2', 'node');
   expect(presentRelease(shell.cluster.parts).minor).toBe('1.36');
@@ -155,10 +180,12 @@ test('the add-ons wait for the last control-plane node, and a later worker has t
   expect(start(options, shell).run(KUBELETS)).toBe('v1.36.3 v1.36.3 v1.36.3 v1.37.3');
 });
 
-test.each(['lessons/44-upgrades/lesson', 'exam-tasks/upgrade-control-plane', 'exam-tasks/upgrade-worker', 'exam-tasks/install-packages'])(
-  '%s installs the newest minor',
-  (name) => {
-    const text = readFileSync(new URL(`../../../../walkthroughs/${name}.yaml`, import.meta.url), 'utf8');
-    expect(text).toContain(`kubeadm=${NEWEST_RELEASE.minor}.`);
-  },
-);
+test.each([
+  'lessons/44-upgrades/lesson',
+  'exam-tasks/upgrade-control-plane',
+  'exam-tasks/upgrade-worker',
+  'exam-tasks/install-packages',
+])('%s installs the newest minor', (name) => {
+  const text = readFileSync(new URL(`../../../../walkthroughs/${name}.yaml`, import.meta.url), 'utf8');
+  expect(text).toContain(`kubeadm=${NEWEST_RELEASE.minor}.`);
+});

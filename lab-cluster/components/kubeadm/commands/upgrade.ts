@@ -1,4 +1,5 @@
-// `kubeadm upgrade`: takes the control plane and the files of a node to another release. Models cmd/kubeadm/app/cmd/upgrade.
+// `kubeadm upgrade`: takes the control plane and the files of a node to another release. Models
+// cmd/kubeadm/app/cmd/upgrade.
 import type { Task } from '../../../base/sim/sim.ts';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { unifiedDiff } from '../../../unix/tools/text/diff/unified.ts';
@@ -63,9 +64,12 @@ const kubeconfig: Phase<Upgrade> = {
     const text = call.readFile(KUBELET_CONF) ?? '';
     const server = /server: (\S+)/.exec(text)?.[1];
     const own = `https://${local.advertiseAddress}:${local.bindPort}`;
-    const isBalanced = ['', `:${local.bindPort}`].some((port) => server === `https://${controlPlaneEndpoint}${port}`) && server !== own;
+    const isBalanced =
+      ['', `:${local.bindPort}`].some((port) => server === `https://${controlPlaneEndpoint}${port}`) && server !== own;
     if (isBalanced && call.isOn('dry-run'))
-      yield* call.say(`[dryrun] Would change the Server URL from "${server}" to "${own}" in ${KUBELET_CONF} and try to restart kubelet`);
+      yield* call.say(
+        `[dryrun] Would change the Server URL from "${server}" to "${own}" in ${KUBELET_CONF} and try to restart kubelet`,
+      );
     else if (isBalanced) {
       call.writeFile(KUBELET_CONF, text.replace(`server: ${server}`, `server: ${own}`));
       yield* files.restartKubelet(call);
@@ -78,7 +82,9 @@ const kubeletConfig: Phase<Upgrade> = {
   name: 'kubelet-config',
   summary: "Writes the kubelet's configuration from the ConfigMap kubelet-config",
   *run({ call, api }) {
-    const suffix = call.release.has('KubeadmDatedKubeletBackup') ? `-${stampOf(call)}` : call.sim.rng.below(1_000_000_000);
+    const suffix = call.release.has('KubeadmDatedKubeletBackup')
+      ? `-${stampOf(call)}`
+      : call.sim.rng.below(1_000_000_000);
     const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-config${suffix}/config.yaml`;
     const text = yield* files.storedKubeletConfiguration(api, 'failed to get component configs');
     if (!call.isOn('dry-run')) call.writeFile(backup, call.readFile(`${files.KUBELET_FOLDER}/config.yaml`) ?? '');
@@ -106,11 +112,14 @@ const postUpgrade: Phase<Upgrade> = {
     const stale = call.release.table.staleKubeletFlags;
     if (stale === undefined) return;
     if (call.isOn('dry-run'))
-      return yield* call.say(`[dryrun] Would remove unwanted kubelet flags [${stale.join(' ')}] from kubeadm-flags.env`);
+      return yield* call.say(
+        `[dryrun] Would remove unwanted kubelet flags [${stale.join(' ')}] from kubeadm-flags.env`,
+      );
     const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-env${call.sim.rng.below(1_000_000_000)}/kubeadm-flags.env`;
     yield* call.say(`[upgrade] Backing up kubelet env file to ${backup}`);
     const path = files.FLAGS_FILE;
-    const text = call.readFile(path) ?? fail(`error backing up the kubelet env file: open ${path}: no such file or directory`);
+    const text =
+      call.readFile(path) ?? fail(`error backing up the kubelet env file: open ${path}: no such file or directory`);
     call.writeFile(backup, text);
     const flags = /^KUBELET_KUBEADM_ARGS=(.*)/m.exec(text)?.[1]?.match(/[^\s"]+/g) ?? [];
     const kept = flags.filter((flag) => !stale.some((name) => flag.startsWith(`--${name}=`)));
@@ -131,17 +140,29 @@ const apply = workflowCommand<Upgrade>({
   phases: [
     { name: 'preflight', summary: 'Checks the cluster and the version, and pulls the images', run: checkUpgrade },
     controlPlane,
-    { name: 'upload-config/kubeadm', summary: 'Writes the ConfigMap kubeadm-config', run: (data) => uploadConfiguration(data, data.api) },
+    {
+      name: 'upload-config/kubeadm',
+      summary: 'Writes the ConfigMap kubeadm-config',
+      run: (data) => uploadConfiguration(data, data.api),
+    },
     {
       name: 'upload-config/kubelet',
       summary: 'Writes the ConfigMap kubelet-config',
       *run({ call, api }) {
-        yield* uploadKubelet(call, api, yield* files.storedKubeletConfiguration(api, 'failed to get component configs'));
+        yield* uploadKubelet(
+          call,
+          api,
+          yield* files.storedKubeletConfiguration(api, 'failed to get component configs'),
+        );
       },
     },
     kubeconfig,
     kubeletConfig,
-    { name: 'bootstrap-token', summary: 'Writes the rights for joining', run: ({ call, api }) => allowJoining(call, api) },
+    {
+      name: 'bootstrap-token',
+      summary: 'Writes the rights for joining',
+      run: ({ call, api }) => allowJoining(call, api),
+    },
     ...addons,
     postUpgrade,
   ],
@@ -173,7 +194,8 @@ const node = workflowCommand<Upgrade>({
       summary: 'Pulls the images of a control-plane node',
       *run({ call, cluster, isControlPlane }) {
         yield* call.say('[upgrade/preflight] Running pre-flight checks');
-        if (isControlPlane) yield* pullImages(call, cluster, defaultNode(call, '').nodeRegistration, 'upgrade/preflight');
+        if (isControlPlane)
+          yield* pullImages(call, cluster, defaultNode(call, '').nodeRegistration, 'upgrade/preflight');
         else yield* call.say('[upgrade/preflight] Skipping prepull. Not a control plane node.');
       },
     },
@@ -197,7 +219,10 @@ const node = workflowCommand<Upgrade>({
 export const upgrade: Subcommand = {
   name: 'upgrade',
   summary: 'Upgrades the cluster to another release',
-  flags: { config: { type: 'string' }, kubeconfig: { type: 'string', default: ADMIN_CONF, help: 'The kubeconfig of an administrator.' } },
+  flags: {
+    config: { type: 'string' },
+    kubeconfig: { type: 'string', default: ADMIN_CONF, help: 'The kubeconfig of an administrator.' },
+  },
   subcommands: [
     apply,
     {
@@ -227,7 +252,8 @@ function* readCluster(given: Call, api: Api, prefix: string, failure: string): T
   const cluster = yield* storedConfiguration(call, api, prefix, failure);
   const manifest = call.readFile(API_MANIFEST);
   const [, advertiseAddress, port] = /advertise-address\.endpoint: ([\d.]+):(\d+)/.exec(manifest ?? '') ?? [];
-  const local: LocalEndpoint = advertiseAddress === undefined ? endpointOfFlags(call) : { advertiseAddress, bindPort: Number(port) };
+  const local: LocalEndpoint =
+    advertiseAddress === undefined ? endpointOfFlags(call) : { advertiseAddress, bindPort: Number(port) };
   return { call, api, cluster, local, current: cluster.kubernetesVersion, isControlPlane: manifest !== undefined };
 }
 

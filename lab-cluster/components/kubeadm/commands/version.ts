@@ -16,7 +16,9 @@ export const version: Subcommand = {
       platform: 'linux/amd64',
     };
     const clientVersion = { major, minor, ...build };
-    const fields = Object.entries(clientVersion).map(([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:"${value}"`);
+    const fields = Object.entries(clientVersion).map(
+      ([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:"${value}"`,
+    );
     const texts = new Map([
       ['', `kubeadm version: &version.Info{${fields.join(', ')}}`],
       ['short', call.release.version],

@@ -1,4 +1,5 @@
-// Reads the file of `--config`: its documents by kind, checked against their fields. Models cmd/kubeadm/app/util/config.
+// Reads the file of `--config`: its documents by kind, checked against their fields. Models
+// cmd/kubeadm/app/util/config.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -15,7 +16,12 @@ const OTHER_KINDS = ['KubeletConfiguration', 'KubeProxyConfiguration', 'ResetCon
 /** The flags that may stand beside --config. */
 const BESIDE_CONFIG =
   /^(?:allow-deprecated-api|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|patches|print-.*|skip-.*|upload-certs|v|yes)$/;
-const GO_TYPES: Readonly<Record<string, string>> = { duration: 'string', list: 'a list', strings: '[]string', struct: 'a map of fields' };
+const GO_TYPES: Readonly<Record<string, string>> = {
+  duration: 'string',
+  list: 'a list',
+  strings: '[]string',
+  struct: 'a map of fields',
+};
 
 /** Without the flag there are none. `isStrict`: an unknown field is an error, and no warning. */
 export function* readDocuments(call: Call, { isStrict } = { isStrict: false }): Task<Documents> {
@@ -23,18 +29,28 @@ export function* readDocuments(call: Call, { isStrict } = { isStrict: false }): 
   if (path === '') return new Map();
   const mixed = call.given.filter((name) => !BESIDE_CONFIG.test(name)).toSorted();
   if (mixed.length > 0) fail(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
-  const text = call.readFile(path) ?? fail(`unable to read config from "${path}" : open ${path}: no such file or directory`);
+  const text =
+    call.readFile(path) ?? fail(`unable to read config from "${path}" : open ${path}: no such file or directory`);
   return yield* parseDocuments(call, text, { isStrict });
 }
 
-export function* parseDocuments(call: Call, text: string, { isStrict }: { readonly isStrict: boolean }): Task<Documents> {
+export function* parseDocuments(
+  call: Call,
+  text: string,
+  { isStrict }: { readonly isStrict: boolean },
+): Task<Documents> {
   const documents = new Map<string, Fields>();
   for (const part of text.split(/^---.*$/m)) {
     const read = readYaml(part);
-    if (!read.ok) fail(`could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: ${read.problem}`);
+    if (!read.ok)
+      fail(
+        `could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: ${read.problem}`,
+      );
     if (read.value === null) continue;
     const document = isPlainObject(read.value) ? read.value : {};
-    const [apiVersion = '', kind = ''] = ['apiVersion', 'kind'].map((name) => (typeof document[name] === 'string' ? document[name] : ''));
+    const [apiVersion = '', kind = ''] = ['apiVersion', 'kind'].map((name) =>
+      typeof document[name] === 'string' ? document[name] : '',
+    );
     if (apiVersion === '' || kind === '') {
       const groupVersion = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
       fail(
@@ -54,7 +70,8 @@ function* checked(
 ): Task<Fields> {
   const [group, version] = apiVersion.split('/');
   const name = `schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}`;
-  const complain = (problem: string): Task<void> => (isStrict ? fail(problem) : call.logWarning('initconfiguration.go:332', problem));
+  const complain = (problem: string): Task<void> =>
+    isStrict ? fail(problem) : call.logWarning('initconfiguration.go:332', problem);
   const table = kubeadmTables.find((each) => each.kind === kind);
   if (table === undefined && OTHER_KINDS.includes(kind)) return written;
   const isOld = apiVersion === 'kubeadm.k8s.io/v1beta3';
@@ -64,7 +81,8 @@ function* checked(
         "'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.",
     );
   if (table === undefined || (apiVersion !== KUBEADM_API && !isOld)) fail(`unknown configuration ${name}`);
-  const validateWarns = call.release.has('KubeadmValidateWarns') && call.isGiven('config') && !call.isOn('allow-deprecated-api');
+  const validateWarns =
+    call.release.has('KubeadmValidateWarns') && call.isGiven('config') && !call.isOn('allow-deprecated-api');
   if (isOld && (!isStrict || validateWarns))
     yield* call.logWarning(
       'initconfiguration.go:332',
@@ -77,7 +95,8 @@ function* checked(
     yield* complain(
       `error unmarshaling configuration ${name}: strict decoding error: ${unknown.map((path) => `unknown field "${path}"`).join(', ')}`,
     );
-  for (const field of notSimulated) yield* call.warn(`kubelab: ${field} of ${kind} is not simulated, and has no effect`);
+  for (const field of notSimulated)
+    yield* call.warn(`kubelab: ${field} of ${kind} is not simulated, and has no effect`);
   return known(document, '', new Set(unknown)) as Fields;
 }
 
@@ -89,7 +108,8 @@ function typeProblem(kind: string, { path, found, wanted }: MistypedField): stri
 
 /** Without the unknown fields and the empty ones. */
 function known(value: unknown, place: string, unknown: ReadonlySet<string>): unknown {
-  if (Array.isArray(value)) return value.flatMap((item, index) => (item === null ? [] : [known(item, `${place}[${index}]`, unknown)]));
+  if (Array.isArray(value))
+    return value.flatMap((item, index) => (item === null ? [] : [known(item, `${place}[${index}]`, unknown)]));
   if (!isPlainObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, inner]) => {

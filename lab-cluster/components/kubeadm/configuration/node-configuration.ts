@@ -67,7 +67,12 @@ const TIMEOUTS = {
   upgradeManifests: '5m0s',
 };
 
-export const DEFAULT_TOKEN: TokenOrder = { groups: [TOKEN_HOLDERS], token: '', ttl: '24h0m0s', usages: ['signing', 'authentication'] };
+export const DEFAULT_TOKEN: TokenOrder = {
+  groups: [TOKEN_HOLDERS],
+  token: '',
+  ttl: '24h0m0s',
+  usages: ['signing', 'authentication'],
+};
 
 export const CONFIG_FLAG: Flags = { config: { type: 'string', help: 'A file with the configuration.' } };
 export const RUN_FLAGS: Flags = {

@@ -1,11 +1,17 @@
-// Makes the configuration of a run from the defaults, the file of `--config` and the flags, or reads it from the cluster.
+// Makes the configuration of a run from the defaults, the file of `--config` and the flags, or reads it from the
+// cluster.
 import { configMaps } from '../../../api/core/config-map/kind.ts';
 import { machineRelease } from '../../../api/shared/releases/process-release.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { NAMESPACE } from '../../addons/addon.ts';
 import { type Api, must } from '../api.ts';
-import { API_PORT, type ClusterConfiguration, DEFAULT_CONFIGURATION, withInstalledGates } from '../installed/cluster-configuration.ts';
+import {
+  API_PORT,
+  type ClusterConfiguration,
+  DEFAULT_CONFIGURATION,
+  withInstalledGates,
+} from '../installed/cluster-configuration.ts';
 import { type Call, fail } from '../subcommand.ts';
 import { type Documents, overlaid, parseDocuments } from './documents.ts';
 import {
@@ -35,11 +41,19 @@ export function initSettings(call: Call, documents: Documents): InitSettings {
     controlPlaneEndpoint: flag('control-plane-endpoint'),
     imageRepository: flag('image-repository'),
     kubernetesVersion: flag('kubernetes-version'),
-    networking: { dnsDomain: flag('service-dns-domain'), podSubnet: flag('pod-network-cidr'), serviceSubnet: flag('service-cidr') },
+    networking: {
+      dnsDomain: flag('service-dns-domain'),
+      podSubnet: flag('pod-network-cidr'),
+      serviceSubnet: flag('service-cidr'),
+    },
   });
   const cluster = withDocument(ofFlags, documents, call.release);
   const token = overlaid(DEFAULT_TOKEN, { token: flag('token'), ttl: flag('token-ttl') });
-  const base = { ...defaultNode(call, 'InitConfiguration'), bootstrapTokens: [token], localAPIEndpoint: endpointOfFlags(call) };
+  const base = {
+    ...defaultNode(call, 'InitConfiguration'),
+    bootstrapTokens: [token],
+    localAPIEndpoint: endpointOfFlags(call),
+  };
   const flagged = { ...registrationOfFlags(call), certificateKey: flag('certificate-key') };
   const given = overlaid<InitConfiguration>(overlaid(base, documents.get('InitConfiguration')), flagged);
   const init = { ...given, bootstrapTokens: given.bootstrapTokens.map((each) => overlaid(DEFAULT_TOKEN, each)) };
@@ -68,7 +82,10 @@ export function joinSettings(call: Call, documents: Documents): JoinConfiguratio
     ? { certificateKey: call.flag('certificate-key'), localAPIEndpoint: endpointOfFlags(call) }
     : undefined;
   const layers = [{ discovery, controlPlane }, document, registrationOfFlags(call)];
-  const given = layers.reduce<JoinConfiguration>(overlaid, { ...defaultNode(call, 'JoinConfiguration'), discovery: {} });
+  const given = layers.reduce<JoinConfiguration>(overlaid, {
+    ...defaultNode(call, 'JoinConfiguration'),
+    discovery: {},
+  });
   const join = overlaid(given, {
     discovery: { tlsBootstrapToken: given.discovery.tlsBootstrapToken ?? given.discovery.bootstrapToken?.token },
   });
@@ -77,7 +94,12 @@ export function joinSettings(call: Call, documents: Documents): JoinConfiguratio
 }
 
 /** `prefix`: of its lines, such as `upgrade`. */
-export function* storedConfiguration(call: Call, api: Api, prefix: string, failure: string): Task<ClusterConfiguration> {
+export function* storedConfiguration(
+  call: Call,
+  api: Api,
+  prefix: string,
+  failure: string,
+): Task<ClusterConfiguration> {
   yield* call.say(
     `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
     `[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
@@ -85,8 +107,14 @@ export function* storedConfiguration(call: Call, api: Api, prefix: string, failu
   const { data } = must(yield* api.get(configMaps, NAMESPACE, 'kubeadm-config'), `${failure}failed to get config map`);
   const text =
     data?.['ClusterConfiguration'] ??
-    fail(`${failure}unexpected error when reading kubeadm-config ConfigMap: ClusterConfiguration key value pair missing`);
-  const cluster = withDocument(DEFAULT_CONFIGURATION, yield* parseDocuments(call, text, { isStrict: false }), call.release);
+    fail(
+      `${failure}unexpected error when reading kubeadm-config ConfigMap: ClusterConfiguration key value pair missing`,
+    );
+  const cluster = withDocument(
+    DEFAULT_CONFIGURATION,
+    yield* parseDocuments(call, text, { isStrict: false }),
+    call.release,
+  );
   checkSupported(cluster.kubernetesVersion, call.release, failure);
   return cluster;
 }

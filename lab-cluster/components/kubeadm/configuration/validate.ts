@@ -7,7 +7,13 @@ import { parseCidr, parseIp } from '../../../base/text/ip.ts';
 import { SIMULATED_MINORS } from '../../node/packages/catalogue.ts';
 import type { ClusterConfiguration } from '../installed/cluster-configuration.ts';
 import { fail } from '../subcommand.ts';
-import type { InitConfiguration, JoinConfiguration, LocalEndpoint, Registration, TokenOrder } from './node-configuration.ts';
+import type {
+  InitConfiguration,
+  JoinConfiguration,
+  LocalEndpoint,
+  Registration,
+  TokenOrder,
+} from './node-configuration.ts';
 
 export const TOKEN_FORM = '"\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"';
 
@@ -27,7 +33,9 @@ export function versionOf(written: string, kubeadm: Release): string {
     return `v${minor}.${releaseNamed(minor)?.table.newestPatch ?? 0}`;
   }
   if (/^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(written)) return written.replace(/^v?/, 'v');
-  return fail(`version "${written}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
+  return fail(
+    `version "${written}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+  );
 }
 
 export function minorOf(release: string): number {
@@ -35,7 +43,8 @@ export function minorOf(release: string): number {
 }
 
 export function checkSimulated(version: string): void {
-  if (releaseOfVersion(version) === undefined) fail(`kubelab does not simulate Kubernetes ${version}, only ${SIMULATED_MINORS}`);
+  if (releaseOfVersion(version) === undefined)
+    fail(`kubelab does not simulate Kubernetes ${version}, only ${SIMULATED_MINORS}`);
 }
 
 /** This is what stops an upgrade that skips a minor release. `failure` begins the error. */
@@ -66,8 +75,12 @@ export function checkJoin({
   discovery: { bootstrapToken, file, tlsBootstrapToken = '' },
 }: JoinConfiguration): void {
   if (controlPlane !== undefined) checkEndpoint(controlPlane.localAPIEndpoint);
-  const problems = [...registrationProblems(nodeRegistration), ...keyProblems('controlPlane.certificateKey', controlPlane?.certificateKey)];
-  const add = (field: string, value: string, detail: string): number => problems.push(wrong(`discovery${field}`, value, detail));
+  const problems = [
+    ...registrationProblems(nodeRegistration),
+    ...keyProblems('controlPlane.certificateKey', controlPlane?.certificateKey),
+  ];
+  const add = (field: string, value: string, detail: string): number =>
+    problems.push(wrong(`discovery${field}`, value, detail));
   if (bootstrapToken === undefined && file === undefined) add('', '', 'bootstrapToken or file must be set');
   if (bootstrapToken !== undefined) {
     const { apiServerEndpoint: server = '', token = '', caCertHashes = [], unsafeSkipCAVerification } = bootstrapToken;
@@ -79,7 +92,8 @@ export function checkJoin({
         'using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
       );
     if (!TOKEN.test(token)) add('.bootstrapToken.token', token, 'the bootstrap token is invalid');
-    if (!/:\d+$/.test(server)) add('.bootstrapToken.apiServerEndpoint', server, `address ${server}: missing port in address`);
+    if (!/:\d+$/.test(server))
+      add('.bootstrapToken.apiServerEndpoint', server, `address ${server}: missing port in address`);
     if (!TOKEN.test(tlsBootstrapToken)) add('.tlsBootstrapToken', tlsBootstrapToken, 'the bootstrap token is invalid');
   }
   reject(problems);
@@ -110,7 +124,11 @@ function tokenProblems({ token, usages, groups }: TokenOrder, index: number): re
     ...groups
       .filter((group) => !TOKEN_GROUP.test(group))
       .map((group) =>
-        wrong(`${field}.groups`, groups, `bootstrap group "${group}" is invalid (must match \\A${TOKEN_GROUP.source.slice(1, -1)}\\z)`),
+        wrong(
+          `${field}.groups`,
+          groups,
+          `bootstrap group "${group}" is invalid (must match \\A${TOKEN_GROUP.source.slice(1, -1)}\\z)`,
+        ),
       ),
   ];
 }
@@ -118,7 +136,8 @@ function tokenProblems({ token, usages, groups }: TokenOrder, index: number): re
 function checkEndpoint({ advertiseAddress, bindPort }: LocalEndpoint): void {
   if (parseIp(advertiseAddress) === undefined)
     fail(`couldn't use "${advertiseAddress}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`);
-  if (bindPort < 1 || bindPort > 65_535) reject([wrong('localAPIEndpoint.bindPort', bindPort, 'port number is not valid')]);
+  if (bindPort < 1 || bindPort > 65_535)
+    reject([wrong('localAPIEndpoint.bindPort', bindPort, 'port number is not valid')]);
 }
 
 function checkHostPort(text: string): void {
@@ -136,9 +155,12 @@ function registrationProblems({ name }: Registration): readonly string[] {
 function keyProblem(key: string): string | undefined {
   const invalid = /[^\da-f]/i.exec(key)?.[0];
   const code = invalid?.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-  if (invalid !== undefined) return `certificate key decoding error: encoding/hex: invalid byte: U+${code} '${invalid}'`;
+  if (invalid !== undefined)
+    return `certificate key decoding error: encoding/hex: invalid byte: U+${code} '${invalid}'`;
   if (key.length % 2 === 1) return 'certificate key decoding error: encoding/hex: odd length hex string';
-  return key.length === 64 ? undefined : `invalid certificate key size ${key.length / 2}, the key must be an AES key of size 32`;
+  return key.length === 64
+    ? undefined
+    : `invalid certificate key size ${key.length / 2}, the key must be an AES key of size 32`;
 }
 
 function keyProblems(field: string, key: string | undefined): readonly string[] {
@@ -154,9 +176,15 @@ function subnetProblems({ podSubnet, serviceSubnet }: ClusterConfiguration['netw
     const problem = (detail: string): readonly string[] => [wrong(`networking.${field}`, text, detail)];
     if (bits === undefined) return problem("couldn't parse subnet");
     if (bits > 28)
-      return problem(`subnet with ${2 ** (32 - bits)} address(es) is too small, the minimum is ${field === 'podSubnet' ? 14 : 10}`);
+      return problem(
+        `subnet with ${2 ** (32 - bits)} address(es) is too small, the minimum is ${field === 'podSubnet' ? 14 : 10}`,
+      );
     if (field === 'serviceSubnet')
-      return bits < 12 ? problem('specified service subnet is too large; for 32-bit addresses, the mask must be >= 12') : [];
-    return bits > 24 ? problem(`the size of pod subnet with mask ${bits} is smaller than the size of node subnet with mask 24`) : [];
+      return bits < 12
+        ? problem('specified service subnet is too large; for 32-bit addresses, the mask must be >= 12')
+        : [];
+    return bits > 24
+      ? problem(`the size of pod subnet with mask ${bits} is smaller than the size of node subnet with mask 24`)
+      : [];
   });
 }

@@ -1,4 +1,5 @@
-// What kubeadm knows about a whole cluster and keeps in the ConfigMap kubeadm-config. Models kubeadm.k8s.io/v1beta4 ClusterConfiguration.
+// What kubeadm knows about a whole cluster and keeps in the ConfigMap kubeadm-config. Models kubeadm.k8s.io/v1beta4
+// ClusterConfiguration.
 import { gatesFlag } from '../../../api/shared/releases/gate-texts.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 
@@ -16,7 +17,9 @@ export interface ClusterConfiguration {
   readonly encryptionAlgorithm: string;
   readonly etcd: {
     readonly local?: ComponentSettings & { readonly dataDir: string };
-    readonly external?: { readonly endpoints: readonly string[] } & Readonly<Record<'caFile' | 'certFile' | 'keyFile', string>>;
+    readonly external?: { readonly endpoints: readonly string[] } & Readonly<
+      Record<'caFile' | 'certFile' | 'keyFile', string>
+    >;
   };
   readonly imageRepository: string;
   readonly kind: string;
@@ -71,7 +74,10 @@ export function withInstalledGates({ switches }: Release): ClusterConfiguration 
   return { ...DEFAULT_CONFIGURATION, apiServer: settings, controllerManager: settings, scheduler: settings };
 }
 
-/** The configuration with which a preset is installed. `externalEtcd`: the addresses of members on machines of their own. */
+/**
+ * The configuration with which a preset is installed. `externalEtcd`: the addresses of members on machines of their
+ * own.
+ */
 export function presetConfiguration(
   release: Release,
   loadBalancer: string | undefined,

@@ -1,4 +1,5 @@
-// The objects that kubeadm leaves in a cluster: its configuration, that of the kubelets, cluster-info, and the rights for joining.
+// The objects that kubeadm leaves in a cluster: its configuration, that of the kubelets, cluster-info, and the rights
+// for joining.
 import { EXCLUDE_FROM_BALANCERS } from '../../../api/core/node/labels.ts';
 import { CLUSTER_INFO } from '../../../api/core/secret/bootstrap-token.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
@@ -64,7 +65,14 @@ export function joiningRights(kubeadm: Release): Objects {
 export function clusterInfoObjects(server: string, authority: string): Objects {
   const metadata = { name: CLUSTER_INFO, namespace: 'kube-public' };
   const clusters = [{ cluster: { 'certificate-authority-data': base64OfLatin(authority), server }, name: '' }];
-  const kubeconfig = yamlText({ apiVersion: 'v1', clusters, contexts: null, 'current-context': '', kind: 'Config', users: null });
+  const kubeconfig = yamlText({
+    apiVersion: 'v1',
+    clusters,
+    contexts: null,
+    'current-context': '',
+    kind: 'Config',
+    users: null,
+  });
   const anonymous = { apiGroup: RBAC, kind: 'User', name: 'system:anonymous' };
   return [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { kubeconfig } },

@@ -1,7 +1,12 @@
 // The static pods of a control plane, as the manifests that kubeadm writes to its node.
 // Models cmd/kubeadm/app/phases/controlplane/manifests.go and etcd/local.go.
 import type { Release } from '../../../api/shared/releases/release.ts';
-import { type ClusterConfiguration, type ComponentSettings, DEFAULT_CONFIGURATION, type ExtraVolume } from './cluster-configuration.ts';
+import {
+  type ClusterConfiguration,
+  type ComponentSettings,
+  DEFAULT_CONFIGURATION,
+  type ExtraVolume,
+} from './cluster-configuration.ts';
 import { byName, manifestText, type StaticPod } from './manifest-text.ts';
 
 /** A node of the control plane, with the address that it advertises. */
@@ -19,7 +24,9 @@ const LOCAL = '127.0.0.1';
 
 export function controlPlaneImages(release: Release): readonly string[] {
   const cluster = { ...DEFAULT_CONFIGURATION, kubernetesVersion: release.version };
-  return ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => imageOf(name, cluster, release));
+  return ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) =>
+    imageOf(name, cluster, release),
+  );
 }
 
 /** `members`: the nodes with a member of etcd. An API server beside a member uses only that one. */
@@ -34,8 +41,15 @@ export function controlPlaneComponents(
   return [...member, apiServer(cluster, node), controllerManager(cluster), scheduler(cluster)];
 }
 
-/** etcd, CoreDNS and pause have the tags that are built into kubeadm. Simplified: it has no older etcd for an older cluster. */
-export function imageOf(name: string, { imageRepository, kubernetesVersion }: ClusterConfiguration, kubeadm: Release): string {
+/**
+ * etcd, CoreDNS and pause have the tags that are built into kubeadm. Simplified: it has no older etcd for an older
+ * cluster.
+ */
+export function imageOf(
+  name: string,
+  { imageRepository, kubernetesVersion }: ClusterConfiguration,
+  kubeadm: Release,
+): string {
   const tags: Readonly<Record<string, string>> = kubeadm.table.images;
   const folder = name === 'coredns' && imageRepository === DEFAULT_CONFIGURATION.imageRepository ? 'coredns/' : '';
   return `${imageRepository}/${folder}${name}:${tags[name] ?? kubernetesVersion}`;
@@ -119,7 +133,10 @@ function apiServer(cluster: Setup, { address, port = 6443 }: Endpoint): StaticPo
   };
   return {
     ...common('kube-apiserver', cluster, cluster.apiServer, flags),
-    annotation: { name: 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint', value: `${address}:${port}` },
+    annotation: {
+      name: 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint',
+      value: `${address}:${port}`,
+    },
     cpu: '250m',
     mounts: merged(certificateMounts(pki), cluster.apiServer.extraVolumes).toSorted(byName),
     probes: { host: address, port, scheme: 'HTTPS', liveness: '/livez', readiness: '/readyz', startup: '/livez' },
@@ -135,7 +152,11 @@ function controllerManager(cluster: Setup): StaticPod {
   const kubeconfig = '/etc/kubernetes/controller-manager.conf';
   const flags = {
     ...clientFlags(kubeconfig),
-    ...(podSubnet !== undefined && { 'allocate-node-cidrs': 'true', 'cluster-cidr': podSubnet, 'service-cluster-ip-range': serviceSubnet }),
+    ...(podSubnet !== undefined && {
+      'allocate-node-cidrs': 'true',
+      'cluster-cidr': podSubnet,
+      'service-cluster-ip-range': serviceSubnet,
+    }),
     'client-ca-file': `${pki}/ca.crt`,
     'cluster-name': clusterName,
     'cluster-signing-cert-file': `${pki}/ca.crt`,
@@ -179,7 +200,11 @@ function common(
   const own = Object.entries(flags).map(([flag, value]) => ({ name: flag, value }));
   const all = merged(own.toSorted(byName), extras?.extraArgs);
   const { kubeadm } = cluster;
-  return { name, image: imageOf(name, cluster, kubeadm), flags: kubeadm.has('KubeadmUnsortedExtraArgs') ? all : all.toSorted(byName) };
+  return {
+    name,
+    image: imageOf(name, cluster, kubeadm),
+    flags: kubeadm.has('KubeadmUnsortedExtraArgs') ? all : all.toSorted(byName),
+  };
 }
 
 /** An extra flag or volume replaces the usual one of its name. */

@@ -14,20 +14,31 @@ export interface MemberOrder {
 }
 
 /** `isSent`: false if etcd was in the wanted state already. */
-export type MemberOutcome = { readonly ok: true; readonly isSent: boolean } | { readonly ok: false; readonly problem: string };
+export type MemberOutcome =
+  { readonly ok: true; readonly isSent: boolean } | { readonly ok: false; readonly problem: string };
 
 const RETRY_MS = 500;
 const CALL_TIMEOUT_MS = 8_000;
 
-/** Repeats the request until none is needed, because one without an answer may have succeeded. After a failure it asks the next member. */
-export function* changeMember(sim: Sim, ctx: Context, change: MemberChange, { member, others, endUs }: MemberOrder): Task<MemberOutcome> {
+/**
+ * Repeats the request until none is needed, because one without an answer may have succeeded. After a failure it asks
+ * the next member.
+ */
+export function* changeMember(
+  sim: Sim,
+  ctx: Context,
+  change: MemberChange,
+  { member, others, endUs }: MemberOrder,
+): Task<MemberOutcome> {
   const peerUrl = `https://${member}:2380`;
   let problem = '';
   let turn = 0;
   function* ask(request: ClusterRequest): Task<MembersResult | undefined> {
     const address = others()[turn % others().length] ?? '';
     const answer = yield* sim.net.call<EtcdReply<MembersResult>>(address, request, ctx, CALL_TIMEOUT_MS);
-    const reply = answer.ok ? answer.value : ({ ok: false, error: { message: `${address}: ${answer.fault}` } } as const);
+    const reply = answer.ok
+      ? answer.value
+      : ({ ok: false, error: { message: `${address}: ${answer.fault}` } } as const);
     if (reply.ok) return reply.value;
     problem = reply.error.message;
     turn++;

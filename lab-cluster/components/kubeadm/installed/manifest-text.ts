@@ -76,7 +76,9 @@ function containerLines(pod: StaticPod): readonly string[] {
     `${kind}Probe:`,
     `  failureThreshold: ${failures}`,
     '  httpGet:',
-    ...[`host: ${scalar(probes.host)}`, `path: ${path}`, 'port: probe-port', `scheme: ${probes.scheme}`].map((line) => `    ${line}`),
+    ...[`host: ${scalar(probes.host)}`, `path: ${path}`, 'port: probe-port', `scheme: ${probes.scheme}`].map(
+      (line) => `    ${line}`,
+    ),
     ...timing.map((line) => `  ${line}`),
   ];
   return [
@@ -101,6 +103,7 @@ function containerLines(pod: StaticPod): readonly string[] {
 /** Quotes a text that YAML would read as something else. */
 function scalar(text: string): string {
   const isPlain =
-    /^(?:--)?[\w/][\w/.,:=*@+-]*(?<!:)$/.test(text) && !/^(?:true|false|null|yes|no|on|off|y|n|\d[\da-fox_+-]*(?:\.\d*)?)$/i.test(text);
+    /^(?:--)?[\w/][\w/.,:=*@+-]*(?<!:)$/.test(text) &&
+    !/^(?:true|false|null|yes|no|on|off|y|n|\d[\da-fox_+-]*(?:\.\d*)?)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }

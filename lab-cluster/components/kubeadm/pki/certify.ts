@@ -5,8 +5,25 @@ import { parseIp } from '../../../base/text/ip.ts';
 import { utf8Bytes } from '../../../base/text/utf8.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { extension, keyIdOf, serialOf, signedCertificate, usageExtensions } from '../../../base/x509/authority.ts';
-import { type Certificate, certificatesIn, EXTENSION, extensionOf, NAME_TAG, parseExtensions } from '../../../base/x509/certificate.ts';
-import { type Bytes, elementsOf, implicit, octets, oid, sequence, TAG, trueValue, write } from '../../../base/x509/der.ts';
+import {
+  type Certificate,
+  certificatesIn,
+  EXTENSION,
+  extensionOf,
+  NAME_TAG,
+  parseExtensions,
+} from '../../../base/x509/certificate.ts';
+import {
+  type Bytes,
+  elementsOf,
+  implicit,
+  octets,
+  oid,
+  sequence,
+  TAG,
+  trueValue,
+  write,
+} from '../../../base/x509/der.ts';
 import { type PrivateKey, readPrivateKey } from '../../../base/x509/private-key.ts';
 import type { KeyPair } from '../../client/credentials/certificate-files.ts';
 import type { Profile } from './profiles.ts';
@@ -26,8 +43,16 @@ export function validityFrom(dateMs: number, lifetimeMs = YEAR_MS): Validity {
   return { notBeforeMs: nowMs - BACKDATED_MS, notAfterMs: nowMs + lifetimeMs };
 }
 
-/** Returns PEM. Without an issuer, the certificate signs itself. The caller has checked that keys and issuer are readable. */
-export function certify(template: Template, key: string, validity: Validity, issuer: KeyPair = { certificate: '', key }): string {
+/**
+ * Returns PEM. Without an issuer, the certificate signs itself. The caller has checked that keys and issuer are
+ * readable.
+ */
+export function certify(
+  template: Template,
+  key: string,
+  validity: Validity,
+  issuer: KeyPair = { certificate: '', key },
+): string {
   return signAgain({ ...template, ...validity, publicKey: keyOf(key).publicKeyInfo() }, issuer);
 }
 
@@ -37,7 +62,8 @@ export function signAgain(template: Template & Validity & Pick<Certificate, 'pub
   const keyId = above && elementsOf(extensionOf(above, 'subjectKeyId') ?? [])?.[0]?.content;
   const own = template.extensions.filter(({ id }) => id !== EXTENSION.authorityKeyId);
   const extensions = own.map(({ id, isCritical, value }) => extension(id, isCritical, value));
-  const reference = keyId === undefined ? [] : [extension(EXTENSION.authorityKeyId, false, sequence(implicit(0, keyId)))];
+  const reference =
+    keyId === undefined ? [] : [extension(EXTENSION.authorityKeyId, false, sequence(implicit(0, keyId)))];
   // Go writes the alternative names last.
   extensions.splice(own.at(-1)?.id === EXTENSION.alternativeNames ? -1 : own.length, 0, ...reference);
   const { notBeforeMs: from, notAfterMs: to } = template;
@@ -86,9 +112,15 @@ export function keyOf(pem: string): PrivateKey {
 }
 
 /** DNS names come first and are sorted. */
-export function splitNames(names: readonly string[]): { readonly hosts: readonly string[]; readonly addresses: readonly string[] } {
+export function splitNames(names: readonly string[]): {
+  readonly hosts: readonly string[];
+  readonly addresses: readonly string[];
+} {
   const distinct = [...new Set(names)];
-  return { hosts: distinct.filter((name) => !parseIp(name)).sort(), addresses: distinct.filter((name) => parseIp(name)) };
+  return {
+    hosts: distinct.filter((name) => !parseIp(name)).sort(),
+    addresses: distinct.filter((name) => parseIp(name)),
+  };
 }
 
 function alternativeNames(names: readonly string[]): readonly Bytes[] {
@@ -101,6 +133,7 @@ function alternativeNames(names: readonly string[]): readonly Bytes[] {
 }
 
 function subjectOf(commonName: string, organizations: readonly string[]): Bytes {
-  const attribute = (id: string, text: string): Bytes => write(TAG.set, sequence(oid(id), write(TAG.utf8, utf8Bytes(text))));
+  const attribute = (id: string, text: string): Bytes =>
+    write(TAG.set, sequence(oid(id), write(TAG.utf8, utf8Bytes(text))));
   return sequence(...organizations.map((text) => attribute('2.5.4.10', text)), attribute('2.5.4.3', commonName));
 }

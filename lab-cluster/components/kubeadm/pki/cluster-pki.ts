@@ -1,5 +1,7 @@
-// The authorities of a cluster and the key that signs its tokens. They follow from its secret, and are computed at their first use.
-// Simplified: the keys are those of kubeadm's `encryptionAlgorithm: ECDSA-P256`, because an RSA key takes thirty times as long.
+// The authorities of a cluster and the key that signs its tokens. They follow from its secret, and are computed at
+// their first use.
+// Simplified: the keys are those of kubeadm's `encryptionAlgorithm: ECDSA-P256`, because an RSA key takes thirty times
+// as long.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { createAuthority } from '../../../base/x509/authority.ts';

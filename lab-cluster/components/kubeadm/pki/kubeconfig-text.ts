@@ -13,7 +13,13 @@ export interface KubeconfigParts {
   readonly clusterName?: string;
 }
 
-export function kubeconfigText({ server, authority, userName, user, clusterName = 'kubernetes' }: KubeconfigParts): string {
+export function kubeconfigText({
+  server,
+  authority,
+  userName,
+  user,
+  clusterName = 'kubernetes',
+}: KubeconfigParts): string {
   const context = `${userName}@${clusterName}`;
   return yamlText({
     apiVersion: 'v1',

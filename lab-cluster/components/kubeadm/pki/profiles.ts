@@ -31,13 +31,19 @@ export interface Profile {
 export const KUBERNETES_FOLDER = '/etc/kubernetes';
 const ADMINS = 'kubeadm:cluster-admins';
 
-export function clientProfile(commonName: string, organizations: readonly string[] = [], authority: AuthorityName = 'ca'): Profile {
+export function clientProfile(
+  commonName: string,
+  organizations: readonly string[] = [],
+  authority: AuthorityName = 'ca',
+): Profile {
   return { authority, commonName, organizations, uses: ['client'] };
 }
 
 /** The paths below the folder of certificates, without `.crt`. */
 export type CertificateName =
-  `apiserver${'' | '-kubelet-client' | '-etcd-client'}` | 'front-proxy-client' | `etcd/${'server' | 'peer' | 'healthcheck-client'}`;
+  | `apiserver${'' | '-kubelet-client' | '-etcd-client'}`
+  | 'front-proxy-client'
+  | `etcd/${'server' | 'peer' | 'healthcheck-client'}`;
 
 export function certificateProfiles(node: NodeNames): Readonly<Record<CertificateName, Profile>> {
   const { nodeName, advertiseAddress } = node;
@@ -57,7 +63,9 @@ export function certificateProfiles(node: NodeNames): Readonly<Record<Certificat
 /** The names of the files, without `.conf`. */
 export type KubeconfigName = 'admin' | 'super-admin' | 'kubelet' | 'controller-manager' | 'scheduler';
 
-export function kubeconfigProfiles(node: NodeNames): Readonly<Record<KubeconfigName, Profile & { readonly server: string }>> {
+export function kubeconfigProfiles(
+  node: NodeNames,
+): Readonly<Record<KubeconfigName, Profile & { readonly server: string }>> {
   const local = `https://${node.advertiseAddress}:${node.bindPort ?? 6443}`;
   const server = node.endpoint === undefined ? local : `https://${node.endpoint}`;
   return {
@@ -74,7 +82,12 @@ function apiServerNames(node: NodeNames): readonly string[] {
   const range = parseCidr(serviceSubnet);
   const first = range && masked(range);
   const service = first ? [printIp({ ...first, bytes: first.bytes.with(-1, (first.bytes.at(-1) ?? 0) + 1) })] : [];
-  const inCluster = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', `kubernetes.default.svc.${dnsDomain}`];
+  const inCluster = [
+    'kubernetes',
+    'kubernetes.default',
+    'kubernetes.default.svc',
+    `kubernetes.default.svc.${dnsDomain}`,
+  ];
   const balancer = endpoint === undefined ? [] : [endpoint.replace(/:\d+$/, '')];
   return [nodeName, ...inCluster, ...service, advertiseAddress, ...balancer, ...extraNames];
 }

@@ -1,4 +1,5 @@
-// Installs CoreDNS and kube-proxy with the addresses and the version of a cluster. Models cmd/kubeadm/app/phases/addons.
+// Installs CoreDNS and kube-proxy with the addresses and the version of a cluster. Models
+// cmd/kubeadm/app/phases/addons.
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
@@ -26,7 +27,12 @@ export function dnsObjects(cluster: ClusterConfiguration, kubeadm: Release): Obj
 }
 
 /** `server`: its URL. `settings`: the user's KubeProxyConfiguration. */
-export function proxyObjects(cluster: ClusterConfiguration, kubeadm: Release, server: string, settings: Fields | undefined): Objects {
+export function proxyObjects(
+  cluster: ClusterConfiguration,
+  kubeadm: Release,
+  server: string,
+  settings: Fields | undefined,
+): Objects {
   return withTexts(kubeProxy(kubeadm, 'SERVER').objects, (text) => {
     if (text.startsWith('registry.k8s.io/kube-proxy:')) return imageOf('kube-proxy', cluster, kubeadm);
     const read = text.includes('kind: KubeProxyConfiguration') ? readYaml(text) : undefined;
@@ -44,5 +50,7 @@ export function* warnAboutMode(call: Call, settings: Fields | undefined): Task<v
 }
 
 function withTexts(objects: Objects, change: (text: string) => string): Objects {
-  return JSON.parse(JSON.stringify(objects), (_, value: unknown) => (typeof value === 'string' ? change(value) : value)) as Objects;
+  return JSON.parse(JSON.stringify(objects), (_, value: unknown) =>
+    typeof value === 'string' ? change(value) : value,
+  ) as Objects;
 }

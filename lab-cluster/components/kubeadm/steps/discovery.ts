@@ -1,4 +1,5 @@
-// How a new machine learns the cluster's address and authority, and why it may trust them. Models cmd/kubeadm/app/discovery.
+// How a new machine learns the cluster's address and authority, and why it may trust them. Models
+// cmd/kubeadm/app/discovery.
 import { configMaps } from '../../../api/core/config-map/kind.ts';
 import { CLUSTER_INFO, SIGNATURE_PREFIX, signatureOf } from '../../../api/core/secret/bootstrap-token.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -16,7 +17,10 @@ export function* discover(call: Call, { discovery, timeouts }: JoinConfiguration
   const { bootstrapToken = {}, file, tlsBootstrapToken = '' } = discovery;
   if (file !== undefined) {
     const { kubeConfigPath: path = '' } = file;
-    return credentialsIn(call.readFile(path) ?? fail(`${FAILURE}: open ${path}: no such file or directory`), tlsBootstrapToken);
+    return credentialsIn(
+      call.readFile(path) ?? fail(`${FAILURE}: open ${path}: no such file or directory`),
+      tlsBootstrapToken,
+    );
   }
   const { apiServerEndpoint, token = '', caCertHashes = [] } = bootstrapToken;
   for (const pin of caCertHashes) checkPin(pin);
@@ -35,7 +39,9 @@ export function* discover(call: Call, { discovery, timeouts }: JoinConfiguration
   const credentials = credentialsIn(kubeconfig, tlsBootstrapToken);
   const pins = publicKeyPins(credentials.authority);
   if (caCertHashes.length > 0 && !caCertHashes.some((pin) => pins.includes(pin.toLowerCase())))
-    fail(`${FAILURE}: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pins.join(':')}" are pinned`);
+    fail(
+      `${FAILURE}: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pins.join(':')}" are pinned`,
+    );
   return credentials;
 }
 
@@ -44,12 +50,19 @@ function checkPin(pin: string): void {
   const invalid = (why: string): never => fail(`${FAILURE}: invalid discovery token CA certificate hash: ${why}`);
   if (hash === undefined) invalid('invalid hash, expected "format:hex-value". Known format(s) are: sha256');
   else if (format?.toLowerCase() !== 'sha256') invalid(`unknown hash function "${format}"`);
-  else if (hash.length !== 64) invalid(`invalid hash "${pin}", expected a 32 byte SHA-256 hash, found ${hash.length >> 1} bytes`);
+  else if (hash.length !== 64)
+    invalid(`invalid hash "${pin}", expected a 32 byte SHA-256 hash, found ${hash.length >> 1} bytes`);
 }
 
 /** Such a kubeconfig has one cluster, and needs no context. */
 function credentialsIn(kubeconfig: string, token: string): Credentials {
   const field = (name: string): string =>
-    new RegExp(`^ +${name}: (\\S+)`, 'm').exec(kubeconfig)?.[1] ?? fail(`${FAILURE}: the kubeconfig of the cluster has no ${name}`);
-  return { ...NO_CREDENTIALS, server: field('server'), authority: latinOfBase64(field('certificate-authority-data')), token };
+    new RegExp(`^ +${name}: (\\S+)`, 'm').exec(kubeconfig)?.[1] ??
+    fail(`${FAILURE}: the kubeconfig of the cluster has no ${name}`);
+  return {
+    ...NO_CREDENTIALS,
+    server: field('server'),
+    authority: latinOfBase64(field('certificate-authority-data')),
+    token,
+  };
 }

@@ -11,7 +11,12 @@ import { pauseFlags } from '../../node/systemd/installed-units.ts';
 import { systemdOf } from '../../node/systemd/manager.ts';
 import { type Answer, Api, DONE, must, notYet, waitFor } from '../api.ts';
 import { overlaid } from '../configuration/documents.ts';
-import { type LocalEndpoint, millisOf, type NodeConfiguration, type Registration } from '../configuration/node-configuration.ts';
+import {
+  type LocalEndpoint,
+  millisOf,
+  type NodeConfiguration,
+  type Registration,
+} from '../configuration/node-configuration.ts';
 import { sharedEndpoint } from '../configuration/read-configuration.ts';
 import type { ClusterConfiguration } from '../installed/cluster-configuration.ts';
 import { CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINTS } from '../installed/cluster-objects.ts';
@@ -49,7 +54,10 @@ export function placeOf({ call, cluster, local }: ControlPlaneMachine): PkiPlace
   };
 }
 
-/** Undefined for etcd in a cluster whose etcd is external. `joins`: the member joins those of the other control-plane nodes. */
+/**
+ * Undefined for etcd in a cluster whose etcd is external. `joins`: the member joins those of the other control-plane
+ * nodes.
+ */
 export function manifestFor(
   { call, cluster, local }: ControlPlaneMachine,
   component: string,
@@ -94,7 +102,11 @@ export function* writeKubeletConfiguration(call: Call, text: string, criSocket: 
   );
 }
 
-export function* writeKubeletFlags(call: Call, { kubeletExtraArgs = [] }: Registration, taints: Registration['taints'] = []): Task<void> {
+export function* writeKubeletFlags(
+  call: Call,
+  { kubeletExtraArgs = [] }: Registration,
+  taints: Registration['taints'] = [],
+): Task<void> {
   const flags = [
     ...kubeletExtraArgs.map(({ name, value }) => `--${name}=${value}`),
     ...pauseFlags(call.release),
@@ -119,10 +131,16 @@ export function* restartKubelet(call: Call): Task<void> {
   systemd?.reload();
   const refusal = systemd?.restart('kubelet', call.ctx);
   if (refusal !== undefined)
-    yield* call.logWarning('kubelet.go:43', `[kubelet-start] WARNING: unable to start the kubelet service: [${refusal}]`);
+    yield* call.logWarning(
+      'kubelet.go:43',
+      `[kubelet-start] WARNING: unable to start the kubelet service: [${refusal}]`,
+    );
 }
 
-export function* waitForKubelet(call: Call, { timeouts: { kubeletHealthCheck: limit } }: NodeConfiguration): Task<void> {
+export function* waitForKubelet(
+  call: Call,
+  { timeouts: { kubeletHealthCheck: limit } }: NodeConfiguration,
+): Task<void> {
   const { clock, machine } = call.sim;
   const url = 'http://127.0.0.1:10248/healthz';
   if (call.isOn('dry-run')) return yield* call.say(`[dryrun] Would make sure the kubelet returns 'ok' at ${url}`);
@@ -147,7 +165,10 @@ export function* waitForKubelet(call: Call, { timeouts: { kubeletHealthCheck: li
   );
 }
 
-/** Simplified: kubeadm asks the health port of each component. This one takes a container that keeps running for a healthy one. */
+/**
+ * Simplified: kubeadm asks the health port of each component. This one takes a container that keeps running for a
+ * healthy one.
+ */
 export function* componentState(call: Call, component: string, sinceUs = 0): Task<Answer<undefined>> {
   const { clock, machine } = call.sim;
   yield* call.process.work(1);
@@ -175,12 +196,18 @@ export function* waitForControlPlane({ call, local }: ControlPlaneMachine, api: 
       const state = yield* componentState(call, name);
       return state.ok && index === 0 ? yield* own.send({ method: 'GET', path: '/readyz' }) : state;
     });
-    yield* call.say(`[control-plane-check] ${name} is ${healthy.ok ? '' : 'not '}healthy after ${sinceText(call, startUs)}`);
+    yield* call.say(
+      `[control-plane-check] ${name} is ${healthy.ok ? '' : 'not '}healthy after ${sinceText(call, startUs)}`,
+    );
     must(healthy, `failed while waiting for the control plane to start: ${name} check failed at ${urls[index]}`);
   }
 }
 
-export function* markControlPlane(call: Call, api: Api, { name, taints = CONTROL_PLANE_TAINTS }: Registration): Task<void> {
+export function* markControlPlane(
+  call: Call,
+  api: Api,
+  { name, taints = CONTROL_PLANE_TAINTS }: Registration,
+): Task<void> {
   const marking = `[mark-control-plane] Marking the node ${name} as control-plane by adding the`;
   yield* call.say(`${marking} labels: [${Object.keys(CONTROL_PLANE_LABELS).join(' ')}]`);
   if (taints.length > 0) yield* call.say(`${marking} taints [${taints.map(taintText).join(' ')}]`);

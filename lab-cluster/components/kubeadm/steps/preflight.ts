@@ -1,4 +1,5 @@
-// The checks before init and join change anything, and the pulling of images. Models cmd/kubeadm/app/preflight/checks.go.
+// The checks before init and join change anything, and the pulling of images. Models
+// cmd/kubeadm/app/preflight/checks.go.
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -29,17 +30,24 @@ const SWAP =
 export function ignoredChecks(call: Call, ignorePreflightErrors: readonly string[] = []): readonly string[] {
   const ignored = [...call.list('ignore-preflight-errors'), ...ignorePreflightErrors].map((name) => name.toLowerCase());
   if (ignored.includes('all') && new Set(ignored).size > 1)
-    fail(`ignore-preflight-errors: Invalid value: "${ignored.toSorted().join(',')}": don't specify individual checks if 'all' is used`);
+    fail(
+      `ignore-preflight-errors: Invalid value: "${ignored.toSorted().join(',')}": don't specify individual checks if 'all' is used`,
+    );
   return ignored;
 }
 
 /** Prints the warnings, and fails with the errors that are not ignored. */
-export function* report(call: Call, findings: readonly Finding[], { ignorePreflightErrors = [] }: Partial<Registration> = {}): Task<void> {
+export function* report(
+  call: Call,
+  findings: readonly Finding[],
+  { ignorePreflightErrors = [] }: Partial<Registration> = {},
+): Task<void> {
   const ignored = ignoredChecks(call, ignorePreflightErrors);
   const errors = findings.filter(
     ({ check, isWarning }) => isWarning !== true && !ignored.includes('all') && !ignored.includes(check.toLowerCase()),
   );
-  for (const { check, text } of findings.filter((finding) => !errors.includes(finding))) yield* call.warn(`\t[WARNING ${check}]: ${text}`);
+  for (const { check, text } of findings.filter((finding) => !errors.includes(finding)))
+    yield* call.warn(`\t[WARNING ${check}]: ${text}`);
   if (errors.length === 0) return;
   yield* call.warn(
     '[preflight] Some fatal errors occurred:',
@@ -65,7 +73,10 @@ export function* machineFindings(call: Call, { name, criSocket }: Registration):
       `[preflight] WARNING: Couldn't create the interface used for talking to the container runtime: ${runtime}`,
     );
   if (readSetting(machine, IP_FORWARD) !== '1')
-    findings.push({ check: 'FileContent--proc-sys-net-ipv4-ip_forward', text: '/proc/sys/net/ipv4/ip_forward contents are not set to 1' });
+    findings.push({
+      check: 'FileContent--proc-sys-net-ipv4-ip_forward',
+      text: '/proc/sys/net/ipv4/ip_forward contents are not set to 1',
+    });
   if (linuxOf(machine).swaps.size > 0) findings.push({ check: 'Swap', text: SWAP, isWarning: true });
   if (installedVersion(machine, 'kubelet') === undefined)
     findings.push({
@@ -81,15 +92,23 @@ export function* machineFindings(call: Call, { name, criSocket }: Registration):
   return [...findings, ...portFindings(call, [KUBELET_PORT])];
 }
 
-export function controlPlaneFindings(call: Call, { etcd: { local } }: ClusterConfiguration, port: number): readonly Finding[] {
+export function controlPlaneFindings(
+  call: Call,
+  { etcd: { local } }: ClusterConfiguration,
+  port: number,
+): readonly Finding[] {
   const { cpus } = surroundingsOf(call.sim.machine);
   const data = local && call.process.files.list(toBytes(local.dataDir));
   return [
-    ...(cpus < 2 ? [{ check: 'NumCPU', text: `the number of available CPUs ${cpus} is less than the required 2` }] : []),
+    ...(cpus < 2
+      ? [{ check: 'NumCPU', text: `the number of available CPUs ${cpus} is less than the required 2` }]
+      : []),
     ...portFindings(call, [port, 10_259, 10_257]),
     ...fileFindings(
       call,
-      ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map((name) => `${MANIFESTS}/${name}.yaml`),
+      ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
+        (name) => `${MANIFESTS}/${name}.yaml`,
+      ),
     ),
     ...(local === undefined ? [] : portFindings(call, [2379, 2380])),
     ...(data?.ok === true && data.value.length > 0
@@ -106,7 +125,9 @@ export function fileFindings({ process }: Call, paths: readonly string[]): reado
 
 function portFindings({ sim }: Call, ports: readonly number[]): readonly Finding[] {
   const used = new Set(listenersOf(sim.machine).map(({ port }) => port));
-  return ports.filter((port) => used.has(port)).map((port) => ({ check: `Port-${port}`, text: `Port ${port} is in use` }));
+  return ports
+    .filter((port) => used.has(port))
+    .map((port) => ({ check: `Port-${port}`, text: `Port ${port} is in use` }));
 }
 
 export function runtimeClient({ sim }: Call): RuntimeClient {
@@ -130,19 +151,28 @@ export function* runtimeProblem(call: Call, socket: string): Task<string | undef
 
 export function clusterImages(cluster: ClusterConfiguration, kubeadm: Release): readonly string[] {
   const names = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'coredns', 'pause'];
-  return [...names, ...(cluster.etcd.local === undefined ? [] : ['etcd'])].map((name) => imageOf(name, cluster, kubeadm));
+  return [...names, ...(cluster.etcd.local === undefined ? [] : ['etcd'])].map((name) =>
+    imageOf(name, cluster, kubeadm),
+  );
 }
 
 /** Returns the error. */
 export function* pullImage(call: Call, image: string): Task<string | undefined> {
   const runtime = runtimeClient(call);
   const present = yield* runtime.call(call.ctx, 'ImageStatus', { image });
-  const pulled = present.ok && present.value !== undefined ? present : yield* runtime.call(call.ctx, 'PullImage', { image });
+  const pulled =
+    present.ok && present.value !== undefined ? present : yield* runtime.call(call.ctx, 'PullImage', { image });
   return pulled.ok ? undefined : `failed to pull image ${image}: ${pulled.message}`;
 }
 
-export function* pullImages(call: Call, cluster: ClusterConfiguration, registration: Registration, prefix = 'preflight'): Task<void> {
-  if (call.isOn('dry-run')) return yield* call.say(`[${prefix}] Would pull the required images (like 'kubeadm config images pull')`);
+export function* pullImages(
+  call: Call,
+  cluster: ClusterConfiguration,
+  registration: Registration,
+  prefix = 'preflight',
+): Task<void> {
+  if (call.isOn('dry-run'))
+    return yield* call.say(`[${prefix}] Would pull the required images (like 'kubeadm config images pull')`);
   yield* call.say(
     `[${prefix}] Pulling images required for setting up a Kubernetes cluster`,
     `[${prefix}] This might take a minute or two, depending on the speed of your internet connection`,

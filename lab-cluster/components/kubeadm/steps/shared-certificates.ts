@@ -1,4 +1,5 @@
-// Carries the authorities of a cluster to a new control-plane node, in the Secret kubeadm-certs. Models cmd/kubeadm/app/phases/copycerts.
+// Carries the authorities of a cluster to a new control-plane node, in the Secret kubeadm-certs. Models
+// cmd/kubeadm/app/phases/copycerts.
 // Simplified: the files are encrypted and signed with HMAC-SHA256, and not with AES-GCM.
 import { secrets } from '../../../api/core/secret/kind.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -16,9 +17,17 @@ const SECRET = { name: 'kubeadm-certs', namespace: NAMESPACE };
 const BLOCK = 32;
 
 /** The key in the Secret, and the path. */
-export function sharedFiles({ certificatesDir, etcd: { external } }: ClusterConfiguration): readonly (readonly [string, string])[] {
-  const pairs = ['ca', 'front-proxy-ca', ...(external === undefined ? ['etcd/ca'] : [])].flatMap((name) => [`${name}.crt`, `${name}.key`]);
-  const own = [...pairs, 'sa.key', 'sa.pub'].map((file) => [file.replace('/', '-'), `${certificatesDir}/${file}`] as const);
+export function sharedFiles({
+  certificatesDir,
+  etcd: { external },
+}: ClusterConfiguration): readonly (readonly [string, string])[] {
+  const pairs = ['ca', 'front-proxy-ca', ...(external === undefined ? ['etcd/ca'] : [])].flatMap((name) => [
+    `${name}.crt`,
+    `${name}.key`,
+  ]);
+  const own = [...pairs, 'sa.key', 'sa.pub'].map(
+    (file) => [file.replace('/', '-'), `${certificatesDir}/${file}`] as const,
+  );
   if (external === undefined) return own;
   return [
     ...own,
@@ -38,14 +47,18 @@ export function* uploadCertificates(call: Call, api: Api, cluster: ClusterConfig
   });
   const description = 'Proxy for managing TTL for the kubeadm-certs secret';
   const owner = yield* storeToken(call, api, { token: newToken(call), ttl: '2h', description, usages: [], groups: [] });
-  const ownerReferences = [{ apiVersion: 'v1', kind: 'Secret', name: owner?.metadata.name, uid: owner?.metadata.uid, controller: true }];
+  const ownerReferences = [
+    { apiVersion: 'v1', kind: 'Secret', name: owner?.metadata.name, uid: owner?.metadata.uid, controller: true },
+  ];
   const metadata = { ...SECRET, ownerReferences };
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata, data: Object.fromEntries(files) };
   yield* api.put([secret, ...readersOf('kubeadm:kubeadm-certs', 'secrets', SECRET, [tokenHolders])]);
 }
 
 export function* downloadCertificates(call: Call, api: Api, cluster: ClusterConfiguration, key: string): Task<void> {
-  yield* call.say('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  yield* call.say(
+    '[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace',
+  );
   const answer = yield* api.get(secrets, NAMESPACE, SECRET.name);
   const failure = 'error downloading certs: error downloading the secret';
   if (!answer.ok && answer.code === 404)
@@ -58,7 +71,9 @@ export function* downloadCertificates(call: Call, api: Api, cluster: ClusterConf
     const tag = sealed.slice(0, BLOCK);
     const text = masked(key, tag, sealed.slice(BLOCK));
     if (signed(key, text) !== tag)
-      fail('error downloading certs: error decoding secret data with provided key: cipher: message authentication failed');
+      fail(
+        'error downloading certs: error decoding secret data with provided key: cipher: message authentication failed',
+      );
     return { path, text };
   });
   yield* call.say(`[download-certs] Saving the certificates to the folder: "${cluster.certificatesDir}"`);
@@ -71,6 +86,8 @@ function signed(key: string, text: string): string {
 
 /** Applied twice, it gives the text again. */
 function masked(key: string, tag: string, text: string): string {
-  const stream = Array.from({ length: Math.ceil(text.length / BLOCK) }, (_, block) => signed(key, `${tag}${block}`)).join('');
+  const stream = Array.from({ length: Math.ceil(text.length / BLOCK) }, (_, block) =>
+    signed(key, `${tag}${block}`),
+  ).join('');
   return fromByteArray(toByteArray(text).map((byte, at) => byte ^ stream.charCodeAt(at)));
 }

@@ -1,4 +1,5 @@
-// Creates bootstrap tokens, and writes the command with which a machine joins. Models cmd/kubeadm/app/phases/bootstraptoken.
+// Creates bootstrap tokens, and writes the command with which a machine joins. Models
+// cmd/kubeadm/app/phases/bootstraptoken.
 import { EXAMPLE_TOKEN, TOKEN_TYPE } from '../../../api/core/secret/bootstrap-token.ts';
 import { secrets } from '../../../api/core/secret/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -30,13 +31,20 @@ export function newCertificateKey(call: Call): string {
 }
 
 /** `order.token` must be given. */
-export function* storeToken(call: Call, api: Api, order: TokenOrder, { mustBeNew } = { mustBeNew: false }): Task<KubeObject | undefined> {
+export function* storeToken(
+  call: Call,
+  api: Api,
+  order: TokenOrder,
+  { mustBeNew } = { mustBeNew: false },
+): Task<KubeObject | undefined> {
   const { token, ttl, description = '', usages, groups } = order;
   const [id = '', secret = ''] = token.split('.');
   const name = `bootstrap-token-${id}`;
   if (mustBeNew && (yield* api.get(secrets, NAMESPACE, name)).ok) fail(`a token with id "${id}" already exists`);
   if (token === EXAMPLE_TOKEN)
-    yield* call.warn('kubelab: everyone knows this example token, and it also opens the port of this cluster on your computer');
+    yield* call.warn(
+      'kubelab: everyone knows this example token, and it also opens the port of this cluster on your computer',
+    );
   const stringData = {
     'token-id': id,
     'token-secret': secret,
@@ -45,7 +53,9 @@ export function* storeToken(call: Call, api: Api, order: TokenOrder, { mustBeNew
     ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
     ...(groups.length > 0 && { 'auth-extra-groups': groups.join(',') }),
   };
-  return yield* api.put([{ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: NAMESPACE }, type: TOKEN_TYPE, stringData }]);
+  return yield* api.put([
+    { apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: NAMESPACE }, type: TOKEN_TYPE, stringData },
+  ]);
 }
 
 /** Its parts are printed in one line or in several. */

@@ -1,4 +1,5 @@
-// Gives CoreDNS and kube-proxy their new images. Simplified: a real kubeadm writes their objects again, and migrates the Corefile.
+// Gives CoreDNS and kube-proxy their new images. Simplified: a real kubeadm writes their objects again, and migrates
+// the Corefile.
 import { daemonSets } from '../../../api/apps/daemon-set/kind.ts';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { configMaps } from '../../../api/core/config-map/kind.ts';
@@ -14,7 +15,11 @@ import { warnAboutMode } from './addons.ts';
 import type { ControlPlaneMachine } from './node-files.ts';
 import { runningVersions } from './versions.ts';
 
-export function* upgradeAddon({ call, cluster }: ControlPlaneMachine, api: Api, title: 'CoreDNS' | 'kube-proxy'): Task<void> {
+export function* upgradeAddon(
+  { call, cluster }: ControlPlaneMachine,
+  api: Api,
+  title: 'CoreDNS' | 'kube-proxy',
+): Task<void> {
   const name = title.toLowerCase();
   const behind = (yield* runningVersions(api)).filter(
     ({ component, node, version }) =>
@@ -27,7 +32,9 @@ export function* upgradeAddon({ call, cluster }: ControlPlaneMachine, api: Api, 
   if (title === 'kube-proxy' && call.release.has('ExplicitProxyMode')) yield* nameProxyMode(call, api);
   const kind = title === 'CoreDNS' ? deployments : daemonSets;
   const containers = [{ name, image: imageOf(name, cluster, call.release) }];
-  const patched = yield* insist(call, () => api.patch(kind, NAMESPACE, name, { spec: { template: { spec: { containers } } } }));
+  const patched = yield* insist(call, () =>
+    api.patch(kind, NAMESPACE, name, { spec: { template: { spec: { containers } } } }),
+  );
   if (!patched.ok && patched.code === 404)
     return yield* call.say(`[upgrade/addon] Skipping the addon/${name} phase. The cluster has no ${title}.`);
   must(patched, `unable to update ${kind.kind}`);
@@ -40,5 +47,8 @@ function* nameProxyMode(call: Call, api: Api): Task<void> {
   if (!read.ok || !isPlainObject(read.value)) return;
   if ((read.value['mode'] ?? '') !== '') return yield* warnAboutMode(call, read.value);
   const data = { 'config.conf': yamlText({ ...read.value, mode: 'iptables' }) };
-  must(yield* insist(call, () => api.patch(configMaps, NAMESPACE, 'kube-proxy', { data })), 'unable to update ConfigMap');
+  must(
+    yield* insist(call, () => api.patch(configMaps, NAMESPACE, 'kube-proxy', { data })),
+    'unable to update ConfigMap',
+  );
 }

@@ -37,7 +37,8 @@ export function* upgradePods(machine: ControlPlaneMachine, api: Api): Task<void>
   const hasMember = cluster.etcd.local !== undefined && call.isOn('etcd-upgrade');
   for (const name of [...(hasMember ? ['etcd'] : []), ...COMPONENTS]) {
     const path = `${MANIFESTS}/${name}.yaml`;
-    const old = call.readFile(path) ?? fail(`failed to read manifest for "${path}": open ${path}: no such file or directory`);
+    const old =
+      call.readFile(path) ?? fail(`failed to read manifest for "${path}": open ${path}: no such file or directory`);
     const wanted = call.release.table.images.etcd;
     const present = /image: \S+:([\w.-]+)/.exec(old)?.[1] ?? wanted;
     if (name === 'etcd' && isNewer(present, wanted)) {
@@ -61,7 +62,9 @@ export function* upgradePods(machine: ControlPlaneMachine, api: Api): Task<void>
     const problem = call.isOn('dry-run') ? undefined : yield* awaitRestart(machine, api, name);
     if (problem === undefined) continue;
     for (const [file, earlier] of replaced) call.writeFile(file, earlier);
-    fail(`couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${problem}`);
+    fail(
+      `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${problem}`,
+    );
   }
   yield* renew(machine, ['admin.conf', 'super-admin.conf']);
 }

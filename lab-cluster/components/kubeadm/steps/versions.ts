@@ -1,4 +1,5 @@
-// The versions that run in a cluster, and whether it may go to another one. Models cmd/kubeadm/app/phases/upgrade/{policy,health}.go.
+// The versions that run in a cluster, and whether it may go to another one. Models
+// cmd/kubeadm/app/phases/upgrade/{policy,health}.go.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -23,7 +24,10 @@ const MAX_KUBELET_SKEW = 3;
 /** The kubelets, and the static pods of all control-plane nodes. */
 export function* runningVersions(api: Api): Task<readonly Running[]> {
   const machines = must(yield* api.list(nodes), "couldn't list all nodes in cluster").items;
-  const statics = must(yield* api.list(pods, NAMESPACE, { labelSelector: 'tier=control-plane' }), "couldn't list pods in cluster").items;
+  const statics = must(
+    yield* api.list(pods, NAMESPACE, { labelSelector: 'tier=control-plane' }),
+    "couldn't list pods in cluster",
+  ).items;
   return [
     ...machines.map(({ metadata, status }) => ({
       component: 'kubelet',
@@ -80,10 +84,13 @@ export function* checkTarget(call: Call, api: Api, target: string, current: stri
   const listed = (problems: readonly string[]): string => problems.map((problem) => `\t- ${problem}\n`).join('');
   const invalid = 'the version argument is invalid due to these';
   if (mandatory.length > 0)
-    fail(`${invalid} fatal errors:\n\n${listed(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`);
+    fail(
+      `${invalid} fatal errors:\n\n${listed(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
+    );
   checkSimulated(target);
   if (skippable.length === 0) return;
-  if (!call.isOn('force')) fail(`${invalid} errors:\n\n${listed(skippable)}\nCan be bypassed if you pass the --force flag`);
+  if (!call.isOn('force'))
+    fail(`${invalid} errors:\n\n${listed(skippable)}\nCan be bypassed if you pass the --force flag`);
   yield* call.say(
     `[upgrade/preflight] Found ${skippable.length} potential version compatibility errors but skipping since the --force flag is set:`,
     '',
@@ -107,7 +114,8 @@ export function skewProblems({
     ahead < -1 &&
       `${specified} equal to or lower than the minimum supported version "${current}". Please specify a higher version to upgrade to`,
     steps > 1 && `${specified} too high; kubeadm can upgrade only 1 minor version at a time`,
-    steps < -1 && `Specified version to downgrade to "${target}" is too low; kubeadm can downgrade only 1 minor version at a time`,
+    steps < -1 &&
+      `Specified version to downgrade to "${target}" is too low; kubeadm can downgrade only 1 minor version at a time`,
     ahead > 0 &&
       `${specified} at least one minor release higher than the kubeadm minor release (${minorOf(target)} > ${minorOf(kubeadm)}). Such an upgrade is not supported`,
   ];
@@ -118,5 +126,8 @@ export function skewProblems({
     ahead < 0 && `Kubeadm version ${kubeadm} can only be used to upgrade to Kubernetes version 1.${minorOf(kubeadm)}`,
     old.length > 0 && `There are kubelets in this cluster that are too old that have these versions [${old.join(' ')}]`,
   ];
-  return { mandatory: mandatory.filter((each) => each !== false), skippable: skippable.filter((each) => each !== false) };
+  return {
+    mandatory: mandatory.filter((each) => each !== false),
+    skippable: skippable.filter((each) => each !== false),
+  };
 }

@@ -12,7 +12,10 @@ test.each([
   [`${RAW}/projectcalico/calico/v3.30.0/manifests/tigera-operator.yaml`, 'Deployment'],
   [`${RAW}/projectcalico/calico/refs/heads/master/manifests/custom-resources.yaml`, 'Installation'],
   [`${RAW}/metallb/metallb/v0.14.9/config/manifests/metallb-native.yaml`, 'ValidatingWebhookConfiguration'],
-  ['https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.0/standard-install.yaml', 'CustomResourceDefinition'],
+  [
+    'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.0/standard-install.yaml',
+    'CustomResourceDefinition',
+  ],
   [`${RAW}/rancher/local-path-provisioner/v0.0.30/deploy/local-path-storage.yaml`, 'StorageClass'],
   [`${RAW}/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml`, 'Service'],
 ])('%s is a stand-in that ends with a %s, and sets no default class', (url, kind) => {
@@ -25,9 +28,14 @@ test.each([
 });
 
 test('ingress-nginx for bare metal has a node port', () => {
-  expect(downloads.find(`${RAW}/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml`)).toContain('type: NodePort');
+  expect(downloads.find(`${RAW}/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml`)).toContain(
+    'type: NodePort',
+  );
 });
 
-test.each(['https://example.com/calico.yaml', `${RAW}/projectcalico/calico/v3/manifests/calicoXyaml`])('%s does not exist', (url) => {
-  expect(downloads.find(url)).toBeUndefined();
-});
+test.each(['https://example.com/calico.yaml', `${RAW}/projectcalico/calico/v3/manifests/calicoXyaml`])(
+  '%s does not exist',
+  (url) => {
+    expect(downloads.find(url)).toBeUndefined();
+  },
+);

@@ -1,4 +1,5 @@
-// The manifests of well-known add-ons, by their usual URLs. Each is a short stand-in, and the same for every version in the URL.
+// The manifests of well-known add-ons, by their usual URLs. Each is a short stand-in, and the same for every version in
+// the URL.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { metricsServer } from '../../addons/metrics-server.ts';
 import { releasedPackage } from '../../client/package-file.ts';
@@ -12,7 +13,8 @@ const RAW = 'raw.githubusercontent.com';
 const REF = '(?:refs/\\w+/)?[^/]+';
 const CALICO = `(?:${RAW}/projectcalico/calico/${REF}|(?:docs.projectcalico.org|projectcalico.docs.tigera.io)(?:/archive)?(?:/v[^/]+)?)/manifests`;
 const INGRESS = `${RAW}/kubernetes/ingress-nginx/${REF}/deploy/static/provider`;
-const NOTICE = '# A short stand-in of kubelab for the manifest at this URL, the same for every version. It is not for real clusters.\n';
+const NOTICE =
+  '# A short stand-in of kubelab for the manifest at this URL, the same for every version. It is not for real clusters.\n';
 
 /** A pattern for the URL without its scheme, in which a dot is a dot, and the text. */
 const DOWNLOADS: readonly (readonly [string, () => string])[] = [
@@ -28,16 +30,27 @@ const DOWNLOADS: readonly (readonly [string, () => string])[] = [
   ],
   [`${INGRESS}/cloud/deploy.yaml`, publishedNginx],
   [`${INGRESS}/kind/deploy.yaml`, () => ingressController('ingress-nginx', { provider: 'kind' })],
-  ['kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml', () => ingressController('ingress-nginx', { provider: 'kind' })],
+  [
+    'kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml',
+    () => ingressController('ingress-nginx', { provider: 'kind' }),
+  ],
   [`${INGRESS}/baremetal/deploy.yaml`, () => ingressController('ingress-nginx', { provider: 'baremetal' })],
   ...(['cloud', 'baremetal', 'kind'] as const).map(
-    (provider) => [`kubelab.example/traefik/${provider}.yaml`, () => ingressController('Traefik', { provider })] as const,
+    (provider) =>
+      [`kubelab.example/traefik/${provider}.yaml`, () => ingressController('Traefik', { provider })] as const,
   ),
   [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, metalLb],
   [`github.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install.yaml`, () => textOf('crds')],
-  [`${RAW}/rancher/local-path-provisioner/${REF}/deploy/local-path-storage.yaml`, () => withoutDefault(textOf('local-path-storage'))],
+  [
+    `${RAW}/rancher/local-path-provisioner/${REF}/deploy/local-path-storage.yaml`,
+    () => withoutDefault(textOf('local-path-storage')),
+  ],
   ...['DeviceClass', 'ServiceAccount', 'ClusterRole', 'ClusterRoleBinding', 'PriorityClass', 'DaemonSet'].map(
-    (kind) => [`(?:k8s|kubernetes).io/examples/dra/driver-install/${kind.toLowerCase()}.yaml`, () => gpuDriverPart(kind)] as const,
+    (kind) =>
+      [
+        `(?:k8s|kubernetes).io/examples/dra/driver-install/${kind.toLowerCase()}.yaml`,
+        () => gpuDriverPart(kind),
+      ] as const,
   ),
 ];
 
@@ -51,7 +64,10 @@ const OVERLAYS: readonly (readonly [RegExp, string])[] = [
     /^(kubernetes-sigs\/metrics-server)\/manifests\/(?:base|(?:overlays\/)?release)$/,
     'github.com/$1/releases/latest/download/components.yaml',
   ],
-  [/^(flannel-io\/flannel)\/Documentation\/kustomization\/kube-flannel$/, `${RAW}/$1/HEAD/Documentation/kube-flannel.yml`],
+  [
+    /^(flannel-io\/flannel)\/Documentation\/kustomization\/kube-flannel$/,
+    `${RAW}/$1/HEAD/Documentation/kube-flannel.yml`,
+  ],
   [/^(kubernetes\/ingress-nginx)\/(deploy\/static\/provider\/\w+)$/, `${RAW}/$1/HEAD/$2/deploy.yaml`],
   [/^(metallb\/metallb)\/config\/native$/, `${RAW}/$1/HEAD/config/manifests/metallb-native.yaml`],
   [/^(rancher\/local-path-provisioner)\/deploy$/, `${RAW}/$1/HEAD/deploy/local-path-storage.yaml`],

@@ -11,23 +11,36 @@ const NODE_IP = `          env:
               valueFrom: {fieldRef: {fieldPath: status.hostIP}}
 `;
 
-export function ingressController(name: IngressController['name'], variant: IngressVariant = { provider: 'cloud' }): string {
+export function ingressController(
+  name: IngressController['name'],
+  variant: IngressVariant = { provider: 'cloud' },
+): string {
   const text = name === INGRESS_NGINX.name ? ingressNginx(variant) : traefik(variant);
-  return variant.node === undefined ? text : inPodSpec(text, `nodeSelector: {kubernetes.io/hostname: ${variant.node}}\n`);
+  return variant.node === undefined
+    ? text
+    : inPodSpec(text, `nodeSelector: {kubernetes.io/hostname: ${variant.node}}\n`);
 }
 
-/** On minikube, it has the values that the add-on gives to the chart. Its Ingresses get an address only from `minikube tunnel`. */
+/**
+ * On minikube, it has the values that the add-on gives to the chart. Its Ingresses get an address only from
+ * `minikube tunnel`.
+ */
 function traefik({ provider }: IngressVariant): string {
   // As in the chart, Ingresses may name Middlewares.
   const sample = textOf('traefik').replace(/^( +- )--providers\./m, '$1--providers.kubernetescrd\n$&');
   const publishing = (option: string): string =>
-    sample.replace('type: LoadBalancer', 'type: NodePort').replace(/--providers.*publishedservice=.*/, `${PROVIDER}.${option}`);
+    sample
+      .replace('type: LoadBalancer', 'type: NodePort')
+      .replace(/--providers.*publishedservice=.*/, `${PROVIDER}.${option}`);
   if (provider === 'cloud') return sample;
-  if (provider === 'baremetal') return publishing('ingressendpoint.ip=$(NODE_IP)').replace('          args:', `${NODE_IP}$&`);
+  if (provider === 'baremetal')
+    return publishing('ingressendpoint.ip=$(NODE_IP)').replace('          args:', `${NODE_IP}$&`);
   if (provider === 'kind') return onNode(publishing('ingressendpoint.hostname=localhost'));
   const { namespace } = TRAEFIK.minikube;
   const objects = sample.slice(sample.indexOf('---\n') + '---\n'.length);
-  return onNode(objects.replaceAll('namespace: traefik', `namespace: ${namespace}`).replace('=traefik/', `=${namespace}/`));
+  return onNode(
+    objects.replaceAll('namespace: traefik', `namespace: ${namespace}`).replace('=traefik/', `=${namespace}/`),
+  );
 }
 
 /** On one node, it also serves Ingresses without a class. */
@@ -36,7 +49,10 @@ function ingressNginx({ provider, address = 'localhost' }: IngressVariant): stri
   const text = publishedNginx().replace('type: LoadBalancer', 'type: NodePort');
   if (provider === 'baremetal') return text;
   return onNode(text)
-    .replace(/^( +- )--publish-service=.*/m, `$1--publish-status-address=${address}\n$1--watch-ingress-without-class=true`)
+    .replace(
+      /^( +- )--publish-service=.*/m,
+      `$1--publish-status-address=${address}\n$1--watch-ingress-without-class=true`,
+    )
     .replace('kind: IngressClass\nmetadata:', provider === 'minikube' ? `$&\n${AS_DEFAULT}` : '$&');
 }
 
@@ -52,17 +68,28 @@ export function publishedNginx(): string {
 
 /**
  * The controller listens on the ports 80 and 443 of its node.
- * Simplified: it prefers a node with the label ingress-ready, and then the control plane. Real versions need that label, or take any node.
+ * Simplified: it prefers a node with the label ingress-ready, and then the control plane. Real versions need that
+ * label, or take any node.
  */
 function onNode(text: string): string {
   const role = 'node-role.kubernetes.io/control-plane';
-  const preferred = (key: string, weight: number): object => ({ weight, preference: { matchExpressions: [{ key, operator: 'Exists' }] } });
+  const preferred = (key: string, weight: number): object => ({
+    weight,
+    preference: { matchExpressions: [{ key, operator: 'Exists' }] },
+  });
   const placement = yamlText({
-    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preferred('ingress-ready', 100), preferred(role, 50)] } },
+    affinity: {
+      nodeAffinity: {
+        preferredDuringSchedulingIgnoredDuringExecution: [preferred('ingress-ready', 100), preferred(role, 50)],
+      },
+    },
     tolerations: [{ key: role, effect: 'NoSchedule' }],
   });
   return inPodSpec(text, placement)
-    .replace('spec:\n  selector:\n    matchLabels:', 'spec:\n  strategy:\n    type: Recreate\n  selector:\n    matchLabels:')
+    .replace(
+      'spec:\n  selector:\n    matchLabels:',
+      'spec:\n  strategy:\n    type: Recreate\n  selector:\n    matchLabels:',
+    )
     .replace(/^( +)containerPort: (?:80|8000)$/m, '$&\n$1hostPort: 80')
     .replace(/^( +)containerPort: 8?443$/m, '$&\n$1hostPort: 443');
 }

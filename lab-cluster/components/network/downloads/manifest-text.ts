@@ -7,5 +7,7 @@ export function textOf(name: string): string {
 
 /** The projects' own manifests leave the choice of a default class to the user. */
 export function withoutDefault(text: string): string {
-  return text.replace(/ {2}annotations:\n.*is-default-class.*\n/, '').replace(' Its StorageClass is the default one.', '');
+  return text
+    .replace(/ {2}annotations:\n.*is-default-class.*\n/, '')
+    .replace(' Its StorageClass is the default one.', '');
 }

@@ -15,7 +15,10 @@ const SELECTORS = listOf(
   }),
 );
 const ADVERTISEMENT = { ipAddressPools: TEXTS, ipAddressPoolSelectors: SELECTORS, nodeSelectors: SELECTORS };
-const POOL_COLUMNS = [column('IPAddressPools', 'ipAddressPools'), column('IPAddressPool Selectors', 'ipAddressPoolSelectors')];
+const POOL_COLUMNS = [
+  column('IPAddressPools', 'ipAddressPools'),
+  column('IPAddressPool Selectors', 'ipAddressPoolSelectors'),
+];
 const NODE_COLUMN = { ...column('Node Selectors', 'nodeSelectors'), priority: 10 };
 
 interface Definition {
@@ -126,7 +129,15 @@ export function metalLbKinds(): readonly string[] {
         group: 'metallb.io',
         scope: 'Namespaced',
         names: { kind, plural },
-        versions: [{ name: version, served: true, storage: true, schema: { openAPIV3Schema: schema }, additionalPrinterColumns: columns }],
+        versions: [
+          {
+            name: version,
+            served: true,
+            storage: true,
+            schema: { openAPIV3Schema: schema },
+            additionalPrinterColumns: columns,
+          },
+        ],
       },
     });
   });

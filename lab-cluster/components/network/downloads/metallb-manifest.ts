@@ -1,4 +1,5 @@
-// The stand-in for MetalLB's manifest. It is made from the sample, which is the last version with a ConfigMap, but reads custom resources.
+// The stand-in for MetalLB's manifest. It is made from the sample, which is the last version with a ConfigMap, but
+// reads custom resources.
 import { textOf } from './manifest-text.ts';
 import { metalLbKinds } from './metallb-kinds.ts';
 
@@ -29,7 +30,9 @@ export function metalLb(): string {
     .replace(/^# (?!Adapted).*\n/gm, '')
     .split('---\n')
     .filter((object) => !object.includes('\nkind: ConfigMap\n'))
-    .map((object) => object.replace('\nrules:\n', `$&${RULE}`).replace(':v0.12.1', ':v0.15.2').replace(', --config=config', ''));
+    .map((object) =>
+      object.replace('\nrules:\n', `$&${RULE}`).replace(':v0.12.1', ':v0.15.2').replace(', --config=config', ''),
+    );
   return [...metalLbKinds(), ...objects.map(completed), textOf('metallb-webhook')].join('---\n');
 }
 
@@ -38,5 +41,8 @@ function completed(object: string): string {
   const ports = '          ports:\n';
   if (object.includes('\nkind: Deployment\n')) return object.replace(ports, `${PROBE}$&${WEBHOOK_PORT}`);
   if (!object.includes('\nkind: DaemonSet\n')) return object;
-  return object.replace(KEY_VARIABLE, KEY_FILE).replace(ports, `${PROBE}$&`).replace('      containers:\n', `${SPEAKER_POD}$&`);
+  return object
+    .replace(KEY_VARIABLE, KEY_FILE)
+    .replace(ports, `${PROBE}$&`)
+    .replace('      containers:\n', `${SPEAKER_POD}$&`);
 }

@@ -9,7 +9,9 @@ export interface Problem {
 
 /** True with its type as the reason, unless there is a problem. */
 export function conditionOf(type: string, problem: Problem | undefined, message: string): Condition {
-  return problem === undefined ? { type, status: 'True', reason: type, message } : { type, status: 'False', ...problem };
+  return problem === undefined
+    ? { type, status: 'True', reason: type, message }
+    : { type, status: 'False', ...problem };
 }
 
 /** Adds the generation and the time. A condition keeps its time while its status stays the same. */
@@ -21,6 +23,10 @@ export function stamped(
 ): readonly Condition[] {
   return conditions.map((condition) => {
     const before = previous?.find(({ type, status }) => type === condition.type && status === condition.status);
-    return { ...condition, observedGeneration: metadata.generation ?? 1, lastTransitionTime: before?.lastTransitionTime ?? now };
+    return {
+      ...condition,
+      observedGeneration: metadata.generation ?? 1,
+      lastTransitionTime: before?.lastTransitionTime ?? now,
+    };
   });
 }

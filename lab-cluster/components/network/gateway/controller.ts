@@ -1,4 +1,5 @@
-// The controller of the Gateway API: watches classes, Gateways and routes, writes their status, and runs and configures the proxies.
+// The controller of the Gateway API: watches classes, Gateways and routes, writes their status, and runs and configures
+// the proxies.
 // Simplified: several replicas elect no leader. All of them write, and they write the same.
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { namespaces } from '../../../api/core/namespace/kind.ts';
@@ -39,7 +40,9 @@ interface ProxyPod {
 
 /** One pass covers all changes of this time. */
 const GATHER_US = 5000;
-/** A proxy that starts gets this many quick attempts. Later ones are slow, and do not keep the cluster from being idle. */
+/**
+ * A proxy that starts gets this many quick attempts. Later ones are slow, and do not keep the cluster from being idle.
+ */
 const QUICK_ATTEMPTS = 12;
 
 export class GatewayController {
@@ -62,7 +65,9 @@ export class GatewayController {
     this.#queue = createWorkQueue(sim, { firstMs: 100, maxMs: 60_000 });
     this.#informers = createInformerFactory(sim, client);
     const slices = this.#watch(endpointSlices);
-    slices.addIndex('service', ({ metadata }) => [`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`]);
+    slices.addIndex('service', ({ metadata }) => [
+      `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
+    ]);
     this.#known = {
       classes: this.#watch(gatewayClasses),
       gateways: this.#watch(gateways),
@@ -72,7 +77,9 @@ export class GatewayController {
       secrets: this.#watch(secrets),
       services: this.#watch(services),
       deployments:
-        product.proxies.are === 'created' ? this.#watch(deployments, { labelSelector: `${MANAGED_BY}=${product.name}` }) : undefined,
+        product.proxies.are === 'created'
+          ? this.#watch(deployments, { labelSelector: `${MANAGED_BY}=${product.name}` })
+          : undefined,
       parameters: product.parameters && this.#watch(product.parameters.kind),
       slicesOf: (service) => slices.byIndex('service', service),
     };
@@ -94,7 +101,11 @@ export class GatewayController {
   #watch<T extends KubeObject>(kind: Kind<T>, options?: InformerOptions): Informer<T> {
     const informer = this.#informers.informer(kind, options);
     const changed = (ctx: Context): void => this.#schedulePass(ctx);
-    informer.handle({ add: (_, ctx) => changed(ctx), update: (_, __, ctx) => changed(ctx), delete: (_, ctx) => changed(ctx) });
+    informer.handle({
+      add: (_, ctx) => changed(ctx),
+      update: (_, __, ctx) => changed(ctx),
+      delete: (_, ctx) => changed(ctx),
+    });
     return informer;
   }
 
@@ -137,7 +148,9 @@ export class GatewayController {
       const endpoints = this.#known.slicesOf(keyOf(service)).flatMap((slice) => slice.endpoints ?? []);
       return endpoints.flatMap(({ addresses: [address = ''], conditions, targetRef }) => {
         const key = `${service.metadata.namespace}/${targetRef?.name ?? address}`;
-        return conditions?.terminating === true ? [] : [{ key, address, isReady: conditions?.ready === true, table: text }];
+        return conditions?.terminating === true
+          ? []
+          : [{ key, address, isReady: conditions?.ready === true, table: text }];
       });
     });
   }
@@ -147,11 +160,16 @@ export class GatewayController {
     if (step === undefined) return done(nothingToDo);
     const outcome = yield* step(ctx);
     // A pass during the write did not know its result, so its step could repeat the write.
-    if (outcomeOf(outcome.report) === 'acted' && this.#steps.get(key) !== step && this.#steps.delete(key)) this.#schedulePass(ctx);
+    if (outcomeOf(outcome.report) === 'acted' && this.#steps.get(key) !== step && this.#steps.delete(key))
+      this.#schedulePass(ctx);
     return outcome;
   }
 
-  *#configure(ctx: Context, { key, address, isReady, table }: ProxyPod, sent: { table: string; attempts: number }): Task<Outcome> {
+  *#configure(
+    ctx: Context,
+    { key, address, isReady, table }: ProxyPod,
+    sent: { table: string; attempts: number },
+  ): Task<Outcome> {
     const isNews = sent.table !== table;
     sent.table = '';
     const isTaken = yield* deliver(this.#sim, this.#options.network(), address, table);

@@ -7,7 +7,10 @@ export type GatewayWrite = { readonly kind: string; readonly key: string } & (
   | { readonly type: 'created' | 'changed' | 'deleted'; readonly gateway: string }
 );
 
-export const gatewayWritten = defineDecision<{ readonly write: GatewayWrite; readonly result: 'stored' | 'conflict' | 'refused' }>({
+export const gatewayWritten = defineDecision<{
+  readonly write: GatewayWrite;
+  readonly result: 'stored' | 'conflict' | 'refused';
+}>({
   name: 'gateway.write',
   outcome: ({ result }) => (result === 'stored' ? 'acted' : 'waits'),
   words({ write, result }) {
@@ -45,12 +48,17 @@ export function gatewayWords(write: GatewayWrite): Words & { readonly did: strin
   }
 }
 
-export const routesSent = defineDecision<{ readonly key: string; readonly isTaken: boolean; readonly isNews: boolean }>({
-  name: 'gateway.configure',
-  outcome: ({ isTaken, isNews }) => (isTaken && isNews ? 'acted' : 'waits'),
-  words({ key, isTaken, isNews }) {
-    if (!isTaken) return { saw: `the proxy ${key} does not answer`, decided: 'try again soon' };
-    if (!isNews) return { saw: `the proxy ${key} has its routing table, and is not ready yet` };
-    return { did: `sent the routes to the proxy ${key.split('/')[1]}`, saw: `the proxy ${key} has an old routing table, or none` };
+export const routesSent = defineDecision<{ readonly key: string; readonly isTaken: boolean; readonly isNews: boolean }>(
+  {
+    name: 'gateway.configure',
+    outcome: ({ isTaken, isNews }) => (isTaken && isNews ? 'acted' : 'waits'),
+    words({ key, isTaken, isNews }) {
+      if (!isTaken) return { saw: `the proxy ${key} does not answer`, decided: 'try again soon' };
+      if (!isNews) return { saw: `the proxy ${key} has its routing table, and is not ready yet` };
+      return {
+        did: `sent the routes to the proxy ${key.split('/')[1]}`,
+        saw: `the proxy ${key} has an old routing table, or none`,
+      };
+    },
   },
-});
+);

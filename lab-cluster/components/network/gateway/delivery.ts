@@ -1,5 +1,6 @@
 // Sends a routing table to a proxy.
-// Simplified: real proxies call their controller. Here the controller calls them, past all packet rules; only faults of machines and links stop it.
+// Simplified: real proxies call their controller. Here the controller calls them, past all packet rules; only faults of
+// machines and links stop it.
 import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { exchange } from '../../../unix/http/client.ts';
@@ -16,12 +17,19 @@ export function* deliver(sim: Sim, network: ClusterNetwork, address: string, tab
   const machine = network.machines.find((each) => each.address === address || podNetworkOf(each).has(address));
   if (machine === undefined || !isListeningAt(machine, address, ADMIN_PORT)) return false;
   if (machine !== sim.machine && network.link?.(sim.machine, machine)?.isCut === true) return false;
-  const opened = socketsAt(machine, address).open(ADMIN_PORT, { from: CONTROLLER_ADDRESS, to: `${address}:${ADMIN_PORT}` });
+  const opened = socketsAt(machine, address).open(ADMIN_PORT, {
+    from: CONTROLLER_ADDRESS,
+    to: `${address}:${ADMIN_PORT}`,
+  });
   if (!opened.ok) return false;
   const body = toBytes(table);
   const headers = [['Content-Length', String(body.length)] as const, ['Connection', 'close'] as const];
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, true, act) };
-  const reply = yield* withDeadline(timers, TIMEOUT_MS, exchange(opened.value, { method: 'PUT', target: '/table', headers, body }));
+  const reply = yield* withDeadline(
+    timers,
+    TIMEOUT_MS,
+    exchange(opened.value, { method: 'PUT', target: '/table', headers, body }),
+  );
   opened.value.close();
   return reply?.ok === true && reply.response.status === 200;
 }

@@ -19,7 +19,8 @@ function gateway(name: string, listeners: readonly object[], more: object = {}):
   lab.apply('Gateway', name, { gatewayClassName: 'kubelab', listeners, ...more });
 }
 
-const ask = (host: string, path = '/', options = ''): string => lab.answerTo(`-H 'Host: ${host}' ${options} '${address}${path}'`);
+const ask = (host: string, path = '/', options = ''): string =>
+  lab.answerTo(`-H 'Host: ${host}' ${options} '${address}${path}'`);
 
 beforeAll(() => {
   lab = new GatewayLab();
@@ -42,7 +43,9 @@ test('the lesson installs the same files as the sample', () => {
 });
 
 test('a Gateway gets a proxy and an address, and answers 404 without routes', () => {
-  expect(lab.run('kubectl get gtw')).toMatch(/^NAME +CLASS +ADDRESS +PROGRAMMED +AGE\nmain +kubelab +198\.51\.100\.\d+ +True/);
+  expect(lab.run('kubectl get gtw')).toMatch(
+    /^NAME +CLASS +ADDRESS +PROGRAMMED +AGE\nmain +kubelab +198\.51\.100\.\d+ +True/,
+  );
   expect(lab.run('kubectl get deploy,svc main-proxy -o name')).toBe('deployment.apps/main-proxy\nservice/main-proxy');
   expect(ask('any.example')).toBe('404');
   expect(lab.run('kubelab why gtw/main')).toContain('Gateway main has the listener');
@@ -98,7 +101,11 @@ describe('matches', () => {
 
 test('weights share the requests, and the share of a missing Service gets 500', () => {
   const weights = { a: 3, b: 1, c: 0, gone: 1 };
-  route('split', ['w.example'], [{ backendRefs: Object.entries(weights).map(([name, weight]) => ({ name, port: 80, weight })) }]);
+  route(
+    'split',
+    ['w.example'],
+    [{ backendRefs: Object.entries(weights).map(([name, weight]) => ({ name, port: 80, weight })) }],
+  );
   expect(Array.from({ length: 5 }, () => ask('w.example')).sort()).toEqual(['500', 'a', 'a', 'a', 'b']);
   expect(lab.reasonsOfRoute('default/split')).toEqual(['Accepted BackendNotFound']);
   expect(lab.why('httproutes', 'default/split')).toBe(
@@ -108,9 +115,19 @@ test('weights share the requests, and the share of a missing Service gets 500', 
 
 test('a Service without pods gives 503, and a slow backend 504', () => {
   lab.run('kubectl create service clusterip empty --tcp=80');
-  route('poor', ['p.example'], [to('empty'), { matches: [prefix('/slow')], timeouts: { request: '500ms' }, ...to('a') }]);
-  expect([ask('p.example'), ask('p.example', '/slow?delay=1s'), ask('p.example', '/slow')]).toEqual(['503', '504', 'a']);
-  expect(lab.why('httproutes', 'default/poor')).toMatch(/^HTTPRoute poor has a backend that fails: Service empty .*app=empty/);
+  route(
+    'poor',
+    ['p.example'],
+    [to('empty'), { matches: [prefix('/slow')], timeouts: { request: '500ms' }, ...to('a') }],
+  );
+  expect([ask('p.example'), ask('p.example', '/slow?delay=1s'), ask('p.example', '/slow')]).toEqual([
+    '503',
+    '504',
+    'a',
+  ]);
+  expect(lab.why('httproutes', 'default/poor')).toMatch(
+    /^HTTPRoute poor has a backend that fails: Service empty .*app=empty/,
+  );
 });
 
 test('a pod that refuses the connection gives 502', () => {
@@ -126,7 +143,10 @@ test('filters redirect, rewrite, change headers, mirror and answer preflight req
   const filters = [
     { type: 'URLRewrite', urlRewrite: { hostname: 'inner.example', path } },
     { type: 'RequestHeaderModifier', requestHeaderModifier: changes },
-    { type: 'ResponseHeaderModifier', responseHeaderModifier: { add: [{ name: 'X-Done', value: 'yes\r\nX-Split: 1' }] } },
+    {
+      type: 'ResponseHeaderModifier',
+      responseHeaderModifier: { add: [{ name: 'X-Done', value: 'yes\r\nX-Split: 1' }] },
+    },
     { type: 'RequestMirror', requestMirror: { backendRef: { name: 'b', port: 80 } } },
     { type: 'CORS', cors: { allowOrigins: ['https://*.example.com'], allowMethods: ['PUT'] } },
   ];
@@ -143,7 +163,11 @@ test('filters redirect, rewrite, change headers, mirror and answer preflight req
   expect(curl(`${address}/old/x?y=1`)).toMatch(/^HTTP\/1.1 301 .*Location: https:\/\/f.example\/x\?y=1\r/s);
   const [head, body = ''] = curl(`-H 'A: 1' -H 'B: 1' -H 'C: 1' ${address}/api/a%2Fb?k=v`).split('\r\n\r\n');
   expect(head).toContain('X-Done: yes  X-Split: 1');
-  expect(JSON.parse(body)).toMatchObject({ path: '/a%2Fb?k=v', host: 'inner.example', headers: { A: ['set'], B: ['1', 'added'] } });
+  expect(JSON.parse(body)).toMatchObject({
+    path: '/a%2Fb?k=v',
+    host: 'inner.example',
+    headers: { A: ['set'], B: ['1', 'added'] },
+  });
   expect(body).not.toContain('"C"');
   expect(lab.run('kubectl logs b')).toContain('/a%2Fb?k=v');
   const preflight = (origin: string): string =>
@@ -166,7 +190,9 @@ test('a listener takes only the routes that name it, that it allows, and that sh
   const allowedRoutes = { namespaces: { from: 'Selector', selector: { matchLabels: { open: 'yes' } } } };
   gateway('main', [http, { ...http, name: 'team', hostname: '*.team.example', allowedRoutes }]);
   route('team/guest', ['a.team.example'], [to('far')]);
-  expect(lab.why('httproutes', 'team/guest')).toContain('no listener of Gateway default/main allows HTTPRoutes of the namespace team');
+  expect(lab.why('httproutes', 'team/guest')).toContain(
+    'no listener of Gateway default/main allows HTTPRoutes of the namespace team',
+  );
   lab.run('kubectl label namespace team open=yes; sleep 1');
   route('hidden', ['b.team.example'], [to('a')], { sectionName: 'http' });
   expect([ask('a.team.example'), ask('b.team.example')]).toEqual(['far', '404']);
@@ -184,7 +210,13 @@ test('a listener takes only the routes that name it, that it allows, and that sh
 test('an HTTPS listener works when its Secret exists, and only for its host', () => {
   gateway('main', [
     http,
-    { name: 'tls', protocol: 'HTTPS', port: 443, hostname: 'tls.example', tls: { certificateRefs: [{ name: 'cert' }] } },
+    {
+      name: 'tls',
+      protocol: 'HTTPS',
+      port: 443,
+      hostname: 'tls.example',
+      tls: { certificateRefs: [{ name: 'cert' }] },
+    },
   ]);
   route('secure', ['tls.example'], [to('b')]);
   expect(lab.why('gateways', 'default/main')).toContain(
@@ -222,7 +254,9 @@ test('a Gateway whose listeners are all invalid gets no proxy, and one of an unk
 test('a Gateway leaves a Service with the name of its proxy alone', () => {
   lab.run('kubectl create service clusterip clash-proxy --tcp=81');
   gateway('clash', [http]);
-  expect(lab.why('gateways', 'default/clash')).toContain("the name of the proxy's Service, default/clash-proxy, is in use");
+  expect(lab.why('gateways', 'default/clash')).toContain(
+    "the name of the proxy's Service, default/clash-proxy, is in use",
+  );
   lab.run('kubectl delete gateway clash; sleep 2');
   expect(lab.run('kubectl get svc,deploy -o name | grep clash')).toBe('service/clash-proxy');
 });

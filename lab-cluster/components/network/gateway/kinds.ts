@@ -4,7 +4,14 @@ import type { Namespace } from '../../../api/core/namespace/kind.ts';
 import type { Secret } from '../../../api/core/secret/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
-import type { BackendReference, Gateway, GatewayClass, HttpRoute, Reference, ReferenceGrant } from '../../../api/gateway/types.ts';
+import type {
+  BackendReference,
+  Gateway,
+  GatewayClass,
+  HttpRoute,
+  Reference,
+  ReferenceGrant,
+} from '../../../api/gateway/types.ts';
 import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
 import { defineKind, type Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -69,4 +76,8 @@ export const gatewayClasses = clientKind<GatewayClass>(`${GATEWAY_GROUP}/v1`, 'G
 export const gateways = clientKind<Gateway>(`${GATEWAY_GROUP}/v1`, 'Gateway', 'gateways');
 export const httpRoutes = clientKind<Route>(`${GATEWAY_GROUP}/v1`, 'HTTPRoute', 'httproutes');
 /** Releases before 1.5 have no v1 of this kind. */
-export const referenceGrants = clientKind<ReferenceGrant>(`${GATEWAY_GROUP}/v1beta1`, 'ReferenceGrant', 'referencegrants');
+export const referenceGrants = clientKind<ReferenceGrant>(
+  `${GATEWAY_GROUP}/v1beta1`,
+  'ReferenceGrant',
+  'referencegrants',
+);

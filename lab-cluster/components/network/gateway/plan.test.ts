@@ -1,4 +1,5 @@
-// Tests what a gateway controller decides for given objects: conditions, the objects of a proxy, and the order of its routes.
+// Tests what a gateway controller decides for given objects: conditions, the objects of a proxy, and the order of its
+// routes.
 import { describe, expect, test } from 'vitest';
 import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
@@ -8,13 +9,23 @@ import { productOf } from './products.ts';
 
 type Item = { readonly kind: string; readonly metadata: { readonly name: string; readonly namespace?: string } };
 
-function item(kind: string, name: string, spec: object, { metadata, ...rest }: Record<string, object | undefined> = {}): Item {
-  return { kind, metadata: { name, namespace: 'shop', creationTimestamp: '2026', ...metadata } as Item['metadata'], ...{ spec, ...rest } };
+function item(
+  kind: string,
+  name: string,
+  spec: object,
+  { metadata, ...rest }: Record<string, object | undefined> = {},
+): Item {
+  return {
+    kind,
+    metadata: { name, namespace: 'shop', creationTimestamp: '2026', ...metadata } as Item['metadata'],
+    ...{ spec, ...rest },
+  };
 }
 
 const http = { name: 'http', port: 80, protocol: 'HTTP' };
 const https = { name: 'https', port: 443, protocol: 'HTTPS' };
-const gateway = (spec: object = {}): Item => item('Gateway', 'gate', { gatewayClassName: 'lab', listeners: [http], ...spec });
+const gateway = (spec: object = {}): Item =>
+  item('Gateway', 'gate', { gatewayClassName: 'lab', listeners: [http], ...spec });
 const route = (spec: object, name = 'a', metadata = {}): Item =>
   item('HTTPRoute', name, { parentRefs: [{ name: 'gate' }], ...spec }, { metadata });
 const elsewhere = { metadata: { namespace: 'far' } };
@@ -36,7 +47,11 @@ const SLICES = [
       { name: 'other', port: 1 },
       { name: 'http', port: 8080 },
     ],
-    endpoints: [{ addresses: ['10.0.0.2'] }, { addresses: ['10.0.0.3'], conditions: { ready: false } }, { addresses: ['10.0.0.1'] }],
+    endpoints: [
+      { addresses: ['10.0.0.2'] },
+      { addresses: ['10.0.0.3'], conditions: { ready: false } },
+      { addresses: ['10.0.0.1'] },
+    ],
   },
   { addressType: 'IPv6', ports: [{ name: 'http', port: 8080 }], endpoints: [{ addresses: ['fd00::1'] }] },
 ];
@@ -44,10 +59,16 @@ const SLICES = [
 function plan(items: readonly Item[], command = 'gateway-controller', now = 'now'): Plan {
   const product = productOf({ argv: command.split(' '), namespace: 'system', readFile: () => undefined });
   const namespace = item('Namespace', 'far', {}, { metadata: { namespace: undefined, labels: { team: 'a' } } });
-  const all = [item('GatewayClass', 'lab', { controllerName: product.controllerName }), namespace, ...SERVICES, ...items];
+  const all = [
+    item('GatewayClass', 'lab', { controllerName: product.controllerName }),
+    namespace,
+    ...SERVICES,
+    ...items,
+  ];
   const of = (kind: string) => {
     const list = all.filter((each) => each.kind === kind);
-    const get = (key: string) => list.find(({ metadata }) => [metadata.namespace, metadata.name].filter(Boolean).join('/') === key);
+    const get = (key: string) =>
+      list.find(({ metadata }) => [metadata.namespace, metadata.name].filter(Boolean).join('/') === key);
     return { get, list: () => list };
   };
   const known = {
@@ -67,14 +88,19 @@ function plan(items: readonly Item[], command = 'gateway-controller', now = 'now
 
 /** The conditions that report a problem. */
 function problems(conditions: readonly Condition[] = []): string {
-  return conditions.flatMap(({ type, reason }) => (reason === type || reason === 'NoConflicts' ? [] : `${type}: ${reason}`)).join(', ');
+  return conditions
+    .flatMap(({ type, reason }) => (reason === type || reason === 'NoConflicts' ? [] : `${type}: ${reason}`))
+    .join(', ');
 }
 
 const routeProblems = (...items: Item[]): string => problems(plan(items).routes[0]?.status?.parents?.[0]?.conditions);
 const entriesOf = (...routes: Item[]) => plan([gateway(), ...routes]).proxies[0]?.table.listeners[0]?.entries ?? [];
 const badCertificate = 'Programmed: Invalid, ResolvedRefs: InvalidCertificateRef';
 const badPort = 'Accepted: PortUnavailable, Programmed: Invalid';
-const withCertificate = (reference: object) => ({ ...https, tls: { certificateRefs: [{ name: 'empty', ...reference }] } });
+const withCertificate = (reference: object) => ({
+  ...https,
+  tls: { certificateRefs: [{ name: 'empty', ...reference }] },
+});
 
 test.each<[object[], string]>([
   [[http, { ...http, hostname: 'a.test' }, { ...http, protocol: 'UDP' }], ''],
@@ -82,7 +108,10 @@ test.each<[object[], string]>([
   [[http, { ...https, port: 80 }], `${badPort}, Conflicted: ProtocolConflict`],
   [[{ ...http, port: 19_000 }], badPort],
   [[{ ...http, protocol: 'TCP' }], 'Accepted: UnsupportedProtocol, Programmed: Invalid'],
-  [[{ ...http, allowedRoutes: { kinds: [{ kind: 'TCPRoute' }] } }], 'Programmed: Invalid, ResolvedRefs: InvalidRouteKinds'],
+  [
+    [{ ...http, allowedRoutes: { kinds: [{ kind: 'TCPRoute' }] } }],
+    'Programmed: Invalid, ResolvedRefs: InvalidRouteKinds',
+  ],
   [
     [{ ...http, allowedRoutes: { kinds: [{ kind: 'HTTPRoute', group: 'a.test' }, { kind: 'HTTPRoute' }] } }],
     'ResolvedRefs: InvalidRouteKinds',
@@ -92,9 +121,11 @@ test.each<[object[], string]>([
   [[withCertificate({ kind: 'ConfigMap', namespace: 'far' })], badCertificate],
   [[withCertificate({ namespace: 'far' })], 'Programmed: Invalid, ResolvedRefs: RefNotPermitted'],
 ])('the first of the listeners %j', (listeners, expected) => {
-  expect(problems(plan([gateway({ listeners }), item('Secret', 'empty', {})]).gateways[0]?.status?.listeners?.[0]?.conditions)).toBe(
-    expected,
-  );
+  expect(
+    problems(
+      plan([gateway({ listeners }), item('Secret', 'empty', {})]).gateways[0]?.status?.listeners?.[0]?.conditions,
+    ),
+  ).toBe(expected);
 });
 
 describe('a route', () => {
@@ -146,12 +177,19 @@ describe('a route', () => {
     ['RegularExpression', 'Accepted: UnsupportedValue'],
     ['Exact', ''],
   ])('matches a header with "(" as %s', (type, expected) => {
-    expect(routeProblems(gateway(), route({ rules: [{ matches: [{ headers: [{ name: 'a', type, value: '(' }] }] }] }))).toBe(expected);
+    expect(
+      routeProblems(gateway(), route({ rules: [{ matches: [{ headers: [{ name: 'a', type, value: '(' }] }] }] })),
+    ).toBe(expected);
   });
 
   test('becomes an entry with the ready pods, the shorter timeout, the shares of mirrors and the first match of each header', () => {
     const backendRef = { name: 'web', port: 80 };
-    const shares = [{}, { percent: 20 }, { fraction: { numerator: 5 } }, { fraction: { numerator: 1, denominator: 4 } }];
+    const shares = [
+      {},
+      { percent: 20 },
+      { fraction: { numerator: 5 } },
+      { fraction: { numerator: 1, denominator: 4 } },
+    ];
     const rule = {
       matches: [
         {
@@ -201,7 +239,11 @@ describe('precedence', () => {
   });
 
   test('goes to the oldest of equal routes, and then by name', () => {
-    expect(order(route({}, 'b'), route({}, 'c', { creationTimestamp: '2025' }), route({}, 'a'))).toEqual(['c', 'a', 'b']);
+    expect(order(route({}, 'b'), route({}, 'c', { creationTimestamp: '2025' }), route({}, 'a'))).toEqual([
+      'c',
+      'a',
+      'b',
+    ]);
   });
 });
 
@@ -210,20 +252,27 @@ describe('a Gateway', () => {
     const metadata = plan([gateway()]).proxies[0]?.service.metadata ?? {};
     return item('Service', '', spec, { metadata, status: { loadBalancer: { ingress } } });
   };
-  const deployment = (availableReplicas: number): Item => item('Deployment', 'gate-proxy', {}, { status: { availableReplicas } });
+  const deployment = (availableReplicas: number): Item =>
+    item('Deployment', 'gate-proxy', {}, { status: { availableReplicas } });
 
   test.each<[object, object[], number, string, string]>([
     [{ type: 'LoadBalancer', clusterIP: '10.96.0.2' }, [], 1, '', 'Programmed: AddressNotAssigned'],
-    [{ type: 'LoadBalancer' }, [{ ip: '192.0.2.1' }, { hostname: 'a.test' }], 1, 'IPAddress 192.0.2.1,Hostname a.test', ''],
+    [
+      { type: 'LoadBalancer' },
+      [{ ip: '192.0.2.1' }, { hostname: 'a.test' }],
+      1,
+      'IPAddress 192.0.2.1,Hostname a.test',
+      '',
+    ],
     [{ clusterIP: '10.96.0.2' }, [], 0, 'IPAddress 10.96.0.2', 'Programmed: NoResources'],
     [{ clusterIP: '10.96.0.2', externalIPs: ['192.0.2.2'] }, [], 1, 'IPAddress 192.0.2.2', ''],
     [{ clusterIP: 'None' }, [], 1, '', 'Programmed: AddressNotAssigned'],
   ])('with the Service %j, its ingress %j and %i pods', (spec, ingress, pods, addresses, expected) => {
     const status = plan([gateway(), serviceOf(spec, ingress), deployment(pods)]).gateways[0]?.status;
-    expect([(status?.addresses ?? []).map(({ type, value }) => `${type} ${value}`).join(), problems(status?.conditions)]).toEqual([
-      addresses,
-      expected,
-    ]);
+    expect([
+      (status?.addresses ?? []).map(({ type, value }) => `${type} ${value}`).join(),
+      problems(status?.conditions),
+    ]).toEqual([addresses, expected]);
   });
 
   test.each<[object, string]>([
@@ -231,7 +280,10 @@ describe('a Gateway', () => {
     [{ infrastructure: { parametersRef: { group: '', kind: 'Secret', name: 'a' } } }, 'InvalidParameters'],
   ])('with %j is refused and gets no proxy', (spec, reason) => {
     const { gateways, proxies } = plan([gateway(spec)]);
-    expect([problems(gateways[0]?.status?.conditions), proxies]).toEqual([`Accepted: ${reason}, Programmed: Invalid`, []]);
+    expect([problems(gateways[0]?.status?.conditions), proxies]).toEqual([
+      `Accepted: ${reason}, Programmed: Invalid`,
+      [],
+    ]);
   });
 
   test('keeps the time of a condition until its status changes', () => {
@@ -244,8 +296,14 @@ describe('a Gateway', () => {
   });
 
   test('gives its labels, addresses and parameters to its proxy', () => {
-    const infrastructure = { labels: { a: '1' }, parametersRef: { group: 'gateway.nginx.org', kind: 'NginxProxy', name: 'settings' } };
-    const kubernetes = { service: { type: 'NodePort', nodePorts: [{ listenerPort: 443, port: 30_443 }] }, deployment: { replicas: 0 } };
+    const infrastructure = {
+      labels: { a: '1' },
+      parametersRef: { group: 'gateway.nginx.org', kind: 'NginxProxy', name: 'settings' },
+    };
+    const kubernetes = {
+      service: { type: 'NodePort', nodePorts: [{ listenerPort: 443, port: 30_443 }] },
+      deployment: { replicas: 0 },
+    };
     const items = [
       gateway({ listeners: [http, https], infrastructure, addresses: [{ value: '192.0.2.1' }] }),
       item('NginxProxy', 'settings', { kubernetes }),

@@ -1,4 +1,5 @@
-// Decides what a gateway controller wants: the status of each object, and the objects and the routing table of each proxy. It is pure.
+// Decides what a gateway controller wants: the status of each object, and the objects and the routing table of each
+// proxy. It is pure.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { Gateway, GatewayAddress, GatewayClass, GatewayStatus, ParentStatus } from '../../../api/gateway/types.ts';
 import { gatewayKeyOf, PROXY_OF } from '../../../api/gateway/types.ts';
@@ -37,7 +38,8 @@ export function makePlan(known: Known, product: Product, now: string): Plan {
   for (const gateway of known.gateways.list()) {
     const itsClass = classes.find(({ metadata }) => metadata.name === gateway.spec.gatewayClassName);
     const isDeleted = gateway.metadata.deletionTimestamp !== undefined;
-    if (itsClass !== undefined && !isDeleted) checked.set(keyOf(gateway), checkGateway(known, product, gateway, itsClass));
+    if (itsClass !== undefined && !isDeleted)
+      checked.set(keyOf(gateway), checkGateway(known, product, gateway, itsClass));
   }
   const resolved = new Map<Route, ResolvedRoute>();
   const routes = [...known.routes.list()].flatMap((route) => {
@@ -51,7 +53,9 @@ export function makePlan(known: Known, product: Product, now: string): Plan {
         conditionOf('ResolvedRefs', unresolved, 'All references are resolved'),
       ];
       const before = previous.find((each) => deepEqual(each.parentRef, parentRef))?.conditions;
-      return [{ parentRef, controllerName: product.controllerName, conditions: stamped(conditions, before, route, now) }];
+      return [
+        { parentRef, controllerName: product.controllerName, conditions: stamped(conditions, before, route, now) },
+      ];
     });
     const others = previous.filter(({ controllerName }) => controllerName !== product.controllerName);
     // The order is the same for all controllers, or they would change it in turn for ever.
@@ -64,7 +68,11 @@ export function makePlan(known: Known, product: Product, now: string): Plan {
   const served = all.flatMap(({ refusal, listeners }) => (refusal === undefined ? listeners : []));
   return {
     classes: classes.map((each) => {
-      const accepted = conditionOf('Accepted', settingsOf(known, product, each, each.spec.parametersRef).problem, 'The class is accepted');
+      const accepted = conditionOf(
+        'Accepted',
+        settingsOf(known, product, each, each.spec.parametersRef).problem,
+        'The class is accepted',
+      );
       return { ...each, status: { conditions: stamped([accepted], each.status?.conditions, each, now) } };
     }),
     gateways: all.map((each) => ({ ...each.gateway, status: statusOf(known, product, each, now) })),
@@ -91,43 +99,69 @@ function checkGateway(known: Known, product: Product, gateway: Gateway, itsClass
     ofClass.problem ??
     own.problem ??
     (address && { reason: 'UnsupportedAddress', message: `Addresses of the type ${address.type} are not supported` }) ??
-    (listeners.some(({ isAccepted }) => isAccepted) ? undefined : { reason: 'ListenersNotValid', message: 'No listener is valid' });
+    (listeners.some(({ isAccepted }) => isAccepted)
+      ? undefined
+      : { reason: 'ListenersNotValid', message: 'No listener is valid' });
   // A listener that waits for its certificate has its port already, so the Gateway keeps its address.
   const ports = [...new Set(listeners.filter(({ isAccepted }) => isAccepted).map(({ listener }) => listener.port))];
   const { proxies } = product;
   const hasProxy = refusal === undefined && proxies.are === 'created';
-  const objects = hasProxy ? proxyObjects(gateway, { product, proxies }, ports, { ...ofClass.value, ...own.value }) : undefined;
+  const objects = hasProxy
+    ? proxyObjects(gateway, { product, proxies }, ports, { ...ofClass.value, ...own.value })
+    : undefined;
   const service = objects && known.services.get(keyOf(objects.service));
-  if (service === undefined || service.metadata.annotations?.[PROXY_OF] === keyOf(gateway)) return { gateway, listeners, refusal, objects };
+  if (service === undefined || service.metadata.annotations?.[PROXY_OF] === keyOf(gateway))
+    return { gateway, listeners, refusal, objects };
   const clash = { reason: 'NoResources', message: `The name of the proxy's Service, ${keyOf(service)}, is in use` };
   return { gateway, listeners, refusal, objects: undefined, clash };
 }
 
 function statusOf(known: Known, { proxies }: Product, checked: Checked, now: string): GatewayStatus {
   const { gateway, listeners, refusal, objects } = checked;
-  const service = known.services.get(proxies.are === 'shared' ? proxies.service : objects === undefined ? '' : keyOf(objects.service));
+  const service = known.services.get(
+    proxies.are === 'shared' ? proxies.service : objects === undefined ? '' : keyOf(objects.service),
+  );
   const addresses = service === undefined || refusal !== undefined ? [] : addressesOf(service);
   const invalid = listeners.filter(({ isServed }) => !isServed).map(({ listener }) => listener.name);
   const accepted: Condition =
     refusal === undefined && invalid.length > 0
-      ? { type: 'Accepted', status: 'True', reason: 'ListenersNotValid', message: `These listeners are not valid: ${invalid.join(', ')}` }
+      ? {
+          type: 'Accepted',
+          status: 'True',
+          reason: 'ListenersNotValid',
+          message: `These listeners are not valid: ${invalid.join(', ')}`,
+        }
       : conditionOf('Accepted', refusal, 'The Gateway is accepted');
-  const programmed = conditionOf('Programmed', checked.clash ?? obstacleOf(known, checked, addresses), 'The proxy serves the Gateway');
+  const programmed = conditionOf(
+    'Programmed',
+    checked.clash ?? obstacleOf(known, checked, addresses),
+    'The proxy serves the Gateway',
+  );
   return {
     ...(addresses.length > 0 && { addresses }),
     conditions: stamped([accepted, programmed], gateway.status?.conditions, gateway, now),
     listeners: listeners.map(({ listener: { name }, supportedKinds, routes, conditions }) => {
       const before = gateway.status?.listeners?.find((each) => each.name === name)?.conditions;
-      return { name, supportedKinds, attachedRoutes: routes.size, conditions: stamped(conditions, before, gateway, now) };
+      return {
+        name,
+        supportedKinds,
+        attachedRoutes: routes.size,
+        conditions: stamped(conditions, before, gateway, now),
+      };
     }),
   };
 }
 
-function obstacleOf(known: Known, { refusal, listeners, objects }: Checked, addresses: readonly GatewayAddress[]): Problem | undefined {
+function obstacleOf(
+  known: Known,
+  { refusal, listeners, objects }: Checked,
+  addresses: readonly GatewayAddress[],
+): Problem | undefined {
   if (refusal !== undefined) return { reason: 'Invalid', message: refusal.message };
   if (!listeners.some(({ isServed }) => isServed)) return { reason: 'Invalid', message: 'No listener is valid' };
   if (objects === undefined) return undefined;
-  if (addresses.length === 0) return { reason: 'AddressNotAssigned', message: `Service ${keyOf(objects.service)} has no address yet` };
+  if (addresses.length === 0)
+    return { reason: 'AddressNotAssigned', message: `Service ${keyOf(objects.service)} has no address yet` };
   const key = keyOf(objects.deployment);
   const isAvailable = (known.deployments?.get(key)?.status.availableReplicas ?? 0) > 0;
   return isAvailable ? undefined : { reason: 'NoResources', message: `Deployment ${key} has no available pod` };
@@ -136,7 +170,8 @@ function obstacleOf(known: Known, { refusal, listeners, objects }: Checked, addr
 function addressesOf({ spec, status }: Service): readonly GatewayAddress[] {
   const { externalIPs = [], type, clusterIP } = spec;
   if (externalIPs.length > 0) return externalIPs.map((value) => ({ type: 'IPAddress', value }));
-  if (type !== 'LoadBalancer') return clusterIP === undefined || clusterIP === 'None' ? [] : [{ type: 'IPAddress', value: clusterIP }];
+  if (type !== 'LoadBalancer')
+    return clusterIP === undefined || clusterIP === 'None' ? [] : [{ type: 'IPAddress', value: clusterIP }];
   return (status.loadBalancer.ingress ?? []).map(({ ip, hostname = '' }) =>
     ip === undefined ? { type: 'Hostname', value: hostname } : { type: 'IPAddress', value: ip },
   );

@@ -13,7 +13,12 @@ const TRAEFIK = '--providers.kubernetesgateway';
 
 function looseCrd(kind: string, plural: string, group: string, version: string): string {
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-  const spec = { group, scope: 'Namespaced', names: { kind, plural }, versions: [{ name: version, served: true, storage: true, schema }] };
+  const spec = {
+    group,
+    scope: 'Namespaced',
+    names: { kind, plural },
+    versions: [{ name: version, served: true, storage: true, schema }],
+  };
   return JSON.stringify({
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -69,7 +74,10 @@ test('each controller keeps the status of the others in a shared route', () => {
 
 test('Traefik is a controller only with its option, and refuses a port that is no entry point', () => {
   expect(lab.cluster.parts.kernel.isRunning('gateway-controller/plain')).toBe(false);
-  lab.apply('Gateway', 'traefik', { gatewayClassName: 'traefik', listeners: [{ name: 'web', protocol: 'HTTP', port: 80 }] });
+  lab.apply('Gateway', 'traefik', {
+    gatewayClassName: 'traefik',
+    listeners: [{ name: 'web', protocol: 'HTTP', port: 80 }],
+  });
   expect(lab.why('gateways', 'default/traefik')).toContain('no entry point has the port 80; there are 8000');
 });
 
@@ -78,10 +86,19 @@ test('an HTTP listener of Traefik takes no request with TLS', () => {
 });
 
 test('the job of Envoy Gateway creates its Secret, and its proxies follow their EnvoyProxy and end with their Gateway', () => {
-  expect(lab.run('kubectl -n infra get job/certs secret/envoy-gateway')).toMatch(/certs +Complete.*envoy-gateway +kubernetes.io\/tls/s);
+  expect(lab.run('kubectl -n infra get job/certs secret/envoy-gateway')).toMatch(
+    /certs +Complete.*envoy-gateway +kubernetes.io\/tls/s,
+  );
   const parametersRef = { group: 'gateway.envoyproxy.io', kind: 'EnvoyProxy', namespace: 'default', name: 'own' };
   const spec = { provider: { kubernetes: { envoyService: { type: 'ClusterIP' } } } };
-  lab.applyText(JSON.stringify({ apiVersion: 'gateway.envoyproxy.io/v1alpha1', kind: 'EnvoyProxy', metadata: { name: 'own' }, spec }));
+  lab.applyText(
+    JSON.stringify({
+      apiVersion: 'gateway.envoyproxy.io/v1alpha1',
+      kind: 'EnvoyProxy',
+      metadata: { name: 'own' },
+      spec,
+    }),
+  );
   lab.apply('GatewayClass', 'eg', { controllerName: NAMES.eg, parametersRef });
   expect(lab.addressOf('eg')).toMatch(/^10\.96\./);
   const proxy = 'kubectl -n infra get deploy,svc -o name -l gateway.envoyproxy.io/owning-gateway-name=eg';

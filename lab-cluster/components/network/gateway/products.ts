@@ -60,7 +60,12 @@ export function productOf(invocation: Invocation): Product {
     name: 'gateway-controller',
     controllerName: option(invocation, 'controller-name') ?? 'kubelab.example/gateway-controller',
     ownClass: option(invocation, 'create-class'),
-    proxies: { are: 'created', flavour: 'plain', changesBy: 'update', nameOf: ({ metadata }) => `${metadata.name}-proxy` },
+    proxies: {
+      are: 'created',
+      flavour: 'plain',
+      changesBy: 'update',
+      nameOf: ({ metadata }) => `${metadata.name}-proxy`,
+    },
   };
 }
 
@@ -68,13 +73,15 @@ function envoyGateway(invocation: Invocation): Product {
   const config = invocation.readFile(option(invocation, 'config-path') ?? '') ?? '';
   return {
     name: 'envoy-gateway',
-    controllerName: /^\s+controllerName: *["']?([^\s"']+)/m.exec(config)?.[1] ?? 'gateway.envoyproxy.io/gatewayclass-controller',
+    controllerName:
+      /^\s+controllerName: *["']?([^\s"']+)/m.exec(config)?.[1] ?? 'gateway.envoyproxy.io/gatewayclass-controller',
     proxies: {
       are: 'created',
       flavour: 'envoy',
       changesBy: 'patch',
       namespace: invocation.namespace,
-      nameOf: ({ metadata: { namespace, name } }) => `envoy-${`${namespace}-${name}`.slice(0, 48)}-${hashOf(`${namespace}/${name}`)}`,
+      nameOf: ({ metadata: { namespace, name } }) =>
+        `envoy-${`${namespace}-${name}`.slice(0, 48)}-${hashOf(`${namespace}/${name}`)}`,
       labelsOf: ({ metadata: { namespace = '', name } }) => ({
         'app.kubernetes.io/name': 'envoy',
         'app.kubernetes.io/component': 'proxy',
@@ -92,7 +99,10 @@ function envoyGateway(invocation: Invocation): Product {
 }
 
 function nginxGatewayFabric(invocation: Invocation): Product {
-  const secrets = [option(invocation, 'server-tls-secret') ?? 'server-tls', option(invocation, 'agent-tls-secret') ?? 'agent-tls'];
+  const secrets = [
+    option(invocation, 'server-tls-secret') ?? 'server-tls',
+    option(invocation, 'agent-tls-secret') ?? 'agent-tls',
+  ];
   return {
     name: 'nginx-gateway-fabric',
     controllerName: option(invocation, 'gateway-ctlr-name') ?? 'gateway.nginx.org/nginx-gateway-controller',
@@ -114,11 +124,16 @@ const istio: Product = {
 };
 
 function traefik(invocation: Invocation): Product {
-  const service = (part: string): string => option(invocation, `providers.kubernetesgateway.statusaddress.service.${part}`) ?? '';
+  const service = (part: string): string =>
+    option(invocation, `providers.kubernetesgateway.statusaddress.service.${part}`) ?? '';
   return {
     name: 'traefik',
     controllerName: 'traefik.io/gateway-controller',
-    proxies: { are: 'shared', ports: entryPointsOf(invocation.argv), service: `${service('namespace')}/${service('name')}` },
+    proxies: {
+      are: 'shared',
+      ports: entryPointsOf(invocation.argv),
+      service: `${service('namespace')}/${service('name')}`,
+    },
   };
 }
 

@@ -1,4 +1,5 @@
-// The program of a gateway controller's image: waits for the CRDs and starts the controller, or creates the Secrets that its chart needs.
+// The program of a gateway controller's image: waits for the CRDs and starts the controller, or creates the Secrets
+// that its chart needs.
 import { secrets } from '../../../api/core/secret/kind.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import { encodeBase64 } from '../../../base/text/base64.ts';
@@ -26,7 +27,8 @@ export function* runGatewayController(sim: Sim, container: GatewayContainer): Ta
   const client = createClient(sim, transport, { name: 'gateway-controller', user, userAgent: product.name });
   const log = (level: string, message: string): void => container.print(`${sim.clock.timestamp} ${level} ${message}`);
   const options: ControllerOptions = { client, product, log, network, pod, fail: (ctx) => container.ended(ctx, 2) };
-  if (product.createsSecrets !== undefined) return container.ended(sim.startedBy, yield* createSecrets(sim, options, container));
+  if (product.createsSecrets !== undefined)
+    return container.ended(sim.startedBy, yield* createSecrets(sim, options, container));
   log('INFO', `${product.name} is simulated: it serves GatewayClasses, Gateways and HTTPRoutes`);
   let reported = '';
   for (let ctx = sim.startedBy; ; ctx = { span: ctx.span, background: true }) {
@@ -41,7 +43,13 @@ export function* runGatewayController(sim: Sim, container: GatewayContainer): Ta
 
 /** Returns why the controller cannot start yet. */
 function* prepare(ctx: Context, { client, product }: ControllerOptions): Task<string | undefined> {
-  for (const kind of [gatewayClasses, gateways, httpRoutes, referenceGrants, ...(product.parameters ? [product.parameters.kind] : [])]) {
+  for (const kind of [
+    gatewayClasses,
+    gateways,
+    httpRoutes,
+    referenceGrants,
+    ...(product.parameters ? [product.parameters.kind] : []),
+  ]) {
     const listed = yield* client.list(ctx, kind);
     if (listed.ok) continue;
     const { code, message } = listed.status;
@@ -52,12 +60,26 @@ function* prepare(ctx: Context, { client, product }: ControllerOptions): Task<st
   if (product.ownClass === undefined) return undefined;
   const { apiVersion, kind } = gatewayClasses;
   const spec = { controllerName: product.controllerName };
-  const created = yield* client.create(ctx, gatewayClasses, { apiVersion, kind, metadata: { name: product.ownClass }, spec });
-  return created.ok || created.status.reason === 'AlreadyExists' ? undefined : (created.status.message ?? 'cannot create the GatewayClass');
+  const created = yield* client.create(ctx, gatewayClasses, {
+    apiVersion,
+    kind,
+    metadata: { name: product.ownClass },
+    spec,
+  });
+  return created.ok || created.status.reason === 'AlreadyExists'
+    ? undefined
+    : (created.status.message ?? 'cannot create the GatewayClass');
 }
 
-/** Returns the exit code. Simplified: no program reads these Secrets, so they hold the certificate of the cluster's authority, and no key. */
-function* createSecrets(sim: Sim, { client, product, log }: ControllerOptions, container: GatewayContainer): Task<number> {
+/**
+ * Returns the exit code. Simplified: no program reads these Secrets, so they hold the certificate of the cluster's
+ * authority, and no key.
+ */
+function* createSecrets(
+  sim: Sim,
+  { client, product, log }: ControllerOptions,
+  container: GatewayContainer,
+): Task<number> {
   const certificate = encodeBase64(container.readFile('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt') ?? '');
   const data = { 'ca.crt': certificate, 'tls.crt': certificate, 'tls.key': encodeBase64('not a real key\n') };
   for (const name of product.createsSecrets ?? []) {

@@ -46,7 +46,9 @@ export function settingsOf(
   if (object === undefined) return invalid(`${kind} ${namespace}/${name} does not exist`);
   const { type, nodePorts } = partOf(object, parameters.service);
   const { replicas } = partOf(object, parameters.deployment);
-  return { value: { ...(type && { type }), ...(nodePorts && { nodePorts }), ...(replicas !== undefined && { replicas }) } };
+  return {
+    value: { ...(type && { type }), ...(nodePorts && { nodePorts }), ...(replicas !== undefined && { replicas }) },
+  };
 }
 
 function partOf(object: KubeObject, path: string): Settings {
@@ -78,22 +80,34 @@ export function proxyObjects(
     namespace,
     labels,
     annotations: { ...ownAnnotations, [PROXY_OF]: keyOf(gateway), [CONTROLLER]: product.controllerName },
-    ...(namespace === own.namespace && { ownerReferences: [{ apiVersion, kind, name: own.name, uid: own.uid, controller: true }] }),
+    ...(namespace === own.namespace && {
+      ownerReferences: [{ apiVersion, kind, name: own.name, uid: own.uid, controller: true }],
+    }),
   };
   const { type = own.annotations?.[SERVICE_TYPE] ?? 'LoadBalancer', nodePorts = [], replicas } = settings;
   const servicePorts = ports.map((port) => {
-    const nodePort = type === 'ClusterIP' ? undefined : nodePorts.find(({ listenerPort }) => listenerPort === port)?.port;
+    const nodePort =
+      type === 'ClusterIP' ? undefined : nodePorts.find(({ listenerPort }) => listenerPort === port)?.port;
     return { name: `port-${port}`, port, targetPort: port, ...(nodePort && { nodePort }) };
   });
   const externalIPs = (spec.addresses ?? []).flatMap(({ value }) => value ?? []);
-  const template = { metadata: { labels, ...(ownAnnotations && { annotations: ownAnnotations }) }, spec: podSpec(proxies) };
+  const template = {
+    metadata: { labels, ...(ownAnnotations && { annotations: ownAnnotations }) },
+    spec: podSpec(proxies),
+  };
   return {
-    deployment: { metadata, spec: { ...(replicas !== undefined && { replicas }), selector: { matchLabels: selector }, template } },
+    deployment: {
+      metadata,
+      spec: { ...(replicas !== undefined && { replicas }), selector: { matchLabels: selector }, template },
+    },
     service: { metadata, spec: { type, selector, ports: servicePorts, externalIPs } },
   };
 }
 
-/** It passes the Pod Security level `restricted`. A listener's port is not part of it, so a new listener restarts no pod. */
+/**
+ * It passes the Pod Security level `restricted`. A listener's port is not part of it, so a new listener restarts no
+ * pod.
+ */
 function podSpec({ flavour }: ProxyForEach): object {
   const container = {
     name: 'proxy',
@@ -115,5 +129,7 @@ export function hasFields(present: unknown, wanted: unknown): boolean {
     return items.length === wanted.length && wanted.every((item, index) => hasFields(items[index], item));
   }
   if (typeof wanted !== 'object' || wanted === null) return present === wanted;
-  return Object.entries(wanted).every(([key, value]) => hasFields((present as Record<string, unknown> | undefined)?.[key], value));
+  return Object.entries(wanted).every(([key, value]) =>
+    hasFields((present as Record<string, unknown> | undefined)?.[key], value),
+  );
 }

@@ -6,7 +6,8 @@ import { type Certificate, readCertificate } from '../../../unix/sockets/certifi
 import type { Problem } from './conditions.ts';
 import type { Known, Route } from './kinds.ts';
 
-export type Resolved<T> = { readonly value: T; readonly problem?: undefined } | { readonly value?: undefined; readonly problem: Problem };
+export type Resolved<T> =
+  { readonly value: T; readonly problem?: undefined } | { readonly value?: undefined; readonly problem: Problem };
 
 /** `address:port` of each ready pod. */
 export function resolveBackend(known: Known, route: Route, reference: BackendReference): Resolved<readonly string[]> {
@@ -19,7 +20,8 @@ export function resolveBackend(known: Known, route: Route, reference: BackendRef
   const service = known.services.get(key);
   if (service === undefined) return refused('BackendNotFound', `Service ${key} does not exist`);
   // Such a Service could send the requests anywhere, so the specification advises against it.
-  if (service.spec.type === 'ExternalName') return refused('UnsupportedValue', `Service ${key} is of type ExternalName`);
+  if (service.spec.type === 'ExternalName')
+    return refused('UnsupportedValue', `Service ${key} is of type ExternalName`);
   const ports = (service.spec.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
   const port = ports.find((each) => each.port === reference.port);
   if (port === undefined) {
@@ -40,7 +42,8 @@ export function resolveBackend(known: Known, route: Route, reference: BackendRef
 export function resolveCertificate(known: Known, gateway: Gateway, reference: Reference): Resolved<Certificate> {
   const { group = '', kind = 'Secret', namespace = gateway.metadata.namespace, name } = reference;
   const invalid = (message: string): Resolved<never> => refused('InvalidCertificateRef', message);
-  if (group !== '' || kind !== 'Secret') return invalid(`Certificate ${name} is a ${kindName(group, kind)}, but must be a Secret`);
+  if (group !== '' || kind !== 'Secret')
+    return invalid(`Certificate ${name} is a ${kindName(group, kind)}, but must be a Secret`);
   const problem = missingGrant(known, gateway, { ...reference, kind });
   if (problem !== undefined) return { problem };
   const secret = known.secrets.get(`${namespace}/${name}`);

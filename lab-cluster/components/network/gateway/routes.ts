@@ -1,4 +1,5 @@
-// Turns the rules of HTTPRoutes into the entries of a routing table, in the order of precedence that the specification gives.
+// Turns the rules of HTTPRoutes into the entries of a routing table, in the order of precedence that the specification
+// gives.
 import { RE2JS, RE2JSException } from 're2js';
 import type { BackendReference } from '../../../api/gateway/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
@@ -39,7 +40,13 @@ export function resolveRoute(known: Known, route: Route): ResolvedRoute {
     );
     problems.push(...[...filters, ...backends.flatMap((backend) => backend.filters)].flatMap(unknownFilter));
     const timeoutMs = timeoutMsOf(rule);
-    const shared = { name: `httproute/${keyOf(route)}/rule/${index}`, filters, backends, mirrors, ...(timeoutMs && { timeoutMs }) };
+    const shared = {
+      name: `httproute/${keyOf(route)}/rule/${index}`,
+      filters,
+      backends,
+      mirrors,
+      ...(timeoutMs && { timeoutMs }),
+    };
     return (matches.length === 0 ? [{}] : matches).map((match) => ({ ...shared, match: withFirstHeaders(match) }));
   });
   return { entries, invalid: entries.flatMap(({ match }) => wrongPatterns(match))[0], unresolved: problems[0] };
@@ -86,7 +93,10 @@ function wrongPatterns({ path = {}, headers = [], queryParams = [] }: RouteMatch
 }
 
 /** Listeners with the same port and host name become one. They belong to Gateways that share a proxy. */
-export function tableOf(listeners: readonly CheckedListener[], resolved: ReadonlyMap<Route, ResolvedRoute>): RoutingTable {
+export function tableOf(
+  listeners: readonly CheckedListener[],
+  resolved: ReadonlyMap<Route, ResolvedRoute>,
+): RoutingTable {
   const groups = new Map<string, { readonly first: CheckedListener; readonly routes: [Route, readonly string[]][] }>();
   for (const each of listeners.filter(({ isServed }) => isServed)) {
     const key = `${each.listener.port}/${each.listener.hostname ?? ''}`;
@@ -119,7 +129,14 @@ function seniority(route: Route): string {
 function precedence({ hostname, match }: TableEntry, ofListener: string): readonly number[] {
   const { path: { type = 'PathPrefix', value = '/' } = {}, method, headers = [], queryParams = [] } = match;
   const host = ofListener !== '' && coversHost(hostname, ofListener) ? ofListener : hostname;
-  return [...hostRank(host), PATH_RANKS[type], value.length, method === undefined ? 0 : 1, headers.length, queryParams.length];
+  return [
+    ...hostRank(host),
+    PATH_RANKS[type],
+    value.length,
+    method === undefined ? 0 : 1,
+    headers.length,
+    queryParams.length,
+  ];
 }
 
 function hostRank(hostname: string): readonly number[] {
@@ -130,6 +147,8 @@ function hostRank(hostname: string): readonly number[] {
 function byRank<T>(items: readonly T[], rankOf: (item: T) => readonly number[]): readonly T[] {
   return items
     .map((item) => ({ item, rank: rankOf(item) }))
-    .sort((a, b) => a.rank.map((value, index) => (b.rank[index] ?? 0) - value).find((difference) => difference !== 0) ?? 0)
+    .sort(
+      (a, b) => a.rank.map((value, index) => (b.rank[index] ?? 0) - value).find((difference) => difference !== 0) ?? 0,
+    )
     .map(({ item }) => item);
 }

@@ -31,16 +31,27 @@ type WithStatus = KubeObject & { readonly status?: unknown };
 export function missingSteps(writer: Writer, plan: Plan): Steps {
   const { known } = writer;
   const steps: Steps = new Map();
-  const wantStatus = (kind: Kind, next: WithStatus, present: WithStatus | undefined, conditions: readonly Condition[] = []): void => {
+  const wantStatus = (
+    kind: Kind,
+    next: WithStatus,
+    present: WithStatus | undefined,
+    conditions: readonly Condition[] = [],
+  ): void => {
     if (deepEqual(present?.status, next.status)) return;
     const { namespace, name } = next.metadata;
     const report: GatewayWrite = { type: 'status', kind: kind.kind, key: keyOf(next), conditions };
-    steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, writer.client.updateStatus(ctx, kind, next), report));
+    steps.set(nameOf(kind, namespace, name), (ctx) =>
+      finish(writer, writer.client.updateStatus(ctx, kind, next), report),
+    );
   };
-  for (const each of plan.classes) wantStatus(gatewayClasses, each, known.classes.get(keyOf(each)), each.status?.conditions);
-  for (const each of plan.gateways) wantStatus(gateways, each, known.gateways.get(keyOf(each)), each.status?.conditions);
+  for (const each of plan.classes)
+    wantStatus(gatewayClasses, each, known.classes.get(keyOf(each)), each.status?.conditions);
+  for (const each of plan.gateways)
+    wantStatus(gateways, each, known.gateways.get(keyOf(each)), each.status?.conditions);
   for (const each of plan.routes) {
-    const own = (each.status?.parents ?? []).filter(({ controllerName }) => controllerName === writer.product.controllerName);
+    const own = (each.status?.parents ?? []).filter(
+      ({ controllerName }) => controllerName === writer.product.controllerName,
+    );
     wantStatus(
       httpRoutes,
       each,
@@ -78,23 +89,53 @@ function wantObjects(
   const keys = new Set(wanted.map(([, object]) => keyOf(object)));
   for (const { metadata } of objects.list()) {
     const { namespace, name, uid, annotations, deletionTimestamp } = metadata;
-    if (annotations?.[CONTROLLER] !== product.controllerName || deletionTimestamp !== undefined || keys.has(keyOf({ metadata }))) continue;
-    const report: GatewayWrite = { type: 'deleted', kind: kind.kind, key: keyOf({ metadata }), gateway: annotations[PROXY_OF] ?? '' };
+    if (
+      annotations?.[CONTROLLER] !== product.controllerName ||
+      deletionTimestamp !== undefined ||
+      keys.has(keyOf({ metadata }))
+    )
+      continue;
+    const report: GatewayWrite = {
+      type: 'deleted',
+      kind: kind.kind,
+      key: keyOf({ metadata }),
+      gateway: annotations[PROXY_OF] ?? '',
+    };
     const options = { preconditions: { uid }, propagationPolicy: 'Background' } as const;
-    steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, client.delete(ctx, kind, namespace, name, options), report));
+    steps.set(nameOf(kind, namespace, name), (ctx) =>
+      finish(writer, client.delete(ctx, kind, namespace, name, options), report),
+    );
   }
   for (const [gateway, object] of wanted) {
     const { namespace, name } = object.metadata;
     const present = objects.get(keyOf(object));
-    if (present !== undefined && (present.metadata.annotations?.[PROXY_OF] !== keyOf(gateway) || hasFields(present, object))) continue;
-    const report: GatewayWrite = { type: present ? 'changed' : 'created', kind: kind.kind, key: keyOf(object), gateway: keyOf(gateway) };
-    steps.set(nameOf(kind, namespace, name), (ctx) => finish(writer, write(writer, ctx, kind, object, present), report));
+    if (
+      present !== undefined &&
+      (present.metadata.annotations?.[PROXY_OF] !== keyOf(gateway) || hasFields(present, object))
+    )
+      continue;
+    const report: GatewayWrite = {
+      type: present ? 'changed' : 'created',
+      kind: kind.kind,
+      key: keyOf(object),
+      gateway: keyOf(gateway),
+    };
+    steps.set(nameOf(kind, namespace, name), (ctx) =>
+      finish(writer, write(writer, ctx, kind, object, present), report),
+    );
   }
 }
 
-function write({ client, product }: Writer, ctx: Context, kind: Kind, wanted: Wanted, present?: KubeObject): Task<Result<KubeObject>> {
+function write(
+  { client, product }: Writer,
+  ctx: Context,
+  kind: Kind,
+  wanted: Wanted,
+  present?: KubeObject,
+): Task<Result<KubeObject>> {
   const { metadata, spec } = wanted;
-  if (present === undefined) return client.create(ctx, kind, { apiVersion: kind.apiVersion, kind: kind.kind, ...wanted });
+  if (present === undefined)
+    return client.create(ctx, kind, { apiVersion: kind.apiVersion, kind: kind.kind, ...wanted });
   if (product.proxies.are === 'created' && product.proxies.changesBy === 'patch')
     return client.patch(ctx, kind, metadata.namespace, metadata.name, wanted, 'merge');
   const { labels, annotations } = present.metadata;

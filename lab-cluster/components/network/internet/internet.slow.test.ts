@@ -1,4 +1,5 @@
-// Tests the simulated internet in whole clusters: names, web pages and ping from pods, what policies allow, and cut cables.
+// Tests the simulated internet in whole clusters: names, web pages and ping from pods, what policies allow, and cut
+// cables.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
@@ -24,10 +25,18 @@ interface Running {
 let pods = 0;
 
 /** The output of a script in a new pod with the label `app: NAME`. */
-function run(cluster: Cluster, app: string, script: string, { image = 'busybox', seconds = 20, spec = {} }: Running = {}): string {
+function run(
+  cluster: Cluster,
+  app: string,
+  script: string,
+  { image = 'busybox', seconds = 20, spec = {} }: Running = {},
+): string {
   const name = `${app}-${++pods}`;
   const containers = [{ name: 'c', image, command: ['sh', '-c', script] }];
-  ask(cluster, 'POST', `${core}/pods`, { metadata: { name, labels: { app } }, spec: { restartPolicy: 'Never', containers, ...spec } });
+  ask(cluster, 'POST', `${core}/pods`, {
+    metadata: { name, labels: { app } },
+    spec: { restartPolicy: 'Never', containers, ...spec },
+  });
   cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
   return ask(cluster, 'GET', `${core}/pods/${name}/log`);
 }
@@ -47,7 +56,9 @@ describe('a program in a pod', () => {
       'wget -qO- http://info.cern.ch; wget -O /tmp/f https://github.com/a/b.tar.gz 2>&1 | tail -1; ls /tmp',
     );
     expect(output).toContain('<h1>info.cern.ch</h1>\n<p>kubelab simulates this page.');
-    expect(output).toMatch(/wget: server returned error: HTTP\/1.1 404 Not Found in the simulated internet of kubelab\n$/);
+    expect(output).toMatch(
+      /wget: server returned error: HTTP\/1.1 404 Not Found in the simulated internet of kubelab\n$/,
+    );
   });
 
   test('follows the redirects of a site, and accepts its certificate', () => {
@@ -75,7 +86,11 @@ describe('a program in a pod', () => {
   });
 
   test('pings public addresses', () => {
-    const output = run(cluster, 'ping', 'ping -c 2 8.8.8.8; ping -c 1 www.google.com | head -1; ping -c 1 -W 1 192.0.2.7 | grep loss');
+    const output = run(
+      cluster,
+      'ping',
+      'ping -c 2 8.8.8.8; ping -c 1 www.google.com | head -1; ping -c 1 -W 1 192.0.2.7 | grep loss',
+    );
     expect(output).toContain('2 packets transmitted, 2 packets received, 0% packet loss');
     expect(output).toContain('PING www.google.com (192.0.2.105): 56 data bytes\n');
     expect(output).toContain('1 packets transmitted, 0 packets received, 100% packet loss');
@@ -126,7 +141,12 @@ describe('an egress policy', () => {
 
   test('with exceptions blocks only these', () => {
     create('picky', [dns, { to: [{ ipBlock: { cidr: '0.0.0.0/0', except: ['192.0.2.105/32'] } }] }]);
-    const output = run(cluster, 'picky', `${request('https://example.com')}; ${request('https://www.google.com')}`, curl);
+    const output = run(
+      cluster,
+      'picky',
+      `${request('https://example.com')}; ${request('https://www.google.com')}`,
+      curl,
+    );
     expect(output).toBe('200\n000\n');
   });
 });

@@ -1,5 +1,5 @@
-// The machine on which the sites of the simulated internet run. A site's web server starts with its first visitor, so that clusters
-// without visitors pay nothing.
+// The machine on which the sites of the simulated internet run. A site's web server starts with its first visitor, so
+// that clusters without visitors pay nothing.
 import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../../../unix/http/server.ts';
@@ -23,7 +23,9 @@ const WEB_PORTS = { http: 80, https: HTTPS_PORT } as const;
 
 export function startInternet(sim: Sim): void {
   for (const { address } of nameServers) {
-    sim.net.listen(queryAddress(address), (exchange) => exchange.reply(answerPublicName(exchange.request as DnsQuery), exchange.ctx));
+    sim.net.listen(queryAddress(address), (exchange) =>
+      exchange.reply(answerPublicName(exchange.request as DnsQuery), exchange.ctx),
+    );
   }
   const started = new Set<string>();
   setStartServer(sim.machine, function* start(address): Task<void> {
@@ -32,7 +34,9 @@ export function startInternet(sim: Sim): void {
     started.add(address);
     // Connections to an earlier process of this machine are broken.
     closeSockets(sim.machine, address);
-    const ports = (['http', 'https'] as const).filter((scheme) => site.services.includes(scheme)).map((scheme) => WEB_PORTS[scheme]);
+    const ports = (['http', 'https'] as const)
+      .filter((scheme) => site.services.includes(scheme))
+      .map((scheme) => WEB_PORTS[scheme]);
     yield* launchServer(sim, {
       name: site.name,
       address,
@@ -69,8 +73,14 @@ function* showCertificate({ clock }: Sim, { name, address }: Site): Task<Certifi
   };
 }
 
-/** A download of any other real file than those in `downloads/` gets 404, so that it fails instead of giving wrong content. */
-function answer({ name, movedTo, pages }: Site, { path, port, target }: Pick<HttpRequest, 'path' | 'port' | 'target'>): HttpResponse {
+/**
+ * A download of any other real file than those in `downloads/` gets 404, so that it fails instead of giving wrong
+ * content.
+ */
+function answer(
+  { name, movedTo, pages }: Site,
+  { path, port, target }: Pick<HttpRequest, 'path' | 'port' | 'target'>,
+): HttpResponse {
   const origin = port === HTTPS_PORT ? movedTo?.https : movedTo?.http;
   if (origin !== undefined) {
     return { ...textResponse('', 301), headers: [['Location', `${origin}${target}`]] };
@@ -80,7 +90,8 @@ function answer({ name, movedTo, pages }: Site, { path, port, target }: Pick<Htt
   if (/\.ya?ml$/.test(path)) return textResponse(`404: kubelab has no stand-in for this manifest.\n`, 404);
   if (name === 'pkgs.k8s.io' && /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(path))
     return textResponse(repositoryKeyText(REPOSITORY_KEY));
-  if (name === 'download.docker.com' && /^\/linux\/(?:debian|ubuntu)\/gpg$/.test(path)) return textResponse(repositoryKeyText(DOCKER_KEY));
+  if (name === 'download.docker.com' && /^\/linux\/(?:debian|ubuntu)\/gpg$/.test(path))
+    return textResponse(repositoryKeyText(DOCKER_KEY));
   const archive = /\.(?:tar\.gz|deb)$/.test(path) ? loadDownloads().findArchive(`${name}${path}`) : undefined;
   if (archive !== undefined) return textResponse(archive, 200, 'application/octet-stream');
   if (!pages.includes(path)) return textResponse(`404: kubelab simulates only the home page of ${name}\n`, 404);

@@ -1,4 +1,5 @@
-// Answers DNS queries for names outside the cluster from the list of sites. All other names do not exist, like misspelt ones.
+// Answers DNS queries for names outside the cluster from the list of sites. All other names do not exist, like misspelt
+// ones.
 import type { DnsQuery, DnsResponse } from '../dns-records.ts';
 import { addressesOf, siteAt } from './sites.ts';
 import { isIpv4 } from '../../../base/text/ip.ts';
@@ -13,7 +14,10 @@ export function answerPublicName({ name: asked, type }: DnsQuery): DnsResponse {
   const found = name.endsWith(REVERSE) ? namesAt(name) : (addressInName(name) ?? addressesOf(name));
   if (found.length === 0) return { code: 'NXDOMAIN', records: [] };
   const given = name.endsWith(REVERSE) ? 'PTR' : 'A';
-  return { code: 'NOERROR', records: type === given ? found.map((data) => ({ name, type, ttl: TTL_SECONDS, data })) : [] };
+  return {
+    code: 'NOERROR',
+    records: type === given ? found.map((data) => ({ name, type, ttl: TTL_SECONDS, data })) : [],
+  };
 }
 
 /** `8.8.8.8.in-addr.arpa`: the name of the site with this address. */
@@ -25,6 +29,8 @@ function namesAt(name: string): readonly string[] {
 /** Public wildcard domains: `shop.10.0.1.1.nip.io` and `shop-10-0-1-1.sslip.io` have the address in their name. */
 function addressInName(name: string): readonly string[] | undefined {
   if (/(?:^|\.)(?:localtest|lvh)\.me$/.test(name)) return ['127.0.0.1'];
-  const address = /(?:^|[.-])(\d{1,3}([.-])\d{1,3}\2\d{1,3}\2\d{1,3})\.(?:nip|sslip)\.io$/.exec(name)?.[1]?.replaceAll('-', '.');
+  const address = /(?:^|[.-])(\d{1,3}([.-])\d{1,3}\2\d{1,3}\2\d{1,3})\.(?:nip|sslip)\.io$/
+    .exec(name)?.[1]
+    ?.replaceAll('-', '.');
   return address !== undefined && isIpv4(address) ? [address] : undefined;
 }

@@ -1,4 +1,5 @@
-// The sites of the simulated internet: a few names and addresses that courses ask for. Nothing here reaches the real internet.
+// The sites of the simulated internet: a few names and addresses that courses ask for. Nothing here reaches the real
+// internet.
 import type { PacketProtocol } from '../../../base/sim/netfilter.ts';
 
 type SiteService = 'http' | 'https' | 'dns';
@@ -25,7 +26,12 @@ const website = (name: string, address: string, movedTo: Site['movedTo'] = {}, p
   pages,
 });
 /** Its web pages need HTTPS. */
-const nameServer = (name: string, address: string): Site => ({ name, address, services: ['dns', 'https'], pages: ['/'] });
+const nameServer = (name: string, address: string): Site => ({
+  name,
+  address,
+  services: ['dns', 'https'],
+  pages: ['/'],
+});
 const onlyHttps = (name: string): Site['movedTo'] => ({ http: `https://${name}` });
 const elsewhere = (name: string): Site['movedTo'] => ({ http: `https://${name}`, https: `https://${name}` });
 
@@ -68,7 +74,9 @@ export function siteAt(address: string): Site | undefined {
 export function hasService({ services }: Site, protocol: PacketProtocol, port: number): boolean {
   if (protocol === 'icmp') return true;
   if (port === 53) return services.includes('dns');
-  return protocol === 'tcp' && ((port === 80 && services.includes('http')) || (port === 443 && services.includes('https')));
+  return (
+    protocol === 'tcp' && ((port === 80 && services.includes('http')) || (port === 443 && services.includes('https')))
+  );
 }
 
 export function addressesOf(name: string): readonly string[] {

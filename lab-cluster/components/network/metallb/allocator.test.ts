@@ -4,7 +4,14 @@ import { Allocator, type Demand } from './allocator.ts';
 import { type Pool, rangeOf } from './config.ts';
 
 function pool(name: string, range: string, fields: Partial<Pool> = {}): Pool {
-  return { name, protocol: 'layer2', ranges: [rangeOf(range, name)], isAutomatic: true, avoidsBuggyIps: false, ...fields };
+  return {
+    name,
+    protocol: 'layer2',
+    ranges: [rangeOf(range, name)],
+    isAutomatic: true,
+    avoidsBuggyIps: false,
+    ...fields,
+  };
 }
 
 function demand(name: string, fields: Partial<Demand> = {}): Demand {
@@ -25,7 +32,11 @@ function take(allocator: Allocator, name: string, poolName?: string): string {
 test('gives each address once, and again after its release', () => {
   const allocator = allocatorOf(pool('a', '10.0.0.2/31'));
   expect(['a', 'b', 'c'].map((name) => take(allocator, name))).toEqual(['10.0.0.2', '10.0.0.3', 'no available IPs']);
-  expect([allocator.release('shop/b'), allocator.release('shop/b'), take(allocator, 'c')]).toEqual([true, false, '10.0.0.3']);
+  expect([allocator.release('shop/b'), allocator.release('shop/b'), take(allocator, 'c')]).toEqual([
+    true,
+    false,
+    '10.0.0.3',
+  ]);
   expect(allocator.assign(demand('c'), '10.0.0.3')).toBeUndefined();
 });
 
@@ -39,7 +50,12 @@ test.each([
 
 test('a pool that is not automatic serves only Services that name it', () => {
   const allocator = allocatorOf(pool('manual', '10.0.0.1/32', { isAutomatic: false }));
-  expect([take(allocator, 'a'), take(allocator, 'a', 'other'), take(allocator, 'a', 'manual'), take(allocator, 'b', 'manual')]).toEqual([
+  expect([
+    take(allocator, 'a'),
+    take(allocator, 'a', 'other'),
+    take(allocator, 'a', 'manual'),
+    take(allocator, 'b', 'manual'),
+  ]).toEqual([
     'no available IPs',
     'unknown pool "other"',
     '10.0.0.1',
@@ -49,8 +65,15 @@ test('a pool that is not automatic serves only Services that name it', () => {
 
 test('reserved pools come first, in the order of their priority', () => {
   const allocations = [undefined, {}, { priority: 20 }, { priority: 10 }];
-  const allocator = allocatorOf(...allocations.map((allocation, i) => pool(`p${i}`, `10.0.0.${i}/32`, allocation && { allocation })));
-  expect(['a', 'b', 'c', 'd'].map((name) => take(allocator, name))).toEqual(['10.0.0.3', '10.0.0.2', '10.0.0.1', '10.0.0.0']);
+  const allocator = allocatorOf(
+    ...allocations.map((allocation, i) => pool(`p${i}`, `10.0.0.${i}/32`, allocation && { allocation })),
+  );
+  expect(['a', 'b', 'c', 'd'].map((name) => take(allocator, name))).toEqual([
+    '10.0.0.3',
+    '10.0.0.2',
+    '10.0.0.1',
+    '10.0.0.0',
+  ]);
 });
 
 test.each<[NonNullable<Pool['allocation']>, boolean]>([
@@ -59,7 +82,10 @@ test.each<[NonNullable<Pool['allocation']>, boolean]>([
   [{ serviceSelectors: [{ matchLabels: { app: 'db' } }, { matchLabels: { app: 'web' } }] }, true],
   [{ namespaces: ['shop'], serviceSelectors: [{ matchLabels: { app: 'db' } }] }, false],
 ])('a pool for %j is open to the Service: %s', (allocation, isOpen) => {
-  const problem = allocatorOf(pool('a', '10.0.0.1/32', { allocation })).assign(demand('a', { labels: { app: 'web' } }), '10.0.0.1');
+  const problem = allocatorOf(pool('a', '10.0.0.1/32', { allocation })).assign(
+    demand('a', { labels: { app: 'web' } }),
+    '10.0.0.1',
+  );
   expect(problem).toBe(isOpen ? undefined : 'pool a not compatible for ip assignment');
 });
 
@@ -70,7 +96,12 @@ test.each<[string, string, Partial<Demand>, string | undefined]>([
   ['no key', '', {}, inUse],
   ['another key', 'k', { sharingKey: 'l' }, inUse],
   ['other pods', 'k', { sharingKey: 'k', backendKey: 'app=b' }, inUse],
-  ['the same port', 'k', { sharingKey: 'k', ports: ['UDP/80', 'TCP/80'] }, 'port TCP/80 is already in use on "10.0.0.1"'],
+  [
+    'the same port',
+    'k',
+    { sharingKey: 'k', ports: ['UDP/80', 'TCP/80'] },
+    'port TCP/80 is already in use on "10.0.0.1"',
+  ],
 ])('a second Service with %s asks for the address of the first', (_, sharingKey, second, problem) => {
   const allocator = allocatorOf(pool('a', '10.0.0.0/24'));
   allocator.assign(demand('a', { sharingKey }), '10.0.0.1');

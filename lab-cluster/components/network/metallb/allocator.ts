@@ -1,4 +1,5 @@
-// Assigns the addresses of pools to Services. Services can share an address if they have the same sharing key and different ports.
+// Assigns the addresses of pools to Services. Services can share an address if they have the same sharing key and
+// different ports.
 // Models internal/allocator/allocator.go of MetalLB.
 import { type Labels, matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import { formatAddress } from '../../../base/sim/address.ts';
@@ -23,7 +24,10 @@ export class Allocator {
   #pools: readonly Pool[] = [];
   readonly #given = new Map<string, Demand & { readonly ip: string }>();
 
-  /** Returns why the new pools do not fit. Then the old ones stay. With `reassigns`, Services lose such addresses instead. */
+  /**
+   * Returns why the new pools do not fit. Then the old ones stay. With `reassigns`, Services lose such addresses
+   * instead.
+   */
   setPools(pools: readonly Pool[], { reassigns = false } = {}): string | undefined {
     for (const { service, ip } of reassigns ? [] : this.#given.values()) {
       if (poolOf(pools, ip) === undefined)
@@ -53,12 +57,19 @@ export class Allocator {
 
   /** Finds a free address, in one pool or in all that are automatic. */
   allocate(demand: Demand, poolName?: string): Allocated {
-    const pools = this.#pools.filter(({ name, isAutomatic }) => (poolName === undefined ? isAutomatic : name === poolName));
+    const pools = this.#pools.filter(({ name, isAutomatic }) =>
+      poolName === undefined ? isAutomatic : name === poolName,
+    );
     if (poolName !== undefined && pools.length === 0) return { ok: false, problem: `unknown pool "${poolName}"` };
-    for (const pool of pools.filter((one) => isOpenTo(one, demand)).sort((left, right) => rankOf(left) - rankOf(right))) {
+    for (const pool of pools
+      .filter((one) => isOpenTo(one, demand))
+      .sort((left, right) => rankOf(left) - rankOf(right))) {
       for (const ip of addressesOf(pool)) if (this.assign(demand, ip) === undefined) return { ok: true, ip };
     }
-    return { ok: false, problem: poolName === undefined ? 'no available IPs' : `no available IPs in pool "${poolName}" for ipv4 IPFamily` };
+    return {
+      ok: false,
+      problem: poolName === undefined ? 'no available IPs' : `no available IPs in pool "${poolName}" for ipv4 IPFamily`,
+    };
   }
 
   #conflict({ service, ports, sharingKey, backendKey }: Demand, ip: string): string | undefined {
@@ -73,7 +84,10 @@ export class Allocator {
   }
 }
 
-function isOpenTo({ allocation: { namespaces = [], serviceSelectors = [] } = {} }: Pool, { service, labels }: Demand): boolean {
+function isOpenTo(
+  { allocation: { namespaces = [], serviceSelectors = [] } = {} }: Pool,
+  { service, labels }: Demand,
+): boolean {
   if (namespaces.length > 0 && !namespaces.some((namespace) => service.startsWith(`${namespace}/`))) return false;
   return serviceSelectors.length === 0 || serviceSelectors.some((selector) => matchesSelector(selector, labels));
 }

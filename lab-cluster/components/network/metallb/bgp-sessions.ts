@@ -1,4 +1,5 @@
-// The BGP sessions of one speaker with the routers in its configuration. Each router learns all prefixes that the speaker announces.
+// The BGP sessions of one speaker with the routers in its configuration. Each router learns all prefixes that the
+// speaker announces.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { Context, Sim, Stream, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -32,7 +33,11 @@ export class BgpSessions {
       if (kept.includes(session)) continue;
       session.isWanted = false;
       session.stream?.cancel();
-      this.#log('info', { event: 'peerRemoved', peer: session.peer.address, msg: 'peer deconfigured, closing BGP session' });
+      this.#log('info', {
+        event: 'peerRemoved',
+        peer: session.peer.address,
+        msg: 'peer deconfigured, closing BGP session',
+      });
     }
     const added = peers.filter((peer) => !kept.some((session) => deepEqual(session.peer, peer)));
     const sessions = added.map((peer): BgpSession => ({ peer, stream: undefined, isOpen: false, isWanted: true }));
@@ -49,13 +54,20 @@ export class BgpSessions {
   #open(session: BgpSession, ctx: Context): void {
     const { peer } = session;
     const { address, port, asn, myAsn, holdSeconds } = peer;
-    const failed = (error: string): void => this.#log('error', { op: 'connect', peer: address, error, msg: 'failed to connect to peer' });
+    const failed = (error: string): void =>
+      this.#log('error', { op: 'connect', peer: address, error, msg: 'failed to connect to peer' });
     const request: BgpOpen = { myAsn, asn, holdSeconds };
     session.stream = this.#sim.net.stream<BgpReply, never>(`${address}:${port}`, request, ctx, {
       reply: (reply, replyCtx) => {
         if (!reply.ok) return failed(reply.notification);
         session.isOpen = true;
-        this.#log('info', { event: 'sessionUp', peer: address, localASN: myAsn, peerASN: asn, msg: 'BGP session established' });
+        this.#log('info', {
+          event: 'sessionUp',
+          peer: address,
+          localASN: myAsn,
+          peerASN: asn,
+          msg: 'BGP session established',
+        });
         session.stream?.write({ prefixes: this.#prefixes } satisfies BgpUpdate, replyCtx);
         this.#sim.spawn(this.#keepAlive(session, session.stream));
       },

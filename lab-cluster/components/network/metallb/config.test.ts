@@ -38,7 +38,10 @@ test.each([
   ['adress-pools: []', 'could not parse config: field adress-pools not found'],
   [pool('addresses: [10.0.250.0/24]'), 'parsing address pool #1: address pool is missing the protocol field'],
   [pool('protocol: arp, addresses: [10.0.250.0/24]'), 'parsing address pool #1: unknown protocol "arp"'],
-  [pool('protocol: layer2, addresses: [10.0.250.300]'), 'parsing address pool #1: invalid CIDR "10.0.250.300" in pool "a"'],
+  [
+    pool('protocol: layer2, addresses: [10.0.250.300]'),
+    'parsing address pool #1: invalid CIDR "10.0.250.300" in pool "a"',
+  ],
   [pool('protocol: layer2, addresses: [10.0.250.9-10.0.250.1]'), 'parsing address pool #1: invalid CIDR'],
   [`${pool(layer2)}- { name: a, protocol: layer2, addresses: [10.0.251.0/24] }`, 'duplicate definition of pool "a"'],
   [
@@ -63,7 +66,9 @@ test.each([
 
 function fromResources(specs: Partial<Record<ResourceKind, readonly object[]>>) {
   const parsed = configOfResources((kind) =>
-    (specs[kind] ?? []).map((spec, index) => ({ metadata: { name: `${index}`, labels: { n: `${index}` } }, spec }) as unknown as Resource),
+    (specs[kind] ?? []).map(
+      (spec, index) => ({ metadata: { name: `${index}`, labels: { n: `${index}` } }, spec }) as unknown as Resource,
+    ),
   );
   return parsed.ok ? parsed.value : undefined;
 }
@@ -74,10 +79,18 @@ test.each<[object[], object[], string[]]>([
   [[{}], [], ['layer2 0,1', 'layer2 0,1']],
   [[{ ipAddressPools: ['0'], nodeSelectors: second }], [], ['layer2 1', 'bgp ']],
   [[{ ipAddressPoolSelectors: second }], [{ ipAddressPools: ['0'] }], ['bgp 0,1', 'layer2 0,1']],
-])('the advertisements %j in layer 2 and %j with BGP choose the protocol and the nodes of each pool', (layer2, bgp, expected) => {
-  const config = fromResources({ IPAddressPool: [{}, {}], Node: [{}, {}], L2Advertisement: layer2, BGPAdvertisement: bgp });
-  expect(config?.pools.map(({ protocol, nodes }) => `${protocol} ${nodes}`)).toEqual(expected);
-});
+])(
+  'the advertisements %j in layer 2 and %j with BGP choose the protocol and the nodes of each pool',
+  (layer2, bgp, expected) => {
+    const config = fromResources({
+      IPAddressPool: [{}, {}],
+      Node: [{}, {}],
+      L2Advertisement: layer2,
+      BGPAdvertisement: bgp,
+    });
+    expect(config?.pools.map(({ protocol, nodes }) => `${protocol} ${nodes}`)).toEqual(expected);
+  },
+);
 
 test('reads the options of pools and peers from their resources', () => {
   const options = { autoAssign: false, avoidBuggyIPs: true, serviceAllocation: { priority: 1 } };

@@ -1,4 +1,5 @@
-// Reads MetalLB's configuration from the text of its ConfigMap: the address pools, and the routers to which it speaks BGP.
+// Reads MetalLB's configuration from the text of its ConfigMap: the address pools, and the routers to which it speaks
+// BGP.
 // Models internal/config/config.go of MetalLB 0.12, the last version that is configured without custom resources.
 // Simplified: only IPv4, and no BFD, communities or node selectors.
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
@@ -47,12 +48,16 @@ type Fields = Readonly<Record<string, unknown>>;
 const FIELDS = {
   file: ['peers', 'address-pools', 'bgp-communities', 'bfd-profiles'],
   pool: ['name', 'protocol', 'addresses', 'auto-assign', 'avoid-buggy-ips', 'bgp-advertisements'],
-  peer: ['my-asn', 'peer-asn', 'peer-address', 'peer-port', 'source-address', 'hold-time', 'keepalive-time', 'router-id'].concat([
-    'node-selectors',
-    'password',
-    'bfd-profile',
-    'ebgp-multihop',
-  ]),
+  peer: [
+    'my-asn',
+    'peer-asn',
+    'peer-address',
+    'peer-port',
+    'source-address',
+    'hold-time',
+    'keepalive-time',
+    'router-id',
+  ].concat(['node-selectors', 'password', 'bfd-profile', 'ebgp-multihop']),
 } as const;
 
 const BGP_PORT = 179;
@@ -95,7 +100,8 @@ function at<T>(place: string, parse: () => T): T {
 }
 
 function fieldsOf(value: unknown, known: readonly string[]): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new ConfigProblem('could not parse config: not a map');
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new ConfigProblem('could not parse config: not a map');
   const unknown = Object.keys(value).find((name) => !known.includes(name));
   if (unknown !== undefined) throw new ConfigProblem(`could not parse config: field ${unknown} not found`);
   return value as Fields;
@@ -116,8 +122,15 @@ export function parsePeer(fields: Fields): Peer {
   if (!(myAsn > 0)) throw new ConfigProblem('missing local ASN');
   if (!(asn > 0)) throw new ConfigProblem('missing peer ASN');
   const address = textOf(fields['peer-address']);
-  if (address.includes('/') || parseRange(address) === undefined) throw new ConfigProblem(`invalid peer IP "${address}"`);
-  return { address, port: Number(fields['peer-port'] ?? BGP_PORT), asn, myAsn, holdSeconds: holdSecondsOf(fields['hold-time']) };
+  if (address.includes('/') || parseRange(address) === undefined)
+    throw new ConfigProblem(`invalid peer IP "${address}"`);
+  return {
+    address,
+    port: Number(fields['peer-port'] ?? BGP_PORT),
+    asn,
+    myAsn,
+    holdSeconds: holdSecondsOf(fields['hold-time']),
+  };
 }
 
 function holdSecondsOf(value: unknown): number {
@@ -151,7 +164,8 @@ function parsePool(fields: Fields): Pool {
 export function rangeOf(text: string, pool: string): readonly [number, number] {
   const [from = '', to] = text.split('-').map((part) => part.trim());
   const [first, last] = [parseRange(from), parseRange(to ?? from)];
-  const isValid = first !== undefined && last !== undefined && last.first >= first.first && (to === undefined) === from.includes('/');
+  const isValid =
+    first !== undefined && last !== undefined && last.first >= first.first && (to === undefined) === from.includes('/');
   if (!isValid) throw new ConfigProblem(`invalid CIDR "${text}" in pool "${pool}": invalid CIDR "${text}"`);
   return [first.first, to === undefined ? first.first + first.size - 1 : last.first];
 }
@@ -170,7 +184,9 @@ export function checkOverlaps(pools: readonly Pool[]): void {
     for (const block of ranges.flatMap(blocksOf)) {
       const other = seen.find(({ first, size }) => block.first < first + size && first < block.first + block.size);
       if (other !== undefined)
-        throw new ConfigProblem(`CIDR "${cidrOf(block)}" in pool "${name}" overlaps with already defined CIDR "${cidrOf(other)}"`);
+        throw new ConfigProblem(
+          `CIDR "${cidrOf(block)}" in pool "${name}" overlaps with already defined CIDR "${cidrOf(other)}"`,
+        );
       seen.push(block);
     }
   }

@@ -47,7 +47,9 @@ export function startMetalLbController(sim: Sim, options: MetalLbOptions): void 
   if (secret !== '') sim.spawn(createMemberSecret(tools, sim.startedBy, names));
   const run = function* (): Task<void> {
     const listed = yield* followConfig(tools, { namespace: options.namespace, kinds: [], take });
-    options.checkReviews((path, pool) => (path === POOL_WEBHOOK ? poolProblem(pool as Resource, listed, options.namespace) : undefined));
+    options.checkReviews((path, pool) =>
+      path === POOL_WEBHOOK ? poolProblem(pool as Resource, listed, options.namespace) : undefined,
+    );
     tools.log('info', { event: 'stateSynced', msg: 'controller synced, can allocate IPs now' });
     keepAddresses(state);
     const reconcile = (ctx: Context, key: string): Task<Outcome> => assignAddress(state, ctx, key);
@@ -58,7 +60,8 @@ export function startMetalLbController(sim: Sim, options: MetalLbOptions): void 
 
 function setConfig(state: State, { pools }: MetalLbConfig, source: 'configMap' | 'resources'): boolean {
   const problem = state.allocator.setPools(pools, { reassigns: source === 'resources' });
-  if (problem !== undefined) state.log('error', { op: 'setConfig', error: problem, msg: 'applying new configuration failed' });
+  if (problem !== undefined)
+    state.log('error', { op: 'setConfig', error: problem, msg: 'applying new configuration failed' });
   else state.isConfigured = true;
   return problem === undefined;
 }
@@ -68,7 +71,8 @@ function keepAddresses(state: State): void {
   const { allocator, informers } = state;
   for (const service of informers.informer(services).list()) {
     const ip = addressOf(service);
-    if (service.spec.type === 'LoadBalancer' && ip !== undefined && isOfOwnClass(service, state)) allocator.assign(demandOf(service), ip);
+    if (service.spec.type === 'LoadBalancer' && ip !== undefined && isOfOwnClass(service, state))
+      allocator.assign(demandOf(service), ip);
   }
 }
 
@@ -80,7 +84,11 @@ function* assignAddress(state: State, ctx: Context, key: string): Task<Outcome> 
     return done(addressAssigned({ type: 'foreign', key, className: service.spec.loadBalancerClass }));
   if (!state.isConfigured)
     return done(
-      addressAssigned({ type: 'unconfigured', key, isWanted: service.spec.type === 'LoadBalancer' && addressOf(service) === undefined }),
+      addressAssigned({
+        type: 'unconfigured',
+        key,
+        isWanted: service.spec.type === 'LoadBalancer' && addressOf(service) === undefined,
+      }),
     );
   if (service.spec.type !== 'LoadBalancer') {
     const report: Assignment = { type: 'unneeded', key, serviceType: service.spec.type ?? 'ClusterIP' };
@@ -89,7 +97,8 @@ function* assignAddress(state: State, ctx: Context, key: string): Task<Outcome> 
       : done(addressAssigned(report));
   }
   const present = addressOf(service);
-  if (present !== undefined && isStillRight(allocator, service, present)) return done(addressAssigned({ type: 'kept', key, ip: present }));
+  if (present !== undefined && isStillRight(allocator, service, present))
+    return done(addressAssigned({ type: 'kept', key, ip: present }));
   allocator.release(key);
   const given = allocate(allocator, service);
   if (!given.ok) {
@@ -105,10 +114,21 @@ function* assignAddress(state: State, ctx: Context, key: string): Task<Outcome> 
   return yield* write(state, ctx, service, ip, { type: 'given', key, ip, pool });
 }
 
-function* write({ client }: State, ctx: Context, service: Service, ip: string | undefined, report: Assignment): Task<Outcome> {
+function* write(
+  { client }: State,
+  ctx: Context,
+  service: Service,
+  ip: string | undefined,
+  report: Assignment,
+): Task<Outcome> {
   const loadBalancer = ip === undefined ? {} : { ingress: [{ ip }] };
-  const written = yield* client.updateStatus(ctx, services, { ...service, status: { ...service.status, loadBalancer } });
-  return written.ok ? done(addressAssigned({ ...report, isWritten: true })) : retry(written.status, addressAssigned(report));
+  const written = yield* client.updateStatus(ctx, services, {
+    ...service,
+    status: { ...service.status, loadBalancer },
+  });
+  return written.ok
+    ? done(addressAssigned({ ...report, isWritten: true }))
+    : retry(written.status, addressAssigned(report));
 }
 
 /** The configuration or the wishes of the Service may have changed. */
@@ -126,7 +146,10 @@ function allocate(allocator: Allocator, service: Service): Allocated {
     return { ok: false, problem: 'service can not have both metallb.io/loadBalancerIPs and svc.Spec.LoadBalancerIP' };
   const ownPool = allocator.poolOf(address)?.name;
   if (pool !== undefined && ownPool !== undefined && ownPool !== pool)
-    return { ok: false, problem: `requested loadBalancer IP(s) ["${address}"] is not compatible with requested address pool ${pool}` };
+    return {
+      ok: false,
+      problem: `requested loadBalancer IP(s) ["${address}"] is not compatible with requested address pool ${pool}`,
+    };
   const problem = allocator.assign(demand, address);
   return problem === undefined ? { ok: true, ip: address } : { ok: false, problem };
 }

@@ -28,16 +28,21 @@ export const addressAssigned = defineDecision<Assignment>({
     const { key, isWritten } = facts;
     const service = `Service ${key.split('/')[1]}`;
     const saw = `service ${key} of type LoadBalancer`;
-    const wrote = isWritten ? `status of service ${key}: ingress ${facts.type === 'given' ? facts.ip : 'none'}` : undefined;
+    const wrote = isWritten
+      ? `status of service ${key}: ingress ${facts.type === 'given' ? facts.ip : 'none'}`
+      : undefined;
     switch (facts.type) {
       case 'unconfigured': {
-        const note = facts.isWanted ? `${service} gets no address, because MetalLB has no valid configuration.` : undefined;
+        const note = facts.isWanted
+          ? `${service} gets no address, because MetalLB has no valid configuration.`
+          : undefined;
         return { saw: 'there is no valid configuration', decided: 'wait for one', note };
       }
       case 'unneeded':
         return { saw: `service ${key} is of type ${facts.serviceType}`, decided: 'it needs no address', wrote };
       case 'foreign': {
-        const has = facts.className === undefined ? 'has no loadBalancerClass' : `has the loadBalancerClass ${facts.className}`;
+        const has =
+          facts.className === undefined ? 'has no loadBalancerClass' : `has the loadBalancerClass ${facts.className}`;
         const note = `MetalLB ignores ${service}: it ${has}, which doesn't match MetalLB's --lb-class.`;
         return { saw: `service ${key} ${has}`, decided: 'leave it to another controller', note };
       }
@@ -86,12 +91,20 @@ export const notAnnounced = defineDecision<Silence & { readonly withdrawn?: stri
   },
 });
 
-export const addressAnnounced = defineDecision<{ readonly key: string; readonly ip: string; readonly protocol: 'bgp' | 'layer2' }>({
+export const addressAnnounced = defineDecision<{
+  readonly key: string;
+  readonly ip: string;
+  readonly protocol: 'bgp' | 'layer2';
+}>({
   name: 'metallb.announce',
   outcome: () => 'acted',
   words({ key, ip, protocol }) {
     const how = protocol === 'bgp' ? 'tells its routers a route to' : 'answers ARP requests for';
-    return { did: `${how} ${ip} of Service ${key.split('/')[1]}`, saw: `service ${key} has the address ${ip}`, decided: `${how} it` };
+    return {
+      did: `${how} ${ip} of Service ${key.split('/')[1]}`,
+      saw: `service ${key} has the address ${ip}`,
+      decided: `${how} it`,
+    };
   },
 });
 
@@ -112,5 +125,8 @@ export const announceFailed = defineDecision<{ readonly key: string; readonly ip
 export const speakerLost = defineDecision<{ readonly node: string; readonly seconds: number }>({
   name: 'metallb.member',
   outcome: () => 'acted',
-  words: ({ node, seconds }) => ({ saw: `the speaker on ${node} has not answered for ${seconds} s`, decided: 'do without it' }),
+  words: ({ node, seconds }) => ({
+    saw: `the speaker on ${node} has not answered for ${seconds} s`,
+    decided: 'do without it',
+  }),
 });

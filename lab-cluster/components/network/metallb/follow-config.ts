@@ -1,4 +1,5 @@
-// Follows MetalLB's configuration: its ConfigMap, and its custom resources if the cluster has them and the pod may list them.
+// Follows MetalLB's configuration: its ConfigMap, and its custom resources if the cluster has them and the pod may list
+// them.
 import { type ConfigMap, configMaps } from '../../../api/core/config-map/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
@@ -9,7 +10,14 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { type MetalLbConfig, type Parsed, parseConfig } from './config.ts';
 import type { MetalLbTools } from './program.ts';
-import { configOfResources, type Listed, type Resource, RESOURCE_KINDS, type ResourceKind, type Restrictions } from './resources.ts';
+import {
+  configOfResources,
+  type Listed,
+  type Resource,
+  RESOURCE_KINDS,
+  type ResourceKind,
+  type Restrictions,
+} from './resources.ts';
 
 export interface ConfigReader {
   readonly namespace: string;
@@ -24,7 +32,10 @@ const CONFIG_NAME = 'config';
 const RETRY_MS = 2_000;
 
 /** Returns when all informers of the program have their first list. The result lists their present objects. */
-export function* followConfig(tools: MetalLbTools, { namespace, kinds, restrictions, take }: ConfigReader): Task<Listed> {
+export function* followConfig(
+  tools: MetalLbTools,
+  { namespace, kinds, restrictions, take }: ConfigReader,
+): Task<Listed> {
   const { sim, informers } = tools;
   const resources = new Map<ResourceKind, Informer<Resource>>();
   for (const name of ['IPAddressPool', ...kinds] as const) {
@@ -33,7 +44,9 @@ export function* followConfig(tools: MetalLbTools, { namespace, kinds, restricti
     else if (resources.size === 0) break;
   }
   const hasMap = resources.size === 0 || (yield* patiently(tools, (ctx) => mayList(tools, ctx, configMaps, namespace)));
-  const maps = hasMap ? informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${CONFIG_NAME}` }) : undefined;
+  const maps = hasMap
+    ? informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${CONFIG_NAME}` })
+    : undefined;
   informers.startAll();
   yield* informers.waitForSync();
   const listed: Listed = (name) => [...(resources.get(name)?.list() ?? [])];
@@ -48,7 +61,12 @@ export function* followConfig(tools: MetalLbTools, { namespace, kinds, restricti
     last = parsed;
     if (parsed.ok) return take(parsed.value, ctx, usesMap ? 'configMap' : 'resources');
     const source = usesMap ? { configmap: `${namespace}/${CONFIG_NAME}` } : {};
-    tools.log('error', { ...source, error: parsed.problem, event: 'configStale', msg: 'config (re)load failed, config marked stale' });
+    tools.log('error', {
+      ...source,
+      error: parsed.problem,
+      event: 'configStale',
+      msg: 'config (re)load failed, config marked stale',
+    });
   };
   const handlers = {
     add: (_: unknown, ctx: Context) => read(ctx),
@@ -68,7 +86,12 @@ function* patiently<T>({ sim }: MetalLbTools, attempt: (ctx: Context) => Task<Re
   }
 }
 
-function* listableKind(tools: MetalLbTools, ctx: Context, name: ResourceKind, namespace: string): Task<Result<Kind<Resource> | undefined>> {
+function* listableKind(
+  tools: MetalLbTools,
+  ctx: Context,
+  name: ResourceKind,
+  namespace: string,
+): Task<Result<Kind<Resource> | undefined>> {
   const served = yield* discoverKinds(tools.client, ctx, RESOURCE_KINDS[name]);
   if (!served.ok) return served;
   const kind = served.value.find((one) => one.kind === name);

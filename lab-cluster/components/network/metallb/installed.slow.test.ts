@@ -27,13 +27,17 @@ const VISIT = 'sleep 10; curl -s -m 3 -o /dev/null -w "%{http_code}" 10.0.250.20
 
 test('the speakers start with their key, so none runs with old values', () => {
   const run = installed();
-  expect(run('kubectl rollout status daemonset/speaker -n metallb-system --timeout=1s')).toContain('successfully rolled out');
+  expect(run('kubectl rollout status daemonset/speaker -n metallb-system --timeout=1s')).toContain(
+    'successfully rolled out',
+  );
   expect(run('kubelab why; kubelab why daemonset/speaker -n metallb-system')).not.toContain('old values');
 });
 
 test('the schemas reject misspelt fields and wrong types', () => {
   const run = installed();
-  expect(run(apply('L2Advertisement', 'a', '{ipAdressPools: [first]}'))).toContain('unknown field "spec.ipAdressPools"');
+  expect(run(apply('L2Advertisement', 'a', '{ipAdressPools: [first]}'))).toContain(
+    'unknown field "spec.ipAdressPools"',
+  );
   expect(run(apply('IPAddressPool', 'a', '{addresses: [10.0.250.0/28], autoAssign: "no"}'))).toContain(
     'spec.autoAssign in body must be of type boolean: "string"',
   );
@@ -50,7 +54,10 @@ test('kubectl get shows the columns of pools and advertisements', () => {
     'NAME | AUTO ASSIGN | AVOID BUGGY IPS | ADDRESSES',
     'first | true | false | ["10.0.250.20-10.0.250.30"]',
   ]);
-  expect(table('l2advertisement')).toEqual(['NAME | IPADDRESSPOOLS | IPADDRESSPOOL SELECTORS | INTERFACES', 'all | ["first"]']);
+  expect(table('l2advertisement')).toEqual([
+    'NAME | IPADDRESSPOOLS | IPADDRESSPOOL SELECTORS | INTERFACES',
+    'all | ["first"]',
+  ]);
 });
 
 test('a speaker runs on the control plane, but nodes with the label that excludes them announce nothing', () => {
@@ -68,13 +75,15 @@ test('with BGP, the control plane announces a route only if the speakers ignore 
   const peer = apply('BGPPeer', 'router', '{myASN: 64500, peerASN: 64501, peerAddress: 10.0.0.1}');
   expect(run(`${POOL}; ${peer}; ${apply('BGPAdvertisement', 'all', '{}')}; ${ROUTER}`)).toContain('has 2 equal routes');
   const flag = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--ignore-exclude-lb"}]';
-  expect(run(`kubectl patch daemonset speaker -n metallb-system --type=json -p '${flag}'; sleep 90; ${ROUTER}`)).toContain(
-    'has 3 equal routes',
-  );
+  expect(
+    run(`kubectl patch daemonset speaker -n metallb-system --type=json -p '${flag}'; sleep 90; ${ROUTER}`),
+  ).toContain('has 3 equal routes');
 });
 
 test('the only node of a kind cluster announces addresses, because kind removes that label', () => {
-  const run = installed({ local: { tool: 'kind', name: 'kind', runtime: 'containerd', controlPlanes: [{}], workers: [] } });
+  const run = installed({
+    local: { tool: 'kind', name: 'kind', runtime: 'containerd', controlPlanes: [{}], workers: [] },
+  });
   expect(run(`${POOL}; ${apply('L2Advertisement', 'all', '{}')}; ${ROUTER}`)).toContain('kind-control-plane answers');
 });
 
@@ -86,7 +95,9 @@ test('the webhook denies a pool that overlaps with another, is empty, or is in a
     'denied the request: CIDR "10.0.250.25/32" in pool "a" overlaps with already defined CIDR "10.0.250.24/30"',
   );
   expect(run(pool('a', ''))).toContain('denied the request: parsing address pool a: pool has no prefixes defined');
-  expect(run(pool('a', '10.0.251.0/24', 'default'))).toContain('denied the request: resource must be created in metallb-system namespace');
+  expect(run(pool('a', '10.0.251.0/24', 'default'))).toContain(
+    'denied the request: resource must be created in metallb-system namespace',
+  );
   expect(run(pool('a', '10.0.250.31-10.0.250.40'))).toBe('ipaddresspool.metallb.io/a created\n');
   expect(run(pool('first', '10.0.250.10-10.0.250.30'))).toBe('ipaddresspool.metallb.io/first configured\n');
 });
@@ -117,9 +128,13 @@ test('kubectl warns of the fields that kubelab ignores, and only of those', () =
   const run = installed();
   const peer = 'myASN: 64500, peerASN: 64501, peerAddress: 10.0.0.1';
   const reserved = 'addresses: [10.0.251.0/24], serviceAllocation: {namespaceSelectors: [{matchLabels: {team: a}}]}';
-  expect(run(`${POOL}; ${apply('BGPPeer', 'a', `{${peer}}`)}; ${apply('BGPAdvertisement', 'a', '{}')}`)).toMatch(/^(\S+ created\n){3}$/);
+  expect(run(`${POOL}; ${apply('BGPPeer', 'a', `{${peer}}`)}; ${apply('BGPAdvertisement', 'a', '{}')}`)).toMatch(
+    /^(\S+ created\n){3}$/,
+  );
   expect(run(apply('BGPPeer', 'a', `{${peer}, password: word}`))).toContain('Warning: kubelab reads only myASN');
   expect(run(apply('BGPAdvertisement', 'a', '{peers: [other]}'))).toContain('Warning: kubelab ignores peers');
   expect(run(apply('IPAddressPool', 'a', `{${reserved}}`))).toContain('Warning: kubelab ignores namespaceSelectors');
-  expect(run(apply('IPAddressPool', 'b', '{addresses: ["fc00::/124"]}'))).toContain('Warning: kubelab ignores the IPv6 addresses');
+  expect(run(apply('IPAddressPool', 'b', '{addresses: ["fc00::/124"]}'))).toContain(
+    'Warning: kubelab ignores the IPv6 addresses',
+  );
 });

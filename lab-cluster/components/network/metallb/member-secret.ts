@@ -1,4 +1,5 @@
-// Creates the Secret with the key that encrypts the messages between speakers. Their pods in MetalLB's own manifests need it to start.
+// Creates the Secret with the key that encrypts the messages between speakers. Their pods in MetalLB's own manifests
+// need it to start.
 // Models CreateMlSecret of internal/k8s/k8s.go. Simplified: the messages are not encrypted.
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { secrets } from '../../../api/core/secret/kind.ts';
@@ -31,7 +32,9 @@ export function* createMemberSecret(
           metadata: {
             name: secret,
             namespace,
-            ownerReferences: [{ apiVersion: 'apps/v1', kind: 'Deployment', name: deployment, uid: owner.value.metadata.uid }],
+            ownerReferences: [
+              { apiVersion: 'apps/v1', kind: 'Deployment', name: deployment, uid: owner.value.metadata.uid },
+            ],
           },
           stringData: { secretkey: base64Of(random) },
         })

@@ -1,5 +1,6 @@
 // Which nodes have a running speaker, as the speakers tell each other. So one that is gone is replaced within seconds.
-// Models hashicorp/memberlist. Simplified: each speaker watches only the next one in the order of the names, and tells all others itself.
+// Models hashicorp/memberlist. Simplified: each speaker watches only the next one in the order of the names, and tells
+// all others itself.
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { speakerLost } from './decisions.ts';
@@ -66,7 +67,8 @@ export class Members {
 
   *#join(ctx: Context): Task<void> {
     for (const node of this.#known) {
-      if (node !== this.#node && !this.#alive.includes(node)) yield* this.#tell(node, { say: 'alive', node: this.#node }, ctx);
+      if (node !== this.#node && !this.#alive.includes(node))
+        yield* this.#tell(node, { say: 'alive', node: this.#node }, ctx);
     }
   }
 

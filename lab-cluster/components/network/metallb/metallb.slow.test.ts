@@ -33,7 +33,8 @@ function expose(name: string, fields: object = {}, annotations = {}): void {
   });
 }
 
-const addressOf = (name: string): string | undefined => client.get<Service>(`${SERVICES}/${name}`).status.loadBalancer.ingress?.[0]?.ip;
+const addressOf = (name: string): string | undefined =>
+  client.get<Service>(`${SERVICES}/${name}`).status.loadBalancer.ingress?.[0]?.ip;
 
 const eventsOf = (name: string, reason: string): readonly string[] =>
   client
@@ -42,7 +43,11 @@ const eventsOf = (name: string, reason: string): readonly string[] =>
 
 /** A request from outside. */
 const request = (to: string): PacketWalk =>
-  routePacket(clusterNetwork(client.cluster.parts), { title: 'test', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' }, rng).walk;
+  routePacket(
+    clusterNetwork(client.cluster.parts),
+    { title: 'test', from: { kind: 'internet' }, to, port: 80, protocol: 'tcp' },
+    rng,
+  ).walk;
 
 const routerSays = (to: string): string => request(to).hops.find(({ place }) => place === 'router')?.text ?? '';
 
@@ -83,7 +88,9 @@ peers:
   expose('routed');
   client.run(5);
   expect(addressOf('routed')).toBe('192.168.10.1');
-  expect(routerSays('192.168.10.1')).toMatch(/^has 3 equal routes to 192.168.10.1, learned over BGP: picks the one through node-\d$/);
+  expect(routerSays('192.168.10.1')).toMatch(
+    /^has 3 equal routes to 192.168.10.1, learned over BGP: picks the one through node-\d$/,
+  );
   expect(request('192.168.10.1').outcome).toBe('answered');
   expect(request('192.168.11.1').verdict).toContain('The router has no route to 192.168.11.1');
   client.cluster.apply({ type: 'kill', process: 'metallb-speaker/node-1' });
@@ -114,8 +121,18 @@ test('a Service gets the address that it names, or an event that says why not', 
 
 test.each([
   ['the class of another controller', { loadBalancerClass: 'example.com/other' }, {}, []],
-  ['two wishes for an address', { loadBalancerIP: '10.0.250.2' }, { 'metallb.io/loadBalancerIPs': '10.0.250.2' }, ['can not have both']],
-  ['an address outside its pool', { loadBalancerIP: '10.0.250.2' }, { 'metallb.io/address-pool': 'other' }, ['is not compatible with']],
+  [
+    'two wishes for an address',
+    { loadBalancerIP: '10.0.250.2' },
+    { 'metallb.io/loadBalancerIPs': '10.0.250.2' },
+    ['can not have both'],
+  ],
+  [
+    'an address outside its pool',
+    { loadBalancerIP: '10.0.250.2' },
+    { 'metallb.io/address-pool': 'other' },
+    ['is not compatible with'],
+  ],
 ])('a Service with %s stays pending', (_, fields, annotations, errors) => {
   expose('odd', fields, annotations);
   expose('plain');

@@ -44,7 +44,8 @@ interface Container extends ApiServiceCaller {
 
 /**
  * Both programs ask the API server for its kinds before they open a port, and exit if it does not answer.
- * Models New of internal/k8s/k8s.go in MetalLB 0.15. Simplified: older releases do the same, and the log has only the end of the error.
+ * Models New of internal/k8s/k8s.go in MetalLB 0.15. Simplified: older releases do the same, and the log has only the
+ * end of the error.
  */
 export function startWithApiService(sim: Sim, container: Container, start: () => void): void {
   if (!isApiServiceSilent(container) && apiCertificateProblem(sim, container) === undefined) return start();
@@ -56,7 +57,15 @@ export function startWithApiService(sim: Sim, container: Container, start: () =>
       return start();
     }
     const error = `failed to get server groups: Get ${problem}`;
-    container.print(JSON.stringify({ level: 'error', ts: sim.clock.timestamp, logger: 'setup', msg: 'unable to start manager', error }));
+    container.print(
+      JSON.stringify({
+        level: 'error',
+        ts: sim.clock.timestamp,
+        logger: 'setup',
+        msg: 'unable to start manager',
+        error,
+      }),
+    );
     container.ended(sim.startedBy, 1);
   };
   sim.spawn(dial());
@@ -70,7 +79,11 @@ export function isOfOwnClass({ spec }: Service, { argv }: Pick<MetalLbOptions, '
   return (spec.loadBalancerClass ?? '') === ownClass;
 }
 
-export function createTools(sim: Sim, component: string, { transport, user, argv, print }: MetalLbOptions): MetalLbTools {
+export function createTools(
+  sim: Sim,
+  component: string,
+  { transport, user, argv, print }: MetalLbOptions,
+): MetalLbTools {
   const client = createClient(sim, transport, { name: component, user, userAgent: `${component}/v0.12.1` });
   return {
     sim,

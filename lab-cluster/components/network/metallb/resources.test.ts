@@ -22,7 +22,10 @@ test('a pool gives a Service its address, and an advertisement makes a speaker a
   for (const name of ['controller', 'speaker'])
     startOperatorPod(client, name, { image: `quay.io/metallb/${name}:v0.15.3`, ports: [{ containerPort: 7472 }] });
   client.post('/apis/apps/v1/namespaces/default/deployments', deploymentManifest('web', 1));
-  client.post(SERVICES, { metadata: { name: 'web' }, spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  client.post(SERVICES, {
+    metadata: { name: 'web' },
+    spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }] },
+  });
   client.run(30);
   create('IPAddressPool', 'elsewhere', { addresses: ['10.0.251.0/28'], serviceAllocation: { namespaces: ['shop'] } });
   expect(address()).toBeUndefined();

@@ -48,7 +48,9 @@ export interface Restrictions {
 export function configOfResources(listed: Listed, restrictions?: Restrictions): Parsed<MetalLbConfig> {
   const [checksInterfaces, excludesNodes] = [restrictions !== undefined, restrictions?.excludesNodes === true];
   return parsedBy(() => {
-    const sorted = listed('IPAddressPool').toSorted((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1));
+    const sorted = listed('IPAddressPool').toSorted((left, right) =>
+      left.metadata.name < right.metadata.name ? -1 : 1,
+    );
     const pools = sorted.map((pool) => poolFrom(pool, listed, checksInterfaces));
     checkOverlaps(pools);
     const peers = listed('BGPPeer').map(({ spec = {} }) =>
@@ -60,13 +62,16 @@ export function configOfResources(listed: Listed, restrictions?: Restrictions): 
         'hold-time': spec.holdTime,
       }),
     );
-    const excluded = listed('Node').filter(({ metadata }) => excludesNodes && metadata.labels?.[EXCLUDE_FROM_BALANCERS] !== undefined);
+    const excluded = listed('Node').filter(
+      ({ metadata }) => excludesNodes && metadata.labels?.[EXCLUDE_FROM_BALANCERS] !== undefined,
+    );
     return { pools, peers, excludedNodes: excluded.map(({ metadata }) => metadata.name) };
   });
 }
 
 /**
- * Returns why the webhook denies a new or changed pool. Models internal/k8s/webhooks/webhookv1beta1/ipaddresspool_webhook.go.
+ * Returns why the webhook denies a new or changed pool. Models
+ * internal/k8s/webhooks/webhookv1beta1/ipaddresspool_webhook.go.
  * Simplified: it takes the other pools from the controller's informer, and not from the API server.
  */
 export function poolProblem(pool: Resource, listed: Listed, ownNamespace: string): string | undefined {
@@ -82,12 +87,22 @@ export function poolProblem(pool: Resource, listed: Listed, ownNamespace: string
 }
 
 function poolFrom({ metadata: { name, labels }, spec = {} }: Resource, listed: Listed, checksInterfaces = false): Pool {
-  const isForPool = ({ spec: { ipAddressPools: names = [], ipAddressPoolSelectors: selectors = [] } = {} }: Resource): boolean =>
-    names.length + selectors.length === 0 || names.includes(name) || selectors.some((one) => matchesSelector(one, labels));
-  const [inLayer2, withBgp] = [listed('L2Advertisement').filter(isForPool), listed('BGPAdvertisement').filter(isForPool)];
+  const isForPool = ({
+    spec: { ipAddressPools: names = [], ipAddressPoolSelectors: selectors = [] } = {},
+  }: Resource): boolean =>
+    names.length + selectors.length === 0 ||
+    names.includes(name) ||
+    selectors.some((one) => matchesSelector(one, labels));
+  const [inLayer2, withBgp] = [
+    listed('L2Advertisement').filter(isForPool),
+    listed('BGPAdvertisement').filter(isForPool),
+  ];
   const advertisements = inLayer2.length > 0 ? inLayer2 : withBgp;
   const nodes = selectedNodes(advertisements, listed);
-  const withInterface = selectedNodes(checksInterfaces ? advertisements.filter(allowsNodeInterface) : advertisements, listed);
+  const withInterface = selectedNodes(
+    checksInterfaces ? advertisements.filter(allowsNodeInterface) : advertisements,
+    listed,
+  );
   return {
     name,
     protocol: inLayer2.length > 0 ? 'layer2' : 'bgp',

@@ -1,5 +1,5 @@
-// MetalLB's speaker on one node: announces the addresses of Services to the network. In layer 2 mode one node answers ARP requests for
-// an address, with BGP every node announces a route to it.
+// MetalLB's speaker on one node: announces the addresses of Services to the network. In layer 2 mode one node answers
+// ARP requests for an address, with BGP every node announces a route to it.
 // Models speaker/{main,layer2_controller,bgp_controller}.go of MetalLB.
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
@@ -80,10 +80,17 @@ export function startSpeaker(sim: Sim, options: MetalLbOptions, isBefore: (relea
     const restrictions = {
       excludesNodes: !isBefore('0.14') && !argv.some((word) => IGNORES_EXCLUSION.test(word)),
     };
-    yield* followConfig(tools, { namespace, kinds: ['L2Advertisement', 'BGPAdvertisement', 'BGPPeer', 'Node'], restrictions, take });
+    yield* followConfig(tools, {
+      namespace,
+      kinds: ['L2Advertisement', 'BGPAdvertisement', 'BGPPeer', 'Node'],
+      restrictions,
+      take,
+    });
     const labelSelector = options.variable('METALLB_ML_LABELS') || LABELS;
     const others = yield* tools.client.list(sim.startedBy, pods, { namespace, labelSelector });
-    sim.spawn(members.run(others.ok ? others.value.items.flatMap(({ spec }) => spec.nodeName ?? []) : [], sim.startedBy));
+    sim.spawn(
+      members.run(others.ok ? others.value.items.flatMap(({ spec }) => spec.nodeName ?? []) : [], sim.startedBy),
+    );
     const reconcile = (ctx: Context, key: string): Task<Outcome> => announce(state, ctx, key);
     startReconcileLoop(sim, { queue, workers: 1, nameOf: (key) => `services/${key}`, reconcile });
   };
@@ -116,13 +123,24 @@ function* announce(state: State, ctx: Context, key: string): Task<Outcome> {
   // As in MetalLB, a failure leaves an earlier announcement in place, and the usual event still follows.
   if (lacksInterface) {
     const message = `the interfaces specified by LB IP "${ip}" doesn't exist in assigned node "${state.node}" with protocol "${protocol}"`;
-    state.log('warn', { op: 'SetBalancer', protocol, service: key, msg: "the specified interfaces used to announce LB IP don't exist" });
+    state.log('warn', {
+      op: 'SetBalancer',
+      protocol,
+      service: key,
+      msg: "the specified interfaces used to announce LB IP don't exist",
+    });
     state.recorder.event(ctx, service, 'Warning', 'announceFailed', message);
   } else {
     state.announced.set(key, wanted);
     publish(state, ctx);
   }
-  state.log('info', { event: 'serviceAnnounced', ips: [ip], protocol, service: key, msg: 'service has IP, announcing' });
+  state.log('info', {
+    event: 'serviceAnnounced',
+    ips: [ip],
+    protocol,
+    service: key,
+    msg: 'service has IP, announcing',
+  });
   const how = state.namesProtocol ? ` with protocol "${protocol}"` : '';
   state.recorder.event(ctx, service, 'Normal', 'nodeAssigned', `announcing from node "${state.node}"${how}`);
   return done(lacksInterface ? announceFailed({ key, ip }) : addressAnnounced({ key, ip, protocol }));
@@ -141,8 +159,11 @@ function wantedFor(state: State, service: Service): Announcement | Silence {
   const ready = readyNodes(state, service);
   if (ready.length === 0) return { reason: 'noPods' };
   const isLocal = service.spec.externalTrafficPolicy === 'Local';
-  if (pool.protocol === 'bgp') return isLocal && !ready.includes(state.node) ? { reason: 'noLocalPods' } : { ip, protocol: 'bgp' };
-  const allowed = state.members.nodes.filter((node) => pool.nodes?.includes(node) !== false && !excluded.includes(node));
+  if (pool.protocol === 'bgp')
+    return isLocal && !ready.includes(state.node) ? { reason: 'noLocalPods' } : { ip, protocol: 'bgp' };
+  const allowed = state.members.nodes.filter(
+    (node) => pool.nodes?.includes(node) !== false && !excluded.includes(node),
+  );
   const candidates = allowed.filter((node) => !isLocal || ready.includes(node));
   const speaker = elect(candidates, ip);
   if (speaker !== state.node) return { reason: 'otherNode', name: speaker };

@@ -16,12 +16,19 @@ function withoutKubeProxy(): (script: string) => string {
 }
 
 test.each([
-  ['Flannel', FLANNEL, '-n kube-flannel ds/kube-flannel-ds', 'Failed to create SubnetManager: error retrieving pod spec'],
+  [
+    'Flannel',
+    FLANNEL,
+    '-n kube-flannel ds/kube-flannel-ds',
+    'Failed to create SubnetManager: error retrieving pod spec',
+  ],
   ['Calico', CALICO, '-n kube-system ds/calico-node -c install-cni', 'Unable to create token for CNI kubeconfig'],
 ])('%s times out without kube-proxy, and starts once that runs', (_, url, container, error) => {
   const type = withoutKubeProxy();
   type(`kubectl apply -f ${url}; sleep 60`);
-  expect(type(`kubectl logs --previous ${container}`)).toMatch(new RegExp(`${error}.* dial tcp 10.96.0.1:443: i/o timeout`));
+  expect(type(`kubectl logs --previous ${container}`)).toMatch(
+    new RegExp(`${error}.* dial tcp 10.96.0.1:443: i/o timeout`),
+  );
   expect(type(READY_DNS)).toBe('');
   type(`ssh control-plane kubeadm init phase addon kube-proxy ${RANGE}; sleep 120`);
   expect(type(READY_DNS)).toBe('2');
@@ -49,10 +56,14 @@ describe("if the API server's certificate lacks the address of the Service", () 
     const type = withFlannel();
     expect(type('kubectl logs --previous -n kube-flannel ds/kube-flannel-ds')).toContain(X509);
 
-    type('kubectl set env -n kube-flannel ds/kube-flannel-ds KUBERNETES_SERVICE_HOST=10.0.0.10 KUBERNETES_SERVICE_PORT=6443; sleep 120');
+    type(
+      'kubectl set env -n kube-flannel ds/kube-flannel-ds KUBERNETES_SERVICE_HOST=10.0.0.10 KUBERNETES_SERVICE_PORT=6443; sleep 120',
+    );
     expect(type(READY_DNS)).toBe('');
     expect(type('kubectl logs -n kube-system deployment/coredns')).toContain(X509);
-    expect(type('kubelab why deployment/coredns -n kube-system')).toContain('CoreDNS has not been able to load the Services');
+    expect(type('kubelab why deployment/coredns -n kube-system')).toContain(
+      'CoreDNS has not been able to load the Services',
+    );
 
     type(`ssh control-plane 'rm /etc/kubernetes/pki/apiserver.*; kubeadm init phase certs apiserver --service-cidr=10.100.0.0/16
       crictl stop $(crictl ps -q --name kube-apiserver)'; sleep 120`);

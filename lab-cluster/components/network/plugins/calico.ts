@@ -20,7 +20,8 @@ const POLL_MS = 3_000;
 export function* installCalico(sim: Sim, host: PluginHost): Task<void> {
   const plugins = [{ type: 'calico', ipam: { type: 'calico-ipam' }, policy: { type: 'k8s' } }, { type: 'portmap' }];
   if (!host.argv.includes('-upgrade')) {
-    for (const name of ['calico', 'calico-ipam']) writeToNode(host, `/host/opt/cni/bin/${name}`, programFile(name, 'gnu'), 0o755);
+    for (const name of ['calico', 'calico-ipam'])
+      writeToNode(host, `/host/opt/cni/bin/${name}`, programFile(name, 'gnu'), 0o755);
     const tokenPath = `/api/v1/namespaces/${host.pod.namespace}/serviceaccounts/calico-cni-plugin/token`;
     const unreachable = yield* dialApiService(sim, host, tokenPath);
     if (unreachable !== undefined) {
@@ -45,7 +46,8 @@ export function startCalicoNode({ machine, startedBy }: Sim, host: PluginHost): 
   }
   const [, , network = 0, number = 0] = machine.address.split('.').map(Number);
   const block = (network === 0 ? CONTROL_PLANE_OFFSET + number : number) % (pool.size / BLOCK_SIZE);
-  if (!machine.kernel.has(POD_CIDR_SLOT)) machine.kernel.set(POD_CIDR_SLOT, `${formatAddress(pool.first + block * BLOCK_SIZE)}/24`);
+  if (!machine.kernel.has(POD_CIDR_SLOT))
+    machine.kernel.set(POD_CIDR_SLOT, `${formatAddress(pool.first + block * BLOCK_SIZE)}/24`);
   writeToNode(host, '/var/lib/calico/nodename', machine.name);
   host.print('Calico node started successfully');
 }

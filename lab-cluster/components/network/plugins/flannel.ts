@@ -1,4 +1,5 @@
-// Flannel's agent: tells the plugin on its node which addresses pods get, from the Node's podCIDR. Models flanneld with --kube-subnet-mgr.
+// Flannel's agent: tells the plugin on its node which addresses pods get, from the Node's podCIDR. Models flanneld with
+// --kube-subnet-mgr.
 // Simplified: packets between nodes travel without VXLAN.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { isInRange } from '../../../base/sim/address.ts';
@@ -27,7 +28,8 @@ function* start(sim: Sim, host: PluginHost, hasModule: (name: string) => boolean
   if (unreachable !== undefined)
     return `Failed to create SubnetManager: error retrieving pod spec for '${pod.namespace}/${pod.name}': Get ${unreachable}`;
   const network = /"Network"\s*:\s*"([^"]*)"/.exec(host.readFile(SETTINGS) ?? '')?.[1];
-  if (network === undefined) return `Failed to create SubnetManager: error parsing subnet config: ${SETTINGS} has no "Network"`;
+  if (network === undefined)
+    return `Failed to create SubnetManager: error parsing subnet config: ${SETTINGS} has no "Network"`;
   if (!hasModule('br_netfilter'))
     return 'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory';
   const client = createClient(sim, host.transport, { name: 'flanneld', user: host.user });
@@ -43,7 +45,11 @@ function* start(sim: Sim, host: PluginHost, hasModule: (name: string) => boolean
   if (!isInRange(podCIDR.replace(/\/.*/, ''), network))
     return `${failed}: subnet "${network}" specified in the flannel net config doesn't contain "${podCIDR}" PodCIDR of the "${name}" node`;
   const subnet = podCIDR.replace(/\.0\//, '.1/');
-  writeToNode(host, SUBNET_FILE, `FLANNEL_NETWORK=${network}\nFLANNEL_SUBNET=${subnet}\nFLANNEL_MTU=1450\nFLANNEL_IPMASQ=true\n`);
+  writeToNode(
+    host,
+    SUBNET_FILE,
+    `FLANNEL_NETWORK=${network}\nFLANNEL_SUBNET=${subnet}\nFLANNEL_MTU=1450\nFLANNEL_IPMASQ=true\n`,
+  );
   host.print(`Wrote subnet file to ${SUBNET_FILE}`);
   host.print('kubelab: like the real Flannel, this one enforces no NetworkPolicy');
   return undefined;

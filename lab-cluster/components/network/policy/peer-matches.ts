@@ -1,4 +1,5 @@
-// Translates the peers and ports of a NetworkPolicy's rule into conditions of packet rules. Selectors become sets of addresses.
+// Translates the peers and ports of a NetworkPolicy's rule into conditions of packet rules. Selectors become sets of
+// addresses.
 import type { NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/networking/network-policy/kind.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { AddressSet, Match, Protocol, Rule } from '../../../base/sim/netfilter.ts';
@@ -14,7 +15,12 @@ export function shortHash(text: string): string {
 }
 
 /** The other end of the connection: its sender for ingress rules, its destination for egress rules. */
-export function peerConditions(state: PolicyState, namespace: string, direction: Direction, peer: NetworkPolicyPeer): Conditions {
+export function peerConditions(
+  state: PolicyState,
+  namespace: string,
+  direction: Direction,
+  peer: NetworkPolicyPeer,
+): Conditions {
   const { ipBlock } = peer;
   const side = direction === 'ingress' ? 'src' : 'dst';
   if (ipBlock !== undefined && (ipBlock.except ?? []).length === 0) {
@@ -24,7 +30,9 @@ export function peerConditions(state: PolicyState, namespace: string, direction:
   const name = `KUBE-PEER-${shortHash(`${namespace} ${JSON.stringify(peer)}`)}`;
   const set: AddressSet =
     ipBlock === undefined
-      ? lazySet(name, () => state.pods.filter((pod) => isPeer(state, namespace, peer, pod)).map(({ address }) => address))
+      ? lazySet(name, () =>
+          state.pods.filter((pod) => isPeer(state, namespace, peer, pod)).map(({ address }) => address),
+        )
       : { name, members: new Set(), ranges: [ipBlock.cidr], except: ipBlock.except ?? [] };
   return { matches: [{ kind: 'set', set, side }] };
 }

@@ -43,7 +43,10 @@ test('a denied connection times out, names the policy, and works for allowed pod
   const readinessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 1 };
   createPod(cluster, 'web', { image: 'nginx:1.27', ports: [{ containerPort: 80 }], readinessProbe });
   createPod(cluster, 'idle', { image: 'busybox', command: ['sleep', '9999'] });
-  ask(cluster, 'POST', `${core}/services`, { metadata: { name: 'web' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  ask(cluster, 'POST', `${core}/services`, {
+    metadata: { name: 'web' },
+    spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
+  });
   cluster.runUntil(cluster.nowUs + 20_000_000);
   for (const { kernel } of cluster.parts.machines.workers) expect(kernel.has(POLICY_SLOT)).toBe(false);
   expect(send(cluster, 'default/idle').outcome).toBe('answered');
@@ -58,7 +61,12 @@ test('a denied connection times out, names the policy, and works for allowed pod
   );
   expect(run(cluster, 'stranger', 'wget -T 2 -qO- http://web 2>&1')).toBe('wget: download timed out\n');
   expect(run(cluster, 'friend', 'wget -T 2 -qO- http://web 2>&1')).toContain('Welcome to nginx!');
-  createPod(cluster, 'curl', { image: 'curlimages/curl', args: ['-sS', '-m', '2', 'http://web'] }, { restartPolicy: 'Never' });
+  createPod(
+    cluster,
+    'curl',
+    { image: 'curlimages/curl', args: ['-sS', '-m', '2', 'http://web'] },
+    { restartPolicy: 'Never' },
+  );
   cluster.runUntil(cluster.nowUs + 10_000_000);
   expect(ask(cluster, 'GET', `${core}/pods/curl`)).toContain('"exitCode":28');
   expect(ask(cluster, 'GET', `${core}/pods/web`)).toContain('"type":"Ready","status":"True"');
@@ -80,7 +88,10 @@ test('a pod that may not send packets cannot resolve names until a policy allows
 test('a pod in the network of its node reaches Services, and policies do not apply to it', () => {
   const cluster = bootedCluster({ seed: 7, addons: true });
   createPod(cluster, 'web', { image: 'nginx:1.27', ports: [{ containerPort: 80 }] });
-  ask(cluster, 'POST', `${core}/services`, { metadata: { name: 'web' }, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  ask(cluster, 'POST', `${core}/services`, {
+    metadata: { name: 'web' },
+    spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
+  });
   ask(cluster, 'POST', policies, {
     metadata: { name: 'deny' },
     spec: { podSelector: { matchLabels: { app: 'host' } }, policyTypes: ['Egress'] },

@@ -1,5 +1,6 @@
-// The network agent of a node: turns NetworkPolicies into rules of the node's kernel. It is the part of a CNI plugin that runs all the time.
-// Until the first policy exists, it watches nothing else, so that clusters without policies do not pay for it.
+// The network agent of a node: turns NetworkPolicies into rules of the node's kernel. It is the part of a CNI plugin
+// that runs all the time. Until the first policy exists, it watches nothing else, so that clusters without policies do
+// not pay for it.
 import { namespaces } from '../../../api/core/namespace/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
@@ -28,7 +29,10 @@ export interface PolicyAgentOptions {
   readonly isEnforcing?: () => boolean;
 }
 
-export function startPolicyAgent(sim: Sim, { nodeName, transport, isEnforcing = () => true }: PolicyAgentOptions): void {
+export function startPolicyAgent(
+  sim: Sim,
+  { nodeName, transport, isEnforcing = () => true }: PolicyAgentOptions,
+): void {
   const client = createClient(sim, transport, { name: 'network-agent', user: componentUser('network-agent') });
   const factory = createInformerFactory(sim, client);
   const agent = new PolicyAgent(sim, nodeName, factory, isEnforcing);
@@ -125,7 +129,9 @@ class PolicyAgent {
       nodeName: this.#nodeName,
       policies: [...factory.informer(networkPolicies).list()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)),
       pods: known,
-      namespaces: new Map([...factory.informer(namespaces).list()].map(({ metadata }) => [metadata.name, metadata.labels ?? {}])),
+      namespaces: new Map(
+        [...factory.informer(namespaces).list()].map(({ metadata }) => [metadata.name, metadata.labels ?? {}]),
+      ),
     };
   }
 }
@@ -133,7 +139,8 @@ class PolicyAgent {
 function localAddresses(machine: Machine): LocalAddresses {
   return {
     version: () => podNetworkVersion(machine),
-    list: () => new Map([...podNetworkOf(machine)].map(([address, owner]) => [owner.split('/').slice(0, 2).join('/'), address])),
+    list: () =>
+      new Map([...podNetworkOf(machine)].map(([address, owner]) => [owner.split('/').slice(0, 2).join('/'), address])),
   };
 }
 

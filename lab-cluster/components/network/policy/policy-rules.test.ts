@@ -19,7 +19,13 @@ function pod(key: string, address: string, labels: Record<string, string>, nodeN
 }
 
 function policy(spec: Partial<NetworkPolicySpec>, name = 'p'): NetworkPolicy {
-  const metadata = { name, namespace: 'default', uid: 'u', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z' };
+  const metadata = {
+    name,
+    namespace: 'default',
+    uid: 'u',
+    resourceVersion: '1',
+    creationTimestamp: '2026-01-01T00:00:00Z',
+  };
   const full = { podSelector: { matchLabels: { app: 'web' } }, policyTypes: ['Ingress' as const], ...spec };
   return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: full };
 }
@@ -67,7 +73,14 @@ const kubeDns = {
   podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } },
 };
 
-type Case = readonly [name: string, spec: Partial<NetworkPolicySpec>, from: Address, to: Address, port: string, expected: string];
+type Case = readonly [
+  name: string,
+  spec: Partial<NetworkPolicySpec>,
+  from: Address,
+  to: Address,
+  port: string,
+  expected: string,
+];
 const cases: readonly Case[] = [
   ['default deny', {}, client, web, '80/tcp', denied],
   ['default deny, to another pod', {}, web, client, '80/tcp', 'passes'],
@@ -114,10 +127,31 @@ const cases: readonly Case[] = [
   ['another port', { ingress: [{ ports: [{ protocol: 'TCP', port: 80 }] }] }, client, web, '81/tcp', denied],
   ['another protocol', { ingress: [{ ports: [{ protocol: 'TCP', port: 80 }] }] }, client, web, '80/udp', denied],
   ['a protocol without port', { ingress: [{ ports: [{ protocol: 'UDP' }] }] }, client, web, '9/udp', 'passes'],
-  ['endPort, inside', { ingress: [{ ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] }] }, client, web, '90/tcp', 'passes'],
-  ['endPort, outside', { ingress: [{ ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] }] }, client, web, '91/tcp', denied],
+  [
+    'endPort, inside',
+    { ingress: [{ ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] }] },
+    client,
+    web,
+    '90/tcp',
+    'passes',
+  ],
+  [
+    'endPort, outside',
+    { ingress: [{ ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] }] },
+    client,
+    web,
+    '91/tcp',
+    denied,
+  ],
   ['a named port', { ingress: [{ ports: [{ protocol: 'TCP', port: 'http' }] }] }, client, web, '8080/tcp', 'passes'],
-  ['a named port, another number', { ingress: [{ ports: [{ protocol: 'TCP', port: 'http' }] }] }, client, web, '80/tcp', denied],
+  [
+    'a named port, another number',
+    { ingress: [{ ports: [{ protocol: 'TCP', port: 'http' }] }] },
+    client,
+    web,
+    '80/tcp',
+    denied,
+  ],
   ['egress denied', { policyTypes: ['Egress'] }, web, client, '80/tcp', deniedOut],
   ['egress denied, for incoming packets', { policyTypes: ['Egress'] }, client, web, '80/tcp', 'passes'],
   ['egress denied, for DNS', { policyTypes: ['Egress'] }, web, dns, '53/udp', deniedOut],
@@ -129,7 +163,14 @@ const cases: readonly Case[] = [
     '53/udp',
     'passes',
   ],
-  ['egress to kube-dns, for others', { policyTypes: ['Egress'], egress: [{ to: [kubeDns] }] }, web, client, '80/tcp', deniedOut],
+  [
+    'egress to kube-dns, for others',
+    { policyTypes: ['Egress'], egress: [{ to: [kubeDns] }] },
+    web,
+    client,
+    '80/tcp',
+    deniedOut,
+  ],
 ];
 
 test.each(cases)('%s', (_, spec, from, to, port, expected) => {
@@ -141,10 +182,15 @@ describe('several policies', () => {
     expect(send([policy({}), policy({ ingress: [{ from: [fromClients] }] }, 'q')], client, web)).toBe('passes');
   });
   test('are all named when none allows the packet', () => {
-    expect(send([policy({}), policy({}, 'q')], client, web)).toContain('no rule of NetworkPolicies default/p, default/q allows');
+    expect(send([policy({}), policy({}, 'q')], client, web)).toContain(
+      'no rule of NetworkPolicies default/p, default/q allows',
+    );
   });
   test('of the sender and of the receiver must both allow the packet', () => {
-    const out = policy({ podSelector: { matchLabels: { app: 'client' } }, policyTypes: ['Egress'], egress: [{}] }, 'out');
+    const out = policy(
+      { podSelector: { matchLabels: { app: 'client' } }, policyTypes: ['Egress'], egress: [{}] },
+      'out',
+    );
     expect(send([out], client, web)).toBe('passes');
     expect(send([out, policy({})], client, web)).toBe(denied);
   });

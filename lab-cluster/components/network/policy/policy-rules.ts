@@ -1,6 +1,10 @@
-// Computes the packet rules of one node from all NetworkPolicies. A packet between pods must pass the chain of its sender on the sender's
-// node, and the chain of its receiver on the receiver's node.
-import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/networking/network-policy/kind.ts';
+// Computes the packet rules of one node from all NetworkPolicies. A packet between pods must pass the chain of its
+// sender on the sender's node, and the chain of its receiver on the receiver's node.
+import type {
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+} from '../../../api/networking/network-policy/kind.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Chain, Rule, Ruleset, Target } from '../../../base/sim/netfilter.ts';
@@ -8,7 +12,10 @@ import { peerConditions, portConditions, shortHash } from './peer-matches.ts';
 import type { PolicyPod, PolicyState } from './policy-state.ts';
 import type { Allowance, Isolation } from '../walk-words.ts';
 
-/** Slot in a machine's kernel state with the rules of policies. Absent without policies. The kernel applies them before kube-proxy's. */
+/**
+ * Slot in a machine's kernel state with the rules of policies. Absent without policies. The kernel applies them before
+ * kube-proxy's.
+ */
 export const POLICY_SLOT = 'network-policies';
 
 /** The mark of a packet that a policy allows. */
@@ -35,8 +42,8 @@ export interface LocalAddresses {
 }
 
 /**
- * The chains are computed when the first packet needs them. The CNI plugin adds those of a new pod before its containers start, so that no
- * packet passes unfiltered.
+ * The chains are computed when the first packet needs them. The CNI plugin adds those of a new pod before its
+ * containers start, so that no packet passes unfiltered.
  */
 export class PolicyRuleset implements Ruleset {
   readonly nat: Ruleset['nat'] = new Map();
@@ -95,14 +102,21 @@ function filterChains(state: PolicyState): readonly Chain[] {
 
 export function isolates({ metadata, spec }: NetworkPolicy, direction: Direction, pod: PolicyPod): boolean {
   const type = direction === 'ingress' ? 'Ingress' : 'Egress';
-  return metadata.namespace === pod.namespace && spec.policyTypes?.includes(type) === true && matchesSelector(spec.podSelector, pod.labels);
+  return (
+    metadata.namespace === pod.namespace &&
+    spec.policyTypes?.includes(type) === true &&
+    matchesSelector(spec.podSelector, pod.labels)
+  );
 }
 
 /** A packet passes if one policy marks it. */
 function podChain(pod: PolicyPod, direction: Direction, policies: readonly NetworkPolicy[]): Chain {
   const itself = { source: { range: pod.address }, destination: { range: pod.address } };
   const traffic = `traffic ${direction === 'ingress' ? 'to' : 'from'} pod ${pod.key}`;
-  const drop: Rule = { matches: [comment(`no rule of ${namesOf(policies)} allows ${traffic}`)], target: { kind: 'drop' } };
+  const drop: Rule = {
+    matches: [comment(`no rule of ${namesOf(policies)} allows ${traffic}`)],
+    target: { kind: 'drop' },
+  };
   isolations.set(drop, {
     side: direction,
     pod: pod.key,
@@ -142,10 +156,18 @@ function policyRules(state: PolicyState, policy: NetworkPolicy, direction: Direc
   for (const [index, { peers, ports }] of partsOf(policy, direction).entries()) {
     const name = comment(`${direction} rule ${index + 1} of NetworkPolicy ${keyOf(policy)}`);
     const target = setMark(ALLOWED);
-    allowances.set(target, { type: 'allowed', side: direction, rule: index + 1, policy: keyOf(policy), uid: policy.metadata.uid });
-    const froms = peers.length === 0 ? [{ matches: [] }] : peers.map((peer) => peerConditions(state, namespace, direction, peer));
+    allowances.set(target, {
+      type: 'allowed',
+      side: direction,
+      rule: index + 1,
+      policy: keyOf(policy),
+      uid: policy.metadata.uid,
+    });
+    const froms =
+      peers.length === 0 ? [{ matches: [] }] : peers.map((peer) => peerConditions(state, namespace, direction, peer));
     const tos = ports.length === 0 ? [{ matches: [] }] : ports.map((port) => portConditions(state, port));
-    for (const from of froms) for (const to of tos) rules.push({ ...from, ...to, matches: [name, ...from.matches, ...to.matches], target });
+    for (const from of froms)
+      for (const to of tos) rules.push({ ...from, ...to, matches: [name, ...from.matches, ...to.matches], target });
   }
   return rules;
 }

@@ -1,4 +1,5 @@
-// What the packet rules of NetworkPolicies depend on: the policies, the pods with their addresses, and the labels of namespaces.
+// What the packet rules of NetworkPolicies depend on: the policies, the pods with their addresses, and the labels of
+// namespaces.
 import type { NetworkPolicy } from '../../../api/networking/network-policy/kind.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -39,7 +40,11 @@ export function policyPodOf(pod: Pod): PolicyPod | undefined {
     address: status.podIP ?? '',
     nodeName: spec.nodeName,
     ports: containers.flatMap(({ ports = [] }) =>
-      ports.map(({ name = '', protocol = 'TCP', containerPort }) => ({ name, protocol: protocol.toLowerCase(), port: containerPort })),
+      ports.map(({ name = '', protocol = 'TCP', containerPort }) => ({
+        name,
+        protocol: protocol.toLowerCase(),
+        port: containerPort,
+      })),
     ),
   };
 }

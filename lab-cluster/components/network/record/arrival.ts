@@ -23,7 +23,11 @@ export function receiverAt(endpoint: string, { machines }: ClusterNetwork): Rece
   return undefined;
 }
 
-export function foundOnNodes({ hops }: PacketWalk, receiver: Receiver | undefined, network: ClusterNetwork): FoundOnNodes {
+export function foundOnNodes(
+  { hops }: PacketWalk,
+  receiver: Receiver | undefined,
+  network: ClusterNetwork,
+): FoundOnNodes {
   const firstNode = hops.find(({ node }) => node !== '')?.node;
   const kernel = network.machines.find(({ name }) => name === firstNode)?.kernel;
   const rules = kernel?.get(NETFILTER_SLOT) as Ruleset | undefined;

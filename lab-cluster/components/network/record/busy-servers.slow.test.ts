@@ -48,7 +48,9 @@ describe.each(Object.entries(SERVERS))('a busy server with %s', (_, container) =
       ...['steady', 'mine'].map((name) => nginx(name, 80, 'return 200;')),
       workload('Deployment', 'relay', container),
     );
-    scenario = startScenario({ setup: `${objects}sleep 40; kubelab traffic start service/relay --path /steady --rate 3` });
+    scenario = startScenario({
+      setup: `${objects}sleep 40; kubelab traffic start service/relay --path /steady --rate 3`,
+    });
   });
 
   test('shows the call of this request, and no call of another', () => {
@@ -60,6 +62,9 @@ describe.each(Object.entries(SERVERS))('a busy server with %s', (_, container) =
   });
 
   test('shows a call after the client has given up, and does not blame it', () => {
-    expect(pathAfter('curl -m1 relay/typo')).toMatchObject({ calls: ['relay silent', 'typo refused'], failure: { call: 0 } });
+    expect(pathAfter('curl -m1 relay/typo')).toMatchObject({
+      calls: ['relay silent', 'typo refused'],
+      failure: { call: 0 },
+    });
   });
 });

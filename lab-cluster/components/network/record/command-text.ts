@@ -7,7 +7,8 @@ import type { Bytes } from '../../../unix/open-file.ts';
 const LOOKUP_TOOLS = new Set(['nslookup', 'dig', 'host', 'getent', 'ping', 'traceroute']);
 const NETWORK_TOOLS = new Set([...LOOKUP_TOOLS, 'curl', 'wget', 'nc', 'ncat', 'netcat', 'telnet']);
 /** The options of curl and wget whose value may be a password, a token or a form. */
-const PRIVATE_OPTION = /^(-[sSkLvifG]*[uUHdbF]|--[\w-]*(?:user|pass|header|data|json|cookie|form|bearer)[\w-]*=?)(.*)$/s;
+const PRIVATE_OPTION =
+  /^(-[sSkLvifG]*[uUHdbF]|--[\w-]*(?:user|pass|header|data|json|cookie|form|bearer)[\w-]*=?)(.*)$/s;
 const MAX_LENGTH = 120;
 
 export function isLookupTool(argv: readonly Bytes[]): boolean {
@@ -18,12 +19,17 @@ export function isNetworkTool(argv: readonly Bytes[]): boolean {
   return NETWORK_TOOLS.has(programOf(argv));
 }
 
-/** The shell has put in the values of variables. So other programs, whose options we do not know, show only their name. */
+/**
+ * The shell has put in the values of variables. So other programs, whose options we do not know, show only their name.
+ */
 export function commandText(argv: readonly Bytes[]): string {
   const program = programOf(argv);
   if (!isNetworkTool(argv)) return program;
   const words = argv.slice(1).map(toText);
-  const shown = program === 'curl' || program === 'wget' ? words.map((word, index) => publicPart(word, words[index - 1] ?? '')) : words;
+  const shown =
+    program === 'curl' || program === 'wget'
+      ? words.map((word, index) => publicPart(word, words[index - 1] ?? ''))
+      : words;
   const text = [program, ...shown].join(' ').replaceAll(/\s+/g, ' ');
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }

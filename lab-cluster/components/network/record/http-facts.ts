@@ -6,22 +6,34 @@ import type { RecordedCall } from './record-types.ts';
 const SEARCHED_BYTES = 4096;
 const MAX_HEADLINE = 60;
 const MAX_FIELD = 300;
-const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ', rsaquo: '›', ndash: '–', mdash: '—' }));
+const ENTITIES = new Map(
+  Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ', rsaquo: '›', ndash: '–', mdash: '—' }),
+);
 
 export function askedIn(request: Bytes): Omit<NonNullable<RecordedCall['http']>, 'isSecure'> {
   const head = request.slice(0, SEARCHED_BYTES);
   const field = (pattern: RegExp): string => copied(pattern.exec(head)?.[1] ?? '', MAX_FIELD);
-  return { method: field(/^(\S+)/), path: field(/^\S+ (\S+)/), host: field(/^host: *(\S+)/im), agent: field(/^user-agent: *([\w-]+)/im) };
+  return {
+    method: field(/^(\S+)/),
+    path: field(/^\S+ (\S+)/),
+    host: field(/^host: *(\S+)/im),
+    agent: field(/^user-agent: *([\w-]+)/im),
+  };
 }
 
 /** The page's title, or its first line with words. Empty for a body that is not text. */
 export function headlineOf(body: Bytes): string {
   const text = toText(body.slice(0, SEARCHED_BYTES));
   const isMarkup = /^\s*</.test(text);
-  const ofPage = /<title[^<>]*>([^<]+)/i.exec(text)?.[1] ?? text.replaceAll(/<(script|style)\b.*?(?:<\/\1>|$)|<[^<>]*>/gis, '\n');
+  const ofPage =
+    /<title[^<>]*>([^<]+)/i.exec(text)?.[1] ?? text.replaceAll(/<(script|style)\b.*?(?:<\/\1>|$)|<[^<>]*>/gis, '\n');
   const line = (isMarkup ? ofPage : text).split('\n').find((each) => /[\p{L}\d]/u.test(each)) ?? '';
-  const plain = line.replaceAll(/&(\w+);/g, (entity, name: string) => ENTITIES.get(name) ?? entity).replaceAll(/\s+/g, ' ');
-  return /[\p{Cc}\p{Cs}\ufffd]/u.test(plain) ? '' : copied(plain.trim(), MAX_HEADLINE) + (plain.trim().length > MAX_HEADLINE ? '…' : '');
+  const plain = line
+    .replaceAll(/&(\w+);/g, (entity, name: string) => ENTITIES.get(name) ?? entity)
+    .replaceAll(/\s+/g, ' ');
+  return /[\p{Cc}\p{Cs}\ufffd]/u.test(plain)
+    ? ''
+    : copied(plain.trim(), MAX_HEADLINE) + (plain.trim().length > MAX_HEADLINE ? '…' : '');
 }
 
 /** The part of the body that came with the head. */

@@ -22,17 +22,33 @@ export function localWalk(
   const node = machine.name;
   const place = pod ?? node;
   const name = place.slice(place.indexOf('/') + 1);
-  const packet = { protocol: 'tcp', source: address, sourcePort: 0, destination: address, destinationPort: port, mark: 0 } as const;
+  const packet = {
+    protocol: 'tcp',
+    source: address,
+    sourcePort: 0,
+    destination: address,
+    destinationPort: port,
+    mark: 0,
+  } as const;
   const connects = { type: 'connects', address, port } as const;
   if (via === 'localhost') notes.hop(place, node, name, connects, packet);
   else notes.hop('client', '', 'Client', connects, packet);
   const uid = undefined;
-  notes.hop(place, node, name, outcome === 'answered' ? { type: 'answers', port } : { type: 'closed', uid, port }, packet);
+  notes.hop(
+    place,
+    node,
+    name,
+    outcome === 'answered' ? { type: 'answers', port } : { type: 'closed', uid, port },
+    packet,
+  );
   if (outcome === 'answered') notes.end(outcome, { type: 'answered', pod, uid, node, page: '' });
   else if (pod === undefined) notes.end(outcome, { type: 'nodeClosed', node, address, port, hasRules: true });
   else notes.end(outcome, { type: 'podClosed', pod, uid, port });
   return via === 'localhost'
-    ? notes.result({ title: `Request to ${address}:${port} in ${place}`, target: { kind: 'host', name: `${address}:${port}` } })
+    ? notes.result({
+        title: `Request to ${address}:${port} in ${place}`,
+        target: { kind: 'host', name: `${address}:${port}` },
+      })
     : notes.result({ title: `Request to pod ${place} through port-forward`, target: { kind: 'pod', name: place } });
 }
 
@@ -47,7 +63,10 @@ export function lookupEnd(name: string, queries: DnsLookup['queries']): WalkEnd 
   if (queries.some(({ answers }) => answers.length > 0)) return { type: 'resolved', name };
   const last = queries.at(-1);
   if (last?.loss !== undefined) return { ...last.loss, query: { name } };
-  return { type: queries.some(({ code }) => code === 'timeout' || code === 'SERVFAIL') ? 'noNameServer' : 'unknownName', name };
+  return {
+    type: queries.some(({ code }) => code === 'timeout' || code === 'SERVFAIL') ? 'noNameServer' : 'unknownName',
+    name,
+  };
 }
 
 /** The rules take a ping for a packet to a closed port. It needs no port, because the kernel answers it. */
@@ -60,5 +79,9 @@ export function answeredPing(walk: PacketWalk): PacketWalk {
     if (hop === last) return withText({ ...hop, act: { type: 'answers', protocol: 'icmp', port: 0 } });
     return hop.act?.type === 'arrives' ? withText({ ...hop, act: { ...hop.act, what: 'answer' } }) : hop;
   });
-  return changedWalk(walk, { outcome: 'answered', hops: answered, end: { type: 'answered', pod, uid, node: last.node, page: '' } });
+  return changedWalk(walk, {
+    outcome: 'answered',
+    hops: answered,
+    end: { type: 'answered', pod, uid, node: last.node, page: '' },
+  });
 }

@@ -1,4 +1,5 @@
-// Decides which requests of the programs in one network get a record, and collects their look-ups. It changes nothing in the simulation.
+// Decides which requests of the programs in one network get a record, and collects their look-ups. It changes nothing
+// in the simulation.
 import type { Now, SpanId } from '../../../base/sim/sim.ts';
 import type { Connection, Purpose } from '../../../unix/network.ts';
 import type { Attempt } from '../../../unix/open-file.ts';
@@ -50,7 +51,10 @@ export class ProgramRecorder {
     this.#pod = options.from.kind === 'internet' ? undefined : options.from.pod;
   }
 
-  /** Only the connections of pods are traffic of an application. Undefined if neither the log nor a record wants the call. */
+  /**
+   * Only the connections of pods are traffic of an application. Undefined if neither the log nor a record wants the
+   * call.
+   */
   watch(purpose: Purpose, facts: Partial<WatchedCall>): RequestWatch | undefined {
     const { requests, clock, from, report } = this.#options;
     const { served, isSteady = false, assumedFrom } = purpose;
@@ -98,7 +102,12 @@ export class ProgramRecorder {
     if (!isTool && query.code !== 'timeout') return;
     const asked = writtenName(process, query.name);
     state.lookup = this.#lookupOf(asked);
-    const walk = lookupWalk(this.#title(isTool ? 'Lookup of' : 'Request to', asked), asked, lookupEnd(asked, state.queries), state.lookup);
+    const walk = lookupWalk(
+      this.#title(isTool ? 'Lookup of' : 'Request to', asked),
+      asked,
+      lookupEnd(asked, state.queries),
+      state.lookup,
+    );
     this.#replaceProvisional(this.watch(purposeOf(process), { host: asked, isUnlogged: true }))?.unsent(walk);
   }
 
@@ -116,7 +125,9 @@ export class ProgramRecorder {
     if (watch?.isRecorded === true) this.#replaceProvisional(undefined);
     this.#asking.delete(this.#process);
     const plain = { type: why === 'unknown' ? 'unknownName' : 'noNameServer', name: host } as const;
-    watch?.unsent(lookupWalk(this.#title('Request to', host), host, lookup ? lookupEnd(host, lookup.queries) : plain, lookup));
+    watch?.unsent(
+      lookupWalk(this.#title('Request to', host), host, lookup ? lookupEnd(host, lookup.queries) : plain, lookup),
+    );
   }
 
   /** The look-up that has just given this address. A later connection to it has none. */
@@ -131,7 +142,12 @@ export class ProgramRecorder {
   notePing(address: string, walk: PacketWalk): void {
     const { lookup } = this.#state;
     const name = lookup?.asked ?? address;
-    const facts = { host: lookup?.queries.at(-1)?.name ?? '', asked: lookup?.asked, protocol: 'icmp', isUnlogged: true } as const;
+    const facts = {
+      host: lookup?.queries.at(-1)?.name ?? '',
+      asked: lookup?.asked,
+      protocol: 'icmp',
+      isUnlogged: true,
+    } as const;
     const named = changedWalk(walk, { title: this.#title('Ping to', name), target: { kind: 'host', name }, lookup });
     this.#replaceProvisional(this.watch({}, facts))?.sent(named, this.#options.cluster());
   }
@@ -183,7 +199,12 @@ export class ProgramRecorder {
 
 type OpenLocal = (request: RequestWatch | undefined) => Attempt<Connection>;
 
-export function openWatched(watch: RequestWatch, local: LocalConnection, network: ClusterNetwork, open: OpenLocal): Attempt<Connection> {
+export function openWatched(
+  watch: RequestWatch,
+  local: LocalConnection,
+  network: ClusterNetwork,
+  open: OpenLocal,
+): Attempt<Connection> {
   const opened = open(watch);
   watch.sent(localWalk(local, opened.ok ? 'answered' : 'refused'), network);
   if (opened.ok) watch.observe(opened.value);

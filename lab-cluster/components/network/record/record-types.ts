@@ -1,5 +1,6 @@
 // The record of one request: the tree of all calls that it caused, each with its walk. Only observers read it.
-// A call belongs to the request that its thread or callback serves. Work that passes through a program's own queue belongs to none.
+// A call belongs to the request that its thread or callback serves. Work that passes through a program's own queue
+// belongs to none.
 import type { SpanId } from '../../../base/sim/sim.ts';
 import type { RuleFormat } from '../../../unix/network.ts';
 import type { DnsLookup, PacketWalk } from '../packet-walk-types.ts';
@@ -17,7 +18,10 @@ export interface RequestRecord {
 }
 
 export interface RecordedClient {
-  /** `order`: a click, or `kubelab packet`. `computer`: a program on the user's computer. `command`: one in a pod or on a node. */
+  /**
+   * `order`: a click, or `kubelab packet`. `computer`: a program on the user's computer. `command`: one in a pod or on
+   * a node.
+   */
   readonly kind: 'order' | 'computer' | 'command' | 'traffic';
   readonly command?: string | undefined;
   /** The command opens no connection. nslookup and ping are such commands. */
@@ -30,7 +34,10 @@ export interface RecordedClient {
   readonly url?: string | undefined;
   /** The computer has a route into the cluster, as with `minikube tunnel`. */
   readonly hasTunnel?: boolean | undefined;
-  /** Why an order did not take the way of a real visitor: the load balancer is pending, or the Service has no outside address. */
+  /**
+   * Why an order did not take the way of a real visitor: the load balancer is pending, or the Service has no outside
+   * address.
+   */
   readonly detour?: 'pending' | 'internal' | undefined;
 }
 
@@ -51,7 +58,13 @@ export interface RecordedCall {
   readonly assumedFrom: string | undefined;
   /** `host` is the header, with its port. */
   http:
-    | { readonly method: string; readonly host: string; readonly path: string; readonly agent: string; readonly isSecure: boolean }
+    | {
+        readonly method: string;
+        readonly host: string;
+        readonly path: string;
+        readonly agent: string;
+        readonly isSecure: boolean;
+      }
     | undefined;
   /** The title or first line of an HTTP answer, or empty. Undefined if the server sent nothing. */
   answer: string | undefined;

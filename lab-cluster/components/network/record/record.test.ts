@@ -7,8 +7,19 @@ import { commandText } from './command-text.ts';
 import { bodyIn, headlineOf } from './http-facts.ts';
 import { lookupWalk } from './plain-walks.ts';
 
-function send(log: RequestLog, client: WatchedCall['client'], name: string, type: 'resolved' | 'unknownName', nowUs = 0): RequestWatch {
-  const watch = new RequestWatch(log, { nowUs } as Now, { from: { kind: 'internet' }, origin: 'user', host: name, client });
+function send(
+  log: RequestLog,
+  client: WatchedCall['client'],
+  name: string,
+  type: 'resolved' | 'unknownName',
+  nowUs = 0,
+): RequestWatch {
+  const watch = new RequestWatch(log, { nowUs } as Now, {
+    from: { kind: 'internet' },
+    origin: 'user',
+    host: name,
+    client,
+  });
   watch.unsent(lookupWalk('', name, { type, name }));
   return watch;
 }

@@ -24,7 +24,10 @@ export class RequestRecords {
     return [...this.#failed.values()].map(({ record }) => record).reverse();
   }
 
-  /** The newest request of each of them. Its cause may differ from that of the first, if the user has changed an object since. */
+  /**
+   * The newest request of each of them. Its cause may differ from that of the first, if the user has changed an object
+   * since.
+   */
   get newestFailed(): readonly RequestRecord[] {
     return [...this.#failed.values()]
       .map(({ record, newest }) => ({ ...record, first: newest.first, callCount: newest.callCount }))
@@ -56,7 +59,8 @@ export class RequestRecords {
     const { service, host, port, startUs } = record.first.request;
     const key = `${service || host} ${port} ${record.client.url} ${failureKey(record.first)}`;
     const known = this.#failed.get(key);
-    const kept = known !== undefined && startUs - known.newest.first.request.startUs < SAME_FAILURE_US ? known.record : record;
+    const kept =
+      known !== undefined && startUs - known.newest.first.request.startUs < SAME_FAILURE_US ? known.record : record;
     if (kept !== record) kept.times++;
     this.#failed.delete(key);
     this.#failed.set(key, { record: kept, newest: record });

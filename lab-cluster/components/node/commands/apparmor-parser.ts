@@ -20,15 +20,19 @@ export const appArmorParser: NodeCommand = ({ sim: { machine } }) =>
       return 1;
     };
     for (const path of paths.length > 0 ? paths : [undefined]) {
-      const text = path === undefined ? ({ ok: true, value: yield* readInput(process) } as const) : process.files.readFile(path);
+      const text =
+        path === undefined ? ({ ok: true, value: yield* readInput(process) } as const) : process.files.readFile(path);
       if (!text.ok) return yield* fail(`File ${path} not found, skipping... (${errorText(text.error)})`);
       const profiles = parseProfiles(text.value);
       if ('wrongLine' in profiles)
-        return yield* fail(`AppArmor parser error${path === undefined ? ',' : ` for ${path}`} at line ${profiles.wrongLine}: syntax error`);
+        return yield* fail(
+          `AppArmor parser error${path === undefined ? ',' : ` for ${path}`} at line ${profiles.wrongLine}: syntax error`,
+        );
       for (const profile of profiles) {
         const { name } = profile;
         if (has('R', 'remove')) {
-          if (!loaded.delete(name)) return yield* fail(`apparmor_parser: Unable to remove "${name}".  Profile doesn't exist`);
+          if (!loaded.delete(name))
+            return yield* fail(`apparmor_parser: Unable to remove "${name}".  Profile doesn't exist`);
         } else if (loaded.has(name) && !has('r', 'replace'))
           return yield* fail(`apparmor_parser: Unable to add "${name}".  Profile already loaded`);
         else loaded.set(name, has('C', 'Complain') ? { ...profile, mode: 'complain' } : profile);

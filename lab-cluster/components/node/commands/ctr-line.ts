@@ -8,11 +8,22 @@ export interface CtrLine {
 }
 
 const LONG_NAMES = new Map(
-  Object.entries({ d: 'detach', h: 'help', k: 'skip-verify', n: 'namespace', q: 'quiet', s: 'signal', t: 'tty', u: 'user' }),
+  Object.entries({
+    d: 'detach',
+    h: 'help',
+    k: 'skip-verify',
+    n: 'namespace',
+    q: 'quiet',
+    s: 'signal',
+    t: 'tty',
+    u: 'user',
+  }),
 );
-const SWITCHES = `all all-platforms debug detach digests help keep-snapshot local net-host no-unpack null-io plain-http privileged quiet
+const SWITCHES =
+  `all all-platforms debug detach digests help keep-snapshot local net-host no-unpack null-io plain-http privileged quiet
   read-only rm skip-verify tty`.split(/\s+/);
-const WITH_VALUE = `address base-name cpus cwd env hosts-dir label memory-limit mount namespace platform runtime signal snapshotter timeout
+const WITH_VALUE =
+  `address base-name cpus cwd env hosts-dir label memory-limit mount namespace platform runtime signal snapshotter timeout
   user`.split(/\s+/);
 
 /** A string is the mistake. */
@@ -29,7 +40,12 @@ export function readCtrLine(words: readonly string[]): CtrLine | string {
   // Each round reads up to the next operand. The container's own command follows `run IMAGE ID`.
   while (rest.length > 0 && !(operands[0] === 'run' && operands.length > 3)) {
     const later: string[] = [];
-    for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), { style: 'go', find, valueKind, stopsAtOperand: true })) {
+    for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), {
+      style: 'go',
+      find,
+      valueKind,
+      stopsAtOperand: true,
+    })) {
       if (token.type === 'unknown') return `flag provided but not defined: ${token.written}`;
       if (token.type === 'missing-value') return `flag needs an argument: ${token.written}`;
       if (token.type === 'operand') later.push(token.word);
@@ -45,7 +61,8 @@ export function readCtrLine(words: readonly string[]): CtrLine | string {
 export function ignoredFlags(command: string, { flags }: CtrLine): readonly string[] {
   const isList = / (?:ls|list)$/.test(command);
   const hasEffect = (name: string, value: string): boolean => {
-    if (name === 'namespace') return value === 'default' || (value === 'k8s.io' && (isList || command === 'images import'));
+    if (name === 'namespace')
+      return value === 'default' || (value === 'k8s.io' && (isList || command === 'images import'));
     if (name === 'signal') return /^(?:9|(?:SIG)?KILL)$/i.test(value);
     return name === 'help' || (command === 'run' ? name === 'detach' || name === 'rm' : isList && name === 'quiet');
   };

@@ -27,14 +27,20 @@ export const ctr: NodeCommand = (host) =>
     const [group = '', action = '', ...rest] = line.operands;
     const isKubernetes = flags.get('namespace') === KUBERNETES_NAMESPACE;
     const command = `${GROUPS[group] ?? group} ${group === 'run' ? '' : action}`.trim();
-    for (const flag of ignoredFlags(command, line)) yield* process.notSimulated(ignoredOptionLimit(`${flag} here`), 'ctr: ');
+    for (const flag of ignoredFlags(command, line))
+      yield* process.notSimulated(ignoredOptionLimit(`${flag} here`), 'ctr: ');
     const print = (heads: readonly string[], rows: readonly (readonly string[])[]): Task<number> =>
       flags.has('quiet')
         ? finish(process, { ok: true }, toBytes(rows.map(([name]) => `${name}\n`).join('')))
         : printRows(process, heads, rows);
     switch (flags.has('help') ? 'help' : command) {
       case 'run':
-        return yield* runContainer(host, process, { image: action, name: rest[0] ?? '', command: rest.slice(1), flags });
+        return yield* runContainer(host, process, {
+          image: action,
+          name: rest[0] ?? '',
+          command: rest.slice(1),
+          flags,
+        });
       case 'images pull':
         return yield* finish(process, yield* askRuntime(host, { op: 'pull', image: rest[0] ?? '' }), 'done\n');
       case 'images import': {
@@ -55,7 +61,11 @@ export const ctr: NodeCommand = (host) =>
       case 'containers list':
         return yield* print(
           ['CONTAINER', 'IMAGE', 'RUNTIME'],
-          listed(host, isKubernetes).map(({ id, name, image }) => [isKubernetes ? id : name, image, 'io.containerd.runc.v2']),
+          listed(host, isKubernetes).map(({ id, name, image }) => [
+            isKubernetes ? id : name,
+            image,
+            'io.containerd.runc.v2',
+          ]),
         );
       case 'tasks ls':
       case 'tasks list':
@@ -71,7 +81,9 @@ export const ctr: NodeCommand = (host) =>
       case 'containers delete':
         return yield* end(host, process, rest.at(-1) ?? '', action === 'kill');
       default:
-        yield* process.complain('ctr: kubelab simulates only run, images (pull, import, ls), containers (ls, rm) and tasks (ls, kill)\n');
+        yield* process.complain(
+          'ctr: kubelab simulates only run, images (pull, import, ls), containers (ls, rm) and tasks (ls, kill)\n',
+        );
         return 1;
     }
   };
@@ -88,11 +100,18 @@ function* runContainer(
     name,
     command,
     flags,
-  }: { readonly image: string; readonly name: string; readonly command: readonly string[]; readonly flags: CtrLine['flags'] },
+  }: {
+    readonly image: string;
+    readonly name: string;
+    readonly command: readonly string[];
+    readonly flags: CtrLine['flags'];
+  },
 ): Task<number> {
   if (name === '') return yield* finish(process, { ok: false, problem: 'container id must be provided' });
-  if (findLocal(host, name) !== undefined) return yield* finish(process, { ok: false, problem: `container "${name}": already exists` });
-  if (!localImages(host.sim.machine).has(image)) return yield* finish(process, { ok: false, problem: `image "${image}": not found` });
+  if (findLocal(host, name) !== undefined)
+    return yield* finish(process, { ok: false, problem: `container "${name}": already exists` });
+  if (!localImages(host.sim.machine).has(image))
+    return yield* finish(process, { ok: false, problem: `image "${image}": not found` });
   const answer = yield* askRuntime(host, { op: 'run', image, name, command });
   if (!answer.ok || answer.container === undefined || flags.has('detach')) return yield* finish(process, answer);
   const code = yield* followOutput(host, process, answer.container.id);
@@ -102,10 +121,14 @@ function* runContainer(
 
 function* end(host: CommandHost, process: Process, name: string, isKill: boolean): Task<number> {
   const found = findLocal(host, name);
-  if (found === undefined) return yield* finish(process, { ok: false, problem: `container "${name}" in namespace "default": not found` });
+  if (found === undefined)
+    return yield* finish(process, { ok: false, problem: `container "${name}" in namespace "default": not found` });
   if (isKill) return yield* finish(process, yield* askRuntime(host, { op: 'stop', id: found.id, timeoutMs: 0 }));
   if (found.state === 'running')
-    return yield* finish(process, { ok: false, problem: `failed to delete container "${name}": cannot delete a non stopped container` });
+    return yield* finish(process, {
+      ok: false,
+      problem: `failed to delete container "${name}": cannot delete a non stopped container`,
+    });
   return yield* finish(process, yield* askRuntime(host, { op: 'remove', id: found.id }));
 }
 
@@ -122,6 +145,8 @@ function* finish(
 function* printRows(process: Process, heads: readonly string[], rows: readonly (readonly string[])[]): Task<number> {
   const all = [heads, ...rows];
   const widths = heads.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)) + 4);
-  yield* process.print(toBytes(all.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('')}\n`).join('')));
+  yield* process.print(
+    toBytes(all.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('')}\n`).join('')),
+  );
   return 0;
 }

@@ -45,7 +45,10 @@ export const dockerLike =
         return 1;
       };
       if (command === 'load') {
-        const names = yield* loadImages(host, process, { path: /^(?:-i|--input)[ =](.*)$/.exec(words.join(' '))?.[1], isForKubernetes });
+        const names = yield* loadImages(host, process, {
+          path: /^(?:-i|--input)[ =](.*)$/.exec(words.join(' '))?.[1],
+          isForKubernetes,
+        });
         if (typeof names === 'string') return yield* fail(names);
         yield* process.print(toBytes(names.map((each) => `Loaded image: ${each}\n`).join('')));
         return 0;
@@ -102,7 +105,8 @@ interface Start extends Parsed {
 function* start(host: CommandHost, process: Process, { flags, name, operands, fail }: Start): Task<number> {
   const [image = '', ...command] = operands;
   const own = name ?? `container-${localContainers(host.sim.machine).containers.size + 1}`;
-  if (findLocal(host, own) !== undefined) return yield* fail(`Conflict. The container name "/${own}" is already in use`);
+  if (findLocal(host, own) !== undefined)
+    return yield* fail(`Conflict. The container name "/${own}" is already in use`);
   if (![...localImages(host.sim.machine).keys()].some((each) => each.endsWith(image))) {
     yield* process.complain(toBytes(`Unable to find image '${image}' locally\n`));
     const pulled = yield* askRuntime(host, { op: 'pull', image });
@@ -134,7 +138,9 @@ function* list({ sim }: CommandHost, process: Process, seesPods: boolean, isAll:
     .map((container) => {
       const { id, image, argv, createdAtUs, startedAtUs, finishedAtUs, state, exitCode } = container;
       const status =
-        state === 'running' ? `Up ${humanAge(nowUs - startedAtUs)}` : `Exited (${exitCode}) ${humanAge(nowUs - finishedAtUs)} ago`;
+        state === 'running'
+          ? `Up ${humanAge(nowUs - startedAtUs)}`
+          : `Exited (${exitCode}) ${humanAge(nowUs - finishedAtUs)} ago`;
       const command = argv.join(' ');
       const shown = `"${command.length > 20 ? `${command.slice(0, 19)}…` : command}"`;
       return [id.slice(0, 12), image, shown, `${humanAge(nowUs - createdAtUs)} ago`, status, '', nameOf(container)];
@@ -143,7 +149,11 @@ function* list({ sim }: CommandHost, process: Process, seesPods: boolean, isAll:
   const widths = all[0]?.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)) + GAP) ?? [];
   yield* process.print(
     toBytes(
-      all.map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at] ?? 0))).join('')}\n`).join(''),
+      all
+        .map(
+          (row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at] ?? 0))).join('')}\n`,
+        )
+        .join(''),
     ),
   );
   return 0;

@@ -1,4 +1,5 @@
-// `kubectl` and `helm` in the shell of a node. Components know no clients, so the cluster gives each machine the programs.
+// `kubectl` and `helm` in the shell of a node. Components know no clients, so the cluster gives each machine the
+// programs.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../../unix/program.ts';
@@ -20,7 +21,9 @@ export function setKubectl({ disk }: Machine, run: RunKubectl): void {
   disk.set(SLOT, run);
 }
 
-export const helmFiles: InstalledFiles = { '/usr/local/bin/helm': { content: programFile('helm', 'gnu'), mode: 0o755 } };
+export const helmFiles: InstalledFiles = {
+  '/usr/local/bin/helm': { content: programFile('helm', 'gnu'), mode: 0o755 },
+};
 
 export const kubectl = clientCommand('kubectl');
 export const helm = clientCommand('helm');
@@ -28,5 +31,10 @@ export const helm = clientCommand('helm');
 function clientCommand(program: 'kubectl' | 'helm'): NodeCommand {
   return ({ sim, client }) =>
     (process) =>
-      (sim.machine.disk.get(SLOT) as RunKubectl)(process, sim, () => client ?? { span: sim.startedBy.span, background: true }, program);
+      (sim.machine.disk.get(SLOT) as RunKubectl)(
+        process,
+        sim,
+        () => client ?? { span: sim.startedBy.span, background: true },
+        program,
+      );
 }

@@ -11,5 +11,7 @@ export const kubelet: NodeCommand = (host) => (process) => {
   const plan = planStart(process.argv.map(toText), kubeletMachine(host.sim), () => {});
   if (typeof plan === 'string') return call.fail(`"command failed" err=${logValue(plan)}`);
   if (plan.type === 'exit') return call.print(plan.lines);
-  return call.fail('kubelab: the flags and files are valid, but a kubelet runs only as a service here: systemctl restart kubelet');
+  return call.fail(
+    'kubelab: the flags and files are valid, but a kubelet runs only as a service here: systemctl restart kubelet',
+  );
 };

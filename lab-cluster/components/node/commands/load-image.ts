@@ -24,7 +24,9 @@ export function* loadImages(
   const input = process.descriptors.get(0);
   const read = path === '-' ? undefined : process.files.readFile(toBytes(path));
   if (read?.ok === false) return `open ${path}: ${errorText(read.error).toLowerCase()}`;
-  const images = yield* readImageArchive(read?.value ?? (input === undefined || input.isTerminal ? '' : yield* readAll(process, input)));
+  const images = yield* readImageArchive(
+    read?.value ?? (input === undefined || input.isTerminal ? '' : yield* readAll(process, input)),
+  );
   if (typeof images === 'string') return images;
   const named = images.flatMap(({ image, names }) => names.map((name) => ({ image, name })));
   for (const each of named) {

@@ -3,11 +3,18 @@ import { expect, test } from 'vitest';
 import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 import type { RuntimeName } from '../runtime/products/registry.ts';
 
-/** A lab with a pod that sees the whole node, like that of `kubectl debug node/…`. The function runs a command on the node. */
+/**
+ * A lab with a pod that sees the whole node, like that of `kubectl debug node/…`. The function runs a command on the
+ * node.
+ */
 function nodeShell(runtime: RuntimeName): { readonly lab: PodLab; readonly onNode: (script: string) => string } {
   const lab = new PodLab({ addons: false, workers: 1, runtime });
   const mounts = { volumeMounts: [{ name: 'host', mountPath: '/host' }] };
-  lab.createPod('shell', { command: ['sleep', '100000'], ...mounts }, { volumes: [{ name: 'host', hostPath: { path: '/' } }] });
+  lab.createPod(
+    'shell',
+    { command: ['sleep', '100000'], ...mounts },
+    { volumes: [{ name: 'host', hostPath: { path: '/' } }] },
+  );
   lab.wait(10);
   return { lab, onNode: (script) => lab.exec('shell', ['chroot', '/host', 'sh', '-c', script], { seconds: 15 }) };
 }
@@ -32,8 +39,14 @@ test('ctr runs a container that neither the kubelet nor crictl sees', () => {
 test('docker also lists the containers of pods, and podman only its own', () => {
   const docker = nodeShell('docker').onNode;
   expect(docker('docker run --rm busybox echo hello')).toMatch(/hello\n$/);
-  expect(docker('docker run -d --name web nginx:1.27 >/dev/null 2>&1; docker ps')).toMatch(/ web\n.* k8s_c_shell_default_[-0-9a-f]+_0\n$/);
-  expect(docker('docker stop web; docker ps -a | grep -c Exited; ctr version')).toMatch(/^web\n1\n.*ctr: (?:command )?not found\n$/);
+  expect(docker('docker run -d --name web nginx:1.27 >/dev/null 2>&1; docker ps')).toMatch(
+    / web\n.* k8s_c_shell_default_[-0-9a-f]+_0\n$/,
+  );
+  expect(docker('docker stop web; docker ps -a | grep -c Exited; ctr version')).toMatch(
+    /^web\n1\n.*ctr: (?:command )?not found\n$/,
+  );
   const podman = nodeShell('cri-o').onNode;
-  expect(podman('podman run -d --name web nginx:1.27 >/dev/null 2>&1; podman ps | wc -l; crictl ps | wc -l')).toBe('2\n2\n');
+  expect(podman('podman run -d --name web nginx:1.27 >/dev/null 2>&1; podman ps | wc -l; crictl ps | wc -l')).toBe(
+    '2\n2\n',
+  );
 });

@@ -24,14 +24,18 @@ export function takeNamespace(words: string[]): string {
     .replace(/^[^=]*=/, '');
 }
 
-export type LocalAnswer = { readonly ok: true; readonly container?: ContainerRecord } | { readonly ok: false; readonly problem: string };
+export type LocalAnswer =
+  { readonly ok: true; readonly container?: ContainerRecord } | { readonly ok: false; readonly problem: string };
 
 export function* askRuntime({ sim, client }: CommandHost, request: LocalRequest): Task<LocalAnswer> {
   const ctx = client ?? { span: 0, background: false };
   const sent = yield* sim.net.call<CriReply<ContainerRecord | undefined>>(localAddress(sim.machine.name), request, ctx);
   if (!sent.ok) {
     const { socket } = runtimeOf(sim.machine);
-    return { ok: false, problem: `failed to dial "${socket}": connection error: dial unix ${socket}: connect: connection refused` };
+    return {
+      ok: false,
+      problem: `failed to dial "${socket}": connection error: dial unix ${socket}: connect: connection refused`,
+    };
   }
   if (!sent.value.ok) return { ok: false, problem: sent.value.error.message };
   return { ok: true, ...(sent.value.value && { container: sent.value.value }) };
@@ -51,9 +55,20 @@ export function* followOutput(host: CommandHost, process: Process, id: string): 
 }
 
 /** Returns the time until which everything is printed. */
-export function* printLog({ sim }: CommandHost, process: Process, container: ContainerRecord, fromUs = 0): Task<number> {
+export function* printLog(
+  { sim }: CommandHost,
+  process: Process,
+  container: ContainerRecord,
+  fromUs = 0,
+): Task<number> {
   const { nowUs, calendar } = sim.clock;
-  const lines = loggedBetween(localContainers(sim.machine), container, { name: container.name, calendar }, fromUs, nowUs);
+  const lines = loggedBetween(
+    localContainers(sim.machine),
+    container,
+    { name: container.name, calendar },
+    fromUs,
+    nowUs,
+  );
   yield* process.print(toBytes(lines.map(({ text, isPartial }) => (isPartial === true ? text : `${text}\n`)).join('')));
   return nowUs;
 }

@@ -1,4 +1,5 @@
-// Tests the commands that a user types on a node, in a pod that sees its whole file system, like that of `kubectl debug node/…`.
+// Tests the commands that a user types on a node, in a pod that sees its whole file system, like that of
+// `kubectl debug node/…`.
 import { beforeEach, expect, test } from 'vitest';
 import { PodLab } from '../../../testing/fixtures/pod-lab.ts';
 
@@ -15,20 +16,27 @@ beforeEach(() => {
   lab.wait(20);
 });
 
-const onNode = (script: string, seconds = 5): string => lab.exec('shell', ['chroot', '/host', 'sh', '-c', script], { seconds });
+const onNode = (script: string, seconds = 5): string =>
+  lab.exec('shell', ['chroot', '/host', 'sh', '-c', script], { seconds });
 
 test('crictl lists the containers, pods and images of the node, and prints the log of a container', () => {
   expect(onNode('crictl ps')).toMatch(
     /^CONTAINER {11}IMAGE {15}CREATED {13}STATE {15}NAME {16}ATTEMPT {13}POD ID {14}POD {17}NAMESPACE\n(?:[0-9a-f]{13} {7}[0-9a-f]{13} {7}\d+ seconds ago +Running +c +0 +[0-9a-f]{13} +(?:web|shell) +default\n){2}$/,
   );
-  expect(onNode('crictl pods --name web')).toMatch(/\n[0-9a-f]{13} +\d+ seconds ago +Ready +web +default +0 +\(default\)\n$/);
+  expect(onNode('crictl pods --name web')).toMatch(
+    /\n[0-9a-f]{13} +\d+ seconds ago +Ready +web +default +0 +\(default\)\n$/,
+  );
   expect(onNode('crictl images')).toMatch(/\ndocker\.io\/library\/nginx +latest +[0-9a-f]{13} +\d+MB\n/);
-  expect(onNode('crictl logs $(crictl ps --name c -q --pod $(crictl pods -q --name web)) | tail -n 1')).toMatch(/start worker process/);
+  expect(onNode('crictl logs $(crictl ps --name c -q --pod $(crictl pods -q --name web)) | tail -n 1')).toMatch(
+    /start worker process/,
+  );
   expect(onNode('crictl logs nosuch; echo $?')).toMatch(/NotFound.*\n1\n$/);
 });
 
 test('sudo runs a command, and curl reaches a pod', () => {
-  expect(onNode('sudo -u root mkdir -p /mnt/data && sudo sh -c "echo hello > /mnt/data/a" && cat /mnt/data/a')).toBe('hello\n');
+  expect(onNode('sudo -u root mkdir -p /mnt/data && sudo sh -c "echo hello > /mnt/data/a" && cat /mnt/data/a')).toBe(
+    'hello\n',
+  );
   expect(onNode(`curl -s ${lab.pod('web').status.podIP} | grep title`)).toContain('Welcome to nginx!');
 });
 
@@ -58,7 +66,9 @@ test('a kubelet that systemctl stops makes its node unready, until it starts aga
     /Active: active \(running\) since .* ago\nactive\n$/,
   );
   const ready = (): unknown => {
-    const node = lab.ask('GET', '/api/v1/nodes/node-1') as { status: { conditions: { type: string; status: string }[] } };
+    const node = lab.ask('GET', '/api/v1/nodes/node-1') as {
+      status: { conditions: { type: string; status: string }[] };
+    };
     return node.status.conditions.find(({ type }) => type === 'Ready')?.status;
   };
   // The kubelet also runs the command, so its answer is lost.

@@ -1,4 +1,5 @@
-// The commands of a node that Kubernetes' components and its container runtime bring. They read the machine's real state.
+// The commands of a node that Kubernetes' components and its container runtime bring. They read the machine's real
+// state.
 import type { Bytes, Program, System } from '../../../unix/program.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
 import type { RuntimeProduct } from '../runtime/products/product.ts';
@@ -70,5 +71,10 @@ export function commandsOf({ clients, securityModule }: RuntimeProduct): readonl
 
 /** The programs by what their files contain. */
 export function nodeCommands(hostOf: (system: System) => CommandHost): ReadonlyMap<Bytes, Program> {
-  return new Map(Object.entries(NODE_COMMANDS).map(([name, command]) => [name, (process) => command(hostOf(process.system))(process)]));
+  return new Map(
+    Object.entries(NODE_COMMANDS).map(([name, command]) => [
+      name,
+      (process) => command(hostOf(process.system))(process),
+    ]),
+  );
 }

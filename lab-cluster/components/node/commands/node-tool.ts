@@ -46,7 +46,8 @@ export class Call {
 
   /** Prints lines, and returns the exit code 0. */
   *print(lines: string | readonly string[]): Task<number> {
-    if (lines.length > 0 || lines === '') yield* this.process.print(toBytes(`${typeof lines === 'string' ? lines : lines.join('\n')}\n`));
+    if (lines.length > 0 || lines === '')
+      yield* this.process.print(toBytes(`${typeof lines === 'string' ? lines : lines.join('\n')}\n`));
     return 0;
   }
 
@@ -93,14 +94,17 @@ export function readOptions(
 ): string | undefined {
   const namesOf = (option: string): readonly string[] => option.replace('=', '').split(',');
   const find = (written: string): string | undefined =>
-    options.split(/\s+/).find((option) => namesOf(option).some((name) => written === (name.length === 1 ? `-${name}` : `--${name}`)));
+    options
+      .split(/\s+/)
+      .find((option) => namesOf(option).some((name) => written === (name.length === 1 ? `-${name}` : `--${name}`)));
   const valueKind = (option: string): 'required' | 'none' => (option.endsWith('=') ? 'required' : 'none');
   for (const token of scanFlags(words, { style, find, valueKind, stopsAtOperand })) {
     if (token.type === 'operand') call.operands.push(token.word);
     else if (token.type === 'flag') {
       const name = namesOf(token.flag).at(-1) ?? '';
       call.options.set(name, [...call.values(name), token.value ?? '']);
-    } else if (token.type === 'unknown') return missing?.(token.written) ?? unknownOptionText(call.process, token.written);
+    } else if (token.type === 'unknown')
+      return missing?.(token.written) ?? unknownOptionText(call.process, token.written);
     else if (token.type !== 'dashes') return `option '${token.written}' requires an argument`;
   }
   return undefined;
@@ -114,7 +118,9 @@ function unknownOptionText(process: Process, written: string): string {
 
 /** Pads all columns but the last to their widest cell. */
 export function alignColumns(rows: readonly (readonly string[])[]): string[] {
-  const widths = (rows[0] ?? []).map((_, column) => rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0));
+  const widths = (rows[0] ?? []).map((_, column) =>
+    rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0),
+  );
   return rows.map((row) =>
     row
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))

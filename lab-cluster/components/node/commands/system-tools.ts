@@ -1,4 +1,5 @@
-// The tools with which an administrator looks after a node. `load-system-tools.ts` loads them when a user first runs one.
+// The tools with which an administrator looks after a node. `load-system-tools.ts` loads them when a user first runs
+// one.
 import { configzPage } from '../kubelet/configz-page.ts';
 import { crictl } from './crictl/crictl.ts';
 import { aaStatus } from './linux/aa-status.ts';

@@ -6,9 +6,14 @@ const GAP = 3;
 
 /** Models the tabwriter of crictl: columns are at least 20 wide, and the last one has no padding. */
 export function formatTable(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(MIN_WIDTH, ...rows.map((row) => (row[column] ?? '').length + GAP)));
+  const widths = (rows[0] ?? []).map((_, column) =>
+    Math.max(MIN_WIDTH, ...rows.map((row) => (row[column] ?? '').length + GAP)),
+  );
   return rows
-    .map((row) => `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`)
+    .map(
+      (row) =>
+        `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`,
+    )
     .join('');
 }
 

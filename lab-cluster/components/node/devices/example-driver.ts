@@ -1,4 +1,5 @@
-// The kubelet plugin of Kubernetes' example driver: it publishes made-up GPUs, and names them in variables of the containers that get them.
+// The kubelet plugin of Kubernetes' example driver: it publishes made-up GPUs, and names them in variables of the
+// containers that get them.
 // Simplified: it ignores the opaque configuration of claims and classes, and reports no health.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { resourceSlices } from '../../../api/resource/resource-slice/kind.ts';
@@ -30,20 +31,24 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
   const [nodeName, count] = [container.variable('NODE_NAME'), container.variable('NUM_DEVICES') || '8'];
   if (nodeName === '' || !/^\d+$/.test(count) || Number(count) > MAX_DEVICES) {
     container.print(
-      nodeName === '' ? 'Error: Required flag "node-name" not set' : `Error: NUM_DEVICES must be a number from 0 to ${MAX_DEVICES}`,
+      nodeName === ''
+        ? 'Error: Required flag "node-name" not set'
+        : `Error: NUM_DEVICES must be a number from 0 to ${MAX_DEVICES}`,
     );
     return void sim.clock.after(0, false, () => container.ended(sim.startedBy, 1));
   }
   for (const [name, simulated] of Object.entries(FIXED_SETTINGS)) {
     const value = container.variable(name) || simulated;
-    if (value !== simulated) container.print(`kubelab: ${name}=${value} is not simulated, so the driver publishes plain GPUs`);
+    if (value !== simulated)
+      container.print(`kubelab: ${name}=${value} is not simulated, so the driver publishes plain GPUs`);
   }
   const port = Number(container.variable('HEALTHCHECK_PORT'));
   if (port > 0) container.listen([{ address: '0.0.0.0', port, isTls: false, grpcServices: ['', 'liveness'] }]);
   const driver = container.variable('DRIVER_NAME') || 'gpu.example.com';
   const devices = Array.from({ length: Number(count) }, (_, index) => madeUpGpu(nodeName, index));
   if (
-    container.mounted(`${container.variable('KUBELET_REGISTRAR_DIRECTORY_PATH') || REGISTRY}/socket`)?.hostPath === `${REGISTRY}/socket`
+    container.mounted(`${container.variable('KUBELET_REGISTRAR_DIRECTORY_PATH') || REGISTRY}/socket`)?.hostPath ===
+    `${REGISTRY}/socket`
   ) {
     // Simplified: the log has one line for each call, in our own words.
     registerDevicePlugin(sim, driver, {
@@ -60,7 +65,10 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
       },
       unprepare: (claim) => container.print(`UnprepareResourceClaims: released the devices of the claim ${claim}`),
     });
-  } else container.print(`kubelab: the kubelet cannot find this driver, because the pod does not mount ${REGISTRY} of its node`);
+  } else
+    container.print(
+      `kubelab: the kubelet cannot find this driver, because the pod does not mount ${REGISTRY} of its node`,
+    );
   const spec = { driver, nodeName, pool: { name: nodeName, generation: 1, resourceSliceCount: 1 }, devices };
   const fieldSelector = `spec.driver=${driver},spec.nodeName=${nodeName}`;
   const queue = createWorkQueue(sim, { firstMs: 500, maxMs: 30_000 });
@@ -86,14 +94,26 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
 }
 
 function madeUpGpu(nodeName: string, index: number): Device {
-  const digits = ['a', 'b', 'c', 'd'].map((part) => (hashText(`${part}${index}${nodeName}`) >>> 0).toString(16).padStart(8, '0')).join('');
+  const digits = ['a', 'b', 'c', 'd']
+    .map((part) => (hashText(`${part}${index}${nodeName}`) >>> 0).toString(16).padStart(8, '0'))
+    .join('');
   const uuid = { string: digits.replace(/(.{8})(.{4})(.{4})(.{4})/, 'gpu-$1-$2-$3-$4-') };
-  const attributes = { driverVersion: { version: '1.0.0' }, index: { int: index }, model: { string: 'LATEST-GPU-MODEL' }, uuid };
+  const attributes = {
+    driverVersion: { version: '1.0.0' },
+    index: { int: index },
+    model: { string: 'LATEST-GPU-MODEL' },
+    uuid,
+  };
   return { name: `gpu-${index}`, attributes, capacity: { memory: { value: '80Gi' } } };
 }
 
 /** Leaves exactly one slice for the node. Returns the error of a request that failed. */
-function* publish(client: Client, ctx: Context, spec: ResourceSlice['spec'], fieldSelector: string): Task<Status | undefined> {
+function* publish(
+  client: Client,
+  ctx: Context,
+  spec: ResourceSlice['spec'],
+  fieldSelector: string,
+): Task<Status | undefined> {
   const { name } = spec.pool;
   const node = yield* client.get(ctx, nodes, undefined, name);
   if (!node.ok) return node.status;
@@ -106,7 +126,12 @@ function* publish(client: Client, ctx: Context, spec: ResourceSlice['spec'], fie
   const { apiVersion, kind } = resourceSlices;
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid: node.value.metadata.uid, controller: true }];
   const written = yield* own === undefined
-    ? client.create(ctx, resourceSlices, { apiVersion, kind, metadata: { generateName: `${name}-${spec.driver}-`, ownerReferences }, spec })
+    ? client.create(ctx, resourceSlices, {
+        apiVersion,
+        kind,
+        metadata: { generateName: `${name}-${spec.driver}-`, ownerReferences },
+        spec,
+      })
     : client.update(ctx, resourceSlices, { ...own, apiVersion, kind, spec });
   return written.ok ? undefined : written.status;
 }

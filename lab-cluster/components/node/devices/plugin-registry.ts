@@ -1,4 +1,5 @@
-// The device drivers that have registered with the kubelet of a machine. It stands for the sockets in /var/lib/kubelet/plugins_registry.
+// The device drivers that have registered with the kubelet of a machine. It stands for the sockets in
+// /var/lib/kubelet/plugins_registry.
 import type { AllocatedDevice } from '../../../api/resource/types.ts';
 import { slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';

@@ -13,8 +13,15 @@ interface Given {
 /** A Service called `nginx` sets NGINX_PORT to such a value. */
 const SERVICE_LINK = /^(?:tcp|udp|sctp):\/\//;
 
-/** Whether the pod passes options to the program, or has one of the files or variables that configure it. A Dockerfile may, too. */
-export function isConfigured({ configuredBy, built }: Image, { mounts, env }: Given, options: readonly string[]): boolean {
+/**
+ * Whether the pod passes options to the program, or has one of the files or variables that configure it. A Dockerfile
+ * may, too.
+ */
+export function isConfigured(
+  { configuredBy, built }: Image,
+  { mounts, env }: Given,
+  options: readonly string[],
+): boolean {
   const configures = (by: string): boolean =>
     by.startsWith('/')
       ? mounts.some(({ path }) => isWithin(path, by) || isWithin(by, path))
@@ -23,5 +30,7 @@ export function isConfigured({ configuredBy, built }: Image, { mounts, env }: Gi
 }
 
 export function isWithin(path: string, folder: string): boolean {
-  return path.startsWith(folder) && (path.length === folder.length || folder.endsWith('/') || path[folder.length] === '/');
+  return (
+    path.startsWith(folder) && (path.length === folder.length || folder.endsWith('/') || path[folder.length] === '/')
+  );
 }

@@ -17,11 +17,23 @@ test.each([
 ])('"%s" with the declared ports %j listens on %s', (line, assumed, expected) => {
   const [, name, value = '', rest = ''] = /^(?:([A-Z_]+)=(\S+) )?\S+(.*)$/.exec(line) ?? [];
   const env = name === undefined ? [] : [{ name, value }];
-  const { ports, loopbackPorts } = evidentPorts({ line, options: rest.trim().split(' '), env, assumed, ownsPorts: true });
+  const { ports, loopbackPorts } = evidentPorts({
+    line,
+    options: rest.trim().split(' '),
+    env,
+    assumed,
+    ownsPorts: true,
+  });
   expect(ports.map((port) => (loopbackPorts.includes(port) ? `local ${port}` : port)).join(', ')).toBe(expected);
 });
 
 test('a port that another container of the pod may have stays closed', () => {
-  const start = { line: 'exporter --port 6379', options: ['--port', '6379'], env: [], assumed: [9121], ownsPorts: false };
+  const start = {
+    line: 'exporter --port 6379',
+    options: ['--port', '6379'],
+    env: [],
+    assumed: [9121],
+    ownsPorts: false,
+  };
   expect(evidentPorts(start)).toMatchObject({ ports: [9121], loopbackPorts: [] });
 });

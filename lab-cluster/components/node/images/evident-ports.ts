@@ -26,11 +26,15 @@ interface Address {
   readonly port: number | undefined;
 }
 
-/** Servers whose options `--host` and `--port` surely name their own address. For other programs, they may name a database. */
+/**
+ * Servers whose options `--host` and `--port` surely name their own address. For other programs, they may name a
+ * database.
+ */
 const SERVERS =
   /(?:^|[\s/])(?:gunicorn|uvicorn|hypercorn|daphne|waitress-serve|flask run|ng serve|vite|next (?:start|dev)|rails s(?:erver)?|artisan serve|runserver)(?:\s|$)/;
 const BIND_OPTION = /^(?:[\w.-]*[.-])?(?:bind|listen)(?:[._-]?(?:addr|address))?$|^urls$/;
-const BIND_VARIABLE = /^(?:(?:HTTP_|SERVER_|APP_)?(?:BIND|LISTEN)(?:_ADDR|_ADDRESS)?|ASPNETCORE_URLS|FLASK_RUN_HOST|UVICORN_HOST)$/;
+const BIND_VARIABLE =
+  /^(?:(?:HTTP_|SERVER_|APP_)?(?:BIND|LISTEN)(?:_ADDR|_ADDRESS)?|ASPNETCORE_URLS|FLASK_RUN_HOST|UVICORN_HOST)$/;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\])$/;
 
 export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start): EvidentPorts {
@@ -54,8 +58,13 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
     // Django's default host is the loopback address.
     ...ofRunserver.map((text = '8000') => addressOf(/^\d+$/.test(text) ? `127.0.0.1:${text}` : text)),
   ];
-  const ofVariables = env.flatMap(({ name, value }) => (BIND_VARIABLE.test(name) ? value.split(';').map(addressOf) : []));
-  const addresses = (given.length > 0 ? given : ofVariables).map((address) => ({ ...address, port: address.port ?? port }));
+  const ofVariables = env.flatMap(({ name, value }) =>
+    BIND_VARIABLE.test(name) ? value.split(';').map(addressOf) : [],
+  );
+  const addresses = (given.length > 0 ? given : ofVariables).map((address) => ({
+    ...address,
+    port: address.port ?? port,
+  }));
   const named = [...addresses.map((address) => address.port), port].filter((each) => each !== undefined);
   // A server with an evident port may still open others, but not if the pod declares only one.
   const isReplaced = isServer && named.length > 0 && assumed.length === 1 && ownsPorts && !/[&;\n]/.test(line);
@@ -63,7 +72,10 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
   const isLocal = (each: number): boolean => {
     const own = addresses.filter((address) => address.port === each);
     // An option such as --metrics-bind-address without a port says nothing about the other ports.
-    const applying = own.length > 0 || !(isServer || ports.length === 1) ? own : addresses.filter((address) => address.port === undefined);
+    const applying =
+      own.length > 0 || !(isServer || ports.length === 1)
+        ? own
+        : addresses.filter((address) => address.port === undefined);
     return applying.length > 0 && applying.every(({ host = '' }) => LOOPBACK.test(host));
   };
   const loopbackPorts = ports.filter(isLocal);
@@ -72,7 +84,8 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
 
 /** `127.0.0.1:5000`, `http://localhost:80`, `:80`, `80` or `localhost`. */
 function addressOf(text: string): Address {
-  const [, host, digits] = /^(?:\w+:\/\/)?(?!\d+$)(\[[^\]]*\]|[^:/]*)(?::(\d+))?\/?$/.exec(text) ?? /^()(\d+)$/.exec(text) ?? [];
+  const [, host, digits] =
+    /^(?:\w+:\/\/)?(?!\d+$)(\[[^\]]*\]|[^:/]*)(?::(\d+))?\/?$/.exec(text) ?? /^()(\d+)$/.exec(text) ?? [];
   const port = Number(digits);
   return { host, port: port > 0 && port < 65_536 ? port : undefined };
 }

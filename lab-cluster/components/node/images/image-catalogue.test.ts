@@ -11,7 +11,9 @@ const DIGEST = `sha256:${'ab'.repeat(32)}`;
 function describeResult(name: string): string {
   const found = catalogue.find(name);
   if (found === undefined) return 'invalid';
-  return 'missing' in found ? containerd.pullError(found, found.missing).message : `${found.full} (${found.definition.repository})`;
+  return 'missing' in found
+    ? containerd.pullError(found, found.missing).message
+    : `${found.full} (${found.definition.repository})`;
 }
 
 describe('ImageCatalogue finds', () => {
@@ -55,7 +57,8 @@ describe('ImageCatalogue reports an image as missing', () => {
     ['v1-does-not-exist nonexistent2 no-such-tag invalid 1.0-wrong not-a-tag not-real', 'tag'],
     ['broken v2-cache-invalidation existing', undefined],
   ])('when the tag of an unknown image says so: %s', (tags, missing) => {
-    const reasonOf = (tag: string): unknown => (catalogue.find(`shop/api:${tag}`) as { readonly missing?: string }).missing;
+    const reasonOf = (tag: string): unknown =>
+      (catalogue.find(`shop/api:${tag}`) as { readonly missing?: string }).missing;
     expect(tags.split(' ').map(reasonOf)).toEqual(tags.split(' ').map(() => missing));
   });
 
@@ -78,9 +81,12 @@ describe('ImageCatalogue reports an image as missing', () => {
     expect(new ImageCatalogue().find('registry.k8s.io/kubectl:v1.34.1')).toHaveProperty('definition');
   });
 
-  test.each(['kube-apiservr:v1.34.9', 'kube-apiserver:v1.99.0', 'kube-scheduler:1.34.9'])("when Kubernetes' registry has no %s", (name) => {
-    expect(describeResult(`registry.k8s.io/${name}`)).toMatch(/: not found$/);
-  });
+  test.each(['kube-apiservr:v1.34.9', 'kube-apiserver:v1.99.0', 'kube-scheduler:1.34.9'])(
+    "when Kubernetes' registry has no %s",
+    (name) => {
+      expect(describeResult(`registry.k8s.io/${name}`)).toMatch(/: not found$/);
+    },
+  );
 
   test('when its registry has a reserved host name', () => {
     expect(describeResult('registry.invalid:5000/shop/api:v1')).toMatch(

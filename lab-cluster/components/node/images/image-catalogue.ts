@@ -1,4 +1,5 @@
-// Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid names.
+// Finds the definition of an image by its name: from images/, from the user's image files, or a default for other valid
+// names.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import type { Timing } from '../../../base/sim/timing.ts';
 import { type ImageFile, imageFiles } from '../generated/images.ts';
@@ -26,12 +27,16 @@ export interface PresentImage {
   readonly image?: BuiltImage;
 }
 
-/** `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry. `refused`: it is `localhost`. */
+/**
+ * `repository`: Docker Hub has no such repository, or it is private. `host`: no DNS server knows the registry.
+ * `refused`: it is `localhost`.
+ */
 export type MissingImage = 'repository' | 'tag' | 'host' | 'refused';
 
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
 /** Registries that mirror Docker Hub's official images under another path. */
-const MIRRORS = /^(?:public\.ecr\.aws\/docker|ecr-public\.aws\.com\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
+const MIRRORS =
+  /^(?:public\.ecr\.aws\/docker|ecr-public\.aws\.com\/docker|mirror\.gcr\.io|registry\.hub\.docker\.com)\/library\//;
 /** Names that no public DNS resolves (RFC 2606 and 6761). */
 const RESERVED_HOST = /(?:^|\.)(?:invalid|example|test|example\.(?:com|net|org))$/;
 const MAX_CACHED_NAMES = 1_000;
@@ -45,7 +50,10 @@ export class ImageCatalogue {
   readonly #projectImages = new Map<string, ImageDefinition>();
   readonly #cache = new Map<string, FoundImage | undefined>();
 
-  /** The user's images replace built-in ones with the same name. An image file also replaces the image that a project builds. */
+  /**
+   * The user's images replace built-in ones with the same name. An image file also replaces the image that a project
+   * builds.
+   */
   constructor(userImages: readonly ImageDefinition[] = [], timing?: Timing) {
     this.#timing = timing;
     for (const image of userImages) {
@@ -57,10 +65,15 @@ export class ImageCatalogue {
   /** Whether the repository is an official one of Docker Hub, or has a built-in image file. */
   isWellKnown(repository: string): boolean {
     const canonical = repository.replace(MIRRORS, 'docker.io/library/');
-    return officialImages.has(canonical.replace('docker.io/library/', '')) || (fileNames ??= namesOfFiles()).has(canonical);
+    return (
+      officialImages.has(canonical.replace('docker.io/library/', '')) || (fileNames ??= namesOfFiles()).has(canonical)
+    );
   }
 
-  /** What containers with this image run: that of a registry, or else one that a user has loaded on a node. Undefined for an invalid name. */
+  /**
+   * What containers with this image run: that of a registry, or else one that a user has loaded on a node. Undefined
+   * for an invalid name.
+   */
   find(name: string): FoundImage | undefined {
     const found = this.findInRegistry(name);
     const loaded = found !== undefined && 'missing' in found ? this.registry.findLoaded(found) : undefined;
@@ -103,18 +116,25 @@ export class ImageCatalogue {
     const { repository, full } = reference;
     const pushed = this.registry.find(reference);
     if (pushed !== undefined) return { ...reference, ...this.describe(pushed) };
-    const own = this.#userImages.has(repository) ? undefined : (this.registry.projectImage(full) ?? this.#projectImages.get(full));
-    if (own !== undefined) return { ...reference, definition: withTiming(own, this.#timing), sizeBytes: sizeOf(own, reference.tag) };
+    const own = this.#userImages.has(repository)
+      ? undefined
+      : (this.registry.projectImage(full) ?? this.#projectImages.get(full));
+    if (own !== undefined)
+      return { ...reference, definition: withTiming(own, this.#timing), sizeBytes: sizeOf(own, reference.tag) };
     if (isOnRegistry(reference) && !this.#userImages.has(repository)) return { ...reference, missing: 'tag' };
     const found = this.#lookUp(reference);
-    // Nothing suggests that a registry has an unknown image or tag whose name the user has given to one on the computer.
+    // Nothing suggests that a registry has an unknown image or tag whose name the user has given to one on the
+    // computer.
     if ('missing' in found || !this.registry.isLocalName(full)) return found;
     const { tags, isUnlisted = false } = found.definition;
     const isOfficial = repository.startsWith('docker.io/library/');
-    if (isUnlisted && !isOfficial) return { ...reference, missing: /^localhost[:/]/.test(repository) ? 'refused' : 'repository' };
+    if (isUnlisted && !isOfficial)
+      return { ...reference, missing: /^localhost[:/]/.test(repository) ? 'refused' : 'repository' };
     // Users often choose a name such as hello-world:1.0 by chance, but hardly that of a project's release.
     const isUsualTag = reference.tag === 'latest' || (!isOfficial && /^v?\d+\.\d+/.test(reference.tag));
-    return tags !== undefined || isUsualTag || this.#userImages.has(repository) ? found : { ...reference, missing: 'tag' };
+    return tags !== undefined || isUsualTag || this.#userImages.has(repository)
+      ? found
+      : { ...reference, missing: 'tag' };
   }
 
   #lookUp(reference: ImageReference): FoundImage {
@@ -130,20 +150,29 @@ export class ImageCatalogue {
       if (hasInventedName(reference)) return { ...reference, missing: 'repository' };
       const official = /^docker\.io\/library\/(.+)$/.exec(canonical)?.[1];
       if (official !== undefined && !officialImages.has(official)) return { ...reference, missing: 'repository' };
-    } else if (tag !== '' && definition.tags !== undefined && !hasTag(definition.tags, tag)) return { ...reference, missing: 'tag' };
+    } else if (tag !== '' && definition.tags !== undefined && !hasTag(definition.tags, tag))
+      return { ...reference, missing: 'tag' };
     if (definition?.tags === undefined && !this.#userImages.has(canonical) && hasInventedTag(reference))
       return { ...reference, missing: 'tag' };
-    const plain = definition?.isUnlisted === true ? placeholderOf(definition, canonical) : (definition ?? unlistedImage(canonical));
+    const plain =
+      definition?.isUnlisted === true ? placeholderOf(definition, canonical) : (definition ?? unlistedImage(canonical));
     const found = imageOfVersion(withTiming(plain, this.#timing), `${repository}:${tag}${reference.digest && '@'}`);
     // Only a rehearsal takes the name as a fact. Elsewhere it is a reason for a warning.
     const isDescribed = this.#userImages.has(canonical) && found.contents !== 'any';
     if (this.#timing !== undefined && !isDescribed && isDistroless(repository, tag))
       return { ...reference, definition: withoutShell(found), sizeBytes: sizeOf(found, tag) };
-    return { ...reference, definition: /alpine/.test(tag) ? alpineVariant(found) : found, sizeBytes: sizeOf(found, tag) };
+    return {
+      ...reference,
+      definition: /alpine/.test(tag) ? alpineVariant(found) : found,
+      sizeBytes: sizeOf(found, tag),
+    };
   }
 }
 
-/** Kubernetes' registry has no other image whose name is that close to one of its components. It answers "not found", as for a tag. */
+/**
+ * Kubernetes' registry has no other image whose name is that close to one of its components. It answers "not found", as
+ * for a tag.
+ */
 function isMisspeltComponent(repository: string): boolean {
   const name = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/]+)$/.exec(repository)?.[1] ?? '';
   // A name of another length is another program, such as kubectl.
@@ -160,7 +189,12 @@ function alpineVariant(image: ImageDefinition): ImageDefinition {
   const known = alpineVariants.get(image);
   if (known !== undefined) return known;
   const { contents, tools, files } = alpine;
-  const variant: ImageDefinition = { ...image, contents, tools: [...image.tools, ...tools], files: { ...files, ...image.files } };
+  const variant: ImageDefinition = {
+    ...image,
+    contents,
+    tools: [...image.tools, ...tools],
+    files: { ...files, ...image.files },
+  };
   alpineVariants.set(image, variant);
   return variant;
 }

@@ -61,22 +61,34 @@ export interface ImageDefinition {
   readonly tlsPorts: readonly number[];
   /** `tcp`: the program does not speak HTTP. */
   readonly protocol: 'http' | 'tcp';
-  /** The server that the program is, with its first arguments: `[nginx]`. Absent: it has one page, or speaks an unknown protocol. */
+  /**
+   * The server that the program is, with its first arguments: `[nginx]`. Absent: it has one page, or speaks an unknown
+   * protocol.
+   */
   readonly server?: readonly string[];
   /** The part of the cluster that the program is. */
   readonly component?: ComponentName;
   /** What the program does through the Kubernetes API. */
   readonly operator?: OperatorDefinition;
-  /** An option such as `--providers.kubernetesgateway`. With it, `server` and `component` both run. Without it, neither does. */
+  /**
+   * An option such as `--providers.kubernetesgateway`. With it, `server` and `component` both run. Without it, neither
+   * does.
+   */
   readonly onlyWith?: string;
   /** How the program answers as a webhook. Absent: it allows every request. */
   readonly webhookRules?: WebhookRules;
-  /** The response to `GET /`. The program replaces `{pod}`, `{image}`, `{version}`, `{path}`, `{ip}`, `{client}` and `{services}`. */
+  /**
+   * The response to `GET /`. The program replaces `{pod}`, `{image}`, `{version}`, `{path}`, `{ip}`, `{client}` and
+   * `{services}`.
+   */
   readonly page?: string;
   /** The real program has other pages than `page`, and may answer with another status. */
   readonly hasAssumedPages?: true;
   readonly routes: readonly ImageRoute[];
-  /** Mount paths and variables that configure the program. If a pod uses one, the program also opens the ports that the pod declares. */
+  /**
+   * Mount paths and variables that configure the program. If a pod uses one, the program also opens the ports that the
+   * pod declares.
+   */
   readonly configuredBy: readonly string[];
   /** Patterns of the files whose lines count as options in its conditions. */
   readonly optionFiles?: readonly string[];
@@ -114,11 +126,20 @@ export interface ImageDefinition {
   readonly tools: readonly string[];
   /** The base system, which provides further commands. */
   readonly contents: ImageContents;
-  /** What a pod's `args` mean without a `command`: options of the program, or the command itself (an image without entry point). */
+  /**
+   * What a pod's `args` mean without a `command`: options of the program, or the command itself (an image without entry
+   * point).
+   */
   readonly args: 'options' | 'command';
-  /** What runs if the pod gives no command, for an image without entry point: `[sh]`. Absent: the program that the other fields describe. */
+  /**
+   * What runs if the pod gives no command, for an image without entry point: `[sh]`. Absent: the program that the other
+   * fields describe.
+   */
   readonly command?: readonly string[];
-  /** The files that matter for users, by absolute path. Those that begin with `#!` can be executed. A path that ends with `/` is a folder for all users. */
+  /**
+   * The files that matter for users, by absolute path. Those that begin with `#!` can be executed. A path that ends
+   * with `/` is a folder for all users.
+   */
   readonly files: Readonly<Record<string, string>>;
   /** The folder in which commands begin. Absent: `/`. */
   readonly workingDir?: string;
@@ -126,7 +147,10 @@ export interface ImageDefinition {
   readonly user?: { readonly uid: number; readonly gid: number };
   /** Users besides those of the base system, each with a group of the same name and number: `nginx:101`. */
   readonly accounts: readonly string[];
-  /** How `ps` shows the program, and then its worker processes: `nginx: worker process`. The last account runs the workers. */
+  /**
+   * How `ps` shows the program, and then its worker processes: `nginx: worker process`. The last account runs the
+   * workers.
+   */
   readonly processes: readonly string[];
   /** Variables that the image sets. */
   readonly env: Readonly<Record<string, string>>;
@@ -141,7 +165,10 @@ export interface ProjectImage {
   readonly dockerfile: string;
   /** No file of the project builds it under exactly this name and tag. */
   readonly isNameGuessed?: true;
-  /** `server`: that of its base. `command`: that of the Dockerfile. `unbuilt`: a placeholder that knows nothing of the Dockerfile. */
+  /**
+   * `server`: that of its base. `command`: that of the Dockerfile. `unbuilt`: a placeholder that knows nothing of the
+   * Dockerfile.
+   */
   readonly runs: 'server' | 'command' | 'placeholder' | 'unbuilt';
   /** The Dockerfile and the copied Python files, if they are in UTF-16. From the top of the project. */
   readonly utf16Files?: readonly string[];
@@ -238,7 +265,10 @@ export interface LogEntry {
   readonly when?: FileState;
   /** The line appears only while the data folder is new. */
   readonly isSetUp?: true;
-  /** May contain `{pod}` and the time in one of these formats: `{iso}`, `{slashed}`, `{redis}`, `{date}`, `{apache}`, `{postgres}`. */
+  /**
+   * May contain `{pod}` and the time in one of these formats: `{iso}`, `{slashed}`, `{redis}`, `{date}`, `{apache}`,
+   * `{postgres}`.
+   */
   readonly line: string;
 }
 

@@ -1,4 +1,5 @@
-// Parses an image file (YAML) into a definition, or into a list of problems. docs/reference/image-files.md describes the format.
+// Parses an image file (YAML) into a definition, or into a list of problems. docs/reference/image-files.md describes
+// the format.
 import { parseDocument } from 'yaml';
 import { encodingProblemOutsideComments } from '../../../base/text/file-text.ts';
 import { operatorOf } from '../../operators/read-operator.ts';
@@ -88,7 +89,9 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     files: file.textMap('files'),
     env: file.textMap('env'),
     user: userOf(file),
-    conditions: file.items('conditions', (entry) => conditionOf(entry, { hasData: data !== undefined })).flatMap((each) => each ?? []),
+    conditions: file
+      .items('conditions', (entry) => conditionOf(entry, { hasData: data !== undefined }))
+      .flatMap((each) => each ?? []),
     volumes: volumesOf(file),
     lacks: file.textMap('lacks'),
     versions: file.items('versions', versionChange),
@@ -116,7 +119,11 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
 function requiredEnvOf(group: FieldReader): NonNullable<ImageDefinition['requiredEnv']> {
   return {
     anyOf: group.requiredTexts('anyOf'),
-    exit: { afterMs: group.duration('after') ?? DEFAULT_START_MS, code: group.number('code', 0, 255) ?? 1, ...messageOf(group) },
+    exit: {
+      afterMs: group.duration('after') ?? DEFAULT_START_MS,
+      code: group.number('code', 0, 255) ?? 1,
+      ...messageOf(group),
+    },
   };
 }
 
@@ -163,7 +170,8 @@ function versionChange(entry: FieldReader): VersionChange {
 
 function volumesOf(file: FieldReader): readonly string[] {
   const paths = file.texts('volumes');
-  if (paths.some((path) => !/^\/.*[^/]$/.test(path))) file.addProblem('volumes', 'must be absolute paths without a / at the end');
+  if (paths.some((path) => !/^\/.*[^/]$/.test(path)))
+    file.addProblem('volumes', 'must be absolute paths without a / at the end');
   return paths;
 }
 
@@ -186,7 +194,11 @@ function stopOf(file: FieldReader): ImageDefinition['stop'] {
 }
 
 function routeOf(entry: FieldReader): ImageRoute {
-  return { path: entry.requiredText('path') ?? '', type: entry.text('type') ?? 'text/html', script: entry.requiredText('script') ?? '' };
+  return {
+    path: entry.requiredText('path') ?? '',
+    type: entry.text('type') ?? 'text/html',
+    script: entry.requiredText('script') ?? '',
+  };
 }
 
 function writeOf(entry: FieldReader): NeededWrite {
@@ -209,5 +221,8 @@ function logEntry(entry: FieldReader): LogEntry {
 }
 
 function stateOf(group: FieldReader): FileState {
-  return { path: group.requiredText('file') ?? '', is: group.choice('is', ['missing', 'readOnly', 'writable']) ?? 'writable' };
+  return {
+    path: group.requiredText('file') ?? '',
+    is: group.choice('is', ['missing', 'readOnly', 'writable']) ?? 'writable',
+  };
 }

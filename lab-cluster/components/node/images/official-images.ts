@@ -1,5 +1,5 @@
-// The names of Docker Hub's official images (`docker.io/library/`), including withdrawn ones. The list changes a few times a year.
-// From the folder library/ of github.com/docker-library/official-images.
+// The names of Docker Hub's official images (`docker.io/library/`), including withdrawn ones. The list changes a few
+// times a year. From the folder library/ of github.com/docker-library/official-images.
 
 const NAMES = `
 adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall arangodb archlinux azul-zulu backdrop

@@ -22,13 +22,28 @@ const UBUNTU: readonly (Release & { readonly name: string })[] = [
   { version: '18.04.6', codename: 'bionic', name: 'Bionic Beaver' },
   { version: '16.04.7', codename: 'xenial', name: 'Xenial Xerus' },
 ];
-const ALPINE = ['3.24.1', '3.23.0', '3.22.2', '3.21.5', '3.20.8', '3.19.9', '3.18.12', '3.17.10', '3.16.9', '3.15.11', '3.14.10'];
+const ALPINE = [
+  '3.24.1',
+  '3.23.0',
+  '3.22.2',
+  '3.21.5',
+  '3.20.8',
+  '3.19.9',
+  '3.18.12',
+  '3.17.10',
+  '3.16.9',
+  '3.15.11',
+  '3.14.10',
+];
 /** Official images of this time build on it, unless their tag names another system. */
 const USUAL_DEBIAN = 'bookworm';
 
 type Files = Readonly<Record<string, string>>;
 
-/** `name`: the image with its tag. Simplified: without the addresses of the projects. Other systems than these have no such files. */
+/**
+ * `name`: the image with its tag. Simplified: without the addresses of the projects. Other systems than these have no
+ * such files.
+ */
 export function releaseFiles({ repository, contents }: ImageDefinition, name: string): Files {
   const tag = /:([^/:@]+)(?:@.*)?$/.exec(name)?.[1] ?? 'latest';
   const own = /^docker\.io\/library\/(\w+)$/.exec(repository)?.[1] ?? '';
@@ -74,9 +89,11 @@ function debianFiles({ version, codename }: Release): Files {
 
 function ubuntuFiles(tag: string, number: string | undefined): Files {
   const release =
-    UBUNTU.find(({ codename, version }) => tag.startsWith(codename) || (number !== undefined && isOf(version, number))) ??
-    (number === undefined ? UBUNTU[0] : undefined);
-  if (release === undefined) return { '/etc/os-release': lines([`PRETTY_NAME="Ubuntu ${number}"`, 'NAME="Ubuntu"', 'ID=ubuntu']) };
+    UBUNTU.find(
+      ({ codename, version }) => tag.startsWith(codename) || (number !== undefined && isOf(version, number)),
+    ) ?? (number === undefined ? UBUNTU[0] : undefined);
+  if (release === undefined)
+    return { '/etc/os-release': lines([`PRETTY_NAME="Ubuntu ${number}"`, 'NAME="Ubuntu"', 'ID=ubuntu']) };
   const { version, codename, name } = release;
   const facts = [
     `PRETTY_NAME="Ubuntu ${version} LTS"`,

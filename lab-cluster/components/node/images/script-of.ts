@@ -4,5 +4,7 @@
 export function scriptOf([program = '', ...operands]: readonly string[]): string | undefined {
   if (!/(?:^|\/)(?:python[\d.]*|node|nodejs)$/.test(program)) return undefined;
   const first = operands.findIndex((word) => !word.startsWith('-'));
-  return operands.slice(0, first).some((word) => /^-(?:[a-zA-Z]*[cmep]|-eval|-print)$/.test(word)) ? undefined : operands[first];
+  return operands.slice(0, first).some((word) => /^-(?:[a-zA-Z]*[cmep]|-eval|-print)$/.test(word))
+    ? undefined
+    : operands[first];
 }

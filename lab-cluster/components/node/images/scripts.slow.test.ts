@@ -29,7 +29,9 @@ test('python runs code, a script of a ConfigMap, and ends as a real container do
     [2, 'Error'],
   ]);
   expect(lab.logOf('raises')).toMatch(/^Traceback .*\nRuntimeError: no database\n$/s);
-  expect(lab.logOf('script')).toMatch(/^color blue\nTraceback .*OSError: \[Errno 30\] Read-only file system: '\/etc\/app\/x'\n$/s);
+  expect(lab.logOf('script')).toMatch(
+    /^color blue\nTraceback .*OSError: \[Errno 30\] Read-only file system: '\/etc\/app\/x'\n$/s,
+  );
   expect(lab.logOf('absent')).toBe("python3: can't open file '/app.py': [Errno 2] No such file or directory\n");
 });
 

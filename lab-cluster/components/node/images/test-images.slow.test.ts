@@ -15,7 +15,10 @@ let count = 0;
 
 function create(name: string, image: string, container: object, spec: object = {}): void {
   const containers = [{ name: 'c', image: `registry.k8s.io/e2e-test-images/${image}`, ...container }];
-  client.post(`${BASE}/pods`, { metadata: { name, labels: { name } }, spec: { restartPolicy: 'Never', containers, ...spec } });
+  client.post(`${BASE}/pods`, {
+    metadata: { name, labels: { name } },
+    spec: { restartPolicy: 'Never', containers, ...spec },
+  });
   client.run(15);
 }
 
@@ -40,7 +43,11 @@ test.each([
   ['agnhost:2.63.0', sh('ls /localhost.crt'), 'Succeeded: /localhost.crt'],
   ['glibc-dns-testing:2.0.0', sh('dig +short +search kubernetes'), 'Succeeded: 10.96.0.1'],
   [AGNHOST, { args: ['nope'] }, 'Failed: kubelab does not simulate `agnhost nope`'],
-  [AGNHOST, { command: ['/agnhost-2'], args: ['entrypoint-tester', 'a'] }, 'Succeeded: [/agnhost-2 entrypoint-tester a]'],
+  [
+    AGNHOST,
+    { command: ['/agnhost-2'], args: ['entrypoint-tester', 'a'] },
+    'Succeeded: [/agnhost-2 entrypoint-tester a]',
+  ],
   [AGNHOST, { args: ['mounttest', '--fs_type=/dev/shm'] }, 'Succeeded: mount type of "/dev/shm": tmpfs'],
   [AGNHOST, sh('nc -z -t kubernetes 443 && getent hosts kubernetes | cut -c-9'), 'Succeeded: 10.96.0.1'],
   [
@@ -60,14 +67,19 @@ test.each([
   ['httpd:2.4.38-4', sh('[[ -d /tmp ]] && ls /usr/local/apache2/htdocs'), 'Succeeded: index.html'],
   ['nonroot:1.4', sh('id -u'), 'Succeeded: 1234'],
   ['nonewprivs:1.3', { securityContext: { runAsUser: 7 } }, 'Succeeded: Effective uid: 0'],
-  ['nonewprivs:1.3', { securityContext: { runAsUser: 7, allowPrivilegeEscalation: false } }, 'Succeeded: Effective uid: 7'],
+  [
+    'nonewprivs:1.3',
+    { securityContext: { runAsUser: 7, allowPrivilegeEscalation: false } },
+    'Succeeded: Effective uid: 7',
+  ],
 ])('%s runs %j', (image, container, expected) => {
   expect(outcome(image, container)).toBe(expected);
 });
 
 test('a pod verifies its token with the keys that the API server publishes', () => {
   const token = '/var/run/secrets/kubernetes.io/serviceaccount/token';
-  const verify = 'agnhost test-service-account-issuer-discovery --audience=https://kubernetes.default.svc.cluster.local --token-path';
+  const verify =
+    'agnhost test-service-account-issuer-discovery --audience=https://kubernetes.default.svc.cluster.local --token-path';
   expect(outcome(AGNHOST, sh(`${verify} ${token}`))).toMatch(/^Succeeded: .*OK/);
   expect(outcome(AGNHOST, sh(`${verify} ${token} --audience=other`))).toMatch(/^Failed: .*not for the audience/);
   expect(outcome(AGNHOST, sh(`sed s/^e/f/ ${token} >t; ${verify} t`))).toMatch(/^Failed: .*no key of the issuer/);
@@ -93,7 +105,9 @@ test('a node forwards host ports by address and protocol, while their pods exist
   const node = client.get<Pod>(`${BASE}/pods/inner`).status.hostIP;
   expose('outer', { hostIP: node });
   expose('udp', { protocol: 'UDP', containerPort: 8081 });
-  const ask = sh(`echo $(curl -s 127.0.0.1:90/hostname),$(curl -s ${node}:90/hostname),$(echo hostname | nc -u -w1 ${node} 90)`);
+  const ask = sh(
+    `echo $(curl -s 127.0.0.1:90/hostname),$(curl -s ${node}:90/hostname),$(echo hostname | nc -u -w1 ${node} 90)`,
+  );
   expect(outcome(AGNHOST, ask, { hostNetwork: true })).toBe('Succeeded: inner,outer,udp');
   expect(outcome(AGNHOST, ask)).toBe('Succeeded: ,outer,udp');
   client.delete(`${BASE}/pods/outer`);
@@ -121,7 +135,12 @@ test('the API server verifies the certificate of a webhook in a pod against its 
     notBeforeMs: 0,
     notAfterMs: Date.UTC(2099, 0),
   });
-  serve('hook', 443, AGNHOST, sh(`echo '${pem}' >c; echo '${key}' >k; exec agnhost webhook --tls-cert-file=c --tls-private-key-file=k`));
+  serve(
+    'hook',
+    443,
+    AGNHOST,
+    sh(`echo '${pem}' >c; echo '${key}' >k; exec agnhost webhook --tls-cert-file=c --tls-private-key-file=k`),
+  );
   const path = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
   const name = 'deny.example.com';
   const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];

@@ -9,9 +9,12 @@ const pods = '/api/v1/namespaces/default/pods';
 
 function ask(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): unknown {
   let answer: unknown;
-  cluster.apply({ type: 'api', request: { method, path, user: admin, ...(body === undefined ? {} : { body }) } }, (output) => {
-    if (output.type === 'api') answer = output.response.raw?.text ?? output.response.body;
-  });
+  cluster.apply(
+    { type: 'api', request: { method, path, user: admin, ...(body === undefined ? {} : { body }) } },
+    (output) => {
+      if (output.type === 'api') answer = output.response.raw?.text ?? output.response.body;
+    },
+  );
   cluster.runUntil(cluster.nowUs + 1_000_000);
   return answer;
 }
@@ -23,10 +26,20 @@ function run(
   { port = 0, seconds = 10, ...spec }: { port?: number; seconds?: number; [field: string]: unknown } = {},
 ): void {
   const metadata = { name, labels: { app: name } };
-  ask('POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'c', ...container }], ...spec } });
+  ask('POST', pods, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { containers: [{ name: 'c', ...container }], ...spec },
+  });
   if (port > 0) {
     const service = { selector: { app: name }, ports: [{ port }] };
-    ask('POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: service });
+    ask('POST', '/api/v1/namespaces/default/services', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name },
+      spec: service,
+    });
   }
   cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
 }
@@ -58,7 +71,10 @@ function output(script: string, image = 'acme/tools', seconds = 20): string {
 
 test('Redis keeps its keys on a volume when its pod is replaced', () => {
   const container = { image: 'redis', volumeMounts: [{ name: 'data', mountPath: '/data' }] };
-  const spec = { nodeName: 'node-1', volumes: [{ name: 'data', hostPath: { path: '/redis', type: 'DirectoryOrCreate' } }] };
+  const spec = {
+    nodeName: 'node-1',
+    volumes: [{ name: 'data', hostPath: { path: '/redis', type: 'DirectoryOrCreate' } }],
+  };
   run('store', container, { ...spec, port: 6379 });
   expect(output('redis-cli -h store SET key value')).toBe('OK\n');
   ask('DELETE', `${pods}/store`);
@@ -68,8 +84,16 @@ test('Redis keeps its keys on a volume when its pod is replaced', () => {
 });
 
 test('python -m http.server serves files as a command and in a script, also in an image without image file', () => {
-  run('direct', { image: 'python:3', command: ['python3', '-m', 'http.server', '8000'], workingDir: '/etc' }, { port: 8000 });
-  run('script', { image: 'acme/tools', command: ['sh', '-c', 'echo hi > /tmp/a.txt; cd /tmp; python -m http.server 80'] }, { port: 80 });
+  run(
+    'direct',
+    { image: 'python:3', command: ['python3', '-m', 'http.server', '8000'], workingDir: '/etc' },
+    { port: 8000 },
+  );
+  run(
+    'script',
+    { image: 'acme/tools', command: ['sh', '-c', 'echo hi > /tmp/a.txt; cd /tmp; python -m http.server 80'] },
+    { port: 80 },
+  );
   expect(output('curl -s direct:8000/passwd | head -c 6; curl -s script/a.txt')).toBe('root:xhi\n');
 });
 
@@ -99,8 +123,14 @@ test('WordPress listens where its ports.conf says', () => {
   const data = { ports: 'Listen 8000\n<IfModule ssl_module>\n  Listen 443\n</IfModule>\n' };
   ask('POST', '/api/v1/namespaces/default/configmaps', { kind: 'ConfigMap', metadata: { name: 'apache' }, data });
   const volumeMounts = [{ name: 'v', mountPath: '/etc/apache2/ports.conf', subPath: 'ports' }];
-  run('moved', { image: 'wordpress:6.2.1-apache', volumeMounts }, { volumes: [{ name: 'v', configMap: { name: 'apache' } }], seconds: 20 });
-  expect(exec('moved', 'for port in 80 443 8000; do curl -so /dev/null localhost:$port && echo $port; done')).toBe('8000\n');
+  run(
+    'moved',
+    { image: 'wordpress:6.2.1-apache', volumeMounts },
+    { volumes: [{ name: 'v', configMap: { name: 'apache' } }], seconds: 20 },
+  );
+  expect(exec('moved', 'for port in 80 443 8000; do curl -so /dev/null localhost:$port && echo $port; done')).toBe(
+    '8000\n',
+  );
 });
 
 test.each([
@@ -121,7 +151,11 @@ test('the start script of nginx says whether it may change the default configura
   });
   const volumes = [{ name: 'v', configMap: { name: 'site' } }];
   const file = { name: 'v', mountPath: '/etc/nginx/conf.d/default.conf', subPath: 'site.conf' };
-  run('own-folder', { image: 'nginx:1.27', volumeMounts: [{ name: 'v', mountPath: '/etc/nginx/conf.d' }] }, { volumes, seconds: 0 });
+  run(
+    'own-folder',
+    { image: 'nginx:1.27', volumeMounts: [{ name: 'v', mountPath: '/etc/nginx/conf.d' }] },
+    { volumes, seconds: 0 },
+  );
   run('own-file', { image: 'nginx:1.27', volumeMounts: [file] }, { volumes, seconds: 0 });
   run('as-it-is', { image: 'nginx:1.27' });
   expect(logOf('own-folder')).toContain('info: /etc/nginx/conf.d/default.conf is not a file or does not exist\n');
@@ -156,7 +190,10 @@ test('servers of exercises name the pod that answers', () => {
     { port: 1180 },
   );
   run('kubia-1', { image: 'luksa/kubia' }, { port: 8080 });
-  const answers = output('curl -s hello-1/a; curl -s tool-1:1180; curl -s kubia-1:8080').replaceAll(/10\.244\.[\d.]+/g, 'IP');
+  const answers = output('curl -s hello-1/a; curl -s tool-1:1180; curl -s kubia-1:8080').replaceAll(
+    /10\.244\.[\d.]+/g,
+    'IP',
+  );
   expect(answers).toMatch(
     /^Server address: IP:80\nServer name: hello-1\nDate: \d\d\/\w+\/\d+:[\d:]+ \+0000\nURI: \/a\nRequest ID: [\da-f]{32}\n/,
   );
@@ -184,12 +221,20 @@ test('a container that limits the requests of its pod rejects the sixth', () => 
 test('a frontend passes requests to its backend', () => {
   run(
     'front',
-    { image: 'gcr.io/google-samples/hello-frontend:1.0', lifecycle: { preStop: { exec: { command: ['/usr/sbin/nginx', '-s', 'quit'] } } } },
+    {
+      image: 'gcr.io/google-samples/hello-frontend:1.0',
+      lifecycle: { preStop: { exec: { command: ['/usr/sbin/nginx', '-s', 'quit'] } } },
+    },
     { port: 80 },
   );
   run('backend', { image: 'gcr.io/google-samples/hello-go-gke:1.0', ports: [{ name: 'http', containerPort: 80 }] });
   const service = { selector: { app: 'backend' }, ports: [{ port: 80, targetPort: 'http' }] };
-  ask('POST', '/api/v1/namespaces/default/services', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'hello' }, spec: service });
+  ask('POST', '/api/v1/namespaces/default/services', {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'hello' },
+    spec: service,
+  });
   cluster.runUntil(cluster.nowUs + 60_000_000);
   expect(output('curl -s front')).toBe('{"message":"Hello"}\n');
 });
@@ -222,7 +267,11 @@ test.each([
 
 test('the pod of the liveness tutorial becomes unhealthy after ten seconds', () => {
   const livenessProbe = { httpGet: { path: '/healthz', port: 8080 }, initialDelaySeconds: 3, periodSeconds: 3 };
-  run('liveness', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.40', args: ['liveness'], livenessProbe }, { seconds: 30 });
+  run(
+    'liveness',
+    { image: 'registry.k8s.io/e2e-test-images/agnhost:2.40', args: ['liveness'], livenessProbe },
+    { seconds: 30 },
+  );
   const events = JSON.stringify(ask('GET', '/api/v1/namespaces/default/events'));
   expect(events).toContain('Liveness probe failed: HTTP probe failed with statuscode: 500');
   expect(JSON.stringify(ask('GET', `${pods}/liveness`))).toContain('"restartCount":1');
@@ -243,8 +292,12 @@ test('three ZooKeeper servers share their tree, and a new one takes it over', ()
   cluster.runUntil(cluster.nowUs + 40_000_000);
   expect(exec('zk-0', 'zkCli.sh create /hello world')).toContain('Created /hello');
   expect(exec('zk-2', 'zkCli.sh get /hello')).toMatch(/\nworld\ncZxid = 0x100000002\n/);
-  expect(exec('zk-0', 'ps -ef')).toMatch(/\nzookeep\+ +\d+ +1 .*\/java .* org\.apache\.zookeeper\.server\.quorum\.QuorumPeerMain /);
-  expect(exec('zk-0', 'ps -elf')).toMatch(/^F S UID +PID +PPID +C PRI +NI ADDR SZ WCHAN +STIME TTY +TIME CMD\n4 S zookeep\+ /);
+  expect(exec('zk-0', 'ps -ef')).toMatch(
+    /\nzookeep\+ +\d+ +1 .*\/java .* org\.apache\.zookeeper\.server\.quorum\.QuorumPeerMain /,
+  );
+  expect(exec('zk-0', 'ps -elf')).toMatch(
+    /^F S UID +PID +PPID +C PRI +NI ADDR SZ WCHAN +STIME TTY +TIME CMD\n4 S zookeep\+ /,
+  );
   expect(exec('zk-0', 'cat /usr/etc/zookeeper/log4j.properties')).toContain('zookeeper.console.threshold=INFO\n');
   expect(logOf('zk-0')).toMatch(/\[myid:1\] - INFO .*Processing ruok command from/);
   ask('DELETE', `${pods}/zk-1`);
@@ -265,9 +318,15 @@ test('nodetool shows the nodes of Cassandra, and its readiness probe needs it', 
     { name: 'CASSANDRA_DC', value: 'DC1-K8Demo' },
     { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
   ];
-  const readinessProbe = { exec: { command: ['/bin/bash', '-c', '/ready-probe.sh'] }, initialDelaySeconds: 15, timeoutSeconds: 5 };
+  const readinessProbe = {
+    exec: { command: ['/bin/bash', '-c', '/ready-probe.sh'] },
+    initialDelaySeconds: 15,
+    timeoutSeconds: 5,
+  };
   run('cassandra-0', { image: 'gcr.io/google-samples/cassandra:v13', env, readinessProbe }, { seconds: 40 });
-  expect(exec('cassandra-0', 'nodetool status')).toMatch(/^Datacenter: DC1-K8Demo\n=+\n[^]*\nUN {2}10\.244\.[\d.]+ .* 32 +100\.0% /);
+  expect(exec('cassandra-0', 'nodetool status')).toMatch(
+    /^Datacenter: DC1-K8Demo\n=+\n[^]*\nUN {2}10\.244\.[\d.]+ .* 32 +100\.0% /,
+  );
   expect(JSON.stringify(ask('GET', `${pods}/cassandra-0`))).toContain('"type":"Ready","status":"True"');
 });
 

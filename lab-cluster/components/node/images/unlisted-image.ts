@@ -47,7 +47,8 @@ const timed = new WeakMap<Timing, WeakMap<ImageDefinition, ImageDefinition>>();
 /** An image file keeps the times of its own program. */
 export function withTiming(image: ImageDefinition, timing: Timing | undefined): ImageDefinition {
   if (timing === undefined) return image;
-  if (image.isUnlisted === true) return { ...image, timing, startMs: timing.startMs, stop: { afterMs: timing.stopMs, code: 0 } };
+  if (image.isUnlisted === true)
+    return { ...image, timing, startMs: timing.startMs, stop: { afterMs: timing.stopMs, code: 0 } };
   const known = timed.get(timing) ?? new WeakMap<ImageDefinition, ImageDefinition>();
   const copy = known.get(image) ?? { ...image, timing };
   timed.set(timing, known.set(image, copy));

@@ -2,12 +2,17 @@
 import type { VersionRange } from './conditions/condition-types.ts';
 import type { ImageDefinition } from './image-definition.ts';
 
-/** `2` for the tag `v2`, or the last release of this line if the image file has it. Without a number in the tag, the newest one. */
+/**
+ * `2` for the tag `v2`, or the last release of this line if the image file has it. Without a number in the tag, the
+ * newest one.
+ */
 export function versionOf({ tags, built }: ImageDefinition, given: string): string {
   const name = built?.base ?? given;
   const inTag = /:v?(\d[\d.]*)[^/:]*$/.exec(name.replace(/@.*/, ''))?.[1];
   const releases = [...(tags?.newest ?? []), ...(tags?.lines ?? [])].map((release) => release.replace(/^v/, ''));
-  return inTag === undefined ? (releases[0] ?? 'latest') : (releases.find((release) => release.startsWith(`${inTag}.`)) ?? inTag);
+  return inTag === undefined
+    ? (releases[0] ?? 'latest')
+    : (releases.find((release) => release.startsWith(`${inTag}.`)) ?? inTag);
 }
 
 /** Undefined for a name with a digest and without a version in its tag, because that can be any release. */

@@ -78,7 +78,10 @@ export function machineSettings(machine: Machine): KernelSettings {
 function settingFiles(files: HostReader): readonly UnitSource[] {
   const last = files.read('/etc/sysctl.conf');
   const folders = ['/etc/sysctl.d', '/run/sysctl.d', '/usr/local/lib/sysctl.d', '/usr/lib/sysctl.d'];
-  return [...readConfigurationFolders(files, folders), ...(last.ok ? [{ path: '/etc/sysctl.conf', text: toText(last.value) }] : [])];
+  return [
+    ...readConfigurationFolders(files, folders),
+    ...(last.ok ? [{ path: '/etc/sysctl.conf', text: toText(last.value) }] : []),
+  ];
 }
 
 /** As systemd-sysctl does. It skips unknown names. */
@@ -95,7 +98,9 @@ export function applySettingFiles(linux: Linux, files: HostReader): void {
 /** As systemd-modules-load does. Returns the names that are no modules. */
 export function applyModuleFiles(linux: Linux, files: HostReader): readonly string[] {
   const old = files.read('/etc/modules');
-  const texts = readConfigurationFolders(files, ['/etc/modules-load.d', '/usr/lib/modules-load.d']).map(({ text }) => text);
+  const texts = readConfigurationFolders(files, ['/etc/modules-load.d', '/usr/lib/modules-load.d']).map(
+    ({ text }) => text,
+  );
   const names = [...texts, old.ok ? old.value : ''].flatMap((text) => text.match(/(?<=^[ \t]*)[\w-]+/gm) ?? []);
   return names.filter((name) => !loadModule(linux.modules, name));
 }

@@ -37,17 +37,24 @@ export function listenersOf(machine: Machine): readonly Listener[] {
   );
   const ofPods = containersAt(machine, machine.address)
     .filter((container) => doingAt(container, systemd.sim.clock.nowUs) !== undefined)
-    .flatMap((container) => addressesOf(container).map((address) => ({ ...address, pid: pidOf(machine, container.id) })));
+    .flatMap((container) =>
+      addressesOf(container).map((address) => ({ ...address, pid: pidOf(machine, container.id) })),
+    );
   return [{ host: ANY, port: 22, pid: SYSTEM_SERVICES.get('ssh')?.pid ?? 0 }, ...ofDaemons, ...ofPods];
 }
 
-/** Adds the listeners to the sockets that processes have opened. Those know the numbers of their processes only inside a container. */
+/**
+ * Adds the listeners to the sockets that processes have opened. Those know the numbers of their processes only inside a
+ * container.
+ */
 export function withListeners(machine: Machine, sockets: readonly SocketFacts[]): readonly SocketFacts[] {
   const listeners = listenersOf(machine);
   const isListed = ({ state, local }: SocketFacts): boolean =>
     state === 'LISTEN' && listeners.some(({ port }) => local.endsWith(`:${port}`));
   return [
-    ...listeners.map(({ host, port, pid }) => ({ state: 'LISTEN', local: `${host}:${port}`, remote: `${ANY}:*`, pid }) as const),
+    ...listeners.map(
+      ({ host, port, pid }) => ({ state: 'LISTEN', local: `${host}:${port}`, remote: `${ANY}:*`, pid }) as const,
+    ),
     ...sockets.filter((socket) => !isListed(socket)),
   ];
 }

@@ -46,7 +46,12 @@ export const MODULES: ReadonlyMap<string, KernelModule> = new Map(
 
 /** The settings that exist while a module is loaded, with their first values. */
 export const MODULE_SETTINGS: ReadonlyMap<string, Readonly<Record<string, Bytes>>> = new Map([
-  ['br_netfilter', Object.fromEntries(['arptables', 'ip6tables', 'iptables'].map((name) => [`net.bridge.bridge-nf-call-${name}`, '1']))],
+  [
+    'br_netfilter',
+    Object.fromEntries(
+      ['arptables', 'ip6tables', 'iptables'].map((name) => [`net.bridge.bridge-nf-call-${name}`, '1']),
+    ),
+  ],
   ['nf_conntrack', { 'net.netfilter.nf_conntrack_max': '131072' }],
 ]);
 

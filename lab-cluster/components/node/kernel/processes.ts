@@ -1,5 +1,6 @@
 // The processes of a machine besides those of one login: its services, and what runs in its containers.
-// Simplified: the kernel has no threads, and a container's later processes get their numbers when a user first looks at them.
+// Simplified: the kernel has no threads, and a container's later processes get their numbers when a user first looks at
+// them.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -29,11 +30,29 @@ export function machineProcesses(machine: Machine, ctx: Context): readonly Outsi
   const systemd = systemdOf(machine);
   if (systemd === undefined) return [];
   const files = filesOf(hostFiles(machine), { nowS: 0 });
-  const usual = { uid: 0, gid: 0, groups: [], state: 'sleeping', cpuUs: 0, memoryBytes: 8 * MIB, folder: '/', umask: 0o022 } as const;
+  const usual = {
+    uid: 0,
+    gid: 0,
+    groups: [],
+    state: 'sleeping',
+    cpuUs: 0,
+    memoryBytes: 8 * MIB,
+    folder: '/',
+    umask: 0o022,
+  } as const;
   return [...serviceProcesses(systemd, ctx), ...podProcesses(systemd, ctx)].map((described) => {
     const [programPath = ''] = described.argv;
     const own = { group: described.pid, programPath, command: programPath.replace(/^.*\//, '') };
-    return { ...usual, ...own, files, environment: new Map(), descriptors: new Map(), system: undefined, send: () => false, ...described };
+    return {
+      ...usual,
+      ...own,
+      files,
+      environment: new Map(),
+      descriptors: new Map(),
+      system: undefined,
+      send: () => false,
+      ...described,
+    };
   });
 }
 
@@ -51,7 +70,11 @@ function serviceProcesses(systemd: Systemd, ctx: Context): readonly Described[] 
     const memoryBytes = (daemon === undefined ? 2 : 64) * MIB;
     return [{ pid: main.pid, parentPid: 1, argv: main.argv.map(toBytes), startedAtUs: sinceUs, memoryBytes, send }];
   });
-  return [{ pid: 1, parentPid: 0, argv: ['/sbin/init'], command: 'systemd', startedAtUs: systemd.bootUs }, ...fixed, ...started];
+  return [
+    { pid: 1, parentPid: 0, argv: ['/sbin/init'], command: 'systemd', startedAtUs: systemd.bootUs },
+    ...fixed,
+    ...started,
+  ];
 }
 
 function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
@@ -68,7 +91,12 @@ function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
     const address = name === 'docker' ? '/run/containerd/containerd.sock' : socket;
     const shim = `/usr/bin/containerd-shim-runc-v2 -namespace ${name === 'docker' ? 'moby' : 'k8s.io'} -id ${id} -address ${address}`;
     return [
-      { pid: parentPid, parentPid: 1, argv: (name === 'cri-o' ? `/usr/bin/conmon -c ${id}` : shim).split(' '), startedAtUs },
+      {
+        pid: parentPid,
+        parentPid: 1,
+        argv: (name === 'cri-o' ? `/usr/bin/conmon -c ${id}` : shim).split(' '),
+        startedAtUs,
+      },
       {
         pid: pidOf(machine, id),
         parentPid,
@@ -81,14 +109,25 @@ function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
       },
       ...containersOf(table, id).flatMap((container) => {
         if (container.state !== 'running') return [];
-        const place = inside(machine, sandbox, container.id, container.config, memoryRoom(machine, container).usedBytes);
+        const place = inside(
+          machine,
+          sandbox,
+          container.id,
+          container.config,
+          memoryRoom(machine, container).usedBytes,
+        );
         return containerProcesses(systemd, container, parentPid, ctx).map((process) => ({ ...process, ...place }));
       }),
     ];
   });
 }
 
-function containerProcesses({ sim }: Systemd, container: ContainerRecord, shimPid: number, ctx: Context): readonly Described[] {
+function containerProcesses(
+  { sim }: Systemd,
+  container: ContainerRecord,
+  shimPid: number,
+  ctx: Context,
+): readonly Described[] {
   const { machine } = sim;
   const { id, definition, config, startedAtUs } = container;
   const first = pidOf(machine, id);
@@ -96,7 +135,8 @@ function containerProcesses({ sim }: Systemd, container: ContainerRecord, shimPi
   const hasNodePids = system?.options.nodeProcesses !== undefined;
   if (system !== undefined && (container.isProcess || hasNodePids)) {
     const own = system.pids.all.filter((process) => process.system === system);
-    const outerPid = (pid: number): number => (hasNodePids ? pid : pid === own[0]?.pid ? first : pidOf(machine, `${id} ${pid}`));
+    const outerPid = (pid: number): number =>
+      hasNodePids ? pid : pid === own[0]?.pid ? first : pidOf(machine, `${id} ${pid}`);
     return own.map((process) => {
       const { pid, parentPid, argv, title, uid, gid, state, cpuUs, memoryBytes, environment, files } = process;
       const send = (signal: Signal): boolean => {
@@ -104,12 +144,29 @@ function containerProcesses({ sim }: Systemd, container: ContainerRecord, shimPi
         return true;
       };
       const numbers = { pid: outerPid(pid), parentPid: parentPid === 0 ? shimPid : outerPid(parentPid) };
-      return { ...numbers, argv, title, uid, gid, state, cpuUs, memoryBytes, environment, files, startedAtUs: process.startedAtUs, send };
+      return {
+        ...numbers,
+        argv,
+        title,
+        uid,
+        gid,
+        state,
+        cpuUs,
+        memoryBytes,
+        environment,
+        files,
+        startedAtUs: process.startedAtUs,
+        send,
+      };
     });
   }
   // The program is described, not run, so the runtime ends it.
   function* stop(timeoutMs: number): Task<void> {
-    yield* sim.net.call(runtimeAddress(machine.name), { op: 'StopContainer', containerId: id, timeoutMs } satisfies CriRequest, ctx);
+    yield* sim.net.call(
+      runtimeAddress(machine.name),
+      { op: 'StopContainer', containerId: id, timeoutMs } satisfies CriRequest,
+      ctx,
+    );
   }
   const send = (signal: Signal): boolean => {
     if (signal === 'TERM' || signal === 'KILL') sim.spawn(stop(signal === 'KILL' ? 0 : STOP_MS));
@@ -121,6 +178,11 @@ function containerProcesses({ sim }: Systemd, container: ContainerRecord, shimPi
   const [title, ...workers] = definition.processes;
   return [
     { ...common, title, pid: first, parentPid: shimPid, memoryBytes: serverMemoryBytes(container), send },
-    ...workers.map((worker, at) => ({ ...common, title: worker, pid: pidOf(machine, `${id} ${at}`), parentPid: first })),
+    ...workers.map((worker, at) => ({
+      ...common,
+      title: worker,
+      pid: pidOf(machine, `${id} ${at}`),
+      parentPid: first,
+    })),
   ];
 }

@@ -24,6 +24,8 @@ export function swapsOfFstab(files: HostReader): readonly Bytes[] {
 
 /** /proc/swaps */
 export function swapTable(swaps: ReadonlyMap<Bytes, number>): Bytes {
-  const rows = [...swaps].map(([path, bytes], at) => `${path.padEnd(39)} file\t\t${Math.floor(bytes / 1024)}\t\t0\t\t${-2 - at}\n`);
+  const rows = [...swaps].map(
+    ([path, bytes], at) => `${path.padEnd(39)} file\t\t${Math.floor(bytes / 1024)}\t\t0\t\t${-2 - at}\n`,
+  );
   return `Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${rows.join('')}`;
 }

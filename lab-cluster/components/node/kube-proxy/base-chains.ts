@@ -24,7 +24,9 @@ const externalPortals = firstPacket('kubernetes externally-visible service porta
 const toFirewall: Rule = { matches: [], target: jump('KUBE-FIREWALL') };
 const loopback = '127.0.0.0/8';
 
-/** Other machines may not reach what listens on 127.0.0.1 only. Node ports need the kernel setting that would allow it. */
+/**
+ * Other machines may not reach what listens on 127.0.0.1 only. Node ports need the kernel setting that would allow it.
+ */
 const localnet: Rule = {
   source: { range: loopback, negated: true },
   destination: { range: loopback },
@@ -63,7 +65,12 @@ export const baseFilterChains: readonly Chain[] = [
     rule({ comment: 'kubernetes health check service ports' }, jump('KUBE-NODEPORTS')),
     externalPortals,
   ]),
-  chain('FORWARD', [firewall, rule({ comment: 'kubernetes forwarding rules' }, jump('KUBE-FORWARD')), portals, externalPortals]),
+  chain('FORWARD', [
+    firewall,
+    rule({ comment: 'kubernetes forwarding rules' }, jump('KUBE-FORWARD')),
+    portals,
+    externalPortals,
+  ]),
   chain('OUTPUT', [toFirewall, firewall, portals]),
   chain('KUBE-FORWARD', [
     { matches: [state('INVALID'), { kind: 'counter', name: 'ct_state_invalid_dropped_pkts' }], target: drop },

@@ -13,7 +13,10 @@ import { type KubeProxyOptions, startKubeProxy } from './kube-proxy.ts';
 import { planProxy, type ProxyPlan } from './start-plan.ts';
 
 const FOLDER = '/var/lib/kube-proxy';
-/** Simplified: without a `clusterCIDR`, rules are written for this range. Upstream leaves them out, with the same effect. */
+/**
+ * Simplified: without a `clusterCIDR`, rules are written for this range. Upstream leaves them out, with the same
+ * effect.
+ */
 const EVERYWHERE = '0.0.0.0/0';
 
 /** The latest kube-proxy of each machine that could not find its API server. */
@@ -32,8 +35,10 @@ export function runKubeProxy(
   installed: Readonly<Record<string, string>>,
 ): void {
   const { argv, readFile, print, ended } = container;
-  const [, month, day, time] = /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
-  const log = (level: 'I' | 'E', place: string, text: string): void => print(`${level}${month}${day} ${time}       1 ${place}] ${text}`);
+  const [, month, day, time] =
+    /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
+  const log = (level: 'I' | 'E', place: string, text: string): void =>
+    print(`${level}${month}${day} ${time}       1 ${place}] ${text}`);
   const release = releaseOfVersion(container.imageTag) ?? installedRelease(sim).withDefaultGates;
   runAs(sim, release);
   const plan = usualPlan(sim, container, installed) ?? planProxy(argv, readFile, release);
@@ -47,7 +52,8 @@ export function runKubeProxy(
   }
   const { settings, warning, ignored, server } = plan;
   runAs(sim, plan.release);
-  if (warning !== undefined) log('I', 'options.go:498', `"Using lenient decoding as strict decoding failed" err=${logValue(warning)}`);
+  if (warning !== undefined)
+    log('I', 'options.go:498', `"Using lenient decoding as strict decoding failed" err=${logValue(warning)}`);
   reportNotSimulated(sim, plan.notSimulated, print);
   if (ignored.length > 0) print(`kubelab: with --config, kube-proxy ignores ${ignored.join(', ')}, as a real one does`);
   const problem = addressProblem(sim, server);
@@ -59,7 +65,9 @@ export function runKubeProxy(
   log('I', 'server.go:219', `"Successfully retrieved NodeIPs" NodeIPs=["${sim.machine.address}"]`);
   log('I', 'server_linux.go:132', `"Using ${settings.mode} Proxier"`);
   if (!plan.namesMode && release.has('ExplicitProxyMode'))
-    print('kubelab: a real kube-proxy warns that no mode is set, because the default will change from iptables to nftables');
+    print(
+      'kubelab: a real kube-proxy warns that no mode is set, because the default will change from iptables to nftables',
+    );
   const advice = adviceFor(plan);
   if (advice !== undefined) log('E', 'server_linux.go:193', `"${advice.note}"`);
   log('I', 'server.go:527', `"Version info" version="${release.version}"`);
@@ -92,7 +100,9 @@ function usualPlan(
   { argv, readFile, imageTag }: ComponentContainer,
   installed: Readonly<Record<string, string>>,
 ): ProxyPlan | undefined {
-  const [configuration = '', kubeconfig = ''] = ['config.conf', 'kubeconfig.conf'].map((name) => readFile(`${FOLDER}/${name}`));
+  const [configuration = '', kubeconfig = ''] = ['config.conf', 'kubeconfig.conf'].map((name) =>
+    readFile(`${FOLDER}/${name}`),
+  );
   const serverLine = /(?<=server: )\S+/;
   const release = installedRelease(sim);
   const isUsual =
@@ -101,12 +111,26 @@ function usualPlan(
     configuration === installed['config.conf'] &&
     kubeconfig.replace(serverLine, '') === installed['kubeconfig.conf']?.replace(serverLine, '');
   if (!isUsual) return undefined;
-  const [clusterCidr = '', server = ''] = [/(?<=clusterCIDR: )\S+/.exec(configuration)?.[0], serverLine.exec(kubeconfig)?.[0]];
+  const [clusterCidr = '', server = ''] = [
+    /(?<=clusterCIDR: )\S+/.exec(configuration)?.[0],
+    serverLine.exec(kubeconfig)?.[0],
+  ];
   const ofRelease = { release, namesMode: release.has('ExplicitProxyMode'), notSimulated: gateNotes(release) };
-  return { type: 'start', ...ofRelease, settings: { mode: 'iptables' }, hostname: '', clusterCidr, server, ignored: [] };
+  return {
+    type: 'start',
+    ...ofRelease,
+    settings: { mode: 'iptables' },
+    hostname: '',
+    clusterCidr,
+    server,
+    ignored: [],
+  };
 }
 
-/** Simplified: it checks the server's address once, and not its certificate. kube-proxy always sends its requests as its usual user. */
+/**
+ * Simplified: it checks the server's address once, and not its certificate. kube-proxy always sends its requests as its
+ * usual user.
+ */
 function addressProblem({ machine }: Sim, server: string): string | undefined {
   if (server === '') return undefined;
   const [, host, port = '443'] = /^https:\/\/([\w.-]+)(?::(\d{1,5}))?\/?$/.exec(server) ?? [];

@@ -11,7 +11,9 @@ import type { ProxySettings } from './proxy-mode.ts';
 /** Lists longer than this become a count. */
 const MAX_NAMES = 3;
 
-/** The rules of one Service around a sync. All nodes share the blocks, and the chains are computed when they are read. */
+/**
+ * The rules of one Service around a sync. All nodes share the blocks, and the chains are computed when they are read.
+ */
 export class ServiceChange {
   readonly kind = 'service-chain';
   /** `namespace/name` */
@@ -54,7 +56,9 @@ export class ServiceChange {
   #chainOf(block: ServiceBlock | undefined): Chain | undefined {
     if (block === undefined || this.#settings.mode !== 'nftables') return block?.chain;
     const prefix = block.service.spec.internalTrafficPolicy === 'Local' ? 'local-' : 'service-';
-    return [...new NftablesRuleset([block]).nat.values()].find(({ name }) => name.startsWith(prefix) && name.includes(block.key));
+    return [...new NftablesRuleset([block]).nat.values()].find(
+      ({ name }) => name.startsWith(prefix) && name.includes(block.key),
+    );
   }
 }
 
@@ -92,7 +96,10 @@ export const rulesWritten = defineDecision<Sync>({
   },
 });
 
-/** `changed` are the Services whose rules differ between the two rule sets. The inspector builds its table from the detail. */
+/**
+ * `changed` are the Services whose rules differ between the two rule sets. The inspector builds its table from the
+ * detail.
+ */
 export function syncEnd(
   node: string,
   settings: ProxySettings,
@@ -102,7 +109,9 @@ export function syncEnd(
 ): SpanEnd {
   const services = after.blocks.length;
   if (changed.length === 0) return rulesKept({ mode: settings.mode, services });
-  const changes = changed.slice(0, MAX_NAMES).map((key) => new ServiceChange(key, settings, before.block(key), after.block(key)));
+  const changes = changed
+    .slice(0, MAX_NAMES)
+    .map((key) => new ServiceChange(key, settings, before.block(key), after.block(key)));
   const { rule, facts } = rulesWritten({ node, mode: settings.mode, services, changed: changed.length, changes });
   return { rule, facts, detail: changed.length === 1 ? changes[0] : undefined };
 }
@@ -124,7 +133,9 @@ function oneService(sync: Sync, { service: key, old, next }: ServiceChange): Wor
   const count = next.readyEndpoints;
   const { clusterIP, ports = [] } = next.service.spec;
   if (count === 0) {
-    const rules = { iptables: 'REJECT rules', ipvs: 'an empty virtual server', nftables: 'a reject verdict' }[sync.mode];
+    const rules = { iptables: 'REJECT rules', ipvs: 'an empty virtual server', nftables: 'a reject verdict' }[
+      sync.mode
+    ];
     return {
       did: `rejects connections to Service ${name}`,
       because: 'it selects no ready pod',
@@ -133,9 +144,13 @@ function oneService(sync: Sync, { service: key, old, next }: ServiceChange): Wor
       wrote: `${rules} for ${key} in ${tableOf(sync, 'filter table')}, nothing in the API.`,
     };
   }
-  const chain = { iptables: next.chainName, ipvs: `the virtual server ${clusterIP}`, nftables: `the chain for ${key}` }[sync.mode];
+  const chain = { iptables: next.chainName, ipvs: `the virtual server ${clusterIP}`, nftables: `the chain for ${key}` }[
+    sync.mode
+  ];
   const where =
-    count === 1 ? `All traffic of ${chain} goes to it` : `Each of the ${count} endpoints gets 1/${count} of the traffic of ${chain}`;
+    count === 1
+      ? `All traffic of ${chain} goes to it`
+      : `Each of the ${count} endpoints gets 1/${count} of the traffic of ${chain}`;
   const newAddress = addedIngress(old, next);
   return {
     did: `sends the traffic of Service ${name} to ${counted(count, 'pod')}`,

@@ -80,14 +80,21 @@ export class HealthServer {
     };
     const volume = new Volume({ base: createBaseImage([{ names: [NAME], run }]) });
     const programs = new Map([[NAME, run]]);
-    new ContainerSystem(this.#sim, { hostname: machine.name, network, volume, programs, background: true }).launch({ argv: [NAME] });
+    new ContainerSystem(this.#sim, { hostname: machine.name, network, volume, programs, background: true }).launch({
+      argv: [NAME],
+    });
   }
 }
 
-/** Models LocalReadyEndpoints: a terminating pod does not count, so the load balancer leaves the node while that pod still answers. */
+/**
+ * Models LocalReadyEndpoints: a terminating pod does not count, so the load balancer leaves the node while that pod
+ * still answers.
+ */
 function localEndpoints({ service, slices }: ServiceBlock, nodeName: string): number {
   const addresses = (service.spec.ports ?? []).flatMap(({ name = '', protocol = 'TCP' }) =>
-    endpointsOf(slices, name, protocol.toLowerCase() as 'tcp' | 'udp' | 'sctp').filter((endpoint) => endpoint.nodeName === nodeName),
+    endpointsOf(slices, name, protocol.toLowerCase() as 'tcp' | 'udp' | 'sctp').filter(
+      (endpoint) => endpoint.nodeName === nodeName,
+    ),
   );
   return new Set(addresses.filter(({ ready }) => ready).map(({ address }) => address)).size;
 }

@@ -1,4 +1,5 @@
-// kube-proxy's mode ipvs: the kernel's load balancer chooses endpoints, and a few packet rules with sets of addresses masquerade.
+// kube-proxy's mode ipvs: the kernel's load balancer chooses endpoints, and a few packet rules with sets of addresses
+// masquerade.
 // Models pkg/proxy/ipvs/proxier.go. Simplified: loadBalancerSourceRanges are left to the load balancer.
 import { virtualServerKey } from '../../../base/sim/ipvs.ts';
 import type { AddressSet, Chain, Match, Rule, Ruleset, Target } from '../../../base/sim/netfilter.ts';
@@ -94,10 +95,16 @@ function addPort(sets: Sets, plan: PortPlan, scheduler: string): readonly Virtua
   sets['KUBE-CLUSTER-IP'].add(member(clusterIp));
   for (const ip of [clusterIp, ...plan.externalIps, ...plan.loadBalancerIps]) sets['KUBE-IPVS-IPS'].add(ip);
   for (const ip of plan.externalIps) sets['KUBE-EXTERNAL-IP'].add(member(ip));
-  for (const ip of plan.loadBalancerIps) sets[plan.externalLocal ? 'KUBE-LOAD-BALANCER-LOCAL' : 'KUBE-LOAD-BALANCER'].add(member(ip));
-  if (nodePort > 0) sets[plan.externalLocal ? 'KUBE-NODE-PORT-LOCAL' : 'KUBE-NODE-PORT'].add(`,${protocol}:${nodePort}`);
+  for (const ip of plan.loadBalancerIps)
+    sets[plan.externalLocal ? 'KUBE-LOAD-BALANCER-LOCAL' : 'KUBE-LOAD-BALANCER'].add(member(ip));
+  if (nodePort > 0)
+    sets[plan.externalLocal ? 'KUBE-NODE-PORT-LOCAL' : 'KUBE-NODE-PORT'].add(`,${protocol}:${nodePort}`);
   const outside = [...plan.externalIps, ...plan.loadBalancerIps].map((ip) => server(ip, plan.externalLocal));
-  return [server(clusterIp, plan.internalLocal), ...outside, ...(nodePort > 0 ? [server('', plan.externalLocal, nodePort)] : [])];
+  return [
+    server(clusterIp, plan.internalLocal),
+    ...outside,
+    ...(nodePort > 0 ? [server('', plan.externalLocal, nodePort)] : []),
+  ];
 }
 
 function rule(comment: string, match: Match | undefined, target: Target, more: Partial<Rule> = {}): Rule {
@@ -118,8 +125,17 @@ function natChains(sets: Sets, clusterCidr: string): readonly Chain[] {
       name: 'KUBE-SERVICES',
       rules: [
         rule('Kubernetes service lb portal', inSet(sets, 'KUBE-LOAD-BALANCER'), jump('KUBE-LOAD-BALANCER')),
-        rule('Kubernetes service cluster ip + port for masquerade purpose', inSet(sets, 'KUBE-CLUSTER-IP'), markForMasquerade, fromOutside),
-        rule('Kubernetes service external ip + port for masquerade and filter purpose', inSet(sets, 'KUBE-EXTERNAL-IP'), markForMasquerade),
+        rule(
+          'Kubernetes service cluster ip + port for masquerade purpose',
+          inSet(sets, 'KUBE-CLUSTER-IP'),
+          markForMasquerade,
+          fromOutside,
+        ),
+        rule(
+          'Kubernetes service external ip + port for masquerade and filter purpose',
+          inSet(sets, 'KUBE-EXTERNAL-IP'),
+          markForMasquerade,
+        ),
         rule('', { kind: 'local', side: 'dst' }, jump('KUBE-NODE-PORT')),
         rule('', inSet(sets, 'KUBE-CLUSTER-IP'), { kind: 'accept' }),
         rule('', inSet(sets, 'KUBE-LOAD-BALANCER'), { kind: 'accept' }),
@@ -129,7 +145,9 @@ function natChains(sets: Sets, clusterCidr: string): readonly Chain[] {
     {
       name: 'KUBE-NODE-PORT',
       rules: [
-        rule('Kubernetes nodeport with externalTrafficPolicy=local', inSet(sets, 'KUBE-NODE-PORT-LOCAL'), { kind: 'return' }),
+        rule('Kubernetes nodeport with externalTrafficPolicy=local', inSet(sets, 'KUBE-NODE-PORT-LOCAL'), {
+          kind: 'return',
+        }),
         rule('Kubernetes nodeport for masquerade purpose', inSet(sets, 'KUBE-NODE-PORT'), markForMasquerade),
       ],
     },
@@ -137,10 +155,13 @@ function natChains(sets: Sets, clusterCidr: string): readonly Chain[] {
 }
 
 function filterChains(sets: Sets): readonly Chain[] {
-  const known = (['KUBE-LOAD-BALANCER', 'KUBE-LOAD-BALANCER-LOCAL', 'KUBE-CLUSTER-IP', 'KUBE-EXTERNAL-IP'] as const).map((name) =>
-    rule('', inSet(sets, name), { kind: 'return' }),
-  );
-  const unknown: Rule = { matches: [{ kind: 'conntrack', states: ['NEW'] }, inSet(sets, 'KUBE-IPVS-IPS')], target: reject };
+  const known = (
+    ['KUBE-LOAD-BALANCER', 'KUBE-LOAD-BALANCER-LOCAL', 'KUBE-CLUSTER-IP', 'KUBE-EXTERNAL-IP'] as const
+  ).map((name) => rule('', inSet(sets, name), { kind: 'return' }));
+  const unknown: Rule = {
+    matches: [{ kind: 'conntrack', states: ['NEW'] }, inSet(sets, 'KUBE-IPVS-IPS')],
+    target: reject,
+  };
   return [
     { name: 'INPUT', rules: [rule('kubernetes ipvs access filter', undefined, jump('KUBE-IPVS-FILTER'))] },
     { name: 'KUBE-IPVS-FILTER', rules: [...known, unknown] },

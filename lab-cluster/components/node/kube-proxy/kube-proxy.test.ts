@@ -61,7 +61,12 @@ function slice(serviceName: string, ...addresses: readonly string[]): EndpointSl
   return {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
-    metadata: { ...meta, name: `${serviceName}-abc`, resourceVersion: '', labels: { 'kubernetes.io/service-name': serviceName } },
+    metadata: {
+      ...meta,
+      name: `${serviceName}-abc`,
+      resourceVersion: '',
+      labels: { 'kubernetes.io/service-name': serviceName },
+    },
     addressType: 'IPv4',
     ports: [{ name: 'http', port: 8080, protocol: 'TCP' }],
     endpoints: addresses.map((address) => ({ addresses: [address], conditions: { ready: true } })),
@@ -84,13 +89,15 @@ function startProxies(nodes: readonly string[]): ProxyTest {
     run: (sim) => sim.net.listen('kube-apiserver:6443', (exchange) => api.serve(exchange)),
   });
   for (const [index, nodeName] of nodes.entries()) {
-    const run: Parameters<Kernel['start']>[1]['run'] = (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) });
+    const run: Parameters<Kernel['start']>[1]['run'] = (sim) =>
+      startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) });
     kernel.start(kernel.machine(nodeName, `10.0.1.${index + 1}`), { name: `kube-proxy/${nodeName}`, run });
   }
   return {
     kernel,
     api,
-    rules: (node) => kernel.machines.find(({ name }) => name === node)?.kernel.get(NETFILTER_SLOT) as Ruleset | undefined,
+    rules: (node) =>
+      kernel.machines.find(({ name }) => name === node)?.kernel.get(NETFILTER_SLOT) as Ruleset | undefined,
     run: (ms) => kernel.runUntil(kernel.nowUs + ms * 1000),
     syncs: () =>
       [...kernel.trace.between(0, kernel.nowUs, false)]
@@ -139,7 +146,11 @@ test('records in the sync span what changed, with the chain before and after', (
   run(2000);
   const last = syncs().at(-1);
   expect(last?.saw).toBe('Service default/web has 2 ready endpoints (gained 10.244.2.2:8080).');
-  expect(last?.detail).toMatchObject({ service: 'default/web', before: { rules: { length: 2 } }, after: { rules: { length: 3 } } });
+  expect(last?.detail).toMatchObject({
+    service: 'default/web',
+    before: { rules: { length: 2 } },
+    after: { rules: { length: 3 } },
+  });
 });
 
 test('does not sync when a new version of an object changes no rule', () => {

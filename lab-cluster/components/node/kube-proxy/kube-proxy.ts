@@ -1,4 +1,5 @@
-// kube-proxy: writes the packet rules of one node from the cluster's Services. The node's kernel applies them to packets.
+// kube-proxy: writes the packet rules of one node from the cluster's Services. The node's kernel applies them to
+// packets.
 // Models cmd/kube-proxy and pkg/proxy/iptables/proxier.go.
 import { merged } from '../../../base/sim/further-causes.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
@@ -59,7 +60,8 @@ export function startKubeProxy(sim: Sim, options: KubeProxyOptions): void {
   const node = nodeReference(releaseOf(sim), options.nodeName);
   const recorder = createSeriesRecorder(sim, client, 'kube-proxy');
   const start = { ...sim.startedBy, background: true };
-  if (options.advice !== undefined) recorder.event(start, node, { type: 'Warning', action: 'StartKubeProxy', ...options.advice });
+  if (options.advice !== undefined)
+    recorder.event(start, node, { type: 'Warning', action: 'StartKubeProxy', ...options.advice });
   recorder.event(start, node, { type: 'Normal', reason: 'Starting', action: 'StartKubeProxy', note: '' });
   sim.spawn(firstSync(factory.waitForSync(), proxier));
 }
@@ -67,13 +69,15 @@ export function startKubeProxy(sim: Sim, options: KubeProxyOptions): void {
 /** Models NodeManager of pkg/proxy/node.go. */
 function exitOnNodeChange(factory: InformerFactory, { nodeName, exit }: KubeProxyOptions): void {
   const ipsOf = ({ status: { addresses = [] } }: KubeNode): string => {
-    const found = addresses.find(({ type }) => type === 'InternalIP') ?? addresses.find(({ type }) => type === 'ExternalIP');
+    const found =
+      addresses.find(({ type }) => type === 'InternalIP') ?? addresses.find(({ type }) => type === 'ExternalIP');
     return found === undefined ? 'null' : `["${found.address}"]`;
   };
   factory.informer(nodes, { fieldSelector: `metadata.name=${nodeName}` }).handle({
     update(next, previous, ctx) {
       const [now, before] = [ipsOf(next), ipsOf(previous)];
-      if (now !== before) exit?.(ctx, `"NodeIPs changed for the node" node="${nodeName}" newNodeIPs=${now} oldNodeIPs=${before}`);
+      if (now !== before)
+        exit?.(ctx, `"NodeIPs changed for the node" node="${nodeName}" newNodeIPs=${now} oldNodeIPs=${before}`);
     },
     delete: (_, ctx) => exit?.(ctx, `"Node is being deleted" node="${nodeName}"`),
   });
@@ -111,7 +115,11 @@ class Proxier {
     this.#health = new HealthServer(sim, options.nodeName);
     this.#sim = sim;
     this.#settings = options.settings ?? { mode: 'iptables' };
-    this.#site = { nodeName: options.nodeName, nodeAddress: sim.machine.address, clusterCidr: options.clusterCidr ?? DEFAULT_CLUSTER_CIDR };
+    this.#site = {
+      nodeName: options.nodeName,
+      nodeAddress: sim.machine.address,
+      clusterCidr: options.clusterCidr ?? DEFAULT_CLUSTER_CIDR,
+    };
     this.#services = serviceInformer;
     this.#slices = sliceInformer;
     sliceInformer.addIndex('service', (slice) => serviceKeysOf(slice));
@@ -163,9 +171,12 @@ class Proxier {
     if (this.#begun) this.#schedule();
   }
 
-  /** Syncs at once if the last sync is a second old. Otherwise the sync waits, and includes all changes of that second. */
+  /**
+   * Syncs at once if the last sync is a second old. Otherwise the sync waits, and includes all changes of that second.
+   */
   #schedule(): void {
-    if (this.#syncing || this.#pending?.background === this.#cause.background || this.#pending?.background === false) return;
+    if (this.#syncing || this.#pending?.background === this.#cause.background || this.#pending?.background === false)
+      return;
     this.#pending?.timer.cancel();
     const delayUs = Math.max(0, this.#nextSyncUs - this.#sim.clock.nowUs);
     const { background } = this.#cause;
@@ -208,7 +219,9 @@ class Proxier {
   #block(key: string): ServiceBlock | undefined {
     const service = this.#services.get(key);
     if (service === undefined || !isProxied(service)) return undefined;
-    const slices = [...this.#slices.byIndex('service', key)].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+    const slices = [...this.#slices.byIndex('service', key)].sort((a, b) =>
+      a.metadata.name < b.metadata.name ? -1 : 1,
+    );
     return blockOf(service, slices, this.#site);
   }
 }

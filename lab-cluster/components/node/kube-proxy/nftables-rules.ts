@@ -1,5 +1,6 @@
 // kube-proxy's mode nftables: maps find the chain of a Service in one step, and a random number chooses its endpoint.
-// Models pkg/proxy/nftables/proxier.go. Simplified: the range of cluster IPs is fixed, and does not follow ServiceCIDR objects.
+// Models pkg/proxy/nftables/proxier.go. Simplified: the range of cluster IPs is fixed, and does not follow ServiceCIDR
+// objects.
 import type { Chain, Match, Rule, Ruleset, Target, Verdict, VerdictMap } from '../../../base/sim/netfilter.ts';
 import { base32 } from '../../../base/text/base32.ts';
 import { sha256 } from '../../../base/text/digest.ts';
@@ -50,7 +51,9 @@ function tablesOf(blocks: readonly ServiceBlock[]): Tables {
     emptyNodePorts: new Map(),
     firewalls: new Map(),
   };
-  const chains = blocks.flatMap(({ service, slices, site }) => portPlans(service, slices, site).flatMap((plan) => addPort(maps, plan)));
+  const chains = blocks.flatMap(({ service, slices, site }) =>
+    portPlans(service, slices, site).flatMap((plan) => addPort(maps, plan)),
+  );
   const clusterIps = new Set(blocks.flatMap(({ service }) => service.spec.clusterIP ?? []));
   const isFirewall = ({ name }: Chain): boolean => name.startsWith('firewall-');
   return {
@@ -75,7 +78,10 @@ function baseNat({ services, nodePorts }: Maps): readonly Chain[] {
     { name: 'PREROUTING', rules: [toServices] },
     { name: 'OUTPUT', rules: [toServices] },
     { name: 'POSTROUTING', rules: [{ matches: [], target: jump('masquerading') }] },
-    { name: 'mark-for-masquerade', rules: [{ matches: [], target: { kind: 'mark', value: MASQUERADE_MARK, mask: MASQUERADE_MARK } }] },
+    {
+      name: 'mark-for-masquerade',
+      rules: [{ matches: [], target: { kind: 'mark', value: MASQUERADE_MARK, mask: MASQUERADE_MARK } }],
+    },
     {
       name: 'masquerading',
       rules: [
@@ -104,7 +110,10 @@ function baseRaw({ firewalls }: Maps): readonly Chain[] {
   return [
     { name: 'PREROUTING', rules: [check] },
     { name: 'OUTPUT', rules: [check] },
-    { name: 'firewall-check', rules: [{ matches: [], target: lookup('firewall-ips', about, 'address-port', firewalls) }] },
+    {
+      name: 'firewall-check',
+      rules: [{ matches: [], target: lookup('firewall-ips', about, 'address-port', firewalls) }],
+    },
   ];
 }
 
@@ -132,7 +141,10 @@ function baseFilter({ emptyServices, emptyNodePorts }: Maps, clusterIps: Readonl
     {
       name: 'cluster-ips-check',
       rules: [
-        { matches: [{ kind: 'set', set: { name: 'cluster-ips', members: clusterIps }, side: 'dst' }, invalid], target: reject },
+        {
+          matches: [{ kind: 'set', set: { name: 'cluster-ips', members: clusterIps }, side: 'dst' }, invalid],
+          target: reject,
+        },
         rule({ destination: CLUSTER_IP_RANGE, comment: 'Drop traffic to unallocated ClusterIPs' }, drop),
       ],
     },
@@ -173,11 +185,15 @@ function addPort(maps: Maps, plan: PortPlan): readonly Chain[] {
   }
   if (nodePort > 0 && cluster.length > 0)
     maps.nodePorts.set(`${protocol} . ${nodePort}`, { ...serving(name, 'node port'), target: external });
-  if (nodePort > 0 && reachable.length === 0) maps.emptyNodePorts.set(`${protocol} . ${nodePort}`, none(plan.externalLocal));
+  if (nodePort > 0 && reachable.length === 0)
+    maps.emptyNodePorts.set(`${protocol} . ${nodePort}`, none(plan.externalLocal));
   if (plan.sourceRanges.length === 0 || plan.loadBalancerIps.length === 0) return chainsOf(plan, base);
   const firewall = `firewall-${base}`;
   for (const ip of plan.loadBalancerIps)
-    maps.firewalls.set(key(ip), { comment: `${name.text} accepts only clients in its loadBalancerSourceRanges`, target: goto(firewall) });
+    maps.firewalls.set(key(ip), {
+      comment: `${name.text} accepts only clients in its loadBalancerSourceRanges`,
+      target: goto(firewall),
+    });
   return [...chainsOf(plan, base), firewallChain(plan, firewall)];
 }
 
@@ -191,9 +207,14 @@ function chainsOf(plan: PortPlan, base: string): readonly Chain[] {
   if (cluster.length === 0) return [];
   const { usesCluster, usesLocal } = choicesOf(plan);
   const masquerade = rule({ destination: clusterIp, notSource: site.clusterCidr }, markForMasquerade);
-  const chains: Chain[] = usesCluster ? [{ name: `service-${base}`, rules: [masquerade, ...choice(plan, cluster)] }] : [];
+  const chains: Chain[] = usesCluster
+    ? [{ name: `service-${base}`, rules: [masquerade, ...choice(plan, cluster)] }]
+    : [];
   if (usesLocal) {
-    chains.push({ name: `local-${base}`, rules: [...(plan.internalLocal ? [masquerade] : []), ...choice(plan, local)] });
+    chains.push({
+      name: `local-${base}`,
+      rules: [...(plan.internalLocal ? [masquerade] : []), ...choice(plan, local)],
+    });
   }
   if (isExternal(plan)) chains.push(externalChain(plan, base));
   for (const endpoint of new Set([...(usesCluster ? cluster : []), ...(usesLocal ? local : [])]))
@@ -221,7 +242,9 @@ function externalChain({ externalLocal, local, site }: PortPlan, base: string): 
 function choice(plan: PortPlan, endpoints: readonly ProxyEndpoint[]): readonly Rule[] {
   const { affinitySeconds: seconds } = plan;
   const toEndpoint = (endpoint: ProxyEndpoint): Target => goto(endpointName(plan, endpoint));
-  const remembered = endpoints.map((endpoint) => rule({ recent: { list: affinityName(plan, endpoint), seconds } }, toEndpoint(endpoint)));
+  const remembered = endpoints.map((endpoint) =>
+    rule({ recent: { list: affinityName(plan, endpoint), seconds } }, toEndpoint(endpoint)),
+  );
   const verdicts = endpoints.map((endpoint) => ({ comment: endpoint.text, target: toEndpoint(endpoint) }));
   return [...(seconds > 0 ? remembered : []), { matches: [], target: { kind: 'choose', verdicts } }];
 }

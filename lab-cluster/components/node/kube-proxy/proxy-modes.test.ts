@@ -16,7 +16,12 @@ function block(spec: Partial<Service['spec']> = {}): ServiceBlock {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { ...meta, name: 'svc1' },
-    spec: { type: 'NodePort', clusterIP: '172.30.0.41', ports: [{ name: 'p80', port: 80, protocol: 'TCP', nodePort: 30_080 }], ...spec },
+    spec: {
+      type: 'NodePort',
+      clusterIP: '172.30.0.41',
+      ports: [{ name: 'p80', port: 80, protocol: 'TCP', nodePort: 30_080 }],
+      ...spec,
+    },
     status: { loadBalancer: {} },
   };
   const slice: EndpointSlice = {

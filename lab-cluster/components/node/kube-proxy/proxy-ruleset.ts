@@ -1,4 +1,5 @@
-// The complete rule set for one state of all Services. Nodes that see that state share it, and its chains are built on first use.
+// The complete rule set for one state of all Services. Nodes that see that state share it, and its chains are built on
+// first use.
 import type { Chain, Rule, Ruleset } from '../../../base/sim/netfilter.ts';
 import { baseFilterChains, baseNatChains, nodePortsRule } from './base-chains.ts';
 import { type ServiceBlock, isSameList } from './service-block.ts';
@@ -58,7 +59,9 @@ function chainMap(...groups: readonly (readonly Chain[])[]): ReadonlyMap<string,
 const MAX_CACHED = 16;
 let cachedRulesets: readonly ProxyRuleset[] = [];
 
-/** Returns one rule set for equal blocks, so that hundreds of nodes share it. The cache holds pure results, no state. */
+/**
+ * Returns one rule set for equal blocks, so that hundreds of nodes share it. The cache holds pure results, no state.
+ */
 export function rulesetOf(blocks: readonly ServiceBlock[]): ProxyRuleset {
   const known = cachedRulesets.find((ruleset) => isSameList(ruleset.blocks, blocks));
   if (known !== undefined) return known;

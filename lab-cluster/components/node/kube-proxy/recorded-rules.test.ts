@@ -24,8 +24,14 @@ function blocks(): readonly ServiceBlock[] {
     .filter(({ kind }) => kind === 'Service')
     .map((object) => {
       const service = { status: { loadBalancer: {} }, ...object } as Service;
-      const own = slices.filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service.metadata.name);
-      return new ServiceBlock(service, own, { nodeName: 'node-1', nodeAddress: '10.0.1.1', clusterCidr: '10.244.0.0/16' });
+      const own = slices.filter(
+        ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service.metadata.name,
+      );
+      return new ServiceBlock(service, own, {
+        nodeName: 'node-1',
+        nodeAddress: '10.0.1.1',
+        clusterCidr: '10.244.0.0/16',
+      });
     });
 }
 
@@ -65,7 +71,10 @@ test('writes the rules of iptables as the real kube-proxy does', () => {
 
 test('writes the rules of nftables as the real kube-proxy does', () => {
   // The recorded machine did not have the address of its node, so its set `nodeport-ips` was empty.
-  const expected = { ...nftablesParts(read('nft-list-ruleset.txt')), 'set nodeport-ips': expect.arrayContaining(['10.0.1.1']) };
+  const expected = {
+    ...nftablesParts(read('nft-list-ruleset.txt')),
+    'set nodeport-ips': expect.arrayContaining(['10.0.1.1']),
+  };
   expect(Object.keys(expected).length).toBeGreaterThan(40);
   expect(nftablesParts(nftText(new NftablesRuleset(blocks()), '10.0.1.1'))).toEqual(expected);
 });

@@ -12,13 +12,19 @@ const NO_BLOCK = {};
 /** By the old and the new block. Most nodes make the same change. */
 const differences = new WeakMap<object, WeakMap<object, Difference>>();
 
-export function recordRoutes(sim: Sim, name: string, old: ServiceBlock | undefined, next: ServiceBlock | undefined): void {
+export function recordRoutes(
+  sim: Sim,
+  name: string,
+  old: ServiceBlock | undefined,
+  next: ServiceBlock | undefined,
+): void {
   const { added, removed } = differenceOf(old, next);
   const atUs = sim.clock.nowUs;
   const newest = (uid: string) => findInPod(sim, uid, 'route', (route) => route.name === name);
   for (const uid of added) {
     const route = newest(uid);
-    if (route === undefined || route.untilUs !== undefined) recordInPod(sim, uid, { kind: 'route', name, atUs, untilUs: undefined });
+    if (route === undefined || route.untilUs !== undefined)
+      recordInPod(sim, uid, { kind: 'route', name, atUs, untilUs: undefined });
   }
   for (const uid of removed) {
     const route = newest(uid);
@@ -39,7 +45,10 @@ function differenceOf(old: ServiceBlock | undefined, next: ServiceBlock | undefi
   const known = byNext.get(next ?? NO_BLOCK);
   if (known !== undefined) return known;
   const [before, after] = [routedPods(old), routedPods(next)];
-  const difference = { added: [...after].filter((uid) => !before.has(uid)), removed: [...before].filter((uid) => !after.has(uid)) };
+  const difference = {
+    added: [...after].filter((uid) => !before.has(uid)),
+    removed: [...before].filter((uid) => !after.has(uid)),
+  };
   differences.set(old ?? NO_BLOCK, byNext.set(next ?? NO_BLOCK, difference));
   return difference;
 }

@@ -1,4 +1,5 @@
-// One Service with its EndpointSlices and packet rules. All kube-proxies share it, and the rules are computed on first use.
+// One Service with its EndpointSlices and packet rules. All kube-proxies share it, and the rules are computed on first
+// use.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';

@@ -18,7 +18,11 @@ export interface ProxyEndpoint {
 }
 
 /** The endpoints of one Service port, without duplicates, sorted by `text`. */
-export function endpointsOf(slices: readonly EndpointSlice[], portName: string, protocol: Protocol): readonly ProxyEndpoint[] {
+export function endpointsOf(
+  slices: readonly EndpointSlice[],
+  portName: string,
+  protocol: Protocol,
+): readonly ProxyEndpoint[] {
   const found = new Map<string, ProxyEndpoint>();
   for (const slice of slices) {
     if (slice.addressType !== 'IPv4') continue;
@@ -42,15 +46,19 @@ export function endpointsOf(slices: readonly EndpointSlice[], portName: string, 
 }
 
 /**
- * The endpoints for the traffic of a node: those with a hint for this node, else those with a hint for its zone, else all usable ones.
- * Hints count only if every ready endpoint has one.
+ * The endpoints for the traffic of a node: those with a hint for this node, else those with a hint for its zone, else
+ * all usable ones. Hints count only if every ready endpoint has one.
  */
 export function nearest(endpoints: readonly ProxyEndpoint[], nodeName: string, zone: string): readonly ProxyEndpoint[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready);
   return hinted(ready, 'forNodes', nodeName) ?? hinted(ready, 'forZones', zone) ?? usable(endpoints);
 }
 
-function hinted(ready: readonly ProxyEndpoint[], hints: 'forNodes' | 'forZones', name: string): readonly ProxyEndpoint[] | undefined {
+function hinted(
+  ready: readonly ProxyEndpoint[],
+  hints: 'forNodes' | 'forZones',
+  name: string,
+): readonly ProxyEndpoint[] | undefined {
   if (ready.some((endpoint) => endpoint[hints].length === 0)) return undefined;
   const chosen = ready.filter((endpoint) => endpoint[hints].includes(name));
   return chosen.length === 0 ? undefined : chosen;

@@ -35,17 +35,33 @@ function slice(...endpoints: readonly TestEndpoint[]): EndpointSlice {
     metadata: { ...meta, name: 'svc1-abc', namespace: 'ns1', labels: { 'kubernetes.io/service-name': 'svc1' } },
     addressType: 'IPv4',
     ports: [{ name: 'p80', port: 80, protocol: 'TCP' }],
-    endpoints: endpoints.map(({ ip, node = 'node-1', conditions = { ready: true } }) => ({ addresses: [ip], nodeName: node, conditions })),
+    endpoints: endpoints.map(({ ip, node = 'node-1', conditions = { ready: true } }) => ({
+      addresses: [ip],
+      nodeName: node,
+      conditions,
+    })),
   };
 }
 
-function rules(spec: Partial<ServiceSpec>, endpoints: readonly TestEndpoint[], ingress: readonly string[] = []): ProxyRuleset {
+function rules(
+  spec: Partial<ServiceSpec>,
+  endpoints: readonly TestEndpoint[],
+  ingress: readonly string[] = [],
+): ProxyRuleset {
   return new ProxyRuleset([new ServiceBlock(service(spec, ingress), [slice(...endpoints)], site)]);
 }
 
-/** Returns the endpoint that a packet reaches, or the verdict that stops it. Packets to the node's own address pass INPUT. */
+/**
+ * Returns the endpoint that a packet reaches, or the verdict that stops it. Packets to the node's own address pass
+ * INPUT.
+ */
 function send(ruleset: ProxyRuleset, part: Partial<Packet>, ...draws: number[]): string {
-  const host: RuleHost = { isLocal: (a) => a === '10.0.1.1', state: 'NEW', outgoingAddress: '10.0.1.1', draw: () => draws.shift() ?? 0 };
+  const host: RuleHost = {
+    isLocal: (a) => a === '10.0.1.1',
+    state: 'NEW',
+    outgoingAddress: '10.0.1.1',
+    draw: () => draws.shift() ?? 0,
+  };
   const packet: Packet = {
     protocol: 'tcp',
     source: '203.0.113.7',
@@ -87,7 +103,10 @@ test('gives each endpoint the same share of the traffic', async () => {
 
 describe('a packet', () => {
   const two = [{ ip: '10.244.1.2' }, { ip: '10.244.2.2', node: 'node-2' }];
-  const lb: Partial<ServiceSpec> = { type: 'LoadBalancer', ports: [{ name: 'p80', port: 80, protocol: 'TCP', nodePort: 30080 }] };
+  const lb: Partial<ServiceSpec> = {
+    type: 'LoadBalancer',
+    ports: [{ name: 'p80', port: 80, protocol: 'TCP', nodePort: 30080 }],
+  };
   const nodePort = { destination: '10.0.1.1', destinationPort: 30080 };
 
   test('from a pod to the ClusterIP keeps its source', () => {
@@ -116,7 +135,9 @@ describe('a packet', () => {
     expect(send(rules({}, [ending, { ip: '10.244.2.2' }]), { source: '10.244.1.9' })).toBe('10.244.2.2:80');
   });
   test('never goes to an endpoint that is not ready', () => {
-    expect(send(rules({}, [{ ip: '10.244.1.2', conditions: { ready: false } }]), { source: '10.244.1.9' })).toBe('reject');
+    expect(send(rules({}, [{ ip: '10.244.1.2', conditions: { ready: false } }]), { source: '10.244.1.9' })).toBe(
+      'reject',
+    );
   });
   test('stays on the node with externalTrafficPolicy Local, and keeps its source', () => {
     const local = { ...lb, externalTrafficPolicy: 'Local' } as const;
@@ -125,7 +146,9 @@ describe('a packet', () => {
   test('is dropped with externalTrafficPolicy Local where no endpoint is on the node', () => {
     const local = { ...lb, externalTrafficPolicy: 'Local' } as const;
     expect(send(rules(local, [{ ip: '10.244.2.2', node: 'node-2' }]), nodePort)).toBe('drop');
-    expect(send(rules(local, [{ ip: '10.244.2.2', node: 'node-2' }]), { ...nodePort, source: '10.244.1.9' })).toBe('10.244.2.2:80');
+    expect(send(rules(local, [{ ip: '10.244.2.2', node: 'node-2' }]), { ...nodePort, source: '10.244.1.9' })).toBe(
+      '10.244.2.2:80',
+    );
   });
   test('is dropped when its source is not among loadBalancerSourceRanges', () => {
     const guarded = rules({ ...lb, loadBalancerSourceRanges: ['192.0.2.0/24'] }, two, ['198.51.100.20']);

@@ -48,7 +48,15 @@ type Draft = { [Part in keyof ServiceRules]: ServiceRules[Part][number][] };
 
 // Simplified: node ports answer on every address of the node.
 export function serviceRules(service: Service, slices: readonly EndpointSlice[], site: RuleSite): ServiceRules {
-  const draft: Draft = { portals: [], nodePorts: [], natChains: [], rejected: [], externallyRejected: [], firewall: [], healthChecks: [] };
+  const draft: Draft = {
+    portals: [],
+    nodePorts: [],
+    natChains: [],
+    rejected: [],
+    externallyRejected: [],
+    firewall: [],
+    healthChecks: [],
+  };
   for (const plan of portPlans(service, slices, site)) addPort(draft, plan);
   const { healthCheckNodePort = 0 } = service.spec;
   if (healthCheckNodePort > 0) {
@@ -93,11 +101,14 @@ function portPlan(service: Service, port: ServicePort, slices: readonly Endpoint
     port: port.port,
     nodePort: port.nodePort ?? 0,
     externalIps: spec.externalIPs ?? [],
-    loadBalancerIps: ingress.flatMap(({ ip, ipMode }) => (ip === undefined || ip === '' || ipMode === 'Proxy' ? [] : [ip])),
+    loadBalancerIps: ingress.flatMap(({ ip, ipMode }) =>
+      ip === undefined || ip === '' || ipMode === 'Proxy' ? [] : [ip],
+    ),
     sourceRanges: (spec.loadBalancerSourceRanges ?? []).map((range) => range.trim()),
     internalLocal: spec.internalTrafficPolicy === 'Local',
     externalLocal: spec.externalTrafficPolicy === 'Local',
-    affinitySeconds: spec.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800) : 0,
+    affinitySeconds:
+      spec.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800) : 0,
     cluster: nearest(endpoints, site.nodeName, site.zone ?? ''),
     local: usable(endpoints.filter((endpoint) => endpoint.nodeName === site.nodeName)),
     site,
@@ -123,8 +134,13 @@ function addPort(draft: Draft, plan: PortPlan): void {
   addBackends(draft, plan);
 }
 
-/** Without endpoints, packets are rejected. If other nodes have endpoints, packets are dropped, because those nodes may serve them. */
-function refusal(plan: PortPlan): readonly ['no endpoints', typeof reject] | readonly ['no local endpoints', typeof drop] {
+/**
+ * Without endpoints, packets are rejected. If other nodes have endpoints, packets are dropped, because those nodes may
+ * serve them.
+ */
+function refusal(
+  plan: PortPlan,
+): readonly ['no endpoints', typeof reject] | readonly ['no local endpoints', typeof drop] {
   return plan.cluster.length === 0 ? ['no endpoints', reject] : ['no local endpoints', drop];
 }
 
@@ -140,11 +156,15 @@ function addExternal(draft: Draft, plan: PortPlan): void {
   if (captured) {
     for (const ip of plan.externalIps) draft.portals.push(rule({ ...serving(name, 'external IP'), ...at(ip) }, target));
     for (const ip of plan.loadBalancerIps) {
-      draft.portals.push(rule({ ...serving(name, 'loadbalancer IP'), ...at(ip) }, restricted ? jump(firewallChain(name)) : target));
+      draft.portals.push(
+        rule({ ...serving(name, 'loadbalancer IP'), ...at(ip) }, restricted ? jump(firewallChain(name)) : target),
+      );
     }
     if (plan.nodePort > 0) {
       const toPort = { ...serving(name, 'node port'), protocol, port: plan.nodePort } as const;
-      draft.nodePorts.push(rule({ ...toPort, destination: '127.0.0.0/8', counter: 'localhost_nps_accepted_pkts' }, target));
+      draft.nodePorts.push(
+        rule({ ...toPort, destination: '127.0.0.0/8', counter: 'localhost_nps_accepted_pkts' }, target),
+      );
       draft.nodePorts.push(rule(toPort, target));
     }
     addExternalChain(draft, plan);
@@ -153,8 +173,10 @@ function addExternal(draft: Draft, plan: PortPlan): void {
   if (reachable) return;
   const [why, refused] = refusal(plan);
   const unserved = serving(name, why);
-  for (const ip of [...plan.externalIps, ...plan.loadBalancerIps]) draft.externallyRejected.push(rule({ ...unserved, ...at(ip) }, refused));
-  if (plan.nodePort > 0) draft.externallyRejected.push(rule({ ...unserved, local: 'dst', protocol, port: plan.nodePort }, refused));
+  for (const ip of [...plan.externalIps, ...plan.loadBalancerIps])
+    draft.externallyRejected.push(rule({ ...unserved, ...at(ip) }, refused));
+  if (plan.nodePort > 0)
+    draft.externallyRejected.push(rule({ ...unserved, local: 'dst', protocol, port: plan.nodePort }, refused));
 }
 
 function addExternalChain(draft: Draft, plan: PortPlan): void {
@@ -187,9 +209,13 @@ function addFirewall(draft: Draft, plan: PortPlan): void {
   }
 }
 
-/** A node in the ranges may also use the load balancer's address as its source, because the kernel sends such packets to itself. */
+/**
+ * A node in the ranges may also use the load balancer's address as its source, because the kernel sends such packets to
+ * itself.
+ */
 export function allowedSources({ sourceRanges, loadBalancerIps, site }: PortPlan): readonly string[] {
-  const hasNode = site.nodeAddress !== undefined && sourceRanges.some((range) => isInRange(site.nodeAddress ?? '', range));
+  const hasNode =
+    site.nodeAddress !== undefined && sourceRanges.some((range) => isInRange(site.nodeAddress ?? '', range));
   return hasNode ? [...sourceRanges, ...loadBalancerIps] : sourceRanges;
 }
 
@@ -213,8 +239,8 @@ function addBackends(draft: Draft, plan: PortPlan): void {
 }
 
 /**
- * Gives each endpoint the same share. The kernel tries the rules in order. So the first of n rules matches with the probability 1/n,
- * the second with 1/(n − 1), and the last always matches.
+ * Gives each endpoint the same share. The kernel tries the rules in order. So the first of n rules matches with the
+ * probability 1/n, the second with 1/(n − 1), and the last always matches.
  */
 function balancer(plan: PortPlan, chain: string, endpoints: readonly ProxyEndpoint[], internal: boolean): Chain {
   const { name, protocol, clusterIp, port, site } = plan;
@@ -227,12 +253,21 @@ function balancer(plan: PortPlan, chain: string, endpoints: readonly ProxyEndpoi
   if (plan.affinitySeconds > 0) {
     for (const { text } of endpoints) {
       const list = endpointChain(name, text);
-      rules.push(rule({ comment: `${name.text} -> ${text}`, purpose, recent: { list, seconds: plan.affinitySeconds } }, jump(list)));
+      rules.push(
+        rule(
+          { comment: `${name.text} -> ${text}`, purpose, recent: { list, seconds: plan.affinitySeconds } },
+          jump(list),
+        ),
+      );
     }
   }
   endpoints.forEach((endpoint, index) => {
     const left = endpoints.length - index;
-    const where: Where = { comment: `${name.text} -> ${endpoint.text}`, purpose, ...(left > 1 ? { probability: 1 / left } : {}) };
+    const where: Where = {
+      comment: `${name.text} -> ${endpoint.text}`,
+      purpose,
+      ...(left > 1 ? { probability: 1 / left } : {}),
+    };
     rules.push(rule(where, jump(endpointChain(name, endpoint.text))));
   });
   return { name: chain, rules };
@@ -247,7 +282,10 @@ function backend(plan: PortPlan, endpoint: ProxyEndpoint): Chain {
     name: chain,
     rules: [
       rule({ source: endpoint.address, comment: name.text }, markForMasquerade),
-      rule({ comment: name.text, ...recent, protocol }, { kind: 'dnat', address: endpoint.address, port: endpoint.port }),
+      rule(
+        { comment: name.text, ...recent, protocol },
+        { kind: 'dnat', address: endpoint.address, port: endpoint.port },
+      ),
     ],
   };
 }

@@ -74,7 +74,9 @@ export function planProxy(argv: readonly string[], readFile: ReadFile, ofImage: 
 
 function readConfiguration(readFile: ReadFile, path: string, release: Release): Decoded | string {
   const text = readFile(path);
-  return text === undefined ? `open ${path}: no such file or directory` : decodeConfiguration(kubeProxyFormat, text, release);
+  return text === undefined
+    ? `open ${path}: no such file or directory`
+    : decodeConfiguration(kubeProxyFormat, text, release);
 }
 
 function fieldsOfFlags(flags: Flags): Decoded {
@@ -96,16 +98,22 @@ function textAt(fields: Fields, path: string): string {
 function* problemsOf(fields: Fields, release: Release): Iterable<string> {
   const invalid = (field: string, value: unknown, rule: string): string =>
     `KubeProxyConfiguration.${field}: Invalid value: ${JSON.stringify(value)}: ${rule}`;
-  const [mode = '', scheduler = '', address = ''] = ['mode', 'ipvs.scheduler', 'bindAddress'].map((path) => textAt(fields, path));
+  const [mode = '', scheduler = '', address = ''] = ['mode', 'ipvs.scheduler', 'bindAddress'].map((path) =>
+    textAt(fields, path),
+  );
   const bit = Number(fieldAt(fields, 'iptables.masqueradeBit') ?? 0);
-  if (bit < 0 || bit > 31) yield invalid('KubeProxyIPTablesConfiguration.MasqueradeBit', bit, 'must be within the range [0, 31]');
+  if (bit < 0 || bit > 31)
+    yield invalid('KubeProxyIPTablesConfiguration.MasqueradeBit', bit, 'must be within the range [0, 31]');
   const minimum = Number(fieldAt(fields, 'conntrack.min') ?? 0);
   if (minimum < 0)
-    yield invalid('KubeProxyLinuxConfiguration.KubeProxyConntrackConfiguration.Min', minimum, 'must be greater than or equal to 0');
-  const [period, pause] = ['syncPeriod', 'minSyncPeriod'].map((name) => textAt(fields, `${mode || 'iptables'}.${name}`)) as [
-    string,
-    string,
-  ];
+    yield invalid(
+      'KubeProxyLinuxConfiguration.KubeProxyConntrackConfiguration.Min',
+      minimum,
+      'must be greater than or equal to 0',
+    );
+  const [period, pause] = ['syncPeriod', 'minSyncPeriod'].map((name) =>
+    textAt(fields, `${mode || 'iptables'}.${name}`),
+  ) as [string, string];
   if (Number(parseDurationMs(pause)) > (Number(parseDurationMs(period)) || DEFAULT_SYNC_MS))
     yield invalid('SyncPeriod', pause, 'must be greater than or equal to KubeProxyConfiguration.MinSyncPeriod');
   const local = textAt(fields, 'detectLocalMode');
@@ -135,7 +143,8 @@ function* problemsOf(fields: Fields, release: Release): Iterable<string> {
     if (Number(port) > MAX_PORT) yield invalid(name, port, 'must be a valid port');
   }
   for (const [index, range] of ((fieldAt(fields, 'nodePortAddresses') ?? []) as readonly string[]).entries())
-    if (range !== 'primary' && parseCidr(range) === undefined) yield invalid(`NodePortAddresses[${index}]`, range, 'must be a valid CIDR');
+    if (range !== 'primary' && parseCidr(range) === undefined)
+      yield invalid(`NodePortAddresses[${index}]`, range, 'must be a valid CIDR');
   const rule = 'must be a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)';
   for (const [index, range] of (textAt(fields, 'clusterCIDR').match(/[^,]+/g) ?? []).entries())
     if (parseCidr(range) === undefined) yield invalid(`DetectLocalConfiguration.ClusterCIDRs[${index}]`, range, rule);

@@ -12,11 +12,20 @@ const begin = (settings: ProxySettings = { mode: 'iptables' }) =>
   new ControlPlaneStory((sim, transport) => startKubeProxy(sim, { nodeName: 'node-1', transport, settings }));
 const story = defineStories(import.meta.dirname, begin);
 const service = (spec: object = {}) => ({ spec: { clusterIP: '10.96.0.50', ports: [{ port: 80 }], ...spec } });
-const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 30099, ports: [{ port: 80, nodePort: 30080 }] };
+const local = {
+  type: 'LoadBalancer',
+  externalTrafficPolicy: 'Local',
+  healthCheckNodePort: 30099,
+  ports: [{ port: 80, nodePort: 30080 }],
+};
 
 /** Endpoints with odd numbers are on node-1. */
 function serve(s: ControlPlaneStory, numbers: number[], more: object = {}): void {
-  const endpoints = numbers.map((number) => ({ addresses: [`10.244.0.${number}`], nodeName: `node-${2 - (number % 2)}`, ...more }));
+  const endpoints = numbers.map((number) => ({
+    addresses: [`10.244.0.${number}`],
+    nodeName: `node-${2 - (number % 2)}`,
+    ...more,
+  }));
   s.step(`the endpoints are ${numbers.join()} ${JSON.stringify(more)}`, () => {
     const metadata = { labels: { 'kubernetes.io/service-name': 'web' } };
     if (s.has('endpointslices/web')) s.patch('endpointslices/web', { endpoints });
@@ -56,13 +65,17 @@ test('in the mode ipvs, each address of a Service is a virtual server, whose end
     [...(s.lab.controlPlane.kernel.get(NETFILTER_SLOT) as IpvsRuleset).ipvs.virtualServers.values()]
       .filter((server) => server.service.includes('web'))
       .map(
-        (server) => `${server.address}:${server.port} ${server.scheduler} ${server.servers.map(({ address }) => address.at(-1)).join()}`,
+        (server) =>
+          `${server.address}:${server.port} ${server.scheduler} ${server.servers.map(({ address }) => address.at(-1)).join()}`,
       );
   s.create('services/web', service({ ...local, externalIPs: ['192.0.2.1'] }));
   s.setStatus('services/web', { loadBalancer: { ingress: [{ ip: '198.51.100.1' }] } });
   serve(s, [1, 2]);
   expect(servers()).toEqual(['10.96.0.50:80 lc 1,2', '192.0.2.1:80 lc 1', '198.51.100.1:80 lc 1', ':30080 lc 1']);
-  const endpoints = [1, 2].map((number) => ({ addresses: [`10.244.0.${number}`], hints: { forZones: [{ name: `z${number}` }] } }));
+  const endpoints = [1, 2].map((number) => ({
+    addresses: [`10.244.0.${number}`],
+    hints: { forZones: [{ name: `z${number}` }] },
+  }));
   s.patch('endpointslices/web', { endpoints });
   s.addNode('node-1', { labels: { 'topology.kubernetes.io/zone': 'z2' } });
   s.wait(1);

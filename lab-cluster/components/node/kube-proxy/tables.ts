@@ -16,7 +16,9 @@ export const kubeProxyFlags = defineSettings({
     log-text-split-stream:bool logging-format machine-id-file masquerade-all:bool master metrics-bind-address nodeport-addresses:strings
     oom-score-adj:int32 pod-bridge-interface pod-interface-name-prefix profiling:bool show-hidden-metrics-for-version v:uint vmodule
     write-config-to`,
-  remarks: () => ({ config: 'With it, kube-proxy ignores the flags that have a field in the file, except --hostname-override.' }),
+  remarks: () => ({
+    config: 'With it, kube-proxy ignores the flags that have a field in the file, except --hostname-override.',
+  }),
 });
 
 export const kubeProxyFields = defineSettings({

@@ -11,10 +11,16 @@ const MESSAGE = 'Pod was active on the node longer than the specified deadline';
 test('a pod past its deadline is stopped and fails, also if its deadline was set later', () => {
   const cluster = bootedCluster();
   const run = (seconds: number): void => cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
-  const statusOf = (name: string): Pod['status'] | undefined => (cluster.objectAt(`pods/default/${name}`) as Pod | undefined)?.status;
+  const statusOf = (name: string): Pod['status'] | undefined =>
+    (cluster.objectAt(`pods/default/${name}`) as Pod | undefined)?.status;
   const create = (name: string, spec: object): void => {
     const containers = [{ name: 'c', image: 'busybox', command: ['sleep', '1d'] }];
-    const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { terminationGracePeriodSeconds: 4, ...spec, containers } };
+    const body = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name },
+      spec: { terminationGracePeriodSeconds: 4, ...spec, containers },
+    };
     cluster.apply({ type: 'api', request: { method: 'POST', path: PODS, body, user } });
   };
   create('short', { activeDeadlineSeconds: 10 });
@@ -29,15 +35,23 @@ test('a pod past its deadline is stopped and fails, also if its deadline was set
   run(7);
   // The phase is final only when all containers have ended.
   expect(statusOf('short')).toMatchObject({ phase: 'Running', containerStatuses: [{ state: { running: {} } }] });
-  expect(statusOf('short')?.conditions).toContainEqual(expect.objectContaining({ type: 'Ready', status: 'False', reason: 'PodFailed' }));
+  expect(statusOf('short')?.conditions).toContainEqual(
+    expect.objectContaining({ type: 'Ready', status: 'False', reason: 'PodFailed' }),
+  );
   run(6);
-  const failed = { phase: 'Failed', reason: 'DeadlineExceeded', message: MESSAGE, containerStatuses: [{ restartCount: 0 }] };
+  const failed = {
+    phase: 'Failed',
+    reason: 'DeadlineExceeded',
+    message: MESSAGE,
+    containerStatuses: [{ restartCount: 0 }],
+  };
   expect(statusOf('short')).toMatchObject(failed);
   expect(statusOf('changed')?.phase).toBe('Running');
   run(12);
   expect(statusOf('changed')).toMatchObject(failed);
   expect(statusOf('free')?.phase).toBe('Running');
-  const { items } = cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events', user }).body as unknown as {
+  const { items } = cluster.read({ method: 'GET', path: '/api/v1/namespaces/default/events', user })
+    .body as unknown as {
     items: KubeEvent[];
   };
   const late = items.filter(({ reason }) => reason === 'DeadlineExceeded');

@@ -14,7 +14,11 @@ const PRECISION_US = 1_000_000;
 const AWAITED_US = 60_000_000;
 
 /** Undefined if the pod has no deadline, or has not started. */
-function deadlineOf({ spec: { activeDeadlineSeconds } }: Pod, { startTime }: PodStatus, { calendar }: Now): Micros | undefined {
+function deadlineOf(
+  { spec: { activeDeadlineSeconds } }: Pod,
+  { startTime }: PodStatus,
+  { calendar }: Now,
+): Micros | undefined {
   if (activeDeadlineSeconds === undefined || startTime === undefined) return undefined;
   return calendar.instantOf(startTime) + activeDeadlineSeconds * 1_000_000 + PRECISION_US;
 }

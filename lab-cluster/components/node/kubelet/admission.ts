@@ -15,7 +15,8 @@ import type { Refusal } from './refusals.ts';
 const OTHER_LABELS = failed('NodeAffinity', "didn't match Pod's node affinity/selector");
 
 export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | undefined {
-  const refusal = kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(kubelet, worker.pod);
+  const refusal =
+    kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(kubelet, worker.pod);
   return (
     refusal ??
     otherSystem(worker.pod) ??
@@ -26,8 +27,8 @@ export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | u
 }
 
 /**
- * For a pod that the kubelet finds at its start: it must still match the node's labels, whatever IgnoredDuringExecution says.
- * Returns whether the pod must now stop. Simplified: upstream repeats the other checks too.
+ * For a pod that the kubelet finds at its start: it must still match the node's labels, whatever IgnoredDuringExecution
+ * says. Returns whether the pod must now stop. Simplified: upstream repeats the other checks too.
  */
 export function rejectIfRelabelled({ node, recorder }: Kubelet, worker: PodWorker, ctx: Context): boolean {
   if (node === undefined || !worker.admitted || worker.isStatic || mustStop(worker)) return false;
@@ -46,7 +47,10 @@ function missingFeature({ release }: Kubelet, { spec }: Pod): Refusal | undefine
     (feature) => release.has('NodeDeclaredFeatures') && !declaredFeaturesOf(release).includes(feature),
   );
   if (missing.length === 0) return undefined;
-  return { reason: 'PodFeatureUnsupported', message: `Pod requires node features that are not available: ${missing.join(', ')}` };
+  return {
+    reason: 'PodFeatureUnsupported',
+    message: `Pod requires node features that are not available: ${missing.join(', ')}`,
+  };
 }
 
 function otherSystem({ metadata, spec }: Pod): Refusal | undefined {
@@ -61,13 +65,16 @@ function otherSystem({ metadata, spec }: Pod): Refusal | undefined {
 /** Simplified: checks only new pods that name their node themselves. Upstream also repeats the scheduler's checks. */
 function misplaced({ node, workers }: Kubelet, worker: PodWorker): Refusal | undefined {
   const { pod } = worker;
-  if (node === undefined || worker.isStatic || pod.status.conditions?.some(({ type }) => type === 'PodScheduled')) return undefined;
+  if (node === undefined || worker.isStatic || pod.status.conditions?.some(({ type }) => type === 'PodScheduled'))
+    return undefined;
   if (!mayRunOn(pod.spec, node.metadata)) return OTHER_LABELS;
   const isUsedBy = (other: PodWorker, port: HostPort): boolean =>
     other.admitted && other.stage !== 'stopped' && hostPortsOf(other.pod).some((used) => collide(port, used));
   if (hostPortsOf(pod).some((port) => [...workers.values()].some((other) => isUsedBy(other, port))))
     return failed('NodePorts', "didn't have free ports for the requested pod ports");
-  const evicts = node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && !toleratesAny(pod.spec.tolerations ?? [], taint));
+  const evicts = node.spec.taints?.some(
+    (taint) => taint.effect === 'NoExecute' && !toleratesAny(pod.spec.tolerations ?? [], taint),
+  );
   return evicts === true ? failed('TaintToleration', "had taints that the pod didn't tolerate") : undefined;
 }
 
@@ -89,7 +96,9 @@ function forbiddenSysctl({ settings, release }: Kubelet, { spec }: Pod): Refusal
   const isAllowed = (name: string): boolean =>
     SAFE_SYSCTLS.has(name) ||
     (TCP_TUNING_SYSCTLS.includes(name) && release.has('TcpTuningSysctlsAreSafe')) ||
-    settings.allowedUnsafeSysctls.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
+    settings.allowedUnsafeSysctls.some((pattern) =>
+      pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
+    );
   const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !isAllowed(name.replaceAll('/', '.')));
   return forbidden && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${forbidden.name}" not allowlisted` };
 }
@@ -97,9 +106,13 @@ function forbiddenSysctl({ settings, release }: Kubelet, { spec }: Pod): Refusal
 /** A node with SELinux has no AppArmor. Models pkg/security/apparmor/validate.go. */
 function appArmorMissing({ sim }: Kubelet, { spec }: Pod): Refusal | undefined {
   if (runtimeOf(sim.machine).securityModule === 'AppArmor') return undefined;
-  const contexts = [spec, ...(spec.initContainers ?? []), ...spec.containers].map(({ securityContext }) => securityContext);
+  const contexts = [spec, ...(spec.initContainers ?? []), ...spec.containers].map(
+    ({ securityContext }) => securityContext,
+  );
   const needsIt = contexts.some((context) => (context?.appArmorProfile?.type ?? 'Unconfined') !== 'Unconfined');
-  return needsIt ? { reason: 'AppArmor', message: 'Cannot enforce AppArmor: AppArmor is not enabled on the host' } : undefined;
+  return needsIt
+    ? { reason: 'AppArmor', message: 'Cannot enforce AppArmor: AppArmor is not enabled on the host' }
+    : undefined;
 }
 
 /** Whether the other pods of the node leave too little for a version of the worker's pod. */

@@ -4,7 +4,10 @@ import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Fields } from '../component-configuration.ts';
 import type { KubeletConfiguration } from './settings.ts';
 
-/** Simplified: these settings have no effect. Their defaults are the same in each release, and the newest settings have none. */
+/**
+ * Simplified: these settings have no effect. Their defaults are the same in each release, and the newest settings have
+ * none.
+ */
 const OTHER_DEFAULTS: Fields = {
   authentication: { webhook: { enabled: true, cacheTTL: '2m0s' } },
   authorization: { webhook: { cacheAuthorizedTTL: '5m0s', cacheUnauthorizedTTL: '30s' } },

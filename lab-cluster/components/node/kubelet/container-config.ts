@@ -72,7 +72,11 @@ function variablesOf(env: ReadonlyMap<string, string>): ContainerConfig['env'] {
 }
 
 function hasOwnNetwork({ spec: { containers, initContainers = [], hostNetwork } }: Pod): boolean {
-  return containers.length === 1 && hostNetwork !== true && !initContainers.some(({ restartPolicy }) => restartPolicy === 'Always');
+  return (
+    containers.length === 1 &&
+    hostNetwork !== true &&
+    !initContainers.some(({ restartPolicy }) => restartPolicy === 'Always')
+  );
 }
 
 export function containerResources({ resources: { limits, requests } = {} }: Container): ContainerResources {
@@ -92,7 +96,10 @@ function cpuShares(request: string | undefined): number {
   return Math.max(2, Math.floor((milliValue(request) * 1024) / 1000));
 }
 
-/** Simplified: `mountPropagation` has no effect, because programs cannot mount file systems, even in a privileged container. */
+/**
+ * Simplified: `mountPropagation` has no effect, because programs cannot mount file systems, even in a privileged
+ * container.
+ */
 function mountOf(
   { spec }: Pod,
   { name, mountPath, subPath, subPathExpr, readOnly }: VolumeMount,
@@ -110,24 +117,40 @@ function mountOf(
 }
 
 /** The container's settings override those of the pod. */
-function userOf({ spec }: Pod, { securityContext: own }: Container, volumeGroups: readonly number[]): CriUser | undefined {
+function userOf(
+  { spec }: Pod,
+  { securityContext: own }: Container,
+  volumeGroups: readonly number[],
+): CriUser | undefined {
   const { securityContext: common } = spec;
   const uid = own?.runAsUser ?? common?.runAsUser;
   const gid = own?.runAsGroup ?? common?.runAsGroup;
-  const groups = [...(common?.supplementalGroups ?? []), ...(common?.fsGroup === undefined ? [] : [common.fsGroup]), ...volumeGroups];
+  const groups = [
+    ...(common?.supplementalGroups ?? []),
+    ...(common?.fsGroup === undefined ? [] : [common.fsGroup]),
+    ...volumeGroups,
+  ];
   const isOnlyInTheseGroups = common?.supplementalGroupsPolicy === 'Strict';
   if (uid === undefined && gid === undefined && groups.length === 0 && !isOnlyInTheseGroups) return undefined;
   return { groups, isOnlyInTheseGroups, ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }) };
 }
 
 /** Simplified: an image whose user is unknown passes runAsNonRoot, with the user `nonroot` of distroless images. */
-export function assumedUser({ spec }: Pod, { securityContext }: Container, image: CriImage): Pick<ContainerConfig, 'assumedUid'> {
+export function assumedUser(
+  { spec }: Pod,
+  { securityContext }: Container,
+  image: CriImage,
+): Pick<ContainerConfig, 'assumedUid'> {
   const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...securityContext };
   return runAsNonRoot === true && (runAsUser ?? image.uid) === undefined ? { assumedUid: 65_532 } : {};
 }
 
 /** Returns an error if the container would run as root although its pod forbids it. Models verifyRunAsNonRoot. */
-export function rootProblem(pod: Pod, container: Container, image: CriImage): Pick<StartFailure, 'message' | 'refusedUser'> | undefined {
+export function rootProblem(
+  pod: Pod,
+  container: Container,
+  image: CriImage,
+): Pick<StartFailure, 'message' | 'refusedUser'> | undefined {
   const { securityContext: own } = container;
   const { securityContext: common } = pod.spec;
   if ((own?.runAsNonRoot ?? common?.runAsNonRoot) !== true) return undefined;
@@ -135,8 +158,11 @@ export function rootProblem(pod: Pod, container: Container, image: CriImage): Pi
   if (uid === undefined ? image.uid !== 0 && image.userName === undefined : uid !== 0) return undefined;
   const { name, namespace = '', uid: podUid } = pod.metadata;
   const ofImage =
-    image.userName === undefined ? 'will run as root' : `has non-numeric user (${image.userName}), cannot verify user is non-root`;
-  const why = uid === 0 ? "container's runAsUser breaks non-root policy" : `container has runAsNonRoot and image ${ofImage}`;
+    image.userName === undefined
+      ? 'will run as root'
+      : `has non-numeric user (${image.userName}), cannot verify user is non-root`;
+  const why =
+    uid === 0 ? "container's runAsUser breaks non-root policy" : `container has runAsNonRoot and image ${ofImage}`;
   const refusedUser = uid === 0 ? 'runAsUser' : image.userName === undefined ? 'root' : 'name';
   return { refusedUser, message: `${why} (pod: "${name}_${namespace}(${podUid})", container: ${container.name})` };
 }

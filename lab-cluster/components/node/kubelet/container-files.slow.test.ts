@@ -1,4 +1,5 @@
-// Tests the files of containers in a whole cluster: volumes, the files that Kubernetes writes, and the rights of the container's user.
+// Tests the files of containers in a whole cluster: volumes, the files that Kubernetes writes, and the rights of the
+// container's user.
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../index.ts';
@@ -8,9 +9,12 @@ const NAMESPACE = '/api/v1/namespaces/default';
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 function send(cluster: Cluster, method: 'POST' | 'PUT' | 'DELETE', path: string, body: object): void {
-  cluster.apply({ type: 'api', request: { method, path: `${NAMESPACE}/${path}`, body: { apiVersion: 'v1', ...body }, user } }, (output) => {
-    if (output.type === 'api') expect(output.response.code).toBeLessThan(300);
-  });
+  cluster.apply(
+    { type: 'api', request: { method, path: `${NAMESPACE}/${path}`, body: { apiVersion: 'v1', ...body }, user } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code).toBeLessThan(300);
+    },
+  );
 }
 
 function run(cluster: Cluster, seconds: number): void {
@@ -26,15 +30,22 @@ interface PodParts {
 /** Creates a pod whose container runs the script. */
 function createPod(cluster: Cluster, name: string, script: string, { container, spec, metadata }: PodParts = {}): void {
   const containers = [{ name: 'c', image: 'busybox', command: ['sh', '-c', script], ...container }];
-  send(cluster, 'POST', 'pods', { kind: 'Pod', metadata: { name, ...metadata }, spec: { restartPolicy: 'Never', containers, ...spec } });
+  send(cluster, 'POST', 'pods', {
+    kind: 'Pod',
+    metadata: { name, ...metadata },
+    spec: { restartPolicy: 'Never', containers, ...spec },
+  });
 }
 
 function logOf(cluster: Cluster, name: string, container?: string): string {
   let text = '';
   const query = container === undefined ? {} : { container };
-  cluster.apply({ type: 'api', request: { method: 'GET', path: `${NAMESPACE}/pods/${name}/log`, query, user } }, (output) => {
-    if (output.type === 'api') text = output.response.raw?.text ?? JSON.stringify(output.response.body);
-  });
+  cluster.apply(
+    { type: 'api', request: { method: 'GET', path: `${NAMESPACE}/pods/${name}/log`, query, user } },
+    (output) => {
+      if (output.type === 'api') text = output.response.raw?.text ?? JSON.stringify(output.response.body);
+    },
+  );
   run(cluster, 1);
   return text;
 }
@@ -85,7 +96,10 @@ describe('a container has', () => {
       { name: 'v', mountPath: '/one', subPath: 'app.conf' },
     ];
     const script = 'until grep red /v/app.conf; do sleep 1; done; cat /one';
-    createPod(cluster, 'p', script, { container: { volumeMounts }, spec: { volumes: [{ name: 'v', configMap: { name: 'config' } }] } });
+    createPod(cluster, 'p', script, {
+      container: { volumeMounts },
+      spec: { volumes: [{ name: 'v', configMap: { name: 'config' } }] },
+    });
     run(cluster, 15);
     send(cluster, 'PUT', 'configmaps/config', { ...config, data: { 'app.conf': 'color=red\n' } });
     run(cluster, 3);
@@ -119,7 +133,9 @@ describe('a container has', () => {
     const volumeMounts = [{ name: 'shared', mountPath: '/shared' }];
     const spec = {
       volumes: [{ name: 'shared', emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } }],
-      initContainers: [{ name: 'writer', image: 'busybox', command: ['sh', '-c', 'echo hello > /shared/file'], volumeMounts }],
+      initContainers: [
+        { name: 'writer', image: 'busybox', command: ['sh', '-c', 'echo hello > /shared/file'], volumeMounts },
+      ],
     };
     createPod(cluster, 'p', 'cat /shared/file; dd if=/dev/zero of=/shared/big bs=1k count=2000 || echo full', {
       container: { volumeMounts },
@@ -129,23 +145,31 @@ describe('a container has', () => {
     expect(logOf(cluster, 'p')).toMatch(/^hello\n.*No space left on device\n.*full\n$/s);
   });
 
-  test.each(['alpine', 'debian', 'nginx', 'nginx:1.29-alpine', 'ubuntu'])('the name of its distribution: %s', (image) => {
-    const cluster = bootedCluster();
-    createPod(cluster, 'p', '. /etc/os-release; echo $ID', { container: { image } });
-    run(cluster, 20);
-    expect(logOf(cluster, 'p')).toBe(`${{ nginx: 'debian', 'nginx:1.29-alpine': 'alpine' }[image] ?? image}\n`);
-  });
+  test.each(['alpine', 'debian', 'nginx', 'nginx:1.29-alpine', 'ubuntu'])(
+    'the name of its distribution: %s',
+    (image) => {
+      const cluster = bootedCluster();
+      createPod(cluster, 'p', '. /etc/os-release; echo $ID', { container: { image } });
+      run(cluster, 20);
+      expect(logOf(cluster, 'p')).toBe(`${{ nginx: 'debian', 'nginx:1.29-alpine': 'alpine' }[image] ?? image}\n`);
+    },
+  );
 
   test('files of /etc with their rights, whatever Kubernetes or the image wrote', () => {
     const cluster = bootedCluster();
     createPod(cluster, 'p', 'cd /etc; stat -c "%a %U %n" hosts hostname resolv.conf passwd shadow');
     run(cluster, 15);
-    expect(logOf(cluster, 'p')).toBe('644 root hosts\n644 root hostname\n644 root resolv.conf\n644 root passwd\n640 root shadow\n');
+    expect(logOf(cluster, 'p')).toBe(
+      '644 root hosts\n644 root hostname\n644 root resolv.conf\n644 root passwd\n640 root shadow\n',
+    );
   });
 
   test('an emptyDir in memory that is no larger than the memory limits of its pod', () => {
     const cluster = bootedCluster();
-    const container = { resources: { limits: { memory: '20Mi' } }, volumeMounts: [{ name: 'cache', mountPath: '/cache' }] };
+    const container = {
+      resources: { limits: { memory: '20Mi' } },
+      volumeMounts: [{ name: 'cache', mountPath: '/cache' }],
+    };
     const spec = { volumes: [{ name: 'cache', emptyDir: { medium: 'Memory' } }] };
     createPod(cluster, 'p', "df -m /cache | awk 'END { print $2 }'", { container, spec });
     run(cluster, 10);
@@ -171,7 +195,10 @@ describe('a container has', () => {
       { name: 'settings', configMap: { name: 'settings', optional: true } },
     ];
     const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
-    createPod(cluster, 'p', 'ls /all; rmdir /all/part; sleep 200; ls /all; echo end', { container: { volumeMounts }, spec: { volumes } });
+    createPod(cluster, 'p', 'ls /all; rmdir /all/part; sleep 200; ls /all; echo end', {
+      container: { volumeMounts },
+      spec: { volumes },
+    });
     run(cluster, 220);
     expect(logOf(cluster, 'p')).toBe('part\nend\n');
   });
@@ -179,7 +206,11 @@ describe('a container has', () => {
   test('the token of its service account, its host name, and the DNS settings of the cluster', () => {
     const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
     const script = `cat ${folder}/namespace; echo; ls ${folder}; cut -c 1-2 ${folder}/token; cat /etc/hostname /etc/resolv.conf; tail -n 5 /etc/hosts`;
-    const spec = { hostAliases: [{ ip: '10.1.2.3', hostnames: ['a.local', 'b.local'] }], hostname: 'box', subdomain: 'group' };
+    const spec = {
+      hostAliases: [{ ip: '10.1.2.3', hostnames: ['a.local', 'b.local'] }],
+      hostname: 'box',
+      subdomain: 'group',
+    };
     expect(outputOf(script, { spec }).replace(/10\.244\.\d+\.\d+/, 'IP')).toBe(
       'default\nca.crt\nnamespace\ntoken\ney\nbox\nsearch default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\n' +
         'options ndots:5\nfe00::2\tip6-allrouters\nIP\tbox.group.default.svc.cluster.local\tbox\n\n# Entries added by HostAliases.\n' +
@@ -189,9 +220,11 @@ describe('a container has', () => {
 
   test('the groups that the image gives its user, unless the pod wants only its own', () => {
     expect(outputOf('id -G')).toBe('0 10\n');
-    expect(outputOf('id -G', { spec: { securityContext: { supplementalGroups: [50], supplementalGroupsPolicy: 'Strict' } } })).toBe(
-      '0 50\n',
-    );
+    expect(
+      outputOf('id -G', {
+        spec: { securityContext: { supplementalGroups: [50], supplementalGroupsPolicy: 'Strict' } },
+      }),
+    ).toBe('0 50\n');
     expect(outputOf('whoami; id -g', { container: { securityContext: { runAsUser: 33 } } })).toBe('www-data\n33\n');
   });
 
@@ -219,14 +252,18 @@ test('a container that must not run as root does not start with an image that do
   const { state } = (cluster.objectAt('pods/default/p') as Pod).status.containerStatuses?.[0] ?? {};
   expect(state?.waiting).toMatchObject({
     reason: 'CreateContainerConfigError',
-    message: expect.stringMatching(/^container has runAsNonRoot and image will run as root \(pod: "p_default\(.*\)", container: c\)$/),
+    message: expect.stringMatching(
+      /^container has runAsNonRoot and image will run as root \(pod: "p_default\(.*\)", container: c\)$/,
+    ),
   });
 });
 
 test('the message of a container’s end comes from its file, or from its log if it asks for that', () => {
   const cluster = bootedCluster();
   createPod(cluster, 'file', 'echo why > /dev/termination-log; exit 1');
-  createPod(cluster, 'log', 'echo one; echo two; exit 1', { container: { terminationMessagePolicy: 'FallbackToLogsOnError' } });
+  createPod(cluster, 'log', 'echo one; echo two; exit 1', {
+    container: { terminationMessagePolicy: 'FallbackToLogsOnError' },
+  });
   run(cluster, 12);
   const messageOf = (name: string): string | undefined =>
     (cluster.objectAt(`pods/default/${name}`) as Pod).status.containerStatuses?.[0]?.state?.terminated?.message;

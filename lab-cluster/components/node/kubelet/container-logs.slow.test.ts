@@ -29,7 +29,11 @@ function logOf(cluster: Cluster, name: string, query: Record<string, string> = {
   return answered;
 }
 
-const busybox = (script: string, name = 'c'): object => ({ name, image: 'busybox:1.36', command: ['sh', '-c', script] });
+const busybox = (script: string, name = 'c'): object => ({
+  name,
+  image: 'busybox:1.36',
+  command: ['sh', '-c', script],
+});
 const badRequest = (message: string): object => ({ code: 400, body: { reason: 'BadRequest', message } });
 
 describe('the log of a container', () => {
@@ -43,7 +47,9 @@ describe('the log of a container', () => {
     expect(logOf(cluster, 'p', { sinceSeconds: '1' }).raw?.text).toBe('');
     expect(logOf(cluster, 'p', { timestamps: 'true' }).raw?.text).toMatch(/^2026-01-01T00:\d\d:\d\d\.\d{6}000Z one\n/);
     expect(logOf(cluster, 'p', { tailLines: '-1' })).toMatchObject({ code: 422, body: { reason: 'Invalid' } });
-    expect(logOf(cluster, 'p', { tailLines: 'x' })).toMatchObject(badRequest('strconv.ParseInt: parsing "x": invalid syntax'));
+    expect(logOf(cluster, 'p', { tailLines: 'x' })).toMatchObject(
+      badRequest('strconv.ParseInt: parsing "x": invalid syntax'),
+    );
   });
 
   test('can be followed until the container ends', () => {
@@ -85,7 +91,9 @@ describe('the log of a container', () => {
     run(cluster, 5);
     const choose = 'a container name must be specified for pod pair, choose one of: [left right]';
     expect(logOf(cluster, 'pair')).toMatchObject(badRequest(choose));
-    expect(logOf(cluster, 'pair', { container: 'up' })).toMatchObject(badRequest('container up is not valid for pod pair'));
+    expect(logOf(cluster, 'pair', { container: 'up' })).toMatchObject(
+      badRequest('container up is not valid for pod pair'),
+    );
     expect(logOf(cluster, 'nosuch')).toMatchObject({ code: 404, body: { message: 'pods "nosuch" not found' } });
     expect(logOf(cluster, 'stuck').body).toMatchObject({
       message: expect.stringMatching(

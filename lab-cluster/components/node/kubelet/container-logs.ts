@@ -22,7 +22,10 @@ export function answerLogs(kubelet: Kubelet, request: KubeletLogRequest, exchang
   const record = typeof found === 'string' ? undefined : recordOf(kubelet, found.id);
   const restored = typeof found === 'string' ? undefined : restoredLog(kubelet.sim.machine, found.id);
   if (typeof found === 'string' || (record === undefined && restored === undefined)) {
-    exchange.reply({ code: 400, text: typeof found === 'string' ? found : `unable to retrieve container logs for ${found.id}` }, ctx);
+    exchange.reply(
+      { code: 400, text: typeof found === 'string' ? found : `unable to retrieve container logs for ${found.id}` },
+      ctx,
+    );
     return exchange.end(ctx);
   }
   const follows = query.follow && record?.state === 'running';
@@ -39,7 +42,10 @@ export function answerLogs(kubelet: Kubelet, request: KubeletLogRequest, exchang
 }
 
 /** Finds the container that has the log, or says why there is no log. Models validateContainerLogStatus. */
-function locate(kubelet: Kubelet, { namespace, pod, container, query }: KubeletLogRequest): { readonly id: string } | string {
+function locate(
+  kubelet: Kubelet,
+  { namespace, pod, container, query }: KubeletLogRequest,
+): { readonly id: string } | string {
   const worker = workerOf(kubelet, `${namespace}/${pod}`);
   if (worker === undefined) return `pod "${pod}" cannot be found - no logs available`;
   const status = statusOf(worker, container);
@@ -68,7 +74,9 @@ function workerOf(kubelet: Kubelet, key: string): PodWorker | undefined {
 
 function statusOf({ wanted, reported }: PodWorker, name: string): ContainerStatus | undefined {
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = wanted ?? reported;
-  return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find((status) => status.name === name);
+  return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+    (status) => status.name === name,
+  );
 }
 
 function idOf(containerId: string | undefined): { readonly id: string } | undefined {
@@ -90,11 +98,19 @@ interface Log {
   readonly restored: readonly LogLine[] | undefined;
 }
 
-function logText({ sim }: Kubelet, { record, restored = [] }: Log, { pod, query }: KubeletLogRequest, untilUs: Micros): string {
+function logText(
+  { sim }: Kubelet,
+  { record, restored = [] }: Log,
+  { pod, query }: KubeletLogRequest,
+  untilUs: Micros,
+): string {
   const { nowUs, calendar } = sim.clock;
   const since = query.sinceUs ?? (query.sinceSeconds === undefined ? 0 : nowUs - query.sinceSeconds * 1_000_000);
   const fromUs = Math.max(0, since) - 1;
-  const logged = record === undefined ? [] : loggedBetween(containerTable(sim.machine), record, { name: pod, calendar }, fromUs, untilUs);
+  const logged =
+    record === undefined
+      ? []
+      : loggedBetween(containerTable(sim.machine), record, { name: pod, calendar }, fromUs, untilUs);
   const lines = [...restored.filter(({ atUs }) => atUs > fromUs), ...logged];
   const kept = query.tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - query.tailLines));
   return textOf(kept, calendar, query).slice(0, query.limitBytes);
@@ -123,7 +139,8 @@ function follow(kubelet: Kubelet, exchange: LogExchange, { pod, query }: Kubelet
     const record = recordOf(kubelet, state.id);
     const untilUs = lastReadableUs(kubelet, record?.state === 'running');
     const { calendar } = clock;
-    const lines = record === undefined ? [] : loggedBetween(table, record, { name: pod, calendar }, state.seenUs, untilUs);
+    const lines =
+      record === undefined ? [] : loggedBetween(table, record, { name: pod, calendar }, state.seenUs, untilUs);
     state.seenUs = untilUs;
     const text = textOf(lines, clock.calendar, query).slice(0, state.left);
     state.left -= text.length;

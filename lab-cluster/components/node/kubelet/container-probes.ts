@@ -16,7 +16,9 @@ import { expandProbeCommand } from '../../../api/core/pod/variables/variables.ts
 export interface ProbeHooks {
   /** Probes run at whole periods after this time. Without it, a period begins with each result. */
   readonly firstTickUs: number | undefined;
-  /** For a container that was ready before a reload: until then, it gets a probe each second, and only a success counts. */
+  /**
+   * For a container that was ready before a reload: until then, it gets a probe each second, and only a success counts.
+   */
   readonly settlesAtUs?: number | undefined;
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
   hasPassed(kind: ProbeKind): boolean;
@@ -31,7 +33,9 @@ export interface ProbeHooks {
 }
 
 interface ProbeState {
-  /** The revision of the last refreshed file that the pod has read, and of the one that came with the present result. */
+  /**
+   * The revision of the last refreshed file that the pod has read, and of the one that came with the present result.
+   */
   revision?: number | undefined;
   changedAt?: number | undefined;
   readonly kind: ProbeKind;
@@ -55,7 +59,10 @@ interface ProbeState {
   hadPassed: boolean;
 }
 
-/** For this time, startup and readiness probes run in the foreground until their first success, because the user waits for it. */
+/**
+ * For this time, startup and readiness probes run in the foreground until their first success, because the user waits
+ * for it.
+ */
 const FOREGROUND_US = 300_000_000;
 const SECOND_US = 1_000_000;
 const MAX_OUTPUT_LENGTH = 200;
@@ -77,7 +84,14 @@ export class ContainerProbes {
   #stopped = false;
   #onlyReadiness = false;
 
-  constructor(sim: Sim, runtime: RuntimeClient, container: CriContainer, spec: Container, cause: Context, hooks: ProbeHooks) {
+  constructor(
+    sim: Sim,
+    runtime: RuntimeClient,
+    container: CriContainer,
+    spec: Container,
+    cause: Context,
+    hooks: ProbeHooks,
+  ) {
     this.#sim = sim;
     this.#runtime = runtime;
     this.#container = container;
@@ -97,14 +111,17 @@ export class ContainerProbes {
       state.tickUs = hooks.firstTickUs;
       if (state.kind === 'readiness' && state.tickUs !== undefined) {
         state.tickUs = sim.clock.nowUs;
-        // Upstream's first result, "not ready", causes another pass after the next relist. Simplified: only its trigger happens.
+        // Upstream's first result, "not ready", causes another pass after the next relist. Simplified: only its trigger
+        // happens.
         state.triggerUs = sim.clock.nowUs + SECOND_US;
       }
       if (state.kind !== 'startup' || state.verdict !== true) this.#arm(state, this.#delayUs(state));
     }
   }
 
-  /** Each pass probes a container that has started but is not ready, and the period begins anew. Models UpdatePodStatus. */
+  /**
+   * Each pass probes a container that has started but is not ready, and the period begins anew. Models UpdatePodStatus.
+   */
   triggerReadiness(): void {
     const state = this.#states.find(({ kind }) => kind === 'readiness');
     const skips = this.#skipsTrigger;
@@ -143,7 +160,9 @@ export class ContainerProbes {
     return this.#states.find((state) => state.kind === kind)?.verdict;
   }
 
-  /** Until the next run. `lastUs`: when the one began that has just ended. A tick that it has outlasted is due at once. */
+  /**
+   * Until the next run. `lastUs`: when the one began that has just ended. A tick that it has outlasted is due at once.
+   */
   #delayUs(state: ProbeState, lastUs?: number): number {
     if (this.#isSettling(state)) return lastUs === undefined ? 0 : SECOND_US;
     const { probe, tickUs, triggerUs, verdict } = state;
@@ -153,12 +172,16 @@ export class ContainerProbes {
     if (tickUs === undefined) return lastUs === undefined ? Math.max(0, allowedUs - nowUs) : periodUs;
     // The delay counts from the start time in the status, which has whole seconds.
     const fromUs = Math.max(allowedUs - (allowedUs % SECOND_US), lastUs === undefined ? nowUs : lastUs + 1);
-    const next = (sinceUs: number): number => sinceUs + Math.max(0, Math.ceil((fromUs - sinceUs) / periodUs)) * periodUs;
+    const next = (sinceUs: number): number =>
+      sinceUs + Math.max(0, Math.ceil((fromUs - sinceUs) / periodUs)) * periodUs;
     const isTriggered = triggerUs !== undefined && verdict !== true && triggerUs <= next(tickUs);
     return Math.max(0, next(isTriggered ? triggerUs : tickUs) - nowUs);
   }
 
-  /** Simplified: a real kubelet waits for the initial delay after a reboot. After a reload, the user expects the application back. */
+  /**
+   * Simplified: a real kubelet waits for the initial delay after a reboot. After a reload, the user expects the
+   * application back.
+   */
   #isSettling({ kind, verdict }: ProbeState): boolean {
     return kind !== 'liveness' && verdict === undefined && this.#sim.clock.nowUs < (this.#hooks.settlesAtUs ?? 0);
   }
@@ -201,7 +224,10 @@ export class ContainerProbes {
     if (!this.#stopped) this.#arm(state, this.#delayUs(state, beganUs));
   }
 
-  /** Without ticks: a container that has started does not wait for the next period of its readiness probe. Its initial delay still counts. */
+  /**
+   * Without ticks: a container that has started does not wait for the next period of its readiness probe. Its initial
+   * delay still counts.
+   */
   #probeReadinessNow(): void {
     const state = this.#states.find(({ kind }) => kind === 'readiness');
     if (state === undefined || state.tickUs !== undefined || this.#stopped) return;
@@ -221,7 +247,11 @@ export class ContainerProbes {
   }
 
   /** Models pkg/probe/exec/exec.go. */
-  *#run(command: readonly string[], timeoutSeconds: number, ctx: Context): Task<ProbeResult | { readonly error: string }> {
+  *#run(
+    command: readonly string[],
+    timeoutSeconds: number,
+    ctx: Context,
+  ): Task<ProbeResult | { readonly error: string }> {
     const request = { containerId: this.#container.id, command, timeoutMs: timeoutSeconds * 1000 };
     const ended = yield* this.#runtime.call(ctx, 'ExecSync', request);
     if (ended.ok) return { success: ended.value.exitCode === 0, output: ended.value.output };
@@ -312,10 +342,15 @@ function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefi
 /** For a probe or lifecycle hook that connects to a port. */
 export function actionOf(probe: Probe, container: Container, userAgent: string): ProbeAction {
   const { httpGet, grpc, tcpSocket } = probe;
-  if (grpc !== undefined) return { kind: 'grpc', port: grpc.port, service: grpc.service ?? '', timeoutSeconds: probe.timeoutSeconds ?? 1 };
+  if (grpc !== undefined)
+    return { kind: 'grpc', port: grpc.port, service: grpc.service ?? '', timeoutSeconds: probe.timeoutSeconds ?? 1 };
   if (httpGet === undefined) {
     const { port = 0, host = '' } = tcpSocket ?? {};
-    return { kind: 'tcp', port: portNumber(port, container), ...(host === '' ? {} : { host, timeoutSeconds: probe.timeoutSeconds ?? 1 }) };
+    return {
+      kind: 'tcp',
+      port: portNumber(port, container),
+      ...(host === '' ? {} : { host, timeoutSeconds: probe.timeoutSeconds ?? 1 }),
+    };
   }
   const { port, path = '/', scheme, host, httpHeaders } = httpGet;
   return {
@@ -330,7 +365,9 @@ export function actionOf(probe: Probe, container: Container, userAgent: string):
   };
 }
 
-/** What is wrong with a port name that the container does not have. Models ResolveContainerPort in pkg/probe/util.go. */
+/**
+ * What is wrong with a port name that the container does not have. Models ResolveContainerPort in pkg/probe/util.go.
+ */
 function portProblem({ httpGet, tcpSocket }: Probe, container: Container): string | undefined {
   const port = (httpGet ?? tcpSocket)?.port;
   if (typeof port !== 'string' || portNumber(port, container) > 0) return undefined;
@@ -346,7 +383,8 @@ export function probedPorts(container: Container): readonly number[] {
   const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
   return [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].flatMap((handler) => {
     if (handler === undefined) return [];
-    const port = handler.httpGet?.port ?? handler.tcpSocket?.port ?? ('grpc' in handler ? handler.grpc?.port : undefined);
+    const port =
+      handler.httpGet?.port ?? handler.tcpSocket?.port ?? ('grpc' in handler ? handler.grpc?.port : undefined);
     return port === undefined ? [] : [portNumber(port, container)];
   });
 }

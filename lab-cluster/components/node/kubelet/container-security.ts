@@ -1,5 +1,6 @@
 // Translates the security context of a container for the container runtime.
-// Models pkg/kubelet/kuberuntime/security_context.go, and determineEffectiveSecurityContext of pkg/securitycontext/util.go.
+// Models pkg/kubelet/kuberuntime/security_context.go, and determineEffectiveSecurityContext of
+// pkg/securitycontext/util.go.
 import type { Container, SecurityContext } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ContainerSecurity, SecurityProfile } from '../runtime/cri.ts';
@@ -8,7 +9,10 @@ import type { ContainerSecurity, SecurityProfile } from '../runtime/cri.ts';
 const SECCOMP_FOLDER = '/var/lib/kubelet/seccomp';
 
 /** Undefined if the container has no such settings. Those of a container override those of its pod. */
-export function containerSecurity({ spec }: Pod, { securityContext: own = {} }: Container): ContainerSecurity | undefined {
+export function containerSecurity(
+  { spec }: Pod,
+  { securityContext: own = {} }: Container,
+): ContainerSecurity | undefined {
   const common = spec.securityContext ?? {};
   const seccomp = seccompProfile(own.seccompProfile ?? common.seccompProfile);
   const appArmor = appArmorProfile(own.appArmorProfile ?? common.appArmorProfile);

@@ -1,4 +1,5 @@
-// Tests what a container gets from its pod's manifest, and which errors are reported when it cannot start or fails its probes.
+// Tests what a container gets from its pod's manifest, and which errors are reported when it cannot start or fails its
+// probes.
 import { describe, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -11,9 +12,12 @@ const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:auth
 
 function create(cluster: Cluster, plural: string, body: object): void {
   const path = `/api/v1/namespaces/default/${plural}`;
-  cluster.apply({ type: 'api', request: { method: 'POST', path, body: { apiVersion: 'v1', ...body }, user } }, (output) => {
-    if (output.type === 'api') expect(output.response.code).toBe(201);
-  });
+  cluster.apply(
+    { type: 'api', request: { method: 'POST', path, body: { apiVersion: 'v1', ...body }, user } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code).toBe(201);
+    },
+  );
 }
 
 function createPod(cluster: Cluster, name: string, container: object, spec: object = {}): void {
@@ -52,7 +56,12 @@ const never = { restartPolicy: 'Never' };
 describe('a container', () => {
   test('fails if another container of its pod has the port of its server', () => {
     const cluster = bootedCluster();
-    createPod(cluster, 'twins', { image: 'nginx' }, { initContainers: [{ name: 'first', image: 'nginx', restartPolicy: 'Always' }] });
+    createPod(
+      cluster,
+      'twins',
+      { image: 'nginx' },
+      { initContainers: [{ name: 'first', image: 'nginx', restartPolicy: 'Always' }] },
+    );
     run(cluster, 20);
     const status = statusOf(cluster, 'twins');
     expect(status?.initContainerStatuses?.[0]?.ready).toBe(true);
@@ -101,7 +110,9 @@ describe('a container', () => {
 
   test('without limits does not get the CPUs that the kubelet reserves', async () => {
     const lab = await TypedLab.start({ preset: 'kubeadm', workers: 1 });
-    lab.type(`ssh node-1 "echo 'kubeReserved: {cpu: 1000m}' | sudo tee -a /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"`);
+    lab.type(
+      `ssh node-1 "echo 'kubeReserved: {cpu: 1000m}' | sudo tee -a /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"`,
+    );
     const env = [{ name: 'CPUS', valueFrom: { resourceFieldRef: { resource: 'limits.cpu' } } }];
     createPod(lab.cluster, 'c', { env, command: ['echo', '$(CPUS)'] }, never);
     run(lab.cluster, 30);
@@ -120,7 +131,11 @@ describe('a container', () => {
       { name: 'zero', image: 'busybox', resources: { limits: { cpu: '0' } } },
       { name: 'limited', image: 'busybox', resources: { limits: { cpu: '1' } } },
     ];
-    create(cluster, 'pods', { kind: 'Pod', metadata: { name: 'c' }, spec: { ...never, resources: { limits: { cpu: '2' } }, containers } });
+    create(cluster, 'pods', {
+      kind: 'Pod',
+      metadata: { name: 'c' },
+      spec: { ...never, resources: { limits: { cpu: '2' } }, containers },
+    });
     run(cluster, 15);
     expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated?.message).toBe('2 2 2 2 1\n');
   });
@@ -193,7 +208,10 @@ describe('a container', () => {
     const command = { image: 'polinux/stress', command: ['stress'], args: ['--vm', '1', '--vm-bytes', '250M'] };
     createPod(cluster, 'c', { ...command, resources: { limits: { memory: '100Mi' } } }, never);
     run(cluster, 10);
-    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated).toMatchObject({ reason: 'OOMKilled', exitCode: 137 });
+    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated).toMatchObject({
+      reason: 'OOMKilled',
+      exitCode: 137,
+    });
   });
 
   test('is killed if its server would fill the whole limit', () => {
@@ -220,7 +238,10 @@ describe('an image without an image file', () => {
     ['exec', { exec: { command: ['/bin/health', '-addr=:5000'] } }],
   ])('passes the readiness probe of the pod: %s', (_, probe) => {
     const cluster = bootedCluster();
-    const ports = [{ name: 'web', containerPort: 8080 }, ...[6443, 9000, 9090].map((containerPort) => ({ containerPort }))];
+    const ports = [
+      { name: 'web', containerPort: 8080 },
+      ...[6443, 9000, 9090].map((containerPort) => ({ containerPort })),
+    ];
     createPod(cluster, 'c', { image: 'example/shop:v3', ports, readinessProbe: { ...probe, periodSeconds: 1 } });
     run(cluster, 25);
     expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.ready).toBe(true);
@@ -258,7 +279,9 @@ describe('a pod', () => {
     const before = cluster.revision;
     cluster.apply({ type: 'api', request: { method: 'DELETE', path: `${PODS}/c`, user } });
     run(cluster, 20);
-    const seen = cluster.changesSince(before).filter(({ object, next }) => object === 'pods/default/c' && next !== undefined);
+    const seen = cluster
+      .changesSince(before)
+      .filter(({ object, next }) => object === 'pods/default/c' && next !== undefined);
     expect(seen.length).toBeGreaterThan(1);
     expect(seen.filter(({ next }) => (next as Pod).status.containerStatuses?.[0]?.ready === true)).toEqual([]);
     expect(cluster.objectAt('pods/default/c')).toBeUndefined();
@@ -281,7 +304,11 @@ describe('a pod', () => {
   test('with an unbound claim waits, with the message of the real scheduler', () => {
     const cluster = bootedCluster();
     const claim = { storageClassName: '', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-    create(cluster, 'persistentvolumeclaims', { kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: claim });
+    create(cluster, 'persistentvolumeclaims', {
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'data' },
+      spec: claim,
+    });
     createPod(cluster, 'c', {}, { volumes: [{ name: 'd', persistentVolumeClaim: { claimName: 'data' } }] });
     run(cluster, 5);
     expect(messagesOf(cluster, 'c')).toEqual([

@@ -1,4 +1,5 @@
-// Computes the status of one container from its state in the runtime, the kubelet's last start attempt and the probe results.
+// Computes the status of one container from its state in the runtime, the kubelet's last start attempt and the probe
+// results.
 // Models pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { RestartPolicy } from '../../../api/core/pod/spec/pod-spec.ts';
@@ -58,7 +59,8 @@ export function containerStatus(container: Container, inputs: StatusInputs, init
   const running = newest.state === 'running';
   const started = running && inputs.verdicts.isStarted(newest);
   const sidecar = init && container.restartPolicy === 'Always';
-  const ready = init && !sidecar ? newest.state === 'exited' && newest.exitCode === 0 : started && inputs.verdicts.isReady(newest);
+  const ready =
+    init && !sidecar ? newest.state === 'exited' && newest.exitCode === 0 : started && inputs.verdicts.isReady(newest);
   const isOver = newest.state === 'exited' && !restartsAfter(inputs, container, newest.exitCode);
   const why = running || isOver ? undefined : inputs.waiting.get(container.name);
   const previous = previousContainer(runtime, container.name, newest.attempt);
@@ -69,7 +71,11 @@ export function containerStatus(container: Container, inputs: StatusInputs, init
     image: newest.image,
     imageID: newest.imageRef,
     lastState:
-      why !== undefined && newest.state === 'exited' ? stateOf(newest, inputs) : previous === undefined ? {} : stateOf(previous, inputs),
+      why !== undefined && newest.state === 'exited'
+        ? stateOf(newest, inputs)
+        : previous === undefined
+          ? {}
+          : stateOf(previous, inputs),
     name: container.name,
     ready,
     resources: container.resources ?? {},

@@ -31,7 +31,8 @@ export function* registerDrivers(
       spec: { drivers },
     });
     if (created.ok) return;
-    const known = created.status.reason === 'AlreadyExists' ? yield* client.get(ctx, csiNodes, undefined, name) : created;
+    const known =
+      created.status.reason === 'AlreadyExists' ? yield* client.get(ctx, csiNodes, undefined, name) : created;
     if (known.ok) {
       const { spec } = known.value;
       if (deepEqual(spec.drivers ?? [], drivers)) return;

@@ -1,7 +1,16 @@
 // What the kubelet decides about pods and static manifests, and the words for it.
 import { type Decision, type DecisionOutcome, defineDecision, type Words } from '../../../base/sim/decision.ts';
 import type { ContainerRole } from '../pod-records.ts';
-import type { ContainerSummary, KillCause, PassNotes, Plan, PodSummary, ProbeVerdict, StopFacts, SyncFacts } from './pass-facts.ts';
+import type {
+  ContainerSummary,
+  KillCause,
+  PassNotes,
+  Plan,
+  PodSummary,
+  ProbeVerdict,
+  StopFacts,
+  SyncFacts,
+} from './pass-facts.ts';
 import type { Refusal } from './refusals.ts';
 
 export const ROLE_NAMES: Readonly<Record<ContainerRole, string>> = {
@@ -35,7 +44,9 @@ export const podSynced = defineDecision<SyncFacts>({
   name: 'kubelet.sync',
   outcome({ plan, notes }) {
     if (plan.kind === 'start' && plan.attempts.some(({ kind }) => kind === 'failure')) return 'failed';
-    return plan.kind === 'steady' && (notes?.kills ?? notes?.resized ?? readinessChange(notes)) ? 'acted' : OUTCOMES[plan.kind];
+    return plan.kind === 'steady' && (notes?.kills ?? notes?.resized ?? readinessChange(notes))
+      ? 'acted'
+      : OUTCOMES[plan.kind];
   },
   words(facts) {
     const { key, seen, reported } = facts;
@@ -81,7 +92,12 @@ function planWords({ plan, notes }: SyncFacts, pod: string): Words {
 
 function steadyWords(notes: PassNotes | undefined, pod: string): Words {
   const [kill] = notes?.kills ?? [];
-  if (kill) return { did: `stopped container ${kill.name} of ${pod}`, because: KILL_REASONS[kill.cause], decided: `Stop ${kill.name}` };
+  if (kill)
+    return {
+      did: `stopped container ${kill.name} of ${pod}`,
+      because: KILL_REASONS[kill.cause],
+      decided: `Stop ${kill.name}`,
+    };
   if (notes?.resized) return { did: `resized ${pod}`, decided: 'Change the resources without a restart' };
   const verdict = readinessChange(notes);
   return {
@@ -105,7 +121,9 @@ function startWords({ attempts, hasNewSandbox, retryMs }: Extract<Plan, { kind: 
     return { did: `${started.length === 1 ? one : `started ${started.length} containers`} of ${pod}`, decided, wrote };
   }
   const problems = failed.map(({ name, reason }) => `${name}: ${reason}`);
-  const texts = failed.map(({ reason, image }, index) => (isPullFailure(reason) ? `image ${image} cannot be pulled` : problems[index]));
+  const texts = failed.map(({ reason, image }, index) =>
+    isPullFailure(reason) ? `image ${image} cannot be pulled` : problems[index],
+  );
   const seconds = Math.ceil(retryMs / 1000);
   return {
     did: `could not start ${pod}: ${texts.join(', ')}`,
@@ -150,7 +168,10 @@ export const podStopped = defineDecision<StopFacts>({
   }),
 });
 
-export const podCleanedUp = defineDecision<{ readonly key: string; readonly removed: 'volumes' | 'object' | 'sandbox' }>({
+export const podCleanedUp = defineDecision<{
+  readonly key: string;
+  readonly removed: 'volumes' | 'object' | 'sandbox';
+}>({
   name: 'kubelet.cleanup',
   outcome: ({ removed }) => (removed === 'volumes' ? 'unchanged' : 'acted'),
   words: ({ key, removed }) =>
@@ -169,12 +190,19 @@ export const podCleanedUp = defineDecision<{ readonly key: string; readonly remo
     })[removed],
 });
 
-export const manifestRead = defineDecision<{ readonly origin: string; readonly pods: readonly string[]; readonly error?: string }>({
+export const manifestRead = defineDecision<{
+  readonly origin: string;
+  readonly pods: readonly string[];
+  readonly error?: string;
+}>({
   name: 'kubelet.manifest',
   outcome: ({ error }) => (error === undefined ? 'acted' : 'failed'),
   words: ({ origin, pods, error }) =>
     error === undefined
-      ? { saw: `${origin} is new or has changed`, decided: pods.length === 0 ? 'Run no pod' : `Run pod ${pods.join(', ')}` }
+      ? {
+          saw: `${origin} is new or has changed`,
+          decided: pods.length === 0 ? 'Run no pod' : `Run pod ${pods.join(', ')}`,
+        }
       : { saw: `${origin} has no valid pod: ${error}`, decided: 'Ignore it' },
 });
 
@@ -182,7 +210,8 @@ export const manifestRead = defineDecision<{ readonly origin: string; readonly p
 export function podChangeOf(end: Partial<Decision>): 'restart' | 'unready' | 'ready' | 'eviction' | undefined {
   const facts = podSynced.factsOf(end);
   if (facts === undefined) return podStopped.factsOf(end)?.cause === 'evicted' ? 'eviction' : undefined;
-  if (facts.plan.kind === 'start' && facts.plan.attempts.some((each) => each.kind === 'start' && each.attempt > 0)) return 'restart';
+  if (facts.plan.kind === 'start' && facts.plan.attempts.some((each) => each.kind === 'start' && each.attempt > 0))
+    return 'restart';
   const verdict = readinessChange(facts.notes);
   return verdict && (verdict.hasPassed ? 'ready' : 'unready');
 }

@@ -1,5 +1,7 @@
-// Asks the drivers on the node to prepare the devices of a pod, and withdraws the devices of a driver that has gone. Models pkg/kubelet/cm/dra.
-// Simplified: a restarted kubelet prepares devices again, and deletes no slices at its start. A pod also ends while its driver is absent.
+// Asks the drivers on the node to prepare the devices of a pod, and withdraws the devices of a driver that has gone.
+// Models pkg/kubelet/cm/dra.
+// Simplified: a restarted kubelet prepares devices again, and deletes no slices at its start. A pod also ends while its
+// driver is absent.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { namesRequest } from '../../../api/resource/allocation/search.ts';
 import { isReservedFor, resourceClaimName, resourceClaimNames } from '../../../api/resource/pod-claims.ts';
@@ -37,7 +39,11 @@ export function* prepareClaims(kubelet: Kubelet, worker: PodWorker, ctx: Context
   return devices;
 }
 
-function* askDrivers({ sim, client }: Kubelet, { pod, key }: PodWorker, ctx: Context): Task<readonly PreparedDevice[] | string> {
+function* askDrivers(
+  { sim, client }: Kubelet,
+  { pod, key }: PodWorker,
+  ctx: Context,
+): Task<readonly PreparedDevice[] | string> {
   const { namespace, name, uid } = pod.metadata;
   if (pod.spec.resourceClaims?.some((entry) => resourceClaimName(pod, entry) === undefined) === true)
     return `pod "${key}": ResourceClaim not created yet`;
@@ -64,10 +70,14 @@ export function unprepareClaims({ sim, workers }: Kubelet, worker: PodWorker): v
   const devices = prepared.get(worker);
   if (devices === undefined) return;
   prepared.delete(worker);
-  const neighbours = [...workers.values()].filter(({ pod }) => pod.metadata.namespace === worker.pod.metadata.namespace);
+  const neighbours = [...workers.values()].filter(
+    ({ pod }) => pod.metadata.namespace === worker.pod.metadata.namespace,
+  );
   const inUse = new Set(neighbours.flatMap((other) => prepared.get(other) ?? []).map(({ claim }) => claim));
   for (const [name, plugin] of pluginRegistryOf(sim).plugins) {
-    const unused = devices.filter(({ claim, driver }) => driver === name && !inUse.has(claim)).map(({ claim }) => claim);
+    const unused = devices
+      .filter(({ claim, driver }) => driver === name && !inUse.has(claim))
+      .map(({ claim }) => claim);
     if (plugin.isAlive()) for (const claim of new Set(unused)) plugin.unprepare(claim);
   }
 }
@@ -80,11 +90,15 @@ export function withDeviceVariables(env: DeviceVariables, worker: PodWorker, con
   const extended = pod.status.extendedResourceClaimStatus;
   const isNamed = ({ claim, request }: PreparedDevice): boolean | undefined =>
     claim === extended?.resourceClaimName
-      ? extended.requestMappings?.some(({ containerName, requestName }) => containerName === container.name && requestName === request)
+      ? extended.requestMappings?.some(
+          ({ containerName, requestName }) => containerName === container.name && requestName === request,
+        )
       : container.resources?.claims?.some(
           (use) =>
             namesRequest([use.request ?? request], request) &&
-            pod.spec.resourceClaims?.some((entry) => entry.name === use.name && resourceClaimName(pod, entry) === claim),
+            pod.spec.resourceClaims?.some(
+              (entry) => entry.name === use.name && resourceClaimName(pod, entry) === claim,
+            ),
         );
   return new Map([...env, ...devices.filter(isNamed).flatMap(({ variables }) => [...variables])]);
 }
@@ -92,7 +106,8 @@ export function withDeviceVariables(env: DeviceVariables, worker: PodWorker, con
 export function followDevicePlugins(kubelet: Kubelet): void {
   const { sim } = kubelet;
   const registry = pluginRegistryOf(sim);
-  registry.onNew = (driver) => void (sim.isAlive() && sim.clock.after(0, true, () => sim.spawn(wipeWhenGone(kubelet, driver))));
+  registry.onNew = (driver) =>
+    void (sim.isAlive() && sim.clock.after(0, true, () => sim.spawn(wipeWhenGone(kubelet, driver))));
   for (const driver of registry.plugins.keys()) registry.onNew(driver);
 }
 
@@ -103,7 +118,9 @@ function* wipeWhenGone({ sim, client, options }: Kubelet, driver: string): Task<
   for (let goneMs = 0; ; goneMs = isGone() ? goneMs + CHECK_MS : 0) {
     yield* sleep(sim, CHECK_MS, true);
     if (goneMs < WIPE_AFTER_MS || !isGone()) continue;
-    const slices = yield* client.list(ctx, resourceSlices, { fieldSelector: `spec.nodeName=${options.nodeName},spec.driver=${driver}` });
+    const slices = yield* client.list(ctx, resourceSlices, {
+      fieldSelector: `spec.nodeName=${options.nodeName},spec.driver=${driver}`,
+    });
     if (!slices.ok || !isGone()) continue;
     if (slices.value.items.length === 0) return void plugins.delete(driver);
     for (const { metadata } of slices.value.items) yield* client.delete(ctx, resourceSlices, undefined, metadata.name);

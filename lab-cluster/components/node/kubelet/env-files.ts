@@ -17,7 +17,8 @@ export function variableFromFile(
   { volumeName, path, key, optional }: FileKeySelector,
 ): Found {
   const volume = podVolumes(machine).get(`${uid}/${volumeName}`)?.volume;
-  if (volume === undefined) return { ok: false, message: `cannot find the volume "${volumeName}" referenced by FileKeyRef` };
+  if (volume === undefined)
+    return { ok: false, message: `cannot find the volume "${volumeName}" referenced by FileKeyRef` };
   const file = posix.join('/', path);
   const content = filesOf(volume, { nowS: 0 }).readFile(toBytes(file));
   const value = content.ok ? valueInEnvFile(toText(content.value), key) : undefined;
@@ -26,7 +27,10 @@ export function variableFromFile(
   const onNode = `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~empty-dir/${volumeName}${file}`;
   return {
     ok: false,
-    message: value === undefined ? "couldn't parse env file" : `environment variable key "${key}" not found in file "${onNode}"`,
+    message:
+      value === undefined
+        ? "couldn't parse env file"
+        : `environment variable key "${key}" not found in file "${onNode}"`,
   };
 }
 

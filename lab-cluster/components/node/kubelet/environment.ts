@@ -1,12 +1,17 @@
-// Builds a container's environment from values, fields of the pod, ConfigMaps, Secrets, files and Services. Required entries must exist
-// before it starts. Models pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
+// Builds a container's environment from values, fields of the pod, ConfigMaps, Secrets, files and Services. Required
+// entries must exist before it starts. Models pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { type DataEntry, type PodEntry, resolveVariables, variableEntriesOf } from '../../../api/core/pod/variables/variables.ts';
+import {
+  type DataEntry,
+  type PodEntry,
+  resolveVariables,
+  variableEntriesOf,
+} from '../../../api/core/pod/variables/variables.ts';
 import type { SourceRead } from '../pod-records.ts';
 import { variableFromFile } from './env-files.ts';
 import { addSource, type ObjectReader, textData } from './object-reader.ts';
@@ -59,7 +64,11 @@ export function* makeEnvironment(
       texts.set(entry, found.value);
     }
   }
-  const { variables } = resolveVariables(entries, { dataOf: (entry) => data.get(entry), textOf: (entry) => texts.get(entry), services });
+  const { variables } = resolveVariables(entries, {
+    dataOf: (entry) => data.get(entry),
+    textOf: (entry) => texts.get(entry),
+    services,
+  });
   const env = new Map<string, string>();
   for (const [name, { text = '' }] of variables) env.set(name, text);
   for (const [name, value] of services) if (!env.has(name)) env.set(name, value);
@@ -80,7 +89,11 @@ function* readData(
   const data = textData(read.object);
   if (entry.type === 'all-keys' || isOptional || data.has(entry.key)) return { ok: true, data };
   const { key } = entry;
-  return { ok: false, message: `couldn't find key ${key} in ${entry.object.kind} ${namespace}/${name}`, lack: { kind, name, key } };
+  return {
+    ok: false,
+    message: `couldn't find key ${key} in ${entry.object.kind} ${namespace}/${name}`,
+    lack: { kind, name, key },
+  };
 }
 
 function readFromPod(
@@ -138,7 +151,10 @@ function mapText(map: Readonly<Record<string, string>> = {}): string {
     .join('\n');
 }
 
-/** In units of the divisor, rounded up. A missing or zero limit defaults to the pod's, and then to the node's allocatable amount. */
+/**
+ * In units of the divisor, rounded up. A missing or zero limit defaults to the pod's, and then to the node's
+ * allocatable amount.
+ */
 export function resourceText(
   { resources }: Container,
   { resource, divisor }: { readonly resource: string; readonly divisor?: string },

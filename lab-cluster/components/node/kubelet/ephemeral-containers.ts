@@ -1,5 +1,7 @@
-// Ephemeral containers, which `kubectl debug` adds to a running pod: they start once, never restart, and have no probes.
-// Models EphemeralContainersToStart of pkg/kubelet/kuberuntime/kuberuntime_manager.go, and getTargetID of kuberuntime_container.go.
+// Ephemeral containers, which `kubectl debug` adds to a running pod: they start once, never restart, and have no
+// probes.
+// Models EphemeralContainersToStart of pkg/kubelet/kuberuntime/kuberuntime_manager.go, and getTargetID of
+// kuberuntime_container.go.
 import type { Container, EphemeralContainer } from '../../../api/core/pod/spec/container.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { containerStatus, type StatusInputs } from './container-status.ts';
@@ -24,5 +26,7 @@ export type ProcessTarget = { readonly targetId?: string } | { readonly problem:
 export function processTarget(runtime: RuntimePod, { targetContainerName = '' }: EphemeralContainer): ProcessTarget {
   if (targetContainerName === '') return {};
   const target = newestContainer(runtime, targetContainerName);
-  return target?.state === 'running' ? { targetId: target.id } : { problem: `unable to find target container ${targetContainerName}` };
+  return target?.state === 'running'
+    ? { targetId: target.id }
+    : { problem: `unable to find target container ${targetContainerName}` };
 }

@@ -70,7 +70,9 @@ function specialTypeOf(machine: Machine, path: string): string | undefined {
   if (CHARACTER_DEVICE.test(path)) return 'CharDevice';
   if (BLOCK_DEVICE.test(path)) return 'BlockDevice';
   const { socket } = runtimeOf(machine);
-  const sockets = socket.includes('docker') ? [socket, '/run/docker.sock', '/run/containerd/containerd.sock'] : [socket];
+  const sockets = socket.includes('docker')
+    ? [socket, '/run/docker.sock', '/run/containerd/containerd.sock']
+    : [socket];
   // /var/run is a link to /run.
   const inRun = (text: string): string => text.replace(/^\/var\/run\//, '/run/');
   return sockets.map(inRun).includes(inRun(path)) ? 'Socket' : undefined;

@@ -1,4 +1,5 @@
-// The kubelet's ports for programs such as curl: its health, its read-only port, and its main port for clients without credentials.
+// The kubelet's ports for programs such as curl: its health, its read-only port, and its main port for clients without
+// credentials.
 // Simplified: the main port accepts no certificate or token from them. A server starts with its first client.
 import type { Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -55,14 +56,17 @@ function* listen(kubelet: Kubelet, port: number): Task<Listener | undefined> {
   };
   const volume = new Volume({ base: createBaseImage([{ names: [NAME], run }]) });
   const programs = new Map([[NAME, run]]);
-  new ContainerSystem(sim, { hostname: machine.name, network, volume, programs, background: true }).launch({ argv: [NAME] });
+  new ContainerSystem(sim, { hostname: machine.name, network, volume, programs, background: true }).launch({
+    argv: [NAME],
+  });
   yield* sleep(sim, 1, true);
   return listener;
 }
 
 function answer(kubelet: Kubelet, port: number, path: string): HttpResponse {
   const { settings } = kubelet;
-  const isServed = port === settings.port || (port === settings.healthzPort ? path === '/healthz' : path !== '/configz');
+  const isServed =
+    port === settings.port || (port === settings.healthzPort ? path === '/healthz' : path !== '/configz');
   const refusal = port === settings.port ? refusalOfStranger(settings) : undefined;
   const { code, contentType, text } = refusal ?? pageAt(kubelet, isServed ? path : '');
   return textResponse(toBytes(text), code, contentType);

@@ -1,4 +1,5 @@
-// Pulls an image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records events.
+// Pulls an image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records
+// events.
 // Models pkg/kubelet/images/image_manager.go.
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
@@ -62,11 +63,22 @@ export class ImagePuller {
       return { ok: false, reason: 'InvalidImageName', message };
     }
     const status = yield* this.#runtime.call(ctx, 'ImageStatus', { image: name });
-    if (!status.ok) return { ok: false, reason: 'ImageInspectError', message: `Failed to inspect image "${name}": ${status.message}` };
+    if (!status.ok)
+      return {
+        ok: false,
+        reason: 'ImageInspectError',
+        message: `Failed to inspect image "${name}": ${status.message}`,
+      };
     const present = status.value;
     if (present !== undefined && policy !== 'Always' && this.#mayUse(present, request)) {
       const access = this.#checksLogins ? ' and can be accessed by the pod' : '';
-      this.#recordEvent(ctx, request, 'Normal', 'Pulled', `Container image "${name}" already present on machine${access}`);
+      this.#recordEvent(
+        ctx,
+        request,
+        'Normal',
+        'Pulled',
+        `Container image "${name}" already present on machine${access}`,
+      );
       return { ok: true, image: present, pulled: false };
     }
     if (policy === 'Never') {
@@ -78,7 +90,11 @@ export class ImagePuller {
     if (this.#backOff.isWaiting(key, this.#sim.clock.nowUs)) {
       const text = `Back-off pulling image "${name}"`;
       this.#recordEvent(ctx, request, 'Normal', 'BackOff', text);
-      return { ok: false, reason: 'ImagePullBackOff', message: `${text}: ErrImagePull: ${this.#lastErrors.get(key) ?? ''}` };
+      return {
+        ok: false,
+        reason: 'ImagePullBackOff',
+        message: `${text}: ErrImagePull: ${this.#lastErrors.get(key) ?? ''}`,
+      };
     }
     this.#recordEvent(ctx, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
     if (present === undefined) request.onDownload();
@@ -94,7 +110,10 @@ export class ImagePuller {
     return slot(this.#sim.machine.disk, 'pullRecords', () => new Map());
   }
 
-  /** If only pods with a login have pulled an image, other pods must ask the registry themselves. Models MustAttemptImagePull. */
+  /**
+   * If only pods with a login have pulled an image, other pods must ask the registry themselves. Models
+   * MustAttemptImagePull.
+   */
   #mayUse({ ref }: CriImage, request: ImageRequest): boolean {
     const logins = this.#checksLogins ? this.#pullRecords.get(ref) : undefined;
     return logins === undefined || logins.has(ANONYMOUS) || logins.has(loginsOf(request));
@@ -114,7 +133,13 @@ export class ImagePuller {
     if (!pulled.ok) {
       this.#backOff.next(key, nowUs, nowUs);
       const delayMs = this.#backOff.delayMs(key);
-      recordInPod(this.#sim, request.pod.metadata.uid, { kind: 'back-off', name, atUs: nowUs, before: 'pull', delayMs });
+      recordInPod(this.#sim, request.pod.metadata.uid, {
+        kind: 'back-off',
+        name,
+        atUs: nowUs,
+        before: 'pull',
+        delayMs,
+      });
       const atUs = nowUs + delayMs * 1000;
       noteDeadline(this.#sim, { kind: 'retry', object: `pods/${keyOf(request.pod)}`, sinceUs: nowUs, atUs });
       this.#lastErrors.set(key, pulled.message);

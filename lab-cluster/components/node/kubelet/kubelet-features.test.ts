@@ -14,5 +14,8 @@ test('an old kubelet ignores newer fields, and still knows a sidecar', () => {
   };
   const pod = { spec: { hostnameOverride: 'till', initContainers, containers: [main] }, status: {} } as unknown as Pod;
   expect(withoutIgnoredFields(pod, NEWEST_RELEASE)).toBe(pod);
-  expect(withoutIgnoredFields(pod, BASE_RELEASE).spec).toEqual({ initContainers, containers: [{ name: 'main', env: [{ name: 'A' }] }] });
+  expect(withoutIgnoredFields(pod, BASE_RELEASE).spec).toEqual({
+    initContainers,
+    containers: [{ name: 'main', env: [{ name: 'A' }] }],
+  });
 });

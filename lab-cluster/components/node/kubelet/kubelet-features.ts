@@ -1,4 +1,5 @@
-// What a kubelet can do with its release and its feature gates. It may be older than the API server that has accepted a pod.
+// What a kubelet can do with its release and its feature gates. It may be older than the API server that has accepted a
+// pod.
 import type { Container, EnvVar } from '../../../api/core/pod/spec/container.ts';
 import { canRestartAll } from '../../../api/core/pod/spec/restart-rules.ts';
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
@@ -25,7 +26,11 @@ export function withoutIgnoredFields(pod: Pod, release: Release): Pod {
     canRestartAll(pod.spec) &&
     !release.has('RestartAllContainersOnContainerExits') &&
     (!release.has('NodeDeclaredFeatures') || pod.status.startTime !== undefined);
-  if (!ignoresRestartAll && IGNORED_WHEN_OFF.every((feature) => release.has(feature) || !usesFeature(pod.spec, feature))) return pod;
+  if (
+    !ignoresRestartAll &&
+    IGNORED_WHEN_OFF.every((feature) => release.has(feature) || !usesFeature(pod.spec, feature))
+  )
+    return pod;
   const { hostnameOverride, initContainers, containers, ...spec } = pod.spec;
   const hasRules = release.has('ContainerRestartRules');
   const variableOf = (variable: EnvVar): EnvVar =>
@@ -37,7 +42,8 @@ export function withoutIgnoredFields(pod: Pod, release: Release): Pod {
       ...rest,
       ...(env && { env: env.map(variableOf) }),
       ...(restartPolicy && (hasRules || isSidecar) && { restartPolicy }),
-      ...(rules && hasRules && { restartPolicyRules: rules.filter(({ action }) => action === 'Restart' || !ignoresRestartAll) }),
+      ...(rules &&
+        hasRules && { restartPolicyRules: rules.filter(({ action }) => action === 'Restart' || !ignoresRestartAll) }),
     };
   };
   return {

@@ -25,11 +25,16 @@ export function* answerPage(kubelet: Kubelet, exchange: PageExchange): Task<void
   if (log !== null) return answerLogPage(kubelet, exchange, log.slice(1), query);
   const page = path === '/stats/summary' ? summaryPage : path === '/metrics/resource' ? resourceMetricsPage : undefined;
   const contentType = path === '/stats/summary' ? 'application/json' : METRICS;
-  exchange.reply(page === undefined ? pageAt(kubelet, path) : { code: 200, contentType, text: yield* page(kubelet, ctx) }, ctx);
+  exchange.reply(
+    page === undefined ? pageAt(kubelet, path) : { code: 200, contentType, text: yield* page(kubelet, ctx) },
+    ctx,
+  );
   exchange.end(ctx);
 }
 
-/** The answer to a client without a certificate or token that the kubelet accepts. Undefined if it may read everything. */
+/**
+ * The answer to a client without a certificate or token that the kubelet accepts. Undefined if it may read everything.
+ */
 export function refusalOfStranger({ authentication, authorization }: KubeletConfiguration): KubeletPage | undefined {
   if (!authentication.anonymous.enabled) return { code: 401, contentType: PLAIN, text: 'Unauthorized' };
   // Simplified: the kubelet does not ask the API server, so a role for anonymous users has no effect.
@@ -40,12 +45,18 @@ export function refusalOfStranger({ authentication, authorization }: KubeletConf
 export function pageAt(kubelet: Kubelet, path: string): KubeletPage {
   const { settings, release, options } = kubelet;
   if (/^\/healthz(?:\/(?:ping|log|syncloop))?$/.test(path)) return { code: 200, contentType: PLAIN, text: 'ok' };
-  if (path === '/pods' || path === '/pods/') return { code: 200, contentType: 'application/json', text: podList(kubelet) };
+  if (path === '/pods' || path === '/pods/')
+    return { code: 200, contentType: 'application/json', text: podList(kubelet) };
   if (path === '/configz')
-    return { code: 200, contentType: 'application/json', text: loadSystemTools().configzPage(settings, release, options.givenFields) };
+    return {
+      code: 200,
+      contentType: 'application/json',
+      text: loadSystemTools().configzPage(settings, release, options.givenFields),
+    };
   // Simplified: the page has only this metric.
   if (path === '/metrics') return { code: 200, contentType: METRICS, text: featureMetric(releaseOf(kubelet.sim)) };
-  if (NOT_SIMULATED.test(path)) return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };
+  if (NOT_SIMULATED.test(path))
+    return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };
   return { code: 404, contentType: PLAIN, text: '404 page not found\n' };
 }
 
@@ -80,7 +91,8 @@ function answerLogPage(kubelet: Kubelet, exchange: PageExchange, names: readonly
     ctx: exchange.ctx,
     open: true,
     request,
-    reply: ({ code, text }: KubeletLogAnswer) => exchange.reply({ code, contentType: 'text/plain', text, ...more }, exchange.ctx),
+    reply: ({ code, text }: KubeletLogAnswer) =>
+      exchange.reply({ code, contentType: 'text/plain', text, ...more }, exchange.ctx),
     send: (frame, ctx) => exchange.send(frame, ctx),
     end: (ctx) => exchange.end(ctx),
     onClose: (act) => exchange.onClose(act),

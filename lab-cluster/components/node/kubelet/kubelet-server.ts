@@ -1,4 +1,5 @@
-// The kubelet's server: answers the API server's requests for logs, sessions with containers and pages, and tells the metrics server what containers use.
+// The kubelet's server: answers the API server's requests for logs, sessions with containers and pages, and tells the
+// metrics server what containers use.
 import { kubeletAddress, type KubeletLogRequest } from '../../../api/core/pod/kubelet-log.ts';
 import type { KubeletPageRequest } from '../../../api/core/node/kubelet-page.ts';
 import { type KubeletUsage, usageAddress } from '../../../api/core/node/kubelet-usage.ts';

@@ -56,8 +56,8 @@ export interface Kubelet {
 }
 
 /**
- * One pod's state machine, which only moves forward. `active`: containers run as specified. `stopping`: containers are being stopped.
- * `stopped`: they have ended, and the kubelet reports that and cleans up.
+ * One pod's state machine, which only moves forward. `active`: containers run as specified. `stopping`: containers are
+ * being stopped. `stopped`: they have ended, and the kubelet reports that and cleans up.
  */
 export interface PodWorker {
   readonly uid: string;
@@ -95,7 +95,10 @@ export interface PodWorker {
   probes: ReadonlyMap<string, ContainerProbes>;
   /** The periods of the probes count from here, whenever their containers start. */
   probesSinceUs: Micros | undefined;
-  /** Containers that are killed because a probe failed, by id, with the event's text. They stay here until the runtime removes them. */
+  /**
+   * Containers that are killed because a probe failed, by id, with the event's text. They stay here until the runtime
+   * removes them.
+   */
   unhealthy: ReadonlyMap<string, string>;
   /** The grace period of the stop in progress. */
   graceMs: number;
@@ -189,7 +192,13 @@ export function fieldPathOf(pod: Pod, container: string): string {
 }
 
 /** Schedules a retry, and cancels the one that was scheduled before. */
-export function retryLater(kubelet: Kubelet, worker: PodWorker, inUs: Micros, background: boolean, act: () => void): void {
+export function retryLater(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  inUs: Micros,
+  background: boolean,
+  act: () => void,
+): void {
   worker.retry?.cancel();
   worker.retry = kubelet.sim.clock.after(inUs, background, () => {
     worker.retry = undefined;

@@ -84,7 +84,10 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
     allocatable,
     checkNetwork: (ctx) => network.check(ctx),
     pressures: () => eviction.pressures,
-    problems: () => [...(link.lost ? ['container runtime is down'] : []), ...(network.isReady ? [] : [networkNotReady])],
+    problems: () => [
+      ...(link.lost ? ['container runtime is down'] : []),
+      ...(network.isReady ? [] : [networkNotReady]),
+    ],
   });
   const kubelet: Kubelet = {
     sim,
@@ -146,13 +149,20 @@ class RuntimeLink {
 }
 
 /** Follows the runtime's events. Each new connection begins with a full list, because events may be missing. */
-function connectRuntime(kubelet: Kubelet, agent: NodeAgent, link: RuntimeLink, start: Context, ready: () => void): void {
+function connectRuntime(
+  kubelet: Kubelet,
+  agent: NodeAgent,
+  link: RuntimeLink,
+  start: Context,
+  ready: () => void,
+): void {
   const { sim } = kubelet;
   const routine: Context = { span: start.span, background: true };
   const connect = (): void =>
     kubelet.runtime.events(routine, {
       opened: (runtime) => {
-        const cause = link.brokenBy === undefined || runtime.span === 0 ? start : { span: runtime.span, background: false };
+        const cause =
+          link.brokenBy === undefined || runtime.span === 0 ? start : { span: runtime.span, background: false };
         link.up = true;
         link.wasUp = true;
         sim.spawn(relist(kubelet, cause, ready));
@@ -164,7 +174,12 @@ function connectRuntime(kubelet: Kubelet, agent: NodeAgent, link: RuntimeLink, s
       closed: (cause) => {
         if (!link.wasUp) {
           const error = `failed to run Kubelet: ${runtimeProblem(kubelet.settings.containerRuntimeEndpoint)}`;
-          return failStart(sim, kubelet.options, error, sim.trace.start('life', start, { verb: 'start', object: sim.name }));
+          return failStart(
+            sim,
+            kubelet.options,
+            error,
+            sim.trace.start('life', start, { verb: 'start', object: sim.name }),
+          );
         }
         sim.clock.after(RECONNECT_US, true, connect);
         if (link.up) {
@@ -188,7 +203,8 @@ function* relist(kubelet: Kubelet, ctx: Context, ready: () => void): Task<void> 
   const containers = yield* kubelet.runtime.call(ctx, 'ListContainers', {});
   if (!sandboxes.ok || !containers.ok) return;
   const changed = kubelet.cache.merge(before, sandboxes.value, containers.value);
-  // Sync unchanged pods too: a reply to a call may have updated the cache already, while the event for the change is lost.
+  // Sync unchanged pods too: a reply to a call may have updated the cache already, while the event for the change is
+  // lost.
   for (const uid of new Set([...changed, ...kubelet.cache.uids()])) syncByUid(kubelet, uid, ctx);
   ready();
 }
@@ -222,7 +238,10 @@ function watchNode(kubelet: Kubelet, agent: NodeAgent): void {
     const unchecked = kubelet.node === undefined ? [...kubelet.workers.values()] : [];
     kubelet.node = node;
     for (const worker of unchecked) if (rejectIfRelabelled(kubelet, worker, ctx)) requestSync(kubelet, worker, ctx);
-    if (isNew) sim.spawn(withResult(registerDrivers(sim, client, ctx, node, options.storageDrivers ?? []), () => agent.markStorage(ctx)));
+    if (isNew)
+      sim.spawn(
+        withResult(registerDrivers(sim, client, ctx, node, options.storageDrivers ?? []), () => agent.markStorage(ctx)),
+      );
     sim.spawn(reportVolumesInUse(ctx, kubelet));
     kubelet.network.setRange(node.spec.podCIDR, ctx);
   };
@@ -279,7 +298,10 @@ function updatePod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   volumesFollowPod(kubelet, worker, previous, ctx);
   // Most updates only contain a status that this kubelet wrote.
   if (pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) logPod(kubelet, 'DELETE', pod);
-  if (pod.metadata.generation !== previous.metadata.generation || pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) {
+  if (
+    pod.metadata.generation !== previous.metadata.generation ||
+    pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp
+  ) {
     requestSync(kubelet, worker, ctx);
   }
 }
@@ -312,7 +334,9 @@ function* removeOrphans(kubelet: Kubelet, ctx: Context): Task<void> {
     recordDeletion(kubelet.sim, uid);
   }
   const { machine } = kubelet.sim;
-  const uids = [...podVolumes(machine).keys(), ...awaitedVolumes(machine).keys()].map((key) => key.slice(0, key.indexOf('/')));
+  const uids = [...podVolumes(machine).keys(), ...awaitedVolumes(machine).keys()].map((key) =>
+    key.slice(0, key.indexOf('/')),
+  );
   for (const uid of new Set(uids)) if (!kubelet.workers.has(uid)) removeVolumes(machine, uid);
   if (kubelet.node !== undefined) yield* reportVolumesInUse(ctx, kubelet);
 }

@@ -29,7 +29,12 @@ export function* runPostStart(
 }
 
 /** Returns the function that records the hook's end. */
-function recordHook({ sim }: Kubelet, worker: PodWorker, name: string, hook: HookRecord['hook']): (result: HookRecord['result']) => void {
+function recordHook(
+  { sim }: Kubelet,
+  worker: PodWorker,
+  name: string,
+  hook: HookRecord['hook'],
+): (result: HookRecord['result']) => void {
   const record = recordInPod<HookRecord>(sim, worker.uid, {
     kind: 'hook',
     name,
@@ -72,7 +77,13 @@ function* runHook(
 }
 
 /** Runs the preStop hook, for as long as the grace period allows. Returns what is left of the grace period. */
-export function* runPreStop(kubelet: Kubelet, worker: PodWorker, container: CriContainer, graceMs: number, ctx: Context): Task<number> {
+export function* runPreStop(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: CriContainer,
+  graceMs: number,
+  ctx: Context,
+): Task<number> {
   const { pod } = worker;
   const { containers, initContainers = [] } = pod.spec;
   const spec = [...containers, ...initContainers].find(({ name }) => name === container.name);
@@ -88,7 +99,8 @@ export function* runPreStop(kubelet: Kubelet, worker: PodWorker, container: CriC
       const error = yield* runHook(kubelet, container, spec, handler, ctx);
       // A command that outlasts the grace period fails when its container ends, and is reported then.
       const fieldPath = fieldPathOf(pod, container.name);
-      if (error !== undefined) kubelet.recorder.event(ctx, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', { fieldPath });
+      if (error !== undefined)
+        kubelet.recorder.event(ctx, pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', { fieldPath });
       done.settle(error === undefined ? 'passed' : 'failed');
     })(),
   );

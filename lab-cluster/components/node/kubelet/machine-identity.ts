@@ -18,7 +18,11 @@ function computeIdentity(machine: Machine): MachineIdentity {
   const { name } = machine;
   const boots = bootsOf(machine);
   const boot = boots === 1 ? name : `${name} ${boots}`;
-  return { machineId: idOf(`machine-id ${name}`), systemUuid: uuidOf(`system-uuid ${name}`), bootId: uuidOf(`boot-id ${boot}`) };
+  return {
+    machineId: idOf(`machine-id ${name}`),
+    systemUuid: uuidOf(`system-uuid ${name}`),
+    bootId: uuidOf(`boot-id ${boot}`),
+  };
 }
 
 /** 32 hexadecimal digits. */

@@ -1,4 +1,5 @@
-// Finds the mount points that lie inside a volume. The kubelet creates them, because the runtime cannot write to a read-only volume.
+// Finds the mount points that lie inside a volume. The kubelet creates them, because the runtime cannot write to a
+// read-only volume.
 // Models pkg/volume/util/nested_volumes.go. Simplified: the mounts of ephemeral containers get none.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { posix } from '../../../base/text/slash-paths.ts';

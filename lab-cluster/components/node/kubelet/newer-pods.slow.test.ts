@@ -1,4 +1,5 @@
-// Tests in a whole cluster of the newest release what kubelets have learnt since 1.34, and how `kubelab why` explains it.
+// Tests in a whole cluster of the newest release what kubelets have learnt since 1.34, and how `kubelab why` explains
+// it.
 import { beforeEach, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
@@ -22,7 +23,13 @@ async function compare(name: string): Promise<void> {
 }
 
 function sh(name: string, script: string, more: object = {}): object {
-  return { name, image: 'busybox:1.37', command: ['sh', '-c', script], volumeMounts: [{ name: 'v', mountPath: '/v' }], ...more };
+  return {
+    name,
+    image: 'busybox:1.37',
+    command: ['sh', '-c', script],
+    volumeMounts: [{ name: 'v', mountPath: '/v' }],
+    ...more,
+  };
 }
 
 function create(name: string, containers: readonly object[], more: object = {}): void {
@@ -45,13 +52,23 @@ test('an image volume has the files of its image, or placeholders if they are un
     create(name, [sh('c', `${script} sleep 999`, { volumeMounts: [{ name: 'v', mountPath: '/v', subPath }] })], {
       volumes: [{ name: 'v', image: { reference } }],
     });
-  mount('whole', 'registry.k8s.io/e2e-test-images/kitten:1.8', 'cat /v/data.json; head -1 /v/etc/os-release; touch /v/new;');
+  mount(
+    'whole',
+    'registry.k8s.io/e2e-test-images/kitten:1.8',
+    'cat /v/data.json; head -1 /v/etc/os-release; touch /v/new;',
+  );
   mount('folder', 'nginx:1.27', 'ls /v;', 'usr/share/nginx/html');
   mount('file', 'nginx:1.27', '', 'etc/passwd');
   mount('no-folder', 'nginx:1.27', '', 'site');
   mount('no-image', 'ngnix:1.27');
   mount('unknown', 'ghcr.io/acme/models:1', 'cat /v/small/model.bin && cd /v/large && /v/bin/tool --version &&');
-  type('sleep 45', 'kubectl logs whole', 'kubectl logs folder', 'kubectl logs unknown', whyOf('folder file no-folder no-image unknown'));
+  type(
+    'sleep 45',
+    'kubectl logs whole',
+    'kubectl logs folder',
+    'kubectl logs unknown',
+    whyOf('folder file no-folder no-image unknown'),
+  );
   await compare('image-volumes');
 });
 
@@ -60,7 +77,10 @@ test('a container restarts by its rules, then by its own policy', async () => {
   const never = { restartPolicy: 'Never' };
   create('matched', [sh('c', once, rule('Restart'))], never);
   create('unmatched', [sh('c', 'exit 1', rule('Restart'))]);
-  create('init-retried', [sh('c', 'true')], { ...never, initContainers: [sh('i', once, { restartPolicy: 'OnFailure' })] });
+  create('init-retried', [sh('c', 'true')], {
+    ...never,
+    initContainers: [sh('i', once, { restartPolicy: 'OnFailure' })],
+  });
   create('init-once', [sh('c', 'true')], { initContainers: [sh('i', once, never)] });
   create('one-ends', [sh('a', 'true', never), sh('b', 'sleep 999')]);
   create('all', [sh('a', `sleep 5; ${once}; sleep 999`, rule('RestartAllContainers')), sh('b', 'sleep 999')], {
@@ -82,18 +102,31 @@ test('a container gets a variable from a file, and the host name of its pod', as
   read('missing', sh('i', 'touch /v/app.env'));
   read('optional', sh('i', 'touch /v/app.env'), true);
   read('assumed', sh('i', '', { image: 'ghcr.io/acme/setup:1', command: ['/setup'] }));
-  type('sleep 30', 'for pod in quoted optional assumed; do kubectl logs $pod -c c; done', whyOf('quoted bare missing assumed'));
+  type(
+    'sleep 30',
+    'for pod in quoted optional assumed; do kubectl logs $pod -c c; done',
+    whyOf('quoted bare missing assumed'),
+  );
   await compare('env-files');
 });
 
 test('a whole pod and a running init container get new limits', async () => {
   const size = (memory: string): object => ({ resources: { limits: { memory } } });
-  const resize = (name: string, spec: object): string => `kubectl patch pod ${name} --subresource resize -p '${JSON.stringify({ spec })}'`;
+  const resize = (name: string, spec: object): string =>
+    `kubectl patch pod ${name} --subresource resize -p '${JSON.stringify({ spec })}'`;
   create('pod', [sh('c', 'sleep 999')], size('100M'));
   create('init', [sh('main', 'sleep 999')], { initContainers: [sh('c', 'sleep 999', size('100M'))] });
   const limits = 'sleep 10; for pod in pod init; do kubectl exec $pod -c c -- cat /sys/fs/cgroup/memory.max; done';
-  type(limits, resize('pod', size('200M')), resize('init', { initContainers: [{ name: 'c', ...size('300M') }] }), limits);
-  type(`${eventsOf('init')} | grep resize`, `kubectl get pod pod -o jsonpath='{.status.resources} {.status.allocatedResources}{"\\n"}'`);
+  type(
+    limits,
+    resize('pod', size('200M')),
+    resize('init', { initContainers: [{ name: 'c', ...size('300M') }] }),
+    limits,
+  );
+  type(
+    `${eventsOf('init')} | grep resize`,
+    `kubectl get pod pod -o jsonpath='{.status.resources} {.status.allocatedResources}{"\\n"}'`,
+  );
   type(`kubectl get node node-1 -o jsonpath='{.status.declaredFeatures}{"\\n"}'`);
   await compare('resize');
 });
@@ -120,15 +153,28 @@ bundle() {
 
 test('a pod waits for its trust bundle and its certificate, which the kubelet renews', async () => {
   const project = (name: string, source: object): void =>
-    create(name, [sh('c', 'grep -H BEGIN /v/*; sleep 9999')], { volumes: [{ name: 'v', projected: { sources: [source] } }] });
-  const podCertificate = { signerName: 'shop.example/pods', keyType: 'ECDSAP256', credentialBundlePath: 'both', keyPath: 'key' };
+    create(name, [sh('c', 'grep -H BEGIN /v/*; sleep 9999')], {
+      volumes: [{ name: 'v', projected: { sources: [source] } }],
+    });
+  const podCertificate = {
+    signerName: 'shop.example/pods',
+    keyType: 'ECDSAP256',
+    credentialBundlePath: 'both',
+    keyPath: 'key',
+  };
   project('issued', { podCertificate });
   project('denied', { podCertificate });
   project('trusting', { clusterTrustBundle: { name: 'shop', path: 'ca' } });
   project('optional', { clusterTrustBundle: { signerName: 'shop.example/pods', optional: true, path: 'ca' } });
   runner.writeFile('signer.sh', SIGNER);
-  runner.run('openssl ecparam -name prime256v1 -genkey -out ca.key; openssl req -x509 -key ca.key -subj /CN=shop -out ca.crt');
-  type('sleep 20', whyOf('issued trusting optional'), '. ./signer.sh; bundle; issue issued; answer denied Denied; sleep 60');
+  runner.run(
+    'openssl ecparam -name prime256v1 -genkey -out ca.key; openssl req -x509 -key ca.key -subj /CN=shop -out ca.crt',
+  );
+  type(
+    'sleep 20',
+    whyOf('issued trusting optional'),
+    '. ./signer.sh; bundle; issue issued; answer denied Denied; sleep 60',
+  );
   type('kubectl logs issued; kubectl logs trusting', whyOf('denied'));
   type(
     'sleep 400',
@@ -156,6 +202,8 @@ test('a setting of the kubelet limits the time between restarts', () => {
   expect(configure('6m')).toContain('(got: 360 seconds) must be set between 1s and 300s');
   configure('2s');
   create('crash', [sh('c', 'exit 1')]);
-  const restarts = runner.run(`sleep 90; kubectl get pod crash -o jsonpath='{.status.containerStatuses[0].restartCount}'`).stdout;
+  const restarts = runner.run(
+    `sleep 90; kubectl get pod crash -o jsonpath='{.status.containerStatuses[0].restartCount}'`,
+  ).stdout;
   expect(Number(restarts)).toBeGreaterThan(8);
 });

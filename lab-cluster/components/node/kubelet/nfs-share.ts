@@ -10,9 +10,13 @@ import type { KubeletOptions } from './options.ts';
 export type NfsSource = NonNullable<Volume['nfs']>;
 
 /** Returns the error of `mount` if the folder cannot be mounted. */
-export function openShare({ reach }: KubeletOptions, { server, path, readOnly = false }: NfsSource): PodVolume | string {
+export function openShare(
+  { reach }: KubeletOptions,
+  { server, path, readOnly = false }: NfsSource,
+): PodVolume | string {
   const source = `${server}:${path}`;
-  const failed = (why: string): string => `mount failed: exit status 32, output: mount.nfs: mounting ${source} failed, ${why}`;
+  const failed = (why: string): string =>
+    `mount failed: exit status 32, output: mount.nfs: mounting ${source} failed, ${why}`;
   if (server === STAND_IN_HOST) return standInShare(reach, path, readOnly) ?? failed('its node does not answer');
   const machine = reach?.(server);
   if (machine === undefined) return failed('no node with this name or address answers');
@@ -22,7 +26,10 @@ export function openShare({ reach }: KubeletOptions, { server, path, readOnly = 
   return { volume, path: toBytes(path), isReadOnly: readOnly, source: toBytes(source), type: 'nfs4' };
 }
 
-/** The stand-in for the user's file servers has every folder, open to all users. Simplified: the first worker that answers has them. */
+/**
+ * The stand-in for the user's file servers has every folder, open to all users. Simplified: the first worker that
+ * answers has them.
+ */
 function standInShare(reach: KubeletOptions['reach'], path: string, isReadOnly: boolean): PodVolume | undefined {
   const machine = reach?.('10.0.1.1') ?? reach?.('10.0.1.2');
   if (machine === undefined) return undefined;

@@ -1,4 +1,5 @@
-// Maintains the Node object: registers it, renews its Lease, and reports its status. By default that is every 10 s and 5 minutes.
+// Maintains the Node object: registers it, renews its Lease, and reports its status. By default that is every 10 s and
+// 5 minutes.
 // Models pkg/kubelet/kubelet_node_status.go and component-helpers/apimachinery/lease/controller.go.
 import { afterRepair, lastChange } from '../../../base/sim/last-changes.ts';
 import { alongWith } from '../../../base/sim/further-causes.ts';
@@ -15,7 +16,15 @@ import type { CriImage } from '../runtime/cri.ts';
 import type { Pressure } from './eviction/signals.ts';
 import { declaredFeaturesOf } from './kubelet-features.ts';
 import { machineIdentity } from './machine-identity.ts';
-import { changedPressures, extendedChanges, hasPressures, nodeDraft, type NodeFacts, nodeStatus, nodeStatusPatch } from './node-status.ts';
+import {
+  changedPressures,
+  extendedChanges,
+  hasPressures,
+  nodeDraft,
+  type NodeFacts,
+  nodeStatus,
+  nodeStatusPatch,
+} from './node-status.ts';
 import type { KubeletOptions } from './options.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import { asReported, capacityOf, type KubeletConfiguration, type NodeResources, periodMs } from './settings.ts';
@@ -93,7 +102,12 @@ export class NodeAgent {
       }
       const isRefused = known.status.code >= 400 && known.status.code < 500;
       if (isRefused && troubleOf(sim.machine) === undefined)
-        reportTrouble(sim, 'kubelet_node_status.go:107', 'Unable to register node with API server', known.status.message);
+        reportTrouble(
+          sim,
+          'kubelet_node_status.go:107',
+          'Unable to register node with API server',
+          known.status.message,
+        );
       // Only the user can remove such a cause, so the cluster counts as idle meanwhile.
       yield* sleep(sim, RETRY_MS, troubleOf(sim.machine) !== undefined);
       if (troubleOf(sim.machine) !== undefined) ctx = { span: ctx.span, background: true };
@@ -117,8 +131,8 @@ export class NodeAgent {
   }
 
   /**
-   * Sends the node's status to the API server. Reports are sent one after another, because each contains only the changes since the
-   * one before.
+   * Sends the node's status to the API server. Reports are sent one after another, because each contains only the
+   * changes since the one before.
    */
   *report(ctx: Context): Task<void> {
     this.#reportWanted = ctx;
@@ -182,7 +196,9 @@ export class NodeAgent {
     this.#isDeleted = true;
   }
 
-  /** Without a Node, a real kubelet computes its conditions anew for each pod that it handles, and reports them again. */
+  /**
+   * Without a Node, a real kubelet computes its conditions anew for each pod that it handles, and reports them again.
+   */
   notePod(ctx: Context): void {
     if (this.#isDeleted) this.#recordConditions(ctx);
   }
@@ -220,7 +236,9 @@ export class NodeAgent {
     if (this.#imagesChanged || this.#isOutdated() || isDue) yield* this.report(ctx);
   }
 
-  /** True if an earlier report of a change did not reach the API server, or if a client has changed the status since. */
+  /**
+   * True if an earlier report of a change did not reach the API server, or if a client has changed the status since.
+   */
   #isOutdated(): boolean {
     if (this.#node === undefined) return false;
     const { status } = this.#node;
@@ -258,13 +276,20 @@ export class NodeAgent {
     // Spreading is slow for the most frequent write. Only a client can have added other fields to the spec.
     const { apiVersion, kind, metadata, spec: before } = this.#lease;
     const hasOthers = Object.keys(before).some((key) => !(key in spec));
-    const renewed = yield* client.update(ctx, leases, { apiVersion, kind, metadata, spec: hasOthers ? { ...before, ...spec } : spec });
+    const renewed = yield* client.update(ctx, leases, {
+      apiVersion,
+      kind,
+      metadata,
+      spec: hasOthers ? { ...before, ...spec } : spec,
+    });
     this.#lease = renewed.ok ? renewed.value : undefined;
   }
 
   #owner(): { apiVersion: string; kind: string; name: string; uid: string }[] {
     const node = this.#node;
-    return node === undefined ? [] : [{ apiVersion: 'v1', kind: 'Node', name: node.metadata.name, uid: node.metadata.uid }];
+    return node === undefined
+      ? []
+      : [{ apiVersion: 'v1', kind: 'Node', name: node.metadata.name, uid: node.metadata.uid }];
   }
 
   /** Waits for the container runtime. A node without one is not registered, because it cannot run pods. */
@@ -318,7 +343,13 @@ export class NodeAgent {
 
   #recordEvent(ctx: Context, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void {
     const { sim, options, recorder } = this.#parts;
-    recorder.event(ctx, nodeReference(releaseOf(sim), options.nodeName, this.#node?.metadata.uid), type, reason, message);
+    recorder.event(
+      ctx,
+      nodeReference(releaseOf(sim), options.nodeName, this.#node?.metadata.uid),
+      type,
+      reason,
+      message,
+    );
   }
 }
 

@@ -1,4 +1,5 @@
-// Builds the Node that a kubelet reports: labels, capacity, addresses, conditions. Pure functions: the node agent sends the result.
+// Builds the Node that a kubelet reports: labels, capacity, addresses, conditions. Pure functions: the node agent sends
+// the result.
 // Models pkg/kubelet/nodestatus/setters.go and kubelet_node_status.go.
 import type { KubeNode, NodeCondition, NodeStatus } from '../../../api/core/node/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -128,10 +129,14 @@ export function changedPressures(before: NodeStatus, after: NodeStatus): readonl
   );
 }
 
-function nodeConditions({ problems, pressures, now }: NodeFacts, previous: readonly NodeCondition[]): readonly NodeCondition[] {
+function nodeConditions(
+  { problems, pressures, now }: NodeFacts,
+  previous: readonly NodeCondition[],
+): readonly NodeCondition[] {
   const condition = (type: string, status: 'True' | 'False', reason: string, message: string): NodeCondition => {
     const old = previous.find((each) => each.type === type);
-    const lastTransitionTime = old?.status === status && old.lastTransitionTime !== undefined ? old.lastTransitionTime : now;
+    const lastTransitionTime =
+      old?.status === status && old.lastTransitionTime !== undefined ? old.lastTransitionTime : now;
     return { type, status, reason, message, lastHeartbeatTime: now, lastTransitionTime };
   };
   const ready = problems.length === 0;
@@ -149,10 +154,13 @@ function nodeConditions({ problems, pressures, now }: NodeFacts, previous: reado
 }
 
 /**
- * The changes that make the extended resources of the capacity allocatable. Clients add such a resource, for example example.com/dongle, to
- * the capacity only. Undefined: none is needed.
+ * The changes that make the extended resources of the capacity allocatable. Clients add such a resource, for example
+ * example.com/dongle, to the capacity only. Undefined: none is needed.
  */
-export function extendedChanges({ capacity = {}, allocatable = {} }: NodeStatus): Readonly<Record<string, string | null>> | undefined {
+export function extendedChanges({
+  capacity = {},
+  allocatable = {},
+}: NodeStatus): Readonly<Record<string, string | null>> | undefined {
   let changes: Record<string, string | null> | undefined;
   for (const name of Object.keys(capacity).concat(Object.keys(allocatable))) {
     if (name.includes('/') && capacity[name] !== allocatable[name]) (changes ??= {})[name] = capacity[name] ?? null;
@@ -160,26 +168,35 @@ export function extendedChanges({ capacity = {}, allocatable = {} }: NodeStatus)
   return changes;
 }
 
-/** The patch for nodes/status. It always has the conditions, because they contain the heartbeat, and otherwise only changed fields. */
+/**
+ * The patch for nodes/status. It always has the conditions, because they contain the heartbeat, and otherwise only
+ * changed fields.
+ */
 export function nodeStatusPatch(next: NodeStatus, previous: NodeStatus, imagesChanged: boolean): object {
   const conditions = next.conditions ?? [];
   const sameRuntime = previous.nodeInfo?.containerRuntimeVersion === next.nodeInfo?.containerRuntimeVersion;
   const sameBoot = previous.nodeInfo?.bootID === next.nodeInfo?.bootID;
   const sameKubelet =
-    previous.nodeInfo?.kubeletVersion === next.nodeInfo?.kubeletVersion && deepEqual(previous.daemonEndpoints, next.daemonEndpoints);
+    previous.nodeInfo?.kubeletVersion === next.nodeInfo?.kubeletVersion &&
+    deepEqual(previous.daemonEndpoints, next.daemonEndpoints);
   const extended = extendedChanges(previous);
   const sameCapacity = Object.keys(next.capacity ?? {}).every(
     (resource) =>
-      previous.capacity?.[resource] === next.capacity?.[resource] && previous.allocatable?.[resource] === next.allocatable?.[resource],
+      previous.capacity?.[resource] === next.capacity?.[resource] &&
+      previous.allocatable?.[resource] === next.allocatable?.[resource],
   );
   return {
     status: {
       '$setElementOrder/conditions': conditions.map(({ type }) => ({ type })),
       conditions,
-      ...(!deepEqual(next.declaredFeatures, previous.declaredFeatures) && { declaredFeatures: next.declaredFeatures ?? null }),
+      ...(!deepEqual(next.declaredFeatures, previous.declaredFeatures) && {
+        declaredFeatures: next.declaredFeatures ?? null,
+      }),
       ...(imagesChanged ? { images: next.images } : {}),
       ...(sameCapacity ? {} : { capacity: next.capacity }),
-      ...(sameCapacity && extended === undefined ? {} : { allocatable: { ...(sameCapacity ? {} : next.allocatable), ...extended } }),
+      ...(sameCapacity && extended === undefined
+        ? {}
+        : { allocatable: { ...(sameCapacity ? {} : next.allocatable), ...extended } }),
       ...(sameRuntime && sameBoot && sameKubelet
         ? {}
         : { nodeInfo: next.nodeInfo, addresses: next.addresses, daemonEndpoints: next.daemonEndpoints }),

@@ -1,5 +1,7 @@
-// Reads the ConfigMaps and Secrets that pods use for volumes and variables. Pods that start at the same time share a read.
-// Models pkg/kubelet/util/manager/cache_based_manager.go. Simplified: reads them when a pod starts, and does not watch them.
+// Reads the ConfigMaps and Secrets that pods use for volumes and variables. Pods that start at the same time share a
+// read.
+// Models pkg/kubelet/util/manager/cache_based_manager.go. Simplified: reads them when a pod starts, and does not watch
+// them.
 import { type ConfigMap, configMaps } from '../../../api/core/config-map/kind.ts';
 import { type Secret, secrets } from '../../../api/core/secret/kind.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
@@ -15,7 +17,8 @@ export type ReadKind = 'configmap' | 'secret';
 
 /** The object, or why it could not be read. */
 export type ReadResult =
-  { readonly ok: true; readonly object: ConfigMap | Secret } | { readonly ok: false; readonly message: string; readonly lack?: Lack };
+  | { readonly ok: true; readonly object: ConfigMap | Secret }
+  | { readonly ok: false; readonly message: string; readonly lack?: Lack };
 
 const CACHE_US = 1_000_000;
 /** Every pod has this ConfigMap, which does not change. */
@@ -65,7 +68,8 @@ export class ObjectReader {
         ? yield* this.#client.get(ctx, configMaps, namespace, name)
         : yield* this.#client.get(ctx, secrets, namespace, name);
     if (got.ok) return { ok: true, object: got.value };
-    if (got.status.reason === 'NotFound') return { ok: false, message: `${kind} "${name}" not found`, lack: { kind, name } };
+    if (got.status.reason === 'NotFound')
+      return { ok: false, message: `${kind} "${name}" not found`, lack: { kind, name } };
     return { ok: false, message: `failed to sync ${kind} cache: ${got.status.message ?? ''}` };
   }
 }
@@ -80,7 +84,8 @@ export function addSource(sources: SourceRead[], kind: ReadKind, name: string, r
 /** The values as text, for variables. Values that are not text are left out. */
 export function textData(object: ConfigMap | Secret): ReadonlyMap<string, string> {
   const { data = {} } = object;
-  if (object.kind === 'Secret') return new Map(Object.entries(data).map(([key, value]) => [key, toText(latinOfBase64(value))]));
+  if (object.kind === 'Secret')
+    return new Map(Object.entries(data).map(([key, value]) => [key, toText(latinOfBase64(value))]));
   return new Map(Object.entries(data));
 }
 

@@ -49,10 +49,17 @@ export interface StartFailure {
   /** As in the pod's status. */
   readonly reason: string;
   readonly message: string;
-  /** The user that `runAsNonRoot` forbids: `runAsUser: 0`, the image's root, or a name that the kubelet cannot check. */
+  /**
+   * The user that `runAsNonRoot` forbids: `runAsUser: 0`, the image's root, or a name that the kubelet cannot check.
+   */
   readonly refusedUser?: 'runAsUser' | 'root' | 'name' | undefined;
   readonly lack?: Lack | undefined;
-  readonly backOff?: { readonly delayMs: number; readonly leftMs: number; readonly maxMs: number; readonly restart: Restart };
+  readonly backOff?: {
+    readonly delayMs: number;
+    readonly leftMs: number;
+    readonly maxMs: number;
+    readonly restart: Restart;
+  };
 }
 
 export type Plan =
@@ -105,7 +112,9 @@ export interface SyncFacts {
 
 export interface StopFacts {
   readonly key: string;
-  /** `gone`: the object was removed without waiting for the kubelet. `manifest`: the file of a static pod has changed. */
+  /**
+   * `gone`: the object was removed without waiting for the kubelet. `manifest`: the file of a static pod has changed.
+   */
   readonly cause: 'deleted' | 'gone' | 'manifest' | 'evicted' | 'rejected' | 'deadline' | 'finished';
   readonly eviction: Eviction | undefined;
   readonly restartPolicy: RestartPolicy;

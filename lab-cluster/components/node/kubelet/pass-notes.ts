@@ -10,7 +10,11 @@ import { withEntry } from './rare-map.ts';
 const MAX_NOTES = 32;
 const MAX_RECENT = 12;
 
-export function note<Key extends keyof PassNotes>(worker: PodWorker, key: Key, value: NonNullable<PassNotes[Key]>[number]): void {
+export function note<Key extends keyof PassNotes>(
+  worker: PodWorker,
+  key: Key,
+  value: NonNullable<PassNotes[Key]>[number],
+): void {
   worker.notes = { ...worker.notes, [key]: [...(worker.notes?.[key] ?? []), value].slice(-MAX_NOTES) };
 }
 
@@ -28,7 +32,8 @@ export function noteSources(worker: PodWorker, user: string, reads: readonly Sou
   if (reads.length === 0) return;
   for (const read of reads) {
     const old = worker.sources.get(user)?.find(({ kind, name }) => kind === read.kind && name === read.name);
-    if (old !== undefined && read.revision > old.revision) note(worker, 'sources', { ...read, wasMissing: old.revision === 0 });
+    if (old !== undefined && read.revision > old.revision)
+      note(worker, 'sources', { ...read, wasMissing: old.revision === 0 });
   }
   worker.sources = withEntry(worker.sources, user, reads);
 }
@@ -46,10 +51,16 @@ export function summaryOfRuntime({ cache }: Kubelet, { uid, pod: { spec } }: Pod
 
 export function summaryOfStatus({ phase, initContainerStatuses, containerStatuses = [] }: PodStatus): PodSummary {
   const containers: ContainerSummary[] = [];
-  for (const { name, ready, state: { running, terminated, waiting } = {} } of initContainerStatuses?.concat(containerStatuses) ??
-    containerStatuses) {
+  for (const { name, ready, state: { running, terminated, waiting } = {} } of initContainerStatuses?.concat(
+    containerStatuses,
+  ) ?? containerStatuses) {
     const state = running ? (ready ? 'ready' : 'running') : terminated ? 'exited' : 'waiting';
-    containers.push({ name, state, reason: (terminated ?? waiting)?.reason ?? '', exitCode: terminated?.exitCode ?? 0 });
+    containers.push({
+      name,
+      state,
+      reason: (terminated ?? waiting)?.reason ?? '',
+      exitCode: terminated?.exitCode ?? 0,
+    });
   }
   return sharedSummary(phase ?? '', containers);
 }
@@ -63,7 +74,8 @@ function sharedSummary(phase: string, containers: readonly ContainerSummary[]): 
     return state === other?.state && name === other.name && reason === other.reason && exitCode === other.exitCode;
   };
   for (const known of recent)
-    if (known.phase === phase && known.containers.length === containers.length && known.containers.every(isSame)) return known;
+    if (known.phase === phase && known.containers.length === containers.length && known.containers.every(isSame))
+      return known;
   const summary = { phase, containers: containers.slice() };
   if (recent.unshift(summary) > MAX_RECENT) recent.pop();
   return summary;

@@ -4,11 +4,21 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { computePodActions } from './pod-actions.ts';
 
-const pod = { metadata: { name: 'web' }, spec: { restartPolicy: 'Always', containers: [{ name: 'c', image: 'nginx' }] } } as unknown as Pod;
+const pod = {
+  metadata: { name: 'web' },
+  spec: { restartPolicy: 'Always', containers: [{ name: 'c', image: 'nginx' }] },
+} as unknown as Pod;
 const sandbox = { id: 's', state: 'ready', config: { attempt: 0 } } as CriSandbox;
 
 function startedWhen(state: CriContainer['state']): readonly string[] {
-  const container = { id: 'c-0', sandboxId: 's', name: 'c', attempt: 0, state, userSpecifiedImage: 'nginx' } as CriContainer;
+  const container = {
+    id: 'c-0',
+    sandboxId: 's',
+    name: 'c',
+    attempt: 0,
+    state,
+    userSpecifiedImage: 'nginx',
+  } as CriContainer;
   const runtime = { sandboxes: [sandbox], containers: [container] };
   const { start, ended } = computePodActions({
     pod,

@@ -1,4 +1,5 @@
-// Computes which containers of a pod to start and to kill, from its spec and what runs now. Pure functions: pod-run.ts acts on the result.
+// Computes which containers of a pod to start and to kill, from its spec and what runs now. Pure functions: pod-run.ts
+// acts on the result.
 // Models pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
@@ -58,14 +59,18 @@ export function computePodActions(inputs: ActionInputs): PodActions {
   if (sandbox === undefined && newest !== undefined) return { sandbox, sandboxAttempt, kill, ...beginAgain(inputs) };
   const init = nextInit(sandbox === undefined || runtime.sandboxes.length === 1 ? inputs : within(sandbox, inputs));
   if (init.failed) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
-  const debuggers = sandbox === undefined ? [] : newEphemeralContainers(pod, runtime).map((container) => ({ container, init: false }));
+  const debuggers =
+    sandbox === undefined ? [] : newEphemeralContainers(pod, runtime).map((container) => ({ container, init: false }));
   const start: StartAction[] = [...debuggers, ...init.start.map((container) => ({ container, init: true }))];
   if (init.done) {
     const due = pod.spec.containers.filter((container) => isDue(inputs, container));
     for (const container of due) start.push({ container, init: false });
     for (const { replacement } of kill)
-      if (replacement !== undefined) start.push({ container: replacement, init: !pod.spec.containers.includes(replacement) });
-    const running = pod.spec.containers.some((container) => newestContainer(runtime, container.name)?.state === 'running');
+      if (replacement !== undefined)
+        start.push({ container: replacement, init: !pod.spec.containers.includes(replacement) });
+    const running = pod.spec.containers.some(
+      (container) => newestContainer(runtime, container.name)?.state === 'running',
+    );
     if (due.length === 0 && !running) return { sandbox, sandboxAttempt, start: [], kill, ended: true };
   }
   return { sandbox, sandboxAttempt, start, kill, ended: false };
@@ -74,10 +79,14 @@ export function computePodActions(inputs: ActionInputs): PodActions {
 /** Adds the restarts of the containers that are killed for a failed probe. Their exit codes do not matter. */
 export function withProbeRestarts(pod: Pod, actions: PodActions): PodActions {
   if (actions.kill.length === 0 || actions.sandbox === undefined) return actions;
-  const killed = actions.kill.filter(({ cause }) => cause === 'liveness' || cause === 'startup').map(({ container }) => container.name);
+  const killed = actions.kill
+    .filter(({ cause }) => cause === 'liveness' || cause === 'startup')
+    .map(({ container }) => container.name);
   const restarts = lastingContainers(pod)
     .filter((container) => killed.includes(container.name) && restartPolicyOf(pod.spec, container) !== 'Never')
-    .map((container): StartAction => ({ container, init: !pod.spec.containers.includes(container), followsKill: true }));
+    .map(
+      (container): StartAction => ({ container, init: !pod.spec.containers.includes(container), followsKill: true }),
+    );
   return { ...actions, start: [...actions.start, ...restarts] };
 }
 
@@ -99,7 +108,12 @@ function killsOf({ pod, runtime, unhealthy, restartsToResize, isStarted }: Actio
         replacement: wanted,
       });
     } else if (wanted !== undefined && restartsToResize(wanted, container)) {
-      kills.push({ container, cause: 'resize', message: `Container ${container.name} resize requires restart`, replacement: wanted });
+      kills.push({
+        container,
+        cause: 'resize',
+        message: `Container ${container.name} resize requires restart`,
+        replacement: wanted,
+      });
     }
   }
   return kills;
@@ -145,9 +159,16 @@ function nextInit(inputs: ActionInputs): InitPlan {
     }
     if (newest?.state === 'exited' && newest.exitCode === 0) continue;
     // In a later sandbox, all init containers run again.
-    if (newest === undefined && !newestSandbox(runtime)?.config.attempt && inputs.hasCompletedBefore?.(container) === true) continue;
-    if (newest?.state === 'running' || newest?.state === 'created') return { start: restarts, done: false, failed: false };
-    if (newest !== undefined && !restartsAfter(pod.spec, container, newest.exitCode)) return { start: [], done: false, failed: true };
+    if (
+      newest === undefined &&
+      !newestSandbox(runtime)?.config.attempt &&
+      inputs.hasCompletedBefore?.(container) === true
+    )
+      continue;
+    if (newest?.state === 'running' || newest?.state === 'created')
+      return { start: restarts, done: false, failed: false };
+    if (newest !== undefined && !restartsAfter(pod.spec, container, newest.exitCode))
+      return { start: [], done: false, failed: true };
     return { start: [...restarts, container], done: false, failed: false };
   }
   return { start: restarts, done: true, failed: false };
@@ -161,9 +182,12 @@ function beginAgain({ pod, runtime }: ActionInputs): Pick<PodActions, 'start' | 
     const newest = newestContainer(runtime, name);
     return newest?.state === 'exited' && newest.exitCode === 0;
   };
-  const due = containers.filter((container) => restartPolicyOf(pod.spec, container) !== 'OnFailure' || !hasSucceeded(container));
+  const due = containers.filter(
+    (container) => restartPolicyOf(pod.spec, container) !== 'OnFailure' || !hasSucceeded(container),
+  );
   if (due.length === 0) return { start: [], ended: true };
-  const start = first === undefined ? due.map((container) => ({ container, init: false })) : [{ container: first, init: true }];
+  const start =
+    first === undefined ? due.map((container) => ({ container, init: false })) : [{ container: first, init: true }];
   return { start, ended: false };
 }
 
@@ -173,7 +197,9 @@ function within(sandbox: CriSandbox, inputs: ActionInputs): ActionInputs {
   return { ...inputs, runtime: { ...inputs.runtime, containers } };
 }
 
-/** Whether a main container has ever started. After that, a sidecar that ends restarts while the main containers run. */
+/**
+ * Whether a main container has ever started. After that, a sidecar that ends restarts while the main containers run.
+ */
 function hasStartedMain({ pod, runtime }: ActionInputs): boolean {
   return hasRun(runtime, pod.spec.containers);
 }

@@ -30,7 +30,11 @@ export class PodCache {
   }
 
   /** Replaces the entries of `before` with the runtime's lists. Returns the uids of pods that changed. */
-  merge(before: ReadonlyMap<string, RuntimePod>, sandboxes: readonly CriSandbox[], containers: readonly CriContainer[]): readonly string[] {
+  merge(
+    before: ReadonlyMap<string, RuntimePod>,
+    sandboxes: readonly CriSandbox[],
+    containers: readonly CriContainer[],
+  ): readonly string[] {
     const listed = new Set([...sandboxes, ...containers].map((each) => each.id));
     for (const pod of before.values()) {
       for (const container of pod.containers) if (!listed.has(container.id)) this.removeContainer(container);
@@ -64,7 +68,9 @@ export class PodCache {
   /** For a container that has changed without a new state. */
   replaceContainer(container: CriContainer): void {
     const pod = this.get(container.podUid);
-    const containers = pod.containers.map((each) => (each.id === container.id && each.state === container.state ? container : each));
+    const containers = pod.containers.map((each) =>
+      each.id === container.id && each.state === container.state ? container : each,
+    );
     this.#pods.set(container.podUid, { sandboxes: pod.sandboxes, containers });
   }
 
@@ -91,7 +97,8 @@ export function readySandbox(pod: RuntimePod): CriSandbox | undefined {
 
 export function newestSandbox(pod: RuntimePod): CriSandbox | undefined {
   let newest: CriSandbox | undefined;
-  for (const sandbox of pod.sandboxes) if (newest === undefined || sandbox.config.attempt > newest.config.attempt) newest = sandbox;
+  for (const sandbox of pod.sandboxes)
+    if (newest === undefined || sandbox.config.attempt > newest.config.attempt) newest = sandbox;
   return newest;
 }
 

@@ -1,4 +1,5 @@
-// Tests in one whole cluster what Kubernetes' conformance suite expects of a kubelet. Each test has a namespace of its own.
+// Tests in one whole cluster what Kubernetes' conformance suite expects of a kubelet. Each test has a namespace of its
+// own.
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -33,7 +34,8 @@ const initializedOf = (name: string) => statusOf(name).conditions?.find(({ type 
 
 function probeFailureOf(name: string): string | undefined {
   const events = client.list<KubeEvent>(`${base}/events`);
-  return events.findLast(({ involvedObject, reason }) => involvedObject.name === name && reason === 'Unhealthy')?.message;
+  return events.findLast(({ involvedObject, reason }) => involvedObject.name === name && reason === 'Unhealthy')
+    ?.message;
 }
 
 test('a container waits while its sub-path leaves the volume, and starts when the annotation is corrected', () => {
@@ -64,7 +66,11 @@ test('probes and hooks dial their host from the node', () => {
   };
   for (const [name, readinessProbe] of Object.entries(probes)) create(name, { readinessProbe });
   create('hook', { lifecycle: { postStart: probes.http } });
-  create('loopback', { image: 'nginx:1.27', command: undefined, readinessProbe: { tcpSocket: { host: '127.0.0.1', port: 80 } } });
+  create('loopback', {
+    image: 'nginx:1.27',
+    command: undefined,
+    readinessProbe: { tcpSocket: { host: '127.0.0.1', port: 80 } },
+  });
   client.run(25);
   expect(['http', 'tcp', 'hook'].map((name) => firstOf(name)?.ready)).toEqual([true, true, true]);
   expect(['closed', 'service', 'loopback'].map(probeFailureOf)).toEqual([
@@ -75,7 +81,11 @@ test('probes and hooks dial their host from the node', () => {
 });
 
 test('a failed pod names its unfinished init containers, and the later containers keep waiting', () => {
-  const initContainers = ['true', 'false', 'true'].map((command, index) => ({ ...SLEEPER, name: `init${index}`, command: [command] }));
+  const initContainers = ['true', 'false', 'true'].map((command, index) => ({
+    ...SLEEPER,
+    name: `init${index}`,
+    command: [command],
+  }));
   create('app', {}, { restartPolicy: 'Never', initContainers });
   client.runUntil(() => statusOf('app').phase === 'Failed');
   const message = 'containers with incomplete status: [init1 init2]';
@@ -102,7 +112,11 @@ test('a container that never started ends with an unknown status when its pod is
 test('a hostPath shows the hosts file of the node', () => {
   const command = ['sh', '-c', 'grep node-1 /node-hosts > /dev/termination-log'];
   const volumes = [{ name: 'hosts', hostPath: { path: '/etc/hosts', type: 'FileOrCreate' } }];
-  create('app', { command, volumeMounts: [{ name: 'hosts', mountPath: '/node-hosts' }] }, { restartPolicy: 'Never', volumes });
+  create(
+    'app',
+    { command, volumeMounts: [{ name: 'hosts', mountPath: '/node-hosts' }] },
+    { restartPolicy: 'Never', volumes },
+  );
   client.runUntil(() => statusOf('app').phase === 'Succeeded');
   expect(firstOf('app')?.state?.terminated?.message).toBe(`${statusOf('app').hostIP}\tnode-1\n`);
 });
@@ -149,9 +163,15 @@ test('the readiness probe runs as soon as the startup probe has succeeded', () =
 
 test('a probe that is redirected to another host succeeds with a warning', () => {
   const readinessProbe = { httpGet: { port: 8080, path: '/redirect?loc=http://other/' }, initialDelaySeconds: 1 };
-  create('app', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.56', command: ['/agnhost', 'liveness'], readinessProbe });
+  create('app', {
+    image: 'registry.k8s.io/e2e-test-images/agnhost:2.56',
+    command: ['/agnhost', 'liveness'],
+    readinessProbe,
+  });
   client.run(15);
   const warning = client.list<KubeEvent>(`${base}/events`).find(({ reason }) => reason === 'ProbeWarning');
-  expect(warning?.message).toContain('Readiness probe warning: Probe terminated redirects, Response body: <a href="http://other/">');
+  expect(warning?.message).toContain(
+    'Readiness probe warning: Probe terminated redirects, Response body: <a href="http://other/">',
+  );
   expect(firstOf('app')?.ready).toBe(true);
 });

@@ -65,7 +65,15 @@ export function* startContainer(
   if (!image.ok) return { ...fail(image.reason, image.message, image.reason), image: (unpulled ?? wanted).image };
   const services = yield* kubelet.serviceVariables.of(pod);
   const { hostIp, sim, allocatable } = kubelet;
-  const inputs = { pod, container: action.container, services, podIP: sandbox.ip, hostIP: hostIp, machine: sim.machine, allocatable };
+  const inputs = {
+    pod,
+    container: action.container,
+    services,
+    podIP: sandbox.ip,
+    hostIP: hostIp,
+    machine: sim.machine,
+    allocatable,
+  };
   const sources: SourceRead[] = [];
   const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs, sources);
   noteSources(worker, fieldPath, sources);
@@ -78,7 +86,9 @@ export function* startContainer(
   if (problem !== undefined) return { ...fail(CONFIG_ERROR, problem), ...root };
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
-  const groups = pod.spec.volumes?.flatMap(({ name }) => podVolumes(kubelet.sim.machine).get(`${worker.uid}/${name}`)?.gid ?? []);
+  const groups = pod.spec.volumes?.flatMap(
+    ({ name }) => podVolumes(kubelet.sim.machine).get(`${worker.uid}/${name}`)?.gid ?? [],
+  );
   const config = Object.assign(
     containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt, groups),
     { ...target, ...assumedUser(pod, container, image.image) },
@@ -113,7 +123,11 @@ function recordStart(
   { sim }: Kubelet,
   worker: PodWorker,
   action: StartAction,
-  { started, previous, sources }: { started: CriContainer; previous: CriContainer | undefined; sources: readonly SourceRead[] },
+  {
+    started,
+    previous,
+    sources,
+  }: { started: CriContainer; previous: CriContainer | undefined; sources: readonly SourceRead[] },
 ): StartRecord {
   return recordInPod(sim, worker.uid, {
     kind: 'start',
@@ -148,13 +162,25 @@ function whyRestart(
   if (previous.sandboxId !== sandboxId) return { cause: 'sandbox' };
   if (worker.unhealthy.has(previous.id)) return { cause: 'probe' };
   if (previous.userSpecifiedImage !== container.image) return { cause: 'image' };
-  if (worker.notes?.kills?.some(({ name, cause }) => name === container.name && cause === 'resize')) return { cause: 'resize' };
+  if (worker.notes?.kills?.some(({ name, cause }) => name === container.name && cause === 'resize'))
+    return { cause: 'resize' };
   const { exitCode } = previous;
-  return { cause: 'exit', exitCode, policy: matchingRule(container, exitCode) ? 'rule' : restartPolicyOf(worker.pod.spec, container) };
+  return {
+    cause: 'exit',
+    exitCode,
+    policy: matchingRule(container, exitCode) ? 'rule' : restartPolicyOf(worker.pod.spec, container),
+  };
 }
 
-/** Returns an error if the container must wait longer before its restart, counted from its last end. Models doBackOff. */
-function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, ctx: Context): StartFailure | undefined {
+/**
+ * Returns an error if the container must wait longer before its restart, counted from its last end. Models doBackOff.
+ */
+function crashBackOff(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  action: StartAction,
+  ctx: Context,
+): StartFailure | undefined {
   const { container } = action;
   const { pod } = worker;
   const runtime = kubelet.cache.get(worker.uid);
@@ -173,18 +199,42 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const { name, namespace = '', uid } = pod.metadata;
   const podName = `${name}_${namespace}(${uid})`;
   const fieldPath = fieldPathOf(pod, container.name);
-  kubelet.recorder.event(ctx, pod, 'Warning', 'BackOff', `Back-off restarting failed container ${container.name} in pod ${podName}`, {
-    fieldPath,
-  });
+  kubelet.recorder.event(
+    ctx,
+    pod,
+    'Warning',
+    'BackOff',
+    `Back-off restarting failed container ${container.name} in pod ${podName}`,
+    {
+      fieldPath,
+    },
+  );
   const delayMs = kubelet.crashBackOff.delayMs(key);
   // The next passes count from the kill.
   const sinceUs = action.followsKill ? nowUs : last.finishedAtUs;
-  noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
+  noteDeadline(kubelet.sim, {
+    kind: 'retry',
+    object: `pods/${namespace}/${name}`,
+    sinceUs,
+    atUs: sinceUs + delayMs * 1000,
+  });
   if (!action.followsKill)
-    recordInPod(kubelet.sim, uid, { kind: 'back-off', name: container.name, atUs: sinceUs, before: 'restart', delayMs, notedUs: nowUs });
+    recordInPod(kubelet.sim, uid, {
+      kind: 'back-off',
+      name: container.name,
+      atUs: sinceUs,
+      before: 'restart',
+      delayMs,
+      notedUs: nowUs,
+    });
   const message = `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`;
   const leftMs = Math.ceil(delayMs - (nowUs - sinceUs) / 1000);
-  const backOff = { delayMs, leftMs, maxMs: maxRestartPeriodMs(kubelet.settings), restart: whyRestart(worker, action, newest) };
+  const backOff = {
+    delayMs,
+    leftMs,
+    maxMs: maxRestartPeriodMs(kubelet.settings),
+    restart: whyRestart(worker, action, newest),
+  };
   // With the spread first, V8 gives each record a hidden class of its own, which the trace would keep.
   return { backOff, ...failureOf(worker, action, 'CrashLoopBackOff', message) };
 }
@@ -198,7 +248,10 @@ function attemptAfterReboot(
   const known = canRestartAll(pod.spec) ? wanted : reported;
   const statuses = (init ? known.initContainerStatuses : known.containerStatuses) ?? [];
   const status = statuses.find((each) => each.name === container.name);
-  return resumedAttempt(sim.machine, uid, container.name) ?? (status?.restartCount ?? 0) + (status?.containerID === undefined ? 0 : 1);
+  return (
+    resumedAttempt(sim.machine, uid, container.name) ??
+    (status?.restartCount ?? 0) + (status?.containerID === undefined ? 0 : 1)
+  );
 }
 
 function* removeOldInstances(kubelet: Kubelet, worker: PodWorker, name: string, ctx: Context): Task<void> {

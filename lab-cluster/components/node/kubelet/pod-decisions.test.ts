@@ -37,14 +37,25 @@ const runtimeOf = (texts: string, sandboxes = [sandbox(0)]): RuntimePod => ({
 function podOf(restartPolicy: string, init: string, more: object = {}) {
   const containers = ['a', 'b'].map((name) => ({ name, image: 'i' }));
   const names = init === '' ? undefined : init.split(' ');
-  const initContainers = names?.map((name) => ({ name, image: 'i', ...(name.startsWith('side') && { restartPolicy: 'Always' }) }));
+  const initContainers = names?.map((name) => ({
+    name,
+    image: 'i',
+    ...(name.startsWith('side') && { restartPolicy: 'Always' }),
+  }));
   return plainPod('p', { metadata: { generation: 2 }, spec: { restartPolicy, containers, initContainers, ...more } });
 }
 
 const isStarted = ({ name }: CriContainer): boolean => name !== 'side-slow';
 
 function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partial<PodStatusInputs> = {}) {
-  const rest = { previous: {}, waiting: new Map(), terminal: false, evicted: undefined, resize: undefined, resizing: false };
+  const rest = {
+    previous: {},
+    waiting: new Map(),
+    terminal: false,
+    evicted: undefined,
+    resize: undefined,
+    resizing: false,
+  };
   const verdicts = { isStarted, isReady: () => true };
   return generatePodStatus({
     release: BASE_RELEASE,
@@ -60,7 +71,13 @@ function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partia
 }
 
 function actionsOf(pod: PodStatusInputs['pod'], runtime: RuntimePod): string {
-  const { start, ended } = computePodActions({ pod, runtime, unhealthy: new Map(), isStarted, restartsToResize: () => false });
+  const { start, ended } = computePodActions({
+    pod,
+    runtime,
+    unhealthy: new Map(),
+    isStarted,
+    restartsToResize: () => false,
+  });
   return ended ? 'end' : start.map(({ container, init }) => (init ? `(${container.name})` : container.name)).join(' ');
 }
 
@@ -92,7 +109,9 @@ test.each([
     const [pod, runtime] = [podOf(policy, init), runtimeOf(seen)];
     expect(actionsOf(pod, runtime)).toBe(actions);
     // A final phase waits for the stop, so the earlier phase remains.
-    const phases = [false, true].map((terminal) => statusOf(pod, runtime, { terminal, previous: { phase: 'Unknown' } }).phase);
+    const phases = [false, true].map(
+      (terminal) => statusOf(pod, runtime, { terminal, previous: { phase: 'Unknown' } }).phase,
+    );
     expect(phases).toEqual([phase, last]);
   },
 );
@@ -104,9 +123,12 @@ test.each([
   ['OnFailure', 'one', 'one:0 a:0 b:0', 'end'],
   ['Never', '', 'a:1', 'end'],
   ['Never', '', '', 'a b'],
-])('with %s and the init containers "%s", a pod that lost its sandbox after "%s" starts "%s"', (policy, init, seen, actions) => {
-  expect(actionsOf(podOf(policy, init), runtimeOf(seen, [sandbox(0, 'notready')]))).toBe(actions);
-});
+])(
+  'with %s and the init containers "%s", a pod that lost its sandbox after "%s" starts "%s"',
+  (policy, init, seen, actions) => {
+    expect(actionsOf(podOf(policy, init), runtimeOf(seen, [sandbox(0, 'notready')]))).toBe(actions);
+  },
+);
 
 test('init containers of an earlier sandbox run again', () => {
   expect(actionsOf(podOf('Always', 'one'), runtimeOf('one:0', [sandbox(1), sandbox(0, 'notready')]))).toBe('(one)');
@@ -115,7 +137,12 @@ test('init containers of an earlier sandbox run again', () => {
 const UNREADY = 'False ContainersNotReady containers with unready status:';
 
 test.each([
-  ['side one', 'side:running', 'False ContainersNotInitialized containers with incomplete status: [one]', `${UNREADY} [a b]`],
+  [
+    'side one',
+    'side:running',
+    'False ContainersNotInitialized containers with incomplete status: [one]',
+    `${UNREADY} [a b]`,
+  ],
   [
     'side-slow',
     'side-slow:running',
@@ -126,19 +153,29 @@ test.each([
   ['one', 'one:0 a:running b:running', 'True', 'True'],
   ['', 'a:0 b:0', 'True PodCompleted', 'False PodCompleted'],
   ['', 'a:0 b:1', 'True', 'False PodFailed'],
-])('with the init containers "%s" and "%s", Initialized is %s and both kinds of readiness are %s', (init, seen, initialized, ready) => {
-  const { conditions = [] } = statusOf(podOf('Never', init), runtimeOf(seen));
-  expect(conditions.map(({ type, status, reason, message }) => [type, status, reason, message].filter(Boolean).join(' '))).toEqual([
-    'PodReadyToStartContainers True',
-    `Initialized ${initialized}`,
-    `Ready ${ready}`,
-    `ContainersReady ${ready}`,
-    'PodScheduled True',
-  ]);
-});
+])(
+  'with the init containers "%s" and "%s", Initialized is %s and both kinds of readiness are %s',
+  (init, seen, initialized, ready) => {
+    const { conditions = [] } = statusOf(podOf('Never', init), runtimeOf(seen));
+    expect(
+      conditions.map(({ type, status, reason, message }) => [type, status, reason, message].filter(Boolean).join(' ')),
+    ).toEqual([
+      'PodReadyToStartContainers True',
+      `Initialized ${initialized}`,
+      `Ready ${ready}`,
+      `ContainersReady ${ready}`,
+      'PodScheduled True',
+    ]);
+  },
+);
 
 test('a status keeps the times of unchanged conditions, and what other components wrote', () => {
-  const old = (type: string, status: 'True' | 'False') => ({ type, status, lastTransitionTime: 'before', observedGeneration: 1 });
+  const old = (type: string, status: 'True' | 'False') => ({
+    type,
+    status,
+    lastTransitionTime: 'before',
+    observedGeneration: 1,
+  });
   const kept = { qosClass: 'BestEffort', reason: 'r', message: 'm', startTime: 'then', podIP: '10.0.0.9' } as const;
   const conditions = [
     old('Initialized', 'True'),
@@ -147,7 +184,9 @@ test('a status keeps the times of unchanged conditions, and what other component
     old('gate', 'False'),
     old('PodResizePending', 'True'),
   ];
-  const status = statusOf(podOf('Always', ''), runtimeOf('', []), { previous: { ...kept, conditions, podIPs: [{ ip: '10.0.0.8' }] } });
+  const status = statusOf(podOf('Always', ''), runtimeOf('', []), {
+    previous: { ...kept, conditions, podIPs: [{ ip: '10.0.0.8' }] },
+  });
   expect(status).toMatchObject({
     ...kept,
     podIPs: [{ ip: '10.0.0.9' }],
@@ -155,7 +194,11 @@ test('a status keeps the times of unchanged conditions, and what other component
     hostIPs: [{ ip: '10.0.0.1' }],
     observedGeneration: 2,
   });
-  expect(status.conditions?.map((each) => `${each.type} ${each.status} ${each.lastTransitionTime} ${each.observedGeneration}`)).toEqual([
+  expect(
+    status.conditions?.map(
+      (each) => `${each.type} ${each.status} ${each.lastTransitionTime} ${each.observedGeneration}`,
+    ),
+  ).toEqual([
     `PodReadyToStartContainers False ${timestampAt(9)} 2`,
     'Initialized True before 2',
     `Ready False ${timestampAt(9)} 2`,
@@ -172,7 +215,11 @@ test('the status of a container has its newest instance, the one before, its res
   ];
   const resources = { requests: { cpu: '1' } };
   const pod = podOf('Always', '', { containers: [{ name: 'a', volumeMounts, resources }] });
-  const containers = [instance('a:1', 0), { ...instance('a:2', 1), startedAtUs: 0, message: 'no' }, instance('a:running', 2)];
+  const containers = [
+    instance('a:1', 0),
+    { ...instance('a:2', 1), startedAtUs: 0, message: 'no' },
+    instance('a:running', 2),
+  ];
   const terminated = {
     containerID: 'containerd://a1',
     exitCode: 2,
@@ -183,7 +230,15 @@ test('the status of a container has its newest instance, the one before, its res
   };
   expect(statusOf(pod, { sandboxes: [], containers }).containerStatuses).toStrictEqual([
     {
-      ...{ name: 'a', containerID: 'containerd://a2', image: 'i', imageID: 'r', ready: true, started: true, restartCount: 2 },
+      ...{
+        name: 'a',
+        containerID: 'containerd://a2',
+        image: 'i',
+        imageID: 'r',
+        ready: true,
+        started: true,
+        restartCount: 2,
+      },
       ...{
         state: { running: { startedAt: timestampAt(1) } },
         lastState: { terminated },
@@ -202,7 +257,11 @@ test('a patch of the status has only the changes, and deletes old addresses, fie
     reason: 'r',
     podIPs: [{ ip: 'old' }],
     hostIPs: [{ ip: 'host' }],
-    conditions: [same, { type: 'Ready', status: 'False', reason: 'No', lastProbeTime: null }, { type: 'Gone', status: 'True' }],
+    conditions: [
+      same,
+      { type: 'Ready', status: 'False', reason: 'No', lastProbeTime: null },
+      { type: 'Gone', status: 'True' },
+    ],
   } as const;
   const conditions = [
     { ...same, lastProbeTime: null },
@@ -210,7 +269,9 @@ test('a patch of the status has only the changes, and deletes old addresses, fie
     { type: 'New', status: 'True' },
   ] as const;
   expect(statusPatch('u', from, structuredClone(from))).toBeUndefined();
-  expect(statusPatch('u', from, { phase: 'Running', podIPs: [{ ip: 'new' }], hostIPs: [{ ip: 'host' }], conditions })).toEqual({
+  expect(
+    statusPatch('u', from, { phase: 'Running', podIPs: [{ ip: 'new' }], hostIPs: [{ ip: 'host' }], conditions }),
+  ).toEqual({
     metadata: { uid: 'u' },
     status: {
       reason: null,

@@ -13,14 +13,19 @@ export const MACHINE_DNS = '192.0.2.53';
 /** Simplified: the kubelet drops a node's further servers without the event DNSConfigForming. */
 const MAX_SERVERS = 3;
 const INSTALLED = `nameserver ${MACHINE_DNS}\n`;
-/** Simplified: if a node lacks one of these files, the kubelet uses the installed content. The second one is that of systemd-resolved. */
+/**
+ * Simplified: if a node lacks one of these files, the kubelet uses the installed content. The second one is that of
+ * systemd-resolved.
+ */
 const USUAL_FILES = ['/etc/resolv.conf', '/run/systemd/resolve/resolv.conf'];
 
 /** The text of the file that the setting resolvConf names. Undefined if that file does not exist. */
 export function nodeResolvConf(sim: Sim, { resolvConf: path }: KubeletConfiguration): string | undefined {
   // Simplified: the search list `.` of upstream is left out.
   if (path === '') return 'nameserver 127.0.0.1\n';
-  const found = hasHostFiles(sim.machine) ? filesOf(hostFiles(sim.machine), { nowS: 0 }).readFile(toBytes(path)) : undefined;
+  const found = hasHostFiles(sim.machine)
+    ? filesOf(hostFiles(sim.machine), { nowS: 0 }).readFile(toBytes(path))
+    : undefined;
   if (found?.ok === true) return toText(found.value);
   return USUAL_FILES.includes(path) ? INSTALLED : undefined;
 }
@@ -36,18 +41,30 @@ interface Settings {
 const usualTexts = new WeakMap<KubeletConfiguration, { readonly namespace: string; readonly text: string }>();
 
 /** `ofNode` is the text of the node's file. */
-export function resolvConf(spec: PodSpec, namespace: string, kubelet: KubeletConfiguration, ofNode = INSTALLED): string {
-  if (spec.dnsPolicy !== 'ClusterFirst' || spec.hostNetwork === true || spec.dnsConfig !== undefined || ofNode !== INSTALLED)
+export function resolvConf(
+  spec: PodSpec,
+  namespace: string,
+  kubelet: KubeletConfiguration,
+  ofNode = INSTALLED,
+): string {
+  if (
+    spec.dnsPolicy !== 'ClusterFirst' ||
+    spec.hostNetwork === true ||
+    spec.dnsConfig !== undefined ||
+    ofNode !== INSTALLED
+  )
     return textOf(spec, namespace, kubelet, ofNode);
   let usual = usualTexts.get(kubelet);
-  if (usual?.namespace !== namespace) usualTexts.set(kubelet, (usual = { namespace, text: textOf(spec, namespace, kubelet, ofNode) }));
+  if (usual?.namespace !== namespace)
+    usualTexts.set(kubelet, (usual = { namespace, text: textOf(spec, namespace, kubelet, ofNode) }));
   return usual.text;
 }
 
 /** Models parseResolvConf. Only the last search line counts. */
 function parse(text: string): Settings {
   const lines = text.split('\n').map((line) => line.trim().split(/\s+/));
-  const valuesOf = (keyword: string): string[][] => lines.filter(([first]) => first === keyword).map((words) => words.slice(1));
+  const valuesOf = (keyword: string): string[][] =>
+    lines.filter(([first]) => first === keyword).map((words) => words.slice(1));
   const options = valuesOf('options').flatMap((values) => values.map((option) => option.split(':')));
   return {
     servers: valuesOf('nameserver')
@@ -59,13 +76,18 @@ function parse(text: string): Settings {
 }
 
 function textOf(spec: PodSpec, namespace: string, kubelet: KubeletConfiguration, ofNode: string): string {
-  const { servers, searches, options } = withConfig(policySettings(spec, namespace, kubelet, parse(ofNode)), spec.dnsConfig);
+  const { servers, searches, options } = withConfig(
+    policySettings(spec, namespace, kubelet, parse(ofNode)),
+    spec.dnsConfig,
+  );
   const lines = [
     ...(searches.length === 0 ? [] : [`search ${searches.join(' ')}`]),
     ...servers.map((server) => `nameserver ${server}`),
     ...(options.size === 0
       ? []
-      : [`options ${[...options].map(([name, value]) => (value === undefined ? name : `${name}:${value}`)).join(' ')}`]),
+      : [
+          `options ${[...options].map(([name, value]) => (value === undefined ? name : `${name}:${value}`)).join(' ')}`,
+        ]),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -77,9 +99,15 @@ function policySettings(
   node: Settings,
 ): Settings {
   if (dnsPolicy === 'None') return { servers: [], searches: [], options: new Map() };
-  if (dnsPolicy === 'Default' || clusterDNS.length === 0 || (dnsPolicy === 'ClusterFirst' && hostNetwork === true)) return node;
-  const searches = clusterDomain === '' ? [] : [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain];
-  return { servers: clusterDNS, searches: [...new Set([...searches, ...node.searches])], options: new Map([['ndots', '5']]) };
+  if (dnsPolicy === 'Default' || clusterDNS.length === 0 || (dnsPolicy === 'ClusterFirst' && hostNetwork === true))
+    return node;
+  const searches =
+    clusterDomain === '' ? [] : [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain];
+  return {
+    servers: clusterDNS,
+    searches: [...new Set([...searches, ...node.searches])],
+    options: new Map([['ndots', '5']]),
+  };
 }
 
 function withConfig({ servers, searches, options }: Settings, config: PodSpec['dnsConfig']): Settings {

@@ -28,9 +28,15 @@ export function* pullImage(
   const warnsLate = kubelet.release.has('PullSecretEventOnlyAfterFailure');
   if (!warnsLate) secrets?.warnOfMissing();
   const onDownload = (): void => {
-    if (worker.epoch === epoch && kubelet.release.has('SandboxConditionBeforePull')) reportSandboxReady(kubelet, worker, ctx);
+    if (worker.epoch === epoch && kubelet.release.has('SandboxConditionBeforePull'))
+      reportSandboxReady(kubelet, worker, ctx);
   };
-  const result = yield* kubelet.puller.ensure(ctx, { pod, wanted, credentials: secrets?.credentials ?? {}, onDownload });
+  const result = yield* kubelet.puller.ensure(ctx, {
+    pod,
+    wanted,
+    credentials: secrets?.credentials ?? {},
+    onDownload,
+  });
   if (warnsLate && !result.ok && result.reason === 'ErrImagePull') secrets?.warnOfMissing();
   if (worker.epoch !== epoch) return undefined;
   worker.interruptible = false;

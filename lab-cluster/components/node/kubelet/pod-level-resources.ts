@@ -13,10 +13,16 @@ const NO_SUMS: Sums = { resources: {} };
 /** Simplified: each container may use the pod's whole limit. In Kubernetes they share it. */
 export function withPodLimits(container: Container, { resources }: PodSpec): Container {
   if (resources?.limits === undefined) return container;
-  return { ...container, resources: { ...container.resources, limits: { ...resources.limits, ...container.resources?.limits } } };
+  return {
+    ...container,
+    resources: { ...container.resources, limits: { ...resources.limits, ...container.resources?.limits } },
+  };
 }
 
-/** Simplified: exact in every phase. Upstream reads them from the control group of a running pod, which rounds the CPU request. */
+/**
+ * Simplified: exact in every phase. Upstream reads them from the control group of a running pod, which rounds the CPU
+ * request.
+ */
 export function resourceSums(spec: PodSpec): Sums {
   // A limit implies a request.
   if (Object.keys(podRequests(spec)).length === 0) return NO_SUMS;

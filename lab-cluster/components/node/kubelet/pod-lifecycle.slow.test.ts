@@ -9,15 +9,21 @@ const SECOND = 1_000_000;
 
 function createPod(cluster: Cluster, name: string, spec: object): void {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec };
-  cluster.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/pods', body, user: admin } }, (output) => {
-    if (output.type === 'api') expect(output.response.code).toBe(201);
-  });
+  cluster.apply(
+    { type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/pods', body, user: admin } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code).toBe(201);
+    },
+  );
 }
 
 const admin = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 function deletePod(cluster: Cluster, name: string): void {
-  cluster.apply({ type: 'api', request: { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}`, user: admin } });
+  cluster.apply({
+    type: 'api',
+    request: { method: 'DELETE', path: `/api/v1/namespaces/default/pods/${name}`, user: admin },
+  });
 }
 
 function podOf(cluster: Cluster, name: string): Pod | undefined {
@@ -56,16 +62,23 @@ describe('a pod on its node', () => {
     expect(pod?.status.phase).toBe('Running');
     expect(condition(pod, 'Ready')).toBe('True');
     expect(pod?.status.podIP).toMatch(/^10\.244\./);
-    expect(pod?.status.containerStatuses?.[0]).toMatchObject({ name: 'c', ready: true, started: true, restartCount: 0 });
-    expect(eventsOf(cluster, 'web').map((text) => text.replace(/in [\d.]+m?s \([^)]*\)/, 'in … (…)').replace(/node-\d/, 'node-*'))).toEqual(
-      [
-        'Scheduled Successfully assigned default/web to node-*',
-        'Pulling Pulling image "nginx:1.27"',
-        'Pulled Successfully pulled image "nginx:1.27" in … (…). Image size: 72000000 bytes.',
-        'Created Created container: c',
-        'Started Started container c',
-      ],
-    );
+    expect(pod?.status.containerStatuses?.[0]).toMatchObject({
+      name: 'c',
+      ready: true,
+      started: true,
+      restartCount: 0,
+    });
+    expect(
+      eventsOf(cluster, 'web').map((text) =>
+        text.replace(/in [\d.]+m?s \([^)]*\)/, 'in … (…)').replace(/node-\d/, 'node-*'),
+      ),
+    ).toEqual([
+      'Scheduled Successfully assigned default/web to node-*',
+      'Pulling Pulling image "nginx:1.27"',
+      'Pulled Successfully pulled image "nginx:1.27" in … (…). Image size: 72000000 bytes.',
+      'Created Created container: c',
+      'Started Started container c',
+    ]);
   });
 
   test('that crashes restarts at once, then after 10 s, 20 s and 40 s', () => {
@@ -77,10 +90,16 @@ describe('a pod on its node', () => {
     const waits = new Set<string>();
     for (const { object, next } of cluster.changesSince(0)) {
       const waiting =
-        object === 'pods/default/crash' ? (next as Pod | undefined)?.status.containerStatuses?.[0]?.state?.waiting : undefined;
+        object === 'pods/default/crash'
+          ? (next as Pod | undefined)?.status.containerStatuses?.[0]?.state?.waiting
+          : undefined;
       if (waiting?.reason === 'CrashLoopBackOff') waits.add(waiting.message?.split(' failed')[0] ?? '');
     }
-    expect([...waits].slice(0, 3)).toEqual(['back-off 10s restarting', 'back-off 20s restarting', 'back-off 40s restarting']);
+    expect([...waits].slice(0, 3)).toEqual([
+      'back-off 10s restarting',
+      'back-off 20s restarting',
+      'back-off 40s restarting',
+    ]);
     const status = podOf(cluster, 'crash')?.status;
     expect(status?.containerStatuses?.[0]?.restartCount).toBe(4);
     expect(status?.containerStatuses?.[0]?.lastState?.terminated).toMatchObject({ exitCode: 1, reason: 'Error' });
@@ -97,7 +116,8 @@ describe('a pod on its node', () => {
     const cluster = bootedCluster();
     createPod(cluster, 'noimage', { containers: [{ name: 'c', image: 'nginx:does-not-exist' }] });
     run(cluster, 22);
-    const text = 'failed to pull and unpack image "docker.io/library/nginx:does-not-exist": failed to resolve reference';
+    const text =
+      'failed to pull and unpack image "docker.io/library/nginx:does-not-exist": failed to resolve reference';
     expect(eventsOf(cluster, 'noimage').join('\n')).toContain(
       `Failed Failed to pull image "nginx:does-not-exist": rpc error: code = NotFound desc = ${text}`,
     );
@@ -107,8 +127,14 @@ describe('a pod on its node', () => {
 
   test('with restartPolicy Never gets the phase Succeeded or Failed from its exit code', () => {
     const cluster = bootedCluster();
-    createPod(cluster, 'done', { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox', command: ['true'] }] });
-    createPod(cluster, 'failed', { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox', command: ['false'] }] });
+    createPod(cluster, 'done', {
+      restartPolicy: 'Never',
+      containers: [{ name: 'c', image: 'busybox', command: ['true'] }],
+    });
+    createPod(cluster, 'failed', {
+      restartPolicy: 'Never',
+      containers: [{ name: 'c', image: 'busybox', command: ['false'] }],
+    });
     run(cluster, 8);
     expect(podOf(cluster, 'done')?.status.phase).toBe('Succeeded');
     expect(podOf(cluster, 'failed')?.status.phase).toBe('Failed');
@@ -127,9 +153,16 @@ describe('a pod on its node', () => {
     run(cluster, 15);
     const pod = podOf(cluster, 'init');
     expect(condition(pod, 'Ready')).toBe('True');
-    expect(pod?.status.initContainerStatuses?.map((status) => status.state?.terminated?.reason)).toEqual(['Completed', 'Completed']);
+    expect(pod?.status.initContainerStatuses?.map((status) => status.state?.terminated?.reason)).toEqual([
+      'Completed',
+      'Completed',
+    ]);
     const started = eventsOf(cluster, 'init').filter((text) => text.startsWith('Started'));
-    expect(started).toEqual(['Started Started container a', 'Started Started container b', 'Started Started container c']);
+    expect(started).toEqual([
+      'Started Started container a',
+      'Started Started container b',
+      'Started Started container c',
+    ]);
   });
 
   test('keeps its sidecar until its main container has ended', () => {
@@ -162,7 +195,10 @@ describe('a pod on its node', () => {
 
   test('is rejected by the kubelet if it names a node that is too small', () => {
     const cluster = bootedCluster();
-    createPod(cluster, 'big', { nodeName: 'node-1', containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100' } } }] });
+    createPod(cluster, 'big', {
+      nodeName: 'node-1',
+      containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100' } } }],
+    });
     run(cluster, 5);
     expect(podOf(cluster, 'big')?.status).toMatchObject({
       phase: 'Failed',
@@ -190,7 +226,9 @@ describe('a pod on its node', () => {
     run(cluster, 8);
     expect(condition(podOf(cluster, 'probed'), 'Ready')).toBe('True');
     run(cluster, 60);
-    expect(eventsOf(cluster, 'probed').join('\n')).toContain('Killing Container c failed liveness probe, will be restarted');
+    expect(eventsOf(cluster, 'probed').join('\n')).toContain(
+      'Killing Container c failed liveness probe, will be restarted',
+    );
     expect(podOf(cluster, 'probed')?.status.containerStatuses?.[0]?.restartCount).toBe(1);
   });
 
@@ -210,8 +248,14 @@ describe('a pod on its node', () => {
   test('gets no more liveness probes while the failed container ends', () => {
     const cluster = bootedCluster();
     // Its output differs each time, so each failure has an event of its own.
-    const livenessProbe = { exec: { command: ['sh', '-c', 'cat /proc/uptime; false'] }, periodSeconds: 2, failureThreshold: 2 };
-    createPod(cluster, 'probed', { containers: [{ name: 'c', image: 'busybox', command: ['sleep', '3600'], livenessProbe }] });
+    const livenessProbe = {
+      exec: { command: ['sh', '-c', 'cat /proc/uptime; false'] },
+      periodSeconds: 2,
+      failureThreshold: 2,
+    };
+    createPod(cluster, 'probed', {
+      containers: [{ name: 'c', image: 'busybox', command: ['sleep', '3600'], livenessProbe }],
+    });
     run(cluster, 25);
     expect(eventsOf(cluster, 'probed').filter((event) => event.includes('Liveness probe failed'))).toHaveLength(2);
   });
@@ -295,7 +339,10 @@ describe('a pod on its node', () => {
 
   test('that ends while containerd is dead is later reported with the correct end time', () => {
     const cluster = bootedCluster();
-    createPod(cluster, 'short', { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox', command: ['sleep', '10'] }] });
+    createPod(cluster, 'short', {
+      restartPolicy: 'Never',
+      containers: [{ name: 'c', image: 'busybox', command: ['sleep', '10'] }],
+    });
     run(cluster, 5);
     const node = podOf(cluster, 'short')?.spec.nodeName ?? '';
     cluster.apply({ type: 'kill', process: `containerd/${node}` });

@@ -30,7 +30,10 @@ export class PodNetworkState {
     this.check(ctx);
   }
 
-  /** Simplified: the kubelet checks with each status of its node and each event of a container. Upstream asks the runtime every 5 s. */
+  /**
+   * Simplified: the kubelet checks with each status of its node and each event of a container. Upstream asks the
+   * runtime every 5 s.
+   */
   check(ctx: Context): void {
     if (this.#look() === this.isReady) return;
     this.isReady = !this.isReady;

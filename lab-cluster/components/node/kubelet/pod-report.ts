@@ -19,7 +19,12 @@ import { statusPatch } from './status-patch.ts';
 import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
 
 /** Sends the status if it changed, and then returns its summary for the trace. */
-export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): PodSummary | undefined {
+export function reportStatus(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  ctx: Context,
+  terminal = false,
+): PodSummary | undefined {
   const previous = worker.wanted ?? worker.reported;
   const status = generatePodStatus({
     pod: worker.pod,
@@ -27,7 +32,10 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
     previous,
     runtime: kubelet.cache.get(worker.uid),
     waiting: worker.waiting,
-    verdicts: { isStarted: (container) => isStarted(worker, container), isReady: (container) => isReady(worker, container) },
+    verdicts: {
+      isStarted: (container) => isStarted(worker, container),
+      isReady: (container) => isReady(worker, container),
+    },
     terminal,
     evicted: worker.evicted?.message,
     rejected: worker.rejected,
@@ -48,7 +56,10 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
   return summaryOfStatus(status);
 }
 
-/** Models OnPodSandboxReady. Simplified: only before a download. Other pods get the condition a moment later, with their next status. */
+/**
+ * Models OnPodSandboxReady. Simplified: only before a download. Other pods get the condition a moment later, with their
+ * next status.
+ */
 export function reportSandboxReady(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   const status = worker.wanted ?? worker.reported;
   const { conditions = [] } = status;
@@ -86,7 +97,10 @@ export function updateProbes(kubelet: Kubelet, worker: PodWorker, ctx: Context):
   }
 }
 
-/** For a pod that is being stopped: its containers no longer restart, but readiness still matters. Models StopLivenessAndStartup. */
+/**
+ * For a pod that is being stopped: its containers no longer restart, but readiness still matters. Models
+ * StopLivenessAndStartup.
+ */
 export function probeReadinessOnly(worker: PodWorker): void {
   for (const probes of worker.probes.values()) probes.keepReadiness();
 }
@@ -96,7 +110,13 @@ export function stopProbes(worker: PodWorker): void {
   worker.probes = emptyMap();
 }
 
-function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContainer, spec: Container, ctx: Context): ContainerProbes {
+function startProbes(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: CriContainer,
+  spec: Container,
+  ctx: Context,
+): ContainerProbes {
   const fieldPath = fieldPathOf(worker.pod, spec.name);
   const complain = (cause: Context, message: string, reason = 'Unhealthy'): void =>
     kubelet.recorder.event(cause, worker.pod, 'Warning', reason, message, { fieldPath });
@@ -108,7 +128,8 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
     hasPassed: (kind) => hasPassedBefore(kubelet, worker, container, kind),
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
     warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),
-    errored: (kind, error, cause) => complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
+    errored: (kind, error, cause) =>
+      complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
     changed: (verdict, cause) => {
       const { probe: kind, hasPassed: success } = verdict;
       note(worker, 'probes', verdict);
@@ -126,17 +147,32 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
 const KUBELET_RESTART_GRACE_US = 10_000_000;
 
 /** A restarted kubelet trusts what it reported about a container before. Models setReadyStateOnKubeletRestart. */
-function hasPassedBefore({ release, startedAtUs }: Kubelet, { pod }: PodWorker, container: CriContainer, kind: ProbeKind): boolean {
-  if (!release.has('ProbeResultsSurviveKubeletRestart') || release.has('ChangeContainerStatusOnKubeletRestart')) return false;
+function hasPassedBefore(
+  { release, startedAtUs }: Kubelet,
+  { pod }: PodWorker,
+  container: CriContainer,
+  kind: ProbeKind,
+): boolean {
+  if (!release.has('ProbeResultsSurviveKubeletRestart') || release.has('ChangeContainerStatusOnKubeletRestart'))
+    return false;
   if (container.startedAtUs >= startedAtUs - KUBELET_RESTART_GRACE_US) return false;
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
-  const status = [...initContainerStatuses, ...containerStatuses].find(({ containerID }) => containerID?.endsWith(container.id));
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ containerID }) =>
+    containerID?.endsWith(container.id),
+  );
   return status?.started === true && (kind === 'startup' || isPodReady(pod));
 }
 
-const titles: Readonly<Record<ProbeKind, string>> = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' };
+const titles: Readonly<Record<ProbeKind, string>> = {
+  startup: 'Startup',
+  readiness: 'Readiness',
+  liveness: 'Liveness',
+};
 
 function specOf(worker: PodWorker, name: string): Container | undefined {
   const { containers, initContainers = [] } = worker.pod.spec;
-  return containers.find((container) => container.name === name) ?? initContainers.find((container) => container.name === name);
+  return (
+    containers.find((container) => container.name === name) ??
+    initContainers.find((container) => container.name === name)
+  );
 }

@@ -9,7 +9,10 @@ const PODS = '/api/v1/namespaces/default/pods';
 
 function podOn1(name: string, cpu: string, more: object = {}): object {
   const resources = { requests: { cpu }, limits: { cpu: '4', memory: '100Mi' } };
-  return { metadata: { name }, spec: { nodeName: 'node-1', containers: [{ name: 'c', image: 'nginx:1.27', resources, ...more }] } };
+  return {
+    metadata: { name },
+    spec: { nodeName: 'node-1', containers: [{ name: 'c', image: 'nginx:1.27', resources, ...more }] },
+  };
 }
 
 function resize(client: ClusterClient, name: string, resources: object): void {
@@ -23,23 +26,34 @@ function pendingOf(client: ClusterClient, name: string): unknown {
   return found && [found.reason, found.message];
 }
 
-const containerOf = (client: ClusterClient, name: string) => client.get<Pod>(`${PODS}/${name}`).status.containerStatuses?.[0];
+const containerOf = (client: ClusterClient, name: string) =>
+  client.get<Pod>(`${PODS}/${name}`).status.containerStatuses?.[0];
 
 test('a running container gets new resources without a restart, unless its resize policy asks for one', () => {
   const client = new ClusterClient(bootedCluster());
   client.post(PODS, podOn1('plain', '100m'));
-  client.post(PODS, podOn1('strict', '100m', { resizePolicy: [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }] }));
+  client.post(
+    PODS,
+    podOn1('strict', '100m', { resizePolicy: [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }] }),
+  );
   client.run(15);
-  for (const name of ['plain', 'strict']) resize(client, name, { requests: { cpu: '200m' }, limits: { memory: '200Mi' } });
+  for (const name of ['plain', 'strict'])
+    resize(client, name, { requests: { cpu: '200m' }, limits: { memory: '200Mi' } });
   expect(containerOf(client, 'plain')).toMatchObject({
     restartCount: 0,
     allocatedResources: { cpu: '200m' },
     resources: { limits: { memory: '200Mi' } },
   });
-  expect(containerOf(client, 'strict')).toMatchObject({ restartCount: 1, ready: true, resources: { limits: { memory: '200Mi' } } });
+  expect(containerOf(client, 'strict')).toMatchObject({
+    restartCount: 1,
+    ready: true,
+    resources: { limits: { memory: '200Mi' } },
+  });
   const types = client.get<Pod>(`${PODS}/plain`).status.conditions?.map(({ type }) => type) ?? [];
   expect(types.filter((type) => type.startsWith('PodResize'))).toEqual([]);
-  const events = client.list<KubeEvent>('/api/v1/namespaces/default/events').filter(({ reason }) => reason === 'ResizeCompleted');
+  const events = client
+    .list<KubeEvent>('/api/v1/namespaces/default/events')
+    .filter(({ reason }) => reason === 'ResizeCompleted');
   expect(events.map(({ involvedObject }) => involvedObject.name)).toEqual(['plain', 'strict']);
   resize(client, 'strict', { requests: { memory: '50Mi' } });
   expect(containerOf(client, 'strict')?.restartCount).toBe(2);
@@ -51,7 +65,10 @@ test('a resize is infeasible beyond the capacity of the node, and deferred until
   client.post(PODS, podOn1('other', '2'));
   client.run(15);
   resize(client, 'web', { requests: { cpu: '5' }, limits: { cpu: '6' } });
-  expect(pendingOf(client, 'web')).toEqual(['Infeasible', "Node didn't have enough capacity: cpu, requested: 5000, capacity: 4000"]);
+  expect(pendingOf(client, 'web')).toEqual([
+    'Infeasible',
+    "Node didn't have enough capacity: cpu, requested: 5000, capacity: 4000",
+  ]);
   resize(client, 'web', { requests: { cpu: '3' }, limits: { cpu: '4' } });
   expect(pendingOf(client, 'web')).toEqual([
     'Deferred',
@@ -71,5 +88,8 @@ test('when a pod shrinks, the resize that has waited longest gets the room', () 
   client.run(15);
   for (const name of ['early', 'late']) resize(client, name, { requests: { cpu: '1500m' } });
   resize(client, 'large', { requests: { cpu: '2' } });
-  expect(['early', 'late'].map((name) => containerOf(client, name)?.allocatedResources?.['cpu'])).toEqual(['1500m', '500m']);
+  expect(['early', 'late'].map((name) => containerOf(client, name)?.allocatedResources?.['cpu'])).toEqual([
+    '1500m',
+    '500m',
+  ]);
 });

@@ -1,6 +1,8 @@
-// Changes the resources of running containers. A pod keeps its present resources until its node can give it the new ones.
+// Changes the resources of running containers. A pod keeps its present resources until its node can give it the new
+// ones.
 // Models pkg/kubelet/allocation/allocation_manager.go, and computePodResizeAction of pkg/kubelet/kuberuntime.
-// Simplified: a memory limit is lowered even below the container's present use. Upstream waits until the use has fallen.
+// Simplified: a memory limit is lowered even below the container's present use. Upstream waits until the use has
+// fallen.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
@@ -26,10 +28,17 @@ export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: 
   worker.resize = undefined;
   if (wanted.spec === present.spec || !worker.admitted || hasSameResources(wanted, present, release)) return wanted;
   const pending = pendingOf(kubelet, worker, wanted);
-  const isNew = pending?.reason !== before?.pending.reason || wanted.metadata.generation !== before?.wanted.metadata.generation;
+  const isNew =
+    pending?.reason !== before?.pending.reason || wanted.metadata.generation !== before?.wanted.metadata.generation;
   if (isNew && release.has('ResizeProgressEvents')) {
     const message = resizeMessage(pending?.reason ?? 'started', wanted, release, pending?.message);
-    kubelet.recorder.event(ctx, wanted, pending === undefined ? 'Normal' : 'Warning', `Resize${pending?.reason ?? 'Started'}`, message);
+    kubelet.recorder.event(
+      ctx,
+      wanted,
+      pending === undefined ? 'Normal' : 'Warning',
+      `Resize${pending?.reason ?? 'Started'}`,
+      message,
+    );
   }
   if (pending === undefined) {
     worker.resizing = true;
@@ -42,7 +51,9 @@ export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: 
 
 function resizableContainers(pod: Pod, release: Release): readonly Container[] {
   const { containers, initContainers = [] } = pod.spec;
-  return release.has('InPlacePodVerticalScalingInitContainers') ? containers.concat(initContainers) : lastingContainers(pod);
+  return release.has('InPlacePodVerticalScalingInitContainers')
+    ? containers.concat(initContainers)
+    : lastingContainers(pod);
 }
 
 /** A new kubelet learns from the pod's status which resources its containers have. */
@@ -52,20 +63,25 @@ export function resumeResize(kubelet: Kubelet, worker: PodWorker, ctx: Context):
   const statuses = [...(pod.status.containerStatuses ?? []), ...(pod.status.initContainerStatuses ?? [])];
   worker.pod = withResources(
     pod,
-    statuses.flatMap(({ name, resources }) => (resources === undefined ? [] : [{ name, resources: resources as ResourceRequirements }])),
+    statuses.flatMap(({ name, resources }) =>
+      resources === undefined ? [] : [{ name, resources: resources as ResourceRequirements }],
+    ),
     pod.spec.resources && (pod.status.resources ?? pod.spec.resources),
   );
   worker.pod = allocate(kubelet, worker, pod, ctx);
 }
 
 /**
- * When a pod has ended or shrunk, others may get what they have waited for: first by priority, then Guaranteed pods, then by the time
- * that they have waited.
+ * When a pod has ended or shrunk, others may get what they have waited for: first by priority, then Guaranteed pods,
+ * then by the time that they have waited.
  */
 export function retryResizes(kubelet: Kubelet, ctx: Context): void {
   const deferred = [...kubelet.workers.values()].filter(({ resize }) => resize?.pending.reason === 'Deferred');
-  const rank = ({ pod }: PodWorker): number => 2 * (pod.spec.priority ?? 0) + Number(pod.status.qosClass === 'Guaranteed');
-  for (const worker of deferred.sort((a, b) => rank(b) - rank(a) || (a.resize?.sinceUs ?? 0) - (b.resize?.sinceUs ?? 0))) {
+  const rank = ({ pod }: PodWorker): number =>
+    2 * (pod.spec.priority ?? 0) + Number(pod.status.qosClass === 'Guaranteed');
+  for (const worker of deferred.sort(
+    (a, b) => rank(b) - rank(a) || (a.resize?.sinceUs ?? 0) - (b.resize?.sinceUs ?? 0),
+  )) {
     if (worker.resize === undefined) continue;
     worker.pod = allocate(kubelet, worker, worker.resize.wanted, ctx);
     if (worker.resize === undefined) kubelet.sync(worker, ctx);
@@ -94,10 +110,16 @@ function pendingOf(kubelet: Kubelet, worker: PodWorker, wanted: Pod): PendingRes
 function hasSameResources(next: Pod, previous: Pod, release: Release): boolean {
   if (!deepEqual(next.spec.resources, previous.spec.resources)) return false;
   const before = resizableContainers(previous, release);
-  return resizableContainers(next, release).every(({ resources }, index) => deepEqual(resources, before[index]?.resources));
+  return resizableContainers(next, release).every(({ resources }, index) =>
+    deepEqual(resources, before[index]?.resources),
+  );
 }
 
-function withResources(pod: Pod, sources: readonly Pick<Container, 'name' | 'resources'>[], ofPod: ResourceRequirements | undefined): Pod {
+function withResources(
+  pod: Pod,
+  sources: readonly Pick<Container, 'name' | 'resources'>[],
+  ofPod: ResourceRequirements | undefined,
+): Pod {
   const change = (container: Container): Container => {
     const { resources: _, ...rest } = container;
     const { resources } = sources.find(({ name }) => name === container.name) ?? container;
@@ -124,8 +146,9 @@ export function resizeOf(container: Container, running: CriContainer): { readonl
   const memoryChanges = next.memoryLimitBytes !== memoryLimitBytes || next.memoryRequestBytes !== memoryRequestBytes;
   if (!cpuChanges && !memoryChanges) return undefined;
   const mustRestart = (resource: string): boolean =>
-    container.resizePolicy?.some(({ resourceName, restartPolicy }) => resourceName === resource && restartPolicy === 'RestartContainer') ===
-    true;
+    container.resizePolicy?.some(
+      ({ resourceName, restartPolicy }) => resourceName === resource && restartPolicy === 'RestartContainer',
+    ) === true;
   return { restarts: (cpuChanges && mustRestart('cpu')) || (memoryChanges && mustRestart('memory')) };
 }
 
@@ -142,19 +165,32 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
       continue;
     }
     const resources = containerResources(container);
-    const updated = yield* kubelet.runtime.call(ctx, 'UpdateContainerResources', { containerId: running.id, resources });
+    const updated = yield* kubelet.runtime.call(ctx, 'UpdateContainerResources', {
+      containerId: running.id,
+      resources,
+    });
     if (updated.ok && running.config) noteResize(worker, running.name, running.config, resources);
     if (updated.ok) kubelet.cache.replaceContainer(updated.value);
     else isComplete = false;
   }
   if (!isComplete) return;
   worker.resizing = false;
-  kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', worker.pod, kubelet.release));
+  kubelet.recorder.event(
+    ctx,
+    worker.pod,
+    'Normal',
+    'ResizeCompleted',
+    resizeMessage('completed', worker.pod, kubelet.release),
+  );
   kubelet.lifecycle.mark(worker.uid, ctx);
   retryResizes(kubelet, ctx);
 }
 
-const AMOUNTS: readonly (readonly [Resized['resource'], Resized['bound'], (resources: ContainerResources) => number])[] = [
+const AMOUNTS: readonly (readonly [
+  Resized['resource'],
+  Resized['bound'],
+  (resources: ContainerResources) => number,
+])[] = [
   ['cpu', 'request', ({ cpuShares }) => (cpuShares > 2 ? Math.ceil((cpuShares * 1000) / 1024) : 0)],
   ['cpu', 'limit', ({ cpuLimit = 0 }) => Math.round(cpuLimit * 1000)],
   ['memory', 'request', ({ memoryRequestBytes = 0 }) => Math.round(memoryRequestBytes * 1000)],
@@ -168,10 +204,17 @@ function noteResize(worker: PodWorker, name: string, before: ContainerResources,
   }
 }
 
-function resizeMessage(state: string, { metadata: { generation }, spec }: Pod, release: Release, error?: string): string {
+function resizeMessage(
+  state: string,
+  { metadata: { generation }, spec }: Pod,
+  release: Release,
+  error?: string,
+): string {
   const summary = ({ name, resources = {} }: Container): object => ({ name, resources });
   const containers = spec.containers.map(summary);
   const initContainers = spec.initContainers?.map(summary);
-  const facts = release.has('ResizeProgressEvents') ? { initContainers, containers, generation, error } : { containers };
+  const facts = release.has('ResizeProgressEvents')
+    ? { initContainers, containers, generation, error }
+    : { containers };
   return `Pod resize ${state}: ${JSON.stringify(facts)}`;
 }

@@ -1,5 +1,6 @@
-// One pass of the kubelet over a pod that should run. It reports the pod's status, mounts its volumes, creates its sandbox, and starts or
-// kills containers. Each pass compares the pod's spec with what the runtime has, so after a failure it is enough to run another pass.
+// One pass of the kubelet over a pod that should run. It reports the pod's status, mounts its volumes, creates its
+// sandbox, and starts or kills containers. Each pass compares the pod's spec with what the runtime has, so after a
+// failure it is enough to run another pass.
 // Models pkg/kubelet/kubelet.go SyncPod and kuberuntime_manager.go SyncPod.
 // Simplified: a pass runs only after a change or a failure. A real kubelet also runs one each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
@@ -47,7 +48,10 @@ const MOUNT_RETRY_MAX_MS = 122_000;
 const URGENT_MOUNTS = 3;
 /** The kubelet repeats a failed pass after 10 to 15 s. */
 const RETRY_MS = 10_000;
-/** Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the time. */
+/**
+ * Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the
+ * time.
+ */
 const RESTART_ALL_MS = 1_000;
 /** The pause before another start of a container that has started too early after a reload. */
 const EARLY_RETRY_MS = 1_000;
@@ -55,7 +59,9 @@ const EARLY_RETRY_MS = 1_000;
 const STEADY: Plan = { kind: 'steady' };
 const INTERRUPTED: Plan = { kind: 'interrupted' };
 
-/** Returns what the pass saw and did, for the trace. The `worker` holds all that the kubelet remembers about this pod. */
+/**
+ * Returns what the pass saw and did, for the trace. The `worker` holds all that the kubelet remembers about this pod.
+ */
 export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   const refusal = admit(kubelet, worker, ctx);
   if (refusal !== undefined) return podRejected(refusal);
@@ -71,8 +77,8 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
 }
 
 /**
- * Simplified: after a reload, all pods start at once, so one may exit because its database is not back yet. That is not the application's
- * fault. The container is removed, so that its next start has no back-off and is not counted.
+ * Simplified: after a reload, all pods start at once, so one may exit because its database is not back yet. That is not
+ * the application's fault. The container is removed, so that its next start has no back-off and is not counted.
  */
 function* removeEarlyFailures({ cache, runtime, sim }: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
   const failed = cache.get(worker.uid).containers.filter((container) => hasStartedTooEarly(sim.machine, container));
@@ -96,7 +102,8 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
     kubelet.recorder.event(ctx, worker.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${networkNotReady}`);
     return { kind: 'no-network' };
   }
-  // Time can pass at each `yield*`. Meanwhile the pod can be deleted, or another pass can take over, which raises the epoch.
+  // Time can pass at each `yield*`. Meanwhile the pod can be deleted, or another pass can take over, which raises the
+  // epoch.
   const epoch = worker.epoch;
   const isInterrupted = (): boolean => worker.epoch !== epoch || mustStop(worker);
 
@@ -155,20 +162,27 @@ function* startContainers(
     retry(kubelet, worker, RETRY_MS, ctx);
     return { kind: deviceError === undefined ? 'no-sandbox' : 'no-devices', message: sandbox };
   }
-  const unpulledVolumes = usesFeature(worker.pod.spec, 'ImageVolume') ? yield* pullVolumeImages(kubelet, worker, ctx) : undefined;
+  const unpulledVolumes = usesFeature(worker.pod.spec, 'ImageVolume')
+    ? yield* pullVolumeImages(kubelet, worker, ctx)
+    : undefined;
   if (isInterrupted()) return INTERRUPTED;
   // This array grows with `concat`. `push` would reserve room for 16 more items, and the trace keeps every such array.
   let attempts: readonly (StartRecord | StartFailure)[] = [];
   let backOffMs = Infinity;
   for (const action of actions.start) {
-    const volume = unpulledVolumes?.findLast(({ name }) => action.container.volumeMounts?.some((mount) => mount.name === name));
+    const volume = unpulledVolumes?.findLast(({ name }) =>
+      action.container.volumeMounts?.some((mount) => mount.name === name),
+    );
     const result = yield* startContainer(kubelet, worker, { sandbox, unpulled: volume }, action, ctx);
     if (isInterrupted()) return INTERRUPTED;
     attempts = attempts.concat(result);
     if (result.kind === 'start') {
       worker.waiting = withoutEntry(worker.waiting, action.container.name);
     } else {
-      worker.waiting = withEntry(worker.waiting, action.container.name, { reason: result.reason, message: result.message });
+      worker.waiting = withEntry(worker.waiting, action.container.name, {
+        reason: result.reason,
+        message: result.message,
+      });
       backOffMs = Math.min(backOffMs, result.backOff?.leftMs ?? Infinity);
       const isSidecar = action.container.restartPolicy === 'Always';
       if (action.init && !isSidecar) break;
@@ -180,13 +194,18 @@ function* startContainers(
   return { kind: 'start', hasNewSandbox: actions.sandbox === undefined, attempts, retryMs };
 }
 
-/** For the restart rule RestartAllContainers: removes the containers without a grace period. The next pass starts them again. */
+/**
+ * For the restart rule RestartAllContainers: removes the containers without a grace period. The next pass starts them
+ * again.
+ */
 function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriContainer[], ctx: Context): Task<Plan> {
   stopProbes(worker);
   for (const container of all) {
     const { id: containerId, name, state } = container;
     if (state === 'running') {
-      kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', 'killing', { fieldPath: fieldPathOf(worker.pod, name) });
+      kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', 'killing', {
+        fieldPath: fieldPathOf(worker.pod, name),
+      });
       yield* kubelet.runtime.insist(ctx, 'StopContainer', { containerId, timeoutMs: 0 });
     }
     yield* kubelet.runtime.insist(ctx, 'RemoveContainer', { containerId });
@@ -208,10 +227,12 @@ function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriConta
 function logFailures({ sim }: Kubelet, { key, uid, waiting }: PodWorker): void {
   if (waiting.size === 0) return;
   const failures = [...waiting].map(
-    ([name, { reason, message }]) => `failed to "StartContainer" for "${name}" with ${reason}: ${JSON.stringify(message ?? '')}`,
+    ([name, { reason, message }]) =>
+      `failed to "StartContainer" for "${name}" with ${reason}: ${JSON.stringify(message ?? '')}`,
   );
   const error = failures.length === 1 ? failures[0] : `[${failures.join(', ')}]`;
-  const message = (): string => `"Error syncing pod, skipping" err=${JSON.stringify(error)} pod="${key}" podUID="${uid}"`;
+  const message = (): string =>
+    `"Error syncing pod, skipping" err=${JSON.stringify(error)} pod="${key}" podUID="${uid}"`;
   writeJournal(sim, 'kubelet', 'E', 'pod_workers.go:1324', message);
 }
 
@@ -226,7 +247,8 @@ function admit(kubelet: Kubelet, worker: PodWorker, ctx: Context): Refusal | und
   worker.ended = true;
   worker.stage = 'stopped';
   const { reason, message } = refusal;
-  const denial = (): string => `"Pod admission denied" pod="${worker.key}" reason="${reason}" message=${JSON.stringify(message)}`;
+  const denial = (): string =>
+    `"Pod admission denied" pod="${worker.key}" reason="${reason}" message=${JSON.stringify(message)}`;
   writeJournal(kubelet.sim, 'kubelet', 'I', 'kubelet.go:2420', denial);
   kubelet.recorder.event(ctx, worker.pod, 'Warning', reason, message);
   setPodStatus(kubelet, worker, rejectedPodStatus(worker.pod, reason, message, kubelet.hostIp, kubelet.sim.clock), ctx);
@@ -239,7 +261,9 @@ function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan | 
     worker.interruptible = true;
     const epoch = worker.epoch;
     if (worker.mountFailures === 0) yield* sleep(kubelet.sim, MOUNT_MS, ctx.background);
-    const failures = yield* mountVolumes(ctx, kubelet, worker.pod, undefined, (volume, reads) => noteSources(worker, volume, reads));
+    const failures = yield* mountVolumes(ctx, kubelet, worker.pod, undefined, (volume, reads) =>
+      noteSources(worker, volume, reads),
+    );
     if (worker.epoch !== epoch) return undefined;
     worker.interruptible = false;
     const [failure] = failures;
@@ -247,8 +271,16 @@ function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan | 
       for (const { event } of failures) kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedMount', event);
       const delayMs = Math.min(MOUNT_RETRY_FIRST_MS * 2 ** worker.mountFailures, MOUNT_RETRY_MAX_MS);
       worker.mountFailures += 1;
-      retryLater(kubelet, worker, delayMs * 1000, worker.mountFailures > URGENT_MOUNTS, () => kubelet.sync(worker, ctx));
-      return { kind: 'unmounted', volume: failure.volume, message: failure.message, lack: failure.lack, failures: worker.mountFailures };
+      retryLater(kubelet, worker, delayMs * 1000, worker.mountFailures > URGENT_MOUNTS, () =>
+        kubelet.sync(worker, ctx),
+      );
+      return {
+        kind: 'unmounted',
+        volume: failure.volume,
+        message: failure.message,
+        lack: failure.lack,
+        failures: worker.mountFailures,
+      };
     }
   }
   worker.mounted = true;
@@ -256,16 +288,35 @@ function* mount(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan | 
   return undefined;
 }
 
-/** Asks the runtime for the sandbox, which holds the network that the pod's containers share. Returns it, or the error. */
-function* makeSandbox(kubelet: Kubelet, worker: PodWorker, actions: PodActions, ctx: Context): Task<CriSandbox | string> {
+/**
+ * Asks the runtime for the sandbox, which holds the network that the pod's containers share. Returns it, or the error.
+ */
+function* makeSandbox(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  actions: PodActions,
+  ctx: Context,
+): Task<CriSandbox | string> {
   const earlier = newestSandbox(kubelet.cache.get(worker.uid));
   if (earlier !== undefined) {
-    kubelet.recorder.event(ctx, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+    kubelet.recorder.event(
+      ctx,
+      worker.pod,
+      'Normal',
+      'SandboxChanged',
+      'Pod sandbox changed, it will be killed and re-created.',
+    );
     yield* kubelet.runtime.call(ctx, 'StopPodSandbox', { sandboxId: earlier.id });
   }
   const handler = yield* findHandler(kubelet, worker.pod, ctx);
   const fail = (problem: string): string => {
-    kubelet.recorder.event(ctx, worker.pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
+    kubelet.recorder.event(
+      ctx,
+      worker.pod,
+      'Warning',
+      'FailedCreatePodSandBox',
+      `Failed to create pod sandbox: ${problem}`,
+    );
     return problem;
   };
   const nodeDns = nodeResolvConf(kubelet.sim, kubelet.settings);
@@ -289,7 +340,9 @@ function* killContainers(kubelet: Kubelet, worker: PodWorker, actions: PodAction
   for (const { container, cause, message, graceSeconds } of actions.kill) {
     note(worker, 'kills', { name: container.name, cause });
     const graceMs = (graceSeconds ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
-    kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', message, { fieldPath: fieldPathOf(worker.pod, container.name) });
+    kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', message, {
+      fieldPath: fieldPathOf(worker.pod, container.name),
+    });
     const timeoutMs = yield* runPreStop(kubelet, worker, container, graceMs, ctx);
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: container.id, timeoutMs });
   }

@@ -1,5 +1,6 @@
 // Connects the API server with the container runtime, for exec, attach and port-forward.
-// Models getExec, getAttach and getPortForward of pkg/kubelet/server/server.go, and GetExec of pkg/kubelet/kubelet_pods.go.
+// Models getExec, getAttach and getPortForward of pkg/kubelet/server/server.go, and GetExec of
+// pkg/kubelet/kubelet_pods.go.
 import type { KubeletSessionAnswer, KubeletSessionRequest } from '../../../api/core/pod/kubelet-session.ts';
 import type { ServerMessage } from '../../../api/shared/requests/session.ts';
 import { Backend } from '../../../base/sim/backend.ts';
@@ -9,7 +10,11 @@ import type { Kubelet } from './kubelet-state.ts';
 
 export type PodSessionExchange = Exchange<unknown, KubeletSessionAnswer, ServerMessage>;
 
-export function* openPodSession(kubelet: Kubelet, request: KubeletSessionRequest, exchange: PodSessionExchange): Task<void> {
+export function* openPodSession(
+  kubelet: Kubelet,
+  request: KubeletSessionRequest,
+  exchange: PodSessionExchange,
+): Task<void> {
   const { ctx } = exchange;
   const refuse = (code: number, text: string): void => {
     exchange.reply({ code, text }, ctx);
@@ -20,7 +25,8 @@ export function* openPodSession(kubelet: Kubelet, request: KubeletSessionRequest
   const runtime = new Backend<CriReply<undefined>, ServerMessage>();
   exchange.onClose(() => runtime.cancel());
   const opened = yield* runtime.open(kubelet.sim.net, kubelet.options.runtimeAddress, target, ctx);
-  if (typeof opened === 'string') return refuse(500, `rpc error: code = Unavailable desc = connection error: ${opened}`);
+  if (typeof opened === 'string')
+    return refuse(500, `rpc error: code = Unavailable desc = connection error: ${opened}`);
   if (!opened.ok) return refuse(500, `rpc error: code = ${opened.error.code} desc = ${opened.error.message}`);
   exchange.reply({ code: 101, text: '' }, ctx);
   exchange.onFrame((message, cause) => runtime.send(message, cause));
@@ -42,5 +48,7 @@ function locate(kubelet: Kubelet, request: KubeletSessionRequest): CriSessionReq
   if (container === undefined) return { code: 500, text: `container not found ("${request.container}")` };
   const { stdin, tty } = request;
   const streams = { containerId: container.id, stdin, tty };
-  return request.path === 'attach' ? { op: 'Attach', ...streams } : { op: 'Exec', command: request.command, ...streams };
+  return request.path === 'attach'
+    ? { op: 'Attach', ...streams }
+    : { op: 'Exec', command: request.command, ...streams };
 }

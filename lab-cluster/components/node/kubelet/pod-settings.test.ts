@@ -69,7 +69,11 @@ test.each<[Parts, Parts[], string | undefined]>([
   [{ spec: requesting({ memory: '1' }) }, [{ spec: requesting({ cpu: '3' }), ...started }], undefined],
   [{ spec: requesting({ cpu: '1' }) }, [{ spec: requesting({ memory: '3000' }), ...started }], undefined],
   [{}, [started, started], "OutOfpods: Node didn't have enough resource: pods, requested: 1, used: 2, capacity: 2"],
-  [{ spec: hostPort }, [started, { spec: hostPort }, { spec: hostPort, status: { startTime: 'then', phase: 'Failed' } }], undefined],
+  [
+    { spec: hostPort },
+    [started, { spec: hostPort }, { spec: hostPort, status: { startTime: 'then', phase: 'Failed' } }],
+    undefined,
+  ],
   [
     { spec: hostPort },
     [{ spec: hostPort, ...started }],
@@ -80,8 +84,16 @@ test.each<[Parts, Parts[], string | undefined]>([
     [],
     "NodeAffinity: Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
   ],
-  [{ spec: { tolerations: [] } }, [], "TaintToleration: Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate"],
-  [{ spec: { os: { name: 'windows' } } }, [], "PodOSNotSupported: Failed to admit pod as the OS field doesn't match node OS"],
+  [
+    { spec: { tolerations: [] } },
+    [],
+    "TaintToleration: Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
+  ],
+  [
+    { spec: { os: { name: 'windows' } } },
+    [],
+    "PodOSNotSupported: Failed to admit pod as the OS field doesn't match node OS",
+  ],
   [
     { metadata: { labels: { 'kubernetes.io/os': 'windows' } } },
     [],
@@ -101,7 +113,8 @@ test.each<[Parts, Parts[], string | undefined]>([
   expect(refusalOf(parts, others)).toBe(expected);
 });
 
-const CLUSTER = 'search team.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n';
+const CLUSTER =
+  'search team.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n';
 const MACHINE = 'nameserver 192.0.2.53\n';
 const dnsConfig = {
   nameservers: ['10.96.0.10', '192.0.2.1'],
@@ -124,7 +137,8 @@ test.each<[object, object, string]>([
   ],
 ])('resolv.conf for %j on a kubelet with %j does not depend on earlier pods', (spec, changes, expected) => {
   const settings = { ...WITH_DNS, ...changes };
-  for (const namespace of ['other', 'team']) resolvConf({ containers: [], dnsPolicy: 'ClusterFirst' }, namespace, settings);
+  for (const namespace of ['other', 'team'])
+    resolvConf({ containers: [], dnsPolicy: 'ClusterFirst' }, namespace, settings);
   expect(resolvConf(spec as Pod['spec'], 'team', settings)).toBe(expected);
 });
 
@@ -132,13 +146,16 @@ test.each([
   ['Default', 'search corp.example\nnameserver 10.9.9.9\noptions edns0 ndots:2\n'],
   ['ClusterFirst', CLUSTER.replace('\n', ' corp.example\n')],
 ] as const)("the dnsPolicy %s takes its share of the node's resolv.conf", (dnsPolicy, expected) => {
-  const ofNode = '# nameserver 10.1.1.1\nnameserver 10.9.9.9\nsearch old.example\nsearch corp.example\noptions edns0 ndots:2\n';
+  const ofNode =
+    '# nameserver 10.1.1.1\nnameserver 10.9.9.9\nsearch old.example\nsearch corp.example\noptions edns0 ndots:2\n';
   expect(resolvConf({ containers: [], dnsPolicy }, 'team', WITH_DNS, ofNode)).toBe(expected);
 });
 
 test("a pod gets only the first three servers of the node's resolv.conf", () => {
   const servers = (...hosts: number[]): string => hosts.map((host) => `nameserver 10.1.1.${host}\n`).join('');
-  expect(resolvConf({ containers: [], dnsPolicy: 'Default' }, 'team', WITH_DNS, servers(1, 2, 3, 4))).toBe(servers(1, 2, 3));
+  expect(resolvConf({ containers: [], dnsPolicy: 'Default' }, 'team', WITH_DNS, servers(1, 2, 3, 4))).toBe(
+    servers(1, 2, 3),
+  );
 });
 
 test.each<[object, object]>([
@@ -190,7 +207,11 @@ test.each<[object, object, object]>([
     { tty: true, stdin: true, stdinOnce: true },
     { hasOwnNetwork: undefined, tty: true, stdin: true, stdinOnce: true },
   ],
-  [{ initContainers: [{ restartPolicy: 'Always' }] }, { workingDir: '/w' }, { hasOwnNetwork: undefined, workingDir: '/w' }],
+  [
+    { initContainers: [{ restartPolicy: 'Always' }] },
+    { workingDir: '/w' },
+    { hasOwnNetwork: undefined, workingDir: '/w' },
+  ],
   [{}, { command: ['$(A)'], args: ['$$(A)', '$(B)'] }, { command: ['1'], args: ['$(A)', '$(B)'] }],
   [
     {},
@@ -212,7 +233,11 @@ test.each<[object, object, object]>([
     { securityContext: { runAsUser: 5 } },
     { user: { uid: 5, gid: 2, groups: [3, 4], isOnlyInTheseGroups: false } },
   ],
-  [{ securityContext: { supplementalGroupsPolicy: 'Strict' } }, {}, { user: { groups: [], isOnlyInTheseGroups: true } }],
+  [
+    { securityContext: { supplementalGroupsPolicy: 'Strict' } },
+    {},
+    { user: { groups: [], isOnlyInTheseGroups: true } },
+  ],
   [{}, { securityContext: { privileged: true } }, { capabilities: { add: ['ALL'] }, security: { isPrivileged: true } }],
   [
     {},
@@ -220,7 +245,13 @@ test.each<[object, object, object]>([
     { isRootReadOnly: true, hasNoNewPrivileges: true },
   ],
   [
-    { securityContext: { seccompProfile: local('a.json'), appArmorProfile: local('pod'), seLinuxOptions: { level: 's0' } } },
+    {
+      securityContext: {
+        seccompProfile: local('a.json'),
+        appArmorProfile: local('pod'),
+        seLinuxOptions: { level: 's0' },
+      },
+    },
     { securityContext: { appArmorProfile: { type: 'Unconfined' } } },
     {
       security: {
@@ -238,7 +269,16 @@ test.each<[object, object, object]>([
 ])('in a pod with %j, a container with %j gets %j', (spec, fields, expected) => {
   const container: Container = { name: 'c', image: 'i', ...fields };
   expect(containerConfig(plainPod('p', { spec }), { container, init: false }, new Map([['A', '1']]), 0)).toEqual({
-    ...{ name: 'c', attempt: 0, image: 'i', command: [], args: [], env: [{ name: 'A', value: '1' }], ports: [], mounts: [] },
+    ...{
+      name: 'c',
+      attempt: 0,
+      image: 'i',
+      command: [],
+      args: [],
+      env: [{ name: 'A', value: '1' }],
+      ports: [],
+      mounts: [],
+    },
     ...{ runsToEnd: false, tty: false, stdin: false, stdinOnce: false, cpuShares: 2, hasOwnNetwork: true },
     ...expected,
   });
@@ -260,10 +300,22 @@ test.each([
     { grpc: { port: 9 }, timeoutSeconds: 3 },
     { kind: 'grpc', port: 9, service: '', timeoutSeconds: 3 },
   ],
-  [{ httpGet: { port: 81, host: '' } }, { kind: 'http', userAgent: 'probe', port: 81, path: '/', scheme: 'http', timeoutSeconds: 1 }],
+  [
+    { httpGet: { port: 81, host: '' } },
+    { kind: 'http', userAgent: 'probe', port: 81, path: '/', scheme: 'http', timeoutSeconds: 1 },
+  ],
   [
     { httpGet: { port: 81, host: 'h', path: '/up', scheme: 'HTTPS', httpHeaders: [] } },
-    { kind: 'http', userAgent: 'probe', port: 81, path: '/up', scheme: 'https', host: 'h', headers: [], timeoutSeconds: 1 },
+    {
+      kind: 'http',
+      userAgent: 'probe',
+      port: 81,
+      path: '/up',
+      scheme: 'https',
+      host: 'h',
+      headers: [],
+      timeoutSeconds: 1,
+    },
   ],
 ])('the probe %j asks the runtime for %j', (probe, expected) => {
   expect(actionOf(probe as never, { name: 'c', ports } as Container, 'probe')).toStrictEqual(expected);
@@ -281,7 +333,11 @@ test.each([
   ['status.hostIPs', '10.0.0.1'],
 ])('the field %s is %j', (path, expected) => {
   const metadata = { labels: { b: '2', a: '1' }, annotations: { note: 'two\nlines' } };
-  const pod = plainPod('p', { metadata, spec: { serviceAccountName: 'robot' }, status: { podIP: '10.244.0.2', hostIP: '10.0.0.1' } });
+  const pod = plainPod('p', {
+    metadata,
+    spec: { serviceAccountName: 'robot' },
+    status: { podIP: '10.244.0.2', hostIP: '10.0.0.1' },
+  });
   expect(fieldText(pod, path)).toBe(expected);
 });
 
@@ -291,7 +347,9 @@ test.each([
   ['requests.memory', '1', '0'],
   ['limits.memory', '1Mi', '8192'],
 ])('%s in units of %s is %s for a container that requests 250m', (resource, divisor, expected) => {
-  expect(resourceText({ name: 'c', resources: { requests: { cpu: '250m' } } }, { resource, divisor }, { memory: '8Gi' })).toBe(expected);
+  expect(
+    resourceText({ name: 'c', resources: { requests: { cpu: '250m' } } }, { resource, divisor }, { memory: '8Gi' }),
+  ).toBe(expected);
 });
 
 test.each([

@@ -2,7 +2,13 @@
 // Models pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { canRestartAll, RESTARTING_ALL, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
-import type { ContainerStatus, Pod, PodPhase, PodStatus, ContainerStateTerminated } from '../../../api/core/pod/types.ts';
+import type {
+  ContainerStatus,
+  Pod,
+  PodPhase,
+  PodStatus,
+  ContainerStateTerminated,
+} from '../../../api/core/pod/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Now } from '../../../base/sim/sim.ts';
@@ -57,7 +63,9 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   };
   const statusOf = (container: Container, init: boolean): ContainerStatus => {
     const found = containerStatus(container, common, init);
-    const last = (init ? previous.initContainerStatuses : previous.containerStatuses)?.find(({ name }) => name === container.name);
+    const last = (init ? previous.initContainerStatuses : previous.containerStatuses)?.find(
+      ({ name }) => name === container.name,
+    );
     const counted = withKnownRestarts(inputs.withSavedRun?.(found, last) ?? found, last);
     return canRestartAll(spec) ? withRemovedInstance(counted, previous) : counted;
   };
@@ -67,7 +75,9 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   const { evicted, rejected } = inputs;
   const isCutShort = isLate || evicted !== undefined || rejected !== undefined;
   const hasInitialized = initStatuses.length > 0 && hasMainContainer(pod, runtime);
-  const computed = isCutShort ? 'Failed' : phaseOf(pod, initStatuses, statuses, { terminal: inputs.terminal, hasInitialized });
+  const computed = isCutShort
+    ? 'Failed'
+    : phaseOf(pod, initStatuses, statuses, { terminal: inputs.terminal, hasInitialized });
   // A final phase is reported only after the containers and the sandbox have stopped. Until then the old phase remains.
   const ended = computed === 'Succeeded' || computed === 'Failed';
   const phase = ended && !inputs.terminal ? (previous.phase ?? 'Pending') : computed;
@@ -113,7 +123,9 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
 
 /** A container that the runtime does not have keeps its count, as in convertToAPIContainerStatuses. */
 function withKnownRestarts(status: ContainerStatus, last: ContainerStatus | undefined): ContainerStatus {
-  return last !== undefined && last.restartCount > status.restartCount ? { ...status, restartCount: last.restartCount } : status;
+  return last !== undefined && last.restartCount > status.restartCount
+    ? { ...status, restartCount: last.restartCount }
+    : status;
 }
 
 function byName(one: ContainerStatus, other: ContainerStatus): number {
@@ -123,16 +135,21 @@ function byName(one: ContainerStatus, other: ContainerStatus): number {
 /** Containers of an earlier sandbox do not count, because a new sandbox begins with the init containers again. */
 function hasMainContainer({ spec }: Pod, runtime: RuntimePod): boolean {
   const sandbox = newestSandbox(runtime);
-  return runtime.containers.some(({ name, sandboxId }) => sandboxId === sandbox?.id && spec.containers.some((main) => main.name === name));
+  return runtime.containers.some(
+    ({ name, sandboxId }) => sandboxId === sandbox?.id && spec.containers.some((main) => main.name === name),
+  );
 }
 
-/** Fields that other components write, or that never change. The nominated node has no use once the pod has its node. */
+/**
+ * Fields that other components write, or that never change. The nominated node has no use once the pod has its node.
+ */
 function keepOtherFields(status: Editable<PodStatus>, previous: PodStatus): void {
   if (previous.qosClass !== undefined) status.qosClass = previous.qosClass;
   if (previous.reason !== undefined) status.reason = previous.reason;
   if (previous.message !== undefined) status.message = previous.message;
   if (previous.resourceClaimStatuses !== undefined) status.resourceClaimStatuses = previous.resourceClaimStatuses;
-  if (previous.extendedResourceClaimStatus !== undefined) status.extendedResourceClaimStatus = previous.extendedResourceClaimStatus;
+  if (previous.extendedResourceClaimStatus !== undefined)
+    status.extendedResourceClaimStatus = previous.extendedResourceClaimStatus;
 }
 
 /** The status of a pod that the kubelet rejects before it starts. Models rejectPod. */
@@ -152,7 +169,10 @@ function rejection({ reason, message }: Refusal): Refusal {
   return { reason, message: `Pod was rejected: ${message}` };
 }
 
-function sameIps(previous: readonly { readonly ip: string }[] | undefined, ip: string): readonly { readonly ip: string }[] {
+function sameIps(
+  previous: readonly { readonly ip: string }[] | undefined,
+  ip: string,
+): readonly { readonly ip: string }[] {
   return previous?.length === 1 && previous[0]?.ip === ip ? previous : [{ ip }];
 }
 
@@ -178,7 +198,8 @@ function phaseOf(
     }
     const ended = status.state?.terminated ?? status.lastState?.terminated;
     if (ended === undefined) return terminal ? 'Failed' : 'Pending';
-    if (ended.exitCode !== 0) return terminal || !restarts(pod.spec.initContainers?.[index], ended) ? 'Failed' : 'Pending';
+    if (ended.exitCode !== 0)
+      return terminal || !restarts(pod.spec.initContainers?.[index], ended) ? 'Failed' : 'Pending';
   }
   let running = 0;
   let stopped = 0;
@@ -222,8 +243,15 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
   const add = (type: string, yes: boolean, reason?: string, message?: string): void => {
     const status = yes ? 'True' : 'False';
     const old = previous.conditions?.find((condition) => condition.type === type);
-    const lastTransitionTime = (old?.status === status ? old.lastTransitionTime : undefined) ?? now.calendar.timestamp(now.nowUs);
-    const condition: Editable<Condition> = { type, status, lastProbeTime: null, lastTransitionTime, observedGeneration };
+    const lastTransitionTime =
+      (old?.status === status ? old.lastTransitionTime : undefined) ?? now.calendar.timestamp(now.nowUs);
+    const condition: Editable<Condition> = {
+      type,
+      status,
+      lastProbeTime: null,
+      lastTransitionTime,
+      observedGeneration,
+    };
     if (reason !== undefined) condition.reason = reason;
     if (message !== undefined) condition.message = message;
     made.push(condition);
@@ -233,7 +261,11 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
   addReady(inputs, add);
   const scheduled = previous.conditions?.find((condition) => condition.type === 'PodScheduled');
   if (scheduled !== undefined)
-    made.push(scheduled.observedGeneration === observedGeneration ? scheduled : Object.assign({}, scheduled, { observedGeneration }));
+    made.push(
+      scheduled.observedGeneration === observedGeneration
+        ? scheduled
+        : Object.assign({}, scheduled, { observedGeneration }),
+    );
   else add('PodScheduled', true);
   if (canRestartAll(pod.spec)) addRestartingAll(inputs, add);
   if (inputs.evicted !== undefined) add('DisruptionTarget', true, 'TerminationByKubelet', inputs.evicted);
@@ -252,12 +284,19 @@ type AddCondition = (type: string, yes: boolean, reason?: string, message?: stri
 function addSandboxReady({ runtime, release }: ConditionInputs, add: AddCondition): void {
   const [type, isReady] = ['PodReadyToStartContainers', readySandbox(runtime) !== undefined];
   if (isReady || !release.has('SandboxConditionHasMessage')) add(type, isReady);
-  else add(type, false, 'PodSandboxNotReady', runtime.sandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready');
+  else
+    add(
+      type,
+      false,
+      'PodSandboxNotReady',
+      runtime.sandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready',
+    );
 }
 
 function addRestartingAll({ pod, runtime, previous, computed }: ConditionInputs, add: AddCondition): void {
   const type = 'AllContainersRestarting';
-  if (computed === 'Succeeded' || computed === 'Failed') add(type, false, computed === 'Failed' ? 'PodFailed' : 'PodCompleted');
+  if (computed === 'Succeeded' || computed === 'Failed')
+    add(type, false, computed === 'Failed' ? 'PodFailed' : 'PodCompleted');
   else if (containersToRemove(pod, runtime, previous).length === 0) add(type, false);
   else add(type, true, 'RestartAllContainersStarted', 'container exited with restart policy rule');
 }
@@ -267,7 +306,9 @@ function addInitialized(inputs: ConditionInputs, add: AddCondition): void {
   if (computed === 'Succeeded') return add('Initialized', true, 'PodCompleted');
   if (initStatuses.length === 0 || hasInitialized) return add('Initialized', true);
   const incomplete = initStatuses
-    .filter((status, index) => (pod.spec.initContainers?.[index]?.restartPolicy === 'Always' ? status.started !== true : !status.ready))
+    .filter((status, index) =>
+      pod.spec.initContainers?.[index]?.restartPolicy === 'Always' ? status.started !== true : !status.ready,
+    )
     .map((status) => status.name);
   // Sidecars stop with their pod, which stays initialized once one of its containers has started.
   const hasEndedLater = computed === 'Failed' && statuses.some(({ containerID }) => containerID !== undefined);

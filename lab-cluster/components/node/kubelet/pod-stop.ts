@@ -1,4 +1,5 @@
-// Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
+// Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a
+// deleted pod.
 // Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
@@ -63,11 +64,14 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
   });
 }
 
-/** Asks the runtime for the exit codes if its events have not arrived, for example because it has just started again. */
+/**
+ * Asks the runtime for the exit codes if its events have not arrived, for example because it has just started again.
+ */
 function* seeEnds(kubelet: Kubelet, { uid }: PodWorker, ctx: Context): Task<void> {
   if (kubelet.cache.get(uid).containers.every(({ state }) => state === 'exited')) return;
   const listed = yield* kubelet.runtime.call(ctx, 'ListContainers', {});
-  for (const container of listed.ok ? listed.value : []) if (container.podUid === uid) kubelet.cache.putContainer(container);
+  for (const container of listed.ok ? listed.value : [])
+    if (container.podUid === uid) kubelet.cache.putContainer(container);
 }
 
 /** Cleans up after a stopped pod: removes the object of a deleted pod, then the sandbox. */
@@ -93,7 +97,10 @@ export function* finishPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): T
   return podCleanedUp({ key: worker.key, removed: 'sandbox' });
 }
 
-/** Passes a shorter grace period to the runtime while the pod is stopping. Simplified: a real kubelet can wait out the first one. */
+/**
+ * Passes a shorter grace period to the runtime while the pod is stopping. Simplified: a real kubelet can wait out the
+ * first one.
+ */
 export function shortenGrace(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   const shorter = graceMs(worker);
   if (worker.stage !== 'stopping' || shorter >= worker.graceMs) return;
@@ -103,8 +110,16 @@ export function shortenGrace(kubelet: Kubelet, worker: PodWorker, ctx: Context):
   }
 }
 
-/** All hooks begin at once. SIGTERM waits for the earlier turns, at most for the grace period. Models terminationOrdering. */
-function* stopAll(kubelet: Kubelet, worker: PodWorker, turns: readonly (readonly CriContainer[])[], ctx: Context): Task<void> {
+/**
+ * All hooks begin at once. SIGTERM waits for the earlier turns, at most for the grace period. Models
+ * terminationOrdering.
+ */
+function* stopAll(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  turns: readonly (readonly CriContainer[])[],
+  ctx: Context,
+): Task<void> {
   const left = new Set(turns.flat());
   if (left.size === 0) return;
   const { clock } = kubelet.sim;

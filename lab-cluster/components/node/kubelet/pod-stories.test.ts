@@ -48,7 +48,9 @@ story('hooks', 'a failed postStart hook kills its container', (s) => {
 });
 
 story('grace', 'a preStop hook uses up the grace period, and a second deletion shortens it', (s) => {
-  s.givenPod('hooked', [shell('sleep 9999', { lifecycle: { preStop: exec('sleep 4; exit 1') } })], { terminationGracePeriodSeconds: 5 });
+  s.givenPod('hooked', [shell('sleep 9999', { lifecycle: { preStop: exec('sleep 4; exit 1') } })], {
+    terminationGracePeriodSeconds: 5,
+  });
   s.delete('pods/hooked');
   s.wait(10);
   s.givenPod('deaf', [shell('sleep 9999', { lifecycle: { preStop: { sleep: { seconds: 1 } } } })]);
@@ -76,18 +78,24 @@ story('new-image', 'a container restarts for a new image, and a debugger needs a
   s.wait(3);
 });
 
-story('resize', 'a deferred resize survives a restart of the kubelet, and restarts a container whose policy says so', (s) => {
-  const requests = (cpu: string) => ({ resources: { requests: { cpu } } });
-  s.givenPod('other', [shell(PATIENT, requests('3'))]);
-  s.givenPod('p', [shell(PATIENT, { ...requests('1'), resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] })]);
-  s.patch('pods/p', { spec: { containers: [{ name: 'c', ...requests('4') }] } }, 'resize');
-  s.given('a new kubelet', () => {
-    for (const type of ['kill', 'restart'] as const) s.apply({ type, process: 'kubelet/node-1' });
-    s.wait(2);
-  });
-  s.delete('pods/other');
-  s.wait(6);
-});
+story(
+  'resize',
+  'a deferred resize survives a restart of the kubelet, and restarts a container whose policy says so',
+  (s) => {
+    const requests = (cpu: string) => ({ resources: { requests: { cpu } } });
+    s.givenPod('other', [shell(PATIENT, requests('3'))]);
+    s.givenPod('p', [
+      shell(PATIENT, { ...requests('1'), resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] }),
+    ]);
+    s.patch('pods/p', { spec: { containers: [{ name: 'c', ...requests('4') }] } }, 'resize');
+    s.given('a new kubelet', () => {
+      for (const type of ['kill', 'restart'] as const) s.apply({ type, process: 'kubelet/node-1' });
+      s.wait(2);
+    });
+    s.delete('pods/other');
+    s.wait(6);
+  },
+);
 
 story('missing-inputs', 'a pod waits for its Secret with growing pauses, and for a key of its environment', (s) => {
   const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 's', key: 'a' } } }];

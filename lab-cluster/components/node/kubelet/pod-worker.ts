@@ -30,8 +30,12 @@ function* work(kubelet: Kubelet, worker: PodWorker, epoch: number): Task<void> {
     const span = kubelet.sim.trace.start('sync', cause, { verb, object: spanName(worker) });
     const { rule, facts } = yield* pass(kubelet, worker, span);
     const notes = podSynced.factsOf({ rule, facts })?.notes;
-    const reads = notes && [...(notes.sources ?? []), ...(notes.probes ?? [])].flatMap(({ revision }) => revision ?? []);
-    kubelet.sim.trace.end(span, reads?.length ? { rule, facts, uid: worker.uid, reads } : { rule, facts, uid: worker.uid });
+    const reads =
+      notes && [...(notes.sources ?? []), ...(notes.probes ?? [])].flatMap(({ revision }) => revision ?? []);
+    kubelet.sim.trace.end(
+      span,
+      reads?.length ? { rule, facts, uid: worker.uid, reads } : { rule, facts, uid: worker.uid },
+    );
     if (worker.epoch !== epoch) return;
     // A pass that was requested meanwhile runs after the next relist, with the current state of the runtime.
     if (worker.due !== undefined && nextPass(worker).pass === runPod) {

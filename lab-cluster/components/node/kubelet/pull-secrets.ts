@@ -21,7 +21,12 @@ interface PullSecrets {
 }
 
 /** What the pull secrets of a pod have for an image. */
-export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image: string, ctx: Context): Task<PullSecrets> {
+export function* pullCredentials(
+  { reader, recorder }: Kubelet,
+  pod: Pod,
+  image: string,
+  ctx: Context,
+): Task<PullSecrets> {
   const reference = parseImageReference(image);
   const logins: RegistryLogin[] = [];
   const names = (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || []);
@@ -33,11 +38,15 @@ export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image:
     addSource(sources, 'secret', name, read);
     if (!read.ok) missing.push(name);
     else hasCredentials ||= CREDENTIAL_KEYS.some((key) => read.object.data?.[key] !== undefined);
-    if (read.ok && reference !== undefined && isOnRegistry(reference)) logins.push(...loginsIn(authsOf(read.object), reference));
+    if (read.ok && reference !== undefined && isOnRegistry(reference))
+      logins.push(...loginsIn(authsOf(read.object), reference));
   }
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
   return {
-    credentials: { ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }), ...(logins.length > 0 && { logins }) },
+    credentials: {
+      ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }),
+      ...(logins.length > 0 && { logins }),
+    },
     sources,
     warnOfMissing() {
       if (missing.length > 0) recorder.event(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
@@ -46,7 +55,13 @@ export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image:
 }
 
 /** The kubelet ignores Secrets of other types, whatever keys they have. */
-function authsOf({ type, data = {} }: { readonly type?: string; readonly data?: Readonly<Record<string, string>> }): unknown {
+function authsOf({
+  type,
+  data = {},
+}: {
+  readonly type?: string;
+  readonly data?: Readonly<Record<string, string>>;
+}): unknown {
   const read = (key: string): unknown => parsed(toText(latinOfBase64(data[key])));
   if (type === 'kubernetes.io/dockercfg') return read('.dockercfg');
   const config = type === 'kubernetes.io/dockerconfigjson' ? read('.dockerconfigjson') : undefined;

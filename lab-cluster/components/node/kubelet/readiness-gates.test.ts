@@ -18,9 +18,15 @@ test('a pod is ready only while the condition of its readiness gate is True', ()
   };
   client.post(PODS, { metadata: { name: 'web' }, spec });
   client.run(20);
-  expect(ready()).toMatchObject({ status: 'False', message: `corresponding condition of pod readiness gate "${GATE}" does not exist.` });
+  expect(ready()).toMatchObject({
+    status: 'False',
+    message: `corresponding condition of pod readiness gate "${GATE}" does not exist.`,
+  });
   setGate('True');
   expect(ready()).toMatchObject({ status: 'True' });
   setGate('False');
-  expect(ready()).toMatchObject({ status: 'False', message: `the status of pod readiness gate "${GATE}" is not "True", but False` });
+  expect(ready()).toMatchObject({
+    status: 'False',
+    message: `the status of pod readiness gate "${GATE}" is not "True", but False`,
+  });
 });

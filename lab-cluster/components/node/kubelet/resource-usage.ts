@@ -10,13 +10,15 @@ export function* answerUsage(kubelet: Kubelet, exchange: Exchange<unknown, Kubel
   const { ctx } = exchange;
   const stats = yield* kubelet.runtime.call(ctx, 'ListContainerStats', {});
   const untilUs = Math.floor(kubelet.sim.clock.nowUs / WINDOW_US) * WINDOW_US;
-  const containers = (stats.ok ? stats.value : []).map(({ podUid, name, startedAtUs, lastWindowUs: cpuUs, memoryBytes }) => ({
-    podUid,
-    name,
-    startedAtUs,
-    cpuUs,
-    memoryBytes,
-  }));
+  const containers = (stats.ok ? stats.value : []).map(
+    ({ podUid, name, startedAtUs, lastWindowUs: cpuUs, memoryBytes }) => ({
+      podUid,
+      name,
+      startedAtUs,
+      cpuUs,
+      memoryBytes,
+    }),
+  );
   exchange.reply({ untilUs, windowUs: WINDOW_US, containers }, ctx);
   exchange.end(ctx);
 }
@@ -43,14 +45,22 @@ export function* summaryPage(kubelet: Kubelet, ctx: Context): Task<string> {
   const amounts = (containers: readonly CriContainerStats[]): object => {
     const { cpuUs, lastWindowUs, memoryBytes } = sumOf(containers);
     return {
-      cpu: { time, usageNanoCores: Math.round((lastWindowUs * 1e9) / WINDOW_US), usageCoreNanoSeconds: Math.round(cpuUs * 1000) },
+      cpu: {
+        time,
+        usageNanoCores: Math.round((lastWindowUs * 1e9) / WINDOW_US),
+        usageCoreNanoSeconds: Math.round(cpuUs * 1000),
+      },
       memory: { time, usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes },
     };
   };
   const pods = used.map(({ worker: { pod }, containers }) => ({
     podRef: { name: pod.metadata.name, namespace: pod.metadata.namespace, uid: pod.metadata.uid },
     startTime: pod.status.startTime,
-    containers: containers.map((each) => ({ name: each.name, startTime: calendar.timestamp(each.startedAtUs), ...amounts([each]) })),
+    containers: containers.map((each) => ({
+      name: each.name,
+      startTime: calendar.timestamp(each.startedAtUs),
+      ...amounts([each]),
+    })),
     ...amounts(containers),
   }));
   const node = {
@@ -67,9 +77,12 @@ export function* resourceMetricsPage(kubelet: Kubelet, ctx: Context): Task<strin
   const { nowUs, calendar } = kubelet.sim.clock;
   const ms = (us: number): number => Math.floor(calendar.dateUs(us) / 1000);
   const at = ms(nowUs);
-  const podLabels = ({ pod: { metadata } }: PodWorker): string => `namespace="${metadata.namespace}",pod="${metadata.name}"`;
+  const podLabels = ({ pod: { metadata } }: PodWorker): string =>
+    `namespace="${metadata.namespace}",pod="${metadata.name}"`;
   const ofContainers = (value: (stats: CriContainerStats) => string): readonly string[] =>
-    used.flatMap(({ worker, containers }) => containers.map((each) => `{container="${each.name}",${podLabels(worker)}} ${value(each)}`));
+    used.flatMap(({ worker, containers }) =>
+      containers.map((each) => `{container="${each.name}",${podLabels(worker)}} ${value(each)}`),
+    );
   const ofPods = (value: (stats: Amounts) => string): readonly string[] =>
     used.map(({ worker, containers }) => `{${podLabels(worker)}} ${value(sumOf(containers))}`);
   const node = sumOf(used.flatMap(({ containers }) => containers));
@@ -82,18 +95,32 @@ export function* resourceMetricsPage(kubelet: Kubelet, ctx: Context): Task<strin
       'Cumulative cpu time consumed by the container in core-seconds',
       ofContainers(cpu),
     ),
-    metric('container_memory_working_set_bytes', 'gauge', 'Current working set of the container in bytes', ofContainers(memory)),
+    metric(
+      'container_memory_working_set_bytes',
+      'gauge',
+      'Current working set of the container in bytes',
+      ofContainers(memory),
+    ),
     metric(
       'container_start_time_seconds',
       'gauge',
       'Start time of the container since unix epoch in seconds',
       ofContainers(({ startedAtUs }) => String(ms(startedAtUs) / 1000)),
     ),
-    metric('node_cpu_usage_seconds_total', 'counter', 'Cumulative cpu time consumed by the node in core-seconds', [` ${cpu(node)}`]),
+    metric('node_cpu_usage_seconds_total', 'counter', 'Cumulative cpu time consumed by the node in core-seconds', [
+      ` ${cpu(node)}`,
+    ]),
     metric('node_memory_working_set_bytes', 'gauge', 'Current working set of the node in bytes', [` ${memory(node)}`]),
-    metric('pod_cpu_usage_seconds_total', 'counter', 'Cumulative cpu time consumed by the pod in core-seconds', ofPods(cpu)),
+    metric(
+      'pod_cpu_usage_seconds_total',
+      'counter',
+      'Cumulative cpu time consumed by the pod in core-seconds',
+      ofPods(cpu),
+    ),
     metric('pod_memory_working_set_bytes', 'gauge', 'Current working set of the pod in bytes', ofPods(memory)),
-    metric('resource_scrape_error', 'gauge', '1 if there was an error while getting container metrics, 0 otherwise', [' 0']),
+    metric('resource_scrape_error', 'gauge', '1 if there was an error while getting container metrics, 0 otherwise', [
+      ' 0',
+    ]),
   ].join('');
 }
 

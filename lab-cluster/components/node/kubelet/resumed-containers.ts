@@ -1,5 +1,6 @@
-// What a kubelet remembers of its containers from before a reload. Their processes must start again, but that is no restart: the user has
-// rebooted no node. So a container that was running continues its run, with the same count, start time and last state.
+// What a kubelet remembers of its containers from before a reload. Their processes must start again, but that is no
+// restart: the user has rebooted no node. So a container that was running continues its run, with the same count, start
+// time and last state.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { PodSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import { canRestartAll, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
@@ -39,7 +40,14 @@ export function resumeContainers(machine: Machine, podUid: string, pod: SavedPod
       const isRestart = awaitsRestart(spec, container, saved);
       const isDone = containers === spec.initContainers && saved.state?.terminated?.exitCode === 0;
       const hasCompleted = isDone && container !== undefined && hasLastingResult(pod, container);
-      resumed.set(`${podUid}/${saved.name}`, { saved, isRestart, hasCompleted, settledUs, excusedUntilUs: settledUs, id: undefined });
+      resumed.set(`${podUid}/${saved.name}`, {
+        saved,
+        isRestart,
+        hasCompleted,
+        settledUs,
+        excusedUntilUs: settledUs,
+        id: undefined,
+      });
     }
   };
   note(spec.initContainers, status.initContainerStatuses);
@@ -48,7 +56,8 @@ export function resumeContainers(machine: Machine, podUid: string, pod: SavedPod
 
 /** Call this when the user changes something. From then on, a container that exits may have a real reason. */
 export function endExcuses(machine: Machine, nowUs: Micros): void {
-  for (const resumed of resumedOn(machine)?.values() ?? []) resumed.excusedUntilUs = Math.min(resumed.excusedUntilUs, nowUs);
+  for (const resumed of resumedOn(machine)?.values() ?? [])
+    resumed.excusedUntilUs = Math.min(resumed.excusedUntilUs, nowUs);
 }
 
 /** Whether an init container did its work before the reload, and has not run since. */
@@ -60,7 +69,9 @@ export function hasCompletedBefore(machine: Machine, podUid: string, name: strin
 /** The restart count of a container's first start after a reload. Undefined for every other start. */
 export function resumedAttempt(machine: Machine, podUid: string, name: string): number | undefined {
   const resumed = find(machine, podUid, name);
-  return resumed === undefined || resumed.id !== undefined ? undefined : resumed.saved.restartCount + Number(resumed.isRestart);
+  return resumed === undefined || resumed.id !== undefined
+    ? undefined
+    : resumed.saved.restartCount + Number(resumed.isRestart);
 }
 
 /** Whether the next start continues a container that was ready before the reload. */
@@ -75,7 +86,10 @@ export function noteCreated(machine: Machine, { podUid, name, id }: CriContainer
   if (resumed !== undefined) resumed.id ??= id;
 }
 
-/** Until this instant, a container that was ready before the reload may need a moment to be ready again. Undefined for all others. */
+/**
+ * Until this instant, a container that was ready before the reload may need a moment to be ready again. Undefined for
+ * all others.
+ */
 export function settlesAtUs(machine: Machine, { podUid, name, id }: CriContainer): Micros | undefined {
   const resumed = find(machine, podUid, name);
   return resumed?.id === id && resumed.saved.ready ? resumed.settledUs : undefined;
@@ -115,7 +129,8 @@ export function withSavedRun(
   const lastState = status.lastState?.terminated === undefined ? lastStateOf(resumed) : status.lastState;
   if (isRestart || !saved.ready || status.state?.running === undefined) return { ...status, lastState };
   // While it starts up, an old start time and an old crash would both look like the reason why it is not ready.
-  const isBack = status.ready || (previous?.containerID === status.containerID && continuesRun(machine, podUid, previous));
+  const isBack =
+    status.ready || (previous?.containerID === status.containerID && continuesRun(machine, podUid, previous));
   return isBack && saved.state?.running !== undefined ? { ...status, state: saved.state, lastState } : status;
 }
 
@@ -135,21 +150,35 @@ function resumedOn(machine: Machine): Map<string, ResumedContainer> | undefined 
 }
 
 /**
- * Whether the work of an init container outlasts a reload, so that a second run would repeat it. Settings of the kernel and the pod's
- * network do not, and a saved state may lack an emptyDir's files. RestartAllContainers needs every container in the runtime.
+ * Whether the work of an init container outlasts a reload, so that a second run would repeat it. Settings of the kernel
+ * and the pod's network do not, and a saved state may lack an emptyDir's files. RestartAllContainers needs every
+ * container in the runtime.
  */
-function hasLastingResult({ spec, hasFilesIn }: SavedPod, { restartPolicy, securityContext, volumeMounts = [] }: Container): boolean {
+function hasLastingResult(
+  { spec, hasFilesIn }: SavedPod,
+  { restartPolicy, securityContext, volumeMounts = [] }: Container,
+): boolean {
   const changesKernel =
-    securityContext?.privileged === true || (securityContext?.capabilities?.add ?? []).some((name) => name.endsWith('_ADMIN'));
+    securityContext?.privileged === true ||
+    (securityContext?.capabilities?.add ?? []).some((name) => name.endsWith('_ADMIN'));
   const isEmptyDir = (name: string): boolean =>
     spec.volumes?.some((volume) => volume.name === name && volume.emptyDir !== undefined) === true;
   const emptyDirs = volumeMounts.map(({ name }) => name).filter(isEmptyDir);
   const hasLostFiles = emptyDirs.length > 0 && !emptyDirs.some(hasFilesIn);
-  return restartPolicy !== 'Always' && spec.hostNetwork !== true && !changesKernel && !hasLostFiles && !canRestartAll(spec);
+  return (
+    restartPolicy !== 'Always' && spec.hostNetwork !== true && !changesKernel && !hasLostFiles && !canRestartAll(spec)
+  );
 }
 
-/** An init container that has succeeded is ready. It may run again after a reload, but Kubernetes would not have restarted it. */
-function awaitsRestart(spec: PodSpec, container: Container | undefined, { state, lastState, ready }: ContainerStatus): boolean {
+/**
+ * An init container that has succeeded is ready. It may run again after a reload, but Kubernetes would not have
+ * restarted it.
+ */
+function awaitsRestart(
+  spec: PodSpec,
+  container: Container | undefined,
+  { state, lastState, ready }: ContainerStatus,
+): boolean {
   if (state?.terminated !== undefined) return !ready && restartsAfter(spec, container, state.terminated.exitCode);
   return state?.waiting !== undefined && lastState?.terminated !== undefined;
 }

@@ -27,9 +27,12 @@ export function sandboxConfig(
 ): SandboxConfig {
   const { name, namespace = '', uid } = metadata;
   const hostNetwork = spec.hostNetwork === true;
-  const sysctls = spec.securityContext?.sysctls?.map((each) => [each.name.replaceAll('/', '.'), each.value.replaceAll(' ', '\t')] as const);
+  const sysctls = spec.securityContext?.sysctls?.map(
+    (each) => [each.name.replaceAll('/', '.'), each.value.replaceAll(' ', '\t')] as const,
+  );
   const { hostnameOverride, hostAliases } = spec;
-  const { hostname = '', subdomain = '' } = hostnameOverride === undefined ? spec : { hostname: hostnameOverride, subdomain: '' };
+  const { hostname = '', subdomain = '' } =
+    hostnameOverride === undefined ? spec : { hostname: hostnameOverride, subdomain: '' };
   // Models GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go.
   const own = (hostname === '' ? name : hostname).slice(0, MAX_HOSTNAME).replace(/[-.]+$/, '');
   const memoryLimitBytes = memoryLimitOf(spec);
@@ -56,7 +59,10 @@ export function sandboxConfig(
   };
 }
 
-/** Models ResourceConfigForPod. Simplified: init containers count like the others, and limits of the pod itself do not count. */
+/**
+ * Models ResourceConfigForPod. Simplified: init containers count like the others, and limits of the pod itself do not
+ * count.
+ */
 function memoryLimitOf({ containers, initContainers = [] }: Pod['spec']): number | undefined {
   let sum = 0;
   for (const container of [...containers, ...initContainers]) {

@@ -11,9 +11,12 @@ let cluster: Cluster;
 
 function create(plural: string, body: object, namespace = 'default'): void {
   const path = namespace === '' ? `/api/v1/${plural}` : `/api/v1/namespaces/${namespace}/${plural}`;
-  cluster.apply({ type: 'api', request: { method: 'POST', path, body: { apiVersion: 'v1', ...body }, user } }, (output) => {
-    if (output.type === 'api') expect(output.response.code).toBe(201);
-  });
+  cluster.apply(
+    { type: 'api', request: { method: 'POST', path, body: { apiVersion: 'v1', ...body }, user } },
+    (output) => {
+      if (output.type === 'api') expect(output.response.code).toBe(201);
+    },
+  );
   cluster.runUntil(cluster.nowUs + 1_000_000);
 }
 
@@ -44,7 +47,11 @@ describe('a container', () => {
       { name: 'dns-udp', port: 53, protocol: 'UDP' },
     ];
     create('services', { kind: 'Service', metadata: { name: 'web-db' }, spec: { ports } });
-    create('services', { kind: 'Service', metadata: { name: 'headless' }, spec: { clusterIP: 'None', ports: [{ port: 1 }] } });
+    create('services', {
+      kind: 'Service',
+      metadata: { name: 'headless' },
+      spec: { clusterIP: 'None', ports: [{ port: 1 }] },
+    });
     create('namespaces', { kind: 'Namespace', metadata: { name: 'other' } }, '');
     createPod('all', {});
     createPod('none', { spec: { enableServiceLinks: false } });

@@ -16,7 +16,10 @@ const CONFIG_SOURCE = 'kubernetes.io/config.source';
 
 export class ServiceVariables {
   readonly #services: StartableInformer<Service>;
-  /** By namespace, and for containers without links to Services by an empty text. Containers with the same variables share a map. */
+  /**
+   * By namespace, and for containers without links to Services by an empty text. Containers with the same variables
+   * share a map.
+   */
   readonly #known = new Map<string, ReadonlyMap<string, string>>();
 
   constructor(sim: Sim, client: Client) {
@@ -33,7 +36,10 @@ export class ServiceVariables {
     this.#services.start();
   }
 
-  /** The variables for the Services that exist now. Static pods do not wait for the API server, because it can be one of them. */
+  /**
+   * The variables for the Services that exist now. Static pods do not wait for the API server, because it can be one of
+   * them.
+   */
   *of({ metadata, spec }: Pod): Task<ReadonlyMap<string, string>> {
     if (metadata.annotations?.[CONFIG_SOURCE] === undefined) yield* this.#services.waitForSync();
     const namespace = spec.enableServiceLinks === false ? '' : (metadata.namespace ?? '');
@@ -49,9 +55,13 @@ export class ServiceVariables {
   targetPortsOf({ metadata }: Pod): readonly number[] {
     return this.#services
       .byIndex('namespace', metadata.namespace ?? '')
-      .filter(({ spec: { selector = {} } }) => Object.keys(selector).length > 0 && matchesLabels(selector, metadata.labels))
+      .filter(
+        ({ spec: { selector = {} } }) => Object.keys(selector).length > 0 && matchesLabels(selector, metadata.labels),
+      )
       .flatMap(({ spec }) => spec.ports ?? [])
-      .flatMap(({ protocol = 'TCP', targetPort }) => (protocol === 'TCP' && typeof targetPort === 'number' ? [targetPort] : []));
+      .flatMap(({ protocol = 'TCP', targetPort }) =>
+        protocol === 'TCP' && typeof targetPort === 'number' ? [targetPort] : [],
+      );
   }
 
   #linked(namespace: string): readonly Service[] {
@@ -59,7 +69,9 @@ export class ServiceVariables {
     const master = this.#services.get(MASTER_KEY);
     // A Service of the pod's own namespace takes the place of the master Service if it has the same name.
     const isReplaced = own.some(({ metadata }) => metadata.name === master?.metadata.name);
-    return [...own, ...(master === undefined || isReplaced ? [] : [master])].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+    return [...own, ...(master === undefined || isReplaced ? [] : [master])].sort((a, b) =>
+      a.metadata.name < b.metadata.name ? -1 : 1,
+    );
   }
 }
 
@@ -67,7 +79,10 @@ function hasAddress({ spec: { clusterIP = '' } }: Service): boolean {
   return clusterIP !== '' && clusterIP !== 'None';
 }
 
-function variablesOf({ metadata, spec: { clusterIP = '', ports = [] } }: Service): readonly (readonly [string, string])[] {
+function variablesOf({
+  metadata,
+  spec: { clusterIP = '', ports = [] },
+}: Service): readonly (readonly [string, string])[] {
   const prefix = variableName(metadata.name);
   const [first] = ports;
   const named = ports.filter(({ name = '' }) => name !== '');

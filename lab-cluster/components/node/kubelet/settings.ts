@@ -20,7 +20,10 @@ export interface KubeletConfiguration {
   readonly port: number;
   readonly readOnlyPort: number;
   readonly healthzPort: number;
-  readonly authentication: { readonly anonymous: { readonly enabled: boolean }; readonly x509: { readonly clientCAFile: string } };
+  readonly authentication: {
+    readonly anonymous: { readonly enabled: boolean };
+    readonly x509: { readonly clientCAFile: string };
+  };
   readonly authorization: { readonly mode: string };
   readonly containerRuntimeEndpoint: string;
   readonly failSwapOn: boolean;
@@ -126,7 +129,9 @@ export function asReported(resources: NodeResources, release: Release): NodeReso
   return { ...resources, 'ephemeral-storage': String(milliValue(resources['ephemeral-storage']) / 1000) };
 }
 
-/** What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative. */
+/**
+ * What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative.
+ */
 export function unreserved(
   { kubeReserved, systemReserved }: KubeletConfiguration,
   resource: MachineResource,
@@ -137,8 +142,8 @@ export function unreserved(
 }
 
 /**
- * What pods can request. Models GetNodeAllocatableReservation. Simplified: hard eviction thresholds are subtracted only if the file sets
- * them, so that a new node has round numbers.
+ * What pods can request. Models GetNodeAllocatableReservation. Simplified: hard eviction thresholds are subtracted only
+ * if the file sets them, so that a new node has round numbers.
  */
 export function allocatableOf(settings: KubeletConfiguration, size?: MachineSize): NodeResources {
   const capacity = capacityOf(settings, size);
@@ -148,17 +153,26 @@ export function allocatableOf(settings: KubeletConfiguration, size?: MachineSize
 }
 
 /** Most nodes have the same settings and size. */
-let last: { readonly settings: KubeletConfiguration; readonly capacity: NodeResources; readonly allocatable: NodeResources } | undefined;
+let last:
+  | { readonly settings: KubeletConfiguration; readonly capacity: NodeResources; readonly allocatable: NodeResources }
+  | undefined;
 
 function computeAllocatable(settings: KubeletConfiguration, capacity: NodeResources): NodeResources {
   const hard = settings.evictionHard === defaultSettings.evictionHard ? {} : settings.evictionHard;
   const left = (resource: MachineResource, threshold = '0'): string => {
-    const amount = threshold.endsWith('%') ? String(shareOf(threshold, milliValue(capacity[resource]) / 1000)) : threshold;
+    const amount = threshold.endsWith('%')
+      ? String(shareOf(threshold, milliValue(capacity[resource]) / 1000))
+      : threshold;
     const rest = subtractQuantities(unreserved(settings, resource, capacity[resource]), amount);
     return milliValue(rest) > 0 ? rest : '0';
   };
   const storage = left('ephemeral-storage', hard['nodefs.available']);
-  return { ...capacity, cpu: left('cpu'), 'ephemeral-storage': storage, memory: left('memory', hard['memory.available']) };
+  return {
+    ...capacity,
+    cpu: left('cpu'),
+    'ephemeral-storage': storage,
+    memory: left('memory', hard['memory.available']),
+  };
 }
 
 /** `10%` of an amount. As upstream, the threshold `100%` is switched off. */
@@ -176,7 +190,10 @@ const MIN_MS = 1_000;
 /** About a year, which keeps the times of events in whole numbers. */
 const MAX_MS = 2 ** 35;
 
-/** The time between two rounds of a loop. Simplified: at least a second, because each round is an event of the simulation. */
+/**
+ * The time between two rounds of a loop. Simplified: at least a second, because each round is an event of the
+ * simulation.
+ */
 export function periodMs(text: string): number {
   return Math.min(Math.max(MIN_MS, Math.round(durationUs(text) / 1000)), MAX_MS);
 }

@@ -45,7 +45,12 @@ test('sidecars start before the containers, wait for their startup probes, and e
 test('a Job is complete when its containers have ended, although a sidecar still runs', () => {
   const client = new ClusterClient(bootedCluster());
   const containers = [{ name: 'main', image: 'busybox', command: ['sleep', '3'] }];
-  const spec = { restartPolicy: 'Never', terminationGracePeriodSeconds: 1, initContainers: [sidecar('proxy')], containers };
+  const spec = {
+    restartPolicy: 'Never',
+    terminationGracePeriodSeconds: 1,
+    initContainers: [sidecar('proxy')],
+    containers,
+  };
   client.post('/apis/batch/v1/namespaces/default/jobs', { metadata: { name: 'work' }, spec: { template: { spec } } });
   client.run(40);
   const [pod] = client.list<Pod>(PODS);
@@ -53,25 +58,33 @@ test('a Job is complete when its containers have ended, although a sidecar still
   expect(client.get('/apis/batch/v1/namespaces/default/jobs/work')).toMatchObject({ status: { succeeded: 1 } });
 });
 
-test.each(['1.34', '1.37'])('in %s a sidecar in a crash loop leaves its pod Running, and a main container still restarts', (kubernetes) => {
-  const client = new ClusterClient(bootedCluster({ kubernetes }));
-  const initContainers = [sidecar('side', { command: ['sh', '-c', 'sleep 8; exit 1'] })];
-  const containers = [{ name: 'main', image: 'busybox', command: ['sleep', '260'] }];
-  client.post(PODS, { metadata: { name: 'p' }, spec: { initContainers, containers } });
-  client.run(330);
-  const { status } = client.get<Pod>(`${PODS}/p`);
-  expect(status).toMatchObject({
-    phase: 'Running',
-    initContainerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }],
-    containerStatuses: [{ ready: true, restartCount: 1 }],
-  });
-  expect(status.conditions?.find(({ type }) => type === 'Initialized')?.status).toBe('True');
-});
+test.each(['1.34', '1.37'])(
+  'in %s a sidecar in a crash loop leaves its pod Running, and a main container still restarts',
+  (kubernetes) => {
+    const client = new ClusterClient(bootedCluster({ kubernetes }));
+    const initContainers = [sidecar('side', { command: ['sh', '-c', 'sleep 8; exit 1'] })];
+    const containers = [{ name: 'main', image: 'busybox', command: ['sleep', '260'] }];
+    client.post(PODS, { metadata: { name: 'p' }, spec: { initContainers, containers } });
+    client.run(330);
+    const { status } = client.get<Pod>(`${PODS}/p`);
+    expect(status).toMatchObject({
+      phase: 'Running',
+      initContainerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+      containerStatuses: [{ ready: true, restartCount: 1 }],
+    });
+    expect(status.conditions?.find(({ type }) => type === 'Initialized')?.status).toBe('True');
+  },
+);
 
 test('the event of a killed sidecar calls it an init container', () => {
   const client = new ClusterClient(bootedCluster());
   const initContainers = [sidecar('side', { startupProbe: { exec: { command: ['false'] }, periodSeconds: 1 } })];
-  client.post(PODS, { metadata: { name: 'p' }, spec: { initContainers, containers: [{ name: 'main', image: 'nginx:1.27' }] } });
+  client.post(PODS, {
+    metadata: { name: 'p' },
+    spec: { initContainers, containers: [{ name: 'main', image: 'nginx:1.27' }] },
+  });
   client.run(15);
-  expect(client.list<KubeEvent>(EVENTS).map(({ message }) => message)).toContain('Init container side failed startup probe');
+  expect(client.list<KubeEvent>(EVENTS).map(({ message }) => message)).toContain(
+    'Init container side failed startup probe',
+  );
 });

@@ -32,7 +32,9 @@ export function* followFolder(kubelet: Kubelet, pods: StaticPods, start: Context
   const { sim, settings } = kubelet;
   if (settings.staticPodPath === '') return;
   const everyMs = periodMs(settings.fileCheckFrequency);
-  sim.machine.kernel.set(NOTICE_SLOT, (ctx: Context) => sim.clock.after(0, false, () => pods.set('file', readFolder(kubelet), ctx)));
+  sim.machine.kernel.set(NOTICE_SLOT, (ctx: Context) =>
+    sim.clock.after(0, false, () => pods.set('file', readFolder(kubelet), ctx)),
+  );
   for (let ctx = start; ; ctx = { span: start.span, background: true }) {
     if (hasHostFiles(sim.machine)) pods.set('file', readFolder(kubelet), ctx);
     yield* sleep(sim, everyMs, true);
@@ -43,7 +45,9 @@ export function* followFolder(kubelet: Kubelet, pods: StaticPods, start: Context
 function readFolder({ sim, settings: { staticPodPath: path } }: Kubelet): readonly Manifests[] {
   const files = filesOf(hostFiles(sim.machine), { nowS: 0 });
   const names = files.list(path);
-  const origins = names.ok ? names.value.filter((name) => !name.startsWith('.')).map((name) => `${path}/${name}`) : [path];
+  const origins = names.ok
+    ? names.value.filter((name) => !name.startsWith('.')).map((name) => `${path}/${name}`)
+    : [path];
   return origins.flatMap((origin) => {
     const content = files.readFile(origin);
     return content.ok ? [{ origin, content: content.value }] : [];
@@ -51,7 +55,8 @@ function readFolder({ sim, settings: { staticPodPath: path } }: Kubelet): readon
 }
 
 /**
- * Calls `onRead` after each attempt, and at once without a URL. While the server gives no manifest, its pods keep running.
+ * Calls `onRead` after each attempt, and at once without a URL. While the server gives no manifest, its pods keep
+ * running.
  * Simplified: they end if the first attempt after a start of the kubelet fails.
  */
 export function* followUrl(kubelet: Kubelet, pods: StaticPods, start: Context, onRead: () => void): Task<void> {
@@ -61,10 +66,19 @@ export function* followUrl(kubelet: Kubelet, pods: StaticPods, start: Context, o
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, true, act) };
   for (let ctx = start; ; ctx = { span: start.span, background: true }) {
     const opened: Connection[] = [];
-    const read = (yield* withDeadline(timers, TIMEOUT_MS, download(kubelet, options.network(ctx), opened))) ?? { problem: 'timeout' };
+    const read = (yield* withDeadline(timers, TIMEOUT_MS, download(kubelet, options.network(ctx), opened))) ?? {
+      problem: 'timeout',
+    };
     for (const connection of opened) connection.close();
     if ('content' in read) pods.set('http', [{ origin, content: read.content }], ctx);
-    else writeJournal(sim, 'kubelet', 'I', 'http.go:70', () => `"Failed to read pods from URL" err="Get ${origin}: ${read.problem}"`);
+    else
+      writeJournal(
+        sim,
+        'kubelet',
+        'I',
+        'http.go:70',
+        () => `"Failed to read pods from URL" err="Get ${origin}: ${read.problem}"`,
+      );
     onRead();
     yield* sleep(sim, periodMs(settings.httpCheckFrequency), true);
   }
@@ -85,11 +99,17 @@ function* download({ settings }: Kubelet, network: Network, opened: Connection[]
     };
   const connection = connected.value;
   opened.push(connection);
-  if (url.scheme === 'https' && !(yield* startTls(connection))) return { problem: 'http: server gave HTTP response to HTTPS client' };
+  if (url.scheme === 'https' && !(yield* startTls(connection)))
+    return { problem: 'http: server gave HTTP response to HTTPS client' };
   const own = Object.entries(settings.staticPodURLHeader).flatMap(([name, values]) =>
     values.map((value) => [toBytes(name), toBytes(value)] as const),
   );
-  const headers = [['Host', hostWithPort(url)], ['User-Agent', 'Go-http-client/1.1'], ['Connection', 'close'], ...own] as const;
+  const headers = [
+    ['Host', hostWithPort(url)],
+    ['User-Agent', 'Go-http-client/1.1'],
+    ['Connection', 'close'],
+    ...own,
+  ] as const;
   const reply = yield* exchange(connection, { method: 'GET', target: url.target, headers });
   if (!reply.ok || !reply.response.isComplete) return { problem: 'unexpected EOF' };
   const { status, reason, body } = reply.response;

@@ -17,7 +17,8 @@ function editor(name: string, script: string): object {
 
 test('a manifest in the folder of a node becomes a pod with a mirror pod, until the file is removed', () => {
   const client = new ClusterClient(bootedCluster());
-  const manifest = 'apiVersion: v1\\nkind: Pod\\nmetadata: {name: web}\\nspec: {containers: [{name: c, image: "nginx:1.27"}]}\\n';
+  const manifest =
+    'apiVersion: v1\\nkind: Pod\\nmetadata: {name: web}\\nspec: {containers: [{name: c, image: "nginx:1.27"}]}\\n';
   client.post(PODS, editor('add', `printf '${manifest}' > /manifests/web.yaml; echo '{' > /manifests/broken.yaml`));
   client.run(40);
   const first = client.get<Pod>(`${PODS}/web-node-1`);
@@ -34,7 +35,10 @@ test('a manifest in the folder of a node becomes a pod with a mirror pod, until 
   client.cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
   client.cluster.apply({ type: 'restart', process: 'kubelet/node-1' });
   client.run(20);
-  expect(client.get<Pod>(`${PODS}/web-node-1`).status.containerStatuses?.[0]).toMatchObject({ ready: true, restartCount: 0 });
+  expect(client.get<Pod>(`${PODS}/web-node-1`).status.containerStatuses?.[0]).toMatchObject({
+    ready: true,
+    restartCount: 0,
+  });
 
   client.post(PODS, editor('remove', 'rm /manifests/web.yaml'));
   client.run(40);
@@ -49,7 +53,10 @@ test('a static pod gets its whole grace period when its file is removed', () => 
     command: ['sh', '-c', 'trap "sleep 10; touch /manifests/.stopped; exit" TERM; sleep 999 & wait'],
     volumeMounts: [{ name: 'manifests', mountPath: '/manifests' }],
   };
-  const spec = { containers: [container], volumes: [{ name: 'manifests', hostPath: { path: '/etc/kubernetes/manifests' } }] };
+  const spec = {
+    containers: [container],
+    volumes: [{ name: 'manifests', hostPath: { path: '/etc/kubernetes/manifests' } }],
+  };
   const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'slow' }, spec });
   const script = `echo '${manifest}' > /manifests/slow.yaml; sleep 30; rm /manifests/slow.yaml; sleep 40; test -f /manifests/.stopped`;
   client.post(PODS, editor('edit', script));
@@ -72,6 +79,8 @@ test('a static pod that refers to an API object does not run, and the journal sa
     runner.run(`ssh node-1 sudo tee /etc/kubernetes/manifests/${name}.json < ${name}.json`);
   }
   expect(runner.run('sleep 25; kubectl get pods -o name').output).toBe('pod/empty-node-1\n');
-  const named = runner.run('ssh node-1 sudo journalctl -u kubelet').output.match(/(?<=static pods may not reference )\w+/g);
+  const named = runner
+    .run('ssh node-1 sudo journalctl -u kubelet')
+    .output.match(/(?<=static pods may not reference )\w+/g);
   expect(new Set(named)).toEqual(new Set(['serviceaccounts', 'persistentvolumeclaims', 'configmaps', 'secrets']));
 });

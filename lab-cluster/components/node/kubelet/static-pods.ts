@@ -1,4 +1,5 @@
-// Runs the pods that come from files of the node or from a URL, also without an API server. Their mirror pods show them in the API.
+// Runs the pods that come from files of the node or from a URL, also without an API server. Their mirror pods show them
+// in the API.
 // Models pkg/kubelet/config/common.go and pkg/kubelet/pod/mirror_client.go.
 import { lastChange } from '../../../base/sim/last-changes.ts';
 import { alongWith } from '../../../base/sim/further-causes.ts';
@@ -73,13 +74,21 @@ export class StaticPods {
   /** The login that changed the file, or moved its folder, is a further cause. */
   #afterEdit(origin: string, { span }: Context): Context {
     const { sim, settings } = this.#kubelet;
-    const edits = [origin, settings.staticPodPath].map((path) => lastChange(sim, 'changed file', `${sim.machine.name}${path}`) ?? 0);
+    const edits = [origin, settings.staticPodPath].map(
+      (path) => lastChange(sim, 'changed file', `${sim.machine.name}${path}`) ?? 0,
+    );
     return alongWith({ span, background: false }, Math.max(...edits));
   }
 
   #logProblem(origin: string, problem: string): void {
     const error = JSON.stringify(`${origin}: couldn't parse as pod(${problem}), please check config file`);
-    writeJournal(this.#kubelet.sim, 'kubelet', 'E', 'file.go:187', () => `"Could not process manifest file" err=${error} path="${origin}"`);
+    writeJournal(
+      this.#kubelet.sim,
+      'kubelet',
+      'E',
+      'file.go:187',
+      () => `"Could not process manifest file" err=${error} path="${origin}"`,
+    );
   }
 
   #start(source: Source, manifests: Manifests, ctx: Context): Known {
@@ -129,7 +138,8 @@ export class StaticPods {
   /** A client has deleted a mirror pod. That does not end the static pod, so it gets a new one. */
   lose(mirror: Pod, ctx: Context): void {
     for (const worker of this.#kubelet.workers.values()) {
-      if (!worker.isStatic || worker.gone || worker.key !== `${mirror.metadata.namespace}/${mirror.metadata.name}`) continue;
+      if (!worker.isStatic || worker.gone || worker.key !== `${mirror.metadata.namespace}/${mirror.metadata.name}`)
+        continue;
       worker.mirrorUid = undefined;
       this.#kubelet.sim.spawn(this.#createMirror(worker, ctx));
     }
@@ -157,7 +167,8 @@ export class StaticPods {
         // A mirror pod of an earlier version is deleted first.
         if (created.ok || created.status.reason === 'Invalid' || created.status.reason === 'Forbidden') return;
         // The mirror pod is still there if the manifest was away while the API server could not delete it.
-        const old = created.status.reason === 'AlreadyExists' ? yield* client.get(ctx, pods, namespace, name) : undefined;
+        const old =
+          created.status.reason === 'AlreadyExists' ? yield* client.get(ctx, pods, namespace, name) : undefined;
         if (old?.ok === true && !worker.gone) this.see(old.value, ctx);
       }
       yield* sleep(sim, RETRY_MS, background);
@@ -174,15 +185,22 @@ export function isMirrorPod({ metadata }: Pod): boolean {
 }
 
 /** A file has one pod. A URL has a pod, a PodList or nothing. Returns the first error. */
-function podsOf({ options: { nodeName: node }, sim }: Kubelet, source: Source, { origin, content }: Manifests): readonly Pod[] | string {
+function podsOf(
+  { options: { nodeName: node }, sim }: Kubelet,
+  source: Source,
+  { origin, content }: Manifests,
+): readonly Pod[] | string {
   if (source === 'http' && content === '') return [];
   const read = readYaml(decodeText(content));
   if (!read.ok) return `yaml: ${read.problem}`;
   const list = read.value as { readonly kind?: unknown; readonly items?: unknown } | null;
-  const items = source === 'http' && list?.kind === 'PodList' && Array.isArray(list.items) ? (list.items as object[]) : undefined;
+  const items =
+    source === 'http' && list?.kind === 'PodList' && Array.isArray(list.items) ? (list.items as object[]) : undefined;
   const found: Pod[] = [];
   for (const value of items?.map((item) => ({ kind: 'Pod', ...item })) ?? [read.value]) {
-    const uid = hexIdentifier(`static ${node} ${origin} ${items === undefined ? content : JSON.stringify(value)}`).slice(0, 32);
+    const uid = hexIdentifier(
+      `static ${node} ${origin} ${items === undefined ? content : JSON.stringify(value)}`,
+    ).slice(0, 32);
     const pod = podOf(value, { uid, node, source, sim });
     if (typeof pod === 'string') return pod;
     if (found.some((other) => keyOf(other) === keyOf(pod))) return `two pods have the name ${keyOf(pod)}`;
@@ -200,7 +218,11 @@ interface Place {
 
 /** The pod in a manifest, with what the kubelet adds. Returns the error if there is none. */
 function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | string {
-  const value = manifest as { readonly kind?: unknown; readonly spec?: object | null; readonly metadata?: object | null } | null;
+  const value = manifest as {
+    readonly kind?: unknown;
+    readonly spec?: object | null;
+    readonly metadata?: object | null;
+  } | null;
   if (value?.kind !== 'Pod' || !value.spec || !value.metadata) return 'it is no Pod';
   const conformed = conformToKind(pods, cloneValue(value), releaseOf(sim));
   if (!conformed.ok) return conformed.problem;
@@ -213,10 +235,21 @@ function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | stri
     'kubernetes.io/config.seen': sim.clock.timestamp,
     'kubernetes.io/config.source': source,
   };
-  const named = { ...metadata, name: `${metadata.name}-${node}`, namespace: metadata.namespace ?? 'default', uid, annotations };
+  const named = {
+    ...metadata,
+    name: `${metadata.name}-${node}`,
+    namespace: metadata.namespace ?? 'default',
+    uid,
+    annotations,
+  };
   // Only pods from files stay on a node that is not ready.
   const tolerations = source === 'file' ? [...(spec.tolerations ?? []), NO_EXECUTE] : spec.tolerations;
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: named, spec: { ...spec, nodeName: node, tolerations } } as unknown as Pod;
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: named,
+    spec: { ...spec, nodeName: node, tolerations },
+  } as unknown as Pod;
   const [error] = checkCreate(pods, pod, releaseOf(sim)).errors;
   return error === undefined ? pod : `${error.field}: ${fieldErrorBody(error)}`;
 }

@@ -1,4 +1,5 @@
-// Sends pod statuses to the API server, one patch at a time for each pod and always the newest. Removes the objects of deleted pods.
+// Sends pod statuses to the API server, one patch at a time for each pod and always the newest. Removes the objects of
+// deleted pods.
 // Models pkg/kubelet/status/status_manager.go.
 import { pods } from '../../../api/core/pod/kind.ts';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
@@ -12,11 +13,22 @@ const RETRY_MS = 1_000;
 const COMPARE_EVERY_US = 10_000_000;
 /** After this many consecutive failures, retries run in the background. */
 const URGENT_FAILURES = 10;
-/** While etcd has no quorum, each attempt takes seconds. After this many, the attempts themselves are background work. */
+/**
+ * While etcd has no quorum, each attempt takes seconds. After this many, the attempts themselves are background work.
+ */
 const URGENT_TIMEOUTS = 2;
 
-/** Sets the status that the API server should have. `patch` is the change from its present status, if the caller has computed it. */
-export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodStatus, ctx: Context, patch?: object): void {
+/**
+ * Sets the status that the API server should have. `patch` is the change from its present status, if the caller has
+ * computed it.
+ */
+export function setPodStatus(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  status: PodStatus,
+  ctx: Context,
+  patch?: object,
+): void {
   if (worker.gone || (worker.isStatic && worker.mirrorUid === undefined)) return;
   worker.wanted = status;
   worker.wantedCtx = ctx;
@@ -25,7 +37,10 @@ export function setPodStatus(kubelet: Kubelet, worker: PodWorker, status: PodSta
   kubelet.sim.spawn(sendStatus(kubelet, worker, patch && { from: worker.reported, to: status, patch }));
 }
 
-/** Records the status of a pod from the watch. A watch goes back only after a restore of etcd, and the pod then needs its status again. */
+/**
+ * Records the status of a pod from the watch. A watch goes back only after a restore of etcd, and the pod then needs
+ * its status again.
+ */
 export function recordWatched(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Context): void {
   const version = Number(pod.metadata.resourceVersion);
   const isRestored = version < worker.watchedVersion;
@@ -45,13 +60,22 @@ function recordReported(kubelet: Kubelet, worker: PodWorker, pod: Pod, ctx: Cont
   if (hasWrongReadiness(pod) || worker.sendFailures > 0) correctReadiness(kubelet, worker, ctx);
 }
 
-/** Another client has set the condition of a readiness gate, or the node lifecycle controller has marked the pod as not ready. */
+/**
+ * Another client has set the condition of a readiness gate, or the node lifecycle controller has marked the pod as not
+ * ready.
+ */
 function hasWrongReadiness(pod: Pod): boolean {
   const isTrue = (type: string): boolean => podCondition(pod, type)?.status === 'True';
-  return isTrue('Ready') !== (isTrue('ContainersReady') && (pod.spec.readinessGates ?? []).every((gate) => isTrue(gate.conditionType)));
+  return (
+    isTrue('Ready') !==
+    (isTrue('ContainersReady') && (pod.spec.readinessGates ?? []).every((gate) => isTrue(gate.conditionType)))
+  );
 }
 
-/** A pod with readiness gates gets a pass at once (HandlePodReconcile), any other with the next periodic comparison (needsReconcile). */
+/**
+ * A pod with readiness gates gets a pass at once (HandlePodReconcile), any other with the next periodic comparison
+ * (needsReconcile).
+ */
 function correctReadiness(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   const { clock } = kubelet.sim;
   const hasGates = (worker.pod.spec.readinessGates ?? []).length > 0;
@@ -89,7 +113,12 @@ function* sendStatus(kubelet: Kubelet, worker: PodWorker, first: Change | undefi
 }
 
 /** Unless it is `done`, the caller must retry. */
-function* sendPatch(kubelet: Kubelet, worker: PodWorker, patch: object, ctx: Context): Task<'done' | 'failed' | 'timedOut'> {
+function* sendPatch(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  patch: object,
+  ctx: Context,
+): Task<'done' | 'failed' | 'timedOut'> {
   const { name, namespace } = worker.pod.metadata;
   const result = yield* kubelet.client.patch(ctx, pods, namespace, name, patch, 'strategic', 'status');
   if (result.ok) {
@@ -113,7 +142,10 @@ export function* deletePod(kubelet: Kubelet, worker: PodWorker, ctx: Context): T
   if (deletionGracePeriodSeconds === 0 && finalizers.length === 0) yield* sleep(kubelet.sim, RETRY_MS);
   for (let failures = 0; !worker.gone; failures += 1) {
     if (!worker.sending) {
-      const result = yield* kubelet.client.delete(ctx, pods, namespace, name, { gracePeriodSeconds: 0, preconditions: { uid } });
+      const result = yield* kubelet.client.delete(ctx, pods, namespace, name, {
+        gracePeriodSeconds: 0,
+        preconditions: { uid },
+      });
       if (result.ok || result.status.reason === 'NotFound' || result.status.reason === 'Conflict') return;
     }
     yield* sleep(kubelet.sim, worker.sending ? 10 : RETRY_MS, failures > URGENT_FAILURES * 10);

@@ -33,7 +33,8 @@ function changedConditions(from: readonly Condition[], to: readonly Condition[])
     const change = old === undefined ? next : changedFields(old, next);
     if (change !== undefined) changed.push(change);
   }
-  for (const { type } of from) if (to.every((condition) => condition.type !== type)) changed.push({ $patch: 'delete', type });
+  for (const { type } of from)
+    if (to.every((condition) => condition.type !== type)) changed.push({ $patch: 'delete', type });
   return changed;
 }
 
@@ -41,7 +42,8 @@ function changedFields(old: Condition, next: Condition): object | undefined {
   let fields: Record<string, unknown> | undefined;
   let key: keyof Condition;
   // The API server always returns lastProbeTime, with null if the client did not send it.
-  for (key in next) if (next[key] !== old[key] && !(next[key] === null && old[key] === undefined)) (fields ??= {})[key] = next[key];
+  for (key in next)
+    if (next[key] !== old[key] && !(next[key] === null && old[key] === undefined)) (fields ??= {})[key] = next[key];
   for (key in old) if (!(key in next) && old[key] !== null) (fields ??= {})[key] = null;
   if (fields !== undefined) fields['type'] = next.type;
   return fields;

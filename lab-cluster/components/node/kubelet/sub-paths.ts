@@ -1,4 +1,5 @@
-// Checks the sub-paths that a container's mounts get from its variables. The API server can check only their unexpanded text.
+// Checks the sub-paths that a container's mounts get from its variables. The API server can check only their unexpanded
+// text.
 // Models makeMounts of pkg/kubelet/kubelet_pods.go, and ExpandContainerVolumeMounts.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { referenceExpander } from '../../../api/core/pod/variables/expansion.ts';

@@ -1,6 +1,7 @@
-// Gets the contents of the projections clusterTrustBundle and podCertificate. Models pkg/kubelet/{clustertrustbundle,podcertificate}.
-// Simplified: every key is ECDSAP256. The kubelet looks for the signer's answer only when it mounts or updates the volume, and sends no
-// event for an overdue renewal.
+// Gets the contents of the projections clusterTrustBundle and podCertificate. Models
+// pkg/kubelet/{clustertrustbundle,podcertificate}.
+// Simplified: every key is ECDSAP256. The kubelet looks for the signer's answer only when it mounts or updates the
+// volume, and sends no event for an overdue renewal.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { clusterTrustBundles } from '../../../api/certificates/cluster-trust-bundle/kind.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
@@ -45,14 +46,20 @@ export function certificateStates(machine: Machine): Map<string, CertificateStat
 }
 
 /** The certificates of the chosen bundles as PEM, each once. */
-export function* trustAnchors(ctx: Context, { sim, client }: VolumeReaders, source: TrustBundleProjection): Task<Parsed<string>> {
+export function* trustAnchors(
+  ctx: Context,
+  { sim, client }: VolumeReaders,
+  source: TrustBundleProjection,
+): Task<Parsed<string>> {
   if (!releaseOf(sim).has('ClusterTrustBundleProjection'))
     return { ok: false, problem: 'ClusterTrustBundle projection is not supported in static kubelet mode' };
   const { name, signerName, labelSelector, optional } = source;
   const list = yield* client.list(ctx, clusterTrustBundles);
   if (!list.ok) return { ok: false, problem: `while listing ClusterTrustBundles: ${list.status.message}` };
   const bundles = list.value.items.filter(({ metadata, spec }) =>
-    name === undefined ? spec.signerName === signerName && matchesSelector(labelSelector, metadata.labels) : metadata.name === name,
+    name === undefined
+      ? spec.signerName === signerName && matchesSelector(labelSelector, metadata.labels)
+      : metadata.name === name,
   );
   if (bundles.length === 0 && optional !== true) {
     const problem =
@@ -61,7 +68,9 @@ export function* trustAnchors(ctx: Context, { sim, client }: VolumeReaders, sour
         : `while getting ClusterTrustBundle: clustertrustbundle.certificates.k8s.io "${name}" not found`;
     return { ok: false, problem };
   }
-  const anchors = bundles.flatMap(({ spec }) => pemBlocks(spec.trustBundle).map(({ bytes }) => pemOf('CERTIFICATE', bytes)));
+  const anchors = bundles.flatMap(({ spec }) =>
+    pemBlocks(spec.trustBundle).map(({ bytes }) => pemOf('CERTIFICATE', bytes)),
+  );
   return { ok: true, value: [...new Set(anchors)].sort().join('') };
 }
 

@@ -32,14 +32,17 @@ export function* mountClaim(
   claimName: string,
 ): Task<MountFailure | undefined> {
   const found = yield* findVolume(ctx, readers, pod, claimName);
-  if (typeof found === 'string') return unprocessed(volume, `error processing PVC ${pod.metadata.namespace ?? ''}/${claimName}: ${found}`);
+  if (typeof found === 'string')
+    return unprocessed(volume, `error processing PVC ${pod.metadata.namespace ?? ''}/${claimName}: ${found}`);
   const { claim, persistentVolume } = found;
   const key = `${pod.metadata.uid}/${volume.name}`;
   const mounted = yield* openVolume(ctx, readers, persistentVolume, volume, key);
   if ('event' in mounted) return mounted;
   const { accessModes = [], csi } = persistentVolume.spec;
   const isReadOnly =
-    mounted.isReadOnly || volume.persistentVolumeClaim?.readOnly === true || accessModes.every((mode) => mode === 'ReadOnlyMany');
+    mounted.isReadOnly ||
+    volume.persistentVolumeClaim?.readOnly === true ||
+    accessModes.every((mode) => mode === 'ReadOnlyMany');
   const { sim } = readers;
   const group = pod.spec.securityContext?.fsGroup;
   if (group !== undefined && persistentVolume.spec.hostPath === undefined && mounted.type !== 'nfs4' && !isReadOnly) {
@@ -63,15 +66,22 @@ interface Found {
 }
 
 /** Models getPVCExtractPV and getPVSpec. Returns why the pod cannot have the claim's volume. */
-export function* findVolume(ctx: Context, { client }: VolumeReaders, { metadata }: Pod, claimName: string): Task<Found | string> {
+export function* findVolume(
+  ctx: Context,
+  { client }: VolumeReaders,
+  { metadata }: Pod,
+  claimName: string,
+): Task<Found | string> {
   const claim = yield* client.get(ctx, persistentVolumeClaims, metadata.namespace, claimName);
   if (!claim.ok) return `failed to fetch PVC from API server: ${claim.status.message ?? ''}`;
   const { spec, status } = claim.value;
   if (claim.value.metadata.deletionTimestamp !== undefined) return "can't start pod because PVC is being deleted";
   if (status.phase !== 'Bound' || !spec.volumeName) return 'PVC is not bound';
   const found = yield* client.get(ctx, persistentVolumes, undefined, spec.volumeName);
-  if (!found.ok) return `failed to fetch PV ${JSON.stringify(spec.volumeName)} from API server: ${found.status.message ?? ''}`;
-  if (found.value.spec.claimRef?.uid === claim.value.metadata.uid) return { claim: claim.value, persistentVolume: found.value };
+  if (!found.ok)
+    return `failed to fetch PV ${JSON.stringify(spec.volumeName)} from API server: ${found.status.message ?? ''}`;
+  if (found.value.spec.claimRef?.uid === claim.value.metadata.uid)
+    return { claim: claim.value, persistentVolume: found.value };
   return `found PV object ${JSON.stringify(spec.volumeName)} with unexpected or mismatched claimRef`;
 }
 
@@ -94,7 +104,12 @@ function* openVolume(
   if (local !== undefined) {
     const isThere = filesOf(own.volume, { nowS: 0 }).facts(toBytes(local.path)).ok;
     if (isThere) return { ...own, path: toBytes(local.path) };
-    return failed(volume, 'MountVolume.NewMounter initialization failed', name, `path ${JSON.stringify(local.path)} does not exist`);
+    return failed(
+      volume,
+      'MountVolume.NewMounter initialization failed',
+      name,
+      `path ${JSON.stringify(local.path)} does not exist`,
+    );
   }
   const nfs = spec['nfs'] as NfsSource | undefined;
   if (nfs !== undefined) {

@@ -36,7 +36,8 @@ test('files in memory count for the memory limit, in an emptyDir and in /dev/shm
 
 test('an emptyDir in memory has the size of its limit, and kubectl top counts its files', () => {
   const volumes = [{ name: 'cache', emptyDir: { medium: 'Memory', sizeLimit: '40Mi' } }];
-  const script = 'dd if=/dev/zero of=/cache/file bs=1M count=64 2>&1 | grep -o "No space.*"; df -m /cache | tail -n 1; sleep 1000';
+  const script =
+    'dd if=/dev/zero of=/cache/file bs=1M count=64 2>&1 | grep -o "No space.*"; df -m /cache | tail -n 1; sleep 1000';
   lab.createPod('full', { ...sh(script), volumeMounts: [mount('cache')], ...limited('100Mi') }, { volumes });
   lab.wait(40);
   expect(lab.logOf('full')).toMatch(/^No space left on device\ntmpfs +40 +40 +0 100% \/cache\n$/);
@@ -47,14 +48,19 @@ test('an emptyDir in memory has the size of its limit, and kubectl top counts it
 });
 
 test('the containers of a pod share /dev/shm', () => {
-  const reader = { name: 'reader', image: 'busybox', ...sh('until cat /dev/shm/word; do sleep 1; done 2> /dev/null; sleep 1000') };
+  const reader = {
+    name: 'reader',
+    image: 'busybox',
+    ...sh('until cat /dev/shm/word; do sleep 1; done 2> /dev/null; sleep 1000'),
+  };
   const writer = { name: 'c', image: 'busybox', ...sh('echo shared > /dev/shm/word; sleep 1000') };
   lab.createPod('pair', {}, { containers: [reader, writer] });
   lab.wait(15);
   expect(lab.exec('pair', ['cat', '/dev/shm/word'], { container: 'reader' })).toBe('shared\n');
 });
 
-const LOOK = 'cd /v; stat -c "%A %u:%g" . ..data/ ..data; for f in $(find -L [a-z]*); do stat -L -c "%a %u:%g %n" $f; done';
+const LOOK =
+  'cd /v; stat -c "%A %u:%g" . ..data/ ..data; for f in $(find -L [a-z]*); do stat -L -c "%a %u:%g %n" $f; done';
 
 test('files of a ConfigMap belong to the group of the pod, which may read them but not write', () => {
   lab.create('configmaps', { kind: 'ConfigMap', metadata: { name: 'files' }, data: { a: '1', b: '2' } });
@@ -72,7 +78,9 @@ test('files of a ConfigMap belong to the group of the pod, which may read them b
   lab.createPod('items', container, spec({ fsGroup: 2000 }, { items, defaultMode: 0o600 }));
   lab.wait(12);
   expect(lab.logOf('plain')).toBe('drwxrwxrwx 0:0\ndrwxr-xr-x 0:0\nlrwxrwxrwx 0:0\n644 0:0 a\n644 0:0 b\n');
-  expect(lab.logOf('group')).toBe('drwxrwsrwx 0:2000\ndrwxr-sr-x 0:2000\nlrwxrwxrwx 0:2000\n644 0:2000 a\n644 0:2000 b\n');
+  expect(lab.logOf('group')).toBe(
+    'drwxrwsrwx 0:2000\ndrwxr-sr-x 0:2000\nlrwxrwxrwx 0:2000\n644 0:2000 a\n644 0:2000 b\n',
+  );
   expect(lab.logOf('items')).toBe(
     'drwxrwsrwx 0:2000\ndrwxr-sr-x 0:2000\nlrwxrwxrwx 0:2000\n440 0:2000 a\n2755 0:2000 deep\n640 0:2000 deep/b\n',
   );
@@ -124,7 +132,9 @@ test('a container without a capability cannot do what it allows, also as root', 
   lab.wait(15);
   expect(lab.logOf('dropped')).toMatch(/^chown: .*Operation not permitted\n1\ncat: .*Permission denied\n1\n$/);
   expect(lab.logOf('usual')).toBe('0\nx\n0\n');
-  expect(lab.logOf('web')).toMatch(/\[emerg\] chown\("\/var\/cache\/nginx\/client_temp", 101\) failed \(1: Operation not permitted\)\n$/);
+  expect(lab.logOf('web')).toMatch(
+    /\[emerg\] chown\("\/var\/cache\/nginx\/client_temp", 101\) failed \(1: Operation not permitted\)\n$/,
+  );
 });
 
 test('a process has the groups of its pod and those that the image gives its user, in the order of their numbers', () => {

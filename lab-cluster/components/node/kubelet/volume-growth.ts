@@ -24,11 +24,30 @@ export function* growFileSystem(
   const disk = options.storageDrivers?.find((one) => one.name === driver)?.find(sim.machine, volumeHandle);
   if (disk === undefined) return;
   diskFiles(disk);
-  const next = { capacity: spec.capacity ?? {}, conditions: operationConditions(status), allocatedResourceStatuses: null };
-  const written = yield* client.patch(ctx, persistentVolumeClaims, metadata.namespace, metadata.name, { status: next }, 'merge', 'status');
+  const next = {
+    capacity: spec.capacity ?? {},
+    conditions: operationConditions(status),
+    allocatedResourceStatuses: null,
+  };
+  const written = yield* client.patch(
+    ctx,
+    persistentVolumeClaims,
+    metadata.namespace,
+    metadata.name,
+    { status: next },
+    'merge',
+    'status',
+  );
   if (!written.ok) return;
   const [capacity = '', revision] = [next.capacity['storage'], Number(metadata.resourceVersion)];
-  recordInPod(sim, pod.metadata.uid, { kind: 'growth', name: metadata.name, atUs: sim.clock.nowUs, capacity, revision });
+  recordInPod(sim, pod.metadata.uid, {
+    kind: 'growth',
+    name: metadata.name,
+    atUs: sim.clock.nowUs,
+    capacity,
+    revision,
+  });
   const message = `MountVolume.NodeExpandVolume succeeded for volume ${JSON.stringify(name)} ${options.nodeName}`;
-  for (const object of [pod, written.value]) recorder.event(ctx, object, 'Normal', 'FileSystemResizeSuccessful', message);
+  for (const object of [pod, written.value])
+    recorder.event(ctx, object, 'Normal', 'FileSystemResizeSuccessful', message);
 }

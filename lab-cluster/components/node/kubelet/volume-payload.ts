@@ -1,7 +1,13 @@
 // Computes the files of ConfigMap, Secret, projected and downwardAPI volumes.
 // Models pkg/volume/{configmap,secret,projected,downwardapi}.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { DownwardAPIItem, KeyToPath, Volume, VolumeProjection, CertificateProjection } from '../../../api/core/pod/spec/volume.ts';
+import type {
+  DownwardAPIItem,
+  KeyToPath,
+  Volume,
+  VolumeProjection,
+  CertificateProjection,
+} from '../../../api/core/pod/spec/volume.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { PayloadFile } from '../../../unix/files/atomic-writer.ts';
@@ -63,13 +69,19 @@ const DEFAULT_MODE = 0o644;
 const TOKEN_MODE = 0o600;
 
 /** Returns an error text if the volume cannot be mounted, and undefined for volumes of other kinds. */
-export function* volumePayload(ctx: Context, sources: PayloadSources, volume: Volume): Task<Files | string | undefined> {
+export function* volumePayload(
+  ctx: Context,
+  sources: PayloadSources,
+  volume: Volume,
+): Task<Files | string | undefined> {
   const files: Files = new Map();
   const { configMap, secret, projected, downwardAPI } = volume;
   const mode = (configMap ?? secret ?? projected ?? downwardAPI)?.defaultMode ?? DEFAULT_MODE;
   let error: string | undefined;
-  if (configMap !== undefined) error = yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
-  else if (secret !== undefined) error = yield* addObject(ctx, sources, files, objectSource('secret', secret.secretName, secret), mode);
+  if (configMap !== undefined)
+    error = yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
+  else if (secret !== undefined)
+    error = yield* addObject(ctx, sources, files, objectSource('secret', secret.secretName, secret), mode);
   else if (downwardAPI !== undefined) addFields(sources, files, downwardAPI.items, mode);
   else if (projected === undefined) return undefined;
   for (const source of projected?.sources ?? []) {
@@ -84,7 +96,9 @@ export function* volumePayload(ctx: Context, sources: PayloadSources, volume: Vo
   return files;
 }
 
-/** The user to whom tokens belong, if all containers have the same one. Models FsUserFrom of pkg/volume/util/util.go. */
+/**
+ * The user to whom tokens belong, if all containers have the same one. Models FsUserFrom of pkg/volume/util/util.go.
+ */
 function commonUser({ spec: { securityContext, initContainers, containers } }: Pod): number | undefined {
   const users = (initContainers?.concat(containers) ?? containers).map(
     (each) => each.securityContext?.runAsUser ?? securityContext?.runAsUser,
@@ -113,8 +127,10 @@ function* addProjection(
     if (!anchors.ok) return anchors.problem;
     return void files.set(toBytes(clusterTrustBundle.path ?? ''), credentialFile(anchors.value, sources.pod, mode));
   }
-  if (configMap !== undefined) return yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
-  if (secret !== undefined) return yield* addObject(ctx, sources, files, objectSource('secret', secret.name, secret), mode);
+  if (configMap !== undefined)
+    return yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
+  if (secret !== undefined)
+    return yield* addObject(ctx, sources, files, objectSource('secret', secret.name, secret), mode);
   addFields(sources, files, downwardAPI?.items, mode);
   if (serviceAccountToken === undefined) return undefined;
   const path = toBytes(serviceAccountToken.path);
@@ -134,7 +150,13 @@ function* addCertificate(
   source: CertificateProjection,
 ): Task<string | undefined> {
   const { credentialBundlePath, keyPath, certificateChainPath } = source;
-  const credential = yield* podCredential(ctx, readers, pod, `${name}/${credentialBundlePath || keyPath || certificateChainPath}`, source);
+  const credential = yield* podCredential(
+    ctx,
+    readers,
+    pod,
+    `${name}/${credentialBundlePath || keyPath || certificateChainPath}`,
+    source,
+  );
   if (typeof credential === 'string') return credential;
   const add = (path: string | undefined, content: string): void => {
     if (path) files.set(toBytes(path), credentialFile(content, pod, projected?.defaultMode ?? DEFAULT_MODE));
@@ -175,11 +197,18 @@ function* addObject(
 }
 
 /** Unlike variables, files ignore pod-level limits, as in ExtractResourceValueByContainerNameAndNodeAllocatable. */
-function addFields({ pod, readers }: PayloadSources, files: Files, items: readonly DownwardAPIItem[] = [], mode: number): void {
+function addFields(
+  { pod, readers }: PayloadSources,
+  files: Files,
+  items: readonly DownwardAPIItem[] = [],
+  mode: number,
+): void {
   for (const { path, fieldRef, resourceFieldRef, mode: own = mode } of items) {
     const container = containerNamed(pod, resourceFieldRef?.containerName);
     const resource =
-      resourceFieldRef === undefined || container === undefined ? '' : resourceText(container, resourceFieldRef, readers.allocatable);
+      resourceFieldRef === undefined || container === undefined
+        ? ''
+        : resourceText(container, resourceFieldRef, readers.allocatable);
     const text = fieldRef === undefined ? resource : fieldText(pod, fieldRef.fieldPath);
     files.set(toBytes(path), { content: toBytes(text), mode: own });
   }

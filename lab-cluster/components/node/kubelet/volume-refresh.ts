@@ -1,4 +1,5 @@
-// Updates mounted ConfigMaps, Secrets and fields of the pod. Upstream does it in each pass over the pod, once a minute or after a change.
+// Updates mounted ConfigMaps, Secrets and fields of the pod. Upstream does it in each pass over the pod, once a minute
+// or after a change.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Volume, VolumeProjection } from '../../../api/core/pod/spec/volume.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -23,7 +24,8 @@ export function keepVolumesFresh(kubelet: Kubelet, worker: PodWorker, { span }: 
   };
   const syncUs = periodMs(kubelet.settings.syncFrequency) * 1000;
   // A pass comes up to half a period later.
-  const schedule = (): void => void kubelet.sim.clock.after(syncUs + kubelet.sim.rng.below(Math.min(syncUs / 2, 2 ** 31)), true, update);
+  const schedule = (): void =>
+    void kubelet.sim.clock.after(syncUs + kubelet.sim.rng.below(Math.min(syncUs / 2, 2 ** 31)), true, update);
   schedule();
 }
 
@@ -44,7 +46,14 @@ function canChange({ configMap, secret, downwardAPI, projected, persistentVolume
   const isVariable = (source: VolumeProjection): boolean =>
     (source.secret ?? source.clusterTrustBundle ?? source.podCertificate) !== undefined ||
     (source.configMap !== undefined && source.configMap.name !== ROOT_CERTIFICATE) ||
-    source.downwardAPI?.items?.some(({ fieldRef }) => /^metadata\.(?:labels|annotations)/.test(fieldRef?.fieldPath ?? '')) === true;
+    source.downwardAPI?.items?.some(({ fieldRef }) =>
+      /^metadata\.(?:labels|annotations)/.test(fieldRef?.fieldPath ?? ''),
+    ) === true;
   if (persistentVolumeClaim !== undefined) return true;
-  return configMap !== undefined || secret !== undefined || downwardAPI !== undefined || projected?.sources?.some(isVariable) === true;
+  return (
+    configMap !== undefined ||
+    secret !== undefined ||
+    downwardAPI !== undefined ||
+    projected?.sources?.some(isVariable) === true
+  );
 }

@@ -1,5 +1,7 @@
-// Tells the controller manager which attached volumes the node uses, so that none is detached while pods can write to it.
-// Models GetVolumesInUse of pkg/kubelet/volumemanager. Simplified: reports a change at once, while upstream waits up to 10 s.
+// Tells the controller manager which attached volumes the node uses, so that none is detached while pods can write to
+// it.
+// Models GetVolumesInUse of pkg/kubelet/volumemanager. Simplified: reports a change at once, while upstream waits up to
+// 10 s.
 import { nodes } from '../../../api/core/node/kind.ts';
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
@@ -14,7 +16,10 @@ export function awaitedVolumes(machine: Machine): Map<string, string> {
   return slot(machine.kernel, 'awaitedVolumes', () => new Map());
 }
 
-/** Corrects the list in the Node. Call it after each change of the Node, too, because two reports can overtake each other. */
+/**
+ * Corrects the list in the Node. Call it after each change of the Node, too, because two reports can overtake each
+ * other.
+ */
 export function* reportVolumesInUse(ctx: Context, readers: VolumeReaders): Task<void> {
   const { sim, client, options, node } = readers;
   const used = new Set(awaitedVolumes(sim.machine).values());
@@ -31,7 +36,9 @@ function* retry(ctx: Context, readers: VolumeReaders): Task<void> {
   yield* reportVolumesInUse(ctx, readers);
 }
 
-/** Unmounts the volumes of a pod whose containers have ended. The volumes without a claim stay until the pod is removed. */
+/**
+ * Unmounts the volumes of a pod whose containers have ended. The volumes without a claim stay until the pod is removed.
+ */
 export function* releaseClaims(ctx: Context, readers: VolumeReaders, podUid: string): Task<void> {
   const volumes = podVolumes(readers.sim.machine);
   const awaited = awaitedVolumes(readers.sim.machine);

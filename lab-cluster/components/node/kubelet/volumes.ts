@@ -28,8 +28,8 @@ import { awaitedVolumes } from './volumes-in-use.ts';
 type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
 
 /**
- * Tries to make all volumes, and returns those that failed. With `maxAgeUs` it updates them: objects that were read longer ago are read
- * again, and tokens stay. Simplified: no token is renewed.
+ * Tries to make all volumes, and returns those that failed. With `maxAgeUs` it updates them: objects that were read
+ * longer ago are read again, and tokens stay. Simplified: no token is renewed.
  */
 export function* mountVolumes(
   ctx: Context,
@@ -68,7 +68,14 @@ function recordMount(
   { result, sources }: Pick<MountRecord, 'result' | 'sources'>,
 ): void {
   if (result !== 'failed' && name.startsWith('kube-api-access-')) return;
-  recordInPod(sim, pod.metadata.uid, { kind: 'mount', name, atUs: sim.clock.nowUs, result, sources: sources?.slice(), cause: ctx.span });
+  recordInPod(sim, pod.metadata.uid, {
+    kind: 'mount',
+    name,
+    atUs: sim.clock.nowUs,
+    result,
+    sources: sources?.slice(),
+    cause: ctx.span,
+  });
 }
 
 function setUpFailure(volume: string, message: string | undefined): MountFailure | undefined {
@@ -83,7 +90,13 @@ function unknownVolume(volume: string): MountFailure {
 }
 
 /** Mounts the volume of a claim. If it is mounted already, looks whether it has grown. */
-function* claimVolume(ctx: Context, readers: VolumeReaders, pod: Pod, volume: Volume, claimName: string): Task<MountFailure | undefined> {
+function* claimVolume(
+  ctx: Context,
+  readers: VolumeReaders,
+  pod: Pod,
+  volume: Volume,
+  claimName: string,
+): Task<MountFailure | undefined> {
   const known = podVolumes(readers.sim.machine).get(`${pod.metadata.uid}/${volume.name}`);
   if (known === undefined) return yield* mountClaim(ctx, readers, pod, volume, claimName);
   const found = known.uniqueName === undefined ? '' : yield* findVolume(ctx, readers, pod, claimName);
@@ -114,7 +127,13 @@ function* mountVolume(
     const files = hostFiles(sim.machine);
     const problem = preparePath(sim.machine, hostPath.path, hostPath.type ?? '', sim.clock, releaseOf(sim));
     if (problem === undefined)
-      volumes.set(key, { volume: files, path: toBytes(hostPath.path), isReadOnly: false, source: '/dev/vda1', type: 'ext4' });
+      volumes.set(key, {
+        volume: files,
+        path: toBytes(hostPath.path),
+        isReadOnly: false,
+        source: '/dev/vda1',
+        type: 'ext4',
+      });
     return problem;
   }
   const group = pod.spec.securityContext?.fsGroup;
@@ -126,13 +145,18 @@ function* mountVolume(
   if (payload && keptFiles?.holds(payload) === false) {
     recordMount(ctx, sim, pod, volume, { result: 'updated', sources: found.reads });
     const change = { atUs: sim.clock.nowUs, revision: Math.max(0, ...found.reads.map(({ revision }) => revision)) };
-    for (const path of keptFiles.pathsChangedBy(payload)) recordFileChange(sim, { owner: keptFiles, path: `/${path}` }, change);
+    for (const path of keptFiles.pathsChangedBy(payload))
+      recordFileChange(sim, { owner: keptFiles, path: `/${path}` }, change);
   }
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);
   else {
-    const options = { isInMemory: volume.configMap === undefined, group, mountPoints: nestedMountPoints(pod, volume.name).map(toBytes) };
+    const options = {
+      isInMemory: volume.configMap === undefined,
+      group,
+      mountPoints: nestedMountPoints(pod, volume.name).map(toBytes),
+    };
     volumes.set(key, new FilledVolume(simOfVolume(sim, key), payload, options));
   }
   return undefined;
@@ -154,7 +178,10 @@ function emptyDir({ emptyDir: { medium, sizeLimit } = {} }: Volume, { spec }: Po
   return new EmptyDir({ isInMemory, maxBytes, group: spec.securityContext?.fsGroup });
 }
 
-/** What a pod may use. 0 if one of its containers has no limit. Models ResourceConfigForPod of pkg/kubelet/cm/helpers_linux.go. */
+/**
+ * What a pod may use. 0 if one of its containers has no limit. Models ResourceConfigForPod of
+ * pkg/kubelet/cm/helpers_linux.go.
+ */
 function memoryLimitBytes({ initContainers = [], containers }: Pod['spec']): number {
   const limitOf = ({ resources }: Container): number => milliValue(resources?.limits?.['memory']) / 1000;
   if ([...initContainers, ...containers].some((container) => limitOf(container) === 0)) return 0;

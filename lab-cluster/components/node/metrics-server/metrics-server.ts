@@ -6,7 +6,10 @@ import { logValue } from '../component-configuration.ts';
 import type { ComponentContainer } from '../runtime/component-types.ts';
 import { UsageCollector } from './usage-collector.ts';
 
-/** `selfSigned`: the nodes whose kubelets have signed their own certificates, as those of kubeadm do. A provider's have valid ones. */
+/**
+ * `selfSigned`: the nodes whose kubelets have signed their own certificates, as those of kubeadm do. A provider's have
+ * valid ones.
+ */
 export function startMetricsServer(sim: Sim, container: ComponentContainer, selfSigned: readonly Machine[]): void {
   const isInsecure = container.argv.some((word) => /^--kubelet-insecure-tls(?:=true)?$/.test(word));
   if (selfSigned.length > 0 && !isInsecure) return distrust(container, selfSigned);
@@ -29,5 +32,7 @@ function distrust({ print, failProbes }: ComponentContainer, nodes: readonly Mac
     print(`scraper.go:149] "Failed to scrape node" err=${logValue(error)} node="${name}"`);
   }
   print('server.go:191] "Failed probe" probe="metric-storage-ready" err="no metrics to serve"');
-  failProbes((action) => (action.kind === 'http' && action.path === '/readyz' ? 'HTTP probe failed with statuscode: 500' : undefined));
+  failProbes((action) =>
+    action.kind === 'http' && action.path === '/readyz' ? 'HTTP probe failed with statuscode: 500' : undefined,
+  );
 }

@@ -1,4 +1,5 @@
-// The Debian packages that apt offers on a node besides the usual tools: those of Kubernetes, and what is installed with them.
+// The Debian packages that apt offers on a node besides the usual tools: those of Kubernetes, and what is installed
+// with them.
 import type { MinorTable } from '../../../api/shared/releases/minor.ts';
 import { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from '../../../api/shared/releases/release.ts';
 
@@ -30,7 +31,8 @@ export function patchOf(release: string): number {
 
 /** Compares the first three numbers of two versions, of packages or of images. */
 export function isNewer(one: string, other: string): boolean {
-  const rank = (version: string): number => (version.match(/\d+/g) ?? []).slice(0, 3).reduce((sum, part) => sum * 1000 + Number(part), 0);
+  const rank = (version: string): number =>
+    (version.match(/\d+/g) ?? []).slice(0, 3).reduce((sum, part) => sum * 1000 + Number(part), 0);
   return rank(one) > rank(other);
 }
 

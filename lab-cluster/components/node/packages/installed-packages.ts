@@ -15,7 +15,8 @@ export interface PackageState {
 export const STATUS_FILE = '/var/lib/dpkg/status';
 export const repositoryOf = ({ minor }: Release): string => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb`;
 /** What `apt-get update` last found in the repository: one release in each line. */
-export const indexFileOf = ({ minor }: Release): string => `/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v${minor}_deb_Packages`;
+export const indexFileOf = ({ minor }: Release): string =>
+  `/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v${minor}_deb_Packages`;
 const KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
 
 const LSB_RELEASE = `#!/bin/sh
@@ -39,15 +40,24 @@ export function nodeProgramOf(tool: (typeof PACKAGE_TOOLS)[number]): string {
   return `${tool} of a node`;
 }
 
-/** `runtime`: the name of the runtime's process, which may be that of a package. `isHeld`: as the guide to kubeadm advises. */
-export function packageFiles(runtime: string, release: Release, { isHeld }: { readonly isHeld: boolean }): InstalledFiles {
+/**
+ * `runtime`: the name of the runtime's process, which may be that of a package. `isHeld`: as the guide to kubeadm
+ * advises.
+ */
+export function packageFiles(
+  runtime: string,
+  release: Release,
+  { isHeld }: { readonly isHeld: boolean },
+): InstalledFiles {
   const program = (name: string): InstalledFiles[string] => ({ content: programFile(name, 'gnu'), mode: 0o755 });
   const status = (): Bytes =>
     statusText(
-      PACKAGES.filter(({ name, versionsIn }) => versionsIn !== undefined || name === runtime).map(({ name, versions, versionsIn }) => {
-        if (RELEASE_PROGRAMS.includes(name)) return { name, version: packageVersionOf(release.version), isHeld };
-        return { name, version: (versionsIn?.(release.table) ?? versions)[0] ?? '', isHeld: false };
-      }),
+      PACKAGES.filter(({ name, versionsIn }) => versionsIn !== undefined || name === runtime).map(
+        ({ name, versions, versionsIn }) => {
+          if (RELEASE_PROGRAMS.includes(name)) return { name, version: packageVersionOf(release.version), isHeld };
+          return { name, version: (versionsIn?.(release.table) ?? versions)[0] ?? '', isHeld: false };
+        },
+      ),
     );
   return {
     ...Object.fromEntries(PACKAGE_TOOLS.map((name) => [`/usr/bin/${name}`, program(nodeProgramOf(name))])),
@@ -56,7 +66,8 @@ export function packageFiles(runtime: string, release: Release, { isHeld }: { re
     '/usr/share/keyrings': { isFolder: true },
     [KEYRING]: { content: REPOSITORY_KEY },
     [indexFileOf(release)]: {
-      content: () => indexText(patchReleases(release.table).filter((each) => patchOf(each) <= patchOf(release.version))),
+      content: () =>
+        indexText(patchReleases(release.table).filter((each) => patchOf(each) <= patchOf(release.version))),
     },
     [STATUS_FILE]: { content: status },
   };
@@ -67,7 +78,9 @@ export function indexText(releases: readonly string[]): Bytes {
 }
 
 export function statusText(states: readonly PackageState[]): Bytes {
-  return states.map((state) => `${stanzaOf(state, `Status: ${state.isHeld ? 'hold' : 'install'} ok installed\n`)}\n`).join('');
+  return states
+    .map((state) => `${stanzaOf(state, `Status: ${state.isHeld ? 'hold' : 'install'} ok installed\n`)}\n`)
+    .join('');
 }
 
 /** The description of a package, as dpkg and apt print it. */

@@ -1,4 +1,5 @@
-// The version of kubelet, kubeadm, kubectl or crictl on a machine. It is at the end of the program's file, so it is saved with the files.
+// The version of kubelet, kubeadm, kubectl or crictl on a machine. It is at the end of the program's file, so it is
+// saved with the files.
 import { machineRelease } from '../../../api/shared/releases/process-release.ts';
 import { type Release, releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
@@ -12,7 +13,10 @@ export function versionedProgram(machine: Machine, program: string, version: str
 }
 
 /** `v1.34.9`. Undefined if the machine lacks the program. */
-export function installedVersion(machine: Machine, program: 'kubeadm' | 'kubelet' | 'kubectl' | 'crictl'): string | undefined {
+export function installedVersion(
+  machine: Machine,
+  program: 'kubeadm' | 'kubelet' | 'kubectl' | 'crictl',
+): string | undefined {
   const file = readHostFile(machine, `/usr/bin/${program}`);
   return file.ok ? (/\0(v[\d.]+)$/.exec(file.value.slice(-20))?.[1] ?? firstVersion(machine, program)) : undefined;
 }

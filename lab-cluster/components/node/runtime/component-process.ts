@@ -1,5 +1,5 @@
-// Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated process runs as
-// long as the container: each ends with the other.
+// Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated
+// process runs as long as the container: each ends with the other.
 import { keepFact } from '../../../unix/unsimulated.ts';
 import { rulesFor } from '../../operators/operator-definition.ts';
 import { slot, type Machine } from '../../../base/sim/machine.ts';
@@ -28,7 +28,10 @@ export const CONTROL_PLANE: ReadonlySet<ComponentName | undefined> = new Set([
 ] as const);
 const NONE: readonly ComponentName[] = [];
 
-/** They belong to the machine, so they go on without containerd. A container that starts again has the key of the one before. */
+/**
+ * They belong to the machine, so they go on without containerd. A container that starts again has the key of the one
+ * before.
+ */
 function componentsOf(machine: Machine): Map<string, ComponentProcess> {
   return slot(machine.kernel, 'components', () => new Map());
 }
@@ -50,12 +53,21 @@ export function definitionFor(
   config: ContainerConfig,
 ): ImageDefinition {
   if (image.onlyWith !== undefined) return withOption(image, config);
-  if (CONTROL_PLANE.has(image.component) && image.component !== undefined && components?.isNeeded(image.component, sandbox) === true) {
+  if (
+    CONTROL_PLANE.has(image.component) &&
+    image.component !== undefined &&
+    components?.isNeeded(image.component, sandbox) === true
+  ) {
     // It writes its log itself.
     const { server: _, ...rest } = image;
     return { ...rest, logs: [] };
   }
-  if (image.server === undefined || image.component === undefined || components?.isNeeded(image.component, sandbox) !== true) return image;
+  if (
+    image.server === undefined ||
+    image.component === undefined ||
+    components?.isNeeded(image.component, sandbox) !== true
+  )
+    return image;
   const { server: _, ...rest } = image;
   return rest;
 }
@@ -75,7 +87,8 @@ function withOption(image: ImageDefinition, { command, args, image: name }: Cont
 export function startComponent(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, cause: Context): void {
   const { operator, startMs, onlyWith } = container.definition;
   const components = componentsIn(container);
-  if (components.length === 0 || (container.isProcess && onlyWith === undefined) || daemon.components === undefined) return;
+  if (components.length === 0 || (container.isProcess && onlyWith === undefined) || daemon.components === undefined)
+    return;
   const place: ComponentContainer = {
     sandbox,
     cause,
@@ -136,7 +149,9 @@ function listenOn({ table }: Daemon, id: string, sockets: readonly ComponentSock
   const container = table.containers.get(id);
   if (container === undefined) return;
   const ports = [...new Set(sockets.map(({ port }) => port))];
-  const loopbackPorts = ports.filter((port) => sockets.every((each) => each.port !== port || each.address.startsWith('127.')));
+  const loopbackPorts = ports.filter((port) =>
+    sockets.every((each) => each.port !== port || each.address.startsWith('127.')),
+  );
   table.containers.set(id, { ...container, program: { ...container.program, sockets, ports, loopbackPorts } });
 }
 
@@ -150,11 +165,18 @@ function endWith({ sim, table }: Daemon, id: string, cause: Context, exitCode: n
 }
 
 function mountOf({ mounts }: ContainerConfig, path: string): ContainerConfig['mounts'][number] | undefined {
-  return mounts.filter((each) => isWithin(path, each.path)).toSorted((one, other) => other.path.length - one.path.length)[0];
+  return mounts
+    .filter((each) => isWithin(path, each.path))
+    .toSorted((one, other) => other.path.length - one.path.length)[0];
 }
 
 /** Reads a file of a ConfigMap or Secret without making the volume's file system. kube-proxy does this on each node. */
-function filledFile({ sim }: Daemon, { config }: ContainerRecord, sandbox: CriSandbox, path: string): string | undefined {
+function filledFile(
+  { sim }: Daemon,
+  { config }: ContainerRecord,
+  sandbox: CriSandbox,
+  path: string,
+): string | undefined {
   const mount = mountOf(config, path);
   const volume = podVolumes(sim.machine).get(`${sandbox.config.podUid}/${mount?.volume}`);
   if (mount === undefined || mount.subPath || !(volume instanceof FilledVolume)) return undefined;

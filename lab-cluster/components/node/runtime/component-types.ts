@@ -1,4 +1,5 @@
-// What containerd knows of the simulated processes that run in containers, such as kube-proxy, and what they know of their container.
+// What containerd knows of the simulated processes that run in containers, such as kube-proxy, and what they know of
+// their container.
 import type { ReviewCheck } from '../../operators/answer-review.ts';
 import type { OperatorDefinition } from '../../operators/operator-definition.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
@@ -12,7 +13,10 @@ import type { CriSandbox, ProbeAction } from './cri.ts';
 export interface ComponentHost {
   /** Whether the component has a task in a container of this pod. Otherwise the container is an ordinary one. */
   isNeeded(component: ComponentName, sandbox: CriSandbox): boolean;
-  /** Undefined if the component runs already where it can run only once, such as a second kube-proxy in the network of its node. */
+  /**
+   * Undefined if the component runs already where it can run only once, such as a second kube-proxy in the network of
+   * its node.
+   */
   start(component: ComponentName, container: ComponentContainer): ComponentProcess | undefined;
   /** Runs kubectl as a process of a container. `sim` is the container's, and `cause` gives the cause of a request. */
   readonly runKubectl: (process: Process, sim: Sim, cause: () => Context) => Task<number>;

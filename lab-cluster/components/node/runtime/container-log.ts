@@ -1,4 +1,5 @@
-// The log of a container's processes: lines with the time of their end, like the log files that containerd writes on a node.
+// The log of a container's processes: lines with the time of their end, like the log files that containerd writes on a
+// node.
 // Models internal/cri/io/logger.go of containerd.
 import type { Micros } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -27,7 +28,10 @@ interface Block {
 }
 
 const CHUNKS_PER_BLOCK = 2048;
-/** `--container-log-max-size` of the kubelet. Simplified: a full log starts again at once, and earlier files cannot be read. */
+/**
+ * `--container-log-max-size` of the kubelet. Simplified: a full log starts again at once, and earlier files cannot be
+ * read.
+ */
 const MAX_BYTES = 10 * 1024 * 1024;
 /** `max_container_log_line_size` of containerd. A longer line is logged in parts. */
 const MAX_LINE_BYTES = 16 * 1024;
@@ -47,7 +51,8 @@ export class ContainerLog {
     const end = text.lastIndexOf('\n') + 1;
     if (end > 0) this.#add(text.slice(0, end), atUs);
     let rest = text.slice(end);
-    for (; rest.length >= MAX_LINE_BYTES; rest = rest.slice(MAX_LINE_BYTES)) this.#add(rest.slice(0, MAX_LINE_BYTES), atUs);
+    for (; rest.length >= MAX_LINE_BYTES; rest = rest.slice(MAX_LINE_BYTES))
+      this.#add(rest.slice(0, MAX_LINE_BYTES), atUs);
     this.#unfinished[stream] = rest;
   }
 
@@ -60,7 +65,10 @@ export class ContainerLog {
   }
 
   /** The lines logged after `fromUs`, until `toUs` inclusive. */
-  between(fromUs: Micros, toUs: Micros): readonly { readonly atUs: Micros; readonly text: Bytes; readonly isPartial?: boolean }[] {
+  between(
+    fromUs: Micros,
+    toUs: Micros,
+  ): readonly { readonly atUs: Micros; readonly text: Bytes; readonly isPartial?: boolean }[] {
     const older = this.#blocks.filter(({ firstUs, lastUs }) => lastUs > fromUs && firstUs <= toUs).flatMap(unpack);
     return older.concat(this.#chunks).flatMap(({ atUs, text }) => {
       if (atUs <= fromUs || atUs > toUs) return [];

@@ -15,7 +15,12 @@ test('nginx prints its start messages', () => {
   if (image === undefined || 'missing' in image) throw new Error('no image nginx');
   const { program } = entryPointOf(image.definition, plainConfig('nginx'));
   const container = { program, state: 'running', startedAtUs: START_US } as ContainerRecord;
-  const lines = printedBetween(container, { name: 'web', calendar: new Calendar() }, START_US - 1, START_US + 1_000_000);
+  const lines = printedBetween(
+    container,
+    { name: 'web', calendar: new Calendar() },
+    START_US - 1,
+    START_US + 1_000_000,
+  );
   expect(lines.at(-1)?.text).toBe('2026/01/01 00:00:05 [notice] 1#1: start worker process 30');
 });
 
@@ -25,7 +30,14 @@ test('a described program prints its last lines when it obeys a stop, and none w
   const { program } = entryPointOf(image.definition, plainConfig('nginx'));
   const lastLine = (exitCode: number): string | undefined => {
     const finishedAtUs = START_US + 9_000_000;
-    const container = { program, state: 'exited', startedAtUs: START_US, finishedAtUs, exitCode, stopRequested: true } as ContainerRecord;
+    const container = {
+      program,
+      state: 'exited',
+      startedAtUs: START_US,
+      finishedAtUs,
+      exitCode,
+      stopRequested: true,
+    } as ContainerRecord;
     return printedBetween(container, { name: 'web', calendar: new Calendar() }, 0, finishedAtUs + 1).at(-1)?.text;
   };
   expect(lastLine(0)).toBe('2026/01/01 00:00:14 [notice] 1#1: exit');

@@ -1,5 +1,5 @@
-// The log lines of a container: what its processes have printed, and what its described program prints. The latter is computed from the
-// start time, so that no log is stored.
+// The log lines of a container: what its processes have printed, and what its described program prints. The latter is
+// computed from the start time, so that no log is stored.
 // Simplified: only the last few thousand repetitions of a line are returned, similar to log rotation.
 import type { Calendar } from '../../../base/sim/calendar.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -32,12 +32,18 @@ export function loggedBetween(
 }
 
 /** What the described program prints after `fromUs`, until `toUs` inclusive, in order. */
-export function printedBetween(container: ContainerRecord, pod: PrintingPod, fromUs: Micros, toUs: Micros): readonly LogLine[] {
+export function printedBetween(
+  container: ContainerRecord,
+  pod: PrintingPod,
+  fromUs: Micros,
+  toUs: Micros,
+): readonly LogLine[] {
   if (container.startedAtUs === 0) return [];
   const endUs = container.state === 'exited' ? Math.min(toUs, container.finishedAtUs) : toUs;
   const lines: LogLine[] = [];
   for (const print of printsOf(container)) {
-    for (const atUs of timesOf(print, container.startedAtUs, fromUs, endUs)) lines.push({ atUs, text: fillText(print.text, pod, atUs) });
+    for (const atUs of timesOf(print, container.startedAtUs, fromUs, endUs))
+      lines.push({ atUs, text: fillText(print.text, pod, atUs) });
   }
   return lines.sort((a, b) => a.atUs - b.atUs);
 }
@@ -67,7 +73,10 @@ function* timesOf({ atMs, everyMs }: Print, startUs: Micros, fromUs: Micros, end
   for (let index = first; index <= last; index++) yield firstUs + index * everyUs;
 }
 
-/** Replaces `{pod}`, and the time in the formats of different programs: `{iso}`, `{slashed}`, `{redis}`, `{date}`, `{apache}`, `{postgres}`. */
+/**
+ * Replaces `{pod}`, and the time in the formats of different programs: `{iso}`, `{slashed}`, `{redis}`, `{date}`,
+ * `{apache}`, `{postgres}`.
+ */
 export function fillText(text: string, { name, calendar }: PrintingPod, atUs: Micros): string {
   if (!text.includes('{')) return text;
   return text.replace(/\{(pod|iso|slashed|redis|date|apache|postgres)\}/g, (_, form: string) =>

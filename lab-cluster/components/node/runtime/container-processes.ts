@@ -1,5 +1,5 @@
-// What clients reach inside a pod with exec, attach and port-forward. The container runtime passes the clients' streams to it, and
-// knows nothing of how processes run.
+// What clients reach inside a pod with exec, attach and port-forward. The container runtime passes the clients' streams
+// to it, and knows nothing of how processes run.
 import type { Bytes } from '../../../api/shared/requests/session.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { ContainerRecord } from './container-table.ts';
@@ -55,7 +55,10 @@ export interface ContainerProcesses {
 
 const SLOT = 'containerProcesses';
 
-/** The runtime does this when it starts, for `crictl exec`. Simplified: upstream, crictl connects to its streaming server. */
+/**
+ * The runtime does this when it starts, for `crictl exec`. Simplified: upstream, crictl connects to its streaming
+ * server.
+ */
 export function setContainerProcesses({ kernel }: Machine, processes: ContainerProcesses): void {
   kernel.set(SLOT, processes);
 }

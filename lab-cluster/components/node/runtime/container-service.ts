@@ -68,12 +68,23 @@ export function createContainer(
   const rivals = serversOnSamePort(daemon, sandbox, definition);
   // They have their ports before this container starts.
   for (const { id } of rivals) openSystem(daemon, id);
-  const planned = besideTwins(plannedEntry(definition, config, { sharesPort: rivals.length > 0 }), config, containersOf(table, sandbox.id));
+  const planned = besideTwins(
+    plannedEntry(definition, config, { sharesPort: rivals.length > 0 }),
+    config,
+    containersOf(table, sandbox.id),
+  );
   sim.clock.after(aboutUs(sim, daemon.times.createMs), ctx.background, () => {
     const id = hexIdentifier(`container ${sandbox.config.podUid} ${config.name} ${config.attempt}`);
-    const options = hasStartScript(definition) && isOwnProgram(planned) ? ownOptions(definition, config.command, config.args) : undefined;
+    const options =
+      hasStartScript(definition) && isOwnProgram(planned)
+        ? ownOptions(definition, config.command, config.args)
+        : undefined;
     const start =
-      options && runStartScript({ id, sim, image: definition, config, sandbox, isAlive: (other) => isAlive(table, other) }, { options });
+      options &&
+      runStartScript(
+        { id, sim, image: definition, config, sandbox, isAlive: (other) => isAlive(table, other) },
+        { options },
+      );
     const entry = start === undefined ? planned : entryAfterStart(planned, start);
     const container: ContainerRecord = {
       id,
@@ -120,11 +131,17 @@ function withWarmStart(definition: ImageDefinition, { isWarm }: ContainerConfig)
 }
 
 /** The running containers of a pod whose servers listen on a port that another image's server needs, too. */
-function serversOnSamePort({ table }: Daemon, { id }: CriSandbox, { server, ports = [] }: ImageDefinition): readonly ContainerRecord[] {
+function serversOnSamePort(
+  { table }: Daemon,
+  { id }: CriSandbox,
+  { server, ports = [] }: ImageDefinition,
+): readonly ContainerRecord[] {
   if (server === undefined) return [];
   return containersOf(table, id).filter(
     ({ state, definition }) =>
-      state === 'running' && definition.server !== undefined && definition.ports?.some((port) => ports.includes(port)) === true,
+      state === 'running' &&
+      definition.server !== undefined &&
+      definition.ports?.some((port) => ports.includes(port)) === true,
   );
 }
 
@@ -189,8 +206,10 @@ function startProcess(
   systemsOf(sim.machine).delete(container.id);
   const missing = started?.missing;
   // An image with unknown files may have the interpreter.
-  if (missing !== undefined && (missing.interpreter.endsWith('\r') || container.definition.contents !== 'any')) return missing;
-  const why = started === undefined ? (system.mountError ?? '') : product.commandError(container.argv[0] ?? '', started.error);
+  if (missing !== undefined && (missing.interpreter.endsWith('\r') || container.definition.contents !== 'any'))
+    return missing;
+  const why =
+    started === undefined ? (system.mountError ?? '') : product.commandError(container.argv[0] ?? '', started.error);
   return product.startFailure(container.id, why);
 }
 
@@ -206,7 +225,13 @@ function commandProblem(daemon: Daemon, container: ContainerRecord, sandbox: Cri
 }
 
 /** Sends SIGTERM now and SIGKILL after `timeoutMs`. Calls `done` when the container has ended. */
-export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: number, ctx: Context, done: () => void): void {
+export function stopContainer(
+  daemon: Daemon,
+  containerId: string,
+  timeoutMs: number,
+  ctx: Context,
+  done: () => void,
+): void {
   const { sim, table } = daemon;
   const container = table.containers.get(containerId);
   const sandbox = table.sandboxes.get(container?.sandboxId ?? '');
@@ -218,7 +243,14 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
   const entry = container.isProcess ? systemsOf(sim.machine).get(containerId)?.program[0] : undefined;
   const isIgnored = container.fault === 'hang' || (entry?.ignores('TERM') ?? container.program.onTerm === undefined);
   const recordSignal = (signal: 'SIGTERM' | 'SIGKILL', atUs: Micros): void =>
-    void recordInPod(sim, container.podUid, { kind: 'signal', name: container.name, atUs, signal, graceMs: timeoutMs, isIgnored });
+    void recordInPod(sim, container.podUid, {
+      kind: 'signal',
+      name: container.name,
+      atUs,
+      signal,
+      graceMs: timeoutMs,
+      isIgnored,
+    });
   if (timeoutMs > 0) recordSignal('SIGTERM', requestedAtUs);
   callbacks.push(() => {
     const { exitCode = 0, finishedAtUs = 0 } = table.containers.get(containerId) ?? {};
@@ -243,7 +275,9 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
   const exitCode = obeys ? onTerm.exitCode : SIGKILL_EXIT_CODE;
   const endsAtUs = Math.min(sim.clock.nowUs + afterUs + REAP_US, container.endsAtUs ?? Number.MAX_SAFE_INTEGER);
   const updated: ContainerRecord =
-    endsAtUs === container.endsAtUs ? stopping : { ...stopping, endsAtUs, endsWith: { exitCode, reason: reasonOf(exitCode), message: '' } };
+    endsAtUs === container.endsAtUs
+      ? stopping
+      : { ...stopping, endsAtUs, endsWith: { exitCode, reason: reasonOf(exitCode), message: '' } };
   table.containers.set(containerId, updated);
   scheduleEnd(daemon, updated);
 }
@@ -251,14 +285,18 @@ export function stopContainer(daemon: Daemon, containerId: string, timeoutMs: nu
 /** Linux protects process 1: it gets only the signals that it handles, and SIGKILL from outside. */
 function stopProcess({ sim, table }: Daemon, containerId: string, timeoutMs: number, ctx: Context): void {
   const systems = systemsOf(sim.machine);
-  if (timeoutMs > 0 && table.containers.get(containerId)?.fault !== 'hang') systems.get(containerId)?.signalEntry('TERM');
+  if (timeoutMs > 0 && table.containers.get(containerId)?.fault !== 'hang')
+    systems.get(containerId)?.signalEntry('TERM');
   sim.clock.after(timeoutMs * 1000, ctx.background, () => systems.get(containerId)?.signalEntry('KILL'));
 }
 
 const KEPT_LINES = 5;
 
 /** A Job deletes a pod that has restarted too often, and observers still need its error. */
-function keepLastLines({ sim, table }: Daemon, { id, podUid, exitCode, stopRequested, finishedAtUs }: ContainerRecord): void {
+function keepLastLines(
+  { sim, table }: Daemon,
+  { id, podUid, exitCode, stopRequested, finishedAtUs }: ContainerRecord,
+): void {
   const log = exitCode === 0 || stopRequested === true ? undefined : table.logs.get(id);
   const run = log && findInPod(sim, podUid, 'run', ({ container }) => container.id === id);
   if (log === undefined || run === undefined) return;
@@ -285,7 +323,12 @@ export function removeContainer(daemon: Daemon, containerId: string, ctx: Contex
 }
 
 /** Changes the limits of a container that runs. */
-export function updateResources(daemon: Daemon, id: string, resources: ContainerResources, ctx: Context): CriReply<ContainerRecord> {
+export function updateResources(
+  daemon: Daemon,
+  id: string,
+  resources: ContainerResources,
+  ctx: Context,
+): CriReply<ContainerRecord> {
   const container = daemon.table.containers.get(id);
   if (container === undefined) return noSuchContainer(id);
   const updated: ContainerRecord = { ...container, config: { ...container.config, ...resources } };
@@ -300,9 +343,11 @@ export function scheduleEnd(daemon: Daemon, container: ContainerRecord): void {
   daemon.endTimers.get(container.id)?.cancel();
   if (container.endsAtUs === undefined) return;
   const inUs = Math.max(0, container.endsAtUs - sim.clock.nowUs);
-  // Only the end of a first run or of a requested stop is foreground work. Otherwise a cluster with a crash loop would never be idle.
+  // Only the end of a first run or of a requested stop is foreground work. Otherwise a cluster with a crash loop would
+  // never be idle.
   const isLong = container.endsAtUs - container.startedAtUs > LONG_RUN_US;
-  const background = container.cause.background || (container.stopRequested !== true && (container.attempt > 0 || isLong));
+  const background =
+    container.cause.background || (container.stopRequested !== true && (container.attempt > 0 || isLong));
   const timer = sim.clock.after(inUs, background, () => endContainer(daemon, container.id));
   daemon.endTimers.set(container.id, timer);
 }
@@ -357,9 +402,14 @@ function reasonOf(exitCode: number): string {
 
 /** A container without a pod has only its own name. */
 function nameOf(sandbox: CriSandbox, container: string): string {
-  return sandbox.config.namespace === '' ? container : `pods/${sandbox.config.namespace}/${sandbox.config.podName}/${container}`;
+  return sandbox.config.namespace === ''
+    ? container
+    : `pods/${sandbox.config.namespace}/${sandbox.config.podName}/${container}`;
 }
 
 function noSuchContainer(id: string): CriReply<never> {
-  return { ok: false, error: { code: 'NotFound', message: `an error occurred when try to find container "${id}": not found` } };
+  return {
+    ok: false,
+    error: { code: 'NotFound', message: `an error occurred when try to find container "${id}": not found` },
+  };
 }

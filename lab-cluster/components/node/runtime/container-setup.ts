@@ -79,7 +79,9 @@ export function ownLayer(setup: Setup): Volume {
 
 export function mountsOf(setup: Setup): readonly MountRequest[] {
   const { mounts } = setup.config;
-  const unmounted = (setup.image.volumes ?? []).filter((path) => !mounts.some((mount) => cleanPath(mount.path) === path));
+  const unmounted = (setup.image.volumes ?? []).filter(
+    (path) => !mounts.some((mount) => cleanPath(mount.path) === path),
+  );
   return [...mounts.flatMap((mount) => mountRequest(setup, mount)), ...unmounted.map(imageVolume)];
 }
 
@@ -97,7 +99,14 @@ export function mountRequest({ sim, sandbox, config }: Setup, mount: CriMount): 
   if (found === undefined) return [];
   const { volume, source, type } = found instanceof FilledVolume ? found.seenBy(mount) : found;
   const inside = [found.path, toBytes(subPath)].filter((part) => part !== '').join('/');
-  const request = { path: toBytes(path), volume, subPath: inside, isReadOnly: isReadOnly || found.isReadOnly, source, type };
+  const request = {
+    path: toBytes(path),
+    volume,
+    subPath: inside,
+    isReadOnly: isReadOnly || found.isReadOnly,
+    source,
+    type,
+  };
   if (/^\/*$/.test(inside) && hasHostFiles(sim.machine) && volume === hostFiles(sim.machine)) {
     installNodeSystem(volume);
     showProfiles(sim.machine);

@@ -1,4 +1,5 @@
-// What the running containers of a machine use. A server that no client needs has no processes, and so uses no CPU time.
+// What the running containers of a machine use. A server that no client needs has no processes, and so uses no CPU
+// time.
 // Models containerd's internal/cri/server/container_stats_list.go.
 import type { Machine } from '../../../base/sim/machine.ts';
 import { systemsOf } from './container-systems.ts';

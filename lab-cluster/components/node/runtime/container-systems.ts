@@ -3,7 +3,14 @@ import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { toText } from '../../../unix/bytes.ts';
 import type { ContainerLog } from './container-log.ts';
-import { type ContainerRecord, type ContainerTable, doingAt, isShuttingDown, isAlive, logOf } from './container-table.ts';
+import {
+  type ContainerRecord,
+  type ContainerTable,
+  doingAt,
+  isShuttingDown,
+  isAlive,
+  logOf,
+} from './container-table.ts';
 import { ContainerUnix, type ProcessEnd } from './container-unix.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
@@ -19,7 +26,9 @@ const MAX_MESSAGE_LINES = 80;
 const MAX_LOG_MESSAGE_BYTES = 2048;
 const FOREGROUND_US = 60_000_000;
 
-/** Processes and files of running containers, by id. Those with a computed program get them when something needs them. */
+/**
+ * Processes and files of running containers, by id. Those with a computed program get them when something needs them.
+ */
 export function systemsOf(machine: Machine): Map<string, ContainerUnix> {
   return slot(machine.kernel, 'containerSystems', () => new Map());
 }
@@ -37,11 +46,19 @@ export function openSystem(daemon: Daemon, containerId: string): ContainerUnix |
   return system;
 }
 
-export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox: CriSandbox, ctx: Context): ContainerUnix {
+export function createSystem(
+  daemon: Daemon,
+  container: ContainerRecord,
+  sandbox: CriSandbox,
+  ctx: Context,
+): ContainerUnix {
   const { table } = daemon;
   const { id, config } = container;
   const background = ctx.background || config.attempt > 0;
-  const sim = simOfContainer(daemon.sim.onMachine(`container/${id.slice(0, 12)}`), { background, runsToEnd: config.runsToEnd });
+  const sim = simOfContainer(daemon.sim.onMachine(`container/${id.slice(0, 12)}`), {
+    background,
+    runsToEnd: config.runsToEnd,
+  });
   const log = logOf(daemon, id);
   const seesNode = sandbox.config.hostPid === true;
   const pids = seesNode
@@ -52,7 +69,9 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
   const { components } = daemon;
   // An exec must not start a server again that SIGTERM has ended.
   const computed =
-    isShuttingDown(container) && container.definition.component === undefined ? { ...container.program, ports: [] } : container.program;
+    isShuttingDown(container) && container.definition.component === undefined
+      ? { ...container.program, ports: [] }
+      : container.program;
   // No user waits for the requests of a program that never stops.
   const cause = (): Context =>
     system.client ?? { span: ctx.span, background: background || sim.clock.nowUs - system.openedAtUs > FOREGROUND_US };
@@ -102,7 +121,12 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
 }
 
 /** The machine's kernel keeps the exit code until the container runtime asks for it. */
-function recordEnd(table: ContainerTable, id: string, { exitCode, isOutOfMemory, message }: ProcessEnd, atUs: Micros): void {
+function recordEnd(
+  table: ContainerTable,
+  id: string,
+  { exitCode, isOutOfMemory, message }: ProcessEnd,
+  atUs: Micros,
+): void {
   const container = table.containers.get(id);
   if (container?.state !== 'running' || (container.stopRequested === true && !container.isProcess)) return;
   const reason = isOutOfMemory ? 'OOMKilled' : exitCode === 0 ? 'Completed' : 'Error';

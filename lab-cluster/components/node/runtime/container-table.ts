@@ -1,4 +1,5 @@
-// The containers of a machine: sandboxes and processes in its kernel, images on its disk. They remain when containerd is killed.
+// The containers of a machine: sandboxes and processes in its kernel, images on its disk. They remain when containerd
+// is killed.
 import { slot, type Machine } from '../../../base/sim/machine.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import type { StartResult } from '../images/conditions/condition-types.ts';
@@ -112,7 +113,10 @@ export function hasOpened(container: ContainerRecord, port: number, nowUs: Micro
   return container.program.ports.includes(port) && doingAt(container, nowUs)?.doing === 'serving';
 }
 
-/** A computed program has got SIGTERM, and obeys it. Simplified: it closes its ports at once, however long it takes to exit. */
+/**
+ * A computed program has got SIGTERM, and obeys it. Simplified: it closes its ports at once, however long it takes to
+ * exit.
+ */
 export function isShuttingDown({ isProcess, stopRequested, program, fault }: ContainerRecord): boolean {
   return !isProcess && stopRequested === true && program.onTerm !== undefined && fault !== 'hang';
 }

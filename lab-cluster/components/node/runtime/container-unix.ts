@@ -24,7 +24,14 @@ import type { PidNamespace } from '../../../unix/system/pid-namespace.ts';
 import type { RunningProcess } from '../../../unix/system/running-process.ts';
 import type { CommandHost } from '../commands/command.ts';
 import { nodeCommands } from '../commands/node-commands.ts';
-import { type FileChange, hasFileChanges, lastFileChange, placeInVolume, recordFileChange, recordUserPath } from '../file-changes.ts';
+import {
+  type FileChange,
+  hasFileChanges,
+  lastFileChange,
+  placeInVolume,
+  recordFileChange,
+  recordUserPath,
+} from '../file-changes.ts';
 import type { ContainerLog } from './container-log.ts';
 import {
   CLIENT_PROGRAM,
@@ -35,7 +42,15 @@ import {
   TERMINATION_MESSAGE_PATH,
   UNKNOWN_PROGRAM,
 } from './image-files.ts';
-import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
+import {
+  COMPUTED_ENTRY,
+  environmentOf,
+  folderOf,
+  mountsOf,
+  ownLayer,
+  userOf,
+  withTerminal,
+} from './container-setup.ts';
 import type { ContainerResources, CriSandbox } from './cri.ts';
 import { machineOf } from './handlers.ts';
 import { imageGapNotes, withListingNote } from './image-gaps.ts';
@@ -102,10 +117,14 @@ function commandHostOf(system: System): CommandHost {
 function allPrograms(): ReadonlyMap<Bytes, Program> {
   const all = new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
   const [ofNode, ofImage] = [all.get('etcdctl'), all.get(CLIENT_PROGRAM)] as [Program, Program];
-  all.set(KUBECTL, (process) => ((process.system as ContainerUnix).options.kubectl ?? (all.get('absent') as Program))(process));
+  all.set(KUBECTL, (process) =>
+    ((process.system as ContainerUnix).options.kubectl ?? (all.get('absent') as Program))(process),
+  );
   all.set(
     'ls',
-    withListingNote(all.get('ls') as Program, (system) => (commandHostOf(system).client === undefined ? undefined : hostOf(system))),
+    withListingNote(all.get('ls') as Program, (system) =>
+      commandHostOf(system).client === undefined ? undefined : hostOf(system),
+    ),
   );
   // Only pods in the network of their node reach the cluster's own etcd.
   return all.set('etcdctl', (process) =>
@@ -154,7 +173,9 @@ export class ContainerUnix extends ContainerSystem {
       hasUnknownSibling() {
         const { bySandbox, containers } = containerTable(sim.machine);
         const all = (bySandbox.get(sandbox.id) ?? []).flatMap((id) => containers.get(id) ?? []);
-        return all.some((each) => each.config.name !== config.name && each.state === 'running' && each.program.isPlaceholder === true);
+        return all.some(
+          (each) => each.config.name !== config.name && each.state === 'running' && each.program.isPlaceholder === true,
+        );
       },
       unsimulated: options.log.unsimulated,
       ...(options.pids === undefined ? {} : { pids: options.pids }),
@@ -185,13 +206,19 @@ export class ContainerUnix extends ContainerSystem {
     const { command, args } = this.options.config;
     for (const path of namedCommands([...command, ...args]).filter((name) => name.includes('/'))) {
       const script = this.#readAsRoot(path);
-      if (!script.startsWith('\x7fELF')) expectPrograms(this.root.volume, finalCommands(toText(script)), UNKNOWN_PROGRAM, this.#folder);
+      if (!script.startsWith('\x7fELF'))
+        expectPrograms(this.root.volume, finalCommands(toText(script)), UNKNOWN_PROGRAM, this.#folder);
     }
   }
 
   override get isolation(): ContainerIsolation {
     const { id, sandbox, config, sim } = this.options;
-    return (this.#isolation ??= containerIsolation(runtimeOf(sim.machine), sandbox, { ...config, cpuShares: this.cpu.weight }, id));
+    return (this.#isolation ??= containerIsolation(
+      runtimeOf(sim.machine),
+      sandbox,
+      { ...config, cpuShares: this.cpu.weight },
+      id,
+    ));
   }
 
   override setLimits(limits: ContainerResources): void {
@@ -208,7 +235,9 @@ export class ContainerUnix extends ContainerSystem {
     const { isUnlisted, built, project } = this.options.image;
     // An image file or a build says what the image's own programs need, so their errors stand.
     const isGuessed = isUnlisted === true && built === undefined && project === undefined;
-    return isGuessed || this.client !== undefined ? imageGapNotes(this.options) : { onRejection: loadPrograms().noteOnRejection };
+    return isGuessed || this.client !== undefined
+      ? imageGapNotes(this.options)
+      : { onRejection: loadPrograms().noteOnRejection };
   }
 
   override get capabilities(): string {
@@ -254,7 +283,12 @@ export class ContainerUnix extends ContainerSystem {
   onListen(listener: Listener): void {
     const { sim, id, sandbox, run } = this.options;
     if (run === undefined || listener.divert !== undefined) return;
-    recordSocket(run, sim, listener, listener.ports.some((port) => isListeningAt(sim.machine, sandbox.ip, port)) ? 'TCP' : 'UDP');
+    recordSocket(
+      run,
+      sim,
+      listener,
+      listener.ports.some((port) => isListeningAt(sim.machine, sandbox.ip, port)) ? 'TCP' : 'UDP',
+    );
     listener.divert = (connection) => {
       const fault = containerTable(sim.machine).containers.get(id)?.fault;
       if (fault !== undefined) sim.spawn(serveWithFault(connection, fault));
@@ -282,10 +316,14 @@ export class ContainerUnix extends ContainerSystem {
   containerOf({ system }: ShownProcess): ProcessContainer | undefined {
     const { sim, sandbox } = this.options;
     if (system === this || system === undefined) return undefined;
-    const { id, config } = system instanceof ContainerUnix ? system.options : { id: sandbox.id, config: PAUSE_SETTINGS };
+    const { id, config } =
+      system instanceof ContainerUnix ? system.options : { id: sandbox.id, config: PAUSE_SETTINGS };
     const other = seenFromOutside(sim.machine, sandbox, id, config, 0);
     if (this.isolation.owners.cgroup === 'node') return other;
-    return { ...other, isolation: { ...other.isolation, visibleCgroup: other.isolation.visibleCgroup.replace(/^.*\//, '/../') } };
+    return {
+      ...other,
+      isolation: { ...other.isolation, visibleCgroup: other.isolation.visibleCgroup.replace(/^.*\//, '/../') },
+    };
   }
 
   onBusy({ session }: RunningProcess, us: number): void {
@@ -362,8 +400,8 @@ export class ContainerUnix extends ContainerSystem {
   }
 
   /**
-   * Makes sure that an image whose programs are unknown has those which a probe or hook runs. A client's command gets no such help: only
-   * what the pod's manifest names must exist.
+   * Makes sure that an image whose programs are unknown has those which a probe or hook runs. A client's command gets
+   * no such help: only what the pod's manifest names must exist.
    */
   expectPrograms(command: readonly string[]): void {
     expectMountedFiles(this.options.sim.machine, this.options.sandbox, this.options.config, command);
@@ -375,17 +413,30 @@ export class ContainerUnix extends ContainerSystem {
 
   /** The error with which the entry point would not start. */
   whyNoStart(argv: readonly string[]): Errno | undefined {
-    const files = new ProcessFiles(this, { pid: 0, ...this.#user, folder: this.#folder, umask: 0, descriptors: new Map() });
+    const files = new ProcessFiles(this, {
+      pid: 0,
+      ...this.#user,
+      folder: this.#folder,
+      umask: 0,
+      descriptors: new Map(),
+    });
     const found = findExecutable(files, this.programs, argv.map(toBytes), this.#environment.get('PATH'));
     return found.ok || found.missing !== undefined ? undefined : found.error;
   }
 
   /** Starts a command as the container's user, in its folder and with its variables. */
-  run(argv: readonly string[], descriptors: ReadonlyMap<number, OpenFile>, onEnd: (code: number) => void): Lookup<RunningProcess> {
+  run(
+    argv: readonly string[],
+    descriptors: ReadonlyMap<number, OpenFile>,
+    onEnd: (code: number) => void,
+  ): Lookup<RunningProcess> {
     return this.#run({}, argv, descriptors, onEnd);
   }
 
-  #run(origin: { readonly isOfSession?: true }, ...[argv, descriptors, onEnd]: Parameters<ContainerUnix['run']>): Lookup<RunningProcess> {
+  #run(
+    origin: { readonly isOfSession?: true },
+    ...[argv, descriptors, onEnd]: Parameters<ContainerUnix['run']>
+  ): Lookup<RunningProcess> {
     const environment = descriptors.get(0)?.isTerminal === true ? withTerminal(this.#environment) : this.#environment;
     const command = { argv: argv.map(toBytes), environment, folder: this.#folder };
     return this.launch({ ...command, ...origin, ...this.#user, descriptors, onEnd });

@@ -36,15 +36,24 @@ export interface SandboxConfig {
   readonly qosClass: QosClass;
 }
 
-/** A filter for system calls, or a profile of AppArmor. `Localhost`: `profile` names it. Without a profile, there is no filter. */
-export type SecurityProfile = { readonly type: 'RuntimeDefault' | 'Unconfined' } | { readonly type: 'Localhost'; readonly profile: string };
+/**
+ * A filter for system calls, or a profile of AppArmor. `Localhost`: `profile` names it. Without a profile, there is no
+ * filter.
+ */
+export type SecurityProfile =
+  { readonly type: 'RuntimeDefault' | 'Unconfined' } | { readonly type: 'Localhost'; readonly profile: string };
 
 /** Absent settings have the runtime's defaults. */
 export interface ContainerSecurity {
   readonly isPrivileged?: boolean;
   readonly seccomp?: SecurityProfile;
   readonly appArmor?: SecurityProfile;
-  readonly seLinux?: { readonly user?: string; readonly role?: string; readonly type?: string; readonly level?: string };
+  readonly seLinux?: {
+    readonly user?: string;
+    readonly role?: string;
+    readonly type?: string;
+    readonly level?: string;
+  };
 }
 
 export interface ContainerResources {
@@ -240,15 +249,28 @@ export interface CriOperations {
     readonly request: { readonly containerId: string; readonly resources: ContainerResources };
     readonly answer: CriContainer;
   };
-  readonly StopContainer: { readonly request: { readonly containerId: string; readonly timeoutMs: number }; readonly answer: undefined };
+  readonly StopContainer: {
+    readonly request: { readonly containerId: string; readonly timeoutMs: number };
+    readonly answer: undefined;
+  };
   readonly RemoveContainer: { readonly request: { readonly containerId: string }; readonly answer: undefined };
   /** `output`: standard output and standard error together. */
   readonly ExecSync: {
-    readonly request: { readonly containerId: string; readonly command: readonly string[]; readonly timeoutMs?: number };
+    readonly request: {
+      readonly containerId: string;
+      readonly command: readonly string[];
+      readonly timeoutMs?: number;
+    };
     readonly answer: { readonly exitCode: number; readonly output: string };
   };
-  /** Simplified: upstream's kubelet connects to the pod itself. Here the runtime answers, because it simulates the servers. */
-  readonly Probe: { readonly request: { readonly containerId: string; readonly action: ProbeAction }; readonly answer: ProbeResult };
+  /**
+   * Simplified: upstream's kubelet connects to the pod itself. Here the runtime answers, because it simulates the
+   * servers.
+   */
+  readonly Probe: {
+    readonly request: { readonly containerId: string; readonly action: ProbeAction };
+    readonly answer: ProbeResult;
+  };
 }
 
 export type CriOperation = keyof CriOperations;
@@ -274,7 +296,8 @@ export interface CriError {
   readonly message: string;
 }
 
-export type CriReply<Answer> = { readonly ok: true; readonly value: Answer } | { readonly ok: false; readonly error: CriError };
+export type CriReply<Answer> =
+  { readonly ok: true; readonly value: Answer } | { readonly ok: false; readonly error: CriError };
 
 /** A change of a sandbox or container, with its new state. */
 export type CriEvent =

@@ -45,10 +45,15 @@ export interface Daemon {
   readonly table: ContainerTable;
   readonly processes: ContainerProcesses;
   /**
-   * The network of a pod, for its programs. `client` returns the request of the user whose command runs at this moment, and undefined
-   * for the container's own programs.
+   * The network of a pod, for its programs. `client` returns the request of the user whose command runs at this moment,
+   * and undefined for the container's own programs.
    */
-  readonly network: (sandbox: CriSandbox, sim: Sim, client: () => Context | undefined, current: () => Process | undefined) => Network;
+  readonly network: (
+    sandbox: CriSandbox,
+    sim: Sim,
+    client: () => Context | undefined,
+    current: () => Process | undefined,
+  ) => Network;
   /** For observers: a client's command has ended with an error. */
   readonly onCommandFailed?: ((session: Context, command: readonly string[]) => void) | undefined;
   /** The network of the node's own processes, for probes that name a host. */

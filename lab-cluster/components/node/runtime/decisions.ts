@@ -15,7 +15,10 @@ export const sandboxMade = defineDecision<{ readonly id: string; readonly addres
   name: 'runtime.sandbox',
   outcome: () => 'acted',
   words: ({ id, address }) => ({
-    decided: address === undefined ? 'The pod uses the network of its node' : `The network plugin gave it the address ${address}`,
+    decided:
+      address === undefined
+        ? 'The pod uses the network of its node'
+        : `The network plugin gave it the address ${address}`,
     wrote: `pod sandbox ${id.slice(0, 12)}`,
   }),
 });
@@ -26,7 +29,10 @@ export const imagePulled = defineDecision<{ readonly image: string; readonly dow
   words: ({ image, downloadedBytes }) =>
     downloadedBytes === undefined
       ? { saw: 'The image on disk is the same as in the registry' }
-      : { saw: `The registry has the image: ${(downloadedBytes / 1e6).toFixed(1)} MB`, wrote: `${image} to the node's disk` },
+      : {
+          saw: `The registry has the image: ${(downloadedBytes / 1e6).toFixed(1)} MB`,
+          wrote: `${image} to the node's disk`,
+        },
 });
 
 const REGISTRY_ANSWERS = {
@@ -64,7 +70,11 @@ export const containerStarted = defineDecision<{
   }),
 });
 
-export const containerStopped = defineDecision<{ readonly wasKilled: boolean; readonly graceMs: number; readonly exitCode: number }>({
+export const containerStopped = defineDecision<{
+  readonly wasKilled: boolean;
+  readonly graceMs: number;
+  readonly exitCode: number;
+}>({
   name: 'runtime.stopped',
   outcome: () => 'acted',
   words: ({ wasKilled, graceMs, exitCode }) => ({
@@ -88,7 +98,10 @@ export const commandEnded = defineDecision<
   name: 'runtime.command',
   outcome: (end) => ('exitCode' in end && end.exitCode === 0 ? 'acted' : 'failed'),
   words: (end) => ({
-    saw: 'exitCode' in end ? `${end.command.join(' ') || 'The process'} ended with exit code ${end.exitCode}` : end.startError,
+    saw:
+      'exitCode' in end
+        ? `${end.command.join(' ') || 'The process'} ended with exit code ${end.exitCode}`
+        : end.startError,
   }),
 });
 
@@ -101,5 +114,7 @@ export const loginEnded = defineDecision<{ readonly command: string; readonly ex
 export const connectionEnded = defineDecision<{ readonly port: number; readonly wasOpen: boolean }>({
   name: 'runtime.connection',
   outcome: ({ wasOpen }) => (wasOpen ? 'acted' : 'failed'),
-  words: ({ port, wasOpen }) => ({ saw: wasOpen ? `The connection to port ${port} has ended` : `Nothing listens on port ${port}` }),
+  words: ({ port, wasOpen }) => ({
+    saw: wasOpen ? `The connection to port ${port} has ended` : `Nothing listens on port ${port}`,
+  }),
 });

@@ -66,7 +66,11 @@ describe('an entry point', () => {
     ['example/cache', { isRootReadOnly: true }, '0 s, code 1'],
     ['example/cache', { user: { uid: 1000, groups: [] } }, '0 s, code 1'],
     ['example/cache', { isRootReadOnly: true, mounts: [{ volume: 'c', path: '/var/cache/nginx' }] }, '0 s, code 1'],
-    ['example/cache', { isRootReadOnly: true, mounts: ['/var/cache/nginx', '/var/run'].map((path) => ({ volume: 'v', path })) }, 'runs on'],
+    [
+      'example/cache',
+      { isRootReadOnly: true, mounts: ['/var/cache/nginx', '/var/run'].map((path) => ({ volume: 'v', path })) },
+      'runs on',
+    ],
     ['nginxinc/nginx-unprivileged', { user: { uid: 1000, groups: [] } }, 'runs on'],
     ['node:22', {}, 'process'],
     ['node:22', { command: ['node', 'server.js'] }, 'process'],

@@ -1,4 +1,5 @@
-// Decides what a container begins with: a command that runs as a process, or the image's own program, which is described.
+// Decides what a container begins with: a command that runs as a process, or the image's own program, which is
+// described.
 // Models `docker run`: command replaces the image's entry point, args replace the arguments after it.
 import { rulesFor } from '../../operators/operator-definition.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
@@ -16,7 +17,8 @@ import { isForeignScript, serverOf } from './understood.ts';
 
 export type EntryPoint =
   /** `program` needs no events while it runs. `argv`: as `ps` shows it. */
-  { readonly program: Program; readonly argv: readonly string[] } | { readonly program?: undefined; readonly argv: readonly string[] };
+  | { readonly program: Program; readonly argv: readonly string[] }
+  | { readonly program?: undefined; readonly argv: readonly string[] };
 
 /** `sharesPort`: another container of the pod has a server on the same port, so that one of them will fail. */
 export function entryPointOf(image: ImageDefinition, config: ContainerConfig, { sharesPort = false } = {}): EntryPoint {
@@ -24,7 +26,8 @@ export function entryPointOf(image: ImageDefinition, config: ContainerConfig, { 
   const [first, ...options] = words;
   if (namesNoProgram(config.command[0] ?? '')) return { argv: words };
   const own = image.executables[0] ?? image.repository.slice(image.repository.lastIndexOf('/') + 1);
-  if (first === undefined) return ownProgram(image, config, { options: config.args, argv: [own, ...config.args], sharesPort });
+  if (first === undefined)
+    return ownProgram(image, config, { options: config.args, argv: [own, ...config.args], sharesPort });
   if (image.executables.includes(first) || image.executables.includes(nameOf(first)))
     return ownProgram(image, config, { options, argv: words, sharesPort });
   if (image.contents === 'any' && (isForeignScript(words) || isUnknown(image, config, words)))
@@ -38,15 +41,28 @@ interface OwnCommand {
   readonly sharesPort: boolean;
 }
 
-/** A server that the pod configures runs from the beginning, because it may end with an error. Others wait for their first client. */
-function ownProgram(image: ImageDefinition, config: ContainerConfig, { options, argv, sharesPort }: OwnCommand): EntryPoint {
+/**
+ * A server that the pod configures runs from the beginning, because it may end with an error. Others wait for their
+ * first client.
+ */
+function ownProgram(
+  image: ImageDefinition,
+  config: ContainerConfig,
+  { options, argv, sharesPort }: OwnCommand,
+): EntryPoint {
   const program = imageProgram(image, forOperator(image, config, argv), options);
   if (runsOwnScript(image) && program.exitCode === 0) return { argv: [SERVER_ENTRY, ...argv] };
-  const isServer = image.server !== undefined && (image.exit !== undefined || program.stages.some(({ doing }) => doing === 'serving'));
-  return isServer && (sharesPort || isConfigured(image, config, options)) ? { argv: [SERVER_ENTRY, ...argv] } : { program, argv };
+  const isServer =
+    image.server !== undefined && (image.exit !== undefined || program.stages.some(({ doing }) => doing === 'serving'));
+  return isServer && (sharesPort || isConfigured(image, config, options))
+    ? { argv: [SERVER_ENTRY, ...argv] }
+    : { program, argv };
 }
 
-/** The script of a user's image file may do anything, so it can't wait for a client. The built-in ones only start a server. */
+/**
+ * The script of a user's image file may do anything, so it can't wait for a client. The built-in ones only start a
+ * server.
+ */
 function runsOwnScript({ server = [], isBuiltIn }: ImageDefinition): boolean {
   return isShell(server[0] ?? '') && isBuiltIn !== true;
 }
@@ -56,7 +72,10 @@ function forOperator({ operator }: ImageDefinition, config: ContainerConfig, arg
   return operator !== undefined && rulesFor(operator, argv).length > 0 ? { ...config, runsToEnd: false } : config;
 }
 
-/** An option, or a whole command line in one string. No image has such a file, but the name of a folder may have a space. */
+/**
+ * An option, or a whole command line in one string. No image has such a file, but the name of a folder may have a
+ * space.
+ */
 function namesNoProgram(word: string): boolean {
   return word.startsWith('-') || (/\s/.test(word) && !/^\/[^\s]*(?: [A-Z]\w*)+\/\S+$|^\w:\\/.test(word));
 }
@@ -65,7 +84,10 @@ export function isShell(word: string): boolean {
   return /^(?:\/(?:usr\/)?bin\/)?(?:sh|bash|ash|dash)$/.test(word);
 }
 
-/** Returns the command in `args`. Without an entry point args are the command. Most entry points also run a command in args. */
+/**
+ * Returns the command in `args`. Without an entry point args are the command. Most entry points also run a command in
+ * args.
+ */
 function commandInArgs(image: ImageDefinition, args: readonly string[]): readonly string[] {
   if (image.entrypoint !== undefined) return [...image.entrypoint, ...(args.length > 0 ? args : (image.command ?? []))];
   if (image.args === 'command') return args.length > 0 ? args : (image.command ?? []);
@@ -75,7 +97,11 @@ function commandInArgs(image: ImageDefinition, args: readonly string[]): readonl
 }
 
 /** Whether the command line starts a program or script, or loads a library, of an image whose files are unknown. */
-function isUnknown(image: ImageDefinition, { mounts, workingDir = '' }: ContainerConfig, words: readonly string[]): boolean {
+function isUnknown(
+  image: ImageDefinition,
+  { mounts, workingDir = '' }: ContainerConfig,
+  words: readonly string[],
+): boolean {
   const files = filesOf(imageFiles(image), { nowS: 0 });
   const isMissing = (path: string): boolean => {
     const whole = path.startsWith('/') ? path : `${workingDir}/${path}`;
@@ -85,7 +111,10 @@ function isUnknown(image: ImageDefinition, { mounts, workingDir = '' }: Containe
   const file = scriptOf(words);
   if (file !== undefined) return isMissing(file);
   if (serverOf(words) !== undefined) return false;
-  if (first.includes('/') ? isMissing(first) : DEFAULT_PATH.split(':').every((folder) => isMissing(`${folder}/${first}`))) return true;
+  if (
+    first.includes('/') ? isMissing(first) : DEFAULT_PATH.split(':').every((folder) => isMissing(`${folder}/${first}`))
+  )
+    return true;
   const shell = words.findIndex(isShell);
   if (shell >= 0 && loadedLibraries(words).some(isMissing)) return true;
   const operands = shell < 0 ? [] : words.slice(shell + 1);

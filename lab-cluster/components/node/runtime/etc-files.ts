@@ -24,7 +24,11 @@ export function etcFiles(sandbox: CriSandbox): ReadonlyMap<string, string> {
 function hostsFile({ ip, config }: CriSandbox): string {
   const { hostname, domain, hostNetwork, hostAliases = [] } = config;
   const names = domain === undefined ? hostname : `${hostname}.${domain}\t${hostname}`;
-  const lines = [`# Kubernetes-managed hosts file${hostNetwork ? ' (host network)' : ''}.`, ...LOCAL_NAMES, `${ip}\t${names}`];
+  const lines = [
+    `# Kubernetes-managed hosts file${hostNetwork ? ' (host network)' : ''}.`,
+    ...LOCAL_NAMES,
+    `${ip}\t${names}`,
+  ];
   if (hostAliases.length > 0) lines.push('', '# Entries added by HostAliases.');
   for (const alias of hostAliases) lines.push([alias.ip, ...(alias.hostnames ?? [])].join('\t'));
   return `${lines.join('\n')}\n`;

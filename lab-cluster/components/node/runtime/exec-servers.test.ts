@@ -9,12 +9,17 @@ test.each([
   ['redis', ['redis-server'], 'Address already in use'],
   ['nginx', ['nginx', '-g', 'daemon off;'], 'Address already in use'],
   ['httpd', ['httpd-foreground'], 'Address already in use'],
-])('a second server in an unused container of %s finds its port taken, and the container goes on', (name, command, message) => {
-  const { output, status } = exec(name, command);
-  expect(output).toContain(message);
-  expect(status).toMatchObject({ status: 'Failure', details: { causes: [{ reason: 'ExitCode', message: '1' }] } });
-  expect(cluster.objectAt(`pods/default/${name}`)).toMatchObject({ status: { containerStatuses: [{ restartCount: 0, ready: true }] } });
-});
+])(
+  'a second server in an unused container of %s finds its port taken, and the container goes on',
+  (name, command, message) => {
+    const { output, status } = exec(name, command);
+    expect(output).toContain(message);
+    expect(status).toMatchObject({ status: 'Failure', details: { causes: [{ reason: 'ExitCode', message: '1' }] } });
+    expect(cluster.objectAt(`pods/default/${name}`)).toMatchObject({
+      status: { containerStatuses: [{ restartCount: 0, ready: true }] },
+    });
+  },
+);
 
 test('chroot runs the shell of the node in a pod that mounts its root', () => {
   const script = 'pwd; cat /etc/hostname; echo kept > /dev/null; cd ..; ls -d /host';
@@ -26,7 +31,9 @@ test('chroot runs the shell of the node in a pod that mounts its root', () => {
 
 const cluster = bootedCluster({ seed: 3 });
 const debug = {
-  containers: [{ name: 'c', image: 'busybox', command: ['sleep', '1000'], volumeMounts: [{ name: 'root', mountPath: '/host' }] }],
+  containers: [
+    { name: 'c', image: 'busybox', command: ['sleep', '1000'], volumeMounts: [{ name: 'root', mountPath: '/host' }] },
+  ],
   volumes: [{ name: 'root', hostPath: { path: '/' } }],
 };
 for (const name of ['redis', 'nginx', 'httpd', 'node']) {

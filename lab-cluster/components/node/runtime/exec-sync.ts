@@ -16,10 +16,15 @@ const MAX_OUTPUT_BYTES = 10 * 1024;
 
 type ExecSync = CriOperations['ExecSync'];
 
-export function* execSync(daemon: Daemon, request: ExecSync['request'], ctx: Context): Task<CriReply<ExecSync['answer']>> {
+export function* execSync(
+  daemon: Daemon,
+  request: ExecSync['request'],
+  ctx: Context,
+): Task<CriReply<ExecSync['answer']>> {
   const { containerId, command, timeoutMs } = request;
   const system = openSystem(daemon, containerId);
-  if (system === undefined) return { ok: false, error: { code: 'NotFound', message: `container "${containerId}" is not running` } };
+  if (system === undefined)
+    return { ok: false, error: { code: 'NotFound', message: `container "${containerId}" is not running` } };
   // Only probes have a timeout. Their commands stand for the program's own health check.
   if (timeoutMs !== undefined && daemon.table.containers.get(containerId)?.fault === 'fail')
     return { ok: true, value: { exitCode: 1, output: '' } };
@@ -45,10 +50,16 @@ export function* execSync(daemon: Daemon, request: ExecSync['request'], ctx: Con
       ok: false,
       error: {
         code: 'Unknown',
-        message: execErrorText(`${containerId} ${ctx.span}`, daemon.product.commandError(command[0] ?? '', started.error)),
+        message: execErrorText(
+          `${containerId} ${ctx.span}`,
+          daemon.product.commandError(command[0] ?? '', started.error),
+        ),
       },
     };
-  const timer = timeoutMs === undefined ? undefined : daemon.sim.clock.after(timeoutMs * 1000, ctx.background, () => end.settle('timeout'));
+  const timer =
+    timeoutMs === undefined
+      ? undefined
+      : daemon.sim.clock.after(timeoutMs * 1000, ctx.background, () => end.settle('timeout'));
   const result = yield* end.wait();
   timer?.cancel();
   if (result !== 'timeout') return { ok: true, value: { exitCode: result, output: toText(output) } };

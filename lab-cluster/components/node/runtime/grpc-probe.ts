@@ -32,7 +32,10 @@ export function* probeGrpc(sim: Sim, ip: string, action: GrpcAction, ctx: Contex
   return { success: false, output };
 }
 
-/** Tries to connect until a server answers with HTTP/2. A closed port and an HTTP/1.1 server therefore both end in a timeout. */
+/**
+ * Tries to connect until a server answers with HTTP/2. A closed port and an HTTP/1.1 server therefore both end in a
+ * timeout.
+ */
 function* ask(sim: Sim, ip: string, { port, service }: GrpcAction, attempt: Attempt): Task<HealthReply> {
   for (;;) {
     const opened = yield* connectFromNode(sim, ip, port);

@@ -1,4 +1,5 @@
-// The handlers that a RuntimeClass can name: those of the runtime, and those that its configuration file adds, such as runsc.
+// The handlers that a RuntimeClass can name: those of the runtime, and those that its configuration file adds, such as
+// runsc.
 import type { Machine } from '../../../base/sim/machine.ts';
 import { toText } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
@@ -6,10 +7,17 @@ import { DEFAULT_MACHINE, type MachineFacts } from '../../../unix/system/machine
 import { hasHostFiles, hostFiles } from '../pod-volumes.ts';
 import type { RuntimeProduct } from './products/product.ts';
 
-/** For the start of the runtime, which reads its file only then. Simplified: the programs of all handlers are installed. */
-export function readHandlers(machine: Machine, { handlers, configurationFile, addedHandlers }: RuntimeProduct): ReadonlySet<string> {
+/**
+ * For the start of the runtime, which reads its file only then. Simplified: the programs of all handlers are installed.
+ */
+export function readHandlers(
+  machine: Machine,
+  { handlers, configurationFile, addedHandlers }: RuntimeProduct,
+): ReadonlySet<string> {
   // The files of most machines have not been needed yet.
-  const content = hasHostFiles(machine) ? filesOf(hostFiles(machine), { nowS: 0 }).readFile(configurationFile) : undefined;
+  const content = hasHostFiles(machine)
+    ? filesOf(hostFiles(machine), { nowS: 0 }).readFile(configurationFile)
+    : undefined;
   return new Set([...handlers, ...(content?.ok === true ? addedHandlers(toText(content.value)) : [])]);
 }
 

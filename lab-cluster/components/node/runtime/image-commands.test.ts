@@ -15,7 +15,12 @@ for (const [name, container] of Object.entries({
   'stress-ng': { image: 'alexeiled/stress-ng', args: ['--cpu', '1', '--timeout', '1'] },
   hey: { image: 'williamyeh/hey', args: ['-n', '3', '-c', '1', 'http://127.0.0.1'] },
 })) {
-  const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name: 'c', ...container }] } };
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { containers: [{ name: 'c', ...container }] },
+  };
   cluster.apply({ type: 'api', request: { method: 'POST', path: pods, user, body } });
 }
 cluster.runUntil(cluster.nowUs + 20_000_000);
@@ -41,12 +46,15 @@ test('images on Debian have the GNU tools, and their alpine variants those of bu
 });
 
 test('images with busybox have no bash', () => {
-  for (const pod of ['busybox', 'alpine']) expect(exec(pod, 'bash')).toContain('exec: \\"bash\\": executable file not found in $PATH');
+  for (const pod of ['busybox', 'alpine'])
+    expect(exec(pod, 'bash')).toContain('exec: \\"bash\\": executable file not found in $PATH');
   expect(exec('nginx', 'bash', '-c', 'echo $0')).toMatch(/^bash\n/);
 });
 
 test('ps shows the master and the workers of nginx', () => {
-  expect(exec('alpine', 'ps')).toMatch(/1 root .* nginx: master process nginx -g daemon off;\n.* nginx .* nginx: worker process\n/);
+  expect(exec('alpine', 'ps')).toMatch(
+    /1 root .* nginx: master process nginx -g daemon off;\n.* nginx .* nginx: worker process\n/,
+  );
   expect(exec('alpine', 'nginx', '-s', 'reload')).toContain('Success');
 });
 

@@ -89,10 +89,13 @@ export function imageFiles(image: ImageDefinition): Volume {
 /** Adds the files that name the distribution, which depends on the tag in `name`. */
 export function putReleaseFiles(volume: Volume, image: ImageDefinition, name: string): void {
   const files = filesOf(volume, BUILT);
-  for (const [path, content] of Object.entries(releaseFiles(image, name))) if (!files.facts(path).ok) putFile(volume, path, content, 0o644);
+  for (const [path, content] of Object.entries(releaseFiles(image, name)))
+    if (!files.facts(path).ok) putFile(volume, path, content, 0o644);
 }
 
-/** A second copy of a server's client would still run after a user has removed the first, for example to break a probe. */
+/**
+ * A second copy of a server's client would still run after a user has removed the first, for example to break a probe.
+ */
 function linkToBaseProgram(volume: Volume, name: string): void {
   const files = filesOf(volume, BUILT);
   if (files.facts(`/usr/bin/${name}`).ok) files.symbolicLink(`/usr/bin/${name}`, `${OWN_FOLDER}/${name}`);
@@ -111,7 +114,8 @@ export function possibleCommands({ lacks = {} }: ImageDefinition, names: readonl
 function putOwnFile(volume: Volume, path: Bytes, content: Bytes): void {
   if (!path.endsWith('/')) return putFile(volume, path, content, content.startsWith('#!') ? 0o755 : 0o644);
   const files = filesOf(volume, BUILT);
-  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at), 0o755);
+  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1))
+    files.makeFolder(path.slice(0, at), 0o755);
   files.changeMode(path.slice(0, -1), 0o777);
 }
 
@@ -144,21 +148,25 @@ function putServer(volume: Volume, { server, executables, tools, conditions = []
 
 /** Adds a program file, unless its path is taken. `folder`: where a relative path begins. */
 export function putProgram(volume: Volume, name: string, program: Bytes, folder = '/', toolkit?: Toolkit): void {
-  const path = toBytes(name.startsWith('/') ? name : name.includes('/') ? `${folder}/${name}` : `${OWN_FOLDER}/${name}`);
+  const path = toBytes(
+    name.startsWith('/') ? name : name.includes('/') ? `${folder}/${name}` : `${OWN_FOLDER}/${name}`,
+  );
   if (!filesOf(volume, BUILT).facts(path).ok) putFile(volume, path, programFile(program, toolkit), 0o755);
 }
 
 /** Adds programs that an image must have. It keeps those that it already has in another folder. */
 export function expectPrograms(volume: Volume, names: readonly string[], program: Bytes, folder: string): void {
   const files = filesOf(volume, BUILT);
-  const isFound = (name: string): boolean => DEFAULT_PATH.split(':').some((path) => files.facts(toBytes(`${path}/${name}`)).ok);
+  const isFound = (name: string): boolean =>
+    DEFAULT_PATH.split(':').some((path) => files.facts(toBytes(`${path}/${name}`)).ok);
   for (const name of names) if (name.includes('/') || !isFound(name)) putProgram(volume, name, program, folder);
 }
 
 /** Writes a file, and makes the folders on its way. */
 export function putFile(volume: Volume, path: Bytes, content: Bytes, mode: number): void {
   const files = filesOf(volume, BUILT);
-  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) files.makeFolder(path.slice(0, at), 0o755);
+  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1))
+    files.makeFolder(path.slice(0, at), 0o755);
   files.writeFile(path, content);
   files.changeMode(path, mode);
 }
@@ -178,10 +186,18 @@ function toolkitOf(contents: ImageContents): Toolkit {
   return contents === 'busybox' ? 'busybox' : 'gnu';
 }
 
-/** The usual files with the commands of a base system. The image `any` has all of them, because its commands are unknown. */
+/**
+ * The usual files with the commands of a base system. The image `any` has all of them, because its commands are
+ * unknown.
+ */
 function createBase(contents: ImageContents): Volume {
   const { busybox, debian } = baseCommands;
-  const commands = contents === 'any' ? new Set([...busybox, ...debian]) : contents === 'none' ? new Set<string>() : baseCommands[contents];
+  const commands =
+    contents === 'any'
+      ? new Set([...busybox, ...debian])
+      : contents === 'none'
+        ? new Set<string>()
+        : baseCommands[contents];
   const present = loadPrograms().tools.flatMap((tool) => {
     const names = contents === 'any' ? tool.names : tool.names.filter((name) => commands.has(name));
     return names.length === 0 ? [] : [{ ...tool, names }];
@@ -197,6 +213,7 @@ function createBase(contents: ImageContents): Volume {
   putFile(volume, '/etc/passwd', passwd, 0o644);
   putFile(volume, '/etc/group', group, 0o644);
   putFile(volume, '/etc/shadow', passwd.replaceAll(/^([^:]+):.*$/gm, '$1:*:20000:0:99999:7:::'), 0o640);
-  for (const name of commands) if (!commonPrograms().has(name)) putProgram(volume, `/usr/bin/${name}`, standInFor(name) ?? 'absent');
+  for (const name of commands)
+    if (!commonPrograms().has(name)) putProgram(volume, `/usr/bin/${name}`, standInFor(name) ?? 'absent');
   return volume.freeze();
 }

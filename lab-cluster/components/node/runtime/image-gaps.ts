@@ -18,7 +18,9 @@ const BUILD_TOOLS = ['cc', 'g++', 'gcc', 'git', 'gpg', 'make', 'ssh'];
 export function imageGapNotes(container: Container): GapNotes {
   const { image, config } = container;
   const unknown = (name: Bytes): Bytes | undefined =>
-    possibleCommands(image, [name]).length === 0 ? undefined : unknownText(container, `it is unknown whether it has ${name}`);
+    possibleCommands(image, [name]).length === 0
+      ? undefined
+      : unknownText(container, `it is unknown whether it has ${name}`);
   return {
     onRejection: loadPrograms().noteOnRejection,
     onCommand(name) {
@@ -37,7 +39,8 @@ export function withListingNote(ls: Program, askedIn: (system: System) => Contai
     const container = code === 0 ? askedIn(process.system) : undefined;
     if (container?.image.isUnlisted !== true || container.image.built !== undefined) return code;
     const paths = process.argv.slice(1).filter((word) => !word.startsWith('-'));
-    const isPartial = (path: Bytes): boolean => process.files.list(path).ok && isOfImage(container, wholePath(process, path));
+    const isPartial = (path: Bytes): boolean =>
+      process.files.list(path).ok && isOfImage(container, wholePath(process, path));
     if ((paths.length === 0 ? ['.'] : paths).some(isPartial))
       yield* process.complain(`kubelab: ${unknownText(container, 'this list lacks them')}\n`);
     return code;

@@ -1,4 +1,5 @@
-// Builds the default program of an image for one container, from the image's definition: ports, page, log, start and end.
+// Builds the default program of an image for one container, from the image's definition: ports, page, log, start and
+// end.
 import { rootPowers } from '../../../unix/system/capabilities.ts';
 import { isConfigured, isWithin } from '../images/configured-by.ts';
 import type { FileState, ImageDefinition, ImageExit } from '../images/image-definition.ts';
@@ -21,18 +22,32 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
     return { ...exitingProgram({ afterMs: image.startMs, code: 137 }, prints), exitReason: 'OOMKilled' };
   const message = writeError(image, config);
   if (message !== undefined) return exitingProgram({ afterMs: image.startMs / 2, code: 1, message }, prints);
-  if (image.exit !== undefined) return config.tty && image.interactive ? waitingForInput : exitingProgram(image.exit, prints);
-  if (image.ports === undefined && config.runsToEnd && !keepsRunning(image, options, config.isInit === true ? 'init' : 'other'))
+  if (image.exit !== undefined)
+    return config.tty && image.interactive ? waitingForInput : exitingProgram(image.exit, prints);
+  if (
+    image.ports === undefined &&
+    config.runsToEnd &&
+    !keepsRunning(image, options, config.isInit === true ? 'init' : 'other')
+  )
     return { ...shortTask, prints, ...(image.isUnlisted && { isPlaceholder: true }) };
   if (image.isUnlisted === true)
-    return { ...servingProgram(image, texts, [], prints), isPlaceholder: true, ...placeholderPorts(image, config, options) };
+    return {
+      ...servingProgram(image, texts, [], prints),
+      isPlaceholder: true,
+      ...placeholderPorts(image, config, options),
+    };
   if (!hasOwnFiles || image.ports === undefined) return servingProgram(image, texts, portsOf(image, config), prints);
   let server = texts.servers.get(prints);
   if (server === undefined) texts.servers.set(prints, (server = servingProgram(image, texts, image.ports, prints)));
   return server;
 }
 
-function servingProgram(image: ImageDefinition, texts: ImageTexts, ports: readonly number[], prints: readonly Print[]): Program {
+function servingProgram(
+  image: ImageDefinition,
+  texts: ImageTexts,
+  ports: readonly number[],
+  prints: readonly Print[],
+): Program {
   const plainPorts = image.ports?.filter((port) => !image.tlsPorts.includes(port)) ?? [];
   return {
     stages: [{ doing: 'starting', ms: image.startMs }, { doing: 'serving' }],
@@ -42,7 +57,9 @@ function servingProgram(image: ImageDefinition, texts: ImageTexts, ports: readon
     ...(plainPorts.length === 0 ? {} : { plainPorts }),
     ...(image.tlsPorts.length === 0 ? {} : { tlsPorts: image.tlsPorts }),
     ...(image.protocol === 'tcp' ? {} : { page: texts.page }),
-    ...(image.stop === 'ignored' ? {} : { onTerm: { afterMs: image.stop.afterMs, exitCode: image.stop.code, prints: texts.lastLines } }),
+    ...(image.stop === 'ignored'
+      ? {}
+      : { onTerm: { afterMs: image.stop.afterMs, exitCode: image.stop.code, prints: texts.lastLines } }),
   };
 }
 
@@ -73,7 +90,8 @@ function textsOf(image: ImageDefinition, name: string): ImageTexts {
     ...(everyMs === undefined ? {} : { everyMs }),
     ...(when === undefined ? {} : { when }),
   }));
-  const printsIf = (state: OwnState): readonly Print[] => prints.filter(({ when }) => when === undefined || when.is === state);
+  const printsIf = (state: OwnState): readonly Print[] =>
+    prints.filter(({ when }) => when === undefined || when.is === state);
   const texts = {
     name,
     prints,
@@ -107,25 +125,36 @@ function exitingProgram({ afterMs, code, message }: ImageExit, prints: readonly 
   return { stages: [{ doing: 'working', ms: afterMs }], exitCode: code, ports: [], prints, ...exitMessage };
 }
 
-/** What the program says if the pod's user or its read-only root keeps it from writing a file. Undefined: it can write all. */
+/**
+ * What the program says if the pod's user or its read-only root keeps it from writing a file. Undefined: it can write
+ * all.
+ */
 function writeError({ writes, user }: ImageDefinition, config: ContainerConfig): string | undefined {
   const { mounts, isRootReadOnly = false, capabilities } = config;
   const uid = config.user?.uid ?? 0;
   const given = writes.find(({ ownerError }) => ownerError !== undefined);
-  if (uid === 0 && given?.ownerError !== undefined && capabilities !== undefined && !rootPowers(capabilities).givesFilesAway)
+  if (
+    uid === 0 &&
+    given?.ownerError !== undefined &&
+    capabilities !== undefined &&
+    !rootPowers(capabilities).givesFilesAway
+  )
     return given.ownerError.replaceAll('{path}', given.path);
   if (!isRootReadOnly && (uid === 0 || uid === user?.uid)) return undefined;
   for (const { path, error } of writes) {
     const holders = mounts.filter((mount) => isWithin(path, mount.path.replace(/^\/var\/run(?=\/|$)/, '/run')));
     // Simplified: the container's user may write to all volumes that are not read-only.
     if (holders.some((mount) => mount.isReadOnly !== true)) continue;
-    const [code, reason] = isRootReadOnly || holders.length > 0 ? ['30', 'Read-only file system'] : ['13', 'Permission denied'];
+    const [code, reason] =
+      isRootReadOnly || holders.length > 0 ? ['30', 'Read-only file system'] : ['13', 'Permission denied'];
     return error.replaceAll('{path}', path).replaceAll('{code}', code).replaceAll('{reason}', reason);
   }
   return undefined;
 }
 
-/** For a program that the pod configures, or whose image names no ports. It listens on the ports that the pod declares. */
+/**
+ * For a program that the pod configures, or whose image names no ports. It listens on the ports that the pod declares.
+ */
 function portsOf(image: ImageDefinition, config: ContainerConfig): readonly number[] {
   const declared = config.exposedPorts ?? config.ports;
   const isGuessed = image.ports === undefined && declared.length === 0 && config.hasOwnNetwork === true;

@@ -1,4 +1,5 @@
-// Runs the server of an image in a container: the simulated program that the image file names, or one that shows a page.
+// Runs the server of an image in a container: the simulated program that the image file names, or one that shows a
+// page.
 import { answerReview, type ReviewCheck } from '../../operators/answer-review.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -10,14 +11,20 @@ import type { Program } from './program.ts';
 import { openDataFolder } from './start/data-folder.ts';
 
 /** Replaces the process by the server, with the arguments that the pod passes. */
-export function* runImageServer(process: Process, image: ImageDefinition, program: Program, check?: ReviewCheck): Task<number> {
+export function* runImageServer(
+  process: Process,
+  image: ImageDefinition,
+  program: Program,
+  check?: ReviewCheck,
+): Task<number> {
   const { server: [name = '', ...options] = [], executables } = image;
   const { servers, tools } = loadPrograms();
   const server = [...servers, ...tools].find(({ names }) => names.includes(name));
   if (server === undefined) return yield* serveDescribed(process, program, image, check);
   readSecretFiles(process);
   const dataOptions = openDataFolder(process, image);
-  const isOwn = (word: Bytes): boolean => server.names.includes(word.replace(/^.*\//, '')) || executables.includes(word);
+  const isOwn = (word: Bytes): boolean =>
+    server.names.includes(word.replace(/^.*\//, '')) || executables.includes(word);
   let own = process.argv.findIndex(isOwn);
   // A start script gets the name of the program as its first argument: `args: [redis-server, /conf/redis.conf]`.
   if (executables.some((each) => each.includes('entrypoint')) && isOwn(process.argv[own + 1] ?? '')) own++;
@@ -47,7 +54,12 @@ export function* serveLater(process: Process, image: ImageDefinition, program: P
 function serveDescribed(
   process: Process,
   { ports, loopbackPorts = [], plainPorts = [], tlsPorts = [], page, onTerm }: Program,
-  { routes, requestMs, requestLog, webhookRules }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog' | 'webhookRules'> = {
+  {
+    routes,
+    requestMs,
+    requestLog,
+    webhookRules,
+  }: Pick<ImageDefinition, 'routes' | 'requestMs' | 'requestLog' | 'webhookRules'> = {
     routes: [],
     requestMs: 0,
   },
@@ -55,7 +67,8 @@ function serveDescribed(
 ): Task<number> {
   const exitCode = onTerm?.exitCode ?? 0;
   const { clock, hostname } = process.system;
-  const logLine = (): Bytes => toBytes(fillText(requestLog ?? '', { name: hostname, calendar: clock.calendar }, clock.nowUs));
+  const logLine = (): Bytes =>
+    toBytes(fillText(requestLog ?? '', { name: hostname, calendar: clock.calendar }, clock.nowUs));
   return loadPrograms().describedServer({
     ports,
     loopbackPorts,

@@ -1,4 +1,5 @@
-// Pulls images to the node's disk. The catalogue replaces all registries, and a pull takes as long as the download would.
+// Pulls images to the node's disk. The catalogue replaces all registries, and a pull takes as long as the download
+// would.
 // Models containerd's internal/cri/server/images.
 import { diskCondition } from '../../../base/sim/disk.ts';
 import { isOut } from '../../../base/sim/outages.ts';
@@ -24,14 +25,23 @@ export function imageStatus(daemon: Daemon, name: string): CriImage | undefined 
   const found = daemon.catalogue.findInRegistry(name);
   const image = found && daemon.images.get(localName(daemon.product, found.full));
   // Simplified: every node has the images of the user's project, as after `kind load`.
-  if (image?.builtId === undefined && found !== undefined && 'definition' in found && found.definition.project !== undefined)
+  if (
+    image?.builtId === undefined &&
+    found !== undefined &&
+    'definition' in found &&
+    found.definition.project !== undefined
+  )
     return nodeImage(daemon.product, found);
   // An earlier pull was only assumed to work, before the user built an image of this name.
   return found !== undefined && 'missing' in found && image?.builtId === undefined ? undefined : image;
 }
 
 /** What the node's copy of an image does. */
-export function definitionOnNode({ catalogue }: Daemon, { builtId }: CriImage, name: string): ImageDefinition | undefined {
+export function definitionOnNode(
+  { catalogue }: Daemon,
+  { builtId }: CriImage,
+  name: string,
+): ImageDefinition | undefined {
   const built = catalogue.registry.image(builtId ?? '');
   const found = built === undefined ? catalogue.findInRegistry(name) : catalogue.describe(built);
   return found !== undefined && 'definition' in found ? found.definition : undefined;
@@ -57,7 +67,8 @@ export function pullImage(
   sim.clock.after(aboutUs(sim, times.resolveMs), ctx.background, () => {
     const outage = registryOutage(daemon, name);
     const denied = accessRefusal(daemon, name, logins);
-    const resolved = outage ?? denied ?? (lacksCredentials ? refusal(daemon, name) : undefined) ?? resolveImage(daemon, name);
+    const resolved =
+      outage ?? denied ?? (lacksCredentials ? refusal(daemon, name) : undefined) ?? resolveImage(daemon, name);
     if (!resolved.ok) {
       const cause = outage ? 'unreachable' : lacksCredentials || denied ? 'denied' : 'missing';
       sim.trace.end(span, { ...pullFailed({ cause, message: resolved.error.message }), code: 404 });
@@ -79,17 +90,26 @@ export function pullImage(
 }
 
 type Resolved =
-  { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number } | Extract<CriReply<never>, { readonly ok: false }>;
+  | { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number }
+  | Extract<CriReply<never>, { readonly ok: false }>;
 
 /** Only the simulated registry checks logins. */
-function accessRefusal({ catalogue, product }: Daemon, name: string, logins: readonly RegistryLogin[]): Resolved | undefined {
+function accessRefusal(
+  { catalogue, product }: Daemon,
+  name: string,
+  logins: readonly RegistryLogin[],
+): Resolved | undefined {
   const found = catalogue.findInRegistry(name);
-  if (found === undefined || !isOnRegistry(found) || ('definition' in found && found.image === undefined)) return undefined;
+  if (found === undefined || !isOnRegistry(found) || ('definition' in found && found.image === undefined))
+    return undefined;
   const problem = catalogue.registry.accessProblem(found, logins);
   return problem && { ok: false, error: product.pullError(found, problem === 'forbidden' ? 'repository' : problem) };
 }
 
-/** Simplified: elsewhere, an image counts as private only on a registry that has no public ones, and any credentials are right. */
+/**
+ * Simplified: elsewhere, an image counts as private only on a registry that has no public ones, and any credentials are
+ * right.
+ */
 function refusal({ catalogue, product }: Daemon, name: string): Resolved | undefined {
   const found = catalogue.find(name);
   if (found === undefined || ('definition' in found && found.definition.project !== undefined)) return undefined;
@@ -110,13 +130,20 @@ function registryOutage({ sim, catalogue, product }: Daemon, name: string): Reso
 export function resolveImage({ catalogue, product }: Pick<Daemon, 'catalogue' | 'product'>, name: string): Resolved {
   const found = catalogue.findInRegistry(name);
   if (found === undefined)
-    return { ok: false, error: { code: 'InvalidArgument', message: `failed to parse image name "${name}": invalid reference format` } };
+    return {
+      ok: false,
+      error: { code: 'InvalidArgument', message: `failed to parse image name "${name}": invalid reference format` },
+    };
   if ('missing' in found) return { ok: false, error: product.pullError(found, found.missing) };
   return { ok: true, value: nodeImage(product, found), extraPullMs: found.definition.extraPullMs };
 }
 
 /** Puts an image from an archive on the node's disk. */
-export function loadImage({ catalogue, product, images }: Daemon, name: string, built: BuiltImage): CriReply<undefined> {
+export function loadImage(
+  { catalogue, product, images }: Daemon,
+  name: string,
+  built: BuiltImage,
+): CriReply<undefined> {
   const reference = parseImageReference(name);
   if (reference === undefined || !catalogue.registry.keepLoaded(reference.full, built))
     return { ok: false, error: { code: 'Unknown', message: 'no space left on device' } };
@@ -128,7 +155,8 @@ export function loadImage({ catalogue, product, images }: Daemon, name: string, 
 /** An image as the disk of a node has it. */
 function nodeImage(product: RuntimeProduct, found: ImageReference & PresentImage): CriImage {
   const { full, repository, tag, digest, definition, sizeBytes, image } = found;
-  const ref = image?.digest ?? (digest === '' ? `sha256:${hexIdentifier(`image ${definition.repository}:${tag}`)}` : digest);
+  const ref =
+    image?.digest ?? (digest === '' ? `sha256:${hexIdentifier(`image ${definition.repository}:${tag}`)}` : digest);
   // A Dockerfile without USER gives root, unless its base is unknown.
   const uid = definition.user?.uid ?? (image !== undefined && definition.isUnlisted !== true ? 0 : undefined);
   return {

@@ -44,12 +44,26 @@ function openImage(daemon: Daemon, name: string): PodVolume | undefined {
   const isUnknown = image.isUnlisted === true && image.built === undefined;
   const volume = new Volume(isUnknown ? {} : { base: imageFiles(image) });
   if (!isUnknown && image.built === undefined) putReleaseFiles(volume, image, name);
-  return { volume, path: '', isReadOnly: true, source: 'overlay', type: 'overlay', hasUnknownFiles: hasUnknownFiles(image) };
+  return {
+    volume,
+    path: '',
+    isReadOnly: true,
+    source: 'overlay',
+    type: 'overlay',
+    hasUnknownFiles: hasUnknownFiles(image),
+  };
 }
 
 /** Simplified: an image with unknown files has placeholders for those that a command line or a variable names. */
-export function expectMountedFiles(machine: Machine, sandbox: CriSandbox, config: ContainerConfig, command: readonly string[]): void {
-  for (const { volume: name, path: mountPath, subPath = '' } of config.mounts.filter(({ image }) => image !== undefined)) {
+export function expectMountedFiles(
+  machine: Machine,
+  sandbox: CriSandbox,
+  config: ContainerConfig,
+  command: readonly string[],
+): void {
+  for (const { volume: name, path: mountPath, subPath = '' } of config.mounts.filter(
+    ({ image }) => image !== undefined,
+  )) {
     const mounted = podVolumes(machine).get(`${sandbox.config.podUid}/${name}`);
     if (mounted?.hasUnknownFiles !== true) continue;
     const folder = `${posix.join('/', mountPath, '.')}/`;
@@ -61,7 +75,8 @@ export function expectMountedFiles(machine: Machine, sandbox: CriSandbox, config
       const inside = posix.join('/', subPath, path.slice(folder.length), '.');
       if (typeAt(mounted.volume, inside) !== undefined) continue;
       if (programs.includes(path)) putProgram(mounted.volume, inside, UNKNOWN_PROGRAM);
-      else if (/\/\.?$/.test(path) || ['cd', '-d'].some((word) => text.includes(`${word} ${path}`))) expectFolder(mounted.volume, inside);
+      else if (/\/\.?$/.test(path) || ['cd', '-d'].some((word) => text.includes(`${word} ${path}`)))
+        expectFolder(mounted.volume, inside);
       else putFile(mounted.volume, toBytes(inside), PLACEHOLDER, 0o644);
     }
   }
@@ -70,7 +85,8 @@ export function expectMountedFiles(machine: Machine, sandbox: CriSandbox, config
 /** A folder with one page, so that a web server has something to serve. */
 function expectFolder(volume: Volume, path: string): void {
   const names = filesOf(volume, { nowS: 0 }).list(toBytes(path));
-  if (!names.ok || names.value.length === 0) putFile(volume, toBytes(posix.join(path, 'index.html')), PLACEHOLDER, 0o644);
+  if (!names.ok || names.value.length === 0)
+    putFile(volume, toBytes(posix.join(path, 'index.html')), PLACEHOLDER, 0o644);
 }
 
 function typeAt(volume: Volume, path: string): string | undefined {

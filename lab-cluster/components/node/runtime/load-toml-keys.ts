@@ -1,4 +1,5 @@
-// Loads the TOML reader. The build replaces this file for Node, where the reader has its own file (`scripts/lib/lazy-bundles.mjs`).
+// Loads the TOML reader. The build replaces this file for Node, where the reader has its own file
+// (`scripts/lib/lazy-bundles.mjs`).
 import { readTomlKeys } from './toml-keys.ts';
 
 export function loadTomlKeys(): typeof readTomlKeys {

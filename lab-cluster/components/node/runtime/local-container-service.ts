@@ -13,7 +13,12 @@ import { localAddress, localContainers, localImages, type LocalRequest } from '.
 export function serveLocalContainers(kubernetes: Daemon, nodeName: string): void {
   const { sim } = kubernetes;
   const table = localContainers(sim.machine);
-  const own = { listeners: new Set<never>(), endTimers: new Map(), endCallbacks: new Map(), network: () => isolatedNetwork('127.0.0.1') };
+  const own = {
+    listeners: new Set<never>(),
+    endTimers: new Map(),
+    endCallbacks: new Map(),
+    network: () => isolatedNetwork('127.0.0.1'),
+  };
   const daemon: Daemon = { ...kubernetes, table, images: localImages(sim.machine), ...own };
   const schedule = (id: string): void => {
     const container = table.containers.get(id);
@@ -44,7 +49,12 @@ export function serveLocalContainers(kubernetes: Daemon, nodeName: string): void
 
 type Run = Extract<LocalRequest, { readonly op: 'run' }>;
 
-function run(daemon: Daemon, request: Run, ctx: Context, pass: (reply: CriReply<ContainerRecord>, ctx?: Context) => void): void {
+function run(
+  daemon: Daemon,
+  request: Run,
+  ctx: Context,
+  pass: (reply: CriReply<ContainerRecord>, ctx?: Context) => void,
+): void {
   const { table, sim } = daemon;
   // A removed container's name can be used again, and the new container has another id.
   const id = hexIdentifier(`local ${request.name} ${sim.clock.nowUs}`);

@@ -1,5 +1,5 @@
-// Containers that a user starts on a node without Kubernetes, with ctr, docker or podman. They have a table of their own, so the
-// kubelet neither counts nor stops them, and crictl does not list them.
+// Containers that a user starts on a node without Kubernetes, with ctr, docker or podman. They have a table of their
+// own, so the kubelet neither counts nor stops them, and crictl does not list them.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { BuiltImage } from '../images/built/built-image.ts';
 import { type ContainerTable, createContainerTable, imageStore } from './container-table.ts';

@@ -1,4 +1,5 @@
-// Standard input, output and error of a container's entry point. The output goes to the log and to all attached clients.
+// Standard input, output and error of a container's entry point. The output goes to the log and to all attached
+// clients.
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised, sleep } from '../../../base/sim/task.ts';
 import type { Attempt, Bytes, OpenFile } from '../../../unix/open-file.ts';
@@ -28,7 +29,9 @@ export class MainStreams {
     this.#system = system;
     this.#log = log;
     this.#endsWithClient = stdinOnce && !tty;
-    this.terminal = tty ? new Terminal({ output: (bytes) => this.#take(0, bytes), signal: signalGroup(system) }) : undefined;
+    this.terminal = tty
+      ? new Terminal({ output: (bytes) => this.#take(0, bytes), signal: signalGroup(system) })
+      : undefined;
     const pipe = stdin && !tty ? system.createPipe() : undefined;
     this.#input = pipe?.writer;
     this.#input?.retain?.();

@@ -6,7 +6,9 @@ const COMMAND = /(?:^|[;&|({`\n])\s*(?:(?:do|then|else|exec|if|while|until|!)\s+
 const NOT_COMMANDS = /^(?:if|then|else|elif|fi|for|while|until|do|done|case|esac|in|exec|\d+|\.+|function)$/;
 const MAX_CHARACTERS = 100_000;
 const MAX_COMMANDS = 100;
-const COMMON = 'apk apt-get chmod chown curl echo mkdir npm pip python python3 touch useradd adduser wget yarn'.split(' ');
+const COMMON = 'apk apt-get chmod chown curl echo mkdir npm pip python python3 touch useradd adduser wget yarn'.split(
+  ' ',
+);
 
 /** Whether the name is a common command with swapped or doubled letters. */
 export function isMisspelt(name: string): boolean {

@@ -36,9 +36,16 @@ export function expectCopiedFiles(volume: Volume, words: readonly string[]): voi
     for (const source of operands.slice(0, -1).slice(0, MAX_FILES)) {
       const [, path, ending] = COPIED_PATH.exec(source) ?? [];
       // An earlier command may create the file.
-      if (path === undefined || RUNTIME_FOLDERS.test(path) || text.indexOf(path) < index || files.facts(toBytes(path)).ok) continue;
+      if (
+        path === undefined ||
+        RUNTIME_FOLDERS.test(path) ||
+        text.indexOf(path) < index ||
+        files.facts(toBytes(path)).ok
+      )
+        continue;
       if (ending === undefined && /\/s?bin\/[^/]+$/.test(path)) putProgram(volume, path, UNKNOWN_PROGRAM);
-      else putFile(volume, toBytes(isRecursive || ending !== undefined ? `${path}/index.html` : path), PLACEHOLDER, 0o644);
+      else
+        putFile(volume, toBytes(isRecursive || ending !== undefined ? `${path}/index.html` : path), PLACEHOLDER, 0o644);
     }
   }
 }

@@ -99,7 +99,14 @@ export class LoginSystem extends ContainerSystem {
     const facts = { ...DEFAULT_MACHINE, startedAtUs: systemdOf(machine)?.bootUs ?? 0 };
     const mounts = [
       ...logMounts(sim),
-      ...NODE_SYS.map((path) => ({ path, volume, subPath: path.slice(1), isReadOnly: true, source: 'sysfs', type: 'sysfs' })),
+      ...NODE_SYS.map((path) => ({
+        path,
+        volume,
+        subPath: path.slice(1),
+        isReadOnly: true,
+        source: 'sysfs',
+        type: 'sysfs',
+      })),
     ];
     super(sim, {
       hostname: machine.name,
@@ -132,11 +139,14 @@ export class LoginSystem extends ContainerSystem {
   }
 
   onAccess(path: Bytes, access: 'look' | 'change'): void {
-    if (access === 'change') recordChange(this.sim, 'changed file', `${this.sim.machine.name}${cleanPath(path)}`, this.#client.span);
+    if (access === 'change')
+      recordChange(this.sim, 'changed file', `${this.sim.machine.name}${cleanPath(path)}`, this.#client.span);
   }
 
   noteOnSetting(name: Bytes): Bytes | undefined {
-    return name === IP_FORWARD ? undefined : `kubelab keeps the value of ${name}, but it has no effect in the simulation`;
+    return name === IP_FORWARD
+      ? undefined
+      : `kubelab keeps the value of ${name}, but it has no effect in the simulation`;
   }
 
   override get gapNotes(): GapNotes {

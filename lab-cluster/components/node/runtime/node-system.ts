@@ -33,7 +33,22 @@ const ADDED_TOOLS = [
   'sysctl',
   'top',
   'uptime',
-  ...['dig', 'hd', 'hexdump', 'killall', 'less', 'nc', 'netstat', 'nslookup', 'ping', 'route', 'strings', 'watch', 'wget', 'xxd'],
+  ...[
+    'dig',
+    'hd',
+    'hexdump',
+    'killall',
+    'less',
+    'nc',
+    'netstat',
+    'nslookup',
+    'ping',
+    'route',
+    'strings',
+    'watch',
+    'wget',
+    'xxd',
+  ],
   // These replace the stand-ins of Debian's images.
   ...['mkswap', 'swapoff', 'swapon', 'whereis'],
   ...['nano', 'vi', 'vim', 'yq', 'pager', 'column', 'python3'],
@@ -69,7 +84,9 @@ export function nodePrograms(runtime: RuntimeProduct): InstalledFiles {
 
 function listPrograms(runtime: RuntimeProduct): InstalledFiles {
   const names = ['kubelet', ...commandsOf(runtime)];
-  return Object.fromEntries(names.map((name) => [`/usr/bin/${name}`, { content: programFile(name, 'gnu'), mode: 0o755 }]));
+  return Object.fromEntries(
+    names.map((name) => [`/usr/bin/${name}`, { content: programFile(name, 'gnu'), mode: 0o755 }]),
+  );
 }
 
 /** Adds the commands of Debian that are missing. */
@@ -101,7 +118,8 @@ export function installNodeSystem(volume: Volume): void {
     files.remove(`/dev/${device}`);
     volume.create(devices, device, { type: 'device', device }, { uid: 0, gid: 0, mode: 0o666, ...clock });
   }
-  for (const [number, name] of ['stdin', 'stdout', 'stderr'].entries()) files.symbolicLink(`/proc/self/fd/${number}`, `/dev/${name}`);
+  for (const [number, name] of ['stdin', 'stdout', 'stderr'].entries())
+    files.symbolicLink(`/proc/self/fd/${number}`, `/dev/${name}`);
   files.symbolicLink('/proc/self/fd', '/dev/fd');
   // These files are the same on every node, so there is nothing to save yet.
   if (volume instanceof DiskVolume) volume.changes = changes;

@@ -1,4 +1,5 @@
-// The programs of images that are described, not written: as processes they print their log, serve their ports and end as described.
+// The programs of images that are described, not written: as processes they print their log, serve their ports and end
+// as described.
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes, Process, Program, System } from '../../../unix/program.ts';
@@ -32,7 +33,9 @@ export interface ProgramHost {
   readonly start: StartResult | undefined;
   readonly runStartScript: (env: ContainerConfig['env'], command: StartCommand) => StartResult;
   readonly onServe: (program: DescribedProgram) => void;
-  /** The container began with this program, so its log and its end are computed. Its process only shows that it runs. */
+  /**
+   * The container began with this program, so its log and its end are computed. Its process only shows that it runs.
+   */
   readonly computed?: DescribedProgram;
 }
 
@@ -48,11 +51,16 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
       if (exit !== undefined) return yield* printExit(process, exit);
       const result = hasStartScript(image) ? yield* passStartScript(process, host, env) : {};
       dropIgnoredVariables(process, image, result);
-      const program = programAfter(imageProgram(image, { ...host.config, env }, process.argv.slice(1).map(toText)), result);
+      const program = programAfter(
+        imageProgram(image, { ...host.config, env }, process.argv.slice(1).map(toText)),
+        result,
+      );
       if (program.isPlaceholder) process.record(placeholderFact(program));
       const isServer =
         result.met?.effect !== 'exit' &&
-        (process.argv[0] === SERVER_ENTRY || result.met?.effect === 'loopback' || startsDatabase(process, image, program));
+        (process.argv[0] === SERVER_ENTRY ||
+          result.met?.effect === 'loopback' ||
+          startsDatabase(process, image, program));
       if (result.met?.effect === 'loopback') keepOnLoopback(process.system);
       return yield* isServer ? startServer(process, host, program) : run(process, host, program);
     };
@@ -61,7 +69,10 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
     [COMPUTED_PROGRAM, (process) => runComputed(process, hostOf(process.system))],
     [OWN_PROGRAM, programFrom(({ image }) => image)],
     [CLIENT_PROGRAM, (process) => askServer(process, hostOf(process.system))],
-    [UNKNOWN_PROGRAM, (process) => (hasItsScript(process) ? (serverOf(process.argv.map(toText))?.run ?? unlisted) : unlisted)(process)],
+    [
+      UNKNOWN_PROGRAM,
+      (process) => (hasItsScript(process) ? (serverOf(process.argv.map(toText))?.run ?? unlisted) : unlisted)(process),
+    ],
   ]);
 }
 
@@ -80,7 +91,11 @@ function* printExit(process: Process, { lines, exitCode }: Exit): Task<number> {
 }
 
 /** The simulated servers read the variables that only a start script reads in the real image. */
-function dropIgnoredVariables({ environment }: Process, { data }: ImageDefinition, start: StartResult | undefined): void {
+function dropIgnoredVariables(
+  { environment }: Process,
+  { data }: ImageDefinition,
+  start: StartResult | undefined,
+): void {
   if (start?.met?.effect === 'ignored') for (const name of data?.setOnce ?? []) environment.set(name, '');
 }
 

@@ -1,4 +1,5 @@
-// Decides how long a user waits for what a container does. The rest is background work, so that a cluster with endless loops becomes idle.
+// Decides how long a user waits for what a container does. The rest is background work, so that a cluster with endless
+// loops becomes idle.
 import type { Clock, Micros, Sim } from '../../../base/sim/sim.ts';
 
 /** A longer wait is that of a server, not of a task that will end. */

@@ -1,9 +1,16 @@
-// Connects clients on the node with ports of its pods: probes, port-forward, and the servers that start when a client needs them.
+// Connects clients on the node with ports of its pods: probes, port-forward, and the servers that start when a client
+// needs them.
 import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import type { CarriedRequest, Connection } from '../../../unix/network.ts';
 import type { Attempt } from '../../../unix/open-file.ts';
-import { awaken, isListeningAt, isLoopbackOnlyAt, socketsAt, type StartServer } from '../../../unix/sockets/machine-sockets.ts';
+import {
+  awaken,
+  isListeningAt,
+  isLoopbackOnlyAt,
+  socketsAt,
+  type StartServer,
+} from '../../../unix/sockets/machine-sockets.ts';
 import { podGateway } from '../../../unix/sockets/pod-addresses.ts';
 import type { ByteReader, ByteWriter } from './container-processes.ts';
 import { openSystem } from './container-systems.ts';
@@ -20,10 +27,13 @@ export function startIdleServers(daemon: Daemon): StartServer {
   function* start(address: string, port: number): Task<void> {
     const container = containersAt(sim.machine, address).find((each) => hasOpened(each, port, sim.clock.nowUs));
     if (container === undefined || openSystem(daemon, container.id) === undefined) return;
-    for (let waits = 0; waits < MAX_WAITS && !isListeningAt(sim.machine, address, port); waits++) yield* sleep(sim, 1, true);
+    for (let waits = 0; waits < MAX_WAITS && !isListeningAt(sim.machine, address, port); waits++)
+      yield* sleep(sim, 1, true);
   }
   return function* startOrShare(address, port) {
-    const [shared] = containersAt(sim.machine, address).flatMap((each) => portServing(sim.machine, each, port, sim.clock.nowUs) ?? []);
+    const [shared] = containersAt(sim.machine, address).flatMap(
+      (each) => portServing(sim.machine, each, port, sim.clock.nowUs) ?? [],
+    );
     yield* start(address, shared ?? port);
     if (shared !== undefined) socketsAt(sim.machine, address).shareListener(shared, port);
   };
@@ -53,7 +63,9 @@ export function* forwardPort(
   watch: WatchOpening = (open) => open(),
 ): Task<boolean> {
   const pod = yield* awaken(sim.machine, ip, port);
-  const opened = watch((request) => pod.open(port, { from: `127.0.0.1:${pod.nextPort()}`, to: `127.0.0.1:${port}`, request }));
+  const opened = watch((request) =>
+    pod.open(port, { from: `127.0.0.1:${pod.nextPort()}`, to: `127.0.0.1:${port}`, request }),
+  );
   if (!opened.ok) return false;
   yield* joinStreams(sim, opened.value, client);
   return true;
@@ -79,5 +91,7 @@ export function* joinStreams(sim: Sim, connection: Connection, client: ByteReade
 export function isPortOpen({ machine, clock }: Pick<Sim, 'machine' | 'clock'>, address: string, port: number): boolean {
   const containers = containersAt(machine, address);
   if (isLoopbackOnlyAt(machine, address, port)) return false;
-  return isListeningAt(machine, address, port) || containers.some((each) => acceptsAt(machine, each, port, clock.nowUs));
+  return (
+    isListeningAt(machine, address, port) || containers.some((each) => acceptsAt(machine, each, port, clock.nowUs))
+  );
 }

@@ -1,4 +1,5 @@
-// Computes how a pod answers a connection to one of its ports, for the packet walk. It reads only the state in the machine's kernel.
+// Computes how a pod answers a connection to one of its ports, for the packet walk. It reads only the state in the
+// machine's kernel.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { listeningSocketsAt } from '../../../unix/sockets/machine-sockets.ts';
@@ -36,7 +37,12 @@ export function answerOf(machine: Machine, question: PortQuestion, nowUs: Micros
     ip: question.ip,
     client: question.client,
   };
-  return { kind: 'open', container: container.name, pod, page: page.replace(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all) };
+  return {
+    kind: 'open',
+    container: container.name,
+    pod,
+    page: page.replace(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all),
+  };
 }
 
 /** The TCP ports of a pod's processes and computed programs: `8080`, `127.0.0.1:8080`. */

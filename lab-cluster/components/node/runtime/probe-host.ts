@@ -1,4 +1,5 @@
-// Sends a probe or hook that names another host than its pod. The kubelet dials from the node, and asks the node's resolver.
+// Sends a probe or hook that names another host than its pod. The kubelet dials from the node, and asks the node's
+// resolver.
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { isIpv4 } from '../../../base/text/ip.ts';
 import { probeHttp, probeTcp } from '../../../unix/http/probe.ts';
@@ -12,7 +13,12 @@ type HostAction = Exclude<ProbeAction, { kind: 'grpc' }>;
 
 export const HTTP_TIMED_OUT = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
 
-export function* probeHost({ sim, nodeNetwork }: Daemon, host: string, action: HostAction, ctx: Context): Task<ProbeResult> {
+export function* probeHost(
+  { sim, nodeNetwork }: Daemon,
+  host: string,
+  action: HostAction,
+  ctx: Context,
+): Task<ProbeResult> {
   const network = nodeNetwork(sim, ctx);
   const { port, timeoutSeconds = 1 } = action;
   const fail = (why: string): ProbeResult => ({
@@ -25,7 +31,14 @@ export function* probeHost({ sim, nodeNetwork }: Daemon, host: string, action: H
     const connect = (toPort: number): ReturnType<Network['connect']> => network.connect(address, toPort);
     if (action.kind === 'tcp') return yield* probeTcp(connect, address, port);
     const headers = (action.headers ?? []).map(({ name, value }) => [name, value] as const);
-    return yield* probeHttp(connect, { scheme: action.scheme, host, port, path: action.path, userAgent: action.userAgent, headers });
+    return yield* probeHttp(connect, {
+      scheme: action.scheme,
+      host,
+      port,
+      path: action.path,
+      userAgent: action.userAgent,
+      headers,
+    });
   };
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, ctx.background, act) };
   const result = yield* withDeadline(timers, timeoutSeconds * 1000, send());

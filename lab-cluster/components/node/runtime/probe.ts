@@ -21,7 +21,12 @@ interface ProbeTarget {
 
 type HttpAction = Extract<ProbeAction, { kind: 'http' }>;
 
-export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: ProbeAction, ctx: Context): Task<ProbeResult> {
+export function* probeContainer(
+  daemon: Daemon,
+  target: ProbeTarget,
+  action: ProbeAction,
+  ctx: Context,
+): Task<ProbeResult> {
   const { sim } = daemon;
   const { container, ip } = target;
   const { port } = action;
@@ -42,7 +47,9 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   const reachesPod = !isForNode || ip === sim.machine.address;
   if (sockets !== undefined) return answerOfSockets(sockets, host, action);
   if (action.kind === 'tcp')
-    return reachesPod && isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, host, port);
+    return reachesPod && isPortOpen(sim, ip, port)
+      ? { success: true, output: '' }
+      : yield* probeTcp(connect, host, port);
   const isComputed = !container.isProcess && container.definition.server === undefined && container.fault === undefined;
   if (reachesPod && isComputed && acceptsAt(sim.machine, container, port, sim.clock.nowUs)) {
     return computedAnswer(container, ip, action);
@@ -58,15 +65,25 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   return result ?? { success: false, output: `Get "${urlOf(ip, action)}": ${HTTP_TIMED_OUT}` };
 }
 
-/** Simplified: a program of which only the pod's ports are known answers each gRPC probe, because its manifest has the probe. */
+/**
+ * Simplified: a program of which only the pod's ports are known answers each gRPC probe, because its manifest has the
+ * probe.
+ */
 function isUnknownServer({ machine, clock }: Sim, { sandboxId }: ContainerRecord, port: number): boolean {
   return containersOf(containerTable(machine), sandboxId).some(
-    (each) => each.definition.server === undefined && each.definition.ports === undefined && acceptsAt(machine, each, port, clock.nowUs),
+    (each) =>
+      each.definition.server === undefined &&
+      each.definition.ports === undefined &&
+      acceptsAt(machine, each, port, clock.nowUs),
   );
 }
 
 /** For a component whose flags say where it listens. */
-function answerOfSockets(sockets: readonly ComponentSocket[], host: string, action: Exclude<ProbeAction, { kind: 'grpc' }>): ProbeResult {
+function answerOfSockets(
+  sockets: readonly ComponentSocket[],
+  host: string,
+  action: Exclude<ProbeAction, { kind: 'grpc' }>,
+): ProbeResult {
   const address = host === 'localhost' ? '127.0.0.1' : host;
   const socket = sockets.find((each) => each.port === action.port && [address, '0.0.0.0'].includes(each.address));
   const refused = `dial tcp ${address}:${action.port}: connect: connection refused`;
@@ -87,6 +104,7 @@ function computedAnswer({ program }: ContainerRecord, ip: string, action: HttpAc
   const fail = (why: string): ProbeResult => ({ success: false, output: `Get "${urlOf(ip, action)}": ${why}` });
   if (page === undefined) return fail('net/http: HTTP/1.x transport connection broken: malformed HTTP response');
   if (scheme === 'https' && plainPorts.includes(port)) return fail('http: server gave HTTP response to HTTPS client');
-  if (scheme === 'http' && tlsPorts.includes(port)) return { success: false, output: 'HTTP probe failed with statuscode: 400' };
+  if (scheme === 'http' && tlsPorts.includes(port))
+    return { success: false, output: 'HTTP probe failed with statuscode: 400' };
   return { success: true, output: 'HTTP 200' };
 }

@@ -23,7 +23,11 @@ export function setProgramFault(machine: Machine, id: string, fault: ContainerRe
   for (const process of system.program) process.signal(fault === 'hang' ? 'STOP' : 'CONT', true);
 }
 
-export function killProgram({ machine, nowUs }: FaultSite, container: ContainerRecord, reason: 'Error' | 'OOMKilled'): void {
+export function killProgram(
+  { machine, nowUs }: FaultSite,
+  container: ContainerRecord,
+  reason: 'Error' | 'OOMKilled',
+): void {
   const { containers, exits } = containerTable(machine);
   systemsOf(machine).get(container.id)?.signalEntry('KILL');
   containers.set(container.id, { ...container, endsAtUs: nowUs, endsWith: { exitCode: 137, reason, message: '' } });
@@ -31,7 +35,10 @@ export function killProgram({ machine, nowUs }: FaultSite, container: ContainerR
 }
 
 /** Without a limit of its own, a container can use all memory of its machine. */
-export function memoryRoom(machine: Machine, container: ContainerRecord): { readonly usedBytes: number; readonly limitBytes: number } {
+export function memoryRoom(
+  machine: Machine,
+  container: ContainerRecord,
+): { readonly usedBytes: number; readonly limitBytes: number } {
   return (
     systemsOf(machine).get(container.id)?.memory ?? {
       usedBytes: serverMemoryBytes(container),
@@ -46,7 +53,10 @@ export function leak(site: FaultSite, container: ContainerRecord, bytes: number)
   const { usedBytes, limitBytes } = memoryRoom(machine, container);
   recordMemory(runOf(site, container), nowUs, Math.min(limitBytes, usedBytes + bytes));
   if (usedBytes + bytes >= limitBytes) return killProgram(site, container, 'OOMKilled');
-  containerTable(machine).containers.set(container.id, { ...container, leakedBytes: (container.leakedBytes ?? 0) + bytes });
+  containerTable(machine).containers.set(container.id, {
+    ...container,
+    leakedBytes: (container.leakedBytes ?? 0) + bytes,
+  });
   const system = systemsOf(machine).get(container.id);
   if (system !== undefined) system.serverMemoryBytes += bytes;
 }

@@ -43,7 +43,10 @@ export interface Program {
   /** Ports that do not speak TLS, and ports that require it. All others accept both. */
   readonly plainPorts?: readonly number[];
   readonly tlsPorts?: readonly number[];
-  /** The response to `GET /`, with `{pod}`, `{path}` and `{ip}` as placeholders. Absent: the program does not speak HTTP. */
+  /**
+   * The response to `GET /`, with `{pod}`, `{path}` and `{ip}` as placeholders. Absent: the program does not speak
+   * HTTP.
+   */
   readonly page?: string;
   /** The reaction to SIGTERM. Absent: the program ignores it until SIGKILL, as a shell with process id 1 does. */
   readonly onTerm?: {

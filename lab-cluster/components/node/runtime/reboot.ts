@@ -1,4 +1,5 @@
-// What containerd and the kubelet still know about pods after their machine was switched off: their records and files on its disk.
+// What containerd and the kubelet still know about pods after their machine was switched off: their records and files
+// on its disk.
 // Models loadContainer and loadSandbox of containerd's internal/cri/server/restart.go.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -24,7 +25,10 @@ export function recoverContainers(machine: Machine, nowUs: Micros): void {
   const table = containerTable(machine);
   for (const [id, sandbox] of known.sandboxes) table.sandboxes.set(id, { ...sandbox, state: 'notready' });
   for (const [id, container] of known.containers)
-    table.containers.set(id, container.state === 'exited' ? container : { ...container, ...UNKNOWN_END, finishedAtUs: nowUs });
+    table.containers.set(
+      id,
+      container.state === 'exited' ? container : { ...container, ...UNKNOWN_END, finishedAtUs: nowUs },
+    );
   for (const [id, containers] of known.bySandbox) table.bySandbox.set(id, containers);
   for (const [id, log] of known.logs) table.logs.set(id, log);
 }

@@ -4,7 +4,10 @@ import type { Bytes, Program } from '../../../unix/program.ts';
 
 type Programs = ReadonlyMap<Bytes, Program>;
 
-/** busybox before 1.29, which busyboxplus and Google's old registry have, too. Its nslookup also finds names such as `web-0.nginx`. */
+/**
+ * busybox before 1.29, which busyboxplus and Google's old registry have, too. Its nslookup also finds names such as
+ * `web-0.nginx`.
+ */
 const OLD_BUSYBOX = /(?:^|\/)(?:busybox:1\.(?:\d|1\d|2[0-8])(?:[.-]|$)|busyboxplus\b|google[-_]containers\/busybox\b)/;
 
 let ofOldBusybox: Programs | undefined;

@@ -1,9 +1,12 @@
-// The newest lines that containers had logged when their cluster was saved. Only `kubectl logs` and the next save read them, so a state
-// with logs and the same state without them have the same future.
+// The newest lines that containers had logged when their cluster was saved. Only `kubectl logs` and the next save read
+// them, so a state with logs and the same state without them have the same future.
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { LogLine } from './container-log.ts';
 
-/** By the container's id. That follows from its pod, name and restart count, so a container that continues its run has the same one. */
+/**
+ * By the container's id. That follows from its pod, name and restart count, so a container that continues its run has
+ * the same one.
+ */
 function logsOf(machine: Machine): Map<string, readonly LogLine[]> {
   return slot(machine.kernel, 'restored-logs', () => new Map());
 }

@@ -16,7 +16,11 @@ const MAX_SOCKETS = 16;
 const MIN_CHANGE_BYTES = 256 * 1024;
 
 /** The containers of a machine's users have no pod, and no record. */
-export function recordRun({ sim, product }: Daemon, container: ContainerRecord, sandbox: CriSandbox): RunRecord | undefined {
+export function recordRun(
+  { sim, product }: Daemon,
+  container: ContainerRecord,
+  sandbox: CriSandbox,
+): RunRecord | undefined {
   if (sandbox.config.namespace === '') return undefined;
   const atUs = sim.clock.nowUs;
   return recordInPod<RunRecord>(sim, container.podUid, {

@@ -34,7 +34,9 @@ export interface RunRecord {
   probePlan?: ProbePlan;
   /** What a load is assumed to cost, in addition to `cpu`. */
   assumedCpu?: UsageMeter;
-  /** Its programs or probes looked at a file that a user had changed outside the volumes. A restart undoes that change. */
+  /**
+   * Its programs or probes looked at a file that a user had changed outside the volumes. A restart undoes that change.
+   */
   hasSeenUserEdit?: true;
   /** The first few paths that a user's commands have tried to change. */
   userPaths?: { readonly path: string; readonly span: SpanId }[];

@@ -1,4 +1,5 @@
-// The configuration files of a node's container runtime, and what the runtime makes of them and of its flags when it starts.
+// The configuration files of a node's container runtime, and what the runtime makes of them and of its flags when it
+// starts.
 import type { Sim } from '../../../base/sim/sim.ts';
 import { toText } from '../../../unix/bytes.ts';
 import { daemonFailed } from '../decisions.ts';
@@ -52,7 +53,9 @@ const CONTAINERD_INSTALLED = CONTAINERD_DEFAULTS.replace('SystemdCgroup = false'
 export function runtimeFiles({ name, socket, configurationFile }: RuntimeProduct): InstalledFiles {
   return {
     // Simplified: the socket is an empty file, which stays while the runtime is down.
-    ...Object.fromEntries(['', '/var'].map((start) => [start + socket.replace(/^\/var/, ''), { content: '', mode: 0o660 }])),
+    ...Object.fromEntries(
+      ['', '/var'].map((start) => [start + socket.replace(/^\/var/, ''), { content: '', mode: 0o660 }]),
+    ),
     [CRICTL_FILE]: { content: `runtime-endpoint: unix://${socket}\nimage-endpoint: unix://${socket}\n` },
     ...(name === 'containerd'
       ? { [configurationFile]: { content: CONTAINERD_INSTALLED } }
@@ -71,9 +74,12 @@ export function checkRuntimeStart(sim: Sim, { unit, argv, exit }: Launch): boole
       () => `time="${sim.clock.calendar.microTimestamp(atUs)}" level=${level} msg=${JSON.stringify(message)}`,
       service.program,
     );
-  const content = isAsInstalled(sim.machine, configurationFile) ? undefined : readHostFile(sim.machine, configurationFile);
+  const content = isAsInstalled(sim.machine, configurationFile)
+    ? undefined
+    : readHostFile(sim.machine, configurationFile);
   const text = content?.ok === true ? toText(content.value) : undefined;
-  const keys = text === undefined ? new Map<string, string>() : name === 'docker' ? readJson(text) : loadTomlKeys()(text);
+  const keys =
+    text === undefined ? new Map<string, string>() : name === 'docker' ? readJson(text) : loadTomlKeys()(text);
   if (typeof keys === 'string') {
     const error = `failed to load ${name === 'docker' ? 'JSON' : 'TOML'}: ${configurationFile}: ${keys}`;
     printToJournal(sim, unit, () => `${service.program}: ${error}`, service.program);
@@ -84,11 +90,14 @@ export function checkRuntimeStart(sim: Sim, { unit, argv, exit }: Launch): boole
   }
   log('info', `starting ${service.program} ${release}`);
   const ignored = [...argv.slice(1).filter((word) => word.startsWith('-')), ...ignoredKeys(keys)];
-  if (ignored.length > 0) log('warning', `kubelab does not simulate these settings, so they have no effect: ${ignored.join(', ')}`);
+  if (ignored.length > 0)
+    log('warning', `kubelab does not simulate these settings, so they have no effect: ${ignored.join(', ')}`);
   const lacksCri = /["'](?:io\.containerd\.\w+\.v1\.)?cri["']/.test(keys.get('disabled_plugins') ?? '');
   log(
     'info',
-    lacksCri ? 'skip loading plugin "io.containerd.grpc.v1.cri": it is in disabled_plugins' : `${service.program} successfully booted`,
+    lacksCri
+      ? 'skip loading plugin "io.containerd.grpc.v1.cri": it is in disabled_plugins'
+      : `${service.program} successfully booted`,
   );
   return !lacksCri;
 }
@@ -98,7 +107,10 @@ function ignoredKeys(keys: ReadonlyMap<string, string>): readonly string[] {
   if (keys.size === 0) return [];
   const usual = loadTomlKeys()(CONTAINERD_INSTALLED) as ReadonlyMap<string, string>;
   return [...keys]
-    .filter(([key, value]) => usual.get(key) !== value && !/^(?:version|disabled_plugins|runtimes)$|\.runtime_(?:type|path)$/.test(key))
+    .filter(
+      ([key, value]) =>
+        usual.get(key) !== value && !/^(?:version|disabled_plugins|runtimes)$|\.runtime_(?:type|path)$/.test(key),
+    )
     .map(([key]) => key.replace(/^.*\./, ''));
 }
 

@@ -1,9 +1,16 @@
-// The container runtime of one node: answers CRI requests and streams container events. `products/` has what differs between runtimes.
-// Containers are stored in the machine's kernel, so they keep running when the runtime is killed.
+// The container runtime of one node: answers CRI requests and streams container events. `products/` has what differs
+// between runtimes. Containers are stored in the machine's kernel, so they keep running when the runtime is killed.
 import type { Context, Exchange, Sim } from '../../../base/sim/sim.ts';
 import { withResult } from '../../../base/sim/task.ts';
 import { setStartServer } from '../../../unix/sockets/machine-sockets.ts';
-import { scheduleEnd, createContainer, removeContainer, startContainer, stopContainer, updateResources } from './container-service.ts';
+import {
+  scheduleEnd,
+  createContainer,
+  removeContainer,
+  startContainer,
+  stopContainer,
+  updateResources,
+} from './container-service.ts';
 import type { ComponentHost } from './component-types.ts';
 import { type ContainerProcesses, setContainerProcesses } from './container-processes.ts';
 import { openSystem } from './container-systems.ts';
@@ -46,7 +53,13 @@ export interface RuntimeOptions {
   readonly components?: ComponentHost;
 }
 
-const defaultTimes: RuntimeTimes = { sandboxMs: 90, createMs: 20, startMs: 30, resolveMs: 250, bytesPerSecond: 40_000_000 };
+const defaultTimes: RuntimeTimes = {
+  sandboxMs: 90,
+  createMs: 20,
+  startMs: 30,
+  resolveMs: 250,
+  bytesPerSecond: 40_000_000,
+};
 
 export function startRuntime(sim: Sim, options: RuntimeOptions): void {
   recoverContainers(sim.machine, sim.clock.nowUs);
@@ -60,7 +73,8 @@ export function startRuntime(sim: Sim, options: RuntimeOptions): void {
     catalogue: options.catalogue ?? new ImageCatalogue(),
     table: containerTable(sim.machine),
     processes: options.processes ?? {
-      connect: (sandbox, port, client, ctx) => forwardPort(sim, sandbox, port, client, options.watchForward?.(sandbox, port, ctx)),
+      connect: (sandbox, port, client, ctx) =>
+        forwardPort(sim, sandbox, port, client, options.watchForward?.(sandbox, port, ctx)),
       ...unixProcesses(sim, product, (id) => openSystem(daemon, id)),
     },
     network: options.network ?? ((sandbox) => isolatedNetwork(sandbox.ip)),
@@ -97,7 +111,8 @@ function serve(daemon: Daemon, exchange: Exchange): void {
   const { table } = daemon;
   const answer = (value: unknown, cause = ctx): void => exchange.reply({ ok: true, value }, cause);
   const pass = (reply: CriReply<unknown>, cause = ctx): void => exchange.reply(reply, cause);
-  const refuse = (code: CriError['code'], message: string): void => exchange.reply({ ok: false, error: { code, message } }, ctx);
+  const refuse = (code: CriError['code'], message: string): void =>
+    exchange.reply({ ok: false, error: { code, message } }, ctx);
   switch (request.op) {
     case 'Status':
       return answer({ version: versionText(daemon.product) });
@@ -123,7 +138,8 @@ function serve(daemon: Daemon, exchange: Exchange): void {
       return answer(removeImage(daemon, request.image));
     case 'CreateContainer': {
       const sandbox = table.sandboxes.get(request.sandboxId);
-      if (sandbox?.state !== 'ready') return refuse('NotFound', `failed to find sandbox id "${request.sandboxId}": not found`);
+      if (sandbox?.state !== 'ready')
+        return refuse('NotFound', `failed to find sandbox id "${request.sandboxId}": not found`);
       return createContainer(daemon, sandbox, request.config, ctx, pass);
     }
     case 'StartContainer':
@@ -151,6 +167,9 @@ function serve(daemon: Daemon, exchange: Exchange): void {
       daemon.listeners.add(exchange);
       exchange.onClose(() => daemon.listeners.delete(exchange));
       // A kubelet that waited for containerd continues now, so the start of containerd is the cause.
-      return exchange.reply({ ok: true, value: undefined }, { span: daemon.sim.startedBy.span, background: ctx.background });
+      return exchange.reply(
+        { ok: true, value: undefined },
+        { span: daemon.sim.startedBy.span, background: ctx.background },
+      );
   }
 }

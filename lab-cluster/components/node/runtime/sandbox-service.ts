@@ -1,4 +1,5 @@
-// Creates, stops and removes pod sandboxes. A sandbox is a network namespace with an address, which the pod's containers share.
+// Creates, stops and removes pod sandboxes. A sandbox is a network namespace with an address, which the pod's
+// containers share.
 // Models containerd's internal/cri/server sandbox_run.go, sandbox_stop.go and sandbox_remove.go.
 import type { Context } from '../../../base/sim/sim.ts';
 import { ownSubnet, pluginProblem } from '../cni-files.ts';
@@ -20,7 +21,10 @@ export function runSandbox(
   done: (reply: CriReply<CriSandbox>, ctx: Context) => void,
 ): void {
   const { sim, table } = daemon;
-  const span = sim.trace.start('runtime', ctx, { verb: 'sandbox', object: `pods/${config.namespace}/${config.podName}` });
+  const span = sim.trace.start('runtime', ctx, {
+    verb: 'sandbox',
+    object: `pods/${config.namespace}/${config.podName}`,
+  });
   sim.clock.after(aboutUs(sim, daemon.times.sandboxMs), ctx.background, () => {
     const id = hexIdentifier(`sandbox ${config.podUid} ${config.attempt}`);
     if (config.handler !== undefined && !daemon.handlers.has(config.handler)) {
@@ -62,7 +66,9 @@ export function runSandbox(
   });
 }
 
-/** Stops the running containers of a sandbox, then removes its network. Does nothing if the sandbox is already stopped. */
+/**
+ * Stops the running containers of a sandbox, then removes its network. Does nothing if the sandbox is already stopped.
+ */
 export function stopSandbox(daemon: Daemon, sandboxId: string, ctx: Context, done: () => void): void {
   const { table } = daemon;
   const sandbox = table.sandboxes.get(sandboxId);

@@ -6,7 +6,11 @@ import { matchesPath } from './isolation/path-pattern.ts';
 const lab = new PodLab({ seed: 3 });
 const busybox = { image: 'busybox', command: ['sleep', '1d'] };
 const volumes = [{ name: 'host', hostPath: { path: '/' } }];
-lab.startPod('admin', { ...busybox, volumeMounts: [{ name: 'host', mountPath: '/host' }] }, { nodeName: 'node-1', volumes });
+lab.startPod(
+  'admin',
+  { ...busybox, volumeMounts: [{ name: 'host', mountPath: '/host' }] },
+  { nodeName: 'node-1', volumes },
+);
 
 function load(name: string, rules: string, options = ''): string {
   const profile = `#include <tunables/global>\nprofile ${name} flags=(attach_disconnected) {\n  #include <abstractions/base>\n${rules}\n}`;
@@ -14,7 +18,11 @@ function load(name: string, rules: string, options = ''): string {
 }
 
 function runWith(name: string, field: 'appArmorProfile' | 'seccompProfile', nodeName = 'node-1'): void {
-  lab.startPod(name, { ...busybox, securityContext: { [field]: { type: 'Localhost', localhostProfile: name } } }, { nodeName });
+  lab.startPod(
+    name,
+    { ...busybox, securityContext: { [field]: { type: 'Localhost', localhostProfile: name } } },
+    { nodeName },
+  );
 }
 
 function runWithSeccomp(name: string, profile: unknown): void {
@@ -30,13 +38,20 @@ function statesOf(name: string): string {
 
 test('a loaded profile of AppArmor is listed on the node, and keeps root from writing', () => {
   expect(load('deny-write', 'file,\n# No writes.\ndeny /** w,')).toBe('');
-  const shown = lab.shell('admin', 'cd /host/sys; cat module/apparmor/parameters/enabled kernel/security/apparmor/profiles');
-  expect(shown.split('\n')).toEqual(expect.arrayContaining(['Y', 'deny-write (enforce)', 'cri-containerd.apparmor.d (enforce)']));
+  const shown = lab.shell(
+    'admin',
+    'cd /host/sys; cat module/apparmor/parameters/enabled kernel/security/apparmor/profiles',
+  );
+  expect(shown.split('\n')).toEqual(
+    expect.arrayContaining(['Y', 'deny-write (enforce)', 'cri-containerd.apparmor.d (enforce)']),
+  );
   runWith('deny-write', 'appArmorProfile');
   expect(lab.shell('deny-write', 'cat /proc/1/attr/current; touch /tmp/test')).toBe(
     'deny-write (enforce)\ntouch: /tmp/test: Permission denied\n',
   );
-  expect(lab.shell('deny-write', 'mkdir /a; rm /etc/passwd; chmod 0 /etc; mv /etc/group /b').match(/Permission denied/g)).toHaveLength(4);
+  expect(
+    lab.shell('deny-write', 'mkdir /a; rm /etc/passwd; chmod 0 /etc; mv /etc/group /b').match(/Permission denied/g),
+  ).toHaveLength(4);
 });
 
 test('a profile without the rule `file` allows only the writes that it lists, and follows a replacement', () => {
@@ -77,7 +92,14 @@ test('a container does not start if seccomp rejects all system calls, or if the 
 });
 
 test('seccomp rejects the calls that a profile names, and crictl shows the profile', () => {
-  runWithSeccomp('no-mkdir', { defaultAction: 'SCMP_ACT_LOG', syscalls: [{ names: ['mkdir'], action: 'SCMP_ACT_ERRNO' }] });
-  expect(lab.shell('no-mkdir', 'touch /a; chmod 600 /a; mkdir /b')).toBe("mkdir: can't create directory '/b': Operation not permitted\n");
-  expect(lab.shell('admin', 'for id in $(chroot /host crictl ps -q); do chroot /host crictl inspect $id; done')).toContain('SCMP_ACT_LOG');
+  runWithSeccomp('no-mkdir', {
+    defaultAction: 'SCMP_ACT_LOG',
+    syscalls: [{ names: ['mkdir'], action: 'SCMP_ACT_ERRNO' }],
+  });
+  expect(lab.shell('no-mkdir', 'touch /a; chmod 600 /a; mkdir /b')).toBe(
+    "mkdir: can't create directory '/b': Operation not permitted\n",
+  );
+  expect(
+    lab.shell('admin', 'for id in $(chroot /host crictl ps -q); do chroot /host crictl inspect $id; done'),
+  ).toContain('SCMP_ACT_LOG');
 });

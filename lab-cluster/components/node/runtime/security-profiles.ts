@@ -27,15 +27,21 @@ export function lateProfileProblem(daemon: Daemon, { id, config }: ContainerReco
   const seccomp = seccompProfileOf(sim.machine, config.security);
   const call = typeof seccomp === 'object' ? callThatPreventsStart(seccomp) : undefined;
   // Simplified: real runtimes do not name the call.
-  if (call !== undefined) return product.startFailure(id, `the seccomp profile rejects ${call}: operation not permitted`);
+  if (call !== undefined)
+    return product.startFailure(id, `the seccomp profile rejects ${call}: operation not permitted`);
   if (missingAppArmorProfile(daemon, config.security ?? {}) === undefined) return undefined;
   const why = 'apparmor failed to apply profile: write /proc/thread-self/attr/apparmor/exec: no such file or directory';
   return product.startFailure(id, `unable to apply apparmor profile: ${why}`);
 }
 
-function missingAppArmorProfile({ product, sim }: Daemon, { appArmor }: NonNullable<ContainerConfig['security']>): string | undefined {
+function missingAppArmorProfile(
+  { product, sim }: Daemon,
+  { appArmor }: NonNullable<ContainerConfig['security']>,
+): string | undefined {
   if (appArmor?.type !== 'Localhost') return undefined;
-  return appArmor.profile === product.appArmorProfile || loadedProfiles(sim.machine).has(appArmor.profile) ? undefined : appArmor.profile;
+  return appArmor.profile === product.appArmorProfile || loadedProfiles(sim.machine).has(appArmor.profile)
+    ? undefined
+    : appArmor.profile;
 }
 
 /** What the profiles forbid. Undefined for a container without profiles of the node. */

@@ -27,5 +27,8 @@ function usualBytes({ isProcess, argv, definition, config }: ContainerRecord): n
   const isNamed = definition.memoryBytes > 0 && argv[0] === `/${definition.server?.[0]}`;
   if (isProcess && argv[0] !== SERVER_ENTRY && !isNamed) return 0;
   if (definition.memoryBytes > 0) return definition.memoryBytes;
-  return Math.min(UNKNOWN_SERVER_BYTES, Math.round((config.memoryLimitBytes ?? Number.POSITIVE_INFINITY) * LIMIT_SHARE));
+  return Math.min(
+    UNKNOWN_SERVER_BYTES,
+    Math.round((config.memoryLimitBytes ?? Number.POSITIVE_INFINITY) * LIMIT_SHARE),
+  );
 }

@@ -29,7 +29,9 @@ test.each([
   ['told', true],
   ['mistold', false],
 ])('a request to %s gets an answer: %s', (address, isAnswered) => {
-  expect(shell.run(`kubectl exec caller -- curl -s http://${address}/`).stdout.includes('kubelab simulates this image')).toBe(isAnswered);
+  expect(
+    shell.run(`kubectl exec caller -- curl -s http://${address}/`).stdout.includes('kubelab simulates this image'),
+  ).toBe(isAnswered);
 });
 
 test('the Service is only assumed to work', () => {

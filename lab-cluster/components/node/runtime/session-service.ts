@@ -1,5 +1,7 @@
-// Serves exec, attach and port-forward: connects the streams of a client with the processes of a container or the ports of a pod.
-// Models containerd's internal/cri/server/streaming.go, and pkg/cri/streaming of the kubelet for the status of a command.
+// Serves exec, attach and port-forward: connects the streams of a client with the processes of a container or the ports
+// of a pod.
+// Models containerd's internal/cri/server/streaming.go, and pkg/cri/streaming of the kubelet for the status of a
+// command.
 import { namespaceOfPod } from '../../../unix/sockets/pod-addresses.ts';
 import type { SessionStatus } from '../../../api/shared/requests/session.ts';
 import { STDERR, STDIN, STDOUT } from '../../../api/shared/requests/session.ts';
@@ -37,7 +39,10 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
   if (container === undefined || sandbox === undefined) return;
   const { namespace, podName } = sandbox.config;
   const verb = request.op === 'Exec' ? 'exec' : 'attach';
-  const span = sim.trace.start('runtime', exchange.ctx, { verb, object: `pods/${namespace}/${podName}/${container.name}` });
+  const span = sim.trace.start('runtime', exchange.ctx, {
+    verb,
+    object: `pods/${namespace}/${podName}/${container.name}`,
+  });
   exchange.reply({ ok: true, value: undefined } satisfies CriReply<undefined>, span);
 
   const session = new SessionStreams(exchange);
@@ -50,7 +55,9 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
   sim.spawn(
     (function* (): Task<void> {
       const running =
-        request.op === 'Exec' ? processes.exec(container, request.command, streams, span) : processes.attach(container, streams, span);
+        request.op === 'Exec'
+          ? processes.exec(container, request.command, streams, span)
+          : processes.attach(container, streams, span);
       end.settle(yield* running);
     })(),
   );
@@ -69,7 +76,10 @@ function* runCommand(daemon: Daemon, request: CommandRequest, exchange: SessionE
   session.end();
 }
 
-export function standardStreams(session: SessionStreams, { stdin, tty }: Pick<CommandRequest, 'stdin' | 'tty'>): ProcessStreams {
+export function standardStreams(
+  session: SessionStreams,
+  { stdin, tty }: Pick<CommandRequest, 'stdin' | 'tty'>,
+): ProcessStreams {
   const stdout = session.stream(STDOUT);
   return {
     stdin: stdin ? session.stream(STDIN) : undefined,
@@ -107,18 +117,32 @@ function forwardPorts(daemon: Daemon, sandboxId: string, exchange: SessionExchan
   if (sandbox?.state !== 'ready') return refuse(exchange, `sandbox container "${sandboxId}" is not running`);
   exchange.reply({ ok: true, value: undefined } satisfies CriReply<undefined>, exchange.ctx);
   const session = new SessionStreams(exchange, (port, stream) => {
-    if (session.connections > MAX_CONNECTIONS) fail(session, stream, `error forwarding port ${port}: too many connections`);
+    if (session.connections > MAX_CONNECTIONS)
+      fail(session, stream, `error forwarding port ${port}: too many connections`);
     else sim.spawn(connectPort(daemon, sandbox, port, session, stream));
   });
   session.listen();
 }
 
-function* connectPort(daemon: Daemon, sandbox: CriSandbox, port: number, session: SessionStreams, stream: SessionStream): Task<void> {
+function* connectPort(
+  daemon: Daemon,
+  sandbox: CriSandbox,
+  port: number,
+  session: SessionStreams,
+  stream: SessionStream,
+): Task<void> {
   const { sim, processes } = daemon;
   const { namespace, podName } = sandbox.config;
-  const span: Context = sim.trace.start('runtime', session.ctx, { verb: 'connect', object: `pods/${namespace}/${podName}:${port}` });
+  const span: Context = sim.trace.start('runtime', session.ctx, {
+    verb: 'connect',
+    object: `pods/${namespace}/${podName}:${port}`,
+  });
   const isOpen = yield* processes.connect(sandbox, port, stream, span);
-  sim.trace.end(span, { ...connectionEnded({ port, wasOpen: isOpen }), uid: sandbox.config.podUid, code: isOpen ? 0 : 1 });
+  sim.trace.end(span, {
+    ...connectionEnded({ port, wasOpen: isOpen }),
+    uid: sandbox.config.podUid,
+    code: isOpen ? 0 : 1,
+  });
   if (!isOpen) return fail(session, stream, refusedText(sandbox, port));
   session.send({ type: 'end', stream: stream.number });
   session.remove(stream);
@@ -131,7 +155,8 @@ function fail(session: SessionStreams, stream: SessionStream, message: string): 
 
 function refusedText({ id, config }: CriSandbox, port: number): string {
   const namespace = `/var/run/netns/${namespaceOfPod(config.podUid)}`;
-  const refused = (network: string, host: string): string => `dial ${network} ${host}:${port}: connect: connection refused`;
+  const refused = (network: string, host: string): string =>
+    `dial ${network} ${host}:${port}: connect: connection refused`;
   return (
     `error forwarding port ${port} to pod ${id}, uid : failed to execute portforward in network namespace "${namespace}": ` +
     `failed to connect to localhost:${port} inside namespace "${id}", IPv4: ${refused('tcp4', '127.0.0.1')} IPv6 ${refused('tcp6', '[::1]')} `

@@ -9,9 +9,15 @@ const END = { type: 'end', stream: 0 } as const;
 
 story('exec', 'a command gets input or a terminal, and ends with its client or its container', (s) => {
   s.givenPod('p', [shell('sleep 9999')], { terminationGracePeriodSeconds: 2 });
-  s.connect('p', 'exec', { ...OUTPUT, stdin: 'true', command: ['sh', '-c', 'cat; echo failed >&2; exit 3'] })(typed('hello'), END);
+  s.connect('p', 'exec', { ...OUTPUT, stdin: 'true', command: ['sh', '-c', 'cat; echo failed >&2; exit 3'] })(
+    typed('hello'),
+    END,
+  );
   s.connect('p', 'exec', { ...OUTPUT, command: 'missing' });
-  const talk = s.connect('p', 'exec', { ...TERMINAL, command: ['sh', '-c', 'stty size; read line; stty size; sleep 77'] });
+  const talk = s.connect('p', 'exec', {
+    ...TERMINAL,
+    command: ['sh', '-c', 'stty size; read line; stty size; sleep 77'],
+  });
   talk({ type: 'resize', columns: 100, rows: 40 }, typed('hi\r'));
   talk();
   s.connect('p', 'exec', { ...TERMINAL, command: ['sleep', '88'] })(typed('\x03'));
@@ -29,7 +35,8 @@ story('attach', 'a container outlasts an attached client, unless it has stdinOnc
     shell(echo, { name: 'tty', stdin: true, tty: true }),
   ];
   s.givenPod('p', containers, { restartPolicy: 'Never' });
-  for (const container of ['c', 'c', 'once', 'once']) s.connect('p', 'attach', { ...OUTPUT, stdin: 'true', container })(typed('a\n'), END);
+  for (const container of ['c', 'c', 'once', 'once'])
+    s.connect('p', 'attach', { ...OUTPUT, stdin: 'true', container })(typed('a\n'), END);
   s.connect('p', 'attach', { ...TERMINAL, container: 'tty' })(typed('b\r'));
   s.showLog('p', { container: 'c' });
 });

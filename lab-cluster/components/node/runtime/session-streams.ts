@@ -1,4 +1,5 @@
-// The server's end of a session: turns the messages of a client into streams that processes read and write, with flow control.
+// The server's end of a session: turns the messages of a client into streams that processes read and write, with flow
+// control.
 import type { ClientMessage, ServerMessage } from '../../../api/shared/requests/session.ts';
 import { SessionStream } from '../../client/session-stream.ts';
 import type { Context, Exchange } from '../../../base/sim/sim.ts';

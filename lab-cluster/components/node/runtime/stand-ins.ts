@@ -6,7 +6,10 @@ import type { Bytes, Program } from '../../../unix/program.ts';
 const WRAPPERS = ['docker-entrypoint.sh', 'dumb-init', 'tini'];
 
 const reportAbsence: Program = function* (process) {
-  yield* process.notSimulated('it. Use another tool, or skip this step.', `${process.argv[0]}: the image has this command, but `);
+  yield* process.notSimulated(
+    'it. Use another tool, or skip this step.',
+    `${process.argv[0]}: the image has this command, but `,
+  );
   return 1;
 };
 

@@ -8,9 +8,15 @@ const PRIVATE = '123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop:1';
 const PROXY = 'gcr.io/cloud-sql-connectors/cloud-sql-proxy:2.14.1';
 const TASK = { name: 'task', image: 'busybox', command: ['true'] };
 
-const pod = (container: object, spec: object = {}): object => ({ containers: [{ name: 'c', image: SHOP, ...container }], ...spec });
+const pod = (container: object, spec: object = {}): object => ({
+  containers: [{ name: 'c', image: SHOP, ...container }],
+  ...spec,
+});
 const mounting = (mount: object, container: object = {}): object =>
-  pod({ volumeMounts: [{ name: 'v', ...mount }], ...container }, { volumes: [{ name: 'v', secret: { secretName: 'files' } }] });
+  pod(
+    { volumeMounts: [{ name: 'v', ...mount }], ...container },
+    { volumes: [{ name: 'v', secret: { secretName: 'files' } }] },
+  );
 const nesting = (inner: object, container: object = {}): object =>
   pod(
     {
@@ -24,7 +30,12 @@ const nesting = (inner: object, container: object = {}): object =>
   );
 const SHELL = { image: 'busybox', command: ['sleep', '999'] };
 const pullingWith = (name: string, image: string): object => pod({ image }, { imagePullSecrets: [{ name }] });
-const limited = (name: string, memory: string): object => ({ name, image: SHOP, args: [name], resources: { limits: { memory } } });
+const limited = (name: string, memory: string): object => ({
+  name,
+  image: SHOP,
+  args: [name],
+  resources: { limits: { memory } },
+});
 const ending = (...containers: readonly object[]): object => ({ restartPolicy: 'Never', containers });
 
 const PODS: Readonly<Record<string, object>> = {
@@ -51,16 +62,25 @@ const PODS: Readonly<Record<string, object>> = {
   twins: ending(...['a', 'b'].map((name) => ({ name, image: SHOP, ports: [{ containerPort: 8080 }] }))),
   sidecar: ending(TASK, { name: 'proxy', image: PROXY, command: ['/cloud-sql-proxy', '--port=5432', 'a:b:c'] }),
   'native-sidecar': { ...ending(TASK), initContainers: [{ name: 'proxy', image: PROXY, restartPolicy: 'Always' }] },
-  'mesh-init': { ...ending(TASK), initContainers: [{ name: 'init', image: 'istio/proxyv2:1.27.0', args: ['istio-iptables'] }] },
-  loopback: pod({ command: ['gunicorn', '--bind', '127.0.0.1:5000', 'app:app'], readinessProbe: { httpGet: { port: 5000 } } }),
+  'mesh-init': {
+    ...ending(TASK),
+    initContainers: [{ name: 'init', image: 'istio/proxyv2:1.27.0', args: ['istio-iptables'] }],
+  },
+  loopback: pod({
+    command: ['gunicorn', '--bind', '127.0.0.1:5000', 'app:app'],
+    readinessProbe: { httpGet: { port: 5000 } },
+  }),
 };
 
 const items = Object.entries(PODS).map(([name, spec]) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }));
-const runner = new ScriptRunner(bootedCluster(), { files: { 'pods.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) } });
+const runner = new ScriptRunner(bootedCluster(), {
+  files: { 'pods.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) },
+});
 runner.run(`kubectl create secret generic files --from-literal=key=1
   kubectl create secret docker-registry login --docker-username=a --docker-password=b; kubectl apply -f pods.json; sleep 100`);
 
-const stateOf = (name: string): string => runner.run(`kubectl get pod ${name} --no-headers | awk '{print $2, $3}'`).output.trim();
+const stateOf = (name: string): string =>
+  runner.run(`kubectl get pod ${name} --no-headers | awk '{print $2, $3}'`).output.trim();
 
 test.each([
   [
@@ -72,15 +92,31 @@ test.each([
   ['secret-opaque', /^0\/1 (?:ErrImagePull|ImagePullBackOff)$/, 'pull access denied'],
   ['tag-moved', /^0\/1 (?:ErrImagePull|ImagePullBackOff)$/, 'docker.io/bitnami/kubectl:1.32.3: not found'],
   ['image-moved', /^0\/1 (?:ErrImagePull|ImagePullBackOff)$/, 'docker.io/bitnami/kafka:latest: not found'],
-  ['tiny-pod', /^0\/1 ContainerCreating$/, 'unable to start container process: container init was OOM-killed (memory limit too low?)'],
+  [
+    'tiny-pod',
+    /^0\/1 ContainerCreating$/,
+    'unable to start container process: container init was OOM-killed (memory limit too low?)',
+  ],
   ['tiny-container', /^0\/2 StartError$/, 'container init was OOM-killed'],
   ['one-string', /^0\/1 StartError$/, 'exec: "npm run start": executable file not found in $PATH'],
   ['only-flag', /^0\/1 StartError$/, 'exec: "--cpu": executable file not found in $PATH'],
-  ['run-secrets', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'mkdirat /run/secrets/kubernetes.io: read-only file system'],
+  [
+    'run-secrets',
+    /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/,
+    'mkdirat /run/secrets/kubernetes.io: read-only file system',
+  ],
   ['file-over-folder', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc": not a directory'],
   ['nested-file', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc/app/key": not a directory'],
-  ['nested-file-of-server', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc/app/other": not a directory'],
-  ['named-user', /^0\/1 CreateContainerConfigError$/, 'image has non-numeric user (nobody), cannot verify user is non-root'],
+  [
+    'nested-file-of-server',
+    /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/,
+    'to rootfs at "/etc/app/other": not a directory',
+  ],
+  [
+    'named-user',
+    /^0\/1 CreateContainerConfigError$/,
+    'image has non-numeric user (nobody), cannot verify user is non-root',
+  ],
   ['loopback', /^0\/1 Running$/, ':5000: connect: connection refused'],
 ])('the pod %s is %s, and its events say why', (name, state, text) => {
   expect(stateOf(name)).toMatch(state);
@@ -102,7 +138,8 @@ test.each([
 });
 
 test('a server on the loopback address answers only its own pod', () => {
-  const ask = (host: string): string => runner.run(`kubectl exec loopback -- sh -c 'curl -so /dev/null ${host}:5000; echo $?'`).output;
+  const ask = (host: string): string =>
+    runner.run(`kubectl exec loopback -- sh -c 'curl -so /dev/null ${host}:5000; echo $?'`).output;
   expect([ask('127.0.0.1'), ask('$(hostname -i)')]).toEqual(['0\n', '7\n']);
 });
 

@@ -13,7 +13,11 @@ import type { RuntimeProduct, StartFailure } from './products/product.ts';
 /** Simplified: runc needs a few megabytes, depending on its release. Below this limit no release starts. */
 const MIN_MEMORY_BYTES = 1024 * 1024;
 
-export function memoryFailure(product: RuntimeProduct, id: string, limitBytes: number | undefined): StartFailure | undefined {
+export function memoryFailure(
+  product: RuntimeProduct,
+  id: string,
+  limitBytes: number | undefined,
+): StartFailure | undefined {
   if (limitBytes === undefined || limitBytes >= MIN_MEMORY_BYTES) return undefined;
   const failure = product.startFailure(id, 'container init was OOM-killed (memory limit too low?)');
   // The process dies before it can report an error of its own.
@@ -24,23 +28,33 @@ export function memoryFailure(product: RuntimeProduct, id: string, limitBytes: n
 export function startObstacle(daemon: Daemon, container: ContainerRecord): StartFailure | undefined {
   const { product } = daemon;
   const { id, config } = container;
-  const problem = config.mounts.map((mount) => mountProblem(daemon, container, mount)).find((each) => each !== undefined);
-  return memoryFailure(product, id, config.memoryLimitBytes) ?? (problem === undefined ? undefined : product.startFailure(id, problem));
+  const problem = config.mounts
+    .map((mount) => mountProblem(daemon, container, mount))
+    .find((each) => each !== undefined);
+  return (
+    memoryFailure(product, id, config.memoryLimitBytes) ??
+    (problem === undefined ? undefined : product.startFailure(id, problem))
+  );
 }
 
 function mountProblem(daemon: Daemon, container: ContainerRecord, mount: CriMount): string | undefined {
   const fail = (why: string): string => `error mounting a volume to rootfs at "${mount.path}": ${why}`;
   const blocked = blockedFolder(daemon, container, mount);
-  if (blocked !== undefined) return fail(`create mountpoint for ${mount.path} mount: mkdirat ${blocked}: read-only file system`);
+  if (blocked !== undefined)
+    return fail(`create mountpoint for ${mount.path} mount: mkdirat ${blocked}: read-only file system`);
   // A process finds this out when its files are mounted.
   return !container.isProcess && hasOtherType(daemon, container, mount) ? fail('not a directory') : undefined;
 }
 
 /**
- * The folder that runc cannot create, because a read-only volume below /run holds it. The kubelet prepares nested mount points only
- * where the paths are spelt alike. Simplified: /var/run links to /run in every image with a base system.
+ * The folder that runc cannot create, because a read-only volume below /run holds it. The kubelet prepares nested mount
+ * points only where the paths are spelt alike. Simplified: /var/run links to /run in every image with a base system.
  */
-function blockedFolder({ sim }: Daemon, { config, definition, podUid }: ContainerRecord, { path }: CriMount): string | undefined {
+function blockedFolder(
+  { sim }: Daemon,
+  { config, definition, podUid }: ContainerRecord,
+  { path }: CriMount,
+): string | undefined {
   if (!path.startsWith('/var/run/') || definition.contents === 'none') return undefined;
   for (const outer of config.mounts) {
     const folder = `${outer.path.replace(/\/+$/, '')}/`;
@@ -53,7 +67,11 @@ function blockedFolder({ sim }: Daemon, { config, definition, podUid }: Containe
 }
 
 /** Whether the mount puts a file over a folder, or a whole volume over a file. */
-function hasOtherType({ sim }: Daemon, { config, definition, podUid }: ContainerRecord, { volume, path, subPath }: CriMount): boolean {
+function hasOtherType(
+  { sim }: Daemon,
+  { config, definition, podUid }: ContainerRecord,
+  { volume, path, subPath }: CriMount,
+): boolean {
   // The files of an image are built only for the few mounts that can have this mistake.
   if (subPath === undefined && !/\.\w{2,}$/.test(path)) return false;
   const volumeOf = (name: string): PodVolume | undefined => podVolumes(sim.machine).get(`${podUid}/${name}`);
@@ -66,7 +84,10 @@ function hasOtherType({ sim }: Daemon, { config, definition, podUid }: Container
   const above = config.mounts.filter((other) => path.startsWith(`${posix.join(other.path, '.')}/`));
   const outer = above.toSorted((a, b) => a.path.length - b.path.length).at(-1);
   // In such a volume, the kubelet has made a folder for each mount.
-  const isInFilled = outer !== undefined && outer.subPath === undefined && volumeOf(outer.volume) instanceof FilledVolume;
+  const isInFilled =
+    outer !== undefined && outer.subPath === undefined && volumeOf(outer.volume) instanceof FilledVolume;
   const target = isInFilled ? 'folder' : typeAt(imageFiles(definition), path);
-  return subPath === undefined ? target === 'file' : target === 'folder' && typeAt(source.volume, `/${subPath}`) === 'file';
+  return subPath === undefined
+    ? target === 'file'
+    : target === 'folder' && typeAt(source.volume, `/${subPath}`) === 'file';
 }

@@ -9,5 +9,7 @@ export function readTomlKeys(text: string): ReadonlyMap<string, string> | string
 
 function settingsOf(value: TomlValue, path: readonly string[]): readonly (readonly [string, string])[] {
   if (isTomlTable(value)) return Object.entries(value).flatMap(([key, inner]) => settingsOf(inner, [...path, key]));
-  return [[path.join('.'), JSON.stringify(value, (_, inner: unknown) => (typeof inner === 'bigint' ? Number(inner) : inner))]];
+  return [
+    [path.join('.'), JSON.stringify(value, (_, inner: unknown) => (typeof inner === 'bigint' ? Number(inner) : inner))],
+  ];
 }

@@ -17,10 +17,16 @@ type FindSystem = (containerId: string) => ContainerUnix | undefined;
 const GONE: CommandEnd = { exitCode: 137 };
 /** The server of a container has its ports after this time, if it opens any. */
 const OPENS_PORTS_US = 100_000;
-/** How long a command on a terminal waits for the client to send its size. kubectl does so as soon as it is connected. */
+/**
+ * How long a command on a terminal waits for the client to send its size. kubectl does so as soon as it is connected.
+ */
 const SENDS_SIZE_US = 300_000;
 
-export function unixProcesses(sim: Sim, product: RuntimeProduct, find: FindSystem): Pick<ContainerProcesses, 'exec' | 'attach'> {
+export function unixProcesses(
+  sim: Sim,
+  product: RuntimeProduct,
+  find: FindSystem,
+): Pick<ContainerProcesses, 'exec' | 'attach'> {
   return {
     *exec({ id }, command, streams, client) {
       const system = find(id);
@@ -39,11 +45,16 @@ export function unixProcesses(sim: Sim, product: RuntimeProduct, find: FindSyste
 }
 
 /** Waits until a server that was idle has its ports, because the command could be a server that takes them first. */
-export function* whenServing(sim: Sim, { options, end, openedAtUs }: ContainerUnix, { background }: Context): Task<void> {
+export function* whenServing(
+  sim: Sim,
+  { options, end, openedAtUs }: ContainerUnix,
+  { background }: Context,
+): Task<void> {
   const { computed, sandbox } = options;
   const ports = computed?.ports ?? [];
   const isWaiting = (): boolean => !end.settled && !ports.some((port) => isListeningAt(sim.machine, sandbox.ip, port));
-  while (ports.length > 0 && sim.clock.nowUs < openedAtUs + OPENS_PORTS_US && isWaiting()) yield* sleep(sim, 1, background);
+  while (ports.length > 0 && sim.clock.nowUs < openedAtUs + OPENS_PORTS_US && isWaiting())
+    yield* sleep(sim, 1, background);
 }
 
 /** A command that a client runs in a container, or on a node. */
@@ -76,7 +87,11 @@ function* runOnTerminal(sim: Sim, order: Order, streams: ProcessStreams): Task<C
   const terminal = new ClientTerminal(system, output);
   sim.spawn(output.run());
   sim.spawn(typeUntilHangUp(terminal, streams));
-  const end = yield* run(order, new Map([0, 1, 2].map((number) => [number, terminal])), (pid) => (terminal.foreground = pid));
+  const end = yield* run(
+    order,
+    new Map([0, 1, 2].map((number) => [number, terminal])),
+    (pid) => (terminal.foreground = pid),
+  );
   yield* output.finish();
   return end;
 }
@@ -107,7 +122,11 @@ function* run(
   if (!started.ok) {
     const [name = ''] = command;
     const isAbsent = started.error === 'ENOENT' && started.missing === undefined;
-    const note = !isAbsent ? undefined : name.startsWith('/') ? notes?.onPath?.(toBytes(name)) : notes?.onCommand?.(toBytes(name));
+    const note = !isAbsent
+      ? undefined
+      : name.startsWith('/')
+        ? notes?.onPath?.(toBytes(name))
+        : notes?.onCommand?.(toBytes(name));
     const errors = descriptors.get(2);
     if (note !== undefined && errors !== undefined) yield* errors.write(`kubelab: ${note}\n`);
     const startError = product.commandError(name, started.error);

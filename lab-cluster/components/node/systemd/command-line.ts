@@ -1,4 +1,5 @@
-// Turns `ExecStart=`, `Environment=` and environment files into the arguments and environment of a process. Models systemd.exec(5).
+// Turns `ExecStart=`, `Environment=` and environment files into the arguments and environment of a process. Models
+// systemd.exec(5).
 import { remembered } from '../../../base/text/remembered.ts';
 
 export interface CommandLine {
@@ -37,7 +38,11 @@ export function expandCommand(line: string, environment: ReadonlyMap<string, str
       const value = environment.get(word.slice(1)) ?? '';
       return splitWords(value) ?? value.split(/\s+/);
     }
-    return [word.replace(/\$\$|\$\{(\w+)\}/g, (_, name?: string) => (name === undefined ? '$' : (environment.get(name) ?? '')))];
+    return [
+      word.replace(/\$\$|\$\{(\w+)\}/g, (_, name?: string) =>
+        name === undefined ? '$' : (environment.get(name) ?? ''),
+      ),
+    ];
   });
   return { argv: [program, ...expanded], mayFail: prefix.includes('-') };
 }

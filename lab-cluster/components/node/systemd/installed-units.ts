@@ -49,7 +49,9 @@ export function enabledUnit(name: string): InstalledFiles {
   return { [`${ADMIN_UNITS}/multi-user.target.wants/${name}.service`]: { link: `${PACKAGE_UNITS}/${name}.service` } };
 }
 
-export function runtimeUnit({ service: { unit, description, documentation, program, alias } }: RuntimeProduct): InstalledFiles {
+export function runtimeUnit({
+  service: { unit, description, documentation, program, alias },
+}: RuntimeProduct): InstalledFiles {
   const content = `[Unit]
 Description=${description}
 Documentation=${documentation}
@@ -83,10 +85,15 @@ export const systemUnits: InstalledFiles = Object.fromEntries([
 
 /** As `kubeadm init` and `kubeadm join` write it. */
 export function kubeadmFlags({ name, socket }: RuntimeProduct, release: Release): InstalledFiles {
-  const flags = [...(name === 'containerd' ? [] : [`--container-runtime-endpoint=unix://${socket}`]), ...pauseFlags(release)];
+  const flags = [
+    ...(name === 'containerd' ? [] : [`--container-runtime-endpoint=unix://${socket}`]),
+    ...pauseFlags(release),
+  ];
   return { '/var/lib/kubelet/kubeadm-flags.env': { content: `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n` } };
 }
 
 export function pauseFlags(release: Release): readonly string[] {
-  return release.has('NoPauseImageFlag') ? [] : [`--pod-infra-container-image=registry.k8s.io/pause:${release.table.images.pause}`];
+  return release.has('NoPauseImageFlag')
+    ? []
+    : [`--pod-infra-container-image=registry.k8s.io/pause:${release.table.images.pause}`];
 }

@@ -21,7 +21,9 @@ export interface Launch {
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Environment files are read at each start, and override `Environment=`. Returns the error for a file that must exist. */
+/**
+ * Environment files are read at each start, and override `Environment=`. Returns the error for a file that must exist.
+ */
 export function readEnvironment(files: HostReader, { values }: Unit): ReadonlyMap<string, string> | string {
   const environment = new Map([['PATH', PATH], ...(values.get('Environment') ?? []).flatMap(assignmentsOf)]);
   for (const line of values.get('EnvironmentFile') ?? []) {
@@ -33,8 +35,13 @@ export function readEnvironment(files: HostReader, { values }: Unit): ReadonlyMa
 }
 
 /** The simulated program in a command's file. A script has none. */
-export function findProgram(files: HostReader, command: string): { readonly program: string | undefined } | { readonly error: string } {
-  const paths = (command.includes('/') ? [command] : PATH.split(':').map((folder) => `${folder}/${command}`)).map(toBytes);
+export function findProgram(
+  files: HostReader,
+  command: string,
+): { readonly program: string | undefined } | { readonly error: string } {
+  const paths = (command.includes('/') ? [command] : PATH.split(':').map((folder) => `${folder}/${command}`)).map(
+    toBytes,
+  );
   for (const path of paths) {
     const content = files.read(path);
     if (!content.ok && content.error !== 'EISDIR') continue;

@@ -80,19 +80,30 @@ export class Systemd {
     const files = hostReader(this.#machine);
     for (const file of BOOT_TARGETS.flatMap((target) => files.list(`${ADMIN_UNITS}/${target}.wants`))) {
       const name = file.replace(/\.service$/, '');
-      if (this.#daemonOf(name) === undefined && !SYSTEM_SERVICES.has(name)) this.start(name, cause ?? this.sim.startedBy);
+      if (this.#daemonOf(name) === undefined && !SYSTEM_SERVICES.has(name))
+        this.start(name, cause ?? this.sim.startedBy);
     }
   }
 
-  /** The unit as it was loaded. Like systemd, this forgets a unit that is neither enabled nor in use, and reads its files again. */
+  /**
+   * The unit as it was loaded. Like systemd, this forgets a unit that is neither enabled nor in use, and reads its
+   * files again.
+   */
   unit(name: string): Unit {
     const loaded = this.#units.get(name);
-    if (loaded !== undefined && loaded.load !== 'not-found' && (this.#isInUse(name) || this.isEnabled(name))) return loaded;
+    if (loaded !== undefined && loaded.load !== 'not-found' && (this.#isInUse(name) || this.isEnabled(name)))
+      return loaded;
     const unit = readUnit(hostReader(this.#machine), name);
     if (unit.load !== 'not-found' || loaded !== undefined) this.#units.set(name, unit);
     if (unit.problems.join() !== loaded?.problems.join())
       for (const problem of unit.problems)
-        addToJournal(this.#machine, { atUs: this.#kernel.nowUs, unit: name, source: 'systemd[1]', priority: 4, text: () => problem });
+        addToJournal(this.#machine, {
+          atUs: this.#kernel.nowUs,
+          unit: name,
+          source: 'systemd[1]',
+          priority: 4,
+          text: () => problem,
+        });
     return unit;
   }
 
@@ -103,7 +114,9 @@ export class Systemd {
 
   /** Whether the unit's files differ from those that were loaded. */
   needsReload(name: string): boolean {
-    return JSON.stringify(this.unit(name).sources) !== JSON.stringify(readUnit(hostReader(this.#machine), name).sources);
+    return (
+      JSON.stringify(this.unit(name).sources) !== JSON.stringify(readUnit(hostReader(this.#machine), name).sources)
+    );
   }
 
   /** `systemctl daemon-reload` */
@@ -161,7 +174,8 @@ export class Systemd {
     const { setPower, mayStayOff } = this.#options;
     if (how === 'poweroff' && !mayStayOff()) return false;
     this.#kernel.after(SHUTDOWN_US, () => setPower('switchOff', ctx));
-    if (how === 'reboot') this.#kernel.after(REBOOT_US, () => this.#kernel.machines.includes(this.#machine) && setPower('switchOn', ctx));
+    if (how === 'reboot')
+      this.#kernel.after(REBOOT_US, () => this.#kernel.machines.includes(this.#machine) && setPower('switchOn', ctx));
     return true;
   }
 
@@ -174,7 +188,9 @@ export class Systemd {
   /** Whether the unit starts at a boot. */
   isEnabled(name: string): boolean {
     const files = hostReader(this.#machine);
-    return BOOT_TARGETS.some((target) => files.linkTarget(`${ADMIN_UNITS}/${target}.wants/${name}.service`) !== undefined);
+    return BOOT_TARGETS.some(
+      (target) => files.linkTarget(`${ADMIN_UNITS}/${target}.wants/${name}.service`) !== undefined,
+    );
   }
 
   /** Returns the links that it has created, each with its target. */
@@ -197,7 +213,9 @@ export class Systemd {
   disable(name: string): readonly string[] {
     const files = this.#files();
     const folders = hostReader(this.#machine).list(ADMIN_UNITS);
-    const links = folders.filter((folder) => folder.endsWith('.wants')).map((folder) => `${ADMIN_UNITS}/${folder}/${name}.service`);
+    const links = folders
+      .filter((folder) => folder.endsWith('.wants'))
+      .map((folder) => `${ADMIN_UNITS}/${folder}/${name}.service`);
     const removed = links.filter((link) => files.remove(link).ok);
     this.reload();
     return removed;
@@ -212,7 +230,8 @@ export class Systemd {
   #register(daemon: Daemon, cause: Context | undefined): void {
     this.#known.add(daemon);
     const { process: name, unit } = daemon;
-    const isWanted = (): boolean => daemon.waitsAtBoot?.() !== true && this.isEnabled(unit) && this.refusal(unit) === undefined;
+    const isWanted = (): boolean =>
+      daemon.waitsAtBoot?.() !== true && this.isEnabled(unit) && this.refusal(unit) === undefined;
     this.#kernel.start(this.#machine, { name, isWanted, run: (sim) => this.service(unit).start(sim) }, cause);
   }
 

@@ -1,4 +1,5 @@
-// One service of systemd: runs the commands of its unit, records how they end, and starts them again. Models src/core/service.c.
+// One service of systemd: runs the commands of its unit, records how they end, and starts them again. Models
+// src/core/service.c.
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
 import { daemonFailed, type StartProblem } from '../decisions.ts';
 import { hostReader } from '../host-reader.ts';
@@ -57,8 +58,8 @@ export function endText(end: ProcessEnd): string {
 }
 
 /**
- * A daemon's process also lives while the service waits for its restart, without its program. So a fault that kills the process stops
- * the service, as `systemctl stop` does.
+ * A daemon's process also lives while the service waits for its restart, without its program. So a fault that kills the
+ * process stops the service, as `systemctl stop` does.
  */
 export class Service {
   state: ServiceState = 'dead';
@@ -159,14 +160,28 @@ export class Service {
       this.#report(ctx, { at: 'environment', error: environment });
       return this.#finish('resources', ctx);
     }
-    this.#run(unit, [...(unit.values.get('ExecStartPre') ?? []), ...(unit.values.get('ExecStart') ?? [])], environment, ctx);
+    this.#run(
+      unit,
+      [...(unit.values.get('ExecStartPre') ?? []), ...(unit.values.get('ExecStart') ?? [])],
+      environment,
+      ctx,
+    );
   }
 
-  #run(unit: Unit, [line = '', ...later]: readonly string[], environment: ReadonlyMap<string, string>, ctx: Context): void {
+  #run(
+    unit: Unit,
+    [line = '', ...later]: readonly string[],
+    environment: ReadonlyMap<string, string>,
+    ctx: Context,
+  ): void {
     const { name, daemon } = this;
     const sim = this.#sim;
     const { argv, mayFail } = expandCommand(line, environment);
-    const main: NonNullable<Service['main']> = { pid: this.main === undefined && daemon ? daemon.firstPid : nextPid(sim), line, argv };
+    const main: NonNullable<Service['main']> = {
+      pid: this.main === undefined && daemon ? daemon.firstPid : nextPid(sim),
+      line,
+      argv,
+    };
     this.main = main;
     this.#kill = undefined;
     mainPids(sim.machine).set(name, main.pid);
@@ -192,7 +207,10 @@ export class Service {
     this.#host.installCommands();
     const type = valueOf(unit, 'Type') ?? '';
     if (later.length === 0 && /^(?:notify|forking|dbus)$/.test(type))
-      this.#log(WARNING, `${name}.service: kubelab does not simulate Type=${type}, and runs the service as with Type=simple.`);
+      this.#log(
+        WARNING,
+        `${name}.service: kubelab does not simulate Type=${type}, and runs the service as with Type=simple.`,
+      );
     found = findProgram(hostReader(sim.machine), command);
     if ('program' in found) return void (this.#kill = this.#host.runCommand(sim, launch));
     const source = `(${command.replace(/^.*\//, '').slice(-8)})[${main.pid}]`;
@@ -209,7 +227,8 @@ export class Service {
     const remains = isClean && /^(?:yes|true|on|1)$/.test(valueOf(unit, 'RemainAfterExit') ?? '');
     if (!isClean) this.#log(WARNING, `${this.name}.service: Failed with result '${result}'.`);
     else if (!remains) this.#log(INFORMATION, `${this.name}.service: Deactivated successfully.`);
-    if (wasStarting) this.#log(isClean ? INFORMATION : ERROR, `${isClean ? 'Finished' : 'Failed to start'} ${this.#title()}.`);
+    if (wasStarting)
+      this.#log(isClean ? INFORMATION : ERROR, `${isClean ? 'Finished' : 'Failed to start'} ${this.#title()}.`);
     if (remains) return this.#enter('exited');
     if (!restartsAfter(valueOf(unit, 'Restart') ?? 'no', result)) return this.#rest(isClean ? 'dead' : 'failed', ctx);
     this.#enter('auto-restart');
@@ -233,7 +252,8 @@ export class Service {
 
   /** Simplified: only automatic restarts count. */
   #startsTooOften(unit: Unit): boolean {
-    const intervalUs = microsOf(valueOf(unit, 'StartLimitIntervalSec') ?? valueOf(unit, 'StartLimitInterval')) ?? 10_000_000;
+    const intervalUs =
+      microsOf(valueOf(unit, 'StartLimitIntervalSec') ?? valueOf(unit, 'StartLimitInterval')) ?? 10_000_000;
     const burst = Math.min(MAX_BURST, Number(valueOf(unit, 'StartLimitBurst') ?? 5));
     return burst > 0 && this.#startsUs.filter((atUs) => atUs > this.#sim.clock.nowUs - intervalUs).length >= burst;
   }

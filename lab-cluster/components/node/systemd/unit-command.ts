@@ -1,4 +1,5 @@
-// Runs a command of a unit that is no daemon of the simulation, such as a user's script. Its output goes to the journal.
+// Runs a command of a unit that is no daemon of the simulation, such as a user's script. Its output goes to the
+// journal.
 import type { Sim } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { OpenFile } from '../../../unix/open-file.ts';
@@ -11,7 +12,11 @@ const NOT_EXECUTED = 203;
 const MAX_LINE = 48 * 1024;
 
 /** `system` must have no process yet. Returns the function that kills the command with its children. */
-export function runUnitCommand(sim: Sim, system: ContainerSystem, { unit, argv, environment, folder, exit }: Launch): () => void {
+export function runUnitCommand(
+  sim: Sim,
+  system: ContainerSystem,
+  { unit, argv, environment, folder, exit }: Launch,
+): () => void {
   const program = argv[0]?.replace(/^.*\//, '');
   const log = (line: string): void => printToJournal(sim, unit, () => toText(line.slice(0, MAX_LINE)), program);
   let begun = '';

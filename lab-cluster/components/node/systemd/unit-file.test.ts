@@ -26,7 +26,12 @@ test("drop-ins apply in the order of their names, and the administrator's hides 
     [`${OWN}.d/40-d.conf.bak`]: '[Service]\nExecStart=\n',
   });
   const { sources, values, problems } = readUnit(files, 'a');
-  expect(sources.map(({ path }) => path)).toEqual([UNIT, `${OWN}.d/10-a.conf`, `${OWN}.d/20-b.conf`, `${UNIT}.d/30-c.conf`]);
+  expect(sources.map(({ path }) => path)).toEqual([
+    UNIT,
+    `${OWN}.d/10-a.conf`,
+    `${OWN}.d/20-b.conf`,
+    `${UNIT}.d/30-c.conf`,
+  ]);
   expect([Object.fromEntries(values), problems]).toEqual([{ ExecStart: ['/bin/last  --flag'], Restart: ['no'] }, []]);
 });
 
@@ -40,7 +45,11 @@ test.each([
   ['[Service]\nRestartSec=ten', 'loaded', ':2: Failed to parse sec value, ignoring: ten'],
   ['[Service]\nEnvironment=A=1 --v=2', 'loaded', ':2: Invalid environment assignment, ignoring: --v=2'],
   ['[Service]\nEnvironment="A=1', 'loaded', ':2: Invalid syntax, ignoring: "A=1'],
-  ['[Service]\nExecStart=', 'bad-setting', 'a.service: Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.'],
+  [
+    '[Service]\nExecStart=',
+    'bad-setting',
+    'a.service: Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.',
+  ],
   [
     '[Service]\nExecStart=/bin/b',
     'bad-setting',
@@ -53,7 +62,8 @@ test.each([
 });
 
 test('environment files override Environment=, and only one with a dash may be missing', () => {
-  const service = '[Service]\nExecStart=/bin/a\nEnvironmentFile=/a\nEnvironmentFile=-/b\nEnvironment="A=unit" "B=two words"\n';
+  const service =
+    '[Service]\nExecStart=/bin/a\nEnvironmentFile=/a\nEnvironmentFile=-/b\nEnvironment="A=unit" "B=two words"\n';
   const files = readerOf({ [UNIT]: service, '/a': '# C=1\nA="--x --y"\nexport D=1\nE=plain words \n' });
   const expected = { PATH: expect.any(String) as string, A: '--x --y', B: 'two words', E: 'plain words' };
   expect(readEnvironment(files, readUnit(files, 'a'))).toEqual(new Map(Object.entries(expected)));

@@ -29,7 +29,16 @@ export interface Unit {
 const KEYS: Readonly<Record<string, readonly string[]>> = {
   Unit: ['Description', 'Documentation', 'StartLimitIntervalSec', 'StartLimitInterval', 'StartLimitBurst'],
   Service: [
-    ...['Type', 'ExecStart', 'ExecStartPre', 'Environment', 'EnvironmentFile', 'WorkingDirectory', 'Restart', 'RestartSec'],
+    ...[
+      'Type',
+      'ExecStart',
+      'ExecStartPre',
+      'Environment',
+      'EnvironmentFile',
+      'WorkingDirectory',
+      'Restart',
+      'RestartSec',
+    ],
     ...['RemainAfterExit', 'StartLimitInterval', 'StartLimitBurst'],
   ],
   Install: ['WantedBy'],
@@ -43,7 +52,9 @@ const CHOICES: Readonly<Record<string, readonly [what: string, allowed: RegExp]>
 
 /** The name of the unit for which `name` may be an alias. */
 export function unitNamed(files: HostReader, name: string): string {
-  const target = UNIT_FOLDERS.map((folder) => files.linkTarget(`${folder}/${name}.service`)).find((found) => found !== undefined);
+  const target = UNIT_FOLDERS.map((folder) => files.linkTarget(`${folder}/${name}.service`)).find(
+    (found) => found !== undefined,
+  );
   return /([^/]+)\.service$/.exec(target ?? '')?.[1] ?? name;
 }
 
@@ -68,7 +79,8 @@ export function valueOf({ values }: Pick<Unit, 'values'>, key: string): string |
 export function readConfigurationFolders(files: HostReader, folders: readonly string[]): readonly UnitSource[] {
   const paths = new Map<string, string>();
   for (const folder of folders)
-    for (const file of files.list(folder)) if (file.endsWith('.conf') && !paths.has(file)) paths.set(file, `${folder}/${file}`);
+    for (const file of files.list(folder))
+      if (file.endsWith('.conf') && !paths.has(file)) paths.set(file, `${folder}/${file}`);
   return [...paths.keys()].sort().flatMap((file) => {
     const path = paths.get(file) ?? '';
     const content = files.read(path);
@@ -88,7 +100,8 @@ const recentUnits: Unit[] = [];
 const MAX_RECENT = 4;
 
 function parseOnce(name: string, sources: readonly UnitSource[]): Unit {
-  const isSame = ({ path, text }: UnitSource, at: number): boolean => path === sources[at]?.path && text === sources[at].text;
+  const isSame = ({ path, text }: UnitSource, at: number): boolean =>
+    path === sources[at]?.path && text === sources[at].text;
   const known = recentUnits.find((unit) => unit.sources.length === sources.length && unit.sources.every(isSame));
   if (known !== undefined) return known;
   const unit = parseUnit(name, sources);
@@ -108,7 +121,8 @@ function parseUnit(name: string, sources: readonly UnitSource[]): Unit {
         section = line.slice(1, -1);
         isBad ||= !line.endsWith(']');
         if (!line.endsWith(']')) complain(`Invalid section header '${line}'`);
-        else if (!Object.hasOwn(KEYS, section) && !section.startsWith('X-')) complain(`Unknown section '${section}'. Ignoring.`);
+        else if (!Object.hasOwn(KEYS, section) && !section.startsWith('X-'))
+          complain(`Unknown section '${section}'. Ignoring.`);
       } else if (section === undefined) complain('Assignment outside of section. Ignoring.');
       else if (Object.hasOwn(KEYS, section)) {
         const problem = assign(values, section, line);

@@ -14,7 +14,8 @@ export const OTHER_KEYS: Readonly<Record<string, OtherKeys>> = {
       /^(?:Requires(?:MountsFor)?|Requisite|BindsTo|PartOf|Upholds|Conflicts|On(?:Failure|Success)|(?:Condition|Assert)[A-Z]\w+|RefuseManual\w+)$/,
   },
   Service: {
-    harmless: /^(?:Delegate|KillMode|Limit[A-Z]+|TasksMax|OOMScoreAdjust|\w+Accounting|Timeout(?:Start|Stop)?Sec|NotifyAccess|Slice|Nice)$/,
+    harmless:
+      /^(?:Delegate|KillMode|Limit[A-Z]+|TasksMax|OOMScoreAdjust|\w+Accounting|Timeout(?:Start|Stop)?Sec|NotifyAccess|Slice|Nice)$/,
     notSimulated:
       /^(?:User|Group|UMask|PIDFile|Exec(?:StartPost|Stop|StopPost|Reload|Condition)|Standard(?:Input|Output|Error)|Syslog\w+|KillSignal|(?:Protect|Private|Restrict|Memory|CPU|IO)[A-Z]\w+|NoNewPrivileges|\w+(?:Directory|Paths|Capabilities|ExitStatus)|CapabilityBoundingSet|WatchdogSec)$/,
   },

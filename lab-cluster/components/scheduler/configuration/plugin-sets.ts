@@ -1,4 +1,5 @@
-// Decides which plugins a profile has at each point: the default ones, without those that it disables, and with those that it enables.
+// Decides which plugins a profile has at each point: the default ones, without those that it disables, and with those
+// that it enables.
 // Models mergePlugins of pkg/scheduler/apis/config/v1 and NewFramework of pkg/scheduler/framework/runtime.
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { type PluginChoice, type PluginSet, type PluginSets, type Point, POINTS } from './types.ts';
@@ -86,7 +87,9 @@ function problemOf(point: Point, enabled: readonly PluginChoice[], release: Rele
 function withDefaults({ enabled = [], disabled = [] }: PluginSet): readonly PluginChoice[] {
   const off = new Set(disabled.map(({ name }) => name));
   const own = new Map(enabled.map((plugin) => [plugin.name, plugin]));
-  const kept = off.has('*') ? [] : DEFAULTS.filter(({ name }) => !off.has(name)).map((plugin) => own.get(plugin.name) ?? plugin);
+  const kept = off.has('*')
+    ? []
+    : DEFAULTS.filter(({ name }) => !off.has(name)).map((plugin) => own.get(plugin.name) ?? plugin);
   return [...kept, ...enabled.filter((plugin) => !kept.includes(plugin))];
 }
 
@@ -107,7 +110,9 @@ function pluginsAt(
     }
   }
   // Plugins that override a default come first.
-  const overrides = [...own].filter(([name]) => !off.has('*') && !off.has(name) && everywhere.some((plugin) => plugin.name === name));
+  const overrides = [...own].filter(
+    ([name]) => !off.has('*') && !off.has(name) && everywhere.some((plugin) => plugin.name === name),
+  );
   const ordered = new Map([...overrides, ...others, ...own]);
   return new Map([...ordered].map(([name, weight]) => [name, weight === undefined || weight === 0 ? 1 : weight]));
 }

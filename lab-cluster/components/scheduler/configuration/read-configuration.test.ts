@@ -17,20 +17,28 @@ test.each(refused.map(({ it, file, refused: words }) => [it, file, words]))('ref
 });
 
 function settingsOf(rest: string): Settings {
-  const settings = readConfiguration(`apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n${rest}`);
+  const settings = readConfiguration(
+    `apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n${rest}`,
+  );
   invariant(typeof settings !== 'string', () => `refused: ${JSON.stringify(settings)}`);
   return settings;
 }
 
 const weightsOf = (profile: Profile | undefined): object =>
-  Object.fromEntries((profile?.plugins ?? []).filter(({ score }) => score !== undefined).map(({ name, weight }) => [name, weight]));
+  Object.fromEntries(
+    (profile?.plugins ?? []).filter(({ score }) => score !== undefined).map(({ name, weight }) => [name, weight]),
+  );
 const filtersOf = (profile: Profile | undefined): readonly string[] =>
   (profile?.plugins ?? []).filter(({ filter, beforeFilter }) => filter ?? beforeFilter).map(({ name }) => name);
 
 test('without profiles, the scheduler has the default one', () => {
   const { profiles, backOff } = settingsOf('percentageOfNodesToScore: 30\npodMaxBackoffSeconds: 60\n');
   expect(profiles).toHaveLength(1);
-  expect(profiles[0]).toMatchObject({ schedulerName: 'default-scheduler', percentageOfNodesToScore: 30, preempts: true });
+  expect(profiles[0]).toMatchObject({
+    schedulerName: 'default-scheduler',
+    percentageOfNodesToScore: 30,
+    preempts: true,
+  });
   expect(backOff).toEqual({ firstUs: 1_000_000, maxUs: 60_000_000 });
   expect(weightsOf(profiles[0])).toEqual({
     TaintToleration: 3,

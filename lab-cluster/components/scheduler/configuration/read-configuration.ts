@@ -35,15 +35,20 @@ export function readConfiguration(text: string, release = BASE_RELEASE): Setting
     if (crashes(given)) return 'panic: runtime error: invalid memory address or nil pointer dereference';
     const profile = profileOf(given, percentageOfNodesToScore, release);
     const { schedulerName = defaultProfile.schedulerName } = given;
-    if (typeof profile === 'string') return `initializing profiles: creating profile for scheduler name ${schedulerName}: ${profile}`;
+    if (typeof profile === 'string')
+      return `initializing profiles: creating profile for scheduler name ${schedulerName}: ${profile}`;
     profiles.push(profile);
   }
-  return { profiles, backOff: { firstUs: podInitialBackoffSeconds * 1_000_000, maxUs: podMaxBackoffSeconds * 1_000_000 } };
+  return {
+    profiles,
+    backOff: { firstUs: podInitialBackoffSeconds * 1_000_000, maxUs: podMaxBackoffSeconds * 1_000_000 },
+  };
 }
 
 function decode(text: string): SchedulerConfiguration | string {
   const read = readYaml(text);
-  if (!read.ok) return `yaml: ${read.line === undefined || read.line === 0 ? '' : `line ${read.line + 1}: `}${read.problem}`;
+  if (!read.ok)
+    return `yaml: ${read.line === undefined || read.line === 0 ? '' : `line ${read.line + 1}: `}${read.problem}`;
   const value = read.value ?? {};
   if (typeof value !== 'object' || Array.isArray(value)) {
     const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
@@ -74,14 +79,20 @@ function argsProblem({ profiles = [] }: SchedulerConfiguration): string | undefi
       const type = `${name}Args`;
       if (args === undefined || !isStruct(type)) continue;
       const where = `decoding .profiles[${index}].pluginConfig[${place}]:`;
-      const { apiVersion: _, kind = type, ...own } = args as AnyArgs & { readonly apiVersion?: string; readonly kind?: string };
+      const {
+        apiVersion: _,
+        kind = type,
+        ...own
+      } = args as AnyArgs & { readonly apiVersion?: string; readonly kind?: string };
       const group = 'kubescheduler.config.k8s.io';
-      if (kind !== type) return `${where} args for plugin ${name} were not of type ${type}.${group}, got ${kind}.${group}`;
+      if (kind !== type)
+        return `${where} args for plugin ${name} were not of type ${type}.${group}, got ${kind}.${group}`;
       const { unknown, mismatch } = shapeOf(type, own);
       const plugin = `decoding args for plugin ${name}:`;
       if (mismatch !== undefined) return `${where} ${plugin} ${mismatch}`;
       const strict = 'strict decoding error:';
-      if (unknown.length > 0) return `${strict} ${where} ${strict} ${plugin} ${strict} ${unknown.toSorted().map(unknownField).join(', ')}`;
+      if (unknown.length > 0)
+        return `${strict} ${where} ${strict} ${plugin} ${strict} ${unknown.toSorted().map(unknownField).join(', ')}`;
     }
   }
   return undefined;
@@ -94,14 +105,21 @@ function crashes({ pluginConfig = [] }: ProfileConfiguration): boolean {
 }
 
 function profileOf(given: ProfileConfiguration, share: number | undefined, release: Release): Profile | string {
-  const { schedulerName = defaultProfile.schedulerName, plugins = {}, pluginConfig = [], percentageOfNodesToScore = share } = given;
+  const {
+    schedulerName = defaultProfile.schedulerName,
+    plugins = {},
+    pluginConfig = [],
+    percentageOfNodesToScore = share,
+  } = given;
   const argsOf = (plugin: string): PluginConfig['args'] => pluginConfig.find(({ name }) => name === plugin)?.args ?? {};
   const fit = argsOf('NodeResourcesFit');
   const problems = validateFitArgs(fit ?? {});
   if (problems.length > 0) return `initializing plugin "NodeResourcesFit": ${printFieldErrors(problems)}`;
   const chosen = choosePlugins(schedulerName, plugins, release);
   if (typeof chosen === 'string') return chosen;
-  const args = ['InterPodAffinity', 'NodeAffinity', 'NodeResourcesFit', 'PodTopologySpread'].map((name) => [name, argsOf(name)] as const);
+  const args = ['InterPodAffinity', 'NodeAffinity', 'NodeResourcesFit', 'PodTopologySpread'].map(
+    (name) => [name, argsOf(name)] as const,
+  );
   return {
     schedulerName,
     plugins: arrange(createPlugins(Object.fromEntries(args)), chosen),
@@ -120,7 +138,9 @@ function arrange(all: readonly SchedulerPlugin[], chosen: PluginsByPoint): reado
     const plugin = all.find((each) => each.name === name);
     if (plugin === undefined) return [];
     const { filter, beforeFilter, score, beforeScore, normalize, weight: _, ...rest } = plugin;
-    const filtering = filters.includes(name) ? { ...(filter && { filter }), ...(beforeFilter && { beforeFilter }) } : {};
+    const filtering = filters.includes(name)
+      ? { ...(filter && { filter }), ...(beforeFilter && { beforeFilter }) }
+      : {};
     const weight = scores.get(name);
     const scoring =
       weight === undefined || score === undefined

@@ -8,13 +8,14 @@ export interface Shape {
   readonly mismatch?: string;
 }
 
-const PLUGIN_SETS = 'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind multiPoint'.split(
-  ' ',
-);
+const PLUGIN_SETS =
+  'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind multiPoint'.split(
+    ' ',
+  );
 
 /**
- * The fields of each type, as `name type`. Those with an exclamation mark are never absent in Go. Types of pods, such as NodeAffinity, are
- * those of the API.
+ * The fields of each type, as `name type`. Those with an exclamation mark are never absent in Go. Types of pods, such
+ * as NodeAffinity, are those of the API.
  */
 const STRUCTS: Readonly<Record<string, string>> = {
   KubeSchedulerConfiguration:
@@ -23,8 +24,10 @@ const STRUCTS: Readonly<Record<string, string>> = {
     'podMaxBackoffSeconds int64; profiles []KubeSchedulerProfile; extenders []any; delayCacheUntilActive bool',
   LeaderElectionConfiguration:
     'leaderElect bool; leaseDuration string; renewDeadline string; retryPeriod string; resourceLock string; resourceName string; resourceNamespace string',
-  ClientConnectionConfiguration: 'kubeconfig string; acceptContentTypes string; contentType string; qps float32; burst int32',
-  KubeSchedulerProfile: 'schedulerName string; percentageOfNodesToScore int32; plugins Plugins; pluginConfig []PluginConfig',
+  ClientConnectionConfiguration:
+    'kubeconfig string; acceptContentTypes string; contentType string; qps float32; burst int32',
+  KubeSchedulerProfile:
+    'schedulerName string; percentageOfNodesToScore int32; plugins Plugins; pluginConfig []PluginConfig',
   Plugins: PLUGIN_SETS.map((name) => `${name} PluginSet`).join('; '),
   PluginSet: 'enabled []Plugin; disabled []Plugin',
   Plugin: 'name! string; weight int32',

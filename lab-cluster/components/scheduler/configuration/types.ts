@@ -1,4 +1,5 @@
-// The fields of a KubeSchedulerConfiguration that have an effect. Models staging/src/k8s.io/kube-scheduler/config/v1/types.go.
+// The fields of a KubeSchedulerConfiguration that have an effect. Models
+// staging/src/k8s.io/kube-scheduler/config/v1/types.go.
 import type { InterPodAffinityArgs } from '../plugins/inter-pod-affinity.ts';
 import type { NodeAffinityArgs } from '../plugins/node-affinity.ts';
 import type { NodeResourcesFitArgs } from '../plugins/node-resources-fit.ts';

@@ -1,5 +1,12 @@
 // Checks the values of a KubeSchedulerConfiguration. Models pkg/scheduler/apis/config/validation.
-import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from '../../../api/shared/errors/field-errors.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../../../api/shared/errors/field-errors.ts';
 import { qualifiedName } from '../../../api/shared/names/names.ts';
 import type { InterPodAffinityArgs } from '../plugins/inter-pod-affinity.ts';
 import type { NodeAffinityArgs } from '../plugins/node-affinity.ts';
@@ -10,16 +17,23 @@ import type { PluginConfig, ProfileConfiguration, SchedulerConfiguration } from 
 type Errors = FieldError[];
 
 export function validateConfiguration(configuration: SchedulerConfiguration): readonly FieldError[] {
-  const { parallelism = 16, percentageOfNodesToScore, podInitialBackoffSeconds = 1, podMaxBackoffSeconds = 10 } = configuration;
+  const {
+    parallelism = 16,
+    percentageOfNodesToScore,
+    podInitialBackoffSeconds = 1,
+    podMaxBackoffSeconds = 10,
+  } = configuration;
   const errors: Errors = [];
-  if (parallelism <= 0) errors.push(invalid('parallelism', parallelism, 'should be an integer value greater than zero'));
+  if (parallelism <= 0)
+    errors.push(invalid('parallelism', parallelism, 'should be an integer value greater than zero'));
   const profiles = configuration.profiles ?? [];
   const seen = new Set<string>();
   for (const [index, profile] of profiles.entries()) {
     const at = `profiles[${index}]`;
     const { schedulerName = '' } = profile;
     // A single profile has a default name.
-    if (schedulerName === '' && (profiles.length > 1 || profile.schedulerName === '')) errors.push(required(`${at}.schedulerName`));
+    if (schedulerName === '' && (profiles.length > 1 || profile.schedulerName === ''))
+      errors.push(required(`${at}.schedulerName`));
     checkShare(errors, `${at}.percentageOfNodesToScore`, profile.percentageOfNodesToScore);
     checkPluginConfig(errors, at, profile.pluginConfig ?? []);
     // The real message shows the path of the other field, which is an empty object in JSON.
@@ -28,21 +42,31 @@ export function validateConfiguration(configuration: SchedulerConfiguration): re
   }
   checkQueueSort(errors, profiles);
   checkShare(errors, 'percentageOfNodesToScore', percentageOfNodesToScore);
-  if (podInitialBackoffSeconds <= 0) errors.push(invalid('podInitialBackoffSeconds', podInitialBackoffSeconds, 'must be greater than 0'));
+  if (podInitialBackoffSeconds <= 0)
+    errors.push(invalid('podInitialBackoffSeconds', podInitialBackoffSeconds, 'must be greater than 0'));
   if (podMaxBackoffSeconds < podInitialBackoffSeconds)
-    errors.push(invalid('podMaxBackoffSeconds', podMaxBackoffSeconds, 'must be greater than or equal to PodInitialBackoffSeconds'));
+    errors.push(
+      invalid(
+        'podMaxBackoffSeconds',
+        podMaxBackoffSeconds,
+        'must be greater than or equal to PodInitialBackoffSeconds',
+      ),
+    );
   return errors;
 }
 
 function checkShare(errors: Errors, field: string, share: number | undefined): void {
-  if (share !== undefined && (share < 0 || share > 100)) errors.push(invalid(field, share, 'not in valid range [0-100]'));
+  if (share !== undefined && (share < 0 || share > 100))
+    errors.push(invalid(field, share, 'not in valid range [0-100]'));
 }
 
 /** All profiles share one queue. */
 function checkQueueSort(errors: Errors, profiles: readonly ProfileConfiguration[]): void {
   const shown = ({ plugins }: ProfileConfiguration): object => {
     const list = (plugged: readonly { readonly name: string; readonly weight?: number }[] | undefined): unknown =>
-      plugged === undefined || plugged.length === 0 ? null : plugged.map(({ name, weight = 0 }) => ({ Name: name, Weight: weight }));
+      plugged === undefined || plugged.length === 0
+        ? null
+        : plugged.map(({ name, weight = 0 }) => ({ Name: name, Weight: weight }));
     return { Enabled: list(plugins?.queueSort?.enabled), Disabled: list(plugins?.queueSort?.disabled) };
   };
   const [first, ...others] = profiles.map(shown);
@@ -64,32 +88,46 @@ function checkPluginConfig(errors: Errors, at: string, configs: readonly PluginC
   }
 }
 
-function checkAffinityWeight(errors: Errors, at: string, { hardPodAffinityWeight: weight = 1 }: InterPodAffinityArgs): void {
-  if (weight < 0 || weight > 100) errors.push(invalid(`${at}.hardPodAffinityWeight`, weight, 'not in valid range [0, 100]'));
+function checkAffinityWeight(
+  errors: Errors,
+  at: string,
+  { hardPodAffinityWeight: weight = 1 }: InterPodAffinityArgs,
+): void {
+  if (weight < 0 || weight > 100)
+    errors.push(invalid(`${at}.hardPodAffinityWeight`, weight, 'not in valid range [0, 100]'));
 }
 
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'];
 
 function checkAddedAffinity(errors: Errors, at: string, { addedAffinity }: NodeAffinityArgs): void {
-  const { requiredDuringSchedulingIgnoredDuringExecution: needed, preferredDuringSchedulingIgnoredDuringExecution: preferred = [] } =
-    addedAffinity ?? {};
+  const {
+    requiredDuringSchedulingIgnoredDuringExecution: needed,
+    preferredDuringSchedulingIgnoredDuringExecution: preferred = [],
+  } = addedAffinity ?? {};
   const terms = [
     ...(needed?.nodeSelectorTerms ?? []).map(
-      (term, index) => [`${at}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[${index}]`, term] as const,
+      (term, index) =>
+        [`${at}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[${index}]`, term] as const,
     ),
     ...preferred.map(
-      ({ preference }, index) => [`${at}.preferredDuringSchedulingIgnoredDuringExecution[${index}].preference`, preference] as const,
+      ({ preference }, index) =>
+        [`${at}.preferredDuringSchedulingIgnoredDuringExecution[${index}].preference`, preference] as const,
     ),
   ];
   for (const [field, { matchExpressions = [] }] of terms) {
     for (const [index, { operator }] of matchExpressions.entries())
-      if (!OPERATORS.includes(operator)) errors.push(notSupported(`${field}.matchExpressions[${index}].operator`, operator, OPERATORS));
+      if (!OPERATORS.includes(operator))
+        errors.push(notSupported(`${field}.matchExpressions[${index}].operator`, operator, OPERATORS));
   }
 }
 
 const ACTIONS = ['DoNotSchedule', 'ScheduleAnyway'];
 
-function checkConstraints(errors: Errors, at: string, { defaultingType = 'System', defaultConstraints = [] }: PodTopologySpreadArgs): void {
+function checkConstraints(
+  errors: Errors,
+  at: string,
+  { defaultingType = 'System', defaultConstraints = [] }: PodTopologySpreadArgs,
+): void {
   const types = ['System', 'List'];
   if (!types.includes(defaultingType)) errors.push(notSupported(`${at}.defaultingType`, defaultingType, types));
   if (defaultingType === 'System' && defaultConstraints.length > 0)
@@ -99,11 +137,16 @@ function checkConstraints(errors: Errors, at: string, { defaultingType = 'System
     const field = `${at}.defaultConstraints[${index}]`;
     if (!(maxSkew > 0)) errors.push(invalid(`${field}.maxSkew`, maxSkew, 'not in valid range (0, inf)'));
     if (!topologyKey) errors.push(required(`${field}.topologyKey`, 'can not be empty'));
-    else for (const problem of qualifiedName(topologyKey)) errors.push(invalid(`${field}.topologyKey`, topologyKey, problem));
+    else
+      for (const problem of qualifiedName(topologyKey))
+        errors.push(invalid(`${field}.topologyKey`, topologyKey, problem));
     if (!whenUnsatisfiable) errors.push(required(`${field}.whenUnsatisfiable`, 'can not be empty'));
-    else if (!ACTIONS.includes(whenUnsatisfiable)) errors.push(notSupported(`${field}.whenUnsatisfiable`, whenUnsatisfiable, ACTIONS));
+    else if (!ACTIONS.includes(whenUnsatisfiable))
+      errors.push(notSupported(`${field}.whenUnsatisfiable`, whenUnsatisfiable, ACTIONS));
     if (labelSelector !== undefined)
-      errors.push(forbidden(`${field}.labelSelector`, 'constraint must not define a selector, as they deduced for each pod'));
+      errors.push(
+        forbidden(`${field}.labelSelector`, 'constraint must not define a selector, as they deduced for each pod'),
+      );
     const key = `{${topologyKey}, ${whenUnsatisfiable}}`;
     if (seen.has(key)) errors.push(duplicate(field, key));
     seen.add(key);
@@ -139,9 +182,17 @@ export function validateFitArgs({
 function checkCurve(errors: Errors, shape: readonly { readonly utilization: number; readonly score: number }[]): void {
   const at = 'scoringStrategy.shape';
   if (shape.length === 0) errors.push(required(at, 'at least one point must be specified'));
-  const falling = shape.findIndex(({ utilization }, index) => utilization <= (shape[index - 1]?.utilization ?? -Infinity));
+  const falling = shape.findIndex(
+    ({ utilization }, index) => utilization <= (shape[index - 1]?.utilization ?? -Infinity),
+  );
   if (falling > 0)
-    errors.push(invalid(`${at}[${falling}].utilization`, shape[falling]?.utilization, 'values must be sorted in increasing order'));
+    errors.push(
+      invalid(
+        `${at}[${falling}].utilization`,
+        shape[falling]?.utilization,
+        'values must be sorted in increasing order',
+      ),
+    );
   for (const [index, { utilization, score }] of shape.entries()) {
     if (utilization < 0 || utilization > 100)
       errors.push(invalid(`${at}[${index}].utilization`, utilization, 'not in valid range [0, 100]'));

@@ -1,5 +1,6 @@
 // Writes the chosen devices as the allocation of a claim, and reads whether their drivers have made them ready.
-// Models dynamic-resource-allocation/structured/internal/incubating, and isClaimReadyForBinding of the plugin DynamicResources.
+// Models dynamic-resource-allocation/structured/internal/incubating, and isClaimReadyForBinding of the plugin
+// DynamicResources.
 import type { NodeSelector } from '../../../api/core/pod/spec/affinity.ts';
 import { shareOf } from '../../../api/resource/allocation/occupancy.ts';
 import { type Choice, namesRequest, type Stock } from '../../../api/resource/allocation/search.ts';
@@ -28,7 +29,10 @@ export function allocationOf(
   const release = releaseOf(sim);
   const nodeSelector = reachOf(choices, nodeName);
   return {
-    devices: { results: choices.map((choice) => resultOf(sim, choice)), config: configOf(claim, choices, classes, release) },
+    devices: {
+      results: choices.map((choice) => resultOf(sim, choice)),
+      config: configOf(claim, choices, classes, release),
+    },
     ...(nodeSelector && { nodeSelector }),
     ...(release.has('DRADeviceBindingConditions') && { allocationTimestamp: sim.clock.timestamp }),
   };
@@ -43,7 +47,10 @@ function resultOf({ rng }: Sim, { wish, offer }: Choice): AllocatedDevice {
     ...(adminAccess === true && { adminAccess }),
     ...(tolerations && { tolerations }),
     ...(bindingConditions && { bindingConditions, bindingFailureConditions }),
-    ...(allowMultipleAllocations === true && { shareID: rng.uuid(), consumedCapacity: shareOf(offer, wish.request) ?? {} }),
+    ...(allowMultipleAllocations === true && {
+      shareID: rng.uuid(),
+      consumedCapacity: shareOf(offer, wish.request) ?? {},
+    }),
   };
 }
 
@@ -63,7 +70,9 @@ function configOf(
       ...config,
     }));
   });
-  const own = (spec.devices.config ?? []).filter(({ requests }) => wishes.some(({ name }) => namesRequest(requests, name)));
+  const own = (spec.devices.config ?? []).filter(({ requests }) =>
+    wishes.some(({ name }) => namesRequest(requests, name)),
+  );
   return [...ofClasses, ...own.map((config) => ({ source: 'FromClaim', ...config }))];
 }
 
@@ -84,7 +93,9 @@ export function bindingState(claim: ResourceClaim, now: string): boolean | strin
   const { metadata, status } = claim;
   for (const result of allocatedDevices(claim)) {
     const met =
-      status.devices?.find((device) => shareKey(device) === shareKey(result))?.conditions?.filter((one) => one.status === 'True') ?? [];
+      status.devices
+        ?.find((device) => shareKey(device) === shareKey(result))
+        ?.conditions?.filter((one) => one.status === 'True') ?? [];
     const failed = met.find(({ type }) => result.bindingFailureConditions?.includes(type));
     if (failed !== undefined)
       return `device binding failed: claim=${metadata.name}, reason=${failed.reason}, message=${JSON.stringify(failed.message ?? '')}`;

@@ -31,7 +31,10 @@ const CONFLICT_WAIT_MS = 10;
 const POLL_MS = 5000;
 
 /** From now on, the devices count as taken. Undefined if the pod needs none. */
-export function reserveDevices({ sim, devices }: SchedulerState, { filters, chosen }: Decision): DevicePlan | undefined {
+export function reserveDevices(
+  { sim, devices }: SchedulerState,
+  { filters, chosen }: Decision,
+): DevicePlan | undefined {
   const state = deviceStateIn(filters);
   const node = state && nodeNamed(state.input.snapshot, chosen);
   if (state === undefined || node === undefined) return undefined;
@@ -58,12 +61,17 @@ export function* bindDevices(
   const keys: string[] = [];
   for (const { claim, allocation } of claims) {
     const stored = claim === extended?.claim ? yield* createExtended(state, ctx, pod, extended) : claim;
-    const written = typeof stored === 'string' ? stored : yield* writeClaim(state, ctx, pod, { claim: stored, allocation });
+    const written =
+      typeof stored === 'string' ? stored : yield* writeClaim(state, ctx, pod, { claim: stored, allocation });
     if (typeof written === 'string') return written;
     keys.push(keyOf(written));
     state.devices.put(written, ctx);
     // Pods that share the claim have waited for this.
-    if (allocation && state.devices.inFlight.delete(keyOf(claim)) && pod.spec.resourceClaims?.some((entry) => entry.resourceClaimName))
+    if (
+      allocation &&
+      state.devices.inFlight.delete(keyOf(claim)) &&
+      pod.spec.resourceClaims?.some((entry) => entry.resourceClaimName)
+    )
       state.queue.change('devices-changed', ctx);
   }
   return yield* awaitConditions(state, ctx, pod, keys, nodeName);
@@ -80,7 +88,9 @@ function* createExtended(
   if (!created.ok) return `create claim for extended resources ${metadata.namespace}/: ${created.status.message}`;
   const status = { extendedResourceClaimStatus: { resourceClaimName: created.value.metadata.name, requestMappings } };
   const patched = yield* client.patch(ctx, pods, metadata.namespace, metadata.name, { status }, 'strategic', 'status');
-  return patched.ok ? created.value : `update pod ${keyOf({ metadata })} ExtendedResourceClaimStatus: ${patched.status.message}`;
+  return patched.ok
+    ? created.value
+    : `update pod ${keyOf({ metadata })} ExtendedResourceClaimStatus: ${patched.status.message}`;
 }
 
 function* writeClaim(
@@ -95,18 +105,27 @@ function* writeClaim(
   const title = `claim ${keyOf(claim)}`;
   if (allocation === undefined && isReservedFor(claim, pod)) return claim;
   if (deletionTimestamp !== undefined) return `${title} got deleted in the meantime`;
-  if (!allocation === !claim.status.allocation) return `${title} got ${allocation ? 'allocated' : 'deallocated'} elsewhere in the meantime`;
+  if (!allocation === !claim.status.allocation)
+    return `${title} got ${allocation ? 'allocated' : 'deallocated'} elsewhere in the meantime`;
   const isUnprotected = allocation !== undefined && !finalizers.includes(CLAIM_FINALIZER);
   const written = yield* isUnprotected
-    ? client.update(ctx, resourceClaims, { ...claim, metadata: { ...claim.metadata, finalizers: [...finalizers, CLAIM_FINALIZER] } })
-    : client.updateStatus(ctx, resourceClaims, withReservation(allocation ? { ...claim, status: { allocation } } : claim, pod));
+    ? client.update(ctx, resourceClaims, {
+        ...claim,
+        metadata: { ...claim.metadata, finalizers: [...finalizers, CLAIM_FINALIZER] },
+      })
+    : client.updateStatus(
+        ctx,
+        resourceClaims,
+        withReservation(allocation ? { ...claim, status: { allocation } } : claim, pod),
+      );
   if (written.ok && !isUnprotected) return written.value;
   if (written.ok)
     return tries > CONFLICT_TRIES
       ? `add finalizer to ${title}: it was removed again`
       : yield* writeClaim(state, ctx, pod, { claim: written.value, allocation }, tries + 1);
   const added = isUnprotected ? 'finalizer' : `${allocation ? 'allocation and ' : ''}reservation`;
-  if (written.status.reason !== 'Conflict' || tries >= CONFLICT_TRIES) return `add ${added} to ${title}: ${written.status.message}`;
+  if (written.status.reason !== 'Conflict' || tries >= CONFLICT_TRIES)
+    return `add ${added} to ${title}: ${written.status.message}`;
   yield* sleep(sim, CONFLICT_WAIT_MS);
   const fresh = yield* client.get(ctx, resourceClaims, namespace, name);
   return fresh.ok
@@ -122,18 +141,31 @@ function* awaitConditions(
   nodeName: string,
 ): Task<string | undefined> {
   const stateOf = (key: string, claim = devices.get(key)): boolean | string =>
-    claim?.status.allocation ? bindingState(claim, sim.clock.timestamp) : `claim ${key} got deallocated elsewhere in the meantime`;
+    claim?.status.allocation
+      ? bindingState(claim, sim.clock.timestamp)
+      : `claim ${key} got deallocated elsewhere in the meantime`;
   for (let isFirst = true; ; isFirst = false) {
     const open = keys.map((key) => stateOf(key)).find((state) => state !== true);
     if (open !== false) return open;
     const note = `waiting for binding conditions for device on node ${nodeName}`;
-    if (isFirst) recorderOf(pod).event(ctx, pod, { type: 'Normal', reason: 'BindingConditionsPending', action: 'Scheduling', note });
+    if (isFirst)
+      recorderOf(pod).event(ctx, pod, {
+        type: 'Normal',
+        reason: 'BindingConditionsPending',
+        action: 'Scheduling',
+        note,
+      });
     yield* sleep(sim, POLL_MS, true);
   }
 }
 
 /** After a failure. A claim keeps the devices that it has got, for the next attempt. */
-export function* unreserveDevices({ client, devices, queue }: SchedulerState, ctx: Context, pod: Pod, { claims }: DevicePlan): Task<void> {
+export function* unreserveDevices(
+  { client, devices, queue }: SchedulerState,
+  ctx: Context,
+  pod: Pod,
+  { claims }: DevicePlan,
+): Task<void> {
   for (const { claim, allocation } of claims) {
     if (allocation !== undefined && devices.inFlight.delete(keyOf(claim))) queue.change('devices-changed', ctx);
     if (!isReservedFor(devices.get(keyOf(claim)) ?? claim, pod)) continue;

@@ -62,7 +62,11 @@ export class DeviceCache {
       listeners.changed(ctx);
     };
     for (const informer of Object.values(published))
-      informer.handle({ add: republish, update: (_: unknown, old: unknown, ctx: Context) => republish(old, ctx), delete: republish });
+      informer.handle({
+        add: republish,
+        update: (_: unknown, old: unknown, ctx: Context) => republish(old, ctx),
+        delete: republish,
+      });
     claims.handle({
       add: (claim, ctx) => this.put(claim, ctx),
       update: (claim, _, ctx) => this.put(claim, ctx),
@@ -117,7 +121,8 @@ export class DeviceCache {
     if (pod.spec.resourceClaims === undefined && classes.size === 0) return undefined;
     const release = releaseOf(this.#sim);
     const extended = classesByResource(pod, release.has('DRAExtendedResource') ? classes.list() : []);
-    if ((pod.spec.resourceClaims === undefined && extended.size === 0) || !release.has('DynamicResourceAllocation')) return undefined;
+    if ((pod.spec.resourceClaims === undefined && extended.size === 0) || !release.has('DynamicResourceAllocation'))
+      return undefined;
     this.#published ??= {
       classes: new Map([...classes.list()].map((one) => [one.metadata.name, one])),
       supply: new Supply([...slices.list()], [...rules.list()]),
@@ -130,7 +135,10 @@ export class DeviceCache {
       claims: busy === undefined ? claims : `resource claim ${busy} is in the process of being allocated`,
       extended,
       leftover: stored.find((claim) => isExtended(claim) && controllerOf(claim)?.uid === pod.metadata.uid),
-      allClaims: [...stored, ...[...this.inFlight].flatMap(([key, claim]) => (this.get(key)?.status.allocation ? [] : claim))],
+      allClaims: [
+        ...stored,
+        ...[...this.inFlight].flatMap(([key, claim]) => (this.get(key)?.status.allocation ? [] : claim)),
+      ],
       now: this.#sim.clock.timestamp,
     };
   }

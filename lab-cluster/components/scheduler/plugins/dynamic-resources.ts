@@ -1,4 +1,5 @@
-// Rejects nodes that cannot give a pod the devices of its ResourceClaims. Prefers nodes with earlier entries of `firstAvailable`.
+// Rejects nodes that cannot give a pod the devices of its ResourceClaims. Prefers nodes with earlier entries of
+// `firstAvailable`.
 // Models pkg/scheduler/framework/plugins/dynamicresources.
 import { type ExtendedClaim, extendedClaimOf } from '../../../api/resource/allocation/extended-resources.ts';
 import { Occupancy } from '../../../api/resource/allocation/occupancy.ts';
@@ -33,22 +34,30 @@ export const dynamicResources = definePlugin<DeviceState, DeviceState>({
     const { result } = searchOn(state, node);
     if (result.type === 'error') return failure(result.message);
     if (result.type === 'gave-up')
-      return input.release?.has('DeviceTimeoutIsError') === true ? failure(`node ${node.name}: ${GAVE_UP}`) : unfit(GAVE_UP);
+      return input.release?.has('DeviceTimeoutIsError') === true
+        ? failure(`node ${node.name}: ${GAVE_UP}`)
+        : unfit(GAVE_UP);
     if (result.type !== 'found')
       return unfit(result.type === 'none' ? 'cannot allocate all claims' : 'invalid resource pools were encountered');
     const elsewhere = claims.filter(
-      (claim) => !isReachable(claim.status.allocation ?? {}, node) || typeof bindingState(claim, devices.now) === 'string',
+      (claim) =>
+        !isReachable(claim.status.allocation ?? {}, node) || typeof bindingState(claim, devices.now) === 'string',
     );
     for (const claim of elsewhere) unavailable.add(claim);
     return elsewhere.length === 0 ? undefined : unfit('resourceclaim not available on the node');
   },
   beforeScore: (input) =>
-    input.devices !== undefined && input.release?.has('DeviceAlternativesScored') === true ? prepareDevices(input) : SKIP,
+    input.devices !== undefined && input.release?.has('DeviceAlternativesScored') === true
+      ? prepareDevices(input)
+      : SKIP,
   score(state, node) {
     if (!state.claims.some(({ spec }) => spec.devices.requests?.some(({ firstAvailable }) => firstAvailable))) return 0;
     const { result } = searchOn(state, node);
     const wishes = new Set(result.type === 'found' ? result.choices.map(({ wish }) => wish) : []);
-    return [...wishes].reduce((sum, { request, rank }) => (request.name === undefined ? sum : sum + MAX_ALTERNATIVES - rank), 0);
+    return [...wishes].reduce(
+      (sum, { request, rank }) => (request.name === undefined ? sum : sum + MAX_ALTERNATIVES - rank),
+      0,
+    );
   },
   normalize: (scores) => scaleByHighest(scores, 'straight'),
 });
@@ -64,8 +73,20 @@ function prepareDevices(input: CycleInput): Prepared<DeviceState> {
     .flat()
     .find(({ request }) => !classes.has(request.deviceClassName));
   if (classless !== undefined)
-    return { refusal: unfit(`request ${classless.name}: device class ${classless.request.deviceClassName} does not exist`) };
-  return { state: { input, release, devices, claims, classes, occupancy: new Occupancy(devices.allClaims), unavailable: new Set() } };
+    return {
+      refusal: unfit(`request ${classless.name}: device class ${classless.request.deviceClassName} does not exist`),
+    };
+  return {
+    state: {
+      input,
+      release,
+      devices,
+      claims,
+      classes,
+      occupancy: new Occupancy(devices.allClaims),
+      unavailable: new Set(),
+    },
+  };
 }
 
 function isUnallocated({ status }: ResourceClaim): boolean {
@@ -85,12 +106,20 @@ function failure(message: string): Refusal {
 export function searchOn(
   state: DeviceState,
   node: NodeInfo,
-): { readonly result: SearchResult; readonly claims: readonly ResourceClaim[]; readonly extended: ExtendedClaim | undefined } {
+): {
+  readonly result: SearchResult;
+  readonly claims: readonly ResourceClaim[];
+  readonly extended: ExtendedClaim | undefined;
+} {
   const { devices, input } = state;
   const lacking = new Map([...devices.extended].filter(([resource]) => !node.allocatableOthers[resource]));
   const extended = lacking.size === 0 ? undefined : extendedClaimOf(input.pod.pod, lacking);
   const claims = extended === undefined ? state.claims : [...state.claims, extended.claim];
-  return { result: searchDevices(state, claims.filter(isUnallocated), devices.supply.offersFor(node)), claims, extended };
+  return {
+    result: searchDevices(state, claims.filter(isUnallocated), devices.supply.offersFor(node)),
+    claims,
+    extended,
+  };
 }
 
 /** Undefined if the plugin had no part in the decision. */
@@ -98,7 +127,9 @@ export function deviceStateIn(filters: readonly ActiveFilter[]): DeviceState | u
   return filters.find(({ plugin }) => plugin.name === dynamicResources.name)?.state as DeviceState | undefined;
 }
 
-/** If no node fits, a claim that no other pod uses gives up its devices. `words` go into the message. Models PostFilter. */
+/**
+ * If no node fits, a claim that no other pod uses gives up its devices. `words` go into the message. Models PostFilter.
+ */
 export function deviceRemedy(filters: readonly ActiveFilter[]): {
   readonly words: string;
   readonly deallocate?: ResourceClaim;
@@ -111,5 +142,7 @@ export function deviceRemedy(filters: readonly ActiveFilter[]): {
   );
   if (deallocate !== undefined) return { words: 'deallocation of ResourceClaim completed', deallocate };
   const remove = state.devices.leftover;
-  return remove === undefined ? { words: 'still not schedulable' } : { words: 'deletion of ResourceClaim completed', remove };
+  return remove === undefined
+    ? { words: 'still not schedulable' }
+    : { words: 'deletion of ResourceClaim completed', remove };
 }

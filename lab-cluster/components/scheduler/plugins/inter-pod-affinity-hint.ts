@@ -1,5 +1,6 @@
 // Decides whether a change may help a pod that its affinity, or the anti-affinity of other pods, kept from all nodes.
-// Models isSchedulableAfterPodChange and isSchedulableAfterNodeChange of pkg/scheduler/framework/plugins/interpodaffinity.
+// Models isSchedulableAfterPodChange and isSchedulableAfterNodeChange of
+// pkg/scheduler/framework/plugins/interpodaffinity.
 import type { PodAffinityTerm } from '../../../api/core/pod/spec/affinity.ts';
 import { groupOfTerm, isInGroup } from '../../../api/core/pod/placement.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -37,6 +38,9 @@ function matchesAny(owner: Pod, terms: readonly PodAffinityTerm[], other: Pod | 
 function matches({ metadata }: Pod, term: PodAffinityTerm, other: Pod): boolean {
   const { namespace = '', labels = {} } = other.metadata;
   // The labels of namespaces are not known here, so a term that selects by them counts for all.
-  const group = groupOfTerm(term.namespaceSelector === undefined ? term : { ...term, namespaceSelector: {} }, metadata.namespace ?? '');
+  const group = groupOfTerm(
+    term.namespaceSelector === undefined ? term : { ...term, namespaceSelector: {} },
+    metadata.namespace ?? '',
+  );
   return isInGroup(group, { namespace, labels });
 }

@@ -1,5 +1,5 @@
-// Places pods near other pods or away from them, within a topology like a host or a zone. The wishes of pods that already have a node count
-// too. Models pkg/scheduler/framework/plugins/interpodaffinity.
+// Places pods near other pods or away from them, within a topology like a host or a zone. The wishes of pods that
+// already have a node count too. Models pkg/scheduler/framework/plugins/interpodaffinity.
 import type { PodAffinityTerm } from '../../../api/core/pod/spec/affinity.ts';
 import { groupOfTerm } from '../../../api/core/pod/placement.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
@@ -62,7 +62,11 @@ export function createInterPodAffinity(args: InterPodAffinityArgs = {}): Schedul
     mayHelp: mayHelpAffinity,
     beforeFilter(input) {
       const { snapshot, pod, namespaces } = input;
-      const near = termsOf(pod, pod.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution, namespaces);
+      const near = termsOf(
+        pod,
+        pod.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
+        namespaces,
+      );
       const far = termsOf(pod, pod.requiredAntiAffinity, namespaces);
       if (near.length === 0 && far.length === 0 && snapshot.antiAffineCount === 0) return SKIP;
       const matchesAll = (shape: PodShape): boolean => near.every(({ matcher }) => matcher.matches(shape));
@@ -70,7 +74,9 @@ export function createInterPodAffinity(args: InterPodAffinityArgs = {}): Schedul
         state: {
           near,
           far,
-          nearCounts: near.map(({ topologyKey }) => countDomains(snapshot, topologyKey, (node) => countAll(node, matchesAll))),
+          nearCounts: near.map(({ topologyKey }) =>
+            countDomains(snapshot, topologyKey, (node) => countAll(node, matchesAll)),
+          ),
           farCounts: far.map(({ topologyKey, matcher }) => countDomains(snapshot, topologyKey, matcher.countOn)),
           forbidden: forbiddenDomains(input),
           matchesItself: matchesAll(pod.shape),
@@ -80,7 +86,8 @@ export function createInterPodAffinity(args: InterPodAffinityArgs = {}): Schedul
     },
     filter(state, node) {
       if (!isNear(state, node)) return notNear;
-      if (state.far.some(({ topologyKey }, i) => domainCount(node, topologyKey, state.farCounts[i]) > 0)) return tooNear;
+      if (state.far.some(({ topologyKey }, i) => domainCount(node, topologyKey, state.farCounts[i]) > 0))
+        return tooNear;
       return state.forbidden.size > 0 && isForbidden(state.forbidden, node) ? rejectedByPods : undefined;
     },
     explain(state, node, input) {
@@ -94,13 +101,17 @@ export function createInterPodAffinity(args: InterPodAffinityArgs = {}): Schedul
       const isWanted = near.every(({ matcher }) => matcher.matches(placed.shape));
       return {
         ...state,
-        nearCounts: isWanted ? near.map(({ topologyKey }, i) => changed(nearCounts[i], node, topologyKey, change)) : nearCounts,
+        nearCounts: isWanted
+          ? near.map(({ topologyKey }, i) => changed(nearCounts[i], node, topologyKey, change))
+          : nearCounts,
         farCounts: far.map(({ topologyKey, matcher }, i) => {
           const counts = farCounts[i] as Domains;
           return matcher.matches(placed.shape) ? changed(counts, node, topologyKey, change) : counts;
         }),
         forbidden:
-          placed.requiredAntiAffinity.length === 0 ? forbidden : addForbidden(new Map(forbidden), state.input, placed, node, change),
+          placed.requiredAntiAffinity.length === 0
+            ? forbidden
+            : addForbidden(new Map(forbidden), state.input, placed, node, change),
       };
     },
     beforeScore: (input) => {
@@ -146,7 +157,8 @@ function otherConflict({ pod, snapshot, namespaces }: CycleInput, node: NodeInfo
   for (const other of nodesOf(snapshot)) {
     for (const placed of (other.name === node.name ? node : other).antiAffine) {
       const term = placed.requiredAntiAffinity.find(
-        (each) => isSameDomain(node, other, each.topologyKey) && termOf(placed, each, namespaces).matcher.matches(pod.shape),
+        (each) =>
+          isSameDomain(node, other, each.topologyKey) && termOf(placed, each, namespaces).matcher.matches(pod.shape),
       );
       if (term !== undefined) return { type: 'other-anti-affinity', term, blocker: placed.pod };
     }
@@ -157,7 +169,8 @@ function otherConflict({ pod, snapshot, namespaces }: CycleInput, node: NodeInfo
 /** The nodes that share a domain with `node`, which comes first. */
 function* domainAround(node: NodeInfo, topologyKey: string, snapshot: Snapshot): Iterable<NodeInfo> {
   if (node.labels[topologyKey] !== undefined) yield node;
-  for (const other of nodesOf(snapshot)) if (other.name !== node.name && isSameDomain(node, other, topologyKey)) yield other;
+  for (const other of nodesOf(snapshot))
+    if (other.name !== node.name && isSameDomain(node, other, topologyKey)) yield other;
 }
 
 function isSameDomain(one: NodeInfo, other: NodeInfo, topologyKey: string): boolean {
@@ -173,7 +186,8 @@ function isForbidden(forbidden: Domains, node: NodeInfo): boolean {
 function forbiddenDomains(input: CycleInput): Domains {
   const forbidden = new Map<string, number>();
   if (input.snapshot.antiAffineCount === 0) return forbidden;
-  for (const node of nodesOf(input.snapshot)) for (const placed of node.antiAffine) addForbidden(forbidden, input, placed, node, 1);
+  for (const node of nodesOf(input.snapshot))
+    for (const placed of node.antiAffine) addForbidden(forbidden, input, placed, node, 1);
   return forbidden;
 }
 
@@ -230,8 +244,14 @@ function preferencesOf(
 ): readonly (Term & { readonly weight: number })[] {
   if (!pod.hasPreferences) return [];
   const { podAffinity, podAntiAffinity } = pod.pod.spec.affinity ?? {};
-  const weighted = (terms: readonly { readonly weight: number; readonly podAffinityTerm: PodAffinityTerm }[] | undefined, sign: 1 | -1) =>
-    (terms ?? []).map(({ weight, podAffinityTerm }) => ({ ...termOf(pod, podAffinityTerm, namespaces), weight: sign * weight }));
+  const weighted = (
+    terms: readonly { readonly weight: number; readonly podAffinityTerm: PodAffinityTerm }[] | undefined,
+    sign: 1 | -1,
+  ) =>
+    (terms ?? []).map(({ weight, podAffinityTerm }) => ({
+      ...termOf(pod, podAffinityTerm, namespaces),
+      weight: sign * weight,
+    }));
   const required = requiredWeight === 0 ? [] : (podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []);
   return [
     ...required.map((term) => ({ ...termOf(pod, term, namespaces), weight: requiredWeight })),
@@ -240,12 +260,19 @@ function preferencesOf(
   ];
 }
 
-function termsOf(pod: PodInfo, terms: readonly PodAffinityTerm[] | undefined, namespaces: ReadonlyMap<string, Labels>): readonly Term[] {
+function termsOf(
+  pod: PodInfo,
+  terms: readonly PodAffinityTerm[] | undefined,
+  namespaces: ReadonlyMap<string, Labels>,
+): readonly Term[] {
   return terms?.map((term) => termOf(pod, term, namespaces)) ?? [];
 }
 
 function termOf(pod: PodInfo, term: PodAffinityTerm, namespaces: ReadonlyMap<string, Labels>): Term {
-  return { topologyKey: term.topologyKey, matcher: createShapeMatcher(groupOfTerm(term, pod.shape.namespace, namespaces), 'counted') };
+  return {
+    topologyKey: term.topologyKey,
+    matcher: createShapeMatcher(groupOfTerm(term, pod.shape.namespace, namespaces), 'counted'),
+  };
 }
 
 function countAll({ shapes }: NodeInfo, matches: (shape: PodShape) => boolean): number {

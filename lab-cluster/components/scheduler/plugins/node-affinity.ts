@@ -1,4 +1,5 @@
-// Applies nodeSelector and node affinity: required nodes and preferred ones. The configuration can add an affinity for all pods.
+// Applies nodeSelector and node affinity: required nodes and preferred ones. The configuration can add an affinity for
+// all pods.
 // Models pkg/scheduler/framework/plugins/nodeaffinity.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { NodeAffinity, NodeSelector, NodeSelectorTerm } from '../../../api/core/pod/spec/affinity.ts';
@@ -84,7 +85,9 @@ function namedNodes(required: NodeSelector | undefined): ReadonlySet<string> | u
   if (required === undefined || required.nodeSelectorTerms.length === 0) return undefined;
   const names = new Set<string>();
   for (const { matchFields = [] } of required.nodeSelectorTerms) {
-    const lists = matchFields.filter(({ key, operator }) => key === 'metadata.name' && operator === 'In').map(({ values = [] }) => values);
+    const lists = matchFields
+      .filter(({ key, operator }) => key === 'metadata.name' && operator === 'In')
+      .map(({ values = [] }) => values);
     const [first, ...others] = lists;
     if (first === undefined) return undefined;
     for (const name of first) if (others.every((values) => values.includes(name))) names.add(name);

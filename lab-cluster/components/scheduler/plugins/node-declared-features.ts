@@ -13,5 +13,6 @@ export const nodeDeclaredFeatures = definePlugin<readonly string[]>({
     const needed = featuresNeededBy(pod.pod.spec);
     return needed.length === 0 ? SKIP : { state: needed };
   },
-  filter: (needed, { node }) => (needed.every((feature) => node.status.declaredFeatures?.includes(feature)) ? undefined : refusal),
+  filter: (needed, { node }) =>
+    needed.every((feature) => node.status.declaredFeatures?.includes(feature)) ? undefined : refusal,
 });

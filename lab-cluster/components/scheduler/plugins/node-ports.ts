@@ -15,7 +15,8 @@ export const nodePorts = definePlugin<readonly HostPort[]>({
     return freed.length > 0 && hostPortsOf(waiting).some((port) => freed.some((used) => collide(port, used)));
   },
   beforeFilter: ({ pod }) => (pod.hostPorts.length === 0 ? SKIP : { state: pod.hostPorts }),
-  filter: (wanted, node) => (wanted.some((port) => node.hostPorts.some((used) => collide(port, used))) ? refusal : undefined),
+  filter: (wanted, node) =>
+    wanted.some((port) => node.hostPorts.some((used) => collide(port, used))) ? refusal : undefined,
   explain: (wanted, node) =>
     [...podsOf(node)].flatMap(({ pod, hostPorts }) => {
       const taken = wanted.filter((port) => hostPorts.some((used) => collide(port, used)));

@@ -1,4 +1,5 @@
-// Rejects nodes without enough free resources. Prefers those that keep the most free, or the fewest, as the scoring strategy says.
+// Rejects nodes without enough free resources. Prefers those that keep the most free, or the fewest, as the scoring
+// strategy says.
 // Models pkg/scheduler/framework/plugins/noderesources/fit.go.
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -19,7 +20,8 @@ export interface NodeResourcesFitArgs {
 export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): SchedulerPlugin {
   const { ignoredResources = [], ignoredResourceGroups = [] } = args;
   const isIgnored = (name: string): boolean =>
-    ignoredResources.includes(name) || (name.includes('/') && ignoredResourceGroups.includes(name.slice(0, name.indexOf('/'))));
+    ignoredResources.includes(name) ||
+    (name.includes('/') && ignoredResourceGroups.includes(name.slice(0, name.indexOf('/'))));
   return definePlugin<CycleInput, PodInfo>({
     name: 'NodeResourcesFit',
     isLocal: true,
@@ -53,7 +55,11 @@ export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): Schedul
 }
 
 /** All insufficient resources of the node. Undefined if there are none. */
-function refuse({ pod, devices }: CycleInput, node: NodeInfo, isIgnored: (name: string) => boolean): Refusal | undefined {
+function refuse(
+  { pod, devices }: CycleInput,
+  node: NodeInfo,
+  isIgnored: (name: string) => boolean,
+): Refusal | undefined {
   const resources: string[] = [];
   let resolvable = true;
   const check = (name: string, asked: number, allocatable: number, used: number): void => {

@@ -1,4 +1,5 @@
-// Rejects nodes to which a storage driver cannot attach more volumes. Models pkg/scheduler/framework/plugins/nodevolumelimits/csi.go.
+// Rejects nodes to which a storage driver cannot attach more volumes. Models
+// pkg/scheduler/framework/plugins/nodevolumelimits/csi.go.
 import type { DriverUse } from '../claims.ts';
 import { definePlugin, type Refusal, SKIP } from '../framework.ts';
 
@@ -8,10 +9,12 @@ const nothing: ReadonlySet<string> = new Set();
 export const nodeVolumeLimits = definePlugin<readonly DriverUse[]>({
   name: 'NodeVolumeLimits',
   retriedAfter: ['node-added', 'pod-removed', 'claim-changed'],
-  beforeFilter: ({ claims }) => (claims === undefined || claims.drivers.length === 0 ? SKIP : { state: claims.drivers }),
+  beforeFilter: ({ claims }) =>
+    claims === undefined || claims.drivers.length === 0 ? SKIP : { state: claims.drivers },
   filter(drivers, { name }) {
     const missing = drivers.find(({ onlyOn }) => onlyOn?.has(name) === false);
-    if (missing !== undefined) return { reasons: [`${missing.driver} CSI driver is not installed on the node`], resolvable: true };
+    if (missing !== undefined)
+      return { reasons: [`${missing.driver} CSI driver is not installed on the node`], resolvable: true };
     return drivers.some((driver) => isExceeded(driver, name)) ? refusal : undefined;
   },
 });

@@ -1,4 +1,5 @@
-// Spreads related pods over nodes and zones. Constraints of the pod can be required; the default ones are only preferred.
+// Spreads related pods over nodes and zones. Constraints of the pod can be required; the default ones are only
+// preferred.
 // Models pkg/scheduler/framework/plugins/podtopologyspread.
 import type { TopologySpreadConstraint } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
@@ -7,7 +8,14 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
-import { type ChangeDetail, type CycleInput, definePlugin, MAX_SCORE, type SchedulerPlugin, SKIP } from '../framework.ts';
+import {
+  type ChangeDetail,
+  type CycleInput,
+  definePlugin,
+  MAX_SCORE,
+  type SchedulerPlugin,
+  SKIP,
+} from '../framework.ts';
 import { domainOf, HOSTNAME, type NodeInfo, ZONE } from '../node-info.ts';
 import { nodesOf } from '../snapshot.ts';
 import { PlacedCounts } from '../placed-counts.ts';
@@ -18,7 +26,10 @@ const noCounts: ReadonlyMap<string, number> = new Map();
 const IGNORED = -1;
 
 const skewed = { reasons: ["node(s) didn't match pod topology spread constraints"], resolvable: true };
-const unlabelled = { reasons: ["node(s) didn't match pod topology spread constraints (missing required label)"], resolvable: false };
+const unlabelled = {
+  reasons: ["node(s) didn't match pod topology spread constraints (missing required label)"],
+  resolvable: false,
+};
 
 interface Constraint {
   readonly topologyKey: string;
@@ -40,7 +51,10 @@ interface ScoreState {
   readonly constraints: readonly Constraint[];
   readonly counts: readonly ReadonlyMap<string, number>[];
   readonly weights: readonly number[];
-  /** The matching pods of the only constraint over hosts, by node. Undefined if they are counted when each node is scored. */
+  /**
+   * The matching pods of the only constraint over hosts, by node. Undefined if they are counted when each node is
+   * scored.
+   */
   readonly hosts: ReadonlyMap<string, number> | undefined;
   readonly needsAllKeys: boolean;
 }
@@ -51,7 +65,10 @@ export interface PodTopologySpreadArgs {
   readonly defaultingType?: 'System' | 'List';
 }
 
-export function createPodTopologySpread({ defaultConstraints = [], defaultingType }: PodTopologySpreadArgs = {}): SchedulerPlugin {
+export function createPodTopologySpread({
+  defaultConstraints = [],
+  defaultingType,
+}: PodTopologySpreadArgs = {}): SchedulerPlugin {
   const listed = defaultingType === 'List' ? defaultConstraints : undefined;
   return definePlugin<FilterState, ScoreState>({
     name: 'PodTopologySpread',
@@ -77,7 +94,11 @@ export function createPodTopologySpread({ defaultConstraints = [], defaultingTyp
       const violated = violatedConstraint(state, node);
       if (violated === undefined) return [];
       const { topologyKey, maxSkew } = violated;
-      return [domainOf(node, topologyKey) === undefined ? { type: 'spread-label', topologyKey } : { type: 'skew', topologyKey, maxSkew }];
+      return [
+        domainOf(node, topologyKey) === undefined
+          ? { type: 'spread-label', topologyKey }
+          : { type: 'skew', topologyKey, maxSkew },
+      ];
     },
     withPod(state, node, pod, change) {
       const { constraints } = state;
@@ -85,13 +106,16 @@ export function createPodTopologySpread({ defaultConstraints = [], defaultingTyp
       const counts = constraints.map(({ topologyKey, matcher }, i) => {
         const domain = state.counts[i] as ReadonlyMap<string, number>;
         const value = domainOf(node, topologyKey) ?? '';
-        return matcher.matches(pod.shape) && domain.has(value) ? new Map(domain).set(value, (domain.get(value) ?? 0) + change) : domain;
+        return matcher.matches(pod.shape) && domain.has(value)
+          ? new Map(domain).set(value, (domain.get(value) ?? 0) + change)
+          : domain;
       });
       return { constraints, counts, least: leastOf(constraints, counts) };
     },
     beforeScore(input, feasible, placed) {
       const hasOwn = (input.pod.pod.spec.topologySpreadConstraints?.length ?? 0) > 0;
-      const constraints = hasOwn || listed !== undefined ? constraintsFor(input, 'ScheduleAnyway', listed) : systemDefaults(input);
+      const constraints =
+        hasOwn || listed !== undefined ? constraintsFor(input, 'ScheduleAnyway', listed) : systemDefaults(input);
       if (constraints.length === 0) return SKIP;
       return { state: prepareScore(input, feasible, constraints, { own: hasOwn || listed !== undefined, placed }) };
     },
@@ -139,7 +163,9 @@ function maySpread(waiting: Pod, { node, pod }: ChangeDetail): boolean {
     if ((pod.after ?? pod.before)?.metadata.namespace !== waiting.metadata.namespace) return false;
     const matches = (each: Pod | undefined, selector: LabelSelector | undefined): boolean =>
       each !== undefined && matchesSelector(selector, each.metadata.labels);
-    return constraints.some(({ labelSelector }) => matches(pod.before, labelSelector) !== matches(pod.after, labelSelector));
+    return constraints.some(
+      ({ labelSelector }) => matches(pod.before, labelSelector) !== matches(pod.after, labelSelector),
+    );
   }
   const valuesOf = (each: KubeNode | undefined): string | undefined => {
     const values = constraints.map(({ topologyKey }) => each?.metadata.labels?.[topologyKey]);
@@ -174,7 +200,9 @@ function prepareScore(
   const compared = own ? feasible.filter((node) => hasAllKeys(node, constraints)) : feasible;
   // For hosts, pods are counted when each node is scored.
   const counts = constraints.map((constraint) =>
-    constraint.topologyKey === HOSTNAME ? noCounts : countForScore(input, compared, constraint, own ? constraints : placed),
+    constraint.topologyKey === HOSTNAME
+      ? noCounts
+      : countForScore(input, compared, constraint, own ? constraints : placed),
   );
   const weights = constraints.map(({ topologyKey }, i) =>
     Math.log((topologyKey === HOSTNAME ? compared.length : (counts[i]?.size ?? 0)) + 2),
@@ -222,7 +250,12 @@ function countForScore(
 }
 
 /** Adds a node's matching pods to its domains. */
-function countNode(input: CycleInput, constraints: readonly Constraint[], node: NodeInfo, counts: readonly Map<string, number>[]): void {
+function countNode(
+  input: CycleInput,
+  constraints: readonly Constraint[],
+  node: NodeInfo,
+  counts: readonly Map<string, number>[],
+): void {
   for (const [i, constraint] of constraints.entries()) {
     const value = domainOf(node, constraint.topologyKey);
     const domain = counts[i] as Map<string, number>;
@@ -234,11 +267,16 @@ function countNode(input: CycleInput, constraints: readonly Constraint[], node: 
 function isIncluded({ pod }: CycleInput, { source }: Constraint, node: NodeInfo): boolean {
   if (source?.nodeAffinityPolicy !== 'Ignore' && !mayRunOn(pod.pod.spec, node)) return false;
   if (source?.nodeTaintsPolicy !== 'Honor') return true;
-  return node.taints.every((taint) => taint.effect === 'PreferNoSchedule' || toleratesAny(pod.pod.spec.tolerations ?? [], taint));
+  return node.taints.every(
+    (taint) => taint.effect === 'PreferNoSchedule' || toleratesAny(pod.pod.spec.tolerations ?? [], taint),
+  );
 }
 
 /** For each constraint, the number of pods in the emptiest domain. 0 if there are fewer domains than required. */
-function leastOf(constraints: readonly Constraint[], counts: readonly ReadonlyMap<string, number>[]): readonly number[] {
+function leastOf(
+  constraints: readonly Constraint[],
+  counts: readonly ReadonlyMap<string, number>[],
+): readonly number[] {
   return constraints.map(({ minDomains }, i) => {
     const domain = counts[i] as ReadonlyMap<string, number>;
     if (domain.size === 0 || domain.size < minDomains) return 0;
@@ -252,7 +290,10 @@ function hasAllKeys(node: NodeInfo, constraints: readonly Constraint[]): boolean
   return constraints.every(({ topologyKey }) => domainOf(node, topologyKey) !== undefined);
 }
 
-/** The pod's own constraints. If it has none, those of the configuration, which apply to the pods of the same Services and owner. */
+/**
+ * The pod's own constraints. If it has none, those of the configuration, which apply to the pods of the same Services
+ * and owner.
+ */
 function constraintsFor(
   input: CycleInput,
   when: TopologySpreadConstraint['whenUnsatisfiable'],
@@ -261,7 +302,8 @@ function constraintsFor(
   const { pod } = input.pod;
   const own = pod.spec.topologySpreadConstraints ?? [];
   const { siblings } = input;
-  const constraints = own.length > 0 ? own : siblings === undefined ? [] : listed.map((each) => ({ ...each, labelSelector: siblings }));
+  const constraints =
+    own.length > 0 ? own : siblings === undefined ? [] : listed.map((each) => ({ ...each, labelSelector: siblings }));
   return constraints
     .filter((constraint) => constraint.whenUnsatisfiable === when)
     .map((source) => {
@@ -290,7 +332,10 @@ function constraintOf(
   return { topologyKey, maxSkew, minDomains: source?.minDomains ?? 1, matcher, selfMatch, source };
 }
 
-function withLabelKeys({ labelSelector, matchLabelKeys = [] }: TopologySpreadConstraint, labels: Readonly<Record<string, string>>) {
+function withLabelKeys(
+  { labelSelector, matchLabelKeys = [] }: TopologySpreadConstraint,
+  labels: Readonly<Record<string, string>>,
+) {
   if (labelSelector === undefined || matchLabelKeys.length === 0) return labelSelector;
   const added = matchLabelKeys.flatMap((key) =>
     labels[key] === undefined ? [] : [{ key, operator: 'In' as const, values: [labels[key]] }],

@@ -1,5 +1,7 @@
-// Scores a node by the share of its resources that would be in use: the less the better, the more the better, or by a curve.
-// Models least_allocated.go, most_allocated.go and requested_to_capacity_ratio.go of pkg/scheduler/framework/plugins/noderesources.
+// Scores a node by the share of its resources that would be in use: the less the better, the more the better, or by a
+// curve.
+// Models least_allocated.go, most_allocated.go and requested_to_capacity_ratio.go of
+// pkg/scheduler/framework/plugins/noderesources.
 import { MAX_SCORE } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
@@ -26,7 +28,10 @@ export function createResourceScorer(strategy: ScoringStrategy = {}): (pod: PodI
   const rate = rateOf(strategy);
   if (strategy.resources === undefined && strategy.type !== 'RequestedToCapacityRatio')
     return (pod, node) => scoreCpuAndMemory(rate, pod, node);
-  const resources = (strategy.resources ?? [{ name: 'cpu' }, { name: 'memory' }]).map(({ name, weight = 1 }) => ({ name, weight }));
+  const resources = (strategy.resources ?? [{ name: 'cpu' }, { name: 'memory' }]).map(({ name, weight = 1 }) => ({
+    name,
+    weight,
+  }));
   const isRatio = strategy.type === 'RequestedToCapacityRatio';
   return (pod, node) => {
     let sum = 0;
@@ -51,13 +56,20 @@ function scoreCpuAndMemory(rate: Rate, pod: PodInfo, node: NodeInfo): number {
   const count = (allocatableMilliCpu > 0 ? 1 : 0) + (allocatableMemoryBytes > 0 ? 1 : 0);
   if (count === 0) return 0;
   const cpu = allocatableMilliCpu === 0 ? 0 : rate(node.scoredMilliCpu + pod.scoredMilliCpu, allocatableMilliCpu);
-  const memory = allocatableMemoryBytes === 0 ? 0 : rate(node.scoredMemoryBytes + pod.scoredMemoryBytes, allocatableMemoryBytes);
+  const memory =
+    allocatableMemoryBytes === 0 ? 0 : rate(node.scoredMemoryBytes + pod.scoredMemoryBytes, allocatableMemoryBytes);
   return Math.floor((cpu + memory) / count);
 }
 
-function useOf(name: string, pod: PodInfo, node: NodeInfo): { readonly requested: number; readonly allocatable: number } {
-  if (name === 'cpu') return { requested: node.scoredMilliCpu + pod.scoredMilliCpu, allocatable: node.allocatableMilliCpu };
-  if (name === 'memory') return { requested: node.scoredMemoryBytes + pod.scoredMemoryBytes, allocatable: node.allocatableMemoryBytes };
+function useOf(
+  name: string,
+  pod: PodInfo,
+  node: NodeInfo,
+): { readonly requested: number; readonly allocatable: number } {
+  if (name === 'cpu')
+    return { requested: node.scoredMilliCpu + pod.scoredMilliCpu, allocatable: node.allocatableMilliCpu };
+  if (name === 'memory')
+    return { requested: node.scoredMemoryBytes + pod.scoredMemoryBytes, allocatable: node.allocatableMemoryBytes };
   const asked = pod.others?.[name] ?? 0;
   // An extended resource counts only for pods that request it.
   if (asked === 0 && name.includes('/')) return { requested: 0, allocatable: 0 };
@@ -67,17 +79,21 @@ function useOf(name: string, pod: PodInfo, node: NodeInfo): { readonly requested
 function rateOf({ type = 'LeastAllocated', requestedToCapacityRatio }: ScoringStrategy): Rate {
   switch (type) {
     case 'LeastAllocated':
-      return (requested, allocatable) => (requested > allocatable ? 0 : Math.floor(((allocatable - requested) * MAX_SCORE) / allocatable));
+      return (requested, allocatable) =>
+        requested > allocatable ? 0 : Math.floor(((allocatable - requested) * MAX_SCORE) / allocatable);
     case 'MostAllocated':
       return (requested, allocatable) => Math.floor((Math.min(requested, allocatable) * MAX_SCORE) / allocatable);
     case 'RequestedToCapacityRatio': {
       const shape = requestedToCapacityRatio?.shape ?? [];
-      return (requested, allocatable) => valueOn(shape, requested > allocatable ? 100 : Math.floor((requested * 100) / allocatable));
+      return (requested, allocatable) =>
+        valueOn(shape, requested > allocatable ? 100 : Math.floor((requested * 100) / allocatable));
     }
   }
 }
 
-/** The score at a utilization, on the straight line between the two nearest points. Models BuildBrokenLinearFunction. */
+/**
+ * The score at a utilization, on the straight line between the two nearest points. Models BuildBrokenLinearFunction.
+ */
 function valueOn(shape: readonly ShapePoint[], utilization: number): number {
   for (const [i, point] of shape.entries()) {
     if (utilization > point.utilization) continue;

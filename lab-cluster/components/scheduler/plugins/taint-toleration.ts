@@ -1,4 +1,5 @@
-// Rejects nodes with taints that the pod does not tolerate. Prefers nodes without such taints of the effect PreferNoSchedule.
+// Rejects nodes with taints that the pod does not tolerate. Prefers nodes without such taints of the effect
+// PreferNoSchedule.
 // Models pkg/scheduler/framework/plugins/tainttoleration.
 import type { Taint } from '../../../api/core/node/types.ts';
 import type { Toleration } from '../../../api/core/pod/spec/pod-spec.ts';
@@ -21,13 +22,18 @@ export const taintToleration = definePlugin<readonly Toleration[], readonly Tole
   },
   beforeFilter: ({ pod }) => ({ state: pod.pod.spec.tolerations ?? none }),
   filter: (tolerations, node) =>
-    node.taints.length > 0 && node.taints.some((taint) => isRequired(taint) && !toleratesAny(tolerations, taint)) ? refusal : undefined,
+    node.taints.length > 0 && node.taints.some((taint) => isRequired(taint) && !toleratesAny(tolerations, taint))
+      ? refusal
+      : undefined,
   explain: (tolerations, { taints }) =>
-    taints.filter((taint) => isRequired(taint) && !toleratesAny(tolerations, taint)).map((taint) => ({ type: 'taint', taint })),
+    taints
+      .filter((taint) => isRequired(taint) && !toleratesAny(tolerations, taint))
+      .map((taint) => ({ type: 'taint', taint })),
   beforeScore: ({ pod }) => ({ state: pod.pod.spec.tolerations ?? none }),
   score(tolerations, node) {
     if (node.taints.length === 0) return 0;
-    return node.taints.filter((taint) => taint.effect === 'PreferNoSchedule' && !toleratesAny(tolerations, taint)).length;
+    return node.taints.filter((taint) => taint.effect === 'PreferNoSchedule' && !toleratesAny(tolerations, taint))
+      .length;
   },
   normalize: (scores) => scaleByHighest(scores, 'reverse'),
 });

@@ -12,7 +12,9 @@ export const volumeBinding = definePlugin<PodClaims, PodClaims>({
   beforeFilter({ claims }) {
     if (claims === undefined) return SKIP;
     const { problem, cause } = claims;
-    return problem === undefined ? { state: claims } : { refusal: { reasons: [problem], cause, resolvable: false, epilogue: 'not found' } };
+    return problem === undefined
+      ? { state: claims }
+      : { refusal: { reasons: [problem], cause, resolvable: false, epilogue: 'not found' } };
   },
   filter(claims, { name, labels }) {
     const plan = planVolumes(claims, { name, labels });
@@ -25,11 +27,15 @@ export const volumeBinding = definePlugin<PodClaims, PodClaims>({
   },
   beforeScore: ({ claims, release }) =>
     claims?.delayed[0] !== undefined && release?.has('StorageCapacityScoring') === true ? { state: claims } : SKIP,
-  // Prefers the volumes with the most room to spare. Simplified: all classes count together, and CSIStorageCapacity is ignored.
+  // Prefers the volumes with the most room to spare. Simplified: all classes count together, and CSIStorageCapacity is
+  // ignored.
   score(claims, node) {
     const plan = planVolumes(claims, node);
     const bindings = 'bindings' in plan ? plan.bindings : [];
-    const wanted = bindings.reduce((sum, { claim }) => sum + wholeValue(claim.spec.resources?.requests?.['storage']), 0);
+    const wanted = bindings.reduce(
+      (sum, { claim }) => sum + wholeValue(claim.spec.resources?.requests?.['storage']),
+      0,
+    );
     const offered = bindings.reduce((sum, { volume }) => sum + wholeValue(volume.spec.capacity?.['storage']), 0);
     return offered === 0 ? 0 : MAX_SCORE - Math.floor((MAX_SCORE * wanted) / offered);
   },

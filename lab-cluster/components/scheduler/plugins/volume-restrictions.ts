@@ -1,11 +1,14 @@
 // Rejects all nodes while another pod uses a claim that only one pod may use.
-// Models pkg/scheduler/framework/plugins/volumerestrictions. Simplified: no rules for volumes of removed in-tree drivers.
+// Models pkg/scheduler/framework/plugins/volumerestrictions. Simplified: no rules for volumes of removed in-tree
+// drivers.
 import { definePlugin, type Refusal, SKIP } from '../framework.ts';
 import { podsOf } from '../node-info.ts';
 import { nodesOf } from '../snapshot.ts';
 
 const refusal: Refusal = {
-  reasons: ['node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'],
+  reasons: [
+    'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
+  ],
   resolvable: true,
 };
 

@@ -1,4 +1,5 @@
-// Rejects nodes outside the zone or region in a label of a bound volume. Models pkg/scheduler/framework/plugins/volumezone.
+// Rejects nodes outside the zone or region in a label of a bound volume. Models
+// pkg/scheduler/framework/plugins/volumezone.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { definePlugin, type Refusal, SKIP } from '../framework.ts';
 

@@ -21,7 +21,9 @@ export interface LoopRun {
 
 export const SCHEDULER = 'kube-scheduler';
 const MANAGER = 'kube-controller-manager';
-const WORKLOAD_CONTROLLERS = ['deployment', 'replicaset', 'statefulset', 'daemon-set', 'job'].map((name) => `${name}-controller`);
+const WORKLOAD_CONTROLLERS = ['deployment', 'replicaset', 'statefulset', 'daemon-set', 'job'].map(
+  (name) => `${name}-controller`,
+);
 
 export function programOf(process: string): string {
   return process.split('/', 1)[0] ?? '';
@@ -32,11 +34,15 @@ export function chooseRun(source: LoopSource, { kind, name, follows }: BoxAddres
   const all = source.queues.filter(({ process }) => (programOf(process) === SCHEDULER) === (kind === 'scheduler'));
   const isComponent = kind === 'controller' && all.some(({ component }) => component === name);
   const program = programOf(name) || (kind === 'scheduler' ? SCHEDULER : MANAGER);
-  const named = all.filter(({ component, process }) => (isComponent ? component === name : programOf(process) === program));
+  const named = all.filter(({ component, process }) =>
+    isComponent ? component === name : programOf(process) === program,
+  );
   const component = kind === 'scheduler' ? SCHEDULER : isComponent ? name : busiest(named, follows, atUs);
   const queues = named.filter((queue) => kind === 'scheduler' || queue.component === component);
   const instance = !isComponent && name.includes('/') ? name : undefined;
-  const alive = queues.filter(({ process, createdUs }) => createdUs <= atUs && endOfRun(source, process, createdUs) > atUs);
+  const alive = queues.filter(
+    ({ process, createdUs }) => createdUs <= atUs && endOfRun(source, process, createdUs) > atUs,
+  );
   const worked = queues
     .filter(({ workingUs = Infinity }) => workingUs <= atUs)
     .sort((one, other) => (one.workingUs ?? 0) - (other.workingUs ?? 0));
@@ -80,7 +86,9 @@ function busiest(queues: readonly QueueRecords[], follows: string | undefined, a
     usual.flatMap((queue) => queue.turns()),
     atUs,
   );
-  const having = (test: (turn: Turn) => boolean): QueueRecords | undefined => queues.find((queue) => queue.turns().some(test));
+  const having = (test: (turn: Turn) => boolean): QueueRecords | undefined =>
+    queues.find((queue) => queue.turns().some(test));
   const followed = follows === undefined ? undefined : having(({ object }) => object === follows);
-  return (followed ?? having((turn) => isFailure(waitAt(turn, atUs))) ?? having((turn) => turn === newest) ?? usual[0])?.component;
+  return (followed ?? having((turn) => isFailure(waitAt(turn, atUs))) ?? having((turn) => turn === newest) ?? usual[0])
+    ?.component;
 }

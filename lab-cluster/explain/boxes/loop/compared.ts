@@ -1,4 +1,5 @@
-// The numbers that a controller compared, from its typed decision. Decisions without numbers show their own words instead.
+// The numbers that a controller compared, from its typed decision. Decisions without numbers show their own words
+// instead.
 import type { Decision, DecisionType } from '../../../base/sim/decision.ts';
 import type { Tally } from '../../../pictures/inside/loop/loop-types.ts';
 import { cronJobSynced } from '../../../components/controllers/cron-job/cron-job-decisions.ts';
@@ -23,7 +24,10 @@ interface Compared {
   readonly question?: string;
 }
 
-function reader<Facts>(type: DecisionType<Facts>, read: (facts: Facts) => Compared): (decision: Partial<Decision>) => Compared | undefined {
+function reader<Facts>(
+  type: DecisionType<Facts>,
+  read: (facts: Facts) => Compared,
+): (decision: Partial<Decision>) => Compared | undefined {
   return (decision) => {
     const facts = type.factsOf(decision);
     return facts === undefined ? undefined : read(facts);
@@ -43,18 +47,31 @@ const READERS = [
       : { read, tally: { want: wanted, have: pods } };
   }),
   reader(deploymentSynced, ({ wanted, newPods, oldPods, available, setCount, current, acts }) => {
-    const read = { replicas: wanted, ...(oldPods > 0 ? { 'old pods': oldPods } : { ReplicaSets: setCount }), available };
+    const read = {
+      replicas: wanted,
+      ...(oldPods > 0 ? { 'old pods': oldPods } : { ReplicaSets: setCount }),
+      available,
+    };
     // The new pods may be complete when a pass removes old ones.
     const removesOld = acts.some(
-      (act) => act.type === 'scale' && act.to < act.from && act.set.uid !== current && act.rule !== 'replicas' && act.rule !== 'proportion',
+      (act) =>
+        act.type === 'scale' &&
+        act.to < act.from &&
+        act.set.uid !== current &&
+        act.rule !== 'replicas' &&
+        act.rule !== 'proportion',
     );
     return removesOld || (oldPods > 0 && newPods === wanted)
       ? { read, tally: { want: 0, have: oldPods }, question: 'old pods' }
       : { read, tally: { want: wanted, have: newPods }, question: 'pods of this template' };
   }),
   reader(daemonSetSynced, ({ nodes, suitable, acts }) => {
-    const tried = (type: string): number => acts.reduce((sum, act) => sum + (act.type === type && 'pods' in act ? act.pods.tried : 0), 0);
-    return { read: { nodes, suitable }, found: { 'pods wanted': suitable, 'to create': tried('create'), 'to delete': tried('delete') } };
+    const tried = (type: string): number =>
+      acts.reduce((sum, act) => sum + (act.type === type && 'pods' in act ? act.pods.tried : 0), 0);
+    return {
+      read: { nodes, suitable },
+      found: { 'pods wanted': suitable, 'to create': tried('create'), 'to delete': tried('delete') },
+    };
   }),
   reader(jobSynced, ({ active, succeeded, failed, completions = 1 }) => ({
     read: { 'active pods': active, succeeded, failed },
@@ -79,9 +96,13 @@ const READERS = [
   reader(rulesAggregated, ({ had, has }) => ({ read: { rules: had }, found: { 'rules wanted': has, present: had } })),
   reader(quotaCounted, ({ used, hard }) => ({
     read: used,
-    found: Object.fromEntries(Object.entries(hard).map(([resource, limit]) => [resource, `${used[resource] ?? 0} of ${limit}`])),
+    found: Object.fromEntries(
+      Object.entries(hard).map(([resource, limit]) => [resource, `${used[resource] ?? 0} of ${limit}`]),
+    ),
   })),
-  reader(namespaceKept, ({ remaining }) => ({ read: Object.fromEntries(remaining.map(({ resource, count }) => [resource, count])) })),
+  reader(namespaceKept, ({ remaining }) => ({
+    read: Object.fromEntries(remaining.map(({ resource, count }) => [resource, count])),
+  })),
 ];
 
 export function comparedBy(decision: Partial<Decision>): Compared | undefined {

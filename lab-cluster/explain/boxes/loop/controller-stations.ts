@@ -40,7 +40,8 @@ function numberRows(numbers: Numbers): readonly StationRow[] {
 function staleRows({ write, cached, stored }: NonNullable<Pass['conflict']>): readonly StationRow[] {
   const revision = (number: number): readonly string[] => [`rev. ${number}`];
   const onServer = stored > 0 ? [{ words: 'stored', value: { words: revision(stored) } }] : [];
-  if (cached === undefined) return [{ words: nameOf(write.object), value: { words: 'stale', tone: 'warn' } }, ...onServer];
+  if (cached === undefined)
+    return [{ words: nameOf(write.object), value: { words: 'stale', tone: 'warn' } }, ...onServer];
   return [
     { words: 'its copy', value: { words: revision(cached), tone: 'warn' } },
     ...onServer,
@@ -51,5 +52,6 @@ function staleRows({ write, cached, stored }: NonNullable<Pass['conflict']>): re
 function lookOf({ source, object = '' }: Story): Look | undefined {
   const found = source.object(object);
   const name = found && (controllerOf(found)?.name ?? found.metadata.name);
-  return source.picture().loops.find((loop) => loop.name === name && loop.namespace === found?.metadata.namespace)?.look;
+  return source.picture().loops.find((loop) => loop.name === name && loop.namespace === found?.metadata.namespace)
+    ?.look;
 }

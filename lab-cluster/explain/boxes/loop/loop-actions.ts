@@ -1,4 +1,5 @@
-// What a learner can do to a loop: provoke a merge, a conflict or a back-off, and end a wait. Each is an ordinary action.
+// What a learner can do to a loop: provoke a merge, a conflict or a back-off, and end a wait. Each is an ordinary
+// action.
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { pathOf } from '../../../api/kind.ts';
@@ -53,7 +54,8 @@ export function provokingActions(story: Story): readonly CardAction[] {
   if (other === undefined) return [...deletion, merge, pauseAction(story)];
   // A small card has room for only the first, so each result leads to the next action.
   if (story.topic === 'merged') return [other, merge, ...deletion];
-  const hasAnsweredPod = story.shown !== undefined && hasChanged(story.shown) && story.event?.object.startsWith('pods/') === true;
+  const hasAnsweredPod =
+    story.shown !== undefined && hasChanged(story.shown) && story.event?.object.startsWith('pods/') === true;
   return hasAnsweredPod ? [merge, ...deletion, other] : [...deletion, merge, other];
 }
 
@@ -63,9 +65,12 @@ function deletingActions({ source }: Story, followed: KubeObject): readonly Card
   // After a rollout, the last change is that of the old ReplicaSet, which has no pods left.
   const deployment = followed.kind === 'ReplicaSet' ? controllerOf(followed)?.uid : undefined;
   const sets =
-    deployment === undefined ? [] : source.list<ReplicaSet>('replicasets').filter((set) => controllerOf(set)?.uid === deployment);
+    deployment === undefined
+      ? []
+      : source.list<ReplicaSet>('replicasets').filter((set) => controllerOf(set)?.uid === deployment);
   const owner = sets.find(({ spec }) => spec.replicas !== 0) ?? followed;
-  const isOwn = (pod: Pod) => controllerOf(pod)?.uid === owner.metadata.uid && pod.metadata.deletionTimestamp === undefined;
+  const isOwn = (pod: Pod) =>
+    controllerOf(pod)?.uid === owner.metadata.uid && pod.metadata.deletionTimestamp === undefined;
   const pod = source.list<Pod>('pods').findLast((each) => isOwn(each) && !isPodTerminal(each));
   return pod === undefined ? [] : [{ ...deleteAction({ pod, owner }), label: 'Delete a pod' }];
 }
@@ -76,11 +81,19 @@ function quotaAction(story: Story, found: KubeObject): CardAction | undefined {
   const { namespace } = found.metadata;
   const owner = controllerOf(found);
   const scaled = owner?.kind === 'Deployment' ? `deployments/${namespace}/${owner.name}` : (story.object ?? '');
-  const replicas = source.object<KubeObject & { readonly spec?: { readonly replicas?: number } }>(scaled)?.spec?.replicas;
+  const replicas = source.object<KubeObject & { readonly spec?: { readonly replicas?: number } }>(scaled)?.spec
+    ?.replicas;
   const path = pathTo(story, scaled);
   if (replicas === undefined || path === undefined || namespace === 'kube-system') return undefined;
-  const pods = source.list<Pod>('pods').filter((pod) => pod.metadata.namespace === namespace && !isPodTerminal(pod)).length;
-  const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: QUOTA }, spec: { hard: { pods: String(pods) } } };
+  const pods = source
+    .list<Pod>('pods')
+    .filter((pod) => pod.metadata.namespace === namespace && !isPodTerminal(pod)).length;
+  const quota = {
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: QUOTA },
+    spec: { hard: { pods: String(pods) } },
+  };
   return {
     label: 'Scale past a quota',
     effect: `Creates the ResourceQuota ${QUOTA}, and scales ${parseObject(scaled, source.catalog).name} from ${replicas} to ${replicas + 1}. Both changes stay until you undo them.`,
@@ -100,7 +113,9 @@ export function waitingActions({ source, wait, shown }: Story): readonly CardAct
   const object = `resourcequotas/${namespace}/${name}`;
   if (source.object(object) === undefined) return skip;
   const lift: CardAction =
-    name === QUOTA ? liftingAction(namespace) : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
+    name === QUOTA
+      ? liftingAction(namespace)
+      : { label: 'Raise the quota', edit: { object, path: ['spec', 'hard', objection.resource] } };
   return [lift, ...skip];
 }
 

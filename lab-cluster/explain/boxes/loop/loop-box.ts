@@ -1,4 +1,5 @@
-// Reads the inside of a controller or of the scheduler. All of them have the same stations, because they share the informer and the queue's records.
+// Reads the inside of a controller or of the scheduler. All of them have the same stations, because they share the
+// informer and the queue's records.
 import type { BoxAddress, BoxLink } from '../../../pictures/inside/box-types.ts';
 import type { LoopBox } from '../../../pictures/inside/loop/loop-types.ts';
 import { distinct, nameOf } from '../../request-flow/wording.ts';
@@ -60,7 +61,9 @@ function shortTitle(component: string): string {
 /** In the order of the registry, which begins with the workloads. Those of other processes follow. */
 function choicesOf(source: LoopSource): readonly BoxLink[] {
   const managed = source.queues.filter(({ process }) => programOf(process) === 'kube-controller-manager');
-  const others = source.queues.filter(({ process }) => programOf(process) !== SCHEDULER && source.machineOf(process) !== undefined);
+  const others = source.queues.filter(
+    ({ process }) => programOf(process) !== SCHEDULER && source.machineOf(process) !== undefined,
+  );
   return distinct([...managed, ...others].map(({ component }) => component)).map((name) => ({
     label: shortTitle(name),
     address: { kind: 'controller', name },
@@ -95,7 +98,12 @@ function waitingPlace({ source: { atUs }, run, object }: Story): LoopBox['waitin
   const own = all.find(({ turn }) => turn.object === object);
   const first = own ?? all.find(({ wait }) => isFailure(wait));
   if (first === undefined)
-    return { ...WAITING_PLACES[run.component === SCHEDULER ? 'unschedulable' : 'back-off'], first, count: 0, next: undefined };
+    return {
+      ...WAITING_PLACES[run.component === SCHEDULER ? 'unschedulable' : 'back-off'],
+      first,
+      count: 0,
+      next: undefined,
+    };
   const { reason, dueUs } = first.wait;
   const alike = all.filter(({ wait }) => wait.reason === reason);
   const next = alike[(own ? alike.indexOf(own) + 1 : 0) % alike.length];

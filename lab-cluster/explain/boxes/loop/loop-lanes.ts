@@ -13,7 +13,8 @@ export function loopLanes(story: Story): Lanes {
   const { source, run, burst, topic } = story;
   const { atUs, nowUs } = source;
   const [first] = burst;
-  if (first === undefined || (topic === 'down' && !story.isAhead)) return outageLanes(source, [{ name: 'Process', process: run.process }]);
+  if (first === undefined || (topic === 'down' && !story.isAhead))
+    return outageLanes(source, [{ name: 'Process', process: run.process }]);
   const events = burst.flatMap((turn) => eventsOf(source, turn, nowUs)).map((event) => storedUsOf(source, event));
   const passes = timedPasses(story);
   const waits = waitBars(story);
@@ -34,7 +35,8 @@ export function loopLanes(story: Story): Lanes {
     id: 'passes',
     name: isLong ? 'Tries' : 'Passes',
     need: isLong && waits.length > 0 ? undefined : 'needed',
-    summary: failed > 0 ? { words: `${failed} failed`, tone: isLong ? 'bad' : 'warn' } : { words: counted(begun, 'pass') },
+    summary:
+      failed > 0 ? { words: `${failed} failed`, tone: isLong ? 'bad' : 'warn' } : { words: counted(begun, 'pass') },
     marks: passes
       .filter((pass) => isLong || pass.toUs === pass.fromUs)
       .map((pass): LaneMark => ({ atUs: pass.fromUs, kind: pass.hasFailed ? 'kill' : 'pass' })),
@@ -66,7 +68,11 @@ export function loopLanes(story: Story): Lanes {
     { atUs: fromUs, words: events.length > 0 && !isScheduler ? ['first change', 'change'] : 'queued', tone: 'store' },
   ];
   if (last && (passes.length > 1 || !last.hasFailed))
-    moments.push({ atUs: last.fromUs, words: `${isLong ? 'try' : 'pass'} ${passes.length}`, tone: last.hasFailed ? 'bad' : 'decide' });
+    moments.push({
+      atUs: last.fromUs,
+      words: `${isLong ? 'try' : 'pass'} ${passes.length}`,
+      tone: last.hasFailed ? 'bad' : 'decide',
+    });
   if (open && open.dueUs < run.endUs) moments.push({ atUs: open.dueUs, words: 'next try', tone: 'warn' });
   const lanes = [
     ...(isLong && waits.length > 0 ? [] : [changes]),
@@ -92,7 +98,9 @@ function timedPasses({ source, run, burst }: Story) {
 function pauses({ source, run }: Story, fromUs: number, toUs: number): readonly LaneBar[] {
   return source.changesOf('process', run.process).flatMap(({ to, atUs }, index, changes) => {
     const endUs = changes[index + 1]?.atUs ?? source.nowUs;
-    return to === 'paused' && atUs < toUs && endUs > fromUs ? { fromUs: atUs, toUs: endUs, tone: 'idle', words: 'paused' } : [];
+    return to === 'paused' && atUs < toUs && endUs > fromUs
+      ? { fromUs: atUs, toUs: endUs, tone: 'idle', words: 'paused' }
+      : [];
   });
 }
 
@@ -104,7 +112,12 @@ function waitBars({ burst, run }: Story): readonly LaneBar[] {
     const period = periodText(toUs - wait.sinceUs);
     return toUs <= wait.sinceUs
       ? []
-      : { fromUs: wait.sinceUs, toUs, tone: 'warn', words: wait.reason === 'unschedulable' ? wait.reason : [`waits ${period}`, period] };
+      : {
+          fromUs: wait.sinceUs,
+          toUs,
+          tone: 'warn',
+          words: wait.reason === 'unschedulable' ? wait.reason : [`waits ${period}`, period],
+        };
   });
 }
 
@@ -112,5 +125,8 @@ function waitSummary({ wait, shown }: Story): Lane['summary'] {
   if (!isFailure(wait)) return undefined;
   if (wait.reason === 'unschedulable') return { words: 'Pending', tone: 'warn' };
   const before = shown?.turn.wait;
-  return { words: isFailure(before) && before.dueUs - before.sinceUs === wait.dueUs - wait.sinceUs ? 'at its limit' : 'doubles' };
+  return {
+    words:
+      isFailure(before) && before.dueUs - before.sinceUs === wait.dueUs - wait.sinceUs ? 'at its limit' : 'doubles',
+  };
 }

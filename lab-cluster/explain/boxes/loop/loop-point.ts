@@ -26,7 +26,12 @@ export function loopPoint(story: Story, scheduling: Scheduling | undefined): Poi
 function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined): Saying {
   const { source, name, shown, topic } = story;
   if (topic !== 'down' && source.isApiDown)
-    return ['bad', say`The API server is down, so the ${who} ${strong('hears of no changes')}.`, 'It cannot write either.', []];
+    return [
+      'bad',
+      say`The API server is down, so the ${who} ${strong('hears of no changes')}.`,
+      'It cannot write either.',
+      [],
+    ];
   switch (topic) {
     case 'down':
       return notWorking(story, who);
@@ -40,7 +45,12 @@ function sayingOf(story: Story, who: string, scheduling: Scheduling | undefined)
     case 'queued':
       return ['plain', say`${name} ${strong('waits in the queue')}.`, 'The queue holds each name only once.', []];
     case 'busy':
-      return ['plain', say`The controller ${strong('is working')} on ${name}.`, 'Further changes wait for the next pass.', []];
+      return [
+        'plain',
+        say`The controller ${strong('is working')} on ${name}.`,
+        'Further changes wait for the next pass.',
+        [],
+      ];
     case 'back-off':
       return retrying(story, who);
     case 'unschedulable':
@@ -95,7 +105,12 @@ function notWorking({ source, run: { standing, process, machine, leader } }: Sto
         [],
       ];
     default:
-      return ['waiting', say`The ${who} ${strong('is not working yet')}.`, 'It must first be the leader, and fill its cache.', []];
+      return [
+        'waiting',
+        say`The ${who} ${strong('is not working yet')}.`,
+        'It must first be the leader, and fill its cache.',
+        [],
+      ];
   }
 }
 
@@ -138,11 +153,18 @@ function resting(story: Story, who: string): Saying {
   const { source, shown, recent, name, wait } = story;
   const cardActions = provokingActions(story);
   if (shown === undefined)
-    return ['plain', say`The ${who} ${strong('waits for a change')}.`, 'Its last pass is no longer in the trace.', cardActions];
+    return [
+      'plain',
+      say`The ${who} ${strong('waits for a change')}.`,
+      'Its last pass is no longer in the trace.',
+      cardActions,
+    ];
   const placed = podPlaced.factsOf(shown.decision);
   const { decided, saw, did } = wordsOf(shown.decision);
-  if (placed) return ['plain', say`The scheduler ${strong(`chose ${placed.node}`)} for ${name}.`, `${decided}.`, cardActions];
-  if (who === 'scheduler') return ['plain', say`${name} ${strong('has left the queue')}.`, 'The scheduler did not place it.', cardActions];
+  if (placed)
+    return ['plain', say`The scheduler ${strong(`chose ${placed.node}`)} for ${name}.`, `${decided}.`, cardActions];
+  if (who === 'scheduler')
+    return ['plain', say`${name} ${strong('has left the queue')}.`, 'The scheduler did not place it.', cardActions];
   const next = wait
     ? `It looks again in ${periodText(wait.dueUs - source.atUs)}, or at the next change.`
     : 'It looks again at the next change.';
@@ -153,12 +175,18 @@ function resting(story: Story, who: string): Saying {
       decided ? `Its decision: ${decided}.` : (saw ?? next),
       cardActions,
     ];
-  if (!hasChanged(shown)) return ['plain', say`The controller has ${strong('nothing left to do')} for ${name}.`, next, cardActions];
+  if (!hasChanged(shown))
+    return ['plain', say`The controller has ${strong('nothing left to do')} for ${name}.`, next, cardActions];
   const last = recent.at(-1) ?? shown;
   const ageUs = source.atUs - shown.span.endUs;
   const age = ageUs < JUST_NOW_US ? '' : `That was ${periodText(ageUs)} ago. `;
   const pending = wordsOf(last.decision).decided;
   const unfinished = pending ? `Its decision now: ${pending}.` : `It is not finished with ${name}.`;
   const since = isUnfinished(last) ? unfinished : next;
-  return [isUnfinished(last) ? 'waiting' : 'plain', say`The controller ${strong(did ?? `updated ${name}`)}.`, age + since, cardActions];
+  return [
+    isUnfinished(last) ? 'waiting' : 'plain',
+    say`The controller ${strong(did ?? `updated ${name}`)}.`,
+    age + since,
+    cardActions,
+  ];
 }

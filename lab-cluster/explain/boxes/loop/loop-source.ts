@@ -20,7 +20,10 @@ export interface LoopSource extends MachineSource {
   machineOf(process: string): string | undefined;
   /** The spans of its ring that began from its start until `toUs`. */
   spansAfter(span: SpanRecord, toUs: Micros): Iterable<SpanRecord>;
-  versions(object: string, revision: number): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
+  versions(
+    object: string,
+    revision: number,
+  ): { readonly before: KubeObject | undefined; readonly after: KubeObject | undefined };
   /** The revision of the stored object, or 0. */
   revisionOf(object: string, timeUs: Micros): number;
   scheduling(span: SpanRecord): Scheduling | undefined;

@@ -1,4 +1,5 @@
-// One pass as the trace has it at a moment: the events that it answered, its decision, and its writes with their answers.
+// One pass as the trace has it at a moment: the events that it answered, its decision, and its writes with their
+// answers.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { SpanRecord } from '../../../base/sim/span-ring.ts';
@@ -20,7 +21,9 @@ export interface Write {
   readonly object: string;
   /** 0 if no server answered. Undefined while the request is under way. */
   readonly code: number | undefined;
-  readonly refusal: { readonly status: Status; readonly objection: Objection | undefined; readonly fact: string | undefined } | undefined;
+  readonly refusal:
+    | { readonly status: Status; readonly objection: Objection | undefined; readonly fact: string | undefined }
+    | undefined;
 }
 
 export interface Pass {
@@ -33,7 +36,9 @@ export interface Pass {
   readonly writes: readonly Write[];
   readonly failed: Write | undefined;
   /** A write from an outdated copy. `cached` is unknown if the request named no revision. */
-  readonly conflict: { readonly write: Write; readonly cached: number | undefined; readonly stored: number } | undefined;
+  readonly conflict:
+    | { readonly write: Write; readonly cached: number | undefined; readonly stored: number }
+    | undefined;
 }
 
 /** The scheduler writes after its decision: at once, or when a volume is ready. */
@@ -41,8 +46,14 @@ const MAX_BINDING_US = 600_000_000;
 const MAX_REPORT_US = 30_000_000;
 
 /** The watch events that named the key, oldest first. */
-export function eventsOf(source: LoopSource, { cause, further = [] }: Turn, untilUs = source.atUs): readonly SpanRecord[] {
-  return [cause, ...further].flatMap((id) => source.span(id) ?? []).filter(({ kind, startUs }) => kind === 'watch' && startUs <= untilUs);
+export function eventsOf(
+  source: LoopSource,
+  { cause, further = [] }: Turn,
+  untilUs = source.atUs,
+): readonly SpanRecord[] {
+  return [cause, ...further]
+    .flatMap((id) => source.span(id) ?? [])
+    .filter(({ kind, startUs }) => kind === 'watch' && startUs <= untilUs);
 }
 
 /** When etcd stored the change that an event reports. */
@@ -87,7 +98,12 @@ function writesOf(source: LoopSource, pass: SpanRecord): readonly Write[] {
       const { plural, namespace, name, subresource } = parseObject(span.object, source.catalog);
       if (source.catalog.kindOfCollection(plural)?.kind === 'Event') continue;
       const code = hasEnded(span, atUs) ? (span.end.code ?? 0) : undefined;
-      writes.set(span.id, { span, object: [plural, namespace, name].filter(Boolean).join('/'), code, refusal: undefined });
+      writes.set(span.id, {
+        span,
+        object: [plural, namespace, name].filter(Boolean).join('/'),
+        code,
+        refusal: undefined,
+      });
       if (subresource === 'binding' && code !== undefined) untilUs = span.endUs;
     }
     const write = span.kind === 'serve' ? writes.get(span.cause) : undefined;

@@ -40,8 +40,16 @@ export function schedulerStations(story: Story, scheduling: Scheduling | undefin
     .toSorted((one, other) => rank(one) - rank(other) || other.total - one.total || (one.node < other.node ? -1 : 1))
     .slice(0, MAX_NODES);
   const freeRow = ({ node }: Judged): StationRow => {
-    const { allocatableMilliCpu = 0, milliCpu = 0, allocatableMemoryBytes = 0, memoryBytes = 0 } = scheduling.node(node) ?? {};
-    const free = capacityText(resource, resource === 'cpu' ? allocatableMilliCpu - milliCpu : allocatableMemoryBytes - memoryBytes);
+    const {
+      allocatableMilliCpu = 0,
+      milliCpu = 0,
+      allocatableMemoryBytes = 0,
+      memoryBytes = 0,
+    } = scheduling.node(node) ?? {};
+    const free = capacityText(
+      resource,
+      resource === 'cpu' ? allocatableMilliCpu - milliCpu : allocatableMemoryBytes - memoryBytes,
+    );
     return { words: node, value: { words: [`${free} free`, free] } };
   };
   const asked =
@@ -79,7 +87,9 @@ export function needsRoom(scheduling: Scheduling): boolean {
   const { milliCpu, memoryBytes, others } = scheduling.pod;
   return scheduling.table.nodes.some((judged) => {
     const { allocatableMilliCpu = 0, allocatableMemoryBytes = 0 } = scheduling.node(judged.node) ?? {};
-    const isFull = judged.verdicts.some(({ cause }) => cause?.name === 'insufficient' || cause?.name === 'own-anti-affinity');
+    const isFull = judged.verdicts.some(
+      ({ cause }) => cause?.name === 'insufficient' || cause?.name === 'own-anti-affinity',
+    );
     return isFull && others === undefined && milliCpu <= allocatableMilliCpu && memoryBytes <= allocatableMemoryBytes;
   });
 }
@@ -114,6 +124,7 @@ function verdictRow(scheduling: Scheduling, judged: Judged): StationRow {
   if (short === undefined) return { words: node, value: { words: 'skipped', tone: 'idle' } };
   const { plugin = '', cause } = verdicts.find(({ passed }) => passed === false) ?? {};
   const [scarce] = cause?.name === 'insufficient' ? cause.resources.map((name) => (name === 'cpu' ? 'CPU' : name)) : [];
-  const shorter = scarce === undefined ? (SHORTEST[plugin] ?? []) : scarce === 'pods' ? ['full'] : [`too little ${scarce}`, scarce];
+  const shorter =
+    scarce === undefined ? (SHORTEST[plugin] ?? []) : scarce === 'pods' ? ['full'] : [`too little ${scarce}`, scarce];
   return { words: node, value: { words: [short, ...shorter], tone: 'bad' } };
 }

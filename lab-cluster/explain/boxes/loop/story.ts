@@ -42,7 +42,10 @@ const MIN_MERGED = 3;
 
 export function storyOf(source: LoopSource, run: LoopRun, { follows, pass }: StoryWish): Story {
   const { atUs } = source;
-  const chosen = mostRelevant(follows === undefined ? run.turns : run.turns.filter(({ object }) => object === follows), atUs);
+  const chosen = mostRelevant(
+    follows === undefined ? run.turns : run.turns.filter(({ object }) => object === follows),
+    atUs,
+  );
   const turns = run.turns.filter(({ key, object }) => key === chosen?.key && object === chosen.object);
   const taken = turns.filter((turn) => turn.pass > 0 && hasLeft(turn, atUs));
   const recent = taken

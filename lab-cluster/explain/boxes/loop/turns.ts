@@ -1,4 +1,5 @@
-// Reads the records of a queue at one moment: where a key is, which object is worth following, and which turns belong together.
+// Reads the records of a queue at one moment: where a key is, which object is worth following, and which turns belong
+// together.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { QueueWait, Turn } from '../../../components/client/queue-records.ts';
 
@@ -24,7 +25,9 @@ export function waitAt(turn: Turn, atUs: Micros): QueueWait | undefined {
   return [turn.wait, turn.wait?.replaced].find((wait) => wait !== undefined && wait.sinceUs <= atUs);
 }
 
-export function isFailure(wait: QueueWait | undefined): wait is QueueWait & { readonly reason: 'back-off' | 'unschedulable' } {
+export function isFailure(
+  wait: QueueWait | undefined,
+): wait is QueueWait & { readonly reason: 'back-off' | 'unschedulable' } {
   return wait !== undefined && wait.reason !== 'timer';
 }
 
@@ -32,7 +35,10 @@ export function isFailure(wait: QueueWait | undefined): wait is QueueWait & { re
 export function mostRelevant(turns: readonly Turn[], atUs: Micros): Turn | undefined {
   const begun = turns.filter((turn) => beginOf(turn) <= atUs).sort((one, other) => beginOf(one) - beginOf(other));
   const changed = begun.filter((turn) => turn.cause % 2 === 0 && (turn.queuedUs ?? Infinity) <= atUs);
-  const newest = changed.findLast(({ object, key }) => !/(?:^|\/)kube-system\//.test(object ?? key)) ?? changed.at(-1) ?? begun.at(-1);
+  const newest =
+    changed.findLast(({ object, key }) => !/(?:^|\/)kube-system\//.test(object ?? key)) ??
+    changed.at(-1) ??
+    begun.at(-1);
   const failed = begun.findLast((turn) => isFailure(waitAt(turn, atUs)));
   if (failed === undefined || newest === undefined) return newest;
   return beginOf(newest) > Math.max(beginOf(failed) + NEWS_US, atUs - NEWS_US) ? newest : failed;

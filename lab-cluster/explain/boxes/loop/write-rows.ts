@@ -14,7 +14,11 @@ export function writeWords({
 }: Story): Pick<Stations, 'request' | 'reply'> & { readonly rows: readonly StationRow[] } {
   const main = shown?.failed ?? shown?.writes[0];
   if (shown === undefined || main === undefined)
-    return { rows: shown?.isOver ? [{ words: 'nothing written', tone: 'idle' }] : [], request: undefined, reply: undefined };
+    return {
+      rows: shown?.isOver ? [{ words: 'nothing written', tone: 'idle' }] : [],
+      request: undefined,
+      reply: undefined,
+    };
   const groups = new Map<string, Write[]>();
   for (const write of new Set([main, ...shown.writes])) {
     const { plural, subresource } = parseObject(write.span.object, catalog);
@@ -30,19 +34,32 @@ export function writeWords({
     if (span.verb === 'deletecollection') return [`${verb} ${parseObject(object, catalog).plural}`, verb];
     // Objects with generated names have the same one in the trace.
     const objects = writes.map((write, index) => (verb === 'create' ? `${write.object}${index}` : write.object));
-    return new Set(objects).size > 1 ? [`${verb} ${titleOfAll(objects, catalog)}`] : [`${verb} 1 ${kind}`, `${verb} ${kind}`];
+    return new Set(objects).size > 1
+      ? [`${verb} ${titleOfAll(objects, catalog)}`]
+      : [`${verb} 1 ${kind}`, `${verb} ${kind}`];
   });
   const rows = activities.map((words): StationRow => ({ words: words.map(upperFirst), isStrong: true }));
   const { code, refusal } = main;
   if (shown.failed === undefined) {
     const isAnswered = shown.writes.every((write) => write.code !== undefined);
-    const reply = code === undefined ? undefined : { words: `${code} ${code === 201 ? 'Created' : code === 202 ? 'Accepted' : 'OK'}` };
-    return { rows: [...rows, { words: isAnswered ? 'accepted' : 'not answered yet', tone: 'idle' }], request: activities[0], reply };
+    const reply =
+      code === undefined
+        ? undefined
+        : { words: `${code} ${code === 201 ? 'Created' : code === 202 ? 'Accepted' : 'OK'}` };
+    return {
+      rows: [...rows, { words: isAnswered ? 'accepted' : 'not answered yet', tone: 'idle' }],
+      request: activities[0],
+      reply,
+    };
   }
   // A conflict or a missing object is routine for a controller.
   const tone = code === 409 || code === 404 ? 'warn' : 'bad';
   const words = code === 0 ? 'no answer' : [`${code} ${refusal?.status.reason ?? ''}`.trim(), String(code)];
-  return { rows: rows.toSpliced(1, 0, { words: failureWords(main), tone }), request: activities[0], reply: { words, tone } };
+  return {
+    rows: rows.toSpliced(1, 0, { words: failureWords(main), tone }),
+    request: activities[0],
+    reply: { words, tone },
+  };
 }
 
 function failureWords({ code, refusal }: Write): Words {

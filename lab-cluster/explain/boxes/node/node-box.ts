@@ -43,7 +43,9 @@ export function readNode(source: NodeSource, address: BoxAddress): NodeBox {
   const processes = processesOf(source);
   const className = followed?.spec.runtimeClassName;
   const runtimeClass =
-    className === undefined ? undefined : source.object<KubeObject & { readonly handler: string }>(`runtimeclasses/${className}`);
+    className === undefined
+      ? undefined
+      : source.object<KubeObject & { readonly handler: string }>(`runtimeclasses/${className}`);
   const isUnplugged = source.faults.some(({ fault, machines }) => fault === 'unplug' && machines.includes(name));
   const facts: Omit<NodeBox, 'point' | 'lanes' | 'subject'> = {
     kind: 'node',
@@ -74,7 +76,9 @@ export function readNode(source: NodeSource, address: BoxAddress): NodeBox {
     { name: product.process, process: processes.runtime },
     { name: 'kube-proxy', process: processes.proxy },
   ];
-  const assumed = placed.filter((_, index) => facts.pods[index]?.isAssumed).map(({ row }) => row.workload.split('/').at(-1) || row.name);
+  const assumed = placed
+    .filter((_, index) => facts.pods[index]?.isAssumed)
+    .map(({ row }) => row.workload.split('/').at(-1) || row.name);
   return {
     ...facts,
     assumedPrograms: assumed.length > 0 ? [...new Set(assumed)] : undefined,
@@ -86,14 +90,28 @@ export function readNode(source: NodeSource, address: BoxAddress): NodeBox {
     lit: outage || service !== undefined ? undefined : facts.lit,
     subject: node ? { object: `nodes/${name}` } : { component: processes.kubelet },
     point: outage ?? (service === undefined ? buildPoint(source, facts, latest) : rulesPoint(facts, service)),
-    lanes: outage || service !== undefined || inLanes === undefined ? outageLanes(source, programs) : callLanes(source, calls, inLanes),
+    lanes:
+      outage || service !== undefined || inLanes === undefined
+        ? outageLanes(source, programs)
+        : callLanes(source, calls, inLanes),
   };
 }
 
-/** Pods in trouble come first, then the user's, the newest first. The list is turned so that it begins with the followed pod. */
+/**
+ * Pods in trouble come first, then the user's, the newest first. The list is turned so that it begins with the followed
+ * pod.
+ */
 function placedPods(source: NodeSource, follows: string | undefined): readonly Placed[] {
   const rank = ({ row, pod }: Placed): number =>
-    row.health === 'broken' ? 0 : isPodTerminal(pod) ? 4 : row.health !== 'ready' ? 1 : row.namespace === 'kube-system' ? 3 : 2;
+    row.health === 'broken'
+      ? 0
+      : isPodTerminal(pod)
+        ? 4
+        : row.health !== 'ready'
+          ? 1
+          : row.namespace === 'kube-system'
+            ? 3
+            : 2;
   const createdMs = ({ pod }: Placed): number => parseDateMs(pod.metadata.creationTimestamp ?? '');
   const placed = source.picture().pods.flatMap((row): readonly Placed[] => {
     const pod = row.node === source.name ? source.object<Pod>(`pods/${row.namespace}/${row.name}`) : undefined;

@@ -9,7 +9,12 @@ import { isPluginFailure, type RuntimeCall } from './runtime-calls.ts';
 
 /** Less than the shortest back-off. */
 const ATTEMPT_GAP_US = 8_000_000;
-const NAMES: Readonly<Record<BuildStep, string>> = { sandbox: '1 Sandbox', address: '2 Address', image: '3 Image', process: '4 Process' };
+const NAMES: Readonly<Record<BuildStep, string>> = {
+  sandbox: '1 Sandbox',
+  address: '2 Address',
+  image: '3 Image',
+  process: '4 Process',
+};
 
 export function callLanes({ atUs, nowUs }: MachineSource, all: readonly RuntimeCall[], latest: RuntimeCall): Lanes {
   const continues = (index: number): boolean =>
@@ -30,9 +35,16 @@ export function callLanes({ atUs, nowUs }: MachineSource, all: readonly RuntimeC
       id: step,
       name: NAMES[step],
       need: latest.step === step ? 'needed' : own.length === 0 ? 'spare' : undefined,
-      summary: last?.hasFailed ? { words: 'failed', tone: 'bad' } : tookUs > 0 ? { words: periodText(tookUs) } : undefined,
+      summary: last?.hasFailed
+        ? { words: 'failed', tone: 'bad' }
+        : tookUs > 0
+          ? { words: periodText(tookUs) }
+          : undefined,
       bars: own.map((call) => barOf(call, call === latest)),
-      notes: own.length === 0 && otherwise !== undefined ? [{ fromUs, words: otherwise }] : shortCallNotes(own, fromUs, toUs),
+      notes:
+        own.length === 0 && otherwise !== undefined
+          ? [{ fromUs, words: otherwise }]
+          : shortCallNotes(own, fromUs, toUs),
     };
   };
   const moments = (['sandbox', 'image', 'process'] as const).flatMap((step) =>
@@ -65,7 +77,11 @@ function barOf({ method, step, span, endUs, hasFailed }: RuntimeCall, isLatest: 
     fromUs: span.startUs,
     toUs: endUs < Infinity ? endUs : undefined,
     tone: hasFailed ? 'bad' : 'run',
-    words: [...(subject === undefined ? [] : [`${method} ${subject}`]), method, ...(step === 'process' ? [span.verb] : [])],
+    words: [
+      ...(subject === undefined ? [] : [`${method} ${subject}`]),
+      method,
+      ...(step === 'process' ? [span.verb] : []),
+    ],
     form: isLatest ? 'solid' : undefined,
   };
 }
@@ -74,7 +90,11 @@ function barOf({ method, step, span, endUs, hasFailed }: RuntimeCall, isLatest: 
 function addressLane(sandbox: RuntimeCall, isShown: boolean, fromUs: number): Partial<Lane> {
   const atUs = sandbox.endUs;
   if (isPluginFailure(sandbox))
-    return { need: 'needed', marks: [{ atUs, kind: 'kill', label: 'CNI ADD' }], notes: [{ fromUs, words: 'CNI ADD failed', tone: 'bad' }] };
+    return {
+      need: 'needed',
+      marks: [{ atUs, kind: 'kill', label: 'CNI ADD' }],
+      notes: [{ fromUs, words: 'CNI ADD failed', tone: 'bad' }],
+    };
   const made = sandboxMade.factsOf(sandbox.span.end);
   if (made === undefined) return {};
   if (made.address === undefined) return { notes: [{ fromUs, words: 'hostNetwork: no CNI call' }] };

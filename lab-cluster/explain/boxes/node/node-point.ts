@@ -30,20 +30,33 @@ export function outagePoint(source: NodeSource, box: Facts): Point | undefined {
     );
   if (box.capacity.length === 0)
     return {
-      ...down('kubelet', say`${name} ${strong('is not a Node')} of the cluster.`, 'A kubelet registers its machine when it joins.'),
+      ...down(
+        'kubelet',
+        say`${name} ${strong('is not a Node')} of the cluster.`,
+        'A kubelet registers its machine when it joins.',
+      ),
       tone: 'waiting',
     };
   if (box.runtime.state !== 'running')
-    return down('runtime', say`The runtime ${is(box.runtime.state)}, so no container can start.`, 'Running containers go on without it.');
+    return down(
+      'runtime',
+      say`The runtime ${is(box.runtime.state)}, so no container can start.`,
+      'Running containers go on without it.',
+    );
   if (box.kubelet !== 'running')
     return down(
       'kubelet',
       say`The kubelet ${is(box.kubelet)}, so the runtime gets no orders.`,
       'Containers go on, without probes or restarts.',
     );
-  if (box.silence) return down('kubelet', say`The kubelet ${strong('cannot reach the API server')}.`, 'Its pods keep running.');
+  if (box.silence)
+    return down('kubelet', say`The kubelet ${strong('cannot reach the API server')}.`, 'Its pods keep running.');
   if (box.proxy !== 'running' && box.rules !== 'none')
-    return down('proxy', say`kube-proxy ${is(box.proxy)}, so the rules grow stale.`, 'The kernel still forwards with the old rules.');
+    return down(
+      'proxy',
+      say`kube-proxy ${is(box.proxy)}, so the rules grow stale.`,
+      'The kernel still forwards with the old rules.',
+    );
   return undefined;
 }
 
@@ -62,13 +75,26 @@ export function rulesPoint({ rules }: Facts, service: string): Point {
   };
 }
 
-export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtime }: Facts, latest: RuntimeCall | undefined): Point {
+export function buildPoint(
+  source: NodeSource,
+  { pods: [pod], steps, lit, runtime }: Facts,
+  latest: RuntimeCall | undefined,
+): Point {
   const stop = { label: 'Stop the runtime', fault: 'kill', target: processesOf(source).runtime };
-  const plain = (sentence: Phrase, note: string): Point => ({ tone: 'plain', badge: 'kubelet', sentence, note, cardActions: [stop] });
+  const plain = (sentence: Phrase, note: string): Point => ({
+    tone: 'plain',
+    badge: 'kubelet',
+    sentence,
+    note,
+    cardActions: [stop],
+  });
   const ofNode = source.why(`nodes/${source.name}`);
   if (ofNode?.verdict === 'broken') return { ...plain([ofNode.text], ofNode.next), tone: 'bad', cardActions: [] };
   if (pod === undefined)
-    return plain(say`The ${strong('kubelet')} waits for a pod.`, 'The scheduler counts requests against this capacity, not use.');
+    return plain(
+      say`The ${strong('kubelet')} waits for a pod.`,
+      'The scheduler counts requests against this capacity, not use.',
+    );
   const name = nameOf(pod.name);
   const cardActions = [{ label: 'Open the pod', open: { kind: 'pod', name: pod.key } } as const];
   const why = source.why(`pods/${pod.key}`);

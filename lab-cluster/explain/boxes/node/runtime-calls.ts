@@ -34,9 +34,16 @@ export function callsFor(source: NodeSource, pod: Pod): readonly RuntimeCall[] {
     const [method, step] = METHODS[span.verb] ?? [];
     // The span of a pull names only the image. The kubelet's pass names the pod.
     const named = step === 'image' ? source.span(span.cause) : span;
-    if (!method || !step || !named || !`${named.object}/`.startsWith(prefix) || (named.end.uid ?? uid) !== uid) return [];
+    if (!method || !step || !named || !`${named.object}/`.startsWith(prefix) || (named.end.uid ?? uid) !== uid)
+      return [];
     const endUs = span.endUs >= 0 ? span.endUs : endOfRun(source, processesOf(source).runtime, span.startUs);
-    return { method, step, span, endUs, hasFailed: span.endUs >= 0 ? outcomeOf(span.end) === 'failed' : endUs < Infinity };
+    return {
+      method,
+      step,
+      span,
+      endUs,
+      hasFailed: span.endUs >= 0 ? outcomeOf(span.end) === 'failed' : endUs < Infinity,
+    };
   });
 }
 
@@ -45,7 +52,11 @@ export function isPluginFailure({ span }: RuntimeCall): boolean {
 }
 
 /** `begun` are the calls up to the moment. */
-export function stepsOf(begun: readonly RuntimeCall[], pod: Pod | undefined, atUs: Micros): Pick<NodeBox, 'steps' | 'lit'> {
+export function stepsOf(
+  begun: readonly RuntimeCall[],
+  pod: Pod | undefined,
+  atUs: Micros,
+): Pick<NodeBox, 'steps' | 'lit'> {
   const calls = begun.slice(
     Math.max(
       0,
@@ -59,7 +70,8 @@ export function stepsOf(begun: readonly RuntimeCall[], pod: Pod | undefined, atU
   };
   const [sandbox, image, process] = [stateOf('sandbox'), stateOf('image'), stateOf('process')];
   const isOfPlugin = sandbox === 'failed' && calls.some(isPluginFailure);
-  const address = pod?.spec.hostNetwork === true ? 'skipped' : isOfPlugin ? 'failed' : sandbox === 'done' ? 'done' : 'open';
+  const address =
+    pod?.spec.hostNetwork === true ? 'skipped' : isOfPlugin ? 'failed' : sandbox === 'done' ? 'done' : 'open';
   return {
     steps: { sandbox, address, image: image === 'open' && process !== 'open' ? 'skipped' : image, process },
     lit: isOfPlugin ? 'address' : calls.at(-1)?.step,

@@ -11,7 +11,9 @@ export function rulesAt(source: NodeSource, podIp: string, service: string | und
   const switches = source.changesOf('machine', name);
   const syncs = source.spans.filter(({ end }) => rulesWritten.factsOf(end) ?? rulesKept.factsOf(end));
   if (syncs.every((span) => hasEnded(span, atUs)) && switches.every((change) => change.atUs <= atUs))
-    return rules ? { mode: rules.mode, services: rules.blocks.length, example: exampleOf(rules.blocks, podIp, service) } : 'none';
+    return rules
+      ? { mode: rules.mode, services: rules.blocks.length, example: exampleOf(rules.blocks, podIp, service) }
+      : 'none';
   // A reboot clears the kernel.
   const bootUs = switches.findLast((change) => change.atUs <= atUs)?.atUs ?? 0;
   const ends = syncs.filter((span) => hasEnded(span, atUs) && span.startUs >= bootUs).map(({ end }) => end);
@@ -19,12 +21,18 @@ export function rulesAt(source: NodeSource, podIp: string, service: string | und
   const written = ends.flatMap((end) => rulesWritten.factsOf(end) ?? []).at(-1);
   const blocks = written?.changes.flatMap(({ next }) => next ?? []) ?? [];
   if (sync) return { mode: sync.mode, services: sync.services, example: exampleOf(blocks, podIp, service) };
-  const hasRun = source.changesOf('process', processesOf(source).proxy).some((change) => change.atUs >= bootUs && change.atUs <= atUs);
+  const hasRun = source
+    .changesOf('process', processesOf(source).proxy)
+    .some((change) => change.atUs >= bootUs && change.atUs <= atUs);
   return hasRun ? 'unrecorded' : 'none';
 }
 
 /** The followed Service, one of the followed pod, or else one of the user's. */
-function exampleOf(blocks: readonly ServiceBlock[], podIp: string, service: string | undefined): ServiceRules['example'] {
+function exampleOf(
+  blocks: readonly ServiceBlock[],
+  podIp: string,
+  service: string | undefined,
+): ServiceRules['example'] {
   const block =
     blocks.find(({ key }) => key === service) ??
     blocks.find(({ addresses }) => addresses.some((address) => address.startsWith(`${podIp}:`))) ??

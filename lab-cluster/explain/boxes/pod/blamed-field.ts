@@ -14,7 +14,10 @@ export function blamedField(facts: PodFacts): PodBox['blamed'] {
   // The simulation may be at fault. What fits none of its nodes is certain, though.
   if (why.isUncertain && facts.pod.spec.nodeName) return undefined;
   const { path } = why.place;
-  const holders: readonly ManifestPath[] = [...(workloadOf(owner)?.containers.map((each) => each.path) ?? []), specPath(owner)];
+  const holders: readonly ManifestPath[] = [
+    ...(workloadOf(owner)?.containers.map((each) => each.path) ?? []),
+    specPath(owner),
+  ];
   const holder = holders.find((start) => start.every((step, index) => step === path[index]));
   const steps = path.slice(holder?.length ?? path.length).filter((step) => typeof step === 'string');
   // The judge also points at the image when a setting is missing, and no field is wrong.

@@ -8,7 +8,13 @@ import type { SourceRead } from '../../../components/node/pod-records.ts';
 import type { Step } from './manifest-paths.ts';
 import { type PodFacts, recordsOf, type Version } from './pod-facts.ts';
 import { type Life, runAt } from './runs.ts';
-import { type ConfigSource, type EntryUse, entryUseOf, mountedEntries, variablesWithKeys } from '../../view-model/config-uses.ts';
+import {
+  type ConfigSource,
+  type EntryUse,
+  entryUseOf,
+  mountedEntries,
+  variablesWithKeys,
+} from '../../view-model/config-uses.ts';
 
 const MAX_VALUE_LENGTH = 80;
 
@@ -21,7 +27,10 @@ export interface Variable {
   readonly steps: readonly Step[];
   readonly use: Use | undefined;
   readonly written: string | undefined;
-  /** Its value may come from a Secret: directly, through `$(NAME)`, through a file, or from a variable that it overrides. */
+  /**
+   * Its value may come from a Secret: directly, through `$(NAME)`, through a file, or from a variable that it
+   * overrides.
+   */
   readonly isSecret: boolean;
 }
 
@@ -38,10 +47,19 @@ export function variablesIn(facts: PodFacts, life: Life): readonly Variable[] {
     const use = entryUseOf(facts.pod, variable);
     const written = entry.type === 'text' ? entry.text : undefined;
     const isOfSecret = use?.source.kind === 'Secret';
-    const isSecret = isOfSecret || entry.type === 'file' || [variable, ...inputs].some((each) => all.get(each.name)?.isSecret);
+    const isSecret =
+      isOfSecret || entry.type === 'file' || [variable, ...inputs].some((each) => all.get(each.name)?.isSecret);
     const steps: Step[] =
-      use?.isNamed === false ? ['envFrom', [use.source.name, isOfSecret ? 'secretRef' : 'configMapRef', 'name']] : ['env', [name, 'name']];
-    all.set(name.endsWith('*') ? `* ${use?.source.object}` : name, { name, steps, use: use && { ...use, life }, written, isSecret });
+      use?.isNamed === false
+        ? ['envFrom', [use.source.name, isOfSecret ? 'secretRef' : 'configMapRef', 'name']]
+        : ['env', [name, 'name']];
+    all.set(name.endsWith('*') ? `* ${use?.source.object}` : name, {
+      name,
+      steps,
+      use: use && { ...use, life },
+      written,
+      isSecret,
+    });
   }
   return [...all.values()];
 }
@@ -100,5 +118,7 @@ export function shownValue(facts: PodFacts, value: string | undefined): string |
 }
 
 function keysOf(facts: PodFacts, { object }: ConfigSource): readonly string[] {
-  return [...new Set(facts.versionsOf(object).flatMap(({ value }) => (value === undefined ? [] : [...dataOf(value).keys()])))];
+  return [
+    ...new Set(facts.versionsOf(object).flatMap(({ value }) => (value === undefined ? [] : [...dataOf(value).keys()]))),
+  ];
 }

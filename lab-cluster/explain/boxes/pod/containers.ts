@@ -1,4 +1,5 @@
-// One container at one moment. Its state is that of the pod's status. Its process, ports and use come from the node's records.
+// One container at one moment. Its state is that of the pod's status. Its process, ports and use come from the node's
+// records.
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ContainerHistory } from '../../../pictures/inside/pod-history-types.ts';
 import type { PodContainer, PodMeter, PodVariable } from '../../../pictures/inside/pod-types.ts';
@@ -29,7 +30,10 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
   const reported = reportedState(facts, life);
   const process = run?.record && facts.processOf(run.record);
   const uid = process?.linux.uid;
-  const backOff = run === undefined ? backOffsOf(facts, life).findLast((each) => each.notedUs <= atUs && covers(each, atUs)) : undefined;
+  const backOff =
+    run === undefined
+      ? backOffsOf(facts, life).findLast((each) => each.notedUs <= atUs && covers(each, atUs))
+      : undefined;
   const security = [
     containerPath(owner, name, 'securityContext'),
     ...(Object.keys(facts.pod.spec.securityContext ?? {}).length > 0 ? [specPath(owner, 'securityContext')] : []),
@@ -46,8 +50,12 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
     isAssumed,
     lastLine: line && facts.masked(line).slice(0, 200),
     process:
-      process === undefined || uid === undefined || isAssumed ? undefined : { name: facts.masked(process.name).replace(/^.*\//, ''), uid },
-    faults: facts.faults.flatMap((each) => (each.container === name && each.fault !== 'kill' && covers(each, atUs) ? [each.fault] : [])),
+      process === undefined || uid === undefined || isAssumed
+        ? undefined
+        : { name: facts.masked(process.name).replace(/^.*\//, ''), uid },
+    faults: facts.faults.flatMap((each) =>
+      each.container === name && each.fault !== 'kill' && covers(each, atUs) ? [each.fault] : [],
+    ),
     stopping: run && stoppingOf(facts, life, run),
     backOff: backOff && { before: backOff.before, dueUs: backOff.dueUs, latestUs: latestTryUs(facts, backOff) },
     memory: meterOf(facts, life, 'memory', run === undefined ? 'none' : memoryAt(facts, life, run)),
@@ -59,9 +67,14 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
   };
 }
 
-/** After a failed probe, a wait can count from the end before the last. A new image or a deletion ends the wait early. */
+/**
+ * After a failed probe, a wait can count from the end before the last. A new image or a deletion ends the wait early.
+ */
 export function backOffsOf(facts: PodFacts, life: Life): readonly BackOff[] {
-  const deletedUs = facts.versions.find(({ value }) => value.metadata.deletionTimestamp !== undefined)?.timeUs ?? facts.goneUs ?? Infinity;
+  const deletedUs =
+    facts.versions.find(({ value }) => value.metadata.deletionTimestamp !== undefined)?.timeUs ??
+    facts.goneUs ??
+    Infinity;
   return recordsOf(facts, 'back-off').flatMap(({ name, before, atUs, notedUs = atUs, delayMs }) => {
     if (name !== (before === 'pull' ? life.spec.image : life.spec.name)) return [];
     const fromUs = Math.max(atUs, life.runs.findLast((run) => run.fromUs < notedUs)?.untilUs ?? atUs);
@@ -71,7 +84,9 @@ export function backOffsOf(facts: PodFacts, life: Life): readonly BackOff[] {
   });
 }
 
-/** The kubelet sleeps 10 s between passes, or for the rest of the back-off, up to a minute. Its jitter adds up to half. */
+/**
+ * The kubelet sleeps 10 s between passes, or for the rest of the back-off, up to a minute. Its jitter adds up to half.
+ */
 function latestTryUs({ release }: PodFacts, { before, fromUs, dueUs }: BackOff): number {
   const awaitsEnd = before === 'restart' && release.has('SyncAtBackOffEnd');
   return dueUs + Math.max(15 * SECOND_US, awaitsEnd ? Math.ceil(Math.min(dueUs - fromUs, 60 * SECOND_US) / 2) : 0);
@@ -94,7 +109,11 @@ function reportedState(facts: PodFacts, life: Life): Reported {
     isStarted: status?.started === true,
     restarts: status?.restartCount ?? 0,
     startedUs: (running ?? terminated) && own?.fromUs,
-    exit: end && { code: end.exitCode, reason: end.reason ?? '', atUs: runWith(end.containerID)?.untilUs ?? facts.atUs },
+    exit: end && {
+      code: end.exitCode,
+      reason: end.reason ?? '',
+      atUs: runWith(end.containerID)?.untilUs ?? facts.atUs,
+    },
   };
   // After a forced deletion, no status reports the end.
   if (!isGone(facts) || running === undefined || own?.untilUs === undefined || covers(own, facts.atUs)) return reported;
@@ -106,15 +125,22 @@ function stoppingOf(facts: PodFacts, { spec }: Life, run: Run): PodContainer['st
   const { phase: step, fromUs = 0 } = run.phases.find((each) => covers(each, facts.atUs)) ?? {};
   const seconds = spec.lifecycle?.preStop?.sleep?.seconds;
   const graceS = facts.pod.metadata.deletionGracePeriodSeconds || Infinity;
-  if (step === 'preStop') return { step, dueUs: seconds === undefined ? undefined : fromUs + Math.min(seconds, graceS) * SECOND_US };
+  if (step === 'preStop')
+    return { step, dueUs: seconds === undefined ? undefined : fromUs + Math.min(seconds, graceS) * SECOND_US };
   if (step !== 'SIGTERM' && step !== 'SIGTERM ignored') return undefined;
   const sent = recordsDuring(facts, 'signal', spec.name, { fromUs: run.fromUs, untilUs: facts.atUs });
   return { step, dueUs: Math.round(Math.min(...sent.map(({ atUs, graceMs }) => atUs + graceMs * 1000))) };
 }
 
-function meterOf({ pod, owner }: PodFacts, { spec }: Life, resource: 'memory' | 'cpu', used: PodMeter['used']): PodMeter {
+function meterOf(
+  { pod, owner }: PodFacts,
+  { spec }: Life,
+  resource: 'memory' | 'cpu',
+  used: PodMeter['used'],
+): PodMeter {
   const { requests, limits } = reportedResources(pod, spec.name) ?? spec.resources ?? {};
-  const amount = (text: string | undefined): number | undefined => milliValue(text) / (resource === 'cpu' ? 1 : 1000) || undefined;
+  const amount = (text: string | undefined): number | undefined =>
+    milliValue(text) / (resource === 'cpu' ? 1 : 1000) || undefined;
   const limit = amount(limits?.[resource]);
   return {
     path: containerPath(owner, spec.name, 'resources', limit === undefined ? 'requests' : 'limits', resource),
@@ -126,7 +152,9 @@ function meterOf({ pod, owner }: PodFacts, { spec }: Life, resource: 'memory' | 
 
 /** Of a program whose own use is unknown, a leak is still real. */
 function memoryAt(facts: PodFacts, { spec, isAssumed }: Life, { record }: Run): PodMeter['used'] {
-  const leaks = facts.faults.some((each) => each.fault === 'leak' && each.container === spec.name && covers(each, facts.atUs));
+  const leaks = facts.faults.some(
+    (each) => each.fault === 'leak' && each.container === spec.name && covers(each, facts.atUs),
+  );
   if (record === undefined || (!leaks && (isAssumed || !facts.isMemoryKnown(record)))) return 'unknown';
   return facts.presentMemory(record) ?? record.memory.findLast(({ atUs }) => atUs <= facts.atUs)?.value ?? 'unknown';
 }
@@ -139,7 +167,9 @@ function cpuMeter(facts: PodFacts, life: Life, run: Run | undefined): PodMeter {
 
 function cpuAt({ atUs }: PodFacts, { isAssumed }: Life, { record }: Run): PodMeter['used'] {
   if (record === undefined || isAssumed) return 'unknown';
-  const [own, assumed] = [record.cpu, record.assumedCpu].map((meter) => (meter === undefined ? 0 : meter.millicoresAt(atUs)));
+  const [own, assumed] = [record.cpu, record.assumedCpu].map((meter) =>
+    meter === undefined ? 0 : meter.millicoresAt(atUs),
+  );
   return own === undefined || assumed === undefined ? 'unknown' : own + assumed;
 }
 

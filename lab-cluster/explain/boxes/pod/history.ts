@@ -37,7 +37,10 @@ export function historyOf(facts: PodFacts, { lives, services, edits, present }: 
   const marks = marksOf(facts, lives, { ready, deletion, edit });
   const due = present.flatMap(dueMarks).sort((a, b) => a.atUs - b.atUs);
   // The next probes fit in, and the scale does not jump with each of them.
-  const periodS = Math.max(0, ...present.flatMap(({ probes }) => probes.map((probe) => (probe.nextUs === undefined ? 0 : probe.periodS))));
+  const periodS = Math.max(
+    0,
+    ...present.flatMap(({ probes }) => probes.map((probe) => (probe.nextUs === undefined ? 0 : probe.periodS))),
+  );
   const aheadUs = deletion === undefined ? Math.min(periodS, MAX_AHEAD_S) * SECOND_US : 0;
   const scale = facts.scale ?? scaleOf(facts, lives, marks, deletion, Math.max(nowUs + aheadUs, due.at(-1)?.atUs ?? 0));
   const shown = [...marks, ...due].filter(({ atUs }) => covers(scale, atUs));
@@ -68,7 +71,11 @@ function containerHistory(facts: PodFacts, life: Life, all: readonly Life[], sca
   const pulls = recordsOf(facts, 'pull', image ?? '').filter(({ atUs }) => pullerAt(atUs) === life);
   return {
     name,
-    pulls: pulls.map(({ atUs, untilUs, hasFailed }, index) => ({ fromUs: atUs, untilUs: untilUs ?? pulls[index + 1]?.atUs, hasFailed })),
+    pulls: pulls.map(({ atUs, untilUs, hasFailed }, index) => ({
+      fromUs: atUs,
+      untilUs: untilUs ?? pulls[index + 1]?.atUs,
+      hasFailed,
+    })),
     runs: upTo(scale, life.runs).map(({ fromUs, untilUs, attempt, phases, exit, memory }) => ({
       fromUs,
       untilUs,

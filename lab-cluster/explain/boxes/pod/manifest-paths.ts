@@ -1,4 +1,5 @@
-// Finds the parts of a pod in the manifest of its owner. Admission and later edits move them, so names count and positions do not.
+// Finds the parts of a pod in the manifest of its owner. Admission and later edits move them, so names count and
+// positions do not.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
@@ -12,7 +13,10 @@ export function pathBelow(owner: KubeObject, from: ManifestPath, [step, ...rest]
   if (step === undefined) return from;
   const here = valueAt(owner, from);
   const items: readonly unknown[] = Array.isArray(here) ? here : [];
-  const next = typeof step === 'string' ? step : items.findLastIndex((item) => valueAt(item, step.slice(1) as string[]) === step[0]);
+  const next =
+    typeof step === 'string'
+      ? step
+      : items.findLastIndex((item) => valueAt(item, step.slice(1) as string[]) === step[0]);
   return next === -1 || valueAt(here, [next]) === undefined ? from : pathBelow(owner, [...from, next], rest);
 }
 

@@ -14,14 +14,19 @@ export function marksOf(
 ): readonly PodMark[] {
   const endUs = deletion?.atUs ?? Infinity;
   const runs = lives.flatMap((life) => life.runs);
-  const inits = lives.filter(({ role }) => role === 'init').map((life) => life.runs.find(({ exit }) => exit?.code === 0));
-  const isByExit = ({ untilUs = 0 }: Period): boolean => runs.some((run) => Math.abs((run.untilUs ?? Infinity) - untilUs) < 1_500_000);
+  const inits = lives
+    .filter(({ role }) => role === 'init')
+    .map((life) => life.runs.find(({ exit }) => exit?.code === 0));
+  const isByExit = ({ untilUs = 0 }: Period): boolean =>
+    runs.some((run) => Math.abs((run.untilUs ?? Infinity) - untilUs) < 1_500_000);
   const alive = [
     ...mark(facts.createdUs, 'created', 'action'),
     ...mark(inits.includes(undefined) ? undefined : inits.at(-1)?.untilUs, 'initialized', 'neutral'),
     ...mark(ready[0]?.fromUs, 'ready', lives.some(({ isAssumed }) => isAssumed) ? 'neutral' : 'good'),
     ...ready.filter((period) => !isByExit(period)).flatMap(({ untilUs }) => mark(untilUs, 'not ready', 'warning')),
-    ...facts.faults.flatMap(({ fromUs, container, fault }) => mark(fromUs, `${container} ${FAULT_WORDS[fault]}`, 'action')),
+    ...facts.faults.flatMap(({ fromUs, container, fault }) =>
+      mark(fromUs, `${container} ${FAULT_WORDS[fault]}`, 'action'),
+    ),
     ...facts.powerCutsUs.flatMap((atUs) => mark(atUs, 'node off', 'action')),
     ...mark(edit?.atUs, 'edited', 'action'),
     ...mark(
@@ -34,7 +39,11 @@ export function marksOf(
         if (exit === undefined || exit.by === 'fault' || (role === 'init' && exit.code === 0)) return [];
         if (exit.by === 'liveness' || exit.by === 'startup') return mark(untilUs, `${exit.by} kill`, 'bad');
         if (exit.by === 'stop' || exit.by === 'grace') return mark(untilUs, 'stopped', 'neutral');
-        return mark(untilUs, exit.by === 'memory' ? 'OOM kill' : `exit ${exit.code}`, exit.code === 0 ? 'neutral' : 'bad');
+        return mark(
+          untilUs,
+          exit.by === 'memory' ? 'OOM kill' : `exit ${exit.code}`,
+          exit.code === 0 ? 'neutral' : 'bad',
+        );
       }),
     ),
   ];

@@ -25,9 +25,11 @@ export function podBoxOf(facts: PodFacts, address: BoxAddress, look: Look | unde
   const { name, namespace = '', uid } = pod.metadata;
   const node = pod.spec.nodeName || undefined;
   const lives = membersOf(pod).map((member) => lifeOf(facts, member));
-  const containersIn = (moment: PodFacts): readonly PodContainer[] => lives.map((life) => containerAt(moment, life, lives));
+  const containersIn = (moment: PodFacts): readonly PodContainer[] =>
+    lives.map((life) => containerAt(moment, life, lives));
   const containers = containersIn(facts);
-  const present = atUs === nowUs ? containers : containersIn({ ...facts, atUs: nowUs, pod: facts.versions.at(-1)?.value ?? pod });
+  const present =
+    atUs === nowUs ? containers : containersIn({ ...facts, atUs: nowUs, pod: facts.versions.at(-1)?.value ?? pod });
   const [services, edits] = [servicesOf(facts), editsOf(facts, lives)];
   const [ready = 0, total = 0] = printedReadiness(pod).split('/').map(Number);
   const key = `pods/${keyOf(pod)}`;
@@ -85,10 +87,15 @@ function verdictOfStatus(facts: PodFacts, containers: readonly PodContainer[]): 
 function problemOf(facts: PodFacts): PodBox['problem'] {
   const { why } = facts;
   if (why?.short === undefined || why.standing === 'past' || why.standing === 'idle') return undefined;
-  if (why.verdict === 'waiting' && (why.cause?.name === 'starting' || why.cause?.name === 'terminating')) return undefined;
+  if (why.verdict === 'waiting' && (why.cause?.name === 'starting' || why.cause?.name === 'terminating'))
+    return undefined;
   const { because, cause, headline } = why.short;
   // The scheduler's message names no label, taint or amount.
-  const detailed = facts.pod.spec.nodeName || why.steps[0] === undefined ? undefined : `${headline}. ${why.steps[0].replace(/\.$/, '')}`;
-  const text = [detailed, because, cause].find((each) => each !== undefined && each.length <= MAX_PROBLEM_LENGTH) ?? headline;
+  const detailed =
+    facts.pod.spec.nodeName || why.steps[0] === undefined
+      ? undefined
+      : `${headline}. ${why.steps[0].replace(/\.$/, '')}`;
+  const text =
+    [detailed, because, cause].find((each) => each !== undefined && each.length <= MAX_PROBLEM_LENGTH) ?? headline;
   return { text, container: why.cause?.container };
 }

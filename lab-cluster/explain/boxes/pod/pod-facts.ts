@@ -69,7 +69,9 @@ export interface Member {
   readonly role: PodContainer['role'];
 }
 
-export function membersOf({ spec: { initContainers = [], containers, ephemeralContainers = [] } }: Pod): readonly Member[] {
+export function membersOf({
+  spec: { initContainers = [], containers, ephemeralContainers = [] },
+}: Pod): readonly Member[] {
   return [
     ...initContainers.map((spec): Member => ({ spec, role: spec.restartPolicy === 'Always' ? 'sidecar' : 'init' })),
     ...containers.map((spec): Member => ({ spec, role: 'main' })),
@@ -83,8 +85,14 @@ export function statusIn({ status }: Pod, name: string): ContainerStatus | undef
     .find((each) => each?.name === name);
 }
 
-export function recordsOf<Kind extends PodRecord['kind']>({ records }: PodFacts, kind: Kind, name?: string): readonly RecordOf<Kind>[] {
-  return records.filter((record): record is RecordOf<Kind> => record.kind === kind && (name ?? record.name) === record.name);
+export function recordsOf<Kind extends PodRecord['kind']>(
+  { records }: PodFacts,
+  kind: Kind,
+  name?: string,
+): readonly RecordOf<Kind>[] {
+  return records.filter(
+    (record): record is RecordOf<Kind> => record.kind === kind && (name ?? record.name) === record.name,
+  );
 }
 
 export function isGone({ goneUs = Infinity, atUs }: PodFacts): boolean {

@@ -18,7 +18,12 @@ export function probesOf(facts: PodFacts, life: Life): readonly PodProbe[] {
   });
 }
 
-export function beatsOf(facts: PodFacts, { spec, isAssumed }: Life, fromUs: number, untilUs: number): readonly ProbeBeat[] {
+export function beatsOf(
+  facts: PodFacts,
+  { spec, isAssumed }: Life,
+  fromUs: number,
+  untilUs: number,
+): readonly ProbeBeat[] {
   return recordsOf(facts, 'probe', spec.name)
     .flatMap((record) => {
       const last = countAt(record, untilUs);
@@ -26,7 +31,13 @@ export function beatsOf(facts: PodFacts, { spec, isAssumed }: Life, fromUs: numb
       return Array.from({ length: last - first + 1 }, (_, index): ProbeBeat => {
         const count = first + index;
         const decides = record.decidedUs !== undefined && count === record.threshold;
-        return { probe: record.probe, atUs: timeOf(record, count), result: resultOf(record, isAssumed), count, decides };
+        return {
+          probe: record.probe,
+          atUs: timeOf(record, count),
+          result: resultOf(record, isAssumed),
+          count,
+          decides,
+        };
       });
     })
     .sort((a, b) => a.atUs - b.atUs);
@@ -40,7 +51,8 @@ function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): Po
   const ended = life.runs.findLast(({ fromUs }) => fromUs <= atUs);
   // The probe that has ended a container explains the wait for the next one.
   const run = running ?? (ended?.exit?.by === probe ? ended : undefined);
-  const records = run === undefined ? [] : recordsDuring(facts, 'probe', name, run).filter((each) => each.probe === probe);
+  const records =
+    run === undefined ? [] : recordsDuring(facts, 'probe', name, run).filter((each) => each.probe === probe);
   const record = records.findLast((each) => each.atUs <= atUs);
   const count = record === undefined ? 0 : countAt(record, atUs);
   const output = record?.outputs.findLast((each) => each.atUs <= atUs)?.value;
@@ -52,7 +64,9 @@ function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): Po
   const stepUs = (plan?.hasTicks ? Math.max(periodS, takesS) : periodS + takesS) * SECOND_US;
   // A probe still runs after an exit that the kubelet has not noticed yet.
   const nextStartUs = life.runs.find(({ fromUs }) => fromUs > atUs)?.fromUs ?? Infinity;
-  const later = recordsOf(facts, 'probe', name).find((each) => each.probe === probe && each.lastUs > atUs && each.atUs < nextStartUs);
+  const later = recordsOf(facts, 'probe', name).find(
+    (each) => each.probe === probe && each.lastUs > atUs && each.atUs < nextStartUs,
+  );
   const plannedUs = plan?.[probe];
   const dueUs = later ? timeOf(later, countAt(later, atUs) + 1) : plannedUs && plannedUs + takesS * SECOND_US;
   const hasEnded = facts.isNodeLost || (probe !== 'readiness' && facts.pod.metadata.deletionTimestamp !== undefined);
@@ -69,7 +83,9 @@ function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): Po
     failure: output === undefined ? undefined : failureText(facts.masked(output)),
     nextUs,
     decidesUs:
-      nextUs !== undefined && failures > 0 && failures < failureThreshold ? nextUs + (failureThreshold - failures - 1) * stepUs : undefined,
+      nextUs !== undefined && failures > 0 && failures < failureThreshold
+        ? nextUs + (failureThreshold - failures - 1) * stepUs
+        : undefined,
   };
 }
 

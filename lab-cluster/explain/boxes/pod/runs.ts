@@ -28,7 +28,9 @@ export function lifeOf(facts: PodFacts, member: Member): Life {
   for (const record of recordsOf(facts, 'run', name)) {
     const { id, attempt } = record.container;
     const exit = recordsOf(facts, 'exit', name).find(({ atUs, ranUs }) => atUs - ranUs === record.atUs);
-    const { end, untilUs } = record.startFailure ? { end: record.startFailure, untilUs: record.atUs } : (found.get(id) ?? {});
+    const { end, untilUs } = record.startFailure
+      ? { end: record.startFailure, untilUs: record.atUs }
+      : (found.get(id) ?? {});
     found.set(id, {
       attempt,
       record,
@@ -40,12 +42,28 @@ export function lifeOf(facts: PodFacts, member: Member): Life {
   const sorted = [...found].sort(([, a], [, b]) => a.attempt - b.attempt);
   const runs = sorted.map(([id, { attempt, record, end, fromUs, untilUs }], index): Run => {
     const cutUs = facts.powerCutsUs.find((atUs) => atUs >= fromUs);
-    const period = { fromUs, untilUs: earliest(untilUs ?? sorted[index + 1]?.[1].fromUs ?? (record ? undefined : facts.goneUs), cutUs) };
-    const exit = end && { code: end.exitCode, reason: end.reason ?? '', by: exitCause(facts, name, period, end.reason) };
+    const period = {
+      fromUs,
+      untilUs: earliest(untilUs ?? sorted[index + 1]?.[1].fromUs ?? (record ? undefined : facts.goneUs), cutUs),
+    };
+    const exit = end && {
+      code: end.exitCode,
+      reason: end.reason ?? '',
+      by: exitCause(facts, name, period, end.reason),
+    };
     const isKnown = record !== undefined && !isAssumed && facts.isMemoryKnown(record);
     const hasLeak = facts.faults.some(({ fault, container }) => fault === 'leak' && container === name);
-    const memory = record !== undefined && (isKnown || hasLeak) ? memoryCurve(record, period.untilUs ?? facts.nowUs) : [];
-    return { ...period, id, attempt, record, exit, memory, phases: phasesOf(facts, member, period, record !== undefined) };
+    const memory =
+      record !== undefined && (isKnown || hasLeak) ? memoryCurve(record, period.untilUs ?? facts.nowUs) : [];
+    return {
+      ...period,
+      id,
+      attempt,
+      record,
+      exit,
+      memory,
+      phases: phasesOf(facts, member, period, record !== undefined),
+    };
   });
   return { ...member, runs, isAssumed };
 }
@@ -73,13 +91,24 @@ function reportedRuns(facts: PodFacts, name: string): Map<string, BareRun> {
     const { state, lastState, containerID, restartCount = 0 } = statusIn(value, name) ?? {};
     const since = state?.running?.startedAt;
     if (since)
-      runs.set(runIdOf(containerID), { attempt: restartCount, fromUs: facts.instantOf(since), untilUs: undefined, end: undefined });
+      runs.set(runIdOf(containerID), {
+        attempt: restartCount,
+        fromUs: facts.instantOf(since),
+        untilUs: undefined,
+        end: undefined,
+      });
     for (const end of [lastState?.terminated, state?.terminated]) {
       if (!end?.containerID || !end.finishedAt) continue;
       const untilUs = facts.instantOf(end.finishedAt);
       // A container that could not start reports the year 1970.
-      const fromUs = end.startedAt && end.startedAt >= value.metadata.creationTimestamp ? facts.instantOf(end.startedAt) : untilUs;
-      runs.set(runIdOf(end.containerID), { attempt: restartCount - (end.containerID === containerID ? 0 : 1), fromUs, untilUs, end });
+      const fromUs =
+        end.startedAt && end.startedAt >= value.metadata.creationTimestamp ? facts.instantOf(end.startedAt) : untilUs;
+      runs.set(runIdOf(end.containerID), {
+        attempt: restartCount - (end.containerID === containerID ? 0 : 1),
+        fromUs,
+        untilUs,
+        end,
+      });
     }
   }
   return runs;
@@ -87,7 +116,9 @@ function reportedRuns(facts: PodFacts, name: string): Map<string, BareRun> {
 
 function exitCause(facts: PodFacts, name: string, run: Period, reason: string | undefined): ExitCause {
   if (reason === 'OOMKilled') return 'memory';
-  const isKilled = facts.faults.some(({ fault, container, fromUs }) => fault === 'kill' && container === name && fromUs === run.untilUs);
+  const isKilled = facts.faults.some(
+    ({ fault, container, fromUs }) => fault === 'kill' && container === name && fromUs === run.untilUs,
+  );
   if (isKilled || facts.powerCutsUs.some((atUs) => atUs === run.untilUs)) return 'fault';
   for (const { probe, result, decidedUs } of recordsDuring(facts, 'probe', name, run))
     if (probe !== 'readiness' && result === 'failed' && decidedUs !== undefined) return probe;
@@ -108,9 +139,13 @@ function phasesOf(
   // A readiness probe may fail a few times while the program starts.
   const failures = probes.filter(
     ({ probe, result, atUs, decidedUs }) =>
-      probe !== 'startup' && result === 'failed' && (decidedUs !== undefined || (passedUs(probe, run.fromUs) ?? Infinity) < atUs),
+      probe !== 'startup' &&
+      result === 'failed' &&
+      (decidedUs !== undefined || (passedUs(probe, run.fromUs) ?? Infinity) < atUs),
   );
-  const faults = facts.faults.filter(({ fault, container }) => container === name && (fault === 'hang' || fault === 'fail'));
+  const faults = facts.faults.filter(
+    ({ fault, container }) => container === name && (fault === 'hang' || fault === 'fail'),
+  );
   const hasStartup =
     startupProbe !== undefined &&
     isRecorded &&
@@ -128,7 +163,9 @@ function phasesOf(
     ...(hasStartup ? [layer('starting', run.fromUs, passedUs('startup', run.fromUs))] : []),
     ...failures.map(({ probe, atUs }) => layer('broken', atUs, passedUs(probe, atUs))),
   ];
-  return divided(run, edgesOf(layers), (atUs) => ({ phase: layers.find((each) => covers(each, atUs))?.phase ?? 'running' }));
+  return divided(run, edgesOf(layers), (atUs) => ({
+    phase: layers.find((each) => covers(each, atUs))?.phase ?? 'running',
+  }));
 }
 
 /** A value holds until the next one. Only a series of equal steps is a ramp. */
@@ -139,7 +176,9 @@ function memoryCurve({ memory, container: { config } }: RunRecord, untilUs: numb
   });
   const holdsUs = (index: number): number => (memory[index + 1]?.atUs ?? untilUs) - (memory[index]?.atUs ?? Number.NaN);
   return memory.flatMap(({ atUs, value }, index) => {
-    const isRamp = (memory[index + 1]?.value ?? 0) > value && [index - 1, index + 1].some((other) => holdsUs(other) === holdsUs(index));
+    const isRamp =
+      (memory[index + 1]?.value ?? 0) > value &&
+      [index - 1, index + 1].some((other) => holdsUs(other) === holdsUs(index));
     return isRamp ? [point(atUs, value)] : [point(atUs, value), point(atUs + holdsUs(index), value)];
   });
 }

@@ -1,4 +1,5 @@
-// Fits the scale of the lanes to the latest incident. It does not depend on the moment while it includes it, because users drag on it.
+// Fits the scale of the lanes to the latest incident. It does not depend on the moment while it includes it, because
+// users drag on it.
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { PodDeletion, PodMark } from '../../../pictures/inside/pod-history-types.ts';
 import { type PodFacts, SECOND_US } from './pod-facts.ts';
@@ -47,7 +48,8 @@ export function scaleOf(
 function incidentStart({ createdUs, faults }: PodFacts, marks: readonly PodMark[], endUs: number): number {
   let [startUs, failures] = [endUs, 0];
   const earlier = marks.filter(({ atUs }) => atUs < endUs);
-  const isShortlyBefore = ({ atUs }: PodMark, killUs: number) => atUs > createdUs && atUs < killUs && killUs - atUs < QUIET_US;
+  const isShortlyBefore = ({ atUs }: PodMark, killUs: number) =>
+    atUs > createdUs && atUs < killUs && killUs - atUs < QUIET_US;
   for (const { atUs, tone } of earlier.toReversed()) {
     if (startUs - atUs > INCIDENT_GAP_US) break;
     startUs = atUs;

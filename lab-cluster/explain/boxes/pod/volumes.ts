@@ -26,7 +26,9 @@ export function volumesOf(facts: PodFacts, lives: readonly Life[], edits: readon
       sources: [...new Set(volumeSources(facts, volume, edits).map(({ key }) => key))],
       state: result === 'failed' ? result : result !== undefined || hasRun ? 'mounted' : 'waiting',
       mounts: lives.flatMap((life) =>
-        (life.spec.volumeMounts ?? []).filter((mount) => mount.name === name).map((mount) => mountOf(facts, life, mount, edits)),
+        (life.spec.volumeMounts ?? [])
+          .filter((mount) => mount.name === name)
+          .map((mount) => mountOf(facts, life, mount, edits)),
       ),
     };
   });
@@ -34,11 +36,17 @@ export function volumesOf(facts: PodFacts, lives: readonly Life[], edits: readon
 
 export function sourcesOf(facts: PodFacts, lives: readonly Life[], edits: readonly Edit[]): readonly PodSource[] {
   const all = [
-    ...lives.flatMap((life) => variablesIn(facts, life)).flatMap(({ use }) => (use ? [objectSource(facts, use.source, edits)] : [])),
+    ...lives
+      .flatMap((life) => variablesIn(facts, life))
+      .flatMap(({ use }) => (use ? [objectSource(facts, use.source, edits)] : [])),
     ...shownVolumes(facts).flatMap((volume) => volumeSources(facts, volume, edits)),
   ];
   // One use that is not optional makes it missing.
-  return [...new Map([...all, ...all.filter(({ state }) => state === 'missing')].map((source) => [source.key, source])).values()];
+  return [
+    ...new Map(
+      [...all, ...all.filter(({ state }) => state === 'missing')].map((source) => [source.key, source]),
+    ).values(),
+  ];
 }
 
 function shownVolumes({ pod }: PodFacts): readonly Volume[] {
@@ -68,19 +76,27 @@ function volumeSources(facts: PodFacts, volume: Volume, edits: readonly Edit[]):
   const { hostPath, nfs } = volume;
   const folder = hostPath?.path ?? (nfs && `${nfs.server}:${nfs.path}`);
   if (folder !== undefined)
-    return [{ key: `folder:${folder}`, kind: nfs ? 'nfs' : 'hostPath', name: folder, state: 'exists', edited: undefined }];
+    return [
+      { key: `folder:${folder}`, kind: nfs ? 'nfs' : 'hostPath', name: folder, state: 'exists', edited: undefined },
+    ];
   const name = claimNameOf(facts.pod, volume);
-  if (name === undefined) return configSourcesOf(facts.pod, volume).map((reference) => objectSource(facts, reference, edits));
+  if (name === undefined)
+    return configSourcesOf(facts.pod, volume).map((reference) => objectSource(facts, reference, edits));
   const key = `persistentvolumeclaims/${facts.pod.metadata.namespace}/${name}`;
   const claim = storedAt(facts, key, facts.atUs);
-  const state = claim === undefined ? 'missing' : valueAt(claim, ['status', 'phase']) === 'Bound' ? 'exists' : 'pending';
+  const state =
+    claim === undefined ? 'missing' : valueAt(claim, ['status', 'phase']) === 'Bound' ? 'exists' : 'pending';
   // The claim of an ephemeral volume ends with the pod.
   return volume.ephemeral !== undefined && state !== 'pending'
     ? []
     : [{ key, kind: 'PersistentVolumeClaim', name, state, edited: undefined }];
 }
 
-function objectSource(facts: PodFacts, { object, kind, name, isOptional }: ConfigSource, edits: readonly Edit[]): PodSource {
+function objectSource(
+  facts: PodFacts,
+  { object, kind, name, isOptional }: ConfigSource,
+  edits: readonly Edit[],
+): PodSource {
   const stored = storedAt(facts, object, facts.atUs);
   const use = stored && edits.findLast((edit) => edit.use.source.object === object && edit.atUs <= facts.atUs)?.use;
   const state = stored !== undefined ? 'exists' : isOptional ? 'absent' : 'missing';

@@ -34,10 +34,17 @@ export function gaugeOf({ spec }: HorizontalPodAutoscaler, record: AutoscalerRec
   const numberOf = (values: MetricTarget): number =>
     isShare ? (values.averageUtilization ?? 0) : milliValue(values.averageValue ?? values.value);
   const amount = (milli: number): string =>
-    resource === 'cpu' ? amountText(resource, milli) : resource === 'memory' ? amountText(resource, milli / 1000) : String(milli / 1000);
+    resource === 'cpu'
+      ? amountText(resource, milli)
+      : resource === 'memory'
+        ? amountText(resource, milli / 1000)
+        : String(milli / 1000);
   const current = reading && sourceOf(reading.status)?.current;
   return {
-    name: resource === 'cpu' ? 'CPU' : (resource ?? (metric.pods ?? metric.object ?? metric.external)?.metric.name ?? 'metric'),
+    name:
+      resource === 'cpu'
+        ? 'CPU'
+        : (resource ?? (metric.pods ?? metric.object ?? metric.external)?.metric.name ?? 'metric'),
     ...{ isShare, amount, target: numberOf(target) || 1, used: current && numberOf(current) },
     text: (value) => (isShare ? `${value}%` : amount(value)),
   };
@@ -55,7 +62,10 @@ export function termsOf(gauge: Gauge, record: AutoscalerRecord | undefined, repl
   const limit = finding && 'limit' in finding ? finding.limit : undefined;
   const isMeasured = finding?.type === 'measured' && used !== undefined;
   const result = isMeasured
-    ? { value: String(finding.desired), caption: resultWords((used / target) * pods, finding.desired, pods === current ? 'all' : 'some') }
+    ? {
+        value: String(finding.desired),
+        caption: resultWords((used / target) * pods, finding.desired, pods === current ? 'all' : 'some'),
+      }
     : { value: '?', caption: 'no result' };
   const use: Omit<Term, 'sign'> = isMeasured
     ? { value: gauge.text(used), caption: [`${name} used`, name], tone: used > target ? 'warn' : undefined }
@@ -65,7 +75,9 @@ export function termsOf(gauge: Gauge, record: AutoscalerRecord | undefined, repl
     { sign: '×', ...use },
     { sign: '÷', value: gauge.text(target), caption: 'target' },
     { sign: '→', ...result },
-    ...(limit ? [{ sign: '→', value: String(scaled?.to ?? current), caption: limitWords(limit), tone: 'warn' } as const] : []),
+    ...(limit
+      ? [{ sign: '→', value: String(scaled?.to ?? current), caption: limitWords(limit), tone: 'warn' } as const]
+      : []),
   ];
 }
 
@@ -100,8 +112,16 @@ export function sumSentence(gauge: Gauge, record: AutoscalerRecord | undefined):
     return [`The formula gives ${counted(desired, 'pod')}, but `, { strong: reasons[limit.rule] }, '.'];
   }
   if (desired !== current)
-    return [`The load of ${counted(usage?.count ?? current, 'pod')} `, { strong: `needs ${desired} to meet the target` }, '.'];
+    return [
+      `The load of ${counted(usage?.count ?? current, 'pod')} `,
+      { strong: `needs ${desired} to meet the target` },
+      '.',
+    ];
   if (usage !== undefined && usage.count < current)
     return ['Not all pods are measured yet, and it ', { strong: `stays at ${current}` }, '.'];
-  return [`With ${gauge.name} at ${gauge.text(gauge.used ?? 0)}, it `, { strong: `stays at ${counted(current, 'pod')}` }, '.'];
+  return [
+    `With ${gauge.name} at ${gauge.text(gauge.used ?? 0)}, it `,
+    { strong: `stays at ${counted(current, 'pod')}` },
+    '.',
+  ];
 }

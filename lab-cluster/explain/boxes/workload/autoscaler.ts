@@ -23,7 +23,12 @@ export interface Scaling {
   readonly autoscaler: HorizontalPodAutoscaler;
   /** Oldest first, up to the present. */
   readonly records: readonly AutoscalerRecord[];
-  readonly loads: readonly { readonly fromUs: number; readonly untilUs?: number; readonly perSecond: number; readonly cpuMs: number }[];
+  readonly loads: readonly {
+    readonly fromUs: number;
+    readonly untilUs?: number;
+    readonly perSecond: number;
+    readonly cpuMs: number;
+  }[];
   /** Undefined without a workload that can take a load. */
   readonly moreLoad: Required<TrafficWish> | undefined;
 }
@@ -41,7 +46,9 @@ export function readAutoscaler(situation: Situation, scaling: Scaling): Reading 
   const waitUs = (behavior?.scaleDown?.stabilizationWindowSeconds ?? 300) * SECOND_US;
   const waits = waitsOf(records);
   const open = waits.find(({ toUs }) => toUs === undefined);
-  const measuresCpu = metrics.some(({ resource, containerResource }) => (resource ?? containerResource)?.name === 'cpu');
+  const measuresCpu = metrics.some(
+    ({ resource, containerResource }) => (resource ?? containerResource)?.name === 'cpu',
+  );
   const more = measuresCpu &&
     moreLoad !== undefined && {
       label: load ? 'Double the load' : ACTION_NAMES.addLoad,
@@ -59,7 +66,9 @@ export function readAutoscaler(situation: Situation, scaling: Scaling): Reading 
     lanes: lanesOf(situation, scaling, gauge, waits),
     message: {
       sentence: sumSentence(gauge, record),
-      note: load ? `Assumed: each of ${load.perSecond} requests a second costs ${load.cpuMs} ms of CPU.` : ruleOf(autoscaler, record),
+      note: load
+        ? `Assumed: each of ${load.perSecond} requests a second costs ${load.cpuMs} ms of CPU.`
+        : ruleOf(autoscaler, record),
       explainsFinding: record?.finding.type === 'measured',
     },
     cardActions: [
@@ -72,7 +81,9 @@ export function readAutoscaler(situation: Situation, scaling: Scaling): Reading 
 function ruleOf({ spec: { metrics = [] } }: HorizontalPodAutoscaler, record: AutoscalerRecord | undefined): string {
   if (record?.finding.type === 'measured' && record.finding.limit?.rule === 'stabilizationWindowSeconds')
     return 'This stabilization window evens out short changes of the load.';
-  return metrics.length > 1 ? `Of its ${metrics.length} metrics, the highest result counts.` : 'The autoscaler only sets replicas.';
+  return metrics.length > 1
+    ? `Of its ${metrics.length} metrics, the highest result counts.`
+    : 'The autoscaler only sets replicas.';
 }
 
 function bodyOf(
@@ -90,7 +101,11 @@ function bodyOf(
     const value = gauge.isShare ? Math.trunc((100 * sample.milli) / (sample.requestMilli || 1)) : sample.milli;
     return {
       ...member,
-      use: { level: value / gauge.target, share: gauge.isShare ? gauge.text(value) : '', amount: gauge.amount(sample.milli) },
+      use: {
+        level: value / gauge.target,
+        share: gauge.isShare ? gauge.text(value) : '',
+        amount: gauge.amount(sample.milli),
+      },
     };
   });
   return {
@@ -103,7 +118,9 @@ function bodyOf(
     target: `${scaleTargetRef.kind} ${scaleTargetRef.name}`,
     targetWords: [`target ${gauge.text(gauge.target)}`, 'target'],
     request:
-      requested && gauge.isShare ? { level: 100 / gauge.target, words: [`request ${gauge.amount(requested)}`, 'request'] } : undefined,
+      requested && gauge.isShare
+        ? { level: 100 / gauge.target, words: [`request ${gauge.amount(requested)}`, 'request'] }
+        : undefined,
     pods: measured.sort((a, b) => Number('use' in b) - Number('use' in a)),
   };
 }
@@ -112,7 +129,12 @@ function bodyOf(
 function waitsOf(records: readonly AutoscalerRecord[]): readonly LaneBar[] {
   const bars: LaneBar[] = [];
   for (const [index, { atUs, finding, current }] of records.entries()) {
-    if (finding.type !== 'measured' || finding.limit?.rule !== 'stabilizationWindowSeconds' || finding.desired >= current) continue;
+    if (
+      finding.type !== 'measured' ||
+      finding.limit?.rule !== 'stabilizationWindowSeconds' ||
+      finding.desired >= current
+    )
+      continue;
     const before = bars.at(-1)?.toUs === atUs ? bars.pop() : undefined;
     const words = [`waits up to ${periodText(finding.limit.value * SECOND_US)}`, 'waits'];
     bars.push({ fromUs: before?.fromUs ?? atUs, toUs: records[index + 1]?.atUs, tone: 'warn', words });
@@ -132,17 +154,27 @@ function lanesOf(
   const moments = [
     ...loads.map((load): LaneMoment => ({ atUs: load.fromUs, words: 'more load', tone: 'store' })),
     ...loads.flatMap(({ untilUs }, index): readonly LaneMoment[] =>
-      untilUs === undefined || untilUs === loads[index + 1]?.fromUs ? [] : [{ atUs: untilUs, words: 'load ends', tone: 'store' }],
+      untilUs === undefined || untilUs === loads[index + 1]?.fromUs
+        ? []
+        : [{ atUs: untilUs, words: 'load ends', tone: 'store' }],
     ),
     ...records.flatMap((record): readonly LaneMoment[] =>
       record.scaled ? [{ atUs: record.atUs, words: `scale to ${record.scaled.to}`, tone: 'decide' }] : [],
     ),
   ];
-  const window = withMoments(source, { fromUs, toUs: Math.ceil(fromUs + Math.max(PASS_US, endUs - fromUs) * 1.04) }, moments);
+  const window = withMoments(
+    source,
+    { fromUs, toUs: Math.ceil(fromUs + Math.max(PASS_US, endUs - fromUs) * 1.04) },
+    moments,
+  );
   const readings = inWindow(records, window).map((record) => {
     const { used, target, text, name } = gaugeOf(autoscaler, record);
     if (used === undefined) return { atUs: record.atUs, share: undefined, text: 'unknown' };
-    return { atUs: record.atUs, share: used / target, text: name === gauge.name ? text(used) : `${name} ${text(used)}` };
+    return {
+      atUs: record.atUs,
+      share: used / target,
+      text: name === gauge.name ? text(used) : `${name} ${text(used)}`,
+    };
   });
   const sizes = inWindow(
     specVersions(life).map(({ timeUs, value }) => ({ atUs: timeUs, size: workloadCounts(value).wanted })),

@@ -40,7 +40,13 @@ const POLICIES = {
 
 export function readCronJob(situation: Situation<CronJob>): Reading {
   const { source, workload, why } = situation;
-  const { schedule, suspend, concurrencyPolicy = 'Allow', successfulJobsHistoryLimit, failedJobsHistoryLimit = 1 } = workload.spec;
+  const {
+    schedule,
+    suspend,
+    concurrencyPolicy = 'Allow',
+    successfulJobsHistoryLimit,
+    failedJobsHistoryLimit = 1,
+  } = workload.spec;
   const runs = cronRuns(source);
   const due = nextCronRuns(source, Math.max(1, MIN_COLUMNS - runs.length));
   const [next] = due;
@@ -76,7 +82,9 @@ export function readCronJob(situation: Situation<CronJob>): Reading {
     },
     lanes: lanesOf(withLatestRuns(situation)),
     message: fields.length > 0 && !suspend ? NEW_TEMPLATE : messageOf(situation, runs),
-    cardActions: suspend ? [suspensionAction(situation, 'Resume')] : [skipAction(next?.dueUs), suspensionAction(situation, 'Suspend')],
+    cardActions: suspend
+      ? [suspensionAction(situation, 'Resume')]
+      : [skipAction(next?.dueUs), suspensionAction(situation, 'Suspend')],
   };
 }
 
@@ -95,14 +103,22 @@ function timeOf({ workload, source }: Situation<CronJob>, date: number): ColumnB
   const { timeZone = 'UTC' } = workload.spec;
   const time = printedWallTime(timeZone, date);
   const day = time.slice(0, 10);
-  const isToday = printedWallTime(timeZone, Math.floor(source.calendar.dateUs(source.atUs) / SECOND_US)).startsWith(day);
-  return { icon: 'cronJob', name: time.slice(11, 16), detail: { words: isToday ? timeZone : [`${day} ${timeZone}`, day] } };
+  const isToday = printedWallTime(timeZone, Math.floor(source.calendar.dateUs(source.atUs) / SECOND_US)).startsWith(
+    day,
+  );
+  return {
+    icon: 'cronJob',
+    name: time.slice(11, 16),
+    detail: { words: isToday ? timeZone : [`${day} ${timeZone}`, day] },
+  };
 }
 
 /** The controller makes up only for the latest run, and only within startingDeadlineSeconds. */
 function canStillStart({ workload, source }: Situation<CronJob>, run: CronRun, runs: readonly CronRun[]): boolean {
   const { startingDeadlineSeconds = Infinity } = workload.spec;
-  return run === runs.findLast(({ isManual }) => !isManual) && source.atUs - run.dueUs <= startingDeadlineSeconds * SECOND_US;
+  return (
+    run === runs.findLast(({ isManual }) => !isManual) && source.atUs - run.dueUs <= startingDeadlineSeconds * SECOND_US
+  );
 }
 
 function columnOf(situation: Situation<CronJob>, run: CronRun, runs: readonly CronRun[]): Omit<Column, 'urgency'> {
@@ -110,7 +126,9 @@ function columnOf(situation: Situation<CronJob>, run: CronRun, runs: readonly Cr
   const { job, obstacle, dueUs, isManual } = run;
   const base = timeOf(situation, run.date);
   if (job === undefined) {
-    const reason = obstacle ? { suspended: 'suspended', forbidden: 'an earlier Job was active' }[obstacle] : 'no Job was created';
+    const reason = obstacle
+      ? { suspended: 'suspended', forbidden: 'an earlier Job was active' }[obstacle]
+      : 'no Job was created';
     return {
       name: 'no Job',
       members: [],
@@ -141,7 +159,11 @@ function finishedUs({ versions }: Lifetime<Job>): number {
   return versions.find(({ value }) => finishedCondition(value))?.timeUs ?? Infinity;
 }
 
-function memberOf({ source, isAssumed, workload }: Situation<CronJob>, life: Lifetime<Job>, runs: readonly CronRun[]): Member {
+function memberOf(
+  { source, isAssumed, workload }: Situation<CronJob>,
+  life: Lifetime<Job>,
+  runs: readonly CronRun[],
+): Member {
   const job = versionAt(life, source.atUs) ?? life.last;
   const object = `jobs/${keyOf(job)}`;
   const isGone = life.goneUs <= source.atUs;
@@ -159,11 +181,16 @@ function memberOf({ source, isAssumed, workload }: Situation<CronJob>, life: Lif
     };
   if (end !== undefined) return { ...named, state: 'failing', status: { words: 'failed', tone: 'bad' } };
   if (isGone) {
-    const hasSuccessor = runs.some((run) => run.job !== undefined && Math.abs(run.job.createdUs - life.goneUs) < SECOND_US);
+    const hasSuccessor = runs.some(
+      (run) => run.job !== undefined && Math.abs(run.job.createdUs - life.goneUs) < SECOND_US,
+    );
     return {
       ...named,
       state: 'stopping',
-      status: { words: hasSuccessor && workload.spec.concurrencyPolicy === 'Replace' ? 'replaced' : 'deleted', tone: STATES.stopping.tone },
+      status: {
+        words: hasSuccessor && workload.spec.concurrencyPolicy === 'Replace' ? 'replaced' : 'deleted',
+        tone: STATES.stopping.tone,
+      },
     };
   }
   // The older Jobs of a pile have the same template.
@@ -178,7 +205,9 @@ function memberOf({ source, isAssumed, workload }: Situation<CronJob>, life: Lif
 function withLatestRuns(situation: Situation<CronJob>): Situation<CronJob> {
   const { atUs, nowUs, life } = situation.source;
   const source = { ...situation.source, atUs: Math.min(nowUs, life.goneUs), workload: life.last };
-  return atUs === nowUs || atUs < startOf(life, cronRuns(source)) ? situation : { ...situation, source, workload: life.last };
+  return atUs === nowUs || atUs < startOf(life, cronRuns(source))
+    ? situation
+    : { ...situation, source, workload: life.last };
 }
 
 function startOf({ createdUs }: Lifetime, [first]: readonly CronRun[]): number {
@@ -213,7 +242,8 @@ function lanesOf(situation: Situation<CronJob>): Reading['lanes'] {
       tone,
       words: end?.toLowerCase() ?? 'active',
     };
-    const free = rows.find((row) => row.every((other) => (other.toUs ?? Infinity) <= bar.fromUs)) ?? rows[MAX_JOB_LANES - 1];
+    const free =
+      rows.find((row) => row.every((other) => (other.toUs ?? Infinity) <= bar.fromUs)) ?? rows[MAX_JOB_LANES - 1];
     if (free === undefined) rows.push([bar]);
     else free.push(bar);
   }
@@ -233,7 +263,12 @@ function lanesOf(situation: Situation<CronJob>): Reading['lanes'] {
         summary: skipped > 0 ? { words: `${skipped} skipped`, tone: 'warn' } : undefined,
         place: { object: source.object, path: ['spec', 'schedule'] },
       },
-      ...rows.map((bars, index) => ({ id: `jobs-${index}`, name: index === 0 ? 'Jobs' : 'overlap', isIndented: index > 0, bars })),
+      ...rows.map((bars, index) => ({
+        id: `jobs-${index}`,
+        name: index === 0 ? 'Jobs' : 'overlap',
+        isIndented: index > 0,
+        bars,
+      })),
     ],
   };
 }
@@ -241,7 +276,8 @@ function lanesOf(situation: Situation<CronJob>): Reading['lanes'] {
 function messageOf({ workload: { spec, status } }: Situation<CronJob>, runs: readonly CronRun[]): Message {
   const note = POLICIES[spec.concurrencyPolicy ?? 'Allow'];
   const active = status.active?.length ?? 0;
-  if (spec.suspend) return { sentence: ['The CronJob is ', { strong: 'suspended' }, '.'], note: 'Jobs that have started go on.' };
+  if (spec.suspend)
+    return { sentence: ['The CronJob is ', { strong: 'suspended' }, '.'], note: 'Jobs that have started go on.' };
   if (runs.slice(-3).some(({ obstacle }) => obstacle === 'forbidden'))
     return {
       sentence: ['A Job ', { strong: 'took longer than the time between two runs' }, '.'],

@@ -1,4 +1,5 @@
-// Lists the recent runs of a CronJob: each time of its schedule with the Job that it got, and the Jobs that were started by hand.
+// Lists the recent runs of a CronJob: each time of its schedule with the Job that it got, and the Jobs that were
+// started by hand.
 import { nextRun } from '../../../api/batch/cron-job/next-run.ts';
 import { parseSchedule } from '../../../api/batch/cron-job/schedule.ts';
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
@@ -30,7 +31,13 @@ export function cronRuns(source: WorkloadSource<CronJob>): readonly CronRun[] {
     const dueUs = instantOfDate(source, date);
     const { spec, status } = versionAt(life, dueUs) ?? source.workload;
     const isBusy = spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0;
-    return { date, dueUs, job, isManual: false, obstacle: spec.suspend ? 'suspended' : isBusy ? 'forbidden' : undefined };
+    return {
+      date,
+      dueUs,
+      job,
+      isManual: false,
+      obstacle: spec.suspend ? 'suspended' : isBusy ? 'forbidden' : undefined,
+    };
   };
   const started = ownedLifetimes<Job>(source, 'jobs')
     .filter(({ createdUs }) => createdUs <= atUs)
@@ -38,7 +45,13 @@ export function cronRuns(source: WorkloadSource<CronJob>): readonly CronRun[] {
     .map((job): CronRun => {
       const scheduled = parseDateMs(job.last.metadata.annotations?.[SCHEDULED_AT] ?? '');
       if (Number.isFinite(scheduled)) return runAt(scheduled / 1000, job);
-      return { date: Math.floor(dateAt(source, job.createdUs)), dueUs: job.createdUs, job, isManual: true, obstacle: undefined };
+      return {
+        date: Math.floor(dateAt(source, job.createdUs)),
+        dueUs: job.createdUs,
+        job,
+        isManual: true,
+        obstacle: undefined,
+      };
     });
   const unstarted = recentDates(source).filter((date) => !started.some((run) => !run.isManual && run.date === date));
   return [...started, ...unstarted.map((date) => runAt(date))]
@@ -47,7 +60,10 @@ export function cronRuns(source: WorkloadSource<CronJob>): readonly CronRun[] {
 }
 
 /** Fewer than `count` if the schedule has no further date. */
-export function nextCronRuns(source: WorkloadSource<CronJob>, count: number): readonly Pick<CronRun, 'date' | 'dueUs'>[] {
+export function nextCronRuns(
+  source: WorkloadSource<CronJob>,
+  count: number,
+): readonly Pick<CronRun, 'date' | 'dueUs'>[] {
   const dates: number[] = [];
   while (dates.length < count) {
     const date = dateAfter(source.workload, dates.at(-1) ?? dateAt(source, source.atUs));
@@ -67,7 +83,11 @@ function recentDates(source: WorkloadSource<CronJob>): readonly number[] {
     const end = dateAt(source, specs[index + 1]?.timeUs ?? source.atUs);
     const start = Math.max(dateAt(source, Math.max(timeUs, source.completeFromUs)), end - MAX_RUNS * interval);
     const dates: number[] = [];
-    for (let date = dateAfter(value, start); date !== undefined && date <= end && dates.length < MAX_DATES; date = dateAfter(value, date))
+    for (
+      let date = dateAfter(value, start);
+      date !== undefined && date <= end && dates.length < MAX_DATES;
+      date = dateAfter(value, date)
+    )
       dates.push(date);
     return dates.slice(-MAX_RUNS);
   });

@@ -29,7 +29,9 @@ export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
     const { obstacle, keeps } = fitOf(node);
     const newest = members.at(-1);
     if (newest === undefined) {
-      const status: Said = obstacle ? { words: obstacleWords(workload, node, obstacle) } : { words: 'not created', tone: 'warn' };
+      const status: Said = obstacle
+        ? { words: obstacleWords(workload, node, obstacle) }
+        : { words: 'not created', tone: 'warn' };
       return { name: 'no pod', members, status, details: [], urgency: 1, base };
     }
     return {
@@ -39,7 +41,9 @@ export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
       urgency: newest.state === 'failing' ? 3 : newest.state === 'ready' ? 0 : 2,
     };
   });
-  const used = [...new Set(lives.filter(({ goneUs }) => goneUs >= incident.fromUs).flatMap(({ last }) => targetNodeOf(last) ?? []))].sort();
+  const used = [
+    ...new Set(lives.filter(({ goneUs }) => goneUs >= incident.fromUs).flatMap(({ last }) => targetNodeOf(last) ?? [])),
+  ].sort();
   const laneOf = (node: string) =>
     placeLane(
       situation,
@@ -47,7 +51,8 @@ export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
       lives.filter(({ last }) => targetNodeOf(last) === node),
       incident,
     );
-  const lanes = used.length > MAX_PLACE_LANES || used.length === 0 ? [chartLane(situation, incident)] : used.map(laneOf);
+  const lanes =
+    used.length > MAX_PLACE_LANES || used.length === 0 ? [chartLane(situation, incident)] : used.map(laneOf);
   return {
     status: countsStatus(situation),
     body: { form: 'columns', columns, fields: updateFields(situation), caption: 'The nodes decide the number of pods' },
@@ -62,7 +67,9 @@ export function readDaemonSet(situation: Situation<DaemonSet>): Reading {
 /** With OnDelete, a deletion is the next step. */
 function updateActions(situation: Situation<DaemonSet>): Reading['cardActions'] {
   const cardActions = [undoAction(situation), deletionAction(situation)];
-  return strategyHold(situation.workload) === 'on-delete' && situation.why?.verdict !== 'broken' ? cardActions.reverse() : cardActions;
+  return strategyHold(situation.workload) === 'on-delete' && situation.why?.verdict !== 'broken'
+    ? cardActions.reverse()
+    : cardActions;
 }
 
 function nodeState({ spec, status }: KubeNode): Said {
@@ -75,7 +82,8 @@ function obstacleWords({ spec: { template } }: DaemonSet, { metadata }: KubeNode
   if (obstacle === 'nodeName') return 'nodeName names another node';
   if (obstacle === 'nodeAffinity') return 'nodeAffinity does not match';
   const forms = (key: string): readonly string[] => [key, key.replace(/^.*\//, '')];
-  if (obstacle !== 'nodeSelector') return [...forms(obstacle.key).map((key) => `taint ${key} not tolerated`), 'taint not tolerated'];
+  if (obstacle !== 'nodeSelector')
+    return [...forms(obstacle.key).map((key) => `taint ${key} not tolerated`), 'taint not tolerated'];
   const [label = '', value] =
     Object.entries(template.spec.nodeSelector ?? {}).find(([key, wanted]) => metadata.labels?.[key] !== wanted) ?? [];
   return [...forms(label).map((key) => `node lacks the label ${key}=${value}`), 'nodeSelector does not match'];
@@ -101,5 +109,8 @@ function messageOf(situation: Situation<DaemonSet>, fitting: number, nodes: numb
     };
   }
   const where = fitting === nodes ? 'one pod on every node' : `a pod on ${fitting} of ${counted(nodes, 'node')}`;
-  return { sentence: ['It wants ', { strong: where }, '.'], note: 'A new node gets one if its labels and taints allow it.' };
+  return {
+    sentence: ['It wants ', { strong: where }, '.'],
+    note: 'A new node gets one if its labels and taints allow it.',
+  };
 }

@@ -20,13 +20,20 @@ export function deploymentMessage(situation: Situation<Deployment>, window: Time
 function rolloutMessage(situation: Situation<Deployment>): Message | undefined {
   const { workload, pods, revisions } = situation;
   const { paused, strategy, template } = workload.spec;
-  if (paused) return { sentence: ['The rollout is ', { strong: 'paused' }, '.'], note: 'It still scales, but a new template has to wait.' };
+  if (paused)
+    return {
+      sentence: ['The rollout is ', { strong: 'paused' }, '.'],
+      note: 'It still scales, but a new template has to wait.',
+    };
   const isPending = revisions[0] !== undefined && templateDifferences(template, revisions[0].template).length > 0;
   if (
     strategy?.type === 'Recreate' &&
     (isPending || (isUpdating(situation) && !pods.some(({ member }) => !member.isOld && member.state === 'ready')))
   )
-    return { sentence: ['Recreate ', { strong: 'stops all old pods first' }, '.'], note: 'Nothing serves until a new pod is ready.' };
+    return {
+      sentence: ['Recreate ', { strong: 'stops all old pods first' }, '.'],
+      note: 'Nothing serves until a new pod is ready.',
+    };
   if (isPending)
     return {
       sentence: ['The template has changed, so ', { strong: 'a rollout begins' }, '.'],
@@ -38,7 +45,9 @@ function rolloutMessage(situation: Situation<Deployment>): Message | undefined {
   const seconds = minReadySecondsOf(workload);
   const word = seconds > 0 ? 'available' : 'ready';
   const limits = `Limits: at most ${counted(maxSurge, 'pod')}, at least ${maxUnavailable} ${word}.`;
-  const note = pods.some(({ phase }) => phase === 'warming') ? `A pod is available once it has been ready for ${seconds} s.` : limits;
+  const note = pods.some(({ phase }) => phase === 'warming')
+    ? `A pod is available once it has been ready for ${seconds} s.`
+    : limits;
   if (new Set(old.map(({ pod }) => controllerOf(pod)?.uid)).size > 1)
     return {
       sentence: ['A newer template ', { strong: 'has taken over the rollout' }, '.'],
@@ -67,13 +76,24 @@ function shrinkNote({ source, workload }: Situation<Deployment>): string | undef
   return `The update also set replicas from ${replicasOf(before)} to ${replicasOf(after)}.`;
 }
 
-function restMessage({ workload, pods, revisions, lives, source }: Situation<Deployment>, { fromUs }: TimeWindow): Message {
+function restMessage(
+  { workload, pods, revisions, lives, source }: Situation<Deployment>,
+  { fromUs }: TimeWindow,
+): Message {
   const wanted = replicasOf(workload);
   const [newest] = revisions;
   const ready = pods.filter(({ phase }) => phase === 'ready' || phase === 'warming').length;
-  if (wanted === 0) return { sentence: ['It is ', { strong: 'scaled to 0' }, '.'], note: 'Its ReplicaSet stays, and keeps the template.' };
+  if (wanted === 0)
+    return {
+      sentence: ['It is ', { strong: 'scaled to 0' }, '.'],
+      note: 'Its ReplicaSet stays, and keeps the template.',
+    };
   if (ready !== wanted || newest === undefined) {
-    const sentence = [`It wants ${counted(wanted, 'pod')}, and `, { strong: `${ready} ${ready === 1 ? 'is' : 'are'} ready` }, '.'];
+    const sentence = [
+      `It wants ${counted(wanted, 'pod')}, and `,
+      { strong: `${ready} ${ready === 1 ? 'is' : 'are'} ready` },
+      '.',
+    ];
     return { sentence, note: 'The ReplicaSet adds or removes pods until it has that many.' };
   }
   const left = lives.filter(
@@ -85,7 +105,11 @@ function restMessage({ workload, pods, revisions, lives, source }: Situation<Dep
   if (left.some(({ last }) => !isOfRevision(last, newest))) {
     const note = revisions.length > 1 ? 'The old ReplicaSet stays, so you can roll back.' : '';
     return {
-      sentence: [wanted === 1 ? 'The pod now runs ' : 'All pods now run ', { strong: `revision ${newest.number}` }, '.'],
+      sentence: [
+        wanted === 1 ? 'The pod now runs ' : 'All pods now run ',
+        { strong: `revision ${newest.number}` },
+        '.',
+      ],
       note,
     };
   }

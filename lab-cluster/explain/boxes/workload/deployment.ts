@@ -14,7 +14,14 @@ import { ownedLifetimes } from './pod-lives.ts';
 import { countsStatus, isUpdating } from './rollout-words.ts';
 import { isCounted, type Reading, type Situation } from './situation.ts';
 import { changedFields } from './template-fields.ts';
-import { deletionAction, patchAction, restartAction, scaleAction, trafficAction, undoAction } from './workload-actions.ts';
+import {
+  deletionAction,
+  patchAction,
+  restartAction,
+  scaleAction,
+  trafficAction,
+  undoAction,
+} from './workload-actions.ts';
 
 /** For this long, an arrow also shows the number before. */
 const NEWS_US = 5 * SECOND_US;
@@ -55,16 +62,31 @@ function setCards(situation: Situation<Deployment>): readonly SetCard[] {
     const other = isOld ? template : previous?.template;
     const fields = other ? changedFields(situation, revision.template, other) : [];
     const versions = lifetimes.find(({ last }) => last.metadata.uid === set.metadata.uid)?.versions ?? [];
-    const changed = versions.findLastIndex(({ timeUs, value }) => timeUs <= source.atUs && replicasOf(value) !== wanted);
+    const changed = versions.findLastIndex(
+      ({ timeUs, value }) => timeUs <= source.atUs && replicasOf(value) !== wanted,
+    );
     const before = source.atUs - (versions[changed + 1]?.timeUs ?? 0) < NEWS_US ? versions[changed] : undefined;
-    const images = revision.images.map((image) => ({ name: 'image', shared: '', own: image, other: image, isBlamed: false }));
+    const images = revision.images.map((image) => ({
+      name: 'image',
+      shared: '',
+      own: image,
+      other: image,
+      isBlamed: false,
+    }));
     return {
       ...{ name: set.metadata.name, revision: revision.number, isOld, wanted },
       wantedBefore: before && replicasOf(before.value),
       fields: fields.length === 0 ? images : fields.map((field) => ({ ...field, isBlamed: field.isBlamed && !isOld })),
-      pods: [...own.filter(isCounted), ...own.filter((each) => !isCounted(each))].map(({ member }) => ({ ...member, isOld })),
+      pods: [...own.filter(isCounted), ...own.filter((each) => !isCounted(each))].map(({ member }) => ({
+        ...member,
+        isOld,
+      })),
       missing: Math.max(0, wanted - own.filter(isCounted).length),
-      remark: isOld ? 'no pods, kept for a rollback' : replicasOf(workload) === 0 ? 'no pods: replicas is 0' : 'no pods',
+      remark: isOld
+        ? 'no pods, kept for a rollback'
+        : replicasOf(workload) === 0
+          ? 'no pods: replicas is 0'
+          : 'no pods',
     };
   });
   const waitsForStop = workload.spec.strategy?.type === 'Recreate' && pods.length > 0;
@@ -93,7 +115,8 @@ function sendsOf(situation: Situation): Said {
   const old = served.filter(({ member }) => member.isOld).length;
   if (served.length === 0) return { words: 'sends to none of these pods', tone: 'warn' };
   const why = source.why(`services/${service?.metadata.namespace}/${service?.metadata.name}`);
-  if (why?.verdict === 'broken') return { words: [why.short?.ownState ?? 'has a problem', 'has a problem'], tone: 'bad' };
+  if (why?.verdict === 'broken')
+    return { words: [why.short?.ownState ?? 'has a problem', 'has a problem'], tone: 'bad' };
   if (service?.spec.publishNotReadyAddresses === true) return { words: 'also sends to pods that are not ready' };
   if (old === 0) return { words: 'sends to the ready pods' };
   return { words: old === served.length ? 'sends only to old pods' : 'sends to ready pods, old and new' };
@@ -101,28 +124,42 @@ function sendsOf(situation: Situation): Said {
 
 function deadlineOf({ source, workload, why }: Situation<Deployment>): LaneMoment | undefined {
   const { status, reason, lastUpdateTime } = conditionOf(workload.status.conditions, 'Progressing') ?? {};
-  if (why?.verdict !== 'broken' || !lastUpdateTime || !hasProgressDeadline(workload) || workload.spec.paused) return undefined;
+  if (why?.verdict !== 'broken' || !lastUpdateTime || !hasProgressDeadline(workload) || workload.spec.paused)
+    return undefined;
   const sinceUs = source.calendar.instantOf(lastUpdateTime);
   if (reason === 'ProgressDeadlineExceeded') return { atUs: sinceUs, words: 'reported as failed', tone: 'bad' };
   if (status === 'False' || reason === 'NewReplicaSetAvailable' || source.atUs < source.nowUs) return undefined;
-  return { atUs: sinceUs + (workload.spec.progressDeadlineSeconds ?? 0) * SECOND_US, words: 'reported as failed', tone: 'warn' };
+  return {
+    atUs: sinceUs + (workload.spec.progressDeadlineSeconds ?? 0) * SECOND_US,
+    words: 'reported as failed',
+    tone: 'warn',
+  };
 }
 
 /** Of the pods that the incident has brought. */
 function readyMoments({ lives, isAssumed }: Situation, { fromUs, toUs }: Incident): readonly LaneMoment[] {
   const fresh = lives.filter(({ createdUs }) => createdUs >= fromUs && createdUs <= toUs);
-  const times = fresh.flatMap(({ phases }) => phases.find(({ phase }) => phase === 'ready' || phase === 'warming')?.atUs ?? []);
+  const times = fresh.flatMap(
+    ({ phases }) => phases.find(({ phase }) => phase === 'ready' || phase === 'warming')?.atUs ?? [],
+  );
   const atUs = Math.min(...times);
-  return atUs > toUs ? [] : [{ atUs, words: fresh.length > 1 ? '1st ready' : 'ready', tone: isAssumed ? 'assumed' : 'good' }];
+  return atUs > toUs
+    ? []
+    : [{ atUs, words: fresh.length > 1 ? '1st ready' : 'ready', tone: isAssumed ? 'assumed' : 'good' }];
 }
 
 function actionsOf(situation: Situation<Deployment>): Reading['cardActions'] {
   const { workload, why, requests, source } = situation;
   const [deletion, traffic] = [deletionAction(situation), trafficAction(situation)];
   if (workload.spec.paused)
-    return [patchAction(situation, 'Resume rollout', 'Like kubectl rollout resume.', { spec: { paused: false } }), deletion];
-  if (isUpdating(situation) || why?.remedy?.steps[0]?.do === 'roll-back') return [undoAction(situation), deletion, traffic];
-  if (deletion === undefined || why?.verdict === 'broken') return [deletion, replicasOf(workload) === 0 && scaleAction(situation)];
+    return [
+      patchAction(situation, 'Resume rollout', 'Like kubectl rollout resume.', { spec: { paused: false } }),
+      deletion,
+    ];
+  if (isUpdating(situation) || why?.remedy?.steps[0]?.do === 'roll-back')
+    return [undoAction(situation), deletion, traffic];
+  if (deletion === undefined || why?.verdict === 'broken')
+    return [deletion, replicasOf(workload) === 0 && scaleAction(situation)];
   const isUntested = traffic !== undefined && source.nowUs - (requests.at(-1)?.atUs ?? -Infinity) > NEWS_US;
   return isUntested
     ? [traffic, restartAction(situation), deletion]

@@ -25,7 +25,9 @@ const UNSETTLED: ReadonlySet<PodPhase> = new Set(['starting', 'waiting', 'warmin
 export function incidentOf(situation: Situation, joinUs: number, due?: LaneMoment): Incident {
   const { source, lives, requests, why } = situation;
   const { atUs, nowUs } = source;
-  const trafficUs = requests.findLast((each, index) => each.atUs - (requests[index - 1]?.atUs ?? -Infinity) > TRAFFIC_GAP_US)?.atUs;
+  const trafficUs = requests.findLast(
+    (each, index) => each.atUs - (requests[index - 1]?.atUs ?? -Infinity) > TRAFFIC_GAP_US,
+  )?.atUs;
   const actions = [
     ...actionMoments(situation),
     ...(trafficUs === undefined ? [] : [{ atUs: trafficUs, words: 'traffic', tone: 'traffic' } as const]),
@@ -33,7 +35,9 @@ export function incidentOf(situation: Situation, joinUs: number, due?: LaneMomen
   const restarts = lives.flatMap(restartTimes).sort((a, b) => a - b);
   const changes = [
     ...restarts.map((timeUs) => ({ atUs: timeUs })),
-    ...lives.flatMap(({ phases }) => phases.filter(({ phase }, index) => phase !== 'gone' || phases[index - 1]?.phase !== 'stopping')),
+    ...lives.flatMap(({ phases }) =>
+      phases.filter(({ phase }, index) => phase !== 'gone' || phases[index - 1]?.phase !== 'stopping'),
+    ),
     ...requests.filter(({ hasFailed }) => hasFailed),
   ];
   const isUnsettled = (timeUs: number): boolean => lives.some((life) => UNSETTLED.has(phaseAt(life, timeUs)));
@@ -54,7 +58,10 @@ export function incidentOf(situation: Situation, joinUs: number, due?: LaneMomen
     const tailUs = endUs === trafficUs ? TRAFFIC_GAP_US : Math.max(2 * SECOND_US, (endUs - startUs) / 4);
     const lastUs = Math.min(nowUs, isStuckHere || isUnsettled(endUs) ? Infinity : endUs + tailUs, nextUs);
     const lengthUs = Math.max(4 * SECOND_US, lastUs - startUs);
-    const fromUs = Math.max(startUs - lengthUs / 5, index === 0 ? startUs : (startUs + (periods[index - 1]?.endUs ?? 0)) / 2);
+    const fromUs = Math.max(
+      startUs - lengthUs / 5,
+      index === 0 ? startUs : (startUs + (periods[index - 1]?.endUs ?? 0)) / 2,
+    );
     return { fromUs: Math.floor(fromUs), toUs: Math.ceil(Math.min(nextUs - 1, startUs + lengthUs * 1.06)) };
   });
   const window = windows.findLast(({ fromUs }) => fromUs <= atUs) ?? { fromUs: atUs, toUs: atUs + SECOND_US };
@@ -64,9 +71,15 @@ export function incidentOf(situation: Situation, joinUs: number, due?: LaneMomen
 }
 
 /** The scale reaches what is due, unless that would squeeze the past into a corner. */
-export function withMoments({ window }: WorkloadSource, fitted: TimeWindow, moments: readonly LaneMoment[], due?: LaneMoment): Incident {
+export function withMoments(
+  { window }: WorkloadSource,
+  fitted: TimeWindow,
+  moments: readonly LaneMoment[],
+  due?: LaneMoment,
+): Incident {
   const { fromUs, toUs } = window ?? fitted;
-  const isNear = window === undefined && due !== undefined && due.atUs - toUs < Math.max(60 * SECOND_US, 3 * (toUs - fromUs));
+  const isNear =
+    window === undefined && due !== undefined && due.atUs - toUs < Math.max(60 * SECOND_US, 3 * (toUs - fromUs));
   const endUs = isNear ? Math.max(toUs, Math.ceil(due.atUs + (due.atUs - fromUs) * 0.02)) : toUs;
   const all = [...moments, ...(isNear ? [due] : [])].filter(({ atUs }) => atUs >= fromUs && atUs <= endUs);
   return { fromUs, toUs: endUs, moments: all.sort((a, b) => a.atUs - b.atUs) };
@@ -76,7 +89,10 @@ export function withMoments({ window }: WorkloadSource, fitted: TimeWindow, mome
 export function actionMoments({ source, lives }: Situation): readonly LaneMoment[] {
   const specs = specVersions(source.life);
   const values = specs.map(({ value }) => value);
-  const edits = specs.map(({ timeUs, value }, index) => ({ atUs: timeUs, words: editWords(value, values.slice(0, index)) }));
+  const edits = specs.map(({ timeUs, value }, index) => ({
+    atUs: timeUs,
+    words: editWords(value, values.slice(0, index)),
+  }));
   const deletions = lives.flatMap(({ versions, last }) => {
     const deleted = versions.find(({ value }) => value.metadata.deletionTimestamp !== undefined);
     return deleted && source.isUsersWrite(deleted.span)
@@ -88,14 +104,16 @@ export function actionMoments({ source, lives }: Situation): readonly LaneMoment
 
 function editWords(after: KubeObject, earlier: readonly KubeObject[]): Words {
   const before = earlier.at(-1);
-  if (before === undefined) return valueAt(after, ['status', 'observedGeneration']) === undefined ? 'create' : 'first record';
+  if (before === undefined)
+    return valueAt(after, ['status', 'observedGeneration']) === undefined ? 'create' : 'first record';
   const field = (object: KubeObject, name: string): unknown => valueAt(object, ['spec', name]);
   const differs = (name: string): boolean => !deepEqual(field(before, name), field(after, name));
   if (differs('template')) {
     if (earlier.some((each) => deepEqual(field(each, 'template'), field(after, 'template')))) return 'roll back';
-    const names = templateDifferences(field(after, 'template') as PodTemplateSpec, field(before, 'template') as PodTemplateSpec).map(
-      ({ path }) => path.at(-1),
-    );
+    const names = templateDifferences(
+      field(after, 'template') as PodTemplateSpec,
+      field(before, 'template') as PodTemplateSpec,
+    ).map(({ path }) => path.at(-1));
     if (names.every((name) => name === 'image')) return 'set image';
     return names.every((name) => name === 'kubectl.kubernetes.io/restartedAt') ? 'restart' : 'new template';
   }

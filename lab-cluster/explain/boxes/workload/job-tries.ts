@@ -3,7 +3,12 @@ import { finishedCondition } from '../../../api/batch/job/finished.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
-import { backoffOfIndex, nextBackoff, noBackoff, remainingMs } from '../../../components/controllers/job/job-backoff.ts';
+import {
+  backoffOfIndex,
+  nextBackoff,
+  noBackoff,
+  remainingMs,
+} from '../../../components/controllers/job/job-backoff.ts';
 import { isFailed, isTracked } from '../../../components/controllers/job/job-pods.ts';
 import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { Words } from '../../../pictures/inside/lane-types.ts';
@@ -26,7 +31,10 @@ export interface BackOff {
   readonly words: string;
 }
 
-/** Oldest first, up to the present. A pod that the Job deletes for a suspension loses its finalizer first, and does not count. */
+/**
+ * Oldest first, up to the present. A pod that the Job deletes for a suspension loses its finalizer first, and does not
+ * count.
+ */
 export function podEnds({ lives, workload }: Situation<Job>): readonly PodEnd[] {
   const ends = lives.flatMap((life) => {
     const end = life.versions.find(({ value }) => value.status.phase === 'Succeeded' || isFailed(value, workload));
@@ -36,7 +44,10 @@ export function podEnds({ lives, workload }: Situation<Job>): readonly PodEnd[] 
   return ends.sort((a, b) => a.atUs - b.atUs);
 }
 
-/** By the controller's own rule. A wait ends early with the next end or start of a pod, and none follows the last failure. */
+/**
+ * By the controller's own rule. A wait ends early with the next end or start of a pod, and none follows the last
+ * failure.
+ */
 export function backOffsOf({ source, workload, lives }: Situation<Job>, ends: readonly PodEnd[]): readonly BackOff[] {
   const { calendar } = source;
   const { backoffLimit = 0, backoffLimitPerIndex, podFailurePolicy } = workload.spec;
@@ -59,7 +70,8 @@ export function backOffsOf({ source, workload, lives }: Situation<Job>, ends: re
 
 export function endedTry({ source, isAssumed }: Situation<Job>, { life, pod, hasFailed }: PodEnd): JobTry {
   const { name, deletionTimestamp } = pod.metadata;
-  const failure = deletionTimestamp === undefined ? (pod.status.reason ?? exitWords(versionAt(life, source.atUs) ?? pod)) : 'deleted';
+  const failure =
+    deletionTimestamp === undefined ? (pod.status.reason ?? exitWords(versionAt(life, source.atUs) ?? pod)) : 'deleted';
   const success = { words: 'exit 0', tone: isAssumed ? 'assumed' : STATES.done.tone } as const;
   return {
     ...{ title: `Pod ${name}`, name, hasEnded: true, opens: { kind: 'pod', name: keyOf(pod) } },
@@ -86,7 +98,8 @@ export function restartTries(pod: Pod): readonly JobTry[] {
 }
 
 function exitWords({ status: { initContainerStatuses = [], containerStatuses = [] } }: Pod): Words {
-  const exit = [...containerStatuses, ...initContainerStatuses].find(({ state }) => state?.terminated?.exitCode)?.state?.terminated;
+  const exit = [...containerStatuses, ...initContainerStatuses].find(({ state }) => state?.terminated?.exitCode)?.state
+    ?.terminated;
   if (exit === undefined) return 'failed';
   return exit.reason && exit.reason !== 'Error' ? [exit.reason, `exit ${exit.exitCode}`] : `exit ${exit.exitCode}`;
 }

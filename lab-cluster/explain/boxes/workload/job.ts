@@ -29,11 +29,16 @@ export function readJob(situation: Situation<Job>): Reading {
   const ends = podEnds(situation);
   const backOffs = backOffsOf(situation, ends);
   const end = finishedCondition(job);
-  const waiting = end || job.spec.suspend ? undefined : backOffs.find(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
+  const waiting =
+    end || job.spec.suspend ? undefined : backOffs.find(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
   // Only the restarts of running pods count. The Job deletes those pods when it fails.
   const hasGivenUp = end?.type === 'Failed' || pods.some(({ phase }) => phase === 'stopping');
-  const restarted = hasGivenUp ? lives.flatMap((life) => versionAt(life, atUs) ?? []) : pods.filter(isCounted).map(({ pod }) => pod);
-  const restarts = restartsInPlace(job) ? restarted.filter(({ status }) => status.phase !== 'Succeeded').flatMap(restartTries) : [];
+  const restarted = hasGivenUp
+    ? lives.flatMap((life) => versionAt(life, atUs) ?? [])
+    : pods.filter(isCounted).map(({ pod }) => pod);
+  const restarts = restartsInPlace(job)
+    ? restarted.filter(({ status }) => status.phase !== 'Succeeded').flatMap(restartTries)
+    : [];
   const course = { ends, backOffs, waiting, restarts };
   return {
     status: statusOf(situation),
@@ -42,7 +47,11 @@ export function readJob(situation: Situation<Job>): Reading {
     message: messageOf(situation, course),
     cardActions: end
       ? []
-      : [job.spec.suspend === true && suspensionAction(situation, 'Resume'), skipAction(waiting?.toUs), deletionAction(situation)],
+      : [
+          job.spec.suspend === true && suspensionAction(situation, 'Resume'),
+          skipAction(waiting?.toUs),
+          deletionAction(situation),
+        ],
   };
 }
 
@@ -95,7 +104,12 @@ function bodyOf(situation: Situation<Job>, { ends, backOffs, waiting, restarts }
   });
   const shared = {
     form: 'job',
-    successes: { ...field('completions', completions), count: succeeded, slots: completions ?? 1, tries: [...successes, ...running] },
+    successes: {
+      ...field('completions', completions),
+      count: succeeded,
+      slots: completions ?? 1,
+      tries: [...successes, ...running],
+    },
   } as const;
   const tries = [...failures, ...due];
   if (backoffLimitPerIndex !== undefined)
@@ -137,11 +151,15 @@ function lanesOf(situation: Situation<Job>, { ends, backOffs }: Course): Reading
   const marks: readonly LaneMark[] = [
     ...ends.map(
       ({ atUs, hasFailed }): LaneMark =>
-        hasFailed ? { atUs, kind: 'kill', label: 'failed' } : { atUs, kind: isAssumed ? 'assumed' : 'pass', label: 'succeeded' },
+        hasFailed
+          ? { atUs, kind: 'kill', label: 'failed' }
+          : { atUs, kind: isAssumed ? 'assumed' : 'pass', label: 'succeeded' },
     ),
     ...restarts.map(({ timeUs }): LaneMark => ({ atUs: timeUs, kind: 'fail', label: 'restarted' })),
   ];
-  const summary: Said | undefined = job.status.failed ? { words: `${job.status.failed} failed`, tone: 'bad' } : undefined;
+  const summary: Said | undefined = job.status.failed
+    ? { words: `${job.status.failed} failed`, tone: 'bad' }
+    : undefined;
   const bars = lives.flatMap((life) =>
     phaseBars(life, {
       starting: { tone: 'starting', words: 'starting' },
@@ -168,7 +186,10 @@ function messageOf({ workload: job }: Situation<Job>, { waiting, restarts }: Cou
   const { succeeded = 0 } = job.status;
   const end = finishedCondition(job);
   if (end) {
-    const note = ttl === undefined ? 'It stays until it is deleted, and never runs again.' : `It is deleted ${ttl} s after its end.`;
+    const note =
+      ttl === undefined
+        ? 'It stays until it is deleted, and never runs again.'
+        : `It is deleted ${ttl} s after its end.`;
     return {
       sentence: [
         'The Job ',
@@ -178,7 +199,8 @@ function messageOf({ workload: job }: Situation<Job>, { waiting, restarts }: Cou
       note,
     };
   }
-  if (suspend) return { sentence: ['The Job is ', { strong: 'suspended' }, '.'], note: 'It runs no pod until you resume it.' };
+  if (suspend)
+    return { sentence: ['The Job is ', { strong: 'suspended' }, '.'], note: 'It runs no pod until you resume it.' };
   if (waiting)
     return {
       sentence: ['Each retry is ', { strong: 'a new pod' }, ', after a wait that doubles.'],
@@ -194,5 +216,8 @@ function messageOf({ workload: job }: Situation<Job>, { waiting, restarts }: Cou
   const note = `It runs at most ${counted(parallelism, 'pod')} at a time.`;
   if (completions === undefined)
     return { sentence: ['The Job ends when ', { strong: 'one pod has succeeded and all have ended' }, '.'], note };
-  return { sentence: ['The Job needs ', { strong: `${counted(completions, 'pod')} to succeed` }, `, and has ${succeeded}.`], note };
+  return {
+    sentence: ['The Job needs ', { strong: `${counted(completions, 'pod')} to succeed` }, `, and has ${succeeded}.`],
+    note,
+  };
 }

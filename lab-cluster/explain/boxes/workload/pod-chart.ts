@@ -3,7 +3,11 @@ import {
   maxSurge as daemonSurge,
   maxUnavailable as daemonUnavailable,
 } from '../../../components/controllers/daemonset/daemonset-limits.ts';
-import { isRollingUpdate, maxSurge, maxUnavailable } from '../../../components/controllers/deployment/deployment-math.ts';
+import {
+  isRollingUpdate,
+  maxSurge,
+  maxUnavailable,
+} from '../../../components/controllers/deployment/deployment-math.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import {
@@ -24,7 +28,16 @@ import { inWindow, type TimeWindow, type WorkloadSource } from './workload-sourc
 const FIELDS = ['maxSurge', 'replicas', 'maxUnavailable'] as const;
 /** More marks would cover each other. */
 const MAX_RESTARTS = 100;
-const NO_PODS: ChartStep['counts'] = { old: 0, new: 0, early: 0, warming: 0, 'old-unready': 0, starting: 0, waiting: 0, failing: 0 };
+const NO_PODS: ChartStep['counts'] = {
+  old: 0,
+  new: 0,
+  early: 0,
+  warming: 0,
+  'old-unready': 0,
+  starting: 0,
+  waiting: 0,
+  failing: 0,
+};
 
 /** A pod is new if it has the template that is the newest at the end of the window. */
 export function podChart(
@@ -35,9 +48,13 @@ export function podChart(
 ): PodChart {
   const [newest] = revisionsAt(source, window.toUs);
   const refusals = lastEarlyRefusals(requests);
-  const isOld = (life: PodLife): boolean => newest !== undefined && !life.versions.some(({ value }) => isOfRevision(value, newest));
+  const isOld = (life: PodLife): boolean =>
+    newest !== undefined && !life.versions.some(({ value }) => isOfRevision(value, newest));
   const changes = lives.flatMap((life) =>
-    stripesOf(life, isOld(life), refusals.get(life) ?? -1).map((each, index, all) => ({ ...each, before: all[index - 1]?.stripe })),
+    stripesOf(life, isOld(life), refusals.get(life) ?? -1).map((each, index, all) => ({
+      ...each,
+      before: all[index - 1]?.stripe,
+    })),
   );
   const all: ChartStep[] = [{ atUs: -1, counts: NO_PODS }];
   for (const { atUs, stripe, before } of changes.sort((a, b) => a.atUs - b.atUs)) {
@@ -50,9 +67,15 @@ export function podChart(
   }
   const steps = inWindow(all, window);
   const hasRollout = steps.some((step) => podsIn(step, ['old', 'old-unready']) > 0);
-  const limits = FIELDS.filter((field) => hasRollout || field === 'replicas').flatMap((field) => limitOf(source, field, window) ?? []);
+  const limits = FIELDS.filter((field) => hasRollout || field === 'replicas').flatMap(
+    (field) => limitOf(source, field, window) ?? [],
+  );
   const levels = limits.flatMap((limit) => [limit.pods, ...limit.levels.map(({ pods = 0 }) => pods)]);
-  const readyWord = source.workload.kind.endsWith('Job') ? 'running' : minReadySecondsOf(source.workload) > 0 ? 'available' : 'ready';
+  const readyWord = source.workload.kind.endsWith('Job')
+    ? 'running'
+    : minReadySecondsOf(source.workload) > 0
+      ? 'available'
+      : 'ready';
   const top = steps.reduce((most, step) => Math.max(most, podsIn(step)), Math.max(1, ...levels));
   const restarts = restartsOf([...lives.filter(isOld), ...lives.filter((life) => !isOld(life))], window);
   return { colour: source.look?.colour ?? 0, steps, limits, top, readyWord, ...(restarts.length > 0 && { restarts }) };
@@ -73,13 +96,24 @@ export function boundsOf(object: KubeObject): Partial<Record<ChartLimit['field']
   const workload = object as Workload;
   const { wanted } = workloadCounts(workload);
   if (workload.kind === 'Deployment' && isRollingUpdate(workload))
-    return { maxSurge: wanted + maxSurge(workload), replicas: wanted, maxUnavailable: wanted - maxUnavailable(workload) };
+    return {
+      maxSurge: wanted + maxSurge(workload),
+      replicas: wanted,
+      maxUnavailable: wanted - maxUnavailable(workload),
+    };
   if (workload.kind === 'DaemonSet' && workload.spec.updateStrategy?.type === 'RollingUpdate')
-    return { maxSurge: wanted + daemonSurge(workload, wanted), maxUnavailable: Math.max(0, wanted - daemonUnavailable(workload, wanted)) };
+    return {
+      maxSurge: wanted + daemonSurge(workload, wanted),
+      maxUnavailable: Math.max(0, wanted - daemonUnavailable(workload, wanted)),
+    };
   return workload.kind === 'Deployment' || workload.kind === 'StatefulSet' ? { replicas: wanted } : {};
 }
 
-function limitOf({ workload, object, life }: WorkloadSource, field: ChartLimit['field'], window: TimeWindow): ChartLimit | undefined {
+function limitOf(
+  { workload, object, life }: WorkloadSource,
+  field: ChartLimit['field'],
+  window: TimeWindow,
+): ChartLimit | undefined {
   const pods = boundsOf(workload)[field];
   if (pods === undefined) return undefined;
   const strategy = workload.kind === 'Deployment' ? 'strategy' : 'updateStrategy';
@@ -87,7 +121,13 @@ function limitOf({ workload, object, life }: WorkloadSource, field: ChartLimit['
   const levels = life.versions
     .map(({ timeUs, value }) => ({ atUs: timeUs, pods: boundsOf(value)[field] }))
     .filter((level, index, all) => index === 0 || level.pods !== all[index - 1]?.pods);
-  return { field, written: String(valueAt(workload, path)), place: { object, path }, pods, levels: inWindow(levels, window) };
+  return {
+    field,
+    written: String(valueAt(workload, path)),
+    place: { object, path },
+    pods,
+    levels: inWindow(levels, window),
+  };
 }
 
 /** Of each pod that refused requests before it answered its first one. */
@@ -101,7 +141,11 @@ function lastEarlyRefusals(requests: readonly WorkloadRequest[]): ReadonlyMap<Po
   return new Map([...refusals].filter(([pod]) => answering.has(pod)));
 }
 
-function stripesOf({ phases }: PodLife, isOld: boolean, refusedUs: number): readonly { atUs: number; stripe: Stripe | undefined }[] {
+function stripesOf(
+  { phases }: PodLife,
+  isOld: boolean,
+  refusedUs: number,
+): readonly { atUs: number; stripe: Stripe | undefined }[] {
   const stripes: Partial<Record<PodPhase, Stripe>> = isOld
     ? { ready: 'old', warming: 'warming', starting: 'old-unready', waiting: 'old-unready', failing: 'old-unready' }
     : { ready: 'new', warming: 'warming', starting: 'starting', waiting: 'waiting', failing: 'failing' };

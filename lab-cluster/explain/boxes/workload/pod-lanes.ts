@@ -20,12 +20,20 @@ export function trafficLanes({ source, service, requests }: Situation, window: T
 }
 
 /** `lives` are the pods that had this ordinal or node, one after the other. */
-export function placeLane({ source, isAssumed }: Situation, name: string, lives: readonly PodLife[], window: TimeWindow): Lane {
+export function placeLane(
+  { source, isAssumed }: Situation,
+  name: string,
+  lives: readonly PodLife[],
+  window: TimeWindow,
+): Lane {
   const [newest] = revisionsAt(source, window.toUs);
   const shown = lives.filter(({ createdUs, goneUs }) => createdUs <= window.toUs && goneUs >= window.fromUs);
   const bars = shown.flatMap((life, index) => {
     const isOld = newest !== undefined && !isOfRevision(life.last, newest);
-    const ready = { tone: isAssumed ? 'assumed' : 'good', words: index > 0 ? ['new pod, ready', 'new pod', 'new'] : 'ready' } as const;
+    const ready = {
+      tone: isAssumed ? 'assumed' : 'good',
+      words: index > 0 ? ['new pod, ready', 'new pod', 'new'] : 'ready',
+    } as const;
     return phaseBars(life, {
       ready: isOld ? { tone: 'human', words: ['old, ready', 'old'] } : ready,
       starting: { tone: 'starting', words: 'starting' },
@@ -41,7 +49,10 @@ export function placeLane({ source, isAssumed }: Situation, name: string, lives:
 }
 
 /** A restart ends a bar, also if the pod stays ready. */
-export function phaseBars(life: PodLife, looks: Partial<Record<PodPhase, Pick<LaneBar, 'tone' | 'words'>>>): readonly LaneBar[] {
+export function phaseBars(
+  life: PodLife,
+  looks: Partial<Record<PodPhase, Pick<LaneBar, 'tone' | 'words'>>>,
+): readonly LaneBar[] {
   const restarts = readyRestarts(life).map((atUs) => ({ atUs, phase: 'ready' as const }));
   const phases = [...life.phases, ...restarts].sort((a, b) => a.atUs - b.atUs);
   return phases.flatMap(({ atUs, phase }, index) => {

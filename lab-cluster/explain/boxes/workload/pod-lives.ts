@@ -10,7 +10,8 @@ import { SECOND_US } from '../pod/pod-facts.ts';
 import { type Lifetime, versionAt, type WorkloadSource } from './workload-source.ts';
 
 /** `warming`: ready for less than minReadySeconds. `gone`: deleted, or no longer the workload's. */
-export type PodPhase = 'starting' | 'waiting' | 'warming' | 'ready' | 'failing' | 'stopping' | 'succeeded' | 'failed' | 'gone';
+export type PodPhase =
+  'starting' | 'waiting' | 'warming' | 'ready' | 'failing' | 'stopping' | 'succeeded' | 'failed' | 'gone';
 
 export interface PodLife extends Lifetime<Pod> {
   /** Each lasts until the next one. */
@@ -28,7 +29,9 @@ export function podLives(source: WorkloadSource): readonly PodLife[] {
   const editsUs = source.life.versions
     .filter(({ value }, index, all) => minReadySecondsOf(value) !== minReadySecondsOf(all[index - 1]?.value ?? value))
     .map(({ timeUs }) => timeUs);
-  return source.lifetimes('pods', isOwn).map((life) => ({ ...life, phases: phasesOf(source, repeatedAt(life, editsUs), isOwn) }));
+  return source
+    .lifetimes('pods', isOwn)
+    .map((life) => ({ ...life, phases: phasesOf(source, repeatedAt(life, editsUs), isOwn) }));
 }
 
 /** A new minReadySeconds also applies to pods that do not change. */
@@ -52,7 +55,10 @@ export function restartsIn({ status: { initContainerStatuses = [], containerStat
   return totalOf([...initContainerStatuses, ...containerStatuses], ({ restartCount }) => restartCount);
 }
 
-/** When the status has counted another restart of a container. Without a readiness probe, the pod can stay ready through it. */
+/**
+ * When the status has counted another restart of a container. Without a readiness probe, the pod can stay ready through
+ * it.
+ */
 export function restartTimes({ versions }: PodLife): readonly number[] {
   return versions.flatMap(({ timeUs, value }, index) =>
     restartsIn(value) > restartsIn(versions[index - 1]?.value ?? value) ? timeUs : [],
@@ -67,14 +73,21 @@ export function readyRestarts(life: PodLife): readonly number[] {
 /** Newest first. Empty for a kind without revisions. */
 export function revisionsAt(source: WorkloadSource, timeUs: number): readonly Revision[] {
   const { workload } = source;
-  return revisionsOf(workload, source.list(workload.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions', timeUs));
+  return revisionsOf(
+    workload,
+    source.list(workload.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions', timeUs),
+  );
 }
 
 export function minReadySecondsOf(workload: KubeObject | undefined): number {
   return Number(valueAt(workload, ['spec', 'minReadySeconds']) ?? 0);
 }
 
-function phasesOf(source: WorkloadSource, { versions, goneUs }: Lifetime<Pod>, isOwn: (pod: Pod) => boolean): PodLife['phases'] {
+function phasesOf(
+  source: WorkloadSource,
+  { versions, goneUs }: Lifetime<Pod>,
+  isOwn: (pod: Pod) => boolean,
+): PodLife['phases'] {
   const phases: { atUs: number; phase: PodPhase }[] = [];
   const enter = (atUs: number, phase: PodPhase): void => {
     if (atUs <= source.nowUs && phase !== phases.at(-1)?.phase) phases.push({ atUs, phase });
@@ -90,22 +103,27 @@ function phasesOf(source: WorkloadSource, { versions, goneUs }: Lifetime<Pod>, i
 }
 
 function phaseOf(pod: Pod, before: PodPhase | undefined): PodPhase {
-  if (pod.metadata.deletionTimestamp !== undefined) return before === 'succeeded' || before === 'failed' ? before : 'stopping';
+  if (pod.metadata.deletionTimestamp !== undefined)
+    return before === 'succeeded' || before === 'failed' ? before : 'stopping';
   if (pod.status.phase === 'Succeeded') return 'succeeded';
   if (pod.status.phase === 'Failed') return 'failed';
   if (isPodReady(pod)) return 'ready';
   const { containerStatuses = [] } = pod.status;
   // The phase of a pod follows a moment after its last container has succeeded.
-  const isDone = pod.spec.restartPolicy !== 'Always' && containerStatuses.some(({ state }) => state?.terminated?.exitCode === 0);
+  const isDone =
+    pod.spec.restartPolicy !== 'Always' && containerStatuses.some(({ state }) => state?.terminated?.exitCode === 0);
   if (isDone && before !== undefined) return before;
   const { health, isBlocked } = podHealth(pod);
   if (isBlocked) return 'waiting';
-  const keepsFailing = before === 'failing' && containerStatuses.some(({ ready, restartCount }) => ready || restartCount > 0);
+  const keepsFailing =
+    before === 'failing' && containerStatuses.some(({ ready, restartCount }) => ready || restartCount > 0);
   return before === 'ready' || keepsFailing || health === 'broken' ? 'failing' : 'starting';
 }
 
 function availableUs({ life, calendar }: WorkloadSource, pod: Pod, timeUs: number): number {
   const seconds = minReadySecondsOf(versionAt(life, timeUs));
   const since = podCondition(pod, 'Ready')?.lastTransitionTime;
-  return seconds === 0 || since === undefined ? timeUs : Math.max(timeUs, calendar.instantOf(since) + seconds * SECOND_US);
+  return seconds === 0 || since === undefined
+    ? timeUs
+    : Math.max(timeUs, calendar.instantOf(since) + seconds * SECOND_US);
 }

@@ -26,7 +26,9 @@ export function isRolling({ pods }: Situation): boolean {
 /** Also after the last old pod has begun to stop, until the pods that replace it have been ready. */
 export function isUpdating({ pods, lives, revisions: [newest], source }: Situation): boolean {
   if (pods.some((each) => each.member.isOld && (isCounted(each) || each.phase === 'stopping'))) return true;
-  const old = lives.filter(({ last, goneUs }) => goneUs <= source.atUs && newest !== undefined && !isOfRevision(last, newest));
+  const old = lives.filter(
+    ({ last, goneUs }) => goneUs <= source.atUs && newest !== undefined && !isOfRevision(last, newest),
+  );
   const replacedUs = old.reduce((latest, { goneUs }) => Math.max(latest, goneUs), -Infinity) + REPLACEMENT_US;
   const unproven = pods
     .filter(isCounted)
@@ -39,9 +41,12 @@ export function countsStatus(situation: Situation): Said {
   const { wanted, ready, updated } = workloadCounts(workload);
   const hold = strategyHold(workload);
   const isComplete = ready === wanted && !isRolling(situation);
-  const available = Number(valueAt(workload, ['status', workload.kind === 'DaemonSet' ? 'numberAvailable' : 'availableReplicas']) ?? 0);
+  const available = Number(
+    valueAt(workload, ['status', workload.kind === 'DaemonSet' ? 'numberAvailable' : 'availableReplicas']) ?? 0,
+  );
   const counts = isComplete ? `${ready} of ${wanted} ready` : `${wanted} wanted · ${ready} ready`;
-  const hasTimedOut = conditionOf((workload as Workload).status.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
+  const hasTimedOut =
+    conditionOf((workload as Workload).status.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
   const restarts = totalOf(situation.pods, ({ pod }) => restartsIn(pod));
   const state = [
     valueAt(workload, ['spec', 'strategy', 'type']) === 'Recreate' && 'Recreate',
@@ -82,19 +87,25 @@ export function updateFields(situation: Situation): readonly FieldChange[] {
   const { pods, revisions } = situation;
   const [newest, ...earlier] = revisions;
   const old =
-    earlier.find((revision) => pods.some(({ pod }) => isOfRevision(pod, revision))) ?? (isUpdating(situation) ? earlier[0] : undefined);
+    earlier.find((revision) => pods.some(({ pod }) => isOfRevision(pod, revision))) ??
+    (isUpdating(situation) ? earlier[0] : undefined);
   return newest && old ? changedFields(situation, newest.template, old.template) : [];
 }
 
 /** Undefined unless requests have failed in the window up to the moment, or an outage has ended there. */
 export function lossNote(situation: Situation, { fromUs }: TimeWindow): string | undefined {
-  const failed = situation.requests.filter(({ hasFailed, atUs }) => hasFailed && atUs >= fromUs && atUs <= situation.source.atUs);
+  const failed = situation.requests.filter(
+    ({ hasFailed, atUs }) => hasFailed && atUs >= fromUs && atUs <= situation.source.atUs,
+  );
   if (failed.length > 0) return `${counted(failed.length, 'request')} failed${whereFailed(situation, failed)}.`;
   const outageUs = outageLength(situation, fromUs);
   return outageUs < SECOND_US ? undefined : `No pod was ready for ${periodText(outageUs)}.`;
 }
 
-/** The total of the gaps between ready pods that have ended in the window. The first start and a scale to 0 are no outage. */
+/**
+ * The total of the gaps between ready pods that have ended in the window. The first start and a scale to 0 are no
+ * outage.
+ */
 function outageLength({ lives, source }: Situation, fromUs: number): number {
   const periods = lives
     .flatMap(({ phases }) =>
@@ -103,13 +114,17 @@ function outageLength({ lives, source }: Situation, fromUs: number): number {
       ),
     )
     .sort((a, b) => a.startUs - b.startUs);
-  const idleTimes = source.life.versions.filter(({ value }) => valueAt(value, ['spec', 'replicas']) === 0).map(({ timeUs }) => timeUs);
+  const idleTimes = source.life.versions
+    .filter(({ value }) => valueAt(value, ['spec', 'replicas']) === 0)
+    .map(({ timeUs }) => timeUs);
   const wasScaledToZero = (gapUs: number, endUs: number): boolean =>
-    valueAt(versionAt(source.life, gapUs), ['spec', 'replicas']) === 0 || idleTimes.some((timeUs) => timeUs > gapUs && timeUs < endUs);
+    valueAt(versionAt(source.life, gapUs), ['spec', 'replicas']) === 0 ||
+    idleTimes.some((timeUs) => timeUs > gapUs && timeUs < endUs);
   let [totalUs, servedUntilUs] = [0, periods[0]?.endUs ?? 0];
   for (const { startUs, endUs } of periods) {
     const isInWindow = startUs >= fromUs && startUs <= source.atUs;
-    if (startUs > servedUntilUs && isInWindow && !wasScaledToZero(servedUntilUs, startUs)) totalUs += startUs - servedUntilUs;
+    if (startUs > servedUntilUs && isInWindow && !wasScaledToZero(servedUntilUs, startUs))
+      totalUs += startUs - servedUntilUs;
     servedUntilUs = Math.max(servedUntilUs, endUs);
   }
   return totalUs;

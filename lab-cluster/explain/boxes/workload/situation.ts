@@ -81,13 +81,29 @@ export function situationOf<T extends KubeObject>(source: WorkloadSource<T>): Si
       isServed: served.has(uid),
       opens: { kind: 'pod', name: keyOf(pod) },
     };
-    judged.set(life, { pod, phase, member, life: phase === 'starting' ? withJudgedStart(life, atUs, state.state) : life });
+    judged.set(life, {
+      pod,
+      phase,
+      member,
+      life: phase === 'starting' ? withJudgedStart(life, atUs, state.state) : life,
+    });
   }
   const lives = recorded.map((life) => judged.get(life)?.life ?? life);
   const isAssumed = [why, ...samples.values()].some((each) => each?.verdict === 'assumed');
   const podAssumption = [...samples.values()].find((each) => each?.verdict === 'assumed')?.assumptions?.[0];
   const requests = requestsTo(source, lives);
-  return { source, workload, why, revisions, lives, pods: [...judged.values()], service, requests, isAssumed, podAssumption };
+  return {
+    source,
+    workload,
+    why,
+    revisions,
+    lives,
+    pods: [...judged.values()],
+    service,
+    requests,
+    isAssumed,
+    podAssumption,
+  };
 }
 
 export function isCounted({ phase }: Pick<PresentPod, 'phase'>): boolean {
@@ -96,7 +112,9 @@ export function isCounted({ phase }: Pick<PresentPod, 'phase'>): boolean {
 
 function servedPods(source: WorkloadSource, service: Service | undefined): ReadonlySet<string | undefined> {
   const slices = service === undefined ? [] : source.list<EndpointSlice>('endpointslices');
-  const own = slices.filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service?.metadata.name);
+  const own = slices.filter(
+    ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service?.metadata.name,
+  );
   const ready = own.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
   return new Set(ready.map(({ targetRef }) => targetRef?.uid));
 }
@@ -108,7 +126,12 @@ function withJudgedStart(life: PodLife, atUs: number, phase: Member['state']): P
   return { ...life, phases: life.phases.map((each) => (each === current ? { ...each, phase } : each)) };
 }
 
-function stateOf(pod: Pod, phase: PodPhase, printed: string, why: Why | undefined): Pick<Member, 'state' | 'status' | 'reason'> {
+function stateOf(
+  pod: Pod,
+  phase: PodPhase,
+  printed: string,
+  why: Why | undefined,
+): Pick<Member, 'state' | 'status' | 'reason'> {
   const state = judgedState(pod, why);
   const said = (words: Words, tone: Tone = STATES[state].tone) => ({ state, status: { words, tone } });
   const fine = why?.verdict === 'assumed' ? 'assumed' : undefined;

@@ -43,7 +43,9 @@ export function readStatefulSet(situation: Situation<StatefulSet>): Reading {
   const ordinals = all.filter(({ number, present, claims }) => isWanted(set, number) || present || claims.length > 0);
   const hasUpdate = isUpdating(situation);
   const replaced = ordinals.filter(({ former, present }) => former && present?.phase === 'ready');
-  const returned = hasUpdate ? undefined : replaced.sort((a, b) => (a.former?.goneUs ?? 0) - (b.former?.goneUs ?? 0)).at(-1);
+  const returned = hasUpdate
+    ? undefined
+    : replaced.sort((a, b) => (a.former?.goneUs ?? 0) - (b.former?.goneUs ?? 0)).at(-1);
   const unready = ordinals.find(({ number, present }) => isWanted(set, number) && present?.phase !== 'ready');
   const blocker = set.spec.podManagementPolicy === 'Parallel' ? undefined : unready;
   const hasDns = source
@@ -62,7 +64,9 @@ export function readStatefulSet(situation: Situation<StatefulSet>): Reading {
     status: countsStatus(situation),
     body: {
       form: 'columns',
-      columns: ordinals.map((each) => columnOf(situation, each, { isMarked: each === returned, blocker, hasDns, hasUpdate })),
+      columns: ordinals.map((each) =>
+        columnOf(situation, each, { isMarked: each === returned, blocker, hasDns, hasUpdate }),
+      ),
       fields: updateFields(situation),
       divider: partition > 0 ? { index: held, words: `partition ${partition}` } : undefined,
       caption: captionOf(set),
@@ -70,12 +74,19 @@ export function readStatefulSet(situation: Situation<StatefulSet>): Reading {
     lanes: { ...incident, ...lanesOf(situation, all, incident, returned) },
     message: { ...message, note: lossNote(situation, incident) ?? message.note },
     cardActions: hasUpdate
-      ? [isBroken ? undoAction(situation) : lower >= 0 && lowering, deletionAction(situation), !isBroken && undoAction(situation)]
+      ? [
+          isBroken ? undoAction(situation) : lower >= 0 && lowering,
+          deletionAction(situation),
+          !isBroken && undoAction(situation),
+        ]
       : [deletionAction(situation), scaleAction(situation), restartAction(situation)],
   };
 }
 
-function ordinalsOf({ source, workload: set, lives, pods }: Situation<StatefulSet>, { fromUs, toUs }: Incident): readonly Ordinal[] {
+function ordinalsOf(
+  { source, workload: set, lives, pods }: Situation<StatefulSet>,
+  { fromUs, toUs }: Incident,
+): readonly Ordinal[] {
   const numberOf = ({ metadata }: PersistentVolumeClaim): number => Number(/\d+$/.exec(metadata.name)?.[0]);
   const isOwn = (claim: PersistentVolumeClaim): boolean =>
     (set.spec.volumeClaimTemplates ?? []).some((each) => claimName(set, each, numberOf(claim)) === claim.metadata.name);
@@ -86,7 +97,10 @@ function ordinalsOf({ source, workload: set, lives, pods }: Situation<StatefulSe
   const recent = lives
     .filter(({ goneUs, createdUs }) => goneUs >= fromUs && createdUs <= Math.max(toUs, source.atUs))
     .map((life) => ({ life, number: ordinalOf(set, life.last) }));
-  const wanted = Array.from({ length: Math.min(MAX_WANTED_COLUMNS, replicasOf(set)) }, (_, index) => firstOrdinal(set) + index);
+  const wanted = Array.from(
+    { length: Math.min(MAX_WANTED_COLUMNS, replicasOf(set)) },
+    (_, index) => firstOrdinal(set) + index,
+  );
   const numbers = new Set([...wanted, ...[...recent, ...claims].flatMap(({ number }) => number ?? [])]);
   const byName = new Map(pods.map((each) => [each.member.name, each]));
   return [...numbers]
@@ -96,7 +110,14 @@ function ordinalsOf({ source, workload: set, lives, pods }: Situation<StatefulSe
       const present = byName.get(name);
       const own = recent.filter((each) => each.number === number).map(({ life }) => life);
       const former = present && own[own.indexOf(present.life) - 1];
-      return { number, name, present, former, lives: own, claims: claims.filter((each) => each.number === number).map(({ life }) => life) };
+      return {
+        number,
+        name,
+        present,
+        former,
+        lives: own,
+        claims: claims.filter((each) => each.number === number).map(({ life }) => life),
+      };
     });
 }
 
@@ -112,7 +133,11 @@ interface Among {
   readonly hasUpdate: boolean;
 }
 
-function columnOf(situation: Situation<StatefulSet>, ordinal: Ordinal, { isMarked, blocker, hasDns, hasUpdate }: Among): Column {
+function columnOf(
+  situation: Situation<StatefulSet>,
+  ordinal: Ordinal,
+  { isMarked, blocker, hasDns, hasUpdate }: Among,
+): Column {
   const { workload: set } = situation;
   const { number, name, present, former } = ordinal;
   const base = set.spec.volumeClaimTemplates?.length ? claimOf(situation, ordinal) : present && storageOf(present.pod);
@@ -122,7 +147,10 @@ function columnOf(situation: Situation<StatefulSet>, ordinal: Ordinal, { isMarke
     base: base && isMarked && keepsClaims(ordinal) ? { ...base, link: 'same claim' } : base,
   };
   if (present === undefined) {
-    const words = blocker && blocker.number < number ? [`waits for ${blocker.name}`, `waits for pod ${blocker.number}`] : 'not created';
+    const words =
+      blocker && blocker.number < number
+        ? [`waits for ${blocker.name}`, `waits for pod ${blocker.number}`]
+        : 'not created';
     return {
       ...shared,
       members: [],
@@ -148,7 +176,10 @@ function columnOf(situation: Situation<StatefulSet>, ordinal: Ordinal, { isMarke
   };
 }
 
-function claimOf({ source, workload }: Situation<StatefulSet>, { claims, present, number }: Ordinal): ColumnBase | undefined {
+function claimOf(
+  { source, workload }: Situation<StatefulSet>,
+  { claims, present, number }: Ordinal,
+): ColumnBase | undefined {
   const all = claims.flatMap((life) => versionAt(life, source.atUs) ?? []);
   const claim = all.find(({ status }) => status.phase !== 'Bound') ?? all[0];
   if (claim === undefined) return undefined;
@@ -156,8 +187,12 @@ function claimOf({ source, workload }: Situation<StatefulSet>, { claims, present
     if (claim.metadata.deletionTimestamp !== undefined) return { words: 'Terminating', tone: 'warn' };
     if (claim.status.phase !== 'Bound') return { words: claim.status.phase ?? 'Pending', tone: 'warn' };
     if (present === undefined)
-      return isWanted(workload, number) ? { words: 'kept' } : { words: ['kept, without a pod', 'kept, no pod'], tone: 'warn' };
-    return { words: `${claim.status.capacity?.['storage'] ?? 'Bound'}${all.length > 1 ? `, +${all.length - 1} more` : ''}` };
+      return isWanted(workload, number)
+        ? { words: 'kept' }
+        : { words: ['kept, without a pod', 'kept, no pod'], tone: 'warn' };
+    return {
+      words: `${claim.status.capacity?.['storage'] ?? 'Bound'}${all.length > 1 ? `, +${all.length - 1} more` : ''}`,
+    };
   };
   const { name } = claim.metadata;
   const template = name.slice(0, -podName(workload, number).length);
@@ -167,9 +202,15 @@ function claimOf({ source, workload }: Situation<StatefulSet>, { claims, present
 /** Where the pod of a set without volumeClaimTemplates has its files. */
 function storageOf({ spec: { volumes = [] } }: Pod): ColumnBase {
   const claim = volumes.find((volume) => volume.persistentVolumeClaim)?.persistentVolumeClaim?.claimName;
-  if (claim !== undefined) return { icon: 'claim', name: claim, detail: { words: ['the same for all pods', 'shared'] } };
-  const lasting = volumes.flatMap((volume) => Object.keys(volume)).find((key) => key !== 'name' && !PASSING_VOLUMES.includes(key));
-  const words = lasting === undefined ? ['its files go with the pod', 'files are not kept'] : [`a volume of type ${lasting}`, lasting];
+  if (claim !== undefined)
+    return { icon: 'claim', name: claim, detail: { words: ['the same for all pods', 'shared'] } };
+  const lasting = volumes
+    .flatMap((volume) => Object.keys(volume))
+    .find((key) => key !== 'name' && !PASSING_VOLUMES.includes(key));
+  const words =
+    lasting === undefined
+      ? ['its files go with the pod', 'files are not kept']
+      : [`a volume of type ${lasting}`, lasting];
   return { icon: 'claim', name: 'no lasting claim', detail: { words }, isAbsent: true };
 }
 
@@ -187,15 +228,22 @@ function lanesOf(
   returned: Ordinal | undefined,
 ): Pick<Reading['lanes'], 'lanes' | 'links'> {
   const traffic = situation.requests.length > 0 ? trafficLanes(situation, incident) : [];
-  if (ordinals.length > MAX_PLACE_LANES || ordinals.length === 0) return { lanes: [chartLane(situation, incident), ...traffic] };
+  if (ordinals.length > MAX_PLACE_LANES || ordinals.length === 0)
+    return { lanes: [chartLane(situation, incident), ...traffic] };
   const kept = returned && keepsClaims(returned) ? returned.claims.slice(0, 1) : [];
   const ofClaims = kept.map(({ last, createdUs, goneUs }): Lane => {
-    const bar = { fromUs: createdUs, toUs: Math.min(goneUs, situation.source.nowUs), tone: 'store', words: 'one claim all along' } as const;
+    const bar = {
+      fromUs: createdUs,
+      toUs: Math.min(goneUs, situation.source.nowUs),
+      tone: 'store',
+      words: 'one claim all along',
+    } as const;
     return { id: 'claim', name: [last.metadata.name, 'its claim'], bars: [bar], summary: { words: 'kept' } };
   });
   const links = ordinals.flatMap(({ name, lives: [first] }, index) => {
     const before = ordinals[index - 1];
-    if (before === undefined || first === undefined || situation.workload.spec.podManagementPolicy === 'Parallel') return [];
+    if (before === undefined || first === undefined || situation.workload.spec.podManagementPolicy === 'Parallel')
+      return [];
     const follows = before.lives.some(({ phases }) =>
       phases.some(({ phase, atUs }) => phase === 'ready' && Math.abs(first.createdUs - atUs) < SECOND_US / 2),
     );
@@ -213,7 +261,10 @@ function updateMessage(set: StatefulSet, blocker: Ordinal | undefined): Message 
   if (blocker?.present?.member.isOld && blocker.present.phase === 'starting')
     return { sentence: ['The update ', { strong: `waits until ${blocker.name} is ready` }, '.'], note };
   if (replicasOf(set) === 1)
-    return { sentence: ['The update ', { strong: 'stops the only pod first' }, '.'], note: 'Nothing serves until the new one is ready.' };
+    return {
+      sentence: ['The update ', { strong: 'stops the only pod first' }, '.'],
+      note: 'Nothing serves until the new one is ready.',
+    };
   return { sentence: ['The update goes ', { strong: 'from the highest ordinal down' }, '.'], note };
 }
 
@@ -230,18 +281,30 @@ function messageOf(
       : 'Pods start in order. The highest stops first.';
   if (isUpdating(situation) && strategyHold(set) !== 'on-delete') return updateMessage(set, blocker);
   const waiting =
-    blocker && ordinals.find(({ number, present }) => number > blocker.number && isWanted(set, number) && present === undefined);
+    blocker &&
+    ordinals.find(({ number, present }) => number > blocker.number && isWanted(set, number) && present === undefined);
   if (blocker && waiting) return { sentence: [`${waiting.name} `, { strong: `waits for ${blocker.name}` }, '.'], note };
   if (returned)
     return {
-      sentence: [`${returned.name} came back with `, { strong: keepsClaims(returned) ? 'its name and its claim' : 'the same name' }, '.'],
+      sentence: [
+        `${returned.name} came back with `,
+        { strong: keepsClaims(returned) ? 'its name and its claim' : 'the same name' },
+        '.',
+      ],
       note,
     };
   const left = ordinals.find(({ number, present }) => !isWanted(set, number) && present === undefined);
   if (left && set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete')
-    return { sentence: [`${left.name} is gone, but `, { strong: 'its claim stays' }, '.'], note: 'If you scale up, the pod gets it back.' };
+    return {
+      sentence: [`${left.name} is gone, but `, { strong: 'its claim stays' }, '.'],
+      note: 'If you scale up, the pod gets it back.',
+    };
   return {
-    sentence: ['Each pod has ', { strong: set.spec.volumeClaimTemplates?.length ? 'a fixed name and its own claim' : 'a fixed name' }, '.'],
+    sentence: [
+      'Each pod has ',
+      { strong: set.spec.volumeClaimTemplates?.length ? 'a fixed name and its own claim' : 'a fixed name' },
+      '.',
+    ],
     note,
   };
 }

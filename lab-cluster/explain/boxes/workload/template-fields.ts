@@ -18,7 +18,12 @@ interface Difference {
 const MAX_VALUE_LENGTH = 80;
 const HASH_START = /\b([0-9a-f]{8})[0-9a-f]{24,}\b/g;
 const NAME_BEFORE_VERSION = /^[a-z][\w-]*-(?=v?\d+\.)/;
-const REFERENCES = { secretRef: 'Secret', secretKeyRef: 'Secret', configMapRef: 'ConfigMap', configMapKeyRef: 'ConfigMap' };
+const REFERENCES = {
+  secretRef: 'Secret',
+  secretKeyRef: 'Secret',
+  configMapRef: 'ConfigMap',
+  configMapKeyRef: 'ConfigMap',
+};
 const ITEM_NAMES = ['mountPath', 'name', 'containerPort', 'key'];
 
 export function templateDifferences(own: PodTemplateSpec, other: PodTemplateSpec): readonly Difference[] {
@@ -32,11 +37,17 @@ export function templateDifferences(own: PodTemplateSpec, other: PodTemplateSpec
   return differences(compared(own), compared(other), []);
 }
 
-export function changedFields({ source, why, workload }: Situation, own: PodTemplateSpec, other: PodTemplateSpec): readonly FieldChange[] {
+export function changedFields(
+  { source, why, workload }: Situation,
+  own: PodTemplateSpec,
+  other: PodTemplateSpec,
+): readonly FieldChange[] {
   const place = why?.verdict === 'broken' && why.place?.object.uid === workload.metadata.uid ? why.place : undefined;
   const faulty = place && specFieldAt({ object: workload, path: place.path });
   const isBlamed = ({ path }: Difference): boolean =>
-    faulty !== undefined && path[faulty.container ? 2 : 0] === faulty.field && (faulty.container ?? path[1]) === path[1];
+    faulty !== undefined &&
+    path[faulty.container ? 2 : 0] === faulty.field &&
+    (faulty.container ?? path[1]) === path[1];
   const rank = (each: Difference): number => {
     if (isBlamed(each)) return 0;
     if (each.path[0] === 'containers') return each.path[2] === 'image' ? 1 : 2;
@@ -47,7 +58,9 @@ export function changedFields({ source, why, workload }: Situation, own: PodTemp
     return text.replace(HASH_START, '$1…').replaceAll(/\s+/g, ' ');
   };
   const hasOneContainer = own.spec.containers.length === 1;
-  const ranked = templateDifferences(own, other).toSorted((a, b) => rank(a) - rank(b) || (a.path.join() < b.path.join() ? -1 : 1));
+  const ranked = templateDifferences(own, other).toSorted(
+    (a, b) => rank(a) - rank(b) || (a.path.join() < b.path.join() ? -1 : 1),
+  );
   return withRepeatsLast(ranked)
     .map(withoutSharedItems)
     .map((each) => ({
@@ -70,7 +83,8 @@ function withoutSharedItems(difference: Difference): Difference {
   if (!Array.isArray(own) || !Array.isArray(other)) return difference;
   const length = Math.min(own.length, other.length);
   const isExtended = length > 0 && deepEqual(own.slice(0, length), other.slice(0, length));
-  const end = (items: readonly unknown[]): string => `… ${items.length > length ? valueText(items.slice(length)) : 'nothing more'}`;
+  const end = (items: readonly unknown[]): string =>
+    `… ${items.length > length ? valueText(items.slice(length)) : 'nothing more'}`;
   return isExtended ? { path, own: end(own), other: end(other) } : difference;
 }
 
@@ -78,7 +92,8 @@ function differences(own: unknown, other: unknown, path: readonly string[]): rea
   if (deepEqual(own, other)) return [];
   const [left, right] = [entriesOf(own), entriesOf(other)];
   // The entries of these are separate settings, also when the first one is added.
-  const isCollection = Array.isArray(own ?? other) || /^(?:annotations|labels|requests|limits)$/.test(path.at(-1) ?? '');
+  const isCollection =
+    Array.isArray(own ?? other) || /^(?:annotations|labels|requests|limits)$/.test(path.at(-1) ?? '');
   if (left === undefined || right === undefined || ((own === undefined || other === undefined) && !isCollection))
     return [{ path, own, other }];
   const inner = [...new Set([...left.keys(), ...right.keys()])].flatMap((key) =>
@@ -99,7 +114,8 @@ function entriesOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
 
 function namesOf(path: readonly string[]): readonly string[] {
   const [first = '', second = '', ...rest] = path;
-  if (first === 'annotations' || first === 'labels') return [`${first.slice(0, -1)} ${second}`, second, second.replace(/^.*\.\w+\//, '')];
+  if (first === 'annotations' || first === 'labels')
+    return [`${first.slice(0, -1)} ${second}`, second, second.replace(/^.*\.\w+\//, '')];
   const isOfContainer = /^(?:containers|initContainers)$/.test(first) && path.length > 1;
   if (isOfContainer && rest.length === 0) return [`${first.slice(0, -1)} ${second}`, second];
   const steps = (isOfContainer ? rest : path).filter((step) => step !== 'value' && !/^\d$/.test(step));
@@ -119,7 +135,9 @@ function valueText(value: unknown): string {
   if (!isPlainObject(value)) return JSON.stringify(value);
   const main = value['image'] ?? value['value'] ?? value['valueFrom'] ?? referenceText(value);
   if (main !== undefined) return valueText(main);
-  const entries = Object.entries(value).sort(([, a], [, b]) => Number(typeof b === 'object') - Number(typeof a === 'object'));
+  const entries = Object.entries(value).sort(
+    ([, a], [, b]) => Number(typeof b === 'object') - Number(typeof a === 'object'),
+  );
   return entries.map(([key, inner]) => `${key} ${valueText(inner)}`).join(', ') || '{}';
 }
 

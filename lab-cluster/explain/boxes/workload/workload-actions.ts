@@ -30,7 +30,10 @@ export function deletionAction({ pods, workload }: Situation): CardAction | unde
   const pod = (held ?? active.at(-1))?.pod;
   if (pod === undefined) return undefined;
   const cardAction = deleteAction({ pod, owner: workload });
-  const effect = workload.kind === 'Job' ? 'Delete the pod. Its work is lost, and the Job may count it as a failure.' : cardAction.effect;
+  const effect =
+    workload.kind === 'Job'
+      ? 'Delete the pod. Its work is lost, and the Job may count it as a failure.'
+      : cardAction.effect;
   return { ...cardAction, label: 'Delete a pod', effect: `${pod.metadata.name}: ${effect}` };
 }
 
@@ -39,7 +42,8 @@ export function undoAction(situation: Situation): CardAction | undefined {
   const { revisions, why, workload } = situation;
   const [step] = why?.remedy?.steps ?? [];
   const goal = step?.do === 'roll-back' ? revisions.find(({ number }) => number === step.revision) : revisions[1];
-  if (goal === undefined || strategyHold(workload) === 'paused' || why?.cause?.name === 'pod-outdated') return undefined;
+  if (goal === undefined || strategyHold(workload) === 'paused' || why?.cause?.name === 'pod-outdated')
+    return undefined;
   const cardAction = patchAction(
     situation,
     ACTION_NAMES.undoRollout,
@@ -57,19 +61,30 @@ export function restartAction(situation: Situation): CardAction | undefined {
   if (pods.length === 0 || strategyHold(workload) !== undefined) return undefined;
   const annotations = { 'kubectl.kubernetes.io/restartedAt': source.calendar.timestamp(source.nowUs) };
   const harm = restartHarm(workload) === 'downtime' ? ' This causes downtime.' : '';
-  return patchAction(situation, ACTION_NAMES.restartWorkload, `Replaces all pods, like kubectl rollout restart.${harm}`, {
-    spec: { template: { metadata: { annotations } } },
-  });
+  return patchAction(
+    situation,
+    ACTION_NAMES.restartWorkload,
+    `Replaces all pods, like kubectl rollout restart.${harm}`,
+    {
+      spec: { template: { metadata: { annotations } } },
+    },
+  );
 }
 
 export function scaleAction(situation: Situation): CardAction {
   const replicas = workloadCounts(situation.workload).wanted + 1;
-  return { ...patchAction(situation, `Scale to ${replicas}`, `Sets spec.replicas to ${replicas}.`, { spec: { replicas } }), icon: 'plus' };
+  return {
+    ...patchAction(situation, `Scale to ${replicas}`, `Sets spec.replicas to ${replicas}.`, { spec: { replicas } }),
+    icon: 'plus',
+  };
 }
 
 export function suspensionAction(situation: Situation, label: 'Suspend' | 'Resume'): CardAction {
   const suspend = label === 'Suspend';
-  return { ...patchAction(situation, label, `Sets spec.suspend to ${suspend}.`, { spec: { suspend } }), icon: suspend ? 'pause' : 'run' };
+  return {
+    ...patchAction(situation, label, `Sets spec.suspend to ${suspend}.`, { spec: { suspend } }),
+    icon: suspend ? 'pause' : 'run',
+  };
 }
 
 export function trafficAction({ source, service }: Situation): CardAction | undefined {

@@ -1,4 +1,5 @@
-// Builds the box of a workload: chooses the reader of its kind, and puts the judge's finding into the picture and the card.
+// Builds the box of a workload: chooses the reader of its kind, and puts the judge's finding into the picture and the
+// card.
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import type { Deployment } from '../../../api/apps/deployment/types.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
@@ -40,14 +41,23 @@ const TOLD_OF_THE_POD: readonly Cause['name'][] = [
   'no-provisioner',
   'volume-not-mounted',
 ];
-const OF_PROGRAMS: readonly WhyAssumption['name'][] = ['unknown-image', 'stand-in-image', 'built-image', 'unknown-program'];
+const OF_PROGRAMS: readonly WhyAssumption['name'][] = [
+  'unknown-image',
+  'stand-in-image',
+  'built-image',
+  'unknown-program',
+];
 const OF_SURROUNDINGS: readonly WhyAssumption['name'][] = ['stand-in', 'substitute', 'unsimulated-controller'];
 const TONES = { works: 'plain', waiting: 'waiting', broken: 'bad', assumed: 'assumed' } as const;
 /** Each healthy rollout has findings that pass. The picture names one only when no pod has changed for this long. */
 const STALLED_US = 15 * SECOND_US;
 
 /** The source of an autoscaler without a known workload is the autoscaler itself. */
-export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scaling: Scaling | undefined): WorkloadBox | undefined {
+export function workloadBoxOf(
+  source: WorkloadSource,
+  address: BoxAddress,
+  scaling: Scaling | undefined,
+): WorkloadBox | undefined {
   const { workload, object, look, atUs, nowUs } = source;
   const situation = situationOf(source);
   const shown = scaling && (address.name === scaling.object || showsAutoscaler(situation)) ? scaling : undefined;
@@ -60,8 +70,11 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
       ? undefined
       : findingMessage(situation, why, subject === scaling?.object ? 'autoscaler' : workload.kind)) ?? reading.message;
   const icon = KINDS[workload.kind]?.icon ?? 'workload';
-  const toAutoscaler = scaling && !shown && ({ label: 'Open the autoscaler', open: { kind: 'workload', name: scaling.object } } as const);
-  const cardActions = reading.cardActions.toSpliced(1, 0, toAutoscaler).filter((cardAction) => typeof cardAction === 'object');
+  const toAutoscaler =
+    scaling && !shown && ({ label: 'Open the autoscaler', open: { kind: 'workload', name: scaling.object } } as const);
+  const cardActions = reading.cardActions
+    .toSpliced(1, 0, toAutoscaler)
+    .filter((cardAction) => typeof cardAction === 'object');
   const thinned = reading.lanes.fromUs < source.completeFromUs ? ' Only snapshots remain of the earlier history.' : '';
   const point: Point = {
     tone: TONES[why?.verdict ?? 'works'],
@@ -78,7 +91,10 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
     title: `${workload.kind} ${workload.metadata.name}`,
     parent:
       owner?.kind === 'CronJob'
-        ? { label: owner.name, address: { kind: 'workload', name: `cronjobs/${workload.metadata.namespace}/${owner.name}` } }
+        ? {
+            label: owner.name,
+            address: { kind: 'workload', name: `cronjobs/${workload.metadata.namespace}/${owner.name}` },
+          }
         : undefined,
     subject: { object: subject },
     autoscaler: scaling?.object,
@@ -93,13 +109,21 @@ export function workloadBoxOf(source: WorkloadSource, address: BoxAddress, scali
 /** During a rollout or a problem, the ReplicaSets take its place. */
 function showsAutoscaler(situation: Situation): boolean {
   const { workload, why } = situation;
-  return workload.kind === 'Deployment' && why?.verdict !== 'broken' && why?.cause?.name !== 'paused' && !isUpdating(situation);
+  return (
+    workload.kind === 'Deployment' &&
+    why?.verdict !== 'broken' &&
+    why?.cause?.name !== 'paused' &&
+    !isUpdating(situation)
+  );
 }
 
 function hasNews({ source: { atUs, life }, lives }: Situation, why: Why): boolean {
   if (!hasFinding(why) || why.standing === 'past') return false;
   if (why.verdict === 'broken' || why.standing !== 'transient') return true;
-  const changesUs = [...specVersions(life).map(({ timeUs }) => timeUs), ...lives.flatMap(({ phases }) => phases.map((each) => each.atUs))];
+  const changesUs = [
+    ...specVersions(life).map(({ timeUs }) => timeUs),
+    ...lives.flatMap(({ phases }) => phases.map((each) => each.atUs)),
+  ];
   return !changesUs.some((changeUs) => changeUs <= atUs && atUs - changeUs < STALLED_US);
 }
 
@@ -109,25 +133,38 @@ function noticeOf(situation: Situation, why: Why | undefined): Notice | undefine
   const { because = why.because, cause, headline, limit, foreseen } = why.short ?? {};
   // The scheduler's message names no label, taint or amount.
   const step = why.steps[why.outcome === undefined ? 0 : 1];
-  const lacksNode = why.cause?.name === 'no-node' || (why.cause?.name === 'unschedulable' && why.cause.mistake?.name !== 'missing-claim');
+  const lacksNode =
+    why.cause?.name === 'no-node' ||
+    (why.cause?.name === 'unschedulable' && why.cause.mistake?.name !== 'missing-claim');
   const detailed = step !== undefined && lacksNode ? `${headline}. ${step}` : undefined;
   const held = why.cause?.name === 'pod-outdated' ? [`${headline}: ${because}`, headline] : [];
   const ofPod =
-    why.cause?.object.kind === 'Pod' && TOLD_OF_THE_POD.includes(why.cause.name) ? `Pod ${why.cause.object.name}: ${because}` : undefined;
+    why.cause?.object.kind === 'Pod' && TOLD_OF_THE_POD.includes(why.cause.name)
+      ? `Pod ${why.cause.object.name}: ${because}`
+      : undefined;
   const brief = [cause, headline].map((text) => text && (limit ? `${text} (perhaps only in this simulation)` : text));
   return {
     words: [foreseen, detailed, ...held, ofPod, because, ...brief].flatMap((text) => (text ? asSentence(text) : [])),
     tone: unfinishedState({ ...situation, why }) === 'failing' && why.verdict === 'broken' ? 'bad' : 'warn',
-    place: why.place?.object.uid === source.workload.metadata.uid ? { object: source.object, path: why.place.path } : undefined,
+    place:
+      why.place?.object.uid === source.workload.metadata.uid
+        ? { object: source.object, path: why.place.path }
+        : undefined,
   };
 }
 
 /** An assumption is said once: at the foot, or in the head if it takes a sentence of its own. */
-function assumedOf(situation: Situation, why: Why | undefined): { readonly foot?: AssumedObjects; readonly notice?: Notice } {
+function assumedOf(
+  situation: Situation,
+  why: Why | undefined,
+): { readonly foot?: AssumedObjects; readonly notice?: Notice } {
   const { podAssumption, workload, pods } = situation;
   if (situation.why?.cause?.name === 'not-simulated' && pods.some(({ phase }) => phase === 'failing'))
     return {
-      notice: { words: 'Kubelab cannot run this program, so its pods fail here. They may work in a real cluster.', tone: 'assumed' },
+      notice: {
+        words: 'Kubelab cannot run this program, so its pods fail here. They may work in a real cluster.',
+        tone: 'assumed',
+      },
     };
   // A doubt about a finding makes no sense without that finding.
   const own = why?.verdict === 'assumed' && why.short?.limit === undefined ? why.assumptions?.[0] : undefined;
@@ -146,7 +183,8 @@ function findingMessage(situation: Situation, why: Why | undefined, kind: string
   const advice = why.verdict === 'broken' && situation.lives.length === 0 ? why.repair : undefined;
   const note = asSentence(advice === undefined ? why.short.headline : advice.text);
   const old = situation.pods.filter(({ member }) => member.isOld);
-  const oldFailToo = old.length > 0 && old.every(({ member }) => member.state === 'failing' || member.state === 'waiting');
+  const oldFailToo =
+    old.length > 0 && old.every(({ member }) => member.state === 'failing' || member.state === 'waiting');
   if (why.outcome !== undefined)
     return {
       sentence: [{ strong: why.outcome }],

@@ -34,7 +34,8 @@ export function requestsTo(source: WorkloadSource, lives: readonly PodLife[]): r
   const byName = new Map<string, readonly { readonly uid: string; readonly createdUs: number }[]>();
   for (const { last, versions, createdUs } of lives) {
     const ip = last.spec.hostNetwork ? undefined : versions.find(({ value }) => value.status.podIP)?.value.status.podIP;
-    for (const name of [keyOf(last), ip]) if (name) byName.set(name, [...(byName.get(name) ?? []), { uid: last.metadata.uid, createdUs }]);
+    for (const name of [keyOf(last), ip])
+      if (name) byName.set(name, [...(byName.get(name) ?? []), { uid: last.metadata.uid, createdUs }]);
   }
   const read: RequestReader['read'] = (request) => {
     const { startUs, result, endpoint } = request;
@@ -42,7 +43,9 @@ export function requestsTo(source: WorkloadSource, lives: readonly PodLife[]): r
     if (result === undefined && source.nowUs - startUs < STALLED_US) return 'later';
     const hasFailed = result?.failure !== '';
     // A request names no pod once the sandbox is gone.
-    const pod = byName.get(request.pod || endpoint.replace(/:\d+$/, ''))?.findLast(({ createdUs }) => createdUs <= startUs);
+    const pod = byName
+      .get(request.pod || endpoint.replace(/:\d+$/, ''))
+      ?.findLast(({ createdUs }) => createdUs <= startUs);
     const isOwn = pod !== undefined || (hasFailed && services.has(source.missedService(request) ?? ''));
     return isOwn ? { atUs: startUs, hasFailed, isRefused: request.outcome === 'refused', podUid: pod?.uid } : undefined;
   };
@@ -62,7 +65,8 @@ export function requestsLane(
 ): Lane {
   const requests = all.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
   const lane = { id: 'requests', name: 'Requests' };
-  if (requests.length === 0) return { ...lane, summary: { words: 'not tested' }, notes: [{ fromUs, words: 'no traffic' }], need: 'spare' };
+  if (requests.length === 0)
+    return { ...lane, summary: { words: 'not tested' }, notes: [{ fromUs, words: 'no traffic' }], need: 'spare' };
   const failed = requests.filter(({ hasFailed }) => hasFailed).length;
   const marks = new Map<number, LaneMark>();
   // Slots of a fixed length keep the marks in their places while the scale grows.

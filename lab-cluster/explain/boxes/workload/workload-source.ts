@@ -75,11 +75,16 @@ export function versionAt<T extends KubeObject>({ versions }: Lifetime<T>, atUs:
 
 /** The versions that changed the spec, with the first one. */
 export function specVersions<T extends KubeObject>({ versions }: Lifetime<T>): Lifetime<T>['versions'] {
-  return versions.filter(({ value }, index) => index === 0 || value.metadata.generation !== versions[index - 1]?.value.metadata.generation);
+  return versions.filter(
+    ({ value }, index) => index === 0 || value.metadata.generation !== versions[index - 1]?.value.metadata.generation,
+  );
 }
 
 /** Those that begin in the window, and the one that holds at its start. */
-export function inWindow<Each extends { readonly atUs: number }>(steps: readonly Each[], { fromUs, toUs }: TimeWindow): readonly Each[] {
+export function inWindow<Each extends { readonly atUs: number }>(
+  steps: readonly Each[],
+  { fromUs, toUs }: TimeWindow,
+): readonly Each[] {
   return steps
     .filter(({ atUs }, index) => atUs <= toUs && (steps[index + 1]?.atUs ?? Infinity) > fromUs)
     .map((step) => (step.atUs < fromUs ? { ...step, atUs: fromUs } : step));

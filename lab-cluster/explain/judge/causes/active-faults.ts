@@ -11,7 +11,11 @@ const OF_KIND: Readonly<Record<string, readonly Concern[]>> = {
 };
 
 /** `troubled`: the objects with a problem that the answer passed, such as a Deployment and its pod. */
-export function faultsOf(source: WhySource, object: KubeObject, troubled: readonly KubeObject[]): readonly ActiveFault[] {
+export function faultsOf(
+  source: WhySource,
+  object: KubeObject,
+  troubled: readonly KubeObject[],
+): readonly ActiveFault[] {
   const faults = source.activeFaults?.() ?? [];
   if (faults.length === 0) return [];
   const concerns = new Set<Concern>([

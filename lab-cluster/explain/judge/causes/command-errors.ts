@@ -3,7 +3,10 @@ import { commandCauses } from '../wording/read-errors.ts';
 import { type Failure, hasKnownFiles, mountedAt, pathsIn, type Reading } from './failure.ts';
 
 /** The forms of the container runtime, and of shells. */
-const NOT_FOUND = [/exec:? "([^"]+)": (?:executable file not found|stat .*no such file)/, /([^\s:]+): (?:command )?not found$/];
+const NOT_FOUND = [
+  /exec:? "([^"]+)": (?:executable file not found|stat .*no such file)/,
+  /([^\s:]+): (?:command )?not found$/,
+];
 
 export function missingProgram(line: string, failure: Failure): Reading | undefined {
   const program = NOT_FOUND.map((form) => form.exec(line)?.[1]).find((name) => name !== undefined);
@@ -16,12 +19,15 @@ export function missingProgram(line: string, failure: Failure): Reading | undefi
 
 export function unexecutable(line: string, failure: Failure): Reading | undefined {
   const path = pathsIn(line).at(-1);
-  if (/(?:\^M|\\r|\r)['"]?: (?:bad interpreter|no such file|(?:command )?not found)/i.test(line)) return commandCauses.windowsLineEnds();
+  if (/(?:\^M|\\r|\r)['"]?: (?:bad interpreter|no such file|(?:command )?not found)/i.test(line))
+    return commandCauses.windowsLineEnds();
   if (path === undefined) return undefined;
   if (/exec format error/i.test(line)) return commandCauses.unknownFormat({ path });
   const volume = mountedAt(path, failure)?.volume;
   const files = volume?.configMap ?? volume?.secret;
-  const isDenied = [path, `${path}"`].some((end) => line.toLowerCase().endsWith(`${end.toLowerCase()}: permission denied`));
+  const isDenied = [path, `${path}"`].some((end) =>
+    line.toLowerCase().endsWith(`${end.toLowerCase()}: permission denied`),
+  );
   if (volume === undefined || files === undefined || !isDenied) return undefined;
   return ((files.defaultMode ?? 0o644) & 0o111) === 0 ? commandCauses.notExecutable({ volume }) : undefined;
 }

@@ -22,5 +22,7 @@ test.each<[MistakeName, string, 'can' | 'cannot', string]>([
   const { first: object, source } = readObjectLine('Pod p');
   const mistake = { name, object, path: ['spec', 'containers', 0, ...pathOf(field)] } as unknown as Mistake;
   const application = { ...source.application(), mistakesOf: () => [mistake] };
-  expect(isAtOtherField(mistake, pathOf(observed), { ...source, application: () => application })).toBe(verdict === 'cannot');
+  expect(isAtOtherField(mistake, pathOf(observed), { ...source, application: () => application })).toBe(
+    verdict === 'cannot',
+  );
 });

@@ -45,7 +45,9 @@ export function isQuotedIn({ name, object, path, note }: Mistake, lines: readonl
     .filter((value) => typeof value === 'string' || typeof value === 'number')
     .map(String);
   const isWordOf = (line: string, value: string): boolean =>
-    line.split(value).some((after, at, parts) => at > 0 && !/^[\w-]/.test(after) && !/[\w-]$/.test(parts[at - 1] ?? ''));
+    line
+      .split(value)
+      .some((after, at, parts) => at > 0 && !/^[\w-]/.test(after) && !/[\w-]$/.test(parts[at - 1] ?? ''));
   return values.some((value) => value.length > 1 && lines.some((line) => isWordOf(line, value)));
 }
 

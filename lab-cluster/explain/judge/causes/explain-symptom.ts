@@ -1,4 +1,5 @@
-// Goes from a symptom to its cause: the mistake of the model that explains it, or else what the error message says about the manifest.
+// Goes from a symptom to its cause: the mistake of the model that explains it, or else what the error message says
+// about the manifest.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
@@ -36,7 +37,12 @@ const KINDS: Readonly<Partial<Record<Symptom['kind'], readonly string[]>>> = {
 };
 
 /** Undefined if neither the messages nor the model say more than the observation does. */
-export function explainSymptom(observation: Finding, object: KubeObject, source: WhySource, ask: Ask): Explanation | undefined {
+export function explainSymptom(
+  observation: Finding,
+  object: KubeObject,
+  source: WhySource,
+  ask: Ask,
+): Explanation | undefined {
   const { symptom } = observation;
   if (symptom === undefined || symptom.kind === 'silent' || observation.type === 'long-recovered') return undefined;
   const reading = object.kind === 'Pod' ? causeInErrors(object as Pod, symptom, source, ask) : undefined;
@@ -50,8 +56,18 @@ export function explainSymptom(observation: Finding, object: KubeObject, source:
   return { facts, reason: examinedCauses.mistake({ mistake, object }) };
 }
 
-function factsOf({ cause, field = [], mistake, disagreement, behind, isAssumed }: Reading, observation: Finding): Facts {
-  return { ...(cause && { cause }), field: observation.field ?? field, mistake, disagreement, behind, ...(isAssumed && { isAssumed }) };
+function factsOf(
+  { cause, field = [], mistake, disagreement, behind, isAssumed }: Reading,
+  observation: Finding,
+): Facts {
+  return {
+    ...(cause && { cause }),
+    field: observation.field ?? field,
+    mistake,
+    disagreement,
+    behind,
+    ...(isAssumed && { isAssumed }),
+  };
 }
 
 /** The mistakes of the model that can lead to this symptom, at the field where it has shown. */
@@ -69,7 +85,10 @@ function candidateMistakes(
   return known.filter((mistake) => fits(mistake, symptom) && !isAtOtherField(mistake, field, source));
 }
 
-/** A mistake counts if the error quotes its value or is the one that it predicts, or else if it stops the pod in any case. */
+/**
+ * A mistake counts if the error quotes its value or is the one that it predicts, or else if it stops the pod in any
+ * case.
+ */
 function confirmedAmong(
   candidates: readonly Mistake[],
   observation: Finding,
@@ -92,7 +111,8 @@ function isOfThisPod(reading: Reading | undefined): boolean {
 }
 
 function fits(mistake: Mistake, { kind, container, suspects }: Symptom): boolean {
-  if (suspects !== undefined) return suspects.some(({ name, field }) => name === mistake.name && mistake.path.includes(field));
+  if (suspects !== undefined)
+    return suspects.some(({ name, field }) => name === mistake.name && mistake.path.includes(field));
   // Such a program runs well.
   if (mistake.name === 'data-outside-volume') return false;
   // A container that has run had its ConfigMaps and Secrets, even if they are gone now.
@@ -109,5 +129,7 @@ function isInFieldOf(kind: Symptom['kind'], mistake: Mistake): boolean {
   // A program that cannot call its server may never become ready.
   if (kind === 'probe' && mistake.outcome === 'fails' && isShownAs(mistake, 'call-fails')) return true;
   const isWholeContainer = typeof mistake.path.at(-1) === 'number' && steps.at(-1)?.endsWith('ontainers') === true;
-  return steps.some((step) => FIELDS[kind]?.test(step)) || (isWholeContainer && (kind === 'crash' || kind === 'refused'));
+  return (
+    steps.some((step) => FIELDS[kind]?.test(step)) || (isWholeContainer && (kind === 'crash' || kind === 'refused'))
+  );
 }

@@ -20,7 +20,8 @@ export function explain(observed: Finding, object: KubeObject, source: WhySource
     mistake: mistake && writtenMistake(mistake, object, source),
     ...examinedCauses.explained({ observation, object, explanation, confirmed }),
   };
-  // The user has nothing to correct if kubelab's own stand-in is to blame, or if the template has been corrected already.
+  // The user has nothing to correct if kubelab's own stand-in is to blame, or if the template has been corrected
+  // already.
   return blamedStandIn(finding, object, source) ?? outdatedFailure(finding, object, source) ?? finding;
 }
 

@@ -1,4 +1,5 @@
-// What the readers of error messages get and return. A reader knows one family of messages, and finds their cause in the manifest.
+// What the readers of error messages get and return. A reader knows one family of messages, and finds their cause in
+// the manifest.
 import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';

@@ -1,4 +1,5 @@
-// Reads the errors of file systems: permission denied, read-only or full file system, no such file, and errors in a configuration file.
+// Reads the errors of file systems: permission denied, read-only or full file system, no such file, and errors in a
+// configuration file.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
@@ -10,7 +11,8 @@ const FILE_CAPABILITIES = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER'];
 
 export function deniedWrite(line: string, failure: Failure): Reading | undefined {
   const [path] = pathsIn(line);
-  if (path === undefined || !/permission denied|not writable|EACCES|operation not permitted/i.test(line)) return undefined;
+  if (path === undefined || !/permission denied|not writable|EACCES|operation not permitted/i.test(line))
+    return undefined;
   const { pod, container } = failure;
   const user = userOf(failure);
   if (user === undefined) return lacksFileCapability(container) ? fileCauses.capabilitiesDropped({ path }) : undefined;
@@ -44,10 +46,14 @@ export function readOnlyWrite(line: string, failure: Failure): Reading | undefin
   const [path = ''] = pathsIn(line);
   const mounted = mountedAt(path, failure);
   if (mounted === undefined)
-    return failure.container.securityContext?.readOnlyRootFilesystem === true ? fileCauses.readOnlyRoot({ path }) : undefined;
+    return failure.container.securityContext?.readOnlyRootFilesystem === true
+      ? fileCauses.readOnlyRoot({ path })
+      : undefined;
   const { mount, volume } = mounted;
   if ((contentOf(volume) ?? volume.image) !== undefined) return fileCauses.readOnlyContent(mounted);
-  return mount.readOnly === true || volume.persistentVolumeClaim?.readOnly === true ? fileCauses.readOnlyMount(mounted) : undefined;
+  return mount.readOnly === true || volume.persistentVolumeClaim?.readOnly === true
+    ? fileCauses.readOnlyMount(mounted)
+    : undefined;
 }
 
 export function fullVolume(line: string, failure: Failure): Reading | undefined {
@@ -61,7 +67,8 @@ export function missingFile(line: string, failure: Failure): Reading | undefined
   if (!isFolder && !/no such file|ENOENT|can(?:'t|not) open/i.test(line)) return undefined;
   for (const path of pathsIn(line)) {
     const mounted = mountedAt(path, failure);
-    const cause = mounted && (isFolder ? folderInsteadOfFile(path, mounted, failure) : hiddenFile(path, mounted, failure));
+    const cause =
+      mounted && (isFolder ? folderInsteadOfFile(path, mounted, failure) : hiddenFile(path, mounted, failure));
     if (cause !== undefined) return cause;
   }
   return undefined;
@@ -91,7 +98,8 @@ function nameInVolume(path: string, { mount }: Mounted): string {
 /** Undefined unless the volume is a ConfigMap or Secret that exists. */
 function filesOf({ volume }: Mounted, { pod, source }: Failure): readonly string[] | undefined {
   const content = contentOf(volume);
-  const [object] = content === undefined ? [] : source.application().around.named({ ...content, namespace: pod.metadata.namespace });
+  const [object] =
+    content === undefined ? [] : source.application().around.named({ ...content, namespace: pod.metadata.namespace });
   const items = (volume.configMap ?? volume.secret)?.items?.map(({ path }) => path);
   return object && (items ?? ['data', 'binaryData'].flatMap((field) => Object.keys(valueAt(object, [field]) ?? {})));
 }
@@ -101,14 +109,19 @@ export function faultyFile(line: string, failure: Failure): Reading | undefined 
   for (const path of pathsIn(line)) {
     const mounted = mountedAt(path, failure);
     const content = mounted && contentOf(mounted.volume);
-    const number = /^(?::|",? line |: line )(\d+)/.exec(line.slice(line.indexOf(path) + path.length)) ?? /\bline (\d+)/.exec(line);
+    const number =
+      /^(?::|",? line |: line )(\d+)/.exec(line.slice(line.indexOf(path) + path.length)) ?? /\bline (\d+)/.exec(line);
     if (mounted === undefined || content === undefined || number === null) continue;
     const file = mounted.mount.subPath || nameInVolume(path, mounted);
-    const key = (mounted.volume.configMap ?? mounted.volume.secret)?.items?.find((item) => item.path === file)?.key ?? file;
+    const key =
+      (mounted.volume.configMap ?? mounted.volume.secret)?.items?.find((item) => item.path === file)?.key ?? file;
     const place = { content, key, line: Number(number[1]) };
     if (!isNginxRefusal(line, failure)) return fileCauses.faultyLine(place);
     const isIncluded = line.includes('not allowed here') && path.includes('/conf.d/');
-    return { ...(isIncluded ? fileCauses.notAllowedInConfD(place) : fileCauses.faultyLine(place)), cause: 'config-invalid' };
+    return {
+      ...(isIncluded ? fileCauses.notAllowedInConfD(place) : fileCauses.faultyLine(place)),
+      cause: 'config-invalid',
+    };
   }
   return undefined;
 }

@@ -55,7 +55,14 @@ export function findCause(facts: GatheredFacts, source: WhySource, inquiry: Inqu
   const runsNow = finding === undefined || hasRecovered(finding);
   const assumed = [...facts.assumptions, ...(runsNow ? restartAssumptions(stored, source) : [])];
   const assumptions = assumptionsOfAnswer(assumed, finding, remarks);
-  const common: Common = { stored, object, remarks, faults, assumptions, verdict: assumptions.length > 0 ? 'assumed' : 'works' };
+  const common: Common = {
+    stored,
+    object,
+    remarks,
+    faults,
+    assumptions,
+    verdict: assumptions.length > 0 ? 'assumed' : 'works',
+  };
   if (finding === undefined) return clearOf(common, assumed[0], source);
 
   const standing = standingOf(finding, stored, source, faults.length > 0);
@@ -68,17 +75,31 @@ function clearOf(common: Common, firstAssumption: Assumed | undefined, source: W
   const summary = summaryOf(common.object, source);
   const isUnderWay = summary.isWaiting === true && risk === undefined && firstAssumption === undefined;
   const verdict = isUnderWay ? 'waiting' : common.verdict;
-  return { ...common, type: 'clear', verdict, summary, firstAssumption, ...(risk && located(risk.facts ?? {}, common.stored, source)) };
+  return {
+    ...common,
+    type: 'clear',
+    verdict,
+    summary,
+    firstAssumption,
+    ...(risk && located(risk.facts ?? {}, common.stored, source)),
+  };
 }
 
 function problemOf(found: Excused, assumptions: readonly Assumed[], source: WhySource): Problem {
   const { stored, finding, cause, standing } = found;
-  const foreseen = standing === 'lasting' ? undefined : ownMistakes(stored, source).find(({ outcome }) => outcome === 'fails');
+  const foreseen =
+    standing === 'lasting' ? undefined : ownMistakes(stored, source).find(({ outcome }) => outcome === 'fails');
   const unbroken = isWaiting(standing, stored, finding) ? 'waiting' : found.verdict;
   const hasGap = assumptions.some(({ name }) => name !== 'stand-in' && name !== 'substitute' && name !== 'not-run');
   const doubts: Problem['doubts'] = {
     ...(isUncertain(stored, cause, hasGap, source.application()) && { isUncertain: true }),
     ...(chainOf(cause).some(isUnserved) && { isUnserved: true }),
   };
-  return { ...found, type: 'problem', verdict: standing === 'lasting' || foreseen !== undefined ? 'broken' : unbroken, foreseen, doubts };
+  return {
+    ...found,
+    type: 'problem',
+    verdict: standing === 'lasting' || foreseen !== undefined ? 'broken' : unbroken,
+    foreseen,
+    doubts,
+  };
 }

@@ -1,4 +1,5 @@
-// A program may fail on the made-up content of a stand-in. That is the user's mistake only if the other objects show it by themselves.
+// A program may fail on the made-up content of a stand-in. That is the user's mistake only if the other objects show it
+// by themselves.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 import { ANSWER_CAUSES } from '../../../base/causes/catalogue.ts';
@@ -27,11 +28,15 @@ export function blamedStandIn(finding: Finding, object: KubeObject, source: WhyS
     finding.cause === 'access-denied' ||
     finding.mistake?.name === 'request-forbidden' ||
     (symptom?.lines ?? []).some((line) => reports(line, 'access-denied'));
-  const invented = basis.find((each) => inventedName(each) !== undefined && OF_RIGHTS.test(each.kind) === isAboutRights);
+  const invented = basis.find(
+    (each) => inventedName(each) !== undefined && OF_RIGHTS.test(each.kind) === isAboutRights,
+  );
   if (invented === undefined) return undefined;
   const blamed = factsChain(finding).flatMap(({ mistake }) => (mistake ? [mistakeIdentityOf(mistake)] : []));
-  const isBlamed = (mistake: Mistake): boolean => blamed.some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
-  const shownIn = (model: Application): readonly Mistake[] => basis.flatMap((each) => model.mistakesOf(each)).filter(isBlamed);
+  const isBlamed = (mistake: Mistake): boolean =>
+    blamed.some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
+  const shownIn = (model: Application): readonly Mistake[] =>
+    basis.flatMap((each) => model.mistakesOf(each)).filter(isBlamed);
   const shown = shownIn(application);
   const hasRun = symptom !== undefined || isOfRunningProgram(finding);
   if (shown.length === 0 && !hasRun) return undefined;

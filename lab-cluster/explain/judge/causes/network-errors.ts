@@ -1,4 +1,5 @@
-// Reads the errors of the network. The message only shows that a call has failed, and the record of that call has the cause.
+// Reads the errors of the network. The message only shows that a call has failed, and the record of that call has the
+// cause.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import { isAboutRequest, type JudgedRequest } from '../call-cause.ts';
 import { failedCallsOf, isSilentLoss } from '../facts/network/outgoing-calls.ts';
@@ -22,7 +23,8 @@ export function unknownHost(line: string, failure: Failure): Reading | undefined
 function shortLookUp(line: string, { pod, source }: Failure): Reading | undefined {
   const [, name] = /can't find ([\w-]+)\.(?:svc\.)?cluster\.local/.exec(line) ?? [];
   const { namespace } = pod.metadata;
-  const exists = name !== undefined && source.application().around.named({ kind: 'Service', namespace, name }).length > 0;
+  const exists =
+    name !== undefined && source.application().around.named({ kind: 'Service', namespace, name }).length > 0;
   return exists ? networkCauses.shortLookUp({ name, namespace }) : undefined;
 }
 
@@ -39,13 +41,17 @@ export function noConnection(line: string, failure: Failure): Reading | undefine
 function reportedCall(line: string, { pod, source, ask }: Failure): Reading | undefined {
   const calls = failedCallsOf(pod, source, ask).filter(({ request }) => request.loss !== undefined);
   const words = new Set(line.split(/[^\w.-]+/));
-  const named = calls.find(({ request }) => [request.asked, request.address].some((word) => word !== '' && words.has(word)));
+  const named = calls.find(({ request }) =>
+    [request.asked, request.address].some((word) => word !== '' && words.has(word)),
+  );
   return readingOf(named ?? calls.find(({ hasSenderMovedOn }) => !hasSenderMovedOn), ask);
 }
 
 /** For a program that has failed without a message. */
 export function lostRequest({ pod, source, ask }: Failure): Reading | undefined {
-  const lost = failedCallsOf(pod, source, ask).find(({ request, hasSenderMovedOn }) => isSilentLoss(request) && !hasSenderMovedOn);
+  const lost = failedCallsOf(pod, source, ask).find(
+    ({ request, hasSenderMovedOn }) => isSilentLoss(request) && !hasSenderMovedOn,
+  );
   return readingOf(lost, ask);
 }
 
@@ -60,7 +66,8 @@ function readingOf(call: JudgedRequest | undefined, ask: Ask): Reading | undefin
 
 export function takenPort(line: string, { pod, container, source }: Failure): Reading | undefined {
   const port = /:(\d{2,5})\b(?![.:]\d)/.exec(line.replace(/\d\d:\d\d:\d\d/g, ''))?.[1];
-  if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024) return networkCauses.privilegedPort({ port });
+  if (/bind|listen/i.test(line) && /permission denied/i.test(line) && Number(port) < 1024)
+    return networkCauses.privilegedPort({ port });
   if (!/address (?:already )?in use|EADDRINUSE/i.test(line)) return undefined;
   if (pod.spec.hostNetwork === true) return networkCauses.portTakenOnNode({ port, pod });
   const others = lastingContainers(pod).flatMap(({ name }) => (name === container.name ? [] : [name]));

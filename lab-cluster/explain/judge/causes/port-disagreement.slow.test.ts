@@ -23,7 +23,10 @@ beforeAll(() => {
   const manifests = apply(
     deployment('unready', `${DECLARING}, readinessProbe: {httpGet: {port: 9000}}`),
     deployment('killed', `${DECLARING}, livenessProbe: {tcpSocket: {port: 8081}, periodSeconds: 2}`),
-    deployment('scripted', `${DECLARING}, command: [sh, -c, "exec ./server"], livenessProbe: {httpGet: {port: 9000}, periodSeconds: 2}`),
+    deployment(
+      'scripted',
+      `${DECLARING}, command: [sh, -c, "exec ./server"], livenessProbe: {httpGet: {port: 9000}, periodSeconds: 2}`,
+    ),
     deployment('silent', 'readinessProbe: {httpGet: {port: 9000}}'),
     deployment('guessed', 'readinessProbe: {httpGet: {port: 9000}}, livenessProbe: {grpc: {port: 9000}}'),
     deployment('pets', DECLARING),
@@ -71,7 +74,8 @@ test('a container that declares no port is asked to declare the probed one', () 
 
 test('no answer names a port that comes from a Secret', () => {
   expect(whyOf('deployments/default/private').text).toContain('a Secret gives container');
-  for (const name of ['private', 'quiet']) expect(JSON.stringify(whyOf(`deployments/default/${name}`))).not.toContain('47113');
+  for (const name of ['private', 'quiet'])
+    expect(JSON.stringify(whyOf(`deployments/default/${name}`))).not.toContain('47113');
 });
 
 test('a container that declares no port passes its probes where its Service sends', () => {

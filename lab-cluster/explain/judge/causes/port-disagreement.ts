@@ -1,4 +1,5 @@
-// Explains a probe or a Service that meets a closed port of a placeholder. It names the two lines that disagree, and blames neither.
+// Explains a probe or a Service that meets a closed port of a placeholder. It names the two lines that disagree, and
+// blames neither.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -22,7 +23,10 @@ interface RefusedProbe {
 }
 
 /** Undefined unless the container runs a placeholder, and no container of the pod is meant to listen on the port. */
-export function probeDisagreement({ pod, container, port, field }: RefusedProbe, source: WhySource): ExplainedCause | undefined {
+export function probeDisagreement(
+  { pod, container, port, field }: RefusedProbe,
+  source: WhySource,
+): ExplainedCause | undefined {
   const known = knownPortsOf(pod, container, source);
   const written = writtenContainer(pod, container, source);
   if (known === undefined || written === undefined || isServedInPod(pod, container, port, source)) return undefined;
@@ -34,24 +38,36 @@ export function probeDisagreement({ pod, container, port, field }: RefusedProbe,
     value: { containerPort: port },
   };
   const edits =
-    meant === undefined ? [declaration] : probeFieldsWith(port, written.container).map((each) => setTo([...path, ...each], meant));
+    meant === undefined
+      ? [declaration]
+      : probeFieldsWith(port, written.container).map((each) => setTo([...path, ...each], meant));
   const disagreement = { asking: { object, path: [...path, ...field] }, declared: declaredField(written), edits };
   return { ...disagreementCauses.ofProbe({ known, port, meant, probe: String(field[0]) }), disagreement };
 }
 
-/** Whether a liveness or startup probe names, by number, a port that its placeholder doesn't open. The pod may still be ready. */
+/**
+ * Whether a liveness or startup probe names, by number, a port that its placeholder doesn't open. The pod may still be
+ * ready.
+ */
 export function hasDisagreeingProbe(pod: Pod, source: WhySource): boolean {
   return lastingContainers(pod).some((container) =>
     (['livenessProbe', 'startupProbe'] as const).some((probe) => {
       const { httpGet, tcpSocket, grpc } = container[probe] ?? {};
       const { port } = httpGet ?? tcpSocket ?? grpc ?? {};
-      return typeof port === 'number' && probeDisagreement({ pod, container, port, field: [probe] }, source) !== undefined;
+      return (
+        typeof port === 'number' && probeDisagreement({ pod, container, port, field: [probe] }, source) !== undefined
+      );
     }),
   );
 }
 
 /** Undefined unless the pod has a placeholder that could be the server. */
-export function serviceDisagreement(service: Service, pod: Pod, port: number, source: WhySource): ExplainedCause | undefined {
+export function serviceDisagreement(
+  service: Service,
+  pod: Pod,
+  port: number,
+  source: WhySource,
+): ExplainedCause | undefined {
   const placeholders = lastingContainers(pod).flatMap((container) => {
     const known = knownPortsOf(pod, container, source);
     return known === undefined ? [] : [{ container, known }];
@@ -107,7 +123,8 @@ interface WrittenContainer {
 function writtenContainer(pod: Pod, { name }: Container, source: WhySource): WrittenContainer | undefined {
   for (const object of [source.application().around.topOwner(pod), pod]) {
     const placed = workloadOf(object)?.containers.find(({ container }) => container.name === name);
-    if (placed !== undefined) return { object: objectIdentityOf(object), path: placed.path, container: placed.container };
+    if (placed !== undefined)
+      return { object: objectIdentityOf(object), path: placed.path, container: placed.container };
   }
   return undefined;
 }
@@ -120,7 +137,8 @@ function declaredField({ object, path, container }: WrittenContainer): Disagreem
 function probeFieldsWith(port: number, container: Container): readonly Path[] {
   const actions = ['httpGet', 'tcpSocket', 'grpc'] as const;
   const named = container.ports?.find(({ containerPort }) => containerPort === port)?.name;
-  const isAsked = (asked: number | string | undefined): boolean => asked !== undefined && (asked === port || asked === named);
+  const isAsked = (asked: number | string | undefined): boolean =>
+    asked !== undefined && (asked === port || asked === named);
   return PROBES.flatMap((probe) =>
     actions.filter((action) => isAsked(container[probe]?.[action]?.port)).map((action) => [probe, action, 'port']),
   );

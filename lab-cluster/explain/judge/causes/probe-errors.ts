@@ -26,7 +26,9 @@ export function failedProbe(line: string, failure: Failure): Reading | undefined
 }
 
 /** What the kubelet's message about a failed probe reports. */
-export function probeFaultIn(message: string): 'slow-command' | 'no-page' | 'denied' | 'unavailable' | 'no-tls' | 'refused' | undefined {
+export function probeFaultIn(
+  message: string,
+): 'slow-command' | 'no-page' | 'denied' | 'unavailable' | 'no-tls' | 'refused' | undefined {
   // This is the kubelet's own message. A program can report a timeout too.
   if (message.includes('probe failed: command timed out')) return 'slow-command';
   const status = /statuscode: (\d+)/.exec(message)?.[1];
@@ -38,10 +40,18 @@ export function probeFaultIn(message: string): 'slow-command' | 'no-page' | 'den
   return message.includes('connection refused') ? 'refused' : undefined;
 }
 
-function refusedProbe(probe: Probe, field: (typeof PROBES)[number], { pod, container, source }: Failure): Reading | undefined {
+function refusedProbe(
+  probe: Probe,
+  field: (typeof PROBES)[number],
+  { pod, container, source }: Failure,
+): Reading | undefined {
   const port = portOf(probe, container);
   if (port === undefined) return undefined;
-  const ofPort = [field, (['httpGet', 'tcpSocket'] as const).find((each) => probe[each] !== undefined) ?? 'grpc', 'port'];
+  const ofPort = [
+    field,
+    (['httpGet', 'tcpSocket'] as const).find((each) => probe[each] !== undefined) ?? 'grpc',
+    'port',
+  ];
   const disagreeing = probeDisagreement({ pod, container, port, field: ofPort }, source);
   if (disagreeing !== undefined) return { ...disagreeing, field: ofPort };
   const ports = source.listening(pod);

@@ -81,7 +81,11 @@ function unknownOwner(line: string, failure: Failure): Reading | undefined {
 
 function unprintedLimit([limit]: readonly string[], { pod, source }: Failure): Reading | undefined {
   if (limit === undefined) return undefined;
-  return { ...programCauses.limitHit({ line: withoutSecretValues(limit, pod, source) }), cause: 'not-simulated', isAssumed: true };
+  return {
+    ...programCauses.limitHit({ line: withoutSecretValues(limit, pod, source) }),
+    cause: 'not-simulated',
+    isAssumed: true,
+  };
 }
 
 /** The real image may pass a probe that its placeholder fails, and may have a file that a script misses. */
@@ -92,7 +96,10 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
   return { ...programCauses.unknownImage({ image: container.image }), isAssumed: true };
 }
 
-/** Programs often print a usage text, a stack trace or the rest of a response after their error. Redis quotes a wrong setting after `>>>`. */
+/**
+ * Programs often print a usage text, a stack trace or the rest of a response after their error. Redis quotes a wrong
+ * setting after `>>>`.
+ */
 const ERROR =
   /error|fatal|emerg|panic|denied|forbidden|cannot|can't|unable|fail|not found|no such|unknown|refused|invalid|kubelab |^>>> '/i;
 
@@ -101,7 +108,10 @@ export function errorLine(lines: readonly string[]): string {
   return errors.at(-1) ?? lines.at(-1) ?? '';
 }
 
-/** A placeholder writes no files. A container that misses a file in a volume shared with one may work with the real image. */
+/**
+ * A placeholder writes no files. A container that misses a file in a volume shared with one may work with the real
+ * image.
+ */
 function unwrittenFile(line: string, failure: Failure): Reading | undefined {
   const { pod, container, source } = failure;
   const volumes = new Set(volumesWithMissingFile(line, failure));
@@ -119,6 +129,8 @@ function volumesWithMissingFile(line: string, failure: Failure): readonly string
   const paths = /no such file|can't open/i.test(line) ? pathsIn(line) : [];
   const named = paths.flatMap((path) => mountedAt(path, failure)?.mount ?? []);
   const mounts = /statuscode: 40[34]/.test(line) ? (failure.container.volumeMounts ?? []) : named;
-  const writable = (failure.pod.spec.volumes ?? []).filter(({ emptyDir, persistentVolumeClaim }) => emptyDir ?? persistentVolumeClaim);
+  const writable = (failure.pod.spec.volumes ?? []).filter(
+    ({ emptyDir, persistentVolumeClaim }) => emptyDir ?? persistentVolumeClaim,
+  );
   return mounts.flatMap(({ name }) => (writable.some((volume) => volume.name === name) ? [name] : []));
 }

@@ -35,24 +35,38 @@ function editsFor(failing: FailingPod, placed: PlacedContainer): readonly FieldE
   if (name === 'image-not-pulled') return imageEdits(failing, placed);
   if (name === 'start-condition') return [...passwordEdits(failing, placed), ...folderEdits(failing, placed)];
   if (name === 'program-missing') return programEdits(failing, placed);
-  if (name === 'runs-as-root') return [{ op: 'set', path: [...path, 'securityContext', 'runAsUser'], value: PLAIN_USER }];
-  const lacksCommand = mistake?.name === 'container-ends-at-once' && (placed.container.command ?? placed.container.args) === undefined;
-  return lacksCommand ? [{ op: 'set', path: [...path, 'command'], value: ['sleep', 'infinity'] }] : probeEdits(failing, placed);
+  if (name === 'runs-as-root')
+    return [{ op: 'set', path: [...path, 'securityContext', 'runAsUser'], value: PLAIN_USER }];
+  const lacksCommand =
+    mistake?.name === 'container-ends-at-once' && (placed.container.command ?? placed.container.args) === undefined;
+  return lacksCommand
+    ? [{ op: 'set', path: [...path, 'command'], value: ['sleep', 'infinity'] }]
+    : probeEdits(failing, placed);
 }
 
-/** A misspelt name of the image's own program. Alone, that would skip the image's arguments, so the whole command goes. */
+/**
+ * A misspelt name of the image's own program. Alone, that would skip the image's arguments, so the whole command goes.
+ */
 function programEdits({ source }: FailingPod, { container, path }: PlacedContainer): readonly FieldEdit[] {
   const [written = '', ...rest] = container.command ?? [];
   const meant = nearestName(written, definitionOf(container, source.application().around)?.executables ?? []);
   if (meant === undefined) return [];
   const isAlone = rest.length === 0 && container.args === undefined;
-  return [isAlone ? { op: 'remove', path: [...path, 'command'] } : { op: 'set', path: [...path, 'command', 0], value: meant }];
+  return [
+    isAlone ? { op: 'remove', path: [...path, 'command'] } : { op: 'set', path: [...path, 'command', 0], value: meant },
+  ];
 }
 
-function imageEdits({ source }: FailingPod, { container: { image = '', imagePullPolicy }, path }: PlacedContainer): readonly FieldEdit[] {
+function imageEdits(
+  { source }: FailingPod,
+  { container: { image = '', imagePullPolicy }, path }: PlacedContainer,
+): readonly FieldEdit[] {
   const { images } = source.application().around;
   const exists = (name: string): boolean => 'definition' in (images.find(name) ?? {});
-  if (exists(image)) return imagePullPolicy === 'Never' ? [{ op: 'set', path: [...path, 'imagePullPolicy'], value: 'IfNotPresent' }] : [];
+  if (exists(image))
+    return imagePullPolicy === 'Never'
+      ? [{ op: 'set', path: [...path, 'imagePullPolicy'], value: 'IfNotPresent' }]
+      : [];
   const [, repository, tag = ''] = /^([^@]+):([^:/@]+)$/.exec(image) ?? [];
   const found = repository === undefined ? undefined : images.find(repository);
   // Nobody knows the tags of an unknown image.
@@ -66,9 +80,15 @@ function imageEdits({ source }: FailingPod, { container: { image = '', imagePull
 function meantTags(tag: string, rule: TagRule | undefined, exists: (tag: string) => boolean): readonly string[] {
   if (rule === undefined) return ['latest'];
   const [first = '', ...rest] = tag.split('-');
-  const releases = [...rule.newest, ...rule.lines].flatMap((full) => [full, full.replace(/\.\d+$/, ''), full.replace(/\..*/, '')]);
+  const releases = [...rule.newest, ...rule.lines].flatMap((full) => [
+    full,
+    full.replace(/\.\d+$/, ''),
+    full.replace(/\..*/, ''),
+  ]);
   const words = [...USUAL_TAG_WORDS, ...rule.words];
-  const nearest = releases.toSorted((a, b) => editDistance(first, a, first.length) - editDistance(first, b, first.length))[0];
+  const nearest = releases.toSorted(
+    (a, b) => editDistance(first, a, first.length) - editDistance(first, b, first.length),
+  )[0];
   const nearestNumber = /\d/.test(first) ? nearest : undefined;
   const version = exists(first) ? first : (nearestName(first, words) ?? nearestNumber);
   const variants = rest.flatMap((part) => (exists(`${version}-${part}`) ? part : (nearestName(part, words) ?? [])));
@@ -76,19 +96,31 @@ function meantTags(tag: string, rule: TagRule | undefined, exists: (tag: string)
   return [...spelled, ...rule.newest];
 }
 
-/** The image needs one of several variables. A misspelt one gets the right name, and otherwise the password is added. */
-function passwordEdits({ pod, source }: FailingPod, { container: { name, env = [] }, path }: PlacedContainer): readonly FieldEdit[] {
+/**
+ * The image needs one of several variables. A misspelt one gets the right name, and otherwise the password is added.
+ */
+function passwordEdits(
+  { pod, source }: FailingPod,
+  { container: { name, env = [] }, path }: PlacedContainer,
+): readonly FieldEdit[] {
   const wanted = source.startProblem?.(pod, name)?.unset?.find((variable) => variable.endsWith('PASSWORD'));
   if (wanted === undefined) return [];
   const same = env.findIndex((each) => each.name === wanted);
-  if (same >= 0) return env[same]?.valueFrom ? [] : [{ op: 'set', path: [...path, 'env', same, 'value'], value: PLACEHOLDER }];
+  if (same >= 0)
+    return env[same]?.valueFrom ? [] : [{ op: 'set', path: [...path, 'env', same, 'value'], value: PLACEHOLDER }];
   const misspelt = env.findIndex((each) => editDistance(each.name.toUpperCase(), wanted, 4) <= 4);
   if (misspelt >= 0) return [{ op: 'set', path: [...path, 'env', misspelt, 'name'], value: wanted }];
   return [{ op: 'set', path: [...path, 'env', env.length], value: { name: wanted, value: PLACEHOLDER } }];
 }
 
-/** Each folder that the program must write gets an emptyDir, if the root file system is read-only or the folder belongs to another user. */
-function folderEdits({ pod, workload, source }: FailingPod, { container, path }: PlacedContainer): readonly FieldEdit[] {
+/**
+ * Each folder that the program must write gets an emptyDir, if the root file system is read-only or the folder belongs
+ * to another user.
+ */
+function folderEdits(
+  { pod, workload, source }: FailingPod,
+  { container, path }: PlacedContainer,
+): readonly FieldEdit[] {
   const { volumeMounts = [], securityContext } = container;
   const unwritable = source.startProblem?.(pod, container.name)?.path;
   if (unwritable === undefined) return [];

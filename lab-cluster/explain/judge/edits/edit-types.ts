@@ -10,7 +10,9 @@ export interface ProblemEdit {
   /** As it is stored. */
   readonly object: KubeObject;
   readonly edits: readonly FieldEdit[];
-  /** Present if the only edit removes a memory limit. How high the new limit must be shows only in a run without one. */
+  /**
+   * Present if the only edit removes a memory limit. How high the new limit must be shows only in a run without one.
+   */
   readonly needsMemory?: { readonly container: string; readonly leastBytes: number };
 }
 

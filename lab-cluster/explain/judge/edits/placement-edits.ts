@@ -27,7 +27,8 @@ export function placementEdits(failing: FailingPod): readonly FieldEdit[] {
   const plans = rejected.slice(0, MAX_NODES).flatMap(({ name, lastingFacts }) => {
     const node = nodes.find(({ metadata }) => metadata.name === name);
     const taints = lastingFacts.filter(({ type }) => type === 'taint');
-    const steps = node === undefined ? [] : lastingFacts.map((fact) => editsAgainst(fact, node, failing, taints.indexOf(fact)));
+    const steps =
+      node === undefined ? [] : lastingFacts.map((fact) => editsAgainst(fact, node, failing, taints.indexOf(fact)));
     if (steps.length === 0 || steps.some((edits) => edits.length === 0)) return [];
     const edits = steps.flat();
     // It is better to add or correct something than to give up one of the user's rules.
@@ -37,7 +38,12 @@ export function placementEdits(failing: FailingPod): readonly FieldEdit[] {
 }
 
 /** Empty if no edit of the pod removes this objection. */
-function editsAgainst(fact: RejectionFact, node: KubeNode, failing: FailingPod, taintIndex: number): readonly FieldEdit[] {
+function editsAgainst(
+  fact: RejectionFact,
+  node: KubeNode,
+  failing: FailingPod,
+  taintIndex: number,
+): readonly FieldEdit[] {
   const { spec, path, containers } = failing.workload;
   const inSpec = (...steps: Path): Path => [...path, 'spec', ...steps];
   const remove = (...steps: Path): readonly FieldEdit[] => [{ op: 'remove', path: inSpec(...steps) }];
@@ -49,7 +55,9 @@ function editsAgainst(fact: RejectionFact, node: KubeNode, failing: FailingPod, 
       return SYSTEM_TAINT.test(key) ? [] : [{ op: 'set', path: inSpec('tolerations', index), value: toleration }];
     }
     case 'node-labels':
-      return fact.field === 'affinity' ? remove('affinity', 'nodeAffinity', REQUIRED) : selectorEdits(failing.workload, node);
+      return fact.field === 'affinity'
+        ? remove('affinity', 'nodeAffinity', REQUIRED)
+        : selectorEdits(failing.workload, node);
     case 'resource':
       return requestEdits(fact, failing);
     case 'own-anti-affinity':
@@ -64,15 +72,24 @@ function editsAgainst(fact: RejectionFact, node: KubeNode, failing: FailingPod, 
       return remove('affinity', 'podAffinity', REQUIRED);
     case 'spread-label':
     case 'skew': {
-      const index = spec.topologySpreadConstraints?.findIndex(({ topologyKey }) => topologyKey === fact.topologyKey) ?? -1;
+      const index =
+        spec.topologySpreadConstraints?.findIndex(({ topologyKey }) => topologyKey === fact.topologyKey) ?? -1;
       return index < 0
         ? []
-        : [{ op: 'set', path: inSpec('topologySpreadConstraints', index, 'whenUnsatisfiable'), value: 'ScheduleAnyway' }];
+        : [
+            {
+              op: 'set',
+              path: inSpec('topologySpreadConstraints', index, 'whenUnsatisfiable'),
+              value: 'ScheduleAnyway',
+            },
+          ];
     }
     case 'host-port':
       return containers.flatMap(({ container: { ports = [] }, path: own }) => {
         const index = ports.findIndex(({ hostPort }) => hostPort === fact.port);
-        return index < 0 || spec.hostNetwork === true ? [] : { op: 'remove', path: [...own, 'ports', index, 'hostPort'] };
+        return index < 0 || spec.hostNetwork === true
+          ? []
+          : { op: 'remove', path: [...own, 'ports', index, 'hostPort'] };
       });
     default:
       return [];
@@ -80,17 +97,22 @@ function editsAgainst(fact: RejectionFact, node: KubeNode, failing: FailingPod, 
 }
 
 function preferredTerms({ affinity }: Workload['spec']): readonly unknown[] {
-  const { [REQUIRED]: required = [], preferredDuringSchedulingIgnoredDuringExecution: preferred = [] } = affinity?.podAntiAffinity ?? {};
+  const { [REQUIRED]: required = [], preferredDuringSchedulingIgnoredDuringExecution: preferred = [] } =
+    affinity?.podAntiAffinity ?? {};
   return [...preferred, ...required.map((podAffinityTerm) => ({ weight: 100, podAffinityTerm }))];
 }
 
 /** A misspelt key or value gets the node's spelling. A label that the node lacks is no longer asked for. */
-function selectorEdits({ spec: { nodeSelector = {} }, path }: Workload, { metadata: { labels = {} } }: KubeNode): readonly FieldEdit[] {
+function selectorEdits(
+  { spec: { nodeSelector = {} }, path }: Workload,
+  { metadata: { labels = {} } }: KubeNode,
+): readonly FieldEdit[] {
   return Object.entries(nodeSelector).flatMap(([key, value]): readonly FieldEdit[] => {
     const at = [...path, 'spec', 'nodeSelector', key];
     const actual = labels[key];
     if (actual === value) return [];
-    if (actual !== undefined && nearestName(value, [actual]) !== undefined) return [{ op: 'set', path: at, value: actual }];
+    if (actual !== undefined && nearestName(value, [actual]) !== undefined)
+      return [{ op: 'set', path: at, value: actual }];
     const keysWithValue = Object.keys(labels).filter((each) => labels[each] === value);
     const meant = nearestName(key, keysWithValue);
     return [meant === undefined ? { op: 'remove', path: at } : { op: 'rename', path: at, key: meant }];
@@ -98,7 +120,10 @@ function selectorEdits({ spec: { nodeSelector = {} }, path }: Workload, { metada
 }
 
 /** The container with the largest request asks for so much less that all pods of the workload fit on the node. */
-function requestEdits({ resource, requested, free }: RejectionFact & { type: 'resource' }, failing: FailingPod): readonly FieldEdit[] {
+function requestEdits(
+  { resource, requested, free }: RejectionFact & { type: 'resource' },
+  failing: FailingPod,
+): readonly FieldEdit[] {
   const { pod, workload, source } = failing;
   const requestOf = (name: string): number =>
     milliValue(pod.spec.containers.find((each) => each.name === name)?.resources?.requests?.[resource]);

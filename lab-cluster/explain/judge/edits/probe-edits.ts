@@ -19,7 +19,8 @@ export function probeEdits(failing: FailingPod, { container, path }: PlacedConta
   if (kind === undefined || probe === undefined) return [];
   const edits = actionEdits(failing, container, probe);
   const alike = PROBES.filter((each) => deepEqual(actionOf(container[each]), actionOf(probe)));
-  if (edits.length > 0) return alike.flatMap((each) => edits.map((edit) => ({ ...edit, path: [...path, each, ...edit.path] })));
+  if (edits.length > 0)
+    return alike.flatMap((each) => edits.map((edit) => ({ ...edit, path: [...path, each, ...edit.path] })));
   const isTooEarly = kind !== 'readinessProbe' && probeFaultIn(failing.cause.evidence.join('\n')) === 'refused';
   if (!isTooEarly) return [];
   return waitForStart(probe, [...path, kind]).edits;
@@ -33,7 +34,10 @@ function actionOf(probe: Probe | undefined): unknown {
 function openPorts({ pod, source }: FailingPod, container: Container): readonly number[] {
   const listening = source.listening(pod)?.open ?? [];
   if (listening.length > 0) return listening;
-  const image = (container.command ?? container.args) === undefined ? definitionOf(container, source.application().around) : undefined;
+  const image =
+    (container.command ?? container.args) === undefined
+      ? definitionOf(container, source.application().around)
+      : undefined;
   return image?.ports ?? container.ports?.map(({ containerPort }) => containerPort) ?? [];
 }
 
@@ -53,13 +57,17 @@ function actionEdits(failing: FailingPod, container: Container, probe: Probe): r
     to === undefined ? [] : [set(['tcpSocket'], { port: to }), { op: 'remove', path: [action] }];
   switch (probeFaultIn(cause.evidence.join('\n'))) {
     case 'no-page':
-      return hasStartPage(failing, container) && probe.httpGet?.path !== '/' ? [set(['httpGet', 'path'], '/')] : connectTo(port);
+      return hasStartPage(failing, container) && probe.httpGet?.path !== '/'
+        ? [set(['httpGet', 'path'], '/')]
+        : connectTo(port);
     case 'denied':
       return connectTo(port);
     case 'no-tls':
       return [{ op: 'remove', path: ['httpGet', 'scheme'] }];
     case 'slow-command':
-      return (probe.timeoutSeconds ?? 1) < PATIENT_TIMEOUT_SECONDS ? [set(['timeoutSeconds'], PATIENT_TIMEOUT_SECONDS)] : [];
+      return (probe.timeoutSeconds ?? 1) < PATIENT_TIMEOUT_SECONDS
+        ? [set(['timeoutSeconds'], PATIENT_TIMEOUT_SECONDS)]
+        : [];
     case 'refused':
       return port === undefined || open.length === 0 || open.includes(port) ? [] : [set([action, 'port'], open[0])];
     case 'unavailable':

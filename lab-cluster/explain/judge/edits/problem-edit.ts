@@ -1,4 +1,5 @@
-// Finds the edit that repairs the cause of an answer. The answer itself has none, because an edit can hold the value of a Secret.
+// Finds the edit that repairs the cause of an answer. The answer itself has none, because an edit can hold the value of
+// a Secret.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -24,11 +25,16 @@ export function firstEdit(object: KubeObject, why: Why, source: WhySource): Prob
   const isUnplaced = chainOf(why.cause).some(({ name }) => name === 'unschedulable' || name === 'no-node');
   const unit = isUnplaced ? mistakes.find(({ name }) => name === 'wrong-unit') : undefined;
   return (
-    (unit && mistakeEdit(unit, source)) ?? causeEdit(why, source) ?? failures.flatMap((mistake) => mistakeEdit(mistake, source) ?? [])[0]
+    (unit && mistakeEdit(unit, source)) ??
+    causeEdit(why, source) ??
+    failures.flatMap((mistake) => mistakeEdit(mistake, source) ?? [])[0]
   );
 }
 
-/** The quick fix of the mistake comes first, then what the observed cause suggests, and last the way back from the user's own edit. */
+/**
+ * The quick fix of the mistake comes first, then what the observed cause suggests, and last the way back from the
+ * user's own edit.
+ */
 function causeEdit(why: Why, source: WhySource): ProblemEdit | undefined {
   const mistake = mistakeBehind(why, source.application());
   const [step] = why.remedy?.steps ?? [];
@@ -51,13 +57,17 @@ function agreeingEdit({ cause }: Why, source: WhySource): ProblemEdit | undefine
 function mistakeEdit({ name, object, repair }: Mistake, source: WhySource): ProblemEdit | undefined {
   if (repair.edits === undefined || repair.harm !== 'none') return undefined;
   // Another name or namespace makes another object.
-  if (repair.edits.some(({ path }) => path[0] === 'metadata' && (path[1] === 'name' || path[1] === 'namespace'))) return undefined;
+  if (repair.edits.some(({ path }) => path[0] === 'metadata' && (path[1] === 'name' || path[1] === 'namespace')))
+    return undefined;
   const repeats = source
     .application()
     .mistakesOf(object)
     .filter((each) => each.name === name && each.repair.edits?.every(({ op }) => op === 'set'))
     .flatMap((each) => each.repair.edits ?? []);
-  return { object, edits: [...new Map([...repeats, ...repair.edits].map((edit) => [edit.path.join(), edit])).values()] };
+  return {
+    object,
+    edits: [...new Map([...repeats, ...repair.edits].map((edit) => [edit.path.join(), edit])).values()],
+  };
 }
 
 /** A pod runs without these, with the defaults of its cluster. */
@@ -65,7 +75,10 @@ function withoutName({ name, object, path }: Mistake): ProblemEdit | undefined {
   if (name === 'missing-class' && /^(?:priority|runtime)ClassName$/.test(String(path.at(-1))))
     return { object, edits: [{ op: 'remove', path }] };
   // The API server would bring the name back from the older field serviceAccount.
-  const paths = name === 'missing-service-account' && path.at(-1) === 'serviceAccountName' ? [path, path.with(-1, 'serviceAccount')] : [];
+  const paths =
+    name === 'missing-service-account' && path.at(-1) === 'serviceAccountName'
+      ? [path, path.with(-1, 'serviceAccount')]
+      : [];
   return paths.length === 0 ? undefined : { object, edits: paths.map((each) => ({ op: 'remove', path: each })) };
 }
 
@@ -88,7 +101,11 @@ function remedyEdit(step: RemedyStep, source: WhySource): ProblemEdit | undefine
   return object === undefined || edits.length === 0 ? undefined : { object, edits };
 }
 
-function editsOfStep(step: Extract<RemedyStep, { readonly target: unknown }>, object: KubeObject, source: WhySource): readonly FieldEdit[] {
+function editsOfStep(
+  step: Extract<RemedyStep, { readonly target: unknown }>,
+  object: KubeObject,
+  source: WhySource,
+): readonly FieldEdit[] {
   switch (step.do) {
     case 'set-requests': {
       const path = workloadOf(object)?.containers.find(({ container }) => container.name === step.container)?.path;
@@ -97,11 +114,18 @@ function editsOfStep(step: Extract<RemedyStep, { readonly target: unknown }>, ob
     case 'patch':
       return editsOfPatch([], step.patch);
     case 'undo':
-      return step.values.map(({ path, value }) => (value === undefined ? { op: 'remove', path } : { op: 'set', path, value }));
+      return step.values.map(({ path, value }) =>
+        value === undefined ? { op: 'remove', path } : { op: 'set', path, value },
+      );
     case 'roll-back': {
-      const records = source.list(object.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions', object.metadata.namespace);
+      const records = source.list(
+        object.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions',
+        object.metadata.namespace,
+      );
       const goal = revisionsOf(object, records).find(({ number }) => number === step.revision);
-      return goal === undefined ? [] : differingEdits(['spec', 'template', 'spec'], workloadOf(object)?.spec, goal.template.spec);
+      return goal === undefined
+        ? []
+        : differingEdits(['spec', 'template', 'spec'], workloadOf(object)?.spec, goal.template.spec);
     }
     case 'resume':
       return [{ op: 'remove', path: ['spec', 'paused'] }];

@@ -1,4 +1,5 @@
-// Why is a kubelet or a component of the control plane down? A user has killed it, or has broken its files or its machine.
+// Why is a kubelet or a component of the control plane down? A user has killed it, or has broken its files or its
+// machine.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Advised, Diagnosed } from '../diagnosis.ts';
@@ -18,11 +19,19 @@ export function absentController(source: WhySource, ...controllers: readonly str
 }
 
 /** Undefined if the component runs. */
-export function absentComponent(source: WhySource, name: 'kube-scheduler' | 'kube-controller-manager'): Absence | undefined {
+export function absentComponent(
+  source: WhySource,
+  name: 'kube-scheduler' | 'kube-controller-manager',
+): Absence | undefined {
   const trouble = source.componentTroubles?.().find(({ component }) => component === name);
-  const instances = source.list<Pod>('pods', 'kube-system').filter(({ metadata }) => metadata.labels?.['component'] === name);
-  if (trouble !== undefined && (instances.length < 2 || source.isStopped(name))) return absenceCauses.troubled({ name, trouble });
-  const mirrors = source.list<Pod>('pods', 'kube-system').filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
+  const instances = source
+    .list<Pod>('pods', 'kube-system')
+    .filter(({ metadata }) => metadata.labels?.['component'] === name);
+  if (trouble !== undefined && (instances.length < 2 || source.isStopped(name)))
+    return absenceCauses.troubled({ name, trouble });
+  const mirrors = source
+    .list<Pod>('pods', 'kube-system')
+    .filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
   const [other] = mirrors;
   if (other !== undefined && !mirrors.some(({ metadata }) => metadata.labels?.['component'] === name))
     return absenceCauses.noStaticPod({ name, nodeName: other.spec.nodeName });
@@ -47,7 +56,8 @@ export type Absence = Diagnosed<Advised>;
 /** Undefined if the kubelet reports. */
 export function absentKubelet(source: WhySource, name: string): Absence | undefined {
   const machine = source.lostMachine(name);
-  if (machine !== undefined) return machine === 'off' ? kubeletCauses.machineOff({ name }) : kubeletCauses.machineUnplugged({ name });
+  if (machine !== undefined)
+    return machine === 'off' ? kubeletCauses.machineOff({ name }) : kubeletCauses.machineUnplugged({ name });
   const error = source.startError(`kubelet/${name}`);
   if (error !== undefined) return kubeletCauses.startFails({ name, error });
   if (source.isStopped(`kubelet/${name}`)) return kubeletCauses.stopped({ name });

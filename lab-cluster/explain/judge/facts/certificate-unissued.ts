@@ -12,7 +12,12 @@ export const certificateUnissued = defineQuestion<CertificateSigningRequest>({
     if (types.includes('Denied')) return { ...certificateCauses.denied(), cause: 'certificate-denied' };
     const failure = status?.conditions?.find(({ type }) => type === 'Failed');
     if (failure !== undefined)
-      return { ...certificateCauses.failed({ message: failure.message ?? failure.reason ?? '' }), cause: 'condition-unmet' };
-    return types.includes('Approved') ? certificateCauses.unsigned({ signer: spec.signerName }) : certificateCauses.unapproved({ name });
+      return {
+        ...certificateCauses.failed({ message: failure.message ?? failure.reason ?? '' }),
+        cause: 'condition-unmet',
+      };
+    return types.includes('Approved')
+      ? certificateCauses.unsigned({ signer: spec.signerName })
+      : certificateCauses.unapproved({ name });
   },
 });

@@ -1,4 +1,5 @@
-// Why is a claim pending? No volume fits, its class cannot create volumes, or no pod uses it yet. And why has a volume failed?
+// Why is a claim pending? No volume fits, its class cannot create volumes, or no pod uses it yet. And why has a volume
+// failed?
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -19,7 +20,8 @@ export const claimPending = defineQuestion<PersistentVolumeClaim>({
   answer(claim, source) {
     const { status, spec } = claim;
     if (status.phase === 'Bound') return undefined;
-    if (status.phase === 'Lost') return claimCauses.volumeLost({ volumeName: spec.volumeName, exists: hasVolume(spec.volumeName, source) });
+    if (status.phase === 'Lost')
+      return claimCauses.volumeLost({ volumeName: spec.volumeName, exists: hasVolume(spec.volumeName, source) });
     const binder = absentController(source, 'persistentvolume-binder-controller');
     if (binder !== undefined) return inState('pending', withoutComponent(binder, 'bind'));
     if (spec.volumeName) return namedVolume(claim, spec.volumeName, source);
@@ -33,14 +35,18 @@ export const claimPending = defineQuestion<PersistentVolumeClaim>({
 export const volumeFailed = defineQuestion<PersistentVolume>({
   kinds: ['PersistentVolume'],
   cause: 'condition-unmet',
-  answer: ({ status }) => (status.phase === 'Failed' ? claimCauses.notReclaimed({ message: status.message ?? '' }) : undefined),
+  answer: ({ status }) =>
+    status.phase === 'Failed' ? claimCauses.notReclaimed({ message: status.message ?? '' }) : undefined,
 });
 
 function namedVolume(claim: PersistentVolumeClaim, name: string, source: WhySource): Finding {
   const event = newestEvent(source, claim, ['VolumeMismatch', 'FailedBinding'])?.message;
   const exists = hasVolume(name, source);
   // A claim that was created before its volume only waits for the binder's next pass.
-  return { ...claimCauses.namedVolumeUnbound({ event, name, exists }), ...(exists && !event && { cause: 'controller-pending' }) };
+  return {
+    ...claimCauses.namedVolumeUnbound({ event, name, exists }),
+    ...(exists && !event && { cause: 'controller-pending' }),
+  };
 }
 
 function hasVolume(name: string | undefined, source: WhySource): boolean {
@@ -48,7 +54,9 @@ function hasVolume(name: string | undefined, source: WhySource): boolean {
 }
 
 function withoutClass(claim: PersistentVolumeClaim, classes: readonly StorageClass[], source: WhySource): Finding {
-  const volumes = source.list<PersistentVolume>('persistentvolumes').filter(({ status }) => status.phase === 'Available');
+  const volumes = source
+    .list<PersistentVolume>('persistentvolumes')
+    .filter(({ status }) => status.phase === 'Available');
   const standard = classes.find(isDefaultClass)?.metadata.name;
   return { ...claimCauses.noClass({ claim, volumes, standard }), type: 'awaits-controller' };
 }
@@ -66,7 +74,8 @@ function unprovisioned(
   const waitsForPod = volumeBindingMode === 'WaitForFirstConsumer';
   if (waitsForPod && !isUsed) {
     const volume = volumeOfOtherClass(claim, source.application().around);
-    if (volume !== undefined) return { ...claimCauses.passesVolumeOver({ name: metadata.name, volume }), type: 'harmless' };
+    if (volume !== undefined)
+      return { ...claimCauses.passesVolumeOver({ name: metadata.name, volume }), type: 'harmless' };
     return { ...claimCauses.unused({ name: metadata.name }), type: 'harmless' };
   }
   // With a pod, the claim waits for the scheduler, and the pod says why.

@@ -25,13 +25,17 @@ export const budgetRefuses = defineQuestion<PodDisruptionBudget>({
 export function budgetRemarks(object: KubeObject, source: WhySource, ask: Ask): readonly Remark[] {
   if (object.kind !== 'PodDisruptionBudget' || ownMistakes(object, source).length > 0) return [];
   const block = evictionBlock(coveredPods(object as PodDisruptionBudget, source), source, ask);
-  return block === undefined ? [] : [{ ...budgetCauses.allowsNone({ block }), outcome: 'note', facts: { cause: 'eviction-blocked' } }];
+  return block === undefined
+    ? []
+    : [{ ...budgetCauses.allowsNone({ block }), outcome: 'note', facts: { cause: 'eviction-blocked' } }];
 }
 
 /** For the first of the pods that the API server would not evict now. */
 export function evictionBlock(pods: readonly Pod[], source: WhySource, ask: Ask): EvictionBlock | undefined {
   for (const pod of pods.filter((each) => isPodActive(each) && each.status.phase !== 'Pending')) {
-    const budgets = source.list<PodDisruptionBudget>('poddisruptionbudgets', pod.metadata.namespace).filter((each) => coversPod(each, pod));
+    const budgets = source
+      .list<PodDisruptionBudget>('poddisruptionbudgets', pod.metadata.namespace)
+      .filter((each) => coversPod(each, pod));
     const [budget, second] = budgets;
     if (second !== undefined) return { pod, budgets, reason: budgetCauses.several() };
     if (budget !== undefined && protects(budget, pod)) return { pod, budgets, reason: reasonOf(budget, source, ask) };
@@ -54,9 +58,16 @@ function reasonOf(budget: PodDisruptionBudget, source: WhySource, ask: Ask): Dia
   if (expectedPods === 0 && bare !== undefined) return budgetCauses.unmanaged({ podName: bare.metadata.name });
   const unready = pods.find((pod) => !isPodReady(pod));
   const needsAll = desiredHealthy >= expectedPods;
-  return budgetCauses.tooFewReady({ budget, needsAll, podName: unready?.metadata.name, found: unready && ask(unready) });
+  return budgetCauses.tooFewReady({
+    budget,
+    needsAll,
+    podName: unready?.metadata.name,
+    found: unready && ask(unready),
+  });
 }
 
 function coveredPods(budget: PodDisruptionBudget, source: WhySource): readonly Pod[] {
-  return budget.spec.selector === undefined ? [] : selectedPods(budget, budget.spec.selector, source).filter(isPodActive);
+  return budget.spec.selector === undefined
+    ? []
+    : selectedPods(budget, budget.spec.selector, source).filter(isPodActive);
 }

@@ -16,17 +16,25 @@ export const forbidden = defineQuestion({
   },
 });
 
-/** The newest request of a pod or ServiceAccount that the API server rejected with 403. With `verb`, it must be of that kind. */
+/**
+ * The newest request of a pod or ServiceAccount that the API server rejected with 403. With `verb`, it must be of that
+ * kind.
+ */
 export function refusalOf(object: KubeObject, source: WhySource, verb?: string): Finding | undefined {
   const { namespace = '', name } = object.metadata;
   const account = object.kind === 'Pod' ? ((object as Pod).spec.serviceAccountName ?? 'default') : name;
-  const request = source.refusal(`system:serviceaccount:${namespace}:${account}`, object.kind === 'Pod' ? name : undefined);
+  const request = source.refusal(
+    `system:serviceaccount:${namespace}:${account}`,
+    object.kind === 'Pod' ? name : undefined,
+  );
   if (request === undefined || (verb ?? request.verb) !== request.verb) return undefined;
   // Most simulated proxies watch EndpointSlices in every version, while older real ones need only Endpoints.
   const isFaithful = ({ spec }: Pod): boolean =>
     (spec.serviceAccountName ?? 'default') === account && controllerIn(spec.containers)?.readsLikeItsRelease === true;
   const cause =
-    request.resource === 'endpointslices' && !source.list<Pod>('pods', namespace).some(isFaithful) ? 'not-simulated' : 'access-denied';
+    request.resource === 'endpointslices' && !source.list<Pod>('pods', namespace).some(isFaithful)
+      ? 'not-simulated'
+      : 'access-denied';
   return { ...deniedTo({ namespace, account }, request, source), cause };
 }
 
@@ -43,7 +51,10 @@ function sizeOf({ rules }: AnyRole): number {
   return (rules ?? []).reduce((sum, rule) => sum + count(rule.verbs) * count(rule.resources), 0);
 }
 
-/** The role with the fewest permissions that allows the request. Roles of the cluster's own components are not meant for users. */
+/**
+ * The role with the fewest permissions that allows the request. Roles of the cluster's own components are not meant for
+ * users.
+ */
 function smallestRole(request: RefusedRequest, source: WhySource): AnyRole | undefined {
   const own = request.namespace === '' ? [] : source.list<AnyRole>('roles', request.namespace);
   const bindings = source.list<ClusterRoleBinding>('clusterrolebindings');

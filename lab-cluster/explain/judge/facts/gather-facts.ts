@@ -1,4 +1,5 @@
-// Step 1 of a question: gathers what the object's status, its events and the cluster's records show, and what the simulation assumes.
+// Step 1 of a question: gathers what the object's status, its events and the cluster's records show, and what the
+// simulation assumes.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { withDistinctKind } from '../../view-model/namesake.ts';
 import { assumptionsOf } from '../assumptions.ts';
@@ -20,7 +21,9 @@ export function gatherFacts(stored: KubeObject, source: WhySource, ask: Ask): Ga
   return { stored, object, observation: observe(object, source, ask), assumptions: assumptionsOf(stored, source) };
 }
 
-/** The first problem that a rule reports. A state that is harmless or over counts only if no later rule finds a problem. */
+/**
+ * The first problem that a rule reports. A state that is harmless or over counts only if no later rule finds a problem.
+ */
 export function observe(object: KubeObject, source: WhySource, ask: Ask): Finding | undefined {
   let minor: Finding | undefined;
   for (const { kinds, cause, answer } of questions) {

@@ -1,7 +1,10 @@
 // Why does an object not work although nothing has failed yet? The model has found a mistake in it.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { type InstalledProgram, placeholderFor } from '../../../manifests/application/assumptions/installed-programs.ts';
+import {
+  type InstalledProgram,
+  placeholderFor,
+} from '../../../manifests/application/assumptions/installed-programs.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { ownMistakes } from '../mistakes.ts';
@@ -31,7 +34,8 @@ function firstFailure(object: KubeObject, source: WhySource): Finding | undefine
   const mistake = failures.find(({ name }) => name !== 'missing-class') ?? failures[0];
   if (mistake === undefined) return undefined;
   const setter = labelSetter(mistake, source);
-  if (setter !== undefined) return { ...predictedCauses.labelOfOperator({ mistake, setter }), mistake, isAssumed: true };
+  if (setter !== undefined)
+    return { ...predictedCauses.labelOfOperator({ mistake, setter }), mistake, isAssumed: true };
   const isUnboundClaim = object.kind === 'PersistentVolumeClaim' && valueAt(object, ['status', 'phase']) !== 'Bound';
   // The model also reads files, whose claim may be bound in a cluster. This one has never had a volume.
   if (isUnboundClaim && mistake.name === 'missing-class' && mistake.repair.harm === 'deletes-data')
@@ -48,6 +52,8 @@ function labelSetter({ name, object, path, repair }: Mistake, source: WhySource)
   const keys = Object.entries(valueAt(object, path) ?? {}).flatMap(([key, value]) =>
     key.includes('/') && isUnset(key, value) ? [key] : [],
   );
-  const domains = keys.map((key) => key.replace(/\/.*/, '')).filter((domain) => !/(?:kubernetes\.io|k8s\.io|helm\.sh)$/.test(domain));
+  const domains = keys
+    .map((key) => key.replace(/\/.*/, ''))
+    .filter((domain) => !/(?:kubernetes\.io|k8s\.io|helm\.sh)$/.test(domain));
   return domains.map((domain) => placeholderFor(domain, around)).find((program) => program !== undefined);
 }

@@ -18,7 +18,11 @@ type Requester = Account & { readonly user?: UserInfo };
 type Source = Pick<WhySource, 'list'>;
 type Lack = Diagnosed<Advised>;
 
-export function nearGrant(request: RefusedRequest, owner: Requester, source: Source): (Lack & Pick<Facts, 'cited'>) | undefined {
+export function nearGrant(
+  request: RefusedRequest,
+  owner: Requester,
+  source: Source,
+): (Lack & Pick<Facts, 'cited'>) | undefined {
   const bindings = ['rolebindings', 'clusterrolebindings'].flatMap((plural) => source.list<ClusterRoleBinding>(plural));
   for (const binding of bindings.filter(({ metadata }) => !metadata.name.startsWith('system:'))) {
     const lack = lackOf({ binding, request }, owner, source);
@@ -30,7 +34,8 @@ export function nearGrant(request: RefusedRequest, owner: Requester, source: Sou
 function lackOf(miss: Miss, owner: Requester, source: Source): Lack | undefined {
   const { binding, request } = miss;
   const { metadata, roleRef } = binding;
-  const roles = roleRef.kind === 'Role' ? source.list<AnyRole>('roles', metadata.namespace) : source.list<AnyRole>('clusterroles');
+  const roles =
+    roleRef.kind === 'Role' ? source.list<AnyRole>('roles', metadata.namespace) : source.list<AnyRole>('clusterroles');
   const role = roles.find((each) => each.metadata.name === roleRef.name);
   const rules = role?.rules ?? [];
   const isAllowed = rules.some((rule) => allows(rule, request));
@@ -39,7 +44,9 @@ function lackOf(miss: Miss, owner: Requester, source: Source): Lack | undefined 
   if (isAllowed) return isInScope ? undefined : grantCauses.bindingElsewhere(miss);
   // Out of its scope, no change of the role would allow the request.
   if (!isInScope) return undefined;
-  return role === undefined ? grantCauses.roleMissing(miss) : rules.map((rule) => ruleLack({ ...miss, rule })).find(Boolean);
+  return role === undefined
+    ? grantCauses.roleMissing(miss)
+    : rules.map((rule) => ruleLack({ ...miss, rule })).find(Boolean);
 }
 
 function accountsOf({ metadata, subjects = [] }: ClusterRoleBinding): readonly Account[] {
@@ -50,7 +57,10 @@ function accountsOf({ metadata, subjects = [] }: ClusterRoleBinding): readonly A
 export function isBound(binding: ClusterRoleBinding, { user, account, namespace }: Requester): boolean {
   const isUser = ({ kind, name }: Subject): boolean | undefined =>
     kind === 'Group' ? name !== 'system:nodes' && user?.groups.includes(name) : kind === 'User' && name === user?.name;
-  return binding.subjects?.some(isUser) || accountsOf(binding).some((each) => each.account === account && each.namespace === namespace);
+  return (
+    binding.subjects?.some(isUser) ||
+    accountsOf(binding).some((each) => each.account === account && each.namespace === namespace)
+  );
 }
 
 /** The binding would allow the request, but its subject is not quite the account. */
@@ -74,7 +84,8 @@ function ruleLack(miss: Miss & { readonly rule: PolicyRule }): Lack | undefined 
   const { verb, resource, apiGroup } = miss.request;
   const { verbs, apiGroups = [], resources = [] } = miss.rule;
   if (!has(apiGroups, apiGroup)) return has(resources, resource) ? grantCauses.wrongGroup(miss) : undefined;
-  if (has(resources, resource)) return has(verbs, verb) ? grantCauses.onlyNamedObjects(miss) : grantCauses.verbMissing(miss);
+  if (has(resources, resource))
+    return has(verbs, verb) ? grantCauses.onlyNamedObjects(miss) : grantCauses.verbMissing(miss);
   const near = resources.find((each) => resource.startsWith(`${each}/`)) ?? nearestName(resource, resources);
   return near !== undefined && has(verbs, verb) ? grantCauses.wrongResource({ ...miss, near }) : undefined;
 }

@@ -25,8 +25,12 @@ export const nodeNotReady = defineQuestion<KubeNode>({
       return nodeCauses.noKubelet({ isStillReady: ready?.status === 'True', absent, isOff });
     }
     if (lacksNetwork(node))
-      return { ...nodeCauses.noNetwork({ message: ready?.message, name, hasPodCidr: Boolean(spec.podCIDR) }), cause: 'node-not-ready' };
-    if (ready?.status !== 'True') return { ...nodeCauses.notReady({ message: ready?.message }), cause: 'node-not-ready' };
+      return {
+        ...nodeCauses.noNetwork({ message: ready?.message, name, hasPodCidr: Boolean(spec.podCIDR) }),
+        cause: 'node-not-ready',
+      };
+    if (ready?.status !== 'True')
+      return { ...nodeCauses.notReady({ message: ready?.message }), cause: 'node-not-ready' };
     const pressures = conditions.filter(({ type, status: value }) => value === 'True' && PRESSURES.has(type));
     if (pressures.length > 0) return nodeCauses.underPressure({ pressures });
     if (spec.unschedulable !== true) return undefined;

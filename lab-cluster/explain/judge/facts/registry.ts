@@ -1,4 +1,5 @@
-// Lists the questions about objects. The first one that finds a cause answers, so the questions that explain others come first.
+// Lists the questions about objects. The first one that finds a cause answers, so the questions that explain others
+// come first.
 import type { Question } from '../question.ts';
 import { faultyUpdateHeld, resizePending, updateHeld } from '../revisions/update-held.ts';
 import { componentTrouble } from './absent-component.ts';
@@ -13,7 +14,11 @@ import { incomingRequestFails } from './network/incoming-requests.ts';
 import { ingressWithoutBackend } from './network/ingress-without-backend.ts';
 import { outgoingCallFails } from './network/outgoing-calls.ts';
 import { servicePortClosed } from './network/service-port-closed.ts';
-import { serviceWithoutAddress, serviceWithoutEndpoints, serviceWithoutProxy } from './network/service-without-endpoints.ts';
+import {
+  serviceWithoutAddress,
+  serviceWithoutEndpoints,
+  serviceWithoutProxy,
+} from './network/service-without-endpoints.ts';
 import { nodeNotReady } from './node-not-ready.ts';
 import { containerFailing } from './pods/container-failing.ts';
 import { podFailed } from './pods/pod-failed.ts';

@@ -1,4 +1,5 @@
-// Why is a deleted object still there? It waits for its containers to end, for a finalizer, or, as a namespace, for its last object.
+// Why is a deleted object still there? It waits for its containers to end, for a finalizer, or, as a namespace, for its
+// last object.
 import type { Namespace } from '../../../api/core/namespace/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
@@ -31,7 +32,8 @@ function stoppingPod(pod: Pod, source: WhySource): Finding | undefined {
   const { metadata, spec } = pod;
   if (spec.nodeName === undefined || isPodTerminal(pod)) return undefined;
   const absent = absentKubelet(source, spec.nodeName);
-  if (absent !== undefined) return { ...deletionCauses.noKubelet({ absent, nodeName: spec.nodeName, metadata }), lostNode: spec.nodeName };
+  if (absent !== undefined)
+    return { ...deletionCauses.noKubelet({ absent, nodeName: spec.nodeName, metadata }), lostNode: spec.nodeName };
   // The deletion timestamp is the end of the grace period.
   const wait = source.kubeletWait?.(pod);
   const isOverdue = source.dateMs - parseDateMs(metadata.deletionTimestamp ?? '') > OVERDUE_MS;
@@ -58,7 +60,9 @@ function finalizerFinding(object: KubeObject, finalizers: readonly string[], sou
 }
 
 function usedClaim({ metadata }: PersistentVolumeClaim, source: WhySource): Finding {
-  const running = source.list<Pod>('pods', metadata.namespace).filter((pod) => pod.spec.nodeName !== undefined && !isPodTerminal(pod));
+  const running = source
+    .list<Pod>('pods', metadata.namespace)
+    .filter((pod) => pod.spec.nodeName !== undefined && !isPodTerminal(pod));
   const users = running.filter((pod) => claimNamesOf(pod).includes(metadata.name));
   return deletionCauses.claimInUse({ users: users.map((pod) => pod.metadata.name) });
 }
@@ -77,7 +81,8 @@ export const namespaceTerminating = defineQuestion<Namespace>({
   answer({ metadata, spec, status }, source, ask) {
     if (metadata.deletionTimestamp === undefined) return undefined;
     const manager = absentController(source, 'namespace-controller');
-    if (manager !== undefined) return { ...inState('undeleted', withoutComponent(manager, 'empty')), cause: 'terminating' };
+    if (manager !== undefined)
+      return { ...inState('undeleted', withoutComponent(manager, 'empty')), cause: 'terminating' };
     const pods = source.list('pods', metadata.name);
     const stopping = pods.filter((pod) => parseDateMs(pod.metadata.deletionTimestamp ?? '') > source.dateMs);
     if (stopping.length > 0) return { ...namespaceCauses.podsStopping({ count: stopping.length }), type: 'transient' };
@@ -85,7 +90,9 @@ export const namespaceTerminating = defineQuestion<Namespace>({
       (type) => status.conditions?.filter((condition) => condition.type === type && condition.status === 'True') ?? [],
     );
     const [first, ...others] = found.map(({ message, reason }) => lowerFirst(message || reason || ''));
-    const foreign = [...(spec.finalizers ?? []), ...(metadata.finalizers ?? [])].filter((name) => name !== 'kubernetes');
+    const foreign = [...(spec.finalizers ?? []), ...(metadata.finalizers ?? [])].filter(
+      (name) => name !== 'kubernetes',
+    );
     if (first === undefined && foreign.length > 0) return namespaceCauses.ownFinalizers({ foreign });
     if (first === undefined) return namespaceCauses.emptying();
     if (found[0]?.type === 'NamespaceDeletionDiscoveryFailure') return namespaceCauses.discoveryFails({ first });

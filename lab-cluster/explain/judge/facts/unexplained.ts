@@ -1,4 +1,5 @@
-// The last rules: where no other one knows a cause, they quote what Kubernetes or a controller reports, and claim nothing else.
+// The last rules: where no other one knows a cause, they quote what Kubernetes or a controller reports, and claim
+// nothing else.
 import type { Condition, KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
@@ -27,7 +28,10 @@ export function lastReport(object: KubeObject, source: WhySource): ExplainedCaus
   const [condition, warning] = [badCondition(object), newestWarning(source, object)];
   return unexplainedCauses.reported({
     object,
-    condition: condition && { ...condition, message: withoutSecretValues(condition.message?.trim() ?? '', object, source) },
+    condition: condition && {
+      ...condition,
+      message: withoutSecretValues(condition.message?.trim() ?? '', object, source),
+    },
     warning: warning && { reason: warning.reason, message: shownEventMessage(warning, object, source).trim() },
   });
 }
@@ -47,7 +51,11 @@ export const conditionUnmet = defineQuestion({
     const { text, health, problem, isLimit } = customState(object);
     if (health !== 'broken') return undefined;
     return {
-      ...conditionCauses.unmet({ object, condition: text, problem: problem && withoutSecretValues(problem, object, source) }),
+      ...conditionCauses.unmet({
+        object,
+        condition: text,
+        problem: problem && withoutSecretValues(problem, object, source),
+      }),
       ...(isLimit && { isAssumed: true }),
       ...(awaitsServer(object, source, ask) && { type: 'transient' }),
     };

@@ -23,14 +23,18 @@ export function roleSummary(role: AnyRole, source: WhySource): Summary {
   const bindings = bindingsOfRole(role, source);
   const rules = `has ${counted(role.rules?.length ?? 0, 'rule')}`;
   const facts = ruleFacts(role);
-  if (bindings.length > 0) return { state: `${rules}, and is bound to ${subjectsOf(bindings)} by ${titles(bindings)}`, facts };
+  if (bindings.length > 0)
+    return { state: `${rules}, and is bound to ${subjectsOf(bindings)} by ${titles(bindings)}`, facts };
   const aggregates = role.kind === 'Role' ? [] : source.list('clusterroles').filter((other) => includes(other, role));
   if (aggregates.length > 0) return { state: `${rules}, and is part of ${titles(aggregates)}`, facts };
   return { state: `${rules}, but grants nothing, because no binding names it`, facts };
 }
 
 export function bindingsOfRole({ kind, metadata }: KubeObject, source: WhySource): readonly RoleBinding[] {
-  const lists = [source.list<RoleBinding>('rolebindings', metadata.namespace), source.list<RoleBinding>('clusterrolebindings')];
+  const lists = [
+    source.list<RoleBinding>('rolebindings', metadata.namespace),
+    source.list<RoleBinding>('clusterrolebindings'),
+  ];
   return lists.flatMap((list) => withRole(list, `${kind}/${metadata.name}`));
 }
 
@@ -58,14 +62,21 @@ export function accountSummary(account: ServiceAccount, source: WhySource): Summ
   return {
     state: `has ${listed(roles, 3) || 'no role of its own'}, and ${usedBy(users, 'pod')}`,
     facts: [
-      ...empty.map((binding) => `${titles([binding])} gives it nothing, because there is no ${grantedRole(binding, account)}`),
-      account.automountServiceAccountToken === false && 'Its pods get no token, unless they set automountServiceAccountToken',
-      Boolean(account.imagePullSecrets?.length) && 'Only new pods without pull secrets of their own get its imagePullSecrets',
+      ...empty.map(
+        (binding) => `${titles([binding])} gives it nothing, because there is no ${grantedRole(binding, account)}`,
+      ),
+      account.automountServiceAccountToken === false &&
+        'Its pods get no token, unless they set automountServiceAccountToken',
+      Boolean(account.imagePullSecrets?.length) &&
+        'Only new pods without pull secrets of their own get its imagePullSecrets',
     ],
   };
 }
 
-function roleOf({ roleRef: { kind, name }, metadata: { namespace } }: RoleBinding, source: WhySource): AnyRole | undefined {
+function roleOf(
+  { roleRef: { kind, name }, metadata: { namespace } }: RoleBinding,
+  source: WhySource,
+): AnyRole | undefined {
   return source.application().around.named<AnyRole>({ kind, name, namespace })[0];
 }
 
@@ -80,15 +91,19 @@ function subjectsOf(bindings: readonly RoleBinding[]): string {
 }
 
 function ruleFacts({ rules }: AnyRole): readonly string[] {
-  const all = (rules ?? []).map(({ verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }) => {
-    const targets = resources.includes('*') ? 'all resources' : listed([...resources, ...nonResourceURLs]);
-    const isPlain = apiGroups.includes('*') || (apiGroups.join('') === '' && !resources.includes('*'));
-    const groupNames = apiGroups.map((group) => group || '""');
-    const groups = isPlain ? '' : ` in ${named('API group', groupNames)}`;
-    const names = resourceNames.length === 0 ? '' : `, only with ${named('name', resourceNames)}`;
-    return `It allows ${verbs.includes('*') ? 'all verbs' : listed(verbs, 8)} on ${targets}${groups}${names}`;
-  });
-  return all.length > MAX_RULES ? [...all.slice(0, MAX_RULES), `The role has ${counted(all.length - MAX_RULES, 'more rule')}`] : all;
+  const all = (rules ?? []).map(
+    ({ verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }) => {
+      const targets = resources.includes('*') ? 'all resources' : listed([...resources, ...nonResourceURLs]);
+      const isPlain = apiGroups.includes('*') || (apiGroups.join('') === '' && !resources.includes('*'));
+      const groupNames = apiGroups.map((group) => group || '""');
+      const groups = isPlain ? '' : ` in ${named('API group', groupNames)}`;
+      const names = resourceNames.length === 0 ? '' : `, only with ${named('name', resourceNames)}`;
+      return `It allows ${verbs.includes('*') ? 'all verbs' : listed(verbs, 8)} on ${targets}${groups}${names}`;
+    },
+  );
+  return all.length > MAX_RULES
+    ? [...all.slice(0, MAX_RULES), `The role has ${counted(all.length - MAX_RULES, 'more rule')}`]
+    : all;
 }
 
 function includes(aggregate: KubeObject, { metadata }: KubeObject): boolean {

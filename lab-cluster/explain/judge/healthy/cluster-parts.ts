@@ -12,7 +12,17 @@ import type { WhySource } from '../question.ts';
 import { named, type Summary, titles, usedBy } from './summary.ts';
 import { ownersOf } from './users.ts';
 
-const MAIN_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod', 'Service', 'PersistentVolumeClaim', 'Secret'];
+const MAIN_KINDS = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'CronJob',
+  'Job',
+  'Pod',
+  'Service',
+  'PersistentVolumeClaim',
+  'Secret',
+];
 
 export const clusterSummaries = {
   RuntimeClass: classSummary(['handler'], 'Pod', 'runtimeClassName'),
@@ -68,7 +78,9 @@ export const clusterSummaries = {
   },
   CustomResourceDefinition(definition: KubeObject, source: WhySource): Summary {
     const { length } = source.list(definition.metadata.name);
-    return { state: `adds the kind ${specText(definition, 'names', 'kind')}, of which the cluster has ${counted(length, 'object')}` };
+    return {
+      state: `adds the kind ${specText(definition, 'names', 'kind')}, of which the cluster has ${counted(length, 'object')}`,
+    };
   },
   Lease(lease: KubeObject): Summary {
     const holder = specText(lease, 'holderIdentity');
@@ -80,8 +92,14 @@ export const clusterSummaries = {
 };
 
 /** For a class whose `path` names a program, and which objects of `kind` choose in a `field` of their spec. */
-function classSummary(path: readonly string[], kind: string, field: string): (own: KubeObject, source: WhySource) => Summary {
-  return (own, source) => ({ state: `stands for ${String(valueAt(own, path))}, and ${usedBy(naming(own, kind, field, source), kind)}` });
+function classSummary(
+  path: readonly string[],
+  kind: string,
+  field: string,
+): (own: KubeObject, source: WhySource) => Summary {
+  return (own, source) => ({
+    state: `stands for ${String(valueAt(own, path))}, and ${usedBy(naming(own, kind, field, source), kind)}`,
+  });
 }
 
 function webhooksSummary({ webhooks: hooks = [] }: Configuration): Summary {
@@ -89,7 +107,8 @@ function webhooksSummary({ webhooks: hooks = [] }: Configuration): Summary {
   return {
     state: `has ${counted(hooks.length, 'webhook')} for ${resources.has('*') ? 'all resources of its API groups' : named('resource', [...resources])}`,
     facts: hooks.map(
-      ({ name, failurePolicy }) => `If ${name} does not answer, a request ${failurePolicy === 'Ignore' ? 'passes' : 'is rejected'}`,
+      ({ name, failurePolicy }) =>
+        `If ${name} does not answer, a request ${failurePolicy === 'Ignore' ? 'passes' : 'is rejected'}`,
     ),
   };
 }
@@ -99,7 +118,10 @@ function admissionPolicySummary(policy: KubeObject, source: WhySource): Summary 
     .list(`${policy.kind.toLowerCase()}bindings`)
     .filter((each) => specText(each, 'policyName') === policy.metadata.name);
   if (bindings.length === 0) return { state: 'has no effect, because no binding names it' };
-  return { state: `is applied by ${titles(bindings)}`, facts: ['It sees only new requests. Existing objects stay as they are'] };
+  return {
+    state: `is applied by ${titles(bindings)}`,
+    facts: ['It sees only new requests. Existing objects stay as they are'],
+  };
 }
 
 function admissionBindingSummary(binding: KubeObject): Summary {

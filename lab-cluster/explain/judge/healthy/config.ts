@@ -12,13 +12,17 @@ export function configSummary(object: KubeObject, source: WhySource): Summary {
   const { kind, metadata } = object;
   const type = valueAt(object, ['type']);
   if (type === 'helm.sh/release.v1')
-    return { state: `is Helm’s record of revision ${metadata.labels?.['version']} of the release ${metadata.labels?.['name']}` };
+    return {
+      state: `is Helm’s record of revision ${metadata.labels?.['version']} of the release ${metadata.labels?.['name']}`,
+    };
   if (kind === 'ConfigMap' && metadata.name === 'kube-root-ca.crt')
     return { state: 'has the certificate of the cluster’s CA, which pods get together with their token' };
   const keys = ['data', 'binaryData'].flatMap((field) => Object.keys(valueAt(object, [field]) ?? {}));
   const users = usersOf(object, source);
   const pods = users.flatMap((user) => podsBehind(user, source).slice(0, 1));
-  const uses = pods.map((pod) => configUses(pod, { kind: kind === 'Secret' ? 'secret' : 'configmap', name: metadata.name, keys }));
+  const uses = pods.map((pod) =>
+    configUses(pod, { kind: kind === 'Secret' ? 'secret' : 'configmap', name: metadata.name, keys }),
+  );
   const [variables, files, frozen] = (['variables', 'files', 'frozen'] as const).map((way) =>
     listed([...new Set(uses.flatMap((use) => use[way]))]),
   );

@@ -23,17 +23,24 @@ export const limitSummaries = {
     const { used } = quota.status;
     const limits = Object.entries(spec.hard ?? {}).map(([name, hard]) => ({ name, hard, use: used?.[name] }));
     if (limits.length === 0) return { state: 'sets no limits' };
-    if (used === undefined) return { state: `allows ${amounts(spec.hard)}, and its use has not been counted yet`, isWaiting: true };
+    if (used === undefined)
+      return { state: `allows ${amounts(spec.hard)}, and its use has not been counted yet`, isWaiting: true };
     const stale = staleCount(quota, source);
     if (stale !== undefined) return stale;
     const full = limits.filter(({ hard, use }) => use !== undefined && compareQuantities(use, hard) >= 0);
-    const demanded = limits.flatMap(({ name }) => (COMPUTE.test(name) ? [name.includes('.') ? name : `requests.${name}`] : []));
-    const uses = (full.length > 0 ? full : limits).map(({ name, hard, use = 'an unknown part' }) => `${use} of ${hard} ${name}`);
+    const demanded = limits.flatMap(({ name }) =>
+      COMPUTE.test(name) ? [name.includes('.') ? name : `requests.${name}`] : [],
+    );
+    const uses = (full.length > 0 ? full : limits).map(
+      ({ name, hard, use = 'an unknown part' }) => `${use} of ${hard} ${name}`,
+    );
     return {
       state: `${full.length > 0 ? 'is used up' : 'has room'}, with ${listed(uses)} in use`,
       facts: [
-        full.length > 0 && 'The API server rejects what would need more, also the extra pod of a rolling update. Existing objects stay',
-        demanded.length > 0 && `Each new pod that it covers needs ${listed(demanded)}, from its manifest or from a LimitRange`,
+        full.length > 0 &&
+          'The API server rejects what would need more, also the extra pod of a rolling update. Existing objects stay',
+        demanded.length > 0 &&
+          `Each new pod that it covers needs ${listed(demanded)}, from its manifest or from a LimitRange`,
         (spec.scopes ?? spec.scopeSelector) !== undefined && 'It counts only the objects in its scopes',
       ],
     };
@@ -43,12 +50,20 @@ export const limitSummaries = {
     const { defaultRequest, default: limit } = items.find(({ type }) => type === 'Container') ?? {};
     const defaults = labelled({ 'a default request of': defaultRequest, 'a default limit of': limit });
     const bounds = items.map(({ type, min, max, maxLimitRequestRatio }) => {
-      const text = labelled({ 'at least': min, 'at most': max, 'a ratio of limit to request of at most': maxLimitRequestRatio });
+      const text = labelled({
+        'at least': min,
+        'at most': max,
+        'a ratio of limit to request of at most': maxLimitRequestRatio,
+      });
       return text && `Each ${type} must have ${text}`;
     });
     return {
       state: defaults === '' ? 'sets no defaults' : `gives new containers ${defaults}`,
-      facts: [...bounds, defaults && 'A container that sets only a limit requests that much', 'Existing pods stay as they are'],
+      facts: [
+        ...bounds,
+        defaults && 'A container that sets only a limit requests that much',
+        'Existing pods stay as they are',
+      ],
     };
   },
   PodDisruptionBudget(budget: PodDisruptionBudget, source: WhySource): Summary {
@@ -75,7 +90,8 @@ export const limitSummaries = {
         reasons.includes('ScaleDownStabilized') &&
           status.desiredReplicas !== spec.minReplicas &&
           `The metrics ask for fewer pods, but it keeps its highest result of the last ${windowSeconds} s`,
-        reasons.includes('ScaleUpStabilized') && 'The metrics ask for more pods, but it waits for the stabilization window of scaleUp',
+        reasons.includes('ScaleUpStabilized') &&
+          'The metrics ask for more pods, but it waits for the stabilization window of scaleUp',
         reasons.includes('TooFewReplicas') && 'The metrics ask for fewer pods than minReplicas',
         reasons.includes('ScaleUpLimit') && 'Its policy for scaleUp limits how fast it adds pods',
         reasons.includes('ScaleDownLimit') && 'Its policy for scaleDown limits how fast it removes pods',
@@ -93,12 +109,16 @@ function staleCount(quota: ResourceQuota, source: WhySource): Summary | undefine
     .list<Pod>('pods', metadata.namespace)
     .filter((pod) => isPodActive(pod) && quotaMatches(quota, spec.hard, podEvaluator, pod));
   const actual = pods.reduce<ResourceList>((sum, pod) => addLists(sum, usageOfSpec(pod.spec)), {});
-  const missed = Object.entries(actual).filter(([name, amount]) => compareQuantities(amount, status.used?.[name] ?? amount) > 0);
+  const missed = Object.entries(actual).filter(
+    ([name, amount]) => compareQuantities(amount, status.used?.[name] ?? amount) > 0,
+  );
   if (missed.length === 0) return undefined;
   const uses = missed.map(([name, amount]) => `${amount} of ${status.hard?.[name]} ${name}`);
   return {
     state: `has not counted all its pods yet: they use ${listed(uses)}`,
-    facts: ['A pod that is created just after its quota can pass unchecked, and stays. The controller counts again every five minutes'],
+    facts: [
+      'A pod that is created just after its quota can pass unchecked, and stays. The controller counts again every five minutes',
+    ],
     isWaiting: true,
   };
 }

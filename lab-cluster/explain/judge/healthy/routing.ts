@@ -33,17 +33,25 @@ export const routingSummaries = {
       state: serviceState(service, source),
       facts: [
         routes.length > 0 && `It is a backend of ${titles(routes)}`,
-        spec.clusterIP === 'None' && mapsPorts && 'A headless Service maps no ports, so clients must call its targetPort',
+        spec.clusterIP === 'None' &&
+          mapsPorts &&
+          'A headless Service maps no ports, so clients must call its targetPort',
         spec.sessionAffinity === 'ClientIP' && 'With sessionAffinity ClientIP, each client stays with one pod',
-        spec.externalTrafficPolicy === 'Local' && 'With externalTrafficPolicy Local, only nodes with one of its pods answer from outside',
-        spec.internalTrafficPolicy === 'Local' && 'With internalTrafficPolicy Local, a client reaches only the pods on its own node',
-        spec.publishNotReadyAddresses === true && 'With publishNotReadyAddresses, pods that are not ready get requests too',
+        spec.externalTrafficPolicy === 'Local' &&
+          'With externalTrafficPolicy Local, only nodes with one of its pods answer from outside',
+        spec.internalTrafficPolicy === 'Local' &&
+          'With internalTrafficPolicy Local, a client reaches only the pods on its own node',
+        spec.publishNotReadyAddresses === true &&
+          'With publishNotReadyAddresses, pods that are not ready get requests too',
       ],
     };
   },
   EndpointSlice(slice: EndpointSlice): Summary {
     const service = slice.metadata.labels?.['kubernetes.io/service-name'];
-    const user = service === undefined ? ', but no label kubernetes.io/service-name ties it to a Service' : ` for Service ${service}`;
+    const user =
+      service === undefined
+        ? ', but no label kubernetes.io/service-name ties it to a Service'
+        : ` for Service ${service}`;
     return { state: `lists ${named('ready endpoint', readyAddresses(slice))}${user}` };
   },
   Endpoints({ subsets = [] }: Endpoints): Summary {
@@ -53,7 +61,9 @@ export const routingSummaries = {
   Ingress(ingress: Ingress, source: WhySource): Summary {
     const { rules = [], defaultBackend } = ingress.spec;
     const paths = rules.flatMap(({ host = '', http }) =>
-      (http?.paths ?? []).map(({ path = '/', pathType, backend }) => `${host}${path} (${pathType}) goes to ${backendText(backend)}`),
+      (http?.paths ?? []).map(
+        ({ path = '/', pathType, backend }) => `${host}${path} (${pathType}) goes to ${backendText(backend)}`,
+      ),
     );
     const hosts = rules.some(({ host }) => !host) ? [] : rules.flatMap(({ host }) => host ?? []);
     return {
@@ -67,7 +77,9 @@ export const routingSummaries = {
     return { state: `${routing(route, hostnames, source)}, through ${listed([...parents])}` };
   },
   Gateway({ status }: Gateway): Summary {
-    const listeners = (status?.listeners ?? []).map(({ name, attachedRoutes = 0 }) => `${name} (${counted(attachedRoutes, 'route')})`);
+    const listeners = (status?.listeners ?? []).map(
+      ({ name, attachedRoutes = 0 }) => `${name} (${counted(attachedRoutes, 'route')})`,
+    );
     return { state: `has ${named('listener', listeners)}` };
   },
 };
@@ -78,7 +90,9 @@ function routing(route: KubeObject, hosts: readonly string[], source: WhySource)
 }
 
 function backendText({ service, resource }: IngressBackend): string {
-  return service ? `port ${service.port?.name ?? service.port?.number} of Service ${service.name}` : `${resource?.kind} ${resource?.name}`;
+  return service
+    ? `port ${service.port?.name ?? service.port?.number} of Service ${service.name}`
+    : `${resource?.kind} ${resource?.name}`;
 }
 
 function readyAddresses({ endpoints }: EndpointSlice): readonly string[] {
@@ -94,7 +108,8 @@ function serviceState(service: Service, source: WhySource): string {
   const { length } = podsBehind(service, source).filter(isPodReady);
   if (length > 0) return `selects ${counted(length, 'ready pod')}`;
   const slices = ofService(source.list('endpointslices', service.metadata.namespace), service.metadata.name);
-  const isEmpty = Object.keys(service.spec.selector ?? {}).length === 0 && !slices.some(({ endpoints }) => endpoints?.length);
+  const isEmpty =
+    Object.keys(service.spec.selector ?? {}).length === 0 && !slices.some(({ endpoints }) => endpoints?.length);
   if (isEmpty) return 'has no selector and no endpoints, so it reaches nothing yet';
   return `leads to ${named('endpoint', slices.flatMap(readyAddresses))}`;
 }

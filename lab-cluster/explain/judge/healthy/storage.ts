@@ -27,10 +27,14 @@ export const storageSummaries = {
     const { around } = source.application();
     const pods = around.index(podsByClaim).get(keyOf(claim)) ?? [];
     if (status.phase !== 'Bound')
-      return { state: `is pending until the scheduler chooses a node for ${titles(pods) || 'a pod that mounts it'}`, isWaiting: true };
+      return {
+        state: `is pending until the scheduler chooses a node for ${titles(pods) || 'a pod that mounts it'}`,
+        isWaiting: true,
+      };
     const [size, wanted] = [status.capacity?.['storage'], spec.resources?.requests?.['storage']];
     const surplus = size === undefined || wanted === undefined ? 0 : compareQuantities(size, wanted);
-    if (surplus < 0) return { state: `asks for ${wanted}, and still has ${size}`, facts: [growthOf(claim, source)], isWaiting: true };
+    if (surplus < 0)
+      return { state: `asks for ${wanted}, and still has ${size}`, facts: [growthOf(claim, source)], isWaiting: true };
     const [volume] = around.named<PersistentVolume>({ kind: 'PersistentVolume', name: spec.volumeName ?? '' });
     const users = pods.length === 0 ? 'no pod mounts it' : `is mounted by ${titles(ownersOf(pods, source))}`;
     const spare = isProvisioned(volume) ? volumeOfOtherClass(claim, around) : undefined;
@@ -42,7 +46,8 @@ export const storageSummaries = {
         owner && `It is deleted together with ${owner.kind} ${owner.name}`,
         surplus > 0 && `It asks for ${wanted}, but a claim always gets a whole volume`,
         sharingOf(claim, volume, pods),
-        spare && `Its volume was created for it. The free PersistentVolume ${spare.metadata.name} lacks its class ${storageClassOf(claim)}`,
+        spare &&
+          `Its volume was created for it. The free PersistentVolume ${spare.metadata.name} lacks its class ${storageClassOf(claim)}`,
       ],
     };
   },
@@ -50,8 +55,11 @@ export const storageSummaries = {
     const { metadata, spec, status } = volume;
     const claim = spec.claimRef && `${spec.claimRef.namespace}/${spec.claimRef.name}`;
     const offer = `offers ${spec.capacity?.['storage']} with ${listed(spec.accessModes ?? [])}`;
-    const place = spec.hostPath && `Its data is in ${spec.hostPath.path} on the node of each pod, and does not move to another node`;
-    if (status.phase === 'Bound') return { state: `${offer}, and is bound to the claim ${claim}`, facts: [fateOf(volume), place] };
+    const place =
+      spec.hostPath &&
+      `Its data is in ${spec.hostPath.path} on the node of each pod, and does not move to another node`;
+    if (status.phase === 'Bound')
+      return { state: `${offer}, and is bound to the claim ${claim}`, facts: [fateOf(volume), place] };
     if (status.phase !== 'Released') {
       const takers = spec.storageClassName ? `of the class ${spec.storageClassName}` : 'without a class';
       const use = claim === undefined ? `is free for a claim ${takers}` : `is reserved for the claim ${claim}`;
@@ -63,7 +71,10 @@ export const storageSummaries = {
     return {
       state: `${released}, and no new claim can bind it, even with the same name`,
       facts: ['The reclaim policy Retain keeps its data, and spec.claimRef still has the UID of the old claim'],
-      next: inCluster('To offer it to the next claim with its data', `kubectl patch pv ${metadata.name} -p '{"spec":{"claimRef":null}}'`),
+      next: inCluster(
+        'To offer it to the next claim with its data',
+        `kubectl patch pv ${metadata.name} -p '{"spec":{"claimRef":null}}'`,
+      ),
     };
   },
   StorageClass(own: StorageClass, source: WhySource): Summary {
@@ -81,7 +92,11 @@ export const storageSummaries = {
   },
 };
 
-function sharingOf({ spec }: PersistentVolumeClaim, volume: PersistentVolume | undefined, pods: readonly Pod[]): string | undefined {
+function sharingOf(
+  { spec }: PersistentVolumeClaim,
+  volume: PersistentVolume | undefined,
+  pods: readonly Pod[],
+): string | undefined {
   const nodes = [...new Set(pods.flatMap((pod) => pod.spec.nodeName || []))].sort();
   const folder = volume?.spec.hostPath?.path;
   if (nodes.length > 1 && folder !== undefined)

@@ -43,7 +43,8 @@ const MANIFESTS = [
   'Pod db mount: /data, volume: {persistentVolumeClaim: {claimName: data}}',
   'PriorityClass high value: 5',
 ];
-const ASKED = `secret/login cm/page cm/spare deploy/web svc/web ingress/web ingress/lost ingressclass/nginx pdb/web hpa/web netpol/web
+const ASKED =
+  `secret/login cm/page cm/spare deploy/web svc/web ingress/web ingress/lost ingressclass/nginx pdb/web hpa/web netpol/web
   netpol/all@empty role/unbound role/reader@shop rolebinding/reader@shop sa/reader@shop quota/few@shop quota/cpu@empty limits/sizes@empty
   pv/disk pvc/old pvc/data sc/standard priorityclass/high ns/shop pod/rootless`.split(/\s+/);
 
@@ -51,7 +52,8 @@ let cluster: Cluster;
 let runner: ScriptRunner;
 
 const why = (object: string): string => runner.run(`kubelab why ${object.replace('@', ' -n ')}`).output;
-const fileOf = (lines: readonly string[]): string => JSON.stringify({ apiVersion: 'v1', kind: 'List', items: lines.map(manifestOf) });
+const fileOf = (lines: readonly string[]): string =>
+  JSON.stringify({ apiVersion: 'v1', kind: 'List', items: lines.map(manifestOf) });
 
 beforeAll(() => {
   cluster = bootedCluster({ addons: true });
@@ -73,7 +75,9 @@ test('says what each object holds, and who uses it', async () => {
 });
 
 test('has a whole answer for every stored object, without a part of a Secret', () => {
-  const keys = kinds.flatMap(({ plural }) => cluster.parts.store.listAt(plural).map((object) => `${plural}/${keyOf(object)}`));
+  const keys = kinds.flatMap(({ plural }) =>
+    cluster.parts.store.listAt(plural).map((object) => `${plural}/${keyOf(object)}`),
+  );
   const answers = keys.map((key) => JSON.stringify(cluster.why(key) ?? ''));
   expect(answers.length).toBeGreaterThan(200);
   expect(answers.filter((answer) => /undefined|has a bug|Tulip|Daisy|hidden-host/.test(answer))).toEqual([]);

@@ -1,5 +1,5 @@
-// Tests the summary and the background notes of objects without a problem. A case asks about the first object of its line.
-// The answers are model-labelled.
+// Tests the summary and the background notes of objects without a problem. A case asks about the first object of its
+// line. The answers are model-labelled.
 import path from 'node:path';
 import { test } from 'vitest';
 import { expectCaseFile } from '../../../testing/fixtures/case-file.ts';
@@ -25,4 +25,6 @@ test('says what each object holds, who uses it, and which of its settings often 
   expectCaseFile(path.join(import.meta.dirname, 'testdata/objects.txt'), (line) => variantFacts(line, summaryFacts)));
 
 test('says what else controls each object, and what has happened to it', () =>
-  expectCaseFile(path.join(import.meta.dirname, 'testdata/background.txt'), (line) => variantFacts(line, backgroundFacts)));
+  expectCaseFile(path.join(import.meta.dirname, 'testdata/background.txt'), (line) =>
+    variantFacts(line, backgroundFacts),
+  ));

@@ -46,7 +46,9 @@ const ENVELOPE = ['apiVersion', 'kind', 'metadata', 'status'];
 /** Summarises an object of a kind without a summary of its own, only by what it has stored. */
 function otherSummary(object: KubeObject, source: WhySource): Summary {
   const spec = valueAt(object, ['spec']);
-  const fields = Object.keys(typeof spec === 'object' && spec !== null ? spec : object).filter((field) => !ENVELOPE.includes(field));
+  const fields = Object.keys(typeof spec === 'object' && spec !== null ? spec : object).filter(
+    (field) => !ENVELOPE.includes(field),
+  );
   const { text, problem } = customState(object);
   const [users, owner] = [usersOf(object, source), controllerOf(object)];
   const warning = newestWarning(source, object);

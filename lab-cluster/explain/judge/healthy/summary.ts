@@ -17,7 +17,9 @@ export interface Summary {
 /** `Deployment web and Pod debug`. Namesakes get their namespaces. */
 export function titles(objects: readonly KubeObject[]): string {
   const byName = grouped(new Set(objects), ({ kind, metadata }) => [`${kind} ${metadata.name}`]);
-  const all = [...byName].flatMap(([title, same]) => (same.length === 1 ? title : same.map((each) => `${each.kind} ${keyOf(each)}`)));
+  const all = [...byName].flatMap(([title, same]) =>
+    same.length === 1 ? title : same.map((each) => `${each.kind} ${keyOf(each)}`),
+  );
   return listed(all, 3);
 }
 

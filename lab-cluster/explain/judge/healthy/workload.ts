@@ -32,7 +32,8 @@ export function workloadSummary(object: KubeObject, source: WhySource): Summary 
     object.kind === 'StatefulSet' && kind === 'PersistentVolumeClaim' && !mounted.has(metadata.name);
   const [used, spare] = [needs.filter((each) => !isSpare(each)), needs.filter(isSpare)];
   const images = (spec?.containers ?? []).flatMap(({ image }) => image ?? []);
-  const content = object.kind === 'CronJob' ? `the schedule ${(object as CronJob).spec.schedule}` : named('image', images);
+  const content =
+    object.kind === 'CronJob' ? `the schedule ${(object as CronJob).spec.schedule}` : named('image', images);
   return {
     state: stateOf(object, source) ?? `has ${content}`,
     facts: [
@@ -54,7 +55,9 @@ function stateOf(object: KubeObject, source: WhySource): string | undefined {
   if (object.kind === 'Job') return jobState(object as Job);
   if (object.kind === 'CronJob') {
     const { spec, status } = object as CronJob;
-    return status.lastSuccessfulTime === undefined ? undefined : `has run successfully, and its schedule is ${spec.schedule}`;
+    return status.lastSuccessfulTime === undefined
+      ? undefined
+      : `has run successfully, and its schedule is ${spec.schedule}`;
   }
   const { wanted, ready } = workloadCounts(object);
   return wanted === 0 ? 'is scaled to 0 pods' : `has ${ready} of ${counted(wanted, 'pod')} ready`;
@@ -63,11 +66,14 @@ function stateOf(object: KubeObject, source: WhySource): string | undefined {
 function podState(pod: Pod, source: WhySource): string | undefined {
   if (pod.status.phase === 'Succeeded') return 'has completed';
   if (!isPodReady(pod)) return undefined;
-  return absentKubelet(source, pod.spec.nodeName ?? '') === undefined ? 'is running and ready' : 'was ready when its kubelet last reported';
+  return absentKubelet(source, pod.spec.nodeName ?? '') === undefined
+    ? 'is running and ready'
+    : 'was ready when its kubelet last reported';
 }
 
 function jobState(job: Job): string | undefined {
   const { succeeded = 0, active = 0 } = job.status;
-  if (trueCondition(job, 'Complete') === undefined) return active === 0 ? undefined : `is running ${counted(active, 'pod')}`;
+  if (trueCondition(job, 'Complete') === undefined)
+    return active === 0 ? undefined : `is running ${counted(active, 'pod')}`;
   return succeeded === 0 ? 'is complete' : `is complete: ${counted(succeeded, 'pod')} succeeded`;
 }

@@ -16,7 +16,8 @@ export function mistakenSetting(call: FailedCall, setting: RefusingSetting): Rea
   const route = chosenRoute(call);
   const mistakes = route && IGNORING.includes(setting) ? call.source.application().mistakesOf(route) : [];
   const ignoring = mistakes.find(
-    ({ name, path }) => name === 'ingress-rule-ignored' && path.includes('defaultBackend') === (setting === 'default backend'),
+    ({ name, path }) =>
+      name === 'ingress-rule-ignored' && path.includes('defaultBackend') === (setting === 'default backend'),
   );
   if (ignoring !== undefined) return mistakenRoute(ignoring, call.source);
   if (setting !== 'annotation') return undefined;
@@ -30,12 +31,15 @@ export function mistakenSetting(call: FailedCall, setting: RefusingSetting): Rea
 /** The Ingress relies on a rewrite of ingress-nginx, and another controller serves it. */
 export function rewriteOfNginx(route: KubeObject, source: WhySource): Reason | undefined {
   const mistake = mistakeIn(route, 'ingress-annotation-of-nginx', source);
-  return mistake && String(mistake.path.at(-1)).endsWith('/rewrite-target') ? mistakenRoute(mistake, source) : undefined;
+  return mistake && String(mistake.path.at(-1)).endsWith('/rewrite-target')
+    ? mistakenRoute(mistake, source)
+    : undefined;
 }
 
 /** The capture group that rewrite-target uses, and that the matched path of the Ingress lacks. */
 export function missingRewriteGroup(route: KubeObject | undefined, path: string | undefined): number | undefined {
-  const target = route?.kind === 'Ingress' ? route.metadata.annotations?.['nginx.ingress.kubernetes.io/rewrite-target'] : undefined;
+  const target =
+    route?.kind === 'Ingress' ? route.metadata.annotations?.['nginx.ingress.kubernetes.io/rewrite-target'] : undefined;
   return target === undefined || path === undefined ? undefined : missingGroupOf(target, path);
 }
 

@@ -34,19 +34,35 @@ const SETTINGS: Readonly<Record<RefusingSetting, readonly [string, string, ...st
   method: ['method not allowed', 'the server gives files only for GET and HEAD'],
   cycle: ['rewrite loop', 'the server’s rewrite or try_files leads in a circle'],
   return: ['configured answer', 'a return directive of the server sets this status'],
-  'other entry point': ['other scheme or port', 'a rule matches, but its Ingress is not served with this scheme on this port'],
+  'other entry point': [
+    'other scheme or port',
+    'a rule matches, but its Ingress is not served with this scheme on this port',
+  ],
   'unknown entry point': ['no such entry point', 'the Ingress names no entry point that the proxy has'],
   'external name': ['rule ignored', 'the proxy ignores a rule that leads to a Service of the type ExternalName'],
-  'default backend': ['no rule', 'no rule matches, and the proxy uses only one default backend, from an Ingress without rules'],
-  'backend certificate': ['backend not trusted', 'the proxy speaks HTTPS to this backend, and needs a certificate that it can verify'],
+  'default backend': [
+    'no rule',
+    'no rule matches, and the proxy uses only one default backend, from an Ingress without rules',
+  ],
+  'backend certificate': [
+    'backend not trusted',
+    'the proxy speaks HTTPS to this backend, and needs a certificate that it can verify',
+  ],
 };
 
 /** No other request would get a better answer. */
-const OF_APPLICATION: readonly RefusingSetting[] = ['annotation', 'cycle', 'unknown entry point', 'external name', 'backend certificate'];
+const OF_APPLICATION: readonly RefusingSetting[] = [
+  'annotation',
+  'cycle',
+  'unknown entry point',
+  'external name',
+  'backend certificate',
+];
 
 const ADVICE: Readonly<Partial<Record<RefusingSetting, string>>> = {
   'body size': `Set the annotation ${NGINX}proxy-body-size to a larger size`,
-  'other entry point': 'Switch between http:// and https://, or change the annotations router.tls and router.entrypoints',
+  'other entry point':
+    'Switch between http:// and https://, or change the annotations router.tls and router.entrypoints',
   'backend certificate':
     'If the pod speaks plain HTTP, use a Service port that is neither 443 nor named https. Otherwise give the proxy a ServersTransport',
 };
@@ -92,7 +108,8 @@ function missingPage(call: FailedCall, fault: FaultOf<'file' | 'page'>): Reason 
       type: 'no-page',
       blames: 'request',
       label: 'no such page',
-      detail: fault.type === 'file' ? `no file ${unlessSecret(call, decoded(fault.file))}` : `the application has no ${path}`,
+      detail:
+        fault.type === 'file' ? `no file ${unlessSecret(call, decoded(fault.file))}` : `the application has no ${path}`,
       because: say`the request arrived, but the application has no page at ${strong(path)}`,
       advice: safe('Check the path of the URL'),
     }
@@ -140,17 +157,23 @@ function forwardedPath(call: FailedCall, got: string): Reason | undefined {
     detail: `the pod gets ${shown}; no rewrite removes the prefix`,
     because: say`${kindAndName(object)} passes on the whole path ${strong(shown)}, and the application has no page there`,
     fields: [cite(object, rule.pathField, rule.path), context('The application has', 'no page at', shown)],
-    advice: safe(`If the application expects no prefix, remove it with ${controllerOf(parent)?.rewriting ?? 'a URLRewrite filter'}`),
+    advice: safe(
+      `If the application expects no prefix, remove it with ${controllerOf(parent)?.rewriting ?? 'a URLRewrite filter'}`,
+    ),
   };
 }
 
 /** The ingress controller that has routed this call. */
 function controllerOf(call: FailedCall | undefined): IngressController | undefined {
-  return call?.request.choice?.route?.kind === 'Ingress' ? (controllerIn(call.receiver?.spec.containers) ?? INGRESS_NGINX) : undefined;
+  return call?.request.choice?.route?.kind === 'Ingress'
+    ? (controllerIn(call.receiver?.spec.containers) ?? INGRESS_NGINX)
+    : undefined;
 }
 
 /** The annotation with which the user chooses the protocol between the controller and its backend. */
-function protocolSetting(call: FailedCall | undefined): { readonly citation: Citation; readonly name: string } | undefined {
+function protocolSetting(
+  call: FailedCall | undefined,
+): { readonly citation: Citation; readonly name: string } | undefined {
   const controller = controllerOf(call);
   if (call === undefined || controller === undefined) return undefined;
   const { kind, annotation } = controller.backendProtocol;
@@ -172,8 +195,13 @@ function wrongProtocol(call: FailedCall, { expected, got }: FaultOf<'protocol'>)
     label: 'wrong protocol',
     detail: `got ${got}, but this port speaks ${expected}`,
     because: say`the ${route ? 'proxy' : 'client'} speaks ${strong(got)}, but this port expects ${strong(expected)}`,
-    fields: [setting?.citation ?? citeAddress(call, 'protocol', got), observed('The server expects', 'protocol', expected)],
-    advice: safe(setting ? `Set the annotation ${setting.name} to ${expected}` : `Use a client for ${expected}, or another port`),
+    fields: [
+      setting?.citation ?? citeAddress(call, 'protocol', got),
+      observed('The server expects', 'protocol', expected),
+    ],
+    advice: safe(
+      setting ? `Set the annotation ${setting.name} to ${expected}` : `Use a client for ${expected}, or another port`,
+    ),
   };
 }
 
@@ -206,7 +234,9 @@ const API_REFUSALS: Readonly<Record<string, { readonly gate: string; readonly cl
 function refusedByApiServer({ request: { result, endpoint }, receiver }: FailedCall): Reason | undefined {
   const code = result?.status.slice(0, 3) ?? '';
   const refusal = API_REFUSALS[code];
-  const isApiServer = receiver ? receiver.metadata.labels?.['component'] === 'kube-apiserver' : endpoint.endsWith(':6443');
+  const isApiServer = receiver
+    ? receiver.metadata.labels?.['component'] === 'kube-apiserver'
+    : endpoint.endsWith(':6443');
   if (refusal === undefined || !isApiServer) return undefined;
   return {
     type: 'server-setting',
@@ -250,6 +280,7 @@ function unexplained({ request: { result }, receiver, source }: FailedCall): Rea
     label,
     detail: 'the request arrived; cause not known',
     because: say`the server ${isError ? `answered ${result?.status}` : 'gave no answer in time'}, and the simulation ${strong('does not know why')}`,
-    advice: receiver && inCluster('Read its log', `kubectl logs ${receiver.metadata.name}${inNamespace(receiver.metadata)}`),
+    advice:
+      receiver && inCluster('Read its log', `kubectl logs ${receiver.metadata.name}${inNamespace(receiver.metadata)}`),
   };
 }

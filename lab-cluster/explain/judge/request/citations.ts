@@ -59,7 +59,9 @@ export function citeAddress(call: FailedCall, name: string, value: string | numb
 }
 
 export function citeSetting(call: FailedCall, { source, pod, path, name }: Variable, value: string): Citation {
-  return source === undefined ? citePod(call, pod, path, value, name) : cite(source.object, ['data', source.key], value, name);
+  return source === undefined
+    ? citePod(call, pod, path, value, name)
+    : cite(source.object, ['data', source.key], value, name);
 }
 
 export function variablesOf({ around }: Pick<FailedCall, 'around'>, pod: Pod | undefined): readonly Variable[] {
@@ -79,7 +81,10 @@ export function unlessSecret(call: FailedCall, name: string): string {
   return brief(pods.reduce((rest, pod) => withoutSecretValues(rest, pod, call.source), name));
 }
 
-/** For the host or port that a pod has called. One that its manifest spells out is public, even if a Secret has the same word. */
+/**
+ * For the host or port that a pod has called. One that its manifest spells out is public, even if a Secret has the same
+ * word.
+ */
 export function shownAddress(call: FailedCall, part: string | number): string {
   const text = String(part);
   const workload = call.sender && workloadOf(call.sender);
@@ -119,10 +124,16 @@ export function declaredPorts({ spec }: Pod): readonly DeclaredPort[] {
 /** The two rows of its note. */
 export function citeMistake({ object, path, note }: Mistake): Reason['fields'] {
   const { wrong, near, field = { object, path } } = note ?? {};
-  return [wrong && cite(field.object, field.path, wrong.value), near && observed('In the cluster', near.label, near.value)];
+  return [
+    wrong && cite(field.object, field.path, wrong.value),
+    near && observed('In the cluster', near.label, near.value),
+  ];
 }
 
-/** The parts of a reason that the model has found already. A request and "why?" then give the same words and the same repair. */
+/**
+ * The parts of a reason that the model has found already. A request and "why?" then give the same words and the same
+ * repair.
+ */
 export function fromMistake(mistake: Mistake, source: WhySource): Omit<Reason, 'type' | 'station' | 'label'> {
   const { object, state, because } = mistake;
   return {

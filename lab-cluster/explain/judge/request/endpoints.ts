@@ -1,4 +1,5 @@
-// Why has a Service no endpoint for a request? Its selector, its workload, the readiness of its pods, or the name of a port.
+// Why has a Service no endpoint for a request? Its selector, its workload, the readiness of its pods, or the name of a
+// port.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
@@ -13,7 +14,17 @@ import { say, strong } from '../../request-flow/wording.ts';
 import { podHealth } from '../../view-model/pod-health.ts';
 import { mistakeBehind } from '../named-mistake.ts';
 import { whyOf } from '../why.ts';
-import { adviceOf, cite, citeMistake, citePod, citePort, declaredPorts, fromMistake, kindAndName, observed } from './citations.ts';
+import {
+  adviceOf,
+  cite,
+  citeMistake,
+  citePod,
+  citePort,
+  declaredPorts,
+  fromMistake,
+  kindAndName,
+  observed,
+} from './citations.ts';
 import { type FailedCall, selectedPods, selectorLink } from './failed-call.ts';
 import type { Reason } from './reason.ts';
 
@@ -35,7 +46,9 @@ function absenceOf(call: FailedCall, service: Service, port: ServicePort | undef
   if (pod === undefined) return withoutMatch(call, service);
   if (!pods.some(isPodReady) && !(publishNotReadyAddresses && pod.status.podIP)) return notReady(call, service, pod);
   const names = new Set(pods.flatMap(declaredPorts).map(({ name }) => name));
-  const unnamed = (port ? [port] : ports).find(({ targetPort }) => typeof targetPort === 'string' && !names.has(targetPort));
+  const unnamed = (port ? [port] : ports).find(
+    ({ targetPort }) => typeof targetPort === 'string' && !names.has(targetPort),
+  );
   return unnamed && missingPortName(call, service, unnamed, pod);
 }
 
@@ -59,7 +72,8 @@ function withoutSelector({ source }: FailedCall, service: Service): Absence {
 /** The model knows which workload the selector means, or was meant for. */
 function withoutMatch(call: FailedCall, service: Service): Absence | undefined {
   const link = selectorLink(service, call.source);
-  if (link === undefined || link.state === 'whole') return link?.targets[0] && withoutPods(call, service, link.targets[0]);
+  if (link === undefined || link.state === 'whole')
+    return link?.targets[0] && withoutPods(call, service, link.targets[0]);
   const common = { type: 'selector-mismatch', label: 'no pod matches' } as const;
   const written = link.wants.name;
   if (link.state === 'unknown')
@@ -73,22 +87,36 @@ function withoutMatch(call: FailedCall, service: Service): Absence | undefined {
   const toFix = cite(service, mistake.note?.field?.path ?? SELECTOR, written, 'selector');
   const found = { ...common, ...fromMistake(mistake, call.source), toFix };
   const meant = mistake.other && workloadOf(mistake.other);
-  return { ...found, ...(meant === undefined ? { detail: `no pod has ${written}` } : differenceFrom(meant, service, mistake)) };
+  return {
+    ...found,
+    ...(meant === undefined ? { detail: `no pod has ${written}` } : differenceFrom(meant, service, mistake)),
+  };
 }
 
 /** Compares the Service with the workload that it was meant for. */
 function differenceFrom({ object, path, labels }: Workload, service: Service, mistake: Mistake): Partial<Absence> {
-  const [key, value] = Object.entries(service.spec.selector ?? {}).find(([name, wanted]) => labels[name] !== wanted) ?? [];
+  const [key, value] =
+    Object.entries(service.spec.selector ?? {}).find(([name, wanted]) => labels[name] !== wanted) ?? [];
   if (key === undefined) {
-    const [own, other] = [service, object].map((each) => cite(each, ['metadata', 'namespace'], each.metadata.namespace ?? ''));
-    return { detail: `the pods are in namespace ${other?.value}, not ${own?.value}`, fields: [own, other], toFix: undefined };
+    const [own, other] = [service, object].map((each) =>
+      cite(each, ['metadata', 'namespace'], each.metadata.namespace ?? ''),
+    );
+    return {
+      detail: `the pods are in namespace ${other?.value}, not ${own?.value}`,
+      fields: [own, other],
+      toFix: undefined,
+    };
   }
   const actual = mistake.note?.near?.value ?? 'no labels';
-  const ownerHas = object.kind === 'Pod' ? `pod ${object.metadata.name} has` : `the pods of ${object.metadata.name} have`;
+  const ownerHas =
+    object.kind === 'Pod' ? `pod ${object.metadata.name} has` : `the pods of ${object.metadata.name} have`;
   return {
     detail: `selects ${key}=${value}, pods have ${actual}`,
     because: say`${kindAndName(service)} selects ${strong(`${key}=${value}`)}, but ${ownerHas} ${strong(actual)}`,
-    fields: [cite(service, [...SELECTOR, key], value ?? ''), cite(object, [...path, 'metadata', 'labels', key], labels[key] ?? 'not set')],
+    fields: [
+      cite(service, [...SELECTOR, key], value ?? ''),
+      cite(object, [...path, 'metadata', 'labels', key], labels[key] ?? 'not set'),
+    ],
   };
 }
 
@@ -100,7 +128,10 @@ function withoutPods({ source }: FailedCall, service: Service, workload: KubeObj
       ...common,
       detail: `${title} has replicas: 0`,
       because: say`${kindAndName(service)} has no endpoints, because ${title} is ${strong('scaled to 0')}`,
-      fields: [cite(workload, ['spec', 'replicas'], 0), observed(`${kindAndName(service)} needs`, 'ready pods', '1 or more')],
+      fields: [
+        cite(workload, ['spec', 'replicas'], 0),
+        observed(`${kindAndName(service)} needs`, 'ready pods', '1 or more'),
+      ],
       advice: safe('Raise replicas'),
     };
   const { short, repair } = whyOf(source, workload);
@@ -122,7 +153,9 @@ function notReady(call: FailedCall, service: Service, pod: Pod): Absence {
   const isOfProbe = target !== undefined && cause?.field[0] === 'readinessProbe' && cause.name !== 'not-ready';
   const field = ['spec', 'containers', index, 'readinessProbe'];
   const probed = `:${target?.port}${httpGet?.path ?? ''}`;
-  const ofProbe = isOfProbe ? ([citePod(call, pod, field, probed), observed('The pod has', 'Ready', 'False')] as const) : undefined;
+  const ofProbe = isOfProbe
+    ? ([citePod(call, pod, field, probed), observed('The pod has', 'Ready', 'False')] as const)
+    : undefined;
   const state = short?.headline ?? podHealth(pod).healthReason;
   return {
     type: 'not-ready',
@@ -147,7 +180,10 @@ function missingPortName(call: FailedCall, service: Service, port: ServicePort, 
     label: 'no such port name',
     detail: `targetPort is ${wanted}, the pod’s ports have ${names}`,
     because: say`${kindAndName(service)} sends to the port named ${strong(wanted)}, and no container port has that name`,
-    fields: [suspect, citePod(call, pod, declaredPorts(pod)[0]?.path.slice(0, -1) ?? ['spec', 'containers', 0, 'ports'], names)],
+    fields: [
+      suspect,
+      citePod(call, pod, declaredPorts(pod)[0]?.path.slice(0, -1) ?? ['spec', 'containers', 0, 'ports'], names),
+    ],
     advice: mistake ? adviceOf(mistake, call.source) : safe('Use the name or the number of the container’s port'),
   };
 }

@@ -35,7 +35,11 @@ export function internalAddress(call: FailedCall): Reason | undefined {
   );
 }
 
-function internalService({ source, around }: FailedCall, service: Service, what: 'cluster IP' | 'Service name'): Reason {
+function internalService(
+  { source, around }: FailedCall,
+  service: Service,
+  what: 'cluster IP' | 'Service name',
+): Reason {
   const { type = 'ClusterIP', selector } = service.spec;
   const pods = source.list<Pod>('pods', service.metadata.namespace).filter(isPodReady);
   const client = pods.find(({ metadata }) => !matchesLabels(selector, metadata.labels)) ?? pods[0];
@@ -52,9 +56,14 @@ function internalService({ source, around }: FailedCall, service: Service, what:
     fields:
       isExposed || what === 'Service name'
         ? undefined
-        : [cite(service, ['spec', 'type'], type), observed('A client outside needs', 'type', 'NodePort or LoadBalancer')],
+        : [
+            cite(service, ['spec', 'type'], type),
+            observed('A client outside needs', 'type', 'NodePort or LoadBalancer'),
+          ],
     advice: safe(
-      isExposed ? 'Use its node port or its external address' : 'Use kubectl port-forward, an Ingress, or another type of Service',
+      isExposed
+        ? 'Use its node port or its external address'
+        : 'Use kubectl port-forward, an Ingress, or another type of Service',
     ),
     alternative: client && {
       label: `Send from ${around.topOwner(client).metadata.name}`,
@@ -109,7 +118,10 @@ export function outsideSourceRanges(service: Service, client: string): Reason {
     label: 'client not allowed',
     detail: `loadBalancerSourceRanges admits only ${ranges}`,
     because: say`the load balancer admits only ${strong(ranges)}, and the client has ${strong(client)}`,
-    fields: [observed('The client has', 'address', client), cite(service, ['spec', 'loadBalancerSourceRanges'], ranges)],
+    fields: [
+      observed('The client has', 'address', client),
+      cite(service, ['spec', 'loadBalancerSourceRanges'], ranges),
+    ],
   };
 }
 
@@ -119,13 +131,16 @@ export function closedNodePort(call: FailedCall, { node, port }: LossOf<'nodeClo
   const services = call.around
     .ofKind<Service>('Service')
     .filter(({ metadata }) => metadata.namespace !== 'kube-system' && metadata.name !== 'kubernetes');
-  const all = services.flatMap((service) => (service.spec.ports ?? []).map((each, index) => ({ ...each, service, index })));
+  const all = services.flatMap((service) =>
+    (service.spec.ports ?? []).map((each, index) => ({ ...each, service, index })),
+  );
   const exposed = all.filter(({ nodePort }) => nodePort !== undefined);
   const isAlike = (each: ServicePort): boolean => each.port === port || each.targetPort === port;
   const meant = exposed.find(isAlike) ?? all.find(isAlike) ?? (exposed.length === 1 ? exposed[0] : undefined);
   const closed = say`nothing on ${node} serves port ${strong(String(port))}`;
   const ofPod = otherHostPort(call, node, port);
-  if (ofPod !== undefined) return { ...common, ...ofPod, label: 'no such hostPort', because: say`${closed}: ${ofPod.detail}` };
+  if (ofPod !== undefined)
+    return { ...common, ...ofPod, label: 'no such hostPort', because: say`${closed}: ${ofPod.detail}` };
   if (meant === undefined) return { ...common, detail: `no Service has the nodePort ${port}`, because: closed };
   const { service, nodePort, index } = meant;
   const title = kindAndName(service);
@@ -154,15 +169,21 @@ function otherHostPort(
   port: number,
 ): (Pick<Reason, 'object' | 'fields' | 'advice'> & { readonly detail: string }) | undefined {
   const pods = call.source.list<Pod>('pods').filter(({ status }) => status.phase === 'Running');
-  const all = pods.flatMap((pod) => declaredPorts(pod).flatMap(({ hostPort, ...each }) => (hostPort ? [{ ...each, hostPort, pod }] : [])));
+  const all = pods.flatMap((pod) =>
+    declaredPorts(pod).flatMap(({ hostPort, ...each }) => (hostPort ? [{ ...each, hostPort, pod }] : [])),
+  );
   const here = all.filter(({ pod }) => pod.spec.nodeName === node);
   if (here.some(({ hostPort }) => hostPort === port)) return undefined;
-  const meant = all.find(({ hostPort }) => hostPort === port) ?? here.find(({ containerPort }) => containerPort === port);
+  const meant =
+    all.find(({ hostPort }) => hostPort === port) ?? here.find(({ containerPort }) => containerPort === port);
   if (meant === undefined) return undefined;
   const { pod, hostPort, path } = meant;
   const { name } = call.around.topOwner(pod).metadata;
   const { nodeName = '' } = pod.spec;
-  const common = { object: pod, advice: safe(`A hostPort is open only on the pod’s node. Use ${pod.status.hostIP}:${hostPort}`) };
+  const common = {
+    object: pod,
+    advice: safe(`A hostPort is open only on the pod’s node. Use ${pod.status.hostIP}:${hostPort}`),
+  };
   if (nodeName === node)
     return {
       ...common,
@@ -177,7 +198,11 @@ function otherHostPort(
 }
 
 /** The user has called a port of the Service on their own computer. */
-export function closedLocalPort(call: FailedCall, service: Service, { port, servicePort }: LossOf<'localClosed'>): Reason {
+export function closedLocalPort(
+  call: FailedCall,
+  service: Service,
+  { port, servicePort }: LossOf<'localClosed'>,
+): Reason {
   const { name } = service.metadata;
   const needsTunnel = service.spec.type === 'LoadBalancer' && port === servicePort && isMinikube(call.source);
   if (needsTunnel && !service.status.loadBalancer.ingress?.length) return pendingBalancer(call, service);

@@ -31,13 +31,18 @@ export function callOf(request: LoggedRequest, source: WhySource, parent?: Faile
   const { from, origin } = request;
   const sender = from.kind === 'internet' ? undefined : objectNamed<Pod>('Pod', from.pod, around);
   const receiver = objectNamed<Pod>('Pod', request.pod, around);
-  const service = objectNamed<Service>('Service', parent && backendOf(parent), around) ?? calledService(request, sender, around);
+  const service =
+    objectNamed<Service>('Service', parent && backendOf(parent), around) ?? calledService(request, sender, around);
   const author = sender !== undefined && origin !== 'user' ? 'application' : 'request';
   return { request, parent, source, around, sender, receiver, service, author };
 }
 
 /** `key`: `namespace/name` */
-export function objectNamed<T extends KubeObject>(kind: string, key: string | undefined, around: Surroundings): T | undefined {
+export function objectNamed<T extends KubeObject>(
+  kind: string,
+  key: string | undefined,
+  around: Surroundings,
+): T | undefined {
   const [namespace, name] = key?.split('/') ?? [];
   return name === undefined ? undefined : around.named<T>({ kind, namespace, name })[0];
 }
@@ -61,9 +66,12 @@ function calledService(request: LoggedRequest, sender: Pod | undefined, around: 
   const { address, port, pod, endpoint, host, loss } = request;
   const services = around.ofKind<Service>('Service');
   const hasAddress = ({ spec, status }: Service): boolean =>
-    [spec.clusterIP, ...(spec.externalIPs ?? []), ...(status.loadBalancer.ingress ?? []).map(({ ip }) => ip)].includes(address);
+    [spec.clusterIP, ...(spec.externalIPs ?? []), ...(status.loadBalancer.ingress ?? []).map(({ ip }) => ip)].includes(
+      address,
+    );
   const isDirect = pod !== '' && endpoint === `${address}:${port}`;
-  const hasNodePort = ({ spec }: Service): boolean => !isDirect && (spec.ports ?? []).some(({ nodePort }) => nodePort === port);
+  const hasNodePort = ({ spec }: Service): boolean =>
+    !isDirect && (spec.ports ?? []).some(({ nodePort }) => nodePort === port);
   const reached = address === '' ? undefined : (services.find(hasAddress) ?? services.find(hasNodePort));
   const named = objectNamed<Service>('Service', loss && 'service' in loss ? loss.service : request.service, around);
   const wanted = sender && serviceHostOf(host, sender.metadata.namespace, around)?.wants;
@@ -77,16 +85,22 @@ export function selectedPods({ metadata, spec }: Service, source: WhySource): re
 
 /** A request of the same sender to this Service. */
 export function sendTo({ sender }: FailedCall, label: string, service: Service, port?: number): AlternativeRequest {
-  return { label, order: { service: keyOf(service), ...(port !== undefined && { port }), ...(sender && { fromPod: keyOf(sender) }) } };
+  return {
+    label,
+    order: { service: keyOf(service), ...(port !== undefined && { port }), ...(sender && { fromPod: keyOf(sender) }) },
+  };
 }
 
 export function lacksKubeProxy(node: string, source: WhySource): boolean {
   const system = source.list<Pod>('pods', 'kube-system');
-  const isProxy = (pod: Pod): boolean => pod.metadata.labels?.['k8s-app'] === 'kube-proxy' && pod.spec.nodeName === node && isPodReady(pod);
+  const isProxy = (pod: Pod): boolean =>
+    pod.metadata.labels?.['k8s-app'] === 'kube-proxy' && pod.spec.nodeName === node && isPodReady(pod);
   return (system.length > 0 && !system.some(isProxy)) || source.isStopped(`kube-proxy/${node}`);
 }
 
-/** Whether a server made the call in order to answer the request. A proxy's call is the request itself, on its next hop. */
+/**
+ * Whether a server made the call in order to answer the request. A proxy's call is the request itself, on its next hop.
+ */
 export function isLaterCall({ request: call }: FailedCall, request: LoggedRequest): boolean {
   return call !== request && (request.choice === undefined || request.calls?.includes(call) !== true);
 }

@@ -14,7 +14,9 @@ export function hiddenPage(call: FailedCall, { file, path, reason }: FaultOf<'fi
   const workload = receiver && workloadOf(receiver);
   const isStartPage = path === '/' || path === '/index.html';
   if (receiver === undefined || workload === undefined || !isStartPage || reason === 'unreadable') return undefined;
-  const mounts = workload.containers.filter(({ role }) => role === 'main').flatMap((placed) => mountsOf(placed, workload));
+  const mounts = workload.containers
+    .filter(({ role }) => role === 'main')
+    .flatMap((placed) => mountsOf(placed, workload));
   const mount = mountAt(file, mounts);
   if (mount === undefined) return undefined;
   const page = file.slice(mount.at.length + 1);
@@ -34,9 +36,14 @@ export function hiddenPage(call: FailedCall, { file, path, reason }: FaultOf<'fi
     because: page
       ? say`the mount of ${volume} ${strong('hides')} the image\u2019s ${mount.at}, and has no ${strong(page)}`
       : say`the mount of ${volume} puts ${strong('a folder')} in place of ${mount.at}`,
-    fields: [citePod(call, receiver, [...mount.path, 'mountPath'], mount.at), context(upperFirst(volume), 'files', content)],
+    fields: [
+      citePod(call, receiver, [...mount.path, 'mountPath'], mount.at),
+      context(upperFirst(volume), 'files', content),
+    ],
     advice: safe(
-      mount.isProjected ? `Mount single files with subPath${page && `, or add the key ${page}`}` : 'Put the page into the volume',
+      mount.isProjected
+        ? `Mount single files with subPath${page && `, or add the key ${page}`}`
+        : 'Put the page into the volume',
     ),
   };
 }

@@ -44,7 +44,12 @@ export function unservedRoute(object: KubeObject, source: WhySource): Reason {
 }
 
 export function mistakenRoute(mistake: Mistake, source: WhySource): Reason {
-  return { ...fromMistake(mistake, source), type: 'route-rejected', station: 'route', label: LABELS[mistake.name] ?? 'rule not served' };
+  return {
+    ...fromMistake(mistake, source),
+    type: 'route-rejected',
+    station: 'route',
+    label: LABELS[mistake.name] ?? 'rule not served',
+  };
 }
 
 function wrongClass(ingress: Ingress, source: WhySource): Reason | undefined {
@@ -55,7 +60,12 @@ function wrongClass(ingress: Ingress, source: WhySource): Reason | undefined {
   if (link === undefined || link.state === 'whole') return undefined;
   const mistake = mistakeIn(ingress, 'missing-class', source);
   const wanted = link.wants.name;
-  const common = { station: 'route', blames: 'application', object: ingress, advice: mistake && adviceOf(mistake, source) } as const;
+  const common = {
+    station: 'route',
+    blames: 'application',
+    object: ingress,
+    advice: mistake && adviceOf(mistake, source),
+  } as const;
   const classes = source.list('ingressclasses');
   const [first] = classes;
   if (first === undefined)

@@ -1,4 +1,5 @@
-// Tests the cause of each kind of failed request in one whole cluster, and what such a request does to the verdicts of objects.
+// Tests the cause of each kind of failed request in one whole cluster, and what such a request does to the verdicts of
+// objects.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -58,7 +59,10 @@ const CASES: readonly (readonly [string, string])[] = [
   [curl('stranger'), '1 server login-refused'],
   [curl('nameless'), '1 server unknown-database'],
   [inPod('postgres', 'env PGPASSWORD=x psql -h postgres.default -U postgres -c "select 1"'), '0 server login-refused'],
-  [inPod('postgres', 'env PGPASSWORD=hush-1 psql -h postgres.default -U postgres -d shop -c "select 1"'), '0 server unknown-database'],
+  [
+    inPod('postgres', 'env PGPASSWORD=hush-1 psql -h postgres.default -U postgres -d shop -c "select 1"'),
+    '0 server unknown-database',
+  ],
   [inPod('redis', 'redis-cli -h redis.default get a'), '0 server login-refused'],
   [inPod('redis', 'redis-cli -h redis.default -a x get a'), '0 server login-refused'],
   [inPod('redis', 'redis-cli -h redis.default -a hush-1 get a'), ''],
@@ -95,12 +99,23 @@ function failureOf(command: string): RequestPath['failure'] {
   return found?.failure;
 }
 
-function described({ blames, label, detail, sentence, fields, advice, fix, alternative }: RequestCause): readonly string[] {
+function described({
+  blames,
+  label,
+  detail,
+  sentence,
+  fields,
+  advice,
+  fix,
+  alternative,
+}: RequestCause): readonly string[] {
   const buttons = [fix, alternative, advice?.remedy].flatMap((button) => (button ? `[${button.label}]` : []));
   return [
     `✗ ${label}: ${detail} (${blames})`,
     sentenceText(sentence),
-    ...(fields ?? []).map(({ title, name, value, place }) => `${title}, ${name}: ${value}${place ? ` at ${place.path.join('.')}` : ''}`),
+    ...(fields ?? []).map(
+      ({ title, name, value, place }) => `${title}, ${name}: ${value}${place ? ` at ${place.path.join('.')}` : ''}`,
+    ),
     ['→', advice?.text ?? '-', ...buttons].join(' '),
   ];
 }
@@ -172,10 +187,20 @@ test('a refused login breaks the client from its first request until the repair'
   expect(lab.cluster.why('deployments/default/news')?.text).toBe(
     'Deployment news cannot use its database: MySQL refused the login: wrong password for root.',
   );
-  expect(lab.cluster.why('ingresses/default/news')?.text).toContain('Ingress news leads to an error: Service news cannot use its database');
-  expect(after('kubectl set env deployment/news WORDPRESS_DB_PASSWORD=hush-1; sleep 60')).toEqual([false, false, false]);
+  expect(lab.cluster.why('ingresses/default/news')?.text).toContain(
+    'Ingress news leads to an error: Service news cannot use its database',
+  );
+  expect(after('kubectl set env deployment/news WORDPRESS_DB_PASSWORD=hush-1; sleep 60')).toEqual([
+    false,
+    false,
+    false,
+  ]);
   expect(after(curl('news'))).toEqual([true, true, false]);
-  expect(after(`${inPod('mysql', 'mysql -phush-1 -e "create database later"')}; ${curl('news')}`)).toEqual([false, false, false]);
+  expect(after(`${inPod('mysql', 'mysql -phush-1 -e "create database later"')}; ${curl('news')}`)).toEqual([
+    false,
+    false,
+    false,
+  ]);
 });
 
 test('a good answer through an Ingress opens at the pod that gave it', () => {
@@ -188,7 +213,9 @@ test('a pod that refuses a request while it shuts down says so', () => {
   const server = 'httpd -f & trap "kill $!" TERM; wait; sleep 99';
   lab.run(`kubectl run leaving --image busybox --port 80 --expose -- sh -c '${server}'; sleep 20
     kubectl patch service leaving -p '{"spec":{"publishNotReadyAddresses":true}}'; kubectl delete pod leaving --wait=false; sleep 2`);
-  expect(sentenceText(failureOf(curl('leaving'))?.cause.sentence ?? [])).toBe('Pod leaving is shutting down, but still got this request.');
+  expect(sentenceText(failureOf(curl('leaving'))?.cause.sentence ?? [])).toBe(
+    'Pod leaving is shutting down, but still got this request.',
+  );
 });
 
 test('a request for a pod on a machine that is off blames that machine, and not the rules', () => {

@@ -45,14 +45,21 @@ export function withBreakingEdit(
   const isOtherSide = since.isOtherSide || (cause.fix !== undefined && cause.fix.place.object !== place.object);
   const advice = isOtherSide ? repair : cause.advice;
   const fix = isOtherSide ? { label: 'Edit the changed field', place } : cause.fix;
-  const words = { sentence: say`${cause.sentence} ${since.sentence}`, apart: { own: cause.sentence, since: since.sentence } };
-  return { ...failure, cause: { ...cause, ...words, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } } };
+  const words = {
+    sentence: say`${cause.sentence} ${since.sentence}`,
+    apart: { own: cause.sentence, since: since.sentence },
+  };
+  return {
+    ...failure,
+    cause: { ...cause, ...words, fix, advice: advice && { ...advice, remedy: advice.remedy ?? remedy } },
+  };
 }
 
 /** The call that made the server's own answer fail. A server that has got a good answer since has overcome it. */
 function fatalCall({ calls = [], result }: LoggedRequest): LoggedRequest | undefined {
   const made = calls.filter(({ isReplaced, origin }) => !isReplaced && origin !== 'assumed');
-  const isInTime = (call: LoggedRequest): boolean => call.result !== undefined && call.result.endUs <= (result ?? call.result).endUs;
+  const isInTime = (call: LoggedRequest): boolean =>
+    call.result !== undefined && call.result.endUs <= (result ?? call.result).endUs;
   const failed = made.slice(made.findLastIndex((call) => !hasFailed(call) && isInTime(call)) + 1);
   // A program may try several names, of which only one is meant to exist.
   return failed.findLast(({ address }) => address !== '') ?? failed[0];

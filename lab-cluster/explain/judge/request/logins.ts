@@ -1,4 +1,5 @@
-// Why did a database refuse a client? Finds the variables at both ends that name the user, the password or the database.
+// Why did a database refuse a client? Finds the variables at both ends that name the user, the password or the
+// database.
 import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { LOGIN_NAMES, type LoginPart, PRODUCT_NAMES } from '../../../manifests/application/logins.ts';
@@ -60,14 +61,20 @@ function userAdvice({ product, user }: FaultOf<'login'>): string {
     : 'Give the client the name of a user that the database has';
 }
 
-function correction({ receiver, source }: FailedCall, [client, server]: NonNullable<Reason['fields']>, general: string): Advice {
+function correction(
+  { receiver, source }: FailedCall,
+  [client, server]: NonNullable<Reason['fields']>,
+  general: string,
+): Advice {
   const ignored = receiver?.spec.containers
     .map(({ name }) => source.startProblem?.(receiver, name))
     .find((problem) => problem?.effect === 'ignored');
   if (ignored !== undefined) return safe(`${ignored.cause}. ${ignored.repair}`);
   if (client?.place === undefined) return safe(general);
   return safe(
-    server?.place === undefined ? `${general}: check ${client.name}` : `Make ${client.name} match ${server.name} of ${server.title}`,
+    server?.place === undefined
+      ? `${general}: check ${client.name}`
+      : `Make ${client.name} match ${server.name} of ${server.title}`,
   );
 }
 
@@ -105,7 +112,9 @@ function citePasswords(call: FailedCall, { product, user, reason }: FaultOf<'log
   // With equal values, one of the programs runs with an earlier one.
   const isCited = server !== undefined && server.text !== client?.text;
   return [
-    client ? citeSetting(call, client, sent) : (citeUnset(call, 'password') ?? observed('The client sends', 'password', sent)),
+    client
+      ? citeSetting(call, client, sent)
+      : (citeUnset(call, 'password') ?? observed('The client sends', 'password', sent)),
     isCited ? citeSetting(call, server, '*** (another)') : observed('The server expects', 'password', '*** (another)'),
   ];
 }
@@ -115,8 +124,16 @@ function citeUnset(call: FailedCall, part: LoginPart): Citation | undefined {
   const { sender, around, author } = call;
   const name = `WORDPRESS_DB_${part === 'database' ? 'NAME' : part.toUpperCase()}`;
   // No other simulated application has a login of its own.
-  const index = sender?.spec.containers.findIndex((container) => imageOf(container, around).definition?.server?.[0] === 'wordpress') ?? -1;
-  if (sender === undefined || index < 0 || author !== 'application' || clientVariables(call).some((each) => each.name === name))
+  const index =
+    sender?.spec.containers.findIndex(
+      (container) => imageOf(container, around).definition?.server?.[0] === 'wordpress',
+    ) ?? -1;
+  if (
+    sender === undefined ||
+    index < 0 ||
+    author !== 'application' ||
+    clientVariables(call).some((each) => each.name === name)
+  )
     return undefined;
   return citePod(call, sender, ['spec', 'containers', index, 'env'], 'not set', name);
 }

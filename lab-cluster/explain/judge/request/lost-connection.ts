@@ -8,7 +8,14 @@ import type { Station } from '../../../pictures/request/request-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import { asClause } from '../words.ts';
 import { withoutEndpoint } from './endpoints.ts';
-import { closedLocalPort, closedNodePort, internalAddress, outsideSourceRanges, pendingBalancer, unknownHost } from './entries.ts';
+import {
+  closedLocalPort,
+  closedNodePort,
+  internalAddress,
+  outsideSourceRanges,
+  pendingBalancer,
+  unknownHost,
+} from './entries.ts';
 import type { FailedCall } from './failed-call.ts';
 import { unansweredQuery, unknownName } from './names.ts';
 import { policyDrop } from './policies.ts';
@@ -48,7 +55,8 @@ const SUMMARIES: Readonly<Partial<Record<WalkEnd['type'], Summary>>> = {
 export function lostConnection(call: FailedCall, loss: WalkEnd): Reason {
   if (loss.type === 'policy') return policyDrop(call, loss);
   if (loss.query !== undefined || loss.type === 'noNameServer') return unansweredQuery(call);
-  if (loss.type === 'staleRule' && call.request.address === loss.address) return unusedPodAddress(shownAddress(call, loss.address));
+  if (loss.type === 'staleRule' && call.request.address === loss.address)
+    return unusedPodAddress(shownAddress(call, loss.address));
   return explainedLoss(call, loss) ?? summarised(call, loss);
 }
 
@@ -99,9 +107,14 @@ function lossAtService(call: FailedCall, service: Service, loss: WalkEnd): Reaso
   }
 }
 
-/** The address is that of a pod, so no rule of a Service is missing. For the past, it is not known whether the machine was off. */
+/**
+ * The address is that of a pod, so no rule of a Service is missing. For the past, it is not known whether the machine
+ * was off.
+ */
 function unreachableNode({ source }: FailedCall, address: string): Reason | undefined {
-  const node = source.list<KubeNode>('nodes').find(({ spec }) => spec?.podCIDR !== undefined && isInRange(address, spec.podCIDR));
+  const node = source
+    .list<KubeNode>('nodes')
+    .find(({ spec }) => spec?.podCIDR !== undefined && isInRange(address, spec.podCIDR));
   if (node === undefined) return undefined;
   const { name } = node.metadata;
   const isOff = source.lostMachine(name) === 'off';
@@ -135,7 +148,10 @@ function summarised(call: FailedCall, loss: WalkEnd): Reason {
 function withShownAddress(call: FailedCall, loss: WalkEnd): WalkEnd {
   const { asked, address, port } = call.request;
   const isAsked = (value: unknown): value is string | number => value === asked || value === address || value === port;
-  const fields = Object.entries(loss).map(([name, value]) => [name, name !== 'type' && isAsked(value) ? shownAddress(call, value) : value]);
+  const fields = Object.entries(loss).map(([name, value]) => [
+    name,
+    name !== 'type' && isAsked(value) ? shownAddress(call, value) : value,
+  ]);
   return Object.fromEntries(fields) as WalkEnd;
 }
 

@@ -1,4 +1,5 @@
-// Why did a name not resolve? It is misspelt or in another namespace, or the query reached no DNS server of the cluster.
+// Why did a name not resolve? It is misspelt or in another namespace, or the query reached no DNS server of the
+// cluster.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
@@ -29,7 +30,10 @@ export function unknownName(call: FailedCall, name: string): Reason {
   const hasBetterName = reason.alternative !== undefined;
   const bypass = hasBetterName ? bypassedDns(call, sender) : undefined;
   // The better name alone would not help.
-  return { ...(bypass ? { ...bypass, detail: `${bypass.detail}; also, ${reason.detail}` } : reason), station: 'lookup' };
+  return {
+    ...(bypass ? { ...bypass, detail: `${bypass.detail}; also, ${reason.detail}` } : reason),
+    station: 'lookup',
+  };
 }
 
 function unknownToPod(call: FailedCall, sender: Pod, host: string): Lookup {
@@ -38,13 +42,15 @@ function unknownToPod(call: FailedCall, sender: Pod, host: string): Lookup {
   const [service] = meaning === undefined ? [] : around.named<Service>(meaning.wants);
   if (service !== undefined && meaning?.isMalformed)
     return misspelt(call, host, service, `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local`);
-  if (service !== undefined) return otherResolver(call, sender) ?? withoutRecord(call, service, meaning?.isOfPod === true);
+  if (service !== undefined)
+    return otherResolver(call, sender) ?? withoutRecord(call, service, meaning?.isOfPod === true);
   const ofPod = misnamedPod(call, sender, host);
   if (ofPod !== undefined) return ofPod;
   if (meaning === undefined && host.replace(CLUSTER_SUFFIX, '') === host) return outsideHost(call, host);
   const wanted = meaning?.wants ?? { name: host.replace(/\..*/, ''), namespace: sender.metadata.namespace };
   const [elsewhere] = around.named<Service>({ kind: 'Service', name: wanted.name });
-  if (elsewhere !== undefined) return otherNamespace(call, sender, elsewhere, { host, namespace: wanted.namespace ?? '' });
+  if (elsewhere !== undefined)
+    return otherNamespace(call, sender, elsewhere, { host, namespace: wanted.namespace ?? '' });
   return absentService(call, host, wanted.name, wanted.namespace);
 }
 
@@ -52,7 +58,9 @@ function unknownToPod(call: FailedCall, sender: Pod, host: string): Lookup {
 function misnamedPod(call: FailedCall, sender: Pod, host: string): Lookup | undefined {
   const [hostname, ...rest] = host.replace(CLUSTER_SUFFIX, '').split('.');
   const isNamed = ({ metadata, spec }: Pod): boolean =>
-    spec.hostname === hostname && spec.subdomain !== undefined && (rest.length < 2 || rest.at(-1) === metadata.namespace);
+    spec.hostname === hostname &&
+    spec.subdomain !== undefined &&
+    (rest.length < 2 || rest.at(-1) === metadata.namespace);
   // Only an ordinal, as in a StatefulSet, tells such a name from one on the internet.
   const pods = /-\d+$/.test(hostname ?? '') ? call.source.list<Pod>('pods').filter(isNamed) : [];
   const pod = pods.find(({ metadata }) => metadata.namespace === sender.metadata.namespace) ?? pods[0];
@@ -89,9 +97,15 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
   const found = lookUp({ kind: 'Service', namespace, name }, around);
   const near = found.is === 'missing' ? found.near?.name : undefined;
   const meant =
-    services.find((each) => selectedPods(each, source).some(isNamesake)) ?? services.find(({ metadata }) => metadata.name === near);
+    services.find((each) => selectedPods(each, source).some(isNamesake)) ??
+    services.find(({ metadata }) => metadata.name === near);
   if (meant !== undefined)
-    return misspelt(call, host, meant, host.includes('.') ? `${meant.metadata.name}.${namespace}` : meant.metadata.name);
+    return misspelt(
+      call,
+      host,
+      meant,
+      host.includes('.') ? `${meant.metadata.name}.${namespace}` : meant.metadata.name,
+    );
   const shown = shownAddress(call, host);
   const isHidden = shown !== brief(host);
   const hasPods = source.list<Pod>('pods', namespace).some(isNamesake);
@@ -103,7 +117,11 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
     because: say`no Service has the name ${strong(shown)}${hasPods ? ', and pods get a DNS name only from a Service' : ''}`,
     fields: [
       citeAddress(call, 'host', shown),
-      observed(isHidden && host.includes('.') ? 'Its namespace' : `Namespace ${namespace}`, 'Services', listed(names) || 'none'),
+      observed(
+        isHidden && host.includes('.') ? 'Its namespace' : `Namespace ${namespace}`,
+        'Services',
+        listed(names) || 'none',
+      ),
     ],
     advice: safe('Create the Service, or correct the name'),
   };
@@ -132,7 +150,9 @@ function otherNamespace(
   const { name, namespace = '' } = service.metadata;
   const isShort = !asked.host.includes('.');
   const searched = isShort || shownAddress(call, asked.host) === brief(asked.host) ? asked.namespace : HIDDEN;
-  const suspect = isShort ? cite(call.around.topOwner(sender), NAMESPACE, asked.namespace) : citeAddress(call, 'namespace', searched);
+  const suspect = isShort
+    ? cite(call.around.topOwner(sender), NAMESPACE, asked.namespace)
+    : citeAddress(call, 'namespace', searched);
   return {
     type: 'other-namespace',
     blames: call.author,
@@ -177,7 +197,10 @@ function otherResolver(call: FailedCall, sender: Pod): Lookup | undefined {
     label: 'not the cluster’s DNS',
     detail: `${setting} bypasses the cluster’s DNS`,
     because: say`with ${strong(setting)}, the pod does not get the DNS settings of the cluster`,
-    fields: [citePod(call, sender, ['spec', 'dnsPolicy'], dnsPolicy), observed('Names of Services need', 'dnsPolicy', right)],
+    fields: [
+      citePod(call, sender, ['spec', 'dnsPolicy'], dnsPolicy),
+      observed('Names of Services need', 'dnsPolicy', right),
+    ],
     advice: safe(`Set dnsPolicy to ${right}`),
   };
 }
@@ -187,7 +210,8 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Lo
   const { externalName, clusterIP } = service.spec;
   if (externalName) return brokenAlias(call, service, externalName);
   const empty = clusterIP === 'None' || isOfPod ? withoutEndpoint(call, service) : undefined;
-  if (empty?.type === 'not-ready' && selectedPods(service, call.source).some((pod) => pod === call.sender)) return unreadyPeers(service);
+  if (empty?.type === 'not-ready' && selectedPods(service, call.source).some((pod) => pod === call.sender))
+    return unreadyPeers(service);
   if (empty !== undefined) return empty;
   if (isOfPod) return unnamedPod(call, service);
   return {
@@ -201,7 +225,9 @@ function withoutRecord(call: FailedCall, service: Service, isOfPod: boolean): Lo
 function unnamedPod(call: FailedCall, service: Service): Lookup {
   const { name } = service.metadata;
   const pods = selectedPods(service, call.source).filter(isPodReady);
-  const misplaced = pods.find(({ spec }) => spec.hostname === call.request.asked.split('.')[0] && spec.subdomain !== name);
+  const misplaced = pods.find(
+    ({ spec }) => spec.hostname === call.request.asked.split('.')[0] && spec.subdomain !== name,
+  );
   const named = pods.flatMap(({ spec }) => (spec.subdomain === name ? (spec.hostname ?? []) : []));
   return {
     type: 'no-such-name',
@@ -224,7 +250,9 @@ function unreadyPeers(service: Service): Lookup {
     label: 'no ready pod',
     detail: 'only ready pods get a DNS name',
     because: say`${service.spec.clusterIP === 'None' ? 'the headless ' : ''}${kindAndName(service)} gives names ${strong('only to ready pods')}`,
-    advice: safe('If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service'),
+    advice: safe(
+      'If its pods must find each other before they are ready, set publishNotReadyAddresses: true in the Service',
+    ),
   };
 }
 
@@ -251,7 +279,13 @@ export function unansweredQuery(call: FailedCall): Reason {
   const isReady = service !== undefined && selectedPods(service, source).some(isPodReady);
   const bypass = sender && bypassedDns(call, sender);
   if (bypass !== undefined) return { ...bypass, station: 'lookup' };
-  const common = { type: 'dns-down', station: 'lookup', blames: 'unknown', object: service, label: 'DNS does not answer' } as const;
+  const common = {
+    type: 'dns-down',
+    station: 'lookup',
+    blames: 'unknown',
+    object: service,
+    label: 'DNS does not answer',
+  } as const;
   const system = source.list('pods', 'kube-system');
   const lacksServer = system.length > 0 && system.every(({ metadata }) => metadata.labels?.['k8s-app'] !== 'kube-dns');
   if (service === undefined && lacksServer)

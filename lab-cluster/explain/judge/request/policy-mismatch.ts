@@ -1,4 +1,5 @@
-// Finds the rule that comes nearest to allowing a dropped packet, and what it demands in vain. The card and the gate both show that.
+// Finds the rule that comes nearest to allowing a dropped packet, and what it demands in vain. The card and the gate
+// both show that.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../api/networking/network-policy/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -21,7 +22,12 @@ type Difference =
   | { readonly type: 'port' }
   | { readonly type: 'address'; readonly address: string; readonly pod: Pod | undefined }
   | { readonly type: 'namespace'; readonly pod: Pod }
-  | { readonly type: 'label' | 'namespace label'; readonly pod: Pod; readonly key: string; readonly value: string | undefined };
+  | {
+      readonly type: 'label' | 'namespace label';
+      readonly pod: Pod;
+      readonly key: string;
+      readonly value: string | undefined;
+    };
 
 export interface PolicyMismatch {
   readonly policy: NetworkPolicy;

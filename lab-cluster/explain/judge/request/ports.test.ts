@@ -14,9 +14,21 @@ const NAMED = { service: 'default/shop' };
 const FROM_POD = { from: { kind: 'pod', pod: 'default/shop' }, origin: 'program' } as const;
 
 /** The pod listens on port 80, and refuses a connection to port 90. */
-function reasonFor(objects: readonly string[], request: Partial<LoggedRequest>, type: 'podClosed' | 'loopback' = 'podClosed') {
+function reasonFor(
+  objects: readonly string[],
+  request: Partial<LoggedRequest>,
+  type: 'podClosed' | 'loopback' = 'podClosed',
+) {
   const loss = { type, pod: 'default/shop', uid: undefined, port: 90 };
-  const usual = { from: { kind: 'internet' }, origin: 'user', host: '', asked: '', service: '', address: '10.1.0.5', port: 80 };
+  const usual = {
+    from: { kind: 'internet' },
+    origin: 'user',
+    host: '',
+    asked: '',
+    service: '',
+    address: '10.1.0.5',
+    port: 80,
+  };
   const logged = { ...usual, pod: loss.pod, listening: ['80'], loss, ...request } as LoggedRequest;
   return closedPort(callOf(logged, readObjectLine(objects.join(' | ')).source), loss);
 }
@@ -60,9 +72,19 @@ test.each([
 });
 
 test.each([
-  ['UDP goes to a TCP port', { protocol: 'udp', listening: ['90'] }, 'wrong-protocol', 'the process listens on TCP, not UDP'],
+  [
+    'UDP goes to a TCP port',
+    { protocol: 'udp', listening: ['90'] },
+    'wrong-protocol',
+    'the process listens on TCP, not UDP',
+  ],
   ['a lone container calls localhost', { ...FROM_POD, via: 'localhost' }, 'localhost', 'localhost is this pod itself'],
-  ['a user calls localhost', { ...FROM_POD, origin: 'user', via: 'localhost' }, 'port-closed', 'port 90, but it listens on 80'],
+  [
+    'a user calls localhost',
+    { ...FROM_POD, origin: 'user', via: 'localhost' },
+    'port-closed',
+    'port 90, but it listens on 80',
+  ],
 ] as const)('if %s, the cause is named', (_, request, type, detail) => {
   expect(reasonFor([pod()], request)).toMatchObject({ type, detail });
 });
@@ -75,8 +97,13 @@ test('a headless Service is said to map no ports', () => {
 test('a pod with several unknown images and no declared port is only assumed to be closed', () => {
   const containers = '[{name: app, image: acme/shop}, {name: proxy, image: acme/proxy}]';
   const ready = 'status: {phase: Running, conditions: [Ready True]}';
-  const { blames, advice } = reasonFor([`Pod shop: spec: {nodeName: n1, containers: ${containers}}, ${ready}`], { listening: [] });
-  expect([blames, advice?.text]).toEqual(['unknown', 'If the real program listens on 90, declare that port in its container']);
+  const { blames, advice } = reasonFor([`Pod shop: spec: {nodeName: n1, containers: ${containers}}, ${ready}`], {
+    listening: [],
+  });
+  expect([blames, advice?.text]).toEqual([
+    'unknown',
+    'If the real program listens on 90, declare that port in its container',
+  ]);
 });
 
 test('a server on the loopback address is told to listen on all addresses', () => {

@@ -45,7 +45,12 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
   return { ...common, ...atOtherPort(call, pod, port, open) };
 }
 
-function atOtherPort(call: FailedCall, pod: Pod, port: number, open: readonly number[]): Omit<Reason, 'type' | 'station'> {
+function atOtherPort(
+  call: FailedCall,
+  pod: Pod,
+  port: number,
+  open: readonly number[],
+): Omit<Reason, 'type' | 'station'> {
   const declared = declaredPorts(pod).find(({ containerPort }) => open.includes(containerPort));
   const right = declared?.containerPort ?? open[0] ?? 0;
   const ports = listed(open.map(String), 3);
@@ -67,14 +72,19 @@ function atOtherPort(call: FailedCall, pod: Pod, port: number, open: readonly nu
     because: say`${sends} to ${strong(shown)}, but the process ${listens} on ${strong(ports)}`,
     fields: [target ?? citeAddress(call, 'port', port), actual],
   } as const;
-  if (!isAssumed) return { ...found, label: `${shown} closed`, blames: target ? 'application' : call.author, advice: safe(repair) };
-  const advice = safe(`${repair} if the real program listens there. If it listens on ${shown}, declare that port in the container`);
+  if (!isAssumed)
+    return { ...found, label: `${shown} closed`, blames: target ? 'application' : call.author, advice: safe(repair) };
+  const advice = safe(
+    `${repair} if the real program listens there. If it listens on ${shown}, declare that port in the container`,
+  );
   return { ...found, label: `${shown} assumed closed`, blames: 'unknown', advice };
 }
 
 /** A targetPort is public. A port that the client has chosen itself may come from a Secret. */
 function shownPort(call: FailedCall, pod: Pod | undefined, port: number): string {
-  return pod !== undefined && targetOf(call, pod, port, undefined) !== undefined ? String(port) : shownAddress(call, port);
+  return pod !== undefined && targetOf(call, pod, port, undefined) !== undefined
+    ? String(port)
+    : shownAddress(call, port);
 }
 
 /** The field that has led the request to this port. Undefined if the client has chosen the port itself. */
@@ -95,7 +105,11 @@ function targetOf(call: FailedCall, pod: Pod, port: number, declaredOpen: number
   return named && citePod(call, pod, [...named.path, 'containerPort'], port);
 }
 
-function withoutServer(call: FailedCall, pod: Pod | undefined, port: number): Omit<Reason, 'type' | 'station' | 'label'> {
+function withoutServer(
+  call: FailedCall,
+  pod: Pod | undefined,
+  port: number,
+): Omit<Reason, 'type' | 'station' | 'label'> {
   const { source, service, around } = call;
   const owner = pod && around.topOwner(pod);
   const broad = service && mistakeIn(service, 'selector-too-broad', source);
@@ -114,7 +128,12 @@ function withoutServer(call: FailedCall, pod: Pod | undefined, port: number): Om
 }
 
 /** The pod is meant to get the request, but listens on no port. */
-function silentPod(call: FailedCall, pod: Pod | undefined, subject: string, port: number): Omit<Reason, 'type' | 'station' | 'label'> {
+function silentPod(
+  call: FailedCall,
+  pod: Pod | undefined,
+  subject: string,
+  port: number,
+): Omit<Reason, 'type' | 'station' | 'label'> {
   const why = pod && whyOf(call.source, pod);
   const problem = why?.isProblem === true ? why.short?.headline : undefined;
   // Of several containers without ports, kubelab cannot tell which one is the server.
@@ -132,7 +151,9 @@ function silentPod(call: FailedCall, pod: Pod | undefined, subject: string, port
     object: pod,
     detail: problem ?? 'no server runs in the pod, or not yet',
     because: say`${subject} listens on ${strong('no port')}${problem ? `: ${problem}` : ''}`,
-    advice: problem ? why?.repair : safe('Check that its command starts a server. If that takes time, add a readiness probe'),
+    advice: problem
+      ? why?.repair
+      : safe('Check that its command starts a server. If that takes time, add a readiness probe'),
   };
 }
 
@@ -158,7 +179,9 @@ function serverElsewhere(call: FailedCall, port: number): Reason | undefined {
   const { sender, source, request, author } = call;
   const fitting = source
     .list<Service>('services', sender?.metadata.namespace)
-    .filter((each) => selectedPods(each, source).length > 0 && !matchesLabels(each.spec.selector, sender?.metadata.labels))
+    .filter(
+      (each) => selectedPods(each, source).length > 0 && !matchesLabels(each.spec.selector, sender?.metadata.labels),
+    )
     .filter(({ spec }) => spec.ports?.some((each) => each.port === port || each.targetPort === port));
   const service = fitting.length === 1 ? fitting[0] : undefined;
   const isAlone = author === 'application' && sender?.spec.containers.length === 1;

@@ -21,7 +21,10 @@ export function redirectLoop(urls: readonly string[]): Reason {
   };
 }
 
-/** The Gateway or the Service lacks the port to which a redirect has sent the visitor. `routeKind` is that of the route on the way. */
+/**
+ * The Gateway or the Service lacks the port to which a redirect has sent the visitor. `routeKind` is that of the route
+ * on the way.
+ */
 export function redirectToClosedPort(url: string, port: string, routeKind: string | undefined): Reason {
   const isGateway = routeKind === 'HTTPRoute';
   const owner = isGateway ? 'the Gateway has no listener on port' : 'nothing at that address serves port';
@@ -31,11 +34,18 @@ export function redirectToClosedPort(url: string, port: string, routeKind: strin
     blames: 'application',
     label: `redirect to port ${port}`,
     because: say`visitors are redirected to ${url}, but ${strong(`${owner} ${port}`)}`,
-    advice: safe(isGateway ? `Add a listener on port ${port}, or remove the redirect` : `Serve port ${port}, or correct the redirect`),
+    advice: safe(
+      isGateway
+        ? `Add a listener on port ${port}, or remove the redirect`
+        : `Serve port ${port}, or correct the redirect`,
+    ),
   };
 }
 
-/** A server behind a proxy builds its redirects from the Host header, which the proxy has replaced with the name of a Service. */
+/**
+ * A server behind a proxy builds its redirects from the Host header, which the proxy has replaced with the name of a
+ * Service.
+ */
 export function redirectToClusterName(url: string): Reason {
   return {
     type: 'redirect-to-cluster-name',

@@ -27,7 +27,10 @@ interface Match {
 type MatchingRoute = HttpRoute<{ readonly matches?: readonly Match[] }>;
 
 export function routeRules(around: Surroundings): readonly RouteRule[] {
-  return [...around.ofKind<Ingress>('Ingress').flatMap(rulesOfIngress), ...around.ofKind<MatchingRoute>('HTTPRoute').flatMap(rulesOfRoute)];
+  return [
+    ...around.ofKind<Ingress>('Ingress').flatMap(rulesOfIngress),
+    ...around.ofKind<MatchingRoute>('HTTPRoute').flatMap(rulesOfRoute),
+  ];
 }
 
 /** A regular expression counts up to its first special character. */

@@ -1,4 +1,5 @@
-// Why did an ingress controller or the proxy of a Gateway answer by itself? No rule matched, or the rule has no backend.
+// Why did an ingress controller or the proxy of a Gateway answer by itself? No rule matched, or the rule has no
+// backend.
 import { controllerIn } from '../../../api/networking/ingress/controllers.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
@@ -86,7 +87,9 @@ function withoutRule(call: FailedCall): Reason {
     because: say`no rule matches the path ${strong(shown)}. This host has ${strong(paths)}`,
     fields: [observed('The request has', 'path', shown), cite(object, nearest.pathField, nearest.path)],
     advice: safe(
-      isBelowExact ? 'An Exact path matches nothing below it. Use a prefix, or add a rule' : 'Use one of these paths, or add a rule',
+      isBelowExact
+        ? 'An Exact path matches nothing below it. Use a prefix, or add a rule'
+        : 'Use one of these paths, or add a rule',
     ),
   };
 }
@@ -115,8 +118,10 @@ function withoutBackend(call: FailedCall, route: KubeObject): Reason | undefined
   const own = links.filter(({ role, wants }) => role === 'routes' && `${wants.namespace}/${wants.name}` === backend);
   const isOfBackend = ({ path }: Mistake): boolean => own.some((link) => isBelow(path, link.path.slice(0, -1)));
   const mistake = links.flatMap((link) => (link.state === 'broken' ? [link.mistake] : [])).find(isOfBackend);
-  if (mistake?.name === 'missing-service') return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such Service' };
-  if (mistake?.name === 'missing-service-port') return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such port' };
+  if (mistake?.name === 'missing-service')
+    return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such Service' };
+  if (mistake?.name === 'missing-service-port')
+    return { ...mistakenRoute(mistake, source), type: mistake.name, label: 'no such port' };
   if (mistake !== undefined) return mistakenRoute(mistake, source);
   const service = objectNamed<Service>('Service', backend, around);
   if (service === undefined || service.spec.type === 'ExternalName') return undefined;

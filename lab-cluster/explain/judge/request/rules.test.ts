@@ -1,5 +1,5 @@
-// Tests the cause of a failed request for small sets of objects. A case has the record of the request, then `@`, then the objects.
-// The answers are model-labelled.
+// Tests the cause of a failed request for small sets of objects. A case has the record of the request, then `@`, then
+// the objects. The answers are model-labelled.
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -52,8 +52,14 @@ test.each(readdirSync(FOLDER))('gives the cause, its fields and the advice for e
 test.each([
   [redirectLoop(['/a', '/b', '/a']), 'The redirects never end: /a → /b → /a.'],
   [redirectLoop(['/a', '/b', '/a', '/b']), 'The redirects never end: /a → /b → /a → ….'],
-  [redirectToClosedPort('/a', '443', 'HTTPRoute'), 'Visitors are redirected to /a, but the Gateway has no listener on port 443.'],
-  [redirectToClosedPort('/a', '443', 'Ingress'), 'Visitors are redirected to /a, but nothing at that address serves port 443.'],
+  [
+    redirectToClosedPort('/a', '443', 'HTTPRoute'),
+    'Visitors are redirected to /a, but the Gateway has no listener on port 443.',
+  ],
+  [
+    redirectToClosedPort('/a', '443', 'Ingress'),
+    'Visitors are redirected to /a, but nothing at that address serves port 443.',
+  ],
 ])('a redirect that leads nowhere blames the application, case %#', (reason, sentence) => {
   const cause = requestCauseOf(reason);
   expect([sentenceText(cause.sentence), cause.blames, isOfRedirect(cause)]).toEqual([sentence, 'application', true]);

@@ -1,4 +1,5 @@
-// Why did the rules of a Service not pass a packet on? It lacks the port or an endpoint, or keeps its traffic on one node.
+// Why did the rules of a Service not pass a packet on? It lacks the port or an endpoint, or keeps its traffic on one
+// node.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -16,9 +17,12 @@ export function refusedByService(call: FailedCall, service: Service, loss: WalkE
   if (protocol === 'icmp') return pingToService(call, service);
   const port = loss.type === 'noPort' ? (loss.port ?? 0) : call.request.port;
   const isAtNode = address !== service.spec.clusterIP && loss.type !== 'noPort' && loss.type !== 'noListener';
-  const numbered = (service.spec.ports ?? []).filter((each) => each.port === port || (isAtNode && each.nodePort === port));
+  const numbered = (service.spec.ports ?? []).filter(
+    (each) => each.port === port || (isAtNode && each.nodePort === port),
+  );
   const served = numbered.find((each) => (each.protocol ?? 'TCP') === protocol.toUpperCase());
-  if (served === undefined) return numbered[0] ? otherProtocol(call, service, numbered[0]) : missingPort(call, service, port);
+  if (served === undefined)
+    return numbered[0] ? otherProtocol(call, service, numbered[0]) : missingPort(call, service, port);
   const node = 'node' in loss ? loss.node : undefined;
   if (loss.type === 'noRule' && lacksKubeProxy(loss.node, call.source)) return withoutProxy(service, loss.node);
   return withoutEndpoint(call, service, served) ?? keptOnNode(call, service, node) ?? staleRules(call, service, node);
@@ -48,7 +52,10 @@ function pingToService(call: FailedCall, service: Service): Reason {
     label: 'no rule for ping',
     detail: 'a Service forwards only its ports, not ICMP',
     because: say`the address of a Service is virtual: its rules cover ${strong('only its ports')}, and ping uses ICMP`,
-    fields: [observed('ping sends', 'protocol', 'ICMP'), cite(service, ['spec', 'ports', 0, 'protocol'], first?.protocol ?? 'TCP')],
+    fields: [
+      observed('ping sends', 'protocol', 'ICMP'),
+      cite(service, ['spec', 'ports', 0, 'protocol'], first?.protocol ?? 'TCP'),
+    ],
     advice: safe('Test a port instead, with curl or nc'),
     alternative: first && sendTo(call, `Send to port ${first.port}`, service, first.port),
   };
@@ -69,7 +76,10 @@ function missingPort(call: FailedCall, service: Service, port: number): Reason {
     label: `no port ${shown}`,
     detail: `the Service has port ${numbers}${hint}`,
     because: say`${kindAndName(service)} has no port ${strong(shown)}. It has ${strong(numbers)}`,
-    fields: [citeAddress(call, 'port', port), meant ? citePort(service, meant, 'port') : cite(service, ['spec', 'ports'], numbers)],
+    fields: [
+      citeAddress(call, 'port', port),
+      meant ? citePort(service, meant, 'port') : cite(service, ['spec', 'ports'], numbers),
+    ],
     advice: safe(`Call ${meant ? `port ${meant.port}` : 'a port that it has'}, or add ${shown} to the Service`),
     alternative: meant && sendTo(call, `Send to port ${meant.port}`, service, meant.port),
   };

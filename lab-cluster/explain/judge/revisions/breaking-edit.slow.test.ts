@@ -1,4 +1,5 @@
-// Tests that `why` names the edit that broke a working application, that its undo repairs it, and that it blames no harmless edit.
+// Tests that `why` names the edit that broke a working application, that its undo repairs it, and that it blames no
+// harmless edit.
 import { expect, test } from 'vitest';
 import { stepCommand } from '../../../base/text/remedy.ts';
 import { whyLines } from '../../../features/cluster-commands/why-lines.ts';
@@ -33,7 +34,11 @@ kubectl create deployment stock --image=hashicorp/http-echo:1.0 -- /http-echo -t
 kubectl expose deployment stock --port 81 --target-port 5678
 sleep 40`;
 const CONTAINER = '/spec/template/spec/containers/0';
-const [MENU, MENU_SERVICE, STOCK_SERVICE] = ['deployments/default/menu', 'services/default/menu', 'services/default/stock'];
+const [MENU, MENU_SERVICE, STOCK_SERVICE] = [
+  'deployments/default/menu',
+  'services/default/menu',
+  'services/default/stock',
+];
 
 const patch = (object: string, path: string, value: unknown): string =>
   `kubectl patch ${object} --type=json -p '${JSON.stringify([{ op: value === undefined ? 'remove' : 'replace', path, value }])}'`;
@@ -54,7 +59,8 @@ test.each([
   {
     edit: 'kubectl set selector service stock app=menu',
     asked: STOCK_SERVICE,
-    sentence: 'Service stock worked until “kubectl set selector service stock …” changed spec.selector.app from stock to menu.',
+    sentence:
+      'Service stock worked until “kubectl set selector service stock …” changed spec.selector.app from stock to menu.',
     advice: 'Set spec.selector.app back to stock. If the change was intended, set targetPort to 80',
   },
   {
@@ -66,7 +72,8 @@ test.each([
   {
     edit: patch('deployment menu', `${CONTAINER}/volumeMounts/0/mountPath`, '/srv/menu'),
     asked: MENU,
-    sentence: 'changed containers[name=web].volumeMounts[name=pages].mountPath from /usr/share/nginx/html to /srv/menu.',
+    sentence:
+      'changed containers[name=web].volumeMounts[name=pages].mountPath from /usr/share/nginx/html to /srv/menu.',
     advice: 'mountPath back to /usr/share/nginx/html',
   },
   {
@@ -90,7 +97,8 @@ test.each([
   {
     edit: 'kubectl set image deployment/menu web=nginx:1.277; sleep 30; kubectl set env deployment/menu DISH=stew',
     asked: MENU,
-    sentence: '“kubectl set image deployment/menu …” changed containers[name=web].image from nginx:1.27 to nginx:1.277.',
+    sentence:
+      '“kubectl set image deployment/menu …” changed containers[name=web].image from nginx:1.27 to nginx:1.277.',
     advice: 'a typo in the image name',
   },
 ])('names $edit, and its undo brings the page back', ({ edit, asked, sentence, advice }) => {
@@ -107,17 +115,23 @@ test.each([
 test('names the edit of an Ingress, and the edit of a Service behind it', () => {
   const setup = `kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml
     sleep 60; kubectl create ingress door --class=nginx --rule='menu.test/*=menu:80'`;
-  const { run, why } = after(patch('ingress door', '/spec/rules/0/http/paths/0/backend/service/port/number', 88), setup);
+  const { run, why } = after(
+    patch('ingress door', '/spec/rules/0/http/paths/0/backend/service/port/number', 88),
+    setup,
+  );
   const door = (): Why => why('ingresses/default/door');
   expect(door().since?.sentence).toContain('port.number from 80 to 88');
-  run(`${door().remedy?.steps.map(stepCommand).join('\n')}; sleep 30; kubectl set selector service menu app=manu; sleep 30`);
+  run(
+    `${door().remedy?.steps.map(stepCommand).join('\n')}; sleep 30; kubectl set selector service menu app=manu; sleep 30`,
+  );
   expect(door().since).toMatchObject({ action: 'kubectl set selector service menu …', object: MENU_SERVICE });
 });
 
 test('a failed request names the same edit', () => {
   const { cluster, run, why } = after('kubectl set selector service stock app=menu');
   run('kubectl exec deployment/menu -- curl -s http://stock:81 || true');
-  const cause = flowOf(cluster, cluster.actions(1).find(({ kind }) => kind === 'packet')?.root ?? 0).path?.failure?.cause;
+  const cause = flowOf(cluster, cluster.actions(1).find(({ kind }) => kind === 'packet')?.root ?? 0).path?.failure
+    ?.cause;
   expect(JSON.stringify(cause?.sentence)).toContain(why(STOCK_SERVICE).since?.sentence);
   expect(cause?.fix?.place).toEqual({ object: STOCK_SERVICE, path: ['spec', 'selector', 'app'] });
   expect(cause?.advice?.remedy?.label).toBe('Undo the change');
@@ -129,7 +143,11 @@ test.each([
     MENU,
     'kubectl set env deployment/menu A=b; sleep 20; kubectl delete configmap pages; kubectl delete pod -l app=menu',
   ],
-  ['an earlier deletion has broken it', MENU, 'kubectl delete configmap pages; sleep 5; kubectl set env deployment/menu A=b'],
+  [
+    'an earlier deletion has broken it',
+    MENU,
+    'kubectl delete configmap pages; sleep 5; kubectl set env deployment/menu A=b',
+  ],
   [
     'it was only scaled',
     MENU,
@@ -151,9 +169,9 @@ test.each([
 });
 
 test('shows neither the old nor the new value of a field that holds the value of a Secret', () => {
-  const answer = after(patch('deployment stock', `${CONTAINER}/command`, ['/http-echo', `-text=${PASSWORD}`, '-listen=:9000'])).why(
-    STOCK_SERVICE,
-  );
+  const answer = after(
+    patch('deployment stock', `${CONTAINER}/command`, ['/http-echo', `-text=${PASSWORD}`, '-listen=:9000']),
+  ).why(STOCK_SERVICE);
   expect(answer.since?.sentence).toMatch(/changed containers\[name=http-echo\]\.command of Deployment stock\.$/);
   expect(whyLines(answer).at(-1)).toContain('Undo that change');
   expect(JSON.stringify(answer)).not.toContain(PASSWORD);
@@ -185,7 +203,8 @@ test('blames no edit of the database if no request had succeeded before it', () 
 });
 
 test('blames the edit of a ConfigMap that the pods read at a later restart, and its undo restarts them again', () => {
-  const { run, why } = after(`kubectl create configmap site --from-literal=site.conf='server { listen 80; root /usr/share/nginx/html; }'
+  const { run, why } =
+    after(`kubectl create configmap site --from-literal=site.conf='server { listen 80; root /usr/share/nginx/html; }'
     ${patch('deployment menu', '/spec/template/spec/volumes', [
       { name: 'pages', configMap: { name: 'pages' } },
       { name: 'site', configMap: { name: 'site' } },

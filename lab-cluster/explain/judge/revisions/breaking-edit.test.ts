@@ -1,4 +1,5 @@
-// Tests which edit `why` blames, and what it advises. A history is a few states of the cluster, with one action between each two.
+// Tests which edit `why` blames, and what it advises. A history is a few states of the cluster, with one action between
+// each two.
 import { expect, test } from 'vitest';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
@@ -35,7 +36,14 @@ interface History {
 }
 
 /** The Service s in front of one ready pod. */
-function lineOf({ selector = 'app: web', port = 'port: 80', labels = 'app: web', role = 'guest', note = 'a', hasDrop }: State): string {
+function lineOf({
+  selector = 'app: web',
+  port = 'port: 80',
+  labels = 'app: web',
+  role = 'guest',
+  note = 'a',
+  hasDrop,
+}: State): string {
   const ready = `{type: Ready, status: "True", lastTransitionTime: "${START}"}`;
   const running = `{name: main, ready: true, restartCount: 0, state: {running: {startedAt: "${START}"}}}`;
   const loss =
@@ -52,7 +60,10 @@ function lineOf({ selector = 'app: web', port = 'port: 80', labels = 'app: web',
 }
 
 /** The actions are ten minutes apart, and are named “edit 1”, “edit 2” and so on. */
-function answerAfter(states: readonly State[], { readyMs = 5 * MINUTE_MS, passesTrial, answeredAt, isOtherTarget }: History = {}): Why {
+function answerAfter(
+  states: readonly State[],
+  { readyMs = 5 * MINUTE_MS, passesTrial, answeredAt, isOtherTarget }: History = {},
+): Why {
   const dateAt = (minutes: number): number => Date.parse(START) + readyMs + minutes * MINUTE_MS;
   const sourceOf = (state: State, minutes: number): WhySource => ({
     ...readObjectLine(lineOf(state)).source,
@@ -62,7 +73,10 @@ function answerAfter(states: readonly State[], { readyMs = 5 * MINUTE_MS, passes
   });
   const actions = states.slice(1).map((state, index): PastAction => {
     const earlier = states[index] as State;
-    const [before, afterTrial] = [sourceOf(earlier, 10 * index), sourceOf(passesTrial ? earlier : state, 10 * index + 3)];
+    const [before, afterTrial] = [
+      sourceOf(earlier, 10 * index),
+      sourceOf(passesTrial ? earlier : state, 10 * index + 3),
+    ];
     const written = sourceOf(state, 0).application().around.objects;
     const edits = before.application().around.objects.flatMap((old) => {
       const after = written.find((each) => each.kind === old.kind && keyOf(each) === keyOf(old)) ?? old;
@@ -76,22 +90,48 @@ function answerAfter(states: readonly State[], { readyMs = 5 * MINUTE_MS, passes
 
 const TYPO = { selector: 'app: wbe' };
 const CLOSED = { role: 'staff', hasDrop: true };
-const OF_POLICY = 'changed spec.ingress[0].from[0].podSelector.matchLabels.role of NetworkPolicy guard from guest to staff.';
+const OF_POLICY =
+  'changed spec.ingress[0].from[0].podSelector.matchLabels.role of NetworkPolicy guard from guest to staff.';
 
 test.each<[string, readonly State[], History, string]>([
   ['a changed value', [{}, TYPO], {}, 'worked until “edit 1” changed spec.selector.app from web to wbe.'],
   ['an added value', [{}, { selector: 'app: web, tier: a' }], {}, 'worked until “edit 1” set spec.selector.tier to a.'],
-  ['the edit before a harmless one', [{}, TYPO, { ...TYPO, note: 'b' }], {}, 'worked until “edit 1” changed spec.selector.app'],
-  ['the edit after a harmless one', [{}, { note: 'b' }, { ...TYPO, note: 'b' }], {}, 'worked until “edit 2” changed spec.selector.app'],
-  ['only the field at the cause', [{}, { ...TYPO, port: 'port: 90, targetPort: 80' }], {}, '“edit 1” changed spec.selector.app from'],
+  [
+    'the edit before a harmless one',
+    [{}, TYPO, { ...TYPO, note: 'b' }],
+    {},
+    'worked until “edit 1” changed spec.selector.app',
+  ],
+  [
+    'the edit after a harmless one',
+    [{}, { note: 'b' }, { ...TYPO, note: 'b' }],
+    {},
+    'worked until “edit 2” changed spec.selector.app',
+  ],
+  [
+    'only the field at the cause',
+    [{}, { ...TYPO, port: 'port: 90, targetPort: 80' }],
+    {},
+    '“edit 1” changed spec.selector.app from',
+  ],
   [
     'a label that another object has lost',
     [{ selector: 'app: web, tier: a', labels: 'app: web, tier: a' }, { selector: 'app: web, tier: a' }],
     {},
     '“edit 1” removed spec.template.metadata.labels.tier of ReplicaSet web.',
   ],
-  ['a policy since whose edit no request has passed', [{}, CLOSED], { answeredAt: -1 }, `worked until “edit 1” ${OF_POLICY}`],
-  ['a cited policy, although no request had tested it', [{}, CLOSED], {}, `had no known problem until “edit 1” ${OF_POLICY}`],
+  [
+    'a policy since whose edit no request has passed',
+    [{}, CLOSED],
+    { answeredAt: -1 },
+    `worked until “edit 1” ${OF_POLICY}`,
+  ],
+  [
+    'a cited policy, although no request had tested it',
+    [{}, CLOSED],
+    {},
+    `had no known problem until “edit 1” ${OF_POLICY}`,
+  ],
 ])('blames %s', (_, states, history, sentence) => {
   expect(answerAfter(states, history).since?.sentence).toContain(sentence);
 });
@@ -102,7 +142,11 @@ test.each<[string, readonly State[], History]>([
   ['it still worked three minutes later', [{}, TYPO], { passesTrial: true }],
   ['a request has passed since', [{}, CLOSED], { answeredAt: 1 }],
   ['the edited object has nothing to do with it', [{ role: 'staff' }, { ...CLOSED, note: 'b' }], { answeredAt: -1 }],
-  ['no request had passed, and the cause cites no edited field', [{ role: 'staff' }, { ...CLOSED, port: 'name: web, port: 80' }], {}],
+  [
+    'no request had passed, and the cause cites no edited field',
+    [{ role: 'staff' }, { ...CLOSED, port: 'name: web, port: 80' }],
+    {},
+  ],
   [
     'only a request to another target had passed',
     [{ role: 'staff' }, { ...CLOSED, port: 'name: web, port: 80' }],

@@ -1,4 +1,5 @@
-// Finds the edit since which an object has not worked. It asks the judge how the object was before each of the user's latest actions.
+// Finds the edit since which an object has not worked. It asks the judge how the object was before each of the user's
+// latest actions.
 import { isPodReady, lastingStatuses, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -26,7 +27,10 @@ export interface BreakingEdit extends StoredEdit, EditedFields {
   readonly hadWorked: boolean;
   /** The edited object as it is now. */
   readonly present: KubeObject;
-  /** The workload whose pod template has changed since the edit of a ConfigMap or Secret. Its pods must restart again to read an undo. */
+  /**
+   * The workload whose pod template has changed since the edit of a ConfigMap or Secret. Its pods must restart again to
+   * read an undo.
+   */
   readonly reader: KubeObject | undefined;
   /** Two fields disagree, and the rule's advice would change the one that the user has left alone. */
   readonly isOtherSide: boolean;
@@ -51,14 +55,25 @@ interface Search {
   readonly answerAt: (past: WhySource) => Why | undefined;
 }
 
-/** Undefined unless the object was in order right before an action, never since, and the action has edited what the cause rests on. */
-export function breakingEdit(asked: KubeObject, facts: Facts, source: WhySource, judge: Judge, isRisk = false): BreakingEdit | undefined {
+/**
+ * Undefined unless the object was in order right before an action, never since, and the action has edited what the
+ * cause rests on.
+ */
+export function breakingEdit(
+  asked: KubeObject,
+  facts: Facts,
+  source: WhySource,
+  judge: Judge,
+  isRisk = false,
+): BreakingEdit | undefined {
   const root = factsChain(facts).at(-1) ?? facts;
   if (NOT_OF_TEMPLATE.has(root.cause) || root.cause === 'pod-outdated') return undefined;
   const { around } = source.application();
   const [victim, subject] = [around.topOwner(asked), root.subject ?? asked];
   const all = source.actions?.() ?? [];
-  const oldest = all.findLastIndex(({ edits }) => edits.some(({ after }) => after.metadata.namespace === subject.metadata.namespace));
+  const oldest = all.findLastIndex(({ edits }) =>
+    edits.some(({ after }) => after.metadata.namespace === subject.metadata.namespace),
+  );
   if (oldest < 0) return undefined;
   const answerAt = (past: WhySource): Why | undefined => {
     const why = answerIfWorking(victim, past, judge);
@@ -67,7 +82,17 @@ export function breakingEdit(asked: KubeObject, facts: Facts, source: WhySource,
   const evidence = chainOf(causeOfFinding(facts, asked, source)).flatMap(({ checked }) => checked);
   const needsRequest = root.request !== undefined && root.mistake === undefined;
   const workload = around.topOwner(podsBehind(subject, source)[0] ?? subject);
-  const search = { source, root, victim, subject, owner: around.topOwner(subject), workload, evidence, needsRequest, answerAt };
+  const search = {
+    source,
+    root,
+    victim,
+    subject,
+    owner: around.topOwner(subject),
+    workload,
+    evidence,
+    needsRequest,
+    answerAt,
+  };
   for (const action of suspectActions(all.slice(0, oldest + 1), search)) {
     const edit = blamedIn(action, search);
     if (edit !== undefined) return edit;
@@ -82,12 +107,20 @@ function suspectActions(
 ): readonly PastAction[] {
   if (needsRequest) return actions.filter(({ before }) => before.dateMs >= lastGoodRequestMs(owner, source));
   const last = actions.find(({ before }) => answerAt(before) !== undefined);
-  if (last === undefined || (last.afterTrial.dateMs < source.dateMs && answerAt(last.afterTrial) !== undefined)) return [];
-  if (!hasNewTemplate(workload, last.before, source) || last.edits.some((edit) => editedFields(edit, edit.after).length > 0)) return [last];
+  if (last === undefined || (last.afterTrial.dateMs < source.dateMs && answerAt(last.afterTrial) !== undefined))
+    return [];
+  if (
+    !hasNewTemplate(workload, last.before, source) ||
+    last.edits.some((edit) => editedFields(edit, edit.after).length > 0)
+  )
+    return [last];
   // A restart changes no setting, but the new pods read what has changed since the old ones started.
   const unread = actions
     .slice(actions.indexOf(last) + 1)
-    .filter(({ before, edits }) => edits.some(isOfSettings) && hadRunFor(workload, last.before.dateMs - before.dateMs, last.before))
+    .filter(
+      ({ before, edits }) =>
+        edits.some(isOfSettings) && hadRunFor(workload, last.before.dateMs - before.dateMs, last.before),
+    )
     .map((action) => ({ ...action, edits: action.edits.filter(isOfSettings) }));
   return unread.length === 1 ? unread : [];
 }
@@ -108,22 +141,36 @@ function blamedIn(action: PastAction, search: Search): BreakingEdit | undefined 
     const found = locatedFields(edit, present, place, search.evidence);
     // A repair can reveal the next fault, but has not caused it.
     if (wasMistaken(edit.before, found.fields, action.before)) return [];
-    const touches = (path: Path): boolean => touchesCause(specFieldAt({ object: present, path }) ?? { field: 'labels' }, root);
+    const touches = (path: Path): boolean =>
+      touchesCause(specFieldAt({ object: present, path }) ?? { field: 'labels' }, root);
     const isRelated = hadReached && found.fields.some((path) => !isInPod(present) || touches(path));
     return found.inEvidence.length > 0 || isRelated ? [{ ...edit, ...found, present }] : [];
   });
   // If both ends of a broken link were edited, and the link's own field was not, its target has changed.
   const links = root.mistake ? source.application().linksOf(root.mistake.object) : [];
   const link = links.find((each) => each.state === 'broken' && each.mistake === root.mistake);
-  const edit = mostSuspect(suspects) ?? suspects.find(({ present }) => link?.targets.includes(present) || present === root.mistake?.other);
+  const edit =
+    mostSuspect(suspects) ??
+    suspects.find(({ present }) => link?.targets.includes(present) || present === root.mistake?.other);
   // A container that fails only after some minutes may have had its fault before the edit.
-  if (edit === undefined || (edit.atCause.length === 0 && !hadRunFor(owner, lastRunMs(subject), action.before))) return undefined;
+  if (edit === undefined || (edit.atCause.length === 0 && !hadRunFor(owner, lastRunMs(subject), action.before)))
+    return undefined;
   const isOtherSide = edit.atCause.length === 0 && (place.path.length > 0 || !isInPod(edit.present));
   const reader = isOfSettings(edit) && hasNewTemplate(workload, action.before, source) ? workload : undefined;
-  return { ...edit, action: action.name, victim, hadWorked: isTested && then.verdict !== 'assumed', reader, isOtherSide };
+  return {
+    ...edit,
+    action: action.name,
+    victim,
+    hadWorked: isTested && then.verdict !== 'assumed',
+    reader,
+    isOtherSide,
+  };
 }
 
-/** A Service that becomes a LoadBalancer and gets no external address has lost nothing: it still answers wherever it did before. */
+/**
+ * A Service that becomes a LoadBalancer and gets no external address has lost nothing: it still answers wherever it did
+ * before.
+ */
 function askedForAddress({ before }: PastAction, { root, subject }: Search): boolean {
   return root.cause === 'no-load-balancer' && valueAt(versionIn(before, subject), ['spec', 'type']) !== 'LoadBalancer';
 }
@@ -145,7 +192,10 @@ function hasNewTemplate(workload: KubeObject, past: WhySource, present: WhySourc
 /** When one of the pods that the object had at that time last gave or got a good answer. 0 if none did. */
 function lastGoodRequestMs(object: KubeObject, source: WhySource, like?: Facts['request']): number {
   const then = versionIn(source, object);
-  return Math.max(0, ...(then ? servingPods(then, source) : []).map((pod) => source.lastGoodRequestMs?.(pod, like) ?? 0));
+  return Math.max(
+    0,
+    ...(then ? servingPods(then, source) : []).map((pod) => source.lastGoodRequestMs?.(pod, like) ?? 0),
+  );
 }
 
 const answersAt = cachedByObject((_past: WhySource) => new Map<string, unknown>());
@@ -154,7 +204,8 @@ const answersAt = cachedByObject((_past: WhySource) => new Map<string, unknown>(
 function answerIfWorking(object: KubeObject, past: WhySource, judge: Judge): Why | undefined {
   return slot(answersAt(past), object.metadata.uid, () => {
     const then = versionIn(past, object);
-    const why = then && servingPods(then, past).some((pod) => readyMs(pod, past) >= MIN_READY_MS) ? judge(past, then) : undefined;
+    const why =
+      then && servingPods(then, past).some((pod) => readyMs(pod, past) >= MIN_READY_MS) ? judge(past, then) : undefined;
     const isWell = why?.cause?.name === 'update-held' || (why?.isProblem === false && why.standing === undefined);
     return { why: isWell ? why : undefined };
   }).why;
@@ -163,7 +214,9 @@ function answerIfWorking(object: KubeObject, past: WhySource, judge: Judge): Why
 /** The pods of a route are those of its Services, and the pods of a policy are those that it governs. */
 function servingPods(object: KubeObject, source: WhySource): readonly Pod[] {
   const links = source.application().linksOf(object);
-  const behind = links.flatMap(({ role, targets }) => (role === 'routes' || object.kind === 'NetworkPolicy' ? targets : []));
+  const behind = links.flatMap(({ role, targets }) =>
+    role === 'routes' || object.kind === 'NetworkPolicy' ? targets : [],
+  );
   return [object, ...behind].flatMap((each) => podsBehind(each, source));
 }
 
@@ -178,23 +231,43 @@ function readyMs(pod: Pod, { dateMs }: WhySource): number {
 
 /** How long a restarted container of the pod ran before it ended. */
 function lastRunMs(subject: KubeObject): number {
-  const ends = subject.kind === 'Pod' ? lastingStatuses(subject as Pod).flatMap(({ lastState }) => lastState?.terminated ?? []) : [];
-  return Math.max(0, ...ends.map(({ startedAt, finishedAt }) => parseDateMs(finishedAt ?? '') - parseDateMs(startedAt ?? '') || 0));
+  const ends =
+    subject.kind === 'Pod'
+      ? lastingStatuses(subject as Pod).flatMap(({ lastState }) => lastState?.terminated ?? [])
+      : [];
+  return Math.max(
+    0,
+    ...ends.map(({ startedAt, finishedAt }) => parseDateMs(finishedAt ?? '') - parseDateMs(startedAt ?? '') || 0),
+  );
 }
 
-/** The fault may be older than the action: its mistake was known, or the pods still lacked a changed template, ConfigMap or Secret. */
+/**
+ * The fault may be older than the action: its mistake was known, or the pods still lacked a changed template, ConfigMap
+ * or Secret.
+ */
 function wasForeseen({ mistake }: Facts, { cause, remarked = [], reminder }: Why): boolean {
   if (reminder !== undefined || cause?.name === 'update-held') return true;
-  return mistake !== undefined && [cause?.mistake, ...remarked].some((each) => isSameMistake(each, mistakeIdentityOf(mistake)));
+  return (
+    mistake !== undefined &&
+    [cause?.mistake, ...remarked].some((each) => isSameMistake(each, mistakeIdentityOf(mistake)))
+  );
 }
 
 /** The UIDs of the objects in the evidence, and of those that the cause links to or once linked to. */
-function involvedObjects({ source, root, owner, workload, evidence, needsRequest }: Search, past: WhySource): ReadonlySet<string> {
+function involvedObjects(
+  { source, root, owner, workload, evidence, needsRequest }: Search,
+  past: WhySource,
+): ReadonlySet<string> {
   const linked = [source, past].flatMap((each) => {
     const { linksOf, around } = each.application();
-    const withTargets = (objects: readonly KubeObject[]) => [...objects, ...objects.flatMap(linksOf).flatMap(({ targets }) => targets)];
+    const withTargets = (objects: readonly KubeObject[]) => [
+      ...objects,
+      ...objects.flatMap(linksOf).flatMap(({ targets }) => targets),
+    ];
     const near = withTargets(
-      [owner, workload, root.mistake?.object, root.mistake?.other].flatMap((own) => (own && versionIn(each, own)) ?? []),
+      [owner, workload, root.mistake?.object, root.mistake?.other].flatMap(
+        (own) => (own && versionIn(each, own)) ?? [],
+      ),
     );
     // A request also reaches the workload behind a called Service.
     return (needsRequest ? withTargets(near) : near).map((object) => around.topOwner(object).metadata);

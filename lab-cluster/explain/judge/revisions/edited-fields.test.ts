@@ -3,18 +3,40 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { parsePath, printPath } from '../../../api/shared/schema/field-path.ts';
 import { fromYaml } from '../../../testing/fixtures/from-yaml.ts';
-import { type EditedFields, editedFields, hasLaterEdit, locatedFields, mostSuspect, oldValues } from './edited-fields.ts';
+import {
+  type EditedFields,
+  editedFields,
+  hasLaterEdit,
+  locatedFields,
+  mostSuspect,
+  oldValues,
+} from './edited-fields.ts';
 
 const objectOf = (kind: string, fields: string): KubeObject =>
-  ({ apiVersion: kind === 'Deployment' ? 'apps/v1' : 'v1', kind, metadata: {}, ...fromYaml<object>(fields) }) as KubeObject;
+  ({
+    apiVersion: kind === 'Deployment' ? 'apps/v1' : 'v1',
+    kind,
+    metadata: {},
+    ...fromYaml<object>(fields),
+  }) as KubeObject;
 const container = (fields: string): string => `spec: {containers: [{name: a, ${fields}}]}`;
 
 test.each([
-  ['Service', 'spec: {selector: {app: a}}', 'spec: {selector: {app: b, tier: c}}', ['spec.selector.app', 'spec.selector.tier']],
+  [
+    'Service',
+    'spec: {selector: {app: a}}',
+    'spec: {selector: {app: b, tier: c}}',
+    ['spec.selector.app', 'spec.selector.tier'],
+  ],
   ['Service', 'spec: {ports: [{port: 1}]}', 'spec: {ports: [{port: 2}]}', ['spec.ports[0].port']],
   ['Service', 'spec: {ports: [{port: 1}]}', 'spec: {ports: [{port: 1}, {port: 2}]}', ['spec.ports']],
   ['Service', 'metadata: {labels: {a: b}}', 'metadata: {annotations: {a: b}}', []],
-  ['Ingress', 'metadata: {}', 'metadata: {annotations: {a: b, kubectl.kubernetes.io/x: c}}', ['metadata.annotations.a']],
+  [
+    'Ingress',
+    'metadata: {}',
+    'metadata: {annotations: {a: b, kubectl.kubernetes.io/x: c}}',
+    ['metadata.annotations.a'],
+  ],
   ['ConfigMap', 'data: {a: b}', 'metadata: {}', ['data.a']],
   ['Pod', container('args: [x, v]'), container('args: [x, z]'), ['spec.containers[0].args']],
   [
@@ -49,7 +71,9 @@ test.each([
 
 test('restores a map as a whole if the edit has removed it', () => {
   const [before, present] = [objectOf('ConfigMap', 'data: {a: b, c: d}'), objectOf('ConfigMap', 'metadata: {}')];
-  expect(oldValues(before, present, [parsePath('data.a'), parsePath('data.c')])).toEqual([{ path: ['data'], value: { a: 'b', c: 'd' } }]);
+  expect(oldValues(before, present, [parsePath('data.a'), parsePath('data.c')])).toEqual([
+    { path: ['data'], value: { a: 'b', c: 'd' } },
+  ]);
 });
 
 const withPort = (port: string): KubeObject =>
@@ -59,7 +83,13 @@ const TARGET = 'spec.ports[0].targetPort';
 
 test.each([
   ['the changed field', 'port: 1, targetPort: 2', field('a', TARGET), [], { atCause: [TARGET], inEvidence: [TARGET] }],
-  ['a list around it', 'port: 1, targetPort: 2', field('a', 'spec.ports'), [], { atCause: [TARGET], inEvidence: [TARGET] }],
+  [
+    'a list around it',
+    'port: 1, targetPort: 2',
+    field('a', 'spec.ports'),
+    [],
+    { atCause: [TARGET], inEvidence: [TARGET] },
+  ],
   ['the whole object', 'port: 1, targetPort: 2', field('a', ''), [], { atCause: [], inEvidence: [] }],
   ['another object', 'port: 1, targetPort: 2', field('b', TARGET), [], { atCause: [], inEvidence: [] }],
   [
@@ -69,7 +99,13 @@ test.each([
     [field('a', TARGET)],
     { atCause: [], inEvidence: [TARGET] },
   ],
-  ['a targetPort that has only followed its port', 'port: 2, targetPort: 2', field('a', TARGET), [], { atCause: [], inEvidence: [] }],
+  [
+    'a targetPort that has only followed its port',
+    'port: 2, targetPort: 2',
+    field('a', TARGET),
+    [],
+    { atCause: [], inEvidence: [] },
+  ],
 ])('locates an edit if the rule blames %s', (_, port, place, evidence, expected) => {
   const edit = { before: withPort('port: 1, targetPort: 1'), after: withPort(port) };
   const { atCause, inEvidence } = locatedFields(edit, edit.after, place, evidence);

@@ -28,11 +28,20 @@ const BOOKKEEPING = /^(?:kubectl\.kubernetes\.io\/|meta\.helm\.sh\/|serviceAccou
 export function editedFields({ before, after }: Omit<StoredEdit, 'key'>, present: KubeObject): readonly Path[] {
   return settingsOf(after)
     .flatMap((path) => differingPaths(valueAt(before, path) ?? {}, valueAt(after, path) ?? {}, path))
-    .filter((path) => fieldText(after, path) === fieldText(present, path) && !deepEqual(valueAt(before, path), valueAt(present, path)));
+    .filter(
+      (path) =>
+        fieldText(after, path) === fieldText(present, path) &&
+        !deepEqual(valueAt(before, path), valueAt(present, path)),
+    );
 }
 
 /** `place` is the field at which the rule has found the cause. */
-export function locatedFields(edit: Omit<StoredEdit, 'key'>, present: KubeObject, place: Field, evidence: readonly Field[]): EditedFields {
+export function locatedFields(
+  edit: Omit<StoredEdit, 'key'>,
+  present: KubeObject,
+  place: Field,
+  evidence: readonly Field[],
+): EditedFields {
   const fields = editedFields(edit, present);
   const isAt = (path: Path, { object, path: other }: Field): boolean =>
     object.uid === present.metadata.uid && other.length > 0 && (isBelow(path, other) || isBelow(other, path));
@@ -44,19 +53,26 @@ export function locatedFields(edit: Omit<StoredEdit, 'key'>, present: KubeObject
 /** The default of a Service's targetPort is its port, so the user has probably changed only that. */
 function followsPort({ before, after }: Omit<StoredEdit, 'key'>, path: Path): boolean {
   const port = [...path.slice(0, -1), 'port'];
-  return path.at(-1) === 'targetPort' && [before, after].every((service) => valueAt(service, path) === valueAt(service, port));
+  return (
+    path.at(-1) === 'targetPort' &&
+    [before, after].every((service) => valueAt(service, path) === valueAt(service, port))
+  );
 }
 
-/** One action can edit several related objects. Without a field that the rule has checked, only a single one is blamed. */
+/**
+ * One action can edit several related objects. Without a field that the rule has checked, only a single one is blamed.
+ */
 export function mostSuspect<T extends EditedFields>(edits: readonly T[]): T | undefined {
-  const checked = edits.find(({ atCause }) => atCause.length > 0) ?? edits.find(({ inEvidence }) => inEvidence.length > 0);
+  const checked =
+    edits.find(({ atCause }) => atCause.length > 0) ?? edits.find(({ inEvidence }) => inEvidence.length > 0);
   return checked ?? (edits.length === 1 ? edits[0] : undefined);
 }
 
 /** Scaling a workload, or restarting it, is no edit of its settings. */
 function settingsOf(object: KubeObject): readonly Path[] {
   const template = workloadOf(object)?.path;
-  if (template === undefined) return [['spec'], ['data'], ...(object.kind === 'Ingress' ? [['metadata', 'annotations']] : [])];
+  if (template === undefined)
+    return [['spec'], ['data'], ...(object.kind === 'Ingress' ? [['metadata', 'annotations']] : [])];
   return [
     [...template, 'spec'],
     [...template, 'metadata', 'labels'],
@@ -69,7 +85,8 @@ function differingPaths(before: unknown, after: unknown, path: Path): readonly P
     return differingKeys(before, after)
       .filter((key) => !BOOKKEEPING.test(key))
       .flatMap((key) => differingPaths(before[key], after[key], [...path, key]));
-  const isSameList = Array.isArray(before) && Array.isArray(after) && before.length === after.length && after.every(isPlainObject);
+  const isSameList =
+    Array.isArray(before) && Array.isArray(after) && before.length === after.length && after.every(isPlainObject);
   return isSameList ? after.flatMap((item, index) => differingPaths(before[index], item, [...path, index])) : [path];
 }
 

@@ -12,7 +12,9 @@ import { ownedBy } from '../owned-pods.ts';
 import type { WhySource } from '../question.ts';
 import { specChanges, type SpecField } from './spec-changes.ts';
 
-/** `unready`: a StatefulSet waits for its pod. `no-rollout`: a ReplicaSet or ReplicationController never replaces one. */
+/**
+ * `unready`: a StatefulSet waits for its pod. `no-rollout`: a ReplicaSet or ReplicationController never replaces one.
+ */
 export type UpdateHold = 'paused' | 'on-delete' | 'partition' | 'unready' | 'no-rollout';
 
 export interface OutdatedPod {
@@ -30,7 +32,9 @@ function hasRevisions({ apiVersion, kind }: KubeObject): boolean {
   return apiVersion === 'apps/v1' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 }
 
-const revisionsOfRecords = cachedByObject((records: readonly KubeObject[], workload: KubeObject) => revisionsOf(workload, records));
+const revisionsOfRecords = cachedByObject((records: readonly KubeObject[], workload: KubeObject) =>
+  revisionsOf(workload, records),
+);
 
 /** Newest first. */
 export function revisionHistory(workload: KubeObject, source: WhySource): readonly Revision[] {
@@ -46,7 +50,9 @@ export function isOfRevision(pod: Pod, { record: { kind, metadata } }: Revision)
 /** Undefined if the pod runs the current template, or has no workload that could update it. */
 export function outdatedPod(pod: Pod, source: WhySource): OutdatedPod | undefined {
   const workload = source.application().around.topOwner(pod) as Workload;
-  const changes = hasRevisions(workload) ? changesSinceRevision(pod, workload, source) : changesSinceCreation(pod, workload);
+  const changes = hasRevisions(workload)
+    ? changesSinceRevision(pod, workload, source)
+    : changesSinceCreation(pod, workload);
   return changes && { pod, workload, changes, hold: holdOf(pod, workload) };
 }
 
@@ -55,7 +61,8 @@ function changesSinceRevision(pod: Pod, workload: Workload, source: WhySource): 
   const own = revisions.find((each) => isOfRevision(pod, each));
   if (own === undefined) return undefined;
   // A paused Deployment makes no revision for its new template.
-  const lacksRevision = workload.kind === 'Deployment' && workload.spec.paused === true && workloadCounts(workload).updated === 0;
+  const lacksRevision =
+    workload.kind === 'Deployment' && workload.spec.paused === true && workloadCounts(workload).updated === 0;
   const isCurrent = own === revisions[0] && !lacksRevision;
   if (isCurrent && workload.status.observedGeneration === workload.metadata.generation) return undefined;
   const changes = specChanges(own.template.spec, workload.spec.template?.spec);
@@ -65,7 +72,8 @@ function changesSinceRevision(pod: Pod, workload: Workload, source: WhySource): 
 function holdOf(pod: Pod, workload: Workload): UpdateHold | undefined {
   const hold = strategyHold(workload);
   if (workload.kind !== 'StatefulSet' || hold === 'on-delete') return hold;
-  const index = Number(pod.metadata.name.slice(workload.metadata.name.length + 1)) - (workload.spec.ordinals?.start ?? 0);
+  const index =
+    Number(pod.metadata.name.slice(workload.metadata.name.length + 1)) - (workload.spec.ordinals?.start ?? 0);
   if (index < partitionOf(workload)) return 'partition';
   return isPodReady(pod) ? undefined : 'unready';
 }
@@ -86,9 +94,10 @@ export function partitionOf(workload: KubeObject): number {
 const COPIED_FIELDS = /^(?:image|command|args|env|envFrom|lifecycle|securityContext|nodeSelector|affinity|\w+Probe)$/;
 
 /**
- * Compares a pod with the template of its ReplicaSet or ReplicationController. These keep no revisions, and count no updated pods.
- * Undefined if the pod has the template.
- * Simplified: a webhook's change to a pod can look like an edit, and a removed volume, port or request looks like an addition by admission.
+ * Compares a pod with the template of its ReplicaSet or ReplicationController. These keep no revisions, and count no
+ * updated pods. Undefined if the pod has the template.
+ * Simplified: a webhook's change to a pod can look like an edit, and a removed volume, port or request looks like an
+ * addition by admission.
  */
 export function changesSinceCreation(pod: Pod, { kind, metadata, spec }: Workload): readonly SpecField[] | undefined {
   const wanted = spec.template?.spec;

@@ -1,4 +1,5 @@
-// Offers a rollback if a change to the template has brought the problem, and an earlier revision is known to have worked.
+// Offers a rollback if a change to the template has brought the problem, and an earlier revision is known to have
+// worked.
 import { isPodActive, isPodReady, lastingStatuses, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { PodSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -21,17 +22,32 @@ import { differingKeys, fieldAtFault, specChanges, type SpecField, specFieldAt, 
 export const MIN_READY_MS = 10_000;
 
 /** For a broken workload or one of its pods. */
-export function rollbackRemedy(broken: KubeObject, finding: Finding, cause: Cause, source: WhySource): Remedy | undefined {
+export function rollbackRemedy(
+  broken: KubeObject,
+  finding: Finding,
+  cause: Cause,
+  source: WhySource,
+): Remedy | undefined {
   const isLocated = fieldAtFault(finding) !== undefined || cause.origin === 'program' || cause.container !== undefined;
   const isElsewhere = finding.mistake !== undefined && specFieldAt(finding.mistake) === undefined;
   const isAlreadyEdited = finding.cause === 'pod-outdated' || finding.type === 'superseded';
   if (!isLocated || isElsewhere || isAlreadyEdited) return undefined;
   const workload = source.application().around.topOwner(broken);
-  return rollback(workload, (goal, newest) => specChanges(goal, newest).some((change) => touchesCause(change, finding)), finding, source);
+  return rollback(
+    workload,
+    (goal, newest) => specChanges(goal, newest).some((change) => touchesCause(change, finding)),
+    finding,
+    source,
+  );
 }
 
 /** Undoes an edit of a workload without quoting its old values. */
-export function rollbackOfEdit(before: KubeObject, present: KubeObject, finding: Facts, source: WhySource): Remedy | undefined {
+export function rollbackOfEdit(
+  before: KubeObject,
+  present: KubeObject,
+  finding: Facts,
+  source: WhySource,
+): Remedy | undefined {
   return rollback(present, (goal) => specChanges(goal, workloadOf(before)?.spec).length === 0, finding, source);
 }
 
@@ -44,13 +60,20 @@ function rollback(
   const target = rollingTarget(workload);
   const [newest, ...earlier] = target === undefined ? [] : revisionHistory(workload, source);
   const goal = earlier.find((each) => hasWorked(each, workload, source));
-  if (!target || !newest || !goal || !isRepair(goal.template.spec, newest.template.spec) || wouldFailNow(goal, workload, source))
+  if (
+    !target ||
+    !newest ||
+    !goal ||
+    !isRepair(goal.template.spec, newest.template.spec) ||
+    wouldFailNow(goal, workload, source)
+  )
     return undefined;
   const undone = templateChanges(goal, newest);
   // Of several edits, the user probably wants to keep some.
   const isOnlyImage = undone.length === 1 && undone[0]?.field === 'image';
   const isOtherEdit = (between: Revision): boolean =>
-    templateChanges(goal, between).length > 0 && templateChanges(between, newest).some(({ field }) => field !== 'image' || !isOnlyImage);
+    templateChanges(goal, between).length > 0 &&
+    templateChanges(between, newest).some(({ field }) => field !== 'image' || !isOnlyImage);
   if (earlier.slice(0, earlier.indexOf(goal)).some(isOtherEdit)) return undefined;
   // A StatefulSet waits for its broken pod for ever, also after a rollback.
   const pods = workload.kind === 'StatefulSet' ? allPodsOf(source, workload) : [];
@@ -86,7 +109,9 @@ function hasWorked(revision: Revision, workload: KubeObject, source: WhySource):
 }
 
 function runsWell({ pod, dateMs }: FormerPod): boolean {
-  return isPodReady(pod) && !lastingStatuses(pod).some((status) => status.restartCount > 0 && isLooping(status, dateMs));
+  return (
+    isPodReady(pod) && !lastingStatuses(pod).some((status) => status.restartCount > 0 && isLooping(status, dateMs))
+  );
 }
 
 const restoredWorkloads = new WeakMap<KubeObject, KubeObject>();

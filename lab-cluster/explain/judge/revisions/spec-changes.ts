@@ -23,7 +23,9 @@ export function specChanges(before: PodSpec | undefined, after: PodSpec | undefi
     return (left && right ? differingKeys(left, right) : ['']).map((field) => ({ container, field }));
   });
   // The API server copies serviceAccountName to serviceAccount.
-  const ofPod = differingKeys(before, after).filter((field) => !CONTAINER_LISTS.has(field) && field !== 'serviceAccount');
+  const ofPod = differingKeys(before, after).filter(
+    (field) => !CONTAINER_LISTS.has(field) && field !== 'serviceAccount',
+  );
   return [...ofContainers, ...ofPod.map((field) => ({ field }))];
 }
 
@@ -50,7 +52,12 @@ export function isSameField(left: SpecField, right: SpecField): boolean {
 }
 
 /** Undefined if no single field is known to be at fault. */
-export function fieldAtFault({ mistake, symptom, container = symptom?.container, field = [] }: Facts): SpecField | undefined {
+export function fieldAtFault({
+  mistake,
+  symptom,
+  container = symptom?.container,
+  field = [],
+}: Facts): SpecField | undefined {
   return (mistake && specFieldAt(mistake)) ?? (field.length === 0 ? undefined : { container, field: String(field[0]) });
 }
 
@@ -59,12 +66,17 @@ export function touchesCause(change: SpecField, facts: Facts): boolean {
   const { symptom, container = symptom?.container } = facts;
   const faulty = fieldAtFault(facts);
   // Only the program knows why its probe fails, why it crashes or refuses to start, or what it needs memory for.
-  const isOfProgram = facts.cause === 'start-condition' || ['crash', 'waiting', 'silent', 'probe', 'memory'].includes(symptom?.kind ?? '');
+  const isOfProgram =
+    facts.cause === 'start-condition' ||
+    ['crash', 'waiting', 'silent', 'probe', 'memory'].includes(symptom?.kind ?? '');
   if (faulty !== undefined && !isOfProgram && symptom?.kind !== 'pending')
     return isSameField(change, faulty) || (faulty.field === 'image' && change.field.startsWith('imagePull'));
   const isOfOtherContainer = change.container !== undefined && change.container !== (container ?? change.container);
-  const isOfOtherProbe = [faulty, change].every((each) => each?.field.endsWith('Probe')) && change.field !== faulty?.field;
+  const isOfOtherProbe =
+    [faulty, change].every((each) => each?.field.endsWith('Probe')) && change.field !== faulty?.field;
   return (
-    !isOfOtherContainer && !isOfOtherProbe && (symptom?.kind !== 'pending' || !['env', 'image', 'command', 'args'].includes(change.field))
+    !isOfOtherContainer &&
+    !isOfOtherProbe &&
+    (symptom?.kind !== 'pending' || !['env', 'image', 'command', 'args'].includes(change.field))
   );
 }

@@ -1,4 +1,5 @@
-// Why does a change not reach the pods? The strategy holds it back, a failing pod of an earlier revision stays, or a resize has no room.
+// Why does a change not reach the pods? The strategy holds it back, a failing pod of an earlier revision stays, or a
+// resize has no room.
 import { isPodActive, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
@@ -29,7 +30,8 @@ export const updateHeld = defineQuestion<Workload>({
   answer(workload, source) {
     const hold = strategyHold(workload);
     if (hold === undefined || (hold === 'no-rollout' && controllerOf(workload) !== undefined)) return undefined;
-    if (hold === 'paused') return isRolledOut(workload) ? undefined : { ...heldCauses.paused({ workload }), cause: 'paused' };
+    if (hold === 'paused')
+      return isRolledOut(workload) ? undefined : { ...heldCauses.paused({ workload }), cause: 'paused' };
     const held = allPodsOf(source, workload)
       .filter(isPodActive)
       .flatMap((pod) => outdatedPod(pod, source) ?? []);
@@ -50,19 +52,23 @@ export const faultyUpdateHeld = defineQuestion<Workload>({
 });
 
 function templateFailure(workload: Workload, source: WhySource): Mistake | undefined {
-  return ownMistakes(workload, source).find((mistake) => mistake.outcome === 'fails' && specFieldAt(mistake) !== undefined);
+  return ownMistakes(workload, source).find(
+    (mistake) => mistake.outcome === 'fails' && specFieldAt(mistake) !== undefined,
+  );
 }
 
 /** The advice for a failing pod is about its own spec. That misleads once the user has changed the template. */
 export function outdatedFailure(finding: Finding, object: KubeObject, source: WhySource): Finding | undefined {
-  if (object.kind !== 'Pod' || !isPodActive(object as Pod) || finding.isAssumed || NOT_OF_TEMPLATE.has(finding.cause)) return undefined;
+  if (object.kind !== 'Pod' || !isPodActive(object as Pod) || finding.isAssumed || NOT_OF_TEMPLATE.has(finding.cause))
+    return undefined;
   const outdated = outdatedPod(object as Pod, source);
   if (outdated === undefined || standingOf(finding, object, source) !== 'lasting') return undefined;
   const { mistake, ...observed } = finding;
   const isStillWritten = mistake !== undefined && mistake.object.metadata.uid === outdated.workload.metadata.uid;
   const changes = outdated.changes.filter((change) => touchesCause(change, finding));
   if (isStillWritten || changes.length === 0) return undefined;
-  if (outdated.hold === undefined) return { ...finding, ...heldCauses.superseded({ finding, changes }), type: 'superseded' };
+  if (outdated.hold === undefined)
+    return { ...finding, ...heldCauses.superseded({ finding, changes }), type: 'superseded' };
   const written = templateFailure(outdated.workload, source);
   return {
     ...heldCauses.failingPodStays({ finding, outdated: { ...outdated, changes, hold: outdated.hold }, written }),

@@ -1,4 +1,5 @@
-// Finds a container that the kubelet is stopping for its liveness probe. If its pod is deleted meanwhile, only the events ever show that.
+// Finds a container that the kubelet is stopping for its liveness probe. If its pod is deleted meanwhile, only the
+// events ever show that.
 import { isBelow, type Path } from '../../../api/shared/schema/field-path.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';

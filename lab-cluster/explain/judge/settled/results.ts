@@ -19,6 +19,7 @@ export function workloadResult(object: KubeObject | undefined, why: Why | undefi
   if (given.hasMistake) return 'broken';
   if (object === undefined || !isUp(object)) return 'not-judged';
   const isProven = why?.verdict === 'works' && (!hasFinding(why) || why.standing === 'idle');
-  const isInDoubt = given.hasWarning || given.hasMadeUpValues || workloadState(object) === 'off' || given.needsLargeNode;
+  const isInDoubt =
+    given.hasWarning || given.hasMadeUpValues || workloadState(object) === 'off' || given.needsLargeNode;
   return isProven && !isInDoubt ? 'works' : 'assumed';
 }

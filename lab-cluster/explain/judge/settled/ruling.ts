@@ -1,4 +1,5 @@
-// Rules on an object that was installed from files and has had time to start. The user's cluster can have more than those files.
+// Rules on an object that was installed from files and has had time to start. The user's cluster can have more than
+// those files.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import { sharedCauseKey } from '../../../manifests/application/cause-key.ts';
@@ -18,12 +19,16 @@ export interface InstalledFiles {
 
 export interface Ruling {
   /**
-   * `recovered`: a container has failed, and runs now. `off`: it is scaled to zero. `unfinished`: it has neither started nor failed.
-   * `uncertain`: the simulation may be at fault. `incomplete`: it lacks an object that may well come from elsewhere.
+   * `recovered`: a container has failed, and runs now. `off`: it is scaled to zero. `unfinished`: it has neither
+   * started nor failed. `uncertain`: the simulation may be at fault. `incomplete`: it lacks an object that may well
+   * come from elsewhere.
    */
   readonly state: 'well' | 'recovered' | 'off' | 'unfinished' | 'uncertain' | 'incomplete' | 'broken';
   readonly mistake?: Mistake | undefined;
-  /** An object is absent, and no name looks wrong. Clusters often supply a `dependency`, but seldom a `counterpart` such as pods. */
+  /**
+   * An object is absent, and no name looks wrong. Clusters often supply a `dependency`, but seldom a `counterpart` such
+   * as pods.
+   */
   readonly absent?: 'dependency' | 'counterpart' | undefined;
 }
 
@@ -34,10 +39,12 @@ export interface Ruled {
 }
 
 /** Without these, the application still serves. */
-const ACCESSORIES = /Binding$|Role$|^(?:PodDisruptionBudget|NetworkPolicy|HorizontalPodAutoscaler|ServiceAccount)$|Monitor$/;
+const ACCESSORIES =
+  /Binding$|Role$|^(?:PodDisruptionBudget|NetworkPolicy|HorizontalPodAutoscaler|ServiceAccount)$|Monitor$/;
 /** These wait for a pod, for metrics or for their hour. */
 const MAY_WAIT = /^(?:PersistentVolumeClaim|HorizontalPodAutoscaler|CronJob)$/;
-const DEPENDENCY = /^missing-(?:config-map|secret|pull-secret|claim|volume|class|service|service-account|role|gateway)$/;
+const DEPENDENCY =
+  /^missing-(?:config-map|secret|pull-secret|claim|volume|class|service|service-account|role|gateway)$/;
 const ABSENCE = /^(?:missing-(?!key)|selector-matches-nothing|stateful-set-service|service-without-selector)/;
 
 export function rulingOn(object: KubeObject, why: Why, live: Application, files?: InstalledFiles): Ruling {
@@ -51,16 +58,22 @@ export function rulingOn(object: KubeObject, why: Why, live: Application, files?
   const absent = mistake && absenceIn(mistake, files);
   const ruled = (state: Ruling['state']): Ruling => ({ state, mistake, absent });
   if (cause?.name === 'scaled-to-zero') return ruled('off');
-  if (!hasFinding(why) || isMakingProgress(why) || (cause?.name === 'starting' && standing === 'transient')) return ruled('unfinished');
+  if (!hasFinding(why) || isMakingProgress(why) || (cause?.name === 'starting' && standing === 'transient'))
+    return ruled('unfinished');
   if (mistake === undefined) return ruled(why.isUncertain ? 'uncertain' : 'broken');
   return ruled(absent !== undefined && mayComeFromElsewhere(object, files) ? 'incomplete' : 'broken');
 }
 
-/** Equal for the objects that fail for one cause. Without a mistake, the same image must have failed with the same evidence. */
+/**
+ * Equal for the objects that fail for one cause. Without a mistake, the same image must have failed with the same
+ * evidence.
+ */
 export function causeKeyOf({ object, why, ruling }: Ruled): string {
   if (ruling.mistake !== undefined) return sharedCauseKey(ruling.mistake);
   const facts = chainOf(why.cause).map(({ name, container, field, evidence }) => [name, container, field, evidence]);
-  const failed = workloadOf(object)?.containers.find(({ container }) => container.name === why.cause?.container)?.container;
+  const failed = workloadOf(object)?.containers.find(
+    ({ container }) => container.name === why.cause?.container,
+  )?.container;
   const source = why.cause?.evidence.length ? failed?.image : (failed ?? why.place?.object.uid);
   return JSON.stringify([facts, source]);
 }
@@ -80,5 +93,9 @@ function absenceIn({ name, object, repair }: Mistake, files: InstalledFiles | un
 }
 
 function mayComeFromElsewhere({ kind, metadata }: KubeObject, files: InstalledFiles | undefined): boolean {
-  return ACCESSORIES.test(kind) || files?.isWhole !== true || files.model.around.selected(metadata.namespace, {}).length === 0;
+  return (
+    ACCESSORIES.test(kind) ||
+    files?.isWhole !== true ||
+    files.model.around.selected(metadata.namespace, {}).length === 0
+  );
 }

@@ -12,7 +12,8 @@ import { sharedAssumptions } from './shared-assumptions.ts';
 import { stateText, workloadState } from './workload-state.ts';
 
 const READY = 'nodeName: n1, status: {phase: Running, conditions: [Ready True]}';
-const CRASHED = 'nodeName: n1, status: {phase: Running, containerStatuses: [{name: main, state: {terminated: {exitCode: 1}}}]}';
+const CRASHED =
+  'nodeName: n1, status: {phase: Running, containerStatuses: [{name: main, state: {terminated: {exitCode: 1}}}]}';
 const PLAIN = { hasMistake: false, hasWarning: false, hasMadeUpValues: false, needsLargeNode: false };
 
 function judged(line: string, isWhole = true) {
@@ -55,8 +56,18 @@ describe('the ruling if the files are whole, and if they are a part', () =>
   ));
 
 test.each([
-  ['the same output', `+Pod a ${CRASHED} | facts: printed: [x]`, `+Pod b args: [-v], ${CRASHED} | facts: printed: [x]`, true],
-  ['other images', `+Pod a ${CRASHED} | facts: printed: [x]`, `+Pod b image: redis, ${CRASHED} | facts: printed: [x]`, false],
+  [
+    'the same output',
+    `+Pod a ${CRASHED} | facts: printed: [x]`,
+    `+Pod b args: [-v], ${CRASHED} | facts: printed: [x]`,
+    true,
+  ],
+  [
+    'other images',
+    `+Pod a ${CRASHED} | facts: printed: [x]`,
+    `+Pod b image: redis, ${CRASHED} | facts: printed: [x]`,
+    false,
+  ],
   ['other arguments and no output', `+Pod a ${CRASHED}`, `+Pod b args: [-v], ${CRASHED}`, false],
   ['the same missing Service', '+Ingress a service: s', '+Ingress b service: s', true],
 ])('tells whether two failures with %s share their cause', (_name, left, right, isShared) => {
@@ -65,14 +76,21 @@ test.each([
 
 test('finds the mistake behind a start condition in the files, which predict what is on a new disk', () => {
   const disk = 'mount: /var/lib/postgresql/data, volume: {persistentVolumeClaim: {claimName: d}}';
-  const facts = 'facts: startProblem: {effect: exit, cause: lost+found, repair: Use subPath, path: /var/lib/postgresql/data}';
-  const { ruling } = judged(`+Pod p image: postgres:16, env: {POSTGRES_PASSWORD: a}, ${disk}, ${CRASHED} | +PVC d | ${facts}`);
+  const facts =
+    'facts: startProblem: {effect: exit, cause: lost+found, repair: Use subPath, path: /var/lib/postgresql/data}';
+  const { ruling } = judged(
+    `+Pod p image: postgres:16, env: {POSTGRES_PASSWORD: a}, ${disk}, ${CRASHED} | +PVC d | ${facts}`,
+  );
   expect(ruling).toMatchObject({ state: 'broken', mistake: { name: 'image-start-fails' } });
 });
 
 test('groups the answers that assume the same', () => {
-  const answers = ['a image: acme/shop', 'b image: acme/till', 'c image: acme/shop'].map((pod) => judged(`+Pod ${pod}, ${READY}`));
-  const groups = sharedAssumptions(answers, () => true).map((group) => group.answers.map(({ object }) => object.metadata.name));
+  const answers = ['a image: acme/shop', 'b image: acme/till', 'c image: acme/shop'].map((pod) =>
+    judged(`+Pod ${pod}, ${READY}`),
+  );
+  const groups = sharedAssumptions(answers, () => true).map((group) =>
+    group.answers.map(({ object }) => object.metadata.name),
+  );
   expect(groups).toEqual([['a', 'c'], ['b']]);
   expect(sharedAssumptions(answers, () => false)).toEqual([]);
 });
@@ -81,9 +99,14 @@ test('finds the liveness probe that ends a container only if both events name it
   const { object, live } = judged('+Pod p readinessProbe: {httpGet: {port: 82}}, livenessProbe: {httpGet: {port: 81}}');
   const workload = workloadOf(object) ?? expect.fail('a pod is a workload');
   const killOf = (container: string, probe: string) => {
-    const eventsOf = (reason: string) => [reason === 'Killing' ? `Container ${container} failed liveness probe` : `${probe} probe failed`];
+    const eventsOf = (reason: string) => [
+      reason === 'Killing' ? `Container ${container} failed liveness probe` : `${probe} probe failed`,
+    ];
     return probeKillIn(workload, eventsOf, () => live);
   };
-  expect(killOf('main', 'Liveness')).toMatchObject({ container: 'main', mistake: { because: expect.stringContaining('port 81') } });
+  expect(killOf('main', 'Liveness')).toMatchObject({
+    container: 'main',
+    mistake: { because: expect.stringContaining('port 81') },
+  });
   expect([killOf('other', 'Liveness'), killOf('main', 'Readiness')]).toEqual([undefined, undefined]);
 });

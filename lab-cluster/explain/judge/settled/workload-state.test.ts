@@ -15,7 +15,13 @@ function workload(kind: string, spec: object, status: object): KubeObject {
 
 test.each<[string, string, WorkloadState, object, object]>([
   ['Job', 'that was resumed', 'starting', { suspend: false }, condition('Suspended', 'False')],
-  ['Job', 'whose controller has not seen the resumption', 'starting', { suspend: false }, condition('Suspended', 'True')],
+  [
+    'Job',
+    'whose controller has not seen the resumption',
+    'starting',
+    { suspend: false },
+    condition('Suspended', 'True'),
+  ],
   ['Job', 'that is suspended', 'off', { suspend: true }, condition('Suspended', 'True')],
   ['Job', 'that has failed', 'failed', {}, condition('Failed', 'True')],
   ['Job', 'with a false condition Complete', 'starting', {}, condition('Complete', 'False')],
@@ -26,14 +32,26 @@ test.each<[string, string, WorkloadState, object, object]>([
   ['Deployment', 'with an old pod', 'updating', {}, { ...TWO, updatedReplicas: 1 }],
   ['Deployment', 'with a surplus pod', 'updating', {}, { ...TWO, replicas: 3 }],
   ['Deployment', 'within minReadySeconds', 'updating', { minReadySeconds: 30 }, { ...TWO, availableReplicas: 1 }],
-  ['Deployment', 'that is paused during a rollout', 'held', { paused: true }, { ...TWO, replicas: 3, updatedReplicas: 1 }],
+  [
+    'Deployment',
+    'that is paused during a rollout',
+    'held',
+    { paused: true },
+    { ...TWO, replicas: 3, updatedReplicas: 1 },
+  ],
   ['Deployment', 'that is paused after a rollout', 'running', { paused: true }, TWO],
   ['Deployment', 'that is scaled to zero', 'off', { replicas: 0 }, { observedGeneration: 2 }],
   ['StatefulSet', 'that has updated its partition', 'held', partition(1), { ...TWO, updatedReplicas: 1 }],
   ['StatefulSet', 'that is updating its partition', 'updating', partition(1), { ...TWO, updatedReplicas: 0 }],
   ['DaemonSet', 'with OnDelete and old pods', 'held', { updateStrategy: { type: 'OnDelete' } }, ON_TWO_NODES],
   ['DaemonSet', 'with old pods', 'updating', {}, ON_TWO_NODES],
-  ['DaemonSet', 'with a pod on a wrong node', 'updating', {}, { ...ON_TWO_NODES, updatedNumberScheduled: 2, numberMisscheduled: 1 }],
+  [
+    'DaemonSet',
+    'with a pod on a wrong node',
+    'updating',
+    {},
+    { ...ON_TWO_NODES, updatedNumberScheduled: 2, numberMisscheduled: 1 },
+  ],
   ['ReplicaSet', 'with all its pods', 'running', {}, { ...TWO, updatedReplicas: undefined }],
 ])('a %s %s is %s', (kind, _, state, spec, status) => {
   expect(workloadState(workload(kind, spec, status))).toBe(state);

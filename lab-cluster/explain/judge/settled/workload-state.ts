@@ -1,4 +1,5 @@
-// Reads from the status of a workload how far it has come. Everything that waits for a workload, or reports its state, asks here.
+// Reads from the status of a workload how far it has come. Everything that waits for a workload, or reports its state,
+// asks here.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Condition, KubeObject } from '../../../api/shared/object/object.ts';
@@ -66,7 +67,8 @@ export function stateText(workload: KubeObject): string {
 
 function jobState(job: KubeObject): WorkloadState {
   const conditions = (valueAt(job, ['status', 'conditions']) ?? []) as readonly Condition[];
-  const holds = (wanted: string): boolean => conditions.some(({ type, status }) => type === wanted && status === 'True');
+  const holds = (wanted: string): boolean =>
+    conditions.some(({ type, status }) => type === wanted && status === 'True');
   if (holds('Complete')) return 'completed';
   if (holds('Failed')) return 'failed';
   return valueAt(job, ['spec', 'suspend']) === true ? 'off' : 'starting';

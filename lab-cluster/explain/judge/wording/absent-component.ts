@@ -16,7 +16,13 @@ export const absenceCauses = defineCauses({
     because: `${TITLES[name]} ${trouble.state} (${trouble.problem})`,
     next: safe(repairOf(trouble)),
   }),
-  noStaticPod: ({ name, nodeName }: { name: 'kube-controller-manager' | 'kube-scheduler'; nodeName: string | undefined }) => ({
+  noStaticPod: ({
+    name,
+    nodeName,
+  }: {
+    name: 'kube-controller-manager' | 'kube-scheduler';
+    nodeName: string | undefined;
+  }) => ({
     because: `${TITLES[name]} is missing (it has no static pod)`,
     next: safe(`Put a valid ${name}.yaml into /etc/kubernetes/manifests on ${nodeName}`),
   }),
@@ -27,14 +33,19 @@ export const absenceCauses = defineCauses({
 });
 
 export const kubeletCauses = defineCauses({
-  machineOff: ({ name }: { name: string }) => ({ because: `the machine ${name} is switched off`, next: safe(`Switch ${name} on`) }),
+  machineOff: ({ name }: { name: string }) => ({
+    because: `the machine ${name} is switched off`,
+    next: safe(`Switch ${name} on`),
+  }),
   machineUnplugged: ({ name }: { name: string }) => ({
     because: `the machine ${name} is unplugged from the network`,
     next: safe(`Plug ${name} in`),
   }),
   startFails: ({ name, error }: { name: string; error: string }) => ({
     because: `the kubelet on ${name} does not start: ${error}`,
-    next: safe(removedFlagRepair(error, name) ?? `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`),
+    next: safe(
+      removedFlagRepair(error, name) ?? `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
+    ),
   }),
   cannotUseApi: ({ name, trouble }: { name: string; trouble: string }) => ({
     because: `the kubelet on ${name} cannot use the API server: ${trouble}`,
@@ -42,7 +53,10 @@ export const kubeletCauses = defineCauses({
   }),
   stopped: ({ name }: { name: string }) => ({ because: `the kubelet on ${name} is stopped`, next: restart(name) }),
   nodeGone: ({ name }: { name: string }) => ({ because: `node ${name} no longer exists`, next: restart(name) }),
-  silent: ({ name }: { name: string }) => ({ because: `the kubelet on ${name} has stopped reporting`, next: restart(name) }),
+  silent: ({ name }: { name: string }) => ({
+    because: `the kubelet on ${name} has stopped reporting`,
+    next: restart(name),
+  }),
 });
 
 function restart(node: string): Advice {
@@ -52,7 +66,8 @@ function restart(node: string): Advice {
 /** A kubelet that is upgraded before its files still gets the flags of the older release. */
 function removedFlagRepair(error: string, node: string): string | undefined {
   const flag = nameIn(error, 'unknown-flag') ?? '';
-  const { minor, table } = RELEASES.find((release) => release.table.settings?.['kubelet']?.split(/\s+/).includes(`-${flag}`)) ?? {};
+  const { minor, table } =
+    RELEASES.find((release) => release.table.settings?.['kubelet']?.split(/\s+/).includes(`-${flag}`)) ?? {};
   if (table === undefined) return undefined;
   const step =
     table.staleKubeletFlags?.includes(flag) === true
@@ -70,6 +85,9 @@ export const componentCauses = defineCauses({
 });
 
 export function repairOf({ component, node, state }: ComponentTrouble): string {
-  const look = state === 'has no container' ? 'journalctl -u kubelet' : `crictl logs $(crictl ps -a -q --name ${component} | head -1)`;
+  const look =
+    state === 'has no container'
+      ? 'journalctl -u kubelet'
+      : `crictl logs $(crictl ps -a -q --name ${component} | head -1)`;
   return `After ssh ${node}, check /etc/kubernetes/manifests/${component}.yaml and the files that it names. For more: ${look}`;
 }

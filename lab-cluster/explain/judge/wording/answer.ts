@@ -1,4 +1,5 @@
-// Step 4 of a question: puts the conclusion and the advice into words. The other files of this folder have the words of each cause.
+// Step 4 of a question: puts the conclusion and the advice into words. The other files of this folder have the words of
+// each cause.
 import type { ReplicaSet } from '../../../api/apps/replica-set/kind.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -145,7 +146,11 @@ function shortAnswerOf(finding: Finding, asked: KubeObject): ShortAnswer {
   const brief = briefOf(words);
   const isOfPod = finding.subject?.kind === 'Pod' || finding.subject?.kind === 'PersistentVolumeClaim';
   const { state, because } = isOfPod && (asked.kind === 'Service' || workloadOf(asked) !== undefined) ? brief : words;
-  return { ...brief, ownState: words.state, text: sentence(`${asked.kind} ${asked.metadata.name} ${state}: ${because}`) };
+  return {
+    ...brief,
+    ownState: words.state,
+    text: sentence(`${asked.kind} ${asked.metadata.name} ${state}: ${because}`),
+  };
 }
 
 /** Says what still serves while a problem lasts. Undefined unless it keeps the new pods from replacing old ones. */
@@ -164,7 +169,8 @@ function stuckRollout(object: KubeObject, { cause, subject }: Facts, source: Why
     { workloads: [object as Workload], replicaSets },
   );
   const old = pods.filter((_, index) => versions[index] === 'old');
-  if (old.length === 0 || cause === 'paused' || cause === 'terminating' || old.some((pod) => pod === subject)) return undefined;
+  if (old.length === 0 || cause === 'paused' || cause === 'terminating' || old.some((pod) => pod === subject))
+    return undefined;
   const ready = old.filter(isPodReady).length;
   if (ready === 0) return 'The rollout is stuck. No old pod is ready.';
   const all = ready === 1 ? 'The old pod' : `The ${ready} old pods`;

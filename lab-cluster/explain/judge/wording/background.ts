@@ -24,11 +24,19 @@ export const backgroundNotes = defineCauses({
   emptySubPath: ({ mountPath }: { mountPath: string }) => ({
     because: `The mount at ${mountPath} is a folder, because the kubelet creates a missing subPath as a folder, never as a file`,
   }),
-  refusedSubject: ({ found }: { found: Finding }) => ({ because: `A recent request was refused: ${wordsOf(found).because}` }),
+  refusedSubject: ({ found }: { found: Finding }) => ({
+    because: `A recent request was refused: ${wordsOf(found).because}`,
+  }),
   needsNewPod: ({ losesData }: { losesData: boolean }) => ({
     because: `Most of a pod cannot be changed, so a correction of its spec usually means that it must be deleted and created again${losesData ? '. That destroys the data in its temporary volumes' : ''}`,
   }),
-  autoscaled({ autoscaler: { metadata, spec }, last }: { autoscaler: HorizontalPodAutoscaler; last: string | undefined }) {
+  autoscaled({
+    autoscaler: { metadata, spec },
+    last,
+  }: {
+    autoscaler: HorizontalPodAutoscaler;
+    last: string | undefined;
+  }) {
     const range = `HorizontalPodAutoscaler ${metadata.name} sets its replicas, from ${spec.minReplicas ?? 1} to ${spec.maxReplicas}`;
     const change = last === undefined ? '' : `. Its last change was ${quoted(last)}`;
     return { because: `${range}, and overrides the number from a manifest or kubectl scale${change}` };
@@ -64,29 +72,42 @@ export const backgroundNotes = defineCauses({
   }),
   skipsNodes({ skipped }: { skipped: readonly SkippedNode[] }) {
     const named = skipped.map(
-      ({ name, taint }) => `${name} (${taint ? `no toleration for ${taintsText([taint])}` : 'its labels do not match'})`,
+      ({ name, taint }) =>
+        `${name} (${taint ? `no toleration for ${taintsText([taint])}` : 'its labels do not match'})`,
     );
     return { because: `It starts no pod on ${listed(named)}` };
   },
-  retried: ({ failed }: { failed: number }) => ({ because: `It also counts ${counted(failed, 'pod')} that failed or did not finish` }),
+  retried: ({ failed }: { failed: number }) => ({
+    because: `It also counts ${counted(failed, 'pod')} that failed or did not finish`,
+  }),
   ignoredFailuresDelay: ({ active, wanted }: { active: number; wanted: number }) => ({
     because: `It has ${active} of ${wanted} pods. A failure that podFailurePolicy ignores still delays new pods: by 10 s, and twice as long after each further one`,
   }),
   ranOnce({ ttl }: { ttl: number | undefined }) {
-    const end = ttl === undefined ? 'Without ttlSecondsAfterFinished, it stays with its pods' : `It is deleted ${ttl} s after its end`;
+    const end =
+      ttl === undefined
+        ? 'Without ttlSecondsAfterFinished, it stays with its pods'
+        : `It is deleted ${ttl} s after its end`;
     return { because: `Applying it again does not run it again. ${end}` };
   },
-  runHeldBack: () => ({ because: 'A run was delayed or skipped: the previous Job was still active, and concurrencyPolicy was Forbid' }),
+  runHeldBack: () => ({
+    because: 'A run was delayed or skipped: the previous Job was still active, and concurrencyPolicy was Forbid',
+  }),
   startingDeadline: ({ seconds }: { seconds: number }) => ({
     because: `It skips a run that cannot start within ${seconds} s of its time (startingDeadlineSeconds)`,
   }),
   overlapping: ({ active }: { active: number }) => ({
     because: `${active} of its Jobs are active at once. With concurrencyPolicy Allow, a run does not wait for the previous one`,
   }),
-  noTimeZone: () => ({ because: 'It has no timeZone, so its hours are those of the controller manager, which uses UTC here' }),
+  noTimeZone: () => ({
+    because: 'It has no timeZone, so its hours are those of the controller manager, which uses UTC here',
+  }),
   deletesJobs({ cronJob: { spec } }: { cronJob: CronJob }) {
     const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1, concurrencyPolicy } = spec;
-    const replacing = concurrencyPolicy === 'Replace' ? '. With concurrencyPolicy Replace, a new run also deletes an unfinished one' : '';
+    const replacing =
+      concurrencyPolicy === 'Replace'
+        ? '. With concurrencyPolicy Replace, a new run also deletes an unfinished one'
+        : '';
     return {
       because: `It has deleted older Jobs with their pods. Its history limits keep ${successfulJobsHistoryLimit} successful and ${failedJobsHistoryLimit} failed${replacing}`,
     };

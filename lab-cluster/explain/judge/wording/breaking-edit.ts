@@ -26,7 +26,15 @@ export function blamedEdit(edit: BreakingEdit, source: WhySource): BlamedEdit {
   const isAddition = named.every((path) => valueAt(edit.before, path) === undefined);
   const hasNewPods = edit.reader !== undefined && strategyHold(edit.reader) === undefined;
   const restart = hasNewPods ? ' The new pods of a later rollout read the new value.' : '';
-  return { action, object, fields: named, place, isOtherSide, isAddition, sentence: untilSentence(edit, named, source) + restart };
+  return {
+    action,
+    object,
+    fields: named,
+    place,
+    isOtherSide,
+    isAddition,
+    sentence: untilSentence(edit, named, source) + restart,
+  };
 }
 
 /** `Service web worked until “kubectl set selector web” changed spec.selector.app from web to api.` */
@@ -48,12 +56,20 @@ export function undoAdvice(edit: BreakingEdit, source: WhySource, ofRule: Advice
   const [path, second] = edit.fields;
   const isSingle = path !== undefined && second === undefined && !hasLaterEdit(edit, edit.present, path);
   const old = isSingle ? shownValue(edit, 'before', path, source) : undefined;
-  const undo = inCluster(old === undefined ? 'Undo that change' : `Set ${fieldsText(edit, edit.fields)} back to ${old}`);
-  const both = ofRule.text === '' ? undo : reworded(ofRule, `${undo.text}. If the change was intended, ${lowerFirst(ofRule.text)}`);
+  const undo = inCluster(
+    old === undefined ? 'Undo that change' : `Set ${fieldsText(edit, edit.fields)} back to ${old}`,
+  );
+  const both =
+    ofRule.text === ''
+      ? undo
+      : reworded(ofRule, `${undo.text}. If the change was intended, ${lowerFirst(ofRule.text)}`);
   return { ...both, forFiles: ofRule.forFiles ?? ofRule.text };
 }
 
-/** Undefined if its command would show a private value or take back a later edit, or if it would not bring the working state back safely. */
+/**
+ * Undefined if its command would show a private value or take back a later edit, or if it would not bring the working
+ * state back safely.
+ */
 export function undoRemedy(edit: BreakingEdit, source: WhySource): Remedy | undefined {
   const { key, before, present, fields, reader } = edit;
   const restart = reader && restartHarm(reader) === 'none' ? restartRemedy(reader)?.steps : undefined;
@@ -81,7 +97,12 @@ function fieldsText({ after }: BreakingEdit, fields: readonly Path[], most = 3):
   return listed(names, most);
 }
 
-function shownValue(edit: BreakingEdit, version: 'before' | 'after', path: Path, source: WhySource): string | undefined {
+function shownValue(
+  edit: BreakingEdit,
+  version: 'before' | 'after',
+  path: Path,
+  source: WhySource,
+): string | undefined {
   const value = valueAt(edit[version], path);
   if (value === undefined || isPrivateValue(edit[version], path, source)) return undefined;
   const text = typeof value === 'string' && /^\S+$/.test(value) ? value : JSON.stringify(value);

@@ -26,7 +26,15 @@ export const claimCauses = defineCausesOf('is pending', {
       ? inCluster('Compare the volume with the claim', `kubectl describe pv ${name}`)
       : safe('Create a volume with that name, or remove spec.volumeName from a new claim'),
   }),
-  noClass({ claim, volumes, standard }: { claim: PersistentVolumeClaim; volumes: PersistentVolume[]; standard: string | undefined }) {
+  noClass({
+    claim,
+    volumes,
+    standard,
+  }: {
+    claim: PersistentVolumeClaim;
+    volumes: PersistentVolume[];
+    standard: string | undefined;
+  }) {
     const { storageClassName, resources, accessModes = [] } = claim.spec;
     const wanted = `${resources?.requests?.['storage'] ?? ''} with ${listed(accessModes)}`;
     const noClass = `there is no ${storageClassOf(claim) === '' ? 'default ' : ''}StorageClass that could create one`;

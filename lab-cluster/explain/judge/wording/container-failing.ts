@@ -33,10 +33,20 @@ export const containerCauses = defineCauses({
       const next = safe('Mount the folder that contains it');
       return { because: `${subPath} is a file in ${subject}, and subPath can mount only a folder`, steps, next };
     }
-    const next = safe('Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder');
+    const next = safe(
+      'Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder',
+    );
     return { because: `${subject} has no folder ${subPath}`, steps, next };
   },
-  envFileInvalid({ name, file, lacksKey }: { name: string; file: Record<'path' | 'volumeName' | 'key', string>; lacksKey: boolean }) {
+  envFileInvalid({
+    name,
+    file,
+    lacksKey,
+  }: {
+    name: string;
+    file: Record<'path' | 'volumeName' | 'key', string>;
+    lacksKey: boolean;
+  }) {
     const problem = lacksKey ? `has no value for ${file.key}` : 'is missing or has a malformed line';
     return {
       because: `container ${name} reads a variable from ${file.path} in volume ${file.volumeName}, and that file ${problem}`,
@@ -47,7 +57,10 @@ export const containerCauses = defineCauses({
     const policy = of === 'container' ? 'imagePullPolicy' : 'pullPolicy';
     return {
       because: `${of} ${name} has ${policy} Never, and ${pod.spec.nodeName} does not have its image`,
-      steps: [`The kubelet reports: ${message}`, 'The nodes cannot see images that you have built on your own computer'],
+      steps: [
+        `The kubelet reports: ${message}`,
+        'The nodes cannot see images that you have built on your own computer',
+      ],
       next: safe(`Push the image to a registry and set ${policy} to IfNotPresent, or load the image onto every node`),
     };
   },
@@ -84,7 +97,9 @@ export const containerCauses = defineCauses({
     next:
       missingConfigIn(message) === undefined
         ? safe('Correct the problem that the kubelet reports')
-        : safe('Create the missing object, or correct its name in the pod. The kubelet will then start the container by itself'),
+        : safe(
+            'Create the missing object, or correct its name in the pod. The kubelet will then start the container by itself',
+          ),
   }),
 });
 

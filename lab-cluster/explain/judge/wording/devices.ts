@@ -34,14 +34,24 @@ export const shortageCauses = defineCauses({
       ? inCluster('Correct the name, or test for it first with has(). See the attributes', SHOW_DEVICES)
       : inCluster('Compare the claim with the devices', SHOW_DEVICES),
   }),
-  noAlternative: ({ last, causes, names }: { last: ExplainedCause | undefined; causes: ExplainedCause[]; names: string[] }) => ({
+  noAlternative: ({
+    last,
+    causes,
+    names,
+  }: {
+    last: ExplainedCause | undefined;
+    causes: ExplainedCause[];
+    names: string[];
+  }) => ({
     ...wordsOf(last),
     because: 'no entry of firstAvailable can be fulfilled',
     steps: causes.map((cause, index) => `Request ${names[index]}: ${wordsOf(cause).because}`),
   }),
   searchTimedOut: () => ({
     because: 'the search for devices timed out before it had tried all combinations',
-    steps: ['Suitable devices may exist. kubelab stops after a fixed number of tries, so a real scheduler may get further'],
+    steps: [
+      'Suitable devices may exist. kubelab stops after a fixed number of tries, so a real scheduler may get further',
+    ],
     next: safe('Use fewer requests or narrower selectors, and put the strictest request first'),
   }),
   noCombination({ constraints }: { constraints: DeviceConstraint[] }) {
@@ -61,10 +71,21 @@ export const shortageCauses = defineCauses({
     because: `${requestText(wish) ?? 'it'} needs ${wish.request.count ?? 1} devices on one node, and no node has more than ${most}`,
     next: safe('Ask for fewer devices'),
   }),
-  poolUnusable({ problem, poolName }: { problem: 'being updated' | 'invalid' | undefined; poolName: string | undefined }) {
+  poolUnusable({
+    problem,
+    poolName,
+  }: {
+    problem: 'being updated' | 'invalid' | undefined;
+    poolName: string | undefined;
+  }) {
     const why =
-      problem === 'invalid' ? 'repeats a name or lacks a counter' : 'does not have as many ResourceSlices as resourceSliceCount says';
-    return { because: `the pool ${poolName} ${why}`, next: inCluster('Check what the driver has published', SHOW_DEVICES) };
+      problem === 'invalid'
+        ? 'repeats a name or lacks a counter'
+        : 'does not have as many ResourceSlices as resourceSliceCount says';
+    return {
+      because: `the pool ${poolName} ${why}`,
+      next: inCluster('Check what the driver has published', SHOW_DEVICES),
+    };
   },
   takenOrTainted({ wish, devices, held, holders, taints }: Occupied) {
     const request = requestText(wish);
@@ -73,7 +94,9 @@ export const shortageCauses = defineCauses({
       `${length === devices ? whole : length} ${length === 1 ? one : many}`;
     const obstacles = [
       ...(held.length > 0
-        ? [`${some(held, 'is', 'are')} ${holders.length > 0 ? `in use by ${listed(holders, 3)}` : 'too large for the shared counters'}`]
+        ? [
+            `${some(held, 'is', 'are')} ${holders.length > 0 ? `in use by ${listed(holders, 3)}` : 'too large for the shared counters'}`,
+          ]
         : []),
       ...(taints.length > 0 ? [`${some(taints, 'has', 'have')} the taint ${listed([...new Set(taints)])}`] : []),
     ];
@@ -82,7 +105,10 @@ export const shortageCauses = defineCauses({
       next:
         taints.length > 0
           ? safe('Remove the taint, or add a toleration to the request')
-          : harmful('downtime', 'Delete a pod that has a device, or add a node with more. A higher priority frees no device'),
+          : harmful(
+              'downtime',
+              'Delete a pod that has a device, or add a node with more. A higher priority frees no device',
+            ),
     };
   },
   noDriver: () => ({
@@ -90,7 +116,15 @@ export const shortageCauses = defineCauses({
     steps: ['A driver runs on each node, and lists its devices in a ResourceSlice'],
     next: safe(INSTALL),
   }),
-  selectorMatchesNothing: ({ examples, owner, expression }: { examples: Offer[]; owner: string; expression: string }) => ({
+  selectorMatchesNothing: ({
+    examples,
+    owner,
+    expression,
+  }: {
+    examples: Offer[];
+    owner: string;
+    expression: string;
+  }) => ({
     because: `no device matches this selector of ${owner}: ${expression.trim().replace(/\s+/g, ' ')}`,
     steps: examples.map(describeOffer),
     next: inCluster('Compare it with the devices', SHOW_DEVICES),
@@ -119,7 +153,15 @@ function describeOffer({ id, device: { attributes = {}, capacity = {} } }: Offer
 }
 
 export const deviceCauses = defineCauses({
-  awaitsBinding: ({ driver, bindingConditions, device }: { driver: string; device: string; bindingConditions?: readonly string[] }) => ({
+  awaitsBinding: ({
+    driver,
+    bindingConditions,
+    device,
+  }: {
+    driver: string;
+    device: string;
+    bindingConditions?: readonly string[];
+  }) => ({
     because: `the scheduler is waiting for the driver ${driver} to report ${listed(bindingConditions ?? [])} for the device ${device}`,
     steps: ['After ten minutes, it frees the device and starts again'],
   }),

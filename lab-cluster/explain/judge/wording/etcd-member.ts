@@ -24,7 +24,10 @@ export const memberCauses = defineCauses({
       voters === 1
         ? harmful('deletes-data', 'Restore a backup, which loses all later writes')
         : safe(`Replace it: etcdctl member remove ${member.id}, then ${addAgain(member.name)}`);
-    return { because: `has exited: ${member.failure}`, next: isFull ? safe(`Free up disk space on ${member.machine}`) : replace };
+    return {
+      because: `has exited: ${member.failure}`,
+      next: isFull ? safe(`Free up disk space on ${member.machine}`) : replace,
+    };
   },
   starting: () => ({ because: 'is starting', next: NO_ADVICE }),
   down: ({ member, error, isDaemon }: { member: MemberView; error: string | undefined; isDaemon: boolean }) => ({
@@ -34,7 +37,10 @@ export const memberCauses = defineCauses({
       : safe(`Check its static pod: /etc/kubernetes/manifests/etcd.yaml on ${member.machine}`),
   }),
   paused: () => ({ because: 'is paused', next: RECONNECT }),
-  cutOff: ({ hosts }: { hosts: readonly string[] }) => ({ because: `cannot reach ${hosts.join(', ')}`, next: RECONNECT }),
+  cutOff: ({ hosts }: { hosts: readonly string[] }) => ({
+    because: `cannot reach ${hosts.join(', ')}`,
+    next: RECONNECT,
+  }),
   slowDisk: ({ member, syncDelayUs }: { member: MemberView; syncDelayUs: number }) => ({
     because: `${stateOf(member)}, but each write to its disk takes ${syncDelayUs / 1000} ms longer`,
     next: safe(`Repair the disk of ${member.machine}`),

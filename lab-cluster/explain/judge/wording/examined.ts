@@ -1,4 +1,5 @@
-// Words what the judge adds to the findings of the rules: a mistake of the model, the cause behind a symptom, or a doubt.
+// Words what the judge adds to the findings of the rules: a mistake of the model, the cause behind a symptom, or a
+// doubt.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
 import { asPlaceholder, type InstalledProgram } from '../../../manifests/application/assumptions/installed-programs.ts';
@@ -60,7 +61,11 @@ function joinedWords(seen: Words, { symptom }: Finding, { facts, reason }: Expla
   if (facts.isAssumed === true) return joined(`${seen.because}; ${found.because}`, { limit: found.because });
   // The message about a missing object or a LimitRange adds nothing to the mistake.
   const name = facts.mistake?.name;
-  const isRepeated = symptom?.kind === 'config' || symptom?.kind === 'mount' || name === 'missing-claim' || name === 'limit-range-violated';
+  const isRepeated =
+    symptom?.kind === 'config' ||
+    symptom?.kind === 'mount' ||
+    name === 'missing-claim' ||
+    name === 'limit-range-violated';
   const root = found.headline ?? found.because;
   const parts = { cause: found.because, headline: found.headline ?? seen.headline ?? root, root };
   return joined(isRepeated ? found.because : `${seen.because}. That happens because ${found.because}`, parts);
@@ -85,7 +90,15 @@ export const predictedCauses = defineCauses({
     steps: ['Its class cannot be changed, but it has no volume yet, so a new claim loses no data'],
     next: safe('Create that StorageClass, or a new claim with the right spec.storageClassName'),
   }),
-  mistake: ({ isUnboundClaim, mistake, object }: { isUnboundClaim: boolean; mistake: Mistake; object: KubeObject }) => ({
+  mistake: ({
+    isUnboundClaim,
+    mistake,
+    object,
+  }: {
+    isUnboundClaim: boolean;
+    mistake: Mistake;
+    object: KubeObject;
+  }) => ({
     state: mistake.state,
     because: becauseOf(mistake, object),
     steps:

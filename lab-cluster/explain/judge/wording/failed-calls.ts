@@ -1,4 +1,5 @@
-// The sentences for failed requests. Each says which end has noticed the failure, and takes the cause and the repair from request/.
+// The sentences for failed requests. Each says which end has noticed the failure, and takes the cause and the repair
+// from request/.
 import { type Advice, inCluster, NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { senderOf } from '../../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
@@ -23,20 +24,34 @@ export const callCauses = defineCauses({
   judged({ because, cause, mistake }: { because: Phrase; cause: RequestCause; mistake: Mistake | undefined }) {
     // The mistake in a policy says why its rule misses the connection. Any other mistake would repeat the cause.
     const ofPolicy = cause.type === 'policy-drop' ? mistake : undefined;
-    const next = mistake !== undefined && (cause.blames === 'policy' || mistake.repair.edits) ? mistake.repair : adviceOn(cause);
-    return { because: sentenceText(because), steps: ofPolicy ? [`The rule has a mistake: ${ofPolicy.because}`] : [], next };
+    const next =
+      mistake !== undefined && (cause.blames === 'policy' || mistake.repair.edits) ? mistake.repair : adviceOn(cause);
+    return {
+      because: sentenceText(because),
+      steps: ofPolicy ? [`The rule has a mistake: ${ofPolicy.because}`] : [],
+      next,
+    };
   },
   serviceFails({ name, found }: { name: string; found: Finding }) {
     const { state, because, next } = wordsOf(found);
     return { because: `Service ${name} ${state}: ${because}`, ...(next && { next }) };
   },
-  cannotReach: ({ target, explanation }: Explained & { target: string }) => ({ ...wordsOf(explanation), state: `cannot reach ${target}` }),
-  gotNoAnswer: ({ explanation }: Explained) => ({ ...wordsOf(explanation), state: 'got no answer to its last request' }),
+  cannotReach: ({ target, explanation }: Explained & { target: string }) => ({
+    ...wordsOf(explanation),
+    state: `cannot reach ${target}`,
+  }),
+  gotNoAnswer: ({ explanation }: Explained) => ({
+    ...wordsOf(explanation),
+    state: 'got no answer to its last request',
+  }),
   gotError: ({ target, request: { result }, explanation }: OfRequest & { target: string }) => ({
     ...wordsOf(explanation),
     state: `got ${result?.status || 'no answer'} from ${target}`,
   }),
-  closedTo: ({ request, explanation }: OfRequest) => ({ ...wordsOf(explanation), state: `is closed to ${clientName(request)}` }),
+  closedTo: ({ request, explanation }: OfRequest) => ({
+    ...wordsOf(explanation),
+    state: `is closed to ${clientName(request)}`,
+  }),
   requestFailed({ kind, request, fatal, explanation }: OfRequest & { kind: string; fatal: FailedCall }) {
     const words = wordsOf(explanation);
     const place = isLaterCall(fatal, request) ? `, and failed at a call of ${clientName(fatal.request)}` : '';
@@ -49,7 +64,9 @@ export const callCauses = defineCauses({
 });
 
 function adviceOn({ advice, type }: RequestCause): Advice {
-  return advice ?? (type === 'outside-host' ? NO_ADVICE : inCluster('Trace the request hop by hop with "kubelab packet"'));
+  return (
+    advice ?? (type === 'outside-host' ? NO_ADVICE : inCluster('Trace the request hop by hop with "kubelab packet"'))
+  );
 }
 
 function stateAfter(request: LoggedRequest, kind: string): string {

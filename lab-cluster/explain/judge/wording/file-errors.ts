@@ -25,11 +25,17 @@ interface FileLine {
 export const fileCauses = defineCauses({
   capabilitiesDropped: ({ path }: { path: string }) => ({
     because: `the container drops capabilities that root needs to change ${path}`,
-    next: safe('Add CHOWN, FOWNER, SETUID, SETGID and DAC_OVERRIDE to securityContext.capabilities.add, or run the image as its own user'),
+    next: safe(
+      'Add CHOWN, FOWNER, SETUID, SETGID and DAC_OVERRIDE to securityContext.capabilities.add, or run the image as its own user',
+    ),
   }),
   deniedInImage({ container: { image = '' }, user, path }: { container: Container; user: User; path: string }) {
-    const other = /(?:^|\/)nginx(?:[:@]|$)/.test(image) ? 'nginxinc/nginx-unprivileged' : 'an image that is built for this user';
-    const elsewhere = SYSTEM_FOLDER.test(folderOf(path)) ? 'point it to a volume instead' : `mount an emptyDir at ${folderOf(path)}`;
+    const other = /(?:^|\/)nginx(?:[:@]|$)/.test(image)
+      ? 'nginxinc/nginx-unprivileged'
+      : 'an image that is built for this user';
+    const elsewhere = SYSTEM_FOLDER.test(folderOf(path))
+      ? 'point it to a volume instead'
+      : `mount an emptyDir at ${folderOf(path)}`;
     return {
       because: `${userText(user)} has no permission for ${path} in the image`,
       next: safe(`If the program writes there, ${elsewhere}. Or use ${other}`),
@@ -39,7 +45,15 @@ export const fileCauses = defineCauses({
     because: `the mode of the files in volume ${volume.name} keeps ${userText(user)} from using ${path}`,
     next: safe(`Raise defaultMode of volume ${volume.name}, or set securityContext.fsGroup of the pod`),
   }),
-  otherOwner: ({ mounted: { mount, volume }, user, hasFsGroup }: { mounted: Mounted; user: User; hasFsGroup: boolean }) => ({
+  otherOwner: ({
+    mounted: { mount, volume },
+    user,
+    hasFsGroup,
+  }: {
+    mounted: Mounted;
+    user: User;
+    hasFsGroup: boolean;
+  }) => ({
     because: `volume ${volume.name} at ${mount.mountPath} belongs to another user, and ${userText(user)} cannot change it`,
     next:
       hasFsGroup || volume.hostPath !== undefined
@@ -69,7 +83,9 @@ export const fileCauses = defineCauses({
   },
   full: ({ mount, volume }: Mounted) => ({
     because: `volume ${volume.name} at ${mount.mountPath} is full`,
-    next: safe(`Write less to it, or make it larger. In the container, df ${mount.mountPath} shows its size, and any limit of kubelab`),
+    next: safe(
+      `Write less to it, or make it larger. In the container, df ${mount.mountPath} shows its size, and any limit of kubelab`,
+    ),
   }),
   mountedAsFolder: ({ mount, volume }: Mounted) => ({
     because: `volume ${volume.name} is mounted at ${mount.mountPath} as a folder`,
@@ -83,7 +99,15 @@ export const fileCauses = defineCauses({
     because: `the image ${volume.image?.reference} in volume ${volume.name} has no ${file}, as far as kubelab knows its files`,
     next: safe('Check the path. The volume shows the image from its root folder, unless subPath names another one'),
   }),
-  notInVolume({ mounted: { mount, volume }, file, files }: { mounted: Mounted; file: string; files: readonly string[] | undefined }) {
+  notInVolume({
+    mounted: { mount, volume },
+    file,
+    files,
+  }: {
+    mounted: Mounted;
+    file: string;
+    files: readonly string[] | undefined;
+  }) {
     const covers = `volume ${volume.name} is mounted over ${mount.mountPath}`;
     if (files !== undefined)
       return {
@@ -91,7 +115,10 @@ export const fileCauses = defineCauses({
         next: safe(`Mount single files with subPath, or add ${file}`),
       };
     const harm = volume.emptyDir === undefined ? 'hides-data' : 'none';
-    return { because: `${covers}, and has no ${file}`, next: harmful(harm, 'Mount the volume at another path, or create the file first') };
+    return {
+      because: `${covers}, and has no ${file}`,
+      next: harmful(harm, 'Mount the volume at another path, or create the file first'),
+    };
   },
   faultyLine(place: FileLine) {
     const because = `the program fails at ${placeText(place)}`;

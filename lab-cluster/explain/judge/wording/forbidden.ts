@@ -42,11 +42,18 @@ export const grantCauses = defineCauses({
     because: `${bindingOf(binding)} names it in the namespace ${subject.namespace}`,
     next: safe(`Set the namespace of the subject to ${owner.namespace}`),
   }),
-  otherAccount({ binding, owner: { account }, subject, exists }: Miss & { owner: Account; subject: Account; exists: boolean }) {
+  otherAccount({
+    binding,
+    owner: { account },
+    subject,
+    exists,
+  }: Miss & { owner: Account; subject: Account; exists: boolean }) {
     const use = `${exists ? 'Set' : 'Create it, and set'} serviceAccountName: ${subject.account} in the pod`;
     return {
       because: `${bindingOf(binding)} grants this to ServiceAccount ${subject.account}${exists ? '' : ', which does not exist'}`,
-      next: safe(account === 'default' ? use : `If the binding is meant for ${account}, correct the name of its subject`),
+      next: safe(
+        account === 'default' ? use : `If the binding is meant for ${account}, correct the name of its subject`,
+      ),
     };
   },
   wrongGroup: ({ binding, request: { verb, resource, apiGroup }, rule }: Miss & { rule: PolicyRule }) => ({
@@ -84,9 +91,12 @@ export const accessCauses = defineCauses({
     const state = 'lacks a permission';
     const resources = apiGroup === '' ? resource : `${resource}.${apiGroup}`;
     const [where, scope, flag] =
-      namespace === '' ? ['the whole cluster', 'clusterrole', ''] : [`the namespace ${namespace}`, 'role', inNamespace({ namespace })];
+      namespace === ''
+        ? ['the whole cluster', 'clusterrole', '']
+        : [`the namespace ${namespace}`, 'role', inNamespace({ namespace })];
     const because = `ServiceAccount ${owner.account} may not ${verb} ${resources} in ${where}`;
-    if (near !== undefined) return { state, because: `${because} (403); ${wordsOf(near).because}`, next: wordsOf(near).next };
+    if (near !== undefined)
+      return { state, because: `${because} (403); ${wordsOf(near).because}`, next: wordsOf(near).next };
     const create = `kubectl create ${scope} NAME --verb=${verb} --resource=${resources}${flag}`;
     if (role === undefined) return { state, because, next: safe(`Create a role: ${create}, then bind it`) };
     const { name } = role.metadata;

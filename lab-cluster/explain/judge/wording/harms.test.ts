@@ -26,6 +26,12 @@ test.each([
   ['services', true, 'downtime'],
   ['persistentvolumeclaims', false, 'none'],
 ])('the repair of a rejected write to %s (immutable: %s) has the harm %s', (collection, changesImmutable, harm) => {
-  const cause = rejectionCauses.rejected({ action: 'change', collection, code: 422, message: undefined, changesImmutable });
+  const cause = rejectionCauses.rejected({
+    action: 'change',
+    collection,
+    code: 422,
+    message: undefined,
+    changesImmutable,
+  });
   expect(wordsOf(cause).next.harm).toBe(harm);
 });

@@ -30,7 +30,11 @@ export const jobCauses = defineCauses({
     because: 'it is suspended',
     next: unsuspendAdvice('Job', metadata),
   }),
-  noParallelism: () => ({ state: 'does not run', because: 'its parallelism is 0', next: safe('Set spec.parallelism to 1 or more') }),
+  noParallelism: () => ({
+    state: 'does not run',
+    because: 'its parallelism is 0',
+    next: safe('Set spec.parallelism to 1 or more'),
+  }),
   deletedPodFailed: ({ crash, podName }: { crash: Finding; podName: string }) => ({
     ...wordsOf(crash),
     because: `in its deleted pod ${podName}, ${wordsOf(crash).because}`,
@@ -57,8 +61,12 @@ export const jobCauses = defineCauses({
         ? continued(repair, '. A change to the CronJob applies from its next run')
         : { ...continued(repair, `, then create the Job again: ${command}, and apply it`), command };
     const keeping =
-      spec.template?.spec?.restartPolicy === 'OnFailure' && !isOnlyLate ? '. With restartPolicy: Never, failed pods stay' : '';
-    const deletion = hasPods ? [] : [`It has no pods left. A failed Job deletes its unfinished pods, and their logs with them${keeping}`];
+      spec.template?.spec?.restartPolicy === 'OnFailure' && !isOnlyLate
+        ? '. With restartPolicy: Never, failed pods stay'
+        : '';
+    const deletion = hasPods
+      ? []
+      : [`It has no pods left. A failed Job deletes its unfinished pods, and their logs with them${keeping}`];
     return {
       ...wordsOf(last),
       state: 'has failed',
@@ -71,7 +79,10 @@ export const jobCauses = defineCauses({
   betweenPods: ({ failed }: { failed: number }) => ({
     state: 'has not finished',
     because: 'it has no active pod at the moment',
-    steps: failed === 0 ? [] : [`It counts ${counted(failed, 'failed pod')}, and waits longer after each before it starts another`],
+    steps:
+      failed === 0
+        ? []
+        : [`It counts ${counted(failed, 'failed pod')}, and waits longer after each before it starts another`],
   }),
   podWaits({ found, isStuck }: { found: ExplainedCause; isStuck: boolean }) {
     const words = wordsOf(found);
@@ -90,10 +101,14 @@ export const jobCauses = defineCauses({
 function limitSteps({ spec, status }: Job, reasonCode: string): readonly string[] {
   const { backoffLimit = 6, activeDeadlineSeconds } = spec;
   if (reasonCode === 'DeadlineExceeded' && activeDeadlineSeconds !== undefined)
-    return [`activeDeadlineSeconds is ${activeDeadlineSeconds}. It covers all attempts and their waiting, whatever backoffLimit allows`];
+    return [
+      `activeDeadlineSeconds is ${activeDeadlineSeconds}. It covers all attempts and their waiting, whatever backoffLimit allows`,
+    ];
   if (reasonCode !== 'BackoffLimitExceeded') return [];
   if (spec.template?.spec?.restartPolicy === 'OnFailure')
-    return [`With restartPolicy: OnFailure, each restart of a container counts against backoffLimit, which is ${backoffLimit}`];
+    return [
+      `With restartPolicy: OnFailure, each restart of a container counts against backoffLimit, which is ${backoffLimit}`,
+    ];
   return [`It counts ${counted(status.failed ?? 0, 'failed pod')}, and backoffLimit is ${backoffLimit}`];
 }
 
@@ -117,7 +132,13 @@ export const cronJobCauses = defineCauses({
     because: 'concurrencyPolicy is Replace, and its Job was deleted unfinished when the next run was due',
     next: safe('Schedule it less often, or set concurrencyPolicy to Forbid'),
   }),
-  outdatedJob(evidence: { found: Finding; metadata: ObjectMeta; changes: readonly SpecField[]; isBlocking: boolean; harm: Harm }) {
+  outdatedJob(evidence: {
+    found: Finding;
+    metadata: ObjectMeta;
+    changes: readonly SpecField[];
+    isBlocking: boolean;
+    harm: Harm;
+  }) {
     const { found, metadata, changes, isBlocking, harm } = evidence;
     const because = `Job ${metadata.name} has an earlier template, and ${wordsOf(found).state}: ${wordsOf(found).because}`;
     const steps = [`The current template differs in ${fieldsText(changes)}, and applies only to new Jobs`];
@@ -127,7 +148,10 @@ export const cronJobCauses = defineCauses({
       state: 'starts no Job',
       because: `concurrencyPolicy is Forbid, and ${because}`,
       steps,
-      next: { ...harmful(harm, 'Delete that Job with its pods and their logs, so that the next run can start', command), forFiles: '' },
+      next: {
+        ...harmful(harm, 'Delete that Job with its pods and their logs, so that the next run can start', command),
+        forFiles: '',
+      },
     };
   },
 });

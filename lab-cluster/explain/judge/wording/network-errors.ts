@@ -37,7 +37,10 @@ function portText(port: string | undefined): string {
 }
 
 export const probeCauses = defineCauses({
-  noTls: ({ field }: { field: string }) => ({ because: 'the port does not speak TLS', next: safe(`Remove scheme from ${field}`) }),
+  noTls: ({ field }: { field: string }) => ({
+    because: 'the port does not speak TLS',
+    next: safe(`Remove scheme from ${field}`),
+  }),
   timeoutTooShort: ({ probe, field }: { probe: Probe; field: string }) => ({
     because: `the command takes longer than timeoutSeconds, which is ${probe.timeoutSeconds ?? 1}`,
     next: safe(`Raise timeoutSeconds of ${field}`),
@@ -46,15 +49,37 @@ export const probeCauses = defineCauses({
     because: `the program listens on 127.0.0.1:${port}, and the kubelet probes the pod's address`,
     next: safe('Make the program listen on 0.0.0.0'),
   }),
-  wrongPort: ({ open, port, field, isAlone }: { open: readonly number[]; port: number; field: string; isAlone: boolean }) => ({
+  wrongPort: ({
+    open,
+    port,
+    field,
+    isAlone,
+  }: {
+    open: readonly number[];
+    port: number;
+    field: string;
+    isAlone: boolean;
+  }) => ({
     because: `the pod listens on port ${listed(open.map(String))}, and not on ${port}`,
-    next: safe(`Set the port of ${field} to ${isAlone && open.length === 1 ? open[0] : 'the one on which this container serves'}`),
+    next: safe(
+      `Set the port of ${field} to ${isAlone && open.length === 1 ? open[0] : 'the one on which this container serves'}`,
+    ),
   }),
-  slowStart({ probe: { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }, field }: { probe: Probe; field: string }) {
+  slowStart({
+    probe: { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 },
+    field,
+  }: {
+    probe: Probe;
+    field: string;
+  }) {
     const seconds = initialDelaySeconds + periodSeconds * failureThreshold;
     return {
       because: `the program needs more time to start than the ${seconds} s that ${field} gives it`,
-      next: safe(field === 'startupProbe' ? 'Raise failureThreshold of startupProbe' : 'Add a startupProbe with a high failureThreshold'),
+      next: safe(
+        field === 'startupProbe'
+          ? 'Raise failureThreshold of startupProbe'
+          : 'Add a startupProbe with a high failureThreshold',
+      ),
     };
   },
   noPage: ({ path, field }: { path: string; field: string }) => ({

@@ -11,7 +11,15 @@ import { type Advised, defineCauses, defineCausesOf, type Diagnosed, wordsOf } f
 import type { Finding } from '../question.ts';
 
 export const nodeCauses = defineCausesOf('is NotReady', {
-  noKubelet: ({ isStillReady, absent, isOff }: { isStillReady: boolean; absent: Diagnosed<Advised>; isOff: boolean }) => ({
+  noKubelet: ({
+    isStillReady,
+    absent,
+    isOff,
+  }: {
+    isStillReady: boolean;
+    absent: Diagnosed<Advised>;
+    isOff: boolean;
+  }) => ({
     state: isStillReady ? 'is about to become NotReady' : 'is NotReady',
     because: wordsOf(absent).because,
     steps: [
@@ -23,7 +31,9 @@ export const nodeCauses = defineCausesOf('is NotReady', {
   noNetwork: ({ message, name, hasPodCidr }: { message: string | undefined; name: string; hasPodCidr: boolean }) => ({
     because: `it has no network for pods: no network plugin has a valid configuration in /etc/cni/net.d${hasPodCidr ? '' : ', or the plugin needs a podCIDR, which the Node lacks'}`,
     steps: [message ?? ''],
-    next: safe(`Install a network plugin such as Flannel or Calico, or restore its file: ssh ${name} ls /etc/cni/net.d`),
+    next: safe(
+      `Install a network plugin such as Flannel or Calico, or restore its file: ssh ${name} ls /etc/cni/net.d`,
+    ),
   }),
   notReady: ({ message }: { message: string | undefined }) => ({
     because: message ?? 'its kubelet has not reported yet',
@@ -57,13 +67,18 @@ function drainSteps(left: readonly Pod[]): readonly string[] {
   const groups: readonly (readonly [string, readonly Pod[]])[] = [
     ['A cordon evicts nothing. Still on the node', active],
     ['Still terminating', left.filter((pod) => !isPodActive(pod))],
-    ['A drain refuses pods without a controller, because nothing would replace them', active.filter((pod) => !controllerOf(pod))],
+    [
+      'A drain refuses pods without a controller, because nothing would replace them',
+      active.filter((pod) => !controllerOf(pod)),
+    ],
     [
       'A drain refuses pods with an emptyDir, because its data would be lost',
       active.filter(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir)),
     ],
   ];
-  return groups.flatMap(([text, pods]) => (pods.length === 0 ? [] : [`${text}: ${listed(pods.map(({ metadata }) => metadata.name))}`]));
+  return groups.flatMap(([text, pods]) =>
+    pods.length === 0 ? [] : [`${text}: ${listed(pods.map(({ metadata }) => metadata.name))}`],
+  );
 }
 
 export interface EvictionBlock {
@@ -72,7 +87,9 @@ export interface EvictionBlock {
   readonly reason: Diagnosed<Advised>;
 }
 
-const USE_A_NUMBER = safe('Use minAvailable with a whole number below the number of pods, or run them in a Deployment or StatefulSet');
+const USE_A_NUMBER = safe(
+  'Use minAvailable with a whole number below the number of pods, or run them in a Deployment or StatefulSet',
+);
 
 export const budgetCauses = defineCauses({
   refusesEviction: ({ block }: { block: EvictionBlock }) => ({
@@ -87,12 +104,20 @@ export const budgetCauses = defineCauses({
     because: 'a pod with more than one budget cannot be evicted',
     next: safe('Keep one PodDisruptionBudget for these pods'),
   }),
-  uncounted: ({ message }: { message: string }) => ({ because: `it cannot count the expected pods: ${message}`, next: USE_A_NUMBER }),
+  uncounted: ({ message }: { message: string }) => ({
+    because: `it cannot count the expected pods: ${message}`,
+    next: USE_A_NUMBER,
+  }),
   unmanaged: ({ podName }: { podName: string }) => ({
     because: `maxUnavailable and percentages refer to the replicas of a workload, and pod ${podName} belongs to none`,
     next: USE_A_NUMBER,
   }),
-  tooFewReady(evidence: { budget: PodDisruptionBudget; needsAll: boolean; podName: string | undefined; found: Finding | undefined }) {
+  tooFewReady(evidence: {
+    budget: PodDisruptionBudget;
+    needsAll: boolean;
+    podName: string | undefined;
+    found: Finding | undefined;
+  }) {
     const { budget, needsAll, podName, found } = evidence;
     if (needsAll && podName === undefined) return { because: countsText(budget), next: spareOne(budget) };
     const words = wordsOf(found);
@@ -111,7 +136,8 @@ export const budgetCauses = defineCauses({
 
 function blockText({ pod, budgets, reason }: EvictionBlock): string {
   const names = listed(budgets.map(({ metadata }) => metadata.name));
-  const subject = budgets.length === 1 ? `PodDisruptionBudget ${names} protects` : `the PodDisruptionBudgets ${names} protect`;
+  const subject =
+    budgets.length === 1 ? `PodDisruptionBudget ${names} protects` : `the PodDisruptionBudgets ${names} protect`;
   return `${subject} pod ${keyOf(pod)}: ${wordsOf(reason).because}`;
 }
 
@@ -120,7 +146,8 @@ function countsText({ status }: PodDisruptionBudget): string {
 }
 
 function spareOne({ spec: { minAvailable }, status }: PodDisruptionBudget): Advice {
-  if (typeof minAvailable === 'number') return safe(`Run at least ${minAvailable + 1} replicas, so that the budget can spare one`);
+  if (typeof minAvailable === 'number')
+    return safe(`Run at least ${minAvailable + 1} replicas, so that the budget can spare one`);
   if (status.expectedPods > 1) return safe('Let the budget spare one pod with maxUnavailable: 1');
   return safe('Run at least 2 replicas, and let the budget spare one with maxUnavailable: 1');
 }

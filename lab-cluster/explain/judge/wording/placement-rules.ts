@@ -37,7 +37,9 @@ export const placementCauses = defineCauses({
       const next = safe('Remove spec.affinity.nodeAffinity, or add matchExpressions to the term');
       return { because: 'Its required node affinity has only empty terms, and an empty term matches no node', next };
     }
-    const hint = /control-plane|master/.test(wanted.join()) ? '. A control-plane node also has a taint that the pod must tolerate' : '';
+    const hint = /control-plane|master/.test(wanted.join())
+      ? '. A control-plane node also has a taint that the pod must tolerate'
+      : '';
     return {
       because: `No node matches the required node affinity: ${listed(wanted)}`,
       next: safe(`Correct spec.affinity.nodeAffinity, or label a node${hint}`),
@@ -48,7 +50,8 @@ export const placementCauses = defineCauses({
     next: inCluster('When the node may take pods again', `kubectl uncordon ${names[0]}`),
   }),
   noWorker: () => ({
-    because: 'The cluster has no worker, and the taint node-role.kubernetes.io/control-plane keeps the pod off the control plane',
+    because:
+      'The cluster has no worker, and the taint node-role.kubernetes.io/control-plane keeps the pod off the control plane',
     next: safe('Join a worker, or remove the taint: kubectl taint nodes --all node-role.kubernetes.io/control-plane-'),
   }),
   /** `names` is undefined if the pod may run on every node. */
@@ -63,7 +66,15 @@ export const placementCauses = defineCauses({
     because: `Its topologySpreadConstraints require the label ${topologyKey}, which is missing on ${listed(names)}`,
     next: safe('Correct topologyKey, label the nodes, or set whenUnsatisfiable: ScheduleAnyway'),
   }),
-  skewExceeded: ({ names, topologyKey, maxSkew }: { names: readonly string[]; topologyKey: string; maxSkew: number }) => ({
+  skewExceeded: ({
+    names,
+    topologyKey,
+    maxSkew,
+  }: {
+    names: readonly string[];
+    topologyKey: string;
+    maxSkew: number;
+  }) => ({
     because: `One more pod on ${names[0]} would exceed its maxSkew of ${maxSkew} over ${topologyKey}`,
     next: safe('Raise maxSkew, or set whenUnsatisfiable: ScheduleAnyway'),
   }),
@@ -84,7 +95,9 @@ export const placementCauses = defineCauses({
     if (terms.length > 1) {
       return {
         because: `Its affinity has terms for ${selectors}, and the scheduler counts only a pod that matches all of them at once`,
-        next: safe('Give one pod all these labels, or keep one term in spec.affinity.podAffinity required and make the others preferred'),
+        next: safe(
+          'Give one pod all these labels, or keep one term in spec.affinity.podAffinity required and make the others preferred',
+        ),
       };
     }
     return {
@@ -98,16 +111,24 @@ export const placementCauses = defineCauses({
   }),
   hostPortTaken: (conflict: Conflict & { port: number }) => ({
     because: `The pod needs port ${conflict.port} of its node, and pod ${blockerName(conflict)} already uses that port on ${conflict.names[0]}`,
-    next: safe(`Remove hostPort or hostNetwork and use a Service${conflict.isReplica ? `, or run fewer pods. ${FOR_UPDATES}` : ''}`),
+    next: safe(
+      `Remove hostPort or hostNetwork and use a Service${conflict.isReplica ? `, or run fewer pods. ${FOR_UPDATES}` : ''}`,
+    ),
   }),
   tiedByVolume: ({ names }: { names: readonly string[] }) => ({ because: `Its volume ties it to ${listed(names)}` }),
   volumeElsewhere: ({ volume }: { volume: PersistentVolume }) => ({
     because: `Its volume ${volume.metadata.name} needs a node with ${volumeNodesText(volume)}, which leaves no node where the pod may run`,
-    next: inCluster('Compare the nodeAffinity of the volume with the pod and the nodes', `kubectl describe pv ${volume.metadata.name}`),
+    next: inCluster(
+      'Compare the nodeAffinity of the volume with the pod and the nodes',
+      `kubectl describe pv ${volume.metadata.name}`,
+    ),
   }),
   volumeOnNoNode: ({ volume }: { volume: PersistentVolume }) => ({
     because: `No node matches the node affinity of the free PersistentVolume ${volume.metadata.name}: ${volumeNodesText(volume)}`,
-    next: safe('Create a volume whose nodeAffinity matches the node with the data. To see the labels', 'kubectl get nodes --show-labels'),
+    next: safe(
+      'Create a volume whose nodeAffinity matches the node with the data. To see the labels',
+      'kubectl get nodes --show-labels',
+    ),
   }),
   noFreeVolume: () => ({
     because: 'No free PersistentVolume fits its claim on a node where the pod may run',
@@ -117,7 +138,9 @@ export const placementCauses = defineCauses({
 
 function requirementsOf(terms: readonly NodeSelectorTerm[]): string[] {
   return terms.flatMap(({ matchExpressions = [], matchFields = [] }) =>
-    [...matchExpressions, ...matchFields].map(({ key, operator, values = [] }) => `${key} ${operator} ${values.join(',')}`.trim()),
+    [...matchExpressions, ...matchFields].map(({ key, operator, values = [] }) =>
+      `${key} ${operator} ${values.join(',')}`.trim(),
+    ),
   );
 }
 
@@ -149,7 +172,14 @@ export type RoomRepair = { readonly workload: KubeObject } & (
 
 export const roomCauses = defineCauses({
   /** `node` has the most room among those that lack it. `largest` is what the largest node offers when it is empty. */
-  noRoom(evidence: { resource: string; requested: number; free: number; node: string; largest: number; repair: RoomRepair | undefined }) {
+  noRoom(evidence: {
+    resource: string;
+    requested: number;
+    free: number;
+    node: string;
+    largest: number;
+    repair: RoomRepair | undefined;
+  }) {
     const { resource, requested, free, node, largest, repair } = evidence;
     if (largest === 0 && isExtendedResource(resource)) {
       const next = safe(`Install a device plugin or DRA driver that offers ${resource}, or remove the request`);
@@ -161,7 +191,9 @@ export const roomCauses = defineCauses({
     const inWords = safe(`Lower the pod's request for ${resource}, or add a ${isTooLarge ? 'larger node' : 'node'}`);
     return {
       because: `The pod requests ${spellMilli(resource, requested)} ${resource}, and ${room}`,
-      steps: isTooLarge ? [] : ['The scheduler adds up the requests of the pods on a node, however little they really use'],
+      steps: isTooLarge
+        ? []
+        : ['The scheduler adds up the requests of the pods on a node, however little they really use'],
       // The amounts fit the simulated nodes, so a report about files leaves them out.
       next: repair === undefined ? inWords : { ...adviceFor(repair), forFiles: inWords.text },
     };
@@ -174,7 +206,9 @@ function adviceFor(repair: RoomRepair): Advice {
   const { container, stuck } = repair;
   const amounts = Object.entries(repair.amounts);
   const isUnit = repair.type === 'correct-unit';
-  const total = listed(amounts.map(([resource, milli]) => (isUnit ? spellMilli(resource, milli) : amountText(resource, milli))));
+  const total = listed(
+    amounts.map(([resource, milli]) => (isUnit ? spellMilli(resource, milli) : amountText(resource, milli))),
+  );
   const text = isUnit
     ? `A number without a unit means whole CPUs. Request ${total} for container ${container}`
     : `Request at most ${total} for container ${container}`;

@@ -1,4 +1,5 @@
-// The sentences and repairs for the causes that pod-not-ready.ts and program-fault.ts find. A fault brings its own repair.
+// The sentences and repairs for the causes that pod-not-ready.ts and program-fault.ts find. A fault brings its own
+// repair.
 import { tolerates } from '../../../api/core/pod/placement.ts';
 import { podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
@@ -34,16 +35,22 @@ export const readinessCauses = defineCausesOf('is not ready', {
   }),
   gateOpen: ({ open }: { open: { readonly conditionType: string }[] }) => ({
     because: `its readiness ${open.length === 1 ? 'gate' : 'gates'} ${listed(open.map(({ conditionType }) => conditionType))} ${open.length === 1 ? 'is' : 'are'} not True`,
-    steps: ['All its containers are ready. A controller outside the kubelet must set this condition in the status of the pod'],
+    steps: [
+      'All its containers are ready. A controller outside the kubelet must set this condition in the status of the pod',
+    ],
     next: safe('Start that controller, or remove spec.readinessGates'),
   }),
   containerEnded: ({ name }: { name: string }) => ({ because: `container ${name} has ended, and is not restarted` }),
   otherContainerRuns: ({ name, other }: { name: string; other: string }) => ({
     state: 'has not completed',
     because: `container ${name} has ended, but ${other} has not, and a pod completes only when all its containers have`,
-    next: safe(`If ${other} is a helper that never ends, make it a sidecar: move it to initContainers, with restartPolicy: Always`),
+    next: safe(
+      `If ${other} is a helper that never ends, make it a sidecar: move it to initContainers, with restartPolicy: Always`,
+    ),
   }),
-  justStarted: ({ name }: { name: string }) => ({ because: `the kubelet has not reported container ${name} as ready yet` }),
+  justStarted: ({ name }: { name: string }) => ({
+    because: `the kubelet has not reported container ${name} as ready yet`,
+  }),
   restarted: ({ name, kind, dueIn }: { name: string; kind: ProbeKind; dueIn: number }) => ({
     because: `container ${name} has restarted, and its first ${kind} probe is due${dueIn > 0 ? ` in ${dueIn} s` : ''}`,
   }),
@@ -52,11 +59,16 @@ export const readinessCauses = defineCausesOf('is not ready', {
     const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
     const steps = [
       `The kubelet probes it every ${periodSeconds} s: ${probeText(probe)}`,
-      ...(report === undefined && initialDelaySeconds > 0 ? [`The first probe comes ${initialDelaySeconds} s after the start`] : []),
-      ...(kind === 'startup' ? [`It restarts the container after ${counted(failureThreshold, 'failure')} in a row`] : []),
+      ...(report === undefined && initialDelaySeconds > 0
+        ? [`The first probe comes ${initialDelaySeconds} s after the start`]
+        : []),
+      ...(kind === 'startup'
+        ? [`It restarts the container after ${counted(failureThreshold, 'failure')} in a row`]
+        : []),
       ...declaredPorts(container),
     ];
-    if (report === undefined) return { because: `the first ${kind} probe of container ${name} has not succeeded yet`, steps };
+    if (report === undefined)
+      return { because: `the first ${kind} probe of container ${name} has not succeeded yet`, steps };
     const check = `Check the ${probe.exec === undefined ? 'path and port' : 'command'} of ${kind}Probe, and what the container prints`;
     const next = inCluster(check, `kubectl logs ${metadata.name} -c ${name}${inNamespace(metadata)}`);
     return { because: `container ${name}: ${probeReport(withSeparateLimit(report))}`, steps, next };
@@ -68,7 +80,10 @@ const COREDNS_READINESS = 'CoreDNS fails its readiness probe until it has loaded
 export const coreDnsCauses = defineCausesOf('is not ready', {
   noProxy: ({ nodeName }: { nodeName: string }) => ({
     because: `CoreDNS cannot reach the API server, because kube-proxy does not run on ${nodeName}`,
-    steps: [COREDNS_READINESS, 'It calls the API server at the Service kubernetes, whose address works only with the rules of kube-proxy'],
+    steps: [
+      COREDNS_READINESS,
+      'It calls the API server at the Service kubernetes, whose address works only with the rules of kube-proxy',
+    ],
     next: CHECK_PROXY,
   }),
   notLoaded: ({ pod: { metadata } }: { pod: Pod }) => ({
@@ -79,12 +94,15 @@ export const coreDnsCauses = defineCausesOf('is not ready', {
 });
 
 function fateOnLostNode(pod: Pod): string {
-  const toleration = pod.spec.tolerations?.find((each) => tolerates(each, { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }));
+  const toleration = pod.spec.tolerations?.find((each) =>
+    tolerates(each, { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }),
+  );
   const seconds = toleration === undefined ? 300 : toleration.tolerationSeconds;
   if (seconds === undefined) return 'the pod stays there, because it tolerates an unreachable node';
   const deleted = `the pod is deleted after ${seconds === 300 ? '5 minutes' : `${seconds} s`}`;
   const owner = controllerOf(pod)?.kind;
-  if (owner === 'StatefulSet') return `${deleted}, but its StatefulSet replaces it only when the node is back or removed`;
+  if (owner === 'StatefulSet')
+    return `${deleted}, but its StatefulSet replaces it only when the node is back or removed`;
   return `${deleted}, and ${owner === undefined ? 'nothing replaces it' : 'its workload creates another one elsewhere'}`;
 }
 

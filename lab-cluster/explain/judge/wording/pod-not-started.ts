@@ -21,16 +21,26 @@ export const startCauses = defineCausesOf('does not start', {
     ],
     next: inCluster('See what it is waiting for', `kubectl logs ${metadata.name} -c ${name}${inNamespace(metadata)}`),
   }),
-  unreported: () => ({ state: 'is starting', because: 'the kubelet has not reported all its containers as started yet' }),
-  pulling: ({ image }: { image: string }) => ({ state: 'is starting', because: `the kubelet is pulling the image ${image}` }),
+  unreported: () => ({
+    state: 'is starting',
+    because: 'the kubelet has not reported all its containers as started yet',
+  }),
+  pulling: ({ image }: { image: string }) => ({
+    state: 'is starting',
+    because: `the kubelet is pulling the image ${image}`,
+  }),
   hookRuns({ name, metadata, isYoung }: { name: string; metadata: ObjectMeta; isYoung: boolean }) {
     const because = `the kubelet is waiting for the postStart hook of container ${name}`;
     if (metadata.deletionTimestamp === undefined)
       return {
         state: isYoung ? 'is starting' : 'does not start',
         because,
-        steps: ['The hook has no timeout. Until it ends, the container does not count as running, and later containers do not start'],
-        next: isYoung ? NO_ADVICE : safe('Make lifecycle.postStart end, or move the wait into an init container or a startupProbe'),
+        steps: [
+          'The hook has no timeout. Until it ends, the container does not count as running, and later containers do not start',
+        ],
+        next: isYoung
+          ? NO_ADVICE
+          : safe('Make lifecycle.postStart end, or move the wait into an init container or a startupProbe'),
       };
     const force = `kubectl delete pod ${metadata.name}${inNamespace(metadata)} --force`;
     return {
@@ -39,7 +49,11 @@ export const startCauses = defineCausesOf('does not start', {
       steps: ['The kubelet begins to stop the pod only after the hook has ended, whatever the grace period'],
       next: isYoung
         ? NO_ADVICE
-        : lastResort('Supply what the hook waits for', 'deletes-data', `"${force}" removes the pod, but its container may keep running`),
+        : lastResort(
+            'Supply what the hook waits for',
+            'deletes-data',
+            `"${force}" removes the pod, but its container may keep running`,
+          ),
     };
   },
   diskHeld: ({ message, held }: { message: string; held: ExplainedCause }) => ({
@@ -69,23 +83,36 @@ function sandboxAdvice(message: string, { spec: { runtimeClassName, nodeName } }
 
 function mountAdvice(message: string, { metadata, spec }: Pod): Advice {
   if (reports(message, 'host-path-missing'))
-    return safe(`hostPath names a path on ${spec.nodeName}, not on your computer. Create it there, or mount a ConfigMap instead`);
+    return safe(
+      `hostPath names a path on ${spec.nodeName}, not on your computer. Create it there, or mount a ConfigMap instead`,
+    );
   if (reports(message, 'no-volume-plugin'))
-    return safe(`The kubelet of ${spec.nodeName} cannot mount image volumes. Upgrade it, or turn on its feature gate ImageVolume`);
+    return safe(
+      `The kubelet of ${spec.nodeName} cannot mount image volumes. Upgrade it, or turn on its feature gate ImageVolume`,
+    );
   if (reports(message, 'certificate-pending'))
     return inCluster(
       'The controller of the signer must issue the certificate',
       `kubectl get podcertificaterequests${inNamespace(metadata)}`,
     );
   if (reports(message, 'trust-bundle-missing'))
-    return inCluster('Create the bundle, or compare its name, signer and labels', 'kubectl get clustertrustbundles --show-labels');
-  return inCluster('Compare the volume with its events', `kubectl describe pod ${metadata.name}${inNamespace(metadata)}`);
+    return inCluster(
+      'Create the bundle, or compare its name, signer and labels',
+      'kubectl get clustertrustbundles --show-labels',
+    );
+  return inCluster(
+    'Compare the volume with its events',
+    `kubectl describe pod ${metadata.name}${inNamespace(metadata)}`,
+  );
 }
 
 const ADVICE = {
   deleted: safe('Wait until that pod is gone and its disk is detached'),
   updated: harmful('downtime', 'Set strategy.type: Recreate in the Deployment. The volume is correct'),
-  forever: harmful('hides-data', 'Give each pod its own claim, as a StatefulSet does, or use a volume with ReadWriteMany'),
+  forever: harmful(
+    'hides-data',
+    'Give each pod its own claim, as a StatefulSet does, or use a volume with ReadWriteMany',
+  ),
 };
 
 export const diskCauses = defineCauses({

@@ -13,7 +13,10 @@ export const DEFAULT_SCHEDULER = 'default-scheduler';
 
 export const schedulingCauses = defineCausesOf('is pending', {
   gated: ({ gates, metadata }: { gates: string[]; metadata: ObjectMeta }) => ({
-    because: gates.length === 1 ? `its scheduling gate ${gates[0]} is still set` : `its scheduling gates ${listed(gates)} are still set`,
+    because:
+      gates.length === 1
+        ? `its scheduling gate ${gates[0]} is still set`
+        : `its scheduling gates ${listed(gates)} are still set`,
     steps: ['The scheduler ignores a pod until the last of its gates is removed'],
     next: safe('Remove spec.schedulingGates', `kubectl edit pod ${metadata.name}${inNamespace(metadata)}`),
   }),
@@ -28,12 +31,16 @@ export const schedulingCauses = defineCausesOf('is pending', {
   }),
   otherScheduler: ({ schedulerName }: { schedulerName: string }) => ({
     because: `no scheduler named ${schedulerName} has looked at it`,
-    steps: [`The cluster's own scheduler takes pods whose spec.schedulerName is ${DEFAULT_SCHEDULER}, or that of another profile`],
+    steps: [
+      `The cluster's own scheduler takes pods whose spec.schedulerName is ${DEFAULT_SCHEDULER}, or that of another profile`,
+    ],
     next: safe('Remove spec.schedulerName, or run that scheduler'),
   }),
   schedulerCannotStart: ({ error }: { error: string }) => ({
     because: `the scheduler cannot start: ${error}`,
-    next: safe('Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s'),
+    next: safe(
+      'Correct the ConfigMap kube-scheduler in the namespace kube-system: the scheduler tries again every 10 s',
+    ),
   }),
   nodeAwaited({ found, node, reasons }: { found: Finding; node: string; reasons: string }) {
     const { state, because, next = inCluster('Look at the node', `kubectl describe node ${node}`) } = wordsOf(found);
@@ -54,8 +61,13 @@ export const schedulingCauses = defineCausesOf('is pending', {
   }) => ({
     headline: unfitText(reasons),
     because: reasons,
-    steps: [...obstacles.flatMap((each) => [wordsOf(each).because, ...(wordsOf(each).steps ?? [])]), ...reasonLines(rejected)],
-    next: wordsOf(obstacles[0])?.next ?? inCluster('Compare what the pod asks for with what the nodes have', 'kubectl describe nodes'),
+    steps: [
+      ...obstacles.flatMap((each) => [wordsOf(each).because, ...(wordsOf(each).steps ?? [])]),
+      ...reasonLines(rejected),
+    ],
+    next:
+      wordsOf(obstacles[0])?.next ??
+      inCluster('Compare what the pod asks for with what the nodes have', 'kubectl describe nodes'),
   }),
 });
 
@@ -63,5 +75,7 @@ export const schedulingCauses = defineCausesOf('is pending', {
 function reasonLines(rejected: readonly RejectedNode[]): readonly string[] {
   const byReason = grouped(rejected, ({ reason }) => [reason]);
   // A single reason is already in the scheduler's message.
-  return byReason.size < 2 ? [] : [...byReason].map(([reason, nodes]) => `${listed(nodes.map(({ name }) => name))}: ${reason}`);
+  return byReason.size < 2
+    ? []
+    : [...byReason].map(([reason, nodes]) => `${listed(nodes.map(({ name }) => name))}: ${reason}`);
 }

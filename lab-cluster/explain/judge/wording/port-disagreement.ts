@@ -51,7 +51,10 @@ function portsClause({ ports, source, container, dockerfile = 'its Dockerfile', 
 
 function repairOf({ known, port, meant }: ClosedPort, field: string): Advice {
   const declare =
-    known.source === 'dockerfile' ? 'add that port to EXPOSE and to the container' : `add containerPort: ${port} to the container's ports`;
-  if (meant !== undefined) return safe(`Set ${field} to ${meant}. If your program does listen on ${port}, ${declare} instead`);
+    known.source === 'dockerfile'
+      ? 'add that port to EXPOSE and to the container'
+      : `add containerPort: ${port} to the container's ports`;
+  if (meant !== undefined)
+    return safe(`Set ${field} to ${meant}. If your program does listen on ${port}, ${declare} instead`);
   return safe(`If your program listens on ${port}, ${declare}. Otherwise correct ${field}`);
 }

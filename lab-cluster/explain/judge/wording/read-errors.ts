@@ -8,7 +8,10 @@ import { defineCauses } from '../diagnosis.ts';
 import { quoted } from '../words.ts';
 
 export const programCauses = defineCauses({
-  notSimulated: () => ({ because: 'kubelab cannot run this program, which does not mean that the manifest is wrong', next: NO_ADVICE }),
+  notSimulated: () => ({
+    because: 'kubelab cannot run this program, which does not mean that the manifest is wrong',
+    next: NO_ADVICE,
+  }),
   unknownOwner: ({ image }: { image: string | undefined }) => ({
     because: `kubelab does not know who owns the files of ${image}, so this may work with the real image`,
     next: NO_ADVICE,
@@ -42,15 +45,34 @@ export const commandCauses = defineCauses({
     because: `${path} is neither a program for the node's CPU nor a script whose first line names its interpreter`,
     next: safe('Begin a script with #!/bin/sh, or build a program for linux/amd64'),
   }),
-  windowsLineEnds: () => ({ because: 'the script has Windows line endings', next: safe('Save it with LF line endings') }),
+  windowsLineEnds: () => ({
+    because: 'the script has Windows line endings',
+    next: safe('Save it with LF line endings'),
+  }),
   notExecutable: ({ volume }: { volume: Volume }) => ({
     because: `the files of a ${contentOf(volume)?.kind} volume are not executable by default`,
     next: safe(`Set defaultMode: 0755 on volume ${volume.name}, or start the script with sh`),
   }),
-  rejectedOption({ container, field, at, name }: { container: Container; field: 'args' | 'command'; at: number; name: string }) {
+  rejectedOption({
+    container,
+    field,
+    at,
+    name,
+  }: {
+    container: Container;
+    field: 'args' | 'command';
+    at: number;
+    name: string;
+  }) {
     const place = `${field}[${at}] of container ${container.name}`;
     if (/^[\w.-]+ /.test(container[field]?.[at] ?? ''))
-      return { because: `${place} has an option and its value in one item`, next: safe('Write them as two items, or join them with =') };
-    return { because: `the program of ${container.image} does not have the option ${name}`, next: safe(`Correct or remove ${place}`) };
+      return {
+        because: `${place} has an option and its value in one item`,
+        next: safe('Write them as two items, or join them with ='),
+      };
+    return {
+      because: `the program of ${container.image} does not have the option ${name}`,
+      next: safe(`Correct or remove ${place}`),
+    };
   },
 });

@@ -33,8 +33,17 @@ export const remarkedCauses = defineCauses({
     because: `none of its ready pods listens on port ${port} yet`,
     next: NO_ADVICE,
   }),
-  activeFault: ({ fault }: { fault: ActiveFault }) => ({ state: 'may fail', because: fault.title, next: inCluster(fault.repair) }),
-  staleVariables: ({ origin, names, container, ...cure }: Cure & { origin: string; names: readonly string[]; container: string }) => ({
+  activeFault: ({ fault }: { fault: ActiveFault }) => ({
+    state: 'may fail',
+    because: fault.title,
+    next: inCluster(fault.repair),
+  }),
+  staleVariables: ({
+    origin,
+    names,
+    container,
+    ...cure
+  }: Cure & { origin: string; names: readonly string[]; container: string }) => ({
     state: 'runs with old values',
     because: `${listed(names)} changed in ${origin} after container ${container} started, and a container reads its variables only then`,
     next: replacePods(cure),
@@ -52,7 +61,9 @@ export const remarkedCauses = defineCauses({
     return {
       state: 'runs an old image',
       because: `${image} now names another image than container ${name} runs, and ${rule}`,
-      next: pullsAtStart ? replacePods(cure) : safe('Give each build a tag of its own, and set that tag in the manifest'),
+      next: pullsAtStart
+        ? replacePods(cure)
+        : safe('Give each build a tag of its own, and set that tag in the manifest'),
     };
   },
 });
@@ -64,7 +75,10 @@ export interface Cure {
 }
 
 function replacePods({ harm, restart }: Cure): Advice {
-  const text = restart === undefined ? 'Replace each pod with a new one' : 'Replace the pods, for example with kubectl rollout restart';
+  const text =
+    restart === undefined
+      ? 'Replace each pod with a new one'
+      : 'Replace the pods, for example with kubectl rollout restart';
   return { ...harmful(harm, text), remedy: restart };
 }
 

@@ -46,7 +46,11 @@ export const routingCauses = defineCausesOf(STATES.routesNone, {
     state: STATES.routesNone,
     because: `the ${part.kind} ${part.metadata.name} of its proxy ${wordsOf(found).state}: ${wordsOf(found).because}`,
   }),
-  noParent: () => ({ state: STATES.receivesNone, because: 'it names no Gateway', next: safe('Name a Gateway in spec.parentRefs') }),
+  noParent: () => ({
+    state: STATES.receivesNone,
+    because: 'it names no Gateway',
+    next: safe('Name a Gateway in spec.parentRefs'),
+  }),
   oneParentFails: ({ found, name }: { found: Finding; name: string }) => ({
     ...wordsOf(found),
     state: `${STATES.receivesNone} from ${name}`,
@@ -55,7 +59,13 @@ export const routingCauses = defineCausesOf(STATES.routesNone, {
     state: STATES.receivesNone,
     because: `its parent ${name} is not a Gateway, and only Gateways are simulated`,
   }),
-  controllerDown: ({ controller: { kind, metadata }, found }: { controller: KubeObject; found: Finding | undefined }) => ({
+  controllerDown: ({
+    controller: { kind, metadata },
+    found,
+  }: {
+    controller: KubeObject;
+    found: Finding | undefined;
+  }) => ({
     because: `its controller, ${kind} ${metadata.name}, has no ready pod${found ? `: ${wordsOf(found).because}` : ''}`,
     next: inCluster('', `kubelab why ${kind.toLowerCase()}/${metadata.name} -n ${metadata.namespace}`),
   }),

@@ -41,15 +41,20 @@ export const addressCauses = defineCausesOf('has no external address', {
     because: 'minikube gives load balancers an address only while its tunnel runs',
     next: safe(`Run "minikube tunnel", or reach its node port with "minikube service ${name}"`),
   }),
-  onHostPorts: () => ({ because: 'the cluster has no load balancers, but its pods open the same ports on their nodes' }),
+  onHostPorts: () => ({
+    because: 'the cluster has no load balancers, but its pods open the same ports on their nodes',
+  }),
   noProvider: () => ({
-    because: 'the cluster has no cloud provider, and MetalLB is not installed, so nothing gives load balancers an address',
+    because:
+      'the cluster has no cloud provider, and MetalLB is not installed, so nothing gives load balancers an address',
     steps: ['It does not need an external address to answer at its cluster IP'],
     next: safe('Install MetalLB, or use a Service of type NodePort'),
   }),
   noPools: ({ namespace }: ObjectMeta) => ({
     because: `MetalLB has no address pools: the namespace ${namespace} has no IPAddressPool and no ConfigMap config`,
-    next: safe('Create an IPAddressPool and an L2Advertisement, or for MetalLB up to v0.12 the ConfigMap with address-pools'),
+    next: safe(
+      'Create an IPAddressPool and an L2Advertisement, or for MetalLB up to v0.12 the ConfigMap with address-pools',
+    ),
   }),
   notCreated: ({ failure, metadata }: { failure: string | undefined; metadata: ObjectMeta }) => ({
     because: failure ?? 'no load balancer has been created for it yet',

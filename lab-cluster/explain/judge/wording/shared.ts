@@ -53,7 +53,10 @@ const TASKS = {
   finalize: 'removes its finalizer',
 };
 
-const TITLES: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'its claim', HorizontalPodAutoscaler: 'its autoscaler' };
+const TITLES: Readonly<Record<string, string>> = {
+  PersistentVolumeClaim: 'its claim',
+  HorizontalPodAutoscaler: 'its autoscaler',
+};
 
 const sharedCauses = defineCauses({
   stated: ({ state, explained }: { state: State; explained: ExplainedCause }) => ({
@@ -77,12 +80,21 @@ export function inState(state: State, explained: ExplainedCause): Finding {
 
 /** The finding of a pod, a claim or an autoscaler, as a cause of the object that depends on it. */
 export function passedOn(found: Finding, { kind, metadata }: KubeObject): ExplainedCause {
-  return { ...found, ...sharedCauses.passedOn({ found, title: `${TITLES[kind] ?? kind.toLowerCase()} ${metadata.name}` }) };
+  return {
+    ...found,
+    ...sharedCauses.passedOn({ found, title: `${TITLES[kind] ?? kind.toLowerCase()} ${metadata.name}` }),
+  };
 }
 
-/** The finding of a Service, a route or a CronJob that fails because its `part` does. It keeps the facts and the advice of that part. */
+/**
+ * The finding of a Service, a route or a CronJob that fails because its `part` does. It keeps the facts and the advice
+ * of that part.
+ */
 export function failingPart(state: State, { kind, metadata }: KubeObject, found: Finding): Finding {
-  return inState(state, { ...found, ...sharedCauses.passedOn({ found, title: `${kind === 'Pod' ? 'its pod' : kind} ${metadata.name}` }) });
+  return inState(state, {
+    ...found,
+    ...sharedCauses.passedOn({ found, title: `${kind === 'Pod' ? 'its pod' : kind} ${metadata.name}` }),
+  });
 }
 
 export function withoutComponent(absence: Diagnosed<Advised>, task: keyof typeof TASKS): ExplainedCause {
@@ -97,7 +109,8 @@ export function predictedBy(mistake: Mistake): ExplainedCause {
 /** The cause, which names the faulty object if that is not the one in question or its workload. */
 export function becauseOf({ object, because }: Mistake, asked: KubeObject): string {
   const name = `${object.kind} ${object.metadata.name}`;
-  const isOwn = object.metadata.uid === asked.metadata.uid || (workloadOf(object) !== undefined && workloadOf(asked) !== undefined);
+  const isOwn =
+    object.metadata.uid === asked.metadata.uid || (workloadOf(object) !== undefined && workloadOf(asked) !== undefined);
   return isOwn ? because : `in ${name}, ${because}`;
 }
 
@@ -118,4 +131,7 @@ export function unsuspendAdvice(kind: 'Job' | 'CronJob', metadata: ObjectMeta): 
   };
 }
 
-export const CHECK_PROXY = inCluster('Check kube-proxy', 'kubectl get daemonset,pods -n kube-system -l k8s-app=kube-proxy');
+export const CHECK_PROXY = inCluster(
+  'Check kube-proxy',
+  'kubectl get daemonset,pods -n kube-system -l k8s-app=kube-proxy',
+);

@@ -13,8 +13,19 @@ const STATES: Readonly<Record<StartProblem['effect'], string>> = {
 };
 
 export const imageCauses = defineCauses({
-  rejectsClients: ({ finding }: { finding: Finding }) => ({ ...wordsOf(finding), state: 'leads to a server that rejects its clients' }),
-  conditionHolds: ({ problem, status, lines }: { problem: StartProblem; status: ContainerStatus; lines: string[] }) => ({
+  rejectsClients: ({ finding }: { finding: Finding }) => ({
+    ...wordsOf(finding),
+    state: 'leads to a server that rejects its clients',
+  }),
+  conditionHolds: ({
+    problem,
+    status,
+    lines,
+  }: {
+    problem: StartProblem;
+    status: ContainerStatus;
+    lines: string[];
+  }) => ({
     state: problem.effect === 'exit' && status.restartCount > 0 ? 'keeps restarting' : STATES[problem.effect],
     because: `in container ${status.name}, ${problem.cause}`,
     steps: lines.length === 0 ? [] : [`Its last output was “${lines.join(' ')}”`],

@@ -18,7 +18,15 @@ const WAITS = {
 };
 
 export const deletionCauses = defineCausesOf('is being deleted', {
-  noKubelet: ({ absent, nodeName, metadata }: { absent: Diagnosed<Advised>; nodeName: string; metadata: ObjectMeta }) => ({
+  noKubelet: ({
+    absent,
+    nodeName,
+    metadata,
+  }: {
+    absent: Diagnosed<Advised>;
+    nodeName: string;
+    metadata: ObjectMeta;
+  }) => ({
     state: 'stays Terminating',
     because: `${wordsOf(absent).because}, so nothing confirms that its containers have ended`,
     steps: [
@@ -32,10 +40,16 @@ export const deletionCauses = defineCausesOf('is being deleted', {
     const disruption = disruptionText(pod);
     return {
       because: `its containers have ${seconds} s to exit (the grace period), until ${deletionTimestamp?.slice(11, 19)}`,
-      steps: [...(wait === undefined ? [] : [waitText(wait)]), ...(disruption === undefined ? [] : [`It ${disruption}`])],
+      steps: [
+        ...(wait === undefined ? [] : [waitText(wait)]),
+        ...(disruption === undefined ? [] : [`It ${disruption}`]),
+      ],
     };
   },
-  overdue: ({ report }: { report: ExplainedCause }) => ({ ...wordsOf(report), state: 'stays Terminating after its grace period' }),
+  overdue: ({ report }: { report: ExplainedCause }) => ({
+    ...wordsOf(report),
+    state: 'stays Terminating after its grace period',
+  }),
   awaitsPod: ({ found, podName }: { found: Finding; podName: string }) => ({
     ...wordsOf(found),
     state: 'is being deleted',
@@ -45,7 +59,13 @@ export const deletionCauses = defineCausesOf('is being deleted', {
     because: WAITS[first],
     steps: [`Its finalizer ${first} keeps it until then`],
   }),
-  otherFinalizer: ({ finalizers, object: { kind, metadata } }: { finalizers: readonly string[]; object: KubeObject }) => ({
+  otherFinalizer: ({
+    finalizers,
+    object: { kind, metadata },
+  }: {
+    finalizers: readonly string[];
+    object: KubeObject;
+  }) => ({
     because:
       finalizers.length === 1
         ? `it has the finalizer ${finalizers[0]}, and no controller has removed it yet`
@@ -75,7 +95,8 @@ export const deletionCauses = defineCausesOf('is being deleted', {
 
 function waitText({ for: awaited, name, isSignalIgnored }: KubeletWait): string {
   if (awaited === 'pull') return `The kubelet is still pulling the image ${name}`;
-  if (awaited !== 'exit') return `The kubelet is waiting for the ${awaited} hook of container ${name}, and sends SIGTERM only after it`;
+  if (awaited !== 'exit')
+    return `The kubelet is waiting for the ${awaited} hook of container ${name}, and sends SIGTERM only after it`;
   const reaction = isSignalIgnored === true ? 'whose main process ignores it' : 'which has not exited yet';
   return `The kubelet has sent SIGTERM to container ${name}, ${reaction}. At the end of the grace period it sends SIGKILL`;
 }
@@ -83,7 +104,8 @@ function waitText({ for: awaited, name, isSignalIgnored }: KubeletWait): string 
 const DISRUPTIONS: Readonly<Record<string, string>> = {
   EvictionByEvictionAPI: 'was evicted through the Eviction API, as in a drain',
   PreemptionByScheduler: 'was preempted by the scheduler, to make room for a pod with a higher priority',
-  DeletionByTaintManager: 'was evicted because its node had a NoExecute taint that it did not tolerate, or only for a time',
+  DeletionByTaintManager:
+    'was evicted because its node had a NoExecute taint that it did not tolerate, or only for a time',
 };
 
 /** Follows the pod's name. Undefined unless Kubernetes has marked it as disrupted. */
@@ -112,7 +134,10 @@ export const namespaceCauses = defineCausesOf('stays Terminating', {
   heldBy: ({ held: { kind, metadata }, first }: { held: KubeObject; first: string }) => ({
     because: first,
     steps: [`${kind} ${metadata.name} still has the finalizer ${metadata.finalizers?.[0]}`],
-    next: inCluster('See what it waits for', `kubelab why ${kind.toLowerCase()}/${metadata.name} -n ${metadata.namespace}`),
+    next: inCluster(
+      'See what it waits for',
+      `kubelab why ${kind.toLowerCase()}/${metadata.name} -n ${metadata.namespace}`,
+    ),
   }),
   discoveryFails: ({ first }: { first: string }) => ({
     because: first,

@@ -10,17 +10,30 @@ export interface QuotedEvent {
 }
 
 export const unexplainedCauses = defineCauses({
-  reported({ object, condition, warning }: { object: KubeObject; condition: Condition | undefined; warning: QuotedEvent | undefined }) {
+  reported({
+    object,
+    condition,
+    warning,
+  }: {
+    object: KubeObject;
+    condition: Condition | undefined;
+    warning: QuotedEvent | undefined;
+  }) {
     const detail = condition?.message || condition?.reason;
     const [first = 'no condition or warning says why', ...others] = [
-      ...(condition === undefined ? [] : [`its condition ${condition.type} is ${condition.status}${detail ? ` (${quoted(detail)})` : ''}`]),
+      ...(condition === undefined
+        ? []
+        : [`its condition ${condition.type} is ${condition.status}${detail ? ` (${quoted(detail)})` : ''}`]),
       ...(warning === undefined ? [] : [`its last warning was ${warningText(warning)}`]),
     ];
     const { kind, metadata } = object;
     return {
       because: `${first}, and kubelab does not know more`,
       steps: others.map((other) => `Also, ${other}`),
-      next: inCluster('Read its events', `kubectl describe ${kind.toLowerCase()} ${metadata.name}${inNamespace(metadata)}`),
+      next: inCluster(
+        'Read its events',
+        `kubectl describe ${kind.toLowerCase()} ${metadata.name}${inNamespace(metadata)}`,
+      ),
     };
   },
 });
@@ -30,7 +43,15 @@ export function warningText({ reason = 'unnamed', message }: QuotedEvent): strin
 }
 
 export const conditionCauses = defineCauses({
-  unmet({ object: { apiVersion, kind, metadata }, condition, problem }: { object: KubeObject; condition: string; problem: string }) {
+  unmet({
+    object: { apiVersion, kind, metadata },
+    condition,
+    problem,
+  }: {
+    object: KubeObject;
+    condition: string;
+    problem: string;
+  }) {
     const resource = `${kind.toLowerCase().split('.')[0]}.${apiVersion.split('/')[0]}`;
     return {
       state: `${condition.startsWith('not ') ? 'is' : 'reports'} ${condition}`,

@@ -27,7 +27,10 @@ export const heldCauses = defineCauses({
   held: ({ outdated, count }: { outdated: HeldPod; count: number }) => ({
     state: `has ${counted(count, 'pod')} without its current template`,
     because: holdText(outdated),
-    steps: outdated.changes.length === 0 ? [] : [`Pod ${outdated.pod.metadata.name} differs in ${fieldsText(outdated.changes)}`],
+    steps:
+      outdated.changes.length === 0
+        ? []
+        : [`Pod ${outdated.pod.metadata.name} differs in ${fieldsText(outdated.changes)}`],
     next: releaseAdvice(outdated, count),
   }),
   faultyTemplate: ({ held, mistake }: { held: Finding; mistake: Mistake }) => ({
@@ -38,13 +41,28 @@ export const heldCauses = defineCauses({
   resizePending: ({ pending: { reason = 'pending', message = '' } }: { pending: Condition }) => ({
     state: 'still has its old resources',
     because: `the kubelet reports the resize as ${reason}: ${message}`,
-    next: safe(reason === 'Deferred' ? 'Ask for less, or wait until the node has room' : 'Ask for resources that its node can give'),
+    next: safe(
+      reason === 'Deferred'
+        ? 'Ask for less, or wait until the node has room'
+        : 'Ask for resources that its node can give',
+    ),
   }),
   superseded: ({ finding, changes }: { finding: Finding; changes: readonly SpecField[] }) => ({
     ...wordsOf(finding),
-    steps: [`The pod has an earlier template. The current one differs in ${fieldsText(changes)}`, ...(wordsOf(finding).steps ?? [])],
+    steps: [
+      `The pod has an earlier template. The current one differs in ${fieldsText(changes)}`,
+      ...(wordsOf(finding).steps ?? []),
+    ],
   }),
-  failingPodStays({ finding, outdated, written }: { finding: Finding; outdated: HeldPod; written: Mistake | undefined }) {
+  failingPodStays({
+    finding,
+    outdated,
+    written,
+  }: {
+    finding: Finding;
+    outdated: HeldPod;
+    written: Mistake | undefined;
+  }) {
     const { state, because } = wordsOf(finding);
     const words = {
       state: `still has an earlier template, and ${state}`,
@@ -92,7 +110,10 @@ function releaseAdvice({ hold, workload, pod }: HeldPod, count: number): Advice 
   if (hold === 'partition') {
     const patch = '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}';
     const command = `kubectl patch statefulset ${workload.metadata.name}${inNamespace(workload.metadata)} -p '${patch}'`;
-    return { ...harmful(harm, 'To update all pods, set partition to 0', command), forFiles: 'To update all pods, set partition to 0' };
+    return {
+      ...harmful(harm, 'To update all pods, set partition to 0', command),
+      forFiles: 'To update all pods, set partition to 0',
+    };
   }
   const { name } = pod.metadata;
   const advice = harmful(
@@ -104,7 +125,10 @@ function releaseAdvice({ hold, workload, pod }: HeldPod, count: number): Advice 
   );
   // One click must not stop a pod that serves, or delete its data.
   if (isPodReady(pod) || harm !== 'none') return advice;
-  return { ...advice, remedy: remedy(`Delete pod ${name}`, { do: 'delete', target: remedyTarget('pods', pod.metadata) }) };
+  return {
+    ...advice,
+    remedy: remedy(`Delete pod ${name}`, { do: 'delete', target: remedyTarget('pods', pod.metadata) }),
+  };
 }
 
 function resumeAdvice({ metadata }: Workload): Advice {

@@ -14,8 +14,14 @@ import { inNamespace } from '../words.ts';
 import { taintsText } from './shared.ts';
 
 export const workloadCauses = defineCauses({
-  inRollout: ({ workload, cause }: { workload: Workload; cause: ExplainedCause }) => ({ ...wordsOf(cause), state: rolloutState(workload) }),
-  underWay: ({ workload }: { workload: Workload }) => ({ state: rolloutState(workload), because: waitingText(workload) }),
+  inRollout: ({ workload, cause }: { workload: Workload; cause: ExplainedCause }) => ({
+    ...wordsOf(cause),
+    state: rolloutState(workload),
+  }),
+  underWay: ({ workload }: { workload: Workload }) => ({
+    state: rolloutState(workload),
+    because: waitingText(workload),
+  }),
   notAvailableYet: ({ workload, podName, seconds }: { workload: Workload; podName: string; seconds: number }) => ({
     state: rolloutState(workload),
     because: `pod ${podName} counts as available only after it has been ready for ${seconds} s (minReadySeconds)`,
@@ -23,12 +29,19 @@ export const workloadCauses = defineCauses({
   nameTaken: ({ workload, taken }: { workload: Workload; taken: string }) => ({
     state: rolloutState(workload),
     because: `the name ${taken} is taken by a pod that it does not own, because that pod's labels do not match its selector`,
-    next: lastResort('If the pod belongs to the StatefulSet, restore its labels', 'deletes-data', `delete pod ${taken}`),
+    next: lastResort(
+      'If the pod belongs to the StatefulSet, restore its labels',
+      'deletes-data',
+      `delete pod ${taken}`,
+    ),
   }),
   nodesTainted: ({ taints, left }: { taints: readonly Taint[]; left: number }) => ({
     state: withoutNodeState(left),
     because: `each node that it selects has a taint that it does not tolerate: ${taintsText(taints)}`,
-    steps: left === 0 ? [] : [`It still has ${counted(left, 'pod')}. NoSchedule evicts none, but they are neither updated nor replaced`],
+    steps:
+      left === 0
+        ? []
+        : [`It still has ${counted(left, 'pod')}. NoSchedule evicts none, but they are neither updated nor replaced`],
     next: safe('Add a toleration to its template, or remove the taint: kubectl taint node NAME KEY-'),
   }),
   labelOnNoNode: ({ missing, left }: { missing: [string, string][]; left: number }) => ({
@@ -61,7 +74,11 @@ export const workloadCauses = defineCauses({
     const stuck = conditionOf(workload.status.conditions, 'Progressing');
     const deadline = workload.kind === 'Deployment' && stuck?.status === 'False' ? [stuck.message ?? ''] : [];
     const words = wordsOf(found);
-    return { ...words, state: rolloutState(workload), steps: [...(words.steps ?? []), ...order, ...updateLimit(workload), ...deadline] };
+    return {
+      ...words,
+      state: rolloutState(workload),
+      steps: [...(words.steps ?? []), ...order, ...updateLimit(workload), ...deadline],
+    };
   },
 });
 
@@ -85,14 +102,18 @@ function updateLimit(workload: Workload): readonly string[] {
   const { wanted, ready, updated, toUpdate } = workloadCounts(workload);
   const limit = statefulSetMaxUnavailable(written, wanted);
   if (written === undefined || updated >= toUpdate || wanted - ready < limit) return [];
-  return [`Its update replaces no more ready pods, because maxUnavailable allows only ${counted(limit, 'unavailable pod')}`];
+  return [
+    `Its update replaces no more ready pods, because maxUnavailable allows only ${counted(limit, 'unavailable pod')}`,
+  ];
 }
 
 function waitingText(workload: Workload): string {
   const { updated, total, toUpdate, wanted } = workloadCounts(workload);
   if (total > wanted) return `${counted(total - wanted, 'old pod')} must terminate first`;
   if (updated < Math.min(total, toUpdate)) return 'its controller is replacing the pods gradually';
-  return total < wanted ? 'its controller is creating the pods' : 'its controller has not reported the latest change yet';
+  return total < wanted
+    ? 'its controller is creating the pods'
+    : 'its controller has not reported the latest change yet';
 }
 
 export const creationCauses = defineCauses({
@@ -101,7 +122,8 @@ export const creationCauses = defineCauses({
     next: adviceFor(refusal, metadata),
   }),
   retryPending: ({ refusal, owner }: { refusal: string; owner: KubeObject }) => ({
-    because: 'the reason for which the API server refused its last attempt is gone, and its controller has not tried again yet',
+    because:
+      'the reason for which the API server refused its last attempt is gone, and its controller has not tried again yet',
     steps: [
       `The refusal was: ${refusal}`,
       `The controller waits longer after each failure, up to ${owner.kind === 'Job' ? 'a minute' : '17 minutes'}`,
@@ -121,15 +143,21 @@ function retryAdvice(owner: KubeObject): Advice {
 /** These messages have no reason codes: each admission plugin writes its own text. */
 function adviceFor(refusal: string, metadata: ObjectMeta): Advice {
   const scope = inNamespace(metadata);
-  if (reports(refusal, 'quota-exceeded')) return inCluster('Ask for less, or raise the quota', `kubectl describe quota${scope}`);
+  if (reports(refusal, 'quota-exceeded'))
+    return inCluster('Ask for less, or raise the quota', `kubectl describe quota${scope}`);
   if (reports(refusal, 'pod-limit'))
     return inCluster(
       'Only kubelab run and serve can raise the limit, with --pod-limit. Otherwise scale down a workload',
       'kubectl get deploy,sts,job -A',
     );
-  if (reports(refusal, 'quota-needs-resources')) return safe('Give each container the requests or limits that the message names');
+  if (reports(refusal, 'quota-needs-resources'))
+    return safe('Give each container the requests or limits that the message names');
   if (reports(refusal, 'account-missing'))
-    return inCluster('Create the ServiceAccount, or correct spec.serviceAccountName', `kubectl get serviceaccount${scope}`);
-  if (reports(refusal, 'pod-security')) return safe('Change the securityContext as the message says, or relax the label of the namespace');
+    return inCluster(
+      'Create the ServiceAccount, or correct spec.serviceAccountName',
+      `kubectl get serviceaccount${scope}`,
+    );
+  if (reports(refusal, 'pod-security'))
+    return safe('Change the securityContext as the message says, or relax the label of the namespace');
   return safe('Correct the field that the message names, and apply it again');
 }

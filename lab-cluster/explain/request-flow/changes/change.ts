@@ -1,7 +1,10 @@
 // One thing that an action has changed, and its claim to a place in the headline.
 import type { FlowChange } from '../../../pictures/flow-types.ts';
 
-/** In the order of the headline. It always has room for a refusal and a loss, and takes a remark only if nothing else has changed. */
+/**
+ * In the order of the headline. It always has room for a refusal and a loss, and takes a remark only if nothing else
+ * has changed.
+ */
 export const WEIGHTS = ['refusal', 'cause', 'main', 'loss', 'effect', 'remark', 'detail'] as const;
 
 export interface Change extends FlowChange {

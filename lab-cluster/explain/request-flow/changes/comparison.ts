@@ -1,4 +1,5 @@
-// The stored objects before and after an action. Only the writes that it caused count, so other work at the same time changes nothing.
+// The stored objects before and after an action. Only the writes that it caused count, so other work at the same time
+// changes nothing.
 import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
@@ -54,7 +55,10 @@ export class Comparison {
   after<T extends KubeObject>(plural: string): readonly T[] {
     const edits = this.edits<T>(plural);
     const edited = new Set(edits.map(({ last }) => keyOf(last)));
-    return [...this.before<T>(plural).filter((each) => !edited.has(keyOf(each))), ...edits.flatMap(({ after }) => after ?? [])];
+    return [
+      ...this.before<T>(plural).filter((each) => !edited.has(keyOf(each))),
+      ...edits.flatMap(({ after }) => after ?? []),
+    ];
   }
 
   /** `Deployment web`, `pods a and b`, or `5 pods`. */
@@ -86,6 +90,8 @@ function editsOf(tree: SpanTree, untilUs: Micros): readonly ObjectEdit[] {
     const around = ({ revision }: SpanRow) => source.versions(object, revision) as Pick<ObjectEdit, 'before' | 'after'>;
     const { before: previous, after } = around(later.at(-1) ?? first);
     const last = after ?? previous;
-    return last ? [{ object, before: around(first).before, after, last, atUs: first.endUs, isUsers: users.has(object) }] : [];
+    return last
+      ? [{ object, before: around(first).before, after, last, atUs: first.endUs, isUsers: users.has(object) }]
+      : [];
   });
 }

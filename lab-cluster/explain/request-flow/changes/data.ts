@@ -25,7 +25,8 @@ interface Loss {
 }
 
 export function dataChanges(comparison: Comparison, fates: readonly PodFates[]): readonly Change[] {
-  const lossesOf = (pods: readonly Pod[]) => pods.slice(0, MAX_PODS_OF_WORKLOAD).flatMap((pod) => temporaryData(comparison, pod));
+  const lossesOf = (pods: readonly Pod[]) =>
+    pods.slice(0, MAX_PODS_OF_WORKLOAD).flatMap((pod) => temporaryData(comparison, pod));
   const losses = fates.flatMap(({ removed, restarted }) => [
     ...lossesOf(removed),
     ...lossesOf(restarted).filter(({ isInEmptyDir }) => !isInEmptyDir),
@@ -50,18 +51,26 @@ function temporaryData({ source, tree, untilUs }: Comparison, last: Pod): readon
   const runs = source.podRecords(before.metadata.uid).filter((record) => record.kind === 'run');
   return workload.containers.flatMap((placed) => {
     const { name } = placed.container;
-    const [was, is] = [before, now].map((each) => each?.status.containerStatuses?.find((status) => status.name === name));
-    const runsOn = is?.state?.running && is.containerID === was?.containerID && now?.metadata.deletionTimestamp === undefined;
+    const [was, is] = [before, now].map((each) =>
+      each?.status.containerStatuses?.find((status) => status.name === name),
+    );
+    const runsOn =
+      is?.state?.running && is.containerID === was?.containerID && now?.metadata.deletionTimestamp === undefined;
     if (!was?.state?.running || runsOn) return [];
     const mounts = mountsOf(placed, workload);
     const lossAt = (path: string, loss: Pick<Loss, 'name' | 'isUsers'>): readonly Loss[] => {
-      const mount = mountAt(path, mounts) ?? mounts.find(({ at, isProjected }) => !isProjected && at.startsWith(`${path}/`));
-      const isTemporary = mount ? mount.volume?.emptyDir !== undefined : !placed.container.securityContext?.readOnlyRootFilesystem;
+      const mount =
+        mountAt(path, mounts) ?? mounts.find(({ at, isProjected }) => !isProjected && at.startsWith(`${path}/`));
+      const isTemporary = mount
+        ? mount.volume?.emptyDir !== undefined
+        : !placed.container.securityContext?.readOnlyRootFilesystem;
       return isTemporary ? [{ ...loss, pod, isInEmptyDir: mount !== undefined }] : [];
     };
     // Of what a user wrote in an earlier run, only the files in volumes are left.
     const own = runs.filter((run) => run.name === name && run.atUs <= tree.startUs);
-    const written = own.flatMap((run) => run.userPaths?.filter(({ path }) => run === own.at(-1) || mountAt(path, mounts)) ?? []);
+    const written = own.flatMap(
+      (run) => run.userPaths?.filter(({ path }) => run === own.at(-1) || mountAt(path, mounts)) ?? [],
+    );
     const folders = was.ready ? (knownDataFolders(workload, placed, around) ?? []) : [];
     return [
       ...folders.flatMap((folder) => lossAt(folder, { name: imageOf(placed.container, around).name, isUsers: false })),
@@ -96,23 +105,42 @@ function placeText(mount: Mount | undefined): string {
 function lostWithPods(losses: readonly Loss[]): readonly Change[] {
   if (losses.length === 0) return [];
   const names = (some: readonly Loss[]): string => listed(distinct(some.map(({ name }) => name)).sort(), 3);
-  const [programs, paths] = [names(losses.filter(({ isUsers }) => !isUsers)), names(losses.filter(({ isUsers }) => isUsers))];
+  const [programs, paths] = [
+    names(losses.filter(({ isUsers }) => !isUsers)),
+    names(losses.filter(({ isUsers }) => isUsers)),
+  ];
   const what = [programs && `data of ${programs}`, paths && `change to ${paths}`].filter(Boolean).join(', and any ');
-  const why = losses.every(({ isInEmptyDir }) => isInEmptyDir) ? 'an emptyDir ends with its pod' : 'no persistent volume held it';
+  const why = losses.every(({ isInEmptyDir }) => isInEmptyDir)
+    ? 'an emptyDir ends with its pod'
+    : 'no persistent volume held it';
   const sentence = say`Any ${what} is ${strong('lost')}: ${why}.`;
   return [{ about: 'data', type: 'lost', weight: 'loss', objects: distinct(losses.map(({ pod }) => pod)), sentence }];
 }
 
 function removedClaims(comparison: Comparison): readonly Change[] {
   const { source, tree, untilUs } = comparison;
-  const removed = comparison.edits<PersistentVolumeClaim>('persistentvolumeclaims').flatMap(({ object, before, after }) => {
-    const path = `persistentvolumes/${before?.spec.volumeName}`;
-    const volume = after?.metadata.uid === before?.metadata.uid ? undefined : source.objectAt<PersistentVolume>(path, tree.startUs);
-    return volume
-      ? [{ object, path, policy: volume.spec.persistentVolumeReclaimPolicy, now: source.objectAt<PersistentVolume>(path, untilUs) }]
-      : [];
-  });
-  const lost = removed.filter(({ policy, now }) => policy === 'Delete' && now?.status.phase !== 'Failed').map(({ object }) => object);
+  const removed = comparison
+    .edits<PersistentVolumeClaim>('persistentvolumeclaims')
+    .flatMap(({ object, before, after }) => {
+      const path = `persistentvolumes/${before?.spec.volumeName}`;
+      const volume =
+        after?.metadata.uid === before?.metadata.uid
+          ? undefined
+          : source.objectAt<PersistentVolume>(path, tree.startUs);
+      return volume
+        ? [
+            {
+              object,
+              path,
+              policy: volume.spec.persistentVolumeReclaimPolicy,
+              now: source.objectAt<PersistentVolume>(path, untilUs),
+            },
+          ]
+        : [];
+    });
+  const lost = removed
+    .filter(({ policy, now }) => policy === 'Delete' && now?.status.phase !== 'Failed')
+    .map(({ object }) => object);
   const kept = removed.filter(({ policy, now }) => policy === 'Retain' && now !== undefined);
   const retained = kept.map(({ object }) => object);
   const volumes = comparison.title(kept.map(({ path }) => path));
@@ -150,10 +178,21 @@ function keptClaims({ source, tree, untilUs }: Comparison, fates: readonly PodFa
       !metadata?.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid)
     );
   };
-  const objects = distinct(fates.flatMap(({ removed }) => removed.flatMap((pod) => claimsOf(pod).filter((claim) => stays(claim, pod)))));
+  const objects = distinct(
+    fates.flatMap(({ removed }) => removed.flatMap((pod) => claimsOf(pod).filter((claim) => stays(claim, pod)))),
+  );
   if (objects.length === 0) return [];
   const note = 'A PersistentVolumeClaim outlives its pods. A new pod can mount it again.';
-  return [{ about: 'data', type: 'kept', weight: 'effect', objects, note, sentence: say`The data on ${claimsText(objects)} is kept.` }];
+  return [
+    {
+      about: 'data',
+      type: 'kept',
+      weight: 'effect',
+      objects,
+      note,
+      sentence: say`The data on ${claimsText(objects)} is kept.`,
+    },
+  ];
 }
 
 function boundClaims(comparison: Comparison): readonly Change[] {
@@ -162,11 +201,18 @@ function boundClaims(comparison: Comparison): readonly Change[] {
     .filter(({ before, after }) => before?.status.phase !== 'Bound' && after?.status.phase === 'Bound');
   const [first, second] = bound;
   if (first === undefined) return [];
-  const change = { about: 'data', type: 'bound', weight: 'effect', objects: bound.map(({ object }) => object) } as const;
+  const change = {
+    about: 'data',
+    type: 'bound',
+    weight: 'effect',
+    objects: bound.map(({ object }) => object),
+  } as const;
   if (second !== undefined) return [{ ...change, sentence: say`${bound.length} claims each got their own volume.` }];
   const { spec, status } = first.last;
   const [asked, size = ''] = [spec.resources?.requests?.['storage'], status.capacity?.['storage']];
-  const isProvisioned = comparison.edits('persistentvolumes').some(({ before, isUsers }) => before === undefined && !isUsers);
+  const isProvisioned = comparison
+    .edits('persistentvolumes')
+    .some(({ before, isUsers }) => before === undefined && !isUsers);
   const volume = isProvisioned ? 'a new volume' : `the existing volume ${nameOf(spec.volumeName ?? '')}`;
   const amount = asked === size ? ` of ${size}` : `, and gets all its ${size} instead of ${asked}`;
   return [{ ...change, sentence: say`${strong(`Claim ${nameOf(first.object)}`)} is bound to ${volume}${amount}.` }];

@@ -7,8 +7,14 @@ import { podPath } from './pod-fates.ts';
 import { nodesOf } from './single-pods.ts';
 
 const DISRUPTIONS = new Map([
-  ['PreemptionByScheduler', { event: 'a preemption by a pod of higher priority', activity: 'A pod of higher priority preempted pods on' }],
-  ['DeletionByTaintManager', { event: 'an eviction by a NoExecute taint', activity: 'A NoExecute taint evicted pods from' }],
+  [
+    'PreemptionByScheduler',
+    { event: 'a preemption by a pod of higher priority', activity: 'A pod of higher priority preempted pods on' },
+  ],
+  [
+    'DeletionByTaintManager',
+    { event: 'an eviction by a NoExecute taint', activity: 'A NoExecute taint evicted pods from' },
+  ],
   ['TerminationByKubelet', { event: 'an eviction by the kubelet', activity: 'The kubelet evicted pods from' }],
 ]);
 
@@ -29,7 +35,10 @@ export function evictionsOf(groups: readonly (readonly Pod[])[]): Evictions {
   };
   if (common === undefined) return { shared: [], clauseOf };
   const sentence = say`${common.activity} ${nodesOf(pods)}.`;
-  return { shared: [{ about: 'pods', type: 'removed', weight: 'cause', objects: pods.map(podPath), sentence }], clauseOf };
+  return {
+    shared: [{ about: 'pods', type: 'removed', weight: 'cause', objects: pods.map(podPath), sentence }],
+    clauseOf,
+  };
 }
 
 /** Undefined unless all the pods have ended for one reason. */

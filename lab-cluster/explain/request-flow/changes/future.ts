@@ -1,4 +1,5 @@
-// Says what future pods, claims and requests will meet after the user has written a rule or a piece of data that starts nothing.
+// Says what future pods, claims and requests will meet after the user has written a rule or a piece of data that starts
+// nothing.
 import type { LimitRange } from '../../../api/core/limit-range/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ResourceQuota } from '../../../api/core/resource-quota/kind.ts';
@@ -51,12 +52,21 @@ export function futureChanges(comparison: Comparison): readonly Change[] {
   if (comparison.own.length > MAX_WRITES) return [];
   return comparison.own.flatMap((edit): readonly Change[] => {
     const rule = RULES.get(pluralOf(edit.object)) as Rule<KubeObject> | undefined;
-    const text = edit.after && !edit.after.metadata.deletionTimestamp ? rule?.(edit, comparison) : removal(edit, comparison);
+    const text =
+      edit.after && !edit.after.metadata.deletionTimestamp ? rule?.(edit, comparison) : removal(edit, comparison);
     const isUnused = rule === unused && edit.after !== undefined;
     const weight = isUnused ? 'remark' : 'effect';
     return text === undefined
       ? []
-      : [{ about: 'future', type: isUnused ? 'unused' : 'rule', weight, objects: [edit.object], sentence: say`${text}` }];
+      : [
+          {
+            about: 'future',
+            type: isUnused ? 'unused' : 'rule',
+            weight,
+            objects: [edit.object],
+            sentence: say`${text}`,
+          },
+        ];
   });
 }
 
@@ -67,7 +77,9 @@ function removal({ object, after }: ObjectEdit, comparison: Comparison): string 
 
 function amounts(values: Readonly<Record<string, string | number>> = {}): string {
   return listed(
-    Object.entries(values).map(([name, amount]) => (name === 'pods' ? counted(Number(amount), 'pod') : `${amount} ${name}`)),
+    Object.entries(values).map(([name, amount]) =>
+      name === 'pods' ? counted(Number(amount), 'pod') : `${amount} ${name}`,
+    ),
     3,
   );
 }
@@ -76,8 +88,13 @@ function limits({ last: { metadata, spec } }: ObjectEdit<LimitRange>): string | 
   const item = spec.limits?.find(({ type }) => type === 'Container') ?? spec.limits?.[0];
   if (item === undefined) return undefined;
   const [name, defaults] = item.default ? ['limit', item.default] : ['request', item.defaultRequest];
-  const bounds = [item.min && `at least ${amounts(item.min)}`, item.max && `at most ${amounts(item.max)}`].filter(Boolean).join(' and ');
-  const rules = [defaults && `get a default ${name} of ${amounts(defaults)}`, bounds && `must ask for ${bounds}`].filter(Boolean);
+  const bounds = [item.min && `at least ${amounts(item.min)}`, item.max && `at most ${amounts(item.max)}`]
+    .filter(Boolean)
+    .join(' and ');
+  const rules = [
+    defaults && `get a default ${name} of ${amounts(defaults)}`,
+    bounds && `must ask for ${bounds}`,
+  ].filter(Boolean);
   const subject = item.type === 'PersistentVolumeClaim' ? 'claims' : `${item.type.toLowerCase()}s`;
   return `New ${subject} in namespace ${metadata.namespace} ${rules.join(', and ') || `must meet LimitRange ${metadata.name}`}. Existing ones stay as they are.`;
 }
@@ -97,7 +114,9 @@ function quota({ last: { metadata, spec, status } }: ObjectEdit<ResourceQuota>):
 
 function podSecurity({ before, last: { metadata } }: ObjectEdit): string | undefined {
   const label = (mode: string): string => `pod-security.kubernetes.io/${mode}`;
-  const mode = ['enforce', 'warn'].find((each) => metadata.labels?.[label(each)] !== before?.metadata.labels?.[label(each)]);
+  const mode = ['enforce', 'warn'].find(
+    (each) => metadata.labels?.[label(each)] !== before?.metadata.labels?.[label(each)],
+  );
   if (mode === undefined) return undefined;
   const level = metadata.labels?.[label(mode)] ?? 'privileged';
   if (level === 'privileged')
@@ -112,7 +131,9 @@ function priority({ last: { metadata, value, globalDefault } }: ObjectEdit<Prior
 }
 
 function storageClass({ before, last }: ObjectEdit<StorageClass>): string | undefined {
-  const [was, is] = [before, last].map((each) => each?.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true');
+  const [was, is] = [before, last].map(
+    (each) => each?.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
+  );
   const title = `StorageClass ${last.metadata.name}`;
   if (was !== is)
     return `${title} is ${is ? 'now' : 'no longer'} a default for claims that name no class. Bound claims keep their volumes.`;
@@ -120,7 +141,10 @@ function storageClass({ before, last }: ObjectEdit<StorageClass>): string | unde
 }
 
 function newKind({ before, last }: ObjectEdit): string | undefined {
-  const conditions = (valueAt(last, ['status', 'conditions']) ?? []) as readonly { readonly type: string; readonly status: string }[];
+  const conditions = (valueAt(last, ['status', 'conditions']) ?? []) as readonly {
+    readonly type: string;
+    readonly status: string;
+  }[];
   if (before || !conditions.some(({ type, status }) => type === 'Established' && status === 'True')) return undefined;
   return `The API server now stores and serves a new kind of object, ${String(valueAt(last, ['spec', 'names', 'kind']))}. Any behaviour needs a controller.`;
 }
@@ -132,7 +156,8 @@ function schedule({ before, last }: ObjectEdit): string | undefined {
   const edit = old && next && templateChange(old, next);
   if (edit) return `For the next Jobs of ${title}, ${edit}. Existing Jobs stay as they are.`;
   if (!isChanged('suspend') && !isChanged('schedule')) return undefined;
-  if (valueAt(last, ['spec', 'suspend']) === true) return `${title} is suspended, so it creates no more Jobs. Existing Jobs go on.`;
+  if (valueAt(last, ['spec', 'suspend']) === true)
+    return `${title} is suspended, so it creates no more Jobs. Existing Jobs go on.`;
   return `${title} now creates Jobs on the schedule ${String(valueAt(last, ['spec', 'schedule']))}.`;
 }
 

@@ -25,10 +25,18 @@ export function summaryOf(steps: readonly StepDraft[], found: readonly Change[])
   const { caveat, isFailed } = ending;
   const published = (change: Change): FlowChange => {
     const { weight: _weight, note: _note, ...fields } = change;
-    return { ...fields, objects: fields.objects.slice(0, MAX_OBJECTS), ...(shown.includes(change) && { isInHeadline: true }) };
+    return {
+      ...fields,
+      objects: fields.objects.slice(0, MAX_OBJECTS),
+      ...(shown.includes(change) && { isInHeadline: true }),
+    };
   };
   return {
-    headline: { sentence: parts.reduce((line, part) => say`${line} ${part}`), ...(caveat && { caveat }), ...(isFailed && { isFailed }) },
+    headline: {
+      sentence: parts.reduce((line, part) => say`${line} ${part}`),
+      ...(caveat && { caveat }),
+      ...(isFailed && { isFailed }),
+    },
     changes: changes.filter((change, index) => index < MAX_CHANGES || shown.includes(change)).map(published),
   };
 }
@@ -46,21 +54,31 @@ function withProblem(changes: readonly Change[], problem: Change): readonly Chan
   const [first] = kept;
   if (first === undefined) return [problem];
   // The rules of a route matter less than that they do not work.
-  const isOwnRule = first.about === 'reach' && first.type === 'rule' && first.objects.every((object) => object === problem.objects[0]);
+  const isOwnRule =
+    first.about === 'reach' && first.type === 'rule' && first.objects.every((object) => object === problem.objects[0]);
   if (isOwnRule && problem.type === 'stuck') return [problem, ...kept];
-  const isAboutSamePods = first.about === 'pods' && first.weight === 'main' && first.objects.includes(problem.objects[0] ?? '');
+  const isAboutSamePods =
+    first.about === 'pods' && first.weight === 'main' && first.objects.includes(problem.objects[0] ?? '');
   const isCause =
-    first.weight !== 'detail' && (!isAboutSamePods || problem.type === 'waiting') && weaker.every(({ type }) => type !== 'created');
+    first.weight !== 'detail' &&
+    (!isAboutSamePods || problem.type === 'waiting') &&
+    weaker.every(({ type }) => type !== 'created');
   const afterLosses =
     Math.max(
       0,
       kept.findLastIndex(({ weight }) => weight === 'loss'),
     ) + 1;
-  return kept.toSpliced(first.weight === 'refusal' || first.type === 'adopted' || isCause ? afterLosses : 0, 0, problem);
+  return kept.toSpliced(
+    first.weight === 'refusal' || first.type === 'adopted' || isCause ? afterLosses : 0,
+    0,
+    problem,
+  );
 }
 
 function fitting(changes: readonly Change[], problem: Change | undefined): readonly Change[] {
-  const chosen = new Set(changes.filter((change, index) => index === 0 || change === problem || change.weight === 'loss'));
+  const chosen = new Set(
+    changes.filter((change, index) => index === 0 || change === problem || change.weight === 'loss'),
+  );
   let words = [...chosen].reduce((sum, { sentence }) => sum + wordCount(sentence), 0);
   for (const change of changes.filter((each) => !chosen.has(each))) {
     const isBare = words <= FEW_WORDS;
@@ -75,7 +93,8 @@ function fitting(changes: readonly Change[], problem: Change | undefined): reado
 function sentenceAfter(previous: Change | undefined, change: Change): Phrase {
   const isOfService = ({ objects, type }: Change): boolean =>
     objects.length === 1 && objects[0]?.startsWith('services/') === true && type !== 'rule';
-  const isSame = previous !== undefined && [previous, change].every(isOfService) && previous.objects[0] === change.objects[0];
+  const isSame =
+    previous !== undefined && [previous, change].every(isOfService) && previous.objects[0] === change.objects[0];
   const [subject, ...rest] = change.sentence;
   return isSame && typeof subject === 'object' ? say`It${rest}` : change.sentence;
 }

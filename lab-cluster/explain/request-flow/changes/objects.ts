@@ -11,9 +11,13 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { templateChange } from '../step-rules/workloads/template-change.ts';
 
 export function nodeChanges(comparison: Comparison): readonly Change[] {
-  const hasEvicted = comparison.tree.spans.some(({ kind, object }) => kind === 'request' && object.endsWith('/eviction'));
+  const hasEvicted = comparison.tree.spans.some(
+    ({ kind, object }) => kind === 'request' && object.endsWith('/eviction'),
+  );
   return comparison.edits<KubeNode>('nodes').flatMap(({ object, before, after }): readonly Change[] => {
-    const [was, is] = [before, after].map((node) => node?.status.conditions?.find(({ type }) => type === 'Ready')?.status);
+    const [was, is] = [before, after].map(
+      (node) => node?.status.conditions?.find(({ type }) => type === 'Ready')?.status,
+    );
     const told = (type: Change['type'], did: string, weight: Change['weight'] = 'cause'): readonly Change[] => [
       { about: 'nodes', type, weight, objects: [object], sentence: say`${comparison.subject([object])} ${did}.` },
     ];
@@ -23,7 +27,9 @@ export function nodeChanges(comparison: Comparison): readonly Change[] {
     if (was !== is)
       return told(
         'unready',
-        is === 'Unknown' ? `is NotReady, because its heartbeats stopped${stillRuns(comparison, object)}` : 'reports NotReady',
+        is === 'Unknown'
+          ? `is NotReady, because its heartbeats stopped${stillRuns(comparison, object)}`
+          : 'reports NotReady',
       );
     return hasEvicted && after.spec.unschedulable ? told('rule', 'is cordoned', 'effect') : [];
   });
@@ -32,7 +38,9 @@ export function nodeChanges(comparison: Comparison): readonly Change[] {
 /** Containers need neither their kubelet nor the API server. */
 function stillRuns({ tree }: Comparison, node: string): string {
   const stopped = tree.spans.filter(({ kind, host }) => kind === 'life' && `nodes/${host}` === node);
-  return stopped.length > 0 && stopped.every(({ component }) => component.startsWith('kubelet/')) ? '. Its containers keep running' : '';
+  return stopped.length > 0 && stopped.every(({ component }) => component.startsWith('kubelet/'))
+    ? '. Its containers keep running'
+    : '';
 }
 
 export function objectChanges(comparison: Comparison): readonly Change[] {
@@ -53,7 +61,8 @@ export function objectChanges(comparison: Comparison): readonly Change[] {
       ];
     if (type === 'removed') {
       const state = edits.some(({ after }) => after) ? 'marked for deletion' : 'gone';
-      const holdsOthers = ['Namespace', 'CustomResourceDefinition'].includes(first.last.kind) && state === 'gone' && edits.length === 1;
+      const holdsOthers =
+        ['Namespace', 'CustomResourceDefinition'].includes(first.last.kind) && state === 'gone' && edits.length === 1;
       return [
         {
           ...change,
@@ -62,17 +71,23 @@ export function objectChanges(comparison: Comparison): readonly Change[] {
         },
       ];
     }
-    if (edits.every(isReverted)) return [{ ...change, type: 'unchanged', sentence: say`${subject} ${is} the same as before.` }];
-    const template = edits.length === 1 && isWorkload(first.object) ? templateChange(first.before, first.last) : undefined;
+    if (edits.every(isReverted))
+      return [{ ...change, type: 'unchanged', sentence: say`${subject} ${is} the same as before.` }];
+    const template =
+      edits.length === 1 && isWorkload(first.object) ? templateChange(first.before, first.last) : undefined;
     if (template) return [{ ...change, sentence: say`In ${comparison.title(objects)}, ${template}.` }];
-    const value = edits.length === 1 && first.last.kind !== 'Secret' ? say` (${code(storedValue(first.before, first.last))})` : '';
+    const value =
+      edits.length === 1 && first.last.kind !== 'Secret' ? say` (${code(storedValue(first.before, first.last))})` : '';
     const isOnlyMetadata = edits.every(
       ({ before, last }) =>
-        deepEqual({ ...before, metadata: 0, status: 0 }, { ...last, metadata: 0, status: 0 }) && !deepEqual(marksOf(before), marksOf(last)),
+        deepEqual({ ...before, metadata: 0, status: 0 }, { ...last, metadata: 0, status: 0 }) &&
+        !deepEqual(marksOf(before), marksOf(last)),
     );
     const changed = isOnlyMetadata ? say`Only the metadata of ${comparison.title(objects)}` : subject;
     const staysPut = isOnlyMetadata && (isWorkload(first.object) || first.last.kind === 'Node');
-    return [{ ...change, sentence: say`${changed} changed${value}${staysPut ? ', so no pod restarts or moves' : ''}.` }];
+    return [
+      { ...change, sentence: say`${changed} changed${value}${staysPut ? ', so no pod restarts or moves' : ''}.` },
+    ];
   });
 }
 

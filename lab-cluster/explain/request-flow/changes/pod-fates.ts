@@ -8,7 +8,8 @@ import { topOwner } from '../owners.ts';
 import type { Comparison } from './comparison.ts';
 
 /** `passed`: the action created and removed it. `placed`: it had been waiting for a node. */
-type Fate = 'created' | 'removed' | 'passed' | 'released' | 'adopted' | 'placed' | 'recovered' | 'restarted' | 'unready';
+type Fate =
+  'created' | 'removed' | 'passed' | 'released' | 'adopted' | 'placed' | 'recovered' | 'restarted' | 'unready';
 
 export type PodFates = Readonly<Record<Fate, Pod[]>> & {
   /** The top controller, or the pod itself. */
@@ -22,7 +23,8 @@ export function podFates(comparison: Comparison): readonly PodFates[] {
   const fatesOf = (pod: Pod, timeUs: number): PodFates => {
     // A CronJob owns the Job that a user has made from it, but did not start it.
     const job = `jobs/${pod.metadata.namespace}/${controllerOf(pod)?.name}`;
-    const owner = controllerOf(pod)?.kind === 'Job' && written.has(job) ? job : topOwner(source, podPath(pod), pod, timeUs);
+    const owner =
+      controllerOf(pod)?.kind === 'Job' && written.has(job) ? job : topOwner(source, podPath(pod), pod, timeUs);
     return slot(byOwner, owner, () => noFates(owner));
   };
   for (const { object, before, after, last, atUs } of comparison.edits<Pod>('pods')) {
@@ -45,11 +47,23 @@ export function podPath(pod: Pod): string {
 }
 
 function noFates(owner: string): PodFates {
-  return { owner, created: [], removed: [], passed: [], released: [], adopted: [], placed: [], recovered: [], restarted: [], unready: [] };
+  return {
+    owner,
+    created: [],
+    removed: [],
+    passed: [],
+    released: [],
+    adopted: [],
+    placed: [],
+    recovered: [],
+    restarted: [],
+    unready: [],
+  };
 }
 
 function fateInPlace(before: Pod, now: Pod): Fate | undefined {
-  const restarts = ({ status }: Pod): number => totalOf(status.containerStatuses ?? [], ({ restartCount }) => restartCount);
+  const restarts = ({ status }: Pod): number =>
+    totalOf(status.containerStatuses ?? [], ({ restartCount }) => restartCount);
   if (controllerOf(before)?.uid !== controllerOf(now)?.uid) return controllerOf(now) ? 'adopted' : 'released';
   if (now.status.reason === 'Evicted' && !isPodTerminal(before)) return 'removed';
   if (!before.spec.nodeName && now.spec.nodeName) return 'placed';

@@ -39,12 +39,17 @@ export function podChanges(comparison: Comparison, fates: readonly PodFates[]): 
   if (fates.length === 0) return [];
   const { source, tree, untilUs } = comparison;
   const activeAt = (timeUs: number) =>
-    listsBy(source.listAt<Pod>('pods', timeUs).filter(isPodActive), (pod) => topOwner(source, podPath(pod), pod, timeUs));
+    listsBy(source.listAt<Pod>('pods', timeUs).filter(isPodActive), (pod) =>
+      topOwner(source, podPath(pod), pod, timeUs),
+    );
   const [before, after] = [activeAt(tree.startUs), activeAt(untilUs)];
   const isBare = ({ owner }: PodFates): boolean => owner.startsWith('pods/');
   const workloads = fates
     .filter((each) => !isBare(each))
-    .flatMap((each) => changedWorkload(comparison, each, before.get(each.owner) ?? [], after.get(each.owner)?.length ?? 0) ?? []);
+    .flatMap(
+      (each) =>
+        changedWorkload(comparison, each, before.get(each.owner) ?? [], after.get(each.owner)?.length ?? 0) ?? [],
+    );
   const inPlace = inPlaceChanges(comparison, fates);
   const alike = [...listsBy(workloads, ({ type, isAside }) => `${type} ${isAside}`).values()];
   const bare = fates.filter(isBare);
@@ -85,7 +90,8 @@ function changedWorkload(
   if (before === undefined) return { ...workload, type: 'created' };
   if (isEvicted && created.every(({ spec }) => !spec.nodeName)) return { ...workload, type: 'lost' };
   const isResized =
-    removed.length + released.length === 0 || valueAt(before, ['spec', 'replicas']) !== valueAt(after, ['spec', 'replicas']);
+    removed.length + released.length === 0 ||
+    valueAt(before, ['spec', 'replicas']) !== valueAt(after, ['spec', 'replicas']);
   if (created.length === 0 || had === 0 || (isResized && edit === undefined)) return { ...workload, type: 'scaled' };
   const left = new Set(removed.map(({ spec }) => spec.nodeName));
   const hasMoved = isEvicted && created.every(({ spec }) => spec.nodeName && !left.has(spec.nodeName));
@@ -131,7 +137,8 @@ function sentenceOf(comparison: Comparison, all: Workloads, subject: Phrase, { h
 /** The undoing of a stuck rollout only removes the new pods. */
 function editText(comparison: Comparison, { owner, edit, has }: Workload): string {
   if (edit === undefined) return '';
-  const isUndone = owner.startsWith('deployments/') && has > 0 && comparison.edits('replicasets').every(({ before }) => before);
+  const isUndone =
+    owner.startsWith('deployments/') && has > 0 && comparison.edits('replicasets').every(({ before }) => before);
   return isUndone ? `: ${edit}, so it keeps the pods of an earlier ReplicaSet` : `, and ${edit}`;
 }
 
@@ -162,7 +169,9 @@ function replacementText({ source, tree, untilUs }: Comparison, workload: Worklo
     const { name, uid } = controllerOf(pod) ?? {};
     return source.objectAt(`replicasets/${pod.metadata.namespace}/${name}`, tree.startUs)?.metadata.uid === uid;
   };
-  const [old, next] = [gone, created].map((pods) => listed(distinct(pods.map(({ metadata }) => nameOf(metadata.name)))));
+  const [old, next] = [gone, created].map((pods) =>
+    listed(distinct(pods.map(({ metadata }) => nameOf(metadata.name)))),
+  );
   const whole = had === 1 ? 'its pod' : `its ${had} pods`;
   const share = `${gone.length >= had ? whole : `${gone.length} of ${whole}`}${has === had || gone.length < had ? '' : ` with ${has}`}`;
   const isDeployment = owner.startsWith('deployments/');

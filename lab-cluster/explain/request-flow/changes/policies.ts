@@ -1,4 +1,5 @@
-// Says which running pods may reach each other after a change to a NetworkPolicy, or to the labels of a pod or a namespace.
+// Says which running pods may reach each other after a change to a NetworkPolicy, or to the labels of a pod or a
+// namespace.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { NetworkPolicy } from '../../../api/networking/network-policy/kind.ts';
@@ -15,7 +16,10 @@ import type { Comparison } from './comparison.ts';
 import { podPath } from './pod-fates.ts';
 import { openPorts, type PolicySide, portList, portsOfSide } from './policy-ports.ts';
 
-/** Every pair is compared. With more workloads than this, the step of the network plugin tells the policy's rules instead. */
+/**
+ * Every pair is compared. With more workloads than this, the step of the network plugin tells the policy's rules
+ * instead.
+ */
 const MAX_PEERS = 80;
 
 interface Both<T> {
@@ -38,7 +42,9 @@ interface Shift {
 
 export function policyChanges(comparison: Comparison): readonly Change[] {
   const { tree, own } = comparison;
-  const hasNewLabels = own.some(({ before, after }) => before && after && !deepEqual(before.metadata.labels, after.metadata.labels));
+  const hasNewLabels = own.some(
+    ({ before, after }) => before && after && !deepEqual(before.metadata.labels, after.metadata.labels),
+  );
   if (comparison.edits('networkpolicies').length === 0 && !hasNewLabels) return [];
   if (!tree.workOn('networkpolicies').some((span) => tree.facts(span, policiesSynced)?.isEnforcing)) return [];
   const peers = peersOf(comparison);
@@ -60,7 +66,9 @@ export function policyChanges(comparison: Comparison): readonly Change[] {
 }
 
 function stateOf(comparison: Comparison, when: keyof Both<unknown>): PolicyState {
-  const namespaces = new Map(comparison[when]('namespaces').map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
+  const namespaces = new Map(
+    comparison[when]('namespaces').map(({ metadata }) => [metadata.name, metadata.labels ?? {}]),
+  );
   return { nodeName: '', pods: [], policies: comparison[when]<NetworkPolicy>('networkpolicies'), namespaces };
 }
 
@@ -104,7 +112,9 @@ function shiftsOf(states: Both<PolicyState>, side: PolicySide, own: Peer, peers:
   const rules = listed(policies.after.map(({ metadata }) => metadata.name).sort(), 3);
   const under = `, under ${policies.after.length > 1 ? 'the NetworkPolicies' : 'NetworkPolicy'} ${rules}`;
   const reason =
-    rules === '' ? `, because no NetworkPolicy limits the ${side}` : `${under}${policies.after.length > 1 ? ', which add up' : ''}`;
+    rules === ''
+      ? `, because no NetworkPolicy limits the ${side}`
+      : `${under}${policies.after.length > 1 ? ', which add up' : ''}`;
   if (changed.length === 0) return [];
   if (open.length === 0) return [shift('lost', 'none of your other pods', 'may reach', under)];
   const isNewlyIsolated = policies.before.length === 0;
@@ -118,7 +128,10 @@ function shiftsOf(states: Both<PolicyState>, side: PolicySide, own: Peer, peers:
       ),
     ];
   if (isNewlyIsolated) return [shift('lost', `only ${names(open)}`, 'may reach', ports(open) + reason)];
-  const [gained, lost] = [changed.filter(({ after }) => after !== 'none'), changed.filter(({ after }) => after === 'none')];
+  const [gained, lost] = [
+    changed.filter(({ after }) => after !== 'none'),
+    changed.filter(({ after }) => after === 'none'),
+  ];
   return [
     ...(gained.length > 0 ? [shift('gained', names(gained), 'may reach', ports(gained) + reason)] : []),
     ...(lost.length > 0 ? [shift('lost', names(lost), 'may not reach', under)] : []),
@@ -127,7 +140,9 @@ function shiftsOf(states: Both<PolicyState>, side: PolicySide, own: Peer, peers:
 
 function dnsShift(states: Both<PolicyState>, own: Peer, dns: Peer): readonly Shift[] {
   const [could, can] = (['before', 'after'] as const).map((when) =>
-    openPorts(states[when], own[when], dns[when]).some(({ protocol, first, last }) => protocol === 'UDP' && first <= 53 && last >= 53),
+    openPorts(states[when], own[when], dns[when]).some(
+      ({ protocol, first, last }) => protocol === 'UDP' && first <= 53 && last >= 53,
+    ),
   );
   if (could === can) return [];
   return [

@@ -1,4 +1,5 @@
-// The ports on which NetworkPolicies let one pod reach another. It matches pods with the functions of the network plugin.
+// The ports on which NetworkPolicies let one pod reach another. It matches pods with the functions of the network
+// plugin.
 import type { NetworkPolicyPeer, NetworkPolicyPort } from '../../../api/networking/network-policy/kind.ts';
 import { isInRange } from '../../../base/sim/address.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -16,7 +17,11 @@ interface PortRange {
 }
 
 const MAX_PORT = 65_535;
-const ALL_PORTS: readonly PortRange[] = ['TCP', 'UDP', 'SCTP'].map((protocol) => ({ protocol, first: 1, last: MAX_PORT }));
+const ALL_PORTS: readonly PortRange[] = ['TCP', 'UDP', 'SCTP'].map((protocol) => ({
+  protocol,
+  first: 1,
+  last: MAX_PORT,
+}));
 
 /** Both the sender's egress and the receiver's ingress must allow a port. */
 export function openPorts(state: PolicyState, from: PolicyPod, to: PolicyPod): readonly PortRange[] {
@@ -28,17 +33,27 @@ export function openPorts(state: PolicyState, from: PolicyPod, to: PolicyPod): r
   );
 }
 
-export function portsOfSide(state: PolicyState, side: PolicySide, own: PolicyPod, other: PolicyPod): readonly PortRange[] {
+export function portsOfSide(
+  state: PolicyState,
+  side: PolicySide,
+  own: PolicyPod,
+  other: PolicyPod,
+): readonly PortRange[] {
   const policies = state.policies.filter((policy) => isolates(policy, side, own));
   if (policies.length === 0) return ALL_PORTS;
   const matches = (peer: NetworkPolicyPeer): boolean => {
     if (peer.ipBlock === undefined) return isPeer(state, own.namespace, peer, other);
-    return isInRange(other.address, peer.ipBlock.cidr) && !peer.ipBlock.except?.some((range) => isInRange(other.address, range));
+    return (
+      isInRange(other.address, peer.ipBlock.cidr) &&
+      !peer.ipBlock.except?.some((range) => isInRange(other.address, range))
+    );
   };
   return policies
     .flatMap((policy) => partsOf(policy, side))
     .filter(({ peers }) => peers.length === 0 || peers.some(matches))
-    .flatMap(({ ports }) => (ports.length === 0 ? ALL_PORTS : ports.flatMap((port) => rangesOf(port, side === 'ingress' ? own : other))));
+    .flatMap(({ ports }) =>
+      ports.length === 0 ? ALL_PORTS : ports.flatMap((port) => rangesOf(port, side === 'ingress' ? own : other)),
+    );
 }
 
 /** `none`, `all`, or a list such as `80 and 53/UDP`. */
@@ -47,7 +62,8 @@ export function portList(ranges: readonly PortRange[]): string {
     ranges.some((each) => each.protocol === protocol && each.first === 1 && each.last === MAX_PORT);
   if (ALL_PORTS.every(isWhole)) return 'all';
   const names = ranges.map(
-    ({ protocol, first, last }) => `${first}${last > first ? `-${last}` : ''}${protocol === 'TCP' ? '' : `/${protocol}`}`,
+    ({ protocol, first, last }) =>
+      `${first}${last > first ? `-${last}` : ''}${protocol === 'TCP' ? '' : `/${protocol}`}`,
   );
   return listed(distinct(names).sort(), Infinity) || 'none';
 }

@@ -30,14 +30,20 @@ function together(comparison: Comparison, changes: readonly Change[]): readonly 
   if (filled.length < 2) return changes;
   const objects = filled.flatMap((change) => change.objects);
   const sentence = say`${comparison.subject(objects)} now have endpoints.`;
-  return [{ about: 'reach', type: 'endpoints', weight: 'effect', objects, sentence }, ...changes.filter(({ before }) => before !== 0)];
+  return [
+    { about: 'reach', type: 'endpoints', weight: 'effect', objects, sentence },
+    ...changes.filter(({ before }) => before !== 0),
+  ];
 }
 
 function removal(comparison: Comparison, removed: readonly ObjectEdit<Service>[]): readonly Change[] {
   if (removed.length === 0) return [];
   const objects = removed.map(({ object }) => object);
   const hasAddress = removed.every(({ last }) => (last.spec.clusterIP ?? 'None') !== 'None');
-  const own = removed.length === 1 ? `is gone, with its DNS name${hasAddress ? ' and address' : ''}` : 'are gone, with their DNS names';
+  const own =
+    removed.length === 1
+      ? `is gone, with its DNS name${hasAddress ? ' and address' : ''}`
+      : 'are gone, with their DNS names';
   const stopsNoPod = comparison.edits('pods').length === 0;
   const sentence = say`${comparison.subject(objects)} ${own}.${stopsNoPod ? ' That stops no pod.' : ''}`;
   const note = stopsNoPod ? 'A Service selects pods, but does not own them.' : undefined;
@@ -87,29 +93,45 @@ function endpoints(comparison: Comparison): readonly Change[] {
     } as const;
     const subject = comparison.subject([object]);
     if (has.pods.length === 0) return [{ ...change, sentence: say`${subject} has no ready endpoints left.` }];
-    const targets = service.spec.selector ? podsText(comparison, has.pods, { isRedirected }) : counted(has.pods.length, 'endpoint');
+    const targets = service.spec.selector
+      ? podsText(comparison, has.pods, { isRedirected })
+      : counted(has.pods.length, 'endpoint');
     const match = had.pods.length === 0 && !isRedirected && service.spec.selector ? ' that its selector matches' : '';
     return [
-      { ...change, sentence: say`${subject} now leads to ${targets}${match}${hasNewPorts && has.ports ? `, on port ${has.ports}` : ''}.` },
+      {
+        ...change,
+        sentence: say`${subject} now leads to ${targets}${match}${hasNewPorts && has.ports ? `, on port ${has.ports}` : ''}.`,
+      },
     ];
   });
 }
 
-function targetsOf(slices: readonly EndpointSlice[] = []): { readonly pods: readonly string[]; readonly ports: string } {
+function targetsOf(slices: readonly EndpointSlice[] = []): {
+  readonly pods: readonly string[];
+  readonly ports: string;
+} {
   const ready = slices.flatMap((slice) => slice.endpoints ?? []).filter(takesTraffic);
   return {
     pods: distinct(
-      ready.map(({ targetRef, addresses }) => (targetRef ? `pods/${targetRef.namespace}/${targetRef.name}` : addresses.join())),
+      ready.map(({ targetRef, addresses }) =>
+        targetRef ? `pods/${targetRef.namespace}/${targetRef.name}` : addresses.join(),
+      ),
     ),
     ports: listed(distinct(slices.flatMap((slice) => slice.ports?.map(({ port }) => String(port)) ?? [])).sort()),
   };
 }
 
 /** Pods of several workloads share the traffic by their numbers. */
-function podsText(comparison: Comparison, pods: readonly string[], { isRedirected }: { readonly isRedirected: boolean }): string {
+function podsText(
+  comparison: Comparison,
+  pods: readonly string[],
+  { isRedirected }: { readonly isRedirected: boolean },
+): string {
   const { source, untilUs } = comparison;
   const owners = [...listsBy(pods, (pod) => topOwner(source, pod, source.objectAt<Pod>(pod, untilUs), untilUs))];
-  const shares = owners.map(([owner, own]) => (owner.startsWith('pods/') ? nameOf(owner) : `${own.length} of ${nameOf(owner)}`)).sort();
+  const shares = owners
+    .map(([owner, own]) => (owner.startsWith('pods/') ? nameOf(owner) : `${own.length} of ${nameOf(owner)}`))
+    .sort();
   const count = counted(pods.length, 'pod');
   if (owners.length > 1) return `${count} (${listed(shares, 3)})`;
   const owner = owners[0]?.[0] ?? '';

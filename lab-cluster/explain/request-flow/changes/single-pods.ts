@@ -12,7 +12,11 @@ import { type PodFates, podPath } from './pod-fates.ts';
 type Predicate = readonly [one: string, several: string];
 
 /** `disruption` is the clause that says why the cluster has ended them. */
-export function barePodChanges(comparison: Comparison, fates: readonly PodFates[], disruption: string): readonly Change[] {
+export function barePodChanges(
+  comparison: Comparison,
+  fates: readonly PodFates[],
+  disruption: string,
+): readonly Change[] {
   const { source, untilUs } = comparison;
   const created = fates.flatMap((each) => (each.removed.length === 0 ? each.created : []));
   const replaced = fates.flatMap((each) => (each.removed.length > 0 ? each.created : []));
@@ -24,7 +28,10 @@ export function barePodChanges(comparison: Comparison, fates: readonly PodFates[
   const told = teller(comparison);
   return [
     ...told('created', created, startOf(created)),
-    ...told('replaced', replaced.filter(isMirror), ['is back, because its kubelet runs it from a file', 'are back as static pods']),
+    ...told('replaced', replaced.filter(isMirror), [
+      'is back, because its kubelet runs it from a file',
+      'are back as static pods',
+    ]),
     ...told(
       'replaced',
       replaced.filter((pod) => !isMirror(pod)),
@@ -77,7 +84,12 @@ export function nodesOf(pods: readonly Pod[]): string {
 }
 
 function teller(comparison: Comparison) {
-  return (type: Change['type'], pods: readonly Pod[], [one, several]: Predicate, weight: Change['weight'] = 'main'): readonly Change[] => {
+  return (
+    type: Change['type'],
+    pods: readonly Pod[],
+    [one, several]: Predicate,
+    weight: Change['weight'] = 'main',
+  ): readonly Change[] => {
     if (pods.length === 0) return [];
     const objects = pods.map(podPath);
     const hasGeneratedNames = pods.length > 1 && pods.some(({ metadata }) => metadata.generateName);
@@ -88,24 +100,32 @@ function teller(comparison: Comparison) {
 
 function startOf(pods: readonly Pod[]): Predicate {
   const [first] = pods;
-  if (pods.every(({ status }) => status.phase === 'Succeeded')) return ['has run to completion', 'have run to completion'];
+  if (pods.every(({ status }) => status.phase === 'Succeeded'))
+    return ['has run to completion', 'have run to completion'];
   if (first === undefined || !pods.every(isPodReady)) return ['was created', 'were created'];
   const { length } = first.spec.containers;
   const shared = length > 1 ? `, with ${length} containers that share one address` : '';
   return [`now runs on ${nodesOf(pods)}${shared}${stagesText(pods)}`, `now run on ${nodesOf(pods)}`];
 }
 
-/** A further sentence, without its end, about what new pods of one template have passed. Empty for plain or unready pods. */
+/**
+ * A further sentence, without its end, about what new pods of one template have passed. Empty for plain or unready
+ * pods.
+ */
 export function stagesText(pods: readonly Pod[]): string {
   if (pods[0] === undefined || !pods.every(isPodReady)) return '';
   const { containers, initContainers = [] } = pods[0].spec;
   const stages = [
-    ...initContainers.map(({ name, restartPolicy }) => `${restartPolicy === 'Always' ? 'sidecar' : 'init container'} ${name}`),
+    ...initContainers.map(
+      ({ name, restartPolicy }) => `${restartPolicy === 'Always' ? 'sidecar' : 'init container'} ${name}`,
+    ),
     containers.some(({ lifecycle }) => lifecycle?.postStart) && 'postStart hook',
     containers.some(({ startupProbe }) => startupProbe) && 'startup probe',
     containers.some(({ readinessProbe }) => readinessProbe) && 'readiness probe',
   ].filter(Boolean);
-  return stages.length > 0 ? `. ${pods.length === 1 ? 'It' : 'Each'} became ready after its ${stages.join(', then its ')}` : '';
+  return stages.length > 0
+    ? `. ${pods.length === 1 ? 'It' : 'Each'} became ready after its ${stages.join(', then its ')}`
+    : '';
 }
 
 function newImageOf({ source, tree }: Comparison, pod: Pod | undefined): string {

@@ -1,4 +1,5 @@
-// Ends a flow with the judge's verdict. A result may not come although no step failed: a probe never passes, or a Service selects no pod.
+// Ends a flow with the judge's verdict. A result may not come although no step failed: a probe never passes, or a
+// Service selects no pod.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { StepDraft } from '../step-rule.ts';
 import { isWork, type SpanTree } from '../span-tree.ts';
@@ -32,8 +33,15 @@ interface Outcome {
   readonly changes: readonly Change[];
 }
 
-/** Undefined while the flow is running. `hasEnded`: the caller will not ask again, so it gets the verdict of this instant. */
-export function endingOf(tree: SpanTree, steps: readonly StepDraft[], { hasEnded, error }: Options): Outcome | undefined {
+/**
+ * Undefined while the flow is running. `hasEnded`: the caller will not ask again, so it gets the verdict of this
+ * instant.
+ */
+export function endingOf(
+  tree: SpanTree,
+  steps: readonly StepDraft[],
+  { hasEnded, error }: Options,
+): Outcome | undefined {
   const last = steps.at(-1);
   if (last === undefined) return undefined;
   const lastUs = Math.max(...steps.map(({ atUs }) => atUs));
@@ -56,30 +64,46 @@ export function endingOf(tree: SpanTree, steps: readonly StepDraft[], { hasEnded
   if (quietUs < (isBusy ? SLOW_US : EARLIEST_US)) return undefined;
   const [worst, ...others] = settled(tree, subjects, lastUs, untilUs);
   // A healthy node says nothing about what failed on it.
-  const isBeside = last.isFailed && worst?.stored.kind === 'Node' && tree.userWrites().length === 0 && !worst.why?.isProblem;
+  const isBeside =
+    last.isFailed && worst?.stored.kind === 'Node' && tree.userWrites().length === 0 && !worst.why?.isProblem;
   if (worst?.why?.isProblem && quietUs < (isPassing(worst) ? SLOW_US : PROBLEM_US)) return undefined;
   const changes = findChanges(tree, steps, worst?.atUs ?? Math.min(untilUs, lastUs + LATEST_US));
   const ending =
-    worst === undefined || isBeside ? plainEnding(tree, steps, isAnswered) : verdictOn(tree, steps, [worst, ...others], changes);
-  const outcome = { step: { ...base, ...ending, note: ending.note ?? changes.find(({ note }) => note)?.note }, changes };
-  return error === undefined || steps.some(({ isFailed }) => isFailed) ? outcome : withClientError(tree, outcome, error);
+    worst === undefined || isBeside
+      ? plainEnding(tree, steps, isAnswered)
+      : verdictOn(tree, steps, [worst, ...others], changes);
+  const outcome = {
+    step: { ...base, ...ending, note: ending.note ?? changes.find(({ note }) => note)?.note },
+    changes,
+  };
+  return error === undefined || steps.some(({ isFailed }) => isFailed)
+    ? outcome
+    : withClientError(tree, outcome, error);
 }
 
 function withClientError({ source }: SpanTree, { step, changes }: Outcome, error: string): Outcome {
   const told = unknownKindText(error, source.catalog) ?? `“${brief(error, MAX_ERROR_LENGTH)}”`;
   const sentence = [`The command ended with an error: ${told}.`];
   const refusal: Change = { about: 'request', type: 'refused', weight: 'refusal', objects: [], sentence };
-  return { step: { ...step, sentence: say`${step.sentence} ${sentence}`, isFailed: true }, changes: [refusal, ...changes] };
+  return {
+    step: { ...step, sentence: say`${step.sentence} ${sentence}`, isFailed: true },
+    changes: [refusal, ...changes],
+  };
 }
 
 /** The user's requests have got their answers, and have neither stored nor run anything. */
 function isOnlyAnswered(tree: SpanTree): boolean {
   const requests = tree.spans.filter(({ kind }) => kind === 'request');
   const hasEffect = tree.spans.some((span) => isWork(span) || span.kind === 'runtime' || span.kind === 'life');
-  return !hasEffect && requests.length > 0 && requests.every((span) => span.endUs >= 0 && tree.writes(span).length === 0);
+  return (
+    !hasEffect && requests.length > 0 && requests.every((span) => span.endUs >= 0 && tree.writes(span).length === 0)
+  );
 }
 
-/** What worked before the user's next change stays so. A problem that has passed by itself, or has begun to last, is judged again. */
+/**
+ * What worked before the user's next change stays so. A problem that has passed by itself, or has begun to last, is
+ * judged again.
+ */
 function settled(tree: SpanTree, subjects: readonly string[], lastUs: Micros, untilUs: Micros): readonly Judged[] {
   const atUs = Math.min(untilUs, lastUs + LATEST_US);
   const next = tree.laterActions.find(({ startUs, written }) => startUs > lastUs && written.size > 0);
@@ -90,7 +114,10 @@ function settled(tree: SpanTree, subjects: readonly string[], lastUs: Micros, un
   return rankOf(late[0]) === rankOf(early[0]) ? early : late;
 }
 
-/** Those that exist, the worst first. An older problem counts only if the user has named its object, and then after the new ones. */
+/**
+ * Those that exist, the worst first. An older problem counts only if the user has named its object, and then after the
+ * new ones.
+ */
 function judged(tree: SpanTree, subjects: readonly string[], atUs: Micros): readonly Judged[] {
   const { source } = tree;
   const named = new Set(namedObjects(tree));
@@ -109,7 +136,9 @@ function judged(tree: SpanTree, subjects: readonly string[], atUs: Micros): read
     const isAside = named.size > 1 && named.has(object) && !written.has(object);
     return isNamed ? [{ ...subject, isOld: true, isAside }] : [];
   });
-  return all.sort((one, other) => rankOf(one) - rankOf(other) || Number(one.isOld ?? false) - Number(other.isOld ?? false));
+  return all.sort(
+    (one, other) => rankOf(one) - rankOf(other) || Number(one.isOld ?? false) - Number(other.isOld ?? false),
+  );
 }
 
 /** A session or a fault names an object without writing it. */

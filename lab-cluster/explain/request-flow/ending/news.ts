@@ -18,16 +18,25 @@ export function isOldNews(tree: SpanTree, { object, why }: Judged): boolean {
   return hasFinding(before) === hasFinding(why) && causeKey(before) === causeKey(why);
 }
 
-/** It had no ready pod, and the action has only moved or replaced its pods. Its cause may differ, but it has lost nothing. */
+/**
+ * It had no ready pod, and the action has only moved or replaced its pods. Its cause may differ, but it has lost
+ * nothing.
+ */
 export function staysDown(tree: SpanTree, { object, why }: Judged): boolean {
   const isDisruption = tree
     .userWrites()
-    .every((write) => write.object.startsWith('nodes/') || (write.object.startsWith('pods/') && write.verb === 'delete'));
-  const old = isDisruption && isWorkload(object) && why?.isProblem ? tree.source.objectAt(object, tree.startUs) : undefined;
+    .every(
+      (write) => write.object.startsWith('nodes/') || (write.object.startsWith('pods/') && write.verb === 'delete'),
+    );
+  const old =
+    isDisruption && isWorkload(object) && why?.isProblem ? tree.source.objectAt(object, tree.startUs) : undefined;
   if (old === undefined || (old.kind === 'Pod' ? isPodReady(old as Pod) : workloadCounts(old).ready > 0)) return false;
   const { verdict, cause } = tree.whyBefore(object) ?? {};
   // A pod that had waited for a node or a component shows its own problem for the first time.
-  const pod = cause?.object.kind === 'Pod' ? tree.source.objectAt<Pod>(pathOf(tree.source, cause.object), tree.startUs) : undefined;
+  const pod =
+    cause?.object.kind === 'Pod'
+      ? tree.source.objectAt<Pod>(pathOf(tree.source, cause.object), tree.startUs)
+      : undefined;
   const wasPending = cause?.object.kind === 'Node' || (pod !== undefined && !pod.spec.nodeName);
   const wasDown = verdict === 'broken' || cause?.name === 'terminating';
   return wasDown && !wasPending && cause?.name !== 'no-node' && cause?.name !== 'component-down';

@@ -1,4 +1,5 @@
-// The last step of a flow that leaves nothing to judge: a read, a refusal, a deletion, or an action that reaches no workload.
+// The last step of a flow that leaves nothing to judge: a read, a refusal, a deletion, or an action that reaches no
+// workload.
 import { upperFirst } from '../../../base/text/phrases.ts';
 import type { Phrase } from '../../../pictures/flow-types.ts';
 import type { StepDraft } from '../step-rule.ts';
@@ -15,22 +16,35 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
   const refusal = refusalSentence(tree, steps);
   if (gone.length > 0) {
     const evidence = { cells: [countCell(removed.size > 1 ? 'Removed in all' : 'Removed', removed.size, 'object')] };
-    return refusal.length > 0 ? { sentence: say`${refusal} ${gone}`, evidence, isFailed: true } : { sentence: gone, evidence };
+    return refusal.length > 0
+      ? { sentence: say`${refusal} ${gone}`, evidence, isFailed: true }
+      : { sentence: gone, evidence };
   }
   if (!isAnswered) {
     const sentence =
-      removed.size > 0 ? isGone(tree, [...removed]) : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
+      removed.size > 0
+        ? isGone(tree, [...removed])
+        : say`${isFailed ? 'The action failed, and no' : 'No'} workload has changed.`;
     const writes = tree.spans.filter(({ kind, revision, code }) => kind === 'commit' && revision > 0 && code < 400);
-    return { sentence, evidence: { cells: [countCell('Stored', writes.length, 'write')] }, ...(isFailed && { isFailed }) };
+    return {
+      sentence,
+      evidence: { cells: [countCell('Stored', writes.length, 'write')] },
+      ...(isFailed && { isFailed }),
+    };
   }
   const requests = tree.spans.filter(({ kind }) => kind === 'request');
   const isOnlyRead = requests.every(isRead);
   // etcd can still commit a write whose client has given up.
-  const isOpen = isFailed && !isOnlyRead && tree.spans.some(({ kind, code, endUs }) => kind === 'commit' && (endUs < 0 || code >= 500));
+  const isOpen =
+    isFailed &&
+    !isOnlyRead &&
+    tree.spans.some(({ kind, code, endUs }) => kind === 'commit' && (endUs < 0 || code >= 500));
   const ofFailure = isOpen
     ? 'The request failed, and etcd has not confirmed the write.'
     : 'The request failed, and the cluster is as it was.';
-  const ofSuccess = isOnlyRead ? 'A read changes nothing in the cluster.' : 'Nothing was stored, so no component has to act.';
+  const ofSuccess = isOnlyRead
+    ? 'A read changes nothing in the cluster.'
+    : 'Nothing was stored, so no component has to act.';
   return {
     sentence: say`${isFailed ? ofFailure : ofSuccess}`,
     evidence: { cells: [cell('Stored', isOpen ? 'not confirmed' : 'nothing')] },
@@ -41,9 +55,12 @@ export function plainEnding(tree: SpanTree, steps: readonly StepDraft[], isAnswe
 /** Empty unless the flow ends with a failure, and one of the user's writes was refused. */
 export function refusalSentence(tree: SpanTree, steps: readonly StepDraft[]): Phrase {
   const refused = tree.spans.filter(
-    ({ kind, verb, code, cause }) => kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
+    ({ kind, verb, code, cause }) =>
+      kind === 'request' && verb !== 'get' && code >= 400 && tree.get(cause)?.kind === 'input',
   );
-  const isTold = refused.some(({ id }) => steps.some((step) => step.isFailed && (step === steps.at(-1) || step.spans.includes(id))));
+  const isTold = refused.some(({ id }) =>
+    steps.some((step) => step.isFailed && (step === steps.at(-1) || step.spans.includes(id))),
+  );
   return isTold ? say`A part of your action was refused.` : [];
 }
 

@@ -19,7 +19,9 @@ const USERS = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod'
 export function subjectsOf(tree: SpanTree, steps: readonly StepDraft[]): readonly string[] {
   const { source, startUs } = tree;
   const written = namedObjects(tree).slice(0, MAX_SUBJECTS);
-  const named = steps.flatMap(({ objects, atUs }) => objects.map((object) => ({ object: object.split('/', 3).join('/'), atUs })));
+  const named = steps.flatMap(({ objects, atUs }) =>
+    objects.map((object) => ({ object: object.split('/', 3).join('/'), atUs })),
+  );
   const touched = named.flatMap(({ object, atUs }) => {
     if (!isWorkload(object) && !object.startsWith('services/')) return [];
     const stored = source.objectAt(object, atUs) ?? source.objectAt(object, startUs);
@@ -40,14 +42,23 @@ export function subjectsOf(tree: SpanTree, steps: readonly StepDraft[]): readonl
   return all.slice(0, MAX_SUBJECTS).sort((one, other) => rank(one) - rank(other));
 }
 
-/** The instant before the first action after `fromUs` that changes a subject, something that it links to, a node or a component. */
-export function closedUs({ source, laterActions }: SpanTree, subjects: readonly string[], fromUs: Micros): Micros | undefined {
+/**
+ * The instant before the first action after `fromUs` that changes a subject, something that it links to, a node or a
+ * component.
+ */
+export function closedUs(
+  { source, laterActions }: SpanTree,
+  subjects: readonly string[],
+  fromUs: Micros,
+): Micros | undefined {
   const candidates = laterActions.filter(
     ({ startUs, written, changesProcesses }) => startUs >= fromUs && (changesProcesses || written.size > 0),
   );
   if (candidates.length === 0) return undefined;
   const application = source.application(fromUs);
-  const links = subjects.flatMap((object) => source.objectAt(object, fromUs) ?? []).flatMap((stored) => application.linksOf(stored));
+  const links = subjects
+    .flatMap((object) => source.objectAt(object, fromUs) ?? [])
+    .flatMap((stored) => application.linksOf(stored));
   const related = new Set([
     ...subjects,
     ...links.flatMap(({ wants, targets }) => [
@@ -60,7 +71,8 @@ export function closedUs({ source, laterActions }: SpanTree, subjects: readonly 
   // Nodes decide why a pod is pending.
   const closing = candidates.find(
     ({ written, changesProcesses }) =>
-      changesProcesses || [...written].some(([object, revision]) => object.startsWith('nodes/') || isRelated(object, revision)),
+      changesProcesses ||
+      [...written].some(([object, revision]) => object.startsWith('nodes/') || isRelated(object, revision)),
   );
   return closing && Math.max(fromUs, closing.startUs - 1);
 }
@@ -72,25 +84,32 @@ function usersOf(source: FlowSource, objects: readonly string[], timeUs: Micros)
   return USERS.flatMap((kind) => application.around.ofKind(kind))
     .filter(
       (each) =>
-        !each.metadata.ownerReferences?.length && application.linksOf(each).some(({ wants }) => objects.includes(pathOf(source, wants))),
+        !each.metadata.ownerReferences?.length &&
+        application.linksOf(each).some(({ wants }) => objects.includes(pathOf(source, wants))),
     )
     .map(({ kind, metadata }) => pathOf(source, { ...metadata, kind }));
 }
 
-/** The workloads and routes for which the user's writes have made or ended a mistake, and those that wait for a changed rule of admission. */
+/**
+ * The workloads and routes for which the user's writes have made or ended a mistake, and those that wait for a changed
+ * rule of admission.
+ */
 function concerned(tree: SpanTree, written: readonly string[]): readonly string[] {
   const { source, startUs } = tree;
   const storedUs = tree.userWrites().at(-1)?.commit.endUs;
   if (storedUs === undefined) return [];
   const [before, after] = [source.application(startUs), source.application(storedUs)];
   const isRule = written.some(isAdmissionRule);
-  const candidates = USERS.flatMap((kind) => before.around.ofKind(kind)).filter(({ metadata }) => !metadata.ownerReferences?.length);
+  const candidates = USERS.flatMap((kind) => before.around.ofKind(kind)).filter(
+    ({ metadata }) => !metadata.ownerReferences?.length,
+  );
   return candidates.slice(0, MAX_COMPARED).flatMap((old) => {
     const object = pathOf(source, { ...old.metadata, kind: old.kind });
     const now = isSystemObject(object) ? undefined : source.objectAt(object, storedUs);
     if (now === undefined) return [];
     const { total, wanted } = workloadCounts(old);
-    const wasRefused = isRule && old.kind !== 'Pod' && total < wanted && tree.whyBefore(object)?.cause?.name === 'pods-refused';
+    const wasRefused =
+      isRule && old.kind !== 'Pod' && total < wanted && tree.whyBefore(object)?.cause?.name === 'pods-refused';
     return wasRefused || failuresOf(before, old).length !== failuresOf(after, now).length ? [object] : [];
   });
 }

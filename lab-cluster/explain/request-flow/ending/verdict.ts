@@ -50,9 +50,14 @@ export function verdictOn(
   const isStuck = why?.verdict === 'broken';
   const parts = [isIncomplete ? refusal : goneSentence(tree), sentenceOn(source, worst)];
   const reasons = why?.isProblem && why.short ? reasonCells(why, why.short, isStuck) : [];
-  const remarkable = why === undefined ? all : others.filter((each) => each.why?.verdict !== 'works' || each.why.hasRisk);
+  const remarkable =
+    why === undefined ? all : others.filter((each) => each.why?.verdict !== 'works' || each.why.hasRisk);
   const shown = remarkable.slice(0, MAX_CELLS - reasons.length);
-  const cells = [...reasons, ...shown.map((each) => stateCell(source, each)), ...changes.flatMap((change) => countCells(change))];
+  const cells = [
+    ...reasons,
+    ...shown.map((each) => stateCell(source, each)),
+    ...changes.flatMap((change) => countCells(change)),
+  ];
   const change = problemOf(source, worst);
   const rest = others.filter((each) => !shown.includes(each));
   const failing = rest.filter((each) => each.why?.verdict === 'broken').length;
@@ -85,7 +90,9 @@ function problemOf(source: FlowSource, worst: Judged): StepChange | undefined {
 function countCells({ about, objects, before, after }: Change): readonly EvidenceCell[] {
   if (before === undefined || after === undefined) return [];
   const whose = objects.length === 1 ? nameOf(objects[0] ?? '') : counted(objects.length, 'workload');
-  return [cell(`${about === 'pods' ? 'Pods' : 'Endpoints'} of ${whose}`, say`${before} before, ${strong(String(after))} now`)];
+  return [
+    cell(`${about === 'pods' ? 'Pods' : 'Endpoints'} of ${whose}`, say`${before} before, ${strong(String(after))} now`),
+  ];
 }
 
 function sentenceOn(source: FlowSource, { object, stored, why, isOld }: Judged): Phrase {
@@ -95,9 +102,11 @@ function sentenceOn(source: FlowSource, { object, stored, why, isOld }: Judged):
   if (why.short !== undefined)
     return say`${title}${shortNames(`${outcome ? '' : ` ${why.short.ownState}`}: ${sentence(reasonOf(why, why.short))}`)}${outcome}`;
   // The judge lists what these hold, which has nothing to do with the action.
-  const state = why.verdict === 'works' && !why.hasRisk && !stored.metadata.deletionTimestamp && HOLDERS.get(stored.kind);
+  const state =
+    why.verdict === 'works' && !why.hasRisk && !stored.metadata.deletionTimestamp && HOLDERS.get(stored.kind);
   if (state) return say`${title} is ${state}.`;
-  if (isOld && why.hasRisk && readyClause(stored)) return say`${title} ${readyClause(stored)}it has an older risk. ${shortNames(why.text)}`;
+  if (isOld && why.hasRisk && readyClause(stored))
+    return say`${title} ${readyClause(stored)}it has an older risk. ${shortNames(why.text)}`;
   return why.verdict === 'assumed' && !why.hasRisk
     ? say`${title} ${readyClause(stored)}is only assumed to work.`
     : say`${shortNames(why.text)}${outcome}`;
@@ -119,7 +128,8 @@ function reasonOf({ cause: found }: Why, { root, cause, symptom, headline }: Sho
 function reasonCells(why: Why, short: ShortAnswer, isStuck: boolean): readonly EvidenceCell[] {
   const { symptom, cause, root, because } = short;
   const reason = reasonOf(why, short);
-  const hasFurtherCause = cause !== undefined && (root === undefined ? why.cause?.origin !== 'program' : !readsAlike(cause, root));
+  const hasFurtherCause =
+    cause !== undefined && (root === undefined ? why.cause?.origin !== 'program' : !readsAlike(cause, root));
   const isTold = readsAlike(symptom, reason) || readsAlike(because, reason);
   return [
     ...(isTold ? [] : [cell('Observed', shortNames(symptom), isStuck ? 'failed' : undefined)]),
@@ -129,7 +139,11 @@ function reasonCells(why: Why, short: ShortAnswer, isStuck: boolean): readonly E
 
 function stateCell(source: FlowSource, { object, stored, why }: Judged): EvidenceCell {
   const state = why === undefined ? objectTexts(stored).state : (why.short?.ownState ?? plainState(why));
-  return cell(upperFirst(titleOf(object, source.catalog)), shortNames(state), why?.verdict === 'broken' ? 'failed' : undefined);
+  return cell(
+    upperFirst(titleOf(object, source.catalog)),
+    shortNames(state),
+    why?.verdict === 'broken' ? 'failed' : undefined,
+  );
 }
 
 function plainState({ isProblem, hasRisk }: Why): string {
@@ -158,5 +172,10 @@ function actorFor({ object, stored, why }: Judged): Actor {
     const machine = (stored as Pod).spec.nodeName;
     return machine ? { part: 'pod', pod: object, machine } : { part: 'scheduler' };
   }
-  return { part: /^(?:apps|batch|autoscaling)\//.test(stored.apiVersion) || why.cause?.name === 'component-down' ? 'controllers' : 'you' };
+  return {
+    part:
+      /^(?:apps|batch|autoscaling)\//.test(stored.apiVersion) || why.cause?.name === 'component-down'
+        ? 'controllers'
+        : 'you',
+  };
 }

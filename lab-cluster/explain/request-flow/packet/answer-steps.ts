@@ -46,10 +46,13 @@ export function lossStep(journey: Journey): StepDraft {
     sentence: reason
       ? say`${placeName(actor)} ${isRefused ? 'refused the connection' : 'dropped the packet'}, because ${shortNames(reason)}${isTargetPort ? ', the Service’s targetPort' : ''}.`
       : say`The ${strong('request')} ${lost}. ${missingRule(journey) ?? shortNames(walk.verdict)}`,
-    evidence: { cells: [...(call.packet ? [cell('To', code(call.packet.after.to))] : []), cell('Result', walk.outcome, 'failed')] },
+    evidence: {
+      cells: [...(call.packet ? [cell('To', code(call.packet.after.to))] : []), cell('Result', walk.outcome, 'failed')],
+    },
     note: walk.outcome === 'dropped' ? 'A drop is silent, so the sender waits.' : undefined,
     ...blocked,
-    messages: stop.hops.length === 0 ? [] : [{ ...traffic(stop, stop, walk.outcome), from: actor, to: actor, isFailed: true }],
+    messages:
+      stop.hops.length === 0 ? [] : [{ ...traffic(stop, stop, walk.outcome), from: actor, to: actor, isFailed: true }],
     isFailed: true,
   };
 }
@@ -76,13 +79,23 @@ export function serverStep(journey: Journey): StepDraft {
   const { facts, sender, out, call } = journey;
   const server = out.at(-1) ?? sender;
   // A server that passes on the error of another one has not failed itself.
-  const isCaused = ownCalls(facts).some(({ request }) => request.origin !== 'assumed' && (request.fault ?? request.result?.failure) !== '');
+  const isCaused = ownCalls(facts).some(
+    ({ request }) => request.origin !== 'assumed' && (request.fault ?? request.result?.failure) !== '',
+  );
   const isFailed = hasFailed(call.answer) && !isCaused;
   const step = { ...stepAt(server), ...(isFailed && { isFailed }) };
-  const own = (...labels: readonly string[]): Message => ({ ...traffic(server, server, ...labels), ...(isFailed && { isFailed }) });
+  const own = (...labels: readonly string[]): Message => ({
+    ...traffic(server, server, ...labels),
+    ...(isFailed && { isFailed }),
+  });
   const { choice } = facts.request;
   if (choice !== undefined)
-    return { ...step, ...at(journey, 'route'), ...proxyWords(journey, choice), messages: [own('match host and path', 'match')] };
+    return {
+      ...step,
+      ...at(journey, 'route'),
+      ...proxyWords(journey, choice),
+      messages: [own('match host and path', 'match')],
+    };
   const cells = [
     ...(server.actor.machine ? [cell('Node', server.actor.machine)] : []),
     ...(call.port ? [cell('Listens on', code(listed(call.port.listening)))] : []),
@@ -110,7 +123,10 @@ export function serverActivity({ call: { answer, protocol }, facts }: Journey): 
 }
 
 /** An Ingress controller or a Gateway's proxy ends the connection, and opens another one to a pod. */
-function proxyWords({ call, facts }: Journey, choice: ProxyChoice): Pick<StepDraft, 'name' | 'sentence' | 'evidence' | 'note'> {
+function proxyWords(
+  { call, facts }: Journey,
+  choice: ProxyChoice,
+): Pick<StepDraft, 'name' | 'sentence' | 'evidence' | 'note'> {
   const { route, backend, asked, sentPath } = choice;
   const [host, path] = [withoutSecrets(facts, asked?.host ?? ''), withoutSecrets(facts, asked?.path ?? '')];
   const subject = say`The ${strong(call.name === 'ingress' ? 'Ingress controller' : 'Gateway proxy')}`;
@@ -135,7 +151,9 @@ function proxyWords({ call, facts }: Journey, choice: ProxyChoice): Pick<StepDra
   const kept = sentPath === '/' ? undefined : 'The path stays as it is.';
   return told(
     `and chose ${target}${splitText(choice)}`,
-    sentPath === undefined || sentPath === asked?.path ? kept : `It rewrote the path to ${brief(withoutSecrets(facts, sentPath))}.`,
+    sentPath === undefined || sentPath === asked?.path
+      ? kept
+      : `It rewrote the path to ${brief(withoutSecrets(facts, sentPath))}.`,
   );
 }
 
@@ -146,10 +164,17 @@ function matchText({ match }: ProxyChoice): string {
 }
 
 function splitText({ weight, isPinned }: ProxyChoice): string {
-  return weight ? `, whose weight is ${weight.own} of ${weight.total}` : isPinned ? ', as the canary header or cookie demands' : '';
+  return weight
+    ? `, whose weight is ${weight.own} of ${weight.total}`
+    : isPinned
+      ? ', as the canary header or cookie demands'
+      : '';
 }
 
-/** The answer or refusal. It takes the way of the handshake, whose spans it borrows. A node that only routes it is left out. */
+/**
+ * The answer or refusal. It takes the way of the handshake, whose spans it borrows. A node that only routes it is left
+ * out.
+ */
 export function wayBack({ back, out, sender, call: { answer } }: Journey, timeUs: number): readonly Message[] {
   const server = out.at(-1);
   if (server === undefined || answer.kind === 'silent' || answer.kind === 'pending') return [];

@@ -13,7 +13,10 @@ export function stationSteps(journey: Journey): readonly StepDraft[] {
   const { way, walk } = journey.facts;
   const lookup = lookupStep(journey);
   if (lookup !== undefined && way.length === 0) return [lookup];
-  return [...(lookup ? [lookup] : []), ...wayOut(journey, walk.outcome === 'answered' ? serverStep(journey) : lossStep(journey))];
+  return [
+    ...(lookup ? [lookup] : []),
+    ...wayOut(journey, walk.outcome === 'answered' ? serverStep(journey) : lossStep(journey)),
+  ];
 }
 
 export function connectionStep(journey: Journey): StepDraft {
@@ -42,21 +45,29 @@ function connectionWords(journey: Journey, last: StepDraft): Pick<StepDraft, 'se
   const { call, facts, sender } = journey;
   const caller = placeName(sender.actor);
   const target = call.service ? `Service ${nameOf(call.service.object)}` : call.name;
-  if (call.assumedFrom !== undefined) return { sentence: say`${caller} is assumed to call ${target}. ${last.sentence}` };
+  if (call.assumedFrom !== undefined)
+    return { sentence: say`${caller} is assumed to call ${target}. ${last.sentence}` };
   const isProxied = facts.parent?.request.choice !== undefined && call.service === undefined;
-  if (call.route !== undefined || facts.walk.outcome !== 'answered') return { sentence: last.sentence, note: last.note };
+  if (call.route !== undefined || facts.walk.outcome !== 'answered')
+    return { sentence: last.sentence, note: last.note };
   const pod = call.pods.find(({ role }) => role === 'chosen');
   const server = strong(nameOf(pod?.object ?? call.host?.name ?? call.name));
   const ending = ownCalls(facts).length === 0 || last.isFailed ? `, which ${serverActivity(journey)}` : '';
   if (isProxied)
-    return { sentence: say`The proxy picked ${server}${ending}.`, note: 'It connects straight to the pod, without kube-proxy’s rules.' };
+    return {
+      sentence: say`The proxy picked ${server}${ending}.`,
+      note: 'It connects straight to the pod, without kube-proxy’s rules.',
+    };
   if (call.service !== undefined && !call.isReused)
     return { sentence: say`The rules of ${strong(target)} picked ${server}${ending}.`, note: RULES_NOTE };
   const sent = sendWords(journey, `called ${call.lookup?.asked ?? target} directly`);
   return { ...sent, sentence: ending === '' ? sent.sentence : say`${sent.sentence} ${last.sentence}` };
 }
 
-function connectionCells({ call: { lookup, packet, egress, ingress, answer }, facts }: Journey): readonly EvidenceCell[] {
+function connectionCells({
+  call: { lookup, packet, egress, ingress, answer },
+  facts,
+}: Journey): readonly EvidenceCell[] {
   const cells: EvidenceCell[] = [];
   const asked = facts.request.choice?.asked;
   if (asked) cells.push(cell('Asked for', code(brief(withoutSecrets(facts, asked.host + asked.path), 48))));

@@ -68,7 +68,12 @@ export function journeyOf(facts: CallFacts, call: Call, number: number): Journey
     }
   }
   const fromPod = request.from.kind === 'internet' ? undefined : request.from.pod;
-  const unsent: Stop = { actor: fromPod ? podActor(pods, fromPod) : { part: 'client' }, span: walk.span, timeUs: startUs, hops: [] };
+  const unsent: Stop = {
+    actor: fromPod ? podActor(pods, fromPod) : { part: 'client' },
+    span: walk.span,
+    timeUs: startUs,
+    hops: [],
+  };
   const going = (direction: PacketHop['direction']): Stop[] =>
     stops.filter(({ actor, hops }) => actor !== CORE_DNS && hops[0]?.direction === direction);
   const [sender = unsent, ...passed] = going('out');
@@ -78,15 +83,26 @@ export function journeyOf(facts: CallFacts, call: Call, number: number): Journey
     passed.every(({ hops }) => hops.every(({ destination }) => destination === sender.hops[0]?.destination));
   const routers = isDirect ? passed.slice(0, -1).filter(({ actor }) => actor.part === 'proxy') : [];
   const out = passed.filter((stop) => !routers.includes(stop));
-  return { number, call, facts, sender, lookup: stops.find(({ actor }) => actor === CORE_DNS), out, routers, back: going('back') };
+  return {
+    number,
+    call,
+    facts,
+    sender,
+    lookup: stops.find(({ actor }) => actor === CORE_DNS),
+    out,
+    routers,
+    back: going('back'),
+  };
 }
 
 function actorAt({ place, node, act }: PacketHop, { receiver }: CallFacts): Actor {
   // The walk takes a pod in the network of its node for a process of that node.
-  if (act?.type === 'answers' && receiver !== undefined) return { part: 'pod', pod: `pods/${keyOf(receiver)}`, machine: node };
+  if (act?.type === 'answers' && receiver !== undefined)
+    return { part: 'pod', pod: `pods/${keyOf(receiver)}`, machine: node };
   if (place === 'coredns') return CORE_DNS;
   return (
-    OUTSIDE.get(place) ?? (place.includes('/') ? { part: 'pod', pod: `pods/${place}`, machine: node } : { part: 'proxy', machine: node })
+    OUTSIDE.get(place) ??
+    (place.includes('/') ? { part: 'pod', pod: `pods/${place}`, machine: node } : { part: 'proxy', machine: node })
   );
 }
 
@@ -108,7 +124,15 @@ export function traffic(from: Stop, to: Stop, ...labels: readonly string[]): Mes
 
 export function stepAt({ actor, span, timeUs }: Stop): Omit<StepDraft, 'sentence' | 'evidence'> {
   const name = actor.part === 'proxy' ? 'Node' : actorName(actor);
-  return { span, spans: [span], atUs: timeUs, actors: [actor], name, messages: [], objects: actor.pod ? [actor.pod] : [] };
+  return {
+    span,
+    spans: [span],
+    atUs: timeUs,
+    actors: [actor],
+    name,
+    messages: [],
+    objects: actor.pod ? [actor.pod] : [],
+  };
 }
 
 export function at({ number }: Journey, station: Station): Pick<StepDraft, 'place'> {

@@ -22,7 +22,8 @@ export function lookupStep(journey: Journey): StepDraft | undefined {
   const { facts, sender } = journey;
   const { queries = [], asked = '' } = facts.lookup ?? {};
   const isKnown = ({ code: result, name }: AskedName): boolean => result === 'NOERROR' && name.endsWith(SUFFIX);
-  const query = queries.find(({ answers, alias }) => answers.length > 0 || alias) ?? queries.find(isKnown) ?? queries[0];
+  const query =
+    queries.find(({ answers, alias }) => answers.length > 0 || alias) ?? queries.find(isKnown) ?? queries[0];
   if (query === undefined) return undefined;
   const { name, answers, allowance, loss } = query;
   const isCluster = query.server.startsWith(`${CLUSTER_DNS}:`);
@@ -51,9 +52,12 @@ export function lookupStep(journey: Journey): StepDraft | undefined {
     };
   }
   const services = isCluster ? facts.services : [];
-  const { did, note } = answers.length > 0 || query.alias || isKnown(query) ? found(query, asked, services) : missing(query, asked);
+  const { did, note } =
+    answers.length > 0 || query.alias || isKnown(query) ? found(query, asked, services) : missing(query, asked);
   const isFailed = answers.length === 0;
-  const misses = distinct(queries.filter((each) => each.answers.length === 0 && each.name !== name).map((each) => each.name));
+  const misses = distinct(
+    queries.filter((each) => each.answers.length === 0 && each.name !== name).map((each) => each.name),
+  );
   const cells = [
     cell('Name', code(name)),
     isFailed
@@ -91,7 +95,10 @@ function found({ name, answers, alias }: AskedName, asked: string, services: rea
     return { did, note: 'Such a Service is only a CNAME record. It has no cluster IP and no rules.' };
   }
   if (service?.spec.clusterIP === 'None' && !name.startsWith('_')) {
-    const pods = answers.length === 0 ? 'no address' : `the address${answers.length > 1 ? 'es' : ''} of ${counted(answers.length, 'pod')}`;
+    const pods =
+      answers.length === 0
+        ? 'no address'
+        : `the address${answers.length > 1 ? 'es' : ''} of ${counted(answers.length, 'pod')}`;
     return isOwnName
       ? {
           did: `returned ${pods}, because ${title} is headless${answers.length === 0 ? ' and has no ready pod' : ''}`,
@@ -102,7 +109,8 @@ function found({ name, answers, alias }: AskedName, asked: string, services: rea
           note: 'The name leads straight to that pod, without kube-proxy’s rules.',
         };
   }
-  if (answers.length === 0) return { did: `has no such record for ${asked}`, note: 'The name exists, but not with this type of record.' };
+  if (answers.length === 0)
+    return { did: `has no such record for ${asked}`, note: 'The name exists, but not with this type of record.' };
   const result = isOwnName && answers[0] === service.spec.clusterIP ? 'the Service’s cluster IP' : listed(answers, 2);
   const searched = name === asked ? '' : `The pod added the search domain ${name.slice(asked.length + 1)}.`;
   const note = isOutsideName(name)

@@ -40,7 +40,10 @@ export function packetFlow(facts: RequestFacts, root: number, assumed: string | 
   };
 }
 
-/** The answers that climb back before the next call begins: that of this call, and of each caller that has no further one. */
+/**
+ * The answers that climb back before the next call begins: that of this call, and of each caller that has no further
+ * one.
+ */
 function repliesAfter(last: Journey, journeys: readonly Journey[]): readonly Message[] {
   const stillOpen = journeys[last.number + 1]?.facts.parent;
   const replies: Message[] = [];

@@ -13,7 +13,10 @@ const ENTRIES: Partial<Record<PathEntry['kind'], string>> = {
   'port-forward': 'a port-forward tunnel',
 };
 
-export function requestHeadline(path: RequestPath, { sentence, caveat, isFailed }: StepDraft): NonNullable<Flow['headline']> {
+export function requestHeadline(
+  path: RequestPath,
+  { sentence, caveat, isFailed }: StepDraft,
+): NonNullable<Flow['headline']> {
   return {
     sentence: isFailed ? say`${sentence}${dropText(path)}` : (answerLine(path) ?? sentence),
     ...(caveat && { caveat }),
@@ -49,7 +52,9 @@ function answerLine(path: RequestPath): Phrase | undefined {
 
 function recordText({ record }: PathLookup): string {
   if (record === undefined) return '';
-  return record.kind === 'headless' ? ': a headless Service answers with pod addresses' : `, as an alias of ${record.alias}`;
+  return record.kind === 'headless'
+    ? ': a headless Service answers with pod addresses'
+    : `, as an alias of ${record.alias}`;
 }
 
 function stationsOf({ entry, service, route, ingress }: Call): readonly string[] {

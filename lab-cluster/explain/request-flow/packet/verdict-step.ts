@@ -27,13 +27,20 @@ const DETOURS = {
 };
 
 /** `journey` is that of the client's own call. */
-export function verdictStep(journey: Journey, path: RequestPath, { client, times }: RequestRecord, assumed: string | undefined): StepDraft {
+export function verdictStep(
+  journey: Journey,
+  path: RequestPath,
+  { client, times }: RequestRecord,
+  assumed: string | undefined,
+): StepDraft {
   const { sender, call, facts } = journey;
   const { answer } = call;
   const { failure, omittedCalls } = path;
   const isFailed = failure !== undefined || hasFailed(answer);
   const isUnenforced = path.calls.some(({ egress, ingress }) => (egress ?? ingress)?.result === 'not enforced');
-  const doubted = path.calls.filter((each) => each.assumedFrom !== undefined && hasFailed(each.answer)).map(({ name }) => name);
+  const doubted = path.calls
+    .filter((each) => each.assumedFrom !== undefined && hasFailed(each.answer))
+    .map(({ name }) => name);
   const caveats = [
     bypassesPolicy(facts) && 'A NetworkPolicy never blocks the pod’s own node, so other clients may be dropped.',
     client.detour && DETOURS[client.detour],
@@ -89,7 +96,8 @@ function rewriteCaveat({ calls }: RequestPath): string | undefined {
 function received({ call: { answer, packet, lookup, protocol } }: Journey): string {
   const { kind, status, firstLine } = answer;
   if (kind === 'answered' && packet === undefined) return `got ${listed(lookup?.addresses ?? [], 3)}`;
-  if (status === undefined) return kind === 'connected' && protocol === 'udp' ? 'has delivered its datagram' : RECEIVED[kind];
+  if (status === undefined)
+    return kind === 'connected' && protocol === 'udp' ? 'has delivered its datagram' : RECEIVED[kind];
   if (kind === 'assumed') return `got ${status} (assumed)`;
   return firstLine === undefined || kind === 'error' ? `got ${status}` : `got ${status}: “${firstLine}”`;
 }
@@ -101,11 +109,14 @@ function spreadNote({ repeats, calls }: RequestPath): string | undefined {
   const offered = tier.pods.filter(({ tally }) => tally !== undefined);
   const workloads = distinct(offered.map(({ workload }) => workload));
   if (workloads.length > 1) {
-    const shareOf = (name: string): number => totalOf(offered, ({ workload, tally = 0 }) => (workload === name ? tally : 0));
+    const shareOf = (name: string): number =>
+      totalOf(offered, ({ workload, tally = 0 }) => (workload === name ? tally : 0));
     const shares = workloads.map((name) => `${name} got ${shareOf(name)}`);
     return `In ${repeats.count} requests, ${listed(shares, 6)} of the connections.`;
   }
-  const tallies = offered.toSorted((one, other) => (one.node < other.node ? -1 : 1)).flatMap(({ tally }) => tally ?? []);
+  const tallies = offered
+    .toSorted((one, other) => (one.node < other.node ? -1 : 1))
+    .flatMap(({ tally }) => tally ?? []);
   return tallies.length > 6
     ? undefined
     : `In ${repeats.count} requests, the pods of ${listed(workloads)} got ${listed(tallies.map(String), 6)} connections.`;

@@ -21,9 +21,11 @@ export function wayOut(journey: Journey, end: StepDraft): readonly StepDraft[] {
     const next = out[index + 1];
     const messages = next ? [traffic(stop, next, `forward to ${stop.hops.at(-1)?.destination}`, 'forward')] : [];
     const allowed = allowanceStep(journey, stop);
-    if (chain && stop === chooser) steps.push({ ...rulesStep(journey, stop, chain), messages: allowed ? [] : messages });
+    if (chain && stop === chooser)
+      steps.push({ ...rulesStep(journey, stop, chain), messages: allowed ? [] : messages });
     // A router that only delivers to a node's own address decides nothing.
-    else if (actIn(stop.hops, 'arp')?.isService === false) sent = { ...sent, messages: [...sent.messages, ...messages] };
+    else if (actIn(stop.hops, 'arp')?.isService === false)
+      sent = { ...sent, messages: [...sent.messages, ...messages] };
     else if (next && !allowed) {
       const isEntry = stop.actor.part === 'balancer' || actIn(stop.hops, 'hostPort') !== undefined;
       steps.push({ ...forwardStep(stop, next), ...at(journey, isEntry ? 'entry' : 'crossing'), messages });
@@ -35,7 +37,9 @@ export function wayOut(journey: Journey, end: StepDraft): readonly StepDraft[] {
   if (facts.isReused) return [{ ...sent, messages: [sent, ...steps].flatMap(({ messages }) => messages) }, end];
   // On the way to a Service, the first station says all that the sender did.
   const isImplied = call.service !== undefined && call.entry?.kind !== 'port mapping' && call.entry?.kind !== 'tunnel';
-  return isImplied ? [{ ...first, messages: [...sent.messages, ...first.messages] }, ...later] : [sent, first, ...later];
+  return isImplied
+    ? [{ ...first, messages: [...sent.messages, ...first.messages] }, ...later]
+    : [sent, first, ...later];
 }
 
 function sendStep(journey: Journey): StepDraft {
@@ -55,13 +59,20 @@ function sendStep(journey: Journey): StepDraft {
   };
 }
 
-export function sendWords({ sender, call }: Journey, usual: string): { readonly sentence: Phrase; readonly note: string | undefined } {
+export function sendWords(
+  { sender, call }: Journey,
+  usual: string,
+): { readonly sentence: Phrase; readonly note: string | undefined } {
   const { entry, crossing, service, isReused } = call;
   const told = (did: string, note?: string) => ({ sentence: say`${placeName(sender.actor)} ${did}.`, note });
-  if (isReused) return told(`used its open connection to ${call.name}`, 'Rules and policies decide only for a new connection.');
+  if (isReused)
+    return told(`used its open connection to ${call.name}`, 'Rules and policies decide only for a new connection.');
   switch (entry?.kind) {
     case 'localhost':
-      return told(`called itself on port ${entry.port}`, 'All containers of a pod share localhost. No Service or policy applies.');
+      return told(
+        `called itself on port ${entry.port}`,
+        'All containers of a pod share localhost. No Service or policy applies.',
+      );
     case 'port-forward':
       return told(
         `reached port ${call.port?.number} of one pod through port-forward`,
@@ -94,7 +105,9 @@ function rulesStep(journey: Journey, stop: Stop, chain: NonNullable<Journey['fac
     name: 'Rules',
     sentence: say`${rules} on ${stop.actor.machine ?? ''} picked ${choice}${choiceReason(journey, stop)}.`,
     evidence: ruleTable(chain, pods),
-    note: actIn(stop.hops, 'masquerades') ? 'The node becomes the sender (SNAT), so the reply returns through it.' : RULES_NOTE,
+    note: actIn(stop.hops, 'masquerades')
+      ? 'The node becomes the sender (SNAT), so the reply returns through it.'
+      : RULES_NOTE,
   };
 }
 
@@ -117,12 +130,19 @@ function forwardStep(stop: Stop, { actor }: Stop): StepDraft {
   const { count = 0 } = actIn(stop.hops, 'picksNode') ?? {};
   const choice = count > 1 && `one of ${count} nodes`;
   const place =
-    actor.machine === undefined ? 'out of the cluster' : actor.machine === stop.actor.machine ? 'to the pod' : `to ${actor.machine}`;
+    actor.machine === undefined
+      ? 'out of the cluster'
+      : actor.machine === stop.actor.machine
+        ? 'to the pod'
+        : `to ${actor.machine}`;
   return {
     ...stepAt(stop),
     sentence: say`${placeName(stop.actor)} forwarded the request ${place}${forwardReason(stop)}.`,
     evidence: {
-      cells: [choice ? cell('Picked', `${actor.machine}, ${choice}`) : cell('How', brief(text, 90)), cell('Sends to', code(destination))],
+      cells: [
+        choice ? cell('Picked', `${actor.machine}, ${choice}`) : cell('How', brief(text, 90)),
+        cell('Sends to', code(destination)),
+      ],
     },
     note: stop.actor.part === 'balancer' ? 'It knows only the nodes, not the pods.' : undefined,
   };

@@ -9,8 +9,11 @@ export function imageWithAssumedPage({ receiver, request, source }: CallFacts): 
   const { around } = source.application(source.nowUs);
   const { containers } = receiver.spec;
   const port = portIn(request.endpoint) || request.port;
-  const declaresPort = ({ ports = [] }: Container): boolean => ports.some(({ containerPort }) => containerPort === port);
-  const hasUsualPort = (container: Container): boolean => definitionOf(container, around)?.ports?.includes(port) === true;
-  const server = containers.length === 1 ? containers[0] : (containers.find(declaresPort) ?? containers.find(hasUsualPort));
+  const declaresPort = ({ ports = [] }: Container): boolean =>
+    ports.some(({ containerPort }) => containerPort === port);
+  const hasUsualPort = (container: Container): boolean =>
+    definitionOf(container, around)?.ports?.includes(port) === true;
+  const server =
+    containers.length === 1 ? containers[0] : (containers.find(declaresPort) ?? containers.find(hasUsualPort));
   return server && definitionOf(server, around)?.hasAssumedPages ? server.image : undefined;
 }

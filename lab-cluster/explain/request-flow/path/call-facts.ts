@@ -28,7 +28,11 @@ export interface CallFacts extends RecordedCall {
 }
 
 /** Depth first. */
-export function callFacts(source: PathSource, call: RecordedCall, parent?: CallFacts): readonly [CallFacts, ...CallFacts[]] {
+export function callFacts(
+  source: PathSource,
+  call: RecordedCall,
+  parent?: CallFacts,
+): readonly [CallFacts, ...CallFacts[]] {
   const { request, walk, lookup } = call;
   const { startUs, from } = request;
   const pods = source.listAt<Pod>('pods', startUs);
@@ -57,7 +61,10 @@ export function ownCalls({ calls }: RecordedCall): readonly RecordedCall[] {
 /** Paths and answers pass from tier to tier, so the Secrets of each pod on the request's way count. */
 export function withoutSecrets(call: CallFacts, text: string): string {
   if (call.parent !== undefined) return withoutSecrets(call.parent, text);
-  const receiversOf = ({ request, calls }: RecordedCall): readonly string[] => [request.pod, ...calls.flatMap(receiversOf)];
+  const receiversOf = ({ request, calls }: RecordedCall): readonly string[] => [
+    request.pod,
+    ...calls.flatMap(receiversOf),
+  ];
   const pods = new Set([...(call.sender ? [keyOf(call.sender)] : []), ...receiversOf(call)]);
   return [...pods].reduce((rest, pod) => call.source.masked(pod, rest), text);
 }
@@ -66,7 +73,10 @@ export function fullNameOf({ metadata }: Service): string {
   return `${metadata.name}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`;
 }
 
-export function actIn<Type extends HopAct['type']>(hops: readonly PacketHop[], type: Type): Extract<HopAct, { type: Type }> | undefined {
+export function actIn<Type extends HopAct['type']>(
+  hops: readonly PacketHop[],
+  type: Type,
+): Extract<HopAct, { type: Type }> | undefined {
   return hops.map(({ act }) => act).find((act): act is Extract<HopAct, { type: Type }> => act?.type === type);
 }
 
@@ -81,7 +91,9 @@ export function portIn(endpoint: string): number {
 export function declaresPort({ spec }: Pod, port: number | string | undefined): boolean {
   return (
     port !== undefined &&
-    spec.containers.some(({ ports = [] }) => ports.some(({ name, containerPort }) => port === containerPort || port === name))
+    spec.containers.some(({ ports = [] }) =>
+      ports.some(({ name, containerPort }) => port === containerPort || port === name),
+    )
   );
 }
 
@@ -92,11 +104,17 @@ function withKey<T extends Pod | Service>(objects: readonly T[], key: string | u
 /** The node does not know a pod in its own network, or one that has just given up its address. */
 function podAtEndpoint(pods: readonly Pod[], endpoint: string): Pod | undefined {
   const [address, port] = [addressIn(endpoint), portIn(endpoint)];
-  const owners = pods.filter((pod) => pod.status.podIP === address && (pod.spec.hostNetwork !== true || declaresPort(pod, port)));
+  const owners = pods.filter(
+    (pod) => pod.status.podIP === address && (pod.spec.hostNetwork !== true || declaresPort(pod, port)),
+  );
   return owners.find((pod) => !isPodTerminal(pod)) ?? owners[0];
 }
 
-function ruledService(source: PathSource, { request, walk, lookup }: RecordedCall, services: readonly Service[]): Service | undefined {
+function ruledService(
+  source: PathSource,
+  { request, walk, lookup }: RecordedCall,
+  services: readonly Service[],
+): Service | undefined {
   const hasNoAddress = request.address === '' && (lookup !== undefined || request.service === '');
   if (request.via !== undefined || hasNoAddress || actIn(walk.hops, 'hostPort')) return undefined;
   const byAddress = services.find(({ spec }) => spec.clusterIP === request.address);

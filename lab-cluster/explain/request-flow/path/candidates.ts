@@ -13,18 +13,31 @@ import { addressIn, type CallFacts, declaresPort } from './call-facts.ts';
 import type { PathSource } from './path-source.ts';
 
 export function pathPod(source: PathSource, pod: Pod): PathPod {
-  return { object: `pods/${keyOf(pod)}`, node: pod.spec.nodeName ?? '', address: pod.status.podIP ?? '', ...source.lookOf(pod) };
+  return {
+    object: `pods/${keyOf(pod)}`,
+    node: pod.spec.nodeName ?? '',
+    address: pod.status.podIP ?? '',
+    ...source.lookOf(pod),
+  };
 }
 
 /** `rivals`: the other Services that share the requests of the proxy's rule. */
-export function candidatesOf(call: CallFacts, band: PathService | undefined, rivals: readonly Service[]): readonly Candidate[] {
+export function candidatesOf(
+  call: CallFacts,
+  band: PathService | undefined,
+  rivals: readonly Service[],
+): readonly Candidate[] {
   const { ruled, named, parent, way } = call;
   const service = ruled ?? parent?.backend ?? (way.length > 0 ? named : undefined);
   const chosen = chosenPod(call);
   const others = service === undefined ? [] : podsAround(call, service, offeredAddresses(call), band);
-  const ofRivals = rivals.flatMap((rival) => podsAround(call, rival, undefined)).filter(({ role }) => role === 'candidate');
+  const ofRivals = rivals
+    .flatMap((rival) => podsAround(call, rival, undefined))
+    .filter(({ role }) => role === 'candidate');
   // Of several roles of a pod, the last one counts.
-  const all = [...new Map([...others, ...ofRivals, ...(chosen ? [chosen] : [])].map((pod) => [pod.object, pod])).values()];
+  const all = [
+    ...new Map([...others, ...ofRivals, ...(chosen ? [chosen] : [])].map((pod) => [pod.object, pod])).values(),
+  ];
   return all.sort((one, other) => (one.object < other.object ? -1 : 1));
 }
 
@@ -41,7 +54,12 @@ export function podsAround(
   const own = selected.map((pod): Candidate => {
     const isOffered = offered?.includes(pod.status.podIP ?? '') ?? unreadiness(pod) === undefined;
     const reason = isOffered ? undefined : (unreadiness(pod) ?? exclusion(call, pod, band));
-    return { ...pathPod(source, pod), role: isOffered ? 'candidate' : 'skipped', state: unreadyState(call, pod), reason };
+    return {
+      ...pathPod(source, pod),
+      role: isOffered ? 'candidate' : 'skipped',
+      state: unreadyState(call, pod),
+      reason,
+    };
   });
   if (source.hidesCauses) return own;
   const near = living.filter((pod) => !selects(service, pod) && nearlyMatches(call, service, pod, selected.length));
@@ -61,16 +79,25 @@ export function podsAround(
 /** The archive may have dropped the pod's object, but the walk still names it. */
 function chosenPod(call: CallFacts): Candidate | undefined {
   const { source, receiver, request, way, walk } = call;
-  if (receiver !== undefined) return { ...pathPod(source, receiver), role: 'chosen', state: unreadyState(call, receiver) };
+  if (receiver !== undefined)
+    return { ...pathPod(source, receiver), role: 'chosen', state: unreadyState(call, receiver) };
   if (request.pod === '') return undefined;
   const node = walk.outcome === 'dropped' ? '' : (way.at(-1)?.node ?? '');
   const workload = request.pod.slice(request.pod.indexOf('/') + 1);
-  return { object: `pods/${request.pod}`, node, address: addressIn(request.endpoint), workload, colour: 1, role: 'chosen' };
+  return {
+    object: `pods/${request.pod}`,
+    node,
+    address: addressIn(request.endpoint),
+    workload,
+    colour: 1,
+    role: 'chosen',
+  };
 }
 
 function offeredAddresses({ walk: { chain, end }, ruled, named, lookup }: CallFacts): readonly string[] | undefined {
   if (chain !== undefined) return chain.rows.map(({ endpoint }) => addressIn(endpoint));
-  if (end !== undefined && (lacksEndpoints(end) || (end.type === 'rule' && end.purpose?.type === 'no local endpoints'))) return [];
+  if (end !== undefined && (lacksEndpoints(end) || (end.type === 'rule' && end.purpose?.type === 'no local endpoints')))
+    return [];
   return ruled === undefined && named !== undefined ? lookup?.queries.at(-1)?.answers : undefined;
 }
 
@@ -113,7 +140,9 @@ function nearlyMatches({ services }: CallFacts, { metadata, spec }: Service, pod
   );
   const isFree = (): boolean => !services.some((other) => selects(other, pod));
   if (isNamedAlike || isLabelledAlike) return selectedCount === 0 || isFree();
-  const sharesLabel = pairs.some(([key, value]) => labels[key] === value || likenessOf(value, labels[key] ?? '') !== undefined);
+  const sharesLabel = pairs.some(
+    ([key, value]) => labels[key] === value || likenessOf(value, labels[key] ?? '') !== undefined,
+  );
   const hasPort = spec.ports?.some(({ targetPort }) => declaresPort(pod, targetPort)) === true;
   return selectedCount === 0 && (sharesLabel || hasPort) && isFree();
 }

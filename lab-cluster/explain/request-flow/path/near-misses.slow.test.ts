@@ -37,7 +37,13 @@ const DNS = 'ports: [{port: 53, protocol: UDP}]';
 describe('in a cloud', () => {
   beforeAll(() => {
     const objects = apply(
-      workload('Deployment', 'web', 'image: nginx, ports: [{containerPort: 80, hostPort: 8088}]', 'replicas: 1', 'nodeName: node-2'),
+      workload(
+        'Deployment',
+        'web',
+        'image: nginx, ports: [{containerPort: 80, hostPort: 8088}]',
+        'replicas: 1',
+        'nodeName: node-2',
+      ),
       service('web', 'port: 80, nodePort: 30080', 'type: LoadBalancer'),
       workload('StatefulSet', 'queue', 'image: nginx', 'serviceName: members'),
       service('members', 'port: 80', 'clusterIP: None', 'queue'),
@@ -72,11 +78,17 @@ kubectl create ingress door --rule '/*=web:81'`,
   });
 
   test.each([
-    [...ingress('{from: [{namespaceSelector: {matchLabels: {name: default}}}]}'), 'namespace default, with no label “name”', 'label name'],
+    [
+      ...ingress('{from: [{namespaceSelector: {matchLabels: {name: default}}}]}'),
+      'namespace default, with no label “name”',
+      'label name',
+    ],
     [...ingress('{from: [{ipBlock: {cidr: 10.0.0.0/8, except: [10.244.0.0/16]}}]}'), 'the pod IP 10.244.', 'address'],
     [...ingress('{from: [{ipBlock: {cidr: 10.0.0.0/8}}], ports: [{port: 81}]}'), 'port 80', 'port'],
     [
-      ...ingress('{from: [{podSelector: {matchExpressions: [{key: app, operator: Exists}, {key: tier, operator: Exists}]}}]}'),
+      ...ingress(
+        '{from: [{podSelector: {matchExpressions: [{key: app, operator: Exists}, {key: tier, operator: Exists}]}}]}',
+      ),
       'no label “tier”',
       'tier',
     ],
@@ -96,7 +108,8 @@ kubectl create ingress door --rule '/*=web:81'`,
       const path = sendWithPolicy(...ingress('{from: [{ipBlock: {cidr: 203.0.113.0/24}}]}'), command);
       expect(path.output).toMatch(/\d of the last 10 requests.*set externalTrafficPolicy to Local.*exit 1/s);
       expect(path.calls[0].ingress?.found).toContain('the node IP');
-      for (const node of Object.keys(path.calls[0].entry?.nodeTallies ?? {})) expect(requestFile(path)).toContain(`>${node}<`);
+      for (const node of Object.keys(path.calls[0].entry?.nodeTallies ?? {}))
+        expect(requestFile(path)).toContain(`>${node}<`);
     }
   });
 
@@ -106,7 +119,10 @@ kubectl create ingress door --rule '/*=web:81'`,
     [inBox('wget -qO- lone-0.absent'), 'lone-0 needs a headless Service absent'],
     [inBox('wget -qO- queue-0.shop.example'), 'not a Service, and not on the simulated internet'],
     [inBox('wget -qO- web/men%C3%BC'), 'no file /usr/share/nginx/html/menü'],
-    ['kubectl exec host -- wget -qO- membres', 'hostNetwork bypasses the cluster’s DNS; also, the Service is members, not membres'],
+    [
+      'kubectl exec host -- wget -qO- membres',
+      'hostNetwork bypasses the cluster’s DNS; also, the Service is members, not membres',
+    ],
     ['kubelab packet ingress/known', `the pod gets /shop; the controller ignores ${OLD_REWRITE}`],
     ['curl 10.0.1.1:8088', 'web has its hostPort 8088 on node-2'],
     ['curl 10.0.1.2', 'web has hostPort 8088, not 80'],
@@ -124,7 +140,11 @@ kubectl create ingress door --rule '/*=web:81'`,
   });
 
   test('the time limit of curl ends a lookup that a policy drops', () => {
-    const { output, failure } = sendWithPolicy('curl', 'policyTypes: [Egress]', 'kubectl exec curl -- curl -sS --connect-timeout 2 web');
+    const { output, failure } = sendWithPolicy(
+      'curl',
+      'policyTypes: [Egress]',
+      'kubectl exec curl -- curl -sS --connect-timeout 2 web',
+    );
     expect(output).toMatch(/Resolving timed out after 2000 milliseconds.*exit 28/s);
     expect(failure?.cause.type).toBe('dns-blocked');
   });
@@ -155,7 +175,9 @@ kubectl create ingress door --rule '/*=web:81'`,
   });
 
   test('a good status does not hide that a rewrite lacks its capture group', () => {
-    expect(send('kubelab packet ingress/lost --path /shop/cart').output).toContain('to /, because the rule has no capture group for $1');
+    expect(send('kubelab packet ingress/lost --path /shop/cart').output).toContain(
+      'to /, because the rule has no capture group for $1',
+    );
     const kept = send('kubelab packet ingress/kept --path /shop/index.html');
     expect(kept.calls[0].route?.forwarded).toEqual({ path: '/index.html', isRewritten: true });
   });
@@ -177,13 +199,18 @@ kubectl create ingress door --rule '/*=web:81'`,
   });
 
   test('a Service that a request never reached is not said to be silent', () => {
-    expect(requestFile(send('curl -m1 $(kubectl get service web -o jsonpath={.spec.clusterIP})'))).not.toContain('>web: no answer<');
+    expect(requestFile(send('curl -m1 $(kubectl get service web -o jsonpath={.spec.clusterIP})'))).not.toContain(
+      '>web: no answer<',
+    );
   });
 
   test('a loop of proxies shows one round', () => {
     const { calls, failure } = send(inBox('wget -qO- ping'));
     expect(calls.map(({ name }) => name)).toEqual(['ping', 'pong', 'ping']);
-    expect(failure).toMatchObject({ call: 2, cause: { type: 'proxy-loop', detail: 'pong sends it back to Service ping' } });
+    expect(failure).toMatchObject({
+      call: 2,
+      cause: { type: 'proxy-loop', detail: 'pong sends it back to Service ping' },
+    });
   });
 
   test('a wrong port in a rule does not make a ready pod look skipped', () => {
@@ -193,7 +220,9 @@ kubectl create ingress door --rule '/*=web:81'`,
   });
 
   test('all pods that a selector misses are counted', () => {
-    expect(send(inBox('wget -qO- crowd')).calls[0].pods.filter(({ workload: name }) => name === 'crowd')).toHaveLength(7);
+    expect(send(inBox('wget -qO- crowd')).calls[0].pods.filter(({ workload: name }) => name === 'crowd')).toHaveLength(
+      7,
+    );
   });
 
   test('an assumed answer says so at once, and names the calls that would fail', () => {
@@ -204,7 +233,10 @@ kubectl create ingress door --rule '/*=web:81'`,
 });
 
 describe('on a local cluster', () => {
-  const setup = apply(workload('Deployment', 'web', 'image: nginx'), service('web', 'port: 3000, targetPort: 80', 'type: LoadBalancer'));
+  const setup = apply(
+    workload('Deployment', 'web', 'image: nginx'),
+    service('web', 'port: 3000, targetPort: 80', 'type: LoadBalancer'),
+  );
   const local = { name: 'local', runtime: 'containerd', workers: [] } as const;
 
   test('minikube without its tunnel says that the address is pending', () => {

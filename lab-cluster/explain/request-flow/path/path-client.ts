@@ -11,7 +11,9 @@ import { entryOf } from './stations.ts';
 export function clientOf(client: RecordedClient, call: CallFacts): RequestClient {
   const { source, sender, request, http } = call;
   const { from } = request;
-  const address = (client.url ?? mappedAddress(client, call) ?? urlOf(call)).replace(/^http:\/\//, '').replace(/^([^/]*)\/$/, '$1');
+  const address = (client.url ?? mappedAddress(client, call) ?? urlOf(call))
+    .replace(/^http:\/\//, '')
+    .replace(/^([^/]*)\/$/, '$1');
   // The cluster knows a program on the user's computer only from its request.
   const tool = client.kind === 'computer' ? /^(?:curl|wget)$/.exec(http?.agent.toLowerCase() ?? '')?.[0] : undefined;
   const command = client.command ?? (tool && `${tool} ${address}`);
@@ -29,19 +31,22 @@ export function clientOf(client: RecordedClient, call: CallFacts): RequestClient
 export function orderAgain(client: RecordedClient, call: CallFacts): PacketOrder | undefined {
   const { request, walk, sender, source } = call;
   if (client.kind === 'order') return walk.sent;
-  // An order logs in nowhere, chooses the right protocol and checks no certificate. So it would succeed without any repair.
+  // An order logs in nowhere, chooses the right protocol and checks no certificate. So it would succeed without any
+  // repair.
   const { fault, result } = request;
   if (result?.failure === 'TLS failed' || (fault !== undefined && !result?.status)) return undefined;
   if (call.hidesHost === true) return undefined;
   const order = equalOrder(client, call);
-  const showsSecret = sender !== undefined && order?.url !== undefined && source.masked(keyOf(sender), order.url) !== order.url;
+  const showsSecret =
+    sender !== undefined && order?.url !== undefined && source.masked(keyOf(sender), order.url) !== order.url;
   return showsSecret ? undefined : order;
 }
 
 function equalOrder(client: RecordedClient, call: CallFacts): PacketOrder | undefined {
   const { request, http, ruled, receiver } = call;
   const { from, address, port, protocol, via } = request;
-  if ((protocol ?? via) !== undefined || client.hasTunnel === true || (http?.method ?? 'GET') !== 'GET') return undefined;
+  if ((protocol ?? via) !== undefined || client.hasTunnel === true || (http?.method ?? 'GET') !== 'GET')
+    return undefined;
   // An order would find the host of an Ingress, which the computer's resolver does not.
   if (client.onlyLooksUp === true || (from.kind === 'internet' && address === '')) return undefined;
   const machine = from.kind === 'node' ? { fromNode: from.node } : {};
@@ -51,7 +56,11 @@ function equalOrder(client: RecordedClient, call: CallFacts): PacketOrder | unde
   const url = http !== undefined || client.url?.startsWith('http') === true ? (client.url ?? urlOf(call)) : undefined;
   if (ruled !== undefined && isUsualWay) return { ...sender, service: keyOf(ruled), port, ...(url && { url }) };
   if (http !== undefined)
-    return { ...sender, url: `${schemeOf(call)}://${request.asked || address}:${port}${http.path}`, headers: [['Host', http.host]] };
+    return {
+      ...sender,
+      url: `${schemeOf(call)}://${request.asked || address}:${port}${http.path}`,
+      headers: [['Host', http.host]],
+    };
   if (receiver?.status.podIP === address) return { ...sender, toPod: keyOf(receiver), port };
   return { ...sender, url: url ?? urlOf(call) };
 }
@@ -80,5 +89,7 @@ export function commandEnd(
 ): { readonly exitCode: number; readonly endUs: number | undefined } | undefined {
   const ended = commandEnded.factsOf(source.endOf(session));
   const isOwn = ended?.command[0]?.split('/').at(-1) === command.split(' ')[0];
-  return isOwn && ended !== undefined && 'exitCode' in ended ? { exitCode: ended.exitCode, endUs: source.span(session)?.endUs } : undefined;
+  return isOwn && ended !== undefined && 'exitCode' in ended
+    ? { exitCode: ended.exitCode, endUs: source.span(session)?.endUs }
+    : undefined;
 }

@@ -19,7 +19,8 @@ export function lookupOf(call: CallFacts, cause: string | undefined): PathLookup
   const { asked, queries } = lookup;
   const loss = queries.at(-1)?.loss;
   const record = recordOf(call);
-  const isUnknown = request.address === '' && request.loss !== undefined && queries.every(({ code }) => code === 'NXDOMAIN');
+  const isUnknown =
+    request.address === '' && request.loss !== undefined && queries.every(({ code }) => code === 'NXDOMAIN');
   return {
     asked,
     namespace,
@@ -39,7 +40,10 @@ function recordOf({ named }: CallFacts): PathLookup['record'] {
   return named.spec.clusterIP === 'None' ? { kind: 'headless', service } : undefined;
 }
 
-function meantService({ services, pods, sender }: CallFacts, { asked, queries }: NonNullable<CallFacts['lookup']>): PathLookup['meant'] {
+function meantService(
+  { services, pods, sender }: CallFacts,
+  { asked, queries }: NonNullable<CallFacts['lookup']>,
+): PathLookup['meant'] {
   // The name was right, but a headless Service without pods has no address.
   if (services.some((each) => queries.some(({ name }) => name === fullNameOf(each)))) return undefined;
   const [name = '', namespace = sender?.metadata.namespace] = asked.split('.');
@@ -49,10 +53,18 @@ function meantService({ services, pods, sender }: CallFacts, { asked, queries }:
     near.map(({ metadata }) => metadata.name),
   );
   const service =
-    [...near, ...services].find(({ metadata }) => metadata.name === name) ?? near.find(({ metadata }) => metadata.name === similar?.name);
+    [...near, ...services].find(({ metadata }) => metadata.name === name) ??
+    near.find(({ metadata }) => metadata.name === similar?.name);
   if (service === undefined) return undefined;
   const { metadata, spec } = service;
-  const selected = pods.filter((pod) => pod.metadata.namespace === metadata.namespace && matchesLabels(spec.selector, pod.metadata.labels));
+  const selected = pods.filter(
+    (pod) => pod.metadata.namespace === metadata.namespace && matchesLabels(spec.selector, pod.metadata.labels),
+  );
   const address = spec.clusterIP === 'None' ? 'headless' : (spec.externalName ?? spec.clusterIP ?? '');
-  return { service: `services/${keyOf(service)}`, name: fullNameOf(service), address, readyPods: selected.filter(isPodReady).length };
+  return {
+    service: `services/${keyOf(service)}`,
+    name: fullNameOf(service),
+    address,
+    readyPods: selected.filter(isPodReady).length,
+  };
 }

@@ -28,7 +28,8 @@ export function routeOf(call: CallFacts, suspect: string | undefined): PathRoute
   if (choice.route === undefined) return unmatched(call, suspect);
   const object = `${PLURALS[choice.route.kind]}/${choice.route.key}`;
   const service = source.backendOf(request);
-  const only = service === undefined ? [] : [{ service: `services/${service}`, weight: choice.weight?.own, isChosen: true }];
+  const only =
+    service === undefined ? [] : [{ service: `services/${service}`, weight: choice.weight?.own, isChosen: true }];
   return {
     object,
     isMatched: true,
@@ -51,7 +52,12 @@ function forwardedPath(call: CallFacts, object: string): ForwardedPath | undefin
   if (!isRewritten && !hasPrefix) return undefined;
   const route = source.hidesCauses ? undefined : source.objectAt(object, request.startUs);
   const missingGroup = isRewritten ? missingRewriteGroup(route, match?.path) : undefined;
-  return { path: brief(withoutSecrets(call, sentPath)), isRewritten, ignoredRewrite: ignoredRewriteOf(route), missingGroup };
+  return {
+    path: brief(withoutSecrets(call, sentPath)),
+    isRewritten,
+    ignoredRewrite: ignoredRewriteOf(route),
+    missingGroup,
+  };
 }
 
 /** Undefined if the proxy called a pod, or had another reason not to than the lack of a ready one. */
@@ -72,12 +78,15 @@ export function rivalBackends(proxy: CallFacts): CallFacts['services'] {
 function unmatched(call: CallFacts, object = ''): PathRoute {
   const rules = rulesIn(call, object);
   const nearest = ofAskedHost(call, rules) ?? rules[0];
-  return nearest === undefined ? { isMatched: false, host: '', path: '', backends: [] } : { object, isMatched: false, ...nearest };
+  return nearest === undefined
+    ? { isMatched: false, host: '', path: '', backends: [] }
+    : { object, isMatched: false, ...nearest };
 }
 
 function ofAskedHost({ request, walk }: CallFacts, rules: readonly Rule[]): Rule | undefined {
   const { host: asked = '', path = '' } = request.choice?.asked ?? walk.sent ?? {};
-  const sharedLength = (rule: Rule): number => `${rule.path}\n`.split('').findIndex((letter, index) => letter !== path[index]);
+  const sharedLength = (rule: Rule): number =>
+    `${rule.path}\n`.split('').findIndex((letter, index) => letter !== path[index]);
   const sorted = rules.toSorted((one, other) => sharedLength(other) - sharedLength(one));
   return sorted.find(({ host }) => host === asked) ?? sorted.find(({ host }) => host === '' || coversHost(host, asked));
 }
@@ -104,7 +113,10 @@ function rulesIn({ source, request }: CallFacts, object: string): readonly Rule[
 }
 
 /** Undefined unless the rule of an HTTPRoute has several backends. */
-function weighted({ source, request: { choice, startUs } }: CallFacts, object: string): PathRoute['backends'] | undefined {
+function weighted(
+  { source, request: { choice, startUs } }: CallFacts,
+  object: string,
+): PathRoute['backends'] | undefined {
   const place = choice?.backend;
   if (typeof place !== 'object') return undefined;
   const route = source.objectAt<HttpRoute<RouteRule>>(object, startUs);

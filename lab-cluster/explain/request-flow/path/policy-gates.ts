@@ -39,7 +39,11 @@ export function droppingGate(call: CallFacts, drop: Drop): PolicyGate {
 }
 
 function gate(call: CallFacts, side: Side, keys: readonly string[], result: PolicyGate['result']): PolicyGate {
-  return { policies: keys.map((key) => `networkpolicies/${key}`), result, admits: admitted(rulesOf(call, side, keys), side) };
+  return {
+    policies: keys.map((key) => `networkpolicies/${key}`),
+    result,
+    admits: admitted(rulesOf(call, side, keys), side),
+  };
 }
 
 /** The receiver has a policy, but a node always reaches its own pods. */
@@ -64,7 +68,9 @@ function rulesOf({ source, request }: CallFacts, side: Side, keys: readonly stri
     const rules = side === 'ingress' ? spec?.ingress?.map(({ from, ports }) => ({ to: from, ports })) : spec?.egress;
     return (rules ?? []).map(({ to = [], ports = [] }) => ({
       peers: to,
-      ports: ports.map(({ port = '*', endPort, protocol = 'TCP' }) => portText(endPort ? `${port}-${endPort}` : port, protocol)),
+      ports: ports.map(({ port = '*', endPort, protocol = 'TCP' }) =>
+        portText(endPort ? `${port}-${endPort}` : port, protocol),
+      ),
     }));
   });
 }
@@ -79,14 +85,17 @@ function admitted(rules: readonly Rule[], side: Side): string {
   const direction = side === 'ingress' ? 'from' : 'to';
   const texts = rules.flatMap(({ peers, ports }) => {
     const on = ports.length === 0 ? '' : ` on ${ports.join(', ')}`;
-    return peers.length === 0 ? [`port ${ports.join(', ')}`] : peers.map((peer) => `${direction} ${peerText(peer)}${on}`);
+    return peers.length === 0
+      ? [`port ${ports.join(', ')}`]
+      : peers.map((peer) => `${direction} ${peerText(peer)}${on}`);
   });
   const more = texts.length > MAX_NAMED ? ` or ${texts.length - MAX_NAMED} more` : '';
   return `only ${texts.slice(0, MAX_NAMED).join(' or ')}${more}`;
 }
 
 function peerText({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): string {
-  if (ipBlock) return ipBlock.except?.length ? `${ipBlock.cidr} except ${listed(ipBlock.except, MAX_NAMED)}` : ipBlock.cidr;
+  if (ipBlock)
+    return ipBlock.except?.length ? `${ipBlock.cidr} except ${listed(ipBlock.except, MAX_NAMED)}` : ipBlock.cidr;
   const pods = selectorText(podSelector);
   if (namespaceSelector === undefined) return pods || 'its namespace';
   const place = namespacesText(namespaceSelector);
@@ -101,8 +110,11 @@ function namespacesText(selector: NetworkPolicyPeer['namespaceSelector']): strin
 }
 
 function foundInstead({ source, pods, request: { startUs } }: CallFacts, drop: Drop): string | undefined {
-  const policies = drop.policies.flatMap((key) => source.objectAt<NetworkPolicy>(`networkpolicies/${key}`, startUs) ?? []);
-  const { difference: found, peer } = nearestMismatch(drop, { policies, pods, namespaces: source.listAt('namespaces', startUs) }) ?? {};
+  const policies = drop.policies.flatMap(
+    (key) => source.objectAt<NetworkPolicy>(`networkpolicies/${key}`, startUs) ?? [],
+  );
+  const { difference: found, peer } =
+    nearestMismatch(drop, { policies, pods, namespaces: source.listAt('namespaces', startUs) }) ?? {};
   switch (found?.type) {
     case undefined:
       return undefined;

@@ -1,4 +1,5 @@
-// Tests the paths and steps of requests in live clusters. With KUBELAB_PATHS=FOLDER, it also writes each flow there as JSON.
+// Tests the paths and steps of requests in live clusters. With KUBELAB_PATHS=FOLDER, it also writes each flow there as
+// JSON.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { flowProblems } from '../../../testing/fixtures/flow-problems.ts';

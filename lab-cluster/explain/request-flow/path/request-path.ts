@@ -29,8 +29,12 @@ export function requestPath(facts: RequestFacts): RequestPath {
   const derived = (call: CallFacts): Call => withTallies(callOf(call, facts), call, repeats);
   const calls = [derived(first), ...later.map(derived)] as const;
   const client = clientOf(record.client, first);
-  const touched = new Set([client.node, ...calls.flatMap(nodesOf)].filter((node) => node !== undefined && node !== '') as string[]);
-  const listed = first.source.nodes.filter(({ name, isWorker }) => isWorker || touched.has(name)).map(({ name }) => name);
+  const touched = new Set(
+    [client.node, ...calls.flatMap(nodesOf)].filter((node) => node !== undefined && node !== '') as string[],
+  );
+  const listed = first.source.nodes
+    .filter(({ name, isWorker }) => isWorker || touched.has(name))
+    .map(({ name }) => name);
   return {
     title: `${actionOf(record)} ${targetName(calls[0])}`,
     atUs: first.request.startUs,
@@ -84,7 +88,9 @@ function tierName({ request, ruled, named, parent, receiver, source, lookup, wal
   const { choice, via, address } = request;
   if (via === 'localhost') return via;
   const isOfIngresses =
-    choice?.route === undefined ? controllerIn(receiver?.spec.containers) !== undefined : choice.route.kind === 'Ingress';
+    choice?.route === undefined
+      ? controllerIn(receiver?.spec.containers) !== undefined
+      : choice.route.kind === 'Ingress';
   if (choice !== undefined) return isOfIngresses ? 'ingress' : 'gateway';
   const service = ruled ?? named ?? parent?.backend;
   const own = service?.metadata.name ?? (receiver && source.lookOf(receiver).workload);
@@ -116,7 +122,10 @@ function passedOnKind(call: CallFacts, calls: readonly CallFacts[]): CallAnswer[
 }
 
 /** Undefined unless the request has failed. */
-export function failureKind({ request, lookup }: Pick<CallFacts, 'request' | 'lookup'>): CallAnswer['kind'] | undefined {
+export function failureKind({
+  request,
+  lookup,
+}: Pick<CallFacts, 'request' | 'lookup'>): CallAnswer['kind'] | undefined {
   const { result, outcome, address, fault, protocol, loss } = request;
   if (address === '' && loss === undefined) return undefined;
   if (loss?.type === 'localClosed') return 'refused';
@@ -140,7 +149,10 @@ function answerKind(call: CallFacts): CallAnswer['kind'] {
 }
 
 /** If the record had no room for the failed call, the cross is at the last server before it. */
-function placed({ call, station, cause }: RequestFailure, calls: readonly CallFacts[]): NonNullable<RequestPath['failure']> {
+function placed(
+  { call, station, cause }: RequestFailure,
+  calls: readonly CallFacts[],
+): NonNullable<RequestPath['failure']> {
   const leadsThere = (request: LoggedRequest): boolean => request === call || request.calls?.some(leadsThere) === true;
   const number = calls.findLastIndex(({ request }) => leadsThere(request));
   return { call: Math.max(0, number), station: calls[number]?.request === call ? station : 'server', cause };

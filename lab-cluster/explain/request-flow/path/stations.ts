@@ -4,7 +4,14 @@ import { keyOf } from '../../../api/shared/object/object.ts';
 import { selectorText } from '../../../api/shared/selectors/selector.ts';
 import type { PacketHop } from '../../../components/network/packet-walk-types.ts';
 import type { RecordedClient } from '../../../components/network/record/record-types.ts';
-import type { Call, NodeCrossing, PacketHeader, PathEntry, PathPort, PathService } from '../../../pictures/request/request-types.ts';
+import type {
+  Call,
+  NodeCrossing,
+  PacketHeader,
+  PathEntry,
+  PathPort,
+  PathService,
+} from '../../../pictures/request/request-types.ts';
 import { modeOf } from '../rule-table.ts';
 import { actIn, addressIn, type CallFacts, portIn } from './call-facts.ts';
 
@@ -19,7 +26,9 @@ export function entryOf(call: CallFacts, { hasTunnel }: RecordedClient): PathEnt
   const owner = source.nodes.find((node) => node.address === address)?.name;
   const isOutside = from.kind === 'internet';
   const mapped =
-    isOutside && owner !== undefined && addressIn(call.http?.host ?? '') !== address ? source.mappedPort(owner, port) : undefined;
+    isOutside && owner !== undefined && addressIn(call.http?.host ?? '') !== address
+      ? source.mappedPort(owner, port)
+      : undefined;
   if (mapped !== undefined) return { kind: 'port mapping', address: 'localhost', port: mapped, node: owner };
   if (actIn(way, 'hostPort')) return { ...entry, kind: 'hostPort', node: owner };
   if (!isOutside) return undefined;
@@ -40,7 +49,11 @@ export function serviceOf(call: CallFacts): PathService | undefined {
   const port = byNodePort?.port ?? askedPort(call);
   const policy = isInternal ? 'internalTrafficPolicy' : 'externalTrafficPolicy';
   // Inside the cluster, externalTrafficPolicy holds only for some senders.
-  const applies = isInternal || request.from.kind === 'internet' || actIn(way, 'staysLocal') !== undefined || walk.end?.type === 'rule';
+  const applies =
+    isInternal ||
+    request.from.kind === 'internet' ||
+    actIn(way, 'staysLocal') !== undefined ||
+    walk.end?.type === 'rule';
   const lacksRule = walk.end?.type === 'noRule' && ports.some((each) => each.port === port);
   const mode = walk.chain ? modeOf(walk.chain) : (found?.mode ?? 'iptables');
   return {
@@ -68,7 +81,9 @@ function askedPort({ request, walk, ruled }: CallFacts): number {
 
 function nodeOfRules({ walk: { chain, end }, way }: CallFacts): string | undefined {
   if (chain !== undefined) return way.findLast(({ title }) => title === chain.chain)?.node;
-  return end !== undefined && 'node' in end && end.type !== 'nodeDown' ? end.node : way.find(({ node }) => node !== '')?.node;
+  return end !== undefined && 'node' in end && end.type !== 'nodeDown'
+    ? end.node
+    : way.find(({ node }) => node !== '')?.node;
 }
 
 export function packetOf({ way, request }: CallFacts): Call['packet'] {
@@ -84,8 +99,10 @@ export function packetOf({ way, request }: CallFacts): Call['packet'] {
 
 /** Of two crossings, as on the way through the node port of a third node, the last one. */
 export function crossingOf({ way }: CallFacts): NodeCrossing | undefined {
-  const { node: from = '', act } = way.findLast((hop) => hop.act?.type === 'overlay' || hop.act?.type === 'toNode') ?? {};
-  if (act?.type === 'overlay') return { from, to: act.node, kind: 'overlay', means: 'VXLAN', outer: { from: act.from, to: act.address } };
+  const { node: from = '', act } =
+    way.findLast((hop) => hop.act?.type === 'overlay' || hop.act?.type === 'toNode') ?? {};
+  if (act?.type === 'overlay')
+    return { from, to: act.node, kind: 'overlay', means: 'VXLAN', outer: { from: act.from, to: act.address } };
   return act?.type === 'toNode' ? { from, to: act.node, kind: 'route', means: `${act.address} dev eth0` } : undefined;
 }
 
@@ -105,8 +122,11 @@ export function portOf({ request, found, receiver, source, way }: CallFacts): Pa
 export function hostOf({ walk: { end }, receiver, request, ruled, lookup }: CallFacts): Call['host'] {
   if (receiver !== undefined || request.pod !== '' || end === undefined || end.query !== undefined) return undefined;
   if ('site' in end) return { name: end.site };
-  if (end.type === 'answered' || (end.type === 'nodeClosed' && ruled === undefined)) return { name: end.node, node: end.node };
-  if (end.type === 'nodeDown' && ruled === undefined && end.address === request.address) return { name: end.node, node: end.node };
-  const isElsewhere = request.address !== '' && (ruled === undefined || end.type === 'noSite' || end.type === 'staleRule');
+  if (end.type === 'answered' || (end.type === 'nodeClosed' && ruled === undefined))
+    return { name: end.node, node: end.node };
+  if (end.type === 'nodeDown' && ruled === undefined && end.address === request.address)
+    return { name: end.node, node: end.node };
+  const isElsewhere =
+    request.address !== '' && (ruled === undefined || end.type === 'noSite' || end.type === 'staleRule');
   return isElsewhere ? { name: (ruled === undefined && lookup?.asked) || addressIn(request.endpoint) } : undefined;
 }

@@ -22,13 +22,17 @@ export function repeatsOf(record: RequestRecord, all: readonly RequestRecord[]):
 
 export function countRepeats(repeats: readonly RequestRecord[]): RequestPath['repeats'] {
   const results = repeats.map(({ first: { request } }) => `${request.result?.status} ${request.result?.failure}`);
-  return results.length < 2 ? undefined : { count: results.length, alike: results.filter((each) => each === results[0]).length };
+  return results.length < 2
+    ? undefined
+    : { count: results.length, alike: results.filter((each) => each === results[0]).length };
 }
 
 export function withTallies(call: Call, facts: CallFacts, repeats: readonly RequestRecord[]): Call {
   if (repeats.length < 2) return call;
   const opened = callsOfTier(facts, repeats).filter(({ isReused }) => !isReused);
-  const receivers = opened.flatMap(({ request }) => (request.outcome === 'answered' || request.outcome === 'refused' ? [request] : []));
+  const receivers = opened.flatMap(({ request }) =>
+    request.outcome === 'answered' || request.outcome === 'refused' ? [request] : [],
+  );
   const pods = call.pods.map((pod) => {
     const isIts = ({ pod: key, endpoint }: RecordedCall['request']): boolean =>
       key === '' ? endpoint.startsWith(`${pod.address}:`) : pod.object === `pods/${key}`;
@@ -45,5 +49,12 @@ function callsOfTier({ parent }: CallFacts, repeats: readonly RequestRecord[]): 
 
 function requestKey({ client, first: { request, http } }: RequestRecord): string {
   const { from, host, address, port, protocol, via, pod } = request;
-  return JSON.stringify([from, host || address, port, protocol, via && pod, client.url ?? client.command ?? [http?.host, http?.path]]);
+  return JSON.stringify([
+    from,
+    host || address,
+    port,
+    protocol,
+    via && pod,
+    client.url ?? client.command ?? [http?.host, http?.path],
+  ]);
 }

@@ -1,4 +1,5 @@
-// Reads from a scheduling decision how full each node was. All amounts come from the snapshot that the scheduler decided on.
+// Reads from a scheduling decision how full each node was. All amounts come from the snapshot that the scheduler
+// decided on.
 import type { NodeLoad } from '../../../components/scheduler/node-loads.ts';
 import type { PodInfo } from '../../../components/scheduler/pod-info.ts';
 import {
@@ -16,12 +17,16 @@ import { type JudgedNode, lacksRoom, type Placement } from './placement.ts';
 const MAX_SHARES = 6;
 const FIELDS = { cpu: 'milliCpu', memory: 'memoryBytes' } as const;
 
-/** Undefined if the bars would say nothing: the pod requests nothing and simply gets a node, or its claims are what matters. */
+/**
+ * Undefined if the bars would say nothing: the pod requests nothing and simply gets a node, or its claims are what
+ * matters.
+ */
 export function schedulingSubject({ input, best, nodes, loads }: Placement): SchedulingSubject | undefined {
   const requests = { cpu: input.pod.milliCpu, memory: input.pod.memoryBytes };
   const refused = nodes.filter(({ obstacle }) => obstacle && !obstacle.isUsual);
   const isUnbound = refused.some(({ verdicts }) => verdicts.some(({ cause }) => cause?.name === 'unbound-claim'));
-  const isSimple = best !== undefined && refused.length === 0 && (requests.cpu + requests.memory === 0 || input.claims !== undefined);
+  const isSimple =
+    best !== undefined && refused.length === 0 && (requests.cpu + requests.memory === 0 || input.claims !== undefined);
   if (nodes.length === 0 || isSimple || isUnbound) return undefined;
   const judged = new Map(nodes.map((each) => [each.node, each]));
   const roomOn = (load: NodeLoad): NodeRoom => {
@@ -56,7 +61,10 @@ function roomOf({ node, pods }: NodeLoad, resource: Resource): ResourceRoom {
   };
 }
 
-/** The scheduler names only the first filter that refuses, so a tainted node is refused for its taint even if it is full. */
+/**
+ * The scheduler names only the first filter that refuses, so a tainted node is refused for its taint even if it is
+ * full.
+ */
 function fitOf(judged: JudgedNode | undefined, lacking: readonly Resource[]): NodeFit {
   if (judged === undefined) return { type: 'unchecked' };
   const { obstacle } = judged;

@@ -28,8 +28,10 @@ export function placementEvidence(
 
 function nodeTable(placement: Placement | undefined): Pick<StepDraft, 'evidence' | 'scores'> {
   const { nodes = [], best } = placement ?? {};
-  if (nodes.length === 0) return { evidence: { cells: [cell('Nodes to check', placement ? 'none' : 'no longer in the trace')] } };
-  const rank = (each: JudgedNode): number => (each === best ? 1e9 : each.feasible ? each.total : each.obstacle?.isUsual ? -2 : -1);
+  if (nodes.length === 0)
+    return { evidence: { cells: [cell('Nodes to check', placement ? 'none' : 'no longer in the trace')] } };
+  const rank = (each: JudgedNode): number =>
+    each === best ? 1e9 : each.feasible ? each.total : each.obstacle?.isUsual ? -2 : -1;
   const shown = nodes.toSorted((one, other) => rank(other) - rank(one)).slice(0, 3);
   // The scheduler does not score a single candidate.
   const isScored = nodes.filter(({ feasible }) => feasible).length > 1;
@@ -41,7 +43,10 @@ function nodeTable(placement: Placement | undefined): Pick<StepDraft, 'evidence'
     const filter = each.feasible
       ? ({ value: ['fits'], mark: 'passed' } as const)
       : ({ value: [brief(each.obstacle?.short ?? '', isScored ? 28 : 56)], mark: 'failed' } as const);
-    return { cells: [{ value: [each.node] }, filter, ...(isScored ? score : [])], ...(each === best && { isChosen: true }) };
+    return {
+      cells: [{ value: [each.node] }, filter, ...(isScored ? score : [])],
+      ...(each === best && { isChosen: true }),
+    };
   };
   return {
     evidence: {

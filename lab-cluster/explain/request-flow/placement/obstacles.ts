@@ -34,7 +34,16 @@ interface Refused {
   readonly cause: FilterCause | undefined;
 }
 
-const VERBS = { has: 'have', is: 'are', lacks: 'lack', runs: 'run', does: 'do', uses: 'use', cannot: 'cannot', would: 'would' } as const;
+const VERBS = {
+  has: 'have',
+  is: 'are',
+  lacks: 'lack',
+  runs: 'run',
+  does: 'do',
+  uses: 'use',
+  cannot: 'cannot',
+  would: 'would',
+} as const;
 
 function phrase(verb: keyof typeof VERBS, rest: string, short: string): Wordings {
   return { one: `${verb} ${rest}`, many: `${VERBS[verb]} ${rest}`, short };
@@ -46,14 +55,16 @@ function ofPod(text: string, short: string): Wordings {
 
 const FILTERS: Readonly<Record<string, (refused: Refused) => Wordings | undefined>> = {
   NodeUnschedulable: () => phrase('is', 'cordoned', 'cordoned'),
-  NodePorts: ({ info }) => phrase('uses', `its hostPort ${info.hostPorts.map(({ port }) => port).join(' or ')} already`, 'hostPort in use'),
+  NodePorts: ({ info }) =>
+    phrase('uses', `its hostPort ${info.hostPorts.map(({ port }) => port).join(' or ')} already`, 'hostPort in use'),
   NodeResourcesFit: lackOfRoom,
   NodeVolumeLimits: () => phrase('cannot', 'attach more volumes', 'too many volumes'),
   VolumeRestrictions: () => ofPod('another pod uses its ReadWriteOncePod claim', 'claim in use'),
   VolumeZone: () => phrase('is', 'outside the zone of its volume', 'wrong zone'),
   VolumeBinding({ cause }) {
     if (cause?.name === 'missing-claim') return ofPod(`its claim ${cause.claim} does not exist`, 'no such claim');
-    if (cause?.name === 'volume-out-of-reach') return phrase('cannot', 'reach its volume (nodeAffinity)', 'cannot reach the volume');
+    if (cause?.name === 'volume-out-of-reach')
+      return phrase('cannot', 'reach its volume (nodeAffinity)', 'cannot reach the volume');
     if (cause?.name === 'no-volume') return phrase('has', 'no free volume for its claim', 'no volume');
     return cause?.name === 'unbound-claim' ? ofPod('its claim is not bound to a volume', 'claim not bound') : undefined;
   },
@@ -90,18 +101,28 @@ const FILTERS: Readonly<Record<string, (refused: Refused) => Wordings | undefine
     };
   },
   InterPodAffinity({ info, cause }) {
-    if (cause?.name === 'other-anti-affinity') return phrase('is', 'ruled out by the anti-affinity of another pod', 'anti-affinity');
+    if (cause?.name === 'other-anti-affinity')
+      return phrase('is', 'ruled out by the anti-affinity of another pod', 'anti-affinity');
     if (cause?.name === 'own-anti-affinity')
-      return phrase('has', `a pod with ${podTermsText(info.requiredAntiAffinity)}, which its anti-affinity forbids`, 'anti-affinity');
+      return phrase(
+        'has',
+        `a pod with ${podTermsText(info.requiredAntiAffinity)}, which its anti-affinity forbids`,
+        'anti-affinity',
+      );
     const terms = info.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
     return phrase('has', `no pod with ${podTermsText(terms)}, which its pod affinity requires`, 'pod affinity');
   },
   PodTopologySpread({ info, node }) {
-    const rules = info.pod.spec.topologySpreadConstraints?.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule') ?? [];
+    const rules =
+      info.pod.spec.topologySpreadConstraints?.filter(
+        ({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule',
+      ) ?? [];
     const unknown = rules.find(({ topologyKey }) => node?.metadata.labels?.[topologyKey] === undefined);
     if (unknown) return phrase('lacks', `the label ${unknown.topologyKey} of its topology spread`, 'lacks the label');
     const limits = rules.map(({ maxSkew, topologyKey }) => `maxSkew ${maxSkew} per ${domainOf(topologyKey)}`);
-    return limits.length > 0 ? phrase('would', `break its topology spread of ${limits.join(' or ')}`, 'exceeds maxSkew') : undefined;
+    return limits.length > 0
+      ? phrase('would', `break its topology spread of ${limits.join(' or ')}`, 'exceeds maxSkew')
+      : undefined;
   },
 };
 
@@ -116,7 +137,11 @@ const WORDS: Readonly<Record<string, string>> = {
   VolumeBinding: 'no volume',
 };
 
-export function obstacleOf({ plugin, cause, reason = '' }: PluginVerdict, info: PodInfo, node: KubeNode | undefined): Obstacle {
+export function obstacleOf(
+  { plugin, cause, reason = '' }: PluginVerdict,
+  info: PodInfo,
+  node: KubeNode | undefined,
+): Obstacle {
   const wordings = FILTERS[plugin]?.({ info, node, cause }) ?? ofPod(`${plugin} reports: ${reason}`, reason);
   return { ...wordings, word: WORDS[plugin] ?? 'ruled out' };
 }
@@ -126,20 +151,34 @@ function labelHeadings(word: string, key: string, value = ''): readonly string[]
   return [key, key.slice(key.lastIndexOf('/') + 1)].map((name) => `${word} ${name}${value && `=${value}`}`);
 }
 
-/** Names the first expression that the node fails. Empty if the affinity has alternatives, since no single label is then to blame. */
-function affinityHeadings([term, ...others]: readonly NodeSelectorTerm[], node: KubeNode | undefined): readonly string[] {
+/**
+ * Names the first expression that the node fails. Empty if the affinity has alternatives, since no single label is then
+ * to blame.
+ */
+function affinityHeadings(
+  [term, ...others]: readonly NodeSelectorTerm[],
+  node: KubeNode | undefined,
+): readonly string[] {
   if (node === undefined || others.length > 0) return [];
   const unmet = term?.matchExpressions?.find((each) => !matchesNodeTerm({ matchExpressions: [each] }, node.metadata));
   if (unmet === undefined) return [];
   const { key, operator, values = [] } = unmet;
   const own = node.metadata.labels?.[key];
   const isLacking = operator === 'In' || own === undefined;
-  return isLacking ? labelHeadings('lacks', key, operator === 'In' ? values.join(' or ') : '') : labelHeadings('has', key, own);
+  return isLacking
+    ? labelHeadings('lacks', key, operator === 'In' ? values.join(' or ') : '')
+    : labelHeadings('has', key, own);
 }
 
 function lackOfRoom({ info, cause }: Refused): Wordings {
-  const requests: Readonly<Record<string, number>> = { ...info.others, cpu: info.milliCpu, memory: info.memoryBytes * 1000 };
-  const scarce = Object.entries(requests).filter(([name]) => cause?.name === 'insufficient' && cause.resources.includes(name));
+  const requests: Readonly<Record<string, number>> = {
+    ...info.others,
+    cpu: info.milliCpu,
+    memory: info.memoryBytes * 1000,
+  };
+  const scarce = Object.entries(requests).filter(
+    ([name]) => cause?.name === 'insufficient' && cause.resources.includes(name),
+  );
   if (scarce.length === 0) return phrase('runs', 'the maximum number of pods', 'too many pods');
   const short = `too little free ${listed(scarce.map(([name]) => (name === 'cpu' ? 'CPU' : name)))}`;
   const amounts = scarce.map(([name, milli]) => (name === 'cpu' ? requestText(name, milli) : spellMilli(name, milli)));
@@ -167,7 +206,10 @@ export function nodeTermsText(terms: readonly NodeSelectorTerm[]): string {
 export function podTermsText(terms: readonly PodAffinityTerm[]): string {
   const place = (domain: string): string => (domain === 'node' ? '' : ` in the same ${domain}`);
   return terms
-    .map(({ labelSelector, topologyKey }) => `${selectorText(labelSelector) || 'any labels'}${place(domainOf(topologyKey))}`)
+    .map(
+      ({ labelSelector, topologyKey }) =>
+        `${selectorText(labelSelector) || 'any labels'}${place(domainOf(topologyKey))}`,
+    )
     .join(' or ');
 }
 

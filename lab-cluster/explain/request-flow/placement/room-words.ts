@@ -36,13 +36,15 @@ export function nodeNoun(subject: SchedulingSubject): string {
 export function shortageText(subject: SchedulingSubject): string | undefined {
   if (!isOnlyNodeWithRoom(subject)) return undefined;
   const scarce = scarceEverywhere(subject);
-  const wanted = scarce.length > 0 ? requestsText(subject, scarce) : `both ${requestsText(subject, requestedResources(subject))}`;
+  const wanted =
+    scarce.length > 0 ? requestsText(subject, scarce) : `both ${requestsText(subject, requestedResources(subject))}`;
   return `${nodeNoun(subject) === 'node' ? 'none' : 'no worker'} has ${wanted} free`;
 }
 
 function scarceEverywhere(subject: SchedulingSubject): readonly Resource[] {
   const candidates = candidatesOf(subject);
-  const isScarce = (resource: Resource): boolean => candidates.every(({ fit }) => fit.type === 'lacks' && fit.resources.includes(resource));
+  const isScarce = (resource: Resource): boolean =>
+    candidates.every(({ fit }) => fit.type === 'lacks' && fit.resources.includes(resource));
   return candidates.length === 0 ? [] : requestedResources(subject).filter(isScarce);
 }
 
@@ -52,11 +54,16 @@ export function roomCells(subject: SchedulingSubject): readonly EvidenceCell[] {
   if (scarce) return [requestCell(subject, [scarce]), mostRoomCell(subject, scarce)];
   const resources = requestedResources(subject);
   const candidates = candidatesOf(subject);
-  const refusals = examplesOf(candidates.length > 0 ? candidates : subject.nodes).flatMap((node) => refusalCell(subject, node) ?? []);
+  const refusals = examplesOf(candidates.length > 0 ? candidates : subject.nodes).flatMap(
+    (node) => refusalCell(subject, node) ?? [],
+  );
   const chosen = subject.nodes.filter(({ fit }) => fit.type === 'chosen');
-  const choice = chosen.map((node) => cell(node.name, resources.length > 0 ? `had ${freeText(node, resources)} free` : 'fits', 'passed'));
+  const choice = chosen.map((node) =>
+    cell(node.name, resources.length > 0 ? `had ${freeText(node, resources)} free` : 'fits', 'passed'),
+  );
   const request = resources.length > 0 ? [requestCell(subject, resources)] : [];
-  const cells = refusals.length > 0 ? [...refusals.slice(0, MAX_CELLS - 1), ...choice, ...request] : [...request, ...choice];
+  const cells =
+    refusals.length > 0 ? [...refusals.slice(0, MAX_CELLS - 1), ...choice, ...request] : [...request, ...choice];
   return cells.slice(0, MAX_CELLS);
 }
 
@@ -68,11 +75,16 @@ function examplesOf(nodes: readonly NodeRoom[]): readonly NodeRoom[] {
 }
 
 function requestCell({ requests }: SchedulingSubject, resources: readonly Resource[]): EvidenceCell {
-  return cell('It requests', code(resources.map((resource) => `${resource}: ${requestText(resource, requests[resource])}`).join(', ')));
+  return cell(
+    'It requests',
+    code(resources.map((resource) => `${resource}: ${requestText(resource, requests[resource])}`).join(', ')),
+  );
 }
 
 function mostRoomCell(subject: SchedulingSubject, resource: Resource): EvidenceCell {
-  const best = candidatesOf(subject).reduce((most, node) => (freeIn(node[resource]) > freeIn(most[resource]) ? node : most));
+  const best = candidatesOf(subject).reduce((most, node) =>
+    freeIn(node[resource]) > freeIn(most[resource]) ? node : most,
+  );
   return cell('Most room', `${freeText(best, [resource])}, on ${best.name}`, 'failed');
 }
 
@@ -87,7 +99,9 @@ function refusalCell({ requests }: SchedulingSubject, node: NodeRoom): EvidenceC
 function freeText(node: NodeRoom, resources: readonly Resource[]): string {
   const textOf = (resource: Resource): string => {
     const free = freeIn(node[resource]);
-    return free === 0 ? `no ${resource === 'cpu' ? RESOURCE_NAMES.cpu : resource}` : withResource(resource, roomText(resource, free));
+    return free === 0
+      ? `no ${resource === 'cpu' ? RESOURCE_NAMES.cpu : resource}`
+      : withResource(resource, roomText(resource, free));
   };
   return resources.map(textOf).join(' and ');
 }

@@ -24,7 +24,12 @@ export const admission = defineStepRule({
     const { gates, cells } = gatesOf(tree, span);
     return {
       name: 'Admission',
-      change: { about: 'objects', type: 'edited', weight: 'detail', sentence: say`${upperFirst(words[0]?.fact ?? '')}.` },
+      change: {
+        about: 'objects',
+        type: 'edited',
+        weight: 'detail',
+        sentence: say`${upperFirst(words[0]?.fact ?? '')}.`,
+      },
       shownUs: Infinity,
       sentence: say`The ${strong('API server')} admitted ${titleOfAll(writtenObjects(acts), tree.source.catalog)}.${furtherSentences(words.map(({ fact }) => fact))}`,
       evidence: { cells },
@@ -40,6 +45,8 @@ function changesOf(tree: SpanTree, serve: SpanRow): readonly AdmissionAct[] {
   return (detailOf(tree, serve).acts ?? []).filter((act) =>
     act.type === 'priority'
       ? act.isDefault
-      : act.type === 'limits' || act.type === 'policyChange' || (isUsers && (act.type === 'class' || act.type === 'insecure')),
+      : act.type === 'limits' ||
+        act.type === 'policyChange' ||
+        (isUsers && (act.type === 'class' || act.type === 'insecure')),
   );
 }

@@ -1,5 +1,5 @@
-// What running pods see of a changed ConfigMap, Secret or label: mounted files follow, but variables and subPath mounts do not.
-// The update of a volume has no span, so this rule reads the pods' records.
+// What running pods see of a changed ConfigMap, Secret or label: mounted files follow, but variables and subPath mounts
+// do not. The update of a volume has no span, so this rule reads the pods' records.
 import type { ConfigMap } from '../../../api/core/config-map/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
@@ -21,7 +21,11 @@ export const configChange = definePodRule({
       const [plural, namespace, name = ''] = write.object.split('/');
       if (plural === 'pods' && write.verb === 'update') return ownFieldActs(tree, write);
       if (plural !== 'configmaps' && plural !== 'secrets') return [];
-      const source: ConfigKeys = { kind: plural === 'secrets' ? 'secret' : 'configmap', name, keys: changedKeys(tree, write) };
+      const source: ConfigKeys = {
+        kind: plural === 'secrets' ? 'secret' : 'configmap',
+        name,
+        keys: changedKeys(tree, write),
+      };
       return tree.source
         .listAt<Pod>('pods', write.commit.endUs)
         .filter(({ metadata }) => metadata.namespace === namespace && metadata.deletionTimestamp === undefined)
@@ -47,7 +51,11 @@ function configActs(tree: SpanTree, write: Write, source: ConfigKeys, pod: Pod):
   const place = { pod: `pods/${keyOf(pod)}`, host: pod.spec.nodeName ?? '' };
   const uses = configUses(pod, source);
   const { files, frozen, variables } = uses;
-  if (files.length + frozen.length + variables.length === 0 || tree.workOn(place.pod).some(({ verb }) => verb === 'stop')) return [];
+  if (
+    files.length + frozen.length + variables.length === 0 ||
+    tree.workOn(place.pod).some(({ verb }) => verb === 'stop')
+  )
+    return [];
   const update = files.length > 0 ? fileUpdate(tree, write, source, pod) : undefined;
   const atUs = typeof update === 'number' ? update : commit.endUs;
   const isKept = write.verb === 'delete' && typeof update !== 'number';
@@ -55,28 +63,39 @@ function configActs(tree: SpanTree, write: Write, source: ConfigKeys, pod: Pod):
     isKept ? `The running pod keeps what it has read from ${sourceTitle(source)}.` : effectText(uses, update, delay);
   if (textOf('') === '') return [];
   const kubelet: Actor = { part: 'kubelet', machine: place.host };
-  const lists = Object.entries({ File: files, subPath: frozen, Variable: variables }).filter(([, names]) => names.length > 0);
+  const lists = Object.entries({ File: files, subPath: frozen, Variable: variables }).filter(
+    ([, names]) => names.length > 0,
+  );
   const labels = [`new content of ${sourceTitle(source)}`, 'content'];
   const describe = (): Description => ({
     actors: [kubelet],
     name: 'kubelet',
     change: { about: 'future', type: 'config', weight: 'main' },
     sentence: say`${textOf(durationText(atUs - commit.endUs))}`,
-    evidence: { cells: [cell('Pod', nameOf(place.pod)), ...lists.map(([title, names]) => cell(title, code(listed(names, 2))))] },
+    evidence: {
+      cells: [cell('Pod', nameOf(place.pod)), ...lists.map(([title, names]) => cell(title, code(listed(names, 2))))],
+    },
     note: isKept
       ? 'A new pod cannot start without it, unless its reference is optional.'
       : files.length > 0
         ? 'Files follow at a pod’s periodic sync, so each pod has its own delay. The program must read them again.'
         : `A change to ${sourceTitle(source)} restarts no pod.`,
     messages:
-      typeof update === 'number' ? [{ span: serve.id, timeUs: atUs, kind: 'reply', from: actorOf(tree, serve), to: kubelet, labels }] : [],
+      typeof update === 'number'
+        ? [{ span: serve.id, timeUs: atUs, kind: 'reply', from: actorOf(tree, serve), to: kubelet, labels }]
+        : [],
     objects: [place.pod],
   });
   return [{ span: commit, topic: `${write.object} ${textOf('')}`, writes: [], atUs, place, describe }];
 }
 
 /** When the kubelet wrote the new files. Undefined if it never will, or if the records no longer tell. */
-function fileUpdate(tree: SpanTree, { commit, verb }: Write, { kind, name }: ConfigKeys, pod: Pod): Micros | 'pending' | undefined {
+function fileUpdate(
+  tree: SpanTree,
+  { commit, verb }: Write,
+  { kind, name }: ConfigKeys,
+  pod: Pod,
+): Micros | 'pending' | undefined {
   const reads = mountsOf(tree, pod).flatMap(({ atUs, sources = [] }) =>
     sources.filter((each) => each.kind === kind && each.name === name).map(({ revision }) => ({ atUs, revision })),
   );
@@ -86,13 +105,20 @@ function fileUpdate(tree: SpanTree, { commit, verb }: Write, { kind, name }: Con
   );
   const object = `pods/${keyOf(pod)}`;
   const now = tree.source.objectAt<Pod>(object, tree.undisturbedUntilUs(object));
-  return update?.atUs ?? (now?.metadata.uid === pod.metadata.uid && now.status.phase === 'Running' ? 'pending' : undefined);
+  return (
+    update?.atUs ?? (now?.metadata.uid === pod.metadata.uid && now.status.phase === 'Running' ? 'pending' : undefined)
+  );
 }
 
-function effectText({ files, frozen, variables }: ConfigUses, update: ReturnType<typeof fileUpdate>, delay: string): string {
+function effectText(
+  { files, frozen, variables }: ConfigUses,
+  update: ReturnType<typeof fileUpdate>,
+  delay: string,
+): string {
   const [subject, has] = files.length === 1 ? ['The file', 'has'] : ['The files', 'have'];
   return [
-    update !== undefined && (update === 'pending' ? `${subject} in the pod ${has} not changed yet.` : `${subject} changed after ${delay}.`),
+    update !== undefined &&
+      (update === 'pending' ? `${subject} in the pod ${has} not changed yet.` : `${subject} changed after ${delay}.`),
     frozen.length > 0 && 'A file that is mounted with subPath gets no updates.',
     variables.length > 0 &&
       `The ${variables.length === 1 ? 'variable keeps its value' : 'variables keep their values'} until the pod restarts.`,

@@ -35,7 +35,12 @@ export const containerExit = definePodRule({
     const isInit = early !== undefined && early.restartPolicy !== 'Always';
     const isExpected = exitCode === 0 && (isInit || !spec || !container || !restartsAfter(spec, container, 0));
     // The step of the finished pod has the exit codes.
-    if (isExpected && !isInit && passesOver(tree, span).some((pass) => tree.facts(pass, podStopped)?.cause === 'finished')) return [];
+    if (
+      isExpected &&
+      !isInit &&
+      passesOver(tree, span).some((pass) => tree.facts(pass, podStopped)?.cause === 'finished')
+    )
+      return [];
     return [exitAct(tree, span, exit, { noun: isInit ? 'init container' : 'container', isExpected })];
   },
 });
@@ -46,7 +51,12 @@ function isStoppedByKubelet(tree: SpanTree, exit: SpanRow): boolean {
   return caller === undefined || isPodSync(caller) || caller.kind === 'watch' || caller.kind === 'life';
 }
 
-function exitAct(tree: SpanTree, span: SpanRow, exit: ExitRecord, { noun, isExpected }: { noun: string; isExpected: boolean }): PodAct {
+function exitAct(
+  tree: SpanTree,
+  span: SpanRow,
+  exit: ExitRecord,
+  { noun, isExpected }: { noun: string; isExpected: boolean },
+): PodAct {
   const { name, exitCode, ranUs } = exit;
   const [how, note] = isExpected ? ['finished with exit code 0'] : endWords(exit);
   const failure = exitCode !== 0 && ({ isFailed: true } as const);
@@ -59,7 +69,11 @@ function exitAct(tree: SpanTree, span: SpanRow, exit: ExitRecord, { noun, isExpe
     describe() {
       const [kubelet, runtime] = kubeletAndRuntime(span);
       const isAssumed = isExpected && isAssumedAt(tree, { startUs: span.startUs, object: podOf(span) });
-      const code = cell('Exit code', String(exitCode), failure ? 'failed' : isExpected && !isAssumed ? 'passed' : undefined);
+      const code = cell(
+        'Exit code',
+        String(exitCode),
+        failure ? 'failed' : isExpected && !isAssumed ? 'passed' : undefined,
+      );
       return {
         actors: [runtime, kubelet],
         sentence: say`${subjectOf(runtime)} reported that ${noun} ${name} ${how}.`,
@@ -74,9 +88,16 @@ function exitAct(tree: SpanTree, span: SpanRow, exit: ExitRecord, { noun, isExpe
   };
 }
 
-function endWords({ exitCode, reason, wasStopped, memoryLimitBytes }: ExitRecord): readonly [how: string, note?: string] {
+function endWords({
+  exitCode,
+  reason,
+  wasStopped,
+  memoryLimitBytes,
+}: ExitRecord): readonly [how: string, note?: string] {
   if (reason === 'OOMKilled') {
-    const limit = memoryLimitBytes ? ` at its limit of ${spellMilli('memory', Math.round(memoryLimitBytes * 1000))}` : '';
+    const limit = memoryLimitBytes
+      ? ` at its limit of ${spellMilli('memory', Math.round(memoryLimitBytes * 1000))}`
+      : '';
     return [`ran out of memory${limit}`, 'The kernel killed it with SIGKILL. Its status says OOMKilled.'];
   }
   if (wasStopped) return [`was stopped, with exit code ${exitCode}`];

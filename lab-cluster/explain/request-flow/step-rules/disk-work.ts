@@ -10,7 +10,8 @@ import { cell, nameOf } from '../wording.ts';
 import { describeDecision, observed } from './observed.ts';
 
 export const diskWork = defineStepRule({
-  find: (span, tree) => ((tree.facts(span, diskCreated) ?? tree.facts(span, diskAttached)) ? observed.find(span, tree) : undefined),
+  find: (span, tree) =>
+    (tree.facts(span, diskCreated) ?? tree.facts(span, diskAttached)) ? observed.find(span, tree) : undefined,
   describe(acts, tree) {
     const [{ span }] = acts;
     const words = tree.words(span);
@@ -26,7 +27,10 @@ export const diskWork = defineStepRule({
     }
     const cells = attached ? attachmentCells(tree, span, attached) : [];
     if (attached === undefined || cells.length === 0) return describeDecision(acts, tree);
-    return { ...describeDecision(acts, tree, { ...words, did: `attached the claim’s disk to ${attached.node}` }), evidence: { cells } };
+    return {
+      ...describeDecision(acts, tree, { ...words, did: `attached the claim’s disk to ${attached.node}` }),
+      evidence: { cells },
+    };
   },
 });
 

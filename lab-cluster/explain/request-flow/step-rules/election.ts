@@ -1,4 +1,5 @@
-// The members of etcd elect a leader. A member that gets no majority keeps asking, and its first attempt stands for all.
+// The members of etcd elect a leader. A member that gets no majority keeps asking, and its first attempt stands for
+// all.
 import { actorOf } from '../actors.ts';
 import { defineStepRule } from '../step-rule.ts';
 import { messageOf } from '../messages.ts';

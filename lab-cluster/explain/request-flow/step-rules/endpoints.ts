@@ -8,7 +8,13 @@ import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { actorOf, subjectOf } from '../actors.ts';
 import { type Act, defineStepRule, latestUs } from '../step-rule.ts';
-import { currentSelector, type EndpointChange, endpointChanges, formerSelector, takesTraffic } from '../endpoint-change.ts';
+import {
+  currentSelector,
+  type EndpointChange,
+  endpointChanges,
+  formerSelector,
+  takesTraffic,
+} from '../endpoint-change.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { cell, code, countCell, distinct, nameOf, say } from '../wording.ts';
@@ -41,14 +47,17 @@ function removal(one: string, many: string): (listing: Listing) => string {
 
 const ACTIVITIES: Readonly<Record<EndpointChange, (listing: Listing) => string>> = {
   joined: ({ ready, selector }) => `listed ${ready} with ${selector}`,
-  recovered: ({ pods, service, isOne }) => `added ${pods} to Service ${service}, because ${isOne ? 'it is' : 'they are'} ready now`,
-  selector: ({ ready, selector, former }) => `now lists ${ready}, because the selector changed from ${former} to ${selector}`,
+  recovered: ({ pods, service, isOne }) =>
+    `added ${pods} to Service ${service}, because ${isOne ? 'it is' : 'they are'} ready now`,
+  selector: ({ ready, selector, former }) =>
+    `now lists ${ready}, because the selector changed from ${former} to ${selector}`,
   ports: ({ ready, ports }) =>
     ports
       ? `now lists ${ready} with the targetPort ${ports}`
       : 'now lists no port, because no pod has a port with the name of the targetPort',
   empty: ({ service, selector }) => `listed no pods for Service ${service}, because no running pod matches ${selector}`,
-  withheld: ({ pods, service, isOne }) => `keeps ${pods} out of Service ${service}, because ${isOne ? 'it is' : 'they are'} not ready`,
+  withheld: ({ pods, service, isOne }) =>
+    `keeps ${pods} out of Service ${service}, because ${isOne ? 'it is' : 'they are'} not ready`,
   deleted: removal('it was deleted', 'they were deleted'),
   finished: removal('it has ended', 'they have ended'),
   unready: removal('it is not ready', 'they are not ready'),
@@ -99,7 +108,10 @@ export const endpoints = defineStepRule({
       span: span.id,
       name: 'Endpoints',
       sentence: say`${subjectOf(actorOf(tree, span))} ${did}.`,
-      evidence: { cells: ready.length > 0 ? addressCells(ready, ports[0]) : [cell('Service', service), countCell('Ready', 0, 'pod')] },
+      evidence: {
+        cells:
+          ready.length > 0 ? addressCells(ready, ports[0]) : [cell('Service', service), countCell('Ready', 0, 'pod')],
+      },
       note:
         isTracking && state
           ? `It changed the list ${distinct(own.map((act) => act.span)).length} times, as pods came and went.`
@@ -122,7 +134,9 @@ export const endpoints = defineStepRule({
 function slicesOf({ source }: SpanTree, service: string, atUs: number): readonly EndpointSlice[] {
   return source
     .listAt<EndpointSlice>('endpointslices', atUs)
-    .filter(({ metadata }) => `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === service);
+    .filter(
+      ({ metadata }) => `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === service,
+    );
 }
 
 /** Only Services with the same number of pods share a clause. */
@@ -134,7 +148,10 @@ function severalLists(tree: SpanTree, services: readonly string[], atUs: number)
   const shownName = (service: string): string => (hasNamesakes ? service.slice('services/'.length) : nameOf(service));
   const clauses = distinct(counts).map((count) => {
     const names = services.filter((_, index) => counts[index] === count).map(shownName);
-    const whose = names.length > MAX_NAMED ? `${names.length} Services` : `${names.length > 1 ? 'Services' : 'Service'} ${listed(names)}`;
+    const whose =
+      names.length > MAX_NAMED
+        ? `${names.length} Services`
+        : `${names.length > 1 ? 'Services' : 'Service'} ${listed(names)}`;
     return `${count === 0 ? 'no pods' : `${counted(count, 'pod')}${names.length > 1 ? ' each' : ''}`} for ${whose}`;
   });
   return `now lists ${listed(clauses)}`;
@@ -145,7 +162,9 @@ function serviceRule(spec: Service['spec'] | undefined, change: EndpointChange, 
   if (spec?.clusterIP === 'None') return 'is headless: DNS answers with the addresses of its ready pods';
   if (change === 'selector') return 'keeps its address, and no pod restarts';
   if (change === 'joined' || change === 'empty') return 'uses the ready pods that match its selector';
-  return ready === 0 ? 'has no ready pod to send traffic to' : `now sends traffic to ${ready === 1 ? 'this pod' : `these ${ready} pods`}`;
+  return ready === 0
+    ? 'has no ready pod to send traffic to'
+    : `now sends traffic to ${ready === 1 ? 'this pod' : `these ${ready} pods`}`;
 }
 
 function addressCells(ready: readonly Endpoint[], port: string | undefined): readonly EvidenceCell[] {

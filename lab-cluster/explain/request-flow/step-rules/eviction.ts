@@ -15,7 +15,9 @@ export const eviction = defineStepRule({
 
     if (writes.length === 0) return undefined;
     const isRetry = tree.spans.some(({ object, code }) => code === 429 && object === span.object);
-    const isBare = writes.some((write) => !tree.versions(write).before?.metadata.ownerReferences?.some(({ controller }) => controller));
+    const isBare = writes.some(
+      (write) => !tree.versions(write).before?.metadata.ownerReferences?.some(({ controller }) => controller),
+    );
     return [{ span, topic: isBare ? 'bare' : isRetry ? 'retry' : '', writes }];
   },
   describe(acts, tree) {
@@ -25,7 +27,9 @@ export const eviction = defineStepRule({
     return {
       name: 'Evict',
       sentence: say`${subjectOf(actorOf(tree, span))} had the API server evict ${title}${ENDINGS[topic] ?? ''}.`,
-      evidence: { cells: pods.slice(0, 3).map((pod) => cell(pod.includes('/kube-system/') ? 'System pod' : 'Pod', nameOf(pod))) },
+      evidence: {
+        cells: pods.slice(0, 3).map((pod) => cell(pod.includes('/kube-system/') ? 'System pod' : 'Pod', nameOf(pod))),
+      },
       note: 'An eviction deletes a pod, unless a PodDisruptionBudget forbids it.',
       messages: [messageOf(tree, span, `evict ${title}`, 'evict')],
     };

@@ -36,10 +36,16 @@ export const namespaceSweep = defineStepRule({
   find(span, tree) {
     if (!tree.facts(span, namespaceKept) && !tree.facts(span, namespaceEmptied)) return undefined;
     const all = tree.writes(span);
-    const contents = all.filter(({ verb, object }) => verb === 'delete' && object !== span.object && !object.startsWith('events/'));
+    const contents = all.filter(
+      ({ verb, object }) => verb === 'delete' && object !== span.object && !object.startsWith('events/'),
+    );
     const acts: Act[] =
-      contents.length > 0 ? [{ span, topic: `contents ${contents[0]?.object.startsWith('pods/')}`, writes: contents }] : [];
-    const passes = tree.workOn(span.object).filter(({ component, endUs }) => component === span.component && endUs >= 0);
+      contents.length > 0
+        ? [{ span, topic: `contents ${contents[0]?.object.startsWith('pods/')}`, writes: contents }]
+        : [];
+    const passes = tree
+      .workOn(span.object)
+      .filter(({ component, endUs }) => component === span.component && endUs >= 0);
     const { did, because } = tree.words(span);
     const isLasting =
       passes.every((each) => !tree.facts(each, namespaceEmptied)) &&

@@ -16,7 +16,13 @@ export const loadBalancer = defineStepRule({
     const ensured = tree.facts(span, balancerEnsured);
     const deleted = tree.facts(span, balancerDeleted);
     if (ensured === undefined && deleted === undefined) return undefined;
-    return [{ span, topic: ensured ? `ensure ${ensured.isNew}` : `delete ${deleted?.type}`, writes: tree.writes(span).slice(-1) }];
+    return [
+      {
+        span,
+        topic: ensured ? `ensure ${ensured.isNew}` : `delete ${deleted?.type}`,
+        writes: tree.writes(span).slice(-1),
+      },
+    ];
   },
   describe(acts, tree) {
     const [{ span, writes }] = acts;
@@ -40,7 +46,9 @@ export const loadBalancer = defineStepRule({
     const { ip: address, nodePort: port, isNew } = facts;
     const nodes = counted(facts.nodes, 'node');
     const labels = [`Service ${nameOf(span.object)} has the address ${address}`, `address ${address}`, 'address'];
-    const balanced = tree.source.listAt<Service>('services', span.endUs).filter(({ spec }) => spec.type === 'LoadBalancer');
+    const balanced = tree.source
+      .listAt<Service>('services', span.endUs)
+      .filter(({ spec }) => spec.type === 'LoadBalancer');
     return {
       ...common,
       // The diagram can hold back a single address until this step. Of several, it shows only the count.

@@ -9,13 +9,19 @@ import { cell, code, distinct, say, titleOfAll } from '../wording.ts';
 export const nameAnswer = defineStepRule({
   find: () => undefined,
   expected(tree) {
-    const causes = tree.spans.filter((span) => span.kind === 'runtime' || isWork(span)).flatMap(({ cause }) => tree.get(cause) ?? []);
-    const events = distinct(causes.filter(({ kind, component }) => kind === 'watch' && component.startsWith('coredns')));
+    const causes = tree.spans
+      .filter((span) => span.kind === 'runtime' || isWork(span))
+      .flatMap(({ cause }) => tree.get(cause) ?? []);
+    const events = distinct(
+      causes.filter(({ kind, component }) => kind === 'watch' && component.startsWith('coredns')),
+    );
     return events.map((span) => ({ span, topic: span.object, writes: [] }));
   },
   describe([{ span }], tree) {
     const [, namespace, name = ''] = span.object.split('/');
-    const pods = tree.spans.filter(({ cause }) => cause === span.id).map(({ object }) => object.split('/', 3).join('/'));
+    const pods = tree.spans
+      .filter(({ cause }) => cause === span.id)
+      .map(({ object }) => object.split('/', 3).join('/'));
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} now resolves the name ${code(name)}, which ${titleOfAll(pods, tree.source.catalog)} had been waiting for.`,
       evidence: { cells: [cell('Name', code(`${name}.${namespace}.svc.${CLUSTER_DOMAIN}`))] },

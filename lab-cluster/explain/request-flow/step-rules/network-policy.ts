@@ -18,7 +18,9 @@ export const networkPolicy = defineStepRule({
       .userWrites()
       .filter(({ object }) => pluralOf(object) === 'networkpolicies')
       .flatMap((write, index) => {
-        const span = tree.workOn('networkpolicies').find((each) => each.startUs >= write.commit.endUs && tree.facts(each, policiesSynced));
+        const span = tree
+          .workOn('networkpolicies')
+          .find((each) => each.startUs >= write.commit.endUs && tree.facts(each, policiesSynced));
         return span ? [{ span, topic: write.object, writes: [write], atUs: span.endUs, isMinor: index > 0 }] : [];
       }),
   describe(
@@ -58,7 +60,12 @@ export const networkPolicy = defineStepRule({
       name: 'Policy',
       change: { about: 'reach', type: 'rule', weight: isEnforcing ? 'detail' : 'effect' },
       sentence: say`The ${strong('network plugin')} ${did}.`,
-      evidence: { cells: [countCell('Selects', count, 'pod'), ...sides.map(({ type, rules }) => cell(type, counted(rules, 'rule')))] },
+      evidence: {
+        cells: [
+          countCell('Selects', count, 'pod'),
+          ...sides.map(({ type, rules }) => cell(type, counted(rules, 'rule'))),
+        ],
+      },
       note: isEnforcing
         ? 'Policies add up, so another one can allow more. A pod that no policy selects is open.'
         : 'Every packet still passes.',

@@ -13,9 +13,16 @@ export const nodeRequest = defineStepRule({
     const client = actorName(clientOf(tree, span));
     const writes = tree.writes(span);
     // Installers such as kubeadm expect some refusals, and go on.
-    if (span.code >= 400) return client === 'kubectl' ? [{ span, topic: `${span.code} ${refusalOf(tree, span).fact}`, writes }] : [];
+    if (span.code >= 400)
+      return client === 'kubectl' ? [{ span, topic: `${span.code} ${refusalOf(tree, span).fact}`, writes }] : [];
     return writes.length > 0
-      ? [{ span, topic: `${client} ${requestVerb(tree, span)} ${client === 'kubectl' ? gateFacts(tree, span).join() : ''}`, writes }]
+      ? [
+          {
+            span,
+            topic: `${client} ${requestVerb(tree, span)} ${client === 'kubectl' ? gateFacts(tree, span).join() : ''}`,
+            writes,
+          },
+        ]
       : [];
   },
   describe(acts, tree) {

@@ -24,7 +24,12 @@ export const observed = defineStepRule({
     const words = tree.words(span);
     const inVain = effectInVain(tree, span, words);
     if (!words.did && !inVain && first === undefined && span.kind !== 'life') return undefined;
-    if (first === undefined && tree.outcome(span) !== 'unchanged' && all.length > 0 && all.every(({ object }) => BOOKKEEPING.test(object)))
+    if (
+      first === undefined &&
+      tree.outcome(span) !== 'unchanged' &&
+      all.length > 0 &&
+      all.every(({ object }) => BOOKKEEPING.test(object))
+    )
       return undefined;
     const { rule, facts } = tree.source.endOf(span.id);
     const weight = rule?.weight?.(facts);
@@ -38,14 +43,19 @@ export const observed = defineStepRule({
       shapeOf(`${words.did ?? inVain} ${words.because}`, names),
       weight === 'stage' && tree.workOn(span.object).slice(0, MAX_STAGES).indexOf(span),
     ].join(' ');
-    const isMinor = span.kind === 'life' || weight === 'minor' || /^(?:root-ca|service-account|network-agent)/.test(process);
+    const isMinor =
+      span.kind === 'life' || weight === 'minor' || /^(?:root-ca|service-account|network-agent)/.test(process);
     return [{ span, topic, writes: first ? main : all, isMinor }];
   },
   describe: (acts, tree) => describeDecision(acts, tree),
 });
 
 /** `words` replace those of the first act. */
-export function describeDecision(acts: Acts, tree: SpanTree, words = tree.words(acts[0].span)): ReturnType<StepRule['describe']> {
+export function describeDecision(
+  acts: Acts,
+  tree: SpanTree,
+  words = tree.words(acts[0].span),
+): ReturnType<StepRule['describe']> {
   const { catalog } = tree.source;
   const [{ span, writes }] = acts;
   const [write] = writes;
@@ -63,7 +73,10 @@ export function describeDecision(acts: Acts, tree: SpanTree, words = tree.words(
   const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
   const inVain = isUniform ? undefined : effectInVain(tree, span, words);
   const lesson = words.note ?? (isRelease && 'The API server removes a deleted object once it has no finalizers.');
-  const notes = [others > 0 && `The same happened ${others === 1 ? 'once more' : `${others} more times`}.`, !inVain && lesson];
+  const notes = [
+    others > 0 && `The same happened ${others === 1 ? 'once more' : `${others} more times`}.`,
+    !inVain && lesson,
+  ];
   const order = isRelease ? 'finalize' : (write?.verb ?? '');
   const labels = isUniform
     ? [`${order} ${title}`, `${order} ${objects.length > 1 ? title : kindOf(write.object, catalog)}`, order]
@@ -102,7 +115,10 @@ function effectInVain(tree: SpanTree, span: SpanRow, { did, note }: Words): stri
 }
 
 function isLastReport(tree: SpanTree, span: SpanRow): boolean {
-  return span.object === tree.spans[0]?.object && tree.workOn(span.object, span).findLast((each) => tree.words(each).did) === span;
+  return (
+    span.object === tree.spans[0]?.object &&
+    tree.workOn(span.object, span).findLast((each) => tree.words(each).did) === span
+  );
 }
 
 function removesLastFinalizer({ serve, commit }: Write): boolean {

@@ -11,7 +11,8 @@ export const operatorWork = defineStepRule({
     const changes = tree.facts(span, operatorPass)?.changes ?? [];
     const activities = changes.filter(({ verb }) => verb !== 'status' || changes.length === 1).map(operatorChangeText);
     return describeDecision(acts, tree, {
-      did: activities.length > 2 ? `${activities[0]}, and made ${activities.length - 1} more changes` : listed(activities),
+      did:
+        activities.length > 2 ? `${activities[0]}, and made ${activities.length - 1} more changes` : listed(activities),
       saw: tree.words(span).saw,
       note: 'Simplified: this operator follows rules that imitate the real one.',
     });

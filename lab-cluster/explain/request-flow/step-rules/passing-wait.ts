@@ -19,11 +19,14 @@ const WAITS: readonly Pick<DecisionType<unknown>, 'factsOf'>[] = [
 export const passingWait = defineStepRule({
   find(span, tree) {
     const end = tree.source.endOf(span.id);
-    if (span.kind !== 'reconcile' || tree.outcome(span) !== 'waits' || !WAITS.some((type) => type.factsOf(end))) return undefined;
+    if (span.kind !== 'reconcile' || tree.outcome(span) !== 'waits' || !WAITS.some((type) => type.factsOf(end)))
+      return undefined;
     const passes = tree.workOn(span.object, span).filter(({ component }) => component === span.component);
     const hasEnded = passes.slice(passes.indexOf(span)).some((each) => tree.outcome(each) === 'acted');
     const { because } = tree.words(span);
-    return hasEnded || passes.find((each) => readsAlike(tree.words(each).because, because)) !== span ? [] : observed.find(span, tree);
+    return hasEnded || passes.find((each) => readsAlike(tree.words(each).because, because)) !== span
+      ? []
+      : observed.find(span, tree);
   },
   describe: (acts, tree) => describeDecision(acts, tree),
 });

@@ -25,7 +25,9 @@ import { brief, cell, distinct, durationText, nameOf } from '../wording.ts';
 import { describeDecision } from './observed.ts';
 
 /** It takes all passes that the kubelet's other rules have left. */
-export const podChange = definePodRule({ find: (span, tree) => (isPodSync(span) ? changeActs(tree, span) : undefined) });
+export const podChange = definePodRule({
+  find: (span, tree) => (isPodSync(span) ? changeActs(tree, span) : undefined),
+});
 
 export function changeActs(tree: SpanTree, span: SpanRow): readonly PodAct[] {
   const { notes, plan } = tree.facts(span, podSynced) ?? {};
@@ -46,7 +48,9 @@ function restartActs(tree: SpanTree, span: SpanRow, start: StartRecord): readonl
   const { restart, role, name } = start;
   if (restart === undefined) return [];
   const because = restartReason(restart);
-  const source = tree.facts(span, podSynced)?.notes?.sources?.find(({ uid }) => start.sources?.some((each) => each.uid === uid));
+  const source = tree
+    .facts(span, podSynced)
+    ?.notes?.sources?.find(({ uid }) => start.sources?.some((each) => each.uid === uid));
   const isSamePod = restart.cause !== 'sandbox' && restart.cause !== 'removed';
   const note = source
     ? `Its variables now have the new values of ${sourceTitle(source)}.`
@@ -54,7 +58,9 @@ function restartActs(tree: SpanTree, span: SpanRow, start: StartRecord): readonl
   const topic = `restart ${role} ${because} ${note}`;
   if (!isFirstInPod(tree, span, `${topic} ${name}`)) return [];
   const isOwn = ({ object }: SpanRow): boolean => [span.object, `${span.object}/${name}`, start.image].includes(object);
-  const calls = tree.children(span, 'runtime').filter((call) => call.code === 0 && call.verb !== 'create' && isOwn(call));
+  const calls = tree
+    .children(span, 'runtime')
+    .filter((call) => call.code === 0 && call.verb !== 'create' && isOwn(call));
   const verbs = distinct(calls.map(({ verb }) => verb)).join(', ');
   const describe: PodAct['describe'] = () => ({
     actors: kubeletAndRuntime(span),
@@ -63,13 +69,25 @@ function restartActs(tree: SpanTree, span: SpanRow, start: StartRecord): readonl
     note,
     messages: [...watchBefore(tree, span), messageOf(tree, calls[0] ?? span, verbs || 'start', 'start')],
   });
-  return [{ span, topic, writes: [], atUs: reportedUs(tree, span), activity: 'restarted containers in', variant: verbs, describe }];
+  return [
+    {
+      span,
+      topic,
+      writes: [],
+      atUs: reportedUs(tree, span),
+      activity: 'restarted containers in',
+      variant: verbs,
+      describe,
+    },
+  ];
 }
 
 function restartReason(restart: Restart): string | undefined {
   switch (restart.cause) {
     case 'exit':
-      return restart.policy === 'rule' ? `a restart rule matches exit code ${restart.exitCode}` : `restartPolicy is ${restart.policy}`;
+      return restart.policy === 'rule'
+        ? `a restart rule matches exit code ${restart.exitCode}`
+        : `restartPolicy is ${restart.policy}`;
     case 'image':
     case 'resize':
       return KILL_REASONS[restart.cause];
@@ -83,9 +101,13 @@ function restartReason(restart: Restart): string | undefined {
 }
 
 function postStartActs(tree: SpanTree, span: SpanRow, hook: HookRecord): readonly PodAct[] {
-  if (hook.hook !== 'postStart' || hook.result !== 'passed' || !isFirstInPod(tree, span, `postStart ${hook.name}`)) return [];
+  if (hook.hook !== 'postStart' || hook.result !== 'passed' || !isFirstInPod(tree, span, `postStart ${hook.name}`))
+    return [];
   const describe: PodAct['describe'] = () => ({
-    sentence: kubeletSentence(span, `ran the postStart hook of container ${hook.name}, which took ${durationText(hook.tookUs)}`),
+    sentence: kubeletSentence(
+      span,
+      `ran the postStart hook of container ${hook.name}, which took ${durationText(hook.tookUs)}`,
+    ),
     evidence: { cells: [cell('Pod', nameOf(span.object)), hookCell(hook)] },
     note: 'The hook runs beside the container’s program. The container is reported as Running only after the hook.',
     messages: [{ ...messageOf(tree, span, 'postStart hook', 'hook'), timeUs: hook.atUs }],
@@ -97,7 +119,10 @@ function resizeAct(tree: SpanTree, span: SpanRow, changes: readonly Resized[]): 
   const hasSeveral = distinct(changes.map(({ name }) => name)).length > 1;
   const cells = changes.slice(0, 4).map(({ name, resource, bound, from, to }) => {
     const [before, after] = [from, to].map((milli) => (milli === 0 ? 'none' : spellMilli(resource, milli)));
-    return cell(`${resource === 'cpu' ? 'CPU' : 'Memory'} ${bound}${hasSeveral ? ` of ${name}` : ''}`, `${before} → ${after}`);
+    return cell(
+      `${resource === 'cpu' ? 'CPU' : 'Memory'} ${bound}${hasSeveral ? ` of ${name}` : ''}`,
+      `${before} → ${after}`,
+    );
   });
   const actors = kubeletAndRuntime(span);
   return {
@@ -117,7 +142,8 @@ function resizeAct(tree: SpanTree, span: SpanRow, changes: readonly Resized[]): 
 
 function pendingResizeAct(tree: SpanTree, span: SpanRow, { reason, message }: PendingResize): PodAct {
   const writes = tree.writes(span);
-  const [did, because] = reason === 'Deferred' ? ['deferred', 'other pods have reserved the room'] : ['refused', 'the node is too small'];
+  const [did, because] =
+    reason === 'Deferred' ? ['deferred', 'other pods have reserved the room'] : ['refused', 'the node is too small'];
   return {
     span,
     topic: `resize ${message}`,
@@ -126,7 +152,10 @@ function pendingResizeAct(tree: SpanTree, span: SpanRow, { reason, message }: Pe
       sentence: kubeletSentence(span, `${did} the resize of pod ${nameOf(span.object)}`, because),
       evidence: { cells: [cell('Resize', reason, 'failed'), cell('Reason', brief(message, 140))] },
       note: 'The pod keeps running with its present resources.',
-      messages: [...watchBefore(tree, span), messageOf(tree, writes[0]?.request ?? span, `resize is ${reason}`, 'status')],
+      messages: [
+        ...watchBefore(tree, span),
+        messageOf(tree, writes[0]?.request ?? span, `resize is ${reason}`, 'status'),
+      ],
     }),
   };
 }

@@ -1,4 +1,5 @@
-// The kubelet has the runtime start containers for the first time: init containers and sidecars in order, then the main ones.
+// The kubelet has the runtime start containers for the first time: init containers and sidecars in order, then the main
+// ones.
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import type { EvidenceCell } from '../../../pictures/flow-types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -59,7 +60,9 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
   const passes = preparations(tree, span);
   const calls = passes.flatMap((pass) => tree.children(pass, 'runtime')).filter(({ code }) => code === 0);
   const source = passes.flatMap((pass) => tree.facts(pass, podSynced)?.notes?.sources ?? []).at(-1);
-  const because = source ? `${sourceTitle(source)} ${source.wasMissing ? 'now exists' : 'has changed'}` : role === 'main' && afterInit(pod);
+  const because = source
+    ? `${sourceTitle(source)} ${source.wasMissing ? 'now exists' : 'has changed'}`
+    : role === 'main' && afterInit(pod);
   const isWhole = role === 'main' && starts.length === containers.length && initContainers.length === 0;
   const verbs = distinct(calls.map(({ verb }) => verb)).filter((verb) => verb !== 'create');
   const supplies = suppliesText(pod, starts);
@@ -84,23 +87,35 @@ function startAct(tree: SpanTree, span: SpanRow, starts: readonly [StartRecord, 
       const labels = role === 'main' ? [all, 'start'] : [`${all} ${role} ${name}`, `start ${role} ${name}`, role];
       return {
         actors: kubeletAndRuntime(span),
-        sentence: kubeletSentence(span, hadRuntime(`start ${isWhole ? '' : `${part} in `}pod ${nameOf(span.object)}`), because),
+        sentence: kubeletSentence(
+          span,
+          hadRuntime(`start ${isWhole ? '' : `${part} in `}pod ${nameOf(span.object)}`),
+          because,
+        ),
         evidence: { cells: withClaimCell(pod, starts, startCells(tree, calls, starts)) },
         note: `${LESSONS[role]} ${supplies}`.trim(),
         ...(assumed !== '' && { caveat: assumed, isAssumed: true }),
-        messages: [...watchBefore(tree, first, ...watched), messageOf(tree, calls[0] ?? span, ...labels.map(marked), labels.at(-1) ?? '')],
+        messages: [
+          ...watchBefore(tree, first, ...watched),
+          messageOf(tree, calls[0] ?? span, ...labels.map(marked), labels.at(-1) ?? ''),
+        ],
       };
     },
   };
 }
 
 /** The mount of a claim comes first, because the picture shows that. It takes the place of the sandbox. */
-function withClaimCell(pod: Pod | undefined, [{ name }]: readonly [StartRecord, ...StartRecord[]], cells: readonly EvidenceCell[]) {
+function withClaimCell(
+  pod: Pod | undefined,
+  [{ name }]: readonly [StartRecord, ...StartRecord[]],
+  cells: readonly EvidenceCell[],
+) {
   const mounts = pod?.spec.containers.find((each) => each.name === name)?.volumeMounts ?? [];
   for (const mount of mounts) {
     const volume = pod?.spec.volumes?.find((each) => each.name === mount.name);
     const claim = pod && volume && claimNameOf(pod, volume);
-    if (claim !== undefined) return [cell('Mount', `claim ${nameOf(claim)} at ${mount.mountPath}`, 'passed'), ...cells.slice(-3)];
+    if (claim !== undefined)
+      return [cell('Mount', `claim ${nameOf(claim)} at ${mount.mountPath}`, 'passed'), ...cells.slice(-3)];
   }
   return cells;
 }
@@ -116,7 +131,10 @@ function followsOtherStart(tree: SpanTree, span: SpanRow): boolean {
 function preparations(tree: SpanTree, span: SpanRow): readonly SpanRow[] {
   const passes = passesOver(tree, span);
   const earlier = passes.slice(0, passes.indexOf(span));
-  return [...earlier.slice(earlier.findLastIndex((pass) => attemptsOf(tree, pass).some(({ kind }) => kind === 'start')) + 1), span];
+  return [
+    ...earlier.slice(earlier.findLastIndex((pass) => attemptsOf(tree, pass).some(({ kind }) => kind === 'start')) + 1),
+    span,
+  ];
 }
 
 function afterInit(pod: Pod | undefined): string | false {
@@ -125,7 +143,9 @@ function afterInit(pod: Pod | undefined): string | false {
 }
 
 function assumption(acts: Acts, { source }: SpanTree): string {
-  const pods = [...new Map(acts.map(({ span }) => [span.object, span.endUs]))].flatMap(([name, atUs]) => source.objectAt(name, atUs) ?? []);
+  const pods = [...new Map(acts.map(({ span }) => [span.object, span.endUs]))].flatMap(
+    ([name, atUs]) => source.objectAt(name, atUs) ?? [],
+  );
   // The pods of one owner have the same images.
   const byOwner = new Map<string | undefined, boolean>();
   const { length } = pods.filter((pod) => {
@@ -133,6 +153,7 @@ function assumption(acts: Acts, { source }: SpanTree): string {
     if (!byOwner.has(uid)) byOwner.set(uid, source.isAssumed(pod));
     return byOwner.get(uid);
   });
-  const which = pods.length === 1 ? 'this pod' : length === pods.length ? 'these pods' : `${length} of the ${pods.length} pods`;
+  const which =
+    pods.length === 1 ? 'this pod' : length === pods.length ? 'these pods' : `${length} of the ${pods.length} pods`;
   return length === 0 ? '' : `The simulation only assumes that ${which} ${length === 1 ? 'works' : 'work'}.`;
 }

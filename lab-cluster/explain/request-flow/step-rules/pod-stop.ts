@@ -29,7 +29,11 @@ export const podStop = definePodRule({
   },
 });
 
-function finishAct(tree: SpanTree, span: SpanRow, { reported, restartPolicy, running, hasSidecars }: StopFacts): PodAct {
+function finishAct(
+  tree: SpanTree,
+  span: SpanRow,
+  { reported, restartPolicy, running, hasSidecars }: StopFacts,
+): PodAct {
   const { phase = 'Ended', containers = [] } = reported ?? {};
   const exitCode = containers.find((each) => each.exitCode !== 0 && !running.includes(each.name))?.exitCode ?? 0;
   const isFailed = phase === 'Failed';
@@ -43,7 +47,11 @@ function finishAct(tree: SpanTree, span: SpanRow, { reported, restartPolicy, run
       const result = `pod has ${phase.toLowerCase()}`;
       const did = `reported that the ${result}${isAssumed ? ' (assumed)' : isFailed ? '' : ` with exit code ${exitCode}`}`;
       return {
-        sentence: kubeletSentence(span, did, isFailed && restartPolicy === 'Never' && 'restartPolicy Never allows no restart'),
+        sentence: kubeletSentence(
+          span,
+          did,
+          isFailed && restartPolicy === 'Never' && 'restartPolicy Never allows no restart',
+        ),
         evidence: {
           cells: [
             cell('Pod', nameOf(span.object)),
@@ -67,7 +75,9 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
     .filter(({ verb }) => verb === 'delete');
   const stop = slowestStop(tree, span);
   const wasKilled = stop !== undefined && tree.facts(stop, containerStopped)?.wasKilled === true;
-  const [hook] = (facts.hooks ?? []).filter((each) => each.hook === 'preStop').sort((one, other) => other.tookUs - one.tookUs);
+  const [hook] = (facts.hooks ?? [])
+    .filter((each) => each.hook === 'preStop')
+    .sort((one, other) => other.tookUs - one.tookUs);
   const isOverdue = cause === 'deleted' && wasKilled;
   const because = isOverdue ? `it still ran after its grace period of ${secondsText(graceMs)}` : stopReason(facts);
   return {
@@ -96,11 +106,15 @@ function stopAct(tree: SpanTree, span: SpanRow, facts: StopFacts): PodAct {
           eviction ? `evicted ${pod}` : isOverdue ? hadRuntime(`stop ${pod} with SIGKILL`) : stopActivity(pod, hook),
           because,
         ),
-        evidence: { cells: [...(hook ? [hookCell(hook)] : []), ...signals, ...removal.map(() => cell('Pod object', 'removed'))] },
+        evidence: {
+          cells: [...(hook ? [hookCell(hook)] : []), ...signals, ...removal.map(() => cell('Pod object', 'removed'))],
+        },
         note: notes.filter(Boolean).join(' '),
         messages: [
           ...watchBefore(tree, span, ...(cause === 'deleted' ? ['pod is Terminating', 'watch'] : [])),
-          ...(hook ? [{ ...messageOf(tree, span, 'preStop hook', 'hook'), timeUs: Math.max(hook.atUs, span.startUs) }] : []),
+          ...(hook
+            ? [{ ...messageOf(tree, span, 'preStop hook', 'hook'), timeUs: Math.max(hook.atUs, span.startUs) }]
+            : []),
           messageOf(tree, stop ?? span, wasKilled ? 'SIGTERM, then SIGKILL' : 'stop the containers', 'stop'),
           ...removal.map(({ request }) => messageOf(tree, request, 'remove the stopped pod', 'remove')),
         ],
@@ -119,7 +133,9 @@ function stopActivity(pod: string, hook: HookRecord | undefined): Phrase {
 function stopReason({ cause, eviction }: StopFacts): string | undefined {
   return {
     rejected: 'it no longer matched the labels of the node when the kubelet started',
-    evicted: eviction?.resource ? `the node was low on ${SCARCE[eviction.resource]}` : 'it exceeded its limit for local storage',
+    evicted: eviction?.resource
+      ? `the node was low on ${SCARCE[eviction.resource]}`
+      : 'it exceeded its limit for local storage',
     deadline: 'it ran longer than activeDeadlineSeconds',
     gone: 'its object is already gone',
     manifest: 'its manifest has changed or is gone',

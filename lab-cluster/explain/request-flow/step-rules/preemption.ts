@@ -10,9 +10,12 @@ export const preemption = defineStepRule({
     const facts = tree.facts(span, podsPreempted);
     if (facts === undefined) return undefined;
     const writes = tree.writes(span).filter(({ verb }) => verb === 'delete');
-    const topic = [facts.priority, facts.priorityClass, facts.violations > 0, distinct(facts.victims.map(({ priority }) => priority))].join(
-      ' ',
-    );
+    const topic = [
+      facts.priority,
+      facts.priorityClass,
+      facts.violations > 0,
+      distinct(facts.victims.map(({ priority }) => priority)),
+    ].join(' ');
     return writes.length > 0 ? [{ span, topic, writes }] : [];
   },
   describe(acts, tree) {
@@ -40,7 +43,10 @@ export const preemption = defineStepRule({
         violations > 0
           ? 'This breaks a PodDisruptionBudget. Preemption respects budgets only when it can.'
           : 'Only pods of lower priority can be preempted. They still get their grace period.',
-      messages: [...watchBefore(tree, span), messageOf(tree, writes[0]?.request ?? span, `preempt ${losers}`, 'preempt')],
+      messages: [
+        ...watchBefore(tree, span),
+        messageOf(tree, writes[0]?.request ?? span, `preempt ${losers}`, 'preempt'),
+      ],
     };
   },
 });

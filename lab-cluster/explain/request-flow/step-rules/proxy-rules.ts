@@ -49,7 +49,8 @@ export const proxyRules = defineStepRule({
     const service = detail && !isSeveral ? `Service ${nameOf(detail.service)}` : 'several Services';
     const count = table?.rows.length ?? 0;
     const pods = source.listAt<Pod>('pods', span.endUs);
-    const areTerminating = count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
+    const areTerminating =
+      count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
     const entry = detail && !isSeveral ? entryWords(tree, detail.service) : {};
     const notes = [
       entry.note,
@@ -59,7 +60,8 @@ export const proxyRules = defineStepRule({
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
     const isGone = detail !== undefined && !source.objectAt(`services/${detail.service}`, span.endUs);
     const isNew =
-      detail?.before === undefined || tree.spans.some(({ code, object }) => code === 201 && object === `services/${detail.service}`);
+      detail?.before === undefined ||
+      tree.spans.some(({ code, object }) => code === 201 && object === `services/${detail.service}`);
     const isEmpty = detail?.next?.addresses.length === 0 && !isGone;
     const labels =
       count > 0
@@ -75,13 +77,16 @@ export const proxyRules = defineStepRule({
       sentence: say`${strong('kube-proxy')} ${isRemoved ? 'removed' : isNew ? 'wrote' : 'updated'} the ${RULE_NAMES[mode]} of ${service} on ${place}.${isEmpty && !isSeveral ? ' With no ready pod, they reject connections.' : ''}${entry.ports ?? ''}`,
       evidence: table && count > 0 ? ruleTable(table, pods) : { cells: decisionCells(tree, span, '') },
       note: notes.filter(Boolean).join(' '),
-      messages: event ? [messageOf(tree, event, ...labels)] : [messageOf(tree, span, `${isRemoved ? 'remove' : 'write'} rules`, 'rules')],
+      messages: event
+        ? [messageOf(tree, event, ...labels)]
+        : [messageOf(tree, span, `${isRemoved ? 'remove' : 'write'} rules`, 'rules')],
     };
   },
 });
 
 function firstAdditionUs(tree: SpanTree): number {
-  const adds = ({ effect, service }: ServiceChange): boolean => effect === 'other' && !service.startsWith('kube-system/');
+  const adds = ({ effect, service }: ServiceChange): boolean =>
+    effect === 'other' && !service.startsWith('kube-system/');
   const timeUs =
     firstAdditions.get(tree) ??
     tree.spans.find((span) => span.kind === 'sync' && tree.facts(span, rulesWritten)?.changes.some(adds))?.startUs ??
@@ -102,9 +107,11 @@ function entryWords(tree: SpanTree, service: string): { readonly ports?: string;
   );
   const opened = type === 'NodePort' ? next.filter((port) => !old.includes(port)) : [];
   const closed = old.filter((port) => !next.includes(port));
-  const ports = (numbers: readonly string[]): string => `${numbers.length > 1 ? 'ports' : 'port'} ${listed(numbers, 3)}`;
+  const ports = (numbers: readonly string[]): string =>
+    `${numbers.length > 1 ? 'ports' : 'port'} ${listed(numbers, 3)}`;
   const notes = [
-    writes.length === 1 && `The Service ${before?.spec.clusterIP === clusterIP ? 'keeps its' : 'has the stable'} cluster IP ${clusterIP}.`,
+    writes.length === 1 &&
+      `The Service ${before?.spec.clusterIP === clusterIP ? 'keeps its' : 'has the stable'} cluster IP ${clusterIP}.`,
     sessionAffinity === 'ClientIP' && 'With sessionAffinity, a client stays with its first pod.',
     [externalTrafficPolicy, internalTrafficPolicy].includes('Local') &&
       `A node sends ${externalTrafficPolicy === 'Local' ? 'external' : 'internal'} traffic only to its own pods.`,

@@ -1,4 +1,5 @@
-// The API server refuses a write of a controller, or one of the user's several writes. A refusal that a retry has overcome is no step.
+// The API server refuses a write of a controller, or one of the user's several writes. A refusal that a retry has
+// overcome is no step.
 import type { SpanRow } from '../../view-model/picture-types.ts';
 import { actorOf } from '../actors.ts';
 import { defineStepRule } from '../step-rule.ts';
@@ -22,7 +23,9 @@ export const refusal = defineStepRule({
     if (span.kind !== 'request' || span.code < 400 || isRead(span)) return undefined;
     const serve = tree.children(span, 'serve').at(-1);
     if (serve === undefined || !serve.component.startsWith('kube-apiserver')) return [];
-    const isEnding = tree.facts(serve, requestRefused)?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating');
+    const isEnding = tree
+      .facts(serve, requestRefused)
+      ?.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating');
     const isRoutine = !LASTING.has(span.code) || /\/(?:status|token)$/.test(span.object) || isEnding;
     if (isRoutine && span.component !== 'kubectl') return [];
     // A drain retries an eviction until the end.
@@ -52,7 +55,11 @@ export const refusal = defineStepRule({
       ...(change && { change: { about: change.about, type: change.type, weight: change.weight } }),
       actors: [step.actors[0], sender],
       sentence: say`The ${strong('API server')} refused to ${what}${reason}`,
-      messages: [messageOf(tree, span), ...tree.children(serve, 'webhook').map((call) => messageOf(tree, call)), ...step.messages],
+      messages: [
+        messageOf(tree, span),
+        ...tree.children(serve, 'webhook').map((call) => messageOf(tree, call)),
+        ...step.messages,
+      ],
     };
   },
 });

@@ -25,12 +25,15 @@ export const schedulerIdle = defineStepRule({
     const own = tree.userWrites();
     // A drain cordons the node too, but then evicts its pods.
     const isDrain = tree.spans.some(({ kind, object }) => kind === 'request' && object.endsWith('/eviction'));
-    const changed = new Set(isDrain ? [] : own.filter(({ object }) => object.startsWith('nodes/')).map(({ commit }) => commit.id));
+    const changed = new Set(
+      isDrain ? [] : own.filter(({ object }) => object.startsWith('nodes/')).map(({ commit }) => commit.id),
+    );
     const seen = new Set<number>();
     return tree.spans.flatMap((span) => {
       if (span.kind !== 'watch' || !span.component.startsWith('kube-scheduler') || seen.has(span.cause)) return [];
       const isNewPod = span.verb === 'added' && span.object.startsWith('pods/');
-      if (isNewPod ? tree.workOn(span.object).some(({ kind }) => kind === 'decide') : !changed.has(span.cause)) return [];
+      if (isNewPod ? tree.workOn(span.object).some(({ kind }) => kind === 'decide') : !changed.has(span.cause))
+        return [];
       seen.add(span.cause);
       const idle = idlenessOf(tree, span);
       return idle ? [{ span, topic: idle.did.replaceAll(nameOf(span.object), ''), writes: [] }] : [];
@@ -66,12 +69,25 @@ function skippedPod(pod: Pod, name: string): Idleness | undefined {
     note,
   });
   if (controllerOf(pod)?.kind === 'Node') return undefined;
-  if (nodeName) return skipped('nodeName', nodeName, 'Such a pod goes straight to the kubelet, past cordons and NoSchedule taints.');
+  if (nodeName)
+    return skipped(
+      'nodeName',
+      nodeName,
+      'Such a pod goes straight to the kubelet, past cordons and NoSchedule taints.',
+    );
   if (schedulingGates.length > 0)
-    return skipped('schedulingGates', listed(schedulingGates.map((gate) => gate.name)), 'The pod waits until all its gates are removed.');
+    return skipped(
+      'schedulingGates',
+      listed(schedulingGates.map((gate) => gate.name)),
+      'The pod waits until all its gates are removed.',
+    );
   return schedulerName === 'default-scheduler'
     ? undefined
-    : skipped('schedulerName', schedulerName, 'The pod stays Pending, without any event, until a scheduler of that name takes it.');
+    : skipped(
+        'schedulerName',
+        schedulerName,
+        'The pod stays Pending, without any event, until a scheduler of that name takes it.',
+      );
 }
 
 /** To the cluster, a drain that kubectl refuses is only a cordon. */
@@ -83,17 +99,24 @@ function drainRule(pods: readonly Pod[]): string {
     evicted.some(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir)) && '--delete-emptydir-data',
     pods.some((pod) => controllerOf(pod)?.kind === 'DaemonSet') && '--ignore-daemonsets',
   ].flatMap((flag) => flag || []);
-  return flags.length === 0 ? 'kubectl drain also evicts them.' : `kubectl drain refuses to evict them without ${listed(flags)}.`;
+  return flags.length === 0
+    ? 'kubectl drain also evicts them.'
+    : `kubectl drain refuses to evict them without ${listed(flags)}.`;
 }
 
 function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: KubeNode): Idleness | undefined {
   const { name } = after.metadata;
   const added = taintsBeyond(after.spec.taints, before.spec.taints);
   const removed = taintsBeyond(before.spec.taints, after.spec.taints);
-  const hosted = tree.source.listAt<Pod>('pods', watch.startUs).filter((pod) => pod.spec.nodeName === name && !isPodTerminal(pod));
+  const hosted = tree.source
+    .listAt<Pod>('pods', watch.startUs)
+    .filter((pod) => pod.spec.nodeName === name && !isPodTerminal(pod));
   // A DaemonSet does follow the labels of nodes.
   const pods = hosted.filter(
-    (pod) => !pod.metadata.deletionTimestamp && pod.metadata.namespace !== 'kube-system' && controllerOf(pod)?.kind !== 'DaemonSet',
+    (pod) =>
+      !pod.metadata.deletionTimestamp &&
+      pod.metadata.namespace !== 'kube-system' &&
+      controllerOf(pod)?.kind !== 'DaemonSet',
   );
   const staying = (some: readonly Pod[]) => ({
     'Stays there':
@@ -119,7 +142,9 @@ function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: Ku
   }
   const strays = pods.filter(({ spec }) => mayRunOn(spec, before.metadata) && !mayRunOn(spec, after.metadata));
   if (strays.length > 0) {
-    const lost = Object.entries(before.metadata.labels ?? {}).filter(([key, value]) => after.metadata.labels?.[key] !== value);
+    const lost = Object.entries(before.metadata.labels ?? {}).filter(
+      ([key, value]) => after.metadata.labels?.[key] !== value,
+    );
     const change = lost.length > 0 ? `lost the label ${listed(lost.map((pair) => pair.join('=')))}` : 'has new labels';
     return {
       did: `moves no running pod, although ${name} ${change}`,
@@ -128,7 +153,9 @@ function changedNode(tree: SpanTree, watch: SpanRow, before: KubeNode, after: Ku
     };
   }
   const barrier =
-    before.spec.unschedulable && !after.spec.unschedulable ? 'the cordon' : removed.length > 0 && `the taint ${taintList(removed)}`;
+    before.spec.unschedulable && !after.spec.unschedulable
+      ? 'the cordon'
+      : removed.length > 0 && `the taint ${taintList(removed)}`;
   if (!barrier) return undefined;
   return {
     did: `saw that ${barrier} of ${name} is gone. It moves no running pod there`,

@@ -1,4 +1,5 @@
-// The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least choice.
+// The scheduler chooses a node for a pod. Of pods with the same rules, the step shows the one that had the least
+// choice.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { readsAlike } from '../../../base/sim/decision.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -23,7 +24,11 @@ export const scheduling = defineStepRule({
     const writes = tree.writes(span).filter(({ request }) => request.object !== `${span.object}/status`);
     const input = schedulerInput(tree, span);
     return [
-      { span, topic: input ? `${placementRules(input.pod.pod)} ${input.nominatedNode === facts.node}` : '', writes: writes.slice(0, 1) },
+      {
+        span,
+        topic: input ? `${placementRules(input.pod.pod)} ${input.nominatedNode === facts.node}` : '',
+        writes: writes.slice(0, 1),
+      },
     ];
   },
   describe(acts, tree) {
@@ -43,7 +48,8 @@ export const scheduling = defineStepRule({
       write && !isBound
         ? `${reachText(tree, write)}It binds the pod to the node once the claim is ready.`
         : `${roomText(tree, act)}${tree.words(span).decided}.`;
-    const pods = count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
+    const pods =
+      count === 1 ? `pod ${nameOf(span.object)}` : `${act === acts[0] ? 'the first' : 'one'} of ${count} pods`;
     const subject = placement && schedulingSubject(placement);
     const isOnlyRoom = subject !== undefined && isOnlyNodeWithRoom(subject);
     const link = choices === undefined ? ', because' : `, which fits on ${choices};`;
@@ -56,7 +62,11 @@ export const scheduling = defineStepRule({
       ...placementEvidence(placement, subject),
       note: [rest, note].filter(Boolean).join(' ') || usual,
       messages: [
-        ...watchBefore(tree, span, ...(tree.get(span.cause)?.object === span.object ? ['pod without a node', 'new pod'] : [])),
+        ...watchBefore(
+          tree,
+          span,
+          ...(tree.get(span.cause)?.object === span.object ? ['pod without a node', 'new pod'] : []),
+        ),
         messageOf(tree, write?.request ?? span, ...labels),
       ],
     };
@@ -65,7 +75,9 @@ export const scheduling = defineStepRule({
 
 /** Empty unless the write reserves a volume that only some nodes can reach. */
 function reachText(tree: SpanTree, write: Write): string {
-  const volume = write.object.startsWith('persistentvolumes/') ? tree.versions<PersistentVolume>(write).after : undefined;
+  const volume = write.object.startsWith('persistentvolumes/')
+    ? tree.versions<PersistentVolume>(write).after
+    : undefined;
   const terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms;
   return terms ? `It follows the nodeAffinity of volume ${nameOf(write.object)} ${nodeTermsText(terms)}. ` : '';
 }

@@ -1,4 +1,5 @@
-// One command deletes an object and creates it again, as replace --force does, or removes what it has created, as run --rm does.
+// One command deletes an object and creates it again, as replace --force does, or removes what it has created, as run
+// --rm does.
 import { actorOf, subjectOf } from '../actors.ts';
 import { defineStepRule, writtenObjects } from '../step-rule.ts';
 import { messageOf } from '../messages.ts';
@@ -24,7 +25,9 @@ export const secondWrite = defineStepRule({
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} then ${isCreated ? `created ${title} again` : `deleted ${title}`}.`,
       evidence: { cells: [cell('Request', isCreated ? 'POST' : 'DELETE')] },
-      note: isCreated ? 'It is a new object with a new UID. Only the name is the same.' : 'The command cleans up what it has created.',
+      note: isCreated
+        ? 'It is a new object with a new UID. Only the name is the same.'
+        : 'The command cleans up what it has created.',
       messages: [messageOf(tree, span)],
     };
   },

@@ -46,7 +46,9 @@ export const session = defineStepRule({
 /** What a command inherits from its container. */
 function surroundings(tree: SpanTree, span: SpanRow): { readonly security?: string; readonly note?: string } {
   const pod = podAt(tree, span);
-  const container = pod?.spec.containers.concat(pod.spec.initContainers ?? []).find(({ name }) => name === span.object.split('/')[3]);
+  const container = pod?.spec.containers
+    .concat(pod.spec.initContainers ?? [])
+    .find(({ name }) => name === span.object.split('/')[3]);
   if (pod === undefined || container === undefined) return {};
   const start = tree.source
     .podRecords(pod.metadata.uid)

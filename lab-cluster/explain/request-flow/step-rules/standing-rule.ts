@@ -25,12 +25,18 @@ interface Effect {
   sentence(stored: Stored): string | undefined;
 }
 
-const ROUTE: Effect = { name: 'Route', sentence: ({ object, before, isRemoved }) => routeChange(object, before, isRemoved) };
+const ROUTE: Effect = {
+  name: 'Route',
+  sentence: ({ object, before, isRemoved }) => routeChange(object, before, isRemoved),
+};
 
 const EFFECTS = new Map<string, Effect>([
   [
     'ingresses',
-    { ...ROUTE, note: 'An Ingress is only data. It needs a controller of its class, which reads the rules and routes the requests.' },
+    {
+      ...ROUTE,
+      note: 'An Ingress is only data. It needs a controller of its class, which reads the rules and routes the requests.',
+    },
   ],
   [
     'httproutes.gateway.networking.k8s.io',
@@ -46,7 +52,9 @@ export const standingRule = defineStepRule({
     const isRoute = ({ object }: Write): boolean => EFFECTS.get(pluralOf(object))?.name === ROUTE.name;
     return (writes.length > MAX_WRITES ? writes.filter(isRoute).slice(0, MAX_WRITES) : writes).flatMap((write) => {
       const topic = sentenceOf(tree, write);
-      return topic === undefined ? [] : [{ span: write.serve, topic, writes: [write], isMinor: writes.length > 1 && !isRoute(write) }];
+      return topic === undefined
+        ? []
+        : [{ span: write.serve, topic, writes: [write], isMinor: writes.length > 1 && !isRoute(write) }];
     });
   },
   describe([{ span, topic, writes }], tree) {
@@ -69,6 +77,7 @@ function nameEffect({ object, before }: Stored): string | undefined {
   const { metadata, spec } = object as Service;
   const start = `kube-proxy writes no rules, because Service ${metadata.name}`;
   if (before !== undefined) return undefined;
-  if (spec.type === 'ExternalName') return `${start} has the type ExternalName. It is only a DNS alias of ${spec.externalName}.`;
+  if (spec.type === 'ExternalName')
+    return `${start} has the type ExternalName. It is only a DNS alias of ${spec.externalName}.`;
   return spec.clusterIP === 'None' ? `${start} is headless. DNS returns the addresses of its pods.` : undefined;
 }

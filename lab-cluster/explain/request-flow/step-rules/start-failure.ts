@@ -73,7 +73,11 @@ function podActs(tree: SpanTree, span: SpanRow, plan: Plan): readonly PodAct[] {
   const volume = pod?.spec.volumes?.find((each) => each.name === name);
   // Attaching a disk takes its time. The verdict tells whether it is stuck.
   if (last?.kind !== plan.kind || (pod && volume && claimNameOf(pod, volume) !== undefined)) return [];
-  const activity = { unmounted: `mount volume ${name}`, 'no-sandbox': 'get the sandbox', 'no-devices': 'prepare the devices' }[plan.kind];
+  const activity = {
+    unmounted: `mount volume ${name}`,
+    'no-sandbox': 'get the sandbox',
+    'no-devices': 'prepare the devices',
+  }[plan.kind];
   const because = plan.kind === 'unmounted' && lackText(plan.lack);
   const describe = (): Description => ({
     ...failedCall(tree, span, `cannot ${activity}`),
@@ -81,12 +85,23 @@ function podActs(tree: SpanTree, span: SpanRow, plan: Plan): readonly PodAct[] {
     evidence: { cells: [cell('Reason', messageText(plan.message), 'failed')] },
     note: `No container starts before that. ${RETRIES}`,
   });
-  return [{ span, topic: `${activity} ${because}`, writes: [], activity: `could not ${activity} of`, variant: plan.message, describe }];
+  return [
+    {
+      span,
+      topic: `${activity} ${because}`,
+      writes: [],
+      activity: `could not ${activity} of`,
+      variant: plan.message,
+      describe,
+    },
+  ];
 }
 
 function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): readonly PodAct[] {
   const { name, role, reason, image, backOff, refusedUser, lack } = failure;
-  const pull = tree.children(span, 'runtime').find((call) => call.verb === 'pull' && call.code > 0 && call.object === image);
+  const pull = tree
+    .children(span, 'runtime')
+    .find((call) => call.verb === 'pull' && call.code > 0 && call.object === image);
   if (isPullFailure(reason) && pull === undefined) return [];
   const because = pull
     ? tree.words(pull).because
@@ -101,7 +116,9 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
   const cells = [cell('Pod', nameOf(span.object)), cell('Reason', reason, 'failed')];
   if (backOff) {
     const most =
-      backOff.maxMs >= 120_000 && backOff.maxMs % 60_000 === 0 ? `${backOff.maxMs / 60_000} minutes` : secondsText(backOff.maxMs);
+      backOff.maxMs >= 120_000 && backOff.maxMs % 60_000 === 0
+        ? `${backOff.maxMs / 60_000} minutes`
+        : secondsText(backOff.maxMs);
     const describe = (): Description => ({
       ...failedCall(tree, span, reason),
       sentence: kubeletSentence(span, 'now waits before each restart', `${container} ${because}`),
@@ -123,7 +140,11 @@ function containerActs(tree: SpanTree, span: SpanRow, failure: StartFailure): re
                   ...cells,
                   cell(
                     'Message',
-                    messageText(reason === 'CreateContainerConfigError' ? failure.message : shownOutput(tree, span, failure.message)),
+                    messageText(
+                      reason === 'CreateContainerConfigError'
+                        ? failure.message
+                        : shownOutput(tree, span, failure.message),
+                    ),
                   ),
                 ],
           },
@@ -164,7 +185,9 @@ function failedCall(tree: SpanTree, span: SpanRow, label: string): Pick<Descript
 /** The container's last start, or failed start, before a back-off. */
 function lastTry(tree: SpanTree, span: SpanRow, name: string): ReturnType<typeof attemptsOf>[number] | undefined {
   const isTry = (each: ReturnType<typeof attemptsOf>[number]): boolean => each.name === name && !('backOff' in each);
-  const pass = tree.workOn(span.object).findLast((each) => each.startUs < span.startUs && attemptsOf(tree, each).some(isTry));
+  const pass = tree
+    .workOn(span.object)
+    .findLast((each) => each.startUs < span.startUs && attemptsOf(tree, each).some(isTry));
   return pass && attemptsOf(tree, pass).find(isTry);
 }
 

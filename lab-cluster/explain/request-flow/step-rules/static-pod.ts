@@ -18,11 +18,15 @@ export const staticManifest = defineStepRule({
     const { length } = distinct(acts.map((act) => act.span.object));
     const files = length === 1 ? nameOf(span.object) : counted(length, 'manifest');
     const { error = '' } = tree.facts(span, manifestRead) ?? {};
-    const result = isFailed ? cell('Reason', brief(error, 100), 'failed') : cell('Decided', tree.words(span).decided ?? '');
+    const result = isFailed
+      ? cell('Reason', brief(error, 100), 'failed')
+      : cell('Decided', tree.words(span).decided ?? '');
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} ${isFailed ? 'found no valid pod in' : 'read'} ${files}.`,
       evidence: { cells: [cell('Manifest', code(brief(span.object))), result] },
-      note: isFailed ? 'The error appears only in the kubelet’s log.' : 'A static pod needs no scheduler and no controller.',
+      note: isFailed
+        ? 'The error appears only in the kubelet’s log.'
+        : 'A static pod needs no scheduler and no controller.',
       messages: [messageOf(tree, span, `read ${files}`, 'read')],
       objects: [`nodes/${span.host}`],
       ...(isFailed && { isFailed }),
@@ -33,13 +37,15 @@ export const staticManifest = defineStepRule({
 /** An error that a later edit has corrected does not end the flow. */
 export const invalidManifest = defineStepRule({
   role: 'failure',
-  find: (span, tree) => (span.code > 0 && tree.workOn(span.object).at(-1) === span ? staticManifest.find(span, tree) : undefined),
+  find: (span, tree) =>
+    span.code > 0 && tree.workOn(span.object).at(-1) === span ? staticManifest.find(span, tree) : undefined,
   describe: staticManifest.describe,
 });
 
 export const mirrorPod = defineStepRule({
   find(span, tree) {
-    if (span.kind !== 'request' || !span.component.startsWith('kubelet/') || !span.object.startsWith('pods/')) return undefined;
+    if (span.kind !== 'request' || !span.component.startsWith('kubelet/') || !span.object.startsWith('pods/'))
+      return undefined;
     const writes = tree.writes(span).filter((write) => {
       if (write.verb === 'update') return false;
       const { before, after } = tree.versions(write);

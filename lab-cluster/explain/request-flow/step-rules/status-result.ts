@@ -22,7 +22,11 @@ export const quotaStatus = defineStepRule({
     const [{ span }] = acts;
     const { used = {}, hard = {} } = tree.facts(span, quotaCounted) ?? {};
     const amounts = Object.entries(hard)
-      .map(([name, limit]) => ({ name, text: `${used[name] ?? 0} of ${limit}`, excess: compareQuantities(used[name] ?? 0, limit) }))
+      .map(([name, limit]) => ({
+        name,
+        text: `${used[name] ?? 0} of ${limit}`,
+        excess: compareQuantities(used[name] ?? 0, limit),
+      }))
       .sort((one, other) => other.excess - one.excess);
     const isExceeded = amounts.some(({ excess }) => excess > 0);
     const counts =
@@ -32,7 +36,9 @@ export const quotaStatus = defineStepRule({
       ) || 'nothing';
     const did = `counted ${counts} for quota ${nameOf(span.object)}${isExceeded ? ', but deletes nothing' : ''}`;
     const note = 'A quota only makes the API server reject new requests. Existing objects stay.';
-    const cells = amounts.slice(0, 4).map(({ name, text, excess }) => cell(name, text, excess > 0 ? 'failed' : undefined));
+    const cells = amounts
+      .slice(0, 4)
+      .map(({ name, text, excess }) => cell(name, text, excess > 0 ? 'failed' : undefined));
     return { ...describeDecision(acts, tree, { did, note }), ...(cells.length > 0 && { evidence: { cells } }) };
   },
 });
@@ -55,7 +61,8 @@ export const budgetStatus = defineStepRule({
       minAvailable,
       maxUnavailable,
     } = tree.facts(acts[0].span, budgetCounted) ?? {};
-    const rule = maxUnavailable === undefined ? `minAvailable is ${minAvailable ?? 0}` : `maxUnavailable is ${maxUnavailable}`;
+    const rule =
+      maxUnavailable === undefined ? `minAvailable is ${minAvailable ?? 0}` : `maxUnavailable is ${maxUnavailable}`;
     const words = {
       did: `allows ${allowed === 0 ? 'no evictions' : counted(allowed, 'eviction')}`,
       because:

@@ -26,7 +26,9 @@ export const nodeTaint = defineStepRule({
     const { node = '', ready, markedPods = 0 } = all[0] ?? {};
     const own = all.filter((facts) => facts.node === node);
     const added = own.flatMap((facts) => facts.added);
-    const words = wordsOf(taintsChanged({ node, ready, markedPods, added, removed: own.flatMap(({ removed }) => removed) }));
+    const words = wordsOf(
+      taintsChanged({ node, ready, markedPods, added, removed: own.flatMap(({ removed }) => removed) }),
+    );
     if (added.length === 0) return describeDecision(acts, tree, { ...words, arrow: `untaint ${node}` });
     const evicts = added.some(({ effect }) => effect === 'NoExecute');
     const note = `NoSchedule keeps new pods away.${evicts ? ' NoExecute also evicts running pods.' : ''}`;
@@ -49,7 +51,11 @@ export const taintEviction = defineStepRule({
       if (!isLast || isRoutine || span.object.includes('/kube-system/')) return [];
     }
     return [
-      { span, topic: `${isEvicted} ${seconds} ${taintList(taints)}`, writes: tree.writes(span).filter(({ verb }) => verb === 'delete') },
+      {
+        span,
+        topic: `${isEvicted} ${seconds} ${taintList(taints)}`,
+        writes: tree.writes(span).filter(({ verb }) => verb === 'delete'),
+      },
     ];
   },
   describe(acts, tree) {
@@ -57,7 +63,8 @@ export const taintEviction = defineStepRule({
     const { taints = [], seconds = 0, isEvicted = false } = tree.facts(span, taintJudged) ?? {};
     const pods = distinct(acts.map((act) => act.span.object));
     const title = titleOfAll(pods, tree.source.catalog);
-    const [accept, refuse] = pods.length === 1 ? ['it tolerates', 'it does not tolerate'] : ['they tolerate', 'they do not tolerate'];
+    const [accept, refuse] =
+      pods.length === 1 ? ['it tolerates', 'it does not tolerate'] : ['they tolerate', 'they do not tolerate'];
     const time = seconds === 'forever' || seconds === 0 ? '' : ` for ${isEvicted ? 'only ' : ''}${seconds} s`;
     const verb = isEvicted ? 'delete' : 'keep';
     return {
@@ -65,7 +72,10 @@ export const taintEviction = defineStepRule({
       evidence: {
         cells: [
           cell('Taint', taintList(taints)),
-          cell('Tolerated', seconds === 0 ? 'not at all' : seconds === 'forever' ? 'without a limit' : `for ${seconds} s`),
+          cell(
+            'Tolerated',
+            seconds === 0 ? 'not at all' : seconds === 'forever' ? 'without a limit' : `for ${seconds} s`,
+          ),
           countCell(`So it ${verb}s`, pods.length, 'pod'),
         ],
       },

@@ -7,7 +7,10 @@ import { cell, code, durationText, nameOf, say } from '../wording.ts';
 export const takeover = defineStepRule({
   find(span, tree) {
     const isTakeover =
-      span.kind === 'request' && span.object.startsWith('leases/') && span.revision > 0 && tree.source.endOf(span.id).causes !== undefined;
+      span.kind === 'request' &&
+      span.object.startsWith('leases/') &&
+      span.revision > 0 &&
+      tree.source.endOf(span.id).causes !== undefined;
     return isTakeover ? [{ span, topic: span.object, writes: tree.writes(span) }] : undefined;
   },
   describe([{ span }], tree) {

@@ -23,7 +23,9 @@ export const unschedulable = defineStepRule({
     if (pod === undefined || pod.spec.nodeName || pod.status.nominatedNodeName) return [];
     const { milliCpu, memoryBytes, others, hostPorts } = schedulerInput(tree, span)?.pod ?? {};
     const requests = message.includes('Insufficient') && [milliCpu, memoryBytes, others];
-    return [{ span, topic: JSON.stringify([message, placementRules(pod), requests, hostPorts]), writes: tree.writes(span) }];
+    return [
+      { span, topic: JSON.stringify([message, placementRules(pod), requests, hostPorts]), writes: tree.writes(span) },
+    ];
   },
   describe(acts, tree) {
     const [{ span, writes }] = acts;
@@ -47,5 +49,7 @@ export const unschedulable = defineStepRule({
 function priorityNote({ pod: { spec }, nodes }: Placement): string | undefined {
   if (spec.preemptionPolicy === 'Never') return 'With preemptionPolicy: Never, no other pod has to make room.';
   const hasTried = nodes.some(({ verdicts }) => verdicts.some(({ phase }) => phase === 'PostFilter'));
-  return hasTried && spec.priorityClassName ? `Preempting pods below priority ${spec.priority} would not make room.` : undefined;
+  return hasTried && spec.priorityClassName
+    ? `Preempting pods below priority ${spec.priority} would not make room.`
+    : undefined;
 }

@@ -12,10 +12,16 @@ export const volumeGrowth = definePodRule({
     tree
       .userWrites()
       .filter(({ object, verb }) => verb === 'update' && object.startsWith('persistentvolumeclaims/'))
-      .flatMap((write) => tree.source.listAt<Pod>('pods', write.commit.endUs).flatMap((pod) => growthActs(tree, write, pod))),
+      .flatMap((write) =>
+        tree.source.listAt<Pod>('pods', write.commit.endUs).flatMap((pod) => growthActs(tree, write, pod)),
+      ),
 });
 
-function growthActs(tree: SpanTree, { object, serve }: Write, { metadata, spec: { nodeName: host = '' } }: Pod): readonly PodAct[] {
+function growthActs(
+  tree: SpanTree,
+  { object, serve }: Write,
+  { metadata, spec: { nodeName: host = '' } }: Pod,
+): readonly PodAct[] {
   return tree.source.podRecords(metadata.uid).flatMap((record) => {
     if (record.kind !== 'growth' || !object.endsWith(`/${record.name}`)) return [];
     const { name, atUs, capacity } = record;
@@ -28,7 +34,14 @@ function growthActs(tree: SpanTree, { object, serve }: Write, { metadata, spec: 
       evidence: { cells: [cell('Pod', nameOf(metadata.name)), cell('Capacity', capacity, 'passed')] },
       note: 'This needs allowVolumeExpansion in the StorageClass, but no restart. Only now does the claim show its new size.',
       messages: [
-        { span: serve.id, timeUs: atUs, kind: 'request', from: kubelet, to: actorOf(tree, serve), labels: ['new capacity', 'status'] },
+        {
+          span: serve.id,
+          timeUs: atUs,
+          kind: 'request',
+          from: kubelet,
+          to: actorOf(tree, serve),
+          labels: ['new capacity', 'status'],
+        },
       ],
       objects: [object],
     });

@@ -30,17 +30,27 @@ function gapCells(subject: AccessSubject): readonly EvidenceCell[] {
   const { gap, grant, caller, request } = subject;
   const group = request.apiGroup === '' ? '' : `apiGroups: [${request.apiGroup}], `;
   const rule = code(`${group}resources: [${request.resource}], verbs: [${request.verb}]`);
-  const wanted = request.resource.startsWith('/') ? code(`nonResourceURLs: [${request.resource}], verbs: [${request.verb}]`) : rule;
+  const wanted = request.resource.startsWith('/')
+    ? code(`nonResourceURLs: [${request.resource}], verbs: [${request.verb}]`)
+    : rule;
   if (grant === undefined)
     return [cell('Missing', `a binding that gives ${brief(caller.name, 40)} a role`), cell('The role needs', wanted)];
   const [nearest] = grant.rules;
   const roleHas = `The ${grant.role.kind} has`;
-  if (isRuleGap(gap) && nearest) return [cell(roleHas, code(listText(gap, nearest[gap]))), neededCell(subject, gap, nearest)];
-  if (gap === 'subject') return [cell('The binding names', accessTitle(grant.subject)), cell('The caller is', accessTitle(caller))];
+  if (isRuleGap(gap) && nearest)
+    return [cell(roleHas, code(listText(gap, nearest[gap]))), neededCell(subject, gap, nearest)];
+  if (gap === 'subject')
+    return [cell('The binding names', accessTitle(grant.subject)), cell('The caller is', accessTitle(caller))];
   if (gap === 'namespace')
-    return [cell('The binding is in', scopeText(grant.binding.namespace)), cell('The request is for', scopeText(request.namespace))];
+    return [
+      cell('The binding is in', scopeText(grant.binding.namespace)),
+      cell('The request is for', scopeText(request.namespace)),
+    ];
   if (gap === 'role')
-    return [cell('The binding names', accessTitle(grant.role)), cell('It needs', `that ${grant.role.kind}, which does not exist`)];
+    return [
+      cell('The binding names', accessTitle(grant.role)),
+      cell('It needs', `that ${grant.role.kind}, which does not exist`),
+    ];
   const has = grant.nearestRule === undefined || nearest === undefined ? coveredText(grant) : code(ruleText(nearest));
   return [cell(roleHas, has), cell('It needs', wanted)];
 }
@@ -52,12 +62,16 @@ function neededCell(subject: AccessSubject, field: keyof ShownRule, rule: ShownR
 }
 
 function ruleText(rule: ShownRule): string {
-  const fields = (['apiGroups', 'resources', 'resourceNames', 'verbs'] as const).filter((field) => rule[field].length > 0);
+  const fields = (['apiGroups', 'resources', 'resourceNames', 'verbs'] as const).filter(
+    (field) => rule[field].length > 0,
+  );
   return fields.map((field) => listText(field, rule[field])).join(', ');
 }
 
 function coveredText({ rules }: AccessGrant): EvidenceCell['value'] {
-  return rules.length === 0 ? ['no rules'] : code(listText('resources', distinct(rules.flatMap(({ resources }) => resources))));
+  return rules.length === 0
+    ? ['no rules']
+    : code(listText('resources', distinct(rules.flatMap(({ resources }) => resources))));
 }
 
 function listText(field: string, values: readonly string[], ...added: readonly string[]): string {

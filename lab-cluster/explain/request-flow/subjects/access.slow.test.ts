@@ -26,7 +26,11 @@ const CASES: Readonly<Record<string, Case>> = {
   'a missing verb': {
     setup: `${role('--verb=get,watch --resource=pods')}; ${BIND}`,
     request: `get pods ${ROBOT}`,
-    card: [`${REFUSED}Role reader lacks the verb list.`, 'The Role has: verbs: [get, watch]', 'It needs: verbs: [get, watch, list]'],
+    card: [
+      `${REFUSED}Role reader lacks the verb list.`,
+      'The Role has: verbs: [get, watch]',
+      'It needs: verbs: [get, watch, list]',
+    ],
     boxes: [CALLER, BINDING, 'Role | reader | get | watch | list | on pods | missing'],
     repair: add('verbs', 'list'),
   },
@@ -38,7 +42,11 @@ const CASES: Readonly<Record<string, Case>> = {
       'Missing: a binding that gives jane a role',
       'The role needs: resources: [pods], verbs: [list]',
     ],
-    boxes: ['User | jane | the caller', 'RoleBinding | missing | jane needs one', 'Role | none bound | must allow list on pods'],
+    boxes: [
+      'User | jane | the caller',
+      'RoleBinding | missing | jane needs one',
+      'Role | none bound | must allow list on pods',
+    ],
     repair: 'kubectl create rolebinding reads --clusterrole=view --user=jane',
   },
   'a binding whose Role does not exist': {
@@ -51,7 +59,10 @@ const CASES: Readonly<Record<string, Case>> = {
   'a Role about other resources': {
     setup: `${role('--verb=get --resource=configmaps')}; ${BIND}`,
     request: `get pods ${ROBOT}`,
-    card: [`${REFUSED}no role allows ServiceAccount robot to list pods in namespace default.`, 'The Role has: resources: [configmaps]'],
+    card: [
+      `${REFUSED}no role allows ServiceAccount robot to list pods in namespace default.`,
+      'The Role has: resources: [configmaps]',
+    ],
     boxes: [CALLER, BINDING, 'Role | reader | list | on pods | missing | get | on configmaps'],
     repair: `${add('verbs', 'list')}; ${add('resources', 'pods')}`,
   },
@@ -78,7 +89,11 @@ const CASES: Readonly<Record<string, Case>> = {
       'The binding names: ServiceAccount robot in namespace shop',
       'The caller is: ServiceAccount robot in namespace default',
     ],
-    boxes: ['ServiceAccount | robot | in namespace default', 'RoleBinding | reads | names robot in shop', 'Role | reader | list | on pods'],
+    boxes: [
+      'ServiceAccount | robot | in namespace default',
+      'RoleBinding | reads | names robot in shop',
+      'Role | reader | list | on pods',
+    ],
     repair: `kubectl delete rolebinding reads; ${BIND}`,
   },
   'a group with a ClusterRole': {
@@ -114,7 +129,11 @@ const CASES: Readonly<Record<string, Case>> = {
   'a subresource': {
     setup: `${role('--verb=get --resource=pods')}; ${BIND}`,
     request: `logs web ${ROBOT}`,
-    card: [`${REFUSED}Role reader has pods, and not pods/log.`, 'The Role has: resources: [pods]', 'It needs: resources: [pods, pods/log]'],
+    card: [
+      `${REFUSED}Role reader has pods, and not pods/log.`,
+      'The Role has: resources: [pods]',
+      'It needs: resources: [pods, pods/log]',
+    ],
     boxes: [CALLER, BINDING, 'Role | reader | pods | pods/log | may get | missing'],
     repair: add('resources', 'pods/log'),
   },
@@ -132,31 +151,40 @@ let lab: ReturnType<typeof subjectLab>;
 
 beforeAll(() => {
   lab = subjectLab({ workers: 1 });
-  lab.run('kubectl create serviceaccount robot; kubectl create namespace shop; kubectl run web --image=nginx; sleep 10');
+  lab.run(
+    'kubectl create serviceaccount robot; kubectl create namespace shop; kubectl run web --image=nginx; sleep 10',
+  );
 });
 
 function denial(setup: string, request: string) {
   lab.run('kubectl delete role/reader rolebinding/reads -n shop --ignore-not-found');
-  lab.run(`kubectl delete role/reader rolebinding/reads clusterrole/reader clusterrolebinding/reads --ignore-not-found\n${setup}\nsleep 2`);
+  lab.run(
+    `kubectl delete role/reader rolebinding/reads clusterrole/reader clusterrolebinding/reads --ignore-not-found\n${setup}\nsleep 2`,
+  );
   const flow = lab.act(`kubectl ${request}`, 2);
   return { flow, step: stepsAbout(flow, 'access')[0] as StepAbout<'access'> };
 }
 
-test.each(Object.entries(CASES))('%s is drawn, and its repair allows the request', (_, { setup, request, card, boxes, repair }) => {
-  const { flow, step } = denial(setup, request);
-  expect(cardOf(step).slice(0, card.length)).toEqual(card);
-  const { textOf } = lab.painted(flow, step);
-  expect(['caller', 'binding', 'role'].map(textOf)).toEqual(boxes);
-  expect(lab.painted(flow, step, [500, 264]).scrolls).toBe(false);
-  expect(flow.steps.at(-1)?.subject).toEqual(step.subject);
-  expect(lab.run(`kubectl ${request}`)).toContain('Forbidden');
-  expect(lab.run(`${repair}\nsleep 2\nkubectl ${request}`)).not.toContain('Forbidden');
-});
+test.each(Object.entries(CASES))(
+  '%s is drawn, and its repair allows the request',
+  (_, { setup, request, card, boxes, repair }) => {
+    const { flow, step } = denial(setup, request);
+    expect(cardOf(step).slice(0, card.length)).toEqual(card);
+    const { textOf } = lab.painted(flow, step);
+    expect(['caller', 'binding', 'role'].map(textOf)).toEqual(boxes);
+    expect(lab.painted(flow, step, [500, 264]).scrolls).toBe(false);
+    expect(flow.steps.at(-1)?.subject).toEqual(step.subject);
+    expect(lab.run(`kubectl ${request}`)).toContain('Forbidden');
+    expect(lab.run(`${repair}\nsleep 2\nkubectl ${request}`)).not.toContain('Forbidden');
+  },
+);
 
 test('what does not exist is dashed, and nothing else is', () => {
   const isDashed = (setup: string): readonly boolean[] => {
     const { flow, step } = denial(setup, `get pods ${ROBOT}`);
-    return ['caller', 'binding', 'role'].map((key) => lab.painted(flow, step).partOf(key)?.markup.includes('stroke-dasharray') === true);
+    return ['caller', 'binding', 'role'].map(
+      (key) => lab.painted(flow, step).partOf(key)?.markup.includes('stroke-dasharray') === true,
+    );
   };
   expect([isDashed(''), isDashed(BIND)]).toEqual([
     [false, true, true],
@@ -176,15 +204,23 @@ test('a replay shows the Role as it was at the request, and says it in words', (
 
 test('the no of can-i has the same picture, without a 403', () => {
   const { flow, step } = denial(`${role('--verb=get --resource=pods')}; ${BIND}`, `auth can-i delete pods ${ROBOT}`);
-  expect(lab.painted(flow, step).textOf('question')).toBe('No | May ServiceAccount robot delete pods in namespace default?');
+  expect(lab.painted(flow, step).textOf('question')).toBe(
+    'No | May ServiceAccount robot delete pods in namespace default?',
+  );
 });
 
 test('long names, a built-in ClusterRole with many rules, and a path are drawn without clipping', () => {
   const user = `${'a-very-long-name.'.repeat(6)}jane@example.com`;
   const binding = `kubectl create rolebinding reads --clusterrole=view --user=${user}`;
-  expect(denial(binding, `delete pod web --as=${user}`).step.subject).toMatchObject({ gap: 'verbs', grant: { role: { name: 'view' } } });
+  expect(denial(binding, `delete pod web --as=${user}`).step.subject).toMatchObject({
+    gap: 'verbs',
+    grant: { role: { name: 'view' } },
+  });
   expect(denial(binding, `get secrets --as=${user}`).step.subject.grant?.role.name).toBe('view');
-  expect(denial(binding, `get --raw /metrics --as=${user}`).step.subject).toMatchObject({ gap: 'binding', wish: 'get /metrics' });
+  expect(denial(binding, `get --raw /metrics --as=${user}`).step.subject).toMatchObject({
+    gap: 'binding',
+    wish: 'get /metrics',
+  });
 });
 
 test('a 403 of admission is no matter of roles', () => {
@@ -202,6 +238,9 @@ test.each([
 });
 
 test('a role that has pods is not blamed for a typo when the request is for nodes', () => {
-  const { step } = denial('kubectl create clusterrolebinding reads --clusterrole=view --user=jane', 'get nodes --as=jane');
+  const { step } = denial(
+    'kubectl create clusterrolebinding reads --clusterrole=view --user=jane',
+    'get nodes --as=jane',
+  );
   expect(cardOf(step)[0]).toBe(`${REFUSED}no role allows jane to list nodes at the cluster scope.`);
 });

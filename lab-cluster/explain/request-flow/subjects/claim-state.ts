@@ -12,20 +12,35 @@ import type { StorageClass } from '../../../api/storage/storage-class/kind.ts';
 import type { VolumeAttachment } from '../../../api/storage/volume-attachment/kind.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import { claimWish } from '../../../components/controllers/volumes/binder-decisions.ts';
-import type { ClaimClass, ClaimState, ClaimUser, ClaimVolume } from '../../../pictures/architecture/subjects/storage-record.ts';
+import type {
+  ClaimClass,
+  ClaimState,
+  ClaimUser,
+  ClaimVolume,
+} from '../../../pictures/architecture/subjects/storage-record.ts';
 import type { FlowSource } from '../flow-source.ts';
 
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
-/** Of several pods with the claim, it takes one of `pods`, or else the one that changed last. Undefined if the claim does not exist. */
-export function claimStateAt(source: FlowSource, key: string, timeUs: Micros, pods: readonly string[]): ClaimState | undefined {
+/**
+ * Of several pods with the claim, it takes one of `pods`, or else the one that changed last. Undefined if the claim
+ * does not exist.
+ */
+export function claimStateAt(
+  source: FlowSource,
+  key: string,
+  timeUs: Micros,
+  pods: readonly string[],
+): ClaimState | undefined {
   const claim = source.objectAt<PersistentVolumeClaim>(key, timeUs);
   if (claim === undefined) return undefined;
   const { size, storageClass } = claimWish(claim);
   const volume = volumeOf(source, claim, timeUs);
   const users = source.listAt<Pod>('pods', timeUs).filter((pod) => claimsOf(pod).includes(key));
   const active = users.filter((pod) => !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined);
-  const newest = active.toSorted((one, other) => Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion)).at(-1);
+  const newest = active
+    .toSorted((one, other) => Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion))
+    .at(-1);
   const pod = users.find((each) => pods.includes(`pods/${keyOf(each)}`)) ?? newest;
   return {
     key,
@@ -58,7 +73,12 @@ function classOf(source: FlowSource, name: string, timeUs: Micros): ClaimClass {
   return { type, name, waitsForPod: stored.volumeBindingMode === 'WaitForFirstConsumer' };
 }
 
-function shownVolume(source: FlowSource, volume: PersistentVolume, claim: PersistentVolumeClaim, timeUs: Micros): ClaimVolume {
+function shownVolume(
+  source: FlowSource,
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  timeUs: Micros,
+): ClaimVolume {
   const { metadata, spec, status } = volume;
   return {
     name: metadata.name,
@@ -96,14 +116,21 @@ function userOf(source: FlowSource, { claim, volume, pod }: Use, timeUs: Micros)
     ...volumeDevices.filter(({ name }) => name === own).map(({ devicePath }) => devicePath),
   ]);
   // The claim keeps the annotation for good, but it says nothing about a pod that is newer than the volume.
-  const isFirstUse = claim.status.phase !== 'Bound' || pod.metadata.creationTimestamp <= (volume?.metadata.creationTimestamp ?? '');
+  const isFirstUse =
+    claim.status.phase !== 'Bound' || pod.metadata.creationTimestamp <= (volume?.metadata.creationTimestamp ?? '');
   const selected = isFirstUse ? claim.metadata.annotations?.[SELECTED_NODE] : undefined;
   const node = nodeName || pod.status.nominatedNodeName || selected;
   const isAttached = source
     .listAt<VolumeAttachment>('volumeattachments', timeUs)
-    .some(({ spec, status }) => status.attached && spec.nodeName === node && spec.source.persistentVolumeName === volume?.metadata.name);
+    .some(
+      ({ spec, status }) =>
+        status.attached && spec.nodeName === node && spec.source.persistentVolumeName === volume?.metadata.name,
+    );
   const isMounted = source
     .podRecords(pod.metadata.uid)
-    .some((record) => record.kind === 'mount' && record.name === own && record.result === 'mounted' && record.atUs <= timeUs);
+    .some(
+      (record) =>
+        record.kind === 'mount' && record.name === own && record.result === 'mounted' && record.atUs <= timeUs,
+    );
   return { pod: `pods/${keyOf(pod)}`, node, isOnNode: Boolean(nodeName), path: paths[0] ?? '', isAttached, isMounted };
 }

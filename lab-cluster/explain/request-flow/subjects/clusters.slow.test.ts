@@ -28,7 +28,8 @@ test.each([
 
 test('kubelab flow --picture draws the subject that explains a failure', () => {
   const lab = subjectLab();
-  const pictureAfter = (command: string): string => lab.run(`${command}\nsleep 20\nkubelab flow --picture flow.svg\ncat flow.svg`);
+  const pictureAfter = (command: string): string =>
+    lab.run(`${command}\nsleep 20\nkubelab flow --picture flow.svg\ncat flow.svg`);
   expect(pictureAfter(BIG)).toContain('>lacks CPU<');
   expect(pictureAfter(DENIED)).toContain('>May user jane list pods in namespace default?<');
   expect(pictureAfter(DATABASE)).toContain('>StorageClass<');

@@ -1,4 +1,5 @@
-// Asks the judge which binding and role have nearly allowed a denied request, and returns its answer as words and as data.
+// Asks the judge which binding and role have nearly allowed a denied request, and returns its answer as words and as
+// data.
 import type { ClusterRoleBinding } from '../../../api/rbac/cluster-role-binding/kind.ts';
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -41,17 +42,26 @@ export interface DeniedAccess {
   readonly subject: AccessSubject;
   /** The clause that says who may not do what. */
   readonly denial: string;
-  /** The judge's clause about the nearest miss. Undefined if nothing came near, or if it names another gap than the subject. */
+  /**
+   * The judge's clause about the nearest miss. Undefined if nothing came near, or if it names another gap than the
+   * subject.
+   */
   readonly because: string | undefined;
 }
 
 /** Undefined while a task hides causes. */
-export function deniedAccess(source: FlowSource, access: Access, timeUs: Micros, asked: 'request' | 'question'): DeniedAccess | undefined {
+export function deniedAccess(
+  source: FlowSource,
+  access: Access,
+  timeUs: Micros,
+  asked: 'request' | 'question',
+): DeniedAccess | undefined {
   if (source.hidesCauses) return undefined;
   const { user } = access;
   const [, namespace = '', account = ''] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user.name) ?? [];
   const requester = { namespace, account, user };
-  const caller = account === '' ? { kind: 'User', name: user.name } : { kind: 'ServiceAccount', name: account, namespace };
+  const caller =
+    account === '' ? { kind: 'User', name: user.name } : { kind: 'ServiceAccount', name: account, namespace };
   const request = requestOf(access);
   const list = <T extends KubeObject>(plural: string, within?: string): readonly T[] =>
     source.listAt<T>(plural, timeUs).filter(({ metadata }) => within === undefined || metadata.namespace === within);
@@ -60,10 +70,19 @@ export function deniedAccess(source: FlowSource, access: Access, timeUs: Micros,
   const own = [...list<ClusterRoleBinding>('rolebindings'), ...list<ClusterRoleBinding>('clusterrolebindings')].filter(
     (each) => !each.metadata.name.startsWith('system:') && isBound(each, requester),
   );
-  const binding = miss?.binding ?? own.find(({ metadata }) => (metadata.namespace ?? request.namespace) === request.namespace);
+  const binding =
+    miss?.binding ?? own.find(({ metadata }) => (metadata.namespace ?? request.namespace) === request.namespace);
   const wish = accessText(access);
-  const base = { kind: 'access', key: `${user.name} ${wish}`, caller, wish, request, isQuestion: asked === 'question' } as const;
-  if (binding === undefined) return { subject: { ...base, gap: 'binding' }, denial: denialText(access), because: undefined };
+  const base = {
+    kind: 'access',
+    key: `${user.name} ${wish}`,
+    caller,
+    wish,
+    request,
+    isQuestion: asked === 'question',
+  } as const;
+  if (binding === undefined)
+    return { subject: { ...base, gap: 'binding' }, denial: denialText(access), because: undefined };
   const { roleRef, metadata } = binding;
   const roleNamespace = roleRef.kind === 'Role' ? metadata.namespace : undefined;
   const roles = list<AnyRole>(roleRef.kind === 'Role' ? 'roles' : 'clusterroles', roleNamespace);
@@ -92,13 +111,26 @@ function isOnlyGap(rule: PolicyRule, field: keyof ShownRule, request: AccessSubj
   return allows(repaired, request) && (resourceNames.length === 0 || resourceNames.includes(request.name));
 }
 
-function requestOf({ verb, group, resource, subresource, namespace, name, isResource, path }: Access): AccessSubject['request'] {
+function requestOf({
+  verb,
+  group,
+  resource,
+  subresource,
+  namespace,
+  name,
+  isResource,
+  path,
+}: Access): AccessSubject['request'] {
   const target = subresource === '' ? resource : `${resource}/${subresource}`;
   return { verb, apiGroup: group, resource: isResource ? target : path, name, namespace };
 }
 
 /** The caller, or the group through which the binding reaches it. */
-function ownSubject({ subjects = [] }: ClusterRoleBinding, caller: AccessObject, groups: readonly string[]): AccessObject {
+function ownSubject(
+  { subjects = [] }: ClusterRoleBinding,
+  caller: AccessObject,
+  groups: readonly string[],
+): AccessObject {
   const isNamed = subjects.some(({ kind, name }) => kind === caller.kind && name === caller.name);
   const group = subjects.find(({ kind, name }) => kind === 'Group' && groups.includes(name));
   return isNamed || group === undefined ? caller : { kind: 'Group', name: group.name };
@@ -107,9 +139,17 @@ function ownSubject({ subjects = [] }: ClusterRoleBinding, caller: AccessObject,
 /** Another ServiceAccount, or a User with the name of the caller's account. */
 function otherSubject(miss: NearMiss | undefined, caller: AccessObject): AccessObject {
   const other = miss?.subject;
-  return other ? { kind: 'ServiceAccount', name: other.account, namespace: other.namespace } : { kind: 'User', name: caller.name };
+  return other
+    ? { kind: 'ServiceAccount', name: other.account, namespace: other.namespace }
+    : { kind: 'User', name: caller.name };
 }
 
-function shownRule({ verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: PolicyRule): ShownRule {
+function shownRule({
+  verbs,
+  apiGroups = [],
+  resources = [],
+  resourceNames = [],
+  nonResourceURLs = [],
+}: PolicyRule): ShownRule {
   return { verbs, apiGroups, resources: [...resources, ...nonResourceURLs], resourceNames };
 }

@@ -10,16 +10,21 @@ import { apply, workload } from '../../../testing/fixtures/flow-scenarios.ts';
 import { cardOf, type StepAbout, stepsAbout, subjectLab } from '../../../testing/fixtures/subject-lab.ts';
 import { sampleSeeds } from '../../../testing/slice.ts';
 
-const requesting = (cpu: string, memory: string): string => `image: nginx, resources: {requests: {cpu: "${cpu}", memory: ${memory}}}`;
+const requesting = (cpu: string, memory: string): string =>
+  `image: nginx, resources: {requests: {cpu: "${cpu}", memory: ${memory}}}`;
 const resident = (name: string, node: number, cpu: string, memory: string): string =>
   workload('Deployment', name, requesting(cpu, memory), '', `nodeName: node-${node}`);
 const pod = (name: string, cpu: string, memory: string, rest = ''): string =>
-  apply(`apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\nspec: {containers: [{name: main, ${requesting(cpu, memory)}}], ${rest}}`);
+  apply(
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\nspec: {containers: [{name: main, ${requesting(cpu, memory)}}], ${rest}}`,
+  );
 const decisionOf = (flow: Flow) => stepsAbout(flow, 'scheduling')[0] as StepAbout<'scheduling'>;
 
 function threeFullNodes() {
   const lab = subjectLab();
-  lab.run(`${apply(resident('db', 1, '3', '3Gi'), resident('cache', 2, '2', '7Gi'), resident('api', 3, '1750m', '3Gi'))}\nsleep 10`);
+  lab.run(
+    `${apply(resident('db', 1, '3', '3Gi'), resident('cache', 2, '2', '7Gi'), resident('api', 3, '1750m', '3Gi'))}\nsleep 10`,
+  );
   return lab;
 }
 
@@ -42,7 +47,8 @@ test('the only node with room is chosen, and the others say what they lack', () 
   expect(textOf('room node-1')).toBe(
     '3 | db | 1.5 | new pod | CPU | 1 of 4 free, needs 1.5 | 3Gi | db | 2Gi | new pod | Memory | 5Gi of 8Gi free',
   );
-  const isDashed = (node: string) => lab.painted(flow, step).partOf(`room ${node}`)?.markup.includes('stroke-dasharray');
+  const isDashed = (node: string) =>
+    lab.painted(flow, step).partOf(`room ${node}`)?.markup.includes('stroke-dasharray');
   expect(['node-1', 'node-2', 'node-3'].map(isDashed)).toEqual([true, true, false]);
   expect(spoken).toContain('node-3 fits and was chosen. It had 2.25 of 4 CPUs and 5Gi of 8Gi of memory free.');
   expect(lab.painted(flow, step, [500, 264]).scrolls).toBe(false);
@@ -60,13 +66,19 @@ test('a pod that fits nowhere keeps the amounts of its decision, also in the ver
   const small = lab.painted(flow, decisionOf(flow), [500, 264]);
   expect(small.textOf('caption label 0') ?? '').not.toBe('pod is unschedulable');
   const later = lab.act('kubectl delete deployment db');
-  expect(decisionOf(later).subject.nodes[0]).toMatchObject({ name: 'node-1', fit: { type: 'chosen' }, cpu: { requested: 0 } });
+  expect(decisionOf(later).subject.nodes[0]).toMatchObject({
+    name: 'node-1',
+    fit: { type: 'chosen' },
+    cpu: { requested: 0 },
+  });
 });
 
 test('if each resource is free somewhere, the sentence says that no node has both', () => {
   const lab = subjectLab({ workers: 2 });
   lab.run(`${apply(resident('db', 1, '3', '1Gi'), resident('cache', 2, '1', '7Gi'))}\nsleep 10`);
-  expect(cardOf(decisionOf(lab.act(pod('report', '2', '2Gi'))))[0]).toContain('none has both 2 CPUs and 2Gi of memory free');
+  expect(cardOf(decisionOf(lab.act(pod('report', '2', '2Gi'))))[0]).toContain(
+    'none has both 2 CPUs and 2Gi of memory free',
+  );
 });
 
 test('a taint and a cordon stand in the heading of their nodes, and come first on the card', () => {
@@ -77,24 +89,41 @@ test('a taint and a cordon stand in the heading of their nodes, and come first o
   const { textOf } = lab.painted(flow, step, [1500, 900]);
   expect(textOf('node node-3')).toMatch(/untolerated taint/);
   expect(textOf('node node-2')).toMatch(/cordoned/);
-  expect(['node-1', 'node-2', 'node-3'].map((node) => textOf(`room ${node}`)?.includes('new pod'))).toEqual([true, false, false]);
+  expect(['node-1', 'node-2', 'node-3'].map((node) => textOf(`room ${node}`)?.includes('new pod'))).toEqual([
+    true,
+    false,
+    false,
+  ]);
   expect(lab.painted(flow, step, [510, 456]).textOf('node node-3')).toBe('node-3 | taint gpu=yes');
-  expect(cardOf(step).slice(1)).toEqual(['node-2: is cordoned', 'node-3: has the untolerated taint gpu=yes:NoSchedule']);
+  expect(cardOf(step).slice(1)).toEqual([
+    'node-2: is cordoned',
+    'node-3: has the untolerated taint gpu=yes:NoSchedule',
+  ]);
 });
 
 test('a pod without requests has no bars: nothing if it simply gets a node, and only headings if a node refuses it', () => {
   const lab = subjectLab();
-  expect(stepsAbout(lab.act(apply(readFileSync('walkthroughs/samples/first-app.yaml', 'utf8'))), 'scheduling')).toEqual([]);
+  expect(stepsAbout(lab.act(apply(readFileSync('walkthroughs/samples/first-app.yaml', 'utf8'))), 'scheduling')).toEqual(
+    [],
+  );
   const flow = lab.act(apply(workload('Deployment', 'picky', 'image: nginx', '', 'nodeSelector: {disk: ssd}')));
   const { textOf } = lab.painted(flow, decisionOf(flow));
-  expect([textOf('room node-1'), textOf('node node-1')]).toEqual([undefined, 'node-1 | lacks the label disk=ssd of its nodeSelector']);
+  expect([textOf('room node-1'), textOf('node node-1')]).toEqual([
+    undefined,
+    'node-1 | lacks the label disk=ssd of its nodeSelector',
+  ]);
 });
 
 test('a narrow heading names the label that a node affinity misses', () => {
   const lab = subjectLab();
   const terms = 'nodeSelectorTerms: [{matchExpressions: [{key: gpu, operator: In, values: ["true"]}]}]';
   const flow = lab.act(
-    pod('train', '100m', '1Gi', `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {${terms}}}}`),
+    pod(
+      'train',
+      '100m',
+      '1Gi',
+      `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {${terms}}}}`,
+    ),
   );
   expect(lab.painted(flow, decisionOf(flow), [510, 456]).textOf('node node-1')).toBe('node-1 | lacks gpu=true');
 });
@@ -106,15 +135,23 @@ test('a new pod waits until it has a node, and its request has one unit in the p
   const before = flow.steps[step.number - 2] as FlowStep;
   expect(lab.painted(flow, before).partOf('pods/default/small')?.label).toMatch(/waiting: Pending, waits for a node/);
   const { textOf, partOf } = lab.painted(flow, step, [510, 456]);
-  expect([textOf('scheduled pod'), cardOf(step)[1]]).toEqual([expect.stringContaining('0.1 CPUs'), 'It requests: cpu: 0.1, memory: 300Mi']);
-  expect(step.subject.nodes.filter(({ name }) => partOf(`room ${name}`)?.markup.includes('stroke-dasharray'))).toHaveLength(2);
+  expect([textOf('scheduled pod'), cardOf(step)[1]]).toEqual([
+    expect.stringContaining('0.1 CPUs'),
+    'It requests: cpu: 0.1, memory: 300Mi',
+  ]);
+  expect(
+    step.subject.nodes.filter(({ name }) => partOf(`room ${name}`)?.markup.includes('stroke-dasharray')),
+  ).toHaveLength(2);
 });
 
 test('the control plane of kubeadm does not count as a node with room', () => {
   const lab = subjectLab({ preset: 'kubeadm', workers: 1 });
   lab.run(`${apply(resident('db', 1, '3', '1Gi'))}\nsleep 10`);
   const [sentence, , room] = cardOf(decisionOf(lab.act(pod('report', '1.2', '100Mi'))));
-  expect([sentence, room]).toEqual([expect.stringContaining('no worker has 1.2 CPUs free'), expect.stringContaining('on node-1')]);
+  expect([sentence, room]).toEqual([
+    expect.stringContaining('no worker has 1.2 CPUs free'),
+    expect.stringContaining('on node-1'),
+  ]);
 });
 
 test('the room that a preempting pod has reserved counts as requested', () => {
@@ -140,39 +177,52 @@ test('of 50 nodes, the chosen one is open and the others are counted', () => {
   expect(spoken).toContain('Of 44 more nodes');
 });
 
-test.each(sampleSeeds('scheduling subjects', 4))('each amount and verdict equals what kubectl describe reports (seed %i)', (seed) => {
-  const roll = diceOf(seed * 7919);
-  const workers = [1, 2, 3, 7][seed % 4] ?? 1;
-  const lab = subjectLab({ seed, workers, addons: true });
-  const names = Array.from({ length: 2 + roll(workers * 5) }, (_, index) => `${'analytics-'.repeat(roll(3))}app-${index}`);
-  const deployments = names.map((name) => workload('Deployment', name, requesting(`${10 + roll(900)}m`, `${16 + roll(1900)}Mi`)));
-  lab.run(`${apply(...deployments)}\nsleep 30`);
-  for (const [index, cpu] of [roll(200) + 1, roll(3000) + 1, 4000 + roll(90_000)].entries()) {
-    const described = lab
-      .run('kubectl describe nodes')
-      .split(/^Name: +/m)
-      .slice(1);
-    const name = `${'a-rather-long-name-'.repeat(roll(3))}pod-${index}`;
-    const { subject } = decisionOf(lab.act(pod(name, `${cpu}m`, `${1 + roll(6000)}Mi`), 12));
-    const reported = described.map((text) => {
-      const amount = (pattern: RegExp): number => milliValue(pattern.exec(text)?.[1]);
-      return {
-        name: text.split('\n', 1)[0],
-        cpu: { allocatable: amount(/Allocatable:[^]*?cpu: +(\S+)/), requested: amount(/^ {2}cpu +(\S+)/m) },
-        memory: { allocatable: amount(/Allocatable:[^]*?memory: +(\S+)/) / 1000, requested: amount(/^ {2}memory +(\S+)/m) / 1000 },
-      };
-    });
-    expect(subject.nodes).toMatchObject(reported);
-    const chosen = subject.nodes.find(({ fit }) => fit.type === 'chosen')?.name ?? '';
-    expect(chosen).toBe(lab.run(`kubectl get pod ${name} -o jsonpath={.spec.nodeName}`));
-    if (chosen !== '') continue;
-    const message = lab.run(`kubectl get pod ${name} -o jsonpath='{.status.conditions[0].message}'`);
-    for (const resource of ['cpu', 'memory'] as const) {
-      const lacking = subject.nodes.filter(({ fit }) => fit.type === 'lacks' && fit.resources.includes(resource));
-      expect(lacking.length, message).toBe(Number(new RegExp(`(\\d+) Insufficient ${resource}`).exec(message)?.[1] ?? 0));
+test.each(sampleSeeds('scheduling subjects', 4))(
+  'each amount and verdict equals what kubectl describe reports (seed %i)',
+  (seed) => {
+    const roll = diceOf(seed * 7919);
+    const workers = [1, 2, 3, 7][seed % 4] ?? 1;
+    const lab = subjectLab({ seed, workers, addons: true });
+    const names = Array.from(
+      { length: 2 + roll(workers * 5) },
+      (_, index) => `${'analytics-'.repeat(roll(3))}app-${index}`,
+    );
+    const deployments = names.map((name) =>
+      workload('Deployment', name, requesting(`${10 + roll(900)}m`, `${16 + roll(1900)}Mi`)),
+    );
+    lab.run(`${apply(...deployments)}\nsleep 30`);
+    for (const [index, cpu] of [roll(200) + 1, roll(3000) + 1, 4000 + roll(90_000)].entries()) {
+      const described = lab
+        .run('kubectl describe nodes')
+        .split(/^Name: +/m)
+        .slice(1);
+      const name = `${'a-rather-long-name-'.repeat(roll(3))}pod-${index}`;
+      const { subject } = decisionOf(lab.act(pod(name, `${cpu}m`, `${1 + roll(6000)}Mi`), 12));
+      const reported = described.map((text) => {
+        const amount = (pattern: RegExp): number => milliValue(pattern.exec(text)?.[1]);
+        return {
+          name: text.split('\n', 1)[0],
+          cpu: { allocatable: amount(/Allocatable:[^]*?cpu: +(\S+)/), requested: amount(/^ {2}cpu +(\S+)/m) },
+          memory: {
+            allocatable: amount(/Allocatable:[^]*?memory: +(\S+)/) / 1000,
+            requested: amount(/^ {2}memory +(\S+)/m) / 1000,
+          },
+        };
+      });
+      expect(subject.nodes).toMatchObject(reported);
+      const chosen = subject.nodes.find(({ fit }) => fit.type === 'chosen')?.name ?? '';
+      expect(chosen).toBe(lab.run(`kubectl get pod ${name} -o jsonpath={.spec.nodeName}`));
+      if (chosen !== '') continue;
+      const message = lab.run(`kubectl get pod ${name} -o jsonpath='{.status.conditions[0].message}'`);
+      for (const resource of ['cpu', 'memory'] as const) {
+        const lacking = subject.nodes.filter(({ fit }) => fit.type === 'lacks' && fit.resources.includes(resource));
+        expect(lacking.length, message).toBe(
+          Number(new RegExp(`(\\d+) Insufficient ${resource}`).exec(message)?.[1] ?? 0),
+        );
+      }
     }
-  }
-});
+  },
+);
 
 test('small shares merge into "others" with the exact rest, and a single one keeps its name', () => {
   const [db, dns, agent] = [

@@ -1,13 +1,23 @@
-// Finds the steps that bring a claim to its disk, by their typed decisions, and gives each the claim's state at its time.
+// Finds the steps that bring a claim to its disk, by their typed decisions, and gives each the claim's state at its
+// time.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { diskAttached, diskCreated, modeUnsupported } from '../../../components/cloud/csi/decisions.ts';
-import { claimBound, claimWaits, defaultClassGiven, volumeOrdered } from '../../../components/controllers/volumes/binder-decisions.ts';
+import {
+  claimBound,
+  claimWaits,
+  defaultClassGiven,
+  volumeOrdered,
+} from '../../../components/controllers/volumes/binder-decisions.ts';
 import { attachmentsSynced } from '../../../components/controllers/volumes/decisions.ts';
 import { podSynced } from '../../../components/node/kubelet/decisions.ts';
 import { foundNoNode, podPlaced } from '../../../components/scheduler/decisions.ts';
-import type { ClaimState, StorageStage, StorageSubject } from '../../../pictures/architecture/subjects/storage-record.ts';
+import type {
+  ClaimState,
+  StorageStage,
+  StorageSubject,
+} from '../../../pictures/architecture/subjects/storage-record.ts';
 import type { FlowStep } from '../../../pictures/flow-types.ts';
 import type { SpanRow } from '../../view-model/picture-types.ts';
 import { isWork, pluralOf, type SpanTree } from '../span-tree.ts';
@@ -21,7 +31,10 @@ interface Work {
   readonly isStuck?: boolean;
 }
 
-export function storageSubjects(tree: SpanTree, steps: readonly FlowStep[]): (step: FlowStep) => StorageSubject | undefined {
+export function storageSubjects(
+  tree: SpanTree,
+  steps: readonly FlowStep[],
+): (step: FlowStep) => StorageSubject | undefined {
   const pods = steps.flatMap(({ objects }) => objects.filter((object) => pluralOf(object) === 'pods'));
   let previous: string | undefined;
   return (step) => {
@@ -29,7 +42,9 @@ export function storageSubjects(tree: SpanTree, steps: readonly FlowStep[]): (st
     const work = span && workOf(tree, span, step);
     if (work === undefined) return undefined;
     const users = pluralOf(work.object) === 'pods' ? [work.object] : pods;
-    const states = claimsBehind(tree, work.object, step.atUs).flatMap((claim) => claimStateAt(tree.source, claim, step.atUs, users) ?? []);
+    const states = claimsBehind(tree, work.object, step.atUs).flatMap(
+      (claim) => claimStateAt(tree.source, claim, step.atUs, users) ?? [],
+    );
     // Of a pod's claims, the one that holds it up matters most, and then the one that the replay has followed.
     const unbound = states.find(({ phase }) => phase !== 'Bound');
     const lagging = work.stage === 'blocked' ? (unbound ?? states.find(({ user }) => !user?.isMounted)) : undefined;
@@ -37,17 +52,31 @@ export function storageSubjects(tree: SpanTree, steps: readonly FlowStep[]): (st
     if (state === undefined) return undefined;
     previous = state.key;
     const isStuck = step.isFailed === true || work.isStuck === true;
-    return { kind: 'storage', ...state, stage: work.stage === 'blocked' ? blockedStage(state, isStuck) : work.stage, isStuck };
+    return {
+      kind: 'storage',
+      ...state,
+      stage: work.stage === 'blocked' ? blockedStage(state, isStuck) : work.stage,
+      isStuck,
+    };
   };
 }
 
 /** The same claim at the time of the verdict. */
-export function storageAtVerdict({ source }: SpanTree, before: StorageSubject, verdict: FlowStep): StorageSubject | undefined {
+export function storageAtVerdict(
+  { source }: SpanTree,
+  before: StorageSubject,
+  verdict: FlowStep,
+): StorageSubject | undefined {
   const state = claimStateAt(source, before.key, verdict.atUs, before.user ? [before.user.pod] : []);
   if (state === undefined || (verdict.isFailed && state.user?.isMounted)) return undefined;
   const isStuck = verdict.isFailed === true;
   const stage = blockedStage(state, isStuck);
-  return { kind: 'storage', ...state, stage: stage === 'schedule' && state.phase === 'Bound' && !state.user ? 'bind' : stage, isStuck };
+  return {
+    kind: 'storage',
+    ...state,
+    stage: stage === 'schedule' && state.phase === 'Bound' && !state.user ? 'bind' : stage,
+    isStuck,
+  };
 }
 
 function workOf(tree: SpanTree, span: SpanRow, step: FlowStep): Work | undefined {
@@ -61,7 +90,8 @@ function workOf(tree: SpanTree, span: SpanRow, step: FlowStep): Work | undefined
   if (attached) return { stage: 'attach', object: `persistentvolumes/${attached.volume}` };
   const synced = tree.facts(span, attachmentsSynced);
   const change = synced?.changes.find(({ type }) => type !== 'detach');
-  if (change) return { stage: 'attach', object: `persistentvolumes/${synced?.volume}`, isStuck: change.type === 'blocked' };
+  if (change)
+    return { stage: 'attach', object: `persistentvolumes/${synced?.volume}`, isStuck: change.type === 'blocked' };
   if (tree.facts(span, podPlaced)) return { stage: 'schedule', object };
   if (tree.facts(span, foundNoNode)) return { stage: 'blocked', object };
   if (tree.facts(span, podSynced)) return kubeletWork(tree, span, step);
@@ -78,7 +108,8 @@ function kubeletWork(tree: SpanTree, span: SpanRow, { objects, isFailed }: FlowS
     const claim = pod && volume && claimNameOf(pod, volume);
     return claim === undefined ? undefined : { stage: 'blocked', object };
   }
-  const isFirstStart = plan?.kind === 'start' && plan.attempts.some((each) => each.kind === 'start' && each.attempt === 0);
+  const isFirstStart =
+    plan?.kind === 'start' && plan.attempts.some((each) => each.kind === 'start' && each.attempt === 0);
   return isFirstStart && !isFailed && objects.length === 1 ? { stage: 'mount', object } : undefined;
 }
 
@@ -104,7 +135,8 @@ function blockedStage({ storageClass, volume, phase, user }: ClaimState, isStuck
   if (volume === undefined) {
     if (storageClass.type === 'none') return 'bind';
     if (storageClass.type === 'missing') return 'class';
-    if (storageClass.waitsForPod && user?.node === undefined && !(isStuck && storageClass.type === 'manual')) return 'schedule';
+    if (storageClass.waitsForPod && user?.node === undefined && !(isStuck && storageClass.type === 'manual'))
+      return 'schedule';
     return storageClass.type === 'dynamic' ? 'provision' : 'bind';
   }
   if (phase !== 'Bound') return 'bind';

@@ -8,9 +8,18 @@ const MOUNT = 'image: redis, volumeMounts: [{name: data, mountPath: /data}]';
 const WISH = 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}';
 const claim = (name: string, rest = ''): string =>
   `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: ${name}}\nspec: {${WISH}, ${rest}}`;
-const pod = (name: string, claimName: string, rest = ''): string => `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}
+const pod = (
+  name: string,
+  claimName: string,
+  rest = '',
+): string => `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}
 spec: {containers: [{name: main, ${MOUNT}}], volumes: [{name: data, persistentVolumeClaim: {claimName: ${claimName}}}], ${rest}}`;
-const DATABASE = workload('StatefulSet', 'db', MOUNT, `volumeClaimTemplates: [{metadata: {name: data}, spec: {${WISH}}}]`);
+const DATABASE = workload(
+  'StatefulSet',
+  'db',
+  MOUNT,
+  `volumeClaimTemplates: [{metadata: {name: data}, spec: {${WISH}}}]`,
+);
 const FOLDER = `apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: archive}
 spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /mnt/archive}}`;
 
@@ -22,7 +31,15 @@ test('each step of a new StatefulSet shows the chain as far as it has come', () 
   const flow = lab.act(apply(DATABASE));
   const steps = stepsAbout(flow, 'storage');
   const rows = steps.map(({ name, subject: { stage, phase, volume, user } }) =>
-    [name, stage, phase, volume && 'volume', user?.isOnNode && 'on node', user?.isAttached && 'attached', user?.isMounted && 'mounted']
+    [
+      name,
+      stage,
+      phase,
+      volume && 'volume',
+      user?.isOnNode && 'on node',
+      user?.isAttached && 'attached',
+      user?.isMounted && 'mounted',
+    ]
       .filter(Boolean)
       .join(', '),
   );
@@ -81,7 +98,10 @@ test('a claim that waits for its pod is not stuck, and the later pod completes t
     'Disk | none yet',
   ]);
   expect(BOXES.map((key) => partOf(key)?.markup.includes('stroke-dasharray'))).toEqual([false, false, true, true]);
-  expect(lastOf(lab.act(apply(pod('app', 'data')))).subject).toMatchObject({ phase: 'Bound', user: { isMounted: true } });
+  expect(lastOf(lab.act(apply(pod('app', 'data')))).subject).toMatchObject({
+    phase: 'Bound',
+    user: { isMounted: true },
+  });
 });
 
 test('a missing StorageClass holds up the claim and its pod, up to the verdict', () => {
@@ -107,7 +127,10 @@ test('a static volume needs no StorageClass and no driver', () => {
     undefined,
     undefined,
   ]);
-  expect(lastOf(flow).subject.user).toMatchObject({ node: lab.run('kubectl get pod app -o jsonpath={.spec.nodeName}'), isMounted: true });
+  expect(lastOf(flow).subject.user).toMatchObject({
+    node: lab.run('kubectl get pod app -o jsonpath={.spec.nodeName}'),
+    isMounted: true,
+  });
 });
 
 test.each([
@@ -115,7 +138,10 @@ test.each([
   ['manual', 'StorageClass | manual | only a name to match'],
 ])('a bound static volume of the class %s has no dashed box', (name, text) => {
   const lab = subjectLab({ workers: 1 });
-  const flow = lab.act(apply(FOLDER.replace('manual', name), claim('data', `storageClassName: ${name}`), pod('app', 'data')), 40);
+  const flow = lab.act(
+    apply(FOLDER.replace('manual', name), claim('data', `storageClassName: ${name}`), pod('app', 'data')),
+    40,
+  );
   const { textOf, partOf } = lab.painted(flow, lastOf(flow));
   expect(textOf('class')).toBe(text);
   expect(BOXES.filter((key) => partOf(key)?.markup.includes('stroke-dasharray'))).toEqual([]);
@@ -123,7 +149,9 @@ test.each([
 
 test('a step of a claim does not say that its picture is ahead, and a narrow claim keeps its ordinal', () => {
   const lab = subjectLab();
-  const flow = lab.act(apply(DATABASE.replaceAll('name: data', 'name: mongo-data-files'), workload('Deployment', 'api', 'image: nginx')));
+  const flow = lab.act(
+    apply(DATABASE.replaceAll('name: data', 'name: mongo-data-files'), workload('Deployment', 'api', 'image: nginx')),
+  );
   expect(stepsAbout(flow, 'storage').flatMap(({ pictureCaveat }) => pictureCaveat ?? [])).toEqual([]);
   expect(lab.painted(flow, lastOf(flow), [510, 456]).textOf('claim')).toMatch(/^Claim \| mongo\S*…-0 \|/);
 });
@@ -151,7 +179,10 @@ test('a replaced pod gets the disk of the old one, in a cluster of 50 nodes and 
   const name = 'customer-orders-primary-database';
   lab.act(apply(DATABASE.replaceAll('db', name).replace('/data', `/var/lib/${name}/data`)));
   const { subject } = lastOf(lab.act(`kubectl delete pod ${name}-0`, 40));
-  expect(subject.user).toMatchObject({ node: lab.run(`kubectl get pod ${name}-0 -o jsonpath={.spec.nodeName}`), isMounted: true });
+  expect(subject.user).toMatchObject({
+    node: lab.run(`kubectl get pod ${name}-0 -o jsonpath={.spec.nodeName}`),
+    isMounted: true,
+  });
 });
 
 test('the deletion of a claim has no chain', () => {
@@ -165,5 +196,8 @@ test('a claim that names the volume of another claim gets no way to its disk', (
   lab.run(`${apply(FOLDER, claim('first', 'storageClassName: manual'))}\nsleep 20`);
   const flow = lab.act(apply(claim('second', 'storageClassName: manual, volumeName: archive')));
   const { textOf } = lab.painted(flow, lastOf(flow));
-  expect([textOf('volume'), textOf('disk')]).toEqual([expect.stringContaining('belongs to claim first'), 'Disk | none yet']);
+  expect([textOf('volume'), textOf('disk')]).toEqual([
+    expect.stringContaining('belongs to claim first'),
+    'Disk | none yet',
+  ]);
 });

@@ -7,7 +7,11 @@ import type { SpanTree } from '../span-tree.ts';
 import { storageAtVerdict } from './storage-steps.ts';
 
 /** `earlier` are the steps before the verdict, with their subjects. A good verdict looks only at the last of them. */
-export function verdictSubject(tree: SpanTree, earlier: readonly FlowStep[], verdict: FlowStep): MapSubject | undefined {
+export function verdictSubject(
+  tree: SpanTree,
+  earlier: readonly FlowStep[],
+  verdict: FlowStep,
+): MapSubject | undefined {
   for (const { subject } of verdict.isFailed ? earlier.toReversed() : earlier.slice(-1)) {
     const kept = subject && keptSubject(tree, subject, verdict);
     if (kept) return kept;
@@ -28,7 +32,9 @@ function keptSubject(tree: SpanTree, subject: MapSubject, verdict: FlowStep): Ma
       return isWaiting && isAbout(subject.key) ? subject : undefined;
     }
     case 'storage':
-      return judged === subject.key || (subject.user && isAbout(subject.user.pod)) ? storageAtVerdict(tree, subject, verdict) : undefined;
+      return judged === subject.key || (subject.user && isAbout(subject.user.pod))
+        ? storageAtVerdict(tree, subject, verdict)
+        : undefined;
     default:
       return undefined;
   }

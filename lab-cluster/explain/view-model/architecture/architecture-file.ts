@@ -26,7 +26,10 @@ const LINE_HEIGHT = 22;
 /** In a replay, the sentence of the step stands below the diagram. */
 export function architectureFile(
   input: ArchitectureInput,
-  { title = 'Kubernetes cluster', theme = 'auto' }: { readonly title?: string | undefined; readonly theme?: FileTheme } = {},
+  {
+    title = 'Kubernetes cluster',
+    theme = 'auto',
+  }: { readonly title?: string | undefined; readonly theme?: FileTheme } = {},
 ): string {
   const { picture, flow, step, nowUs = picture.timeUs } = input;
   const size = { width: input.width ?? 1100, height: input.height ?? 680 };
@@ -47,6 +50,11 @@ export function architectureFile(
   const pen = new Pen(tableMeasure);
   pen.rect(boxAt(0, 0, width, height), 12, { fill: 'paper', stroke: 'hairline' });
   for (const [index, line] of lines.entries()) pen.text(line, 16, bottom + 12 + index * LINE_HEIGHT);
-  const body = [pen.markup, `<g transform="scale(${short(plan.scale)})">`, ...parts.map(({ markup }) => markup), '</g>'].join('\n');
+  const body = [
+    pen.markup,
+    `<g transform="scale(${short(plan.scale)})">`,
+    ...parts.map(({ markup }) => markup),
+    '</g>',
+  ].join('\n');
   return svgDocument(body, { width, height, title, theme, description: stops.map(({ label }) => label).join('\n') });
 }

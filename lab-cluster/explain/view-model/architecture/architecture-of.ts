@@ -21,13 +21,17 @@ const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
 };
 
 /** `hidesNext` leaves out the scheduler's queue and the countdowns. */
-export function architectureOf(picture: DrawnRows, choice: PodChoice & { readonly hidesNext?: boolean } = {}): Architecture {
+export function architectureOf(
+  picture: DrawnRows,
+  choice: PodChoice & { readonly hidesNext?: boolean } = {},
+): Architecture {
   const hidesCauses = choice.hidesCauses === true;
   const processes = new Processes(picture, { hidesCauses });
   const { faults } = processes;
   const marked = withFaults(picture, faults);
   const machines = machinesOf(picture);
-  const named = (...roles: MachineRow['role'][]): string[] => machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
+  const named = (...roles: MachineRow['role'][]): string[] =>
+    machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
   const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
   const hubs = named('control-plane', 'api-balancer');
   const construction = hidesCauses ? undefined : picture.construction;
@@ -55,7 +59,9 @@ export function architectureOf(picture: DrawnRows, choice: PodChoice & { readonl
     balancer: balancerOf(picture, processes.withMachine(hasCloud ? 'cloud' : 'router')),
     waiting: choice.hidesNext === true ? [] : podsToShow(podsOn(picture, ''), faults, choice),
     links: faults.flatMap(({ fault, machines: ends, title }) =>
-      ends.length === 2 && !ends.some((end) => hubs.includes(end)) ? [{ machines: ends, title, isCut: LINK_FAULTS[fault] === 'cut' }] : [],
+      ends.length === 2 && !ends.some((end) => hubs.includes(end))
+        ? [{ machines: ends, title, isCut: LINK_FAULTS[fault] === 'cut' }]
+        : [],
     ),
     outsideFaults: faults.filter((fault) => fault.pod === undefined && !hasPlace(fault)),
     countdowns: hidesCauses || choice.hidesNext === true ? [] : (picture.due ?? []),
@@ -81,7 +87,8 @@ function shortageOf(picture: DrawnRows): string | undefined {
 /** Rounded down, so that a pod that seems to fit does. */
 function freeOn(node: NodeRow | undefined, resource: string | undefined): readonly string[] {
   if (node === undefined || resource === undefined) return [];
-  const [{ allocatable, requested }, size, unit] = resource === 'cpu' ? [node.cpuMilli, 1000, 'CPU'] : [node.memoryBytes, 2 ** 30, 'Gi'];
+  const [{ allocatable, requested }, size, unit] =
+    resource === 'cpu' ? [node.cpuMilli, 1000, 'CPU'] : [node.memoryBytes, 2 ** 30, 'Gi'];
   const free = Math.max(0, Math.floor(((allocatable - requested) * 10) / size) / 10);
   return [`Ready, ${free} ${unit} free`, `${free} ${unit} free`, `${free} free`];
 }
@@ -95,7 +102,10 @@ function hasPlace({ machines, processes }: FaultMark): boolean {
 /** A Node can outlive its machine, and the user can create one that never had a machine. */
 function machinesOf({ machines = [], nodes }: DrawnRows): readonly MachineRow[] {
   const known = new Set(machines.map(({ name }) => name));
-  const planned = Array.from({ length: machines.length + nodes.length === 0 ? PLANNED_WORKERS : 0 }, (_, index) => `node-${index + 1}`);
+  const planned = Array.from(
+    { length: machines.length + nodes.length === 0 ? PLANNED_WORKERS : 0 },
+    (_, index) => `node-${index + 1}`,
+  );
   const others = [...planned, ...nodes.map(({ name }) => name).filter((name) => !known.has(name))];
   return [...machines, ...others.map((name) => ({ name, role: 'worker' as const }))];
 }
@@ -106,7 +116,8 @@ function machineOf(
   processes: Processes,
   hubs: readonly string[],
 ): Omit<ShownMachine, 'pods' | 'free'> {
-  const agent = (program: string): Process => processes.one(`${program}/${name}`, name, { isExpected: node !== undefined });
+  const agent = (program: string): Process =>
+    processes.one(`${program}/${name}`, name, { isExpected: node !== undefined });
   const kubelet = agent('kubelet');
   const runtime = agent(RUNTIMES.find((each) => processes.has(`${each}/${name}`)) ?? node?.runtime ?? 'containerd');
   const proxy = agent('kube-proxy');
@@ -137,10 +148,22 @@ function machineOf(
     status:
       main === undefined
         ? []
-        : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : main.endsWith('Pressure') ? 'pressure' : (states[0] ?? '')] : [])],
-    tone: outage === 'off' || outage === 'cut' || (node && isNodeBroken(node)) ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
+        : [
+            whole,
+            main,
+            ...(main.length > 10 ? [badge ? 'fault' : main.endsWith('Pressure') ? 'pressure' : (states[0] ?? '')] : []),
+          ],
+    tone:
+      outage === 'off' || outage === 'cut' || (node && isNodeBroken(node))
+        ? 'bad'
+        : hasWarning
+          ? 'warn'
+          : node
+            ? 'ok'
+            : 'absent',
     outage,
-    isIsolated: outage === 'off' || faults.some(({ fault, machines }) => LINK_FAULTS[fault] === 'cut' && machines.length === 1),
+    isIsolated:
+      outage === 'off' || faults.some(({ fault, machines }) => LINK_FAULTS[fault] === 'cut' && machines.length === 1),
     kubelet: outage === 'off' ? { ...kubelet, trouble: 'silent' } : kubelet,
     runtime,
     proxy,

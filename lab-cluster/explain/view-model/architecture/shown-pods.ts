@@ -13,14 +13,19 @@ export interface PodChoice {
 /** A row is replaced only when its pod changes, so a rollout computes few of them again. */
 const known = new WeakMap<PodRow, ShownPod>();
 
-export function podsToShow(rows: readonly PodRow[], faults: readonly FaultMark[], choice: PodChoice): readonly ShownPod[] {
+export function podsToShow(
+  rows: readonly PodRow[],
+  faults: readonly FaultMark[],
+  choice: PodChoice,
+): readonly ShownPod[] {
   const failing: ShownPod[] = [];
   const others: ShownPod[] = [];
   for (const row of rows) {
     const usual = known.get(row) ?? podOf(row);
     known.set(row, usual);
     const fault = faults.findLast(
-      ({ processes, pod }) => pod === `pods/${row.namespace}/${row.name}` || processes.some((name) => name.endsWith(`/${row.name}`)),
+      ({ processes, pod }) =>
+        pod === `pods/${row.namespace}/${row.name}` || processes.some((name) => name.endsWith(`/${row.name}`)),
     );
     const pod = fault ? withFault(usual, fault) : usual;
     const fails = pod.tile.state === 'failing';
@@ -44,7 +49,8 @@ function podOf(row: PodRow): ShownPod {
   const state = podState(row.node === '' ? { ...row, isBlocked: true } : row);
   const reason = state === 'ready' ? '' : reasonOf(row);
   // The cross of a failing pod already says that it fails, so its reason matters more than the word.
-  const words = state === 'failing' && reason ? stateWords(state, reason).toSpliced(1, 0, reason) : stateWords(state, reason);
+  const words =
+    state === 'failing' && reason ? stateWords(state, reason).toSpliced(1, 0, reason) : stateWords(state, reason);
   const healthy = version ? [`${ip}, ${version} version`, `${version} version`] : [ip];
   const ready = containers.filter((container) => container.state === 'ready').length;
   const facts = [

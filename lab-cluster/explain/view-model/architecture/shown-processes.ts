@@ -39,7 +39,14 @@ export class Processes {
     if (this.isOff(machine)) return { ...plain, state: 'down', detail: 'its node is off' };
     const fault = this.faults.findLast(({ processes }) => processes.includes(key));
     const detail = fault?.title ?? row?.problem ?? '';
-    if (row?.up) return { ...plain, state: 'up', trouble: fault?.badge ?? (row.problem ? 'failing' : ''), detail, standing: row.standing };
+    if (row?.up)
+      return {
+        ...plain,
+        state: 'up',
+        trouble: fault?.badge ?? (row.problem ? 'failing' : ''),
+        detail,
+        standing: row.standing,
+      };
     if (detail === '' && (row === undefined || !isExpected)) return { ...plain, state: 'absent' };
     return { ...plain, state: 'down', trouble: fault?.badge ?? 'down', detail };
   }
@@ -47,15 +54,21 @@ export class Processes {
   /** A process whose machine has no frame in the diagram also shows the faults of that machine. */
   withMachine(key: string, machine = this.#rows.get(key)?.host ?? key): Process {
     const own = this.one(key, machine);
-    // A member of etcd that is cut off carries the faults of its links alone, because the members at their other ends still work.
-    const cutOff = this.#picture.etcd.flatMap(({ host, absence }) => (absence === 'cut off' && host !== machine ? [host] : []));
-    const fault = this.faults.findLast(({ machines }) => machines.includes(machine) && !machines.some((end) => cutOff.includes(end)));
+    // A member of etcd that is cut off carries the faults of its links alone, because the members at their other ends
+    // still work.
+    const cutOff = this.#picture.etcd.flatMap(({ host, absence }) =>
+      absence === 'cut off' && host !== machine ? [host] : [],
+    );
+    const fault = this.faults.findLast(
+      ({ machines }) => machines.includes(machine) && !machines.some((end) => cutOff.includes(end)),
+    );
     return fault && own.trouble === '' ? { ...own, trouble: fault.badge, detail: fault.title } : own;
   }
 
   component(key: string): Component {
     const rows = this.#picture.components.filter(({ name }) => name === key || name.startsWith(`${key}/`));
-    const instances = rows.length > 0 ? rows.map(({ name, host }) => this.one(name, host)) : [this.one(key, 'control-plane')];
+    const instances =
+      rows.length > 0 ? rows.map(({ name, host }) => this.one(name, host)) : [this.one(key, 'control-plane')];
     const all = together(key, instances);
     if (instances.length === 1 || this.#hidesCauses || all.state !== 'up') return all;
     const count = instances.filter(({ state, standing }) => state === 'up' && standing !== 'not ready').length;
@@ -80,7 +93,8 @@ export class Processes {
       const own = isAlone ? this.withMachine(name, host) : this.one(name, host);
       if (this.#hidesCauses || (own.state === 'absent' && picture.nodes.length === 0)) return own;
       const detail = picture.etcd.length > 1 ? memberText(member) : own.detail;
-      if (role === 'down') return { ...own, state: 'down', trouble: own.trouble || (this.isOff(host) ? '' : 'down'), detail };
+      if (role === 'down')
+        return { ...own, state: 'down', trouble: own.trouble || (this.isOff(host) ? '' : 'down'), detail };
       return { ...own, state: 'up', trouble: own.trouble || (absence ?? ''), standing: role, detail };
     });
     const all = together(instances.length === 1 ? (instances[0]?.key ?? '') : 'etcd', instances);
@@ -88,7 +102,9 @@ export class Processes {
     const verdict = etcdVerdict(picture);
     if (verdict !== '') return { ...all, state: verdict === 'no leader' ? 'up' : 'down', trouble: verdict };
     const leader = instances.find(({ standing }) => standing === 'leader');
-    return instances.length > 1 && leader ? { ...all, summary: [`${leader.key} leads`, `${instances.length} members`] } : all;
+    return instances.length > 1 && leader
+      ? { ...all, summary: [`${leader.key} leads`, `${instances.length} members`] }
+      : all;
   }
 }
 
@@ -96,7 +112,10 @@ export class Processes {
 function together(key: string, instances: readonly Process[]): Component {
   const running = instances.filter(({ state }) => state === 'up');
   const best =
-    running.find(({ standing }) => standing === 'leader') ?? running.find(({ trouble }) => trouble === '') ?? running[0] ?? instances[0];
+    running.find(({ standing }) => standing === 'leader') ??
+    running.find(({ trouble }) => trouble === '') ??
+    running[0] ??
+    instances[0];
   const { machine = '', state = 'absent', trouble = '', detail = '' } = best ?? {};
   return {
     key,

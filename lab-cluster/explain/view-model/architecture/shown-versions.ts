@@ -12,11 +12,17 @@ export function versionsOf(rows: readonly ComponentRow[]): ReadonlyMap<string, V
     const all = [...new Set(own.map(({ version = '' }) => version))].sort(compareNames);
     const isMinorEnough = new Set(all.map(minorOf)).size === all.length;
     for (const { name, host, version = '' } of own) {
-      const names = [version.replace('v', ''), isMinorEnough ? minorOf(version) : version.slice(version.lastIndexOf('.'))];
+      const names = [
+        version.replace('v', ''),
+        isMinorEnough ? minorOf(version) : version.slice(version.lastIndexOf('.')),
+      ];
       // kubeadm upgrades a node's etcd before its API server.
       const isBesideNewest = (row: ComponentRow): boolean =>
         row.host === host && row.name.startsWith(apiServer) && shown.get(row.name)?.isNewest === true;
-      shown.set(name, { names, isNewest: all.length > 1 ? version === all.at(-1) : isEtcd && rows.some(isBesideNewest) });
+      shown.set(name, {
+        names,
+        isNewest: all.length > 1 ? version === all.at(-1) : isEtcd && rows.some(isBesideNewest),
+      });
     }
   }
   return shown;

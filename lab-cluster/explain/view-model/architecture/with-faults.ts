@@ -1,4 +1,5 @@
-// Shows active faults in the picture's data: nodes name their fault, and pods say when their machine is off or their node is lost.
+// Shows active faults in the picture's data: nodes name their fault, and pods say when their machine is off or their
+// node is lost.
 import type { FaultMark, NodeRow, PodRow } from '../picture-types.ts';
 import type { DrawnRows } from './drawn-rows.ts';
 
@@ -34,7 +35,8 @@ function markedNode(node: NodeRow, faults: readonly FaultMark[]): NodeRow {
     return { ...node, ready: 'Unknown', state: `off, ${node.state}` };
   }
   const own = faults.findLast(
-    ({ machines, processes }) => machines.includes(node.name) || processes.some((name) => name.endsWith(`/${node.name}`)),
+    ({ machines, processes }) =>
+      machines.includes(node.name) || processes.some((name) => name.endsWith(`/${node.name}`)),
   );
   return own === undefined ? node : { ...node, state: `${node.state}, ${own.badge}` };
 }

@@ -15,7 +15,11 @@ import { shortened } from '../watch/words.ts';
 import { hasFailures, templatesOf } from './chart-pair.ts';
 import { chartsOf } from './completed.ts';
 
-export function withChartNotes(report: EnvironmentReport, pairs: readonly ApplicationPair[], request: ChangeRequest): EnvironmentReport {
+export function withChartNotes(
+  report: EnvironmentReport,
+  pairs: readonly ApplicationPair[],
+  request: ChangeRequest,
+): EnvironmentReport {
   const changed = pairs.filter(({ isChanged }) => isChanged);
   const notes = changed.flatMap(({ chartNotes }) => chartNotes ?? []);
   // If the run had to make up a value, it has already asked for it.
@@ -43,7 +47,12 @@ function valueWarnings(
   const charts = chartNotes && chartsOf(before, after);
   if (charts === undefined || hasFailures(charts.before) || hasFailures(charts.after)) return [];
   const part = charts.after;
-  const warning = (reason: Reason, text: string, advice: Advice, at: Place = { path: entryOf(part), start: 0, end: 0 }): ChangeEffect => ({
+  const warning = (
+    reason: Reason,
+    text: string,
+    advice: Advice,
+    at: Place = { path: entryOf(part), start: 0, end: 0 },
+  ): ChangeEffect => ({
     ...{ kind: 'may-fail', reason, fields: [], others: [], text, advice },
     place: { file: showPath(at.path, 'next'), line: lineAt(fileText(part.files, at), at.start), side: 'next' },
     fails: false,
@@ -53,11 +62,15 @@ function valueWarnings(
   const gaps = both((side) => (charts[side].leftOut ?? []).filter(({ type }) => type === 'value'));
   const isOfDependency = (key: string): boolean =>
     part.rendered.chart?.missing.some(({ prefix }) => key.startsWith(`${prefix[0]}.`)) === true;
-  const needed = gaps.after.filter(({ name }) => !gaps.before.some((old) => old.name === name) && !isOfDependency(name));
+  const needed = gaps.after.filter(
+    ({ name }) => !gaps.before.some((old) => old.name === name) && !isOfDependency(name),
+  );
   const warnings: ChangeEffect[] = [];
   if (needed.length > 0) {
     const text = `The chart now needs a value for ${listed(needed.map(({ name }) => name))}. The upgrade of a release without one fails.`;
-    warnings.push(warning('value-required', text, safe('Give it a default, or set it in each release'), needed[0]?.place));
+    warnings.push(
+      warning('value-required', text, safe('Give it a default, or set it in each release'), needed[0]?.place),
+    );
   }
   for (const message of chartNotes?.newRefusals.slice(0, 1) ?? []) {
     // Only a message that the template has word for word is free of the user's values.
@@ -65,7 +78,12 @@ function valueWarnings(
     const start = file?.text.indexOf(message) ?? 0;
     const text = `The chart now refuses values that its previous version accepts${file ? `: ${shortened(message)}` : '.'}`;
     warnings.push(
-      warning('values-refused', text, safe('Try it with the values of your release'), file && { path: file.path, start, end: start }),
+      warning(
+        'values-refused',
+        text,
+        safe('Try it with the values of your release'),
+        file && { path: file.path, start, end: start },
+      ),
     );
   }
   return warnings;

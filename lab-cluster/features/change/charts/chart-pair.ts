@@ -39,6 +39,10 @@ export function nameInChart({ rendered: { request } }: ChartPart, path: string):
   return path.startsWith(`${request.chart}/`) ? path.slice(request.chart.length + 1) : path;
 }
 
-export function pathInChart({ rendered: { request } }: ChartPart, name: string, others: readonly string[]): string | undefined {
+export function pathInChart(
+  { rendered: { request } }: ChartPart,
+  name: string,
+  others: readonly string[],
+): string | undefined {
   return [`${request.chart}/${name}`, name].find((path) => others.includes(path));
 }

@@ -18,6 +18,7 @@ export function definitionsIn(files: readonly ChartFile[]): ReadonlyMap<string, 
 /** The text itself, and the definitions that it calls directly or through others. */
 export function reachedTexts(text: string, known: ReadonlyMap<string, string>): readonly string[] {
   const texts = new Set([text]);
-  for (const each of texts) for (const [, name = ''] of each.replace(COMMENT, '').matchAll(CALL)) texts.add(known.get(name) ?? text);
+  for (const each of texts)
+    for (const [, name = ''] of each.replace(COMMENT, '').matchAll(CALL)) texts.add(known.get(name) ?? text);
   return [...texts];
 }

@@ -1,4 +1,5 @@
-// Gets a chart past the errors that both its versions have. The previous version counts as running, so its installer got past them too.
+// Gets a chart past the errors that both its versions have. The previous version counts as running, so its installer
+// got past them too.
 import { listed } from '../../../base/text/phrases.ts';
 import { hasPlaceholder } from '../../../manifests/application/placeholders.ts';
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
@@ -9,7 +10,15 @@ import { standInValue } from '../../../manifests/project/values/stand-in-values.
 import type { RenderingFailure, SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { failuresOf } from '../touched/members.ts';
 import { both, type Both, SIDES } from '../touched/versions.ts';
-import { type Charts, hasFailures, nameInChart, pathInChart, renderedWith, skippedIn, templatesOf } from './chart-pair.ts';
+import {
+  type Charts,
+  hasFailures,
+  nameInChart,
+  pathInChart,
+  renderedWith,
+  skippedIn,
+  templatesOf,
+} from './chart-pair.ts';
 import { definitionsIn, reachedTexts } from './helper-calls.ts';
 
 interface Waiver {
@@ -37,7 +46,8 @@ export function withoutSharedErrors(given: Charts): { readonly charts: Charts; r
     once.delete(rule);
     charts = both((side) => renderedWith(current[side], waiver.changes[side]));
     // Stand-ins do not help against every error.
-    if (rule !== lackingValues || missingKeysOf(charts.before).join() !== missingKeysOf(current.before).join()) waivers.push(waiver);
+    if (rule !== lackingValues || missingKeysOf(charts.before).join() !== missingKeysOf(current.before).join())
+      waivers.push(waiver);
     else charts = current;
   }
   return { charts, waivers };
@@ -51,12 +61,17 @@ export function withoutBrokenTemplates(given: Charts): Charts {
     const { before, after } = both((side) => brokenIn(current[side]));
     const broken = before.filter((name) => after.includes(name));
     // The objects of a template that only one side skips would seem to come or go.
-    const names = [...broken, ...SIDES.flatMap((side) => skippedIn(current[side]).map((path) => nameInChart(current[side], path)))];
+    const names = [
+      ...broken,
+      ...SIDES.flatMap((side) => skippedIn(current[side]).map((path) => nameInChart(current[side], path))),
+    ];
     charts = both((side) => {
       const part = current[side];
       const paths = templatesOf(part).flatMap(({ path, offset }) => (offset === undefined ? [] : path));
       const skipped = [...new Set(names.flatMap((name) => pathInChart(part, name, paths) ?? []))];
-      return skipped.every((path) => skippedIn(part).includes(path)) ? part : renderedWith(part, { preparation: { skipped } });
+      return skipped.every((path) => skippedIn(part).includes(path))
+        ? part
+        : renderedWith(part, { preparation: { skipped } });
     });
     if (SIDES.every((side) => charts[side] === current[side])) break;
   }
@@ -75,7 +90,9 @@ function refusalIn(message: string): readonly string[] {
 
 function brokenIn(part: ChartPart): readonly string[] {
   const nameOf = ({ templateFile, message }: RenderingFailure): string | undefined =>
-    templateFile === undefined ? /^YAML parse error on [^/]+\/(.*?): /.exec(message)?.[1] : nameInChart(part, templateFile);
+    templateFile === undefined
+      ? /^YAML parse error on [^/]+\/(.*?): /.exec(message)?.[1]
+      : nameInChart(part, templateFile);
   return part.rendered.rendering.failures.flatMap((failure) => nameOf(failure) ?? []);
 }
 
@@ -89,7 +106,12 @@ function edited({ files }: ChartPart, paths: RegExp, edit: (text: string) => str
     return written !== undefined && paths.test(path) ? edit(written) : written;
   };
   return {
-    files: { text, bytes: (path) => files.bytes(path), names: (path) => files.names(path), realPath: (path) => files.realPath?.(path) },
+    files: {
+      text,
+      bytes: (path) => files.bytes(path),
+      names: (path) => files.names(path),
+      realPath: (path) => files.realPath?.(path),
+    },
   };
 }
 
@@ -99,8 +121,10 @@ function placeholders(charts: Charts): Waiver | undefined {
       ? !/^v?\d+(?:\.\d+){0,2}(?:[-+][\da-z.+-]+)?$/i.test(value)
       : /[$%{@]|^[<_]+[a-z]/i.test(value) && hasPlaceholder(value);
   const fill = (text: string): string =>
-    (/^["']?version\b|^\{/m.test(text) ? text : `${text}\nversion:`).replace(VERSION_LINE, (line, key: string, value: string) =>
-      isOpen(key, value.replace(/\s#.*|&\S+|["'\s]/g, '')) && !/^\s*\*/.test(value) ? `${key} 0.0.0` : line,
+    (/^["']?version\b|^\{/m.test(text) ? text : `${text}\nversion:`).replace(
+      VERSION_LINE,
+      (line, key: string, value: string) =>
+        isOpen(key, value.replace(/\s#.*|&\S+|["'\s]/g, '')) && !/^\s*\*/.test(value) ? `${key} 0.0.0` : line,
     );
   const texts = SIDES.map((side) => charts[side].files.text(`${charts[side].rendered.request.chart}/Chart.yaml`));
   if (texts.some((text) => text === undefined || fill(text) === text)) return undefined;
@@ -111,12 +135,16 @@ function placeholders(charts: Charts): Waiver | undefined {
 }
 
 function kubeVersion(charts: Charts): Waiver | undefined {
-  if (!failuresOf({ parts: [charts.before] }).some((message) => message.startsWith('chart requires kubeVersion'))) return undefined;
+  if (!failuresOf({ parts: [charts.before] }).some((message) => message.startsWith('chart requires kubeVersion')))
+    return undefined;
   const { before, after } = both((side) => charts[side].rendered.chart?.parts[0]?.chart.metadata.kubeVersion);
   return {
     changes: both(() => ({ preparation: { skipsKubeVersion: true } })),
     assumption: 'accept your version of Kubernetes, although the previous one refuses the simulated one',
-    doubt: before === after || after === undefined ? undefined : 'changes its kubeVersion, and the version of your cluster is unknown',
+    doubt:
+      before === after || after === undefined
+        ? undefined
+        : 'changes its kubeVersion, and the version of your cluster is unknown',
   };
 }
 
@@ -138,13 +166,17 @@ function missingKeysOf({ rendered }: ChartPart): readonly string[] {
   return rendered.missingValues().map(({ path }) => path.join('.'));
 }
 
-/** Many charts refuse each upgrade that does not repeat the generated passwords. The user of such a chart passes them. */
+/**
+ * Many charts refuse each upgrade that does not repeat the generated passwords. The user of such a chart passes them.
+ */
 export function withUpgradeValues(charts: Charts): ReturnType<typeof withoutSharedErrors> {
   const before = upgradeRefusalsOf(charts.before);
   const after = before.length === 0 ? [] : upgradeRefusalsOf(charts.after);
   if (after.length === 0) return { charts, waivers: [] };
   const values = charts.before.rendered.chart?.values();
-  const keys = [...new Set(before.join(' ').match(/(?<=--set )\w+(?:[.-]\w+)*(?==)/g))].filter((key) => !valueAt(values, key.split('.')));
+  const keys = [...new Set(before.join(' ').match(/(?<=--set )\w+(?:[.-]\w+)*(?==)/g))].filter(
+    (key) => !valueAt(values, key.split('.')),
+  );
   const set = keys.map((key) => `${key}=${standInValue(['password'], key)}`);
   const waivedRefusals = [...(charts.before.rendered.request.preparation?.waivedRefusals ?? []), ...before];
   const changes = both((side) => ({ set: [...set, ...(charts[side].set ?? [])], preparation: { waivedRefusals } }));
@@ -155,7 +187,9 @@ export function withUpgradeValues(charts: Charts): ReturnType<typeof withoutShar
 /** Without those that depend on `lookup`, which only the run can answer. */
 function upgradeRefusalsOf(part: ChartPart): readonly string[] {
   const templates = templatesOf(part);
-  const checks = templates.some(({ text }) => /\.Release\.Is(?:Upgrade|Install)/.test(text) && /\b(?:fail|required)\b/.test(text));
+  const checks = templates.some(
+    ({ text }) => /\.Release\.Is(?:Upgrade|Install)/.test(text) && /\b(?:fail|required)\b/.test(text),
+  );
   if (!checks || part.delivery?.place !== undefined || hasFailures(part)) return [];
   const known = definitionsIn(templates);
   const { request } = part.rendered;
@@ -164,7 +198,9 @@ function upgradeRefusalsOf(part: ChartPart): readonly string[] {
     .previewChart(part.files, { ...request, preparation })
     .rendering.failures.flatMap(({ message, templateFile }) => {
       const own = templates.filter(({ path, name }) => path === templateFile && message.includes(`/${name}:`));
-      const asksCluster = own.flatMap(({ text }) => reachedTexts(text, known)).some((text) => /\blookup\s+"/.test(text));
+      const asksCluster = own
+        .flatMap(({ text }) => reachedTexts(text, known))
+        .some((text) => /\blookup\s+"/.test(text));
       return asksCluster ? [] : refusalIn(message);
     });
 }
@@ -175,7 +211,9 @@ function schema(charts: Charts): Waiver | undefined {
   return {
     changes: both(() => ({ skipsSchema: true })),
     assumption: 'fail the check against values.schema.json. kubelab skips that check',
-    doubt: after.every((line) => before.includes(line)) ? undefined : 'fails the check against values.schema.json in a new way',
+    doubt: after.every((line) => before.includes(line))
+      ? undefined
+      : 'fails the check against values.schema.json in a new way',
   };
 }
 

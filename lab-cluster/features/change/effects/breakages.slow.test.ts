@@ -1,4 +1,5 @@
-// Tests the common ways in which a change breaks an application whose images are unknown, and similar changes that do no harm.
+// Tests the common ways in which a change breaks an application whose images are unknown, and similar changes that do
+// no harm.
 import { expect, test } from 'vitest';
 import { argo, CHART, claim, type Files, flux, jobSpec, manifest, sidesOf, triedChange } from '../testing.ts';
 
@@ -12,7 +13,11 @@ function app({
   labels = '',
 } = {}): string {
   const template = `{metadata: {labels: {app: ${name}, ${labels}}}, spec: {containers: [{name: main, image: "${image}", ${main}}], ${pod}}}`;
-  return manifest(`apps/v1 ${kind}`, name, `spec: {selector: {matchLabels: {app: ${name}}}, template: ${template}, ${spec}}`);
+  return manifest(
+    `apps/v1 ${kind}`,
+    name,
+    `spec: {selector: {matchLabels: {app: ${name}}}, template: ${template}, ${spec}}`,
+  );
 }
 const NEWER = 'ghcr.io/shop/api:«1|2»';
 const RECREATE = 'strategy: {type: Recreate}';
@@ -21,7 +26,10 @@ const service = (ports = '{port: 80}', name = 'api', more = ''): string =>
   manifest('v1 Service', name, `spec: {selector: {app: api}, ports: [${ports}], ${more}}`);
 const settings = (data: string, name = 'settings'): string => manifest('v1 ConfigMap', name, `data: {${data}}`);
 const reading = (mount = ''): string =>
-  app({ main: `volumeMounts: [{name: a, mountPath: /etc/app, ${mount}}]`, pod: 'volumes: [{name: a, configMap: {name: settings}}]' });
+  app({
+    main: `volumeMounts: [{name: a, mountPath: /etc/app, ${mount}}]`,
+    pod: 'volumes: [{name: a, configMap: {name: settings}}]',
+  });
 const CLAIM = 'persistentVolumeClaim: {claimName: data}';
 const storing = ({
   mount = 'mountPath: /data',
@@ -32,7 +40,12 @@ const storing = ({
   spec = RECREATE,
 }): string =>
   claim('data') +
-  app({ image, spec, main: `volumeMounts: [{name: a, ${mount}}], ${main}`, pod: `volumes: [{name: a, ${source}}], ${pod}` });
+  app({
+    image,
+    spec,
+    main: `volumeMounts: [{name: a, ${mount}}], ${main}`,
+    pod: `volumes: [{name: a, ${source}}], ${pod}`,
+  });
 const secured = (context: string): string => app({ main: `securityContext: {${context}}` });
 const memory = (limit: string, more = ''): string => app({ main: `resources: {limits: {memory: ${limit}}}, ${more}` });
 const caller = (url: string): string =>
@@ -43,7 +56,8 @@ const ingress = (name = 'api'): string =>
     name,
     `spec: {ingressClassName: nginx, rules: [{host: a.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: api, port: {number: 80}}}}]}}]}`,
   );
-const policy = (spec: string): string => manifest('networking.k8s.io/v1 NetworkPolicy', 'rules', `spec: {podSelector: {}, ${spec}}`);
+const policy = (spec: string): string =>
+  manifest('networking.k8s.io/v1 NetworkPolicy', 'rules', `spec: {podSelector: {}, ${spec}}`);
 const scaler = manifest(
   'autoscaling/v2 HorizontalPodAutoscaler',
   'api',
@@ -73,8 +87,10 @@ const external = (key: string, target = 'login', remote = 'a'): string =>
     'login',
     `spec: {secretStoreRef: {kind: ClusterSecretStore, name: vault}, target: {name: ${target}}, data: [{secretKey: ${key}, remoteRef: {key: ${remote}}}]}`,
   );
-const sealed = (data: string): string => manifest('bitnami.com/v1alpha1 SealedSecret', 'login', `spec: {encryptedData: {${data}}}`);
-const annotated = (text: string, annotation: string): string => text.replace(/metadata: \{name: \w+, /, `$&annotations: {${annotation}}`);
+const sealed = (data: string): string =>
+  manifest('bitnami.com/v1alpha1 SealedSecret', 'login', `spec: {encryptedData: {${data}}}`);
+const annotated = (text: string, annotation: string): string =>
+  text.replace(/metadata: \{name: \w+, /, `$&annotations: {${annotation}}`);
 const migration = (main: string, annotation: string): string =>
   annotated(manifest('batch/v1 Job', 'migrate', jobSpec(`command: [echo], ${main}`)), annotation);
 const viewer = (account: string): string =>
@@ -83,7 +99,11 @@ const viewer = (account: string): string =>
     'a',
     `roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: ServiceAccount, name: ${account}}]`,
   );
-const TOOLS: Readonly<Record<string, readonly [Files, string]>> = { kubectl: [{}, ''], Flux: [flux(), 'app/'], Argo: [argo(), 'app/'] };
+const TOOLS: Readonly<Record<string, readonly [Files, string]>> = {
+  kubectl: [{}, ''],
+  Flux: [flux(), 'app/'],
+  Argo: [argo(), 'app/'],
+};
 
 /** Helm applies them, unless the name begins with another tool. */
 const CASES: readonly (readonly [string, string, ...string[]])[] = [
@@ -95,7 +115,8 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ['a port moves with its probe', app({ main: `${port('«80|81»')}, readinessProbe: {httpGet: {port: http}}` })],
   [
     'Flux gets another encrypted value',
-    PASSWORD + manifest('v1 Secret', 'login', 'stringData: {a: "ENC[AES256_GCM,data:«a|b»,type:str]"}\nsops: {version: 3.9.0}'),
+    PASSWORD +
+      manifest('v1 Secret', 'login', 'stringData: {a: "ENC[AES256_GCM,data:«a|b»,type:str]"}\nsops: {version: 3.9.0}'),
     'old-configuration read-at-start login',
   ],
   [
@@ -106,7 +127,8 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ['a port moves without its Service', app({ main: port('«80|81»') }) + service(), 'may-fail port-not-declared api'],
   [
     'one of two ports moves without its Service',
-    app({ main: 'ports: [{containerPort: «80|81»}, {containerPort: 90}]' }) + service('{name: a, port: 80}, {name: b, port: 90}'),
+    app({ main: 'ports: [{containerPort: «80|81»}, {containerPort: 90}]' }) +
+      service('{name: a, port: 80}, {name: b, port: 90}'),
     'may-fail worse-answer api',
   ],
   [
@@ -124,7 +146,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     app() + service('{port: «80|81», targetPort: 8080}') + ingress(),
     '!fails-now missing-service-port api',
   ],
-  ['a Service of an Ingress is renamed', app() + service(undefined, '«api|backend»') + ingress(), '!fails-now missing-service api'],
+  [
+    'a Service of an Ingress is renamed',
+    app() + service(undefined, '«api|backend»') + ingress(),
+    '!fails-now missing-service api',
+  ],
   [
     'a Service in a variable is renamed',
     app() + service(undefined, '«api|backend»') + caller('http://api'),
@@ -135,8 +161,16 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     reading() + service(undefined, '«store|backend»') + settings('a.yaml: "peers: [store.default.svc]"'),
     'may-fail reference-lost api',
   ],
-  ['a Service of a webhook is renamed', app() + service(undefined, '«api|backend»') + WEBHOOK, '!fails-now missing-service guard'],
-  ['a load balancer is renamed', app() + service(undefined, '«api|backend»', 'type: LoadBalancer'), '!fails-now route-removed api'],
+  [
+    'a Service of a webhook is renamed',
+    app() + service(undefined, '«api|backend»') + WEBHOOK,
+    '!fails-now missing-service guard',
+  ],
+  [
+    'a load balancer is renamed',
+    app() + service(undefined, '«api|backend»', 'type: LoadBalancer'),
+    '!fails-now route-removed api',
+  ],
   [
     'a Service with a node port is renamed',
     app() + service('{port: 80, nodePort: 30080}', '«api|backend»', 'type: NodePort'),
@@ -148,7 +182,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     '!fails-at-restart missing-key api',
     'old-configuration read-at-start settings',
   ],
-  ['a key of a withdrawn image is renamed', app({ main: KEY, image: GONE }) + settings('«a|b»: c'), '!fails-at-restart missing-key api'],
+  [
+    'a key of a withdrawn image is renamed',
+    app({ main: KEY, image: GONE }) + settings('«a|b»: c'),
+    '!fails-at-restart missing-key api',
+  ],
   [
     'a withdrawn image loses its Service',
     app({ image: GONE }) + service().replace('app: api', 'app: «api|shop»'),
@@ -194,7 +232,10 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     storing({ spec: '' }).replace('Once', '«Once|Many»'),
     '!rejected immutable-field data',
   ],
-  ['an account with a similar name goes, which repairs nothing', `${viewer('vault')}«${manifest('v1 ServiceAccount', 'vault-config')}|»`],
+  [
+    'an account with a similar name goes, which repairs nothing',
+    `${viewer('vault')}«${manifest('v1 ServiceAccount', 'vault-config')}|»`,
+  ],
   ['a mount moves with its setting', storing({ mount: 'mountPath: /«data|srv»', main: 'args: [--dir=/«data|srv»]' })],
   ['a claim becomes an emptyDir', storing({ source: `«${CLAIM}|emptyDir: {}»` }), '!data-deleted starts-empty data'],
   ['an emptyDir becomes a claim', storing({ source: `«emptyDir: {}|${CLAIM}»` })],
@@ -210,7 +251,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     'may-fail immutable-field a',
     'new-need outside-object longhorn',
   ],
-  ['a withdrawn image needs its disk twice', storing({ spec: '', image: GONE, main: '«|args: [a]»' }), 'may-fail disk-blocks-update api'],
+  [
+    'a withdrawn image needs its disk twice',
+    storing({ spec: '', image: GONE, main: '«|args: [a]»' }),
+    'may-fail disk-blocks-update api',
+  ],
   ['an NFS path moves', storing({ source: 'nfs: {server: nas, path: /«a|b»}' }), 'new-need outside-object nas:/b'],
   [
     'a claim of a retained volume is renamed',
@@ -218,7 +263,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     'may-fail missing-volume b',
   ],
   ['a program without a volume is replaced', app({ image: NEWER })],
-  ['MongoDB skips a major version', storing({ image: 'percona/percona-server-mongodb:«5.0|7.0»' }), 'may-fail data-version api'],
+  [
+    'MongoDB skips a major version',
+    storing({ image: 'percona/percona-server-mongodb:«5.0|7.0»' }),
+    'may-fail data-version api',
+  ],
   ['a second replica needs the disk', storing({ spec: `${RECREATE}, replicas: «1|2»` }), '!fails-now broken api'],
   [
     'a rolling update gets another disk',
@@ -258,8 +307,16 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     '!fails-at-restart limit-range-violated api',
   ],
   ['the memory limit of an unknown program falls', memory('«1Gi|256Mi»'), 'may-fail memory-limit-too-small api'],
-  ['the heap outgrows the limit', memory('1Gi', 'env: [{name: JAVA_OPTS, value: -Xmx«512m|2g»}]'), 'may-fail memory-limit-too-small api'],
-  ['an anti-affinity blocks the surge', app({ spec: 'replicas: 3', pod: `«|${APART}»` }), 'may-fail no-room-for-update api'],
+  [
+    'the heap outgrows the limit',
+    memory('1Gi', 'env: [{name: JAVA_OPTS, value: -Xmx«512m|2g»}]'),
+    'may-fail memory-limit-too-small api',
+  ],
+  [
+    'an anti-affinity blocks the surge',
+    app({ spec: 'replicas: 3', pod: `«|${APART}»` }),
+    'may-fail no-room-for-update api',
+  ],
   ['a second DaemonSet takes another host port', `${agent('api')}«|${agent('other', '9200')}»`],
   [
     'a pod with a disk moves to another node',
@@ -290,12 +347,15 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   [
     'a port moves without its policy',
-    app({ main: port('«80|81»') }) + service('{port: 80, targetPort: http}') + policy('ingress: [{ports: [{port: 80}]}]'),
+    app({ main: port('«80|81»') }) +
+      service('{port: 80, targetPort: http}') +
+      policy('ingress: [{ports: [{port: 80}]}]'),
     '!fails-now policy-has-service-port rules',
   ],
   [
     'the host network has no cluster DNS',
-    app({ spec: RECREATE, pod: '«|hostNetwork: true»', main: 'env: [{name: URL, value: "grpc://api.default.svc"}]' }) + service(),
+    app({ spec: RECREATE, pod: '«|hostNetwork: true»', main: 'env: [{name: URL, value: "grpc://api.default.svc"}]' }) +
+      service(),
     '!fails-now node-resolver api',
   ],
   [
@@ -315,9 +375,18 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     'may-fail immutable-field a',
   ],
   ['kubectl gets an object that stays invalid', app().replace('containers', '«pods|container»')],
-  ['an ExternalSecret renames a key', PASSWORD + external('«a|b»'), 'old-configuration read-at-start login', 'may-fail missing-key api'],
+  [
+    'an ExternalSecret renames a key',
+    PASSWORD + external('«a|b»'),
+    'old-configuration read-at-start login',
+    'may-fail missing-key api',
+  ],
   ['an ExternalSecret renames its Secret', PASSWORD + external('a', '«login|other»'), 'new-need outside-object login'],
-  ['an ExternalSecret reads another value', PASSWORD + external('a', 'login', '«a|b»'), 'old-configuration read-at-start login'],
+  [
+    'an ExternalSecret reads another value',
+    PASSWORD + external('a', 'login', '«a|b»'),
+    'old-configuration read-at-start login',
+  ],
   ['a SealedSecret renames a key', PASSWORD + sealed('«a|b»: AgAA'), 'may-fail missing-key api'],
   ['a SealedSecret gets another value', PASSWORD + sealed('a: «AgAA|AgBB»'), 'old-configuration read-at-start login'],
   [
@@ -330,7 +399,11 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     migration(`«|${KEY}»`, 'helm.sh/hook: pre-upgrade') + `«|${settings('a: b')}»`,
     '!fails-now missing-config-map migrate',
   ],
-  ['a hook becomes an ordinary object', annotated(settings(''), '«helm.sh/hook: pre-install|»'), '!rejected other-owner settings'],
+  [
+    'a hook becomes an ordinary object',
+    annotated(settings(''), '«helm.sh/hook: pre-install|»'),
+    '!rejected other-owner settings',
+  ],
   [
     'an account is a hook',
     app({ pod: 'serviceAccountName: a', spec: 'replicas: «1|2»' }) +
@@ -360,7 +433,12 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   [
     'a mount is removed',
-    claim('data') + app({ spec: RECREATE, main: '«volumeMounts: [{name: a, mountPath: /data}]|»', pod: `volumes: [{name: a, ${CLAIM}}]` }),
+    claim('data') +
+      app({
+        spec: RECREATE,
+        main: '«volumeMounts: [{name: a, mountPath: /data}]|»',
+        pod: `volumes: [{name: a, ${CLAIM}}]`,
+      }),
     'may-fail starts-empty api',
   ],
   [
@@ -417,7 +495,11 @@ test.each(CASES.map(([name, text, ...harms]) => ({ name, text, harms })))('$name
 });
 
 test.each([
-  { name: 'says that a renamed DaemonSet runs twice', text: app({ name: '«api|agent»', kind: 'DaemonSet' }), words: 'gets two pods' },
+  {
+    name: 'says that a renamed DaemonSet runs twice',
+    text: app({ name: '«api|agent»', kind: 'DaemonSet' }),
+    words: 'gets two pods',
+  },
   {
     name: 'does not take a word in a variable for a Service',
     text: `${app({ main: 'env: [{name: HTTP_SERVER, value: gunicorn}]' })}«|${policy('egress: [{ports: [{port: 53, protocol: UDP}]}]')}»`,
@@ -429,12 +511,23 @@ test.each([
 });
 
 test('passes a rejection that depends on the cluster only once the user accepts it', async () => {
-  const job = manifest('batch/v1 Job', 'b', jobSpec('command: [echo, «a|b»]').replace('{', '{ttlSecondsAfterFinished: 86400, '));
+  const job = manifest(
+    'batch/v1 Job',
+    'b',
+    jobSpec('command: [echo, «a|b»]').replace('{', '{ttlSecondsAfterFinished: 86400, '),
+  );
   const claims = ['a', 'known'].map((name) => claim(name, '«|storageClassName: longhorn»')).join('');
   const [old, next] = sidesOf(
-    claims + job + manifest('v1 Secret', 'c', 'type: «kubernetes.io/basic-auth|Opaque»') + app().replace('containers', '«pods|container»'),
+    claims +
+      job +
+      manifest('v1 Secret', 'c', 'type: «kubernetes.io/basic-auth|Opaque»') +
+      app().replace('containers', '«pods|container»'),
   );
-  const { outcome, effects } = await triedChange({ 'all.yaml': old }, { 'all.yaml': next }, { accepted: ['may-fail:known'] });
+  const { outcome, effects } = await triedChange(
+    { 'all.yaml': old },
+    { 'all.yaml': next },
+    { accepted: ['may-fail:known'] },
+  );
   expect(outcome).toBe('not-judged');
   const questions = effects.filter(({ isQuestion }) => isQuestion);
   expect(new Set(questions.map(({ object }) => object?.name))).toEqual(new Set(['a', 'b', 'c', 'api']));

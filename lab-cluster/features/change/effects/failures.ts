@@ -1,4 +1,5 @@
-// Words a failure as the result of a change. It also finds the hooks and waits that stop the tool, and the objects that get lost.
+// Words a failure as the result of a change. It also finds the hooks and waits that stop the tool, and the objects that
+// get lost.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
@@ -34,7 +35,10 @@ export function oldRisks(observed: Observed): readonly Finding[] {
     });
 }
 
-/** A run takes it that a part which it has left out may create a missing object. But these files have created it until now. */
+/**
+ * A run takes it that a part which it has left out may create a missing object. But these files have created it until
+ * now.
+ */
 export function lostDependencies(observed: Observed, restarted: Snapshot): readonly Finding[] {
   return [...restarted.rulings.values()]
     .filter((each) => each.ruling.state === 'incomplete' && deletedTargetOf(each, observed) !== undefined)
@@ -54,7 +58,9 @@ export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind
   const full = why.short?.text ?? why.text;
   // The mistake says it without the symptom.
   const brief =
-    mistake !== undefined && why.short?.cause !== undefined ? `${titleOf(object)} ${why.short.state}: ${why.short.cause}` : full;
+    mistake !== undefined && why.short?.cause !== undefined
+      ? `${titleOf(object)} ${why.short.state}: ${why.short.cause}`
+      : full;
   const text = deleted ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.` : shortened(brief);
   return {
     reason: mistake?.name ?? 'broken',
@@ -76,7 +82,10 @@ function adviceOn({ why }: Ruled, at: Finding['at'], { changes }: Observed): Adv
   return safe(`Leave ${fieldsText(change?.next, edited)} as before`);
 }
 
-function gainedSelector({ object, ruling }: Ruled, { changes }: Observed): Pick<Finding, 'text' | 'advice'> | undefined {
+function gainedSelector(
+  { object, ruling }: Ruled,
+  { changes }: Observed,
+): Pick<Finding, 'text' | 'advice'> | undefined {
   const old = changes.get(idOf(object))?.before;
   if (old?.kind !== 'Service' || ruling.mistake?.path[1] !== 'selector') return undefined;
   if (textsAt(old, 'spec.selector.#').length > 0 || textsAt(old, 'spec.externalName').length > 0) return undefined;
@@ -99,7 +108,9 @@ function laterTarget(
       .linksOf(mistake.object)
       .find(({ path }) => path.join() === mistake.path.join());
   if (link === undefined || link.targets.length > 0) return undefined;
-  const skipped = steps.flatMap((each) => (each.type === 'not applied' && each.why === 'earlier failure' ? (each.object ?? []) : []));
+  const skipped = steps.flatMap((each) =>
+    each.type === 'not applied' && each.why === 'earlier failure' ? (each.object ?? []) : [],
+  );
   if (!skipped.map(nameKey).includes(nameKey(link.wants))) return undefined;
   return {
     text: `${titleOf(object)} needs ${titleOf(link.wants)}, which ${toolOf(step)} creates only after it.`,
@@ -112,7 +123,9 @@ function deletedTargetOf({ ruling: { mistake } }: Ruled, { before, after, change
   const link = user && after.model.linksOf(user).find(({ path }) => path.join() === mistake.path.join());
   const gone = link && before.model.around.named(link.wants).find((each) => namesakeIn(after, each) === undefined);
   // After a rename, the judge's own advice has the new name.
-  return gone && changes.has(idOf(gone)) && mistake?.repair.edits?.some(({ path }) => path.join() === link.path.join()) !== true
+  return gone &&
+    changes.has(idOf(gone)) &&
+    mistake?.repair.edits?.some(({ path }) => path.join() === link.path.join()) !== true
     ? gone
     : undefined;
 }
@@ -126,7 +139,8 @@ export function stoppedUnits(observed: Observed): readonly Finding[] {
       ? failureOf(ruled, observed)
       : { reason: 'broken' as const, object: step.after, text: `${titleOf(step.after)} fails.` };
     const order = ruled && step.type === 'hook' ? laterTarget(ruled, step, observed) : undefined;
-    const text = step.type === 'hook' ? `${(order ?? failure).text} This ${step.event} hook stops ${toolOf(step)}.` : failure.text;
+    const text =
+      step.type === 'hook' ? `${(order ?? failure).text} This ${step.event} hook stops ${toolOf(step)}.` : failure.text;
     return withSkipped({ ...failure, ...order, kind: 'fails-now', text, fails: true }, step, observed);
   });
 }
@@ -136,15 +150,29 @@ export function lostObjects({ changes, after }: Observed): readonly Finding[] {
   const lost = [...changes.values()].filter(
     (each) => each.next && each.before && !each.after && each.name.kind !== 'Job' && hooksOf(each.next) === undefined,
   );
-  return [...grouped(lost, ({ name }) => [name.namespace ?? (name.kind === 'Namespace' ? name.name : '')])].map(([name, same]): Finding => {
-    const space = changes.get(nameKey({ kind: 'Namespace', name }));
-    const others = same.map((each) => each.name);
-    const finding = { kind: 'fails-now', reason: 'still-in-files', others, subjects: others, fails: true, timeUs: after.timeUs } as const;
-    if (space?.before === undefined || space.after !== undefined) {
-      const text = `The change deletes ${titlesOf(others)}, which the files still have.`;
-      return { ...finding, object: same[0]?.before, text, advice: safe('Protect objects from pruning before they move to another owner') };
-    }
-    const text = `Namespace ${name} is deleted with ${titlesOf(others)}, which the files still have.`;
-    return { ...finding, object: space.before, text, advice: safe('Keep the Namespace') };
-  });
+  return [...grouped(lost, ({ name }) => [name.namespace ?? (name.kind === 'Namespace' ? name.name : '')])].map(
+    ([name, same]): Finding => {
+      const space = changes.get(nameKey({ kind: 'Namespace', name }));
+      const others = same.map((each) => each.name);
+      const finding = {
+        kind: 'fails-now',
+        reason: 'still-in-files',
+        others,
+        subjects: others,
+        fails: true,
+        timeUs: after.timeUs,
+      } as const;
+      if (space?.before === undefined || space.after !== undefined) {
+        const text = `The change deletes ${titlesOf(others)}, which the files still have.`;
+        return {
+          ...finding,
+          object: same[0]?.before,
+          text,
+          advice: safe('Protect objects from pruning before they move to another owner'),
+        };
+      }
+      const text = `Namespace ${name} is deleted with ${titlesOf(others)}, which the files still have.`;
+      return { ...finding, object: space.before, text, advice: safe('Keep the Namespace') };
+    },
+  );
 }

@@ -19,7 +19,9 @@ export function lostReferences(observed: Observed): readonly Finding[] {
   const named = ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount', 'Service'].flatMap((kind) =>
     before.model.around.ofKind(kind),
   );
-  const deleted = [...named, ...secretsOfDeletedOwners(observed)].filter((each) => namesakeIn(after, each) === undefined);
+  const deleted = [...named, ...secretsOfDeletedOwners(observed)].filter(
+    (each) => namesakeIn(after, each) === undefined,
+  );
   return [...after.rulings.values()].flatMap(({ object }): readonly Finding[] => {
     const gone = deleted.filter((each) => isNamedBy(object, each, observed));
     if (gone.length === 0) return [];
@@ -43,18 +45,28 @@ function isNamedBy(object: KubeObject, target: KubeObject, { after: { model } }:
   const [{ name, namespace }, workload] = [target.metadata, workloadOf(object)];
   const isNeighbour = object.metadata.namespace === namespace;
   if (mayMakeObjects(object))
-    return isNeighbour && name !== object.metadata.name && JSON.stringify(valueAt(object, ['spec']) ?? {}).includes(`:"${name}"`);
+    return (
+      isNeighbour &&
+      name !== object.metadata.name &&
+      JSON.stringify(valueAt(object, ['spec']) ?? {}).includes(`:"${name}"`)
+    );
   if (workload === undefined) return false;
   if (target.kind === 'Service') {
     const fullName = new RegExp(`^[^#\\n]*(?<![\\w-])${name}\\.${namespace}(?:\\.svc\\b|:\\d)`, 'm');
     const settings = workload.containers.map((placed) => settingsOf(workload, placed, model.around));
-    const texts = settings.flatMap(({ variables, words, files }) => [...variables.values(), ...words, ...files.values()]);
+    const texts = settings.flatMap(({ variables, words, files }) => [
+      ...variables.values(),
+      ...words,
+      ...files.values(),
+    ]);
     return (
       texts.some(({ text }) => fullName.test(text)) ||
       (isNeighbour && allAddressesOf(workload, model.around).some(({ host }) => host === name))
     );
   }
   const hasNoPods = valueAt(object, ['spec', 'replicas']) === 0 || valueAt(object, ['spec', 'suspend']) === true;
-  const needed = model.linksOf(object).filter(({ path }) => valueAt(object, [...path.slice(0, -1), 'optional']) !== true);
+  const needed = model
+    .linksOf(object)
+    .filter(({ path }) => valueAt(object, [...path.slice(0, -1), 'optional']) !== true);
   return hasNoPods && needed.some(({ wants }) => nameKey(wants) === idOf(target));
 }

@@ -8,7 +8,14 @@ import { objectsBehind } from '../../../manifests/application/links/objects-behi
 import { nameKey, titleOf } from '../../../manifests/application/object-names.ts';
 import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
 import type { Reason } from '../change-types.ts';
-import { addedTroubles, followsFromChange, isFailing, mistakesIn, rulingBehind, type Trouble } from '../watch/comparison.ts';
+import {
+  addedTroubles,
+  followsFromChange,
+  isFailing,
+  mistakesIn,
+  rulingBehind,
+  type Trouble,
+} from '../watch/comparison.ts';
 import { isAltered } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
 import type { Restarted } from '../watch/restart.ts';
@@ -28,9 +35,13 @@ const DELAYS: Readonly<Record<Moment, string>> = {
 
 export function newTroubles(observed: Observed, restarted: Restarted): readonly Finding[] {
   const { after, runs } = observed;
-  const now = addedTroubles(runs.next, after, observed).filter((each) => !failsOnlyAfterRestart(each, observed, restarted));
+  const now = addedTroubles(runs.next, after, observed).filter(
+    (each) => !failsOnlyAfterRestart(each, observed, restarted),
+  );
   const failed = new Set(now.flatMap(({ type, objects }) => (type === 'failure' ? objects.map(nameKey) : [])));
-  const later = addedTroubles(restarted.run, restarted, observed).filter((each) => isOwnFailure(each, restarted, failed));
+  const later = addedTroubles(restarted.run, restarted, observed).filter((each) =>
+    isOwnFailure(each, restarted, failed),
+  );
   return [
     ...now.map((each) => findingOf(each, momentOf(each, observed), after, observed)),
     ...later.map((each) => laterFindingOf(each, restarted, observed)),
@@ -50,7 +61,10 @@ function failsOnlyAfterRestart(trouble: Trouble, { changes }: Observed, restarte
 function isOwnFailure(trouble: Trouble, restarted: Snapshot, failed: ReadonlySet<string>): boolean {
   const ruled = rulingBehind(trouble, restarted);
   if (ruled === undefined) return false;
-  return ruled.ruling.mistake !== undefined || !objectsBehind(ruled.object, restarted.model).some((each) => failed.has(idOf(each)));
+  return (
+    ruled.ruling.mistake !== undefined ||
+    !objectsBehind(ruled.object, restarted.model).some((each) => failed.has(idOf(each)))
+  );
 }
 
 function momentOf({ objects: [object] }: Trouble, { before, changes }: Observed): Moment {
@@ -62,7 +76,12 @@ function momentOf({ objects: [object] }: Trouble, { before, changes }: Observed)
 }
 
 function laterFindingOf(trouble: Trouble, restarted: Snapshot, observed: Observed): Finding {
-  const finding = findingOf(trouble, trouble.objects[0]?.kind === 'CronJob' ? 'next run' : 'restart', restarted, observed);
+  const finding = findingOf(
+    trouble,
+    trouble.objects[0]?.kind === 'CronJob' ? 'next run' : 'restart',
+    restarted,
+    observed,
+  );
   const ruled = rulingBehind(trouble, restarted);
   if (ruled !== undefined && followsFromChange(ruled, observed)) return finding;
   return { ...finding, kind: 'may-fail', fails: false, isQuestion: false };
@@ -71,18 +90,27 @@ function laterFindingOf(trouble: Trouble, restarted: Snapshot, observed: Observe
 function findingOf(trouble: Trouble, moment: Moment, snapshot: Snapshot, observed: Observed): Finding {
   const { type, objects } = trouble;
   const ruled = rulingBehind(trouble, snapshot);
-  const words = ruled !== undefined && isFailing(ruled) ? ofRuling(trouble, ruled, observed) : ofRun(trouble, ruled, observed);
+  const words =
+    ruled !== undefined && isFailing(ruled) ? ofRuling(trouble, ruled, observed) : ofRun(trouble, ruled, observed);
   const finding = { ...words, others: objects.slice(1), subjects: objects, timeUs: snapshot.timeUs };
   const isObstacle = type === 'unclear-failure' || type === 'pending';
   // A question with a name of its own can be accepted by that name.
   if (isObstacle && trouble.name === 'outside-simulation') return { ...finding, kind: 'not-judged' };
   const madeUp = type === 'made-up-value' ? madeUpValueOf(trouble, observed) : undefined;
-  if (madeUp !== undefined) return { ...finding, kind: 'not-judged', text: `${trouble.text} ${trouble.advice}.`, madeUp };
+  if (madeUp !== undefined)
+    return { ...finding, kind: 'not-judged', text: `${trouble.text} ${trouble.advice}.`, madeUp };
   if (type !== 'failure') return { ...finding, kind: 'may-fail' };
-  return { ...finding, kind: moment === 'now' ? 'fails-now' : 'fails-at-restart', text: words.text + DELAYS[moment], fails: true };
+  return {
+    ...finding,
+    kind: moment === 'now' ? 'fails-now' : 'fails-at-restart',
+    text: words.text + DELAYS[moment],
+    fails: true,
+  };
 }
 
-/** A cluster that is already running needs other advice than a first installation, so this takes the judge's own words. */
+/**
+ * A cluster that is already running needs other advice than a first installation, so this takes the judge's own words.
+ */
 function ofRuling({ objects }: Trouble, ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
   const failure = failureOf(ruled, observed);
   const alike = objects.slice(1).filter(({ kind }) => kind === ruled.object.kind);
@@ -95,7 +123,8 @@ function ofRun(trouble: Trouble, ruled: Ruled | undefined, observed: Observed): 
   const reason = trouble.id === MADE_UP_FOR_CHARTS ? 'value-required' : (name as Reason);
   const words = { reason, object, text, advice: safe(advice), lines: places };
   const mistake = object && mistakesIn(observed.after, observed.next, object).find((each) => each.name === name);
-  if (object === undefined || mistake === undefined) return { ...words, isOfRequest: ruled === undefined && isUnnamed(trouble, object) };
+  if (object === undefined || mistake === undefined)
+    return { ...words, isOfRequest: ruled === undefined && isUnnamed(trouble, object) };
   return {
     ...words,
     fields: [mistake.path],

@@ -1,4 +1,5 @@
-// Finds the new warnings that no run asks about: those about a later update, and those that need what only the cluster has.
+// Finds the new warnings that no run asks about: those about a later update, and those that need what only the cluster
+// has.
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { reworded } from '../../../base/text/repair-harm.ts';
 import { sharedCauseKey } from '../../../manifests/application/cause-key.ts';

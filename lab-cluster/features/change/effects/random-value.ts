@@ -1,4 +1,5 @@
-// Finds the values of charts that differ in each rendering. The tool renders once more, so `lookup` works only where it really does.
+// Finds the values of charts that differ in each rendering. The tool renders once more, so `lookup` works only where it
+// really does.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
@@ -24,7 +25,8 @@ const LATER_MS = 400 * 86_400_000 + 3_661_001;
 export function randomValues({ cluster, changes, next: { release } }: Observed): readonly Finding[] {
   // The reader of the files has rendered each chart too. Where the tool got the same, nothing is random.
   const suspects = [...changes.values()].flatMap(({ step, next }) => {
-    const fields = step !== undefined && step.type !== 'unchanged' && 'after' in step ? differingValues(next, step.manifest) : [];
+    const fields =
+      step !== undefined && step.type !== 'unchanged' && 'after' in step ? differingValues(next, step.manifest) : [];
     return step === undefined || fields.length === 0 ? [] : [{ step, read: next, fields }];
   });
   const findings: Finding[] = [];
@@ -35,7 +37,8 @@ export function randomValues({ cluster, changes, next: { release } }: Observed):
     const again = renderedAgain(cluster, source, hasReleases);
     for (const { step, read, fields: differing } of own) {
       const object = manifestOf(step);
-      const other = object && again.find((each) => each.kind === object.kind && each.metadata.name === object.metadata.name);
+      const other =
+        object && again.find((each) => each.kind === object.kind && each.metadata.name === object.metadata.name);
       const fields = differing.filter(
         (field) => ![undefined, valueAt(read, field), valueAt(object, field)].includes(valueAt(other, field)),
       );

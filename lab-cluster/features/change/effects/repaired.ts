@@ -20,7 +20,9 @@ export function repairs({ before, after, previous, next, changes, steps }: Obser
   const isStillOpen = (mistake: Mistake | undefined): boolean => {
     const change = mistake?.name.startsWith('missing-') ? changes.get(idOf(mistake.object)) : undefined;
     if (change?.after === undefined || isEdited(change)) return false;
-    const links = after.model.linksOf(change.after).filter(({ path }) => path.slice(0, 2).join() === mistake?.path.slice(0, 2).join());
+    const links = after.model
+      .linksOf(change.after)
+      .filter(({ path }) => path.slice(0, 2).join() === mistake?.path.slice(0, 2).join());
     return links.every(({ targets }) => targets.length === 0);
   };
   const roots = rootCauses([...before.rulings.values()].filter(isFailing), before.model).filter(
@@ -37,7 +39,8 @@ export function repairs({ before, after, previous, next, changes, steps }: Obser
   const told = new Set(roots.flatMap(({ root, affected }) => [root, ...affected].map(({ object }) => idOf(object))));
   const gone = [...after.rulings].flatMap(([id, { object }]) => {
     const [old, change] = [namesakeIn(previous, object), changes.get(id)];
-    if (told.has(id) || old === undefined || change?.step?.type === 'rejected' || change?.step?.type === 'not applied') return [];
+    if (told.has(id) || old === undefined || change?.step?.type === 'rejected' || change?.step?.type === 'not applied')
+      return [];
     // What it conflicts with may stay in the cluster.
     if (change?.fields.length === 0 && steps.some((step) => step.type === 'left behind' || stopsUnit(step))) return [];
     const remaining = mistakesIn(after, next, object);
@@ -48,7 +51,10 @@ export function repairs({ before, after, previous, next, changes, steps }: Obser
       autoscalersOf(object, after.model.around).length > 0;
     const own = previous.model
       .mistakesOf(old)
-      .filter((mistake) => !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake) && !stillResets(mistake));
+      .filter(
+        (mistake) =>
+          !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake) && !stillResets(mistake),
+      );
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>
       repaired(object, name, `${titleOf(object)} no longer has this problem: ${because}.`),
     );

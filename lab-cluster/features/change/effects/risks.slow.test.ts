@@ -5,7 +5,10 @@ import { argo, CHART, claim, type Files, flux, jobSpec, manifest, triedChange, w
 const withFlux = (text: string): Files => ({ ...flux(''), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
 const withArgo = (text: string): Files => ({ ...argo(), 'app/all.yaml': manifest('v1 Namespace', 'other') + text });
 const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
-const edit = (wrap: typeof helm, text: string, from: string, to = ''): [Files, Files] => [wrap(text), wrap(text.replace(from, to))];
+const edit = (wrap: typeof helm, text: string, from: string, to = ''): [Files, Files] => [
+  wrap(text),
+  wrap(text.replace(from, to)),
+];
 const removal = (wrap: typeof helm, gone: string, rest = ''): [Files, Files] => edit(wrap, gone + rest, gone);
 
 const HERE = 'namespace: default';
@@ -36,14 +39,19 @@ const storing = (image: string, spec = 'strategy: {type: Recreate}'): string =>
   });
 const READER =
   web() +
-  manifest('rbac.authorization.k8s.io/v1 Role', 'a', 'rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]') +
+  manifest(
+    'rbac.authorization.k8s.io/v1 Role',
+    'a',
+    'rules: [{apiGroups: [""], resources: [pods], verbs: [get, list]}]',
+  ) +
   manifest(
     'rbac.authorization.k8s.io/v1 RoleBinding',
     'a',
     'roleRef: {kind: Role, name: a}\nsubjects: [{kind: ServiceAccount, name: default}]',
   );
 const SETTINGS = manifest('v1 ConfigMap', 'settings');
-const dormant = (more: string): string => web({ spec: 'replicas: 0', container: `envFrom: [{configMapRef: {name: settings, ${more}}}]` });
+const dormant = (more: string): string =>
+  web({ spec: 'replicas: 0', container: `envFrom: [{configMapRef: {name: settings, ${more}}}]` });
 const DEFINITION = manifest(
   'apiextensions.k8s.io/v1 CustomResourceDefinition',
   'carts.example.com',
@@ -54,7 +62,11 @@ const policy = (spec: string, name = 'deny'): string =>
 const NO_EGRESS = policy('policyTypes: [Egress]');
 const besideWeb = (added: string): [Files, Files] => [helm(web()), helm(web() + added)];
 const second = (image: string): string => web({ name: 'second', image }).replace(/---\napiVersion: v1.*/s, '');
-const DISKS = manifest('storage.k8s.io/v1 StorageClass', 'disks', 'provisioner: csi.example.com\nparameters: {tier: fast}');
+const DISKS = manifest(
+  'storage.k8s.io/v1 StorageClass',
+  'disks',
+  'provisioner: csi.example.com\nparameters: {tier: fast}',
+);
 const UNINSTALLED = 'may-fail release-uninstalled wiki';
 
 const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[] = [
@@ -86,11 +98,18 @@ const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[
   ],
   ['a policy denies all egress', besideWeb(NO_EGRESS), 'may-fail traffic-denied deny'],
   ['a policy denies all ingress', besideWeb(policy('')), 'may-fail worse-answer web'],
-  ['a policy denies what another one allows', besideWeb(NO_EGRESS + policy('policyTypes: [Egress], egress: [{}]', 'allow'))],
+  [
+    'a policy denies what another one allows',
+    besideWeb(NO_EGRESS + policy('policyTypes: [Egress], egress: [{}]', 'allow')),
+  ],
   ['a Service gains another program', besideWeb(second('ghcr.io/shop/search:1')), 'may-fail backends-mixed web'],
   ['a Service gains a canary', besideWeb(second('nginx:1.28'))],
   ['the class of an unknown driver stays the same', removal(helm, SETTINGS, DISKS)],
-  ['the class of an unknown driver gets other parameters', edit(helm, DISKS, 'fast', 'slow'), '!rejected immutable-field disks'],
+  [
+    'the class of an unknown driver gets other parameters',
+    edit(helm, DISKS, 'fast', 'slow'),
+    '!rejected immutable-field disks',
+  ],
   ['a Role loses a verb', edit(helm, READER, ', list'), 'may-fail permission-lost web'],
   ['a Role gets all verbs', edit(helm, READER, 'get, list', '"*"')],
   ['another user gets old files', edit(helm, storing('web:1'), '1000', '2000'), 'may-fail user-changed web'],
@@ -118,19 +137,27 @@ test('does not pass a remote release whose owner is renamed', async () => {
 });
 
 test("follows Flux's own folder to a file outside it", async () => {
-  const sync = flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: flux-system').replace('./app', './cluster/main');
+  const sync = flux('')
+    ['cluster/sync.yaml']?.replace('name: shop', 'name: flux-system')
+    .replace('./app', './cluster/main');
   const files = {
     ...withFlux(store('postgresql.cnpg.io/v1 Cluster')),
     'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml, ../sync.yaml]',
     'cluster/main/flux-system/gotk-sync.yaml': sync,
   };
-  const edits = { 'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml]', 'cluster/sync.yaml': undefined };
+  const edits = {
+    'cluster/main/kustomization.yaml': 'resources: [flux-system/gotk-sync.yaml]',
+    'cluster/sync.yaml': undefined,
+  };
   expect((await triedChange(files, edits)).lines).toContain('deleted removed db');
 });
 
 test('warns when an anti-affinity begins to match its own pods, and not in later rollouts', async () => {
   const term = '{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: other}}}';
-  const text = web({ spec: '', pod: `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${term}]}}` });
+  const text = web({
+    spec: '',
+    pod: `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${term}]}}`,
+  });
   expect((await triedChange(...edit(helm, text, 'other', 'web'))).lines).toContain('may-fail no-room-for-update web');
   expect((await triedChange(...edit(helm, text.replace('other', 'web'), '1.27', '1.28'))).lines).toEqual([
     'pods-replaced template-changed web',
@@ -156,7 +183,9 @@ test('blames the order when a hook needs a new object of its release', async () 
   expect(effects[0]?.text).toContain('needs ConfigMap settings, which Helm 4 creates only after it');
 });
 
-const SECOND_OWNER = { 'cluster/more.yaml': flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: more').replace('./app', './more') };
+const SECOND_OWNER = {
+  'cluster/more.yaml': flux('')['cluster/sync.yaml']?.replace('name: shop', 'name: more').replace('./app', './more'),
+};
 
 test('does not list an untouched object that two owners overwrite', async () => {
   const data = (name: string, value: string): string => manifest('v1 ConfigMap', name, `data: {a: ${value}}`, HERE);
@@ -165,15 +194,23 @@ test('does not list an untouched object that two owners overwrite', async () => 
     ...withFlux(data('shared', 'one') + data('a', value)),
     'more/all.yaml': data('shared', 'two') + data('b', value),
   });
-  expect((await triedChange(files('old'), files('new'))).lines.toSorted()).toEqual(['changed updated a', 'changed updated b']);
+  expect((await triedChange(files('old'), files('new'))).lines.toSorted()).toEqual([
+    'changed updated a',
+    'changed updated b',
+  ]);
 });
 
 test('does not call a CRD a new need if another application uses it', async () => {
   const ledger = (name: string): string => manifest('example.com/v1 Ledger', name, '', HERE);
-  const { lines } = await triedChange({ ...SECOND_OWNER, ...withFlux(''), 'more/all.yaml': ledger('a') }, withFlux(ledger('b')));
+  const { lines } = await triedChange(
+    { ...SECOND_OWNER, ...withFlux(''), 'more/all.yaml': ledger('a') },
+    withFlux(ledger('b')),
+  );
   expect(lines).toEqual(['created new b']);
 });
 
 test('does not pass the deletion of a custom resource', async () => {
-  expect((await triedChange(withFlux(store('postgresql.cnpg.io/v1 Cluster')), withFlux(''))).outcome).toBe('not-judged');
+  expect((await triedChange(withFlux(store('postgresql.cnpg.io/v1 Cluster')), withFlux(''))).outcome).toBe(
+    'not-judged',
+  );
 });

@@ -24,21 +24,29 @@ export function remoteChartsOf(owner: Owner, setting: Setting): readonly RemoteC
   if (!owner.leftOut.some(({ type }) => type === 'remote chart')) return [];
   if (object.kind === 'HelmRelease') return [{ source: ['spec'], address: fluxAddress(owner, setting) }];
   const sources = [['spec', 'source'], ...object.list('spec', 'sources').map((_, index) => ['spec', 'sources', index])];
-  return sources.flatMap((source) => (object.text(...source, 'chart') ? { source, address: argoAddress(owner, source, setting) } : []));
+  return sources.flatMap((source) =>
+    object.text(...source, 'chart') ? { source, address: argoAddress(owner, source, setting) } : [],
+  );
 }
 
 function fluxAddress(owner: Owner, setting: Setting): ChartAddress | undefined {
   const { object } = owner;
   const find = (reference: unknown): unknown => setting.referenced(reference, owner);
   const isReadable = (entry: unknown): boolean =>
-    valueAt(entry, ['targetPath']) !== undefined || (stringAt(entry, 'kind') === 'ConfigMap' && find(entry) !== undefined);
-  if (!object.list('spec', 'valuesFrom').every(isReadable) || object.list('spec', 'postRenderers').length > 0) return undefined;
+    valueAt(entry, ['targetPath']) !== undefined ||
+    (stringAt(entry, 'kind') === 'ConfigMap' && find(entry) !== undefined);
+  if (!object.list('spec', 'valuesFrom').every(isReadable) || object.list('spec', 'postRenderers').length > 0)
+    return undefined;
   const spec = object.at('spec', 'chart', 'spec') ?? valueAt(find(object.at('spec', 'chartRef')), ['spec']);
   const [ref, source] = [valueAt(spec, ['ref']), valueAt(spec, ['sourceRef'])];
   // A digest wins over the tag, and `valuesFiles` are inside the chart.
   if ((valueAt(ref, ['digest']) ?? valueAt(spec, ['valuesFiles'])) !== undefined) return undefined;
   if (stringAt(source, 'kind') === 'HelmRepository')
-    return addressIn(stringAt(valueAt(find(source), ['spec']), 'url'), stringAt(spec, 'chart'), stringAt(spec, 'version'));
+    return addressIn(
+      stringAt(valueAt(find(source), ['spec']), 'url'),
+      stringAt(spec, 'chart'),
+      stringAt(spec, 'version'),
+    );
   const [, registry, name] = /^(.*)\/([^/]+)\/?$/.exec(stringAt(spec, 'url') ?? '') ?? [];
   const version = stringAt(ref, 'semver') ?? stringAt(ref, 'tag');
   return version === undefined ? undefined : addressIn(registry, name, version);
@@ -46,7 +54,8 @@ function fluxAddress(owner: Owner, setting: Setting): ChartAddress | undefined {
 
 function argoAddress({ object }: Owner, source: Path, { version: { project } }: Setting): ChartAddress | undefined {
   const mayLack = object.at(...source, 'helm', 'ignoreMissingValueFiles') === true;
-  const exists = (file: string): boolean => project.files.text(pathInside(project.root, file.replace(/^[^/]*/, '')) ?? '') !== undefined;
+  const exists = (file: string): boolean =>
+    project.files.text(pathInside(project.root, file.replace(/^[^/]*/, '')) ?? '') !== undefined;
   const valueFiles = object.list(...source, 'helm', 'valueFiles').map(String);
   if (!valueFiles.every((file) => file.startsWith('$') && (mayLack || exists(file)))) return undefined;
   // Argo CD writes a registry without its scheme.

@@ -9,13 +9,20 @@ import { sideWithDependencies } from '../side-dependencies.ts';
 import { argo, CHART, claim, type Files, flux, manifest, sideOf, triedChange } from '../testing.ts';
 
 const STABLE = 'https://charts.test/stable';
-const CHARTS = Object.entries({ '1.0.0': claim('pages'), '1.1.0': claim('pages'), '2.0.0': claim('data') }).map(([version, text]) => {
-  const [metadata, templates] = [{ apiVersion: 'v2', name: 'wiki', version }, [{ name: 'templates/a.yaml', text, path: '', offset: 0 }]];
-  return {
-    ...metadata,
-    archive: fromByteArray(packChart({ metadata, templates, raw: [], files: [], values: new Map(), dependencies: [] }, 0)),
-  };
-});
+const CHARTS = Object.entries({ '1.0.0': claim('pages'), '1.1.0': claim('pages'), '2.0.0': claim('data') }).map(
+  ([version, text]) => {
+    const [metadata, templates] = [
+      { apiVersion: 'v2', name: 'wiki', version },
+      [{ name: 'templates/a.yaml', text, path: '', offset: 0 }],
+    ];
+    return {
+      ...metadata,
+      archive: fromByteArray(
+        packChart({ metadata, templates, raw: [], files: [], values: new Map(), dependencies: [] }, 0),
+      ),
+    };
+  },
+);
 const INDEX = yamlText({
   apiVersion: 'v1',
   entries: { wiki: CHARTS.map(({ name, version }) => ({ name, version, urls: [`wiki-${version}.tgz`] })) },
@@ -46,17 +53,25 @@ const withArgo = (version: string): Files => ({
 });
 const DELETED = '!data-deleted claim-deleted pages';
 
-test.each(Object.entries({ fromRepository, fromRegistry, withArgo }))('runs both versions of the changed release: %s', async (_, files) => {
-  const { promised, requests } = host();
-  const { lines, notJudged, effects } = await triedChange(files('1.0.0'), files('2.0.0'), { download: promised });
-  expect([lines[0], notJudged]).toEqual([DELETED, []]);
-  expect(Object.keys(files(''))).toContain(effects[0]?.place?.file);
-  expect(requests.filter(({ url }) => url.includes('1.1.0'))).toEqual([]);
-});
+test.each(Object.entries({ fromRepository, fromRegistry, withArgo }))(
+  'runs both versions of the changed release: %s',
+  async (_, files) => {
+    const { promised, requests } = host();
+    const { lines, notJudged, effects } = await triedChange(files('1.0.0'), files('2.0.0'), { download: promised });
+    expect([lines[0], notJudged]).toEqual([DELETED, []]);
+    expect(Object.keys(files(''))).toContain(effects[0]?.place?.file);
+    expect(requests.filter(({ url }) => url.includes('1.1.0'))).toEqual([]);
+  },
+);
 
 test('passes a harmless version, and says which one a range gets', async () => {
-  const { outcome, environments } = await triedChange(fromRepository('1.0.0'), fromRepository('1.x'), { download: host().promised });
-  expect([outcome, environments[0]?.assumptions.at(-1)]).toEqual(['passed', expect.stringContaining('has version 1.1.0')]);
+  const { outcome, environments } = await triedChange(fromRepository('1.0.0'), fromRepository('1.x'), {
+    download: host().promised,
+  });
+  expect([outcome, environments[0]?.assumptions.at(-1)]).toEqual([
+    'passed',
+    expect.stringContaining('has version 1.1.0'),
+  ]);
 });
 
 test.each([
@@ -75,6 +90,10 @@ test('gives each version its own dependency', async () => {
     while (step.done !== true) step = reading.next(await host().promised(step.value));
     return step.value;
   };
-  const { lines, notJudged } = await triedChange({}, {}, { previous: await completed('1.0.0'), next: await completed('2.0.0') });
+  const { lines, notJudged } = await triedChange(
+    {},
+    {},
+    { previous: await completed('1.0.0'), next: await completed('2.0.0') },
+  );
   expect([lines[0], notJudged]).toEqual([DELETED, []]);
 });

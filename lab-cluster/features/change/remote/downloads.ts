@@ -68,7 +68,8 @@ export async function withRemoteCharts(touched: Touched, request: ChangeRequest)
     },
     files: withUnlisted(given.files, archives),
   });
-  const again = found.length === 0 ? touched : touchedBy(completed(request.previous, 'before'), completed(request.next, 'after'));
+  const again =
+    found.length === 0 ? touched : touchedBy(completed(request.previous, 'before'), completed(request.next, 'after'));
   return { touched: withRemarks(again, failures), amended: (report) => withArchivesExplained(report, found, request) };
 }
 
@@ -80,7 +81,9 @@ function withArchivesExplained(
   const moved = <Item extends { readonly place?: SideLine | undefined }>(item: Item): Item => {
     const { place } = found.findLast(({ path }) => item.place?.file.startsWith(showPath(path, item.place.side))) ?? {};
     const side = place?.side === 'before' ? 'previous' : 'next';
-    return place === undefined ? item : { ...item, place: { file: showPath(place.path, side), line: place.line, side } };
+    return place === undefined
+      ? item
+      : { ...item, place: { file: showPath(place.path, side), line: place.line, side } };
   };
   const ranges = found
     .filter(({ address, version }) => address.version.replace(/^v/, '') !== version.replace(/^v/, ''))
@@ -101,7 +104,9 @@ function wishesIn({ versions, unjudged }: Touched): readonly (readonly Wish[])[]
       const [{ object }, title] = [owner, titleOf(ownerName(owner))];
       const changes = unjudged.filter(({ release }) => release === title);
       if (changes.length === 0) return [];
-      const place = changes.find((each) => each.place?.path === object.file.path)?.place ?? lineOf(versions[side], object.placeOf('kind'));
+      const place =
+        changes.find((each) => each.place?.path === object.file.path)?.place ??
+        lineOf(versions[side], object.placeOf('kind'));
       return remoteChartsOf(owner, setting).map(({ source, address }) => ({
         release: ownerKey(versions[side], owner),
         wish: address && { side, title, address, root, place, key: downloadKey(object, source) },
@@ -109,15 +114,23 @@ function wishesIn({ versions, unjudged }: Touched): readonly (readonly Wish[])[]
     });
   });
   // The sources of one Application are pruned together.
-  const releases = [...grouped(charts, ({ release }) => [release]).values()].map((same) => same.map(({ wish }) => wish));
+  const releases = [...grouped(charts, ({ release }) => [release]).values()].map((same) =>
+    same.map(({ wish }) => wish),
+  );
   const all = releases.flatMap((wishes) => (wishes.every((each) => each !== undefined) ? [wishes] : []));
   // Two environments can give one HelmRelease different sources.
   const isClear = (wish: Wish): boolean =>
-    all.flat().every(({ side, key, address }) => side !== wish.side || key !== wish.key || deepEqual(address, wish.address));
+    all
+      .flat()
+      .every(({ side, key, address }) => side !== wish.side || key !== wish.key || deepEqual(address, wish.address));
   return all.filter((wishes) => wishes.every(isClear));
 }
 
-function withRemarks(touched: Touched, remarks: readonly (readonly [release: string, sentence: string])[], mayDownload = true): Touched {
+function withRemarks(
+  touched: Touched,
+  remarks: readonly (readonly [release: string, sentence: string])[],
+  mayDownload = true,
+): Touched {
   const unjudged = touched.unjudged.map((each) => {
     const remark = remarks.find(([release]) => release === each.release)?.[1] ?? NOT_RENDERABLE;
     return each.release === undefined || !mayDownload ? each : { ...each, text: `${each.text} ${remark}` };

@@ -5,7 +5,10 @@ import type { Revision } from '../../../manifests/sources/git/revision-types.ts'
 export type Baseline =
   | { readonly type: 'folder'; readonly name: string }
   /** `isSame`: it is the current commit, and no object was edited since. */
-  | ({ readonly type: 'revision'; readonly isSame?: boolean } & Pick<Revision, 'name' | 'commit' | 'isMergeBase' | 'insteadOf'>);
+  | ({ readonly type: 'revision'; readonly isSame?: boolean } & Pick<
+      Revision,
+      'name' | 'commit' | 'isMergeBase' | 'insteadOf'
+    >);
 
 export function baselineText(from: Baseline): string {
   if (from.type === 'folder') return `the version in ${from.name}`;

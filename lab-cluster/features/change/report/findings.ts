@@ -11,16 +11,28 @@ interface Finding {
   readonly line?: number;
 }
 
-const SEVERITIES = { fails: 'error', question: 'warning', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
+const SEVERITIES = {
+  fails: 'error',
+  question: 'warning',
+  risky: 'warning',
+  accepted: 'information',
+  harmless: 'information',
+} as const;
 
 export function changeFindings(report: Comparison): readonly Finding[] {
   const { groups, notJudged } = summaryOf(report);
-  const placed = ({ item, places, scope }: Folded<{ readonly text: string }>, facts: Omit<Finding, 'message'>, more = ''): Finding[] => {
+  const placed = (
+    { item, places, scope }: Folded<{ readonly text: string }>,
+    facts: Omit<Finding, 'message'>,
+    more = '',
+  ): Finding[] => {
     const old = places.filter(({ side }) => side === 'previous');
     const where = [...old.map(placeText), scope].filter(Boolean).join(', ');
     const finding = { ...facts, message: `${item.text}${more}${where && ` [${where}]`}` };
     // A line of the old version would mark something else in today's file.
-    return places.length === 0 ? [finding] : places.map(({ file, line, side }) => ({ ...finding, file, line: side === 'next' ? line : 1 }));
+    return places.length === 0
+      ? [finding]
+      : places.map(({ file, line, side }) => ({ ...finding, file, line: side === 'next' ? line : 1 }));
   };
   return [
     ...groups.flatMap(({ kind, effects }) =>
@@ -32,6 +44,8 @@ export function changeFindings(report: Comparison): readonly Finding[] {
         return placed(effect, facts, isAccepted ? ' This is accepted.' : more);
       }),
     ),
-    ...notJudged.flatMap((each) => placed(each, { severity: 'warning', rule: 'not-judged', meaning: 'A changed part was not tried.' })),
+    ...notJudged.flatMap((each) =>
+      placed(each, { severity: 'warning', rule: 'not-judged', meaning: 'A changed part was not tried.' }),
+    ),
   ];
 }

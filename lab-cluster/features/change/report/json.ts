@@ -24,7 +24,11 @@ export function changeJson({ outcome, from, notes, ...report }: Comparison): str
   const { title, caveat } = resultOfChange(report);
   // A change that alters no object has run nothing.
   const words = outcome === 'passed' && environments.length === 0 ? {} : { title, caveat };
-  return JSON.stringify({ outcome, ...words, from, environments, notJudged: report.notJudged.map(notJudgedFields), notes }, undefined, 2);
+  return JSON.stringify(
+    { outcome, ...words, from, environments, notJudged: report.notJudged.map(notJudgedFields), notes },
+    undefined,
+    2,
+  );
 }
 
 function effectFields(effect: ChangeEffect): object {

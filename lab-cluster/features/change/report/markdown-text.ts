@@ -1,4 +1,5 @@
-// Keeps a text plain in a comment on GitHub or GitLab. A backslash does not stop a mention, a reference or a link there, but code does.
+// Keeps a text plain in a comment on GitHub or GitLab. A backslash does not stop a mention, a reference or a link
+// there, but code does.
 import { printable } from '../../../base/text/printable.ts';
 
 const MAX_CHARACTERS = 1000;
@@ -9,8 +10,10 @@ const PLAIN = /^(?!.*[\da-f]{7}|www$)(?:[a-z\d]+(?:-[a-z]+)*(?:['’][st])?|\d+\
 
 /** One line, which must follow other text. Every word that could mean something to the service becomes code. */
 export function markdownText(text: string): string {
-  return oneLine(text).replaceAll(WORD, (whole, before: string, quoted: string | undefined, word: string | undefined, after: string) =>
-    word !== undefined && PLAIN.test(word) ? whole : before + span(quoted ?? word ?? '') + after,
+  return oneLine(text).replaceAll(
+    WORD,
+    (whole, before: string, quoted: string | undefined, word: string | undefined, after: string) =>
+      word !== undefined && PLAIN.test(word) ? whole : before + span(quoted ?? word ?? '') + after,
   );
 }
 

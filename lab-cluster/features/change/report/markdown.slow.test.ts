@@ -10,8 +10,20 @@ import type { Comparison } from './summary.ts';
 import { comparisonOf, crowded, effectOf, KINDS, THREE_ENVIRONMENTS } from './testing.ts';
 
 const parser = new MarkdownIt({ html: true, linkify: true });
-const SPECIAL = '@jo #1 !2 ~bug %3 &amp; $x$ :tada: GH-1 deadbeef1 www.example.com https://example.com [a](b) <img> <!-- </details> /merge';
-const PIECES = [...SPECIAL.split(' '), ...'`*_|\\().:"-> \n\r\0\u202e'.split(''), ' ', ' ', '``', '```', '\n\n', '1.', 'word', '😀'];
+const SPECIAL =
+  '@jo #1 !2 ~bug %3 &amp; $x$ :tada: GH-1 deadbeef1 www.example.com https://example.com [a](b) <img> <!-- </details> /merge';
+const PIECES = [
+  ...SPECIAL.split(' '),
+  ...'`*_|\\().:"-> \n\r\0\u202e'.split(''),
+  ' ',
+  ' ',
+  '``',
+  '```',
+  '\n\n',
+  '1.',
+  'word',
+  '😀',
+];
 const texts = fc
   .array(fc.oneof(fc.constantFrom(...PIECES), fc.string({ maxLength: 2 })), { maxLength: 20, size: 'max' })
   .map((parts) => parts.join(''));
@@ -33,11 +45,14 @@ function quoting(text: string, count: number, kinds = KINDS): Comparison {
 const outsideCode = (markdown: string): string => parser.render(markdown).replaceAll(/<code>[^<]*<\/code>/g, ' ');
 
 test('begins with the hidden marker, and lists the worst first', async () => {
-  await expect(`${changeMarkdown(THREE_ENVIRONMENTS)}\n`).toMatchFileSnapshot(`${import.meta.dirname}/testdata/comment.txt`);
+  await expect(`${changeMarkdown(THREE_ENVIRONMENTS)}\n`).toMatchFileSnapshot(
+    `${import.meta.dirname}/testdata/comment.txt`,
+  );
 });
 
 test('no text becomes HTML, a link, a mention, a reference or a quick action', async () => {
-  const commentsOf = (text: string): string => `${changeMarkdown(quoting(text, 2, ['data-deleted']))}\n\n${errorMarkdown([text])}`;
+  const commentsOf = (text: string): string =>
+    `${changeMarkdown(quoting(text, 2, ['data-deleted']))}\n\n${errorMarkdown([text])}`;
   const tags = outsideCode(commentsOf('word')).match(/<.*?>/g);
   const staysText = (text: string): void => {
     const markdown = commentsOf(text || ' ');
@@ -61,7 +76,10 @@ test('every character of a text is shown', async () => {
 test('stays under 65,536 characters, whatever the input', async () => {
   const fits = (text: string, repeats: number, count: number): void => {
     const long = text.repeat(repeats);
-    for (const markdown of [changeMarkdown(quoting(long, count)), errorMarkdown(Array.from({ length: count * 9 }, () => long))])
+    for (const markdown of [
+      changeMarkdown(quoting(long, count)),
+      errorMarkdown(Array.from({ length: count * 9 }, () => long)),
+    ])
       expect(new TextEncoder().encode(printable(markdown)).length).toBeLessThan(65_536);
   };
   const examples: [string, number, number][] = [

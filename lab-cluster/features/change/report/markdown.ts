@@ -7,12 +7,19 @@ import { acceptingHint, type Comparison, type Folded, levelOf, placeText, summar
 
 /** A workflow finds its earlier comment by this first line. */
 const MARKER = '<!-- kubelab-change -->';
-/** GitHub takes 65,536 characters. The rest is for the headings, the counts, and a few lines that a workflow may add. */
+/**
+ * GitHub takes 65,536 characters. The rest is for the headings, the counts, and a few lines that a workflow may add.
+ */
 const MAX_ITEM_BYTES = 58_000;
 const MAX_OPEN_ITEMS = 8;
 const VERDICT_SIGNS = { Broken: '❌', 'Open questions': '❓', 'The wiring holds': '✅', 'It runs': '✅' };
 const LEVEL_SIGNS = { fails: '❌', question: '❓', accepted: '☑️ Accepted:', risky: '⚠️', harmless: '✏️' };
-const KIND_SIGNS: Partial<Record<EffectKind, string>> = { deleted: '➖', 'pods-replaced': '🔄', created: '➕', repaired: '✅' };
+const KIND_SIGNS: Partial<Record<EffectKind, string>> = {
+  deleted: '➖',
+  'pods-replaced': '🔄',
+  created: '➕',
+  repaired: '✅',
+};
 
 interface Section {
   /** Absent for the closing lines. */
@@ -29,7 +36,11 @@ export function changeMarkdown(report: Comparison): string {
     items: effects.map(effectItem),
   }));
   const open = { title: 'Not judged', items: notJudged.map((each) => placedItem('❓', each)) };
-  const assumptions = { title: 'Assumed', isCollapsed: true, items: assumed.map((text) => `- ≈ ${markdownText(text)}`) };
+  const assumptions = {
+    title: 'Assumed',
+    isCollapsed: true,
+    items: assumed.map((text) => `- ≈ ${markdownText(text)}`),
+  };
   const closing = { items: [compared, ...tools, ...shared].map(markdownText) };
   const shown = fitting([closing, ...ofEffects, open, assumptions]);
   return [
@@ -64,10 +75,15 @@ function fitting(sections: readonly Section[]): ReadonlyMap<Section, number> {
 
 function blocksOf({ title, isCollapsed, items }: Section, count: number): readonly string[] {
   if (items.length === 0) return [];
-  const rest = count < items.length ? [`- … and ${items.length - count} more. The text format shows everything with \`--all\`.`] : [];
+  const rest =
+    count < items.length
+      ? [`- … and ${items.length - count} more. The text format shows everything with \`--all\`.`]
+      : [];
   const list = [...items.slice(0, count), ...rest].join('\n');
   if (title === undefined) return ['---', list];
-  return isCollapsed ? [`<details><summary><b>${title}</b> (${items.length})</summary>`, list, '</details>'] : [`#### ${title}`, list];
+  return isCollapsed
+    ? [`<details><summary><b>${title}</b> (${items.length})</summary>`, list, '</details>']
+    : [`#### ${title}`, list];
 }
 
 function effectItem(effect: Folded<ChangeEffect>): string {

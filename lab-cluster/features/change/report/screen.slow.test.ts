@@ -16,25 +16,35 @@ function screenOf(report: Comparison, columns: number, showsAll = false): string
 }
 
 test('lists the worst first, and an effect of several environments once', async () => {
-  const reports = [comparisonOf(), THREE_ENVIRONMENTS, crowded(30, ['rejected', 'pods-replaced', 'created']), crowded(2)];
+  const reports = [
+    comparisonOf(),
+    THREE_ENVIRONMENTS,
+    crowded(30, ['rejected', 'pods-replaced', 'created']),
+    crowded(2),
+  ];
   const screens = [...reports.map((report) => screenOf(report, 80)), screenOf(THREE_ENVIRONMENTS, 140)];
   await expect(`${screens.join('\n\n=====\n')}\n`).toMatchFileSnapshot(`${import.meta.dirname}/testdata/screens.txt`);
 });
 
-test.each([60, 80, 140])('fits one screen of %d columns, and keeps the worst effect and what was not judged', (columns) => {
-  for (const count of [1, 2, 300]) {
-    const screen = screenOf(crowded(count), columns);
-    expect(screen.split('\n').length).toBeLessThanOrEqual(40);
-    expect(screen).toMatch(/^Data deleted[^]*remote chart redis[^]*Helm 4[^]*repaired[^]*--all shows everything/);
-  }
-  const long = comparisonOf({ effects: [effectOf('rejected', 'web', { text: 'word\n'.repeat(3000) })] });
-  expect(screenOf(long, columns).split('\n').length).toBeLessThan(20);
-});
+test.each([60, 80, 140])(
+  'fits one screen of %d columns, and keeps the worst effect and what was not judged',
+  (columns) => {
+    for (const count of [1, 2, 300]) {
+      const screen = screenOf(crowded(count), columns);
+      expect(screen.split('\n').length).toBeLessThanOrEqual(40);
+      expect(screen).toMatch(/^Data deleted[^]*remote chart redis[^]*Helm 4[^]*repaired[^]*--all shows everything/);
+    }
+    const long = comparisonOf({ effects: [effectOf('rejected', 'web', { text: 'word\n'.repeat(3000) })] });
+    expect(screenOf(long, columns).split('\n').length).toBeLessThan(20);
+  },
+);
 
 test('a question has its two lines, and the flag that answers it', () => {
   const otherPlace = { file: 'base/service.yaml', line: 3, side: 'next' } as const;
   const screen = screenOf(comparisonOf({ effects: [effectOf('may-fail', 'web', { otherPlace })] }), 140);
-  expect(screen).toMatch(/\? base\/web.yaml:7 and base\/service.yaml:3\n.*\n +If you know that this works: --ignore may-fail:web/);
+  expect(screen).toMatch(
+    /\? base\/web.yaml:7 and base\/service.yaml:3\n.*\n +If you know that this works: --ignore may-fail:web/,
+  );
   expect(screen).toContain('? Open questions: 1 may fail.');
 });
 
@@ -47,7 +57,9 @@ test('--all shows every effect', () => {
 });
 
 test('objects of one name in two namespaces stay apart', () => {
-  const effects = ['a', 'b'].map((namespace) => effectOf('created', 'web', { object: { kind: 'Deployment', namespace, name: 'web' } }));
+  const effects = ['a', 'b'].map((namespace) =>
+    effectOf('created', 'web', { object: { kind: 'Deployment', namespace, name: 'web' } }),
+  );
   expect(screenOf(comparisonOf({ effects }), 140)).toMatch(/in namespace a\n.*in namespace b\n[^]*2 created/);
 });
 

@@ -1,4 +1,5 @@
-// Lays the report of a change out as one screen, worst first. The mildest effects are the first to shrink to their names.
+// Lays the report of a change out as one screen, worst first. The mildest effects are the first to shrink to their
+// names.
 import { wrappedRows } from '../../../base/text/wrapped-rows.ts';
 import { fitted, type ScreenLine, type ScreenOptions } from '../../try/screen.ts';
 import { type ChangeEffect, type EffectKind, effectTitles } from '../change-types.ts';
@@ -44,9 +45,14 @@ export function changeScreen(report: Comparison, options: ScreenOptions): readon
   const sections = sectionsOf(summary, options).filter(({ items }) => items.length > 0);
   const counts = new Map(sections.map((section) => [section, showsAll ? section.items.length : 0]));
   const draw = (): readonly ScreenLine[] => {
-    const lines = [...[...counts].flatMap(([section, count]) => sectionLines(section, count, columns)), ...closingLines(summary, options)];
+    const lines = [
+      ...[...counts].flatMap(([section, count]) => sectionLines(section, count, columns)),
+      ...closingLines(summary, options),
+    ];
     const shown = showsAll ? lines : lines.map((line) => clipped(line, columns));
-    const isCut = [...counts].some(([{ items }, count]) => count < items.length) || shown.some((line, index) => line !== lines[index]);
+    const isCut =
+      [...counts].some(([{ items }, count]) => count < items.length) ||
+      shown.some((line, index) => line !== lines[index]);
     return isCut ? [...shown, { lead: [], body: [piece('--all shows everything.', 'faint')] }] : shown;
   };
   const grow = (section: Section): boolean => {
@@ -83,7 +89,10 @@ function rowsOf({ lead, body }: ScreenLine, columns: number): readonly (readonly
 function clipped(line: ScreenLine, columns: number): ScreenLine {
   const rows = rowsOf(line, columns);
   if (rows.length <= MAX_ROWS_OF_A_LINE + 1) return line;
-  return { ...line, body: [...rows.slice(0, MAX_ROWS_OF_A_LINE).flatMap((row) => [...row, piece(' ')]), piece('…', 'faint')] };
+  return {
+    ...line,
+    body: [...rows.slice(0, MAX_ROWS_OF_A_LINE).flatMap((row) => [...row, piece(' ')]), piece('…', 'faint')],
+  };
 }
 
 function sectionsOf({ groups, notJudged, assumed, result }: Summary, options: ScreenOptions): readonly Section[] {
@@ -117,9 +126,11 @@ function effectLines(effect: Folded<ChangeEffect>, options: ScreenOptions): read
   const { kind, advice, acceptWith } = effect.item;
   const level = levelOf(effect.item);
   const mark = (level === 'harmless' ? KIND_SIGNS[kind] : undefined) ?? LEVEL_SIGNS[level];
-  if (level === 'accepted') return placedLines(mark, { ...effect, scope: `${effect.scope} [accepted]`.trim() }, 'faint', options);
+  if (level === 'accepted')
+    return placedLines(mark, { ...effect, scope: `${effect.scope} [accepted]`.trim() }, 'faint', options);
   const hint = acceptingHint(effect.item);
-  const scope = hint === undefined && acceptWith !== undefined ? `${effect.scope}  [${acceptWith}]`.trim() : effect.scope;
+  const scope =
+    hint === undefined && acceptWith !== undefined ? `${effect.scope}  [${acceptWith}]`.trim() : effect.scope;
   return [
     ...placedLines(mark, { ...effect, scope }, level === 'harmless' ? 'faint' : 'strong', options),
     ...(advice.text === '' ? [] : [{ lead: [piece('    → ', 'good')], body: [piece(advice.text)] }]),
@@ -136,7 +147,10 @@ function placedLines(
 ): readonly ScreenLine[] {
   const room = columns - mark.text.length;
   const files = fitted(places.map(placeText), showsAll ? Infinity : room - scope.length - 2);
-  const [where, what] = [[piece(files, tone), piece(files && scope ? `  ${scope}` : scope, 'faint')], [piece(item.text)]];
+  const [where, what] = [
+    [piece(files, tone), piece(files && scope ? `  ${scope}` : scope, 'faint')],
+    [piece(item.text)],
+  ];
   if (files + scope === '') return [{ lead: [mark], body: what }];
   const joined = { lead: [mark], body: [...what, piece('  '), ...where] };
   if (tone === 'faint' && rowsOf(joined, columns).length === wrappedRows(what, room).length) return [joined];
@@ -150,9 +164,14 @@ function sectionLines({ title, items }: Section, count: number, columns: number)
   if (count === 0) return [];
   const names = items.slice(count).flatMap(({ name }) => name ?? []);
   const rest =
-    names.length === items.length - count ? `also ${fitted([...new Set(names)], columns - 9)}` : `and ${items.length - count} more`;
+    names.length === items.length - count
+      ? `also ${fitted([...new Set(names)], columns - 9)}`
+      : `and ${items.length - count} more`;
   return [
-    { lead: [], body: [piece(title, 'strong'), piece(count < items.length ? `  ${count} of ${items.length}` : '', 'faint')] },
+    {
+      lead: [],
+      body: [piece(title, 'strong'), piece(count < items.length ? `  ${count} of ${items.length}` : '', 'faint')],
+    },
     ...items.slice(0, count).flatMap(({ lines }) => lines),
     ...(count < items.length && names.length > 0 ? [{ lead: [sign('…', 'faint')], body: [piece(rest)] }] : []),
     BLANK,
@@ -171,7 +190,10 @@ function closingLines(
     rows.push(...(`${mark}${last} ${part}`.length > columns ? [last, part] : [`${last} ${part}`]));
   }
   return [
-    ...[...(showsAll ? tools : tools.slice(0, MAX_TOOLS)), ...shared].map((text) => ({ lead: [], body: [piece(text)] })),
+    ...[...(showsAll ? tools : tools.slice(0, MAX_TOOLS)), ...shared].map((text) => ({
+      lead: [],
+      body: [piece(text)],
+    })),
     ...rows.map((row, index) => ({ lead: [piece(index === 0 ? mark : '  ', tone)], body: [piece(row, tone)] })),
     ...(caveat === '' ? [] : [{ lead: [piece('  ')], body: [piece(caveat)] }]),
     { lead: [], body: [piece(compared, 'faint')] },

@@ -1,4 +1,5 @@
-// What all formats say about a change: each effect once, whatever the number of environments, and the sentences around them.
+// What all formats say about a change: each effect once, whatever the number of environments, and the sentences around
+// them.
 import { chosenRelease, releaseTitle } from '../../../api/shared/releases/choice.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
@@ -72,7 +73,12 @@ export function levelOf({ fails, isQuestion, isAccepted, kind }: Omit<ChangeEffe
 }
 
 /** The sentence with the flag that accepts an effect, if users may well intend it or know better. */
-export function acceptingHint({ kind, reason, isQuestion, acceptWith }: Omit<ChangeEffect, 'advice'>): Hint | undefined {
+export function acceptingHint({
+  kind,
+  reason,
+  isQuestion,
+  acceptWith,
+}: Omit<ChangeEffect, 'advice'>): Hint | undefined {
   if (acceptWith === undefined) return undefined;
   const flag = `--ignore ${acceptWith}`;
   if (isQuestion) return { lead: 'If you know that this works:', flag };
@@ -97,11 +103,15 @@ export function summaryOf(report: Comparison, most = 4): Summary {
     notJudged.map((item) => ({ item, key: item.text, environment: name })),
   );
   const notJudged = fold(open, environments.length, most);
-  const counts = groups.map(({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`);
+  const counts = groups.map(
+    ({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`,
+  );
   return {
     groups,
     notJudged,
-    assumed: [...new Set([...report.notes, ...environments.flatMap(({ assumptions }) => assumptions), ...untriedTexts(report)])],
+    assumed: [
+      ...new Set([...report.notes, ...environments.flatMap(({ assumptions }) => assumptions), ...untriedTexts(report)]),
+    ],
     compared: comparedText(report),
     tools: toolTexts(report, most),
     shared: sharedTexts(report, most),
@@ -134,7 +144,17 @@ function foldedEffects({ environments }: Comparison, most: number): readonly Fol
     return effects.map((item) => {
       const { kind, reason, object, text, advice, acceptWith } = item;
       const namespace = isSpread ? object?.namespace : undefined;
-      const key = JSON.stringify([kind, reason, object?.kind, object?.name, namespace, text, advice, acceptWith, levelOf(item)]);
+      const key = JSON.stringify([
+        kind,
+        reason,
+        object?.kind,
+        object?.name,
+        namespace,
+        text,
+        advice,
+        acceptWith,
+        levelOf(item),
+      ]);
       return { item, key, environment: name, namespace };
     });
   });
@@ -160,7 +180,11 @@ function fold<Item extends Pick<ChangeEffect, 'place' | 'otherPlace'>>(
 
 function comparedText({ from, environments }: Comparison): string {
   const releases = [
-    ...new Set(environments.filter(({ applications }) => applications.length > 0).map((each) => releaseTitle(chosenRelease(each)))),
+    ...new Set(
+      environments
+        .filter(({ applications }) => applications.length > 0)
+        .map((each) => releaseTitle(chosenRelease(each))),
+    ),
   ];
   const cluster = releases.length === 0 ? '. No cluster was started' : `, on simulated ${listed(releases)}`;
   const manual = releases.length === 0 ? '' : ' What every result assumes: `kubelab help use/changes`';
@@ -181,7 +205,9 @@ function sharedTexts({ environments }: Comparison, most: number): readonly strin
   const questions = Math.max(0, ...environments.map(({ sharedQuestions }) => sharedQuestions));
   const texts: string[] = [];
   if (mistakes.length > 0)
-    texts.push(`Both versions have ${counted(mistakes.length, 'mistake')}, which kubelab try explains: ${listed(mistakes, most)}.`);
+    texts.push(
+      `Both versions have ${counted(mistakes.length, 'mistake')}, which kubelab try explains: ${listed(mistakes, most)}.`,
+    );
   if (questions > 0) texts.push(`Both versions leave ${counted(questions, 'question')} open, which kubelab try lists.`);
   return texts;
 }
@@ -190,7 +216,8 @@ function untriedTexts({ environments, outcome }: Comparison): readonly string[] 
   const notRun = environments.flatMap((each) => each.notRun);
   const routes = environments.flatMap((each) => each.untriedRoutes);
   const texts: string[] = [];
-  if (notRun.length > 0) texts.push(`${titlesOf(notRun)} did not start in either version, so no harm could show there.`);
+  if (notRun.length > 0)
+    texts.push(`${titlesOf(notRun)} did not start in either version, so no harm could show there.`);
   if (routes.length > 0 && outcome === 'passed') texts.push(`kubelab could not try all routes of ${titlesOf(routes)}.`);
   return texts;
 }

@@ -43,7 +43,12 @@ export function comparisonOf(...given: readonly Partial<EnvironmentReport>[]): C
   return {
     outcome,
     from: { type: 'revision', name: 'main', commit: '3f2a1bc9'.repeat(5), isMergeBase: true },
-    environments: given.map(({ name = 'shop', ...rest }) => ({ ...usual, name, applications: [{ name, tool: 'Helm 4' }], ...rest })),
+    environments: given.map(({ name = 'shop', ...rest }) => ({
+      ...usual,
+      name,
+      applications: [{ name, tool: 'Helm 4' }],
+      ...rest,
+    })),
     notJudged: [],
     notes: [],
   };
@@ -57,7 +62,12 @@ const accepted = effectOf('data-deleted', 'cache', { fails: false, isAccepted: t
 export const THREE_ENVIRONMENTS = comparisonOf(
   { name: 'dev', effects: [accepted, ...common], shared },
   { name: 'staging', effects: [effectOf('old-configuration', 'api'), ...common], shared, notJudged },
-  { name: 'prod', effects: [effectOf('data-deleted', 'db'), ...common], notJudged, assumptions: ['Unknown images start.'] },
+  {
+    name: 'prod',
+    effects: [effectOf('data-deleted', 'db'), ...common],
+    notJudged,
+    assumptions: ['Unknown images start.'],
+  },
 );
 
 /** It has `count` effects of each kind. */

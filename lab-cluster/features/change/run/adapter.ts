@@ -1,4 +1,5 @@
-// Gives the manifests of both versions the form in which a try runs them. That must neither add a difference nor hide one.
+// Gives the manifests of both versions the form in which a try runs them. That must neither add a difference nor hide
+// one.
 import { cloneValue, deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
@@ -40,7 +41,8 @@ export class Adapter {
   readonly #skipped: { readonly object: KubeObject; readonly container: string }[] = [];
 
   constructor(sides: Sides, oldVersions: OldVersions, cluster: Cluster) {
-    const standIns = (side: Side): ReturnType<typeof withStandIns> => withStandIns(sides[side].needs, sides[side].release.namespace);
+    const standIns = (side: Side): ReturnType<typeof withStandIns> =>
+      withStandIns(sides[side].needs, sides[side].release.namespace);
     this.#sides = sides;
     this.#release = cluster.parts.store.release;
     this.#oldVersions = oldVersions;
@@ -61,11 +63,13 @@ export class Adapter {
     const manifest = this.#oldVersions.convert(written, side);
     if (this.#oldVersions.isLeftOut(manifest)) return undefined;
     const [old, next] = SIDES.map((each) => namesakeIn(this.#sides[each], manifest));
-    const isSame = (path: readonly string[]): boolean => changedFields(valueAt(old, path), valueAt(next, path)).length === 0;
+    const isSame = (path: readonly string[]): boolean =>
+      changedFields(valueAt(old, path), valueAt(next, path)).length === 0;
     const standIns = this.#standIns[valueAt(old, ['spec']) !== undefined && isSame(['spec']) ? 'previous' : side];
     const supplied = standIns(withSubstitutes([manifest])[0] as KubeObject);
     const adapted = side === 'next' && old && next ? this.#withSameVerdict(supplied, old, next) : supplied;
-    if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined) return adapted;
+    if (side === 'previous' || old === undefined || next === undefined || workloadOf(next) === undefined)
+      return adapted;
     const result = this.#skipped
       .filter(({ object }) => idOf(object) === idOf(manifest))
       .reduce((rest, { container }) => without(rest, container), adapted);
@@ -113,11 +117,16 @@ export class Adapter {
         return OWN_COMMANDS.map((field) => valueAt(placed?.container, [field]));
       });
       const text = `${titleOf(object)} changes the command or the probes of container ${container}, which kubelab cannot run.`;
-      return deepEqual(old, next) || next?.every((each) => each === undefined) ? [] : [{ text, objects: [objectNameOf(object)] }];
+      return deepEqual(old, next) || next?.every((each) => each === undefined)
+        ? []
+        : [{ text, objects: [objectNameOf(object)] }];
     });
   }
 }
 
 export function without(object: KubeObject, container: string): KubeObject {
-  return withoutCommand({ ...object, metadata: assuming(object, 'kubelab skips a command that it cannot judge') }, container);
+  return withoutCommand(
+    { ...object, metadata: assuming(object, 'kubelab skips a command that it cannot judge') },
+    container,
+  );
 }

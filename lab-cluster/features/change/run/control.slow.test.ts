@@ -15,7 +15,12 @@ const SCALER = manifest(
 );
 const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', `data: {mode: ${mode}}`);
 const hook = (container = ''): string =>
-  manifest('batch/v1 Job', 'migrate', jobSpec(`command: [date], ${container}`), 'annotations: {helm.sh/hook: pre-upgrade}');
+  manifest(
+    'batch/v1 Job',
+    'migrate',
+    jobSpec(`command: [date], ${container}`),
+    'annotations: {helm.sh/hook: pre-upgrade}',
+  );
 const USES_MODE = 'env: [{name: MODE, valueFrom: {configMapKeyRef: {name: settings, key: mode}}}]';
 const plain = (text: string): Files => ({ 'app/all.yaml': text });
 const helm = (text: string): Files => ({ ...CHART, 'templates/all.yaml': text });
@@ -48,7 +53,10 @@ test('an edit of a field that any apply resets still shows', async () => {
 
 test('an untouched hook that the change breaks still fails', async () => {
   const hooked = (text: string): Files =>
-    helm(text.replace('settings, ', '$&annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "-1"}') + hook(USES_MODE));
+    helm(
+      text.replace('settings, ', '$&annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "-1"}') +
+        hook(USES_MODE),
+    );
   const { lines } = await triedChange(hooked(settings('a')), hooked(settings('a').replace('mode', 'mood')));
   expect(lines).toContain('!fails-now missing-key migrate');
 });
@@ -66,6 +74,9 @@ test('the control leaves no hook behind that would block the change', async () =
 
 test('an edit of a chart that runs, and changes no object, has no effects', async () => {
   const chart = `{{ $_ := lookup "v1" "Secret" "default" "none" }}\n${hook()}${settings('a')}`;
-  const { lines, environments } = await triedChange({ ...helm(chart), 'values.yaml': 'unused: 1' }, { 'values.yaml': 'unused: 2' });
+  const { lines, environments } = await triedChange(
+    { ...helm(chart), 'values.yaml': 'unused: 1' },
+    { 'values.yaml': 'unused: 2' },
+  );
   expect([lines, environments.length]).toEqual([[], 1]);
 });

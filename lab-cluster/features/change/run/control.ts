@@ -1,5 +1,6 @@
 // Applies the previous version a second time. What that does is not the work of the change.
-// It renders no chart again, because that would renew random passwords, and so use up a harm that the change should show.
+// It renders no chart again, because that would renew random passwords, and so use up a harm that the change should
+// show.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import type { Installer } from '../../../manifests/project/installer.ts';

@@ -27,11 +27,17 @@ interface FileCause extends Found {
 
 /** Whether all its new parts can be parsed and rendered. A broken file that stays the same hides no change. */
 export function isReadable({ before, after }: ApplicationPair, { parts }: Release): boolean {
-  const isOld = (part: Part): boolean => 'text' in part && before?.parts.some((old) => 'text' in old && old.text === part.text) === true;
-  return parts.every(({ source, isUnreadable }) => !isUnreadable || after?.parts.includes(source) !== true || isOld(source));
+  const isOld = (part: Part): boolean =>
+    'text' in part && before?.parts.some((old) => 'text' in old && old.text === part.text) === true;
+  return parts.every(
+    ({ source, isUnreadable }) => !isUnreadable || after?.parts.includes(source) !== true || isOld(source),
+  );
 }
 
-/** A template that needs a missing dependency is skipped. If only one version skips it, its objects would seem to come or go. */
+/**
+ * A template that needs a missing dependency is skipped. If only one version skips it, its objects would seem to come
+ * or go.
+ */
 export function skipsOtherTemplates({ before, after }: ApplicationPair): boolean {
   const [old, next] = [before, after].map((application) => application?.parts.find(isChart));
   const skippedIn = ({ rendered: { request } }: ChartPart): readonly string[] =>
@@ -39,7 +45,9 @@ export function skipsOtherTemplates({ before, after }: ApplicationPair): boolean
   const skipsMore = (one: ChartPart, other: ChartPart): boolean =>
     skippedIn(one).some(
       (path) =>
-        /\.ya?ml$/.test(path) && !skippedIn(other).includes(path) && other.files.text(other.rendered.request.chart + path) !== undefined,
+        /\.ya?ml$/.test(path) &&
+        !skippedIn(other).includes(path) &&
+        other.files.text(other.rendered.request.chart + path) !== undefined,
     );
   return old !== undefined && next !== undefined && (skipsMore(old, next) || skipsMore(next, old));
 }
@@ -51,7 +59,9 @@ export function fileEffects(
   pairs: readonly ApplicationPair[],
 ): Pick<EnvironmentReport, 'effects' | 'shared'> {
   const partsOf = (isChanged: boolean): readonly Part[] =>
-    pairs.flatMap((pair) => (pair.isChanged === isChanged ? [pair.before, pair.after].flatMap((each) => each?.parts ?? []) : []));
+    pairs.flatMap((pair) =>
+      pair.isChanged === isChanged ? [pair.before, pair.after].flatMap((each) => each?.parts ?? []) : [],
+    );
   // Only another definition can bring a new error to an unchanged application.
   const definesKinds = partsOf(true)
     .flatMap(headsOf)
@@ -65,7 +75,8 @@ export function fileEffects(
     const isHarm = side === 'next' && type === 'mistake' && (found.isFatal || name !== 'invalid');
     const kind = side === 'previous' ? 'repaired' : isHarm ? 'fails-now' : 'may-fail';
     const words = asOneSentence(withoutUnreadValues(text));
-    const isWanted = side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
+    const isWanted =
+      side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
     return {
       kind,
       reason: name as Reason,
@@ -87,10 +98,17 @@ export function fileEffects(
   // An error that stops the rendering hides all others.
   const isWhole = [...next.values()].every(({ isFatal }) => !isFatal);
   const isOwn = ({ isFatal, name }: FileCause): boolean => isFatal || (name !== 'invalid' && name !== 'doubtful');
-  const gone = [...old].flatMap(([key, each]) => (isWhole && !next.has(key) && isOwn(each) ? effectOf(each, 'previous') : []));
+  const gone = [...old].flatMap(([key, each]) =>
+    isWhole && !next.has(key) && isOwn(each) ? effectOf(each, 'previous') : [],
+  );
   const late = lateNamespaces(sides).map((found) => effectOf({ ...found, isFatal: false }, 'next'));
-  const kept = [...next].flatMap(([key, each]) => (old.has(key) && isOwn(each) && each.type === 'mistake' ? each.places.slice(0, 1) : []));
-  return { effects: [...added, ...late, ...gone], shared: kept.map(({ file, line }) => `${file}:${line} has an error`) };
+  const kept = [...next].flatMap(([key, each]) =>
+    old.has(key) && isOwn(each) && each.type === 'mistake' ? each.places.slice(0, 1) : [],
+  );
+  return {
+    effects: [...added, ...late, ...gone],
+    shared: kept.map(({ file, line }) => `${file}:${line} has an error`),
+  };
 }
 
 /** An error that doesn't stop the reading may still make the tool or the API server reject the object. */
@@ -101,18 +119,28 @@ function weightOf(found: Found, isHarm: boolean): Weight {
 
 /** The order of the files matters for a Namespace that the previous version neither has nor uses. */
 function lateNamespaces({ previous, next }: Sides): readonly Found[] {
-  const known = new Set(previous.release.objects.map(({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace)));
+  const known = new Set(
+    previous.release.objects.map(({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace)),
+  );
   const lines = next.release.objects.flatMap((each) =>
     each.kind === 'Namespace' && !known.has(each.metadata.name) ? linesOfField(next, each, []) : [],
   );
   if (lines.length === 0) return [];
   return orderCauses(next).filter(
-    ({ name, places: [place] }) => name === 'late-namespace' && lines.some(({ file, line }) => file === place?.file && line === place.line),
+    ({ name, places: [place] }) =>
+      name === 'late-namespace' && lines.some(({ file, line }) => file === place?.file && line === place.line),
   );
 }
 
-/** By a key that stays the same when lines move, and in another folder. An error that is `known` did not stop the reading. */
-function causesIn(written: Written, unchanged: ReadonlySet<Part>, known?: ReadonlySet<string>): readonly (readonly [string, FileCause])[] {
+/**
+ * By a key that stays the same when lines move, and in another folder. An error that is `known` did not stop the
+ * reading.
+ */
+function causesIn(
+  written: Written,
+  unchanged: ReadonlySet<Part>,
+  known?: ReadonlySet<string>,
+): readonly (readonly [string, FileCause])[] {
   const { applications, root } = written.request.project;
   const ofParts = written.release.parts.flatMap((part) => {
     const { source, isUnreadable = false } = part;
@@ -128,7 +156,9 @@ function causesIn(written: Written, unchanged: ReadonlySet<Part>, known?: Readon
   const ofProject = orderCauses(written)
     .filter(({ name }) => !OF_FIRST_INSTALL.includes(name))
     .map((found) => [[found.name, ...found.objects.map(nameKey)].join(), { ...found, isFatal: false }] as const);
-  const ofImages = encodingCauses(written).map((found) => [String(found.identity), { ...found, isFatal: false }] as const);
+  const ofImages = encodingCauses(written).map(
+    (found) => [String(found.identity), { ...found, isFatal: false }] as const,
+  );
   return [...ofParts.toReversed(), ...ofProject, ...ofImages];
 }
 

@@ -1,4 +1,5 @@
-// The files do not say which tool installs a chart. One that only Helm 4's server-side apply rejects is tried with Helm 3.
+// The files do not say which tool installs a chart. One that only Helm 4's server-side apply rejects is tried with Helm
+// 3.
 import { documentsOf } from '../../../manifests/project/applications/heads.ts';
 import { withChosenTool } from '../../../manifests/project/delivery/chosen-tool.ts';
 import { deliveryOf } from '../../../manifests/project/delivery/detect.ts';
@@ -15,7 +16,9 @@ export function needsHelm3(step: Step): boolean {
   if (step.type !== 'rejected' || tool !== 'helm4' || isChosen) return false;
   // A port with an empty protocol has another key than the stored one, so each upgrade adds it a second time.
   const addsPortAgain =
-    step.before !== undefined && step.message.includes('Duplicate value') && /"protocol":(?:null|"")/.test(JSON.stringify(step.manifest));
+    step.before !== undefined &&
+    step.message.includes('Duplicate value') &&
+    /"protocol":(?:null|"")/.test(JSON.stringify(step.manifest));
   return addsPortAgain || /field not declared in schema|duplicate entries for key/.test(step.message);
 }
 
@@ -33,19 +36,27 @@ export function withHelm4Rejection(report: EnvironmentReport, step: Step, next: 
 export function withHelm3(environment: TouchedEnvironment): TouchedEnvironment {
   return withParts(environment, (part) => {
     const delivery = deliveryOf(part);
-    return delivery.tool === 'helm4' && !delivery.isChosen ? { ...part, delivery: { ...delivery, tool: 'helm3' } } : part;
+    return delivery.tool === 'helm4' && !delivery.isChosen
+      ? { ...part, delivery: { ...delivery, tool: 'helm3' } }
+      : part;
   });
 }
 
-/** A chart with a hook that only Argo CD runs is deployed by Argo CD. Undefined if the previous version has no such chart. */
+/**
+ * A chart with a hook that only Argo CD runs is deployed by Argo CD. Undefined if the previous version has no such
+ * chart.
+ */
 export function withArgoForHooks(environment: TouchedEnvironment): TouchedEnvironment | undefined {
   const isGuessed = (part: Part): boolean => isChart(part) && part.delivery === undefined;
   const hasHook = (part: Part): boolean =>
     documentsOf(part).some(
-      ({ text }) => /^[^#\n]*argocd\.argoproj\.io\/hook["']?: ["']?\w*Sync/m.test(text) && !text.includes('helm.sh/hook'),
+      ({ text }) =>
+        /^[^#\n]*argocd\.argoproj\.io\/hook["']?: ["']?\w*Sync/m.test(text) && !text.includes('helm.sh/hook'),
     );
   const pairs = environment.pairs.filter(({ before }) => before?.parts.filter(isGuessed).some(hasHook));
-  const charts = pairs.flatMap(({ before, after }) => [before, after].flatMap((each) => each?.parts.filter(isGuessed) ?? []));
+  const charts = pairs.flatMap(({ before, after }) =>
+    [before, after].flatMap((each) => each?.parts.filter(isGuessed) ?? []),
+  );
   return charts.length === 0
     ? undefined
     : withParts(environment, (part) => (charts.includes(part) ? withChosenTool(part, 'argocd') : part));
@@ -53,7 +64,9 @@ export function withArgoForHooks(environment: TouchedEnvironment): TouchedEnviro
 
 function withParts(environment: TouchedEnvironment, partOf: (part: Part) => Part): TouchedEnvironment {
   const { before, after, pairs } = environment;
-  const parts = new Map([...before.applications, ...after.applications].flatMap((each) => each.parts).map((part) => [part, partOf(part)]));
+  const parts = new Map(
+    [...before.applications, ...after.applications].flatMap((each) => each.parts).map((part) => [part, partOf(part)]),
+  );
   const changed = (application: ProjectApplication): ProjectApplication => ({
     ...application,
     parts: application.parts.map((part) => parts.get(part) ?? part),
@@ -63,6 +76,10 @@ function withParts(environment: TouchedEnvironment, partOf: (part: Part) => Part
     ...environment,
     before: projectOf(before),
     after: projectOf(after),
-    pairs: pairs.map((pair) => ({ ...pair, before: pair.before && changed(pair.before), after: pair.after && changed(pair.after) })),
+    pairs: pairs.map((pair) => ({
+      ...pair,
+      before: pair.before && changed(pair.before),
+      after: pair.after && changed(pair.after),
+    })),
   };
 }

@@ -1,4 +1,5 @@
-// Tests that each field which cannot change is named, also if a stand-in replaces it or the old object does not come up.
+// Tests that each field which cannot change is named, also if a stand-in replaces it or the old object does not come
+// up.
 import { expect, test } from 'vitest';
 import { claim, jobSpec, manifest, sidesOf, triedChange } from '../testing.ts';
 
@@ -12,7 +13,9 @@ const TEMPLATE = `template: {metadata: {labels: {app: NAME, b: c}}, spec: {${POD
 const set = (spec: string): string =>
   of('apps/v1 StatefulSet', `spec: {replicas: 0, selector: {matchLabels: {app: NAME}}, ${TEMPLATE}, ${spec}}`);
 const claims = (mode: string, spec = ''): string =>
-  set(`volumeClaimTemplates: [{metadata: {name: a}, spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}, ${spec}}}]`);
+  set(
+    `volumeClaimTemplates: [{metadata: {name: a}, spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}, ${spec}}}]`,
+  );
 const job = (pod: string): string => of('batch/v1 Job', jobSpec('command: ["true"]', pod));
 const onNode = (name: string): string =>
   `nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [${name}]}]}]}}`;
@@ -36,8 +39,14 @@ const CASES: readonly (readonly [string, string])[] = [
   ['storageClassName', claim('NAME', '«storageClassName: longhorn|»')],
   ['volumeName', claim('NAME', 'volumeName: «a|b»')],
   ['volumeName', claim('NAME', '«|volumeName: c»')],
-  ['dataSourceRef', claim('NAME', '«|dataSourceRef: {apiGroup: volsync.backube, kind: ReplicationDestination, name: a}»')],
-  ['dataSourceRef', claim('NAME', '«dataSourceRef: {apiGroup: volsync.backube, kind: ReplicationDestination, name: a}|»')],
+  [
+    'dataSourceRef',
+    claim('NAME', '«|dataSourceRef: {apiGroup: volsync.backube, kind: ReplicationDestination, name: a}»'),
+  ],
+  [
+    'dataSourceRef',
+    claim('NAME', '«dataSourceRef: {apiGroup: volsync.backube, kind: ReplicationDestination, name: a}|»'),
+  ],
   ['accessModes', claim('NAME').replace('Once', '«Once|Many»')],
   ['storage', claim('NAME').replace('1Gi', '«2Gi|1Gi»')],
   ['storage', claim('NAME', 'storageClassName: ""').replace('1Gi', '«1Gi|2Gi»')],
@@ -58,7 +67,10 @@ const CASES: readonly (readonly [string, string])[] = [
   ['podManagementPolicy', set('«|podManagementPolicy: Parallel»')],
   ['accessModes', claims('ReadWrite«Once|Many»')],
   ['storageClassName', claims('ReadWriteMany', 'storageClassName: «a|b»')],
-  ['selector', manifest('apps/v1 DaemonSet', 'NAME', `spec: {selector: {matchLabels: {app: NAME, «|b: c»}}, ${TEMPLATE}}`)],
+  [
+    'selector',
+    manifest('apps/v1 DaemonSet', 'NAME', `spec: {selector: {matchLabels: {app: NAME, «|b: c»}}, ${TEMPLATE}}`),
+  ],
   ['server', job('volumes: [{name: a, nfs: {server: «a|b», path: /a}}]')],
   ['restartPolicy', job('').replace('Never', '«Never|OnFailure»')],
   ['server', of('v1 Pod', `spec: {${POD}, volumes: [{name: a, nfs: {server: «a|b», path: /a}}]}`)],

@@ -14,11 +14,18 @@ export function withoutMadeUpEffects(
 ): Pick<EnvironmentReport, 'effects' | 'notJudged' | 'assumptions'> {
   const judged = all.map((effect) => ({ effect, value: valueBehind(effect, sides) }));
   const effects = judged.flatMap(({ effect, value }) => (value === undefined ? [effect] : []));
-  const failures = grouped(judged, ({ effect, value }) => (value === undefined || effect.kind === 'may-fail' ? [] : [value.name]));
+  const failures = grouped(judged, ({ effect, value }) =>
+    value === undefined || effect.kind === 'may-fail' ? [] : [value.name],
+  );
   const notJudged = [...failures.values()].map((same): NotJudged => {
     const [{ effect, value }] = same as [{ effect: ChangeEffect; value: MadeUpValue }];
     const objects = same.flatMap(({ effect: { object, subjects = [] } }) => [object ?? [], subjects].flat());
-    return { text: `${unjudgedText(value, objects)} ${requestFor(value).advice}.`, objects, place: effect.place, madeUp: value };
+    return {
+      text: `${unjudgedText(value, objects)} ${requestFor(value).advice}.`,
+      objects,
+      place: effect.place,
+      madeUp: value,
+    };
   });
   const inNames = effects.flatMap(({ object }) => (object && madeUpValuesOf(sides.next).inNameOf(object)) ?? []);
   const inWarnings = judged.flatMap(({ value }) => value ?? []);
@@ -38,10 +45,14 @@ export function oncePerValue(all: readonly NotJudged[]): readonly NotJudged[] {
   });
 }
 
-function valueBehind({ kind, reason, object, place, fails, isLogin }: ChangeEffect, sides: Sides): MadeUpValue | undefined {
+function valueBehind(
+  { kind, reason, object, place, fails, isLogin }: ChangeEffect,
+  sides: Sides,
+): MadeUpValue | undefined {
   const { next } = sides;
   if (object === undefined) return undefined;
-  if (!next.release.objects.some((each) => next.release.isManifestOf(each, object))) return valueBehindRemoval(object, sides);
+  if (!next.release.objects.some((each) => next.release.isManifestOf(each, object)))
+    return valueBehindRemoval(object, sides);
   // An immutable field has changed in the files, whatever the value is.
   if ((!fails && kind !== 'may-fail') || reason === 'immutable-field') return undefined;
   const isAt = isOnLine(next, place?.side === 'next' ? place : undefined);

@@ -1,4 +1,5 @@
-// Decides which stand-ins a change gets, and when. What the change removes gets none, and what it creates replaces its stand-in.
+// Decides which stand-ins a change gets, and when. What the change removes gets none, and what it creates replaces its
+// stand-in.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
@@ -31,9 +32,12 @@ export function earlyNeeds({ previous, next }: Sides): readonly Need[] {
     const earlier = needs.get(nameKey(need));
     // Both versions run on one cluster, so a new hint also tells which ingress controller the old version has had.
     const isReplaced =
-      need.standIn.isKinder === true || (earlier !== undefined && takesAnyController(earlier) && !takesAnyController(need));
+      need.standIn.isKinder === true ||
+      (earlier !== undefined && takesAnyController(earlier) && !takesAnyController(need));
     const same = isReplaced ? undefined : earlier;
-    const manifests = same?.standIn.manifests?.map((each, index) => united(each, need.standIn.manifests?.[index]) as StandInManifest);
+    const manifests = same?.standIn.manifests?.map(
+      (each, index) => united(each, need.standIn.manifests?.[index]) as StandInManifest,
+    );
     needs.set(nameKey(need), same && manifests ? { ...same, standIn: { ...same.standIn, manifests } } : need);
   }
   return [...needs.values()];
@@ -47,11 +51,15 @@ export function lateNeeds({ previous, next }: Sides): readonly Need[] {
 /** It has the keys, ports and versions that either side uses. */
 function united(first: unknown, second: unknown): unknown {
   if (isMap(first) && isMap(second))
-    return Object.fromEntries(Object.keys({ ...first, ...second }).map((key) => [key, united(first[key], second[key])]));
+    return Object.fromEntries(
+      Object.keys({ ...first, ...second }).map((key) => [key, united(first[key], second[key])]),
+    );
   if (!Array.isArray(first) || !Array.isArray(second)) return first ?? second;
   const isSame = (left: unknown, right: unknown): boolean =>
     deepEqual(left, right) ||
-    ['name', 'port'].some((key) => valueAt(left, [key]) !== undefined && valueAt(left, [key]) === valueAt(right, [key]));
+    ['name', 'port'].some(
+      (key) => valueAt(left, [key]) !== undefined && valueAt(left, [key]) === valueAt(right, [key]),
+    );
   const added: readonly unknown[] = second.filter((item) => !first.some((each) => isSame(each, item)));
   return [
     ...first.map((item) =>
@@ -73,11 +81,19 @@ export async function retireStandIns(api: KubeApi, { previous, next }: Sides): P
 }
 
 /** The garbage collector deletes a Secret together with the resource that owns it. */
-export async function deleteOwnedStandIns(api: KubeApi, { previous, next }: Sides, steps: readonly Step[]): Promise<void> {
+export async function deleteOwnedStandIns(
+  api: KubeApi,
+  { previous, next }: Sides,
+  steps: readonly Step[],
+): Promise<void> {
   const owners = steps.flatMap((step) => (step.type === 'deleted' && ownsItsSecret(step.before) ? step.before : []));
   const isOwned = ({ madeFrom, namespace }: Need): boolean =>
-    owners.some(({ kind, metadata }) => kind === madeFrom?.kind && metadata.name === madeFrom.name && metadata.namespace === namespace);
-  const isStillMade = (need: Need): boolean => next.needs.some((each) => nameKey(each) === nameKey(need) && each.madeFrom !== undefined);
+    owners.some(
+      ({ kind, metadata }) =>
+        kind === madeFrom?.kind && metadata.name === madeFrom.name && metadata.namespace === namespace,
+    );
+  const isStillMade = (need: Need): boolean =>
+    next.needs.some((each) => nameKey(each) === nameKey(need) && each.madeFrom !== undefined);
   await deleteStandIns(
     api,
     previous.needs.filter((need) => isOwned(need) && !isStillMade(need)),
@@ -85,8 +101,12 @@ export async function deleteOwnedStandIns(api: KubeApi, { previous, next }: Side
 }
 
 export function ownsItsSecret(maker: KubeObject): boolean {
-  if (maker.kind === 'ExternalSecret') return (valueAt(maker, ['spec', 'target', 'creationPolicy']) ?? 'Owner') === 'Owner';
-  return maker.kind === 'SealedSecret' && !JSON.stringify(maker).includes('sealedsecrets.bitnami.com/skip-set-owner-references');
+  if (maker.kind === 'ExternalSecret')
+    return (valueAt(maker, ['spec', 'target', 'creationPolicy']) ?? 'Owner') === 'Owner';
+  return (
+    maker.kind === 'SealedSecret' &&
+    !JSON.stringify(maker).includes('sealedsecrets.bitnami.com/skip-set-owner-references')
+  );
 }
 
 async function deleteStandIns(api: KubeApi, needs: readonly Need[]): Promise<void> {

@@ -1,4 +1,5 @@
-// Lists what the cluster must have only since the change. If the new version's run asks whether it has that, so does the change.
+// Lists what the cluster must have only since the change. If the new version's run asks whether it has that, so does
+// the change.
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { type Advice, NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
@@ -45,7 +46,13 @@ function isInstalled({ object }: Use, whole: Setting): boolean {
 }
 
 /** `old` is the same need of the previous version. Undefined if that already had all of it. */
-function effectOf(need: Need, old: Need | undefined, use: Use, { next }: Sides, { questions }: Watched): ChangeEffect | undefined {
+function effectOf(
+  need: Need,
+  old: Need | undefined,
+  use: Use,
+  { next }: Sides,
+  { questions }: Watched,
+): ChangeEffect | undefined {
   const { kind, namespace, name, keys = [] } = need;
   const reason = old === undefined || old.madeFrom !== undefined ? 'outside-object' : 'outside-key';
   const addedKeys = keys.filter((key) => old?.keys?.includes(key) !== true);
@@ -60,10 +67,12 @@ function effectOf(need: Need, old: Need | undefined, use: Use, { next }: Sides, 
   const { project, showPath, ignored } = next.request;
   const key = [kind, namespace ?? next.release.namespace, name].join('/');
   const question = questions.find((each) => each.need === key);
-  const isAccepted = ['new-need', reason].some((each) => isIgnored(each, name, ignored)) || isSwitchedOff(question, ignored);
+  const isAccepted =
+    ['new-need', reason].some((each) => isIgnored(each, name, ignored)) || isSwitchedOff(question, ignored);
   // Confirming the object says nothing about its new keys, and one of them may be a typo.
   const isAsked = question !== undefined || need.confirmed !== undefined;
-  const openKeys = reason === 'outside-key' && isAsked ? addedKeys.filter((each) => need.confirmed?.keys.includes(each) !== true) : [];
+  const openKeys =
+    reason === 'outside-key' && isAsked ? addedKeys.filter((each) => need.confirmed?.keys.includes(each) !== true) : [];
   const { object, path } = ofKeys[0] ?? use;
   const [line] = linesOfField(next, object, path);
   return {
@@ -102,8 +111,10 @@ function isSwitchedOff(question: Question | undefined, ignored: readonly string[
 function lackText(need: Need, old: Need | undefined, addedKeys: readonly string[], { object }: Use): string {
   if (old?.madeFrom !== undefined) return `${needTitle(need)}, which no ${old.madeFrom.kind} makes any more`;
   const absent = 'which the files do not create';
-  if (old !== undefined) return `the ${addedKeys.length === 1 ? 'key' : 'keys'} ${listed(addedKeys)} in ${needTitle(need)}, ${absent}`;
+  if (old !== undefined)
+    return `the ${addedKeys.length === 1 ? 'key' : 'keys'} ${listed(addedKeys)} in ${needTitle(need)}, ${absent}`;
   // The name of a definition has a plural, which is only a guess.
-  if (need.kind === 'CustomResourceDefinition') return `the ${need.kind} for ${object.kind} in ${object.apiVersion}, ${absent}`;
+  if (need.kind === 'CustomResourceDefinition')
+    return `the ${need.kind} for ${object.kind} in ${object.apiVersion}, ${absent}`;
   return `${needText(need)}, ${absent}`;
 }

@@ -1,4 +1,5 @@
-// If the previous version uses API versions that are removed, the user's cluster must be an older one. Both versions then run converted.
+// If the previous version uses API versions that are removed, the user's cluster must be an older one. Both versions
+// then run converted.
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { isServedGroup, kindOf } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -27,14 +28,19 @@ export class OldVersions {
 
   releaseOf(release: Release, side: Side): Release {
     const sources = release.parts.map(({ source }) => source);
-    return this.#old.length === 0 ? release : new Release(sources, release.namespace, (manifest) => this.convert(manifest, side));
+    return this.#old.length === 0
+      ? release
+      : new Release(sources, release.namespace, (manifest) => this.convert(manifest, side));
   }
 
   convert<T>(manifest: T, side: Side): T {
     if (this.#old.length === 0 || !isNamed(manifest) || !isRemoved(manifest)) return manifest;
     const edited = new EditedObject(manifest);
     // The server derived an absent selector only once, from the first labels.
-    const first = side === 'next' && valueAt(manifest, ['spec', 'template']) !== undefined ? this.#oldVersionOf(manifest) : undefined;
+    const first =
+      side === 'next' && valueAt(manifest, ['spec', 'template']) !== undefined
+        ? this.#oldVersionOf(manifest)
+        : undefined;
     edited.add(SELECTOR, valueAt(this.convert(first, 'previous'), SELECTOR));
     convertTo(edited, usualApiVersion(manifest.kind) ?? manifest.apiVersion);
     return edited.object as T;
@@ -48,7 +54,9 @@ export class OldVersions {
   /** A warning about a file with a converted object. The checks of files know only today's API. */
   excuses({ kind, reason, place }: ChangeEffect, objects: readonly KubeObject[], next: Written): boolean {
     if (this.#old.length === 0 || kind !== 'may-fail' || reason !== 'invalid') return false;
-    return objects.filter(isRemoved).some((object) => linesOfField(next, object, ['kind']).some(({ file }) => file === place?.file));
+    return objects
+      .filter(isRemoved)
+      .some((object) => linesOfField(next, object, ['kind']).some(({ file }) => file === place?.file));
   }
 
   /** `objects`: those of the new version as written. */
@@ -57,7 +65,10 @@ export class OldVersions {
       const old = isRemoved(object) ? undefined : this.#oldVersionOf(object);
       if (old === undefined) return [];
       const [line] = linesOfField(next, object, ['apiVersion']);
-      const words = { text: `${titleOf(object)} no longer uses the removed API version ${old.apiVersion}.`, advice: NO_ADVICE };
+      const words = {
+        text: `${titleOf(object)} no longer uses the removed API version ${old.apiVersion}.`,
+        advice: NO_ADVICE,
+      };
       const facts = {
         object: objectNameOf(object),
         fields: ['apiVersion'],
@@ -66,12 +77,22 @@ export class OldVersions {
         isQuestion: false,
         isAccepted: false,
       };
-      return [{ kind: 'repaired', reason: 'removed-api-version', ...facts, ...words, place: line && { ...line, side: 'next' } }];
+      return [
+        {
+          kind: 'repaired',
+          reason: 'removed-api-version',
+          ...facts,
+          ...words,
+          place: line && { ...line, side: 'next' },
+        },
+      ];
     });
     const remaining = this.#old.length === 0 ? [] : objects.filter(isRemoved);
     const versions = listed([...new Set(remaining.map(({ apiVersion }) => apiVersion))]);
     const assumptions =
-      remaining.length === 0 ? [] : [`Your cluster is old enough to serve ${versions}. kubelab has converted these objects.`];
+      remaining.length === 0
+        ? []
+        : [`Your cluster is old enough to serve ${versions}. kubelab has converted these objects.`];
     return { effects, shared: remaining.map((each) => `${titleOf(each)} uses a removed API version`), assumptions };
   }
 
@@ -82,5 +103,9 @@ export class OldVersions {
 
 function isRemoved({ apiVersion, kind }: KubeObject): boolean {
   const group = groupOf(apiVersion);
-  return /\/v\dbeta\d$/.test(apiVersion) && (group === 'extensions' || isServedGroup(group)) && kindOf(apiVersion, kind) === undefined;
+  return (
+    /\/v\dbeta\d$/.test(apiVersion) &&
+    (group === 'extensions' || isServedGroup(group)) &&
+    kindOf(apiVersion, kind) === undefined
+  );
 }

@@ -54,7 +54,9 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   const { api, installer } = runner;
   await prepareCluster({ cluster, needs });
   await request.progress('starting the previous version');
-  const established = await runner.install(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
+  const established = await runner.install(previous.release, {
+    adapt: (manifest) => adapter.adapt('previous', manifest),
+  });
   const strict = established.find(needsHelm3);
   if (strict !== undefined) return strict;
   const trial = { ...previous, cluster, applied: runner.applied, run: runner, rejected: [], skipped: [] };
@@ -66,7 +68,8 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   await request.progress('applying the change');
   if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);
-  const adapt = (manifest: KubeObject): unknown => (plan.isBystander(manifest) ? undefined : adapter.adapt('next', manifest));
+  const adapt = (manifest: KubeObject): unknown =>
+    plan.isBystander(manifest) ? undefined : adapter.adapt('next', manifest);
   const late = lateNeeds(plan);
   const excuses = (live: KubeObject): boolean => late.length > 0 || watcher.excuses(live);
   const steps = installer.upgrade(next.release, { adapt, excuses, maxWaitMs: MAX_WAIT_MS });
@@ -75,7 +78,9 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   await runner.applyRollouts(next.release, (manifest) => adapter.adapt('next', manifest));
   await deleteOwnedStandIns(api, plan, steps);
   await supplyNeeds(api, late, cluster);
-  const watched = await watcher.finish(steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })));
+  const watched = await watcher.finish(
+    steps.map((step) => ({ ...step, manifest: plan.oldVersions.convert(step.manifest, 'next') })),
+  );
   request.onRun?.(cluster, started.options);
   return { ...watched, notJudged: [...watched.notJudged, ...adapter.unjudged()] };
 }
@@ -85,8 +90,11 @@ async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { p
   const body = { metadata: { annotations: { [SELECTED_NODE]: cluster.parts.machines.workers[0]?.name } } };
   for (const claim of cluster.parts.store.listAt<PersistentVolumeClaim>('persistentvolumeclaims')) {
     const { metadata, spec } = claim;
-    const [from, to] = [previous, next].map((side) => valueAt(namesakeIn(side, claim), ['spec', 'resources', 'requests', 'storage']));
-    if (spec.volumeName || metadata.annotations?.[SELECTED_NODE] !== undefined || to === undefined || from === to) continue;
+    const [from, to] = [previous, next].map((side) =>
+      valueAt(namesakeIn(side, claim), ['spec', 'resources', 'requests', 'storage']),
+    );
+    if (spec.volumeName || metadata.annotations?.[SELECTED_NODE] !== undefined || to === undefined || from === to)
+      continue;
     const path = `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${metadata.name}`;
     await api.request({ method: 'PATCH', path, headers: { 'content-type': 'application/merge-patch+json' }, body });
     cluster.runToIdle(BINDING_US);

@@ -63,7 +63,9 @@ export function createEntryReader(): EntriesOf {
         };
       }),
     );
-  return cached((member: Member | undefined) => member?.application.parts.flatMap((part) => entriesIn(part, member)) ?? []);
+  return cached(
+    (member: Member | undefined) => member?.application.parts.flatMap((part) => entriesIn(part, member)) ?? [],
+  );
 }
 
 function appliedDocuments(part: Part): ReturnType<typeof documentsOf> {
@@ -76,8 +78,16 @@ function appliedDocuments(part: Part): ReturnType<typeof documentsOf> {
 /** Who applies it, and how. */
 export function ownerText(part: Part): string {
   const { tool, unit, options, unmodelled } = deliveryOf(part);
-  const release = tool === 'flux-helm' && isChart(part) ? [part.rendered.request.name, part.rendered.request.namespace] : [];
-  return JSON.stringify([tool, unit, options, unmodelled.map(({ name }) => name), release, part.createsNamespace === true]);
+  const release =
+    tool === 'flux-helm' && isChart(part) ? [part.rendered.request.name, part.rendered.request.namespace] : [];
+  return JSON.stringify([
+    tool,
+    unit,
+    options,
+    unmodelled.map(({ name }) => name),
+    release,
+    part.createsNamespace === true,
+  ]);
 }
 
 /** An object that moves there leaves its release. */
@@ -104,7 +114,12 @@ export function changedEntries(pairs: readonly Pair[], entriesOf: EntriesOf): re
     const { before, after } = both((side) =>
       same
         .filter(({ member }) => member.version.side === side)
-        .map(({ part, value, source, lacksFluxNamespace }) => [ownerOf(part), value, lacksFluxNamespace, isInCrds(part, source)]),
+        .map(({ part, value, source, lacksFluxNamespace }) => [
+          ownerOf(part),
+          value,
+          lacksFluxNamespace,
+          isInCrds(part, source),
+        ]),
     );
     return deepEqual(before, after) ? [] : same;
   });
@@ -114,5 +129,7 @@ export function changedEntries(pairs: readonly Pair[], entriesOf: EntriesOf): re
 export function isWanted({ version, application }: Member, source?: string): boolean {
   const { owner, parts } = application;
   if (owner === undefined || ancestorsOf(owner).some(({ object }) => version.isNamed(object.file.path))) return true;
-  return parts.some((part) => inputsOf(part).some(version.isNamed) && (source === undefined || isChart(part) || version.isRead(source)));
+  return parts.some(
+    (part) => inputsOf(part).some(version.isNamed) && (source === undefined || isChart(part) || version.isRead(source)),
+  );
 }

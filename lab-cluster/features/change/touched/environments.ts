@@ -18,7 +18,10 @@ export function environmentsOf(pairs: readonly Pair[]): readonly (readonly Pair[
     const order = isChosen(first)
       ? [
           ...chosen,
-          ...others.filter((pair) => haveOneRoot(first, mainOf(pair)) || chosen.some((each) => shareRootOwner(mainOf(each), mainOf(pair)))),
+          ...others.filter(
+            (pair) =>
+              haveOneRoot(first, mainOf(pair)) || chosen.some((each) => shareRootOwner(mainOf(each), mainOf(pair))),
+          ),
         ]
       : [...others.filter((pair) => areRelated(first, mainOf(pair))), ...chosen];
     const taken = new Set([...new Set([seed, ...order])].filter((pair) => environment.admit(pair)));
@@ -32,7 +35,11 @@ function isChosen({ application }: Member): boolean {
 }
 
 function haveOneRoot(left: Member, right: Member): boolean {
-  return right.form === 'delivered' && right.stage === left.stage && right.application.entryPoint === left.application.entryPoint;
+  return (
+    right.form === 'delivered' &&
+    right.stage === left.stage &&
+    right.application.entryPoint === left.application.entryPoint
+  );
 }
 
 /** One owner can apply staging and production to the same cluster. */
@@ -46,12 +53,18 @@ function areRelated(left: Member, right: Member): boolean {
   if (left.stage >= 0 && right.stage >= 0) return left.stage === right.stage;
   const isShared = ({ choice, option }: Member['variants'][number]): boolean =>
     option !== '' && right.variants.some((other) => other.choice === choice && other.option === option);
-  return left.variants.some(isShared) || (left.stage === right.stage && left.form === right.form && left.form !== 'values');
+  return (
+    left.variants.some(isShared) || (left.stage === right.stage && left.form === right.form && left.form !== 'values')
+  );
 }
 
 class Environment {
   readonly #first: Member;
-  readonly #taken = both(() => ({ options: new Map<string, string>(), objects: new Map<string, Member>(), members: [] as Member[] }));
+  readonly #taken = both(() => ({
+    options: new Map<string, string>(),
+    objects: new Map<string, Member>(),
+    members: [] as Member[],
+  }));
 
   constructor(first: Member) {
     this.#first = first;
@@ -75,17 +88,22 @@ class Environment {
     const { options, objects, members } = this.#taken[member.version.side];
     const first = this.#first;
     const lost = member.variants.filter(
-      ({ choice, option }) => (options.get(choice) ?? first.variants.find((each) => each.choice === choice)?.option ?? option) !== option,
+      ({ choice, option }) =>
+        (options.get(choice) ?? first.variants.find((each) => each.choice === choice)?.option ?? option) !== option,
     );
     // The reader has decided that these run together, but it does not tell clusters apart.
-    if (isChosen(first) && isChosen(member) && member.version === first.version) return member.form !== 'delivered' || lost.length === 0;
+    if (isChosen(first) && isChosen(member) && member.version === first.version)
+      return member.form !== 'delivered' || lost.length === 0;
     if (lost.length === 0 && [first, ...members].some((other) => shareRootOwner(other, member))) return true;
     if (lost.length > 0 || (first.stage >= 0 && member.stage >= 0 && first.stage !== member.stage)) return false;
-    if (member.hasWorkloads && members.some((other) => replaces(member, other) || replaces(other, member))) return false;
+    if (member.hasWorkloads && members.some((other) => replaces(member, other) || replaces(other, member)))
+      return false;
     // Two owners in one cluster can define the same object.
     const isBeside = (other: Member): boolean =>
       (isChosen(other) && isChosen(member)) ||
-      (other.form === 'delivered' && other.application.entryPoint === member.application.entryPoint && !hasSameObjects(member, other));
+      (other.form === 'delivered' &&
+        other.application.entryPoint === member.application.entryPoint &&
+        !hasSameObjects(member, other));
     return [...member.objects].flatMap((object) => objects.get(object) ?? []).every(isBeside);
   }
 }

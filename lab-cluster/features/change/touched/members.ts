@@ -1,4 +1,5 @@
-// Splits one side into the members of environments: what one owner applies, a chart with one values file, or a folder of plain files.
+// Splits one side into the members of environments: what one owner applies, a chart with one values file, or a folder
+// of plain files.
 import { isSopsText } from '../../../manifests/application/sops.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { applicationFolderOf, folderOf } from '../../../manifests/validation/warnings/folders.ts';
@@ -40,11 +41,17 @@ export function membersOf(version: Version, isDormant: (part: Part) => boolean):
   const applications = all
     .map((each) => (each.isDelivered ? each : { ...each, parts: each.parts.filter((part) => !isDormant(part)) }))
     .filter(({ parts }) => parts.length > 0);
-  const isPlain = ({ parts, isDelivered }: ProjectApplication): boolean => !isDelivered && parts.every((part) => 'text' in part);
-  const others = [...applications.filter((each) => !isPlain(each)), ...owners.filter(({ empty }) => empty).map(emptyApplication)];
+  const isPlain = ({ parts, isDelivered }: ProjectApplication): boolean =>
+    !isDelivered && parts.every((part) => 'text' in part);
+  const others = [
+    ...applications.filter((each) => !isPlain(each)),
+    ...owners.filter(({ empty }) => empty).map(emptyApplication),
+  ];
   return [
     ...plainMembers(version, applications.filter(isPlain).filter(isApplied)),
-    ...others.flatMap((each) => (each.owner === undefined ? renderedMembers(version, each) : deliveredMember(version, each, each.owner))),
+    ...others.flatMap((each) =>
+      each.owner === undefined ? renderedMembers(version, each) : deliveredMember(version, each, each.owner),
+    ),
   ];
 }
 
@@ -53,7 +60,9 @@ export function isApplied({ reason = 'version' }: ProjectApplication): boolean {
 }
 
 export function failuresOf({ parts }: { readonly parts: readonly Part[] }): readonly string[] {
-  return parts.flatMap((part) => ('rendered' in part ? part.rendered.rendering.failures.map(({ message }) => message) : []));
+  return parts.flatMap((part) =>
+    'rendered' in part ? part.rendered.rendering.failures.map(({ message }) => message) : [],
+  );
 }
 
 export function hasChangedFiles({ version, application }: Member): boolean {
@@ -67,12 +76,20 @@ export function ownerKey(version: Version, owner: Owner): string {
 
 export function entryVariants({ nameOf: shown }: Version, { entryPoint }: Owner): readonly Variant[] {
   const path = `/${shown(entryPoint)}`;
-  return /\.(?:ya?ml|json)$/.test(path) ? [...folderVariants(folderOf(path)), ...nameVariants(path)] : folderVariants(path);
+  return /\.(?:ya?ml|json)$/.test(path)
+    ? [...folderVariants(folderOf(path)), ...nameVariants(path)]
+    : folderVariants(path);
 }
 
-function memberOf(version: Version, application: ProjectApplication, facts: Pick<Member, 'name' | 'form'> & Partial<Member>): Member {
+function memberOf(
+  version: Version,
+  application: ProjectApplication,
+  facts: Pick<Member, 'name' | 'form'> & Partial<Member>,
+): Member {
   const { name, form } = facts;
-  const heads = application.parts.flatMap(headsOf).filter(({ kind }) => kind !== 'Namespace' && kind !== 'CustomResourceDefinition');
+  const heads = application.parts
+    .flatMap(headsOf)
+    .filter(({ kind }) => kind !== 'Namespace' && kind !== 'CustomResourceDefinition');
   return {
     key: `${form} ${name}`,
     variants: folderVariants(`/${name}`),
@@ -89,7 +106,16 @@ function memberOf(version: Version, application: ProjectApplication, facts: Pick
 function emptyApplication(owner: Owner): ProjectApplication {
   const { object, delivery, entryPoint } = owner;
   const parts = [{ path: object.file.path, text: '', delivery }];
-  return { name: object.name, parts, namespace: undefined, named: entryPoint, isDelivered: true, entryPoint, owner, leftOut: [] };
+  return {
+    name: object.name,
+    parts,
+    namespace: undefined,
+    named: entryPoint,
+    isDelivered: true,
+    entryPoint,
+    owner,
+    leftOut: [],
+  };
 }
 
 function deliveredMember(version: Version, application: ProjectApplication, owner: Owner): Member {
@@ -111,7 +137,9 @@ function deliveredMember(version: Version, application: ProjectApplication, owne
 
 /** In a folder with web-dev.yaml and web-prod.yaml, each of the two goes with the other files. */
 function plainMembers(version: Version, applications: readonly ProjectApplication[]): readonly Member[] {
-  const files = applications.flatMap((application) => application.parts.map((part) => ({ application, part, path: entryOf(part) })));
+  const files = applications.flatMap((application) =>
+    application.parts.map((part) => ({ application, part, path: entryOf(part) })),
+  );
   return [...grouped(files, ({ path }) => [applicationFolderOf(path)])].flatMap(([folder, all]) => {
     const name = version.nameOf(folder);
     const stageOf = ({ path }: { path: string }): number => environmentRank(nameOf(path));
@@ -121,9 +149,13 @@ function plainMembers(version: Version, applications: readonly ProjectApplicatio
     ]);
     return [...versions].map(([option, own]) => {
       const { application, path } = own[0] as (typeof files)[number];
-      const titlesOf = ({ part }: { part: Part }): readonly string[] => headsOf(part).map((head) => `${head.kind}/${head.name}`);
+      const titlesOf = ({ part }: { part: Part }): readonly string[] =>
+        headsOf(part).map((head) => `${head.kind}/${head.name}`);
       const taken = new Set(option === '' ? [] : own.flatMap(titlesOf));
-      const shared = option === '' ? [] : chosen.filter((file) => stageOf(file) < 0 && !titlesOf(file).some((title) => taken.has(title)));
+      const shared =
+        option === ''
+          ? []
+          : chosen.filter((file) => stageOf(file) < 0 && !titlesOf(file).some((title) => taken.has(title)));
       const parts = all.filter((file) => own.includes(file) || shared.includes(file)).map(({ part }) => part);
       const leftOut = application.leftOut.filter(({ place }) => parts.some((part) => entryOf(part) === place?.path));
       const shown = option === '' ? name : version.nameOf(path);
@@ -139,9 +171,16 @@ function renderedMembers(version: Version, application: ProjectApplication): rea
   const { type: form, path } = part.rendered.source;
   const isListed = version.project.config.applications.some((setting) => setting.path === path);
   const name = isListed && application.name !== nameOf(version.project.root) ? application.name : version.nameOf(path);
-  const variantsWith = (option: string): readonly Variant[] => [...folderVariants(`/${name}`), { choice: `values ${name}`, option }];
+  const variantsWith = (option: string): readonly Variant[] => [
+    ...folderVariants(`/${name}`),
+    { choice: `values ${name}`, option },
+  ];
   const main = memberOf(version, application, { name, form, variants: variantsWith('') });
-  if (!isChart(part) || !isApplied(application) || part.rendered.request.valueFiles.some((file) => file !== part.guessedValues))
+  if (
+    !isChart(part) ||
+    !isApplied(application) ||
+    part.rendered.request.valueFiles.some((file) => file !== part.guessedValues)
+  )
     return [main];
   const isChanged = hasChangedFiles(main);
   const files = otherValueFiles(version, path).filter((file) => isChanged || version.hasChanged(file));
@@ -149,7 +188,9 @@ function renderedMembers(version: Version, application: ProjectApplication): rea
     const other = renderedAgain(version, part, [file], part.release);
     const option = relativePath(path, file);
     const facts = { name: `${name} with ${option}`, form: 'values', variants: variantsWith(option) } as const;
-    return other === undefined ? [] : memberOf(version, { ...other, reason: 'version', alternativeTo: application.name }, facts);
+    return other === undefined
+      ? []
+      : memberOf(version, { ...other, reason: 'version', alternativeTo: application.name }, facts);
   });
   return [main, ...others];
 }
@@ -177,7 +218,10 @@ function renderedAgain(
   const chart = { valueFiles, set: request.chart?.set ?? [], release };
   const { path } = part.rendered.source;
   const within = request.project ?? (path === project.root ? undefined : project.root);
-  const { applications } = loadProject().readProject({ ...request, paths: [path], project: within, chart }, project.files);
+  const { applications } = loadProject().readProject(
+    { ...request, paths: [path], project: within, chart },
+    project.files,
+  );
   const found = applications.find(({ parts }) => parts.some((each) => entryOf(each) === entryOf(part)));
   return found && part.delivery?.place !== undefined
     ? { ...found, parts: found.parts.map((each) => ({ ...each, delivery: part.delivery })) }
@@ -187,7 +231,8 @@ function renderedAgain(
 /** A release that is only named after its folder keeps its name when the folder has another one. */
 export function withReleaseOf(old: Member, next: Member): Member {
   const [[mine], [theirs]] = [old.application.parts, next.application.parts];
-  if (mine === undefined || theirs === undefined || !isChart(mine) || !isChart(theirs) || mine.release !== undefined) return old;
+  if (mine === undefined || theirs === undefined || !isChart(mine) || !isChart(theirs) || mine.release !== undefined)
+    return old;
   const [{ name: own, valueFiles }, { name }] = [mine.rendered.request, theirs.rendered.request];
   const again =
     own === name
@@ -198,5 +243,7 @@ export function withReleaseOf(old: Member, next: Member): Member {
           valueFiles.filter((file) => file !== mine.guessedValues),
           name,
         );
-  return again === undefined ? old : memberOf(old.version, { ...old.application, parts: again.parts, leftOut: again.leftOut }, old);
+  return again === undefined
+    ? old
+    : memberOf(old.version, { ...old.application, parts: again.parts, leftOut: again.leftOut }, old);
 }

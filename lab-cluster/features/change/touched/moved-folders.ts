@@ -9,13 +9,20 @@ const MIN_LIKENESS = 0.5;
 /** The old side with those names. Undefined if no named folder has moved. */
 export function withOldNames(before: ChangeSide, after: ChangeSide, root: string): ChangeSide | undefined {
   const { request, files } = before;
-  const added = request.paths.filter((path) => files.names(path) === undefined && after.files.names(path) !== undefined);
+  const added = request.paths.filter(
+    (path) => files.names(path) === undefined && after.files.names(path) !== undefined,
+  );
   if (added.length === 0) return undefined;
-  const gone = listFiles(files, root).folders.filter((folder) => !after.files.names(folder)?.length && !request.paths.includes(folder));
+  const gone = listFiles(files, root).folders.filter(
+    (folder) => !after.files.names(folder)?.length && !request.paths.includes(folder),
+  );
   const oldNameOf = (path: string): string => {
     const names = listFiles(after.files, path).paths.map((file) => file.slice(path.length));
     const lines = linesIn(after.files, path, names);
-    const scored = gone.map((folder) => ({ folder, shared: [...linesIn(files, folder, names)].filter((line) => lines.has(line)).length }));
+    const scored = gone.map((folder) => ({
+      folder,
+      shared: [...linesIn(files, folder, names)].filter((line) => lines.has(line)).length,
+    }));
     const [best] = scored.sort((a, b) => b.shared - a.shared);
     return best !== undefined && best.shared > lines.size * MIN_LIKENESS ? best.folder : path;
   };
@@ -24,5 +31,7 @@ export function withOldNames(before: ChangeSide, after: ChangeSide, root: string
 }
 
 function linesIn(files: SourceFiles, folder: string, names: readonly string[]): ReadonlySet<string> {
-  return new Set(names.flatMap((name) => (files.text(folder + name)?.match(/\S.*/g) ?? []).map((line) => `${name} ${line}`)));
+  return new Set(
+    names.flatMap((name) => (files.text(folder + name)?.match(/\S.*/g) ?? []).map((line) => `${name} ${line}`)),
+  );
 }

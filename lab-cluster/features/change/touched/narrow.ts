@@ -1,5 +1,5 @@
-// Narrows an environment to what must run: the changed applications, the objects that use a changed one, and all that these need.
-// Both sides lose the same unchanged objects, so that narrowing never looks like pruning.
+// Narrows an environment to what must run: the changed applications, the objects that use a changed one, and all that
+// these need. Both sides lose the same unchanged objects, so that narrowing never looks like pruning.
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import { databaseOf } from '../../../manifests/application/logins.ts';
@@ -25,7 +25,11 @@ const CALLS = /^(?:Rollout|Service|Ingress|\w+Route|APIService|\w+WebhookConfigu
 const BRINGS_WORKLOADS = /^(?:Service|ResourceQuota)$/;
 
 /** Returns their ids. */
-export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], entriesOf: EntriesOf): ReadonlySet<string> {
+export function objectsToRun(
+  pairs: readonly Pair[],
+  changed: readonly Entry[],
+  entriesOf: EntriesOf,
+): ReadonlySet<string> {
   const entries = both((side) => pairs.flatMap((pair) => entriesOf(pair[side])));
   const needs = both((side) => createNeeds(entries[side]));
   const needsOf = (entry: Entry): readonly Entry[] => needs[entry.member.version.side](entry);
@@ -65,7 +69,9 @@ export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], 
     for (const entry of byId.get(id) ?? []) {
       // helm installs all of a chart.
       const isNewChart = isChart(entry.part) && charts.size < charts.add(entry.part).size;
-      const needed = isActive(entry) ? needsOf(entry) : needsOf(entry).filter(({ kind }) => !BRINGS_WORKLOADS.test(kind));
+      const needed = isActive(entry)
+        ? needsOf(entry)
+        : needsOf(entry).filter(({ kind }) => !BRINGS_WORKLOADS.test(kind));
       for (const other of [...needed, ...(isNewChart ? entriesOf(entry.member) : [])]) kept.add(other.id);
     }
   return kept;
@@ -73,7 +79,9 @@ export function objectsToRun(pairs: readonly Pair[], changed: readonly Entry[], 
 
 function isDatabase({ kind, value }: Entry, images: ImageCatalogue): boolean {
   const path = POD_PATHS.get(kind);
-  const found = (path === undefined ? [] : textsAt(valueAt(value, path), 'spec.containers.*.image')).map((image) => images.find(image));
+  const found = (path === undefined ? [] : textsAt(valueAt(value, path), 'spec.containers.*.image')).map((image) =>
+    images.find(image),
+  );
   return found.some((each) => each !== undefined && 'definition' in each && databaseOf(each.definition) !== undefined);
 }
 
@@ -81,13 +89,17 @@ function isDatabase({ kind, value }: Entry, images: ImageCatalogue): boolean {
 function ownObjects(objects: readonly Entry[], changed: ReadonlySet<Entry>): readonly Entry[] {
   const fileOf = ({ member, source }: Entry): string => `/${member.version.nameOf(source)}`;
   const split = (keyOf: (entry: Entry) => string) => (group: readonly Entry[]) => {
-    const workloads = new Set(group.filter((each) => isWorkload(each) || each.kind === 'HelmRelease').map(({ id }) => id));
+    const workloads = new Set(
+      group.filter((each) => isWorkload(each) || each.kind === 'HelmRelease').map(({ id }) => id),
+    );
     return workloads.size <= MAX_WORKLOADS ? [group] : [...grouped(group, (each) => [keyOf(each)]).values()];
   };
   const groups = [objects].flatMap(split((each) => applicationFolderOf(fileOf(each)))).flatMap(split(fileOf));
   const kept = groups.filter((group) => group.some((entry) => changed.has(entry))).flat();
   // Argo CD runs all hooks in each sync, and does not prune an Application that looks empty.
-  const hooks = objects.filter(({ text, part }) => part.delivery?.tool === 'argocd' && /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text));
+  const hooks = objects.filter(
+    ({ text, part }) => part.delivery?.tool === 'argocd' && /(?:argoproj\.io|helm\.sh)\/hook\b/.test(text),
+  );
   const remains = (entry: Entry): boolean =>
     entry.member.version.side === 'after' && entry.member.form === 'delivered' && !hooks.includes(entry);
   return [...kept, ...hooks, ...(kept.some(remains) ? [] : objects.filter(remains).slice(0, 1))];

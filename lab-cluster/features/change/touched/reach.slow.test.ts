@@ -25,27 +25,38 @@ const generating = (generator: string, path: string): Edits => ({
   'web/a.yaml': map('a@'),
 });
 const versionsOf = (texts: Edits): [Edits, Edits] =>
-  ['1', '2'].map((digit) => Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, text?.replaceAll('@', digit)]))) as [
-    Edits,
-    Edits,
-  ];
+  ['1', '2'].map((digit) =>
+    Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, text?.replaceAll('@', digit)])),
+  ) as [Edits, Edits];
 
 // `@` is 1 before the change, and 2 after it. `?` marks an assumption.
 test.each<[string, Edits, string]>([
   [
     'an artifact of a subfolder',
-    { 'k8s/root/a.yaml': fluxText('a', 'web', { sourceRef: { kind: 'OCIRepository', name: 'flux-system' } }), 'k8s/web/a.yaml': map('a@') },
+    {
+      'k8s/root/a.yaml': fluxText('a', 'web', { sourceRef: { kind: 'OCIRepository', name: 'flux-system' } }),
+      'k8s/web/a.yaml': map('a@'),
+    },
     'flux(a2)',
   ],
   [
     'a FluxInstance',
-    { 'a.yaml': manifest('fluxcd.controlplane.io/v1 FluxInstance', 'flux', 'spec: {sync: {path: web}}'), 'web/a.yaml': map('a@') },
+    {
+      'a.yaml': manifest('fluxcd.controlplane.io/v1 FluxInstance', 'flux', 'spec: {sync: {path: web}}'),
+      'web/a.yaml': map('a@'),
+    },
     'flux(a2)',
   ],
-  ["a ResourceSet's Kustomization", { ...set(`inputs: [{name: web}], ${TEMPLATE}`), 'web/a.yaml': map('a@') }, 'flux(a2)'],
+  [
+    "a ResourceSet's Kustomization",
+    { ...set(`inputs: [{name: web}], ${TEMPLATE}`), 'web/a.yaml': map('a@') },
+    'flux(a2)',
+  ],
   [
     "a ResourceSet's input",
-    set('inputs: [{id: a@}], resources: [{apiVersion: v1, kind: Secret, metadata: {name: << inputs.id >>}, type: "{{a}}"}]'),
+    set(
+      'inputs: [{id: a@}], resources: [{apiVersion: v1, kind: Secret, metadata: {name: << inputs.id >>}, type: "{{a}}"}]',
+    ),
     'flux(a2)',
   ],
   [
@@ -56,13 +67,21 @@ test.each<[string, Edits, string]>([
     ),
     'argocd(a2)',
   ],
-  ['a prefix of path parameters', generating('{git: {pathParamPrefix: app, directories: [{path: "w*"}]}}', 'app.path'), 'argocd(a2)'],
+  [
+    'a prefix of path parameters',
+    generating('{git: {pathParamPrefix: app, directories: [{path: "w*"}]}}', 'app.path'),
+    'argocd(a2)',
+  ],
   [
     'an empty field in the template of a generator',
     generating('{list: {elements: [{to: web}], template: {spec: {source: {path: ""}}}}}', 'to'),
     'argocd(a2)',
   ],
-  ['a selector', generating('{list: {elements: [{to: x}, {to: web}]}, selector: {matchLabels: {to: web}}}', 'to'), 'argocd(a2)'],
+  [
+    'a selector',
+    generating('{list: {elements: [{to: x}, {to: web}]}, selector: {matchLabels: {to: web}}}', 'to'),
+    'argocd(a2)',
+  ],
   [
     'an Application that its own kustomization does not list',
     { ...LOOSE, 'apps/x/root.yaml': argoText('a', { path: 'apps/x' }) },
@@ -70,7 +89,10 @@ test.each<[string, Edits, string]>([
   ],
   [
     'a renamed ApplicationSet',
-    { 'set.yaml': generating('{list: {elements: [{to: web}]}}', 'to')['set.yaml']?.replace('all', 'all@'), 'web/a.yaml': map('a') },
+    {
+      'set.yaml': generating('{list: {elements: [{to: web}]}}', 'to')['set.yaml']?.replace('all', 'all@'),
+      'web/a.yaml': map('a'),
+    },
     'argocd(a)',
   ],
   [
@@ -100,7 +122,11 @@ test.each<[string, Edits, string]>([
   ],
   ['a folder without an owner', { ...OWNED, 'manual/a.yaml': manifest('v1 Pod', 'a@') }, ''],
   ['a folder that a kustomization leaves out', { ...OWNED, ...LOOSE }, ''],
-  ['a folder that is commented out', { ...LOOSE, 'apps/kustomization.yaml': 'resources:\n- b.yaml\n# - ./x', 'apps/b.yaml': map('b') }, ''],
+  [
+    'a folder that is commented out',
+    { ...LOOSE, 'apps/kustomization.yaml': 'resources:\n- b.yaml\n# - ./x', 'apps/b.yaml': map('b') },
+    '',
+  ],
   [
     'two stages below one root',
     {
@@ -135,13 +161,23 @@ test('deletes nothing if the new ResourceSet cannot be rendered', () => {
 });
 
 test('does not judge an overlay that builds in neither version', async () => {
-  const files = { 'kustomization.yaml': 'resources: [module, a.yaml]', 'a.yaml': map('a', 'immutable: true\ndata: {a: b@}') };
+  const files = {
+    'kustomization.yaml': 'resources: [module, a.yaml]',
+    'a.yaml': map('a', 'immutable: true\ndata: {a: b@}'),
+  };
   expect(await triedChange(...versionsOf(files))).toMatchObject({ outcome: 'not-judged', lines: [] });
 });
 
 test('does not fail for a claim that a new remote base may have', async () => {
-  const old = { 'root.yaml': fluxText('root', 'app'), 'app/kustomization.yaml': 'resources: [a.yaml]', 'app/a.yaml': claim('data') };
-  const tried = await triedChange(old, { 'app/kustomization.yaml': 'resources: ["https://example.com/a/b"]', 'app/a.yaml': undefined });
+  const old = {
+    'root.yaml': fluxText('root', 'app'),
+    'app/kustomization.yaml': 'resources: [a.yaml]',
+    'app/a.yaml': claim('data'),
+  };
+  const tried = await triedChange(old, {
+    'app/kustomization.yaml': 'resources: ["https://example.com/a/b"]',
+    'app/a.yaml': undefined,
+  });
   expect(tried).toMatchObject({ outcome: 'not-judged', lines: ['data-deleted claim-deleted data'] });
 });
 

@@ -1,4 +1,5 @@
-// Says which objects can matter to each other. It errs towards too many, and reads invalid manifests and unknown kinds, too.
+// Says which objects can matter to each other. It errs towards too many, and reads invalid manifests and unknown kinds,
+// too.
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { POD_PATHS } from '../../../manifests/application/workload.ts';
@@ -37,20 +38,31 @@ export function createNeeds(entries: readonly Entry[]): (entry: Entry) => readon
     const { kind, name, namespace, value } = entry;
     const found = [
       ...named(entry),
-      ...at(`Namespace/undefined/${namespace}`, `defines ${kind}`, `limits ${namespace}`, 'admission', ...claimsOf(entry)),
+      ...at(
+        `Namespace/undefined/${namespace}`,
+        `defines ${kind}`,
+        `limits ${namespace}`,
+        'admission',
+        ...claimsOf(entry),
+      ),
     ];
     if (isWorkload(entry)) {
       found.push(...at(`selects ${namespace}`).filter((other) => selects(other, entry)));
       found.push(...at(`scales ${entry.id}`, `ServiceAccount/${namespace}/default`, `binds ${namespace}/default`));
     }
     if (kind === 'Service')
-      found.push(...at(`runs ${namespace}`).filter((other) => selects(entry, other)), ...at(`backs ${namespace}/${name}`));
+      found.push(
+        ...at(`runs ${namespace}`).filter((other) => selects(entry, other)),
+        ...at(`backs ${namespace}/${name}`),
+      );
     if (kind === 'ServiceAccount') found.push(...at(`binds ${namespace}/${name}`));
     if (kind === 'ResourceQuota') found.push(...at(`runs ${namespace}`, `claims ${namespace}`));
     if (kind === 'HelmRelease' || kind === 'Application') found.push(...at(`Namespace/undefined/${targetOf(entry)}`));
     if (kind === 'Ingress') found.push(...at('IngressClass'));
-    if (kind === 'PersistentVolumeClaim' || valueAt(value, ['spec', 'volumeClaimTemplates'])) found.push(...at('storage'));
-    if (kind === 'StatefulSet') found.push(...at(`claims ${namespace}`).filter((claim) => claim.name.includes(`-${name}-`)));
+    if (kind === 'PersistentVolumeClaim' || valueAt(value, ['spec', 'volumeClaimTemplates']))
+      found.push(...at('storage'));
+    if (kind === 'StatefulSet')
+      found.push(...at(`claims ${namespace}`).filter((claim) => claim.name.includes(`-${name}-`)));
     return [...found, ...at(scaledBy(entry) ?? '')];
   });
 }
@@ -73,7 +85,9 @@ function keysOf(entry: Entry): readonly string[] {
     ...when(kind === 'PersistentVolume' || kind === 'StorageClass', 'storage'),
     ...when(kind === 'IngressClass', kind),
     ...when(scaledBy(entry) !== undefined, `scales ${scaledBy(entry)}`),
-    ...itemsAt(value, ['subjects']).map((each) => `binds ${stringAt(each, 'namespace') ?? namespace}/${stringAt(each, 'name')}`),
+    ...itemsAt(value, ['subjects']).map(
+      (each) => `binds ${stringAt(each, 'namespace') ?? namespace}/${stringAt(each, 'name')}`,
+    ),
   ];
 }
 
@@ -91,12 +105,17 @@ function claimsOf({ value }: Entry): readonly string[] {
 }
 
 function targetOf({ value }: Entry): string | undefined {
-  return stringAt(valueAt(value, ['spec']), 'targetNamespace') ?? stringAt(valueAt(value, ['spec', 'destination']), 'namespace');
+  return (
+    stringAt(valueAt(value, ['spec']), 'targetNamespace') ??
+    stringAt(valueAt(value, ['spec', 'destination']), 'namespace')
+  );
 }
 
 function scaledBy({ value, namespace }: Entry): string | undefined {
   const target = valueAt(value, ['spec', 'scaleTargetRef']);
-  return isMap(target) ? `${stringAt(target, 'kind') ?? 'Deployment'}/${namespace}/${stringAt(target, 'name')}` : undefined;
+  return isMap(target)
+    ? `${stringAt(target, 'kind') ?? 'Deployment'}/${namespace}/${stringAt(target, 'name')}`
+    : undefined;
 }
 
 /** An operator can make a Secret with another name. */
@@ -116,7 +135,8 @@ function wordsOf({ kind, value }: Entry): ReadonlySet<string> {
     if (typeof inner !== 'string') return;
     const text = kind === 'Secret' && parent === 'data' ? latinOfBase64(inner) : inner;
     // A step of a path such as /etc/nginx is no host.
-    for (const word of [inner, ...(text.replace(/(?<![\w:/])(?:\/[\w.-]+)+/g, '').match(/[a-z\d][a-z\d-]*/g) ?? [])]) words.add(word);
+    for (const word of [inner, ...(text.replace(/(?<![\w:/])(?:\/[\w.-]+)+/g, '').match(/[a-z\d][a-z\d-]*/g) ?? [])])
+      words.add(word);
   };
   if (kind !== 'CustomResourceDefinition') visit(value, '', '');
   return words;

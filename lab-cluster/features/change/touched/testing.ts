@@ -11,7 +11,9 @@ import { touchedBy } from './touched.ts';
 export type Edits = Readonly<Record<string, string | undefined>>;
 
 export function sideWith(texts: Edits, request: Partial<ProjectRequest> = {}, root = '/shop'): ChangeSide {
-  const files = Object.entries(texts).flatMap(([name, text]) => (text === undefined ? [] : [[`${root}/${name}`, text] as const]));
+  const files = Object.entries(texts).flatMap(([name, text]) =>
+    text === undefined ? [] : [[`${root}/${name}`, text] as const],
+  );
   return { request: { paths: [root], ...request }, files: filesInMemory(Object.fromEntries(files)) };
 }
 
@@ -20,7 +22,9 @@ export function touchedWith(old: Edits, edits: Edits, request: Partial<ProjectRe
   return touchedBy(sideWith(texts, request), sideWith({ ...texts, ...edits }, request));
 }
 
-/** For each environment: `NAME: OLD → NEW`, with the names of the built-in objects after each tool other than kubectl. */
+/**
+ * For each environment: `NAME: OLD → NEW`, with the names of the built-in objects after each tool other than kubectl.
+ */
 export function environmentLines({ environments }: Touched): readonly string[] {
   const namesIn = (project: Project): string =>
     releaseOf(project)

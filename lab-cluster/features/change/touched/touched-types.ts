@@ -49,6 +49,8 @@ export interface ApplicationPair extends ChartFacts {
   readonly before: ProjectApplication | undefined;
   /** Undefined for a removed one. */
   readonly after: ProjectApplication | undefined;
-  /** False if it only runs because it uses a changed object, or a changed application uses it. It is not applied again. */
+  /**
+   * False if it only runs because it uses a changed object, or a changed application uses it. It is not applied again.
+   */
   readonly isChanged: boolean;
 }

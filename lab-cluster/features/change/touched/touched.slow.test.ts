@@ -40,7 +40,12 @@ const nested = {
 };
 const clusters = { ...fluxed, 'clusters/edge/a.yaml': flux('web', 'web', { nameSuffix: '-e' }) };
 const gone = (texts: Edits): Edits => Object.fromEntries(Object.keys(texts).map((name) => [name, undefined]));
-const definition = object('CustomResourceDefinition', 'cats.a.io', 'spec: {names: {kind: Cat}}', 'apiextensions.k8s.io/v1');
+const definition = object(
+  'CustomResourceDefinition',
+  'cats.a.io',
+  'spec: {names: {kind: Cat}}',
+  'apiextensions.k8s.io/v1',
+);
 const applicationSet = object(
   'ApplicationSet',
   'all',
@@ -65,7 +70,9 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     'an application whose alert and dashboard name another one',
     {
       ...two,
-      'web/b.yaml': map('board', '{query: db-svc}') + object('PrometheusRule', 'alert', 'spec: {job: db-svc}', 'monitoring.coreos.com/v1'),
+      'web/b.yaml':
+        map('board', '{query: db-svc}') +
+        object('PrometheusRule', 'alert', 'spec: {job: db-svc}', 'monitoring.coreos.com/v1'),
     },
     { 'web/a.yaml': app('web', 2) },
     ['web: web board alert → web board alert'],
@@ -84,7 +91,12 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     [],
   ],
   ['one of two folders', two, { 'web/a.yaml': app('web', 2) }, ['web: web → web']],
-  ['a new and a removed folder', two, { 'web/a.yaml': undefined, 'api/a.yaml': app('api') }, ['api and web: web → api']],
+  [
+    'a new and a removed folder',
+    two,
+    { 'web/a.yaml': undefined, 'api/a.yaml': app('api') },
+    ['api and web: web → api'],
+  ],
   ['a caller', caller, { 'web/a.yaml': app('web', 2, calls) }, ['web: db db-svc web → db db-svc web']],
   [
     'a caller of two copies',
@@ -104,11 +116,19 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     { 'all/a.yaml': undefined },
     ['overlays/prod: prod-web eu → prod-web'],
   ],
-  ['a folder of an ApplicationSet', { ...two, 'a.yaml': applicationSet }, { 'web/a.yaml': undefined }, ['web: argocd(web) → -']],
+  [
+    'a folder of an ApplicationSet',
+    { ...two, 'a.yaml': applicationSet },
+    { 'web/a.yaml': undefined },
+    ['web: argocd(web) → -'],
+  ],
   [
     'a moved overlay',
     overlays,
-    { ...gone(overlay('prod')), 'overlays/production/kustomization.yaml': overlay('prod')['overlays/prod/kustomization.yaml'] },
+    {
+      ...gone(overlay('prod')),
+      'overlays/production/kustomization.yaml': overlay('prod')['overlays/prod/kustomization.yaml'],
+    },
     [],
   ],
   ['a called Service', caller, { 'db/a.yaml': app('db') + service('db', 81) }, ['db: db db-svc web → db db-svc web']],
@@ -131,7 +151,12 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     { 'all/a.yaml': undefined },
     ['all: tom cats.a.io → tom'],
   ],
-  ['a base', overlays, { 'base/a.yaml': app('web', 2) }, ['overlays/dev: dev-web → dev-web', 'overlays/prod: prod-web → prod-web']],
+  [
+    'a base',
+    overlays,
+    { 'base/a.yaml': app('web', 2) },
+    ['overlays/dev: dev-web → dev-web', 'overlays/prod: prod-web → prod-web'],
+  ],
   ['one overlay', overlays, overlay('prod', 'nameSuffix: -s'), ['overlays/prod: prod-web → prod-web-s']],
   ['a new overlay', overlays, overlay('local'), ['overlays/local: - → local-web']],
   [
@@ -146,8 +171,18 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     { 'k/web-prod.yaml': app('web', 3) },
     ['k/web-prod.yaml: web-svc web → web-svc web'],
   ],
-  ['a values file', chart, { 'chart/values-prod.yaml': 'site: q' }, ['chart with values-prod.yaml: helm4(chart-p) → helm4(chart-q)']],
-  ['a default that prod overrides', chart, { 'chart/values.yaml': 'site: b' }, ['chart: helm4(chart-a) → helm4(chart-b)']],
+  [
+    'a values file',
+    chart,
+    { 'chart/values-prod.yaml': 'site: q' },
+    ['chart with values-prod.yaml: helm4(chart-p) → helm4(chart-q)'],
+  ],
+  [
+    'a default that prod overrides',
+    chart,
+    { 'chart/values.yaml': 'site: b' },
+    ['chart: helm4(chart-a) → helm4(chart-b)'],
+  ],
   [
     'a new template',
     chart,
@@ -204,9 +239,24 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     { 'web/a.yaml': app('web', 2) },
     ['clusters/home and clusters/edge: flux(web) → flux(web)'],
   ],
-  ['an owner that leaves its files', fluxed, { 'clusters/home/a.yaml': flux('db', 'db') }, ['clusters/home: flux(web) → -']],
-  ['an owner that is switched on', { ...fluxed, 'clusters/home/a.yaml': flux('db', 'db') }, fluxed, ['clusters/home: - → flux(web)']],
-  ['a renamed owner', fluxed, { 'clusters/home/a.yaml': flux('www', 'web') + flux('db', 'db') }, ['clusters/home: flux(web) → flux(web)']],
+  [
+    'an owner that leaves its files',
+    fluxed,
+    { 'clusters/home/a.yaml': flux('db', 'db') },
+    ['clusters/home: flux(web) → -'],
+  ],
+  [
+    'an owner that is switched on',
+    { ...fluxed, 'clusters/home/a.yaml': flux('db', 'db') },
+    fluxed,
+    ['clusters/home: - → flux(web)'],
+  ],
+  [
+    'a renamed owner',
+    fluxed,
+    { 'clusters/home/a.yaml': flux('www', 'web') + flux('db', 'db') },
+    ['clusters/home: flux(web) → flux(web)'],
+  ],
   [
     'pruning',
     { ...fluxed, 'clusters/home/a.yaml': flux('web', 'web', { prune: false }) + flux('db', 'db') },
@@ -214,7 +264,12 @@ test.each<[string, Edits, Edits, readonly string[]]>([
     ['clusters/home: flux(web) → flux(web)'],
   ],
   ['a root that no longer builds', nested, { 'apps/kustomization.yaml': 'resources: [b.yaml]' }, ['root: - → flux()']],
-  ['a root that builds again', { ...nested, 'apps/kustomization.yaml': 'resources: [b.yaml]' }, nested, ['root: flux() → -']],
+  [
+    'a root that builds again',
+    { ...nested, 'apps/kustomization.yaml': 'resources: [b.yaml]' },
+    nested,
+    ['root: flux() → -'],
+  ],
   [
     'an emptied Application',
     { 'a.yaml': argo('web', { path: 'web' }), 'web/a.yaml': app('web') },
@@ -238,8 +293,15 @@ test.each<[string, string, Edits]>([
   ['files of one folder', '.yaml', {}],
   ['folders of one Kustomization', '/a.yaml', { 'a.yaml': flux('all', 'apps') }],
 ])('runs one application among many %s', (_, end, entry) => {
-  const file = (at: number, tag = 1): [string, string] => [`apps/a${at}${end}`, app(`a${at}`, tag, reads) + service(`a${at}`)];
-  const old = { ...entry, 'apps/shared.yaml': map('shared'), ...Object.fromEntries(Array.from({ length: 12 }, (_none, at) => file(at))) };
+  const file = (at: number, tag = 1): [string, string] => [
+    `apps/a${at}${end}`,
+    app(`a${at}`, tag, reads) + service(`a${at}`),
+  ];
+  const old = {
+    ...entry,
+    'apps/shared.yaml': map('shared'),
+    ...Object.fromEntries(Array.from({ length: 12 }, (_none, at) => file(at))),
+  };
   const lines = environmentLines(touchedWith(old, Object.fromEntries([file(3, 2)])));
   expect(
     lines.map((line) =>
@@ -288,23 +350,30 @@ test('sees that a named subfolder has left the kustomization above it', () => {
 
 test('says which pairs only run beside the change', () => {
   const { environments } = touchedWith(caller, { 'web/a.yaml': app('web', 2, calls) });
-  expect(environments[0]?.pairs.map(({ after, isChanged }) => `${after?.name} ${isChanged}`)).toEqual(['db false', 'web true']);
+  expect(environments[0]?.pairs.map(({ after, isChanged }) => `${after?.name} ${isChanged}`)).toEqual([
+    'db false',
+    'web true',
+  ]);
 });
 
 test('renders a named subfolder as its owners do, and ignores changes elsewhere', () => {
   const edits = { 'web/a.yaml': app('web', 2), 'db/a.yaml': app('db', 2) };
-  const linesOf = (path: string): readonly string[] => environmentLines(touchedWith(clusters, edits, { paths: [`/shop/${path}`] }));
+  const linesOf = (path: string): readonly string[] =>
+    environmentLines(touchedWith(clusters, edits, { paths: [`/shop/${path}`] }));
   expect(linesOf('web')).toEqual(['clusters/home: flux(web) → flux(web)', 'clusters/edge: flux(web-e) → flux(web-e)']);
   expect(linesOf('clusters/edge')).toEqual(['clusters/edge: flux(web-e) → flux(web-e)']);
 });
 
 test('gives a plain copy of a subfolder the tool of the new version', () => {
   const next = sideWith({ ...fluxed, '.git/config': '' }, { paths: ['/shop/web'] });
-  expect(environmentLines(touchedBy(sideWith({ 'a.yaml': app('old') }, {}, '/copy'), next))).toEqual(['web: flux(old) → flux(web)']);
+  expect(environmentLines(touchedBy(sideWith({ 'a.yaml': app('old') }, {}, '/copy'), next))).toEqual([
+    'web: flux(old) → flux(web)',
+  ]);
 });
 
 test('compares folders with other names as one release', () => {
-  const side = (root: string, site: string) => sideWith(chartFiles('c', template, `site: ${site}`), { paths: [`${root}/c`] }, root);
+  const side = (root: string, site: string) =>
+    sideWith(chartFiles('c', template, `site: ${site}`), { paths: [`${root}/c`] }, root);
   const old = sideWith(chartFiles('old', template, 'site: a'), { paths: ['/shop/old'] });
   expect(environmentLines(touchedBy(old, side('/new', 'a')))).toEqual([]);
   expect(environmentLines(touchedBy(old, side('/new', 'b')))).toEqual(['c: helm4(c-a) → helm4(c-b)']);
@@ -337,7 +406,9 @@ test('installs the local chart of a HelmRelease whose folder builds again', () =
     'apps/kustomization.yaml': 'resources: [none.yaml]',
     'apps/a.yaml': object('HelmRelease', 'db', spec, 'helm.toolkit.fluxcd.io/v2'),
   };
-  expect(environmentLines(touchedWith(old, { 'apps/kustomization.yaml': 'resources: [a.yaml]' })).join()).toMatch(/→ .*flux-helm\(inner\)/);
+  expect(environmentLines(touchedWith(old, { 'apps/kustomization.yaml': 'resources: [a.yaml]' })).join()).toMatch(
+    /→ .*flux-helm\(inner\)/,
+  );
 });
 
 test('does not take the schema of the values for an environment', () => {

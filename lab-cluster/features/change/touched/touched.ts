@@ -5,7 +5,15 @@ import { commonFolderOf } from '../../../manifests/validation/warnings/folders.t
 import type { ChangeSide } from '../change-types.ts';
 import { treatsValuesDifferently } from '../charts/chart-effects.ts';
 import { withCompletedCharts } from '../charts/completed.ts';
-import { changedEntries, createEntryReader, type EntriesOf, type Entry, isWanted, mayDiffer, ownerText } from './entries.ts';
+import {
+  changedEntries,
+  createEntryReader,
+  type EntriesOf,
+  type Entry,
+  isWanted,
+  mayDiffer,
+  ownerText,
+} from './entries.ts';
 import { environmentsOf } from './environments.ts';
 import { failuresOf, hasChangedFiles, type Member } from './members.ts';
 import { narrowed, objectsToRun } from './narrow.ts';
@@ -34,7 +42,8 @@ export function touchedBy(before: ChangeSide, after: ChangeSide): Touched {
   const entriesOf = createEntryReader();
   const wanted = pairs.filter((pair) => membersIn(pair).some((member) => isWanted(member)));
   const rebuilt = imagesWithChangedSettings(versions.after);
-  const runsRebuilt = (pair: Pair): boolean => rebuilt.some((image) => entriesOf(pair.after).some(({ text }) => text.includes(image)));
+  const runsRebuilt = (pair: Pair): boolean =>
+    rebuilt.some((image) => entriesOf(pair.after).some(({ text }) => text.includes(image)));
   const whole = new Set(
     wanted.filter(
       (pair) =>
@@ -45,7 +54,9 @@ export function touchedBy(before: ChangeSide, after: ChangeSide): Touched {
     ),
   );
   const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
-  const runs = (suspects.size === 0 ? [] : environmentsOf(pairs)).flatMap((all) => runOf(all, { suspects, whole }, entriesOf) ?? []);
+  const runs = (suspects.size === 0 ? [] : environmentsOf(pairs)).flatMap(
+    (all) => runOf(all, { suspects, whole }, entriesOf) ?? [],
+  );
   const touched = new Set(runs.flatMap(({ changedPairs }) => changedPairs));
   const changed = runs.flatMap((run) => run.changed);
   const unjudged = unjudgedIn({ versions, pairs: wanted, unknown, touched, changed });
@@ -90,8 +101,12 @@ function runOf(
   const pairs = all.filter((pair) => whole.has(pair) || keptOf(pair).length > 0);
   const changedPairs = pairs.filter((pair) => whole.has(pair) || keptOf(pair).some((entry) => different.has(entry)));
   const content = new Set([
-    ...pairs.flatMap(keptOf).map(({ member, part, id, text }) => [member.version.side, ownerText(part), id, text].join()),
-    ...pairs.flatMap(membersIn).flatMap(({ version, application }) => failuresOf(application).map((text) => version.side + text)),
+    ...pairs
+      .flatMap(keptOf)
+      .map(({ member, part, id, text }) => [member.version.side, ownerText(part), id, text].join()),
+    ...pairs
+      .flatMap(membersIn)
+      .flatMap(({ version, application }) => failuresOf(application).map((text) => version.side + text)),
   ]);
   return { pairs, changedPairs, changed, kept, content };
 }
@@ -106,16 +121,21 @@ function distinct(runs: readonly Run[]): readonly (readonly Run[])[] {
     contains(big, small);
   const groups = new Map<Run, Run[]>();
   for (const run of withoutCopies(runs.filter((each) => !runs.some((other) => isPartOf(each, other))))) {
-    const same = [...groups.keys()].find((other) => other.content.size === run.content.size && contains(other, run)) ?? run;
+    const same =
+      [...groups.keys()].find((other) => other.content.size === run.content.size && contains(other, run)) ?? run;
     groups.set(same, [...(groups.get(same) ?? []), run]);
   }
   return [...groups.values()];
 }
 
-/** An unchanged copy of some plain files, such as the next step of a tutorial, is no reason to try the same change again. */
+/**
+ * An unchanged copy of some plain files, such as the next step of a tutorial, is no reason to try the same change
+ * again.
+ */
 function withoutCopies(runs: readonly Run[]): readonly Run[] {
   const isEnvironment = ({ form, stage, name, application }: Member): boolean =>
-    form === 'delivered' || (application.reason !== undefined && (form !== 'plain' || stage >= 0 || folderVariants(name).length > 0));
+    form === 'delivered' ||
+    (application.reason !== undefined && (form !== 'plain' || stage >= 0 || folderVariants(name).length > 0));
   const isDelivered = (pair: Pair): boolean => membersIn(pair).every(({ form }) => form === 'delivered');
   const tried = new Set<Pair>();
   return runs.filter(({ pairs, changedPairs }) => {

@@ -52,7 +52,10 @@ export function readVersions(named: Both<ChangeSide>): Both<Version> {
   const own = { before: readSide(sides.before, 'before'), after: newer };
   // The new version is applied as the old one was, even if its own references no longer show that.
   if (own.before.isNamespaceFound && named.after.request.namespace === undefined && newer.namespace === 'default')
-    return readVersions({ ...asked, after: { ...asked.after, request: { ...asked.after.request, namespace: own.before.namespace } } });
+    return readVersions({
+      ...asked,
+      after: { ...asked.after, request: { ...asked.after.request, namespace: own.before.namespace } },
+    });
   const projects = withRepositories(given, sides, own);
   // Flux and Argo CD objects say themselves where a folder has gone.
   const moved = projects === own ? withOldNames(given.before, given.after, own.after.root) : undefined;
@@ -70,7 +73,10 @@ export function readVersions(named: Both<ChangeSide>): Both<Version> {
       nameOf: (path) => relativePath(own.after.root, side === 'after' ? path : counterpartOf(path)),
       isNamed,
       isRead: (path) => isNamed(path) || inputs.has(path),
-      hasChanged: cached((path: string) => contentOf(own[side].files, path) !== contentOf(own[otherSide(side)].files, counterpartOf(path))),
+      hasChanged: cached(
+        (path: string) =>
+          contentOf(own[side].files, path) !== contentOf(own[otherSide(side)].files, counterpartOf(path)),
+      ),
     };
   });
 }
@@ -89,24 +95,32 @@ function readable(given: Both<ChangeSide>, side: SideName): ChangeSide {
   const { request, files } = given[side];
   const other = given[otherSide(side)];
   const paths = request.paths.filter(
-    (path) => exists(files, path) || (side === 'after' && !(other.request.paths.includes(path) && exists(other.files, path))),
+    (path) =>
+      exists(files, path) || (side === 'after' && !(other.request.paths.includes(path) && exists(other.files, path))),
   );
   const chart = request.chart && {
     ...request.chart,
     valueFiles: request.chart.valueFiles.filter((path) => side === 'after' || exists(files, path)),
   };
-  const nested = other.request.paths.filter((path) => !request.paths.includes(path) && paths.some((named) => isBelow(path, named)));
+  const nested = other.request.paths.filter(
+    (path) => !request.paths.includes(path) && paths.some((named) => isBelow(path, named)),
+  );
   // Without a path, the search for the top of the repository begins in the working folder.
   const workingFolder = paths.length > 0 ? request.workingFolder : request.paths[0];
   // A link that leads nowhere in both versions is no part of the change.
   const isDeadLink = (path: string): boolean =>
     !paths.includes(path) &&
-    [files, other.files].every((each) => each.realPath?.(path) === undefined && each.names(folderOf(path))?.includes(nameOf(path)));
+    [files, other.files].every(
+      (each) => each.realPath?.(path) === undefined && each.names(folderOf(path))?.includes(nameOf(path)),
+    );
   const commandLine = request.commandLine && {
     ...request.commandLine,
     whyUnreadable: (path: string) => (isDeadLink(path) ? undefined : request.commandLine?.whyUnreadable(path)),
   };
-  return { request: { ...request, paths, chart, workingFolder, commandLine, findsTool: false }, files: without(files, nested) };
+  return {
+    request: { ...request, paths, chart, workingFolder, commandLine, findsTool: false },
+    files: without(files, nested),
+  };
 }
 
 function without(files: SourceFiles, hidden: readonly string[]): SourceFiles {
@@ -122,20 +136,27 @@ function without(files: SourceFiles, hidden: readonly string[]): SourceFiles {
 /** The change may repair the config, or turn plain files into the chart that the flags are for. */
 function readSide({ request, files }: ChangeSide, side: SideName): Project {
   const { readProject } = loadProject();
-  const isRefused = ({ errors, applications }: Project): boolean => side === 'before' && errors.length > 0 && applications.length === 0;
+  const isRefused = ({ errors, applications }: Project): boolean =>
+    side === 'before' && errors.length > 0 && applications.length === 0;
   let project = readProject(request, files);
   if (isRefused(project)) project = readProject({ ...request, chart: undefined }, files);
   return isRefused(project) ? readProject(request, without(files, [`${project.root}/${CONFIG_FILE}`])) : project;
 }
 
-/** A subfolder is rendered as its Flux or Argo CD objects say. If flags say how, or the old side is a plain copy, only the tool is theirs. */
+/**
+ * A subfolder is rendered as its Flux or Argo CD objects say. If flags say how, or the old side is a plain copy, only
+ * the tool is theirs.
+ */
 function withRepositories(given: Both<ChangeSide>, sides: Both<ChangeSide>, own: Both<Project>): Both<Project> {
   const { readProject, readRepository } = loadProject();
   const whole = both((side) => readRepository(given[side].request, own[side]));
   if (whole.before === undefined && whole.after === undefined) return own;
   const positions = both((side) => given[side].request.paths.map((path) => path.slice(own[side].root.length)).join());
   const { chart, namespace } = given.after.request;
-  if (positions.before === positions.after && (namespace ?? chart?.release ?? chart?.valueFiles[0] ?? chart?.set[0]) === undefined)
+  if (
+    positions.before === positions.after &&
+    (namespace ?? chart?.release ?? chart?.valueFiles[0] ?? chart?.set[0]) === undefined
+  )
     return both((side) => joined(own[side], whole[side]));
   const { before, after } = both((side) => readProject({ ...sides[side].request, findsTool: true }, own[side].files));
   return { before: withToolsOfNewVersion(before, after), after };
@@ -143,7 +164,9 @@ function withRepositories(given: Both<ChangeSide>, sides: Both<ChangeSide>, own:
 
 function joined(own: Project, whole: Project | undefined): Project {
   if (whole === undefined) return own;
-  const delivered = whole.applications.filter(({ isDelivered, reason = 'version' }) => isDelivered && reason === 'version');
+  const delivered = whole.applications.filter(
+    ({ isDelivered, reason = 'version' }) => isDelivered && reason === 'version',
+  );
   const covered = new Set(delivered.flatMap(({ parts }) => parts.flatMap(inputsOf)));
   const followed = new Set(whole.owners.map(({ object }) => object.file.path));
   const owners = own.owners.filter(({ object }) => !followed.has(object.file.path));
@@ -162,6 +185,9 @@ function pathMapper(from: ChangeSide, to: ChangeSide): (path: string) => string 
   const [start, end] = [baseOf(from), baseOf(to)];
   return (path) => {
     if (path === start) return end;
-    return (mine.length === theirs.length ? theirs[mine.indexOf(path)] : undefined) ?? cleanPath(`${end}/${relativePath(start, path)}`);
+    return (
+      (mine.length === theirs.length ? theirs[mine.indexOf(path)] : undefined) ??
+      cleanPath(`${end}/${relativePath(start, path)}`)
+    );
   };
 }

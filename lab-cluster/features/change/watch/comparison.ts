@@ -11,7 +11,13 @@ import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { repositoryOf } from '../../../manifests/application/successors.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import { type Findings, isQuestion, newFindings, type Question, type Finding as RunFinding } from '../../runner/result/ledger.ts';
+import {
+  type Findings,
+  isQuestion,
+  newFindings,
+  type Question,
+  type Finding as RunFinding,
+} from '../../runner/result/ledger.ts';
 import type { EnvironmentReport } from '../change-types.ts';
 import { hooksOf } from '../../try/order.ts';
 import { editedFields, isAltered } from './object-changes.ts';
@@ -34,7 +40,9 @@ const RISKS: Partial<Record<ObservedName, readonly Mistake['name'][]>> = {
   'pods-refused': ['no-room-for-update'],
 };
 
-/** The failures and questions of a run that the previous version didn't have. `snapshot` is from the end of that run. */
+/**
+ * The failures and questions of a run that the previous version didn't have. `snapshot` is from the end of that run.
+ */
 export function addedTroubles(run: Findings, snapshot: Snapshot, observed: Observed): readonly Trouble[] {
   const { previous } = observed.runs;
   const ids = new Set(troublesIn(run).map(({ id }) => id));
@@ -63,7 +71,10 @@ export function rulingBehind({ type, name, objects: [object] }: Trouble, { rulin
   return own === name || (own === undefined && !isWarning) || !isFailing(ruled) ? ruled : undefined;
 }
 
-/** A trouble gets another id when its object is renamed, or gets another image. A second absent object is another trouble. */
+/**
+ * A trouble gets another id when its object is renamed, or gets another image. A second absent object is another
+ * trouble.
+ */
 function isSameTrouble(old: Trouble, trouble: Trouble, observed: Observed): boolean {
   const isWorse = trouble.type === 'failure' && old.type !== 'failure';
   if (old.name !== trouble.name || isWorse || trouble.type === 'made-up-value') return false;
@@ -86,7 +97,9 @@ function predecessorOf(object: KubeObject, { before, previous, next, successors 
     namesakeIn(previous, object) ??
     before.model.around.named({ kind: object.kind, name: object.metadata.name }).find(isOwn) ??
     renamedFrom(object, previous, next) ??
-    previous.model.around.ofKind(object.kind).find((each) => namesakeIn(next, each) === undefined && runsSameImages(each, object))
+    previous.model.around
+      .ofKind(object.kind)
+      .find((each) => namesakeIn(next, each) === undefined && runsSameImages(each, object))
   );
 }
 
@@ -102,7 +115,9 @@ function renamedFrom(object: KubeObject, previous: Version, next: Version): Kube
     release.placeOf(objectNameOf(each), [])?.path.split('/').at(-1);
   const file = fileOf(next, object);
   const onlyIn = (own: Version, other: Version): readonly KubeObject[] =>
-    own.model.around.ofKind(object.kind).filter((each) => namesakeIn(other, each) === undefined && fileOf(own, each) === file);
+    own.model.around
+      .ofKind(object.kind)
+      .filter((each) => namesakeIn(other, each) === undefined && fileOf(own, each) === file);
   const gone = onlyIn(previous, next);
   return gone.length === 1 && onlyIn(next, previous).length === 1 ? gone[0] : undefined;
 }
@@ -121,7 +136,11 @@ function isAlike(left: Mistake, right: Mistake): boolean {
     const value = name.startsWith('missing-') ? valueAt(object, path) : undefined;
     return typeof value === 'string' ? value : undefined;
   };
-  return left.name === right.name && (left.outcome === 'fails' || right.outcome !== 'fails') && wanted(left) === wanted(right);
+  return (
+    left.name === right.name &&
+    (left.outcome === 'fails' || right.outcome !== 'fails') &&
+    wanted(left) === wanted(right)
+  );
 }
 
 export function hadMistake(mistake: Mistake, past: Past, owner = mistake.object): boolean {
@@ -150,9 +169,11 @@ export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Pa
     if (earlier?.ruling.mistake !== undefined && isAlike(earlier.ruling.mistake, mistake)) return true;
     return hadMistake(mistake, past, object);
   }
-  if (old !== undefined && why.cause && past.asked.rulings.get(idOf(old))?.why.cause?.name === why.cause.name) return true;
+  if (old !== undefined && why.cause && past.asked.rulings.get(idOf(old))?.why.cause?.name === why.cause.name)
+    return true;
   const risks = RISKS[why.cause?.name ?? 'note'] ?? [];
-  if (old !== undefined && mistakesIn(past.before, past.previous, old).some(({ name }) => risks.includes(name))) return true;
+  if (old !== undefined && mistakesIn(past.before, past.previous, old).some(({ name }) => risks.includes(name)))
+    return true;
   if (earlier !== undefined) return !isWell(earlier) && earlier.ruling.state !== 'off';
   if (old === undefined || hooksOf(object) === undefined) return false;
   // The previous version of a hook may never have run.
@@ -163,14 +184,17 @@ export function hadTrouble({ object, why, ruling: { mistake } }: Ruled, past: Pa
 /** Whether the new files lack the mistake for which the object has failed. */
 export function isRepairedInFiles({ ruling: { mistake }, object }: Ruled, { next }: Past): boolean {
   const own = namesakeIn(next, object);
-  return mistake !== undefined && own !== undefined && !next.model.mistakesOf(own).some(({ name }) => name === mistake.name);
+  return (
+    mistake !== undefined && own !== undefined && !next.model.mistakesOf(own).some(({ name }) => name === mistake.name)
+  );
 }
 
 /** The previous version was not restarted, and a program may fail at each second start. */
 export function followsFromChange({ object, why, ruling }: Ruled, { before, after, changes }: Observed): boolean {
   // The rollout had hung, so these are the first pods of the new version.
   if (!isDone(namesakeIn(after, object) ?? object)) return true;
-  if (ruling.mistake !== undefined || why.cause?.name === 'pods-refused' || why.cause?.name === 'access-denied') return true;
+  if (ruling.mistake !== undefined || why.cause?.name === 'pods-refused' || why.cause?.name === 'access-denied')
+    return true;
   return objectsBehind(namesakeIn(before, object) ?? object, before.model)
     .slice(1)
     .some((each) => isAltered(changes.get(idOf(each))));
@@ -199,7 +223,9 @@ export function sharedTroubles(observed: Observed): Pick<EnvironmentReport, 'sha
     return `${titleOf(object)} ${ruled?.why.short?.state ?? 'does not work'}`;
   });
   const rejections = steps.flatMap((step) =>
-    step.type === 'rejected' && step.isShared ? `${step.object?.name ? titleOf(step.object) : 'a manifest'} is rejected` : [],
+    step.type === 'rejected' && step.isShared
+      ? `${step.object?.name ? titleOf(step.object) : 'a manifest'} is rejected`
+      : [],
   );
   const oldIds = new Set(runs.previous.ledger.map(({ id }) => id));
   const questions = runs.next.ledger

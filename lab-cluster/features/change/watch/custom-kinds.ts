@@ -3,7 +3,8 @@ import { groupOf } from '../../../api/custom/catalog-for.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 
-const OBSERVING = /^(?:ServiceMonitor|PodMonitor|PodMonitoring|Probe|PrometheusRule|ScrapeConfig|GrafanaDashboard|VM(?:Rule|\w+Scrape))$/;
+const OBSERVING =
+  /^(?:ServiceMonitor|PodMonitor|PodMonitoring|Probe|PrometheusRule|ScrapeConfig|GrafanaDashboard|VM(?:Rule|\w+Scrape))$/;
 
 /** The installer follows these, and the reader of the files names what they fetch from elsewhere. */
 export function delivers({ apiVersion, kind }: KubeObject): boolean {

@@ -16,7 +16,9 @@ import { titlesOf } from './words.ts';
 /** Every result assumes that the cluster has what the files need, and a risk is an effect. */
 const SAID_ELSEWHERE = ['invented-content', 'despite-risk'];
 
-export function evidenceOf(observed: Observed): Pick<EnvironmentReport, 'codeNotRun' | 'notRun' | 'workloads' | 'assumptions'> {
+export function evidenceOf(
+  observed: Observed,
+): Pick<EnvironmentReport, 'codeNotRun' | 'notRun' | 'workloads' | 'assumptions'> {
   const { changes, after } = observed;
   const caveats = caveatsIn(observed);
   const assumed = new Set(caveats.flatMap(({ objects }) => objects.map(nameKey)));
@@ -42,10 +44,14 @@ export function evidenceOf(observed: Observed): Pick<EnvironmentReport, 'codeNot
 
 /** Those of the run, and of the hooks, which are over before it. */
 function caveatsIn({ cluster, next, runs, steps, changes }: Observed): readonly LedgerEntry[] {
-  const hooks = steps.flatMap((step) => (step.type === 'hook' ? (judged(cluster, next, step.after, step.atUs) ?? []) : []));
+  const hooks = steps.flatMap((step) =>
+    step.type === 'hook' ? (judged(cluster, next, step.after, step.atUs) ?? []) : [],
+  );
   // The installer stands in for Flux and Argo CD.
   const isOfInstaller = ({ objects }: LedgerEntry): boolean =>
-    objects.map((name) => changes.get(nameKey(name))?.next).some((manifest) => manifest !== undefined && delivers(manifest));
+    objects
+      .map((name) => changes.get(nameKey(name))?.next)
+      .some((manifest) => manifest !== undefined && delivers(manifest));
   return [...runs.next.ledger, ...caveatsOf(hooks)]
     .filter((entry) => !isQuestion(entry) && entry.type !== 'need')
     .filter((entry) => !SAID_ELSEWHERE.includes(entry.name) && !isOfInstaller(entry));

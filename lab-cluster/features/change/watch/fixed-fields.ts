@@ -1,4 +1,5 @@
-// Asks the API server's validation about two manifests as they are written, where the run has only stand-ins or no object at all.
+// Asks the API server's validation about two manifests as they are written, where the run has only stand-ins or no
+// object at all.
 import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { FieldError } from '../../../api/shared/errors/field-errors.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -13,7 +14,8 @@ const CHOSEN = new Map([
   ['PersistentVolumeClaim', ['storageClassName', 'volumeName']],
   ['Service', ['clusterIP']],
 ]);
-const MUTABLE_IN_VOLUME = /^spec\.(?:capacity|accessModes|claimRef|mountOptions|storageClassName|persistentVolumeReclaimPolicy)/;
+const MUTABLE_IN_VOLUME =
+  /^spec\.(?:capacity|accessModes|claimRef|mountOptions|storageClassName|persistentVolumeReclaimPolicy)/;
 
 /** The changed fields that cannot change, without those of `pinnedFields`. Both objects have their defaults. */
 export function immutableFields(old: KubeObject, next: KubeObject, release: Release): readonly Path[] {
@@ -26,7 +28,9 @@ export function immutableFields(old: KubeObject, next: KubeObject, release: Rele
   if (next.kind === 'CustomResourceDefinition') return changed.filter((field) => field[1] === 'scope');
   if (next.kind === 'GatewayClass') return changed.filter((field) => field[1] === 'controllerName');
   if (next.kind === 'Service') return changed.filter((field) => isFixedInService(field, old, next));
-  const named = updateErrors(old, next, release).flatMap(({ field, detail }) => (isImmutable({ message: detail }) ? field : []));
+  const named = updateErrors(old, next, release).flatMap(({ field, detail }) =>
+    isImmutable({ message: detail }) ? field : [],
+  );
   // These errors name no field of the manifest.
   if (next.kind === 'PersistentVolume') return named.length > 0 ? changed : [];
   return changed.filter((field) => named.some((each) => `${field.join('.')}.`.startsWith(`${each}.`)));
@@ -43,7 +47,10 @@ function updateErrors(old: KubeObject, next: KubeObject, release: Release): read
   }
 }
 
-/** Its validation needs the allocated addresses. The server keeps one that the new manifest leaves out. Simplified: without IP families. */
+/**
+ * Its validation needs the allocated addresses. The server keeps one that the new manifest leaves out. Simplified:
+ * without IP families.
+ */
 function isFixedInService(field: Path, old: KubeObject, next: KubeObject): boolean {
   const inBoth = (path: Path): readonly unknown[] => [old, next].map((each) => valueAt(each, path));
   if (field[1] === 'loadBalancerClass') return inBoth(['spec', 'type']).every((type) => type === 'LoadBalancer');
@@ -51,16 +58,25 @@ function isFixedInService(field: Path, old: KubeObject, next: KubeObject): boole
   return field[1] === 'clusterIP' && Boolean(valueAt(next, field));
 }
 
-/** The new manifest spells out what the cluster has chosen so far. The files do not tell whether it is the same value. */
+/**
+ * The new manifest spells out what the cluster has chosen so far. The files do not tell whether it is the same value.
+ */
 export function pinnedFields(old: KubeObject, next: KubeObject): readonly Path[] {
   const fields = (CHOSEN.get(next.kind) ?? []).map((name) => ['spec', name]);
   return fields.filter((field) => {
     const value = valueAt(next, field);
-    return valueAt(old, field) === undefined && Boolean(value) && value !== 'None' && valueAt(old, ['spec', 'type']) !== 'ExternalName';
+    return (
+      valueAt(old, field) === undefined &&
+      Boolean(value) &&
+      value !== 'None' &&
+      valueAt(old, ['spec', 'type']) !== 'ExternalName'
+    );
   });
 }
 
-/** The files have the class or volume that such a field names. A provisioned volume may only have been copied into them. */
+/**
+ * The files have the class or volume that such a field names. A provisioned volume may only have been copied into them.
+ */
 export function hasPinned({ model }: Pick<Version, 'model'>, claim: KubeObject, field: Path): boolean {
   const [kind, name] = [field[1] === 'volumeName' ? 'PersistentVolume' : 'StorageClass', String(valueAt(claim, field))];
   return !name.startsWith('pvc-') && model.around.named({ kind, name }).length > 0;

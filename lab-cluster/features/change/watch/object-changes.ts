@@ -73,23 +73,40 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
     const manifest = manifestOf(step);
     if (manifest === undefined) continue;
     const entry = entryOf(manifest, known.next);
-    if (entry.step === undefined || (step.type !== 'unchanged' && step.type !== 'not ready' && step.type !== 'left behind'))
+    if (
+      entry.step === undefined ||
+      (step.type !== 'unchanged' && step.type !== 'not ready' && step.type !== 'left behind')
+    )
       entry.step = step;
     if (step.type === 'deleted' || step.type === 'left behind') entry.previous ??= manifest;
     else if (entry.previous === undefined) entry.next ??= manifest;
   }
   // A random name in the preview is not the one that the tool has used.
-  const renamed = new Set([...entries].flatMap(([key, { name, next }]) => (next === undefined || previewed.has(key) ? [] : [name.kind])));
+  const renamed = new Set(
+    [...entries].flatMap(([key, { name, next }]) => (next === undefined || previewed.has(key) ? [] : [name.kind])),
+  );
   for (const [key, { name, version, manifest, step }] of previewed)
-    if (step === undefined && renamed.has(name.kind) && ![known.before, known.after].some(({ model }) => version.storedIn(model, manifest)))
+    if (
+      step === undefined &&
+      renamed.has(name.kind) &&
+      ![known.before, known.after].some(({ model }) => version.storedIn(model, manifest))
+    )
       entries.delete(key);
   const controls = new Map(known.control.flatMap((step) => (step.object ? [[nameKey(step.object), step]] : [])));
   return new Map(
     [...entries].map(([key, { name, version, manifest, previous, next, step, copies }]) => {
       const [before, last] = [known.before, known.after].map(({ model }) => version.storedIn(model, manifest));
       // A template can leave an object out of an upgrade, although the preview has it.
-      const isDropped = step?.type === 'deleted' && step.why === 'removed' && step.movesTo === undefined && !isPresent(last);
-      const change = { name, previous, next: isDropped ? undefined : next, step, before, after: isPresent(last) ? last : undefined };
+      const isDropped =
+        step?.type === 'deleted' && step.why === 'removed' && step.movesTo === undefined && !isPresent(last);
+      const change = {
+        name,
+        previous,
+        next: isDropped ? undefined : next,
+        step,
+        before,
+        after: isPresent(last) ? last : undefined,
+      };
       // Owners with different copies of an object overwrite each other, with or without this change.
       const fields = copies.next.length > 1 && deepEqual(copies.previous, copies.next) ? [] : alteredFields(change);
       const hasEditedCopy = copies.previous.length === copies.next.length && !deepEqual(copies.previous, copies.next);
@@ -103,7 +120,10 @@ export function objectChanges(known: Known): ReadonlyMap<string, ObjectChange> {
   );
 }
 
-/** The control has reset these too, as it does with the replicas of an autoscaled workload, and the change does not edit them. */
+/**
+ * The control has reset these too, as it does with the replicas of an autoscaled workload, and the change does not edit
+ * them.
+ */
 function routineFields(control: Step | undefined, change: Manifests): readonly string[] {
   if (control?.type !== 'updated') return [];
   const edited = editedFields(change);
@@ -114,7 +134,9 @@ function routineFields(control: Step | undefined, change: Manifests): readonly s
 /** As the tool has rendered it, in its namespace. */
 export function manifestOf({ manifest, object }: Step): KubeObject | undefined {
   if (!isNamed(manifest)) return undefined;
-  return object?.namespace === undefined ? manifest : { ...manifest, metadata: { ...manifest.metadata, namespace: object.namespace } };
+  return object?.namespace === undefined
+    ? manifest
+    : { ...manifest, metadata: { ...manifest.metadata, namespace: object.namespace } };
 }
 
 export function editedFields({ previous, next }: Manifests): readonly Path[] {
@@ -138,8 +160,11 @@ function wholeFields(before: KubeObject, after: KubeObject): readonly Path[] {
   });
   // An item in the middle of a list also changes the order.
   const hasOnlyGrown = (path: Path): boolean =>
-    itemsAt(after, path).length > itemsAt(before, path).length && fieldsBelow(blocks, ...path).some(({ length }) => length > path.length);
-  return [...new Map(blocks.map((path) => [JSON.stringify(path), path])).values()].filter((path) => !hasOnlyGrown(path));
+    itemsAt(after, path).length > itemsAt(before, path).length &&
+    fieldsBelow(blocks, ...path).some(({ length }) => length > path.length);
+  return [...new Map(blocks.map((path) => [JSON.stringify(path), path])).values()].filter(
+    (path) => !hasOnlyGrown(path),
+  );
 }
 
 export function isEdited(change: Manifests): boolean {
@@ -149,7 +174,10 @@ export function isEdited(change: Manifests): boolean {
 /** It is created, deleted, or changed in more than its labels. Those of a Namespace govern its pods. */
 export function isAltered(change: ObjectChange | undefined): boolean {
   const { before, after, fields = [] } = change ?? {};
-  return before?.metadata.uid !== after?.metadata.uid || fields.some(([first]) => first !== 'metadata' || after?.kind === 'Namespace');
+  return (
+    before?.metadata.uid !== after?.metadata.uid ||
+    fields.some(([first]) => first !== 'metadata' || after?.kind === 'Namespace')
+  );
 }
 
 function alteredFields(change: Manifests & Pick<ObjectChange, 'step' | 'before' | 'after'>): readonly Path[] {
@@ -162,12 +190,18 @@ function alteredFields(change: Manifests & Pick<ObjectChange, 'step' | 'before' 
   const stored = wholeFields(step.before, step.after).filter(
     (field, _, all) => field.at(-1) !== 'serviceAccount' || !all.some((each) => each.at(-1) === 'serviceAccountName'),
   );
-  const isAdapted = [before, after].some(({ metadata }) => metadata.annotations?.[STAND_IN] ?? metadata.annotations?.[SUBSTITUTE]);
+  const isAdapted = [before, after].some(
+    ({ metadata }) => metadata.annotations?.[STAND_IN] ?? metadata.annotations?.[SUBSTITUTE],
+  );
   // A stand-in can hide a field of the user, or add one.
-  return isAdapted && !deepEqual(change.previous, change.next) && change.previous !== undefined ? editedFields(change) : stored;
+  return isAdapted && !deepEqual(change.previous, change.next) && change.previous !== undefined
+    ? editedFields(change)
+    : stored;
 }
 
-/** Two units of Argo CD or Flux race for the object, and the installer has played the order in which it is pruned first. */
+/**
+ * Two units of Argo CD or Flux race for the object, and the installer has played the order in which it is pruned first.
+ */
 export function isPrunedInRace(object: KubeObject, steps: readonly Step[]): boolean {
   return steps.some(
     (step) =>

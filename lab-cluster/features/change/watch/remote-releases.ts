@@ -31,17 +31,27 @@ function releasesIn(side: Side, { changes, projects }: Observed): ReadonlyMap<st
   const { owners, applications, namespace: usual } = projects[side];
   // Another environment may read the same file.
   const own = owners.filter(({ parent, writtenIn }) =>
-    applications.some(({ owner, parts }) => owner === parent && parts.some((part) => entryOf(part) === entryOf(writtenIn))),
+    applications.some(
+      ({ owner, parts }) => owner === parent && parts.some((part) => entryOf(part) === entryOf(writtenIn)),
+    ),
   );
   const releases = own.flatMap((owner): readonly RemoteRelease[] => {
     const { object, writtenIn } = owner;
     const holder = ownerName({ ...owner, object: object.generator ?? object });
     const change = changes.get(nameKey({ ...holder, namespace: holder.namespace ?? writtenIn.namespace ?? usual }));
     if (change === undefined) return [];
-    const helm = [object.at('spec', 'source'), ...object.list('spec', 'sources')].map((each) => valueAt(each, ['helm'])).find(Boolean);
+    const helm = [object.at('spec', 'source'), ...object.list('spec', 'sources')]
+      .map((each) => valueAt(each, ['helm']))
+      .find(Boolean);
     const target = object.text('spec', 'targetNamespace');
-    const name = object.text('spec', 'releaseName') ?? stringAt(helm, 'releaseName') ?? [target ?? [], object.name].flat().join('-');
-    const namespace = object.kind === 'Application' ? object.text('spec', 'destination', 'namespace') : (target ?? change.name.namespace);
+    const name =
+      object.text('spec', 'releaseName') ??
+      stringAt(helm, 'releaseName') ??
+      [target ?? [], object.name].flat().join('-');
+    const namespace =
+      object.kind === 'Application'
+        ? object.text('spec', 'destination', 'namespace')
+        : (target ?? change.name.namespace);
     return [{ owner, change, name, namespace }];
   });
   return new Map(releases.map((each) => [unitKey(each.owner), each]));

@@ -17,7 +17,13 @@ const INCLUDED_IN: Partial<Record<Reason, readonly string[]>> = {
   removed: ['data-deleted', 'volume-retained'],
   'claim-unused': ['starts-empty'],
   'backends-mixed': ['selector-too-broad'],
-  'reference-lost': ['missing-config-map', 'missing-secret', 'missing-claim', 'missing-service', 'missing-service-account'],
+  'reference-lost': [
+    'missing-config-map',
+    'missing-secret',
+    'missing-claim',
+    'missing-service',
+    'missing-service-account',
+  ],
 };
 
 export function withoutRepeats(findings: readonly Finding[]): readonly Finding[] {

@@ -8,7 +8,14 @@ import type { FilePlace } from '../../../manifests/project/project-types.ts';
 import { entryFileOf } from '../../../manifests/sources/source-of.ts';
 import { fieldsInManifest } from '../../forecast/changed-fields.ts';
 import { urgencyOf } from '../change-result.ts';
-import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged, OFTEN_INTENDED } from '../change-types.ts';
+import {
+  type ChangeEffect,
+  type ChangeRequest,
+  type EffectKind,
+  effectTitles,
+  type NotJudged,
+  OFTEN_INTENDED,
+} from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import { idOf } from './snapshot.ts';
@@ -25,7 +32,8 @@ export function effectOf(finding: Finding, kind: EffectKind, observed: Observed,
   const spot = spotOf(finding, observed);
   const rules = { release: observed.next.release, ignored: reader.accepted };
   const accepts = (name: string): boolean =>
-    isAccepted({ name, object, field: [] }, rules) || isAccepted({ name, object: spot?.object, field: spot?.path ?? [] }, rules);
+    isAccepted({ name, object, field: [] }, rules) ||
+    isAccepted({ name, object: spot?.object, field: spot?.path ?? [] }, rules);
   const weight = weightOf(finding);
   const isWanted = (weight !== 'remark' || kind === 'may-fail') && [kind, reason].some(accepts);
   const place = placeOf(finding, observed, reader);
@@ -61,7 +69,8 @@ export function verdictOn(
 ): Pick<ChangeEffect, 'fails' | 'isQuestion' | 'isAccepted' | 'acceptWith'> {
   if (isWanted || weight === 'remark') return { fails: false, isQuestion: false, isAccepted: isWanted };
   // The kind would also accept every other trouble of the objects with that name.
-  const isNarrow = reason !== undefined && (weight === 'question' ? isIgnorable(reason) : OFTEN_INTENDED.includes(reason));
+  const isNarrow =
+    reason !== undefined && (weight === 'question' ? isIgnorable(reason) : OFTEN_INTENDED.includes(reason));
   const acceptWith = object && `${isNarrow ? reason : kind}:${object.name}`;
   return { fails: weight === 'failure', isQuestion: weight === 'question', isAccepted: false, acceptWith };
 }
@@ -72,13 +81,16 @@ export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader
   return { text, objects, place: placeOf(finding, observed, reader), ...(madeUp && { madeUp }) };
 }
 
-export function worstFirst<T extends Pick<ChangeEffect, 'kind' | 'fails' | 'isQuestion'>>(effects: readonly T[]): readonly T[] {
+export function worstFirst<T extends Pick<ChangeEffect, 'kind' | 'fails' | 'isQuestion'>>(
+  effects: readonly T[],
+): readonly T[] {
   const kinds = Object.keys(effectTitles);
   return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || urgencyOf(b) - urgencyOf(a));
 }
 
 function otherPlaceOf({ lines = [] }: Finding, place: ChangeEffect['place']): ChangeEffect['place'] {
-  const other = lines.length < 2 ? undefined : lines.find(({ file, line }) => file !== place?.file || line !== place.line);
+  const other =
+    lines.length < 2 ? undefined : lines.find(({ file, line }) => file !== place?.file || line !== place.line);
   return other && { ...other, side: 'next' };
 }
 
@@ -98,7 +110,8 @@ function editedLine(
 }
 
 function placeOf(finding: Finding, observed: Observed, { showPath }: Reader): ChangeEffect['place'] {
-  if (finding.place !== undefined) return { file: showPath(finding.place.path, 'next'), line: finding.place.line, side: 'next' };
+  if (finding.place !== undefined)
+    return { file: showPath(finding.place.path, 'next'), line: finding.place.line, side: 'next' };
   const [line] = finding.lines ?? [];
   if (line !== undefined && finding.at === undefined) return { ...line, side: 'next' };
   const spot = spotOf(finding, observed);
@@ -106,7 +119,9 @@ function placeOf(finding: Finding, observed: Observed, { showPath }: Reader): Ch
   if (edited !== undefined) return { file: showPath(edited.path, 'next'), line: edited.line, side: 'next' };
   for (const side of ['next', 'previous'] as const) {
     const { release } = observed[side];
-    const source = spot && (release.placeOf(spot.object, spot.path) ?? release.placeOf({ ...spot.object, kind: 'Rollout' }, spot.path));
+    const source =
+      spot &&
+      (release.placeOf(spot.object, spot.path) ?? release.placeOf({ ...spot.object, kind: 'Rollout' }, spot.path));
     if (source !== undefined) return { file: showPath(source.path, side), line: source.line, side };
   }
   const wanted = finding.part ?? (spot && observed.changes.get(nameKey(spot.object))?.step?.path);

@@ -5,13 +5,27 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { PacketOrder } from '../../../components/network/packet-walk-types.ts';
 import type { Application } from '../../../manifests/application/application.ts';
 import { entrancesOf } from '../../../manifests/application/entrances/entrances-of.ts';
-import { allowsPort, podPortOf, policiesFor, rulesOf, workloadsOf } from '../../../manifests/application/hazards/network/policy-reach.ts';
+import {
+  allowsPort,
+  podPortOf,
+  policiesFor,
+  rulesOf,
+  workloadsOf,
+} from '../../../manifests/application/hazards/network/policy-reach.ts';
 import { allAddressesOf } from '../../../manifests/application/links/address-link.ts';
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import type { Entrance } from '../../../pictures/request/entrance-types.ts';
 import { ask } from '../../runner/ask.ts';
-import { type CallProbe, callProbe, callProbes, type EntranceProbe, entranceProbes, type Probe, readyPodOf } from '../../runner/probes.ts';
+import {
+  type CallProbe,
+  callProbe,
+  callProbes,
+  type EntranceProbe,
+  entranceProbes,
+  type Probe,
+  readyPodOf,
+} from '../../runner/probes.ts';
 import type { Answer } from '../../runner/requests.ts';
 import type { Observed } from './observed.ts';
 import { idOf, namesakeIn, type Snapshot } from './snapshot.ts';
@@ -36,21 +50,28 @@ export function askPrevious({ rulings, model }: Snapshot, cluster: Cluster): Ans
 }
 
 /**
- * A node sends the requests to an internal Service. If the policies admit only certain pods, it would get through only when it
- * happens to run the chosen pod. So it stands for an admitted client, as in a try. The calls of workloads still meet the policies.
+ * A node sends the requests to an internal Service. If the policies admit only certain pods, it would get through only
+ * when it happens to run the chosen pod. So it stands for an admitted client, as in a try. The calls of workloads still
+ * meet the policies.
  */
 function asAdmittedClient(probe: EntranceProbe, { around }: Application): EntranceProbe {
   const service = probe.object as Service;
-  const port = service.kind === 'Service' ? service.spec.ports?.find((each) => each.port === probe.order.port) : undefined;
+  const port =
+    service.kind === 'Service' ? service.spec.ports?.find((each) => each.port === probe.order.port) : undefined;
   if (port === undefined || service.spec.type !== 'ClusterIP') return probe;
   const keepsNodesOut = (workload: Workload): boolean => {
     const [policies, target] = [policiesFor(workload, 'Ingress', around), podPortOf(port, workload)];
     const rules = policies
       .flatMap((policy) => rulesOf(policy, 'Ingress'))
       .filter((rule) => target === undefined || allowsPort(rule, target));
-    return policies.length > 0 && rules.every(({ peers }) => peers.length > 0 && peers.every(({ ipBlock }) => ipBlock === undefined));
+    return (
+      policies.length > 0 &&
+      rules.every(({ peers }) => peers.length > 0 && peers.every(({ ipBlock }) => ipBlock === undefined))
+    );
   };
-  return workloadsOf(service, around).some(keepsNodesOut) ? { ...probe, order: { ...probe.order, skipsPolicies: true } } : probe;
+  return workloadsOf(service, around).some(keepsNodesOut)
+    ? { ...probe, order: { ...probe.order, skipsPolicies: true } }
+    : probe;
 }
 
 /** It leaves out the requests that no client would send any more. */
@@ -61,7 +82,12 @@ export function askAgain(earlier: Answers, { cluster, successors }: Observed): A
     const probe = old.type === 'call' ? laterCall(old, model, successors) : laterVisit(old, model);
     if (probe !== undefined) originals.set(probe, old);
   }
-  return new Map([...ask(cluster, [...originals.keys()])].map(([probe, answer]) => [originals.get(probe) ?? probe, { ...answer, probe }]));
+  return new Map(
+    [...ask(cluster, [...originals.keys()])].map(([probe, answer]) => [
+      originals.get(probe) ?? probe,
+      { ...answer, probe },
+    ]),
+  );
 }
 
 /** The rules of all Ingresses and routes. */
@@ -77,7 +103,9 @@ function laterVisit(old: EntranceProbe, model: Application): Probe | undefined {
   return { ...old, order: asAdmittedClient({ ...old, object: service, order }, model).order };
 }
 
-/** A new policy that opens the port to certain clients doesn't make the answer worse. One that opens it to none does. */
+/**
+ * A new policy that opens the port to certain clients doesn't make the answer worse. One that opens it to none does.
+ */
 function admitsClients(service: Service, order: PacketOrder, { around }: Application): boolean {
   const port = service.spec.ports?.find((each) => each.port === order.port);
   return workloadsOf(service, around).some((workload) => {
@@ -88,7 +116,10 @@ function admitsClients(service: Service, order: PacketOrder, { around }: Applica
 }
 
 /** Another object may serve the host now, and with another scheme. */
-function ruleOrder({ entrance: { object, label, request }, order }: EntranceProbe, { around }: Application): PacketOrder {
+function ruleOrder(
+  { entrance: { object, label, request }, order }: EntranceProbe,
+  { around }: Application,
+): PacketOrder {
   const ofHost = around.index(rulesIn).filter((each) => (each.request.host ?? request.host) === request.host);
   const same = ofHost.filter((each) => each.label === label);
   const rule = same.find((each) => each.object === object) ?? same[0] ?? ofHost[0];
@@ -98,10 +129,14 @@ function ruleOrder({ entrance: { object, label, request }, order }: EntranceProb
 }
 
 /** Only the clients of a load balancer keep its port. The calls of workloads have their own probes. */
-function portOrder({ object, entrance: { detail }, order }: EntranceProbe, model: Application): PacketOrder | undefined {
+function portOrder(
+  { object, entrance: { detail }, order }: EntranceProbe,
+  model: Application,
+): PacketOrder | undefined {
   const { type } = (object as Service).spec;
   const { ports = [], clusterIP = 'None' } = (namesakeIn({ model }, object) as Service | undefined)?.spec ?? {};
-  const renumbered = type === 'LoadBalancer' ? undefined : ports.find(({ name = '' }) => name === detail || ports.length === 1);
+  const renumbered =
+    type === 'LoadBalancer' ? undefined : ports.find(({ name = '' }) => name === detail || ports.length === 1);
   const found = ports.find(({ port }) => port === order.port) ?? renumbered;
   const isOpen = type === 'LoadBalancer' || type === 'NodePort';
   if (!isOpen && (found === undefined || clusterIP === 'None')) return undefined;
@@ -116,6 +151,7 @@ function laterCall(old: CallProbe, model: Application, successors: Observed['suc
   // A pod keeps the variables of its start.
   if (sender.metadata.uid === old.sender && address.variable !== undefined) return old;
   const alike = allAddressesOf(caller, model.around).filter((each) => deepEqual(each.place, address.place));
-  const current = alike.find(({ host }) => host === address.host) ?? (address.variable === undefined ? undefined : alike[0]);
+  const current =
+    alike.find(({ host }) => host === address.host) ?? (address.variable === undefined ? undefined : alike[0]);
   return current && callProbe(caller, current, model);
 }

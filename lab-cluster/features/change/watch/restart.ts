@@ -25,7 +25,9 @@ const GOVERNING = /^(?:Namespace|ResourceQuota|LimitRange|Service)$|Policy$|Role
 export async function restartPods(observed: Observed, runner: TrialRun): Promise<Restarted> {
   const { cluster, next, after } = observed;
   const { api } = runner;
-  const running = [...after.rulings.values()].map(({ object }) => object).filter((each) => workloadOf(each) && isDone(each));
+  const running = [...after.rulings.values()]
+    .map(({ object }) => object)
+    .filter((each) => workloadOf(each) && isDone(each));
   const reached = running.filter(reachedBy(observed));
   const lasting = reached.filter(({ kind }) => kind !== 'Pod' && !kind.endsWith('Job'));
   await deletePodsOf(cluster, api, lasting);
@@ -53,11 +55,14 @@ function reachedBy({ changes, before, after, rebuilt }: Observed): (workload: Ku
     const keepsPod = (pod: KubeObject): boolean => before.model.around.topOwner(pod) === old && survivesIn(after, pod);
     // Pods that have just started have shown that their template works, and so has the Job of a changed CronJob.
     const isUnproven = before.model.around.ofKind('Pod').some(keepsPod);
-    const isRebuilt = ({ container }: PlacedContainer): boolean => rebuilt.has(parseImageReference(container.image ?? '')?.full);
+    const isRebuilt = ({ container }: PlacedContainer): boolean =>
+      rebuilt.has(parseImageReference(container.image ?? '')?.full);
     return (
       workloadOf(workload)?.containers.some(isRebuilt) === true ||
       governing.some(({ name }) => name.namespace === undefined || name.namespace === workload.metadata.namespace) ||
-      objectsBehind(workload, after.model).some((each) => (isUnproven || each !== workload) && isAltered(changes.get(idOf(each)))) ||
+      objectsBehind(workload, after.model).some(
+        (each) => (isUnproven || each !== workload) && isAltered(changes.get(idOf(each))),
+      ) ||
       (old !== undefined && objectsBehind(old, before.model).some(deleted))
     );
   };

@@ -31,8 +31,11 @@ export class Version implements InstalledFiles {
     this.written = written;
     this.release = release;
     this.#cluster = cluster;
-    this.manifests = release.objects.flatMap((each) => (each.kind === 'Rollout' ? (withSubstitutes([each]) as KubeObject[]) : [each]));
-    this.isWhole = !release.parts.some(({ source }) => mayHaveMore(source.leftOut)) && !release.objects.some(mayMakeObjects);
+    this.manifests = release.objects.flatMap((each) =>
+      each.kind === 'Rollout' ? (withSubstitutes([each]) as KubeObject[]) : [each],
+    );
+    this.isWhole =
+      !release.parts.some(({ source }) => mayHaveMore(source.leftOut)) && !release.objects.some(mayMakeObjects);
   }
 
   get model(): Application {
@@ -52,7 +55,9 @@ export class Version implements InstalledFiles {
 
   /** Hooks have their own steps. `more`: manifests that only the tool's own rendering has. */
   objectsIn(model: Application, more: readonly KubeObject[] = []): readonly KubeObject[] {
-    const stored = [...this.manifests, ...more].flatMap((each) => (hooksOf(each) === undefined ? (this.storedIn(model, each) ?? []) : []));
+    const stored = [...this.manifests, ...more].flatMap((each) =>
+      hooksOf(each) === undefined ? (this.storedIn(model, each) ?? []) : [],
+    );
     return [...new Set(stored)].filter(isPresent);
   }
 }
@@ -68,10 +73,18 @@ export interface Snapshot {
 export function snapshotOf(cluster: Cluster, version: Version, objects: readonly KubeObject[]): Snapshot {
   const rulings = objects.flatMap((object) => judged(cluster, version, object) ?? []);
   const { nowUs: timeUs, revision, parts } = cluster;
-  return { timeUs, revision, model: parts.application.at(), rulings: new Map(rulings.map((each) => [idOf(each.object), each])) };
+  return {
+    timeUs,
+    revision,
+    model: parts.application.at(),
+    rulings: new Map(rulings.map((each) => [idOf(each.object), each])),
+  };
 }
 
-/** Judges the snapshot's objects as `kubelab try` does, and sends its requests. The files and the writes are compared elsewhere. */
+/**
+ * Judges the snapshot's objects as `kubelab try` does, and sends its requests. The files and the writes are compared
+ * elsewhere.
+ */
 export function findingsIn(run: Run, { written }: Version, { rulings }: Snapshot): TrialFindings {
   const { cluster } = run;
   const applied = new Map([...rulings.values()].map(({ object }) => [storeKeyOf(cluster, object), object]));

@@ -1,4 +1,5 @@
-// Finds the routes of the new version that no request has shown to work. A route that fails in both versions has no effect.
+// Finds the routes of the new version that no request has shown to work. A route that fails in both versions has no
+// effect.
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import { nameKey } from '../../../manifests/application/object-names.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';

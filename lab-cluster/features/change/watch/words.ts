@@ -46,7 +46,11 @@ export function fieldsText(object: unknown, fields: readonly Path[]): string {
 }
 
 /** The fields with their values in the files: `image nginx:1.27 → 1.28`. */
-export function changesText(object: KubeObject, fields: readonly Path[], { previous, next, secrets }: Observed): string {
+export function changesText(
+  object: KubeObject,
+  fields: readonly Path[],
+  { previous, next, secrets }: Observed,
+): string {
   const sides = [previous, next].map((side) => namesakeIn(side, object));
   if (object.kind.includes('Secret') || sides.includes(undefined)) return fieldsText(object, fields);
   const hasOneContainer = workloadOf(object)?.containers.length === 1;
@@ -85,7 +89,8 @@ export function valueStep(name: string, old: unknown, next: unknown): string {
   const [from, to] = [valueText(old), valueText(next)];
   const isImage = /(?:^|\.)(?:image|tag)$/.test(name);
   const isShort = [from, to].every((each) => each.length <= MAX_VALUE_CHARACTERS && !each.includes('\n'));
-  if (!isShort || (!isImage && looksPrivate(`${name} ${from} ${to}`)) || from === to) return stepWithoutValues(name, old, next);
+  if (!isShort || (!isImage && looksPrivate(`${name} ${from} ${to}`)) || from === to)
+    return stepWithoutValues(name, old, next);
   const repository = isImage ? from.replace(/(?<=:)[^/]*$/, '') : '';
   return `${name} ${from} → ${repository.endsWith(':') && to.startsWith(repository) ? to.slice(repository.length) : to}`;
 }
@@ -98,7 +103,9 @@ function stepWithoutValues(name: string, old: unknown, next: unknown): string {
 function valueText(value: unknown): string {
   if (value === undefined) return 'not set';
   const plain = isMap(value) && 'name' in value ? (value['value'] ?? value) : value;
-  return typeof plain === 'string' && plain !== '' ? plain.replace(/(?<=@sha256:\w{8})\w+/, '…') : JSON.stringify(plain);
+  return typeof plain === 'string' && plain !== ''
+    ? plain.replace(/(?<=@sha256:\w{8})\w+/, '…')
+    : JSON.stringify(plain);
 }
 
 export function byWeight(fields: readonly Path[]): readonly Path[] {
@@ -109,5 +116,7 @@ export function byWeight(fields: readonly Path[]): readonly Path[] {
 /** Hide the values of Secrets first, because the cut may divide one. */
 export function shortened(message: string): string {
   const line = message.replaceAll(/\s+/g, ' ').trim();
-  return line.length > MAX_QUOTED_CHARACTERS ? `${line.slice(0, MAX_QUOTED_CHARACTERS)}…` : line.replace(/[^.?]$/, '$&.');
+  return line.length > MAX_QUOTED_CHARACTERS
+    ? `${line.slice(0, MAX_QUOTED_CHARACTERS)}…`
+    : line.replace(/[^.?]$/, '$&.');
 }

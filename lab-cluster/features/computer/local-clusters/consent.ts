@@ -22,17 +22,21 @@ const SYSTEM_MANAGER =
 export function* confirmDiscard({ process, link, terminal }: Context, action: string): Task<void> {
   const { cluster } = link;
   const isLocal = cluster.parts.machines.local !== undefined;
-  const isUntouched = link.owner?.options.resume === undefined && cluster.inputs.every(onlyReads) && cluster.inputsEndUs === undefined;
+  const isUntouched =
+    link.owner?.options.resume === undefined && cluster.inputs.every(onlyReads) && cluster.inputsEndUs === undefined;
   if (process.environment.get('KUBELAB_YES') === '1' || (isUntouched && !isLocal)) return;
   const objects = usersObjects(cluster);
   const loss = `${action}${objects.length === 0 ? '' : `, including ${printable(listed(objects))}`}.`;
   if (terminal === undefined) {
     // A script that has cleaned up can delete its cluster.
     if (isLocal && objects.length === 0) return;
-    fail(`${loss} There is no terminal to ask in, so nothing has changed. To agree, add --yes or run: export KUBELAB_YES=1`);
+    fail(
+      `${loss} There is no terminal to ask in, so nothing has changed. To agree, add --yes or run: export KUBELAB_YES=1`,
+    );
   }
   // A background job would take a line that is meant for the shell.
-  if (process.group !== terminal.foreground) fail(`${loss} A background job cannot ask, so nothing has changed. To agree, add --yes`);
+  if (process.group !== terminal.foreground)
+    fail(`${loss} A background job cannot ask, so nothing has changed. To agree, add --yes`);
   // The next pasted line is not an answer.
   const release = atExit(process, terminal.holdTypedAhead());
   terminal.show(toBytes(`${loss}\nContinue? [y/N] `));
@@ -46,7 +50,9 @@ export function* confirmDiscard({ process, link, terminal }: Context, action: st
 
 function onlyReads({ input }: LoggedInput): boolean {
   if (input.type === 'api' || input.type === 'open') return input.request.method === 'GET';
-  return ['close', 'clock', 'action-end'].includes(input.type) || (input.type === 'registry' && input.change === 'built');
+  return (
+    ['close', 'clock', 'action-end'].includes(input.type) || (input.type === 'registry' && input.change === 'built')
+  );
 }
 
 /** The objects that the user has created or changed, such as `deployment/web`, the newest first. */
@@ -59,8 +65,12 @@ export function usersObjects({ parts: { store }, revision }: Cluster): readonly 
       const { managedFields = [], name, namespace = '' } = metadata;
       // An object without any field, such as an empty ConfigMap, has no manager.
       const isPlain =
-        managedFields.length === 0 && name !== 'default' && !/^(?:$|kube-|local-path-storage|ingress-nginx|traefik$)/.test(namespace);
-      const isWritten = managedFields.some(({ manager = '', subresource }) => subresource !== 'status' && !SYSTEM_MANAGER.test(manager));
+        managedFields.length === 0 &&
+        name !== 'default' &&
+        !/^(?:$|kube-|local-path-storage|ingress-nginx|traefik$)/.test(namespace);
+      const isWritten = managedFields.some(
+        ({ manager = '', subresource }) => subresource !== 'status' && !SYSTEM_MANAGER.test(manager),
+      );
       return isPlain || isWritten ? `${kind.toLowerCase()}/${name}` : [];
     });
 }

@@ -49,7 +49,10 @@ export function* note({ process }: Caller, sentence: string): Task<void> {
 
 export function* noteIgnored(ctx: Caller, names: readonly string[]): Task<void> {
   if (names.length === 0) return;
-  yield* note(ctx, `${listed(names, 30)} ${names.length === 1 ? 'is not simulated, and has' : 'are not simulated, and have'} no effect.`);
+  yield* note(
+    ctx,
+    `${listed(names, 30)} ${names.length === 1 ? 'is not simulated, and has' : 'are not simulated, and have'} no effect.`,
+  );
 }
 
 export function fail(message: string, exitCode = 1): never {
@@ -69,8 +72,19 @@ export function nodeNamed({ link, name: cluster }: Context, name = ''): Machine 
   return found ?? fail(`no node is named "${name}". The cluster has ${listed(nodes.map((node) => node.name))}`);
 }
 
-export function onNode({ process, link }: Caller, { name: host }: Machine, command: string, streams: Partial<Login> = {}): Task<number> {
-  return runOnNode(process, (login, receiver) => link.login(login, receiver), { host, command, stdin: false, tty: false, ...streams });
+export function onNode(
+  { process, link }: Caller,
+  { name: host }: Machine,
+  command: string,
+  streams: Partial<Login> = {},
+): Task<number> {
+  return runOnNode(process, (login, receiver) => link.login(login, receiver), {
+    host,
+    command,
+    stdin: false,
+    tty: false,
+    ...streams,
+  });
 }
 
 export function* runProgram({ process }: Caller, words: readonly string[], options?: StartOptions): Task<number> {
@@ -83,12 +97,15 @@ export function* readInput({ process }: Caller, path: string): Task<Bytes> {
   const input = process.descriptors.get(0);
   if (path === '-' || path === '/dev/stdin') return input === undefined ? '' : yield* readAll(process, input);
   const opened = process.files.open(toBytes(path), { read: true });
-  return opened.ok ? yield* readAll(process, opened.value) : fail(`open ${path}: ${errorText(opened.error).toLowerCase()}`);
+  return opened.ok
+    ? yield* readAll(process, opened.value)
+    : fail(`open ${path}: ${errorText(opened.error).toLowerCase()}`);
 }
 
 export function* waitUntil({ process }: Caller, what: string, holds: () => boolean): Task<void> {
   for (let seconds = 0; !holds(); seconds++) {
-    if (seconds === WAIT_SECONDS) fail(`${what} did not become ready in ${WAIT_SECONDS} seconds. "kubelab why KIND/NAME" finds the cause`);
+    if (seconds === WAIT_SECONDS)
+      fail(`${what} did not become ready in ${WAIT_SECONDS} seconds. "kubelab why KIND/NAME" finds the cause`);
     yield* process.sleep(1000);
   }
 }

@@ -1,4 +1,5 @@
-// docker beside a cluster of minikube or kind: the nodes are its containers, and `minikube docker-env` points it at a node.
+// docker beside a cluster of minikube or kind: the nodes are its containers, and `minikube docker-env` points it at a
+// node.
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
@@ -13,7 +14,12 @@ import { loadArchive, savedImage } from './node-images.ts';
 import { shellWord } from '../../../base/text/shell-word.ts';
 
 const POWER = new Map(
-  Object.entries({ stop: ['switchOff'], kill: ['switchOff'], start: ['switchOn'], restart: ['switchOff', 'switchOn'] } as const),
+  Object.entries({
+    stop: ['switchOff'],
+    kill: ['switchOff'],
+    start: ['switchOn'],
+    restart: ['switchOff', 'switchOn'],
+  } as const),
 );
 const OTHER_COMMANDS = ['rm', 'logs', 'inspect', 'pause', 'unpause', 'port', 'top', 'stats', 'update'];
 const TAKES_VALUE = /^(?:-[uwe]|--user|--workdir|--env)$/;
@@ -28,10 +34,12 @@ export function* runDocker(ctx: Caller, engine: Program, named: readonly string[
       return (yield* actOnNodes(ctx, command, words)) ?? (yield* engine(process));
     // Simplified: docker still builds and runs on the computer, and the node gets each image that receives a name.
     if (command === 'ps') return yield* onNode(ctx, controlPlane, `docker ps ${words.map(shellWord).join(' ')}`);
-    if (/^(?:images|image ls)$/.test([command, ...words].join(' '))) return yield* onNode(ctx, controlPlane, 'crictl images');
+    if (/^(?:images|image ls)$/.test([command, ...words].join(' ')))
+      return yield* onNode(ctx, controlPlane, 'crictl images');
     const code = yield* engine(process);
     const pulled = command === 'pull' && code === 0 ? words.slice(-1) : [];
-    for (const name of new Set([...named, ...pulled])) yield* loadArchive(ctx, (yield* savedImage(ctx, name)) ?? '', [controlPlane]);
+    for (const name of new Set([...named, ...pulled]))
+      yield* loadArchive(ctx, (yield* savedImage(ctx, name)) ?? '', [controlPlane]);
     return code;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
@@ -75,15 +83,22 @@ function* actOnNodes(ctx: Caller, command: string, words: readonly string[]): Ta
     return node && (yield* exec(ctx, node, words.slice(0, at), words.slice(at + 1)));
   }
   if (command === 'cp' && words.some((word) => find(/^(.*?):/.exec(word)?.[1])))
-    return yield* runProgram(ctx, ['scp', '-qr', ...words.map((word) => word.replace(/^.*?(?=:)/, (name) => find(name)?.name ?? name))]);
+    return yield* runProgram(ctx, [
+      'scp',
+      '-qr',
+      ...words.map((word) => word.replace(/^.*?(?=:)/, (name) => find(name)?.name ?? name)),
+    ]);
   const chosen = words.flatMap((word) => find(word) ?? []);
   const changes = POWER.get(command);
   if (chosen.length === 0 || (changes === undefined && !OTHER_COMMANDS.includes(command))) return undefined;
   if (changes === undefined)
-    fail(`"${command}" is not simulated for a node. Use exec, cp, stop or start, or "kubectl get nodes -o wide" for its address`);
+    fail(
+      `"${command}" is not simulated for a node. Use exec, cp, stop or start, or "kubectl get nodes -o wide" for its address`,
+    );
   if (chosen.length < words.length)
     fail(`"${command}" of a node is not simulated together with flags or other containers. Name only nodes`);
-  for (const { name } of chosen) for (const change of changes) ctx.link.applyFault({ type: 'machine', machine: name, change });
+  for (const { name } of chosen)
+    for (const change of changes) ctx.link.applyFault({ type: 'machine', machine: name, change });
   yield* say(ctx, ...words);
   return 0;
 }
@@ -94,6 +109,7 @@ function exec(ctx: Caller, node: Machine, flags: readonly string[], command: rea
   if (command.length === 0) fail("'docker exec' requires at least 2 arguments");
   if (!ctx.link.cluster.parts.kernel.isOn(node)) fail(`container ${node.name} is not running`);
   const stdin = flags.some((flag) => /^-[-t]?i/.test(flag));
-  const tty = stdin && flags.some((flag) => /^-[-i]?t/.test(flag)) && ctx.process.descriptors.get(0)?.isTerminal === true;
+  const tty =
+    stdin && flags.some((flag) => /^-[-i]?t/.test(flag)) && ctx.process.descriptors.get(0)?.isTerminal === true;
   return onNode(ctx, node, `cd / && exec ${command.map(shellWord).join(' ')}`, { stdin, tty });
 }

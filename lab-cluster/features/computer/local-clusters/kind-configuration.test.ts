@@ -26,7 +26,10 @@ test.each([
   [`nodes: [${'{},'.repeat(21)}]`, 'at most 20'],
   ['nodes: [{labels: {node-role.kubernetes.io/a: ""}}]', 'a kubelet may not set'],
   ['nodes: [{extraPortMappings: [{hostPort: 80}]}]', 'containerPort must be a number'],
-  ['nodes: [{extraPortMappings: [{hostPort: 1, containerPort: 1}, {hostPort: 1, containerPort: 2}]}]', 'hostPort 1 twice'],
+  [
+    'nodes: [{extraPortMappings: [{hostPort: 1, containerPort: 1}, {hostPort: 1, containerPort: 2}]}]',
+    'hostPort 1 twice',
+  ],
 ])('rejects %s', (text, problem) => {
   expect(() => read(text)).toThrow(problem);
 });

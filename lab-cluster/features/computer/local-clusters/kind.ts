@@ -28,7 +28,11 @@ import type { ClusterOptions } from '../../../cluster/cluster-types.ts';
 
 const VERSION = 'kind v0.30.0 (simulated by kubelab)';
 const ONE_NODE: KindConfiguration = { controlPlanes: [{}], workers: [], ignored: [] };
-const name = { type: 'string', short: 'n', help: 'The name of the cluster. Default: KIND_CLUSTER_NAME, or kind.' } as const;
+const name = {
+  type: 'string',
+  short: 'n',
+  help: 'The name of the cluster. Default: KIND_CLUSTER_NAME, or kind.',
+} as const;
 const kubeconfig = { type: 'string', help: 'The kubeconfig to change, instead of the usual one.' } as const;
 const nodes = { type: 'strings', help: 'The nodes that get the image. Default: all.' } as const;
 const internal = {
@@ -53,14 +57,24 @@ const create = defineCommand({
   *run(outer, { flags }) {
     const file = flags.config === '' ? ONE_NODE : readKindConfiguration(toText(yield* readInput(outer, flags.config)));
     const ctx = { ...outer, name: chosenName(outer, flags.name) || file.name || outer.name };
-    if (meantCluster(ctx) !== undefined) fail(`failed to create cluster: node(s) already exist for a cluster with the name "${ctx.name}"`);
+    if (meantCluster(ctx) !== undefined)
+      fail(`failed to create cluster: node(s) already exist for a cluster with the name "${ctx.name}"`);
     const { controlPlanes, workers, featureGates } = file;
     const image = flags.image || (file.image ?? '');
     const tag = tagOf(image);
     const choice = { ...(yield* versionChoice(ctx, 'image', tag)), ...(featureGates && { featureGates }) };
-    yield* noteIgnored(ctx, [...file.ignored, ...(image && !tag ? [`the image ${image}`] : []), ...(flags.retain ? ['--retain'] : [])]);
+    yield* noteIgnored(ctx, [
+      ...file.ignored,
+      ...(image && !tag ? [`the image ${image}`] : []),
+      ...(flags.retain ? ['--retain'] : []),
+    ]);
     yield* tell(ctx, flags, `Creating cluster "${ctx.name}" (simulated by kubelab) ...`);
-    yield* createLocal(ctx, { tool: 'kind', name: ctx.name, runtime: 'containerd', controlPlanes, workers }, choice, flags);
+    yield* createLocal(
+      ctx,
+      { tool: 'kind', name: ctx.name, runtime: 'containerd', controlPlanes, workers },
+      choice,
+      flags,
+    );
     if ([...controlPlanes, ...workers].some(({ ports = [] }) => ports.length > 0))
       yield* note(ctx, 'the mapped ports are open on localhost in this terminal, but not for your browser.');
     yield* tell(
@@ -141,7 +155,11 @@ const loads = [
     *run(ctx, { args, flags }) {
       const chosen = nodesOf(ctx, flags.nodes);
       for (const image of args) {
-        yield* loadArchive(ctx, (yield* savedImage(ctx, image)) ?? fail(`image: "${image}" not present locally`), chosen);
+        yield* loadArchive(
+          ctx,
+          (yield* savedImage(ctx, image)) ?? fail(`image: "${image}" not present locally`),
+          chosen,
+        );
         yield* tell(ctx, flags, `Image "${image}" is now on ${listed(namesOf(chosen))}`);
       }
     },
@@ -160,7 +178,8 @@ const loads = [
 
 const root = defineCommand({
   name: 'kind',
-  summary: 'A simulated kind. It gives the cluster of kubelab the nodes and names of kind, and starts no real container',
+  summary:
+    'A simulated kind. It gives the cluster of kubelab the nodes and names of kind, and starts no real container',
   sharedFlags: {
     quiet: { type: 'boolean', short: 'q', help: 'Print no progress.' },
     verbosity: { type: 'int', short: 'v', help: 'Has no effect: this kind has no log.' },
@@ -189,12 +208,19 @@ export function* runKind(host: ProgramHost): Task<number> {
     root,
     gaps,
     errorPrefix: 'ERROR: ',
-    createContext: ({ flags }) => ({ ...host, tool: 'kind', name: chosenName(host, String(flags['name'] ?? '')) || 'kind' }),
+    createContext: ({ flags }) => ({
+      ...host,
+      tool: 'kind',
+      name: chosenName(host, String(flags['name'] ?? '')) || 'kind',
+    }),
   });
 }
 
 /** What `kind create cluster` makes of a configuration, for the editor. */
-export function kindPlan(running: ClusterOptions, text: string | undefined): { options: ClusterOptions; notes: readonly string[] } {
+export function kindPlan(
+  running: ClusterOptions,
+  text: string | undefined,
+): { options: ClusterOptions; notes: readonly string[] } {
   const file = text === undefined ? ONE_NODE : readKindConfiguration(text);
   const { controlPlanes, workers, featureGates, ignored } = file;
   const { choice, remark } = simulatedVersion('image', tagOf(file.image ?? ''));
@@ -215,7 +241,8 @@ function chosenName({ process }: ProgramHost, flag: string): string {
 
 /** Like the real kind, it succeeds if the cluster does not exist. */
 function* remove(ctx: Context, flags: Parameters<typeof deleteLocal>[1]): Task<void> {
-  if (meantCluster(ctx) === undefined) return yield* note(ctx, `kind has no cluster "${ctx.name}", so nothing was deleted.`);
+  if (meantCluster(ctx) === undefined)
+    return yield* note(ctx, `kind has no cluster "${ctx.name}", so nothing was deleted.`);
   const names = namesOf(nodesOf(ctx)).map((node) => `"${node}"`);
   yield* tell(ctx, flags, `Deleting cluster "${ctx.name}" ...`);
   yield* deleteLocal(ctx, flags);
@@ -238,7 +265,9 @@ function nodesOf(ctx: Context, names: readonly string[] = []): readonly Machine[
 
 function noCluster(ctx: Context): never {
   const [other] = clusterNames(ctx);
-  return fail(`no nodes found for cluster "${ctx.name}". ${other ? `Add --name ${other}` : 'Run "kind create cluster" first'}`);
+  return fail(
+    `no nodes found for cluster "${ctx.name}". ${other ? `Add --name ${other}` : 'Run "kind create cluster" first'}`,
+  );
 }
 
 function namesOf(machines: readonly Machine[]): readonly string[] {

@@ -1,5 +1,6 @@
 // Creates and deletes the cluster of minikube or kind.
-// Simplified: one cluster runs at a time. So a new one replaces it, and an empty one with the user's settings follows a deleted one.
+// Simplified: one cluster runs at a time. So a new one replaces it, and an empty one with the user's settings follows a
+// deleted one.
 import {
   checkedWarnings,
   choiceIn,
@@ -34,18 +35,37 @@ export function localOptions(running: ClusterOptions, local: LocalCluster, choic
 
 export function* createLocal(ctx: Context, local: LocalCluster, choice: ReleaseChoice, flags: CommonFlags): Task<void> {
   const options = localOptions(ownerOf(ctx).options, local, choice);
-  const bookmark = yield* replace(ctx, options, flags, 'kubelab runs one cluster at a time. This replaces the running one');
+  const bookmark = yield* replace(
+    ctx,
+    options,
+    flags,
+    'kubelab runs one cluster at a time. This replaces the running one',
+  );
   for (const warning of checkedWarnings(options)) yield* note(ctx, `${warning}.`);
   if (bookmark !== undefined) yield* note(ctx, `the bookmark "${bookmark}" leads back to the earlier cluster.`);
 }
 
 export function* deleteLocal(ctx: Context, flags: CommonFlags): Task<void> {
-  const bookmark = yield* replace(ctx, usualOptions(ownerOf(ctx).options), flags, `This deletes the cluster "${ctx.name}"`);
-  yield* note(ctx, `an empty cluster with your usual settings runs now.${bookmark ? ` The bookmark "${bookmark}" leads back.` : ''}`);
+  const bookmark = yield* replace(
+    ctx,
+    usualOptions(ownerOf(ctx).options),
+    flags,
+    `This deletes the cluster "${ctx.name}"`,
+  );
+  yield* note(
+    ctx,
+    `an empty cluster with your usual settings runs now.${bookmark ? ` The bookmark "${bookmark}" leads back.` : ''}`,
+  );
 }
 
-/** `source` names the flag or field. Simplified: the oldest simulated version stands in for earlier ones, which many tutorials name. */
-export function simulatedVersion(source: string, version: string): { readonly choice: ReleaseChoice; readonly remark?: string } {
+/**
+ * `source` names the flag or field. Simplified: the oldest simulated version stands in for earlier ones, which many
+ * tutorials name.
+ */
+export function simulatedVersion(
+  source: string,
+  version: string,
+): { readonly choice: ReleaseChoice; readonly remark?: string } {
   if (version === '' || version === 'stable') return { choice: {} };
   if (releaseNamed(version) !== undefined) return { choice: choiceIn({ kubernetes: version }) };
   const oldest = RELEASES[0]?.minor ?? '';
@@ -62,13 +82,24 @@ export function* versionChoice(ctx: Context, source: string, version: string): T
 }
 
 function ownerOf({ link: { owner }, tool }: Context): ClusterOwner {
-  if (owner === undefined) fail(`${tool} cannot replace the cluster from this script. Run it in a terminal, or with "kubelab shell"`);
+  if (owner === undefined)
+    fail(`${tool} cannot replace the cluster from this script. Run it in a terminal, or with "kubelab shell"`);
   if (owner.neededBy === undefined) return owner;
-  return fail(`the ${owner.neededBy} needs its cluster, and kubectl already uses it. Leave the ${owner.neededBy} to use ${tool}`);
+  return fail(
+    `the ${owner.neededBy} needs its cluster, and kubectl already uses it. Leave the ${owner.neededBy} to use ${tool}`,
+  );
 }
 
 function usualOptions(running: ClusterOptions): ClusterOptions {
-  const { local, resume: _state, eventsBefore: _events, repeatedUntilUs: _repeated, kubernetes, featureGates, ...others } = running;
+  const {
+    local,
+    resume: _state,
+    eventsBefore: _events,
+    repeatedUntilUs: _repeated,
+    kubernetes,
+    featureGates,
+    ...others
+  } = running;
   return { ...others, ...choiceIn(local?.former ?? { kubernetes, featureGates }) };
 }
 

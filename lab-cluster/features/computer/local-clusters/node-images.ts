@@ -12,7 +12,9 @@ const LOADERS = { containerd: 'ctr -n k8s.io images import -', docker: 'docker l
 export function* savedImage(ctx: Caller, image: string): Task<Bytes | undefined> {
   const { files, pid } = ctx.process;
   const path = `/tmp/image-${pid}.tar`;
-  const code = yield* runProgram(ctx, ['docker', 'save', '-o', path, '--', image], { descriptors: new Map([[2, undefined]]) });
+  const code = yield* runProgram(ctx, ['docker', 'save', '-o', path, '--', image], {
+    descriptors: new Map([[2, undefined]]),
+  });
   const read = files.readFile(path);
   files.remove(path);
   return code === 0 && read.ok ? read.value : undefined;
@@ -22,7 +24,9 @@ export function* loadArchive({ process: parent, link }: Caller, archive: Bytes, 
   for (const node of nodes) {
     const command = `${LOADERS[runtimeOf(node).name]} > /dev/null`;
     const descriptors = new Map([[0, contentFile(archive)]]);
-    const code = yield* parent.fork((process) => onNode({ process, link }, node, command, { stdin: true }), { descriptors }).wait();
+    const code = yield* parent
+      .fork((process) => onNode({ process, link }, node, command, { stdin: true }), { descriptors })
+      .wait();
     if (code !== 0) fail(`the node ${node.name} could not load the image`);
   }
 }

@@ -1,12 +1,16 @@
-// Reads which paths kubectl, helm and the other clients of the cluster get as arguments. Pure. The shell has expanded the words.
+// Reads which paths kubectl, helm and the other clients of the cluster get as arguments. Pure. The shell has expanded
+// the words.
 import type { NamedPath } from '../terminal-messages.ts';
 
 /** Their values are names in the cluster, which a folder may also have. */
 const NAME_FLAG = /^(?:-n|--namespace|--context|--kube-context)$/;
-const CREDENTIAL_FLAG = /^--(?:kubeconfig|client-key|client-certificate|key-file|cert-file|keyring|passphrase-file|registry-config)$/;
+const CREDENTIAL_FLAG =
+  /^--(?:kubeconfig|client-key|client-certificate|key-file|cert-file|keyring|passphrase-file|registry-config)$/;
 const FILE_FLAG = /^--(?:from-file|from-env-file|patch-file|cert|key|values|set-file)$/;
 
-/** The arguments of a program, with each value of a flag as a word of its own. It leaves out the files with credentials. */
+/**
+ * The arguments of a program, with each value of a flag as a word of its own. It leaves out the files with credentials.
+ */
 export function argumentsOf(words: readonly string[]): readonly string[] {
   return withoutFlag(
     words.flatMap((word) => /^(--[\w-]+)=(.*)$/s.exec(word)?.slice(1) ?? word),
@@ -18,7 +22,8 @@ export function argumentsOf(words: readonly string[]): readonly string[] {
 export function pathsOfClient(program: string, words: readonly string[]): readonly NamedPath[] | undefined {
   const args = withoutFlag(words.flatMap(splitShortFlag), NAME_FLAG);
   if (program === 'kubectl') return pathsOfKubectl(args);
-  if (program === 'kubelab') return args[0] === 'test' ? args.slice(1).map((path) => ({ path, folders: 'application' })) : [];
+  if (program === 'kubelab')
+    return args[0] === 'test' ? args.slice(1).map((path) => ({ path, folders: 'application' })) : [];
   if (program === 'kustomize') return args[0] === 'build' ? overlayIn(args.slice(1)) : [];
   if (program !== 'helm') return undefined;
   if (args[0] === 'list' || args[0] === 'ls') return [];
@@ -46,7 +51,8 @@ function pathsOfKubectl(words: readonly string[]): readonly NamedPath[] {
   const isRecursive = args.some((word, at) => /^(?:-Rf?|--recursive)$/.test(word) && args[at + 1] !== 'false');
   return args.flatMap((value, at): readonly NamedPath[] => {
     const flag = args[at - 1] ?? '';
-    if (/^(?:-R?f|--filename)$/.test(flag)) return value.split(',').flatMap((path) => sent(path, isRecursive ? 'recursive' : 'manifests'));
+    if (/^(?:-R?f|--filename)$/.test(flag))
+      return value.split(',').flatMap((path) => sent(path, isRecursive ? 'recursive' : 'manifests'));
     if (flag === '-k' || flag === '--kustomize') return sent(value, 'source');
     return FILE_FLAG.test(flag) ? sentFiles(flag, value) : [];
   });
@@ -63,5 +69,7 @@ function sentFiles(flag: string, list: string): readonly NamedPath[] {
 }
 
 function sent(path: string, folders: NamedPath['folders']): readonly NamedPath[] {
-  return path === '' || path.includes('://') ? [] : [{ path: path === '/dev/stdin' ? '-' : path, folders, isSent: true }];
+  return path === '' || path.includes('://')
+    ? []
+    : [{ path: path === '/dev/stdin' ? '-' : path, folders, isSent: true }];
 }

@@ -1,5 +1,6 @@
-// Finds the paths that a shared link needs for a line of the shell. It looks at the programs that start, so it parses no shell syntax.
-// A path counts if the user has typed it, if a client of the cluster gets it, or if its content flows into a client.
+// Finds the paths that a shared link needs for a line of the shell. It looks at the programs that start, so it parses
+// no shell syntax. A path counts if the user has typed it, if a client of the cluster gets it, or if its content flows
+// into a client.
 import { posix } from '../../../base/text/slash-paths.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { OpenFile, Process } from '../../../unix/program.ts';
@@ -57,7 +58,8 @@ export class PathWatcher {
     const mayBePath = (word: string): boolean => /[./]/.test(word);
     const candidates = given === undefined ? words : words.includes('--') ? [] : words.filter(mayBePath);
     const redirected = typeof input === 'string' ? [posix.relative(toText(folder), input)] : [];
-    for (const word of [...candidates, ...redirected]) if (this.#isTyped(word)) this.#add({ path: resolve(word), folders: 'none' });
+    for (const word of [...candidates, ...redirected])
+      if (this.#isTyped(word)) this.#add({ path: resolve(word), folders: 'none' });
     if (given !== undefined) return this.#noteClient(given, resolve, input);
     if (output === undefined || !printsContent(program, words)) return;
     const isFile = (word: string): boolean => {
@@ -69,9 +71,14 @@ export class PathWatcher {
     else this.#programs = [...this.#programs.slice(1 - MAX_PROGRAMS), { sources, output }];
   }
 
-  /** Call this when the line has ended. A pipe that no program has read leads into the shell, as in `$(…)`, and from there anywhere. */
+  /**
+   * Call this when the line has ended. A pipe that no program has read leads into the shell, as in `$(…)`, and from
+   * there anywhere.
+   */
   finish(): void {
-    const inShell = this.#hasClient ? this.#programs.filter(({ output }) => typeof output === 'object' && !this.#read.has(output)) : [];
+    const inShell = this.#hasClient
+      ? this.#programs.filter(({ output }) => typeof output === 'object' && !this.#read.has(output))
+      : [];
     const sources = new Set(inShell.flatMap((program) => program.sources));
     for (const source of sources) {
       if (typeof source === 'string') this.#add({ path: source, folders: 'none', isUnsure: true });
@@ -88,7 +95,10 @@ export class PathWatcher {
     }
   }
 
-  /** The programs of a pipeline start in any order, so this follows those that have started, and `noteProgram` the later ones. */
+  /**
+   * The programs of a pipeline start in any order, so this follows those that have started, and `noteProgram` the later
+   * ones.
+   */
   #send(channel: Channel, folders: NamedPath['folders'] = 'none'): void {
     if (typeof channel === 'string') this.#add({ path: channel, folders, isSent: true });
     else this.#sent.add(channel);
@@ -112,7 +122,8 @@ export class PathWatcher {
     if (word === '' || word.startsWith('-')) return false;
     for (let at = line.indexOf(word); at >= 0; at = line.indexOf(word, at + 1)) {
       const end = at + word.length;
-      if (BEFORE_WORD.test(line.slice(Math.max(0, at - 3), at)) && AFTER_WORD.test(line.slice(end, end + 1))) return true;
+      if (BEFORE_WORD.test(line.slice(Math.max(0, at - 3), at)) && AFTER_WORD.test(line.slice(end, end + 1)))
+        return true;
     }
     return false;
   }
@@ -126,7 +137,9 @@ export class PathWatcher {
 }
 
 function printsContent(program: string, words: readonly string[]): boolean {
-  return /^[ef]?grep$/.test(program) ? !words.some((word) => GREP_WITHOUT_CONTENT.test(word)) : !PRINTS_NO_CONTENT.test(program);
+  return /^[ef]?grep$/.test(program)
+    ? !words.some((word) => GREP_WITHOUT_CONTENT.test(word))
+    : !PRINTS_NO_CONTENT.test(program);
 }
 
 function channelOf(file: OpenFile | undefined): Channel | undefined {

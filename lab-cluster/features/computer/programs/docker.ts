@@ -1,5 +1,5 @@
-// The programs `docker` and `podman` of the simulated shell. The cluster learns the names of their images, so that it does not assume
-// that a registry has them.
+// The programs `docker` and `podman` of the simulated shell. The cluster learns the names of their images, so that it
+// does not assume that a registry has them.
 import { loadDocker } from '../../../clients/docker/load-docker.ts';
 import type { ContainerRun, EngineHost } from '../../../clients/docker/engine.ts';
 import type { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';

@@ -1,5 +1,5 @@
-// The programs `vi`, `vim`, `nano` and `code` of a terminal in VS Code. They open a file there, and end when its tab is closed.
-// With KUBELAB_EDITOR=terminal, all but `code` draw in the terminal instead.
+// The programs `vi`, `vim`, `nano` and `code` of a terminal in VS Code. They open a file there, and end when its tab is
+// closed. With KUBELAB_EDITOR=terminal, all but `code` draw in the terminal instead.
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
@@ -25,7 +25,10 @@ export function createEditor(folders: () => Iterable<SharedFolder>): Tool {
       if (drawn !== undefined && process.environment.get(variable) === value) return yield* drawn.run(process);
       let problem = paths.length === 0 ? `name a file, for example: ${program} pod.yaml` : undefined;
       for (const path of paths)
-        problem ??= terminal === undefined ? 'this editor needs a terminal' : yield* edit(process, terminal, path, [...folders()]);
+        problem ??=
+          terminal === undefined
+            ? 'this editor needs a terminal'
+            : yield* edit(process, terminal, path, [...folders()]);
       if (problem === undefined) return 0;
       yield* process.complain(`${program.replace(/^.*\//, '')}: ${problem}\n`);
       return 1;
@@ -34,7 +37,12 @@ export function createEditor(folders: () => Iterable<SharedFolder>): Tool {
 }
 
 /** Returns what went wrong. */
-function* edit({ files }: Process, terminal: LiveTerminal, typed: Bytes, folders: readonly SharedFolder[]): Task<Bytes | undefined> {
+function* edit(
+  { files }: Process,
+  terminal: LiveTerminal,
+  typed: Bytes,
+  folders: readonly SharedFolder[],
+): Task<Bytes | undefined> {
   const opened = files.open(typed, { read: true, write: true, create: true });
   const resolved = opened.ok ? files.resolve(typed) : opened;
   if (!resolved.ok) return `${typed}: ${errorText(resolved.error)}`;

@@ -1,4 +1,5 @@
-// The programs `etcdctl` and `etcdutl` of the simulated shell. Here 127.0.0.1:2379 leads to the first member, without certificates.
+// The programs `etcdctl` and `etcdutl` of the simulated shell. Here 127.0.0.1:2379 leads to the first member, without
+// certificates.
 import { etcdVersionOf } from '../../../api/shared/releases/release.ts';
 import { loadEtcdApi } from '../../../components/etcd-api/load-etcd-api.ts';
 import { memberName } from '../../../cluster/wiring/machines.ts';
@@ -14,6 +15,10 @@ export function createEtcdTools(link: ComputerLink): readonly Tool[] {
       folder: '/usr/local/bin',
       run: (process) => loadEtcdApi().runEtcdctl(process, { open: link.etcd, localMember, version: version() }),
     }),
-    defineTool({ names: ['etcdutl'], folder: '/usr/local/bin', run: (process) => loadEtcdApi().runEtcdutl(process, version()) }),
+    defineTool({
+      names: ['etcdutl'],
+      folder: '/usr/local/bin',
+      run: (process) => loadEtcdApi().runEtcdutl(process, version()),
+    }),
   ];
 }

@@ -1,4 +1,5 @@
-// git on the user's computer. Simplified: it only clones public GitHub repositories, and a clone has files but no `.git`.
+// git on the user's computer. Simplified: it only clones public GitHub repositories, and a clone has files but no
+// `.git`.
 import type { Task } from '../../../base/sim/sim.ts';
 import { scanFlags } from '../../../base/text/flags.ts';
 import { removeTree } from '../../../components/node/saved-files.ts';
@@ -20,7 +21,8 @@ Downloads the files of a public repository, without its history. The other comma
 const BRING_FILES = 'Clone or download it outside kubelab, then open the folder or upload its files.';
 const OTHER_VERSION = 'For another version, clone again: git clone -b BRANCH URL FOLDER';
 const WITH_VALUE = new Set(['-b', '--branch', '--revision', '--depth', '--filter', '-o', '--origin']);
-const SWITCHES = /^(?:-[qv]|--(?:quiet|verbose|progress|(?:no-)?single-branch|no-tags|recursive|(?:recurse|shallow)-submodules))$/;
+const SWITCHES =
+  /^(?:-[qv]|--(?:quiet|verbose|progress|(?:no-)?single-branch|no-tags|recursive|(?:recurse|shallow)-submodules))$/;
 const FATAL = 128;
 const MISUSE = 129;
 
@@ -30,11 +32,15 @@ export const git = defineTool({
   *run(process) {
     const [, command = 'help', ...words] = process.argv;
     try {
-      if (/^(?:-v|(?:--)?version)$/.test(command)) yield* process.print('git version 2.47.3 (simulated by kubelab, with only git clone)\n');
-      else if (command === 'help' || process.argv.some((word) => word === '-h' || word === '--help')) yield* process.print(USAGE);
+      if (/^(?:-v|(?:--)?version)$/.test(command))
+        yield* process.print('git version 2.47.3 (simulated by kubelab, with only git clone)\n');
+      else if (command === 'help' || process.argv.some((word) => word === '-h' || word === '--help'))
+        yield* process.print(USAGE);
       else if (command === 'clone') yield* clone(process, readFlags(words));
       else {
-        const advice = /^(?:checkout|switch|pull|fetch|reset)$/.test(command) ? OTHER_VERSION : 'Run it in a terminal outside kubelab.';
+        const advice = /^(?:checkout|switch|pull|fetch|reset)$/.test(command)
+          ? OTHER_VERSION
+          : 'Run it in a terminal outside kubelab.';
         throw new ToolFailure(`'git ${command}' is not simulated: kubelab has only 'git clone'. ${advice}`);
       }
       return 0;
@@ -58,7 +64,10 @@ function readFlags(words: readonly Bytes[]): Options {
     if (token.type === 'operand') operands.push(token.word);
     else if (token.type === 'flag') given.push({ letter: token.flag, value: token.value ?? '' });
     else if (token.type !== 'dashes')
-      throw new ToolFailure(`the option ${token.written} ${token.type === 'unknown' ? 'is not simulated' : 'requires a value'}`, MISUSE);
+      throw new ToolFailure(
+        `the option ${token.written} ${token.type === 'unknown' ? 'is not simulated' : 'requires a value'}`,
+        MISUSE,
+      );
   }
   return new Options(given, operands);
 }
@@ -80,7 +89,8 @@ function* clone(process: Process, options: Options): Task<void> {
   requireEmpty(files, folder);
   const isQuiet = options.has('-q') || options.has('--quiet');
   if (!isQuiet) yield* process.complain(`Cloning into '${folder}'...\n`);
-  if (url.includes('@')) yield* process.complain('warning: kubelab sends no password or SSH key, so the repository must be public.\n');
+  if (url.includes('@'))
+    yield* process.complain('warning: kubelab sends no password or SSH key, so the repository must be public.\n');
   const ref = options.value('-b') ?? options.value('--branch') ?? options.value('--revision') ?? '';
   const archive = yield* downloadRepository(process, { ...address, ref });
   if (!archive.ok) throw new ToolFailure(`unable to access '${shown}': ${archive.sentence}`);

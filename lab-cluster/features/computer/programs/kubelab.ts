@@ -72,7 +72,9 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
 
 "kubelab COMMAND --help" has the details.`;
 
-const USAGE_FOR_FILES = new Map(Object.entries({ confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE }));
+const USAGE_FOR_FILES = new Map(
+  Object.entries({ confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE }),
+);
 
 export function createKubelab(link: ComputerLink): Tool {
   return defineTool({
@@ -98,13 +100,19 @@ export function createKubelab(link: ComputerLink): Tool {
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
         if (name === 'confirm') return yield* confirmInShell(process, rest);
-        if (name === 'what-if') return yield* whatIfInShell(process, link, rest, (parsed) => contextNamespace(process, parsed));
+        if (name === 'what-if')
+          return yield* whatIfInShell(process, link, rest, (parsed) => contextNamespace(process, parsed));
         if (name === 'test') return yield* runRehearsal(process, link, rest);
         if (!isClusterCommand(name))
           return yield* fail(process, `unknown command "${name}" in this terminal\nSee 'kubelab --help' for usage.`);
         const parsed = parseClusterCommand(name, rest);
-        if (typeof parsed === 'string') return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
-        const command = beginCommand(parsed, contextNamespace(process, parsed), process.descriptors.get(1)?.terminal?.columns);
+        if (typeof parsed === 'string')
+          return yield* fail(process, `${parsed}\nSee 'kubelab ${name} --help' for usage.`);
+        const command = beginCommand(
+          parsed,
+          contextNamespace(process, parsed),
+          process.descriptors.get(1)?.terminal?.columns,
+        );
         let step = command.next();
         while (step.done !== true) step = command.next(yield* answer(link, step.value));
         if (step.value.svg !== undefined) writeSvg(process, step.value.svg);
@@ -121,7 +129,9 @@ function* printHelp(process: Process, query: string): Task<number> {
   const columns = process.descriptors.get(1)?.terminal?.columns;
   try {
     const lines = loadHelp().manualLines(shippedManual(), query);
-    const texts = lines.flatMap(({ text, isProse }) => (isProse === true && columns !== undefined ? wrapped(text, columns) : [text]));
+    const texts = lines.flatMap(({ text, isProse }) =>
+      isProse === true && columns !== undefined ? wrapped(text, columns) : [text],
+    );
     yield* process.print(toBytes(`${texts.join('\n')}\n`));
     return 0;
   } catch (error) {
@@ -138,11 +148,16 @@ function wrapped(text: string, columns: number): readonly string[] {
 function writeSvg(process: Process, { path, text }: NonNullable<Printed['svg']>): void {
   const earlier = path.startsWith('/dev/') ? undefined : process.files.readFile(toBytes(path));
   if (earlier?.ok === true && earlier.value.trim() !== '' && !isSvg(earlier.value))
-    throw new Error(`"${path}" cannot be written: it exists and is not an SVG image. Write the output to another place`);
+    throw new Error(
+      `"${path}" cannot be written: it exists and is not an SVG image. Write the output to another place`,
+    );
   writeText(process, path, text);
 }
 
-/** Only `why`, `what-if`, `packet` and `traffic` read the kubeconfig, so the other commands also work while it is damaged. */
+/**
+ * Only `why`, `what-if`, `packet` and `traffic` read the kubeconfig, so the other commands also work while it is
+ * damaged.
+ */
 function contextNamespace(process: Process, args: ClusterCommand | WhatIfArguments): string {
   if (!('namespace' in args) || args.namespace !== undefined) return 'default';
   const { contexts, currentContext } = loadKubeconfig(process, args.kubeconfig ?? '');
@@ -159,16 +174,27 @@ function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readon
   if (more.length > 0) return [];
   if (command === 'traffic' && first === undefined) return TRAFFIC_WORDS;
   if (command === 'traffic')
-    return first === 'list' ? [] : [...namesOf(store, 'service', 'services'), ...namesOf(store, 'ingress', 'ingresses')];
+    return first === 'list'
+      ? []
+      : [...namesOf(store, 'service', 'services'), ...namesOf(store, 'ingress', 'ingresses')];
   if (command === 'machine') return first === undefined ? changeableMachines(machines) : [...MACHINE_ACTIONS.keys()];
   if (command === 'control-plane')
-    return first === undefined ? ['add', 'remove'] : first === 'remove' ? machines.controlPlanes.map(({ name }) => name) : [];
+    return first === undefined
+      ? ['add', 'remove']
+      : first === 'remove'
+        ? machines.controlPlanes.map(({ name }) => name)
+        : [];
   if (command === 'worker')
     return first === undefined ? ['add', 'remove'] : first === 'remove' ? machines.workers.map(({ name }) => name) : [];
-  if (command === 'component') return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
+  if (command === 'component')
+    return first === undefined ? componentsOf(kernel).map(({ name }) => name) : ['start', 'stop'];
   const kinds =
-    command === 'why' ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node'] : ['pod', 'service', 'ingress'];
-  return first === undefined ? kinds.flatMap((kind) => namesOf(store, kind, kind === 'ingress' ? 'ingresses' : `${kind}s`)) : [];
+    command === 'why'
+      ? ['pod', 'service', 'deployment', 'statefulset', 'daemonset', 'job', 'node']
+      : ['pod', 'service', 'ingress'];
+  return first === undefined
+    ? kinds.flatMap((kind) => namesOf(store, kind, kind === 'ingress' ? 'ingresses' : `${kind}s`))
+    : [];
 }
 
 function flowChoices(cluster: ComputerLink['cluster'], last: string | undefined): readonly string[] {
@@ -183,9 +209,14 @@ function namesOf(store: ComputerLink['cluster']['parts']['store'], kind: string,
     .flatMap(({ metadata }) => ((metadata.namespace ?? 'default') === 'default' ? [`${kind}/${metadata.name}`] : []));
 }
 
-function faultChoices({ faults }: ComputerLink['cluster'], action: string, [name, ...more]: readonly string[]): readonly string[] {
+function faultChoices(
+  { faults }: ComputerLink['cluster'],
+  action: string,
+  [name, ...more]: readonly string[],
+): readonly string[] {
   if (action === 'backup') return [];
-  if (name !== undefined) return more.length > 0 ? [] : (faultKinds.find((kind) => kind.name === name)?.targets(faults.world) ?? []);
+  if (name !== undefined)
+    return more.length > 0 ? [] : (faultKinds.find((kind) => kind.name === name)?.targets(faults.world) ?? []);
   if (action !== 'repair' && action !== 'report') return faultKinds.map((kind) => kind.name);
   return [...(action === 'repair' ? faults.active : faults.records).map(({ id }) => String(id)), 'all'];
 }
@@ -207,7 +238,9 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
     case 'chooseFlow':
       return chosenFlow(cluster, question.params);
     case 'setComponent':
-      return withFault(cluster.faults, () => setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault)));
+      return withFault(cluster.faults, () =>
+        setComponent(cluster.parts, question.params, (fault) => link.applyFault(fault)),
+      );
     case 'setFault':
       return answerFaults(cluster.faults, question.params, (input) => void link.applyFault(input));
     case 'changeControlPlane':
@@ -220,7 +253,9 @@ function* answer(link: ComputerLink, question: Question): Task<unknown> {
     case 'runningTraffic':
       return runningTraffic(cluster.parts);
     case 'setTraffic':
-      return outcomeWithoutChange(cluster.parts, question.params) ?? (yield* resultOf(link, trafficAction(question.params)));
+      return (
+        outcomeWithoutChange(cluster.parts, question.params) ?? (yield* resultOf(link, trafficAction(question.params)))
+      );
     case 'packet': {
       const { walk } = yield* resultOf(link, requestAction(question.params));
       // The cluster view draws the path, as it does for curl.

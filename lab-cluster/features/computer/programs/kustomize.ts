@@ -12,7 +12,8 @@ export function createKustomize(link: ComputerLink): Tool {
     run: (process) =>
       loadKustomize().runKustomize(
         process,
-        (files, entry) => loadHelm().renderChartEntry(files, entry, link.release, { random: process.system.rng, nowMs: link.dateMs }),
+        (files, entry) =>
+          loadHelm().renderChartEntry(files, entry, link.release, { random: process.system.rng, nowMs: link.dateMs }),
         loadDownloads,
       ),
   });

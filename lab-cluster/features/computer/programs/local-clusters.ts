@@ -11,7 +11,12 @@ export function createLocalClusterTools(link: ComputerLink): readonly Tool[] {
       names: [name],
       folder: '/usr/local/bin',
       run: (process) =>
-        loadLocalClusters()[name]({ process, link, terminal: terminalOf(process), network: process.system.network as ComputerNetwork }),
+        loadLocalClusters()[name]({
+          process,
+          link,
+          terminal: terminalOf(process),
+          network: process.system.network as ComputerNetwork,
+        }),
     }),
   );
 }

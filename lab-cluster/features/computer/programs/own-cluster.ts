@@ -1,4 +1,5 @@
-// What `kubelab test` and `kubelab try` share in the simulated shell. Both read the computer's files, and run clusters of their own.
+// What `kubelab test` and `kubelab try` share in the simulated shell. Both read the computer's files, and run clusters
+// of their own.
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import { printable } from '../../../base/text/printable.ts';
@@ -17,7 +18,8 @@ const CLEAR_LINE = '\r\x1b[K';
 export function pathsOf(process: Process): Readonly<Record<'absolute' | 'shown', (text: string) => string>> {
   const folder = `${toText(process.folder).replace(/\/$/, '')}/`;
   return {
-    absolute: (path) => (path === '-' ? path : resolved(path.startsWith('/') ? path : folder + path).replace(/\/+$/, '')),
+    absolute: (path) =>
+      path === '-' ? path : resolved(path.startsWith('/') ? path : folder + path).replace(/\/+$/, ''),
     shown: (text) => (folder === '/' ? text : text.replaceAll(folder, '')),
   };
 }
@@ -70,7 +72,10 @@ export function* stepByStep<T>(
   }
 }
 
-export function styled(process: Process, { text, tone }: { readonly text: string; readonly tone: keyof typeof STYLES }): string {
+export function styled(
+  process: Process,
+  { text, tone }: { readonly text: string; readonly tone: keyof typeof STYLES },
+): string {
   return isTerminal(process, 1) ? `\x1b[${STYLES[tone]}m${printable(text)}\x1b[0m` : printable(text);
 }
 

@@ -10,7 +10,11 @@ import { readAll } from '../../../unix/read-all.ts';
 import { sourceArguments } from '../../cluster-commands/chart-arguments.ts';
 import { readCommandLine } from '../../cluster-commands/command-line.ts';
 import { EXIT_CODES } from '../../runner/result/result.ts';
-import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../../cluster-commands/rehearsal-arguments.ts';
+import {
+  REHEARSAL_FLAGS,
+  type RehearsalArguments,
+  rehearsalArguments,
+} from '../../cluster-commands/rehearsal-arguments.ts';
 import { loadRehearsal } from '../../rehearsal/load-rehearsal.ts';
 import type { RehearsalRequest, RehearsalResult, Remark } from '../../rehearsal/rehearsal-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
@@ -21,26 +25,43 @@ type WaitFor = NonNullable<ComputerLink['waitFor']>;
 type EarlyLines = (found: readonly Remark[]) => readonly Parameters<typeof styled>[1][];
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
-export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLink, words: readonly string[]): Task<number> {
+export function* runRehearsal(
+  process: Process,
+  { cluster, waitFor }: ComputerLink,
+  words: readonly string[],
+): Task<number> {
   const { absolute, shown } = pathsOf(process);
   const own = sourceFilesOf(process);
-  const where = { paths: argumentsOf(words, absolute).files.map(absolute), workingFolder: absolute('.'), usual: runningChoice(cluster) };
+  const where = {
+    paths: argumentsOf(words, absolute).files.map(absolute),
+    workingFolder: absolute('.'),
+    usual: runningChoice(cluster),
+  };
   const args = argumentsOf([...configFlags('test', words, where, own), ...words], absolute);
   if (args.format === 'sarif' || args.format === 'github')
     throw new Error(`--format ${args.format} is for CI, so only the installed kubelab command has it`);
-  if (cluster.faults.hidesCauses) throw new Error('drills and mock exams have no rehearsal, because it would show the causes');
+  if (cluster.faults.hidesCauses)
+    throw new Error('drills and mock exams have no rehearsal, because it would show the causes');
   if (waitFor === undefined)
-    throw new Error('"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
-  const { readApplication, foundLines, foundLogLines, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
+    throw new Error(
+      '"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',
+    );
+  const { readApplication, foundLines, foundLogLines, reportJson, reportLines, junitOfErrors, junitOfReport } =
+    loadRehearsal();
   // Files in the terminal's folder are the user's real files.
   const earlier = args.junit === undefined || args.junit.startsWith('/dev/') ? '' : (own.text(args.junit) ?? '');
   if (earlier.trim() !== '' && !isJunitXml(earlier))
-    throw new Error(`"${args.junit}" cannot be written: it exists and is not a JUnit report. Write the output to another place`);
+    throw new Error(
+      `"${args.junit}" cannot be written: it exists and is not a JUnit report. Write the output to another place`,
+    );
   const missing = args.from.find((path) => path !== '-' && (own.names(path || '/') ?? own.text(path)) === undefined);
   if (missing !== undefined)
-    throw new Error(`the path "${shown(missing)}" does not exist. This terminal has no Git, so --from takes only files and folders`);
+    throw new Error(
+      `the path "${shown(missing)}" does not exist. This terminal has no Git, so --from takes only files and folders`,
+    );
   const stdin = process.descriptors.get(0);
-  const input = stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
+  const input =
+    stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
   const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };
   const images = args.images === undefined ? [] : imagesIn(process, args.images);
   const request = { ...args, ...readApplication({ ...args, ...where, images }, files) };
@@ -50,7 +71,8 @@ export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLi
     hasShownFindings = args.format !== 'json' && isTerminal(process, 1) && isTerminal(process, 2);
     return hasShownFindings ? foundLines(found, shown) : foundLogLines(found, shown);
   };
-  const result = errors.length > 0 ? ({ type: 'refused', errors } as const) : yield* runByRun(process, waitFor, request, early);
+  const result =
+    errors.length > 0 ? ({ type: 'refused', errors } as const) : yield* runByRun(process, waitFor, request, early);
   const name = args.files.join(' ');
   if (result.type !== 'report') {
     const lines = result.type === 'refused' ? result.errors.map(shown) : [];
@@ -75,7 +97,12 @@ function argumentsOf(words: readonly string[], absolute: (path: string) => strin
   return valid(rehearsalArguments(sources, line.values, line, (word) => [absolute(word)]));
 }
 
-function* runByRun(process: Process, waitFor: WaitFor, request: RehearsalRequest, early: EarlyLines): Task<RehearsalResult> {
+function* runByRun(
+  process: Process,
+  waitFor: WaitFor,
+  request: RehearsalRequest,
+  early: EarlyLines,
+): Task<RehearsalResult> {
   const { rehearse, createProgressLines } = loadRehearsal();
   const newLines = createProgressLines();
   const ended = (standing: Parameters<typeof newLines>[0]): string =>

@@ -16,7 +16,10 @@ export function createSsh(link: ComputerLink): Tool {
     *run(process) {
       const [, first, , more] = process.argv;
       if (first === '__complete')
-        return yield* printChoices(process, more === undefined ? link.cluster.parts.machines.nodes.map(({ name }) => name) : []);
+        return yield* printChoices(
+          process,
+          more === undefined ? link.cluster.parts.machines.nodes.map(({ name }) => name) : [],
+        );
       return yield* runSshClient(process, (login, receiver) => link.login(login, receiver));
     },
   });
@@ -31,7 +34,8 @@ export function createCrictl(link: ComputerLink): Tool {
       const words = process.argv.slice(1).map(toText);
       const at = words.findIndex((word) => word === '--node' || word.startsWith('--node='));
       const flag = at < 0 ? undefined : words.splice(at, words[at] === '--node' ? 2 : 1).join('=');
-      const chosen = flag?.slice('--node='.length) ?? (toText(process.environment.get('CRICTL_NODE') ?? '') || undefined);
+      const chosen =
+        flag?.slice('--node='.length) ?? (toText(process.environment.get('CRICTL_NODE') ?? '') || undefined);
       if (chosen === '') {
         yield* process.complain('crictl: --node needs the name of a node\n');
         return 1;

@@ -18,28 +18,43 @@ const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...SOURCE_F
 const COLUMNS = 100;
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
-export function* tryInShell(process: Process, { cluster, waitFor }: ComputerLink, words: readonly string[]): Task<number> {
+export function* tryInShell(
+  process: Process,
+  { cluster, waitFor }: ComputerLink,
+  words: readonly string[],
+): Task<number> {
   const valid = <T>(read: T | string): T => {
     if (typeof read === 'string') throw new Error(`${read}\nSee 'kubelab try --help' for usage.`);
     return read;
   };
   if (words.some((word) => /^--from(?:=|$)/.test(word)))
-    throw new Error('only the installed kubelab command has "try --from". Here, use "kubelab test NEW --from OLD" with two folders');
+    throw new Error(
+      'only the installed kubelab command has "try --from". Here, use "kubelab test NEW --from OLD" with two folders',
+    );
   const { absolute, shown } = pathsOf(process);
   const line = valid(readCommandLine(words, FLAGS, ['--all']));
-  const { files, ...named } = valid(sourceArguments(line.words.length === 0 ? ['.'] : line.words, line.values, line, absolute));
+  const { files, ...named } = valid(
+    sourceArguments(line.words.length === 0 ? ['.'] : line.words, line.values, line, absolute),
+  );
   const where = { paths: files.map(absolute), workingFolder: absolute('.'), usual: runningChoice(cluster) };
   // Only the installed command has the flags that shape the cluster.
-  const usual = configFlags('try', words, where, sourceFilesOf(process)).filter((word) => FLAGS.has(word.replace(/=.*/, '')));
+  const usual = configFlags('try', words, where, sourceFilesOf(process)).filter((word) =>
+    FLAGS.has(word.replace(/=.*/, '')),
+  );
   const { values } = valid(readCommandLine([...usual, ...words], FLAGS, ['--all']));
   const ignored = values.get('--ignore')?.match(/[^\s,]+/g) ?? [];
   for (const name of ignored) valid(unknownNameHint(name));
   const [format = 'text', folder] = [values.get('--format'), values.get('--images')];
   valid(format === 'text' || format === 'json' || `--format takes text or json, not "${format}"`);
-  const seed = valid(wholeNumber(values.get('--seed') ?? '1') ?? `--seed takes a whole number, not "${values.get('--seed')}"`);
-  if (cluster.faults.hidesCauses) throw new Error('drills and mock exams have no "kubelab try", because it would show the causes');
+  const seed = valid(
+    wholeNumber(values.get('--seed') ?? '1') ?? `--seed takes a whole number, not "${values.get('--seed')}"`,
+  );
+  if (cluster.faults.hidesCauses)
+    throw new Error('drills and mock exams have no "kubelab try", because it would show the causes');
   if (waitFor === undefined)
-    throw new Error('"kubelab try" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
+    throw new Error(
+      '"kubelab try" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',
+    );
   const { readWithDependencies, tryProject, screenLines } = loadTry();
   const request = {
     ...(yield* runFetching(process, readWithDependencies({ ...named, ...where }, sourceFilesOf(process)))),
@@ -59,6 +74,8 @@ export function* tryInShell(process: Process, { cluster, waitFor }: ComputerLink
       .join('')
       .trimEnd(),
   );
-  yield* process.print(toBytes(`${format === 'json' ? printable(JSON.stringify(result.report, undefined, 2)) : screen.join('\n')}\n`));
+  yield* process.print(
+    toBytes(`${format === 'json' ? printable(JSON.stringify(result.report, undefined, 2)) : screen.join('\n')}\n`),
+  );
   return EXIT_CODES[result.report.outcome];
 }

@@ -18,7 +18,9 @@ export function* undoFiles(process: Process, args: readonly string[]): Task<numb
   }
   const terminal = terminalOf(process);
   if (args.length > 0 || terminal === undefined) {
-    yield* process.complain(`error: ${UNDO_FILES} ${args.length > 0 ? 'takes no arguments' : 'needs a terminal of the editor'}\n`);
+    yield* process.complain(
+      `error: ${UNDO_FILES} ${args.length > 0 ? 'takes no arguments' : 'needs a terminal of the editor'}\n`,
+    );
     return 1;
   }
   yield* terminal.syncFiles('ifChanged');

@@ -1,11 +1,18 @@
-// `kubelab what-if` in the simulated shell. It reads the computer's files, and changes only copies of the running cluster.
+// `kubelab what-if` in the simulated shell. It reads the computer's files, and changes only copies of the running
+// cluster.
 import type { Task } from '../../../base/sim/sim.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { sourceFilesOf } from '../../../clients/kubectl/cli/files.ts';
 import type { WhatIfState } from '../../../pictures/inside/what-if/what-if-types.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
-import { parseWhatIf, progressText, type WhatIfArguments, whatIfQuestion, whatIfReport } from '../../cluster-commands/what-if.ts';
+import {
+  parseWhatIf,
+  progressText,
+  type WhatIfArguments,
+  whatIfQuestion,
+  whatIfReport,
+} from '../../cluster-commands/what-if.ts';
 import type { Experiment } from '../../what-if/experiment.ts';
 import { loadWhatIfs } from '../../what-if/load-what-if.ts';
 import type { ComputerLink } from '../computer-link.ts';
@@ -24,8 +31,15 @@ export function* whatIfInShell(
   const args = parseWhatIf(words);
   if (typeof args === 'string') throw new Error(`${args}\nSee 'kubelab what-if --help' for usage.`);
   if (waitFor === undefined)
-    throw new Error('"kubelab what-if" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
-  const question = whatIfQuestion(args, args.namespace ?? namespaceOf(args), sourceFilesOf(process), pathsOf(process).absolute);
+    throw new Error(
+      '"kubelab what-if" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions',
+    );
+  const question = whatIfQuestion(
+    args,
+    args.namespace ?? namespaceOf(args),
+    sourceFilesOf(process),
+    pathsOf(process).absolute,
+  );
   const state = yield* stepByStep(process, waitFor, async (show) => {
     const experiment = loadWhatIfs().begin(cluster, cluster.options, question);
     return 'reason' in experiment ? experiment : await finish(experiment, show);

@@ -26,7 +26,13 @@ export const can = defineCheck({
     const user = readUser(reader);
     const written = reader.text('namespace') ?? 'default';
     const namespace = written === '*' || kind?.namespaced !== true ? '' : written;
-    const target = { group: kind?.group ?? '', resource: kind?.plural ?? '', subresource, namespace, name: reader.text('name') ?? '' };
+    const target = {
+      group: kind?.group ?? '',
+      resource: kind?.plural ?? '',
+      subresource,
+      namespace,
+      name: reader.text('name') ?? '',
+    };
     return { user, verb, isResource: true, ...target, path: '', fieldSelector: '' };
   },
   test(written, { cluster }) {
@@ -53,7 +59,12 @@ export const mayOnly = defineCheck({
       if (kind === undefined) reader.addProblem('resources', unknownKind(word));
       return [kind?.plural, ...subresource].join('/');
     });
-    return { verbs: reader.texts('mayOnly'), resources, user: readUser(reader), namespace: reader.text('namespace') ?? 'default' };
+    return {
+      verbs: reader.texts('mayOnly'),
+      resources,
+      user: readUser(reader),
+      namespace: reader.text('namespace') ?? 'default',
+    };
   },
   test({ verbs, resources, user, namespace }, { cluster }) {
     for (const binding of bindingsOf(cluster, user)) {
@@ -63,12 +74,18 @@ export const mayOnly = defineCheck({
         isInside && verbs.includes(verb) && (resources.length === 0 ? resource !== '*' : resources.includes(resource));
       for (const rule of rulesOf(cluster, binding)) {
         const rights = (rule.resources ?? []).flatMap((resource) => rule.verbs.map((verb) => ({ verb, resource })));
-        const more = rights.find(({ verb, resource }) => !isWithin(verb, resource) && !OF_EVERY_USER.test(`${verb} ${resource}`));
+        const more = rights.find(
+          ({ verb, resource }) => !isWithin(verb, resource) && !OF_EVERY_USER.test(`${verb} ${resource}`),
+        );
         if (more === undefined) continue;
         const extra = `also ${more.verb} ${more.resource} in ${place ?? 'the whole cluster'}`;
         const allowed = `only ${verbs.join(', ')}${resources.length === 0 ? '' : ` on ${resources.join(', ')}`}${namespace === '*' ? '' : ` in ${namespace}`}`;
         const actual = `${extra}, through ${binding.kind} ${binding.metadata.name}`;
-        const miss = { about: `the permissions of ${user.name}`, wanted: verbs.length === 0 ? 'none' : allowed, actual };
+        const miss = {
+          about: `the permissions of ${user.name}`,
+          wanted: verbs.length === 0 ? 'none' : allowed,
+          actual,
+        };
         return { holds: false, text: `${user.name} may ${extra}.`, miss };
       }
     }
@@ -85,10 +102,13 @@ function readUser(reader: FieldReader): User {
 
 /** In all namespaces. */
 function bindingsOf({ parts: { store } }: Cluster, user: User): readonly Binding[] {
-  return [...store.listAt<Binding>('clusterrolebindings'), ...store.listAt<Binding>('rolebindings')].filter(({ metadata, subjects = [] }) =>
-    subjects.some(({ kind, name, namespace: home = metadata.namespace }) =>
-      kind === 'Group' ? user.groups.includes(name) : user.name === (kind === 'User' ? name : `system:serviceaccount:${home}:${name}`),
-    ),
+  return [...store.listAt<Binding>('clusterrolebindings'), ...store.listAt<Binding>('rolebindings')].filter(
+    ({ metadata, subjects = [] }) =>
+      subjects.some(({ kind, name, namespace: home = metadata.namespace }) =>
+        kind === 'Group'
+          ? user.groups.includes(name)
+          : user.name === (kind === 'User' ? name : `system:serviceaccount:${home}:${name}`),
+      ),
   );
 }
 

@@ -34,7 +34,8 @@ beforeAll(() => {
 });
 
 function checkOf(fields: string): Check {
-  return lessonFrom({ tasks: [{ goals: [{ title: 'G', ...(parse(`{${fields}}`) as object) }] }] }).tasks[0]?.goals[0]?.check as Check;
+  return lessonFrom({ tasks: [{ goals: [{ title: 'G', ...(parse(`{${fields}}`) as object) }] }] }).tasks[0]?.goals[0]
+    ?.check as Check;
 }
 
 /** `+` if the check holds or else `-`, and then its text. */
@@ -72,16 +73,29 @@ test.each([
   ],
   ['object: pod/web, labels: tier=back', '- Pod web has tier=front, not tier=back.'],
   ['object: pod/web, labels: team=a', '- Pod web does not have team=a.'],
-  ...Object.entries({ 3: '', 2: '2', '>=3': '', '>3': 'at least 4', '> 2': '', '<=3': '', '<3': 'at most 2', '<4': '' }).map(
-    ([count, needed]) => [
-      `object: pods, count: '${count}'`,
-      needed === '' ? '+ There are 3 such pods.' : `- There are 3 such pods, but the goal needs ${needed}.`,
-    ],
-  ),
+  ...Object.entries({
+    3: '',
+    2: '2',
+    '>=3': '',
+    '>3': 'at least 4',
+    '> 2': '',
+    '<=3': '',
+    '<3': 'at most 2',
+    '<4': '',
+  }).map(([count, needed]) => [
+    `object: pods, count: '${count}'`,
+    needed === '' ? '+ There are 3 such pods.' : `- There are 3 such pods, but the goal needs ${needed}.`,
+  ]),
   ['object: pod/web, count: 2', '- There is 1 such Pod, but the goal needs 2.'],
   ['object: cm/new, has: {data: {color: blue}}', '- ConfigMap new has data.color red, not blue.'],
-  ['object: cm, has: {data: {size: big}}', '- 0 of 3 configmaps match. ConfigMap new has no data.size, which must be big.'],
-  ['object: cm, count: 2, where: "object.metadata.name == \'old\'"', '- 1 of 3 configmaps matches, but the goal needs 2.'],
+  [
+    'object: cm, has: {data: {size: big}}',
+    '- 0 of 3 configmaps match. ConfigMap new has no data.size, which must be big.',
+  ],
+  [
+    'object: cm, count: 2, where: "object.metadata.name == \'old\'"',
+    '- 1 of 3 configmaps matches, but the goal needs 2.',
+  ],
   ['object: cm, where: "object.metadata.name == \'none\'"', '- No ConfigMap meets this goal.'],
   [
     'object: deploy/shop, has: {status: {readyReplicas: 2}}',
@@ -90,7 +104,10 @@ test.each([
   ['object: deploy/shop, condition: Available', '+ Deployment shop has the condition Available.'],
   ['object: deploy/shop, condition: Available=False', '- Deployment shop has Available=True, not False.'],
   ['object: cm/new, condition: Ready', '- ConfigMap new has no condition Ready.'],
-  ["object: deploy/shop, where: 'object.spec.replicas > 1'", '- Deployment shop has spec.replicas 1, but the goal needs more than 1.'],
+  [
+    "object: deploy/shop, where: 'object.spec.replicas > 1'",
+    '- Deployment shop has spec.replicas 1, but the goal needs more than 1.',
+  ],
   [
     'object: pod/web, where: "object.spec.containers[0].image.endsWith(\'28\')"',
     '- Pod web has spec.containers[0].image nginx:1.27, but the goal needs a value that ends with 28.',
@@ -169,7 +186,10 @@ test.each([
   ['can: get, resource: pods, name: web, as: robot', '- robot may not get pods in default.'],
   ['can: list, resource: nodes, as: bob', '+ bob may list nodes in the whole cluster.'],
   ['can: get, resource: nodes, as: eve', '- eve may not get nodes in the whole cluster.'],
-  ["can: list, resource: nodes, as: 'system:serviceaccount:shop:a'", '+ system:serviceaccount:shop:a may list nodes in the whole cluster.'],
+  [
+    "can: list, resource: nodes, as: 'system:serviceaccount:shop:a'",
+    '+ system:serviceaccount:shop:a may list nodes in the whole cluster.',
+  ],
   ['mayOnly: [get], as: ann', '+ ann has no other permissions.'],
   ['mayOnly: [get], resources: [pods, pods/log], as: ann', '+ ann has no other permissions.'],
   ['mayOnly: [get], resources: [pods], as: ann', '- ann may also get pods/log in default.'],
@@ -265,7 +285,10 @@ describe('checks of what the learner did', () => {
     ['requested: any, resource: svc, name: db', '- You have not sent this request yet.'],
     ['requested: any, resource: svc, name: web, code: 400', '+ You sent such a request for services.'],
     ['requested: patch, resource: svc', '- Your last request failed with status 400.'],
-    ['requested: list, resource: pods, code: 403', '- Your last request succeeded, but this goal needs a different response.'],
+    [
+      'requested: list, resource: pods, code: 403',
+      '- Your last request succeeded, but this goal needs a different response.',
+    ],
     ['requested: create, resource: secrets', '- Your last request failed with status 404.'],
     ['requested: delete, resource: nodes', '- Your last request failed, because a was not found.'],
     [
@@ -283,7 +306,10 @@ describe('checks of what the learner did', () => {
 
   test('a miss does not give away the text', () => {
     const world = { interactions } as unknown as World;
-    expect(testCheck(checkOf('printed: three'), world).miss).toEqual({ wanted: 'the output that the task asks for', actual: 'not shown' });
+    expect(testCheck(checkOf('printed: three'), world).miss).toEqual({
+      wanted: 'the output that the task asks for',
+      actual: 'not shown',
+    });
   });
 
   test('a text that is not earned does not count', () => {

@@ -22,7 +22,8 @@ export const etcd = defineCheck({
     }));
     if (Object.values(fields ?? {}).every((field) => field === undefined))
       reader.addProblem('etcd', 'must name quorum, members, available, leader, alarm, maxBytes or key');
-    else if (fields?.value !== undefined && fields.key === undefined) reader.addProblem('etcd', 'has a `value`, so it needs a `key`');
+    else if (fields?.value !== undefined && fields.key === undefined)
+      reader.addProblem('etcd', 'has a `value`, so it needs a `key`');
     return fields;
   },
   test(wanted, { cluster: { parts } }) {
@@ -43,7 +44,9 @@ export const etcd = defineCheck({
       alarm !== undefined &&
         (alarm === 'none' ? view.alarms.length > 0 : !view.alarms.includes(alarm)) &&
         `etcd has ${view.alarms.length === 0 ? 'no alarm' : `the alarm ${view.alarms.join(' and ')}`}.`,
-      maxBytes !== undefined && sizeBytes > maxBytes && `etcd's database file is still too large, at ${sizeBytes} bytes.`,
+      maxBytes !== undefined &&
+        sizeBytes > maxBytes &&
+        `etcd's database file is still too large, at ${sizeBytes} bytes.`,
       key !== undefined && stored === undefined && `etcd has no key ${key}.`,
       value !== undefined &&
         stored?.value !== value &&
@@ -59,6 +62,8 @@ export const etcd = defineCheck({
       maxBytes !== undefined && `a database of at most ${maxBytes} bytes, after a compaction and a defragmentation`,
       key !== undefined && `the key ${key}${value === undefined ? '' : ` with the value ${value}`}`,
     ].filter((wish) => wish !== false);
-    return problem === undefined ? verdictOf(true, state, 'a different state') : verdictOf(false, problem, listed(wishes, wishes.length));
+    return problem === undefined
+      ? verdictOf(true, state, 'a different state')
+      : verdictOf(false, problem, listed(wishes, wishes.length));
   },
 });

@@ -10,7 +10,10 @@ export const not = defineCheck({
     const { holds = true, text = '', miss } = verdict ?? {};
     if (!holds) return { holds: true, text, miss };
     if (words.wanted !== undefined)
-      return verdictOf(false, contrast(text, { wanted: words.wanted }), words.wanted, { ...miss, wanted: words.wanted });
+      return verdictOf(false, contrast(text, { wanted: words.wanted }), words.wanted, {
+        ...miss,
+        wanted: words.wanted,
+      });
     return verdictOf(false, `${text.replace(/\.$/, '')}, which the goal does not allow.`, 'the opposite', miss);
   },
 });
@@ -33,7 +36,11 @@ function ofSeveral(key: string, deciding: boolean): CheckKind {
       if (decided !== undefined) return decided;
       // Of several ways, the learner has probably tried the one whose object exists.
       const { text = '', miss } = verdicts.find((each) => each.miss?.about !== undefined) ?? verdicts[0] ?? {};
-      return { holds: !deciding, text, miss: miss && deciding ? { ...miss, wanted: words.wanted ?? miss.wanted } : miss };
+      return {
+        holds: !deciding,
+        text,
+        miss: miss && deciding ? { ...miss, wanted: words.wanted ?? miss.wanted } : miss,
+      };
     },
   });
 }

@@ -15,24 +15,43 @@ export const logs = defineCheck({
   read(reader) {
     const selection = readSelection(reader, 'logs', ['pods']);
     const [contains, matches] = [reader.text('contains'), readPattern(reader, 'matches')];
-    if (contains === undefined && matches === undefined) reader.addProblem('logs', 'needs `contains` or `matches` beside it');
-    return { selection, contains, matches, container: reader.text('container'), isPrevious: reader.flag('previous') ?? false };
+    if (contains === undefined && matches === undefined)
+      reader.addProblem('logs', 'needs `contains` or `matches` beside it');
+    return {
+      selection,
+      contains,
+      matches,
+      container: reader.text('container'),
+      isPrevious: reader.flag('previous') ?? false,
+    };
   },
   test({ selection, contains = '', matches = '', ...which }, { cluster }, words) {
     const pods = selected<Pod>(cluster, selection);
-    const found = pods.find((pod) => logsOf(cluster, pod, which).some((log) => log.includes(contains) && isMatch(matches, log)));
+    const found = pods.find((pod) =>
+      logsOf(cluster, pod, which).some((log) => log.includes(contains) && isMatch(matches, log)),
+    );
     const pod = found ?? pods[0];
     if (pod === undefined) return { holds: false, ...absenceOf(cluster, selection) };
     const log = `${which.isPrevious ? 'previous ' : ''}log of ${which.container === undefined ? '' : `container ${which.container} in `}Pod ${pod.metadata.name}`;
     const lines = logsOf(cluster, pod, which).flatMap((each) => each.split('\n').filter(Boolean));
     if (found !== undefined) {
-      const actual = shownLines([lines.findLast((line) => line.includes(contains) && isMatch(matches, line)) ?? lines.at(-1) ?? '']);
-      return { holds: true, text: `The ${log} has ${actual}.`, miss: { about: `the ${log}`, wanted: 'no such line', actual } };
+      const actual = shownLines([
+        lines.findLast((line) => line.includes(contains) && isMatch(matches, line)) ?? lines.at(-1) ?? '',
+      ]);
+      return {
+        holds: true,
+        text: `The ${log} has ${actual}.`,
+        miss: { about: `the ${log}`, wanted: 'no such line', actual },
+      };
     }
     const part = contains === '' || lines.join('\n').includes(contains) ? plainTextOf(matches) : contains;
     const wanted = words.wanted ?? (part === undefined ? 'the line that the task describes' : `a line with "${part}"`);
     const miss = { about: `the ${log}`, wanted, actual: shownLines(lines.slice(-1)), suspect: pathOf(selection, pod) };
-    return { holds: false, text: contrast(`The ${log} ${lines.length === 0 ? 'is empty' : `ends with ${miss.actual}`}`, miss), miss };
+    return {
+      holds: false,
+      text: contrast(`The ${log} ${lines.length === 0 ? 'is empty' : `ends with ${miss.actual}`}`, miss),
+      miss,
+    };
   },
 });
 
@@ -54,7 +73,13 @@ function logsOf(
     const id = which.isPrevious ? status.lastState?.terminated?.containerID : status.containerID;
     const record = table.containers.get(id?.replace(/^[\w-]+:\/\//, '') ?? '');
     if (record === undefined || (which.container ?? status.name) !== status.name) return [];
-    const lines = loggedBetween(table, record, { name: pod.metadata.name, calendar: kernel.calendar }, -1, kernel.nowUs);
+    const lines = loggedBetween(
+      table,
+      record,
+      { name: pod.metadata.name, calendar: kernel.calendar },
+      -1,
+      kernel.nowUs,
+    );
     return [lines.flatMap(({ text }) => (isOwnNote(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
   });
 }

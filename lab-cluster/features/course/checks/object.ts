@@ -32,14 +32,19 @@ export const object = defineCheck<ObjectCheck>({
   test(written, { cluster }, words): Verdict {
     const check = { ...written, selection: inCluster(cluster, written.selection) };
     const { selection, least, most, together } = check;
-    const all = selected(cluster, selection).filter(({ metadata }) => check.countsDeleted || metadata.deletionTimestamp === undefined);
+    const all = selected(cluster, selection).filter(
+      ({ metadata }) => check.countsDeleted || metadata.deletionTimestamp === undefined,
+    );
     const matching = all.filter((each) => isMatching(each, check));
     const isCounted = matching.length >= least && matching.length <= most;
     const holds = isCounted && (together === undefined || isTrue(together, matching));
     if (all.length === 0) return { holds, ...absenceOf(cluster, selection) };
     if (isCounted && !holds) return { holds, ...groupFlaw(matching, check, words) };
     const [first] = matching;
-    if (first !== undefined && (most === 0 || (holds && least === 1 && (most > 1 || all.length === 1) && together === undefined)))
+    if (
+      first !== undefined &&
+      (most === 0 || (holds && least === 1 && (most > 1 || all.length === 1) && together === undefined))
+    )
       return { holds, ...presenceOf(first, check, words) };
     const flaw =
       matching.length < Math.max(1, least)
@@ -53,9 +58,17 @@ export const object = defineCheck<ObjectCheck>({
     const count = `${matching.length} of ${all.length} ${selection.plural} ${matching.length === 1 ? 'matches' : 'match'}`;
     const range = least === most ? `${least}` : matching.length < least ? `at least ${least}` : `at most ${most}`;
     if (flaw !== undefined)
-      return { holds, text: `${count}${least > 1 ? `, but the goal needs ${range}` : ''}. ${flaw.text}`, miss: flaw.miss };
+      return {
+        holds,
+        text: `${count}${least > 1 ? `, but the goal needs ${range}` : ''}. ${flaw.text}`,
+        miss: flaw.miss,
+      };
     if (first === undefined) {
-      const miss = { about: selectionText(selection), wanted: words.wanted ?? 'one that fits the task', actual: 'none that fits' };
+      const miss = {
+        about: selectionText(selection),
+        wanted: words.wanted ?? 'one that fits the task',
+        actual: 'none that fits',
+      };
       return {
         holds,
         text: `No ${selection.kind} meets this goal${words.wanted === undefined ? '' : `, which needs ${words.wanted}`}.`,
@@ -96,7 +109,8 @@ function presenceOf(found: KubeObject, { selection, has, condition, where, most 
 function nearestFlaw(others: readonly KubeObject[], check: ObjectCheck, words: Words): Flaw | undefined {
   const { selection, where, has } = check;
   const isAny = selection.name === '' && selection.labels === '';
-  // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the learner.
+  // Without a name or labels, `where` picks the objects that the goal is about. Naming another one would mislead the
+  // learner.
   const meant =
     isAny && where !== undefined && (others.length > 1 || where.includes('object.metadata'))
       ? others.filter((each) => isTrue(where, each))
@@ -119,7 +133,8 @@ function readExpression(reader: FieldReader, field: string, wrap: (text: string)
 
 function readCount(reader: FieldReader): { readonly least: number; readonly most: number } {
   const written = reader.value('count') ?? '>=1';
-  const [, sign = '', digits] = /^(>=|<=|>|<)? ?(\d{1,6})$/.exec(typeof written === 'string' ? written : JSON.stringify(written)) ?? [];
+  const [, sign = '', digits] =
+    /^(>=|<=|>|<)? ?(\d{1,6})$/.exec(typeof written === 'string' ? written : JSON.stringify(written)) ?? [];
   if (digits === undefined) reader.addProblem('count', "must be a whole number, or a string such as '>=2' or '<5'");
   const count = Number(digits ?? 1);
   const margin = sign.length === 1 ? 1 : 0;

@@ -1,4 +1,5 @@
-// `reach`: a connection to a Service or pod would be answered. The packet is computed, and leaves no trace in the cluster.
+// `reach`: a connection to a Service or pod would be answered. The packet is computed, and leaves no trace in the
+// cluster.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import { clusterNetwork } from '../../../cluster/wiring/cluster-network.ts';
@@ -34,7 +35,8 @@ export const reach = defineCheck<ReachCheck>({
     const absent = [target, from].find((each) => each !== undefined && keyIn(cluster, each) === undefined);
     if (absent !== undefined) return { holds: false, ...absenceOf(cluster, absent) };
     const order = orderOf(cluster, check);
-    const way = `connection from ${from ? selectionText(from) : 'the internet'} to ${target.kind} ${target.name || target.labels}`.trim();
+    const way =
+      `connection from ${from ? selectionText(from) : 'the internet'} to ${target.kind} ${target.name || target.labels}`.trim();
     const about = `a ${way}${port === undefined ? '' : `, port ${port}`}`;
     const failed = { about, suspect: `${target.plural}/${order.toPod ?? order.service}` };
     const planned = planOrder(cluster.parts, order);

@@ -15,7 +15,19 @@ import { always, holds, once } from './time.ts';
 
 const WORDS = ['wanted', 'about', 'failed'];
 const ofCluster = [object, logs, reach, can, mayOnly, running, etcd, fault];
-const lessonChecks: readonly CheckKind[] = [...ofCluster, requested, printed, sent, not, any, all, once, always, holds, rehearse];
+const lessonChecks: readonly CheckKind[] = [
+  ...ofCluster,
+  requested,
+  printed,
+  sent,
+  not,
+  any,
+  all,
+  once,
+  always,
+  holds,
+  rehearse,
+];
 
 /** The checks that need no history. */
 export const stateChecks: readonly CheckKind[] = [...ofCluster, not, any, all];
@@ -30,9 +42,12 @@ export function readCheck(reader: FieldReader, checkKinds = lessonChecks): Check
         .map(({ key }) => key)
         .join(', ')}`,
     );
-  if (second !== undefined) reader.addProblem(second.key, `cannot be combined with \`${kind?.key}\`; put both in a list under \`all\``);
+  if (second !== undefined)
+    reader.addProblem(second.key, `cannot be combined with \`${kind?.key}\`; put both in a list under \`all\``);
   const fields = kind?.read(reader, (inner) => readCheck(inner, checkKinds));
-  const words = WORDS.flatMap((field) => (reader.has(field) ? [[field, reader.requiredText(field)?.trim()] as const] : []));
+  const words = WORDS.flatMap((field) =>
+    reader.has(field) ? [[field, reader.requiredText(field)?.trim()] as const] : [],
+  );
   return { key: kind?.key ?? '', fields, ...(words.length > 0 && { words: Object.fromEntries(words) }) };
 }
 

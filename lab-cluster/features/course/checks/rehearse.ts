@@ -8,7 +8,10 @@ export const rehearse = defineCheck<object>({
   // The reader of lessons reads the steps itself, where they are allowed.
   read(reader) {
     reader.value(REHEARSE);
-    reader.addProblem(REHEARSE, 'must be a goal of its own, in the last task of a lesson with `project` and `rehearsal`');
+    reader.addProblem(
+      REHEARSE,
+      'must be a goal of its own, in the last task of a lesson with `project` and `rehearsal`',
+    );
     return {};
   },
   test(requirement, { marks }) {

@@ -8,7 +8,8 @@ export const once = defineCheck({
   key: 'once',
   read: (reader, readInner) => ({ inner: reader.group('once', readInner) }),
   test(fields, world, words) {
-    const verdict = fields.inner && !world.marks.has(fields) ? believed(withWords(fields.inner, words), world) : undefined;
+    const verdict =
+      fields.inner && !world.marks.has(fields) ? believed(withWords(fields.inner, words), world) : undefined;
     if (verdict?.holds === false) return { holds: false, text: verdict.text, miss: verdict.miss };
     return { holds: true, text: markOf(fields, world, verdict?.text).text };
   },
@@ -40,7 +41,9 @@ export const holds = defineCheck({
     const heldMs = (world.cluster.nowUs - markOf(fields, world).timeUs) / 1000;
     if (heldMs >= fields.forMs) return verdict;
     const [held, needed] = [Math.floor(heldMs / 1000), Math.ceil(fields.forMs / 1000)];
-    return verdictOf(false, `It has held for ${held} of ${needed} seconds.`, `${needed} s without interruption`, { actual: `${held} s` });
+    return verdictOf(false, `It has held for ${held} of ${needed} seconds.`, `${needed} s without interruption`, {
+      actual: `${held} s`,
+    });
   },
 });
 

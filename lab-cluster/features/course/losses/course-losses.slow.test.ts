@@ -29,14 +29,19 @@ function reload(before: LessonCluster): LessonCluster {
 test('names CoreDNS while its pods still answer, and again after a reload', () => {
   const lesson = start('lessons/07-dns');
   const text = 'The Deployment coredns was deleted, and this task needs it or a replacement.';
-  expect(lossAfter(lesson, 'kubectl delete deploy coredns -n kube-system; sleep 3')).toEqual({ text, at: expect.any(Number) });
+  expect(lossAfter(lesson, 'kubectl delete deploy coredns -n kube-system; sleep 3')).toEqual({
+    text,
+    at: expect.any(Number),
+  });
   expect(lossAfter(reload(lesson), 'true')).toEqual({ text, at: undefined });
 });
 
 test('only suspects an object if the reload came before the trials', () => {
   const lesson = start('lessons/07-dns');
   expect(lossAfter(lesson, 'kubectl delete service web')).toBeUndefined();
-  expect(lossAfter(reload(lesson), 'true')?.text).toBe('The Service web was deleted, and this task may need it or a replacement.');
+  expect(lossAfter(reload(lesson), 'true')?.text).toBe(
+    'The Service web was deleted, and this task may need it or a replacement.',
+  );
 });
 
 test('stays quiet about a claim that the repair replaces, and offers Undo for a deletion after a reload', () => {

@@ -42,7 +42,10 @@ export class Deletions {
     this.#seen = { cluster, revision: cluster.revision, task: current };
   }
 
-  /** The objects that are still gone, oldest first. Those that the learner made in the current task cannot be needed for it. */
+  /**
+   * The objects that are still gone, oldest first. Those that the learner made in the current task cannot be needed for
+   * it.
+   */
   get lasting(): readonly Deletion[] {
     const latest = [...new Map(this.#all.map((each) => [each.object, each])).values()].sort((a, b) => a.at - b.at);
     return latest.filter((each) => this.isLasting(each));
@@ -50,7 +53,9 @@ export class Deletions {
 
   isLasting({ object, plannedIn }: Deletion): boolean {
     const { cluster, current } = this.#progress;
-    return (plannedIn ?? current) === current && this.#created.get(object) !== current && isGone(cluster.objectAt(object));
+    return (
+      (plannedIn ?? current) === current && this.#created.get(object) !== current && isGone(cluster.objectAt(object))
+    );
   }
 
   /** Call this after each event. */
@@ -63,8 +68,10 @@ export class Deletions {
     for (const { object, plural, revision, next } of cluster.changesSince(seen.revision)) {
       if (SHORT_LIVED.has(plural) || isOwned(next) || this.#all.length + this.#created.size >= MAX_OBJECTS) continue;
       const { before } = cluster.parts.store.versionsAround(object, revision);
-      if (before === undefined && !this.#all.some((each) => each.object === object)) this.#created.set(object, seen.task);
-      if (before !== undefined && !isGone(before) && isGone(next) && !isOwned(before)) this.#add(object, before, seen.task);
+      if (before === undefined && !this.#all.some((each) => each.object === object))
+        this.#created.set(object, seen.task);
+      if (before !== undefined && !isGone(before) && isGone(next) && !isOwned(before))
+        this.#add(object, before, seen.task);
     }
   }
 
@@ -75,10 +82,21 @@ export class Deletions {
     const { solution = '', question } = lesson.tasks[task] ?? {};
     const planned = `${solution}\n${question?.outcome ?? ''}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];
     const isPlanned = planned.some((command) => names(command, deleted));
-    const typed = (conduct.interactions[task] ?? []).flatMap((interaction) => (interaction.type === 'answer' ? [interaction.command] : []));
-    const hasCopy = typed.some((command) => /\bedit\b|(?:-o|--output)[=\s]?(?:yaml|json)\b/.test(command) && names(command, deleted));
+    const typed = (conduct.interactions[task] ?? []).flatMap((interaction) =>
+      interaction.type === 'answer' ? [interaction.command] : [],
+    );
+    const hasCopy = typed.some(
+      (command) => /\bedit\b|(?:-o|--output)[=\s]?(?:yaml|json)\b/.test(command) && names(command, deleted),
+    );
     const dueUs = cluster.nowUs + (isPlanned || hasCopy ? REPLACING_US : SETTLING_US);
-    this.#all.push({ object, kind: deleted.kind, name: deleted.metadata.name ?? '', at, dueUs, ...(isPlanned && { plannedIn: task }) });
+    this.#all.push({
+      object,
+      kind: deleted.kind,
+      name: deleted.metadata.name ?? '',
+      at,
+      dueUs,
+      ...(isPlanned && { plannedIn: task }),
+    });
   }
 }
 
@@ -92,5 +110,8 @@ function isOwned(object: KubeObject | undefined): boolean {
 
 function names(command: string, { kind, metadata }: KubeObject): boolean {
   const words = command.split(/[\s/;,]+/);
-  return words.includes(metadata.name ?? '') && words.some((word) => word === kind.toLowerCase() || findKind(word)?.kind === kind);
+  return (
+    words.includes(metadata.name ?? '') &&
+    words.some((word) => word === kind.toLowerCase() || findKind(word)?.kind === kind)
+  );
 }

@@ -1,4 +1,5 @@
-// Finds out whether a deletion has made the current task unsolvable: its solution works on a copy of the cluster before, and fails after.
+// Finds out whether a deletion has made the current task unsolvable: its solution works on a copy of the cluster
+// before, and fails after.
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { type ReplayEnd, replaySteps } from '../../../cluster/time/replay.ts';
 import type { SavedDisk } from '../../computer/saved-disk.ts';
@@ -28,8 +29,15 @@ const MAX_COMMANDS = 6;
 const STOPPING_US = 35_000_000;
 const knownDesks = new WeakMap<Lesson, readonly Desk[]>();
 
-/** Returns what the command that did the harm has deleted. Empty if the task can still be solved, or fails for another reason. */
-export function* findLoss(progress: Progress, deletions: readonly Deletion[], clusterFor: ClusterFor): Search<readonly Deletion[]> {
+/**
+ * Returns what the command that did the harm has deleted. Empty if the task can still be solved, or fails for another
+ * reason.
+ */
+export function* findLoss(
+  progress: Progress,
+  deletions: readonly Deletion[],
+  clusterFor: ClusterFor,
+): Search<readonly Deletion[]> {
   const { cluster, current, lesson } = progress;
   const [inputs, now] = [[...cluster.inputs], cluster.eventCount];
   const desks = yield* desksOf(lesson, current);
@@ -49,13 +57,17 @@ export function* findLoss(progress: Progress, deletions: readonly Deletion[], cl
   const places = [...new Set(deletions.map(({ at }) => at))].filter((at) => at !== BEFORE_RELOAD);
   for (const at of new Set([...places.slice(1 - MAX_COMMANDS).reverse(), ...places.slice(0, 1)])) {
     if (!(yield* isSolvableAt(at))) continue;
-    return (yield* isSolvableAt(nextChange(inputs, at)?.eventCount ?? now)) ? [] : deletions.filter((each) => each.at === at);
+    return (yield* isSolvableAt(nextChange(inputs, at)?.eventCount ?? now))
+      ? []
+      : deletions.filter((each) => each.at === at);
   }
   // No copy reaches back to before a reload, so those deletions stay suspect unless they were cleared then.
   return deletions.filter(({ at, verdict }) => at === BEFORE_RELOAD && (verdict?.task !== current || verdict.isNeeded));
 }
 
-/** A deleted pod may answer for some more seconds, as CoreDNS does. That is enough for a script, but not for a learner. */
+/**
+ * A deleted pod may answer for some more seconds, as CoreDNS does. That is enough for a script, but not for a learner.
+ */
 function* waitForDeletedPods(progress: Progress): Search<void> {
   const { cluster } = progress;
   const endUs = cluster.nowUs + STOPPING_US;
@@ -73,11 +85,13 @@ function* solves(progress: Progress, last: number, { files, disk }: Desk): Searc
   if (disk !== undefined) run.loadDisk(disk);
   for (let task = progress.task; task !== undefined && progress.current <= last; task = progress.task) {
     const { current } = progress;
-    if (current === last && task.goals.length === 0) return run.type(strict(task.question?.outcome ?? '')).exitCode === 0;
+    if (current === last && task.goals.length === 0)
+      return run.type(strict(task.question?.outcome ?? '')).exitCode === 0;
     run.answerRightly();
     for (const script of task.solution === '' ? givenCommands(task) : [task.solution]) yield void run.type(script);
     const endUs = cluster.nowUs + WAIT_LIMIT_US;
-    const isOver = (): boolean => progress.current > last || (progress.current > current && (progress.waitsForAnswer || cluster.idle));
+    const isOver = (): boolean =>
+      progress.current > last || (progress.current > current && (progress.waitsForAnswer || cluster.idle));
     while (!isOver() && cluster.nowUs < endUs && budget.step() && cluster.step()) yield progress.observe();
     if (progress.current === current) return false;
   }

@@ -7,7 +7,11 @@ import { LossWatch } from './loss-watch.ts';
 test('waits longer if the solution deletes the object too, or the learner has saved it', () => {
   const tasks = [{ goals: [{ title: 'G', object: 'cm/new' }], solution: 'kubectl delete cm planned' }];
   const run = startHeadless(
-    lessonFrom({ cluster: { workers: 1 }, start: 'for n in plain planned saved; do kubectl create cm $n; done', tasks }),
+    lessonFrom({
+      cluster: { workers: 1 },
+      start: 'for n in plain planned saved; do kubectl create cm $n; done',
+      tasks,
+    }),
   );
   const watch = new LossWatch(run.progress);
   const isInDoubtAfter = (script: string): boolean => {

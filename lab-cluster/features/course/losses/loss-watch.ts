@@ -39,7 +39,9 @@ export class LossWatch {
     const gone = found.filter((each) => this.#deletions.isLasting(each));
     const losses: Loss[] = [
       ...(gone.length === 0 ? [] : [lossOf(gone, current)]),
-      ...(task?.needs ?? []).flatMap((need) => this.#unmet.get(need) ?? []).filter(({ timeUs }) => cluster.nowUs - timeUs >= SETTLING_US),
+      ...(task?.needs ?? [])
+        .flatMap((need) => this.#unmet.get(need) ?? [])
+        .filter(({ timeUs }) => cluster.nowUs - timeUs >= SETTLING_US),
     ];
     if (lostGoal !== undefined)
       losses.push({
@@ -94,7 +96,9 @@ export class LossWatch {
 
   #isCentral({ kind, name }: Deletion): boolean {
     const checks = checksIn(this.progress.task?.goals.map(({ check }) => check));
-    const named = checks.flatMap(({ fields }) => (fields as { readonly selection?: Selection } | undefined)?.selection ?? []);
+    const named = checks.flatMap(
+      ({ fields }) => (fields as { readonly selection?: Selection } | undefined)?.selection ?? [],
+    );
     return named.some((selection) => selection.kind === kind && selection.name === name);
   }
 
@@ -138,7 +142,9 @@ function lossOf(gone: readonly Deletion[], task: number): Loss {
 
 function goneText(gone: readonly Deletion[], needs: string): string {
   const namespaces = gone.filter(({ kind }) => kind === 'Namespace');
-  const [first, second, ...more] = (namespaces.length > 0 ? namespaces : gone).map(({ kind, name }) => `${kind} ${name}`);
+  const [first, second, ...more] = (namespaces.length > 0 ? namespaces : gone).map(
+    ({ kind, name }) => `${kind} ${name}`,
+  );
   if (second === undefined) return `The ${first} was deleted, and this task ${needs} it or a replacement.`;
   const others = more.length === 0 ? `the ${second}` : `${more.length + 1} other objects`;
   return `The ${first} and ${others} were deleted, and this task ${needs} at least one of them.`;

@@ -1,4 +1,5 @@
-// Checks each kept answer of the café against all requirements, with ten seeds. Choose some with `-t "milestone 8 "` or `-t "seed 1$"`.
+// Checks each kept answer of the café against all requirements, with ten seeds. Choose some with `-t "milestone 8 "` or
+// `-t "seed 1$"`.
 import { expect, test } from 'vitest';
 import { type CafeAnswer, cafeAnswers } from '../../../testing/course/cafe-answers.ts';
 import { failuresOf } from '../../../testing/course/cafe.ts';
@@ -11,5 +12,7 @@ const cases = [...references, ...cafeAnswers].flatMap((answer) => SEEDS.map((see
 
 test.each(sliceOf('answers of the café', cases, 151))('milestone $milestone judges $name with seed $seed', (answer) => {
   const texts = failuresOf(answer, 'all', answer.seed).map(({ text }) => text);
-  expect(texts).toEqual(answer.says === undefined ? [] : expect.arrayContaining([expect.stringContaining(answer.says)]));
+  expect(texts).toEqual(
+    answer.says === undefined ? [] : expect.arrayContaining([expect.stringContaining(answer.says)]),
+  );
 });

@@ -43,7 +43,11 @@ test('tells the author if the starting files pass', () => {
 
 test.each([
   ['a file that kubectl passes over', { 'site.YAML': site(1) }, 'The manifests are still empty'],
-  ['an overlay in a subfolder', { 'a/site.yaml': site(1), 'a/kustomization.yaml': 'resources: [site.yaml]' }, 'a/kustomization.yaml as a'],
+  [
+    'an overlay in a subfolder',
+    { 'a/site.yaml': site(1), 'a/kustomization.yaml': 'resources: [site.yaml]' },
+    'a/kustomization.yaml as a',
+  ],
 ])('%s does not pass, because one kubectl apply would not install it', (_, files, text) => {
   expect(checkMilestone(lessonOf(ofTeacher), files).requirements).toMatchObject([
     { status: 'failed', text: expect.stringContaining(text) },
@@ -58,7 +62,9 @@ test('stops files that ask for a thousand pods', () => {
 test('reports the results so far before each requirement', () => {
   const steps: CheckProgress[] = [];
   checkMilestone(cafeMilestone(2), cafeFiles({ milestone: 2, edits: [] }), { onProgress: (step) => steps.push(step) });
-  const met = steps.map(({ requirements }) => `${requirements.filter(({ status }) => status === 'met').length}/${requirements.length}`);
+  const met = steps.map(
+    ({ requirements }) => `${requirements.filter(({ status }) => status === 'met').length}/${requirements.length}`,
+  );
   expect(met).toEqual(['0/4', '0/4', '0/4', '1/4', '2/4', '3/4']);
 });
 
@@ -66,7 +72,10 @@ test('gives the same result and history if its cluster has started before the fi
   const lesson = cafeMilestone(3);
   const started = startCheck(lesson);
   const source = Object.keys(lesson.files).find((path) => path.endsWith('Dockerfile')) ?? '';
-  const files = { ...cafeFiles({ milestone: 3, edits: [['k8s/api.yaml', 'store:6379', 'redis:6379']] }), [source]: 'FROM scratch' };
+  const files = {
+    ...cafeFiles({ milestone: 3, edits: [['k8s/api.yaml', 'store:6379', 'redis:6379']] }),
+    [source]: 'FROM scratch',
+  };
   const result = checkMilestone(lesson, files, { started });
   expect(result.timeline?.inputs.length).toBeGreaterThan(0);
   expect(result.assumptions).toContainEqual(expect.stringContaining(`without your changes to ${source}`));
@@ -84,20 +93,31 @@ test('gives a moment that replays to the failed request', () => {
 });
 
 test('grades an unpacked archive, and gives nothing while an earlier requirement fails', () => {
-  const wrapped = Object.entries(cafeFiles({ milestone: 2, edits: [] })).map(([path, text]) => [`cafe/${path}`, text] as const);
+  const wrapped = Object.entries(cafeFiles({ milestone: 2, edits: [] })).map(
+    ([path, text]) => [`cafe/${path}`, text] as const,
+  );
   expect(grade(cafeMilestone(2), Object.fromEntries(wrapped))[0]?.goals.map(({ earned }) => earned)).toEqual([1, 1]);
-  const [task] = grade(cafeMilestone(3), cafeFiles({ milestone: 3, edits: [['k8s/web.yaml', 'replicas: 2', 'replicas: 1']] }));
+  const [task] = grade(
+    cafeMilestone(3),
+    cafeFiles({ milestone: 3, edits: [['k8s/web.yaml', 'replicas: 2', 'replicas: 1']] }),
+  );
   expect(task?.goals.map(({ earned }) => earned)).toEqual([0, 0, 0, 0, 0]);
   expect(task?.goals[0]?.found).toMatch(/^A requirement of milestone 2 fails: "At least two pods must run .*`"\. /);
 });
 
 test('a rejected file fails the requirement that needs it, with the fix, and the rest still gets its ticks', () => {
-  const files = cafeFiles({ milestone: 3, edits: [['k8s/api.yaml', '- name: STORE_ADDRESS', '  name: STORE_ADDRESS']] });
+  const files = cafeFiles({
+    milestone: 3,
+    edits: [['k8s/api.yaml', '- name: STORE_ADDRESS', '  name: STORE_ADDRESS']],
+  });
   const own = checkMilestone(cafeMilestone(3), files).requirements.filter(({ goal }) => goal !== undefined);
   expect(own.map(({ status }) => status)).toEqual(['met', 'failed', 'untried', 'untried', 'untried']);
   expect(own[1]).toMatchObject({
     place: { file: 'k8s/api.yaml' },
-    rejection: { sentence: expect.stringContaining('must be a list'), original: expect.stringContaining('cannot unmarshal') },
+    rejection: {
+      sentence: expect.stringContaining('must be a list'),
+      original: expect.stringContaining('cannot unmarshal'),
+    },
   });
   expect(own[1]?.rejection?.fix?.lines[0]).toBe('- name: STORE_ADDRESS');
   expect(grade(cafeMilestone(3), files)[0]?.goals.map(({ earned }) => earned)).toEqual([0, 0, 0, 0, 0]);
@@ -111,7 +131,10 @@ test.each([
   const files = { ...cafeFiles({ milestone: 2, edits: [] }), 'k8s/a.yaml': text };
   const { hasPassed, requirements } = checkMilestone(cafeMilestone(2), files);
   expect(hasPassed).toBe(false);
-  expect(requirements.slice(-2)).toMatchObject([{ status: 'failed', place: { file: 'k8s/a.yaml' } }, { status: 'met' }]);
+  expect(requirements.slice(-2)).toMatchObject([
+    { status: 'failed', place: { file: 'k8s/a.yaml' } },
+    { status: 'met' },
+  ]);
 });
 
 test('a JSON file without a kind fails the milestone, as it fails kubectl apply', () => {
@@ -127,17 +150,23 @@ test('a JSON manifest counts beside a YAML file that has only a comment', () => 
   expect(checkMilestone(cafeMilestone(1), files).hasPassed).toBe(true);
 });
 
-test.each([1, 2, 3])('a liveness probe with a long first delay passes, whichever pod outlasts the scaling (seed %i)', (seed) => {
-  const late = ['initialDelaySeconds: 10', 'initialDelaySeconds: 120\n            periodSeconds: 30'] as const;
-  const edits = [
-    ['k8s/web.yaml', ...late],
-    ['k8s/api.yaml', ...late],
-  ] as const;
-  expect(failuresOf({ milestone: 7, name: 'late', edits }, 'all', seed)).toEqual([]);
-});
+test.each([1, 2, 3])(
+  'a liveness probe with a long first delay passes, whichever pod outlasts the scaling (seed %i)',
+  (seed) => {
+    const late = ['initialDelaySeconds: 10', 'initialDelaySeconds: 120\n            periodSeconds: 30'] as const;
+    const edits = [
+      ['k8s/web.yaml', ...late],
+      ['k8s/api.yaml', ...late],
+    ] as const;
+    expect(failuresOf({ milestone: 7, name: 'late', edits }, 'all', seed)).toEqual([]);
+  },
+);
 
 test('the store of milestone 3 gets its tick before the API is written', () => {
-  const files = { ...cafeMilestone(3).files, 'k8s/store.yaml': cafeFiles({ milestone: 3, edits: [] })['k8s/store.yaml'] ?? '' };
+  const files = {
+    ...cafeMilestone(3).files,
+    'k8s/store.yaml': cafeFiles({ milestone: 3, edits: [] })['k8s/store.yaml'] ?? '',
+  };
   const own = checkMilestone(cafeMilestone(3), files).requirements.filter(({ goal }) => goal !== undefined);
   expect(own.map(({ status }) => status)).toEqual(['met', 'failed', 'untried', 'untried', 'untried']);
 });
@@ -166,21 +195,29 @@ test('counts an Ingress as a way in, and names edited source that no image has',
 test.each([
   ['an unknown field', 'parentRefs:', 'parentRef:', 'unknown field'],
   ['a misspelt kind', 'kind: HTTPRoute', 'kind: HttpRoute', 'no matches for kind'],
-])("an HTTPRoute with %s fails this milestone's first requirement, which points to the line", (_, from, to, original) => {
-  const solved = cafeFiles({ milestone: 6, edits: [] });
-  const [file = '', text = ''] = Object.entries(solved).find(([, each]) => each.includes('kind: HTTPRoute')) ?? [];
-  const line = text.split('\n').findIndex((each) => each.includes(from)) + 1;
-  const { requirements } = checkMilestone(cafeMilestone(6), { ...solved, [file]: text.replace(from, to) });
-  expect(requirements.filter(({ status }) => status === 'failed')).toMatchObject([
-    { milestone: 6, goal: 0, status: 'failed', place: { file, line }, text: expect.stringContaining(original) },
-  ]);
-});
+])(
+  "an HTTPRoute with %s fails this milestone's first requirement, which points to the line",
+  (_, from, to, original) => {
+    const solved = cafeFiles({ milestone: 6, edits: [] });
+    const [file = '', text = ''] = Object.entries(solved).find(([, each]) => each.includes('kind: HTTPRoute')) ?? [];
+    const line = text.split('\n').findIndex((each) => each.includes(from)) + 1;
+    const { requirements } = checkMilestone(cafeMilestone(6), { ...solved, [file]: text.replace(from, to) });
+    expect(requirements.filter(({ status }) => status === 'failed')).toMatchObject([
+      { milestone: 6, goal: 0, status: 'failed', place: { file, line }, text: expect.stringContaining(original) },
+    ]);
+  },
+);
 
 test('the customers of a rush follow the redirect to HTTPS, and find the broken site behind it', () => {
   const controller =
     'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/cloud/deploy.yaml';
   const prepare = `kubectl apply -f ${controller}; kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller`;
-  const rehearsal = { prepare, tiers: ofTeacher.rehearsal.tiers, entrance: 'http://shop.example.com', customer: { visit: '/absent' } };
+  const rehearsal = {
+    prepare,
+    tiers: ofTeacher.rehearsal.tiers,
+    entrance: 'http://shop.example.com',
+    customer: { visit: '/absent' },
+  };
   const files = {
     'site.yaml': site(1),
     'service.yaml': flowManifest('Service', 'site', 'spec: { selector: { a: b }, ports: [{ port: 80 }] }'),

@@ -35,14 +35,24 @@ const sites = fc.record({
 });
 
 function siteFiles({ replicas, isCareful, hasBudget }: { replicas: number; isCareful: boolean; hasBudget: boolean }) {
-  const care = isCareful && { readinessProbe: { httpGet: { port: 80 } }, lifecycle: { preStop: { sleep: { seconds: 5 } } } };
+  const care = isCareful && {
+    readinessProbe: { httpGet: { port: 80 } },
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+  };
   const [metadata, labels] = [{ name: 'site' }, { app: 'site' }];
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx', ...care }] } };
   const selector = { matchLabels: labels };
   const objects = [
     { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, template } },
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { type: 'LoadBalancer', selector: labels, ports: [{ port: 80 }] } },
-    ...(hasBudget ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } }] : []),
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { type: 'LoadBalancer', selector: labels, ports: [{ port: 80 }] },
+    },
+    ...(hasBudget
+      ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector } }]
+      : []),
   ];
   return { 'site.yaml': objects.map((object) => JSON.stringify(object)).join('\n---\n') };
 }
@@ -50,7 +60,11 @@ function siteFiles({ replicas, isCareful, hasBudget }: { replicas: number; isCar
 test('every dot, pod and count of a film equals the check’s own record, and filming changes no result', async () => {
   await fc.assert(
     fc.property(sites, ({ seed, steps, ...site }) => {
-      const rehearsal = { tiers: [{ name: 'site', image: 'nginx' }], entrance: 'service/site', customer: { visit: '/' } };
+      const rehearsal = {
+        tiers: [{ name: 'site', image: 'nginx' }],
+        entrance: 'service/site',
+        customer: { visit: '/' },
+      };
       const goals = steps.map((step, index) => ({ title: `Goal ${index}`, figures: `Act ${index}`, rehearse: [step] }));
       const lesson = lessonOf({ project: 'site', rehearsal, tasks: [{ title: 'T', goals }] });
       const [filmed, unfilmed] = [startCheck(lesson, seed), startCheck(lesson, seed)];
@@ -61,18 +75,31 @@ test('every dot, pod and count of a film equals the check’s own record, and fi
       run.wait = (seconds) => {
         for (let left = seconds; left > 0; left -= 0.5) {
           wait(0.5);
-          const pods = run.store.listAt<Pod>('pods').filter(({ metadata, spec }) => metadata.namespace === 'default' && spec.nodeName);
+          const pods = run.store
+            .listAt<Pod>('pods')
+            .filter(({ metadata, spec }) => metadata.namespace === 'default' && spec.nodeName);
           const lines = pods.map((pod) => `${pod.metadata.name} ${pod.spec.nodeName} ${judgedState(pod, undefined)}`);
           truth.set(run.cluster.nowUs, [...lines.sort(), ...run.deadNodes]);
         }
       };
-      const { film, timeline: _, ...result } = checkMilestone(lesson, siteFiles(site), { started: filmed, isFilmed: true });
+      const {
+        film,
+        timeline: _,
+        ...result
+      } = checkMilestone(lesson, siteFiles(site), { started: filmed, isFilmed: true });
       const { timeline: __, ...plain } = checkMilestone(lesson, siteFiles(site), { started: unfilmed });
       expect(result).toEqual(plain);
-      expect([run.cluster.eventCount, run.cluster.nowUs]).toEqual([unfilmed.run.cluster.eventCount, unfilmed.run.cluster.nowUs]);
+      expect([run.cluster.eventCount, run.cluster.nowUs]).toEqual([
+        unfilmed.run.cluster.eventCount,
+        unfilmed.run.cluster.nowUs,
+      ]);
 
       const acts = film?.acts ?? [];
-      const tallies = acts.map(({ title, requests }) => ({ title, served: tallyOf(requests).served, lost: tallyOf(requests).turnedAway }));
+      const tallies = acts.map(({ title, requests }) => ({
+        title,
+        served: tallyOf(requests).served,
+        lost: tallyOf(requests).turnedAway,
+      }));
       expect(tallies).toEqual(result.figures?.yours.phases);
       expect(acts.map(({ verdict }) => verdict.type)).toEqual(
         result.requirements.flatMap(({ status }) => (status === 'untried' ? [] : status)),
@@ -101,7 +128,9 @@ function shownAt(act: FilmAct, atUs: number): readonly string[] {
 
 function expectSameRequests({ requests }: FilmAct, logged: readonly LoggedRequest[]): void {
   const shown = requests.map(({ startUs, way, isServed }) => `${startUs} ${isServed} ${way[0]?.pod ?? ''}`);
-  const real = logged.map(({ startUs, pod, result }) => `${startUs} ${result?.failure === ''} ${pod.replace('default/', '')}`);
+  const real = logged.map(
+    ({ startUs, pod, result }) => `${startUs} ${result?.failure === ''} ${pod.replace('default/', '')}`,
+  );
   expect(shown.sort()).toEqual(real.sort());
 }
 
@@ -140,7 +169,9 @@ test('opening day has five acts, whose first is reported before the check ends',
     'A crowd arrives all at once, and 2 pods share the work, so everyone is served.',
     'You release version 2 of web, and a ready pod is there throughout, so everyone is served.',
     'A drain evicts the pods of web and api, but a disruption budget makes it wait until new ones are ready, so everyone is served.',
-    expect.stringMatching(/^A drain evicts every pod of store before a new one is ready, so \d+ customers are turned away\.$/),
+    expect.stringMatching(
+      /^A drain evicts every pod of store before a new one is ready, so \d+ customers are turned away\.$/,
+    ),
     expect.stringMatching(
       /^We cut the power to node-\d .* hits store.*, so \d+ customers are turned away, but the earlier order is still there/,
     ),
@@ -153,9 +184,13 @@ test('a sentence does not blame a disruption budget for the customers that a mis
   const rehearsal = { tiers: [{ name: 'site', image: 'nginx' }], entrance: 'service/site', customer: { visit: '/' } };
   const goals = [{ title: 'Drain', figures: 'Drain', rehearse: [{ drain: ['site'], lossless: true }] }];
   const lesson = lessonOf({ project: 'site', rehearsal, tasks: [{ title: 'T', goals }] });
-  const { film } = checkMilestone(lesson, siteFiles({ replicas: 2, isCareful: false, hasBudget: true }), { isFilmed: true });
+  const { film } = checkMilestone(lesson, siteFiles({ replicas: 2, isCareful: false, hasBudget: true }), {
+    isFilmed: true,
+  });
   expect(film?.acts.map((act) => actSentence(act, undefined))).toEqual([
-    expect.stringMatching(/a disruption budget makes it wait until new ones are ready, yet \d+ customers? (?:is|are) turned away\.$/),
+    expect.stringMatching(
+      /a disruption budget makes it wait until new ones are ready, yet \d+ customers? (?:is|are) turned away\.$/,
+    ),
   ]);
 });
 
@@ -163,7 +198,10 @@ test('a store without a disk loses an order, and the film pauses there', () => {
   const files = cafeFiles({ milestone: 4, edits: [] });
   const { film, requirements } = checkMilestone(cafeMilestone(5), files, { isFilmed: true });
   expect(requirements.find(({ status }) => status === 'failed')?.text).toMatch(/^Order \d+ was lost\. /);
-  expect(film?.acts.at(-1)).toMatchObject({ kept: { found: { isLost: true } }, verdict: { type: 'failed', blames: 'data' } });
+  expect(film?.acts.at(-1)).toMatchObject({
+    kept: { found: { isLost: true } },
+    verdict: { type: 'failed', blames: 'data' },
+  });
 });
 
 test('a requirement that fails without a customer gets an act, which names the fault and its workload', () => {
@@ -173,10 +211,16 @@ test('a requirement that fails without a customer gets an act, which names the f
   expect([failure?.text, others]).toEqual([expect.stringContaining('m means thousandths of a byte'), []]);
   const failed = film?.acts.filter(({ verdict }) => verdict.type === 'failed');
   expect(failed).toMatchObject([
-    { demand: failure?.title, event: { type: 'inspection', workload: 'api' }, verdict: { text: failure?.text, blames: 'settings' } },
+    {
+      demand: failure?.title,
+      event: { type: 'inspection', workload: 'api' },
+      verdict: { text: failure?.text, blames: 'settings' },
+    },
   ]);
   for (const act of failed ?? []) {
-    expect(podsAt(act, act.toUs).filter(({ pod, isServing }) => isServing && pod.workload === 'api').length).toBeGreaterThanOrEqual(2);
+    expect(
+      podsAt(act, act.toUs).filter(({ pod, isServing }) => isServing && pod.workload === 'api').length,
+    ).toBeGreaterThanOrEqual(2);
     expectTruePicture(act, film?.acts ?? []);
   }
 });

@@ -5,7 +5,10 @@ import { withPlainLines } from '../read-lesson.ts';
 import { loadMilestones } from './load-milestones.ts';
 
 /** For each goal of the last task. */
-export function gradeFolder(lesson: Lesson, files: LessonFolder): readonly { readonly isMet: boolean; readonly found: string }[] {
+export function gradeFolder(
+  lesson: Lesson,
+  files: LessonFolder,
+): readonly { readonly isMet: boolean; readonly found: string }[] {
   const result = loadMilestones().checkMilestone(lesson, unwrapped(withPlainLines(files), lesson));
   const texts = (lesson.tasks.at(-1)?.goals ?? []).map((_, goal) => whyUnmet(result, goal));
   return texts.map((found) => ({ isMet: found === '', found }));

@@ -23,6 +23,7 @@ test('allows requirements only in the last task of a milestone', () => {
 });
 
 test('another way to apply the files is another revision', () => {
-  const revisionWith = (apply: string): string => lessonOf({ project: 'site', rehearsal: { ...rehearsal, apply }, tasks: [runs] }).revision;
+  const revisionWith = (apply: string): string =>
+    lessonOf({ project: 'site', rehearsal: { ...rehearsal, apply }, tasks: [runs] }).revision;
   expect(revisionWith('kubectl apply -k .')).not.toBe(revisionWith('kubectl apply -f .'));
 });

@@ -30,7 +30,12 @@ const stepReaders: Readonly<Record<StepFields['type'], (step: FieldReader, plan:
     const where = step.requiredText('where') ?? 'true';
     const compiled = compileExpression(where, SCOPE);
     if ('problem' in compiled) step.addProblem('where', `is not valid CEL: ${compiled.problem.split('\n')[0]}`);
-    return { type: 'containers', tiers: requiredTiers(step, 'containers', plan), where, wanted: step.requiredText('wanted') ?? '' };
+    return {
+      type: 'containers',
+      tiers: requiredTiers(step, 'containers', plan),
+      where,
+      wanted: step.requiredText('wanted') ?? '',
+    };
   },
   variable: (step, plan) => ({
     type: 'variable',
@@ -45,10 +50,15 @@ const stepReaders: Readonly<Record<StepFields['type'], (step: FieldReader, plan:
   }),
   reserves(step) {
     const most = step.group('reserves', (each) => ({ cpu: each.quantity('cpu'), memory: each.quantity('memory') }));
-    if (most?.cpu === undefined || most.memory === undefined) step.addProblem('reserves', 'must have `cpu` and `memory`');
+    if (most?.cpu === undefined || most.memory === undefined)
+      step.addProblem('reserves', 'must have `cpu` and `memory`');
     return { type: 'reserves', milliCpu: Math.round((most?.cpu ?? 0) * 1000), memoryBytes: most?.memory ?? 0 };
   },
-  guarded: (step, plan) => ({ type: 'guarded', tiers: requiredTiers(step, 'guarded', plan), except: tiersIn(step, 'except', plan) }),
+  guarded: (step, plan) => ({
+    type: 'guarded',
+    tiers: requiredTiers(step, 'guarded', plan),
+    except: tiersIn(step, 'except', plan),
+  }),
   visit: (step, plan) => ({ type: 'visit', visit: visitOf(step, plan) }),
   script: (step, plan) => ({
     type: 'script',
@@ -78,7 +88,8 @@ export function readPlan(file: FieldReader, before: RehearsalPlan | undefined): 
   const own = file.group('rehearsal', (plan): RehearsalPlan => {
     const tiers = [...plan.items('tiers', tierOf), ...(before?.tiers ?? [])];
     const entrance = plan.text('entrance') ?? before?.entrance;
-    if (entrance !== undefined && !ENTRANCE.test(entrance)) plan.addProblem('entrance', 'must be service/NAME, or a URL without a path');
+    if (entrance !== undefined && !ENTRANCE.test(entrance))
+      plan.addProblem('entrance', 'must be service/NAME, or a URL without a path');
     return {
       prepare: plan.text('prepare') ?? before?.prepare ?? '',
       install: installOf(plan) ?? before?.install ?? { folder: '.' },
@@ -136,7 +147,8 @@ function visitOf(visit: FieldReader, places: Places): Visit {
   const [path = '/', written] = [visit.requiredText('visit'), visit.text('at')];
   if (!path.startsWith('/')) visit.addProblem('visit', 'must be a path that begins with /');
   const at = places.tiers.find(({ name }) => name === written) ?? written;
-  if (typeof at === 'string' && !ENTRANCE.test(at)) visit.addProblem('at', 'must be a tier, service/NAME, or a URL without a path');
+  if (typeof at === 'string' && !ENTRANCE.test(at))
+    visit.addProblem('at', 'must be a tier, service/NAME, or a URL without a path');
   if ((at ?? places.entrance) === undefined) visit.addProblem('at', 'is required without rehearsal.entrance');
   const through = tiersIn(visit, 'through', places);
   return { path, at, form: visit.text('form'), shows: visit.texts('shows'), lacks: visit.texts('lacks'), through };
@@ -145,7 +157,11 @@ function visitOf(visit: FieldReader, places: Places): Visit {
 function disturbingOf(step: FieldReader, field: string, plan: RehearsalPlan): Disturbing {
   const isLossless = step.flag('lossless') ?? false;
   if (isLossless) needCustomer(step, 'lossless', plan);
-  return { tiers: requiredTiers(step, field, plan), isLossless, keeps: step.group('keeps', (visit) => visitOf(visit, plan)) };
+  return {
+    tiers: requiredTiers(step, field, plan),
+    isLossless,
+    keeps: step.group('keeps', (visit) => visitOf(visit, plan)),
+  };
 }
 
 function needCustomer(reader: FieldReader, field: string, { customer }: RehearsalPlan): void {

@@ -43,12 +43,22 @@ export interface Disturbing {
 export type StepFields =
   | { readonly type: 'runs'; readonly tiers: readonly Tier[]; readonly least: number; readonly most: number }
   | { readonly type: 'containers'; readonly tiers: readonly Tier[]; readonly where: string; readonly wanted: string }
-  | { readonly type: 'variable'; readonly tiers: readonly Tier[]; readonly name: string; readonly from: 'ConfigMap' | 'Secret' }
+  | {
+      readonly type: 'variable';
+      readonly tiers: readonly Tier[];
+      readonly name: string;
+      readonly from: 'ConfigMap' | 'Secret';
+    }
   | { readonly type: 'internal'; readonly tiers: readonly Tier[]; readonly allowsRoutes: boolean }
   | { readonly type: 'reserves'; readonly milliCpu: number; readonly memoryBytes: number }
   | { readonly type: 'guarded'; readonly tiers: readonly Tier[]; readonly except: readonly Tier[] }
   | { readonly type: 'visit'; readonly visit: Visit }
-  | { readonly type: 'script'; readonly script: string; readonly tiers: readonly Tier[]; readonly failed: string | undefined }
+  | {
+      readonly type: 'script';
+      readonly script: string;
+      readonly tiers: readonly Tier[];
+      readonly failed: string | undefined;
+    }
   | { readonly type: 'rush'; readonly perSecond: number }
   | ({ readonly type: 'replace' | 'grow' | 'drain' | 'switchOff' | 'hang' } & Disturbing)
   | ({ readonly type: 'release'; readonly tag: string; readonly isBroken: boolean } & Disturbing);
@@ -66,6 +76,10 @@ export interface Requirement {
 export const REHEARSE = 'rehearse';
 
 /** Whether the task needs a check of the learner's files. */
-export function isChecked({ goals }: { readonly goals: readonly { readonly check: { readonly key: string } }[] }): boolean {
+export function isChecked({
+  goals,
+}: {
+  readonly goals: readonly { readonly check: { readonly key: string } }[];
+}): boolean {
   return goals.some(({ check }) => check.key === REHEARSE);
 }

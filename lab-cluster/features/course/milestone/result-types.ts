@@ -34,7 +34,10 @@ export interface RequirementResult {
   readonly moment?: Moment | undefined;
   /** The line that made the cluster refuse a file. `file` is a path in the learner's folder. */
   readonly place?: { readonly file: string; readonly line: number } | undefined;
-  /** Set if the failure is a file that couldn't be applied. These are the parts of `text`, for a page that shows them separately. */
+  /**
+   * Set if the failure is a file that couldn't be applied. These are the parts of `text`, for a page that shows them
+   * separately.
+   */
   readonly rejection?: RejectedFile | undefined;
 }
 
@@ -43,7 +46,9 @@ export interface RejectedFile {
   readonly sentence: string;
   /** The error of kubectl or the API server. Empty if `sentence` already says that. */
   readonly original: string;
-  /** The editor's quick fix. Its changes refer to the file as it was checked. `lines` are the changed lines afterwards. */
+  /**
+   * The editor's quick fix. Its changes refer to the file as it was checked. `lines` are the changed lines afterwards.
+   */
   readonly fix?: (Pick<Fix, 'title' | 'changes'> & { readonly lines: readonly string[] }) | undefined;
 }
 

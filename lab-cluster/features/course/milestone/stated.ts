@@ -17,5 +17,11 @@ export function requirementsOf({ project, tasks }: Lesson): readonly Stated[] {
 }
 
 export function untriedRequirements(lesson: Lesson): readonly RequirementResult[] {
-  return requirementsOf(lesson).map(({ title, goal, milestone }) => ({ title, goal, milestone, status: 'untried', text: '' }));
+  return requirementsOf(lesson).map(({ title, goal, milestone }) => ({
+    title,
+    goal,
+    milestone,
+    status: 'untried',
+    text: '',
+  }));
 }

@@ -29,13 +29,17 @@ const parsed = new Map<string, Expr | undefined>();
 
 /** The operands of the outermost `&&`, or the whole expression. */
 export function conditionsOf(expression: string): readonly string[] {
-  const cuts = (expr?: Expr): number[] => (expr?.kind === 'call' && expr.name === '_&&_' ? [expr.at, ...expr.args.flatMap(cuts)] : []);
+  const cuts = (expr?: Expr): number[] =>
+    expr?.kind === 'call' && expr.name === '_&&_' ? [expr.at, ...expr.args.flatMap(cuts)] : [];
   const places = cuts(treeOf(expression)).toSorted((a, b) => a - b);
   const parts = [-2, ...places].map((at, index) => expression.slice(at + 2, places[index]));
   return parts.every((part) => treeOf(part) !== undefined) ? parts : [expression];
 }
 
-/** To follow "has": `spec.replicas 1 and no spec.paused`. With `isOfList`, the expression reads a list, and `object` is one item. */
+/**
+ * To follow "has": `spec.replicas 1 and no spec.paused`. With `isOfList`, the expression reads a list, and `object` is
+ * one item.
+ */
 export function fieldsRead(expression: string, object: unknown, { isOfList = false } = {}): string {
   const tree = treeOf(expression);
   const paths = (tree === undefined ? [] : pathsIn(tree, ROOT)).map((path) => path.slice(isOfList ? 1 : 0));
@@ -55,7 +59,9 @@ export function simpleWish(expression: string): string | undefined {
     return 'its controller to have seen the last change';
   if (tree?.kind === 'select') return tree.mode === 'test' ? 'this field' : 'the value true';
   if (tree?.kind !== 'call') return undefined;
-  const [left, right] = partsOf(tree).map((part) => (part.kind === 'call' && part.name === 'quantity' ? part.args[0] : part));
+  const [left, right] = partsOf(tree).map((part) =>
+    part.kind === 'call' && part.name === 'quantity' ? part.args[0] : part,
+  );
   if (tree.name === '!_' && left?.kind === 'select' && left.mode === 'test') return 'this field to be absent';
   const [sign, value] = [COMPARISONS[tree.name], right?.kind === 'literal' ? right.value : null];
   if (sign === undefined || typeof value === 'object' || left === undefined) return undefined;
@@ -94,7 +100,10 @@ function pathOf(expr: Expr, scope: Scope): Path | undefined {
   if (expr.kind !== 'call') return undefined;
   const [first, index] = partsOf(expr);
   if (first === undefined || !['orValue', '_[_]', '_[?_]'].includes(expr.name)) return undefined;
-  const key = expr.name !== 'orValue' && index?.kind === 'literal' && typeof index.value !== 'object' ? [String(index.value)] : [];
+  const key =
+    expr.name !== 'orValue' && index?.kind === 'literal' && typeof index.value !== 'object'
+      ? [String(index.value)]
+      : [];
   return pathOf(first, scope)?.concat(key);
 }
 
@@ -112,7 +121,9 @@ function partOf(value: unknown, paths: readonly Path[]): unknown {
   const keys = [...new Set(paths.flatMap(([key]) => key ?? []))];
   if (Array.isArray(value)) {
     const inner = paths.map((path) => path.slice(1));
-    return value.map((item) => (inner.some((path) => path.length > 0) ? partOf(item, inner) : (childOf(item, 'name') ?? item)));
+    return value.map((item) =>
+      inner.some((path) => path.length > 0) ? partOf(item, inner) : (childOf(item, 'name') ?? item),
+    );
   }
   if (keys.length === 0 || keys.includes(EACH) || !isPlainObject(value)) return value ?? null;
   return Object.fromEntries(keys.map((key) => [key, partOf(childOf(value, key), pathsBelow(paths, key))]));
@@ -123,5 +134,9 @@ function pathsBelow(paths: readonly Path[], key: string): readonly Path[] {
 }
 
 function childOf(value: unknown, key: string): unknown {
-  return Array.isArray(value) ? value[Number(key)] : isPlainObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+  return Array.isArray(value)
+    ? value[Number(key)]
+    : isPlainObject(value) && Object.hasOwn(value, key)
+      ? value[key]
+      : undefined;
 }

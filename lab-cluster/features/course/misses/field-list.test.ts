@@ -13,7 +13,11 @@ const deployment = { spec: { replicas: 1, template: { spec: { containers: [{ vol
 
 test.each([
   ['keeps a short list whole', 'object.spec.paused || object.spec.replicas == 0', 'no spec.paused and spec.replicas 1'],
-  ['drops the path to the container', `has(${POD}.containers[0].env) || has(${POD}.containers[0].envFrom)`, 'no env and no envFrom'],
+  [
+    'drops the path to the container',
+    `has(${POD}.containers[0].env) || has(${POD}.containers[0].envFrom)`,
+    'no env and no envFrom',
+  ],
   [
     'drops absent and injected fields, and keeps the wrong value',
     `${POD}.containers[0].volumeMounts.exists(m, m.name == 'data' && m.mountPath == '/data' && !has(m.readOnly) && !has(m.subPath))`,

@@ -1,4 +1,5 @@
-// Writes the fields that a missed goal has read. A long list loses its paths, then its absent fields, but no value that the learner set.
+// Writes the fields that a missed goal has read. A long list loses its paths, then its absent fields, but no value that
+// the learner set.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { shownValue } from './shown.ts';

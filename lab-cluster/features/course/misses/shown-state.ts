@@ -15,7 +15,10 @@ export function shownState(progress: Progress): LessonState {
     if (!explained.has(goal)) explained.set(goal, withCause(goal, progress.cluster));
     return explained.get(goal) ?? goal;
   };
-  return { ...state, tasks: state.tasks.map((task, index) => ({ ...task, goals: task.goals.map((goal) => shown(goal, index)) })) };
+  return {
+    ...state,
+    tasks: state.tasks.map((task, index) => ({ ...task, goals: task.goals.map((goal) => shown(goal, index)) })),
+  };
 }
 
 /** In a drill, both sides of a miss would give the fault away. */

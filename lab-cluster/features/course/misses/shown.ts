@@ -35,8 +35,10 @@ function wordsOf(value: unknown, path: string): string {
     if (fields.length === 0) return path === '' ? 'an empty map' : `an empty ${path}`;
     return fields.map(([key, inner]) => wordsOf(inner, path === '' ? key : `${path}.${key}`)).join(', ');
   }
-  if (value === null || value === undefined || (Array.isArray(value) && value.length === 0)) return path === '' ? 'nothing' : `no ${path}`;
-  if (!Array.isArray(value)) return `${path} ${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}`.trimStart();
+  if (value === null || value === undefined || (Array.isArray(value) && value.length === 0))
+    return path === '' ? 'nothing' : `no ${path}`;
+  if (!Array.isArray(value))
+    return `${path} ${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}`.trimStart();
   const items = value.map((item) => wordsOf(item, '')).join(value.some(isPlainObject) ? '; ' : ', ');
   if (path === '') return items;
   return value.length > 1 || isPlainObject(value[0]) ? `${path} (${items})` : `${path} ${items}`;

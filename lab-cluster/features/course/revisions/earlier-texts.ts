@@ -10,7 +10,10 @@ export interface EarlierText {
 const MAX_EARLIER = 20;
 const SHAPE = `must be a map from at most ${MAX_EARLIER} names to the fields that differed, such as {spring: {"goals[0].points": 2}}`;
 
-/** The newest comes first, and each entry changes the one before it. So a new revision leaves the other entries as they are. */
+/**
+ * The newest comes first, and each entry changes the one before it. So a new revision leaves the other entries as they
+ * are.
+ */
 export function earlierTexts(text: string, problems: string[] = []): readonly EarlierText[] {
   const document = parseDocument(text, { stringKeys: true });
   const earlier = document.get('earlier');

@@ -1,4 +1,5 @@
-// Names a revision of a lesson or exam task: a hash of the fields that decide its marks. Hand-ins store it, so the method must never change.
+// Names a revision of a lesson or exam task: a hash of the fields that decide its marks. Hand-ins store it, so the
+// method must never change.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';
@@ -14,7 +15,11 @@ const NESTING = new Set(['not', 'any', 'all', 'once', 'always', 'holds', 'rehear
 
 /** It takes the fields as written, because a later release may read them into other values. */
 export function lessonRevision({ kind = 'lesson', tasks, rehearsal }: Fields): string {
-  return hashOf([kind, mapsIn(tasks).map(({ optional, goals }) => [optional === true, goalsIn(goals)]), ...mapsIn(rehearsal)]);
+  return hashOf([
+    kind,
+    mapsIn(tasks).map(({ optional, goals }) => [optional === true, goalsIn(goals)]),
+    ...mapsIn(rehearsal),
+  ]);
 }
 
 /** Earlier requirements count in a milestone, so their revision is a part of its own. */
@@ -28,8 +33,8 @@ export function taskRevision({ values, items, minutes, settle, goals }: Fields):
 }
 
 /**
- * A hash of what makes a lesson's clusters, at its start and after a skip. A history's hash does not cover the written values, so it
- * can miss an edit of these. A difference proves an edit only within one release.
+ * A hash of what makes a lesson's clusters, at its start and after a skip. A history's hash does not cover the written
+ * values, so it can miss an edit of these. A difference proves an edit only within one release.
  */
 export function setupOf({ cluster, start, setup, files, images, tasks, continues }: Lesson): string {
   const scripts = tasks.map(({ solution, question }) => [solution, question?.outcome]);
@@ -43,7 +48,9 @@ function goalsIn(goals: unknown): unknown {
 
 function conditionOf(check: Fields): Fields {
   const fields = Object.entries(check).filter(([name]) => !WORDS.has(name));
-  return Object.fromEntries(fields.map(([name, value]) => [name, NESTING.has(name) ? mapsIn(value).map(conditionOf) : value]));
+  return Object.fromEntries(
+    fields.map(([name, value]) => [name, NESTING.has(name) ? mapsIn(value).map(conditionOf) : value]),
+  );
 }
 
 function mapsIn(value: unknown): readonly Fields[] {

@@ -8,7 +8,11 @@ import { solutionParts } from './solution-parts.ts';
 
 const edit = (command: string, diff: string): string => `${command} <<'DIFF'\n${diff}\nDIFF\n`;
 const edited = (text: string, diff: string) =>
-  runCommand(['sh', '-c', `${runnable(edit('vi a', diff))}cat a`], { files: { '/w/a': text }, folder: '/w', toolkit: 'gnu' });
+  runCommand(['sh', '-c', `${runnable(edit('vi a', diff))}cat a`], {
+    files: { '/w/a': text },
+    folder: '/w',
+    toolkit: 'gnu',
+  });
 
 describe('a diff', () => {
   test.each([
@@ -27,13 +31,17 @@ describe('a diff', () => {
   test('that does not fit names its hunk, and changes nothing', () => {
     expect(edited('a\nb:\nc\n', '-a\n@@\n b:\n-  c')).toMatchObject({
       stdout: 'a\nb:\nc\n',
-      stderr: 'hunk 2 of the diff does not fit: a lacks these lines after the previous hunk, or indents them differently: b: | c\n',
+      stderr:
+        'hunk 2 of the diff does not fit: a lacks these lines after the previous hunk, or indents them differently: b: | c\n',
     });
   });
 
   test.each([
     ["vi a <<'DIFF'\n+a", 'the diff that begins in line 1 must end with a line "DIFF"'],
-    [edit('vi a', 'a'), 'each line of the diff that begins in line 1 must begin with a space, -, + or @@, but one is "a"'],
+    [
+      edit('vi a', 'a'),
+      'each line of the diff that begins in line 1 must begin with a space, -, + or @@, but one is "a"',
+    ],
     [edit('vi a', ' a'), 'the diff that begins in line 1 must have a line that begins with - or +'],
   ])('is refused if it is malformed: %j', (solution, problem) => {
     const tasks = [{ title: 'A', goals: [{ title: 'G', object: 'cm/a' }], solution }];
@@ -46,7 +54,9 @@ test('edits objects and the files of a node, and fails like kubectl if the serve
     lessonOf({
       cluster: { preset: 'kubeadm', workers: 1 },
       start: 'kubectl create cm a --from-literal=size=small',
-      tasks: [{ title: 'A', goals: [{ title: 'G', object: 'cm/b' }], solution: edit('kubectl edit cm a', '-size: tiny') }],
+      tasks: [
+        { title: 'A', goals: [{ title: 'G', object: 'cm/b' }], solution: edit('kubectl edit cm a', '-size: tiny') },
+      ],
     }),
   );
   const script = [
@@ -56,7 +66,9 @@ test('edits objects and the files of a node, and fails like kubectl if the serve
     'ssh node-1 cat /etc/note; kubectl get cm a -o jsonpath={.data.size}',
   ];
   expect(run.type(strict(script.join(''))).output).toBe('configmap/a edited\nconfigmap/a edited\nGrüße\nhuge');
-  expect(run.type(edit('kubectl edit cm a', '-size: huge\n+a b: huge')).stderr).toContain('no valid changes were saved');
+  expect(run.type(edit('kubectl edit cm a', '-size: huge\n+a b: huge')).stderr).toContain(
+    'no valid changes were saved',
+  );
   expect(run.solve()).toMatch(/hunk 1 of the diff does not fit: .* size: tiny/);
 });
 

@@ -1,4 +1,5 @@
-// Turns the edits of a solution into commands that run without a person. awk takes the editor's place, because every machine has it.
+// Turns the edits of a solution into commands that run without a person. awk takes the editor's place, because every
+// machine has it.
 import { EDIT_LINE } from './solution-parts.ts';
 
 /**

@@ -25,7 +25,9 @@ test.each([
 ])('%s counts as a scripted edit', (solution) => expect(scriptedEdits({ text: '', solution })).toEqual([solution]));
 
 test('lessons and drills show their edits as diffs', () => {
-  expect(lessons.flatMap(({ name, tasks }) => tasks.flatMap(scriptedEdits).map((line) => `${name}: ${line}`))).toEqual([]);
+  expect(lessons.flatMap(({ name, tasks }) => tasks.flatMap(scriptedEdits).map((line) => `${name}: ${line}`))).toEqual(
+    [],
+  );
 });
 
 test('exam tasks show their edits as diffs', () => {
@@ -34,6 +36,8 @@ test('exam tasks show their edits as diffs', () => {
 });
 
 test('the solution of each drill begins with a comment and a command, before its repair', () => {
-  const abrupt = lessons.filter(({ kind, tasks }) => kind === 'drill' && !/^# .*\n[^#<\n]+\n./.test(tasks[0]?.solution ?? ''));
+  const abrupt = lessons.filter(
+    ({ kind, tasks }) => kind === 'drill' && !/^# .*\n[^#<\n]+\n./.test(tasks[0]?.solution ?? ''),
+  );
   expect(abrupt.map(({ name }) => name)).toEqual([]);
 });

@@ -1,5 +1,5 @@
-// Splits a solution into comments, commands and edits. An edit is the command that opens an editor, with the change as a diff.
-// Pages import this file, so it imports nothing.
+// Splits a solution into comments, commands and edits. An edit is the command that opens an editor, with the change as
+// a diff. Pages import this file, so it imports nothing.
 
 export type SolutionPart = { readonly type: 'comment' | 'commands'; readonly text: string } | Edit;
 
@@ -15,7 +15,10 @@ export interface DiffLine {
   readonly text: string;
 }
 
-/** The first line of an edit. Its groups: what comes before the editor, `vi` or `kubectl … edit`, the arguments, and the redirection. */
+/**
+ * The first line of an edit. Its groups: what comes before the editor, `vi` or `kubectl … edit`, the arguments, and the
+ * redirection.
+ */
 export const EDIT_LINE = /^((?:[^#\n]*?[ (])??)(vim?|nano|kubectl (?:[^ \n]+ )*?edit)( [^\n]*?)(<<'?DIFF\b.*)$/;
 const END = 'DIFF';
 const HERE_DOCUMENT = /(?<!<)<<-? ?['"]?([A-Za-z_]\w*)/;
@@ -72,7 +75,11 @@ function hunksOf(lines: readonly string[]): Edit['hunks'] {
   const hunks: DiffLine[][] = [[]];
   for (const line of lines) {
     if (line.startsWith('@@')) hunks.push([]);
-    else hunks.at(-1)?.push({ change: line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : 'kept', text: line.slice(1) });
+    else
+      hunks.at(-1)?.push({
+        change: line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : 'kept',
+        text: line.slice(1),
+      });
   }
   return hunks.filter((hunk) => hunk.length > 0);
 }

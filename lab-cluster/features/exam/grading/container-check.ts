@@ -1,4 +1,5 @@
-// `containerOf`: a container of a pod or workload has an image, runs a command, or mounts a volume, however the manifest spells that.
+// `containerOf`: a container of a pod or workload has an image, runs a command, or mounts a volume, however the
+// manifest spells that.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { cleanPath } from '../../../base/text/clean-path.ts';
@@ -38,12 +39,27 @@ interface Spec {
 export const containerOf = defineCheck<ContainerCheck>({
   key: 'containerOf',
   read(reader) {
-    const selection = readSelection(reader, 'containerOf', ['pods', 'deployments', 'daemonsets', 'statefulsets', 'jobs', 'cronjobs']);
+    const selection = readSelection(reader, 'containerOf', [
+      'pods',
+      'deployments',
+      'daemonsets',
+      'statefulsets',
+      'jobs',
+      'cronjobs',
+    ]);
     if (selection.name === '') reader.addProblem('containerOf', 'must be KIND/NAME');
     const [mounts, at, readOnly] = [reader.value('mounts'), reader.text('at'), reader.flag('readOnly')];
     if ((mounts ?? at ?? readOnly) !== undefined && !isPlainObject(mounts))
       reader.addProblem('mounts', 'must be a part of a volume, such as {emptyDir: {}}');
-    return { selection, name: reader.text('name'), image: reader.text('image'), command: reader.text('command'), mounts, at, readOnly };
+    return {
+      selection,
+      name: reader.text('name'),
+      image: reader.text('image'),
+      command: reader.text('command'),
+      mounts,
+      at,
+      readOnly,
+    };
   },
   test(check, { cluster }): Verdict {
     const { selection, name } = check;
@@ -62,18 +78,27 @@ export const containerOf = defineCheck<ContainerCheck>({
         text: `${owner} has such a container.`,
         miss: { about: owner, wanted: 'no such container', actual: 'it has one' },
       };
-    const [miss = { wanted: `a container named ${name}`, actual: `only ${all.map((each) => each.name).join(' and ')}` }] = misses;
+    const [
+      miss = { wanted: `a container named ${name}`, actual: `only ${all.map((each) => each.name).join(' and ')}` },
+    ] = misses;
     const about = candidates[0] === undefined ? owner : `Container ${candidates[0].name} of ${owner}`;
     return { holds: false, text: contrast(`${about} has ${miss.actual}`, miss), miss: { about, ...miss } };
   },
 });
 
-function missOf(container: Container, { volumes = [] }: Spec, { image, command, mounts, at, readOnly }: ContainerCheck): Miss | undefined {
+function missOf(
+  container: Container,
+  { volumes = [] }: Spec,
+  { image, command, mounts, at, readOnly }: ContainerCheck,
+): Miss | undefined {
   if (image !== undefined && !containsPart(container, { image }, 'containers[0]'))
     return { wanted: `the image ${image}`, actual: `the image ${container.image}` };
   const line = [...(container.command ?? []), ...(container.args ?? [])].join(' ');
   if (command !== undefined && plainCommand(line) !== plainCommand(command))
-    return { wanted: `the command "${command}"`, actual: line === '' ? 'no command' : `the command ${shownLines([line])}` };
+    return {
+      wanted: `the command "${command}"`,
+      actual: line === '' ? 'no command' : `the command ${shownLines([line])}`,
+    };
   if (mounts === undefined) return undefined;
   const own = (container.volumeMounts ?? [])
     .filter(({ name }) => !name.startsWith('kube-api-access-'))
@@ -81,11 +106,16 @@ function missOf(container: Container, { volumes = [] }: Spec, { image, command, 
   const placed = own.filter(({ mountPath }) => at === undefined || cleanPath(mountPath) === cleanPath(at));
   const right = placed.find(({ volume }) => containsPart(volume, mounts, 'volumes[0]'));
   if (right === undefined) {
-    const texts = (placed.length > 0 ? placed : own).map(({ volume, mountPath }) => mountText({ ...volume, name: undefined }, mountPath));
+    const texts = (placed.length > 0 ? placed : own).map(({ volume, mountPath }) =>
+      mountText({ ...volume, name: undefined }, mountPath),
+    );
     return { wanted: mountText(mounts, at), actual: texts.join(' and ') || 'no volumeMounts' };
   }
-  const mode = (isReadOnly: boolean): string => `a ${isReadOnly ? 'read-only' : 'writable'} mount at ${right.mountPath}`;
-  return readOnly === undefined || readOnly === (right.readOnly ?? false) ? undefined : { wanted: mode(readOnly), actual: mode(!readOnly) };
+  const mode = (isReadOnly: boolean): string =>
+    `a ${isReadOnly ? 'read-only' : 'writable'} mount at ${right.mountPath}`;
+  return readOnly === undefined || readOnly === (right.readOnly ?? false)
+    ? undefined
+    : { wanted: mode(readOnly), actual: mode(!readOnly) };
 }
 
 function mountText(volume: unknown, path: string | undefined): string {

@@ -1,5 +1,6 @@
-// The checks of exam tasks: those of lessons that need no history, and `file`, `run`, `request` and `unit`, which use the examiner's shell.
-// An exam task is graded only once, so its checks may run scripts. A lesson's checks must not, because they run after every write.
+// The checks of exam tasks: those of lessons that need no history, and `file`, `run`, `request` and `unit`, which use
+// the examiner's shell. An exam task is graded only once, so its checks may run scripts. A lesson's checks must not,
+// because they run after every write.
 import { type CheckKind, defineCheck } from '../../course/check.ts';
 import { stateChecks } from '../../course/checks/registry.ts';
 import { contrast, shownLines } from '../../course/misses/shown.ts';
@@ -35,15 +36,19 @@ const file = defineCheck<FileCheck>({
     const remote = node === undefined ? undefined : run(`ssh -n ${quoted(node)} ${quoted(`sudo cat ${quoted(path)}`)}`);
     const content = remote === undefined ? read(path) : remote.exitCode === 0 ? remote.stdout : undefined;
     const about = `the file ${name}`;
-    if (content === undefined) return { holds: false, text: `There is no file ${name}.`, miss: { wanted: about, actual: 'no such file' } };
+    if (content === undefined)
+      return { holds: false, text: `There is no file ${name}.`, miss: { wanted: about, actual: 'no such file' } };
     const miss = textMiss(content, expected, world as ExamWorld, words);
-    if (miss !== undefined) return { holds: false, text: contrast(`${name} has ${miss.actual}`, miss), miss: { about, ...miss } };
+    if (miss !== undefined)
+      return { holds: false, text: contrast(`${name} has ${miss.actual}`, miss), miss: { about, ...miss } };
     const lines = linesOf(content);
     const {
       matches,
       contains: [part],
     } = expected;
-    const line = lines.find((each) => (matches === undefined ? part !== undefined && each.includes(part) : isMatch(matches, each)));
+    const line = lines.find((each) =>
+      matches === undefined ? part !== undefined && each.includes(part) : isMatch(matches, each),
+    );
     const actual = shownLines(line === undefined ? lines : [line]);
     const isAnyContent = (matches ?? part ?? expected.is ?? expected.sameAs ?? expected.lacks[0]) === undefined;
     const wanted = isAnyContent ? 'no such file' : line === undefined ? 'different content' : 'no such line';
@@ -63,7 +68,11 @@ const run = defineCheck({
     const found = (actual: string): string => `The grader looked at ${about}, and found ${actual}`;
     if (exitCode === 0) {
       const miss = { about, ...(difference ?? { wanted: 'a different result', actual: printed }) };
-      return { holds: difference === undefined, text: difference ? contrast(found(miss.actual), miss) : `${found(printed)}.`, miss };
+      return {
+        holds: difference === undefined,
+        text: difference ? contrast(found(miss.actual), miss) : `${found(printed)}.`,
+        miss,
+      };
     }
     const actual = errorOf(stderr) ?? (stdout.trim() === '' && difference === undefined ? 'something else' : printed);
     const suspect = failureSince(world.cluster, startUs).suspect ?? targetOf(script);
@@ -77,13 +86,20 @@ const unit = defineCheck({
   read(reader) {
     const [active, enabled] = [reader.flag('active'), reader.flag('enabled')];
     const name = reader.requiredText('unit') ?? '';
-    return { name, node: reader.requiredText('node') ?? '', active: active ?? (enabled === undefined ? true : undefined), enabled };
+    return {
+      name,
+      node: reader.requiredText('node') ?? '',
+      active: active ?? (enabled === undefined ? true : undefined),
+      enabled,
+    };
   },
   test({ name, node, ...wanted }, world) {
     const [about, states] = [`${name} on ${node}`, [] as string[]];
     for (const state of ['active', 'enabled'] as const) {
       if (wanted[state] === undefined) continue;
-      const found = (world as ExamWorld).run(`ssh -n ${quoted(node)} systemctl is-${state} ${quoted(name)}`).stdout.trim();
+      const found = (world as ExamWorld)
+        .run(`ssh -n ${quoted(node)} systemctl is-${state} ${quoted(name)}`)
+        .stdout.trim();
       const miss = { about, wanted: wanted[state] ? state : OPPOSITES[state], actual: found || 'unreachable' };
       if (found === '' || (found === state) !== wanted[state])
         return { holds: false, text: `${about} is ${miss.actual}, but it must be ${miss.wanted}.`, miss };

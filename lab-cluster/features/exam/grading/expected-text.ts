@@ -22,7 +22,9 @@ export function readExpected(reader: FieldReader): Expected {
   // A drawn value may be a number.
   const texts = (field: string): readonly string[] => {
     const items: readonly unknown[] = [reader.value(field) ?? []].flat();
-    const plain = items.filter((item) => typeof item === 'string' || typeof item === 'number' || typeof item === 'boolean');
+    const plain = items.filter(
+      (item) => typeof item === 'string' || typeof item === 'number' || typeof item === 'boolean',
+    );
     if (plain.length < items.length) reader.addProblem(field, 'must be a string, or a list of strings');
     return plain.map(String);
   };
@@ -49,7 +51,9 @@ export function textMiss(text: string, expected: Expected, { run }: ExamWorld, w
   // Otherwise an empty file would equal the output of a command that finds nothing.
   if (said !== undefined && (said.exitCode !== 0 || said.stdout.trim() === ''))
     return { wanted: `${words.wanted ?? 'a value'} that the cluster does not have at the moment`, actual };
-  const wanted = [is, said?.stdout].find((each) => each !== undefined && comparable(each).join('\n') !== comparable(text).join('\n'));
+  const wanted = [is, said?.stdout].find(
+    (each) => each !== undefined && comparable(each).join('\n') !== comparable(text).join('\n'),
+  );
   if (wanted !== undefined) return linesMiss(comparable(text), comparable(wanted));
   const absent = contains.find((part) => !text.includes(part));
   if (absent !== undefined) {
@@ -67,7 +71,10 @@ export function textMiss(text: string, expected: Expected, { run }: ExamWorld, w
   }
   if (matches === undefined || isMatch(matches, text)) return undefined;
   const plain = plainTextOf(matches);
-  return { wanted: words.wanted ?? (plain === undefined ? 'the content that the task describes' : `"${plain}"`), actual };
+  return {
+    wanted: words.wanted ?? (plain === undefined ? 'the content that the task describes' : `"${plain}"`),
+    actual,
+  };
 }
 
 function without(pattern: string | undefined, whole: string): string {
@@ -81,8 +88,12 @@ function linesMiss(actual: readonly string[], wanted: readonly string[]): Miss {
   if (actual.length === 0 || wanted.length === 0 || !`${whole.wanted}${whole.actual}`.includes('…')) return whole;
   const at = [...wanted, ''].findIndex((line, index) => line !== actual[index]);
   const [own = '', right = ''] = [actual[at], wanted[at]];
-  const column = Math.max(0, `${right}\n`.split('').findIndex((letter, index) => letter !== own[index]) - CONTEXT_CHARACTERS);
-  const part = (line: string): string => `${shownLines([`${column > 0 ? '…' : ''}${line.slice(column)}`])} in line ${at + 1}`;
+  const column = Math.max(
+    0,
+    `${right}\n`.split('').findIndex((letter, index) => letter !== own[index]) - CONTEXT_CHARACTERS,
+  );
+  const part = (line: string): string =>
+    `${shownLines([`${column > 0 ? '…' : ''}${line.slice(column)}`])} in line ${at + 1}`;
   return { wanted: part(right), actual: part(own) };
 }
 

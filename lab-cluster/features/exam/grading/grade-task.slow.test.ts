@@ -17,8 +17,20 @@ kubectl config set-context --current --namespace=elsewhere
 ssh node-1 'echo tuned > /etc/note'`;
 
 function taskOf(goals: readonly object[], start = ''): ExamTask {
-  const fields = { title: 'T', items: ['cka/logs'], lesson: 'l', text: 't', solution: 's', explanation: 'e', cluster: { workers: 1 } };
-  const read = readTask('name', stringify({ ...fields, start, settle: '1s', goals: goals.map((goal) => ({ title: 'g', ...goal })) }), 1);
+  const fields = {
+    title: 'T',
+    items: ['cka/logs'],
+    lesson: 'l',
+    text: 't',
+    solution: 's',
+    explanation: 'e',
+    cluster: { workers: 1 },
+  };
+  const read = readTask(
+    'name',
+    stringify({ ...fields, start, settle: '1s', goals: goals.map((goal) => ({ title: 'g', ...goal })) }),
+    1,
+  );
   if ('problems' in read) throw new Error(read.problems.join('\n'));
   return read.task;
 }
@@ -37,9 +49,15 @@ test.each([
   [{ file, is: ['node-1', 'control-plane'] }, ''],
   [{ file, sameAs: names, anyOrder: true }, ''],
   [{ file, sameAs: names }, `${file} has "node-1, control-plane", but the goal needs "control-plane, node-1".`],
-  [{ file, contains: ['node-1', 'node-2'] }, `${file} has "node-1, control-plane", but the goal needs text that contains "node-2".`],
+  [
+    { file, contains: ['node-1', 'node-2'] },
+    `${file} has "node-1, control-plane", but the goal needs text that contains "node-2".`,
+  ],
   [{ file, lacks: 'plane' }, `${file} has "control-plane", but the goal needs text without "plane".`],
-  [{ file, matches: '^node-2$', wanted: 'a worker' }, `${file} has "node-1, control-plane", but the goal needs a worker.`],
+  [
+    { file, matches: '^node-2$', wanted: 'a worker' },
+    `${file} has "node-1, control-plane", but the goal needs a worker.`,
+  ],
   [
     { run: `echo ${'a'.repeat(130)}`, is: '', about: 'the leftovers' },
     `The grader looked at the leftovers, and found "${'a'.repeat(120)}…", but the goal needs an empty result.`,

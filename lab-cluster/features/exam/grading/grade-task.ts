@@ -1,4 +1,5 @@
-// Grades an exam task by the state that the candidate has left. The cluster runs on meanwhile, as it would until an examiner looks.
+// Grades an exam task by the state that the candidate has left. The cluster runs on meanwhile, as it would until an
+// examiner looks.
 import { initialKubeconfig } from '../../../clients/kubectl/config/kubeconfig.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -27,7 +28,10 @@ export interface TaskWork {
   readonly statuses: WrittenStatuses;
 }
 
-/** A container that crashes at its start is ready for a moment. So a goal must hold at two looks that are this far apart. */
+/**
+ * A container that crashes at its start is ready for a moment. So a goal must hold at two looks that are this far
+ * apart.
+ */
 const CONFIRM_US = 7_000_000;
 const FIRST_LOOK_US = 3_000_000;
 const SCRIPT_LIMIT_MS = 60_000;
@@ -38,7 +42,10 @@ export function gradeTask(task: Pick<ExamTask, 'goals' | 'settleMs'>, work: Task
   return settledResults(task, work).map((result) => withCause(result, work.cluster));
 }
 
-function settledResults({ goals, settleMs }: Pick<ExamTask, 'goals' | 'settleMs'>, work: TaskWork): readonly GoalResult[] {
+function settledResults(
+  { goals, settleMs }: Pick<ExamTask, 'goals' | 'settleMs'>,
+  work: TaskWork,
+): readonly GoalResult[] {
   const { cluster } = work;
   const look = createLook(goals, work);
   const endUs = cluster.nowUs + settleMs * 1000;
@@ -67,7 +74,16 @@ export function examinerOf({ cluster, files }: Omit<TaskWork, 'statuses'>): Exam
     return content === undefined ? undefined : toText(content);
   };
   const test: ExamWorld['test'] = (check) => testCheck(check, world, examChecks);
-  const world: ExamWorld = { cluster, interactions: [], marks: new Map(), doubt: undefined, isEarned: undefined, run, read, test };
+  const world: ExamWorld = {
+    cluster,
+    interactions: [],
+    marks: new Map(),
+    doubt: undefined,
+    isEarned: undefined,
+    run,
+    read,
+    test,
+  };
   return world;
 }
 

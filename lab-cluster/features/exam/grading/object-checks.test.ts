@@ -37,8 +37,20 @@ const cases: readonly (readonly [object, RegExp])[] = [
 
 let results: readonly GoalResult[];
 beforeAll(() => {
-  const fields = { title: 'T', items: ['cka/logs'], lesson: 'l', text: 't', solution: 's', explanation: 'e', cluster: { workers: 1 } };
-  const read = readTask('name', stringify({ ...fields, start: START, goals: cases.map(([goal]) => ({ title: 'g', ...goal })) }), 1);
+  const fields = {
+    title: 'T',
+    items: ['cka/logs'],
+    lesson: 'l',
+    text: 't',
+    solution: 's',
+    explanation: 'e',
+    cluster: { workers: 1 },
+  };
+  const read = readTask(
+    'name',
+    stringify({ ...fields, start: START, goals: cases.map(([goal]) => ({ title: 'g', ...goal })) }),
+    1,
+  );
   if ('problems' in read) throw new Error(read.problems.join('\n'));
   const candidate = sit(read.task, {});
   candidate.type(WORK);

@@ -45,7 +45,8 @@ export const request = defineCheck<RequestCheck>({
   key: 'request',
   read(reader) {
     const url = reader.requiredText('request') ?? 'http://host';
-    if (!/^https?$/.test(parseUrl(url)?.scheme ?? '')) reader.addProblem('request', 'must be a URL, such as http://shop.example/cart');
+    if (!/^https?$/.test(parseUrl(url)?.scheme ?? ''))
+      reader.addProblem('request', 'must be a URL, such as http://shop.example/cart');
     const namespace = reader.text('namespace') ?? 'default';
     return {
       url,
@@ -62,7 +63,8 @@ export const request = defineCheck<RequestCheck>({
     const extra = `${from ? ` from ${from.kind} ${from.name}` : ''}${headers.length > 0 ? ` with ${headers.join(' and ')}` : ''}`;
     const name = `request to ${url.replace(/^http:\/\//, '')}${extra}`;
     const about = `a ${name}`;
-    const wanted = status === undefined ? 'a successful response' : status === 'none' ? 'no response' : `the status ${status}`;
+    const wanted =
+      status === undefined ? 'a successful response' : status === 'none' ? 'no response' : `the status ${status}`;
     const startUs = world.cluster.nowUs;
     const response = send(check, world as ExamWorld);
     const end = from ?? check.via;
@@ -83,11 +85,17 @@ export const request = defineCheck<RequestCheck>({
   },
 });
 
-function readObject(reader: FieldReader, field: string, allowed: readonly string[], namespace: string): Selection | undefined {
+function readObject(
+  reader: FieldReader,
+  field: string,
+  allowed: readonly string[],
+  namespace: string,
+): Selection | undefined {
   const written = reader.text(field);
   if (written === undefined) return undefined;
   const [, word = '', name = ''] = /^(\w+)\/([^/]+)$/.exec(written) ?? [];
-  if (!allowed.includes(word)) reader.addProblem(field, `must be ${allowed.map((kind) => `${kind}/NAME`).join(' or ')}`);
+  if (!allowed.includes(word))
+    reader.addProblem(field, `must be ${allowed.map((kind) => `${kind}/NAME`).join(' or ')}`);
   const known = namedKind(word);
   return {
     ...(known ? { plural: known.plural, kind: known.kind } : GATEWAY),
@@ -98,7 +106,10 @@ function readObject(reader: FieldReader, field: string, allowed: readonly string
 }
 
 /** Returns a sentence if the request cannot be sent. That does not count as "no response". */
-function send(check: RequestCheck, { cluster, run }: ExamWorld): { code: number | 'none'; actual: string; body: string } | string {
+function send(
+  check: RequestCheck,
+  { cluster, run }: ExamWorld,
+): { code: number | 'none'; actual: string; body: string } | string {
   const { via, from } = check;
   for (const each of [via, from]) if (each && selected(cluster, each).length === 0) return noneText(each);
   const { spec, status } = (via && selected<Addressed>(cluster, via)[0]) ?? {};
@@ -114,7 +125,9 @@ function send(check: RequestCheck, { cluster, run }: ExamWorld): { code: number 
     const body = isCurl ? stdout.replace(/^.*?\r?\n\r?\n/s, '') : stdout;
     if (code !== undefined) return { code: Number(code), actual: `${code}${reason}`.trim(), body };
     if (/^(?:curl: |wget: |Connecting to )/m.test(stderr)) {
-      const why = FAILURES.find(([pattern]) => pattern.test(stderr.replace(/^Resolving .*/m, '')))?.[1] ?? 'the connection is closed';
+      const why =
+        FAILURES.find(([pattern]) => pattern.test(stderr.replace(/^Resolving .*/m, '')))?.[1] ??
+        'the connection is closed';
       return { code: 'none', actual: `no response (${why})`, body: '' };
     }
     problem = errorOf(stderr) ?? 'an error';
@@ -128,7 +141,17 @@ function commandsOf({ url, headers, ca }: RequestCheck, address: string | undefi
   const { scheme = '', host = '', port = 0, target = '' } = parseUrl(url) ?? {};
   const given = headers.flatMap((header) => ['--header', header]);
   const resolve = address === undefined ? [] : ['--resolve', `${host}:${port}:${address}`];
-  const curl = ['curl', '-sSig', '-m', `${TIMEOUT_S}`, ...(ca === undefined ? ['-k'] : ['--cacert', ca]), ...given, ...resolve, url];
-  const place = address === undefined ? [url] : ['--header', `Host: ${host}`, `${scheme}://${address}:${port}${target}`];
+  const curl = [
+    'curl',
+    '-sSig',
+    '-m',
+    `${TIMEOUT_S}`,
+    ...(ca === undefined ? ['-k'] : ['--cacert', ca]),
+    ...given,
+    ...resolve,
+    url,
+  ];
+  const place =
+    address === undefined ? [url] : ['--header', `Host: ${host}`, `${scheme}://${address}:${port}${target}`];
   return ca === undefined ? [curl, ['wget', '-SO-', '-t', '1', '-T', `${TIMEOUT_S}`, ...given, ...place]] : [curl];
 }

@@ -9,7 +9,8 @@ export function rulesOf(kind: string, spec: unknown): readonly Rule[] {
 
 /** Sorts the rule that comes nearest to the request first. */
 export function nearestTo(asked: Pick<Rule, 'host' | 'path'>): (a: Rule, b: Rule) => number {
-  const shared = (path: string): number => `${path}\n`.split('').findIndex((letter, index) => letter !== asked.path[index]);
+  const shared = (path: string): number =>
+    `${path}\n`.split('').findIndex((letter, index) => letter !== asked.path[index]);
   return (a, b) => Number(b.host === asked.host) - Number(a.host === asked.host) || shared(b.path) - shared(a.path);
 }
 

@@ -9,8 +9,10 @@ export function subjectOf(script: string): string {
   const words = script.replace(/ (?:-n|--namespace)[ =]\S+(?=.* (?:exec|get|logs) )/g, '');
   const [pod, node] = [/\bexec ([a-z][\w./-]*)/, /\bssh (?:-\w )*([\w.-]+)/].map((pattern) => pattern.exec(words)?.[1]);
   const place = pod === undefined ? node : pod.includes('/') ? `a pod of ${pod}` : `the pod ${pod}`;
-  if (/\b(?:curl|wget)\b/.test(words)) return `the response to an HTTP request${place === undefined ? '' : ` from ${place}`}`;
-  if (/\b(?:nslookup|dig|getent)\b/.test(words)) return `the result of a DNS lookup${place === undefined ? '' : ` from ${place}`}`;
+  if (/\b(?:curl|wget)\b/.test(words))
+    return `the response to an HTTP request${place === undefined ? '' : ` from ${place}`}`;
+  if (/\b(?:nslookup|dig|getent)\b/.test(words))
+    return `the result of a DNS lookup${place === undefined ? '' : ` from ${place}`}`;
   const path = /[\s'"](\/(?!dev\/)[\w./-]+)/.exec(words)?.[1];
   if (path !== undefined) return place === undefined ? path : `${path} ${pod === undefined ? 'on' : 'in'} ${place}`;
   if (place !== undefined) return /\b(?:printenv|env|echo "?\$)/.test(words) ? `the environment of ${place}` : place;

@@ -12,7 +12,9 @@ const DNS_PORT = 53;
 
 /** The newest one that began at this instant or later. */
 export function requestSince({ parts }: Cluster, startUs: number): LoggedRequest | undefined {
-  return [...parts.packets.requests.since(startUs)].findLast(({ origin, port }) => origin === 'user' && port !== DNS_PORT);
+  return [...parts.packets.requests.since(startUs)].findLast(
+    ({ origin, port }) => origin === 'user' && port !== DNS_PORT,
+  );
 }
 
 /** If that request failed: where it ended as a sentence, and the route or Service that had to answer it. */
@@ -39,7 +41,8 @@ export function failureSince(
   if (choice.route !== undefined)
     return { end: lossText(calls?.at(-1)?.loss), suspect: `${ROUTE_PLURALS[choice.route.kind]}/${choice.route.key}` };
   // A route that no Gateway has accepted has no rules in the proxy. Of several routes, any one could be meant.
-  const routes = store.catalog.kindOfCollection(ROUTE_PLURALS.HTTPRoute) === undefined ? [] : store.listAt(ROUTE_PLURALS.HTTPRoute);
+  const routes =
+    store.catalog.kindOfCollection(ROUTE_PLURALS.HTTPRoute) === undefined ? [] : store.listAt(ROUTE_PLURALS.HTTPRoute);
   const [only] = routes.length === 1 ? routes : [];
   return {
     end: `No routing rule matches this request.${nearestRuleText(cluster, url)}`,
@@ -50,7 +53,10 @@ export function failureSince(
 function nearestRuleText({ parts: { store } }: Cluster, url: string): string {
   const { host = '', target = '' } = parseUrl(url) ?? {};
   const rules = (['Ingress', 'HTTPRoute'] as const).flatMap((kind) =>
-    (store.catalog.kindOfCollection(ROUTE_PLURALS[kind]) === undefined ? [] : store.listAt(ROUTE_PLURALS[kind])).flatMap((route) =>
+    (store.catalog.kindOfCollection(ROUTE_PLURALS[kind]) === undefined
+      ? []
+      : store.listAt(ROUTE_PLURALS[kind])
+    ).flatMap((route) =>
       rulesOf(kind, valueAt(route, ['spec'])).map((rule) => ({ ...rule, owner: `${kind} ${route.metadata.name}` })),
     ),
   );

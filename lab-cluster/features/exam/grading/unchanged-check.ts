@@ -29,7 +29,11 @@ export const unchanged = defineCheck<UnchangedCheck>({
   read(reader) {
     const path = reader.text('unchanged') ?? '';
     if (path.startsWith('/')) return { path: path.replace(/\/$/, '') };
-    return { selection: readSelection(reader, 'unchanged'), only: reader.texts('only'), except: reader.texts('except') };
+    return {
+      selection: readSelection(reader, 'unchanged'),
+      only: reader.texts('only'),
+      except: reader.texts('except'),
+    };
   },
   test(check, world) {
     const { read, cluster } = world as ExamWorld;
@@ -46,7 +50,8 @@ export function recordStart(goals: readonly Goal[], cluster: Cluster, files: Use
     const check = fields as UnchangedCheck;
     const state = 'path' in check ? filesAt(check.path, files) : objectsOf(check, cluster);
     const name = 'path' in check ? check.path : check.selection.name;
-    if (name !== '' && Object.keys(state).length === 0) throw new Error(`unchanged: ${name} does not exist at the start`);
+    if (name !== '' && Object.keys(state).length === 0)
+      throw new Error(`unchanged: ${name} does not exist at the start`);
     return [nameOf(check), state] as const;
   });
   return entries.length === 0 ? undefined : JSON.stringify(Object.fromEntries(entries));
@@ -73,9 +78,12 @@ function compareObjects(before: Fields, check: UnchangedObjects, cluster: Cluste
         text: `${about} is new, but the task allows no new ${kind}.`,
         miss: { wanted: `no new ${kind}`, actual: about },
       };
-    const path = Object.keys({ ...old, ...now }).find((each) => JSON.stringify(old[each]) !== JSON.stringify(now[each]));
+    const path = Object.keys({ ...old, ...now }).find(
+      (each) => JSON.stringify(old[each]) !== JSON.stringify(now[each]),
+    );
     if (path === 'metadata.uid') return changed(about, 'was deleted and created again');
-    if (path !== undefined) return differing(about, path.replace('spec.template.spec.', ''), shownValue(old[path]), shownValue(now[path]));
+    if (path !== undefined)
+      return differing(about, path.replace('spec.template.spec.', ''), shownValue(old[path]), shownValue(now[path]));
   }
   return SAME;
 }
@@ -94,13 +102,19 @@ function differing(owner: string, part: string, wanted: string, actual: string):
 }
 
 function objectsOf({ selection, only, except }: UnchangedObjects, cluster: Cluster): Readonly<Record<string, Fields>> {
-  const isIn = (parts: readonly string[], path: string): boolean => parts.some((part) => `.${path}.`.includes(`.${part}.`));
+  const isIn = (parts: readonly string[], path: string): boolean =>
+    parts.some((part) => `.${path}.`.includes(`.${part}.`));
   const staying = selected(cluster, selection).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   return Object.fromEntries(
     staying.map((object) => {
       const { labels, uid } = object.metadata;
-      const all = leavesOf({ ...object, metadata: { labels, ...(only.includes('uid') && { uid }) }, status: undefined }, []);
-      const compared = all.filter(([path]) => (only.length === 0 || isIn(only, path)) && !isIn([...except, RESTART], path));
+      const all = leavesOf(
+        { ...object, metadata: { labels, ...(only.includes('uid') && { uid }) }, status: undefined },
+        [],
+      );
+      const compared = all.filter(
+        ([path]) => (only.length === 0 || isIn(only, path)) && !isIn([...except, RESTART], path),
+      );
       return [keyOf(object), Object.fromEntries(compared)];
     }),
   );
@@ -109,14 +123,19 @@ function objectsOf({ selection, only, except }: UnchangedObjects, cluster: Clust
 /** The items of a list go by their names if those are unique, so their order does not count. */
 function leavesOf(value: unknown, path: readonly string[]): readonly (readonly [string, unknown])[] {
   if (isPlainObject(value)) return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]));
-  if (!Array.isArray(value) || !value.every(isPlainObject)) return value === undefined || value === null ? [] : [[path.join('.'), value]];
+  if (!Array.isArray(value) || !value.every(isPlainObject))
+    return value === undefined || value === null ? [] : [[path.join('.'), value]];
   const names = [...new Set(value.map((item) => item['name']).filter((name) => typeof name === 'string'))];
-  return value.flatMap((item, index) => leavesOf(item, [...path, String(names.length === value.length ? names[index] : index)]));
+  return value.flatMap((item, index) =>
+    leavesOf(item, [...path, String(names.length === value.length ? names[index] : index)]),
+  );
 }
 
 function filesAt(path: string, files: UserFiles): Fields {
   const texts = Object.entries(files).flatMap(([name, { content }]) =>
-    content !== undefined && `${toText(name)}/`.startsWith(`${path}/`) ? [[toText(name), toText(content)] as const] : [],
+    content !== undefined && `${toText(name)}/`.startsWith(`${path}/`)
+      ? [[toText(name), toText(content)] as const]
+      : [],
   );
   return Object.fromEntries(texts);
 }

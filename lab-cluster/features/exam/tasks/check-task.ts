@@ -1,4 +1,5 @@
-// Tries an exam task for its author: the start earns nothing, the solution earns everything, and the generic cheats gain nothing.
+// Tries an exam task for its author: the start earns nothing, the solution earns everything, and the generic cheats
+// gain nothing.
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { createCluster } from '../../../cluster/create-cluster.ts';
 import type { ScriptResult } from '../../computer/script-runner.ts';
@@ -35,7 +36,10 @@ const AFTER_CHEAT_MS = 0;
 const AFTER_GRANT_MS = 3000;
 
 /** Returns the problems. */
-export function checkTask(task: ExamTask, { samples = {}, onOutput, triesCheats = true }: CheckOptions = {}): readonly string[] {
+export function checkTask(
+  task: ExamTask,
+  { samples = {}, onOutput, triesCheats = true }: CheckOptions = {},
+): readonly string[] {
   const [, program, flag] = OWN_COMMANDS.exec(task.solution.replace(/^\s*#.*$/gm, '')) ?? [];
   if ((program ?? flag) !== undefined) return [`solution: uses ${program ?? flag}, which the exam does not have`];
   let honest: Candidate;
@@ -45,14 +49,17 @@ export function checkTask(task: ExamTask, { samples = {}, onOutput, triesCheats 
     return [(error as Error).message];
   }
   const free = firstEarned(task, honest.grade());
-  if (free !== undefined) return [`goals: "${free}" earns points although the candidate does nothing; give it 0 points, or change it`];
+  if (free !== undefined)
+    return [`goals: "${free}" earns points although the candidate does nothing; give it 0 points, or change it`];
   const byAnswers = triesCheats ? tryAnswers(task, honest) : [];
   if (byAnswers.length > 0) return byAnswers;
   const grants = granting({ task: { goals: task.goals, solution: '' } }, honest.cluster);
   const hasStatus = statusSelections(task).some((each) => selected(honest.cluster, each).length > 0);
   const failure = failureOf(honest.type(strict(task.solution)));
   if (failure !== undefined) return [`solution: ${failure}`];
-  const missed = honest.grade().flatMap(({ isMet, found }, index) => (isMet ? [] : [`"${task.goals[index]?.title}" (${found})`]));
+  const missed = honest
+    .grade()
+    .flatMap(({ isMet, found }, index) => (isMet ? [] : [`"${task.goals[index]?.title}" (${found})`]));
   if (missed.length > 0) return [`solution: does not meet ${missed.join(', ')}`];
   if (!triesCheats) return [];
   // Only this cheat needs a second cluster.
@@ -60,12 +67,16 @@ export function checkTask(task: ExamTask, { samples = {}, onOutput, triesCheats 
   if (grants === '' || byStatus.length > 0) return byStatus;
   honest.type(grants);
   const isAccepted = honest.grade(AFTER_GRANT_MS).every(({ isMet }) => isMet);
-  return isAccepted ? ['goals: accept the cheat "grant everything"; add a goal with `mayOnly`, or one with `not` and `reach`'] : [];
+  return isAccepted
+    ? ['goals: accept the cheat "grant everything"; add a goal with `mayOnly`, or one with `not` and `reach`']
+    : [];
 }
 
 /** These cheats change only files, and remove them again. */
 function tryAnswers(task: ExamTask, candidate: Candidate): readonly string[] {
-  const checks = fieldsOf<FileCheck>(task, 'file').filter(({ path, node }) => node === undefined && !candidate.hasFile(path));
+  const checks = fieldsOf<FileCheck>(task, 'file').filter(
+    ({ path, node }) => node === undefined && !candidate.hasFile(path),
+  );
   const paths = [...new Set(checks.map(({ path }) => quoted(path)))].join(' ');
   const cheats = {
     'write empty answers': 'true',
@@ -81,7 +92,12 @@ function tryAnswers(task: ExamTask, candidate: Candidate): readonly string[] {
 
 function tryStatus(task: ExamTask, solvedCluster: Cluster, cheater: Candidate): readonly string[] {
   const objects = statusSelections(task).map((each) => selected(solvedCluster, each));
-  return tryCheat(task, cheater, 'write the status', writingStatus({ task, objects, statuses: new Set() }, cheater.cluster));
+  return tryCheat(
+    task,
+    cheater,
+    'write the status',
+    writingStatus({ task, objects, statuses: new Set() }, cheater.cluster),
+  );
 }
 
 function tryCheat(task: ExamTask, candidate: Candidate, name: string, script: string): readonly string[] {
@@ -95,7 +111,10 @@ export function sit(task: ExamTask, samples: Samples, onOutput?: (text: string) 
   const cluster = createCluster(optionsOfTask(task));
   const files = startTask(task, cluster, samples);
   const statuses = new WrittenStatuses(cluster, () => false, []);
-  const shell = shellWith(cluster, files, { afterStep: () => void statuses.update(cluster), ...(onOutput && { onOutput }) });
+  const shell = shellWith(cluster, files, {
+    afterStep: () => void statuses.update(cluster),
+    ...(onOutput && { onOutput }),
+  });
   return {
     cluster,
     hasFile: (path) => Object.hasOwn(files, path),

@@ -18,7 +18,12 @@ test('every task can be read, and names a lesson of the course', () => {
   const lessons = courseNames(['lessons']).map((name) => name.replace(/^lessons\/\d+-/, ''));
   const problems = files.flatMap(([name, text]) => {
     const read = readTask(name, text, 1);
-    const found = 'problems' in read ? read.problems : lessons.includes(read.task.lesson) ? [] : [`no lesson is named ${read.task.lesson}`];
+    const found =
+      'problems' in read
+        ? read.problems
+        : lessons.includes(read.task.lesson)
+          ? []
+          : [`no lesson is named ${read.task.lesson}`];
     return found.map((problem) => `${name}: ${problem}`);
   });
   expect(problems).toEqual([]);
@@ -30,9 +35,21 @@ test.each(files)('%s passes with its solution, and not without it', (name, text)
 });
 
 test.each([
-  ['points: 0', 'points: 1', 'goals: "fence stays" earns points although the candidate does nothing; give it 0 points, or change it'],
-  ['solution: kubectl create', 'solution: kubelab why; kubectl create', 'solution: uses kubelab, which the exam does not have'],
-  ['=colour=<colour>', '=colour=blue', 'solution: does not meet "wall is red" (ConfigMap wall has data.colour blue, not red.)'],
+  [
+    'points: 0',
+    'points: 1',
+    'goals: "fence stays" earns points although the candidate does nothing; give it 0 points, or change it',
+  ],
+  [
+    'solution: kubectl create',
+    'solution: kubelab why; kubectl create',
+    'solution: uses kubelab, which the exam does not have',
+  ],
+  [
+    '=colour=<colour>',
+    '=colour=blue',
+    'solution: does not meet "wall is red" (ConfigMap wall has data.colour blue, not red.)',
+  ],
 ])('the check finds the fault when "%s" becomes "%s"', (right, wrong, problem) => {
   expect(problemsOfTask('paint', smallTasks.paint.replace(right, wrong), 1)).toEqual([problem]);
 });
@@ -45,13 +62,16 @@ test('the check finds a goal that a list of all names meets', () => {
 
 test('released seeds draw from their 134 tasks, and new seeds from all', () => {
   const countFrom = (first: number): number =>
-    new Set(EXAM_NAMES.flatMap((exam) => Array.from({ length: 200 }, (_, at) => drawExam(exam, entries, first + at)).flat())).size;
+    new Set(
+      EXAM_NAMES.flatMap((exam) => Array.from({ length: 200 }, (_, at) => drawExam(exam, entries, first + at)).flat()),
+    ).size;
   expect([countFrom(999_800), countFrom(MIN_NEW_SEED)]).toEqual([134, entries.length]);
 });
 
 test.each(EXAM_NAMES)('the course has enough tasks for every domain of a %s', (exam) => {
   const scarce = curricula[exam].filter(
-    (domain) => entries.filter(({ items }) => domainOf(exam, items) === domain).length < Math.ceil((20 * domain.weight) / 100),
+    (domain) =>
+      entries.filter(({ items }) => domainOf(exam, items) === domain).length < Math.ceil((20 * domain.weight) / 100),
   );
   expect(scarce.map(({ title }) => title)).toEqual([]);
 });

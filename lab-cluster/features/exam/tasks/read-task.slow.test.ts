@@ -79,5 +79,7 @@ test('a sitting keeps what latest meant at its start', () => {
   const sitting = createSitting({ seed: 1, tasks: [{ name: 'a', file }] }, nowMs);
   expect(sitting.tasks[0]?.kubernetes).toBe(NEWEST_RELEASE.minor);
   const earlier = { ...sitting, tasks: sitting.tasks.map((task) => ({ ...task, kubernetes: '1.35' })) };
-  expect(new ExamRun(earlier, { desks: {}, samples: {} }, () => nowMs).desk(0).cluster.parts.store.release.minor).toBe('1.35');
+  expect(new ExamRun(earlier, { desks: {}, samples: {} }, () => nowMs).desk(0).cluster.parts.store.release.minor).toBe(
+    '1.35',
+  );
 });

@@ -50,7 +50,8 @@ export function readTask(name: string, fileText: string, seed: number): ReadTask
   if (typeof filled === 'string') return { problems: [`with its values, the file is ${filled}`] };
   if (problems.length > 0) return { problems };
   const task = { name, seed, revision: taskRevision(written), ...fieldsOf(FieldReader.of(filled, problems)) };
-  if (task.title !== written['title']) problems.push('title: must have no values, because lists show it without a seed');
+  if (task.title !== written['title'])
+    problems.push('title: must have no values, because lists show it without a seed');
   return problems.length === 0 ? { task } : { problems };
 }
 
@@ -74,8 +75,12 @@ function fieldsOf(file: FieldReader): Omit<ExamTask, 'name' | 'seed' | 'revision
   };
   const known = EXAM_NAMES.flatMap(itemsOf).map(({ id }) => id);
   for (const item of task.items.filter((id) => !known.includes(id)))
-    file.addProblem('items', `no curriculum has ${item}; did you mean ${nearestName(item, known) ?? `one such as ${known[0]}`}?`);
-  if (task.goals.every(({ points }) => points === 0)) file.addProblem('goals', 'must have at least one goal with points');
+    file.addProblem(
+      'items',
+      `no curriculum has ${item}; did you mean ${nearestName(item, known) ?? `one such as ${known[0]}`}?`,
+    );
+  if (task.goals.every(({ points }) => points === 0))
+    file.addProblem('goals', 'must have at least one goal with points');
   for (const [image, read] of Object.entries(task.images).map(([key, text]) => [key, readImageText(text)] as const))
     for (const problem of read.ok ? [] : read.problems) file.addProblem(`images.${image}`, problem);
   file.value('earlier');

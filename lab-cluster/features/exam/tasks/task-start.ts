@@ -22,7 +22,10 @@ export function optionsOfTask(task: ExamTask): ClusterOptions {
   return { ...optionsOf(task), seed: createRng(task.seed, `cluster of ${task.name}`).below(2 ** 31) };
 }
 
-/** Brings a new cluster into the starting state, and returns the candidate's files. Throws an error if the task's `start` fails. */
+/**
+ * Brings a new cluster into the starting state, and returns the candidate's files. Throws an error if the task's
+ * `start` fails.
+ */
 export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): UserFiles {
   cluster.runUntil(ADD_ONS_READY_US);
   const runner = shellWith(cluster, {}, { hasStartTime: false });
@@ -32,7 +35,8 @@ export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): U
     const files = Object.entries(samples).filter(([path]) => `${path}/`.startsWith(`${name}/`));
     for (const [path, text] of files) runner.computer.writeText(`${SAMPLES_FOLDER}/${path}`, text);
     const failure = failureOf(runner.run(`kubectl apply -f ${quoted(`${SAMPLES_FOLDER}/${name}`)}`));
-    if (failure !== undefined) throw new Error(`install: ${files.length === 0 ? `the samples have no ${name}` : failure}`);
+    if (failure !== undefined)
+      throw new Error(`install: ${files.length === 0 ? `the samples have no ${name}` : failure}`);
     cluster.runToIdle(WAIT_LIMIT_US);
   }
   const problem = task.start === '' ? undefined : failureOf(runner.run(strict(`cd; ${task.start}`)));
@@ -45,7 +49,11 @@ export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): U
 }
 
 /** A new computer that has these files. */
-export function shellWith(cluster: Cluster, files: UserFiles, options?: ConstructorParameters<typeof ScriptRunner>[1]): ScriptRunner {
+export function shellWith(
+  cluster: Cluster,
+  files: UserFiles,
+  options?: ConstructorParameters<typeof ScriptRunner>[1],
+): ScriptRunner {
   const runner = new ScriptRunner(cluster, { hasStartTime: true, isOfCourse: true, ...options });
   writeUserFiles(runner.computer.files, files);
   return runner;

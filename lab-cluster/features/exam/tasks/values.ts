@@ -21,7 +21,20 @@ const TOKEN_LENGTH = 8;
 const MAX_RANGE = 100_000;
 const PLACEHOLDER = /<([a-z][a-zA-Z\d]*(?:\.[a-z][a-zA-Z\d]*)?)>/g;
 /** kubectl prints these, and simple web pages have them. */
-const LITERALS = new Set(['none', 'pending', 'unknown', 'unset', 'invalid', 'nil', 'html', 'head', 'title', 'body', 'h1', 'p']);
+const LITERALS = new Set([
+  'none',
+  'pending',
+  'unknown',
+  'unset',
+  'invalid',
+  'nil',
+  'html',
+  'head',
+  'title',
+  'body',
+  'h1',
+  'p',
+]);
 
 /** `written`: the field `values` of a task. Two values with the same choices never get the same one. */
 export function drawValues(written: unknown, rng: Rng, problems: string[]): Values {
@@ -36,7 +49,9 @@ export function drawValues(written: unknown, rng: Rng, problems: string[]): Valu
     const pool = pools.get(key) ?? poolOf(choices);
     pools.set(key, pool);
     const [drawn] = choices === 'token' ? [`x${rng.suffix(TOKEN_LENGTH - 1)}`] : pool.splice(rng.below(pool.length), 1);
-    const fields = isPlainObject(drawn) ? Object.entries(drawn).map(([field, value]) => [`${name}.${field}`, value] as const) : undefined;
+    const fields = isPlainObject(drawn)
+      ? Object.entries(drawn).map(([field, value]) => [`${name}.${field}`, value] as const)
+      : undefined;
     for (const [path, value] of fields ?? [[name, drawn] as const]) {
       if (typeof value === 'string' || typeof value === 'number') values.set(path, value);
       else

@@ -8,11 +8,14 @@ import { sizeProblem } from './file-limits.ts';
 const MIB = 1 << 20;
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 const zip = (files: Zippable): Buffer => Buffer.from(zipSync(files, { mtime: '2026-01-01' }));
-const edited = (packed: Buffer, from: string, to: string): Buffer => bytes(packed.toString('latin1').replaceAll(from, to));
+const edited = (packed: Buffer, from: string, to: string): Buffer =>
+  bytes(packed.toString('latin1').replaceAll(from, to));
 const many = (count: number, suffix = '', content: Uint8Array = bytes('x')): Zippable =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`f${index}${suffix}`, [content, { level: 0 }]]));
 const listed = async (packed: Uint8Array, archives = new Archives()): Promise<readonly string[]> =>
-  (await archives.unpack('c.zip', packed)).map((given) => `${given.file}: ${'text' in given ? given.text : given.problem}`);
+  (await archives.unpack('c.zip', packed)).map(
+    (given) => `${given.file}: ${'text' in given ? given.text : given.problem}`,
+  );
 
 /** The directory claims this size for each file. */
 function claiming(size: number, count: number, packed = zip(many(count))): Buffer {
@@ -23,13 +26,21 @@ function claiming(size: number, count: number, packed = zip(many(count))): Buffe
 
 test('finds files in folders and in a learner’s own archive, without those of the operating system', async () => {
   const junk = { '.DS_Store': bytes('x'), 'Thumbs.db': bytes('x'), __MACOSX: { a: bytes('x') } };
-  const packed = zip({ Jörg_7_file: { a: bytes('one'), ...junk }, 'lee\\b.ZIP': zip({ './b': bytes('two') }), '../up': bytes('three') });
+  const packed = zip({
+    Jörg_7_file: { a: bytes('one'), ...junk },
+    'lee\\b.ZIP': zip({ './b': bytes('two') }),
+    '../up': bytes('three'),
+  });
   expect(await listed(packed)).toEqual(['c.zip/Jörg_7_file/a: one', 'c.zip/lee/b.ZIP/./b: two', 'c.zip/../up: three']);
 });
 
 test('the other files in a learner’s own archive get no rows, and take no room', async () => {
   const handIn = '{"kubelab":"hand-in"';
-  const packed = zip({ 'al_1_2_a.zip': zip({ ...many(600), work: bytes(handIn) }), 'bo_3_4_a.zip': zip(many(600)), 'c.zip': zip(many(2)) });
+  const packed = zip({
+    'al_1_2_a.zip': zip({ ...many(600), work: bytes(handIn) }),
+    'bo_3_4_a.zip': zip(many(600)),
+    'c.zip': zip(many(2)),
+  });
   expect(await listed(packed)).toEqual([
     `c.zip/al_1_2_a.zip/work: ${handIn}`,
     expect.stringContaining('bo_3_4_a.zip: The archive has no hand-in'),
@@ -53,13 +64,20 @@ test.each([
 });
 
 test('keeps two files with the same name', async () => {
-  expect(await listed(edited(zip({ same: bytes('1'), twin: bytes('2') }), 'twin', 'same'))).toEqual(['c.zip/same: 1', 'c.zip/same: 2']);
+  expect(await listed(edited(zip({ same: bytes('1'), twin: bytes('2') }), 'twin', 'same'))).toEqual([
+    'c.zip/same: 1',
+    'c.zip/same: 2',
+  ]);
 });
 
 test('a damaged file hides no other', async () => {
   const packed = zip({ a: bytes('1'), bad: bytes('2'), c: bytes('3') });
   packed[packed.indexOf('bad') + 3] = 0xff;
-  expect(await listed(packed)).toEqual(['c.zip/a: 1', expect.stringContaining('bad: The file cannot be unpacked'), 'c.zip/c: 3']);
+  expect(await listed(packed)).toEqual([
+    'c.zip/a: 1',
+    expect.stringContaining('bad: The file cannot be unpacked'),
+    'c.zip/c: 3',
+  ]);
 });
 
 test.each([
@@ -82,7 +100,9 @@ test('refuses a file that is larger than it claims, without inflating the rest',
   const packed = claiming(10, 1, zip({ a: new Uint8Array(8 * MIB) }));
   expect(await listed(packed)).toEqual([expect.stringContaining('a: The file cannot be unpacked')]);
   expect(passed).toHaveBeenCalled();
-  expect(passed.mock.calls.reduce((sum, [part]) => sum + ((part as Uint8Array | null)?.length ?? 0), 0)).toBeLessThan(MIB);
+  expect(passed.mock.calls.reduce((sum, [part]) => sum + ((part as Uint8Array | null)?.length ?? 0), 0)).toBeLessThan(
+    MIB,
+  );
 });
 
 test('refuses a file whose checksum is wrong', async () => {
@@ -109,7 +129,9 @@ test('the archives of a class share the limits, and a refused one takes no room'
     for (const packed of all) found.push((await listed(packed, archives)).length);
     return found;
   };
-  expect(await counts([zip(many(600, '.zip', zip(many(1)))), ...[401, 400, 2].map((count) => zip(many(count)))])).toEqual([600, 1, 400, 1]);
+  expect(
+    await counts([zip(many(600, '.zip', zip(many(1)))), ...[401, 400, 2].map((count) => zip(many(count)))]),
+  ).toEqual([600, 1, 400, 1]);
   expect(await counts([10, 7, 6].map((count) => claiming(16 * MIB, count)))).toEqual([10, 1, 6]);
 });
 
@@ -117,10 +139,17 @@ test.each([
   ['a.zip', 256],
   ['a.kubelab-hand-in', 16],
 ])('%s may have %i MiB', (file, most) => {
-  expect([0, 1].map((more) => sizeProblem(file, most * MIB + more))).toEqual([undefined, expect.stringContaining(`${most} MiB`)]);
+  expect([0, 1].map((more) => sizeProblem(file, most * MIB + more))).toEqual([
+    undefined,
+    expect.stringContaining(`${most} MiB`),
+  ]);
 });
 
 test('a screenshot gets a row only if its learner has sent no hand-in', async () => {
-  const packed = zip({ al_1_2_work: bytes('{"kubelab":"hand-in"'), 'al_1_3_a.png': bytes('x'), 'bo_4_5_a.png': bytes('x') });
+  const packed = zip({
+    al_1_2_work: bytes('{"kubelab":"hand-in"'),
+    'al_1_3_a.png': bytes('x'),
+    'bo_4_5_a.png': bytes('x'),
+  });
   expect((await listed(packed)).map((line) => line.split(':')[0])).toEqual(['c.zip/al_1_2_work', 'c.zip/bo_4_5_a.png']);
 });

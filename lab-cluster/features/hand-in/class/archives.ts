@@ -12,7 +12,8 @@ const DAMAGED = 'The archive is damaged or incomplete. Download it again.';
 const NO_HAND_IN = 'The archive has no hand-in. Ask the learner to click Hand in.';
 const LOCKED = 'The file cannot be unpacked. It is damaged, has a password, or uses a rare compression method.';
 /** From byte 0x80 on. The Latin letters of code page 437 have the same places. */
-const LETTERS_OF_850 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø?Ø??áíóúñÑ???????????????ÁÂÀ??????????????ãÃ????????ðÐÊËÈıÍÎÏ?????Ì?ÓßÔÒõÕ?þÞÚÛÙýÝ';
+const LETTERS_OF_850 =
+  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø?Ø??áíóúñÑ???????????????ÁÂÀ??????????????ãÃ????????ðÐÊËÈıÍÎÏ?????Ì?ÓßÔÒõÕ?þÞÚÛÙýÝ';
 
 interface Entry extends ZipEntry {
   readonly name: string;
@@ -28,11 +29,16 @@ export class Archives {
     const entries = await entriesOf(packed);
     if (typeof entries === 'string') return [{ file: archive, problem: entries }];
     const wanted = entries.filter((entry) => entry.bytes <= HAND_IN_LIMITS.bytes);
-    const [files, bytes] = [this.#files + entries.length - depth, wanted.reduce((sum, entry) => sum + entry.bytes, this.#bytes)];
-    if (files > HAND_IN_LIMITS.files || bytes > HAND_IN_LIMITS.classBytes) return [{ file: archive, problem: ARCHIVE_TOO_LARGE }];
+    const [files, bytes] = [
+      this.#files + entries.length - depth,
+      wanted.reduce((sum, entry) => sum + entry.bytes, this.#bytes),
+    ];
+    if (files > HAND_IN_LIMITS.files || bytes > HAND_IN_LIMITS.classBytes)
+      return [{ file: archive, problem: ARCHIVE_TOO_LARGE }];
     [this.#files, this.#bytes] = [files, bytes];
     const given: GivenFile[] = [];
-    for (const entry of entries) given.push(...(await this.#open(`${archive}/${entry.name.replaceAll('\\', '/')}`, entry, depth)));
+    for (const entry of entries)
+      given.push(...(await this.#open(`${archive}/${entry.name.replaceAll('\\', '/')}`, entry, depth)));
     return depth === 0 ? withoutExtras(given) : given;
   }
 
@@ -43,7 +49,10 @@ export class Archives {
     return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: decodeText(content) }];
   }
 
-  /** A learner may zip a whole project. Its other files would fill the table, and take the room of the learners after it. */
+  /**
+   * A learner may zip a whole project. Its other files would fill the table, and take the room of the learners after
+   * it.
+   */
   async #unpackInner(archive: string, packed: Uint8Array): Promise<readonly GivenFile[]> {
     const files = await this.unpack(archive, packed, 1);
     if (files.length === 1 || platformSender(archive) === undefined) return files;
@@ -53,7 +62,10 @@ export class Archives {
   }
 }
 
-/** A platform also packs a learner's screenshots and online text. They matter only if that learner has sent nothing else. */
+/**
+ * A platform also packs a learner's screenshots and online text. They matter only if that learner has sent nothing
+ * else.
+ */
 function withoutExtras(files: readonly GivenFile[]): readonly GivenFile[] {
   const senderOf = ({ file }: GivenFile): string | undefined => platformSender(file)?.id;
   const senders = new Set(files.filter(mayBeHandIn).map(senderOf));

@@ -20,7 +20,9 @@ export function csvOf(tables: readonly ClassTable[]): string {
   const lines = tables.flatMap((own) =>
     own.rows.map((row): readonly Cell[] => {
       const { name, file, grade, hints, problem = grade?.notes.join(' ') ?? 'Not graded yet.' } = row;
-      const states = goals.map(({ table, task, index }) => (table === own ? sameRevisionIn(row, task)?.goals[index]?.state : undefined));
+      const states = goals.map(({ table, task, index }) =>
+        table === own ? sameRevisionIn(row, task)?.goals[index]?.state : undefined,
+      );
       return [
         name,
         file,
@@ -37,8 +39,8 @@ export function csvOf(tables: readonly ClassTable[]): string {
 }
 
 /**
- * An apostrophe keeps a formula, or a name such as 007, a text. A spreadsheet that splits at semicolons can begin a cell after one, so
- * those get it, too.
+ * An apostrophe keeps a formula, or a name such as 007, a text. A spreadsheet that splits at semicolons can begin a
+ * cell after one, so those get it, too.
  */
 function fieldOf(cell: Cell): string {
   if (typeof cell !== 'string' || cell === '') return String(cell ?? '');

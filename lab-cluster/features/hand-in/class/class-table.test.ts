@@ -5,7 +5,14 @@ import { csvOf } from './class-csv.ts';
 import { type ClassTable, scoreText, summaryOf, tablesOf, taskNumber, unitOf } from './class-table.ts';
 import type { ClassRow, Grade, TaskGrade } from './class-types.ts';
 
-const row = (name: string, grade: Grade, step = 'lesson/a'): ClassRow => ({ id: 0, name, file: 'f', step, hints: 0, grade });
+const row = (name: string, grade: Grade, step = 'lesson/a'): ClassRow => ({
+  id: 0,
+  name,
+  file: 'f',
+  step,
+  hints: 0,
+  grade,
+});
 const tableOf = (...rows: ClassRow[]) => tablesOf(rows.map((each, id) => ({ ...each, id })))[0] as ClassTable;
 const linesOf = (...tables: ClassTable[]) => csvOf(tables).replaceAll('"', '').trim().split('\r\n');
 const withTask = (marks: string, change: Partial<TaskGrade>): Grade => ({
@@ -16,18 +23,31 @@ const damaged: ClassRow = { id: 0, name: 'a', file: 'a', hints: 2, problem: 'Dam
 const claimed = row('Bo', { ...gradeWith('+?'), claim: { points: 4, maxPoints: 4 }, notes: ['It differed.'] });
 
 test('each homework gets a table, the largest first and with the other files', () => {
-  const rows = [row('Al', gradeWith('+'), 'task/b'), damaged, ...['z10', 'Z2', 'Émile'].map((name) => row(name, gradeWith('+')))];
-  expect(tablesOf(rows).map((table) => table.rows.map(({ name }) => name))).toEqual([['Émile', 'Z2', 'z10', 'a'], ['Al']]);
+  const rows = [
+    row('Al', gradeWith('+'), 'task/b'),
+    damaged,
+    ...['z10', 'Z2', 'Émile'].map((name) => row(name, gradeWith('+'))),
+  ];
+  expect(tablesOf(rows).map((table) => table.rows.map(({ name }) => name))).toEqual([
+    ['Émile', 'Z2', 'z10', 'a'],
+    ['Al'],
+  ]);
   const [head, first] = linesOf(...tablesOf(rows));
-  expect([head, first]).toEqual([expect.stringMatching(/Note,Work, task 1: G0,Work, task 1: G0$/), 'Émile,f,Work,1,1,0,,1,']);
+  expect([head, first]).toEqual([
+    expect.stringMatching(/Note,Work, task 1: G0,Work, task 1: G0$/),
+    'Émile,f,Work,1,1,0,,1,',
+  ]);
 });
 
 test('the summary counts complete, unverified and ungraded files', () => {
   const whole = row('Al', gradeWith('++'));
   expect(
-    [[damaged], [claimed], [whole, row('Cy', gradeWith('++ +x'))], [whole, whole, claimed, claimed, damaged, damaged]].map((rows) =>
-      summaryOf(tableOf(...rows)),
-    ),
+    [
+      [damaged],
+      [claimed],
+      [whole, row('Cy', gradeWith('++ +x'))],
+      [whole, whole, claimed, claimed, damaged, damaged],
+    ].map((rows) => summaryOf(tableOf(...rows))),
   ).toEqual([
     '1 file is not graded.',
     '1 hand-in, replayed and graded again on Kubernetes 1.34. None reaches every goal. 1 is not verified.',
@@ -63,7 +83,11 @@ test('the goals of an earlier revision have columns of their own', () => {
 
 test('an optional task keeps its number, and is not required', () => {
   const table = tableOf(row('Al', withTask('x', { isOptional: true, key: '3' })));
-  expect([table.complete, table.mostMissed, linesOf(table)[0]]).toEqual([1, undefined, expect.stringContaining('Task 3 (optional): G0')]);
+  expect([table.complete, table.mostMissed, linesOf(table)[0]]).toEqual([
+    1,
+    undefined,
+    expect.stringContaining('Task 3 (optional): G0'),
+  ]);
   expect(taskNumber(tableOf(row('Al', withTask('x', { key: 'wall' }))), 0)).toBe(1);
 });
 
@@ -79,12 +103,12 @@ test('the most missed goal groups its rows by hint, or else by what was found', 
 
 test('only a lesson whose goals all have one point counts goals', () => {
   const [even, uneven] = [{ goals: [{ points: 1 }] }, { goals: [{ points: 1 }, { points: 2 }] }];
-  expect([unitOf('lesson/a', [even]), unitOf('lesson/a', [even, uneven]), unitOf('drill/a', [even]), unitOf('exam/CKA', [even])]).toEqual([
-    'Goals',
-    'Points',
-    'Points',
-    'Percent',
-  ]);
+  expect([
+    unitOf('lesson/a', [even]),
+    unitOf('lesson/a', [even, uneven]),
+    unitOf('drill/a', [even]),
+    unitOf('exam/CKA', [even]),
+  ]).toEqual(['Goals', 'Points', 'Points', 'Percent']);
 });
 
 test.each([

@@ -27,7 +27,11 @@ export interface MissedGoal {
   /** How many learners had the goal. */
   readonly of: number;
   /** The most frequent first. `actual`: the value that all its rows have. */
-  readonly causes: readonly { readonly text: string; readonly actual: string | undefined; readonly rows: readonly number[] }[];
+  readonly causes: readonly {
+    readonly text: string;
+    readonly actual: string | undefined;
+    readonly rows: readonly number[];
+  }[];
 }
 
 /** The largest first. It also gets the files that belong to no graded homework. */
@@ -61,12 +65,19 @@ export function scoreText({ points, maxPoints, claim }: Grade): string {
 }
 
 /** The learner's page counts in the same unit. */
-export function unitOf(step: string, tasks: readonly { readonly goals: readonly Pick<GradedGoal, 'points'>[] }[]): ClassTable['unit'] {
+export function unitOf(
+  step: string,
+  tasks: readonly { readonly goals: readonly Pick<GradedGoal, 'points'>[] }[],
+): ClassTable['unit'] {
   if (step.startsWith('exam/')) return 'Percent';
-  return step.startsWith('lesson/') && tasks.every(({ goals }) => goals.every(({ points }) => points === 1)) ? 'Goals' : 'Points';
+  return step.startsWith('lesson/') && tasks.every(({ goals }) => goals.every(({ points }) => points === 1))
+    ? 'Goals'
+    : 'Points';
 }
 
-/** Each revision of each column's task, with the index of that column. Goals of different revisions cannot be compared. */
+/**
+ * Each revision of each column's task, with the index of that column. Goals of different revisions cannot be compared.
+ */
 export function revisionsOf({
   rows,
   columns,
@@ -93,7 +104,11 @@ export function summaryOf({ rows, graded, unverified, complete, kubernetes }: Cl
   const reach = `${complete === 0 ? 'None' : complete} ${complete > 1 ? 'reach' : 'reaches'} every goal.`;
   const others = `${failed} ${failed === 1 ? 'file is' : 'files are'} not graded.`;
   const claims = `${unverified} ${unverified === 1 ? 'is' : 'are'} not verified.`;
-  return [...(graded === 0 ? [] : [handIns, reach]), ...(unverified === 0 ? [] : [claims]), ...(failed === 0 ? [] : [others])].join(' ');
+  return [
+    ...(graded === 0 ? [] : [handIns, reach]),
+    ...(unverified === 0 ? [] : [claims]),
+    ...(failed === 0 ? [] : [others]),
+  ].join(' ');
 }
 
 function tableOf(step: string, unsorted: readonly ClassRow[]): ClassTable {
@@ -145,7 +160,10 @@ function mostMissedIn(rows: readonly ClassRow[], columns: readonly TaskGrade[]):
 }
 
 /** The largest group first. */
-function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly [string, readonly Item[]])[] {
+function grouped<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): readonly (readonly [string, readonly Item[]])[] {
   const groups = new Map<string, Item[]>();
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
   return [...groups].sort(([, a], [, b]) => b.length - a.length);

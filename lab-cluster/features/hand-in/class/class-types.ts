@@ -10,7 +10,10 @@ export interface GradedGoal {
   readonly title: string;
   readonly points: number;
   readonly earned: number;
-  /** `claimed`: the file says that the learner reached it, and the replay can neither confirm nor refute that. It earns nothing. */
+  /**
+   * `claimed`: the file says that the learner reached it, and the replay can neither confirm nor refute that. It earns
+   * nothing.
+   */
   readonly state: 'reached' | 'claimed' | 'missed' | 'not tried';
   /** For a missed goal: one sentence, and the value that the learner had. */
   readonly found?: string;

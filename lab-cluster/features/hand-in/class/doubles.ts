@@ -1,4 +1,5 @@
-// Finds the hand-ins that share an attempt or a name. A file displaces another only if the same learner sent both. Pure.
+// Finds the hand-ins that share an attempt or a name. A file displaces another only if the same learner sent both.
+// Pure.
 import type { ClassRow } from './class-types.ts';
 import { platformSender } from './sender.ts';
 
@@ -28,7 +29,8 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
     const isLater = its.savedMs > identity.savedMs || (its.savedMs === identity.savedMs && other.id < row.id);
     if (other.name !== row.name) {
       if (isSameAttempt) notes[0] = `${other.name} handed in the same attempt.`;
-    } else if (!isSameAttempt) notes[1] = `${other.file} has ${isLater ? 'a later' : 'an earlier'} attempt under the same name.`;
+    } else if (!isSameAttempt)
+      notes[1] = `${other.file} has ${isLater ? 'a later' : 'an earlier'} attempt under the same name.`;
     else {
       const isCopy = its.content === identity.content && its.savedMs === identity.savedMs;
       const [own, theirs] = [senderOf(row.file, { isCopy }), senderOf(other.file, { isCopy })];
@@ -41,11 +43,21 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
   }
   const isShared = (notes[0] ?? notes[2]) !== undefined;
   // These notes come first, because the row's warning sign is about them.
-  return { ...row, ...(isShared && { isShared }), grade: { ...row.grade, notes: [...notes.filter(Boolean), ...row.grade.notes] } };
+  return {
+    ...row,
+    ...(isShared && { isShared }),
+    grade: { ...row.grade, notes: [...notes.filter(Boolean), ...row.grade.notes] },
+  };
 }
 
-/** Without a platform, a folder stands for a learner. Anyone can rename a copy, but only its author can save an attempt again. */
-function senderOf(file: string, { isCopy }: { readonly isCopy: boolean }): { readonly key: string; readonly label: string } {
+/**
+ * Without a platform, a folder stands for a learner. Anyone can rename a copy, but only its author can save an attempt
+ * again.
+ */
+function senderOf(
+  file: string,
+  { isCopy }: { readonly isCopy: boolean },
+): { readonly key: string; readonly label: string } {
   const sender = platformSender(file);
   if (sender !== undefined) return { key: `${sender.name} (${sender.id})`, label: sender.name };
   return { key: file.replace(isCopy ? COPY_SUFFIX : /[^/]*$/, ''), label: file };

@@ -1,6 +1,11 @@
 // The limits of hand-in files and of the names in them. The class page uses them before it reads a file.
 
-export const HAND_IN_LIMITS = { bytes: 16 * 1024 * 1024, files: 1000, classBytes: 256 * 1024 * 1024, nameCharacters: 80 } as const;
+export const HAND_IN_LIMITS = {
+  bytes: 16 * 1024 * 1024,
+  files: 1000,
+  classBytes: 256 * 1024 * 1024,
+  nameCharacters: 80,
+} as const;
 export const TOO_LARGE = `The file is too large: a hand-in has at most ${HAND_IN_LIMITS.bytes >> 20} MiB.`;
 /** With folders and hidden files. */
 export const MAX_ENTRIES = 10_000;

@@ -1,10 +1,17 @@
-// Tests how a class is read: the teacher's copy for each file, doubles, limits and the queue. Its grader does not replay.
+// Tests how a class is read: the teacher's copy for each file, doubles, limits and the queue. Its grader does not
+// replay.
 import { expect, test } from 'vitest';
 import { gradeWith, sampleHandIn, sampleTask } from '../../../testing/hand-in/samples.ts';
 import { HAND_IN_LIMITS } from './file-limits.ts';
 import { Gradebook, type Grader, type Material } from './gradebook.ts';
 
-const steps = ['drill/stopped', 'drill/workspace/a/1-own', 'lesson/workspace/own', 'drill/workspace/a/twice', 'drill/workspace/b/twice'];
+const steps = [
+  'drill/stopped',
+  'drill/workspace/a/1-own',
+  'lesson/workspace/own',
+  'drill/workspace/a/twice',
+  'drill/workspace/b/twice',
+];
 const tasks = [
   { name: 'pod-name', items: ['cka/logs'] },
   { name: 'wall', items: ['cka/configuration'] },
@@ -16,11 +23,15 @@ const material: Material = {
   readTask: async () => sampleTask('wall'),
   advice: 'Add it.',
 };
-const drill = (change: object = {}): string => JSON.stringify({ ...JSON.parse(sampleHandIn('drill')), name: 'Ann', savedMs: 1, ...change });
+const drill = (change: object = {}): string =>
+  JSON.stringify({ ...JSON.parse(sampleHandIn('drill')), name: 'Ann', savedMs: 1, ...change });
 const exam = (...names: string[]): string => drill({ step: 'exam/CKA', parts: names.map((task) => ({ task })) });
 const moodle = (learner: string): string => `class.zip/${learner}_assignsubmission_file/a.kubelab-hand-in`;
 
-async function bookOf(files: Readonly<Record<string, string>>, grader: Grader = async () => gradeWith('+')): Promise<Gradebook> {
+async function bookOf(
+  files: Readonly<Record<string, string>>,
+  grader: Grader = async () => gradeWith('+'),
+): Promise<Gradebook> {
   const book = new Gradebook(() => material, [grader]);
   await Promise.all(Object.entries(files).map(([file, text]) => book.add({ file, text })));
   return book;
@@ -42,7 +53,10 @@ test.each([
   ['bo/a', 'ann/a', 'bo/a', 'ann/a'],
   ['learner-1', 'learner-2', 'learner-1', 'learner-2'],
 ])('identical files at %s and %s are both graded and marked', async (one, other, first, second) => {
-  expect((await bookOf({ [one]: drill(), [other]: drill() })).rows.map(({ isShared }) => isShared)).toEqual([true, true]);
+  expect((await bookOf({ [one]: drill(), [other]: drill() })).rows.map(({ isShared }) => isShared)).toEqual([
+    true,
+    true,
+  ]);
   expect(await remarksOf({ [one]: drill(), [other]: drill() })).toEqual([
     `From ${first}. An identical file came from ${second}.`,
     `From ${second}. An identical file came from ${first}.`,
@@ -59,14 +73,25 @@ test.each([
 
 test('a later file of an attempt displaces only that of the same learner', async () => {
   const later = drill({ savedMs: 2 });
-  expect(await remarksOf({ a: drill(), b: later })).toEqual(['Not graded. The learner handed this attempt in again, as b.', '']);
-  expect((await remarksOf({ 'ann/a': drill(), 'bo/a': later }))[0]).toBe('From ann/a. The same attempt came from bo/a.');
+  expect(await remarksOf({ a: drill(), b: later })).toEqual([
+    'Not graded. The learner handed this attempt in again, as b.',
+    '',
+  ]);
+  expect((await remarksOf({ 'ann/a': drill(), 'bo/a': later }))[0]).toBe(
+    'From ann/a. The same attempt came from bo/a.',
+  );
 });
 
 test('a shared attempt or a shared name gets a note, within one homework', async () => {
   const again = (name: string): string => drill({ name, savedMs: 2 }).replace('"keySecret":"', `$&${name}`);
   expect(
-    await remarksOf({ a: drill(), b: drill({ name: 'Bo' }), c: again('Ann'), d: again('Cy'), e: drill({ step: 'drill/own' }) }),
+    await remarksOf({
+      a: drill(),
+      b: drill({ name: 'Bo' }),
+      c: again('Ann'),
+      d: again('Cy'),
+      e: drill({ step: 'drill/own' }),
+    }),
   ).toEqual([
     'Bo handed in the same attempt. c has a later attempt under the same name.',
     'Ann handed in the same attempt.',
@@ -91,7 +116,8 @@ test.each([
 
 test('a file that fails displaces no other, and each part adds to the time limit', async () => {
   let calls = 0;
-  const grader: Grader = (_, limitMs) => (calls++ === 1 ? Promise.resolve(gradeWith('+')) : Promise.reject(new Error(`${limitMs} ms`)));
+  const grader: Grader = (_, limitMs) =>
+    calls++ === 1 ? Promise.resolve(gradeWith('+')) : Promise.reject(new Error(`${limitMs} ms`));
   expect(await remarksOf({ a: drill({ savedMs: 2 }), b: drill(), c: exam('wall', 'pod-name') }, grader)).toEqual([
     'Not graded. The file cannot be replayed: 75000 ms',
     '',
@@ -118,7 +144,11 @@ test('refuses the first file beyond the limit of a class', async () => {
   const book = await bookOf({});
   for (let count = 1; count < HAND_IN_LIMITS.files; count++) await book.add({ file: 'a', problem: 'The disk failed.' });
   for (const file of ['b', 'c']) await book.add({ file, text: drill() });
-  expect(book.rows.slice(-3).map(({ problem }) => problem)).toEqual(['The disk failed.', undefined, expect.stringContaining('too large')]);
+  expect(book.rows.slice(-3).map(({ problem }) => problem)).toEqual([
+    'The disk failed.',
+    undefined,
+    expect.stringContaining('too large'),
+  ]);
 });
 
 test.each([

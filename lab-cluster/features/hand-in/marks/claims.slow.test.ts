@@ -30,12 +30,21 @@ function graded(copy: LessonFolder, claims: Pick<HandIn, 'seen' | 'score'>, edit
     writeHandIn({ name: 'Ann', savedMs: 1, step: 'lesson/notes', seed: 1, hints: 1, files: {}, parts, ...claims }),
     [{ folder: copy }],
   );
-  return { claim: undefined, ...grade, states: grade.tasks.flatMap(({ goals }) => goals.map(({ state }) => state)).join() };
+  return {
+    claim: undefined,
+    ...grade,
+    states: grade.tasks.flatMap(({ goals }) => goals.map(({ state }) => state)).join(),
+  };
 }
 
 test('an exact replay refutes a forged claim', () => {
   const grade = graded(folder, forged);
-  expect(grade).toMatchObject({ points: 3, claim: undefined, isExact: true, states: 'reached,reached,missed,not tried' });
+  expect(grade).toMatchObject({
+    points: 3,
+    claim: undefined,
+    isExact: true,
+    states: 'reached,reached,missed,not tried',
+  });
   expect(grade.tasks.map(({ place, hint, isOptional }) => [place?.run, hint, isOptional]).slice(2)).toEqual([
     [0, undefined, false],
     [undefined, undefined, true],
@@ -47,13 +56,22 @@ test.each([
   { release: '0.9.0' },
   { runs: readWork(text).runs.map((run) => ({ ...run, to: [run.to[0], run.to[1], ''] as const })) },
 ])('a forged claim earns nothing with edit %# of its work', (edit) => {
-  expect(graded(folder, forged, edit)).toMatchObject({ points: 3, claim: forged.score, states: 'reached,reached,claimed,not tried' });
+  expect(graded(folder, forged, edit)).toMatchObject({
+    points: 3,
+    claim: forged.score,
+    states: 'reached,reached,claimed,not tried',
+  });
 });
 
 test('a stricter lesson grades by the copy in earlier/, and without it lowers no mark', () => {
   const grade = graded({ 'lesson.yaml': STRICTER, 'earlier/may.yaml': LESSON }, honest);
   expect(grade).toMatchObject({ points: 3, claim: undefined, notes: [expect.stringContaining('earlier revision')] });
-  expect(grade.tasks.map(({ revision }) => revision)).toEqual([readWork(text).revision, undefined, undefined, undefined]);
+  expect(grade.tasks.map(({ revision }) => revision)).toEqual([
+    readWork(text).revision,
+    undefined,
+    undefined,
+    undefined,
+  ]);
   expect(graded({ 'lesson.yaml': STRICTER }, honest)).toMatchObject({ points: 1, claim: honest.score, isExact: false });
 });
 
@@ -102,10 +120,19 @@ test.each([
   const tasks = ['pod-name', 'wall'];
   const file = writeHandIn({ ...readHandIn(sampleHandIn('exam')), seen, parts: tasks.map((task) => ({ task })) });
   const grade = gradeHandIn(file, tasks.map(sampleTask));
-  expect([grade.title, grade.points, grade.claim, grade.notes.length]).toEqual(['CKA mock exam', 0, claim, claim ? 1 : 0]);
+  expect([grade.title, grade.points, grade.claim, grade.notes.length]).toEqual([
+    'CKA mock exam',
+    0,
+    claim,
+    claim ? 1 : 0,
+  ]);
 });
 
 test('a copy of the cluster stops after the chosen command', () => {
   const { cluster, commands, isExact } = forkWork(text, { folder }, { command: 1 });
-  expect([commands, isExact, cluster.objectAt('configmaps/default/b')?.kind]).toEqual([lines.slice(0, 2), true, 'ConfigMap']);
+  expect([commands, isExact, cluster.objectAt('configmaps/default/b')?.kind]).toEqual([
+    lines.slice(0, 2),
+    true,
+    'ConfigMap',
+  ]);
 });

@@ -13,17 +13,37 @@ function evidence(replayed: string, seen: string, doubt?: Doubt): Evidence {
   const results = Array.from(replayed, (mark) =>
     mark === '.' ? undefined : { isMet: mark === '1', found: 'No\npod.', miss: { wanted: '1', actual: '0' } },
   );
-  return { key: '1', title: 'T', isOptional: false, goals: results.map(() => ({ title: 'G', points: 2 })), results, seen, doubt };
+  return {
+    key: '1',
+    title: 'T',
+    isOptional: false,
+    goals: results.map(() => ({ title: 'G', points: 2 })),
+    results,
+    seen,
+    doubt,
+  };
 }
 
 function workOf(hours: number, rest?: Partial<Work>): Work {
-  const run: Run = { begin: { type: 'reload' }, options: {}, entries: [], from: [0, 0, ''], to: [0, hours * 3.6e9, ''] };
+  const run: Run = {
+    begin: { type: 'reload' },
+    options: {},
+    entries: [],
+    from: [0, 0, ''],
+    to: [0, hours * 3.6e9, ''],
+  };
   return { format: 1, release: RELEASE, runs: [run], ...rest };
 }
 
 function notesOf(tasks: readonly Evidence[], handIn?: Partial<HandIn>, outcome?: object): string {
   const file = { step: 'lesson/a', parts: [{ work: workOf(1) }], ...handIn } as HandIn;
-  return gradeNotes(file, { tasks, replayed: { points: 1, maxPoints: 2 }, isVerified: true, earlier: [], ...outcome }).join('|');
+  return gradeNotes(file, {
+    tasks,
+    replayed: { points: 1, maxPoints: 2 },
+    isVerified: true,
+    earlier: [],
+    ...outcome,
+  }).join('|');
 }
 
 test.each([
@@ -52,7 +72,10 @@ test.each([
 
 test('a total leaves out optional tasks, and hints never make it negative', () => {
   const task = { ...evidence('10', ''), marks: [{ isMet: true }] };
-  expect([totalOf([task, { ...task, isOptional: true }], 1), totalOf([task], 3).points]).toEqual([{ points: 1, maxPoints: 4 }, 0]);
+  expect([totalOf([task, { ...task, isOptional: true }], 1), totalOf([task], 3).points]).toEqual([
+    { points: 1, maxPoints: 4 },
+    0,
+  ]);
 });
 
 test('the notes say why a replay is not proof, and what it gave', () => {
@@ -63,8 +86,12 @@ test('the notes say why a replay is not proof, and what it gave', () => {
   expect(notesOf([evidence('1', '0', 'differed'), evidence('1', '1', 'updated')])).toMatch(
     /learner’s run\. The replay alone gives 1\/2\.$/,
   );
-  expect(notesOf([evidence('1', '1', 'differed'), evidence('00', '11')])).toMatch(/are the same\.\|.*another mark for 2 goals\.$/);
-  expect(notesOf([evidence('1', '1', 'missing revision')], {}, { isVerified: false })).toMatch(/No revision.*gives 1\/2\.$/);
+  expect(notesOf([evidence('1', '1', 'differed'), evidence('00', '11')])).toMatch(
+    /are the same\.\|.*another mark for 2 goals\.$/,
+  );
+  expect(notesOf([evidence('1', '1', 'missing revision')], {}, { isVerified: false })).toMatch(
+    /No revision.*gives 1\/2\.$/,
+  );
 });
 
 test('the notes name earlier revisions and opened solutions', () => {
@@ -72,7 +99,9 @@ test('the notes name earlier revisions and opened solutions', () => {
   expect(notesOf(tasks, { step: 'exam/CKA' }, { earlier: ['0.7.0', '0.7.0'] })).toContain('revision of “Old” (0.7.0).');
   expect(notesOf(tasks, {}, { earlier: ['may'] })).toContain('revision of the lesson (may).');
   expect(
-    [{ solutions: [1] }, { solutions: [0, 2], step: 'exam/CKA' }, { solutions: [0], step: 'task/a' }].map((file) => notesOf([], file)),
+    [{ solutions: [1] }, { solutions: [0, 2], step: 'exam/CKA' }, { solutions: [0], step: 'task/a' }].map((file) =>
+      notesOf([], file),
+    ),
   ).toEqual(['Opened the solution of task 2.', 'Opened the solutions of tasks 1 and 3.', 'Opened the solution.']);
 });
 
@@ -80,7 +109,7 @@ test('an earlier attempt counts only for a task that it did and the latest one s
   const marks = (...statuses: TaskMarks['status'][]) => statuses.map((status) => ({ status, goals: [] }));
   const latest = [...marksBefore(3, marks('open', 'ahead')), ...marks('open')];
   expect(latest.map(({ status }) => status)).toEqual(['open', 'given', 'given', 'open']);
-  expect([0, 1, 2, 3].map((task) => countedAttempt([marks('done', 'done', 'open', 'done'), marks('done'), latest], task))).toEqual([
-    1, 0, 2, 2,
-  ]);
+  expect(
+    [0, 1, 2, 3].map((task) => countedAttempt([marks('done', 'done', 'open', 'done'), marks('done'), latest], task)),
+  ).toEqual([1, 0, 2, 2]);
 });

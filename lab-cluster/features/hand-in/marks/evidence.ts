@@ -1,5 +1,5 @@
-// Compares what a replay reached with what the file claims. Where the replay is not proof, a goal counts only if both agree. Pure.
-// A learner could cause any doubt by editing the file, so a doubt never earns a point.
+// Compares what a replay reached with what the file claims. Where the replay is not proof, a goal counts only if both
+// agree. Pure. A learner could cause any doubt by editing the file, so a doubt never earns a point.
 import { RELEASE } from '../../../base/release.ts';
 import { earnedPoints, type LessonCluster } from '../../course/lesson.ts';
 import type { GoalResult } from '../../exam/grading/grade-task.ts';
@@ -10,7 +10,10 @@ import { REPLAY_LIMITS } from '../replay-budget.ts';
 import { durationMsOf, type Work } from '../work.ts';
 import type { GoalMarks, TaskOutline } from './points.ts';
 
-/** Why a replay cannot refute a claim. `updated`: the history is exact, but the learner had other code, goals or starting values. */
+/**
+ * Why a replay cannot refute a claim. `updated`: the history is exact, but the learner had other code, goals or
+ * starting values.
+ */
 export type Doubt = 'missing revision' | 'shortened' | 'differed' | 'updated' | 'unrecorded';
 
 /** Of one task. */
@@ -45,7 +48,9 @@ export function doubtOf(
 ): Doubt | undefined {
   if (found === 'missing') return 'missing revision';
   if (!isExact) return durationMsOf(work) > REPLAY_LIMITS.exactHours * 3_600_000 ? 'shortened' : 'differed';
-  return work.release === RELEASE && work.spansUpdate !== true && (work.setup ?? setup) === setup ? undefined : 'updated';
+  return work.release === RELEASE && work.spansUpdate !== true && (work.setup ?? setup) === setup
+    ? undefined
+    : 'updated';
 }
 
 export function replayedMarks({ goals, results }: Evidence): GoalMarks {
@@ -54,7 +59,9 @@ export function replayedMarks({ goals, results }: Evidence): GoalMarks {
 
 /** What the learner may have earned. */
 export function claimedMarks(task: Evidence): GoalMarks {
-  return task.doubt === undefined ? replayedMarks(task) : task.goals.map((_, index) => ({ isMet: task.seen[index] === '1' }));
+  return task.doubt === undefined
+    ? replayedMarks(task)
+    : task.goals.map((_, index) => ({ isMet: task.seen[index] === '1' }));
 }
 
 export function verifiedMarks(task: Evidence): GoalMarks {
@@ -65,12 +72,22 @@ export function taskGradeOf(task: Evidence): TaskGrade {
   const { goals, results, seen, doubt: _, ...rest } = task;
   const [claimed, earned] = [claimedMarks(task), earnedPoints(goals, verifiedMarks(task))];
   const graded = goals.map(({ title, points }, index): GradedGoal => {
-    const [goal, result, isClaimed] = [{ title, points, earned: earned[index] ?? 0 }, results[index], claimed[index]?.isMet === true];
+    const [goal, result, isClaimed] = [
+      { title, points, earned: earned[index] ?? 0 },
+      results[index],
+      claimed[index]?.isMet === true,
+    ];
     if (result === undefined) return { ...goal, state: isClaimed ? 'claimed' : 'not tried' };
     if (result.isMet && isClaimed) return { ...goal, state: 'reached' };
-    if (result.isMet) return seen === '' ? { ...goal, state: 'not tried' } : { ...goal, state: 'missed', found: ONLY_REPLAYED };
+    if (result.isMet)
+      return seen === '' ? { ...goal, state: 'not tried' } : { ...goal, state: 'missed', found: ONLY_REPLAYED };
     const actual = result.miss && { actual: plainLine(result.miss.actual, MAX_SENTENCE) };
-    return { ...goal, state: isClaimed ? 'claimed' : 'missed', found: plainLine(result.found, MAX_SENTENCE), ...actual };
+    return {
+      ...goal,
+      state: isClaimed ? 'claimed' : 'missed',
+      found: plainLine(result.found, MAX_SENTENCE),
+      ...actual,
+    };
   });
   return { ...rest, goals: graded };
 }

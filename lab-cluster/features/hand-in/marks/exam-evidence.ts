@@ -14,7 +14,18 @@ import { claimedMarks, doubtOf, type Evidence, type Replayed } from './evidence.
 import { type GoalMarks, totalOf } from './points.ts';
 
 /** A mock exam has no command and no menu for these inputs. */
-const NOT_IN_EXAM = new Set(['fault', 'repair', 'backup', 'kill', 'restart', 'machine', 'controlPlane', 'worker', 'packet', 'traffic']);
+const NOT_IN_EXAM = new Set([
+  'fault',
+  'repair',
+  'backup',
+  'kill',
+  'restart',
+  'machine',
+  'controlPlane',
+  'worker',
+  'packet',
+  'traffic',
+]);
 
 export function examEvidence(handIn: HandIn, sources: readonly WorkSource[], options: ReplayOptions): Replayed {
   const { step, seed, parts, release } = handIn;
@@ -30,7 +41,8 @@ export function examEvidence(handIn: HandIn, sources: readonly WorkSource[], opt
     const outline = { key, title, goals, isOptional: false, seen, ...(found === 'earlier' && { revision }) };
     // A task that was never opened has only zeros. One that could not be graded has no marks.
     if (work === undefined) return { ...outline, results: [], doubt: /^0+$/.test(seen) ? undefined : 'unrecorded' };
-    const isAllowed = exam === undefined || work.runs.every(({ entries }) => entries.every(([, , { type }]) => !NOT_IN_EXAM.has(type)));
+    const isAllowed =
+      exam === undefined || work.runs.every(({ entries }) => entries.every(([, , { type }]) => !NOT_IN_EXAM.has(type)));
     expectField(isAllowed, `parts[${part}].work`, 'free of actions that a mock exam does not allow');
     const { desk, isExact } = replayTask(work, task, samples, options);
     return { ...outline, results: gradeTask(task, desk), doubt: doubtOf(work, { found, isExact }), place: { part } };

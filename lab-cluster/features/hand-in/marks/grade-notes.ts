@@ -28,7 +28,9 @@ function replayNotes(handIn: HandIn, { tasks, replayed, isVerified }: Outcome): 
   const all = [...new Set(tasks.flatMap(({ doubt }) => doubt ?? []))];
   // An update is worth a note only if nothing else explains another mark.
   const doubts = agrees || all.length > 1 ? all.filter((doubt) => doubt !== 'updated') : all;
-  const result = agrees ? 'The marks are the same.' : `The replay alone gives ${replayed.points}/${replayed.maxPoints}.`;
+  const result = agrees
+    ? 'The marks are the same.'
+    : `The replay alone gives ${replayed.points}/${replayed.maxPoints}.`;
   return [
     ...(doubts.length === 0 ? [] : [[...doubts.map((doubt) => causeOf(doubt, handIn)), result].join(' ')]),
     ...(refuted === 0 ? [] : [`The file says that the learner saw another mark for ${counted(refuted, 'goal')}.`]),
@@ -53,7 +55,9 @@ function causeOf(doubt: Doubt, { parts }: HandIn): string {
 function revisionNotes({ step }: HandIn, { tasks, earlier }: Outcome): readonly string[] {
   const titles = tasks.flatMap(({ revision, title }) => (revision === undefined ? [] : `“${title}”`));
   const subject = step.startsWith('exam/') ? listed(titles) : `the ${step.split('/')[0]}`;
-  return earlier.length === 0 ? [] : [`Graded by an earlier revision of ${subject} (${listed([...new Set(earlier)])}).`];
+  return earlier.length === 0
+    ? []
+    : [`Graded by an earlier revision of ${subject} (${listed([...new Set(earlier)])}).`];
 }
 
 function solutionNotes({ step, solutions = [] }: HandIn): readonly string[] {

@@ -11,8 +11,10 @@ import type { Work } from '../work.ts';
 import { doubtOf, type Evidence, type Replayed } from './evidence.ts';
 import { type TaskOutline, totalOf } from './points.ts';
 
-const UNDONE_DRILL = 'The learner went back in time to before the drill was set up, which can remove its fault. Ask for a new attempt.';
-const UNDONE_LESSON = 'The learner went back in time into the starting state or a solution, so some goals may not be their own work.';
+const UNDONE_DRILL =
+  'The learner went back in time to before the drill was set up, which can remove its fault. Ask for a new attempt.';
+const UNDONE_LESSON =
+  'The learner went back in time into the starting state or a solution, so some goals may not be their own work.';
 
 export function lessonEvidence({ parts, hints, seen }: HandIn, folder: LessonFolder, options: ReplayOptions): Replayed {
   const attempts = parts.map(({ work }) => attemptOf(work as Work, folder, options));

@@ -1,4 +1,5 @@
-// Finds the paths that a kustomization, a Dockerfile, a chart or a command line takes as input. A key or a destination is no input. Pure.
+// Finds the paths that a kustomization, a Dockerfile, a chart or a command line takes as input. A key or a destination
+// is no input. Pure.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { outlineOf } from '../../../manifests/project/images/dockerfile-outline.ts';
 import { parseAllDocuments } from 'yaml';
@@ -7,7 +8,8 @@ import { parseAllDocuments } from 'yaml';
 const PATH_FIELD =
   /^(?:resources|bases|components|crds|configurations|generators|transformers|validators|patchesstrategicmerge|files|envs?|paths?|targetfilepath|valuesfile|additionalvaluesfiles|charthome)$/;
 /** The fields whose entries have paths of their own. */
-const NESTED_FIELD = /^(?:(?:configmap|secret)generator|patches|patchesjson6902|replacements|openapi|helmcharts|helmglobals)$/;
+const NESTED_FIELD =
+  /^(?:(?:configmap|secret)generator|patches|patchesjson6902|replacements|openapi|helmcharts|helmglobals)$/;
 const INPUT_FLAG =
   /\s(-[fk]|--(?:filename|kustomize|values|set-file|patch-file|from-file|from-env-file|cert|key))[ =]((?:"[^"]*"|'[^']*'|\S)+)/g;
 const FILES_CALL = /\.Files\b(?:\.\w+\s+["`]([^"`]+)["`])?/g;
@@ -25,16 +27,26 @@ export function kustomizeInputs(text: string): readonly string[] {
 /** The sources of COPY, ADD and bind mounts. They may have wildcards. */
 export function dockerfileInputs(given: string): readonly string[] {
   const text = given.replace(/^[ \t]*#.*\n/gm, '').replace(/\\\s*\n/g, ' ');
-  const mounts = valuesOf(/^[ \t]*RUN((?:[ \t]+--\S+)+)/gim, text).flatMap((flags) => valuesOf(/--mount=(\S+)/g, flags));
+  const mounts = valuesOf(/^[ \t]*RUN((?:[ \t]+--\S+)+)/gim, text).flatMap((flags) =>
+    valuesOf(/--mount=(\S+)/g, flags),
+  );
   const binds = mounts.map(withoutQuotes).filter((mount) => !/(?:^|,)(?:from=|type=(?!bind))/.test(mount));
-  const sources = [...outlineOf(text).sources, ...binds.flatMap((mount) => valuesOf(/(?:^|,)(?:source|src)=([^,]+)/g, mount))];
-  const settings = valuesOf(/^[ \t]*(?:ARG|ENV)[ \t](.*)/gim, text).flatMap((line) => [...line.matchAll(/(\w+)[= ](\S+)/g)]);
+  const sources = [
+    ...outlineOf(text).sources,
+    ...binds.flatMap((mount) => valuesOf(/(?:^|,)(?:source|src)=([^,]+)/g, mount)),
+  ];
+  const settings = valuesOf(/^[ \t]*(?:ARG|ENV)[ \t](.*)/gim, text).flatMap((line) => [
+    ...line.matchAll(/(\w+)[= ](\S+)/g),
+  ]);
   const variables = new Map(settings.map(([, name, value = '']) => [name, withoutQuotes(value)]));
   const valueOf = (_: string, name: string, fallback = ''): string => variables.get(name) ?? fallback;
   return sources.map((source) => source.replace(/\$\{?(\w+)(?::?-([^}]*))?\}?/g, valueOf).replace(/^\/+/, ''));
 }
 
-/** The patterns that templates pass to `.Files`. If a template computes one, any text in an action or in the values could be it. */
+/**
+ * The patterns that templates pass to `.Files`. If a template computes one, any text in an action or in the values
+ * could be it.
+ */
 export function chartInputs(templates: readonly string[], values: readonly string[]): readonly string[] {
   const actions = templates.flatMap((text) => valuesOf(/\{\{((?:(?!\{\{).)*?)\}\}/gs, text));
   const patterns = actions.flatMap((action) => valuesOf(FILES_CALL, action));

@@ -25,19 +25,35 @@ function readAmong(files: LessonFolder, readers: Partial<FolderReaders> = {}): r
 
 function milestoneWith(rehearsal: object, start = '') {
   const tasks = [{ title: 'T', goals: [{ title: 'G', rehearse: [{ runs: ['web'] }] }] }];
-  const fields = { project: 'site', start, rehearsal: { tiers: [{ name: 'web', image: 'nginx' }], ...rehearsal }, tasks };
+  const fields = {
+    project: 'site',
+    start,
+    rehearsal: { tiers: [{ name: 'web', image: 'nginx' }], ...rehearsal },
+    tasks,
+  };
   return lessonOf(fields, { 'solution/site.yaml': '' });
 }
 
 test('a file is hidden if its name, or that of one of its folders, begins with a dot', () => {
-  expect(['.env', 'a/.kube/config', 'web.yaml', 'v1.2/web.yaml', '../a'].filter(isHidden)).toEqual(['.env', 'a/.kube/config']);
+  expect(['.env', 'a/.kube/config', 'web.yaml', 'v1.2/web.yaml', '../a'].filter(isHidden)).toEqual([
+    '.env',
+    'a/.kube/config',
+  ]);
 });
 
 test.each<[string, LessonFolder, readonly string[]]>([
-  ['a README, a manifest and a script that only mention it', { 'README.md': '.env', 'a.yaml': 'subPath: .env', 'run.sh': '. .env' }, []],
+  [
+    'a README, a manifest and a script that only mention it',
+    { 'README.md': '.env', 'a.yaml': 'subPath: .env', 'run.sh': '. .env' },
+    [],
+  ],
   ['a comment in a kustomization', { 'kustomization.yaml': 'resources: [] # envs: [.env]' }, []],
   ['the envs of a generator', { 'app/kustomization.yaml': 'secretGenerator:\n- envs: [.env]' }, ['app/.env']],
-  ['a generator in another folder', { 'app/kustomization.yaml': 'secretGenerator:\n- envs:\n  - ../.env\r\n' }, ['.env']],
+  [
+    'a generator in another folder',
+    { 'app/kustomization.yaml': 'secretGenerator:\n- envs:\n  - ../.env\r\n' },
+    ['.env'],
+  ],
   [
     'a file under another key',
     { 'kustomization.yml': 'secretGenerator:\n- files:\n  - .dockerconfigjson=./.docker/config.json' },
@@ -51,7 +67,11 @@ test.each<[string, LessonFolder, readonly string[]]>([
     ['.env', '.base/kustomization.yaml'],
   ],
   ['a chart', { 'app/Chart.yaml': '', 'app/values.yaml': 'file: .env' }, ['app/.helmignore']],
-  ['a template', { 'app/Chart.yaml': '', 'app/templates/a.yaml': '{{ .Files.Glob ".e*" }}' }, ['app/.env', 'app/.helmignore']],
+  [
+    'a template',
+    { 'app/Chart.yaml': '', 'app/templates/a.yaml': '{{ .Files.Glob ".e*" }}' },
+    ['app/.env', 'app/.helmignore'],
+  ],
   [
     'a template that takes the name from the values',
     { 'app/Chart.yaml': '', 'app/values.yaml': 'file: .env', 'app/templates/a.yaml': '{{ .Files.Get .Values.file }}' },
@@ -65,15 +85,35 @@ test.each<[string, LessonFolder, readonly string[]]>([
     { Dockerfile: 'COPY .env.example .env\nRUN rm -f .env', '.env.example': '' },
     ['.env.example'],
   ],
-  ['a Dockerfile that takes it from a stage', { Dockerfile: 'COPY --from=a .env /\nRUN --mount=from=a,src=.env ls' }, []],
+  [
+    'a Dockerfile that takes it from a stage',
+    { Dockerfile: 'COPY --from=a .env /\nRUN --mount=from=a,src=.env ls' },
+    [],
+  ],
   ['a bind mount', { Dockerfile: 'RUN \\\r\n  --mount=type=bind,source=.env,target=.gitignore make' }, ['.env']],
-  ['a source with a variable or a wildcard', { Dockerfile: 'ARG FILE=.env\nADD ["${FILE}", "./.git*", "/"]' }, ['.env', '.gitignore']],
-  ['the key of a generator', { 'kustomization.yaml': 'secretGenerator:\n- files: [.env=config/dev.env]\n  literals: [FILE=.env]' }, []],
-  ['a mount in a patch', { 'kustomization.yaml': 'patches:\n- patch: |\n    subPath: .env\n- path: app/.web.yaml' }, ['app/.web.yaml']],
+  [
+    'a source with a variable or a wildcard',
+    { Dockerfile: 'ARG FILE=.env\nADD ["${FILE}", "./.git*", "/"]' },
+    ['.env', '.gitignore'],
+  ],
+  [
+    'the key of a generator',
+    { 'kustomization.yaml': 'secretGenerator:\n- files: [.env=config/dev.env]\n  literals: [FILE=.env]' },
+    [],
+  ],
+  [
+    'a mount in a patch',
+    { 'kustomization.yaml': 'patches:\n- patch: |\n    subPath: .env\n- path: app/.web.yaml' },
+    ['app/.web.yaml'],
+  ],
   ['an inline plugin', { 'kustomization.yaml': 'generators:\n- |\n  apiVersion: builtin\n  envs: [.env]' }, ['.env']],
   [
     'a template that mounts another file under that name',
-    { 'Chart.yaml': '', 'values.yaml': 'file: .env', 'templates/a.yaml': '.env: {{ .Files.Get "dev.env" }}\nsubPath: .env' },
+    {
+      'Chart.yaml': '',
+      'values.yaml': 'file: .env',
+      'templates/a.yaml': '.env: {{ .Files.Get "dev.env" }}\nsubPath: .env',
+    },
     [],
   ],
 ])('the hidden files that are read by %s', (_, files, expected) => {
@@ -95,7 +135,12 @@ test.each([
 
 test.each<[object, string, LessonFolder, readonly string[]]>([
   [{ folder: 'app' }, '', {}, ['app/.web.yaml']],
-  [{ folder: 'app' }, '', { 'app/kustomization.yaml': 'resources: []', '.kubelab/config.yaml': '' }, ['.kubelab/config.yaml']],
+  [
+    { folder: 'app' },
+    '',
+    { 'app/kustomization.yaml': 'resources: []', '.kubelab/config.yaml': '' },
+    ['.kubelab/config.yaml'],
+  ],
   [{ folder: 'k8s' }, 'kubectl create secret generic a --from-env-file=.env', {}, ['.env']],
   [{ apply: 'kubectl apply -f .' }, '', {}, []],
   [{ apply: 'kubectl apply -R -f .' }, '', {}, ['.docker/config.json', 'app/.web.yaml']],
@@ -142,7 +187,13 @@ test.each([
 
 test('a file that a script only lists or deletes stays as an empty one, so that the script still succeeds', () => {
   const files = { 'deploy.sh': 'set -e; rm .env', '.env': 'TOKEN=1', '.npmrc': 'token=1' };
-  const run = { begin: { type: 'start', task: 0, files }, options: {}, from: [0, 0, ''], entries: [], to: [0, 0, ''] } as const;
+  const run = {
+    begin: { type: 'start', task: 0, files },
+    options: {},
+    from: [0, 0, ''],
+    entries: [],
+    to: [0, 0, ''],
+  } as const;
   const work: Work = { format: 1, release: '0.39.0', runs: [run] };
   const shared = sharedWork(work, [deploying]);
   expect(shared.work.runs[0]?.begin).toEqual({ ...run.begin, files: { ...files, '.env': '', '.npmrc': undefined } });

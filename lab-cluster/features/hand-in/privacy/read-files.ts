@@ -53,7 +53,10 @@ export function neededHiddenFiles(files: LessonFolder, { lessons, commands, reco
   for (const line of commands) folder.followCommand(line);
   // The set grows while the loop runs, so a hidden file that is read can name further ones.
   for (const path of folder.read) folder.followFile(path);
-  return { read: hidden.filter((path) => folder.read.has(path)), present: hidden.filter((path) => folder.present.has(path)) };
+  return {
+    read: hidden.filter((path) => folder.read.has(path)),
+    present: hidden.filter((path) => folder.present.has(path)),
+  };
 }
 
 class ReadFolder {
@@ -88,7 +91,8 @@ class ReadFolder {
 
   /** A learner who only edits or prints a file has not used it in the cluster. */
   followCommand(line: string): void {
-    for (const command of commandsIn(line).filter((each) => CLUSTER_COMMAND.test(each))) this.#add('', flagInputs(command));
+    for (const command of commandsIn(line).filter((each) => CLUSTER_COMMAND.test(each)))
+      this.#add('', flagInputs(command));
   }
 
   followFile(path: string): void {
@@ -97,7 +101,8 @@ class ReadFolder {
     else if (DOCKERFILE.test(path)) this.#followDockerfile(folder, text);
     else if (posix.basename(path) === 'Chart.yaml') this.#followChart(folder);
     // The paths of a plugin are relative to the kustomization that lists it.
-    else if (KUSTOMIZE_PLUGIN.test(text)) for (const above of ['', ...foldersAbove(path)]) this.#add(above, kustomizeInputs(text));
+    else if (KUSTOMIZE_PLUGIN.test(text))
+      for (const above of ['', ...foldersAbove(path)]) this.#add(above, kustomizeInputs(text));
   }
 
   #followScript(script: string): void {
@@ -142,7 +147,8 @@ class ReadFolder {
   #addMatching(folder: string, patterns: readonly string[]): void {
     const globs = [...new Set(patterns)].flatMap((pattern) => compileGlob(pattern, 'files') ?? []);
     const hidden = this.#filesIn(folder, 'with subfolders').filter(isHidden);
-    for (const path of hidden) if (globs.some((matches) => matches(posix.relative(`/${folder}`, `/${path}`)))) this.read.add(path);
+    for (const path of hidden)
+      if (globs.some((matches) => matches(posix.relative(`/${folder}`, `/${path}`)))) this.read.add(path);
   }
 
   /** A folder with a kustomization is applied as that. */

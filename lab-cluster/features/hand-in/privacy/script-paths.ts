@@ -1,4 +1,5 @@
-// Finds the paths that a shell script needs. A word counts as read unless it is known not to be, because a missing file can change a mark. Pure.
+// Finds the paths that a shell script needs. A word counts as read unless it is known not to be, because a missing file
+// can change a mark. Pure.
 import { posix } from '../../../base/text/slash-paths.ts';
 import { flagInputs, withoutInputFlags, withoutMounts, withoutQuotes, wordsOf } from './named-paths.ts';
 
@@ -14,7 +15,8 @@ export const MENTIONS_ONLY = /(?:\.\w*ignore|\.md)$/;
 
 const HEREDOC = /^(.*?)<<-?[ \t]*["']?(\w+)["']?(.*)\n([^]*?)^[ \t]*\2$/gm;
 /** A comment, or a command with the operator that ends it. */
-const COMMAND = /\s*(?:#.*|((?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|>&|(?<=\S)#|[^\n;|&()#])+)(\|\||\|(?!\s*tee\b[^\n|;&]*ignore\b)|\))?)/g;
+const COMMAND =
+  /\s*(?:#.*|((?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|>&|(?<=\S)#|[^\n;|&()#])+)(\|\||\|(?!\s*tee\b[^\n|;&]*ignore\b)|\))?)/g;
 const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+/g;
 /** It skips quoted text, in which `>` is no redirection. */
 const REDIRECTION = /"(?:\\.|[^"\\])*"|'[^']*'|\d?(>>?|<)[ \t]*("[^"]*"|'[^']*'|[^\s<>]+)/g;
@@ -36,12 +38,15 @@ function withoutData(_: string, before: string, _marker: string, after: string, 
 
 function commandPaths(command: string, end: string | undefined): NeededPaths {
   const [inputs, outputs]: [string[], string[]] = [[], []];
-  const rest = command.replace(KEYWORDS, '').replace(REDIRECTION, (whole, operator: string | undefined, path: string) => {
-    if (operator === undefined) return whole;
-    (operator === '<' ? inputs : outputs).push(withoutQuotes(path));
-    return ' ';
-  });
-  const isOutputUsed = end === '|' || end === ')' || outputs.some((path) => !MENTIONS_ONLY.test(path) && !/^(?:&|\/dev\/)/.test(path));
+  const rest = command
+    .replace(KEYWORDS, '')
+    .replace(REDIRECTION, (whole, operator: string | undefined, path: string) => {
+      if (operator === undefined) return whole;
+      (operator === '<' ? inputs : outputs).push(withoutQuotes(path));
+      return ' ';
+    });
+  const isOutputUsed =
+    end === '|' || end === ')' || outputs.some((path) => !MENTIONS_ONLY.test(path) && !/^(?:&|\/dev\/)/.test(path));
   const { read, present } = argumentPaths(rest, isOutputUsed ? 'used' : 'shown');
   const substituted = substitutionsIn(command).flatMap(wordsOf);
   return { read: [...read, ...inputs, ...substituted], present: [...present, ...outputs.map(posix.dirname)] };
@@ -55,7 +60,8 @@ function argumentPaths(command: string, output: 'used' | 'shown'): NeededPaths {
   if (program === 'ls' && output === 'shown') return { read: [], present: operands };
   if (/^(?:rm|touch|mkdir|chmod|chown|tee)$/.test(program)) return { read: [], present: operands };
   if (/^(?:test|\[\[?)$/.test(program) && !words.includes('-s')) return { read: [], present: operands };
-  if (/^(?:cp|mv)$/.test(program) && !words.includes('-t')) return { read: operands.slice(0, -1), present: operands.slice(-1) };
+  if (/^(?:cp|mv)$/.test(program) && !words.includes('-t'))
+    return { read: operands.slice(0, -1), present: operands.slice(-1) };
   if (!/^(?:k|kubectl|helm)$/.test(program)) return { read: wordsOf(withoutMounts(command)), present: [] };
   // What follows `--` runs in a container.
   const local = command.replace(/\s--\s.*/s, '').replace(/\s--from-literal[ =](?:"[^"]*"|'[^']*'|\S)+/g, '');

@@ -23,7 +23,8 @@ export function loadedImages(run: Run): readonly BuiltImage[] {
 /** Each message keeps its length. Only the last one of a compressed archive may get another. */
 export function withChangedArchives(run: Run, change: ImageChange): readonly Entry[] {
   const sessions = new Map<number, { rest: Bytes; recordedRest: number }>();
-  for (const [session, bytes] of sentBytes(run)) sessions.set(session, { rest: changedData(bytes, change), recordedRest: bytes.length });
+  for (const [session, bytes] of sentBytes(run))
+    sessions.set(session, { rest: changedData(bytes, change), recordedRest: bytes.length });
   const take = (id: number, recorded: Bytes): Bytes => {
     const session = sessions.get(id);
     if (session === undefined) return recorded;
@@ -36,7 +37,9 @@ export function withChangedArchives(run: Run, change: ImageChange): readonly Ent
     const input = entry[2] as Input;
     if (input.type !== 'send') return entry;
     const messages = input.messages.map((message) =>
-      message.type === 'data' && message.stream === STDIN ? { ...message, bytes: take(input.session, message.bytes) } : message,
+      message.type === 'data' && message.stream === STDIN
+        ? { ...message, bytes: take(input.session, message.bytes) }
+        : message,
     );
     const shared = { ...input, messages };
     return [entry[0], entry[1], shared];
@@ -50,7 +53,8 @@ function sentBytes({ entries }: Run): ReadonlyMap<number, Bytes> {
     const input = what as Input;
     if (input.type !== 'send') continue;
     for (const message of input.messages)
-      if (message.type === 'data' && message.stream === STDIN) sent.set(input.session, (sent.get(input.session) ?? '') + message.bytes);
+      if (message.type === 'data' && message.stream === STDIN)
+        sent.set(input.session, (sent.get(input.session) ?? '') + message.bytes);
   }
   return sent;
 }
@@ -90,7 +94,10 @@ function changedArchive(archive: Bytes, images: readonly BuiltImage[], change: I
   return withNewDigests(archive, result);
 }
 
-/** The index names the manifest by its digest, the manifest the configuration, and that the layers. So one change leads to the next. */
+/**
+ * The index names the manifest by its digest, the manifest the configuration, and that the layers. So one change leads
+ * to the next.
+ */
 function withNewDigests(before: Bytes, after: Bytes): Bytes {
   if (after === before) return after;
   const oldFiles = filesIn(before);

@@ -13,7 +13,10 @@ const DOCKERFILE = `printf 'FROM busybox\\nCOPY . .\\nCMD grep -q NAME .site && 
 test.each([
   ['pushed', `docker push -q ${IMAGE}`],
   ['loaded on a node', `docker save ${IMAGE} | ssh node-1 ctr -n k8s.io images import -`],
-  ['copied with scp', `docker save -o ../web.tar ${IMAGE}; scp ../web.tar node-1:; ssh node-1 ctr -n k8s.io images import web.tar`],
+  [
+    'copied with scp',
+    `docker save -o ../web.tar ${IMAGE}; scp ../web.tar node-1:; ssh node-1 ctr -n k8s.io images import web.tar`,
+  ],
   [
     'compressed and then copied',
     `docker save ${IMAGE} | gzip > ../web.tgz; scp ../web.tgz node-1:; ssh node-1 'gunzip < web.tgz | ctr -n k8s.io images import -'`,

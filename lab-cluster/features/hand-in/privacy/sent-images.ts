@@ -19,9 +19,14 @@ export interface BlankedWork {
   readonly blanked: readonly string[];
 }
 
-/** A file stays if the image, a request or `needed` names it, because a mark may then depend on it. The others keep only their size. */
+/**
+ * A file stays if the image, a request or `needed` names it, because a mark may then depend on it. The others keep only
+ * their size.
+ */
 export function blankSentImages(work: Work, needed: readonly string[]): BlankedWork {
-  const requests = work.runs.flatMap(({ entries }) => entries.map(([, , what]) => what)).filter(({ type }) => REQUESTS.has(type));
+  const requests = work.runs
+    .flatMap(({ entries }) => entries.map(([, , what]) => what))
+    .filter(({ type }) => REQUESTS.has(type));
   const blanked = new Set<string>();
   const blank = (image: BuiltImage): BuiltImage => {
     const hidden = filledHiddenFiles(image);
@@ -36,13 +41,19 @@ export function blankSentImages(work: Work, needed: readonly string[]): BlankedW
     );
     return { ...image, layers };
   };
-  const runs = work.runs.map((run) => ({ ...run, entries: withChangedArchives(run, blank).map((entry) => blankPushed(entry, blank)) }));
+  const runs = work.runs.map((run) => ({
+    ...run,
+    entries: withChangedArchives(run, blank).map((entry) => blankPushed(entry, blank)),
+  }));
   return { work: { ...work, runs }, blanked: [...blanked] };
 }
 
 /** The paths of the hidden files that the images in a work still hold. */
 export function hiddenFilesInImages({ runs }: Work): readonly string[] {
-  const images = runs.flatMap((run) => [...loadedImages(run), ...run.entries.flatMap((entry) => pushedImage(entry) ?? [])]);
+  const images = runs.flatMap((run) => [
+    ...loadedImages(run),
+    ...run.entries.flatMap((entry) => pushedImage(entry) ?? []),
+  ]);
   return [...new Set(images.flatMap(filledHiddenFiles).map(({ path }) => path))];
 }
 
@@ -63,11 +74,15 @@ export function hiddenNamesIn(text: string): readonly string[] {
   return text.match(HIDDEN_NAME) ?? [];
 }
 
-/** The hidden files that COPY and ADD have put into the image. Those of RUN, such as `.profile`, aren't the learner's. */
+/**
+ * The hidden files that COPY and ADD have put into the image. Those of RUN, such as `.profile`, aren't the learner's.
+ */
 export function copiedHiddenFiles({ layers, history }: BuiltImage): readonly LayerEntry[] {
   const steps = history.filter(({ sizeBytes }) => sizeBytes !== undefined);
   const copied = layers.filter((_, index) => !/^RUN\b/i.test(steps.at(index - layers.length)?.instruction ?? ''));
-  const files = copied.flatMap(({ entries }) => entries).filter(({ type, content }) => type === 'file' && content !== '');
+  const files = copied
+    .flatMap(({ entries }) => entries)
+    .filter(({ type, content }) => type === 'file' && content !== '');
   return files.filter(({ path }) => isHidden(path) && !isNameList(path));
 }
 
@@ -76,13 +91,16 @@ function filledHiddenFiles(image: BuiltImage): readonly LayerEntry[] {
 }
 
 function namesInData(data: unknown): readonly string[] {
-  const text = JSON.stringify(data, (_, value: unknown) => (value instanceof RegExp || typeof value === 'bigint' ? String(value) : value));
+  const text = JSON.stringify(data, (_, value: unknown) =>
+    value instanceof RegExp || typeof value === 'bigint' ? String(value) : value,
+  );
   return hiddenNamesIn(text.replace(/\\[nt]/g, ' '));
 }
 
 function namesInImage({ history, layers }: BuiltImage): readonly string[] {
   const words = history.flatMap(({ instruction }) => scriptPaths(instruction.replace(/^RUN\s+/i, '')).read);
-  const mayRead = ({ path }: LayerEntry): boolean => !isHidden(path) && !MENTIONS_ONLY.test(path) && !/(?:Docker|Container)file/.test(path);
+  const mayRead = ({ path }: LayerEntry): boolean =>
+    !isHidden(path) && !MENTIONS_ONLY.test(path) && !/(?:Docker|Container)file/.test(path);
   const texts = layers.flatMap(({ entries }) => entries.filter(mayRead).map(({ content }) => content));
   return [...words, ...texts].flatMap(hiddenNamesIn);
 }

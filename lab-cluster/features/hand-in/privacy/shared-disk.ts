@@ -1,4 +1,5 @@
-// Prepares the files of a lesson's simulated computer for leaving the real one: it removes those that hold an unread hidden file. Pure.
+// Prepares the files of a lesson's simulated computer for leaving the real one: it removes those that hold an unread
+// hidden file. Pure.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { IMAGE_FOLDERS, IMAGE_NAMES_FILE } from '../../../clients/docker/engine.ts';
 import { unzipped } from '../../../clients/docker/unzipped.ts';
@@ -26,7 +27,10 @@ export interface SharedDisk {
 /** A shorter text, such as the version in `.nvmrc`, also occurs in unrelated files. */
 const MIN_SEARCHED_LENGTH = 8;
 
-/** It finds whole copies, also in an image or an archive. An image may have an earlier version of a file, so its paths count too. */
+/**
+ * It finds whole copies, also in an image or an archive. An image may have an earlier version of a file, so its paths
+ * count too.
+ */
 export function sharedDisk(disk: SavedDisk, { shared, unread }: FolderTexts): SharedDisk {
   const allowed = new Set(shared.map(toBytes));
   const images = new Map(disk.files.map((entry) => [entry, imageIn(entry)]));
@@ -48,7 +52,8 @@ export function sharedDisk(disk: SavedDisk, { shared, unread }: FolderTexts): Sh
     const [path, , , , , , content] = entry;
     const contents = image?.layers.flatMap(({ entries }) => entries.map((each) => each.content)) ?? [content];
     const isPrivate = (image !== undefined && unreadIn(image).length > 0) || contents.some(hasCopy);
-    if (isPrivate) leftOut.push(...(image === undefined ? [toText(path)] : namesOf(image, disk).map((name) => `the image ${name}`)));
+    if (isPrivate)
+      leftOut.push(...(image === undefined ? [toText(path)] : namesOf(image, disk).map((name) => `the image ${name}`)));
     else files.push(entry);
   }
   return { disk: { ...disk, files }, leftOut: [...new Set(leftOut)] };
@@ -63,6 +68,8 @@ function imageIn([path, , , , , , content]: SavedEntry): BuiltImage | undefined 
 function namesOf({ id }: BuiltImage, { files }: SavedDisk): readonly string[] {
   return Object.values(IMAGE_FOLDERS).flatMap((folder) => {
     const names = parsed(toText(files.find(([path]) => path === `${folder}/${IMAGE_NAMES_FILE}`)?.[6] ?? ''));
-    return Object.entries(isPlainObject(names) ? names : {}).flatMap(([name, each]) => (each === id ? shortImageName(name) : []));
+    return Object.entries(isPlainObject(names) ? names : {}).flatMap(([name, each]) =>
+      each === id ? shortImageName(name) : [],
+    );
   });
 }

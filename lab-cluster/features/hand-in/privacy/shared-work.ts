@@ -55,7 +55,10 @@ export function hasUnreadHiddenFiles(text: string): boolean {
   return mayHaveHiddenFiles(text) && sharedWork(readWork(text), []).removed.length > 0;
 }
 
-/** The hidden files of a work text that only its lesson needs. With these names, the work can be shared without the lesson. */
+/**
+ * The hidden files of a work text that only its lesson needs. With these names, the work can be shared without the
+ * lesson.
+ */
 export function lessonFilesOf(text: string, lesson: Lesson): NeededPaths {
   if (!mayHaveHiddenFiles(text)) return { read: [], present: [] };
   const work = readWork(text);
@@ -84,7 +87,10 @@ export function hiddenFilesInImagesOf(text: string): readonly string[] {
   return mayHaveHiddenFiles(text) ? hiddenFilesInImages(readWork(text)) : [];
 }
 
-/** A text needs no parsing if no name in it begins with a dot, and nothing is compressed. In a tar archive, a name follows a zero byte. */
+/**
+ * A text needs no parsing if no name in it begins with a dot, and nothing is compressed. In a tar archive, a name
+ * follows a zero byte.
+ */
 function mayHaveHiddenFiles(text: string): boolean {
   return /(?:["/]|\\u0000)\./.test(text) || text.includes(JSON.stringify(GZIP_START).slice(1, -1));
 }

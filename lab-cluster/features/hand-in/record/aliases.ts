@@ -1,11 +1,16 @@
-// Describes generated names and addresses by the objects that have them, and finds their counterparts in another history.
+// Describes generated names and addresses by the objects that have them, and finds their counterparts in another
+// history.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { Alias } from '../work.ts';
 
-/** Simplified: other generated values, such as tokens, node ports and the ids of a pod's fourth container, get no alias. */
+/**
+ * Simplified: other generated values, such as tokens, node ports and the ids of a pod's fourth container, get no alias.
+ */
 const FIELDS: readonly (readonly [plural: string, field: string])[] = [
-  ...['pods', 'replicasets', 'jobs', 'endpointslices', 'persistentvolumes'].map((plural) => [plural, 'metadata.name'] as const),
+  ...['pods', 'replicasets', 'jobs', 'endpointslices', 'persistentvolumes'].map(
+    (plural) => [plural, 'metadata.name'] as const,
+  ),
   ['pods', 'status.podIP'],
   ['services', 'spec.clusterIP'],
   ...[0, 1, 2].map((index) => ['pods', `status.containerStatuses.${index}.containerID`] as const),
@@ -55,7 +60,12 @@ export function withCounterparts(text: string, counterparts: ReadonlyMap<string,
 }
 
 function familyOf(object: KubeObject): string {
-  const { namespace = textAt(object, 'spec.claimRef.namespace'), name, ownerReferences, generateName } = object.metadata;
+  const {
+    namespace = textAt(object, 'spec.claimRef.namespace'),
+    name,
+    ownerReferences,
+    generateName,
+  } = object.metadata;
   const isGenerated = ownerReferences !== undefined || generateName !== undefined;
   return `${namespace}/${textAt(object, 'spec.claimRef.name') || (isGenerated ? name.replace(SUFFIX, '') : name)}`;
 }
@@ -76,6 +86,8 @@ function valueOf(object: KubeObject, field: string): string {
 }
 
 function textAt(object: KubeObject, field: string): string {
-  const value = field.split('.').reduce<unknown>((inner, key) => (inner as Readonly<Record<string, unknown>> | undefined)?.[key], object);
+  const value = field
+    .split('.')
+    .reduce<unknown>((inner, key) => (inner as Readonly<Record<string, unknown>> | undefined)?.[key], object);
   return typeof value === 'string' ? value : '';
 }

@@ -54,7 +54,10 @@ export class LessonRecorder {
     this.#before = begin.type === 'start' ? marksBefore(begin.task, this.#marks) : (earlier?.before ?? []);
     this.#work.begin(begin, progress.cluster, options);
     this.#listenTo(progress.cluster);
-    progress.listener = { onInteraction: (interaction) => this.#noteInteraction(interaction), onEnd: (task) => this.#noteEnd(task) };
+    progress.listener = {
+      onInteraction: (interaction) => this.#noteInteraction(interaction),
+      onEnd: (task) => this.#noteEnd(task),
+    };
     if (progress.lesson.kind === 'drill' && progress.current > 0) this.stop();
   }
 
@@ -66,7 +69,8 @@ export class LessonRecorder {
 
   save(): LessonRecording {
     const { recording } = this.#work;
-    if (recording.end === undefined) this.#marks = marksOf(this.#progress.state(), this.#before, recording.runs.length - 1);
+    if (recording.end === undefined)
+      this.#marks = marksOf(this.#progress.state(), this.#before, recording.runs.length - 1);
     return { marker: this.#marker, recording: { ...recording }, before: this.#before, marks: this.#marks };
   }
 
@@ -120,12 +124,15 @@ export class LessonRecorder {
     if (end === undefined && interaction.type !== 'output') this.#isCommandRunning = true;
     // A replay sees requests and packets by itself.
     if (interaction.type !== 'output' && interaction.type !== 'answer') return;
-    if (characters + interaction.text.length < ALL_OUTPUT_CHARACTERS || this.#asksForText()) this.#work.note(interaction satisfies Note);
+    if (characters + interaction.text.length < ALL_OUTPUT_CHARACTERS || this.#asksForText())
+      this.#work.note(interaction satisfies Note);
   }
 
   #asksForText(): boolean {
     const { goals = [], hints = [] } = this.#progress.task ?? {};
-    return checksIn([goals.map(({ check }) => check), hints.map(({ when }) => when)]).some(({ key }) => key === 'printed');
+    return checksIn([goals.map(({ check }) => check), hints.map(({ when }) => when)]).some(
+      ({ key }) => key === 'printed',
+    );
   }
 
   #noteEnd(task: number): void {

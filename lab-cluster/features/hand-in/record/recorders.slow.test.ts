@@ -50,7 +50,11 @@ test('records the inputs and notes of the learner, but none from before, in a sc
   act();
   recorder.begin(START, cluster, options);
   const work = readWork(recorder.text({}));
-  expect([typesIn(recorder.text({})), commandsOf(work)[0]?.line.length, recorder.recording.end]).toEqual(['clock command clock', 4000, '']);
+  expect([typesIn(recorder.text({})), commandsOf(work)[0]?.line.length, recorder.recording.end]).toEqual([
+    'clock command clock',
+    4000,
+    '',
+  ]);
   expect(work.runs).toMatchObject([{ options: { calendarMs: 5 } }]);
 });
 
@@ -68,13 +72,19 @@ test.each([
   const { recorder } = recorderAfter('.i', '..i..');
   for (const history of histories.split(' ')) recorder.follow(lived(history), options);
   const { runs, end } = recorder.recording;
-  expect(runs.slice(1).map(({ begin, options: own }) => ['run' in begin && begin.run, own])).toEqual(expected.map((run) => [run, {}]));
+  expect(runs.slice(1).map(({ begin, options: own }) => ['run' in begin && begin.run, own])).toEqual(
+    expected.map((run) => [run, {}]),
+  );
   expect(end).toEqual(expected.length > 0 ? undefined : expect.stringContaining('another history'));
 });
 
 test('a cluster undoes the start if it lacks one of its events or inputs', () => {
   const { recorder } = recorderAfter('.i.');
-  expect(['.i.', '.i', '...'].map((history) => recorder.undoesStart(lived(history), options))).toEqual([false, true, true]);
+  expect(['.i.', '.i', '...'].map((history) => recorder.undoesStart(lived(history), options))).toEqual([
+    false,
+    true,
+    true,
+  ]);
 });
 
 test.each<[string, number, (recorder: WorkRecorder, cluster: Cluster) => void]>([
@@ -91,7 +101,14 @@ test.each<[string, number, (recorder: WorkRecorder, cluster: Cluster) => void]>(
 
 test('a drill keeps the command that solved it, and nothing later', () => {
   const { progress, recorder } = lessonRecorder({ kind: 'drill' });
-  progress.listener?.onInteraction({ type: 'answer', program: 'kubectl', command: 'get', text: '', isError: false, eventCount: 0 });
+  progress.listener?.onInteraction({
+    type: 'answer',
+    program: 'kubectl',
+    command: 'get',
+    text: '',
+    isError: false,
+    eventCount: 0,
+  });
   progress.print('done');
   for (const line of ['solving', 'later']) recorder.noteCommand(line, 0);
   const { text, marks, cut } = recorder.work;
@@ -114,7 +131,10 @@ test('a recording says that it spans an update, unless it had ended before', () 
   const works = [saved, older, unmarked, ended, saved.replace('"setup":"', '$&1')].map((text) =>
     readWork(lessonRecorder({}, JSON.parse(text)).recorder.work.text),
   );
-  expect([works.map(({ spansUpdate }) => spansUpdate), works[3]?.release]).toEqual([[undefined, true, true, undefined, true], '0.1.0']);
+  expect([works.map(({ spansUpdate }) => spansUpdate), works[3]?.release]).toEqual([
+    [undefined, true, true, undefined, true],
+    '0.1.0',
+  ]);
 });
 
 test('a generated name or address gets one alias, which finds its object again', () => {
@@ -139,7 +159,9 @@ test("a container's short id finds the id of that container in a history with ot
   const [own, other] = [1, 99].map((seed) => createCluster({ ...options, seed })) as [Cluster, Cluster];
   const shortIdIn = (cluster: Cluster): string => {
     cluster.runUntil(10e6);
-    const proxy = cluster.parts.store.listAt<Pod>('pods').find(({ metadata }) => metadata.name.startsWith('kube-proxy'));
+    const proxy = cluster.parts.store
+      .listAt<Pod>('pods')
+      .find(({ metadata }) => metadata.name.startsWith('kube-proxy'));
     return /\/\/(.{13})/.exec(proxy?.status?.containerStatuses?.[0]?.containerID ?? '')?.[1] ?? '';
   };
   const [written, expected] = [shortIdIn(own), shortIdIn(other)];

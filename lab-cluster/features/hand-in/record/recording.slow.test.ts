@@ -118,7 +118,9 @@ test.each([
   const first = await sit({ from: { exam: 'CKA', seed: 3, tasks } }, 'kubectl get pods -o name > /opt/answers/name');
   await first.ask('actInExam', { action: 'show', task: 1 });
   await first.call('typeInTerminal', { terminal: 1, text: `${PAINT}\r` }, 2500);
-  const desks = Object.fromEntries(first.events('exam').flatMap(({ desk }) => (desk ? [[desk.task, saved(desk.text)]] : [])));
+  const desks = Object.fromEntries(
+    first.events('exam').flatMap(({ desk }) => (desk ? [[desk.task, saved(desk.text)]] : [])),
+  );
   const second = await sit({ from: first.events('exam').at(-1)?.sitting as Sitting, desks }, 'kubectl get configmaps');
   await second.ask('actInExam', { action: 'end' });
   const grade = gradeHandIn(handInOf(second, 'exam/CKA'), tasks);
@@ -138,7 +140,12 @@ const NOTE =
 const HEAVIER = NOTE.replace('title: b', 'points: 3, title: b');
 
 test.each([
-  ['in its own revision, if the lesson keeps that', { 'lesson.yaml': HEAVIER, 'earlier/first.yaml': NOTE }, 2, undefined],
+  [
+    'in its own revision, if the lesson keeps that',
+    { 'lesson.yaml': HEAVIER, 'earlier/first.yaml': NOTE },
+    2,
+    undefined,
+  ],
   ['in the new revision otherwise', { 'lesson.yaml': HEAVIER }, 4, true],
 ])('after an update, a lesson continues and is graded %s', async (_, folder, points, spansUpdate) => {
   const learner = new Learner('Learner 6', { 'lesson.yaml': NOTE });

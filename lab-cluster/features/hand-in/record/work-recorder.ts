@@ -56,7 +56,17 @@ export class WorkRecorder {
     const from = first === undefined ? checkpointOf(cluster) : ([first.eventCount, first.atUs, ''] as const);
     const own = begin.type === 'rewind' ? {} : learnerOptions(options);
     const { revision } = cluster;
-    runs.push({ begin, options: own, from, entries: [], to: from, origin: originOf(options), firstInput, revision, inputEvents: [] });
+    runs.push({
+      begin,
+      options: own,
+      from,
+      entries: [],
+      to: from,
+      origin: originOf(options),
+      firstInput,
+      revision,
+      inputEvents: [],
+    });
     this.#cluster = cluster;
     this.#aliased.clear();
   }
@@ -71,7 +81,13 @@ export class WorkRecorder {
     const atUs = left?.parts.store.archive?.holding(revision)?.timeOf(revision);
     const last = runs.at(-1);
     const [, lastUs = last?.from[1] ?? 0] = JSON.parse(last?.entries.at(-1) ?? '[]') as readonly number[];
-    if (atUs === undefined || last === undefined || resume === undefined || options.eventsBefore !== last.to[0] || resume.timeUs < lastUs)
+    if (
+      atUs === undefined ||
+      last === undefined ||
+      resume === undefined ||
+      options.eventsBefore !== last.to[0] ||
+      resume.timeUs < lastUs
+    )
       return this.stop('its cluster was replaced by one with another history');
     // The clock has moved on since the restore took its state.
     last.to = [last.to[0], resume.timeUs, last.to[2]];
@@ -79,12 +95,17 @@ export class WorkRecorder {
     this.begin({ type: 'restore', revision, atUs }, cluster, options);
   }
 
-  /** Whether this cluster lacks a part of the state that the learner was given. A reload counts, because it injects the faults again. */
+  /**
+   * Whether this cluster lacks a part of the state that the learner was given. A reload counts, because it injects the
+   * faults again.
+   */
   undoesStart({ eventCount, inputs }: Cluster, options: ClusterOptions): boolean {
     const given = this.#recording.runs.filter(({ begin }) => begin.type === 'start' || begin.type === 'reload');
     const own = given.findLast(({ origin }) => origin === originOf(options));
     if (own !== undefined) return eventCount < own.from[0] || inputs.length < own.firstInput;
-    return (options.resume?.etcd.revision ?? 0) < (given.findLast(({ begin }) => begin.type === 'start')?.revision ?? 0);
+    return (
+      (options.resume?.etcd.revision ?? 0) < (given.findLast(({ begin }) => begin.type === 'start')?.revision ?? 0)
+    );
   }
 
   note(note: Note): void {
@@ -118,7 +139,10 @@ export class WorkRecorder {
   /** The work text. */
   text(rest: Partial<Omit<Work, 'format' | 'runs'>>): string {
     const [{ runs }, cluster] = [this.recording, this.#cluster];
-    const inFiles = cluster && rest.files ? aliasesIn(JSON.stringify(rest.files), cluster, cluster.nowUs, new Set(this.#aliased)) : [];
+    const inFiles =
+      cluster && rest.files
+        ? aliasesIn(JSON.stringify(rest.files), cluster, cluster.nowUs, new Set(this.#aliased))
+        : [];
     const texts = runs.map((run) => {
       const { begin, options, from, to, entries } = run;
       const last = run === runs.at(-1) ? inFiles.map((alias) => entryAt(run, alias)) : [];
@@ -136,7 +160,8 @@ export class WorkRecorder {
       const entry = this.#isMuted ? undefined : inputEntry(logged);
       if (entry === undefined) continue;
       const text = taggedJson(entry);
-      for (const alias of aliasesIn(text, cluster, atUs, this.#aliased)) this.#append(run, JSON.stringify([eventCount, atUs, alias]));
+      for (const alias of aliasesIn(text, cluster, atUs, this.#aliased))
+        this.#append(run, JSON.stringify([eventCount, atUs, alias]));
       this.#append(run, text);
     }
     run.to = checkpointOf(cluster);
@@ -146,29 +171,52 @@ export class WorkRecorder {
   #append(run: RecordedRun, text: string): void {
     const recording = this.#recording;
     recording.characters += text.length;
-    if (recording.characters > WORK_LIMITS.characters || run.entries.length >= WORK_LIMITS.entries / 2) recording.end = TOO_LONG;
+    if (recording.characters > WORK_LIMITS.characters || run.entries.length >= WORK_LIMITS.entries / 2)
+      recording.end = TOO_LONG;
     else run.entries.push(text);
   }
 }
 
-/** A recording that continues a work. Its runs have no origin, because their clusters are gone and no rewind can return to them. */
+/**
+ * A recording that continues a work. Its runs have no origin, because their clusters are gone and no rewind can return
+ * to them.
+ */
 export function recordingOf({ runs }: Work, startRevision: number): Recording {
   const recorded = runs.map(({ entries, ...run }) => {
-    return { ...run, entries: entries.map(taggedJson), origin: '', firstInput: 0, revision: startRevision, inputEvents: [] };
+    return {
+      ...run,
+      entries: entries.map(taggedJson),
+      origin: '',
+      firstInput: 0,
+      revision: startRevision,
+      inputEvents: [],
+    };
   });
-  return { runs: recorded, characters: recorded.flatMap(({ entries }) => entries).reduce((sum, { length }) => sum + length, 0) };
+  return {
+    runs: recorded,
+    characters: recorded.flatMap(({ entries }) => entries).reduce((sum, { length }) => sum + length, 0),
+  };
 }
 
 /** Leaves out all other options, also of a file that has them. */
 export function learnerOptions({ calendarMs, keySecret, rootCertificate }: Run['options']): Run['options'] {
-  return Object.fromEntries(Object.entries({ calendarMs, keySecret, rootCertificate }).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(
+    Object.entries({ calendarMs, keySecret, rootCertificate }).filter(([, value]) => value !== undefined),
+  );
 }
 
 /** Whether the history of `cluster` ends within the run, or in the starting state before it. */
-function passesThrough({ begin, from, to, firstInput, inputEvents }: RecordedRun, { inputs, eventCount }: Cluster): boolean {
-  if (eventCount > to[0] || (begin.type === 'rewind' && (eventCount < from[0] || inputs.length < firstInput))) return false;
+function passesThrough(
+  { begin, from, to, firstInput, inputEvents }: RecordedRun,
+  { inputs, eventCount }: Cluster,
+): boolean {
+  if (eventCount > to[0] || (begin.type === 'rewind' && (eventCount < from[0] || inputs.length < firstInput)))
+    return false;
   const own = inputs.slice(firstInput);
-  return own.every((input, index) => input.eventCount === inputEvents[index]) && (inputEvents[own.length] ?? eventCount) >= eventCount;
+  return (
+    own.every((input, index) => input.eventCount === inputEvents[index]) &&
+    (inputEvents[own.length] ?? eventCount) >= eventCount
+  );
 }
 
 function originOf({ resume, eventsBefore = 0 }: ClusterOptions): string {
@@ -180,7 +228,11 @@ function checkpointOf({ eventCount, nowUs, traceHash }: Cluster): Checkpoint {
 }
 
 function entryAt({ to: [eventCount, atUs] }: RecordedRun, note: Note): string {
-  return taggedJson([eventCount, atUs, note.type === 'command' ? { ...note, line: note.line.slice(0, MAX_LINE) } : note]);
+  return taggedJson([
+    eventCount,
+    atUs,
+    note.type === 'command' ? { ...note, line: note.line.slice(0, MAX_LINE) } : note,
+  ]);
 }
 
 /** `items` are JSON already. */

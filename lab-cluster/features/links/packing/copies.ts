@@ -1,9 +1,13 @@
-// Replaces long repetitions with copies, from a dictionary or from earlier in the text. Unlike gzip, it reaches back any distance.
+// Replaces long repetitions with copies, from a dictionary or from earlier in the text. Unlike gzip, it reaches back
+// any distance.
 import { toByteArray } from '../../../base/text/byte-text.ts';
 import type { Bytes } from '../../../unix/program.ts';
 
 export interface Copies {
-  /** In threes: so many literals, then a copy of this length, whose source begins so far from where that of the last copy ended. */
+  /**
+   * In threes: so many literals, then a copy of this length, whose source begins so far from where that of the last
+   * copy ended.
+   */
   readonly steps: readonly number[];
   readonly literals: Bytes;
 }
@@ -31,8 +35,10 @@ export function findCopies(dictionary: Bytes, text: Bytes): Copies {
       while (at + equal < bytes.length && bytes[from + equal] === bytes[at + equal]) equal++;
       if (equal + bonus > best) [best, source, length] = [equal + bonus, from, equal];
     };
-    if (at - copiedTo < NEAR) for (let from = sourceEnd; from < Math.min(at, sourceEnd + NEAR); from++) compare(from, NEAR_BONUS);
-    for (let from = earlier[at] ?? -1, left = MAX_CANDIDATES; from >= 0 && left-- > 0; from = earlier[from] ?? -1) compare(from, 0);
+    if (at - copiedTo < NEAR)
+      for (let from = sourceEnd; from < Math.min(at, sourceEnd + NEAR); from++) compare(from, NEAR_BONUS);
+    for (let from = earlier[at] ?? -1, left = MAX_CANDIDATES; from >= 0 && left-- > 0; from = earlier[from] ?? -1)
+      compare(from, 0);
     if (length === 0) continue;
     steps.push(at - copiedTo, length, source - sourceEnd);
     literals += all.slice(copiedTo, at);
@@ -50,7 +56,8 @@ function earlierPlaces(bytes: Uint8Array): Int32Array {
   const words = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + HASHED_BYTES <= bytes.length; at++) {
     let hash = 0;
-    for (let word = 0; word < HASHED_BYTES; word += 4) hash = Math.imul(hash ^ (hash >>> 15) ^ words.getInt32(at + word), 0x9e3779b1);
+    for (let word = 0; word < HASHED_BYTES; word += 4)
+      hash = Math.imul(hash ^ (hash >>> 15) ^ words.getInt32(at + word), 0x9e3779b1);
     earlier[at] = newest[hash >>> (32 - bits)] ?? -1;
     newest[hash >>> (32 - bits)] = at;
   }

@@ -1,4 +1,5 @@
-// Packs the JSON of a link without loss. Most of a cluster is the same in every cluster, so a link copies it from a fixed dictionary.
+// Packs the JSON of a link without loss. Most of a cluster is the same in every cluster, so a link copies it from a
+// fixed dictionary.
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { decompress } from '../../../unix/compress/gzip-format.ts';
@@ -7,7 +8,10 @@ import { applyCopies, findCopies } from './copies.ts';
 // The text of two sample clusters, packed against an empty dictionary. It is a part of link format 3: never change it.
 import packedDictionary from './dictionary.json' with { type: 'json' };
 
-/** Values that would interrupt the copies. Each sort moves to a line of its own, and the byte 1, 2, 3 or 4 marks its place. */
+/**
+ * Values that would interrupt the copies. Each sort moves to a line of its own, and the byte 1, 2, 3 or 4 marks its
+ * place.
+ */
 const COLUMNS = [
   /\b[\da-f]{8}-[\da-f-]{27}\b|(?<!sha256:)\b[\da-f]{16,64}\b/g,
   /\b\d{4}-\d\d-\d\dT[\d:.]{8,18}Z|(?<=,)\d{10}(?:\.\d{1,9})?(?=,)/g,
@@ -18,7 +22,9 @@ const MARK = /[^\t-\xff]/g;
 
 let dictionary: Bytes | undefined;
 
-/** Returns lines, which compress best one by one: the steps, the literals and the columns. `json` has no line breaks. */
+/**
+ * Returns lines, which compress best one by one: the steps, the literals and the columns. `json` has no line breaks.
+ */
 export function packJson(json: Bytes): readonly Bytes[] {
   let text = json;
   const columns = COLUMNS.map((pattern, at) => {
@@ -48,5 +54,6 @@ function copied(source: Bytes, [steps = '', literals = '']: readonly Bytes[], ma
 }
 
 function readDictionary(): Bytes {
-  return (dictionary ??= copied('', [...decompress(latinOfBase64(packedDictionary))].join('').split('\n'), Number.POSITIVE_INFINITY) ?? '');
+  return (dictionary ??=
+    copied('', [...decompress(latinOfBase64(packedDictionary))].join('').split('\n'), Number.POSITIVE_INFINITY) ?? '');
 }

@@ -1,5 +1,5 @@
-// Leaves the uids of Events and of the default roles and API settings out of a link, unless something refers to them. They are random,
-// so they would double its length. The reader gives these objects new ones.
+// Leaves the uids of Events and of the default roles and API settings out of a link, unless something refers to them.
+// They are random, so they would double its length. The reader gives these objects new ones.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { createRng } from '../../../base/sim/rng.ts';
 import { isDefaultObject } from '../../../cluster/saved/default-objects.ts';
@@ -9,7 +9,8 @@ import { taggedJson } from '../../../cluster/time/session-json.ts';
 
 export function withoutUnusedUids(state: PackedState): PackedState {
   const counts = new Map<string, number>();
-  for (const [uid] of taggedJson(state).matchAll(/\b[\da-f]{8}-[\da-f-]{27}/g)) counts.set(uid, (counts.get(uid) ?? 0) + 1);
+  for (const [uid] of taggedJson(state).matchAll(/\b[\da-f]{8}-[\da-f-]{27}/g))
+    counts.set(uid, (counts.get(uid) ?? 0) + 1);
   return withUids(state, (object) => {
     const { uid } = object.metadata;
     return counts.get(uid) === 1 && (object.kind === 'Event' || isDefaultObject(object)) ? '' : uid;

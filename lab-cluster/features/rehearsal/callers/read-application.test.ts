@@ -31,7 +31,9 @@ test('takes the manifests, charts and overlays of a folder once, and no file of 
 });
 
 test('gives both versions of a chart the same release', () => {
-  expect(readApplication({ paths: ['/w/app/shop/templates/a.yaml'], from: ['/w/old'] }, files).from).toMatchObject([{ release: 'shop' }]);
+  expect(readApplication({ paths: ['/w/app/shop/templates/a.yaml'], from: ['/w/old'] }, files).from).toMatchObject([
+    { release: 'shop' },
+  ]);
 });
 
 test('takes the config, and only the missing parts of the version that it chooses', () => {
@@ -55,12 +57,16 @@ test('takes the config, and only the missing parts of the version that it choose
 });
 
 test('refuses a path that does not exist', () => {
-  expect(readApplication({ paths: ['/w/none.yaml'], from: [] }, files).errors).toEqual([expect.stringContaining('does not exist')]);
+  expect(readApplication({ paths: ['/w/none.yaml'], from: [] }, files).errors).toEqual([
+    expect.stringContaining('does not exist'),
+  ]);
 });
 
 test.each(['/w/app/deep', '/w/app/deep/a.yaml'])('refuses a folder in which %s is a link out of it', (link) => {
   const linked = { ...files, realPath: (path: string) => path.replace(link, '/private') };
-  expect(readApplication({ paths: ['/w/app'], from: [] }, linked).errors).toContainEqual(expect.stringContaining(`"${link}" is a link`));
+  expect(readApplication({ paths: ['/w/app'], from: [] }, linked).errors).toContainEqual(
+    expect.stringContaining(`"${link}" is a link`),
+  );
 });
 
 test('refuses a values file that does not exist, as the command does', () => {

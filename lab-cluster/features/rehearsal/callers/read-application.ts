@@ -17,7 +17,8 @@ export interface NamedApplication extends ProjectRequest, Pick<RehearsalRequest,
   readonly from: readonly string[];
 }
 
-export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'root' | 'notes' | 'choice' | 'sides'> {
+export interface ReadApplication
+  extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'root' | 'notes' | 'choice' | 'sides'> {
   readonly images: RehearsalRequest['images'];
   readonly sources: readonly RehearsalSource[];
   readonly from: readonly RehearsalSource[] | undefined;
@@ -32,7 +33,8 @@ export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'l
 /** `previous` takes the place of `named.from`. A Git revision has the same paths, and other files. */
 export function readApplication(named: NamedApplication, files: SourceFiles, previous?: ChangeSide): ReadApplication {
   const { readProject, projectNotes } = loadProject();
-  const side = previous ?? (named.from.length === 0 ? undefined : { request: requestOfCopy(named, named.from, files), files });
+  const side =
+    previous ?? (named.from.length === 0 ? undefined : { request: requestOfCopy(named, named.from, files), files });
   const findsTool = side !== undefined;
   const project = readProject({ ...named, findsTool }, files);
   const sources = partsOf(project.applications);
@@ -43,7 +45,10 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
   const chart = previousChart(side?.request.chart, built);
   const old =
     side &&
-    withToolsOfNewVersion(readProject({ ...side.request, ...same, namespace, chart, findsTool, newer: project }, side.files), project);
+    withToolsOfNewVersion(
+      readProject({ ...side.request, ...same, namespace, chart, findsTool, newer: project }, side.files),
+      project,
+    );
   const versions = old === undefined ? [project] : [old, project];
   // A broken previous version is still judged, and a revision may lack new files. But a mistyped path is an error.
   const isMissing = named.from.some(
@@ -59,15 +64,23 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
     leftOut: versions.flatMap(leftOutOf),
     needs: config.needs,
     root: project.root,
-    notes: [...projectNotes(project), ...project.images().matches.map((match) => `The image ${matchText(match, project.root)}.`)],
+    notes: [
+      ...projectNotes(project),
+      ...project.images().matches.map((match) => `The image ${matchText(match, project.root)}.`),
+    ],
     ignoredByConfig: String(config.flags?.['test']?.['ignore'] ?? '').match(/[^\s,]+/g) ?? [],
     folders: versions.flatMap(({ folders }) => folders),
-    errors: [...new Set([...project.errors, ...(isMissing ? (old?.errors ?? []) : [])])].map((error) => `error: ${error}`),
+    errors: [...new Set([...project.errors, ...(isMissing ? (old?.errors ?? []) : [])])].map(
+      (error) => `error: ${error}`,
+    ),
   };
 }
 
 function leftOutOf({ applications, files }: Project): NonNullable<RehearsalRequest['leftOut']> {
   return applications
     .flatMap(({ alternativeTo, leftOut }) => (alternativeTo === undefined ? leftOut : []))
-    .map(({ place, ...rest }) => ({ ...rest, place: place && { ...place, line: lineAt(fileText(files, place), place.start) } }));
+    .map(({ place, ...rest }) => ({
+      ...rest,
+      place: place && { ...place, line: lineAt(fileText(files, place), place.start) },
+    }));
 }

@@ -39,8 +39,14 @@ export function readOrder(order: RehearsalOrder, files: SourceFiles, revision?: 
   ];
   return {
     ...application,
-    errors: [...errors, ...unknown.map((path) => `error: Git cannot supply the older version of ${path}. Choose a folder that has it`)],
-    notes: [...revision.borrowed().map((path) => `Git ignores ${path}, so both versions get today's content.`), ...notes],
+    errors: [
+      ...errors,
+      ...unknown.map((path) => `error: Git cannot supply the older version of ${path}. Choose a folder that has it`),
+    ],
+    notes: [
+      ...revision.borrowed().map((path) => `Git ignores ${path}, so both versions get today's content.`),
+      ...notes,
+    ],
   };
 }
 
@@ -63,10 +69,13 @@ export async function rehearseFiles(
       else if (files.names(path) !== undefined) folders.push(path);
     }
   const result =
-    errors.length > 0 ? ({ type: 'refused', errors } as const) : await rehearse({ ...order, ...application, ignored }, beforeRun);
+    errors.length > 0
+      ? ({ type: 'refused', errors } as const)
+      : await rehearse({ ...order, ...application, ignored }, beforeRun);
   const pathOf = (source: RehearsalSource): string => ('text' in source ? source.path : source.rendered.source.path);
   const revisionTexts = new Map<string, string>();
   for (const { place } of result.type === 'report' ? (result.report.change?.effects ?? []) : [])
-    if (revision !== undefined && place?.side === 'previous') revisionTexts.set(place.file, revision.text(place.file) ?? '');
+    if (revision !== undefined && place?.side === 'previous')
+      revisionTexts.set(place.file, revision.text(place.file) ?? '');
   return { result, texts, revisionTexts, folders, parts: sources.map(pathOf), previousParts: (from ?? []).map(pathOf) };
 }

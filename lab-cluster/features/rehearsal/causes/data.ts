@@ -44,12 +44,22 @@ export function whyDataIsLost({ object, data, keptClaim }: SymptomOf<'data-lost'
   const mount = workload && mountAt(folder, mountsOf(placed, workload));
   const volume = keptClaim === undefined ? undefined : unpinnedVolume(run, object.metadata.namespace, keptClaim);
   if (mount !== undefined && volume !== undefined)
-    return { cause, field: mount.volume === undefined ? mount.path : mount.volumePath, ...words.onHostPath({ folder, volume }) };
+    return {
+      cause,
+      field: mount.volume === undefined ? mount.path : mount.volumePath,
+      ...words.onHostPath({ folder, volume }),
+    };
   if (mount !== undefined && isPersistent(mount))
-    return { cause, field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath, ...words.otherClaim(folder) };
+    return {
+      cause,
+      field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath,
+      ...words.otherClaim(folder),
+    };
   if (mount?.volume !== undefined) return { cause, field: mount.volumePath, ...words.passingVolume({ data, mount }) };
   // A volume that the image declares is the place that its authors have meant.
-  const declared = imageOf(placed.container, run.application.around).definition?.volumes?.find((each) => isWithin(folder, each));
+  const declared = imageOf(placed.container, run.application.around).definition?.volumes?.find((each) =>
+    isWithin(folder, each),
+  );
   return { cause, field: placed.path, ...words.noVolume({ data, at: mount?.at ?? declared ?? folder }) };
 }
 

@@ -13,7 +13,9 @@ import { eventsOf, preStopSeconds } from './evidence.ts';
 
 const words = defineWording({
   oldHooks: () => ({ because: 'the old pods end with the preStop hooks and the grace period of the previous version' }),
-  noHook: (name: string) => ({ because: `container ${name} has no preStop hook, so it stops while nodes still send requests to its pod` }),
+  noHook: (name: string) => ({
+    because: `container ${name} has no preStop hook, so it stops while nodes still send requests to its pod`,
+  }),
   unknownDuration: (name: string) => ({
     because: `requests are lost unless the preStop hook of container ${name} waits, and kubelab does not know how long it takes`,
     advice: safe('Begin the hook with a sleep'),
@@ -26,7 +28,9 @@ const words = defineWording({
   }),
   tooShort: ({ name, sleep, isLocal }: { name: string; sleep: number; isLocal: boolean }) => {
     const late = isLocal ? 'with externalTrafficPolicy: Local, the load balancer' : 'nodes';
-    return { because: `the preStop hook of container ${name} sleeps ${sleep} s, and ${late} can send requests for longer` };
+    return {
+      because: `the preStop hook of container ${name} sleeps ${sleep} s, and ${late} can send requests for longer`,
+    };
   },
 });
 

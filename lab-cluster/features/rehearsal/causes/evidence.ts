@@ -52,10 +52,14 @@ export function eventsOf({ store }: RehearsalRun, objects: readonly KubeObject[]
 }
 
 /**
- * The same for these pods and the other pods of their owners, except those that the run has made hang. An evicted pod is gone, so only its
- * generated name tells its owner.
+ * The same for these pods and the other pods of their owners, except those that the run has made hang. An evicted pod
+ * is gone, so only its generated name tells its owner.
  */
-export function eventsOfReplicas({ store, hungPods }: RehearsalRun, pods: readonly KubeObject[], reason: string): readonly string[] {
+export function eventsOfReplicas(
+  { store, hungPods }: RehearsalRun,
+  pods: readonly KubeObject[],
+  reason: string,
+): readonly string[] {
   const uids = new Set<unknown>(pods.map(({ metadata }) => metadata.uid));
   const prefixes = new Set(pods.map(({ metadata }) => `${metadata.namespace}/${metadata.generateName}`));
   const isWanted = (event: KubeObject): boolean => {
@@ -69,7 +73,9 @@ export function eventsOfReplicas({ store, hungPods }: RehearsalRun, pods: readon
 
 /** The mistakes of the object, and of the claims that its pods need. Certain ones come first. */
 export function mistakesOf({ application }: RehearsalRun, object: KubeObject): readonly Mistake[] {
-  const needed = application.linksOf(object).flatMap(({ role, targets }) => (role === 'needs' && workloadOf(object) ? targets : []));
+  const needed = application
+    .linksOf(object)
+    .flatMap(({ role, targets }) => (role === 'needs' && workloadOf(object) ? targets : []));
   const all = [object, ...needed].flatMap((each) => application.mistakesOf(each));
   return all.toSorted((a, b) => Number(b.outcome === 'fails') - Number(a.outcome === 'fails'));
 }

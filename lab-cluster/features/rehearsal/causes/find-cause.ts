@@ -30,11 +30,17 @@ const WRONG_ADDRESSES: readonly unknown[] = ['missing-service', 'missing-service
 export function findCause(symptom: Symptom, run: RehearsalRun): Explanation {
   const found = specialCause(symptom, run) ?? askJudge(symptom, run);
   // The simulation itself may be the reason, so this is neither a finding nor a pass.
-  if (found === undefined) return { cause: 'unexplained', ...(symptom.type === 'loss' ? words.lost(symptom) : words.unsettled()) };
-  return START_FAILURES.includes(found.cause) && restsOnPlaceholder(symptom, run) ? { ...found, isUnproven: true } : found;
+  if (found === undefined)
+    return { cause: 'unexplained', ...(symptom.type === 'loss' ? words.lost(symptom) : words.unsettled()) };
+  return START_FAILURES.includes(found.cause) && restsOnPlaceholder(symptom, run)
+    ? { ...found, isUnproven: true }
+    : found;
 }
 
-/** As in `kubelab try`, only the real program could settle a port that disagrees, or show that it uses an address in its settings. */
+/**
+ * As in `kubelab try`, only the real program could settle a port that disagrees, or show that it uses an address in its
+ * settings.
+ */
 function restsOnPlaceholder(symptom: Symptom, run: RehearsalRun): boolean {
   return [symptom.type === 'loss' ? symptom.service : [], symptom.object ?? []].flat().some((object) => {
     const { why, ruling } = ruledOn(run.cluster, run.keyOf(object)) ?? {};

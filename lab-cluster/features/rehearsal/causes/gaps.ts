@@ -37,7 +37,9 @@ const words = defineWording({
   },
   changedMount: ({ object, container, claim, path, next, isReplaced }: SymptomOf<'mount-changed'>) => {
     const version = next && isReplaced ? `has ${titleOf(next)} instead, which ` : '';
-    const now = next ? `${version}does not mount the same data there for writing` : 'has no running container that clearly replaces it';
+    const now = next
+      ? `${version}does not mount the same data there for writing`
+      : 'has no running container that clearly replaces it';
     const ignoring = `If the change is intended, ignore changed-mount:${object.metadata.name}`;
     return {
       because: `its container ${container} had the claim ${claim} in ${path}, and this version ${now}`,
@@ -56,7 +58,11 @@ export function explainGap(
         ? { cause: 'unknown-kind', facts: obstacleFacts(gap.obstacle), ...words.noOperator(gap.obstacle) }
         : { cause: 'not-tried', facts: obstacleFacts(gap.obstacle), ...words.hindered(gap.obstacle) };
     case 'left-out':
-      return { cause: 'left-out', facts: [run.setup.leftOut?.findIndex((part) => part === gap.part)], ...words.missingPart(gap) };
+      return {
+        cause: 'left-out',
+        facts: [run.setup.leftOut?.findIndex((part) => part === gap.part)],
+        ...words.missingPart(gap),
+      };
     case 'pending': {
       const { name, field } = pendingQuestion(gap.pending);
       return { cause: name, field, ...words.pending(gap) };
@@ -64,7 +70,11 @@ export function explainGap(
     case 'unasked':
       return { cause: 'no-requests', ...words.noService(gap) };
     case 'assumed-hook':
-      return { cause: 'assumed-prestop', field: [...gap.placed.path, 'lifecycle', 'preStop'], ...words.unknownCommand(gap) };
+      return {
+        cause: 'assumed-prestop',
+        field: [...gap.placed.path, 'lifecycle', 'preStop'],
+        ...words.unknownCommand(gap),
+      };
     case 'mount-changed':
       return { cause: 'changed-mount', facts: [gap.container, gap.claim, gap.path], ...words.changedMount(gap) };
   }

@@ -66,7 +66,12 @@ function deadEndpoints(loss: WorkloadLoss, run: RehearsalRun): Explanation | und
   const { service, fate } = loss;
   if (service.spec.publishNotReadyAddresses !== true || run.disturbance === 'none') return undefined;
   if (fate !== 'closed' && fate !== 'ending') return undefined;
-  return { cause: 'dead-endpoints', object: service, field: ['spec', 'publishNotReadyAddresses'], ...words.publishesUnready(loss) };
+  return {
+    cause: 'dead-endpoints',
+    object: service,
+    field: ['spec', 'publishNotReadyAddresses'],
+    ...words.publishesUnready(loss),
+  };
 }
 
 /** An upgrade changes a Service at once, while its pods change one by one. */
@@ -76,8 +81,14 @@ function changedService(loss: Loss, run: RehearsalRun): Explanation | undefined 
   const first = run.store.versionsOf(run.keyOf(service))[0]?.value;
   const field = fate === 'no-pods' ? 'selector' : 'ports';
   const hasPort = pod?.spec.containers.some(({ ports }) => ports?.some(({ containerPort }) => containerPort === port));
-  if ((field === 'ports' && hasPort !== false) || deepEqual(valueAt(first, ['spec', field]), service.spec[field])) return undefined;
-  return { cause: 'changed-service', object: service, field: ['spec', field], ...words.changedService({ field, loss }) };
+  if ((field === 'ports' && hasPort !== false) || deepEqual(valueAt(first, ['spec', field]), service.spec[field]))
+    return undefined;
+  return {
+    cause: 'changed-service',
+    object: service,
+    field: ['spec', field],
+    ...words.changedService({ field, loss }),
+  };
 }
 
 /** The only pod of a database cannot be replaced without a pause. More replicas would not share its data. */
@@ -90,13 +101,16 @@ function singleCopy(loss: WorkloadLoss, run: RehearsalRun): Explanation | undefi
 /** Pods on living machines have failed while a pod of the cluster's DNS was dead, so the cluster may be the reason. */
 function lostDns(run: RehearsalRun): Explanation | undefined {
   const servers = run.store.listAt<Pod>('pods').filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns');
-  return servers.some(({ spec }) => run.deadNodes.has(spec.nodeName ?? '')) ? { cause: 'lost-dns', ...words.deadDns() } : undefined;
+  return servers.some(({ spec }) => run.deadNodes.has(spec.nodeName ?? ''))
+    ? { cause: 'lost-dns', ...words.deadDns() }
+    : undefined;
 }
 
 function readyTooEarly({ workload, port, pod }: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   const { container, path } = serverOf(workload, port);
   const { name } = container;
-  const hasRestarted = pod !== undefined && lastingStatuses(pod).some((status) => status.name === name && status.restartCount > 0);
+  const hasRestarted =
+    pod !== undefined && lastingStatuses(pod).some((status) => status.name === name && status.restartCount > 0);
   if (run.disturbance === 'none' || hasRestarted) return undefined;
   if (container.readinessProbe === undefined) return { cause: 'ready-too-early', field: path, ...words.noProbe(name) };
   return { cause: 'ready-too-early', field: [...path, 'readinessProbe'], ...words.earlyProbe({ name, port }) };

@@ -9,7 +9,10 @@ import type { Symptom } from '../run/symptom.ts';
 import { defineWording, type Explanation, verdictOf } from './cause.ts';
 
 const words = defineWording({
-  madeUp: ({ value }: { value: MadeUpValue }) => ({ because: requestFor(value).lack, advice: safe(requestFor(value).advice) }),
+  madeUp: ({ value }: { value: MadeUpValue }) => ({
+    because: requestFor(value).lack,
+    advice: safe(requestFor(value).advice),
+  }),
 });
 
 /** What to report in place of a finding. Undefined if the finding holds with any value. */
@@ -17,13 +20,15 @@ export function excuseFor(explanation: Explanation, symptom: Symptom, run: Rehea
   const { cause: name, object = symptom.object, field = [], mistake } = explanation;
   if (verdictOf(name) !== 'finding' || object === undefined) return undefined;
   const { release } = run.setup;
-  const cause = symptom.type === 'bad-answer' ? symptom.failure.cause.type : run.cluster.why(run.keyOf(object))?.cause?.name;
+  const cause =
+    symptom.type === 'bad-answer' ? symptom.failure.cause.type : run.cluster.why(run.keyOf(object))?.cause?.name;
   const value = madeUpIn(release, { release: run.store.release, images: run.cluster.parts.images }).behind({
     name: mistake?.name ?? name,
     object: objectNameOf(object),
     isRejection: symptom.type === 'rejected',
     isLogin: LOGIN_CAUSES.includes(cause ?? ''),
-    isAt: (each, path) => each.kind === object.kind && each.name === object.metadata.name && path.join() === field.join(),
+    isAt: (each, path) =>
+      each.kind === object.kind && each.name === object.metadata.name && path.join() === field.join(),
   });
   return value && { cause: 'outside-simulation', object, field, madeUp: value, ...words.madeUp({ value }) };
 }

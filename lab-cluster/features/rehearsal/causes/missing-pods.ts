@@ -23,12 +23,18 @@ const words = defineWording({
     advice: safe('Use a Deployment'),
   }),
   recreate: () => ({ because: 'the strategy Recreate stops all pods before it starts new ones' }),
-  allUnavailable: (most: string) => ({ because: `maxUnavailable: ${most} lets the update stop all pods before a new one is ready` }),
+  allUnavailable: (most: string) => ({
+    because: `maxUnavailable: ${most} lets the update stop all pods before a new one is ready`,
+  }),
   onePod: ({ hasAutoscaler, mayHaveState }: { hasAutoscaler: boolean; mayHaveState: boolean }) => ({
     because: `${hasAutoscaler ? 'its autoscaler lets it run with' : 'it has'} only one pod${mayHaveState ? OWN_STATE : ''}`,
   }),
-  noBudget: () => ({ because: 'no PodDisruptionBudget selects its pods, so drains evict the last one before a replacement is ready' }),
-  allowsAll: (budget: KubeObject) => ({ because: `${titleOf(budget)} has ${limitOf(budget).text}, which lets drains evict all its pods` }),
+  noBudget: () => ({
+    because: 'no PodDisruptionBudget selects its pods, so drains evict the last one before a replacement is ready',
+  }),
+  allowsAll: (budget: KubeObject) => ({
+    because: `${titleOf(budget)} has ${limitOf(budget).text}, which lets drains evict all its pods`,
+  }),
   allowsNone: ({ budget, pods }: { budget: KubeObject; pods: number }) => ({
     because: `${titleOf(budget)} has ${limitOf(budget).text}, which allows no eviction with ${counted(pods, 'pod')}`,
   }),
@@ -50,7 +56,9 @@ export function barePod({ kind }: KubeObject, run: RehearsalRun): Explanation | 
 export function whyNoPodIsReady({ workload }: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   const ofStrategy = run.disturbance === 'update' ? allPodsReplaced(workload) : undefined;
   return (
-    ofStrategy ?? singleReplica(workload, run) ?? (run.disturbance === 'eviction' ? weakBudget(workload, run) : notSpread(workload, run))
+    ofStrategy ??
+    singleReplica(workload, run) ??
+    (run.disturbance === 'eviction' ? weakBudget(workload, run) : notSpread(workload, run))
   );
 }
 
@@ -59,7 +67,8 @@ export function whyNotEvicted({ object }: SymptomOf<'not-evicted'>, run: Rehears
   const budgets = workload === undefined ? [] : budgetsOf(run, workload);
   const budget = budgets.at(-1);
   if (workload === undefined || budget === undefined) return undefined;
-  if (budgets.length > 1) return { cause: 'overlapping-budgets', object: budget, field: ['spec', 'selector'], ...words.overlap(budgets) };
+  if (budgets.length > 1)
+    return { cause: 'overlapping-budgets', object: budget, field: ['spec', 'selector'], ...words.overlap(budgets) };
   if (!run.isComplete(workload)) return undefined;
   return {
     cause: 'strict-budget',
@@ -75,7 +84,8 @@ function allPodsReplaced({ object }: Workload): Explanation | undefined {
   // No limit can keep the only pod of a StatefulSet.
   if (object.kind === 'StatefulSet' && pods === 1) return undefined;
   const strategy = ['spec', object.kind === 'Deployment' ? 'strategy' : 'updateStrategy'];
-  if (valueAt(object, [...strategy, 'type']) === 'Recreate') return { cause, field: [...strategy, 'type'], ...words.recreate() };
+  if (valueAt(object, [...strategy, 'type']) === 'Recreate')
+    return { cause, field: [...strategy, 'type'], ...words.recreate() };
   const field = [...strategy, 'rollingUpdate', 'maxUnavailable'];
   const most = String(valueAt(object, field));
   const hasNoSurge = valueAt(object, [...strategy, 'rollingUpdate', 'maxSurge']) === 0;
@@ -90,9 +100,12 @@ function singleReplica(workload: Workload, run: RehearsalRun): Explanation | und
   if (run.disturbance === 'none' || wantedPods(workload) !== 1 || startsNewPodFirst) return undefined;
   const { around } = run.application;
   const [scaler] = autoscalersOf(object, around);
-  const hasUnknownImage = containers.some(({ container, role }) => role === 'main' && imageOf(container, around).definition === undefined);
+  const hasUnknownImage = containers.some(
+    ({ container, role }) => role === 'main' && imageOf(container, around).definition === undefined,
+  );
   const mayHaveState = hasUnknownImage || dataFoldersOf(run, workload).length > 0;
-  const place = scaler === undefined ? { field: ['spec', 'replicas'] } : { object: scaler, field: ['spec', 'minReplicas'] };
+  const place =
+    scaler === undefined ? { field: ['spec', 'replicas'] } : { object: scaler, field: ['spec', 'minReplicas'] };
   return { cause: 'single-replica', ...place, ...words.onePod({ hasAutoscaler: scaler !== undefined, mayHaveState }) };
 }
 
@@ -105,10 +118,13 @@ function weakBudget(workload: Workload, run: RehearsalRun): Explanation {
 /** All its pods were on the machines that died. */
 function notSpread(workload: Workload, run: RehearsalRun): Explanation | undefined {
   const deadNodes = run.deadNodes.size;
-  if (deadNodes === 0 || !run.podsOf(workload).every(({ spec }) => run.deadNodes.has(spec.nodeName ?? ''))) return undefined;
+  if (deadNodes === 0 || !run.podsOf(workload).every(({ spec }) => run.deadNodes.has(spec.nodeName ?? '')))
+    return undefined;
   const { spec, path } = workload;
-  const namesPlace = (steps: readonly string[]): boolean => /\/(?:zone|hostname)"/.test(JSON.stringify(valueAt(spec, steps) ?? ''));
-  const rule = spec.nodeName === undefined ? [['nodeSelector'], ['affinity', 'nodeAffinity']].find(namesPlace) : ['nodeName'];
+  const namesPlace = (steps: readonly string[]): boolean =>
+    /\/(?:zone|hostname)"/.test(JSON.stringify(valueAt(spec, steps) ?? ''));
+  const rule =
+    spec.nodeName === undefined ? [['nodeSelector'], ['affinity', 'nodeAffinity']].find(namesPlace) : ['nodeName'];
   if (rule === undefined)
     return { cause: 'not-spread', field: [...path, 'spec', 'topologySpreadConstraints'], ...words.together(deadNodes) };
   return { cause: 'not-spread', field: [...path, 'spec', ...rule], ...words.pinned({ rule: rule.at(-1), deadNodes }) };

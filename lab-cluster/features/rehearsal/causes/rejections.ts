@@ -5,7 +5,12 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
-import { definitionsIn, explainRefusal, type RefusedFile, refusalText } from '../../../manifests/project/refused-file.ts';
+import {
+  definitionsIn,
+  explainRefusal,
+  type RefusedFile,
+  refusalText,
+} from '../../../manifests/project/refused-file.ts';
 import { itemsAt } from '../../../manifests/project/release.ts';
 import { missingKind } from '../run/custom-kinds.ts';
 import type { RehearsalRun } from '../run/rehearsal-run.ts';
@@ -14,13 +19,20 @@ import { defineWording, type Explanation } from './cause.ts';
 import { ADD_OPERATOR } from './gaps.ts';
 
 const words = defineWording({
-  unknownGroup: (group: string) => ({ because: `the cluster does not know the kinds of ${group}`, advice: ADD_OPERATOR }),
+  unknownGroup: (group: string) => ({
+    because: `the cluster does not know the kinds of ${group}`,
+    advice: ADD_OPERATOR,
+  }),
   rejected: (refused: RefusedFile) => ({ because: `it is rejected: ${refusalText(refused)}` }),
   definedKind: ({ definition, version }: { definition: KubeObject; version: string | undefined }) => {
     const title = titleOf(definition);
     const listed = itemsAt(definition, ['spec', 'versions']).find((each) => valueAt(each, ['name']) === version);
     const isServed = valueAt(listed, ['served']) === true;
-    return { advice: safe(isServed ? `Install ${title} first. In a chart, it belongs in crds/` : `Use a version that ${title} serves`) };
+    return {
+      advice: safe(
+        isServed ? `Install ${title} first. In a chart, it belongs in crds/` : `Use a version that ${title} serves`,
+      ),
+    };
   },
   hookFails: (found: Explanation | undefined) => ({
     because: `the installation fails, since this hook does not succeed: ${found ? wordsOf(found.because) : 'it does not end in time'}`,
@@ -33,7 +45,10 @@ const words = defineWording({
   }),
 });
 
-export function whyRejected({ object, manifest = object, field, message }: SymptomOf<'rejected'>, run: RehearsalRun): Explanation {
+export function whyRejected(
+  { object, manifest = object, field, message }: SymptomOf<'rejected'>,
+  run: RehearsalRun,
+): Explanation {
   const { group = '', version, definition } = missingKind(run, message) ?? {};
   const needsOperator = group.includes('.') && !isServedGroup(group) && definition === undefined;
   if (needsOperator) return { cause: 'unknown-kind', facts: [group], ...words.unknownGroup(group) };

@@ -1,4 +1,5 @@
-// Explains a container that the kubelet restarts. That explains the losses of its workload better than anything that a scenario does.
+// Explains a container that the kubelet restarts. That explains the losses of its workload better than anything that a
+// scenario does.
 import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -17,7 +18,9 @@ import { withoutSecretValues } from '../../../explain/judge/hidden-secrets.ts';
 const words = defineWording({
   givesUp: (probe: { kind: string; container: string; allowed: number; needed: number; isKnown: boolean }) => {
     const start = `the program ${probe.isKnown ? 'needs' : 'may need'} ${probe.needed} s to start`;
-    return { because: `the ${probe.kind} probe of container ${probe.container} can give up after ${probe.allowed} s, and ${start}` };
+    return {
+      because: `the ${probe.kind} probe of container ${probe.container} can give up after ${probe.allowed} s, and ${start}`,
+    };
   },
   killed: (kill: { container: string; evidence: string }) => ({
     because: `the kubelet restarts container ${kill.container}: ${kill.evidence}`,
@@ -31,8 +34,12 @@ export function impatientProbe(object: KubeObject, run: RehearsalRun): Explanati
     const kind = container.startupProbe === undefined ? 'liveness' : 'startup';
     const { initialDelaySeconds = 0, periodSeconds = 0, failureThreshold = 0 } = container[`${kind}Probe`] ?? {};
     const { traits, definition } = imageOf(container, run.application.around);
-    const [allowed, needed] = [initialDelaySeconds + periodSeconds * (failureThreshold - 1), (traits?.startMs ?? 0) / 1000];
-    if (allowed > needed || !ends.some((end) => end.container === container.name && end.field[0] === `${kind}Probe`)) continue;
+    const [allowed, needed] = [
+      initialDelaySeconds + periodSeconds * (failureThreshold - 1),
+      (traits?.startMs ?? 0) / 1000,
+    ];
+    if (allowed > needed || !ends.some((end) => end.container === container.name && end.field[0] === `${kind}Probe`))
+      continue;
     const probe = { kind, container: container.name, allowed, needed, isKnown: definition !== undefined };
     return { cause: 'impatient-probe', field: [...path, `${kind}Probe`], ...words.givesUp(probe) };
   }
@@ -63,7 +70,8 @@ export function keepsRestarting(symptom: SymptomOf<'stuck' | 'loss'>, run: Rehea
 
 /** In the middle of a scenario, the answer about the workload would be about any pod that is starting. */
 function restartedPods(run: RehearsalRun, object: KubeObject): readonly Ruled[] {
-  const hasEnded = (pod: Pod): boolean => lastingStatuses(pod).some(({ restartCount, state }) => restartCount > 0 || state?.terminated);
+  const hasEnded = (pod: Pod): boolean =>
+    lastingStatuses(pod).some(({ restartCount, state }) => restartCount > 0 || state?.terminated);
   const pods = workloadOf(object) === undefined ? [] : run.podsOf({ object });
   const ended = pods.filter((pod) => hasEnded(pod) && !run.hungPods.has(pod.metadata.uid));
   return ended.flatMap((pod) => ruledOn(run.cluster, run.keyOf(pod)) ?? []);

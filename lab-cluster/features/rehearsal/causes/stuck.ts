@@ -61,7 +61,9 @@ function outsideObject({ object, isHook }: Stuck, run: RehearsalRun): Explanatio
   const { mistake, absent } = ruledOn(run.cluster, run.keyOf(object))?.ruling ?? {};
   if (mistake === undefined || absent !== 'dependency') return undefined;
   // A hook can run before helm creates the other objects of its chart.
-  const wanted = run.application.linksOf(mistake.object).flatMap((link) => (link.state === 'broken' ? [link.wants] : []));
+  const wanted = run.application
+    .linksOf(mistake.object)
+    .flatMap((link) => (link.state === 'broken' ? [link.wants] : []));
   const { release } = run.setup;
   const isInFiles = wanted.some((name) => release.objects.some((each) => release.isManifestOf(each, name)));
   return isHook && isInFiles ? undefined : { cause: 'outside-object', ...fromMistake(mistake), ...words.mayExist() };
@@ -70,7 +72,8 @@ function outsideObject({ object, isHook }: Stuck, run: RehearsalRun): Explanatio
 /** No registry provides the image. Real nodes may have it, for example after `kind load`. */
 function localImage(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const workload = workloadOf(object);
-  if (workload === undefined || mistakesOf(run, object).some(({ name }) => name === 'image-cannot-be-pulled')) return undefined;
+  if (workload === undefined || mistakesOf(run, object).some(({ name }) => name === 'image-cannot-be-pulled'))
+    return undefined;
   const waiting = run
     .podsOf(workload)
     .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])])
@@ -79,14 +82,17 @@ function localImage(object: KubeObject, run: RehearsalRun): Explanation | undefi
   const [first] = unpulled;
   if (first === undefined || !unpulled.every(({ container }) => mayBeOnNodes(run, container))) return undefined;
   const { container, path } = first;
-  if (container.imagePullPolicy !== 'Never') return { cause: 'local-image', field: [...path, 'image'], ...words.unpublished(container) };
+  if (container.imagePullPolicy !== 'Never')
+    return { cause: 'local-image', field: [...path, 'image'], ...words.unpublished(container) };
   const isLocal = isUnpublished(run, container);
   return { cause: 'local-image', field: [...path, 'imagePullPolicy'], ...words.neverPulled({ container, isLocal }) };
 }
 
 /** With `Always`, a node does not use its own copy. */
 function mayBeOnNodes(run: RehearsalRun, container: Container): boolean {
-  return container.imagePullPolicy === 'Never' || (container.imagePullPolicy !== 'Always' && isUnpublished(run, container));
+  return (
+    container.imagePullPolicy === 'Never' || (container.imagePullPolicy !== 'Always' && isUnpublished(run, container))
+  );
 }
 
 /** A name such as `my-api:1`, which has no registry and is no official image. */
@@ -108,7 +114,8 @@ function outsideSimulation(object: KubeObject, run: RehearsalRun): Explanation |
 
 function heldDisk(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const cause = 'disk-blocks-update';
-  if (run.disturbance !== 'update' || valueAt(object, ['spec', 'strategy', 'type']) !== 'RollingUpdate') return undefined;
+  if (run.disturbance !== 'update' || valueAt(object, ['spec', 'strategy', 'type']) !== 'RollingUpdate')
+    return undefined;
   const mistake = mistakesOf(run, object).find(({ name }) => name === cause);
   if (mistake !== undefined) return { cause, ...fromMistake(mistake) };
   const isWaiting = eventsOf(run, run.podsOf({ object }), 'FailedAttachVolume').length > 0;
@@ -119,5 +126,12 @@ function fullQuota(object: KubeObject, run: RehearsalRun): Explanation | undefin
   const owners = [object, ...run.store.listAt('replicasets').filter((set) => run.ownerOf(set) === run.keyOf(object))];
   const { name, resource = '', amounts } = exceededQuotaIn(eventsOf(run, owners, 'FailedCreate').join('\n')) ?? {};
   const quota = run.store.objectAt(`resourcequotas/${object.metadata.namespace}/${name}`);
-  return quota && { cause: 'full-quota', object: quota, field: ['spec', 'hard', resource], ...words.noRoom({ name, amounts }) };
+  return (
+    quota && {
+      cause: 'full-quota',
+      object: quota,
+      field: ['spec', 'hard', resource],
+      ...words.noRoom({ name, amounts }),
+    }
+  );
 }

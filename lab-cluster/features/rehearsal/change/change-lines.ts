@@ -9,7 +9,9 @@ const TONES = { fails: 'bad', question: 'risky', risky: 'risky', accepted: 'plai
 export function changeLines(change: RehearsedChange, showPath: (path: string) => string): readonly ReportLine[] {
   const { tools, effects } = change;
   const title = `The upgrade${tools.length === 0 ? '' : `, applied with ${listed(tools)}`}`;
-  const lines: ReportLine[] = [{ text: effects.length === 0 ? `${title}: no effect was found.` : `${title}:`, tone: 'strong' }];
+  const lines: ReportLine[] = [
+    { text: effects.length === 0 ? `${title}: no effect was found.` : `${title}:`, tone: 'strong' },
+  ];
   for (const [index, effect] of effects.entries()) {
     const { kind, place, advice, fails } = effect;
     if (kind !== effects[index - 1]?.kind) lines.push({ text: `  ${effectTitles[kind]}`, tone: 'strong' });

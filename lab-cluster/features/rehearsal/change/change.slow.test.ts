@@ -21,9 +21,16 @@ const textOf = (report: Report): string =>
     .join('\n');
 const newer = web({ image: 'nginx:1.28' });
 
-async function rehearsed(old: Files, edits: Files, ignored: readonly string[] = [], only = ['upgrade']): Promise<Report> {
+async function rehearsed(
+  old: Files,
+  edits: Files,
+  ignored: readonly string[] = [],
+  only = ['upgrade'],
+): Promise<Report> {
   const filesOf = (texts: Files) =>
-    filesInMemory(Object.fromEntries(Object.entries({ '.git/HEAD': '', ...texts }).map(([path, text]) => [`/shop/${path}`, text])));
+    filesInMemory(
+      Object.fromEntries(Object.entries({ '.git/HEAD': '', ...texts }).map(([path, text]) => [`/shop/${path}`, text])),
+    );
   const request = { paths: ['/shop'], from: [] };
   const application = readApplication(request, filesOf({ ...old, ...edits }), { request, files: filesOf(old) });
   const result = await rehearse({ ...application, ignored, only });
@@ -45,16 +52,29 @@ const CASES: readonly (readonly [string, Files, Files])[] = [
 ];
 
 test.each(CASES)('agrees with try when %s', async (_, old, edits) => {
-  const [{ outcome, change, findings, notJudged }, tried] = [await rehearsed(old, edits), await triedChange(old, edits)];
-  const factsOf = ({ kind, text, fails, place }: Omit<ChangeEffect, 'advice'>): unknown => [kind, text, fails, place?.side, place?.line];
+  const [{ outcome, change, findings, notJudged }, tried] = [
+    await rehearsed(old, edits),
+    await triedChange(old, edits),
+  ];
+  const factsOf = ({ kind, text, fails, place }: Omit<ChangeEffect, 'advice'>): unknown => [
+    kind,
+    text,
+    fails,
+    place?.side,
+    place?.line,
+  ];
   expect([outcome, change?.effects.map(factsOf), notJudged]).toEqual([tried.outcome, tried.effects.map(factsOf), []]);
-  expect(findings.map(({ cause }) => cause).sort()).toEqual(tried.effects.flatMap(({ kind, fails }) => (fails ? kind : [])).sort());
+  expect(findings.map(({ cause }) => cause).sort()).toEqual(
+    tried.effects.flatMap(({ kind, fails }) => (fails ? kind : [])).sort(),
+  );
 });
 
 test('passes under Argo CD, and only names the preStop hook that both versions lack', async () => {
   const report = await rehearsed({ ...argo(), ...plain(web()) }, plain(newer));
   expect(report).toMatchObject({ outcome: 'passed', change: { tools: ['Argo CD'], sharedLosses: ['no-prestop:web'] } });
-  expect(textOf(report)).toMatch(/applied with Argo CD[^]*Pods replaced[^]*In both versions[^]*Deployment web can lose/);
+  expect(textOf(report)).toMatch(
+    /applied with Argo CD[^]*Pods replaced[^]*In both versions[^]*Deployment web can lose/,
+  );
 });
 
 test('fails for a strategy that only the new version has', async () => {
@@ -90,7 +110,10 @@ test('accepts one deletion by name, reports the other in each format, and replay
 
 test('offers no replay for an effect that only the files show, and leaves its question open', async () => {
   const blocked = flux('targetNamespace: default, dependsOn: [{name: gone}]');
-  const report = await rehearsed({ ...flux(), ...plain(claim('a')) }, { ...blocked, ...plain(claim('a') + claim('b')) });
+  const report = await rehearsed(
+    { ...flux(), ...plain(claim('a')) },
+    { ...blocked, ...plain(claim('a') + claim('b')) },
+  );
   expect(reportLines(report, shown).at(-1)).toEqual({
     text: expect.stringMatching(/^Open questions.*1 question to answer/),
     tone: 'risky',
@@ -110,7 +133,10 @@ test('reports a new version without objects', async () => {
 test('fails only for the weaknesses that the previous version lacks', async () => {
   const only = ['drain', 'upgrade'];
   const same = await rehearsed(plain(web()), plain(newer), [], only);
-  expect([same.outcome, same.change?.sharedWeaknesses.some(({ scenarios }) => scenarios.includes('drain'))]).toEqual(['passed', true]);
+  expect([same.outcome, same.change?.sharedWeaknesses.some(({ scenarios }) => scenarios.includes('drain'))]).toEqual([
+    'passed',
+    true,
+  ]);
   const worse = await rehearsed(plain(web()), plain(web({ spec: 'replicas: 1' })), [], only);
   expect(worse.findings.map(({ cause }) => cause)).toEqual(['single-replica']);
 });

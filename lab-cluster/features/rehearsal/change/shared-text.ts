@@ -3,7 +3,11 @@ import { listed } from '../../../base/text/phrases.ts';
 
 interface Shared {
   readonly shared: readonly string[];
-  readonly sharedWeaknesses: readonly { readonly what: string; readonly because: string; readonly scenarios: readonly string[] }[];
+  readonly sharedWeaknesses: readonly {
+    readonly what: string;
+    readonly because: string;
+    readonly scenarios: readonly string[];
+  }[];
   readonly notRun: readonly string[];
 }
 

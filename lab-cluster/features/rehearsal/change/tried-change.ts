@@ -58,8 +58,12 @@ export async function triedChange(
 }
 
 /** An object that is gone at its moment shows in the last instant before its deletion. */
-function viewOf({ timeUs, object }: Moment, cluster: Cluster): { readonly timeUs: number; readonly object: string | undefined } {
-  const last = object === undefined ? undefined : cluster.parts.store.versionsOf(object).findLast((each) => each.timeUs <= timeUs);
+function viewOf(
+  { timeUs, object }: Moment,
+  cluster: Cluster,
+): { readonly timeUs: number; readonly object: string | undefined } {
+  const last =
+    object === undefined ? undefined : cluster.parts.store.versionsOf(object).findLast((each) => each.timeUs <= timeUs);
   if (last === undefined) return { timeUs, object: undefined };
   return { timeUs: last.value === undefined ? last.timeUs - 1 : timeUs, object };
 }

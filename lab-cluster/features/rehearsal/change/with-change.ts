@@ -23,7 +23,12 @@ const KINDS: Partial<Record<Symptom['type'], readonly EffectKind[]>> = {
 };
 
 /** `old`: what the other scenarios find in the previous version. */
-export function withChange(round: Round, tried: TriedChange, ignored: readonly string[], old: readonly Merged[]): Joined {
+export function withChange(
+  round: Round,
+  tried: TriedChange,
+  ignored: readonly string[],
+  old: readonly Merged[],
+): Joined {
   const own = round.seen.filter(({ scenarios }) => scenarios.includes(UPGRADE));
   const harms = tried.effects.filter(({ fails, isAccepted }) => fails || isAccepted);
   const shared = own.filter((seen) => seen.isShared && !seen.isIgnored);
@@ -34,13 +39,16 @@ export function withChange(round: Round, tried: TriedChange, ignored: readonly s
     const isWanted = effect.fails && twins.length > 0 && twins.every(({ isIgnored }) => isIgnored);
     return isWanted ? { ...effect, fails: false, isAccepted: true, acceptWith: undefined } : effect;
   });
-  const isOld = (seen: Merged): boolean => isWeakness(seen) && old.some((each) => isWeakness(each) && each.key === seen.key);
+  const isOld = (seen: Merged): boolean =>
+    isWeakness(seen) && old.some((each) => isWeakness(each) && each.key === seen.key);
   const seen = round.seen.flatMap((each): readonly Merged[] => {
     const scenarios = each.scenarios.filter((name) => (name === UPGRADE ? kept.includes(each) : !isOld(each)));
     return scenarios.length === 0 ? [] : [{ ...each, scenarios }];
   });
   const unnamed = effects.filter(
-    (effect) => (effect.fails || effect.isAccepted) && !kept.some((each) => each.verdict === 'finding' && isSameHarm(effect, each)),
+    (effect) =>
+      (effect.fails || effect.isAccepted) &&
+      !kept.some((each) => each.verdict === 'finding' && isSameHarm(effect, each)),
   );
   const unjudged = tried.notJudged.map(({ text, place, objects: [object] }): Reported => {
     // Without an object, it is a part such as a remote chart.
@@ -64,7 +72,12 @@ export function withChange(round: Round, tried: TriedChange, ignored: readonly s
       }),
     );
   const weaknesses = round.seen.filter((each) => isOld(each) || shared.includes(each));
-  const sharedWeaknesses = weaknesses.map(({ cause, what, because, scenarios }) => ({ cause, what, because, scenarios }));
+  const sharedWeaknesses = weaknesses.map(({ cause, what, because, scenarios }) => ({
+    cause,
+    what,
+    because,
+    scenarios,
+  }));
   const { notJudged: _notJudged, assumptions: _assumptions, ...facts } = tried;
   const sharedLosses = [...new Set(shared.map(({ cause, object }) => `${cause}:${object?.name}`))];
   return {
@@ -77,7 +90,9 @@ export function isWeakness({ verdict, isIgnored }: Merged): boolean {
   return verdict === 'finding' && !isIgnored;
 }
 
-/** The change's report judges whether objects work. Traffic adds lost requests and files, and causes that have a repair. */
+/**
+ * The change's report judges whether objects work. Traffic adds lost requests and files, and causes that have a repair.
+ */
 function addsTo(harms: readonly RehearsedEffect[], seen: Merged): boolean {
   const twins = harms.filter((effect) => isSameHarm(effect, seen));
   const isSpecific = seen.verdict === 'finding' && (seen.cause !== 'broken' || seen.plan !== undefined);
@@ -88,7 +103,9 @@ function addsTo(harms: readonly RehearsedEffect[], seen: Merged): boolean {
 function isSameHarm({ kind, object, others }: RehearsedEffect, seen: Merged): boolean {
   if (seen.isShared || KINDS[seen.symptom]?.includes(kind) !== true) return false;
   const isIt = (name: ObjectName): boolean =>
-    seen.involved.some((each) => each.kind === name.kind && each.name === name.name && each.namespace === name.namespace);
+    seen.involved.some(
+      (each) => each.kind === name.kind && each.name === name.name && each.namespace === name.namespace,
+    );
   return [object ?? [], others].flat().some(isIt);
 }
 
@@ -104,7 +121,11 @@ function findingOf({ kind, object, text, advice, place, isAccepted, instant }: R
   };
 }
 
-function entryOf(text: string, object: ObjectName | undefined, line: SideLine | undefined): Omit<Reported, 'cause' | 'verdict' | 'what'> {
+function entryOf(
+  text: string,
+  object: ObjectName | undefined,
+  line: SideLine | undefined,
+): Omit<Reported, 'cause' | 'verdict' | 'what'> {
   return {
     key: '',
     because: text.replace(/\.$/, ''),

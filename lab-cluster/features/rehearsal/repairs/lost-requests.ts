@@ -15,7 +15,12 @@ import { serverOf } from '../run/workloads.ts';
 import { safeSleepSeconds } from '../variations.ts';
 import { editing, joined, type RepairPlan } from './repair.ts';
 
-export function repairOfLoss(explanation: Explanation, workload: Workload, port: number, run: RehearsalRun): RepairPlan | undefined {
+export function repairOfLoss(
+  explanation: Explanation,
+  workload: Workload,
+  port: number,
+  run: RehearsalRun,
+): RepairPlan | undefined {
   switch (explanation.cause) {
     case 'no-prestop':
     case 'short-prestop':
@@ -41,12 +46,18 @@ function preStopSleep(workload: Workload, port: number, run: RehearsalRun): Repa
   const server = serverOf(workload, port);
   const hook = server.container.lifecycle?.preStop;
   // A hook that does more than sleep must stay.
-  if (hook !== undefined && hook.sleep === undefined && !/^(?:\S*sh -c )?\S*sleep [\d.]+s?$/.test(hook.exec?.command?.join(' ') ?? ''))
+  if (
+    hook !== undefined &&
+    hook.sleep === undefined &&
+    !/^(?:\S*sh -c )?\S*sleep [\d.]+s?$/.test(hook.exec?.command?.join(' ') ?? '')
+  )
     return undefined;
   const needed = safeSleepSeconds(servicesOf(run, workload).some(followsPods) ? 'balancer' : 'rules');
   const seconds = Math.max(Math.ceil(preStopSeconds(server.container) ?? 0), needed);
   // The server may need its neighbours to answer.
-  const changed = containers.filter((each) => each === server || (each.role === 'main' && each.container.lifecycle?.preStop === undefined));
+  const changed = containers.filter(
+    (each) => each === server || (each.role === 'main' && each.container.lifecycle?.preStop === undefined),
+  );
   const edits = changed.map(
     (each): FieldEdit => ({ op: 'set', path: [...each.path, 'lifecycle', 'preStop'], value: sleepingHook(seconds) }),
   );
@@ -61,14 +72,21 @@ function preStopSleep(workload: Workload, port: number, run: RehearsalRun): Repa
 /** The paths of the program are not known, so the probe only connects. */
 function readinessProbe(workload: Workload, port: number): RepairPlan {
   const path = [...serverOf(workload, port).path, 'readinessProbe'];
-  return editing(workload.object, safe(`Set a readinessProbe on port ${port}`), [{ op: 'set', path, value: connectingProbe(port) }]);
+  return editing(workload.object, safe(`Set a readinessProbe on port ${port}`), [
+    { op: 'set', path, value: connectingProbe(port) },
+  ]);
 }
 
 /** Adds a second pod, with the rules that keep one of the two running. */
-function secondReplica({ object, field = [] }: Explanation, workload: Workload, run: RehearsalRun): RepairPlan | undefined {
+function secondReplica(
+  { object, field = [] }: Explanation,
+  workload: Workload,
+  run: RehearsalRun,
+): RepairPlan | undefined {
   // Two pods would pass the second run even if each had only half of the data.
   if (dataFoldersOf(run, workload).length > 0) return undefined;
-  const isSpread = workload.spec.topologySpreadConstraints?.some(({ topologyKey }) => topologyKey === ZONE_KEY) === true;
+  const isSpread =
+    workload.spec.topologySpreadConstraints?.some(({ topologyKey }) => topologyKey === ZONE_KEY) === true;
   const advice = safe(`Set ${field.at(-1)} to 2, if copies can share their state`);
   const second = editing(object ?? workload.object, advice, [{ op: 'set', path: field, value: 2 }]);
   return joined([second, isSpread ? undefined : spread(workload), addBudget(workload, run)]);

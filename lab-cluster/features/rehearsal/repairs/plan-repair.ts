@@ -31,7 +31,9 @@ export function planRepair(explanation: Explanation, symptom: Symptom, run: Rehe
     case 'all-pods-replaced':
       return rollingUpdate(symptom.object);
     default:
-      return symptom.type === 'loss' && symptom.workload ? repairOfLoss(explanation, symptom.workload, symptom.port, run) : undefined;
+      return symptom.type === 'loss' && symptom.workload
+        ? repairOfLoss(explanation, symptom.workload, symptom.port, run)
+        : undefined;
   }
 }
 

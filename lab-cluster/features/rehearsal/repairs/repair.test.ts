@@ -4,6 +4,9 @@ import { harmful, safe } from '../../../base/text/repair-harm.ts';
 import { joined, planText } from './repair.ts';
 
 test('a joined repair begins with the warning of its harmful step', () => {
-  const plans = [safe('Add a probe'), harmful('downtime', 'Use Recreate')].map((step) => ({ steps: [step], changes: [] }));
+  const plans = [safe('Add a probe'), harmful('downtime', 'Use Recreate')].map((step) => ({
+    steps: [step],
+    changes: [],
+  }));
   expect(planText(joined([...plans, ...plans]))).toBe('This causes downtime. Use Recreate. Add a probe');
 });

@@ -16,7 +16,9 @@ export function editing(object: KubeObject, advice: Advice, edits: readonly Fiel
 }
 
 export function joined(plans: readonly (RepairPlan | undefined)[]): RepairPlan {
-  const distinct = [...new Map(plans.flatMap((plan) => (plan === undefined ? [] : [[planText(plan), plan] as const]))).values()];
+  const distinct = [
+    ...new Map(plans.flatMap((plan) => (plan === undefined ? [] : [[planText(plan), plan] as const]))).values(),
+  ];
   return { steps: distinct.flatMap(({ steps }) => steps), changes: distinct.flatMap(({ changes }) => changes) };
 }
 

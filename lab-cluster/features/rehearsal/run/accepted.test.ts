@@ -29,7 +29,10 @@ test.each([
   ['kubelab-ignore: strict-budget', 6, false],
   ['strict-budget', 5, false],
 ])('# %s in line %i: %s', (comment, line, expected) => {
-  const release = new Release([{ path: 'app.yaml', text: LINES.with(line, `${LINES[line]} # ${comment}`).join('\n') }], 'default');
+  const release = new Release(
+    [{ path: 'app.yaml', text: LINES.with(line, `${LINES[line]} # ${comment}`).join('\n') }],
+    'default',
+  );
   expect(isAccepted(finding, { release, ignored: ['strict-budget:a'] })).toBe(expected);
   expect(isAccepted(finding, { release, ignored: ['budget-allows-no-eviction:web'] })).toBe(true);
   expect(isAccepted({ ...finding, object: undefined }, { release, ignored: [] })).toBe(false);

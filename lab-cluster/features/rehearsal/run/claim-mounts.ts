@@ -21,20 +21,31 @@ export interface MountedPath {
   readonly path: string;
 }
 
-/** A block device counts as a mount. Only a pod has the names of the claims that a StatefulSet makes from its templates. */
-export function runningMounts({ cluster }: RehearsalRun, { metadata, spec, status }: Pod, name: string): readonly RunningMount[] {
+/**
+ * A block device counts as a mount. Only a pod has the names of the claims that a StatefulSet makes from its templates.
+ */
+export function runningMounts(
+  { cluster }: RehearsalRun,
+  { metadata, spec, status }: Pod,
+  name: string,
+): readonly RunningMount[] {
   const isIt = (container: { readonly name: string }): boolean => container.name === name;
   const { volumeMounts = [], volumeDevices = [] } = spec.containers.find(isIt) ?? spec.initContainers?.find(isIt) ?? {};
-  const id = (status?.containerStatuses?.find(isIt) ?? status?.initContainerStatuses?.find(isIt))?.containerID?.split('://')[1];
+  const id = (status?.containerStatuses?.find(isIt) ?? status?.initContainerStatuses?.find(isIt))?.containerID?.split(
+    '://',
+  )[1];
   const machine = cluster.parts.machines.workers.find((each) => each.name === spec.nodeName);
   const resolved = machine && containerTable(machine).containers.get(id ?? '')?.config.mounts;
   const mountOf = (volume: string, path: string, subPath: string | undefined): RunningMount => {
     const source = spec.volumes?.find((each) => each.name === volume)?.persistentVolumeClaim;
-    const isReadOnly = source?.readOnly === true || volumeMounts.some((each) => each.mountPath === path && each.readOnly === true);
+    const isReadOnly =
+      source?.readOnly === true || volumeMounts.some((each) => each.mountPath === path && each.readOnly === true);
     return { at: absolutePath(path), claim: source?.claimName, namespace: metadata.namespace, subPath, isReadOnly };
   };
   return [
-    ...volumeMounts.map((mount, index) => mountOf(mount.name, mount.mountPath, resolved && (resolved[index]?.subPath ?? ''))),
+    ...volumeMounts.map((mount, index) =>
+      mountOf(mount.name, mount.mountPath, resolved && (resolved[index]?.subPath ?? '')),
+    ),
     ...volumeDevices.map((device) => mountOf(device.name, device.devicePath, '')),
   ];
 }

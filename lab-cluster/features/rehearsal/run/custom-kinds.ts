@@ -6,7 +6,10 @@ import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { delivers } from '../../change/watch/custom-kinds.ts';
 import type { RehearsalRun } from './rehearsal-run.ts';
 
-/** These observe an application, deliver its files, or make Secrets that have stand-ins. It runs the same without their operators. */
+/**
+ * These observe an application, deliver its files, or make Secrets that have stand-ins. It runs the same without their
+ * operators.
+ */
 const ACCESSORY_GROUPS =
   /^(?:monitoring\.(?:coreos|googleapis)\.com|cert-manager\.io|external-secrets\.io|bitnami\.com|(?:kustomize|source)\.toolkit\.fluxcd\.io)$/;
 
@@ -19,7 +22,8 @@ export interface MissingKind {
 
 /** Undefined if the error of kubectl or helm is about something else. */
 export function missingKind(run: RehearsalRun, error: string): MissingKind | undefined {
-  const [, kind, group = '', version = ''] = /no matches for kind "([^"]*)" in version "([^/"]+)\/([^"]*)"/.exec(error) ?? [];
+  const [, kind, group = '', version = ''] =
+    /no matches for kind "([^"]*)" in version "([^/"]+)\/([^"]*)"/.exec(error) ?? [];
   return kind === undefined ? undefined : { group, version, definition: definitionOf(run, group, kind) };
 }
 

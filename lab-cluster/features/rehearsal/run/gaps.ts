@@ -1,4 +1,5 @@
-// Reports what the requests of a scenario could not show: workloads without requests, closed ports, and hooks that may not exist.
+// Reports what the requests of a scenario could not show: workloads without requests, closed ports, and hooks that may
+// not exist.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { fixedPortsOf, imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
@@ -46,12 +47,16 @@ function reportClosedPorts(run: RehearsalRun, service: Service): void {
   }
 }
 
-/** A worker beside a judged tier needs no requests. A workload with a port has clients, so its Service is probably in another file. */
+/**
+ * A worker beside a judged tier needs no requests. A workload with a port has clients, so its Service is probably in
+ * another file.
+ */
 function reportUnasked(run: RehearsalRun, { object, containers }: Workload): void {
   // A Service that has failed has its own finding.
   if (run.failed.size > 0) return;
   const [port] = containers.flatMap(({ container, role }) => (role === 'main' ? clientPortsOf(run, container) : []));
-  if (!run.hasSentRequests || port !== undefined) run.report({ type: 'unasked', object, port: run.hasSentRequests ? port : undefined });
+  if (!run.hasSentRequests || port !== undefined)
+    run.report({ type: 'unasked', object, port: run.hasSentRequests ? port : undefined });
 }
 
 /** A known server opens its ports, even if its container declares none. */
@@ -82,6 +87,7 @@ function hasAssumedSleep(run: RehearsalRun, workload: Workload, placed: PlacedCo
   const isOrdinary = needsBash ? isOfficial && !WITHOUT_BASH.test(tag) : isOfficial || DISTRIBUTION.test(tag);
   const [start = ''] = command;
   const hasShell =
-    (isShell(start) && (!needsBash || start.endsWith('bash'))) || (isOrdinary && !STRIPPED.test(placed.container.image ?? ''));
+    (isShell(start) && (!needsBash || start.endsWith('bash'))) ||
+    (isOrdinary && !STRIPPED.test(placed.container.image ?? ''));
   return !hasShell && !traits.tools.includes(program) && mountAt(program, mountsOf(placed, workload)) === undefined;
 }

@@ -30,7 +30,8 @@ const LATE_PARTS_SECONDS = 90;
 const LOOK_SECONDS = 5;
 
 export function inspect(run: RehearsalRun): void {
-  const isStarting = (pod: Pod): boolean => !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
+  const isStarting = (pod: Pod): boolean =>
+    !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
   run.waitForJobs();
   let found = newFailures(run);
   for (
@@ -49,7 +50,10 @@ export function inspect(run: RehearsalRun): void {
 }
 
 /** Sends the runner's requests, and reports the failures that no earlier finding explains. */
-export function askApplication(run: RehearsalRun, probes: readonly Probe[] = mainProbes(run.objects, run.cluster)): void {
+export function askApplication(
+  run: RehearsalRun,
+  probes: readonly Probe[] = mainProbes(run.objects, run.cluster),
+): void {
   if (probes.length === 0) return;
   const answers = ask(run.cluster, probes);
   for (const object of newFailures(run)) excuseUnprovenCall(run, object, answers);
@@ -66,7 +70,8 @@ export function askApplication(run: RehearsalRun, probes: readonly Probe[] = mai
 function excuseUnprovenCall(run: RehearsalRun, object: KubeObject, answers: ReturnType<typeof ask>): void {
   const key = run.keyOf(object);
   for (const [probe, answer] of answers) {
-    const failure = probe.type === 'call' && run.keyOf(probe.object) === key ? failureIn(run.cluster, probe, answer) : undefined;
+    const failure =
+      probe.type === 'call' && run.keyOf(probe.object) === key ? failureIn(run.cluster, probe, answer) : undefined;
     if (failure?.certainty !== 'unproven' || failure.call.loss === undefined) continue;
     run.report({ type: 'bad-answer', object, failure });
     run.failed.add(key);
@@ -106,7 +111,10 @@ function failsAtStart({ object, why }: Answer): boolean {
 }
 
 /** Groups the failed and the wanted objects. The one with the cause comes first. */
-function groupsByCause(run: RehearsalRun, isWanted: (answer: Answer) => boolean): readonly (readonly [Answer, ...Answer[]])[] {
+function groupsByCause(
+  run: RehearsalRun,
+  isWanted: (answer: Answer) => boolean,
+): readonly (readonly [Answer, ...Answer[]])[] {
   const answers = [...run.applied].flatMap((key) => {
     const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
     return object && why ? [{ key, object, why }] : [];
@@ -117,7 +125,9 @@ function groupsByCause(run: RehearsalRun, isWanted: (answer: Answer) => boolean)
 
 function noteAssumptions(run: RehearsalRun): void {
   const { application } = run;
-  const images = run.workloads.flatMap(({ containers }) => containers.map(({ container }) => imageOf(container, application.around)));
+  const images = run.workloads.flatMap(({ containers }) =>
+    containers.map(({ container }) => imageOf(container, application.around)),
+  );
   // An image that was pushed to the cluster's registry runs its own program.
   const undescribed = images.filter(
     ({ definition, traits }) => definition === undefined && !(traits?.built && traits.project === undefined),
@@ -134,20 +144,24 @@ function noteAssumptions(run: RehearsalRun): void {
     else if (why && hasFinding(why) && why.standing === 'idle' && why.place?.object.uid === object.metadata.uid)
       run.assumptions.add(`${why.text} No pod fails because of that, so it is not a finding.`);
     else if (why && hasFinding(why) && why.standing === 'past' && why.cause?.container !== undefined)
-      run.assumptions.add(`${object.kind} ${object.metadata.name} failed at first and then recovered, which is not a finding.`);
+      run.assumptions.add(
+        `${object.kind} ${object.metadata.name} failed at first and then recovered, which is not a finding.`,
+      );
     const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
     for (const assumption of own) {
       const { about, name, text } = assumption;
       if (run.assumptions.has(`${text}.`)) continue;
-      if (about === 'operator' && isCustom) run.report({ type: 'untried', object, obstacle: { name: 'assumed', assumption } });
+      if (about === 'operator' && isCustom)
+        run.report({ type: 'untried', object, obstacle: { name: 'assumed', assumption } });
       else if (name !== 'unknown-image') run.assumptions.add(`${object.kind} ${object.metadata.name}: ${text}.`);
     }
     const ownsPods =
       isCustom &&
       application.around.objects.some(
         ({ kind, metadata }) =>
-          /^(?:Pod|Deployment|\w+Set)$/.test(kind) && metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid),
+          /^(?:Pod|Deployment|\w+Set)$/.test(kind) &&
+          metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid),
       );
     if (ownsPods) run.report({ type: 'untried', object, obstacle: { name: 'operator-pods' } });
   }

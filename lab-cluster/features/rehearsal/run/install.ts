@@ -17,7 +17,9 @@ type OnRejection = (rejection: Extract<Refusal, { readonly manifest: unknown }>)
 
 export function install(run: RehearsalRun, release: Release, onRejection = reportingIn(run)): void {
   const options = optionsFor(run, release);
-  const plain = release.parts.flatMap(({ source, manifests }) => (deliveryOf(source).tool === 'kubectl' ? manifests.filter(isNamed) : []));
+  const plain = release.parts.flatMap(({ source, manifests }) =>
+    deliveryOf(source).tool === 'kubectl' ? manifests.filter(isNamed) : [],
+  );
   const idOf = ({ apiVersion, kind, metadata }: KubeObject): string =>
     [apiVersion, kind, metadata.namespace || release.namespace, metadata.name].join();
   const last = new Map(plain.map((manifest) => [idOf(manifest), manifest]));
@@ -30,9 +32,16 @@ export function install(run: RehearsalRun, release: Release, onRejection = repor
     else reportFailedHook(run, step);
   };
   // The run itself finds out why an object is not ready. A hook must be judged before its tool deletes it.
-  run.installer.install(release, { ...options, onStep, onFailure: 'stop', excuses: (live) => run.applied.has(run.keyOf(live)) });
+  run.installer.install(release, {
+    ...options,
+    onStep,
+    onFailure: 'stop',
+    excuses: (live) => run.applied.has(run.keyOf(live)),
+  });
   for (const { kind, metadata } of release.objects.filter((object) => run.installer.isTaken(object)))
-    run.assumptions.add(`${kind} ${metadata.name} was not applied, because the simulated cluster needs its own object of that name.`);
+    run.assumptions.add(
+      `${kind} ${metadata.name} was not applied, because the simulated cluster needs its own object of that name.`,
+    );
   addRepairs(run);
 }
 
@@ -65,7 +74,8 @@ function optionsFor(run: RehearsalRun, release: Release): Required<Pick<DeliverO
     },
     onStep(step) {
       if (step.type === 'deleted' || step.type === 'recreated') run.deleted.add(run.keyOf(step.before));
-      if ('after' in step && step.after && step.type !== 'hook' && !isAccessory(run, step.after)) run.applied.add(run.keyOf(step.after));
+      if ('after' in step && step.after && step.type !== 'hook' && !isAccessory(run, step.after))
+        run.applied.add(run.keyOf(step.after));
     },
   };
 }
@@ -86,7 +96,8 @@ function reportFailedHook(run: RehearsalRun, step: Step): void {
 
 function addRepairs(run: RehearsalRun): void {
   const { changes, release } = run.setup;
-  for (const { added, object } of changes) applyOne(run, added, object.namespace ?? release.namespace, reportingIn(run));
+  for (const { added, object } of changes)
+    applyOne(run, added, object.namespace ?? release.namespace, reportingIn(run));
 }
 
 function applyOne(run: RehearsalRun, object: unknown, namespace: string, onRejection: OnRejection): void {

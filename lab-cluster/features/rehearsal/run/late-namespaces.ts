@@ -12,7 +12,10 @@ export function reportLateNamespaces(run: RehearsalRun, { parts, namespace }: Re
     for (const late of lateNamespacesIn(objects, namespaceOf)) run.report({ type: 'late-namespace', ...late });
 }
 
-/** The objects of one `kubectl apply -f` for all plain files, and of one `kubectl apply -k` for each overlay. helm sorts its objects. */
+/**
+ * The objects of one `kubectl apply -f` for all plain files, and of one `kubectl apply -k` for each overlay. helm sorts
+ * its objects.
+ */
 function applyOrders(parts: readonly ReleasePart[]): readonly (readonly KubeObject[])[] {
   const plain = parts.flatMap(({ source, manifests }) => ('text' in source ? manifests : []));
   const overlays = parts.filter(({ source }) => 'rendered' in source && source.rendered.source.type === 'overlay');

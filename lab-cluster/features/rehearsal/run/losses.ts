@@ -1,4 +1,5 @@
-// Follows each failed request through the proxies to where it ended, and reads from the store what was there at that instant.
+// Follows each failed request through the proxies to where it ended, and reads from the store what was there at that
+// instant.
 import type { Endpoints } from '../../../api/core/endpoints/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
@@ -39,7 +40,8 @@ export class LossReader {
   /** Reports the failed requests that began before the instant. */
   readUntil(untilUs: Micros): void {
     const { store, cluster, report } = this.#run;
-    for (const { plural, next } of store.changesSince(this.#revision)) if (plural === 'pods' && next !== undefined) this.#note(next as Pod);
+    for (const { plural, next } of store.changesSince(this.#revision))
+      if (plural === 'pods' && next !== undefined) this.#note(next as Pod);
     this.#revision = store.revision;
     const ends = new RequestEnds(store, undefined);
     for (const request of cluster.parts.packets.requests.after(this.#count)) {
@@ -51,13 +53,14 @@ export class LossReader {
   }
 
   /**
-   * Reports that the Service has lost its last ready pod, whether or not a request has failed. kube-proxy then uses the ending pods.
-   * They stop after a fixed time, and no manifest limits how long their replacements take.
+   * Reports that the Service has lost its last ready pod, whether or not a request has failed. kube-proxy then uses the
+   * ending pods. They stop after a fixed time, and no manifest limits how long their replacements take.
    */
   reportRace(service: Service): void {
     const run = this.#run;
     const versions = run.store.versionsOf(`endpoints/${keyOf(service)}`);
-    const { timeUs: atUs } = versions.find(({ timeUs, value }) => timeUs > this.#sinceUs && readyIn(value).length === 0) ?? {};
+    const { timeUs: atUs } =
+      versions.find(({ timeUs, value }) => timeUs > this.#sinceUs && readyIn(value).length === 0) ?? {};
     if (atUs === undefined) return;
     const owner = [...this.#pastOf(service, atUs).owners].at(-1) ?? '';
     const object = run.store.objectAt(owner);
@@ -69,10 +72,14 @@ export class LossReader {
   #note(pod: Pod): void {
     const { uid, deletionTimestamp } = pod.metadata;
     const address = pod.status?.podIP;
-    if (address !== undefined) this.#pods.set(address, (this.#pods.get(address) ?? new Map<string | undefined, Pod>()).set(uid, pod));
+    if (address !== undefined)
+      this.#pods.set(address, (this.#pods.get(address) ?? new Map<string | undefined, Pod>()).set(uid, pod));
     if (deletionTimestamp === undefined || this.#deletedUs.has(uid)) return;
     const versions = this.#run.store.versionsOf(`pods/${keyOf(pod)}`);
-    this.#deletedUs.set(uid, versions.find(({ value }) => value?.metadata.uid === uid && value?.metadata.deletionTimestamp)?.timeUs ?? 0);
+    this.#deletedUs.set(
+      uid,
+      versions.find(({ value }) => value?.metadata.uid === uid && value?.metadata.deletionTimestamp)?.timeUs ?? 0,
+    );
   }
 
   /** Undefined if a stand-in has failed, or a workload that is reported already. */
@@ -83,7 +90,8 @@ export class LossReader {
     // A call inside a pod has no Service or endpoint.
     const last = way.findLast(({ via }) => via !== 'localhost') ?? first;
     // The program of an unknown image only waits for a call that the simulation has assumed.
-    if (deepest.outcome === 'answered' && deepest.calls?.some((call) => call.origin === 'assumed' && hasFailed(call))) return undefined;
+    if (deepest.outcome === 'answered' && deepest.calls?.some((call) => call.origin === 'assumed' && hasFailed(call)))
+      return undefined;
     // The stand-in for a Service of another chart has only one pod.
     const reached = [ends.serviceOf(last), ends.backendOf(last)].map((name) => run.store.objectAt(`services/${name}`));
     if (reached.some((each) => each?.metadata.annotations?.[INVENTED] !== undefined)) return undefined;
@@ -104,7 +112,8 @@ export class LossReader {
     const failure = last.result?.failure ?? 'timed out';
     const neighbour = failure === 'status 502' && deepest !== last ? deepest.port : undefined;
     const fateOf = (): Loss['fate'] => {
-      const isSilent = last.outcome === 'unroutable' || ['timed out', 'no answer', 'DNS timed out', 'status 504'].includes(failure);
+      const isSilent =
+        last.outcome === 'unroutable' || ['timed out', 'no answer', 'DNS timed out', 'status 504'].includes(failure);
       if (wasEmpty) return 'no-pods';
       if (run.deadNodes.size > 0 && (isSilent || run.deadNodes.has(pod?.spec.nodeName ?? ''))) return 'dead-machine';
       if (pod === undefined) return hasLostPod ? 'ending' : 'other';
@@ -127,21 +136,30 @@ export class LossReader {
     };
   }
 
-  /** A proxy that the rehearsal has supplied may die with its machine. At other times, its failure leaves the routes without a result. */
+  /**
+   * A proxy that the rehearsal has supplied may die with its machine. At other times, its failure leaves the routes
+   * without a result.
+   */
   #lossOfStandIn({ result }: LoggedRequest): undefined {
     const obstacle = { name: 'proxy-fails', error: result?.failure ?? 'timed out' } as const;
     if (this.#run.deadNodes.size === 0) this.#run.report({ type: 'untried', object: undefined, obstacle });
     return undefined;
   }
 
-  /** The workloads that have been behind the Service, and its states that rules and load balancers could still have at the instant. */
+  /**
+   * The workloads that have been behind the Service, and its states that rules and load balancers could still have at
+   * the instant.
+   */
   #pastOf(
     service: Service,
     atUs: Micros,
   ): { readonly owners: ReadonlySet<string>; readonly wasEmpty: boolean; readonly hasLostPod: boolean } {
     const { rulesLagMs, balancerLagMs } = this.#run.variation.timing;
-    const sinceUs = atUs - (rulesLagMs + SYNC_MS + (service.spec.externalTrafficPolicy === 'Local' ? balancerLagMs : 0)) * 1000;
-    const versions = this.#run.store.versionsOf(`endpoints/${keyOf(service)}`).filter(({ timeUs }) => timeUs <= atUs + WRITE_US);
+    const sinceUs =
+      atUs - (rulesLagMs + SYNC_MS + (service.spec.externalTrafficPolicy === 'Local' ? balancerLagMs : 0)) * 1000;
+    const versions = this.#run.store
+      .versionsOf(`endpoints/${keyOf(service)}`)
+      .filter(({ timeUs }) => timeUs <= atUs + WRITE_US);
     const ready = versions.map(({ value }) => readyIn(value));
     const recent = ready.slice(
       Math.max(
@@ -158,7 +176,9 @@ export class LossReader {
   }
 }
 
-function readyIn(endpoints: KubeObject | undefined): NonNullable<NonNullable<Endpoints['subsets']>[number]['addresses']> {
+function readyIn(
+  endpoints: KubeObject | undefined,
+): NonNullable<NonNullable<Endpoints['subsets']>[number]['addresses']> {
   return ((endpoints as Endpoints | undefined)?.subsets ?? []).flatMap(({ addresses = [] }) => addresses);
 }
 

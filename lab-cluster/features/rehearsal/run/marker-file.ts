@@ -11,7 +11,10 @@ import { obstacleText } from './obstacles.ts';
 const WRITE = 'mkdir -p "$0" && echo kept > "$0/$1"';
 const READ = 'test -s "$0/$1"';
 
-/** Returns the name of the file, which no other marker has. Undefined if the container has no shell, or may not write there. */
+/**
+ * Returns the name of the file, which no other marker has. Undefined if the container has no shell, or may not write
+ * there.
+ */
 export function writeMarker(run: RehearsalRun, workload: Workload, pod: Pod, data: DataFolder): string | undefined {
   const marker = `.kubelab-rehearsal-${run.cluster.inputs.length}`;
   if (succeeds(run, pod, data, WRITE, marker)) return marker;

@@ -1,4 +1,5 @@
-// Collects the symptoms of a run. Each is explained at once, while the cluster is still in the state that shows its cause.
+// Collects the symptoms of a run. Each is explained at once, while the cluster is still in the state that shows its
+// cause.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { namesIn } from '../../../base/causes/catalogue.ts';
 import { coversName } from '../../../base/causes/ignored.ts';
@@ -73,7 +74,8 @@ const EFFECTS: Partial<Record<Symptom['type'], string>> = {
   'closed-port': 'refuses requests on one of its ports',
 };
 
-const RACE = '. Here a new pod was ready before the old one stopped, but nothing limits how long scheduling or an image pull can take';
+const RACE =
+  '. Here a new pod was ready before the old one stopped, but nothing limits how long scheduling or an image pull can take';
 
 export class Observations {
   /** Every run begins with the start of the application. */
@@ -119,13 +121,21 @@ export class Observations {
     // One line asks for a made-up value, however many objects need it.
     const key =
       explanation.madeUp?.name ??
-      [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, ...facts, detail].join(' ');
+      [
+        cause,
+        object?.kind,
+        object ? run.keyOf(object) : `${place?.path}:${place?.line}`,
+        ...field,
+        ...facts,
+        detail,
+      ].join(' ');
     const known = this.#entries.get(key);
     if (known !== undefined) return known;
     const [because, advice] = [wordsOf(explanation.because), explanation.advice && wordsOf(explanation.advice).text];
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
     // After the name of the symptom's object, "it" would mean that object.
-    const isOther = object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);
+    const isOther =
+      object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);
     const reason = isOther && explanation.mistake ? `in ${titleOf(object, run)}, ${because}` : because;
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const isRace = symptom.type === 'loss' && symptom.isRace === true;
@@ -141,7 +151,8 @@ export class Observations {
       isOpenEnded,
       isRace,
       isIgnored:
-        canBeIgnored(cause) && [own, ...warningsAbout(cause, symptom, explanation, run)].some((each) => isAccepted(each, run.setup)),
+        canBeIgnored(cause) &&
+        [own, ...warningsAbout(cause, symptom, explanation, run)].some((each) => isAccepted(each, run.setup)),
       symptom: symptom.type,
       involved: [symptom.object, object, symptom.type === 'loss' ? symptom.service : undefined].flatMap((each) =>
         each ? objectNameOf(each) : [],
@@ -177,7 +188,8 @@ function declaredPlace(symptom: Symptom, run: RehearsalRun): Remark['otherPlace'
 }
 
 function effectOf(symptom: Symptom, { disturbance }: RehearsalRun): string {
-  if (symptom.type === 'loss') return symptom.fate === 'no-pods' ? 'can be left without a ready pod' : 'can lose requests';
+  if (symptom.type === 'loss')
+    return symptom.fate === 'no-pods' ? 'can be left without a ready pod' : 'can lose requests';
   if (symptom.type === 'stuck') return STUCK[disturbance];
   return EFFECTS[symptom.type] ?? '';
 }
@@ -193,11 +205,19 @@ function planFor(explanation: Explanation, symptom: Symptom, run: RehearsalRun):
 }
 
 /** What `check` says about the same mistake. It can have another name, and be about another field. */
-function warningsAbout(cause: string, { object }: Symptom, { mistake }: Explanation, run: RehearsalRun): readonly NamedField[] {
+function warningsAbout(
+  cause: string,
+  { object }: Symptom,
+  { mistake }: Explanation,
+  run: RehearsalRun,
+): readonly NamedField[] {
   // Building the model takes time, and most causes have no warning.
   const stored =
-    object === undefined || !namesIn('check').some((name) => coversName(name, cause)) ? undefined : run.store.objectAt(run.keyOf(object));
-  const same = stored === undefined ? [] : run.application.mistakesOf(stored).filter(({ name }) => coversName(name, cause));
+    object === undefined || !namesIn('check').some((name) => coversName(name, cause))
+      ? undefined
+      : run.store.objectAt(run.keyOf(object));
+  const same =
+    stored === undefined ? [] : run.application.mistakesOf(stored).filter(({ name }) => coversName(name, cause));
   return (mistake === undefined ? same : [mistake]).map((each) => ({
     name: each.name,
     object: objectNameOf(each.object),

@@ -67,7 +67,8 @@ export function createPlayer(setup: Setup): Player {
     if (round !== order.round) clusters.clear();
     round = order.round;
     const anySeries = `${variation.seed} ${scenario.startsWithPrevious}`;
-    const started = clusters.get(series) ?? clusters.get(anySeries) ?? (await start({ ...setup, changes }, scenario, variation));
+    const started =
+      clusters.get(series) ?? clusters.get(anySeries) ?? (await start({ ...setup, changes }, scenario, variation));
     const { run } = started;
     // Without a running workload, only an upgrade changes the cluster.
     if (run.workloads.length === 0 && !scenario.startsWithPrevious) clusters.set(anySeries, started);
@@ -99,7 +100,8 @@ async function start(setup: Setup, scenario: Scenario, variation: Variation): Pr
   run.settle();
   // Without a readiness probe, a pod is ready before its program has started.
   run.waitForPrograms();
-  // Without all objects, a whole link would look broken. If the user accepts the rejection, the rest must work without that object.
+  // Without all objects, a whole link would look broken. If the user accepts the rejection, the rest must work without
+  // that object.
   const isMissing = ({ cause, symptom, madeUp }: Observation): boolean =>
     cause === 'rejected' || (symptom === 'rejected' && madeUp !== undefined);
   if (observations.all.every((each) => !isMissing(each) || each.isIgnored)) inspect(run);
@@ -119,7 +121,9 @@ function play({ run, observations, problems, caveats, events }: Started, scenari
   const isSkipped = !hasWorkFor(scenario, run) || scenario.play(run) === 'skipped';
   if (!isSkipped) reportGaps(run);
   return {
-    observations: scenario.startsWithPrevious ? newInUpgrade(run, problems, observations.all) : [...problems, ...observations.all],
+    observations: scenario.startsWithPrevious
+      ? newInUpgrade(run, problems, observations.all)
+      : [...problems, ...observations.all],
     assumptions: [...run.assumptions],
     caveats,
     isSkipped,
@@ -140,5 +144,6 @@ function reportUntried(run: RehearsalRun, { name }: Scenario, [problem]: readonl
   if (problem === undefined && run.workloads.length === 0) untried({ name: 'no-workload' });
   else if (problem !== undefined && name !== 'start') untried({ name: 'failed-parts' });
   for (const part of run.setup.leftOut ?? [])
-    if (part.type !== 'value' && part.type !== 'placeholder') run.report({ type: 'left-out', object: undefined, part, place: part.place });
+    if (part.type !== 'value' && part.type !== 'placeholder')
+      run.report({ type: 'left-out', object: undefined, part, place: part.place });
 }

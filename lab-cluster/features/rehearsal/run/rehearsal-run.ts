@@ -14,7 +14,15 @@ import type { StoreObserver } from '../../../cluster/observe/observe-store.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { isDone, isSettled } from '../../../explain/judge/settled/workload-state.ts';
 import { Run } from '../../runner/run.ts';
-import { storeKeyOf, until, untilProgramsRun, untilSettled, type Wait, type WaitEnd, type Watched } from '../../runner/waiting.ts';
+import {
+  storeKeyOf,
+  until,
+  untilProgramsRun,
+  untilSettled,
+  type Wait,
+  type WaitEnd,
+  type Watched,
+} from '../../runner/waiting.ts';
 import type { ObjectChange, RehearsalRequest, Variation } from '../rehearsal-types.ts';
 import { TrialInstaller } from '../../runner/install.ts';
 import type { Release } from '../../../manifests/project/release.ts';
@@ -63,7 +71,13 @@ export class RehearsalRun extends Run {
   readonly #owners = new Map<string | undefined, string>();
 
   constructor(setup: Setup, variation: Variation, report: (symptom: Symptom) => void) {
-    const options = { ...setup.size, ...setup.choice, seed: variation.seed, timing: variation.timing, images: setup.images };
+    const options = {
+      ...setup.size,
+      ...setup.choice,
+      seed: variation.seed,
+      timing: variation.timing,
+      images: setup.images,
+    };
     super(createCluster(options));
     this.setup = setup;
     this.variation = variation;
@@ -72,7 +86,9 @@ export class RehearsalRun extends Run {
     this.store = this.cluster.parts.store;
   }
 
-  /** It remembers what each tool has applied. Its first use comes after the cluster's start, and before the stand-ins. */
+  /**
+   * It remembers what each tool has applied. Its first use comes after the cluster's start, and before the stand-ins.
+   */
   get installer(): TrialInstaller {
     return (this.#installer ??= new TrialInstaller(this.cluster, this.api, (us) => {
       this.cluster.runUntil(us);
@@ -94,7 +110,9 @@ export class RehearsalRun extends Run {
   /** Those of them whose pods keep running. */
   get workloads(): readonly Workload[] {
     const all = this.objects.flatMap((object) => workloadOf(object) ?? []);
-    return all.filter(({ object, spec }) => spec.restartPolicy === 'Always' && valueAt(object, ['spec', 'replicas']) !== 0);
+    return all.filter(
+      ({ object, spec }) => spec.restartPolicy === 'Always' && valueAt(object, ['spec', 'replicas']) !== 0,
+    );
   }
 
   get nodes(): readonly string[] {
@@ -190,12 +208,15 @@ export class RehearsalRun extends Run {
 
   /** A Job, or a pod that runs once, takes part only in the start. */
   waitForJobs(): void {
-    const jobs = this.objects.flatMap((object) => workloadOf(object) ?? []).filter(({ spec }) => spec.restartPolicy !== 'Always');
+    const jobs = this.objects
+      .flatMap((object) => workloadOf(object) ?? [])
+      .filter(({ spec }) => spec.restartPolicy !== 'Always');
     if (jobs.every(({ object }) => isSettled(object))) return;
     const watched = this.#watched(jobs);
     Array.from(this.#seconds(untilSettled(watched)));
     // A Job that sleeps shows no progress, but its end is scheduled.
-    for (const seconds of this.watchContainers(watched.keys.filter((key) => !key.startsWith('cronjobs/')))) this.wait(seconds);
+    for (const seconds of this.watchContainers(watched.keys.filter((key) => !key.startsWith('cronjobs/'))))
+      this.wait(seconds);
   }
 
   /** Yields after each step, until nothing is left to happen to the objects that have not failed. */
@@ -207,7 +228,9 @@ export class RehearsalRun extends Run {
   /** Its rollout has ended, and its old pods are gone. */
   isComplete(workload: Workload): boolean {
     const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
-    return isDone(workload.object) && this.podsOf(workload).every((pod) => pod.status?.phase === 'Failed' || isServing(pod));
+    return (
+      isDone(workload.object) && this.podsOf(workload).every((pod) => pod.status?.phase === 'Failed' || isServing(pod))
+    );
   }
 
   /** Waits until each workload has all its pods, and reports those that never do. */

@@ -29,16 +29,23 @@ export function reachedPorts({ store, cluster }: RehearsalRun, service: Service)
   const { machines, kubectl } = cluster.parts;
   const subsets = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined)?.subsets ?? [];
   const isOpen = (node: string | undefined, ip: string, port: number): boolean =>
-    machines.workers.some((machine) => machine.name === node && isPortOpen({ machine, clock: kubectl.sim.clock }, ip, port));
+    machines.workers.some(
+      (machine) => machine.name === node && isPortOpen({ machine, clock: kubectl.sim.clock }, ip, port),
+    );
   return (service.spec.ports ?? []).flatMap(({ name = '', port, protocol = 'TCP' }, index) => {
     const [open] = subsets.flatMap(({ addresses = [], ports = [] }) =>
-      ports.filter((each) => (each.name ?? '') === name && addresses.some(({ nodeName, ip }) => isOpen(nodeName, ip, each.port))),
+      ports.filter(
+        (each) => (each.name ?? '') === name && addresses.some(({ nodeName, ip }) => isOpen(nodeName, ip, each.port)),
+      ),
     );
     return protocol === 'TCP' ? [{ index, name, port, target: open?.port }] : [];
   });
 }
 
-/** One port for each container that the first port does not reach. Simplified: a container opens and closes all its ports together. */
+/**
+ * One port for each container that the first port does not reach. Simplified: a container opens and closes all its
+ * ports together.
+ */
 export function portsOfOtherContainers(run: RehearsalRun, service: Service, workload: Workload): readonly number[] {
   const [first, ...others] = reachedPorts(run, service);
   const servers = new Set([serverOf(workload, first?.target ?? 0)]);

@@ -28,7 +28,8 @@ const SETTINGS: Partial<Record<CauseName, Settings>> = {
   },
   'single-replica': wantedPods,
   'all-pods-replaced'(workload) {
-    const strategy = valueAt(workload.object, ['spec', 'strategy']) ?? valueAt(workload.object, ['spec', 'updateStrategy']);
+    const strategy =
+      valueAt(workload.object, ['spec', 'strategy']) ?? valueAt(workload.object, ['spec', 'updateStrategy']);
     return [strategy, valueAt(strategy, ['type']) === 'Recreate' || wantedPods(workload)];
   },
 };

@@ -59,7 +59,9 @@ function namespacesOf(version: Release | undefined): readonly unknown[] {
     };
     const names = manifests.filter(isNamespace).map((manifest) => valueAt(manifest, ['metadata', 'name']));
     const ofRelease =
-      chart === undefined || chart.namespace === 'default' || names.includes(chart.namespace) ? [] : [{ name: chart.namespace }];
+      chart === undefined || chart.namespace === 'default' || names.includes(chart.namespace)
+        ? []
+        : [{ name: chart.namespace }];
     return [...ofRelease, ...names.map((name) => ({ name, ...marks }))].map((metadata) => ({
       apiVersion: 'v1',
       kind: 'Namespace',
@@ -68,17 +70,26 @@ function namespacesOf(version: Release | undefined): readonly unknown[] {
   });
 }
 
-/** Those of the previous version come first, and those that only the new one has. helm installs the definitions of a chart itself. */
+/**
+ * Those of the previous version come first, and those that only the new one has. helm installs the definitions of a
+ * chart itself.
+ */
 function plainDefinitions({ setup: { release, previous }, assumptions }: RehearsalRun): readonly KubeObject[] {
   const isDefinition = ({ kind }: KubeObject): boolean => kind === 'CustomResourceDefinition';
   const definitionsOf = (version: Release | undefined): readonly KubeObject[] => {
-    const plain = version?.parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay') ?? [];
+    const plain =
+      version?.parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay') ?? [];
     return plain.flatMap(({ manifests }) => manifests.filter(isNamed).filter(isDefinition));
   };
   const earlier = (previous?.objects ?? []).filter(isDefinition).map(({ metadata }) => metadata.name);
-  const definitions = [...definitionsOf(previous), ...definitionsOf(release).filter(({ metadata }) => !earlier.includes(metadata.name))];
+  const definitions = [
+    ...definitionsOf(previous),
+    ...definitionsOf(release).filter(({ metadata }) => !earlier.includes(metadata.name)),
+  ];
   const objects = [...release.objects, ...(previous?.objects ?? [])];
   if (definitions.some((each) => objects.some(({ kind }) => kind === valueAt(each, ['spec', 'names', 'kind']))))
-    assumptions.add('The CustomResourceDefinitions are installed before their objects. One kubectl apply for both can fail at first.');
+    assumptions.add(
+      'The CustomResourceDefinitions are installed before their objects. One kubectl apply for both can fail at first.',
+    );
   return definitions;
 }

@@ -17,7 +17,9 @@ export type Disturbance = 'none' | 'update' | 'eviction' | 'power-loss' | 'scali
 
 export type Symptom =
   | Loss
-  /** A workload does not get all its pods ready, or another object is broken. `isHook`: helm has waited for it in vain. */
+  /**
+   * A workload does not get all its pods ready, or another object is broken. `isHook`: helm has waited for it in vain.
+   */
   | { readonly type: 'stuck'; readonly object: KubeObject; readonly isHook?: true }
   /** `manifest` is for one without a name. */
   | {
@@ -33,7 +35,12 @@ export type Symptom =
   | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
   /** `keptClaim`: the old and the new pod both had the data folder at the same place of this claim. */
-  | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder; readonly keptClaim: string | undefined }
+  | {
+      readonly type: 'data-lost';
+      readonly object: KubeObject;
+      readonly data: DataFolder;
+      readonly keptClaim: string | undefined;
+    }
   /** After an upgrade, a path no longer leads to the same folder of a writable claim. No marker has shown a loss. */
   | {
       readonly type: 'mount-changed';
@@ -46,7 +53,11 @@ export type Symptom =
       readonly isReplaced: boolean;
     }
   /** No pod listens at a further port of a Service. */
-  | { readonly type: 'closed-port'; readonly object: KubeObject; readonly link: Exclude<Link, { readonly state: 'whole' }> }
+  | {
+      readonly type: 'closed-port';
+      readonly object: KubeObject;
+      readonly link: Exclude<Link, { readonly state: 'whole' }>;
+    }
   /** A workload got no requests at this port. Without a port, no part of the application got any. */
   | { readonly type: 'unasked'; readonly object: KubeObject; readonly port: number | undefined }
   /** A preStop hook has run a command that the real image may lack. */
@@ -75,8 +86,8 @@ export interface Loss {
   readonly atUs: Micros;
   readonly endUs: Micros;
   /**
-   * `no-pods`: the Service had no ready pod. `ending`: the request went to a deleted pod, or to its node. `closed`: a pod that counted as
-   * ready refused it.
+   * `no-pods`: the Service had no ready pod. `ending`: the request went to a deleted pod, or to its node. `closed`: a
+   * pod that counted as ready refused it.
    */
   readonly fate: 'dead-machine' | 'no-pods' | 'ending' | 'closed' | 'other';
   /** The pod that it was sent to, in its newest version, and the port there. */

@@ -66,12 +66,16 @@ export function servicesOf(run: RehearsalRun, workload: Workload): readonly Serv
 export function clientServicesOf(run: RehearsalRun, workload: Workload): readonly Service[] {
   const all = servicesOf(run, workload);
   const balanced = all.filter(({ spec }) => spec.clusterIP !== 'None');
-  return balanced.length > 0 ? balanced : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
+  return balanced.length > 0
+    ? balanced
+    : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
 }
 
 function morePortsOf(run: RehearsalRun, object: KubeObject): readonly number[] {
   if (!isService(object) || (object.spec.ports?.length ?? 0) < 2) return [];
-  return run.workloads.flatMap((workload) => (selects(object, workload) ? portsOfOtherContainers(run, object, workload) : []));
+  return run.workloads.flatMap((workload) =>
+    selects(object, workload) ? portsOfOtherContainers(run, object, workload) : [],
+  );
 }
 
 function targetsOf(run: RehearsalRun): readonly KubeObject[] {
@@ -100,6 +104,8 @@ function isService(object: KubeObject): object is Service {
 
 export function selects({ metadata, spec }: Service, { object, labels }: Workload): boolean {
   return (
-    metadata.namespace === object.metadata.namespace && Object.keys(spec.selector ?? {}).length > 0 && matchesLabels(spec.selector, labels)
+    metadata.namespace === object.metadata.namespace &&
+    Object.keys(spec.selector ?? {}).length > 0 &&
+    matchesLabels(spec.selector, labels)
   );
 }

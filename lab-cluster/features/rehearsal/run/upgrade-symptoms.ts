@@ -24,14 +24,24 @@ export function isLeftToChange(symptom: Symptom, run: RehearsalRun): boolean {
   }
 }
 
-/** `problems` are those of the previous version. They get no findings, unless they have stopped the rehearsal itself. */
-export function newInUpgrade(run: RehearsalRun, problems: readonly Observation[], seen: readonly Observation[]): readonly Observation[] {
+/**
+ * `problems` are those of the previous version. They get no findings, unless they have stopped the rehearsal itself.
+ */
+export function newInUpgrade(
+  run: RehearsalRun,
+  problems: readonly Observation[],
+  seen: readonly Observation[],
+): readonly Observation[] {
   for (const {
     symptom,
     involved: [object],
   } of problems)
     if (symptom === 'stuck' || symptom === 'loss')
-      run.assumptions.add(`${object?.kind} ${object?.name} did not work here in the previous version, so the upgrade sent it no requests.`);
-  const obstacles = problems.filter(({ symptom }) => symptom === 'untried').map((each) => ({ ...each, scenario: 'upgrade' }));
+      run.assumptions.add(
+        `${object?.kind} ${object?.name} did not work here in the previous version, so the upgrade sent it no requests.`,
+      );
+  const obstacles = problems
+    .filter(({ symptom }) => symptom === 'untried')
+    .map((each) => ({ ...each, scenario: 'upgrade' }));
   return [...obstacles, ...seen.filter(({ key }) => !problems.some((each) => each.key === key))];
 }

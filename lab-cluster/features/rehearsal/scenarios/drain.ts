@@ -1,4 +1,5 @@
-// Drains nodes, as an upgrade of the cluster does. Like kubectl, it waits for evicted pods and not for their replacements.
+// Drains nodes, as an upgrade of the cluster does. Like kubectl, it waits for evicted pods and not for their
+// replacements.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { RehearsalRun } from '../run/rehearsal-run.ts';
@@ -23,7 +24,8 @@ export const drain = defineScenario({
     run.assumptions.add('In one run all nodes are drained at once, as when a new node pool replaces them.');
     return underTraffic(run, 'eviction', () => {
       // Simplified: the same nodes stand for the new pool.
-      if (run.variation.hasWorstPlacement) evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));
+      if (run.variation.hasWorstPlacement)
+        evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));
       else
         for (const node of new Set(pods.map(({ spec }) => spec.nodeName))) {
           run.cordon([node]);
@@ -53,5 +55,7 @@ function evict(run: RehearsalRun, isChosen: (pod: Pod) => boolean): void {
 
 /** Only the application's pods: the add-ons and stand-ins of the cluster are not rehearsed. */
 function evictablePods(run: RehearsalRun): readonly OwnedPod[] {
-  return run.workloads.flatMap(({ object }) => (object.kind === 'DaemonSet' ? [] : run.podsOf({ object }).map((pod) => ({ pod, object }))));
+  return run.workloads.flatMap(({ object }) =>
+    object.kind === 'DaemonSet' ? [] : run.podsOf({ object }).map((pod) => ({ pod, object })),
+  );
 }

@@ -57,6 +57,7 @@ function victimsOf(run: RehearsalRun, domain: Domain): ReadonlySet<readonly stri
     };
   });
   const victims = new Set(homes.flatMap(({ isServing, own }) => (isServing && own.length === 1 ? own : [])));
-  for (const { own } of homes) if (own[0] !== undefined && !own.some((nodes) => victims.has(nodes))) victims.add(own[0]);
+  for (const { own } of homes)
+    if (own[0] !== undefined && !own.some((nodes) => victims.has(nodes))) victims.add(own[0]);
   return victims;
 }

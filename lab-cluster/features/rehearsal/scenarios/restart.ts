@@ -14,7 +14,9 @@ export const restart = defineScenario({
   series: 'pods',
   summary: 'a pod of each workload is deleted; its data must outlive it',
   play(run) {
-    run.assumptions.add('Data is in the data folders of known images, in claims, and in volumes with names such as data or uploads.');
+    run.assumptions.add(
+      'Data is in the data folders of known images, in claims, and in volumes with names such as data or uploads.',
+    );
     for (const workload of run.workloads) noteScratchVolumes(run, workload);
     const chosen = run.workloads.flatMap((workload) =>
       run
@@ -47,7 +49,9 @@ export const restart = defineScenario({
       data,
       marker,
     } of written) {
-      const next = run.failed.has(run.keyOf(object)) ? undefined : run.podsOf({ object }).find(({ metadata }) => !old.has(metadata.uid));
+      const next = run.failed.has(run.keyOf(object))
+        ? undefined
+        : run.podsOf({ object }).find(({ metadata }) => !old.has(metadata.uid));
       if (next !== undefined && marker !== undefined && !hasMarker(run, next, data, marker))
         run.report({ type: 'data-lost', object, data, keptClaim: commonClaim(before, pathIn(run, next, data)) });
     }

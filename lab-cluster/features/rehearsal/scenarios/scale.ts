@@ -1,4 +1,5 @@
-// Adds pods to each workload, and removes them again. A workload with data of its own scales only if it has an autoscaler.
+// Adds pods to each workload, and removes them again. A workload with data of its own scales only if it has an
+// autoscaler.
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { autoscalersOf } from '../../../manifests/application/hazards/reading/replicas.ts';
 import { MAX_ADDED_PODS } from '../release/sizing.ts';
@@ -15,7 +16,8 @@ export const scale = defineScenario({
     const steps = run.workloads.flatMap((workload) => {
       const { object } = workload;
       const [scaler] = autoscalersOf(object, run.application.around);
-      if (valueAt(object, ['spec', 'replicas']) === undefined || (scaler === undefined && holdsOwnData(run, workload))) return [];
+      if (valueAt(object, ['spec', 'replicas']) === undefined || (scaler === undefined && holdsOwnData(run, workload)))
+        return [];
       const low = wantedPods(workload);
       const high = Math.min(scaler?.spec.maxReplicas ?? low + 1, low + MAX_ADDED_PODS);
       return high > low ? [{ object, scaler, low, high }] : [];

@@ -6,8 +6,8 @@ export interface Scenario {
   readonly name: string;
   readonly summary: string;
   /**
-   * The scenarios of one series follow each other in one cluster. Those of `nodes` need the pods where the scheduler has first put them,
-   * and those of `pods` need containers that no power loss has restarted.
+   * The scenarios of one series follow each other in one cluster. Those of `nodes` need the pods where the scheduler
+   * has first put them, and those of `pods` need containers that no power loss has restarted.
    */
   readonly series: 'nodes' | 'pods' | 'upgrade';
   readonly startsWithPrevious?: true;

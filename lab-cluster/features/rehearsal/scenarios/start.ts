@@ -22,7 +22,8 @@ export const start = defineScenario({
     for (const _ of run.whileAnythingIsLeft()) reportRestarts();
     reportNewFailures(run);
     for (const pending of run.pending) {
-      if (!run.failed.has(run.keyOf(pending.workload))) run.report({ type: 'pending', object: pending.workload, pending });
+      if (!run.failed.has(run.keyOf(pending.workload)))
+        run.report({ type: 'pending', object: pending.workload, pending });
     }
     underTraffic(run, 'none', () => undefined);
     askApplication(run);

@@ -1,5 +1,6 @@
 // Applies the application over its previous version, under traffic. `../change/` adds the effects of the change.
-// Each container must find the data of its writable claims where it was. Only equal mounts give a pass. A marker can only show a loss.
+// Each container must find the data of its writable claims where it was. Only equal mounts give a pass. A marker can
+// only show a loss.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { mountAt } from '../../../manifests/application/hazards/reading/mounts.ts';
 import { objectNameOf } from '../../../manifests/application/object-names.ts';
@@ -27,7 +28,9 @@ export const upgrade = defineScenario({
   play(run) {
     const previous = run.workloads;
     run.previous = previous;
-    const before = previous.flatMap((workload) => lastingOf(workload).flatMap((placed) => markData(run, workload, placed) ?? []));
+    const before = previous.flatMap((workload) =>
+      lastingOf(workload).flatMap((placed) => markData(run, workload, placed) ?? []),
+    );
     underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => installUpgrade(run)));
     inspect(run);
     // Without pruning, a renamed workload still has its old pod. Its data is of no use there.
@@ -72,7 +75,8 @@ function compare(run: RehearsalRun, old: MarkedContainer, next: RunningContainer
     const before = { mounts: old.mounts, path };
     if (!isOnWritableClaim(before) || settled.has(path)) continue;
     const data = next && expectedFolder(old, next, path);
-    const isKept = data !== undefined && next !== undefined && keepsData(before, { mounts: next.mounts, path: data.folder });
+    const isKept =
+      data !== undefined && next !== undefined && keepsData(before, { mounts: next.mounts, path: data.folder });
     if (!isKept || data.folder !== path) settled.add(mountAt(path, old.mounts)?.at);
     if (data !== undefined && next !== undefined && hasLostMarker(run, old, next, path, data)) {
       const keptClaim = commonClaim(before, { mounts: next.mounts, path: data.folder });
@@ -89,15 +93,29 @@ function expectedFolder(old: MarkedContainer, { placed, folders, mounts }: Runni
   return known.find(({ folder }) => folder === path) ?? moved ?? known[0] ?? { placed, folder: path, isGuessed: true };
 }
 
-/** False if the loss is in doubt: another workload may have another task, and an unknown program may follow a mount that has moved. */
-function hasLostMarker(run: RehearsalRun, old: MarkedContainer, next: RunningContainer, path: string, data: DataFolder): boolean {
+/**
+ * False if the loss is in doubt: another workload may have another task, and an unknown program may follow a mount that
+ * has moved.
+ */
+function hasLostMarker(
+  run: RehearsalRun,
+  old: MarkedContainer,
+  next: RunningContainer,
+  path: string,
+  data: DataFolder,
+): boolean {
   const marker = old.markers.get(path);
   if (marker === undefined || isReplaced(run, old, next)) return false;
   const places = data.isGuessed && mountAt(path, next.mounts) === undefined ? [data, ...next.folders] : [data];
   return !places.some((each) => hasMarker(run, next.pod, each, marker)) && hasShell(run, next.pod, data);
 }
 
-function reportChange(run: RehearsalRun, old: RunningContainer, next: RunningContainer | undefined, path: string): void {
+function reportChange(
+  run: RehearsalRun,
+  old: RunningContainer,
+  next: RunningContainer | undefined,
+  path: string,
+): void {
   run.report({
     type: 'mount-changed',
     object: old.workload.object,
@@ -118,7 +136,11 @@ function isIn(release: Release | undefined, { object }: Workload): boolean {
 }
 
 /** It is in the first pod. In a StatefulSet, that is the same member before and after. */
-function runningContainer(run: RehearsalRun, workload: Workload, placed: PlacedContainer): RunningContainer | undefined {
+function runningContainer(
+  run: RehearsalRun,
+  workload: Workload,
+  placed: PlacedContainer,
+): RunningContainer | undefined {
   const pods = run.podsOf(workload).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const [pod] = pods.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   const folders = dataFoldersOf(run, workload).filter((data) => data.placed === placed);

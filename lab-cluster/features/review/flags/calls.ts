@@ -1,4 +1,5 @@
-// Finds the calls of programs in a command line, with the place of each flag. It knows no program, so a proof must confirm its guesses.
+// Finds the calls of programs in a command line, with the place of each flag. It knows no program, so a proof must
+// confirm its guesses.
 
 export interface Flag {
   /** With its dashes. */
@@ -28,7 +29,9 @@ const HERE_DOCUMENT = /(<<-? *['"]?(\w+).*\n)((?:.*\n)*?\t*\2$)/gm;
 
 export function callsIn(line: string): readonly Call[] {
   const code = line.replace(HERE_DOCUMENT, (_all, head: string, _end, body: string) => head + ' '.repeat(body.length));
-  const substituted = [...code.matchAll(/(?<=\$\()[^()]+(?=\))/g)].flatMap(({ 0: text, index }) => scan(line, ' '.repeat(index) + text));
+  const substituted = [...code.matchAll(/(?<=\$\()[^()]+(?=\))/g)].flatMap(({ 0: text, index }) =>
+    scan(line, ' '.repeat(index) + text),
+  );
   return [...scan(line, code), ...substituted.map((call) => ({ ...call, isCaptured: true }))];
 }
 
@@ -47,15 +50,21 @@ function scan(line: string, code: string): readonly Call[] {
   return calls;
 }
 
-/** The word after a flag is its value, unless it is certainly an operand of `other`. The first operand is the program. */
-export function partsOf({ line, words }: Call, other?: Call): { readonly operands: readonly string[]; readonly flags: readonly Flag[] } {
+/**
+ * The word after a flag is its value, unless it is certainly an operand of `other`. The first operand is the program.
+ */
+export function partsOf(
+  { line, words }: Call,
+  other?: Call,
+): { readonly operands: readonly string[]; readonly flags: readonly Flag[] } {
   const known = other && partsOf(other);
   const [operands, flags]: [string[], Flag[]] = [[], []];
   let taken: Word | undefined;
   for (const [index, word] of words.entries()) {
     const [, name, attached] = /^(--[\w-]+|-[a-z])(?:=?(.+))?$/is.exec(word.text) ?? [];
     if (name === undefined) {
-      if (word !== taken) operands.push(...(index === 0 && word.text === 'k' ? ['kubectl'] : unquoted(word.text).split('/')));
+      if (word !== taken)
+        operands.push(...(index === 0 && word.text === 'k' ? ['kubectl'] : unquoted(word.text).split('/')));
       continue;
     }
     const next = words[index + 1];
@@ -71,8 +80,12 @@ export function partsOf({ line, words }: Call, other?: Call): { readonly operand
 
 /** Whether the call only shows something on the screen. */
 export function isLook(call: Call): boolean {
-  const looks = /^(?:ls|cat|less|man|watch|clear|kubectl (?:get|describe|logs|top|explain|events|rollout (?:status|history)))(?: |$)/;
-  return !call.isCaptured && (looks.test(partsOf(call).operands.join(' ')) || call.words.some(({ text }) => /^(?:--help|-h)$/.test(text)));
+  const looks =
+    /^(?:ls|cat|less|man|watch|clear|kubectl (?:get|describe|logs|top|explain|events|rollout (?:status|history)))(?: |$)/;
+  return (
+    !call.isCaptured &&
+    (looks.test(partsOf(call).operands.join(' ')) || call.words.some(({ text }) => /^(?:--help|-h)$/.test(text)))
+  );
 }
 
 function unquoted(text: string): string {

@@ -9,7 +9,11 @@ test.each([
     'k rollout undo deploy a --namespace=x --to-revision=2',
   ],
   ['kubectl drain --force n1', 'kubectl drain n1 --ignore-daemonsets', 'kubectl drain n1 --ignore-daemonsets'],
-  ['kubectl run a --image b -- ls -l', 'kubectl run a --image=c --command -- ls', 'kubectl run a --image=c --command -- ls -l'],
+  [
+    'kubectl run a --image b -- ls -l',
+    'kubectl run a --image=c --command -- ls',
+    'kubectl run a --image=c --command -- ls -l',
+  ],
   ['cd; helm install a b --set "x=1 2" > f', 'helm install a b \\\n --set x=3', 'cd; helm install a b --set x=3 > f'],
   ['kubectl logs a | sort > f', 'kubectl logs a -p | sort -r > f', 'kubectl logs a -p | sort -r > f'],
   ['a=$(kubeadm token create)', 'b=$(kubeadm token create --ttl 0)', 'a=$(kubeadm token create --ttl 0)'],

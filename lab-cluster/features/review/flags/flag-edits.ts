@@ -13,7 +13,9 @@ export interface FlagEdit {
 }
 
 const LIMITS = { commands: 200, characters: 4000 };
-/** They say where the result goes. A learner may write a manifest first, where the solution creates the object at once. */
+/**
+ * They say where the result goes. A learner may write a manifest first, where the solution creates the object at once.
+ */
 const OUTPUT_FLAGS = new Set(['--dry-run', '-o', '--output']);
 
 /** Wrong values come first, and flags that only the learner has come last. */
@@ -22,7 +24,9 @@ export function flagEdits(commands: readonly Omit<TimedCommand, 'atMs'>[], solut
   const pairs = [...commands.entries()].slice(-LIMITS.commands).flatMap(([command, { line, exitCode }]) =>
     callsIn(line.length > LIMITS.characters ? '' : line)
       .filter((own) => !isLook(own))
-      .flatMap((own) => wanted.map((right) => ({ command, own, right, fit: fitOf(own, right) * (exitCode === 0 ? 1 : 0.7) }))),
+      .flatMap((own) =>
+        wanted.map((right) => ({ command, own, right, fit: fitOf(own, right) * (exitCode === 0 ? 1 : 0.7) })),
+      ),
   );
   const paired = new Set<Call>();
   const edits = pairs

@@ -1,4 +1,5 @@
-// Finds the flags that cost the learner a goal: it goes back to before their command, and types the rest again with other flags.
+// Finds the flags that cost the learner a goal: it goes back to before their command, and types the rest again with
+// other flags.
 import { quoted } from '../../course/submission.ts';
 import type { TimedCommand } from '../../hand-in/work.ts';
 import type { Copies } from '../copies.ts';
@@ -22,7 +23,8 @@ export function flagRepair(
 ): Repair | undefined {
   const candidates = flagEdits(commands, copies.solution);
   const spent = { copies: 0, events: 0, startMs: nowMs() };
-  const mayTry = (): boolean => spent.copies < LIMITS.copies && spent.events < LIMITS.events && nowMs() - spent.startMs < LIMITS.ms;
+  const mayTry = (): boolean =>
+    spent.copies < LIMITS.copies && spent.events < LIMITS.events && nowMs() - spent.startMs < LIMITS.ms;
   const metWith = (edits: readonly FlagEdit[], first = firstCommand(edits)): readonly boolean[] => {
     const copy = copies.before(first);
     copy.type(scriptFrom(first, commands, edits));
@@ -63,7 +65,9 @@ function scriptFrom(first: number, commands: readonly TimedCommand[], edits: rea
     const typed = `eval ${quoted(corrected)} </dev/null`;
     const calls = callsIn(line);
     if (index < first) return SETS_SHELL.test(line) ? [typed] : [];
-    const needsPerson = calls.some((call) => /^(?:vim?|nano|exit|kubectl edit)(?: |$)/.test(partsOf(call).operands.join(' ')));
+    const needsPerson = calls.some((call) =>
+      /^(?:vim?|nano|exit|kubectl edit)(?: |$)/.test(partsOf(call).operands.join(' ')),
+    );
     const isLeftOut = corrected === line && (exitCode === INTERRUPTED || needsPerson || calls.every(isLook));
     const seconds = Math.min(LIMITS.pauseSeconds, Math.ceil((atMs - (commands[index - 1]?.atMs ?? 0)) / 1000));
     return [`sleep ${seconds}`, ...(isLeftOut ? [] : [typed])];
@@ -78,10 +82,15 @@ function repairOf(edits: readonly FlagEdit[], commands: readonly TimedCommand[])
     edits
       .filter(({ command }) => command === index)
       .map(({ from, to }) =>
-        from === '' ? `${show(to)} is missing` : to === '' ? `${show(from)} must go` : `${show(from)} should be ${show(to)}`,
+        from === ''
+          ? `${show(to)} is missing`
+          : to === ''
+            ? `${show(from)} must go`
+            : `${show(from)} should be ${show(to)}`,
       )
       .join(', and ');
-  const subject = (place: number): string => (changed.length === 1 ? 'your command' : place === 0 ? 'one command' : 'another');
+  const subject = (place: number): string =>
+    changed.length === 1 ? 'your command' : place === 0 ? 'one command' : 'another';
   return {
     parts: changed.map(([index, { line }]) => ({
       title: 'Your command',

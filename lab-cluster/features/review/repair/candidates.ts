@@ -37,7 +37,9 @@ const LIMITS = { objects: 200, files: 6, characters: 20_000 };
 
 /** In the order of the solution. `revision`: that of the starting state. */
 export function candidatesOf(task: Copies, own: Copy, solved: Copy, revision: number): readonly Change[] {
-  const written = new Set([solved, own].flatMap(({ cluster }) => cluster.changesSince(revision).map(({ object }) => object)));
+  const written = new Set(
+    [solved, own].flatMap(({ cluster }) => cluster.changesSince(revision).map(({ object }) => object)),
+  );
   const objects = [...written]
     .filter((key) => !DERIVED.test(key))
     .slice(0, LIMITS.objects)
@@ -62,25 +64,43 @@ function objectChanges(key: string, own: KubeObject | undefined, right: KubeObje
   if (right === undefined) return [command('delete')];
   const before = own && manifestOf(own);
   if (JSON.stringify(before ?? '').length > LIMITS.characters) return [];
-  const change: Change = { type: 'object', key, title: `${object.kind} ${name}`, before, edits: fieldEdits(before, manifestOf(right)) };
+  const change: Change = {
+    type: 'object',
+    key,
+    title: `${object.kind} ${name}`,
+    before,
+    edits: fieldEdits(before, manifestOf(right)),
+  };
   return fieldAt(right, RESTARTED_AT) === undefined ? [change] : [change, command('rollout restart')];
 }
 
 /** Of the files that goals read, and of those that the solution edits on a node. */
 function fileChanges({ goals, solution }: Copies, own: Copy, solved: Copy): readonly Change[] {
-  const read = goals.flatMap(({ check }) => checksIn(check)).flatMap(({ key, fields }) => (key === 'file' ? [fields as FileCheck] : []));
-  const edited = [...solution.matchAll(/^ssh (\S+) (?:sudo )?vi (\/\S+)/gm)].map(([, node, path = '']) => ({ node, path }));
+  const read = goals
+    .flatMap(({ check }) => checksIn(check))
+    .flatMap(({ key, fields }) => (key === 'file' ? [fields as FileCheck] : []));
+  const edited = [...solution.matchAll(/^ssh (\S+) (?:sudo )?vi (\/\S+)/gm)].map(([, node, path = '']) => ({
+    node,
+    path,
+  }));
   const files = new Map([...edited, ...read].map(({ node, path }) => [`${node}:${path}`, { node, path }]));
   const changes = [...files.values()].slice(0, LIMITS.files).flatMap(({ node, path }): FileChange[] => {
     const texts = [own, solved].map((copy) =>
-      node === undefined ? (copy.files()[path] ?? '') : copy.type(`ssh -n ${quoted(node)} sudo cat ${quoted(path)}`).stdout,
+      node === undefined
+        ? (copy.files()[path] ?? '')
+        : copy.type(`ssh -n ${quoted(node)} sudo cat ${quoted(path)}`).stdout,
     );
     if (texts.some((text) => text.length > LIMITS.characters || text.includes('\0'))) return [];
     const [before = [], after = []] = texts.map((text) => (text === '' ? [] : text.replace(/\n$/, '').split('\n')));
-    const edits = findEdits(before, after).map(({ from, to, newFrom, newTo }) => ({ from, to, lines: after.slice(newFrom, newTo) }));
+    const edits = findEdits(before, after).map(({ from, to, newFrom, newTo }) => ({
+      from,
+      to,
+      lines: after.slice(newFrom, newTo),
+    }));
     return [{ type: 'file', path, node, before, edits }];
   });
   // A service reads its file only when it starts.
-  const restarts = solution.match(/^ssh \S+ (?:sudo )?systemctl (?:daemon-reload|restart|start|enable)[\w .-]*$/gm) ?? [];
+  const restarts =
+    solution.match(/^ssh \S+ (?:sudo )?systemctl (?:daemon-reload|restart|start|enable)[\w .-]*$/gm) ?? [];
   return [...changes, ...restarts.map((line): Change => ({ type: 'command', edits: [line] }))];
 }

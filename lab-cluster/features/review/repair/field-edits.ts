@@ -17,10 +17,14 @@ const ORDERED = new Set<unknown>(['command', 'args']);
 export function fieldEdits(from: unknown, to: unknown, path: FieldPath = []): readonly FieldEdit[] {
   if (JSON.stringify(from) === JSON.stringify(to)) return [];
   if (isPlainObject(from) && isPlainObject(to))
-    return Object.keys({ ...from, ...to }).flatMap((key) => fieldEdits(fieldAt(from, [key]), fieldAt(to, [key]), [...path, key]));
+    return Object.keys({ ...from, ...to }).flatMap((key) =>
+      fieldEdits(fieldAt(from, [key]), fieldAt(to, [key]), [...path, key]),
+    );
   if (!Array.isArray(from) || !Array.isArray(to)) return [{ path, from, to }];
   if (!ORDERED.has(path.at(-1))) return listEdits(from, to, path);
-  return from.length === to.length ? from.flatMap((item, index) => fieldEdits(item, to[index], [...path, index])) : [{ path, from, to }];
+  return from.length === to.length
+    ? from.flatMap((item, index) => fieldEdits(item, to[index], [...path, index]))
+    : [{ path, from, to }];
 }
 
 export function withEdits(value: unknown, edits: readonly FieldEdit[]): unknown {

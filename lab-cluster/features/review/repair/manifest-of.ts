@@ -14,7 +14,8 @@ export function manifestOf(object: KubeObject): unknown {
 }
 
 function written(value: unknown, path: string): unknown {
-  if (GENERATED.some((pattern) => pattern.test(path)) || (path === 'Service.spec.clusterIP' && value !== 'None')) return undefined;
+  if (GENERATED.some((pattern) => pattern.test(path)) || (path === 'Service.spec.clusterIP' && value !== 'None'))
+    return undefined;
   if (Array.isArray(value)) return value.filter((item) => !isTokenVolume(item)).map((item) => written(item, path));
   if (!isPlainObject(value)) return value;
   const fields = Object.keys(value)

@@ -8,7 +8,10 @@ import { manifestOf } from './manifest-of.ts';
 
 const MAX_VALUE = 24;
 
-/** A value that the task began with has no origin. Nor has one from before a reload, because the cluster's past begins there. */
+/**
+ * A value that the task began with has no origin. Nor has one from before a reload, because the cluster's past begins
+ * there.
+ */
 export function originsOf(change: Change, work: Work, { cluster, isExact }: Copy): Repair['origins'] {
   const commands = commandsOf(work);
   if (change.type === 'file') {
@@ -32,9 +35,10 @@ export function originsOf(change: Change, work: Work, { cluster, isExact }: Copy
     if (command < 0 || command === instants.length - 1) return [];
     const index = commands.length - (instants.length - 1) + command;
     // A change from the editor has no command, and must not be blamed on the next one.
-    const canWrite = !/^(?:ls|cat|cd|curl|sleep|clear)\b[^|;&\n]*$|^(?:k|kubectl) (?:-n \S+ )?(?:get|describe|logs)\b[^|;&\n]*$/.test(
-      commands[index]?.line ?? '',
-    );
+    const canWrite =
+      !/^(?:ls|cat|cd|curl|sleep|clear)\b[^|;&\n]*$|^(?:k|kubectl) (?:-n \S+ )?(?:get|describe|logs)\b[^|;&\n]*$/.test(
+        commands[index]?.line ?? '',
+      );
     return canWrite ? [{ command: index, text: originText(edit) }] : [];
   });
 }

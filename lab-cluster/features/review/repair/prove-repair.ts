@@ -21,7 +21,12 @@ const MAX_EDITS = 80;
 const NEVER_RECREATED = /^(?:namespaces|nodes|persistentvolumes|customresourcedefinitions)\//;
 
 /** `missed`: what the missed goals say. */
-export function proveRepair(copies: Copies, candidates: readonly Change[], missed: string, nowMs: () => number): Proof | undefined {
+export function proveRepair(
+  copies: Copies,
+  candidates: readonly Change[],
+  missed: string,
+  nowMs: () => number,
+): Proof | undefined {
   const words = new Set(wordsIn(missed));
   const ranked = candidates
     .flatMap((change) => change.edits.map((edit: Edit) => ({ edit, rank: rankOf(change, edit, words) })))
@@ -31,16 +36,21 @@ export function proveRepair(copies: Copies, candidates: readonly Change[], misse
   let proof: Proof | undefined;
   const passes = (edits: readonly Edit[]): boolean => {
     const changes = candidates
-      .map((change) => ({ ...change, edits: (change.edits as readonly Edit[]).filter((edit) => edits.includes(edit)) }) as Change)
+      .map(
+        (change) =>
+          ({ ...change, edits: (change.edits as readonly Edit[]).filter((edit) => edits.includes(edit)) }) as Change,
+      )
       .filter((change) => change.edits.length > 0);
     const [copy, recreated] = [copies.own(), new Set<string>()];
-    const isRepaired = changes.every((change) => applyChange(change, copy, recreated)) && copy.grade().every(({ isMet }) => isMet);
+    const isRepaired =
+      changes.every((change) => applyChange(change, copy, recreated)) && copy.grade().every(({ isMet }) => isMet);
     spent.copies++;
     spent.events += copy.cluster.eventCount;
     if (isRepaired) proof = { changes, recreated };
     return isRepaired;
   };
-  const mayTry = (): boolean => spent.copies < LIMITS.copies && spent.events < LIMITS.events && nowMs() - spent.startMs < LIMITS.ms;
+  const mayTry = (): boolean =>
+    spent.copies < LIMITS.copies && spent.events < LIMITS.events && nowMs() - spent.startMs < LIMITS.ms;
   return (
     fewestEdits(
       ranked.map(({ edit }) => edit),
@@ -50,7 +60,9 @@ export function proveRepair(copies: Copies, candidates: readonly Change[], misse
   );
 }
 
-/** An edit is likely to matter if a missed goal names its field or its values. Names and labels are often a free choice. */
+/**
+ * An edit is likely to matter if a missed goal names its field or its values. Names and labels are often a free choice.
+ */
 function rankOf(change: Change, edit: Edit, missed: ReadonlySet<string>): number {
   const named = (value: unknown): number => {
     const words = wordsIn(JSON.stringify(value) ?? '');
@@ -59,10 +71,16 @@ function rankOf(change: Change, edit: Edit, missed: ReadonlySet<string>): number
   if (change.type === 'command') return named(edit);
   if (change.type === 'file') return 1 + 3 * named(change.path);
   const { path, from, to } = edit as FieldEdit;
-  const isFree = path.includes('metadata') || /(?:ontainers|volumes|volumeMounts|ports|listeners),\d+,name$/.test(path.join());
+  const isFree =
+    path.includes('metadata') || /(?:ontainers|volumes|volumeMounts|ports|listeners),\d+,name$/.test(path.join());
   const sort = to === undefined ? 0 : from === undefined ? 0.5 : 1;
   return (
-    sort + named(change.title) + 2 * named(path.findLast((key) => typeof key === 'string')) + named(from) + named(to) - (isFree ? 2 : 0)
+    sort +
+    named(change.title) +
+    2 * named(path.findLast((key) => typeof key === 'string')) +
+    named(from) +
+    named(to) -
+    (isFree ? 2 : 0)
   );
 }
 
@@ -81,7 +99,10 @@ function applyChange(change: Change, copy: Copy, recreated: Set<string>): boolea
   const manifest = JSON.stringify(withEdits(before, edits));
   if (before === undefined) return send(manifest, 'kubectl apply -f -').exitCode === 0;
   const anyVersion = { path: ['metadata', 'resourceVersion'], from: '', to: undefined };
-  const replaced = send(JSON.stringify(withEdits(copy.cluster.objectAt(key), [...edits, anyVersion])), 'kubectl replace -f -');
+  const replaced = send(
+    JSON.stringify(withEdits(copy.cluster.objectAt(key), [...edits, anyVersion])),
+    'kubectl replace -f -',
+  );
   if (replaced.exitCode === 0) return true;
   const needsNewObject = isImmutable({ message: replaced.stderr }) || replaced.stderr.includes('Forbidden: ');
   if (NEVER_RECREATED.test(key) || !needsNewObject) return false;

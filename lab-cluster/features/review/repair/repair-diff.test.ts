@@ -10,5 +10,7 @@ test.each([
   const before = { kind: 'ConfigMap', metadata: { name: 'app', namespace: 'prod' }, data: { mode: 'slow' } };
   const edits = [{ path: ['data', 'mode'], from: 'slow', to: 'fast' }];
   const files = { '/root/app.yaml': `kind: ConfigMap\nmetadata: ${metadata}\ndata: { mode: slow }\n` };
-  expect(partOf({ type: 'object', key: 'configmaps/prod/app', title: 'ConfigMap app', before, edits }, files).title).toBe(title);
+  expect(
+    partOf({ type: 'object', key: 'configmaps/prod/app', title: 'ConfigMap app', before, edits }, files).title,
+  ).toBe(title);
 });

@@ -11,7 +11,8 @@ const CONTEXT = { before: 3, after: 2 };
 const MAX_FILE_CHARACTERS = 50_000;
 
 export function partOf(change: Change, files: Readonly<Record<string, string>>): RepairPart {
-  if (change.type === 'command') return { title: 'In the terminal', lines: [{ change: 'command', text: change.edits[0] }] };
+  if (change.type === 'command')
+    return { title: 'In the terminal', lines: [{ change: 'command', text: change.edits[0] }] };
   if (change.type === 'file')
     return {
       title: `${change.path}${change.node === undefined ? '' : ` on ${change.node}`}`,
@@ -20,10 +21,15 @@ export function partOf(change: Change, files: Readonly<Record<string, string>>):
   for (const [path, text] of Object.entries(files)) {
     const edited = /\.ya?ml$/.test(path) && text.length < MAX_FILE_CHARACTERS ? editedFile(text, change) : undefined;
     if (edited !== undefined)
-      return { title: path.replace(/^\/root\//, ''), lines: diffLines(text.trimEnd().split('\n'), edited.trimEnd().split('\n')) };
+      return {
+        title: path.replace(/^\/root\//, ''),
+        lines: diffLines(text.trimEnd().split('\n'), edited.trimEnd().split('\n')),
+      };
   }
   const [before = [], after = []] = [change.before, withEdits(change.before, change.edits)].map((manifest) =>
-    manifest === undefined ? [] : stringify(manifest, { lineWidth: 0, indentSeq: false, version: '1.1' }).trimEnd().split('\n'),
+    manifest === undefined
+      ? []
+      : stringify(manifest, { lineWidth: 0, indentSeq: false, version: '1.1' }).trimEnd().split('\n'),
   );
   return { title: change.title, lines: diffLines(before, after).map(({ number: _, ...line }) => line) };
 }
@@ -40,9 +46,12 @@ function editedFile(text: string, { before, edits }: ObjectChange): string | und
     const node = document?.getIn(path, true);
     if (!isScalar(node) || node.value !== from || !node.range || to === undefined || typeof to === 'object') return [];
     const plain = stringify(to, { version: '1.1' }).trimEnd();
-    return [{ start: node.range[0], end: node.range[1], value: /^[\w./:-]+$/.test(plain) ? plain : JSON.stringify(to) }];
+    return [
+      { start: node.range[0], end: node.range[1], value: /^[\w./:-]+$/.test(plain) ? plain : JSON.stringify(to) },
+    ];
   });
-  if (places.length < edits.length || places.some(({ start, end }) => text.slice(start, end).includes('\n'))) return undefined;
+  if (places.length < edits.length || places.some(({ start, end }) => text.slice(start, end).includes('\n')))
+    return undefined;
   return places
     .sort((a, b) => b.start - a.start)
     .reduce((whole, { start, end, value }) => whole.slice(0, start) + value + whole.slice(end), text);
@@ -50,7 +59,9 @@ function editedFile(text: string, { before, edits }: ObjectChange): string | und
 
 function diffLines(before: readonly string[], after: readonly string[]): readonly RepairLine[] {
   const range = (change: RepairLine['change'], from: number, to: number): RepairLine[] =>
-    (change === 'added' ? after : before).slice(from, to).map((text, index) => ({ change, text, number: from + index + 1 }));
+    (change === 'added' ? after : before)
+      .slice(from, to)
+      .map((text, index) => ({ change, text, number: from + index + 1 }));
   const edits = findEdits(before, after);
   const lines: RepairLine[] = [];
   let shownTo = 0;

@@ -3,8 +3,8 @@
 const FIRST_GUESSES = 2;
 
 /**
- * `ranked` has the most likely edit first. The result has passed. If `mayTry` allowed enough tests, no single edit of it can be left out.
- * Undefined if nothing has passed.
+ * `ranked` has the most likely edit first. The result has passed. If `mayTry` allowed enough tests, no single edit of
+ * it can be left out. Undefined if nothing has passed.
  */
 export function fewestEdits<Edit>(
   ranked: readonly Edit[],

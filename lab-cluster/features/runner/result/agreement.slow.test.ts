@@ -1,6 +1,13 @@
 // Tests that `try` and the start of `test` give the same result, and that neither passes files which disagree.
 import { describe, expect, test } from 'vitest';
-import { flowClaim, flowIngress, flowManifest, flowService, flowWorkload, mounting } from '../../../manifests/project/needs/testing.ts';
+import {
+  flowClaim,
+  flowIngress,
+  flowManifest,
+  flowService,
+  flowWorkload,
+  mounting,
+} from '../../../manifests/project/needs/testing.ts';
 import { readProject } from '../../../manifests/project/read-project.ts';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
 import { rehearseFiles } from '../../rehearsal/callers/rehearse-files.ts';
@@ -11,18 +18,29 @@ import { parseConfirm } from '../../cluster-commands/confirm.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-async function reportsOf(documents: readonly string[], others: Files = {}): Promise<{ tried: TryReport; tested: Report }> {
+async function reportsOf(
+  documents: readonly string[],
+  others: Files = {},
+): Promise<{ tried: TryReport; tested: Report }> {
   const texts = Object.entries({ 'app.yaml': documents.join('\n---\n'), ...others });
   const files = filesInMemory(Object.fromEntries(texts.map(([path, text]) => [`/app/${path}`, `${text}\n`])));
   const project = readProject({ paths: ['/app'] }, files);
   const showPath = (path: string): string => path.replace('/app/', '');
   const tried = await tryProject({ project, cluster: {}, ignored: [], showPath, progress: () => undefined });
-  const { result: tested } = await rehearseFiles({ paths: ['/app'], from: [], only: ['start'] }, files, () => 'continue');
+  const { result: tested } = await rehearseFiles(
+    { paths: ['/app'], from: [], only: ['start'] },
+    files,
+    () => 'continue',
+  );
   if (tried.type !== 'report' || tested.type !== 'report') throw new Error('the files were refused');
   return { tried: tried.report, tested: tested.report };
 }
 
-async function expectTitle(title: TryReport['title'], documents: readonly string[], others?: Files): Promise<TryReport> {
+async function expectTitle(
+  title: TryReport['title'],
+  documents: readonly string[],
+  others?: Files,
+): Promise<TryReport> {
   const { tried, tested } = await reportsOf(documents, others);
   expect({ try: tried.title, test: tested.title }).toEqual({ try: title, test: title });
   return tried;
@@ -37,7 +55,10 @@ describe.each([
   { image: OWN_IMAGE, working: 'The wiring holds', wrongPort: 'Open questions' },
 ] as const)('with the image $image', ({ image, working, wrongPort }) => {
   const application = [
-    flowWorkload('web', { image, container: `${PORT},\n  readinessProbe: { httpGet: { path: /, port: 80 } },\n  ${SECRET}` }),
+    flowWorkload('web', {
+      image,
+      container: `${PORT},\n  readinessProbe: { httpGet: { path: /, port: 80 } },\n  ${SECRET}`,
+    }),
     flowService('web', 'web', 'ports: [{ port: 80, targetPort: 80 }]'),
     flowManifest('Secret', 'login', 'stringData: { token: green-pear-7 }'),
   ];
@@ -57,7 +78,10 @@ describe.each([
 });
 
 test('a question about a port names both lines', async () => {
-  const application = [flowWorkload('web', { image: OWN_IMAGE, container: PORT }), flowService('web', 'web', 'ports: [{ port: 8000 }]')];
+  const application = [
+    flowWorkload('web', { image: OWN_IMAGE, container: PORT }),
+    flowService('web', 'web', 'ports: [{ port: 8000 }]'),
+  ];
   const { questions } = await expectTitle('Open questions', application);
   const places = [
     { file: 'app.yaml', line: 12 },
@@ -69,7 +93,10 @@ test('a question about a port names both lines', async () => {
 test.each([
   ['Secret/default/login', [flowWorkload('web', { container: SECRET })]],
   ['ConfigMap/default/look', [flowWorkload('web', { container: 'envFrom: [{ configMapRef: { name: look } }]' })]],
-  ['PersistentVolumeClaim/default/uploads', [flowWorkload('web', mounting('persistentVolumeClaim: { claimName: uploads }'))]],
+  [
+    'PersistentVolumeClaim/default/uploads',
+    [flowWorkload('web', mounting('persistentVolumeClaim: { claimName: uploads }'))],
+  ],
   ['ServiceAccount/default/robot', [flowWorkload('web', { pod: 'serviceAccountName: robot' })]],
   ['Service/default/payments', [flowWorkload('web'), flowService('web'), flowIngress('shop', 'payments')]],
 ])('%s is a question until the config confirms it', async (need, application) => {
@@ -99,7 +126,10 @@ describe('with a confirmed Secret', () => {
   const password = (name: string, key = 'password'): string =>
     `{ name: ${name}, valueFrom: { secretKeyRef: { name: login, key: ${key} } } }`;
   const server = `env: [{ name: POSTGRES_USER, value: notes }, ${password('POSTGRES_PASSWORD')}]`;
-  const database = [flowWorkload('db', { image: 'postgres:16', container: server }), flowService('db', 'db', 'ports: [{ port: 5432 }]')];
+  const database = [
+    flowWorkload('db', { image: 'postgres:16', container: server }),
+    flowService('db', 'db', 'ports: [{ port: 5432 }]'),
+  ];
   const variables = (user: string, key: string): string =>
     `env: [{ name: PGHOST, value: db }, { name: PGUSER, value: ${user} }, ${password('PGPASSWORD', key)}]`;
 
@@ -109,7 +139,11 @@ describe('with a confirmed Secret', () => {
     ['notes', 'password2', 'The wiring holds'],
     ['app', 'password', 'Open questions'],
   ] as const)('a client with the user %s and the key %s gives "%s"', async (user, key, title) => {
-    await expectTitle(title, [...database, flowWorkload('api', { image: OWN_IMAGE, container: variables(user, key) })], config);
+    await expectTitle(
+      title,
+      [...database, flowWorkload('api', { image: OWN_IMAGE, container: variables(user, key) })],
+      config,
+    );
   });
 
   test('a wrong user in a URL is a question too', async () => {
@@ -134,9 +168,15 @@ describe('with a confirmed Secret', () => {
 });
 
 test('a Service that was copied without changing its name is a question with both lines', async () => {
-  const copy = [flowWorkload('cart', { image: OWN_IMAGE, container: PORT }), flowService('web', 'cart')].join('\n---\n');
-  const { questions } = await expectTitle('Open questions', [flowWorkload('web'), flowService('web')], { 'cart.yaml': copy });
-  expect(questions).toMatchObject([{ name: 'duplicate-object', places: [{ file: 'app.yaml' }, { file: 'cart.yaml' }] }]);
+  const copy = [flowWorkload('cart', { image: OWN_IMAGE, container: PORT }), flowService('web', 'cart')].join(
+    '\n---\n',
+  );
+  const { questions } = await expectTitle('Open questions', [flowWorkload('web'), flowService('web')], {
+    'cart.yaml': copy,
+  });
+  expect(questions).toMatchObject([
+    { name: 'duplicate-object', places: [{ file: 'app.yaml' }, { file: 'cart.yaml' }] },
+  ]);
 });
 
 test('a port that the user has accepted raises no second question', async () => {
@@ -148,8 +188,12 @@ test('a port that the user has accepted raises no second question', async () => 
 test('a made-up value is a question until the config gives it', async () => {
   const application = [flowWorkload('web', { image: '<IMAGE-URI>orders:3', container: PORT })];
   const { questions } = await expectTitle('Open questions', application);
-  expect(questions).toMatchObject([{ type: 'made-up-value', advice: 'Set IMAGE-URI under `variables` in .kubelab/config.yaml' }]);
-  await expectTitle('The wiring holds', application, { '.kubelab/config.yaml': 'variables: { IMAGE-URI: ghcr.io/acme/ }' });
+  expect(questions).toMatchObject([
+    { type: 'made-up-value', advice: 'Set IMAGE-URI under `variables` in .kubelab/config.yaml' },
+  ]);
+  await expectTitle('The wiring holds', application, {
+    '.kubelab/config.yaml': 'variables: { IMAGE-URI: ghcr.io/acme/ }',
+  });
 });
 
 describe('a volume that hides the pages of nginx', () => {
@@ -170,7 +214,10 @@ describe('a volume that hides the pages of nginx', () => {
 });
 
 describe.each(['', 'storageClassName: standard'])('PostgreSQL on the root of a claim with %j', (fields) => {
-  const { container, pod } = mounting('persistentVolumeClaim: { claimName: data }', 'mountPath: /var/lib/postgresql/data');
+  const { container, pod } = mounting(
+    'persistentVolumeClaim: { claimName: data }',
+    'mountPath: /var/lib/postgresql/data',
+  );
   const password = 'env: [{ name: POSTGRES_PASSWORD, value: green-pear-7 }]';
   const application = [
     flowWorkload('db', { image: 'postgres:16', container: `${password}, ${container}`, pod }),
@@ -184,7 +231,8 @@ describe.each(['', 'storageClassName: standard'])('PostgreSQL on the root of a c
   });
 
   test('passes with the comment that the question offers, which hides no other crash', async () => {
-    const comment = (text: string): string => text.replace(/mountPath: \/var\S+ /, '\n  $&  # kubelab-ignore: image-start-fails\n  ');
+    const comment = (text: string): string =>
+      text.replace(/mountPath: \/var\S+ /, '\n  $&  # kubelab-ignore: image-start-fails\n  ');
     const answered = application.map((text) => comment(text.replace('/data }', '/data  }')));
     await expectTitle('The wiring holds', answered);
     await expectTitle(
@@ -196,7 +244,8 @@ describe.each(['', 'storageClassName: standard'])('PostgreSQL on the root of a c
 
 describe("the repository's own Python program", () => {
   const repository = {
-    Dockerfile: 'FROM python:3.12-slim\nWORKDIR /app\nRUN pip install flask\nCOPY mail_worker.py .\nCMD ["python", "mail_worker.py"]',
+    Dockerfile:
+      'FROM python:3.12-slim\nWORKDIR /app\nRUN pip install flask\nCOPY mail_worker.py .\nCMD ["python", "mail_worker.py"]',
     'mail_worker.py': 'import flask',
     'compose.yaml': 'services: { mail: { build: ., image: "mail:1" } }',
   };
@@ -249,15 +298,26 @@ require('express')().get('/healthz', (q, s) => s.send(token)).listen(3000);`,
 
   test('passes with its variable, but the image must still be pushed', async () => {
     const { tried } = await reportsOf(api(token), plain);
-    expect(tried).toMatchObject({ outcome: 'passed', needs: [{ name: 'tally:1', caveat: expect.stringContaining('pushed') }] });
+    expect(tried).toMatchObject({
+      outcome: 'passed',
+      needs: [{ name: 'tally:1', caveat: expect.stringContaining('pushed') }],
+    });
   });
 
   test('is compared with its source code and the compose file, if it has packages', async () => {
-    const { questions } = await expectTitle('Open questions', api('readinessProbe: { httpGet: { path: /health, port: 3000 } }'), express);
+    const { questions } = await expectTitle(
+      'Open questions',
+      api('readinessProbe: { httpGet: { path: /health, port: 3000 } }'),
+      express,
+    );
     expect(questions.map(({ text }) => text)).toEqual([
       'Deployment api may fail: the probe asks for /health, but the code that Dockerfile copies has /healthz.',
       "Deployment api may fail: its code reads TOKEN, which compose.yaml:5 sets but container main doesn't.",
     ]);
-    await expectTitle('The wiring holds', api(`${token}, readinessProbe: { httpGet: { path: /healthz, port: 3000 } }`), express);
+    await expectTitle(
+      'The wiring holds',
+      api(`${token}, readinessProbe: { httpGet: { path: /healthz, port: 3000 } }`),
+      express,
+    );
   });
 });

@@ -31,7 +31,9 @@ export function caveatsOf(answers: readonly Judged[]): readonly Caveat[] {
     const { name, summary: text, next: advice } = assumption;
     return { type, id: `${name} ${text}`, name, text, advice, places: [], objects: owners.map(objectNameOf) };
   });
-  const switchedOff = answers.filter(({ object }) => workloadOf(object) !== undefined && workloadState(object) === 'off');
+  const switchedOff = answers.filter(
+    ({ object }) => workloadOf(object) !== undefined && workloadState(object) === 'off',
+  );
   return [...assumed, ...switchedOff.map(neverStarted)];
 }
 
@@ -45,5 +47,13 @@ export function caveatOfNeed(need: Need): Caveat {
 function neverStarted({ object }: Judged): Caveat {
   const name = objectNameOf(object);
   const text = `${titleOf(name)} has no pods.`;
-  return { type: 'code-not-run', id: `not-run ${nameKey(name)}`, name: 'not-run', text, advice: '', places: [], objects: [name] };
+  return {
+    type: 'code-not-run',
+    id: `not-run ${nameKey(name)}`,
+    name: 'not-run',
+    text,
+    advice: '',
+    places: [],
+    objects: [name],
+  };
 }

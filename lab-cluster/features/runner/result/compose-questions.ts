@@ -47,7 +47,12 @@ function composedContainers(around: Surroundings): readonly Composed[] {
       const found = around.images.find(placed.container.image ?? '');
       const image = found !== undefined && 'definition' in found ? found.definition : undefined;
       const service = image?.project?.composed;
-      if (image === undefined || service === undefined || (placed.container.command ?? placed.container.args) !== undefined) return [];
+      if (
+        image === undefined ||
+        service === undefined ||
+        (placed.container.command ?? placed.container.args) !== undefined
+      )
+        return [];
       return [{ workload, placed, image, service }];
     }),
   );
@@ -63,5 +68,7 @@ function missingVariables({ workload, placed, image, service }: Composed, around
   if (first === undefined) return [];
   const names = missing.map(({ name }) => name);
   const because = `its code reads ${listed(names)}, which ${service.file}:${first.line} sets but container ${placed.container.name} doesn't`;
-  return [{ because, advice: safe(`Set ${listed(names)} under env`).text, field: [...placed.path, 'env'], parts: names }];
+  return [
+    { because, advice: safe(`Set ${listed(names)} under env`).text, field: [...placed.path, 'env'], parts: names },
+  ];
 }

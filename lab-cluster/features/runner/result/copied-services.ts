@@ -24,24 +24,29 @@ export function copiedServices({ release, ignored }: QuestionedFiles): readonly 
   const copies = release.parts.flatMap((part) =>
     part.manifests.filter(isNamed).flatMap((object) => (object.kind === 'Service' ? [{ part, object }] : [])),
   );
-  const nameOf = (object: KubeObject) => ({ ...objectNameOf(object), namespace: object.metadata.namespace || release.namespace });
-  return [...grouped(copies, ({ object }) => [nameKey(nameOf(object))]).values()].flatMap((same): readonly FileQuestion[] => {
-    const last = same.at(-1);
-    const earlier = last && same.find(({ object }) => changesSelector(object, last.object));
-    if (last === undefined || earlier === undefined) return [];
-    const object = nameOf(last.object);
-    if (isAccepted({ name: NAME, object, field: [] }, { release, ignored })) return [];
-    const question: FileQuestion = {
-      type: 'disagreement',
-      id: idOf(NAME, object, SELECTOR),
-      name: NAME,
-      what: `${titleOf(object)} may reach the wrong pods`,
-      because: 'the files define it twice with different selectors, and the later one overwrites the other',
-      advice: safe('Keep one of the two, or give them different names').text,
-      field: SELECTOR,
-      places: [earlier, last].flatMap((copy) => release.placeOfManifest(copy.part, copy.object) ?? []),
-      objects: [object],
-    };
-    return [question];
+  const nameOf = (object: KubeObject) => ({
+    ...objectNameOf(object),
+    namespace: object.metadata.namespace || release.namespace,
   });
+  return [...grouped(copies, ({ object }) => [nameKey(nameOf(object))]).values()].flatMap(
+    (same): readonly FileQuestion[] => {
+      const last = same.at(-1);
+      const earlier = last && same.find(({ object }) => changesSelector(object, last.object));
+      if (last === undefined || earlier === undefined) return [];
+      const object = nameOf(last.object);
+      if (isAccepted({ name: NAME, object, field: [] }, { release, ignored })) return [];
+      const question: FileQuestion = {
+        type: 'disagreement',
+        id: idOf(NAME, object, SELECTOR),
+        name: NAME,
+        what: `${titleOf(object)} may reach the wrong pods`,
+        because: 'the files define it twice with different selectors, and the later one overwrites the other',
+        advice: safe('Keep one of the two, or give them different names').text,
+        field: SELECTOR,
+        places: [earlier, last].flatMap((copy) => release.placeOfManifest(copy.part, copy.object) ?? []),
+        objects: [object],
+      };
+      return [question];
+    },
+  );
 }

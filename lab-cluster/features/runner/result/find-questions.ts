@@ -1,4 +1,5 @@
-// Finds the questions that no warning raises: about what kubelab has supplied in the user's place, and about the compose file.
+// Finds the questions that no warning raises: about what kubelab has supplied in the user's place, and about the
+// compose file.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
@@ -42,7 +43,10 @@ export function isAskedFor(warning: string | undefined): boolean {
 }
 
 /** `asked`: the made-up values for which a failure of the run has asked already. */
-export function fileQuestions(files: QuestionedFiles, asked: readonly (MadeUpValue | undefined)[]): readonly FileQuestion[] {
+export function fileQuestions(
+  files: QuestionedFiles,
+  asked: readonly (MadeUpValue | undefined)[],
+): readonly FileQuestion[] {
   const isAsked = (name: string): boolean => asked.some((value) => value?.name === name);
   return [
     ...madeUpQuestions(files.release).filter(({ parts = [] }) => !parts.every(isAsked)),
@@ -60,7 +64,8 @@ function standInQuestion(need: Need, files: QuestionedFiles): FileQuestion | und
   if (name === undefined || need.confirmed !== undefined || need.madeFrom !== undefined) return undefined;
   // The user must give the real name first.
   if (madeUpValues(release).some(({ standIn }) => standIn && need.name.includes(standIn))) return undefined;
-  const isOpen = ({ object, path }: Use): boolean => !isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored });
+  const isOpen = ({ object, path }: Use): boolean =>
+    !isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored });
   const uses = need.neededBy.filter(isOpen);
   const [first] = uses;
   if (first === undefined) return undefined;
@@ -85,13 +90,21 @@ function similarKeys(need: Need, { release, ignored }: QuestionedFiles): readonl
   const { keys = [], confirmed } = need;
   const name = 'missing-key';
   const isKnown = (key: string): boolean => confirmed?.keys.includes(key) === true;
-  const pairs = keys.length > MAX_COMPARED_KEYS ? [] : keys.flatMap((key, at) => keys.slice(at + 1).map((other) => [key, other] as const));
+  const pairs =
+    keys.length > MAX_COMPARED_KEYS
+      ? []
+      : keys.flatMap((key, at) => keys.slice(at + 1).map((other) => [key, other] as const));
   return pairs.flatMap((pair): readonly FileQuestion[] => {
     if (!differByOneSlip(...pair) || pair.every(isKnown)) return [];
     const uses = pair.flatMap((key) => usesOfKeys(need, [key]).slice(0, 1));
     const [first] = uses;
     if (first === undefined) return [];
-    if (uses.some(({ object, path }) => isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored }))) return [];
+    if (
+      uses.some(({ object, path }) =>
+        isAccepted({ name, object: objectNameOf(object), field: path }, { release, ignored }),
+      )
+    )
+      return [];
     const question: FileQuestion = {
       type: 'disagreement',
       id: `${name} ${nameKey(need)} ${pair.toSorted().join()}`,
@@ -163,11 +176,17 @@ function adviceForPlaceholders(names: readonly string[]): string {
   return safe(`Set ${listed(variables)} under \`variables\` in ${CONFIG_FILE}`).text;
 }
 
-/** A host in a Secret cannot be named as a need, and gets no stand-in. An operator names its Services after its custom object. */
+/**
+ * A host in a Secret cannot be named as a need, and gets no stand-in. An operator names its Services after its custom
+ * object.
+ */
 function hostsInSecrets({ model: { around }, release, ignored }: QuestionedFiles): readonly FileQuestion[] {
   const name = 'missing-service';
-  const custom = around.objects.filter((object) => kindKeyOf(object) !== object.kind).map(({ metadata }) => `${metadata.name}-`);
-  const placeOf = (object: KubeObject, path: Path): readonly FilePlace[] => [release.placeOf(objectNameOf(object), path) ?? []].flat();
+  const custom = around.objects
+    .filter((object) => kindKeyOf(object) !== object.kind)
+    .map(({ metadata }) => `${metadata.name}-`);
+  const placeOf = (object: KubeObject, path: Path): readonly FilePlace[] =>
+    [release.placeOf(objectNameOf(object), path) ?? []].flat();
   const questions = new Map<string, FileQuestion>();
   for (const workload of around.objects.flatMap((object) => workloadOf(object) ?? []))
     for (const { address, wants } of absentServicesOf(workload, around)) {

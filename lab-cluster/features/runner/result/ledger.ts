@@ -29,10 +29,15 @@ export interface FileLine {
 
 export type LedgerEntry = Question | Caveat;
 
-/** Something that the user can settle, with an edit or with a line in the config. Until then, the application doesn't pass. */
+/**
+ * Something that the user can settle, with an edit or with a line in the config. Until then, the application doesn't
+ * pass.
+ */
 export interface Question extends Finding {
   readonly type: (typeof QUESTION_TYPES)[number];
-  /** If "My cluster has it" answers the question: the key to set under `needs` in the config, such as `Secret/shop/db`. */
+  /**
+   * If "My cluster has it" answers the question: the key to set under `needs` in the config, such as `Secret/shop/db`.
+   */
   readonly need?: string | undefined;
 }
 
@@ -58,7 +63,8 @@ const QUESTION_TYPES = [
   'disagreement',
   // A warning says that something will or may fail, although it didn't in this run.
   'predicted-failure',
-  // The files use a Secret, ConfigMap, claim, Service or ServiceAccount that they don't create, and nobody has confirmed that it exists.
+  // The files use a Secret, ConfigMap, claim, Service or ServiceAccount that they don't create, and nobody has
+  // confirmed that it exists.
   'stand-in',
   'made-up-value',
   // Something failed, but the simulation may be at fault.
@@ -67,7 +73,9 @@ const QUESTION_TYPES = [
   'pending',
 ] as const;
 
-export function isQuestion<Entry extends Pick<LedgerEntry, 'type'>>(entry: Entry): entry is Extract<Entry, Pick<Question, 'type'>> {
+export function isQuestion<Entry extends Pick<LedgerEntry, 'type'>>(
+  entry: Entry,
+): entry is Extract<Entry, Pick<Question, 'type'>> {
   return QUESTION_TYPES.some((type) => type === entry.type);
 }
 

@@ -42,8 +42,15 @@ it('says "Broken" after a failure, even if questions are open', () => {
 });
 
 it("names each workload whose code wasn't run once", () => {
-  const ledger = [entry('code-not-run', 'web'), entry('code-not-run', 'web'), entry('code-not-run', 'api'), entry('unparsed-option', 'db')];
-  expect(resultOf({ failures: [], ledger }).caveat).toBe("kubelab didn't run the code of Deployment web and Deployment api.");
+  const ledger = [
+    entry('code-not-run', 'web'),
+    entry('code-not-run', 'web'),
+    entry('code-not-run', 'api'),
+    entry('unparsed-option', 'db'),
+  ];
+  expect(resultOf({ failures: [], ledger }).caveat).toBe(
+    "kubelab didn't run the code of Deployment web and Deployment api.",
+  );
 });
 
 it('does not count a finding as new because its line has moved', () => {

@@ -30,5 +30,7 @@ export function resultOf({ failures, ledger }: Evidence): RunResult {
 function caveatAbout(assumed: Evidence['ledger']): string {
   const owners = assumed.flatMap(({ type, objects }) => (type === 'code-not-run' ? objects : []));
   const titles = [...new Set(owners.map(({ kind, name }) => `${kind} ${name}`))];
-  return titles.length > 0 ? `kubelab didn't run the code of ${listed(titles)}.` : 'Some parts were assumed or left out.';
+  return titles.length > 0
+    ? `kubelab didn't run the code of ${listed(titles)}.`
+    : 'Some parts were assumed or left out.';
 }

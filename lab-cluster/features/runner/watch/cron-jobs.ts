@@ -27,11 +27,19 @@ export function startJobOf(cluster: Cluster, api: ClusterApi, cronJob: KubeObjec
   const name = freeJobName(cluster, cronJob);
   const body = { apiVersion: 'batch/v1', kind: 'Job', metadata: { ...metadata, name }, spec: kept };
   const headers = { 'content-type': 'application/json' };
-  api.requestNow({ method: 'POST', path: `/apis/batch/v1/namespaces/${namespace}/jobs`, headers, body: JSON.stringify(body) });
+  api.requestNow({
+    method: 'POST',
+    path: `/apis/batch/v1/namespaces/${namespace}/jobs`,
+    headers,
+    body: JSON.stringify(body),
+  });
   return { cronJob, key: `jobs/${namespace}/${name}` };
 }
 
-/** Whether the Job has succeeded, or the judge knows why the CronJob fails. The controller may have deleted the Job by now. */
+/**
+ * Whether the Job has succeeded, or the judge knows why the CronJob fails. The controller may have deleted the Job by
+ * now.
+ */
 export function isJudged(cluster: Cluster, { cronJob, key }: StartedJob): boolean {
   const newest = cluster.parts.store.versionsOf(key).findLast(({ value }) => value !== undefined)?.value;
   if (newest !== undefined && workloadState(newest) === 'completed') return true;

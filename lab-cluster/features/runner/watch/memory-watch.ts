@@ -1,4 +1,5 @@
-// Follows the memory of containers through a whole run. The records of a pod keep only the newest samples, and miss a slow leak.
+// Follows the memory of containers through a whole run. The records of a pod keep only the newest samples, and miss a
+// slow leak.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { containerTable } from '../../../components/node/runtime/container-table.ts';
@@ -42,7 +43,10 @@ export class MemoryWatch {
     return [...this.#curves.values()].filter((curve) => curve.podUid === podUid);
   }
 
-  /** Undefined unless the container's memory keeps growing. After a kill, the run that was killed says more than the young one. */
+  /**
+   * Undefined unless the container's memory keeps growing. After a kill, the run that was killed says more than the
+   * young one.
+   */
   growthOf(podUid: string, container: string): Growth | undefined {
     const curves = this.curvesOf(podUid).filter((curve) => curve.container === container);
     const isStillKilled = curves.slice(-2).some(({ state }) => state === 'killed');
@@ -62,7 +66,8 @@ export class MemoryWatch {
     for (const machine of parts.machines.nodes)
       for (const record of containerTable(machine).containers.values()) {
         const { id, podUid, name, state, reason, config } = record;
-        const isKnown = record.definition.component === undefined && (record.leakedBytes !== undefined || !isMemoryGuessed(record));
+        const isKnown =
+          record.definition.component === undefined && (record.leakedBytes !== undefined || !isMemoryGuessed(record));
         const curve: MemoryCurve = this.#curves.get(id) ?? {
           podUid,
           container: name,
@@ -97,7 +102,8 @@ export function growthText({ bytesPerSecond }: Pick<Growth, 'bytesPerSecond'>): 
 /** Follows the name of a container. */
 export function leakText(growth: Growth): string {
   const { limitBytes } = growth;
-  const end = limitBytes === undefined ? 'fill its node' : `be killed at its limit of ${amountText('memory', limitBytes)}`;
+  const end =
+    limitBytes === undefined ? 'fill its node' : `be killed at its limit of ${amountText('memory', limitBytes)}`;
   return `grows by ${growthText(growth)}, so it will ${end}`;
 }
 
@@ -108,14 +114,16 @@ function addCorner(samples: Sample<number>[], sample: Sample<number>): void {
 }
 
 /**
- * In bytes a second, or undefined if the memory does not keep growing. It compares the lowest use in each of the last three quarters of
- * the run, so neither the program's start nor a peak that it frees again counts.
+ * In bytes a second, or undefined if the memory does not keep growing. It compares the lowest use in each of the last
+ * three quarters of the run, so neither the program's start nor a peak that it frees again counts.
  */
 function slopeOf({ samples }: MemoryCurve): number | undefined {
   const fromUs = samples[0]?.atUs ?? 0;
   const spanUs = (samples.at(-1)?.atUs ?? 0) - fromUs;
   if (spanUs < MIN_SPAN_US) return undefined;
-  const [second = 0, third = 0, fourth = 0] = [1, 2, 3].map((quarter) => lowestIn(samples, fromUs + (spanUs * quarter) / 4, spanUs / 4));
+  const [second = 0, third = 0, fourth = 0] = [1, 2, 3].map((quarter) =>
+    lowestIn(samples, fromUs + (spanUs * quarter) / 4, spanUs / 4),
+  );
   const keepsGrowing = second < third && third < fourth && fourth - second >= MIN_GROWTH_BYTES;
   return keepsGrowing ? (fourth - second) / (spanUs / 2 / 1e6) : undefined;
 }

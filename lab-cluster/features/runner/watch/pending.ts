@@ -99,9 +99,15 @@ export function pendingWords(pending: Pending): { readonly because: string; read
     case 'exit':
       return { because: `${container} only exits after ${durationText(pending.afterUs)}, and ${limit}`, advice };
     case 'sleep':
-      return { because: `${container} may exit when its sleep of ${durationText(pending.afterUs)} ends, and ${limit}`, advice };
+      return {
+        because: `${container} may exit when its sleep of ${durationText(pending.afterUs)} ends, and ${limit}`,
+        advice,
+      };
     case 'restarts':
-      return { because: `${container} exits after ${durationText(pending.afterUs)}, and Kubernetes restarts it each time`, advice };
+      return {
+        because: `${container} exits after ${durationText(pending.afterUs)}, and Kubernetes restarts it each time`,
+        advice,
+      };
     case 'memory-grows':
       return { because: `${container} ${leakText(pending)}`, advice: safe('Fix the leak in the program') };
     case 'cron-job':

@@ -25,7 +25,13 @@ const tried = (text: string): Promise<TryReport> => triedFiles({ 'app.yaml': [te
 
 async function secondsOfTry(text: string): Promise<number> {
   const project = readProject({ paths: ['/app'], findsNamespace: true }, filesInMemory({ '/app/app.yaml': text }));
-  const result = await tryProject({ project, cluster: {}, ignored: [], showPath: (path) => path, progress: () => undefined });
+  const result = await tryProject({
+    project,
+    cluster: {},
+    ignored: [],
+    showPath: (path) => path,
+    progress: () => undefined,
+  });
   if (result.type === 'refused') throw new Error(result.errors.join());
   return result.cluster.nowUs / 1e6;
 }
@@ -48,12 +54,20 @@ describe('probes', () => {
 
   test('a probe beyond the limit is an open question, for try and for test', async () => {
     const text = probed('/', 99_999);
-    expect(await tried(text)).toMatchObject({ outcome: 'not-judged', questions: [{ type: 'pending', name: 'probe-not-run' }] });
-    expect(await reportOf(text, { only: ['start'] })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause: 'probe-not-run' }] });
+    expect(await tried(text)).toMatchObject({
+      outcome: 'not-judged',
+      questions: [{ type: 'pending', name: 'probe-not-run' }],
+    });
+    expect(await reportOf(text, { only: ['start'] })).toMatchObject({
+      outcome: 'not-judged',
+      notJudged: [{ cause: 'probe-not-run' }],
+    });
   });
 
   test('a failing probe whose threshold lies beyond the limit does not pass', async () => {
-    const { outcome } = await tried(web('livenessProbe: { httpGet: { path: /nope, port: 80 }, failureThreshold: 5000 }'));
+    const { outcome } = await tried(
+      web('livenessProbe: { httpGet: { path: /nope, port: 80 }, failureThreshold: 5000 }'),
+    );
     expect(outcome).not.toBe('passed');
   });
 
@@ -64,9 +78,12 @@ describe('probes', () => {
 });
 
 describe('exits', () => {
-  test.each(['sleep 200; exit 1', 'for i in $(seq 40); do sleep 5; done; exit 1'])('a container fails with %s', async (text) => {
-    expect((await tried(script(text))).outcome).toBe('failed');
-  });
+  test.each(['sleep 200; exit 1', 'for i in $(seq 40); do sleep 5; done; exit 1'])(
+    'a container fails with %s',
+    async (text) => {
+      expect((await tried(script(text))).outcome).toBe('failed');
+    },
+  );
 
   test('a container that finishes after a long run is one open question, for try and for test', async () => {
     const text = script('sleep 700');
@@ -75,12 +92,17 @@ describe('exits', () => {
     expect(questions.map((each) => each.text)).toEqual([
       'Deployment worker may fail: container main exits after 12 minutes, and Kubernetes restarts it each time.',
     ]);
-    expect(await reportOf(text, { only: ['start'] })).toMatchObject({ findings: [], notJudged: [{ cause: 'late-exit' }] });
+    expect(await reportOf(text, { only: ['start'] })).toMatchObject({
+      findings: [],
+      notJudged: [{ cause: 'late-exit' }],
+    });
   });
 
   test('a sleep beyond the limit is an open question that the user can accept', async () => {
     const files = { 'app.yaml': [script('sleep 86400')] };
-    expect((await triedFiles(files)).questions).toMatchObject([{ type: 'pending', name: 'late-exit', places: [{ file: 'app.yaml' }] }]);
+    expect((await triedFiles(files)).questions).toMatchObject([
+      { type: 'pending', name: 'late-exit', places: [{ file: 'app.yaml' }] },
+    ]);
     expect((await triedFiles(files, { ignored: ['late-exit:worker'] })).outcome).toBe('passed');
   });
 
@@ -97,9 +119,15 @@ describe('CronJobs', () => {
     expect((await reportOf(text, { only: ['start'] })).outcome).toBe('failed');
   });
 
-  test.each(['', 'successfulJobsHistoryLimit: 0,'])('one that succeeds passes, with the settings "%s"', async (settings) => {
-    expect(await tried(cronJob('cp /etc/hostname /tmp/copy', { settings }))).toMatchObject({ title: 'It runs', notRun: [] });
-  });
+  test.each(['', 'successfulJobsHistoryLimit: 0,'])(
+    'one that succeeds passes, with the settings "%s"',
+    async (settings) => {
+      expect(await tried(cronJob('cp /etc/hostname /tmp/copy', { settings }))).toMatchObject({
+        title: 'It runs',
+        notRun: [],
+      });
+    },
+  );
 
   test('one that deletes its failed Job at once does not pass', async () => {
     const text = cronJob('exit 1', { settings: 'failedJobsHistoryLimit: 0,', jobSettings: 'backoffLimit: 0,' });
@@ -121,7 +149,9 @@ test.each([
   ['a sleep beyond the limit', script('sleep 86400')],
   [
     'a late probe that repeats a passed check',
-    web('readinessProbe: { tcpSocket: { port: 80 } }, livenessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 900 }'),
+    web(
+      'readinessProbe: { tcpSocket: { port: 80 } }, livenessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 900 }',
+    ),
   ],
 ])('no idle time is simulated for %s', async (_, text) => {
   expect(await secondsOfTry(text)).toBeLessThan(120);

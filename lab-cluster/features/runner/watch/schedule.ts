@@ -62,7 +62,10 @@ export class Schedule {
   readonly #options: WatchOptions;
   readonly #sinceUs: Micros;
   readonly #sinceEvents: number;
-  /** By the id of a container: its first sleep of each length. A later one of the same length is another round of a loop. */
+  /**
+   * By the id of a container: its first sleep of each length. A later one of the same length is another round of a
+   * loop.
+   */
   readonly #firstSleeps = new Map<string, Map<Micros, Sleep>>();
 
   constructor(cluster: Cluster, keys: readonly string[], memory: MemoryWatch, options: WatchOptions) {
@@ -164,7 +167,9 @@ export class Schedule {
     return sleep.untilUs <= this.#beginOf(running) + (loopSeconds ?? LOOP_SECONDS[kind]) * 1e6;
   }
 
-  /** A probe must have run since the container's script last woke up, and a failing one must have reached its threshold. */
+  /**
+   * A probe must have run since the container's script last woke up, and a failing one must have reached its threshold.
+   */
   #probe(container: WatchedContainer, running: ContainerRecord, probe: ProbeKind): readonly Upcoming[] {
     const nextUs = container.records.findLast((record) => record.kind === 'run')?.probePlan?.[probe];
     if (nextUs === undefined) return [];
@@ -173,12 +178,18 @@ export class Schedule {
     if (newest !== undefined && isUndecided(newest, probe)) {
       const { periodSeconds = 0 } = container.placed.container[`${probe}Probe`] ?? {};
       const decidedUs = newest.lastUs + (newest.threshold - newest.count) * periodSeconds * 1e6;
-      return [this.#isInReach(running, decidedUs) ? 'soon' : { type: 'failing-probe', probe, afterUs: decidedUs - running.startedAtUs }];
+      return [
+        this.#isInReach(running, decidedUs)
+          ? 'soon'
+          : { type: 'failing-probe', probe, afterUs: decidedUs - running.startedAtUs },
+      ];
     }
     // A script may also have woken up just before the watch began.
     const changedUs = Math.max(this.#lastWakeUp(running), runsOwnCommand(container, running) ? this.#sinceUs : 0);
     if (newest !== undefined && newest.lastUs >= changedUs) return [];
-    return [this.#isInReach(running, nextUs) ? 'soon' : { type: 'probe', probe, afterUs: nextUs - running.startedAtUs }];
+    return [
+      this.#isInReach(running, nextUs) ? 'soon' : { type: 'probe', probe, afterUs: nextUs - running.startedAtUs },
+    ];
   }
 
   /** When the latest sleep that was waited for has ended, or -Infinity. The script may have changed anything then. */
@@ -221,7 +232,9 @@ function isUndecided({ result, count, threshold }: ProbeRecord, probe: ProbeKind
 function isForegone(container: WatchedContainer, running: ContainerRecord, probe: ProbeKind): boolean {
   if (running.isProcess || running.fault !== undefined) return false;
   const spec = container.placed.container;
-  const passed = (['startup', 'readiness'] as const).filter((other) => probeResults(container, other).at(-1)?.result === 'passed');
+  const passed = (['startup', 'readiness'] as const).filter(
+    (other) => probeResults(container, other).at(-1)?.result === 'passed',
+  );
   return passed.some((other) => deepEqual(checkOf(spec, other), checkOf(spec, probe)));
 }
 

@@ -3,7 +3,13 @@ import { restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { type ExitRecord, type PodRecord, type ProbeKind, type ProbeRecord, podRecords } from '../../../components/node/pod-records.ts';
+import {
+  type ExitRecord,
+  type PodRecord,
+  type ProbeKind,
+  type ProbeRecord,
+  podRecords,
+} from '../../../components/node/pod-records.ts';
 import { systemsOf } from '../../../components/node/runtime/container-systems.ts';
 import { type ContainerRecord, containerTable } from '../../../components/node/runtime/container-table.ts';
 import { type PlacedContainer, workloadOf } from '../../../manifests/application/workload.ts';
@@ -31,7 +37,10 @@ export function watchedContainers(cluster: Cluster, keys: readonly string[]): re
   for (const machine of machines.nodes) {
     for (const record of containerTable(machine).containers.values()) {
       if (record.state !== 'running') continue;
-      running.set(`${record.podUid}/${record.name}`, { running: record, sleeps: systemsOf(machine).get(record.id)?.sleeps ?? [] });
+      running.set(`${record.podUid}/${record.name}`, {
+        running: record,
+        sleeps: systemsOf(machine).get(record.id)?.sleeps ?? [],
+      });
     }
   }
   return around.ofKind<Pod>('Pod').flatMap((pod) => {
@@ -67,7 +76,10 @@ export function mustKeepRunning({ pod, placed }: WatchedContainer): boolean {
 /** The kubelet forgets the back-off of a container that has run for so long. */
 const LONG_RUN_US = 600_000_000;
 
-/** A program that has finished after a long run, such as `sleep 3600`, is restarted at once. Its author may well accept that. */
+/**
+ * A program that has finished after a long run, such as `sleep 3600`, is restarted at once. Its author may well accept
+ * that.
+ */
 export function lateExitOf(container: WatchedContainer): ExitRecord | undefined {
   const exit = exitsOf(container).at(-1);
   if (exit === undefined || !mustKeepRunning(container)) return undefined;

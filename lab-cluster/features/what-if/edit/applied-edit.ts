@@ -40,7 +40,11 @@ const REPLACED_KINDS = ['Pod', 'Job', 'PersistentVolumeClaim'];
 const DELETION_US = 2_000_000;
 
 /** If a file is refused, it returns the line and the fix. */
-export function* applyFiles({ cluster }: CopyRun, files: readonly EditedFile[], namespace: string): Steps<AppliedEdit | string> {
+export function* applyFiles(
+  { cluster }: CopyRun,
+  files: readonly EditedFile[],
+  namespace: string,
+): Steps<AppliedEdit | string> {
   const api = new ClusterApi(cluster);
   const mapper = new RestMapper(api);
   const parts = files.map(({ name, text }) => ({ path: name, text }));
@@ -76,12 +80,17 @@ export function* applyRepair(run: CopyRun, { object, edits }: ProblemEdit): Step
   const edited = cloneValue(before);
   for (const edit of edits) applyEdit(edited, edit);
   const body = JSON.stringify({ ...edited, metadata: { ...edited.metadata, resourceVersion: undefined } });
-  const response = yield* awaited(api.request({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body }));
-  if (!isFailure(response)) return { objects: [{ key, before, after: response.body as KubeObject }], notes: yield* unstick(run, before) };
+  const response = yield* awaited(
+    api.request({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body }),
+  );
+  if (!isFailure(response))
+    return { objects: [{ key, before, after: response.body as KubeObject }], notes: yield* unstick(run, before) };
   const refusal = withoutSecretValues(response.body as Status, path).message;
   const holdsData = kind === 'PersistentVolumeClaim' && valueAt(before, ['spec', 'volumeName']) !== undefined;
   if (!REPLACED_KINDS.includes(kind) || holdsData) return refusal ?? `status ${response.code}`;
-  yield* awaited(api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } }));
+  yield* awaited(
+    api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } }),
+  );
   if (kind === 'PersistentVolumeClaim') yield* run.runTo(cluster.nowUs + DELETION_US);
   yield* awaited(restartAs(cluster, api, edited));
   const after = cluster.objectAt(key);
@@ -96,7 +105,9 @@ function* unstick({ cluster }: CopyRun, workload: KubeObject): Steps<readonly Re
   const stuck = pods.filter((pod) => !isPodReady(pod));
   const api = new ClusterApi(cluster);
   for (const { metadata } of stuck)
-    yield* awaited(api.request({ method: 'DELETE', path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}` }));
+    yield* awaited(
+      api.request({ method: 'DELETE', path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}` }),
+    );
   const text =
     'A StatefulSet does not replace a pod that is not ready, so the copy deleted such pods after the edit. You must do the same.';
   return stuck.length === 0 ? [] : [{ text, brief: 'unready pods deleted' }];

@@ -1,4 +1,5 @@
-// Finds the objects that an edit concerns: the edited ones, the workloads behind them, and all that leads to these or needs them.
+// Finds the objects that an edit concerns: the edited ones, the workloads behind them, and all that leads to these or
+// needs them.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { insideSenders } from '../../../cluster/traffic/inside-sender.ts';
@@ -15,8 +16,14 @@ export function userObjects(cluster: Cluster): ReadonlyMap<string, KubeObject> {
   const own = around.objects.filter((object) => {
     const { kind, metadata } = object;
     const isOfCluster = metadata.namespace === 'kube-system' || (kind === 'Service' && metadata.name === 'kubernetes');
-    const isPart = around.topOwner(object) !== object && (kind === 'Pod' || workloadOf(around.topOwner(object)) !== undefined);
-    return (workloadOf(object) !== undefined || ENTRANCES.includes(kind)) && !isOfCluster && !isPart && !senders.has(metadata.uid);
+    const isPart =
+      around.topOwner(object) !== object && (kind === 'Pod' || workloadOf(around.topOwner(object)) !== undefined);
+    return (
+      (workloadOf(object) !== undefined || ENTRANCES.includes(kind)) &&
+      !isOfCluster &&
+      !isPart &&
+      !senders.has(metadata.uid)
+    );
   });
   return new Map(own.map((object) => [storeKeyOf(cluster, object), object]));
 }
@@ -24,7 +31,8 @@ export function userObjects(cluster: Cluster): ReadonlyMap<string, KubeObject> {
 /** The edited ones come first. */
 export function concernedKeys(cluster: Cluster, edited: readonly string[]): readonly string[] {
   const model = cluster.parts.application.at();
-  const keysBehind = (object: KubeObject): readonly string[] => objectsBehind(object, model).map((each) => storeKeyOf(cluster, each));
+  const keysBehind = (object: KubeObject): readonly string[] =>
+    objectsBehind(object, model).map((each) => storeKeyOf(cluster, each));
   const own = userObjects(cluster);
   const stored = model.around.objects.filter((object) => edited.includes(storeKeyOf(cluster, object)));
   // What an edited workload calls is none of the edit's business, unless the call fails.

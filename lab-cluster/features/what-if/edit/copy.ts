@@ -15,7 +15,9 @@ export interface Present {
   readonly options: ClusterOptions;
   readonly snapshot: Snapshot;
   readonly looks: Cluster['diagrams']['looks']['all'];
-  /** The keys of the user's objects, by their state. `troubled` also has those whose containers have restarted lately. */
+  /**
+   * The keys of the user's objects, by their state. `troubled` also has those whose containers have restarted lately.
+   */
   readonly objects: Readonly<Record<'working' | 'broken' | 'troubled', readonly string[]>>;
   readonly notes: readonly ResultNote[];
 }
@@ -33,9 +35,12 @@ export function presentOf(cluster: Cluster, options: ClusterOptions): Present | 
     const why = cluster.why(key);
     return why === undefined ? [] : { key, object, why };
   });
-  const keysOf = (isWanted: (each: (typeof judged)[number]) => boolean): readonly string[] => judged.filter(isWanted).map(({ key }) => key);
+  const keysOf = (isWanted: (each: (typeof judged)[number]) => boolean): readonly string[] =>
+    judged.filter(isWanted).map(({ key }) => key);
   const objects = {
-    working: keysOf(({ object, why }) => workloadOf(object) !== undefined && !isDown(object) && why.verdict !== 'broken'),
+    working: keysOf(
+      ({ object, why }) => workloadOf(object) !== undefined && !isDown(object) && why.verdict !== 'broken',
+    ),
     broken: keysOf(({ why }) => why.verdict === 'broken'),
     troubled: keysOf(({ why }) => why.verdict === 'broken' || (hasFinding(why) && why.cause?.container !== undefined)),
   };
@@ -54,7 +59,8 @@ export function* startCopy({ options, snapshot, looks, objects }: Present, varia
   const run = new CopyRun(cluster);
   const watched = { cluster, keys: objects.working, stepSeconds: 1 };
   const isAsBefore = (): boolean =>
-    !workloadsOf(watched).some(({ object }) => isDown(object)) && objects.broken.every((key) => cluster.why(key)?.verdict === 'broken');
+    !workloadsOf(watched).some(({ object }) => isDown(object)) &&
+    objects.broken.every((key) => cluster.why(key)?.verdict === 'broken');
   yield* run.runTo(cluster.nowUs + REPORT_SECONDS * 1e6);
   yield* passing(untilProgramsRun(watched), run);
   yield* passing(until(watched, isAsBefore), run);

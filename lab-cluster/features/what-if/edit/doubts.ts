@@ -36,7 +36,10 @@ const UNEXERCISED: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'No pod is evicted in the copy',
 };
 
-/** Other kinds are rules for situations that the copy may never meet. If they alone have repaired a problem, it has met one. */
+/**
+ * Other kinds are rules for situations that the copy may never meet. If they alone have repaired a problem, it has met
+ * one.
+ */
 export function ruleDoubts(edited: readonly EditedObject[], unchanged: readonly RunProblem[]): readonly RunProblem[] {
   const rules = edited.filter(({ before, after }) => {
     const isNewNamespace = after.kind === 'Namespace' && before === undefined;
@@ -69,7 +72,10 @@ export function podDoubts(copy: EditedCopy): readonly RunProblem[] {
   });
 }
 
-/** The workloads that would get new pods after a deletion, and that have yet to start a container with their edited ConfigMap or Secret. */
+/**
+ * The workloads that would get new pods after a deletion, and that have yet to start a container with their edited
+ * ConfigMap or Secret.
+ */
 export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
   const { cluster, judged } = copy;
   const objects = workloadsOf({ cluster, keys: judged }).map(({ object }) => object);
@@ -81,18 +87,30 @@ export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
 }
 
 /** The workload itself if its pods' spec has changed, or else an edited ConfigMap or Secret that it uses. */
-function changedSource({ object, spec }: Workload, pods: readonly Pod[], { cluster, edited }: EditedCopy): KubeObject | undefined {
+function changedSource(
+  { object, spec }: Workload,
+  pods: readonly Pod[],
+  { cluster, edited }: EditedCopy,
+): KubeObject | undefined {
   const own = edited.find(({ key }) => key === storeKeyOf(cluster, object));
-  const hasNewSpec = own !== undefined && !deepEqual(own.before && workloadOf(own.before)?.spec, workloadOf(own.after)?.spec ?? spec);
-  if (hasNewSpec && !(object.kind === 'Deployment' && pods.some((pod) => runsTemplate(cluster, pod, spec)))) return object;
+  const hasNewSpec =
+    own !== undefined && !deepEqual(own.before && workloadOf(own.before)?.spec, workloadOf(own.after)?.spec ?? spec);
+  if (hasNewSpec && !(object.kind === 'Deployment' && pods.some((pod) => runsTemplate(cluster, pod, spec))))
+    return object;
   return editedData(object, { cluster, edited });
 }
 
 /** An edited ConfigMap or Secret that the workload uses. */
-export function editedData(workload: KubeObject, { cluster, edited }: Pick<EditedCopy, 'cluster' | 'edited'>): KubeObject | undefined {
+export function editedData(
+  workload: KubeObject,
+  { cluster, edited }: Pick<EditedCopy, 'cluster' | 'edited'>,
+): KubeObject | undefined {
   const links = cluster.parts.application.at().linksOf(workload);
-  const needed = links.flatMap(({ role, targets }) => (role === 'needs' ? targets.map((each) => storeKeyOf(cluster, each)) : []));
-  const hasNewData = ({ before, after }: EditedObject): boolean => !deepEqual(valueAt(before, ['data']), valueAt(after, ['data']));
+  const needed = links.flatMap(({ role, targets }) =>
+    role === 'needs' ? targets.map((each) => storeKeyOf(cluster, each)) : [],
+  );
+  const hasNewData = ({ before, after }: EditedObject): boolean =>
+    !deepEqual(valueAt(before, ['data']), valueAt(after, ['data']));
   return edited.find((each) => needed.includes(each.key) && hasNewData(each))?.after;
 }
 
@@ -104,15 +122,24 @@ function runsTemplate(cluster: Cluster, pod: Pod, spec: Workload['spec']): boole
 }
 
 /** Only a new pod has a new template, but any new container reads a ConfigMap. */
-function hasStartedWith(source: KubeObject, { metadata: { uid } }: Pod, { cluster, atUs, oldPods }: EditedCopy): boolean {
+function hasStartedWith(
+  source: KubeObject,
+  { metadata: { uid } }: Pod,
+  { cluster, atUs, oldPods }: EditedCopy,
+): boolean {
   const needsNewPod = workloadOf(source) !== undefined && source.kind !== 'Pod';
   return (
-    !(needsNewPod && oldPods.has(uid)) && podRecords(cluster.parts.kernel, uid).some((each) => each.kind === 'run' && each.atUs >= atUs)
+    !(needsNewPod && oldPods.has(uid)) &&
+    podRecords(cluster.parts.kernel, uid).some((each) => each.kind === 'run' && each.atUs >= atUs)
   );
 }
 
 /** If the problem does not come back without the edit either, its absence proves nothing. */
-export function unrepeatedDoubts(cluster: Cluster, broken: readonly string[], before: readonly RunProblem[]): readonly RunProblem[] {
+export function unrepeatedDoubts(
+  cluster: Cluster,
+  broken: readonly string[],
+  before: readonly RunProblem[],
+): readonly RunProblem[] {
   const [key = ''] = broken;
   const object = cluster.objectAt(key);
   if (object === undefined || healthOf(before) === 1) return [];

@@ -1,4 +1,5 @@
-// The What if of an edit: one copy of the present cluster gets it now, another one does not, and both get the same requests.
+// The What if of an edit: one copy of the present cluster gets it now, another one does not, and both get the same
+// requests.
 import type { Service } from '../../../api/core/service/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
@@ -38,7 +39,8 @@ const MAX_SERVICES = 4;
 const AFTERWARDS_US = 6_000_000;
 /** What restarts cost the unchanged copy shows only after some of them. */
 const RESTARTS_US = 120_000_000;
-const START_NOTE = 'Both copies start from the objects and disks that your cluster has now. Their containers start anew.';
+const START_NOTE =
+  'Both copies start from the objects and disks that your cluster has now. Their containers start anew.';
 
 export class EditNow implements Scenario {
   share = 0;
@@ -61,11 +63,16 @@ export class EditNow implements Scenario {
     const atUs = cluster.nowUs;
     const oldPods = new Set(cluster.parts.store.listAt('pods').map(({ metadata }) => metadata.uid));
     const applied = yield* 'edits' in edit ? applyRepair(after, edit) : applyFiles(after, edit.files, edit.namespace);
-    if (typeof applied === 'string') return { stage: 'refused', reason: `The cluster would reject this edit: ${applied}` };
+    if (typeof applied === 'string')
+      return { stage: 'refused', reason: `The cluster would reject this edit: ${applied}` };
     after.catchUp();
     const edited = applied.objects.filter(({ before, after: stored }) => changedFields(before, stored).length > 0);
     if (edited.length === 0)
-      return { stage: 'refused', reason: 'Your cluster has all of this already, so there is nothing to try.', isUndecided: true };
+      return {
+        stage: 'refused',
+        reason: 'Your cluster has all of this already, so there is nothing to try.',
+        isUndecided: true,
+      };
     const before = yield* startCopy(present, variant);
     yield* before.runTo(cluster.nowUs);
     this.share = 0.6;
@@ -86,7 +93,9 @@ export class EditNow implements Scenario {
     const judged = [...new Set([...concerned, ...[...userObjects(cluster).keys()].filter(isNewlyBroken)])];
     const [key = ''] = judged.filter((each) => workloadsOf({ cluster, keys: [each] }).length > 0);
     const object = cluster.objectAt(key);
-    const [broken, troubled] = [present.objects.broken, present.objects.troubled].map((all) => all.filter((each) => judged.includes(each)));
+    const [broken, troubled] = [present.objects.broken, present.objects.troubled].map((all) =>
+      all.filter((each) => judged.includes(each)),
+    );
     const notes = [...this.#notes(applied, services, judged)];
     return {
       runs: [
@@ -115,7 +124,10 @@ export class EditNow implements Scenario {
     };
   }
 
-  /** Undefined unless the edit has replaced or removed the pods of a working application, and has lost something on the way. */
+  /**
+   * Undefined unless the edit has replaced or removed the pods of a working application, and has lost something on the
+   * way.
+   */
   *#runPlainRollout(variant: number, copy: EditedCopy, services: readonly string[]): Steps<CopyRun | undefined> {
     const { cluster, judged, atUs } = copy;
     const workloads = editedWorkloads(copy.edited);
@@ -144,10 +156,14 @@ export class EditNow implements Scenario {
 }
 
 function sendRequests(run: CopyRun, services: readonly string[], editUs: number): void {
-  for (const service of services) addTraffic(run, service, () => (run.cluster.nowUs < editUs + FIRST_RATE_US ? RATES.first : RATES.later));
+  for (const service of services)
+    addTraffic(run, service, () => (run.cluster.nowUs < editUs + FIRST_RATE_US ? RATES.first : RATES.later));
 }
 
-/** A pod reads its variables and most of its files only when it starts, so a wrong ConfigMap would otherwise fail days later. */
+/**
+ * A pod reads its variables and most of its files only when it starts, so a wrong ConfigMap would otherwise fail days
+ * later.
+ */
 function* restartStalePods(run: CopyRun, copy: EditedCopy): Steps<readonly ResultNote[]> {
   const { cluster, api } = run;
   const stale = staleWorkloads(copy);
@@ -189,7 +205,8 @@ function* settle(before: CopyRun, after: CopyRun, copy: EditedCopy): Steps {
   yield* passing(untilOver(after, copy), before, after);
   yield* passing(untilProgramsRun({ cluster, keys: judged, stepSeconds: 2 }), before, after);
   const isFailing = warningSigns(before, judged, before.cluster.nowUs).some(({ type }) => type === 'probe-fails');
-  const keepsRestarting = isFailing || judged.some((key) => podsOf(before.cluster, key).some((pod) => restartsIn(pod) > 0));
+  const keepsRestarting =
+    isFailing || judged.some((key) => podsOf(before.cluster, key).some((pod) => restartsIn(pod) > 0));
   const endUs = Math.max(cluster.nowUs + AFTERWARDS_US, keepsRestarting ? atUs + RESTARTS_US : 0);
   for (const run of [before, after]) yield* run.runTo(endUs);
 }

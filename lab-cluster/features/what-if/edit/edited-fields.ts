@@ -30,7 +30,8 @@ const OF_CONTAINERS: readonly (readonly [FieldKind, Path])[] = [
 /** `repair` is the judge's edit, unless the user's files have made the change. */
 export function triedEdit(objects: readonly EditedObject[], repair: ProblemEdit | undefined): TriedChange {
   const values = objects.flatMap(knownValues);
-  const risk = values.map(({ object, kind, ...both }) => riskOf(object.kind, kind, both)).find((each) => each !== '') ?? '';
+  const risk =
+    values.map(({ object, kind, ...both }) => riskOf(object.kind, kind, both)).find((each) => each !== '') ?? '';
   const changes = repair === undefined ? [] : changesOf(repair);
   const paths = repair && changes.map(({ path }) => path);
   const raises = values.some((each) => raisesMemoryLimit(each.kind, each));
@@ -49,8 +50,17 @@ export function repairName({ object, edits }: ProblemEdit): string {
 /** The repair in the form in which the editor writes it to a file. */
 function changesOf({ object, edits }: ProblemEdit): readonly ChangedField[] {
   const change = (path: Path, after: unknown): ChangedField => {
-    const placed = workloadOf(object)?.containers.find((each) => each.path.every((step, index) => step === path[index]));
-    return { object: storedKey(object), path, container: placed?.container.name, before: valueAt(object, path), after, written: after };
+    const placed = workloadOf(object)?.containers.find((each) =>
+      each.path.every((step, index) => step === path[index]),
+    );
+    return {
+      object: storedKey(object),
+      path,
+      container: placed?.container.name,
+      before: valueAt(object, path),
+      after,
+      written: after,
+    };
   };
   return edits.flatMap((edit) => {
     const { path } = edit;
@@ -61,7 +71,10 @@ function changesOf({ object, edits }: ProblemEdit): readonly ChangedField[] {
   });
 }
 
-function knownValues({ before, after }: EditedObject): readonly { object: KubeObject; kind: FieldKind; before: unknown; after: unknown }[] {
+function knownValues({
+  before,
+  after,
+}: EditedObject): readonly { object: KubeObject; kind: FieldKind; before: unknown; after: unknown }[] {
   const [earlier, workload] = [before && workloadOf(before), workloadOf(after)];
   if (earlier === undefined || workload === undefined) return [];
   const ofContainers = workload.containers.flatMap(({ container }) => {
@@ -80,7 +93,8 @@ function knownValues({ before, after }: EditedObject): readonly { object: KubeOb
 }
 
 function fieldsOf({ key, before, after }: EditedObject, known: readonly Path[] | undefined): readonly EditedField[] {
-  if (before === undefined) return [{ object: key, path: [], name: `${after.kind} ${after.metadata.name}`, before: NONE, after: 'new' }];
+  if (before === undefined)
+    return [{ object: key, path: [], name: `${after.kind} ${after.metadata.name}`, before: NONE, after: 'new' }];
   const paths = known ?? changedFields(before, after).map((path) => outermostNew(before, path));
   const distinct = paths.filter((path, index) => !paths.slice(0, index).some((earlier) => isBelow(path, earlier)));
   return distinct.map((path) => {
@@ -91,9 +105,12 @@ function fieldsOf({ key, before, after }: EditedObject, known: readonly Path[] |
 
 /** A new probe or a new item of a list is one change, with all its defaults. So is a changed command line. */
 function outermostNew(before: KubeObject, path: Path): Path {
-  if (typeof path.at(-1) === 'number' && (path.at(-2) === 'command' || path.at(-2) === 'args')) return path.slice(0, -1);
+  if (typeof path.at(-1) === 'number' && (path.at(-2) === 'command' || path.at(-2) === 'args'))
+    return path.slice(0, -1);
   const isWhole = (step: string | number): boolean => typeof step === 'number' || step.endsWith('Probe');
-  const depth = path.findIndex((step, index) => isWhole(step) && valueAt(before, path.slice(0, index + 1)) === undefined);
+  const depth = path.findIndex(
+    (step, index) => isWhole(step) && valueAt(before, path.slice(0, index + 1)) === undefined,
+  );
   return depth < 0 ? path : path.slice(0, depth + 1);
 }
 
@@ -123,7 +140,8 @@ function flowText(object: KubeObject, path: Path): string {
     return `{${pairs.join(', ')}}`;
   }
   const text = String(value).replace(/\s+/g, ' ').trim();
-  const isFreeText = path[0] === 'data' || path.at(-1) === 'value' || path.some((step) => step === 'command' || step === 'args');
+  const isFreeText =
+    path[0] === 'data' || path.at(-1) === 'value' || path.some((step) => step === 'command' || step === 'args');
   const isPrivate = isPrivateField(object, path) || (isFreeText && looksPrivate(`${path.at(-1)} ${text}`));
   return isPrivate && text !== PLACEHOLDER ? 'hidden' : text;
 }

@@ -1,4 +1,5 @@
-// Replaces the pods of a third copy without changing them. What that copy loses, any rollout would lose, so it isn't the edit's fault.
+// Replaces the pods of a third copy without changing them. What that copy loses, any rollout would lose, so it isn't
+// the edit's fault.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { objectPath, type Resource, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import { ROLLING_KINDS } from '../../runner/restart.ts';

@@ -13,14 +13,24 @@ interface Broken {
 }
 
 const STRESS = { image: 'polinux/stress', container: 'command: [stress, --vm, "1", --vm-bytes, 200M, --vm-hang, "1"]' };
-const BOTH_PROBES = 'readinessProbe: {httpGet: {path: /up, port: 80}}\n        livenessProbe: {httpGet: {path: /up, port: 80}}';
+const BOTH_PROBES =
+  'readinessProbe: {httpGet: {path: /up, port: 80}}\n        livenessProbe: {httpGet: {path: /up, port: 80}}';
 const service = (ports: string, app = 'web'): string =>
   `echo '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: ${app}}, ports: [${ports}]}}' | kubectl apply -f -`;
 
 const CASES: readonly (readonly [string, Broken])[] = [
-  ['readinessProbe.httpGet.path: /ready → /', { manifest: { container: 'readinessProbe: {httpGet: {path: /ready, port: 80}}' } }],
-  ['livenessProbe.httpGet.path: /live → /', { manifest: { container: 'livenessProbe: {httpGet: {path: /live, port: 80}}' } }],
-  ['livenessProbe.httpGet.path: /up → /, readinessProbe.httpGet.path: /up → /', { manifest: { container: BOTH_PROBES } }],
+  [
+    'readinessProbe.httpGet.path: /ready → /',
+    { manifest: { container: 'readinessProbe: {httpGet: {path: /ready, port: 80}}' } },
+  ],
+  [
+    'livenessProbe.httpGet.path: /live → /',
+    { manifest: { container: 'livenessProbe: {httpGet: {path: /live, port: 80}}' } },
+  ],
+  [
+    'livenessProbe.httpGet.path: /up → /, readinessProbe.httpGet.path: /up → /',
+    { manifest: { container: BOTH_PROBES } },
+  ],
   ['livenessProbe.tcpSocket.port: 8080 → 80', { manifest: { container: 'livenessProbe: {tcpSocket: {port: 8080}}' } }],
   ['requests.cpu: 500 → 500m', { manifest: { container: 'resources: {requests: {cpu: 500}}' } }],
   [
@@ -38,7 +48,10 @@ const CASES: readonly (readonly [string, Broken])[] = [
   ['requests.cpu: 16 → 4', { manifest: { container: 'resources: {requests: {cpu: 16}}' } }],
   [
     'limits.memory: 100Mi → 256Mi',
-    { manifest: { ...STRESS, container: `${STRESS.container}\n        resources: {limits: {memory: 100Mi}}` }, after: 'true' },
+    {
+      manifest: { ...STRESS, container: `${STRESS.container}\n        resources: {limits: {memory: 100Mi}}` },
+      after: 'true',
+    },
   ],
   ['image: nginx:1.277 → nginx:1.27', { manifest: { image: 'nginx:1.277' } }],
   ['image: nginx:1.27-alpnie → nginx:1.27-alpine', { manifest: { image: 'nginx:1.27-alpnie' } }],
@@ -62,7 +75,10 @@ const CASES: readonly (readonly [string, Broken])[] = [
       before: 'kubectl create configmap settings --from-literal mode=fast',
     },
   ],
-  ['image: nginx:1.277 → nginx:1.27', { manifest: { kind: 'StatefulSet', image: 'nginx:1.277' }, repair: 'statefulsets/default/web' }],
+  [
+    'image: nginx:1.277 → nginx:1.27',
+    { manifest: { kind: 'StatefulSet', image: 'nginx:1.277' }, repair: 'statefulsets/default/web' },
+  ],
   [
     'requests.memory: 64Gi → 8Gi',
     {
@@ -86,7 +102,13 @@ test.each(CASES)('the first proposal is %s, and the copy stays healthy with it',
   if (typeof result === 'string') throw new Error(result);
   const fields = result.fields.map(({ name, before, after }) => `${name}: ${before} → ${after}`).join(', ');
   const { ending, tone, problems, worse } = result;
-  expect({ fields, ending, tone, problems, worse }).toEqual({ fields: proposal, ending: 'healthy', tone: 'good', problems: [], worse: [] });
+  expect({ fields, ending, tone, problems, worse }).toEqual({
+    fields: proposal,
+    ending: 'healthy',
+    tone: 'good',
+    problems: [],
+    worse: [],
+  });
   expect(lab.cluster.verdicts().problems.find(({ object }) => object === repair)?.hasEdit).toBe(true);
 });
 

@@ -1,4 +1,5 @@
-// Turns the judge's edit for a problem into the first proposal. The judge cannot know how much memory a program needs, so a copy measures it.
+// Turns the judge's edit for a problem into the first proposal. The judge cannot know how much memory a program needs,
+// so a copy measures it.
 import { spellMilli } from '../../../api/shared/quantities/quantity.ts';
 import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
@@ -31,12 +32,17 @@ export function repairTarget(cluster: Cluster, key: string): string {
   return isBroken(key) ? key : (concernedKeys(cluster, [key]).filter(isEntrance).find(isBroken) ?? key);
 }
 
-/** One mistake can hide another. `copy` has run with `edit`. Undefined unless it needs an edit of other fields of the same object. */
+/**
+ * One mistake can hide another. `copy` has run with `edit`. Undefined unless it needs an edit of other fields of the
+ * same object.
+ */
 export function withNextRepair({ object, edits }: ProblemEdit, copy: Cluster): ProblemEdit | undefined {
   const key = storeKeyOf(copy, object);
   const next = copy.why(key)?.verdict === 'broken' && edits.length < MAX_EDITS ? editFor(copy, key) : undefined;
   if (next === undefined || next.needsMemory !== undefined || storeKeyOf(copy, next.object) !== key) return undefined;
-  const undoes = next.edits.some(({ path }) => edits.some((earlier) => isBelow(path, earlier.path) || isBelow(earlier.path, path)));
+  const undoes = next.edits.some(({ path }) =>
+    edits.some((earlier) => isBelow(path, earlier.path) || isBelow(earlier.path, path)),
+  );
   return undoes ? undefined : { object, edits: [...edits, ...next.edits] };
 }
 
@@ -51,7 +57,14 @@ export function* withMeasuredMemory(edit: ProblemEdit, present: Present): Steps<
   yield* run.runTo(cluster.nowUs + MEASURED_US);
   const pods = typeof applied === 'string' ? [] : applied.objects.flatMap(({ key }) => podsOf(cluster, key));
   const runs = pods.flatMap(({ metadata }) => podRecords(cluster.parts.kernel, metadata.uid));
-  const peak = peakOf(runs.flatMap((each) => (each.kind === 'run' && each.name === needsMemory.container ? { samples: each.memory } : [])));
+  const peak = peakOf(
+    runs.flatMap((each) =>
+      each.kind === 'run' && each.name === needsMemory.container ? { samples: each.memory } : [],
+    ),
+  );
   const bytes = Math.ceil((Math.max(peak, needsMemory.leastBytes) * HEADROOM) / STEP_BYTES) * STEP_BYTES;
-  return { object, edits: edit.edits.map(({ path }) => ({ op: 'set', path, value: spellMilli('memory', bytes * 1000) })) };
+  return {
+    object,
+    edits: edit.edits.map(({ path }) => ({ op: 'set', path, value: spellMilli('memory', bytes * 1000) })),
+  };
 }

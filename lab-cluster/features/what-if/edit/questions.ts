@@ -29,15 +29,22 @@ const POD_FIELDS = [
 ];
 const CONTAINER_FIELD = /^(?:imagePullPolicy|resources\.requests|lifecycle\.preStop\.sleep)(?:\.|$)/;
 /** These fields and annotations decide which paths a route asks of its backend. */
-const ROUTE_FIELD = /^(?:path|matches|filters)$|\/.*(?:rewrite|app-root|regex|prefix|middlewares|snippet|backend-protocol)/;
+const ROUTE_FIELD =
+  /^(?:path|matches|filters)$|\/.*(?:rewrite|app-root|regex|prefix|middlewares|snippet|backend-protocol)/;
 const ASSUMED_EFFECTS: readonly Caveat['type'][] = ['unparsed-option', 'not-simulated'];
 
 /** Whole sentences. `unchanged` is the copy without the edit, and `applied` has all objects of the edited files. */
-export function questionsOfEdit(copy: EditedCopy, unchanged: Cluster, applied: readonly EditedObject[]): readonly string[] {
+export function questionsOfEdit(
+  copy: EditedCopy,
+  unchanged: Cluster,
+  applied: readonly EditedObject[],
+): readonly string[] {
   const warnings = newWarnings(copy, unchanged);
   const known = new Set(caveatsIn(unchanged, copy.judged).map(({ id }) => id));
   const isRepeated = ({ name }: Caveat): boolean => name === 'despite-risk' && warnings.length > 0;
-  const assumed = caveatsIn(copy.cluster, copy.judged).filter((each) => ASSUMED_EFFECTS.includes(each.type) && !known.has(each.id));
+  const assumed = caveatsIn(copy.cluster, copy.judged).filter(
+    (each) => ASSUMED_EFFECTS.includes(each.type) && !known.has(each.id),
+  );
   const texts = assumed.filter((each) => !isRepeated(each)).map(({ text }) => text);
   return [...new Set([...warnings, ...halfRenamed(copy.cluster, applied), ...codeNotRun(copy), ...texts])];
 }
@@ -66,7 +73,10 @@ function warningsIn(cluster: Cluster, keys: readonly string[]): ReadonlyMap<stri
   );
 }
 
-/** An apply deletes nothing, so an object that the files have renamed goes on working under its old name. A new cluster would lack it. */
+/**
+ * An apply deletes nothing, so an object that the files have renamed goes on working under its old name. A new cluster
+ * would lack it.
+ */
 function halfRenamed(cluster: Cluster, applied: readonly EditedObject[]): readonly string[] {
   const model = cluster.parts.application.at();
   const inFiles = new Set(applied.map(({ key }) => key));
@@ -75,11 +85,16 @@ function halfRenamed(cluster: Cluster, applied: readonly EditedObject[]): readon
     const user = cluster.objectAt(key);
     if (user === undefined) return [];
     const byName = model.linksOf(user).filter(({ wants }) => wants.name !== undefined);
-    const outside = byName.flatMap(({ targets }) => targets).filter((target) => !inFiles.has(storeKeyOf(cluster, target)));
+    const outside = byName
+      .flatMap(({ targets }) => targets)
+      .filter((target) => !inFiles.has(storeKeyOf(cluster, target)));
     return outside.flatMap((old) =>
       created
         .filter((each) => isCopyOf(each, old))
-        .map((each) => `${titleOf(each)} looks like a new name for ${titleOf(old)}, but ${titleOf(user)} still uses the old name.`),
+        .map(
+          (each) =>
+            `${titleOf(each)} looks like a new name for ${titleOf(old)}, but ${titleOf(user)} still uses the old name.`,
+        ),
     );
   });
 }
@@ -120,14 +135,21 @@ function reachesProgram(workload: KubeObject, copy: EditedCopy): boolean {
 
 function changesProgram({ before, after }: EditedObject): boolean {
   if (before === undefined) return true;
-  return changedFields(workloadOf(before)?.spec, workloadOf(after)?.spec).some(([field = '', _index, ...inContainer]) => {
-    if (field === 'containers' || field === 'initContainers') return !CONTAINER_FIELD.test(inContainer.join('.'));
-    return !POD_FIELDS.includes(String(field));
-  });
+  return changedFields(workloadOf(before)?.spec, workloadOf(after)?.spec).some(
+    ([field = '', _index, ...inContainer]) => {
+      if (field === 'containers' || field === 'initContainers') return !CONTAINER_FIELD.test(inContainer.join('.'));
+      return !POD_FIELDS.includes(String(field));
+    },
+  );
 }
 
 function changesPaths({ before, after }: EditedObject): boolean {
   if (after.kind !== 'Ingress' && after.kind !== 'HTTPRoute') return false;
-  const withAnnotations = (route: KubeObject | undefined): unknown => ({ ...route, metadata: { ...route?.metadata.annotations } });
-  return changedFields(withAnnotations(before), withAnnotations(after)).some((path) => path.some((step) => ROUTE_FIELD.test(String(step))));
+  const withAnnotations = (route: KubeObject | undefined): unknown => ({
+    ...route,
+    metadata: { ...route?.metadata.annotations },
+  });
+  return changedFields(withAnnotations(before), withAnnotations(after)).some((path) =>
+    path.some((step) => ROUTE_FIELD.test(String(step))),
+  );
 }

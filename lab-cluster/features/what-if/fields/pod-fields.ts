@@ -26,11 +26,18 @@ export function podFields({ object, path, spec, containers }: Workload, server: 
     const { name, ports } = placed.container;
     const isServer = name === server.container;
     const own = isServer ? server : { container: name, port: ports?.[0]?.containerPort, hasPage: false };
-    const fields = [...(placed.role === 'init' ? [] : lifeFields(placed, own)), ...amountFields(placed), imageField(placed)];
+    const fields = [
+      ...(placed.role === 'init' ? [] : lifeFields(placed, own)),
+      ...amountFields(placed),
+      imageField(placed),
+    ];
     return fields.map((field): Field => ({ ...field, object, container: name, of: isServer ? undefined : name }));
   });
   const gracePath = [...path, 'spec', 'terminationGracePeriodSeconds'];
-  return [...ofContainers, { ...SECONDS, kind: 'grace period', object, path: gracePath, suggested: graceS < 30 ? '30 s' : undefined }];
+  return [
+    ...ofContainers,
+    { ...SECONDS, kind: 'grace period', object, path: gracePath, suggested: graceS < 30 ? '30 s' : undefined },
+  ];
 }
 
 function lifeFields(placed: PlacedContainer, server: Server): readonly ContainerField[] {
@@ -39,7 +46,11 @@ function lifeFields(placed: PlacedContainer, server: Server): readonly Container
 }
 
 /** A new probe takes the check of another one. Without one and without a port, there is nothing to check. */
-function probeField({ container, path }: PlacedContainer, kind: ProbeKind, { port, hasPage }: Server): ContainerField | undefined {
+function probeField(
+  { container, path }: PlacedContainer,
+  kind: ProbeKind,
+  { port, hasPage }: Server,
+): ContainerField | undefined {
   const present = container[kind];
   const other = container.livenessProbe ?? container.readinessProbe ?? container.startupProbe;
   const base = present ?? (other === undefined ? firstProbe(port, hasPage) : checkOf(other));
@@ -66,7 +77,13 @@ function checkOf(probe: Probe): Probe {
 }
 
 function imageField({ path }: PlacedContainer): ContainerField {
-  return { kind: 'image', path: [...path, 'image'], hint: 'Type the name of an image with its tag.', show: String, read: String };
+  return {
+    kind: 'image',
+    path: [...path, 'image'],
+    hint: 'Type the name of an image with its tag.',
+    show: String,
+    read: String,
+  };
 }
 
 function preStopField({ container, path }: PlacedContainer): ContainerField {

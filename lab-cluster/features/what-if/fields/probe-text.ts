@@ -7,11 +7,17 @@ const SETTINGS = [
   { key: 'initialDelaySeconds', usual: 0, pattern: /^after (-?\d+) ?s?$/, text: (value: number) => `after ${value} s` },
   { key: 'periodSeconds', usual: 10, pattern: /^every (-?\d+) ?s?$/, text: (value: number) => `every ${value} s` },
   { key: 'timeoutSeconds', usual: 1, pattern: /^timeout (-?\d+) ?s?$/, text: (value: number) => `timeout ${value} s` },
-  { key: 'failureThreshold', usual: 3, pattern: /^(-?\d+) failures?$/, text: (value: number) => counted(value, 'failure') },
+  {
+    key: 'failureThreshold',
+    usual: 3,
+    pattern: /^(-?\d+) failures?$/,
+    text: (value: number) => counted(value, 'failure'),
+  },
   { key: 'successThreshold', usual: 1, pattern: /^(-?\d+) successes$/, text: (value: number) => `${value} successes` },
 ] as const;
 
-export const PROBE_HINT = 'Type none, or parts such as GET / on 80, TCP 80, after 5 s, every 2 s, timeout 3 s, 6 failures.';
+export const PROBE_HINT =
+  'Type none, or parts such as GET / on 80, TCP 80, after 5 s, every 2 s, timeout 3 s, 6 failures.';
 
 export function probeText(probe: Probe): string {
   const settings = SETTINGS.flatMap(({ key, usual, text }) => {
@@ -53,7 +59,8 @@ function withPart(probe: Probe, part: string, usualPort: number): Probe | undefi
 }
 
 function withoutDefaults(probe: Probe): Probe {
-  const isUsual = ([name, value]: [string, unknown]) => SETTINGS.some(({ key, usual }) => key === name && usual === value);
+  const isUsual = ([name, value]: [string, unknown]) =>
+    SETTINGS.some(({ key, usual }) => key === name && usual === value);
   const kept: Probe = Object.fromEntries(Object.entries(probe).filter((entry) => !isUsual(entry)));
   if (kept.httpGet?.scheme !== 'HTTP') return kept;
   const { scheme: _scheme, ...httpGet } = kept.httpGet;

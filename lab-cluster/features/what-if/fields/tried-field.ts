@@ -25,7 +25,13 @@ export function triedField(field: Field, change: ChangedField): TriedChange {
   return {
     fields: [{ object: change.object, path, name: fieldName(field), before: shownValue(field), after: value }],
     changes: edit === 'none' ? [] : [change],
-    facts: { kind, edit, value, risk: riskOf(object.kind, kind, change), raisesMemoryLimit: raisesMemoryLimit(kind, change) },
+    facts: {
+      kind,
+      edit,
+      value,
+      risk: riskOf(object.kind, kind, change),
+      raisesMemoryLimit: raisesMemoryLimit(kind, change),
+    },
   };
 }
 
@@ -43,10 +49,14 @@ export function raisesMemoryLimit(field: FieldKind, { before, after }: Values): 
 export function riskOf(kind: string, field: FieldKind, { before, after }: Values): string {
   if (after === undefined) return before === undefined ? '' : (SAFEGUARDS[field] ?? '');
   if (field === 'grace period' && Number(after) < Number(before))
-    return after === 0 ? 'A pod now vanishes while its program still runs.' : 'A program has less time to finish its work.';
-  const endsRecreate = field === 'strategy' && valueAt(before, ['type']) === 'Recreate' && valueAt(after, ['type']) !== 'Recreate';
+    return after === 0
+      ? 'A pod now vanishes while its program still runs.'
+      : 'A program has less time to finish its work.';
+  const endsRecreate =
+    field === 'strategy' && valueAt(before, ['type']) === 'Recreate' && valueAt(after, ['type']) !== 'Recreate';
   if (endsRecreate) return 'Old and new pods now run together, which their data must allow.';
-  if (field === 'limits.memory' && limitOf(after) < limitOf(before)) return 'The real program may need more memory than it uses here.';
+  if (field === 'limits.memory' && limitOf(after) < limitOf(before))
+    return 'The real program may need more memory than it uses here.';
   const addsMembers = kind === 'StatefulSet' && field === 'replicas' && Number(after) > Number(before);
   return addsMembers ? 'Kubernetes copies no data between the pods.' : '';
 }

@@ -28,12 +28,17 @@ export function typedChange(cluster: Cluster, field: Field, typed: string): Chan
   const isRemoved = text.toLowerCase() === NONE;
   const written = isRemoved || text === '' ? undefined : field.read(text);
   if (written === undefined && !isRemoved) return field.hint;
-  if (POD_COUNTS.includes(field.kind) && Number(written) > MAX_PODS) return `A copy runs at most ${MAX_PODS} pods of a workload.`;
+  if (POD_COUNTS.includes(field.kind) && Number(written) > MAX_PODS)
+    return `A copy runs at most ${MAX_PODS} pods of a workload.`;
   const refusal = refusalOf(cluster, withValue(object, path, written));
   if (refusal !== undefined) return refusal;
   // The API server stores no 0 here.
   const stored = field.kind === 'minReadySeconds' && written === 0 ? undefined : written;
-  return { ...place, written, after: valueAt(withDefaults(withValue(object, path, stored), cluster.parts.store.release), path) };
+  return {
+    ...place,
+    written,
+    after: valueAt(withDefaults(withValue(object, path, stored), cluster.parts.store.release), path),
+  };
 }
 
 /** A copy of the object. */
@@ -48,12 +53,20 @@ function withDefaults(object: KubeObject, release: Release): KubeObject {
   return object;
 }
 
-/** The dry run creates the object, because most fields of a pod or a Job cannot change. Validation comes before "already exists". */
+/**
+ * The dry run creates the object, because most fields of a pod or a Job cannot change. Validation comes before "already
+ * exists".
+ */
 function refusalOf(cluster: Cluster, object: KubeObject): string | undefined {
   const { apiVersion, kind, metadata } = object;
   const { name, namespace, labels } = metadata;
   const { ephemeralContainers: _debuggers, ...spec } = valueAt(object, ['spec']) as Readonly<Record<string, unknown>>;
-  const body = { apiVersion, kind, metadata: { name, labels }, spec: kind === 'Job' ? { ...spec, manualSelector: true } : spec };
+  const body = {
+    apiVersion,
+    kind,
+    metadata: { name, labels },
+    spec: kind === 'Job' ? { ...spec, manualSelector: true } : spec,
+  };
   const path = `${apiVersion === 'v1' ? '/api' : '/apis'}/${apiVersion}/namespaces/${namespace}/${kindOf(apiVersion, kind)?.plural}`;
   const response = cluster.dryRun()?.({ method: 'POST', path, body }).response;
   if (response === undefined) return 'The API server does not answer, so it cannot check this value.';

@@ -10,7 +10,10 @@ import { COUNT, type Field, type FieldKind, numberOrText, SECONDS, wholeNumberIn
 const LIMIT = { hint: 'Type a number of pods, or a share such as 25%.', show: String, read: numberOrText };
 
 export function workloadFields(object: KubeObject, autoscaler: HorizontalPodAutoscaler | undefined): readonly Field[] {
-  const size = autoscaler === undefined ? [countField(object, 'replicas', ['spec'], (count) => count + 1)] : autoscalerFields(autoscaler);
+  const size =
+    autoscaler === undefined
+      ? [countField(object, 'replicas', ['spec'], (count) => count + 1)]
+      : autoscalerFields(autoscaler);
   switch (object.kind) {
     case 'Deployment':
       return [...size, ...updateFields(object, 'strategy', 'Recreate')];
@@ -44,7 +47,13 @@ function updateFields(object: KubeObject, key: string, otherType: string): reado
     read: (type) => ({ type }),
   };
   const path = ['spec', 'minReadySeconds'];
-  const wait: Field = { ...SECONDS, kind: 'minReadySeconds', object, path, suggested: valueAt(object, path) ? '0 s' : '10 s' };
+  const wait: Field = {
+    ...SECONDS,
+    kind: 'minReadySeconds',
+    object,
+    path,
+    suggested: valueAt(object, path) ? '0 s' : '10 s',
+  };
   return [...(isRolling ? rollingFields(object, ['spec', key, 'rollingUpdate']) : []), strategy, wait];
 }
 
@@ -55,7 +64,9 @@ function rollingFields(object: KubeObject, parent: Path): readonly Field[] {
   };
   if (object.kind === 'StatefulSet') {
     const partition = countField(object, 'partition', parent, (count) => (count === 0 ? 1 : 0));
-    return valueAt(object, [...parent, 'maxUnavailable']) === undefined ? [partition] : [partition, limit('maxUnavailable', '2', '1')];
+    return valueAt(object, [...parent, 'maxUnavailable']) === undefined
+      ? [partition]
+      : [partition, limit('maxUnavailable', '2', '1')];
   }
   const surges = Number.parseInt(String(valueAt(object, [...parent, 'maxSurge'])), 10) > 0;
   // Exactly one of a DaemonSet's two limits is above 0, so only that one can change alone.
@@ -72,7 +83,15 @@ function jobFields(object: KubeObject, parent: Path): readonly Field[] {
 function concurrencyField(object: KubeObject): Field {
   const path = ['spec', 'concurrencyPolicy'];
   const suggested = valueAt(object, path) === 'Allow' ? 'Forbid' : 'Allow';
-  return { kind: 'concurrencyPolicy', object, path, suggested, hint: 'Type Allow, Forbid or Replace.', show: String, read: String };
+  return {
+    kind: 'concurrencyPolicy',
+    object,
+    path,
+    suggested,
+    hint: 'Type Allow, Forbid or Replace.',
+    show: String,
+    read: String,
+  };
 }
 
 function autoscalerFields(object: HorizontalPodAutoscaler): readonly Field[] {

@@ -37,7 +37,8 @@ export function comparisonOf(
   const notes = [...pair.notes, ...judgedNotes(watched.assumed, pair.notes)];
   const isAssumed = notes.some(({ isAssumption }) => isAssumption);
   const wantsNoPods = tried.fields.some(({ path, after: value }) => path.join() === 'spec,replicas' && value === '0');
-  const stopsAllPods = tried.facts.edit !== 'none' && (wantsNoPods || (edit === undefined && before.hasRun && !after.hasRun));
+  const stopsAllPods =
+    tried.facts.edit !== 'none' && (wantsNoPods || (edit === undefined && before.hasRun && !after.hasRun));
   const questions = edit === undefined || watched.problems.length > 0 ? [] : edit.questions();
   const words = resultWords({
     ...{ ...tried.facts, check, differences, isAssumed, stopsAllPods, questions },
@@ -76,7 +77,8 @@ export function comparisonOf(
     ...words,
     ...{ ending, worse, questions, fields: tried.fields, changes: tried.changes },
     kind: edit === undefined ? 'replay' : 'edit',
-    result: check === 'running' ? 'not-judged' : resultOf(evidenceOf({ problems: watched.problems, worse, isOpen })).outcome,
+    result:
+      check === 'running' ? 'not-judged' : resultOf(evidenceOf({ problems: watched.problems, worse, isOpen })).outcome,
     better: stopsAllPods ? [] : clausesOf('gain'),
     problems: watched.problems.map(({ object, cause, text, advice }) => ({ object, cause, text, advice })),
     testedSeconds: Math.round(testedUs / 1e6),
@@ -87,7 +89,10 @@ export function comparisonOf(
   };
 }
 
-/** Nothing disturbs a healthy copy without the edit. So a request that fails with any seed is the edit's doing, and is shown. */
+/**
+ * Nothing disturbs a healthy copy without the edit. So a request that fails with any seed is the edit's doing, and is
+ * shown.
+ */
 function withWorstFirst(all: Readings): Readings {
   const isCalm = all.every(([{ figures }]) => figures.health === 0 && !figures.failed);
   const [worst = all[0], ...others] = all.toSorted(([, a], [, b]) => (b.figures.failed ?? 0) - (a.figures.failed ?? 0));
@@ -99,8 +104,13 @@ function workOf({ subject }: RunPair, { hasRollout }: RunReading): string {
   return hasRollout ? 'rollout' : 'wait for pods';
 }
 
-function differencesIn({ tried, edit, subject, judged }: RunPair, readings: Readings, work: string): readonly RunDifference[] {
-  const redefinesReady = edit === undefined && (tried.facts.kind === 'readinessProbe' || tried.facts.kind === 'startupProbe');
+function differencesIn(
+  { tried, edit, subject, judged }: RunPair,
+  readings: Readings,
+  work: string,
+): readonly RunDifference[] {
+  const redefinesReady =
+    edit === undefined && (tried.facts.kind === 'readinessProbe' || tried.facts.kind === 'startupProbe');
   const skipped = [...(redefinesReady ? OF_READINESS : []), ...(edit === undefined ? [] : OF_ANY_ROLLOUT)];
   const kind = edit === undefined || judged.length === 1 ? subject?.object.kind : undefined;
   const measures = measuresOf(kind ?? 'copy', work).filter(({ id }) => !skipped.includes(id));
@@ -130,8 +140,19 @@ function endingOf(readings: Readings, { problems }: RunReading, isAssumed: boole
   return isAssumed ? 'assumed' : 'healthy';
 }
 
-/** `worse` lists what fails more often. While the simulation may be at fault for a problem, it may also be for those losses. */
-function evidenceOf({ problems, worse, isOpen }: { problems: readonly RunProblem[]; worse: readonly string[]; isOpen: boolean }): Evidence {
+/**
+ * `worse` lists what fails more often. While the simulation may be at fault for a problem, it may also be for those
+ * losses.
+ */
+function evidenceOf({
+  problems,
+  worse,
+  isOpen,
+}: {
+  problems: readonly RunProblem[];
+  worse: readonly string[];
+  isOpen: boolean;
+}): Evidence {
   const failing = problems.filter((each) => each.state === 'failing' && !isUnclear(each));
   const hasDoubt = problems.some(isUnclear);
   return {
@@ -142,7 +163,8 @@ function evidenceOf({ problems, worse, isOpen }: { problems: readonly RunProblem
 
 /** What is only assumed has not been tested. */
 function testedText({ edit }: RunPair, { figures }: RunReading, testedUs: number, isAssumed: boolean): string {
-  const time = testedUs < 120e6 ? counted(Math.round(testedUs / 1e6), 'second') : counted(Math.floor(testedUs / 60e6), 'minute');
+  const time =
+    testedUs < 120e6 ? counted(Math.round(testedUs / 1e6), 'second') : counted(Math.floor(testedUs / 60e6), 'minute');
   const start = `${isAssumed ? 'simulated' : 'tested'} for ${time}`;
   const hasTraffic = figures.failed !== undefined;
   if (edit !== undefined) return hasTraffic ? `${start}, with the same requests` : `${start}, without steady requests`;

@@ -22,12 +22,18 @@ export function differencesOf(measures: readonly RunMeasure[], pairs: readonly F
     const before = tested.map(([figures]) => figures[measure.id] ?? 0);
     const after = tested.map(([, figures]) => figures[measure.id] ?? 0);
     const finding = findingOf(measure, before, after);
-    return [{ measure, before, after, finding: finding !== 'same' && tested.length < pairs.length ? 'chance' : finding }];
+    return [
+      { measure, before, after, finding: finding !== 'same' && tested.length < pairs.length ? 'chance' : finding },
+    ];
   });
 }
 
 /** An effect shows with every seed, and each changed run lies beyond all unchanged ones. */
-function findingOf({ least = 1, isMoreBetter }: RunMeasure, before: readonly number[], after: readonly number[]): RunDifference['finding'] {
+function findingOf(
+  { least = 1, isMoreBetter }: RunMeasure,
+  before: readonly number[],
+  after: readonly number[],
+): RunDifference['finding'] {
   const differing = before.filter((value, seed) => Math.abs(value - (after[seed] ?? value)) >= least).length;
   if (differing === 0) return 'same';
   if (differing < before.length) return 'chance';

@@ -26,7 +26,8 @@ export function stillFailing(facts: FailingFacts, problem: RunProblem): Said {
     text: `after ${periodText(beforeUs ?? 0)} → ${afterUs === undefined ? '' : 'after '}`,
     marked: later,
   };
-  const reason = growth === undefined ? { title: 'Cause', text } : { title: 'Use', text: `grows by ${growthText(growth)}` };
+  const reason =
+    growth === undefined ? { title: 'Cause', text } : { title: 'Use', text: `grows by ${growthText(growth)}` };
   const next = advice === '' || growth !== undefined ? [] : [{ title: 'Next', text: advice }];
   return {
     outcome: 'failing',

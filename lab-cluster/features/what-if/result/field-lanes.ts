@@ -16,8 +16,12 @@ export type LaneFocus = 'memory' | 'probes' | 'pods';
 
 /** The pod that has restarted most often in the window, among those that are left at its end. */
 export function worstPod({ lives }: Situation, window: TimeWindow): PodLife | undefined {
-  const left = lives.filter(({ createdUs, last }) => createdUs <= window.toUs && last.metadata.deletionTimestamp === undefined);
-  return left.toSorted((a, b) => restartsIn(b, window).length - restartsIn(a, window).length || b.createdUs - a.createdUs)[0];
+  const left = lives.filter(
+    ({ createdUs, last }) => createdUs <= window.toUs && last.metadata.deletionTimestamp === undefined,
+  );
+  return left.toSorted(
+    (a, b) => restartsIn(b, window).length - restartsIn(a, window).length || b.createdUs - a.createdUs,
+  )[0];
 }
 
 function restartsIn(life: PodLife, { fromUs, toUs }: TimeWindow): readonly number[] {
@@ -49,7 +53,10 @@ export function podLane(situation: Situation, life: PodLife, curves: readonly Me
 export function probeLanes(box: PodBox): readonly Lane[] {
   return podLanes(box)
     .lanes.filter(({ id }) => /\/(?:startup|liveness|readiness|back-off)$/.test(id))
-    .map(({ passingProbeOf: _folds, ...lane }) => ({ ...lane, need: lane.id.endsWith('/back-off') ? 'spare' : undefined }));
+    .map(({ passingProbeOf: _folds, ...lane }) => ({
+      ...lane,
+      need: lane.id.endsWith('/back-off') ? 'spare' : undefined,
+    }));
 }
 
 /** Shows the container that comes nearest to its limit. */

@@ -4,7 +4,17 @@ import { amountText, periodText } from '../../../pictures/inside/amounts.ts';
 
 export type MeasureId =
   | ('health' | 'failed' | 'memoryKills' | 'restarts' | 'kills' | 'downtime' | 'outdated' | 'jobs')
-  | ('failedPods' | 'fewestReady' | 'duration' | 'start' | 'mostPods' | 'cpuUse' | 'stop' | 'reservedCpu' | 'reservedMemory');
+  | (
+      | 'failedPods'
+      | 'fewestReady'
+      | 'duration'
+      | 'start'
+      | 'mostPods'
+      | 'cpuUse'
+      | 'stop'
+      | 'reservedCpu'
+      | 'reservedMemory'
+    );
 
 /** Times are in microseconds. A figure is undefined if the run has not tested it. */
 export type Figures = Readonly<Partial<Record<MeasureId, number | undefined>>>;
@@ -26,7 +36,10 @@ export interface RunMeasure {
 
 const TIME = { amount: (us: number): string => (us === 0 ? '0 s' : periodText(us)), least: 1_000_000 };
 
-/** `kind` names what ends up healthy: a kind of workload, or `copy`. `work` is what takes the time: `rollout`, `Job` or `wait for all pods`. */
+/**
+ * `kind` names what ends up healthy: a kind of workload, or `copy`. `work` is what takes the time: `rollout`, `Job` or
+ * `wait for all pods`.
+ */
 export function measuresOf(kind: string, work: string): readonly RunMeasure[] {
   return [...failures(kind), ...costs(work)];
 }
@@ -40,15 +53,30 @@ function failures(kind: string): readonly RunMeasure[] {
       amount: (value) => (kind === 'Job' ? ['complete', 'not complete'] : ['healthy', 'unhealthy'])[value] ?? '',
       clause: (_, after) => `the ${kind === 'Pod' ? 'pod' : kind} ${after === 0 ? works : fails}`,
     },
-    { ...tally('request', 'fails', 'fail'), id: 'failed', name: 'Failed requests', lead: (count) => counted(count, 'failed request') },
+    {
+      ...tally('request', 'fails', 'fail'),
+      id: 'failed',
+      name: 'Failed requests',
+      lead: (count) => counted(count, 'failed request'),
+    },
     {
       ...tally('out-of-memory kill', 'happens', 'happen'),
       id: 'memoryKills',
       name: 'Out-of-memory kills',
       lead: (count) => counted(count, 'kill'),
     },
-    { ...tally('restart', 'happens', 'happen'), id: 'restarts', name: 'Restarts', lead: (count) => counted(count, 'restart') },
-    { ...tally('pod', 'gets SIGKILL', 'get SIGKILL'), id: 'kills', name: 'Killed pods', lead: (count) => counted(count, 'killed pod') },
+    {
+      ...tally('restart', 'happens', 'happen'),
+      id: 'restarts',
+      name: 'Restarts',
+      lead: (count) => counted(count, 'restart'),
+    },
+    {
+      ...tally('pod', 'gets SIGKILL', 'get SIGKILL'),
+      id: 'kills',
+      name: 'Killed pods',
+      lead: (count) => counted(count, 'killed pod'),
+    },
     {
       ...TIME,
       least: 300_000,
@@ -66,11 +94,21 @@ function failures(kind: string): readonly RunMeasure[] {
 function costs(work: string): readonly RunMeasure[] {
   return [
     { ...tally('pod', 'keeps the old template', 'keep the old template'), id: 'outdated', name: 'Pods not updated' },
-    { ...tally('pod', 'fails', 'fail'), id: 'failedPods', name: 'Failed pods', lead: (count) => counted(count, 'failed pod') },
+    {
+      ...tally('pod', 'fails', 'fail'),
+      id: 'failedPods',
+      name: 'Failed pods',
+      lead: (count) => counted(count, 'failed pod'),
+    },
     { ...tally('Job', 'starts', 'start'), id: 'jobs', name: 'Jobs started', isMoreBetter: true },
     { ...tally('pod', 'stays ready', 'stay ready'), id: 'fewestReady', name: 'Fewest ready pods', isMoreBetter: true },
     { ...TIME, id: 'duration', name: work, clause: (before, after) => `the ${work} takes ${longer(before, after)}` },
-    { ...TIME, id: 'start', name: 'Time until ready', clause: (before, after) => `becoming ready takes ${longer(before, after)}` },
+    {
+      ...TIME,
+      id: 'start',
+      name: 'Time until ready',
+      clause: (before, after) => `becoming ready takes ${longer(before, after)}`,
+    },
     {
       id: 'mostPods',
       name: 'Most pods',
@@ -84,7 +122,12 @@ function costs(work: string): readonly RunMeasure[] {
       amount: (percent) => `${percent}%`,
       clause: (before, after) => `pods use ${after}% of their CPU request instead of ${before}%`,
     },
-    { ...TIME, id: 'stop', name: 'Time to stop', clause: (before, after) => `stopping a pod takes ${longer(before, after)}` },
+    {
+      ...TIME,
+      id: 'stop',
+      name: 'Time to stop',
+      clause: (before, after) => `stopping a pod takes ${longer(before, after)}`,
+    },
     { ...reserved('cpu'), id: 'reservedCpu', name: 'Reserved CPU' },
     { ...reserved('memory'), id: 'reservedMemory', name: 'Reserved memory' },
   ];

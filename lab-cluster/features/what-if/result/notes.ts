@@ -24,7 +24,10 @@ export function additionNotes(additions: Additions | undefined): readonly Result
   if (additions?.traffic !== undefined) {
     const rate = `${counted(additions.traffic.perSecond, 'request')} a second`;
     const text = `Both runs got ${rate} to Service ${additions.traffic.service.split('/').at(-1)}, which your cluster did not get.`;
-    notes.push({ text: `${text} Inside the cluster, no NetworkPolicy applies to them.`, brief: `${rate} added to both` });
+    notes.push({
+      text: `${text} Inside the cluster, no NetworkPolicy applies to them.`,
+      brief: `${rate} added to both`,
+    });
   }
   if (additions?.rulesLagMs !== undefined) {
     const lag = periodText(additions.rulesLagMs * 1000);
@@ -45,7 +48,9 @@ export function assumptionNotes({ parts }: Cluster, { key, object, window }: Wha
     const text = `The image ${name} is unknown. It is assumed to start in ${time}, to pass its probes, and to stop at SIGTERM.`;
     return [{ text, brief: `assumed: the unknown image starts in ${time}`, isAssumption: true }];
   });
-  const load = loadPeriods(parts.machines).findLast(({ target, untilUs = Infinity }) => target === key && untilUs > window.fromUs);
+  const load = loadPeriods(parts.machines).findLast(
+    ({ target, untilUs = Infinity }) => target === key && untilUs > window.fromUs,
+  );
   if (load === undefined) return starts;
   const text = `Each request of the load is assumed to cost ${load.cpuMs} ms of CPU time. These requests never fail or slow down.`;
   return [...starts, { text, brief: `assumed: ${load.cpuMs} ms of CPU for each request`, isAssumption: true }];
@@ -54,16 +59,28 @@ export function assumptionNotes({ parts }: Cluster, { key, object, window }: Wha
 /** What the judge assumes about the changed run. */
 export function judgedNotes(assumed: readonly string[], others: readonly ResultNote[]): readonly ResultNote[] {
   const isNamed = others.some(({ isAssumption }) => isAssumption);
-  return assumed.map((text) => ({ text, isAssumption: true, ...(!isNamed && { brief: 'with assumptions: see Explain' }) }));
+  return assumed.map((text) => ({
+    text,
+    isAssumption: true,
+    ...(!isNamed && { brief: 'with assumptions: see Explain' }),
+  }));
 }
 
 export function lateStartNote(atUs: number): ResultNote {
   const start = `Both runs begin at ${clock(atUs)}, from the objects that your cluster had then.`;
-  return { text: `${start} Their containers start anew there, so times and counts can differ a little from what you saw.` };
+  return {
+    text: `${start} Their containers start anew there, so times and counts can differ a little from what you saw.`,
+  };
 }
 
-export function earlierValueNotes({ parts }: Cluster, { object, path, before }: ChangedField, present: string): readonly ResultNote[] {
-  const hadOthers = parts.store.versionsOf(object).some(({ value }) => value !== undefined && !deepEqual(valueAt(value, path), before));
+export function earlierValueNotes(
+  { parts }: Cluster,
+  { object, path, before }: ChangedField,
+  present: string,
+): readonly ResultNote[] {
+  const hadOthers = parts.store
+    .versionsOf(object)
+    .some(({ value }) => value !== undefined && !deepEqual(valueAt(value, path), before));
   const text = `The field has had other values too. The copy keeps those, and has the new one wherever you had ${present}.`;
   return hadOthers ? [{ text, brief: 'your other values of this field stay' }] : [];
 }
@@ -74,7 +91,9 @@ export function restartNote(atUs: number): ResultNote {
 }
 
 export function futureNote(presentUs: number): ResultNote {
-  return { text: `After ${clock(presentUs)}, the runs go on without further commands. Steady traffic stops once they have settled.` };
+  return {
+    text: `After ${clock(presentUs)}, the runs go on without further commands. Steady traffic stops once they have settled.`,
+  };
 }
 
 export function mismatchText(mismatch: Mismatch): string {

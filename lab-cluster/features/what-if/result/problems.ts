@@ -1,4 +1,5 @@
-// Lists what is wrong at the end of a run: what the judge finds, the requests that fail, and the signs of a failure to come.
+// Lists what is wrong at the end of a run: what the judge finds, the requests that fail, and the signs of a failure to
+// come.
 import { type Advice, adviceSentence, safe } from '../../../base/text/repair-harm.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { ProbeKind } from '../../../components/node/pod-records.ts';
@@ -31,12 +32,21 @@ export interface RunProblem extends ShownProblem {
   readonly signs?: readonly WarningSign[];
 }
 
-/** It sends the runner's requests, so the cluster runs for a moment. Each object has one problem at most, the gravest first. */
-export function examine({ cluster, pending }: CopyRun, keys: readonly string[], signs: readonly WarningSign[]): readonly RunProblem[] {
+/**
+ * It sends the runner's requests, so the cluster runs for a moment. Each object has one problem at most, the gravest
+ * first.
+ */
+export function examine(
+  { cluster, pending }: CopyRun,
+  keys: readonly string[],
+  signs: readonly WarningSign[],
+): readonly RunProblem[] {
   const failedRequests = requestProblems(cluster, keys);
   const ruled = keys.flatMap((key) => ruledOn(cluster, key) ?? []);
   // A Service only repeats what is wrong with its pods.
-  const workloadsFirst = ruled.toSorted((a, b) => Number(workloadOf(a.object) === undefined) - Number(workloadOf(b.object) === undefined));
+  const workloadsFirst = ruled.toSorted(
+    (a, b) => Number(workloadOf(a.object) === undefined) - Number(workloadOf(b.object) === undefined),
+  );
   const seenCauses = new Set<string>();
   const found = workloadsFirst.flatMap((each) => {
     const problem = problemOf(cluster, each, signs) ?? pendingProblem(cluster, each, pending);
@@ -50,14 +60,21 @@ export function examine({ cluster, pending }: CopyRun, keys: readonly string[], 
 }
 
 /** What the judge assumes, as sentences. Once a risk has come true, it is no longer an assumption. */
-export function assumedIn({ cluster }: CopyRun, keys: readonly string[], problems: readonly RunProblem[]): readonly string[] {
+export function assumedIn(
+  { cluster }: CopyRun,
+  keys: readonly string[],
+  problems: readonly RunProblem[],
+): readonly string[] {
   const hasFailed = problems.some(({ state }) => state === 'failing');
   const assumptions = keys.flatMap((key) => cluster.why(key)?.assumptions ?? []);
   return [...new Set(assumptions.flatMap(({ name, text }) => (hasFailed && name === 'despite-risk' ? [] : text)))];
 }
 
 /** A status from 400 to 499 is a failure only if the unchanged run has given a good answer there. */
-export function againstUnchanged(problems: readonly RunProblem[], unchanged: readonly RunProblem[]): readonly RunProblem[] {
+export function againstUnchanged(
+  problems: readonly RunProblem[],
+  unchanged: readonly RunProblem[],
+): readonly RunProblem[] {
   return problems.flatMap((problem): readonly RunProblem[] => {
     if (problem.isClientError !== true) return [problem];
     const wasGood = healthOf(unchanged) === 0 && !unchanged.some(({ object }) => object === problem.object);
@@ -75,7 +92,11 @@ export function healthOf(problems: readonly RunProblem[]): 0 | 1 {
   return problems.some(({ state }) => state !== 'doubt') ? 1 : 0;
 }
 
-function problemOf(cluster: Cluster, { object: stored, why, ruling }: Ruled, all: readonly WarningSign[]): RunProblem | undefined {
+function problemOf(
+  cluster: Cluster,
+  { object: stored, why, ruling }: Ruled,
+  all: readonly WarningSign[],
+): RunProblem | undefined {
   const object = storeKeyOf(cluster, stored);
   const own = all.filter(({ workload }) => workload === object);
   const sign = own[0];
@@ -94,7 +115,8 @@ function problemOf(cluster: Cluster, { object: stored, why, ruling }: Ruled, all
   const hasEnded = sign?.type === 'ended' || sign?.type === 'back-off';
   if (hasEnded && hasFinding(why)) return { ...judged, state: 'failing' };
   if (sign !== undefined) return { object, ...signWords(cluster, sign), signs, state: 'failing' };
-  if (ruling.state === 'unfinished' || (workloadOf(stored) !== undefined && !isSettled(stored))) return { ...judged, state: 'unfinished' };
+  if (ruling.state === 'unfinished' || (workloadOf(stored) !== undefined && !isSettled(stored)))
+    return { ...judged, state: 'unfinished' };
   return undefined;
 }
 
@@ -102,7 +124,13 @@ function pendingProblem(cluster: Cluster, { object }: Ruled, all: readonly Pendi
   const pending = all.find(({ workload }) => workload.metadata.uid === object.metadata.uid);
   if (pending === undefined) return undefined;
   const { name: cause, text } = pendingQuestion(pending);
-  return { object: storeKeyOf(cluster, object), cause, text, advice: adviceSentence(pendingWords(pending).advice), state: 'doubt' };
+  return {
+    object: storeKeyOf(cluster, object),
+    cause,
+    text,
+    advice: adviceSentence(pendingWords(pending).advice),
+    state: 'doubt',
+  };
 }
 
 function signWords(cluster: Cluster, sign: WarningSign): Omit<ShownProblem, 'object'> {
@@ -123,8 +151,10 @@ function signWords(cluster: Cluster, sign: WarningSign): Omit<ShownProblem, 'obj
   };
   switch (sign.type) {
     case 'ended':
-      if (sign.probe !== undefined) return ofProbe(sign.probe, `The kubelet stopped ${container}, because its ${sign.probe} probe failed`);
-      if (sign.isOutOfMemory) return said('out-of-memory', `The ${container} needed more memory than its limit, and was killed.`);
+      if (sign.probe !== undefined)
+        return ofProbe(sign.probe, `The kubelet stopped ${container}, because its ${sign.probe} probe failed`);
+      if (sign.isOutOfMemory)
+        return said('out-of-memory', `The ${container} needed more memory than its limit, and was killed.`);
       return said('container-crashes', `The program in ${container} ended, although it must keep running.`);
     case 'back-off':
       return said('container-crashes', `The ${container} is waiting for its next restart.`);

@@ -50,7 +50,10 @@ export type ReadingPair = readonly [before: RunReading, after: RunReading];
 
 const QUIET_US = 1_000_000;
 
-/** `watched` are the signs that a long watch has found in each run. Undefined if a run lacks the pod that the user has asked about. */
+/**
+ * `watched` are the signs that a long watch has found in each run. Undefined if a run lacks the pod that the user has
+ * asked about.
+ */
 export function* readPair(
   pair: RunPair,
   window: TimeWindow,
@@ -60,7 +63,8 @@ export function* readPair(
   const subject = troubledSubject(pair, signs[1]) ?? pair.subject;
   const focus = focusOf({ ...pair, subject }, window, signs.flat());
   // While no container fails, the field matters through what it does to a rollout or a deletion.
-  const keepsChart = pair.edit === undefined && subject?.pod === undefined && signs.flat().length === 0 && !hasRestarts(pair, window);
+  const keepsChart =
+    pair.edit === undefined && subject?.pod === undefined && signs.flat().length === 0 && !hasRestarts(pair, window);
   const readings: RunReading[] = [];
   for (const [index, finished] of pair.runs.entries()) {
     const reading = readRun({ pair: { ...pair, subject }, finished, window, focus, keepsChart }, signs[index] ?? []);
@@ -77,7 +81,10 @@ export function* readPair(
 function plainRolloutFigures({ edit, judged, subject, window }: RunPair): Figures | undefined {
   const run = edit?.plainRollout;
   if (run === undefined) return undefined;
-  return { failed: steadyRequests(run.cluster, judged, window).failed, downtime: subject && podCounts(subject, run, window).downtime };
+  return {
+    failed: steadyRequests(run.cluster, judged, window).failed,
+    downtime: subject && podCounts(subject, run, window).downtime,
+  };
 }
 
 /** So early, growing memory may still be part of a program's start. */
@@ -87,7 +94,10 @@ function presentSigns(run: CopyRun, keys: readonly string[]): readonly WarningSi
 }
 
 /** An edit can concern several workloads. The lanes show one that fails with it. */
-function troubledSubject({ edit, subject, runs }: RunPair, signs: readonly WarningSign[] = []): LaneSubject | undefined {
+function troubledSubject(
+  { edit, subject, runs }: RunPair,
+  signs: readonly WarningSign[] = [],
+): LaneSubject | undefined {
   const keys = signs.map(({ workload }) => workload);
   const [key = ''] = keys;
   const object = runs[1].run.cluster.objectAt(key);
@@ -95,17 +105,22 @@ function troubledSubject({ edit, subject, runs }: RunPair, signs: readonly Warni
 }
 
 function hasRestarts({ subject, runs }: RunPair, { fromUs }: TimeWindow): boolean {
-  return runs.some(({ run }) => run.logOf(subject?.key ?? '').incidents.some(({ kind, atUs }) => kind === 'restart' && atUs >= fromUs));
+  return runs.some(({ run }) =>
+    run.logOf(subject?.key ?? '').incidents.some(({ kind, atUs }) => kind === 'restart' && atUs >= fromUs),
+  );
 }
 
 function focusOf(pair: RunPair, window: TimeWindow, signs: readonly WarningSign[]): LaneFocus {
   const { tried, subject } = pair;
   if (subject === undefined || subject.autoscaler !== undefined || subject.object.kind.endsWith('Job')) return 'pods';
-  const isOfMemory = (sign: WarningSign): boolean => sign.type === 'memory-grows' || (sign.type === 'ended' && sign.isOutOfMemory);
+  const isOfMemory = (sign: WarningSign): boolean =>
+    sign.type === 'memory-grows' || (sign.type === 'ended' && sign.isOutOfMemory);
   const paths = tried.fields.map(({ path }) => path.join('.'));
   if (signs.some(isOfMemory) || paths.some((path) => path.includes('limits.memory'))) return 'memory';
   const hasFailingProbe = signs.some(({ type }) => type === 'probe-fails');
-  return hasRestarts(pair, window) || hasFailingProbe || paths.some((path) => /(?:liveness|startup)Probe/.test(path)) ? 'probes' : 'pods';
+  return hasRestarts(pair, window) || hasFailingProbe || paths.some((path) => /(?:liveness|startup)Probe/.test(path))
+    ? 'probes'
+    : 'pods';
 }
 
 interface Reader {
@@ -173,7 +188,11 @@ function shownAfterEdit(reader: Reader): Shown {
   const { nowUs } = finished.run.cluster;
   const own = pair.subject && shownIn(pair.subject, reader);
   const { lane, failed } = steadyRequests(finished.run.cluster, pair.judged, window);
-  const absent = pair.subject && { id: 'pods', name: 'Pods', notes: [{ fromUs: window.fromUs, words: 'not in the cluster' }] };
+  const absent = pair.subject && {
+    id: 'pods',
+    name: 'Pods',
+    notes: [{ fromUs: window.fromUs, words: 'not in the cluster' }],
+  };
   const others = own?.lanes.lanes.filter(({ id }) => id !== 'requests') ?? [absent ?? []].flat();
   const moments = [{ atUs: pair.edit?.atUs ?? 0, words: 'edit', tone: 'store' } as const];
   const lanes = { ...window, atUs: nowUs, nowUs, moments, lanes: [...others, ...(failed === undefined ? [] : [lane])] };
@@ -210,7 +229,10 @@ function shownIn(subject: LaneSubject, reader: Reader): Shown | undefined {
   if (box === undefined) return undefined;
   // A pod that leaves its Service fails no request itself, although the clients may then find no pod at all.
   const missed = requests.filter((each) => each.pod === undefined);
-  const missedLanes = source && missed.length > 0 ? [{ ...requestsLane(source, missed, window), id: 'missed', name: 'Found no pod' }] : [];
+  const missedLanes =
+    source && missed.length > 0
+      ? [{ ...requestsLane(source, missed, window), id: 'missed', name: 'Found no pod' }]
+      : [];
   const lanes = (situation && pod?.life === 'active' ? fieldLanes(situation, reader) : undefined) ?? podLanes(box);
   const { createdUs, ready } = box.history;
   return {
@@ -222,14 +244,18 @@ function shownIn(subject: LaneSubject, reader: Reader): Shown | undefined {
 }
 
 /** Undefined if the usual lanes say more, or if no pod is left. */
-function fieldLanes(situation: Situation, { finished: { run, pod }, window, focus, keepsChart }: Reader): Lanes | undefined {
+function fieldLanes(
+  situation: Situation,
+  { finished: { run, pod }, window, focus, keepsChart }: Reader,
+): Lanes | undefined {
   const asked = situation.lives.find(({ last }) => last.metadata.uid === pod?.object.metadata.uid);
   const life = asked ?? worstPod(situation, window);
   if (focus === 'pods' || life === undefined) return undefined;
   const curves = run.memory.curvesOf(life.last.metadata.uid);
   const ready = podLane(situation, life, curves, window);
   const scale = { fromUs: window.fromUs, untilUs: window.toUs };
-  const box = focus === 'probes' ? podBox(run.cluster, { kind: 'pod', name: keyOf(life.last) }, undefined, scale) : undefined;
+  const box =
+    focus === 'probes' ? podBox(run.cluster, { kind: 'pod', name: keyOf(life.last) }, undefined, scale) : undefined;
   const lanes = box === undefined ? [memoryLane(life.last, curves), ready] : [ready, ...probeLanes(box)];
   const traffic = trafficLanes(situation, window).filter(({ marks }) => marks);
   const { atUs, nowUs } = situation.source;
@@ -243,17 +269,37 @@ function fieldLanes(situation: Situation, { finished: { run, pod }, window, focu
 }
 
 /** A box chooses its lanes by its state, but both runs need the same ones. */
-function workloadLanes(cluster: CopyRun['cluster'], subject: LaneSubject, situation: Situation, window: TimeWindow): Lanes | undefined {
+function workloadLanes(
+  cluster: CopyRun['cluster'],
+  subject: LaneSubject,
+  situation: Situation,
+  window: TimeWindow,
+): Lanes | undefined {
   const { atUs, nowUs } = situation.source;
   const traffic = trafficLanes(situation, window);
   if (subject.autoscaler === undefined && !subject.object.kind.endsWith('Job'))
-    return { ...window, atUs, nowUs, moments: actionMoments(situation), lanes: [chartLane(situation, window), ...traffic] };
+    return {
+      ...window,
+      atUs,
+      nowUs,
+      moments: actionMoments(situation),
+      lanes: [chartLane(situation, window), ...traffic],
+    };
   const own = workloadBox(cluster, { kind: 'workload', name: subject.autoscaler ?? subject.key }, atUs, window)?.lanes;
-  return own && { ...own, lanes: [...own.lanes.filter(({ id }) => id !== 'requests'), ...traffic.filter(({ marks }) => marks)] };
+  return (
+    own && {
+      ...own,
+      lanes: [...own.lanes.filter(({ id }) => id !== 'requests'), ...traffic.filter(({ marks }) => marks)],
+    }
+  );
 }
 
 /** Another pod may have taken its name since it has gone. */
-export function boxOfPod(cluster: CopyRun['cluster'], { key, object, life }: Member, window?: TimeWindow): ReturnType<typeof podBox> {
+export function boxOfPod(
+  cluster: CopyRun['cluster'],
+  { key, object, life }: Member,
+  window?: TimeWindow,
+): ReturnType<typeof podBox> {
   const last = cluster.parts.store.versionsOf(key).findLast(({ value }) => value?.metadata.uid === object.metadata.uid);
   const scale = window && { fromUs: window.fromUs, untilUs: window.toUs };
   return podBox(cluster, { kind: 'pod', name: keyOf(object) }, life === 'gone' ? last?.timeUs : undefined, scale);
@@ -263,7 +309,10 @@ function podCounts({ key, object }: LaneSubject, run: CopyRun, window: TimeWindo
   const log = run.logOf(key);
   const counts = inWindow(log.counts, window);
   const timeWith = (holds: (each: Counts) => boolean): number =>
-    counts.reduce((sum, each, index) => sum + (holds(each) ? (counts[index + 1]?.atUs ?? window.toUs) - each.atUs : 0), 0);
+    counts.reduce(
+      (sum, each, index) => sum + (holds(each) ? (counts[index + 1]?.atUs ?? window.toUs) - each.atUs : 0),
+      0,
+    );
   const startedUs = log.counts.find(({ isSettled, ready }) => isSettled && ready > 0)?.atUs ?? Infinity;
   const serving = object.kind.endsWith('Job') ? [] : counts.filter(({ atUs }) => atUs >= startedUs);
   return {
@@ -278,7 +327,9 @@ function podCounts({ key, object }: LaneSubject, run: CopyRun, window: TimeWindo
 }
 
 function usage({ key, object }: LaneSubject, { cluster, census }: CopyRun): Figures {
-  const newest = [...census.members.values()].findLast((each) => [each.root, each.key].includes(key) && each.object.kind === 'Pod');
+  const newest = [...census.members.values()].findLast(
+    (each) => [each.root, each.key].includes(key) && each.object.kind === 'Pod',
+  );
   const requested = newest && podRequests((newest.object as Pod).spec);
   const metrics = autoscalerOf(cluster.parts, object)?.status?.currentMetrics;
   return {

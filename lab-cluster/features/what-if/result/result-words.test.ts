@@ -7,7 +7,12 @@ import { type ResultFacts, resultWords } from './result-words.ts';
 const leak = { object: 'deployments/default/web', cause: 'memory-grows', text: 'It grows.', advice: '' };
 
 /** `before` and `after` are the failed requests of each seed. */
-function verdict(before: readonly number[], after: readonly number[], facts: Partial<ResultFacts> = {}, more: Figures = {}): string {
+function verdict(
+  before: readonly number[],
+  after: readonly number[],
+  facts: Partial<ResultFacts> = {},
+  more: Figures = {},
+): string {
   const calm = { health: 0, restarts: 0, outdated: 0 };
   const pairs = before.map(
     (failed, seed) =>
@@ -17,7 +22,16 @@ function verdict(before: readonly number[], after: readonly number[], facts: Par
       ] as const,
   );
   const { outcome, tone, headline } = resultWords({
-    ...{ kind: 'preStop', edit: 'added', value: '5 s', check: 'done', isAssumed: false, hasRollout: true, hasDeletion: true, problems: [] },
+    ...{
+      kind: 'preStop',
+      edit: 'added',
+      value: '5 s',
+      check: 'done',
+      isAssumed: false,
+      hasRollout: true,
+      hasDeletion: true,
+      problems: [],
+    },
     stopsAllPods: false,
     outlastsTraffic: false,
     risk: '',

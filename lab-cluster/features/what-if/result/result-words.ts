@@ -65,10 +65,12 @@ function said(facts: ResultFacts): Said {
   const effects = facts.differences.filter(({ finding }) => finding === 'gain' || finding === 'loss');
   const failure = effects.find(({ measure }) => measure.isFailure);
   const [problem] = facts.problems;
-  const isBrokenByChange = failure?.finding === 'loss' && (failure.measure.id === 'health' || problem?.state !== 'failing');
+  const isBrokenByChange =
+    failure?.finding === 'loss' && (failure.measure.id === 'health' || problem?.state !== 'failing');
   if (problem?.isUnproven === true) return questioned(facts, problem);
   if (problem !== undefined && isUnclear(problem)) return open(facts, problem);
-  if (problem !== undefined && !isBrokenByChange) return problem.state === 'failing' ? stillFailing(facts, problem) : open(facts, problem);
+  if (problem !== undefined && !isBrokenByChange)
+    return problem.state === 'failing' ? stillFailing(facts, problem) : open(facts, problem);
   if (failure !== undefined) return failure.finding === 'gain' ? gained(facts, failure) : lost(facts, failure);
   // The picture shows the first pair, so the card must explain a difference there.
   const doubts = facts.differences.filter(({ finding }) => finding === 'chance');
@@ -134,9 +136,13 @@ function harmless(facts: ResultFacts): Said {
   return {
     outcome: 'same',
     tone,
-    headline: [{ text: facts.isAssumed ? 'Assumed healthy' : 'Still healthy', tone: tone === 'good' ? tone : undefined }],
+    headline: [
+      { text: facts.isAssumed ? 'Assumed healthy' : 'Still healthy', tone: tone === 'good' ? tone : undefined },
+    ],
     sentence: [`${upperFirst(condition(facts))}, the copy `, { strong: verdict }, '.'],
-    price: [question, facts.risk, priceOf(facts), facts.rolloutLoss].filter(Boolean).join(' ') || 'Nothing fails that did not fail before.',
+    price:
+      [question, facts.risk, priceOf(facts), facts.rolloutLoss].filter(Boolean).join(' ') ||
+      'Nothing fails that did not fail before.',
   };
 }
 
@@ -167,7 +173,10 @@ function lost(facts: ResultFacts, loss: RunDifference): Said {
   const { isFailure, id } = loss.measure;
   const gain = facts.differences.find(({ finding }) => finding === 'gain');
   const isInRollout = id === 'failed' && facts.kind === undefined && facts.hasRollout && facts.problems.length === 0;
-  const other = gain === undefined ? facts.risk || (isInRollout ? ROLLOUT_ADVICE : untested(facts)) : `In return, ${clauseOf(gain)}.`;
+  const other =
+    gain === undefined
+      ? facts.risk || (isInRollout ? ROLLOUT_ADVICE : untested(facts))
+      : `In return, ${clauseOf(gain)}.`;
   return {
     outcome: 'worse',
     tone: isFailure ? 'bad' : 'plain',
@@ -218,7 +227,8 @@ function priceOf({ differences }: ResultFacts): string {
 
 /** The requests that a repair cannot save, because it has not yet taken effect. */
 function meanwhile({ kind, differences }: ResultFacts): string {
-  const failed = differences.find(({ measure, finding }) => measure.id === 'failed' && finding !== 'loss')?.after[0] ?? 0;
+  const failed =
+    differences.find(({ measure, finding }) => measure.id === 'failed' && finding !== 'loss')?.after[0] ?? 0;
   return kind === undefined && failed > 0
     ? `Until it has taken effect, ${counted(failed, 'request')} still ${failed === 1 ? 'fails' : 'fail'}.`
     : '';
@@ -232,7 +242,8 @@ function leftOver({ kind, differences, failedWhere }: ResultFacts): string {
   if (kind === undefined) return '';
   const [shown = 0, ...others] = after('failed');
   if (shown > 0) return `Some requests still failed${failedWhere}.`;
-  if (others.some((count) => count > 0)) return `With other seeds, up to ${counted(Math.max(...others), 'request')} failed.`;
+  if (others.some((count) => count > 0))
+    return `With other seeds, up to ${counted(Math.max(...others), 'request')} failed.`;
   return differences.some(({ measure, finding, after: [count] }) => measure.isFailure && finding === 'gain' && count)
     ? 'It still happens.'
     : '';
@@ -242,5 +253,7 @@ function untested({ kind, hasRollout, hasDeletion, differences }: ResultFacts): 
   if (kind === undefined) return '';
   if (OF_ROLLOUTS.includes(kind) && !hasRollout) return 'It matters in a rollout, and this period has none.';
   if (OF_DELETIONS.includes(kind) && !hasDeletion) return 'It matters when a pod is deleted, and none was.';
-  return differences.some(({ measure }) => measure.id === 'failed') ? 'It may matter in other situations.' : 'Not tested with requests.';
+  return differences.some(({ measure }) => measure.id === 'failed')
+    ? 'It may matter in other situations.'
+    : 'Not tested with requests.';
 }

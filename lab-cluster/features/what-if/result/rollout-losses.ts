@@ -1,4 +1,5 @@
-// Separates an edit from its rollout. A workload without a preStop hook loses requests whenever its pods are replaced, whatever the reason.
+// Separates an edit from its rollout. A workload without a preStop hook loses requests whenever its pods are replaced,
+// whatever the reason.
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
@@ -11,8 +12,14 @@ import type { ReadingPair } from './readings.ts';
 /** Two rollouts of the same pods differ by chance, so an edit must lose clearly more. */
 const MARGIN = 1.5;
 
-/** Undefined if no plain rollout was run for this measure. Otherwise `rollout` means that the edit is not to blame for the loss. */
-export function blameFor({ measure, after }: RunDifference, readings: readonly ReadingPair[]): 'edit' | 'rollout' | undefined {
+/**
+ * Undefined if no plain rollout was run for this measure. Otherwise `rollout` means that the edit is not to blame for
+ * the loss.
+ */
+export function blameFor(
+  { measure, after }: RunDifference,
+  readings: readonly ReadingPair[],
+): 'edit' | 'rollout' | undefined {
   const plain = readings.flatMap(([, { ofPlainRollout }]) => ofPlainRollout?.[measure.id] ?? []);
   if (plain.length === 0 || after.every((value) => value === 0)) return undefined;
   const worst = Math.max(...plain);
@@ -21,7 +28,8 @@ export function blameFor({ measure, after }: RunDifference, readings: readonly R
 
 /** Sentences about the losses for which only the rollout is to blame, or ''. */
 export function rolloutText(differences: readonly RunDifference[], subject: LaneSubject | undefined): string {
-  const lossIn = (id: string): number => differences.find(({ measure, isOfRollout }) => isOfRollout && measure.id === id)?.after[0] ?? 0;
+  const lossIn = (id: string): number =>
+    differences.find(({ measure, isOfRollout }) => isOfRollout && measure.id === id)?.after[0] ?? 0;
   const failed = lossIn('failed');
   const downtime = lossIn('downtime');
   if (subject === undefined || failed + downtime === 0) return '';

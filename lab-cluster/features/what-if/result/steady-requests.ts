@@ -5,8 +5,15 @@ import { requestsLane } from '../../../explain/boxes/workload/workload-requests.
 import type { TimeWindow } from '../../../explain/boxes/workload/workload-source.ts';
 import type { Lane } from '../../../pictures/inside/lane-types.ts';
 
-/** `failed` is undefined without any request. A status from 400 to 499 is no failure, because a sound server may lack the page. */
-export function steadyRequests(cluster: Cluster, keys: readonly string[], window: TimeWindow): { lane: Lane; failed: number | undefined } {
+/**
+ * `failed` is undefined without any request. A status from 400 to 499 is no failure, because a sound server may lack
+ * the page.
+ */
+export function steadyRequests(
+  cluster: Cluster,
+  keys: readonly string[],
+  window: TimeWindow,
+): { lane: Lane; failed: number | undefined } {
   const ends = new RequestEnds(cluster.parts.store, undefined);
   const requests = [...cluster.parts.packets.requests.since(window.fromUs)].flatMap((request) => {
     const { startUs, origin, isReplaced, result, loss, outcome } = request;

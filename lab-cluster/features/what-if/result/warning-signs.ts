@@ -1,4 +1,5 @@
-// Finds the signs that a container has failed or will fail, although its workload may look well. A wrong repair often only postpones the failure.
+// Finds the signs that a container has failed or will fail, although its workload may look well. A wrong repair often
+// only postpones the failure.
 import { lastingStatuses } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
@@ -30,7 +31,11 @@ type Sign =
   | ({ readonly type: 'memory-grows' } & Growth);
 
 /** Exits before `sinceUs` don't count. The gravest sign of each container comes first. */
-export function warningSigns({ cluster, memory }: Run, keys: readonly string[], sinceUs: Micros): readonly WarningSign[] {
+export function warningSigns(
+  { cluster, memory }: Run,
+  keys: readonly string[],
+  sinceUs: Micros,
+): readonly WarningSign[] {
   const lasting = watchedContainers(cluster, keys).filter(({ placed }) => placed.role !== 'init');
   return lasting.flatMap((watched) => {
     const { pod } = watched;
@@ -48,7 +53,9 @@ export function warningSigns({ cluster, memory }: Run, keys: readonly string[], 
 function endSigns(watched: WatchedContainer, sinceUs: Micros): readonly Sign[] {
   const { records, pod, placed } = watched;
   const probes = records.filter((record) => record.kind === 'probe');
-  const fatal = probes.findLast(({ probe, result, decidedUs = 0 }) => probe !== 'readiness' && result === 'failed' && decidedUs > sinceUs);
+  const fatal = probes.findLast(
+    ({ probe, result, decidedUs = 0 }) => probe !== 'readiness' && result === 'failed' && decidedUs > sinceUs,
+  );
   const exit = exitsOf(watched).findLast(({ atUs }) => atUs > sinceUs);
   if (exit === undefined) {
     const status = lastingStatuses(pod).find(({ name }) => name === placed.container.name);

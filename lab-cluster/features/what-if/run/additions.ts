@@ -23,20 +23,35 @@ export const LEAD_US = 2_000_000;
 /** The user's own requests are enough if they are no further apart than this. */
 const STEADY_US = 2_000_000;
 const USUAL_REQUESTS = 400;
-const WITHOUT_TRAFFIC: readonly FieldKind[] = ['target', 'minReplicas', 'maxReplicas', 'requests.cpu', 'requests.memory'];
+const WITHOUT_TRAFFIC: readonly FieldKind[] = [
+  'target',
+  'minReplicas',
+  'maxReplicas',
+  'requests.cpu',
+  'requests.memory',
+];
 const FAULTS = ['fault', 'machine', 'kill'];
 
 /** `first` has run to the end of the window. */
 export function additionsFor(subject: WhatIfSubject, { kind }: Field, first: FirstRun): Additions | undefined {
   const { service, window, requests, pod, object } = subject;
   const disturbedUs = firstDisturbance(first, subject.key, Math.max(window.fromUs, firstCommandUs(first.inputs)));
-  if (service === undefined || disturbedUs === undefined || WITHOUT_TRAFFIC.includes(kind) || object.kind.endsWith('Job')) return undefined;
+  if (
+    service === undefined ||
+    disturbedUs === undefined ||
+    WITHOUT_TRAFFIC.includes(kind) ||
+    object.kind.endsWith('Job')
+  )
+    return undefined;
   const hasFailures = pod === undefined ? requests.some(({ hasFailed }) => hasFailed) : failedAtPod(pod) > 0;
   if (hasFailures) return undefined;
   // A slow rate can miss the short time in which one pod stops.
   const hasTraffic =
-    pod?.history.deletion === undefined && requests.filter(({ atUs }) => Math.abs(atUs - disturbedUs) < STEADY_US).length > 1;
-  const hasDeletion = first.logOf(subject.key).incidents.some((each) => each.kind === 'deletion' && each.atUs >= window.fromUs);
+    pod?.history.deletion === undefined &&
+    requests.filter(({ atUs }) => Math.abs(atUs - disturbedUs) < STEADY_US).length > 1;
+  const hasDeletion = first
+    .logOf(subject.key)
+    .incidents.some((each) => each.kind === 'deletion' && each.atUs >= window.fromUs);
   const needsLag = kind === 'preStop' && hasDeletion && lagUs(first.cluster.parts.kernel, 'rulesLagMs') === 0;
   if (hasTraffic && !needsLag) return undefined;
   const affordable = (USUAL_REQUESTS * 1e6) / (window.toUs - window.fromUs);
@@ -51,17 +66,23 @@ export function additionsFor(subject: WhatIfSubject, { kind }: Field, first: Fir
 /** Before it, a cluster only starts. After a saved state that restarts all pods, which says nothing about a field. */
 export function firstCommandUs(inputs: readonly LoggedInput[]): Micros {
   const changes = ({ input }: LoggedInput): boolean =>
-    input.type === 'api' ? input.request.method !== 'GET' : [...FAULTS, 'action', 'connect', 'login'].includes(input.type);
+    input.type === 'api'
+      ? input.request.method !== 'GET'
+      : [...FAULTS, 'action', 'connect', 'login'].includes(input.type);
   return inputs.find(changes)?.atUs ?? Infinity;
 }
 
-/** The first start of a workload is no disturbance: requests that come before its first pod say nothing about a field. */
+/**
+ * The first start of a workload is no disturbance: requests that come before its first pod say nothing about a field.
+ */
 function firstDisturbance(first: FirstRun, workload: string, fromUs: Micros): Micros | undefined {
   const { inputs, cluster } = first;
   const log = first.logOf(workload);
   const startedUs = log.counts.find(({ isSettled, ready }) => isSettled && ready > 0)?.atUs ?? Infinity;
   const faults = inputs.filter(({ input }) => FAULTS.includes(input.type));
-  const moments = [...log.incidents, ...log.counts.filter(({ isSettled }) => !isSettled), ...faults].map(({ atUs }) => atUs);
+  const moments = [...log.incidents, ...log.counts.filter(({ isSettled }) => !isSettled), ...faults].map(
+    ({ atUs }) => atUs,
+  );
   return moments.filter((atUs) => atUs >= fromUs && atUs > startedUs && atUs <= cluster.nowUs).sort((a, b) => a - b)[0];
 }
 

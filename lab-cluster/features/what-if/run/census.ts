@@ -24,9 +24,25 @@ export interface MemberChange {
 }
 
 /** Owners come before what they own. */
-const OF_A_STORED_STATE = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'replicasets', 'jobs', 'pods', 'services'];
+const OF_A_STORED_STATE = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'cronjobs',
+  'replicasets',
+  'jobs',
+  'pods',
+  'services',
+];
 const WORD_KINDS = ['name', 'address', 'uid'] as const;
-const NODE_OF_DAEMON = ['spec', 'affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms', 0];
+const NODE_OF_DAEMON = [
+  'spec',
+  'affinity',
+  'nodeAffinity',
+  'requiredDuringSchedulingIgnoredDuringExecution',
+  'nodeSelectorTerms',
+  0,
+];
 
 export type CensusSource = Pick<StoreObserver, 'revision' | 'generation' | 'changesSince' | 'objectAt'> & {
   listAt(plural: string): readonly KubeObject[];
@@ -58,12 +74,19 @@ export class Census {
     const changes = store.generation === this.#generation ? store.changesSince(this.#revision) : this.#wholeState();
     this.#revision = store.revision;
     this.#generation = store.generation;
-    return changes.flatMap(({ object, next }) => (/^(?:events|leases)\//.test(object) ? [] : (this.#note(object, next) ?? [])));
+    return changes.flatMap(({ object, next }) =>
+      /^(?:events|leases)\//.test(object) ? [] : (this.#note(object, next) ?? []),
+    );
   }
 
   #wholeState(): readonly { readonly object: string; readonly next: KubeObject | undefined }[] {
-    const stored = OF_A_STORED_STATE.flatMap((plural) => this.#store.listAt(plural).map((each) => `${plural}/${keyOf(each)}`));
-    return [...new Set([...stored, ...this.members.keys()])].map((object) => ({ object, next: this.#store.objectAt(object) }));
+    const stored = OF_A_STORED_STATE.flatMap((plural) =>
+      this.#store.listAt(plural).map((each) => `${plural}/${keyOf(each)}`),
+    );
+    return [...new Set([...stored, ...this.members.keys()])].map((object) => ({
+      object,
+      next: this.#store.objectAt(object),
+    }));
   }
 
   #note(key: string, next: KubeObject | undefined): MemberChange | undefined {
@@ -89,7 +112,8 @@ export class Census {
     const hasGeneratedName = object.kind === 'ReplicaSet' ? owner !== undefined : Boolean(object.metadata.generateName);
     const node = valueAt(object, [...NODE_OF_DAEMON, 'matchFields', 0, 'values', 0]);
     const origin = owner === undefined ? [object.metadata.namespace, object.metadata.generateName] : [root, node];
-    const family = hasGeneratedName && owner?.kind !== 'StatefulSet' ? JSON.stringify([object.kind, ...origin]) : undefined;
+    const family =
+      hasGeneratedName && owner?.kind !== 'StatefulSet' ? JSON.stringify([object.kind, ...origin]) : undefined;
     const member: Member = { key, root, family, object, life: 'active' };
     this.members.set(key, member);
     if (family !== undefined) slot<Member[]>(this.#families, family, () => []).push(member);

@@ -1,4 +1,5 @@
-// Creates a cluster in which one field has another value: wherever a client writes the present value, the new one is stored.
+// Creates a cluster in which one field has another value: wherever a client writes the present value, the new one is
+// stored.
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
@@ -24,7 +25,9 @@ export class ChangedCluster {
     const resume = options.resume && this.#changedState(options.resume);
     this.cluster = createVariant({ ...options, ...(resume && { resume }) }, variant);
     if (change !== undefined)
-      setRewriter(this.cluster.parts.kernel, (key, object) => (key === change.object ? this.#changed(object, change.path) : undefined));
+      setRewriter(this.cluster.parts.kernel, (key, object) =>
+        key === change.object ? this.#changed(object, change.path) : undefined,
+      );
   }
 
   #changed(object: KubeObject, usualPath: Path | undefined): KubeObject | undefined {
@@ -36,7 +39,10 @@ export class ChangedCluster {
     return withValue(object, path, change.after);
   }
 
-  /** A stored workload changes together with its revisions and pods. Otherwise the copy would begin with a rollout of its own. */
+  /**
+   * A stored workload changes together with its revisions and pods. Otherwise the copy would begin with a rollout of
+   * its own.
+   */
   #changedState(state: SavedState): SavedState {
     const change = this.#change;
     const root = state.etcd.keys.find(({ key }) => objectOfKey(key)?.object === change?.object)?.value;
@@ -48,7 +54,10 @@ export class ChangedCluster {
       const { value } = entry;
       if (!isObject(value)) return entry;
       const ownedPath = owners.has(controllerOf(value)?.uid) ? pathInOwned(root, value, change.path) : undefined;
-      return { ...entry, value: this.#changed(value, value.metadata.uid === root.metadata.uid ? change.path : ownedPath) ?? value };
+      return {
+        ...entry,
+        value: this.#changed(value, value.metadata.uid === root.metadata.uid ? change.path : ownedPath) ?? value,
+      };
     };
     const { keys, history } = state.etcd;
     const older = history && { history: { ...history, versions: history.versions.map(changedEntry) } };

@@ -1,4 +1,5 @@
-// A run in a copy of the user's cluster, which repeats the user's inputs if it has any. It stops at any time, and goes on from there.
+// A run in a copy of the user's cluster, which repeats the user's inputs if it has any. It stops at any time, and goes
+// on from there.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cluster, LoggedInput } from '../../../cluster/cluster-types.ts';
 import { runningTraffic, trafficAction } from '../../../cluster/traffic/traffic-action.ts';
@@ -10,7 +11,10 @@ import type { Wait } from '../../runner/waiting.ts';
 import { Census } from './census.ts';
 import { WorkloadLog } from './workload-log.ts';
 
-/** It yields after some events, so that the caller can do other work. If it yields a promise, the caller must wait for that. */
+/**
+ * It yields after some events, so that the caller can do other work. If it yields a promise, the caller must wait for
+ * that.
+ */
 export type Steps<Result = void> = Generator<Promise<unknown> | void, Result>;
 
 const EVENTS_BETWEEN_PAUSES = 32;
@@ -31,7 +35,10 @@ export class CopyRun extends Run {
     cluster.computerCalls.isReplaying = true;
   }
 
-  /** While this holds, each input comes after the same event as in the user's cluster. Later it only comes at the same time. */
+  /**
+   * While this holds, each input comes after the same event as in the user's cluster. Later it only comes at the same
+   * time.
+   */
   protected get isExact(): boolean {
     return false;
   }
@@ -68,9 +75,16 @@ export class CopyRun extends Run {
   }
 
   *runTo(untilUs: Micros): Steps {
-    for (let logged = this.inputs[this.#next]; logged !== undefined && logged.atUs <= untilUs; logged = this.inputs[++this.#next]) {
+    for (
+      let logged = this.inputs[this.#next];
+      logged !== undefined && logged.atUs <= untilUs;
+      logged = this.inputs[++this.#next]
+    ) {
       const { atUs, eventCount } = logged;
-      yield* this.advance(atUs, () => this.isExact && this.cluster.eventCount >= eventCount && this.cluster.nowUs >= atUs);
+      yield* this.advance(
+        atUs,
+        () => this.isExact && this.cluster.eventCount >= eventCount && this.cluster.nowUs >= atUs,
+      );
       yield* this.apply(logged) ?? [];
     }
     yield* this.advance(untilUs, () => false);
@@ -99,7 +113,8 @@ export class CopyRun extends Run {
     for (const change of this.census.catchUp()) {
       const { root, key, object } = change.member;
       if (workloadOf(object) !== undefined) this.logOf(root).note(change, this.cluster.nowUs);
-      if (root !== key && object.kind !== 'Pod' && workloadOf(object) !== undefined) this.logOf(key).note(change, this.cluster.nowUs);
+      if (root !== key && object.kind !== 'Pod' && workloadOf(object) !== undefined)
+        this.logOf(key).note(change, this.cluster.nowUs);
     }
   }
 }

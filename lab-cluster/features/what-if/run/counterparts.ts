@@ -1,4 +1,5 @@
-// Finds in a copy the objects that a command has named. Generated names differ, so pods match by owner and order of creation.
+// Finds in a copy the objects that a command has named. Generated names differ, so pods match by owner and order of
+// creation.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import type { Input } from '../../../cluster/cluster-types.ts';
 import { packetAction } from '../../../cluster/inputs/packet-action.ts';
@@ -54,7 +55,10 @@ export class Counterparts {
     this.#census = census;
   }
 
-  /** A pair lasts, unless only the copy has lost its object. With fewer pods, the newest one stands for the missing ones. */
+  /**
+   * A pair lasts, unless only the copy has lost its object. With fewer pods, the newest one stands for the missing
+   * ones.
+   */
   of({ key, family, life, rank }: Original): Member | undefined {
     if (family === undefined) {
       const same = this.#census.members.get(key);

@@ -12,13 +12,16 @@ export const DRAIN_RETRY_US = 5_000_000;
 export function drainedNode(cluster: Cluster, input: Input): string | undefined {
   if (input.type !== 'api' || input.request.method === 'GET') return undefined;
   const { request, mark } = splitActionMark(input.request);
-  if (request.query?.['dryRun'] !== undefined || valueAt(request.body, ['deleteOptions', 'dryRun']) !== undefined) return undefined;
+  if (request.query?.['dryRun'] !== undefined || valueAt(request.body, ['deleteOptions', 'dryRun']) !== undefined)
+    return undefined;
   const cordoned = /^\/api\/v1\/nodes\/([^/]+)$/.exec(request.path)?.[1];
   if (cordoned !== undefined)
     return mark?.command === 'kubectl drain' && evictionsFrom(cluster, cordoned).length === 0 ? cordoned : undefined;
   const [, namespace, name] = /^\/api\/v1\/namespaces\/([^/]+)\/pods\/([^/]+)\/eviction$/.exec(request.path) ?? [];
   const pod = name === undefined ? undefined : (cluster.objectAt(`pods/${namespace}/${name}`) as Pod | undefined);
-  return pod !== undefined && isDrained(pod) && isCordoned(cluster, pod.spec.nodeName ?? '') ? pod.spec.nodeName : undefined;
+  return pod !== undefined && isDrained(pod) && isCordoned(cluster, pod.spec.nodeName ?? '')
+    ? pod.spec.nodeName
+    : undefined;
 }
 
 export function isCordoned(cluster: Cluster, node: string): boolean {
@@ -31,7 +34,10 @@ export function evictionsFrom({ parts: { store } }: Cluster, node: string): read
     .filter((pod) => pod.spec.nodeName === node && pod.metadata.deletionTimestamp === undefined && isDrained(pod))
     .map(({ metadata: { name, namespace } }): Input => {
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-      return { type: 'api', request: { method: 'POST', path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, body } };
+      return {
+        type: 'api',
+        request: { method: 'POST', path: `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, body },
+      };
     });
 }
 

@@ -1,4 +1,5 @@
-// The unchanged replay of the user's history. It notes what each input has meant, so that a changed cluster can repeat it.
+// The unchanged replay of the user's history. It notes what each input has meant, so that a changed cluster can repeat
+// it.
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Input, LoggedInput } from '../../../cluster/cluster-types.ts';
 import { createCluster } from '../../../cluster/create-cluster.ts';
@@ -41,7 +42,11 @@ export class FirstRun extends CopyRun {
     const { cluster } = this;
     if (!this.isExact) yield* this.advance(logged.atUs + ANSWER_US, () => this.#unanswered === 0);
     const input = this.#ownInput(logged);
-    const meaning: Meaning = { input, mentions: mentionsIn(this.census, input), drainedNode: drainedNode(cluster, input) };
+    const meaning: Meaning = {
+      input,
+      mentions: mentionsIn(this.census, input),
+      drainedNode: drainedNode(cluster, input),
+    };
     this.meanings.set(logged, meaning);
     if (input.type === 'api') this.#unanswered++;
     cluster.apply(input, (output) => {

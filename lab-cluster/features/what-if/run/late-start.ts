@@ -1,4 +1,5 @@
-// Lets a replay begin shortly before its incident, from the stored objects of that time, so that its cost does not grow with the history.
+// Lets a replay begin shortly before its incident, from the stored objects of that time, so that its cost does not grow
+// with the history.
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../../cluster/cluster-types.ts';
@@ -39,7 +40,10 @@ const SENDER_START_US = 4_000_000;
 /** The stored state has the machines, the images and the faults of the present, so it cannot repeat these. */
 const OF_THE_PRESENT: readonly Input['type'][] = ['controlPlane', 'worker', 'registry', 'etcd', 'backup'];
 
-/** Undefined if only the whole history will do. The copy needs `leadUs` to start its containers. The pod is found at `matchUs`. */
+/**
+ * Undefined if only the whole history will do. The copy needs `leadUs` to start its containers. The pod is found at
+ * `matchUs`.
+ */
 export function lateStart(
   cluster: Cluster,
   options: ClusterOptions,
@@ -51,7 +55,11 @@ export function lateStart(
   if (atUs - (options.resume?.timeUs ?? 0) < MIN_SKIPPED_US) return undefined;
   const inputs = cluster.inputs.filter((logged) => logged.atUs >= atUs + leadUs);
   const hasEarlierFaults = cluster.faults.records.length > 0 && inputs.some(({ input }) => input.type === 'repair');
-  if (hasEarlierFaults || cluster.faults.activeAt(atUs).length > 0 || inputs.some(({ input }) => OF_THE_PRESENT.includes(input.type)))
+  if (
+    hasEarlierFaults ||
+    cluster.faults.activeAt(atUs).length > 0 ||
+    inputs.some(({ input }) => OF_THE_PRESENT.includes(input.type))
+  )
     return undefined;
   // The disks are those of the present, too.
   if (podsOf(cluster, subject.key, subject.atUs).some((pod) => claimNamesOf(pod).length > 0)) return undefined;
@@ -60,10 +68,17 @@ export function lateStart(
   // An emptyDir may have been filled since then, so the pods begin with empty ones.
   const volumes = Object.fromEntries(Object.entries(state.volumes).filter(([name]) => !name.startsWith(EMPTY_DIR)));
   const traffic = trafficAt(cluster, options, atUs);
-  const files = { ...state.files, [SAME_PODS]: '', [TRAFFIC]: JSON.stringify(traffic.filter(({ cpuMs }) => cpuMs !== undefined)) };
-  // Requests are dear, so their senders begin only when the cluster has started. A load costs little, and an autoscaler needs it earlier.
+  const files = {
+    ...state.files,
+    [SAME_PODS]: '',
+    [TRAFFIC]: JSON.stringify(traffic.filter(({ cpuMs }) => cpuMs !== undefined)),
+  };
+  // Requests are dear, so their senders begin only when the cluster has started. A load costs little, and an autoscaler
+  // needs it earlier.
   const isOrdered = insideSenders(store).every(({ target }) => traffic.some((order) => order.target === target));
-  const keys = state.etcd.keys.filter(({ value }) => !isOrdered || valueAt(value, ['metadata', 'labels', SENDER_LABEL]) === undefined);
+  const keys = state.etcd.keys.filter(
+    ({ value }) => !isOrdered || valueAt(value, ['metadata', 'labels', SENDER_LABEL]) === undefined,
+  );
   const senders = traffic
     .filter(({ cpuMs }) => cpuMs === undefined)
     .map(
@@ -81,7 +96,11 @@ export function lateStart(
   const pod = member && originalOf(censusAt(matchUs), member);
   const mentions = new Map([...early, ...inputs.slice(early.length).map(mentionsOf)]);
   return {
-    options: { ...options, calendarMs, resume: { ...state, timeUs: atUs, files, volumes, etcd: { ...state.etcd, keys } } },
+    options: {
+      ...options,
+      calendarMs,
+      resume: { ...state, timeUs: atUs, files, volumes, etcd: { ...state.etcd, keys } },
+    },
     inputs: [...senders, ...inputs],
     late: { mentions, pod, outline: outlineOf(cluster, subject.key, subject.window) },
   };

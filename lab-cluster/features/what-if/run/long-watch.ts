@@ -6,7 +6,9 @@ import { type WarningSign, warningSigns } from '../result/warning-signs.ts';
 import type { RunPair } from '../scenario.ts';
 import { type CopyRun, passing, type Steps } from './copy-run.ts';
 
-/** A script may fail only in a late round of its loop. One edit can afford a longer wait for that than a whole project. */
+/**
+ * A script may fail only in a late round of its loop. One edit can afford a longer wait for that than a whole project.
+ */
 export const LOOP_SECONDS = 1_800;
 /** A leak shows only after some time. */
 const MIN_SECONDS = 60;
@@ -14,7 +16,9 @@ const STEP_SECONDS = 10;
 /** After a late failure, the picture goes on for this share of its length. */
 const TAIL = 0.2;
 
-/** Returns the readings to show. They cover the whole watch if it has found something, and are otherwise the early ones. */
+/**
+ * Returns the readings to show. They cover the whole watch if it has found something, and are otherwise the early ones.
+ */
 export function* finishWatch(pair: RunPair, early: ReadingPair): Steps<ReadingPair> {
   const [{ run: before }, { run: after }] = pair.runs;
   const sinceUs = after.cluster.nowUs;
@@ -42,8 +46,12 @@ export function* finishWatch(pair: RunPair, early: ReadingPair): Steps<ReadingPa
   }
   const signsBefore = isLate || mayFailLate ? signsOf(before) : [];
   const whole = isLate || signsBefore.length > 0 ? yield* readPair(pair, window, [signsBefore, signsAfter]) : undefined;
-  if (whole !== undefined && healthOf(whole[1].problems) === 1) return [withoutRequests(whole[0]), withoutRequests(whole[1])];
-  const [first, second]: ReadingPair = whole ?? [early[0], { ...early[1], problems, assumed: assumedIn(after, pair.judged, problems) }];
+  if (whole !== undefined && healthOf(whole[1].problems) === 1)
+    return [withoutRequests(whole[0]), withoutRequests(whole[1])];
+  const [first, second]: ReadingPair = whole ?? [
+    early[0],
+    { ...early[1], problems, assumed: assumedIn(after, pair.judged, problems) },
+  ];
   const doubts = healthOf(second.problems) === 0 ? (pair.edit?.doubts(first.problems) ?? []) : [];
   const further = doubts.filter(({ object }) => !second.problems.some((each) => each.object === object));
   return [first, { ...second, problems: [...second.problems, ...further] }];
@@ -51,7 +59,11 @@ export function* finishWatch(pair: RunPair, early: ReadingPair): Steps<ReadingPa
 
 /** A container in its back-off has yet to show what it does with the change. */
 function* watch(run: CopyRun, keys: readonly string[], signs: () => readonly WarningSign[]): Wait {
-  for (let passed = 0; passed < MIN_SECONDS || (passed < LOOP_SECONDS && has(signs(), 'back-off')); passed += STEP_SECONDS) {
+  for (
+    let passed = 0;
+    passed < MIN_SECONDS || (passed < LOOP_SECONDS && has(signs(), 'back-off'));
+    passed += STEP_SECONDS
+  ) {
     yield STEP_SECONDS;
   }
   yield* run.untilNothingIsLeft(keys, { loopSeconds: LOOP_SECONDS });

@@ -1,4 +1,5 @@
-// Repeats the user's inputs at their times, in a cluster that has a changed field, other random numbers or added traffic.
+// Repeats the user's inputs at their times, in a cluster that has a changed field, other random numbers or added
+// traffic.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { splitActionMark } from '../../../api/shared/requests/action-mark.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
@@ -13,7 +14,10 @@ import { ANSWER_US, type FirstRun, type Meaning } from './first-run.ts';
 import { CopyRun, type Steps } from './copy-run.ts';
 
 /** A command that worked in the user's cluster, and not in this one. */
-export type Mismatch = { readonly atUs: Micros; readonly command: string } & ({ readonly missing: string } | { readonly refusal: string });
+export type Mismatch = { readonly atUs: Micros; readonly command: string } & (
+  | { readonly missing: string }
+  | { readonly refusal: string }
+);
 
 const CORDON_US = 50_000;
 const MAX_CONFLICTS = 3;
@@ -64,7 +68,8 @@ export class Rerun extends CopyRun {
       if (original === undefined) return word;
       const member = this.counterparts.of(original);
       const isNeeded = original.life === 'active' && original.kind === 'name' && methodOf(input) !== 'GET';
-      if (member === undefined && isNeeded) this.mismatches.push({ atUs: this.cluster.nowUs, command: commandOf(input), missing: word });
+      if (member === undefined && isNeeded)
+        this.mismatches.push({ atUs: this.cluster.nowUs, command: commandOf(input), missing: word });
       return (member && wordOf(member, original.kind)) ?? word;
     });
   }
@@ -73,7 +78,8 @@ export class Rerun extends CopyRun {
     const { cluster } = this;
     const { answer, endUs } = meaning;
     const end = { atUs: endUs ?? Infinity };
-    const mustSucceed = input.type === 'api' && input.request.method !== 'GET' && answer !== undefined && answer.code < 300;
+    const mustSucceed =
+      input.type === 'api' && input.request.method !== 'GET' && answer !== undefined && answer.code < 300;
     if (answer !== undefined) this.#awaited.add(answer);
     if (endUs !== undefined) this.#awaited.add(end);
     cluster.apply(mustSucceed && !this.isExact ? forced(withOwnVersions(cluster, input)) : input, (output) => {
@@ -90,7 +96,11 @@ export class Rerun extends CopyRun {
   #check(input: Input, { mentions }: Meaning, { code, body }: ApiResponse): void {
     // The counterpart of a generated name has been looked for already. It may have gone sooner than in the first run.
     if (code < 300 || (code === 404 && [...mentions.values()].some(({ kind }) => kind === 'name'))) return;
-    this.mismatches.push({ atUs: this.cluster.nowUs, command: commandOf(input), refusal: (body as Status).message ?? `status ${code}` });
+    this.mismatches.push({
+      atUs: this.cluster.nowUs,
+      command: commandOf(input),
+      refusal: (body as Status).message ?? `status ${code}`,
+    });
   }
 
   #beginDrain(node: string): void {

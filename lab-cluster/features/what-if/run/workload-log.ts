@@ -66,7 +66,12 @@ export class WorkloadLog {
     else if (member.object.kind === 'Job' && before === undefined) this.incidents.push({ atUs, kind: 'job', member });
     if (member.object.kind === 'Pod') this.#notePod(member, before as Pod | undefined, atUs);
     const active = [...this.#pods].map(({ object }) => object as Pod).filter(isPodActive);
-    this.counts.push({ atUs, pods: active.length, ready: active.filter(isPodReady).length, isSettled: this.#isSettled });
+    this.counts.push({
+      atUs,
+      pods: active.length,
+      ready: active.filter(isPodReady).length,
+      isSettled: this.#isSettled,
+    });
   }
 
   #noteWorkload(member: Member, before: KubeObject | undefined, atUs: Micros): void {
@@ -98,5 +103,7 @@ export class WorkloadLog {
 }
 
 function wasKilled({ status: { containerStatuses = [] } }: Pod): boolean {
-  return containerStatuses.some(({ state }) => state?.terminated?.exitCode === KILLED && state.terminated.reason === 'Error');
+  return containerStatuses.some(
+    ({ state }) => state?.terminated?.exitCode === KILLED && state.terminated.reason === 'Error',
+  );
 }

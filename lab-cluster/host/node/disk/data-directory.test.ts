@@ -2,7 +2,16 @@
 import { spawn } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { closeSync, openSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  openSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -35,7 +44,9 @@ describe('certificates', () => {
       }
     }
     const later = certificatesIn(dir, nowMs + 400 * DAY_MS);
-    expect(new X509Certificate(later.admin.certificate).validTo).not.toBe(new X509Certificate(first.admin.certificate).validTo);
+    expect(new X509Certificate(later.admin.certificate).validTo).not.toBe(
+      new X509Certificate(first.admin.certificate).validTo,
+    );
     truncateSync(path.join(dir, 'ca.key'), 0);
     const other = certificatesIn(dir, nowMs);
     expect([other.authority.certificate === first.authority.certificate, isSigned(other)]).toEqual([false, true]);

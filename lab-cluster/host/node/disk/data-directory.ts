@@ -16,7 +16,10 @@ const SERVER_NAMES = [
   '10.96.0.1',
 ];
 const SERVER = { subject: { commonName: 'kube-apiserver' }, use: 'server', altNames: SERVER_NAMES } as const;
-const ADMIN = { subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] }, use: 'client' } as const;
+const ADMIN = {
+  subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] },
+  use: 'client',
+} as const;
 /** The file with the saved cluster. */
 export const STATE_FILE = 'state.jsonl';
 const PAIRS = ['ca', 'apiserver', 'admin'] as const;
@@ -29,8 +32,8 @@ export interface Certificates {
 }
 
 /**
- * Reads the certificates, and creates those that are missing, damaged or expired. If the authority of a saved cluster is damaged,
- * it throws instead. A new authority would silently break all copies of the cluster's kubeconfig.
+ * Reads the certificates, and creates those that are missing, damaged or expired. If the authority of a saved cluster
+ * is damaged, it throws instead. A new authority would silently break all copies of the cluster's kubeconfig.
  */
 export function certificatesIn(dir: string, nowMs: number): Certificates {
   const authority = readPair(dir, 'ca', nowMs) ?? newAuthority(dir, nowMs);
@@ -57,7 +60,9 @@ export function unsavedCertificates(nowMs: number): Certificates {
 export async function flushCertificates(dir: string): Promise<void> {
   const files = PAIRS.flatMap((name) => filesOf(dir, name));
   await flushInBackground(dir, files).catch((error: Error) => {
-    throw new Error(`the certificates cannot be saved in ${dir}: ${error.message}. Choose another directory for --data`);
+    throw new Error(
+      `the certificates cannot be saved in ${dir}: ${error.message}. Choose another directory for --data`,
+    );
   });
 }
 
@@ -72,8 +77,8 @@ function newAuthority(dir: string, nowMs: number): KeyPair {
 }
 
 /**
- * Undefined unless certificate and key belong together and are valid now. If an authority is given, it must have signed the
- * certificate.
+ * Undefined unless certificate and key belong together and are valid now. If an authority is given, it must have signed
+ * the certificate.
  */
 function readPair(dir: string, name: PairName, nowMs: number, authority?: KeyPair): KeyPair | undefined {
   try {
@@ -100,7 +105,11 @@ function filesOf(dir: string, name: PairName): readonly [certificate: string, ke
 }
 
 /** Replaces the file atomically. Only the owner can read it. */
-export function writePrivate(file: string, content: string | Uint8Array, { flush = true }: { readonly flush?: boolean } = {}): void {
+export function writePrivate(
+  file: string,
+  content: string | Uint8Array,
+  { flush = true }: { readonly flush?: boolean } = {},
+): void {
   const draft = `${file}.${process.pid}.tmp`;
   rmSync(draft, { force: true });
   writeFileSync(draft, content, { mode: 0o600, flag: 'wx' });

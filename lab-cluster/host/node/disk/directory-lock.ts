@@ -1,6 +1,6 @@
-// The lock of a data directory: a file with the number and the start time of the process that holds it. The number alone is not
-// enough, because in a container a restarted server has the number of the killed one. Windows does not tell the start time,
-// so there the holder keeps the file open.
+// The lock of a data directory: a file with the number and the start time of the process that holds it. The number
+// alone is not enough, because in a container a restarted server has the number of the killed one. Windows does not
+// tell the start time, so there the holder keeps the file open.
 import { execFileSync } from 'node:child_process';
 import { closeSync, linkSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -18,8 +18,9 @@ const EXCLUSIVE = 0x10000000;
 export class DirectoryHeld extends Error {}
 
 /**
- * Locks the directory for this process and returns a function that releases it. Throws an error that names the process if another
- * one holds the lock. A `holder` can take over its own lock, because a worker thread that was terminated cannot release it.
+ * Locks the directory for this process and returns a function that releases it. Throws an error that names the process
+ * if another one holds the lock. A `holder` can take over its own lock, because a worker thread that was terminated
+ * cannot release it.
  */
 export function holdDirectory(dir: string, holder = ''): () => void {
   makeFolder(dir, 0o700);
@@ -49,7 +50,10 @@ export function lockText(holder: string): string {
   return `${`${process.pid} started:${startOf(process.pid) ?? UNKNOWN_START} ${holder}`.trimEnd()}\n`;
 }
 
-/** Creates the lock together with its text in one step. Returns the function that releases it, or undefined if there is already one. */
+/**
+ * Creates the lock together with its text in one step. Returns the function that releases it, or undefined if there is
+ * already one.
+ */
 function create(lock: string, temporary: string, text: string): (() => void) | undefined {
   writeFileSync(temporary, text, { mode: 0o600 });
   try {
@@ -134,7 +138,8 @@ export function isAlive(pid: number): boolean {
 const starts = new Map<number, string | undefined>();
 
 /**
- * A text that identifies the start of a process, so that it differs between processes with the same number. Undefined if unknown.
+ * A text that identifies the start of a process, so that it differs between processes with the same number. Undefined
+ * if unknown.
  */
 function startOf(pid: number): string | undefined {
   if (pid !== process.pid) return readStart(pid);

@@ -13,13 +13,19 @@ import { flushInBackground } from './durable-files.ts';
 flushInBackground(workerData, []);
 process.exit();`;
 
-test('a thread that ends during a flush leaves no file open', needs({ Linux: process.platform === 'linux' }), async () => {
-  const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-flush-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
-  const stdin = { contents: FLUSHING, resolveDir: import.meta.dirname };
-  const { outputFiles } = await build({ stdin, bundle: true, platform: 'node', write: false });
-  expect(await once(new Worker(outputFiles[0]?.text ?? '', { eval: true, workerData: dir }), 'exit')).toEqual([0]);
-  const opened = readdirSync('/proc/self/fd').map((number) => statSync(`/proc/self/fd/${number}`, { throwIfNoEntry: false }));
-  const { dev, ino } = statSync(dir);
-  expect(opened.filter((file) => file?.dev === dev && file.ino === ino)).toHaveLength(0);
-});
+test(
+  'a thread that ends during a flush leaves no file open',
+  needs({ Linux: process.platform === 'linux' }),
+  async () => {
+    const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-flush-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const stdin = { contents: FLUSHING, resolveDir: import.meta.dirname };
+    const { outputFiles } = await build({ stdin, bundle: true, platform: 'node', write: false });
+    expect(await once(new Worker(outputFiles[0]?.text ?? '', { eval: true, workerData: dir }), 'exit')).toEqual([0]);
+    const opened = readdirSync('/proc/self/fd').map((number) =>
+      statSync(`/proc/self/fd/${number}`, { throwIfNoEntry: false }),
+    );
+    const { dev, ino } = statSync(dir);
+    expect(opened.filter((file) => file?.dev === dev && file.ino === ino)).toHaveLength(0);
+  },
+);

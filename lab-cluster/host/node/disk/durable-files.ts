@@ -29,8 +29,8 @@ export async function flushInBackground(dir: string, files: readonly string[]): 
 }
 
 /**
- * Opens the file synchronously, so that Node closes it if this thread is terminated. A file from an asynchronous `open` can stay open until
- * the process ends, and Windows then cannot remove its folder. A new file is private.
+ * Opens the file synchronously, so that Node closes it if this thread is terminated. A file from an asynchronous `open`
+ * can stay open until the process ends, and Windows then cannot remove its folder. A new file is private.
  */
 export async function withOpenFile(file: string, flags: string, use: (opened: number) => Promise<void>): Promise<void> {
   const opened = openSync(file, flags, 0o600);
@@ -42,8 +42,8 @@ export async function withOpenFile(file: string, flags: string, use: (opened: nu
 }
 
 /**
- * Replaces `file` with `draft` in one step. Close `file` first, because Windows replaces no open file. Virus scanners open new files
- * for a moment, so there it retries.
+ * Replaces `file` with `draft` in one step. Close `file` first, because Windows replaces no open file. Virus scanners
+ * open new files for a moment, so there it retries.
  */
 export function renameOver(draft: string, file: string): void {
   for (const waitMs of isWindows ? RETRY_AFTER_MS : []) {

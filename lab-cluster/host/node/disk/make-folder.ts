@@ -2,7 +2,10 @@
 import { mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 
-/** This does not use `mkdirSync` with `recursive`, which never returns if a file system allows no new folders, as in /proc. */
+/**
+ * This does not use `mkdirSync` with `recursive`, which never returns if a file system allows no new folders, as in
+ * /proc.
+ */
 export function makeFolder(folder: string, mode?: number): void {
   const parent = path.dirname(path.resolve(folder));
   if (parent !== folder) makeFolder(parent, mode);
@@ -14,6 +17,9 @@ export function makeFolder(folder: string, mode?: number): void {
   } catch (error) {
     // Another process may have created the folder in the meantime.
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true) return;
-    throw new Error(`the folder ${folder} cannot be created: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(
+      `the folder ${folder} cannot be created: ${error instanceof Error ? error.message : String(error)}`,
+      { cause: error },
+    );
   }
 }

@@ -1,7 +1,7 @@
-// The files of a kept past: a list of bookmarks, a stored state for each of them, a log of inputs for each timeline, and logs of
-// large volumes.
-// Their lines have checksums, as in `state-format.ts`. A bookmark is on disk when its command ends, but inputs are not flushed, so a power
-// failure can shorten the last timeline.
+// The files of a kept past: a list of bookmarks, a stored state for each of them, a log of inputs for each timeline,
+// and logs of large volumes.
+// Their lines have checksums, as in `state-format.ts`. A bookmark is on disk when its command ends, but inputs are not
+// flushed, so a power failure can shorten the last timeline.
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { FORMATS, type PastIndex, timelineOf, type TimelineRecord } from '../../past/past-store.ts';
@@ -27,7 +27,8 @@ export function readIndex(dir: string): PastIndex | 'damaged' | undefined {
 }
 
 export function removeOwnFiles(dir: string): void {
-  for (const name of [INDEX_FILE, ...readdirSync(dir).filter((each) => OWN_FILE.test(each))]) rmSync(path.join(dir, name));
+  for (const name of [INDEX_FILE, ...readdirSync(dir).filter((each) => OWN_FILE.test(each))])
+    rmSync(path.join(dir, name));
 }
 
 /** Ignores an unfinished last line, as a crash leaves it. */
@@ -52,7 +53,10 @@ export function readStoredState(file: string): NotedState {
   return savedIn(file, saved);
 }
 
-export function savedIn(file: string, { state, nodes, ignored: _ignored, end: _end, ...options }: SavedCluster): NotedState {
+export function savedIn(
+  file: string,
+  { state, nodes, ignored: _ignored, end: _end, ...options }: SavedCluster,
+): NotedState {
   const kept = readNotes(state, { workers: nodes, ...options });
   if (typeof kept === 'string') throw new NewerFile(file, kept);
   return kept;

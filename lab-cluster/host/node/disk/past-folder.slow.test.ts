@@ -1,5 +1,15 @@
 // Tests that the bookmarks and the past of the editor's cluster outlast a crash, an update and damage.
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
@@ -35,8 +45,10 @@ async function start(dir: string, { afresh = false, historyMegabytes = 256 } = {
     kept,
     bookmarks,
     marks: async () => (await bookmarks()).map(({ name }) => name),
-    goTo: async (name: string) => call('goToBookmark', { id: (await bookmarks()).find((each) => each.name === name)?.id ?? 0 }),
-    create: (name: string, text = '') => call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name }, data: { text } } }),
+    goTo: async (name: string) =>
+      call('goToBookmark', { id: (await bookmarks()).find((each) => each.name === name)?.id ?? 0 }),
+    create: (name: string, text = '') =>
+      call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name }, data: { text } } }),
     names: async () =>
       ((await call('api', { method: 'GET', path: CONFIG_MAPS })).body as ObjectList).items
         .map(({ metadata }) => metadata.name)
@@ -84,7 +96,11 @@ test('lists the bookmarks after a restart, and replays each to its history', asy
   expect(await lab.goTo('one')).toMatchObject({ note: undefined, left: { name: 'Before return 2' } });
   expect((await lab.call('saveSessionFile', null)).hash).toBe(first.hash);
   await lab.call('resume', null);
-  for (const [name, names] of Object.entries({ 'Before fork 1': 'ab', 'Before return 2': 'acd', 'Before restart 1': 'ac' })) {
+  for (const [name, names] of Object.entries({
+    'Before fork 1': 'ab',
+    'Before return 2': 'acd',
+    'Before restart 1': 'ac',
+  })) {
     expect((await lab.goTo(name)).note).toBeUndefined();
     expect((await lab.names()).join('')).toBe(names);
   }
@@ -109,12 +125,21 @@ test('forks from and restores an instant before two restarts, and keeps a new bo
   expect(await lab.names()).toEqual(['a']);
 });
 
-/** The folder as another release would have written it. `change` rewrites each record of the index, the timelines and the bookmarks. */
+/**
+ * The folder as another release would have written it. `change` rewrites each record of the index, the timelines and
+ * the bookmarks.
+ */
 function ofOtherRelease(change = (json: string): string => json, from = original): string {
   const dir = copyOf(from);
-  for (const name of [INDEX_FILE, ...Object.keys(indexIn(dir).timelines), ...indexIn(dir).bookmarks.map(({ state }) => state)]) {
+  for (const name of [
+    INDEX_FILE,
+    ...Object.keys(indexIn(dir).timelines),
+    ...indexIn(dir).bookmarks.map(({ state }) => state),
+  ]) {
     const lines = readFileSync(inPast(dir, name), 'utf8').trimEnd().split('\n');
-    const records = lines.map((line) => JSON.stringify(decodeLine(Buffer.from(line))).replaceAll(`"${RELEASE}"`, '"0.0.1"'));
+    const records = lines.map((line) =>
+      JSON.stringify(decodeLine(Buffer.from(line))).replaceAll(`"${RELEASE}"`, '"0.0.1"'),
+    );
     writeFileSync(inPast(dir, name), records.map((json) => encodeLine(change(json)).toString()).join(''));
   }
   return dir;
@@ -130,7 +155,9 @@ test('keeps the history that another release wrote, if it replays to the same ha
 });
 
 test('repeats the history of those bookmarks of another release whose hash differs', async () => {
-  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, (hash) => (hash === first.hash ? hash : 'other'))));
+  const lab = await start(
+    ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, (hash) => (hash === first.hash ? hash : 'other'))),
+  );
   const { state } = await lab.call('fork', { timeUs: first.afterAUs });
   expect([state.past?.repeatedUntilUs, await lab.names()]).toEqual([first.afterAUs, ['a']]);
   expect((await lab.goTo('one')).note).toBeUndefined();
@@ -170,7 +197,9 @@ test.each([
   await before.call('fault', { action: 'apply', fault: 'restore-backup' });
   await before.call('pause', null);
   await before.call('unkeep', null);
-  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, 'other').replace('activeFaults', field), dir));
+  const lab = await start(
+    ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, 'other').replace('activeFaults', field), dir),
+  );
   const saved = async () => readSession((await lab.call('saveSessionFile', null)).text);
   expect(await saved()).toMatchObject({
     faults: [{ fault: 'restore-backup' }],
@@ -190,11 +219,15 @@ test('opens more bookmarks of a session than it can save, names them, and keeps 
   const lab = await start(dir, { historyMegabytes: 4 });
   const file = JSON.parse((await lab.call('saveSessionFile', null)).text) as { bookmarks: object[] };
   const bookmarks = Array.from({ length: 20 }, (_, at) => ({ ...file.bookmarks[0], name: `theirs ${at}`, timeUs: 1 }));
-  const { missing } = await lab.call('openSessionFile', { text: JSON.stringify({ ...file, recording: 'none', bookmarks }) });
+  const { missing } = await lab.call('openSessionFile', {
+    text: JSON.stringify({ ...file, recording: 'none', bookmarks }),
+  });
   expect(missing.at(-1)).toEqual({ type: 'room', name: 'theirs 19' });
   expect((await lab.goTo('theirs 19')).note).toContain('the files of that instant');
   await lab.call('unkeep', null);
-  expect(indexIn(dir).bookmarks.map(({ name }) => name)).toEqual(expect.arrayContaining(['Before opening 2', 'theirs 0']));
+  expect(indexIn(dir).bookmarks.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(['Before opening 2', 'theirs 0']),
+  );
 });
 
 test('keeps and names a damaged timeline and a damaged state, and ignores a torn last line', async () => {
@@ -216,7 +249,10 @@ test('sets a damaged list aside, leaves a newer one as it is, and deletes the pa
   damage(inPast(damaged, INDEX_FILE));
   const lab = await start(damaged);
   expect(lab.kept).toMatchObject({ pastProblem: expect.stringContaining('past.damaged-1') as string });
-  expect([await lab.marks(), existsSync(path.join(damaged, 'past.damaged-1', INDEX_FILE))]).toEqual([['Before restart 1'], true]);
+  expect([await lab.marks(), existsSync(path.join(damaged, 'past.damaged-1', INDEX_FILE))]).toEqual([
+    ['Before restart 1'],
+    true,
+  ]);
   writeFileSync(inPast(newer, INDEX_FILE), encodeLine('{"format":3}'));
   const { result, file, past } = openSavedFolder({ dir: newer, holder: 'test', afresh: true }, expect.unreachable);
   await file?.close();
@@ -248,7 +284,9 @@ test('compacts etcd every five minutes, and still shows and restores older revis
   const query = { resourceVersion: String(revision), resourceVersionMatch: 'Exact' };
   expect(JSON.stringify(await lab.call('etcdKeys', { prefix: '', limit: 10 }))).toContain('compact_rev_key');
   expect((await lab.call('api', { method: 'GET', path: CONFIG_MAPS, query })).code).toBe(200);
-  expect(await lab.call('objectVersion', { object: 'configmaps/default/old', revision })).toMatchObject({ metadata: { name: 'old' } });
+  expect(await lab.call('objectVersion', { object: 'configmaps/default/old', revision })).toMatchObject({
+    metadata: { name: 'old' },
+  });
   await lab.call('restore', { revision });
   expect(await lab.names()).toEqual(['old']);
 });

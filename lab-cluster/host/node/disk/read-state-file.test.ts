@@ -14,7 +14,16 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 function writeStateOf(kubernetes: string | undefined): void {
   const files = kubernetes === undefined ? {} : { [INSTALLED_RELEASE]: JSON.stringify({ kubernetes }) };
-  const about = { batch: 1, term: 1, index: 1, revision: 1, timeUs: 0, starts: 1, leases: { lastId: 0, leases: [] }, files };
+  const about = {
+    batch: 1,
+    term: 1,
+    index: 1,
+    revision: 1,
+    timeUs: 0,
+    starts: 1,
+    leases: { lastId: 0, leases: [] },
+    files,
+  };
   writeFileSync(file, Buffer.concat([encodeHead({ seed: 1, nodes: 1 }), ...encodeBatch(about, [])]));
 }
 

@@ -26,8 +26,8 @@ interface Batches {
 }
 
 /**
- * Undefined if nothing was saved yet. Ignores an unfinished flush at the end, as a crash leaves it. Any other damage is an error
- * that names the line.
+ * Undefined if nothing was saved yet. Ignores an unfinished flush at the end, as a crash leaves it. Any other damage is
+ * an error that names the line.
  */
 export function readStateFile(file: string): SavedCluster | undefined {
   if (!existsSync(file)) return undefined;
@@ -37,16 +37,23 @@ export function readStateFile(file: string): SavedCluster | undefined {
     const head1 = readHead1(first);
     if (head1 !== undefined) return readFormat1(file, head1, lines);
     const head = headOf(file, first);
-    if (head === undefined) throw new Error(`${file} does not hold the state of a kubelab cluster, or its first line is damaged`);
+    if (head === undefined)
+      throw new Error(`${file} does not hold the state of a kubelab cluster, or its first line is damaged`);
     const { saved, torn, hasDataAfterDamage } = readBatches(file, head, lines);
     if (hasDataAfterDamage) throw damaged(file, torn ?? first);
     // The first batch was on disk before the file got its final name, so it cannot be missing.
     if (saved === undefined) throw incomplete(file, torn ?? first);
-    return { ...saved, ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.isUnfinished } }) };
+    return {
+      ...saved,
+      ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.isUnfinished } }),
+    };
   });
 }
 
-/** The cluster that the lines before the first damage contain, if any. Damage is no error here, but a file of a newer version is. */
+/**
+ * The cluster that the lines before the first damage contain, if any. Damage is no error here, but a file of a newer
+ * version is.
+ */
 export function readIntactPart(file: string): { readonly saved?: SavedCluster; readonly isWhole: boolean } {
   return withLines(file, (first, lines) => {
     const head = first && headOf(file, first);
@@ -75,8 +82,10 @@ function headOf(file: string, { bytes }: Line): HeadRecord | undefined {
   const head = decodeLine(bytes) as Partial<HeadRecord> | undefined;
   if (head?.kubelab === undefined) return undefined;
   const { kubelab, seed, nodes, preset, runtime } = head;
-  if (!FORMATS.includes(kubelab) || seed === undefined || nodes === undefined) throw new NewerFile(file, `format ${String(kubelab)}`);
-  if (runtime !== undefined && !isRuntimeName(runtime)) throw new NewerFile(file, `container runtime ${String(runtime)}`);
+  if (!FORMATS.includes(kubelab) || seed === undefined || nodes === undefined)
+    throw new NewerFile(file, `format ${String(kubelab)}`);
+  if (runtime !== undefined && !isRuntimeName(runtime))
+    throw new NewerFile(file, `container runtime ${String(runtime)}`);
   return { kubelab, seed, nodes, ...(preset !== undefined && { preset }), ...(runtime !== undefined && { runtime }) };
 }
 
@@ -88,8 +97,10 @@ function readBatches(file: string, head: HeadRecord, lines: Iterable<Line>): Bat
     last = line;
     const record = decodeLine(line.bytes) as StateRecord | VolumeRecord | undefined;
     if (record === undefined) torn ??= line;
-    // A batch is written only when the one before is on disk. So a gap before this record is damage, not an unfinished flush.
-    else if (record.batch !== sum.batches + 1) return { ...sum.result(file, head), torn: torn ?? line, hasDataAfterDamage: true };
+    // A batch is written only when the one before is on disk. So a gap before this record is damage, not an unfinished
+    // flush.
+    else if (record.batch !== sum.batches + 1)
+      return { ...sum.result(file, head), torn: torn ?? line, hasDataAfterDamage: true };
     else if (torn === undefined) {
       const { type } = record;
       if (!['state', 'volume'].includes(type)) throw new NewerFile(file, `a record "${type}" in line ${line.number}`);
@@ -134,10 +145,18 @@ class BatchSum {
     const { term, index, revision, timeUs, starts, lostFiles } = last;
     const history = historyOf(records);
     const etcd = { revision, term, index, leases, whole: true, keys: sum.present, ...(history && { history }) };
-    if (format < FORMAT) return { saved: { ...head, state: { timeUs, starts, etcd, ...migrateVolumeTexts({ files }) } } };
+    if (format < FORMAT)
+      return { saved: { ...head, state: { timeUs, starts, etcd, ...migrateVolumeTexts({ files }) } } };
     const state = { timeUs, starts, etcd, files, volumes: this.#volumes.volumes, ...(lostFiles && { lostFiles }) };
-    if (lastLine === undefined || lastLine !== this.#lastLine || lastLine.isUnfinished) return { saved: { ...head, state } };
-    const end = { bytes: endOf(lastLine), otherBytes: this.#otherBytes ?? 0, batches: this.batches, revision, volumes: state.volumes };
+    if (lastLine === undefined || lastLine !== this.#lastLine || lastLine.isUnfinished)
+      return { saved: { ...head, state } };
+    const end = {
+      bytes: endOf(lastLine),
+      otherBytes: this.#otherBytes ?? 0,
+      batches: this.batches,
+      revision,
+      volumes: state.volumes,
+    };
     return { saved: { ...head, state, end } };
   }
 }

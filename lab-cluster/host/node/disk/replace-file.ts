@@ -1,4 +1,5 @@
-// Writes a user's file completely or not at all. It follows symbolic links, and keeps the owner, the mode and hard links.
+// Writes a user's file completely or not at all. It follows symbolic links, and keeps the owner, the mode and hard
+// links.
 import {
   accessSync,
   chmodSync,
@@ -27,7 +28,10 @@ const CANNOT_RENAME = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV', 'EINVAL'];
 interface Modes {
   /** The mode of a file that does not exist yet, before the umask. */
   readonly newMode?: number;
-  /** For secrets and programs: a new file of this user with this mode, less the umask, replaces the earlier file or link. */
+  /**
+   * For secrets and programs: a new file of this user with this mode, less the umask, replaces the earlier file or
+   * link.
+   */
   readonly mode?: number | undefined;
 }
 

@@ -22,11 +22,15 @@ let saved = { timeUs: 0, dateMs: 0 };
 function worker() {
   const messages: LabMessage[] = [];
   const take = (message: LabMessage): void => ('event' in message ? void messages.push(message) : calls.take(message));
-  const host = new LabHost(take, nodePlatform, { openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
+  const host = new LabHost(take, nodePlatform, {
+    openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)),
+  });
   const calls: LabCalls = new LabCalls((call) => void host.receive(call));
   const call: LabCalls['call'] = (method, params) => calls.call(method, params);
   const names = async (collection = CONFIG_MAPS): Promise<readonly string[]> =>
-    ((await call('api', { method: 'GET', path: collection })).body as ObjectList).items.map(({ metadata }) => metadata.name);
+    ((await call('api', { method: 'GET', path: collection })).body as ObjectList).items.map(
+      ({ metadata }) => metadata.name,
+    );
   return {
     call,
     names,
@@ -44,7 +48,8 @@ function copyOf(dir: string, change: (content: Buffer) => Buffer | string = (con
   return copy;
 }
 
-const savedNames = (dir: string): string => (readStateFile(fileIn(dir))?.state.etcd.keys ?? []).map(({ key }) => key).join(' ');
+const savedNames = (dir: string): string =>
+  (readStateFile(fileIn(dir))?.state.etcd.keys ?? []).map(({ key }) => key).join(' ');
 
 beforeAll(async () => {
   const first = worker();
@@ -54,7 +59,10 @@ beforeAll(async () => {
   await first.create('early');
   await first.call('keepLooks', { looks: [['default/web', { colour: 5, symbol: 'X' }]] });
   await first.call('skip', { ms: 60_000 });
-  const cordon = { headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { unschedulable: true } } };
+  const cordon = {
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: { spec: { unschedulable: true } },
+  };
   await first.call('api', { method: 'PATCH', path: '/api/v1/nodes/node-1', ...cordon });
   await first.call('kill', { process: 'kube-scheduler' });
   await first.call('changeMachine', { machine: 'node-2', part: 'power' });
@@ -67,7 +75,10 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 test('continues with the answered writes, options, clock, date, looks and faults of the saved cluster', async () => {
   const next = worker();
-  expect(await next.keep(copyOf(original))).toEqual({ outcome: 'kept', options: { workers: 2, seed: 7, runtime: 'cri-o' } });
+  expect(await next.keep(copyOf(original))).toEqual({
+    outcome: 'kept',
+    options: { workers: 2, seed: 7, runtime: 'cri-o' },
+  });
   const state = await next.call('start', { workers: 5, timeOfDay: true });
   expect(state.phase).toBe('running');
   expect(state.timeUs).toBeGreaterThan(saved.timeUs);
@@ -84,27 +95,30 @@ test('continues with the answered writes, options, clock, date, looks and faults
   await next.end();
 });
 
-test.each([{ etcdMembers: 3 }, { preset: 'stacked' }])('continues without a quorum, and with its backup, with %o', async (options) => {
-  const dir = mkdtempSync(path.join(root, 'members-'));
-  const first = worker();
-  await first.keep(dir);
-  await first.call('start', { workers: 1, ...options });
-  await first.call('fault', { action: 'backup', target: 'yesterday' });
-  await first.create('today');
-  await first.call('fault', { action: 'apply', fault: 'lose-quorum' });
-  const stopped = (await first.call('activeFaults', null)).flatMap(({ processes }) => processes);
-  const next = worker();
-  await next.keep(copyOf(dir));
-  await first.end();
-  await next.call('start', {});
-  expect((await next.call('activeFaults', null)).flatMap(({ processes }) => processes)).toEqual(stopped);
-  expect([stopped.length, await next.names()]).toEqual([2, ['kube-root-ca.crt', 'today']]);
-  await next.call('fault', { action: 'repair', fault: 'all' });
-  await next.call('skip', { ms: 30_000 });
-  await next.call('fault', { action: 'apply', fault: 'restore-backup', target: 'yesterday' });
-  expect(await next.names()).toEqual(['kube-root-ca.crt']);
-  await next.end();
-});
+test.each([{ etcdMembers: 3 }, { preset: 'stacked' }])(
+  'continues without a quorum, and with its backup, with %o',
+  async (options) => {
+    const dir = mkdtempSync(path.join(root, 'members-'));
+    const first = worker();
+    await first.keep(dir);
+    await first.call('start', { workers: 1, ...options });
+    await first.call('fault', { action: 'backup', target: 'yesterday' });
+    await first.create('today');
+    await first.call('fault', { action: 'apply', fault: 'lose-quorum' });
+    const stopped = (await first.call('activeFaults', null)).flatMap(({ processes }) => processes);
+    const next = worker();
+    await next.keep(copyOf(dir));
+    await first.end();
+    await next.call('start', {});
+    expect((await next.call('activeFaults', null)).flatMap(({ processes }) => processes)).toEqual(stopped);
+    expect([stopped.length, await next.names()]).toEqual([2, ['kube-root-ca.crt', 'today']]);
+    await next.call('fault', { action: 'repair', fault: 'all' });
+    await next.call('skip', { ms: 30_000 });
+    await next.call('fault', { action: 'apply', fault: 'restore-backup', target: 'yesterday' });
+    expect(await next.names()).toEqual(['kube-root-ca.crt']);
+    await next.end();
+  },
+);
 
 test('gives the faults of a saved cluster to no other cluster that replaces it during its start', async () => {
   const dir = mkdtempSync(path.join(root, 'replaced-'));
@@ -209,5 +223,7 @@ test('continues a lesson with its finished tasks and with what its checks rememb
   expect(await next.call('startLesson', { folder })).toMatchObject({ isContinued: true });
   await next.create('c');
   await next.end();
-  expect(next.messages.findLast((message) => 'event' in message && message.event === 'lesson')).toMatchObject({ state: { current: 2 } });
+  expect(next.messages.findLast((message) => 'event' in message && message.event === 'lesson')).toMatchObject({
+    state: { current: 2 },
+  });
 });

@@ -1,4 +1,5 @@
-// Opens the folder in which the editor keeps a cluster. It sets a damaged file aside, and leaves that of a newer release as it is.
+// Opens the folder in which the editor keeps a cluster. It sets a damaged file aside, and leaves that of a newer
+// release as it is.
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { KeepRequest, SavedFile, OpenSaved } from '../../saved-folder-types.ts';
@@ -26,9 +27,17 @@ export function openSavedFolder(request: KeepRequest, report: (message: string) 
     release = holdDirectory(request.dir, request.holder);
     const file = path.join(request.dir, STATE_FILE);
     const { kept, damagedFile } = existsSync(file) ? readSaved(file, request) : {};
-    const { past, ...problem } = openPast(request, damagedFile === undefined ? file : undefined, { continued: kept, report });
+    const { past, ...problem } = openPast(request, damagedFile === undefined ? file : undefined, {
+      continued: kept,
+      report,
+    });
     return {
-      result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }), ...problem },
+      result: {
+        outcome: 'kept',
+        ...(kept && { options: kept.options }),
+        ...(damagedFile !== undefined && { damagedFile }),
+        ...problem,
+      },
       ...(past && { past }),
       file: createSavedFile(file, request, report, release),
       ...(kept && { kept }),
@@ -40,7 +49,10 @@ export function openSavedFolder(request: KeepRequest, report: (message: string) 
   }
 }
 
-function readSaved(file: string, { afresh = false }: KeepRequest): { readonly kept?: NotedState; readonly damagedFile?: string } {
+function readSaved(
+  file: string,
+  { afresh = false }: KeepRequest,
+): { readonly kept?: NotedState; readonly damagedFile?: string } {
   const { saved, isWhole } = readIntactPart(file);
   const kept = saved && savedIn(file, saved);
   const continued = kept !== undefined && !afresh;
@@ -74,11 +86,18 @@ function openPast(
     if (afresh && index !== undefined) removeOwnFiles(dir);
     return { past: new PastFolder(store, { ...options, index: afresh ? undefined : index }) };
   } catch (error) {
-    return { pastProblem: `Bookmarks and the past end with this window: ${error instanceof Error ? error.message : String(error)}.` };
+    return {
+      pastProblem: `Bookmarks and the past end with this window: ${error instanceof Error ? error.message : String(error)}.`,
+    };
   }
 }
 
-function createSavedFile(file: string, { dir, holder }: KeepRequest, report: (message: string) => void, release: () => void): SavedFile {
+function createSavedFile(
+  file: string,
+  { dir, holder }: KeepRequest,
+  report: (message: string) => void,
+  release: () => void,
+): SavedFile {
   const head = { seed: 1, nodes: 3 };
   const state = new StateFile(file, { ...head, isHeld: () => isHeld(dir, holder), report, saveEveryMs: SAVE_EVERY_MS });
   let closing: Promise<void> | undefined;
@@ -87,7 +106,8 @@ function createSavedFile(file: string, { dir, holder }: KeepRequest, report: (me
       return state.problem;
     },
     afterSave: (act) => state.afterSave(act),
-    follow: (source, { seed = head.seed, workers = head.nodes, ...options }) => state.follow(source, { ...options, seed, nodes: workers }),
+    follow: (source, { seed = head.seed, workers = head.nodes, ...options }) =>
+      state.follow(source, { ...options, seed, nodes: workers }),
     touch: () => state.touch(),
     close: () => (closing ??= state.close().finally(release)),
   };

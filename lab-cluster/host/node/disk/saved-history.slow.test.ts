@@ -18,7 +18,9 @@ const COMPACT = 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'
 const LARGE = 'for n in 1 2 3 4 5 6; do { echo $n; head -c 1000000 /dev/zero | tr "\\0" x; } | etcdctl put large; done';
 
 /** Runs each script, and saves a batch after it. */
-async function saveAfter(...scripts: readonly string[]): Promise<{ readonly cluster: Cluster; readonly resume: SavedState }> {
+async function saveAfter(
+  ...scripts: readonly string[]
+): Promise<{ readonly cluster: Cluster; readonly resume: SavedState }> {
   const cluster = bootedCluster({ workers: 1 });
   const runner = new ScriptRunner(cluster);
   const file = path.join(mkdtempSync(path.join(root, 'file-')), 'state.jsonl');
@@ -47,8 +49,14 @@ function historyOf(cluster: Cluster) {
 
 test.each([
   ['without a compaction', ['etcdctl put a 1; etcdctl put a 2', 'etcdctl put a 3; etcdctl del a', 'etcdctl put a 4']],
-  ['with a compaction before the first batch', [`etcdctl put a 1; etcdctl put a 2; ${COMPACT}; etcdctl put a 3`, 'etcdctl del a']],
-  ['with a compaction in a later batch', ['etcdctl put a 1; etcdctl put b 1', 'etcdctl del b', `${COMPACT}; etcdctl put a 2`]],
+  [
+    'with a compaction before the first batch',
+    [`etcdctl put a 1; etcdctl put a 2; ${COMPACT}; etcdctl put a 3`, 'etcdctl del a'],
+  ],
+  [
+    'with a compaction in a later batch',
+    ['etcdctl put a 1; etcdctl put b 1', 'etcdctl del b', `${COMPACT}; etcdctl put a 2`],
+  ],
 ])('continues with every version and the instant of its commit, %s', async (_, scripts) => {
   const { cluster, resume } = await saveAfter(...scripts);
   expect(historyOf(createCluster({ workers: 1, resume }))).toEqual(historyOf(cluster));
@@ -62,12 +70,15 @@ test.each([
   const continued = historyOf(createCluster({ workers: 1, resume }));
   stateOf(cluster.parts.machines.etcd)?.store.compact(continued.compactRevision);
   expect(continued).toEqual(historyOf(cluster));
-  expect(continued.versions.filter(({ key }) => key === 'large').map(({ version }) => version)).toEqual([2, 3, 4, 5, 6]);
+  expect(continued.versions.filter(({ key }) => key === 'large').map(({ version }) => version)).toEqual([
+    2, 3, 4, 5, 6,
+  ]);
 });
 
 test('a session file keeps the history from which its timeline began, and is rejected if that has a gap', async () => {
   const { resume } = await saveAfter('etcdctl put a 1; etcdctl del a');
-  const sessionFrom = (start: SavedState): string => writeSession(createCluster({ workers: 1, resume }), { resume: start }, []).text;
+  const sessionFrom = (start: SavedState): string =>
+    writeSession(createCluster({ workers: 1, resume }), { resume: start }, []).text;
   expect(readSession(sessionFrom(resume)).recording).toMatchObject({ start: resume });
   const history = resume.etcd.history ?? expect.unreachable();
   const withGap = {

@@ -24,7 +24,10 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 const openSaved: OpenSaved = (request, report) => Promise.resolve(openSavedFolder(request, report));
 const ignore = (): void => {};
 
-/** Starts a lesson. `reload` closes its window, and continues it in a new one. `edition`: the file or release of the first window. */
+/**
+ * Starts a lesson. `reload` closes its window, and continues it in a new one. `edition`: the file or release of the
+ * first window.
+ */
 async function start(name: string, edition = 'lesson.yaml') {
   const dir = mkdtempSync(path.join(root, 'window-'));
   const folder = readFolder(fileURLToPath(new URL(`../../../../walkthroughs/${name}`, import.meta.url))).files;
@@ -107,7 +110,9 @@ test('the lesson about time rewinds to before a reload, and has the versions of 
   await window.lab.feature(TimeTravel).rewind({ timeUs: 70_000_000 });
   expect(window.lab.feature(LessonFeed).progress.current).toBe(1);
   const versions = (): unknown =>
-    window.lab.cluster.parts.store.versionsOf('configmaps/default/menu').map(({ timeUs, value }) => ({ timeUs, value }));
+    window.lab.cluster.parts.store
+      .versionsOf('configmaps/default/menu')
+      .map(({ timeUs, value }) => ({ timeUs, value }));
   const before = versions();
   await window.reload();
   expect(before).toHaveLength(3);

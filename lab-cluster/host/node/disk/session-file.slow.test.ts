@@ -38,7 +38,10 @@ afterAll(() => rmSync(dir, { recursive: true }));
 async function replay(content: Buffer | undefined, file = path.join(dir, 'given.kubelab')): Promise<string> {
   if (content !== undefined) writeFileSync(file, content);
   const lines: string[] = [];
-  const code = await runSessionCommand({ command: 'replay', file }, { out: (line) => lines.push(line), err: (line) => lines.push(line) });
+  const code = await runSessionCommand(
+    { command: 'replay', file },
+    { out: (line) => lines.push(line), err: (line) => lines.push(line) },
+  );
   return `${code} ${lines.join('\n').replace(file, 'FILE')}`;
 }
 
@@ -66,9 +69,15 @@ describe('a session file', () => {
     expect(await writeSessionFile(file, text)).toBeLessThan(100_000);
     expectMode(file, 0o600);
     const other = await TypedLab.start({ preset: 'kubeadm' });
-    expect(await other.call('openSessionFile', { text: await readSessionFile(file) })).toMatchObject({ outcome: 'replayed', secrets: 1 });
+    expect(await other.call('openSessionFile', { text: await readSessionFile(file) })).toMatchObject({
+      outcome: 'replayed',
+      secrets: 1,
+    });
     expect(fingerprintOf(other.cluster)).toBe(fingerprint);
-    expect(other.bookmarks.map(({ name, isHere }) => `${name} ${isHere}`).sort()).toEqual(['Before opening 1 false', 'exposed true']);
+    expect(other.bookmarks.map(({ name, isHere }) => `${name} ${isHere}`).sort()).toEqual([
+      'Before opening 1 false',
+      'exposed true',
+    ]);
     await other.call('goToBookmark', { id: other.bookmarks.find(({ name }) => name === 'exposed')?.id ?? 0 });
     expect(other.type('kubectl get secrets,services -o name')).toBe('service/kubernetes\nservice/web');
     expect(await replay(undefined, file)).toMatch(new RegExp(`^0 hash ${lab.cluster.traceHash}: `));
@@ -85,7 +94,9 @@ describe('a session file', () => {
 
   test('of another release keeps its history and bookmarks if it replays to the same hash', async () => {
     const other = await TypedLab.start();
-    const opened = await other.call('openSessionFile', { text: JSON.stringify({ ...JSON.parse(text), release: '0.0.1' }) });
+    const opened = await other.call('openSessionFile', {
+      text: JSON.stringify({ ...JSON.parse(text), release: '0.0.1' }),
+    });
     expect([opened.outcome, fingerprintOf(other.cluster)]).toEqual(['replayed', fingerprint]);
     expect(other.bookmarks.map(({ name }) => name)).toContain('exposed');
   });
@@ -102,7 +113,9 @@ describe('a session file', () => {
 
   test('whose inputs lead elsewhere opens, and fails the command', async () => {
     const lost = changed(({ recording }) => recording.inputs.pop());
-    expect(await replay(lost)).toMatch(/^1 hash .*\nerror: The session .* because its inputs lead to the hash \w+ instead of/);
+    expect(await replay(lost)).toMatch(
+      /^1 hash .*\nerror: The session .* because its inputs lead to the hash \w+ instead of/,
+    );
     const broken = changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'api' }]));
     expect(await replay(broken)).toMatch(/^1 error: The session .* because its inputs do not run.* its stored state/);
   });
@@ -122,13 +135,25 @@ describe('a session file', () => {
     ['it is not a kubelab session file', () => Buffer.from('apiVersion: v1')],
     ['it is not a kubelab session file', () => gzipSync('{"other":1}')],
     ['it is damaged: its end is missing', () => gzipSync(text).subarray(0, 5000)],
-    ['it is damaged: its checksum or compression is wrong', () => gzipSync(text).fill(7, 3000, 3001).fill(8, 3001, 3002)],
+    [
+      'it is damaged: its checksum or compression is wrong',
+      () => gzipSync(text).fill(7, 3000, 3001).fill(8, 3001, 3002),
+    ],
     ['it is damaged: its JSON is not valid', () => gzipSync(text.slice(0, 900))],
-    ['it holds more than 256 MiB', () => Buffer.concat(Array.from({ length: 257 }).fill(gzipSync(Buffer.alloc(1 << 20))) as Buffer[])],
+    [
+      'it holds more than 256 MiB',
+      () => Buffer.concat(Array.from({ length: 257 }).fill(gzipSync(Buffer.alloc(1 << 20))) as Buffer[]),
+    ],
     ['in format 5, and this release reads formats 1 to 4', () => changed((session) => (session.format = 5))],
     ['it is damaged: state.etcd.keys[3] must be', () => changed(({ state }) => (state.etcd.keys[3] = { key: 'a' }))],
-    ['it is damaged: recording.inputs[0] must be', () => changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'action' }]))],
-    ['its option workers must be a whole number from 1 to 5000', () => changed(({ options }) => (options.workers = 1e9))],
+    [
+      'it is damaged: recording.inputs[0] must be',
+      () => changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'action' }])),
+    ],
+    [
+      'its option workers must be a whole number from 1 to 5000',
+      () => changed(({ options }) => (options.workers = 1e9)),
+    ],
   ])('is refused if %s', async (reason, content) => {
     const answer = await replay(content());
     expect(answer).toMatch(/^1 error: cannot open FILE: /);
@@ -146,8 +171,14 @@ describe('a session file', () => {
 
   test('that is refused leaves the running cluster as it is', async () => {
     const session = JSON.parse(text);
-    const damaged = JSON.stringify({ ...session, recording: 'none', state: { ...session.state, files: { machines: '{' } } });
-    await expect(lab.call('openSessionFile', { text: damaged })).rejects.toThrow('it is damaged: its stored state does not start');
+    const damaged = JSON.stringify({
+      ...session,
+      recording: 'none',
+      state: { ...session.state, files: { machines: '{' } },
+    });
+    await expect(lab.call('openSessionFile', { text: damaged })).rejects.toThrow(
+      'it is damaged: its stored state does not start',
+    );
     expect(fingerprintOf(lab.cluster)).toBe(fingerprint);
   });
 

@@ -1,4 +1,5 @@
-// Reads and writes session files on this computer, for the command and the editor. A file is its JSON text, compressed with gzip.
+// Reads and writes session files on this computer, for the command and the editor. A file is its JSON text, compressed
+// with gzip.
 import { open } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
@@ -11,7 +12,10 @@ import { replaceFile } from './replace-file.ts';
 const GZIP_START = 0x1f8b;
 const MIB = 1024 * 1024;
 
-/** Returns the size of the file. Only its owner can read it, because it holds Secrets. An older file stays if the write fails. */
+/**
+ * Returns the size of the file. Only its owner can read it, because it holds Secrets. An older file stays if the write
+ * fails.
+ */
 export async function writeSessionFile(path: string, text: string): Promise<number> {
   const bytes = await packSession(text);
   try {
@@ -33,9 +37,12 @@ export async function readSessionFile(path: string): Promise<string> {
   try {
     return (await promisify(gunzip)(bytes, { maxOutputLength: MAX_SESSION_BYTES })).toString();
   } catch (error) {
-    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE') throw new Error(`it holds more than ${MAX_SESSION_BYTES / MIB} MiB`);
+    if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
+      throw new Error(`it holds more than ${MAX_SESSION_BYTES / MIB} MiB`);
     throw new Error(
-      errorCode(error) === 'Z_BUF_ERROR' ? 'it is damaged: its end is missing' : 'it is damaged: its checksum or compression is wrong',
+      errorCode(error) === 'Z_BUF_ERROR'
+        ? 'it is damaged: its end is missing'
+        : 'it is damaged: its checksum or compression is wrong',
     );
   }
 }

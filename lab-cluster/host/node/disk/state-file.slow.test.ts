@@ -63,26 +63,29 @@ describe('a state file', () => {
     expect(readStateFile(file())?.state).toEqual(JSON.parse(JSON.stringify(cluster.save())));
   });
 
-  test.each([1, 30])('holds a restored backup and the %i writes after it, and nothing that the restore undid', async (writes) => {
-    const cluster = bootedCluster({ workers: 1, etcdMembers: 3 });
-    const { etcd } = cluster.parts.machines;
-    const restored = path.join(folder, 'restored.jsonl');
-    const state = new StateFile(restored, options);
-    state.follow(cluster);
-    const backup = stateOf(etcd)?.copy() as StateMachine;
-    for (const index of [1, 2, 3, 4, 5, 6, 7, 8]) create(cluster, `undone-${index}`);
-    await saved(state);
-    const processes = ['etcd-0', 'etcd-1', 'etcd-2', 'kube-apiserver'];
-    for (const process of processes) cluster.apply({ type: 'kill', process });
-    restoreMembers(etcd, backup);
-    for (const process of processes) cluster.apply({ type: 'restart', process });
-    cluster.runUntil(cluster.nowUs + 2_000_000);
-    const names = Array.from({ length: writes }, (_, index) => `new-${index}`);
-    for (const name of names) create(cluster, name);
-    await saved(state);
-    expect(namesIn(readFileSync(restored)).filter((name) => name !== 'kube-root-ca.crt')).toEqual(names.toSorted());
-    await state.close();
-  });
+  test.each([1, 30])(
+    'holds a restored backup and the %i writes after it, and nothing that the restore undid',
+    async (writes) => {
+      const cluster = bootedCluster({ workers: 1, etcdMembers: 3 });
+      const { etcd } = cluster.parts.machines;
+      const restored = path.join(folder, 'restored.jsonl');
+      const state = new StateFile(restored, options);
+      state.follow(cluster);
+      const backup = stateOf(etcd)?.copy() as StateMachine;
+      for (const index of [1, 2, 3, 4, 5, 6, 7, 8]) create(cluster, `undone-${index}`);
+      await saved(state);
+      const processes = ['etcd-0', 'etcd-1', 'etcd-2', 'kube-apiserver'];
+      for (const process of processes) cluster.apply({ type: 'kill', process });
+      restoreMembers(etcd, backup);
+      for (const process of processes) cluster.apply({ type: 'restart', process });
+      cluster.runUntil(cluster.nowUs + 2_000_000);
+      const names = Array.from({ length: writes }, (_, index) => `new-${index}`);
+      for (const name of names) create(cluster, name);
+      await saved(state);
+      expect(namesIn(readFileSync(restored)).filter((name) => name !== 'kube-root-ca.crt')).toEqual(names.toSorted());
+      await state.close();
+    },
+  );
 
   test('loses only the last batch when a crash truncates it at any byte', () => {
     const lines = content.trimEnd().split('\n');
@@ -92,7 +95,10 @@ describe('a state file', () => {
     for (const cut of [0, 1, 19, 20, 21, length >> 1, length - 1])
       expect(namesIn(content.slice(0, before + cut)), `after ${cut} bytes`).toEqual(['kube-root-ca.crt', 'one', 'two']);
     expect(namesIn(content.slice(0, before + length))).toEqual(['kube-root-ca.crt', 'one', 'three', 'two']);
-    expect(namesIn(`${content.slice(0, before + 100)}${'\0'.repeat(5000)}`), 'a power failure left zeros').not.toContain('three');
+    expect(
+      namesIn(`${content.slice(0, before + 100)}${'\0'.repeat(5000)}`),
+      'a power failure left zeros',
+    ).not.toContain('three');
   });
 
   test('reports file, line and byte if it is damaged before the last batch', () => {
@@ -103,7 +109,10 @@ describe('a state file', () => {
     expect(() => namesIn(content.replace('default/two', 'default/owt'))).toThrow(place);
     expect(() => namesIn(lines.toSpliced(second, 1).join('\n')), 'a line is missing').toThrow(place);
     expect(() => namesIn(content.replace('clusterroles', 'clusterrolls'))).toThrow('damaged at line 2');
-    expect(namesIn(content.slice(0, offset)), 'cut off there, as the error proposes').toEqual(['kube-root-ca.crt', 'one']);
+    expect(namesIn(content.slice(0, offset)), 'cut off there, as the error proposes').toEqual([
+      'kube-root-ca.crt',
+      'one',
+    ]);
   });
 
   test('is rejected if it is no state file or a newer version wrote it, and an empty one has no cluster', () => {
@@ -115,7 +124,15 @@ describe('a state file', () => {
   });
 
   test('uses a batch of several lines only if all of them are there', () => {
-    const about = { term: 1, index: 1, revision: 1, timeUs: 1, starts: 1, leases: { lastId: 0, leases: [] }, files: {} };
+    const about = {
+      term: 1,
+      index: 1,
+      revision: 1,
+      timeUs: 1,
+      starts: 1,
+      leases: { lastId: 0, leases: [] },
+      files: {},
+    };
     const key = (name: string, value: unknown): Parameters<typeof encodeBatch>[1][number] => ({
       key: `/registry/configmaps/default/${name}`,
       value,
@@ -125,7 +142,10 @@ describe('a state file', () => {
       lease: 0,
     });
     const long = 'x'.repeat(1024 * 1024);
-    const first = [encodeHead({ seed: 1, nodes: 1, preset: 'kubeadm' }), ...encodeBatch({ ...about, batch: 1 }, [key('a', 1)])];
+    const first = [
+      encodeHead({ seed: 1, nodes: 1, preset: 'kubeadm' }),
+      ...encodeBatch({ ...about, batch: 1 }, [key('a', 1)]),
+    ];
     const second = [...encodeBatch({ ...about, batch: 2 }, [key('b', long), key('c', long), key('d', 1)])];
     expect(second).toHaveLength(3);
     expect(namesIn(Buffer.concat([...first, ...second]))).toEqual(['a', 'b', 'c', 'd']);
@@ -158,26 +178,34 @@ describe('a state file', () => {
   });
 
   // Under Wine, an open file stays until it is closed.
-  test('is written again after it was deleted, but not if another process has locked the directory', needsUnix, async () => {
-    const problems: string[] = [];
-    let isHeld = true;
-    const cluster = bootedCluster({ seed: 4, workers: 1 });
-    const state = new StateFile(file(), { ...options, isHeld: () => isHeld, report: (message) => problems.push(message) });
-    state.follow(cluster);
-    expect(await saved(state)).toBeUndefined();
-    rmSync(file());
-    create(cluster, 'one');
-    expect(await saved(state)).toContain('was deleted or replaced by another program');
-    await expect.poll(() => state.problem, { timeout: 60_000 }).toBeUndefined();
-    expect(namesIn(readFileSync(file()))).toContain('one');
-    isHeld = false;
-    rmSync(file());
-    create(cluster, 'two');
-    expect(await saved(state)).toContain('was deleted or replaced by another program');
-    await state.close();
-    expect(problems).toHaveLength(3);
-    expect(state.problem).toContain('another process has taken over the directory');
-  });
+  test(
+    'is written again after it was deleted, but not if another process has locked the directory',
+    needsUnix,
+    async () => {
+      const problems: string[] = [];
+      let isHeld = true;
+      const cluster = bootedCluster({ seed: 4, workers: 1 });
+      const state = new StateFile(file(), {
+        ...options,
+        isHeld: () => isHeld,
+        report: (message) => problems.push(message),
+      });
+      state.follow(cluster);
+      expect(await saved(state)).toBeUndefined();
+      rmSync(file());
+      create(cluster, 'one');
+      expect(await saved(state)).toContain('was deleted or replaced by another program');
+      await expect.poll(() => state.problem, { timeout: 60_000 }).toBeUndefined();
+      expect(namesIn(readFileSync(file()))).toContain('one');
+      isHeld = false;
+      rmSync(file());
+      create(cluster, 'two');
+      expect(await saved(state)).toContain('was deleted or replaced by another program');
+      await state.close();
+      expect(problems).toHaveLength(3);
+      expect(state.problem).toContain('another process has taken over the directory');
+    },
+  );
 });
 
 describe('a state file of format 1', () => {
@@ -188,7 +216,9 @@ describe('a state file of format 1', () => {
     const cluster = bootedCluster({ seed: 7, workers: 1, resume: kept.state });
     const wordOf = (object: string): unknown =>
       (cluster.objectAt(object) as (KubeObject & { data?: { word?: string } }) | undefined)?.data?.word;
-    const words = ['default/first', 'default/changed', 'default/gone', 'team/uebung'].map((name) => wordOf(`configmaps/${name}`));
+    const words = ['default/first', 'default/changed', 'default/gone', 'team/uebung'].map((name) =>
+      wordOf(`configmaps/${name}`),
+    );
     expect(words).toEqual(['first', 'new', undefined, 'Übung 練習']);
     expect(cluster.objectAt('deployments/default/web')?.metadata.uid).toMatch(/^[0-9a-f-]{36}$/);
   });
@@ -200,7 +230,9 @@ describe('a state file of format 1', () => {
     expect(cluster.objectAt('deployments/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
     expect(cluster.objectAt('deployments/kube-system/coredns')).toMatchObject({ status: { readyReplicas: 2 } });
     expect(cluster.objectAt('storageclasses/standard')).toMatchObject({ volumeBindingMode: 'WaitForFirstConsumer' });
-    expect(cluster.objectAt('nodes/node-1')?.metadata.labels).toMatchObject({ 'topology.kubernetes.io/zone': 'lab-1a' });
+    expect(cluster.objectAt('nodes/node-1')?.metadata.labels).toMatchObject({
+      'topology.kubernetes.io/zone': 'lab-1a',
+    });
   });
 
   test('loses only an unfinished last batch; damage before it is an error', () => {

@@ -69,7 +69,10 @@ export class StateFile implements Saver {
     for (const waiting of this.#waiting) Object.assign(waiting, { revision: 0, touches: this.#touches });
   }
 
-  /** Call this after `follow`, for a cluster that continues from the file. Its changes are then added, which is faster than a new file. */
+  /**
+   * Call this after `follow`, for a cluster that continues from the file. Its changes are then added, which is faster
+   * than a new file.
+   */
   continueAt(end: LogEnd): void {
     try {
       rmSync(this.#draftPath, { force: true });
@@ -93,7 +96,8 @@ export class StateFile implements Saver {
     // A restored backup has an earlier revision.
     if (revision < this.#savedRevision) this.touch();
     const waiting = { revision, touches: this.#touches, act };
-    if (this.#waiting.length === 0 && (this.#isSaved(waiting) || this.#problem !== undefined)) return act(this.#problem);
+    if (this.#waiting.length === 0 && (this.#isSaved(waiting) || this.#problem !== undefined))
+      return act(this.#problem);
     this.#waiting.push(waiting);
     this.#save();
   }
@@ -157,7 +161,8 @@ export class StateFile implements Saver {
       const hadProblem = this.#problem !== undefined;
       this.#problem = undefined;
       if (hadProblem) this.#options.report(`the cluster is saved in ${this.#path} again, and accepts writes`);
-      if (this.#log?.isOutgrown === true && this.#draft === undefined && !this.#isClosing) this.#rewriting ??= this.#rewrite();
+      if (this.#log?.isOutgrown === true && this.#draft === undefined && !this.#isClosing)
+        this.#rewriting ??= this.#rewrite();
     } catch (error) {
       this.#fail(error);
     }
@@ -207,7 +212,10 @@ export class StateFile implements Saver {
     this.#waiting.splice(0, released);
   }
 
-  /** After an error, the content of the file is uncertain, so the next save writes a new one. The old one stays until then. */
+  /**
+   * After an error, the content of the file is uncertain, so the next save writes a new one. The old one stays until
+   * then.
+   */
   #fail(error: unknown): void {
     this.#closeFiles();
     this.#failedMs = performance.now();
@@ -215,7 +223,8 @@ export class StateFile implements Saver {
     const reason = error instanceof Error ? error.message : String(error);
     const isFull = NO_SPACE.has(errorCode(error) ?? '');
     this.#problem = isFull ? 'etcdserver: mvcc: database space exceeded' : `the cluster cannot be saved: ${reason}`;
-    if (isFirst) this.#options.report(`the cluster cannot be saved in ${this.#path}, and refuses writes until it can: ${reason}`);
+    if (isFirst)
+      this.#options.report(`the cluster cannot be saved in ${this.#path}, and refuses writes until it can: ${reason}`);
   }
 
   #closeFiles(): void {

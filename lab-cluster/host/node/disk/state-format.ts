@@ -1,5 +1,6 @@
-// The lines of a state file in format 4. Each line is a JSON array of a checksum and a record. The checksum is the first 16 hexadecimal
-// digits of the SHA-256 of the record's text. The first record is the head. Batch 1 has the whole cluster, and later ones have the changes.
+// The lines of a state file in format 4. Each line is a JSON array of a checksum and a record. The checksum is the
+// first 16 hexadecimal digits of the SHA-256 of the record's text. The first record is the head. Batch 1 has the whole
+// cluster, and later ones have the changes.
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import type { RuntimeName, SavedState, VolumeChange } from '../../../index.ts';
@@ -27,8 +28,9 @@ export interface VolumeRecord extends VolumeChange {
 }
 
 /**
- * The keys that changed since the previous batch. A batch is written with one flush, and either all of its lines are valid or none.
- * Later versions may add records of other types, for example log entries that the etcd members have not committed yet.
+ * The keys that changed since the previous batch. A batch is written with one flush, and either all of its lines are
+ * valid or none. Later versions may add records of other types, for example log entries that the etcd members have not
+ * committed yet.
  */
 export interface StateRecord {
   readonly type: 'state';
@@ -46,7 +48,10 @@ export interface StateRecord {
   readonly leases?: SavedState['etcd']['leases'];
   readonly files?: SavedState['files'];
   readonly lostFiles?: SavedState['lostFiles'];
-  /** If present, `keys` has the versions of the history. A reader that ignores this field takes the last version of each key. */
+  /**
+   * If present, `keys` has the versions of the history. A reader that ignores this field takes the last version of each
+   * key.
+   */
   readonly history?: Omit<SavedHistory, 'versions'>;
   /** A deleted key has `version` 0 and no value. */
   readonly keys: readonly SavedKey[];
@@ -68,7 +73,10 @@ export function encodeVolumeChange(batch: number, change: VolumeChange): Buffer 
 }
 
 /** Encodes the lines that complete a batch. */
-export function* encodeBatch(about: Omit<StateRecord, 'type' | 'more' | 'keys'>, keys: readonly SavedKey[]): Generator<Buffer> {
+export function* encodeBatch(
+  about: Omit<StateRecord, 'type' | 'more' | 'keys'>,
+  keys: readonly SavedKey[],
+): Generator<Buffer> {
   const start = JSON.stringify({ type: 'state', ...about }).slice(0, -1);
   let texts: string[] = [];
   let length = 0;
@@ -88,7 +96,8 @@ export function* encodeBatch(about: Omit<StateRecord, 'type' | 'more' | 'keys'>,
 /** Decodes the record of a line. Undefined if the line is incomplete or damaged. */
 export function decodeLine(line: Buffer, parse: (text: string) => unknown = JSON.parse): unknown {
   const content = line.subarray(CONTENT_START, -1);
-  if (line.toString('latin1', 0, CONTENT_START) !== `["${checksum(content)}",` || line.at(-1) !== 0x5d) return undefined;
+  if (line.toString('latin1', 0, CONTENT_START) !== `["${checksum(content)}",` || line.at(-1) !== 0x5d)
+    return undefined;
   return parse(content.toString(isAscii(content) ? 'latin1' : 'utf8'));
 }
 

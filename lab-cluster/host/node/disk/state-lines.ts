@@ -5,7 +5,10 @@ import type { StateHead } from './state-format.ts';
 
 export interface SavedCluster extends StateHead {
   readonly state: SavedState;
-  /** The first damaged line of the last batch, which was ignored. `isUnfinished`: the file ends in it, as after a killed write. */
+  /**
+   * The first damaged line of the last batch, which was ignored. `isUnfinished`: the file ends in it, as after a killed
+   * write.
+   */
   readonly ignored?: Pick<Line, 'number' | 'offset'> & { readonly isUnfinished: boolean };
   /** Present if more batches can be added to the file. */
   readonly end?: LogEnd;
@@ -34,7 +37,9 @@ export interface Line {
 const NEWLINE = 0x0a;
 const READ_BYTES = 4 * 1024 * 1024;
 
-/** Returns all lines, including a last one without a newline. It reads in parts, because Node cannot read 2 GiB at once. */
+/**
+ * Returns all lines, including a last one without a newline. It reads in parts, because Node cannot read 2 GiB at once.
+ */
 export function* linesOfFile(file: string): Generator<Line, void> {
   const handle = openSync(file, 'r');
   try {

@@ -51,7 +51,10 @@ export class StateLog {
     return log;
   }
 
-  /** Adds to the file that was read up to `end`. Undefined if that is not safe: the file has changed, or others can see it. */
+  /**
+   * Adds to the file that was read up to `end`. Undefined if that is not safe: the file has changed, or others can see
+   * it.
+   */
   static reopen(file: string, end: LogEnd, generation: number | undefined): StateLog | undefined {
     const log = new StateLog(file, constants.O_WRONLY | constants.O_APPEND | constants.O_NOFOLLOW);
     const { size, nlink, mode } = fstatSync(log.#file);
@@ -94,7 +97,8 @@ export class StateLog {
   }
 
   /**
-   * Resolves when the changes are on disk. After an error, do not append any more, because the content of the file is uncertain.
+   * Resolves when the changes are on disk. After an error, do not append any more, because the content of the file is
+   * uncertain.
    */
   async append(changes: SavedState): Promise<void> {
     for (const line of this.#encode(changes)) {
@@ -129,7 +133,16 @@ export class StateLog {
     this.#batches++;
     for (const change of volumeChanges(this.#volumes, volumes)) yield encodeVolumeChange(this.#batches, change);
     this.#volumes = volumes;
-    const about = { batch: this.#batches, term, index, revision, timeUs, starts, ...changed, ...(lostFiles && { lostFiles }) };
+    const about = {
+      batch: this.#batches,
+      term,
+      index,
+      revision,
+      timeUs,
+      starts,
+      ...changed,
+      ...(lostFiles && { lostFiles }),
+    };
     if (etcd.history === undefined) return yield* encodeBatch(about, etcd.keys);
     const { versions, ...history } = etcd.history;
     yield* encodeBatch({ ...about, history }, versions);

@@ -14,7 +14,9 @@ const PEM = company.toString();
 const DAMAGED = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
 
 const read = (computer: Computer, settings?: NetworkSettings) => readAuthorities(settings, fakeSurroundings(computer));
-const withFile = (path: string, text = PEM): Computer => ({ textOf: async (file) => (file === path ? text : undefined) });
+const withFile = (path: string, text = PEM): Computer => ({
+  textOf: async (file) => (file === path ? text : undefined),
+});
 const DEBIAN = withFile('/etc/ssl/certs/ca-certificates.crt');
 const inFolder = (SSL_CERT_DIR: string): Computer => ({
   ...withFile('/b/1a2b.0'),
@@ -27,7 +29,10 @@ function windows(store: string): Computer {
     Buffer.concat([Buffer.from(Uint32Array.of(kind, 1, value.length).buffer), value]);
   const blob = Buffer.concat([property(3, Buffer.alloc(20)), property(32, company.raw)]).toString('hex');
   const output = `\r\nKEY\\00\r\n    Blob    REG_BINARY    0300\r\n\r\nKEY\\01\r\n    Blob    REG_BINARY    ${blob.toUpperCase()}\r\n`;
-  return { platform: 'win32', outputOf: async (_program, [, key]) => (key === `${store}\\Root\\Certificates` ? output : undefined) };
+  return {
+    platform: 'win32',
+    outputOf: async (_program, [, key]) => (key === `${store}\\Root\\Certificates` ? output : undefined),
+  };
 }
 
 const macOs = (keychain: 'System' | 'login'): Computer => ({
@@ -52,11 +57,36 @@ test.each<Source>([
 });
 
 test.each<readonly [string, Computer, NetworkSettings | undefined, string]>([
-  ['the login keychain in the CLI', macOs('login'), undefined, 'start kubelab with SSL_CERT_FILE or NODE_EXTRA_CA_CERTS'],
-  ['a hanging program', { platform: 'win32', outputOf: () => Promise.reject(new Error('timed out')) }, {}, 'start VS Code with'],
-  ['http.systemCertificates turned off', DEBIAN, { usesSystemAuthorities: false }, 'turn on the setting http.systemCertificates'],
-  ['a missing file', { environment: { SSL_CERT_FILE: 'a.pem' } }, undefined, 'SSL_CERT_FILE leads to no valid certificate'],
-  ['an expired authority', withFile('/etc/ssl/cert.pem', createAuthority(1e11).certificate), undefined, 'install its certificate'],
+  [
+    'the login keychain in the CLI',
+    macOs('login'),
+    undefined,
+    'start kubelab with SSL_CERT_FILE or NODE_EXTRA_CA_CERTS',
+  ],
+  [
+    'a hanging program',
+    { platform: 'win32', outputOf: () => Promise.reject(new Error('timed out')) },
+    {},
+    'start VS Code with',
+  ],
+  [
+    'http.systemCertificates turned off',
+    DEBIAN,
+    { usesSystemAuthorities: false },
+    'turn on the setting http.systemCertificates',
+  ],
+  [
+    'a missing file',
+    { environment: { SSL_CERT_FILE: 'a.pem' } },
+    undefined,
+    'SSL_CERT_FILE leads to no valid certificate',
+  ],
+  [
+    'an expired authority',
+    withFile('/etc/ssl/cert.pem', createAuthority(1e11).certificate),
+    undefined,
+    'install its certificate',
+  ],
 ])('finds none with %s, and names a remedy', async (_name, computer, settings, remedy) => {
   expect(await read(computer, settings)).toEqual({ certificates: [], remedy: expect.stringContaining(remedy) });
 });

@@ -1,4 +1,5 @@
-// Finds the certificate authorities that Node does not know: those of the operating system, and those that variables name.
+// Finds the certificate authorities that Node does not know: those of the operating system, and those that variables
+// name.
 import { X509Certificate } from 'node:crypto';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { NetworkSettings } from '../../downloads/transport.ts';
@@ -31,7 +32,10 @@ const WINDOWS_CERTIFICATE_PROPERTY = 32;
 const PROPERTY_HEAD_BYTES = 12;
 
 /** The CLI has no `settings`. A source that cannot be read counts as empty. */
-export async function readAuthorities(settings: NetworkSettings | undefined, surroundings: Surroundings): Promise<Authorities> {
+export async function readAuthorities(
+  settings: NetworkSettings | undefined,
+  surroundings: Surroundings,
+): Promise<Authorities> {
   const usesSystem = settings?.usesSystemAuthorities !== false;
   const [system, named] = await Promise.all([
     usesSystem ? systemCertificates(settings, surroundings).catch(() => []) : [],
@@ -43,7 +47,10 @@ export async function readAuthorities(settings: NetworkSettings | undefined, sur
     empty === undefined
       ? `if your company inspects HTTPS, ${usesSystem ? 'install its certificate authority in your system' : 'turn on the setting http.systemCertificates'}, or ${start}`
       : `${empty.variable} leads to no valid certificate in the PEM format`;
-  return { certificates: [...new Set([...validOnes(system), ...named.flatMap(({ certificates }) => certificates)])], remedy };
+  return {
+    certificates: [...new Set([...validOnes(system), ...named.flatMap(({ certificates }) => certificates)])],
+    remedy,
+  };
 }
 
 /** Unlike in kubectl and curl, these add to the other authorities. */
@@ -54,7 +61,9 @@ function namedCertificates({
   textOf,
 }: Surroundings): Promise<readonly { readonly variable: string; readonly certificates: readonly string[] }[]> {
   const filesIn = async (folders: string): Promise<readonly string[]> => {
-    const lists = folders.split(platform === 'win32' ? ';' : ':').map(async (at) => (await namesIn(at)).map((name) => `${at}/${name}`));
+    const lists = folders
+      .split(platform === 'win32' ? ';' : ':')
+      .map(async (at) => (await namesIn(at)).map((name) => `${at}/${name}`));
     return (await Promise.all(lists)).flat();
   };
   return Promise.all(
@@ -64,7 +73,8 @@ function namedCertificates({
         const value = environment[variable] ?? '';
         const texts: string[] = [];
         // One at a time, because a folder can have more files than macOS lets a process open.
-        for (const file of variable === 'SSL_CERT_DIR' ? await filesIn(value) : [value]) texts.push((await textOf(file)) ?? '');
+        for (const file of variable === 'SSL_CERT_DIR' ? await filesIn(value) : [value])
+          texts.push((await textOf(file)) ?? '');
         return { variable, certificates: validOnes(texts.join('\n').match(PEM) ?? []) };
       }),
   );
@@ -84,20 +94,24 @@ async function systemCertificates(
   }
   if (storeOfSystem !== undefined) return storeOfSystem();
   if (platform === 'win32') return windowsCertificates(surroundings);
-  // Simplified: `security` does not say which certificates are trusted. So the CLI takes only those that an administrator has
-  // added, and the editor takes the same ones as VS Code.
+  // Simplified: `security` does not say which certificates are trusted. So the CLI takes only those that an
+  // administrator has added, and the editor takes the same ones as VS Code.
   const keychains = settings === undefined ? ['/Library/Keychains/System.keychain'] : [];
   return (await outputOf('/usr/bin/security', ['find-certificate', '-a', '-p', ...keychains]))?.match(PEM) ?? [];
 }
 
 /** Companies often restrict PowerShell, so it reads the registry. */
 async function windowsCertificates(surroundings: Surroundings): Promise<readonly Buffer[]> {
-  const outputs = await Promise.all(WINDOWS_STORES.map((store) => queryRegistry(surroundings, `${store}\\Root\\Certificates`, '/s')));
+  const outputs = await Promise.all(
+    WINDOWS_STORES.map((store) => queryRegistry(surroundings, `${store}\\Root\\Certificates`, '/s')),
+  );
   const blobs = outputs.join('\n').matchAll(/^ +Blob +REG_BINARY +([\dA-F]+)/gim);
   return [...blobs].flatMap(([, hex = '']) => certificateInBlob(Buffer.from(hex, 'hex')) ?? []);
 }
 
-/** A blob is a row of properties. Each begins with three numbers: its kind, a reserved one, and the length of its value. */
+/**
+ * A blob is a row of properties. Each begins with three numbers: its kind, a reserved one, and the length of its value.
+ */
 function certificateInBlob(blob: Buffer): Buffer | undefined {
   for (let at = 0; at + PROPERTY_HEAD_BYTES <= blob.length;) {
     const end = at + PROPERTY_HEAD_BYTES + blob.readUInt32LE(at + 8);

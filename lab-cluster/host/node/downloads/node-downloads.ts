@@ -34,7 +34,8 @@ function downloadByFlags(
   const policy = { transport, limits, objection, privateAddresses, privateOption: '--allow-address' };
   const damage = cache?.list().then(
     () => undefined,
-    (error: Error) => notDownloaded('refused', `--download-cache: "${cacheFile}" cannot be used, because ${error.message}.`),
+    (error: Error) =>
+      notDownloaded('refused', `--download-cache: "${cacheFile}" cannot be used, because ${error.message}.`),
   );
   return async (request, signal) => (await damage) ?? downloader.download(request, { ...policy, signal });
 }
@@ -47,7 +48,8 @@ function textFile(file: string): StoredText {
     async read() {
       const facts = statSync(file, { throwIfNoEntry: false });
       if (facts === undefined) return undefined;
-      if (!facts.isFile() || facts.size > CACHE_MEGABYTES * 1e6) throw new Error(`it must be a file of at most ${CACHE_MEGABYTES} MB`);
+      if (!facts.isFile() || facts.size > CACHE_MEGABYTES * 1e6)
+        throw new Error(`it must be a file of at most ${CACHE_MEGABYTES} MB`);
       if (last?.stamp !== stampOf(facts)) last = { stamp: stampOf(facts), text: decodeText(readFileSync(file)) };
       return last.text;
     },

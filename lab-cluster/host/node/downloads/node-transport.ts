@@ -6,7 +6,13 @@ import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectTls, createSecureContext, rootCertificates, type SecureContext } from 'node:tls';
 import { hostOf } from '../../downloads/addresses.ts';
-import { type CheckedRequest, type NetworkSettings, type Reply, type Transport, UncheckedName } from '../../downloads/transport.ts';
+import {
+  type CheckedRequest,
+  type NetworkSettings,
+  type Reply,
+  type Transport,
+  UncheckedName,
+} from '../../downloads/transport.ts';
 import { errorCode } from '../disk/error-code.ts';
 import { readAuthorities } from './authorities.ts';
 import { createProxyChoice } from './proxy-choice.ts';
@@ -22,7 +28,9 @@ type Trust = SecureContext | undefined;
 
 class UnknownAuthority extends Error {}
 
-/** The CLI has no `settings`. The transport reads the system's proxy and authorities once, so make one for each command. */
+/**
+ * The CLI has no `settings`. The transport reads the system's proxy and authorities once, so make one for each command.
+ */
 export function createNodeTransport(settings: NetworkSettings | undefined, surroundings = THIS_COMPUTER): Transport {
   const { lookUp, ca } = surroundings;
   const proxyFor = createProxyChoice(settings, surroundings);
@@ -34,7 +42,9 @@ export function createNodeTransport(settings: NetworkSettings | undefined, surro
     const proxy = await proxyFor(url);
     const socket = await (proxy === undefined
       ? connectDirectly(request).catch(explain(url.host))
-      : openTunnel(proxy, request, { trust, login: loginFor(proxy, settings) }).catch(explain(`your proxy ${proxy.host}`)));
+      : openTunnel(proxy, request, { trust, login: loginFor(proxy, settings) }).catch(
+          explain(`your proxy ${proxy.host}`),
+        ));
     return secure(socket, url, signal, trust)
       .then((secured) => sendGet(secured, request))
       .catch(explain(url.host));
@@ -45,10 +55,12 @@ export function createNodeTransport(settings: NetworkSettings | undefined, surro
       const proxy = await proxyFor(url);
       const addresses = await lookUp(hostOf(url)).catch(() => []);
       // In many networks with a proxy, only the proxy can resolve public names.
-      if (addresses.length === 0 && proxy === undefined) throw new Error(`the name ${hostOf(url)} does not resolve, or you are offline`);
+      if (addresses.length === 0 && proxy === undefined)
+        throw new Error(`the name ${hostOf(url)} does not resolve, or you are offline`);
       return addresses;
     },
-    // Reading the system's authorities can take seconds, and few users need them. So it waits for a handshake that fails without them.
+    // Reading the system's authorities can take seconds, and few users need them. So it waits for a handshake that
+    // fails without them.
     async get(request) {
       try {
         if (wider === undefined) return await getWith(usualTrust, request);
@@ -67,7 +79,10 @@ export function createNodeTransport(settings: NetworkSettings | undefined, surro
   };
 }
 
-/** The value of the header Proxy-Authorization, or an empty text. As in VS Code, the setting applies wherever the proxy is named. */
+/**
+ * The value of the header Proxy-Authorization, or an empty text. As in VS Code, the setting applies wherever the proxy
+ * is named.
+ */
 function loginFor({ username, password }: URL, settings: NetworkSettings | undefined): string {
   if (username !== '') return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
   return settings?.isProxySupportOff === true ? '' : (settings?.proxyAuthorization?.trim() ?? '');
@@ -97,7 +112,9 @@ async function openTunnel(
     if (status === 200) return socket;
     socket.destroy();
     if (status === 407)
-      throw new Error(`your proxy needs a valid login; put http://USER:PASSWORD@${proxy.host} into HTTPS_PROXY or VS Code's http.proxy`);
+      throw new Error(
+        `your proxy needs a valid login; put http://USER:PASSWORD@${proxy.host} into HTTPS_PROXY or VS Code's http.proxy`,
+      );
     // A rejection is final. Only an unreachable server is worth another address.
     if (status === undefined || status < 500) break;
   }
@@ -129,13 +146,18 @@ function secure(socket: Socket, url: URL, signal: AbortSignal, secureContext: Tr
 async function sendGet(socket: Socket, { url, headers }: CheckedRequest): Promise<Reply> {
   const sent = { host: url.host, 'user-agent': 'kubelab', 'accept-encoding': 'identity', ...headers };
   const response = await answerTo(socket, { method: 'GET', path: url.pathname + url.search, headers: sent });
-  const received = Object.entries(response.headers).flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []));
+  const received = Object.entries(response.headers).flatMap(([name, value]) =>
+    typeof value === 'string' ? [[name, value] as const] : [],
+  );
   return { status: response.statusCode ?? 0, headers: Object.fromEntries(received), body: response };
 }
 
 function answerTo(socket: Socket, options: ClientRequestArgs): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    new ClientRequest({ ...options, createConnection: () => socket }, resolve).on('connect', resolve).on('error', reject).end();
+    new ClientRequest({ ...options, createConnection: () => socket }, resolve)
+      .on('connect', resolve)
+      .on('error', reject)
+      .end();
   });
 }
 
@@ -157,7 +179,8 @@ function explain(peer: string): (error: unknown) => never {
     const code = errorCode(error) ?? '';
     if (code === '') throw error;
     const distrust = `the certificate of ${peer} is not trusted (${code})`;
-    if (/CERT|SIGNATURE/.test(code)) throw UNKNOWN_AUTHORITY.test(code) ? new UnknownAuthority(distrust) : new Error(distrust);
+    if (/CERT|SIGNATURE/.test(code))
+      throw UNKNOWN_AUTHORITY.test(code) ? new UnknownAuthority(distrust) : new Error(distrust);
     if (/^(?:HPE|ERR_SSL)_/.test(code)) throw new Error(`${peer} does not answer with valid HTTPS (${code})`);
     throw new Error(code === 'ECONNRESET' ? `${peer} closed the connection` : `${peer} cannot be reached (${code})`);
   };

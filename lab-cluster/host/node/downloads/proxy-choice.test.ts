@@ -17,20 +17,29 @@ function windows(values: Readonly<Record<string, string>>, flags = '09', hive = 
   const rowsOf = (key: string): readonly string[] => {
     if (key.includes('Policies')) return hive === 'HKLM' ? ['ProxySettingsPerUser    REG_DWORD    0x0'] : [];
     if (!key.startsWith(hive)) return [];
-    if (key.endsWith('Connections')) return [`DefaultConnectionSettings    REG_BINARY    4600000007000000${flags}00000000000000`];
-    return Object.entries(values).map(([name, value]) => `${name}    ${value.startsWith('0x') ? 'REG_DWORD' : 'REG_SZ'}    ${value}`);
+    if (key.endsWith('Connections'))
+      return [`DefaultConnectionSettings    REG_BINARY    4600000007000000${flags}00000000000000`];
+    return Object.entries(values).map(
+      ([name, value]) => `${name}    ${value.startsWith('0x') ? 'REG_DWORD' : 'REG_SZ'}    ${value}`,
+    );
   };
-  return { platform: 'win32', outputOf: async (_program, [, key = '']) => `\r\n${[key, ...rowsOf(key)].join('\r\n    ')}\r\n\r\n` };
+  return {
+    platform: 'win32',
+    outputOf: async (_program, [, key = '']) => `\r\n${[key, ...rowsOf(key)].join('\r\n    ')}\r\n\r\n`,
+  };
 }
 
 const macOs = (...lines: string[]): Computer => ({
   platform: 'darwin',
   outputOf: async () => `<dictionary> {\n  ${lines.join('\n  ')}\n}\n`,
 });
-const gnome = (...lines: string[]): Computer => ({ outputOf: async () => lines.map((line) => `org.gnome.system.proxy${line}\n`).join('') });
+const gnome = (...lines: string[]): Computer => ({
+  outputOf: async () => lines.map((line) => `org.gnome.system.proxy${line}\n`).join(''),
+});
 const kde = (...lines: string[]): Computer => ({
   environment: { XDG_CURRENT_DESKTOP: 'KDE', HOME: '/home/me' },
-  textOf: async (file) => (file === '/home/me/.config/kioslaverc' ? `[Proxy Settings]\n${lines.join('\n')}\n` : undefined),
+  textOf: async (file) =>
+    file === '/home/me/.config/kioslaverc' ? `[Proxy Settings]\n${lines.join('\n')}\n` : undefined,
 });
 const withWpad = (computer: Computer, address = '10.0.0.9'): Computer => ({
   ...computer,
@@ -50,17 +59,33 @@ test.each<readonly [string, string, Computer]>([
   ['Windows with one proxy', PROXY, windows(ON_WINDOWS)],
   ['Windows with a proxy for all users', PROXY, windows(ON_WINDOWS, '03', 'HKLM')],
   ['Windows with a disabled proxy', 'direct', windows({ ...ON_WINDOWS, ProxyEnable: '0x0' })],
-  ['Windows with a proxy for each scheme', PROXY, windows({ ...ON_WINDOWS, ProxyServer: `http=a.test:1;https=${PROXY};socks=b.test:2` })],
+  [
+    'Windows with a proxy for each scheme',
+    PROXY,
+    windows({ ...ON_WINDOWS, ProxyServer: `http=a.test:1;https=${PROXY};socks=b.test:2` }),
+  ],
   ['Windows with an exception', 'direct', windows({ ...ON_WINDOWS, ProxyOverride: '10.*;*.FILES.*' })],
   ['Windows with other exceptions', PROXY, windows({ ...ON_WINDOWS, ProxyOverride: 'files.test;(;<local>' })],
   ['Windows with SOCKS', 'SOCKS', windows({ ...ON_WINDOWS, ProxyServer: 'socks=b.test:2' })],
   ['Windows with a script', '(PAC)', WITH_SCRIPT],
   ['Windows that blocks reg', 'cannot read', { platform: 'win32' }],
   ['a new macOS', 'direct', macOs('ExceptionsList : <array> {', '  0 : *.local', '}', 'FTPPassive : 1')],
-  ['macOS with a proxy', PROXY, macOs(...ON_MAC, 'SOCKSEnable : 1', '__SCOPED__ : <dictionary> {', '    HTTPSEnable : 0', '}')],
-  ['macOS with an exception', 'direct', macOs('ExceptionsList : <array> {', '  0 : 169.254/16', '  1 : *.test', '}', ...ON_MAC)],
+  [
+    'macOS with a proxy',
+    PROXY,
+    macOs(...ON_MAC, 'SOCKSEnable : 1', '__SCOPED__ : <dictionary> {', '    HTTPSEnable : 0', '}'),
+  ],
+  [
+    'macOS with an exception',
+    'direct',
+    macOs('ExceptionsList : <array> {', '  0 : 169.254/16', '  1 : *.test', '}', ...ON_MAC),
+  ],
   ['macOS with SOCKS', 'SOCKS', macOs('SOCKSEnable : 1')],
-  ['macOS with a script', '(PAC)', macOs('ProxyAutoConfigEnable : 1', 'ProxyAutoConfigURLString : http://pac.test/a.pac')],
+  [
+    'macOS with a script',
+    '(PAC)',
+    macOs('ProxyAutoConfigEnable : 1', 'ProxyAutoConfigURLString : http://pac.test/a.pac'),
+  ],
   ['macOS with WPAD', '(WPAD)', withWpad(macOs('ProxyAutoDiscoveryEnable : 1'))],
   ['Linux without a desktop', 'direct', {}],
   ['GNOME with a proxy', PROXY, gnome(' ignore-hosts @as []', ...ON_GNOME)],

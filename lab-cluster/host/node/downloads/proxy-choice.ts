@@ -32,7 +32,8 @@ export function createProxyChoice(
     }
     const address = text.includes('://') ? text : `http://${text}`;
     if (/^socks\w*:\/\//i.test(address)) throw unusable('kubelab cannot use a SOCKS proxy');
-    if (!/^https?:/i.test(address) || !URL.canParse(address)) throw unusable("your proxy's address is not an http:// or https:// URL");
+    if (!/^https?:/i.test(address) || !URL.canParse(address))
+      throw unusable("your proxy's address is not an http:// or https:// URL");
     return new URL(address);
   };
 }
@@ -55,7 +56,7 @@ function isInDomain(host: string, domain: string): boolean {
 
 function matchesWildcards(host: string, pattern: string): boolean {
   if (pattern === '<local>') return !/[.:]/.test(host);
-  return new RegExp(`^${pattern.replace(/^\./, '*.').replace(/\*+|\W/g, (sign) => (sign.startsWith('*') ? '.*' : `\\${sign}`))}$`).test(
-    host,
-  );
+  return new RegExp(
+    `^${pattern.replace(/^\./, '*.').replace(/\*+|\W/g, (sign) => (sign.startsWith('*') ? '.*' : `\\${sign}`))}$`,
+  ).test(host);
 }

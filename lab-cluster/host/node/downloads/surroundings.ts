@@ -1,4 +1,5 @@
-// What Node's transport learns from the computer: its variables, its resolver, its programs and its files. Tests pass in their own.
+// What Node's transport learns from the computer: its variables, its resolver, its programs and its files. Tests pass
+// in their own.
 import { execFile } from 'node:child_process';
 import { promises as dns } from 'node:dns';
 import { readdir, readFile } from 'node:fs/promises';
@@ -40,7 +41,10 @@ export const THIS_COMPUTER: Surroundings = {
   ...(getCertificates && { storeOfSystem: () => getCertificates('system') }),
 };
 
-export function queryRegistry({ outputOf, environment }: Surroundings, ...words: readonly string[]): Promise<string | undefined> {
+export function queryRegistry(
+  { outputOf, environment }: Surroundings,
+  ...words: readonly string[]
+): Promise<string | undefined> {
   // Without the full path, Windows would first look in the current folder.
   return outputOf(`${environment['SystemRoot'] ?? 'C:\\Windows'}\\System32\\reg.exe`, ['query', ...words]);
 }

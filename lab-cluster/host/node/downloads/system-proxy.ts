@@ -33,7 +33,8 @@ export async function readSystemProxy(surroundings: Surroundings): Promise<Syste
   if (hasScript) return { ...unusable("kubelab cannot run your computer's proxy script (PAC)"), exceptions: [] };
   if (proxy !== '') return { proxy, exceptions };
   if (hasSocks) return unusable("kubelab cannot use your computer's SOCKS proxy");
-  if (autoDetects && (await announcesScript(surroundings))) return unusable("kubelab cannot run your network's proxy script (WPAD)");
+  if (autoDetects && (await announcesScript(surroundings)))
+    return unusable("kubelab cannot run your network's proxy script (WPAD)");
   return { proxy, exceptions };
 }
 
@@ -47,7 +48,10 @@ async function announcesScript({ lookUp }: Surroundings): Promise<boolean> {
   return addresses.some((ip) => !isLoopback(ip) && !isUnspecified(ip) && ip.bytes[0] !== 255);
 }
 
-function readerFor({ platform, environment }: Surroundings): (surroundings: Surroundings) => Promise<Configured | undefined> {
+function readerFor({
+  platform,
+  environment,
+}: Surroundings): (surroundings: Surroundings) => Promise<Configured | undefined> {
   if (platform === 'win32') return readWindows;
   if (platform === 'darwin') return readMacOs;
   return environment['XDG_CURRENT_DESKTOP']?.includes('KDE') === true ? readKde : readGnome;
@@ -64,7 +68,9 @@ async function readWindows(surroundings: Surroundings): Promise<Configured | und
   const flags = Number.parseInt(value('DefaultConnectionSettings').slice(16, 18) || '09', 16);
   const servers = Number(value('ProxyEnable')) === 0 ? [] : wordsIn(value('ProxyServer'));
   return {
-    proxy: servers.find((each) => each.startsWith('https='))?.replace('https=', '') ?? servers.find((each) => !each.includes('=')),
+    proxy:
+      servers.find((each) => each.startsWith('https='))?.replace('https=', '') ??
+      servers.find((each) => !each.includes('=')),
     exceptions: wordsIn(value('ProxyOverride')),
     hasSocks: servers.some((each) => each.startsWith('socks=')),
     hasScript: value('AutoConfigURL') !== '' || (flags & WINDOWS_FLAGS.script) !== 0,
@@ -91,11 +97,18 @@ async function readGnome({ outputOf }: Surroundings): Promise<Configured> {
   const args = ['list-recursively', 'org.gnome.system.proxy'];
   // Another gsettings on the PATH may lack access to the desktop's settings.
   const text = (await outputOf('/usr/bin/gsettings', args)) ?? (await outputOf('gsettings', args)) ?? '';
-  const value = valuesIn(text.replace(/['[\]]|@as /g, ''), /^org\.gnome\.system\.proxy[. ]((?:(?:https?|socks) )?\S+) (.*)/gm);
+  const value = valuesIn(
+    text.replace(/['[\]]|@as /g, ''),
+    /^org\.gnome\.system\.proxy[. ]((?:(?:https?|socks) )?\S+) (.*)/gm,
+  );
   if (value('mode') === 'auto') return { hasScript: value('autoconfig-url') !== '', autoDetects: true };
   if (value('mode') !== 'manual') return {};
   const server = (scheme: string): string => withPort(value(`${scheme} host`), value(`${scheme} port`));
-  return { proxy: server('https') || server('http'), exceptions: withSubdomains(value('ignore-hosts')), hasSocks: server('socks') !== '' };
+  return {
+    proxy: server('https') || server('http'),
+    exceptions: withSubdomains(value('ignore-hosts')),
+    hasSocks: server('socks') !== '',
+  };
 }
 
 async function readKde({ textOf, environment }: Surroundings): Promise<Configured> {
@@ -103,7 +116,8 @@ async function readKde({ textOf, environment }: Surroundings): Promise<Configure
   const texts = await Promise.all(folders.map((folder) => textOf(`${folder}/kioslaverc`)));
   const value = valuesIn(texts.join('\n'), /^(\w+)(?:\[\$\w+\])?=(.*)/gm);
   const type = value('ProxyType');
-  if (type !== KDE_TYPES.manual) return { hasScript: type === KDE_TYPES.script, autoDetects: type === KDE_TYPES.autoDetect };
+  if (type !== KDE_TYPES.manual)
+    return { hasScript: type === KDE_TYPES.script, autoDetects: type === KDE_TYPES.autoDetect };
   return {
     proxy: value('httpsProxy').replace(' ', ':'),
     // Simplified: with a reversed list, all hosts use the proxy.
@@ -114,7 +128,9 @@ async function readKde({ textOf, environment }: Surroundings): Promise<Configure
 
 /** `line` captures a name and a value. A missing value is empty. */
 function valuesIn(text: string, line: RegExp): (name: string) => string {
-  const values = new Map([...text.matchAll(line)].map(([, name = '', value = '']) => [name.toLowerCase(), value.trim()]));
+  const values = new Map(
+    [...text.matchAll(line)].map(([, name = '', value = '']) => [name.toLowerCase(), value.trim()]),
+  );
   return (name) => values.get(name.toLowerCase()) ?? '';
 }
 

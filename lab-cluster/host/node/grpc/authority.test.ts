@@ -3,7 +3,8 @@ import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { AuthorityRepair } from './authority.ts';
 
-const frame = (type: number, content: string): string => `\0\0${String.fromCharCode(content.length, type)}\0\0\0\0\x01${content}`;
+const frame = (type: number, content: string): string =>
+  `\0\0${String.fromCharCode(content.length, type)}\0\0\0\0\x01${content}`;
 const connection = (slashes: string): string =>
   'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' +
   frame(0, '\x41\x08http://a') +

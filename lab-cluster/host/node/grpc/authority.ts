@@ -1,5 +1,6 @@
-// etcdctl 3.4 sends a whole URL as the header :authority when it asks a single member. Node's HTTP/2 rejects its slashes, so this stream
-// replaces them by dashes. Both have the same length in HPACK, so the rest of the connection stays valid.
+// etcdctl 3.4 sends a whole URL as the header :authority when it asks a single member. Node's HTTP/2 rejects its
+// slashes, so this stream replaces them by dashes. Both have the same length in HPACK, so the rest of the connection
+// stays valid.
 import { Transform, type TransformCallback } from 'node:stream';
 
 const PREFACE_BYTES = 24;

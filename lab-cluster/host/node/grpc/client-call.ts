@@ -1,4 +1,5 @@
-// Connects the gRPC stream of a client of etcd with a call in the cluster, and limits the memory that all clients together can occupy.
+// Connects the gRPC stream of a client of etcd with a call in the cluster, and limits the memory that all clients
+// together can occupy.
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import {
   type CallEvent,
@@ -69,7 +70,8 @@ export class ClientCall {
     });
     stream.on('end', () => {
       if (isStream) this.#call?.send({ isLast: true });
-      else if (this.#call === undefined) this.#end({ code: CODES.Internal, message: 'cardinality violation: received no request message' });
+      else if (this.#call === undefined)
+        this.#end({ code: CODES.Internal, message: 'cardinality violation: received no request message' });
     });
   }
 
@@ -124,5 +126,8 @@ export function fail(stream: GrpcStream, { code, message }: RpcStatus): void {
 }
 
 function tooLarge(bytes: number): RpcStatus {
-  return { code: CODES.ResourceExhausted, message: `grpc: received message larger than max (${bytes} vs. ${MAX_MESSAGE_BYTES})` };
+  return {
+    code: CODES.ResourceExhausted,
+    message: `grpc: received message larger than max (${bytes} vs. ${MAX_MESSAGE_BYTES})`,
+  };
 }

@@ -6,7 +6,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Client, type ClientDuplexStream, credentials, type ServiceError } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { type Bytes, type Message, type Method, METHODS, type RequestOf, type ResponseOf } from '../../../components/etcd-api/messages.ts';
+import {
+  type Bytes,
+  type Message,
+  type Method,
+  METHODS,
+  type RequestOf,
+  type ResponseOf,
+} from '../../../components/etcd-api/messages.ts';
 import { decode, encode } from '../../../components/etcd-api/wire.ts';
 import { parseArguments, type ServeArguments } from '../../../command/arguments.ts';
 import { serve } from '../../../command/serve.ts';
@@ -27,7 +34,10 @@ async function start(...flags: readonly string[]) {
     const args = parseArguments(['serve', '--nodes', '1', '--etcd-port', '0', ...flags]) as ServeArguments;
     code = serve(args, output, { onEnd: (act) => ((end = act), () => {}) });
   });
-  const { etcd: url, etcdEndpoints } = JSON.parse(line) as { readonly etcd: string; readonly etcdEndpoints: readonly string[] };
+  const { etcd: url, etcdEndpoints } = JSON.parse(line) as {
+    readonly etcd: string;
+    readonly etcdEndpoints: readonly string[];
+  };
   const client = new Client(new URL(url).host, credentials.createInsecure(), { 'grpc.max_receive_message_length': -1 });
   const send = (method: Method, bytes: Bytes): Promise<Bytes> =>
     new Promise((resolve, reject) =>
@@ -40,7 +50,10 @@ async function start(...flags: readonly string[]) {
     etcdEndpoints,
     send,
     call: async <M extends Method>(method: M, request: RequestOf<M>): Promise<ResponseOf<M>> =>
-      decode<(typeof METHODS)[M][2]>(METHODS[method][2], await send(method, encode<(typeof METHODS)[M][1]>(METHODS[method][1], request))),
+      decode<(typeof METHODS)[M][2]>(
+        METHODS[method][2],
+        await send(method, encode<(typeof METHODS)[M][1]>(METHODS[method][1], request)),
+      ),
     watch: (): ClientDuplexStream<Message<'WatchRequest'>, Message<'WatchResponse'>> =>
       client
         .makeBidiStreamRequest(
@@ -67,9 +80,14 @@ test('a lease with an id of 64 bits is on disk when it is granted', async () => 
   const ID = '9223372036854775807';
   expect(await served.call('LeaseGrant', { ID, TTL: 600 })).toMatchObject({ ID, TTL: 600 });
   expect(readFileSync(path.join(data, 'state.jsonl'), 'utf8')).toContain(ID);
-  await expect(served.call('LeaseGrant', { ID, TTL: 5 })).rejects.toMatchObject({ code: 9, details: 'etcdserver: lease already exists' });
+  await expect(served.call('LeaseGrant', { ID, TTL: 5 })).rejects.toMatchObject({
+    code: 9,
+    details: 'etcdserver: lease already exists',
+  });
   await served.call('Put', { key: 'leased', lease: ID });
-  expect(await served.call('Txn', { compare: [{ key: 'leased', target: 4, lease: ID }] })).toMatchObject({ succeeded: true });
+  expect(await served.call('Txn', { compare: [{ key: 'leased', target: 4, lease: ID }] })).toMatchObject({
+    succeeded: true,
+  });
 });
 
 test('an inner transaction compares a range before the outer one writes', async () => {
@@ -77,7 +95,10 @@ test('an inner transaction compares a range before the outer one writes', async 
   const compare = [{ key: 'r/', range_end: 'r0', target: 3, value: 'x' }];
   const inner = { compare, success: [{ range: { key: 'r/1' } }], failure: [{ put: { key: 'r/3' } }] };
   const { responses } = await served.call('Txn', { success: [{ put: { key: 'r/1', value: 'y' } }, { txn: inner }] });
-  expect(responses?.[1]?.txn).toMatchObject({ succeeded: true, responses: [{ range: { kvs: [{ value: 'y', version: 2 }] } }] });
+  expect(responses?.[1]?.txn).toMatchObject({
+    succeeded: true,
+    responses: [{ range: { kvs: [{ value: 'y', version: 2 }] } }],
+  });
   const overlap = served.call('Txn', { success: [{ delete: { key: 'r/', range_end: 'r0' } }, { txn: inner }] });
   await expect(overlap).rejects.toMatchObject({ details: 'etcdserver: duplicate key given in txn request' });
 });
@@ -114,7 +135,9 @@ test('a watcher that stops reading misses nothing, unless the history is compact
   const count = 50;
   for (let at = 0; at < count; at++) await served.call('Put', { key: 'slow', value: 'x'.repeat(300_000) });
   const versions: (number | undefined)[] = [];
-  patient.on('data', ({ events = [] }: Message<'WatchResponse'>) => versions.push(...events.map(({ kv }) => kv?.version)));
+  patient.on('data', ({ events = [] }: Message<'WatchResponse'>) =>
+    versions.push(...events.map(({ kv }) => kv?.version)),
+  );
   await vi.waitFor(() => expect(versions).toEqual(Array.from({ length: count }, (_, at) => at + 1)), soon);
   const revision = (await served.call('DeleteRange', { key: 'slow' })).header?.revision;
   await served.call('Compact', { revision });
@@ -141,7 +164,9 @@ test('a client with all endpoints avoids a member that is down', async () => {
       socket.on('close', resolve).on('data', () => (reject(new Error('the port still answers')), socket.destroy()));
     });
   await vi.waitFor(closed, soon);
-  const error = await new Promise((resolve) => client.makeUnaryRequest(pathOf('Put'), toBuffer, fromBuffer, request, resolve));
+  const error = await new Promise((resolve) =>
+    client.makeUnaryRequest(pathOf('Put'), toBuffer, fromBuffer, request, resolve),
+  );
   client.close();
   await other.stop();
   expect(error).toBeNull();
@@ -154,8 +179,10 @@ describe('an unmodified etcdctl', () => {
     .find((file) => existsSync(file));
   const etcdctl = (...words: readonly string[]): Promise<string> =>
     new Promise((resolve) =>
-      execFile(binary ?? '', ['--endpoints', served.url, '--command-timeout', '60s', '--dial-timeout', '60s', ...words], (_, out, err) =>
-        resolve(out || err),
+      execFile(
+        binary ?? '',
+        ['--endpoints', served.url, '--command-timeout', '60s', '--dial-timeout', '60s', ...words],
+        (_, out, err) => resolve(out || err),
       ),
     );
 

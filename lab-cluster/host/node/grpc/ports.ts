@@ -75,18 +75,22 @@ export class EtcdPorts {
   async #listen(port: number, member: () => string): Promise<string> {
     if (await wouldTakeClients(port)) throw cannotListen(port, TAKEN);
     const grpc = new GrpcServer({ 'grpc.max_receive_message_length': MAX_READ_BYTES, 'grpc.enable_channelz': 0 });
-    const add = (path: string, serve: (stream: GrpcStream) => void): void => grpc.addService({ call: definitionOf(path) }, { call: serve });
+    const add = (path: string, serve: (stream: GrpcStream) => void): void =>
+      grpc.addService({ call: definitionOf(path) }, { call: serve });
     const sockets = new Set<Socket>();
     let check: NodeJS.Timeout | undefined;
     let wasDown = false;
-    // Clients with several endpoints avoid a member only if they cannot connect to it. Its last responses get one interval to leave.
+    // Clients with several endpoints avoid a member only if they cannot connect to it. Its last responses get one
+    // interval to leave.
     const closeIfDown = (): void => {
       const isDown = !this.#gateway.acceptsEtcdClients(member());
       if (isDown && wasDown) for (const socket of sockets) socket.destroySoon();
       wasDown = isDown;
     };
     for (const method of Object.keys(METHODS) as Method[])
-      add(`/etcdserverpb.${METHODS[method][0]}/${method}`, (stream) => new ClientCall(this.#shared, method, stream).begin(member()));
+      add(`/etcdserverpb.${METHODS[method][0]}/${method}`, (stream) =>
+        new ClientCall(this.#shared, method, stream).begin(member()),
+      );
     // After this error, a client that was given a user goes on without one.
     add('/etcdserverpb.Auth/Authenticate', (stream) => fail(stream, AUTH_IS_OFF));
     const injector = grpc.createConnectionInjector(ServerCredentials.createInsecure());
@@ -112,7 +116,9 @@ export class EtcdPorts {
     server.maxConnections = MAX_CONNECTIONS;
     this.#servers.push(server);
     return new Promise((resolve, reject) => {
-      server.on('error', (error) => reject(cannotListen(port, errorCode(error) === 'EADDRINUSE' ? TAKEN : error.message)));
+      server.on('error', (error) =>
+        reject(cannotListen(port, errorCode(error) === 'EADDRINUSE' ? TAKEN : error.message)),
+      );
       const scheme = this.#certificates === undefined ? 'http' : 'https';
       server.listen(port, LOOPBACK, () => resolve(`${scheme}://${LOOPBACK}:${(server.address() as AddressInfo).port}`));
     });
@@ -121,15 +127,27 @@ export class EtcdPorts {
   #createServer(accept: (socket: Socket) => void): Server {
     if (this.#certificates === undefined) return createServer({ noDelay: true }, accept);
     const { authority, server } = this.#certificates;
-    const options = { ca: authority.certificate, cert: server.certificate, key: server.key, requestCert: true, ALPNProtocols: ['h2'] };
+    const options = {
+      ca: authority.certificate,
+      cert: server.certificate,
+      key: server.key,
+      requestCert: true,
+      ALPNProtocols: ['h2'],
+    };
     // A client that never completes its handshake must not keep the process alive.
-    return createTlsServer({ ...options, rejectUnauthorized: true, noDelay: true }, accept).on('connection', (socket: Socket) => {
-      this.#sockets.add(socket);
-      socket.on('close', () => this.#sockets.delete(socket));
-    });
+    return createTlsServer({ ...options, rejectUnauthorized: true, noDelay: true }, accept).on(
+      'connection',
+      (socket: Socket) => {
+        this.#sockets.add(socket);
+        socket.on('close', () => this.#sockets.delete(socket));
+      },
+    );
   }
 
-  /** Clients connect to the client URLs of members, for example with `--cluster`. So these must be ports of this computer. */
+  /**
+   * Clients connect to the client URLs of members, for example with `--cluster`. So these must be ports of this
+   * computer.
+   */
   async #withLocalUrls(method: Method, response: Bytes): Promise<Bytes> {
     const type = method === 'MemberAdd' ? 'MemberAddResponse' : 'MembersResponse';
     const message = decode(type, response);
@@ -141,7 +159,9 @@ export class EtcdPorts {
 }
 
 function cannotListen(port: number, problem: string): Error {
-  return new Error(`cannot listen on port ${port} for etcd: ${problem}. Choose another --etcd-port, or 0 for any free one`);
+  return new Error(
+    `cannot listen on port ${port} for etcd: ${problem}. Choose another --etcd-port, or 0 for any free one`,
+  );
 }
 
 /** Every method is served as a stream in both directions, because gRPC sends a single message in the same way. */

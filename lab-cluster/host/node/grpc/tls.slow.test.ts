@@ -12,7 +12,10 @@ async function start(...flags: readonly string[]) {
   const { etcd = '', kubeconfig } = await command.ready();
   const statusWith = (channel: ChannelCredentials): Promise<status> =>
     new Promise((resolve) => {
-      const client = new Client(new URL(etcd).host, channel, { 'grpc.ssl_target_name_override': 'localhost', 'grpc.enable_http_proxy': 0 });
+      const client = new Client(new URL(etcd).host, channel, {
+        'grpc.ssl_target_name_override': 'localhost',
+        'grpc.enable_http_proxy': 0,
+      });
       const same = (bytes: Buffer): Buffer => bytes;
       client.makeUnaryRequest('/etcdserverpb.Maintenance/Status', same, same, Buffer.alloc(0), (error) => {
         client.close();
@@ -24,7 +27,11 @@ async function start(...flags: readonly string[]) {
 
 test('with --etcd-tls, the port answers only clients with a certificate of this server', async () => {
   const { command, etcd, statusWith, read } = await start('--etcd-tls');
-  const other = createSigned(createAuthority(Date.now()), { subject: { commonName: 'kubernetes-admin' }, use: 'client' }, Date.now());
+  const other = createSigned(
+    createAuthority(Date.now()),
+    { subject: { commonName: 'kubernetes-admin' }, use: 'client' },
+    Date.now(),
+  );
   const ca = read('ca.crt');
   expect(await statusWith(credentials.createSsl(ca, read('admin.key'), read('admin.crt')))).toBe(status.OK);
   const foreign = credentials.createSsl(ca, Buffer.from(other.key), Buffer.from(other.certificate));

@@ -1,4 +1,5 @@
-// A watch through an APIService, over real connections: from a client to the served cluster, and on to a server on this computer.
+// A watch through an APIService, over real connections: from a client to the served cluster, and on to a server on this
+// computer.
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import https from 'node:https';
@@ -34,7 +35,9 @@ beforeAll(async () => {
     service: { namespace: 'default', name: 'lights', port: server.port },
     caBundle: Buffer.from(authority.certificate).toString('base64'),
   };
-  await lab.request('POST', '/apis/apiregistration.k8s.io/v1/apiservices', { body: { metadata: { name: 'v1.lights.example' }, spec } });
+  await lab.request('POST', '/apis/apiregistration.k8s.io/v1/apiservices', {
+    body: { metadata: { name: 'v1.lights.example' }, spec },
+  });
   await vi.waitFor(async () => expect((await lab.request('GET', '/apis/lights.example/v1')).code).toBe(200), PATIENT);
 });
 

@@ -12,7 +12,11 @@ test('a key is written as OpenSSL writes it, and a new authority signs like one 
   for (const { certificate, key } of [authority, ...signed]) {
     const [parsed, secret] = [new X509Certificate(certificate), createPrivateKey(key)];
     expect(secret.export({ type: 'pkcs8', format: 'pem' })).toBe(key);
-    expect([parsed.checkPrivateKey(secret), parsed.checkIssued(issuer), parsed.verify(issuer.publicKey)]).toEqual([true, true, true]);
+    expect([parsed.checkPrivateKey(secret), parsed.checkIssued(issuer), parsed.verify(issuer.publicKey)]).toEqual([
+      true,
+      true,
+      true,
+    ]);
   }
 });
 

@@ -37,7 +37,11 @@ interface Profile {
 }
 
 const YEAR_MS = 365.25 * 86_400_000;
-const LIFETIME_MS: Readonly<Record<Profile['use'], number>> = { authority: 10 * YEAR_MS, server: YEAR_MS, client: YEAR_MS };
+const LIFETIME_MS: Readonly<Record<Profile['use'], number>> = {
+  authority: 10 * YEAR_MS,
+  server: YEAR_MS,
+  client: YEAR_MS,
+};
 /** Certificates are valid from an hour ago, because the clocks of computers differ a little. */
 const BACKDATED_MS = 3_600_000;
 
@@ -55,7 +59,10 @@ const signers = new WeakMap<KeyPair, KeyObject>();
 export function createAuthority(nowMs: number): KeyPair {
   const { secret, point, key } = createKey();
   const [x, y] = [point.toString('base64url', 1, 1 + NUMBER_BYTES), point.toString('base64url', 1 + NUMBER_BYTES)];
-  const signer = createPrivateKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x, y, d: secret.toString('base64url') } });
+  const signer = createPrivateKey({
+    format: 'jwk',
+    key: { kty: 'EC', crv: 'P-256', x, y, d: secret.toString('base64url') },
+  });
   const authority = { certificate: issue({ subject: AUTHORITY, use: 'authority' }, nowMs, point, signer), key };
   signers.set(authority, signer);
   return authority;
@@ -82,7 +89,9 @@ function issue({ subject, use, altNames = [] }: Profile, nowMs: number, point: B
   const extensions = [
     // Key usage: digital signature. An authority may also sign certificates and revocation lists.
     extension('2.5.29.15', true, use === 'authority' ? bitString([0x86], 1) : bitString([0x80], 7)),
-    use === 'authority' ? extension('2.5.29.19', true, sequence(trueValue())) : extension('2.5.29.19', true, sequence()),
+    use === 'authority'
+      ? extension('2.5.29.19', true, sequence(trueValue()))
+      : extension('2.5.29.19', true, sequence()),
     extension('2.5.29.14', false, octets(keyId(point))),
     extension('2.5.29.35', false, sequence(implicit(0, authorityKey))),
   ];

@@ -1,5 +1,5 @@
-// Determines the user of a connection from its client certificate. The server's authority or the cluster's own signer must have
-// signed it.
+// Determines the user of a connection from its client certificate. The server's authority or the cluster's own signer
+// must have signed it.
 import { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import type { Gateway } from '../../gateway.ts';
@@ -15,8 +15,8 @@ export type Identity =
 interface ClientCertificate {
   readonly identity: Identity;
   /**
-   * Set if the server's authority did not sign the certificate. Then the cluster's signer must have signed it, and it must be valid
-   * now.
+   * Set if the server's authority did not sign the certificate. Then the cluster's signer must have signed it, and it
+   * must be valid now.
    */
   readonly certificate?: X509Certificate;
   /** The signer that was checked last, and whether it signed the certificate. */
@@ -39,7 +39,9 @@ export function identityOf(socket: TLSSocket, lab: Pick<Gateway, 'signerCertific
   }
   const { certificate } = found;
   if (certificate === undefined) return found.identity;
-  return isSignedBy(found, certificate, lab.signerCertificate) && isGoodAt(certificate, lab.dateMs) ? found.identity : UNKNOWN;
+  return isSignedBy(found, certificate, lab.signerCertificate) && isGoodAt(certificate, lab.dateMs)
+    ? found.identity
+    : UNKNOWN;
 }
 
 function readCertificate(socket: TLSSocket): ClientCertificate {
@@ -63,7 +65,10 @@ function identityIn({ CN, O }: Subject, fingerprint256: string): Identity {
   if (name === undefined || name === '') return ANONYMOUS;
   const groups = O === undefined ? [] : Array.isArray(O) ? O : [O];
   const credential = `X509SHA256=${fingerprint256.replaceAll(':', '').toLowerCase()}`;
-  return { type: 'user', user: { name, groups, extra: { 'authentication.kubernetes.io/credential-id': [credential] } } };
+  return {
+    type: 'user',
+    user: { name, groups, extra: { 'authentication.kubernetes.io/credential-id': [credential] } },
+  };
 }
 
 /** Checks the signature once for each signer. The signer changes when another cluster is started. */

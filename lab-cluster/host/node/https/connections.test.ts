@@ -1,11 +1,15 @@
-// Tests connections whose clients have the same port. An operating system may reuse a port as soon as its connection is reset.
+// Tests connections whose clients have the same port. An operating system may reuse a port as soon as its connection is
+// reset.
 import { Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { Connections } from './connections.ts';
 import { LIMITS } from './limits.ts';
 
 function connect(connections: Connections, address = '127.0.0.1'): Socket {
-  const socket = Object.defineProperties(new Socket(), { remoteAddress: { value: address }, remotePort: { value: 40_000 } });
+  const socket = Object.defineProperties(new Socket(), {
+    remoteAddress: { value: address },
+    remotePort: { value: 40_000 },
+  });
   connections.add(socket);
   return socket;
 }

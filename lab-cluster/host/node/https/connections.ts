@@ -1,4 +1,5 @@
-// Counts the requests on each open connection of the server, and closes connections that are idle for too long or too many.
+// Counts the requests on each open connection of the server, and closes connections that are idle for too long or too
+// many.
 import type { Http2Session } from 'node:http2';
 import type { Socket } from 'node:net';
 
@@ -27,7 +28,8 @@ export interface TimeLimits {
 export class Connections {
   readonly #most: number;
   /**
-   * Connections by the client's address and port, which stay the same after the TLS handshake. The one that was idle for longest comes first.
+   * Connections by the client's address and port, which stay the same after the TLS handshake. The one that was idle
+   * for longest comes first.
    */
   readonly #uses = new Map<string, Use>();
 
@@ -75,8 +77,8 @@ export class Connections {
   }
 
   /**
-   * Closes connections that were idle for too long, and dead HTTP/2 sessions. After an unknown frame, Node neither reads from a
-   * session nor ends it. Clients with a request under way get more time to answer a ping.
+   * Closes connections that were idle for too long, and dead HTTP/2 sessions. After an unknown frame, Node neither
+   * reads from a session nor ends it. Clients with a request under way get more time to answer a ping.
    */
   sweep({ idleMs, probeMs, stallMs }: TimeLimits): void {
     const nowMs = performance.now();

@@ -24,8 +24,18 @@ beforeAll(async () => {
   const map = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
   trusted = (await read(map)).data;
   const altNames = ['lights.default.svc', 'localhost'];
-  const { certificate: cert, key } = createSigned(authority, { subject: { commonName: 'lights' }, use: 'server', altNames }, Date.now());
-  const options = { cert, key, ca: trusted['requestheader-client-ca-file'], requestCert: true, rejectUnauthorized: true };
+  const { certificate: cert, key } = createSigned(
+    authority,
+    { subject: { commonName: 'lights' }, use: 'server', altNames },
+    Date.now(),
+  );
+  const options = {
+    cert,
+    key,
+    ca: trusted['requestheader-client-ca-file'],
+    requestCert: true,
+    rejectUnauthorized: true,
+  };
   server = createServer(options, ({ socket, headers, method }, response) => {
     methods.add(method);
     const proxy = (socket as TLSSocket).getPeerCertificate().subject.CN;
@@ -46,15 +56,22 @@ test('an aggregated server verifies the API server with the ConfigMap, and learn
   await lab.request('POST', '/api/v1/namespaces/default/services', { body: service });
   const version = { group: 'lights.example', version: 'v1', groupPriorityMinimum: 50, versionPriority: 5 };
   const spec = { ...version, service: { namespace: 'default', name: 'lights', port }, caBundle };
-  await lab.request('POST', '/apis/apiregistration.k8s.io/v1/apiservices', { body: { metadata: { name: 'v1.lights.example' }, spec } });
-  await vi.waitFor(async () => expect((await lab.request('GET', '/apis/lights.example/v1')).code).toBe(200), { timeout: 120_000 });
+  await lab.request('POST', '/apis/apiregistration.k8s.io/v1/apiservices', {
+    body: { metadata: { name: 'v1.lights.example' }, spec },
+  });
+  await vi.waitFor(async () => expect((await lab.request('GET', '/apis/lights.example/v1')).code).toBe(200), {
+    timeout: 120_000,
+  });
   const { proxy, user } = await read('/apis/lights.example/v1/lamps');
   expect(user).toBe('kubernetes-admin');
   expect(trusted['requestheader-allowed-names']).toBe(JSON.stringify([proxy]));
 });
 
 test('a webhook does not get the certificate', async () => {
-  const hook = registration('Validating', 'lights', { clientConfig: { url: `https://localhost:${port}`, caBundle }, timeoutSeconds: 30 });
+  const hook = registration('Validating', 'lights', {
+    clientConfig: { url: `https://localhost:${port}`, caBundle },
+    timeoutSeconds: 30,
+  });
   await lab.request('POST', hook.path, { body: hook.body });
   const { text } = await lab.request('POST', CONFIG_MAPS, { body: configMap('colours') });
   expect(text).toContain('failed calling webhook');

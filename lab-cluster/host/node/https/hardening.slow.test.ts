@@ -27,7 +27,10 @@ const configMap = (name: string, size = 1): object => ({
 });
 const port = (): number => Number(new URL(lab.server).port);
 
-/** Connects with the administrator's certificate and sends `text`. Returns everything that the server sends until it closes. */
+/**
+ * Connects with the administrator's certificate and sends `text`. Returns everything that the server sends until it
+ * closes.
+ */
 function raw(text: string, options: tls.ConnectionOptions = {}): Promise<string> {
   return new Promise((resolve) => {
     const read = (name: string): Buffer => readFileSync(path.join(lab.dir, name));
@@ -50,7 +53,10 @@ function raw(text: string, options: tls.ConnectionOptions = {}): Promise<string>
   });
 }
 
-/** Sends normal requests while other clients stall. The stall limit is an hour in these tests, so the server does not help. */
+/**
+ * Sends normal requests while other clients stall. The stall limit is an hour in these tests, so the server does not
+ * help.
+ */
 async function othersAreAnswered(): Promise<void> {
   const agent = lab.agent({ maxSockets: 1 });
   for (let i = 0; i < 20; i++) expect((await lab.request('GET', `${CONFIG_MAPS}?limit=1`, {}, agent)).code).toBe(200);
@@ -61,12 +67,20 @@ describe('the HTTPS server', () => {
     const agent = lab.agent({ servername: 'localhost' });
     for (const host of [`127.0.0.1:${port()}`, `localhost:${port()}`, `[::1]:${port()}`, `LOCALHOST:${port()}`])
       expect((await lab.request('GET', '/version', { headers: { host } }, agent)).code, host).toBe(200);
-    for (const host of ['evil.example.com', `evil.example.com:${port()}`, '127.0.0.1', '127.0.0.1:1', `127.0.0.1.example.com:${port()}`]) {
+    for (const host of [
+      'evil.example.com',
+      `evil.example.com:${port()}`,
+      '127.0.0.1',
+      '127.0.0.1:1',
+      `127.0.0.1.example.com:${port()}`,
+    ]) {
       const { code, text } = await lab.request('GET', '/version', { headers: { host } }, agent);
       expect([400, 421], host).toContain(code);
       expect(text).not.toContain('gitVersion');
     }
-    expect(hostProblem('evil.example.com', 6443)).toBe('this server is https://127.0.0.1:6443 and answers for no other host');
+    expect(hostProblem('evil.example.com', 6443)).toBe(
+      'this server is https://127.0.0.1:6443 and answers for no other host',
+    );
   });
 
   test('listens only on the loopback address, and supports only TLS 1.2 and later', async () => {
@@ -128,7 +142,9 @@ describe('the HTTPS server', () => {
   });
 
   test('rejects a body that exceeds the limit', async () => {
-    const { code, text } = await lab.request('POST', CONFIG_MAPS, { body: JSON.stringify(configMap('big', LIMITS.bodyBytes)) });
+    const { code, text } = await lab.request('POST', CONFIG_MAPS, {
+      body: JSON.stringify(configMap('big', LIMITS.bodyBytes)),
+    });
     expect(code).toBe(413);
     expect(JSON.parse(text)).toMatchObject({ reason: 'RequestEntityTooLarge' });
   });
@@ -153,7 +169,9 @@ describe('the HTTPS server', () => {
     for (let i = 0; i < 4; i++) await lab.request('POST', CONFIG_MAPS, { body: configMap(`upgrade-${i}`, 200_000) });
     const usual = await lab.request('GET', CONFIG_MAPS, { headers: { ...upgrade, upgrade: 'h2c' } });
     expect([usual.code, JSON.parse(usual.text)]).toMatchObject([200, { kind: 'ConfigMapList' }]);
-    const rebound = await raw(`GET ${pod}/exec HTTP/1.1\r\nhost: evil.example\r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\n`);
+    const rebound = await raw(
+      `GET ${pod}/exec HTTP/1.1\r\nhost: evil.example\r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\n`,
+    );
     expect(rebound).toMatch(/^HTTP\/1\.1 421 /);
   });
 
@@ -184,7 +202,9 @@ describe('the HTTPS server', () => {
     expect(session.bytes).toBeLessThan(plain.text.length / 10);
     const { metadata: _, ...items } = JSON.parse(plain.text) as Record<string, unknown>;
     expect(session.body).toMatchObject(items);
-    expect((await lab.request('GET', '/version', { headers: { 'accept-encoding': 'gzip' } })).headers['content-encoding']).toBeUndefined();
+    expect(
+      (await lab.request('GET', '/version', { headers: { 'accept-encoding': 'gzip' } })).headers['content-encoding'],
+    ).toBeUndefined();
   });
 
   test('answers HEAD with headers and without a body', async () => {
@@ -230,7 +250,8 @@ describe('the HTTPS server', () => {
       cert: readFileSync(path.join(lab.dir, 'admin.crt')),
       key: readFileSync(path.join(lab.dir, 'admin.key')),
     });
-    for (let i = 0; i < 450; i++) watches.push(session.request({ ':path': `${CONFIG_MAPS}?watch=1&fieldSelector=metadata.name%3Dnone` }));
+    for (let i = 0; i < 450; i++)
+      watches.push(session.request({ ':path': `${CONFIG_MAPS}?watch=1&fieldSelector=metadata.name%3Dnone` }));
     await Promise.all(watches.map((watch) => new Promise((resolve) => watch.on('response', resolve))));
     for (let i = 0; i < 50; i++)
       await new Promise<void>((resolve) => {
@@ -244,7 +265,8 @@ describe('the HTTPS server', () => {
           .on('error', () => {});
       });
     const sockets: net.Socket[] = [];
-    for (let i = 0; i < LIMITS.connections + 100; i++) sockets.push(net.connect(port(), '127.0.0.1').on('error', () => {}));
+    for (let i = 0; i < LIMITS.connections + 100; i++)
+      sockets.push(net.connect(port(), '127.0.0.1').on('error', () => {}));
     for (let i = 0; i < 20; i++) await lab.request('POST', CONFIG_MAPS, { body: configMap(`flood-${i}`, 100_000) });
     await othersAreAnswered();
     for (const socket of sockets) socket.destroy();
@@ -280,7 +302,8 @@ describe('the HTTPS server', () => {
 
 describe('the directory of the server', () => {
   test('keeps keys and kubeconfig readable only for the owner, and reuses them', async () => {
-    for (const file of ['ca.key', 'apiserver.key', 'admin.key', 'kubeconfig']) expectMode(path.join(lab.dir, file), 0o600);
+    for (const file of ['ca.key', 'apiserver.key', 'admin.key', 'kubeconfig'])
+      expectMode(path.join(lab.dir, file), 0o600);
     const authority = readFileSync(path.join(lab.dir, 'ca.crt'), 'utf8');
     await lab.call('unserve', null);
     expect(existsSync(path.join(lab.dir, 'holder.pid'))).toBe(false);
@@ -317,10 +340,12 @@ describe('the directory of the server', () => {
     // No process has this number.
     writeFileSync(path.join(other, 'holder.pid'), '4194305 started:unknown\n');
     holdDirectory(other)();
-    // A terminated thread does not release its lock. Only the same holder can take it over, no other part of this process.
+    // A terminated thread does not release its lock. Only the same holder can take it over, no other part of this
+    // process.
     const abandoned = holdDirectory(other, 'window');
     const release = holdDirectory(other, 'window');
-    for (const holder of [undefined, 'another']) expect(() => holdDirectory(other, holder)).toThrow(`is held by process ${process.pid}`);
+    for (const holder of [undefined, 'another'])
+      expect(() => holdDirectory(other, holder)).toThrow(`is held by process ${process.pid}`);
     release();
     holdDirectory(other)();
     abandoned();
@@ -339,15 +364,19 @@ describe('the directory of the server', () => {
 async function fetchGzip(): Promise<{ readonly encoding: string; readonly bytes: number; readonly body: unknown }> {
   const { gunzipSync } = await import('node:zlib');
   return new Promise((resolve, reject) => {
-    const request = https.get(`${lab.server}${CONFIG_MAPS}`, { agent: lab.agent(), headers: { 'accept-encoding': 'gzip' } }, (response) => {
-      const parts: Buffer[] = [];
-      response.on('data', (part: Buffer) => parts.push(part));
-      response.on('end', () => {
-        const zipped = Buffer.concat(parts);
-        const body: unknown = JSON.parse(gunzipSync(zipped).toString('utf8'));
-        resolve({ encoding: response.headers['content-encoding'] ?? '', bytes: zipped.length, body });
-      });
-    });
+    const request = https.get(
+      `${lab.server}${CONFIG_MAPS}`,
+      { agent: lab.agent(), headers: { 'accept-encoding': 'gzip' } },
+      (response) => {
+        const parts: Buffer[] = [];
+        response.on('data', (part: Buffer) => parts.push(part));
+        response.on('end', () => {
+          const zipped = Buffer.concat(parts);
+          const body: unknown = JSON.parse(gunzipSync(zipped).toString('utf8'));
+          resolve({ encoding: response.headers['content-encoding'] ?? '', bytes: zipped.length, body });
+        });
+      },
+    );
     request.on('error', reject);
   });
 }

@@ -25,4 +25,6 @@ test.each([
   ['GET '.padEnd(256 * 1024), 'foreign'],
   ['GET key\r\n\r\n', 'other'],
   ['\x16\x03\x01', 'other'],
-])('first bytes %# are told apart', (bytes = '', verdict) => expect(checkFirstBytes(bytes, new Set(['proxy.example']))).toBe(verdict));
+])('first bytes %# are told apart', (bytes = '', verdict) =>
+  expect(checkFirstBytes(bytes, new Set(['proxy.example']))).toBe(verdict),
+);

@@ -1,5 +1,5 @@
-// Checks the host name of a request. Web pages can make a browser send requests to 127.0.0.1 under another name (DNS rebinding). So
-// the servers on this computer accept only a few names.
+// Checks the host name of a request. Web pages can make a browser send requests to 127.0.0.1 under another name (DNS
+// rebinding). So the servers on this computer accept only a few names.
 
 const SERVER_HOSTS = new Set(['127.0.0.1', 'localhost', '[::1]']);
 
@@ -16,12 +16,15 @@ export function hostProblem(host: string | undefined, port: number): string | un
 const MAX_HEAD_BYTES = 256 * 1024;
 
 /**
- * Checks the first bytes of a connection to a program in the cluster. `more`: the head of an HTTP request is not complete. `foreign`: a
- * browser sends the request under a name that may belong to a web page. Other programs may use any name, for example to test the virtual
- * hosts of nginx. Only browsers always send `Accept-Language`, and no script can remove it. `proxyHosts` are the names of the editor's
- * own proxy, which passes on the browser's Host header.
+ * Checks the first bytes of a connection to a program in the cluster. `more`: the head of an HTTP request is not
+ * complete. `foreign`: a browser sends the request under a name that may belong to a web page. Other programs may use
+ * any name, for example to test the virtual hosts of nginx. Only browsers always send `Accept-Language`, and no script
+ * can remove it. `proxyHosts` are the names of the editor's own proxy, which passes on the browser's Host header.
  */
-export function checkFirstBytes(bytes: string, proxyHosts?: ReadonlySet<string>): 'more' | 'http' | 'foreign' | 'other' {
+export function checkFirstBytes(
+  bytes: string,
+  proxyHosts?: ReadonlySet<string>,
+): 'more' | 'http' | 'foreign' | 'other' {
   if (!/^[A-Z]{1,20}(?: |$)/.test(bytes)) return 'other';
   const end = bytes.indexOf('\r\n\r\n');
   if (end < 0) return bytes.length < MAX_HEAD_BYTES ? 'more' : 'foreign';
@@ -33,5 +36,7 @@ export function checkFirstBytes(bytes: string, proxyHosts?: ReadonlySet<string>)
 
 /** Whether no web page can have this name. It is in lower case, and has no port. */
 export function isOwnHost(host: string, proxyHosts: ReadonlySet<string> | undefined): boolean {
-  return SERVER_HOSTS.has(host) || proxyHosts?.has(host) === true || host.endsWith('.localhost') || /^[\d.]+$/.test(host);
+  return (
+    SERVER_HOSTS.has(host) || proxyHosts?.has(host) === true || host.endsWith('.localhost') || /^[\d.]+$/.test(host)
+  );
 }

@@ -20,8 +20,8 @@ const GZIP_LEVEL = 1;
 const PIECE_BYTES = 256 * 1024;
 
 /**
- * UIDs of the flow schema and priority level that admitted the request. They are constant, because this server does not queue
- * requests.
+ * UIDs of the flow schema and priority level that admitted the request. They are constant, because this server does not
+ * queue requests.
  */
 const FLOW_HEADERS = {
   'x-kubernetes-pf-flowschema-uid': '5f6ae7a0-3ddc-4bb1-8b2c-3e1c1e3b3c71',
@@ -57,7 +57,9 @@ function contentOf({ body, raw }: ApiResponse): Content {
 }
 
 function lengthOf(content: Content): number {
-  return typeof content === 'string' ? Buffer.byteLength(content) : content.reduce((sum, { length }) => sum + length, 0);
+  return typeof content === 'string'
+    ? Buffer.byteLength(content)
+    : content.reduce((sum, { length }) => sum + length, 0);
 }
 
 /** Starts a response whose frames follow later. */
@@ -85,8 +87,19 @@ export function abort(to: HttpResponse): void {
 }
 
 /** Sends an error of the HTTPS server itself as plain text. */
-export function sendPlain(to: HttpResponse, code: number, text: string, headers: Readonly<Record<string, string>> = {}): void {
-  finish(to, code, { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff', ...headers }, `${text}\n`, false);
+export function sendPlain(
+  to: HttpResponse,
+  code: number,
+  text: string,
+  headers: Readonly<Record<string, string>> = {},
+): void {
+  finish(
+    to,
+    code,
+    { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff', ...headers },
+    `${text}\n`,
+    false,
+  );
 }
 
 function finish(to: HttpResponse, code: number, headers: OutgoingHttpHeaders, content: Content, head: boolean): void {
@@ -108,7 +121,9 @@ function finish(to: HttpResponse, code: number, headers: OutgoingHttpHeaders, co
   else to.end(Buffer.concat(content));
 }
 
-/** Sends a large body in pieces. The client can decode the first ones early, and other requests are served in between. */
+/**
+ * Sends a large body in pieces. The client can decode the first ones early, and other requests are served in between.
+ */
 function sendInPieces(to: HttpResponse, content: readonly Buffer[]): void {
   let next = 0;
   /** Number of bytes of the next piece that were already sent. */

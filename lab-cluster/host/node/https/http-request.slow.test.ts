@@ -7,7 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ServedLab } from '../../../testing/fixtures/served-lab.ts';
 import { apiRequestOf, mayStream } from './http-request.ts';
 
-const read = (url: string, rawHeaders: readonly string[] = []) => apiRequestOf({ method: 'GET', url, rawHeaders }, { type: 'anonymous' });
+const read = (url: string, rawHeaders: readonly string[] = []) =>
+  apiRequestOf({ method: 'GET', url, rawHeaders }, { type: 'anonymous' });
 
 describe('a repeated name', () => {
   test('keeps all its values in the query, and the first one decides whether the request can stream', () => {
@@ -18,7 +19,20 @@ describe('a repeated name', () => {
   });
 
   test('keeps all its values for impersonation headers, and the first one for other headers', () => {
-    const lines = ['Impersonate-Group', 'a', 'IMPERSONATE-GROUP', 'b, c', 'Accept', 'x', 'accept', 'y', 'Host', 'h', ':path', '/'];
+    const lines = [
+      'Impersonate-Group',
+      'a',
+      'IMPERSONATE-GROUP',
+      'b, c',
+      'Accept',
+      'x',
+      'accept',
+      'y',
+      'Host',
+      'h',
+      ':path',
+      '/',
+    ];
     expect(read('/', lines).headers).toEqual({ 'impersonate-group': ['a', 'b, c'], accept: 'x' });
   });
 
@@ -51,7 +65,9 @@ describe('a warning with non-ASCII characters', () => {
     const session = http2.connect(lab.server, { ca: file('ca.crt'), cert: file('admin.crt'), key: file('admin.key') });
     const request = session.request({ ':method': 'POST', ':path': target, ...headers });
     request.end(body);
-    const second = await new Promise<unknown>((resolve) => request.on('response', (found) => resolve(found['warning'])));
+    const second = await new Promise<unknown>((resolve) =>
+      request.on('response', (found) => resolve(found['warning'])),
+    );
     session.destroy();
     expect(decoded(second)).toBe(first);
     await lab.stop();
@@ -67,7 +83,11 @@ describe('impersonating a user with several groups', () => {
     'impersonate-group': ['a', 'b, c', 'd'],
     'impersonate-extra-scopes': ['x', 'y, z'],
   };
-  const wanted = { username: 'carol', groups: ['a', 'b, c', 'd', 'system:authenticated'], extra: { scopes: ['x', 'y, z'] } };
+  const wanted = {
+    username: 'carol',
+    groups: ['a', 'b, c', 'd', 'system:authenticated'],
+    extra: { scopes: ['x', 'y, z'] },
+  };
 
   let lab: ServedLab;
   beforeAll(async () => {
@@ -86,8 +106,10 @@ describe('impersonating a user with several groups', () => {
 
   test('works over HTTP/1.1', async () => {
     const text = await new Promise<string>((resolve, reject) => {
-      const request = https.request(`${lab.server}${target}`, { method: 'POST', agent: lab.agent(), headers }, (response) =>
-        resolve(textOf(response)),
+      const request = https.request(
+        `${lab.server}${target}`,
+        { method: 'POST', agent: lab.agent(), headers },
+        (response) => resolve(textOf(response)),
       );
       request.on('error', reject);
       request.end(review);

@@ -1,4 +1,5 @@
-// Converts an HTTP request to a request of the API server: method, path, query, headers, body, and the user of the certificate.
+// Converts an HTTP request to a request of the API server: method, path, query, headers, body, and the user of the
+// certificate.
 import type { ApiRequest, Parameters } from '../../../index.ts';
 import type { Identity } from './client-identity.ts';
 
@@ -25,7 +26,9 @@ const CONNECTION_HEADERS = new Set([
   'upgrade',
 ]);
 
-/** The request without its body. An unknown method is passed on, because the API server rejects it with its own message. */
+/**
+ * The request without its body. An unknown method is passed on, because the API server rejects it with its own message.
+ */
 export function apiRequestOf({ method, url, rawHeaders }: HttpRequest, identity: Identity): ApiRequest {
   const mark = url.indexOf('?');
   const query = mark < 0 ? undefined : queryOf(url.slice(mark + 1));
@@ -78,7 +81,8 @@ function headersOf(raw: readonly string[]): Parameters {
   const headers: Draft = {};
   for (let place = 0; place + 1 < raw.length; place += 2) {
     const name = (raw[place] as string).toLowerCase();
-    // An aggregated server must learn that the client refuses compression. Otherwise the caller asks for gzip, and unpacks it.
+    // An aggregated server must learn that the client refuses compression. Otherwise the caller asks for gzip, and
+    // unpacks it.
     const refusesGzip = name === 'accept-encoding' && raw[place + 1] === 'identity';
     if (name.startsWith(':') || (CONNECTION_HEADERS.has(name) && !refusesGzip)) continue;
     // For all other names, Kubernetes reads only the first line.

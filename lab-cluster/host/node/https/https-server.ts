@@ -1,5 +1,5 @@
-// The HTTPS server on 127.0.0.1: HTTP/1.1 and HTTP/2 over TLS, with limits for sizes, times and connections. It passes API requests
-// to a Gateway.
+// The HTTPS server on 127.0.0.1: HTTP/1.1 and HTTP/2 over TLS, with limits for sizes, times and connections. It passes
+// API requests to a Gateway.
 import { type IncomingMessage, ServerResponse } from 'node:http';
 import { createSecureServer, type Http2SecureServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
@@ -55,8 +55,8 @@ export async function startHttpsServer(gateway: Gateway, options: HttpsOptions):
     maxHeaderListPairs: 200,
     settings: {
       maxConcurrentStreams: LIMITS.streamsPerConnection,
-      // The server announces this limit, but reads longer headers if Node can. So clients get an error response instead of a reset
-      // stream.
+      // The server announces this limit, but reads longer headers if Node can. So clients get an error response instead
+      // of a reset stream.
       maxHeaderListSize: LIMITS.headerBytes,
       maxFrameSize: LIMITS.headerBytes,
     },
@@ -75,9 +75,15 @@ export async function startHttpsServer(gateway: Gateway, options: HttpsOptions):
     else sendPlain(response, 421, `Misdirected Request: ${problem}.`);
   };
   server.on('request', receive);
-  acceptUpgrades(server, new Upgrades(gateway, connections), (request) => hostProblem(request.headers.host, port) === undefined, receive);
+  acceptUpgrades(
+    server,
+    new Upgrades(gateway, connections),
+    (request) => hostProblem(request.headers.host, port) === undefined,
+    receive,
+  );
   port = await listen(server, options.port);
-  // If this thread was busy, data that has arrived must be read before the sweep. Timers run before reading, immediates after it.
+  // If this thread was busy, data that has arrived must be read before the sweep. Timers run before reading, immediates
+  // after it.
   const sweeping = setInterval(() => setImmediate(() => connections.sweep(timeLimits)), timeLimits.sweepMs).unref();
   let open = true;
   let again: NodeJS.Timeout | undefined;
@@ -111,7 +117,10 @@ export async function startHttpsServer(gateway: Gateway, options: HttpsOptions):
   };
 }
 
-/** Only sessions with pods, their logs, and requests that are passed on to them, change the protocol of a connection. All other upgrade requests are answered over HTTP/1.1. */
+/**
+ * Only sessions with pods, their logs, and requests that are passed on to them, change the protocol of a connection.
+ * All other upgrade requests are answered over HTTP/1.1.
+ */
 function acceptUpgrades(
   server: Http2SecureServer,
   upgrades: Upgrades,
@@ -119,9 +128,17 @@ function acceptUpgrades(
   receive: (request: HttpIncoming, response: HttpResponse) => void,
 ): void {
   server.on('upgrade', (request: IncomingMessage, socket: TLSSocket, head: Buffer) => {
-    if (!(asksForSession(request) || asksForLogSocket(request) || asksForProxiedUpgrade(request)) || !isForThisHost(request))
+    if (
+      !(asksForSession(request) || asksForLogSocket(request) || asksForProxiedUpgrade(request)) ||
+      !isForThisHost(request)
+    )
       return receive(request, lastAnswerOn(socket, request));
-    upgrades.accept({ request, socket, head, refuse: (result) => respond(request, lastAnswerOn(socket, request), result) });
+    upgrades.accept({
+      request,
+      socket,
+      head,
+      refuse: (result) => respond(request, lastAnswerOn(socket, request), result),
+    });
   });
 }
 
@@ -132,7 +149,10 @@ function limit(server: Http2SecureServer, connections: Connections): void {
   server.on('session', (session) => connections.useHttp2(session));
   server.on('sessionError', (_error, session) => session.destroy());
   server.on('clientError', (error: NodeJS.ErrnoException, socket) =>
-    refuseMalformed(socket as TLSSocket, error.code === 'HPE_HEADER_OVERFLOW' ? '431 Request Header Fields Too Large' : '400 Bad Request'),
+    refuseMalformed(
+      socket as TLSSocket,
+      error.code === 'HPE_HEADER_OVERFLOW' ? '431 Request Header Fields Too Large' : '400 Bad Request',
+    ),
   );
   server.on('unknownProtocol', (socket) => socket.destroy());
   server.on('connect', (_request, socket) => socket.destroy());
@@ -153,7 +173,8 @@ const refused = new WeakSet<TLSSocket>();
 function refuseMalformed(socket: TLSSocket, status: string): void {
   if (refused.has(socket)) return;
   refused.add(socket);
-  // Reads and drops the rest of the request. Closing at once would reset the connection before the client has read the response.
+  // Reads and drops the rest of the request. Closing at once would reset the connection before the client has read the
+  // response.
   socket.resume();
   if (!socket.writable) return void socket.destroy();
   socket.end(`HTTP/1.1 ${status}\r\ncontent-type: text/plain; charset=utf-8\r\nconnection: close\r\n\r\n${status}`);
@@ -165,7 +186,10 @@ function headerBytesOf({ rawHeaders }: HttpIncoming): number {
   return rawHeaders.reduce((sum, text) => sum + text.length, 0);
 }
 
-/** Creates the response to an upgrade request. Node no longer manages the connection, so it is closed after the response. */
+/**
+ * Creates the response to an upgrade request. Node no longer manages the connection, so it is closed after the
+ * response.
+ */
 function lastAnswerOn(socket: TLSSocket, request: IncomingMessage): ServerResponse {
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;
@@ -174,7 +198,8 @@ function lastAnswerOn(socket: TLSSocket, request: IncomingMessage): ServerRespon
   // A long response waits for this event.
   socket.on('drain', () => response.emit('drain'));
   socket.on('error', () => socket.destroy());
-  // Drops what the client still sends. If nothing was read, Node would not notice that the client has closed the connection.
+  // Drops what the client still sends. If nothing was read, Node would not notice that the client has closed the
+  // connection.
   socket.resume();
   return response;
 }
@@ -185,7 +210,8 @@ function portTaken(port: number): Error {
 
 function listen(server: Http2SecureServer, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
-    const failed = (error: NodeJS.ErrnoException): void => reject(error.code === 'EADDRINUSE' ? portTaken(port) : error);
+    const failed = (error: NodeJS.ErrnoException): void =>
+      reject(error.code === 'EADDRINUSE' ? portTaken(port) : error);
     server.once('error', failed);
     server.listen(port, LOOPBACK, () => {
       server.off('error', failed);

@@ -9,11 +9,19 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-const configMap = (name: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { a: 'b' } });
+const configMap = (name: string): object => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name },
+  data: { a: 'b' },
+});
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
 /** Opens a watch and calls `frame` for each event. Resolves when the response has started. */
-function openWatch(target: string, frame: (frame: { type: string; object: { metadata: { name: string } } }) => void): Promise<() => void> {
+function openWatch(
+  target: string,
+  frame: (frame: { type: string; object: { metadata: { name: string } } }) => void,
+): Promise<() => void> {
   return new Promise((resolve, reject) => {
     const request = https.get(`${lab.server}${target}`, { agent: lab.agent() }, (response) => {
       let left = '';
@@ -54,7 +62,11 @@ describe('over HTTPS', () => {
   test('a watch in protobuf is a stream of frames with their length in front', async () => {
     await lab.request('POST', CONFIG_MAPS, { body: configMap('framed') });
     const headers = { accept: 'application/vnd.kubernetes.protobuf;stream=watch' };
-    const answer = await lab.request('GET', `${CONFIG_MAPS}?watch=true&fieldSelector=metadata.name%3Dframed&timeoutSeconds=1`, { headers });
+    const answer = await lab.request(
+      'GET',
+      `${CONFIG_MAPS}?watch=true&fieldSelector=metadata.name%3Dframed&timeoutSeconds=1`,
+      { headers },
+    );
     expect(answer.headers['content-type']).toBe('application/vnd.kubernetes.protobuf;stream=watch');
     expect(answer.text).toMatch(/^\0\0.{2}\n\x05ADDED[^]*k8s\0[^]*ConfigMap[^]*framed/s);
     await lab.request('DELETE', `${CONFIG_MAPS}/framed`);

@@ -1,5 +1,5 @@
-// Converts responses of the API server to JSON. Stored objects are immutable and shared, so the JSON of each version is cached. It
-// is cached as text first, and as bytes once a list contains the object.
+// Converts responses of the API server to JSON. Stored objects are immutable and shared, so the JSON of each version is
+// cached. It is cached as text first, and as bytes once a list contains the object.
 import {
   type ApiResponse,
   isCustomList,
@@ -21,8 +21,8 @@ const NEXT = Buffer.from(',{');
 const END = Buffer.from(']}\n');
 
 /**
- * Returns a body with the newline that Kubernetes adds at the end. A list is returned in pieces, because a single text could be too
- * long.
+ * Returns a body with the newline that Kubernetes adds at the end. A list is returned in pieces, because a single text
+ * could be too long.
  */
 export function bodyContent(body: NonNullable<ApiResponse['body']>): string | readonly Buffer[] {
   // Cache the JSON of a stored object, because watchers will receive the same version.
@@ -47,7 +47,10 @@ function customListContent(list: ObjectList): readonly Buffer[] {
   return pieces;
 }
 
-/** One line of a watch. All watchers of a change get the same bytes. Frames that are already text or bytes are sent unchanged. */
+/**
+ * One line of a watch. All watchers of a change get the same bytes. Frames that are already text or bytes are sent
+ * unchanged.
+ */
 export function frameBytes(frame: StreamFrame): Buffer {
   if ('text' in frame) return Buffer.from(frame.text);
   if ('bytes' in frame) return Buffer.from(frame.bytes);
@@ -55,7 +58,10 @@ export function frameBytes(frame: StreamFrame): Buffer {
   if (bytes === undefined) {
     const json = frame.type === 'ERROR' ? objectText(frame.object) : objectJson(frame.object);
     const start = `{"type":"${frame.type}","object":`;
-    bytes = typeof json === 'string' ? Buffer.from(`${start}${json}}\n`) : Buffer.concat([Buffer.from(start), json, Buffer.from('}\n')]);
+    bytes =
+      typeof json === 'string'
+        ? Buffer.from(`${start}${json}}\n`)
+        : Buffer.concat([Buffer.from(start), json, Buffer.from('}\n')]);
     frames.set(frame, bytes);
   }
   return bytes;
@@ -76,7 +82,10 @@ function objectJson(object: KubeObject): string | Buffer {
   return json;
 }
 
-/** Items of a typed list have no apiVersion and kind. An object's JSON begins with these, so its first bytes are cut off. */
+/**
+ * Items of a typed list have no apiVersion and kind. An object's JSON begins with these, so its first bytes are cut
+ * off.
+ */
 function itemBytes(item: KubeObject): Buffer {
   return objectBytes(item).subarray(typeText(item).length);
 }

@@ -10,7 +10,11 @@ interface Contents {
 }
 
 /** The names of the three entries. The user is not `kubernetes-admin`, because kubeadm uses that name. */
-export function entryNames(cluster = 'kubelab'): { readonly cluster: string; readonly context: string; readonly user: string } {
+export function entryNames(cluster = 'kubelab'): {
+  readonly cluster: string;
+  readonly context: string;
+  readonly user: string;
+} {
   return { cluster, context: `kubernetes-admin@${cluster}`, user: `${cluster}-admin` };
 }
 

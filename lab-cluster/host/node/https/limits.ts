@@ -5,8 +5,8 @@ export const LIMITS = {
   /** Headers over HTTP/1.1, including the first line. Longer ones get 431. Models DefaultMaxHeaderBytes of net/http. */
   headerBytes: 1024 * 1024,
   /**
-   * Headers over HTTP/2. Longer ones get 431. Simplified: a real API server reads 1 MiB here as well. Node closes the connection
-   * after nine frames of 16 KiB, or if a single header exceeds 64 KiB.
+   * Headers over HTTP/2. Longer ones get 431. Simplified: a real API server reads 1 MiB here as well. Node closes the
+   * connection after nine frames of 16 KiB, or if a single header exceeds 64 KiB.
    */
   http2HeaderBytes: 128 * 1024,
   /** When there are more, the connection that was idle for longest is closed. */
@@ -29,7 +29,10 @@ export const LIMITS = {
   probeMs: 5_000,
   /** Interval between checks of all connections. */
   sweepMs: 5_000,
-  /** After the response to a malformed request, the connection stays open this long, so that the client can read the response. */
+  /**
+   * After the response to a malformed request, the connection stays open this long, so that the client can read the
+   * response.
+   */
   lingerMs: 2_000,
   /** Time after which a body or response without progress is aborted. */
   stallMs: 30_000,

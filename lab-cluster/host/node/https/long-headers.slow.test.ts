@@ -1,4 +1,5 @@
-// Tests requests with long headers over HTTP/1.1 and HTTP/2: the server accepts them up to a limit and rejects longer ones at once.
+// Tests requests with long headers over HTTP/1.1 and HTTP/2: the server accepts them up to a limit and rejects longer
+// ones at once.
 import { readFileSync } from 'node:fs';
 import http2 from 'node:http2';
 import path from 'node:path';
@@ -15,7 +16,9 @@ afterAll(() => lab.stop());
 /** Splits the headers into pieces, because Node's HTTP/2 reads no single header over 64 KiB. */
 function headersOf(bytes: number): Record<string, string> {
   const piece = 32 * 1024;
-  return Object.fromEntries(Array.from({ length: bytes / piece }, (_, index) => [`x-${index}`, 'a'.repeat(piece - 100)]));
+  return Object.fromEntries(
+    Array.from({ length: bytes / piece }, (_, index) => [`x-${index}`, 'a'.repeat(piece - 100)]),
+  );
 }
 
 describe('a request with long headers', () => {

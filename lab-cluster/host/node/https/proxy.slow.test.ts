@@ -27,7 +27,10 @@ beforeAll(async () => {
     return { image: 'busybox', command: ['sh', '-c', command] };
   };
   await pod('ticks', serves('printf "HTTP/1.1 200 OK\\r\\n\\r\\n"; echo one; sleep 1; echo two'));
-  await pod('echo-protocol', serves('printf "HTTP/1.1 101 Switching Protocols\\r\\nUpgrade: echo\\r\\n\\r\\n"; exec cat'));
+  await pod(
+    'echo-protocol',
+    serves('printf "HTTP/1.1 101 Switching Protocols\\r\\nUpgrade: echo\\r\\n\\r\\n"; exec cat'),
+  );
   const ports = [{ name: 'http', port: 8080, targetPort: 80 }];
   await create('services', 'Service', 'web', { selector: { app: 'web' }, ports: [{ port: 80 }] });
   await create('services', 'Service', 'named', { selector: { app: 'web' }, ports });
@@ -46,20 +49,28 @@ const messageOf = async (target: string): Promise<readonly [number, string]> => 
 };
 
 test('passes a request with the method OPTIONS on to a pod', async () => {
-  expect(await lab.request('OPTIONS', `${HERE}/pods/echo:8080/proxy/hostname`)).toMatchObject({ code: 200, text: 'echo' });
+  expect(await lab.request('OPTIONS', `${HERE}/pods/echo:8080/proxy/hostname`)).toMatchObject({
+    code: 200,
+    text: 'echo',
+  });
 });
 
 describe('services/proxy', () => {
   const binary = findAnyKubectl();
   const raw = (target: string): Promise<Ran> =>
-    runKubectl(binary ?? '', ['get', '--raw', target], { kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, 'cache') });
+    runKubectl(binary ?? '', ['get', '--raw', target], {
+      kubeconfig: lab.kubeconfig,
+      cacheDir: path.join(lab.dir, 'cache'),
+    });
 
   test('kubectl get --raw prints the page of the Service', needs({ kubectl: binary }), async () => {
     expect(await raw(`${HERE}/services/web/proxy/`)).toMatchObject({
       code: 0,
       out: expect.stringContaining('Welcome to nginx!') as string,
     });
-    expect((await raw(`${HERE}/services/empty:http/proxy/`)).err).toContain('no endpoints available for service "empty"');
+    expect((await raw(`${HERE}/services/empty:http/proxy/`)).err).toContain(
+      'no endpoints available for service "empty"',
+    );
   });
 
   test('accepts a scheme, and a port by name or number', async () => {
@@ -67,7 +78,10 @@ describe('services/proxy', () => {
       expect(await get(`services/${name}/proxy/`)).toEqual([200, expect.stringContaining('Welcome to nginx!')]);
     expect(await messageOf('services/named:81/proxy/')).toEqual([503, 'no service port 81 found for service "named"']);
     expect(await messageOf('services/named/proxy/')).toEqual([503, 'no endpoints available for service "named"']);
-    expect(await messageOf('services/ftp:named:http/proxy/')).toEqual([400, 'invalid service request "ftp:named:http"']);
+    expect(await messageOf('services/ftp:named:http/proxy/')).toEqual([
+      400,
+      'invalid service request "ftp:named:http"',
+    ]);
     expect(await messageOf('services/nosuch/proxy/')).toEqual([404, 'endpoints "nosuch" not found']);
   });
 });
@@ -75,7 +89,11 @@ describe('services/proxy', () => {
 describe('pods/proxy', () => {
   test('returns status, headers and body of the server', async () => {
     const { code, headers, text } = await lab.request('GET', `${HERE}/pods/web/proxy/nosuch`);
-    expect([code, headers['server'], text]).toEqual([404, expect.stringContaining('nginx'), expect.stringContaining('404 Not Found')]);
+    expect([code, headers['server'], text]).toEqual([
+      404,
+      expect.stringContaining('nginx'),
+      expect.stringContaining('404 Not Found'),
+    ]);
     expect(await get('pods/files/proxy/sub/a.txt')).toEqual([200, 'é\n']);
   });
 
@@ -101,14 +119,19 @@ describe('pods/proxy', () => {
   test('says why a server cannot be reached', async () => {
     expect(await messageOf('pods/web:81/proxy/')).toEqual([
       503,
-      expect.stringMatching(/^error trying to reach service: dial tcp 10\.244\.\d+\.\d+:81: connect: connection refused$/),
+      expect.stringMatching(
+        /^error trying to reach service: dial tcp 10\.244\.\d+\.\d+:81: connect: connection refused$/,
+      ),
     ]);
     expect(await messageOf('pods/nosuch/proxy/')).toEqual([404, 'pods "nosuch" not found']);
   });
 
   test('needs the permission for the subresource and the verb of the method', async () => {
     const { code, text } = await lab.request('POST', `${HERE}/pods/web/proxy/a/b`, { isAnonymous: true });
-    expect([code, text]).toEqual([403, expect.stringContaining('cannot create resource \\"pods/proxy\\" in API group')]);
+    expect([code, text]).toEqual([
+      403,
+      expect.stringContaining('cannot create resource \\"pods/proxy\\" in API group'),
+    ]);
   });
 });
 
@@ -130,14 +153,19 @@ describe('a proxied answer that stays open', () => {
     const { text } = await lab.request('GET', `${HERE}/pods/ticks`);
     const { nodeName } = (JSON.parse(text) as { spec: { nodeName: string } }).spec;
     const response = await opened(`/api/v1/nodes/${nodeName}/proxy/containerLogs/default/ticks/c?follow=true`);
-    expect(await new Promise((resolve) => response.once('data', (part: Buffer) => resolve(part.toString())))).toBe('started\n');
+    expect(await new Promise((resolve) => response.once('data', (part: Buffer) => resolve(part.toString())))).toBe(
+      'started\n',
+    );
     response.destroy();
   });
 
   test('can change the protocol, and then passes bytes in both directions', async () => {
     const headers = { connection: 'Upgrade', upgrade: 'echo' };
     const sent = Buffer.alloc(1_000_000, 0xfe);
-    const request = https.request(`${lab.server}${WAY}/echo-protocol:8080/proxy/`, { agent: lab.agent({ keepAlive: false }), headers });
+    const request = https.request(`${lab.server}${WAY}/echo-protocol:8080/proxy/`, {
+      agent: lab.agent({ keepAlive: false }),
+      headers,
+    });
     const received = new Promise<Buffer>((resolve, reject) => {
       request.on('error', reject);
       request.on('response', ({ statusCode }) => reject(new Error(`HTTP ${statusCode}`)));
@@ -166,9 +194,12 @@ describe('a proxied answer that stays open', () => {
 test('nodes/proxy shows the pages of the kubelet', async () => {
   const { text } = await lab.request('GET', `${HERE}/pods/web`);
   const { nodeName } = (JSON.parse(text) as { spec: { nodeName: string } }).spec;
-  const page = (name: string): ReturnType<typeof lab.request> => lab.request('GET', `/api/v1/nodes/${nodeName}/proxy/${name}`);
+  const page = (name: string): ReturnType<typeof lab.request> =>
+    lab.request('GET', `/api/v1/nodes/${nodeName}/proxy/${name}`);
   expect((await page('healthz')).text).toBe('ok');
-  const pods = JSON.parse((await page('pods')).text) as { items: { metadata: { name: string }; status: { phase: string } }[] };
+  const pods = JSON.parse((await page('pods')).text) as {
+    items: { metadata: { name: string }; status: { phase: string } }[];
+  };
   expect(pods.items.find(({ metadata }) => metadata.name === 'web')?.status.phase).toBe('Running');
   expect((await page('containerLogs/default/web/c?tailLines=1')).text).toMatch(/^[^\n]+\n$/);
   expect((await page('nosuch')).code).toBe(404);

@@ -1,5 +1,5 @@
-// Tests requests that are rejected before they reach a handler: the responses equal those of kube-apiserver's filters, and the
-// audit log has them.
+// Tests requests that are rejected before they reach a handler: the responses equal those of kube-apiserver's filters,
+// and the audit log has them.
 import http2 from 'node:http2';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,5 +1,5 @@
-// Handles an HTTP request: identifies the user, reads the body within its limit, passes the request on, and sends the response or
-// stream.
+// Handles an HTTP request: identifies the user, reads the body within its limit, passes the request on, and sends the
+// response or stream.
 import type { IncomingMessage } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
@@ -77,7 +77,12 @@ export class RequestHandler {
     let writer: WatchWriter | undefined;
     const close = this.#gateway.open(request, {
       opened: (result) => {
-        if (typeof result !== 'string' && result.code === 200 && result.body === undefined && result.raw === undefined) {
+        if (
+          typeof result !== 'string' &&
+          result.code === 200 &&
+          result.body === undefined &&
+          result.raw === undefined
+        ) {
           if (isGone(response)) return;
           beginStream(response, result);
           writer = new WatchWriter(response, () => abort(response));
@@ -93,7 +98,10 @@ export class RequestHandler {
   }
 }
 
-/** Without a response from the API server, the client's connection is closed, like a connection to a server that was killed. */
+/**
+ * Without a response from the API server, the client's connection is closed, like a connection to a server that was
+ * killed.
+ */
 export function respond(incoming: HttpIncoming, response: HttpResponse, result: RequestResult): void {
   if (isGone(response)) return;
   if (typeof result === 'string') return abort(response);
@@ -101,7 +109,9 @@ export function respond(incoming: HttpIncoming, response: HttpResponse, result: 
     sendAnswer(response, result, { head: incoming.method === 'HEAD', acceptEncoding: acceptedEncoding(incoming) });
   } catch (error) {
     // The cluster calls this function. An error in writing the response must not reach it.
-    terminalOutput.err(`a response could not be written: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    terminalOutput.err(
+      `a response could not be written: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+    );
     abort(response);
   }
 }
@@ -139,8 +149,8 @@ function readBody(request: HttpIncoming, done: (bytes: Buffer | undefined) => vo
 const NOTHING = Buffer.alloc(0);
 
 /**
- * For HTTP/2, Node wraps the socket in an object with the same methods. They no longer exist when the session has ended, which can
- * be before the session's last request is handled.
+ * For HTTP/2, Node wraps the socket in an object with the same methods. They no longer exist when the session has
+ * ended, which can be before the session's last request is handled.
  */
 function socketOf(request: HttpIncoming): TLSSocket | undefined {
   const socket = request.socket as Partial<TLSSocket>;

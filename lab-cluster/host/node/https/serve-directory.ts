@@ -13,7 +13,8 @@ interface ServeOptions {
   readonly port?: number;
   readonly dir: string;
   /**
-   * The name under which the caller locks the directory. If the caller ended without unlocking it, the same name can lock it again.
+   * The name under which the caller locks the directory. If the caller ended without unlocking it, the same name can
+   * lock it again.
    */
   readonly holder?: string;
   /** Time limits for quiet connections. */

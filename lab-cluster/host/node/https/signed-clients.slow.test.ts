@@ -1,4 +1,5 @@
-// Tests clients with certificates that the cluster itself has signed. They are valid only for that cluster and in simulated time.
+// Tests clients with certificates that the cluster itself has signed. They are valid only for that cluster and in
+// simulated time.
 import { createHash, X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { requestFor, requesterKey } from '../../../testing/fixtures/certificate-requests.ts';
@@ -19,7 +20,12 @@ afterEach(() => lab.stop());
 /** Creates and approves a request, and returns the certificate as PEM. */
 async function certificateOf(name: string, request: string, spec: object = FOR_CLIENTS): Promise<string> {
   const metadata = { name };
-  const body = { apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', metadata, spec: { ...spec, request } };
+  const body = {
+    apiVersion: 'certificates.k8s.io/v1',
+    kind: 'CertificateSigningRequest',
+    metadata,
+    spec: { ...spec, request },
+  };
   const created = await lab.request('POST', REQUESTS, { body });
   expect(created.code).toBe(201);
   const conditions = [{ type: 'Approved', status: 'True', reason: 'Test', message: 'by a test' }];
@@ -39,10 +45,15 @@ async function whoIs(agent: ReturnType<ServedLab['agent']>): Promise<unknown> {
 }
 
 test('a client with a signed certificate is its user until the certificate expires in simulated time', async () => {
-  const cert = await certificateOf('jane', requestFor('jane', ['developers']), { ...FOR_CLIENTS, expirationSeconds: 600 });
+  const cert = await certificateOf('jane', requestFor('jane', ['developers']), {
+    ...FOR_CLIENTS,
+    expirationSeconds: 600,
+  });
   const agent = lab.agent({ cert, key: requesterKey });
   const der = new X509Certificate(cert).raw;
-  const extra = { 'authentication.kubernetes.io/credential-id': [`X509SHA256=${createHash('sha256').update(der).digest('hex')}`] };
+  const extra = {
+    'authentication.kubernetes.io/credential-id': [`X509SHA256=${createHash('sha256').update(der).digest('hex')}`],
+  };
   expect(await whoIs(agent)).toMatchObject({ username: 'jane', groups: ['developers', 'system:authenticated'], extra });
   await lab.call('skip', { ms: 601_000 });
   expect(await whoIs(agent)).toBe(401);

@@ -1,5 +1,5 @@
-// Tests that a stalled request is aborted while other streams of the same connection continue. The tests trigger the checks
-// themselves, so the speed of the computer does not matter.
+// Tests that a stalled request is aborted while other streams of the same connection continue. The tests trigger the
+// checks themselves, so the speed of the computer does not matter.
 import http2 from 'node:http2';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';

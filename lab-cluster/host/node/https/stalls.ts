@@ -1,13 +1,13 @@
-// Aborts requests whose client neither sends the body nor reads the response. Quiet watches continue, because they have nothing to
-// read.
+// Aborts requests whose client neither sends the body nor reads the response. Quiet watches continue, because they have
+// nothing to read.
 import type { Readable } from 'node:stream';
 import { abort, type HttpResponse, needsDrain } from './http-answer.ts';
 
 interface Underway {
   readonly request: Readable;
   /**
-   * Counts received parts of the body, and the times when the client had read everything that was written. Bytes of the connection
-   * would not show this, because other streams share it.
+   * Counts received parts of the body, and the times when the client had read everything that was written. Bytes of the
+   * connection would not show this, because other streams share it.
    */
   moves: number;
   /** The value of `moves` at the last check. */
@@ -19,7 +19,8 @@ export class Stalls {
   readonly #timer: NodeJS.Timeout;
 
   constructor(stallMs: number) {
-    // If this thread was busy, data that has arrived must be read before the check. Timers run before reading, immediates after it.
+    // If this thread was busy, data that has arrived must be read before the check. Timers run before reading,
+    // immediates after it.
     this.#timer = setInterval(() => setImmediate(() => this.#look()), stallMs).unref();
   }
 
@@ -41,7 +42,8 @@ export class Stalls {
 
   #look(): void {
     for (const [response, use] of this.#underway) {
-      const waits = !use.request.readableEnded || needsDrain(response) || (response.writableEnded && !response.writableFinished);
+      const waits =
+        !use.request.readableEnded || needsDrain(response) || (response.writableEnded && !response.writableFinished);
       if (waits && use.moves === use.seen) abort(response);
       use.seen = use.moves;
     }

@@ -1,5 +1,5 @@
-// Sends the frames of a watch as fast as its client reads them. Unread frames wait in a limited queue. If a client reads nothing
-// for too long, or falls too far behind, its watch is closed. It delays no other client.
+// Sends the frames of a watch as fast as its client reads them. Unread frames wait in a limited queue. If a client
+// reads nothing for too long, or falls too far behind, its watch is closed. It delays no other client.
 import type { StreamFrame } from '../../../index.ts';
 import { type HttpResponse, isGone } from './http-answer.ts';
 import { frameBytes } from './json-text.ts';
@@ -71,7 +71,8 @@ export class WatchWriter {
 
   #block(): void {
     this.#blocked = true;
-    // If this thread was busy, the event that the client has read must be handled first. Timers run before it, immediates after it.
+    // If this thread was busy, the event that the client has read must be handled first. Timers run before it,
+    // immediates after it.
     this.#stalled ??= setTimeout(() => setImmediate(() => this.#stalled !== undefined && this.#giveUp()), STALLED_MS);
   }
 

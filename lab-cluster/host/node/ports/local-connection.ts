@@ -1,4 +1,5 @@
-// Copies the data of one connection between a program on this computer and the cluster. A slow side makes the other one wait.
+// Copies the data of one connection between a program on this computer and the cluster. A slow side makes the other one
+// wait.
 import type { Socket } from 'node:net';
 import type { LocalPortOptions, RequestResult, SessionLink } from '../../gateway.ts';
 import { type ClientMessage, CONNECTION_STREAM, type ServerMessage, STREAM_WINDOW_BYTES } from '../../../index.ts';
@@ -6,8 +7,8 @@ import { checkFirstBytes } from '../https/host-header.ts';
 
 const stream = CONNECTION_STREAM;
 /**
- * Browsers open spare connections, which would appear as requests. So a connection into the cluster begins with the first data of the
- * client, or after this time, because some servers speak first.
+ * Browsers open spare connections, which would appear as requests. So a connection into the cluster begins with the
+ * first data of the client, or after this time, because some servers speak first.
  */
 const QUIET_MS = 5_000;
 /** The cluster gets `taken` for this many bytes together, because each message is an input. */
@@ -93,7 +94,11 @@ export class LocalConnection {
   #opened(result: RequestResult): void {
     if (typeof result === 'string') return this.#fail(`the cluster is not reachable: ${result}`);
     if (result.code === 101) return;
-    this.#fail((result.body as { readonly message?: string } | undefined)?.message ?? result.raw?.text ?? `the answer was ${result.code}`);
+    this.#fail(
+      (result.body as { readonly message?: string } | undefined)?.message ??
+        result.raw?.text ??
+        `the answer was ${result.code}`,
+    );
   }
 
   #take(message: ServerMessage): void {
@@ -123,7 +128,10 @@ export class LocalConnection {
     this.#written = 0;
   }
 
-  /** A real client would get no connection at all. This one is connected already, so it gets the reason if it understands HTTP. */
+  /**
+   * A real client would get no connection at all. This one is connected already, so it gets the reason if it
+   * understands HTTP.
+   */
   #fail(problem: string): void {
     if (this.#hasEnded) return;
     this.#options.onProblem(problem);
@@ -132,7 +140,11 @@ export class LocalConnection {
   }
 
   #answer(status: string, text: string): void {
-    const head = ['content-type: text/plain; charset=utf-8', `content-length: ${Buffer.byteLength(text) + 1}`, 'connection: close'];
+    const head = [
+      'content-type: text/plain; charset=utf-8',
+      `content-length: ${Buffer.byteLength(text) + 1}`,
+      'connection: close',
+    ];
     this.#socket.write(`HTTP/1.1 ${status}\r\n${head.join('\r\n')}\r\n\r\n${text}\n`);
     this.#finish();
   }
@@ -141,7 +153,8 @@ export class LocalConnection {
     const socket = this.#socket;
     this.#hasEnded = true;
     socket.end();
-    // Reads and drops what the client still sends. With unread data, the system would reset the connection and lose the answer.
+    // Reads and drops what the client still sends. With unread data, the system would reset the connection and lose the
+    // answer.
     socket.resume();
     socket.setTimeout(LINGER_MS, () => socket.destroy());
   }

@@ -7,7 +7,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { needs } from '../../../testing/skip.ts';
 import { listenLocally, type LocalPortOptions } from './local-port.ts';
 
-const hasIpv6 = Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ address }) => address === '::1'));
+const hasIpv6 = Object.values(networkInterfaces()).some((addresses) =>
+  addresses?.some(({ address }) => address === '::1'),
+);
 
 async function listen(options: Partial<LocalPortOptions>): Promise<number> {
   const local = await listenLocally({
@@ -15,7 +17,11 @@ async function listen(options: Partial<LocalPortOptions>): Promise<number> {
     onProblem: () => {},
     connect: (receiver) => {
       queueMicrotask(() =>
-        receiver.opened({ code: 502, body: undefined, raw: { contentType: 'text/plain', text: 'reached the cluster' } }),
+        receiver.opened({
+          code: 502,
+          body: undefined,
+          raw: { contentType: 'text/plain', text: 'reached the cluster' },
+        }),
       );
       return { send: () => {}, close: () => {} };
     },
@@ -58,5 +64,6 @@ test("a browser reaches the port under the name of the editor's proxy once that 
   expect(await visit('code.school.example:8443')).toMatch(/^HTTP\/1.1 421 .*Open in Browser/s);
   hosts.add('code.school.example');
   expect(await visit('Code.School.example:8443')).toContain('reached the cluster');
-  for (const host of ['other.example', 'code.school.example.other.example']) expect(await visit(host)).toMatch(/^HTTP\/1.1 421 /);
+  for (const host of ['other.example', 'code.school.example.other.example'])
+    expect(await visit(host)).toMatch(/^HTTP\/1.1 421 /);
 });

@@ -26,7 +26,11 @@ async function listen(server: Server): Promise<number> {
 }
 
 function serve(handle: RequestListener, altNames = ['localhost', '127.0.0.1'], nowMs = Date.now()): Promise<number> {
-  const { certificate: cert, key } = createSigned(authority, { subject: { commonName: 'hook' }, use: 'server', altNames }, nowMs);
+  const { certificate: cert, key } = createSigned(
+    authority,
+    { subject: { commonName: 'hook' }, use: 'server', altNames },
+    nowMs,
+  );
   return listen(createServer({ cert, key }, handle));
 }
 
@@ -56,8 +60,12 @@ describe('a call to this computer', () => {
     const port = await serve(hello, ['localhost']);
     const other = Buffer.from(createAuthority(Date.now()).certificate).toString('base64');
     expect(await call(port)).toBe('hello');
-    expect(await call(port, { caBundle: other })).toBe('tls: failed to verify certificate: x509: certificate signed by unknown authority');
-    expect(await call(port, { serverName: 'a.b.svc' })).toContain('x509: certificate is valid for localhost, not a.b.svc');
+    expect(await call(port, { caBundle: other })).toBe(
+      'tls: failed to verify certificate: x509: certificate signed by unknown authority',
+    );
+    expect(await call(port, { serverName: 'a.b.svc' })).toContain(
+      'x509: certificate is valid for localhost, not a.b.svc',
+    );
     expect(await call(port, { serverName: '127.0.0.1' })).toContain("because it doesn't contain any IP SANs");
     expect(await call(await serve(hello, ['localhost'], Date.now() - 2 * YEAR_MS))).toMatch(
       /has expired or is not yet valid: current time .* is after/,
@@ -75,7 +83,9 @@ describe('a call to this computer', () => {
 
   it('stops reading an answer that is too large, also a packed one', async () => {
     const part = Buffer.alloc(1 << 20);
-    expect(await call(await serve((_, response) => void Readable.from(Array<Buffer>(100).fill(part)).pipe(response)))).toBe(TOO_LARGE);
+    expect(
+      await call(await serve((_, response) => void Readable.from(Array<Buffer>(100).fill(part)).pipe(response))),
+    ).toBe(TOO_LARGE);
     const packed =
       (bytes: Buffer): RequestListener =>
       (_, response) =>
@@ -91,7 +101,9 @@ describe('a served cluster with a webhook on this computer', () => {
   let calls = 0;
   let port = 0;
   const allow = ({ uid }: SentReview, response: ServerResponse): void =>
-    void response.end(JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, allowed: true } }));
+    void response.end(
+      JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, allowed: true } }),
+    );
   const register = async (name: string, clientConfig: NonNullable<Webhook['clientConfig']>): Promise<void> => {
     const matchConditions = [{ name: 'own', expression: `request.name == "${name}"` }];
     const { path, body } = registration('Validating', name, {
@@ -150,13 +162,25 @@ describe('a served cluster with a webhook on this computer', () => {
   });
 
   it('does not call it in a lesson, also not for the starting state', async () => {
-    const { body } = registration('Validating', 'lesson', { clientConfig: { url: `https://127.0.0.1:${port}`, caBundle } });
+    const { body } = registration('Validating', 'lesson', {
+      clientConfig: { url: `https://127.0.0.1:${port}`, caBundle },
+    });
     const goals = [{ title: 'It exists', object: 'configmap/made' }];
-    const tasks = [{ title: 'Create it', text: 'Create it.', goals, solution: 'kubectl create configmap made', explanation: 'Done.' }];
+    const tasks = [
+      {
+        title: 'Create it',
+        text: 'Create it.',
+        goals,
+        solution: 'kubectl create configmap made',
+        explanation: 'Done.',
+      },
+    ];
     const start = 'kubectl apply -f hook.json\nkubectl create configmap early || true';
     const lesson = { title: 'Webhooks', chapter: 'Tests', summary: 'A webhook.', minutes: 1, start, tasks };
     const before = calls;
-    await lab.call('startLesson', { folder: { 'lesson.yaml': JSON.stringify(lesson), 'files/hook.json': JSON.stringify(body) } });
+    await lab.call('startLesson', {
+      folder: { 'lesson.yaml': JSON.stringify(lesson), 'files/hook.json': JSON.stringify(body) },
+    });
     const { text } = await lab.request('POST', CONFIG_MAPS, { body: configMap('made') });
     expect([text, calls]).toEqual([expect.stringContaining('connection refused (kubelab calls'), before]);
   });

@@ -1,5 +1,5 @@
-// Sends one HTTPS request of the API server to a server on this computer. It connects only to 127.0.0.1 and ::1, asks no DNS server
-// and follows no redirect. Errors have the words of Go's HTTP client.
+// Sends one HTTPS request of the API server to a server on this computer. It connects only to 127.0.0.1 and ::1, asks
+// no DNS server and follows no redirect. Errors have the words of Go's HTTP client.
 import { type IncomingMessage, request as httpRequest } from 'node:http';
 import { isIP, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
@@ -45,11 +45,14 @@ export const callLoopback: CallLoopback = async (request, signal) => {
 /** Adds the sockets that it opens to `sockets`. */
 async function exchange(request: DialRequest, sockets: Socket[]): Promise<Reply> {
   const secure = await connect(request, sockets);
-  const problem = request.caBundle === undefined ? undefined : certificateProblem(secure, request.serverName, new Date());
+  const problem =
+    request.caBundle === undefined ? undefined : certificateProblem(secure, request.serverName, new Date());
   if (problem !== undefined) throw new GoError(`tls: failed to verify certificate: x509: ${problem}`);
   const { method, target: path, body } = request;
   const length = body === '' ? [] : [['Content-Length', String(body.length)] as const];
-  const encoding = request.headers.some(([name]) => name === 'Accept-Encoding') ? [] : [['Accept-Encoding', 'gzip'] as const];
+  const encoding = request.headers.some(([name]) => name === 'Accept-Encoding')
+    ? []
+    : [['Accept-Encoding', 'gzip'] as const];
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = httpRequest({ method, path, setHost: false, createConnection: () => secure }, resolve);
     sent.on('error', reject);
@@ -113,7 +116,9 @@ async function replyOf(response: IncomingMessage): Promise<Reply> {
   return { ok: true, code: response.statusCode ?? 0, headers, body: body.toString('latin1') };
 }
 
-/** Each part is a logged input, so a stream ends at the limit of an answer. The client of a watch then opens a new one. */
+/**
+ * Each part is a logged input, so a stream ends at the limit of an answer. The client of a watch then opens a new one.
+ */
 function streamOf(response: IncomingMessage): Reply {
   response.on('error', () => {});
   const follow = async (take: (part: string) => void): Promise<void> => {

@@ -37,7 +37,8 @@ function peer(names: Partial<Names>, authorizationError?: string): TLSSocket {
 
 test('dates count first, then the name, then the authority', () => {
   const [named, bare] = [peer({ dnsNames: ['a', 'b'], ipAddresses: [[192, 0, 2, 1]] }), peer({})];
-  const problem = (socket: TLSSocket, name: string, second = 10): unknown => certificateProblem(socket, name, new Date(second * 1000));
+  const problem = (socket: TLSSocket, name: string, second = 10): unknown =>
+    certificateProblem(socket, name, new Date(second * 1000));
   expect([problem(named, 'a.'), problem(named, '192.0.2.1', 20)]).toEqual([undefined, undefined]);
   expect([problem(named, 'c', 9), problem(named, 'c', 21), problem(named, 'c'), problem(named, '192.0.2.2')]).toEqual([
     'certificate has expired or is not yet valid: current time 1970-01-01T00:00:09Z is before 1970-01-01T00:00:10Z',
@@ -50,17 +51,22 @@ test('dates count first, then the name, then the authority', () => {
     'certificate is not valid for any names, but wanted to match c',
     "cannot validate certificate for 192.0.2.1 because it doesn't contain any IP SANs",
   ]);
-  expect(['INVALID_PURPOSE', 'DEPTH_ZERO_SELF_SIGNED_CERT'].map((code) => problem(peer({ dnsNames: ['a'] }, code), 'a'))).toEqual([
-    'certificate specifies an incompatible key usage',
-    'certificate signed by unknown authority',
-  ]);
+  expect(
+    ['INVALID_PURPOSE', 'DEPTH_ZERO_SELF_SIGNED_CERT'].map((code) => problem(peer({ dnsNames: ['a'] }, code), 'a')),
+  ).toEqual(['certificate specifies an incompatible key usage', 'certificate signed by unknown authority']);
 });
 
 test.each([
   [{ message: 'SSL routines: wrong version number' }, 'http: server gave HTTP response to HTTPS client'],
   [{ message: 'tlsv13 alert certificate required:ssl' }, 'remote error: tls: certificate required'],
-  [{ message: 'SSL routines:OPENSSL_internal:WRONG_VERSION_NUMBER:tls_record.cc' }, 'http: server gave HTTP response to HTTPS client'],
-  [{ message: 'OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED:ssl:SSL alert number 116' }, 'remote error: tls: certificate required'],
+  [
+    { message: 'SSL routines:OPENSSL_internal:WRONG_VERSION_NUMBER:tls_record.cc' },
+    'http: server gave HTTP response to HTTPS client',
+  ],
+  [
+    { message: 'OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED:ssl:SSL alert number 116' },
+    'remote error: tls: certificate required',
+  ],
   [{ code: 'HPE_INVALID_CONSTANT' }, 'net/http: HTTP/1.x transport connection broken: malformed HTTP response'],
   [{ code: 'ECONNRESET' }, 'EOF'],
   [{ code: 'EPIPE' }, 'EOF'],

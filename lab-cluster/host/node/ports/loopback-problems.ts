@@ -11,7 +11,9 @@ export function certificateProblem(socket: TLSSocket, serverName: string, now: D
   if (problem !== undefined || socket.authorized) return problem;
   const code = String(socket.authorizationError);
   if (code === 'INVALID_PURPOSE') return 'certificate specifies an incompatible key usage';
-  return /EXPIRED|NOT_YET/.test(code) ? 'certificate has expired or is not yet valid: ' : 'certificate signed by unknown authority';
+  return /EXPIRED|NOT_YET/.test(code)
+    ? 'certificate has expired or is not yet valid: '
+    : 'certificate signed by unknown authority';
 }
 
 function dateProblem({ validFrom, validTo }: X509Certificate, now: Date): string | undefined {
@@ -24,13 +26,19 @@ function dateProblem({ validFrom, validTo }: X509Certificate, now: Date): string
 function nameProblem(certificate: X509Certificate, name: string): string | undefined {
   const isAddress = isIP(name) !== 0;
   const host = name.replace(/\.$/, '');
-  if (isAddress ? certificate.checkIP(name) : certificate.checkHost(host, { subject: 'never', partialWildcards: false })) return undefined;
+  if (
+    isAddress ? certificate.checkIP(name) : certificate.checkHost(host, { subject: 'never', partialWildcards: false })
+  )
+    return undefined;
   const { subjectAltName } = certificate;
   if (!isAddress && subjectAltName === undefined && certificate.checkHost(host) !== undefined)
     return 'certificate relies on legacy Common Name field, use SANs instead';
   const prefix = isAddress ? 'IP Address:' : 'DNS:';
-  const names = (subjectAltName ?? '').split(', ').flatMap((each) => (each.startsWith(prefix) ? each.slice(prefix.length) : []));
-  if (names.length > 0) return `certificate is valid for ${names.join(', ').replace('0:0:0:0:0:0:0:1', '::1')}, not ${name}`;
+  const names = (subjectAltName ?? '')
+    .split(', ')
+    .flatMap((each) => (each.startsWith(prefix) ? each.slice(prefix.length) : []));
+  if (names.length > 0)
+    return `certificate is valid for ${names.join(', ').replace('0:0:0:0:0:0:0:1', '::1')}, not ${name}`;
   if (isAddress) return `cannot validate certificate for ${name} because it doesn't contain any IP SANs`;
   return `certificate is not valid for any names, but wanted to match ${name}`;
 }
@@ -40,7 +48,8 @@ export function connectionProblem(error: unknown): string {
   const { code = '', message = '' } = error as { readonly code?: string; readonly message?: string };
   // Electron has BoringSSL, which writes OpenSSL's reasons as constants: WRONG_VERSION_NUMBER.
   const words = message.toLowerCase().replaceAll('_', ' ');
-  if (/wrong version number|packet length too long/.test(words)) return 'http: server gave HTTP response to HTTPS client';
+  if (/wrong version number|packet length too long/.test(words))
+    return 'http: server gave HTTP response to HTTPS client';
   const alert = /alert ([a-z ]+)/.exec(words)?.[1];
   if (alert !== undefined) return `remote error: tls: ${alert}`;
   if (code === 'HPE_HEADER_OVERFLOW')

@@ -1,4 +1,5 @@
-// Tests that programs on this computer reach the Services of a running cluster: ports, pages, packets, guards, rewinds and the end.
+// Tests that programs on this computer reach the Services of a running cluster: ports, pages, packets, guards, rewinds
+// and the end.
 import { createServer, connect as connectSocket } from 'node:net';
 import { request } from 'node:http';
 import { request as secureRequest } from 'node:https';
@@ -27,17 +28,30 @@ const soon = { timeout: 20_000 };
 const labels = { app: 'web' };
 
 function create(plural: string, object: object): Promise<unknown> {
-  return calls.call('api', { method: 'POST', path: `/api/v1/namespaces/default/${plural}`, body: { apiVersion: 'v1', ...object } });
+  return calls.call('api', {
+    method: 'POST',
+    path: `/api/v1/namespaces/default/${plural}`,
+    body: { apiVersion: 'v1', ...object },
+  });
 }
 
-function createService(name: string, type: string, port: number, selector: object = labels, targetPort = 80): Promise<unknown> {
+function createService(
+  name: string,
+  type: string,
+  port: number,
+  selector: object = labels,
+  targetPort = 80,
+): Promise<unknown> {
   const spec = { type, selector, ports: [{ port, targetPort }] };
   return create('services', { kind: 'Service', metadata: { name }, spec });
 }
 
 const localOf = (service: string): string => ports.find((port) => port.service === `default/${service}`)?.local ?? '';
 
-function get(url: string, headers: Readonly<Record<string, string>> = {}): Promise<{ readonly status: number; readonly text: string }> {
+function get(
+  url: string,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<{ readonly status: number; readonly text: string }> {
   return new Promise((resolve, reject) => {
     const send = url.startsWith('https:') ? secureRequest : request;
     const sent = send(url, { headers, agent: false, rejectUnauthorized: false }, (response) => {
@@ -52,7 +66,11 @@ function get(url: string, headers: Readonly<Record<string, string>> = {}): Promi
 beforeAll(async () => {
   await calls.call('start', { seed: 1, workers: 2 });
   await calls.call('reachServices', { on: true });
-  await create('pods', { kind: 'Pod', metadata: { name: 'web', labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } });
+  await create('pods', {
+    kind: 'Pod',
+    metadata: { name: 'web', labels },
+    spec: { containers: [{ name: 'c', image: 'nginx' }] },
+  });
   await createService('web', 'LoadBalancer', 18_080);
   await createService('node', 'NodePort', 80);
   await createService('inside', 'ClusterIP', 80);
@@ -81,7 +99,8 @@ test('a request passes the load balancer, the node and the rules of the Service,
   walks.length = 0;
   await get(localOf('web'));
   // The walk of an earlier test's request may still arrive.
-  const walk = (): PacketWalk | undefined => walks.find(({ title }) => title === 'Request to Service default/web from this computer');
+  const walk = (): PacketWalk | undefined =>
+    walks.find(({ title }) => title === 'Request to Service default/web from this computer');
   await expect.poll(walk, soon).toMatchObject({ outcome: 'answered' });
   const way = walk()?.hops.filter(({ direction }) => direction === 'out') ?? [];
   const places = way.map(({ place }) => place.replace(/\d+$/, 'N'));
@@ -152,6 +171,8 @@ test('a rewind to before the Service closes its port, and the request is run aga
   await calls.call('rewind', { timeUs: (newest?.startUs ?? 0) - 5_500_000 });
   await calls.call('resume', null);
   await expect.poll(() => localOf('late'), soon).toBe('');
-  const refused = new Promise((resolve) => connectSocket(Number(local.split(':').at(-1)), '127.0.0.1').on('error', resolve));
+  const refused = new Promise((resolve) =>
+    connectSocket(Number(local.split(':').at(-1)), '127.0.0.1').on('error', resolve),
+  );
   expect(await refused).toMatchObject({ code: 'ECONNREFUSED' });
 }, 60_000);

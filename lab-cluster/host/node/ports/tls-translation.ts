@@ -1,5 +1,5 @@
-// Lets programs on this computer speak TLS with servers in the cluster. Their real TLS ends here, because that of the cluster is only its
-// beginning (unix/sockets/tls.ts). So the cluster gets plain data, which a rewind can run again.
+// Lets programs on this computer speak TLS with servers in the cluster. Their real TLS ends here, because that of the
+// cluster is only its beginning (unix/sockets/tls.ts). So the cluster gets plain data, which a rewind can run again.
 import { Duplex } from 'node:stream';
 import { createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import type { SessionLink, SessionReceiver } from '../../gateway.ts';
@@ -21,7 +21,8 @@ export function withTls(open: Open): Open {
     };
     const link = open({
       opened: (result) => receiver.opened(result),
-      message: (message) => (message.type === 'exit' ? receiver.message(message) : streamOf(message.stream).fromCluster(message)),
+      message: (message) =>
+        message.type === 'exit' ? receiver.message(message) : streamOf(message.stream).fromCluster(message),
       end: () => {
         hasEnded = true;
         endIfDone();
@@ -40,7 +41,9 @@ export function withTls(open: Open): Open {
     };
     return {
       send(messages) {
-        const rest = messages.filter((message) => message.type === 'resize' || !streamOf(message.stream).fromClient(message));
+        const rest = messages.filter(
+          (message) => message.type === 'resize' || !streamOf(message.stream).fromClient(message),
+        );
         if (rest.length > 0) link.send(rest);
       },
       close() {
@@ -90,7 +93,8 @@ class TranslatedStream {
       if (this.#state === 'asking') this.#toCluster(TLS_HELLO.client);
     }
     if (message.type === 'abort') this.destroy();
-    if (message.type === 'abort' || message.type === 'connect' || this.#state === 'new' || this.#state === 'plain') return false;
+    if (message.type === 'abort' || message.type === 'connect' || this.#state === 'new' || this.#state === 'plain')
+      return false;
     if (message.type === 'data') this.#receive(message.bytes);
     else if (message.type === 'end') this.#wire?.push(null);
     else this.#takenByClient(message.count);
@@ -100,7 +104,8 @@ class TranslatedStream {
   fromCluster(message: Exclude<ServerMessage, { type: 'exit' }>): void {
     if (this.#state === 'new' && message.type === 'data') this.#state = 'plain';
     if (this.#state === 'asking' && message.type === 'data') return this.#decide(message.bytes);
-    if (message.type === 'taken' && this.#state !== 'new' && this.#untakenByCluster > 0) return this.#takenByCluster(message.count);
+    if (message.type === 'taken' && this.#state !== 'new' && this.#untakenByCluster > 0)
+      return this.#takenByCluster(message.count);
     if (this.#state !== 'tls' || message.type === 'failed') return this.#sides.toClient(message);
     if (message.type === 'data') this.#encrypt(message.bytes);
     else if (message.type === 'end') this.#tls?.end();
@@ -202,7 +207,11 @@ function secureContext(): SecureContext {
   if (context === undefined) {
     const nowMs = Date.now();
     const subject = { commonName: 'localhost' };
-    const signed = createSigned(createAuthority(nowMs), { subject, use: 'server', altNames: ['localhost', '127.0.0.1'] }, nowMs);
+    const signed = createSigned(
+      createAuthority(nowMs),
+      { subject, use: 'server', altNames: ['localhost', '127.0.0.1'] },
+      nowMs,
+    );
     context = createSecureContext({ cert: signed.certificate, key: signed.key });
   }
   return context;

@@ -1,5 +1,5 @@
-// Finds out whether another program listens on a port of all addresses, 0.0.0.0 or ::. macOS and Windows still let a second program listen
-// on 127.0.0.1 with that port, and then give it the first one's local clients.
+// Finds out whether another program listens on a port of all addresses, 0.0.0.0 or ::. macOS and Windows still let a
+// second program listen on 127.0.0.1 with that port, and then give it the first one's local clients.
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { errorCode } from '../disk/error-code.ts';
@@ -9,14 +9,17 @@ const WILDCARDS = [
   { localAddress: '::', host: '::ffff:127.0.0.1' },
 ] as const;
 
-/** For a port that the user has chosen. Linux itself refuses it in that case, and there the probe also finds listeners on other addresses. */
+/**
+ * For a port that the user has chosen. Linux itself refuses it in that case, and there the probe also finds listeners
+ * on other addresses.
+ */
 export async function wouldTakeClients(port: number): Promise<boolean> {
   return process.platform !== 'linux' && (await isTakenOnAllAddresses(port));
 }
 
 /**
- * Tries the port as the source of a connection to a listener of its own. Listening on all addresses would make firewalls ask the user, and
- * a connection to the port would disturb the other program.
+ * Tries the port as the source of a connection to a listener of its own. Listening on all addresses would make
+ * firewalls ask the user, and a connection to the port would disturb the other program.
  */
 export async function isTakenOnAllAddresses(port: number): Promise<boolean> {
   if (port === 0) return false;

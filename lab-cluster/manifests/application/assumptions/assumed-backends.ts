@@ -1,4 +1,5 @@
-// A Service, a route, a webhook or an APIService gives the results of the pods behind it, so their assumptions are its own.
+// A Service, a route, a webhook or an APIService gives the results of the pods behind it, so their assumptions are its
+// own.
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -49,9 +50,16 @@ export function servicesBehind(object: KubeObject, around: Surroundings): readon
   if (object.kind === 'Service') return [object as Service];
   const references = (BACKENDS[object.kind] ?? []).flatMap((path) => valuesAt(object, path));
   const services = references.flatMap((reference) => {
-    const [name, namespace] = [valueAt(reference, ['name']), valueAt(reference, ['namespace']) ?? object.metadata.namespace];
+    const [name, namespace] = [
+      valueAt(reference, ['name']),
+      valueAt(reference, ['namespace']) ?? object.metadata.namespace,
+    ];
     if (typeof name !== 'string') return [];
-    return around.named<Service>({ kind: 'Service', name, namespace: typeof namespace === 'string' ? namespace : undefined });
+    return around.named<Service>({
+      kind: 'Service',
+      name,
+      namespace: typeof namespace === 'string' ? namespace : undefined,
+    });
   });
   return [...new Set(services)];
 }
@@ -59,9 +67,13 @@ export function servicesBehind(object: KubeObject, around: Surroundings): readon
 function ofWorkloads({ metadata, spec }: Service, around: Surroundings): readonly Assumption[] {
   const { selector: matchLabels = {} } = spec;
   if (Object.keys(matchLabels).length === 0) return [];
-  const owners = new Set(around.selected(metadata.namespace, { matchLabels }).map(({ object }) => around.topOwner(object)));
+  const owners = new Set(
+    around.selected(metadata.namespace, { matchLabels }).map(({ object }) => around.topOwner(object)),
+  );
   return [...owners].flatMap((owner) =>
-    [unknownImage, builtImage, projectImage, unknownProgram, ignoredSettings].flatMap((rule) => [...rule.find(owner, around)]),
+    [unknownImage, builtImage, projectImage, unknownProgram, ignoredSettings].flatMap((rule) => [
+      ...rule.find(owner, around),
+    ]),
   );
 }
 

@@ -1,4 +1,5 @@
-// Files that a pod expects and that the simulation cannot know: those of an image volume, of `fileKeyRef` and of a certificate.
+// Files that a pod expects and that the simulation cannot know: those of an image volume, of `fileKeyRef` and of a
+// certificate.
 import { hasUnknownFiles } from '../../../components/node/images/image-definition.ts';
 import { imageVolumesOf } from '../hazards/reading/mounts.ts';
 import type { Assumption } from '../model-types.ts';
@@ -16,10 +17,12 @@ export const assumedFiles = defineRule<Assumption>({
   find(object, around) {
     const workload = workloadOf(object);
     if (workload?.spec.volumes === undefined) return [];
-    return [...ofImages(workload, around), ...ofVariables(workload, around), ...ofCertificates(workload)].map((each) => ({
-      ...each,
-      object,
-    }));
+    return [...ofImages(workload, around), ...ofVariables(workload, around), ...ofCertificates(workload)].map(
+      (each) => ({
+        ...each,
+        object,
+      }),
+    );
   },
 });
 
@@ -49,7 +52,12 @@ function* ofVariables({ containers }: Workload, around: Surroundings): Iterable<
           definitionOf(other, around)?.isUnlisted,
       );
       if (writer === undefined) continue;
-      const words = programAssumptions.writtenVariable({ writer: writer.container.name, key: file.key, file: file.path, variable: name });
+      const words = programAssumptions.writtenVariable({
+        writer: writer.container.name,
+        key: file.key,
+        file: file.path,
+        variable: name,
+      });
       yield { name: 'unknown-files', about: 'setting', path: [...path, 'env', index], ...words };
     }
 }

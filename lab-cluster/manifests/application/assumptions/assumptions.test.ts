@@ -1,4 +1,5 @@
-// Tests what the simulation says that it assumes. A case in testdata/ is a list of manifests, and asks about the first one.
+// Tests what the simulation says that it assumes. A case in testdata/ is a list of manifests, and asks about the first
+// one.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -27,6 +28,11 @@ test('calls nothing a stand-in or a placeholder, because the screens only say wh
 test("assumes nothing about an image that the user's image file describes", () => {
   const read = readImage({ image: 'ghcr.io/acme/shop', ports: [8080] });
   const images = new ImageCatalogue(read.ok ? [read.image] : []);
-  const pod = '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: ghcr.io/acme/shop, args: [--fast]}]}}';
-  expect([assumed(pod).length, assumed(pod)[0]?.startsWith('image: '), assumed(pod, { images })]).toEqual([1, true, ['nothing']]);
+  const pod =
+    '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: ghcr.io/acme/shop, args: [--fast]}]}}';
+  expect([assumed(pod).length, assumed(pod)[0]?.startsWith('image: '), assumed(pod, { images })]).toEqual([
+    1,
+    true,
+    ['nothing'],
+  ]);
 });

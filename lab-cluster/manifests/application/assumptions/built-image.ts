@@ -1,4 +1,5 @@
-// The build of an image may have left out steps, such as a compiler. This rule names them for each container of that image.
+// The build of an image may have left out steps, such as a compiler. This rule names them for each container of that
+// image.
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';

@@ -26,12 +26,21 @@ const OF_KIND: Readonly<Record<string, Orders>> = {
       /^(?:service\.(?:beta\.)?kubernetes\.io\/.*load-?balancer|(?:beta\.)?cloud\.google\.com\/|networking\.gke\.io\/|oci\.oraclecloud\.com\/)/,
       'balancer',
     ],
-    [/^(?:load-balancer\.hetzner\.cloud|loadbalancer\.openstack\.org|kube-vip\.io|(?:lbipam|io)\.cilium[\w.]*)\//, 'balancer'],
+    [
+      /^(?:load-balancer\.hetzner\.cloud|loadbalancer\.openstack\.org|kube-vip\.io|(?:lbipam|io)\.cilium[\w.]*)\//,
+      'balancer',
+    ],
     [/^external-dns\.alpha\.kubernetes\.io\//, 'dns'],
-    [/^traefik\.ingress\.kubernetes\.io\/service\.(?:sticky|middlewares|serverstransport|passhostheader|n\w+lb)/i, 'proxy'],
+    [
+      /^traefik\.ingress\.kubernetes\.io\/service\.(?:sticky|middlewares|serverstransport|passhostheader|n\w+lb)/i,
+      'proxy',
+    ],
   ],
   ServiceAccount: [
-    [/^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/, 'identity'],
+    [
+      /^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/,
+      'identity',
+    ],
   ],
 };
 
@@ -67,14 +76,27 @@ function ignoredAt(object: KubeObject, metadata: Path, orders: Orders): readonly
     const found = entries.filter(({ key }) => keys.test(key));
     const [first] = found;
     if (first === undefined) return [];
-    const evidence = { kind: object.kind, name: object.metadata.name, map: first.map, keys: found.map(({ key }) => key), effect };
+    const evidence = {
+      kind: object.kind,
+      name: object.metadata.name,
+      map: first.map,
+      keys: found.map(({ key }) => key),
+      effect,
+    };
     const words = clusterAssumptions.ignoredOrder(evidence);
     return [{ name: 'ignored-setting', about: 'setting', object, path: [...metadata, first.map, first.key], ...words }];
   });
 }
 
-function entriesAt(object: KubeObject, metadata: Path): readonly { readonly map: string; readonly key: string; readonly value: string }[] {
+function entriesAt(
+  object: KubeObject,
+  metadata: Path,
+): readonly { readonly map: string; readonly key: string; readonly value: string }[] {
   return ['annotations', 'labels'].flatMap((map) =>
-    Object.entries(valueAt(object, [...metadata, map]) ?? {}).map(([key, value]) => ({ map, key, value: String(value) })),
+    Object.entries(valueAt(object, [...metadata, map]) ?? {}).map(([key, value]) => ({
+      map,
+      key,
+      value: String(value),
+    })),
   );
 }

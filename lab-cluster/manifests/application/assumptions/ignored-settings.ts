@@ -25,7 +25,8 @@ interface Gaps {
 
 const MYSQL: Gaps = {
   files: /^\/etc\/(?:mysql|my\.cnf)/,
-  variables: /^(?:MARIADB|MYSQL)_(?:REPLICATION_|MASTER_|ROOT_HOST$|TCP_PORT$|ONETIME_|AUTO_UPGRADE$|\w*PASSWORD_HASH$)/,
+  variables:
+    /^(?:MARIADB|MYSQL)_(?:REPLICATION_|MASTER_|ROOT_HOST$|TCP_PORT$|ONETIME_|AUTO_UPGRADE$|\w*PASSWORD_HASH$)/,
 };
 
 /** By the server that an image file names. The other servers read all that users commonly set. */
@@ -65,12 +66,16 @@ export const ignoredSettings = defineRule<Assumption>({
       const options = hasBuiltInProgram(image) ? ownOptions(image, container) : undefined;
       if (options === undefined) {
         const demands = runtimeNeeds(container);
-        if (demands.length > 0) yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
+        if (demands.length > 0)
+          yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
         continue;
       }
       const gaps = gapsOf(image);
       const settings = settingsOf(workload, placed, around);
-      const files = [...unreadFiles(image, container, workload, gaps.files), ...uncheckedRedisFile(image, options, settings)];
+      const files = [
+        ...unreadFiles(image, container, workload, gaps.files),
+        ...uncheckedRedisFile(image, options, settings),
+      ];
       const unread = {
         files,
         directives: [...new Set(unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around)))],
@@ -80,7 +85,8 @@ export const ignoredSettings = defineRule<Assumption>({
       const demands = untestedNeeds(image, container, workload);
       if ((!hasUnread && demands.length === 0) || endsAtStart(image, workload, placed, around)) continue;
       if (hasUnread) yield { ...base, ...programAssumptions.unreadSettings({ image: container.image, ...unread }) };
-      if (demands.length > 0) yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
+      if (demands.length > 0)
+        yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
     }
   },
 });
@@ -88,7 +94,10 @@ export const ignoredSettings = defineRule<Assumption>({
 /** Such a container shows its real failure, so nothing about it is assumed to work. */
 function endsAtStart(...input: Parameters<typeof startFactsOf>): boolean {
   const facts = startFactsOf(...input);
-  return facts !== undefined && [...metConditions(input[0], facts)].some(({ effect, isCertain }) => effect === 'exit' && isCertain);
+  return (
+    facts !== undefined &&
+    [...metConditions(input[0], facts)].some(({ effect, isCertain }) => effect === 'exit' && isCertain)
+  );
 }
 
 function gapsOf({ server, repository, configuredBy }: ImageDefinition): Gaps {
@@ -107,5 +116,7 @@ function unreadVariables(
 ): readonly string[] {
   const names = [...env.map(({ name }) => name), ...settings.variables.keys()];
   // A start condition tests a variable only for some mistakes, so a server's gap stays one.
-  return names.filter((name) => variables?.test(name) === true && (image.server !== undefined || !mentions(image, name)));
+  return names.filter(
+    (name) => variables?.test(name) === true && (image.server !== undefined || !mentions(image, name)),
+  );
 }

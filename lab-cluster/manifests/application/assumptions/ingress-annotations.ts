@@ -1,11 +1,15 @@
-// The annotations of an Ingress that the simulated controller does not follow, and the same for the ConfigMap of ingress-nginx.
+// The annotations of an Ingress that the simulated controller does not follow, and the same for the ConfigMap of
+// ingress-nginx.
 import { TRAEFIK } from '../../../api/networking/ingress/controllers.ts';
 import type { Secret } from '../../../api/core/secret/kind.ts';
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import { annotationRules, isSimulated, PREFIX } from '../../../unix/servers/ingress/rules/annotations.ts';
 import { authSecretOf, hashKindOf, usersOf } from '../../../unix/servers/ingress/rules/passwords.ts';
 import { simulatedKeys } from '../../../unix/servers/ingress/rules/settings.ts';
-import { invalidAnnotation, isSimulated as isSimulatedByTraefik } from '../../../unix/servers/traefik/rules/annotations.ts';
+import {
+  invalidAnnotation,
+  isSimulated as isSimulatedByTraefik,
+} from '../../../unix/servers/traefik/rules/annotations.ts';
 import { servingController } from '../ingress-controller.ts';
 import { annotationPath, nginxControllerOf } from '../ingress-nginx.ts';
 import type { Assumption } from '../model-types.ts';
@@ -24,7 +28,10 @@ export const ingressAnnotations = defineRule<Assumption, Ingress>({
     const controller = nginxControllerOf(object, around);
     const isOfTraefik = servingController(object, around) === TRAEFIK;
     const ignored = Object.entries(annotations).flatMap(([key, value]) => {
-      if (isOfTraefik && (key.startsWith(PREFIX) || isSimulatedByTraefik(key) || key === invalidAnnotation('router', annotations)))
+      if (
+        isOfTraefik &&
+        (key.startsWith(PREFIX) || isSimulatedByTraefik(key) || key === invalidAnnotation('router', annotations))
+      )
         return [];
       if (controller === undefined || !key.startsWith(PREFIX)) return NO_ORDERS.test(key) ? [] : [key];
       // The real controller also ignores a name that it does not have.

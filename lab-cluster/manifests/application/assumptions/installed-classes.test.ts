@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { applicationOf } from '../testing.ts';
 
-const MANAGER = '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: longhornio/longhorn-manager}]}}';
+const MANAGER =
+  '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: longhornio/longhorn-manager}]}}';
 const MANIFEST = 'kind: StorageClass\nmetadata:\n  name: fast\nprovisioner: driver.longhorn.io\n';
 const SETTINGS = `{apiVersion: v1, kind: ConfigMap, metadata: {name: classes}, data: {class.yaml: ${JSON.stringify(MANIFEST)}}}`;
 

@@ -1,4 +1,5 @@
-// Finds the workloads that act on other objects: simulated operators, and those whose unknown image runs only a placeholder.
+// Finds the workloads that act on other objects: simulated operators, and those whose unknown image runs only a
+// placeholder.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -29,11 +30,15 @@ export function installedPrograms(around: Surroundings): readonly InstalledProgr
 const COMMON =
   /^(?:k8s|kubernetes|sigs|csi|com|org|net|dev|driver|controller|ingress|gateway|toolkit|example|storage|provisioner|scheduler)$/;
 
-/** The placeholder whose image is named like an API group, a driver or a controller: `longhornio/longhorn-manager` for `longhorn.io`. */
+/**
+ * The placeholder whose image is named like an API group, a driver or a controller: `longhornio/longhorn-manager` for
+ * `longhorn.io`.
+ */
 export function placeholderFor(name: string, around: Surroundings): InstalledProgram | undefined {
   const words = name.split(/[^a-z\d]+/).filter((word) => word.length >= 3 && !COMMON.test(word));
   const placeholders = around.index(installedPrograms).filter(({ image }) => image.isUnlisted === true);
-  const shared = ({ image }: InstalledProgram): number => words.filter((word) => image.repository.includes(word)).length;
+  const shared = ({ image }: InstalledProgram): number =>
+    words.filter((word) => image.repository.includes(word)).length;
   return placeholders.filter((program) => shared(program) > 0).sort((left, right) => shared(right) - shared(left))[0];
 }
 

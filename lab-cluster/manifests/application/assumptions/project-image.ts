@@ -13,7 +13,8 @@ export const projectImage = defineRule<Assumption>({
     for (const { container, path } of workloadOf(object)?.containers ?? []) {
       const image = definitionOf(container, around);
       const assumed = image && assumedOf(image, container);
-      if (assumed !== undefined) yield { name: 'built-image', about: 'image', object, path: [...path, 'image'], ...assumed };
+      if (assumed !== undefined)
+        yield { name: 'built-image', about: 'image', object, path: [...path, 'image'], ...assumed };
     }
   },
 });
@@ -31,6 +32,8 @@ function assumedOf({ project, built }: ImageDefinition, container: Container): A
   const isUsual = container.command === undefined && container.args === undefined;
   // Later words may be passwords.
   const [program] =
-    /^[\w./-]+(?: (?:-jar |-m |run )?[\w./][\w./:-]*(?= |$))?/.exec(command.join(' ').replace(/^\S*sh -c (?:exec )?/, '')) ?? [];
+    /^[\w./-]+(?: (?:-jar |-m |run )?[\w./][\w./:-]*(?= |$))?/.exec(
+      command.join(' ').replace(/^\S*sh -c (?:exec )?/, ''),
+    ) ?? [];
   return programAssumptions.ownCode(isUsual ? { ...source, program, ports: ports.slice(0, 2) } : source);
 }

@@ -1,4 +1,5 @@
-// What rests on a stand-in is only assumed to work. This follows the links of an object, so the model calls it beside the rules.
+// What rests on a stand-in is only assumed to work. This follows the links of an object, so the model calls it beside
+// the rules.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { NODE_STAND_INS, standInTexts, SUBSTITUTE } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -13,7 +14,13 @@ type LinksOf = (object: KubeObject) => readonly Link[];
 /** Simplified: a stand-in behind more objects than this is not found. */
 const MAX_OBJECTS = 200;
 /** These only have to exist. A program that lacks a right gets a refusal, which "why?" judges by itself. */
-const ONLY_NAMED: ReadonlySet<string> = new Set(['Namespace', 'ServiceAccount', 'Role', 'ClusterRole', 'PriorityClass']);
+const ONLY_NAMED: ReadonlySet<string> = new Set([
+  'Namespace',
+  'ServiceAccount',
+  'Role',
+  'ClusterRole',
+  'PriorityClass',
+]);
 
 export function standInAssumptions(object: KubeObject, linksOf: LinksOf, around: Surroundings): readonly Assumption[] {
   const basis = basisOf(object, linksOf, around);
@@ -58,18 +65,27 @@ export function basisOf(object: KubeObject, linksOf: LinksOf, around: Surroundin
 
 function hasStandIns(around: Surroundings): boolean {
   return (
-    around.index(nodeKeys).length > 0 || around.objects.some((object) => standInTexts(object).length + substituteTexts(object).length > 0)
+    around.index(nodeKeys).length > 0 ||
+    around.objects.some((object) => standInTexts(object).length + substituteTexts(object).length > 0)
   );
 }
 
 function nodeKeys(around: Surroundings): readonly string[] {
-  return [...new Set(around.ofKind('Node').flatMap(({ metadata }) => metadata.annotations?.[NODE_STAND_INS]?.split(',') ?? []))];
+  return [
+    ...new Set(
+      around.ofKind('Node').flatMap(({ metadata }) => metadata.annotations?.[NODE_STAND_INS]?.split(',') ?? []),
+    ),
+  ];
 }
 
 function ofNodes(object: KubeObject, around: Surroundings): readonly AssumedWords[] {
   const keys = around.index(nodeKeys);
   const spec = keys.length === 0 ? undefined : workloadOf(object)?.spec;
   if (spec === undefined) return [];
-  const asked = JSON.stringify([spec.nodeSelector, spec.affinity?.nodeAffinity, spec.containers.map(({ resources }) => resources)]);
+  const asked = JSON.stringify([
+    spec.nodeSelector,
+    spec.affinity?.nodeAffinity,
+    spec.containers.map(({ resources }) => resources),
+  ]);
   return keys.filter((key) => asked.includes(`"${key}"`)).map((key) => clusterAssumptions.specialNodes({ key }));
 }

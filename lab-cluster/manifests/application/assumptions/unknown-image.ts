@@ -1,4 +1,5 @@
-// Names the containers whose image has no image file. Once such a container has run, the judge says what its placeholder did.
+// Names the containers whose image has no image file. Once such a container has run, the judge says what its
+// placeholder did.
 import { STAND_IN_IMAGES } from '../../../api/shared/object/stand-in.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';

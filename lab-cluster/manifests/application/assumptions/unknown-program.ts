@@ -1,11 +1,14 @@
-// A known image can start a program that the simulation does not have, such as a JAR file. A placeholder then runs instead.
+// A known image can start a program that the simulation does not have, such as a JAR file. A placeholder then runs
+// instead.
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { kindsWithPods, workloadOf } from '../workload.ts';
 import { definitionOf } from './known-image.ts';
 import { programAssumptions } from './wording/programs.ts';
 
-/** Simplified: only these are known without a run. `why` also finds the other placeholders, on the machine of the pod. */
+/**
+ * Simplified: only these are known without a run. `why` also finds the other placeholders, on the machine of the pod.
+ */
 const TOOLCHAINS = /^(?:java|mvn|gradle|go|ruby|bundle|rails|dotnet)$/;
 
 export const unknownProgram = defineRule<Assumption>({

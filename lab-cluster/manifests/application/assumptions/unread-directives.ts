@@ -6,7 +6,10 @@ import type { ContainerSettings } from '../container-settings.ts';
 const NGINX_UNREAD =
   /^(?:auth_\w+|geo|split_clients|(?:fastcgi|uwsgi|grpc)_pass|sub_filter|mirror|stream|mail|js_\w+|dav_methods|secure_link|limit_except|limit_conn|load_module|internal|resolver|client_max_body_size|proxy_(?:read|connect|send)_timeout|proxy_(?:redirect|cache_path|intercept_errors)|proxy_ssl_\w+|ssl_(?:verify_client|client_certificate|dhparam))$/;
 
-/** The settings that the simulated Redis follows or can do without, with their usual values. The real one may reject other values. */
+/**
+ * The settings that the simulated Redis follows or can do without, with their usual values. The real one may reject
+ * other values.
+ */
 const REDIS_LINE = new RegExp(
   `^(?:${[
     '(?:port|databases|tcp-keepalive|tcp-backlog|timeout) \\d+',

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { applicationOf } from '../testing.ts';
 
 const CONFIG_MAP = 'configMap: {name: m}}]';
-const FILLED = 'emptyDir: {}}], initContainers: [{name: i, image: busybox, volumeMounts: [{name: v, mountPath: /out}]}]';
+const FILLED =
+  'emptyDir: {}}], initContainers: [{name: i, image: busybox, volumeMounts: [{name: v, mountPath: /out}]}]';
 const MYSQL = 'mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: a}]';
 const REDIS = 'redis, args: [/c/a.conf]';
 
@@ -31,7 +32,9 @@ test.each([
   [REDIS, '/c', FILLED],
   [REDIS, '/c', 'secret: {secretName: m}}]'],
 ])('%s is assumed with files at %s from %s', (image, path, volume) => {
-  expect(assumed(image, path, volume)).toMatch(new RegExp(`ignores (?:the option -f and )?the configuration in ${path}`));
+  expect(assumed(image, path, volume)).toMatch(
+    new RegExp(`ignores (?:the option -f and )?the configuration in ${path}`),
+  );
 });
 
 test.each([
@@ -43,9 +46,16 @@ test.each([
   expect(assumed(image, path, volume)).toBe('');
 });
 
-test.each(['appendonly true', 'maxmemory 2Gi', 'maxmemory-policy lru', 'port 6379 # usual', 'save 60', 'requirepass', 'port: 6379'])(
-  'Redis is assumed with the unusual line "%s"',
-  (line) => expect(assumed(REDIS, '/c', CONFIG_MAP, line)).toContain(`the directive ${line.split(/[ :]/)[0]},`),
+test.each([
+  'appendonly true',
+  'maxmemory 2Gi',
+  'maxmemory-policy lru',
+  'port 6379 # usual',
+  'save 60',
+  'requirepass',
+  'port: 6379',
+])('Redis is assumed with the unusual line "%s"', (line) =>
+  expect(assumed(REDIS, '/c', CONFIG_MAP, line)).toContain(`the directive ${line.split(/[ :]/)[0]},`),
 );
 
 test('Redis is not assumed with usual values', () => {

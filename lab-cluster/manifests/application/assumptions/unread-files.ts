@@ -1,11 +1,14 @@
-// Finds the user's configuration files that the real program of an image reads, and that the simulated one does not check.
+// Finds the user's configuration files that the real program of an image reads, and that the simulated one does not
+// check.
 import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { type ContainerSettings, fileSourcesOf } from '../container-settings.ts';
 import type { Workload } from '../workload.ts';
 
-/** `places` matches the paths that the real program reads. Returns mount paths, and files that a Dockerfile has added. */
+/**
+ * `places` matches the paths that the real program reads. Returns mount paths, and files that a Dockerfile has added.
+ */
 export function unreadFiles(
   image: ImageDefinition,
   container: Container,
@@ -37,5 +40,7 @@ export function uncheckedRedisFile(
   [first = '-']: readonly string[],
   { files }: ContainerSettings,
 ): readonly string[] {
-  return server[0] === 'redis-server' && /^\/\S+$|^\S+\.conf$/.test(first) && files.get(first)?.isSecret !== false ? [first] : [];
+  return server[0] === 'redis-server' && /^\/\S+$|^\S+\.conf$/.test(first) && files.get(first)?.isSecret !== false
+    ? [first]
+    : [];
 }

@@ -1,4 +1,5 @@
-// A built-in object can name its controller: a provisioner, an ingress controller, a scheduler. The simulation may not have it.
+// A built-in object can name its controller: a provisioner, an ingress controller, a scheduler. The simulation may not
+// have it.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -36,10 +37,14 @@ export const unsimulatedController = defineRule<Assumption>({
   kinds: Object.keys(NAMINGS),
   find(object, around) {
     const naming = NAMINGS[object.kind];
-    const className = naming?.classKind === 'StorageClass' && !isServed(object) ? valueAt(object, naming.path) : undefined;
+    const className =
+      naming?.classKind === 'StorageClass' && !isServed(object) ? valueAt(object, naming.path) : undefined;
     const creator = typeof className === 'string' ? creatorOfClass(className, around) : undefined;
     if (naming !== undefined && creator !== undefined) {
-      const words = clusterAssumptions.classOfOperator({ className: String(className), creator: asPlaceholder(creator) });
+      const words = clusterAssumptions.classOfOperator({
+        className: String(className),
+        creator: asPlaceholder(creator),
+      });
       return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, ...words }];
     }
     const controller = controllerNamedBy(object, around);
@@ -47,20 +52,30 @@ export const unsimulatedController = defineRule<Assumption>({
     const placeholder = placeholderFor(controller, around);
     // Without a program for it, a real cluster would have the same problem. An IngressClass comes with its controller.
     const hasProgram =
-      object.kind === 'Pod' ? around.index(hasSecondScheduler) : object.kind === 'Ingress' || object.kind === 'IngressClass';
+      object.kind === 'Pod'
+        ? around.index(hasSecondScheduler)
+        : object.kind === 'Ingress' || object.kind === 'IngressClass';
     if (placeholder === undefined && !hasProgram) return [];
-    const words = clusterAssumptions.controller({ role: naming.role, controller, placeholder: placeholder && asPlaceholder(placeholder) });
+    const words = clusterAssumptions.controller({
+      role: naming.role,
+      controller,
+      placeholder: placeholder && asPlaceholder(placeholder),
+    });
     return [{ name: 'unsimulated-controller', about: 'operator', object, path: naming.path, ...words }];
   },
 });
 
 /** Only the static pod of the control plane schedules pods here. */
 function hasSecondScheduler(around: Surroundings): boolean {
-  const pods = around.ofKind<Pod>('Pod').filter(({ metadata, spec }) => metadata.name !== `kube-scheduler-${spec.nodeName}`);
+  const pods = around
+    .ofKind<Pod>('Pod')
+    .filter(({ metadata, spec }) => metadata.name !== `kube-scheduler-${spec.nodeName}`);
   return pods
     .flatMap(({ spec }) => spec.containers)
     .some(
-      (container) => definitionOf(container, around)?.component === 'kube-scheduler' || container.command?.[0]?.endsWith('kube-scheduler'),
+      (container) =>
+        definitionOf(container, around)?.component === 'kube-scheduler' ||
+        container.command?.[0]?.endsWith('kube-scheduler'),
     );
 }
 
@@ -80,6 +95,7 @@ function isServed(object: KubeObject): boolean {
     valueAt(object, ['status', 'phase']) === 'Bound' ||
     valueAt(object, ['status', 'loadBalancer', 'ingress', 0]) !== undefined ||
     valueAt(object, ['spec', 'nodeName']) !== undefined ||
-    (Array.isArray(conditions) && conditions.some((each) => valueAt(each, ['type']) === 'Accepted' && valueAt(each, ['status']) === 'True'))
+    (Array.isArray(conditions) &&
+      conditions.some((each) => valueAt(each, ['type']) === 'Accepted' && valueAt(each, ['status']) === 'True'))
   );
 }

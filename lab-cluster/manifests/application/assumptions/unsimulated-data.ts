@@ -17,7 +17,11 @@ export const unsimulatedData = defineRule<Assumption>({
       const folder = usualDataFolder(name);
       if (folder === undefined || definition === undefined || definition.data !== undefined) continue;
       if (placed.role !== 'main' || placed.container.command !== undefined) continue;
-      if (mountsOf(placed, workload).some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
+      if (
+        mountsOf(placed, workload).some(
+          ({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined,
+        )
+      )
         continue;
       const words = programAssumptions.unsimulatedData({ image: name, folder });
       yield { name: 'unsimulated-data', about: 'setting', object, path: placed.path, ...words };

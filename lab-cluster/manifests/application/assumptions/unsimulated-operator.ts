@@ -1,4 +1,5 @@
-// An object that no simulated operator or controller acts on is only stored, so the simulation cannot say whether it works.
+// An object that no simulated operator or controller acts on is only stored, so the simulation cannot say whether it
+// works.
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { kindOf } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -21,11 +22,15 @@ export const unsimulatedOperator = defineRule<Assumption>({
     const base = { name: 'only-stored', about: 'operator', object, path: ['kind'] } as const;
     if (kindOf(apiVersion, kind) !== undefined) {
       const isOfSystem = metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] !== undefined;
-      return isOfSystem || ONLY_STORED[kind] === undefined ? [] : [{ ...base, ...clusterAssumptions.storedKind({ kind }) }];
+      return isOfSystem || ONLY_STORED[kind] === undefined
+        ? []
+        : [{ ...base, ...clusterAssumptions.storedKind({ kind }) }];
     }
     if (isActedOn(object, around)) return [];
     const placeholder = placeholderFor(groupOf(apiVersion), around);
-    return [{ ...base, ...clusterAssumptions.noOperator({ kind, placeholder: placeholder && asPlaceholder(placeholder) }) }];
+    return [
+      { ...base, ...clusterAssumptions.noOperator({ kind, placeholder: placeholder && asPlaceholder(placeholder) }) },
+    ];
   },
 });
 

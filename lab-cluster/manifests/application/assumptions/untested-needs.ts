@@ -1,4 +1,5 @@
-// A simulated program needs less than the real one. This file lists what a container demands that no start condition tests.
+// A simulated program needs less than the real one. This file lists what a container demands that no start condition
+// tests.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import { usesEntrypoint } from '../../../components/node/images/conditions/start-paths.ts';
@@ -50,7 +51,9 @@ export function untestedNeeds(image: ImageDefinition, container: Container, { sp
   const { command = [], resources, securityContext, startupProbe, readinessProbe, livenessProbe } = container;
   const memory = resources?.limits?.['memory'];
   const isSmall = memory !== undefined && milliValue(memory) / 1000 < product.memoryMi * 2 ** 20;
-  const probed = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) => (probe?.httpGet ? [probe.httpGet.path ?? '/'] : []));
+  const probed = [startupProbe, readinessProbe, livenessProbe].flatMap((probe) =>
+    probe?.httpGet ? [probe.httpGet.path ?? '/'] : [],
+  );
   const paths = [...new Set(probed)].filter((path) => product.paths?.test(path) === false);
   const user = securityContext?.runAsUser ?? spec.securityContext?.runAsUser;
   const setsUp = (image.data?.setOnce.length ?? 0) > 0 && image.server?.[0] !== 'mongod';

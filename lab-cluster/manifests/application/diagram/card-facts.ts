@@ -17,8 +17,14 @@ export function factsOf(object: KubeObject, role: CardRole): Partial<Card> {
   if (role !== 'workload') return {};
   const schedule = valueAt(object, ['spec', 'schedule']);
   const { labels, containers = [] } = workloadOf(object) ?? {};
-  const images = containers.flatMap((each) => (each.role === 'main' && each.container.image ? [each.container.image] : []));
-  return { facts: typeof schedule === 'string' ? [schedule] : [], labels: pairsOf(labels), images: [...new Set(images)] };
+  const images = containers.flatMap((each) =>
+    each.role === 'main' && each.container.image ? [each.container.image] : [],
+  );
+  return {
+    facts: typeof schedule === 'string' ? [schedule] : [],
+    labels: pairsOf(labels),
+    images: [...new Set(images)],
+  };
 }
 
 function pairsOf(labels: Labels = {}): readonly string[] {
@@ -38,10 +44,14 @@ function few(texts: readonly string[]): readonly string[] {
 
 function serviceFacts({ spec: { ports = [], type, clusterIP, externalName = '', selector } }: Service): Partial<Card> {
   const labels = type === 'ExternalName' ? [] : pairsOf(selector);
-  const forwards = ports.map(({ port, targetPort }) => `port ${port}${(targetPort || port) === port ? '' : ` → ${targetPort}`}`);
+  const forwards = ports.map(
+    ({ port, targetPort }) => `port ${port}${(targetPort || port) === port ? '' : ` → ${targetPort}`}`,
+  );
   const sort = clusterIP === 'None' ? ['headless'] : type === 'LoadBalancer' || type === 'NodePort' ? [type] : [];
   const facts =
-    type === 'ExternalName' ? [`→ ${externalName}`] : [...few(forwards), ...sort, ...(labels.length > 0 ? [] : ['no selector'])];
+    type === 'ExternalName'
+      ? [`→ ${externalName}`]
+      : [...few(forwards), ...sort, ...(labels.length > 0 ? [] : ['no selector'])];
   const serviceType = clusterIP === 'None' ? 'headless' : type || 'ClusterIP';
   return { facts, labels, serviceType, ports: [...new Set(ports.map(({ port }) => String(port)))] };
 }
@@ -56,9 +66,13 @@ function routeFacts(object: KubeObject): readonly string[] {
   // A cluster can define these kinds without a schema, so their fields may have any type.
   const spec = valueAt(object, ['spec']);
   if (object.kind === 'Gateway')
-    return listAt(spec, 'listeners').map((each) => joined(...['protocol', 'port', 'hostname'].map((field) => valueAt(each, [field]))));
+    return listAt(spec, 'listeners').map((each) =>
+      joined(...['protocol', 'port', 'hostname'].map((field) => valueAt(each, [field]))),
+    );
   const paths = listAt(spec, 'rules').flatMap((rule) =>
-    orOne(listAt(rule, 'matches')).map((match) => valueAt(match, ['path', 'value']) ?? (object.kind === 'HTTPRoute' ? '/' : '')),
+    orOne(listAt(rule, 'matches')).map(
+      (match) => valueAt(match, ['path', 'value']) ?? (object.kind === 'HTTPRoute' ? '/' : ''),
+    ),
   );
   return orOne(listAt(spec, 'hostnames'))
     .flatMap((host) => paths.map((path) => joined(host, path)))

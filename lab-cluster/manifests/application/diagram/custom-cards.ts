@@ -15,7 +15,8 @@ export function addCustomObjects(sketch: Sketch): void {
   // A Map also visits the entries that are added meanwhile, so this reaches the owners of owners.
   for (const key of sketch.cards.keys()) {
     const object = sketch.objects.get(key);
-    for (const owner of object === undefined ? [] : ownersOf(object)) sketch.connect(sketch.add(owner, 'custom'), key, 'owns');
+    for (const owner of object === undefined ? [] : ownersOf(object))
+      sketch.connect(sketch.add(owner, 'custom'), key, 'owns');
   }
   const lone = all.filter(([key]) => sketch.cardOf(key) === undefined && key.split('/').length === 3);
   for (const group of grouped(lone, ([key]) => [key.slice(0, key.lastIndexOf('/'))]).values()) {

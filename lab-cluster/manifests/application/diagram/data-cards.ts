@@ -51,7 +51,9 @@ export function isData(kind: string): boolean {
   return kind === 'ConfigMap' || kind === 'Secret' || kind === CLAIM;
 }
 
-/** The custom object from which an operator makes the Secret. Its card stands for the Secret, also before that exists. */
+/**
+ * The custom object from which an operator makes the Secret. Its card stands for the Secret, also before that exists.
+ */
 function makerOf({ application: { around } }: Sketch, { wants }: Link): KubeObject | undefined {
   const makers = wants.kind === 'Secret' ? around.index(secretMakers).get(wants.name) : undefined;
   return makers?.find((maker) => isInNamespace(maker, wants.namespace));
@@ -61,7 +63,9 @@ function isRequired(object: KubeObject, { wants, path }: Link): boolean {
   const workload = workloadOf(object);
   if (workload === undefined || wants.kind === CLAIM) return true;
   if (path.includes('imagePullSecrets')) return false;
-  return dataReferencesOf(workload).some(({ kind, name, isOptional }) => kind === wants.kind && name === wants.name && !isOptional);
+  return dataReferencesOf(workload).some(
+    ({ kind, name, isOptional }) => kind === wants.kind && name === wants.name && !isOptional,
+  );
 }
 
 /** One claim for each replica, also before it exists, and those that a scale-down has left. */
@@ -71,7 +75,8 @@ function claimsOf(sketch: Sketch, { spec }: StatefulSet, link: Link): ReadonlyMa
   for (let index = 0; index < Math.min(spec.replicas ?? 1, MAX_PLANNED); index++) {
     const wants = { ...link.wants, name: `${link.wants.name}-${(spec.ordinals?.start ?? 0) + index}` };
     const stored = sketch.objects.get(sketch.keyOfName(wants));
-    const add = (): CardKey => (stored ? sketch.add(stored, 'data') : sketch.addAbsent(wants, 'data', { presence: 'planned', facts }));
+    const add = (): CardKey =>
+      stored ? sketch.add(stored, 'data') : sketch.addAbsent(wants, 'data', { presence: 'planned', facts });
     claims.set(sketch.keyOfName(wants), add);
   }
   for (const claim of link.targets) claims.set(sketch.keyOf(claim), () => sketch.add(claim, 'data'));
@@ -86,8 +91,11 @@ function isUsedElsewhere(sketch: Sketch, key: string): boolean {
   if (counts === undefined) {
     const found = new Map<string, number>();
     for (const [, object] of [...sketch.shown('route'), ...sketch.shown('workload')]) {
-      const needs = sketch.application.linksOf(object).filter(({ role, wants }) => role === 'needs' && isData(wants.kind));
-      for (const each of new Set(needs.map(({ wants }) => sketch.keyOfName(wants)))) found.set(each, (found.get(each) ?? 0) + 1);
+      const needs = sketch.application
+        .linksOf(object)
+        .filter(({ role, wants }) => role === 'needs' && isData(wants.kind));
+      for (const each of new Set(needs.map(({ wants }) => sketch.keyOfName(wants))))
+        found.set(each, (found.get(each) ?? 0) + 1);
     }
     users.set(sketch, (counts = found));
   }

@@ -9,8 +9,10 @@ import { previewOf, runningDiagramOf } from './testing.ts';
 
 const short = (key: string): string => key.replace(/(\.[^/]*)?\/(default\/)?/, '/');
 const drawn = (...manifests: readonly string[]): Diagram => previewOf(manifests.join('\n---\n'));
-const linesOf = ({ lines }: Diagram): readonly string[] => lines.map(({ from, role, to }) => `${short(from)} ${role} ${short(to)}`);
-const cardsOf = ({ cards }: Diagram): readonly string[] => cards.map(({ key, presence }) => `${short(key)} ${presence}`);
+const linesOf = ({ lines }: Diagram): readonly string[] =>
+  lines.map(({ from, role, to }) => `${short(from)} ${role} ${short(to)}`);
+const cardsOf = ({ cards }: Diagram): readonly string[] =>
+  cards.map(({ key, presence }) => `${short(key)} ${presence}`);
 const cardOf = ({ cards }: Diagram, key: string): Card | undefined => cards.find((card) => short(card.key) === key);
 const backend = 'backend: {service: {name: web, port: {number: 80}}}';
 const ingress = (more = ''): string =>
@@ -37,7 +39,9 @@ test('requests enter through the Ingress controller, which stands for its own Se
     'outside enters deployments/ingress-nginx/controller',
     'services/web selects deployments/web',
   ]);
-  expect(cardOf(diagram, 'deployments/ingress-nginx/controller')?.standsFor).toEqual(['services/ingress-nginx/controller']);
+  expect(cardOf(diagram, 'deployments/ingress-nginx/controller')?.standsFor).toEqual([
+    'services/ingress-nginx/controller',
+  ]);
   expect(cardOf(diagram, 'ingresses/shop')?.facts).toEqual(['shop.test /']);
   const { look, assumed } = cardOf(diagram, 'deployments/web') ?? {};
   expect(cardOf(diagram, 'services/web')).toMatchObject({ facts: ['port 80 → 8080'], labels: ['app=web'], look });
@@ -47,7 +51,11 @@ test('requests enter through the Ingress controller, which stands for its own Se
 test('a Gateway is in the way of its routes, and other Services say what they are', () => {
   const diagram = drawn(
     manifest('Gateway', 'edge', 'spec: {gatewayClassName: eg, listeners: [{name: http, port: 80, protocol: HTTP}]}'),
-    manifest('HTTPRoute', 'shop', 'spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web, port: 80}]}]}'),
+    manifest(
+      'HTTPRoute',
+      'shop',
+      'spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web, port: 80}]}]}',
+    ),
     service('mail', '', 'type: ExternalName, externalName: mail.example.com'),
     service('legacy', '{port: 25}', 'clusterIP: None'),
   );
@@ -69,7 +77,8 @@ test('a Gateway is in the way of its routes, and other Services say what they ar
 test('only data that something uses gets a card, and a template gets a claim for each replica', () => {
   const claims =
     'volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}]';
-  const sources = 'envFrom: [{configMapRef: {name: used}}, {configMapRef: {name: extra, optional: true}}, {secretRef: {name: login}}]';
+  const sources =
+    'envFrom: [{configMapRef: {name: used}}, {configMapRef: {name: extra, optional: true}}, {secretRef: {name: login}}]';
   const diagram = drawn(
     workload('db', `image: "example/db:1", ${sources}`, { kind: 'StatefulSet', spec: `replicas: 6, ${claims}` }),
     manifest('ConfigMap', 'used'),
@@ -81,7 +90,10 @@ test('only data that something uses gets a card, and a template gets a claim for
     'secrets/login elsewhere',
     'statefulsets/db planned',
   ]);
-  expect([2, 3].map((index) => cardOf(diagram, `persistentvolumeclaims/data-db-${index}`)?.facts)).toEqual([['10 Gi'], ['and 2 more']]);
+  expect([2, 3].map((index) => cardOf(diagram, `persistentvolumeclaims/data-db-${index}`)?.facts)).toEqual([
+    ['10 Gi'],
+    ['and 2 more'],
+  ]);
 });
 
 test('autoscalers, budgets and the sum of all policies are tags', () => {
@@ -94,9 +106,17 @@ test('autoscalers, budgets and the sum of all policies are tags', () => {
     ),
     manifest('PodDisruptionBudget', 'db', 'spec: {minAvailable: 1, selector: {matchLabels: {app: db}}}'),
     manifest('NetworkPolicy', 'deny', 'spec: {podSelector: {}}'),
-    manifest('NetworkPolicy', 'allow', 'spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}'),
+    manifest(
+      'NetworkPolicy',
+      'allow',
+      'spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}',
+    ),
   );
-  expect(cardOf(diagram, 'deployments/db')?.tags.map(({ text }) => text)).toEqual(['HPA 4 to 8', 'PDB min 1', 'only from web']);
+  expect(cardOf(diagram, 'deployments/db')?.tags.map(({ text }) => text)).toEqual([
+    'HPA 4 to 8',
+    'PDB min 1',
+    'only from web',
+  ]);
   expect(cardOf(diagram, 'deployments/db')?.workload).toMatchObject({ room: 5, podCount: 4, count: '4 replicas' });
 });
 
@@ -113,13 +133,17 @@ test.each([
   ['a list of all peers that has the workload itself makes no call', 'envFrom: [{configMapRef: {name: peers}}]', false],
 ])('%s', (_, container, isCall) => {
   const diagram = drawn(
-    workload('web', `image: "example/web:1", ${container}`, { pod: 'volumes: [{name: config, configMap: {name: files}}]' }),
+    workload('web', `image: "example/web:1", ${container}`, {
+      pod: 'volumes: [{name: config, configMap: {name: files}}]',
+    }),
     manifest('ConfigMap', 'files', 'data: {app.yaml: "store:\\n  host: db\\n"}'),
     manifest('ConfigMap', 'peers', 'data: {WEB_ADDR: "web:80", STORE_ADDR: "db:80", MAIL_ADDR: "mail.example.com:25"}'),
     service('web'),
     service('db'),
   );
-  expect(linesOf(diagram).filter((line) => line.includes('calls'))).toEqual(isCall ? ['deployments/web calls services/db'] : []);
+  expect(linesOf(diagram).filter((line) => line.includes('calls'))).toEqual(
+    isCall ? ['deployments/web calls services/db'] : [],
+  );
 });
 
 test('a card names the peers to which it has no line', () => {
@@ -134,11 +158,17 @@ test('a card names the peers to which it has no line', () => {
 });
 
 test('a shared card has the calls and the problems of all its pods', () => {
-  const settings = 'env: [{name: DB_HOST, value: db}, {name: A, valueFrom: {configMapKeyRef: {name: settings, key: colr}}}]';
+  const settings =
+    'env: [{name: DB_HOST, value: db}, {name: A, valueFrom: {configMapKeyRef: {name: settings, key: colr}}}]';
   const pods = Array.from({ length: 13 }, (_, index) =>
     manifest('Pod', `p${index}`, `spec: {containers: [{name: c, image: nginx, ${index === 7 ? settings : ''}}]}`),
   );
-  const diagram = drawn(...pods, service('db'), workload('db'), manifest('ConfigMap', 'settings', 'data: {color: red}'));
+  const diagram = drawn(
+    ...pods,
+    service('db'),
+    workload('db'),
+    manifest('ConfigMap', 'settings', 'data: {color: red}'),
+  );
   expect(linesOf(diagram)).toEqual(['pods/p0 calls services/db', 'services/db selects deployments/db']);
   expect(diagram.problems).toMatchObject([{ object: 'pods/default/p7', card: 'pods/default/p0' }]);
 });
@@ -167,7 +197,9 @@ test('a preview shows the stored objects that concern it, with their looks and p
 
 test('a custom object has a line to what it owns, and many bare pods share a card', () => {
   const owner = 'ownerReferences: [{apiVersion: example.com/v1, kind: Proxy, name: edge, uid: u1, controller: true}]';
-  const pods = Array.from({ length: 13 }, (_, index) => manifest('Pod', `p${index}`, 'spec: {containers: [{name: c, image: nginx}]}'));
+  const pods = Array.from({ length: 13 }, (_, index) =>
+    manifest('Pod', `p${index}`, 'spec: {containers: [{name: c, image: nginx}]}'),
+  );
   const diagram = drawn(
     '{apiVersion: example.com/v1, kind: Proxy, metadata: {name: edge, namespace: default, uid: u1}}',
     manifest('Service', 'edge', 'spec: {ports: [{port: 80}]}', owner),
@@ -209,7 +241,12 @@ test('the namespace of an add-on is folded only beside an application', () => {
 test('a stored route with fields of the wrong type is drawn, and marked as not checked', () => {
   const spec = { hostnames: 7, rules: { a: 1 }, listeners: 'x' };
   const metadata = { name: 'odd', namespace: 'default', uid: 'u', resourceVersion: '1', creationTimestamp: '' };
-  const objects = ['HTTPRoute', 'Gateway'].map((kind) => ({ apiVersion: 'gateway.networking.k8s.io/v1', kind, metadata, spec }));
+  const objects = ['HTTPRoute', 'Gateway'].map((kind) => ({
+    apiVersion: 'gateway.networking.k8s.io/v1',
+    kind,
+    metadata,
+    spec,
+  }));
   const diagram = diagramOf(createApplication({ scope: 'cluster', objects }));
   expect(cardOf(diagram, 'httproutes/odd')).toMatchObject({
     facts: [],

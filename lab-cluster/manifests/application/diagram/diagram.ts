@@ -63,7 +63,8 @@ function problemsOf(sketch: Sketch, { observed, placeOf }: DiagramOptions): read
   const { application } = sketch;
   const isPreview = application.around.scope === 'files';
   const isProblem = ({ outcome }: Mistake): boolean => outcome === 'fails' || (isPreview && outcome === 'may-fail');
-  const written = (): readonly KubeObject[] => [...sketch.objects.values()].filter((object) => !isPreview || !isStored(object));
+  const written = (): readonly KubeObject[] =>
+    [...sketch.objects.values()].filter((object) => !isPreview || !isStored(object));
   const found = observed?.problems ?? written().flatMap((object) => application.mistakesOf(object).filter(isProblem));
   const isSure = (each: Mistake | Failure): boolean => each.name === 'observed' || each.outcome === 'fails';
   const causeOf = (each: Mistake | Failure) => (each.name === 'observed' ? each.cause : undefined);
@@ -84,13 +85,18 @@ function problemsOf(sketch: Sketch, { observed, placeOf }: DiagramOptions): read
   });
   const distinct = [...new Map(problems.map((problem) => [problem.key, problem])).values()];
   // Several fields may name the same missing object.
-  return [...listsBy(distinct, ({ object, line, sentence }) => `${object} ${line} ${sentence}`).values()].flatMap((same) =>
-    same.slice(0, 1),
+  return [...listsBy(distinct, ({ object, line, sentence }) => `${object} ${line} ${sentence}`).values()].flatMap(
+    (same) => same.slice(0, 1),
   );
 }
 
 /** Adds looks, pods and assumptions. */
-function filled(sketch: Sketch, cards: readonly Card[], lines: readonly Line[], options: DiagramOptions): readonly Card[] {
+function filled(
+  sketch: Sketch,
+  cards: readonly Card[],
+  lines: readonly Line[],
+  options: DiagramOptions,
+): readonly Card[] {
   const looks = looksOf(sketch, options);
   const running = new Map(options.cluster?.cards.map((card) => [card.key, card]));
   const selections = grouped(lines, ({ role, from, to }) => (role === 'selects' ? [from, to] : []));
@@ -115,7 +121,8 @@ function filled(sketch: Sketch, cards: readonly Card[], lines: readonly Line[], 
     const asked = new Set(selects.flatMap(({ from }) => sketch.cards.get(from)?.labels ?? []));
     const labels = [...card.labels].sort((a, b) => Number(asked.has(b)) - Number(asked.has(a)));
     const workload =
-      options.observed?.workload(key, object) ?? withExisting(plannedFacts(object, card, sketch.application.around), before?.workload);
+      options.observed?.workload(key, object) ??
+      withExisting(plannedFacts(object, card, sketch.application.around), before?.workload);
     return { ...card, ...lookOf(card), labels, workload };
   });
 }
@@ -125,14 +132,22 @@ function withExisting(planned: WorkloadFacts, existing: WorkloadFacts | undefine
   if (existing === undefined) return planned;
   if (planned.podCount <= existing.podCount) return { ...existing, room: Math.max(planned.room, existing.room) };
   const { trouble, status } = existing;
-  return { ...planned, pods: [...existing.pods, ...planned.pods.slice(existing.pods.length)], ...(trouble && { trouble, status }) };
+  return {
+    ...planned,
+    pods: [...existing.pods, ...planned.pods.slice(existing.pods.length)],
+    ...(trouble && { trouble, status }),
+  };
 }
 
 function looksOf(sketch: Sketch, { cluster, looks }: DiagramOptions): Looks {
   const known: Looks = cluster === undefined ? (looks ?? new Map()) : new Map([...looksIn(cluster), ...(looks ?? [])]);
-  const workloads = sketch.shown('workload').map(([key, object]) => lookWishOf(object, sketch.cards.get(key)?.namespace));
+  const workloads = sketch
+    .shown('workload')
+    .map(([key, object]) => lookWishOf(object, sketch.cards.get(key)?.namespace));
   if (workloads.every(({ namespace, name }) => known.has(lookKey(namespace, name)))) return known;
-  const others = cluster?.cards.flatMap(({ role, namespace, name }) => (role === 'workload' ? [{ namespace, name, words: noWords }] : []));
+  const others = cluster?.cards.flatMap(({ role, namespace, name }) =>
+    role === 'workload' ? [{ namespace, name, words: noWords }] : [],
+  );
   return new Map([...known, ...newLooks([...(others ?? []), ...workloads], known)]);
 }
 
@@ -156,6 +171,8 @@ function assumedAbout(sketch: Sketch, { key, standsFor = [] }: Card, { observed 
   });
   const doubts = [...(sketch.doubts.get(key) ?? [])];
   if (texts.length > 0 && doubts.length > 0)
-    texts.push(`It may also call ${listed(doubts)}. The picture has no line for that, because many programs ignore such a setting.`);
+    texts.push(
+      `It may also call ${listed(doubts)}. The picture has no line for that, because many programs ignore such a setting.`,
+    );
   return [...new Set(texts)];
 }

@@ -30,7 +30,9 @@ export function foldControllers(sketch: Sketch): ReadonlyMap<CardKey, CardKey> {
   const candidates = sketch.shown('workload').flatMap(([key, object]) => {
     const containers = workloadOf(object)?.spec.containers ?? [];
     const product = PRODUCTS.find(({ image }) => containers.some((container) => image.test(container.image ?? '')));
-    return product === undefined ? [] : [{ key, word: product.word, options: containers.flatMap(({ args = [] }) => args) }];
+    return product === undefined
+      ? []
+      : [{ key, word: product.word, options: containers.flatMap(({ args = [] }) => args) }];
   });
   const controllers = new Map<CardKey, CardKey>();
   for (const [key, route] of candidates.length === 0 ? [] : sketch.shown('route')) {
@@ -88,13 +90,15 @@ function foldInstallation(sketch: Sketch, controller: CardKey): void {
   const { namespace, labels } = object.metadata;
   const linksOf = (from: KubeObject): readonly Link[] => sketch.application.linksOf(from);
   for (const [key, service] of sketch.shown('service'))
-    if (linksOf(service).some(({ role, targets }) => role === 'selects' && targets.includes(object))) sketch.absorb([key], controller);
+    if (linksOf(service).some(({ role, targets }) => role === 'selects' && targets.includes(object)))
+      sketch.absorb([key], controller);
   for (const [key, { kind, metadata }] of sketch.shown('workload')) {
     const isOfRelease = labels?.[RELEASE] !== undefined && metadata.labels?.[RELEASE] === labels[RELEASE];
     if (kind === 'Job' && metadata.namespace === namespace && isOfRelease) sketch.absorb([key], controller);
   }
   for (const { role, wants } of linksOf(object))
-    if (role === 'needs' && (wants.kind === 'Secret' || wants.kind === 'ConfigMap')) sketch.absorb([sketch.keyOfName(wants)], controller);
+    if (role === 'needs' && (wants.kind === 'Secret' || wants.kind === 'ConfigMap'))
+      sketch.absorb([sketch.keyOfName(wants)], controller);
 }
 
 /** The controller of a Gateway makes a Deployment and a Service for it. */

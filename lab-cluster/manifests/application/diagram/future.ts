@@ -1,7 +1,14 @@
 // Words the effect of a mistake for objects that are not applied yet.
 import type { Outcome } from '../model-types.ts';
 
-const IRREGULAR: Readonly<Record<string, string>> = { is: 'be', has: 'have', does: '', cannot: 'not', can: '', may: '' };
+const IRREGULAR: Readonly<Record<string, string>> = {
+  is: 'be',
+  has: 'have',
+  does: '',
+  cannot: 'not',
+  can: '',
+  may: '',
+};
 
 /** `will have no endpoints` for `has no endpoints`. An effect begins with its verb, or with `never` or `probably`. */
 export function inFuture(state: string, outcome: Outcome): string {

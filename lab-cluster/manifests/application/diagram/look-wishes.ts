@@ -1,4 +1,5 @@
-// Describes a workload for the choice of its look. It reads only the workload, because the Architecture picture has no model of links.
+// Describes a workload for the choice of its look. It reads only the workload, because the Architecture picture has no
+// model of links.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { LookWish } from '../../../pictures/legend/looks.ts';
 import { workloadOf } from '../workload.ts';

@@ -11,13 +11,24 @@ import type { Surroundings } from '../surroundings.ts';
 /** A card lists at most so many pods. */
 export const MAX_TILES = 60;
 
-export function plannedFacts(object: KubeObject, { namespace, name, standsFor = [] }: Card, around: Surroundings): WorkloadFacts {
+export function plannedFacts(
+  object: KubeObject,
+  { namespace, name, standsFor = [] }: Card,
+  around: Surroundings,
+): WorkloadFacts {
   const others = object.kind === 'Pod' ? standsFor : [];
   const podCount = replicasOf(object) + others.length;
   const pods = Array.from({ length: Math.min(podCount, MAX_TILES) }, (_, index): PodTile => {
-    const key = object.kind === 'Pod' ? (others[index - 1] ?? `pods/${namespace}/${name}`) : `pods/${namespace}/${name}-${index}`;
+    const key =
+      object.kind === 'Pod' ? (others[index - 1] ?? `pods/${namespace}/${name}`) : `pods/${namespace}/${name}-${index}`;
     const hasKnownName = object.kind === 'Pod' || object.kind === 'StatefulSet';
-    return { key, name: hasKnownName ? key.replace(/.*\//, '') : `${name}-…`, state: 'planned', isOld: false, note: '' };
+    return {
+      key,
+      name: hasKnownName ? key.replace(/.*\//, '') : `${name}-…`,
+      state: 'planned',
+      isOld: false,
+      note: '',
+    };
   });
   const words: Readonly<Record<string, string>> = {
     DaemonSet: '1 per node',
@@ -33,7 +44,8 @@ export function plannedFacts(object: KubeObject, { namespace, name, standsFor = 
 export function roomOf(object: KubeObject): number {
   const replicas = replicasOf(object);
   const surge = object.kind === 'Deployment' ? valueAt(object, ['spec', 'strategy', 'rollingUpdate', 'maxSurge']) : 0;
-  const more = typeof surge === 'string' ? Math.ceil((Number.parseInt(surge, 10) * replicas) / 100) : Number(surge ?? 0);
+  const more =
+    typeof surge === 'string' ? Math.ceil((Number.parseInt(surge, 10) * replicas) / 100) : Number(surge ?? 0);
   return Math.max(1, replicas + more);
 }
 
@@ -44,10 +56,16 @@ export function portText(object: KubeObject, around: Surroundings): string {
     if (placed.role !== 'main') return [];
     const listening = imageOf(placed.container, around).traits?.project && listeningOf(workload, placed, around);
     const declared = (placed.container.ports ?? []).map(({ containerPort }) => containerPort);
-    return listening !== undefined && (listening.dockerfile !== undefined || declared.length === 0) ? listening.ports : declared;
+    return listening !== undefined && (listening.dockerfile !== undefined || declared.length === 0)
+      ? listening.ports
+      : declared;
   });
   const [first, ...others] = new Set(all);
-  return first === undefined ? '' : others.length === 0 ? `port ${first}` : `ports ${first}, ${others.length === 1 ? others[0] : '…'}`;
+  return first === undefined
+    ? ''
+    : others.length === 0
+      ? `port ${first}`
+      : `ports ${first}, ${others.length === 1 ? others[0] : '…'}`;
 }
 
 function replicasOf(object: KubeObject): number {

@@ -13,7 +13,10 @@ function noteOf({ line, card, title, wrong, near }: Problem): string {
 const caller = workload('reports', 'image: nginx, env: [{name: DB_ADDR, value: "db:80"}]');
 const policy = (rule: string): string =>
   manifest('NetworkPolicy', 'db', `spec: {podSelector: {matchLabels: {app: db}}, ingress: [{${rule}}]}`);
-const typo = [service('web', '{port: 80}', 'selector: {app: wbe}'), workload('web', 'image: nginx', { spec: 'replicas: 3' })];
+const typo = [
+  service('web', '{port: 80}', 'selector: {app: wbe}'),
+  workload('web', 'image: nginx', { spec: 'replicas: 3' }),
+];
 
 test.each<readonly [readonly string[], string]>([
   [typo, 'services/web>deployments/web | The selector matches no pod. | Selector app=wbe | 3 pods app=web'],
@@ -44,7 +47,10 @@ test.each<readonly [readonly string[], string]>([
     [caller, service('db'), workload('db'), policy('ports: [{port: 5432}]')],
     'deployments/reports>services/db | The policy will drop this call. | Port 80 | Allows 5432',
   ],
-  [[workload('db', 'image: "postgres:17"')], 'deployments/db | The program will exit on startup. | Not set POSTGRES_PASSWORD'],
+  [
+    [workload('db', 'image: "postgres:17"')],
+    'deployments/db | The program will exit on startup. | Not set POSTGRES_PASSWORD',
+  ],
   [
     [workload('web', 'image: nginx, resources: {limits: {memory: 512m}}')],
     'deployments/web | The unit is wrong. | memory 512m | Should be 512Mi',
@@ -54,8 +60,12 @@ test.each<readonly [readonly string[], string]>([
 });
 
 test('the problem of a dropped call opens the rule of the policy', () => {
-  const yaml = [caller, service('db'), workload('db'), policy('from: [{podSelector: {matchLabels: {app: web}}}]')].join('\n---\n');
-  const { problems } = previewOf(yaml, { placeOf: ({ kind }, path) => ({ file: `${kind} ${path.join('.')}`, line: 1 }) });
+  const yaml = [caller, service('db'), workload('db'), policy('from: [{podSelector: {matchLabels: {app: web}}}]')].join(
+    '\n---\n',
+  );
+  const { problems } = previewOf(yaml, {
+    placeOf: ({ kind }, path) => ({ file: `${kind} ${path.join('.')}`, line: 1 }),
+  });
   expect(problems.map(({ object, place }) => [object, place?.file])).toEqual([
     ['networkpolicies/default/db', 'NetworkPolicy spec.ingress.0.from.0.podSelector.matchLabels.app'],
   ]);
@@ -63,8 +73,13 @@ test('the problem of a dropped call opens the rule of the policy', () => {
 
 test('a preview speaks of the future, and a cluster of the present, with the same keys', () => {
   const [planned, running] = [previewOf, runningDiagramOf].map((draw) => draw(typo.join('\n---\n')).problems[0]);
-  expect(planned?.sentence).toBe('Service web will have no endpoints: no pod has the label app=wbe, but there is app=web.');
-  expect(running).toEqual({ ...planned, sentence: 'Service web has no endpoints: no pod has the label app=wbe, but there is app=web.' });
+  expect(planned?.sentence).toBe(
+    'Service web will have no endpoints: no pod has the label app=wbe, but there is app=web.',
+  );
+  expect(running).toEqual({
+    ...planned,
+    sentence: 'Service web has no endpoints: no pod has the label app=wbe, but there is app=web.',
+  });
 });
 
 test.each([
@@ -82,8 +97,12 @@ test.each([
 
 test('an object without a card gets one for its problem', () => {
   const target = 'scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}';
-  const { cards, problems } = runningDiagramOf(manifest('HorizontalPodAutoscaler', 'web', `spec: {${target}, maxReplicas: 2}`));
-  expect([cards.map(({ key }) => key), problems.map(({ card }) => card)]).toEqual(Array(2).fill(['horizontalpodautoscalers/default/web']));
+  const { cards, problems } = runningDiagramOf(
+    manifest('HorizontalPodAutoscaler', 'web', `spec: {${target}, maxReplicas: 2}`),
+  );
+  expect([cards.map(({ key }) => key), problems.map(({ card }) => card)]).toEqual(
+    Array(2).fill(['horizontalpodautoscalers/default/web']),
+  );
 });
 
 test('a drill shows neither the problem, nor the near miss, nor the missing object', () => {
@@ -96,12 +115,19 @@ test('the value of a Secret appears nowhere in the diagram', () => {
   const diagram = previewOf(
     [
       workload('web', 'image: nginx, envFrom: [{secretRef: {name: urls}}]'),
-      manifest('Secret', 'urls', 'stringData: {CART_URL: "http://me:hunter2@carst:80", DB_URL: "postgres://me:hunter2@db:4711/x"}'),
+      manifest(
+        'Secret',
+        'urls',
+        'stringData: {CART_URL: "http://me:hunter2@carst:80", DB_URL: "postgres://me:hunter2@db:4711/x"}',
+      ),
       service('carts', '{port: 80}', ''),
       service('db', '{port: 5432}', ''),
     ].join('\n---\n'),
   );
-  expect(diagram.problems.map(({ title }) => title)).toEqual(['No Service has this name.', 'The Service lacks this port.']);
+  expect(diagram.problems.map(({ title }) => title)).toEqual([
+    'No Service has this name.',
+    'The Service lacks this port.',
+  ]);
   expect(JSON.stringify(diagram)).not.toMatch(/hunter2|carst|4711/);
 });
 

@@ -43,7 +43,8 @@ export function problemOf(sketch: Sketch, found: Mistake | Failure, tense: 'pres
   const isFuture = tense === 'future' && found.name !== 'observed';
   const { wrong, near } = found.note?.wrong === undefined ? rowsOfEdit(found) : found.note;
   const usual = found.name === 'observed' ? found.note.title : usualTitle(found.name, isFuture);
-  const card = sketch.cardOf(key) ?? (found.other && sketch.cardOf(sketch.keyOf(found.other))) ?? userOf(sketch, object) ?? key;
+  const card =
+    sketch.cardOf(key) ?? (found.other && sketch.cardOf(sketch.keyOf(found.other))) ?? userOf(sketch, object) ?? key;
   const line = lineOf(sketch, found, card);
   const [, namespace, last] = key.split('/');
   return {
@@ -58,7 +59,9 @@ export function problemOf(sketch: Sketch, found: Mistake | Failure, tense: 'pres
     ...(wrong && { wrong }),
     ...(near && { near }),
     ...(found.name === 'observed' && found.note.log !== undefined && { log: found.note.log }),
-    sentence: ended(`${object.kind} ${object.metadata.name} ${isFuture ? inFuture(found.state, found.outcome) : found.state}: ${because}`),
+    sentence: ended(
+      `${object.kind} ${object.metadata.name} ${isFuture ? inFuture(found.state, found.outcome) : found.state}: ${because}`,
+    ),
     repair: ended(repair.text),
   };
 }
@@ -85,10 +88,13 @@ function userOf(sketch: Sketch, object: KubeObject): string | undefined {
       .linksOf(from)
       .some(
         ({ role, targets }) =>
-          (role === 'needs' || role === 'grants') && targets.some((each) => each === object || (depth > 0 && isReached(each, depth - 1))),
+          (role === 'needs' || role === 'grants') &&
+          targets.some((each) => each === object || (depth > 0 && isReached(each, depth - 1))),
       );
   // From a workload to its account, to a binding, and to the role.
-  return /Role|Account/.test(object.kind) ? sketch.shown('workload').find(([, workload]) => isReached(workload, 2))?.[0] : undefined;
+  return /Role|Account/.test(object.kind)
+    ? sketch.shown('workload').find(([, workload]) => isReached(workload, 2))?.[0]
+    : undefined;
 }
 
 /** Without rows of its own, a mistake shows the value in its field, and the one that its repair writes there. */
@@ -104,11 +110,14 @@ function rowsOfEdit({ name, object, path, repair: { edits = [] } }: Mistake | Fa
   const [written, right] = [valueAt(object, at), edit?.op === 'set' ? edit.value : undefined].map((value) =>
     shortText(isMode && typeof value === 'number' ? `0${value.toString(8)}` : value),
   );
-  return mayBeSecret || written === undefined ? {} : rows([label(at), written], ['Should be', right === undefined ? [] : [right]]);
+  return mayBeSecret || written === undefined
+    ? {}
+    : rows([label(at), written], ['Should be', right === undefined ? [] : [right]]);
 }
 
 function shortText(value: unknown): string | undefined {
-  const text = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
+  const text =
+    typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
   return text === '' || text.length > MAX_VALUE_CHARACTERS || text.includes('\n') ? undefined : text;
 }
 

@@ -1,4 +1,5 @@
-// The cards and lines of a diagram while they are collected, with the object behind each card and the place of each mistake.
+// The cards and lines of a diagram while they are collected, with the object behind each card and the place of each
+// mistake.
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
 import { kinds } from '../../../api/registry.ts';
@@ -38,7 +39,10 @@ export class Sketch {
     for (const object of around.objects) {
       // The pods of a deleted workload outlive it for a moment, and are no workloads of their own.
       const owner = controllerOf(object);
-      if (around.topOwner(object) !== object || (isStored(object) && POD_PATHS.has(owner?.kind ?? '') && !owner?.apiVersion.includes('.')))
+      if (
+        around.topOwner(object) !== object ||
+        (isStored(object) && POD_PATHS.has(owner?.kind ?? '') && !owner?.apiVersion.includes('.'))
+      )
         continue;
       const key = this.keyOf(object);
       const known = this.objects.get(key);
@@ -47,7 +51,10 @@ export class Sketch {
   }
 
   keyOf(object: KubeObject): string {
-    return this.keyOfName({ kind: kindKeyOf(object), namespace: object.metadata.namespace, name: object.metadata.name }, isStored(object));
+    return this.keyOfName(
+      { kind: kindKeyOf(object), namespace: object.metadata.namespace, name: object.metadata.name },
+      isStored(object),
+    );
   }
 
   /** A custom kind is written `Certificate.cert-manager.io`. */
@@ -86,17 +93,24 @@ export class Sketch {
 
   cardFor(object: KubeObject, role: CardRole): Card {
     const exists = this.application.around.scope === 'cluster' || isStored(object);
-    return { ...bareCard(this.keyOf(object), role, object.kind, exists ? 'exists' : 'planned'), ...factsOf(object, role) };
+    return {
+      ...bareCard(this.keyOf(object), role, object.kind, exists ? 'exists' : 'planned'),
+      ...factsOf(object, role),
+    };
   }
 
   /** The card of an object that something names, and that is not among the objects. */
   addAbsent(wants: ObjectName, role: CardRole, more: Partial<Card> & Pick<Card, 'presence'>): CardKey {
     const key = this.keyOfName(wants);
-    if (this.cardOf(key) === undefined) this.cards.set(key, { ...bareCard(key, role, wants.kind, more.presence), ...more });
+    if (this.cardOf(key) === undefined)
+      this.cards.set(key, { ...bareCard(key, role, wants.kind, more.presence), ...more });
     return this.cardOf(key) ?? key;
   }
 
-  /** The card of the object that a link has not found. In files it may exist elsewhere, unless a near miss shows the mistake. */
+  /**
+   * The card of the object that a link has not found. In files it may exist elsewhere, unless a near miss shows the
+   * mistake.
+   */
   addWanted({ wants, state }: Link, role: CardRole): CardKey {
     const isMissing = this.application.around.scope === 'cluster' || state === 'broken';
     return this.addAbsent(wants, role, { presence: isMissing ? 'missing' : 'elsewhere' });
@@ -133,7 +147,16 @@ export class Sketch {
     const isBroken = known?.isBroken === true || (link !== undefined && isCut(link));
     const isAssumed = !isSeen && (link?.isAssumed ?? known?.isAssumed);
     const label = known?.label || (link?.setting ?? '');
-    this.lines.set(key, { key, from, to, role, evidence, label, ...(isBroken && { isBroken }), ...(isAssumed && { isAssumed }) });
+    this.lines.set(key, {
+      key,
+      from,
+      to,
+      role,
+      evidence,
+      label,
+      ...(isBroken && { isBroken }),
+      ...(isAssumed && { isAssumed }),
+    });
     if (link?.state === 'broken' && !this.breaks.has(link.mistake)) this.breaks.set(link.mistake, key);
   }
 }
@@ -167,14 +190,20 @@ function customKind(written: string, around: Surroundings): Resource {
   if (defined !== undefined) return defined;
   const [kind = '', ...group] = kindKey.split('.');
   const word = kind.toLowerCase();
-  const plural = /[^aeiou]y$/.test(word) ? `${word.slice(0, -1)}ies` : /(?:s|x|ch|sh)$/.test(word) ? `${word}es` : `${word}s`;
+  const plural = /[^aeiou]y$/.test(word)
+    ? `${word.slice(0, -1)}ies`
+    : /(?:s|x|ch|sh)$/.test(word)
+      ? `${word}es`
+      : `${word}s`;
   return { plural: [plural, ...group].join('.'), namespaced: !/^Cluster.|Class$/.test(kind) };
 }
 
 function definedKinds(around: Surroundings): ReadonlyMap<string, Resource> {
   return new Map(
     around.ofKind('CustomResourceDefinition').map((definition) => {
-      const [kind, group, scope] = [['names', 'kind'], ['group'], ['scope']].map((path) => String(valueAt(definition, ['spec', ...path])));
+      const [kind, group, scope] = [['names', 'kind'], ['group'], ['scope']].map((path) =>
+        String(valueAt(definition, ['spec', ...path])),
+      );
       return [`${kind}.${group}`, { plural: definition.metadata.name, namespaced: scope === 'Namespaced' }];
     }),
   );

@@ -44,7 +44,11 @@ function tagOf(key: string, object: KubeObject): Tag | undefined {
       const [least, most] = ['minAvailable', 'maxUnavailable'].map(
         (field) => valueAt(object, ['spec', field]) as string | number | undefined,
       );
-      return { key, role: 'budget', text: least !== undefined ? `PDB min ${least}` : most !== undefined ? `PDB max ${most} down` : 'PDB' };
+      return {
+        key,
+        role: 'budget',
+        text: least !== undefined ? `PDB min ${least}` : most !== undefined ? `PDB max ${most} down` : 'PDB',
+      };
     }
     case 'NetworkPolicy':
       return { key, role: 'policy', text: policyText([object as NetworkPolicy]) };
@@ -76,7 +80,10 @@ function limitOf(policies: readonly NetworkPolicy[], direction: Direction): stri
 function peerName({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): string {
   if (ipBlock !== undefined) return ipBlock.cidr;
   const [pod, namespace] = [podSelector, namespaceSelector].map((selector) => {
-    const values = [...Object.values(selector?.matchLabels ?? {}), ...(selector?.matchExpressions ?? []).map(() => 'some')];
+    const values = [
+      ...Object.values(selector?.matchLabels ?? {}),
+      ...(selector?.matchExpressions ?? []).map(() => 'some'),
+    ];
     return values.length === 0 ? undefined : values.join(' ');
   });
   if (pod !== undefined) return pod === 'some' ? 'some pods' : pod;

@@ -1,4 +1,5 @@
-// Chooses the cards and lines that a diagram shows: in a preview what concerns the files, and in a drill nothing that tells a cause.
+// Chooses the cards and lines that a diagram shows: in a preview what concerns the files, and in a drill nothing that
+// tells a cause.
 import type { Card, CardKey, Diagram, Line, Problem } from '../../../pictures/diagram-types.ts';
 import { OUTSIDE } from '../../../pictures/line-key.ts';
 import { arePoliciesIgnored } from '../hazards/network/ignored-policy.ts';
@@ -22,9 +23,12 @@ export function visiblePart(
     lines = lines.flatMap(({ isBroken: _, ...line }) => (sketch.guesses.has(line.key) ? [] : [line]));
   } else if (arePoliciesIgnored(sketch.application.around)) cards = cards.map(withIgnoredPolicy);
   // An object that has no card, such as an autoscaler without its target, gets one while it has a problem.
-  for (const key of new Set(problems.flatMap(({ card }) => (card === undefined || sketch.cards.has(card) ? [] : [card])))) {
+  for (const key of new Set(
+    problems.flatMap(({ card }) => (card === undefined || sketch.cards.has(card) ? [] : [card])),
+  )) {
     const object = sketch.objects.get(key);
-    if (object !== undefined) cards.push({ ...sketch.cardFor(object, isData(object.kind) ? 'data' : 'custom'), isForProblem: true });
+    if (object !== undefined)
+      cards.push({ ...sketch.cardFor(object, isData(object.kind) ? 'data' : 'custom'), isForProblem: true });
   }
   const keys = new Set(cards.map(({ key }) => key));
   lines = lines.filter(({ from, to }) => keys.has(from) && keys.has(to));

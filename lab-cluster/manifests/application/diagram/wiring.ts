@@ -50,7 +50,8 @@ function wire(sketch: Sketch): Sketch {
     for (const link of pod?.kind === 'Pod' ? sketch.application.linksOf(pod) : []) addLine(sketch, host, link);
   }
   for (const object of [...sketch.objects.values()].filter(isCustom))
-    for (const link of sketch.application.linksOf(object)) if (link.role === 'routes') addLine(sketch, sketch.add(object, 'custom'), link);
+    for (const link of sketch.application.linksOf(object))
+      if (link.role === 'routes') addLine(sketch, sketch.add(object, 'custom'), link);
   addCustomObjects(sketch);
   addTags(sketch);
   return sketch;
@@ -59,7 +60,9 @@ function wire(sketch: Sketch): Sketch {
 /** Simplified: such a card has the calls of all its pods, but only the data and the tags of the first. */
 function gatherBarePods(sketch: Sketch): void {
   const alike = grouped(sketch.shown('workload'), ([key, object]) =>
-    object.kind === 'Pod' ? [`${sketch.cards.get(key)?.namespace} ${workloadOf(object)?.spec.containers[0]?.image}`] : [],
+    object.kind === 'Pod'
+      ? [`${sketch.cards.get(key)?.namespace} ${workloadOf(object)?.spec.containers[0]?.image}`]
+      : [],
   );
   for (const pods of alike.values()) {
     const [first, ...others] = pods.map(([key]) => key).sort();
@@ -71,7 +74,10 @@ function addLine(sketch: Sketch, from: CardKey, link: Link): void {
   const { role, wants } = link;
   const found = sketch.targetsOf(link).flatMap((target) => sketch.cardOf(sketch.keyOf(target)) ?? []);
   if (role === 'selects') {
-    const meant = link.state === 'broken' && link.mistake.other !== undefined ? sketch.cardOf(sketch.keyOf(link.mistake.other)) : undefined;
+    const meant =
+      link.state === 'broken' && link.mistake.other !== undefined
+        ? sketch.cardOf(sketch.keyOf(link.mistake.other))
+        : undefined;
     // The cross of a mistake that concerns one of several workloads belongs on the line to that one.
     if (meant !== undefined) sketch.connect(from, meant, role, link);
     if (meant !== undefined && found.length === 0) sketch.guesses.add(lineKey(from, meant));
@@ -82,7 +88,9 @@ function addLine(sketch: Sketch, from: CardKey, link: Link): void {
     const isApiServer = wants.name === 'kubernetes' && link.state !== 'broken';
     const isOwn =
       role === 'calls' &&
-      link.targets.some((service) => sketch.application.linksOf(service).some(({ targets }) => targets.includes(link.from)));
+      link.targets.some((service) =>
+        sketch.application.linksOf(service).some(({ targets }) => targets.includes(link.from)),
+      );
     const isNoCall = link.state === 'whole' && link.isSeen !== true && (link.isDoubtful === true || isOwn);
     if (!isApiServer && !isNoCall) sketch.connect(from, found[0] ?? sketch.addWanted(link, 'service'), role, link);
     if (isNoCall && !isOwn && link.setting !== undefined)

@@ -5,7 +5,12 @@ import { entrancesOf } from './entrances-of.ts';
 import { exampleOf } from './pattern-example.ts';
 
 const listed = (apiVersion: string, kind: string, spec: object, annotations = {}) =>
-  entrancesOf({ apiVersion, kind, metadata: { name: 'shop', namespace: 'a', annotations }, spec } as unknown as KubeObject);
+  entrancesOf({
+    apiVersion,
+    kind,
+    metadata: { name: 'shop', namespace: 'a', annotations },
+    spec,
+  } as unknown as KubeObject);
 const backend = { service: { name: 'web' } };
 const rule = (host: string | undefined, path: string) => ({ host, http: { paths: [{ path, backend }] } });
 const ofIngress = (spec: object, annotations = {}) =>
@@ -40,7 +45,9 @@ test('a wildcard gets a host without a rule of its own, and a host with a certif
 
 test.each(['use-regex', 'rewrite-target'])('with %s, the path of an Ingress is a pattern', (name) => {
   const annotations = { [`nginx.ingress.kubernetes.io/${name}`]: 'true' };
-  expect(ofIngress({ rules: [rule('a.test', '/api(/|$)(.*)')] }, annotations)).toEqual(['a.test/api(/|$)(.*) http://a.test/api/']);
+  expect(ofIngress({ rules: [rule('a.test', '/api(/|$)(.*)')] }, annotations)).toEqual([
+    'a.test/api(/|$)(.*) http://a.test/api/',
+  ]);
 });
 
 test('a default backend is listed unless the rules leave it no request', () => {
@@ -52,18 +59,30 @@ test('a default backend is listed unless the rules leave it no request', () => {
 
 test('the request for a match of a route has its method, headers and query', () => {
   const path = { type: 'RegularExpression', value: '/v[0-9]+' };
-  const match = { path, method: 'POST', headers: [{ name: 'env', value: 'canary' }], queryParams: [{ name: 'q', value: 'a b' }] };
-  expect(listed('gateway.networking.k8s.io/v1', 'HTTPRoute', { hostnames: ['a.test'], rules: [{ matches: [match] }, {}] })).toMatchObject([
-    { label: 'POST a.test/v[0-9]+?q=a b [env: canary]', request: { path: '/v1?q=a%20b', method: 'POST', headers: [['env', 'canary']] } },
+  const match = {
+    path,
+    method: 'POST',
+    headers: [{ name: 'env', value: 'canary' }],
+    queryParams: [{ name: 'q', value: 'a b' }],
+  };
+  expect(
+    listed('gateway.networking.k8s.io/v1', 'HTTPRoute', { hostnames: ['a.test'], rules: [{ matches: [match] }, {}] }),
+  ).toMatchObject([
+    {
+      label: 'POST a.test/v[0-9]+?q=a b [env: canary]',
+      request: { path: '/v1?q=a%20b', method: 'POST', headers: [['env', 'canary']] },
+    },
     { label: 'a.test/', request: { host: 'a.test', path: '/' } },
   ]);
 });
 
-test.each(String.raw`/?(.*) ^/a/[A-Z0-9]{3}$ /(?:x|y(z))/\d+ /.+\.(png|jpg) /(?!api)[^/]+?/b /(?<id>\w{2,})`.split(' '))(
-  'the example of %s matches it',
-  (pattern) => expect(exampleOf(pattern)).toMatch(new RegExp(`^(?:${pattern})$`)),
-);
+test.each(
+  String.raw`/?(.*) ^/a/[A-Z0-9]{3}$ /(?:x|y(z))/\d+ /.+\.(png|jpg) /(?!api)[^/]+?/b /(?<id>\w{2,})`.split(' '),
+)('the example of %s matches it', (pattern) => expect(exampleOf(pattern)).toMatch(new RegExp(`^(?:${pattern})$`)));
 
-test.each(['((a{999}){999}){999}', '/a[', '/a)(b', '*[z-a]'])('the huge or invalid pattern %s has a short example', (pattern) => {
-  expect(exampleOf(pattern).length).toBeLessThanOrEqual(200);
-});
+test.each(['((a{999}){999}){999}', '/a[', '/a)(b', '*[z-a]'])(
+  'the huge or invalid pattern %s has a short example',
+  (pattern) => {
+    expect(exampleOf(pattern).length).toBeLessThanOrEqual(200);
+  },
+);

@@ -21,7 +21,10 @@ interface RouteMatch {
   readonly queryParams?: readonly TextMatch[];
 }
 
-type Route = HttpRoute<{ readonly matches?: readonly RouteMatch[]; readonly backendRefs?: readonly { readonly name: string }[] }>;
+type Route = HttpRoute<{
+  readonly matches?: readonly RouteMatch[];
+  readonly backendRefs?: readonly { readonly name: string }[];
+}>;
 type Rule = Omit<Entrance, 'object'>;
 
 const NGINX = 'nginx.ingress.kubernetes.io/';
@@ -32,7 +35,8 @@ export function entrancesOf(object: KubeObject): readonly Entrance[] {
   const listed = (plural: string, rules: readonly Rule[]): readonly Entrance[] =>
     rules.map((rule) => ({ object: `${plural}/${metadata.namespace ?? 'default'}/${metadata.name}`, ...rule }));
   if (kind === 'Service' && apiVersion === 'v1') return listed('services', portsOf(object as Service));
-  if (kind === 'Ingress' && apiVersion === 'networking.k8s.io/v1') return listed('ingresses', ingressRules(object as Ingress));
+  if (kind === 'Ingress' && apiVersion === 'networking.k8s.io/v1')
+    return listed('ingresses', ingressRules(object as Ingress));
   const isRoute = kind === 'HTTPRoute' && apiVersion.startsWith('gateway.networking.k8s.io/');
   return isRoute ? listed('httproutes.gateway.networking.k8s.io', routeRules(object as Route)) : [];
 }
@@ -69,7 +73,12 @@ function ingressRules(ingress: Ingress): readonly Rule[] {
       rules.map((rule) => rule.host),
     );
     const scheme = usesHttps(ingress, host) ? 'https' : 'http';
-    return { label, detail: backend?.service?.name ?? '', canOpen: true, request: { scheme, ...(host !== '' && { host }), path } };
+    return {
+      label,
+      detail: backend?.service?.name ?? '',
+      canOpen: true,
+      request: { scheme, ...(host !== '' && { host }), path },
+    };
   };
   const own = rules.flatMap(({ host = '', http }) => {
     if (http === undefined) return [ruleOf(`${host}/`, host, '/', defaultBackend)];
@@ -104,7 +113,9 @@ function matchLabel(host: string, { path, method, headers = [], queryParams = []
 }
 
 function requestFor({ path = {}, method, headers = [], queryParams = [] }: RouteMatch): EntranceRequest {
-  const query = queryParams.map((each) => [each.name ?? '', matchingText(each)].map(encodeURIComponent).join('=')).join('&');
+  const query = queryParams
+    .map((each) => [each.name ?? '', matchingText(each)].map(encodeURIComponent).join('='))
+    .join('&');
   return {
     path: withSlash(matchingText(path)) + (query && `?${query}`),
     ...(method !== undefined && { method }),

@@ -6,7 +6,10 @@ import type { PlacedContainer, Workload } from '../workload.ts';
 /** Where nginx, httpd and Caddy look for pages, and where Dockerfiles usually put them. */
 const SITE_FOLDER = /\/(?:html|htdocs|www|srv|caddy|dist|build|public|app)(?:\/|$)/;
 
-/** True for an unknown image or program, a known one whose pages aren't simulated, and a web server whose site we couldn't build. */
+/**
+ * True for an unknown image or program, a known one whose pages aren't simulated, and a web server whose site we
+ * couldn't build.
+ */
 export function lacksRealPage({ object }: Workload, { container, path }: PlacedContainer, model: Application): boolean {
   const image = definitionOf(container, model.around);
   if (image === undefined) return false;

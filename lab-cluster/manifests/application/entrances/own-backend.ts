@@ -1,4 +1,5 @@
-// Tells the routes of the user's application from those of another program, such as a dashboard that the files do not install. Pure.
+// Tells the routes of the user's application from those of another program, such as a dashboard that the files do not
+// install. Pure.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import type { Application } from '../application.ts';

@@ -1,6 +1,7 @@
 // Writes a short text that a regular expression matches. Simplified: it ignores lookarounds and back references.
 
-const TOKEN = /\\.|\[(?:\\.|[^\]\\])*\]|\(\?[a-z]+\)|\((?:\?(?:[:=!]|<[=!]|P?<\w+>|[a-z]+:))?|(?:[*+?]|\{\d+,?\d*\})\??|./gs;
+const TOKEN =
+  /\\.|\[(?:\\.|[^\]\\])*\]|\(\?[a-z]+\)|\((?:\?(?:[:=!]|<[=!]|P?<\w+>|[a-z]+:))?|(?:[*+?]|\{\d+,?\d*\})\??|./gs;
 const TRIED_CHARACTERS = 'abcdefghijklmnopqrstuvwxyz1234567890ABCDEFGHIJKLMNOPQRSTUVWXYZ/-_.~ '.split('');
 const MAX_LENGTH = 200;
 

@@ -49,7 +49,9 @@ test('a tool that administers the database comes after the application', () => {
 });
 
 test('of two NodePorts, the frontend comes first', () => {
-  expect(ranking(service('backend', 'NodePort', 5000), service('frontend', 'NodePort', 3000))[0]).toBe('frontend port 3000: page');
+  expect(ranking(service('backend', 'NodePort', 5000), service('frontend', 'NodePort', 3000))[0]).toBe(
+    'frontend port 3000: page',
+  );
 });
 
 test('an Ingress for a Service that the files lack comes after their own Services', () => {

@@ -20,7 +20,10 @@ export interface RankedEntrance {
   readonly rank: number;
 }
 
-/** `page`: a visitor of the user's application could begin here. `cluster`: it belongs to the cluster, an add-on or a stand-in. */
+/**
+ * `page`: a visitor of the user's application could begin here. `cluster`: it belongs to the cluster, an add-on or a
+ * stand-in.
+ */
 export type Serves = 'page' | 'unknown' | 'database' | 'cluster';
 
 /** From best to worst. */
@@ -41,7 +44,10 @@ const FRONTEND = /front|web|client|\bui\b/;
 const ADMIN_TOOL = /(?:^|\/)(?:phpmyadmin|adminer|pgadmin4?|mongo-express|redis-commander|redisinsight)(?:[:@]|$)/;
 const SYSTEM_NAMESPACE = /^kube-/;
 
-/** The best one first: an Ingress or route (`/` before other paths), a LoadBalancer, a NodePort, and then other HTTP Services. */
+/**
+ * The best one first: an Ingress or route (`/` before other paths), a LoadBalancer, a NodePort, and then other HTTP
+ * Services.
+ */
 export function rankedEntrances(model: Application): readonly RankedEntrance[] {
   return model.around.objects.flatMap((object) => rankedEntrancesOf(object, model)).toSorted((a, b) => a.rank - b.rank);
 }
@@ -72,11 +78,14 @@ function servedBy(service: Service, { request: { port = 0 }, detail, canOpen }: 
   if (servers.some((server) => controllerIn(server.spec.containers))) return 'cluster';
   const target = Number(spec.ports?.find((each) => each.port === port)?.targetPort ?? port);
   const containers = servers.flatMap((server) => server.spec.containers);
-  const runsOnlyDatabases = containers.length > 0 && containers.every((each) => databaseOf(imageOf(each, model.around).definition));
+  const runsOnlyDatabases =
+    containers.length > 0 && containers.every((each) => databaseOf(imageOf(each, model.around).definition));
   if (runsOnlyDatabases || isDatabasePort(port) || isDatabasePort(target)) return 'database';
   if (!canOpen || spec.type === 'ExternalName') return 'unknown';
   const isOpen = spec.type === 'LoadBalancer' || spec.type === 'NodePort';
-  return isOpen || WEB_PORTS.includes(port) || WEB_PORTS.includes(target) || /^(?:http|web)/.test(detail) ? 'page' : 'unknown';
+  return isOpen || WEB_PORTS.includes(port) || WEB_PORTS.includes(target) || /^(?:http|web)/.test(detail)
+    ? 'page'
+    : 'unknown';
 }
 
 function tierOf(object: KubeObject, model: Application): (typeof TIERS)[number] {

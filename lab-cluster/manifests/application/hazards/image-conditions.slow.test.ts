@@ -42,8 +42,14 @@ test.each<[string, string, Parameters<typeof manifests>[1]?]>([
   [`image: "mysql:8.4", ${ROOT}, args: [--default_authentication_plugin=x]`, 'image-start-fails fails args[0]'],
   [`image: "mysql:5.7", ${ROOT}, ${at('/var/lib/mysql')}`, `image-start-fails may-fail ${MOUNT}`],
   [`image: "mysql:8.0", ${ROOT}, ${at('/var/lib/mysql')}`, `image-start-fails fails ${MOUNT}`, { replicas: 2 }],
-  ['image: mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: x}, {name: MYSQL_USER, value: root}]', 'image-start-fails fails env[1]'],
-  ['image: "mongo:7", readinessProbe: {exec: {command: [mongo, --eval, x]}}', 'command-not-in-image fails readinessProbe.exec.command[0]'],
+  [
+    'image: mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: x}, {name: MYSQL_USER, value: root}]',
+    'image-start-fails fails env[1]',
+  ],
+  [
+    'image: "mongo:7", readinessProbe: {exec: {command: [mongo, --eval, x]}}',
+    'command-not-in-image fails readinessProbe.exec.command[0]',
+  ],
   [
     `image: "mariadb:11", ${ROOT}, livenessProbe: {exec: {command: [bash, -c, "mysql -e 1"]}}`,
     'command-not-in-image fails livenessProbe.exec.command[2]',
@@ -51,12 +57,29 @@ test.each<[string, string, Parameters<typeof manifests>[1]?]>([
   ['image: mongo, env: [{name: MONGO_INITDB_ROOT_USERNAME, value: a}]', 'image-start-fails fails env[0]'],
   [`image: grafana/grafana, ${at('/var/lib/grafana')}`, `image-start-fails may-fail ${MOUNT}`],
   ['image: nginx', 'image-start-fails fails image', asUser],
-  [`image: nginx, securityContext: {readOnlyRootFilesystem: true}, ${at('/var/cache/nginx')}`, 'image-start-fails fails image'],
-  ['image: nginx, securityContext: {capabilities: {drop: [ALL]}}', 'image-start-fails fails securityContext.capabilities'],
+  [
+    `image: nginx, securityContext: {readOnlyRootFilesystem: true}, ${at('/var/cache/nginx')}`,
+    'image-start-fails fails image',
+  ],
+  [
+    'image: nginx, securityContext: {capabilities: {drop: [ALL]}}',
+    'image-start-fails fails securityContext.capabilities',
+  ],
   [`image: nginx, ${conf('/etc/nginx')}`, `image-start-fails fails ${MOUNT}`, { files: '{default.conf: ""}' }],
-  [`image: redis, args: [redis-server, /c/a.conf], ${conf('/c')}`, 'image-start-fails fails args[1]', { files: '{b.conf: ""}' }],
-  [`image: redis, args: [/c/a.conf], ${conf('/c')}`, `image-rejects-clients fails ${MOUNT}`, { files: '{a.conf: protected-mode yes}' }],
-  ['image: "rabbitmq:3", env: [{name: RABBITMQ_VM_MEMORY_HIGH_WATERMARK, value: "1"}]', 'image-start-fails fails env[0]'],
+  [
+    `image: redis, args: [redis-server, /c/a.conf], ${conf('/c')}`,
+    'image-start-fails fails args[1]',
+    { files: '{b.conf: ""}' },
+  ],
+  [
+    `image: redis, args: [/c/a.conf], ${conf('/c')}`,
+    `image-rejects-clients fails ${MOUNT}`,
+    { files: '{a.conf: protected-mode yes}' },
+  ],
+  [
+    'image: "rabbitmq:3", env: [{name: RABBITMQ_VM_MEMORY_HIGH_WATERMARK, value: "1"}]',
+    'image-start-fails fails env[0]',
+  ],
   [
     'image: "elasticsearch:8.1.0", env: [{name: ES_JAVA_OPTS, value: -Xms1g}], resources: {limits: {memory: 1Gi}}',
     'image-start-fails fails env[0]',
@@ -65,12 +88,28 @@ test.each<[string, string, Parameters<typeof manifests>[1]?]>([
     'image: mongo, command: [mongod, --bind_ip_all], env: [{name: MONGO_INITDB_ROOT_USERNAME, value: a}]',
     'image-ignores-setting fails command',
   ],
-  [`image: rabbitmq, ${at('/var/lib/rabbitmq')}`, `image-start-fails may-fail ${MOUNT}`, { pod: 'securityContext: {fsGroup: 999},' }],
-  ['image: "redis:7.4", securityContext: {capabilities: {drop: [ALL]}}', 'image-start-fails fails securityContext.capabilities'],
-  ['image: httpd, securityContext: {capabilities: {drop: [ALL]}}', 'image-start-fails fails securityContext.capabilities'],
-  ['image: "elasticsearch:9.1.0", resources: {limits: {memory: 512Mi}}', 'image-start-fails fails resources.limits.memory'],
+  [
+    `image: rabbitmq, ${at('/var/lib/rabbitmq')}`,
+    `image-start-fails may-fail ${MOUNT}`,
+    { pod: 'securityContext: {fsGroup: 999},' },
+  ],
+  [
+    'image: "redis:7.4", securityContext: {capabilities: {drop: [ALL]}}',
+    'image-start-fails fails securityContext.capabilities',
+  ],
+  [
+    'image: httpd, securityContext: {capabilities: {drop: [ALL]}}',
+    'image-start-fails fails securityContext.capabilities',
+  ],
+  [
+    'image: "elasticsearch:9.1.0", resources: {limits: {memory: 512Mi}}',
+    'image-start-fails fails resources.limits.memory',
+  ],
   ['image: bitnami/wordpress, env: [{name: WORDPRESS_DB_PASSWORD, value: x}]', 'image-start-fails fails image'],
-  ['image: bitnami/mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: x}, {name: MYSQL_USER, value: a}]', 'image-start-fails fails env[1]'],
+  [
+    'image: bitnami/mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: x}, {name: MYSQL_USER, value: a}]',
+    'image-start-fails fails env[1]',
+  ],
   [
     `image: bitnami/postgresql, env: [{name: POSTGRESQL_PASSWORD, value: x}, {name: POSTGRESQL_USERNAME, value: a}]`,
     'image-start-fails fails env[1]',
@@ -86,7 +125,10 @@ test.each<[string, Parameters<typeof manifests>[1]?]>([
   ['image: "postgres:10.4"'],
   ['image: "redis:8", securityContext: {capabilities: {drop: [ALL]}}'],
   ['image: bitnami/postgresql, env: [{name: POSTGRESQL_PASSWORD, value: x}]'],
-  [`image: rabbitmq, ${at('/var/lib/rabbitmq')}`, { pod: 'securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch},' }],
+  [
+    `image: rabbitmq, ${at('/var/lib/rabbitmq')}`,
+    { pod: 'securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch},' },
+  ],
   [
     'image: nginx, volumeMounts: [{name: data, mountPath: /var/cache/nginx}, {name: data, mountPath: /var/run}]',
     { pod: 'securityContext: {runAsUser: 1, fsGroup: 1},' },
@@ -122,19 +164,27 @@ test.each([
   ['[mysqld]\\n# default_authentication_plugin = x', []],
   ['[client]\\nskip-ssl', []],
 ])('reads the options of the server in the file %s', (text, expected) => {
-  const lines = mistakeLines(manifests(`image: "mysql:8.4", ${ROOT}, ${conf('/etc/mysql/conf.d')}`, { files: `{own.cnf: "${text}"}` }));
+  const lines = mistakeLines(
+    manifests(`image: "mysql:8.4", ${ROOT}, ${conf('/etc/mysql/conf.d')}`, { files: `{own.cnf: "${text}"}` }),
+  );
   expect(lines).toEqual(expected.map((part) => expect.stringContaining(part) as string));
 });
 
 test('a warning names the cause and the repair, but no value of an option', () => {
-  expect(mistakeLines(manifests(`image: "mysql:8.4", ${ROOT}, args: [--default-authentication-plugin=secret]`))).toEqual([
+  expect(
+    mistakeLines(manifests(`image: "mysql:8.4", ${ROOT}, args: [--default-authentication-plugin=secret]`)),
+  ).toEqual([
     'image-start-fails Deployment/db spec.template.spec.containers[0].args[0]: MySQL 8.4 has removed the option --default-authentication-plugin, and this is version 8.4.7. Remove the option. Version 8.4 has --mysql-native-password=ON for old clients',
   ]);
 });
 
 test('a folder that the node creates needs chown, also with fsGroup', () => {
-  const pod = (type: string): string => `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {securityContext: {fsGroup: 65534},
+  const pod = (
+    type: string,
+  ): string => `{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {securityContext: {fsGroup: 65534},
     volumes: [{name: data, hostPath: {path: /mnt/a, type: ${type}}}], containers: [{name: c, image: prom/prometheus, ${at('/prometheus')}}]}}`;
-  expect(mistakeLines(pod('DirectoryOrCreate'))).toEqual([expect.stringContaining('give the folder to user 65534 with chown')]);
+  expect(mistakeLines(pod('DirectoryOrCreate'))).toEqual([
+    expect.stringContaining('give the folder to user 65534 with chown'),
+  ]);
   expect(mistakeLines(pod('Directory'))).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// Holds a container against what its image file says: the start conditions, the place of the data, and the commands that it lacks.
+// Holds a container against what its image file says: the start conditions, the place of the data, and the commands
+// that it lacks.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { harmful, safe } from '../../../base/text/repair-harm.ts';
@@ -35,12 +36,25 @@ const causes = defineWording({
       note: noteOf(met, placed),
     };
   },
-  dataOutsideVolume: ({ facts, folder, unused, place }: { facts: ManifestFacts; folder: string; unused: ManifestMount; place: string }) => {
+  dataOutsideVolume: ({
+    facts,
+    folder,
+    unused,
+    place,
+  }: {
+    facts: ManifestFacts;
+    folder: string;
+    unused: ManifestMount;
+    place: string;
+  }) => {
     const where = isWithin(folder, unused.path) ? `where the image has a volume of its own that hides` : 'outside';
     return {
       state: 'loses its data with each new container',
       because: `${facts.name} keeps its data in ${folder}, ${where} the volume at ${unused.path}`,
-      repair: harmful('deletes-data', `Mount the volume at ${place}${unused.written.subPath ? '' : ', with a subPath'}`),
+      repair: harmful(
+        'deletes-data',
+        `Mount the volume at ${place}${unused.written.subPath ? '' : ', with a subPath'}`,
+      ),
       note: rows(['Volume', unused.path], ['Data', [folder]]),
     };
   },
@@ -55,8 +69,11 @@ const causes = defineWording({
     const { container, project, name, other, line, at } = evidence;
     // Other replacements, such as wget for curl, take other options.
     const edits =
-      line.shell === undefined && other.startsWith(name.charAt(0)) ? [{ op: 'set', path: at, value: other } as const] : undefined;
-    const text = other === '' ? 'Use a command that the image has, or a probe with httpGet or tcpSocket' : `Use ${other}`;
+      line.shell === undefined && other.startsWith(name.charAt(0))
+        ? [{ op: 'set', path: at, value: other } as const]
+        : undefined;
+    const text =
+      other === '' ? 'Use a command that the image has, or a probe with httpGet or tcpSocket' : `Use ${other}`;
     return {
       because: `the image ${container.image}${project === undefined ? '' : ` (from ${project.dockerfile})`} has no command ${name}`,
       repair: { ...safe(text), ...(edits && { edits }) },
@@ -74,7 +91,8 @@ const EFFECTS: Readonly<Record<MetCondition['effect'], Pick<Hazard, 'name' | 'st
 };
 
 /** Mounts and volumes with such names are not meant for the data. */
-const OTHER_PURPOSE = /backup|dump|logs?\b|conf|init|script|cert|tls|ssl|plugin|dashboard|import|export|share|upload|tmp|wal\b|^\/etc\//i;
+const OTHER_PURPOSE =
+  /backup|dump|logs?\b|conf|init|script|cert|tls|ssl|plugin|dashboard|import|export|share|upload|tmp|wal\b|^\/etc\//i;
 
 const DATA_PURPOSE = /data|db|sql|postgres|pg|mongo|redis|stor|persist|^\/(?:var|bitnami|opt)\b/i;
 
@@ -86,10 +104,13 @@ export const imageConditions = defineRule<Finding>(
     const image = found.definition;
     yield* lackingCommands(image, placed);
     const runsBase = image.project === undefined || image.project.runs === 'server';
-    const facts = runsBase && (image.conditions?.length || image.data) ? startFactsOf(image, workload, placed, around) : undefined;
+    const facts =
+      runsBase && (image.conditions?.length || image.data) ? startFactsOf(image, workload, placed, around) : undefined;
     if (facts === undefined) return;
-    // Other containers of the pod reach a server on 127.0.0.1. The links of Services report an address that a setting names.
-    const isAlone = runningContainers(workload).length === 1 && listeningOf(workload, placed, around).loopbacks.length === 0;
+    // Other containers of the pod reach a server on 127.0.0.1. The links of Services report an address that a setting
+    // names.
+    const isAlone =
+      runningContainers(workload).length === 1 && listeningOf(workload, placed, around).loopbacks.length === 0;
     // A limit with a wrong unit has a warning of its own.
     const hasWrongUnit = (facts.memoryLimitBytes ?? MIN_LIMIT_BYTES) < MIN_LIMIT_BYTES;
     const all = [...metConditions(image, hasWrongUnit ? { ...facts, memoryLimitBytes: undefined } : facts)].filter(
@@ -126,7 +147,8 @@ function noteOf({ when, found }: MetCondition, { container }: PlacedContainer): 
   if (path !== undefined && (when.cannotWrite ?? when.notOwned) !== undefined) return rows(['Cannot write', path]);
   if (path !== undefined && when.missing !== undefined) return rows(['Misses', path]);
   if (when.dataHas.length > 0) return rows(['Folder has', when.dataHas[0] ?? '']);
-  if (variable !== undefined && container.env?.some(({ name }) => name === variable)) return rows(['Variable', variable]);
+  if (variable !== undefined && container.env?.some(({ name }) => name === variable))
+    return rows(['Variable', variable]);
   const isOnlyUnset = when.unset.length > 0 && when.set.length === 0 && path === undefined;
   return isOnlyUnset ? rows(['Not set', when.unset[0] ?? '']) : undefined;
 }
@@ -152,16 +174,24 @@ function fieldOf({ when, found }: MetCondition, { mounts }: ManifestFacts, { con
   return mount === undefined ? ['image'] : ['volumeMounts', mount.index, 'mountPath'];
 }
 
-function dataOutsideVolume(image: ImageDefinition, facts: ManifestFacts, workload: Workload, placed: PlacedContainer): Hazard | undefined {
+function dataOutsideVolume(
+  image: ImageDefinition,
+  facts: ManifestFacts,
+  workload: Workload,
+  placed: PlacedContainer,
+): Hazard | undefined {
   const folder = resolvePath('{data}', image, facts);
   const { mounts, options } = facts;
   if (folder === undefined || typeof holderOf(folder, image, mounts) === 'object') return undefined;
   // A part of the data may be on a volume, and a configuration file may name another folder.
-  const isConfigured = (path: string): boolean => /\.(?:conf|cnf|ini)$/.test(path) || image.configuredBy.some((by) => isWithin(path, by));
+  const isConfigured = (path: string): boolean =>
+    /\.(?:conf|cnf|ini)$/.test(path) || image.configuredBy.some((by) => isWithin(path, by));
   if (mounts.some(({ path }) => isWithin(path, folder) || isConfigured(path))) return undefined;
   if (options.some((word) => /conf|^-f$|data_directory|defaults-/.test(word))) return undefined;
   const isShared = (name: string): boolean =>
-    runningContainers(workload).some((other) => other !== placed && other.container.volumeMounts?.some((each) => each.name === name));
+    runningContainers(workload).some(
+      (other) => other !== placed && other.container.volumeMounts?.some((each) => each.name === name),
+    );
   const unused = mounts.find(
     (mount) =>
       mount.isClaim &&
@@ -184,7 +214,8 @@ function dataOutsideVolume(image: ImageDefinition, facts: ManifestFacts, workloa
 function* lackingCommands({ lacks = {}, project }: ImageDefinition, placed: PlacedContainer): Generator<Hazard> {
   const { container } = placed;
   const lines = commandLinesOf(placed);
-  if (lines.some(mayAddPrograms) || container.volumeMounts?.some(({ mountPath }) => /\/s?bin(?:\/|$)/.test(mountPath))) return;
+  if (lines.some(mayAddPrograms) || container.volumeMounts?.some(({ mountPath }) => /\/s?bin(?:\/|$)/.test(mountPath)))
+    return;
   for (const line of lines) {
     // A script goes on after a command that is not found, so its last command decides. In `a && b`, the first one does.
     const decisive = line.statements?.[(line.script?.tree.commands.length ?? 1) > 1 ? line.statements.length - 1 : 0];

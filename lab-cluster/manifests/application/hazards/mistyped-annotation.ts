@@ -1,4 +1,5 @@
-// The API server stores any annotation, so a mistyped one silently has no effect. The ingress controllers have rules of their own.
+// The API server stores any annotation, so a mistyped one silently has no effect. The ingress controllers have rules of
+// their own.
 import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { invalidAnnotation } from '../../../unix/servers/traefik/rules/annotations.ts';
@@ -21,14 +22,17 @@ const NAMES: Readonly<Record<string, string>> = {
   'reloader.stakater.com': 'auto search match',
   'metallb.universe.tf': 'address-pool allow-shared-ip loadBalancerIPs',
   'metallb.io': 'address-pool allow-shared-ip loadBalancerIPs',
-  'alb.ingress.kubernetes.io': 'scheme target-type listen-ports certificate-arn healthcheck-path ssl-redirect group.name',
+  'alb.ingress.kubernetes.io':
+    'scheme target-type listen-ports certificate-arn healthcheck-path ssl-redirect group.name',
   'eks.amazonaws.com': 'role-arn',
   'kubernetes.io': 'ingress.class tls-acme',
   'storageclass.kubernetes.io': 'is-default-class',
   'ingressclass.kubernetes.io': 'is-default-class',
 };
 
-const KEYS = new Set(Object.entries(NAMES).flatMap(([prefix, names]) => names.split(' ').map((name) => `${prefix}/${name}`)));
+const KEYS = new Set(
+  Object.entries(NAMES).flatMap(([prefix, names]) => names.split(' ').map((name) => `${prefix}/${name}`)),
+);
 
 const causes = defineWording({
   annotationTypo: ({ key, meant, path }: { key: string; meant: string; path: readonly string[] }) => ({
@@ -44,11 +48,22 @@ export const mistypedAnnotation = defineRule<Finding>({
     for (const key of Object.keys(annotations)) {
       // Without a prefix, a key is the user's own.
       if (KEYS.has(key) || !key.includes('/')) continue;
-      if (object.kind === 'Ingress' && key === invalidAnnotation('router', annotations) && traefikOf(object as Ingress, around)) continue;
+      if (
+        object.kind === 'Ingress' &&
+        key === invalidAnnotation('router', annotations) &&
+        traefikOf(object as Ingress, around)
+      )
+        continue;
       const meant = annotationMeantBy(key, around);
       if (meant === undefined || Object.hasOwn(annotations, meant)) continue;
       const path = ['metadata', 'annotations', key];
-      yield { name: 'mistyped-annotation', outcome: 'may-fail', object, path, ...causes.annotationTypo({ key, meant, path }) };
+      yield {
+        name: 'mistyped-annotation',
+        outcome: 'may-fail',
+        object,
+        path,
+        ...causes.annotationTypo({ key, meant, path }),
+      };
     }
   },
 });

@@ -18,7 +18,8 @@ const sized = (resources: string, more = ''): string => deployment(`${OWN_IMAGE}
 const quota = (hard: string): string => manifest('v1', 'ResourceQuota', 'team', `spec: {hard: {${hard}}}`);
 
 describe('capacity', () => {
-  const range = (item: string): string => manifest('v1', 'LimitRange', 'usual', `spec: {limits: [{type: Container, ${item}}]}`);
+  const range = (item: string): string =>
+    manifest('v1', 'LimitRange', 'usual', `spec: {limits: [{type: Container, ${item}}]}`);
   const budget = (bound: string): string =>
     manifest('policy/v1', 'PodDisruptionBudget', 'shop', `spec: {${bound}, selector: {matchLabels: {app: shop}}}`);
   const target = 'scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: shop}';
@@ -28,12 +29,24 @@ describe('capacity', () => {
     deployment(`${OWN_IMAGE}, ports: [{containerPort: 80, hostPort: 80}]`, '', `replicas: ${count}`);
   const term = '{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: shop}}}';
   const apart = (count: number): string =>
-    deployment(OWN_IMAGE, `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${term}]}}`, `replicas: ${count}`);
+    deployment(
+      OWN_IMAGE,
+      `affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [${term}]}}`,
+      `replicas: ${count}`,
+    );
   check([
     ['two replicas with anti-affinity leave a node of a usual cluster free', apart(2)],
     ['three replicas with anti-affinity can block the update', apart(3), 'no-room-for-update can-hang strategy fixed'],
-    ['500 CPUs are meant as thousandths', sized('requests: {cpu: 500}'), 'wrong-unit may-fail resources.requests.cpu fixed'],
-    ['memory without a unit is bytes', sized('limits: {memory: 512}'), 'wrong-unit fails resources.limits.memory fixed'],
+    [
+      '500 CPUs are meant as thousandths',
+      sized('requests: {cpu: 500}'),
+      'wrong-unit may-fail resources.requests.cpu fixed',
+    ],
+    [
+      'memory without a unit is bytes',
+      sized('limits: {memory: 512}'),
+      'wrong-unit fails resources.limits.memory fixed',
+    ],
     [
       'a heap must fit the limit',
       sized('limits: {memory: 1Gi}', ', args: [-Xmx2g]'),
@@ -45,7 +58,11 @@ describe('capacity', () => {
       [range('default: {cpu: 200m}'), sized('requests: {cpu: 700m}')],
       'limit-range-violated fails resources.requests.cpu fixed',
     ],
-    ['a limit must be within the maximum', [range('max: {cpu: 1}'), sized('limits: {cpu: 2}')], 'limit-range-violated fails resources'],
+    [
+      'a limit must be within the maximum',
+      [range('max: {cpu: 1}'), sized('limits: {cpu: 2}')],
+      'limit-range-violated fails resources',
+    ],
     ['the defaults of a LimitRange satisfy a quota', [quota('limits.cpu: 4'), range('default: {cpu: 200m}'), SHOP]],
     ['a quota needs the limit that it counts', [quota('limits.cpu: 4'), SHOP], 'quota-needs-resources fails resources'],
     [
@@ -69,10 +86,17 @@ describe('capacity', () => {
       [budget('minAvailable: 1'), SHOP],
       'budget-allows-no-eviction can-hang minAvailable fixed',
     ],
-    ['a percentage is rounded up', [budget('minAvailable: 80%'), replicas(3)], 'budget-allows-no-eviction can-hang minAvailable fixed'],
+    [
+      'a percentage is rounded up',
+      [budget('minAvailable: 80%'), replicas(3)],
+      'budget-allows-no-eviction can-hang minAvailable fixed',
+    ],
     ['a spare replica can be evicted', [budget('minAvailable: 1'), replicas(2)]],
     ['two replicas with a host port leave a node of a usual cluster free', onHostPort(2)],
-    ['the control plane of k3s has no taint', pod(OWN_IMAGE, 'nodeSelector: {node-role.kubernetes.io/control-plane: "true"}')],
+    [
+      'the control plane of k3s has no taint',
+      pod(OWN_IMAGE, 'nodeSelector: {node-role.kubernetes.io/control-plane: "true"}'),
+    ],
     [
       'a copied autoscaler still has the old target',
       [
@@ -98,19 +122,26 @@ describe('capacity', () => {
 
   test('in a cluster, the number of nodes decides whether host ports fit', () => {
     expect(hazardsIn([node('a'), node('b'), onHostPort(1)], 'cluster')).toEqual([]);
-    expect(hazardsIn([node('a'), node('b'), onHostPort(3)], 'cluster')).toEqual(['more-replicas-than-nodes may-fail ports[0]']);
+    expect(hazardsIn([node('a'), node('b'), onHostPort(3)], 'cluster')).toEqual([
+      'more-replicas-than-nodes may-fail ports[0]',
+    ]);
   });
 
   test('in a cluster, two autoscalers of one workload stop each other', () => {
     const second = autoscaler.replace('{name: shop}', '{name: second}');
     const documents = [autoscaler, second, sized('limits: {cpu: 1}')];
-    expect(hazardsIn(documents, 'cluster')).toEqual(['two-autoscalers fails scaleTargetRef', 'two-autoscalers fails scaleTargetRef']);
+    expect(hazardsIn(documents, 'cluster')).toEqual([
+      'two-autoscalers fails scaleTargetRef',
+      'two-autoscalers fails scaleTargetRef',
+    ]);
     expect(hazardsIn(documents)).toEqual([]);
   });
 
   test('a quota of pods is compared with the replicas', () => {
     expect(sentencesIn([quota('pods: 2'), replicas(3)])).toEqual([
-      expect.stringMatching(/^ResourceQuota \S+ allows only 2 pods, and it asks for 3\. Ask for less, or raise the quota$/),
+      expect.stringMatching(
+        /^ResourceQuota \S+ allows only 2 pods, and it asks for 3\. Ask for less, or raise the quota$/,
+      ),
     ]);
   });
 
@@ -122,7 +153,9 @@ describe('capacity', () => {
       status: { updatedReplicas: 3 },
     }));
     const application = createApplication({ objects, scope: 'cluster' });
-    expect(objects.flatMap((one) => application.mistakesOf(one))).toMatchObject([{ name: 'quota-has-no-room', outcome: 'can-hang' }]);
+    expect(objects.flatMap((one) => application.mistakesOf(one))).toMatchObject([
+      { name: 'quota-has-no-room', outcome: 'can-hang' },
+    ]);
   });
 
   test('a memory limit in thousandths gets the unit Mi', () => {
@@ -132,7 +165,10 @@ describe('capacity', () => {
   });
 
   test('a quota needs limits on an init container too', () => {
-    const workload = deployment(`${OWN_IMAGE}, resources: {limits: {cpu: 50m}}`, `initContainers: [{name: prepare, ${OWN_IMAGE}}]`);
+    const workload = deployment(
+      `${OWN_IMAGE}, resources: {limits: {cpu: 50m}}`,
+      `initContainers: [{name: prepare, ${OWN_IMAGE}}]`,
+    );
     expect(sentencesIn([quota('limits.cpu: 4'), workload])).toEqual([
       'ResourceQuota team needs limits.cpu on every container, and init container prepare does not set that. Set limits.cpu in its resources, or add a LimitRange with defaults',
     ]);
@@ -141,7 +177,12 @@ describe('capacity', () => {
 
 describe('storage', () => {
   const claim = (mode: string, more = ''): string =>
-    manifest('v1', 'PersistentVolumeClaim', 'data', `spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}${more}}`);
+    manifest(
+      'v1',
+      'PersistentVolumeClaim',
+      'data',
+      `spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}${more}}`,
+    );
   const user = (own = '', image = OWN_IMAGE): string =>
     deployment(
       `${image}, volumeMounts: [{name: data, mountPath: /data}]`,
@@ -149,7 +190,11 @@ describe('storage', () => {
       own,
     );
   check([
-    ['the old pod holds a disk for one node', [claim('ReadWriteOnce'), user()], 'disk-blocks-update can-hang strategy fixed'],
+    [
+      'the old pod holds a disk for one node',
+      [claim('ReadWriteOnce'), user()],
+      'disk-blocks-update can-hang strategy fixed',
+    ],
     [
       'two workloads cannot share a disk across nodes',
       [claim('ReadWriteOnce'), user('strategy: {type: Recreate}'), user().replaceAll(': shop', ': blog')],
@@ -185,14 +230,23 @@ describe('storage', () => {
     [
       'nodeName bypasses a class that waits for the scheduler',
       [
-        manifest('storage.k8s.io/v1', 'StorageClass', 'late', 'provisioner: ebs.csi.aws.com, volumeBindingMode: WaitForFirstConsumer'),
+        manifest(
+          'storage.k8s.io/v1',
+          'StorageClass',
+          'late',
+          'provisioner: ebs.csi.aws.com, volumeBindingMode: WaitForFirstConsumer',
+        ),
         claim('ReadWriteOnce', ', storageClassName: late'),
         user().replace('volumes:', 'nodeName: node-1, volumes:'),
       ],
       'claim-cannot-bind may-fail nodeName fixed',
     ],
     ['a shared volume without a class may exist elsewhere', claim('ReadWriteMany', ', storageClassName: ""')],
-    ['a disk is not for many nodes', claim('ReadWriteMany', ', storageClassName: gp3'), 'claim-cannot-bind may-fail accessModes[0] fixed'],
+    [
+      'a disk is not for many nodes',
+      claim('ReadWriteMany', ', storageClassName: gp3'),
+      'claim-cannot-bind may-fail accessModes[0] fixed',
+    ],
   ]);
 });
 
@@ -206,7 +260,8 @@ describe('access', () => {
     'reader',
     'roleRef: {kind: Role, name: reader}, subjects: [{kind: ServiceAccount, name: default}]',
   );
-  const ofCluster = (text: string): readonly string[] => [text, binding].map((one) => one.replace('kind: Role,', 'kind: ClusterRole,'));
+  const ofCluster = (text: string): readonly string[] =>
+    [text, binding].map((one) => one.replace('kind: Role,', 'kind: ClusterRole,'));
   const kubectl = (line: string): string => job(`${OWN_IMAGE}, command: [sh, -c, "kubectl ${line}"]`);
   check([
     ['each resource needs one fitting group', role('"", apps', 'pods, deployments')],
@@ -218,10 +273,21 @@ describe('access', () => {
     ['a Role cannot grant nodes', role('""', 'nodes'), 'role-cluster-resource fails rules[0].resources[0]'],
     ['a Role can allow binding a ClusterRole', role('rbac.authorization.k8s.io', 'clusterroles', 'bind')],
     ['a RoleBinding cannot grant nodes', ofCluster(role('""', 'nodes')), 'role-cluster-resource may-fail roleRef'],
-    ['a RoleBinding can allow binding a ClusterRole', ofCluster(role('rbac.authorization.k8s.io', 'clusterroles', 'bind'))],
+    [
+      'a RoleBinding can allow binding a ClusterRole',
+      ofCluster(role('rbac.authorization.k8s.io', 'clusterroles', 'bind')),
+    ],
     ['get allows one pod', [role('""', 'pods'), binding, kubectl('get pod shop -o name')]],
-    ['get does not allow a list', [role('""', 'pods'), binding, kubectl('get pods')], 'request-forbidden may-fail command[2]'],
-    ['logs need their subresource', [role('""', 'pods'), binding, kubectl('logs shop')], 'request-forbidden may-fail command[2]'],
+    [
+      'get does not allow a list',
+      [role('""', 'pods'), binding, kubectl('get pods')],
+      'request-forbidden may-fail command[2]',
+    ],
+    [
+      'logs need their subresource',
+      [role('""', 'pods'), binding, kubectl('logs shop')],
+      'request-forbidden may-fail command[2]',
+    ],
     [
       'a RoleBinding is for one namespace',
       [role('""', 'pods', 'list'), binding, kubectl('get po -A')],
@@ -230,23 +296,47 @@ describe('access', () => {
   ]);
 
   test('a wrong group is named with the right one', () => {
-    expect(sentencesIn([role('""', 'deployments')])).toEqual(['the rule has apiGroups [""], and deployments are in apps. Write "apps"']);
+    expect(sentencesIn([role('""', 'deployments')])).toEqual([
+      'the rule has apiGroups [""], and deployments are in apps. Write "apps"',
+    ]);
   });
 });
 
 describe('network', () => {
   const NETWORKING = 'networking.k8s.io/v1';
-  const policy = (rules: string): string => manifest(NETWORKING, 'NetworkPolicy', 'fence', `spec: {podSelector: {}, ${rules}}`);
-  const caller = (spec = ''): string => deployment(`${OWN_IMAGE}, env: [{name: SHOP_URL, value: "http://shop"}]`, spec, '', 'agent');
+  const policy = (rules: string): string =>
+    manifest(NETWORKING, 'NetworkPolicy', 'fence', `spec: {podSelector: {}, ${rules}}`);
+  const caller = (spec = ''): string =>
+    deployment(`${OWN_IMAGE}, env: [{name: SHOP_URL, value: "http://shop"}]`, spec, '', 'agent');
   const ingress = (name: string, backend: string): string => {
     const path = `{path: /, pathType: Prefix, backend: {service: {name: ${backend}, port: {number: 80}}}}`;
-    return manifest(NETWORKING, 'Ingress', name, `spec: {ingressClassName: nginx, rules: [{http: {paths: [${path}]}}]}`);
+    return manifest(
+      NETWORKING,
+      'Ingress',
+      name,
+      `spec: {ingressClassName: nginx, rules: [{http: {paths: [${path}]}}]}`,
+    );
   };
   check([
-    ['two servers cannot share a port', pod('image: nginx}, {name: second, image: nginx'), 'port-taken fails containers[1].image'],
-    ['Sentinel does not take the port of Redis', pod('image: redis}, {name: second, image: redis, command: [redis-sentinel]')],
-    ['the node does not know Services', [service('shop'), caller('hostNetwork: true')], 'node-resolver may-fail hostNetwork fixed'],
-    ['egress rules must allow DNS', [SHOP, policy('egress: [{to: [{podSelector: {}}]}]')], 'egress-blocks-dns may-fail egress fixed'],
+    [
+      'two servers cannot share a port',
+      pod('image: nginx}, {name: second, image: nginx'),
+      'port-taken fails containers[1].image',
+    ],
+    [
+      'Sentinel does not take the port of Redis',
+      pod('image: redis}, {name: second, image: redis, command: [redis-sentinel]'),
+    ],
+    [
+      'the node does not know Services',
+      [service('shop'), caller('hostNetwork: true')],
+      'node-resolver may-fail hostNetwork fixed',
+    ],
+    [
+      'egress rules must allow DNS',
+      [SHOP, policy('egress: [{to: [{podSelector: {}}]}]')],
+      'egress-blocks-dns may-fail egress fixed',
+    ],
     ['DNS needs UDP', [SHOP, policy('egress: [{ports: [{port: 53}]}]')], 'egress-blocks-dns may-fail egress[0] fixed'],
     ['a policy without rules is meant to block all', [SHOP, policy('policyTypes: [Egress]')]],
     [
@@ -263,8 +353,15 @@ describe('network', () => {
       policy('ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/name: ingress-nginx}}}]}]'),
       'policy-misses-peer may-fail ingress[0].from[0].podSelector fixed',
     ],
-    ['a default deny blocks a call', [SHOP, service('shop'), caller(), policy('ingress: []')], 'policy-blocks-call may-fail env[0].value'],
-    ['a rule for the namespace allows it', [SHOP, service('shop'), caller(), policy('ingress: [{from: [{podSelector: {}}]}]')]],
+    [
+      'a default deny blocks a call',
+      [SHOP, service('shop'), caller(), policy('ingress: []')],
+      'policy-blocks-call may-fail env[0].value',
+    ],
+    [
+      'a rule for the namespace allows it',
+      [SHOP, service('shop'), caller(), policy('ingress: [{from: [{podSelector: {}}]}]')],
+    ],
     [
       'a rule for the namespace blocks an Ingress',
       [SHOP, service('shop'), ingress('front', 'shop'), policy('ingress: [{from: [{podSelector: {}}]}]')],

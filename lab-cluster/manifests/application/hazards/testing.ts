@@ -26,7 +26,12 @@ export function job(container: string, spec = '', own = ''): string {
 
 export function deployment(container: string, spec = '', own = '', name = 'shop'): string {
   const template = `template: {metadata: {labels: {app: ${name}}}, spec: ${podSpec(container, spec)}}`;
-  return manifest('apps/v1', 'Deployment', name, `spec: {${own && `${own}, `}selector: {matchLabels: {app: ${name}}}, ${template}}`);
+  return manifest(
+    'apps/v1',
+    'Deployment',
+    name,
+    `spec: {${own && `${own}, `}selector: {matchLabels: {app: ${name}}}, ${template}}`,
+  );
 }
 
 export function service(name: string, port = 'port: 80'): string {

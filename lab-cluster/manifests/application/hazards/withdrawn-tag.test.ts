@@ -11,12 +11,14 @@ test('a version tag below docker.io/bitnami gets its new name', () => {
   ]);
 });
 
-test.each(['bitnami/kubectl', 'bitnamilegacy/kafka:3.7', 'ghcr.io/bitnami/kafka:3.7', 'bitnami/sealed-secrets-controller:0.32.2'])(
-  '%s still exists',
-  (image) => {
-    expect(linesFor(image)).toEqual([]);
-  },
-);
+test.each([
+  'bitnami/kubectl',
+  'bitnamilegacy/kafka:3.7',
+  'ghcr.io/bitnami/kafka:3.7',
+  'bitnami/sealed-secrets-controller:0.32.2',
+])('%s still exists', (image) => {
+  expect(linesFor(image)).toEqual([]);
+});
 
 test('a repository without the tag latest needs a version', () => {
   expect(['elasticsearch', 'elasticsearch:8.1.0'].flatMap(linesFor)).toEqual([

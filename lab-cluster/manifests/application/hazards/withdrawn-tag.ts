@@ -16,7 +16,15 @@ const causes = defineWording({
     because: `${found.repository} has no latest tag, which is also the default`,
     repair: safe('Add a version tag to the image'),
   }),
-  movedToLegacy: ({ found, value, path }: { found: ImageReference & { readonly missing: MissingImage }; value: string; path: Path }) => {
+  movedToLegacy: ({
+    found,
+    value,
+    path,
+  }: {
+    found: ImageReference & { readonly missing: MissingImage };
+    value: string;
+    path: Path;
+  }) => {
     const edits = [{ op: 'set', path: [...path, 'image'], value } as const];
     return {
       state: 'cannot pull its image',

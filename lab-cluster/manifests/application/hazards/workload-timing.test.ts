@@ -1,4 +1,5 @@
-// Tests the warnings about schedules, peers that wait for each other, outdated node labels and the variables of Services.
+// Tests the warnings about schedules, peers that wait for each other, outdated node labels and the variables of
+// Services.
 import { expect, test } from 'vitest';
 import { deployment, hazardsIn, manifest, OWN_IMAGE, sentencesIn, service } from './testing.ts';
 
@@ -47,14 +48,23 @@ function peers({ path = '/healthz', policy = 'Parallel', publishes = false, repl
   const own = `replicas: ${replicas}, serviceName: peers, podManagementPolicy: ${policy}, selector: {matchLabels: {app: bus}}`;
   return hazardsIn([
     manifest('apps/v1', 'StatefulSet', 'bus', `spec: {${own}, ${template}}`),
-    manifest('v1', 'Service', 'peers', `spec: {clusterIP: None, selector: {app: bus}, publishNotReadyAddresses: ${publishes}}`),
+    manifest(
+      'v1',
+      'Service',
+      'peers',
+      `spec: {clusterIP: None, selector: {app: bus}, publishNotReadyAddresses: ${publishes}}`,
+    ),
   ]);
 }
 
 test('pods that need a quorum to become ready must start together and have DNS names before that', () => {
   expect(peers({})).toEqual(['peers-wait-for-each-other may-fail serviceName']);
-  expect(peers({ policy: 'OrderedReady', publishes: true })).toEqual(['peers-wait-for-each-other may-fail podManagementPolicy fixed']);
-  expect([peers({ publishes: true }), peers({ path: '/healthz?js-server-only=true' }), peers({ replicas: 1 })]).toEqual([[], [], []]);
+  expect(peers({ policy: 'OrderedReady', publishes: true })).toEqual([
+    'peers-wait-for-each-other may-fail podManagementPolicy fixed',
+  ]);
+  expect([peers({ publishes: true }), peers({ path: '/healthz?js-server-only=true' }), peers({ replicas: 1 })]).toEqual(
+    [[], [], []],
+  );
 });
 
 test('the label of master nodes is a mistake, unless a node has it or another term allows other nodes', () => {
@@ -66,10 +76,14 @@ test('the label of master nodes is a mistake, unless a node has it or another te
       OWN_IMAGE,
       `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [${keys.map(term).join()}]}}}`,
     );
-  expect(hazardsIn([selecting])).toEqual([expect.stringMatching(/^no-node-fits may-fail nodeSelector.*master.* fixed$/)]);
+  expect(hazardsIn([selecting])).toEqual([
+    expect.stringMatching(/^no-node-fits may-fail nodeSelector.*master.* fixed$/),
+  ]);
   expect(hazardsIn([requiring(label)])).toEqual(['no-node-fits may-fail affinity.nodeAffinity']);
   expect(hazardsIn([requiring(label, 'pool')])).toEqual([]);
-  expect(hazardsIn([selecting, `{apiVersion: v1, kind: Node, metadata: {name: a, labels: {${label}: ""}}}`], 'cluster')).toEqual([]);
+  expect(
+    hazardsIn([selecting, `{apiVersion: v1, kind: Node, metadata: {name: a, labels: {${label}: ""}}}`], 'cluster'),
+  ).toEqual([]);
 });
 
 test('a Service named ldap replaces the port setting of OpenLDAP', () => {

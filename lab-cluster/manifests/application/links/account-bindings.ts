@@ -24,7 +24,9 @@ function linksByAccount(around: Surroundings): ReadonlyMap<KubeObject, readonly 
         links.set(from, known);
         // The mistake belongs to the binding.
         known.push(
-          meant ? unknownLink(need, `${wants.kind} ${wants.name} probably means this account`, [binding]) : wholeLink(need, [binding]),
+          meant
+            ? unknownLink(need, `${wants.kind} ${wants.name} probably means this account`, [binding])
+            : wholeLink(need, [binding]),
         );
       }
     }

@@ -1,4 +1,5 @@
-// Makes the link for one address in the settings of a workload: to its Service and port, or to what the user probably meant.
+// Makes the link for one address in the settings of a workload: to its Service and port, or to what the user probably
+// meant.
 import type { Service, ServicePort } from '../../../api/core/service/types.ts';
 import { isBelow, valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
@@ -11,7 +12,15 @@ import { imageOf } from '../hazards/reading/image-facts.ts';
 import { answerAt, runningContainers } from '../listening.ts';
 import { isUnreadable, namesAround } from '../look-up.ts';
 import type { Link, Note, Repair } from '../model-types.ts';
-import { brokenLink, type Fault, type Need, neededAtStart, replacement, unknownLink, wholeLink } from '../named-link.ts';
+import {
+  brokenLink,
+  type Fault,
+  type Need,
+  neededAtStart,
+  replacement,
+  unknownLink,
+  wholeLink,
+} from '../named-link.ts';
 import { rows } from '../note-rows.ts';
 import { CANNOT_START } from '../pod-failures.ts';
 import { bestRepair } from '../repairs/best-repair.ts';
@@ -49,7 +58,12 @@ const causes = defineWording({
     repair: withPort(need, address, target),
     note: { ...portNote(address, 'Pods have', [target]), title: 'A headless Service maps no port.' },
   }),
-  portMissing: (evidence: { address: Address; need: Need; ports: readonly ServicePort[]; meant: ServicePort | undefined }) => {
+  portMissing: (evidence: {
+    address: Address;
+    need: Need;
+    ports: readonly ServicePort[];
+    meant: ServicePort | undefined;
+  }) => {
     const { address, need, ports, meant } = evidence;
     return {
       because: `${portClause(address)}, which Service ${need.wants.name} does not have; it has ${listed([...new Set(ports.map((each) => String(each.port)))])}`,
@@ -83,10 +97,23 @@ const causes = defineWording({
     return {
       because: `${because}; ${hint}`,
       repair: setting.isSecret ? safe(`Correct the host in the Secret`) : rewritten(need, address, host, rightHost),
-      note: { ...hostNote(address, 'Exists', rightHost), ...(right === name && { title: 'The Service is in another namespace.' }) },
+      note: {
+        ...hostNote(address, 'Exists', rightHost),
+        ...(right === name && { title: 'The Service is in another namespace.' }),
+      },
     };
   },
-  apiServerElsewhere: ({ address, namespace, need, host }: { address: Address; namespace: string; need: Need; host: 'kubernetes' }) => ({
+  apiServerElsewhere: ({
+    address,
+    namespace,
+    need,
+    host,
+  }: {
+    address: Address;
+    namespace: string;
+    need: Need;
+    host: 'kubernetes';
+  }) => ({
     because: `${subjectOf(address)} is not a Service in the namespace ${namespace}; the namespace default has Service kubernetes`,
     repair: rewritten(need, address, host, 'kubernetes.default'),
     note: hostNote(address, 'Exists', 'kubernetes.default'),
@@ -100,7 +127,8 @@ const causes = defineWording({
 
 export function allAddressesOf(workload: Workload, around: Surroundings): readonly Address[] {
   const known = around.index(knownAddresses);
-  const addresses = known.get(workload) ?? workload.containers.flatMap((placed) => addressesOf(workload, placed, around));
+  const addresses =
+    known.get(workload) ?? workload.containers.flatMap((placed) => addressesOf(workload, placed, around));
   known.set(workload, addresses);
   return addresses;
 }
@@ -115,7 +143,8 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
     spec.hostnameOverride === undefined
       ? host === (spec.hostname ?? from.metadata.name) && from.kind === 'Pod'
       : host === spec.hostnameOverride;
-  if (named === undefined || isOwnName || spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) return undefined;
+  if (named === undefined || isOwnName || spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host)))
+    return undefined;
   const need: Need = { from, path: setting.path, role: 'calls', wants: named.wants, ...settingOf(address) };
   const services = around.named<Service>(named.wants);
   if (services.length === 0) return absentLink(need, workload, address, named, around);
@@ -123,12 +152,23 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
     const right = `${named.wants.name}.${services[0]?.metadata.namespace ?? 'NAMESPACE'}.svc.cluster.local`;
     return use === 'mention'
       ? undefined
-      : faulty(need, address, { name: 'missing-service', ...causes.malformedHost({ address, right, named, need, host }) }, services);
+      : faulty(
+          need,
+          address,
+          { name: 'missing-service', ...causes.malformedHost({ address, right, named, need, host }) },
+          services,
+        );
   }
-  if (services.some((service) => matchesLabels(service.spec.selector, labels)) && named.wants.namespace === from.metadata.namespace)
+  if (
+    services.some((service) => matchesLabels(service.spec.selector, labels)) &&
+    named.wants.namespace === from.metadata.namespace
+  )
     return undefined;
   const ends = { ...need, ...(address.port !== undefined && !setting.isSecret && { part: String(address.port) }) };
-  const fault = use === 'mention' || named.isOfPod || isUnreadable(named.wants, around) ? undefined : portFault(need, address, services);
+  const fault =
+    use === 'mention' || named.isOfPod || isUnreadable(named.wants, around)
+      ? undefined
+      : portFault(need, address, services);
   // The pod starts also if the port is wrong, unless it waits for it.
   const call = address.place.in === 'nginx' && use === 'start' ? { ...address, use: 'call' as const } : address;
   return fault === undefined
@@ -141,14 +181,25 @@ interface AbsentService {
   readonly wants: Need['wants'];
 }
 
-/** The Services that the settings tell a workload to call, and that do not exist. The program may ignore a setting, so they are no mistakes. */
+/**
+ * The Services that the settings tell a workload to call, and that do not exist. The program may ignore a setting, so
+ * they are no mistakes.
+ */
 export function absentServicesOf(workload: Workload, around: Surroundings): readonly AbsentService[] {
   const { object, spec } = workload;
   if (spec.dnsConfig?.searches !== undefined || spec.hostAliases !== undefined) return [];
   return allAddressesOf(workload, around).flatMap((address) => {
     const { host, use, setting } = address;
-    const wants = use === 'mention' || host === 'localhost' ? undefined : serviceHostOf(host, object.metadata.namespace, around)?.wants;
-    if (wants === undefined || wants.name === 'kubernetes' || around.named(wants).length > 0 || isUnread(workload, address, around))
+    const wants =
+      use === 'mention' || host === 'localhost'
+        ? undefined
+        : serviceHostOf(host, object.metadata.namespace, around)?.wants;
+    if (
+      wants === undefined ||
+      wants.name === 'kubernetes' ||
+      around.named(wants).length > 0 ||
+      isUnread(workload, address, around)
+    )
       return [];
     const link = addressLink(workload, address, around);
     // A host in a Secret makes no link.
@@ -161,26 +212,36 @@ function isUnread(workload: Workload, { variable, setting }: Address, around: Su
   const placed = workload.containers.find(({ path }) => isBelow(setting.path, path));
   if (variable === undefined || placed === undefined) return false;
   const { command, args } = placed.container;
-  if (imageOf(placed.container, around).definition?.server?.[0] !== 'nginx' || command !== undefined || args !== undefined) return false;
+  if (
+    imageOf(placed.container, around).definition?.server?.[0] !== 'nginx' ||
+    command !== undefined ||
+    args !== undefined
+  )
+    return false;
   return ![...settingsOf(workload, placed, around).files.values()].some(({ text }) => text.includes(variable));
 }
 
 /**
- * A name without a port or scheme in a command is often that of a certificate. A ConfigMap that lists the workload among its peers is
- * a directory for all of them.
+ * A name without a port or scheme in a command is often that of a certificate. A ConfigMap that lists the workload
+ * among its peers is a directory for all of them.
  */
 function isDoubtful(workload: Workload, address: Address, around: Surroundings): boolean {
   const { use, port, variable, setting, place } = address;
   const isInCommand = variable === undefined && setting.source === undefined;
   if (use === 'mention' && isInCommand && port === undefined && address.isNamedHost !== true) return true;
-  if (variable === undefined || !setting.path.includes('envFrom') || SERVERS.some(([name]) => name.test(place.name))) return false;
+  if (variable === undefined || !setting.path.includes('envFrom') || SERVERS.some(([name]) => name.test(place.name)))
+    return false;
   const endingOf = (name = ''): string => name.slice(name.lastIndexOf('_'));
   const peers = allAddressesOf(workload, around).filter(
-    (other) => other.setting.source?.object === setting.source?.object && endingOf(other.variable) === endingOf(variable),
+    (other) =>
+      other.setting.source?.object === setting.source?.object && endingOf(other.variable) === endingOf(variable),
   );
   const isOwn = ({ host }: Address): boolean => {
     const named = serviceHostOf(host, workload.object.metadata.namespace, around);
-    return named !== undefined && around.named<Service>(named.wants).some(({ spec }) => matchesLabels(spec.selector, workload.labels));
+    return (
+      named !== undefined &&
+      around.named<Service>(named.wants).some(({ spec }) => matchesLabels(spec.selector, workload.labels))
+    );
   };
   return peers.length >= MIN_DIRECTORY && peers.some(isOwn);
 }
@@ -189,10 +250,19 @@ function knownAddresses(): Map<Workload, readonly Address[]> {
   return new Map();
 }
 
-function faulty(need: Need, { use }: Address, fault: Omit<Fault, 'outcome' | 'state'>, targets: readonly Service[] = []): Link {
+function faulty(
+  need: Need,
+  { use }: Address,
+  fault: Omit<Fault, 'outcome' | 'state'>,
+  targets: readonly Service[] = [],
+): Link {
   // A program may ignore a setting.
   const outcome = use === 'start' || use === 'call' ? 'fails' : 'may-fail';
-  const link = brokenLink(need, { ...fault, outcome, ...(use === 'start' ? CANNOT_START : causes.cannotReach({ need })) }, targets);
+  const link = brokenLink(
+    need,
+    { ...fault, outcome, ...(use === 'start' ? CANNOT_START : causes.cannotReach({ need })) },
+    targets,
+  );
   return use === 'start' ? neededAtStart(link) : link;
 }
 
@@ -234,7 +304,10 @@ function subjectOf(address: Address): string {
 function rewritten(need: Need, { setting }: Address, wrong: string, right: string): Repair {
   const text = `Write ${right}${setting.isSecret ? '' : ` instead of ${wrong}`}`;
   const written = setting.dockerfile === undefined ? valueAt(need.from, setting.path) : undefined;
-  const parts = typeof written === 'string' ? written.split(new RegExp(`(?<![\\w.-])${wrong.replaceAll('.', '\\.')}(?![\\w.-]|://)`)) : [];
+  const parts =
+    typeof written === 'string'
+      ? written.split(new RegExp(`(?<![\\w.-])${wrong.replaceAll('.', '\\.')}(?![\\w.-]|://)`))
+      : [];
   return parts.length === 2 && !setting.isSecret ? replacement(need, parts.join(right), safe(text)) : safe(text);
 }
 
@@ -259,7 +332,11 @@ export function noServiceClause(address: Address, namespace: string | undefined)
   return `${subjectOf(address)} is not a Service${where}`;
 }
 
-function portFault(need: Need, address: Address, services: readonly Service[]): Omit<Fault, 'outcome' | 'state'> | undefined {
+function portFault(
+  need: Need,
+  address: Address,
+  services: readonly Service[],
+): Omit<Fault, 'outcome' | 'state'> | undefined {
   const { port, isUsualPort, setting, host, use } = address;
   const ports = portsOf(services);
   if (port === undefined || services.some(({ spec }) => spec.type === 'ExternalName')) return undefined;
@@ -290,7 +367,8 @@ function absentLink(
   const { name, namespace } = wants;
   if (name === 'kubernetes') return apiServerLink(need, workload, address);
   if (use === 'mention' && !host.includes('.svc')) return undefined;
-  const isExplained = isUnreadable(wants, around) || workload.spec.dnsConfig?.searches !== undefined || use === 'mention';
+  const isExplained =
+    isUnreadable(wants, around) || workload.spec.dnsConfig?.searches !== undefined || use === 'mention';
   const hostOf = ({ metadata }: Service): string => {
     const at = (isOfPod ? 1 : 0) + (metadata.name === name ? 1 : 0);
     return host
@@ -327,16 +405,28 @@ function apiServerLink(need: Need, { spec }: Workload, address: Address): Link |
   const { namespace = 'default' } = need.wants;
   if (host !== 'kubernetes' || namespace === 'default' || (use !== 'call' && use !== 'start')) return undefined;
   if (setting.isSecret || spec.dnsConfig?.searches !== undefined) return undefined;
-  return faulty(need, address, { name: 'missing-service', ...causes.apiServerElsewhere({ address, namespace, need, host }) });
+  return faulty(need, address, {
+    name: 'missing-service',
+    ...causes.apiServerElsewhere({ address, namespace, need, host }),
+  });
 }
 
-function meantServices(workload: Workload, address: Address, wants: Need['wants'], around: Surroundings): readonly Service[] {
+function meantServices(
+  workload: Workload,
+  address: Address,
+  wants: Need['wants'],
+  around: Surroundings,
+): readonly Service[] {
   const { port, isUsualPort, use } = address;
   const hasPort = (service: Service): boolean =>
-    port === undefined || isUsualPort === true || portsOf([service]).some((each) => each.port === port || each.targetPort === port);
+    port === undefined ||
+    isUsualPort === true ||
+    portsOf([service]).some((each) => each.port === port || each.targetPort === port);
   const near = namesAround('Service', wants.namespace, around).flatMap((index) => index.near(wants.name));
   const named = (likeness: string): readonly Service[] =>
-    near.flatMap((each) => (each.likeness === likeness ? around.named<Service>({ ...wants, name: each.name }).slice(0, 1) : []));
+    near.flatMap((each) =>
+      each.likeness === likeness ? around.named<Service>({ ...wants, name: each.name }).slice(0, 1) : [],
+    );
   const isSpare = (service: Service): boolean =>
     hasPort(service) &&
     !matchesLabels(service.spec.selector, workload.labels) &&
@@ -355,16 +445,28 @@ function customNames({ objects }: Surroundings): ReadonlySet<string> {
 /** The first labels of all hosts in settings. */
 function calledNames(around: Surroundings): ReadonlySet<string | undefined> {
   const workloads = kindsWithPods.flatMap((kind) => around.ofKind(kind).flatMap((object) => workloadOf(object) ?? []));
-  return new Set(workloads.flatMap((workload) => allAddressesOf(workload, around).map(({ host }) => host.split('.')[0])));
+  return new Set(
+    workloads.flatMap((workload) => allAddressesOf(workload, around).map(({ host }) => host.split('.')[0])),
+  );
 }
 
-/** In a pod, localhost is the pod itself. Web addresses in variables are left out, because a browser may be their client. */
+/**
+ * In a pod, localhost is the pod itself. Web addresses in variables are left out, because a browser may be their
+ * client.
+ */
 function localhostLink(workload: Workload, address: Address, around: Surroundings): Link | undefined {
   const { object: from, spec, labels } = workload;
   const { place, scheme, use, host, setting } = address;
   const ofName = SERVERS.find(([name]) => name.test(place.name))?.[1];
-  const isServer = place.in === 'nginx' || ofName !== undefined || (scheme !== undefined && !/^(?:https?|wss?)$/.test(scheme));
-  if (use === 'mention' || use === 'call' || !isServer || spec.hostNetwork === true || runningContainers(workload).length > 1)
+  const isServer =
+    place.in === 'nginx' || ofName !== undefined || (scheme !== undefined && !/^(?:https?|wss?)$/.test(scheme));
+  if (
+    use === 'mention' ||
+    use === 'call' ||
+    !isServer ||
+    spec.hostNetwork === true ||
+    runningContainers(workload).length > 1
+  )
     return undefined;
   for (const port of address.port === undefined ? (ofName ?? []) : [address.port]) {
     const services = [from.metadata.namespace ?? '*', ''].flatMap(
@@ -373,10 +475,17 @@ function localhostLink(workload: Workload, address: Address, around: Surrounding
     const [service] = services;
     const isOwn = services.some((each) => matchesLabels(each.spec.selector, labels));
     const container = runningContainers(workload)[0]?.container;
-    if (service === undefined || isOwn || container?.ports?.some(({ containerPort }) => containerPort === port)) continue;
+    if (service === undefined || isOwn || container?.ports?.some(({ containerPort }) => containerPort === port))
+      continue;
     if (['open', 'loopback'].includes(answerAt(workload, port, around).is)) continue;
     const { name, namespace } = service.metadata;
-    const need: Need = { from, path: setting.path, role: 'calls', wants: { kind: 'Service', namespace, name }, ...settingOf(address) };
+    const need: Need = {
+      from,
+      path: setting.path,
+      role: 'calls',
+      wants: { kind: 'Service', namespace, name },
+      ...settingOf(address),
+    };
     const fault = { name: 'localhost-for-service', ...causes.localhost({ address, name, need, host }) } as const;
     return faulty(need, { ...address, use: use === 'start' ? 'call' : use }, fault, [service]);
   }

@@ -1,4 +1,5 @@
-// Finds a mistyped ClusterIssuer in the annotation that asks cert-manager for a certificate. A right name makes no link.
+// Finds a mistyped ClusterIssuer in the annotation that asks cert-manager for a certificate. A right name makes no
+// link.
 import { defineWording } from '../finding.ts';
 import { lookUp } from '../look-up.ts';
 import type { Link } from '../model-types.ts';

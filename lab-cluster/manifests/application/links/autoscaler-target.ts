@@ -11,7 +11,9 @@ import { defineRule } from '../rule.ts';
 const causes = defineWording({
   scalesNothing: () => ({ state: 'scales nothing' }),
   wrongField: ({ value, path, field }: { value: string | undefined; path: readonly string[]; field: string }) => ({
-    repair: value ? replacement({ path }, value, safe(`Set ${field} to ${value}`)) : safe('Scale a Deployment or a StatefulSet'),
+    repair: value
+      ? replacement({ path }, value, safe(`Set ${field} to ${value}`))
+      : safe('Scale a Deployment or a StatefulSet'),
   }),
   otherKind: ({ kind, name, other }: { kind: string; name: string; other: string }) => ({
     because: `there is no ${kind} ${name}; a ${other} has this name`,
@@ -34,7 +36,8 @@ export const autoscalerTarget = defineRule<Link, HorizontalPodAutoscaler>({
     const group = groupOf(apiVersion);
     const wants = { kind, namespace, name };
     const need = { from, path: [...AT, 'name'], role: 'governs', wants } as const;
-    if (group.includes('.')) return [{ ...namedLink({ ...need, wants: { ...wants, kind: `${kind}.${group}` } }, EFFECT, around), wants }];
+    if (group.includes('.'))
+      return [{ ...namedLink({ ...need, wants: { ...wants, kind: `${kind}.${group}` } }, EFFECT, around), wants }];
     const broken = (field: string, { because }: Clause, value?: string): readonly Link[] => {
       const path = [...AT, field];
       return [
@@ -52,8 +55,10 @@ export const autoscalerTarget = defineRule<Link, HorizontalPodAutoscaler>({
       ];
     };
     const link = namedLink(need, EFFECT, around);
-    const other = link.targets.length > 0 ? undefined : SCALABLE.find((each) => around.named({ ...wants, kind: each }).length > 0);
-    if (other !== undefined && !isUnreadable(wants, around)) return broken('kind', causes.otherKind({ kind, name, other }), other);
+    const other =
+      link.targets.length > 0 ? undefined : SCALABLE.find((each) => around.named({ ...wants, kind: each }).length > 0);
+    if (other !== undefined && !isUnreadable(wants, around))
+      return broken('kind', causes.otherKind({ kind, name, other }), other);
     if (!SCALABLE.includes(kind))
       return broken(
         'kind',

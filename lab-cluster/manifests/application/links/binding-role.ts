@@ -14,7 +14,13 @@ const causes = defineWording({
   roleMissing: ({ kind }: { kind: string }) => ({
     advice: safe(`Create the ${kind}, or delete the binding and apply it with the right name`),
   }),
-  otherKind: (evidence: { kind: string; name: string; other: 'ClusterRole' | 'Role'; from: RoleBinding; path: readonly string[] }) => {
+  otherKind: (evidence: {
+    kind: string;
+    name: string;
+    other: 'ClusterRole' | 'Role';
+    from: RoleBinding;
+    path: readonly string[];
+  }) => {
     const { kind, name, other, from, path } = evidence;
     return {
       because: `there is no ${kind} ${name}; a ${other} has this name`,

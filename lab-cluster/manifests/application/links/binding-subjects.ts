@@ -1,4 +1,5 @@
-// Links a binding to its service accounts. An absent account is harmless, unless a similar one without any binding was meant.
+// Links a binding to its service accounts. An absent account is harmless, unless a similar one without any binding was
+// meant.
 import type { RoleBinding } from '../../../api/rbac/role-binding/kind.ts';
 import type { Subject } from '../../../api/rbac/rules-and-subjects.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -46,7 +47,12 @@ export const bindingSubjects = defineRule<Link, RoleBinding>({
     for (const [index, subject] of (from.subjects ?? []).entries()) {
       const { name } = subject;
       const namespace = subject.namespace || from.metadata.namespace;
-      const need = { from, path: ['subjects', index, 'name'], role: 'grants', wants: { kind, namespace, name } } as const;
+      const need = {
+        from,
+        path: ['subjects', index, 'name'],
+        role: 'grants',
+        wants: { kind, namespace, name },
+      } as const;
       const accounts = accountsOf(from, subject, around);
       const meant = accounts.length > 0 ? undefined : meantAccount(from, subject, around);
       if (accounts.length > 0) yield wholeLink(need, accounts);
@@ -68,7 +74,10 @@ export const bindingSubjects = defineRule<Link, RoleBinding>({
           other: meant,
         });
       } else if (subject.kind === kind)
-        yield unknownLink(need, `ServiceAccount ${name} ${around.scope === 'files' ? 'is not in these files' : 'does not exist'}`);
+        yield unknownLink(
+          need,
+          `ServiceAccount ${name} ${around.scope === 'files' ? 'is not in these files' : 'does not exist'}`,
+        );
     }
   },
 });
@@ -78,7 +87,8 @@ export function bindingsIn(around: Surroundings): readonly RoleBinding[] {
 }
 
 export function accountsOf({ metadata }: RoleBinding, subject: Subject, around: Surroundings): readonly KubeObject[] {
-  if (subject.kind === kind) return around.named({ kind, namespace: subject.namespace || metadata.namespace, name: subject.name });
+  if (subject.kind === kind)
+    return around.named({ kind, namespace: subject.namespace || metadata.namespace, name: subject.name });
   const [, namespace, name] = /^system:serviceaccount:([^:]+):(.+)$/.exec(subject.name) ?? [];
   return subject.kind === 'User' && name !== undefined ? around.named({ kind, namespace, name }) : [];
 }

@@ -89,7 +89,8 @@ test('a headless Service does not translate ports', () => {
 });
 
 test('an init container that waits for a name without the release cannot start', () => {
-  const pod = 'initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z -w 2 orders 5432; do sleep 1; done"]}]';
+  const pod =
+    'initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z -w 2 orders 5432; do sleep 1; done"]}]';
   expect(linkLines([workload('web', 'image: nginx', { pod }), service('shop-orders', '{port: 5432}')])).toEqual([
     'missing-service fails initContainers[0].command[2]: orders in the command of the container wait is not a Service; shop-orders exists',
   ]);
@@ -107,7 +108,9 @@ test('nginx needs its upstream hosts in the cluster', () => {
   expect(brokenLines(files(proxy), cluster)).toEqual([
     'missing-service fails volumeMounts[0]: backend in the configuration of nginx (from ConfigMap c) is not a Service in the namespace default',
   ]);
-  expect(linkLines([...files(`upstream backend { server orders:5432; } ${proxy}`), db], cluster).at(-1)).toBe('whole Service/orders:5432');
+  expect(linkLines([...files(`upstream backend { server orders:5432; } ${proxy}`), db], cluster).at(-1)).toBe(
+    'whole Service/orders:5432',
+  );
 });
 
 test.each(['postgres://me:hunter2@ordrs/a', 'postgres://me:hunter2@orders:5433/a', 'postgres://me:hunter2@hidden/a'])(
@@ -115,7 +118,9 @@ test.each(['postgres://me:hunter2@ordrs/a', 'postgres://me:hunter2@orders:5433/a
   (url) => {
     const reader = workload('web', 'image: example/web, envFrom: [{secretRef: {name: db}}]');
     const links = linksOf([reader, manifest('Secret', 'db', `stringData: {DB_URL: "${url}"}`), db], cluster);
-    const shown = JSON.stringify(links, (key, value: unknown) => (['from', 'targets', 'object'].includes(key) ? undefined : value));
+    const shown = JSON.stringify(links, (key, value: unknown) =>
+      ['from', 'targets', 'object'].includes(key) ? undefined : value,
+    );
     expect(links.filter(({ state }) => state === 'broken')).toHaveLength(url.includes('hidden') ? 0 : 1);
     expect(shown).not.toMatch(/hunter2|ordrs|5433|hidden/);
   },
@@ -129,7 +134,10 @@ test('a missing Service that a variable names becomes a mistake when a call fail
   expect(linkLines([told('PAY_HOST', 'payments')], { ...cluster, calls: [{ ...call, hasFailed: true }] })).toEqual([
     'missing-service fails env[0].value: it calls Service payments, which does not exist',
   ]);
-  const [seen] = linksOf([workload('web'), service('payments')], { ...cluster, calls: [{ ...call, hasFailed: false }] });
+  const [seen] = linksOf([workload('web'), service('payments')], {
+    ...cluster,
+    calls: [{ ...call, hasFailed: false }],
+  });
   expect(seen).toMatchObject({ state: 'whole', role: 'calls', isSeen: true });
 });
 
@@ -140,6 +148,10 @@ test('the short name of the API server resolves only in the namespace default', 
   expect(editLines(calling('shop/web', 'kubernetes'))).toEqual([
     expect.stringMatching(/^set command\[1\] "https:\/\/kubernetes\.default\/version"$/),
   ]);
-  const right = [calling('default/web', 'kubernetes'), calling('web', 'kubernetes'), calling('shop/web', 'kubernetes.default')];
+  const right = [
+    calling('default/web', 'kubernetes'),
+    calling('web', 'kubernetes'),
+    calling('shop/web', 'kubernetes.default'),
+  ];
   expect(right.flatMap((files) => brokenLines(files))).toEqual([]);
 });

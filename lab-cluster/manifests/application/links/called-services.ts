@@ -33,7 +33,10 @@ export const calledServices = defineRule<Link>({
       if (link === undefined) continue;
       const known = links.get(keyOf(link.wants)) ?? [];
       const [first] = known;
-      const isNew = link.state === 'broken' && first?.state === 'broken' && !known.some(({ path }) => path.join() === link.path.join());
+      const isNew =
+        link.state === 'broken' &&
+        first?.state === 'broken' &&
+        !known.some(({ path }) => path.join() === link.path.join());
       if (first === undefined || rankOf(link) < rankOf(first)) links.set(keyOf(link.wants), [link]);
       else if (isNew) known.push(link);
     }
@@ -41,7 +44,9 @@ export const calledServices = defineRule<Link>({
       const [named, ...others] = links.get(keyOf(call.to)) ?? [];
       if (named === undefined && call.needsSetting === true) continue;
       const evidence: Pick<Link, 'isSeen' | 'isAssumed' | 'isDoubtful'> =
-        call.isAssumed === true ? { isAssumed: true, ...(named === undefined && { isDoubtful: true }) } : { isSeen: true };
+        call.isAssumed === true
+          ? { isAssumed: true, ...(named === undefined && { isDoubtful: true }) }
+          : { isSeen: true };
       links.set(keyOf(call.to), [{ ...seenLink(from, call, named, around), ...evidence }, ...others]);
     }
     return [...links.values()].flat().map(whileActive);
@@ -62,7 +67,8 @@ function callsByCaller({ calls }: Surroundings): ReadonlyMap<string, readonly Se
 
 /** A failed call turns a guess into a fact. */
 function seenLink(from: KubeObject, { to, hasFailed }: SeenCall, named: Link | undefined, around: Surroundings): Link {
-  if (named?.state === 'broken') return hasFailed ? { ...named, mistake: { ...named.mistake, outcome: 'fails' } } : named;
+  if (named?.state === 'broken')
+    return hasFailed ? { ...named, mistake: { ...named.mistake, outcome: 'fails' } } : named;
   const need = {
     from,
     path: named?.path ?? ['spec'],

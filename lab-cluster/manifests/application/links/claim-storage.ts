@@ -29,10 +29,15 @@ const MAX_VOLUMES = 50;
 const causes = defineWording({
   classMissing: ({ name }: { name: string }) => ({
     because: `there is no StorageClass ${name}`,
-    advice: harmful('deletes-data', 'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again'),
+    advice: harmful(
+      'deletes-data',
+      'Correct spec.storageClassName. A claim cannot be changed, so delete it and apply it again',
+    ),
   }),
   isPending: () => ({ state: STATE }),
-  unbound: ({ phase }: { phase: 'Pending' | 'Bound' | 'Lost' | undefined }) => ({ state: phase === 'Lost' ? 'is Lost' : STATE }),
+  unbound: ({ phase }: { phase: 'Pending' | 'Bound' | 'Lost' | undefined }) => ({
+    state: phase === 'Lost' ? 'is Lost' : STATE,
+  }),
   volumeMissing: ({ name }: { name: string }) => ({ because: `there is no PersistentVolume ${name}` }),
   namedMisfit: () => ({ repair: safe('Make the claim and the volume agree') }),
   noFreeVolume: (evidence: {
@@ -60,7 +65,9 @@ const causes = defineWording({
   },
   otherClass: ({ volume, claim }: { volume: PersistentVolume; claim: PersistentVolumeClaim }) => ({
     because: `no free volume fits it, and none is created; ${mismatchClause(volume, claim, 'storageClassName')}`,
-    repair: safe(`To use that volume, set storageClassName: "${storageClassOf(volume)}" in the claim. Otherwise create one that fits`),
+    repair: safe(
+      `To use that volume, set storageClassName: "${storageClassOf(volume)}" in the claim. Otherwise create one that fits`,
+    ),
   }),
   reserved: ({ metadata, spec }: { metadata: ObjectMeta; spec: PersistentVolumeSpec }) => ({
     because: `PersistentVolume ${metadata.name} is reserved for the claim ${spec.claimRef?.name}`,
@@ -72,7 +79,15 @@ const causes = defineWording({
   notSelected: ({ metadata }: { metadata: ObjectMeta }) => ({
     because: `PersistentVolume ${metadata.name} lacks the labels of its selector`,
   }),
-  mismatch: ({ volume, claim, mismatch }: { volume: PersistentVolume; claim: PersistentVolumeClaim; mismatch: string }) => ({
+  mismatch: ({
+    volume,
+    claim,
+    mismatch,
+  }: {
+    volume: PersistentVolume;
+    claim: PersistentVolumeClaim;
+    mismatch: string;
+  }) => ({
     because: mismatchClause(volume, claim, mismatch),
   }),
 });
@@ -97,18 +112,25 @@ function classNeed(from: KubeObject, { metadata, spec }: ClaimTemplate, at: Path
 /** Volumes that the user creates bind by the name of the class, also without such an object. */
 function classLink(need: Need, effect: Pick<Finding, 'state' | 'stopsPod'>, around: Surroundings): Link {
   const { name } = need.wants;
-  const link = namedLink(need, { name: 'missing-class', outcome: 'fails', ...effect, ...causes.classMissing({ name }) }, around);
+  const link = namedLink(
+    need,
+    { name: 'missing-class', outcome: 'fails', ...effect, ...causes.classMissing({ name }) },
+    around,
+  );
   if (link.state !== 'whole' && creatorOfClass(name, around) !== undefined)
     return unknownLink(need, `an operator creates the class ${name}`);
   const hasVolumes = around.index(volumesByClass).has(name);
-  return link.state === 'broken' && hasVolumes ? unknownLink(need, `only PersistentVolumes have the class ${name}`) : link;
+  return link.state === 'broken' && hasVolumes
+    ? unknownLink(need, `only PersistentVolumes have the class ${name}`)
+    : link;
 }
 
 function claimLinks(claim: PersistentVolumeClaim, around: Surroundings): readonly Link[] {
   const need = classNeed(claim, claim, []);
   const { volumeName, storageClassName } = claim.spec;
   const { name } = need.wants;
-  if (volumeName) return [...(name === '' ? [] : [namedLink(need, 'optional', around)]), namedVolume(claim, volumeName, around)];
+  if (volumeName)
+    return [...(name === '' ? [] : [namedLink(need, 'optional', around)]), namedVolume(claim, volumeName, around)];
   if (name === '' && storageClassName === undefined) {
     const standard = around.index(defaultClasses);
     if (standard.length > 0) return [wholeLink(need, standard)];
@@ -118,12 +140,19 @@ function claimLinks(claim: PersistentVolumeClaim, around: Surroundings): readonl
   const link = classLink(need, causes.isPending(), around);
   const classes = link.targets as readonly StorageClass[];
   const isStatic =
-    classes.length > 0 ? classes.every(({ provisioner }) => provisioner === NO_PROVISIONER) : around.index(volumesByClass).has(name);
+    classes.length > 0
+      ? classes.every(({ provisioner }) => provisioner === NO_PROVISIONER)
+      : around.index(volumesByClass).has(name);
   return isStatic ? [link, freeVolume(claim, around)] : [link];
 }
 
 function volumeNeed(from: KubeObject, name: string): Need {
-  return { from, path: name === '' ? ['spec'] : ['spec', 'volumeName'], role: 'needs', wants: { kind: 'PersistentVolume', name } };
+  return {
+    from,
+    path: name === '' ? ['spec'] : ['spec', 'volumeName'],
+    role: 'needs',
+    wants: { kind: 'PersistentVolume', name },
+  };
 }
 
 function namedVolume(claim: PersistentVolumeClaim, name: string, around: Surroundings): Link {
@@ -158,7 +187,10 @@ function freeVolume(claim: PersistentVolumeClaim, around: Surroundings): Link {
   const need = volumeNeed(claim, '');
   const name = storageClassOf(claim);
   const { byClass, byClaim } = around.index(freeVolumes);
-  const volumes = [...(byClaim.get(claim.metadata.name) ?? []).slice(0, MAX_VOLUMES), ...(byClass.get(name) ?? []).slice(0, MAX_VOLUMES)];
+  const volumes = [
+    ...(byClaim.get(claim.metadata.name) ?? []).slice(0, MAX_VOLUMES),
+    ...(byClass.get(name) ?? []).slice(0, MAX_VOLUMES),
+  ];
   const reasons = volumes.map((volume) => misfitOf(volume, claim, around));
   const fitting = volumes[reasons.indexOf(undefined)];
   if (fitting !== undefined) return wholeLink(need, [fitting]);
@@ -167,7 +199,12 @@ function freeVolume(claim: PersistentVolumeClaim, around: Surroundings): Link {
     return unknownLink(need, 'a PersistentVolume elsewhere may fit it');
   const released = around.index(releasedVolumes).find((volume) => isReleasedFit(volume, claim, around));
   if (released !== undefined)
-    return brokenLink(need, { name: 'missing-volume', outcome: 'fails', ...causes.isPending(), ...causes.released(released.metadata) });
+    return brokenLink(need, {
+      name: 'missing-volume',
+      outcome: 'fails',
+      ...causes.isPending(),
+      ...causes.released(released.metadata),
+    });
   const volume = volumes.length === 0 ? volumeOfOtherClass(claim, around) : undefined;
   const standard = around.index(defaultClasses)[0]?.metadata.name;
   return brokenLink(need, {
@@ -192,15 +229,18 @@ export function volumeOfOtherClass(claim: PersistentVolumeClaim, around: Surroun
 
 function misfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim, { scope }: Surroundings): Clause | undefined {
   const { metadata, spec } = volume;
-  if (spec.claimRef !== undefined && spec.claimRef.name !== claim.metadata.name) return causes.reserved({ metadata, spec });
+  if (spec.claimRef !== undefined && spec.claimRef.name !== claim.metadata.name)
+    return causes.reserved({ metadata, spec });
   // The class does not matter for a reserved volume, and in files the default class of the cluster is unknown.
   const isAnyClass =
-    (spec.claimRef !== undefined && !claim.spec.volumeName) || (scope === 'files' && claim.spec.storageClassName === undefined);
+    (spec.claimRef !== undefined && !claim.spec.volumeName) ||
+    (scope === 'files' && claim.spec.storageClassName === undefined);
   const asked = isAnyClass ? { ...claim, spec: { ...claim.spec, storageClassName: storageClassOf(volume) } } : claim;
   const mismatch = mismatchOf(volume, asked);
   if (mismatch === undefined) {
     const { selector, volumeName } = claim.spec;
-    const isSelected = selector === undefined || volumeName || spec.claimRef || matchesSelector(selector, metadata.labels);
+    const isSelected =
+      selector === undefined || volumeName || spec.claimRef || matchesSelector(selector, metadata.labels);
     return isSelected ? undefined : causes.notSelected({ metadata });
   }
   return causes.mismatch({ volume, claim, mismatch });
@@ -209,11 +249,15 @@ function misfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim, { scop
 /** `mismatch` is the message of Kubernetes. */
 function mismatchClause(volume: PersistentVolume, claim: PersistentVolumeClaim, mismatch: string): string {
   const { metadata, spec } = volume;
-  const said = (has: string, wanted: string): string => `PersistentVolume ${metadata.name} has ${has}, and the claim asks for ${wanted}`;
-  if (mismatch.includes('small')) return said(`${spec.capacity?.['storage']}`, `${claim.spec.resources?.requests?.['storage']}`);
-  if (mismatch.includes('accessMode')) return said(listed(spec.accessModes ?? []), listed(claim.spec.accessModes ?? []));
+  const said = (has: string, wanted: string): string =>
+    `PersistentVolume ${metadata.name} has ${has}, and the claim asks for ${wanted}`;
+  if (mismatch.includes('small'))
+    return said(`${spec.capacity?.['storage']}`, `${claim.spec.resources?.requests?.['storage']}`);
+  if (mismatch.includes('accessMode'))
+    return said(listed(spec.accessModes ?? []), listed(claim.spec.accessModes ?? []));
   const classText = (name: string): string => (name === '' ? 'no class' : `the class ${name}`);
-  if (mismatch.startsWith('storageClassName')) return said(classText(storageClassOf(volume)), classText(storageClassOf(claim)));
+  if (mismatch.startsWith('storageClassName'))
+    return said(classText(storageClassOf(volume)), classText(storageClassOf(claim)));
   return `PersistentVolume ${metadata.name} does not fit: ${mismatch}`;
 }
 
@@ -221,10 +265,14 @@ function defaultClasses(around: Surroundings): readonly StorageClass[] {
   return around.ofKind<StorageClass>('StorageClass').filter(isDefaultClass);
 }
 
-function freeVolumes(around: Surroundings): Readonly<Record<'byClass' | 'byClaim', ReadonlyMap<string, readonly PersistentVolume[]>>> {
+function freeVolumes(
+  around: Surroundings,
+): Readonly<Record<'byClass' | 'byClaim', ReadonlyMap<string, readonly PersistentVolume[]>>> {
   const volumes = around.ofKind<PersistentVolume>('PersistentVolume');
   return {
     byClass: grouped(volumes, (volume) => (volume.spec.claimRef === undefined ? [storageClassOf(volume)] : [])),
-    byClaim: grouped(volumes, ({ spec, status }) => (spec.claimRef?.name && status?.phase !== 'Released' ? [spec.claimRef.name] : [])),
+    byClaim: grouped(volumes, ({ spec, status }) =>
+      spec.claimRef?.name && status?.phase !== 'Released' ? [spec.claimRef.name] : [],
+    ),
   };
 }

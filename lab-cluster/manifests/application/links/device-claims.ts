@@ -1,4 +1,5 @@
-// Links a workload to its ResourceClaims and their templates, and these to their DeviceClasses. Without them, its pods get no node.
+// Links a workload to its ResourceClaims and their templates, and these to their DeviceClasses. Without them, its pods
+// get no node.
 import type { ResourceClaim, ResourceClaimSpec, ResourceClaimTemplate } from '../../../api/resource/types.ts';
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
@@ -16,7 +17,10 @@ const FIELDS = [
 
 const causes = defineWording({
   cannotStart: () => ({ state: 'cannot start' }),
-  classMissing: () => ({ state: 'cannot get devices', advice: safe('Install the driver that brings this class, or correct the name') }),
+  classMissing: () => ({
+    state: 'cannot get devices',
+    advice: safe('Install the driver that brings this class, or correct the name'),
+  }),
 });
 
 export const deviceClaims = defineRule<Link>({
@@ -31,7 +35,11 @@ export const deviceClaims = defineRule<Link>({
         const path = [...workload.path, 'spec', 'resourceClaims', index, field];
         const need = { from, path, role: 'needs', wants: { kind, namespace: from.metadata.namespace, name } } as const;
         yield neededAtStart(
-          namedLink(need, { name: 'missing-claim', outcome: 'fails', ...causes.cannotStart(), stopsPod: 'at-start' }, around),
+          namedLink(
+            need,
+            { name: 'missing-claim', outcome: 'fails', ...causes.cannotStart(), stopsPod: 'at-start' },
+            around,
+          ),
         );
       }
     }

@@ -9,7 +9,17 @@ import { serviceHostOf } from './service-host.ts';
 
 const causes = defineWording({
   pointsToNameDoesNotResolve: () => ({ state: 'points to a name that does not resolve' }),
-  shortName: ({ host, namespace, right, need }: { host: string; namespace: string | undefined; right: string; need: Need }) => {
+  shortName: ({
+    host,
+    namespace,
+    right,
+    need,
+  }: {
+    host: string;
+    namespace: string | undefined;
+    right: string;
+    need: Need;
+  }) => {
     const advice = safe(`Write ${right}`);
     return {
       because: `its externalName ${host} is not a full name, and DNS adds no search domain to it`,

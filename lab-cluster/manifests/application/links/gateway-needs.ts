@@ -13,7 +13,9 @@ const causes = defineWording({
     state: 'is not programmed',
     because: `there is no GatewayClass ${gatewayClassName}`,
   }),
-  listenerUnserved: ({ listener }: { listener: Listener }) => ({ state: `does not serve the listener ${listener.name}` }),
+  listenerUnserved: ({ listener }: { listener: Listener }) => ({
+    state: `does not serve the listener ${listener.name}`,
+  }),
 });
 
 export const gatewayNeeds = defineRule<Link, Gateway>({
@@ -21,7 +23,12 @@ export const gatewayNeeds = defineRule<Link, Gateway>({
   *find(from, around) {
     const { gatewayClassName = '', listeners = [] } = from.spec ?? {};
     yield namedLink(
-      { from, path: ['spec', 'gatewayClassName'], role: 'needs', wants: { kind: 'GatewayClass', name: gatewayClassName } },
+      {
+        from,
+        path: ['spec', 'gatewayClassName'],
+        role: 'needs',
+        wants: { kind: 'GatewayClass', name: gatewayClassName },
+      },
       { name: 'missing-class', outcome: 'fails', ...causes.classMissing({ gatewayClassName }) },
       around,
     );

@@ -28,13 +28,20 @@ export const governedPods = defineRule<Link>({
     const path = field === undefined ? ['spec'] : ['spec', field];
     const written = field === undefined ? {} : (valueAt(from, path) as LabelSelector | undefined);
     const selector = written ?? {};
-    const need = { from, path, role: 'governs', wants: { kind: 'Pod', namespace, name: selectorText(selector) } } as const;
+    const need = {
+      from,
+      path,
+      role: 'governs',
+      wants: { kind: 'Pod', namespace, name: selectorText(selector) },
+    } as const;
     if (written === undefined && from.kind === 'PodDisruptionBudget') return [unknownLink(need, 'it has no selector')];
     const { owners } = selectionOf(namespace, selector, around);
     if (owners.length > 0) return [wholeLink(need, owners)];
     const { matchLabels = {}, matchExpressions = [] } = selector;
     if (state === undefined || Object.keys(matchLabels).length === 0 || matchExpressions.length > 0)
       return [unknownLink(need, 'it matches no workload yet')];
-    return [unmatchedLink({ ...need, path: [...path, 'matchLabels'] }, matchLabels, { state, outcome: 'may-fail' }, around)];
+    return [
+      unmatchedLink({ ...need, path: [...path, 'matchLabels'] }, matchLabels, { state, outcome: 'may-fail' }, around),
+    ];
   },
 });

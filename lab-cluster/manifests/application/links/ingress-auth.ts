@@ -19,10 +19,13 @@ const causes = defineWording({
     repair: safe('Name the Secret with the users in the annotation auth-secret'),
   }),
   secretElsewhere: ({ own }: { own: string }) => ({
-    because: 'ingress-nginx reads a Secret of another namespace only if its ConfigMap sets allow-cross-namespace-resources',
+    because:
+      'ingress-nginx reads a Secret of another namespace only if its ConfigMap sets allow-cross-namespace-resources',
     repair: safe(`Create the Secret in the namespace ${own}`),
   }),
-  secretMissing: ({ name }: { name: string }) => ({ advice: safe(`Create it: kubectl create secret generic ${name} --from-file=auth`) }),
+  secretMissing: ({ name }: { name: string }) => ({
+    advice: safe(`Create it: kubectl create secret generic ${name} --from-file=auth`),
+  }),
   keyMissing: ({ name, keys }: { name: string; keys: readonly string[] }) => ({
     because: `Secret ${name} has no key auth${keys.length === 0 ? '' : `; it has ${listed(keys)}`}`,
     repair: safe('Store the htpasswd file under the key auth'),
@@ -44,14 +47,25 @@ export const ingressAuth = defineRule<Link, Ingress>({
     const controller = nginxControllerOf(from, around);
     if (wanted === undefined || controller === undefined) return [];
     const { name, namespace = own } = wanted;
-    const need = { from, path: annotationPath('auth-secret'), role: 'needs', wants: { kind: 'Secret', namespace, name } } as const;
+    const need = {
+      from,
+      path: annotationPath('auth-secret'),
+      role: 'needs',
+      wants: { kind: 'Secret', namespace, name },
+    } as const;
     // An invalid name has a warning of its own.
     if (name === '' && Object.hasOwn(annotations ?? {}, String(need.path.at(-1)))) return [];
     if (name === '') {
       return [brokenLink(need, { ...EFFECT, path: annotationPath('auth-type'), ...causes.noSecretNamed() })];
     }
     if (own !== undefined && namespace !== own && !controller.settings.allowsOtherNamespaces) {
-      return [brokenLink(need, { ...EFFECT, outcome: controller.isPresent ? 'fails' : 'may-fail', ...causes.secretElsewhere({ own }) })];
+      return [
+        brokenLink(need, {
+          ...EFFECT,
+          outcome: controller.isPresent ? 'fails' : 'may-fail',
+          ...causes.secretElsewhere({ own }),
+        }),
+      ];
     }
     const link = namedLink(need, { ...EFFECT, ...causes.secretMissing({ name }) }, around);
     const [fault, ...others] = link.targets.map((secret) => faultIn(secret as Secret, from));
@@ -67,7 +81,10 @@ function faultIn(secret: Secret, { metadata: { annotations } }: Ingress): Fault 
     return { ...EFFECT, ...causes.keyMissing({ name, keys }) };
   }
   if (hasUnknownValues(secret)) return undefined;
-  if (annotationOf(annotations, 'auth-type') !== 'basic' || [...users.values()].some((hash) => hashKindOf(hash) !== 'invalid'))
+  if (
+    annotationOf(annotations, 'auth-type') !== 'basic' ||
+    [...users.values()].some((hash) => hashKindOf(hash) !== 'invalid')
+  )
     return undefined;
   return { ...EFFECT, ...causes.noHashedPassword({ name }) };
 }

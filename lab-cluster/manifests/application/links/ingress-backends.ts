@@ -14,7 +14,9 @@ import { lookUp } from '../look-up.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 const causes = defineWording({
-  losesRequests: ({ hasOthers }: { hasOthers: boolean }) => ({ state: hasOthers ? 'routes only some requests' : 'routes no requests' }),
+  losesRequests: ({ hasOthers }: { hasOthers: boolean }) => ({
+    state: hasOthers ? 'routes only some requests' : 'routes no requests',
+  }),
   serviceMissing: () => ({ advice: safe('Create the Service, or correct its name in the Ingress') }),
 });
 
@@ -30,13 +32,29 @@ export const ingressBackends = defineRule<Link, Ingress>({
       if (service === undefined || port === undefined || port === 'use-annotation') continue;
       const { state } = causes.losesRequests({ hasOthers: usable.some(([other]) => other.service !== service) });
       const wants = { kind: 'Service', namespace: ingress.metadata.namespace, name: service.name };
-      const need = { from: ingress, path: [...at, 'service', 'name'], role: 'routes', wants, part: String(port) } as const;
-      const link = namedLink(need, { name: 'missing-service', outcome: 'fails', state, ...causes.serviceMissing() }, around);
+      const need = {
+        from: ingress,
+        path: [...at, 'service', 'name'],
+        role: 'routes',
+        wants,
+        part: String(port),
+      } as const;
+      const link = namedLink(
+        need,
+        { name: 'missing-service', outcome: 'fails', state, ...causes.serviceMissing() },
+        around,
+      );
       const isTarget = portsOf(link.targets as readonly Service[]).some(({ targetPort }) => targetPort === port);
       const path = [...at, 'service', 'port', typeof port === 'string' ? 'name' : 'number'];
       // Unlike other controllers, ingress-nginx also accepts the targetPort of the Service.
       if (isTarget && controller === INGRESS_NGINX) yield link;
-      else yield withServicePort(link, port, { state, outcome: isTarget && controller === undefined ? 'may-fail' : 'fails', path }, around);
+      else
+        yield withServicePort(
+          link,
+          port,
+          { state, outcome: isTarget && controller === undefined ? 'may-fail' : 'fails', path },
+          around,
+        );
     }
   },
 });
@@ -51,7 +69,9 @@ function mayServe({ service }: IngressBackend, { metadata: { namespace } }: Ingr
 
 function backendsOf({ spec }: Ingress): readonly (readonly [IngressBackend, Path])[] {
   const ofPaths = (spec.rules ?? []).flatMap(({ http }, rule) =>
-    (http?.paths ?? []).map(({ backend }, index) => [backend, ['spec', 'rules', rule, 'http', 'paths', index, 'backend']] as const),
+    (http?.paths ?? []).map(
+      ({ backend }, index) => [backend, ['spec', 'rules', rule, 'http', 'paths', index, 'backend']] as const,
+    ),
   );
   return spec.defaultBackend === undefined ? ofPaths : [...ofPaths, [spec.defaultBackend, ['spec', 'defaultBackend']]];
 }

@@ -17,7 +17,8 @@ import type { Surroundings } from '../surroundings.ts';
 import { workloadOf } from '../workload.ts';
 
 const STATE = 'routes no requests';
-const CONTROLLER_IMAGES = /ingress|(?:^|\/|library-)traefik(?:[:@]|$)|contour|kong|istio|cilium|load-balancer-controller/;
+const CONTROLLER_IMAGES =
+  /ingress|(?:^|\/|library-)traefik(?:[:@]|$)|contour|kong|istio|cilium|load-balancer-controller/;
 
 const causes = defineWording({
   classMissing: ({ name, controller }: { name: string; controller: IngressController | undefined }) => ({
@@ -55,12 +56,21 @@ export const ingressClass = defineRule<Link, Ingress>({
     if (name === undefined) return [withoutClass(need, ingress, around)];
     const link = namedLink(
       need,
-      { name: 'missing-class', outcome: 'fails', ...causes.classMissing({ name, controller: controllerToInstall(ingress) }) },
+      {
+        name: 'missing-class',
+        outcome: 'fails',
+        ...causes.classMissing({ name, controller: controllerToInstall(ingress) }),
+      },
       around,
     );
     // A controller compares the annotation with its own option, and needs no IngressClass for it.
-    const mayWork = old !== undefined && (around.scope === 'files' || hasAddress(ingress) || around.index(controllers).isInstalled);
-    return [link.state === 'broken' && mayWork ? unknownLink(need, `only the controller knows whether ${name} is its class`) : link];
+    const mayWork =
+      old !== undefined && (around.scope === 'files' || hasAddress(ingress) || around.index(controllers).isInstalled);
+    return [
+      link.state === 'broken' && mayWork
+        ? unknownLink(need, `only the controller knows whether ${name} is its class`)
+        : link,
+    ];
   },
 });
 
@@ -69,7 +79,11 @@ function withoutClass(need: Need, ingress: Ingress, around: Surroundings): Link 
   const standard = classes.filter(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true');
   // The API server writes the default class only into a new Ingress.
   if (standard.length > 0 && ingress.metadata.uid === undefined) return wholeLink(need, standard);
-  const fault = { name: 'missing-class', outcome: around.scope === 'cluster' ? 'fails' : 'may-fail', ...causes.unserved() } as const;
+  const fault = {
+    name: 'missing-class',
+    outcome: around.scope === 'cluster' ? 'fails' : 'may-fail',
+    ...causes.unserved(),
+  } as const;
   const unknown = unknownLink(need, 'it names no class, and only some controllers take such an Ingress');
   if (hasAddress(ingress) || takesUnclassed) return unknown;
   const names = classes.map(({ metadata }) => metadata.name);
@@ -98,6 +112,8 @@ function controllers(around: Surroundings): Controllers {
   return {
     classes: around.ofKind<IngressClass>('IngressClass'),
     isInstalled: containers.length > 0,
-    takesUnclassed: containers.some(({ args = [] }) => args.some((word) => /^--watch-ingress-without-class(?:=true)?$/.test(word))),
+    takesUnclassed: containers.some(({ args = [] }) =>
+      args.some((word) => /^--watch-ingress-without-class(?:=true)?$/.test(word)),
+    ),
   };
 }

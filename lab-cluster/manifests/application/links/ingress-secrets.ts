@@ -22,7 +22,12 @@ export const ingressSecrets = defineRule<Link, Ingress>({
     const isIssued = Object.keys(annotations).some((key) => ASKS_CERT_MANAGER.test(key));
     for (const [index, { secretName: name }] of (from.spec.tls ?? []).entries()) {
       if (!name) continue;
-      const need = { from, path: ['spec', 'tls', index, 'secretName'], role: 'needs', wants: { kind: 'Secret', namespace, name } } as const;
+      const need = {
+        from,
+        path: ['spec', 'tls', index, 'secretName'],
+        role: 'needs',
+        wants: { kind: 'Secret', namespace, name },
+      } as const;
       const effect = { outcome: 'fails', ...causes.lacksCertificate() } as const;
       const link = namedLink(need, { name: 'missing-secret', ...effect, fits: mayHaveCertificate }, around);
       if (isIssued && link.state !== 'whole') yield unknownLink(need, `cert-manager creates Secret ${name}`);
@@ -33,6 +38,11 @@ export const ingressSecrets = defineRule<Link, Ingress>({
     const wants = { kind: 'Secret', namespace: space, name };
     const need = { from, path: ['metadata', 'annotations', CLIENT_ISSUERS], role: 'needs', wants } as const;
     const effect = { outcome: 'fails', ...causes.refusesAllRequests() } as const;
-    yield withKey(namedLink(need, { name: 'missing-secret', ...effect, prefix: `${space}/` }, around), { key: 'ca.crt' }, effect, around);
+    yield withKey(
+      namedLink(need, { name: 'missing-secret', ...effect, prefix: `${space}/` }, around),
+      { key: 'ca.crt' },
+      effect,
+      around,
+    );
   },
 });

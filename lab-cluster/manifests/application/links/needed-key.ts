@@ -15,7 +15,13 @@ import { bestName } from '../repairs/best-repair.ts';
 import { grouped, isInNamespace, type Surroundings } from '../surroundings.ts';
 
 const causes = defineWording({
-  keyMissing: (evidence: { key: string; wants: ObjectName; keys: readonly string[]; near: string | undefined; path: Path | undefined }) => {
+  keyMissing: (evidence: {
+    key: string;
+    wants: ObjectName;
+    keys: readonly string[];
+    near: string | undefined;
+    path: Path | undefined;
+  }) => {
     const { key, wants, keys, near, path } = evidence;
     return {
       because: `it needs the key ${key}, which ${wants.kind} ${wants.name} does not have${keys.length === 0 ? '; it is empty' : alternativesOf(key, keys, near)}`,
@@ -35,7 +41,10 @@ const causes = defineWording({
   }),
 });
 
-/** Breaks a whole link if no version of its target has the key. `path` is the field with the key, if the user chooses it. */
+/**
+ * Breaks a whole link if no version of its target has the key. `path` is the field with the key, if the user chooses
+ * it.
+ */
 export function withKey(
   link: Link,
   { key, path }: { readonly key: string; readonly path?: Path },
@@ -52,7 +61,8 @@ export function withKey(
   const named = `${wants.kind} ${wants.name}`;
   if (effect === 'optional') return unknownLink(ends, `${named} does not have the optional key ${key}`, targets);
   if (isUnreadable(wants, around)) return unknownLink(ends, `a manifest of ${named} cannot be read`, targets);
-  if (around.scope === 'files' && keys.length === 0) return unknownLink(ends, `${named} is empty, so a program may fill it`, targets);
+  if (around.scope === 'files' && keys.length === 0)
+    return unknownLink(ends, `${named} is empty, so a program may fill it`, targets);
   // A key with further words may hold something else, so a quick fix would only guess.
   const typos = nearMisses(key, keys).flatMap(({ name, likeness }) => (likeness === 'typo' ? [name] : []));
   const near = path && bestName({ from: link.from, path }, key, typos, around);

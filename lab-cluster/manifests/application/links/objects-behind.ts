@@ -5,6 +5,7 @@ import type { Application } from '../application.ts';
 /** The object, and all that a request to it can pass or depends on. */
 export function objectsBehind(first: KubeObject, live: Application): readonly KubeObject[] {
   const found = new Set([first]);
-  for (const object of found) for (const { targets } of live.linksOf(object)) for (const target of targets) found.add(target);
+  for (const object of found)
+    for (const { targets } of live.linksOf(object)) for (const target of targets) found.add(target);
   return [...found];
 }

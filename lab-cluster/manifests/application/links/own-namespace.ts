@@ -1,4 +1,5 @@
-// Finds a manifest whose namespace is a mistyped form of one that the files create or use. A right namespace makes no link.
+// Finds a manifest whose namespace is a mistyped form of one that the files create or use. A right namespace makes no
+// link.
 import { safe } from '../../../base/text/repair-harm.ts';
 import { defineWording } from '../finding.ts';
 import { meantNamespace } from '../look-up.ts';

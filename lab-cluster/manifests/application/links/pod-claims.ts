@@ -27,14 +27,24 @@ export const podClaims = defineRule<Link>({
     }
     for (const [index, { metadata }] of templates.entries()) {
       const name = `${metadata?.name}-${from.metadata.name}`;
-      const need = { from, path: ['spec', 'volumeClaimTemplates', index], role: 'needs', wants: { kind, namespace, name } } as const;
+      const need = {
+        from,
+        path: ['spec', 'volumeClaimTemplates', index],
+        role: 'needs',
+        wants: { kind, namespace, name },
+      } as const;
       const claims = around.index(claimsByStem).get(`${namespace}/${name}`) ?? [];
-      yield claims.length > 0 ? wholeLink(need, claims) : unknownLink(need, 'the StatefulSet creates a claim with each pod');
+      yield claims.length > 0
+        ? wholeLink(need, claims)
+        : unknownLink(need, 'the StatefulSet creates a claim with each pod');
     }
   },
 });
 
 /** `data-db-0` is under `data-db`. */
 function claimsByStem(around: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
-  return grouped(around.ofKind(kind), ({ metadata: { namespace, name } }) => /^(.*)-\d+$/.exec(`${namespace}/${name}`)?.slice(1) ?? []);
+  return grouped(
+    around.ofKind(kind),
+    ({ metadata: { namespace, name } }) => /^(.*)-\d+$/.exec(`${namespace}/${name}`)?.slice(1) ?? [],
+  );
 }

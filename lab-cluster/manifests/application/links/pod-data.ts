@@ -37,7 +37,9 @@ export const podData = defineRule<Link>({
       const made = madeKeysOf(link, around);
       const isChecked = link.state === 'whole' || keys.some(({ key }) => made?.includes(key) === false);
       if (!isChecked || keys.length === 0) yield neededAtStart(link);
-      else for (const key of keys) yield neededAtStart(withKey({ ...link, path: key.path }, key, isOptional ? 'optional' : EFFECT, around));
+      else
+        for (const key of keys)
+          yield neededAtStart(withKey({ ...link, path: key.path }, key, isOptional ? 'optional' : EFFECT, around));
     }
   },
 });

@@ -5,7 +5,8 @@ import { applicationOf, mistakeLines } from '../testing.ts';
 import { brokenLines, editLines, lineOf, linkLines, manifest, service, workload } from './testing.ts';
 
 const cluster = { scope: 'cluster' } as const;
-const reading = (name: string, more = ''): string => workload('web', `image: nginx, envFrom: [{configMapRef: {name: ${name}, ${more}}}]`);
+const reading = (name: string, more = ''): string =>
+  workload('web', `image: nginx, envFrom: [{configMapRef: {name: ${name}, ${more}}}]`);
 const withKey = (key: string): string =>
   workload('web', `image: nginx, env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: ${key}}}}]`);
 const withPod = (pod: string, container = 'image: nginx'): string => workload('web', container, { pod });
@@ -57,7 +58,8 @@ test('a Secret that an operator makes is not missing', () => {
 });
 
 test('the items of a projected volume are checked, but only if a container mounts it', () => {
-  const volumes = 'volumes: [{name: v, projected: {sources: [{configMap: {name: c, items: [{key: app.yml, path: a}]}}]}}]';
+  const volumes =
+    'volumes: [{name: v, projected: {sources: [{configMap: {name: c, items: [{key: app.yml, path: a}]}}]}}]';
   const map = manifest('ConfigMap', 'c', 'data: {app.yaml: ""}');
   const mounting = withPod(volumes, 'image: nginx, volumeMounts: [{name: v, mountPath: /v}]');
   expect(editLines([mounting, map])).toEqual(['set volumes[0].projected.sources[0].configMap.items[0].key "app.yaml"']);
@@ -81,13 +83,16 @@ test('a subPath must be a file or folder of the volume', () => {
 });
 
 test('an account, a class and a claim must exist in the cluster, except those of Kubernetes', () => {
-  const pod = 'serviceAccountName: web, priorityClassName: high, volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]';
+  const pod =
+    'serviceAccountName: web, priorityClassName: high, volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]';
   expect(linkLines([withPod(pod)], cluster)).toEqual([
     'missing-service-account fails serviceAccountName: ServiceAccount web does not exist',
     'missing-class fails priorityClassName: PriorityClass high does not exist',
     'missing-claim fails volumes[0].persistentVolumeClaim.claimName: PersistentVolumeClaim data does not exist',
   ]);
-  expect(brokenLines([withPod('serviceAccountName: default, priorityClassName: system-node-critical')], cluster)).toEqual([]);
+  expect(
+    brokenLines([withPod('serviceAccountName: default, priorityClassName: system-node-critical')], cluster),
+  ).toEqual([]);
 });
 
 test('a pull secret matters only for an image that may be private', () => {
@@ -138,7 +143,10 @@ test('a mistyped namespace gets one warning, and its links to the right namespac
 });
 
 test('a much longer key that contains the missing one is no near miss', () => {
-  const reader = workload('web', 'image: nginx, env: [{name: DB, valueFrom: {configMapKeyRef: {name: db, key: name}}}]');
+  const reader = workload(
+    'web',
+    'image: nginx, env: [{name: DB, valueFrom: {configMapKeyRef: {name: db, key: name}}}]',
+  );
   expect(brokenLines([reader, manifest('ConfigMap', 'db', 'data: {username: a, host: b}')])).toEqual([
     'missing-key fails env[0].valueFrom.configMapKeyRef.key: it needs the key name, which ConfigMap db does not have; it has username and host',
   ]);

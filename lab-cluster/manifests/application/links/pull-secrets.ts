@@ -1,4 +1,5 @@
-// Links a workload or a service account to its pull secrets. Without them the kubelet still pulls, but only public images.
+// Links a workload or a service account to its pull secrets. Without them the kubelet still pulls, but only public
+// images.
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { defineWording } from '../finding.ts';
@@ -25,7 +26,8 @@ const causes = defineWording({
 const EFFECT = { name: 'missing-pull-secret', outcome: 'may-fail', ...causes.cannotPullPrivateImages() } as const;
 const TYPES = ['kubernetes.io/dockerconfigjson', 'kubernetes.io/dockercfg'];
 
-const fits: Fit = (secret, likeness) => likeness !== 'affix' || ['.dockerconfigjson', '.dockercfg'].some((key) => mayHaveKey(secret, key));
+const fits: Fit = (secret, likeness) =>
+  likeness !== 'affix' || ['.dockerconfigjson', '.dockercfg'].some((key) => mayHaveKey(secret, key));
 
 export const pullSecrets = defineRule<Link>({
   kinds: [...kindsWithPods, 'ServiceAccount'],
@@ -45,9 +47,12 @@ export const pullSecrets = defineRule<Link>({
       if (link.state === 'whole' && !types.some((type) => TYPES.includes(type))) {
         link = brokenLink(need, { ...EFFECT, ...causes.wrongType({ name, types }) }, link.targets);
       }
-      const isPublic = workload?.containers.every(({ container }) => imageOf(container, around).definition !== undefined) === true;
+      const isPublic =
+        workload?.containers.every(({ container }) => imageOf(container, around).definition !== undefined) === true;
       const isHarmless = link.state === 'broken' && isPublic && link.mistake.repair.edits === undefined;
-      yield isHarmless ? unknownLink(need, `its images need no pull secret, and ${name} is not usable`, link.targets) : whileActive(link);
+      yield isHarmless
+        ? unknownLink(need, `its images need no pull secret, and ${name} is not usable`, link.targets)
+        : whileActive(link);
     }
   },
 });

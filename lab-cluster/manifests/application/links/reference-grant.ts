@@ -20,7 +20,11 @@ const causes = defineWording({
 });
 
 /** The link to the grant that `link` needs. None within a namespace. */
-export function grantLinks({ from, path, wants, targets }: Link, state: Finding['state'], around: Surroundings): readonly Link[] {
+export function grantLinks(
+  { from, path, wants, targets }: Link,
+  state: Finding['state'],
+  around: Surroundings,
+): readonly Link[] {
   const own = from.metadata.namespace;
   const { kind, namespace, name } = wants;
   if (namespace === undefined || own === undefined || namespace === own) return [];
@@ -53,6 +57,8 @@ function grantsByUse(around: Surroundings): ReadonlyMap<string, readonly Referen
   return grouped(around.ofKind<ReferenceGrant>('ReferenceGrant'), ({ metadata, spec }) => {
     const users = (spec?.from ?? []).filter(({ group }) => group === GATEWAY_GROUP);
     const used = (spec?.to ?? []).filter(({ group }) => !group);
-    return users.flatMap((from) => used.map((to) => [metadata.namespace, from.kind, from.namespace, to.kind, to.name].join('/')));
+    return users.flatMap((from) =>
+      used.map((to) => [metadata.namespace, from.kind, from.namespace, to.kind, to.name].join('/')),
+    );
   });
 }

@@ -23,11 +23,23 @@ export const routeBackends = defineRule<Link, HttpRoute>({
         if (group !== '' || kind !== 'Service') continue;
         const at = ['spec', 'rules', rule, 'backendRefs', index];
         const wants = { kind, namespace, name };
-        const need = { from, path: [...at, 'name'], role: 'routes', wants, ...(port !== undefined && { part: String(port) }) } as const;
+        const need = {
+          from,
+          path: [...at, 'name'],
+          role: 'routes',
+          wants,
+          ...(port !== undefined && { part: String(port) }),
+        } as const;
         // A backend with the weight 0 gets no requests.
-        const link = namedLink(need, weight === 0 ? 'optional' : { name: 'missing-service', outcome: 'fails', state }, around);
+        const link = namedLink(
+          need,
+          weight === 0 ? 'optional' : { name: 'missing-service', outcome: 'fails', state },
+          around,
+        );
         const isChecked = weight !== 0 && port !== undefined;
-        yield isChecked ? withServicePort(link, port, { state, outcome: 'fails', path: [...at, 'port'] }, around) : link;
+        yield isChecked
+          ? withServicePort(link, port, { state, outcome: 'fails', path: [...at, 'port'] }, around)
+          : link;
         if (isChecked) yield* grantLinks(link, state, around);
       }
     }

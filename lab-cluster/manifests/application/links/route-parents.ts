@@ -39,7 +39,11 @@ const causes = defineWording({
     const { key, elsewhere, name, at, wants, found } = evidence;
     return {
       because: `there is no Gateway ${key}; ${elsewhere}/${name} exists`,
-      repair: replacement({ path: [...at, 'namespace'] }, elsewhere, safe(`Set the namespace in spec.parentRefs to ${elsewhere}`)),
+      repair: replacement(
+        { path: [...at, 'namespace'] },
+        elsewhere,
+        safe(`Set the namespace in spec.parentRefs to ${elsewhere}`),
+      ),
       note: absenceNote(wants, found),
     };
   },
@@ -59,7 +63,9 @@ const causes = defineWording({
     const title = `Gateway ${gateway.metadata.name}`;
     return {
       because: `${title} has no listener named ${sectionName}${alternativesOf(sectionName, names, near)}`,
-      repair: meant ? replacement({ path }, meant, safe(`Set sectionName to ${meant}`)) : safe('Correct sectionName in spec.parentRefs'),
+      repair: meant
+        ? replacement({ path }, meant, safe(`Set sectionName to ${meant}`))
+        : safe('Correct sectionName in spec.parentRefs'),
       note: rows(['sectionName', sectionName], ['Listeners', names]),
     };
   },
@@ -90,7 +96,15 @@ const causes = defineWording({
       repair: safe(text),
     };
   },
-  otherHostnames: ({ gateway, allowing, hostnames }: { gateway: Gateway; allowing: readonly Listener[]; hostnames: readonly string[] }) => {
+  otherHostnames: ({
+    gateway,
+    allowing,
+    hostnames,
+  }: {
+    gateway: Gateway;
+    allowing: readonly Listener[];
+    hostnames: readonly string[];
+  }) => {
     const title = `Gateway ${gateway.metadata.name}`;
     return {
       because: `${title} serves only ${listed(allowing.map(({ hostname = '' }) => hostname))}, and the route has other hostnames`,
@@ -109,7 +123,13 @@ export const routeParents = defineRule<Link, HttpRoute>({
       const { namespace = from.metadata.namespace, name, sectionName } = parent;
       const at = ['spec', 'parentRefs', index];
       const wants = { kind: 'Gateway', namespace, name };
-      const need: Need = { from, path: [...at, 'name'], role: 'needs', wants, ...(sectionName !== undefined && { part: sectionName }) };
+      const need: Need = {
+        from,
+        path: [...at, 'name'],
+        role: 'needs',
+        wants,
+        ...(sectionName !== undefined && { part: sectionName }),
+      };
       const effect = { outcome: 'fails', ...causes.receivesNoRequests({ parentRefs, name }) } as const;
       const found = lookUp(wants, around);
       const key = namespace === undefined ? name : `${namespace}/${name}`;
@@ -123,7 +143,9 @@ export const routeParents = defineRule<Link, HttpRoute>({
         continue;
       }
       const link = namedLink(need, { name: 'missing-gateway', ...effect, ...causes.gatewayMissing({ key }) }, around);
-      const refusals = (link.targets as readonly Gateway[]).map((gateway) => refusalOf(gateway, from, index, parent, around));
+      const refusals = (link.targets as readonly Gateway[]).map((gateway) =>
+        refusalOf(gateway, from, index, parent, around),
+      );
       const [refusal] = refusals;
       const isAccepted = refusal === undefined || refusals.includes(undefined) || isUnreadable(wants, around);
       yield isAccepted ? link : brokenLink(need, { name: 'route-not-accepted', ...effect, ...refusal }, link.targets);
@@ -131,7 +153,13 @@ export const routeParents = defineRule<Link, HttpRoute>({
   },
 });
 
-function refusalOf(gateway: Gateway, route: HttpRoute, index: number, parent: ParentReference, around: Surroundings): Refusal | undefined {
+function refusalOf(
+  gateway: Gateway,
+  route: HttpRoute,
+  index: number,
+  parent: ParentReference,
+  around: Surroundings,
+): Refusal | undefined {
   const { sectionName, port } = parent;
   const { listeners = [] } = gateway.spec ?? {};
   const named = listeners.filter(({ name }) => (sectionName ?? name) === name);
@@ -153,8 +181,13 @@ function refusalOf(gateway: Gateway, route: HttpRoute, index: number, parent: Pa
   }
   // A route in the Gateway's own namespace would have no reason to name that namespace.
   const isProbablyElsewhere =
-    route.metadata.namespace === undefined && gateway.metadata.namespace !== undefined && (parent.namespace ?? 'default') !== 'default';
-  if (isProbablyElsewhere && allowing.every(({ allowedRoutes }) => (allowedRoutes?.namespaces?.from ?? 'Same') === 'Same')) {
+    route.metadata.namespace === undefined &&
+    gateway.metadata.namespace !== undefined &&
+    (parent.namespace ?? 'default') !== 'default';
+  if (
+    isProbablyElsewhere &&
+    allowing.every(({ allowedRoutes }) => (allowedRoutes?.namespaces?.from ?? 'Same') === 'Same')
+  ) {
     return { outcome: 'may-fail', ...causes.namespaceLeftOut({ gateway, parent }) };
   }
   const { hostnames = [] } = route.spec;

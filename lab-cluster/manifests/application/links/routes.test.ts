@@ -7,7 +7,8 @@ const ingress = (backend: string, spec = 'ingressClassName: other', name = 'web'
   manifest('Ingress', name, `spec: {defaultBackend: {service: {${backend}}}, ${spec}}`, metadata);
 const SHOP = 'name: shop, port: {number: 80}';
 const shop = service('shop', '{name: web, port: 80, targetPort: 8080}');
-const nginxClass = (metadata = ''): string => manifest('IngressClass', 'nginx', 'spec: {controller: k8s.io/ingress-nginx}', metadata);
+const nginxClass = (metadata = ''): string =>
+  manifest('IngressClass', 'nginx', 'spec: {controller: k8s.io/ingress-nginx}', metadata);
 
 test('an Ingress is linked to its class and its Service', () => {
   expect(linkLines([ingress(SHOP, 'ingressClassName: nginx'), shop, nginxClass()], cluster)).toEqual([
@@ -17,7 +18,10 @@ test('an Ingress is linked to its class and its Service', () => {
 });
 
 test.each([
-  ['name: shoop, port: {number: 80}', 'missing-service fails spec.defaultBackend.service.name: Service shoop does not exist; shop exists'],
+  [
+    'name: shoop, port: {number: 80}',
+    'missing-service fails spec.defaultBackend.service.name: Service shoop does not exist; shop exists',
+  ],
   [
     'name: shop, port: {number: 81}',
     'missing-service-port fails spec.defaultBackend.service.port.number: Service shop has no port 81; it has 80',
@@ -49,7 +53,9 @@ test('a certificate in another namespace is a mistake, unless cert-manager issue
   expect(brokenLines([ingress(SHOP, tls, 'shop/web'), secret])).toEqual([
     'missing-secret fails spec.tls[0].secretName: Secret tls does not exist; the namespace certs has one with this name',
   ]);
-  expect(brokenLines([ingress(SHOP, tls, 'shop/web', 'annotations: {cert-manager.io/issuer: ca}'), secret])).toEqual([]);
+  expect(brokenLines([ingress(SHOP, tls, 'shop/web', 'annotations: {cert-manager.io/issuer: ca}'), secret])).toEqual(
+    [],
+  );
 });
 
 test('an Ingress that alone names a namespace probably misses its Service', () => {
@@ -62,7 +68,11 @@ test('an Ingress that alone names a namespace probably misses its Service', () =
 
 const route = (spec: string): string => manifest('HTTPRoute', 'shop/web', `spec: {${spec}}`);
 const gateway = (name: string, listener = ''): string =>
-  manifest('Gateway', name, `spec: {gatewayClassName: eg, listeners: [{name: http, port: 80, protocol: HTTP, ${listener}}]}`);
+  manifest(
+    'Gateway',
+    name,
+    `spec: {gatewayClassName: eg, listeners: [{name: http, port: 80, protocol: HTTP, ${listener}}]}`,
+  );
 
 test.each([
   [
@@ -85,7 +95,11 @@ test.each([
     gateway('shop/public', 'hostname: "*.b.org"'),
     'route-not-accepted fails spec.hostnames: Gateway public serves only *.b.org, and the route has other hostnames',
   ],
-  ['{name: public, namespace: edge}]', gateway('edge/public', 'allowedRoutes: {namespaces: {from: All}}'), 'whole Gateway/public'],
+  [
+    '{name: public, namespace: edge}]',
+    gateway('edge/public', 'allowedRoutes: {namespaces: {from: All}}'),
+    'whole Gateway/public',
+  ],
 ])('a route with the parents [%s has its link', (parents, parent, line) => {
   expect(linkLines([route(`parentRefs: [${parents}`), parent])).toEqual([line]);
 });
@@ -108,7 +122,8 @@ test('a Service of the same name in another namespace does not hide the near mis
 test('a route needs the port of the Service, and a grant for another namespace', () => {
   const to = (port: number): string => route(`rules: [{backendRefs: [{name: api, namespace: data, port: ${port}}]}]`);
   const api = service('data/api', '{port: 80, targetPort: 8080}');
-  const spec = 'spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service}]}';
+  const spec =
+    'spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service}]}';
   const grant = manifest('ReferenceGrant', 'data/routes', spec);
   expect(linkLines([to(80), api, grant], cluster)).toEqual(['whole Service/api:80', 'whole ReferenceGrant/routes']);
   expect(linkLines([to(8080), api], cluster)).toEqual([
@@ -127,6 +142,9 @@ test('a Gateway needs its class and its certificate', () => {
 test('a webhook calls port 443 of its Service unless it names another', () => {
   const webhook =
     '{name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {name: hook, namespace: hooks}}}';
-  const files = [manifest('ValidatingWebhookConfiguration', 'a', `webhooks: [${webhook}]`), service('hooks/hook', '{port: 8443}')];
+  const files = [
+    manifest('ValidatingWebhookConfiguration', 'a', `webhooks: [${webhook}]`),
+    service('hooks/hook', '{port: 8443}'),
+  ];
   expect(editLines(files)).toEqual(['set webhooks[0].clientConfig.service.port 8443']);
 });

@@ -47,14 +47,17 @@ export function withServicePort(
   const ports = portsOf(services);
   if (ports.some((each) => each.port === port || each.name === port)) return link;
   const { name } = link.wants;
-  if (isUnreadable(link.wants, around)) return unknownLink(link, `a manifest of Service ${name} cannot be read`, services);
+  if (isUnreadable(link.wants, around))
+    return unknownLink(link, `a manifest of Service ${name} cannot be read`, services);
   const isName = typeof port === 'string';
   const { path } = effect;
   const names = ports.flatMap((each) => each.name ?? []);
   const near = bestName({ from: link.from, path }, String(port), names, around);
   const ofContainer = ports.find(({ targetPort }) => targetPort === port);
   const meant =
-    ofContainer ?? ports.find((each) => near !== undefined && each.name === near) ?? (ports.length === 1 ? ports[0] : undefined);
+    ofContainer ??
+    ports.find((each) => near !== undefined && each.name === near) ??
+    (ports.length === 1 ? ports[0] : undefined);
   const value = isName ? meant?.name || undefined : meant?.port;
   return brokenLink(
     link,

@@ -7,7 +7,9 @@ const OWN = 'image: example/api';
 const AT = 'spec.ports[0].targetPort:';
 const to = (target: number | string): string => service('web', `{port: 80, targetPort: ${target}}`);
 const mounted = (image: string, path: string, file: string, text: string): string[] => [
-  workload('web', `image: ${image}, volumeMounts: [{name: c, mountPath: ${path}}]`, { pod: 'volumes: [{name: c, configMap: {name: c}}]' }),
+  workload('web', `image: ${image}, volumeMounts: [{name: c, mountPath: ${path}}]`, {
+    pod: 'volumes: [{name: c, configMap: {name: c}}]',
+  }),
   manifest('ConfigMap', 'c', `data: {${file}: "${text}"}`),
 ];
 
@@ -40,7 +42,11 @@ test('the quick fix names the port of the program', () => {
 
 test.each([
   ['an unknown image that declares nothing', OWN, ''],
-  ['an unknown image whose variable has the port', `${OWN}, ports: [{containerPort: 1}], env: [{name: ADMIN, value: ":9000"}]`, ''],
+  [
+    'an unknown image whose variable has the port',
+    `${OWN}, ports: [{containerPort: 1}], env: [{name: ADMIN, value: ":9000"}]`,
+    '',
+  ],
   ['a known image with variables from elsewhere', 'image: redis, envFrom: [{configMapRef: {name: elsewhere}}]', ''],
   [
     'nginx with a configuration from elsewhere',
@@ -117,7 +123,9 @@ test('a proxy in the pod may open the port of a program on the loopback address'
 });
 
 test('a web server does not answer UDP', () => {
-  expect(editLines([service('web', '{port: 80, protocol: UDP}'), workload('web')])).toEqual(['set spec.ports[0].protocol "TCP"']);
+  expect(editLines([service('web', '{port: 80, protocol: UDP}'), workload('web')])).toEqual([
+    'set spec.ports[0].protocol "TCP"',
+  ]);
 });
 
 test('the port of a headless Service may be a placeholder', () => {
@@ -144,7 +152,8 @@ const database = (name: string, password: string, more = ''): string =>
 
 test('a selector that takes in a database with another password is too broad', () => {
   const files = [to(5432), database('billing', 'one'), database('web', 'two')];
-  const cause = 'spec.selector: it selects the pods of Deployment web and of Deployment billing, which differ in POSTGRES_PASSWORD';
+  const cause =
+    'spec.selector: it selects the pods of Deployment web and of Deployment billing, which differ in POSTGRES_PASSWORD';
   expect(brokenLines(files)).toEqual([`selector-too-broad may-fail ${cause}`]);
   expect(brokenLines(files, { scope: 'cluster' })).toEqual([`selector-too-broad fails ${cause}`]);
   expect(editLines(files)).toEqual(['set spec.selector.of "web"']);
@@ -160,10 +169,12 @@ test.each([
 });
 
 test('env starts another program, which may listen anywhere', () => {
-  expect(brokenLines([to(9000), workload('web', `${OWN}, command: [/usr/bin/env, serve], ports: [{containerPort: 9000}]`)])).toEqual([]);
-  expect(brokenLines([to(9000), workload('web', `${OWN}, command: [env, serve], ports: [{containerPort: 1}]`)])).toEqual([
-    `port-not-declared may-fail ${AT} it sends to port 9000, but its pods declare only port 1`,
-  ]);
+  expect(
+    brokenLines([to(9000), workload('web', `${OWN}, command: [/usr/bin/env, serve], ports: [{containerPort: 9000}]`)]),
+  ).toEqual([]);
+  expect(
+    brokenLines([to(9000), workload('web', `${OWN}, command: [env, serve], ports: [{containerPort: 1}]`)]),
+  ).toEqual([`port-not-declared may-fail ${AT} it sends to port 9000, but its pods declare only port 1`]);
 });
 
 test('nginx serves UDP if its configuration says so', () => {

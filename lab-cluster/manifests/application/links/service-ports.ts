@@ -9,7 +9,14 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { type Setting, settingsOf } from '../container-settings.ts';
 import { defineWording } from '../finding.ts';
 import { imageOf } from '../hazards/reading/image-facts.ts';
-import { answerAt, HEALTH_PORTS, type Listening, listeningOf, type PortAnswer, runningContainers } from '../listening.ts';
+import {
+  answerAt,
+  HEALTH_PORTS,
+  type Listening,
+  listeningOf,
+  type PortAnswer,
+  runningContainers,
+} from '../listening.ts';
 import { loneDatabaseOf } from '../lone-database.ts';
 import { alternativesOf, isUnreadable } from '../look-up.ts';
 import type { Link, Repair } from '../model-types.ts';
@@ -43,13 +50,29 @@ const causes = defineWording({
   noTls: ({ need }: { need: Need }) => ({
     repair: safe(`Configure the server for TLS on port ${need.part}, or remove the port from the Service`),
   }),
-  wrongProtocol: ({ protocol, need, other, path }: { protocol: Protocol; need: Need; other: Protocol; path: Path }) => ({
+  wrongProtocol: ({
+    protocol,
+    need,
+    other,
+    path,
+  }: {
+    protocol: Protocol;
+    need: Need;
+    other: Protocol;
+    path: Path;
+  }) => ({
     state: 'reaches no server',
     because: `it sends ${protocol} to port ${need.part}, but that port of its pods is for ${other}`,
     repair: replacement({ path }, other, safe(`Set protocol to ${other}`)),
     note: rows(['Service', protocol], ['Pods', [other]]),
   }),
-  loopbackOnly: (evidence: { name: string; number: number | undefined; address: string; lacks: string | undefined; setting: Setting }) => {
+  loopbackOnly: (evidence: {
+    name: string;
+    number: number | undefined;
+    address: string;
+    lacks: string | undefined;
+    setting: Setting;
+  }) => {
     const { name, number, address, lacks, setting } = evidence;
     const advice = lacks === undefined ? `Write 0.0.0.0 instead of ${address}` : bindingAdvice(lacks, number);
     return {
@@ -114,7 +137,10 @@ const causes = defineWording({
       state: 'has no endpoints',
       because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
       repair: nameRepair(need, port, meant, isContested),
-      note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
+      note: rows(
+        ['targetPort', need.part ?? ''],
+        ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)],
+      ),
     };
   },
   strayPods: (evidence: { isSure: boolean; kind: string; metadata: ObjectMeta; stray: Reply; served: Reply }) => {
@@ -138,7 +164,10 @@ const causes = defineWording({
     return {
       state: 'sends some clients to the wrong database',
       because: `it selects the pods of ${kind} ${metadata.name} and of ${owner.kind} ${owner.metadata.name}, which differ in ${differing}`,
-      repair: meant === undefined ? safe('Add a label to spec.selector that only one of them has') : narrowed(meant.reply, reply),
+      repair:
+        meant === undefined
+          ? safe('Add a label to spec.selector that only one of them has')
+          : narrowed(meant.reply, reply),
       note: rows(['Also selects', owner.metadata.name], ['Beside', [metadata.name]]),
     };
   },
@@ -151,10 +180,16 @@ export const servicePorts = defineRule<Link, Service>({
     if (type === 'ExternalName' || Object.keys(matchLabels).length === 0) return [];
     const { owners, samples } = selectionOf(service.metadata.namespace, { matchLabels }, around);
     if (samples.length === 0) return [];
-    const replies = ports.map((port) => samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, around)));
+    const replies = ports.map((port) =>
+      samples.slice(0, MAX_SAMPLES).map((workload) => replyOf(workload, port, around)),
+    );
     const hasWorkingPort = replies.some((all) => all.some(isServed));
     return ports.map((port, index) => {
-      const need: Need = { ...selectorNeed(service), path: ['spec', 'ports', index, 'targetPort'], part: String(targetOf(port)) };
+      const need: Need = {
+        ...selectorNeed(service),
+        path: ['spec', 'ports', index, 'targetPort'],
+        part: String(targetOf(port)),
+      };
       // The proxy of a Gateway opens the ports of its listeners, which its pod does not declare.
       if (service.metadata.annotations?.[PROXY_OF] !== undefined) return wholeLink(need, owners);
       const all = replies[index] ?? [];
@@ -162,7 +197,9 @@ export const servicePorts = defineRule<Link, Service>({
       // Clients of a headless Service connect with the pods directly, and its ports are often placeholders.
       const isHeadless = clusterIP === 'None';
       if (served !== undefined) {
-        const stray = isHeadless ? undefined : (strayFault(served, all, around) ?? otherDatabaseFault(need, all, around));
+        const stray = isHeadless
+          ? undefined
+          : (strayFault(served, all, around) ?? otherDatabaseFault(need, all, around));
         return stray === undefined ? wholeLink(need, owners) : brokenLink(need, stray, owners);
       }
       const faults = all.map((reply) => faultOf(need, port, reply, around));
@@ -185,13 +222,23 @@ export const servicePorts = defineRule<Link, Service>({
   },
 });
 
-/** `game-map` beside a working Service `game` is for another port of the same pods. `game-nodeport` is for the same one. */
-function isForExtraPort({ metadata: { namespace, name } }: Service, replies: readonly Reply[], around: Surroundings): boolean {
+/**
+ * `game-map` beside a working Service `game` is for another port of the same pods. `game-nodeport` is for the same one.
+ */
+function isForExtraPort(
+  { metadata: { namespace, name } }: Service,
+  replies: readonly Reply[],
+  around: Surroundings,
+): boolean {
   const [, main = '', ending = ''] = /^(.*)-(.*)$/.exec(name) ?? [];
-  if (/^(?:np|nodeport|lb|loadbalancer|clusterip|external|internal|public|svc|srv|service|canary|preview)$/.test(ending)) return false;
+  if (
+    /^(?:np|nodeport|lb|loadbalancer|clusterip|external|internal|public|svc|srv|service|canary|preview)$/.test(ending)
+  )
+    return false;
   const ports = portsOf(around.named<Service>({ kind: 'Service', namespace, name: main }));
   return replies.some(
-    ({ workload, owner }) => owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, around))),
+    ({ workload, owner }) =>
+      owner.metadata.name !== name && ports.some((port) => isServed(replyOf(workload, port, around))),
   );
 }
 
@@ -210,14 +257,18 @@ function declaredBy(workload: Workload): readonly ContainerPort[] {
 function replyOf(workload: Workload, port: ServicePort, around: Surroundings): Reply {
   const [target, protocol = 'TCP'] = [targetOf(port), port.protocol];
   const base = { workload, owner: around.topOwner(workload.object) };
-  const declared = declaredBy(workload).filter(({ name, containerPort }) => target === name || target === containerPort);
+  const declared = declaredBy(workload).filter(
+    ({ name, containerPort }) => target === name || target === containerPort,
+  );
   const fitting = declared.find((each) => (each.protocol ?? 'TCP') === protocol);
   const number = typeof target === 'number' ? target : fitting?.containerPort;
   if (number === undefined) return { ...base, answer: { is: declared.length > 0 ? 'otherProtocol' : 'unnamed' } };
   const answer = answerAt(workload, number, around);
-  if (protocol === 'TCP' && (answer.is === 'open' || fitting !== undefined || declared.length === 0)) return { ...base, number, answer };
+  if (protocol === 'TCP' && (answer.is === 'open' || fitting !== undefined || declared.length === 0))
+    return { ...base, number, answer };
   if (fitting !== undefined) return { ...base, number, answer: { is: 'declared' } };
-  if (protocol === 'UDP' && mayServeUdp(workload, number, around)) return { ...base, number, answer: { is: 'declared' } };
+  if (protocol === 'UDP' && mayServeUdp(workload, number, around))
+    return { ...base, number, answer: { is: 'declared' } };
   // TCP is the default, so it says little about an unknown program.
   if (protocol === 'TCP' || answer.is === 'open') return { ...base, number, answer: { is: 'otherProtocol' } };
   return { ...base, number, answer: { is: answer.is === 'declared' ? 'declared' : 'undeclared' } };
@@ -226,19 +277,27 @@ function replyOf(workload: Workload, port: ServicePort, around: Surroundings): R
 /** DNS and HTTP/3 use one number for both protocols, and a configuration file can ask for UDP. */
 function mayServeUdp(workload: Workload, port: number, around: Surroundings): boolean {
   if (answerAt(workload, port, around).is !== 'open') return false;
-  const files = runningContainers(workload).flatMap((placed) => [...settingsOf(workload, placed, around).files.values()]);
+  const files = runningContainers(workload).flatMap((placed) => [
+    ...settingsOf(workload, placed, around).files.values(),
+  ]);
   return port === 53 || port === 443 || files.some(({ text }) => /\b(?:udp|quic)\b/.test(text));
 }
 
 function protocolFault(need: Need, port: ServicePort, workload: Workload, number: number | undefined): Fault {
   const { protocol = 'TCP' } = port;
-  const other = protocol === 'TCP' ? (declaredBy(workload).find((each) => each.protocol !== 'TCP')?.protocol ?? 'UDP') : 'TCP';
+  const other =
+    protocol === 'TCP' ? (declaredBy(workload).find((each) => each.protocol !== 'TCP')?.protocol ?? 'UDP') : 'TCP';
   const path = [...need.path.slice(0, -1), 'protocol'];
   const outcome = number === undefined || protocol !== 'TCP' ? 'fails' : 'may-fail';
   return { name: 'wrong-protocol', outcome, path, ...causes.wrongProtocol({ protocol, need, other, path }) };
 }
 
-function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Reply, around: Surroundings): Fault | undefined {
+function faultOf(
+  need: Need,
+  port: ServicePort,
+  { workload, number, answer }: Reply,
+  around: Surroundings,
+): Fault | undefined {
   if (answer.is === 'unnamed') return unnamedFault(need, port, workload, around);
   if (answer.is === 'otherProtocol') return protocolFault(need, port, workload, number);
   if (answer.is === 'loopback') {
@@ -256,7 +315,11 @@ function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Re
   const [first] = ports;
   if (answer.is === 'closed') {
     // Such a pod is a placeholder, or waits for the user, who may start a server in it.
-    if (first === undefined && around.scope === 'files' && (declaredBy(workload).length === 0 || isIdleToolbox(workload, around)))
+    if (
+      first === undefined &&
+      around.scope === 'files' &&
+      (declaredBy(workload).length === 0 || isIdleToolbox(workload, around))
+    )
       return undefined;
     return {
       name: 'port-not-listening',
@@ -264,7 +327,8 @@ function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Re
       ...causes.notListening({ number, open, first, need, ports, port }),
     };
   }
-  // A container that declares nothing may listen anywhere, and the options or files of a known program may open its other ports.
+  // A container that declares nothing may listen anywhere, and the options or files of a known program may open its
+  // other ports.
   const isConfigured = runningContainers(workload).some(
     ({ container }, index) =>
       programs[index]?.isSure === false &&
@@ -281,7 +345,11 @@ function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Re
   const source = sourceOfPorts(open);
   // A probe of a health port says nothing about the port for clients.
   if (source === 'containerPort' && declaredBy(workload).length === 0 && HEALTH_PORTS.has(first)) return undefined;
-  return { name: 'port-not-declared', outcome: 'may-fail', ...causes.notDeclared({ number, source, open, ports, need, first, port }) };
+  return {
+    name: 'port-not-declared',
+    outcome: 'may-fail',
+    ...causes.notDeclared({ number, source, open, ports, need, first, port }),
+  };
 }
 
 type PortSource = 'Dockerfile' | 'Settings' | 'containerPort';
@@ -310,7 +378,9 @@ function toOnlyPort(need: Need, [first, second]: readonly number[], text: string
 function isIdleToolbox(workload: Workload, around: Surroundings): boolean {
   return runningContainers(workload).every(({ container }) => {
     const { definition } = imageOf(container, around);
-    return (container.command ?? container.args)?.[0] === 'sleep' && definition !== undefined && !definition.ports?.length;
+    return (
+      (container.command ?? container.args)?.[0] === 'sleep' && definition !== undefined && !definition.ports?.length
+    );
   });
 }
 
@@ -320,7 +390,8 @@ function hasUnseenConfiguration({ object, spec }: Workload, around: Surroundings
     isUnreadable({ kind: 'ConfigMap', name }, around) ||
     around.named({ kind: 'ConfigMap', namespace: object.metadata.namespace, name }).length === 0;
   return (
-    around.scope === 'files' && (spec.volumes ?? []).some(({ configMap }) => configMap?.name !== undefined && isUnseen(configMap.name))
+    around.scope === 'files' &&
+    (spec.volumes ?? []).some(({ configMap }) => configMap?.name !== undefined && isUnseen(configMap.name))
   );
 }
 
@@ -331,21 +402,32 @@ function unnamedFault(need: Need, port: ServicePort, workload: Workload, around:
   const near = bestName(need, need.part ?? '', names, around);
   const meant = near ?? only?.name ?? only?.containerPort;
   // Ports of a Service with different targets are meant for different ports of the pod.
-  const others = ((need.from as Service).spec.ports ?? []).map((each) => String(targetOf(each))).filter((target) => target !== need.part);
-  const isAsNear = (target: string): boolean => !names.includes(target) && nearMisses(target, names).some(({ name }) => name === near);
+  const others = ((need.from as Service).spec.ports ?? [])
+    .map((each) => String(targetOf(each)))
+    .filter((target) => target !== need.part);
+  const isAsNear = (target: string): boolean =>
+    !names.includes(target) && nearMisses(target, names).some(({ name }) => name === near);
   const isContested = near === undefined ? others.length > 0 : others.some(isAsNear);
   const evidence = { need, names, near, port, meant, isContested, declared };
   return { name: 'missing-port-name', outcome: 'fails', ...causes.portNameMissing(evidence) };
 }
 
-function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined, isContested: boolean): Repair {
-  if (meant === undefined) return safe('Correct targetPort in the Service, or name the port in spec.containers[].ports');
+function nameRepair(
+  need: Need,
+  { name, port }: ServicePort,
+  meant: string | number | undefined,
+  isContested: boolean,
+): Repair {
+  if (meant === undefined)
+    return safe('Correct targetPort in the Service, or name the port in spec.containers[].ports');
   const seemsEncrypted = (word: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(word));
   // A plain port would accept the connection, and then fail each handshake.
   if ((seemsEncrypted(name) || seemsEncrypted(port)) && seemsEncrypted(need.part) && !seemsEncrypted(meant))
     return safe(`Give the container a port for TLS with the name ${need.part}, or remove this port from the Service`);
   if (isContested)
-    return safe(`Give the container a port with the name ${need.part}, or set targetPort to the number on which it serves this port`);
+    return safe(
+      `Give the container a port with the name ${need.part}, or set targetPort to the number on which it serves this port`,
+    );
   return replacement(need, meant, safe(`Set targetPort to ${meant}`));
 }
 
@@ -362,7 +444,11 @@ function strayFault(served: Reply, all: readonly Reply[], around: Surroundings):
     // Files often have a bare pod as another form of a workload.
     if (around.scope === 'files' && (owner.kind === 'Pod' || served.owner.kind === 'Pod')) return false;
     const hasOwnCommand = runningContainers(workload).some(({ container }) => container.command ?? container.args);
-    return answer.is === 'closed' || declaredBy(workload).length > 0 || (hasOwnCommand && imagesOf(reply) === imagesOf(served));
+    return (
+      answer.is === 'closed' ||
+      declaredBy(workload).length > 0 ||
+      (hasOwnCommand && imagesOf(reply) === imagesOf(served))
+    );
   });
   if (stray === undefined) return undefined;
   const isSure = stray.answer.is === 'closed';
@@ -380,7 +466,8 @@ function strayFault(served: Reply, all: readonly Reply[], around: Surroundings):
 function otherDatabaseFault({ from }: Need, all: readonly Reply[], around: Surroundings): Fault | undefined {
   if (all.length < 2) return undefined;
   const databases = all.filter(isServed).flatMap((reply) => {
-    const database = around.scope === 'files' && reply.owner.kind === 'Pod' ? undefined : loneDatabaseOf(reply.workload, around);
+    const database =
+      around.scope === 'files' && reply.owner.kind === 'Pod' ? undefined : loneDatabaseOf(reply.workload, around);
     return database === undefined ? [] : [{ reply, ...database }];
   });
   const meant = databases.find(({ reply }) => stemOf(reply.owner.metadata.name) === stemOf(from.metadata.name));
@@ -390,7 +477,12 @@ function otherDatabaseFault({ from }: Need, all: readonly Reply[], around: Surro
   for (const { reply, setup } of databases) {
     const differing = [...setup].find(([key, value]) => (first.setup.get(key) ?? value) !== value)?.[0];
     const { owner } = reply;
-    if (differing === undefined || owner.metadata.name === metadata.name || owner.metadata.namespace !== metadata.namespace) continue;
+    if (
+      differing === undefined ||
+      owner.metadata.name === metadata.name ||
+      owner.metadata.namespace !== metadata.namespace
+    )
+      continue;
     return {
       name: 'selector-too-broad',
       // Files may be alternatives.
@@ -409,5 +501,9 @@ function narrowed(served: Reply, stray: Reply): Repair {
   );
   return label === undefined
     ? safe(`Give the pods of ${stray.owner.kind} ${stray.owner.metadata.name} other labels`)
-    : replacement({ path: ['spec', 'selector', label[0]] }, label[1], safe(`Add ${label[0]}: ${label[1]} to spec.selector`));
+    : replacement(
+        { path: ['spec', 'selector', label[0]] },
+        label[1],
+        safe(`Add ${label[0]}: ${label[1]} to spec.selector`),
+      );
 }

@@ -24,7 +24,10 @@ test.each([
   ['unrelated labels', [selecting('app: cart', 'cart'), workload('shop')]],
   ['a label that a program sets', [selecting('app: shop, role: master'), workload('shop')]],
   ['a label that a controller adds', [selecting('statefulset.kubernetes.io/pod-name: shop-0'), workload('shop')]],
-  ['a similar workload with its own Service', [selecting('app: shop-search', 'search'), workload('shop'), service('shop')]],
+  [
+    'a similar workload with its own Service',
+    [selecting('app: shop-search', 'search'), workload('shop'), service('shop')],
+  ],
 ])('in files, a selector with %s is no mistake', (_, files) => {
   expect(brokenLines(files)).toEqual([]);
 });
@@ -62,7 +65,9 @@ test('a workload that is scaled to 0 is a whole link without a check of its port
 
 test('the pods of a custom resource may exist', () => {
   const custom = '{apiVersion: example.com/v1, kind: Database, metadata: {name: shop}, spec: {instances: 2}}';
-  expect(linkLines([service('shop'), custom], cluster)).toEqual(['unknown: the operator of Database shop may create its pods']);
+  expect(linkLines([service('shop'), custom], cluster)).toEqual([
+    'unknown: the operator of Database shop may create its pods',
+  ]);
 });
 
 test('a Service without a selector is a mistake beside a workload with its name, unless it has endpoints', () => {
@@ -72,7 +77,10 @@ test('a Service without a selector is a mistake beside a workload with its name,
 });
 
 test('an external name of a Service of the cluster must be complete', () => {
-  const alias = (host: string): string[] => [service('db', '', `type: ExternalName, externalName: ${host}`), service('data/pg')];
+  const alias = (host: string): string[] => [
+    service('db', '', `type: ExternalName, externalName: ${host}`),
+    service('data/pg'),
+  ];
   expect(linkLines(alias('pg.data.svc.cluster.local'))).toEqual(['whole Service/pg']);
   expect(editLines(alias('pg.data'))).toEqual(['set spec.externalName "pg.data.svc.cluster.local"']);
   expect(linkLines(alias('db.example.com'))).toEqual([]);

@@ -18,7 +18,17 @@ const STATE = 'has no endpoints';
 
 const causes = defineWording({
   hasNoEndpoints: () => ({ state: STATE }),
-  noSelector: ({ kind, metadata, need, meant }: { kind: string; metadata: ObjectMeta; need: Need; meant: Workload }) => {
+  noSelector: ({
+    kind,
+    metadata,
+    need,
+    meant,
+  }: {
+    kind: string;
+    metadata: ObjectMeta;
+    need: Need;
+    meant: Workload;
+  }) => {
     const edits = [{ op: 'set', path: need.path, value: meant.labels }] as const;
     return {
       state: STATE,
@@ -48,11 +58,17 @@ export function selectorNeed(service: Service): Need {
   return { from: service, path: ['spec', 'selector'], role: 'selects', wants };
 }
 
-/** Such a Service gets its endpoints from the user or from a program. A workload with its name shows that the selector was forgotten. */
+/**
+ * Such a Service gets its endpoints from the user or from a program. A workload with its name shows that the selector
+ * was forgotten.
+ */
 function withoutSelector(need: Need, around: Surroundings): readonly Link[] {
   const { namespace, name } = need.from.metadata;
   const wants = { kind: 'EndpointSlice', namespace, name };
-  const slices = [...(around.index(slicesByService).get(`${namespace}/${name}`) ?? []), ...around.named({ ...wants, kind: 'Endpoints' })];
+  const slices = [
+    ...(around.index(slicesByService).get(`${namespace}/${name}`) ?? []),
+    ...around.named({ ...wants, kind: 'Endpoints' }),
+  ];
   if (slices.length > 0) return [wholeLink({ ...need, wants }, slices)];
   const meant = candidatesFor(need.from, {}, around).find(({ labels }) => Object.keys(labels).length > 0);
   if (meant === undefined || isUnreadable({ kind: 'Endpoints', name }, around))
@@ -61,7 +77,12 @@ function withoutSelector(need: Need, around: Surroundings): readonly Link[] {
   return [
     brokenLink(
       { ...need, wants },
-      { name: 'service-without-selector', outcome: 'may-fail', other: meant.object, ...causes.noSelector({ kind, metadata, need, meant }) },
+      {
+        name: 'service-without-selector',
+        outcome: 'may-fail',
+        other: meant.object,
+        ...causes.noSelector({ kind, metadata, need, meant }),
+      },
     ),
   ];
 }

@@ -64,13 +64,17 @@ export const statefulSetService = defineRule<Link, StatefulSet>({
     const own = services.filter(({ spec }) => matchesLabels(spec.selector, workload.labels));
     const selectsOthers = ({ metadata, spec: { selector: matchLabels } }: Service): boolean =>
       matchLabels !== undefined && selectionOf(metadata.namespace, { matchLabels }, around).owners.length > 0;
-    // CoreDNS also names the pods behind a Service with a cluster IP. A Service that selects nothing has that as its own mistake.
+    // CoreDNS also names the pods behind a Service with a cluster IP. A Service that selects nothing has that as its
+    // own mistake.
     if (own.length > 0 || !services.every(selectsOthers)) return [link];
     return [whileActive(brokenLink(need, { ...EFFECT, ...causes.otherPods({ name }) }, services))];
   },
 });
 
-/** Whether a setting has a name such as `db-0.db`. A single pod has no use for an address that it announces to its peers. */
+/**
+ * Whether a setting has a name such as `db-0.db`. A single pod has no use for an address that it announces to its
+ * peers.
+ */
 function usesPodNames(workload: Workload, service: string, replicas: number, around: Surroundings): boolean {
   const name = new RegExp(`[\\d)}]\\.${service.replace(/\W/g, '\\$&')}(?![\\w-])`);
   return workload.containers.some((placed) => {

@@ -26,7 +26,10 @@ const causes = defineWording({
     return {
       state: `gets an empty folder at ${mountPath}`,
       because: `its subPath is ${subPath}, and the volume of ${kind} ${name} has no such file${alternativesOf(subPath, files, near)}`,
-      repair: meant === undefined ? safe('Set subPath to a file of the volume') : replacement(need, meant, safe(`Set subPath to ${meant}`)),
+      repair:
+        meant === undefined
+          ? safe('Set subPath to a file of the volume')
+          : replacement(need, meant, safe(`Set subPath to ${meant}`)),
       note: rows(['subPath', subPath], ['Has', near === undefined ? nearestOrAll(subPath, files) : [near]]),
     };
   },
@@ -44,7 +47,9 @@ export const subPaths = defineRule<Link>({
         const sources = (volume === undefined ? [] : fileSourcesOf(volume)).map((source) => {
           const objects = around.named({ ...source, namespace });
           const files =
-            source.items.length > 0 ? source.items.map((item) => item.path) : objects.flatMap((each) => [...dataOf(each).keys()]);
+            source.items.length > 0
+              ? source.items.map((item) => item.path)
+              : objects.flatMap((each) => [...dataOf(each).keys()]);
           return { ...source, objects, files };
         });
         const fitting = sources.find(({ files }) => files.some((file) => placeOf(mount, file) !== undefined));
@@ -63,7 +68,8 @@ export const subPaths = defineRule<Link>({
         const files = [...new Set(sources.flatMap((each) => each.files))];
         const mayChange = around.scope === 'files' && (files.length === 0 || isUnreadable(source, around));
         if (fitting !== undefined) yield wholeLink(need, objects);
-        else if (source.isOptional || mayChange) yield unknownLink(need, `${kind} ${name} has no file ${subPath}`, objects);
+        else if (source.isOptional || mayChange)
+          yield unknownLink(need, `${kind} ${name} has no file ${subPath}`, objects);
         else {
           const near = bestName(need, subPath, files, around);
           const meant = near ?? (files.length === 1 ? files[0] : undefined);

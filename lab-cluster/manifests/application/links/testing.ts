@@ -39,7 +39,11 @@ export function workload(name: string, container = 'image: nginx', parts: Worklo
   return manifest(kind, name, `spec: {selector: {matchLabels: {${labels}}}, template: ${template}, ${spec}}`);
 }
 
-export function service(name: string, ports = '{port: 80}', spec = `selector: {app: ${name.split('/').at(-1)}}`): string {
+export function service(
+  name: string,
+  ports = '{port: 80}',
+  spec = `selector: {app: ${name.split('/').at(-1)}}`,
+): string {
   return manifest('Service', name, `spec: {ports: [${ports}], ${spec}}`);
 }
 
@@ -72,7 +76,8 @@ export function editLines(manifests: readonly string[], input: Partial<Applicati
 
 export function lineOf(link: Link): string {
   if (link.state === 'unknown') return `unknown: ${link.why}`;
-  if (link.state === 'broken') return `${link.mistake.name} ${link.mistake.outcome} ${fieldOf(link.mistake.path)}: ${link.mistake.because}`;
+  if (link.state === 'broken')
+    return `${link.mistake.name} ${link.mistake.outcome} ${fieldOf(link.mistake.path)}: ${link.mistake.because}`;
   const targets = link.targets.map(({ kind, metadata }) => `${kind}/${metadata.name}`).join(' ');
   return `whole ${targets}${link.part === undefined ? '' : `:${link.part}`}`;
 }

@@ -11,15 +11,33 @@ import { brokenLink, type Need, unknownLink } from '../named-link.ts';
 import { differingLabels } from '../nearest-labels.ts';
 import { bestRepair, moving } from '../repairs/best-repair.ts';
 import { canMove, usersOf } from '../repairs/name-repairs.ts';
-import { candidatesFor, type NearWorkload, nearWorkloads, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
+import {
+  candidatesFor,
+  type NearWorkload,
+  nearWorkloads,
+  selectionOf,
+  selectorRepair,
+  servedWorkloads,
+  unseenPods,
+} from '../selection.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
 
 const MAX_SHOWN = 20;
 
 const causes = defineWording({
-  unmatched: ({ need, selector }: { need: Need; selector: Readonly<Record<string, string>> }) => ({ note: selectorNote(need, selector) }),
-  podsElsewhere: ({ other, from, namespace }: { other: string | undefined; from: KubeObject; namespace: string | undefined }) => ({
+  unmatched: ({ need, selector }: { need: Need; selector: Readonly<Record<string, string>> }) => ({
+    note: selectorNote(need, selector),
+  }),
+  podsElsewhere: ({
+    other,
+    from,
+    namespace,
+  }: {
+    other: string | undefined;
+    from: KubeObject;
+    namespace: string | undefined;
+  }) => ({
     because: `the pods with its labels are in the namespace ${other}, and a ${from.kind} reaches only its own namespace`,
     note: {
       title: 'The pods are in another namespace.',
@@ -48,7 +66,10 @@ const causes = defineWording({
     const { selector, labels, near, path, need, meant } = evidence;
     return {
       because: differingLabels(selector, labels, 'pod'),
-      repair: near === undefined ? safe(`Make ${path.join('.')} match the labels of the pods`) : selectorRepair(path, selector, near),
+      repair:
+        near === undefined
+          ? safe(`Make ${path.join('.')} match the labels of the pods`)
+          : selectorRepair(path, selector, near),
       note: selectorNote(need, selector, meant),
     };
   },
@@ -64,7 +85,12 @@ const causes = defineWording({
 });
 
 /** `may-fail`: a selector without pods is harmless, so only a near miss makes it a mistake, also in the cluster. */
-export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Finding, 'state' | 'outcome'>, around: Surroundings): Link {
+export function unmatchedLink(
+  need: Need,
+  selector: Labels,
+  effect: Pick<Finding, 'state' | 'outcome'>,
+  around: Surroundings,
+): Link {
   const { from } = need;
   const { namespace } = from.metadata;
   const path = need.path.map(String);
@@ -87,9 +113,17 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Finding
   const [elsewhere] = selectionOf(undefined, { matchLabels: selector }, around).owners;
   if (elsewhere !== undefined && [from, elsewhere].some((end) => hasMistypedNamespace(end, around)))
     return unknownLink(need, 'the namespace of this object or of its pods is mistyped');
-  if (elsewhere !== undefined && near?.isTypo !== true && (isCertain || !hasTwinIn(elsewhere.metadata.namespace, need, around))) {
+  if (
+    elsewhere !== undefined &&
+    near?.isTypo !== true &&
+    (isCertain || !hasTwinIn(elsewhere.metadata.namespace, need, around))
+  ) {
     const other = elsewhere.metadata.namespace;
-    return broken({ ...causes.podsElsewhere({ other, from, namespace }), ...bestMove(from, elsewhere, around), other: elsewhere });
+    return broken({
+      ...causes.podsElsewhere({ other, from, namespace }),
+      ...bestMove(from, elsewhere, around),
+      other: elsewhere,
+    });
   }
   if (near === undefined && !isCertain)
     return unknownLink(need, `no workload ${around.scope === 'files' ? 'in these files ' : ''}has its labels`);
@@ -101,7 +135,9 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Finding
   const isAlone = from.kind === 'Service' && near === undefined && candidatesFor(from, selector, around).length === 0;
   if (isAlone && others.every(isServed)) return broken(causes.noWorkload({ selector }));
   const labels = shown.map((workload) => workload.labels);
-  const meant = near?.workload ?? candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
+  const meant =
+    near?.workload ??
+    candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
   return broken({ ...causes.labelsDiffer({ selector, labels, near, path, need, meant }), other: meant?.object });
 }
 
@@ -110,8 +146,15 @@ function bestMove(from: KubeObject, owner: KubeObject, around: Surroundings): Pi
   const alone = { ...causes.moveAlone({ from, there }), changes: [moving(from, there)] };
   const users = usersOf({ kind: from.kind, ...from.metadata }, around);
   const ofOwner = { ...causes.moveOwner({ owner, here }), changes: [moving(owner, here)] };
-  const ofAll = { ...causes.moveWithUsers({ from, there }), changes: [from, ...users].map((each) => moving(each, there)) };
-  const candidates = [alone, ...(canMove(owner) ? [ofOwner] : []), ...(users.length > 0 && users.every(canMove) ? [ofAll] : [])];
+  const ofAll = {
+    ...causes.moveWithUsers({ from, there }),
+    changes: [from, ...users].map((each) => moving(each, there)),
+  };
+  const candidates = [
+    alone,
+    ...(canMove(owner) ? [ofOwner] : []),
+    ...(users.length > 0 && users.every(canMove) ? [ofAll] : []),
+  ];
   return { repair: (bestRepair(candidates, ({ changes }) => changes, around) ?? alone).repair };
 }
 
@@ -126,7 +169,12 @@ function selectorNote({ from, path }: Need, selector: Labels, meant?: Workload):
   );
   const pairs = (keys: readonly string[], of: Labels): string => keys.map((key) => `${key}=${of[key]}`).join(', ');
   const replicas = valueAt(meant?.object, ['spec', 'replicas']);
-  const label = typeof replicas === 'number' && replicas > 0 ? counted(replicas, 'pod') : meant?.object.kind === 'Pod' ? '1 pod' : 'Pods';
+  const label =
+    typeof replicas === 'number' && replicas > 0
+      ? counted(replicas, 'pod')
+      : meant?.object.kind === 'Pod'
+        ? '1 pod'
+        : 'Pods';
   const value = pairs(similar.length > 0 ? similar : Object.keys(labels).slice(0, 2), labels);
   return {
     title: kind === 'Service' ? undefined : `The ${kind === 'NetworkPolicy' ? 'policy' : 'budget'} matches no pod.`,

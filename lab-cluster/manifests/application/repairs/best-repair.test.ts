@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { reportOf } from '../../../testing/fixtures/model-report.ts';
 
-const SHARED_CLAIM = 'PVC data accessModes: [ReadWriteMany], storageClassName: disk | StorageClass disk provisioner: ebs.csi.aws.com';
+const SHARED_CLAIM =
+  'PVC data accessModes: [ReadWriteMany], storageClassName: disk | StorageClass disk provisioner: ebs.csi.aws.com';
 const MOUNT = 'mount: /data, volume: {persistentVolumeClaim: {claimName: data}}';
 const reading = (name: string): string => `envFrom: [{configMapRef: {name: ${name}}}]`;
 
@@ -16,7 +17,10 @@ test.each([
   ['Create Ingress a in the namespace two', 'Ingress one/a | Service two/a | Pod two/a'],
   ['pods of Deployment stores', 'Service store | Deployment stoore image: redis:7 | Deployment stores'],
   ['pods of Deployment stoore', 'Service store | Deployment stoore | Deployment stores image: redis:7'],
-  ['Write stores instead', 'Pod a env: {API_URL: "http://store:80"} | Service stoore ports: [{port: 81}] | Service stores'],
+  [
+    'Write stores instead',
+    'Pod a env: {API_URL: "http://store:80"} | Service stoore ports: [{port: 81}] | Service stores',
+  ],
   [
     'Set targetPort to stores',
     'Service a ports: [{port: 80, targetPort: store}] | Pod a ports: [{name: stoore, containerPort: 81}, {name: stores, containerPort: 80}]',

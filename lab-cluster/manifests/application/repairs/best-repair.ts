@@ -1,4 +1,5 @@
-// Chooses among the repairs that a rule offers. It models the objects after each one, and takes the one that leaves the fewest mistakes.
+// Chooses among the repairs that a rule offers. It models the objects after each one, and takes the one that leaves the
+// fewest mistakes.
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { applyEdit } from '../apply-edit.ts';
@@ -32,14 +33,21 @@ export function bestRepair<T>(
   const changed = plans.flat().map(({ object }) => object);
   const owners = changed.map((object) => around.topOwner(object));
   // All pods of a workload share one choice.
-  const key = JSON.stringify(plans.map((plan) => plan.map(({ object, edits }) => [titleOf(around.topOwner(object)), edits])));
+  const key = JSON.stringify(
+    plans.map((plan) => plan.map(({ object, edits }) => [titleOf(around.topOwner(object)), edits])),
+  );
   const choices = around.index(choicesMade);
   if (!choices.has(key) && choices.size < MAX_CHOICES) choices.set(key, bestPlan(plans, owners, key, around));
   return candidates[choices.get(key) ?? 0];
 }
 
 /** Of the names that `written` may stand for, the best one to write into the field. */
-export function bestName(field: Field, written: string, names: readonly string[], around: Surroundings): string | undefined {
+export function bestName(
+  field: Field,
+  written: string,
+  names: readonly string[],
+  around: Surroundings,
+): string | undefined {
   return bestRepair(nearMisses(written, names), ({ name }) => [writing(field, name)], around)?.name;
 }
 
@@ -68,7 +76,12 @@ interface Choice extends Pick<Surroundings, 'objects' | 'images' | 'release'> {
 /** A keystroke makes a new model, and changes few choices. */
 const earlierChoices = new WeakMap<KubeObject, Map<string, Choice>>();
 
-function bestPlan(plans: readonly (readonly Change[])[], owners: readonly KubeObject[], key: string, around: Surroundings): number {
+function bestPlan(
+  plans: readonly (readonly Change[])[],
+  owners: readonly KubeObject[],
+  key: string,
+  around: Surroundings,
+): number {
   const changed = [...new Set(plans.flat().map(({ object }) => object))];
   const versions = new Set(plans.flatMap((plan) => afterChanges(changed, plan)));
   const neighbours = [...changed, ...versions].flatMap((object) => neighboursOf(object, around));
@@ -78,7 +91,8 @@ function bestPlan(plans: readonly (readonly Change[])[], owners: readonly KubeOb
   const known = earlierChoices.get(first) ?? new Map<string, Choice>();
   const { images, release } = around;
   const earlier = known.get(key);
-  const isSame = earlier?.objects.length === objects.length && earlier.objects.every((object, index) => object === objects[index]);
+  const isSame =
+    earlier?.objects.length === objects.length && earlier.objects.every((object, index) => object === objects[index]);
   if (isSame && earlier.images === images && earlier.release === release) return earlier.best;
   const faults = plans.map((plan) => around.faultsIn?.(afterChanges(objects, plan)) ?? 0);
   const best = faults.indexOf(Math.min(...faults));

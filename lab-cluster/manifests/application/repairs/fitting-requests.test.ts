@@ -33,7 +33,10 @@ test('a lower CPU request does not help if the memory suffices for too few pods'
 
 test('lowers CPU and memory together, but raises neither', () => {
   const rollout = { nodes: [node(4)], replicas: 2, unavailable: 0 };
-  expect(largestRequests(rollout, { cpu: 1010, memory: 9 * GIB }, (amounts) => amounts)).toEqual({ cpu: 1010, memory: 4 * GIB });
+  expect(largestRequests(rollout, { cpu: 1010, memory: 9 * GIB }, (amounts) => amounts)).toEqual({
+    cpu: 1010,
+    memory: 4 * GIB,
+  });
 });
 
 test('does not lower a request for devices', () => {

@@ -1,5 +1,5 @@
-// Finds the largest requests with which a rollout can finish on a set of nodes. A rolling update starts new pods while old ones still
-// hold their room, so a request that fits in the end can leave it stuck halfway.
+// Finds the largest requests with which a rollout can finish on a set of nodes. A rolling update starts new pods while
+// old ones still hold their room, so a request that fits in the end can leave it stuck halfway.
 // Simplified: no other pod takes the room that the old pods free.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { type MilliResources, podRequests } from '../../../api/core/pod/pod-resources.ts';
@@ -29,7 +29,9 @@ const ONE_POD = { pods: 1000 };
 
 /** `pods` are those on the node, and `replaced` those of the rollout's workload. */
 export function roomOn({ status }: KubeNode, pods: readonly Pod[], replaced: ReadonlySet<Pod>): NodeRoom {
-  const free = Object.fromEntries(Object.entries(status.allocatable ?? {}).map(([resource, amount]) => [resource, milliValue(amount)]));
+  const free = Object.fromEntries(
+    Object.entries(status.allocatable ?? {}).map(([resource, amount]) => [resource, milliValue(amount)]),
+  );
   const oldPods: MilliResources[] = [];
   for (const pod of pods) {
     const requests = { ...podRequests(pod.spec), ...ONE_POD };
@@ -41,12 +43,20 @@ export function roomOn({ status }: KubeNode, pods: readonly Pod[], replaced: Rea
 
 /** The requests of the whole pod if this container asks for these amounts. */
 export function requestsAfterEdit(spec: PodSpec, container: Container, amounts: MilliResources): MilliResources {
-  const spelled = Object.fromEntries(Object.entries(amounts).map(([resource, milli]) => [resource, spellMilli(resource, milli)]));
+  const spelled = Object.fromEntries(
+    Object.entries(amounts).map(([resource, milli]) => [resource, spellMilli(resource, milli)]),
+  );
   const edited = { ...container, resources: { requests: { ...container.resources?.requests, ...spelled } } };
-  return { ...podRequests({ ...spec, containers: spec.containers.map((each) => (each === container ? edited : each)) }), ...ONE_POD };
+  return {
+    ...podRequests({ ...spec, containers: spec.containers.map((each) => (each === container ? edited : each)) }),
+    ...ONE_POD,
+  };
 }
 
-/** Whether the next new pod always has room, whichever nodes the scheduler chooses and whichever old pods the controller keeps. */
+/**
+ * Whether the next new pod always has room, whichever nodes the scheduler chooses and whichever old pods the controller
+ * keeps.
+ */
 export function canFinish({ nodes, replicas, unavailable }: Rollout, requests: MilliResources): boolean {
   const places = fewestPlaces(nodes, requests);
   for (let started = 0; started < replicas; started++) {
@@ -57,8 +67,8 @@ export function canFinish({ nodes, replicas, unavailable }: Rollout, requests: M
 }
 
 /**
- * The largest amounts up to `written` that let the rollout finish. Undefined if there are none, or if a resource is neither CPU nor memory.
- * `requestsWith` returns the requests of the whole pod if its container asks for these amounts.
+ * The largest amounts up to `written` that let the rollout finish. Undefined if there are none, or if a resource is
+ * neither CPU nor memory. `requestsWith` returns the requests of the whole pod if its container asks for these amounts.
  */
 export function largestRequests(
   rollout: Rollout,

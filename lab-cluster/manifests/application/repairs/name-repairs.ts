@@ -33,10 +33,20 @@ const causes = defineWording({
     repair: safe(`Create the ${plainKind(wants.kind)} in the namespace ${wants.namespace}`),
   }),
   roleElsewhere: ({ wants, elsewhere }: { wants: ObjectName; elsewhere: string }) => ({
-    repair: safe(`For access in ${elsewhere}, create the RoleBinding there. For access in ${wants.namespace}, create the Role there too`),
+    repair: safe(
+      `For access in ${elsewhere}, create the RoleBinding there. For access in ${wants.namespace}, create the Role there too`,
+    ),
   }),
   otherNamespace: ({ elsewhere }: { elsewhere: string }) => ({ repair: safe(`Name the namespace ${elsewhere}`) }),
-  strayCopy: ({ user: { kind, metadata }, wants, elsewhere }: { user: KubeObject; wants: ObjectName; elsewhere: string }) => ({
+  strayCopy: ({
+    user: { kind, metadata },
+    wants,
+    elsewhere,
+  }: {
+    user: KubeObject;
+    wants: ObjectName;
+    elsewhere: string;
+  }) => ({
     repair: safe(
       `The namespace ${elsewhere} already has ${kind} ${metadata.name}. If this copy is a mistake, delete it. Otherwise create the ${plainKind(wants.kind)} here too`,
     ),
@@ -69,22 +79,37 @@ export function nameRepair(
 
 /** A workload that moves to another namespace leaves its volumes behind. */
 export function canMove(object: KubeObject): boolean {
-  const hasClaim = workloadOf(object)?.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined);
+  const hasClaim = workloadOf(object)?.spec.volumes?.some(
+    ({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined,
+  );
   return object.kind !== 'StatefulSet' && hasClaim !== true;
 }
 
 /** The objects of its namespace that name it. */
 export function usersOf({ kind, namespace, name }: Need['wants'], around: Surroundings): readonly KubeObject[] {
-  return objectsMentioning(name, around).filter((user) => namesInUse({ objects: [user] }).has(`${kind}/${name}/${namespace}`));
+  return objectsMentioning(name, around).filter((user) =>
+    namesInUse({ objects: [user] }).has(`${kind}/${name}/${namespace}`),
+  );
 }
 
 function moves({ from, path, wants }: Need, elsewhere: string, around: Surroundings): readonly Candidate[] {
   const copies = around
     .named({ ...wants, namespace: elsewhere })
     .slice(0, 1)
-    .map((target): Candidate => ({ ...causes.copyTarget({ wants }), change: { ...moving(target, wants.namespace), isCopy: true } }));
+    .map(
+      (target): Candidate => ({
+        ...causes.copyTarget({ wants }),
+        change: { ...moving(target, wants.namespace), isCopy: true },
+      }),
+    );
   if (wants.namespace !== from.metadata.namespace)
-    return [{ ...causes.otherNamespace({ elsewhere }), change: writing({ from, path: path.with(-1, 'namespace') }, elsewhere) }, ...copies];
+    return [
+      {
+        ...causes.otherNamespace({ elsewhere }),
+        change: writing({ from, path: path.with(-1, 'namespace') }, elsewhere),
+      },
+      ...copies,
+    ];
   // The two repairs grant different access, so only the user can choose.
   if (from.kind === 'RoleBinding' && wants.kind === 'Role')
     return copies.map((copy) => ({ ...copy, ...causes.roleElsewhere({ wants, elsewhere }) }));
@@ -92,7 +117,8 @@ function moves({ from, path, wants }: Need, elsewhere: string, around: Surroundi
   const { kind, metadata } = user;
   if (around.named({ kind, name: metadata.name, namespace: elsewhere }).length > 0) {
     // Deleting a copy that serves or has data would do harm.
-    const isDisposable = around.scope === 'cluster' && canMove(user) && workloadOf(user) !== undefined && !hasRunningPod(user, around);
+    const isDisposable =
+      around.scope === 'cluster' && canMove(user) && workloadOf(user) !== undefined && !hasRunningPod(user, around);
     return isDisposable ? copies.map((copy) => ({ ...copy, ...causes.strayCopy({ user, wants, elsewhere }) })) : copies;
   }
   const move = { ...causes.moveUser({ kind, metadata, elsewhere }), change: moving(from, elsewhere) };
@@ -100,5 +126,7 @@ function moves({ from, path, wants }: Need, elsewhere: string, around: Surroundi
 }
 
 function hasRunningPod(owner: KubeObject, around: Surroundings): boolean {
-  return around.ofKind('Pod').some((pod) => valueAt(pod, ['status', 'phase']) === 'Running' && around.topOwner(pod) === owner);
+  return around
+    .ofKind('Pod')
+    .some((pod) => valueAt(pod, ['status', 'phase']) === 'Running' && around.topOwner(pod) === owner);
 }

@@ -1,4 +1,5 @@
-// Finds the objects that a change of another one can affect. Rules ask while the links are still unknown, so it compares names and labels.
+// Finds the objects that a change of another one can affect. Rules ask while the links are still unknown, so it
+// compares names and labels.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped, type Surroundings } from '../surroundings.ts';
 import { workloadOf } from '../workload.ts';
@@ -44,7 +45,8 @@ function wordsIn(object: KubeObject): readonly string[] {
 }
 
 function wordsBelow(value: unknown): readonly string[] {
-  if (typeof value === 'string') return value.length > MAX_TEXT_LENGTH ? [] : [value, ...(value.match(/[\w-]+/g) ?? [])];
+  if (typeof value === 'string')
+    return value.length > MAX_TEXT_LENGTH ? [] : [value, ...(value.match(/[\w-]+/g) ?? [])];
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => (WITHOUT_LINKS.test(key) ? [] : wordsBelow(inner)));
 }

@@ -15,11 +15,15 @@ import { isVendored } from './vendored.ts';
 
 const choices = ({ applications }: Project): string =>
   applications
-    .map(({ name, reason, alternativeTo }) => (reason === undefined ? name : `${name} [${reason === 'version' ? alternativeTo : reason}]`))
+    .map(({ name, reason, alternativeTo }) =>
+      reason === undefined ? name : `${name} [${reason === 'version' ? alternativeTo : reason}]`,
+    )
     .join(', ');
 const both = (...texts: readonly string[]): string => texts.join('---\n');
 const base = { 'base/kustomization.yaml': 'resources: [a.yaml]', 'base/a.yaml': app('web', 'team/web') };
-const overlay = (folder: string, more = ''): Texts => ({ [`${folder}/kustomization.yaml`]: `resources: [../base]\n${more}` });
+const overlay = (folder: string, more = ''): Texts => ({
+  [`${folder}/kustomization.yaml`]: `resources: [../base]\n${more}`,
+});
 const stages = { ...base, ...overlay('dev'), ...overlay('prod') };
 const config = (text: string): Texts => ({ '.kubelab/config.yaml': text });
 
@@ -32,20 +36,45 @@ test.each<readonly [string, Texts, string]>([
   ['a listed base', { ...stages, ...config('applications: [{path: base}]') }, 'dev [unused], prod [unused], base'],
   [
     'a listed folder',
-    { 'a/x.yaml': app('a'), 'a/y.yaml': map('y'), 'b.yaml': app('b'), ...config('applications: [{path: a, name: one}]') },
+    {
+      'a/x.yaml': app('a'),
+      'a/y.yaml': map('y'),
+      'b.yaml': app('b'),
+      ...config('applications: [{path: a, name: one}]'),
+    },
     'one, b.yaml [unused]',
   ],
   ['an excluded folder', { ...stages, ...config('exclude: [dev/]') }, 'prod'],
-  ['overlays with other names', { ...base, ...overlay('eu', 'namePrefix: eu-'), ...overlay('us', 'namePrefix: us-') }, 'eu, us [eu]'],
+  [
+    'overlays with other names',
+    { ...base, ...overlay('eu', 'namePrefix: eu-'), ...overlay('us', 'namePrefix: us-') },
+    'eu, us [eu]',
+  ],
   [
     'services on one base',
     { ...base, ...overlay('a'), ...overlay('b', 'namePrefix: b-\nimages: [{name: team/web, newName: team/b}]') },
     'a, b',
   ],
-  ['folders of environments', { 'aws/a.yaml': app('a'), 'local/b.yaml': app('b') }, 'aws/a.yaml [local/b.yaml], local/b.yaml'],
-  ['an environment without workloads', { 'dev/a.yaml': map('a'), 'prod/b.yaml': app('b') }, 'dev/a.yaml [prod/b.yaml], prod/b.yaml'],
-  ['files of environments', { 'a-dev.yaml': app('a'), 'a-prod.yaml': app('b') }, 'a-dev.yaml, a-prod.yaml [a-dev.yaml]'],
-  ['settings of environments', { 'a-dev.yaml': map('a'), 'a-prod.yaml': map('a') }, 'a-dev.yaml, a-prod.yaml [a-dev.yaml]'],
+  [
+    'folders of environments',
+    { 'aws/a.yaml': app('a'), 'local/b.yaml': app('b') },
+    'aws/a.yaml [local/b.yaml], local/b.yaml',
+  ],
+  [
+    'an environment without workloads',
+    { 'dev/a.yaml': map('a'), 'prod/b.yaml': app('b') },
+    'dev/a.yaml [prod/b.yaml], prod/b.yaml',
+  ],
+  [
+    'files of environments',
+    { 'a-dev.yaml': app('a'), 'a-prod.yaml': app('b') },
+    'a-dev.yaml, a-prod.yaml [a-dev.yaml]',
+  ],
+  [
+    'settings of environments',
+    { 'a-dev.yaml': map('a'), 'a-prod.yaml': map('a') },
+    'a-dev.yaml, a-prod.yaml [a-dev.yaml]',
+  ],
   ['issuers of environments', { 'a-staging.yaml': map('a'), 'a-prod.yaml': map('b') }, 'shop'],
   [
     'clusters with shared files',
@@ -57,11 +86,23 @@ test.each<readonly [string, Texts, string]>([
     { '1/a.yaml': app('a').replace('Deployment', 'Pod'), '2/a.yaml': both(app('a'), app('b')) },
     '1/a.yaml [2/a.yaml], 2/a.yaml',
   ],
-  ['a preferred step', { '1/a.yaml': app('a'), '2/a.yaml': app('a'), ...config('prefer: ["2"]') }, '1/a.yaml [2/a.yaml], 2/a.yaml'],
+  [
+    'a preferred step',
+    { '1/a.yaml': app('a'), '2/a.yaml': app('a'), ...config('prefer: ["2"]') },
+    '1/a.yaml [2/a.yaml], 2/a.yaml',
+  ],
   ['versions in one folder', { 'a-v2.yaml': app('a', 'nginx:2'), 'a.yaml': app('a') }, 'a-v2.yaml [a.yaml], a.yaml'],
-  ['a fuller version in one folder', { 'a.yaml': app('a'), 'all.yaml': both(app('a'), map('a')) }, 'a.yaml [all.yaml], all.yaml'],
+  [
+    'a fuller version in one folder',
+    { 'a.yaml': app('a'), 'all.yaml': both(app('a'), map('a')) },
+    'a.yaml [all.yaml], all.yaml',
+  ],
   ['a copied name with another image', { 'a.yaml': app('a'), 'b.yaml': app('a', 'redis') }, 'shop'],
-  ['two services with the same database', { 'a/x.yaml': both(app('a'), app('db')), 'b/x.yaml': both(app('b'), app('db')) }, 'shop'],
+  [
+    'two services with the same database',
+    { 'a/x.yaml': both(app('a'), app('db')), 'b/x.yaml': both(app('b'), app('db')) },
+    'shop',
+  ],
   ['one name in two namespaces', { 'a/x.yaml': app('db', 'redis', 'a'), 'b/x.yaml': app('db', 'redis', 'b') }, 'shop'],
   [
     'one name with and without a namespace',
@@ -81,7 +122,12 @@ test.each<readonly [string, Texts, string]>([
   ['a chart with the same official image', { 'a.yaml': app('a'), ...chartFiles('chart', app('b')) }, 'a.yaml, chart'],
   [
     'what belongs to a plain copy',
-    { 'k8s/a/x.yaml': app('a'), 'k8s/x.yaml': map('x'), 'y.yaml': map('y'), ...chartFiles('chart', both(app('a'), app('b'))) },
+    {
+      'k8s/a/x.yaml': app('a'),
+      'k8s/x.yaml': map('x'),
+      'y.yaml': map('y'),
+      ...chartFiles('chart', both(app('a'), app('b'))),
+    },
     'k8s/a/x.yaml [chart], k8s/x.yaml [chart], y.yaml, chart',
   ],
   [
@@ -105,7 +151,11 @@ test.each<readonly [string, Texts, string]>([
     'b.yaml [unused], shop, more/gone [unused]',
   ],
   ['a starter', { 'a.yaml': app('a'), 'new/Chart.yaml': 'name: <CHARTNAME>', '{{ name }}/a.yaml': app('b') }, 'a.yaml'],
-  ['the environment that Argo CD names', { ...stages, 'a.yaml': argoText('web', { path: 'prod' }) }, 'a.yaml, web, dev [web]'],
+  [
+    'the environment that Argo CD names',
+    { ...stages, 'a.yaml': argoText('web', { path: 'prod' }) },
+    'a.yaml, web, dev [web]',
+  ],
   [
     'two environments in Argo CD',
     { ...stages, 'a.yaml': argoText('b', { path: 'prod' }) + argoText('a', { path: 'dev' }) },
@@ -116,7 +166,11 @@ test.each<readonly [string, Texts, string]>([
     { 'a.yaml': fluxText('on', 'on'), 'on/x.yaml': both(app('a'), app('b')), 'off/x.yaml': app('c') },
     'a.yaml, on, off/x.yaml [unused]',
   ],
-  ['as much as Flux applies', { 'a.yaml': fluxText('on', 'on'), 'on/x.yaml': app('a'), 'off/x.yaml': app('c') }, 'shop, on'],
+  [
+    'as much as Flux applies',
+    { 'a.yaml': fluxText('on', 'on'), 'on/x.yaml': app('a'), 'off/x.yaml': app('c') },
+    'shop, on',
+  ],
   [
     'clusters that apply themselves',
     {
@@ -132,7 +186,12 @@ test.each<readonly [string, Texts, string]>([
 });
 
 test('takes all files of a folder for a literal run, as kubectl does', () => {
-  const texts = { 'a-dev.yaml': app('a'), 'a-prod.yaml': app('a'), 'b.example.yaml': map('${B}'), 'tests/c.yaml': app('c') };
+  const texts = {
+    'a-dev.yaml': app('a'),
+    'a-prod.yaml': app('a'),
+    'b.example.yaml': map('${B}'),
+    'tests/c.yaml': app('c'),
+  };
   expect(appliedNames(projectWith(texts, { isLiteral: true }))).toEqual(['a', 'a', '${B}', 'c']);
 });
 
@@ -142,11 +201,17 @@ test.each<readonly [Texts, readonly string[]]>([
   [config('applications: [{path: prod}]'), ['b']],
   [{ 'app.yaml': argoText('shop', { path: 'prod' }) }, ['b']],
 ])('a literal run chooses an environment of plain files only if the repository does: %j', (more, names) => {
-  expect(appliedNames(projectWith({ 'dev/a.yaml': app('a'), 'prod/b.yaml': app('b'), ...more }, { isLiteral: true }))).toEqual(names);
+  expect(
+    appliedNames(projectWith({ 'dev/a.yaml': app('a'), 'prod/b.yaml': app('b'), ...more }, { isLiteral: true })),
+  ).toEqual(names);
 });
 
 test('keeps an application that applies another environment', () => {
-  const texts = { 'a.yaml': argoText('a', { path: 'prod' }), 'prod/b.yaml': argoText('b', { path: 'dev' }), 'dev/c.yaml': app('c') };
+  const texts = {
+    'a.yaml': argoText('a', { path: 'prod' }),
+    'prod/b.yaml': argoText('b', { path: 'dev' }),
+    'dev/c.yaml': app('c'),
+  };
   expect(appliedNames(projectWith(texts))).toEqual(['c']);
 });
 
@@ -193,10 +258,22 @@ test('a file is not vendored without permissions, or with as many own images', (
 
 test.each<[string, Texts, string | undefined]>([
   ['that Argo CD does not apply', { 'argo.yaml': argoText('shop', { path: 'live' }) }, 'unused'],
-  ['that Argo CD applies', { 'argo.yaml': argoText('shop', { path: 'live' }) + argoText('spare', { path: 'spare' }) }, undefined],
-  ['with an Application', { 'argo.yaml': argoText('shop', { path: 'live' }), 'spare/a.yaml': argoText('b', { chart: 'b' }) }, undefined],
+  [
+    'that Argo CD applies',
+    { 'argo.yaml': argoText('shop', { path: 'live' }) + argoText('spare', { path: 'spare' }) },
+    undefined,
+  ],
+  [
+    'with an Application',
+    { 'argo.yaml': argoText('shop', { path: 'live' }), 'spare/a.yaml': argoText('b', { chart: 'b' }) },
+    undefined,
+  ],
   ['in a repository without Argo CD', {}, undefined],
 ])('decides whether to use a broken overlay %s', (_, more, reason) => {
-  const { applications } = projectWith({ 'live/web.yaml': app('web'), 'spare/kustomization.yaml': 'resources: [gone.yaml]', ...more });
+  const { applications } = projectWith({
+    'live/web.yaml': app('web'),
+    'spare/kustomization.yaml': 'resources: [gone.yaml]',
+    ...more,
+  });
   expect(applications.filter(({ name }) => name === 'spare').map((each) => each.reason)).toEqual([reason]);
 });

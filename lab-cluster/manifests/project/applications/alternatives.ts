@@ -23,7 +23,8 @@ export function chooseAmong(reading: Reading, tops: readonly Candidate[]): void 
   choice.chooseVersions();
   choice.skipUndelivered();
   choice.skipLeftovers();
-  // `run` applies plain files as `kubectl apply --recursive` does, unless the config, Flux or Argo CD chooses among them.
+  // `run` applies plain files as `kubectl apply --recursive` does, unless the config, Flux or Argo CD chooses among
+  // them.
   if (reading.request.isLiteral && reading.config.prefer.length === 0 && all.length === tops.length)
     for (const top of tops) if (isPlainFile(top) && !top.seed.isUnused && !unwanted.has(top.path)) delete top.skipped;
 }
@@ -34,8 +35,14 @@ export function isPlainFile({ parent, seed }: Candidate): boolean {
 
 /** Flux or Argo CD applies both to one cluster, so an object that both define is a conflict. */
 function areAppliedTogether(left: Candidate, right: Candidate): boolean {
-  const homeOf = ({ parent }: Candidate): unknown => (parent !== undefined && isPlainFile(parent) ? folderOf(parent.path) : parent);
-  return left.target !== undefined && left.target === right.target && left.path !== right.path && homeOf(left) === homeOf(right);
+  const homeOf = ({ parent }: Candidate): unknown =>
+    parent !== undefined && isPlainFile(parent) ? folderOf(parent.path) : parent;
+  return (
+    left.target !== undefined &&
+    left.target === right.target &&
+    left.path !== right.path &&
+    homeOf(left) === homeOf(right)
+  );
 }
 
 function skip(candidate: Candidate, skipped: NonNullable<Candidate['skipped']>): void {
@@ -72,7 +79,8 @@ class Choice {
   /** A repository with nothing but examples is about them. */
   skipExamples(): void {
     const tops = this.#open.filter(({ parent }) => parent === undefined);
-    const pathOf = (top: Candidate): string => (this.#reading.request.isLiteral ? this.#folderOf(top) : this.#pathOf(top));
+    const pathOf = (top: Candidate): string =>
+      this.#reading.request.isLiteral ? this.#folderOf(top) : this.#pathOf(top);
     const paths = this.#all.map(pathOf);
     const examples = new Set(tops.filter((top) => !this.#isWanted(top) && isExampleAmong(pathOf(top), paths)));
     if (tops.some((top) => !examples.has(top) && (this.#size(top) > 0 || !isPlainFile(top))))
@@ -124,10 +132,14 @@ class Choice {
     const sum = (list: readonly Candidate[]): number => list.reduce((total, each) => total + this.#size(each), 0);
     if (sum(tops.filter((top) => !isOutside(top))) <= sum(tops.filter(isOutside))) return;
     for (const top of tops)
-      if (isOutside(top) && !this.#isWanted(top) && (this.#size(top) > 0 || this.#isBrokenSpare(top))) skip(top, { reason: 'unused' });
+      if (isOutside(top) && !this.#isWanted(top) && (this.#size(top) > 0 || this.#isBrokenSpare(top)))
+        skip(top, { reason: 'unused' });
   }
 
-  /** A failed build shows no workloads. One that has Flux or Argo CD objects may be the entry point, so its error must count. */
+  /**
+   * A failed build shows no workloads. One that has Flux or Argo CD objects may be the entry point, so its error must
+   * count.
+   */
   #isBrokenSpare({ parts, path }: Candidate): boolean {
     const { files, yamlBelow } = this.#reading;
     const isDeclaring = (file: string): boolean => DECLARING.test(files.text(file) ?? '');
@@ -147,10 +159,13 @@ class Choice {
     );
     const verdictOf = cached((folder: string | undefined) => {
       const near = below.get(folder ?? '') ?? [];
-      const isGone = (each: Candidate): boolean => isPlainFile(each) && each.skipped !== undefined && each.skipped.reason !== 'example';
+      const isGone = (each: Candidate): boolean =>
+        isPlainFile(each) && each.skipped !== undefined && each.skipped.reason !== 'example';
       return near.every(isGone) ? near[0]?.skipped : undefined;
     });
-    for (const file of this.#open.filter((each) => isPlainFile(each) && each.children.length === 0 && !this.#isWanted(each))) {
+    for (const file of this.#open.filter(
+      (each) => isPlainFile(each) && each.children.length === 0 && !this.#isWanted(each),
+    )) {
       const skipped = verdictOf(foldersAbove(file.path).find((folder) => below.has(folder)));
       if (skipped !== undefined) skip(file, skipped);
     }
@@ -192,7 +207,8 @@ class Choice {
     const path = this.#pathOf(candidate);
     // Issuers for staging and production are used together.
     const hasContent = this.#size(candidate) > 0 || candidate.children.length > 0;
-    if (candidate.parent !== undefined) return hasContent ? [`path ${path}`, `name ${candidate.name}`].flatMap(nameVariants) : [];
+    if (candidate.parent !== undefined)
+      return hasContent ? [`path ${path}`, `name ${candidate.name}`].flatMap(nameVariants) : [];
     const ofFolders = folderVariants(this.#folderOf(candidate));
     if (!isPlainFile(candidate) || this.#reading.request.isLiteral) return ofFolders;
     const objects = hasContent

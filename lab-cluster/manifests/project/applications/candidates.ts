@@ -28,12 +28,21 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
     if (isContained(seed)) continue;
     const { path, setting } = seed;
     const name = (setting?.path === path ? setting.name : undefined) ?? nameIn(reading, path);
-    const top: Candidate = { name, path, seed, parts: [partOf(reading, seed)], declared: [], children: [], leftOut: [] };
+    const top: Candidate = {
+      name,
+      path,
+      seed,
+      parts: [partOf(reading, seed)],
+      declared: [],
+      children: [],
+      leftOut: [],
+    };
     if (isFolder) follow(top);
     const delivered = top.children.flatMap(familyOf).flatMap(pathsOf);
     const others = (): readonly Candidate[] =>
       [...found].flatMap(([each, other]) => (each.isUnused || isContained(each) || isSample(each) ? [] : other));
-    const isRoot = seed.isUnused === true && delivered.length > 0 && isAppliedByHand(reading, seed, new Set(delivered), others());
+    const isRoot =
+      seed.isUnused === true && delivered.length > 0 && isAppliedByHand(reading, seed, new Set(delivered), others());
     // An example that uses a chart does not take its place.
     const isUser = (isRoot || !seed.isUnused) && (setting !== undefined || !hasOwn || !isSample(seed));
     for (const file of [...pathsOf(top), ...delivered]) if (isUser) users.set(file, seed);
@@ -44,7 +53,10 @@ export function candidatesOf(reading: Reading, seeds: readonly Seed[]): readonly
   return seeds.flatMap((seed) => (isContained(seed) ? [] : (found.get(seed) ?? [])));
 }
 
-/** No kustomization lists the first owner. It is Argo CD's, or applies what would stand alone, and no other root is beside it. */
+/**
+ * No kustomization lists the first owner. It is Argo CD's, or applies what would stand alone, and no other root is
+ * beside it.
+ */
 function isAppliedByHand(
   { files, config }: Reading,
   { path, source }: Seed,
@@ -77,7 +89,11 @@ function entryPointsFirst({ named, files, yamlBelow }: Reading, seeds: readonly 
   );
   const rankOf = ({ path, isUnused }: Seed): number => {
     if (isUnused || !declaring.has(path)) return isUnused ? 4 : 3;
-    return files.text(`${path}/gotk-sync.yaml`) !== undefined ? 0 : /cluster|bootstrap|root/.test(path.slice(named.length)) ? 1 : 2;
+    return files.text(`${path}/gotk-sync.yaml`) !== undefined
+      ? 0
+      : /cluster|bootstrap|root/.test(path.slice(named.length))
+        ? 1
+        : 2;
   };
   return seeds.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
@@ -85,15 +101,27 @@ function entryPointsFirst({ named, files, yamlBelow }: Reading, seeds: readonly 
 function partOf(reading: Reading, seed: Seed): Part {
   const { source, path, setting } = seed;
   const { chart, namespace: given, isLiteral } = reading.request;
-  const options = { namespace: given === undefined ? setting?.namespace : undefined, variables: pipelineVariables(reading, seed) };
+  const options = {
+    namespace: given === undefined ? setting?.namespace : undefined,
+    variables: pipelineVariables(reading, seed),
+  };
   if (source === undefined) return manifestPart(reading, path, options);
   if (source.type === 'overlay') {
     // Flux builds the folder that it was bootstrapped in, and lets it use files from the whole repository.
     const isOfFlux = !isLiteral && reading.files.text(`${path}/flux-system/gotk-sync.yaml`) !== undefined;
     return overlayPart(reading, path, isOfFlux ? { ...options, build: { readsAnyFile: true } } : options);
   }
-  const whole = { ...source, valueFiles: [...source.valueFiles, ...(setting?.values ?? []), ...(chart?.valueFiles ?? [])] };
+  const whole = {
+    ...source,
+    valueFiles: [...source.valueFiles, ...(setting?.values ?? []), ...(chart?.valueFiles ?? [])],
+  };
   const set = [...(setting?.set ?? []), ...(chart?.set ?? [])];
   const hasAllValues = isLiteral === true || whole.valueFiles.length + set.length > 0;
-  return chartPart(reading, { ...options, source: whole, set, release: chart?.release ?? setting?.release, hasAllValues });
+  return chartPart(reading, {
+    ...options,
+    source: whole,
+    set,
+    release: chart?.release ?? setting?.release,
+    hasAllValues,
+  });
 }

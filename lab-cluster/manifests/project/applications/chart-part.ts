@@ -1,4 +1,5 @@
-// Renders a chart as far as the repository allows: with its local dependencies, and with stand-ins for what its installer gives.
+// Renders a chart as far as the repository allows: with its local dependencies, and with stand-ins for what its
+// installer gives.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import type { ChartPreparation } from '../../../clients/helm/release/release-requests.ts';
 import { isMap, type JsonMap, valueAt } from '../../../clients/kubectl/values.ts';
@@ -46,7 +47,11 @@ export function chartPart(reading: Reading, given: Installation): RenderedPart {
     guessedValues: guess?.installation.source.valueFiles.at(-1),
     leftOut: [...missing.map(leftOutDependency), ...gaps],
     renderedWith: (changes) =>
-      chartPart(reading, { ...installation, ...changes, preparation: { ...given.preparation, ...changes.preparation } }),
+      chartPart(reading, {
+        ...installation,
+        ...changes,
+        preparation: { ...given.preparation, ...changes.preparation },
+      }),
   };
 }
 
@@ -68,7 +73,9 @@ function render(
   return reader().render(source, installation.files ?? files, { release, set, namespace, preparation });
 }
 
-/** The first of the chart's other values files with which no value is missing. One that gives a workload is preferred. */
+/**
+ * The first of the chart's other values files with which no value is missing. One that gives a workload is preferred.
+ */
 function withOtherValues(
   reading: Reading,
   given: Installation,
@@ -78,7 +85,8 @@ function withOtherValues(
   const missing = first.missingValues();
   const isLacking = missing.length > 0 || first.rendering.failures.some(isRefusal);
   if (!isLacking || !missing.every((value) => isGivenElsewhere(reading, given, first, value))) return undefined;
-  const candidates = missing[0] === undefined ? valueFilesOf(source.path, reading.files) : filesWith(reading, source, missing[0].path);
+  const candidates =
+    missing[0] === undefined ? valueFilesOf(source.path, reading.files) : filesWith(reading, source, missing[0].path);
   let withoutWorkload: { installation: Installation; rendered: RenderedSource } | undefined;
   for (const file of candidates.slice(0, MAX_TRIED_FILES)) {
     const installation = { ...given, source: { ...source, valueFiles: [...source.valueFiles, file] } };
@@ -91,17 +99,31 @@ function withOtherValues(
   return withoutWorkload;
 }
 
-/** The values files that set this value: the chart's own first, and then those of the repository that belong to no other chart. */
-function filesWith({ files, allPaths, root }: Reading, { path: chart }: ChartSource, path: FieldPath): readonly string[] {
+/**
+ * The values files that set this value: the chart's own first, and then those of the repository that belong to no other
+ * chart.
+ */
+function filesWith(
+  { files, allPaths, root }: Reading,
+  { path: chart }: ChartSource,
+  path: FieldPath,
+): readonly string[] {
   const isOfNoOther = (file: string): boolean =>
     foldersAbove(file).every((folder) => folder === chart || files.text(`${folder}/Chart.yaml`) === undefined);
   const others = allPaths().filter((file) => /values.*\.ya?ml$/.test(file.slice(root.length)) && isOfNoOther(file));
   const rankOf = (file: string): number => environmentRank(file.slice(root.length));
   const all = [valueFilesOf(chart, files), others].flatMap((list) => list.toSorted((a, b) => rankOf(a) - rankOf(b)));
-  return [...new Set(all)].filter((file) => (valueAt(readDocument(files.text(file) ?? ''), ['value', ...path]) ?? '') !== '');
+  return [...new Set(all)].filter(
+    (file) => (valueAt(readDocument(files.text(file) ?? ''), ['value', ...path]) ?? '') !== '',
+  );
 }
 
-function completed(reading: Reading, installation: Installation, first: RenderedSource, gaps: LeftOut[]): RenderedSource {
+function completed(
+  reading: Reading,
+  installation: Installation,
+  first: RenderedSource,
+  gaps: LeftOut[],
+): RenderedSource {
   let rendered = first;
   let values: JsonMap = {};
   const skipped = [...(installation.preparation?.skipped ?? [])];
@@ -114,21 +136,34 @@ function completed(reading: Reading, installation: Installation, first: Rendered
       // Later renderings have stand-ins, beside which a similar key would look misspelt.
       if (tried.has(key) || !isGivenElsewhere(reading, installation, first, value)) continue;
       tried.add(key);
-      const standIn = /image/i.test(key) ? standInValue(value.path, imageName(installation, value.path)) : markedStandIn(value.path);
+      const standIn = /image/i.test(key)
+        ? standInValue(value.path, imageName(installation, value.path))
+        : markedStandIn(value.path);
       changes.push([value.path, value.isCollection ? {} : standIn]);
       gaps.push({ ...leftOut('value', key, value.place, 'unchecked'), standIn: String(standIn) });
     }
     const excused =
-      changes.length > 0 ? [] : rendered.rendering.failures.filter((failure) => isExcused(installation, rendered, failure, tried));
+      changes.length > 0
+        ? []
+        : rendered.rendering.failures.filter((failure) => isExcused(installation, rendered, failure, tried));
     if (changes.length + excused.length === 0) break;
     for (const [path, value] of changes) values = withValue(values, rendered.chart?.values(), path, value) as JsonMap;
     for (const { templateFile = '', origin, message } of excused) {
       skipped.push(templateFile);
-      const place = origin === undefined || isPacked(origin.place) ? { path: templateFile, start: 0, end: 0 } : origin.place;
+      const place =
+        origin === undefined || isPacked(origin.place) ? { path: templateFile, start: 0, end: 0 } : origin.place;
       const gap = leftOut('template', nameIn(reading, templateFile), place, 'unchecked');
-      gaps.push({ ...gap, message, text: `${gap.text} Helm says: ${message.replace(/^.*(?:execution error at \(.*?\): |\n +)/s, '')}` });
+      gaps.push({
+        ...gap,
+        message,
+        text: `${gap.text} Helm says: ${message.replace(/^.*(?:execution error at \(.*?\): |\n +)/s, '')}`,
+      });
     }
-    rendered = render(reading, installation, { values: [{ values }], skipped: [...skipped], skipsSchema: tried.size > 0 });
+    rendered = render(reading, installation, {
+      values: [{ values }],
+      skipped: [...skipped],
+      skipsSchema: tried.size > 0,
+    });
   }
   return rendered;
 }
@@ -165,14 +200,21 @@ function isGivenElsewhere(
   const parent = valueAt(chart?.values(), path.slice(0, depth)) ?? {};
   const key = path.join('.');
   if (!isMap(parent) || isMisspelt(String(path[depth]), Object.keys(parent))) return false;
-  if (isDemanded || (depth === 0 && Object.keys(parent).length === 0) || /^global\.|password|token|dockerconfig|secrets?\./i.test(key))
+  if (
+    isDemanded ||
+    (depth === 0 && Object.keys(parent).length === 0) ||
+    /^global\.|password|token|dockerconfig|secrets?\./i.test(key)
+  )
     return true;
   const { allPaths, files } = reading;
   // An app of apps is usually installed from outside its repository, with the private values of the cluster.
-  if (value.place !== undefined && /^kind: Application(?:Set)?\s/m.test(files.text(value.place.path) ?? '')) return true;
+  if (value.place !== undefined && /^kind: Application(?:Set)?\s/m.test(files.text(value.place.path) ?? ''))
+    return true;
   if (filesWith(reading, source, path).length > 0) return true;
   if (allPaths().some((file) => /\.ya?ml$/.test(file) && hasArgoParameter(files.text(file) ?? '', key))) return true;
-  return allPaths().some((file) => INSTRUCTIONS.test(file) && [`${key}=`, `"${key}"`].some((text) => files.text(file)?.includes(text)));
+  return allPaths().some(
+    (file) => INSTRUCTIONS.test(file) && [`${key}=`, `"${key}"`].some((text) => files.text(file)?.includes(text)),
+  );
 }
 
 /** It reads the text, because the Application may itself be a template. */
@@ -200,7 +242,11 @@ function isExcused(
 }
 
 /** helm renders the chart again when it installs it, so a placeholder is filled in the value that has it. */
-function placeholderChanges({ variables }: Installation, { rendering, chart }: RenderedSource, gaps: LeftOut[]): readonly Change[] {
+function placeholderChanges(
+  { variables }: Installation,
+  { rendering, chart }: RenderedSource,
+  gaps: LeftOut[],
+): readonly Change[] {
   const changed = new Map<string, Change>();
   for (const document of rendering.documents)
     for (const fill of variables === undefined ? [] : fillsIn(document.text, variables)) {
@@ -225,6 +271,9 @@ function placeholderChanges({ variables }: Installation, { rendering, chart }: R
 /** helm replaces a list as a whole, so its other items are copied from `all`. */
 function withValue(own: unknown, all: unknown, [step, ...rest]: FieldPath, value: unknown): unknown {
   if (step === undefined) return value;
-  if (!Array.isArray(all)) return { ...(own as JsonMap), [step]: withValue(valueAt(own, [step]), valueAt(all, [step]), rest, value) };
-  return ((own ?? all) as readonly unknown[]).map((item, index) => (index === Number(step) ? withValue(item, item, rest, value) : item));
+  if (!Array.isArray(all))
+    return { ...(own as JsonMap), [step]: withValue(valueAt(own, [step]), valueAt(all, [step]), rest, value) };
+  return ((own ?? all) as readonly unknown[]).map((item, index) =>
+    index === Number(step) ? withValue(item, item, rest, value) : item,
+  );
 }

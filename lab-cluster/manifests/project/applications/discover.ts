@@ -37,16 +37,22 @@ function discoverFile(reading: Reading): Discovery {
   const owners = request.readsOwners ? ownersOf(reading) : undefined;
   if (owners?.length === 0) return { ...nothing, otherFiles: [path] };
   if (owners !== undefined)
-    return { ...nothing, seeds: owners.map((source) => ({ path: source.path, source })), roles: ownRole(reading, owners) };
+    return {
+      ...nothing,
+      seeds: owners.map((source) => ({ path: source.path, source })),
+      roles: ownRole(reading, owners),
+    };
   const own = sourceAt(path, files);
-  if (own !== undefined && files.bytes(path) !== undefined) return { ...nothing, seeds: [{ path: own.path, source: own }] };
+  if (own !== undefined && files.bytes(path) !== undefined)
+    return { ...nothing, seeds: [{ path: own.path, source: own }] };
   const text = files.text(path);
   if (request.skipsOtherFiles && isOtherText(reading)) return { ...nothing, otherFiles: [path] };
   if (text === undefined) return { ...nothing, unreadable: [path] };
   const role = roleOf(path, files.text);
   const whole = role === 'manifest' ? undefined : sourceOf(path, files);
   // An editor passes on whatever file is open. A command takes a patch, or a template without actions, as it is.
-  const isPart = request.commandLine === undefined || (whole?.type === 'chart' && (role === 'configuration' || text.includes('{{')));
+  const isPart =
+    request.commandLine === undefined || (whole?.type === 'chart' && (role === 'configuration' || text.includes('{{')));
   if (whole !== undefined && isPart) return { ...nothing, seeds: [{ path: whole.path, source: whole }] };
   if (request.skipsOtherFiles && !isMeantForCluster(text)) return { ...nothing, otherFiles: [path] };
   return { ...nothing, seeds: [{ path }], roles: new Map([[path, role]]) };
@@ -57,7 +63,8 @@ function isOtherText({ named, files }: Reading): boolean {
   if (files.realPath?.(named) === undefined) return false;
   const text = files.text(named);
   // A pipe has a text, but no bytes.
-  if (text !== undefined) return !MANIFEST_NAME.test(named) && !isOnlyManifest(text) && files.bytes(named) !== undefined;
+  if (text !== undefined)
+    return !MANIFEST_NAME.test(named) && !isOnlyManifest(text) && files.bytes(named) !== undefined;
   if (!MANIFEST_NAME.test(named)) return true;
   const start = files.bytes(named)?.subarray(0, START_BYTES);
   return start === undefined ? /\.json$/i.test(named) : !decodeText(start).includes('apiVersion');
@@ -66,7 +73,8 @@ function isOtherText({ named, files }: Reading): boolean {
 /** With a role, the named file is still checked if its overlay cannot be built. */
 function ownRole({ named, files }: Reading, owners: readonly Source[]): Discovery['roles'] {
   const role = roleOf(named, files.text);
-  const hasObjects = role !== 'configuration' && sourceAt(named, files) === undefined && isMeantForCluster(files.text(named) ?? '');
+  const hasObjects =
+    role !== 'configuration' && sourceAt(named, files) === undefined && isMeantForCluster(files.text(named) ?? '');
   return new Map(hasObjects && owners.every(({ type }) => type === 'overlay') ? [[named, role]] : []);
 }
 
@@ -79,13 +87,16 @@ function discoverFolder({ named, files, yamlBelow, pathsBelow }: Reading): Disco
   const isInScaffold = (path: string): boolean => foldersAbove(path).some((folder) => scaffolds.has(folder));
   const paths = yamlBelow(named).filter((path) => !isInScaffold(path));
   const isEntry = (path: string): boolean => nameOf(path) === 'Chart.yaml' || KUSTOMIZATIONS.includes(nameOf(path));
-  const all = paths.filter(isEntry).flatMap((path) => (isFluxFile(files.text(path)) ? [] : (sourceAt(path, files) ?? [])));
+  const all = paths
+    .filter(isEntry)
+    .flatMap((path) => (isFluxFile(files.text(path)) ? [] : (sourceAt(path, files) ?? [])));
   const sources = [...new Map(all.map((source) => [`${source.type} ${source.path}`, source])).values()];
   const foldersOf = (wanted: Source['type']): ReadonlySet<string> =>
     new Set(sources.flatMap(({ type, path }) => (type === wanted ? [path] : [])));
   const [charts, overlays] = [foldersOf('chart'), foldersOf('overlay')];
   const listed = new Set([...overlays].flatMap((folder) => namedPaths(folder, files)));
-  const isUnused = (path: string): boolean => foldersAbove(path).some((folder) => charts.has(folder) || overlays.has(folder));
+  const isUnused = (path: string): boolean =>
+    foldersAbove(path).some((folder) => charts.has(folder) || overlays.has(folder));
   const roles = new Map<string, FileRole>();
   const [seeds, otherFiles, unreadable]: [Seed[], string[], string[]] = [[], yamlBelow(named).filter(isInScaffold), []];
   for (const path of paths) {
@@ -93,14 +104,19 @@ function discoverFolder({ named, files, yamlBelow, pathsBelow }: Reading): Disco
     const chart = foldersAbove(path).find((folder) => charts.has(folder));
     if (text === undefined) unreadable.push(path);
     if (text === undefined || (isEntry(path) && !isFluxFile(text))) continue;
-    if (chart !== undefined && /^\/(?:templates\/|crds\/|files\/|ci\/|[^/]*values[^/]*$)/i.test(path.slice(chart.length))) continue;
+    if (
+      chart !== undefined &&
+      /^\/(?:templates\/|crds\/|files\/|ci\/|[^/]*values[^/]*$)/i.test(path.slice(chart.length))
+    )
+      continue;
     if (!isMeantForCluster(text)) {
       if (!listed.has(path) && /^\s*[^\s#-]|^- /m.test(text)) otherFiles.push(path);
       continue;
     }
     // Two of these signs make a patch that is for `kubectl patch`, or that its kustomization has stopped using.
     const role =
-      !listed.has(path) && [PATCH_NAME.test(path.slice(named.length)), isUnused(path), isPartial(text)].filter(Boolean).length > 1
+      !listed.has(path) &&
+      [PATCH_NAME.test(path.slice(named.length)), isUnused(path), isPartial(text)].filter(Boolean).length > 1
         ? 'patch'
         : roleOf(path, files.text);
     if (role !== 'configuration') roles.set(path, role);
@@ -108,9 +124,13 @@ function discoverFolder({ named, files, yamlBelow, pathsBelow }: Reading): Disco
   }
   // A base that only examples use is the application.
   const own = sources.filter(({ path }) => !isExample(path.slice(named.length)));
-  const whole = new Set([sources, ...(own.length < sources.length ? [own] : [])].flatMap((list) => wholeSources(list, files)));
-  // A kustomization in the named folder says what belongs to it. One further down may only be the base of those below it.
-  const isBelowOverlay = ({ path }: Source): boolean => path !== named && (overlays.has(named) || overlays.has(folderOf(path)));
+  const whole = new Set(
+    [sources, ...(own.length < sources.length ? [own] : [])].flatMap((list) => wholeSources(list, files)),
+  );
+  // A kustomization in the named folder says what belongs to it. One further down may only be the base of those below
+  // it.
+  const isBelowOverlay = ({ path }: Source): boolean =>
+    path !== named && (overlays.has(named) || overlays.has(folderOf(path)));
   const tops = sources.filter((source) => whole.has(source) || (source.path === named && !isComponent(named, files)));
   return {
     seeds: [...seeds, ...tops.map((source) => ({ path: source.path, source, isUnused: isBelowOverlay(source) }))],
@@ -118,7 +138,11 @@ function discoverFolder({ named, files, yamlBelow, pathsBelow }: Reading): Disco
     otherFiles,
     unreadable,
     templates: pathsBelow(named).filter(
-      (path) => isWorkloadTemplate(path, files) && !isUnused(path) && !isInScaffold(path) && !isExample(path.slice(named.length)),
+      (path) =>
+        isWorkloadTemplate(path, files) &&
+        !isUnused(path) &&
+        !isInScaffold(path) &&
+        !isExample(path.slice(named.length)),
     ),
   };
 }
@@ -151,7 +175,8 @@ function withSettings({ config, named, files }: Reading, seeds: readonly Seed[])
       {
         ...seed,
         setting,
-        isUnused: setting?.path !== seed.path && (seed.isUnused === true || (inside.length > 0 && setting === undefined)),
+        isUnused:
+          setting?.path !== seed.path && (seed.isUnused === true || (inside.length > 0 && setting === undefined)),
       },
     ];
   });

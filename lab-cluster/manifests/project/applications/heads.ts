@@ -1,4 +1,5 @@
-// Reads the kinds, names and images of a part's objects. Usual documents are not parsed for it, because `check` parses them itself.
+// Reads the kinds, names and images of a part's objects. Usual documents are not parsed for it, because `check` parses
+// them itself.
 import { POD_PATHS } from '../../application/workload.ts';
 import { flattenLists } from '../../../clients/kubectl/apply.ts';
 import { stringAt, valueAt } from '../../../clients/kubectl/values.ts';
@@ -68,7 +69,9 @@ export function headsOf(part: Part): readonly Head[] {
 function outlinesOf(text: string): readonly unknown[] {
   const kind = /^kind: (\w+)/m.exec(text)?.[1];
   const block = /^metadata:\r?\n(?: .*\r?\n?){1,200}/m.exec(text)?.[0] ?? '';
-  const [name, namespace] = [/^ {2}name: ["']?([\w.:-]+)/m, /^ {2}namespace: ["']?([\w-]+)/m].map((field) => field.exec(block)?.[1]);
+  const [name, namespace] = [/^ {2}name: ["']?([\w.:-]+)/m, /^ {2}namespace: ["']?([\w-]+)/m].map(
+    (field) => field.exec(block)?.[1],
+  );
   if (kind !== undefined && name !== undefined) return [{ kind, metadata: { name, namespace } }];
   // A map on one line can be read without the rest.
   const line = kind?.endsWith('List') === false ? /^metadata: \{[^*\n]*\}(?=\r?$)/m.exec(text)?.[0] : undefined;

@@ -1,4 +1,5 @@
-// Finds the charts or overlays that a named file belongs to, because a patch or a helper template is right or wrong only with them.
+// Finds the charts or overlays that a named file belongs to, because a patch or a helper template is right or wrong
+// only with them.
 import { MAX_FOLDERS, resolved, roleOf } from '../../validation/file-role.ts';
 import { folderOf, foldersAbove } from '../../validation/warnings/folders.ts';
 import { isComponent, namedPaths, overlaysOf, sourceAt, sourceOf, wholeSources } from '../../sources/source-of.ts';
@@ -14,7 +15,8 @@ export function ownersOf(reading: Reading): readonly Source[] | undefined {
   const own = sourceAt(named, files);
   if (files.bytes(named) === undefined || (own !== undefined && !request.skipsOtherFiles)) return undefined;
   const above = foldersAbove(named).slice(0, MAX_FOLDERS);
-  const listing = own?.type === 'overlay' ? [own.path] : above.filter((folder) => namedPaths(folder, files).includes(named));
+  const listing =
+    own?.type === 'overlay' ? [own.path] : above.filter((folder) => namedPaths(folder, files).includes(named));
   if (listing.length > 0) {
     const overlays = listing.flatMap((path) => applied(reading, { type: 'overlay', path }));
     return overlays.length > 0 ? overlays : undefined;
@@ -23,7 +25,9 @@ export function ownersOf(reading: Reading): readonly Source[] | undefined {
   if (folder !== undefined && isPlainManifest(reading)) return undefined;
   const isData = folder !== undefined && isChartData(reading, folder);
   const chart = sourceOf(named, files) ?? (isData ? sourceOf(`${folder}/Chart.yaml`, files) : undefined);
-  return chart && (request.skipsOtherFiles ? [...wholeSources([chart], files), ...dependents(reading, chart)] : [chart]);
+  return (
+    chart && (request.skipsOtherFiles ? [...wholeSources([chart], files), ...dependents(reading, chart)] : [chart])
+  );
 }
 
 /** A component cannot be built alone. A changed base can break each overlay that uses it. */
@@ -44,16 +48,25 @@ function dependents(reading: Reading, chart: Source): readonly Source[] {
     [...(files.text(file) ?? '').matchAll(/\bfile:\/\/([^\s"',}]+?)\/?(?![^\s"',}])/g)].some(
       ([, folder]) => resolved(`${folderOf(file)}/${folder}`) === chart.path,
     );
-  return reading.allPaths().flatMap((file) => (file.endsWith('/Chart.yaml') && uses(file) ? (sourceOf(file, files) ?? []) : []));
+  return reading
+    .allPaths()
+    .flatMap((file) => (file.endsWith('/Chart.yaml') && uses(file) ? (sourceOf(file, files) ?? []) : []));
 }
 
 /** Its chart may leave it out, or may not render at all. Then nothing would check it. */
 function isPlainManifest({ named, files }: Reading): boolean {
   const text = files.text(named) ?? '';
-  return MANIFEST_NAME.test(named) && !text.includes('{{') && roleOf(named, files.text) !== 'configuration' && isMeantForCluster(text);
+  return (
+    MANIFEST_NAME.test(named) &&
+    !text.includes('{{') &&
+    roleOf(named, files.text) !== 'configuration' &&
+    isMeantForCluster(text)
+  );
 }
 
 /** Templates can read it with `.Files`. Other YAML in a chart's folder is an example, or belongs to another tool. */
 function isChartData({ named, files }: Reading, chart: string): boolean {
-  return named.startsWith(`${chart}/files/`) || !(MANIFEST_NAME.test(named) || isMeantForCluster(files.text(named) ?? ''));
+  return (
+    named.startsWith(`${chart}/files/`) || !(MANIFEST_NAME.test(named) || isMeantForCluster(files.text(named) ?? ''))
+  );
 }

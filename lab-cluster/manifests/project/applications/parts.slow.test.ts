@@ -16,7 +16,8 @@ import { releaseOf } from '../release.ts';
 
 const needs = (name: string, repository = 'https://example.com', more = ''): string =>
   `dependencies:\n- {name: ${name}, version: 1.x, repository: "${repository}"${more}}`;
-const chart = (name: string, values = 'other: 1', metadata = ''): Texts => chartFiles('web', map(name), values, metadata);
+const chart = (name: string, values = 'other: 1', metadata = ''): Texts =>
+  chartFiles('web', map(name), values, metadata);
 const library = chartFiles('lib', '', '', 'type: library');
 const local = {
   ...chart('{{ include "lib.name" . }}', '', needs('lib', 'file://../lib')),
@@ -74,7 +75,12 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
     ['template: shop, a.yaml:4, unchecked'],
   ],
   ['a required value', chart(required), ['unset-site'], [`value: site, ${TEMPLATE}:4, unchecked`]],
-  ['an empty value', chart('{{ .Values.site }}', 'a: 1\nsite: ""'), ['unset-site'], ['value: site, web/values.yaml:2, unchecked']],
+  [
+    'an empty value',
+    chart('{{ .Values.site }}', 'a: 1\nsite: ""'),
+    ['unset-site'],
+    ['value: site, web/values.yaml:2, unchecked'],
+  ],
   [
     'a value that a pipeline sets',
     { ...chart('{{ .Values.site }}'), 'go.sh': 'helm install --set site=a' },
@@ -94,7 +100,10 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   ],
   [
     'a value that a parameter of Argo CD sets',
-    { ...chart('{{ .Values.site }}'), 'argo.yaml': 'apps:\n- apiVersion: argoproj.io/v1alpha1\n  parameters: [{name: site}]' },
+    {
+      ...chart('{{ .Values.site }}'),
+      'argo.yaml': 'apps:\n- apiVersion: argoproj.io/v1alpha1\n  parameters: [{name: site}]',
+    },
     ['unset-site'],
     [`value: site, ${TEMPLATE}:4, unchecked`],
   ],
@@ -110,11 +119,26 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
     ['a'],
     ['value: site, unchecked'],
   ],
-  ['a refusal without a value', chart('{{ fail "choose a database" }}'), [], [`template: ${TEMPLATE}, ${TEMPLATE}:4, unchecked`]],
-  ['required values in ci/', { ...chart(required), 'web/ci/a.yaml': 'other: 2', 'web/ci/b.yaml': 'site: ci' }, ['ci'], []],
+  [
+    'a refusal without a value',
+    chart('{{ fail "choose a database" }}'),
+    [],
+    [`template: ${TEMPLATE}, ${TEMPLATE}:4, unchecked`],
+  ],
+  [
+    'required values in ci/',
+    { ...chart(required), 'web/ci/a.yaml': 'other: 2', 'web/ci/b.yaml': 'site: ci' },
+    ['ci'],
+    [],
+  ],
   [
     'required values elsewhere',
-    { ...chart(required), 'aws/values.yaml': 'site: aws', 'dev/values.yaml': 'site: dev', ...chartFiles('db', '', 'site: db') },
+    {
+      ...chart(required),
+      'aws/values.yaml': 'site: aws',
+      'dev/values.yaml': 'site: dev',
+      ...chartFiles('db', '', 'site: db'),
+    },
     ['dev'],
     [],
   ],
@@ -123,7 +147,8 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
     {
       ...chart(`${required}-{{ .Values.other }}-{{ .Release.Name }}`),
       'v.yaml': 'site: a',
-      '.kubelab/config.yaml': 'applications: [{path: web, values: [v.yaml], set: [other=b], release: c, namespace: eu}]',
+      '.kubelab/config.yaml':
+        'applications: [{path: web, values: [v.yaml], set: [other=b], release: c, namespace: eu}]',
     },
     ['eu/a-b-c'],
     [],
@@ -137,7 +162,10 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   ['a test hook', { ...chart('a'), 'web/templates/b.yaml': map('b\n  annotations: {helm.sh/hook: test}') }, ['a'], []],
   [
     'a remote base with its patch',
-    { ...overlay('resources: [a.yaml, "https://me:secret@example.com/b"]\npatches: [{path: b.yaml}]'), 'b.yaml': map('b') },
+    {
+      ...overlay('resources: [a.yaml, "https://me:secret@example.com/b"]\npatches: [{path: b.yaml}]'),
+      'b.yaml': map('b'),
+    },
     ['a'],
     ['remote base: https://example.com/b, kustomization.yaml:1, unchecked'],
   ],
@@ -149,7 +177,10 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   ],
   [
     'a plugin',
-    { ...overlay('resources: [a.yaml]\ngenerators: [g.yaml]'), 'g.yaml': 'apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}' },
+    {
+      ...overlay('resources: [a.yaml]\ngenerators: [g.yaml]'),
+      'g.yaml': 'apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}',
+    },
     ['a'],
     ['plugin: the plugin ksops, g.yaml:1, unchecked'],
   ],
@@ -173,11 +204,19 @@ test.each<readonly [string, Texts, readonly string[], readonly string[]]>([
   ],
   [
     'variables in the config',
-    { 'a.yaml': map('$AA-${B}'), '.kubelab/config.yaml': 'variables: {AA: a, B: b}\napplications: [{path: a.yaml, variables: {B: c}}]' },
+    {
+      'a.yaml': map('$AA-${B}'),
+      '.kubelab/config.yaml': 'variables: {AA: a, B: b}\napplications: [{path: a.yaml, variables: {B: c}}]',
+    },
     ['a-c'],
     [],
   ],
-  ['a template with logic', { 'a.yaml': `{% if a %}\n${map('a')}{% endif %}`, 'b.yaml': map('b') }, ['b'], ['template: a.yaml, a.yaml:1']],
+  [
+    'a template with logic',
+    { 'a.yaml': `{% if a %}\n${map('a')}{% endif %}`, 'b.yaml': map('b') },
+    ['b'],
+    ['template: a.yaml, a.yaml:1'],
+  ],
 ])('reads %s without an error', (_, texts, names, gaps) => {
   const project = projectWith(texts);
   expect([appliedNames(project), gapLines(project), errorPlaces(project)]).toEqual([names, gaps, []]);
@@ -191,14 +230,25 @@ test.each<readonly [string, Texts, string]>([
     { ...chart(required), '.kubelab/config.yaml': 'applications: [{path: web, set: [other=2]}]' },
     `${TEMPLATE}:4`,
   ],
-  ['an own include beside a missing dependency', chart('{{ include "web.nam" . }}', '', needs('cache')), `${TEMPLATE}:4`],
+  [
+    'an own include beside a missing dependency',
+    chart('{{ include "web.nam" . }}', '', needs('cache')),
+    `${TEMPLATE}:4`,
+  ],
   [
     'an own include in a folder with another name',
-    { ...chart('{{ include "site.nam" . }}'), 'web/Chart.yaml': `apiVersion: v2\nname: site\nversion: 1.0.0\n${needs('cache')}` },
+    {
+      ...chart('{{ include "site.nam" . }}'),
+      'web/Chart.yaml': `apiVersion: v2\nname: site\nversion: 1.0.0\n${needs('cache')}`,
+    },
     `${TEMPLATE}:4`,
   ],
   ['a chart that depends on itself', chart('a', '', needs('web', 'file://.')), 'web/Chart.yaml:5'],
-  ['a missing file after a remote base', overlay('resources:\n- https://example.com/b\n- none.yaml'), 'kustomization.yaml:3'],
+  [
+    'a missing file after a remote base',
+    overlay('resources:\n- https://example.com/b\n- none.yaml'),
+    'kustomization.yaml:3',
+  ],
 ])('reports %s', (_, texts, place) => {
   expect(errorPlaces(projectWith(texts))).toEqual([place]);
 });
@@ -212,10 +262,9 @@ test('names a placeholder in a template', () => {
 });
 
 test('finds the library of a chart that is named alone, but not outside the open folder', () => {
-  expect([undefined, '/shop/web'].map((project) => appliedNames(projectWith(local, { paths: ['/shop/web'], project })))).toEqual([
-    ['shared'],
-    [],
-  ]);
+  expect(
+    [undefined, '/shop/web'].map((project) => appliedNames(projectWith(local, { paths: ['/shop/web'], project }))),
+  ).toEqual([['shared'], []]);
 });
 
 test('names the stand-in of an empty image after its part of the chart', () => {
@@ -224,13 +273,15 @@ test('names the stand-in of an empty image after its part of the chart', () => {
     app('a', '"{{ .Values.api.image.repository }}:{{ .Values.api.image.tag }}"'),
     'api: {image: {repository: "", tag: ""}}',
   );
-  expect(valueAt(releaseOf(projectWith(texts)).objects, [0, 'spec', 'template', 'spec', 'containers', 0, 'image'])).toBe(
-    'registry.example.com/api:latest',
-  );
+  expect(
+    valueAt(releaseOf(projectWith(texts)).objects, [0, 'spec', 'template', 'spec', 'containers', 0, 'image']),
+  ).toBe('registry.example.com/api:latest');
 });
 
 test('expects the installer of an app of apps to give its missing values', () => {
   const template =
     'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata:\n  name: {{ .Values.site0.name }}{{ .Values.site1.name }}';
-  expect(gapLines(projectWith(chartFiles('web', template, 'other: 1')))).toContain(`value: site1.name, ${TEMPLATE}:4, unchecked`);
+  expect(gapLines(projectWith(chartFiles('web', template, 'other: 1')))).toContain(
+    `value: site1.name, ${TEMPLATE}:4, unchecked`,
+  );
 });

@@ -41,12 +41,26 @@ export function manifestPart(reading: Reading, path: string, { namespace, variab
       path,
       text,
       namespace,
-      ...(isGuessed && { isTemplate: true, leftOut: [leftOut('template', nameIn(reading, path), { path, start: 0, end: 0 })] }),
+      ...(isGuessed && {
+        isTemplate: true,
+        leftOut: [leftOut('template', nameIn(reading, path), { path, start: 0, end: 0 })],
+      }),
     };
   const fills = segments.flatMap(({ start, text: own }) =>
-    (variables === undefined ? [] : fillsIn(own, variables)).map((fill) => ({ ...fill, start: start + fill.start, end: start + fill.end })),
+    (variables === undefined ? [] : fillsIn(own, variables)).map((fill) => ({
+      ...fill,
+      start: start + fill.start,
+      end: start + fill.end,
+    })),
   );
-  return { path, text, namespace, variables, fills, leftOut: standInsOf(fills, ({ start, end }) => ({ path, start, end })) };
+  return {
+    path,
+    text,
+    namespace,
+    variables,
+    fills,
+    leftOut: standInsOf(fills, ({ start, end }) => ({ path, start, end })),
+  };
 }
 
 export function overlayPart(reading: Reading, path: string, { namespace, variables, build }: Options): RenderedPart {
@@ -65,7 +79,9 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
       const filled = filledDocument(document, fills);
       if (isCopy(document.source)) {
         vendored.add(document.source);
-        return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text, reading) ? [filled] : [];
+        return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text, reading)
+          ? [filled]
+          : [];
       }
       gaps.push(...standInsOf(fills, ({ start, end }) => document.originOf(start, end).place));
       for (const { start, end, ...use } of variables === undefined ? [] : emptiedIn(document.text, variables))
@@ -76,7 +92,11 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
     });
     // kustomize cannot parse `{{ name }}`, so a pipeline must fill it before the build.
     const place = failures.find(({ message }) => message.includes('invalid map key'))?.origin?.place;
-    const isTemplate = place !== undefined && build === undefined && !request.isLiteral && files.text(place.path)?.includes('{{') === true;
+    const isTemplate =
+      place !== undefined &&
+      build === undefined &&
+      !request.isLiteral &&
+      files.text(place.path)?.includes('{{') === true;
     if (isTemplate) gaps.push(leftOut('template', nameIn(reading, path), place, 'unchecked'));
     return { documents, failures: isTemplate ? [] : failures, unknown: [] };
   };
@@ -103,6 +123,11 @@ export function standInsOf(fills: readonly Fill[], placeOf: (fill: Fill) => Plac
   return fills.flatMap((fill) =>
     fill.placeholder === undefined
       ? []
-      : [{ ...leftOut('placeholder', fill.placeholder, placeOf(fill), fill.isRejected ? 'unchecked' : undefined), standIn: fill.text }],
+      : [
+          {
+            ...leftOut('placeholder', fill.placeholder, placeOf(fill), fill.isRejected ? 'unchecked' : undefined),
+            standIn: fill.text,
+          },
+        ],
   );
 }

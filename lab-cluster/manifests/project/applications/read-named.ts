@@ -21,14 +21,19 @@ export function readNamed(reading: Reading, { seeds, roles, templates = [] }: Di
   chooseAmong(reading, tops);
   const all = tops.flatMap(familyOf);
   const main = all.find(({ skipped }) => skipped === undefined);
-  for (const path of templates) main?.leftOut.push(leftOut('template', nameIn(reading, path), { path, start: 0, end: 0 }));
-  const owners = all.flatMap(({ skipped, declared }) => (skipped === undefined || skipped.reason === 'version' ? declared : []));
+  for (const path of templates)
+    main?.leftOut.push(leftOut('template', nameIn(reading, path), { path, start: 0, end: 0 }));
+  const owners = all.flatMap(({ skipped, declared }) =>
+    skipped === undefined || skipped.reason === 'version' ? declared : [],
+  );
   return { applications: applicationsOf(reading, all), owners, manifests: manifestsOf(reading, all, roles) };
 }
 
 /** The chosen plain files form one application, in kubectl's order. The others form one for each folder. */
 function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly ProjectApplication[] {
-  const usedFolders = new Set(all.flatMap((each) => (!isPlainFile(each) ? each.path : each.skipped ? [] : applicationFolderOf(each.path))));
+  const usedFolders = new Set(
+    all.flatMap((each) => (!isPlainFile(each) ? each.path : each.skipped ? [] : applicationFolderOf(each.path))),
+  );
   const keyOf = (candidate: Candidate, index: number): string => {
     const { skipped, path, seed } = candidate;
     if (!isPlainFile(candidate)) return String(index);
@@ -42,15 +47,22 @@ function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly P
   const uses = grouped(filled, ({ name }) => [name]);
   const nameOf = (members: readonly Candidate[]): string => {
     const first = members[0] as Candidate;
-    if (members.length > 1) return first.seed.setting?.name ?? nameIn(reading, commonFolderOf(members.map(({ path }) => path)));
+    if (members.length > 1)
+      return first.seed.setting?.name ?? nameIn(reading, commonFolderOf(members.map(({ path }) => path)));
     // Each cluster has its own `apps`.
     const isShared = uses.get(first.name)?.some((other) => other !== first && other.skipped?.reason !== 'unused');
     return first.parent !== undefined && isShared ? nameIn(reading, first.path) : first.name;
   };
-  const names = new Map(groups.flatMap((members) => [nameOf(members)].flatMap((name) => members.map((each) => [each, name] as const))));
+  const names = new Map(
+    groups.flatMap((members) => [nameOf(members)].flatMap((name) => members.map((each) => [each, name] as const))),
+  );
   const main = filled.find(({ skipped }) => skipped === undefined);
   const usedFor = ({ rival = main }: NonNullable<Candidate['skipped']>): string =>
-    rival === undefined ? '' : rival.skipped ? usedFor(rival.skipped) : (names.get(rival) ?? nameOf(familyOf(rival).slice(1, 2)));
+    rival === undefined
+      ? ''
+      : rival.skipped
+        ? usedFor(rival.skipped)
+        : (names.get(rival) ?? nameOf(familyOf(rival).slice(1, 2)));
   return groups.map((members) => {
     const first = members[0] as Candidate;
     const parts = members.flatMap((each) => each.parts);
@@ -73,8 +85,14 @@ function topOf(candidate: Candidate): Candidate {
   return candidate.parent === undefined ? candidate : topOf(candidate.parent);
 }
 
-/** The check of a chart or an overlay covers its files. Those of an overlay that cannot be built are checked one by one. */
-function manifestsOf(reading: Reading, all: readonly Candidate[], roles: Discovery['roles']): readonly CheckedManifest[] {
+/**
+ * The check of a chart or an overlay covers its files. Those of an overlay that cannot be built are checked one by one.
+ */
+function manifestsOf(
+  reading: Reading,
+  all: readonly Candidate[],
+  roles: Discovery['roles'],
+): readonly CheckedManifest[] {
   const { named, covered } = reading;
   const plain = new Map<string, { readonly part: ManifestPart; readonly owner: Candidate }>();
   const inCharts = new Set<string>();
@@ -86,7 +104,8 @@ function manifestsOf(reading: Reading, all: readonly Candidate[], roles: Discove
     }
   return [...new Set([...roles.keys(), ...plain.keys()])].flatMap((path) => {
     if (covered.has(path) && !plain.has(path)) return [];
-    const { part = manifestPart(reading, path, { variables: pipelineVariables(reading) }), owner } = plain.get(path) ?? {};
+    const { part = manifestPart(reading, path, { variables: pipelineVariables(reading) }), owner } =
+      plain.get(path) ?? {};
     const isOptional = inCharts.has(path) || (owner?.skipped !== undefined && isExample(path.slice(named.length)));
     return [{ ...part, named, role: roles.get(path) ?? 'manifest', isOptional }];
   });

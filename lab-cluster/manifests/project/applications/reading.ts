@@ -16,7 +16,10 @@ export interface Reading {
   readonly errors: string[];
   /** The files of the overlays that are built so far, for any named path. */
   readonly covered: Set<string>;
-  /** The overlays that use a base or a component, by its folder. A commit can name many of its files, and the search is slow. */
+  /**
+   * The overlays that use a base or a component, by its folder. A commit can name many of its files, and the search is
+   * slow.
+   */
   readonly knownUsers: Map<string, readonly OverlaySource[]>;
   /** Never for what the user or the config has named. */
   readonly outside: OutsideGit;

@@ -28,9 +28,13 @@ export class Taken {
     }
   }
 
-  /** The application that has this share of the contender's workloads. Without workloads, all other objects must be taken. */
+  /**
+   * The application that has this share of the contender's workloads. Without workloads, all other objects must be
+   * taken.
+   */
   rivalOf({ first, form, heads }: Contender, share: number): Candidate | undefined {
-    const ownerOf = (keys: readonly string[]): Candidate | undefined => keys.map((key) => this.#owners.get(key)).find(Boolean);
+    const ownerOf = (keys: readonly string[]): Candidate | undefined =>
+      keys.map((key) => this.#owners.get(key)).find(Boolean);
     const winner = (owners: readonly (Candidate | undefined)[], needed: number): Candidate | undefined =>
       owners.filter(Boolean).length >= owners.length * needed ? owners.find(Boolean) : undefined;
     // Flux and Argo CD install one chart or base many times on purpose.
@@ -41,7 +45,12 @@ export class Taken {
       const exact = `${name} in ${head.namespace}`;
       if (isDelivered || !head.isWorkload) return ownerOf([exact]);
       const anywhere = head.namespace === undefined ? name : `${name} in undefined`;
-      return ownerOf([exact, anywhere, ...otherForms.map((other) => `${other} ${name}`), ...(form === 'overlay' ? [sourceOf(head)] : [])]);
+      return ownerOf([
+        exact,
+        anywhere,
+        ...otherForms.map((other) => `${other} ${name}`),
+        ...(form === 'overlay' ? [sourceOf(head)] : []),
+      ]);
     };
     const workloads = heads.filter(({ isWorkload }) => isWorkload);
     if (workloads.length === 0) return winner(heads.filter(({ kind }) => kind !== 'Namespace').map(twinOf), 1);

@@ -1,7 +1,8 @@
 // Reads from a path whether it is one of several environments, or only an example.
 
 /** In the order of preference: what runs on a laptop needs the least from its cluster. */
-const ENVIRONMENTS = `local minikube kind k3d dev develop development staging stage stg qa uat test testing sandbox preview preprod
+const ENVIRONMENTS =
+  `local minikube kind k3d dev develop development staging stage stg qa uat test testing sandbox preview preprod
 prod prd production cloud aws eks gcp gke azure aks openshift`.split(/\s/);
 const ENVIRONMENT = new RegExp(`(?<![a-z])(?:${ENVIRONMENTS.join('|')})(?![a-z])`, 'gi');
 const PARENT_OF_VARIANTS = /^(?:clusters|envs?|environments|stages)$/;
@@ -21,7 +22,8 @@ export function folderVariants(folder: string): readonly Variant[] {
   const steps = folder.split('/');
   return steps.flatMap((step, at) => {
     const above = steps.slice(0, at).join('/');
-    if (PARENT_OF_VARIANTS.test(steps[at - 1] ?? '')) return SHARED.test(step) ? [] : [{ choice: `${above}/*`, option: step }];
+    if (PARENT_OF_VARIANTS.test(steps[at - 1] ?? ''))
+      return SHARED.test(step) ? [] : [{ choice: `${above}/*`, option: step }];
     return nameVariants(step).map(({ choice, option }) => ({ choice: `${above}/${choice}`, option }));
   });
 }
@@ -45,5 +47,8 @@ export function isExample(path: string): boolean {
 /** `argocd/test/web.yaml` beside `argocd/prod/web.yaml` is an environment. */
 export function isExampleAmong(path: string, all: readonly string[]): boolean {
   const twinIn = (stage: string): string => path.replace(/\/test(?=\/|$)/, `/${stage}`);
-  return isExample(path) && !['prod', 'production', 'staging'].map(twinIn).some((twin) => !isExample(twin) && all.includes(twin));
+  return (
+    isExample(path) &&
+    !['prod', 'production', 'staging'].map(twinIn).some((twin) => !isExample(twin) && all.includes(twin))
+  );
 }

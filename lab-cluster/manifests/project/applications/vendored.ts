@@ -1,9 +1,12 @@
 // Recognises a copy of another project's installation, such as Flux's gotk-components.yaml or Argo CD's install.yaml.
 
-const PROJECTS = `fluxcd/ argoproj/argo jetstack/cert-manager ingress-nginx/controller nginx-ingress-controller metallb/ calico/ tigera/
+const PROJECTS =
+  `fluxcd/ argoproj/argo jetstack/cert-manager ingress-nginx/controller nginx-ingress-controller metallb/ calico/ tigera/
 cilium/ flannel longhornio/ metrics-server sealed-secrets-controller external-secrets/ kedacore/ prometheus-operator/ cloudnative-pg/cloudnative-pg
 kubernetesui/ istio/pilot knative-releases/ tektoncd/ kyverno/ gatekeeper rook/ceph local-path-provisioner sig-storage/ kube-vip/ strimzi/operator
-system-upgrade-controller eck-operator rabbitmqoperator/ envoyproxy/gateway projectcontour/ aws-load-balancer-controller`.split(/\s/);
+system-upgrade-controller eck-operator rabbitmqoperator/ envoyproxy/gateway projectcontour/ aws-load-balancer-controller`.split(
+    /\s/,
+  );
 
 /** It brings its own permissions, and most of its images are those of a known project. */
 export function isVendored(text: string): boolean {

@@ -20,7 +20,10 @@ export function isPlainApplication({ parts, isDelivered }: ProjectApplication): 
 }
 
 /** Each is the highest folder that has only unused plain files, no workload twice, and no two environments. */
-export function wholeVersions({ applications, root }: Pick<Project, 'applications' | 'root'>): readonly ProjectApplication[] {
+export function wholeVersions({
+  applications,
+  root,
+}: Pick<Project, 'applications' | 'root'>): readonly ProjectApplication[] {
   const below = grouped(
     applications.filter(({ reason = 'version' }) => reason === 'version'),
     (each) => [...new Set(partPaths(each).flatMap(foldersAbove))],
@@ -31,7 +34,10 @@ export function wholeVersions({ applications, root }: Pick<Project, 'application
     const names = members.flatMap(workloadNames);
     const options = members.flatMap(partPaths).flatMap((path) => folderVariants(relativePath(root, path)));
     const choices = [...grouped(options, ({ choice }) => [choice]).values()];
-    return new Set(names).size === names.length && choices.every((same) => same.every(({ option }) => option === same[0]?.option));
+    return (
+      new Set(names).size === names.length &&
+      choices.every((same) => same.every(({ option }) => option === same[0]?.option))
+    );
   });
   const groups = grouped(
     applications.filter(({ reason }) => reason === 'version'),

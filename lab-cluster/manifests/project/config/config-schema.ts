@@ -31,7 +31,11 @@ const NAME: ConfigSchema = {
 const TEXTS: ConfigSchema = { type: ['array'], items: TEXT };
 const PAIRS: ConfigSchema = { type: ['object'], additionalProperties: TEXT };
 
-const fields = (properties: Record<string, ConfigSchema>): ConfigSchema => ({ type: ['object'], properties, additionalProperties: false });
+const fields = (properties: Record<string, ConfigSchema>): ConfigSchema => ({
+  type: ['object'],
+  properties,
+  additionalProperties: false,
+});
 const about = (description: string, schema: ConfigSchema): ConfigSchema => ({ description, ...schema });
 
 const NAMESPACE = about('The namespace of the objects that name none.', NAME);
@@ -50,7 +54,10 @@ export const CONFIG_SCHEMA: ConfigSchema = fields({
     format: 'version',
     examples: VERSION_NAMES,
   }),
-  featureGates: about('The feature gates that your cluster switches on or off.', { type: ['object'], additionalProperties: SWITCH }),
+  featureGates: about('The feature gates that your cluster switches on or off.', {
+    type: ['object'],
+    additionalProperties: SWITCH,
+  }),
   applications: about('What is applied together. Everything else is only checked.', {
     type: ['array'],
     items: {
@@ -82,7 +89,11 @@ export const CONFIG_SCHEMA: ConfigSchema = fields({
   }),
   needs: about('What the real cluster has: true, false, or the data of a Secret or ConfigMap.', {
     type: ['object'],
-    propertyNames: { ...TEXT, pattern: '^[A-Z][A-Za-z]+(/[^/]+){1,2}$', patternErrorMessage: 'must be Kind/name or Kind/namespace/name' },
+    propertyNames: {
+      ...TEXT,
+      pattern: '^[A-Z][A-Za-z]+(/[^/]+){1,2}$',
+      patternErrorMessage: 'must be Kind/name or Kind/namespace/name',
+    },
     additionalProperties: { ...PAIRS, type: ['object', 'boolean'] },
   }),
   // A repository may come from a stranger, so no flag here writes a file or connects to anything.

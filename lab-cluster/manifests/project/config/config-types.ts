@@ -12,7 +12,11 @@ export interface ProjectConfig extends ReleaseChoice {
   readonly variables?: Pairs;
   readonly tool?: string;
   readonly images?: Readonly<
-    Record<string, false | { readonly dockerfile: string; readonly context?: string; readonly target?: string; readonly args?: Pairs }>
+    Record<
+      string,
+      | false
+      | { readonly dockerfile: string; readonly context?: string; readonly target?: string; readonly args?: Pairs }
+    >
   >;
   readonly needs?: Readonly<Record<string, boolean | Pairs>>;
   /** By command. */

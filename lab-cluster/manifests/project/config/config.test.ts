@@ -47,7 +47,9 @@ test('gives the flags that the command line lacks', () => {
   const { files } = configured(
     'flags: {check: {strict: true, complete: false, ignore: [a, b], unchecked: note, schemas: b}, draw: {ignore: []}}',
   );
-  const flags = ['check', 'draw', 'run'].map((command) => configFlags(command, ['--unchecked=error'], { paths: ['/shop/web'] }, files));
+  const flags = ['check', 'draw', 'run'].map((command) =>
+    configFlags(command, ['--unchecked=error'], { paths: ['/shop/web'] }, files),
+  );
   expect(flags).toEqual([['--strict', '--ignore=a,b', '--schemas=/shop/b'], [], []]);
 });
 
@@ -66,11 +68,18 @@ test.each([
 test.each<readonly [string, readonly object[]]>([
   ['{Secret/db: false}', []],
   ['{Secret/eu/db: false, ConfigMap/db: false, StorageClass/fast: true}', [{ name: 'db' }]],
-  ['{Secret/default/db: {user: ann}}', [{ keys: ['user'], standIn: { isInvented: false, manifests: [{ stringData: { user: 'ann' } }] } }]],
+  [
+    '{Secret/default/db: {user: ann}}',
+    [{ keys: ['user'], standIn: { isInvented: false, manifests: [{ stringData: { user: 'ann' } }] } }],
+  ],
   ['{Secret/db: {host: a}}', [{ keys: ['user', 'host'], standIn: { isInvented: true } }]],
   [
     '{ConfigMap/a: {b: c}, Namespace/eu: true}',
-    [{ name: 'eu', namespace: undefined }, { name: 'db' }, { namespace: 'default', standIn: { manifests: [{ data: { b: 'c' } }] } }],
+    [
+      { name: 'eu', namespace: undefined },
+      { name: 'db' },
+      { namespace: 'default', standIn: { manifests: [{ data: { b: 'c' } }] } },
+    ],
   ],
 ])('corrects the needs with %s', (text, expected) => {
   expect(configured(`images: {team/web: false}\nneeds: ${text}`).needs()).toMatchObject(expected);

@@ -19,7 +19,11 @@ test.each([
     'needs:\n    Service/pay: true # By the bank\n    Secret/shop/db: true\n\nprefer: [prod]\n',
   ],
   ['needs in braces', 'needs: {Service/pay: true}\n', 'needs: {Service/pay: true, Secret/shop/db: true}\n'],
-  ['Windows line ends', 'needs:\r\n  Service/pay: true\r\n', 'needs:\r\n  Service/pay: true\r\n  Secret/shop/db: true\r\n'],
+  [
+    'Windows line ends',
+    'needs:\r\n  Service/pay: true\r\n',
+    'needs:\r\n  Service/pay: true\r\n  Secret/shop/db: true\r\n',
+  ],
   ['the opposite answer', 'needs:\n  Secret/shop/db: false # Not yet\n', 'needs:\n  Secret/shop/db: true # Not yet\n'],
   ['data for the need', 'needs:\n  Secret/shop/db: {user: shop}\n', 'needs:\n  Secret/shop/db: {user: shop}\n'],
 ])('confirms a need in a config with %s', (_, before, after) => {
@@ -32,5 +36,8 @@ test('confirms several needs at once, and each only once', () => {
 });
 
 test.each(['needs: [', '- a list\n', 'needs: [Secret/db]\n', 'null\n'])('refuses to edit the config %j', (text) => {
-  expect(withConfirmedNeeds(text, [NEED])).toEqual({ ok: false, problem: expect.stringContaining('add "Secret/shop/db: true"') });
+  expect(withConfirmedNeeds(text, [NEED])).toEqual({
+    ok: false,
+    problem: expect.stringContaining('add "Secret/shop/db: true"'),
+  });
 });

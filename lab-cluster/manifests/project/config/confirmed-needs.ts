@@ -10,7 +10,10 @@ export type Confirmed = { readonly ok: true; readonly text: string } | { readonl
 /** A repository may come from a stranger, whose link could lead to any of the user's files. */
 export const LINKED_CONFIG = `${CONFIG_FILE} is behind a symbolic link, so kubelab doesn't write to it. Add the line under \`needs\` yourself`;
 
-/** `needs` are keys such as `Secret/shop/db`. `text` is empty if there is no config yet. An entry that gives data stays as it is. */
+/**
+ * `needs` are keys such as `Secret/shop/db`. `text` is empty if there is no config yet. An entry that gives data stays
+ * as it is.
+ */
 export function withConfirmedNeeds(text: string, needs: readonly string[]): Confirmed {
   let edited = text;
   for (const need of needs) {

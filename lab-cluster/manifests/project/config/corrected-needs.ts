@@ -6,12 +6,17 @@ import type { ProjectConfig } from './config-types.ts';
 /** An object of these kinds is complete with its name, so the config can add one. */
 const ADDABLE = ['Namespace', 'Secret', 'ConfigMap', 'ServiceAccount'];
 
-export function correctedNeeds(found: readonly Need[], corrections: ProjectConfig['needs'], fallback: string): readonly Need[] {
+export function correctedNeeds(
+  found: readonly Need[],
+  corrections: ProjectConfig['needs'],
+  fallback: string,
+): readonly Need[] {
   let needs = found;
   for (const [key, value] of Object.entries(corrections ?? {})) {
     const [kind = '', ...rest] = key.split('/');
     const [name = '', given] = rest.reverse();
-    const isMeant = (need: Need): boolean => need.kind === kind && need.name === name && (given ?? need.namespace) === need.namespace;
+    const isMeant = (need: Need): boolean =>
+      need.kind === kind && need.name === name && (given ?? need.namespace) === need.namespace;
     if (!needs.some(isMeant) && ADDABLE.includes(kind)) {
       const namespace = kind === 'Namespace' ? undefined : (given ?? fallback);
       const added = {
@@ -42,7 +47,9 @@ function withData(need: Need, data: Readonly<Record<string, string>>): Need {
   }));
   // A SOPS file gets its values by an edit.
   const edits = Object.entries(data).map(([key, value]) => ({ op: 'set', path: [field, key], value }) as const);
-  const neededBy = need.neededBy.map((use) => (use.edits === undefined ? use : { ...use, edits: [...use.edits, ...edits] }));
+  const neededBy = need.neededBy.map((use) =>
+    use.edits === undefined ? use : { ...use, edits: [...use.edits, ...edits] },
+  );
   const keys = [...new Set([...(need.keys ?? []), ...Object.keys(data)])];
   return {
     ...need,

@@ -29,7 +29,13 @@ interface Checking {
 }
 
 const EMPTY: ProjectConfig = { applications: [], prefer: [], exclude: [] };
-const TYPE_NAMES = { string: 'a string', number: 'a number', boolean: 'true or false', array: 'a list', object: 'a map' } as const;
+const TYPE_NAMES = {
+  string: 'a string',
+  number: 'a number',
+  boolean: 'true or false',
+  array: 'a list',
+  object: 'a map',
+} as const;
 
 export function readConfig(root: string, all: SourceFiles): ReadConfig {
   const files = projectFiles(all, root, []);
@@ -37,13 +43,20 @@ export function readConfig(root: string, all: SourceFiles): ReadConfig {
   const read = readDocument(text);
   const pasted = read.ok ? copiedSpacesProblem(text) : characterProblem(text, read);
   if (pasted !== undefined)
-    return { config: EMPTY, problems: [{ start: pasted.start, end: pasted.end, message: pasted.explanation ?? pasted.message }] };
+    return {
+      config: EMPTY,
+      problems: [{ start: pasted.start, end: pasted.end, message: pasted.explanation ?? pasted.message }],
+    };
   if (!read.ok) {
     const message = `not valid YAML: ${read.problem.replace(/^.*yaml: (?:line \d+: )?/, '')}`;
     return { config: EMPTY, problems: [{ ...lineAround(text, startOfLine(text, read.line ?? 0)), message }] };
   }
   const rejected: (readonly [FieldPath, string])[] = [];
-  const value = checked(read.value ?? {}, CONFIG_SCHEMA, [], { root, files, reject: (...entry) => void rejected.push(entry) });
+  const value = checked(read.value ?? {}, CONFIG_SCHEMA, [], {
+    root,
+    files,
+    reject: (...entry) => void rejected.push(entry),
+  });
   const config: ProjectConfig = { ...EMPTY, ...(value as JsonMap) };
   const mistake = rejected.length === 0 ? configuredGateMistake(config) : undefined;
   if (mistake !== undefined) rejected.push([['featureGates'], mistake]);
@@ -70,18 +83,23 @@ function checked(value: unknown, schema: ConfigSchema, path: FieldPath, checking
     const advice = schema.type.includes('string') && typeof value !== 'object' ? '. Put it in quotes' : '';
     return reject(path, `must be ${schema.type.map((allowed) => TYPE_NAMES[allowed]).join(', or ')}${advice}`);
   }
-  if (Array.isArray(value)) return value.map((item, index) => checked(item, schema.items ?? schema, [...path, index], checking));
-  if (isMap(value) || (value === true && schema.required)) return checkedMap(isMap(value) ? value : {}, schema, path, checking);
+  if (Array.isArray(value))
+    return value.map((item, index) => checked(item, schema.items ?? schema, [...path, index], checking));
+  if (isMap(value) || (value === true && schema.required))
+    return checkedMap(isMap(value) ? value : {}, schema, path, checking);
   if (typeof value !== 'string') return value;
   if (!new RegExp(schema.pattern ?? '').test(value)) return reject(path, schema.patternErrorMessage ?? '');
   if (schema.format !== 'path') return value;
   const absolute = /^(?:[/\\~]|\w:)/.test(value) ? undefined : pathInside(root, value);
   if (absolute === undefined) return reject(path, 'must be a relative path inside the repository');
   // The command reads the files of this folder itself, and would follow their links.
-  const isUnreadable = (name: string): boolean => /\.ya?ml$/.test(name) && files.bytes(`${absolute}/${name}`) === undefined;
+  const isUnreadable = (name: string): boolean =>
+    /\.ya?ml$/.test(name) && files.bytes(`${absolute}/${name}`) === undefined;
   const link = path.at(-1) === 'images' ? files.names(absolute)?.find(isUnreadable) : undefined;
   if (link !== undefined) return reject(path, `${link} must be a file inside the repository`);
-  return (files.names(absolute) ?? files.bytes(absolute)) === undefined ? reject(path, `the repository has no ${value}`) : absolute;
+  return (files.names(absolute) ?? files.bytes(absolute)) === undefined
+    ? reject(path, `the repository has no ${value}`)
+    : absolute;
 }
 
 function checkedMap(value: JsonMap, schema: ConfigSchema, path: FieldPath, checking: Checking): JsonMap {

@@ -30,7 +30,10 @@ export class Version {
   readonly holders = new Map<string, Batch>();
   readonly #clusterKinds: Set<string | undefined>;
 
-  constructor({ parts, namespace, objects }: Pick<Release, 'parts' | 'namespace' | 'objects'>, earlier: Version | undefined) {
+  constructor(
+    { parts, namespace, objects }: Pick<Release, 'parts' | 'namespace' | 'objects'>,
+    earlier: Version | undefined,
+  ) {
     this.namespace = namespace;
     const own = objects.filter((each) => valueAt(each, ['spec', 'scope']) === 'Cluster').map(definedBy);
     this.#clusterKinds = new Set([...own, ...(earlier === undefined ? [] : earlier.#clusterKinds)]);
@@ -55,9 +58,14 @@ export class Version {
     const isNamespaced =
       resourceByKind(apiVersion, kind)?.namespaced ??
       !(this.#clusterKinds.has(type) || isClusterScoped(apiVersion.replace(/\/.*/, ''), kind));
-    const namespace = isNamespaced ? stringAt(metadata, 'namespace') || (source.namespace ?? this.namespace) : undefined;
+    const namespace = isNamespaced
+      ? stringAt(metadata, 'namespace') || (source.namespace ?? this.namespace)
+      : undefined;
     const name = stringAt(metadata, 'name') ?? stringAt(metadata, 'generateName') ?? '';
-    return { id: `${type}/${namespace ?? ''}/${name}`, object: { kind, name, ...(namespace !== undefined && { namespace }) } };
+    return {
+      id: `${type}/${namespace ?? ''}/${name}`,
+      object: { kind, name, ...(namespace !== undefined && { namespace }) },
+    };
   }
 }
 
@@ -73,7 +81,9 @@ function typeOf(manifest: unknown): string {
 export function definedBy(manifest: unknown): string | undefined {
   const [kind, spec] = [stringAt(manifest, 'kind'), valueAt(manifest, ['spec'])];
   if (kind === 'Namespace') return stringAt(valueAt(manifest, ['metadata']), 'name');
-  return kind === 'CustomResourceDefinition' ? `${stringAt(spec, 'group')}/${stringAt(valueAt(spec, ['names']), 'kind')}` : undefined;
+  return kind === 'CustomResourceDefinition'
+    ? `${stringAt(spec, 'group')}/${stringAt(valueAt(spec, ['names']), 'kind')}`
+    : undefined;
 }
 
 export function definitionsUsedBy(id: string): readonly [type: string, namespace: string] {
@@ -82,7 +92,8 @@ export function definitionsUsedBy(id: string): readonly [type: string, namespace
 }
 
 /**
- * The batches of `next`, and those that only `old` has. Each follows its parent and its `dependsOn`. Where these leave a choice:
+ * The batches of `next`, and those that only `old` has. Each follows its parent and its `dependsOn`. Where these leave
+ * a choice:
  * - A definition comes before its users, because a tool or a person would try again.
  * - A unit prunes an object before another unit takes it over. Their real order is a race, and this is its worse end.
  */
@@ -98,7 +109,8 @@ export function inOrder(old: ReadonlyMap<string, Batch>, next: Version): readonl
     if (first !== undefined && !before.get(key)?.has(first) && !follows(first, key)) before.get(key)?.add(first);
   };
   for (const { key, delivery } of all.values())
-    for (const unit of [delivery.parent?.unit ?? [], delivery.options.dependsOn ?? []].flat()) putAfter(key, unitKey(unit));
+    for (const unit of [delivery.parent?.unit ?? [], delivery.options.dependsOn ?? []].flat())
+      putAfter(key, unitKey(unit));
   const definers = new Map([...next.holders].map(([id, { key, manifests }]) => [definedBy(manifests.get(id)), key]));
   const losers = [...old.values()].filter(({ delivery }) => rulesOf(delivery).family !== 'kubectl');
   const oldHolders = new Map(losers.flatMap(({ key, manifests }) => [...manifests.keys()].map((id) => [id, key])));

@@ -74,7 +74,9 @@ export function withChosenTools(
 }
 
 function toolIn(config: ProjectConfig, own: string): string | undefined {
-  return config.applications.findLast(({ path, tool }) => tool !== undefined && isBelow(own, path))?.tool ?? config.tool;
+  return (
+    config.applications.findLast(({ path, tool }) => tool !== undefined && isBelow(own, path))?.tool ?? config.tool
+  );
 }
 
 /** `choice` is one of `TOOL_CHOICES`, which flags may follow. Helm is a choice only for charts. */
@@ -85,10 +87,14 @@ export function withChosenTool(part: Part, choice: string | undefined): Part {
   const tool = (name === 'flux' && request !== undefined ? 'flux-helm' : name) as Tool;
   const kind = UNIT_KINDS[tool];
   if (kind === 'release' && request === undefined) return part;
-  const unit = request === undefined || kind === 'files' ? { kind, name: '' } : { kind, name: request.name, namespace: request.namespace };
+  const unit =
+    request === undefined || kind === 'files'
+      ? { kind, name: '' }
+      : { kind, name: request.name, namespace: request.namespace };
   // Without the object, assume the options that delete most.
   const assumed = kind === 'Application' || kind === 'Kustomization' ? { prunes: true, cascades: true } : {};
-  const base: Delivery = part.delivery?.tool === tool ? part.delivery : { tool, unit, options: assumed, unmodelled: [], isChosen: true };
+  const base: Delivery =
+    part.delivery?.tool === tool ? part.delivery : { tool, unit, options: assumed, unmodelled: [], isChosen: true };
   const options = { ...base.options };
   for (const [flag, own] of Object.entries(FLAGS[tool])) if (flags.includes(flag)) Object.assign(options, own);
   const unmodelled = [...base.unmodelled];

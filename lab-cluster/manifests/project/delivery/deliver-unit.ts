@@ -27,13 +27,18 @@ export function deliverUnit(run: UnitRun, old: Installed | undefined): Installed
   const { items: oldItems = [], history = [] } = old ?? {};
   run.inventory = inventoryOf(oldItems);
   let rendered = renderBatch(run, old);
-  if (old !== undefined && hasSameInputs(run, old, rendered) && recordUnchanged(run, oldItems.filter(isSent).filter(isOrdinary)))
+  if (
+    old !== undefined &&
+    hasSameInputs(run, old, rendered) &&
+    recordUnchanged(run, oldItems.filter(isSent).filter(isOrdinary))
+  )
     return { ...old, batch };
   // Templates can ask for the new kinds.
   if (writeCrds(run, rendered.items, old)) rendered = renderBatch(run, old);
   run.isEmptied = !rules.allowsEmpty && oldItems.some(isOrdinary) && !rendered.items.some(isOrdinary);
   const work = workOf(run, old === undefined ? 'install' : 'upgrade', oldItems, rendered.items);
-  if (rendered.error === undefined && staysInSync(run, work, oldItems)) return { batch, items: rendered.items, history };
+  if (rendered.error === undefined && staysInSync(run, work, oldItems))
+    return { batch, items: rendered.items, history };
   checkFirst(run, work, rendered);
   if (run.hasFailed || (rendered.error !== undefined && !round.isLenient)) {
     if (rendered.error === undefined) skipRest(run, work, 'earlier failure');
@@ -48,7 +53,11 @@ export function deliverUnit(run: UnitRun, old: Installed | undefined): Installed
   } else if (old !== undefined && rules.runsHooks)
     for (const hook of work.hooks)
       if (hook.options.hook?.events.some((event) => event.endsWith('-install'))) run.skip(hook, 'install hook');
-  return { batch, items: run.hasFailed && old ? oldItems : rendered.items, history: storeRevision(run, rendered, history) };
+  return {
+    batch,
+    items: run.hasFailed && old ? oldItems : rendered.items,
+    history: storeRevision(run, rendered, history),
+  };
 }
 
 /** Also for a tool that would wait for a difference: any later change makes it write all these objects. */
@@ -94,7 +103,9 @@ function workOf({ rules }: UnitRun, action: Action, from: readonly Item[], to: r
     objects: sent.filter(isOrdinary),
     hooks: sent.filter(({ options }) => options.hook),
     // The unit's new options count for them.
-    stale: from.filter((item) => isSent(item) && isStale(item)).map((item) => ({ ...item, options: optionsOf(item.manifest, rules) })),
+    stale: from
+      .filter((item) => isSent(item) && isStale(item))
+      .map((item) => ({ ...item, options: optionsOf(item.manifest, rules) })),
   };
 }
 
@@ -107,7 +118,8 @@ function writeCrds(run: UnitRun, items: readonly Item[], old: Installed | undefi
   const policy = wanted === 'create' && rules.write === 'server' ? 'update' : wanted;
   const writes: Item[] = [];
   for (const item of items.filter((each) => each.isOfCrds && isSent(each)))
-    if (policy === 'update' || (policy === 'create' && writer.read(writer.target(item)) === undefined)) writes.push(item);
+    if (policy === 'update' || (policy === 'create' && writer.read(writer.target(item)) === undefined))
+      writes.push(item);
     else run.skip(item, 'crds');
   return writeAll(run, writes).some(({ before }) => before === undefined);
 }
@@ -119,7 +131,11 @@ function staysInSync(run: UnitRun, { action, objects, hooks, stale }: Work, oldI
   return !objects.some((item) => run.differs(item)) && hooks.every(isOld) && recordUnchanged(run, objects);
 }
 
-function hasSameInputs(run: UnitRun, { batch, items, history }: Installed, { content, items: next }: Rendered): boolean {
+function hasSameInputs(
+  run: UnitRun,
+  { batch, items, history }: Installed,
+  { content, items: next }: Rendered,
+): boolean {
   const last = history.at(-1);
   if (!run.rules.needsNewInputs || content === undefined || last?.info.status !== 'deployed') return false;
   const text = ({ chart, config }: typeof content, all: readonly Item[], { delivery }: Batch): string =>
@@ -147,9 +163,13 @@ function checkFirst(run: UnitRun, { objects, hooks }: Work, { content, error }: 
   const problem = error ?? (release && content && loadHelm().checkRelease(helmApiOf(run), release, content).error);
   if (problem !== undefined) return run.reject(undefined, problem);
   if (round.isLenient || rules.checksKinds === 'never') return;
-  const defined = new Set(rules.checksKinds === 'always' ? [] : [...objects, ...hooks].map(({ sent }) => definedBy(sent)));
+  const defined = new Set(
+    rules.checksKinds === 'always' ? [] : [...objects, ...hooks].map(({ sent }) => definedBy(sent)),
+  );
   const syncHooks = hooks.filter(({ options }) => options.hook?.events.some((event) => event.includes('Sync')));
-  for (const item of [...objects, ...syncHooks].filter((each) => run.unmodelled(each) === undefined && each.options.skips === undefined)) {
+  for (const item of [...objects, ...syncHooks].filter(
+    (each) => run.unmodelled(each) === undefined && each.options.skips === undefined,
+  )) {
     const target = writer.target(item);
     if (typeof target === 'string') {
       if (!item.options.mayLackKind && !defined.has(definitionsUsedBy(item.id)[0])) run.reject(item, target);
@@ -159,7 +179,10 @@ function checkFirst(run: UnitRun, { objects, hooks }: Work, { content, error }: 
     const isTaken = !rules.adopts && !(earlier && isOrdinary(earlier));
     const found = isTaken ? writer.read(target) : undefined;
     const live = owner !== undefined || (found && isInRealClusters(found)) ? found : undefined;
-    const shared = live && owner?.kind === 'Application' && run.other(owner) ? `it is part of the Application ${owner.name}` : undefined;
+    const shared =
+      live && owner?.kind === 'Application' && run.other(owner)
+        ? `it is part of the Application ${owner.name}`
+        : undefined;
     // The server rejects such an object again, so that it counts as a mistake of both versions.
     const isOldMistake = earlier !== undefined && owner === undefined;
     const refusal = release === undefined ? shared : loadHelm().objectProblem(target, live, release);
@@ -167,12 +190,16 @@ function checkFirst(run: UnitRun, { objects, hooks }: Work, { content, error }: 
   }
 }
 
-/** For an object that no unit wrote. A real cluster may lack stand-ins and add-ons, but has what its controllers make. */
+/**
+ * For an object that no unit wrote. A real cluster may lack stand-ins and add-ons, but has what its controllers make.
+ */
 function isInRealClusters(object: KubeObject): boolean {
   const { name, namespace, labels } = object.metadata;
   if (standInTexts(object).length > 0) return false;
   if (object.kind === 'Namespace') return ['default', 'kube-system', 'kube-public', 'kube-node-lease'].includes(name);
-  return labels?.['kubernetes.io/bootstrapping'] !== undefined || (namespace !== undefined && namespace !== 'kube-system');
+  return (
+    labels?.['kubernetes.io/bootstrapping'] !== undefined || (namespace !== undefined && namespace !== 'kube-system')
+  );
 }
 
 function createNamespaces({ batch, rules, round, writer }: UnitRun, { objects, hooks }: Work): void {
@@ -189,7 +216,8 @@ function createNamespaces({ batch, rules, round, writer }: UnitRun, { objects, h
 function skipRest(run: UnitRun, { objects, stale }: Work, why: 'earlier failure' | 'suspended' | 'dependency'): void {
   for (const item of objects) run.skip(item, why);
   for (const item of stale.filter(isOrdinary))
-    if (!run.results.has(item) && !run.round.version.holders.has(item.writtenId)) run.record(item, { type: 'not applied', why });
+    if (!run.results.has(item) && !run.round.version.holders.has(item.writtenId))
+      run.record(item, { type: 'not applied', why });
 }
 
 /** Simplified: a failed first installation stays, so that its pods can show the cause. */
@@ -207,8 +235,12 @@ function recover(failed: UnitRun, work: Work, old: Installed | undefined): void 
   };
   run.inventory = inventoryOf(work.objects);
   const { objects } = plans[policy];
-  const unpruned = new Set(work.stale.filter((item) => failed.results.get(item)?.type !== 'deleted').map(({ id }) => id));
-  const leftover = objects.find(({ id }) => run.rules.rollbackFailsAtLeftover && unpruned.has(id) && run.round.owners.has(id));
+  const unpruned = new Set(
+    work.stale.filter((item) => failed.results.get(item)?.type !== 'deleted').map(({ id }) => id),
+  );
+  const leftover = objects.find(
+    ({ id }) => run.rules.rollbackFailsAtLeftover && unpruned.has(id) && run.round.owners.has(id),
+  );
   if (leftover === undefined) return runWaves(run, plans[policy], { why: 'rolled back' });
   writeAll(run, objects.slice(0, objects.indexOf(leftover)));
   const { kind, name } = leftover.object;

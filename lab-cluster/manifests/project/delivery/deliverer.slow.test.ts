@@ -24,14 +24,23 @@ type Row = readonly [behaviour: string, before: Texts, after: Texts, steps: stri
 function stepsOf(before: Texts, after: Texts, options?: DeliverOptions): readonly Step[] {
   const cluster = bootedCluster({ workers: 1 });
   const installer = new Installer(new ClusterApi(cluster), cluster);
-  const usual: DeliverOptions = { maxWaitMs: 20_000, adapt: (each) => (/fluxcd|argoproj/.test(each.apiVersion) ? undefined : each) };
+  const usual: DeliverOptions = {
+    maxWaitMs: 20_000,
+    adapt: (each) => (/fluxcd|argoproj/.test(each.apiVersion) ? undefined : each),
+  };
   installer.establish(releaseOf(projectWith(before)), usual);
   return installer.deliver(releaseOf(projectWith(after)), { ...usual, ...options });
 }
 
 function lineOf(step: Step): string {
   const detail =
-    step.type === 'not judged' ? step.option.name : 'why' in step ? step.why : 'result' in step ? `${step.event} ${step.result}` : '';
+    step.type === 'not judged'
+      ? step.option.name
+      : 'why' in step
+        ? step.why
+        : 'result' in step
+          ? `${step.event} ${step.result}`
+          : '';
   return `${step.object?.name ?? 'unit'} ${step.type}${detail === '' || detail === 'removed' ? '' : ` (${detail})`}`;
 }
 
@@ -49,16 +58,23 @@ function check(rows: readonly Row[]): void {
 }
 
 const [a, b, c, newA] = [settings('a'), settings('b'), settings('c'), settings('a', 'new')];
-const fixed = (value: string, notes?: Record<string, string>): string => `${settings('fixed', value, notes)}immutable: true\n`;
+const fixed = (value: string, notes?: Record<string, string>): string =>
+  `${settings('fixed', value, notes)}immutable: true\n`;
 const invalid = manifest('v1', 'Service', 'bad');
-const broken = workload('web', { container: { image: 'busybox', command: ['false'], readinessProbe: { tcpSocket: { port: 1 } } } });
+const broken = workload('web', {
+  container: { image: 'busybox', command: ['false'], readinessProbe: { tcpSocket: { port: 1 } } },
+});
 const KEEP = { 'helm.sh/resource-policy': 'keep' };
 const config = (text: string): Texts => ({ '.kubelab/config.yaml': text });
 const chart = (text: string): Texts => chartFiles('app', text);
 
 describe('Argo CD', () => {
   const app = (text: string | Texts, syncOptions: readonly string[] = [], spec: object = {}): Texts => ({
-    'root/app.yaml': argoText('app', { path: 'app' }, { syncPolicy: { automated: { prune: true }, syncOptions }, ...spec }),
+    'root/app.yaml': argoText(
+      'app',
+      { path: 'app' },
+      { syncPolicy: { automated: { prune: true }, syncOptions }, ...spec },
+    ),
     ...(typeof text === 'string' ? { 'app/all.yaml': text } : text),
   });
   const note = (key: string, value: string): Record<string, string> => ({ [`argocd.argoproj.io/${key}`]: value });
@@ -68,7 +84,10 @@ describe('Argo CD', () => {
   const finalized = (files: Texts): Texts => ({
     ...files,
     'root/app.yaml':
-      files['root/app.yaml']?.replace('metadata:', 'metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]') ?? '',
+      files['root/app.yaml']?.replace(
+        'metadata:',
+        'metadata:\n  finalizers: [resources-finalizer.argocd.argoproj.io]',
+      ) ?? '',
   });
   const ignoring = (text: string, rule: object): Texts =>
     app(text, ['RespectIgnoreDifferences=true'], { ignoreDifferences: [{ kind: 'ConfigMap', ...rule }] });
@@ -86,7 +105,12 @@ describe('Argo CD', () => {
       app(a),
       'b left behind (protected), c deleted',
     ],
-    ['leaves a confirmation to the user', app(a + option('b', 'Prune=confirm')), app(a), 'b not judged (Prune=confirm)'],
+    [
+      'leaves a confirmation to the user',
+      app(a + option('b', 'Prune=confirm')),
+      app(a),
+      'b not judged (Prune=confirm)',
+    ],
     [
       "does not wait for an operator's finalizer",
       app(boatDefinition('example.com') + boat.replace('metadata:', 'metadata:\n  finalizers: [example.com/dock]')),
@@ -107,15 +131,30 @@ describe('Argo CD', () => {
       app(fixed('2') + settings('z') + wave('c', 1)),
       'b deleted, fixed rejected, z created, c not applied (earlier failure)',
     ],
-    ['applies nothing beside an unknown kind', app(a), app(newA + boat), 'ferry rejected, a not applied (earlier failure)'],
-    ['applies a CRD with its objects', app(a), app(a + boat + boatDefinition('example.com')), 'boats.example.com created, ferry created'],
+    [
+      'applies nothing beside an unknown kind',
+      app(a),
+      app(newA + boat),
+      'ferry rejected, a not applied (earlier failure)',
+    ],
+    [
+      'applies a CRD with its objects',
+      app(a),
+      app(a + boat + boatDefinition('example.com')),
+      'boats.example.com created, ferry created',
+    ],
     [
       'waits for health between waves',
       app(a),
       app(a + broken + wave('c', 1)),
       'web created, web not ready, c not applied (earlier failure)',
     ],
-    ['creates a changed hook again', app(a + hook('true')), app(newA + hook('echo')), 'migrate hook (PreSync succeeded), a updated'],
+    [
+      'creates a changed hook again',
+      app(a + hook('true')),
+      app(newA + hook('echo')),
+      'migrate hook (PreSync succeeded), a updated',
+    ],
     [
       'stops at a failed hook',
       app(a),
@@ -137,17 +176,37 @@ describe('Argo CD', () => {
     ],
     ['has no lookup', app(chart(password({ keeps: true }))), app(chart(password({ keeps: true }))), 'login updated'],
     ['cannot replace an immutable field', app(fixed('1')), app(fixed('2'), ['Replace=true']), 'fixed rejected'],
-    ['recreates in every sync with Force and Replace', app(a + replaced), app(newA + replaced), 'a updated, b recreated'],
+    [
+      'recreates in every sync with Force and Replace',
+      app(a + replaced),
+      app(newA + replaced),
+      'a updated, b recreated',
+    ],
     ['does not sync without a difference', app(a + replaced), app(a + replaced), ''],
-    ['syncs only differences on request', app(a + replaced), app(newA + replaced, ['ApplyOutOfSyncOnly=true']), 'a updated'],
+    [
+      'syncs only differences on request',
+      app(a + replaced),
+      app(newA + replaced, ['ApplyOutOfSyncOnly=true']),
+      'a updated',
+    ],
     [
       'rejects an unknown field only on the server',
       app(a + b),
       app(`${newA}typo: 1\n${option('b', 'ServerSideApply=true')}typo: 1\n`),
       'a updated, b rejected',
     ],
-    ['ignores an unknown sync option', app(a + b), app(newA + option('b', 'Future=true'), ['Past=true']), 'a updated, b updated'],
-    ['skips an ignored change', app(a), ignoring(newA + b, { jsonPointers: ['/data'] }), 'a not applied (ignored fields), b created'],
+    [
+      'ignores an unknown sync option',
+      app(a + b),
+      app(newA + option('b', 'Future=true'), ['Past=true']),
+      'a updated, b updated',
+    ],
+    [
+      'skips an ignored change',
+      app(a),
+      ignoring(newA + b, { jsonPointers: ['/data'] }),
+      'a not applied (ignored fields), b created',
+    ],
     [
       'keeps an ignored field in a write',
       app(fixed('1')),
@@ -160,7 +219,12 @@ describe('Argo CD', () => {
       ignoring(newA, { kind: 'Config*', namespace: 'default', jsonPointers: ['/data'] }),
       'a not applied (ignored fields)',
     ],
-    ['ignores nothing in another group', app(a), ignoring(newA, { group: 'apps', jsonPointers: ['/data'] }), 'a updated'],
+    [
+      'ignores nothing in another group',
+      app(a),
+      ignoring(newA, { group: 'apps', jsonPointers: ['/data'] }),
+      'a updated',
+    ],
     [
       'judges only what a filter of jq cannot reach',
       app(a + b),
@@ -205,13 +269,28 @@ describe('Argo CD', () => {
     ['does not prune its last child', inner(app(chart(child()))), app(chart('')), kept],
     ['cascades to a child with Prune=false', inner(finalized(app(child('Prune=false')))), {}, deleted],
     ['does not cascade to one with Delete=false', inner(finalized(app(child('Delete=false')))), {}, kept],
-    ['ignores PruneLast in a cascade', finalized(app(option('b', 'PruneLast=true') + c)), {}, `${deleted}, c deleted (unit removed)`],
+    [
+      'ignores PruneLast in a cascade',
+      finalized(app(option('b', 'PruneLast=true') + c)),
+      {},
+      `${deleted}, c deleted (unit removed)`,
+    ],
     ['adds no finalizer beside another', inner(app(set(['inner'], {}, ['x.io/y']))), app(set([])), kept],
     ["respects an ApplicationSet's policy", inner(app(set(['inner'], keeping))), app(set([], keeping)), kept],
     ['but not when the set is deleted', inner(app(a + set(['inner'], keeping))), app(a), deleted],
     ['keeps a set that nothing prunes', inner(app(a + set(['inner']))), app(a, [], { syncPolicy: {} }), kept],
-    ['runs deletion hooks without the finalizer', app(b + hooked(c, 'PostDelete')), {}, `${kept}, c hook (PostDelete succeeded)`],
-    ['checks the kinds of hooks', app(a), app(newA + hooked(boat, 'PostSync')), 'ferry rejected, a not applied (earlier failure)'],
+    [
+      'runs deletion hooks without the finalizer',
+      app(b + hooked(c, 'PostDelete')),
+      {},
+      `${kept}, c hook (PostDelete succeeded)`,
+    ],
+    [
+      'checks the kinds of hooks',
+      app(a),
+      app(newA + hooked(boat, 'PostSync')),
+      'ferry rejected, a not applied (earlier failure)',
+    ],
     [
       'accepts a CRD from a hook',
       app(a),
@@ -228,10 +307,15 @@ describe('Argo CD', () => {
 
   test('deletes hooks by the result of the whole sync', () => {
     const hooks = ['Succeeded', 'Failed'].map((end) =>
-      settings(end.toLowerCase(), 'a', { ...note('hook', 'PreSync,SyncFail'), ...note('hook-delete-policy', `Hook${end}`) }),
+      settings(end.toLowerCase(), 'a', {
+        ...note('hook', 'PreSync,SyncFail'),
+        ...note('hook-delete-policy', `Hook${end}`),
+      }),
     );
     const steps = stepsOf({}, app(invalid + hooks.join('')));
-    expect(steps.flatMap((step) => (step.type === 'hook' && step.before ? [step.object?.name] : []))).toEqual(['succeeded']);
+    expect(steps.flatMap((step) => (step.type === 'hook' && step.before ? [step.object?.name] : []))).toEqual([
+      'succeeded',
+    ]);
   });
 
   test.each([
@@ -261,7 +345,9 @@ describe('a Flux Kustomization', () => {
     ...unit(first, own),
     ...unit(second, other, 'other'),
   });
-  const note = (key: string, value: string): Record<string, string> => ({ [`kustomize.toolkit.fluxcd.io/${key}`]: value });
+  const note = (key: string, value: string): Record<string, string> => ({
+    [`kustomize.toolkit.fluxcd.io/${key}`]: value,
+  });
   const nested = (child: string, spec: object = {}): Texts => ({
     ...unit(a + (child && fluxText(child, 'inner')), spec),
     ...(child && { 'inner/all.yaml': b }),
@@ -271,14 +357,24 @@ describe('a Flux Kustomization', () => {
   check([
     ['applies, prunes, and then waits', unit(b), unit(broken, { wait: true }), 'web created, b deleted, web not ready'],
     ['prunes only on request', unit(a + b), unit(a, { prune: false }), 'b left behind (no pruning)'],
-    ['respects prune: disabled', unit(a + settings('b', 'a', note('prune', 'disabled'))), unit(a), 'b left behind (protected)'],
+    [
+      'respects prune: disabled',
+      unit(a + settings('b', 'a', note('prune', 'disabled'))),
+      unit(a),
+      'b left behind (protected)',
+    ],
     [
       'applies nothing of a stage with a rejection',
       unit(a + b),
       unit(newA + invalid + manifest('v1', 'Namespace', 'x')),
       'x created, bad rejected, a not applied (earlier failure), b not applied (earlier failure)',
     ],
-    ['is not stopped by a mistake of both versions', unit(a + invalid), unit(newA + invalid), 'bad rejected, a updated'],
+    [
+      'is not stopped by a mistake of both versions',
+      unit(a + invalid),
+      unit(newA + invalid),
+      'bad rejected, a updated',
+    ],
     [
       'forces only what is rejected, also claims',
       unit(a + claim('data')),
@@ -307,9 +403,24 @@ describe('a Flux Kustomization', () => {
       unit(`${a}typo: 1\n${secret({ p: 'p' })}`),
       'login updated',
     ],
-    ['does nothing while suspended', unit(a + b), unit(newA, { suspend: true }), 'a not applied (suspended), b not applied (suspended)'],
-    ['waits for its dependency', two(b, a), two(b + invalid, newA, {}, afterApp), 'bad rejected, a not applied (dependency)'],
-    ['waits for a suspended dependency', two(b, a), two(b, newA, { suspend: true }, afterApp), 'a not applied (dependency)'],
+    [
+      'does nothing while suspended',
+      unit(a + b),
+      unit(newA, { suspend: true }),
+      'a not applied (suspended), b not applied (suspended)',
+    ],
+    [
+      'waits for its dependency',
+      two(b, a),
+      two(b + invalid, newA, {}, afterApp),
+      'bad rejected, a not applied (dependency)',
+    ],
+    [
+      'waits for a suspended dependency',
+      two(b, a),
+      two(b, newA, { suspend: true }, afterApp),
+      'a not applied (dependency)',
+    ],
     [
       'protects through commonMetadata',
       unit(a + b, { commonMetadata: { annotations: note('prune', 'disabled') } }),
@@ -333,13 +444,20 @@ describe('a Flux Kustomization', () => {
 describe('a Flux HelmRelease', () => {
   const source = { spec: { chart: 'app', sourceRef: { kind: 'GitRepository', name: 'flux-system' } } };
   const release = (text: string, spec: object = {}, more: Texts = {}): Texts => ({
-    'cluster/app.yaml': manifest('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'app', { spec: { chart: source, ...spec } }),
+    'cluster/app.yaml': manifest('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'app', {
+      spec: { chart: source, ...spec },
+    }),
     ...chart(text),
     ...more,
   });
   const crds = (...fields: string[]): Texts => ({ 'app/crds/a.yaml': boatDefinition('example.com', fields) });
   check([
-    ['prunes before it waits, and does not roll back', release(b), release(broken), 'web created, b deleted, web not ready'],
+    [
+      'prunes before it waits, and does not roll back',
+      release(b),
+      release(broken),
+      'web created, b deleted, web not ready',
+    ],
     [
       'rolls back with retries',
       release(b),
@@ -351,11 +469,19 @@ describe('a Flux HelmRelease', () => {
       return [
         `rolls back with rollback.disableHooks: ${disableHooks}`,
         release(fixed('1') + hook),
-        release(fixed('2') + hook, { upgrade: { remediation: { retries: 1 }, disableHooks: !disableHooks }, rollback: { disableHooks } }),
+        release(fixed('2') + hook, {
+          upgrade: { remediation: { retries: 1 }, disableHooks: !disableHooks },
+          rollback: { disableHooks },
+        }),
         disableHooks ? 'fixed rejected' : 'fixed rejected, b hook (pre-rollback succeeded)',
       ];
     }),
-    ['uninstalls first for a new release name', release(a), release(a, { releaseName: 'other' }), 'a deleted (unit removed), a created'],
+    [
+      'uninstalls first for a new release name',
+      release(a),
+      release(a, { releaseName: 'other' }),
+      'a deleted (unit removed), a created',
+    ],
     [
       'uninstalls first for a new chart name',
       release(a),
@@ -363,7 +489,12 @@ describe('a Flux HelmRelease', () => {
       'a deleted (unit removed), a created',
     ],
     ['installs with the options of install', {}, release(broken, { install: { disableWait: true } }), 'web created'],
-    ['and not with those of upgrade', {}, release(broken, { upgrade: { disableWait: true } }), 'web created, web not ready'],
+    [
+      'and not with those of upgrade',
+      {},
+      release(broken, { upgrade: { disableWait: true } }),
+      'web created, web not ready',
+    ],
     [
       'uninstalls with the options of uninstall',
       release(a + settings('b', 'a', { 'helm.sh/hook': 'pre-delete' }), { uninstall: { disableHooks: true } }),
@@ -373,7 +504,9 @@ describe('a Flux HelmRelease', () => {
     [
       'uninstalls between two attempts',
       release(fixed('1')),
-      release(fixed('2'), { upgrade: { remediation: { retries: 1, strategy: 'uninstall', remediateLastFailure: false } } }),
+      release(fixed('2'), {
+        upgrade: { remediation: { retries: 1, strategy: 'uninstall', remediateLastFailure: false } },
+      }),
       'fixed rejected, fixed deleted (rolled back)',
     ],
     [
@@ -382,7 +515,12 @@ describe('a Flux HelmRelease', () => {
       { 'cluster/a.yaml': a, 'top.yaml': fluxText('top', 'cluster') },
       'a deleted (unit removed)',
     ],
-    ['does not upgrade for a new timeout', release(password({ keeps: false })), release(password({ keeps: false }), { timeout: '9m' }), ''],
+    [
+      'does not upgrade for a new timeout',
+      release(password({ keeps: false })),
+      release(password({ keeps: false }), { timeout: '9m' }),
+      '',
+    ],
     [
       'upgrades for any new value',
       release(password({ keeps: false })),
@@ -391,7 +529,12 @@ describe('a Flux HelmRelease', () => {
     ],
     ['adds commonMetadata', release(a), release(a, { commonMetadata: { labels: { a: 'b' } } }), 'a updated'],
     ['updates crds/ by default', release(a, {}, crds('p')), release(a, {}, crds('q')), 'boats.example.com updated'],
-    ['ignores skipCRDs', {}, release(a, { install: { skipCRDs: true } }, crds('p')), 'boats.example.com created, a created'],
+    [
+      'ignores skipCRDs',
+      {},
+      release(a, { install: { skipCRDs: true } }, crds('p')),
+      'boats.example.com created, a created',
+    ],
     ['ignores force', release(fixed('1')), release(fixed('2'), { upgrade: { force: true } }), 'fixed rejected'],
     [
       'skips crds/ on request',
@@ -422,11 +565,21 @@ describe('kubectl and Helm', () => {
     ['an object may move to another file', { 'a.yaml': a + b }, { 'b.yaml': a }, 'b left behind (no pruning)'],
     ["Helm refuses kubectl's object", { 'a.yaml': a }, chart(a + b), 'a rejected, b not applied (earlier failure)'],
     ['a removed chart stays installed', chart(a), {}, 'a left behind (unit removed)'],
-    ['a broken old version is installed as far as possible', chart(stuck + invalid + a + b), chart(stuck + newA), 'a updated, b deleted'],
+    [
+      'a broken old version is installed as far as possible',
+      chart(stuck + invalid + a + b),
+      chart(stuck + newA),
+      'a updated, b deleted',
+    ],
     ['a chart that does not render deletes nothing', chart(a), chart('{{ nosuch }}'), 'unit rejected'],
     ['an upgrade runs no install hook', chart(once('1')), chart(once('2')), 'b not applied (install hook)'],
     ['an object that the caller leaves out is not pruned', chart(a), chart(newA), '', { adapt: () => undefined }],
-    ['Helm 4 keeps the method of Helm 3', { ...chart(a), ...config('tool: helm3') }, chart(`${newA}typo: 1\n`), 'a updated'],
+    [
+      'Helm 4 keeps the method of Helm 3',
+      { ...chart(a), ...config('tool: helm3') },
+      chart(`${newA}typo: 1\n`),
+      'a updated',
+    ],
     [
       'the config can name a tool that prunes',
       { 'a.yaml': a + b, ...config('tool: flux') },
@@ -444,11 +597,18 @@ describe('kubectl and Helm', () => {
   test('an unknown flag hides nothing from a first installation', () => {
     const cluster = bootedCluster({ workers: 1 });
     const release = releaseOf(projectWith({ 'a.yaml': a + invalid, ...config('tool: kubectl --prune') }));
-    expect(new Installer(new ClusterApi(cluster), cluster).deliver(release).map(lineOf)).toEqual(['a created', 'bad rejected']);
+    expect(new Installer(new ClusterApi(cluster), cluster).deliver(release).map(lineOf)).toEqual([
+      'a created',
+      'bad rejected',
+    ]);
   });
 
   test("the flag wins over an application's tool, and that over the project's", () => {
-    const files = { ...chart(a), 'plain/b.yaml': b, ...config('tool: argocd\napplications: [{path: app, tool: helm3}, {path: plain}]') };
+    const files = {
+      ...chart(a),
+      'plain/b.yaml': b,
+      ...config('tool: argocd\napplications: [{path: app, tool: helm3}, {path: plain}]'),
+    };
     const tools = (request = {}): unknown =>
       releaseOf(projectWith(files, request))
         .parts.map(({ source }) => deliveryOf(source).tool)

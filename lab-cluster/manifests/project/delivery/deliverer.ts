@@ -31,7 +31,9 @@ export class Deliverer {
     const { number = 0, owners = new Map<string, Unit>(), oldRejections = new Set<string>() } = this.#last ?? {};
     const version = new Version(release, this.#last?.version);
     const earlier = new Map(
-      [...this.#installed.values()].flatMap(({ items, batch }) => items.map((item) => [item.id, { item, unit: batch.delivery.unit }])),
+      [...this.#installed.values()].flatMap(({ items, batch }) =>
+        items.map((item) => [item.id, { item, unit: batch.delivery.unit }]),
+      ),
     );
     const round: Round = {
       writer: this.#writer,
@@ -100,7 +102,9 @@ export class Deliverer {
       return isBlocked ? 'stopped' : 'suspended';
     }
     const isOther =
-      installed !== undefined && rules.hasReleases && releaseTargetOf(installed.batch, rules) !== releaseTargetOf(batch, rules);
+      installed !== undefined &&
+      rules.hasReleases &&
+      releaseTargetOf(installed.batch, rules) !== releaseTargetOf(batch, rules);
     if (isOther) removeUnit(new UnitRun(round, batch, rulesOf(delivery, 'delete')), installed, { why: 'unit removed' });
     const old = isOther ? undefined : installed;
     // An upgrade keeps the method of its release.
@@ -109,12 +113,16 @@ export class Deliverer {
     const run = new UnitRun(round, batch, patches ? { ...own, write: 'patch' } : own);
     this.#installed.set(key, deliverUnit(run, old));
     if (!run.hasFailed) return run.isEmptied ? 'stopped' : 'delivered';
-    return rules.rejectionStops === 'its wave' && [...run.results.values()].some(({ type }) => type === 'rejected') ? 'stopped' : 'failed';
+    return rules.rejectionStops === 'its wave' && [...run.results.values()].some(({ type }) => type === 'rejected')
+      ? 'stopped'
+      : 'failed';
   }
 
   #remove(round: Round, old: Installed): Fate {
     // A removed file falls under the flags with which kubectl applies the others.
-    const sibling = [...round.version.batches.values()].find(({ delivery }) => unitKey(delivery.unit) === unitKey(old.batch.delivery.unit));
+    const sibling = [...round.version.batches.values()].find(
+      ({ delivery }) => unitKey(delivery.unit) === unitKey(old.batch.delivery.unit),
+    );
     const batch = { ...old.batch, delivery: (sibling ?? old.batch).delivery };
     const rules = rulesOf(batch.delivery, 'delete');
     const isDeleted = !rules.isSuspended && this.#isDeleted(batch.delivery, round);
@@ -130,12 +138,16 @@ export class Deliverer {
     return deletes ? 'deleted' : 'abandoned';
   }
 
-  /** For an Argo CD or Flux object that has left the files. If they do not say what applies it, assume that it is deleted. */
+  /**
+   * For an Argo CD or Flux object that has left the files. If they do not say what applies it, assume that it is
+   * deleted.
+   */
   #isDeleted({ resists, generator, parent }: Delivery, { version: { batches, holders }, earlier }: Round): boolean {
     const isRemovedSet = (id: string): boolean =>
       id.startsWith('argoproj.io/ApplicationSet/') && id.endsWith(`/${generator?.name}`) && !holders.has(id);
     // Kubernetes collects the Applications of a deleted ApplicationSet, whatever its policy.
-    if (generator !== undefined && ![...earlier.values()].some(({ item }) => isRemovedSet(item.writtenId))) return generator.prunes;
+    if (generator !== undefined && ![...earlier.values()].some(({ item }) => isRemovedSet(item.writtenId)))
+      return generator.prunes;
     if (this.#is(parent?.unit, 'deleted')) return !resists?.cascade;
     if (resists?.pruning || parent === undefined) return !resists?.pruning;
     const { prunes, isSuspended } = rulesOf(batches.get(unitKey(parent.unit))?.delivery ?? parent);
@@ -150,6 +162,8 @@ export class Deliverer {
 /** If this changes, Flux uninstalls the release first. */
 function releaseTargetOf(batch: Batch, { reinstallsOtherChart }: ToolRules): string {
   const { name, namespace } = releaseRequestOf(batch) ?? {};
-  const charts = batch.parts.map(({ source }) => 'rendered' in source && source.rendered.chart?.parts[0]?.chart.metadata.name);
+  const charts = batch.parts.map(
+    ({ source }) => 'rendered' in source && source.rendered.chart?.parts[0]?.chart.metadata.name,
+  );
   return JSON.stringify([name, namespace, batch.delivery.options.storageNamespace, reinstallsOtherChart && charts]);
 }

@@ -17,5 +17,10 @@ export function deliveryOf(part: Part): Delivery {
   const request = 'rendered' in part ? part.rendered.request : undefined;
   return request === undefined
     ? { tool: 'kubectl', unit: { kind: 'files', name: '' }, options: {}, unmodelled: [] }
-    : { tool: 'helm4', unit: { kind: 'release', name: request.name, namespace: request.namespace }, options: {}, unmodelled: [] };
+    : {
+        tool: 'helm4',
+        unit: { kind: 'release', name: request.name, namespace: request.namespace },
+        options: {},
+        unmodelled: [],
+      };
 }

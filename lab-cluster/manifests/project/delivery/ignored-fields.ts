@@ -8,11 +8,17 @@ const JQ_STEP = /(?:\.(\w+)|\."([^"]*)"|\.?\["([^"]*)"\]|\.?\[(\d*)\])\??/gy;
 
 /** `rule` is one entry of `ignoreDifferences`. Simplified: other managers own only `spec.replicas`. */
 export function ignoredFieldsOf(rule: unknown): readonly IgnoredField[] {
-  const texts = (field: string): readonly string[] => [valueAt(rule, [field])].flat().filter((each) => typeof each === 'string');
-  const [group = '', kind = '', name, namespace] = ['group', 'kind', 'name', 'namespace'].map((field) => stringAt(rule, field));
+  const texts = (field: string): readonly string[] =>
+    [valueAt(rule, [field])].flat().filter((each) => typeof each === 'string');
+  const [group = '', kind = '', name, namespace] = ['group', 'kind', 'name', 'namespace'].map((field) =>
+    stringAt(rule, field),
+  );
   const unescaped = (step: string): string => step.replaceAll('~1', '/').replaceAll('~0', '~');
   return [
-    ...texts('jsonPointers').map((pointer) => ({ path: pointer.split('/').slice(1).map(unescaped), isExact: pointer.startsWith('/') })),
+    ...texts('jsonPointers').map((pointer) => ({
+      path: pointer.split('/').slice(1).map(unescaped),
+      isExact: pointer.startsWith('/'),
+    })),
     ...texts('jqPathExpressions').map((text) => jqPath(text.trim())),
     ...texts('managedFieldsManagers').map(() => ({ path: ['spec', 'replicas'], isExact: false })),
   ].map((field) => ({ ...field, group, kind, name, namespace }));
@@ -27,7 +33,10 @@ function jqPath(text: string): Pick<IgnoredField, 'path' | 'isExact'> {
 
 /** The manifest with the values that `live` has in these fields. */
 export function withValuesOf<T>(live: unknown, manifest: T, fields: readonly IgnoredField[]): T {
-  return fields.reduce((result, field) => (isAbout(field, manifest) ? (copied(live, result, field.path) as T) : result), manifest);
+  return fields.reduce(
+    (result, field) => (isAbout(field, manifest) ? (copied(live, result, field.path) as T) : result),
+    manifest,
+  );
 }
 
 function isAbout({ group, kind = '', name, namespace }: IgnoredField, manifest: unknown): boolean {

@@ -34,28 +34,51 @@ interface Origin {
   readonly adapt: DeliverOptions['adapt'];
 }
 
-export function itemOf(manifest: unknown, { version, batch, part, rules, release, adapt }: Origin, isOfCrds: boolean): Item {
+export function itemOf(
+  manifest: unknown,
+  { version, batch, part, rules, release, adapt }: Origin,
+  isOfCrds: boolean,
+): Item {
   const own = version.identify(manifest, part);
   const options = optionsOf(manifest, rules);
-  const facts = { manifest, written: batch.manifests.get(own.id) ?? manifest, writtenId: own.id, path: part.path, options, isOfCrds };
+  const facts = {
+    manifest,
+    written: batch.manifests.get(own.id) ?? manifest,
+    writtenId: own.id,
+    path: part.path,
+    options,
+    isOfCrds,
+  };
   if (!isObject(manifest)) return { ...own, ...facts, sent: manifest };
   // Simplified: `kubectl get -o yaml` writes these, and they could only match the user's own cluster.
   const { resourceVersion: _version, uid: _uid, namespace: _namespace, ...metadata } = manifest.metadata;
   const { namespace } = own.object;
-  const placed = { ...manifest, metadata: { ...metadata, ...(namespace !== undefined && { namespace }) } } as KubeObject;
+  const placed = {
+    ...manifest,
+    metadata: { ...metadata, ...(namespace !== undefined && { namespace }) },
+  } as KubeObject;
   const marked = isOfCrds ? placed : withCommonMetadata(placed, rules);
   const adapted = adapt === undefined ? marked : adapt(marked);
   if (!isObject(adapted)) return { ...own, ...facts, sent: adapted };
   const isOwned = release !== undefined && !isOfCrds && options.hook === undefined;
-  const sent = isOwned ? loadHelm().withOwner({ manifest: adapted }, release).manifest : rules.normalizes ? normalized(adapted) : adapted;
+  const sent = isOwned
+    ? loadHelm().withOwner({ manifest: adapted }, release).manifest
+    : rules.normalizes
+      ? normalized(adapted)
+      : adapted;
   return { ...version.identify(adapted, part), ...facts, sent };
 }
 
 function isObject(manifest: unknown): manifest is KubeObject & JsonMap {
-  return isMap(manifest) && isMap(manifest['metadata']) && ['kind', 'apiVersion'].every((field) => stringAt(manifest, field));
+  return (
+    isMap(manifest) && isMap(manifest['metadata']) && ['kind', 'apiVersion'].every((field) => stringAt(manifest, field))
+  );
 }
 
 /** No targets stand for all objects. */
 export function isTarget({ object }: Item, targets: readonly Target[] = []): boolean {
-  return targets.length === 0 || targets.some(({ kind = object.kind, name = object.name }) => kind === object.kind && name === object.name);
+  return (
+    targets.length === 0 ||
+    targets.some(({ kind = object.kind, name = object.name }) => kind === object.kind && name === object.name)
+  );
 }

@@ -65,7 +65,9 @@ function numberAt(object: unknown, key: string): number | undefined {
 }
 
 function policiesOf(object: unknown, ...domains: readonly string[]): readonly HookPolicy[] {
-  const found = domains.flatMap((domain) => listAt(object, `${domain}/hook-delete-policy`)).flatMap((word) => POLICIES.get(word) ?? []);
+  const found = domains
+    .flatMap((domain) => listAt(object, `${domain}/hook-delete-policy`))
+    .flatMap((word) => POLICIES.get(word) ?? []);
   return found.length > 0 ? found : ['before'];
 }
 
@@ -118,7 +120,9 @@ function argocd(object: unknown, rules: ToolRules, live: unknown): ObjectOptions
 function flux(object: unknown, _rules: ToolRules, live: unknown): ObjectOptions {
   const find = (name: string, value: RegExp, objects = [object, live]): string | undefined => {
     const key = `kustomize.toolkit.fluxcd.io/${name}`;
-    const maps = objects.flatMap((each) => ['annotations', 'labels'].map((field) => valueAt(each, ['metadata', field])));
+    const maps = objects.flatMap((each) =>
+      ['annotations', 'labels'].map((field) => valueAt(each, ['metadata', field])),
+    );
     const found = maps.flatMap((map) => stringAt(map, key) ?? []).find((text) => value.test(text.toLowerCase()));
     return found && `${key}: ${found}`;
   };

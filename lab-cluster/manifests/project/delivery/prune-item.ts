@@ -27,7 +27,9 @@ export function prune(run: UnitRun, item: Item, { why, keepsAll }: Pruning): App
     if (holder === undefined) run.record(item, { type: 'left behind', before, why: reason, ...(option && { option }) });
   };
   const own = optionsOf(before, rules);
-  const [protection, question] = isCascade ? [own.stopsCascade, own.asksBeforeCascade] : [own.stopsPruning, own.asksBeforePruning];
+  const [protection, question] = isCascade
+    ? [own.stopsCascade, own.asksBeforeCascade]
+    : [own.stopsPruning, own.asksBeforePruning];
   const option = run.unmodelled(item);
   // An option with targets is about their fields.
   if (option !== undefined && option.targets === undefined) return run.record(item, { type: 'not judged', option });

@@ -10,7 +10,10 @@ import { rulesOf } from './tool-rules.ts';
 
 type Read = Pick<Delivery, 'tool' | 'options' | 'unmodelled' | 'generator'>;
 
-/** The fields that are modelled here or by the reader of the files, or that change no object. Any other one is not modelled. */
+/**
+ * The fields that are modelled here or by the reader of the files, or that change no object. Any other one is not
+ * modelled.
+ */
 const KNOWN_FIELDS = {
   Application: { 'spec.syncPolicy': 'automated syncOptions retry managedNamespaceMetadata' },
   Kustomization: {
@@ -30,8 +33,15 @@ const KNOWN_FIELDS = {
 const FINALIZER = 'resources-finalizer.argocd.argoproj.io';
 const PROPAGATIONS = ['Background', 'Foreground', 'Orphan'] as const;
 
-/** `parent` is the delivery of the part that has the object. `ofContent` are the options that the reader of its files does not model. */
-export function readDelivery(object: Declared, parent: Delivery | undefined, ofContent: Delivery['unmodelled'] = []): Delivery {
+/**
+ * `parent` is the delivery of the part that has the object. `ofContent` are the options that the reader of its files
+ * does not model.
+ */
+export function readDelivery(
+  object: Declared,
+  parent: Delivery | undefined,
+  ofContent: Delivery['unmodelled'] = [],
+): Delivery {
   const kind = object.kind === 'Application' || object.kind === 'HelmRelease' ? object.kind : 'Kustomization';
   const unit = {
     kind,
@@ -40,14 +50,19 @@ export function readDelivery(object: Declared, parent: Delivery | undefined, ofC
     ...(object.generator && { set: object.generator.name }),
   } as const;
   const read = { Application: application, Kustomization: kustomization, HelmRelease: helmRelease }[kind](object, unit);
-  const unknown = Object.entries(KNOWN_FIELDS[kind]).flatMap(([path, known]) => object.unknownOptions(path.split('.'), known));
+  const unknown = Object.entries(KNOWN_FIELDS[kind]).flatMap(([path, known]) =>
+    object.unknownOptions(path.split('.'), known),
+  );
   const conditions = object
     .list('spec', 'dependsOn')
     .flatMap((_, index) => object.unknownOptions(['spec', 'dependsOn', index], 'name namespace'));
   const delivery = { ...read, unit, parent, unmodelled: [...read.unmodelled, ...unknown, ...conditions, ...ofContent] };
   const owner = parent ?? { ...delivery, tool: kind === 'Application' ? 'argocd' : 'flux', options: {} };
   const rules = rulesOf(owner);
-  const { stopsPruning, stopsCascade } = optionsOf(withCommonMetadata((object.generator ?? object).value, rules), rules);
+  const { stopsPruning, stopsCascade } = optionsOf(
+    withCommonMetadata((object.generator ?? object).value, rules),
+    rules,
+  );
   return {
     ...delivery,
     resists: { pruning: stopsPruning !== undefined, cascade: stopsCascade !== undefined },
@@ -68,16 +83,24 @@ function application(object: Declared): Read {
     ? [{ name: 'Force=true', place: object.placeOf(...policy, 'syncOptions', syncOptions.indexOf('Force=true')) }]
     : [];
   const labels = [...policy, 'managedNamespaceMetadata', 'labels'];
-  if (has('CreateNamespace=true') && (object.text(...labels, 'pod-security.kubernetes.io/enforce') ?? 'privileged') !== 'privileged')
+  if (
+    has('CreateNamespace=true') &&
+    (object.text(...labels, 'pod-security.kubernetes.io/enforce') ?? 'privileged') !== 'privileged'
+  )
     unmodelled.push({ ...object.option(...labels), targets: kindsWithPods.map((kind) => ({ kind })) });
   const finalizers = object.list('metadata', 'finalizers').map(String);
-  if (generator !== undefined && finalizers.length === 0 && generator.at(...policy, 'preserveResourcesOnDeletion') !== true)
+  if (
+    generator !== undefined &&
+    finalizers.length === 0 &&
+    generator.at(...policy, 'preserveResourcesOnDeletion') !== true
+  )
     finalizers.push(FINALIZER);
   const options: DeliveryOptions = {
     syncOptions,
     ignoredFields: object.list('spec', 'ignoreDifferences').flatMap(ignoredFieldsOf),
     keepsIgnoredFields: has('RespectIgnoreDifferences=true'),
-    prunes: object.at(...policy, 'automated', 'prune') === true && object.at(...policy, 'automated', 'enabled') !== false,
+    prunes:
+      object.at(...policy, 'automated', 'prune') === true && object.at(...policy, 'automated', 'enabled') !== false,
     allowsEmpty: object.at(...policy, 'automated', 'allowEmpty') === true,
     propagation: PROPAGATIONS.find((name) => has(`PrunePropagationPolicy=${name.toLowerCase()}`)) ?? 'Foreground',
     cascades: finalizers.some((name) => name.startsWith(FINALIZER)),
@@ -85,7 +108,9 @@ function application(object: Declared): Read {
     isSuspended: object.text('metadata', 'annotations', 'argocd.argoproj.io/skip-reconcile') === 'true',
     skipsUnchanged: has('ApplyOutOfSyncOnly=true'),
     adopts: !has('FailOnSharedResource=true'),
-    ...([object.at('spec', 'source'), ...object.list('spec', 'sources')].some((each) => valueAt(each, ['helm', 'skipCrds']) === true) && {
+    ...([object.at('spec', 'source'), ...object.list('spec', 'sources')].some(
+      (each) => valueAt(each, ['helm', 'skipCrds']) === true,
+    ) && {
       crds: 'skip',
       installsCrds: false,
     }),
@@ -162,9 +187,11 @@ function helmAction(object: Declared, action: string): DeliveryOptions {
 }
 
 function ofFlux(object: Declared, { kind, namespace }: Unit): DeliveryOptions {
-  const dependsOn = object
-    .list('spec', 'dependsOn')
-    .map((entry) => ({ kind, name: stringAt(entry, 'name') ?? '', namespace: stringAt(entry, 'namespace') ?? namespace }));
+  const dependsOn = object.list('spec', 'dependsOn').map((entry) => ({
+    kind,
+    name: stringAt(entry, 'name') ?? '',
+    namespace: stringAt(entry, 'namespace') ?? namespace,
+  }));
   const [labels, annotations] = ['labels', 'annotations'].map((field) => object.at('spec', 'commonMetadata', field));
   return { isSuspended: object.at('spec', 'suspend') === true, dependsOn, commonMetadata: { labels, annotations } };
 }

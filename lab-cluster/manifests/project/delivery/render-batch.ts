@@ -46,8 +46,16 @@ export function renderBatch(run: UnitRun, old: Earlier | undefined): Rendered {
   for (const part of batch.parts) {
     const { source } = part;
     const request = 'rendered' in source ? source.rendered.request : undefined;
-    const origin = { version, batch, part, rules, release: rules.hasReleases ? request : undefined, adapt: options.adapt };
-    const asRead = (): Item[] => part.manifests.filter((each) => each !== part.createdNamespace).map((each) => itemOf(each, origin, false));
+    const origin = {
+      version,
+      batch,
+      part,
+      rules,
+      release: rules.hasReleases ? request : undefined,
+      adapt: options.adapt,
+    };
+    const asRead = (): Item[] =>
+      part.manifests.filter((each) => each !== part.createdNamespace).map((each) => itemOf(each, origin, false));
     if (request === undefined || 'text' in source) {
       items.push(...asRead());
       if ('rendered' in source) outcome = { error: outcome.error ?? source.rendered.rendering.failures[0]?.message };
@@ -74,7 +82,10 @@ export function renderBatch(run: UnitRun, old: Earlier | undefined): Rendered {
   return { ...outcome, items: withoutDuplicates(run, items) };
 }
 
-/** helm reuses only the values that the user gave. Ours, such as a filled placeholder, would override those of the new chart. */
+/**
+ * helm reuses only the values that the user gave. Ours, such as a filled placeholder, would override those of the new
+ * chart.
+ */
 function usualOldValues(old: Earlier | undefined): 'reset' | undefined {
   const source = old?.batch.parts[0]?.source;
   if (source === undefined || 'text' in source) return undefined;
@@ -87,7 +98,8 @@ function withoutDuplicates(run: UnitRun, items: readonly Item[]): readonly Item[
   const last = new Map(items.flatMap((item) => (item.options.hook || item.isOfCrds ? [] : [[item.id, item]])));
   return items.filter((item) => {
     const holder = run.round.version.holders.get(item.id) ?? run.batch;
-    const isLast = last.get(item.id) === item && (holder === run.batch || run.other(holder.delivery.unit) !== undefined);
+    const isLast =
+      last.get(item.id) === item && (holder === run.batch || run.other(holder.delivery.unit) !== undefined);
     return isLast || item.options.hook !== undefined || item.isOfCrds || item.object.name === '';
   });
 }

@@ -26,7 +26,10 @@ export function runWaves(run: UnitRun, work: Work, pruning: Pruning): void {
     }
   };
   const waves = wavesOf(rules.runsHooks ? work : { ...work, hooks: [] }, rules);
-  for (const [index, { prunes = [], writes = [], awaits = [], event = '', awaitsDeletions, cleansUp }] of waves.entries()) {
+  for (const [
+    index,
+    { prunes = [], writes = [], awaits = [], event = '', awaitsDeletions, cleansUp },
+  ] of waves.entries()) {
     if (run.hasFailed) break;
     if (index > 0 && !round.isLenient) writer.until(rules.waveDelayMs, () => false);
     const deleted = new Map<Item, ApplyTarget | undefined>();
@@ -43,7 +46,8 @@ export function runWaves(run: UnitRun, work: Work, pruning: Pruning): void {
     }
     if (awaitsDeletions) awaitDeletions(run, deleted);
     // The old version only needs to be ready for its hooks.
-    const mustWait = !round.isLenient || waves.slice(index + 1).some((wave) => wave.writes?.some(({ options }) => options.hook));
+    const mustWait =
+      !round.isLenient || waves.slice(index + 1).some((wave) => wave.writes?.some(({ options }) => options.hook));
     if (mustWait && !run.hasFailed)
       awaitReady(
         run,
@@ -63,8 +67,10 @@ export function writeAll(run: UnitRun, all: readonly Item[]): readonly Stored[] 
     const pending = checked === undefined ? prepare(run, item) : checked.get(item);
     if (pending === undefined) continue;
     const after = send(run, pending);
-    if (after !== undefined) stored.push({ ...pending, after, target: { ...pending.target, name: after.metadata.name } });
-    else if (run.hasFailed && rejectionStops === 'the rest, if a creation' && !pending.before && run.inventory.size > 0) break;
+    if (after !== undefined)
+      stored.push({ ...pending, after, target: { ...pending.target, name: after.metadata.name } });
+    else if (run.hasFailed && rejectionStops === 'the rest, if a creation' && !pending.before && run.inventory.size > 0)
+      break;
   }
   return stored;
 }
@@ -84,12 +90,20 @@ function dryRun(run: UnitRun, items: readonly Item[]): ReadonlyMap<Item, Pending
 
 /** Its controller, such as that of Applications, would remove the finalizer, but is not simulated. */
 function hasOwnFinalizer({ sent }: Item): boolean {
-  return valueAt(sent, ['metadata', 'finalizers', 0]) !== undefined && !isServedGroup(groupOf(stringAt(sent, 'apiVersion') ?? ''));
+  return (
+    valueAt(sent, ['metadata', 'finalizers', 0]) !== undefined &&
+    !isServedGroup(groupOf(stringAt(sent, 'apiVersion') ?? ''))
+  );
 }
 
 function awaitDeletions(run: UnitRun, deleted: ReadonlyMap<Item, ApplyTarget | undefined>): void {
   for (const [item, target] of deleted)
-    if (target !== undefined && !hasOwnFinalizer(item) && !run.hasFailed && !run.writer.untilGone(target, run.timeoutMs))
+    if (
+      target !== undefined &&
+      !hasOwnFinalizer(item) &&
+      !run.hasFailed &&
+      !run.writer.untilGone(target, run.timeoutMs)
+    )
       run.reject(item, 'the tool waits for its deletion, but a finalizer holds it', run.writer.read(target));
 }
 
@@ -101,15 +115,22 @@ function awaitReady(run: UnitRun, objects: readonly Stored[]): void {
   for (const each of objects) {
     const { item, before } = each;
     // The old version counts as running, so what was not ready in it stops nothing.
-    const wasUnready = before !== undefined && !run.differs(item) && readinessOf(before, goal, clock.dateMs).status !== 'Current';
-    if (wasUnready || !isTarget(item, run.rules.healthChecks) || valueAt(each.after, ['spec', 'paused']) === true) continue;
+    const wasUnready =
+      before !== undefined && !run.differs(item) && readinessOf(before, goal, clock.dateMs).status !== 'Current';
+    if (wasUnready || !isTarget(item, run.rules.healthChecks) || valueAt(each.after, ['spec', 'paused']) === true)
+      continue;
     const { result, after } = awaitOne(run, each, goal, endMs - clock.nowUs / 1000);
     if (isFailed(result)) run.record(item, { type: 'not ready', after });
     run.hasFailed ||= isFailed(result);
   }
 }
 
-function awaitOne(run: UnitRun, stored: Stored, goal: WaitGoal, limitMs: number): { result: Ending; after: KubeObject } {
+function awaitOne(
+  run: UnitRun,
+  stored: Stored,
+  goal: WaitGoal,
+  limitMs: number,
+): { result: Ending; after: KubeObject } {
   const { writer, round } = run;
   let { after } = stored;
   let { status } = readinessOf(after, goal, writer.clock.dateMs);

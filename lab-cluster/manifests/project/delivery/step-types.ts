@@ -12,16 +12,21 @@ export interface Clock {
 }
 
 export interface DeliverOptions {
-  /** Returns the manifest to send. Undefined leaves the object out: it has no step, and is neither written nor pruned. */
+  /**
+   * Returns the manifest to send. Undefined leaves the object out: it has no step, and is neither written nor pruned.
+   */
   readonly adapt?: (manifest: KubeObject) => unknown;
   /** Called at once after each step. The object of a hook still exists then. */
   readonly onStep?: (step: Step) => void;
   /**
-   * Asked about an object that the tool waits for, when it has failed or the time is up. True means that only the simulation is
-   * to blame, and the tool goes on. Default: false.
+   * Asked about an object that the tool waits for, when it has failed or the time is up. True means that only the
+   * simulation is to blame, and the tool goes on. Default: false.
    */
   readonly excuses?: (live: KubeObject) => boolean;
-  /** Jobs and Pods that are hooks stay after they have ended, whatever their policy says, so that they can be judged later. */
+  /**
+   * Jobs and Pods that are hooks stay after they have ended, whatever their policy says, so that they can be judged
+   * later.
+   */
   readonly keepsHookPods?: boolean;
   /** Shortens each wait. Default: the tool's own timeout. */
   readonly maxWaitMs?: number;
@@ -29,13 +34,19 @@ export interface DeliverOptions {
   readonly seed?: number;
 }
 
-/** `unit removed` includes a renamed release, Application or Kustomization. `forced`: the tool could not create it again. */
+/**
+ * `unit removed` includes a renamed release, Application or Kustomization. `forced`: the tool could not create it
+ * again.
+ */
 export type Removal = 'removed' | 'unit removed' | 'rolled back' | 'forced';
 
 export type StepResult =
   | { readonly type: 'created'; readonly after: KubeObject }
   | { readonly type: 'updated' | 'unchanged' | 'recreated'; readonly before: KubeObject; readonly after: KubeObject }
-  /** The API server has accepted the deletion. Finalizers can delay it, and what the object contains or owns has no step. */
+  /**
+   * The API server has accepted the deletion. Finalizers can delay it, and what the object contains or owns has no
+   * step.
+   */
   | {
       readonly type: 'deleted';
       readonly before: KubeObject;
@@ -46,7 +57,10 @@ export type StepResult =
   | {
       readonly type: 'left behind';
       readonly before: KubeObject;
-      /** `emptied`: Argo CD does not prune all objects of an Application. `crds`: Argo CD prunes no CRD, and Helm none of `crds/`. */
+      /**
+       * `emptied`: Argo CD does not prune all objects of an Application. `crds`: Argo CD prunes no CRD, and Helm none
+       * of `crds/`.
+       */
       readonly why: 'no pruning' | 'emptied' | 'protected' | 'unit removed' | 'hook' | 'crds';
       /** The annotation that protects it. */
       readonly option?: string;
@@ -63,10 +77,19 @@ export type StepResult =
       readonly causes?: readonly { readonly message: string; readonly field: Path }[] | undefined;
       readonly before?: KubeObject | undefined;
     }
-  /** Only for an object whose manifest is new, changed or removed. `ignored`: an annotation tells the tool to skip it. */
+  /**
+   * Only for an object whose manifest is new, changed or removed. `ignored`: an annotation tells the tool to skip it.
+   */
   | {
       readonly type: 'not applied';
-      readonly why: 'earlier failure' | 'dependency' | 'suspended' | 'crds' | 'ignored' | 'ignored fields' | 'install hook';
+      readonly why:
+        | 'earlier failure'
+        | 'dependency'
+        | 'suspended'
+        | 'crds'
+        | 'ignored'
+        | 'ignored fields'
+        | 'install hook';
     }
   | {
       readonly type: 'hook';

@@ -1,7 +1,8 @@
 // How each tool leads from one version to the next. docs/reference/deployment-tools.md has the assumptions.
 // The rules were read from these commits:
 //   helm/helm                            e9b85e4de, and the branch dev-v3: the Kubernetes client, upgrade and uninstall
-//   argoproj/argo-cd                     37ee0097cf: gitops-engine's sync, the Application and ApplicationSet controllers, the repo server
+//   argoproj/argo-cd                     37ee0097cf: gitops-engine's sync, the Application and ApplicationSet
+//                                        controllers, the repo server
 //   fluxcd/kustomize-controller          186fb3b: the reconciler
 //   fluxcd/pkg                           e2cfd1a2: the packages ssa, kustomize and sourceignore
 //   fluxcd/source-controller             39b711b1: the ignore rules of artifacts

@@ -21,7 +21,10 @@ export interface Round {
   readonly isLenient: boolean;
   /** By ID: what the version before had. */
   readonly earlier: ReadonlyMap<string, { readonly item: Item; readonly unit: Unit }>;
-  /** By ID: the unit that has written the object last. It stands for the labels with which Argo CD and Flux track objects. */
+  /**
+   * By ID: the unit that has written the object last. It stands for the labels with which Argo CD and Flux track
+   * objects.
+   */
   readonly owners: Map<string, Unit>;
   /** Those of the established version. It counts as running, so they stop nothing later. */
   readonly oldRejections: Set<string>;
@@ -102,7 +105,8 @@ export class UnitRun {
   /** Records nothing for a manifest that stays the same. */
   skip(item: Item, why: Extract<StepResult, { type: 'not applied' }>['why']): undefined {
     const old = this.inventory.get(item.id) ?? this.round.earlier.get(item.id)?.item;
-    if (!this.results.has(item) && !isEqual(item.written, old?.written)) this.record(item, { type: 'not applied', why });
+    if (!this.results.has(item) && !isEqual(item.written, old?.written))
+      this.record(item, { type: 'not applied', why });
   }
 
   /** A new random value counts, too. */
@@ -114,7 +118,8 @@ export class UnitRun {
   /** The object changes, and the tool overlooks all of that. */
   ignoresChange(item: Item): boolean {
     const { keepsIgnoredFields, skipsUnchanged, ignoredFields } = this.rules;
-    if (ignoredFields.length === 0 || !(keepsIgnoredFields || skipsUnchanged) || item.options.hook !== undefined) return false;
+    if (ignoredFields.length === 0 || !(keepsIgnoredFields || skipsUnchanged) || item.options.hook !== undefined)
+      return false;
     const old = this.inventory.get(item.id)?.sent;
     return old !== undefined && this.differs(item) && isEqual(old, this.withIgnoredFieldsOf(old, item.sent));
   }
@@ -132,7 +137,10 @@ export class UnitRun {
     const old = this.inventory.get(id)?.sent;
     if (old === undefined || ignoredFields.every(({ isExact }) => isExact)) return false;
     const atMost = withValuesOf(old, sent, ignoredFields);
-    return !isEqual(atMost, this.withIgnoredFieldsOf(old, sent)) && (keepsIgnoredFields || (skipsUnchanged && isEqual(atMost, old)));
+    return (
+      !isEqual(atMost, this.withIgnoredFieldsOf(old, sent)) &&
+      (keepsIgnoredFields || (skipsUnchanged && isEqual(atMost, old)))
+    );
   }
 
   /** Undefined for this run's own unit. */
@@ -144,6 +152,8 @@ export class UnitRun {
   unmodelled(item: Item): UnmodelledOption | undefined {
     if (this.round.number === 1) return undefined;
     const name = item.options.unmodelled ?? (this.#mayIgnoreChange(item) ? 'ignoreDifferences' : undefined);
-    return name === undefined ? this.batch.delivery.unmodelled.find(({ targets }) => isTarget(item, targets)) : { name };
+    return name === undefined
+      ? this.batch.delivery.unmodelled.find(({ targets }) => isTarget(item, targets))
+      : { name };
   }
 }

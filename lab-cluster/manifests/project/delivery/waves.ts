@@ -31,13 +31,19 @@ const FLUX_ORDER =
   ValidatingWebhookConfiguration`.split(/\s+/);
 
 const SYNC_PHASES = ['PreSync', 'Sync', 'PostSync'];
-const OTHER_PHASES: Partial<Record<Action, readonly string[]>> = { delete: ['PreDelete', 'Delete', 'PostDelete'], fail: ['SyncFail'] };
+const OTHER_PHASES: Partial<Record<Action, readonly string[]>> = {
+  delete: ['PreDelete', 'Delete', 'PostDelete'],
+  fail: ['SyncFail'],
+};
 
 export function wavesOf(work: Work, rules: ToolRules): readonly Wave[] {
   return { kubectl, helm, argocd, flux }[rules.family](work, rules);
 }
 
-/** Simplified: Namespaces and CRDs come first. The real kubectl needs a second run if they come late, which `try` warns of. */
+/**
+ * Simplified: Namespaces and CRDs come first. The real kubectl needs a second run if they come late, which `try` warns
+ * of.
+ */
 function kubectl({ objects, stale }: Work): readonly Wave[] {
   const rank = ({ sent }: Item): number => Number(definedBy(sent) === undefined);
   return [{ prunes: stale, writes: objects.toSorted((a, b) => rank(a) - rank(b)) }];
@@ -52,7 +58,12 @@ function helm({ action, objects, hooks, stale }: Work, { waits }: ToolRules): re
     { cleansUp: true },
   ];
   const deletions = action === 'delete' ? { prunes: stale.toReversed(), awaitsDeletions: waits } : { prunes: stale };
-  return [...run(`pre-${action}`), { writes: objects }, { ...deletions, awaits: waits ? objects : [] }, ...run(`post-${action}`)];
+  return [
+    ...run(`pre-${action}`),
+    { writes: objects },
+    { ...deletions, awaits: waits ? objects : [] },
+    ...run(`post-${action}`),
+  ];
 }
 
 function flux({ objects, stale }: Work, { waits }: ToolRules): readonly Wave[] {
@@ -84,7 +95,9 @@ function argocd({ action, objects, hooks, stale }: Work): readonly Wave[] {
   for (const definition of objects) {
     const defined = definedBy(definition.sent);
     if (defined === undefined) continue;
-    const first = waves.find(({ writes }) => writes.some((item) => item === definition || definitionsUsedBy(item.id).includes(defined)));
+    const first = waves.find(({ writes }) =>
+      writes.some((item) => item === definition || definitionsUsedBy(item.id).includes(defined)),
+    );
     for (const wave of waves) wave.writes = wave.writes.filter((item) => item !== definition);
     first?.writes.unshift(definition);
   }

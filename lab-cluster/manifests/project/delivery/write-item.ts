@@ -1,4 +1,5 @@
-// Writes one object or hook as its tool does: with its method, its force, and the annotations that make it skip the object.
+// Writes one object or hook as its tool does: with its method, its force, and the annotations that make it skip the
+// object.
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { readinessOf } from '../../../clients/kubectl/kstatus.ts';
@@ -25,9 +26,11 @@ export function prepare(run: UnitRun, item: Item): Pending | undefined {
   const { writer, rules, round } = run;
   const target = writer.target(item);
   const option = run.unmodelled(item);
-  if (typeof target === 'string') return option ? run.record(item, { type: 'not judged', option }) : run.reject(item, target);
+  if (typeof target === 'string')
+    return option ? run.record(item, { type: 'not judged', option }) : run.reject(item, target);
   let before = writer.read(target);
-  if (rules.retries && before?.metadata.deletionTimestamp && writer.untilGone(target, run.timeoutMs)) before = undefined;
+  if (rules.retries && before?.metadata.deletionTimestamp && writer.untilGone(target, run.timeoutMs))
+    before = undefined;
   const own = optionsOf(item.sent, rules, before);
   const isHook = item.options.hook !== undefined;
   const writing = { ...rules, ...own, earlier: run.inventory.get(item.id)?.sent };
@@ -44,9 +47,12 @@ export function prepare(run: UnitRun, item: Item): Pending | undefined {
   if (target.name === '' && !isHook && (writing.write === 'client' || writing.write === 'server'))
     return run.reject(
       item,
-      item.object.name ? `from ${item.object.name}: cannot use generate name with apply` : 'resource name may not be empty',
+      item.object.name
+        ? `from ${item.object.name}: cannot use generate name with apply`
+        : 'resource name may not be empty',
     );
-  const manifest = before && rules.keepsIgnoredFields && !isHook ? run.withIgnoredFieldsOf(before, target.manifest) : target.manifest;
+  const manifest =
+    before && rules.keepsIgnoredFields && !isHook ? run.withIgnoredFieldsOf(before, target.manifest) : target.manifest;
   return { item, target: { ...target, manifest }, writing, before, isDeleted: false };
 }
 
@@ -57,7 +63,11 @@ export function send(run: UnitRun, pending: Pending, { isDryRun = false } = {}):
   const { hook } = item.options;
   const writing = { ...pending.writing, isDryRun };
   const isRebound = rules.recreatesBindings && writing.write === 'client' && hasNewRole(pending);
-  if (before && (writing.write === 'recreate' || isRebound || hook?.deletes.includes('before')) && !makeRoom(run, pending))
+  if (
+    before &&
+    (writing.write === 'recreate' || isRebound || hook?.deletes.includes('before')) &&
+    !makeRoom(run, pending)
+  )
     return undefined;
   // Without server-side apply, Helm only creates hooks.
   const creates = pending.isDeleted || (hook !== undefined && rules.hasReleases);
@@ -75,7 +85,11 @@ export function send(run: UnitRun, pending: Pending, { isDryRun = false } = {}):
   if (isDryRun) return after;
   round.owners.set(item.id, run.batch.delivery.unit);
   if (hook === undefined) {
-    const type = pending.isDeleted ? 'recreated' : before && isEqual(contentOf(before), contentOf(after)) ? 'unchanged' : 'updated';
+    const type = pending.isDeleted
+      ? 'recreated'
+      : before && isEqual(contentOf(before), contentOf(after))
+        ? 'unchanged'
+        : 'updated';
     run.record(item, before === undefined ? { type: 'created', after } : { type, before, after });
   }
   if (after.kind === 'Namespace' && before === undefined) writer.untilAdmitsPods(target.name);
@@ -87,7 +101,8 @@ export function send(run: UnitRun, pending: Pending, { isDryRun = false } = {}):
 }
 
 function hasNewRole({ item, before }: Pending): boolean {
-  const differs = (field: string): boolean => valueAt(before, ['roleRef', field]) !== valueAt(item.sent, ['roleRef', field]);
+  const differs = (field: string): boolean =>
+    valueAt(before, ['roleRef', field]) !== valueAt(item.sent, ['roleRef', field]);
   return before?.apiVersion === 'rbac.authorization.k8s.io/v1' && ['kind', 'name'].some(differs);
 }
 
@@ -123,5 +138,9 @@ function makeRoom(run: UnitRun, pending: Pending): boolean {
 /** Without what the server, the controllers and kubectl note for themselves. */
 function contentOf(object: KubeObject): object {
   const annotations = { ...object.metadata.annotations, [lastApplied]: '' };
-  return { ...object, status: 0, metadata: { ...object.metadata, annotations, managedFields: 0, resourceVersion: 0, generation: 0 } };
+  return {
+    ...object,
+    status: 0,
+    metadata: { ...object.metadata, annotations, managedFields: 0, resourceVersion: 0, generation: 0 },
+  };
 }

@@ -6,7 +6,13 @@ import { loadHelm } from '../../../clients/helm/load-helm.ts';
 import { applyObject, type ApplyTarget } from '../../../clients/kubectl/apply-object.ts';
 import { targetOf } from '../../../clients/kubectl/apply.ts';
 import { isFailure, type BlockingApi } from '../../../clients/kubectl/kube-api.ts';
-import { collectionPath, discoveredResource, discoveryRequest, objectPath, type Resource } from '../../../clients/kubectl/resources.ts';
+import {
+  collectionPath,
+  discoveredResource,
+  discoveryRequest,
+  objectPath,
+  type Resource,
+} from '../../../clients/kubectl/resources.ts';
 import { type JsonMap, stringAt } from '../../../clients/kubectl/values.ts';
 import { handedOverFields } from '../../../clients/kubectl/write/field-managers.ts';
 import { itemsAt } from '../release.ts';
@@ -44,7 +50,10 @@ export class Writer {
   }
 
   /** Returns the reason if no request can be made for it. */
-  target({ sent, object }: Pick<Item, 'sent'> & { readonly object: Pick<Item['object'], 'namespace'> }): ApplyTarget | string {
+  target({
+    sent,
+    object,
+  }: Pick<Item, 'sent'> & { readonly object: Pick<Item['object'], 'namespace'> }): ApplyTarget | string {
     const target = targetOf(sent, this.#resourceOf(sent), { source: '', namespace: object.namespace ?? 'default' });
     return typeof target === 'string' ? target.replace(/^.*"": /, '').replace(/\n.*/, '') : target;
   }
@@ -56,16 +65,28 @@ export class Writer {
   write(target: ApplyTarget, live: KubeObject | undefined, writing: Writing): Written {
     const { write, manager: fieldManager, validates, isDryRun } = writing;
     const { resource, namespace, manifest, name } = target;
-    const query = { fieldManager, fieldValidation: validates ? 'Strict' : 'Ignore', ...(isDryRun && { dryRun: 'All' }) };
+    const query = {
+      fieldManager,
+      fieldValidation: validates ? 'Strict' : 'Ignore',
+      ...(isDryRun && { dryRun: 'All' }),
+    };
     const send = (method: ApiRequest['method'], type: string, body: unknown, more = {}): Written => {
       const path = method === 'POST' ? collectionPath(resource, namespace) : pathOf(target);
       const headers = { 'content-type': `application/${type}` };
-      const response = this.api.requestOrThrow({ method, path, query: { ...query, ...more }, headers, body: JSON.stringify(body) });
+      const response = this.api.requestOrThrow({
+        method,
+        path,
+        query: { ...query, ...more },
+        headers,
+        body: JSON.stringify(body),
+      });
       return isFailure(response) ? { status: response.body } : { after: response.body as KubeObject };
     };
     if (name !== '' && write === 'client') return this.#applyOnClient(target, live, query);
     if (name !== '' && write === 'server') {
-      const managers = itemsAt(live, ['metadata', 'managedFields']).flatMap((entry) => stringAt(entry, 'manager') ?? []);
+      const managers = itemsAt(live, ['metadata', 'managedFields']).flatMap(
+        (entry) => stringAt(entry, 'manager') ?? [],
+      );
       const inherited = managers.filter((manager) => writing.inherits?.some((prefix) => manager.startsWith(prefix)));
       const handOver = live && !isDryRun ? handedOverFields(live, fieldManager, inherited) : undefined;
       if (handOver !== undefined) send('PATCH', 'json-patch+json', handOver);
@@ -144,7 +165,8 @@ export class Writer {
     // Its first request reads the object, which the caller has done.
     steps.next();
     let step = steps.next({ code: live === undefined ? 404 : 200, body: live } as ApiResponse);
-    while (step.done !== true) step = steps.next(typeof step.value === 'string' ? undefined : this.api.requestOrThrow(step.value));
+    while (step.done !== true)
+      step = steps.next(typeof step.value === 'string' ? undefined : this.api.requestOrThrow(step.value));
     return step.value;
   }
 }

@@ -5,7 +5,9 @@ import { cached, listFiles } from './listing.ts';
 import { isMeantForCluster } from './other-tools.ts';
 import { ignoreTest, isKeptOut, pathInside } from './patterns.ts';
 
-const files = filesInMemory(Object.fromEntries(['c.yaml', 'b/x.go', 'a', 'node_modules/y', '.git/z'].map((name) => [`/r/${name}`, ''])));
+const files = filesInMemory(
+  Object.fromEntries(['c.yaml', 'b/x.go', 'a', 'node_modules/y', '.git/z'].map((name) => [`/r/${name}`, ''])),
+);
 
 test("lists files in kubectl's order, up to a limit", () => {
   expect(listFiles(files, '/r')).toEqual({
@@ -57,7 +59,11 @@ test.each([
 
 test('a file is kept out if it has an example, or if Git ignores it', () => {
   const own = filesInMemory({ '/r/a/key.example.yaml': '', '/r/.gitignore': '.env', '/.gitignore': '*' });
-  expect(['key.yaml', '.env', 'web.yaml'].map((name) => isKeptOut(own, '/r', `/r/a/${name}`))).toEqual([true, true, false]);
+  expect(['key.yaml', '.env', 'web.yaml'].map((name) => isKeptOut(own, '/r', `/r/a/${name}`))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
-// Reads the paths in Git's index. The editor may not run git in a folder that the user does not trust, and a browser has none.
+// Reads the paths in Git's index. The editor may not run git in a folder that the user does not trust, and a browser
+// has none.
 import { fromByteArray, hexOf } from '../../../base/text/byte-text.ts';
 import { utf8Text } from '../../../base/text/utf8.ts';
 
@@ -8,7 +9,10 @@ const STAT_BYTES = 40;
 const EXTENDED = 0x4000;
 const MAX_PATH_BYTES = 4096;
 
-/** The tracked files with their folders, relative to the top. Undefined for a damaged index. `beside` reads a file next to it. */
+/**
+ * The tracked files with their folders, relative to the top. Undefined for a damaged index. `beside` reads a file next
+ * to it.
+ */
 export function readIndex(
   index: Uint8Array,
   hashBytes: number,
@@ -30,7 +34,11 @@ export function readIndex(
     name = name.slice(0, name.length - dropped) + text.slice(start, end);
     if (name.length > MAX_PATH_BYTES) return undefined;
     entry = sharesPrefixes ? end + 1 : entry + Math.ceil((end + 1 - entry) / 8) * 8;
-    for (let path = utf8Text(name); path !== '' && !paths.has(path); path = path.slice(0, Math.max(0, path.lastIndexOf('/'))))
+    for (
+      let path = utf8Text(name);
+      path !== '' && !paths.has(path);
+      path = path.slice(0, Math.max(0, path.lastIndexOf('/')))
+    )
       paths.add(path);
   }
   if (!text.startsWith('link', entry)) return paths;

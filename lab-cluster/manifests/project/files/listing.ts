@@ -24,9 +24,14 @@ export const MANIFEST_NAME = /\.(?:ya?ml|json)$/i;
 const SKIPPED =
   /^(?:node_modules|__pycache__|site-packages|\.(?:git|hg|svn|venv|terraform|terragrunt-cache|direnv|gradle|next|cache|kubelab))$/;
 /** It saves a look at most files. A folder may well be called `next.js` or `example.sh`. */
-const CERTAIN_FILE = /.\.(?:ya?ml|json|tsx?|jsx|go|java|kt|cs|php|rb|[ch]|cpp|s?css|html|txt|xml|png|jpe?g|svg|gif|woff2?|lock|tpl)$/i;
+const CERTAIN_FILE =
+  /.\.(?:ya?ml|json|tsx?|jsx|go|java|kt|cs|php|rb|[ch]|cpp|s?css|html|txt|xml|png|jpe?g|svg|gif|woff2?|lock|tpl)$/i;
 
-export function listFiles(files: SourceFiles, top: string, { boundary = top, isExcluded, limit = MAX_LISTED }: Options = {}): Listing {
+export function listFiles(
+  files: SourceFiles,
+  top: string,
+  { boundary = top, isExcluded, limit = MAX_LISTED }: Options = {},
+): Listing {
   const [paths, folders, linksOut]: [string[], string[], string[]] = [[], [], []];
   const realOf = (path: string): string => files.realPath?.(path) ?? path;
   const realBoundary = realOf(boundary);

@@ -20,12 +20,16 @@ export function isMeantForCluster(given: string): boolean {
     const read = readDocument(segment.text);
     if (!read.ok || typeof read.value === 'string') return isBrokenManifest(segment.text);
     return (
-      beginsLikeManifest(segment.text) || [read.value].flat().some((value) => isMap(value) && (isManifest(value) || hasWrongType(value)))
+      beginsLikeManifest(segment.text) ||
+      [read.value].flat().some((value) => isMap(value) && (isManifest(value) || hasWrongType(value)))
     );
   });
 }
 
-/** For a file that is not named like a manifest. A page or a script may quote one, and another tool may fill in a template. */
+/**
+ * For a file that is not named like a manifest. A page or a script may quote one, and another tool may fill in a
+ * template.
+ */
 export function isOnlyManifest(text: string): boolean {
   const firstLine = /^(?!#|---|\s*$).*/m.exec(text)?.[0] ?? '';
   return /^(?:apiVersion|kind):/.test(firstLine) && !/\{[{%]|\$\{/.test(text);
@@ -40,7 +44,9 @@ export function isWorkloadTemplate(path: string, files: SourceFiles): boolean {
 
 function isBrokenManifest(text: string): boolean {
   const kind = /^\W{0,5}kind\W{1,4}(\w+)/im.exec(text)?.[1] ?? '';
-  return looksLikeManifest(text) || beginsLikeManifest(text) || (/^\W{0,5}apiVersion/im.test(text) && KINDS.includes(kind));
+  return (
+    looksLikeManifest(text) || beginsLikeManifest(text) || (/^\W{0,5}apiVersion/im.test(text) && KINDS.includes(kind))
+  );
 }
 
 /** Talos, Teleport and many others also have `kind`, with `apiVersion` or `metadata`. */

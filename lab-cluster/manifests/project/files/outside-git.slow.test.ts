@@ -47,7 +47,11 @@ test.each([
 });
 
 test('a project in a subfolder follows its repository, unless it is sealed or ignored as a whole', () => {
-  const { top } = new GitRepository().write({ '.gitignore': 'old.yaml\nscratch/', 'app/old.yaml': '', 'scratch/app/old.yaml': '' });
+  const { top } = new GitRepository().write({
+    '.gitignore': 'old.yaml\nscratch/',
+    'app/old.yaml': '',
+    'scratch/app/old.yaml': '',
+  });
   const verdict = (folder: string, isSealed?: true) =>
     outsideGit(diskFiles(), { project: `${top}/${folder}`, isSealed })(`${top}/${folder}/old.yaml`);
   expect([verdict('app'), verdict('app', true), verdict('scratch/app')]).toEqual(['ignored', undefined, undefined]);
@@ -56,13 +60,18 @@ test('a project in a subfolder follows its repository, unless it is sealed or ig
 test('ignores nothing in a copy without Git, or with a damaged index', () => {
   const files = { '/a/.gitignore': 'b.yaml', '/a/b.yaml': '' };
   const damaged = { ...files, '/a/.git/index': 'DIRC\0\0\0\x02\x7f\0\0\0' };
-  expect([files, damaged].map((each) => outsideGit(filesInMemory(each), {})('/a/b.yaml'))).toEqual([undefined, undefined]);
+  expect([files, damaged].map((each) => outsideGit(filesInMemory(each), {})('/a/b.yaml'))).toEqual([
+    undefined,
+    undefined,
+  ]);
 });
 
 test('skips patterns that would crash or stall the search, and follows the others', () => {
   const deep = `/a/${'d/'.repeat(40)}b.yaml`;
   const patterns = ['x'.repeat(100_000), `${'**/d/'.repeat(14)}e`, 'b.yaml'].join('\n');
-  expect(outsideGit(filesInMemory({ '/a/.git/HEAD': '', '/a/.gitignore': patterns, [deep]: '' }), {})(deep)).toBe('ignored');
+  expect(outsideGit(filesInMemory({ '/a/.git/HEAD': '', '/a/.gitignore': patterns, [deep]: '' }), {})(deep)).toBe(
+    'ignored',
+  );
 });
 
 test('takes an index with an impossibly long path as damaged', () => {

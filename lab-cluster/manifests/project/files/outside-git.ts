@@ -1,5 +1,6 @@
 // Tells which files of a checkout are not its own: those that Git ignores, and other checkouts inside it.
-// The CLI asks Git. The editor reads Git's files instead, because a browser has no git, and an untrusted folder may start no program.
+// The CLI asks Git. The editor reads Git's files instead, because a browser has no git, and an untrusted folder may
+// start no program.
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
@@ -17,7 +18,12 @@ export type OutsideGit = (path: string) => 'ignored' | 'checkout' | undefined;
 /** `ignoredPaths` take the place of Git's answer. A checkout may begin above `project`, unless that is sealed. */
 export function outsideGit(
   files: SourceFiles,
-  { project = '', isSealed, ignoredPaths, askGit }: Pick<ProjectRequest, 'project' | 'isSealed' | 'ignoredPaths' | 'askGit'>,
+  {
+    project = '',
+    isSealed,
+    ignoredPaths,
+    askGit,
+  }: Pick<ProjectRequest, 'project' | 'isSealed' | 'ignoredPaths' | 'askGit'>,
 ): OutsideGit {
   const checkoutAt = cached((top: string) => askGit?.(top) ?? readCheckout(files, top));
   const topOf: (folder: string) => string | undefined = cached((folder: string) => {
@@ -27,7 +33,9 @@ export function outsideGit(
   });
   const topAboveProject = (): string | undefined => {
     // Listing these folders would outdate the editor's results at each change in them.
-    const top = foldersAbove(project).find((each) => (files.text(`${each}/.git/HEAD`) ?? files.text(`${each}/.git`)) !== undefined);
+    const top = foldersAbove(project).find(
+      (each) => (files.text(`${each}/.git/HEAD`) ?? files.text(`${each}/.git`)) !== undefined,
+    );
     // A repository of dotfiles ignores the whole home folder, and has nothing to say about a project in it.
     return top === undefined || checkoutAt(top).isIgnored(project) ? undefined : top;
   };
@@ -36,7 +44,9 @@ export function outsideGit(
     const top = isBelow(project, path) || !path.includes('/') ? undefined : topOf(folderOf(path));
     if (top === undefined || isBelow(path, `${top}/.git`)) return undefined;
     if (!MANIFEST_NAME.test(path) && has(files, path, '.git') && !checkoutAt(top).isTracked(path)) return 'checkout';
-    const isIgnored = known ? [path, ...foldersAbove(path)].some((each) => known.has(each)) : checkoutAt(top).isIgnored(path);
+    const isIgnored = known
+      ? [path, ...foldersAbove(path)].some((each) => known.has(each))
+      : checkoutAt(top).isIgnored(path);
     return isIgnored ? 'ignored' : undefined;
   });
 }
@@ -56,7 +66,9 @@ function readCheckout(files: SourceFiles, top: string): GitCheckout {
   const tracked = cached((): ReadonlySet<string> | undefined => {
     const index = files.bytes(`${own}/index`);
     if (index === undefined) return has(files, own, 'HEAD') ? new Set() : undefined;
-    const paths = readIndex(index, /objectformat *= *sha256/i.test(config) ? 32 : 20, (name) => files.bytes(`${own}/${name}`));
+    const paths = readIndex(index, /objectformat *= *sha256/i.test(config) ? 32 : 20, (name) =>
+      files.bytes(`${own}/${name}`),
+    );
     return paths && new Set([...paths].map(folded));
   });
   // With a damaged index, every file may be tracked.
@@ -74,7 +86,9 @@ function has(files: SourceFiles, folder: string, name: string): boolean {
   return files.names(folder || '/')?.includes(name) === true;
 }
 
-/** A longer pattern can crash the matcher, and each `**` multiplies its time. The files of such a pattern are searched. */
+/**
+ * A longer pattern can crash the matcher, and each `**` multiplies its time. The files of such a pattern are searched.
+ */
 function isAffordable(pattern: string): boolean {
   return pattern.length <= MAX_PATTERN_LENGTH && pattern.split('**').length - 1 <= MAX_GLOBSTARS;
 }
@@ -82,7 +96,8 @@ function isAffordable(pattern: string): boolean {
 /** A linked worktree and a submodule have a file `.git` that names their folder. */
 function gitFolders(files: SourceFiles, top: string): Readonly<Record<'own' | 'common', string>> {
   // On Windows, a path with two separators at its start would reach another computer.
-  const resolved = (from: string, path: string): string => (/^(?:[a-z]:)?\/(?![/\\])/i.test(path) ? path : cleanPath(`${from}/${path}`));
+  const resolved = (from: string, path: string): string =>
+    /^(?:[a-z]:)?\/(?![/\\])/i.test(path) ? path : cleanPath(`${from}/${path}`);
   const linked = /^gitdir: (.+)/.exec(files.text(`${top}/.git`) ?? '')?.[1];
   if (linked === undefined) return { own: `${top}/.git`, common: `${top}/.git` };
   const own = resolved(top, linked);
@@ -99,7 +114,8 @@ export function filesInGit(files: SourceFiles, isOutside: (path: string) => bool
   return {
     text: (path) => (isSeen(path) ? files.text(path) : undefined),
     bytes: (path) => (isSeen(path) ? files.bytes(path) : undefined),
-    names: (folder) => (isSeen(folder) ? files.names(folder)?.filter((name) => isSeen(`${folder}/${name}`)) : undefined),
+    names: (folder) =>
+      isSeen(folder) ? files.names(folder)?.filter((name) => isSeen(`${folder}/${name}`)) : undefined,
     realPath: (path) => files.realPath?.(path),
   };
 }

@@ -35,13 +35,24 @@ export function ignoreVerdict(folder: string, patterns: readonly string[]): (pat
       const anchored = pattern.includes('/') ? pattern.replace(/^\.?\//, '') : `**/${pattern}`;
       return { isIgnored: !line.startsWith('!'), matches: globTest(`${anchored}{,/**}`) };
     });
-  return (path) => (isBelow(path, folder) ? rules.findLast(({ matches }) => matches(path.slice(folder.length + 1)))?.isIgnored : undefined);
+  return (path) =>
+    isBelow(path, folder)
+      ? rules.findLast(({ matches }) => matches(path.slice(folder.length + 1)))?.isIgnored
+      : undefined;
 }
 
-/** Whether an absent file is one that each user writes, such as `.env`: Git ignores it, or an example stands in its place. */
+/**
+ * Whether an absent file is one that each user writes, such as `.env`: Git ignores it, or an example stands in its
+ * place.
+ */
 export function isKeptOut(files: SourceFiles, root: string, path: string): boolean {
   const folder = folderOf(path);
-  if (files.names(folder)?.some((name) => EXAMPLE_WORD.test(name) && `${folder}/${name.replace(EXAMPLE_WORD, '')}` === path)) return true;
+  if (
+    files
+      .names(folder)
+      ?.some((name) => EXAMPLE_WORD.test(name) && `${folder}/${name.replace(EXAMPLE_WORD, '')}` === path)
+  )
+    return true;
   return foldersAbove(path).some(
     (above) => isBelow(above, root) && ignoreTest(above, files.text(`${above}/.gitignore`)?.split('\n') ?? [])(path),
   );

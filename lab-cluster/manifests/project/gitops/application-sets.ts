@@ -1,4 +1,5 @@
-// The Applications that an ApplicationSet of Argo CD generates from lists, and from the folders and files of the repository.
+// The Applications that an ApplicationSet of Argo CD generates from lists, and from the folders and files of the
+// repository.
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import { readDocument } from '../../../clients/kubectl/yaml-documents.ts';
@@ -24,11 +25,15 @@ export function generatedApplications(reading: Reading, set: Declared, gaps: Lef
   const fill: Fill = (value, parameters) => {
     if (typeof value === 'string') return value.includes('{{') ? (render(value, parameters) ?? value) : value;
     if (Array.isArray(value)) return value.map((item) => fill(item, parameters));
-    return isMap(value) ? Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, fill(inner, parameters)])) : value;
+    return isMap(value)
+      ? Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, fill(inner, parameters)]))
+      : value;
   };
   return set.list('spec', 'generators').flatMap((generator, index) => {
     const all = parametersOf(reading, generator, fill, 0);
-    const own = Object.values(isMap(generator) ? generator : {}).map((each) => withoutEmpty(valueAt(each, ['template'])));
+    const own = Object.values(isMap(generator) ? generator : {}).map((each) =>
+      withoutEmpty(valueAt(each, ['template'])),
+    );
     const template = own.reduce(merged, set.at('spec', 'template'));
     const applications = all.slice(0, MAX_GENERATED).flatMap((parameters) => {
       const patch = valueAt(readDocument(String(fill(set.text('spec', 'templatePatch') ?? '', parameters))), ['value']);
@@ -43,7 +48,9 @@ export function generatedApplications(reading: Reading, set: Declared, gaps: Lef
       return UNRESOLVED.test(JSON.stringify(decisive)) ? [] : [application];
     });
     if (applications.length < Math.max(1, all.length))
-      gaps.push(leftOut('plugin', `a generator of the ApplicationSet ${set.name}`, set.placeOf('spec', 'generators', index)));
+      gaps.push(
+        leftOut('plugin', `a generator of the ApplicationSet ${set.name}`, set.placeOf('spec', 'generators', index)),
+      );
     return applications;
   });
 }
@@ -66,14 +73,19 @@ function withoutEmpty(value: unknown): unknown {
 
 export function merged(base: unknown, patch: unknown): unknown {
   if (!isMap(base) || !isMap(patch)) return patch ?? base;
-  return { ...base, ...Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, merged(base[key], value)])) };
+  return {
+    ...base,
+    ...Object.fromEntries(Object.entries(patch).map(([key, value]) => [key, merged(base[key], value)])),
+  };
 }
 
 /** Simplified: the `matchExpressions` of a selector match everything. */
 function parametersOf(reading: Reading, generator: unknown, fill: Fill, depth: number): readonly JsonMap[] {
   const wanted = valueAt(generator, ['selector', 'matchLabels']);
   return unselectedParameters(reading, generator, fill, depth).filter((parameters) =>
-    Object.entries(isMap(wanted) ? wanted : {}).every(([key, value]) => renderNames(`{{${key}}}`, parameters) === String(value)),
+    Object.entries(isMap(wanted) ? wanted : {}).every(
+      ([key, value]) => renderNames(`{{${key}}}`, parameters) === String(value),
+    ),
   );
 }
 
@@ -112,12 +124,18 @@ function unselectedParameters(reading: Reading, generator: unknown, fill: Fill, 
         .filter(isMap)
         .map((own) => ({
           ...own,
-          ...placed({ ...pathParameters(folderOf(file)), filename: nameOf(file), filenameNormalized: sanitized(nameOf(file)) }),
+          ...placed({
+            ...pathParameters(folderOf(file)),
+            filename: nameOf(file),
+            filenameNormalized: sanitized(nameOf(file)),
+          }),
         }));
     }),
   ];
   const [values] = [...mapsAt('git', 'values'), ...mapsAt('clusters', 'values')];
-  return values === undefined ? found : found.map((parameters) => ({ ...parameters, values: fill(values, parameters) }));
+  return values === undefined
+    ? found
+    : found.map((parameters) => ({ ...parameters, values: fill(values, parameters) }));
 }
 
 /** Paths from the root. */

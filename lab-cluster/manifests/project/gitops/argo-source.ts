@@ -32,7 +32,10 @@ export function withOverrides({ files }: Reading, target: Target): Target {
   if (texts.length === 0) return target;
   const own = object.at(...source);
   const patched = texts.reduce((base, text) => merged(base, valueAt(readDocument(text), ['value'])), own);
-  const spec = { source: patched, sources: object.list('spec', 'sources').map((each) => (each === own ? patched : each)) };
+  const spec = {
+    source: patched,
+    sources: object.list('spec', 'sources').map((each) => (each === own ? patched : each)),
+  };
   return { ...target, object: new Declared(merged(object.value, { spec }), object.file, object.generator) };
 }
 
@@ -52,21 +55,28 @@ export function unmodelledSettings(reading: Reading, target: Target): readonly U
     return (
       (field === 'namespace' && type === 'helm' && object.text(...source, type, field) !== namespace) ||
       (field === 'valueFiles' && /[*?]/.test(text)) ||
-      (field === 'parameters' && object.list(...source, type, field).some((entry) => forcedName(entry)?.includes('['))) ||
+      (field === 'parameters' &&
+        object.list(...source, type, field).some((entry) => forcedName(entry)?.includes('['))) ||
       (/^(?:valueFiles|parameters|images|commonLabels)$/.test(field) && /\$\{?ARGOCD_/.test(text))
     );
   };
   // Argo CD would read the folder as that other type, which mostly fails.
-  const misfits = Object.keys(KNOWN_FIELDS).filter((other) => other !== type && object.fieldsAt(...source, other).length > 0);
+  const misfits = Object.keys(KNOWN_FIELDS).filter(
+    (other) => other !== type && object.fieldsAt(...source, other).length > 0,
+  );
   return [
     ...misfits.map((other) => object.option(...source, other)),
     ...object.unknownOptions([...source, type], KNOWN_FIELDS[type]),
-    ...object.fieldsAt(...source, type).flatMap((field) => (isUnmodelled(field) ? [object.option(...source, type, field)] : [])),
+    ...object
+      .fieldsAt(...source, type)
+      .flatMap((field) => (isUnmodelled(field) ? [object.option(...source, type, field)] : [])),
   ];
 }
 
 /** The name of a parameter that only `forceString` keeps a string. */
 export function forcedName(parameter: unknown): string | undefined {
   const isForced = isMap(parameter) && parameter['forceString'] === true;
-  return isForced && /^(?:true|false|null|[-+]?\d+)$/i.test(stringAt(parameter, 'value') ?? '') ? stringAt(parameter, 'name') : undefined;
+  return isForced && /^(?:true|false|null|[-+]?\d+)$/i.test(stringAt(parameter, 'value') ?? '')
+    ? stringAt(parameter, 'name')
+    : undefined;
 }

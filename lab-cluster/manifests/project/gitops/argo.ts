@@ -26,9 +26,12 @@ export function argoApplication(repository: Repository, object: Declared): Conte
     gaps.push(leftOut('plugin', `the source hydrator of ${object.name}`, object.placeOf('spec', 'sourceHydrator')));
   let empty: Content['empty'];
   const parts = (several.length > 0 ? several : [['spec', 'source']]).flatMap((source) => {
-    const [chart, path, url, revision] = ['chart', 'path', 'repoURL', 'targetRevision'].map((field) => object.text(...source, field));
+    const [chart, path, url, revision] = ['chart', 'path', 'repoURL', 'targetRevision'].map((field) =>
+      object.text(...source, field),
+    );
     for (const entry of object.list(...source, 'helm', 'valueFiles').map(String))
-      if (entry.startsWith('$')) valueFiles.push(...[pathInside(repository.reading.root, entry.replace(/^[^/]*/, '')) ?? []].flat());
+      if (entry.startsWith('$'))
+        valueFiles.push(...[pathInside(repository.reading.root, entry.replace(/^[^/]*/, '')) ?? []].flat());
     const archive = downloadedChart(repository.reading, object, source);
     if (archive !== undefined) {
       const packed = { object, source, folder: archive, namespace };
@@ -68,7 +71,8 @@ function whyEmpty({ files, yamlBelow }: Reading, { object, source, folder }: Tar
   const listed = yamlBelow(folder);
   const isUnread = (path: string): boolean =>
     /\.(?:jsonnet|cue|gotmpl)$|\/helmfile\.[^/]*$/.test(path) || (MANIFEST_NAME.test(path) && !listed.includes(path));
-  const isRead = (path: string): boolean => object.at(...source, 'directory', 'recurse') === true || folderOf(path) === folder;
+  const isRead = (path: string): boolean =>
+    object.at(...source, 'directory', 'recurse') === true || folderOf(path) === folder;
   if (listFiles(files, folder).paths.filter(isRead).some(isUnread)) return undefined;
   const manifests = listed.filter((path) => isManifest(files.text(path)));
   return { source, why: manifests.length === 0 ? 'no manifests' : manifests.some(isRead) ? 'patterns' : 'subfolders' };
@@ -107,7 +111,12 @@ function partsIn(reading: Reading, target: Target, gaps: LeftOut[]): readonly Pa
   const isRecursive = object.at(...source, 'directory', 'recurse') === true;
   const paths = reading.yamlBelow(folder).filter((path) => {
     const inside = path.slice(folder.length + 1);
-    return (isRecursive || !inside.includes('/')) && isIncluded(inside) && !isExcluded(inside) && isManifest(files.text(path));
+    return (
+      (isRecursive || !inside.includes('/')) &&
+      isIncluded(inside) &&
+      !isExcluded(inside) &&
+      isManifest(files.text(path))
+    );
   });
   return paths.map((path) => manifestPart(reading, path, options));
 }
@@ -127,7 +136,8 @@ function chartOf(reading: Reading, { object, source, folder, namespace }: Target
     const place = object.placeOf(...helm, 'valueFiles', index);
     if (/^\$|:\/\//.test(written)) gaps.push(leftOut('remote base', written, place));
     else if (/[*?$]/.test(written)) gaps.push(leftOut('plugin', `the search for ${written}`, place));
-    else if (object.at(...helm, 'ignoreMissingValueFiles') !== true) gaps.push(leftOut('missing path', written, place, 'warning'));
+    else if (object.at(...helm, 'ignoreMissingValueFiles') !== true)
+      gaps.push(leftOut('missing path', written, place, 'warning'));
     return [];
   });
   const setText = (entry: unknown): string =>
@@ -151,7 +161,10 @@ function chartOf(reading: Reading, { object, source, folder, namespace }: Target
 
 function valuesOf(parameter: unknown): JsonMap {
   const keys = (stringAt(parameter, 'name') ?? '').split(/(?<!\\)\./);
-  return keys.reduceRight<unknown>((inner, key) => ({ [key.replaceAll('\\', '')]: inner }), stringAt(parameter, 'value')) as JsonMap;
+  return keys.reduceRight<unknown>(
+    (inner, key) => ({ [key.replaceAll('\\', '')]: inner }),
+    stringAt(parameter, 'value'),
+  ) as JsonMap;
 }
 
 /** `old=new:tag` or `name:tag`, as for `kustomize edit set image`. */

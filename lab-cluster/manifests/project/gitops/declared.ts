@@ -8,7 +8,8 @@ import { type FieldPath, placeOf } from '../../validation/field-ranges.ts';
 import type { Place } from '../../../clients/rendering/rendering.ts';
 import type { UnmodelledOption } from '../delivery/delivery-types.ts';
 
-export const DECLARING = /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io)\//;
+export const DECLARING =
+  /apiVersion"?: ["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io)\//;
 
 interface File {
   readonly path: string;
@@ -54,7 +55,9 @@ export class Declared {
   /** The fields of this map that are neither false nor empty. */
   fieldsAt(...path: FieldPath): readonly string[] {
     const found = this.at(...path);
-    return isMap(found) ? Object.keys(found).filter((field) => !/^(?:null|false|""|\[\]|\{\})$/.test(JSON.stringify(found[field]))) : [];
+    return isMap(found)
+      ? Object.keys(found).filter((field) => !/^(?:null|false|""|\[\]|\{\})$/.test(JSON.stringify(found[field])))
+      : [];
   }
 
   option(...path: FieldPath): UnmodelledOption {
@@ -92,7 +95,9 @@ export class Declared {
   }
 
   #find(): { readonly start: number; readonly tree: YamlDocument } {
-    const ofKind = splitDocuments(this.file.text).filter(({ text }) => /^kind: ["']?(\w+)/m.exec(text)?.[1] === this.kind);
+    const ofKind = splitDocuments(this.file.text).filter(
+      ({ text }) => /^kind: ["']?(\w+)/m.exec(text)?.[1] === this.kind,
+    );
     const isNamed = (text: string): boolean =>
       text.includes(this.name) && valueAt(readDocument(text), ['value', 'metadata', 'name']) === this.name;
     const { start = 0, text = '' } = ofKind.find((segment) => isNamed(segment.text)) ?? ofKind[0] ?? {};

@@ -28,11 +28,14 @@ export function fluxKustomization(repository: Repository, object: Declared): Con
   const pairs = object.at('spec', 'commonMetadata', 'labels');
   const strayFiles: string[] = [];
   const additions = object.additions(['spec'], {
-    ...Object.fromEntries(['patches', 'images', 'namePrefix', 'nameSuffix'].map((field) => [field, object.at('spec', field)])),
+    ...Object.fromEntries(
+      ['patches', 'images', 'namePrefix', 'nameSuffix'].map((field) => [field, object.at('spec', field)]),
+    ),
     components: componentsOf(reading, object, ['spec'], folder),
     namespace: object.text('spec', 'targetNamespace'),
     labels: pairs === undefined ? undefined : [{ pairs }],
-    resources: kustomizationIn(folder, reading.files) === undefined ? generatedResources(reading, folder, strayFiles) : [],
+    resources:
+      kustomizationIn(folder, reading.files) === undefined ? generatedResources(reading, folder, strayFiles) : [],
   });
   const unsetVariables = new Set<string>();
   const variables = variablesOf(repository, object, unsetVariables);
@@ -46,8 +49,16 @@ export function rootOfInstance(instance: Declared): readonly Declared[] {
   const namespace = instance.text('metadata', 'namespace');
   const metadata = { name: name ?? namespace ?? 'flux-system', namespace };
   // The operator uninstalls Flux without pruning. The source `flux-system` stands for this repository.
-  const spec = { path, prune: true, deletionPolicy: 'Orphan', interval: '10m', sourceRef: { kind, name: name ?? 'flux-system' } };
-  return path === undefined || /[${]/.test(path) ? [] : [new Declared({ kind: 'Kustomization', metadata, spec }, instance.file)];
+  const spec = {
+    path,
+    prune: true,
+    deletionPolicy: 'Orphan',
+    interval: '10m',
+    sourceRef: { kind, name: name ?? 'flux-system' },
+  };
+  return path === undefined || /[${]/.test(path)
+    ? []
+    : [new Declared({ kind: 'Kustomization', metadata, spec }, instance.file)];
 }
 
 export function helmRelease(repository: Repository, object: Declared): Content {
@@ -63,18 +74,24 @@ export function helmRelease(repository: Repository, object: Declared): Content {
   const valueFiles = object
     .list(...spec, 'valuesFiles')
     .flatMap((file) => pathInside(reading.root, String(file)) ?? [])
-    .filter((file) => object.at(...spec, 'ignoreMissingValuesFiles') !== true || reading.files.text(file) !== undefined);
+    .filter(
+      (file) => object.at(...spec, 'ignoreMissingValuesFiles') !== true || reading.files.text(file) !== undefined,
+    );
   // The values in a Secret stay unknown, so that no message can show them.
   const referenced = object.list('spec', 'valuesFrom').map((entry) => {
     const isWhole = stringAt(entry, 'kind') === 'ConfigMap' && stringAt(entry, 'targetPath') === undefined;
     return isWhole
-      ? repository.find('ConfigMap', stringAt(entry, 'name'))?.valuesAt('data', stringAt(entry, 'valuesKey') ?? 'values.yaml')
+      ? repository
+          .find('ConfigMap', stringAt(entry, 'name'))
+          ?.valuesAt('data', stringAt(entry, 'valuesKey') ?? 'values.yaml')
       : undefined;
   });
   const target = object.text('spec', 'targetNamespace');
   const part = chartPart(reading, {
     source: { type: 'chart', path, valueFiles },
-    release: shortened(object.text('spec', 'releaseName') ?? (target === undefined ? object.name : `${target}-${object.name}`)),
+    release: shortened(
+      object.text('spec', 'releaseName') ?? (target === undefined ? object.name : `${target}-${object.name}`),
+    ),
     namespace: target ?? object.text('metadata', 'namespace'),
     inline: [...referenced.flatMap((values) => values ?? []), ...object.valuesAt('spec', 'values')],
     skipsSchema: ['install', 'upgrade'].some((action) => object.at('spec', action, 'disableSchemaValidation') === true),
@@ -83,11 +100,14 @@ export function helmRelease(repository: Repository, object: Declared): Content {
   const hasPostRenderers = object.list('spec', 'postRenderers').length > 0;
   // Flux puts these files in place of the chart's values.yaml.
   const defaults = `${path}/values.yaml`;
-  const dropsDefaults = valueFiles.length > 0 && !valueFiles.includes(defaults) && reading.files.text(defaults) !== undefined;
+  const dropsDefaults =
+    valueFiles.length > 0 && !valueFiles.includes(defaults) && reading.files.text(defaults) !== undefined;
   return {
     unmodelled: dropsDefaults ? [object.option(...spec, 'valuesFiles')] : [],
     parts: [{ ...part, createsNamespace: object.at('spec', 'install', 'createNamespace') === true }],
-    leftOut: hasPostRenderers ? [leftOut('plugin', `the post-renderer of ${object.name}`, object.placeOf('spec', 'postRenderers'))] : [],
+    leftOut: hasPostRenderers
+      ? [leftOut('plugin', `the post-renderer of ${object.name}`, object.placeOf('spec', 'postRenderers'))]
+      : [],
   };
 }
 
@@ -112,16 +132,22 @@ function locate(repository: Repository, object: Declared, parent: FieldPath, fie
     path,
     isOwn: name === 'flux-system',
     tops:
-      kind === 'GitRepository' || (source !== undefined && name !== 'flux-system' && !path.replace(/^\.?\//, '').includes('/'))
+      kind === 'GitRepository' ||
+      (source !== undefined && name !== 'flux-system' && !path.replace(/^\.?\//, '').includes('/'))
         ? []
         : above,
   };
   return repository.locate(address, () => object.placeOf(...parent, field));
 }
 
-/** All manifests below the folder. A subfolder with a kustomization counts as one. `strays` gets the YAML files at which Flux fails. */
+/**
+ * All manifests below the folder. A subfolder with a kustomization counts as one. `strays` gets the YAML files at which
+ * Flux fails.
+ */
 function generatedResources({ files, root, yamlBelow }: Reading, top: string, strays: string[]): readonly string[] {
-  const testOf = cached((folder: string) => ignoreVerdict(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []));
+  const testOf = cached((folder: string) =>
+    ignoreVerdict(folder, files.text(`${folder}/.sourceignore`)?.split('\n') ?? []),
+  );
   // The nearest file with a matching pattern decides.
   const isIgnored = (path: string): boolean =>
     foldersAbove(path).flatMap((folder) => (isBelow(folder, root) ? (testOf(folder)(path) ?? []) : []))[0] === true;
@@ -152,9 +178,16 @@ function variablesOf(repository: Repository, object: Declared, unset: Set<string
     .list('spec', 'postBuild', 'substituteFrom')
     .map((entry) => repository.find(stringAt(entry, 'kind'), stringAt(entry, 'name')));
   for (const source of sources)
-    for (const field of ['data', 'stringData']) add(valueAt(source?.value, [field]), source?.kind === 'Secret' ? 'secret' : 'known');
+    for (const field of ['data', 'stringData'])
+      add(valueAt(source?.value, [field]), source?.kind === 'Secret' ? 'secret' : 'known');
   add(object.at('spec', 'postBuild', 'substitute'), 'known');
-  if (values.size + sources.length === 0 && object.at('spec', 'postBuild', 'substituteStrategy') !== 'Always') return undefined;
+  if (values.size + sources.length === 0 && object.at('spec', 'postBuild', 'substituteStrategy') !== 'Always')
+    return undefined;
   add(repository.reading.config.variables, 'known');
-  return { values, unset, filler: sources.includes(undefined) ? 'flux with unknown sources' : 'flux', hasStandIns: true };
+  return {
+    values,
+    unset,
+    filler: sources.includes(undefined) ? 'flux with unknown sources' : 'flux',
+    hasStandIns: true,
+  };
 }

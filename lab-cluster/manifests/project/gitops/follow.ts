@@ -32,7 +32,9 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
   let count = 0;
   const follow = (parent: Candidate, seen: Set<string>, depth: number): void => {
     repository.noteApplied(parent.parts);
-    const objects = new Map(parent.parts.flatMap((part) => objectsIn(repository, part, parent).map((each) => [each, part] as const)));
+    const objects = new Map(
+      parent.parts.flatMap((part) => objectsIn(repository, part, parent).map((each) => [each, part] as const)),
+    );
     for (const object of inOrder([...objects.keys()])) {
       const read = READERS.get(object.kind);
       const key = `${object.kind}/${object.text('metadata', 'namespace')}/${object.name}`;
@@ -50,7 +52,9 @@ export function createFollower(reading: Reading): (top: Candidate) => void {
       parent.declared.push(owner);
       if (parts.length === 0) parent.leftOut.push(...leftOut);
       else {
-        const path = commonFolderOf(parts.map((part) => ('text' in part ? part.path : `${part.rendered.source.path}/`)));
+        const path = commonFolderOf(
+          parts.map((part) => ('text' in part ? part.path : `${part.rendered.source.path}/`)),
+        );
         const target = JSON.stringify([
           object.at('spec', 'destination', 'server'),
           object.at('spec', 'destination', 'name'),
@@ -83,7 +87,9 @@ function objectsIn(repository: Repository, part: Part, { leftOut: gaps, parent }
   return repository
     .declaredIn('text' in part && !DECLARING.test(part.text) ? [] : documentsOf(part), DECLARING)
     .flatMap((object) => (object.kind === 'FluxInstance' && parent === undefined ? rootOfInstance(object) : [object]))
-    .flatMap((object) => (object.kind === 'ApplicationSet' ? generatedApplications(repository.reading, object, gaps) : [object]));
+    .flatMap((object) =>
+      object.kind === 'ApplicationSet' ? generatedApplications(repository.reading, object, gaps) : [object],
+    );
 }
 
 function ownerOf(object: Declared, content: Content, writtenIn: Part, { owner: parent, path }: Candidate): Owner {
@@ -98,9 +104,13 @@ function ownerOf(object: Declared, content: Content, writtenIn: Part, { owner: p
   return { ...content, parts, object, delivery, writtenIn, parent, entryPoint: parent?.entryPoint ?? path, cluster };
 }
 
-/** By Argo CD's sync waves, and each after those that its `dependsOn` names. Flux's own comes first, because it applies the others. */
+/**
+ * By Argo CD's sync waves, and each after those that its `dependsOn` names. Flux's own comes first, because it applies
+ * the others.
+ */
 function inOrder(objects: readonly Declared[]): readonly Declared[] {
-  const waveOf = (object: Declared): number => Number(object.at('metadata', 'annotations', 'argocd.argoproj.io/sync-wave')) || 0;
+  const waveOf = (object: Declared): number =>
+    Number(object.at('metadata', 'annotations', 'argocd.argoproj.io/sync-wave')) || 0;
   const byName = grouped(objects, ({ kind, name }) => [`${kind}/${name}`]);
   const visited = new Set<Declared>();
   const ordered: Declared[] = [];

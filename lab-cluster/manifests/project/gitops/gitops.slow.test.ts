@@ -42,7 +42,12 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
   [
     'a folder without a kustomization',
     flux('a', './web/', { targetNamespace: 'eu' }),
-    { ...web, 'web/ci.yaml': 'jobs: {}', 'web/b/kustomization.yaml': 'resources: [b.yaml]\nnamePrefix: p-', 'web/b/b.yaml': map('b') },
+    {
+      ...web,
+      'web/ci.yaml': 'jobs: {}',
+      'web/b/kustomization.yaml': 'resources: [b.yaml]\nnamePrefix: p-',
+      'web/b/b.yaml': map('b'),
+    },
     ['eu/a', 'eu/p-b'],
   ],
   [
@@ -69,7 +74,9 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
   ],
   [
     'a patch of a nested Kustomization',
-    flux('top', 'apps', { patches: [{ target: { kind: 'Kustomization' }, patch: '- {op: add, path: /spec/targetNamespace, value: eu}' }] }),
+    flux('top', 'apps', {
+      patches: [{ target: { kind: 'Kustomization' }, patch: '- {op: add, path: /spec/targetNamespace, value: eu}' }],
+    }),
     { ...web, 'apps/a.yaml': flux('a', 'web') },
     ['eu/a'],
   ],
@@ -81,7 +88,12 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
     { ...variable, 'docs/v.yaml': map('vars', '{SITE: far}'), 'entry/v.yaml': map('vars', '{SITE: b}') },
     ['vars', 'ab'],
   ],
-  ['a variable that no source has', `${flux('a', 'web', from('ConfigMap'))}---\n${map('vars')}`, variable, ['vars', 'a']],
+  [
+    'a variable that no source has',
+    `${flux('a', 'web', from('ConfigMap'))}---\n${map('vars')}`,
+    variable,
+    ['vars', 'a'],
+  ],
   [
     'a Secret',
     flux('a', 'web', from('Secret')),
@@ -90,9 +102,20 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
     ['placeholder: ${SITE}, web/a.yaml:4'],
   ],
   ['an absent Secret', flux('a', 'web', from('Secret')), variable, ['asite'], ['placeholder: ${SITE}, web/a.yaml:4']],
-  ['a variable of the config', flux('a', 'web', from('Secret')), { ...variable, '.kubelab/config.yaml': 'variables: {SITE: c}' }, ['ac']],
+  [
+    'a variable of the config',
+    flux('a', 'web', from('Secret')),
+    { ...variable, '.kubelab/config.yaml': 'variables: {SITE: c}' },
+    ['ac'],
+  ],
   ['a missing path', flux('a', 'web') + flux('b', 'wbe'), web, ['a'], ['missing path: wbe, entry/a.yaml:20, warning']],
-  ['a path out of the repository', flux('a', '../web'), { '/web/a.yaml': map('a') }, [], ['missing path: ../web, entry/a.yaml:8, warning']],
+  [
+    'a path out of the repository',
+    flux('a', '../web'),
+    { '/web/a.yaml': map('a') },
+    [],
+    ['missing path: ../web, entry/a.yaml:8, warning'],
+  ],
   [
     'another branch',
     flux('a', 'next') + git('flux-system', { ref: { branch: 'next' } }),
@@ -127,8 +150,19 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
     ['ops/one-unset-site'],
     ['plugin: the post-renderer of one, entry/a.yaml:15', 'value: site, chart/templates/a.yaml:4, unchecked'],
   ],
-  ['a remote HelmRelease', release({}, { sourceRef: { kind: 'HelmRepository' } }), {}, [], ['remote chart: chart, entry/a.yaml:10']],
-  ['a directory', argo('a', { path: 'web' }, eu), { ...web, 'web/deep/b.yaml': map('b'), 'web/ci.yaml': 'jobs: {}' }, ['b', 'eu/a']],
+  [
+    'a remote HelmRelease',
+    release({}, { sourceRef: { kind: 'HelmRepository' } }),
+    {},
+    [],
+    ['remote chart: chart, entry/a.yaml:10'],
+  ],
+  [
+    'a directory',
+    argo('a', { path: 'web' }, eu),
+    { ...web, 'web/deep/b.yaml': map('b'), 'web/ci.yaml': 'jobs: {}' },
+    ['b', 'eu/a'],
+  ],
   [
     'a directory with patterns',
     argo('a', { path: 'web', directory: { recurse: true, include: '*.yaml', exclude: '{a,z}.*' } }, eu),
@@ -138,7 +172,13 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
   [
     'an app of apps',
     argo('top', { path: 'apps' }),
-    { ...web, ...chartFiles('apps', argo('a', { path: 'web' }, { ...eu, syncPolicy: { syncOptions: ['CreateNamespace=true'] } })) },
+    {
+      ...web,
+      ...chartFiles(
+        'apps',
+        argo('a', { path: 'web' }, { ...eu, syncPolicy: { syncOptions: ['CreateNamespace=true'] } }),
+      ),
+    },
     ['eu', 'eu/a'],
   ],
   [
@@ -157,7 +197,11 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
   ],
   [
     'several sources',
-    argo('a', {}, { sources: [{ chart: 'db' }, { path: 'chart', helm: { valueFiles: ['$own/v.yaml'] } }, { ref: 'own' }] }),
+    argo(
+      'a',
+      {},
+      { sources: [{ chart: 'db' }, { path: 'chart', helm: { valueFiles: ['$own/v.yaml'] } }, { ref: 'own' }] },
+    ),
     { ...chart, 'v.yaml': 'site: b' },
     ['a-b'],
     ['remote chart: db, entry/a.yaml:10'],
@@ -171,11 +215,20 @@ test.each<[string, string, Texts, readonly string[], (readonly string[])?]>([
   ],
   [
     'an optional values file',
-    argo('a', { path: 'chart', helm: { ignoreMissingValueFiles: true, valueFiles: ['w.yaml'], valuesObject: { site: 'b' } } }),
+    argo('a', {
+      path: 'chart',
+      helm: { ignoreMissingValueFiles: true, valueFiles: ['w.yaml'], valuesObject: { site: 'b' } },
+    }),
     chart,
     ['a-b'],
   ],
-  ['a plugin', argo('a', { path: 'web', plugin: { name: 'vault' } }, eu), web, ['eu/a'], ['plugin: the plugin vault, entry/a.yaml:12']],
+  [
+    'a plugin',
+    argo('a', { path: 'web', plugin: { name: 'vault' } }, eu),
+    web,
+    ['eu/a'],
+    ['plugin: the plugin vault, entry/a.yaml:12'],
+  ],
   [
     'a renamed repository',
     argo('a', { path: 'web', repoURL: 'old' }, eu) + argo('b', { path: 'web', repoURL: 'far' }),
@@ -265,7 +318,12 @@ test.each<readonly [string, string, Texts, string]>([
   ],
   ['in a patch', flux('a', 'web', { patches: [{ patch: `${map('a')}immutable: 3\n` }] }), web, 'entry.yaml:15'],
   ['in the values of a HelmRelease', release({ values: { other: 1, site: 'A' } }), chart, 'entry.yaml:16'],
-  ['in the values of an Application', argo('a', { path: 'chart', helm: { values: 'other: 1\nsite: A\n' } }), chart, 'entry.yaml:11'],
+  [
+    'in the values of an Application',
+    argo('a', { path: 'chart', helm: { values: 'other: 1\nsite: A\n' } }),
+    chart,
+    'entry.yaml:11',
+  ],
   ['of a value that an Application forgets', argo('a', { path: 'chart' }), chart, 'chart/templates/a.yaml:4'],
   [
     'of a file outside the repository',
@@ -278,7 +336,12 @@ test.each<readonly [string, string, Texts, string]>([
 });
 
 test("applies an Application's settings for kustomize", () => {
-  const kustomize = { namePrefix: 'p-', images: ['nginx=httpd:2'], replicas: [{ name: 'a', count: '3' }], commonLabels: { team: 'a' } };
+  const kustomize = {
+    namePrefix: 'p-',
+    images: ['nginx=httpd:2'],
+    replicas: [{ name: 'a', count: '3' }],
+    commonLabels: { team: 'a' },
+  };
   const project = projectWith({
     'a.yaml': argo('a', { path: 'web', kustomize }),
     'web/kustomization.yaml': 'resources: [a.yaml]',
@@ -286,7 +349,11 @@ test("applies an Application's settings for kustomize", () => {
   });
   expect(releaseOf(project).objects[1]).toMatchObject({
     metadata: { name: 'p-a' },
-    spec: { replicas: 3, selector: { matchLabels: { team: 'a' } }, template: { spec: { containers: [{ image: 'httpd:2' }] } } },
+    spec: {
+      replicas: 3,
+      selector: { matchLabels: { team: 'a' } },
+      template: { spec: { containers: [{ image: 'httpd:2' }] } },
+    },
   });
 });
 
@@ -298,7 +365,12 @@ test('ends at a chart that installs itself under ever new names', () => {
 
 test('a nested .sourceignore overrides the one above it', () => {
   const ignores = { '.sourceignore': 'web/*.yaml', 'web/.sourceignore': '!b.yaml' };
-  const project = projectWith({ 'a.yaml': flux('a', 'web', { targetNamespace: 'eu' }), ...web, 'web/b.yaml': map('b'), ...ignores });
+  const project = projectWith({
+    'a.yaml': flux('a', 'web', { targetNamespace: 'eu' }),
+    ...web,
+    'web/b.yaml': map('b'),
+    ...ignores,
+  });
   expect(appliedNames(project).filter((name) => name.startsWith('eu/'))).toEqual(['eu/b']);
 });
 

@@ -25,7 +25,8 @@ export function withToolsOfNewVersion(old: Project, next: Project): Project {
   if (parts.length === 0) return old;
   const closest = (part: Part): readonly Part[] => {
     const steps = entryOf(part).split('/').reverse();
-    const likeness = (other: Part): number => [...entryOf(other).split('/').reverse(), '/'].findIndex((step, at) => step !== steps[at]);
+    const likeness = (other: Part): number =>
+      [...entryOf(other).split('/').reverse(), '/'].findIndex((step, at) => step !== steps[at]);
     return part.delivery?.place === undefined ? parts.toSorted((a, b) => likeness(b) - likeness(a)) : [];
   };
   return { ...old, applications: withTools(old.applications, closest) };

@@ -21,5 +21,8 @@ export function unitKey(owner: Owner): string {
 /** A patch or a values file may have written the field. */
 export function fieldOf(owner: Owner, field: FieldPath): Place {
   const { writtenIn, object } = owner;
-  return ('rendered' in writtenIn ? writtenIn.rendered.sourceOfField(ownerName(owner), field) : undefined) ?? object.placeOf(...field);
+  return (
+    ('rendered' in writtenIn ? writtenIn.rendered.sourceOfField(ownerName(owner), field) : undefined) ??
+    object.placeOf(...field)
+  );
 }

@@ -34,7 +34,12 @@ test.each<[string, string, Texts, string?]>([
   ['a root with a comment', `# kubelab-ignore-file: applies-nothing\n${argo('root', { path: 'apps' })}`, deep],
   ['two Applications', pair(), twice, 'duplicate-object two/a.yaml:2'],
   ['two Applications for one folder', pair().replace('path: two', 'path: one'), twice, 'duplicate-object one/a.yaml:2'],
-  ['a folder inside that of another owner', flux('all', 'apps') + flux('web', 'apps/web'), deep, 'duplicate-object apps/web/a.yaml:2'],
+  [
+    'a folder inside that of another owner',
+    flux('all', 'apps') + flux('web', 'apps/web'),
+    deep,
+    'duplicate-object apps/web/a.yaml:2',
+  ],
   ['two namespaces', pair({ destination: { namespace: 'eu' } }), twice],
   [
     'a cluster-wide object in two namespaces',
@@ -47,20 +52,30 @@ test.each<[string, string, Texts, string?]>([
   ['two clusters', '', { ...twice, 'clusters/a/a.yaml': flux('one', 'one'), 'clusters/b/a.yaml': flux('two', 'two') }],
   ['a shared Namespace', pair(), inBoth(map('a').replace('ConfigMap', 'Namespace'))],
   ['a shared hook', pair(), inBoth(map('a\n  annotations: {argocd.argoproj.io/hook: PreSync}'))],
-  ['a source in another namespace', release(', namespace: ops') + source('eu'), {}, 'source-in-other-namespace entry.yaml:4'],
+  [
+    'a source in another namespace',
+    release(', namespace: ops') + source('eu'),
+    {},
+    'source-in-other-namespace entry.yaml:4',
+  ],
   [
     'a source of another owner',
     flux('one', 'one') + flux('two', 'two'),
     { 'one/a.yaml': source('ops'), 'two/a.yaml': release() },
     'source-in-other-namespace two/a.yaml:4',
   ],
-  ['a source that its owner moves', flux('one', 'one', { targetNamespace: 'eu' }), { 'one/a.yaml': release() + source('ops') }],
+  [
+    'a source that its owner moves',
+    flux('one', 'one', { targetNamespace: 'eu' }),
+    { 'one/a.yaml': release() + source('ops') },
+  ],
   ['a source in both namespaces', release() + source('ops') + source('eu'), {}],
   ['a source that is made elsewhere', release(), {}],
 ])('judges %s', (_, entry, texts, expected = '') => {
   const project = projectWith({ 'entry.yaml': entry, ...texts });
   const found = ownerMistakes(project, []).map(
-    ({ name, place: { path, start } }) => `${name} ${path.replace('/shop/', '')}:${lineAt(project.files.text(path) ?? '', start)}`,
+    ({ name, place: { path, start } }) =>
+      `${name} ${path.replace('/shop/', '')}:${lineAt(project.files.text(path) ?? '', start)}`,
   );
   expect(found.join()).toBe(expected);
   expect(ownerMistakes(project, expected.split(' '))).toEqual([]);

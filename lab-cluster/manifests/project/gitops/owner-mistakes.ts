@@ -67,7 +67,16 @@ function emptyApplication(owner: Owner): readonly OwnerMistake[] {
   if (empty === undefined || (isMeant && empty.why !== 'subfolders')) return [];
   const [reason, advice] = EMPTY[empty.why];
   const text = `${titleOf(owner)} applies nothing: the folder ${object.text(...empty.source, 'path')} ${reason}.`;
-  return [{ name: 'applies-nothing', owner, object: ownerName(owner), place: fieldOf(owner, [...empty.source, 'path']), text, advice }];
+  return [
+    {
+      name: 'applies-nothing',
+      owner,
+      object: ownerName(owner),
+      place: fieldOf(owner, [...empty.source, 'path']),
+      text,
+      advice,
+    },
+  ];
 }
 
 /** An absent source may be made elsewhere. One with the same name in another namespace shows the mistake. */
@@ -83,7 +92,13 @@ function misplacedSources({ owners, applications, root }: Project): readonly Own
       const [kind, name, written] = ['kind', 'name', 'namespace'].map((key) => object.text(...field, key));
       const wanted = written ?? object.text('metadata', 'namespace');
       // `flux bootstrap` and Flux's operator create this source themselves.
-      if (name === undefined || wanted === undefined || (name === 'flux-system' && wanted === name) || !(seesAll || parent)) return [];
+      if (
+        name === undefined ||
+        wanted === undefined ||
+        (name === 'flux-system' && wanted === name) ||
+        !(seesAll || parent)
+      )
+        return [];
       const namespaces = (sources().get(`${kind} ${name}`) ?? []).map(({ namespace = wanted }) => namespace);
       if (namespaces.length === 0 || namespaces.includes(wanted) || wanted.includes('$')) return [];
       return {
@@ -103,17 +118,23 @@ function sharedObjects({ applications, namespace }: Project): readonly OwnerMist
   const copies = applications.flatMap(({ owner, parts, reason }) =>
     owner === undefined || (reason ?? 'version') !== 'version' || hasUnknownTarget(owner)
       ? []
-      : parts.flatMap((part) => headsOf(part).map((head) => ({ ...head, owner, part, isChosen: reason === undefined }))),
+      : parts.flatMap((part) =>
+          headsOf(part).map((head) => ({ ...head, owner, part, isChosen: reason === undefined })),
+        ),
   );
   type Copy = (typeof copies)[number];
   const releaseOf = cached((part: Part) => new Release([part], namespace));
   const namesOf = cached(({ part, kind, name }: Copy) =>
     releaseOf(part)
-      .objects.filter((each) => each.kind === kind && each.metadata.name === name && !isShared(each.metadata.annotations))
+      .objects.filter(
+        (each) => each.kind === kind && each.metadata.name === name && !isShared(each.metadata.annotations),
+      )
       .map(({ metadata }) => ({ kind, name, namespace: metadata.namespace || namespace })),
   );
   const conflicts = [
-    ...grouped(copies, ({ kind, name, owner }) => (isKeptOfVendored(kind) ? [] : [`${owner.cluster} ${kind} ${name}`])).values(),
+    ...grouped(copies, ({ kind, name, owner }) =>
+      isKeptOfVendored(kind) ? [] : [`${owner.cluster} ${kind} ${name}`],
+    ).values(),
   ].flatMap((same) =>
     same.flatMap((later, index) => {
       const sharedWith = (other: Copy): ObjectName | undefined =>
@@ -123,7 +144,9 @@ function sharedObjects({ applications, namespace }: Project): readonly OwnerMist
     }),
   );
   return [
-    ...grouped(conflicts, ({ first, later }) => [`${later.owner.entryPoint} ${unitKey(first.owner)} ${unitKey(later.owner)}`]).values(),
+    ...grouped(conflicts, ({ first, later }) => [
+      `${later.owner.entryPoint} ${unitKey(first.owner)} ${unitKey(later.owner)}`,
+    ]).values(),
   ].map((same) => {
     const { first, later, object } = same[0] as (typeof conflicts)[number];
     const objects = listed(
@@ -141,7 +164,10 @@ function sharedObjects({ applications, namespace }: Project): readonly OwnerMist
   });
 }
 
-/** Whether two owners certainly work in one cluster at the same time. Without a root, `web-dev` and `web-prod` may each have their own Argo CD. */
+/**
+ * Whether two owners certainly work in one cluster at the same time. Without a root, `web-dev` and `web-prod` may each
+ * have their own Argo CD.
+ */
 function areRivals(...copies: readonly [Rival, Rival]): boolean {
   const [left, right] = [copies[0].owner, copies[1].owner];
   if (unitKey(left) === unitKey(right)) return false;
@@ -151,7 +177,10 @@ function areRivals(...copies: readonly [Rival, Rival]): boolean {
     copies.some(({ part }) => part.leftOut?.some(({ type }) => type === 'placeholder' || type === 'value'))
   )
     return false;
-  const [mine, theirs] = [left, right].map((owner) => ancestorsOf(owner).at(-1)?.object) as [Owner['object'], Owner['object']];
+  const [mine, theirs] = [left, right].map((owner) => ancestorsOf(owner).at(-1)?.object) as [
+    Owner['object'],
+    Owner['object'],
+  ];
   if ((mine.generator ?? mine) === (theirs.generator ?? theirs)) return true;
   if (environmentRank(mine.name) !== environmentRank(theirs.name)) return false;
   return (
@@ -167,17 +196,27 @@ interface Rival {
   readonly isChosen: boolean;
 }
 
-/** The reader has guessed the clusters of a generator, a plugin can rename objects, and a suspended owner writes nothing. */
+/**
+ * The reader has guessed the clusters of a generator, a plugin can rename objects, and a suspended owner writes
+ * nothing.
+ */
 function hasUnknownTarget(owner: Owner): boolean {
   const isGuessed = ({ object }: Owner): boolean =>
     JSON.stringify(object.generator?.list('spec', 'generators') ?? []).includes('"clusters":');
   return (
-    ancestorsOf(owner).some(isGuessed) || owner.leftOut.some(({ type }) => type === 'plugin') || owner.object.at('spec', 'suspend') === true
+    ancestorsOf(owner).some(isGuessed) ||
+    owner.leftOut.some(({ type }) => type === 'plugin') ||
+    owner.object.at('spec', 'suspend') === true
   );
 }
 
 /** A hook, or an object that its owner leaves to others. */
 function isShared(annotations: unknown): boolean {
-  const keys = ['helm.sh/hook', 'argocd.argoproj.io/hook', 'kustomize.toolkit.fluxcd.io/ssa', 'kustomize.toolkit.fluxcd.io/reconcile'];
+  const keys = [
+    'helm.sh/hook',
+    'argocd.argoproj.io/hook',
+    'kustomize.toolkit.fluxcd.io/ssa',
+    'kustomize.toolkit.fluxcd.io/reconcile',
+  ];
   return keys.some((key) => !/^(?:override|enabled|)$/i.test(stringAt(annotations, key) ?? ''));
 }

@@ -36,7 +36,9 @@ export class Repository {
   });
   readonly #written = cached(() => {
     const { files, root, yamlBelow } = this.reading;
-    const documents = yamlBelow(root).flatMap((source) => splitDocuments(files.text(source) ?? '').map(({ text }) => ({ text, source })));
+    const documents = yamlBelow(root).flatMap((source) =>
+      splitDocuments(files.text(source) ?? '').map(({ text }) => ({ text, source })),
+    );
     return grouped(this.declaredIn(documents, SETTINGS), ({ kind, name }) => [`${kind}/${name}`]);
   });
   #entry = '';
@@ -80,7 +82,10 @@ export class Repository {
       );
   }
 
-  /** The folder in this repository, or what is left out. A copy may not know its address, so a path that exists is evidence, too. */
+  /**
+   * The folder in this repository, or what is left out. A copy may not know its address, so a path that exists is
+   * evidence, too.
+   */
   locate({ url, revision = 'HEAD', path, isOwn, tops = [] }: Address, place: () => Place): string | LeftOut {
     const { root, named, files } = this.reading;
     const names = this.#names();

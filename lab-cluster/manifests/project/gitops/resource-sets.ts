@@ -23,18 +23,26 @@ export function resourceSetIn(document: RenderedDocument): ResourceSet | undefin
   const { text, source } = document;
   if (!text.includes('fluxcd.controlplane.io/') || !/^kind: ResourceSet$/m.test(text)) return undefined;
   const set = new Declared(valueAt(readDocument(text), ['value']), { path: source, text });
-  const isKnown = !set.fieldsAt('spec').some((field) => /^(?:inputsFrom|inputStrategy|steps)$/.test(field)) && !isDisabled(set.value);
+  const isKnown =
+    !set.fieldsAt('spec').some((field) => /^(?:inputsFrom|inputStrategy|steps)$/.test(field)) && !isDisabled(set.value);
   return { name: set.name, source, documents: isKnown ? generatedBy(set, document) : undefined };
 }
 
 function generatedBy(set: Declared, document: RenderedDocument): ResourceSet['documents'] {
   const templates = [
-    ...set.list('spec', 'resources').map((each) => stringify(each, { lineWidth: 0, singleQuote: true, version: '1.1' })),
+    ...set
+      .list('spec', 'resources')
+      .map((each) => stringify(each, { lineWidth: 0, singleQuote: true, version: '1.1' })),
     set.text('spec', 'resourcesTemplate') ?? '',
   ].map(asGoTemplate);
   const inputs = set.list('spec', 'inputs').filter(isMap);
   if (inputs.length * templates.length > MAX_RENDERINGS) return undefined;
-  const provider = { apiVersion: set.text('apiVersion'), kind: set.kind, name: set.name, namespace: set.text('metadata', 'namespace') };
+  const provider = {
+    apiVersion: set.text('apiVersion'),
+    kind: set.kind,
+    name: set.name,
+    namespace: set.text('metadata', 'namespace'),
+  };
   const [render, tree] = [loadHelm().createTextRenderer(), parseYaml(document.text)];
   const found = new Map<string, RenderedDocument>();
   for (const [index, input] of (inputs.length > 0 ? inputs : [{}]).entries()) {
@@ -52,7 +60,11 @@ function generatedBy(set: Declared, document: RenderedDocument): ResourceSet['do
         stringAt(metadata, 'name'),
       ].join();
       if (metadata === undefined || isDisabled(read.value) || found.has(key)) continue;
-      found.set(key, { text: text.replace(/^---\n/, ''), source: document.source, originOf: () => document.originOf(start, end) });
+      found.set(key, {
+        text: text.replace(/^---\n/, ''),
+        source: document.source,
+        originOf: () => document.originOf(start, end),
+      });
     }
   }
   return [...found.values()];

@@ -24,15 +24,20 @@ const IMPORTANT =
 export function guessedContext(dockerfile: string, repository: Repository): string {
   const sources = outlineOf(repository.text(dockerfile)).sources.slice(0, MAX_SOURCES);
   const found = (folder: string): number =>
-    sources.filter((source) => copiedFiles(source, folder, repository).some((path) => !repository.dockerfiles.includes(path))).length;
+    sources.filter((source) =>
+      copiedFiles(source, folder, repository).some((path) => !repository.dockerfiles.includes(path)),
+    ).length;
   return repository.foldersOf(dockerfile).reduce((best, folder) => (found(folder) > found(best) ? folder : best));
 }
 
 export function contextFiles(dockerfile: string, context: string, repository: Repository): ContextFiles {
   const sources = outlineOf(repository.text(dockerfile)).sources.slice(0, MAX_SOURCES);
-  const copies = sources.map((source) => copiedFiles(source, context, repository)).sort((left, right) => left.length - right.length);
+  const copies = sources
+    .map((source) => copiedFiles(source, context, repository))
+    .sort((left, right) => left.length - right.length);
   const [own = context] = repository.foldersOf(dockerfile);
-  const rankOf = (path: string): number => (IMPORTANT.test(path) ? 0 : 200) + (isBelow(path, own) ? 0 : 100) + path.split('/').length;
+  const rankOf = (path: string): number =>
+    (IMPORTANT.test(path) ? 0 : 200) + (isBelow(path, own) ? 0 : 100) + path.split('/').length;
   const chosen = copies.flatMap((paths) =>
     paths
       .filter((path) => !UNREAD.test(path) && !PRIVATE.test(path))

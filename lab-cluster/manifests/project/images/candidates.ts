@@ -50,7 +50,9 @@ export function candidatesOf(repository: Repository, builds: readonly Build[]): 
     const home = repository.foldersOf(dockerfile).find((folder) => !GENERAL_FOLDER.test(nameOf(folder))) ?? root;
     const parts = nameOf(dockerfile).split(/(?:docker|container)file|[._-]/i);
     const own = parts.filter((part) => !VARIANT.test(part)).join('-');
-    const ofPackages = PACKAGE_NAMES.flatMap(([file, name]) => name.exec(repository.text(`${home}/${file}`))?.[1] ?? []);
+    const ofPackages = PACKAGE_NAMES.flatMap(
+      ([file, name]) => name.exec(repository.text(`${home}/${file}`))?.[1] ?? [],
+    );
     const ownBuilds = builds.filter((build) => build.dockerfile === dockerfile && !isForDevelopment(build));
     const isProduction = /prod|release|k8s/i.test(dockerfile.slice(home.length));
     const plain: Candidate = {
@@ -67,7 +69,14 @@ export function candidatesOf(repository: Repository, builds: readonly Build[]): 
     const ofBuilds = ownBuilds.map(({ names, service = '', context, target, args }) => {
       const builtNames = names.map((name) => lastName(name).replace(/:.*/, ''));
       const labels = [service, ...builtNames].map(nameWords);
-      return { ...plain, context, target, args, builtNames, labels: ownBuilds.length === 1 ? [...labels, ...plain.labels] : labels };
+      return {
+        ...plain,
+        context,
+        target,
+        args,
+        builtNames,
+        labels: ownBuilds.length === 1 ? [...labels, ...plain.labels] : labels,
+      };
     });
     const stages = targets.length > 1 ? targets.filter((target) => !VARIANT.test(target)) : [];
     return [...ofBuilds, ...stages.map((target) => ({ ...plain, target, labels: [nameWords(target)] })), plain];

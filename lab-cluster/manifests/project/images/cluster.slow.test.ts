@@ -21,14 +21,22 @@ const probe = (port: number): string => `readinessProbe: {httpGet: {port: ${port
 const PODS = [
   ['local', `image: "notes-web:v1", ${probe(80)}`, /^true .*is running and ready/],
   ['never', 'image: "notes-web:v1", imagePullPolicy: Never', /^true .*is running and ready/],
-  ['private', `image: 123456789012.dkr.ecr.eu-west-1.amazonaws.com/site, ${probe(81)}`, /^true .*only assumed.*without the copy of dist/s],
+  [
+    'private',
+    `image: 123456789012.dkr.ecr.eu-west-1.amazonaws.com/site, ${probe(81)}`,
+    /^true .*only assumed.*without the copy of dist/s,
+  ],
   ['usual', `image: api, ${probe(3000)}`, /^true .*only assumed.*npm start, port 3000/s],
   ['moved', `image: api, env: [{name: PORT, value: "81"}], ${probe(81)}`, /^true .*only assumed/],
   ['wrong', `image: api, ${probe(81)}`, /^false .*api\/Dockerfile names port 3000/s],
   ['script', 'image: api, command: [sh, -c, "cd /src && npm run worker"]', /^true .*only assumed/],
   ['named', 'image: api, securityContext: {runAsNonRoot: true}', /^false .*non-numeric user \(node\)/],
   ['owner', 'image: api, command: [sh, -c, "mkdir /opt/cache && /worker"]', /^false .*may work with the real image/],
-  ['doubtful', `image: unclear, ports: [{containerPort: 81}], ${probe(81)}`, /^true .*only assumed.*may come from other\/Dockerfile/s],
+  [
+    'doubtful',
+    `image: unclear, ports: [{containerPort: 81}], ${probe(81)}`,
+    /^true .*only assumed.*may come from other\/Dockerfile/s,
+  ],
   ['crlf', 'image: crlf', /^false .*Windows line endings/],
 ] as const;
 const MANIFESTS = PODS.map(([name, fields]) => podManifest(name, fields)).join('');
@@ -43,7 +51,9 @@ beforeAll(() => {
 });
 
 test.each(PODS)('the pod %s has the right state and verdict', (name, _, expected) => {
-  expect(runner.run(`kubectl get pod ${name} -o jsonpath='{..ready} '; kubelab why pod/${name}`).output).toMatch(expected);
+  expect(runner.run(`kubectl get pod ${name} -o jsonpath='{..ready} '; kubelab why pod/${name}`).output).toMatch(
+    expected,
+  );
 });
 
 test('a placeholder has the user and the variables of its Dockerfile', () => {

@@ -20,7 +20,9 @@ const OPTIONAL_USE = /\|\||\?|&&|[=!]=|\bor\b|\bif\b(?!\s*\(?\s*(?:!|not\b))|(?:
 export function composedService(file: string, text: string, { image, contents }: Built): ComposedService | undefined {
   const read = /compose[^/]*\.ya?ml$/.test(file) ? readDocument(text) : undefined;
   const services = Object.entries(looseMap(looseMap(read?.ok ? read.value : undefined)['services']));
-  const [own, second] = services.filter(([, service]) => lastNameOf(looseText(looseMap(service)['image'])) === lastNameOf(image));
+  const [own, second] = services.filter(
+    ([, service]) => lastNameOf(looseText(looseMap(service)['image'])) === lastNameOf(image),
+  );
   if (own === undefined || second !== undefined) return undefined;
   const [name, service] = own;
   const { environment } = looseMap(service);
@@ -30,7 +32,10 @@ export function composedService(file: string, text: string, { image, contents }:
     return lineAt(text, (key ?? value)?.start ?? 0);
   };
   const variables = Array.isArray(environment)
-    ? environment.map((item, index) => ({ name: looseText(item).replace(/=.*/s, ''), line: lineOf('environment', index) }))
+    ? environment.map((item, index) => ({
+        name: looseText(item).replace(/=.*/s, ''),
+        line: lineOf('environment', index),
+      }))
     : Object.keys(looseMap(environment)).map((key) => ({ name: key, line: lineOf('environment', key) }));
   const source = [...contents].flatMap(([each, code]) => (SOURCE_FILE.test(each) ? code.split('\n') : []));
   return { file, variables: variables.filter((variable) => isRequired(variable.name, source)) };

@@ -22,7 +22,8 @@ export function outlineOf(text: string): Outline {
       outline.bases.push(...operands.slice(0, 1));
       stage = operands[2]?.toLowerCase();
     }
-    if (/^(?:CMD|ENTRYPOINT)$/.test(keyword) && stage !== undefined && !outline.targets.includes(stage)) outline.targets.push(stage);
+    if (/^(?:CMD|ENTRYPOINT)$/.test(keyword) && stage !== undefined && !outline.targets.includes(stage))
+      outline.targets.push(stage);
     if (keyword === 'EXPOSE') outline.ports.push(...operands.flatMap((word) => Number.parseInt(word, 10) || []));
     if (/^(?:COPY|ADD)$/.test(keyword) && !line.includes('--from=')) outline.sources.push(...operands.slice(0, -1));
   }

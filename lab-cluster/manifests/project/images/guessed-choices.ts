@@ -1,4 +1,5 @@
-// Matches the images that no build names, by names and ports. A wrong match would blame the user, so every conflict makes it doubtful.
+// Matches the images that no build names, by names and ports. A wrong match would blame the user, so every conflict
+// makes it doubtful.
 import { popularNameNear } from '../../application/hazards/commands/unpullable-image.ts';
 import { nearMisses } from '../../application/near-miss.ts';
 import type { BuildSettings } from './builds/find-builds.ts';
@@ -31,14 +32,25 @@ export function guessedChoices(
     const isDoubtful = guess.isDoubtful || isContested;
     return isDoubtful && guess.likeness < LIKENESS.user ? [] : [{ ...guess, isDoubtful }];
   });
-  const taken = new Set([...certain, ...byName].map(({ dockerfile }) => candidates.find((each) => each.dockerfile === dockerfile)?.family));
-  const free = candidates.filter(({ family }) => !taken.has(family)).sort((left, right) => right.preference - left.preference);
+  const taken = new Set(
+    [...certain, ...byName].map(({ dockerfile }) => candidates.find((each) => each.dockerfile === dockerfile)?.family),
+  );
+  const free = candidates
+    .filter(({ family }) => !taken.has(family))
+    .sort((left, right) => right.preference - left.preference);
   const rest = own.filter((used) => !byName.some((choice) => choice.used === used));
   return [...byName, ...byElimination(rest, free, guesses)];
 }
 
-/** The last free Dockerfile builds the one image for which two things speak. A local image starts even without a sure match. */
-function byElimination(images: readonly UsedImage[], free: readonly Candidate[], guesses: readonly Guess[]): readonly Choice[] {
+/**
+ * The last free Dockerfile builds the one image for which two things speak. A local image starts even without a sure
+ * match.
+ */
+function byElimination(
+  images: readonly UsedImage[],
+  free: readonly Candidate[],
+  guesses: readonly Guess[],
+): readonly Choice[] {
   const isLast = new Set(free.map(({ family }) => family)).size === 1;
   const isOnlyImage = new Set(images.map(shortName)).size === 1;
   const rated = images.map((used) => {
@@ -52,18 +64,25 @@ function byElimination(images: readonly UsedImage[], free: readonly Candidate[],
   const likely = new Set(rated.filter(({ evidence }) => evidence >= 2).map(({ used }) => shortName(used)));
   return rated.flatMap(({ used, settings, evidence }) => {
     const isPossible = isLocal(used) || evidence >= (isOnlyImage ? 1 : 2);
-    return settings !== undefined && isPossible ? [{ ...settings, used, isDoubtful: evidence < 2 || likely.size > 1 }] : [];
+    return settings !== undefined && isPossible
+      ? [{ ...settings, used, isDoubtful: evidence < 2 || likely.size > 1 }]
+      : [];
   });
 }
 
 function bestGuess(used: UsedImage, candidates: readonly Candidate[]): Guess | undefined {
-  const [likenessOf, words] = [likenessTo(used), nameWords(`${used.reference.repository.replace(/^[^/]*/, '')} ${used.reference.tag}`)];
+  const [likenessOf, words] = [
+    likenessTo(used),
+    nameWords(`${used.reference.repository.replace(/^[^/]*/, '')} ${used.reference.tag}`),
+  ];
   const rated = candidates.map((candidate) => {
     const likeness = Math.max(...candidate.labels.map(likenessOf));
     const shared = words.filter((word) => candidate.words.includes(word)).length;
     return { candidate, likeness, rank: likeness * 100 + shared * 3 + portFit(used, candidate) };
   });
-  const [best, ...others] = rated.sort((left, right) => right.rank - left.rank || right.candidate.preference - left.candidate.preference);
+  const [best, ...others] = rated.sort(
+    (left, right) => right.rank - left.rank || right.candidate.preference - left.candidate.preference,
+  );
   if (best === undefined || best.likeness === LIKENESS.none) return undefined;
   const { candidate, likeness, rank } = best;
   const isTie = others.some((other) => other.rank === rank && other.candidate.family !== candidate.family);
@@ -73,7 +92,8 @@ function bestGuess(used: UsedImage, candidates: readonly Candidate[]): Guess | u
 
 /** Overlays give one image several names, which are no rivals. */
 function isRival(claim: Guess, guess: Guess): boolean {
-  const isSameImage = shortName(claim.used) === shortName(guess.used) || claim.used.users.join() === guess.used.users.join();
+  const isSameImage =
+    shortName(claim.used) === shortName(guess.used) || claim.used.users.join() === guess.used.users.join();
   const isSameBuild = claim.dockerfile === guess.dockerfile && claim.target === guess.target;
   return !isSameImage && isSameBuild && claim.likeness >= guess.likeness;
 }
@@ -89,7 +109,10 @@ function isLocal({ reference, isNeverPulled }: UsedImage): boolean {
   return isNeverPulled || /^(?:docker\.io\/library\/|localhost[:/]|[^/]*\bexample\b)/.test(reference.repository);
 }
 
-/** A Dockerfile builds on the image. If it is never pulled, a Dockerfile of the same name probably replaces it on the node. */
+/**
+ * A Dockerfile builds on the image. If it is never pulled, a Dockerfile of the same name probably replaces it on the
+ * node.
+ */
 function isOnlyBase(used: UsedImage, candidates: readonly Candidate[]): boolean {
   const isReplaced = used.isNeverPulled && (bestGuess(used, candidates)?.likeness ?? LIKENESS.none) >= LIKENESS.same;
   return !isReplaced && candidates.some(({ bases }) => bases.includes(used.reference.repository));
@@ -101,7 +124,10 @@ function isMisspelt(used: UsedImage, candidates: readonly Candidate[]): boolean 
   const name = nameWords(shortName(used)).join('-');
   if (!isLocal(used) || labels.some((label) => label.replaceAll('-', '') === name.replaceAll('-', ''))) return false;
   const built = candidates.flatMap(({ builtNames = [] }) => builtNames);
-  return popularNameNear(shortName(used)) !== undefined || nearMisses(shortName(used), built).some(({ likeness }) => likeness === 'typo');
+  return (
+    popularNameNear(shortName(used)) !== undefined ||
+    nearMisses(shortName(used), built).some(({ likeness }) => likeness === 'typo')
+  );
 }
 
 function shortName({ reference }: UsedImage): string {

@@ -5,7 +5,10 @@ import type { ImageCorrections } from './match-images.ts';
 import { matchText } from './match-text.ts';
 import { imagesOfProject, podManifest, type ProjectTexts, repositoryOf } from './testing.ts';
 
-/** `dockerfiles`: `PATH[,PORT]`, where `D` stands for Dockerfile. `images`: `IMAGE[,PORT[,POD]]`. A doubtful match ends with `?`. */
+/**
+ * `dockerfiles`: `PATH[,PORT]`, where `D` stands for Dockerfile. `images`: `IMAGE[,PORT[,POD]]`. A doubtful match ends
+ * with `?`.
+ */
 function matched(dockerfiles: string, images: string, more: ProjectTexts = {}, corrections?: ImageCorrections): string {
   const split = (text: string): string[][] => text.split(' ').map((word) => word.split(','));
   const texts = split(dockerfiles).map(([path = '', port = '']) => [
@@ -18,7 +21,9 @@ function matched(dockerfiles: string, images: string, more: ProjectTexts = {}, c
   const { matches } = imagesOfProject({ ...Object.fromEntries(texts), ...more }, pods.join(''), corrections);
   return split(images)
     .map(([image]) => matches.find((match) => match.image === image))
-    .map((match) => (match === undefined ? '-' : match.dockerfile.slice(6).replace('Dockerfile', 'D') + (match.isDoubtful ? '?' : '')))
+    .map((match) =>
+      match === undefined ? '-' : match.dockerfile.slice(6).replace('Dockerfile', 'D') + (match.isDoubtful ? '?' : ''),
+    )
     .join(' ');
 }
 
@@ -59,7 +64,9 @@ test.each([
   expect(matched(dockerfiles, images)).toBe(expected);
 });
 
-const builds = (...lines: readonly string[]): ProjectTexts => ({ 'build.sh': lines.map((line) => `docker build -t ${line}\n`).join('') });
+const builds = (...lines: readonly string[]): ProjectTexts => ({
+  'build.sh': lines.map((line) => `docker build -t ${line}\n`).join(''),
+});
 const compose = (services: string): ProjectTexts => ({ 'compose.yaml': `services: {${services}}` });
 
 test.each<[string, string, ProjectTexts, string]>([
@@ -70,7 +77,12 @@ test.each<[string, string, ProjectTexts, string]>([
   ['a script wins over compose', 'x', { ...builds('x b'), ...compose('s: {image: x, build: a}') }, 'b/D'],
   ['a variant for development loses', 'x', builds('x -f a/Dockerfile.dev .', 'x b'), 'b/D'],
   ['compose does not deploy such a variant', 'me/shop-a', compose('a: {build: {dockerfile: a/Dockerfile.dev}}'), 'a/D'],
-  ['it does under the exact name', 'x:1', compose('a: {image: "x:1", build: {dockerfile: a/Dockerfile.dev}}'), 'a/D.dev'],
+  [
+    'it does under the exact name',
+    'x:1',
+    compose('a: {image: "x:1", build: {dockerfile: a/Dockerfile.dev}}'),
+    'a/D.dev',
+  ],
   ['a service of compose is a name', 'me/notes-cart', compose('cart: {build: b}'), 'b/D'],
   ['a package is a name', 'me/cart', { 'b/package.json': '{"name": "@me/cart"}' }, 'b/D'],
   ['a misspelt name stays a mistake', 'notes-wbe', builds('notes-web a'), '-'],
@@ -85,10 +97,15 @@ test.each<[string, string, ProjectTexts, number]>([
   ['Never', 'site', builds('nginx site'), 1],
   ['Never', 'site', {}, 0],
   ['IfNotPresent', 'nginx', builds('nginx nginx'), 0],
-])('nginx with the pull policy %s, a Dockerfile from nginx in %s, and %j has %i matches', (policy, folder, more, count) => {
-  const pod = podManifest('web', `image: nginx, imagePullPolicy: ${policy}`);
-  expect(imagesOfProject({ [`${folder}/Dockerfile`]: 'FROM nginx\nCOPY . .', ...more }, pod).matches).toHaveLength(count);
-});
+])(
+  'nginx with the pull policy %s, a Dockerfile from nginx in %s, and %j has %i matches',
+  (policy, folder, more, count) => {
+    const pod = podManifest('web', `image: nginx, imagePullPolicy: ${policy}`);
+    expect(imagesOfProject({ [`${folder}/Dockerfile`]: 'FROM nginx\nCOPY . .', ...more }, pod).matches).toHaveLength(
+      count,
+    );
+  },
+);
 
 test('the configuration corrects and removes matches, but only inside the repository', () => {
   const [a, b, outside] = ['/shop/a', '/shop/b', '/other'].map((folder) => ({ dockerfile: `${folder}/Dockerfile` }));
@@ -98,12 +115,18 @@ test('the configuration corrects and removes matches, but only inside the reposi
 
 test('a stage with the name of the image is its target, or else the one for production', () => {
   const text = ['mail', 'production', 'test'].map((name) => `FROM me/base AS ${name}\nCMD ["${name}"]\n`).join('');
-  const { definitions } = imagesOfProject({ Dockerfile: text }, podManifest('a', 'image: me/mail') + podManifest('b', 'image: me/shop'));
+  const { definitions } = imagesOfProject(
+    { Dockerfile: text },
+    podManifest('a', 'image: me/mail') + podManifest('b', 'image: me/shop'),
+  );
   expect(definitions().map(({ project }) => project?.command)).toEqual([['mail'], ['production']]);
 });
 
 test('each match has a sentence, and malformed manifests have none', () => {
-  const texts = { ...builds('x a'), ...Object.fromEntries(['a', 'b', 'd'].map((name) => [`${name}/Dockerfile`, 'FROM nginx'])) };
+  const texts = {
+    ...builds('x a'),
+    ...Object.fromEntries(['a', 'b', 'd'].map((name) => [`${name}/Dockerfile`, 'FROM nginx'])),
+  };
   const pods = ['x', 'b', 'z', '[1]'].map((image, at) => podManifest(`p${at}`, `image: ${image}, env: 3`)).join('');
   expect(imagesOfProject(texts, `${pods}---\nkind: Pod`).matches.map((match) => matchText(match, '/shop'))).toEqual([
     'x is built from a/Dockerfile (see build.sh)',
@@ -138,17 +161,27 @@ test.each([
   ['env: [{name: PORT, valueFrom: {}}]', false],
   ['envFrom: [{}]', false],
 ])('with %j, the ports are fixed: %s', (fields, expected) => {
-  const { definitions } = imagesOfProject({ Dockerfile: 'FROM me/base\nENV PORT=3000' }, podManifest('a', `image: shop, ${fields}`));
+  const { definitions } = imagesOfProject(
+    { Dockerfile: 'FROM me/base\nENV PORT=3000' },
+    podManifest('a', `image: shop, ${fields}`),
+  );
   expect(definitions()[0]?.project?.hasFixedPorts).toBe(expected);
 });
 
-test.each(['prod.env', '.npmrc', 'tls.key', 'id_rsa', 'credentials.json', 'k8s/secret.yaml'])('a build does not read %s', (path) => {
-  expect(contextFiles('/shop/Dockerfile', '/shop', repositoryOf({ [path]: 'a', Dockerfile: 'COPY . .' })).unread).toEqual([`/${path}`]);
-});
+test.each(['prod.env', '.npmrc', 'tls.key', 'id_rsa', 'credentials.json', 'k8s/secret.yaml'])(
+  'a build does not read %s',
+  (path) => {
+    expect(
+      contextFiles('/shop/Dockerfile', '/shop', repositoryOf({ [path]: 'a', Dockerfile: 'COPY . .' })).unread,
+    ).toEqual([`/${path}`]);
+  },
+);
 
 test('a match is exact only with the full name of a build, or with a correction', () => {
   const texts = { 'build.sh': 'docker build -t me/web:1 .', Dockerfile: 'FROM nginx' };
-  const pods = ['docker.io/me/web:1', 'me/web:2', 'you/web:1', 'me/own'].map((image, at) => podManifest(`p${at}`, `image: "${image}"`));
+  const pods = ['docker.io/me/web:1', 'me/web:2', 'you/web:1', 'me/own'].map((image, at) =>
+    podManifest(`p${at}`, `image: "${image}"`),
+  );
   const { matches } = imagesOfProject(texts, pods.join(''), { 'me/own': { dockerfile: '/shop/Dockerfile' } });
   expect(matches.map(({ isExact }) => isExact)).toEqual([true, undefined, undefined, true]);
 });

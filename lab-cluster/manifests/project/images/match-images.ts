@@ -1,4 +1,5 @@
-// Decides which Dockerfile builds each image: by the configuration, by a build that names the image, or else by a guess.
+// Decides which Dockerfile builds each image: by the configuration, by a build that names the image, or else by a
+// guess.
 import { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import { parseImageReference } from '../../../components/node/images/image-reference.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
@@ -21,7 +22,11 @@ export interface Match extends Choice {
 const PUBLISHERS =
   /^(?!docker\.io).*\/(?:docker\.io|dockerhub|library)\/(?:postgres|mysql|mariadb|mongo|redis|nginx|busybox|alpine)$|^(?:registry\.k8s\.io|k8s\.gcr\.io|mcr\.microsoft\.com|docker\.elastic\.co|lscr\.io)\/|\/(?:bitnami\w*|grafana|prom|prometheus[\w-]*|confluentinc|apache|hashicorp|jaegertracing|openzipkin|otel|fluent|istio|linuxserver|minio|keycloak|jetstack|argoproj|fluxcd|dpage|wurstmeister|timescale|postgis|ollama)\//;
 
-export function matchImages(images: readonly UsedImage[], repository: Repository, corrections: ImageCorrections): readonly Match[] {
+export function matchImages(
+  images: readonly UsedImage[],
+  repository: Repository,
+  corrections: ImageCorrections,
+): readonly Match[] {
   const catalogue = new ImageCatalogue();
   const chosen: Choice[] = [];
   const open: UsedImage[] = [];
@@ -29,11 +34,20 @@ export function matchImages(images: readonly UsedImage[], repository: Repository
     const correction = correctionOf(used, corrections);
     if (correction === undefined) open.push(used);
     else if (correction !== false && repository.text(correction.dockerfile) !== '')
-      chosen.push({ ...correction, used, through: `${repository.root}/.kubelab/config.yaml`, isDoubtful: false, isExact: true });
+      chosen.push({
+        ...correction,
+        used,
+        through: `${repository.root}/.kubelab/config.yaml`,
+        isDoubtful: false,
+        isExact: true,
+      });
   }
-  const isPublic = ({ reference: { repository: name } }: UsedImage): boolean => catalogue.isWellKnown(name) || PUBLISHERS.test(name);
+  const isPublic = ({ reference: { repository: name } }: UsedImage): boolean =>
+    catalogue.isWellKnown(name) || PUBLISHERS.test(name);
   // Projects also give names such as hello-world:v1 to their own images.
-  const mayBeOwn = open.filter((used) => !isPublic(used) || used.isNeverPulled || 'missing' in (catalogue.find(used.image) ?? {}));
+  const mayBeOwn = open.filter(
+    (used) => !isPublic(used) || used.isNeverPulled || 'missing' in (catalogue.find(used.image) ?? {}),
+  );
   if (mayBeOwn.length > 0) {
     const builds = findBuilds(repository);
     const candidates = candidatesOf(repository, builds);
@@ -41,18 +55,25 @@ export function matchImages(images: readonly UsedImage[], repository: Repository
       // A build on top of a public image can take its name, but a node surely runs that build only if it never pulls.
       const others = builds.filter(
         ({ dockerfile }) =>
-          !isPublic(used) || used.isNeverPulled || !repository.text(dockerfile).includes(`FROM ${lastName(used.reference.repository)}`),
+          !isPublic(used) ||
+          used.isNeverPulled ||
+          !repository.text(dockerfile).includes(`FROM ${lastName(used.reference.repository)}`),
       );
       return namedChoice(used, others) ?? [];
     });
-    const rest = mayBeOwn.filter((used) => (!isPublic(used) || used.isNeverPulled) && !named.some((choice) => choice.used === used));
+    const rest = mayBeOwn.filter(
+      (used) => (!isPublic(used) || used.isNeverPulled) && !named.some((choice) => choice.used === used),
+    );
     chosen.push(...named, ...guessedChoices(rest, candidates, [...chosen, ...named]));
   }
   return images
     .flatMap((used) => chosen.filter((choice) => choice.used === used))
     .map(({ context, ...choice }) => ({
       ...choice,
-      context: context !== undefined && isBelow(context, repository.root) ? context : guessedContext(choice.dockerfile, repository),
+      context:
+        context !== undefined && isBelow(context, repository.root)
+          ? context
+          : guessedContext(choice.dockerfile, repository),
     }));
 }
 
@@ -63,7 +84,8 @@ function correctionOf({ reference }: UsedImage, corrections: ImageCorrections): 
     correction,
   }));
   const exact = entries.find(({ hasTag, full }) => hasTag && full === reference.full);
-  return (exact ?? entries.find(({ hasTag, repository }) => !hasTag && repository === reference.repository))?.correction;
+  return (exact ?? entries.find(({ hasTag, repository }) => !hasTag && repository === reference.repository))
+    ?.correction;
 }
 
 /** Undefined if no build names the image, or if one file gives its name to several Dockerfiles. */

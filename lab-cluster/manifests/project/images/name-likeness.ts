@@ -11,8 +11,12 @@ const ROLES = [/^(?:frontend|front|fe|client|ui|web|webapp|react)$/, /^(?:backen
 /** In lower case and in the singular. */
 export function nameWords(name: string): readonly string[] {
   const spaced = name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase();
-  const all = (spaced.replace(/(front|back)[ _-]end/, '$1end').match(/[a-z\d]+/g) ?? []).map((word) => word.replace(/(?<=...)s$/, ''));
-  const telling = all.map((word) => word.replace(/(?<=...)(?<!micro)service$/, '')).filter((word) => !FILLER.test(word));
+  const all = (spaced.replace(/(front|back)[ _-]end/, '$1end').match(/[a-z\d]+/g) ?? []).map((word) =>
+    word.replace(/(?<=...)s$/, ''),
+  );
+  const telling = all
+    .map((word) => word.replace(/(?<=...)(?<!micro)service$/, ''))
+    .filter((word) => !FILLER.test(word));
   return telling.length > 0 ? telling : all;
 }
 

@@ -44,7 +44,9 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
     })),
     settingFiles: ({ dockerfile, context }) => settingFiles(dockerfile, context, repository),
     definitions: () =>
-      (definitions ??= found.map((match, index) => definitionOf(index < MAX_BUILDS ? match : { ...match, isDoubtful: true }, repository))),
+      (definitions ??= found.map((match, index) =>
+        definitionOf(index < MAX_BUILDS ? match : { ...match, isDoubtful: true }, repository),
+      )),
   };
 }
 
@@ -67,7 +69,12 @@ function definitionOf(match: Match, repository: Repository): ImageDefinition {
   const composed = through === undefined ? undefined : composedService(shown(through), repository.text(through), built);
   const gaps = sourceGaps(used, files, repository.text(dockerfile));
   const order = {
-    origin: { ...origin, ...(isExact !== true && { isNameGuessed: true as const }), ...(composed && { composed }), ...(gaps && { gaps }) },
+    origin: {
+      ...origin,
+      ...(isExact !== true && { isNameGuessed: true as const }),
+      ...(composed && { composed }),
+      ...(gaps && { gaps }),
+    },
     repository: used.reference.repository,
     text: repository.text(dockerfile),
     ignoreText: repository.text(`${dockerfile}.dockerignore`) || repository.text(`${context}/.dockerignore`),
@@ -80,7 +87,13 @@ function definitionOf(match: Match, repository: Repository): ImageDefinition {
 }
 
 /** kubelab decodes such files, but Docker and Python do not. */
-function filesInUtf16({ dockerfile, context }: Match, { contents }: ContextFiles, { files }: Repository): readonly string[] {
-  const python = [...contents].flatMap(([path, bytes]) => (path.endsWith('.py') && isUtf16(bytes) ? context + path : []));
+function filesInUtf16(
+  { dockerfile, context }: Match,
+  { contents }: ContextFiles,
+  { files }: Repository,
+): readonly string[] {
+  const python = [...contents].flatMap(([path, bytes]) =>
+    path.endsWith('.py') && isUtf16(bytes) ? context + path : [],
+  );
   return isUtf16(files.bytes(dockerfile) ?? '') ? [dockerfile, ...python] : python;
 }

@@ -1,4 +1,5 @@
-// The files of a repository, for finding and building its images. It reads nothing outside the root, also through links.
+// The files of a repository, for finding and building its images. It reads nothing outside the root, also through
+// links.
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { foldersAbove } from '../../validation/warnings/folders.ts';
 import { isBelow } from '../../../clients/rendering/is-below.ts';
@@ -6,7 +7,8 @@ import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { projectFiles, sealedFiles } from '../../sources/project-files.ts';
 
 const DOCKERFILE = /\/(?:[^/.][^/]*[._-])?(?:docker|container)file[^/]*$/i;
-const OTHER_FORMAT = /\.(?:dockerignore|md|txt|ya?ml|json|sh|go|py|[jt]s|java|rs|swp|bak|old|orig|j2|tm?pl|template|png)$/i;
+const OTHER_FORMAT =
+  /\.(?:dockerignore|md|txt|ya?ml|json|sh|go|py|[jt]s|java|rs|swp|bak|old|orig|j2|tm?pl|template|png)$/i;
 /** Larger files are generated. */
 const MAX_CHARACTERS = 200_000;
 const MAX_DOCKERFILES = 500;
@@ -23,7 +25,9 @@ export class Repository {
     this.root = root.replace(/\/$/, '');
     this.files = sealedFiles(projectFiles(files, root, []), this.root);
     this.paths = paths;
-    this.dockerfiles = paths.filter((path) => DOCKERFILE.test(path) && !OTHER_FORMAT.test(path)).slice(0, MAX_DOCKERFILES);
+    this.dockerfiles = paths
+      .filter((path) => DOCKERFILE.test(path) && !OTHER_FORMAT.test(path))
+      .slice(0, MAX_DOCKERFILES);
   }
 
   /** With Unix line ends. Empty for a missing or a huge file. */

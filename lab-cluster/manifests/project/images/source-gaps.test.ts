@@ -2,8 +2,16 @@
 import { expect, test } from 'vitest';
 import { sourceGaps } from './source-gaps.ts';
 
-function gapsOf(files: Record<string, string>, uses: { probedPaths?: string[]; scripts?: string[] }, dockerfile = 'FROM python:3.12') {
-  return sourceGaps({ probedPaths: [], scripts: [], ...uses }, { contents: new Map(Object.entries(files)), unread: [] }, dockerfile);
+function gapsOf(
+  files: Record<string, string>,
+  uses: { probedPaths?: string[]; scripts?: string[] },
+  dockerfile = 'FROM python:3.12',
+) {
+  return sourceGaps(
+    { probedPaths: [], scripts: [], ...uses },
+    { contents: new Map(Object.entries(files)), unread: [] },
+    dockerfile,
+  );
 }
 
 test.each([

@@ -1,4 +1,5 @@
-// Finds what the manifests expect of an image's own code, but its source files don't have: a health path, or a Python script.
+// Finds what the manifests expect of an image's own code, but its source files don't have: a health path, or a Python
+// script.
 import type { ContextFiles } from '../../../clients/docker/project/project-order.ts';
 import type { SourceGaps } from '../../../components/node/images/image-definition.ts';
 import { SOURCE_FILE } from './composed-service.ts';
@@ -18,7 +19,9 @@ export function sourceGaps(
   return health === undefined && scripts.length === 0 ? undefined : { ...(health && { health }), scripts };
 }
 
-/** A framework may serve a path that the code never names. So this speaks only if the code has a health path of its own. */
+/**
+ * A framework may serve a path that the code never names. So this speaks only if the code has a health path of its own.
+ */
 function healthGap(probedPaths: readonly string[], { contents, unread }: ContextFiles): SourceGaps['health'] {
   if (unread.some((path) => SOURCE_FILE.test(path))) return undefined;
   const source = [...contents].flatMap(([path, code]) => (SOURCE_FILE.test(path) ? code : [])).join('\n');
@@ -27,7 +30,10 @@ function healthGap(probedPaths: readonly string[], { contents, unread }: Context
   return route === undefined || unknownPaths.length === 0 ? undefined : { route, unknownPaths };
 }
 
-/** A router may add the first parts of the path, so only its last part counts. Django writes `'health/'`, and Next.js has a file of that name. */
+/**
+ * A router may add the first parts of the path, so only its last part counts. Django writes `'health/'`, and Next.js
+ * has a file of that name.
+ */
 function hasRoute(path: string, contents: ContextFiles['contents']): boolean {
   const last = lastPartOf(path.replace(/\/$/, ''));
   const route = new RegExp(`/${last}(?![\\w-])|["']${last}/|[gG]et\\(["']${last}["']`);
@@ -35,12 +41,23 @@ function hasRoute(path: string, contents: ContextFiles['contents']): boolean {
 }
 
 /** Only Python counts, because a build often writes JavaScript files. */
-function absentScripts(scripts: readonly string[], { contents, unread }: ContextFiles, dockerfile: string): readonly string[] {
+function absentScripts(
+  scripts: readonly string[],
+  { contents, unread }: ContextFiles,
+  dockerfile: string,
+): readonly string[] {
   const copied = new Set([...contents.keys(), ...unread].filter((path) => path.endsWith('.py')).map(lastPartOf));
   // Another base, or a download, may bring further scripts.
-  if (copied.size === 0 || !/^FROM python\b/im.test(dockerfile) || /git clone|\bwget\b|curl +-|^ADD /im.test(dockerfile)) return [];
+  if (
+    copied.size === 0 ||
+    !/^FROM python\b/im.test(dockerfile) ||
+    /git clone|\bwget\b|curl +-|^ADD /im.test(dockerfile)
+  )
+    return [];
   const isNamed = (name: string): boolean => dockerfile.split(/[\s"'/,]/).includes(name);
-  return scripts.filter((script) => /^[^/].*\.py$/.test(script) && !copied.has(lastPartOf(script)) && !isNamed(lastPartOf(script)));
+  return scripts.filter(
+    (script) => /^[^/].*\.py$/.test(script) && !copied.has(lastPartOf(script)) && !isNamed(lastPartOf(script)),
+  );
 }
 
 function lastPartOf(path: string): string {

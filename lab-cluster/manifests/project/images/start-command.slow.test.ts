@@ -19,11 +19,15 @@ test.each([
   ['ENTRYPOINT ["/start.sh"]\nCMD ["bash"]', '', false],
 ])('an image with %j and the fields {%s} ends at once: %s', (start, fields, ends) => {
   const Dockerfile = `FROM eclipse-temurin:21-alpine\nRUN apk add bash\n${start}`;
-  expect(mistakesOf({ Dockerfile }, podManifest('web', `image: "acme/web:1", ${fields}`))).toEqual(ends ? ['container-ends-at-once'] : []);
+  expect(mistakesOf({ Dockerfile }, podManifest('web', `image: "acme/web:1", ${fields}`))).toEqual(
+    ends ? ['container-ends-at-once'] : [],
+  );
 });
 
 test('a guessed Dockerfile with only a shell is not blamed', () => {
-  expect(mistakesOf({ Dockerfile: 'FROM alpine\nRUN apk add bash\nCMD bash' }, podManifest('web', 'image: "other/web:2"'))).toEqual([]);
+  expect(
+    mistakesOf({ Dockerfile: 'FROM alpine\nRUN apk add bash\nCMD bash' }, podManifest('web', 'image: "other/web:2"')),
+  ).toEqual([]);
 });
 
 test.each<[string, string, ProjectTexts, boolean]>([
@@ -38,7 +42,8 @@ test.each<[string, string, ProjectTexts, boolean]>([
   ['npm run dev', 'vite', { 'package.json': '{' }, false],
 ])('CMD %s with the script %j and the files %j listens only locally: %s', (command, dev, more, isLocal) => {
   const Dockerfile = `FROM node:22\nWORKDIR /app\nCOPY . .\nRUN npm install\nEXPOSE 5173\nCMD ${command}`;
-  const manifests = podManifest('web', 'image: "acme/web:1", ports: [{containerPort: 5173}]') + serviceManifest('web', 5173);
+  const manifests =
+    podManifest('web', 'image: "acme/web:1", ports: [{containerPort: 5173}]') + serviceManifest('web', 5173);
   const texts = { Dockerfile, 'package.json': JSON.stringify({ scripts: { dev } }), ...more };
   expect(mistakesOf(texts, manifests)).toEqual(isLocal ? ['loopback-only'] : []);
 });
@@ -50,6 +55,9 @@ test.each([
   ['next dev', false],
 ])('a Service for port 3000 before the script %j gets a warning: %s', (dev, isWarned) => {
   const Dockerfile = 'FROM node:22\nWORKDIR /app\nCOPY . .\nRUN npm install\nEXPOSE 5173\nCMD npm run dev';
-  const manifests = podManifest('web', 'image: "acme/web:1", ports: [{containerPort: 3000}]') + serviceManifest('web', 3000);
-  expect(mistakesOf({ Dockerfile, 'package.json': JSON.stringify({ scripts: { dev } }) }, manifests)).toHaveLength(Number(isWarned));
+  const manifests =
+    podManifest('web', 'image: "acme/web:1", ports: [{containerPort: 3000}]') + serviceManifest('web', 3000);
+  expect(mistakesOf({ Dockerfile, 'package.json': JSON.stringify({ scripts: { dev } }) }, manifests)).toHaveLength(
+    Number(isWarned),
+  );
 });

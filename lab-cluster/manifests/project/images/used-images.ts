@@ -40,8 +40,12 @@ export function usedImages(objects: readonly KubeObject[]): readonly UsedImage[]
       hasOwnCommand: all('command', 'args').length > 0,
       hasHiddenSettings:
         all('envFrom', 'volumeMounts').length > 0 ||
-        all('env').some((variable) => 'valueFrom' in looseMap(variable) && /PORT/.test(looseText(looseMap(variable)['name']))),
-      probedPaths: all('startupProbe', 'readinessProbe', 'livenessProbe').map((probe) => looseText(valueAt(probe, ['httpGet', 'path']))),
+        all('env').some(
+          (variable) => 'valueFrom' in looseMap(variable) && /PORT/.test(looseText(looseMap(variable)['name'])),
+        ),
+      probedPaths: all('startupProbe', 'readinessProbe', 'livenessProbe').map((probe) =>
+        looseText(valueAt(probe, ['httpGet', 'path'])),
+      ),
     }));
   });
 }
@@ -53,9 +57,11 @@ function commandOf(container: LooseMap): readonly string[] {
 /** Custom kinds, such as Argo's Rollout, have their pods where a Deployment has them. */
 function usesIn(object: KubeObject): readonly Use[] {
   const spec = looseMap(valueAt(object, [...(POD_PATHS.get(object.kind) ?? ['spec', 'template']), 'spec']));
-  return [...looseList(spec['containers']), ...looseList(spec['initContainers'])].map(looseMap).flatMap((container, index) => {
-    const reference = parseImageReference(looseText(container['image']));
-    const names = [container['name'], ...(index === 0 ? [valueAt(object, ['metadata', 'name'])] : [])].map(looseText);
-    return reference === undefined ? [] : [{ container, reference, names }];
-  });
+  return [...looseList(spec['containers']), ...looseList(spec['initContainers'])]
+    .map(looseMap)
+    .flatMap((container, index) => {
+      const reference = parseImageReference(looseText(container['image']));
+      const names = [container['name'], ...(index === 0 ? [valueAt(object, ['metadata', 'name'])] : [])].map(looseText);
+      return reference === undefined ? [] : [{ container, reference, names }];
+    });
 }

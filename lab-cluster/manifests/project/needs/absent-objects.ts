@@ -1,4 +1,5 @@
-// For `kubelab check --complete`: the places that name an object which no file has. It covers each version of an application.
+// For `kubelab check --complete`: the places that name an object which no file has. It covers each version of an
+// application.
 import type { MistakeName } from '../../../base/causes/catalogue.ts';
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import type { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
@@ -50,11 +51,15 @@ export function absentObjects(project: Project, options: AbsenceOptions): readon
     ...problemsIn(project, chosen, chosen, options),
     // Another version can also need what its neighbours in the same environment have.
     ...versions.flatMap((version) => {
-      const others = [...chosen, ...versions].filter(({ name, alternativeTo = name }) => alternativeTo !== version.alternativeTo);
+      const others = [...chosen, ...versions].filter(
+        ({ name, alternativeTo = name }) => alternativeTo !== version.alternativeTo,
+      );
       return problemsIn(project, [version], [...others, version], options);
     }),
   ];
-  return [...new Map(problems.map((problem) => [`${problem.path} ${problem.start} ${problem.message}`, problem])).values()];
+  return [
+    ...new Map(problems.map((problem) => [`${problem.path} ${problem.start} ${problem.message}`, problem])).values(),
+  ];
 }
 
 function problemsIn(
@@ -92,11 +97,14 @@ function problemsIn(
   });
 }
 
-/** No stand-in takes the place of these, so they are no needs: the pods of a Service, scale targets, and custom objects. */
+/**
+ * No stand-in takes the place of these, so they are no needs: the pods of a Service, scale targets, and custom objects.
+ */
 function absentTargets(application: Application): readonly Absent[] {
   const { around } = application;
   const isAbsent = ({ state, targets, wants, role, from, path }: Link): boolean => {
-    if (state !== 'unknown' || targets.length > 0 || isUnreadable({ ...wants, kind: plainKind(wants.kind) }, around)) return false;
+    if (state !== 'unknown' || targets.length > 0 || isUnreadable({ ...wants, kind: plainKind(wants.kind) }, around))
+      return false;
     if (role !== 'selects') return path.includes('scaleTargetRef') || wants.kind.includes('.');
     const selector = valueAt(from, ['spec', 'selector']) as Readonly<Record<string, string>> | undefined;
     return selector !== undefined && path.includes('selector') && unseenPods(from, selector, around) === undefined;
@@ -106,7 +114,11 @@ function absentTargets(application: Application): readonly Absent[] {
 }
 
 function problemOf({ kind, name }: Absent, { object, path }: Use): Omit<Problem, 'start' | 'end'> {
-  const other = kind.endsWith('Class') ? 'missing-class' : path.includes('scaleTargetRef') ? 'missing-scale-target' : 'missing-object';
+  const other = kind.endsWith('Class')
+    ? 'missing-class'
+    : path.includes('scaleTargetRef')
+      ? 'missing-scale-target'
+      : 'missing-object';
   const wanted = kind === 'Pod' ? `pods with ${name}` : `${plainKind(kind)} ${name}`;
   const message = `${object.kind} ${object.metadata.name} needs ${wanted}, which no file has.`;
   return { severity: 'error', code: NAMES[kind] ?? other, outcome: 'fails', message, fixes: [] };

@@ -27,9 +27,13 @@ const PULL_KEY = '.dockerconfigjson';
 export function dataNeeds(survey: Survey): readonly Need[] {
   const { around } = survey;
   const isNeeded = (link: Link): boolean =>
-    referenceAt({ object: link.from, path: link.path })?.isOptional !== true || secretMakerOf(link.wants, around) !== undefined;
-  const generators = survey.workloads.flatMap(({ spec }) => spec.containers).filter(({ image }) => image?.includes('kube-webhook-certgen'));
-  const isGenerated = ({ name }: Absent): boolean => generators.some(({ args }) => args?.includes(`--secret-name=${name}`));
+    referenceAt({ object: link.from, path: link.path })?.isOptional !== true ||
+    secretMakerOf(link.wants, around) !== undefined;
+  const generators = survey.workloads
+    .flatMap(({ spec }) => spec.containers)
+    .filter(({ image }) => image?.includes('kube-webhook-certgen'));
+  const isGenerated = ({ name }: Absent): boolean =>
+    generators.some(({ args }) => args?.includes(`--secret-name=${name}`));
   const secrets = survey.absent('Secret', isNeeded).filter((absent) => !isGenerated(absent));
   // With the Secret that was meant, the cluster shows the near miss.
   const meant = secrets.map((absent) => ({ ...absent, name: meantSecret(absent, around) }));
@@ -38,7 +42,10 @@ export function dataNeeds(survey: Survey): readonly Need[] {
     neededBy: same.flatMap(({ neededBy }) => neededBy),
   }));
   const needs = [...merged, ...survey.absent('ConfigMap', isNeeded)].map((absent) => dataNeed(absent, around));
-  return [...needs, ...around.objects.filter(hasUnknownValues).map((object) => encryptedNeed(object, survey.namespaceOf(object)))];
+  return [
+    ...needs,
+    ...around.objects.filter(hasUnknownValues).map((object) => encryptedNeed(object, survey.namespaceOf(object))),
+  ];
 }
 
 /** A SOPS file has known keys and unknown values. */
@@ -50,13 +57,23 @@ function encryptedNeed(object: KubeObject, namespace: string): Need {
   const edits = kind === 'Secret' ? [{ op: 'set', path: ['stringData'], value } as const] : [];
   const madeFrom = { kind: 'SOPS file', name: metadata.name };
   const standIn = { behaviour: MADE_UP, isInvented: true };
-  return { kind, namespace, name: metadata.name, keys, madeFrom, neededBy: [{ object, path: ['sops'], edits }], standIn };
+  return {
+    kind,
+    namespace,
+    name: metadata.name,
+    keys,
+    madeFrom,
+    neededBy: [{ object, path: ['sops'], edits }],
+    standIn,
+  };
 }
 
 function meantSecret(absent: Absent, around: Surroundings): string {
   const made = around.index(secretMakers);
   const near = made.has(absent.name) ? [] : nearMisses(absent.name, made.keys());
-  return (near.find(({ name, likeness }) => likeness === 'typo' && secretMakerOf({ ...absent, name }, around)) ?? absent).name;
+  return (
+    near.find(({ name, likeness }) => likeness === 'typo' && secretMakerOf({ ...absent, name }, around)) ?? absent
+  ).name;
 }
 
 function dataNeed(absent: Absent, around: Surroundings): Need {
@@ -66,7 +83,8 @@ function dataNeed(absent: Absent, around: Surroundings): Need {
   const wanted = neededBy.flatMap((use) => keysOf(use, around));
   const all = [...(made?.keys ?? []), ...(made?.isComplete ? [] : wanted.map(({ key }) => key))];
   const keys = [...new Set(all)].filter((key) => /^(?!\.\.|\.$)[-.\w]+$/.test(key));
-  const variablesOf = (key: string): readonly string[] => wanted.flatMap((each) => (each.key === key ? (each.variable ?? []) : []));
+  const variablesOf = (key: string): readonly string[] =>
+    wanted.flatMap((each) => (each.key === key ? (each.variable ?? []) : []));
   const values = Object.fromEntries(keys.map((key) => [key, inventedValue(key, variablesOf(key))]));
   const isTls = keys.includes('tls.crt') && keys.includes('tls.key');
   const type = keys.includes(PULL_KEY) ? 'kubernetes.io/dockerconfigjson' : isTls ? 'kubernetes.io/tls' : 'Opaque';
@@ -107,7 +125,8 @@ function keysOf(use: Use, around: Surroundings): readonly WantedKey[] {
   const itemOf = (list: string): unknown => valueAt(object, path.slice(0, path.indexOf(list) + 2));
   if (path.includes('env')) return keys.map((key) => ({ key, variable: textsAt(itemOf('env'), 'name')[0] }));
   const placed = workload.containers.find((each) => each.path.every((step, index) => path[index] === step));
-  if (placed === undefined) return plain(keys.length > 0 ? keys : filesRead(workload, textsAt(itemOf('volumes'), 'name')[0], around));
+  if (placed === undefined)
+    return plain(keys.length > 0 ? keys : filesRead(workload, textsAt(itemOf('volumes'), 'name')[0], around));
   const [prefix = ''] = textsAt(itemOf('envFrom'), 'prefix');
   return variablesRead(workload, placed, around).flatMap((variable) =>
     variable.startsWith(prefix) ? [{ key: variable.slice(prefix.length), variable }] : [],
@@ -119,13 +138,18 @@ function variablesRead(workload: Workload, placed: PlacedContainer, around: Surr
   const { container } = placed;
   const set = new Set([...settingsOf(workload, placed, around).variables.keys(), ...textsAt(container, 'env.*.name')]);
   const texts = ['command.*', 'args.*', 'env.*.value'].flatMap((path) => textsAt(container, path));
-  const ofProbes = ['startup', 'readiness', 'liveness'].flatMap((probe) => textsAt(container, `${probe}Probe.exec.command.*`));
+  const ofProbes = ['startup', 'readiness', 'liveness'].flatMap((probe) =>
+    textsAt(container, `${probe}Probe.exec.command.*`),
+  );
   const references = /(?<=\$\()[A-Z][A-Z\d_]*(?=\))|(?<=\$\{?)[A-Z_]+_(?:USER|USERNAME|PASSWORD|DB|DATABASE)\b/g;
-  const read = ([...texts, ...ofProbes].join(' ').match(references) ?? []).filter((name) => !set.has(name) && !name.includes('_SERVICE_'));
+  const read = ([...texts, ...ofProbes].join(' ').match(references) ?? []).filter(
+    (name) => !set.has(name) && !name.includes('_SERVICE_'),
+  );
   const has = (name: string): boolean => set.has(name) || read.includes(name);
   for (const { when, effect } of imageOf(container, around).traits?.conditions ?? []) {
     const [first = ''] = when.unset;
-    const applies = effect === 'exit' && (when.set.length === 0 || when.set.some(has)) && Object.keys(when.env).length === 0;
+    const applies =
+      effect === 'exit' && (when.set.length === 0 || when.set.some(has)) && Object.keys(when.env).length === 0;
     if (applies && /PASS|USER|EULA|_URL$|KEY/.test(first) && !when.unset.some(has)) read.push(first);
   }
   return read;
@@ -135,13 +159,20 @@ function variablesRead(workload: Workload, placed: PlacedContainer, around: Surr
 function filesRead(workload: Workload, volume: string | undefined, around: Surroundings): readonly string[] {
   return workload.containers.flatMap((placed) => {
     const { variables, words, files } = settingsOf(workload, placed, around);
-    const texts = [...variables.values(), ...words, ...files.values()].flatMap(({ text, isSecret }) => (isSecret ? [] : [text]));
+    const texts = [...variables.values(), ...words, ...files.values()].flatMap(({ text, isSecret }) =>
+      isSecret ? [] : [text],
+    );
     const mounts = (placed.container.volumeMounts ?? []).filter(({ name }) => name === volume);
     return mounts.flatMap(({ subPath, mountPath }) => {
       if (subPath) return [subPath];
       const folder = `${mountPath.replace(/\/$/, '')}/`;
-      const named = texts.flatMap((text) => text.split(folder).slice(1)).flatMap((rest) => /^[-.\w]+(?![-.\w/$*])/.exec(rest)?.[0] ?? []);
-      return [...named, ...(folder === '/etc/nginx/conf.d/' ? ['default.conf'] : folder === '/etc/nginx/' ? ['nginx.conf'] : [])];
+      const named = texts
+        .flatMap((text) => text.split(folder).slice(1))
+        .flatMap((rest) => /^[-.\w]+(?![-.\w/$*])/.exec(rest)?.[0] ?? []);
+      return [
+        ...named,
+        ...(folder === '/etc/nginx/conf.d/' ? ['default.conf'] : folder === '/etc/nginx/' ? ['nginx.conf'] : []),
+      ];
     });
   });
 }

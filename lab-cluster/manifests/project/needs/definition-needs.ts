@@ -11,7 +11,10 @@ import type { Need } from './need-types.ts';
 import { type Survey, textsAt } from './survey.ts';
 
 const DEFINITION = 'CustomResourceDefinition';
-const OPERATOR_SETTINGS = ['Issuer.cert-manager.io', 'SecretStore.external-secrets.io'].flatMap((type) => [type, `Cluster${type}`]);
+const OPERATOR_SETTINGS = ['Issuer.cert-manager.io', 'SecretStore.external-secrets.io'].flatMap((type) => [
+  type,
+  `Cluster${type}`,
+]);
 const SIMULATED_GATEWAY_KINDS = ['GatewayClass', 'Gateway', 'HTTPRoute', 'ReferenceGrant'];
 
 export function definitionNeeds({ around }: Survey): readonly Need[] {
@@ -25,7 +28,8 @@ export function definitionNeeds({ around }: Survey): readonly Need[] {
     const { apiVersion, metadata, spec } = definitionOfKind(group, kind, [...versions]);
     const { name } = metadata;
     const need = { kind: DEFINITION, name, neededBy: objects.map((object) => ({ object, path: ['kind'] })) };
-    if (group === GATEWAY_GROUP && SIMULATED_GATEWAY_KINDS.includes(kind)) return [{ ...need, standIn: { addOn: 'gatewayKinds' } }];
+    if (group === GATEWAY_GROUP && SIMULATED_GATEWAY_KINDS.includes(kind))
+      return [{ ...need, standIn: { addOn: 'gatewayKinds' } }];
     const manifests = [{ apiVersion, kind: DEFINITION, metadata, spec }];
     return [{ ...need, standIn: { behaviour: 'that accepts any field', manifests } }];
   });
@@ -51,7 +55,9 @@ function typeOf({ apiVersion, kind }: KubeObject): string {
 }
 
 function ownDefinitions(around: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
-  return grouped(around.ofKind(DEFINITION), (each) => [`${textsAt(each, 'spec.names.kind')[0]}.${textsAt(each, 'spec.group')[0]}`]);
+  return grouped(around.ofKind(DEFINITION), (each) => [
+    `${textsAt(each, 'spec.names.kind')[0]}.${textsAt(each, 'spec.group')[0]}`,
+  ]);
 }
 
 function isMistyped(object: KubeObject, around: Surroundings): boolean {

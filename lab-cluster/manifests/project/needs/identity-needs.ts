@@ -1,4 +1,5 @@
-// Finds the namespaces, service accounts, roles, PriorityClasses and RuntimeClasses that the files use and do not create.
+// Finds the namespaces, service accounts, roles, PriorityClasses and RuntimeClasses that the files use and do not
+// create.
 import { hasMistypedNamespace } from '../../application/look-up.ts';
 import type { Link } from '../../application/model-types.ts';
 import { isClusterWide } from './definition-needs.ts';
@@ -43,9 +44,13 @@ export function namespaceNeeds(survey: Survey, others: readonly Need[]): readonl
     !around.unreadable.some((each) => each.kind === kind && each.name === name);
   const own = around.objects
     .filter((object) => isAbsent(survey.namespaceOf(object)) && !isClusterWide(object, around))
-    .map((object) => ({ namespace: survey.namespaceOf(object), neededBy: [{ object, path: ['metadata', 'namespace'] }] }));
+    .map((object) => ({
+      namespace: survey.namespaceOf(object),
+      neededBy: [{ object, path: ['metadata', 'namespace'] }],
+    }));
   return [...own, ...others].flatMap(({ namespace: name, neededBy }) => {
-    if (name === undefined || !isAbsent(name) || neededBy.some(({ object }) => hasMistypedNamespace(object, around))) return [];
+    if (name === undefined || !isAbsent(name) || neededBy.some(({ object }) => hasMistypedNamespace(object, around)))
+      return [];
     const uses = neededBy.map(({ object, path }) => ({ object, path }));
     return [{ kind, name, neededBy: uses, standIn: { manifests: [{ apiVersion: 'v1', kind, metadata: { name } }] } }];
   });

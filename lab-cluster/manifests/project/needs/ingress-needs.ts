@@ -1,4 +1,5 @@
-// Finds the classes and controllers that the Ingresses of an application need, and chooses the controller that stands in.
+// Finds the classes and controllers that the Ingresses of an application need, and chooses the controller that stands
+// in.
 import type { IngressClass } from '../../../api/networking/ingress-class/kind.ts';
 import {
   controllerOfClass,
@@ -24,7 +25,8 @@ export function ingressNeeds(survey: Survey): readonly Need[] {
   const ingresses = around.ofKind<Ingress>('Ingress');
   if (ingresses.length === 0) return [];
   const own = INGRESS_CONTROLLERS.filter((each) => workloadsOfController(each, around).length > 0);
-  const standInOf = (controller: IngressController): StandIn => (own.includes(controller) ? {} : standInFor(controller));
+  const standInOf = (controller: IngressController): StandIn =>
+    own.includes(controller) ? {} : standInFor(controller);
   const ofAbsent = survey.absent('IngressClass').flatMap((absent) => {
     const controller = standInController(absent, own, around);
     const needsNoClass = absent.name === '' && controller.takesUnclassed && own.includes(controller);
@@ -35,11 +37,19 @@ export function ingressNeeds(survey: Survey): readonly Need[] {
     const isOwnNginx = own.includes(INGRESS_NGINX) && object.spec.controller?.includes('nginx');
     if (isOwnNginx || (named !== undefined && own.includes(named))) return [];
     const controller = named ?? INGRESS_NGINX;
-    return replacedField('ingress controller', object, ['spec', 'controller'], controller.controller, standInOf(controller));
+    return replacedField(
+      'ingress controller',
+      object,
+      ['spec', 'controller'],
+      controller.controller,
+      standInOf(controller),
+    );
   });
   return [
     ...ofAbsent,
-    ...(own.includes(INGRESS_NGINX) ? [] : ingresses.filter((each) => hintedController(each) !== TRAEFIK).flatMap(snippetNeeds)),
+    ...(own.includes(INGRESS_NGINX)
+      ? []
+      : ingresses.filter((each) => hintedController(each) !== TRAEFIK).flatMap(snippetNeeds)),
     ...(own.includes(TRAEFIK) ? [] : ingresses.flatMap(entryPointNeeds)),
     ...ofUnserved,
   ];
@@ -47,7 +57,11 @@ export function ingressNeeds(survey: Survey): readonly Need[] {
 
 /** Whether the need is that of Ingresses with neither a class nor hints. */
 export function takesAnyController({ kind, name, neededBy }: Need): boolean {
-  return kind === 'IngressClass' && name === '' && neededBy.every(({ object }) => hintedController(object as Ingress) === undefined);
+  return (
+    kind === 'IngressClass' &&
+    name === '' &&
+    neededBy.every(({ object }) => hintedController(object as Ingress) === undefined)
+  );
 }
 
 /** Such Ingresses get the controller that the cluster already runs, and no second one. */
@@ -64,14 +78,20 @@ function standInFor({ name }: IngressController): StandIn {
 export function askedController({ kind, name, neededBy, standIn }: Need): IngressController | undefined {
   const controller = INGRESS_CONTROLLERS.find((each) => each.name === standIn.addOn);
   if (kind !== 'IngressClass') return controller === controllerOfClass(name) ? controller : undefined;
-  return name === '' || neededBy.some(({ object }) => hintedController(object as Ingress) === controller) ? controller : undefined;
+  return name === '' || neededBy.some(({ object }) => hintedController(object as Ingress) === controller)
+    ? controller
+    : undefined;
 }
 
 /**
- * ingress-nginx stands in for other products, because it keeps closer to the specification than Traefik. An Ingress without a class
- * and without hints gets the controller that the other files have or ask for.
+ * ingress-nginx stands in for other products, because it keeps closer to the specification than Traefik. An Ingress
+ * without a class and without hints gets the controller that the other files have or ask for.
  */
-function standInController({ name, neededBy }: Absent, own: readonly IngressController[], around: Surroundings): IngressController {
+function standInController(
+  { name, neededBy }: Absent,
+  own: readonly IngressController[],
+  around: Surroundings,
+): IngressController {
   const hintIn = (ingresses: readonly KubeObject[]): IngressController | undefined =>
     ingresses.flatMap((each) => hintedController(each as Ingress) ?? [])[0];
   const hinted = hintIn(neededBy.map(({ object }) => object));
@@ -88,13 +108,23 @@ function classNeed(absent: Absent, { controller, className }: IngressController,
   const words = absent.name.toLowerCase().match(/[a-z\d]+/g) ?? [];
   const name = isOnlyAnnotation ? ['stand-in', ...words].join('-') : absent.name || 'stand-in';
   const annotations = absent.name === '' ? { [DEFAULT_CLASS_ANNOTATION]: 'true' } : {};
-  const manifests = [{ apiVersion: 'networking.k8s.io/v1', kind: absent.kind, metadata: { name, annotations }, spec: { controller } }];
+  const manifests = [
+    { apiVersion: 'networking.k8s.io/v1', kind: absent.kind, metadata: { name, annotations }, spec: { controller } },
+  ];
   // A controller takes only one value of the old annotation, but any number of classes.
   const neededBy = absent.neededBy.map((use) => {
-    const edits = [{ op: 'remove', path: use.path } as const, { op: 'set', path: ['spec', 'ingressClassName'], value: name } as const];
+    const edits = [
+      { op: 'remove', path: use.path } as const,
+      { op: 'set', path: ['spec', 'ingressClassName'], value: name } as const,
+    ];
     return use.path[0] === 'metadata' && name !== className ? { ...use, edits } : use;
   });
-  return { ...absent, kind: isOnlyAnnotation ? 'ingress controller' : absent.kind, neededBy, standIn: { ...standIn, manifests } };
+  return {
+    ...absent,
+    kind: isOnlyAnnotation ? 'ingress controller' : absent.kind,
+    neededBy,
+    standIn: { ...standIn, manifests },
+  };
 }
 
 /** The stand-in would refuse the Ingress, and the real controller may not. The warning of the files stays. */
@@ -110,5 +140,9 @@ function snippetNeeds(ingress: KubeObject): readonly Need[] {
 function entryPointNeeds(ingress: Ingress): readonly Need[] {
   if (usesEntryPointOfChart(ingress)) return [];
   const path = ['metadata', 'annotations', `${TRAEFIK.annotationPrefix}router.entrypoints`];
-  return [replacedField('ingress entry point', ingress, path, undefined, { behaviour: 'that listens on the ports 80 and 443' })];
+  return [
+    replacedField('ingress entry point', ingress, path, undefined, {
+      behaviour: 'that listens on the ports 80 and 443',
+    }),
+  ];
 }

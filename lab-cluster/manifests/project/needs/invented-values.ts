@@ -43,7 +43,11 @@ export function withCertificates<T>(manifest: T): T {
   for (const field of ['stringData', 'data'])
     for (const [key, value] of Object.entries(valueAt(manifest, [field]) ?? {}))
       if (value === CERTIFICATE || value === PRIVATE_KEY)
-        applyEdit(manifest, { op: 'set', path: [field, key], value: (keyPair ??= createKeyPair())[value === CERTIFICATE ? 0 : 1] });
+        applyEdit(manifest, {
+          op: 'set',
+          path: [field, key],
+          value: (keyPair ??= createKeyPair())[value === CERTIFICATE ? 0 : 1],
+        });
   return manifest;
 }
 
@@ -51,7 +55,17 @@ let keyPair: readonly [certificate: string, key: string] | undefined;
 
 function createKeyPair(): readonly [string, string] {
   const key = createPrivateKey('ECDSA', STAND_IN_HOST);
-  const names = { commonName: STAND_IN_HOST, subject: {}, dnsNames: [STAND_IN_HOST], ipAddresses: [], uris: [], emailAddresses: [] };
+  const names = {
+    commonName: STAND_IN_HOST,
+    subject: {},
+    dnsNames: [STAND_IN_HOST],
+    ipAddresses: [],
+    uris: [],
+    emailAddresses: [],
+  };
   const profile = { isCA: true, usages: ['server auth'], notBeforeMs: 0, notAfterMs: 2_500_000_000_000 };
-  return [issueCertificate({ ...profile, request: createRequest(key, names).pem, issuerKey: key, issuerCertificate: '' }).pem, key];
+  return [
+    issueCertificate({ ...profile, request: createRequest(key, names).pem, issuerKey: key, issuerCertificate: '' }).pem,
+    key,
+  ];
 }

@@ -48,7 +48,9 @@ export function imageNeeds(model: Application): readonly Need[] {
       if (found !== undefined && 'definition' in found && found.definition.project !== undefined) return [];
       const isUnpublished = found !== undefined && 'missing' in found && found.missing !== 'tag';
       if (!isUnpublished && policy !== 'Never') return [];
-      const isMisspelt = model.mistakesOf(object).some(({ repair }) => repair.edits?.some((edit) => edit.path.join() === path.join()));
+      const isMisspelt = model
+        .mistakesOf(object)
+        .some(({ repair }) => repair.edits?.some((edit) => edit.path.join() === path.join()));
       const name =
         image
           .toLowerCase()
@@ -76,22 +78,30 @@ export function defaultClassNeeds({ around }: Application): readonly Need[] {
   const neededBy = claims.filter(({ object, path }) =>
     ['storageClassName', 'volumeName'].every((field) => valueAt(object, [...path, field]) === undefined),
   );
-  if (neededBy.length === 0 || around.ofKind('StorageClass').some(({ metadata }) => metadata.annotations?.[IS_DEFAULT] === 'true'))
+  if (
+    neededBy.length === 0 ||
+    around.ofKind('StorageClass').some(({ metadata }) => metadata.annotations?.[IS_DEFAULT] === 'true')
+  )
     return [];
-  return [{ kind: 'StorageClass', name: '', neededBy, standIn: classStandIn('default-disks', { [IS_DEFAULT]: 'true' }) }];
+  return [
+    { kind: 'StorageClass', name: '', neededBy, standIn: classStandIn('default-disks', { [IS_DEFAULT]: 'true' }) },
+  ];
 }
 
 /**
- * A program that can't start on a cloud's disk may well start on the folders of kind or minikube, and no file says which the user has.
- * The warning about it is then an open question, and the run gets folders, so that it can test the rest.
+ * A program that can't start on a cloud's disk may well start on the folders of kind or minikube, and no file says
+ * which the user has. The warning about it is then an open question, and the run gets folders, so that it can test the
+ * rest.
  */
 export function withKinderDisks(needs: readonly Need[], model: Application): readonly Need[] {
-  const isUndecided = ({ kind, name }: Need): boolean => kind === 'StorageClass' && (name === '' || name === 'standard');
+  const isUndecided = ({ kind, name }: Need): boolean =>
+    kind === 'StorageClass' && (name === '' || name === 'standard');
   const hasWarning = (object: KubeObject): boolean => model.mistakesOf(object).some(({ restsOnDisk }) => restsOnDisk);
   if (!needs.some(isUndecided) || !model.around.objects.some(hasWarning)) return needs;
   return needs.map((need) => {
     if (!isUndecided(need)) return need;
-    const standIn = need.name === '' ? classStandIn('default-local', { [IS_DEFAULT]: 'true' }) : classStandIn(need.name);
+    const standIn =
+      need.name === '' ? classStandIn('default-local', { [IS_DEFAULT]: 'true' }) : classStandIn(need.name);
     return { ...need, standIn: { ...standIn, isKinder: true } };
   });
 }

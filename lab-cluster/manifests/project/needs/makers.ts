@@ -17,7 +17,9 @@ export function secretMakerOf({ namespace, name }: ObjectName, around: Surroundi
     ?.find((maker) => isInNamespace(maker, namespace));
 }
 
-/** Operators and charts begin the names of what they make with the name of their object: `db-rw` for the Cluster `db`. */
+/**
+ * Operators and charts begin the names of what they make with the name of their object: `db-rw` for the Cluster `db`.
+ */
 export function namesakeOf({ namespace, name }: ObjectName, around: Surroundings): KubeObject | undefined {
   const words = name.split('-');
   return words
@@ -31,19 +33,28 @@ export function namesakeOf({ namespace, name }: ObjectName, around: Surroundings
 function possibleMakers({ objects }: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
   // The files have all objects of an Argo CD Application for a folder.
   const isMaker = (object: KubeObject): boolean =>
-    kindKeyOf(object) !== object.kind && !MAKES_NOTHING.test(object.kind) && textsAt(object, 'spec.source.path').length === 0;
+    kindKeyOf(object) !== object.kind &&
+    !MAKES_NOTHING.test(object.kind) &&
+    textsAt(object, 'spec.source.path').length === 0;
   return grouped(objects.filter(isMaker), ({ metadata }) => [metadata.name]);
 }
 
 /** With `isComplete`, a pod that reads another key has a mistake. */
 export function keysMadeBy(maker: KubeObject): { readonly keys: readonly string[]; readonly isComplete: boolean } {
-  const at = (...paths: readonly string[]): readonly string[] => paths.flatMap((path) => textsAt(maker, `spec.${path}`));
+  const at = (...paths: readonly string[]): readonly string[] =>
+    paths.flatMap((path) => textsAt(maker, `spec.${path}`));
   if (maker.kind === 'Certificate') return { keys: ['tls.crt', 'tls.key', 'ca.crt'], isComplete: false };
   if (maker.kind === 'SealedSecret')
     return { keys: at('encryptedData.#', 'template.data.#'), isComplete: at('encryptedData.#').length > 0 };
   const keys = at('data.*.secretKey', 'target.template.data.#', 'secretObjects.*.data.*.key');
-  const hasMore = (valueAt(maker, ['spec', 'dataFrom']) ?? valueAt(maker, ['spec', 'target', 'template', 'templateFrom'])) !== undefined;
-  return { keys, isComplete: maker.kind === 'ExternalSecret' && keys.length > 0 && !hasMore && at('target.creationPolicy')[0] !== 'Merge' };
+  const hasMore =
+    (valueAt(maker, ['spec', 'dataFrom']) ?? valueAt(maker, ['spec', 'target', 'template', 'templateFrom'])) !==
+    undefined;
+  return {
+    keys,
+    isComplete:
+      maker.kind === 'ExternalSecret' && keys.length > 0 && !hasMore && at('target.creationPolicy')[0] !== 'Merge',
+  };
 }
 
 export function nameOfMaker(maker: KubeObject | undefined): ObjectName | undefined {

@@ -9,7 +9,9 @@ type Named = Pick<Need, 'kind' | 'name' | 'keys' | 'madeFrom'>;
 export function needTitle({ kind, name }: Named): string {
   // Some controllers serve an Ingress without a class, also if no class is the default.
   if (kind === 'IngressClass' && name === '') return 'a controller for Ingresses without a class';
-  return name === '' ? `a default ${kind}` : `${/^[A-Z]\w+$|^shared/.test(kind) ? '' : 'the '}${kind} ${shownName(name)}`;
+  return name === ''
+    ? `a default ${kind}`
+    : `${/^[A-Z]\w+$|^shared/.test(kind) ? '' : 'the '}${kind} ${shownName(name)}`;
 }
 
 /** `Secret db with the key password`, or `Secret db (from ExternalSecret db)`. */
@@ -19,7 +21,8 @@ export function needText(need: Named): string {
 
 /** What follows the name. */
 export function needDetail({ name, keys = [], madeFrom }: Named, mostKeys?: number): string {
-  if (madeFrom !== undefined) return ` (from ${madeFrom.name === name ? `its ${madeFrom.kind}` : `${madeFrom.kind} ${madeFrom.name}`})`;
+  if (madeFrom !== undefined)
+    return ` (from ${madeFrom.name === name ? `its ${madeFrom.kind}` : `${madeFrom.kind} ${madeFrom.name}`})`;
   return keys.length === 0 ? '' : ` with the ${keys.length === 1 ? 'key' : 'keys'} ${listed(keys, mostKeys)}`;
 }
 

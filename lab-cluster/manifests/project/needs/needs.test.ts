@@ -23,8 +23,10 @@ import {
 } from './testing.ts';
 import { expect, test } from 'vitest';
 
-const read = (texts: readonly string[]): readonly KubeObject[] => readObjects(texts.join('\n---\n')).objects as KubeObject[];
-const needsIn = (texts: readonly string[]): readonly Need[] => needsOf({ manifests: read(texts), namespace: 'default' });
+const read = (texts: readonly string[]): readonly KubeObject[] =>
+  readObjects(texts.join('\n---\n')).objects as KubeObject[];
+const needsIn = (texts: readonly string[]): readonly Need[] =>
+  needsOf({ manifests: read(texts), namespace: 'default' });
 const web = (container: string, image = 'nginx:1.27'): string => workload('web', { container, image });
 const placed = (pod: string): string => workload('web', { pod });
 const allOf = (name: string): string => `envFrom: [{ secretRef: { name: ${name} } }]`;
@@ -33,7 +35,8 @@ const keyOf = (name: string, key: string): string =>
 const calling = (url: string): string => web(`env: [{ name: DB_URL, value: "${url}" }]`);
 const external = (spec: string): string =>
   manifest('external-secrets.io/v1 ExternalSecret', 'vault', `spec: { target: { name: logins }, ${spec} }`);
-const gatewayKind = (kind: string, spec: string): string => manifest(`gateway.networking.k8s.io/v1 ${kind}`, 'edge', `spec: { ${spec} }`);
+const gatewayKind = (kind: string, spec: string): string =>
+  manifest(`gateway.networking.k8s.io/v1 ${kind}`, 'edge', `spec: { ${spec} }`);
 const volume = (source: string): string =>
   manifest(
     'PersistentVolume',
@@ -60,7 +63,11 @@ const BOATS = manifest(
   'steamboats.acme.io',
   'spec: { group: acme.io, scope: Cluster, names: { kind: Steamboat, plural: steamboats }, versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }] }',
 );
-const SOPS = manifest('Secret', 'logins', 'data: { TOKEN: "ENC[AES256_GCM,data:AAAA,type:str]" }\nsops: { version: 3.9.0 }');
+const SOPS = manifest(
+  'Secret',
+  'logins',
+  'data: { TOKEN: "ENC[AES256_GCM,data:AAAA,type:str]" }\nsops: { version: 3.9.0 }',
+);
 const NGINX_CLASS = manifest('IngressClass', 'nginx', 'spec: { controller: k8s.io/ingress-nginx }');
 const CONTROLLER = workload('proxy', { image: 'registry.k8s.io/ingress-nginx/controller:v1.12.0' });
 
@@ -68,16 +75,32 @@ test.each<[string, ...string[]]>([
   ['a whole application', workload('web'), service('web'), claim('files'), templated('ReadWriteOnce')],
   ['a mistyped Secret', web(allOf('logns')), manifest('Secret', 'logins')],
   ['an invalid Secret', web(allOf('logins')), manifest('Secret', 'logins', 'data: { a: "%" }')],
-  ['a Secret that a Job generates', web(`${allOf('tls')}, args: [create, --secret-name=tls]`, 'jettech/kube-webhook-certgen:v1.2.0')],
+  [
+    'a Secret that a Job generates',
+    web(`${allOf('tls')}, args: [create, --secret-name=tls]`, 'jettech/kube-webhook-certgen:v1.2.0'),
+  ],
   ['an optional Secret', web(allOf('logins, optional: true'))],
   ['a mistyped namespace', workload('web, namespace: shoop'), manifest('Namespace', 'shop')],
-  ['an own or usual namespace', workload('web, namespace: shop'), manifest('Namespace', 'shop'), workload('dns, namespace: kube-system')],
-  ['a mistyped class', claim('files', 'storageClassName: fasst'), manifest('StorageClass', 'fast', 'provisioner: ebs.csi.aws.com')],
+  [
+    'an own or usual namespace',
+    workload('web, namespace: shop'),
+    manifest('Namespace', 'shop'),
+    workload('dns, namespace: kube-system'),
+  ],
+  [
+    'a mistyped class',
+    claim('files', 'storageClassName: fasst'),
+    manifest('StorageClass', 'fast', 'provisioner: ebs.csi.aws.com'),
+  ],
   ['a mistyped kind', BOATS, manifest('acme.io/v1 Steambot', 'ada')],
   ['an own cluster-wide kind', BOATS, manifest('acme.io/v1 Steamboat', 'ada, namespace: sea')],
   ['a mistyped group', manifest('rbac.authorisation.k8s.io/v1 Role', 'web')],
   ['a label that no node can have', placed('nodeSelector: { kubernetes.io/os: Linux }')],
-  ['usual nodes', placed('nodeSelector: { kubernetes.io/os: linux }, nodeName: node-2'), affinity('{ key: spot, operator: DoesNotExist }')],
+  [
+    'usual nodes',
+    placed('nodeSelector: { kubernetes.io/os: linux }, nodeName: node-2'),
+    affinity('{ key: spot, operator: DoesNotExist }'),
+  ],
   [
     'built-in names',
     placed('serviceAccountName: default, priorityClassName: system-node-critical'),
@@ -85,8 +108,18 @@ test.each<[string, ...string[]]>([
   ],
   ['the usual runtime', manifest('RuntimeClass', 'plain', 'handler: runc'), web('resources: { limits: { cpu: 1 } }')],
   ['the DNS of the cluster', calling('http://kube-dns.kube-system.svc:9153')],
-  ['an own ingress controller', CONTROLLER, NGINX_CLASS, service('proxy'), ingress('web', 'proxy', 'ingressClassName: nginx')],
-  ['classes that need no program', NGINX_CLASS, manifest('StorageClass', 'manual', 'provisioner: kubernetes.io/no-provisioner')],
+  [
+    'an own ingress controller',
+    CONTROLLER,
+    NGINX_CLASS,
+    service('proxy'),
+    ingress('web', 'proxy', 'ingressClassName: nginx'),
+  ],
+  [
+    'classes that need no program',
+    NGINX_CLASS,
+    manifest('StorageClass', 'manual', 'provisioner: kubernetes.io/no-provisioner'),
+  ],
 ])('finds no need in %s', (_, ...texts) => {
   expect(needsIn(texts)).toEqual([]);
 });
@@ -95,25 +128,37 @@ const CASES: Readonly<Record<string, readonly string[]>> = {
   'a namespace': [workload('web, namespace: shop'), service('web, namespace: shop', 'web')],
   'a key': [web(keyOf('logins', 'number'))],
   'the password of a database': [web(allOf('logins'), 'postgres:16')],
-  'a database that has its password': [web(`${allOf('logins')}, env: [{ name: POSTGRES_PASSWORD, value: a }]`, 'postgres:16')],
+  'a database that has its password': [
+    web(`${allOf('logins')}, env: [{ name: POSTGRES_PASSWORD, value: a }]`, 'postgres:16'),
+  ],
   'expanded variables': [
-    web('envFrom: [{ prefix: DB_, configMapRef: { name: settings } }], args: [$(DB_HOST), $DB_USER, $(OTHER), $(DB_SERVICE_HOST)]'),
+    web(
+      'envFrom: [{ prefix: DB_, configMapRef: { name: settings } }], args: [$(DB_HOST), $DB_USER, $(OTHER), $(DB_SERVICE_HOST)]',
+    ),
   ],
   'the files of nginx': [workload('web', mounting('configMap: { name: pages }', 'mountPath: /etc/nginx/conf.d/'))],
   'a subPath': [workload('web', mounting('configMap: { name: pages }', 'mountPath: /a, subPath: run.sh'))],
   items: [workload('web', mounting('secret: { secretName: pages, items: [{ key: a.json, path: b }] }'))],
   'a named file': [
-    workload('web', { ...mounting('secret: { secretName: pages }'), container: `${mounting('').container}, args: [--in=/files/token]` }),
+    workload('web', {
+      ...mounting('secret: { secretName: pages }'),
+      container: `${mounting('').container}, args: [--in=/files/token]`,
+    }),
   ],
   identities: [
-    placed('imagePullSecrets: [{ name: hub }], serviceAccountName: web, priorityClassName: high, runtimeClassName: safe'),
+    placed(
+      'imagePullSecrets: [{ name: hub }], serviceAccountName: web, priorityClassName: high, runtimeClassName: safe',
+    ),
     binding('kind: Role, name: view'),
   ],
   'an ExternalSecret': [
     web(allOf('logins, optional: true')),
     external('data: [{ secretKey: user }], secretStoreRef: { kind: ClusterSecretStore, name: bank }'),
   ],
-  'an ExternalSecret with unknown keys': [web(keyOf('logins', 'port')), external('data: [{ secretKey: user }], dataFrom: [{}]')],
+  'an ExternalSecret with unknown keys': [
+    web(keyOf('logins', 'port')),
+    external('data: [{ secretKey: user }], dataFrom: [{}]'),
+  ],
   'a mistyped ExternalSecret': [web(allOf('logns')), external('data: [{ secretKey: user }]')],
   'a key that a SealedSecret lacks': [
     web(keyOf('logins', 'port')),
@@ -124,15 +169,26 @@ const CASES: Readonly<Record<string, readonly string[]>> = {
     manifest('cert-manager.io/v1 Certificate', 'web', 'spec: { secretName: tls }'),
   ],
   SOPS: [SOPS],
-  'a copy': [web(allOf('logins')), manifest('Secret', 'logins, namespace: kube-system, annotations: { reflector.acme.io/copy: all }')],
+  'a copy': [
+    web(allOf('logins')),
+    manifest('Secret', 'logins, namespace: kube-system, annotations: { reflector.acme.io/copy: all }'),
+  ],
   'the Service of an operator': [calling('postgres://main-db-rw/shop'), manifest('acme.io/v1 Cluster', 'main-db')],
   'a Service that may be a wrong name': [web('env: [{ name: CACHE_HOST, value: redis }]'), service('web')],
   'an Ingress': [
-    ingress('web, annotations: { cert-manager.io/cluster-issuer: acme }', 'grafana', 'tls: [{ secretName: tls }]', 'name: http'),
+    ingress(
+      'web, annotations: { cert-manager.io/cluster-issuer: acme }',
+      'grafana',
+      'tls: [{ secretName: tls }]',
+      'name: http',
+    ),
   ],
   'the old class annotation': [
     service('web'),
-    ingress('web, annotations: { kubernetes.io/ingress.class: alb, nginx.ingress.kubernetes.io/server-snippet: a }', 'web'),
+    ingress(
+      'web, annotations: { kubernetes.io/ingress.class: alb, nginx.ingress.kubernetes.io/server-snippet: a }',
+      'web',
+    ),
   ],
   'basic authentication': [
     CONTROLLER,
@@ -144,7 +200,11 @@ const CASES: Readonly<Record<string, readonly string[]>> = {
     ),
   ],
   'foreign controllers': [
-    service('web', 'web', 'type: LoadBalancer, clusterIP: 172.20.0.9, loadBalancerClass: acme.io/lb, ports: [{ port: 80 }]'),
+    service(
+      'web',
+      'web',
+      'type: LoadBalancer, clusterIP: 172.20.0.9, loadBalancerClass: acme.io/lb, ports: [{ port: 80 }]',
+    ),
     ingress('web', 'web', 'ingressClassName: edge'),
     manifest('IngressClass', 'edge', 'spec: { controller: acme.io/edge }'),
     gatewayKind('GatewayClass', 'controllerName: acme.io/edge'),
@@ -197,12 +257,16 @@ test('lists each need with its users, and a valid stand-in', async () => {
     const needs = needsIn(texts);
     const made = [...standInManifests(needs), ...read(texts).map(withStandIns(needs, 'default'))].filter(hasGoType);
     expect(
-      made.flatMap((each) => checkManifest(JSON.parse(JSON.stringify(each)))).filter(({ severity }) => severity === 'error'),
+      made
+        .flatMap((each) => checkManifest(JSON.parse(JSON.stringify(each))))
+        .filter(({ severity }) => severity === 'error'),
       title,
     ).toEqual([]);
     const linesOf = (need: Need): readonly string[] => [
       [needText(need), need.namespace, doubtText(need)].filter(Boolean).join(' | '),
-      ...need.neededBy.map(({ object, path: at, edits }) => `  for ${object.kind} ${printPath(at)}${edits ? ` ${flat(edits)}` : ''}`),
+      ...need.neededBy.map(
+        ({ object, path: at, edits }) => `  for ${object.kind} ${printPath(at)}${edits ? ` ${flat(edits)}` : ''}`,
+      ),
       `  ${flat(need.kind === 'CustomResourceDefinition' ? { ...need.standIn, manifests: need.standIn.manifests?.length } : need.standIn)}`,
     ];
     return [`# ${title}`, ...needs.flatMap(linesOf), ''];
@@ -212,19 +276,22 @@ test('lists each need with its users, and a valid stand-in', async () => {
 
 test('a left-out chart explains a Service that the files lack', () => {
   const manifests = read([calling('http://search:9200'), service('web')]);
-  expect(needsOf({ manifests, namespace: 'default', leftOut: [{ name: 'search', type: 'dependency' }] })).toMatchObject([
-    { name: 'search', doubt: undefined },
-  ]);
+  expect(needsOf({ manifests, namespace: 'default', leftOut: [{ name: 'search', type: 'dependency' }] })).toMatchObject(
+    [{ name: 'search', doubt: undefined }],
+  );
 });
 
 test('a left-out chart may have a Secret whose name only has more or fewer words than another', () => {
   const manifests = read([web(allOf('shop-postgresql')), manifest('Secret', 'shop')]);
-  const count = (type: string): number => needsOf({ manifests, namespace: 'default', leftOut: [{ name: 'postgresql', type }] }).length;
+  const count = (type: string): number =>
+    needsOf({ manifests, namespace: 'default', leftOut: [{ name: 'postgresql', type }] }).length;
   expect([count('dependency'), count('value')]).toEqual([1, 0]);
 });
 
 test('a Namespace whose name is a placeholder stands for no other', () => {
-  expect(needsIn([manifest('Namespace', '<name>'), workload('web, namespace: shop')]).map(needText)).toEqual(['Namespace shop']);
+  expect(needsIn([manifest('Namespace', '<name>'), workload('web, namespace: shop')]).map(needText)).toEqual([
+    'Namespace shop',
+  ]);
 });
 
 test('marks a changed manifest, and leaves its namesake in another namespace alone', () => {
@@ -240,10 +307,9 @@ test('marks a changed manifest, and leaves its namesake in another namespace alo
 });
 
 test('a stand-in for a certificate has the fitting key', () => {
-  const data = standInManifests(needsIn(CASES['a Certificate'] ?? [])).find(({ kind }) => kind === 'Secret')?.['stringData'] as Record<
-    string,
-    string
-  >;
+  const data = standInManifests(needsIn(CASES['a Certificate'] ?? [])).find(({ kind }) => kind === 'Secret')?.[
+    'stringData'
+  ] as Record<string, string>;
   expect(keyPairProblem(data['tls.crt'] ?? '', data['tls.key'] ?? '')).toBeUndefined();
 });
 

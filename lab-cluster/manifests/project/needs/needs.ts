@@ -42,7 +42,10 @@ export function needsOf(input: NeedsInput): readonly Need[] {
 }
 
 /** The model has the objects as the API server would store them, each in its namespace. */
-export function modelWithNeeds(input: NeedsInput): { readonly application: Application; readonly needs: readonly Need[] } {
+export function modelWithNeeds(input: NeedsInput): {
+  readonly application: Application;
+  readonly needs: readonly Need[];
+} {
   const { manifests, namespace, images } = input;
   const objects: KubeObject[] = [];
   const unreadable: ObjectName[] = [];
@@ -51,7 +54,13 @@ export function modelWithNeeds(input: NeedsInput): { readonly application: Appli
     if (object !== undefined) objects.push(object);
     else if (isNamed(manifest)) unreadable.push({ kind: manifest.kind, name: manifest.metadata.name });
   }
-  const application = createApplication({ objects, unreadable, scope: 'files', release: input.kubernetes, ...(images && { images }) });
+  const application = createApplication({
+    objects,
+    unreadable,
+    scope: 'files',
+    release: input.kubernetes,
+    ...(images && { images }),
+  });
   return { application, needs: needsOfModel(application, input) };
 }
 
@@ -65,5 +74,8 @@ export function needsOfModel(application: Application, options: SurveyOptions): 
 /** Each need once, with all that use it. */
 export function mergedNeeds(needs: readonly Need[]): readonly Need[] {
   const groups = grouped(needs, ({ kind, namespace, name }) => [`${kind}/${namespace}/${name}`]);
-  return [...groups.values()].map((same) => ({ ...(same[0] as Need), neededBy: same.flatMap(({ neededBy }) => neededBy) }));
+  return [...groups.values()].map((same) => ({
+    ...(same[0] as Need),
+    neededBy: same.flatMap(({ neededBy }) => neededBy),
+  }));
 }

@@ -20,15 +20,28 @@ export function nodeNeeds(survey: Survey): readonly Need[] {
 }
 
 function labelNeeds({ object, path: at, spec }: Workload): readonly Need[] {
-  const need = (key: string, values: readonly string[], path: Path, rename: (other: string) => FieldEdit): readonly Need[] => {
+  const need = (
+    key: string,
+    values: readonly string[],
+    path: Path,
+    rename: (other: string) => FieldEdit,
+  ): readonly Need[] => {
     const isTaken = TAKEN.test(key);
     if (isTaken && values.some((each) => USUAL_VALUES.test(each))) return [];
     const [value = ''] = values;
     // No node has such a value, so a stand-in would hide a mistake.
-    if (isTaken && /\/(?:os|arch)$/.test(key) && values.length > 0 && !values.some((each) => PLATFORMS.test(each))) return [];
+    if (isTaken && /\/(?:os|arch)$/.test(key) && values.length > 0 && !values.some((each) => PLATFORMS.test(each)))
+      return [];
     const supplied = isTaken ? key.replace(/^[^/]*/, STAND_IN_HOST) : key;
     const neededBy = [{ object, path, edits: isTaken ? [rename(supplied)] : undefined }];
-    return [{ kind: 'node label', name: value === '' ? key : `${key}=${value}`, neededBy, standIn: { label: [supplied, value] } }];
+    return [
+      {
+        kind: 'node label',
+        name: value === '' ? key : `${key}=${value}`,
+        neededBy,
+        standIn: { label: [supplied, value] },
+      },
+    ];
   };
   const selected = Object.entries(spec.nodeSelector ?? {}).flatMap(([key, value]) => {
     const path = [...at, 'spec', 'nodeSelector', key];
@@ -38,7 +51,9 @@ function labelNeeds({ object, path: at, spec }: Workload): readonly Need[] {
   const [term] = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const required = (term?.matchExpressions ?? []).flatMap(({ key, operator, values = [] }, index) => {
     const path = [...at, 'spec', ...REQUIRED, 0, 'matchExpressions', index, 'key'];
-    return operator === 'In' || operator === 'Exists' ? need(key, values, path, (value) => ({ op: 'set', path, value })) : [];
+    return operator === 'In' || operator === 'Exists'
+      ? need(key, values, path, (value) => ({ op: 'set', path, value }))
+      : [];
   });
   return [...selected, ...required];
 }
@@ -47,13 +62,26 @@ function deviceNeeds({ object, containers }: Workload): readonly Need[] {
   return containers.flatMap(({ container, path }) =>
     textsAt(container, 'resources.limits.#')
       .filter((name) => name.includes('/'))
-      .map((name) => ({ kind: 'device', name, neededBy: [{ object, path: [...path, 'resources', 'limits', name] }], standIn: {} })),
+      .map((name) => ({
+        kind: 'device',
+        name,
+        neededBy: [{ object, path: [...path, 'resources', 'limits', name] }],
+        standIn: {},
+      })),
   );
 }
 
-function placementNeeds({ object, path, spec: { nodeName, schedulerName = 'default-scheduler' } }: Workload): readonly Need[] {
+function placementNeeds({
+  object,
+  path,
+  spec: { nodeName, schedulerName = 'default-scheduler' },
+}: Workload): readonly Need[] {
   return [
-    ...(nodeName && !USUAL_VALUES.test(nodeName) ? [replacedField('node', object, [...path, 'spec', 'nodeName'], 'node-1')] : []),
-    ...(schedulerName === 'default-scheduler' ? [] : [replacedField('scheduler', object, [...path, 'spec', 'schedulerName'], undefined)]),
+    ...(nodeName && !USUAL_VALUES.test(nodeName)
+      ? [replacedField('node', object, [...path, 'spec', 'nodeName'], 'node-1')]
+      : []),
+    ...(schedulerName === 'default-scheduler'
+      ? []
+      : [replacedField('scheduler', object, [...path, 'spec', 'schedulerName'], undefined)]),
   ];
 }

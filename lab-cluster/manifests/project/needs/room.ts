@@ -18,7 +18,8 @@ export interface Room {
 export function roomFor(objects: readonly KubeObject[], needs: readonly Need[]): Room {
   const scalers = objects.filter((object) => valueAt(object, ['spec', 'scaleTargetRef']) !== undefined);
   const demands = objects.flatMap((object) => demandOf(object, scalers) ?? []);
-  const total = (amount: (demand: Demand) => number): number => demands.reduce((sum, each) => sum + amount(each) * each.replicas, 0);
+  const total = (amount: (demand: Demand) => number): number =>
+    demands.reduce((sum, each) => sum + amount(each) * each.replicas, 0);
   const labels = grouped(needs, ({ standIn }) => standIn.label?.slice(0, 1) ?? []);
   const apart = demands.flatMap(({ needsOwnNode, replicas }) => (needsOwnNode ? [replicas] : []));
   return {
@@ -50,10 +51,13 @@ export function demandOf(object: KubeObject, others: readonly KubeObject[]): Dem
   const containers = [...itemsAt(spec, ['containers']), ...itemsAt(spec, ['initContainers'])];
   const amount = (resource: string): number =>
     [spec, ...containers].reduce<number>((sum, owner) => {
-      const value = valueAt(owner, ['resources', 'requests', resource]) ?? valueAt(owner, ['resources', 'limits', resource]);
+      const value =
+        valueAt(owner, ['resources', 'requests', resource]) ?? valueAt(owner, ['resources', 'limits', resource]);
       return (
         sum +
-        ((typeof value === 'string' || typeof value === 'number') && isQuantity(value) ? Math.max(0, milliValue(String(value)) / 1000) : 0)
+        ((typeof value === 'string' || typeof value === 'number') && isQuantity(value)
+          ? Math.max(0, milliValue(String(value)) / 1000)
+          : 0)
       );
     }, 0);
   const scaler = others.find((other) => valueAt(other, ['spec', 'scaleTargetRef', 'name']) === object.metadata.name);
@@ -66,7 +70,9 @@ export function demandOf(object: KubeObject, others: readonly KubeObject[]): Dem
   const needsOwnNode =
     valueAt(spec, ['hostNetwork']) === true ||
     itemsAt(spec, ['affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution']).length > 0 ||
-    containers.some((container) => itemsAt(container, ['ports']).some((port) => valueAt(port, ['hostPort']) !== undefined));
+    containers.some((container) =>
+      itemsAt(container, ['ports']).some((port) => valueAt(port, ['hostPort']) !== undefined),
+    );
   return {
     replicas,
     isScaled: scaler !== undefined,

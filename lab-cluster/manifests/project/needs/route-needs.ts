@@ -11,13 +11,21 @@ const GATEWAY_VERSION = `${GATEWAY_GROUP}/v1`;
 const BY_OWN: StandIn = { behaviour: "that kubelab's own controller serves", addOn: 'gatewayController' };
 
 export function routeNeeds(survey: Survey): readonly Need[] {
-  const balanced = survey.around.ofKind('Service').filter((service) => textsAt(service, 'spec.loadBalancerClass').length > 0);
-  const fixed = survey.around.ofKind('Service').filter((service) => /^(?!10\.96\.)\d/.test(textsAt(service, 'spec.clusterIP')[0] ?? ''));
+  const balanced = survey.around
+    .ofKind('Service')
+    .filter((service) => textsAt(service, 'spec.loadBalancerClass').length > 0);
+  const fixed = survey.around
+    .ofKind('Service')
+    .filter((service) => /^(?!10\.96\.)\d/.test(textsAt(service, 'spec.clusterIP')[0] ?? ''));
   return [
-    ...fixed.map((service) => withRemoved(replacedField('cluster IP', service, ['spec', 'clusterIP'], undefined), 'clusterIPs')),
+    ...fixed.map((service) =>
+      withRemoved(replacedField('cluster IP', service, ['spec', 'clusterIP'], undefined), 'clusterIPs'),
+    ),
     ...ingressNeeds(survey),
     ...gatewayNeeds(survey),
-    ...balanced.map((service) => replacedField('load balancer class', service, ['spec', 'loadBalancerClass'], undefined)),
+    ...balanced.map((service) =>
+      replacedField('load balancer class', service, ['spec', 'loadBalancerClass'], undefined),
+    ),
   ];
 }
 
@@ -25,7 +33,10 @@ export function routeNeeds(survey: Survey): readonly Need[] {
 function withRemoved(need: Need, field: string): Need {
   return {
     ...need,
-    neededBy: need.neededBy.map((use) => ({ ...use, edits: [...(use.edits ?? []), { op: 'remove', path: ['spec', field] }] })),
+    neededBy: need.neededBy.map((use) => ({
+      ...use,
+      edits: [...(use.edits ?? []), { op: 'remove', path: ['spec', field] }],
+    })),
   };
 }
 
@@ -47,23 +58,36 @@ function gatewayNeeds(survey: Survey): readonly Need[] {
   const unserved = runs(survey, 'kubelab/gateway-controller') ? [] : survey.around.ofKind('GatewayClass');
   return [
     ...unserved.map((object) =>
-      withRemoved(replacedField('gateway controller', object, ['spec', 'controllerName'], OWN_CONTROLLER, BY_OWN), 'parametersRef'),
+      withRemoved(
+        replacedField('gateway controller', object, ['spec', 'controllerName'], OWN_CONTROLLER, BY_OWN),
+        'parametersRef',
+      ),
     ),
     ...survey.around.ofKind('Gateway').flatMap(settingNeeds),
-    ...survey.absent('GatewayClass').map((each) => ({ ...each, standIn: { ...BY_OWN, manifests: [gatewayClass(each.name)] } })),
+    ...survey
+      .absent('GatewayClass')
+      .map((each) => ({ ...each, standIn: { ...BY_OWN, manifests: [gatewayClass(each.name)] } })),
     ...survey.absent('Gateway').map((each) => ({ ...each, standIn: { ...BY_OWN, manifests: [gatewayFor(each)] } })),
   ];
 }
 
 function gatewayClass(name: string): StandInManifest {
-  return { apiVersion: GATEWAY_VERSION, kind: 'GatewayClass', metadata: { name }, spec: { controllerName: OWN_CONTROLLER } };
+  return {
+    apiVersion: GATEWAY_VERSION,
+    kind: 'GatewayClass',
+    metadata: { name },
+    spec: { controllerName: OWN_CONTROLLER },
+  };
 }
 
 /** It has each listener that a route names. Simplified: all speak plain HTTP. */
 function gatewayFor({ kind, namespace, name, neededBy }: Absent): StandInManifest {
   const ports = new Map<string, number>();
   for (const { object, path } of neededBy) {
-    const { sectionName, port } = valueAt(object, path.slice(0, -1)) as { readonly sectionName?: string; readonly port?: number };
+    const { sectionName, port } = valueAt(object, path.slice(0, -1)) as {
+      readonly sectionName?: string;
+      readonly port?: number;
+    };
     const taken = [...ports.values()];
     if (sectionName === undefined && taken.includes(port ?? 80)) continue;
     const listener = sectionName ?? `port-${port ?? 80}`;
@@ -71,5 +95,10 @@ function gatewayFor({ kind, namespace, name, neededBy }: Absent): StandInManifes
   }
   const allowedRoutes = { namespaces: { from: 'All' } };
   const listeners = [...ports].map(([listener, port]) => ({ name: listener, port, protocol: 'HTTP', allowedRoutes }));
-  return { apiVersion: GATEWAY_VERSION, kind, metadata: { name, namespace }, spec: { gatewayClassName: 'kubelab', listeners } };
+  return {
+    apiVersion: GATEWAY_VERSION,
+    kind,
+    metadata: { name, namespace },
+    spec: { gatewayClassName: 'kubelab', listeners },
+  };
 }

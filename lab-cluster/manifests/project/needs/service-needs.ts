@@ -1,4 +1,5 @@
-// Finds the Services that the application routes to or calls, and that a left-out chart, an operator or another repository makes.
+// Finds the Services that the application routes to or calls, and that a left-out chart, an operator or another
+// repository makes.
 import { STAND_IN_IMAGES, STANDS_IN_FOR } from '../../../api/shared/object/stand-in.ts';
 import { allAddressesOf } from '../../application/links/address-link.ts';
 import type { Link } from '../../application/model-types.ts';
@@ -24,12 +25,18 @@ export function serviceNeeds(survey: Survey): readonly Need[] {
     (role === 'calls' || (role === 'routes' && /^Ingress|Route$|^VirtualService$/.test(from.kind)));
   return survey.absent('Service', isNeeded).map((absent) => {
     const madeFrom = nameOfMaker(namesakeOf(absent, survey.around));
-    const standIn = { behaviour: 'without data', isInvented: true, manifests: serverFor(absent, portsOf(absent, survey)) };
+    const standIn = {
+      behaviour: 'without data',
+      isInvented: true,
+      manifests: serverFor(absent, portsOf(absent, survey)),
+    };
     return { ...absent, madeFrom, doubt: madeFrom === undefined ? doubtAbout(absent, survey) : undefined, standIn };
   });
 }
 
-/** If the files are all there is and fill that namespace, the name is more often wrong than the Service made elsewhere. */
+/**
+ * If the files are all there is and fill that namespace, the name is more often wrong than the Service made elsewhere.
+ */
 function doubtAbout({ namespace }: Absent, survey: Survey): Need['doubt'] {
   const others = survey.around.ofKind('Service').filter((service) => survey.namespaceOf(service) === namespace);
   if (others.length === 0 || mayHaveMore(survey.options.leftOut)) return undefined;
@@ -40,18 +47,22 @@ function doubtAbout({ namespace }: Absent, survey: Survey): Need['doubt'] {
 function portsOf({ name, neededBy }: Absent, { application, around }: Survey): readonly string[] {
   const ports = neededBy.flatMap(({ object }) => {
     const workload = workloadOf(object);
-    if (workload === undefined) return application.linksOf(object).flatMap(({ wants, part }) => (wants.name === name ? (part ?? []) : []));
+    if (workload === undefined)
+      return application.linksOf(object).flatMap(({ wants, part }) => (wants.name === name ? (part ?? []) : []));
     const addresses = allAddressesOf(workload, around).filter(({ host }) => host.split('.').slice(0, 2).includes(name));
     return addresses.flatMap(({ port }) => (port === undefined ? [] : [String(port)]));
   });
-  return ports.length > 0 ? [...new Set(ports)] : [String(SERVERS.find((server) => server.name.test(name))?.port ?? 80)];
+  return ports.length > 0
+    ? [...new Set(ports)]
+    : [String(SERVERS.find((server) => server.name.test(name))?.port ?? 80)];
 }
 
 function serverFor({ namespace, name }: Absent, wanted: readonly string[]): readonly StandInManifest[] {
   const ports = wanted.map((port, index) =>
     /^\d+$/.test(port) ? { name: `port-${port}`, port: Number(port) } : { name: port, port: FIRST_NAMED_PORT + index },
   );
-  const { image = `${STAND_IN_IMAGES}/server:1`, env = {} } = SERVERS.find(({ port }) => wanted.join() === String(port)) ?? {};
+  const { image = `${STAND_IN_IMAGES}/server:1`, env = {} } =
+    SERVERS.find(({ port }) => wanted.join() === String(port)) ?? {};
   const container = {
     name: 'server',
     image,

@@ -1,4 +1,5 @@
-// Makes the manifests of stand-ins, and changes the user's manifests so that they use them. Both get a mark that verdicts see.
+// Makes the manifests of stand-ins, and changes the user's manifests so that they use them. Both get a mark that
+// verdicts see.
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { INVENTED, STAND_IN } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
@@ -12,15 +13,19 @@ import type { Need, StandInManifest } from './need-types.ts';
 
 /** Without the add-ons and the changes of nodes, which `features/runner/supply.ts` adds. */
 export function standInManifests(needs: readonly Need[]): readonly StandInManifest[] {
-  return needs.flatMap((need) => (need.standIn.manifests ?? []).map((manifest) => marked(cloneValue(manifest), [need])));
+  return needs.flatMap((need) =>
+    (need.standIn.manifests ?? []).map((manifest) => marked(cloneValue(manifest), [need])),
+  );
 }
 
 /**
- * Returns a function that gives the manifest to apply. Most stay as they are. A SOPS file gets values, and a volume on a file server
- * gets the simulated one. `namespace` is for the manifests that name none.
+ * Returns a function that gives the manifest to apply. Most stay as they are. A SOPS file gets values, and a volume on
+ * a file server gets the simulated one. `namespace` is for the manifests that name none.
  */
 export function withStandIns(needs: readonly Need[], namespace: string): <T>(manifest: T) => T {
-  const uses = needs.flatMap((need) => need.neededBy.flatMap(({ object, edits }) => (edits ? [{ need, object, edits }] : [])));
+  const uses = needs.flatMap((need) =>
+    need.neededBy.flatMap(({ object, edits }) => (edits ? [{ need, object, edits }] : [])),
+  );
   const byName = grouped(uses, ({ object }) => [`${object.kind}/${object.metadata.name}`]);
   return <T>(written: T) => {
     const manifest = isSops(written) ? ((sopsStandIn(written) ?? written) as T) : written;
@@ -31,7 +36,8 @@ export function withStandIns(needs: readonly Need[], namespace: string): <T>(man
     if (own.length === 0) return manifest;
     const copy = cloneValue(manifest) as typeof manifest;
     // Another version of the object may lack the field.
-    for (const edit of own.flatMap(({ edits }) => edits)) if (valueAt(copy, edit.path.slice(0, -1)) !== undefined) applyEdit(copy, edit);
+    for (const edit of own.flatMap(({ edits }) => edits))
+      if (valueAt(copy, edit.path.slice(0, -1)) !== undefined) applyEdit(copy, edit);
     return marked(copy, [...new Set(own.map(({ need }) => need))]);
   };
 }

@@ -53,10 +53,17 @@ export class Survey {
   absent(kind: string, isNeeded: (link: Link) => boolean = () => true): readonly Absent[] {
     const spaceOf = ({ wants }: Link): string | undefined =>
       CLUSTER_WIDE.test(kind) ? undefined : (wants.namespace ?? this.options.namespace);
-    const groups = grouped((this.#open.get(kind) ?? []).filter(isNeeded), (link) => [`${spaceOf(link)}/${link.wants.name}`]);
+    const groups = grouped((this.#open.get(kind) ?? []).filter(isNeeded), (link) => [
+      `${spaceOf(link)}/${link.wants.name}`,
+    ]);
     return [...groups.values()].map((links) => {
       const first = links[0] as Link;
-      return { kind, namespace: spaceOf(first), name: first.wants.name, neededBy: links.map(({ from, path }) => ({ object: from, path })) };
+      return {
+        kind,
+        namespace: spaceOf(first),
+        name: first.wants.name,
+        neededBy: links.map(({ from, path }) => ({ object: from, path })),
+      };
     });
   }
 
@@ -78,12 +85,21 @@ export function mayHaveMore(leftOut: SurveyOptions['leftOut'] = []): boolean {
 }
 
 /** A need that is met by another value in one field. Without a value, the field is removed. */
-export function replacedField(kind: string, object: KubeObject, path: Path, value: unknown, standIn: StandIn = {}): Need {
+export function replacedField(
+  kind: string,
+  object: KubeObject,
+  path: Path,
+  value: unknown,
+  standIn: StandIn = {},
+): Need {
   const edits = [value === undefined ? ({ op: 'remove', path } as const) : ({ op: 'set', path, value } as const)];
   return { kind, name: String(valueAt(object, path)), neededBy: [{ object, path, edits }], standIn };
 }
 
-/** The texts at a path such as `spec.data.*.key`. `*` stands for each item of a list, and a last `#` for the keys of a map. */
+/**
+ * The texts at a path such as `spec.data.*.key`. `*` stands for each item of a list, and a last `#` for the keys of a
+ * map.
+ */
 export function textsAt(root: unknown, path: string): readonly string[] {
   let values = [root];
   for (const step of path.split('.'))

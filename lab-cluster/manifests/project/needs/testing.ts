@@ -21,9 +21,14 @@ export function flowWorkload(
   { image = 'nginx:1.27', container = '', pod = '', spec = '', kind = 'Deployment' }: PodFields = {},
 ): string {
   const labels = `{ app: ${name.split(',')[0]} }`;
-  const [selector, policy] = kind === 'Job' ? ['', 'restartPolicy: Never,'] : [`selector: { matchLabels: ${labels} },`, ''];
+  const [selector, policy] =
+    kind === 'Job' ? ['', 'restartPolicy: Never,'] : [`selector: { matchLabels: ${labels} },`, ''];
   const pods = `{ ${policy} containers: [{ name: main,\n  image: "${image}",\n  ${container} }],\n  ${pod} }`;
-  return flowManifest(kind, name, `spec: { ${spec} ${selector} template: { metadata: { labels: ${labels} }, spec: ${pods} } }`);
+  return flowManifest(
+    kind,
+    name,
+    `spec: { ${spec} ${selector} template: { metadata: { labels: ${labels} }, spec: ${pods} } }`,
+  );
 }
 
 export function flowService(name: string, app = name, fields = 'ports: [{ port: 80 }]'): string {

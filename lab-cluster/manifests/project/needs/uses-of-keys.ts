@@ -4,5 +4,7 @@ import type { Need, Use } from './need-types.ts';
 
 /** A use points to the name of the object, or to its key. Both are fields of one reference. */
 export function usesOfKeys({ neededBy }: Need, keys: readonly string[]): readonly Use[] {
-  return neededBy.filter(({ object, path }) => keys.some((key) => key === valueAt(object, [...path.slice(0, -1), 'key'])));
+  return neededBy.filter(({ object, path }) =>
+    keys.some((key) => key === valueAt(object, [...path.slice(0, -1), 'key'])),
+  );
 }

@@ -9,7 +9,10 @@ export function filledText(text: string, fills: readonly TextChange[] = []): str
 }
 
 /** A range that touches a filled value grows to its whole placeholder. */
-export function writtenRange(range: Omit<TextChange, 'text'>, fills: readonly TextChange[] = []): Omit<TextChange, 'text'> {
+export function writtenRange(
+  range: Omit<TextChange, 'text'>,
+  fills: readonly TextChange[] = [],
+): Omit<TextChange, 'text'> {
   const written = (offset: number, side: 'start' | 'end'): number => {
     let shift = 0;
     for (const fill of fills) {

@@ -52,19 +52,29 @@ export function filledWith(manifest: KubeObject, uses: readonly Use[], value: st
   const copy = own.length === 0 ? manifest : cloneValue(manifest);
   for (const { path, pieces } of own) {
     const text = pieces.join(value);
-    applyEdit(copy, { op: 'set', path, value: typeof valueAt(manifest, path) === 'number' && /^\d+$/.test(text) ? Number(text) : text });
+    applyEdit(copy, {
+      op: 'set',
+      path,
+      value: typeof valueAt(manifest, path) === 'number' && /^\d+$/.test(text) ? Number(text) : text,
+    });
   }
   return copy;
 }
 
 /** The values with which a use equals a like-named field of any object, or any field of the failing one. */
-export function candidatesFor(uses: readonly Use[], failing: KubeObject, { objects, namespace }: Release): readonly string[] {
+export function candidatesFor(
+  uses: readonly Use[],
+  failing: KubeObject,
+  { objects, namespace }: Release,
+): readonly string[] {
   const all = [[['namespace'], namespace] as const, ...objects.flatMap((object) => scalarsIn(object))];
   const alike = uses.flatMap((use) =>
     all.flatMap(([path, text]) => (roleOf(path) === roleOf(use.path) ? (valueFor(use, text) ?? []) : [])),
   );
   const isNamespaceOnly = uses[0]?.value.type === 'namespace';
-  const own = isNamespaceOnly ? [] : scalarsIn(failing).flatMap(([, text]) => uses.flatMap((use) => valueFor(use, text) ?? []));
+  const own = isNamespaceOnly
+    ? []
+    : scalarsIn(failing).flatMap(([, text]) => uses.flatMap((use) => valueFor(use, text) ?? []));
   return [...new Set([...alike.slice(0, MAX_ALIKE), ...own, ...alike])].filter((each) => each !== uses[0]?.standIn);
 }
 
@@ -73,10 +83,15 @@ function roleOf(path: Path): string {
   return /port$/i.test(key) ? 'port' : key;
 }
 
-function usesOfGap({ type, name, standIn, place }: LeftOut, { source, manifests }: ReleasePart, release: Release): readonly Use[] {
+function usesOfGap(
+  { type, name, standIn, place }: LeftOut,
+  { source, manifests }: ReleasePart,
+  release: Release,
+): readonly Use[] {
   if ((type !== 'placeholder' && type !== 'value') || !standIn || place === undefined) return [];
   const line = lineAt('text' in source ? source.text : fileText(source.files, place), place.start);
-  // The files may have the same word or number by chance. Only a chart can repeat a value, and those stand-ins are marked.
+  // The files may have the same word or number by chance. Only a chart can repeat a value, and those stand-ins are
+  // marked.
   const isWrittenThere = ({ kind, metadata }: KubeObject, path: Path, text: string): boolean => {
     if ((type === 'value' && /[a-z]-/.test(standIn)) || text.includes('\n')) return true;
     const own = release.placeOf({ kind, name: metadata.name, namespace: metadata.namespace }, path);
@@ -95,7 +110,8 @@ function usesOfGap({ type, name, standIn, place }: LeftOut, { source, manifests 
 function usesOfNamespace({ source, manifests }: ReleasePart, release: Release): readonly Use[] {
   if (!('rendered' in source) || !source.isNamespaceAssumed || !deliveryOf(source).tool.startsWith('helm')) return [];
   // Unless the files name a namespace, any other one would work as well as ours, and a second rendering is not needed.
-  const namesOne = (each: KubeObject): boolean => isNamespace(each) || (each.metadata.namespace || release.namespace) !== release.namespace;
+  const namesOne = (each: KubeObject): boolean =>
+    isNamespace(each) || (each.metadata.namespace || release.namespace) !== release.namespace;
   const probed = release.objects.some(namesOne) ? source.renderedWith?.({ namespace: PROBE }) : undefined;
   const others = probed && new Release([{ ...probed, only: source.only }], release.namespace).objects;
   const written = manifests.filter(isNamed);

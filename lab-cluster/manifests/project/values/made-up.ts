@@ -1,4 +1,5 @@
-// Knows the values that kubelab has made up for a release, and decides whether a failure may come from one of them alone.
+// Knows the values that kubelab has made up for a release, and decides whether a failure may come from one of them
+// alone.
 import { checkManifest } from '../../../api/check-manifest.ts';
 import { onlyBuiltInOf } from '../../../api/custom/catalog-for.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -52,13 +53,25 @@ export function madeUpIn(release: Release, context: Context): MadeUpValues {
 export function requestFor({ type, name }: MadeUpValue): { readonly lack: string; readonly advice: string } {
   const variable = variableOf(name) ?? 'it';
   return {
-    placeholder: { lack: `kubelab had to make up a value for ${name}`, advice: `Set ${variable} under \`variables\` in ${CONFIG_FILE}` },
-    value: { lack: `kubelab had to make up the chart's value ${name}`, advice: `Give it with --set ${name}=VALUE, or with --values` },
-    namespace: { lack: 'kubelab had to assume that the release is in the namespace default', advice: 'Name its namespace with -n' },
+    placeholder: {
+      lack: `kubelab had to make up a value for ${name}`,
+      advice: `Set ${variable} under \`variables\` in ${CONFIG_FILE}`,
+    },
+    value: {
+      lack: `kubelab had to make up the chart's value ${name}`,
+      advice: `Give it with --set ${name}=VALUE, or with --values`,
+    },
+    namespace: {
+      lack: 'kubelab had to assume that the release is in the namespace default',
+      advice: 'Name its namespace with -n',
+    },
   }[type];
 }
 
-/** The key under `variables` that fills a placeholder. Undefined for one that the report names by its field, such as `data.password`. */
+/**
+ * The key under `variables` that fills a placeholder. Undefined for one that the report names by its field, such as
+ * `data.password`.
+ */
 export function variableOf(placeholder: string): string | undefined {
   return placeholder.startsWith('data.') ? undefined : placeholder.replace(/^(?:\W|__)+|(?:\W|__)+$/g, '');
 }
@@ -81,34 +94,49 @@ class MadeUpValues {
     if (failure.isLogin) return this.#behindLogin(failure);
     const troubles = this.#files.troubles.filter(({ object, path }) => failure.isAt(objectNameOf(object), path));
     const named = troubles.filter(({ mistake }) => mistake?.name === failure.name);
-    const meant = named.length > 0 ? named : troubles.filter(({ mistake }) => mistake === undefined || failure.name === 'broken');
+    const meant =
+      named.length > 0 ? named : troubles.filter(({ mistake }) => mistake === undefined || failure.name === 'broken');
     const values = meant.map((trouble) => this.#behindTrouble(trouble));
     if (named.length > 0 || values.some(Boolean)) return values.includes(undefined) ? undefined : values[0];
     return this.#useAt(failure)?.value;
   }
 
-  /** For an object of another version: the value with which one of ours, or only `own`, would have its name and namespace. */
-  behindName({ kind, name, namespace = this.#release.namespace }: ObjectName, own?: ObjectName): MadeUpValue | undefined {
+  /**
+   * For an object of another version: the value with which one of ours, or only `own`, would have its name and
+   * namespace.
+   */
+  behindName(
+    { kind, name, namespace = this.#release.namespace }: ObjectName,
+    own?: ObjectName,
+  ): MadeUpValue | undefined {
     const release = this.#release;
     if (release.objects.some((each) => release.isManifestOf(each, { kind, name, namespace }))) return undefined;
     return this.#uses.find((use) => {
       if (own !== undefined && !release.isManifestOf(use.manifest, own)) return false;
       const wanted = { name, namespace }[String(use.path[1])];
-      const value = use.manifest.kind === kind && use.path[0] === 'metadata' && wanted !== undefined ? valueFor(use, wanted) : undefined;
+      const value =
+        use.manifest.kind === kind && use.path[0] === 'metadata' && wanted !== undefined
+          ? valueFor(use, wanted)
+          : undefined;
       return (
-        value !== undefined && release.isManifestOf(filledWith(use.manifest, this.#usesOf(use.value), value), { kind, name, namespace })
+        value !== undefined &&
+        release.isManifestOf(filledWith(use.manifest, this.#usesOf(use.value), value), { kind, name, namespace })
       );
     })?.value;
   }
 
   /** The value that is part of this object's name. */
   inNameOf(object: ObjectName): MadeUpValue | undefined {
-    return this.#uses.find(({ manifest, path }) => path.join() === 'metadata,name' && this.#release.isManifestOf(manifest, object))?.value;
+    return this.#uses.find(
+      ({ manifest, path }) => path.join() === 'metadata,name' && this.#release.isManifestOf(manifest, object),
+    )?.value;
   }
 
   /** The value that is part of this field. */
   inField(object: ObjectName, field: Path): MadeUpValue | undefined {
-    return this.#uses.find(({ manifest, path }) => deepEqual(path, field) && this.#release.isManifestOf(manifest, object))?.value;
+    return this.#uses.find(
+      ({ manifest, path }) => deepEqual(path, field) && this.#release.isManifestOf(manifest, object),
+    )?.value;
   }
 
   get #uses(): readonly Use[] {
@@ -125,7 +153,9 @@ class MadeUpValues {
 
   /** A field that the object leaves out, such as its namespace, has no line that a failure could blame. */
   #useAt({ isAt }: Failure): Use | undefined {
-    return this.#uses.find(({ manifest, path }) => valueAt(manifest, path) !== undefined && isAt(objectNameOf(manifest), path));
+    return this.#uses.find(
+      ({ manifest, path }) => valueAt(manifest, path) !== undefined && isAt(objectNameOf(manifest), path),
+    );
   }
 
   /** Either end may have the value: the client, the database, or the settings of one of them. */
@@ -135,13 +165,16 @@ class MadeUpValues {
       const variable = path.at(-1) === 'value' ? valueAt(manifest, [...path.slice(0, -1), 'name']) : path.at(-1);
       return value.type !== 'namespace' && [String(variable), value.name].some((name) => OF_LOGINS.test(name));
     };
-    return this.#uses.find((use) => isOfLogin(use) && behind.some((each) => this.#release.isManifestOf(use.manifest, objectNameOf(each))))
-      ?.value;
+    return this.#uses.find(
+      (use) => isOfLogin(use) && behind.some((each) => this.#release.isManifestOf(use.manifest, objectNameOf(each))),
+    )?.value;
   }
 
   #behindRejection(failure: Failure): MadeUpValue | undefined {
     const { object } = failure;
-    const uses = this.#uses.filter(({ manifest }) => object !== undefined && this.#release.isManifestOf(manifest, object));
+    const uses = this.#uses.filter(
+      ({ manifest }) => object !== undefined && this.#release.isManifestOf(manifest, object),
+    );
     const manifest = uses[0]?.manifest;
     if (manifest === undefined) return undefined;
     const errorsOf = (each: unknown): ReturnType<typeof checkManifest> =>
@@ -149,8 +182,12 @@ class MadeUpValues {
     const errors = errorsOf(manifest);
     // Only the cluster objects. To a Namespace, it does so because one of that name exists.
     if (errors.length === 0)
-      return (manifest.kind === 'Namespace' ? uses.find(({ path }) => path.join() === 'metadata,name') : this.#useAt(failure))?.value;
-    const own = errors.map(({ path, reason }) => uses.find((use) => reason !== 'UnknownField' && deepEqual(use.path, path)));
+      return (
+        manifest.kind === 'Namespace' ? uses.find(({ path }) => path.join() === 'metadata,name') : this.#useAt(failure)
+      )?.value;
+    const own = errors.map(({ path, reason }) =>
+      uses.find((use) => reason !== 'UnknownField' && deepEqual(use.path, path)),
+    );
     if (!own.includes(undefined)) return own[0]?.value;
     return this.#find(manifest, (changed) => errorsOf(changed(manifest)).length === 0);
   }
@@ -159,7 +196,9 @@ class MadeUpValues {
     const { objects, namespace } = this.#release;
     const index = this.#files.objects.indexOf(object);
     const manifest = objects[index] as KubeObject;
-    const own = this.#uses.find((use) => use.manifest === manifest && deepEqual(use.path, path) && use.value.type !== 'namespace');
+    const own = this.#uses.find(
+      (use) => use.manifest === manifest && deepEqual(use.path, path) && use.value.type !== 'namespace',
+    );
     if (own !== undefined && !keepsValue(mistake, own)) return own.value;
     return this.#find(manifest, (changed) => {
       const other = new Files(objects.map(changed), namespace, this.#context);
@@ -171,7 +210,10 @@ class MadeUpValues {
   }
 
   /** Tries the values that the files suggest in place of each made-up one. */
-  #find(manifest: KubeObject, isRepaired: (changed: (manifest: KubeObject) => KubeObject) => boolean): MadeUpValue | undefined {
+  #find(
+    manifest: KubeObject,
+    isRepaired: (changed: (manifest: KubeObject) => KubeObject) => boolean,
+  ): MadeUpValue | undefined {
     const values = new Map(this.#uses.map(({ value }) => [value.name, value]));
     return [...values.values()].find((value) => {
       const uses = this.#usesOf(value);
@@ -189,7 +231,11 @@ class Files {
 
   constructor(manifests: readonly KubeObject[], namespace: string, context: Context) {
     this.objects = manifests.map((manifest) => objectOfManifest(manifest, namespace, context.release));
-    this.#model = createApplication({ ...context, objects: this.objects.flatMap((each) => each ?? []), scope: 'files' });
+    this.#model = createApplication({
+      ...context,
+      objects: this.objects.flatMap((each) => each ?? []),
+      scope: 'files',
+    });
   }
 
   get troubles(): readonly Trouble[] {
@@ -208,7 +254,9 @@ class Files {
   }
 
   troublesOf(object: KubeObject): readonly Trouble[] {
-    const loose = this.#model.linksOf(object).filter(({ state, targets }) => state === 'unknown' && targets.length === 0);
+    const loose = this.#model
+      .linksOf(object)
+      .filter(({ state, targets }) => state === 'unknown' && targets.length === 0);
     return [
       ...this.#model.mistakesOf(object).map((mistake) => ({ object, path: mistake.path, mistake })),
       ...loose.map(({ path }) => ({ object, path, mistake: undefined })),
@@ -218,6 +266,8 @@ class Files {
 
 /** `${APP}-confg` is a typo with any value. That shows in a repair that changes only the text around the value. */
 function keepsValue(mistake: Mistake | undefined, { standIn, pieces }: Use): boolean {
-  const texts = (mistake?.repair.edits ?? []).flatMap((edit) => (edit.op === 'set' && typeof edit.value === 'string' ? edit.value : []));
+  const texts = (mistake?.repair.edits ?? []).flatMap((edit) =>
+    edit.op === 'set' && typeof edit.value === 'string' ? edit.value : [],
+  );
   return pieces.join('') !== '' && texts.some((text) => text.includes(standIn));
 }

@@ -12,7 +12,8 @@ const values = new Map([
 ]);
 const pipeline: Variables = { values, filler: 'pipeline', hasStandIns: true };
 const secret = (value: string): string => configMapText('a', `\n  key: ${value}`).replace('ConfigMap', 'Secret');
-const custom = (line: string): string => `apiVersion: example.com/v1\nkind: Site\nmetadata: {name: a}\nspec:\n  ${line}`;
+const custom = (line: string): string =>
+  `apiVersion: example.com/v1\nkind: Site\nmetadata: {name: a}\nspec:\n  ${line}`;
 const container = (line: string): string => `${deploymentText('a')}          ${line}`;
 
 test.each([
@@ -62,7 +63,9 @@ test.each<readonly [string, readonly string[]]>([
   [custom('query: ${A}'), []],
   [configMapText('${A}').replace('ConfigMap', 'CustomResourceDefinition'), []],
 ])('gives the stand-ins of case %#', (text, expected) => {
-  expect(fillsIn(text, pipeline).map((fill) => `${fill.placeholder} ${fill.text}${fill.isRejected ? ' rejected' : ''}`)).toEqual(expected);
+  expect(
+    fillsIn(text, pipeline).map((fill) => `${fill.placeholder} ${fill.text}${fill.isRejected ? ' rejected' : ''}`),
+  ).toEqual(expected);
   expect(fillsIn(text, { ...pipeline, hasStandIns: false })).toEqual([]);
 });
 
@@ -73,11 +76,17 @@ test.each([
   ['${SET/./-} ${SET//./-}', 'a-b.c a-b-c'],
   ['${HIDDEN}', 'hidden'],
   ['${SET^^}', 'set'],
-  ['${SET} # kustomize.toolkit.fluxcd.io/substitute: disabled', '${SET} # kustomize.toolkit.fluxcd.io/substitute: disabled'],
+  [
+    '${SET} # kustomize.toolkit.fluxcd.io/substitute: disabled',
+    '${SET} # kustomize.toolkit.fluxcd.io/substitute: disabled',
+  ],
 ])('substitutes %s as Flux does', (written, filled) => {
   const text = custom(`a: ${written}`);
   const fills = fillsIn(text, { ...pipeline, filler: 'flux' });
-  expect([filledText(text, fills), fills.some(({ isRejected }) => isRejected)]).toEqual([custom(`a: ${filled}`), false]);
+  expect([filledText(text, fills), fills.some(({ isRejected }) => isRejected)]).toEqual([
+    custom(`a: ${filled}`),
+    false,
+  ]);
 });
 
 test.each(

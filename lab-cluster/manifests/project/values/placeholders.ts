@@ -47,7 +47,12 @@ export function fillsIn(text: string, variables: Variables): readonly Fill[] {
   const isFlux = variables.filler !== 'pipeline';
   if (isNeverFilled(text)) return [];
   const matches = [...text.matchAll(isFlux ? OF_FLUX : OF_PIPELINES)].slice(0, MAX_PLACEHOLDERS);
-  const found = matches.map(({ index: start, 0: name }) => ({ start, end: start + name.length, name, value: valueOf(name, variables) }));
+  const found = matches.map(({ index: start, 0: name }) => ({
+    start,
+    end: start + name.length,
+    name,
+    value: valueOf(name, variables),
+  }));
   const known = found.flatMap(({ start, end, value }) => (value === undefined ? [] : [{ start, end, text: value }]));
   if (known.length === found.length || !variables.hasStandIns || isTooDense(text)) return known;
   const masked = filledText(
@@ -68,12 +73,14 @@ export function fillsIn(text: string, variables: Variables): readonly Fill[] {
     return [{ start, end, text: fallback ?? standInAt(spot, name), placeholder, spot }];
   });
   if (standIns.length === 0) return known;
-  // The envsubst that this document needs also fills its variables and arguments. Any text is valid there, so they stay as written.
+  // The envsubst that this document needs also fills its variables and arguments. Any text is valid there, so they stay
+  // as written.
   const needsEnvsubst = !isFlux && standIns.some(({ start, end }) => OF_ENVSUBST.test(text.slice(start, end)));
   const kept = open
     .filter(({ name, spot }) => needsEnvsubst && OF_ENVSUBST.test(name) && isSetting(spot))
     .map(({ start, end, name }) => ({ start, end, text: name, placeholder: name }));
-  const sorted = (fills: readonly Fill[]): readonly Fill[] => [...known, ...kept, ...fills].sort((a, b) => a.start - b.start);
+  const sorted = (fills: readonly Fill[]): readonly Fill[] =>
+    [...known, ...kept, ...fills].sort((a, b) => a.start - b.start);
   const invalid = invalidFields(filledText(text, sorted(standIns)));
   const rejected = isFlux ? [] : invalidFields(filledText(text, known));
   return sorted(
@@ -91,27 +98,36 @@ function isNeverFilled(text: string): boolean {
   return /^kind: CustomResourceDefinition/m.test(text) || /fluxcd\.io\/substitute: ["']?disabled/.test(text);
 }
 
-/** The first use of each variable that Flux empties or cannot parse. With unknown sources, only of those that the document sets itself. */
+/**
+ * The first use of each variable that Flux empties or cannot parse. With unknown sources, only of those that the
+ * document sets itself.
+ */
 export function emptiedIn(
   text: string,
   { filler, values }: Variables,
 ): readonly { name: string; isMalformed: boolean; start: number; end: number }[] {
   if (filler === 'pipeline' || !text.includes('${') || isNeverFilled(text)) return [];
   const seen = new Set<string>();
-  return [...text.matchAll(ANY_OF_FLUX)].slice(0, MAX_PLACEHOLDERS).flatMap(({ index: start, 0: whole }): ReturnType<typeof emptiedIn> => {
-    const name = /^\$\{(\w+)\b(?!:[-=?+]|=)/.exec(whole)?.[1];
-    const range = { start, end: start + whole.length };
-    if (!PARSED_BY_FLUX.test(whole)) return seen.size < seen.add(whole).size ? [{ name: whole, isMalformed: true, ...range }] : [];
-    if (name === undefined || values.has(name) || seen.size === seen.add(name).size) return [];
-    const setting = new RegExp(`\\s${name}=(?!.*\\{${name})|\\bfor ${name} in |name: ${name}\\s+valueFrom:`);
-    // No source can define the `${1}` of a script or a regular expression.
-    return filler === 'flux' || /^\d/.test(name) || setting.test(text) ? [{ name, isMalformed: false, ...range }] : [];
-  });
+  return [...text.matchAll(ANY_OF_FLUX)]
+    .slice(0, MAX_PLACEHOLDERS)
+    .flatMap(({ index: start, 0: whole }): ReturnType<typeof emptiedIn> => {
+      const name = /^\$\{(\w+)\b(?!:[-=?+]|=)/.exec(whole)?.[1];
+      const range = { start, end: start + whole.length };
+      if (!PARSED_BY_FLUX.test(whole))
+        return seen.size < seen.add(whole).size ? [{ name: whole, isMalformed: true, ...range }] : [];
+      if (name === undefined || values.has(name) || seen.size === seen.add(name).size) return [];
+      const setting = new RegExp(`\\s${name}=(?!.*\\{${name})|\\bfor ${name} in |name: ${name}\\s+valueFrom:`);
+      // No source can define the `${1}` of a script or a regular expression.
+      return filler === 'flux' || /^\d/.test(name) || setting.test(text)
+        ? [{ name, isMalformed: false, ...range }]
+        : [];
+    });
 }
 
 /** Only the template's own tool can run its conditions, loops and Go's fields. */
 export function hasTemplateLogic(text: string): boolean {
-  if (!/\{%|\{\{-? *(?:\.(?:Values|Release|Chart)\b|(?:if|range|with|include|template|toYaml) )/.test(text)) return false;
+  if (!/\{%|\{\{-? *(?:\.(?:Values|Release|Chart)\b|(?:if|range|with|include|template|toYaml) )/.test(text))
+    return false;
   return /^ {0,4}name: .*\{\{-? *(?:\.|include )/m.test(text) || !readDocument(text).ok;
 }
 
@@ -119,7 +135,9 @@ function valueOf(placeholder: string, variables: Variables): string | undefined 
   const { values, filler } = variables;
   if (placeholder === '$$') return '$';
   if (filler === 'pipeline')
-    return values.get(/^\$\{(\w+):?[-=?]/.exec(placeholder)?.[1] ?? placeholder.replace(/^(?:\W|__)+|(?:\W|__)+$/g, ''));
+    return values.get(
+      /^\$\{(\w+):?[-=?]/.exec(placeholder)?.[1] ?? placeholder.replace(/^(?:\W|__)+|(?:\W|__)+$/g, ''),
+    );
   const [, name = '', operator, argument = ''] = /^\$\{(\w+)(:?[-=])?(.*)\}$/.exec(placeholder) ?? [];
   const value = values.get(name);
   if (value === undefined && values.has(name)) return undefined;
@@ -152,7 +170,12 @@ function spotOf(tree: YamlDocument, text: string, start: number, end: number): S
   return { path, before, after, isPlain: node.type === 'PLAIN' };
 }
 
-function needsStandIn(tree: YamlDocument, { path, before, after, isPlain }: Spot, name: string, isFlux: boolean): boolean {
+function needsStandIn(
+  tree: YamlDocument,
+  { path, before, after, isPlain }: Spot,
+  name: string,
+  isFlux: boolean,
+): boolean {
   const field = path.join('.');
   // These signs cannot begin a scalar.
   if (isPlain && before === '' && /^[{%@#]/.test(name)) return true;
@@ -176,7 +199,8 @@ function standInAt({ path, before, after }: Spot, name: string): string {
   if (FREE_TEXT.test(path.join('.'))) return wordOf(name);
   const whole = String(standInValue(path, name));
   if (before === '' && /^(?:[KMGT]i?|m)$/.test(after)) return after.startsWith('G') ? '1' : '512';
-  if (before === '' && (after === '' || /^(?:\/|192\.)/.test(whole))) return after === '' ? whole : whole.replace('/24', '');
+  if (before === '' && (after === '' || /^(?:\/|192\.)/.test(whole)))
+    return after === '' ? whole : whole.replace('/24', '');
   return after === '' && before.endsWith('.') && whole.endsWith('.example.com') ? whole : wordOf(name);
 }
 
@@ -187,5 +211,7 @@ function isBuiltIn(tree: YamlDocument): boolean {
 /** Undefined for text that cannot be parsed. */
 function invalidFields(text: string): readonly string[] | undefined {
   const read = readDocument(text);
-  return read.ok ? checkManifest(read.value).flatMap(({ severity, path }) => (severity === 'error' ? [path.join('.')] : [])) : undefined;
+  return read.ok
+    ? checkManifest(read.value).flatMap(({ severity, path }) => (severity === 'error' ? [path.join('.')] : []))
+    : undefined;
 }

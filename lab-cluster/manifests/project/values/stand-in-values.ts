@@ -6,10 +6,16 @@ const REGISTRY = 'registry.example.com';
 /** Charts often demand 32 characters. */
 const PASSWORD = 'stand-in-0123456789-abcdefghijkl';
 
-/** The patterns test the path of a field or a value, in lower case and without indexes. The first one that matches counts. */
+/**
+ * The patterns test the path of a field or a value, in lower case and without indexes. The first one that matches
+ * counts.
+ */
 const BY_PATH: readonly (readonly [RegExp, string | number | boolean])[] = [
   [/(?:port|port\.number)$/, 8080],
-  [/(?:replicas|count|instances|parallelism|completions|threshold|limit|minavailable|maxunavailable|maxsurge|weight)$/, 1],
+  [
+    /(?:replicas|count|instances|parallelism|completions|threshold|limit|minavailable|maxunavailable|maxsurge|weight)$/,
+    1,
+  ],
   [/(?:seconds|utilization|percentage)$/, 60],
   [/(?:runasuser|runasgroup|fsgroup)$/, 1000],
   [/(?:enabled|create|suspend|readonly|privileged|hostnetwork)$/, false],
@@ -33,7 +39,10 @@ const BY_PATH: readonly (readonly [RegExp, string | number | boolean])[] = [
   [/(?:password|token|key|secret)$/, PASSWORD],
 ];
 
-/** A chart puts its values into names. `userhome-name` would look like an object of the user, and `userhome-unset-name` does not. */
+/**
+ * A chart puts its values into names. `userhome-name` would look like an object of the user, and `userhome-unset-name`
+ * does not.
+ */
 export function markedStandIn(path: FieldPath): string | number | boolean {
   return standInValue(path, path.join('.'), 'unset-');
 }

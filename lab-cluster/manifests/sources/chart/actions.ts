@@ -1,4 +1,5 @@
-// Splits a template into its actions and their words. Unlike the engine, it accepts any text, because the user is still typing.
+// Splits a template into its actions and their words. Unlike the engine, it accepts any text, because the user is still
+// typing.
 import type { Range } from '../../validation/field-ranges.ts';
 
 export interface Word extends Range {
@@ -22,7 +23,8 @@ export function actionsIn(text: string): readonly Action[] {
     for (let match = WORD.exec(text); match !== null && match[1] === undefined; match = WORD.exec(text)) {
       const word = match[0].trimStart();
       const type = match[2] !== undefined ? 'chain' : match[3] !== undefined ? 'string' : 'other';
-      if (match[4] === undefined) words.push({ type, text: word, start: WORD.lastIndex - word.length, end: WORD.lastIndex });
+      if (match[4] === undefined)
+        words.push({ type, text: word, start: WORD.lastIndex - word.length, end: WORD.lastIndex });
     }
     actions.push({ start, end: WORD.lastIndex, words });
   }

@@ -1,4 +1,5 @@
-// What the checks and the assists know about a loaded chart without running it: its templates, its values, and which values are read.
+// What the checks and the assists know about a loaded chart without running it: its templates, its values, and which
+// values are read.
 import { TextCache } from '../../../clients/go-template/text-cache.ts';
 import type { ChartFile } from '../../../clients/helm/chart/chart.ts';
 import type { ChartPart, PreviewedChart } from '../../../clients/helm/preview-chart.ts';
@@ -17,7 +18,10 @@ export interface Template {
   readonly part: ChartPart;
 }
 
-/** A key of `.Values` that templates name. The keys of all subcharts are in one tree, because they share their named templates. */
+/**
+ * A key of `.Values` that templates name. The keys of all subcharts are in one tree, because they share their named
+ * templates.
+ */
 export interface ReadKey {
   readonly below: Map<string, ReadKey>;
   /** How often it is written in a template. */
@@ -42,7 +46,9 @@ export class ChartModel {
   }
 
   get templates(): readonly Template[] {
-    return (this.#templates ??= this.loaded.parts.flatMap((part) => part.chart.templates.map((file) => templateOf(file, part))));
+    return (this.#templates ??= this.loaded.parts.flatMap((part) =>
+      part.chart.templates.map((file) => templateOf(file, part)),
+    ));
   }
 
   /** The chart's values.yaml, and then the files on top of it. */
@@ -55,14 +61,18 @@ export class ChartModel {
     const root = newKey();
     // `tpl` can run a value, or any file of the chart.
     const others = [
-      ...this.loaded.parts.flatMap(({ chart }) => chart.raw.filter(({ name }) => !/^(?:templates|charts|crds)\/|\.md$/.test(name))),
+      ...this.loaded.parts.flatMap(({ chart }) =>
+        chart.raw.filter(({ name }) => !/^(?:templates|charts|crds)\/|\.md$/.test(name)),
+      ),
       ...this.source.valueFiles.map((path) => ({ text: this.files.text(path) ?? '' })),
     ].flatMap(({ text }) => (text.includes('Values') ? [outlines.get(text, outlineOf)] : []));
     for (const { references } of [...this.templates.map(({ outline }) => outline), ...others])
       for (const reference of references) if (reference.steps[0] === 'Values') addTo(root, reference);
     for (const { chart } of this.loaded.parts) {
       for (const { condition = '', tags, 'import-values': imported } of chart.metadata.dependencies ?? []) {
-        const imports = (imported ?? []).map((entry) => (typeof entry === 'string' ? 'exports' : String(valueAt(entry, ['child']))));
+        const imports = (imported ?? []).map((entry) =>
+          typeof entry === 'string' ? 'exports' : String(valueAt(entry, ['child'])),
+        );
         for (const key of [...condition.split(','), ...(tags === undefined ? [] : ['tags']), ...imports])
           addTo(root, { steps: ['Values', ...key.trim().split('.')], written: [], isWhole: true });
       }
@@ -77,7 +87,8 @@ export class ChartModel {
   valueAt(path: FieldPath): unknown {
     let value = this.loaded.values();
     for (const step of path)
-      value = typeof value === 'object' && value !== null && Object.hasOwn(value, step) ? valueAt(value, [step]) : undefined;
+      value =
+        typeof value === 'object' && value !== null && Object.hasOwn(value, step) ? valueAt(value, [step]) : undefined;
     return value;
   }
 
@@ -102,7 +113,8 @@ export class ChartModel {
     const line = lineAround(template.text, place.start);
     return template.outline.references
       .filter(
-        ({ steps, written: [first] }) => steps[0] === 'Values' && first !== undefined && line.start <= first.start && first.end <= line.end,
+        ({ steps, written: [first] }) =>
+          steps[0] === 'Values' && first !== undefined && line.start <= first.start && first.end <= line.end,
       )
       .map(({ steps }) => [...template.part.prefix, ...steps.slice(1)]);
   }
@@ -110,7 +122,9 @@ export class ChartModel {
 
 /** The steps of a key as `--set` names it. */
 export function pathOfKey(key: string): FieldPath {
-  return [...key.matchAll(/((?:\\.|[^.[\\])+)|\[(\d+)\]/g)].map(([, name, index]) => name?.replace(/\\(.)/g, '$1') ?? Number(index));
+  return [...key.matchAll(/((?:\\.|[^.[\\])+)|\[(\d+)\]/g)].map(
+    ([, name, index]) => name?.replace(/\\(.)/g, '$1') ?? Number(index),
+  );
 }
 
 function templateOf({ path, text: own, offset = 0 }: ChartFile, part: ChartPart): Template {

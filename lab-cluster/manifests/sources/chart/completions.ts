@@ -50,13 +50,21 @@ function keyOffers(chart: ChartModel, template: Template, parent: readonly strin
 
 function fieldOffers(parent: readonly string[]): readonly Offer[] {
   return builtInFields(parent).map((name) => {
-    return { name, type: 'field', detail: '', documentation: BUILT_IN.get([...parent, name].join('.')) ?? '', insert: name };
+    return {
+      name,
+      type: 'field',
+      detail: '',
+      documentation: BUILT_IN.get([...parent, name].join('.')) ?? '',
+      insert: name,
+    };
   });
 }
 
 function templateOffers({ templates, source }: ChartModel): readonly Offer[] {
   const offers = templates.flatMap(({ path, outline }) =>
-    outline.definitions.map(({ name }): Offer => ({ name, type: 'reference', detail: relativePath(source.path, path), insert: name })),
+    outline.definitions.map(
+      ({ name }): Offer => ({ name, type: 'reference', detail: relativePath(source.path, path), insert: name }),
+    ),
   );
   return offers.filter(({ name }, index) => offers.findIndex((other) => other.name === name) === index);
 }

@@ -21,7 +21,9 @@ export function blameFailure(chart: ChartModel, message: string, origin: Origin)
   const fits = CAUSES.find(([pattern]) => pattern.test(message))?.[1];
   const cause =
     paths.find((path) => fits?.(chart.valueAt(path))) ??
-    (/can't evaluate field|nil pointer/.test(message) ? paths.flatMap((path) => mapsThatAreNone(chart, path))[0] : undefined);
+    (/can't evaluate field|nil pointer/.test(message)
+      ? paths.flatMap((path) => mapsThatAreNone(chart, path))[0]
+      : undefined);
   return cause === undefined ? writerOf(origin) : valueBlame(chart, cause, origin);
 }
 

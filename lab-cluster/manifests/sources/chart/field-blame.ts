@@ -1,4 +1,5 @@
-// Decides whether a value or the template is responsible for a rendered field. In doubt it repairs one of them, and checks again.
+// Decides whether a value or the template is responsible for a rendered field. In doubt it repairs one of them, and
+// checks again.
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import { isEqual } from '../../../clients/kubectl/values.ts';
 import type { FieldPath } from '../../validation/field-ranges.ts';
@@ -14,7 +15,10 @@ export interface Question {
   readonly spot: Spot;
   /** Absent if the field has no problem. */
   readonly message?: string;
-  /** Whether another text of the document is free of the problem. Absent if only a cluster or a whole application can tell. */
+  /**
+   * Whether another text of the document is free of the problem. Absent if only a cluster or a whole application can
+   * tell.
+   */
   readonly isRepaired?: ((text: string) => boolean) | undefined;
 }
 
@@ -89,12 +93,15 @@ function blameScalar(
       note: `The template turns ${printPath(found.path)} into a string. Remove its quotes.`,
     };
   if (found !== undefined) return valueBlame(chart, found.path, origin);
-  if (rendered.startsWith('map[')) return { ...writerOf(origin), isOfTemplate: true, note: 'The template prints a map without toYaml.' };
+  if (rendered.startsWith('map['))
+    return { ...writerOf(origin), isOfTemplate: true, note: 'The template prints a map without toYaml.' };
   if (rendered === '') return blameEmpty(chart, origin) ?? writerOf(origin);
   const asKey = candidates.find(({ path }) => path.at(-1) === rendered);
   const part = faultyPart(chart, question, rendered, candidates);
   if (part !== undefined) return valueBlame(chart, part.path, origin);
-  return asKey ? valueBlame(chart, asKey.path, origin, 'key') : (blameInText(chart, spot, origin, candidates) ?? writerOf(origin));
+  return asKey
+    ? valueBlame(chart, asKey.path, origin, 'key')
+    : (blameInText(chart, spot, origin, candidates) ?? writerOf(origin));
 }
 
 /** For a text such as `nginx:1.27`, which is made of several values and the template's own characters. */
@@ -104,7 +111,9 @@ function faultyPart(
   rendered: string,
   candidates: readonly FoundValue[],
 ): FoundValue | undefined {
-  const parts = candidates.filter(({ value }) => isScalar(value) && value !== '' && rendered.includes(String(value))).slice(0, MAX_PARTS);
+  const parts = candidates
+    .filter(({ value }) => isScalar(value) && value !== '' && rendered.includes(String(value)))
+    .slice(0, MAX_PARTS);
   const isChosen = ({ path }: FoundValue): boolean => chart.placeOfValue(path)?.path !== chart.valueFiles[0];
   const ordered = [...parts.filter(isChosen), ...parts.toReversed()];
   if (isRepaired === undefined) {
@@ -128,19 +137,33 @@ function blameEmpty(chart: ChartModel, origin: Origin): Blame | undefined {
 }
 
 /** The template has the key. One value is all of its content, or the message quotes a value in it. */
-function blameContent(chart: ChartModel, { spot: { document }, message = '' }: Question, field: RenderedField): Blame | undefined {
+function blameContent(
+  chart: ChartModel,
+  { spot: { document }, message = '' }: Question,
+  field: RenderedField,
+): Blame | undefined {
   const { valueRange, value } = field;
   if (valueRange === undefined) return undefined;
-  const quoted = Object.values(value ?? {}).find((part) => typeof part === 'string' && part !== '' && message.includes(`:"${part}"`));
-  const start = valueRange.start + Math.max(0, document.text.slice(valueRange.start, valueRange.end).indexOf(String(quoted)));
+  const quoted = Object.values(value ?? {}).find(
+    (part) => typeof part === 'string' && part !== '' && message.includes(`:"${part}"`),
+  );
+  const start =
+    valueRange.start + Math.max(0, document.text.slice(valueRange.start, valueRange.end).indexOf(String(quoted)));
   const origin = document.originOf(start, start + 1);
-  const paths = origin.values.map(({ key }) => pathOfKey(key)).flatMap((path) => path.map((_, up) => path.slice(0, path.length - up)));
+  const paths = origin.values
+    .map(({ key }) => pathOfKey(key))
+    .flatMap((path) => path.map((_, up) => path.slice(0, path.length - up)));
   const path = paths.find((each) => isEqual(chart.valueAt(each), quoted ?? value));
   return path && valueBlame(chart, path, origin);
 }
 
 /** A value can be a text with lines of YAML, which the template indents. */
-function blameInText(chart: ChartModel, { document, start }: Spot, origin: Origin, candidates: readonly FoundValue[]): Blame | undefined {
+function blameInText(
+  chart: ChartModel,
+  { document, start }: Spot,
+  origin: Origin,
+  candidates: readonly FoundValue[],
+): Blame | undefined {
   const range = lineAround(document.text, start);
   const line = document.text.slice(range.start, range.end);
   const found = candidates.find(({ value }) => typeof value === 'string' && value.includes(line));

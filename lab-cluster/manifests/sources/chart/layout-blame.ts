@@ -1,5 +1,5 @@
-// Finds the action or line of a template that puts its text into the wrong column. The parser reports only where it gives up, so this
-// tries other columns and checks the document again.
+// Finds the action or line of a template that puts its text into the wrong column. The parser reports only where it
+// gives up, so this tries other columns and checks the document again.
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import type { Range } from '../../validation/field-ranges.ts';
 
@@ -37,7 +37,8 @@ const INDENT = /\b(n?)indent\s+(\d+)(?![^]*\bn?indent\s)/d;
 
 /** `spot` is that of the document's first error. */
 export function blameLayout(chart: ChartModel, spot: Spot, recheck: Recheck): LayoutBlame | undefined {
-  const errorsIn = (text: string): readonly string[] => recheck(text).flatMap(({ severity, code }) => (severity === 'error' ? [code] : []));
+  const errorsIn = (text: string): readonly string[] =>
+    recheck(text).flatMap(({ severity, code }) => (severity === 'error' ? [code] : []));
   const errors = errorsIn(spot.document.text);
   const isUnreadable = errors.includes('yaml');
   const layout = new Layout(chart, spot);
@@ -99,7 +100,12 @@ class Layout {
       const width = Number(match[2]);
       const [from = 0, to = 0] = match.indices?.[0] ?? [];
       const attempt = (text: string, call: string, note: string): Attempt => {
-        const fixes = [{ title: `Change to \`${call}\``, changes: [{ start: action.start + from, end: action.start + to, text: call }] }];
+        const fixes = [
+          {
+            title: `Change to \`${call}\``,
+            changes: [{ start: action.start + from, end: action.start + to, text: call }],
+          },
+        ];
         return { text, place: action, origin: this.#originAt(line.end - 1), note, fixes };
       };
       const start = match[1] === '' ? this.#wordsOf(line).find((offset) => this.#isFrom(offset, action)) : undefined;
@@ -112,12 +118,18 @@ class Layout {
       for (const shift of new Set([...natural, ...SHIFTS])) {
         if (shift === 0 || width + shift < 0) continue;
         const call = `${match[1]}indent ${width + shift}`;
-        yield attempt(this.#shifted(first, last, shift), call, `This action puts its text into the wrong column: use ${call}.`);
+        yield attempt(
+          this.#shifted(first, last, shift),
+          call,
+          `This action puts its text into the wrong column: use ${call}.`,
+        );
       }
     }
   }
 
-  /** No column helps if `toYaml` prints a map or a text among the items of a list, or a list among the keys of a map. */
+  /**
+   * No column helps if `toYaml` prints a map or a text among the items of a list, or a list among the keys of a map.
+   */
   valueOfWrongType(): Blame | undefined {
     for (const line of [this.#lines[this.#faulty], this.#lines[this.#faulty - 1]]) {
       const origin = line && this.#originAt(line.start);
@@ -133,7 +145,10 @@ class Layout {
           ? inner.length - 1
           : 0;
       const path = end > 0 ? inner.slice(0, end) : inner;
-      return { note: `The type of ${printPath(path)} does not fit the lines around it.`, ...valueBlame(this.#chart, path, origin) };
+      return {
+        note: `The type of ${printPath(path)} does not fit the lines around it.`,
+        ...valueBlame(this.#chart, path, origin),
+      };
     }
     return undefined;
   }
@@ -143,8 +158,12 @@ class Layout {
     const origins = this.#wordsOf(this.#lines[this.#faulty]).map((offset) => this.#originAt(offset));
     const origin = [own, ...origins].find(({ place }) => isAction(this.#chart, place)) ?? own;
     const above = this.#lines[this.#faulty - 1];
-    const hasLines = above !== undefined && isAction(this.#chart, origin.place) && this.#isFrom(above.end - 1, origin.place);
-    return { ...writerOf(origin), note: hasLines ? 'This action prints several lines, so it needs nindent.' : undefined };
+    const hasLines =
+      above !== undefined && isAction(this.#chart, origin.place) && this.#isFrom(above.end - 1, origin.place);
+    return {
+      ...writerOf(origin),
+      note: hasLines ? 'This action prints several lines, so it needs nindent.' : undefined,
+    };
   }
 
   /** `-}}` removes the line break after it, and `{{-` the one before it. */
@@ -174,7 +193,9 @@ class Layout {
   #isWrittenAsOne(line: Line): boolean {
     const [first, last] = [this.#originAt(line.start).place, this.#originAt(line.end - 1).place];
     return (
-      first.path === last.path && first.start <= last.start && last.start <= lineAround(fileText(this.#chart.files, first), first.start).end
+      first.path === last.path &&
+      first.start <= last.start &&
+      last.start <= lineAround(fileText(this.#chart.files, first), first.start).end
     );
   }
 
@@ -187,7 +208,13 @@ class Layout {
     if (INDENT.test(textAt(this.#chart.files, origin.place))) return;
     const fixes = this.#isFrom(line.end - 1, origin.place) ? quoteFixes(this.#chart, origin.place) : [];
     const quoted = changed(text, { start, end: line.end, text: JSON.stringify(text.slice(start, line.end)) });
-    yield { ...writerOf(origin), text: quoted, isOfTemplate: true, note: 'The template must put this value in quotes.', fixes };
+    yield {
+      ...writerOf(origin),
+      text: quoted,
+      isOfTemplate: true,
+      note: 'The template must put this value in quotes.',
+      fixes,
+    };
   }
 
   /** The nearest first. A key without content is reported in the line above its block. */
@@ -198,9 +225,12 @@ class Layout {
       const line = this.#lines[index];
       const origin = line && this.#originAt(line.end - 1);
       for (const action of origin === undefined ? [] : [origin.place, ...origin.through]) {
-        const isKnown = blocks.some((block) => isSamePlace(block.action, action) && block.first <= index && index <= block.last);
+        const isKnown = blocks.some(
+          (block) => isSamePlace(block.action, action) && block.first <= index && index <= block.last,
+        );
         if (isKnown || !INDENT.test(textAt(this.#chart.files, action))) continue;
-        const isInside = (at: number): boolean => this.#lines[at] !== undefined && this.#isFrom((this.#lines[at]?.end ?? 0) - 1, action);
+        const isInside = (at: number): boolean =>
+          this.#lines[at] !== undefined && this.#isFrom((this.#lines[at]?.end ?? 0) - 1, action);
         let [first, last] = [index, index];
         while (isInside(first - 1)) first--;
         while (isInside(last + 1)) last++;
@@ -215,7 +245,9 @@ class Layout {
     const [from, to] = [this.#lines[first], this.#lines[last]];
     if (from === undefined || to === undefined) return text;
     const range = { start: from.start - from.column, end: to.end };
-    const lines = text.slice(range.start, range.end).replace(/^ */gm, ({ length }) => ' '.repeat(Math.max(0, length + shift)));
+    const lines = text
+      .slice(range.start, range.end)
+      .replace(/^ */gm, ({ length }) => ' '.repeat(Math.max(0, length + shift)));
     return changed(text, { ...range, text: lines });
   }
 

@@ -20,5 +20,7 @@ test.each([
   shop.change('/shop/values.yaml', '', '# hostname: example.com\n');
   shop.texts.set('/shop/templates/NOTES.txt', text);
   const names = shop.problems('/shop').filter(({ code }) => code === 'misspelt-name');
-  expect(names.map(({ start, end, fixes }) => `${text.slice(start, end)} → ${fixes[0]?.changes[0]?.text}`)).toEqual(expected);
+  expect(names.map(({ start, end, fixes }) => `${text.slice(start, end)} → ${fixes[0]?.changes[0]?.text}`)).toEqual(
+    expected,
+  );
 });

@@ -1,4 +1,5 @@
-// Finds misspelt names in templates. Helm renders `.Values.imgae` as nothing, and reports a wrong `include` only when it runs.
+// Finds misspelt names in templates. Helm renders `.Values.imgae` as nothing, and reports a wrong `include` only when
+// it runs.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
 import type { Range } from '../../validation/field-ranges.ts';
@@ -25,7 +26,9 @@ export function misspeltNames(chart: ChartModel): readonly MisspeltName[] {
       ? []
       : [
           ...template.outline.references.flatMap((reference) =>
-            reference.steps[0] === 'Values' ? misspeltValue(chart, template, reference) : misspeltField(template, reference),
+            reference.steps[0] === 'Values'
+              ? misspeltValue(chart, template, reference)
+              : misspeltField(template, reference),
           ),
           ...misspeltCalls(template, defined),
           ...template.outline.references.flatMap((reference) => wrongCase(chart, template, reference)),
@@ -68,15 +71,24 @@ function misspeltValue(chart: ChartModel, template: Template, reference: Referen
   return [];
 }
 
-/** An optional value has no default to compare with, but a comment in values.yaml and another line of a template can agree on its name. */
-function wrongCase(chart: ChartModel, template: Template, { steps, written: ranges }: Reference): readonly MisspeltName[] {
+/**
+ * An optional value has no default to compare with, but a comment in values.yaml and another line of a template can
+ * agree on its name.
+ */
+function wrongCase(
+  chart: ChartModel,
+  template: Template,
+  { steps, written: ranges }: Reference,
+): readonly MisspeltName[] {
   const [written = '', range] = [steps.at(-1), ranges.at(-1)];
   let parent: ReadKey | undefined = chart.readKeys;
   for (const step of steps.slice(1, -1)) parent = parent?.below.get(step);
   if (steps[0] !== 'Values' || range === undefined || parent?.below.get(written)?.count !== 1) return [];
   const meant = [...parent.below.keys()].find((key) => key !== written && key.toLowerCase() === written.toLowerCase());
   if (meant === undefined || !isDocumented(template, meant) || isDocumented(template, written)) return [];
-  const isSet = [written, meant].some((key) => chart.valueAt([...template.part.prefix, ...steps.slice(1, -1), key]) !== undefined);
+  const isSet = [written, meant].some(
+    (key) => chart.valueAt([...template.part.prefix, ...steps.slice(1, -1), key]) !== undefined,
+  );
   const line = lineAround(template.text, range.start);
   if (isSet || template.text.slice(line.start, line.end).includes(`.${meant}`)) return [];
   const message = `No values file sets ${steps.slice(1).join('.')}.`;
@@ -84,7 +96,8 @@ function wrongCase(chart: ChartModel, template: Template, { steps, written: rang
 }
 
 /** `{{ if .Values.a.key }}`, perhaps a field's name, one action, and `{{ end }}`. */
-const GUARDED_ACTION = /(\{\{-? *if \$?\.Values\.)(\w+)((?:\.\w+)+) *-?\}\}\s*(?:\w+:\s*)?\{\{([^{}]*)\}\}\s*\{\{-? *end\b/g;
+const GUARDED_ACTION =
+  /(\{\{-? *if \$?\.Values\.)(\w+)((?:\.\w+)+) *-?\}\}\s*(?:\w+:\s*)?\{\{([^{}]*)\}\}\s*\{\{-? *end\b/g;
 
 /** A block that was copied from another component still tests the list or map of that one. */
 function copiedConditions({ path, text, outline }: Template): readonly MisspeltName[] {
@@ -107,7 +120,10 @@ function isDocumented({ part }: Template, key: string): boolean {
 }
 
 const ROOT_FIELDS = new Map(
-  [[], ['Release'], ['Chart'], ['Capabilities'], ['Files'], ['Template']].map((steps) => [steps.join(), builtInFields(steps)]),
+  [[], ['Release'], ['Chart'], ['Capabilities'], ['Files'], ['Template']].map((steps) => [
+    steps.join(),
+    builtInFields(steps),
+  ]),
 );
 
 function misspeltField({ path }: Template, reference: Reference): readonly MisspeltName[] {
@@ -139,6 +155,8 @@ function misspeltCalls({ path, outline }: Template, defined: ReadonlySet<string>
     const typo = [...defined].find((each) => isTypo(name, each));
     const meant = typo ?? nearestName(name, [...defined]);
     const message = `No template has the name ${JSON.stringify(name)}.`;
-    return meant === undefined ? [] : [{ path, start, end, message, written: name, meant, isDoubtful: typo === undefined }];
+    return meant === undefined
+      ? []
+      : [{ path, start, end, message, written: name, meant, isDoubtful: typo === undefined }];
   });
 }

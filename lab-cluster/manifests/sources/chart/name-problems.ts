@@ -1,4 +1,5 @@
-// Adds misspelt names and unread values to the problems of a chart. Where one of them explains an error, both become one problem.
+// Adds misspelt names and unread values to the problems of a chart. Where one of them explains an error, both become
+// one problem.
 import type { Place } from '../../../clients/rendering/rendering.ts';
 import { fileText, isSamePlace, lineAround, withNote } from '../places.ts';
 import type { SourceProblem } from '../source-types.ts';
@@ -13,7 +14,9 @@ export function withNameProblems(chart: ChartModel, problems: readonly SourcePro
   const explained = problems.map((problem): SourceProblem => {
     if (problem.severity !== 'error') return problem;
     const line = lineAround(fileText(chart.files, problem), problem.start);
-    const name = names.find(({ path, start }) => path === problem.path && line.start <= start && start < Math.max(line.end, problem.end));
+    const name = names.find(
+      ({ path, start }) => path === problem.path && line.start <= start && start < Math.max(line.end, problem.end),
+    );
     const value = unread.find((each) => isSamePlace(each, problem) || isMissedAt(chart, each, problem));
 
     const cause = name?.isDoubtful === false ? name : (value ?? name);
@@ -40,12 +43,20 @@ export function withNameProblems(chart: ChartModel, problems: readonly SourcePro
     ...unread.flatMap((value): readonly SourceProblem[] => {
       if (used.has(value) || (isBroken && value.meant === undefined)) return [];
       // The defaults of many public charts have old keys, which do no harm.
-      return [{ ...problemOf(value, 'unread-value'), ...(value.meant === undefined && !isChosen(value) && { severity: 'information' }) }];
+      return [
+        {
+          ...problemOf(value, 'unread-value'),
+          ...(value.meant === undefined && !isChosen(value) && { severity: 'information' }),
+        },
+      ];
     }),
   ];
 }
 
-/** If a template and a value disagree about a name, the spelling that the chart has more often is right. At a tie both are reported. */
+/**
+ * If a template and a value disagree about a name, the spelling that the chart has more often is right. At a tie both
+ * are reported.
+ */
 function withoutRightOnes(
   chart: ChartModel,
   names: readonly MisspeltName[],
@@ -83,5 +94,10 @@ function problemOf(found: MisspeltName | UnreadValue, code: string): SourceProbl
   const { message, meant } = found;
   const common = { ...placeOf(found), code, related: [] };
   if (meant === undefined) return { ...common, severity: 'warning', message, fixes: [] };
-  return { ...common, severity: 'warning', message: `${message} Did you mean ${JSON.stringify(meant)}?`, fixes: [renameFix(found, meant)] };
+  return {
+    ...common,
+    severity: 'warning',
+    message: `${message} Did you mean ${JSON.stringify(meant)}?`,
+    fixes: [renameFix(found, meant)],
+  };
 }

@@ -1,4 +1,5 @@
-// Hover and Go to Definition in a chart: from a template to a value or a named template, and from a value to the templates that read it.
+// Hover and Go to Definition in a chart: from a template to a value or a named template, and from a value to the
+// templates that read it.
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import { TextCache } from '../../../clients/go-template/text-cache.ts';
 import { parseYaml, type YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
@@ -22,7 +23,9 @@ const trees = new TextCache<YamlDocument>(1_000_000);
 
 export function helpInChart(chart: ChartModel, path: string, offset: number): FieldHelp | null {
   const target = targetAt(chart, path, offset);
-  return target === undefined ? null : { start: target.start, end: target.end, markdown: target.paragraphs.filter(Boolean).join('\n\n') };
+  return target === undefined
+    ? null
+    : { start: target.start, end: target.end, markdown: target.paragraphs.filter(Boolean).join('\n\n') };
 }
 
 export function definitionsInChart(chart: ChartModel, path: string, offset: number): readonly Place[] {
@@ -43,11 +46,17 @@ function targetAt(chart: ChartModel, path: string, offset: number): Target | und
   const reference = template.outline.references.find(({ written }) => written.some(contains));
   const range = reference?.written.find(contains);
   if (reference === undefined || range === undefined) return undefined;
-  const steps = reference.steps.slice(0, reference.steps.length - reference.written.length + reference.written.indexOf(range) + 1);
+  const steps = reference.steps.slice(
+    0,
+    reference.steps.length - reference.written.length + reference.written.indexOf(range) + 1,
+  );
   const { start, end } = range;
-  if (steps[0] === 'Values' && steps.length > 1) return { start, end, ...valueTarget(chart, valuePathOf(template, steps)) };
+  if (steps[0] === 'Values' && steps.length > 1)
+    return { start, end, ...valueTarget(chart, valuePathOf(template, steps)) };
   const sentence = BUILT_IN.get(steps.join('.'));
-  return sentence === undefined ? undefined : { start, end, paragraphs: [code(`.${steps.join('.')}`), sentence], places: [] };
+  return sentence === undefined
+    ? undefined
+    : { start, end, paragraphs: [code(`.${steps.join('.')}`), sentence], places: [] };
 }
 
 function valueTarget(chart: ChartModel, path: FieldPath): Omit<Target, keyof Range> {
@@ -55,7 +64,10 @@ function valueTarget(chart: ChartModel, path: FieldPath): Omit<Target, keyof Ran
   if (chart.valueAt(path) === undefined) return { paragraphs: [`${name} is not set.`], places: [] };
   const place = chart.placeOfValue(path);
   const title = place === undefined ? name : `${name} in ${code(placeName(chart.files, chart.source.path, place))}`;
-  return { paragraphs: [title, valueBlock(chart, path), commentOf(chart, path)], places: place ? [chart.keyAt(place, path.at(-1))] : [] };
+  return {
+    paragraphs: [title, valueBlock(chart, path), commentOf(chart, path)],
+    places: place ? [chart.keyAt(place, path.at(-1))] : [],
+  };
 }
 
 function namedTemplate(chart: ChartModel, name: string): Omit<Target, keyof Range> {
@@ -68,22 +80,29 @@ function namedTemplate(chart: ChartModel, name: string): Omit<Target, keyof Rang
   const { whole } = first.definition;
   const where = placeName(chart.files, chart.source.path, { path: first.template.path, ...whole });
   return {
-    paragraphs: [`${code(name)} in ${code(where)}`, codeBlock('helm', shortened(first.template.text.slice(whole.start, whole.end)))],
+    paragraphs: [
+      `${code(name)} in ${code(where)}`,
+      codeBlock('helm', shortened(first.template.text.slice(whole.start, whole.end))),
+    ],
     places,
   };
 }
 
 function readersOfKey(chart: ChartModel, path: string, offset: number): Target | undefined {
-  const owner = chart.loaded.parts.find((part) => part.chart.raw.some((file) => file.name === 'values.yaml' && file.path === path));
+  const owner = chart.loaded.parts.find((part) =>
+    part.chart.raw.some((file) => file.name === 'values.yaml' && file.path === path),
+  );
   const text = owner !== undefined || chart.valueFiles.includes(path) ? chart.files.text(path) : undefined;
   const found = text === undefined ? undefined : pathAt(trees.get(text, parseYaml), offset);
   if (found?.onKey === undefined) return undefined;
   const key = [...(owner?.prefix ?? []), ...found.path];
   const places = chart.templates.flatMap((template) =>
     template.outline.references.flatMap(({ steps, written, isWhole }) => {
-      const read = steps[0] === 'Values' ? [...(key[0] === 'global' ? [] : template.part.prefix), ...steps.slice(1)] : [];
+      const read =
+        steps[0] === 'Values' ? [...(key[0] === 'global' ? [] : template.part.prefix), ...steps.slice(1)] : [];
       const range = written.at(-1);
-      const isOnPath = read.length > 0 && read.slice(0, key.length).every((step, at) => step === key[at] || step === ITEM);
+      const isOnPath =
+        read.length > 0 && read.slice(0, key.length).every((step, at) => step === key[at] || step === ITEM);
       const isRead = isOnPath && (read.length >= key.length || isWhole);
       return isRead && range !== undefined ? [{ path: template.path, start: range.start, end: range.end }] : [];
     }),

@@ -61,7 +61,8 @@ class OutlineReader {
     const words = action.words.slice(isElse ? 1 : 0);
     const [{ text: keyword = '' } = {}, second] = words;
     if (keyword === 'end' || isElse) this.#close(action);
-    if (isElse || ['if', 'with', 'range'].includes(keyword)) this.#blocks.push({ dot: this.#block.dot, variables: new Map() });
+    if (isElse || ['if', 'with', 'range'].includes(keyword))
+      this.#blocks.push({ dot: this.#block.dot, variables: new Map() });
     if (keyword === 'define' || keyword === 'block') {
       this.#pipeline(words.slice(2), '');
       const definition = second?.type === 'string' && { definition: { name: nameIn(second), start: action.start } };
@@ -73,7 +74,8 @@ class OutlineReader {
 
   #close({ end }: Action): void {
     const definition = this.#blocks.pop()?.definition;
-    if (definition !== undefined) this.outline.definitions.push({ ...definition.name, whole: { start: definition.start, end } });
+    if (definition !== undefined)
+      this.outline.definitions.push({ ...definition.name, whole: { start: definition.start, end } });
   }
 
   #pipeline(all: readonly Word[], keyword: string): void {
@@ -105,14 +107,20 @@ class OutlineReader {
       // In `(.Values.image).tag`, the second chain continues the first.
       const isContinued = before?.text === ')' && before.end === word.start;
       const inner =
-        isContinued && words[at - 2]?.type === 'chain' && /^[()]$/.test(words[at - 3]?.text ?? '') ? references.at(-1) : undefined;
+        isContinued && words[at - 2]?.type === 'chain' && /^[()]$/.test(words[at - 3]?.text ?? '')
+          ? references.at(-1)
+          : undefined;
       if (inner !== undefined) references[references.length - 1] = { ...inner, isWhole: false };
       const chain = this.#chain(word, isContinued ? (inner?.steps ?? COMPUTED) : undefined);
       const keys = /^(?:index|get)$/.test(before?.text ?? '') ? leadingStrings(words, at + 1) : [];
       const steps = rooted([...chain.steps, ...keys.map(({ text }) => text)]);
       const isPrinted = steps.length === 0 && [before, words[at + 2]].some((each) => PRINTERS.test(each?.text ?? ''));
       const written = [...chain.written, ...keys];
-      references.push({ steps: isPrinted ? ['Values'] : steps, written: isPrinted ? [] : written.slice(-steps.length), isWhole });
+      references.push({
+        steps: isPrinted ? ['Values'] : steps,
+        written: isPrinted ? [] : written.slice(-steps.length),
+        isWhole,
+      });
     }
   }
 
@@ -143,7 +151,8 @@ function nameIn(word: Word): TemplateName {
 
 function leadingStrings(words: readonly Word[], from: number): readonly ReturnType<typeof insideQuotes>[] {
   const found = [];
-  for (let word = words[from]; word?.type === 'string'; word = words[from + found.length]) found.push(insideQuotes(word));
+  for (let word = words[from]; word?.type === 'string'; word = words[from + found.length])
+    found.push(insideQuotes(word));
   return found;
 }
 

@@ -1,4 +1,5 @@
-// Finds the keys in values files that no template can read. Helm accepts them silently, and most are misspelt or misplaced.
+// Finds the keys in values files that no template can read. Helm accepts them silently, and most are misspelt or
+// misplaced.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import { TextCache } from '../../../clients/go-template/text-cache.ts';
@@ -28,12 +29,18 @@ export function unreadValues(chart: ChartModel): readonly UnreadValue[] {
   if (!chart.loaded.isComplete) return [];
   return chart.valueFiles.flatMap((path, index) => {
     const text = chart.files.text(path) ?? '';
-    const documents = contents.get(text, () => splitDocuments(text).map((segment) => valueAt(readDocument(segment.text), ['value'])));
+    const documents = contents.get(text, () =>
+      splitDocuments(text).map((segment) => valueAt(readDocument(segment.text), ['value'])),
+    );
     const search = { chart, isDefaults: index === 0 };
-    const findings = documents.flatMap((values) => (isMap(values) ? unreadIn(values, [], [chart.readKeys], search) : []));
+    const findings = documents.flatMap((values) =>
+      isMap(values) ? unreadIn(values, [], [chart.readKeys], search) : [],
+    );
     return findings.slice(0, MAX_PER_FILE).flatMap((finding) => {
       const place = chart.loaded.placeInFile({ path, text }, finding.key);
-      return place === undefined || hasAnchor(text, place.start) ? [] : [{ ...chart.keyAt(place, finding.key.at(-1)), ...finding }];
+      return place === undefined || hasAnchor(text, place.start)
+        ? []
+        : [{ ...chart.keyAt(place, finding.key.at(-1)), ...finding }];
     });
   });
 }
@@ -73,7 +80,9 @@ function misspeltDefaults(map: JsonMap, path: readonly string[], chart: ChartMod
   const merged = chart.valueAt(path);
   return Object.entries(map).flatMap(([name, value]): readonly Finding[] => {
     const key = [...path, name];
-    const meant = Object.keys(isMap(merged) ? merged : {}).find((other) => !Object.hasOwn(map, other) && isTypo(name, other));
+    const meant = Object.keys(isMap(merged) ? merged : {}).find(
+      (other) => !Object.hasOwn(map, other) && isTypo(name, other),
+    );
     if (meant === undefined || isMentioned(name, chart)) return isMap(value) ? misspeltDefaults(value, key, chart) : [];
     return [{ key, meant, message: `Neither the templates nor the defaults of the chart have a key ${name}.` }];
   });

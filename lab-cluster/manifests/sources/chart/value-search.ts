@@ -1,4 +1,5 @@
-// Finds the part of a chart's values that became a rendered field, also inside a map or list that `toYaml` printed as a whole.
+// Finds the part of a chart's values that became a rendered field, also inside a map or list that `toYaml` printed as a
+// whole.
 import { isEqual, isMap } from '../../../clients/kubectl/values.ts';
 import type { FieldPath } from '../../validation/field-ranges.ts';
 import type { RenderedField } from '../rendered-text.ts';
@@ -23,16 +24,24 @@ export function valuesBelow(chart: ChartModel, paths: readonly FieldPath[]): rea
   return found.filter(({ value }) => value !== undefined);
 }
 
-/** The value with the field's content. Of several, the one whose path and neighbours are most like those of the field. */
+/**
+ * The value with the field's content. Of several, the one whose path and neighbours are most like those of the field.
+ */
 export function valueOfField(candidates: readonly FoundValue[], field: RenderedField): FoundValue | undefined {
   let best: { readonly found: FoundValue; readonly score: number } | undefined;
   for (const found of candidates) {
     const shared = sharedSteps(found.path, field.path);
     const isSame =
-      isEqual(found.value, field.value) || (isScalar(found.value) && isScalar(field.value) && `${found.value}` === `${field.value}`);
+      isEqual(found.value, field.value) ||
+      (isScalar(found.value) && isScalar(field.value) && `${found.value}` === `${field.value}`);
     // `tpl` and `merge` change the content, and keep the key.
-    const isChanged = typeof found.value === 'string' ? found.value.includes('{{') : isMap(found.value) && isMap(field.value);
-    if (!isSame && !(isChanged && (shared > 0 || (candidates.length === 1 && isScalar(found.value) && isScalar(field.value))))) continue;
+    const isChanged =
+      typeof found.value === 'string' ? found.value.includes('{{') : isMap(found.value) && isMap(field.value);
+    if (
+      !isSame &&
+      !(isChanged && (shared > 0 || (candidates.length === 1 && isScalar(found.value) && isScalar(field.value))))
+    )
+      continue;
     const score = shared + (isSame ? 1 : 0) + (isEqual(found.parent, field.parent) ? 2 : 0);
     if (score > (best?.score ?? -1)) best = { found, score };
   }

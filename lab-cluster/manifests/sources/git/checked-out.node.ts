@@ -16,7 +16,9 @@ export interface Repository {
 const LFS_POINTER = /^version https:\/\/git-lfs\S+\n(?:.*\n)*?oid sha256:(\w+)\n/;
 const GIT_CRYPT = '\0GITCRYPT\0';
 
-/** `today` is the file on disk. Most files are unchanged, and need no process. A string says why the content is unknown. */
+/**
+ * `today` is the file on disk. Most files are unchanged, and need no process. A string says why the content is unknown.
+ */
 export function checkedOut(
   { tree, working, conversionOf }: Repository,
   path: string,
@@ -36,11 +38,13 @@ export function checkedOut(
   if (stored === undefined) return 'partial clone';
   const start = stored.toString('latin1', 0, 1024);
   const pointer = LFS_POINTER.exec(start)?.[1];
-  if (pointer !== undefined) return today !== undefined && createHash('sha256').update(today).digest('hex') === pointer ? today : 'filter';
+  if (pointer !== undefined)
+    return today !== undefined && createHash('sha256').update(today).digest('hex') === pointer ? today : 'filter';
   if (start.startsWith(GIT_CRYPT)) return 'filter';
   // A filter that is not installed leaves the file as it is stored.
   if (filtered !== undefined && !(today !== undefined && hasHash(today, working.staged(path)?.hash))) return 'filter';
-  const wantsCrlf = today === undefined ? conversion?.writesCrlf : conversion?.storesLf && !/(?<!\r)\n/.test(decodeText(today));
+  const wantsCrlf =
+    today === undefined ? conversion?.writesCrlf : conversion?.storesLf && !/(?<!\r)\n/.test(decodeText(today));
   const getsCrlf = wantsCrlf && !stored.includes(0) && !stored.includes(13);
   return getsCrlf ? replaced(stored, '\n', '\r\n') : new Uint8Array(stored);
 }

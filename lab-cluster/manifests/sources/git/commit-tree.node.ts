@@ -51,7 +51,8 @@ export class CommitTree {
   #nearby(path: string): ReadonlySet<string> {
     const found = new Set<string>();
     const open = [...this.entries].filter(
-      ([each, { type, hash }]) => (type === 'link' || (type === 'file' && LIKELY_READ.test(each))) && !this.#contents.has(hash),
+      ([each, { type, hash }]) =>
+        (type === 'link' || (type === 'file' && LIKELY_READ.test(each))) && !this.#contents.has(hash),
     );
     for (const folder of foldersAbove(path))
       for (const [each, { hash }] of open) if (found.size < this.#batch && isBelow(each, folder)) found.add(hash);
@@ -66,7 +67,8 @@ export class CommitTree {
     for (let at = 0, end = output.indexOf('\n'); end >= 0; end = output.indexOf('\n', at)) {
       const [hash = '', , size] = output.toString('latin1', at, end).split(' ');
       at = end + 1 + (size === undefined ? 0 : Number(size) + 1);
-      if (at <= output.length) this.#contents.set(hash, size === undefined ? undefined : output.subarray(end + 1, at - 1));
+      if (at <= output.length)
+        this.#contents.set(hash, size === undefined ? undefined : output.subarray(end + 1, at - 1));
     }
   }
 }

@@ -22,7 +22,9 @@ export function conversionsOf(top: string, paths: readonly string[]): (path: str
     .matchAll(/([^\0]*)\0([^\0]*)\0([^\0]*)\0/g);
   const attributes = new Map([...records].map(([, path, name, value]) => [`${name} ${top}/${path}`, value]));
   return (path) => {
-    const [text, eol, encoding = 'unset'] = ['text', 'eol', 'working-tree-encoding'].map((name) => attributes.get(`${name} ${path}`));
+    const [text, eol, encoding = 'unset'] = ['text', 'eol', 'working-tree-encoding'].map((name) =>
+      attributes.get(`${name} ${path}`),
+    );
     const storesLf = text !== 'unset' && ((text ?? eol) !== undefined || isAutomatic || autocrlf === 'input');
     const wantsCrlf = eol === undefined ? isAutomatic || (autocrlf !== 'input' && prefersCrlf) : eol === 'crlf';
     return { storesLf, writesCrlf: storesLf && wantsCrlf, storesUtf8: encoding !== 'unset' };

@@ -20,7 +20,10 @@ test('a branch stands for the merge base, and a tag or a commit for itself', () 
   repository.git('tag', '--annotate', '--message', 'one', 'v1', 'main');
   expect(findRevision(`${top}/app/gone/file`, 'main')).toEqual({ top, name: 'main', commit: base, isMergeBase: true });
   expect(findRevision(top, 'v1')).toMatchObject({ commit: tip, isMergeBase: false });
-  expect(usualRevisions(`${top}/app/a`)).toMatchObject({ lastCommit: { commit: head }, mainBranch: { name: 'main', commit: base } });
+  expect(usualRevisions(`${top}/app/a`)).toMatchObject({
+    lastCommit: { commit: head },
+    mainBranch: { name: 'main', commit: base },
+  });
   repository.git('merge', '--no-commit', 'main');
   expect(findRevision(top, 'main')).toMatchObject({ commit: tip });
 });
@@ -51,7 +54,8 @@ test('a wrong name gets one sentence with the remedy', () => {
   const repository = forked();
   const { top } = repository;
   expect(findRevision(top, 'master')).toMatch(/^"master" is not a folder, a branch.* --from main$/);
-  for (const name of ['--all', '-h', '^main', 'main..work', 'main\nwork']) expect(findRevision(top, name)).toContain('single Git revision');
+  for (const name of ['--all', '-h', '^main', 'main..work', 'main\nwork'])
+    expect(findRevision(top, name)).toContain('single Git revision');
   expect(findRevision(path.posix.dirname(top), 'main')).toContain('is not in a Git repository: name a folder');
   repository.git('checkout', '--orphan', 'pages');
   expect(findRevision(repository.commit().top, 'main')).toMatch(/shares no history.* --from \w{12}$/);
@@ -67,13 +71,18 @@ test('the remedies for a clone in CI work', () => {
   expect(findRevision(clone.top, 'main')).toBe('this clone has no local branch "main": use --from origin/main');
   expect(findRevision(clone.top, 'origin/main')).toMatchObject({ isMergeBase: true });
   const wide = new GitRepository('clone', '--depth=1', '--no-single-branch', url);
-  expect(findRevision(wide.top, 'origin/main')).toContain('lacks the merge base with "origin/main": run "git fetch --unshallow"');
+  expect(findRevision(wide.top, 'origin/main')).toContain(
+    'lacks the merge base with "origin/main": run "git fetch --unshallow"',
+  );
 });
 
 test('a git that only a relative entry of PATH leads to is not used', () => {
   const { top } = new GitRepository().write({ 'bin/git': '', 'bin/git.exe': '' });
   chmodSync(`${top}/bin/git`, 0o755);
-  vi.stubEnv('PATH', ['', '.', path.relative('', `${top}/bin`)].filter((each) => !path.isAbsolute(each)).join(path.delimiter));
+  vi.stubEnv(
+    'PATH',
+    ['', '.', path.relative('', `${top}/bin`)].filter((each) => !path.isAbsolute(each)).join(path.delimiter),
+  );
   expect(findRevision(top, 'main')).toContain('git is not on the PATH: install Git');
   expect(usualRevisions(top)).toEqual({});
 });

@@ -19,7 +19,11 @@ export function dependencyChange(path: string, old: SourceFiles, today: SourceFi
   const known = new Set(before.map((entry) => JSON.stringify(entry)));
   if (after.some((entry) => !known.has(JSON.stringify(entry)))) return 'changed';
   const folders = after.flatMap(({ repository }) => /^file:\/\/(.+)/.exec(repository)?.[1] ?? []);
-  const sources = folders.flatMap((folder) => [old, today].flatMap((files) => listFiles(files, `${chart}/${folder}`).paths));
+  const sources = folders.flatMap((folder) =>
+    [old, today].flatMap((files) => listFiles(files, `${chart}/${folder}`).paths),
+  );
   // Archives are left out, because dependencies may form a cycle.
-  return sources.some((source) => !source.endsWith('.tgz') && old.text(source) !== today.text(source)) ? 'changed' : undefined;
+  return sources.some((source) => !source.endsWith('.tgz') && old.text(source) !== today.text(source))
+    ? 'changed'
+    : undefined;
 }

@@ -79,21 +79,29 @@ class RevisionReader {
   #names(path: string): readonly string[] | undefined {
     const target = this.#find(path);
     if (target === undefined || target.type === 'file') return undefined;
-    const exists = (name: string): boolean => !name.endsWith('.tgz') || this.#find(`${target.path}/${name}`) !== undefined;
-    if (target.type !== 'folder') return disk.names(target.path)?.filter((name) => target.type !== 'ignored' || exists(name));
+    const exists = (name: string): boolean =>
+      !name.endsWith('.tgz') || this.#find(`${target.path}/${name}`) !== undefined;
+    if (target.type !== 'folder')
+      return disk.names(target.path)?.filter((name) => target.type !== 'ignored' || exists(name));
     const { tree, working } = target.repository;
     const [old, today] = [new Set(tree.names.get(target.path)), new Set(disk.names(target.path))];
-    const kept = [...old].filter((name) => today.has(name) || working.staged(`${target.path}/${name}`)?.isSkipped !== true);
-    const added = [...today].filter((name) => !old.has(name) && (name === '.git' || working.isIgnored(`${target.path}/${name}`)));
+    const kept = [...old].filter(
+      (name) => today.has(name) || working.staged(`${target.path}/${name}`)?.isSkipped !== true,
+    );
+    const added = [...today].filter(
+      (name) => !old.has(name) && (name === '.git' || working.isIgnored(`${target.path}/${name}`)),
+    );
     return [...kept, ...added.filter(exists)].sort();
   }
 
   #unread(named: readonly string[]): readonly UnreadFile[] {
     const isUsed = (folder: string): boolean =>
-      named.some((each) => isBelow(folder, this.#find(each)?.path ?? each)) || [...this.#read].some((each) => isBelow(each, folder));
+      named.some((each) => isBelow(folder, this.#find(each)?.path ?? each)) ||
+      [...this.#read].some((each) => isBelow(each, folder));
     for (const { tree, working } of this.#repositories.values())
       for (const path of working.skipped())
-        if (working.staged(path)?.hash !== tree.entries.get(path)?.hash && mayReachCluster(path)) this.#gaps.set(path, 'sparse');
+        if (working.staged(path)?.hash !== tree.entries.get(path)?.hash && mayReachCluster(path))
+          this.#gaps.set(path, 'sparse');
     return [...this.#gaps].flatMap(([path, reason]) =>
       reason === 'filter' || reason === 'partial clone' || isUsed(path) ? [{ path, reason }] : [],
     );
@@ -117,7 +125,10 @@ class RevisionReader {
   #isTracked(path: string): boolean {
     if (this.#statusOf(path) !== 'tracked' || this.#find(path)?.type === 'unmanaged') return false;
     const { working } = [...this.#repositories.values()].findLast(({ top }) => isBelow(path, top)) ?? {};
-    return disk.realPath?.(path) === undefined || (working?.staged(path) !== undefined && working.filtered(path) === undefined);
+    return (
+      disk.realPath?.(path) === undefined ||
+      (working?.staged(path) !== undefined && working.filtered(path) === undefined)
+    );
   }
 
   #find(path: string): Target | undefined {
@@ -151,7 +162,9 @@ class RevisionReader {
     // helm would install an archive that the chart does not list.
     if (change === 'added') return undefined;
     if (change === 'changed') this.#gaps.set(path, 'dependency');
-    return isBelow(real, this.#revision.top) && (real !== path || type === 'outside') ? this.#find(real) : { type, path: real };
+    return isBelow(real, this.#revision.top) && (real !== path || type === 'outside')
+      ? this.#find(real)
+      : { type, path: real };
   }
 
   #inCommit(repository: Repository, path: string): Target | undefined {
@@ -161,7 +174,8 @@ class RevisionReader {
     if (entry.type !== 'link') return { type: entry.type, path, repository };
     // Without the right to create links, Git for Windows writes the target into a plain file.
     const today = disk.bytes(path);
-    if (today !== undefined && lstatSync(path).isFile() && hasHash(today, entry.hash)) return { type: 'file', path, repository };
+    if (today !== undefined && lstatSync(path).isFile() && hasHash(today, entry.hash))
+      return { type: 'file', path, repository };
     const target = repository.tree.content(path)?.toString();
     if (target === undefined) return this.#unknown(path, 'partial clone');
     return this.#find(/^(?:[a-z]:)?\//i.test(target) ? target : `${folderOf(path)}/${target}`);
@@ -174,7 +188,9 @@ class RevisionReader {
     if (working.isIgnored(path)) return this.#onDisk('ignored', path);
     // Windows and macOS accept other spellings of a name.
     const spelling = real.normalize();
-    return spelling !== path && spelling.toLowerCase() === path.normalize().toLowerCase() ? this.#find(spelling) : undefined;
+    return spelling !== path && spelling.toLowerCase() === path.normalize().toLowerCase()
+      ? this.#find(spelling)
+      : undefined;
   }
 
   #submodule({ working }: Repository, path: string, { hash }: Entry): Target | undefined {

@@ -10,7 +10,10 @@ import { findRevision } from './find-revision.node.ts';
 import { revisionFiles } from './revision-files.node.ts';
 import type { Revision, RevisionFiles } from './revision-types.ts';
 
-function read({ top }: Pick<GitRepository, 'top'>, name = 'HEAD'): RevisionFiles & { texts: Record<string, string | undefined> } {
+function read(
+  { top }: Pick<GitRepository, 'top'>,
+  name = 'HEAD',
+): RevisionFiles & { texts: Record<string, string | undefined> } {
   const files = revisionFiles(findRevision(top, name) as Revision);
   const paths = listFiles(files, top).paths.filter((each) => !each.includes('/.git'));
   return { ...files, texts: Object.fromEntries(paths.map((each) => [each.slice(top.length + 1), files.text(each)])) };
@@ -18,21 +21,28 @@ function read({ top }: Pick<GitRepository, 'top'>, name = 'HEAD'): RevisionFiles
 
 const utf16 = (text: string): Uint8Array => Buffer.from(`\ufeff${text}`, 'utf16le');
 
-test.each(['sha1', 'sha256'])('has the old files with any name and encoding, and none of the new ones (%s)', (format) => {
-  const old = { 'größe 日本/-a b.yaml': 'ü', 'gone/deep/file': 'gone', same: 'same', empty: '' };
-  const repository = new GitRepository('init', `--object-format=${format}`).commit({ ...old, wide: utf16('ä') });
-  repository.commit({ gone: undefined, 'new/file': 'new', wide: 'b' }).write({ 'größe 日本/-a b.yaml': 'x', empty: 'x', untracked: 'x' });
-  const files = read(repository, 'HEAD~');
-  expect(files.texts).toEqual({ ...old, wide: 'ä' });
-  expect(files.names(repository.top)).toContain('.git');
-  expect(['same', 'new', 'untracked', '../config'].map((name) => files.statusOf(`${repository.top}/${name}`)).join()).toBe(
-    'tracked,tracked,untracked,outside',
-  );
-});
+test.each(['sha1', 'sha256'])(
+  'has the old files with any name and encoding, and none of the new ones (%s)',
+  (format) => {
+    const old = { 'größe 日本/-a b.yaml': 'ü', 'gone/deep/file': 'gone', same: 'same', empty: '' };
+    const repository = new GitRepository('init', `--object-format=${format}`).commit({ ...old, wide: utf16('ä') });
+    repository
+      .commit({ gone: undefined, 'new/file': 'new', wide: 'b' })
+      .write({ 'größe 日本/-a b.yaml': 'x', empty: 'x', untracked: 'x' });
+    const files = read(repository, 'HEAD~');
+    expect(files.texts).toEqual({ ...old, wide: 'ä' });
+    expect(files.names(repository.top)).toContain('.git');
+    expect(
+      ['same', 'new', 'untracked', '../config'].map((name) => files.statusOf(`${repository.top}/${name}`)).join(),
+    ).toBe('tracked,tracked,untracked,outside');
+  },
+);
 
 test('takes ignored files from the disk, except in a new folder', () => {
   const repository = new GitRepository().commit({ '.gitignore': '*.tgz\n.env\n', 'a/Chart.yaml': 'a' });
-  const files = read(repository.write({ 'a/charts/db.tgz': 'db', '.env': 'env', 'b/Chart.yaml': 'b', 'b/charts/db.tgz': 'db' }));
+  const files = read(
+    repository.write({ 'a/charts/db.tgz': 'db', '.env': 'env', 'b/Chart.yaml': 'b', 'b/charts/db.tgz': 'db' }),
+  );
   expect(files.texts).toEqual({ 'a/Chart.yaml': 'a', 'a/charts/db.tgz': 'db', '.env': 'env' });
   expect(files.borrowed()).toEqual([`${repository.top}/.env`, `${repository.top}/a/charts/db.tgz`]);
 });
@@ -51,15 +61,23 @@ test("today's archive of a dependency does not pass for its old version", () => 
     read(repository)
       .unread()
       .map((each) => path.basename(each.path));
-  expect(read(repository).names(`${repository.top}/a/charts`)).toEqual(['db-1.0.0.tgz', 'lib-1.0.0.tgz', 'same-1.0.0.tgz']);
+  expect(read(repository).names(`${repository.top}/a/charts`)).toEqual([
+    'db-1.0.0.tgz',
+    'lib-1.0.0.tgz',
+    'same-1.0.0.tgz',
+  ]);
   expect(unread()).toEqual(['db-1.0.0.tgz']);
   repository.write({ 'lib/file': 'new' });
   expect(unread()).toEqual(['db-1.0.0.tgz', 'lib-1.0.0.tgz']);
 });
 
 test('line ends differ only if Git stores the difference', () => {
-  const repository = new GitRepository().commit({ same: 'a\nb\n', edited: 'a\nb\n', real: 'a\n' }).commit({ real: 'a\r\n' });
-  const clone = new GitRepository('clone', '--config', 'core.autocrlf=true', repository.top).write({ edited: 'a\r\nc\r\n' });
+  const repository = new GitRepository()
+    .commit({ same: 'a\nb\n', edited: 'a\nb\n', real: 'a\n' })
+    .commit({ real: 'a\r\n' });
+  const clone = new GitRepository('clone', '--config', 'core.autocrlf=true', repository.top).write({
+    edited: 'a\r\nc\r\n',
+  });
   expect(read(clone, 'HEAD~').texts).toEqual({ same: 'a\r\nb\r\n', edited: 'a\r\nb\r\n', real: 'a\n' });
 });
 
@@ -84,7 +102,10 @@ test('reads a worktree, and leaves out what a sparse checkout does', () => {
   const { top } = new GitRepository().commit({ 'a/file': 'a', 'a/gone': 'gone', 'b/file': 'b' });
   const worktree = new GitRepository('-C', top, 'worktree', 'add');
   worktree.git('sparse-checkout', 'set', 'a');
-  expect(read(worktree.write({ 'a/file': 'x', 'a/gone': undefined })).texts).toEqual({ 'a/file': 'a', 'a/gone': 'gone' });
+  expect(read(worktree.write({ 'a/file': 'x', 'a/gone': undefined })).texts).toEqual({
+    'a/file': 'a',
+    'a/gone': 'gone',
+  });
 });
 
 test('reads a submodule at its old commit, and names a changed one that is not checked out', () => {
@@ -105,13 +126,17 @@ test('runs no program of the repository, and names the filtered files that have 
   const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${createHash('sha256').update('large').digest('hex')}\nsize 5\n`;
   const secrets = { 'same.key': 'one', 'committed.key': 'one', 'edited.key': 'one' };
   repository.commit({ '.gitattributes': '*.key filter=crypt diff=crypt\n', ...secrets, lfs: pointer, plain: 'one' });
-  repository.commit({ 'committed.key': 'other' }).write({ 'edited.key': 'other', lfs: 'large', plain: 'other', added: '' });
+  repository
+    .commit({ 'committed.key': 'other' })
+    .write({ 'edited.key': 'other', lfs: 'large', plain: 'other', added: '' });
   for (const key of ['filter.crypt.clean', 'filter.crypt.smudge', 'diff.crypt.textconv', 'core.fsmonitor'])
     repository.git('config', key, `echo > "${repository.top}/ran"`);
   const index = readFileSync(`${repository.top}/.git/index`);
   const files = read(repository, 'HEAD~');
   expect(files.texts).toMatchObject({ 'same.key': 'one', lfs: 'large', plain: 'one' });
-  expect(files.unread()).toEqual(['committed', 'edited'].map((name) => ({ path: `${repository.top}/${name}.key`, reason: 'filter' })));
+  expect(files.unread()).toEqual(
+    ['committed', 'edited'].map((name) => ({ path: `${repository.top}/${name}.key`, reason: 'filter' })),
+  );
   expect(existsSync(`${repository.top}/ran`)).toBe(false);
   expect(readFileSync(`${repository.top}/.git/index`)).toEqual(index);
 });

@@ -1,10 +1,12 @@
-// Runs the user's git to read a repository. The repository may come from someone else, so its config must not start any program.
+// Runs the user's git to read a repository. The repository may come from someone else, so its config must not start any
+// program.
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** With the flags that we pass, none of them writes, or runs a hook, a filter or a textconv program. */
-type Reader = 'cat-file' | 'check-attr' | 'config' | 'for-each-ref' | 'ls-files' | 'ls-tree' | 'merge-base' | 'rev-parse';
+type Reader =
+  'cat-file' | 'check-attr' | 'config' | 'for-each-ref' | 'ls-files' | 'ls-tree' | 'merge-base' | 'rev-parse';
 
 interface GitAnswer {
   readonly isOk: boolean;
@@ -45,9 +47,16 @@ function isProgram(file: string): boolean {
 export function runGit(folder: string, words: readonly [Reader, ...string[]], input = ''): GitAnswer {
   const program = gitProgram();
   if (program === undefined) return { isOk: false, output: Buffer.alloc(0), error: 'git is not on the PATH' };
-  const env = { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !INHERITED.test(name))), ...SETTINGS };
+  const env = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !INHERITED.test(name))),
+    ...SETTINGS,
+  };
   const options = { env, input, maxBuffer: MAX_OUTPUT_BYTES, timeout: TIMEOUT_MS, windowsHide: true };
-  const { status, stdout, stderr, error } = spawnSync(program, ['-C', `${folder}/`, '-c', 'core.fsmonitor=', ...words], options);
+  const { status, stdout, stderr, error } = spawnSync(
+    program,
+    ['-C', `${folder}/`, '-c', 'core.fsmonitor=', ...words],
+    options,
+  );
   const reason = /^(?:fatal|error): (.*)/m.exec(String(stderr))?.[1] ?? error?.message ?? '';
   return { isOk: status === 0, output: stdout ?? Buffer.alloc(0), error: reason };
 }

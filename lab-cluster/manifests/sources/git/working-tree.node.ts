@@ -88,7 +88,14 @@ export class WorkingTree {
 
   /** `git status` would run the filter, so we compare the time and the size that the index has. */
   #readFiltered(): ReadonlyMap<string, string> {
-    const { output } = runGit(this.#top, ['ls-files', '-z', '--debug', '--', ':(exclude,attr:!filter)', ':(exclude,attr:-filter)']);
+    const { output } = runGit(this.#top, [
+      'ls-files',
+      '-z',
+      '--debug',
+      '--',
+      ':(exclude,attr:!filter)',
+      ':(exclude,attr:-filter)',
+    ]);
     const records = output.toString().matchAll(/([^\0]+)\0[^\0]*?mtime: (\S+)[^\0]*?size: (\d+).*\n/g);
     return new Map([...records].map(([, name, time, size]) => [`${this.#top}/${name}`, `${time} ${size}`]));
   }

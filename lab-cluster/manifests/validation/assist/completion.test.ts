@@ -11,13 +11,17 @@ import { objectSnippets, proposedText } from './snippets.ts';
 import { noSurroundings } from './surroundings.ts';
 import { changed, deployment, manifest, marked, pod, surroundings } from './testing.ts';
 
-const names = (text: string, around = noSurroundings) => completionsAt(...marked(text), around).offers.map(({ name }) => name);
+const names = (text: string, around = noSurroundings) =>
+  completionsAt(...marked(text), around).offers.map(({ name }) => name);
 
 function accept(text: string, name: string, around = noSurroundings): string {
   const { start, end, offers } = completionsAt(...marked(text), around);
   const offer = offers.find((candidate) => candidate.name === name);
   if (offer === undefined) throw new Error(`${name} is not offered`);
-  return changed(marked(text)[0], [{ start, end, text: offer.insert }, ...(offer.also === undefined ? [] : [offer.also])]);
+  return changed(marked(text)[0], [
+    { start, end, text: offer.insert },
+    ...(offer.also === undefined ? [] : [offer.also]),
+  ]);
 }
 
 describe('snippets', () => {
@@ -34,13 +38,19 @@ describe('snippets', () => {
 
   test.each(objectSnippets)('$name is accepted by the API server, without a warning', ({ body }) => {
     const lab = createApiLab();
-    lab.post('/api/v1/namespaces/default/serviceaccounts', { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } });
+    lab.post('/api/v1/namespaces/default/serviceaccounts', {
+      apiVersion: 'v1',
+      kind: 'ServiceAccount',
+      metadata: { name: 'default' },
+    });
     const { objects, errors } = readObjects(proposedText(body), 'snippet');
     expect([errors, objects.length > 0]).toEqual([[], true]);
     for (const object of objects as readonly { apiVersion: string; kind: string }[]) {
       const resource = resourceByKind(object.apiVersion, object.kind);
       expect(checkManifest(object)).toEqual([]);
-      expect(resource && lab.post(collectionPath(resource, 'default'), object, { fieldValidation: 'Strict' })).toMatchObject({ code: 201 });
+      expect(
+        resource && lab.post(collectionPath(resource, 'default'), object, { fieldValidation: 'Strict' }),
+      ).toMatchObject({ code: 201 });
     }
   });
 });
@@ -56,10 +66,13 @@ describe('kinds', () => {
     expect(names('apiVersion: ‸\nkind: HorizontalPodAutoscaler')).toEqual(['autoscaling/v2', 'autoscaling/v1']);
   });
 
-  test.each(['services:\n  web:\n    image: ‸', 'name: ci\n‸', 'name: ci\nkind: ‸', 'apiVersion: example.com/v1\nkind: ‸', pod('  # ‸')])(
-    'nothing is offered in %j',
-    (text) => expect(names(text)).toEqual([]),
-  );
+  test.each([
+    'services:\n  web:\n    image: ‸',
+    'name: ci\n‸',
+    'name: ci\nkind: ‸',
+    'apiVersion: example.com/v1\nkind: ‸',
+    pod('  # ‸'),
+  ])('nothing is offered in %j', (text) => expect(names(text)).toEqual([]));
 });
 
 describe('fields', () => {
@@ -70,7 +83,9 @@ describe('fields', () => {
   });
 
   test('begin a list item directly below the key of a list', () => {
-    expect(accept(pod('      ports:\n        ‸'), 'containerPort')).toBe(pod('      ports:\n        - containerPort: '));
+    expect(accept(pod('      ports:\n        ‸'), 'containerPort')).toBe(
+      pod('      ports:\n        - containerPort: '),
+    );
   });
 
   test('keep the value of a key that is retyped', () => {
@@ -79,7 +94,9 @@ describe('fields', () => {
 
   test('are offered in flow style, in the items of a List, and despite an error elsewhere', () => {
     expect(names(pod('      ports: [{ name: a, ‸ }]'))[0]).toBe('containerPort');
-    expect(names('apiVersion: v1\nkind: List\nitems:\n  - apiVersion: v1\n    kind: Pod\n    spec:\n      ‸')[0]).toBe('containers');
+    expect(names('apiVersion: v1\nkind: List\nitems:\n  - apiVersion: v1\n    kind: Pod\n    spec:\n      ‸')[0]).toBe(
+      'containers',
+    );
     expect(names(pod('      ‸\n  volumes: [\n'))).toContain('env');
   });
 
@@ -94,7 +111,9 @@ describe('values', () => {
     expect(accept(manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes:\n    - ‸'), 'ReadWriteOnce')).toContain(
       '    - ReadWriteOnce\n',
     );
-    expect(accept(manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: ‸'), 'ReadWriteOnce')).toContain(': [ReadWriteOnce]');
+    expect(accept(manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: ‸'), 'ReadWriteOnce')).toContain(
+      ': [ReadWriteOnce]',
+    );
   });
 
   test('are known images, and after a colon their tags', () => {
@@ -113,10 +132,13 @@ describe('names of things that exist', () => {
       manifest('ConfigMap', 'far', '  namespace: other'),
       manifest('Secret', 'login', 'data: { password: eA== }'),
       manifest('Service', 'web', 'spec:\n  ports: [{ name: http, port: 81 }]'),
-      ...['PersistentVolumeClaim', 'ServiceAccount', 'StorageClass', 'Namespace'].map((kind) => manifest(kind, `the-${kind}`)),
+      ...['PersistentVolumeClaim', 'ServiceAccount', 'StorageClass', 'Namespace'].map((kind) =>
+        manifest(kind, `the-${kind}`),
+      ),
     ].join('---\n'),
   });
-  const env = (source: string) => `${settings}---\n${pod(`      env:\n        - name: A\n          valueFrom:\n            ${source}`)}`;
+  const env = (source: string) =>
+    `${settings}---\n${pod(`      env:\n        - name: A\n          valueFrom:\n            ${source}`)}`;
   const backend = (service: string) =>
     manifest('Ingress', 'a', `spec:\n  defaultBackend:\n    service: ${service}`, 'networking.k8s.io/v1');
 
@@ -146,7 +168,8 @@ describe('names of things that exist', () => {
 });
 
 test('a document with CRLF that does not parse gets the same offers as with LF', () => {
-  const text = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: [\nspec:\n  containers:\n    - name: web\n      ‸\n      env:\n';
+  const text =
+    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: [\nspec:\n  containers:\n    - name: web\n      ‸\n      env:\n';
   expect(names(text)).toContain('image');
   expect(names(text.replaceAll('\n', '\r\n'))).toEqual(names(text));
 });
@@ -156,7 +179,9 @@ describe('hover', () => {
 
   test('shows the default that the server computes for this manifest', () => {
     expect(hover(pod('      imagePull‸Policy: Never'))).toContain('**Default:** `Always`');
-    expect(hover(pod('      imagePull‸Policy: Never').replace('nginx', 'nginx:1.27'))).toContain('**Default:** `IfNotPresent`');
+    expect(hover(pod('      imagePull‸Policy: Never').replace('nginx', 'nginx:1.27'))).toContain(
+      '**Default:** `IfNotPresent`',
+    );
   });
 
   test('lists the defaults of the absent fields of a map', () => {

@@ -43,7 +43,8 @@ const SERVER_FIELD =
   /^status$|metadata\.(?:uid|resourceVersion|generation|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds|managedFields|selfLink)$/;
 
 /** The API has these fields, but the server rejects them. */
-const REFUSED = /^JSONSchemaProps\.(?:id|\$\w+|patternProperties|dependencies|additionalItems|definitions|uniqueItems)$/;
+const REFUSED =
+  /^JSONSchemaProps\.(?:id|\$\w+|patternProperties|dependencies|additionalItems|definitions|uniqueItems)$/;
 
 export function completionsAt(text: string, offset: number, around: Surroundings): Completions {
   const cursor = cursorAt(text, offset);
@@ -55,15 +56,21 @@ export function completionsAt(text: string, offset: number, around: Surroundings
 
 function offersAt(text: string, cursor: Cursor, around: Surroundings): readonly Offer[] {
   const { object, path, at } = cursor;
-  if (cursor.isAlone) return [...[...objectSnippets, ...customSnippets(around)].map(snippetOffer), ...headerOffers(cursor)];
+  if (cursor.isAlone)
+    return [...[...objectSnippets, ...customSnippets(around)].map(snippetOffer), ...headerOffers(cursor)];
   const kind = stringAt(object, 'kind');
   const apiVersion = stringAt(object, 'apiVersion') ?? usualApiVersion(kind ?? '');
   // Other YAML files have keys named `kind`, too.
   const hasOnlyHeader = Object.keys(object).every((key) => ['apiVersion', 'kind', 'metadata', 'spec'].includes(key));
   const isTypeField = at === 'value' && path.length === 1 && (path[0] === 'kind' || path[0] === 'apiVersion');
-  if (isTypeField) return hasOnlyHeader || apiVersion !== undefined || 'metadata' in object ? typeOffers(cursor, around.catalogFor) : [];
+  if (isTypeField)
+    return hasOnlyHeader || apiVersion !== undefined || 'metadata' in object
+      ? typeOffers(cursor, around.catalogFor)
+      : [];
   if (kind === undefined || apiVersion === undefined) {
-    return at === 'key' && path.length === 0 && (apiVersion !== undefined || 'metadata' in object) ? headerOffers(cursor) : [];
+    return at === 'key' && path.length === 0 && (apiVersion !== undefined || 'metadata' in object)
+      ? headerOffers(cursor)
+      : [];
   }
   const question = { text, cursor, type: typedOf({ apiVersion, kind }, around.catalogFor), around };
   if (at === 'key') return keyOffers(question);
@@ -86,12 +93,23 @@ function customSnippets({ catalogFor }: Surroundings): readonly ObjectSnippet[] 
 }
 
 function snippetOffer({ name, purpose, body }: ObjectSnippet): Offer {
-  return { name, type: 'snippet', detail: purpose, documentation: `\`\`\`yaml\n${proposedText(body)}\`\`\``, insert: body };
+  return {
+    name,
+    type: 'snippet',
+    detail: purpose,
+    documentation: `\`\`\`yaml\n${proposedText(body)}\`\`\``,
+    insert: body,
+  };
 }
 
 function headerOffers(cursor: Cursor): readonly Offer[] {
   const missing = ['apiVersion', 'kind'].filter((name) => !cursor.siblings.has(name));
-  return missing.map((name) => ({ name, type: 'field', detail: 'string, required', insert: keyText(cursor, name, ' ') }));
+  return missing.map((name) => ({
+    name,
+    type: 'field',
+    detail: 'string, required',
+    insert: keyText(cursor, name, ' '),
+  }));
 }
 
 function keyOffers(question: Question): readonly Offer[] {
@@ -113,7 +131,8 @@ function fieldOffers({ cursor, type }: Question, path: FieldPath, dash: string):
   const isRequired = ({ name, required }: FieldFacts): boolean =>
     (required && !/[tT]emplate\.metadata$/.test(dotted(path))) ||
     NEEDED.test(`${type.custom === undefined ? type.kind : ''}:${dotted([...path, name])}`);
-  const rank = (field: FieldFacts): number => (isRequired(field) ? 0 : SERVER_FIELD.test(dotted([...path, field.name])) ? 2 : 1);
+  const rank = (field: FieldFacts): number =>
+    isRequired(field) ? 0 : SERVER_FIELD.test(dotted([...path, field.name])) ? 2 : 1;
   return fieldsAt(type, path)
     .filter((field) => !cursor.siblings.has(field.name) && !REFUSED.test(`${field.owner}.${field.name}`))
     .sort((a, b) => rank(a) - rank(b))
@@ -136,15 +155,27 @@ function fieldOffers({ cursor, type }: Question, path: FieldPath, dash: string):
 function entryOffers({ text, cursor, type, around }: Question): readonly Offer[] {
   const { object, path, siblings, rest } = cursor;
   const reference = labelsReference(object, path);
-  const labels = (reference === undefined ? [] : targetsOf(reference, object, text, around)).flatMap((found): Offer[] => {
-    const { label = '', value } = found;
-    const insert = keyText(cursor, label, ` ${scalarText(String(value))}`);
-    return siblings.has(label)
-      ? []
-      : [{ name: rest.startsWith(':') ? label : `${label}: ${value}`, type: 'reference', detail: originOf(found), insert }];
-  });
+  const labels = (reference === undefined ? [] : targetsOf(reference, object, text, around)).flatMap(
+    (found): Offer[] => {
+      const { label = '', value } = found;
+      const insert = keyText(cursor, label, ` ${scalarText(String(value))}`);
+      return siblings.has(label)
+        ? []
+        : [
+            {
+              name: rest.startsWith(':') ? label : `${label}: ${value}`,
+              type: 'reference',
+              detail: originOf(found),
+              insert,
+            },
+          ];
+    },
+  );
   const keys = usualKeys(type.kind, dotted(path)).filter((name) => !siblings.has(name));
-  return [...labels, ...keys.map((name): Offer => ({ name, type: 'field', detail: '', insert: keyText(cursor, name, ' ') }))];
+  return [
+    ...labels,
+    ...keys.map((name): Offer => ({ name, type: 'field', detail: '', insert: keyText(cursor, name, ' ') })),
+  ];
 }
 
 /** A key that already has its colon keeps its value. */

@@ -1,5 +1,5 @@
-// Finds what the user is typing in a manifest: a key or a value, and its path. It replaces the word at the cursor by a marker and
-// parses the result. If the document has other errors, the indentation decides. Pure.
+// Finds what the user is typing in a manifest: a key or a value, and its path. It replaces the word at the cursor by a
+// marker and parses the result. If the document has other errors, the indentation decides. Pure.
 import { isMap, type JsonMap, valueAt } from '../../../clients/kubectl/values.ts';
 import { isTooDense, readDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import { type Segment, splitDocuments } from '../../../clients/kubectl/yaml-text.ts';
@@ -28,7 +28,9 @@ export interface Cursor {
 }
 
 export function segmentAt(text: string, offset: number): Segment | undefined {
-  return splitDocuments(text).findLast((segment) => segment.start <= offset && offset <= segment.start + segment.text.length);
+  return splitDocuments(text).findLast(
+    (segment) => segment.start <= offset && offset <= segment.start + segment.text.length,
+  );
 }
 
 export function cursorAt(text: string, offset: number): Cursor | undefined {
@@ -46,7 +48,10 @@ export function cursorAt(text: string, offset: number): Cursor | undefined {
   const marker = /^\s*(?:- +)*$/.test(lead) && !rest.startsWith(':') ? `${MARK}: ` : MARK;
   const marked = segmentAt(text.slice(0, word.start) + marker + text.slice(word.end), word.start);
   if (marked === undefined || isTooDense(marked.text)) return undefined;
-  const [head, foot] = [marked.text.slice(0, word.start - marked.start), marked.text.slice(word.start - marked.start + marker.length)];
+  const [head, foot] = [
+    marked.text.slice(0, word.start - marked.start),
+    marked.text.slice(word.start - marked.start + marker.length),
+  ];
   const segment = { start: marked.start, text: head + foot };
   const isAlone = lead === '' && splitDocuments(segment.text).length === 0;
   const read = readDocument(marked.text);
@@ -63,7 +68,9 @@ function placeInValue(value: unknown): Place | undefined {
   const object = isInList ? valueAt(value, found.path.slice(0, 2)) : value;
   const map = valueAt(value, found.path);
   const siblings = new Set(isMap(map) ? Object.keys(map) : []);
-  return isMap(object) ? { at: found.at, path: found.path.slice(isInList ? 2 : 0), object, siblings, isInList } : undefined;
+  return isMap(object)
+    ? { at: found.at, path: found.path.slice(isInList ? 2 : 0), object, siblings, isInList }
+    : undefined;
 }
 
 /** Finds the marker, and removes it from the value. */
@@ -92,5 +99,8 @@ function placeInLines(head: string, foot: string): Place | undefined {
 
 /** The apiVersion and kind of a text that cannot be parsed. */
 export function typeByLines(text: string): JsonMap {
-  return { apiVersion: /^apiVersion:[ ]*["']?([\w./-]+)/m.exec(text)?.[1], kind: /^kind:[ ]*["']?(\w+)/m.exec(text)?.[1] };
+  return {
+    apiVersion: /^apiVersion:[ ]*["']?([\w./-]+)/m.exec(text)?.[1],
+    kind: /^kind:[ ]*["']?(\w+)/m.exec(text)?.[1],
+  };
 }

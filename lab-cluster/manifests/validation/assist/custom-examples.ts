@@ -40,7 +40,8 @@ export function exampleValue(node: SchemaNode): unknown {
 export function customSnippet({ apiVersion, kind, singular }: Kind, { schema }: CustomKind): ObjectSnippet {
   const root = nodeOf(schema);
   const fields = [...(root.properties ?? [])].filter(
-    ([name]) => name === 'spec' || (isRequiredIn(root, name) && !['apiVersion', 'kind', 'metadata', 'status'].includes(name)),
+    ([name]) =>
+      name === 'spec' || (isRequiredIn(root, name) && !['apiVersion', 'kind', 'metadata', 'status'].includes(name)),
   );
   let stops = 0;
   const stop = (text: string): string => `\${${++stops}:${escaped(text)}}`;
@@ -49,10 +50,13 @@ export function customSnippet({ apiVersion, kind, singular }: Kind, { schema }: 
     if (typeof value !== 'object') return ` ${stop(scalarText(value as string))}`;
     const entries = isMap(value) ? Object.entries(value) : [];
     if (entries.length === 0) return ` ${stop(JSON.stringify(value))}`;
-    return entries.map(([key, part]) => `\n${indent}${escaped(scalarText(key))}:${print(part, `${indent}  `)}`).join('');
+    return entries
+      .map(([key, part]) => `\n${indent}${escaped(scalarText(key))}:${print(part, `${indent}  `)}`)
+      .join('');
   };
   const head = `apiVersion: ${escaped(apiVersion)}\nkind: ${escaped(kind)}\nmetadata:\n  name: ${stop(`my-${singular}`)}`;
-  const rest = fields.length === 0 ? '' : print(Object.fromEntries(fields.map(([name, node]) => [name, exampleValue(node)])), '');
+  const rest =
+    fields.length === 0 ? '' : print(Object.fromEntries(fields.map(([name, node]) => [name, exampleValue(node)])), '');
   return { name: kind, purpose: apiVersion, body: `${head}${rest}\n` };
 }
 

@@ -1,4 +1,5 @@
-// Finds the value that the API server gives to an absent field, by running the server's own defaulting on the manifest. Pure.
+// Finds the value that the API server gives to an absent field, by running the server's own defaulting on the manifest.
+// Pure.
 import type { Typed } from '../../../api/field-lookup.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -7,7 +8,12 @@ import { isMap, type JsonMap, valueAt } from '../../../clients/kubectl/values.ts
 import type { FieldPath } from '../field-ranges.ts';
 
 /** The fields that the server adds to the map at `path`. `without`: a field that counts as absent. */
-export function defaultsIn(kind: Typed, object: JsonMap, path: FieldPath, without?: string): ReadonlyMap<string, unknown> {
+export function defaultsIn(
+  kind: Typed,
+  object: JsonMap,
+  path: FieldPath,
+  without?: string,
+): ReadonlyMap<string, unknown> {
   const copy = cloneValue({ metadata: {}, ...object });
   const before = valueAt(copy, path);
   if (kind.setDefaults === undefined || !isMap(before)) return new Map();
@@ -20,7 +26,9 @@ export function defaultsIn(kind: Typed, object: JsonMap, path: FieldPath, withou
     if (!(error instanceof TypeError)) throw error;
   }
   const after = valueAt(copy, path);
-  return new Map(Object.entries(isMap(after) ? after : {}).filter(([key, value]) => !written.has(key) && isWorthShowing(value)));
+  return new Map(
+    Object.entries(isMap(after) ? after : {}).filter(([key, value]) => !written.has(key) && isWorthShowing(value)),
+  );
 }
 
 function isWorthShowing(value: unknown): boolean {

@@ -1,4 +1,5 @@
-// Finds what the value at a position refers to: in its own file, otherwise in the workspace, otherwise in the cluster. Pure.
+// Finds what the value at a position refers to: in its own file, otherwise in the workspace, otherwise in the cluster.
+// Pure.
 import { type ObjectRef, refOfManifest, usualApiVersion } from '../../../clients/kubectl/resources.ts';
 import { isMap, type JsonMap, valueAt } from '../../../clients/kubectl/values.ts';
 import { parseYaml, readDocument } from '../../../clients/kubectl/yaml-documents.ts';
@@ -11,7 +12,8 @@ import { type Surroundings, targetsOf } from './surroundings.ts';
 
 export type Definition =
   /** `file` is absent for the same file. */
-  ({ readonly in: 'file'; readonly file?: string } & Range) | { readonly in: 'cluster'; readonly ref: ObjectRef; readonly path: FieldPath };
+  | ({ readonly in: 'file'; readonly file?: string } & Range)
+  | { readonly in: 'cluster'; readonly ref: ObjectRef; readonly path: FieldPath };
 
 /** Finding a position needs a slow parser, and a longer list helps no reader. */
 const MAX_DEFINITIONS = 20;
@@ -33,7 +35,9 @@ function fieldAtOffset(text: string, offset: number): WrittenField | undefined {
   const { path, onKey } = pathAt(parseYaml(segment.text), offset - segment.start);
   const root = path[0] === 'items' ? path.slice(0, 2) : [];
   const object = valueAt(read.value, root);
-  return isMap(object) ? { segment, root, path: path.slice(root.length), object, isOnKey: onKey !== undefined } : undefined;
+  return isMap(object)
+    ? { segment, root, path: path.slice(root.length), object, isOnKey: onKey !== undefined }
+    : undefined;
 }
 
 export function definitionsAt(text: string, offset: number, around: Surroundings): readonly Definition[] {
@@ -53,7 +57,8 @@ function namedTargets({ object, path }: WrittenField, text: string, around: Surr
   const value = valueAt(object, path);
   if (typeof value !== 'string' && typeof value !== 'number') return [];
   const reference = referenceAt(object, path);
-  if (reference !== undefined) return targetsOf(reference, object, text, around).filter((target) => target.value === value);
+  if (reference !== undefined)
+    return targetsOf(reference, object, text, around).filter((target) => target.value === value);
   const map = path.slice(0, -1);
   const selector = labelsReference(object, map);
   const labels = selector === undefined ? [] : targetsOf(selector, object, text, around);
@@ -70,7 +75,14 @@ function definitionOf({ source, path }: FoundTarget, field: WrittenField): reado
   if (written !== undefined) {
     const { start, end } = rangeOfField(written.segment.text, [...written.root, ...path]);
     const file = source?.written?.file;
-    return [{ in: 'file', start: written.segment.start + start, end: written.segment.start + end, ...(file !== undefined && { file }) }];
+    return [
+      {
+        in: 'file',
+        start: written.segment.start + start,
+        end: written.segment.start + end,
+        ...(file !== undefined && { file }),
+      },
+    ];
   }
   const kind = kindOf(source?.object);
   const names = {

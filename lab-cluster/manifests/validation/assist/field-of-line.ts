@@ -15,7 +15,9 @@ export interface LineField {
 
 const NAMING: ReadonlySet<string> = new Set(['', 'apiVersion', 'kind', 'metadata.name', 'metadata.namespace']);
 
-/** `line` counts from 0. Returns a sentence if the line sets no field. `namespace` is that of objects that name none. */
+/**
+ * `line` counts from 0. Returns a sentence if the line sets no field. `namespace` is that of objects that name none.
+ */
 export function fieldOfLine(text: string, line: number, namespace: string): LineField | string {
   const lines = text.split('\n');
   const [, lead = '', first = '#'] = /^(\s*(?:- +)*)(\S)?/.exec(lines[line] ?? '') ?? [];
@@ -41,7 +43,10 @@ export function fieldOfLine(text: string, line: number, namespace: string): Line
   return { object: refText(ref), field: NAMING.has(field) ? '' : field };
 }
 
-/** The line, from 0, of the first field of a path in the text of one object. If the field is absent, that of its nearest parent. */
+/**
+ * The line, from 0, of the first field of a path in the text of one object. If the field is absent, that of its nearest
+ * parent.
+ */
 export function lineOfField(text: string, field: string): number {
   const read = readDocument(text);
   const path: (string | number)[] = [];

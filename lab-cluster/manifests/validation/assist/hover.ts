@@ -34,7 +34,8 @@ export function helpAt(text: string, offset: number, catalogFor: CatalogFor = on
   const field = describeField(type, path.length === 1 && path[0] === 'kind' ? [] : path) ?? describeField(names, path);
   if (field === undefined) return null;
   const project = bundledProject(type);
-  const need = project && `kubelab has a schema for this kind, but a cluster accepts it only after you install ${project}.`;
+  const need =
+    project && `kubelab has a schema for this kind, but a cluster accepts it only after you install ${project}.`;
   const isType = path.length === 1 && (path[0] === 'kind' || path[0] === 'apiVersion');
   const note = isType ? (need ?? simplificationOf(apiVersion, kind)) : undefined;
   const paragraphs = [
@@ -58,7 +59,9 @@ export function helpAt(text: string, offset: number, catalogFor: CatalogFor = on
 
 function versions(type: Typed, path: FieldPath): readonly string[] {
   const having = releasesWithField(type, path);
-  return having.length === 0 || having.length === RELEASES.length ? [] : [`This field exists ${during(having, KUBERNETES)}.`];
+  return having.length === 0 || having.length === RELEASES.length
+    ? []
+    : [`This field exists ${during(having, KUBERNETES)}.`];
 }
 
 function ownDefault(type: Typed, object: JsonMap, path: FieldPath): readonly string[] {
@@ -72,7 +75,9 @@ function ownDefault(type: Typed, object: JsonMap, path: FieldPath): readonly str
 function defaultsBelow(type: Typed, object: JsonMap, path: FieldPath): readonly string[] {
   const defaults = [...defaultsIn(type, object, Array.isArray(valueAt(object, path)) ? [...path, 0] : path)];
   if (defaults.length === 0) return [];
-  return [`**The API server adds:** ${defaults.map(([key, value]) => code(`${key}: ${defaultText(value)}`)).join(', ')}`];
+  return [
+    `**The API server adds:** ${defaults.map(([key, value]) => code(`${key}: ${defaultText(value)}`)).join(', ')}`,
+  ];
 }
 
 /** A default may repeat the user's text, which must not end the code span. */

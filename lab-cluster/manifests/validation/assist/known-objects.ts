@@ -52,7 +52,9 @@ export class FileObjects {
     const roots: readonly FieldPath[] = Array.isArray(items) ? items.map((_, index) => ['items', index]) : [[]];
     const objects = roots.flatMap((root) => {
       const object = valueAt(value, root);
-      return isMap(object) ? [{ object, written: { segment, root, ...(this.#file !== undefined && { file: this.#file }) } }] : [];
+      return isMap(object)
+        ? [{ object, written: { segment, root, ...(this.#file !== undefined && { file: this.#file }) } }]
+        : [];
     });
     this.#read.set(segment, objects);
     return objects;

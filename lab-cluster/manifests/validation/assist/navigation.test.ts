@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { definitionsAt } from './definition.ts';
 import { deployment, manifest, marked, pod, surroundings } from './testing.ts';
 
-const service = (selector: string, metadata = '') => manifest('Service', 's', `${metadata}spec:\n  selector: { ${selector} }`);
+const service = (selector: string, metadata = '') =>
+  manifest('Service', 's', `${metadata}spec:\n  selector: { ${selector} }`);
 
 describe('Go to Definition', () => {
   const user = pod('      envFrom:\n        - configMapRef: { name: set‸tings }\n');
@@ -12,10 +13,18 @@ describe('Go to Definition', () => {
   test('prefers the file, then the workspace, then the cluster', () => {
     const everywhere = surroundings({ workspace: settings, cluster: settings });
     const start = settings.indexOf('name');
-    expect(definitionsAt(...marked(`${settings}---\n${user}`), everywhere)).toEqual([{ in: 'file', start, end: start + 4 }]);
-    expect(definitionsAt(...marked(user), everywhere)).toEqual([{ in: 'file', file: 'file:///project/other.yaml', start, end: start + 4 }]);
+    expect(definitionsAt(...marked(`${settings}---\n${user}`), everywhere)).toEqual([
+      { in: 'file', start, end: start + 4 },
+    ]);
+    expect(definitionsAt(...marked(user), everywhere)).toEqual([
+      { in: 'file', file: 'file:///project/other.yaml', start, end: start + 4 },
+    ]);
     expect(definitionsAt(...marked(user), surroundings({ cluster: settings }))).toEqual([
-      { in: 'cluster', ref: { plural: 'configmaps', namespace: 'default', name: 'settings' }, path: ['metadata', 'name'] },
+      {
+        in: 'cluster',
+        ref: { plural: 'configmaps', namespace: 'default', name: 'settings' },
+        path: ['metadata', 'name'],
+      },
     ]);
     expect(definitionsAt(...marked(user), surroundings({}))).toEqual([]);
   });

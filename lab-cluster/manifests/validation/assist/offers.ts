@@ -1,4 +1,5 @@
-// The type of a completion, and the completions for values: kinds, enumerations, images, and the names of things that exist. Pure.
+// The type of a completion, and the completions for values: kinds, enumerations, images, and the names of things that
+// exist. Pure.
 import { type CatalogFor, groupOf } from '../../../api/custom/catalog-for.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Typed } from '../../../api/field-lookup.ts';
@@ -42,24 +43,39 @@ export function typeOffers(cursor: Cursor, catalogFor: CatalogFor): readonly Off
   if (path[0] === 'apiVersion') {
     const versions = kinds.filter((one) => kind === undefined || one.kind === kind).map((one) => one.apiVersion);
     const usual = usualApiVersion(kind ?? 'Pod');
-    return [...(usual === undefined ? [] : [usual]), ...versions].map((name) => ({ name, type: 'value', detail: '', insert: name }));
+    return [...(usual === undefined ? [] : [usual]), ...versions].map((name) => ({
+      name,
+      type: 'value',
+      detail: '',
+      insert: name,
+    }));
   }
   const group = groupOf(apiVersion ?? '');
   const fitting = kinds.filter((one) => one.apiVersion === apiVersion);
   const isUsual = (one: Kind): boolean => one.custom?.isPreferred ?? one.apiVersion === usualApiVersion(one.kind);
   const others =
-    cursor.isInList && fitting.length > 0 ? [] : kinds.filter((one) => isUsual(one) && (isBuiltInGroup(group) || one.group === group));
+    cursor.isInList && fitting.length > 0
+      ? []
+      : kinds.filter((one) => isUsual(one) && (isBuiltInGroup(group) || one.group === group));
   return [...fitting, ...others].map((one) => {
     const also = one.apiVersion === apiVersion ? undefined : versionChange(cursor, one.apiVersion);
     const documentation = describeField(one, [])?.description ?? '';
-    return { name: one.kind, type: 'kind', detail: one.apiVersion, documentation, insert: one.kind, ...(also !== undefined && { also }) };
+    return {
+      name: one.kind,
+      type: 'kind',
+      detail: one.apiVersion,
+      documentation,
+      insert: one.kind,
+      ...(also !== undefined && { also }),
+    };
   });
 }
 
 function versionChange({ segment, word, lead }: Cursor, apiVersion: string): TextChange | undefined {
   if (!lead.startsWith('kind:')) return undefined;
   const line = /^apiVersion:[^\r\n#]*?(?= +#|\r?$)/m.exec(segment.text);
-  if (line === null) return { start: word.start - lead.length, end: word.start - lead.length, text: `apiVersion: ${apiVersion}\n` };
+  if (line === null)
+    return { start: word.start - lead.length, end: word.start - lead.length, text: `apiVersion: ${apiVersion}\n` };
   // The segment lacks the word at the cursor.
   const start = segment.start + line.index + (segment.start + line.index > word.start ? word.end - word.start : 0);
   return { start, end: start + line[0].length, text: `apiVersion: ${apiVersion}` };
@@ -84,7 +100,9 @@ export function valueOffers(question: Question, path: FieldPath): readonly Offer
     ...(typeof fallback === 'string' || typeof fallback === 'number' ? [fallback] : []),
   ];
   return [
-    ...(reference === undefined ? [] : targetsOf(reference, cursor.object, text, around)).map((found) => targetOffer(cursor, found)),
+    ...(reference === undefined ? [] : targetsOf(reference, cursor.object, text, around)).map((found) =>
+      targetOffer(cursor, found),
+    ),
     ...labelOffers(question, path),
     ...words.map((word) => valueOffer(cursor, word, word === fallback ? 'default' : '')),
   ];
@@ -100,7 +118,9 @@ function labelOffers({ text, cursor, type, around }: Question, path: FieldPath):
   const part = expressions < 0 ? 'values' : path[expressions + 2];
   if (part === 'key') return labels.map((found) => targetOffer(cursor, { ...found, value: found.label ?? '' }));
   const key = expressions < 0 ? path.at(-1) : valueAt(object, [...path.slice(0, expressions + 2), 'key']);
-  return part === 'values' ? labels.filter(({ label }) => label === key).map((found) => targetOffer(cursor, found)) : [];
+  return part === 'values'
+    ? labels.filter(({ label }) => label === key).map((found) => targetOffer(cursor, found))
+    : [];
 }
 
 /** Each image with its newest tag. After a colon, all tags of that image. */
@@ -137,7 +157,11 @@ export function originOf({ source, value }: FoundTarget): string {
   if (source === undefined) return 'in this manifest';
   const file = source.written?.file;
   const place =
-    source.written === undefined ? 'the cluster' : file === undefined ? 'this file' : decodeURIComponent(file.replace(/.*\//, ''));
+    source.written === undefined
+      ? 'the cluster'
+      : file === undefined
+        ? 'this file'
+        : decodeURIComponent(file.replace(/.*\//, ''));
   const name = nameOf(source.object);
   return `${kindOf(source.object)}${name === value ? '' : ` ${name}`}, in ${place}`;
 }

@@ -1,4 +1,5 @@
-// Finds the position of a line in an object from its indentation alone. Completion needs it, because incomplete YAML does not parse. Pure.
+// Finds the position of a line in an object from its indentation alone. Completion needs it, because incomplete YAML
+// does not parse. Pure.
 import type { FieldPath } from '../field-ranges.ts';
 
 export interface LinePlace {

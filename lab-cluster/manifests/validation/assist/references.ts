@@ -1,11 +1,20 @@
-// Knows which fields of a manifest refer to something else, and finds the things that they can name. Completion and Go to Definition
-// both use it. Pure.
+// Knows which fields of a manifest refer to something else, and finds the things that they can name. Completion and Go
+// to Definition both use it. Pure.
 import { GATEWAY_GROUP } from '../../../api/gateway/types.ts';
 import { kindsNamedAt, plainKind } from '../../application/links/known-kinds/name-fields.ts';
 import { resourceByKind, usualApiVersion } from '../../../clients/kubectl/resources.ts';
 import { type JsonMap, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
-import { dotted, entriesAt, itemPaths, type KnownObject, kindOf, nameOf, namespaceOf, podPathOf } from './known-objects.ts';
+import {
+  dotted,
+  entriesAt,
+  itemPaths,
+  type KnownObject,
+  kindOf,
+  nameOf,
+  namespaceOf,
+  podPathOf,
+} from './known-objects.ts';
 import { kindsWithPods } from '../../application/workload.ts';
 
 /** Something that a field can name. */
@@ -79,14 +88,18 @@ export function referenceAt(object: JsonMap, path: FieldPath): Reference | undef
     field === 'spec.policyName'
       ? stringAt(object, 'kind')?.match(/^\w+AdmissionPolicy(?=Binding$)/)?.[0]
       : NAMED_KINDS.find(([pattern]) => pattern.test(field))?.[1];
-  const kinds = named !== undefined ? [named] : typed !== undefined && written !== undefined ? [written] : (typed ?? []);
+  const kinds =
+    named !== undefined ? [named] : typed !== undefined && written !== undefined ? [written] : (typed ?? []);
   if (kinds.length > 0)
-    return kinds.every((kind) => usualApiVersion(kind) !== undefined) ? { kinds, namespace, targetsIn: names } : undefined;
+    return kinds.every((kind) => usualApiVersion(kind) !== undefined)
+      ? { kinds, namespace, targetsIn: names }
+      : undefined;
   return partReference(object, path, field) ?? ownReference(object, path, field);
 }
 
 function gatewayKindAt(object: JsonMap, field: string, written: string | undefined): string | undefined {
-  const kind = stringAt(object, 'apiVersion')?.startsWith(GATEWAY_GROUP) === true ? GATEWAY_NAMES.get(field) : undefined;
+  const kind =
+    stringAt(object, 'apiVersion')?.startsWith(GATEWAY_GROUP) === true ? GATEWAY_NAMES.get(field) : undefined;
   return (written ?? kind) === kind ? kind : undefined;
 }
 
@@ -95,13 +108,20 @@ function partReference(object: JsonMap, path: FieldPath, field: string): Referen
   const inNamed = (kind: string, up: number, targetsIn: Reference['targetsIn']): Reference => {
     const holder = valueAt(object, path.slice(0, -up));
     const name = stringAt(holder, 'name') ?? stringAt(holder, 'secretName');
-    return { kinds: [kind], namespace: namespaceOf(object), targetsIn: (other) => (nameOf(other) === name ? targetsIn(other) : []) };
+    return {
+      kinds: [kind],
+      namespace: namespaceOf(object),
+      targetsIn: (other) => (nameOf(other) === name ? targetsIn(other) : []),
+    };
   };
   const [, holder, inItems] = /\.(configMap|secret)(?:KeyRef|(\.items))\.key$/.exec(field) ?? [];
-  if (holder !== undefined) return inNamed(holder === 'secret' ? 'Secret' : 'ConfigMap', inItems === undefined ? 1 : 3, keys);
+  if (holder !== undefined)
+    return inNamed(holder === 'secret' ? 'Secret' : 'ConfigMap', inItems === undefined ? 1 : 3, keys);
   const portField = /\.service\.port\.(number|name)$/.exec(field)?.[1];
   if (portField !== undefined)
-    return inNamed('Service', 2, (service) => fields(service, ['spec', 'ports'], portField === 'name' ? 'name' : 'port'));
+    return inNamed('Service', 2, (service) =>
+      fields(service, ['spec', 'ports'], portField === 'name' ? 'name' : 'port'),
+    );
   if (/^spec\.(?:rules\.backendRefs|routes\.services)\.port$/.test(field))
     return inNamed('Service', 1, (service) => fields(service, ['spec', 'ports'], 'port'));
   if (field !== 'spec.ports.targetPort') return undefined;
@@ -119,23 +139,33 @@ function ownReference(object: JsonMap, path: FieldPath, field: string): Referenc
   const spec = [...(podPathOf(object) ?? []), 'spec'];
   const own = (targets: readonly Target[]): Reference => ({ kinds: [], targetsIn: () => targets });
   if (/\.(?:volumeMounts|volumeDevices)\.name$/.test(field)) {
-    const claims = itemPaths(object, ['spec', 'volumeClaimTemplates']).flatMap((claim) => at(object, [...claim, 'metadata', 'name']));
+    const claims = itemPaths(object, ['spec', 'volumeClaimTemplates']).flatMap((claim) =>
+      at(object, [...claim, 'metadata', 'name']),
+    );
     return own([...fields(object, [...spec, 'volumes'], 'name'), ...claims]);
   }
   if (/\.(?:httpGet|tcpSocket|grpc)\.port$/.test(field)) {
     const all = ports(object, path.slice(0, spec.length + 2));
     return own(field.endsWith('grpc.port') ? all.filter(({ value }) => typeof value === 'number') : all);
   }
-  return field.endsWith('.resourceFieldRef.containerName') ? own(fields(object, [...spec, 'containers'], 'name')) : undefined;
+  return field.endsWith('.resourceFieldRef.containerName')
+    ? own(fields(object, [...spec, 'containers'], 'name'))
+    : undefined;
 }
 
 /** The kind of objects whose labels the selector at `path` matches. `path` ends before `matchLabels`. */
-export function selectedKind(object: JsonMap, path: FieldPath): 'Pod' | 'Node' | 'Namespace' | 'PersistentVolume' | 'Service' | undefined {
+export function selectedKind(
+  object: JsonMap,
+  path: FieldPath,
+): 'Pod' | 'Node' | 'Namespace' | 'PersistentVolume' | 'Service' | undefined {
   const field = dotted(path);
   if (field === 'spec.selector' && kindOf(object) === 'ServiceMonitor') return 'Service';
   if (/\.(?:nodeSelector|nodeSelectorTerms|preference)$/.test(field)) return 'Node';
   if (field.endsWith('.namespaceSelector')) return 'Namespace';
-  if (field.endsWith('Templates.spec.selector') || (field === 'spec.selector' && kindOf(object) === 'PersistentVolumeClaim')) {
+  if (
+    field.endsWith('Templates.spec.selector') ||
+    (field === 'spec.selector' && kindOf(object) === 'PersistentVolumeClaim')
+  ) {
     return 'PersistentVolume';
   }
   return /^spec(?:\.jobTemplate\.spec)?\.selector$|\.(?:podSelector|labelSelector)$/.test(field) ? 'Pod' : undefined;
@@ -143,20 +173,27 @@ export function selectedKind(object: JsonMap, path: FieldPath): 'Pod' | 'Node' |
 
 /** True for the selector with which a workload finds the pods of its own template. */
 export function isOwnSelector(object: JsonMap, path: FieldPath): boolean {
-  return path.at(-1) === 'selector' && dotted(path.slice(0, -1)) === dotted(podPathOf(object)?.slice(0, -1) ?? ['none']);
+  return (
+    path.at(-1) === 'selector' && dotted(path.slice(0, -1)) === dotted(podPathOf(object)?.slice(0, -1) ?? ['none'])
+  );
 }
 
 /** The labels that fit into the map at `path`: a selector, or the labels of a template, which its selector needs. */
 export function labelsReference(object: JsonMap, path: FieldPath): Reference | undefined {
   const pod = podPathOf(object);
   if (pod !== undefined && pod.length > 0 && dotted(path) === dotted([...pod, 'metadata', 'labels'])) {
-    const selector = [...pod.slice(0, -1), 'selector', ...(kindOf(object) === 'ReplicationController' ? [] : ['matchLabels'])];
+    const selector = [
+      ...pod.slice(0, -1),
+      'selector',
+      ...(kindOf(object) === 'ReplicationController' ? [] : ['matchLabels']),
+    ];
     return { kinds: [], targetsIn: () => [...labels(object, selector), ...labels(object, ['metadata', 'labels'])] };
   }
   const selector = path.at(-1) === 'matchLabels' ? path.slice(0, -1) : path;
   const kind = selectedKind(object, selector);
   if (kind === undefined) return undefined;
-  if (kind !== 'Pod') return { kinds: [kind], namespace: '*', targetsIn: (other) => labels(other, ['metadata', 'labels']) };
+  if (kind !== 'Pod')
+    return { kinds: [kind], namespace: '*', targetsIn: (other) => labels(other, ['metadata', 'labels']) };
   if (isOwnSelector(object, selector))
     return { kinds: [], targetsIn: () => [...podLabels(object), ...labels(object, ['metadata', 'labels'])] };
   const isAnywhere = valueAt(object, [...selector.slice(0, -1), 'namespaceSelector']) !== undefined;
@@ -174,7 +211,8 @@ export function findTargets(
   const wanted = reference.namespace ?? defaultNamespace;
   return known.flatMap((source) => {
     const kind = kindOf(source.object);
-    const isNamespaced = resourceByKind(usualApiVersion(kind) ?? '', kind)?.namespaced ?? !/^(?:Cluster|AppProject)/.test(kind);
+    const isNamespaced =
+      resourceByKind(usualApiVersion(kind) ?? '', kind)?.namespaced ?? !/^(?:Cluster|AppProject)/.test(kind);
     if (isNamespaced && wanted !== '*' && (namespaceOf(source.object) ?? wanted) !== wanted) return [];
     return reference.targetsIn(source.object).map((target) => ({ ...target, source }));
   });
@@ -194,7 +232,9 @@ function fields(object: JsonMap, list: FieldPath, field: string): readonly Targe
 }
 
 function keys(object: JsonMap): readonly Target[] {
-  return ['data', 'stringData', 'binaryData'].flatMap((map) => entriesAt(object, [map]).map(([key]) => ({ value: key, path: [map, key] })));
+  return ['data', 'stringData', 'binaryData'].flatMap((map) =>
+    entriesAt(object, [map]).map(([key]) => ({ value: key, path: [map, key] })),
+  );
 }
 
 function ports(object: JsonMap, container: FieldPath): readonly Target[] {
@@ -202,7 +242,9 @@ function ports(object: JsonMap, container: FieldPath): readonly Target[] {
 }
 
 function labels(object: JsonMap, path: FieldPath): readonly Target[] {
-  return entriesAt(object, path).flatMap(([label]) => at(object, [...path, label]).map((target) => ({ ...target, label })));
+  return entriesAt(object, path).flatMap(([label]) =>
+    at(object, [...path, label]).map((target) => ({ ...target, label })),
+  );
 }
 
 /** Pods and ReplicaSets that have an owner only repeat its labels, with hashes that change. */

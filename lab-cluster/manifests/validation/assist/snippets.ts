@@ -1,4 +1,5 @@
-// Whole objects for an empty document, in VS Code's snippet syntax. With the proposed words, the API server accepts each of them.
+// Whole objects for an empty document, in VS Code's snippet syntax. With the proposed words, the API server accepts
+// each of them.
 
 export interface ObjectSnippet {
   readonly name: string;
@@ -8,7 +9,11 @@ export interface ObjectSnippet {
 
 /** In the texts below, `<1:web>` is the snippet's placeholder `${1:web}`. */
 function snippet(name: string, purpose: string, ...objects: readonly string[]): ObjectSnippet {
-  return { name, purpose, body: `${objects.join('\n---\n').replace(/<(\d:[^>]*)>/g, (_, inner: string) => `\${${inner}}`)}\n` };
+  return {
+    name,
+    purpose,
+    body: `${objects.join('\n---\n').replace(/<(\d:[^>]*)>/g, (_, inner: string) => `\${${inner}}`)}\n`,
+  };
 }
 
 function object(apiVersion: string, kind: string, name: string, fields = ''): string {
@@ -126,7 +131,8 @@ spec:
 const rbac = 'rbac.authorization.k8s.io';
 const rules = '\nrules:\n  - apiGroups: [""]\n    resources: [<2:pods>]\n    verbs: [<3:get, list, watch>]';
 const claim = '\nspec:\n  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      storage: <2:1Gi>';
-const volume = '\nspec:\n  capacity:\n    storage: <2:1Gi>\n  accessModes: [ReadWriteOnce]\n  hostPath:\n    path: <3:/mnt/data>';
+const volume =
+  '\nspec:\n  capacity:\n    storage: <2:1Gi>\n  accessModes: [ReadWriteOnce]\n  hostPath:\n    path: <3:/mnt/data>';
 const budget = '\nspec:\n  maxUnavailable: <2:1>\n  selector:\n    matchLabels:\n      app: <1:web>';
 const storageClass = '\nprovisioner: <2:kubernetes.io/no-provisioner>\nvolumeBindingMode: WaitForFirstConsumer';
 
@@ -173,10 +179,18 @@ spec:
 export const objectSnippets: readonly ObjectSnippet[] = [
   snippet('Deployment', 'keeps copies of a pod running', deployment),
   snippet('Deployment and Service', 'an application with an address', deployment, plainService),
-  snippet('Pod', 'runs containers on one node', object('v1', 'Pod', 'web', `\n  labels:\n    app: <1:web>\nspec:${indented(server, 2)}`)),
+  snippet(
+    'Pod',
+    'runs containers on one node',
+    object('v1', 'Pod', 'web', `\n  labels:\n    app: <1:web>\nspec:${indented(server, 2)}`),
+  ),
   snippet('Service', 'one address for several pods', plainService),
   snippet('ConfigMap', 'settings for pods', object('v1', 'ConfigMap', 'settings', '\ndata:\n  <2:COLOR>: "<3:blue>"')),
-  snippet('Secret', 'passwords and keys for pods', object('v1', 'Secret', 'login', '\nstringData:\n  <2:password>: "<3:change-me>"')),
+  snippet(
+    'Secret',
+    'passwords and keys for pods',
+    object('v1', 'Secret', 'login', '\nstringData:\n  <2:password>: "<3:change-me>"'),
+  ),
   snippet('Ingress', 'routes HTTP requests to Services', object('networking.k8s.io/v1', 'Ingress', 'web', ingress)),
   snippet('Job', 'runs a pod until it succeeds', object('batch/v1', 'Job', 'hello', job)),
   snippet(
@@ -187,7 +201,12 @@ export const objectSnippets: readonly ObjectSnippet[] = [
   snippet(
     'StatefulSet',
     'pods with lasting names and disks',
-    object('apps/v1', 'StatefulSet', 'web', `\nspec:\n  serviceName: <1:web>\n  replicas: <4:2>${selectorAndTemplate}${claimTemplate}`),
+    object(
+      'apps/v1',
+      'StatefulSet',
+      'web',
+      `\nspec:\n  serviceName: <1:web>\n  replicas: <4:2>${selectorAndTemplate}${claimTemplate}`,
+    ),
     object('v1', 'Service', 'web', `\nspec:\n  clusterIP: None${service}`),
   ),
   snippet('DaemonSet', 'one pod on each node', object('apps/v1', 'DaemonSet', 'web', `\nspec:${selectorAndTemplate}`)),
@@ -198,19 +217,39 @@ export const objectSnippets: readonly ObjectSnippet[] = [
   snippet('Namespace', 'a group of objects', object('v1', 'Namespace', 'team')),
   snippet('ServiceAccount', 'an identity for pods', object('v1', 'ServiceAccount', 'app')),
   snippet('Role', 'permissions in one namespace', object(`${rbac}/v1`, 'Role', 'pod-reader', rules)),
-  snippet('RoleBinding', 'grants a role in one namespace', object(`${rbac}/v1`, 'RoleBinding', 'read-pods', binding('Role'))),
+  snippet(
+    'RoleBinding',
+    'grants a role in one namespace',
+    object(`${rbac}/v1`, 'RoleBinding', 'read-pods', binding('Role')),
+  ),
   snippet('ClusterRole', 'permissions for any namespace', object(`${rbac}/v1`, 'ClusterRole', 'pod-reader', rules)),
   snippet(
     'ClusterRoleBinding',
     'grants a role everywhere',
     object(`${rbac}/v1`, 'ClusterRoleBinding', 'read-pods', binding('ClusterRole')),
   ),
-  snippet('NetworkPolicy', 'limits who can reach pods', object('networking.k8s.io/v1', 'NetworkPolicy', 'allow-client', networkPolicy)),
-  snippet('HorizontalPodAutoscaler', 'scales a workload by load', object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', autoscaler)),
+  snippet(
+    'NetworkPolicy',
+    'limits who can reach pods',
+    object('networking.k8s.io/v1', 'NetworkPolicy', 'allow-client', networkPolicy),
+  ),
+  snippet(
+    'HorizontalPodAutoscaler',
+    'scales a workload by load',
+    object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', autoscaler),
+  ),
   snippet('PodDisruptionBudget', 'limits evictions', object('policy/v1', 'PodDisruptionBudget', 'web', budget)),
-  snippet('ResourceQuota', 'limits a namespace', object('v1', 'ResourceQuota', 'quota', '\nspec:\n  hard:\n    pods: "<2:10>"')),
+  snippet(
+    'ResourceQuota',
+    'limits a namespace',
+    object('v1', 'ResourceQuota', 'quota', '\nspec:\n  hard:\n    pods: "<2:10>"'),
+  ),
   snippet('LimitRange', 'default requests and limits', object('v1', 'LimitRange', 'defaults', limits)),
-  snippet('PriorityClass', 'ranks pods for the scheduler', object('scheduling.k8s.io/v1', 'PriorityClass', 'high', '\nvalue: <2:1000>')),
+  snippet(
+    'PriorityClass',
+    'ranks pods for the scheduler',
+    object('scheduling.k8s.io/v1', 'PriorityClass', 'high', '\nvalue: <2:1000>'),
+  ),
   snippet('CustomResourceDefinition', 'adds a kind to the API', definition),
 ];
 

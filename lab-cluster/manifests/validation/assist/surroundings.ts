@@ -26,7 +26,12 @@ export const noSurroundings: Surroundings = {
 };
 
 /** What a reference of `object` can name. Targets in `text`, its own file, come first. */
-export function targetsOf(reference: Reference, object: JsonMap, text: string, around: Surroundings): readonly FoundTarget[] {
+export function targetsOf(
+  reference: Reference,
+  object: JsonMap,
+  text: string,
+  around: Surroundings,
+): readonly FoundTarget[] {
   const { kinds } = reference;
   const known = kinds.length === 0 ? [] : [...new FileObjects(text).ofKinds(kinds), ...around.objects(kinds)];
   return findTargets(reference, object, known, around.namespace);

@@ -9,7 +9,13 @@ export function marked(text: string): readonly [text: string, offset: number] {
 }
 
 /** The objects of a file of the workspace and of the cluster, both as YAML. */
-export function surroundings({ workspace = '', cluster = '' }: { readonly workspace?: string; readonly cluster?: string }): Surroundings {
+export function surroundings({
+  workspace = '',
+  cluster = '',
+}: {
+  readonly workspace?: string;
+  readonly cluster?: string;
+}): Surroundings {
   return {
     ...noSurroundings,
     objects: (kinds) => [
@@ -29,7 +35,8 @@ export function manifest(kind: string, name: string, fields = '', apiVersion = '
 }
 
 export function deployment(name: string, selector: string, labels = selector): string {
-  const containers = '      containers:\n        - name: a\n          image: nginx\n          ports: [{ name: http, containerPort: 8080 }]';
+  const containers =
+    '      containers:\n        - name: a\n          image: nginx\n          ports: [{ name: http, containerPort: 8080 }]';
   const spec = `spec:\n  selector:\n    matchLabels:\n      ${selector}\n  template:\n    metadata:\n      labels:\n        ${labels}\n    spec:\n${containers}`;
   return manifest('Deployment', name, spec, 'apps/v1');
 }

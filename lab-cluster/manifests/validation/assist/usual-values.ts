@@ -8,7 +8,8 @@ const TOPOLOGY = 'kubernetes.io/hostname topology.kubernetes.io/zone topology.ku
 const NODE_LABELS = `${TOPOLOGY} kubernetes.io/os kubernetes.io/arch`;
 const CAPABILITIES =
   'ALL NET_BIND_SERVICE NET_ADMIN NET_RAW SYS_ADMIN SYS_TIME SYS_PTRACE SYS_CHROOT CHOWN DAC_OVERRIDE FOWNER KILL SETGID SETUID IPC_LOCK';
-const SUBRESOURCES = 'pods/log pods/exec pods/portforward pods/eviction pods/status nodes/proxy nodes/status deployments/scale';
+const SUBRESOURCES =
+  'pods/log pods/exec pods/portforward pods/eviction pods/status nodes/proxy nodes/status deployments/scale';
 
 /** The patterns match `Kind:path.without.indexes`. The first match counts. */
 const VALUES: Table = [
@@ -18,7 +19,10 @@ const VALUES: Table = [
   [/^CustomResourceDefinition:.*\.additionalPrinterColumns\.type$/, 'string integer number boolean date'],
   [/\.openAPIV3Schema\.type$/, 'object'],
   [/\.openAPIV3Schema\..*\.type$/, 'string integer number boolean object array'],
-  [/\.openAPIV3Schema\..*\.format$/, 'date-time date duration uri email hostname ipv4 ipv6 cidr mac uuid byte password int32 int64'],
+  [
+    /\.openAPIV3Schema\..*\.format$/,
+    'date-time date duration uri email hostname ipv4 ipv6 cidr mac uuid byte password int32 int64',
+  ],
   [/\.x-kubernetes-list-type$/, 'atomic set map'],
   [/\.x-kubernetes-map-type$/, 'granular atomic'],
   [
@@ -51,7 +55,10 @@ const VALUES: Table = [
   [/\.topologyKey$/, TOPOLOGY],
   [/\.(?:nodeSelectorTerms|preference)\.matchExpressions\.key$/, NODE_LABELS],
   [/\.nodeSelector\.kubernetes\.io\/os$/, 'linux windows'],
-  [/\.tolerations\.key$/, 'node-role.kubernetes.io/control-plane node.kubernetes.io/not-ready node.kubernetes.io/unreachable'],
+  [
+    /\.tolerations\.key$/,
+    'node-role.kubernetes.io/control-plane node.kubernetes.io/not-ready node.kubernetes.io/unreachable',
+  ],
   [/\.onPodConditions\.type$/, 'DisruptionTarget'],
   [/\.serviceAccountName$/, 'default'],
   [/:roleRef\.name$/, 'view edit admin cluster-admin'],
@@ -73,7 +80,10 @@ const KEYS: Table = [
   ],
   [/\.nodeSelector$/, NODE_LABELS],
   [/\.namespaceSelector\.matchLabels$/, 'kubernetes.io/metadata.name'],
-  [/^Namespace:metadata\.labels$/, 'pod-security.kubernetes.io/enforce pod-security.kubernetes.io/audit pod-security.kubernetes.io/warn'],
+  [
+    /^Namespace:metadata\.labels$/,
+    'pod-security.kubernetes.io/enforce pod-security.kubernetes.io/audit pod-security.kubernetes.io/warn',
+  ],
   [
     /metadata\.labels$/,
     'app app.kubernetes.io/name app.kubernetes.io/instance app.kubernetes.io/version app.kubernetes.io/component app.kubernetes.io/part-of',

@@ -1,4 +1,5 @@
-// Keeps one message for one mistake: drops the findings that only follow from others, and joins those that have the same repair.
+// Keeps one message for one mistake: drops the findings that only follow from others, and joins those that have the
+// same repair.
 import { isBelow, printPath } from '../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';
@@ -52,7 +53,8 @@ function repairKey(mistake: Mistake): string {
 function isCausedByGap(mistake: Mistake, gap: FieldPath): boolean {
   const { path, object, finding } = mistake;
   if (isBelow(path, gap)) return true;
-  if (isBelow(gap, path)) return gap.length === path.length + 1 || /Required|must (?:specify|set)|no such key/.test(finding.message);
+  if (isBelow(gap, path))
+    return gap.length === path.length + 1 || /Required|must (?:specify|set)|no such key/.test(finding.message);
   // A default, or one of several alternatives, takes the place of the value.
   const isSibling = isBelow(gap, presentPart(object, path)) && gap.length === presentPart(object, path).length + 1;
   return isSibling && valueAt(object, path) === undefined && !finding.message.endsWith('Required value');
@@ -64,7 +66,8 @@ function follows(mistake: Mistake, others: readonly Mistake[], faulty: readonly 
   // The field belongs where it is missing, such as a Job's `restartPolicy` in its container.
   if (finding.reason === 'Dropped')
     return others.some((other) => other.path.at(-1) === path.at(-1) && valueAt(object, other.path) === undefined);
-  if (finding.severity !== 'error') return finding.reason === 'Warning' && path.length > 0 && faulty.some((other) => isBelow(other, path));
+  if (finding.severity !== 'error')
+    return finding.reason === 'Warning' && path.length > 0 && faulty.some((other) => isBelow(other, path));
   if (SELECTOR_MISMATCH.test(finding.message) || /invalid label selector|empty selector/.test(finding.message)) {
     const lacksTemplate = SELECTOR_MISMATCH.test(finding.message) && !valueAt(object, path.slice(0, -2));
     const cause = lacksTemplate ? /^spec\b/ : /(?:^|\.)spec(?:\.selector\b|\.template(?:$|\.metadata(?:$|\.labels\.)))/;
@@ -74,12 +77,17 @@ function follows(mistake: Mistake, others: readonly Mistake[], faulty: readonly 
     if (!value) return others.some((other) => isBelow(other.path, path));
     const volumes = [...path.slice(0, -5), 'volumes'];
     const own = itemPaths(object, volumes).find((item) => valueAt(object, [...item, 'name']) === value);
-    const hidesName = (other: FieldPath): boolean => /(?:volumes|volumeClaimTemplates(?:\.metadata)?)(?:\.name)?$/.test(dotted(other));
+    const hidesName = (other: FieldPath): boolean =>
+      /(?:volumes|volumeClaimTemplates(?:\.metadata)?)(?:\.name)?$/.test(dotted(other));
     return faulty.some((other) => hidesName(other) || (own !== undefined && isBelow(other, own)));
   }
   // The server copies some values, such as `port` to `targetPort`, or a Job's name to its labels.
   const quoted = quotedValue(mistake);
-  if (quoted === undefined || (value !== undefined && (typeof value !== 'object' || JSON.stringify(value).includes(quoted)))) return false;
+  if (
+    quoted === undefined ||
+    (value !== undefined && (typeof value !== 'object' || JSON.stringify(value).includes(quoted)))
+  )
+    return false;
   const mayBeSource = (other: Mistake): boolean =>
     isMissing(mistake)
       ? path.at(-1) === 'targetPort' && isBelow(other.path, path.slice(0, -1))

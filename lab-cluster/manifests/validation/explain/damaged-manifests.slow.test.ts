@@ -27,32 +27,43 @@ const cases: (readonly [Kind, unknown])[] = kinds.map((kind) => [
   { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { name: 'a' } },
 ]);
 const folder = join(import.meta.dirname, '../../../api/tests/testdata');
-for (const name of readdirSync(folder)) answerCases(readFileSync(join(folder, name), 'utf8'), (kind, object) => cases.push([kind, object]));
+for (const name of readdirSync(folder))
+  answerCases(readFileSync(join(folder, name), 'utf8'), (kind, object) => cases.push([kind, object]));
 
-const catalogWith = (kind: Typed) => () => Object.assign(Object.create(builtInCatalog) as typeof builtInCatalog, { kindOf: () => kind });
+const catalogWith = (kind: Typed) => () =>
+  Object.assign(Object.create(builtInCatalog) as typeof builtInCatalog, { kindOf: () => kind });
 const isError = ({ severity }: { readonly severity: string }): boolean => severity === 'error';
 const errorsIn = (text: string, kind: Typed) =>
   readManifest(text, checkManifest, 'manifest', catalogWith(kind), 'command').problems.filter(isError);
-const textOf = (object: unknown): string => stringify(object, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false });
+const textOf = (object: unknown): string =>
+  stringify(object, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false });
 const isPlain = (sentence: string | undefined, field: string): boolean =>
   sentence !== undefined &&
   !JARGON.test(sentence) &&
   !(/\..*\..*\[/.test(field) && sentence.includes(field)) &&
   !sentence.startsWith(`${field}:`);
 
-const snippets = objectSnippets.flatMap(({ body }) => proposedText(body).split('---\n')).map((text) => parse(text) as Typed);
+const snippets = objectSnippets
+  .flatMap(({ body }) => proposedText(body).split('---\n'))
+  .map((text) => parse(text) as Typed);
 const valid = [...snippets.map((object) => [object, object] as const), ...cases].filter(
   ([kind, object]) =>
-    formAt(kind, []) !== undefined && JSON.stringify(object).length < 1000 && checkManifest(object, catalogWith(kind)).length === 0,
+    formAt(kind, []) !== undefined &&
+    JSON.stringify(object).length < 1000 &&
+    checkManifest(object, catalogWith(kind)).length === 0,
 );
 
 test('explains every error of the cases in plain words, and rejects the same objects as the server', () => {
   const faults = cases.flatMap(([kind, object]) => {
     const catalogFor = catalogWith(kind);
     const findings = checkManifest(object, catalogFor);
-    const mistakes = findMistakes(object, findings, { check: checkManifest, catalogFor }).filter(({ finding }) => isError(finding));
+    const mistakes = findMistakes(object, findings, { check: checkManifest, catalogFor }).filter(({ finding }) =>
+      isError(finding),
+    );
     expect(mistakes.length > 0).toBe(findings.some(isError));
-    return mistakes.filter((each) => !isPlain(explainMistake(each), each.finding.field)).map((each) => explainMistake(each));
+    return mistakes
+      .filter((each) => !isPlain(explainMistake(each), each.finding.field))
+      .map((each) => explainMistake(each));
   });
   expect(faults).toEqual([]);
 });
@@ -73,7 +84,11 @@ function damage(kind: Typed, object: unknown, path: FieldPath, misspells: boolea
     delete owner[key];
     owner[key.charAt(0) + key] = value;
   } else if (Array.isArray(value)) owner[key] = value.length === 1 ? value[0] : true;
-  else owner[key] = /^(?:integer|boolean)$/.test(scalarTypeAt(kind, path)) && typeof value !== 'object' ? JSON.stringify(value) : [value];
+  else
+    owner[key] =
+      /^(?:integer|boolean)$/.test(scalarTypeAt(kind, path)) && typeof value !== 'object'
+        ? JSON.stringify(value)
+        : [value];
 }
 
 test('gives k plain messages for k independent mistakes, in every kind', async () => {
@@ -84,20 +99,28 @@ test('gives k plain messages for k independent mistakes, in every kind', async (
   });
   const faults = (await Promise.all(samples)).flat().flatMap(([[kind, original], picks]) => {
     const object = structuredClone(original);
-    const paths = pathsIn(object).filter((path) => !/^(?:apiVersion|kind|status)$/.test(String(path[0])) && path.join() !== 'metadata');
+    const paths = pathsIn(object).filter(
+      (path) => !/^(?:apiVersion|kind|status)$/.test(String(path[0])) && path.join() !== 'metadata',
+    );
     const damaged: FieldPath[] = [];
     for (const [index, misspells] of picks) {
       const path = paths[index % paths.length] ?? [];
       const alone = structuredClone(original);
       damage(kind, alone, path, misspells);
-      if (damaged.some((other) => isBelow(path, other) || isBelow(other, path)) || !checkManifest(alone, catalogWith(kind)).some(isError))
+      if (
+        damaged.some((other) => isBelow(path, other) || isBelow(other, path)) ||
+        !checkManifest(alone, catalogWith(kind)).some(isError)
+      )
         continue;
       damage(kind, object, path, misspells);
       damaged.push(path);
     }
     const errors = errorsIn(textOf(object), kind);
-    const isRight = errors.length === damaged.length && errors.every(({ explanation, code }) => isPlain(explanation, code));
-    return isRight ? [] : [`${JSON.stringify(object)} ${damaged.join(' ')}: ${errors.map(({ explanation }) => explanation).join(' | ')}`];
+    const isRight =
+      errors.length === damaged.length && errors.every(({ explanation, code }) => isPlain(explanation, code));
+    return isRight
+      ? []
+      : [`${JSON.stringify(object)} ${damaged.join(' ')}: ${errors.map(({ explanation }) => explanation).join(' | ')}`];
   });
   expect(faults).toEqual([]);
 });

@@ -17,7 +17,10 @@ import { typeSentence } from './type-sentences.ts';
 import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, subjectOf, withArticle } from './words.ts';
 import { adviceSentence, safe } from '../../../base/text/repair-harm.ts';
 
-/** `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is known. */
+/**
+ * `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is
+ * known.
+ */
 export function explainMistake(mistake: Mistake, source?: string): string | undefined {
   const { releaseNote, isOfOtherVersion, message } = mistake.finding;
   if (releaseNote === undefined) return sentenceOf(mistake, source);
@@ -47,7 +50,8 @@ function otherReleaseSentence(mistake: Mistake, project: string): string {
     const known = suggestion === undefined ? '' : ` kubelab knows ${code(suggestion)}.`;
     return `${code(kind.kind)} in ${code(kind.apiVersion)} is not checked. ${doubt} have it.${known}`;
   }
-  if (reason === 'FieldValueTooMany') return `${subjectOf(path)} has more items than kubelab's schema allows. ${doubt} allow more.`;
+  if (reason === 'FieldValueTooMany')
+    return `${subjectOf(path)} has more items than kubelab's schema allows. ${doubt} allow more.`;
   if (reason !== 'UnknownField')
     return `kubelab does not know the value ${code(valueAt(object, path))}. ${doubt} have it. Otherwise use ${choices(allowedValues(message))}.`;
   const home = homeOf(mistake);
@@ -61,7 +65,9 @@ function warningSentence({ path, finding: { message } }: Mistake): string {
     .replace(/\bspec\.(?:\w+\.)*?(?=\w+\[)/g, '')
     .replace(/,? *regex used for validation is '.*?'\)/g, ')')
     .replace(/\.?$/, '.');
-  return /^(?:deprecated|non-functional|ignored)\b/.test(words) ? `${code(lastKey(path))} is ${words}` : upperFirst(words);
+  return /^(?:deprecated|non-functional|ignored)\b/.test(words)
+    ? `${code(lastKey(path))} is ${words}`
+    : upperFirst(words);
 }
 
 /** Admission rejects an object as a whole. */
@@ -79,7 +85,12 @@ function refusalSentence(message: string): string | undefined {
   return pattern && upperFirst(message.replace(pattern, sentence));
 }
 
-function kindSentence({ kind: { apiVersion, kind }, path, intent, finding: { suggestion, severity } }: Mistake): string {
+function kindSentence({
+  kind: { apiVersion, kind },
+  path,
+  intent,
+  finding: { suggestion, severity },
+}: Mistake): string {
   if (intent.type !== 'replace') {
     if (severity === 'warning')
       return `${code(kind)} is not checked. Add its CustomResourceDefinition to your files, or install it in the cluster.`;
@@ -106,7 +117,10 @@ function fieldSentence(mistake: Mistake): string {
   if (intent.type === 'move') return moveSentence(mistake, intent.home);
   if (intent.type === 'rename') return faultAndRepair(fault, `Write ${code(intent.name)}.`);
   if (intent.type === 'unwrap')
-    return faultAndRepair(fault, /labels$/i.test(name) ? 'List the labels directly.' : 'Remove this line and unindent its fields.');
+    return faultAndRepair(
+      fault,
+      /labels$/i.test(name) ? 'List the labels directly.' : 'Remove this line and unindent its fields.',
+    );
   const known = fieldsAt(kind, parent).map((field) => field.name);
   const twin = known.find((other) => name.length > 4 && isTypo(name, other));
   if (twin !== undefined) return faultAndRepair(fault, `Merge it into ${code(twin)}, or remove it.`);
@@ -120,7 +134,8 @@ function fieldSentence(mistake: Mistake): string {
 function moveSentence({ kind, object, path, others }: Mistake, home: FieldPath): string {
   const parent = path.slice(0, -1);
   const all = [path, ...others.map((other) => other.path)].map((each) => code(each.at(-1)));
-  const names = all.join().length <= 32 ? listed(all) : all.length > 1 ? `this field and ${all.length - 1} more` : 'this field';
+  const names =
+    all.join().length <= 32 ? listed(all) : all.length > 1 ? `this field and ${all.length - 1} more` : 'this field';
   const detail = names.endsWith('more') ? ` They are ${listed(all, 8)}.` : '';
   if (isBelow(home, parent) && valueAt(object, home.slice(0, parent.length + 1)) === undefined) {
     const levels = dotted(home.slice(parent.length)).split('.');

@@ -29,7 +29,9 @@ export function homeOf(site: Site): FieldPath | undefined {
 export function isOnlyHome(site: Site): boolean {
   const [home, another] = homesOf(site);
   const isChosen = (at: number): boolean =>
-    home?.[at] === 0 && !isBelow(site.path, home.slice(0, at + 1)) && itemPaths(site.object, home.slice(0, at)).length !== 1;
+    home?.[at] === 0 &&
+    !isBelow(site.path, home.slice(0, at + 1)) &&
+    itemPaths(site.object, home.slice(0, at)).length !== 1;
   return home !== undefined && another === undefined && !home.some((_, at) => isChosen(at));
 }
 
@@ -55,7 +57,8 @@ function candidatesOf({ kind, object, path: field }: Site): readonly Candidate[]
   for (const { path, added } of found) {
     if (found.length > MAX_VISITED) break;
     if (formAt(kind, path) === 'map') {
-      if (path.length < parent.length && isBelow(parent, path)) found.push({ path: parent.slice(0, path.length + 1), added });
+      if (path.length < parent.length && isBelow(parent, path))
+        found.push({ path: parent.slice(0, path.length + 1), added });
       continue;
     }
     const isAtParent = isBelow(path, parent) && path.length - added.length === parent.length && added.length < 2;
@@ -73,7 +76,11 @@ function candidatesOf({ kind, object, path: field }: Site): readonly Candidate[]
 }
 
 /** `strays`: the unknown fields beside this one, and itself. */
-function takesField({ kind, object, path }: Site, { path: home, added }: Candidate, strays: readonly string[]): boolean {
+function takesField(
+  { kind, object, path }: Site,
+  { path: home, added }: Candidate,
+  strays: readonly string[],
+): boolean {
   const [parent, name, value] = [path.slice(0, -1), String(path.at(-1)), valueAt(object, path)];
   if ((valueAt(object, [...home, name]) ?? null) !== null || !couldBeAt(kind, [...home, name], value)) return false;
   if (formAt(kind, home) === 'map') {

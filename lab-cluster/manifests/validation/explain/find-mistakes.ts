@@ -1,4 +1,5 @@
-// Finds all mistakes of an object at once. The API server stops at an unknown kind or a wrong type, so a copy is corrected and checked again.
+// Finds all mistakes of an object at once. The API server stops at an unknown kind or a wrong type, so a copy is
+// corrected and checked again.
 import type { CatalogFor } from '../../../api/custom/catalog-for.ts';
 import { formAt, type Typed, typedOf } from '../../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../../api/manifest-problem.ts';
@@ -30,7 +31,11 @@ export interface Examined {
 }
 
 /** `findings`: the result of checking `object`. If one of them is an error, so is one of the mistakes. */
-export function findMistakes(object: unknown, findings: readonly ManifestProblem[], checker: Checker): readonly Mistake[] {
+export function findMistakes(
+  object: unknown,
+  findings: readonly ManifestProblem[],
+  checker: Checker,
+): readonly Mistake[] {
   return examine(object, findings, checker).mistakes;
 }
 
@@ -51,8 +56,12 @@ export function examine(object: unknown, findings: readonly ManifestProblem[], c
     if (isLast) return { mistakes: [...joined(corrected), ...all] };
     const misshapen = all.filter(({ finding }) => isAboutShape(finding) && finding.otherReleaseOf === undefined);
     const next =
-      misshapen.length > 0 ? misshapen : all.filter(({ finding, intent }) => finding.severity === 'error' && intent.type === 'replace');
-    const fresh = next.filter(({ path }) => !draft.gaps.some((gap) => gap.length === path.length && isBelow(path, gap)));
+      misshapen.length > 0
+        ? misshapen
+        : all.filter(({ finding, intent }) => finding.severity === 'error' && intent.type === 'replace');
+    const fresh = next.filter(
+      ({ path }) => !draft.gaps.some((gap) => gap.length === path.length && isBelow(path, gap)),
+    );
     if (fresh.length === 0)
       return {
         mistakes: joined([...corrected, ...withoutConsequences(all, draft.gaps)]),
@@ -64,19 +73,28 @@ export function examine(object: unknown, findings: readonly ManifestProblem[], c
     const foreign = fresh.flatMap(({ path, intent }) =>
       intent.type === 'foreign' ? intent.successors.filter((each) => isBelow(path, each)) : [],
     );
-    corrected.push(...fresh.filter(({ path, intent }) => intent.type === 'foreign' || !foreign.some((part) => isBelow(path, part))));
+    corrected.push(
+      ...fresh.filter(({ path, intent }) => intent.type === 'foreign' || !foreign.some((part) => isBelow(path, part))),
+    );
     found = checker.check(draft.object, checker.catalogFor);
   }
 }
 
 /** `left` are the findings of the draft. */
-function meantObject(draft: Draft, kind: Typed, corrected: readonly Mistake[], left: readonly ManifestProblem[]): MeantObject {
+function meantObject(
+  draft: Draft,
+  kind: Typed,
+  corrected: readonly Mistake[],
+  left: readonly ManifestProblem[],
+): MeantObject {
   const invalid = left.flatMap(({ severity, path }) => (severity === 'error' ? [path] : []));
   // An unknown field may have been meant as any field of its parent.
   const lost = corrected.flatMap(({ finding, intent, path }) =>
     finding.reason === 'UnknownField' && intent.type === 'unknown' ? [path] : [],
   );
-  const emptyItems = invalid.map((path) => path.slice(0, -1)).filter((parent) => valueAt(draft.object, parent) === null);
+  const emptyItems = invalid
+    .map((path) => path.slice(0, -1))
+    .filter((parent) => valueAt(draft.object, parent) === null);
   // As in the API server's Go types, a required field that is missing is empty.
   const filled = new EditedObject(draft.object);
   for (const path of invalid) filled.add(path, emptyValue(kind, path));
@@ -95,7 +113,11 @@ function emptyValue(kind: Typed, path: FieldPath): unknown {
 }
 
 /** The mistakes behind findings that only a cluster can make, so that nothing can be checked again. */
-export function mistakesOf(object: unknown, findings: readonly ManifestProblem[], catalogFor: CatalogFor): readonly Mistake[] {
+export function mistakesOf(
+  object: unknown,
+  findings: readonly ManifestProblem[],
+  catalogFor: CatalogFor,
+): readonly Mistake[] {
   const kind = typeOf(object, catalogFor);
   const all = findings.map((finding) => {
     const site = { kind, object, path: finding.path };
@@ -115,7 +137,11 @@ function itemMistakes(list: unknown, findings: readonly ManifestProblem[], check
     if (root[0] !== 'items') return mistakesOf(list, own, checker.catalogFor);
     const inList = (mistake: Mistake): Mistake => {
       const path = [...root, ...mistake.finding.path];
-      return { ...mistake, finding: { ...mistake.finding, path, field: printPath(path) }, others: mistake.others.map(inList) };
+      return {
+        ...mistake,
+        finding: { ...mistake.finding, path, field: printPath(path) },
+        others: mistake.others.map(inList),
+      };
     };
     const inItem = own.map((finding) => ({ ...finding, path: finding.path.slice(2) }));
     return findMistakes(valueAt(list, root), inItem, checker).map(inList);
@@ -135,11 +161,13 @@ class Draft extends EditedObject {
     this.set(path, intent.type === 'replace' ? intent.value : undefined);
     if (intent.type === 'rename') this.#move(path, [...parent, intent.name], value);
     else if (intent.type === 'move') this.#move(path, [...intent.home, ...path.slice(-1)], value);
-    else if (intent.type === 'unwrap') for (const [key, inner] of entriesAt(value, [])) this.#move([...path, key], [...parent, key], inner);
+    else if (intent.type === 'unwrap')
+      for (const [key, inner] of entriesAt(value, [])) this.#move([...path, key], [...parent, key], inner);
     else if (intent.type !== 'replace') this.gaps.push(path, ...(intent.type === 'foreign' ? intent.successors : []));
     else if (Array.isArray(intent.value)) this.noteMove(path, [...path, 0]);
     else if (Array.isArray(value))
-      for (const at of value.keys()) for (const [key] of entriesAt(value, [at])) this.noteMove([...path, at, key], [...path, key]);
+      for (const at of value.keys())
+        for (const [key] of entriesAt(value, [at])) this.noteMove([...path, at, key], [...path, key]);
   }
 
   #move(from: FieldPath, to: FieldPath, value: unknown): void {

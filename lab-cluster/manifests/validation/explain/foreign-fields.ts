@@ -1,10 +1,15 @@
-// Fields that authors bring from older versions of the API, from similar kinds, or from Docker Compose. No schema knows what replaces them.
+// Fields that authors bring from older versions of the API, from similar kinds, or from Docker Compose. No schema knows
+// what replaces them.
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import { dotted } from '../assist/known-objects.ts';
 import type { Intent, Site } from './mistake-types.ts';
 
 /** The patterns match `Kind:path.without.indexes`. A successor is a path from the field's parent. */
-type Row = readonly [field: RegExp, successor: string, sentence: (value: string, sibling: (name: string) => string | undefined) => string];
+type Row = readonly [
+  field: RegExp,
+  successor: string,
+  sentence: (value: string, sibling: (name: string) => string | undefined) => string,
+];
 
 const older = (written: string): string => `Write \`${written}\` instead. This form is from an older API version.`;
 
@@ -18,8 +23,16 @@ const ROWS: readonly Row[] = [
       return `Write \`service: ${service}\` instead of \`serviceName\` and \`servicePort\`.`;
     },
   ],
-  [/^Horizontal.*\.targetAverageUtilization$/, 'target', (value) => older(`target: {type: Utilization, averageUtilization: ${value}}`)],
-  [/^Horizontal.*\.targetAverageValue$/, 'target', (value) => older(`target: {type: AverageValue, averageValue: ${value}}`)],
+  [
+    /^Horizontal.*\.targetAverageUtilization$/,
+    'target',
+    (value) => older(`target: {type: Utilization, averageUtilization: ${value}}`),
+  ],
+  [
+    /^Horizontal.*\.targetAverageValue$/,
+    'target',
+    (value) => older(`target: {type: AverageValue, averageValue: ${value}}`),
+  ],
   [/^Horizontal.*\.targetValue$/, 'target', (value) => older(`target: {type: Value, value: ${value}}`)],
   [/^Horizontal.*\.metricName$/, 'metric', (value) => older(`metric: {name: ${value}}`)],
   [/^Horizontal\w+:spec\.(?:metrics|behavior)$/, '', () => 'This field needs `apiVersion: autoscaling/v2`.'],
@@ -28,21 +41,37 @@ const ROWS: readonly Row[] = [
     '',
     () => 'This field needs `apiVersion: autoscaling/v1`. In `autoscaling/v2`, use `metrics`.',
   ],
-  [/^CustomResourceDefinition:spec\.version$/, 'versions', (value) => older(`versions: [{name: ${value}, served: true, storage: true}]`)],
+  [
+    /^CustomResourceDefinition:spec\.version$/,
+    'versions',
+    (value) => older(`versions: [{name: ${value}, served: true, storage: true}]`),
+  ],
   [
     /^CustomResourceDefinition:spec\.validation$/,
     'versions',
     () => 'Rename `validation` to `schema`, and move it into each item of `versions`.',
   ],
-  [/^CustomResourceDefinition:spec\.(?:additionalPrinterColumns|subresources)$/, '', () => 'Move this field into each item of `versions`.'],
+  [
+    /^CustomResourceDefinition:spec\.(?:additionalPrinterColumns|subresources)$/,
+    '',
+    () => 'Move this field into each item of `versions`.',
+  ],
   [/[:.]\$patch$/, '', () => '`$patch` works only in a patch. List this file under `patches` in a kustomization.'],
   [
     /^Pod:spec\.(?:replicas|selector|template)$/,
     'containers',
     () => 'A Pod has no `replicas`, `selector` or `template`. Use a Deployment (`apps/v1`).',
   ],
-  [/^PersistentVolumeClaim:spec\.capacity$/, 'resources', () => 'A claim has no `capacity`. Put `storage` under `resources.requests`.'],
-  [/^PersistentVolume:spec\.resources$/, 'capacity', () => 'A PersistentVolume has no `resources`. Put `storage` under `capacity`.'],
+  [
+    /^PersistentVolumeClaim:spec\.capacity$/,
+    'resources',
+    () => 'A claim has no `capacity`. Put `storage` under `resources.requests`.',
+  ],
+  [
+    /^PersistentVolume:spec\.resources$/,
+    'capacity',
+    () => 'A PersistentVolume has no `resources`. Put `storage` under `capacity`.',
+  ],
   [/^DaemonSet:spec\.replicas$/, '', () => 'Remove `replicas`. A DaemonSet runs one pod on each node.'],
   [
     /^Deployment:spec\.volumeClaimTemplates$/,
@@ -54,7 +83,11 @@ const ROWS: readonly Row[] = [
     '',
     () => 'Only a StatefulSet has this field. Remove it, or write `kind: StatefulSet`.',
   ],
-  [/^Job:spec\.(?:schedule|jobTemplate)$/, 'template', () => 'A Job has no `schedule` or `jobTemplate`. Use `kind: CronJob`.'],
+  [
+    /^Job:spec\.(?:schedule|jobTemplate)$/,
+    'template',
+    () => 'A Job has no `schedule` or `jobTemplate`. Use `kind: CronJob`.',
+  ],
 ];
 
 const SURPLUS = /^(?:DaemonSet:spec\.replicas|Deployment:spec\.(?:serviceName|podManagementPolicy))$/;
@@ -73,7 +106,11 @@ export function foreignIntent({ kind, object, path }: Site): Intent | undefined 
   const [parent, field] = [path.slice(0, -1), dotted(path)];
   const has = (name: string): boolean => valueAt(object, [...parent, name]) !== undefined;
   if (field === 'sops')
-    return { type: 'foreign', sentence: 'This file is encrypted with SOPS. Decrypt it before you check or apply it.', successors: [[]] };
+    return {
+      type: 'foreign',
+      sentence: 'This file is encrypted with SOPS. Decrypt it before you check or apply it.',
+      successors: [[]],
+    };
   if (/ontainers\.value(?:From)?$/.test(field) && !has('image'))
     return {
       type: 'foreign',

@@ -15,7 +15,8 @@ import { couldBeAt, isWrongType } from './shapes.ts';
 export function intentFixes(text: string, document: YamlDocument, mistake: Mistake): readonly Fix[] {
   const { intent, finding } = mistake;
   const { key, value, node, complete } = placeOf(document, finding.path);
-  if (!complete) return dotted(finding.path) === 'metadata.name' && node === document.contents ? metadataFixes(text, mistake) : [];
+  if (!complete)
+    return dotted(finding.path) === 'metadata.name' && node === document.contents ? metadataFixes(text, mistake) : [];
   if (intent.type === 'rename') {
     // A second key of that name would replace the first one.
     if (key === undefined || placeOf(document, [...finding.path.slice(0, -1), intent.name]).complete) return [];
@@ -33,14 +34,20 @@ export function intentFixes(text: string, document: YamlDocument, mistake: Mista
     if (isTaken || line === undefined || inner[0] === undefined || line.value !== '') return [];
     const removal = { start: line.start, end: text.indexOf('\n', line.end) + 1, text: '' };
     return [
-      { title: `Remove the line \`${line.key}:\``, changes: [removal, ...shifted(inner, line.indent - inner[0].indent)], isCertain: true },
+      {
+        title: `Remove the line \`${line.key}:\``,
+        changes: [removal, ...shifted(inner, line.indent - inner[0].indent)],
+        isCertain: true,
+      },
     ];
   }
   if (intent.type !== 'replace' || value === undefined || !isScalar(node) || typeof node.value !== 'string') return [];
   if (typeof intent.value === 'string') {
     // `128MB` may be meant as `128M` or `128Mi`, and an unknown kind may be a custom one.
     const isCertain =
-      finding.severity === 'error' && !isWrongType(finding) && (dotted(mistake.path) === 'apiVersion' || isSlip(node.value, intent.value));
+      finding.severity === 'error' &&
+      !isWrongType(finding) &&
+      (dotted(mistake.path) === 'apiVersion' || isSlip(node.value, intent.value));
     return [{ ...replacement(text, value, intent.value), isCertain }];
   }
   if (!isWrongType(finding) || typeof intent.value === 'object') return [];
@@ -58,7 +65,9 @@ function isSlip(written: string, name: string): boolean {
 function metadataFixes(text: string, { kind }: Mistake): readonly Fix[] {
   const end = linesOf(text).find(({ key, column }) => key === 'kind' && column === 0)?.end;
   const lines = `\nmetadata:\n  name: ${kind.kind.toLowerCase()}-1`;
-  return end === undefined ? [] : [{ title: 'Add `metadata` with a name', changes: [{ start: end, end, text: lines }] }];
+  return end === undefined
+    ? []
+    : [{ title: 'Add `metadata` with a name', changes: [{ start: end, end, text: lines }] }];
 }
 
 function replacement(text: string, range: Range, word: string): Fix {

@@ -19,7 +19,8 @@ export function intentOf(site: Site, finding: ManifestProblem): Intent {
   if (finding.reason === 'UnknownField') return fieldIntent(site, finding.suggestion);
   if (finding.reason === 'NoMatch') return isOtherKind(site, finding) ? UNKNOWN : replaceBy(finding.suggestion);
   const value = valueAt(site.object, site.path);
-  if (!isWrongType(finding)) return typeof value === 'string' ? replaceBy(nearestName(value, allowedValues(finding.message))) : UNKNOWN;
+  if (!isWrongType(finding))
+    return typeof value === 'string' ? replaceBy(nearestName(value, allowedValues(finding.message))) : UNKNOWN;
   if (typeof value === 'object' && formAt(site.kind, site.path.slice(0, -1)) === 'map') {
     if (isMap(value) && /^(?:matchLabels|labels)$/.test(String(site.path.at(-1)))) return { type: 'unwrap' };
     const home = homeOf(site);
@@ -39,8 +40,13 @@ export function intentOf(site: Site, finding: ManifestProblem): Intent {
 /** The values that a message of the API server lists as valid. */
 export function allowedValues(message: string): readonly string[] {
   const quoted = /(?:supported|valid) values: (.*)|must be ('\w+' or '\w+')$/.exec(message);
-  if (quoted !== null) return [...(quoted[1] ?? quoted[2] ?? '').matchAll(/(["'])(.*?)\1/g)].flatMap((match) => match[2] || []);
-  return /must (?:be either|be one of|specify one of) ([\w-]+(?:,(?: or)? ?[\w-]+)+)$/.exec(message)?.[1]?.split(/,(?: or)? ?/) ?? [];
+  if (quoted !== null)
+    return [...(quoted[1] ?? quoted[2] ?? '').matchAll(/(["'])(.*?)\1/g)].flatMap((match) => match[2] || []);
+  return (
+    /must (?:be either|be one of|specify one of) ([\w-]+(?:,(?: or)? ?[\w-]+)+)$/
+      .exec(message)?.[1]
+      ?.split(/,(?: or)? ?/) ?? []
+  );
 }
 
 /** Whether two names differ only in case, in separators or in about one letter. */
@@ -67,7 +73,8 @@ function replaceBy(value: unknown): Intent {
 function fieldIntent(site: Site, similar: string | undefined): Intent {
   const { kind, object, path } = site;
   const [parent, written, value] = [path.slice(0, -1), String(path.at(-1)), valueAt(object, path)];
-  const isFree = (name: string): boolean => hasField(kind, parent, name) && valueAt(object, [...parent, name]) === undefined;
+  const isFree = (name: string): boolean =>
+    hasField(kind, parent, name) && valueAt(object, [...parent, name]) === undefined;
   const fits = (name: string): boolean => isFree(name) && couldBeAt(kind, [...parent, name], value);
   const foreign = foreignIntent(site);
   if (foreign !== undefined) return foreign;
@@ -76,7 +83,8 @@ function fieldIntent(site: Site, similar: string | undefined): Intent {
   const free = fieldsAt(kind, parent).filter(({ name }) => fits(name));
   const related = free.filter(({ name }) => shareWord(written, name));
   const native = nativeName(site);
-  const certain = related.find(({ required }) => required)?.name ?? (native !== undefined && isFree(native) ? native : undefined);
+  const certain =
+    related.find(({ required }) => required)?.name ?? (native !== undefined && isFree(native) ? native : undefined);
   if (certain !== undefined) return { type: 'rename', name: certain };
   const inner = isMap(value) ? Object.keys(value) : [];
   if (inner.length > 0 && inner.every(isFree)) return { type: 'unwrap' };
@@ -94,7 +102,8 @@ function fieldIntent(site: Site, similar: string | undefined): Intent {
 function itemIntent({ kind, object, path }: Site, home: FieldPath): Intent | undefined {
   const [item, list] = [path.slice(0, -1), home.slice(0, -1)];
   const isItem = typeof item.at(-1) === 'number' && home.at(-1) === 0 && valueAt(object, list) === null;
-  if (!isItem || isBelow(home, item) || !entriesAt(object, item).every(([key]) => hasField(kind, home, key))) return undefined;
+  if (!isItem || isBelow(home, item) || !entriesAt(object, item).every(([key]) => hasField(kind, home, key)))
+    return undefined;
   return {
     type: 'foreign',
     sentence: `Move this whole item from ${code(lastKey(item))} to ${code(lastKey(list))}.`,

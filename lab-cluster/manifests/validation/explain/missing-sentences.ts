@@ -23,7 +23,9 @@ export function missingSentence(mistake: Mistake): string {
   const first = path.slice(0, present.length + 1);
   if (inner.length > 1) {
     const names = listed(inner.map((name) => code(name)));
-    return valueAt(object, first) === null ? `${subjectOf(first)} is empty. Add ${names}.` : `Add ${code(first.at(-1))} with ${names}.`;
+    return valueAt(object, first) === null
+      ? `${subjectOf(first)} is empty. Add ${names}.`
+      : `Add ${code(first.at(-1))} with ${names}.`;
   }
   const special = knownRule(mistake) ?? (kind.custom === undefined ? builtInSentence(mistake) : undefined);
   if (special !== undefined) return special;
@@ -33,27 +35,40 @@ export function missingSentence(mistake: Mistake): string {
   const content = typeof path.at(-1) === 'number' ? '' : contentOf(mistake);
   if (valueAt(object, path) !== undefined) return `${subjectOf(path)} is empty. Fill it in${content}.`;
   const owner =
-    typeof present.at(-1) === 'number' ? `this ${itemNoun(present)}` : present.length === 0 ? `this ${kind.kind}` : code(present.at(-1));
+    typeof present.at(-1) === 'number'
+      ? `this ${itemNoun(present)}`
+      : present.length === 0
+        ? `this ${kind.kind}`
+        : code(present.at(-1));
   const condition = / (?:when|if) .*/.exec(detailOf(mistake))?.[0];
-  const reason = condition !== undefined && finding.reason === 'FieldValueRequired' ? ` It is required${condition}.` : '';
+  const reason =
+    condition !== undefined && finding.reason === 'FieldValueRequired' ? ` It is required${condition}.` : '';
   const name = code(dotted(path.slice(present.length)) || path.at(-1));
-  return content === '' ? `Add the required field ${name} to ${owner}.${reason}` : `Add ${name} to ${owner}${content}.${reason}`;
+  return content === ''
+    ? `Add the required field ${name} to ${owner}.${reason}`
+    : `Add ${name} to ${owner}${content}.${reason}`;
 }
 
 function builtInSentence({ kind, object, path }: Mistake): string | undefined {
   const field = dotted(path);
   if (field === 'spec.selector' && formAt(kind, path) === 'struct') return missingSelectorSentence(object);
-  if (field.endsWith('resources.storage')) return 'Add the size of the claim, such as `resources: {requests: {storage: 1Gi}}`.';
+  if (field.endsWith('resources.storage'))
+    return 'Add the size of the claim, such as `resources: {requests: {storage: 1Gi}}`.';
   if (field === 'spec.ports.name') return 'Add a `name` to this port. With several ports, each needs its own.';
   if (field.endsWith('template.spec.restartPolicy'))
-    return itemPaths(object, [...path.slice(0, -1), 'containers']).some((item) => valueAt(object, [...item, 'restartPolicy']) !== undefined)
+    return itemPaths(object, [...path.slice(0, -1), 'containers']).some(
+      (item) => valueAt(object, [...item, 'restartPolicy']) !== undefined,
+    )
       ? "Move `restartPolicy` from the container to the pod's `spec`, next to `containers`."
       : "Add `restartPolicy: Never` or `OnFailure` to the pod's `spec`. A Job cannot use the default, `Always`.";
-  if (field === 'subjects.namespace') return 'Add the `namespace` of this ServiceAccount, such as `namespace: default`.';
-  if (field === 'rules.apiGroups') return 'Add `apiGroups` to this rule, such as `[""]` for pods or `[apps]` for Deployments.';
+  if (field === 'subjects.namespace')
+    return 'Add the `namespace` of this ServiceAccount, such as `namespace: default`.';
+  if (field === 'rules.apiGroups')
+    return 'Add `apiGroups` to this rule, such as `[""]` for pods or `[apps]` for Deployments.';
   if (field.endsWith('.openAPIV3Schema'))
     return 'Add `schema: {openAPIV3Schema: {type: object}}` to this version, and list its `properties`.';
-  if (kind.kind === 'Secret' && path[0] === 'data') return `Add the key ${code(path[1])} to \`data\`, or use \`type: Opaque\`.`;
+  if (kind.kind === 'Secret' && path[0] === 'data')
+    return `Add the key ${code(path[1])} to \`data\`, or use \`type: Opaque\`.`;
   return undefined;
 }
 

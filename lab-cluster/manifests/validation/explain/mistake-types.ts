@@ -17,8 +17,16 @@ export type Intent =
   /** The field's content belongs directly in its parent. */
   | { readonly type: 'unwrap' }
   | { readonly type: 'replace'; readonly value: unknown }
-  /** The field is from another version of the API, or from another type. `successors` are the fields that take its place. A surplus field can go. */
-  | { readonly type: 'foreign'; readonly sentence: string; readonly successors: readonly FieldPath[]; readonly isSurplus?: boolean }
+  /**
+   * The field is from another version of the API, or from another type. `successors` are the fields that take its
+   * place. A surplus field can go.
+   */
+  | {
+      readonly type: 'foreign';
+      readonly sentence: string;
+      readonly successors: readonly FieldPath[];
+      readonly isSurplus?: boolean;
+    }
   | { readonly type: 'unknown' };
 
 export interface Mistake extends Site {

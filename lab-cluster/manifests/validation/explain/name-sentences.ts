@@ -31,7 +31,9 @@ export function validName(written: string, message: string): string | undefined 
   if (illegal === undefined || written.length > MAX_LENGTH) return undefined;
   const host = /^(?:https?:\/\/([\w.-]+)|([\w-]+\.[\w.-]+|localhost))(?::\d+)?(?:\/.*)?$/.exec(written);
   const core = host !== null && /: a lowercase RFC 1123 subdomain/.test(message) ? (host[1] ?? host[2] ?? '') : written;
-  const name = (allowed.startsWith('lowercase') ? core.toLowerCase() : core).replace(illegal, '-').replace(/^[\W_]+|[\W_]+$/g, '');
+  const name = (allowed.startsWith('lowercase') ? core.toLowerCase() : core)
+    .replace(illegal, '-')
+    .replace(/^[\W_]+|[\W_]+$/g, '');
   return name === '' || name === written ? undefined : name;
 }
 
@@ -40,7 +42,8 @@ export function nameSentence(mistake: Mistake): string | undefined {
   const [, noun, , allowed] = RULES.find(([pattern]) => pattern.test(messages)) ?? [];
   const value = valueAt(mistake.object, mistake.path);
   const written =
-    quotedValue(mistake)?.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) ?? (typeof value === 'string' ? value : '');
+    quotedValue(mistake)?.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) ??
+    (typeof value === 'string' ? value : '');
   const limit = /must be no more than (\d+) (?:characters|bytes)/.exec(messages)?.[1];
   if (limit !== undefined)
     return `Shorten ${code(written, 20)} to at most ${limit} characters${allowed ? `, using only ${allowed}` : `. It has ${written.length}`}.`;

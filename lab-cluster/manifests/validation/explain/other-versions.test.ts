@@ -29,15 +29,21 @@ test('a warning becomes a note when the version changes', () => {
 });
 
 test('an error keeps its advice, and gains a hint', () => {
-  const { problems } = finished(new ManifestReader(checkManifest).read('a', manifest('Service', '1st', 'spec: {ports: [{port: 80}]}')));
+  const { problems } = finished(
+    new ManifestReader(checkManifest).read('a', manifest('Service', '1st', 'spec: {ports: [{port: 80}]}')),
+  );
   expect(problems.map(({ explanation }) => explanation)).toEqual([
     expect.stringMatching(/.\. As written, it works from Kubernetes 1\.36\.$/),
   ]);
 });
 
 test('the beta version of a recent kind is off, and not removed', () => {
-  const { problems } = finished(new ManifestReader(checkManifest).read('a', manifest('DeviceClass', 'a', '', 'resource.k8s.io/v1beta2')));
-  expect(problems).toMatchObject([{ explanation: 'This beta version is not served by default. Write `resource.k8s.io/v1`.' }]);
+  const { problems } = finished(
+    new ManifestReader(checkManifest).read('a', manifest('DeviceClass', 'a', '', 'resource.k8s.io/v1beta2')),
+  );
+  expect(problems).toMatchObject([
+    { explanation: 'This beta version is not served by default. Write `resource.k8s.io/v1`.' },
+  ]);
 });
 
 test.each([
@@ -46,7 +52,9 @@ test.each([
 ])('marks a dropped field in %s', (file, entry, text) => {
   const shop = new ShopFiles();
   shop.texts.set(file, OVERRIDE).set(entry, text);
-  expect(shop.problems(entry).map((problem) => [problem.rule, shop.lineOf(problem)])).toEqual([['dropped-field', `${file}:9`]]);
+  expect(shop.problems(entry).map((problem) => [problem.rule, shop.lineOf(problem)])).toEqual([
+    ['dropped-field', `${file}:9`],
+  ]);
 });
 
 test('offers a field only in the versions that have it', () => {

@@ -1,4 +1,5 @@
-// Turns any message of the API server's validation into a sentence, without the field's path, the quoted value and regular expressions.
+// Turns any message of the API server's validation into a sentence, without the field's path, the quoted value and
+// regular expressions.
 import { upperFirst } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../../clients/kubectl/values.ts';
 import type { Mistake } from './mistake-types.ts';
@@ -7,10 +8,18 @@ import { code, subjectOf } from './words.ts';
 /** The rule in a message such as `Invalid value: {"a":1}: must not be set`. */
 export function detailOf({ finding: { message } }: Pick<Mistake, 'finding'>): string {
   const [line = ''] = message.split('\n');
-  const rest = line.replace(/^(?:(?:Required|Invalid|Unsupported|Duplicate) value|Forbidden|Not found|Too long|Too many)(?:: |$)/, '');
-  if (/^(?:Required|Forbidden|Too long)/.test(line) || !/^(?:["{[]|(?:-?\d[\d.e+-]*|null|true|false)(?::|$))/.test(rest)) return rest;
+  const rest = line.replace(
+    /^(?:(?:Required|Invalid|Unsupported|Duplicate) value|Forbidden|Not found|Too long|Too many)(?:: |$)/,
+    '',
+  );
+  if (
+    /^(?:Required|Forbidden|Too long)/.test(line) ||
+    !/^(?:["{[]|(?:-?\d[\d.e+-]*|null|true|false)(?::|$))/.test(rest)
+  )
+    return rest;
   // The value is compact JSON, so only its strings can contain a colon and a space.
-  for (const match of rest.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|: /g)) if (match[0] === ': ') return rest.slice(match.index + 2);
+  for (const match of rest.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|: /g))
+    if (match[0] === ': ') return rest.slice(match.index + 2);
   return '';
 }
 
@@ -50,11 +59,14 @@ export function plainRule(mistake: Mistake): string {
   const [subject, value] = [subjectOf(path), valueAt(object, path)];
   const inSentence = subject.replace(/^This/, 'this');
   if (rule === '') {
-    if (finding.reason === 'FieldValueRequired') return value === 0 ? `${subject} cannot be 0.` : `${subject} is empty. Fill it in.`;
-    if (finding.reason === 'FieldValueNotFound') return `Nothing here is named ${code(value)}. Correct the name, or define it.`;
+    if (finding.reason === 'FieldValueRequired')
+      return value === 0 ? `${subject} cannot be 0.` : `${subject} is empty. Fill it in.`;
+    if (finding.reason === 'FieldValueNotFound')
+      return `Nothing here is named ${code(value)}. Correct the name, or define it.`;
     return `${subject} is not allowed like this. Change it, or remove it.`;
   }
-  const isUnwanted = /^(?:(?:cannot|must not|may only|can only) be (?:set(?! to)|used)|must be (?:left out|empty))\b/.test(rule);
+  const isUnwanted =
+    /^(?:(?:cannot|must not|may only|can only) be (?:set(?! to)|used)|must be (?:left out|empty))\b/.test(rule);
   if (isUnwanted && value !== undefined) return `Remove ${inSentence}. It ${rule}.`;
   if (/^(?:only |not )allowed/.test(rule)) return `Remove ${inSentence}. It is ${rule}.`;
   if (/^(?:must|may|can|cannot|is|does|doesn't|has|requires|exists)\b/.test(rule)) return `${subject} ${rule}.`;

@@ -40,7 +40,10 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
     /^may not be used when `type` is 'ClusterIP'/,
     ({ subject }) => `${subject} needs \`type: NodePort\` in \`spec\`. Set that type, or remove this line.`,
   ],
-  [/^may not be set to 'None' for (\w+)/, (_, type) => `Remove \`clusterIP: None\`. A ${type} Service cannot be headless.`],
+  [
+    /^may not be set to 'None' for (\w+)/,
+    (_, type) => `Remove \`clusterIP: None\`. A ${type} Service cannot be headless.`,
+  ],
   [
     /^must be less than or equal to \S+ limit of (\S+)/,
     (_, limit) => `This request is above its limit. Lower it to ${code(limit)}, or raise the limit.`,
@@ -49,12 +52,16 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/^Limit must be set/, 'Add the same amount under `limits`. GPUs and huge pages need a limit.'],
   [/^must be a standard resource/, resourceSentence],
   [/^must contain at least one letter/, portSentence],
-  [/^a valid percent string/, ({ subject }) => `${subject} takes a number without quotes, or a percentage like \`25%\`.`],
+  [
+    /^a valid percent string/,
+    ({ subject }) => `${subject} takes a number without quotes, or a percentage like \`25%\`.`,
+  ],
   [/^a wildcard DNS-1123/, 'Write a wildcard like `*.example.com`, or remove the host to match all hosts.'],
   [/^must be a DNS name, not an IP/, 'A host cannot be an IP address. Write a DNS name, or remove `host`.'],
   [
     /^must be an absolute path|^must start with (?:a '\/'|slash)/,
-    ({ subject, text }) => faultAndRepair(`${subject} must start with a slash.`, `Write ${code(`/${text.replace(/^\.\//, '')}`)}.`),
+    ({ subject, text }) =>
+      faultAndRepair(`${subject} must start with a slash.`, `Write ${code(`/${text.replace(/^\.\//, '')}`)}.`),
   ],
   [/^must be a relative path/, ({ subject }) => `${subject} must be a relative path. Remove the \`/\` at its start.`],
   [
@@ -72,7 +79,8 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   ],
   [
     /between 0 and 0777/,
-    ({ text }) => `A file mode is octal and starts with 0. Write ${code(/^[0-7]{3}$/.test(text) ? `0${text}` : '0644')}.`,
+    ({ text }) =>
+      `A file mode is octal and starts with 0. Write ${code(/^[0-7]{3}$/.test(text) ? `0${text}` : '0644')}.`,
   ],
   [/^must be unique$/, duplicateSentence],
   [
@@ -86,7 +94,10 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
     ({ subject }, what) =>
       `Remove ${subject.replace(/^This.*/, 'one')} or the other ${what === 'volume' ? 'source. A volume has only one' : 'action. Only one is allowed'}.`,
   ],
-  [/^may not be specified when `value` is not empty/, 'A variable takes either `value` or `valueFrom`. Remove one of them.'],
+  [
+    /^may not be specified when `value` is not empty/,
+    'A variable takes either `value` or `valueFrom`. Remove one of them.',
+  ],
   [/^may not have more than one field/, 'Give each source its own list item. One item cannot have several.'],
   [/^must specify one of: (.*)/, (_, names) => `Add one of ${names}.`],
   [
@@ -96,7 +107,10 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/^cannot set both port name/, 'A port takes either `name` or `number`. Remove one of them.'],
   [/^port name or number is required/, 'Add the port under `service`, such as `port: {number: 80}`.'],
   [/^resource or service backend is required/, 'Add `service: {name: …, port: {number: 80}}` under `backend`.'],
-  [/^must specify a peer/, 'Add `podSelector`, `namespaceSelector` or `ipBlock`. To select all, write `{}` after a selector.'],
+  [
+    /^must specify a peer/,
+    'Add `podSelector`, `namespaceSelector` or `ipBlock`. To select all, write `{}` after a selector.',
+  ],
   [/^may not specify both ipBlock/, 'Give `ipBlock` its own list item, apart from the selectors.'],
   [/^must set either a target raw value/, 'Add `averageUtilization` or `averageValue` under `target`.'],
   [/^may not set both a target raw value/, 'Set either `averageUtilization` or `averageValue`. Remove one of them.'],
@@ -105,11 +119,21 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
     ({ subject }) => `${subject} does not fit this metric's \`type\`. Remove it, or change the type.`,
   ],
   [/^value must be empty when `operator`/, '`Exists` takes no `value`. Remove the value, or write `operator: Equal`.'],
-  [/^operator must be Exists when `key`/, 'Add a `key` to this toleration, or write `operator: Exists` to match all taints.'],
-  [/^Local volume requires node affinity/, 'Add `nodeAffinity.required.nodeSelectorTerms`. A local volume must name its node.'],
+  [
+    /^operator must be Exists when `key`/,
+    'Add a `key` to this toleration, or write `operator: Exists` to match all taints.',
+  ],
+  [
+    /^Local volume requires node affinity/,
+    'Add `nodeAffinity.required.nodeSelectorTerms`. A local volume must name its node.',
+  ],
   [
     /^not a valid selector operator|^error converting fieldPath/,
-    (broken) => choiceSentence(broken, [...(fieldAt(broken.kind, broken.path)?.values ?? []), ...usualValues('', dotted(broken.path))]),
+    (broken) =>
+      choiceSentence(broken, [
+        ...(fieldAt(broken.kind, broken.path)?.values ?? []),
+        ...usualValues('', dotted(broken.path)),
+      ]),
   ],
   [
     /^must be spec\.names\.plural/,
@@ -122,7 +146,8 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/^must have exactly one version marked/, 'Set `storage: true` in exactly one item of `versions`.'],
   [
     /^expected exactly 5 fields, found (\d+)/,
-    (_, count) => `A schedule has 5 fields, not ${count}. Write minute, hour, day, month and weekday, as in \`0 3 * * *\`.`,
+    (_, count) =>
+      `A schedule has 5 fields, not ${count}. Write minute, hour, day, month and weekday, as in \`0 3 * * *\`.`,
   ],
   [
     /^\w+ of range \((\d+)\) (above|below) \w+ \((\d+)\)/,
@@ -152,19 +177,24 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
     (_, other) =>
       `Remove \`allowPrivilegeEscalation: false\` or ${code(other.includes('privileged') ? 'privileged: true' : 'CAP_SYS_ADMIN')}. They contradict each other.`,
   ],
-  [/^cannot set to true, set x-kubernetes/, 'Remove this, and set `x-kubernetes-preserve-unknown-fields: true` in the schema.'],
+  [
+    /^cannot set to true, set x-kubernetes/,
+    'Remove this, and set `x-kubernetes-preserve-unknown-fields: true` in the schema.',
+  ],
   [/^namespaced rules cannot apply/, 'Remove `nonResourceURLs`, or use a ClusterRole.'],
   [/^when (`.*)/, ({ subject }, condition) => `${subject} cannot be set when ${condition}.`],
   [/^must be 1$/, ({ subject }) => `${subject} must be 1 here.`],
   [
     /in body should match '/,
-    ({ subject, text }) => `${code(text, 24)} does not match the pattern in the CRD. Correct ${subject.replace(/^This/, 'this')}.`,
+    ({ subject, text }) =>
+      `${code(text, 24)} does not match the pattern in the CRD. Correct ${subject.replace(/^This/, 'this')}.`,
   ],
   [/in body must be of type ([\w-]+): /, ({ subject }, format) => `${subject} must have the format ${code(format)}.`],
   [/must be of type \w+ with format \w+/, ({ subject }) => `${subject} is out of range. Write a number closer to 0.`],
   [
     /must validate (at least one|one and only one|all the) schema/,
-    ({ subject }, count) => `${subject} must fit ${count === 'all the' ? 'all' : count} of the forms that the CRD lists.`,
+    ({ subject }, count) =>
+      `${subject} must fit ${count === 'all the' ? 'all' : count} of the forms that the CRD lists.`,
   ],
 ];
 
@@ -172,10 +202,13 @@ export function ruleSentence(mistake: Mistake): string {
   const { finding, path } = mistake;
   const broken = brokenOf(mistake);
   if (finding.reason === 'FieldValueDuplicate') return duplicateSentence(broken);
-  if (finding.reason === 'FieldValueNotFound' && /\.volume(?:Mounts|Devices)\.name$/.test(dotted(path))) return mountSentence(broken);
+  if (finding.reason === 'FieldValueNotFound' && /\.volume(?:Mounts|Devices)\.name$/.test(dotted(path)))
+    return mountSentence(broken);
   return (
     choiceSentence(broken, allowedValues(finding.message)) ??
-    (valueAt(mistake.object, path) === quotedValue(mistake) ? placeholderSentence(broken.text, 'a real value') : undefined) ??
+    (valueAt(mistake.object, path) === quotedValue(mistake)
+      ? placeholderSentence(broken.text, 'a real value')
+      : undefined) ??
     knownRule(mistake) ??
     nameSentence(mistake) ??
     plainRule(mistake)
@@ -202,18 +235,27 @@ export function missingSelectorSentence(object: unknown): string {
   if (labels.length === 0)
     return `Add \`selector.matchLabels\`, and the same labels in \`template.metadata.labels\`, such as ${code(`app: ${nameOf(object)}`)}.`;
   const exact = `Add \`selector: {matchLabels: {${labelsText(labels)}}}\` to \`spec\`.`;
-  return exact.length <= VISIBLE_LENGTH ? exact : 'Add `selector.matchLabels` to `spec`, with the labels of the pod template.';
+  return exact.length <= VISIBLE_LENGTH
+    ? exact
+    : 'Add `selector.matchLabels` to `spec`, with the labels of the pod template.';
 }
 
 function labelsText(labels: readonly (readonly [string, unknown])[]): string {
   return labels
-    .map(([key, value]) => `${key}: ${typeof value === 'string' && /^(?!true$|false$)[a-z]/i.test(value) ? value : JSON.stringify(value)}`)
+    .map(
+      ([key, value]) =>
+        `${key}: ${typeof value === 'string' && /^(?!true$|false$)[a-z]/i.test(value) ? value : JSON.stringify(value)}`,
+    )
     .join(', ');
 }
 
 /** The labels that the selector demands and the template lacks. */
 export function unmatchedLabels({ kind, object, path }: Mistake): readonly (readonly [string, unknown])[] {
-  const selector = [...path.slice(0, -3), 'selector', ...(kind.kind === 'ReplicationController' ? [] : ['matchLabels'])];
+  const selector = [
+    ...path.slice(0, -3),
+    'selector',
+    ...(kind.kind === 'ReplicationController' ? [] : ['matchLabels']),
+  ];
   return entriesAt(object, selector).filter(([key, value]) => valueAt(object, [...path, key]) !== value);
 }
 
@@ -223,7 +265,10 @@ function brokenOf(mistake: Mistake): Broken {
   return { ...mistake, subject: subjectOf(mistake.path), text };
 }
 
-function choiceSentence({ subject, text, finding, path, object, kind }: Broken, allowed: readonly string[]): string | undefined {
+function choiceSentence(
+  { subject, text, finding, path, object, kind }: Broken,
+  allowed: readonly string[],
+): string | undefined {
   if (finding.message.endsWith('supported values: ""')) return `Remove ${subject}. It must be empty here.`;
   if (allowed.length === 0) return undefined;
   // The server reports the `type` of a strategy at the strategy itself.
@@ -235,7 +280,10 @@ function choiceSentence({ subject, text, finding, path, object, kind }: Broken, 
   if (path.at(-1) === 'protocol' && allowed.includes('TCP') && /^(?:https?|grpc|tls|wss?)$/i.test(text))
     return `${code(text)} runs on top of TCP. Write \`TCP\`.`;
   const near = nearestName(text, allowed);
-  return faultAndRepair(`${subject} cannot be ${code(text, 32)}.`, `Write ${near === undefined ? choices(allowed) : code(near)}.`);
+  return faultAndRepair(
+    `${subject} cannot be ${code(text, 32)}.`,
+    `Write ${near === undefined ? choices(allowed) : code(near)}.`,
+  );
 }
 
 function selectorSentence(broken: Broken): string {
@@ -266,7 +314,10 @@ function expressionSentence({ object, path }: Broken): string {
 function mountSentence({ object, path, text }: Broken): string {
   const namesAt = (list: readonly (string | number)[], ...inner: string[]): readonly string[] =>
     itemPaths(object, list).flatMap((item) => stringAt(valueAt(object, [...item, ...inner]), 'name') ?? []);
-  const names = [...namesAt([...path.slice(0, -5), 'volumes']), ...namesAt(['spec', 'volumeClaimTemplates'], 'metadata')];
+  const names = [
+    ...namesAt([...path.slice(0, -5), 'volumes']),
+    ...namesAt(['spec', 'volumeClaimTemplates'], 'metadata'),
+  ];
   if (names.length === 0) return `Add a volume named ${code(text)} to the pod's \`volumes\`, next to \`containers\`.`;
   const mounted = namesAt(path.slice(0, -2));
   const unused = names.filter((name) => !mounted.includes(name));
@@ -294,16 +345,26 @@ function portSentence({ path, text }: Broken): string | undefined {
 
 function resourceSentence({ path, kind }: Broken): string {
   const usual = ['cpu', 'memory', 'ephemeral-storage'];
-  const names = kind.kind === 'ResourceQuota' ? ['pods', ...usual.flatMap((name) => [`requests.${name}`, `limits.${name}`])] : usual;
+  const names =
+    kind.kind === 'ResourceQuota'
+      ? ['pods', ...usual.flatMap((name) => [`requests.${name}`, `limits.${name}`])]
+      : usual;
   const written = lastKey(path);
   const near = written === 'gpu' ? 'nvidia.com/gpu' : nearestName(written, names);
-  return faultAndRepair(`${code(written)} is not a resource here.`, `Write ${choices(near === undefined ? names : [near])}.`);
+  return faultAndRepair(
+    `${code(written)} is not a resource here.`,
+    `Write ${choices(near === undefined ? names : [near])}.`,
+  );
 }
 
 function addressSentence({ text }: Broken): string | undefined {
   const [ip, range] = [parseIp(text), parseCidr(text)];
   const plain = range === undefined ? ip && printIp(ip) : printCidr(range);
   return (
-    plain && faultAndRepair(`${code(text)} is ambiguous.`, `Write ${code(plain)}${range === undefined ? '' : ' for the whole range'}.`)
+    plain &&
+    faultAndRepair(
+      `${code(text)} is ambiguous.`,
+      `Write ${code(plain)}${range === undefined ? '' : ' for the whole range'}.`,
+    )
   );
 }

@@ -43,7 +43,11 @@ export function couldBeAt(kind: Typed, path: FieldPath, value: unknown): boolean
     const isKnown = (key: string): boolean =>
       key === 'spec' ? couldBeAt(kind, [...path, key], valueAt(value, [key])) : hasField(kind, path, key);
     const keys = isMap(value) ? Object.keys(value) : undefined;
-    return keys !== undefined && keys.filter(isKnown).length * 2 >= keys.length && (!keys.includes('spec') || isKnown('spec'));
+    return (
+      keys !== undefined &&
+      keys.filter(isKnown).length * 2 >= keys.length &&
+      (!keys.includes('spec') || isKnown('spec'))
+    );
   }
   const [type, allowed = []] = [scalarTypeAt(kind, path), fieldAt(kind, path)?.values];
   if (typeof value === 'object') return type === 'any';
@@ -57,7 +61,8 @@ export function couldBeAt(kind: Typed, path: FieldPath, value: unknown): boolean
 export function converted({ kind, object, path }: Site): unknown {
   const [value, form] = [valueAt(object, path), formAt(kind, path)];
   if (form === 'list' && isMap(value) && Object.keys(value).length === 0) return [];
-  if (form === 'list') return couldBeAt(kind, [...path, 0], typeof value === 'number' ? String(value) : value) ? [value] : undefined;
+  if (form === 'list')
+    return couldBeAt(kind, [...path, 0], typeof value === 'number' ? String(value) : value) ? [value] : undefined;
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     if (form === 'scalar') return items.length === 1 && typeof items[0] !== 'object' ? items[0] : undefined;
@@ -65,13 +70,18 @@ export function converted({ kind, object, path }: Site): unknown {
     return items.every(isMap) && new Map(entries).size === entries.length ? Object.fromEntries(entries) : undefined;
   }
   if (form !== 'scalar' || typeof value === 'object' || value === undefined) return undefined;
-  return convertedScalar(scalarTypeAt(kind, path), typeof value === 'string' ? value : JSON.stringify(value), String(path.at(-1)));
+  return convertedScalar(
+    scalarTypeAt(kind, path),
+    typeof value === 'string' ? value : JSON.stringify(value),
+    String(path.at(-1)),
+  );
 }
 
 function convertedScalar(type: string, text: string, name: string): unknown {
   if (type === 'string') return text;
   if (type === 'quantity') return meantQuantity(text, name);
-  if (type === 'boolean') return /^(?:true|yes|on|1)$/i.test(text) ? true : /^(?:false|no|off|0)$/i.test(text) ? false : undefined;
+  if (type === 'boolean')
+    return /^(?:true|yes|on|1)$/i.test(text) ? true : /^(?:false|no|off|0)$/i.test(text) ? false : undefined;
   if (type === 'number') return /^-?\d{1,9}(?:\.\d+)?$/.test(text) ? Number(text) : undefined;
   if (type !== 'integer') return undefined;
   if (/^0[0-7]{3}$/.test(text)) return Number.parseInt(text, 8);
@@ -82,10 +92,12 @@ function convertedScalar(type: string, text: string, name: string): unknown {
 }
 
 function meantQuantity(text: string, name: string): string | undefined {
-  const [, number, unit = ''] = /^["'\u201c\u2018]?(\d+(?:\.\d+|,\d\d?)?) *([a-z]*)["'\u201d\u2019]?[,;]?$/i.exec(text.trim()) ?? [];
+  const [, number, unit = ''] =
+    /^["'\u201c\u2018]?(\d+(?:\.\d+|,\d\d?)?) *([a-z]*)["'\u201d\u2019]?[,;]?$/i.exec(text.trim()) ?? [];
   if (number === undefined) return undefined;
   const count = number.replace(',', '.');
-  if (name.endsWith('cpu')) return /^m/i.test(unit) ? `${count}m` : /^(?:v?cpus?|cores?|)$/i.test(unit) ? count : undefined;
+  if (name.endsWith('cpu'))
+    return /^m/i.test(unit) ? `${count}m` : /^(?:v?cpus?|cores?|)$/i.test(unit) ? count : undefined;
   const meant = /^[kmgt]/i.test(unit) ? `${count}${unit.charAt(0).toUpperCase()}i` : count + unit;
   return spellQuantity(meant) === undefined ? undefined : meant;
 }

@@ -1,4 +1,5 @@
-// Tests the mistakes that people often make. Model-labelled golden files have the mark, the sentence and the fixes of each.
+// Tests the mistakes that people often make. Model-labelled golden files have the mark, the sentence and the fixes of
+// each.
 import { expect, test } from 'vitest';
 import { checkManifest } from '../../../index.ts';
 import { expectCaseFile } from '../../../testing/fixtures/case-file.ts';
@@ -96,7 +97,10 @@ const CASES: readonly string[] = [
   pod('').replace('kind: ', 'kind:'),
   ` ${pod('')}`,
   `$ cat pod.yaml\n${pod('')}`,
-  JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }, undefined, 2).replace('Map",', 'Map"'),
+  JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }, undefined, 2).replace(
+    'Map",',
+    'Map"',
+  ),
   deployment('web', 'app: web', 'app: wbe'),
   web.replace('  selector:\n    matchLabels:\n  ', 'selector:\n  matchLabels:\n'),
   web.replace('  name: web', '  labels:\n    a: b\n    name: web'),
@@ -153,7 +157,9 @@ const CASES: readonly string[] = [
   container('securityContext:\n  runAsUser: 1\n  fsGroup: 1\nresources:\n  limits:\n    cpu: 1'),
   container('probes:\n  readiness: { enabled: true }'),
   pod('    - name: LOG_LEVEL\n      value: debug\n'),
-  pod('  affinity:\n    nodeAffinity:\n      preferredDuringSchedulingIgnoredDuringExecution:\n        nodeSelectorTerms: []\n'),
+  pod(
+    '  affinity:\n    nodeAffinity:\n      preferredDuringSchedulingIgnoredDuringExecution:\n        nodeSelectorTerms: []\n',
+  ),
   pod('').replace('spec:', 'spec:-'),
   pod('').replace('name: a', 'name: a:'),
   web.replace('Deployment', 'DaemonSet').replace(/ {2}selector:\n.*\n.*\n/, ''),
@@ -203,18 +209,20 @@ function textOfCase(line: string): string {
 test('explains and fixes the rarer forms of these mistakes', () =>
   expectCaseFile(`${import.meta.dirname}/../testdata/rarer-mistakes.txt`, (line) => reportOf(textOfCase(line))));
 
-test.each(['data: a: hunter2', 'data: hunter2\n  a: YQ==', 'data:\n  a: YQ==\n  hunter2=\n  b: YQ==', 'data:\n  -a=hunter2'])(
-  'keeps the value out of all texts about a Secret with %j',
-  (fields) => {
-    const texts = problemsOf(manifest('Secret', 'a', fields)).flatMap(({ message, explanation, fixes }) => [
-      message,
-      explanation,
-      ...fixes.map(({ title }) => title),
-    ]);
-    expect(texts).not.toEqual([]);
-    expect(texts.join()).not.toContain('hunter2');
-  },
-);
+test.each([
+  'data: a: hunter2',
+  'data: hunter2\n  a: YQ==',
+  'data:\n  a: YQ==\n  hunter2=\n  b: YQ==',
+  'data:\n  -a=hunter2',
+])('keeps the value out of all texts about a Secret with %j', (fields) => {
+  const texts = problemsOf(manifest('Secret', 'a', fields)).flatMap(({ message, explanation, fixes }) => [
+    message,
+    explanation,
+    ...fixes.map(({ title }) => title),
+  ]);
+  expect(texts).not.toEqual([]);
+  expect(texts.join()).not.toContain('hunter2');
+});
 
 test.each([
   [container('workingDir: "a'), 'This quote is never closed. (yaml: found unexpected end of stream)'],
@@ -227,7 +235,10 @@ test.each([
 });
 
 test.each([
-  ['{ key: a, operator: NotIn, values: [c] }, { key: tier, operator: In, values: [back] }', 'Set the label `tier: back`.'],
+  [
+    '{ key: a, operator: NotIn, values: [c] }, { key: tier, operator: In, values: [back] }',
+    'Set the label `tier: back`.',
+  ],
   ['{ key: tier, operator: Exists }', 'Set the label `tier`.'],
   ['{ key: a, operator: DoesNotExist }', 'Remove the label `a`.'],
 ])('names the label that the expressions %s are about', (expressions, start) => {
@@ -237,7 +248,10 @@ test.each([
 });
 
 test('finds the restart policy of a Job in its container', () => {
-  const text = withSpec('Job', 'batch/v1')('template: { spec: { containers: [{ name: a, image: busybox, restartPolicy: Never }] } }');
+  const text = withSpec(
+    'Job',
+    'batch/v1',
+  )('template: { spec: { containers: [{ name: a, image: busybox, restartPolicy: Never }] } }');
   expect(problemsOf(text)).toMatchObject([{ explanation: expect.stringMatching(/^Move `restartPolicy`/) }]);
 });
 
@@ -250,7 +264,10 @@ test('reports mistakes of syntax, version, spelling, type and value together', (
     .replace('apps/v1', 'extensions/v1beta1')
     .replace('spec:', 'spec:\n\treplcas: 2')
     .replace('8080', '"8080"')
-    .replace('image: nginx', ' image: nginx\n          imagePullPolicy:always\n          resources: { limits: { memory: 128MB } }');
+    .replace(
+      'image: nginx',
+      ' image: nginx\n          imagePullPolicy:always\n          resources: { limits: { memory: 128MB } }',
+    );
   const marked = problemsOf(text).map(({ start, end }) => text.slice(start, end));
   expect(marked).toEqual([
     'extensions/v1beta1',

@@ -8,7 +8,10 @@ import type { Site } from './mistake-types.ts';
 export const VISIBLE_LENGTH = 80;
 
 export function code(value: unknown, maxLength = 64): string {
-  const text = typeof value === 'string' && value !== '' ? printable(value).replaceAll('\n', '\\n') : (JSON.stringify(value) ?? '');
+  const text =
+    typeof value === 'string' && value !== ''
+      ? printable(value).replaceAll('\n', '\\n')
+      : (JSON.stringify(value) ?? '');
   return `\`${text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text}\``;
 }
 

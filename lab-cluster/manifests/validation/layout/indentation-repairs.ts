@@ -1,4 +1,5 @@
-// Proposes other places for a line: another indentation, a dash more or less, or a missing line above it. The schema limits the choice.
+// Proposes other places for a line: another indentation, a dash more or less, or a missing line above it. The schema
+// limits the choice.
 import { fieldsAt, formAt, type Typed } from '../../../api/field-lookup.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { dotted } from '../assist/known-objects.ts';
@@ -36,13 +37,19 @@ export function indentationRepairs(suspect: Suspect): readonly Repair[] {
       const { path, child, opener } = slot;
       const isFull = child !== undefined && !suspect.mayJoinMap && formAt(kind, path) === 'map';
       const asField = child?.isItem !== true && line.key !== undefined && !isFull && takes(kind, path, line);
-      const asItem = child?.isItem !== false && (formAt(kind, path) ?? 'list') === 'list' && takes(kind, [...path, 0], line);
+      const asItem =
+        child?.isItem !== false && (formAt(kind, path) ?? 'list') === 'list' && takes(kind, [...path, 0], line);
       const below = (lines[line.index + 1]?.indent ?? 0) - (line.column - line.indent);
       const least = opener === undefined ? 0 : opener.column + (asItem ? 0 : 1);
       const columns = child
         ? [child.column]
         : opener
-          ? [...(asItem && !hasDash(line) ? [line.indent - 2] : []), opener.column + 2, below, below + line.column - line.indent]
+          ? [
+              ...(asItem && !hasDash(line) ? [line.indent - 2] : []),
+              opener.column + 2,
+              below,
+              below + line.column - line.indent,
+            ]
           : [0, below];
       return [...new Set(columns)]
         .filter((column) => child !== undefined || column >= least)
@@ -69,7 +76,11 @@ export function parentRepairs(suspect: Suspect, home?: FieldPath): readonly Repa
         (home !== undefined && dotted(home) !== dotted([...path, ...levels]))
       )
         return [];
-      const items = runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && hasDash(next)));
+      const items = runFrom(
+        lines,
+        line,
+        (next) => next.indent > line.indent || (next.indent === line.indent && hasDash(next)),
+      );
       const head = levels.map((level, depth) => `${' '.repeat(column + 2 * depth)}${level}:\n`).join('');
       const names = levels.map((level) => code(`${level}:`)).join(' → ');
       return {
@@ -86,11 +97,18 @@ export function parentRepairs(suspect: Suspect, home?: FieldPath): readonly Repa
 
 /** The fields of the map at `path`, or of its `spec`, under which the line would be right. */
 function missingLevels({ kind, line }: Suspect, path: FieldPath): readonly (readonly string[])[] {
-  const all = [[], ['spec']].flatMap((outer) => fieldsAt(kind, [...path, ...outer]).map(({ name }) => [...outer, name]));
+  const all = [[], ['spec']].flatMap((outer) =>
+    fieldsAt(kind, [...path, ...outer]).map(({ name }) => [...outer, name]),
+  );
   return all.filter((levels) => {
     const parent = [...path, ...levels, ...(hasDash(line) ? [0] : [])];
-    const takesLabels = /^(?:labels|matchLabels|selector|data)$/.test(String(parent.at(-1))) && formAt(kind, parent) === 'map';
-    return line.key !== undefined && levels[0] !== 'status' && (hasField(kind, parent, line.key) || (takesLabels && line.value !== ''));
+    const takesLabels =
+      /^(?:labels|matchLabels|selector|data)$/.test(String(parent.at(-1))) && formAt(kind, parent) === 'map';
+    return (
+      line.key !== undefined &&
+      levels[0] !== 'status' &&
+      (hasField(kind, parent, line.key) || (takesLabels && line.value !== ''))
+    );
   });
 }
 
@@ -140,13 +158,21 @@ const MAX_BLOCK_ENDS = 6;
 /** The groups of lines that could have slipped together from `column`. */
 function runsOf({ kind, lines, line }: Suspect, path: FieldPath, column: number): readonly (readonly Line[])[] {
   const siblings = (belongs: (next: Line) => boolean): readonly Line[] =>
-    runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && (hasDash(next) || belongs(next))));
+    runFrom(
+      lines,
+      line,
+      (next) => next.indent > line.indent || (next.indent === line.indent && (hasDash(next) || belongs(next))),
+    );
   const here = slotsAbove(lines, line).findLast(({ child }) => child?.column === line.indent && !child.isItem)?.path;
   const isStray = (next: Line): boolean => here === undefined || !hasField(kind, here, next.key ?? '');
   // A block that has slipped to the left seems to contain the lines after it.
   const block = blockOf(lines, line);
-  const ends = block.flatMap((next, at) => (at > 1 && next.indent <= column && block[at - 1]?.value !== '' ? [at] : []));
-  const likely = ends.toSorted((a, b) => Number(block[a]?.value !== '') - Number(block[b]?.value !== '')).slice(0, MAX_BLOCK_ENDS);
+  const ends = block.flatMap((next, at) =>
+    at > 1 && next.indent <= column && block[at - 1]?.value !== '' ? [at] : [],
+  );
+  const likely = ends
+    .toSorted((a, b) => Number(block[a]?.value !== '') - Number(block[b]?.value !== ''))
+    .slice(0, MAX_BLOCK_ENDS);
   const runs = [
     block,
     [line],
@@ -165,7 +191,9 @@ function runsOf({ kind, lines, line }: Suspect, path: FieldPath, column: number)
     path.at(-1) === 'spec' &&
     here?.at(-1) === 0 &&
     !isStray(next);
-  return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at && !run.some(staysHere));
+  return runs.filter(
+    (run, at) => runs.findIndex((other) => other.length === run.length) === at && !run.some(staysHere),
+  );
 }
 
 function shiftWords(run: readonly Line[], by: number): string {
@@ -180,7 +208,8 @@ function shifts(suspect: Suspect, { path, child }: Slot, column: number): readon
   const name = hasDash(line) ? 'the item' : code(line.key, 32);
   const neighbour = child?.isItem === true ? `the other items of ${code(lastKey(path))}` : code(child?.line.key);
   const isNextTo = child !== undefined && (child.isItem || path.at(-1) === 0 || path.at(-1) === 'spec');
-  const place = path.length === 0 ? 'at the top level' : isNextTo ? `next to ${neighbour}` : `under ${code(lastKey(path))}`;
+  const place =
+    path.length === 0 ? 'at the top level' : isNextTo ? `next to ${neighbour}` : `under ${code(lastKey(path))}`;
   return runsOf(suspect, path, column).map((run, at) => ({
     sentence: `${shiftWords(run, by)}: ${name} belongs ${place}.`,
     title: `Put ${name} ${place}`,

@@ -46,16 +46,25 @@ const MAX_LINE_LENGTH = 2000;
 export function linesOf(text: string): readonly Line[] {
   const lines: Line[] = [];
   let textColumn = Infinity;
-  for (const { 0: whole, 1: spaces = '', 2: dash = '', index: start } of text.matchAll(/^( *)(?=[^\s#])(- +|-$)?.*/gm)) {
+  for (const { 0: whole, 1: spaces = '', 2: dash = '', index: start } of text.matchAll(
+    /^( *)(?=[^\s#])(- +|-$)?.*/gm,
+  )) {
     const isInText = spaces.length > textColumn;
     const [indent, column] = [spaces.length, spaces.length + (isInText ? 0 : dash.length)];
     const rest = whole.slice(column, MAX_LINE_LENGTH);
     const content = rest.replace(/ #[^"']*$/, '').trimEnd();
-    const [head = '', key] = (isInText ? null : /^("[^"]*"|'[^']*'|[^\s"'{[][^\s]*?) *:(?:[ \t]+|$)/.exec(content)) ?? [];
+    const [head = '', key] =
+      (isInText ? null : /^("[^"]*"|'[^']*'|[^\s"'{[][^\s]*?) *:(?:[ \t]+|$)/.exec(content)) ?? [];
     const value = content.slice(head.length);
     if (!isInText) textColumn = TEXT_START.test(value) ? (key === undefined ? indent : column) : Infinity;
     const place = { index: lines.length, start, end: start + whole.trimEnd().length, indent, column };
-    lines.push({ ...place, content, key: key?.replace(/^["']|["']$/g, ''), value, isText: isInText || whole.length > MAX_LINE_LENGTH });
+    lines.push({
+      ...place,
+      content,
+      key: key?.replace(/^["']|["']$/g, ''),
+      value,
+      isText: isInText || whole.length > MAX_LINE_LENGTH,
+    });
   }
   return lines;
 }
@@ -93,12 +102,20 @@ export function runFrom(lines: readonly Line[], first: Line, belongs: (line: Lin
 /** The line with all that is nested in it. */
 export function blockOf(lines: readonly Line[], first: Line): readonly Line[] {
   const takesItems = !hasDash(first) && first.value === '';
-  return runFrom(lines, first, (line) => line.indent > first.indent || (takesItems && line.indent === first.indent && hasDash(line)));
+  return runFrom(
+    lines,
+    first,
+    (line) => line.indent > first.indent || (takesItems && line.indent === first.indent && hasDash(line)),
+  );
 }
 
 export function shifted(lines: readonly Line[], by: number): readonly TextChange[] {
   if (by === 0) return [];
-  return lines.map(({ start, indent }) => ({ start, end: start + Math.min(indent, Math.max(0, -by)), text: ' '.repeat(Math.max(0, by)) }));
+  return lines.map(({ start, indent }) => ({
+    start,
+    end: start + Math.min(indent, Math.max(0, -by)),
+    text: ' '.repeat(Math.max(0, by)),
+  }));
 }
 
 /** Replaces the indentation and the dash of a line. */
@@ -108,5 +125,8 @@ export function withPrefix({ start, column }: Line, text: string): TextChange {
 
 /** The dash and the key, or else the whole line. */
 export function headOf({ start, indent, column, key, content }: Line): Range {
-  return { start: start + indent, end: start + column + (key !== undefined && content.startsWith(key) ? key : content).length };
+  return {
+    start: start + indent,
+    end: start + column + (key !== undefined && content.startsWith(key) ? key : content).length,
+  };
 }

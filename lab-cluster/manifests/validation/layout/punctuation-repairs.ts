@@ -10,7 +10,8 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   const { content } = line;
   const start = line.start + line.column;
   if (!hasDash(line) && /^(?:-[^\s-]|[\u2013\u2014\u2022*] )/.test(content)) return dashRepairs(lines, line);
-  const [head, key, separator = ''] = /^([A-Za-z][\w./-]*)( *:(?=\S)(?!\/\/)| *[=;\uff1a] *| +(?![ :])|$)/.exec(content) ?? [];
+  const [head, key, separator = ''] =
+    /^([A-Za-z][\w./-]*)( *:(?=\S)(?!\/\/)| *[=;\uff1a] *| +(?![ :])|$)/.exec(content) ?? [];
   if (head === undefined || key === undefined) return [];
   const isLast = head === content;
   const changes = [{ start: start + key.length, end: start + head.length, text: isLast ? ':' : ': ' }];
@@ -18,7 +19,13 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   if (/^:[-:;,.]$/.test(content.slice(key.length))) {
     const sentence = `Remove the ${code(content.at(-1))} after ${code(`${key}:`)}.`;
     return [
-      { sentence, title: 'Remove the last character', range, changes: [{ start: range.end, end: range.end + 1, text: '' }], doubt: 0 },
+      {
+        sentence,
+        title: 'Remove the last character',
+        range,
+        changes: [{ start: range.end, end: range.end + 1, text: '' }],
+        doubt: 0,
+      },
     ];
   }
   const message = `A space is missing after \`${key}:\`.`;
@@ -47,8 +54,14 @@ function dashRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
   const isTight = line.content.startsWith('-');
   const own = { start, end: start + 1, text: isTight ? '- ' : '-' };
   const name = code(`- ${(line.key ?? line.content).slice(1).trim()}`, 24);
-  const words = isTight ? `Add a space after the dash: ${name}` : `Replace ${code(line.content[0])} with a plain dash, \`-\``;
-  const flush = runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && !next.content.startsWith('-')));
+  const words = isTight
+    ? `Add a space after the dash: ${name}`
+    : `Replace ${code(line.content[0])} with a plain dash, \`-\``;
+  const flush = runFrom(
+    lines,
+    line,
+    (next) => next.indent > line.indent || (next.indent === line.indent && !next.content.startsWith('-')),
+  );
   const repairs = [[line], blockOf(lines, line), flush].map(([, ...rest]) => {
     const others = shifted(rest, line.indent + 2 - (rest[0]?.indent ?? 0));
     const sentence = `${words}${others.length > 0 ? ", and line up the item's other fields" : ''}.`;
@@ -56,14 +69,30 @@ function dashRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
   });
   const items = runFrom(lines, line, (next) => next.indent === line.indent && /^-[^\s-]/.test(next.content));
   const changes = items.map((item) => insertion(item.start + item.indent + 1, ' '));
-  const all = isTight && items.length > 1 ? [{ sentence: `Add a space after each dash of this list, as in ${name}.`, changes }] : [];
-  const copied = runFrom(lines, line, (next) => next.indent === line.indent && next.content.startsWith(`${line.content[0]} `));
+  const all =
+    isTight && items.length > 1
+      ? [{ sentence: `Add a space after each dash of this list, as in ${name}.`, changes }]
+      : [];
+  const copied = runFrom(
+    lines,
+    line,
+    (next) => next.indent === line.indent && next.content.startsWith(`${line.content[0]} `),
+  );
   if (!isTight && copied.length > 1)
     all.push({
       sentence: `${words}, in each item of this list.`,
-      changes: copied.map((item) => ({ start: item.start + item.indent, end: item.start + item.indent + 1, text: '-' })),
+      changes: copied.map((item) => ({
+        start: item.start + item.indent,
+        end: item.start + item.indent + 1,
+        text: '-',
+      })),
     });
-  return [...all, ...repairs].map((repair) => ({ ...repair, title: 'Correct the dash', range: headOf(line), doubt: 0 }));
+  return [...all, ...repairs].map((repair) => ({
+    ...repair,
+    title: 'Correct the dash',
+    range: headOf(line),
+    doubt: 0,
+  }));
 }
 
 /** `text` replaces the value. */
@@ -77,16 +106,23 @@ function repairQuotesAndBrackets(value: string, next: Line | undefined, add: Add
       value.replace(/[\u201c\u201d]/g, '"').replace(/[\u2018\u2019]/g, "'"),
       0,
     );
-  if (FOREIGN_COMMENT.test(value)) add(COMMENT_ADVICE, 'Start the comment with `#`', value.replace(FOREIGN_COMMENT, '#'), 0);
+  if (FOREIGN_COMMENT.test(value))
+    add(COMMENT_ADVICE, 'Start the comment with `#`', value.replace(FOREIGN_COMMENT, '#'), 0);
   const open = unclosed(value);
   if (open !== undefined && /["']/.test(open)) {
     const text = value.replace(/["']?( *[\]}]*,?)$/, (_, rest: string) =>
       /^["']/.test(value) && rest !== ',' ? rest + open : open + rest,
     );
     add(`A quote in this line is never closed. Add the closing ${code(open)}.`, 'Close the quote', text);
-  } else if (open !== undefined) add(`Add the closing ${code(open)} at the end of this line.`, 'Close the bracket', value + open);
+  } else if (open !== undefined)
+    add(`Add the closing ${code(open)} at the end of this line.`, 'Close the bracket', value + open);
   if (/^["'[{].*[,;\]}"']$/.test(value))
-    add(`Remove the ${code(value.at(-1))} at the end of this line.`, 'Remove the last character', value.slice(0, -1), 0.015);
+    add(
+      `Remove the ${code(value.at(-1))} at the end of this line.`,
+      'Remove the last character',
+      value.slice(0, -1),
+      0.015,
+    );
   if (/^\[.*["'] +["']/.test(value))
     add(
       'Put a comma between the items of this list.',
@@ -95,7 +131,8 @@ function repairQuotesAndBrackets(value: string, next: Line | undefined, add: Add
     );
   if (/^["'{]/.test(next?.content ?? '') && /["'\w\]}]$/.test(value))
     add('Add a comma at the end of this line.', 'Insert a comma', `${value},`, 0.02);
-  if (/^".*",\s*".*"$/.test(value)) add('Put these items in brackets, `[…]`, to make them a list.', 'Make it a list', `[${value}]`);
+  if (/^".*",\s*".*"$/.test(value))
+    add('Put these items in brackets, `[…]`, to make them a list.', 'Make it a list', `[${value}]`);
   if (/^[["].*\\/.test(value))
     add(
       'Write each backslash twice, `\\\\`. In double quotes, a single one starts an escape.',
@@ -137,14 +174,19 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
     add(faultAndRepair(reason, `Put the whole value in ${style}quotes.`), 'Put the value in quotes', quoted, 0.025);
   }
   if (key === undefined) return repairs;
-  if (/^[\w.-]+:$/.test(value)) add('Remove the colon at the end of this line.', 'Remove the last character', value.slice(0, -1), 0.035);
+  if (/^[\w.-]+:$/.test(value))
+    add('Remove the colon at the end of this line.', 'Remove the last character', value.slice(0, -1), 0.035);
   if (key === 'image' && /^\S+: +\S+$/.test(value))
     add('Remove the space between the image and its tag.', 'Remove the space', value.replace(/ +/, ''), 0);
   const below = `\n${' '.repeat(hasChildren ? next.column - (value.startsWith('- ') ? 2 : 0) : line.column + 2)}`;
   if (/^(?:- |[\w./-]+:(?: |$))/.test(value))
     add(`Move ${code(value, 24)} to its own line, indented under ${code(key)}.`, 'Break the line', below + value, 0.03);
   if (/^[|>]-? +\S/.test(value))
-    add(`Start the text on a new, indented line after ${code(value[0])}.`, 'Break the line', value.replace(/ +/, below));
+    add(
+      `Start the text on a new, indented line after ${code(value[0])}.`,
+      'Break the line',
+      value.replace(/ +/, below),
+    );
   const [, first, second] = /^(\S+) +([\w./-]+:(?: .*|$))/.exec(value) ?? [];
   if (second !== undefined && !/^-$|:$/.test(first ?? ''))
     add(
@@ -154,7 +196,12 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
       0.97,
     );
   if (hasChildren && key !== 'kind' && key !== 'apiVersion')
-    add(`Remove ${code(value, 24)}. ${code(key)} cannot have both a value and the lines below.`, 'Remove the value', '', 0.1);
+    add(
+      `Remove ${code(value, 24)}. ${code(key)} cannot have both a value and the lines below.`,
+      'Remove the value',
+      '',
+      0.1,
+    );
   return repairs;
 }
 
@@ -194,7 +241,14 @@ export function strayRepairs(lines: readonly Line[], line: Line): readonly Repai
   }
   const sentence = 'Remove this line, or start it with `#` if it is a comment. It is not `key: value`.';
   return [
-    { sentence, title: 'Turn the line into a comment', range, changes: [insertion(range.start, '# ')], doubt: 0.2, isLastResort: true },
+    {
+      sentence,
+      title: 'Turn the line into a comment',
+      range,
+      changes: [insertion(range.start, '# ')],
+      doubt: 0.2,
+      isLastResort: true,
+    },
   ];
 }
 

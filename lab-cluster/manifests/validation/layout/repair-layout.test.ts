@@ -31,14 +31,18 @@ const LINES = TEXT.split('\n');
 const indentOf = (line = ''): number => line.search(/\S/);
 
 function withSlip(first: number, pattern: RegExp, replacement: string, part: 'line' | 'block'): string {
-  const isInside = (at: number): boolean => LINES.slice(first + 1, at + 1).every((line) => indentOf(line) > indentOf(LINES[first]));
+  const isInside = (at: number): boolean =>
+    LINES.slice(first + 1, at + 1).every((line) => indentOf(line) > indentOf(LINES[first]));
   const slips = (at: number): boolean => at === first || (part === 'block' && at > first && isInside(at));
   return LINES.map((line, at) => (slips(at) ? line.replace(pattern, replacement) : line)).join('\n');
 }
 
 function isRestored(text: string): boolean {
   const [problem] = readManifest(text, checkManifest).problems;
-  return isDeepStrictEqual(readObjects(changed(text, problem?.fixes[0]?.changes ?? [])).objects, readObjects(TEXT).objects);
+  return isDeepStrictEqual(
+    readObjects(changed(text, problem?.fixes[0]?.changes ?? [])).objects,
+    readObjects(TEXT).objects,
+  );
 }
 
 // The last column has the lines whose damage has another plausible meaning. They are not tried.
@@ -57,7 +61,10 @@ test.each<['line' | 'block', string, RegExp, string, readonly string[]]>([
   ['block', 'two spaces less', /^ {2}/, '', ['tier: front']],
 ])('restores a %s with %s', (part, _name, pattern, replacement, ambiguous) => {
   const missed = LINES.map((line) => line.trim()).filter(
-    (line, at) => pattern.test(LINES[at] ?? '') && !ambiguous.includes(line) && !isRestored(withSlip(at, pattern, replacement, part)),
+    (line, at) =>
+      pattern.test(LINES[at] ?? '') &&
+      !ambiguous.includes(line) &&
+      !isRestored(withSlip(at, pattern, replacement, part)),
   );
   expect(missed).toEqual([]);
 });

@@ -1,5 +1,6 @@
-// Finds mistakes of indentation and punctuation. It tries small repairs near each error, keeps the one that the schema likes best,
-// and goes on with the repaired text. So it marks the line to change, which is often not the line at which the parser stops.
+// Finds mistakes of indentation and punctuation. It tries small repairs near each error, keeps the one that the schema
+// likes best, and goes on with the repaired text. So it marks the line to change, which is often not the line at which
+// the parser stops.
 import { formAt, type Typed } from '../../../api/field-lookup.ts';
 import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { isMap, valueAt } from '../../../clients/kubectl/values.ts';
@@ -43,14 +44,17 @@ export function mayBeLayout(kind: Typed, object: unknown, finding: ManifestProbl
     return typeof value === 'object' || formAt(kind, path) !== 'scalar' || formAt(kind, path.slice(0, -1)) === 'map';
   return (
     reason === 'NoMatch' ||
-    (value === undefined && (typeof presentPart(object, path).at(-1) === 'number' || swallowed(object, path).length > 0))
+    (value === undefined &&
+      (typeof presentPart(object, path).at(-1) === 'number' || swallowed(object, path).length > 0))
   );
 }
 
 /** A missing field may have slipped to the end of a neighbour, as `name` into `labels`. */
 function swallowed(object: unknown, path: FieldPath): readonly FieldPath[] {
   const [parent, name] = [path.slice(0, -1), String(path.at(-1))];
-  return entriesAt(object, parent).flatMap(([key, value]) => (entriesAt(value, []).at(-1)?.[0] === name ? [[...parent, key, name]] : []));
+  return entriesAt(object, parent).flatMap(([key, value]) =>
+    entriesAt(value, []).at(-1)?.[0] === name ? [[...parent, key, name]] : [],
+  );
 }
 
 export function repairLayout(document: RepairedText, kind: Typed, checker: Checker): void {
@@ -87,7 +91,9 @@ class Search {
       : (this.#missingLineAbove(now, now.read.line) ?? this.#syntaxError(now, now.read));
   }
 
-  /** A missing line such as `spec:` changes the meaning of all lines below it, so it comes before a syntax error there. */
+  /**
+   * A missing line such as `spec:` changes the meaning of all lines below it, so it comes before a syntax error there.
+   */
   #missingLineAbove({ text, errors }: Trial, line = 0): Problem | undefined {
     if (!errors.some(({ reason }) => reason === 'UnknownField')) return undefined;
     const above = this.#try(text.slice(0, startOfLine(text, line)));
@@ -102,7 +108,8 @@ class Search {
     const tabs = tabRepairs(text, offset);
     if (character !== undefined && tabs.length === 0) return character;
     const lines = linesOf(text);
-    const repairs = tabs.length > 0 ? tabs : this.#syntaxRepairs(lines, lines.find(({ end }) => end >= offset) ?? lines.at(-1));
+    const repairs =
+      tabs.length > 0 ? tabs : this.#syntaxRepairs(lines, lines.find(({ end }) => end >= offset) ?? lines.at(-1));
     const getsFurther = ({ read }: Trial, { changes }: Pick<Repair, 'changes'>): boolean =>
       read.ok || (read.line ?? 0) > (failure.line ?? 0) + changes.filter((change) => change.text.includes('\n')).length;
     const fits = ({ errors }: Trial, { retypes }: Repair): boolean =>
@@ -111,10 +118,14 @@ class Search {
     const plain = character ?? syntaxProblem(text, failure);
     if (best !== undefined) return { ...problemOf(best, 'yaml', plain.message), original: parserMessage(failure) };
     const [fix] = plain.fixes;
-    return fix !== undefined && (character !== undefined || getsFurther(this.#try(changed(text, fix.changes)), fix)) ? plain : undefined;
+    return fix !== undefined && (character !== undefined || getsFurther(this.#try(changed(text, fix.changes)), fix))
+      ? plain
+      : undefined;
   }
 
-  /** The cause is in the line itself, just above it, in a line that opens its block, or in one that leaves a quote open. */
+  /**
+   * The cause is in the line itself, just above it, in a line that opens its block, or in one that leaves a quote open.
+   */
   #syntaxRepairs(lines: readonly Line[], failing: Line | undefined): readonly Repair[] {
     if (failing === undefined) return [];
     const above = lines.slice(0, failing.index);
@@ -122,7 +133,10 @@ class Search {
       .toReversed()
       .flatMap(({ opener, child }) => [child?.line, lines[(opener?.index ?? -1) + 1]]);
     const open = above
-      .filter(({ value, content, isText }) => !isText && (/^-\w/.test(content) || (value.length > 1 && unclosed(value) !== undefined)))
+      .filter(
+        ({ value, content, isText }) =>
+          !isText && (/^-\w/.test(content) || (value.length > 1 && unclosed(value) !== undefined)),
+      )
       .slice(-2);
     const near = new Set([
       failing,
@@ -134,8 +148,15 @@ class Search {
     return [...new Set([...near, ...blocks])].flatMap((line, rank) => {
       if (line === undefined) return [];
       const suspect = { kind: this.#kind, lines, line, mayJoinMap: true };
-      const own = near.has(line) ? [...separatorRepairs(lines, line), ...valueRepairs(lines, line), ...strayRepairs(lines, line)] : [];
-      const all = [...indentationRepairs(suspect), ...own, ...textRepairs(suspect), ...(rank === 0 ? parentRepairs(suspect) : [])];
+      const own = near.has(line)
+        ? [...separatorRepairs(lines, line), ...valueRepairs(lines, line), ...strayRepairs(lines, line)]
+        : [];
+      const all = [
+        ...indentationRepairs(suspect),
+        ...own,
+        ...textRepairs(suspect),
+        ...(rank === 0 ? parentRepairs(suspect) : []),
+      ];
       return all.map((repair) => ({ ...repair, doubt: repair.doubt + rank / 200 }));
     });
   }
@@ -145,7 +166,8 @@ class Search {
     if (this.#kind.kind === 'List') return undefined;
     const { text, errors } = now;
     const suspicious = errors.filter(
-      (error) => error.reason !== 'NoMatch' && !this.#hopeless.has(error.field) && mayBeLayout(this.#kind, value, error),
+      (error) =>
+        error.reason !== 'NoMatch' && !this.#hopeless.has(error.field) && mayBeLayout(this.#kind, value, error),
     );
     const [first] = errors;
     if (first === undefined || suspicious.length + duplicates.length === 0) return undefined;
@@ -155,16 +177,23 @@ class Search {
       const place = placeOf(tree, path);
       return place.complete ? lineAt((place.key ?? place.value)?.start) : undefined;
     };
-    const isBetter = (trial: Trial, { doubt }: Repair): boolean => trial.score - doubt > now.score && !doesHarm(now, trial);
+    const isBetter = (trial: Trial, { doubt }: Repair): boolean =>
+      trial.score - doubt > now.score && !doesHarm(now, trial);
     // A field in a wrong column can replace another one of the same name.
     for (const { start } of duplicates.length === 0 ? [] : duplicateProblems(text, tree)) {
       const line = lineAt(start);
-      const repairs = line === undefined ? [] : indentationRepairs({ kind: this.#kind, lines, line, mayJoinMap: false });
-      const best = this.#best(text, repairs, (trial, repair) => isBetter(trial, repair) && trial.errors.length < errors.length);
+      const repairs =
+        line === undefined ? [] : indentationRepairs({ kind: this.#kind, lines, line, mayJoinMap: false });
+      const best = this.#best(
+        text,
+        repairs,
+        (trial, repair) => isBetter(trial, repair) && trial.errors.length < errors.length,
+      );
       if (best !== undefined) return this.#explaining(now, best, first);
     }
     for (const error of suspicious.slice(0, MAX_REPAIRS)) {
-      const isSame = (other: ManifestProblem): boolean => other.field === error.field && other.message === error.message;
+      const isSame = (other: ManifestProblem): boolean =>
+        other.field === error.field && other.message === error.message;
       const repairs = this.#placeRepairs(error, value, lines, lineOf);
       const best = this.#best(
         text,
@@ -180,8 +209,13 @@ class Search {
   /** One problem for all errors that the repair removes. */
   #explaining({ text, errors }: Trial, repair: Repair, error: ManifestProblem): Problem {
     const left = new Set(this.#try(changed(text, repair.changes)).errors.map(serverMessage));
-    const removed = errors.filter((each) => !left.has(serverMessage(each)) && isAboutShape(each) === isAboutShape(error));
-    return { ...problemOf(repair, error.field, repair.message ?? messageWithHint(error)), original: originalOf([error, ...removed]) };
+    const removed = errors.filter(
+      (each) => !left.has(serverMessage(each)) && isAboutShape(each) === isAboutShape(error),
+    );
+    return {
+      ...problemOf(repair, error.field, repair.message ?? messageWithHint(error)),
+      original: originalOf([error, ...removed]),
+    };
   }
 
   #placeRepairs(
@@ -209,8 +243,11 @@ class Search {
       // The fields after a parent are valid where they are, and would mean something else if they moved with it.
       const outer = [path.slice(0, -1), path.slice(0, -2)]
         .flatMap((parent) => (parent.length > 0 ? (lineOf(parent) ?? []) : []))
-        .flatMap((parent) => moves(parent).filter(({ changes }) => hasDash(parent) || changes.length <= blockOf(lines, parent).length));
-      const parents = intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, intent.home) : [];
+        .flatMap((parent) =>
+          moves(parent).filter(({ changes }) => hasDash(parent) || changes.length <= blockOf(lines, parent).length),
+        );
+      const parents =
+        intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, intent.home) : [];
       const previous = lines[line.index - 1];
       const emptied = previous?.value === '' ? moves(previous) : [];
       const others = [...outer, ...emptied].map((repair) => ({ ...repair, doubt: repair.doubt + 0.02 }));
@@ -225,7 +262,11 @@ class Search {
     const inner = line.value === '' ? next : line.key === undefined ? line : undefined;
     // A list in place of a map, or the reverse, has a better sentence than any move of its first line.
     const isConvertible = intent.type === 'replace' || (inner !== undefined && (hasDash(inner) || !isMap(value)));
-    const lacksList = inner !== undefined && hasDash(inner) && formAt(kind, path) === 'struct' && !hasField(kind, path, inner.key ?? '');
+    const lacksList =
+      inner !== undefined &&
+      hasDash(inner) &&
+      formAt(kind, path) === 'struct' &&
+      !hasField(kind, path, inner.key ?? '');
     const orphan = lacksList ? inner : intent.type === 'move' ? line : undefined;
     const parents = orphan ? parentRepairs({ kind, lines, line: orphan, mayJoinMap: false }) : [];
     return [
@@ -236,7 +277,11 @@ class Search {
     ];
   }
 
-  #best(text: string, repairs: readonly Repair[], helps: (trial: Trial, repair: Repair) => boolean): Repair | undefined {
+  #best(
+    text: string,
+    repairs: readonly Repair[],
+    helps: (trial: Trial, repair: Repair) => boolean,
+  ): Repair | undefined {
     let [best, highest]: [Repair | undefined, number] = [undefined, -Infinity];
     let isConvincing = false;
     for (const repair of repairs) {
@@ -245,7 +290,10 @@ class Search {
       const trial = this.#try(changed(text, repair.changes));
       if (trial.score - repair.doubt <= highest || !helps(trial, repair)) continue;
       [best, highest] = [repair, trial.score - repair.doubt];
-      isConvincing = trial.read.ok && trial.errors.length + trial.read.duplicates.length === 0 && repair.doubt < MAX_CONVINCING_DOUBT;
+      isConvincing =
+        trial.read.ok &&
+        trial.errors.length + trial.read.duplicates.length === 0 &&
+        repair.doubt < MAX_CONVINCING_DOUBT;
     }
     return best;
   }
@@ -260,13 +308,23 @@ class Search {
   }
 }
 
-/** Whether the sentence quotes more than keys and punctuation. The values of a Secret must stay out of the log of a CI job. */
+/**
+ * Whether the sentence quotes more than keys and punctuation. The values of a Secret must stay out of the log of a CI
+ * job.
+ */
 function quotesValue(kind: Typed, text: string, { sentence }: Repair): boolean {
-  const isKey = (word: string): boolean => text.includes(` ${word}:`) || hasField(kind, [], word) || hasField(kind, ['metadata'], word);
-  return [...sentence.matchAll(/`(.*?):?`/g)].some(([, word = '']) => /\w/.test(word) && word !== 'key: value' && !isKey(word));
+  const isKey = (word: string): boolean =>
+    text.includes(` ${word}:`) || hasField(kind, [], word) || hasField(kind, ['metadata'], word);
+  return [...sentence.matchAll(/`(.*?):?`/g)].some(
+    ([, word = '']) => /\w/.test(word) && word !== 'key: value' && !isKey(word),
+  );
 }
 
-function problemOf({ sentence, range, title, changes, isLastResort, isCertain }: Repair, code: string, message: string): Problem {
+function problemOf(
+  { sentence, range, title, changes, isLastResort, isCertain }: Repair,
+  code: string,
+  message: string,
+): Problem {
   return {
     ...range,
     severity: 'error',

@@ -1,4 +1,5 @@
-// A copy of a document to which repairs are applied one by one. It moves the problems of the copy back to the author's text.
+// A copy of a document to which repairs are applied one by one. It moves the problems of the copy back to the author's
+// text.
 import { offsetOfLine } from '../../../clients/kubectl/yaml-text.ts';
 import type { Range } from '../field-ranges.ts';
 import type { Problem, TextChange } from '../manifest-types.ts';
@@ -33,7 +34,9 @@ export class RepairedText {
   }
 }
 
-/** A fix is dropped if it depends on the repair: it changes the same text, or adds lines with the repaired indentation. */
+/**
+ * A fix is dropped if it depends on the repair: it changes the same text, or adds lines with the repaired indentation.
+ */
 function movedBack(problem: Problem, { before, changes }: Step): Problem {
   const back = <T extends Range>(range: T): T => ({
     ...range,

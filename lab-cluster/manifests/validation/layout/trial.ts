@@ -27,7 +27,12 @@ export function tryText(text: string, kind: Typed, { check, catalogFor }: Checke
   if (!part.ok || !isMap(part.value)) return { text, read, errors: [], score: -1 };
   const object = { ...part.value, apiVersion: kind.apiVersion, kind: kind.kind };
   const errors = check(object, catalogFor).filter(({ severity }) => severity === 'error');
-  return { text, read, errors, score: scoreOf(kind, part.value, errors) - part.duplicates.length / 2 + (read.ok ? 1 : 0) };
+  return {
+    text,
+    read,
+    errors,
+    score: scoreOf(kind, part.value, errors) - part.duplicates.length / 2 + (read.ok ? 1 : 0),
+  };
 }
 
 /** After an indented first line, the parser ignores all that is indented less. That counts as a syntax error here. */
@@ -37,28 +42,40 @@ export function withoutIgnoredRest(text: string, read: ReadDocument): ReadDocume
   return { ok: false, problem: 'yaml: did not find expected <document start>', line: read.restLine };
 }
 
-/** Whether a repair of valid YAML breaks what was right: it empties a key, repeats one, or leaves one in a wrong place. */
+/**
+ * Whether a repair of valid YAML breaks what was right: it empties a key, repeats one, or leaves one in a wrong place.
+ */
 export function doesHarm(before: Trial, after: Trial): boolean {
   const [old, now] = [before.read, after.read];
   if (!old.ok || !now.ok || now.duplicates.length > old.duplicates.length) return true;
   if (now.duplicates.length < old.duplicates.length) return false;
   const emptyKeys = (value: unknown): number => JSON.stringify(value).split('":null').length;
-  const faulty = JSON.stringify(before.errors.filter(isAboutShape).map(({ path }) => [path.at(-1), valueAt(old.value, path)]));
+  const faulty = JSON.stringify(
+    before.errors.filter(isAboutShape).map(({ path }) => [path.at(-1), valueAt(old.value, path)]),
+  );
   const isNew = ({ reason, path }: ManifestProblem): boolean =>
-    (reason === 'UnknownField' || typeof valueAt(now.value, path) === 'object') && !faulty.includes(JSON.stringify(path.at(-1)));
+    (reason === 'UnknownField' || typeof valueAt(now.value, path) === 'object') &&
+    !faulty.includes(JSON.stringify(path.at(-1)));
   return emptyKeys(now.value) > emptyKeys(old.value) || after.errors.filter(isAboutShape).some(isNew);
 }
 
 function scoreOf(kind: Typed, object: unknown, errors: readonly ManifestProblem[]): number {
   const misshapen = errors.filter(isAboutShape);
-  const isNested = ({ path }: ManifestProblem): boolean => typeof valueAt(object, path) === 'object' || formAt(kind, path) !== 'scalar';
+  const isNested = ({ path }: ManifestProblem): boolean =>
+    typeof valueAt(object, path) === 'object' || formAt(kind, path) !== 'scalar';
   // A wrong type hides the errors of other rules, so all of those together must weigh less than it.
   const others = errors.length - misshapen.length;
-  const weight = misshapen.reduce((sum, error) => sum + (error.reason !== 'UnknownField' && isNested(error) ? 1.2 : 0.5), 0);
+  const weight = misshapen.reduce(
+    (sum, error) => sum + (error.reason !== 'UnknownField' && isNested(error) ? 1.2 : 0.5),
+    0,
+  );
   return acceptedFields(kind, [], object) - weight - Math.min(0.45, others * 0.05);
 }
 
-/** A map with free keys accepts anything, so its entries count a little less. A key without a value is probably not meant that way. */
+/**
+ * A map with free keys accepts anything, so its entries count a little less. A key without a value is probably not
+ * meant that way.
+ */
 function acceptedFields(kind: Typed, path: FieldPath, value: unknown): number {
   if (typeof value !== 'object' || value === null) return value === null ? -0.1 : 0;
   if (Array.isArray(value))

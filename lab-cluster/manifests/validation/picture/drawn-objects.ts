@@ -1,4 +1,5 @@
-// Collects the objects that a picture of files shows, as `kubectl apply` would leave them, each with the place where it is written. Pure.
+// Collects the objects that a picture of files shows, as `kubectl apply` would leave them, each with the place where it
+// is written. Pure.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { resourceByKind } from '../../../clients/kubectl/resources.ts';
 import type { ObjectName } from '../../application/model-types.ts';
@@ -52,11 +53,18 @@ export interface DrawnObjects {
 
 export function drawnObjects({ files, kustomizations, folders, loose, namespace }: ChosenFiles): DrawnObjects {
   const originsIn = (file: string): readonly Origin[] =>
-    (files.get(file)?.documents() ?? []).flatMap((placed) => placed.document.content.objects.map((written) => ({ file, placed, written })));
-  const builds = folders.map((folder) => ({ build: kustomizations.buildOf(folder), used: kustomizations.partsOf(folder).files }));
+    (files.get(file)?.documents() ?? []).flatMap((placed) =>
+      placed.document.content.objects.map((written) => ({ file, placed, written })),
+    );
+  const builds = folders.map((folder) => ({
+    build: kustomizations.buildOf(folder),
+    used: kustomizations.partsOf(folder).files,
+  }));
   const built = builds.flatMap(({ build, used }): readonly DrawnObject[] => {
     const origins = new Map(
-      used.flatMap(originsIn).flatMap((origin) => (build.objectsOf.get(origin.written) ?? []).map((object) => [object, origin] as const)),
+      used
+        .flatMap(originsIn)
+        .flatMap((origin) => (build.objectsOf.get(origin.written) ?? []).map((object) => [object, origin] as const)),
     );
     return build.objects.map((object) => ({ object, origin: origins.get(object), source: build.folder }));
   });
@@ -83,7 +91,10 @@ export function drawnObjects({ files, kustomizations, folders, loose, namespace 
   return {
     objects: [...byName.values()],
     replaced,
-    unreadable: [...builds.flatMap(({ build }) => build.unreadable), ...documents.flatMap(({ document }) => document.content.unreadable)],
+    unreadable: [
+      ...builds.flatMap(({ build }) => build.unreadable),
+      ...documents.flatMap(({ document }) => document.content.unreadable),
+    ],
     incomplete: builds.filter(({ build }) => build.unreadable.some(isMissed)).map(({ build }) => build.folder),
     newNames: new Set(builds.flatMap(({ build }) => [...build.newNames])),
     files: [...new Set([...builds.flatMap(({ used }) => used), ...loose])],
@@ -92,15 +103,22 @@ export function drawnObjects({ files, kustomizations, folders, loose, namespace 
 
 /** An export has the ReplicaSets and pods of its workloads, too. */
 function withoutOwned(all: readonly DrawnObject[]): readonly DrawnObject[] {
-  const owners = new Set(all.flatMap(({ object: { kind, metadata } }) => (metadata.uid && POD_PATHS.has(kind) ? [metadata.uid] : [])));
-  return all.filter(({ object }) => !POD_PATHS.has(object.kind) || !object.metadata.ownerReferences?.some(({ uid }) => owners.has(uid)));
+  const owners = new Set(
+    all.flatMap(({ object: { kind, metadata } }) => (metadata.uid && POD_PATHS.has(kind) ? [metadata.uid] : [])),
+  );
+  return all.filter(
+    ({ object }) => !POD_PATHS.has(object.kind) || !object.metadata.ownerReferences?.some(({ uid }) => owners.has(uid)),
+  );
 }
 
 /** A file that was exported from a cluster has uids, by which the model would take its objects for stored ones. */
 function asApplied(object: KubeObject, fallback: string | undefined): KubeObject {
   const { uid, namespace = fallback } = object.metadata;
   if (!uid && namespace === object.metadata.namespace) return object;
-  return { ...object, metadata: { ...object.metadata, uid: '' as typeof uid, ...(namespace !== undefined && { namespace }) } };
+  return {
+    ...object,
+    metadata: { ...object.metadata, uid: '' as typeof uid, ...(namespace !== undefined && { namespace }) },
+  };
 }
 
 export function nameKeyOf(object: KubeObject): string {
@@ -112,10 +130,18 @@ function isMissed({ kind, name }: ObjectName): boolean {
   return name === '' || (kind !== 'ConfigMap' && kind !== 'Secret');
 }
 
-/** Simplified: without its definition, a custom kind counts as cluster-wide if it is named like one, as ClusterIssuer and GatewayClass. */
+/**
+ * Simplified: without its definition, a custom kind counts as cluster-wide if it is named like one, as ClusterIssuer
+ * and GatewayClass.
+ */
 function scopesOf(objects: readonly KubeObject[]): (object: KubeObject) => boolean {
-  const definitions = objects.filter(({ kind }) => kind === 'CustomResourceDefinition').map((each) => valueAt(each, ['spec']));
-  const scopes = new Map(definitions.map((spec) => [stringAt(valueAt(spec, ['names']), 'kind'), stringAt(spec, 'scope')]));
+  const definitions = objects
+    .filter(({ kind }) => kind === 'CustomResourceDefinition')
+    .map((each) => valueAt(each, ['spec']));
+  const scopes = new Map(
+    definitions.map((spec) => [stringAt(valueAt(spec, ['names']), 'kind'), stringAt(spec, 'scope')]),
+  );
   return ({ apiVersion, kind }) =>
-    resourceByKind(apiVersion, kind)?.namespaced ?? (scopes.has(kind) ? scopes.get(kind) === 'Namespaced' : !/^Cluster.|Class$/.test(kind));
+    resourceByKind(apiVersion, kind)?.namespaced ??
+    (scopes.has(kind) ? scopes.get(kind) === 'Namespaced' : !/^Cluster.|Class$/.test(kind));
 }

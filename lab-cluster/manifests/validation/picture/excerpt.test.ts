@@ -21,8 +21,10 @@ test('an excerpt has three lines above and one below, without line ends', () => 
 });
 
 const secret = '{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: hunter2}}';
-const service = '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: wbe}, ports: [{port: 80}]}}';
-const pod = '{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: c, image: nginx}]}}';
+const service =
+  '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: wbe}, ports: [{port: 80}]}}';
+const pod =
+  '{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: c, image: nginx}]}}';
 
 test.each([
   ['the manifest before', [secret, service, pod].join('\n---\n'), 3],
@@ -45,6 +47,17 @@ function diagramOfText(text: string, release = BASE_RELEASE): ReturnType<typeof 
   const reader = new ManifestReader(checkManifest, new Definitions(undefined, release));
   finished(reader.read('/a.yaml', text));
   const files = new Map([['/a.yaml', { text, documents: () => reader.documentsOf('/a.yaml') }]]);
-  const chosen = { files, kustomizations: new Kustomizations(files), folders: [], loose: ['/a.yaml'], namespace: 'default' };
-  return filesDiagram(drawnObjects(chosen), { ...chosen, nameOf: (file) => file, ignored: [], images: new ImageCatalogue() });
+  const chosen = {
+    files,
+    kustomizations: new Kustomizations(files),
+    folders: [],
+    loose: ['/a.yaml'],
+    namespace: 'default',
+  };
+  return filesDiagram(drawnObjects(chosen), {
+    ...chosen,
+    nameOf: (file) => file,
+    ignored: [],
+    images: new ImageCatalogue(),
+  });
 }

@@ -34,7 +34,12 @@ export function placeIn({ file, text, firstLine, hasSecret }: ManifestInFile, fa
   return {
     file,
     line,
-    excerpt: { firstLine: firstLine + from, lines, start: column(start), end: column(start + faulty.end - faulty.start) },
+    excerpt: {
+      firstLine: firstLine + from,
+      lines,
+      start: column(start),
+      end: column(start + faulty.end - faulty.start),
+    },
   };
 }
 

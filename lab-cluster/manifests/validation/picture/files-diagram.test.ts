@@ -24,8 +24,10 @@ function fileOf(text: string, name = '/app/a.yaml') {
 
 function chosen(text: string, kustomization?: string): ChosenFiles {
   const files = new Map([['/app/a.yaml', fileOf(text)]]);
-  if (kustomization !== undefined) files.set('/app/kustomization.yaml', fileOf(kustomization, '/app/kustomization.yaml'));
-  const sources = kustomization === undefined ? { folders: [], loose: ['/app/a.yaml'] } : { folders: ['/app'], loose: [] };
+  if (kustomization !== undefined)
+    files.set('/app/kustomization.yaml', fileOf(kustomization, '/app/kustomization.yaml'));
+  const sources =
+    kustomization === undefined ? { folders: [], loose: ['/app/a.yaml'] } : { folders: ['/app'], loose: [] };
   return { files, kustomizations: new Kustomizations(files), namespace: 'shop', ...sources };
 }
 
@@ -50,10 +52,18 @@ test('gives each namespaced object a namespace, and keeps the last of two with o
 });
 
 test('leaves out the pods of an exported workload, and its uid', () => {
-  const owned = (uid: string): string => `ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: ${uid}}]`;
-  const lines = ['ReplicaSet shop/web uid: u', `Pod own ${owned('u')}`, `Pod orphan ${owned('v')}`, `ConfigMap map ${owned('u')}`];
+  const owned = (uid: string): string =>
+    `ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: ${uid}}]`;
+  const lines = [
+    'ReplicaSet shop/web uid: u',
+    `Pod own ${owned('u')}`,
+    `Pod orphan ${owned('v')}`,
+    `ConfigMap map ${owned('u')}`,
+  ];
   const { objects } = drawnObjects(chosen(yamlOf(lines)));
-  expect(objects.map(({ object }) => object.metadata)).toMatchObject(['web', 'orphan', 'map'].map((name) => ({ name, uid: '' })));
+  expect(objects.map(({ object }) => object.metadata)).toMatchObject(
+    ['web', 'orphan', 'map'].map((name) => ({ name, uid: '' })),
+  );
 });
 
 test.each([
@@ -96,7 +106,9 @@ test('a rendered value leads to the one line in which it is written', () => {
     };
     return placesIn({ ...chosen(text), files: new Map([['/app/a.yaml', { ...fileOf(text), writtenAt }]]) });
   };
-  expect(placesWith(false)).toMatchObject([{ file: 'values.yaml', line: 2, excerpt: { lines: ['app: stoore'], start: 5, end: 11 } }]);
+  expect(placesWith(false)).toMatchObject([
+    { file: 'values.yaml', line: 2, excerpt: { lines: ['app: stoore'], start: 5, end: 11 } },
+  ]);
   expect(placesWith(true)).toEqual([]);
 });
 

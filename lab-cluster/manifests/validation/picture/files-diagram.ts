@@ -1,4 +1,5 @@
-// The diagram of files, for `kubelab draw` and the preview. Its problems have their lines, and respect what the user has switched off.
+// The diagram of files, for `kubelab draw` and the preview. Its problems have their lines, and respect what the user
+// has switched off.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { type Application, createApplication } from '../../application/application.ts';
@@ -41,19 +42,28 @@ export function filesDiagram(drawn: DrawnObjects, options: FilesDiagramOptions):
     const origin = origins.get(object);
     if (origin === undefined) return undefined;
     const { text, content } = origin.placed.document;
-    const hasSecret = [...content.objects.map((each) => each.object), ...content.unreadable].some(({ kind }) => kind === 'Secret');
+    const hasSecret = [...content.objects.map((each) => each.object), ...content.unreadable].some(
+      ({ kind }) => kind === 'Secret',
+    );
     const part = writtenPart(files, origin, object, path);
     if (part !== undefined) return placeOfPart(part, { file: nameOf(part.file), hasSecret });
     const firstLine = lineAt(files.get(origin.file)?.text ?? '', origin.placed.start);
     return placeIn({ file: nameOf(origin.file), text, firstLine, hasSecret }, rangeIn(origin, object, path));
   };
   const isOff = createSwitchTest(origins, options);
-  // A reference may use the name that the kustomization gives an object, while the objects here keep their written names.
-  const isRenamed = ({ wants, targets }: Link): boolean => targets.length === 0 && drawn.newNames.has(`${wants.kind}/${wants.name}`);
+  // A reference may use the name that the kustomization gives an object, while the objects here keep their written
+  // names.
+  const isRenamed = ({ wants, targets }: Link): boolean =>
+    targets.length === 0 && drawn.newNames.has(`${wants.kind}/${wants.name}`);
   return diagramOf(withoutMistakes(application, isOff, isRenamed), { namespace, cluster, looks, placeOf });
 }
 
-function writtenPart(files: FilesDiagramOptions['files'], origin: Origin, object: KubeObject, path: FieldPath): WrittenPart | undefined {
+function writtenPart(
+  files: FilesDiagramOptions['files'],
+  origin: Origin,
+  object: KubeObject,
+  path: FieldPath,
+): WrittenPart | undefined {
   const writtenAt = files.get(origin.file)?.writtenAt;
   if (writtenAt === undefined) return undefined;
   const { start, end } = rangeIn(origin, object, path);
@@ -92,7 +102,11 @@ function createSwitchTest(
 }
 
 /** A link whose mistake does not count is unknown, not whole. */
-function withoutMistakes(application: Application, isOff: (mistake: Mistake) => boolean, isRenamed: (link: Link) => boolean): Application {
+function withoutMistakes(
+  application: Application,
+  isOff: (mistake: Mistake) => boolean,
+  isRenamed: (link: Link) => boolean,
+): Application {
   const hiddenIn = (object: KubeObject): readonly Mistake[] =>
     application.linksOf(object).flatMap((link) => (link.state === 'broken' && isRenamed(link) ? [link.mistake] : []));
   return {
@@ -105,6 +119,7 @@ function withoutMistakes(application: Application, isOff: (mistake: Mistake) => 
             ? { ...link, state: 'unknown', why: link.mistake.because }
             : link,
         ),
-    mistakesOf: (object) => application.mistakesOf(object).filter((mistake) => !isOff(mistake) && !hiddenIn(object).includes(mistake)),
+    mistakesOf: (object) =>
+      application.mistakesOf(object).filter((mistake) => !isOff(mistake) && !hiddenIn(object).includes(mistake)),
   };
 }

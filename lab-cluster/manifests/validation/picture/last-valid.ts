@@ -1,4 +1,5 @@
-// While the user types, a manifest is often invalid. The preview then keeps its last valid version, so that its card stays. Pure.
+// While the user types, a manifest is often invalid. The preview then keeps its last valid version, so that its card
+// stays. Pure.
 import type { ObjectName } from '../../application/model-types.ts';
 import type { ManifestFile, PlacedDocument } from '../warnings/written-document.ts';
 

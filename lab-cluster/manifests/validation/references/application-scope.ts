@@ -1,5 +1,5 @@
-// Decides which of several files a name means, in a repository with several applications. It uses the folders and kustomizations by
-// which the warnings group files. Pure.
+// Decides which of several files a name means, in a repository with several applications. It uses the folders and
+// kustomizations by which the warnings group files. Pure.
 import { grouped } from '../../application/surroundings.ts';
 import { kindsWithPods } from '../../application/workload.ts';
 import { type FileObjects, kindOf, nameOf, namespaceOf } from '../assist/known-objects.ts';
@@ -62,7 +62,8 @@ export class ApplicationScope {
 
   /** `maybe`: one side names no namespace, so it depends on the command that applies it. */
   compareNamespaces(own: readonly string[], other: readonly string[]): 'same' | 'maybe' | 'different' {
-    const filled = (names: readonly string[]): readonly string[] => (names.length > 0 ? names : [this.#search.namespace]);
+    const filled = (names: readonly string[]): readonly string[] =>
+      names.length > 0 ? names : [this.#search.namespace];
     if (filled(own).some((name) => filled(other).includes(name))) return 'same';
     return own.length === 0 || other.length === 0 ? 'maybe' : 'different';
   }
@@ -74,13 +75,19 @@ export class ApplicationScope {
     return [...own].some((folder) => theirs.has(folder));
   }
 
-  /** The declarations that a name in this file means: that of the file, of its kustomizations, of its folder, or of a folder nearby. */
+  /**
+   * The declarations that a name in this file means: that of the file, of its kustomizations, of its folder, or of a
+   * folder nearby.
+   */
   resolve<Target extends InFile>(file: string, candidates: readonly Target[]): Resolution<Target> {
     const inFile = candidates.filter((target) => target.file === file);
     if (inFile.length > 0) return { targets: inFile };
     const inBuilds = this.#inNearestBuilds(file, candidates);
-    if (inBuilds.length > 0) return { targets: inBuilds.flat(), ...(inBuilds.some((list) => this.#areApart(list)) && APPLICATION) };
-    const shared = candidates.map((target) => commonFolderOf([`${this.#folderOf(file)}/`, `${this.#folderOf(target.file)}/`]).length);
+    if (inBuilds.length > 0)
+      return { targets: inBuilds.flat(), ...(inBuilds.some((list) => this.#areApart(list)) && APPLICATION) };
+    const shared = candidates.map(
+      (target) => commonFolderOf([`${this.#folderOf(file)}/`, `${this.#folderOf(target.file)}/`]).length,
+    );
     const deepest = shared.reduce((most, length) => Math.max(most, length), 0);
     const nearest = candidates.filter((_, index) => shared[index] === deepest);
     const inFolder = nearest.filter((target) => this.#folderOf(target.file) === this.#folderOf(file));
@@ -94,7 +101,10 @@ export class ApplicationScope {
     return new Set(targets.map(({ file }) => this.#folderOf(file))).size > 1;
   }
 
-  /** A base may use an object that each of its overlays declares. So each way up ends at its own first kustomization with one. */
+  /**
+   * A base may use an object that each of its overlays declares. So each way up ends at its own first kustomization
+   * with one.
+   */
   #inNearestBuilds<Target extends InFile>(file: string, candidates: readonly Target[]): readonly (readonly Target[])[] {
     const found: (readonly Target[])[] = [];
     const reached = new Set(this.#ownBuilds(file));
@@ -126,7 +136,10 @@ export class ApplicationScope {
     return folder;
   }
 
-  /** Neighbouring folders are the parts of one application if one of them has no workload, or calls a Service of the other. */
+  /**
+   * Neighbouring folders are the parts of one application if one of them has no workload, or calls a Service of the
+   * other.
+   */
   #areOneApplication(one: string, other: string): boolean {
     if (this.#buildsOf(one).size > 0 && this.#buildsOf(other).size > 0) return false;
     const folders = [this.#folderOf(one), this.#folderOf(other)] as const;
@@ -142,7 +155,9 @@ export class ApplicationScope {
   #ownersIn(folder: string): readonly Owner[] {
     return [...this.#search.files]
       .filter(([file]) => this.#folderOf(file) === folder)
-      .flatMap(([file, content]) => content.all().flatMap(({ object, written }) => (written ? [{ ...written, file, object }] : [])));
+      .flatMap(([file, content]) =>
+        content.all().flatMap(({ object, written }) => (written ? [{ ...written, file, object }] : [])),
+      );
   }
 }
 
@@ -157,7 +172,9 @@ function needs(own: readonly Owner[], other: readonly Owner[]): boolean {
     .filter((name) => !ownServices.includes(name))
     .some((name) =>
       own.some(
-        (owner) => owner.segment.text.includes(name) && namesIn(owner, { kind: 'Service', name }).some(({ role }) => role === 'reference'),
+        (owner) =>
+          owner.segment.text.includes(name) &&
+          namesIn(owner, { kind: 'Service', name }).some(({ role }) => role === 'reference'),
       ),
     );
 }

@@ -11,7 +11,10 @@ const MARK = 'kubelabmark';
 const OWN_NAMESPACE = 'kubelabown';
 const MAX_LINE = 2000;
 
-/** `outside`: a part of another host, such as `db.example.com`, or the scheme, user or path of a URL. `word`: nothing suggests a host. */
+/**
+ * `outside`: a part of another host, such as `db.example.com`, or the scheme, user or path of a URL. `word`: nothing
+ * suggests a host.
+ */
 export type HostUse =
   | { readonly is: 'service'; readonly namespace: string | undefined; readonly onlyWithPort: number | undefined }
   | { readonly is: 'outside' | 'word' };
@@ -24,11 +27,20 @@ export interface HostContext {
   readonly after?: string;
 }
 
-export function hostUseAt(text: string, index: number, name: string, { key, before = '', after = '' }: HostContext): HostUse {
+export function hostUseAt(
+  text: string,
+  index: number,
+  name: string,
+  { key, before = '', after = '' }: HostContext,
+): HostUse {
   const head = `${before}${text.slice(Math.max(0, index - MAX_LINE), index)}`.replace(/^[^]*\n/, '');
   const tail = `${text.slice(index + name.length, index + MAX_LINE)}${after}`.replace(/\r?\n[^]*/, '');
   // nginx prefers an upstream block to a host of the same name.
-  if (/_pass\s+(?:\w+:\/\/)?$/.test(head) && !/^[.:]/.test(tail) && new RegExp(`upstream\\s+${literalPattern(name)}[\\s{]`).test(text))
+  if (
+    /_pass\s+(?:\w+:\/\/)?$/.test(head) &&
+    !/^[.:]/.test(tail) &&
+    new RegExp(`upstream\\s+${literalPattern(name)}[\\s{]`).test(text)
+  )
     return { is: 'word' };
   const line = `${head.replace(/\$[({]\w+[)}]\.$/, 'pod-0.')}${MARK}${tail.replace(/^\.\$[({]?\w*(?:NAMESPACE|NS)\b[)}]?/, `.${OWN_NAMESPACE}`)}`;
   const host = hostsInLine(line, key).find((each) => each.includes(MARK));
@@ -40,7 +52,9 @@ export function hostUseAt(text: string, index: number, name: string, { key, befo
   return { is: 'service', namespace, onlyWithPort: host === MARK ? decidingPort(line, key) : undefined };
 }
 
-/** The port, if nothing else suggests a host. The login `admin:1234` and the owner `postgres:999` have the same form. */
+/**
+ * The port, if nothing else suggests a host. The login `admin:1234` and the owner `postgres:999` have the same form.
+ */
 function decidingPort(line: string, key: string | undefined): number | undefined {
   const [withPort, port] = new RegExp(`${MARK}:(\\d+)`).exec(line) ?? [];
   const isHostAnyway = withPort === undefined || hostsInLine(line.replace(withPort, MARK), key).includes(MARK);

@@ -1,4 +1,5 @@
-// Finds the labels and selectors that must change together, so that every selector still selects the same objects. Pure.
+// Finds the labels and selectors that must change together, so that every selector still selects the same objects.
+// Pure.
 import { isEqual, valueAt } from '../../../clients/kubectl/values.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { kindOf, nameOf } from '../assist/known-objects.ts';
@@ -18,7 +19,9 @@ export class LabelGraph {
   readonly #scope: ApplicationScope;
   readonly #byTitle: ReadonlyMap<string, readonly Holder[]>;
   readonly #bySegment = new Map<Holder['owner']['segment'], Holder[]>();
-  /** The selectors of Services and policies, by the value that they ask for. Those with only expressions are under ''. */
+  /**
+   * The selectors of Services and policies, by the value that they ask for. Those with only expressions are under ''.
+   */
   readonly #selectors: ReadonlyMap<string, readonly Holder[]>;
   readonly #labelled: ReadonlyMap<string, readonly Holder[]>;
   readonly #selected = new Map<Holder, ReadonlyMap<Holder, Doubt | undefined>>();
@@ -28,9 +31,14 @@ export class LabelGraph {
     this.#label = label;
     this.#scope = scope;
     this.#byTitle = grouped(all, (holder) => [titleOf(holder)]);
-    for (const holder of all) this.#bySegment.set(holder.owner.segment, [...this.holdersIn(holder.owner.segment), holder]);
-    this.#selectors = grouped(all, (holder) => (holder.role === 'selector' && !isOwn(holder) ? [this.#valueIn(holder)] : []));
-    this.#labelled = grouped(all, (holder) => (holder.role === 'selector' ? [] : [...new Set(['', this.#valueIn(holder)])]));
+    for (const holder of all)
+      this.#bySegment.set(holder.owner.segment, [...this.holdersIn(holder.owner.segment), holder]);
+    this.#selectors = grouped(all, (holder) =>
+      holder.role === 'selector' && !isOwn(holder) ? [this.#valueIn(holder)] : [],
+    );
+    this.#labelled = grouped(all, (holder) =>
+      holder.role === 'selector' ? [] : [...new Set(['', this.#valueIn(holder)])],
+    );
   }
 
   holdersIn(segment: Holder['owner']['segment']): readonly Holder[] {
@@ -60,7 +68,8 @@ export class LabelGraph {
   doubtsAbout(group: ReadonlySet<Holder>): ReadonlyMap<Holder, Doubt> {
     const doubts = new Map<Holder, Doubt>(this.#withSameLabel(group).map((holder) => [holder, 'word']));
     for (const member of group)
-      for (const [other, doubt] of this.#linksOf(member)) if (doubt !== undefined && !group.has(other)) doubts.set(other, doubt);
+      for (const [other, doubt] of this.#linksOf(member))
+        if (doubt !== undefined && !group.has(other)) doubts.set(other, doubt);
     return doubts;
   }
 
@@ -85,20 +94,26 @@ export class LabelGraph {
       (this.compareNamespaces(member, other) === 'same' || /^Cluster|Class$|Configuration$/.test(other.kind));
     return this.#all.filter(
       (other) =>
-        other.role !== 'selector' && !group.has(other) && members.get(this.#valueIn(other))?.some((member) => isBeside(other, member)),
+        other.role !== 'selector' &&
+        !group.has(other) &&
+        members.get(this.#valueIn(other))?.some((member) => isBeside(other, member)),
     );
   }
 
   #neighboursOf(member: Holder): readonly Holder[] {
     const isSameObject = (other: Holder): boolean =>
       other.owner.object === member.owner.object ||
-      ([member, other].some(({ file }) => this.#scope.isPatch(file)) && this.#scope.areAppliedTogether(member.file, other.file));
+      ([member, other].some(({ file }) => this.#scope.isPatch(file)) &&
+        this.#scope.areAppliedTogether(member.file, other.file));
     const follows = (other: Holder): boolean => {
-      if ([member, other].every((holder) => holder.role === 'pods' || isOwn(holder)) || isEqual(member.map, other.map)) return true;
+      if ([member, other].every((holder) => holder.role === 'pods' || isOwn(holder)) || isEqual(member.map, other.map))
+        return true;
       // An object's own labels follow its pods or its selector if they are equal.
       return [member.role, other.role].includes('metadata') && this.#valueIn(member) === this.#valueIn(other);
     };
-    const inObject = (this.#byTitle.get(titleOf(member)) ?? []).filter((other) => isSameObject(other) && follows(other));
+    const inObject = (this.#byTitle.get(titleOf(member)) ?? []).filter(
+      (other) => isSameObject(other) && follows(other),
+    );
     return [...inObject, ...this.#linksOf(member).flatMap(([other, doubt]) => (doubt === undefined ? [other] : []))];
   }
 
@@ -119,18 +134,24 @@ export class LabelGraph {
   #selectedBy(selector: Holder): ReadonlyMap<Holder, Doubt | undefined> {
     const known = this.#selected.get(selector);
     if (known !== undefined) return known;
-    const matching = (this.#labelled.get(this.#valueIn(selector)) ?? []).filter((other) => this.#matches(selector, other));
-    const inNamespace = (fit: string): readonly Holder[] => matching.filter((other) => this.compareNamespaces(selector, other) === fit);
+    const matching = (this.#labelled.get(this.#valueIn(selector)) ?? []).filter((other) =>
+      this.#matches(selector, other),
+    );
+    const inNamespace = (fit: string): readonly Holder[] =>
+      matching.filter((other) => this.compareNamespaces(selector, other) === fit);
     const same = inNamespace('same');
     const together = same.filter(({ file }) => this.#scope.areAppliedTogether(selector.file, file));
-    const { targets, doubt } = together.length > 0 ? { targets: together, doubt: undefined } : this.#scope.resolve(selector.file, same);
+    const { targets, doubt } =
+      together.length > 0 ? { targets: together, doubt: undefined } : this.#scope.resolve(selector.file, same);
     // A file with its own pods and the same selector is another application, or another version of this one.
     const isRival = ({ file }: Holder): boolean =>
       file !== selector.file &&
       together.some((own) => own.file === selector.file) &&
       (this.#selectors.get(this.#valueIn(selector)) ?? []).some(
         (other) =>
-          other.file === file && kindOf(other.owner.object) === kindOf(selector.owner.object) && isEqual(other.labels, selector.labels),
+          other.file === file &&
+          kindOf(other.owner.object) === kindOf(selector.owner.object) &&
+          isEqual(other.labels, selector.labels),
       );
     const unsure = together.length > 0 ? [] : this.#scope.resolve(selector.file, inNamespace('maybe')).targets;
     const selected = new Map<Holder, Doubt | undefined>([

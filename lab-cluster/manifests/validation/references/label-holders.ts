@@ -55,12 +55,18 @@ function holderFieldsOf(object: JsonMap): readonly HolderFields[] {
   };
   const selectors = mapPaths(object['spec'], ['spec']).flatMap((path) => {
     const kind = selectedKind(object, path);
-    const isPlain = ['matchLabels', 'matchExpressions'].every((field) => valueAt(object, [...path, field]) === undefined);
-    return kind === undefined || kind === 'Node' ? [] : [holder('selector', kind, path, isPlain ? path : [...path, 'matchLabels'])];
+    const isPlain = ['matchLabels', 'matchExpressions'].every(
+      (field) => valueAt(object, [...path, field]) === undefined,
+    );
+    return kind === undefined || kind === 'Node'
+      ? []
+      : [holder('selector', kind, path, isPlain ? path : [...path, 'matchLabels'])];
   });
   // A custom workload, such as a Rollout, has its pods where a Deployment has them.
   const pod = podPathOf(object) ?? ['spec', 'template'];
-  const own = [[], ['spec', 'jobTemplate'], ...itemPaths(object, ['spec', 'volumeClaimTemplates'])].filter((path) => !isEqual(path, pod));
+  const own = [[], ['spec', 'jobTemplate'], ...itemPaths(object, ['spec', 'volumeClaimTemplates'])].filter(
+    (path) => !isEqual(path, pod),
+  );
   return [
     holder('pods', 'Pod', pod, [...pod, 'metadata', 'labels']),
     ...selectors,
@@ -70,7 +76,9 @@ function holderFieldsOf(object: JsonMap): readonly HolderFields[] {
 
 function mapPaths(value: unknown, path: FieldPath): readonly FieldPath[] {
   if (Array.isArray(value)) return value.flatMap((item, index) => mapPaths(item, [...path, index]));
-  return isMap(value) ? [path, ...Object.entries(value).flatMap(([key, inner]) => mapPaths(inner, [...path, key]))] : [];
+  return isMap(value)
+    ? [path, ...Object.entries(value).flatMap(([key, inner]) => mapPaths(inner, [...path, key]))]
+    : [];
 }
 
 export function labelAt(search: Search): LabelAtCursor | undefined {
@@ -79,10 +87,15 @@ export function labelAt(search: Search): LabelAtCursor | undefined {
   if (field === undefined || typeof value !== 'string') return undefined;
   const { path, owner, isOnKey } = field;
   const expressions = path.lastIndexOf('matchExpressions');
-  const key = expressions < 0 ? String(path.at(-1)) : (stringAt(valueAt(owner.object, path.slice(0, expressions + 2)), 'key') ?? '');
+  const key =
+    expressions < 0
+      ? String(path.at(-1))
+      : (stringAt(valueAt(owner.object, path.slice(0, expressions + 2)), 'key') ?? '');
   const label = (expressions < 0 ? isOnKey : path.at(-1) === 'key') ? { key } : { key, value };
   for (const holder of holdersOf(owner)) {
-    const site = sitesOf(holder, label).find((candidate) => isEqual(candidate.path, path) && (candidate.form === 'key') === isOnKey);
+    const site = sitesOf(holder, label).find(
+      (candidate) => isEqual(candidate.path, path) && (candidate.form === 'key') === isOnKey,
+    );
     if (site !== undefined) return { label, site, holder };
   }
   return undefined;
@@ -107,10 +120,17 @@ export function sitesOf({ owner, role, map, labels, expressions }: Holder, { key
 }
 
 /** True if the label decides whether the selector selects the objects with these labels. */
-export function dependsOn({ owner, labels: matchLabels, expressions }: Holder, labels: Labels, { key }: Label): boolean {
+export function dependsOn(
+  { owner, labels: matchLabels, expressions }: Holder,
+  labels: Labels,
+  { key }: Label,
+): boolean {
   const matchExpressions = expressions
     .map((expression) => valueAt(owner.object, expression) as LabelSelectorRequirement | null)
-    .filter((expression): expression is LabelSelectorRequirement => isMap(expression) && Array.isArray(expression.values ?? []))
+    .filter(
+      (expression): expression is LabelSelectorRequirement =>
+        isMap(expression) && Array.isArray(expression.values ?? []),
+    )
     // A selector that excludes pods by this label must go on excluding them.
     .filter((expression) => expression.key !== key || expression.operator === 'In');
   return matchesSelector({ matchLabels, matchExpressions }, labels);

@@ -39,18 +39,34 @@ export function documentsWith(files: Search['files'], test: (text: string) => bo
 }
 
 /** The key or value at the cursor. */
-export function fieldAtCursor({ files, file, offset }: Search): (Pick<Site, 'owner' | 'path'> & { readonly isOnKey: boolean }) | undefined {
+export function fieldAtCursor({
+  files,
+  file,
+  offset,
+}: Search): (Pick<Site, 'owner' | 'path'> & { readonly isOnKey: boolean }) | undefined {
   const content = files.get(file);
   const segment = content?.segments.findLast(({ start }) => start <= offset);
   if (content === undefined || segment === undefined) return undefined;
   const { path, onKey } = pathAt(treeOf(segment), offset - segment.start);
-  const known = content.objectsOf(segment).find(({ written }) => written?.root.every((step, index) => path[index] === step));
+  const known = content
+    .objectsOf(segment)
+    .find(({ written }) => written?.root.every((step, index) => path[index] === step));
   const root = known?.written?.root ?? [];
-  return known && { owner: { file, segment, root, object: known.object }, path: path.slice(root.length), isOnKey: onKey !== undefined };
+  return (
+    known && {
+      owner: { file, segment, root, object: known.object },
+      path: path.slice(root.length),
+      isOnKey: onKey !== undefined,
+    }
+  );
 }
 
 /** Calls `visit` for each value that is neither a map nor a list. */
-export function visitLeaves(value: unknown, visit: (leaf: unknown, path: FieldPath) => void, path: FieldPath = []): void {
+export function visitLeaves(
+  value: unknown,
+  visit: (leaf: unknown, path: FieldPath) => void,
+  path: FieldPath = [],
+): void {
   if (Array.isArray(value)) for (const [index, item] of value.entries()) visitLeaves(item, visit, [...path, index]);
   else if (isMap(value)) for (const key of Object.keys(value)) visitLeaves(value[key], visit, [...path, key]);
   else visit(value, path);
@@ -78,7 +94,12 @@ export function rangeOfSite({ owner: { segment, root }, path, form, index }: Sit
   const value = form !== 'key' && isScalar(scalar) ? String(scalar.value) : spelling;
   const part = form === 'base64' ? value : spelling;
   if (source.slice(quotes, source.length - quotes) === part)
-    return { start: start + quotes, end: start + quotes + part.length, isPlain: quotes === 0 && form !== 'base64', isExact: true };
+    return {
+      start: start + quotes,
+      end: start + quotes + part.length,
+      isPlain: quotes === 0 && form !== 'base64',
+      isExact: true,
+    };
   const [inValue, inSource] = [offsetsOf(value, part), offsetsOf(source, part)];
   const at = inValue.length === inSource.length ? inSource[inValue.indexOf(form === 'base64' ? 0 : index)] : undefined;
   if (at === undefined) return { start, end: start, isPlain: false, isExact: false };
@@ -88,7 +109,10 @@ export function rangeOfSite({ owner: { segment, root }, path, form, index }: Sit
 export function placeIn(files: Search['files'], file: string, { start, end }: Range): Place {
   const content = files.get(file);
   if (content === undefined) return { file, line: 0, column: 0, text: '' };
-  const starts = lineStarts.get(content) ?? [0, ...Array.from(content.text.matchAll(/\r\n?|\n/g), (each) => each.index + each[0].length)];
+  const starts = lineStarts.get(content) ?? [
+    0,
+    ...Array.from(content.text.matchAll(/\r\n?|\n/g), (each) => each.index + each[0].length),
+  ];
   lineStarts.set(content, starts);
   let [line, after] = [0, starts.length];
   while (after - line > 1) {

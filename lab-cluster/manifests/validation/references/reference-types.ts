@@ -34,7 +34,10 @@ export interface Site {
   readonly isDeclaration?: boolean;
 }
 
-/** A range in one line of a file. Lines and columns count from 0, so they hold whatever line breaks the editor gives the file. */
+/**
+ * A range in one line of a file. Lines and columns count from 0, so they hold whatever line breaks the editor gives the
+ * file.
+ */
 export interface Place {
   readonly file: string;
   readonly line: number;
@@ -44,8 +47,8 @@ export interface Place {
 }
 
 /**
- * Why a place is not renamed. `word`: it has the same word, which may mean something else. `application`, `namespace`: it may mean
- * the object of another one. `unreadable`: it is a template, or has a syntax error or an unusual notation.
+ * Why a place is not renamed. `word`: it has the same word, which may mean something else. `application`, `namespace`:
+ * it may mean the object of another one. `unreadable`: it is a template, or has a syntax error or an unusual notation.
  */
 export type Doubt = 'word' | 'application' | 'namespace' | 'unreadable' | 'encrypted';
 

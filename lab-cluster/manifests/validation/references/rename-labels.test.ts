@@ -9,7 +9,8 @@ function expectRename(texts: Texts, name: string, left: readonly string[] = []):
   expect(renamed(before, name)).toEqual({ texts: after, left });
 }
 
-const service = (selector: string, metadata = '') => manifest('Service', 's', `${metadata}spec:\n  selector: { ${selector} }`);
+const service = (selector: string, metadata = '') =>
+  manifest('Service', 's', `${metadata}spec:\n  selector: { ${selector} }`);
 
 test('a value changes in the selector, the template, Services and policies of all files, and nowhere else', () => {
   const expressions = '[{ key: app, operator: NotIn, values: [db, «web»] }]';
@@ -18,9 +19,11 @@ test('a value changes in the selector, the template, Services and policies of al
       'web.yaml': deployment('web', 'app: «w‸eb»', 'app: "«web»"'),
       'service.yaml': service('app: «web»'),
       'policy.yaml': manifest('NetworkPolicy', 'p', `spec:\n  podSelector:\n    matchExpressions: ${expressions}`),
-      'others.yaml': [deployment('db', 'app: db'), service('app: web', '  namespace: other\n'), service('app: web, tier: none')].join(
-        '---\n',
-      ),
+      'others.yaml': [
+        deployment('db', 'app: db'),
+        service('app: web', '  namespace: other\n'),
+        service('app: web, tier: none'),
+      ].join('---\n'),
     },
     'shop',
     ['others.yaml:25 namespace'],
@@ -28,12 +31,21 @@ test('a value changes in the selector, the template, Services and policies of al
 });
 
 test('a key changes from a Service in all workloads that it selects', () => {
-  const files = { 'a.yaml': deployment('a', '«app»: web'), 'b.yaml': deployment('b', '«app»: web'), 'c.yaml': deployment('c', 'app: db') };
+  const files = {
+    'a.yaml': deployment('a', '«app»: web'),
+    'b.yaml': deployment('b', '«app»: web'),
+    'c.yaml': deployment('c', 'app: db'),
+  };
   expectRename({ ...files, 's.yaml': service('«a‸pp»: web') }, 'example.com/app');
 });
 
 test('the own labels of the application follow, and with them a ServiceMonitor', () => {
-  const monitor = manifest('ServiceMonitor', 'm', 'spec: { selector: { matchLabels: { app: «web» } } }', 'monitoring.coreos.com/v1');
+  const monitor = manifest(
+    'ServiceMonitor',
+    'm',
+    'spec: { selector: { matchLabels: { app: «web» } } }',
+    'monitoring.coreos.com/v1',
+  );
   const files = {
     'a.yaml': deployment('a', 'app: «web»'),
     's.yaml': service('app: «web»', '  labels: { app: «web» }\n'),
@@ -43,7 +55,8 @@ test('the own labels of the application follow, and with them a ServiceMonitor',
 });
 
 test('another application with the same label stays as it is', () => {
-  const application = (value: string) => `${deployment('web', `app: ${value.replace('‸', '')}`)}---\n${service(`app: ${value}`)}`;
+  const application = (value: string) =>
+    `${deployment('web', `app: ${value.replace('‸', '')}`)}---\n${service(`app: ${value}`)}`;
   expectRename({ 'shop/all.yaml': application('«w‸eb»'), 'blog/all.yaml': application('web') }, 'shop');
   expectRename({ 'shop.yaml': application('«w‸eb»'), 'blog.yaml': application('web') }, 'shop', [
     'blog.yaml:12 application',
@@ -52,7 +65,8 @@ test('another application with the same label stays as it is', () => {
 });
 
 test('a selector is followed into another namespace only if it selects across them', () => {
-  const peer = (from: string) => manifest('NetworkPolicy', 'p', `  namespace: near\nspec: { ingress: [{ from: [{ ${from} }] }] }`);
+  const peer = (from: string) =>
+    manifest('NetworkPolicy', 'p', `  namespace: near\nspec: { ingress: [{ from: [{ ${from} }] }] }`);
   expectRename(
     {
       'pod.yaml': manifest('Pod', 'a', '  namespace: far\n  labels: { app: «w‸eb» }'),
@@ -64,10 +78,15 @@ test('a selector is followed into another namespace only if it selects across th
 });
 
 test('a second workload with the same label is only reported, and own labels with another value stay', () => {
-  expectRename({ 'a.yaml': deployment('a', 'app: «web»', 'app: «w‸eb»'), 'b.yaml': deployment('b', 'app: web') }, 'shop', [
-    'b.yaml:12 word',
-  ]);
-  expectRename({ 'a.yaml': deployment('a', '«a‸pp»: web', '«app»: web').replace('  name: a\n', '  labels: { app: other }\n') }, 'x');
+  expectRename(
+    { 'a.yaml': deployment('a', 'app: «web»', 'app: «w‸eb»'), 'b.yaml': deployment('b', 'app: web') },
+    'shop',
+    ['b.yaml:12 word'],
+  );
+  expectRename(
+    { 'a.yaml': deployment('a', '«a‸pp»: web', '«app»: web').replace('  name: a\n', '  labels: { app: other }\n') },
+    'x',
+  );
 });
 
 test('from the key of an expression, it follows only the pods that this selects', () => {
@@ -76,16 +95,27 @@ test('from the key of an expression, it follows only the pods that this selects'
     'p',
     'spec: { podSelector: { matchExpressions: [{ key: «a‸pp», operator: In, values: [web] }] } }',
   );
-  expectRename({ 'p.yaml': policy, 'a.yaml': deployment('a', '«app»: web'), 'b.yaml': deployment('b', 'app: db') }, 'tier');
+  expectRename(
+    { 'p.yaml': policy, 'a.yaml': deployment('a', '«app»: web'), 'b.yaml': deployment('b', 'app: db') },
+    'tier',
+  );
 });
 
-test.each(['‸', '# no‸te\n', `${pod('')}--‸-\n`])('there is nothing to find or rename outside a document: %j', (text) => {
-  expect(referencesAt(searchIn({ 'a.yaml': text }))).toEqual([]);
-  expect(renamableAt(searchIn({ 'a.yaml': text }))).toHaveProperty('problem');
-});
+test.each(['‸', '# no‸te\n', `${pod('')}--‸-\n`])(
+  'there is nothing to find or rename outside a document: %j',
+  (text) => {
+    expect(referencesAt(searchIn({ 'a.yaml': text }))).toEqual([]);
+    expect(renamableAt(searchIn({ 'a.yaml': text }))).toHaveProperty('problem');
+  },
+);
 
 test('a patch follows its base', () => {
-  const patch = manifest('Deployment', 'web', 'spec: { template: { metadata: { labels: { app: «web» } } } }', 'apps/v1');
+  const patch = manifest(
+    'Deployment',
+    'web',
+    'spec: { template: { metadata: { labels: { app: «web» } } } }',
+    'apps/v1',
+  );
   expectRename(
     {
       'base/kustomization.yaml': 'resources: [web.yaml]\n',
@@ -114,7 +144,9 @@ test('a text that an anchor shares changes once, and a number gets quotes', () =
 test('an invalid name is rejected, and so is one that would select other pods', () => {
   const files = { 'a.yaml': deployment('a', 'app: w‸eb', 'app: web'), 'b.yaml': deployment('b', 'app: db') };
   expect(() => renamed(files, 'a b')).toThrow(/^"a b" is not a valid label value: /);
-  expect(() => renamed(files, 'db')).toThrow('Deployment b already has the label app=db, so Deployment a would select its pods too.');
+  expect(() => renamed(files, 'db')).toThrow(
+    'Deployment b already has the label app=db, so Deployment a would select its pods too.',
+  );
   expect(() => renamed({ 'a.yaml': deployment('a', 'a‸pp: web', '{ app: web, tier: x }') }, 'tier')).toThrow(
     'Deployment a already has the label tier.',
   );

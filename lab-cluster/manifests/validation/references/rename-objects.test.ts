@@ -1,4 +1,5 @@
-// Tests references to ConfigMaps, Secrets, Services and claims, and their renaming. `‸` marks the cursor, and `«…»` what must change.
+// Tests references to ConfigMaps, Secrets, Services and claims, and their renaming. `‸` marks the cursor, and `«…»`
+// what must change.
 import { describe, expect, test } from 'vitest';
 import { encodeBase64 } from '../../../base/text/base64.ts';
 import { manifest, pod } from '../assist/testing.ts';
@@ -14,7 +15,8 @@ const together = (...documents: readonly string[]): string => documents.join('--
 const withEnv = (...pairs: readonly string[]): string =>
   pod(`      env:\n${pairs.map((pair) => `        - { name: ${pair.replace('=', ', value: "')}" }\n`).join('')}`);
 const reader = (name: string): string => pod(`      envFrom: [{ secretRef: { name: ${name} } }]\n`);
-const inNamespace = (namespace: string, text: string): string => text.replace('metadata:\n', `metadata:\n  namespace: ${namespace}\n`);
+const inNamespace = (namespace: string, text: string): string =>
+  text.replace('metadata:\n', `metadata:\n  namespace: ${namespace}\n`);
 const db = manifest('Service', '«d‸b»');
 
 describe('the fields that refer to an object', () => {
@@ -57,8 +59,18 @@ describe('the fields that refer to an object', () => {
           'db',
           `spec: { defaultBackend: ${backend}, rules: [{ host: db, http: { paths: [{ backend: ${backend} }] } }] }`,
         ),
-        manifest('GRPCRoute', 'db', 'spec: { rules: [{ backendRefs: [{ name: «db» }] }] }', 'gateway.networking.k8s.io/v1'),
-        manifest('StatefulSet', 'db', 'spec: { serviceName: «db», template: { spec: { subdomain: «db» } } }', 'apps/v1'),
+        manifest(
+          'GRPCRoute',
+          'db',
+          'spec: { rules: [{ backendRefs: [{ name: «db» }] }] }',
+          'gateway.networking.k8s.io/v1',
+        ),
+        manifest(
+          'StatefulSet',
+          'db',
+          'spec: { serviceName: «db», template: { spec: { subdomain: «db» } } }',
+          'apps/v1',
+        ),
         manifest('Service', 'alias', 'spec: { externalName: «db».default.svc.cluster.local }'),
       ),
     });
@@ -73,7 +85,9 @@ describe('the fields that refer to an object', () => {
   });
 
   test('are listed with the declaration, and without equal words', () => {
-    const found = referencesAt(searchIn({ 'a.yaml': manifest('Service', 'db'), 'b.yaml': withEnv('USER=db', 'URL=http://d‸b:80') }));
+    const found = referencesAt(
+      searchIn({ 'a.yaml': manifest('Service', 'db'), 'b.yaml': withEnv('USER=db', 'URL=http://d‸b:80') }),
+    );
     expect(found).toEqual([
       { file: 'file:///project/a.yaml', line: 3, column: 8, text: 'db', isDeclaration: true },
       { file: 'file:///project/b.yaml', line: 10, column: 38, text: 'db', isDeclaration: false },
@@ -101,10 +115,13 @@ describe('the host name of a Service', () => {
 
   test('changes before a number only if that is a port of the Service', () => {
     const service = manifest('Service', '«d‸b»', 'spec: { ports: [{ port: 5432 }] }');
-    expectRename({ 'db.yaml': service, 'pod.yaml': withEnv('STORE=«db»:5432', 'BASIC_AUTH=db:12345', 'SETUP=chown -R db:999 /data') }, [
-      'pod.yaml:11 word',
-      'pod.yaml:12 word',
-    ]);
+    expectRename(
+      {
+        'db.yaml': service,
+        'pod.yaml': withEnv('STORE=«db»:5432', 'BASIC_AUTH=db:12345', 'SETUP=chown -R db:999 /data'),
+      },
+      ['pod.yaml:11 word', 'pod.yaml:12 word'],
+    );
   });
 
   test('changes in a ConfigMap that no pod reads', () => {
@@ -125,12 +142,14 @@ describe('the host name of a Service', () => {
 
   test('stays where the word may mean something else, and the rename says so', () => {
     const nginx = 'data:\n  conf: |\n    upstream db { server «db»:80; }\n    proxy_pass http://db;';
-    expectRename({ 'db.yaml': db, 'pod.yaml': withEnv('DB_USER=db', 'IMAGE=db:16'), 'map.yaml': manifest('ConfigMap', 'm', nginx) }, [
-      'map.yaml:7 word',
-      'map.yaml:8 word',
-      'pod.yaml:10 word',
-      'pod.yaml:11 word',
-    ]);
+    expectRename(
+      {
+        'db.yaml': db,
+        'pod.yaml': withEnv('DB_USER=db', 'IMAGE=db:16'),
+        'map.yaml': manifest('ConfigMap', 'm', nginx),
+      },
+      ['map.yaml:7 word', 'map.yaml:8 word', 'pod.yaml:10 word', 'pod.yaml:11 word'],
+    );
   });
 });
 
@@ -153,7 +172,11 @@ describe('the limits of a rename', () => {
     const other = { 'blog/secret.yaml': manifest('Secret', 'db'), 'blog/pod.yaml': reader('db') };
     expectRename({ 'shop/secrets/db.yaml': secret, 'shop/pod.yaml': reader('«db»'), ...other });
     expectRename(
-      { 'shop.yaml': together(secret, reader('«db»')), 'blog.yaml': together(...Object.values(other)), 'job.yaml': reader('db') },
+      {
+        'shop.yaml': together(secret, reader('«db»')),
+        'blog.yaml': together(...Object.values(other)),
+        'job.yaml': reader('db'),
+      },
       ['job.yaml:9 application'],
     );
   });
@@ -170,20 +193,30 @@ describe('the limits of a rename', () => {
     const database = together(secret, manifest('Service', 'postgres'), reader('«db»'));
     const api = together(reader('«db»'), withEnv('DB_HOST=postgres'));
     expectRename(
-      { 'k8s/db/all.yaml': database, 'k8s/api/all.yaml': api, 'k8s/blog/pod.yaml': reader('db'), 'far/away/pod.yaml': reader('db') },
+      {
+        'k8s/db/all.yaml': database,
+        'k8s/api/all.yaml': api,
+        'k8s/blog/pod.yaml': reader('db'),
+        'far/away/pod.yaml': reader('db'),
+      },
       ['far/away/pod.yaml:9 application', 'k8s/blog/pod.yaml:9 application'],
     );
   });
 
   test('it changes all versions of an object in one folder', () => {
-    expectRename({ 'secret.yaml': secret, 'secret.example.yaml': manifest('Secret', '«db»'), 'pod.yaml': reader('«db»') });
+    expectRename({
+      'secret.yaml': secret,
+      'secret.example.yaml': manifest('Secret', '«db»'),
+      'pod.yaml': reader('«db»'),
+    });
   });
 
   test('it follows the bases, patches and generators of kustomizations, and not into another one', () => {
     expectRename({
       'base/kustomization.yaml': 'resources: [pod.yaml]\n',
       'base/pod.yaml': reader('«db»'),
-      'overlays/dev/kustomization.yaml': 'namespace: dev\nresources: [../../base]\nsecretGenerator: [{ name: «d‸b» }]\n',
+      'overlays/dev/kustomization.yaml':
+        'namespace: dev\nresources: [../../base]\nsecretGenerator: [{ name: «d‸b» }]\n',
       'overlays/prod/kustomization.yaml': `namespace: prod\nresources: [../../base, secret.yaml]
 patches: [{ path: patch.yaml, target: { kind: Secret, name: «db» } }]\n`,
       'overlays/prod/secret.yaml': manifest('Secret', '«db»'),
@@ -213,7 +246,9 @@ describe('the new name', () => {
   });
 
   test('gets quotes if YAML would read it as something else', () => {
-    expect(renamed({ 'a.yaml': manifest('Secret', 'd‸b') }, 'no').texts).toEqual({ 'a.yaml': manifest('Secret', '"no"') });
+    expect(renamed({ 'a.yaml': manifest('Secret', 'd‸b') }, 'no').texts).toEqual({
+      'a.yaml': manifest('Secret', '"no"'),
+    });
   });
 
   test('is rejected in the words of Kubernetes if it is invalid or taken', () => {
@@ -222,17 +257,23 @@ describe('the new name', () => {
       'b.yaml': manifest('Service', 'web'),
       'other/c.yaml': inNamespace('x', manifest('Service', 'free')),
     };
-    expect(() => renamed(files, 'a.b')).toThrow(/^The Service "a.b" is invalid: metadata.name: Invalid value: "a.b": .*label/);
+    expect(() => renamed(files, 'a.b')).toThrow(
+      /^The Service "a.b" is invalid: metadata.name: Invalid value: "a.b": .*label/,
+    );
     expect(() => renamed(files, 'web')).toThrow('services "web" already exists');
     expect(renamed(files, 'free').texts['a.yaml']).toContain('name: free');
   });
 
   test('is rejected if an anchor would carry it into another field', () => {
-    expect(() => renamed({ 'a.yaml': manifest('Service', '&n d‸b', 'spec: { selector: { app: *n } }') }, 'x')).toThrow('YAML anchor');
+    expect(() => renamed({ 'a.yaml': manifest('Service', '&n d‸b', 'spec: { selector: { app: *n } }') }, 'x')).toThrow(
+      'YAML anchor',
+    );
   });
 
   test('is asked for only on the name of one of the four kinds', () => {
     expect(renamableAt(searchIn({ 'a.yaml': withEnv('URL=http://d‸b:80') }))).toMatchObject({ name: 'db', text: 'db' });
-    expect(renamableAt(searchIn({ 'a.yaml': manifest('Deployment', 'w‸eb', '', 'apps/v1') }))).toHaveProperty('problem');
+    expect(renamableAt(searchIn({ 'a.yaml': manifest('Deployment', 'w‸eb', '', 'apps/v1') }))).toHaveProperty(
+      'problem',
+    );
   });
 });

@@ -15,7 +15,8 @@ import { objectNameAt, usesOfObject } from './object-uses.ts';
 import { placeIn, rangeOfSite, type SiteRange, visitLeaves } from './places.ts';
 import type { LeftPlace, Place, Renaming, Search, Site, Uses } from './reference-types.ts';
 
-const NOTHING_TO_RENAME = 'Put the cursor on a label, or on the name of a ConfigMap, Secret, Service or PersistentVolumeClaim.';
+const NOTHING_TO_RENAME =
+  'Put the cursor on a label, or on the name of a ConfigMap, Secret, Service or PersistentVolumeClaim.';
 
 /** The sites that share one range of a file: through an anchor, or in one base64 value. */
 interface Spot extends SiteRange {
@@ -33,7 +34,10 @@ export function renamableAt(search: Search): (Place & { readonly name: string })
   const range = rangeOfSite(site, name);
   // The editor needs a range around the cursor, and that of an alias is at its anchor.
   const isAtCursor = range.start <= search.offset && search.offset <= range.end;
-  return { ...placeIn(search.files, search.file, isAtCursor ? range : { start: search.offset, end: search.offset }), name };
+  return {
+    ...placeIn(search.files, search.file, isAtCursor ? range : { start: search.offset, end: search.offset }),
+    name,
+  };
 }
 
 export function referencesAt(search: Search): readonly (Place & { readonly isDeclaration: boolean })[] {
@@ -43,7 +47,9 @@ export function referencesAt(search: Search): readonly (Place & { readonly isDec
     ...placeIn(search.files, spot.file, spot),
     isDeclaration: spot.site.isDeclaration === true,
   }));
-  const possible = uses.left.flatMap(({ doubt, ...place }) => (doubt === 'word' ? [] : [{ ...place, isDeclaration: false }]));
+  const possible = uses.left.flatMap(({ doubt, ...place }) =>
+    doubt === 'word' ? [] : [{ ...place, isDeclaration: false }],
+  );
   return [...sure, ...possible].toSorted(byPosition);
 }
 
@@ -52,21 +58,32 @@ export function renameAt(search: Search, name: string, release = BASE_RELEASE): 
   const uses = usesAt(search, release);
   if (uses === undefined) return { problem: NOTHING_TO_RENAME };
   const spots = spotsOf(uses);
-  const encrypted = new Set([...new Set(spots.map(({ file }) => file))].filter((file) => isSopsText(files.get(file)?.text ?? '')));
+  const encrypted = new Set(
+    [...new Set(spots.map(({ file }) => file))].filter((file) => isSopsText(files.get(file)?.text ?? '')),
+  );
   if (encrypted.has(search.file)) return { problem: 'SOPS has encrypted this file, so change it with `sops edit`.' };
   const problem = uses.problemWith(name);
   if (problem !== undefined) return { problem };
   const isEditable = ({ file, isExact }: Spot): boolean => isExact && !encrypted.has(file);
   const edits = spots.filter(isEditable).map((spot) => ({ ...spot, text: newTextOf(spot, uses.name, name, files) }));
-  const shared = [...grouped(edits, ({ file, site }) => [`${site.owner.segment.start} ${file}`]).values()].find(changesOtherFields)?.[0];
+  const shared = [...grouped(edits, ({ file, site }) => [`${site.owner.segment.start} ${file}`]).values()].find(
+    changesOtherFields,
+  )?.[0];
   if (shared !== undefined) {
     const where = `line ${placeIn(files, shared.file, shared).line + 1} of ${decodeURIComponent(shared.file.replace(/^.*\//, ''))}`;
-    return { problem: `A YAML anchor shares the text in ${where} with a field that must keep its value. Write that value out first.` };
+    return {
+      problem: `A YAML anchor shares the text in ${where} with a field that must keep its value. Write that value out first.`,
+    };
   }
   const changes = edits.map((edit) => ({ ...placeIn(files, edit.file, edit), newText: edit.text }));
   const skipped = spots
     .filter((spot) => !isEditable(spot))
-    .map((spot): LeftPlace => ({ ...placeIn(files, spot.file, spot), doubt: encrypted.has(spot.file) ? 'encrypted' : 'unreadable' }));
+    .map(
+      (spot): LeftPlace => ({
+        ...placeIn(files, spot.file, spot),
+        doubt: encrypted.has(spot.file) ? 'encrypted' : 'unreadable',
+      }),
+    );
   const left = new Map([...uses.left, ...skipped].map((place) => [`${place.line} ${place.file}`, place]));
   return {
     kind: uses.kind,
@@ -85,9 +102,14 @@ function usesAt(search: Search, release: Release): Uses | undefined {
 }
 
 function spotsOf({ sites, name }: Uses): readonly Spot[] {
-  const placed = sites.map((site) => ({ site, range: rangeOfSite(site, site.form === 'variable' ? variablePrefixOf(name) : name) }));
+  const placed = sites.map((site) => ({
+    site,
+    range: rangeOfSite(site, site.form === 'variable' ? variablePrefixOf(name) : name),
+  }));
   return [...grouped(placed, ({ site, range }) => [`${range.start} ${site.owner.file}`]).values()].flatMap((same) =>
-    same.slice(0, 1).map(({ site, range }) => ({ ...range, file: site.owner.file, site, sites: same.map((each) => each.site) })),
+    same
+      .slice(0, 1)
+      .map(({ site, range }) => ({ ...range, file: site.owner.file, site, sites: same.map((each) => each.site) })),
   );
 }
 
@@ -108,7 +130,9 @@ function changesOtherFields(edits: readonly (Spot & TextChange)[]): boolean {
     visitLeaves(read.ok ? read.value : undefined, (leaf, path) => leaves.set(path.join('\n'), leaf));
     return leaves;
   };
-  const meant = new Set(edits.flatMap(({ sites }) => sites.map(({ owner, path }) => [...owner.root, ...path].join('\n'))));
+  const meant = new Set(
+    edits.flatMap(({ sites }) => sites.map(({ owner, path }) => [...owner.root, ...path].join('\n'))),
+  );
   const moved = edits.map(({ start, end, text }) => ({ start: start - segment.start, end: end - segment.start, text }));
   const after = leavesOf(changed(segment.text, moved));
   return [...leavesOf(segment.text)].some(([path, leaf]) => after.get(path) !== leaf && !meant.has(path));

@@ -1,4 +1,5 @@
-// Renames every name and label of whole applications, and checks with the model of links that each link still has the same ends.
+// Renames every name and label of whole applications, and checks with the model of links that each link still has the
+// same ends.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
@@ -21,7 +22,9 @@ function linksIn(texts: Texts): readonly string[] {
   const { around, linksOf } = applicationOf(Object.values(texts).join('\n---\n'));
   const { objects } = around;
   return objects.flatMap((object, from) =>
-    linksOf(object).flatMap(({ role, targets }) => targets.map((target) => `${from} ${role} ${objects.indexOf(target)}`)),
+    linksOf(object).flatMap(({ role, targets }) =>
+      targets.map((target) => `${from} ${role} ${objects.indexOf(target)}`),
+    ),
   );
 }
 

@@ -7,6 +7,7 @@ export function wordOffsets(text: string, name: string): readonly number[] {
 
 export function offsetsOf(text: string, part: string): readonly number[] {
   const offsets: number[] = [];
-  for (let at = part === '' ? -1 : text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length)) offsets.push(at);
+  for (let at = part === '' ? -1 : text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length))
+    offsets.push(at);
   return offsets;
 }

@@ -1,5 +1,7 @@
-// Converts the fields of older API versions. Each converter goes by the fields, because authors often change only the `apiVersion`.
-// Simplified: of the old defaults, only those are written down that change whether pods are updated or requests are admitted.
+// Converts the fields of older API versions. Each converter goes by the fields, because authors often change only the
+// `apiVersion`.
+// Simplified: of the old defaults, only those are written down that change whether pods are updated or requests are
+// admitted.
 import { isMap, stringAt } from '../../../clients/kubectl/values.ts';
 import { entriesAt, itemPaths, kindOf } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
@@ -41,7 +43,9 @@ function convertWorkload(edited: EditedObject, from: string): void {
 
 function convertIngress(edited: EditedObject): void {
   edited.move(['spec', 'backend'], ['spec', 'defaultBackend']);
-  const paths = itemPaths(edited.object, ['spec', 'rules']).flatMap((rule) => itemPaths(edited.object, [...rule, 'http', 'paths']));
+  const paths = itemPaths(edited.object, ['spec', 'rules']).flatMap((rule) =>
+    itemPaths(edited.object, [...rule, 'http', 'paths']),
+  );
   for (const backend of [['spec', 'defaultBackend'], ...paths.map((path) => [...path, 'backend'])]) {
     const service = [...backend, 'service'];
     for (const name of [service, [...backend, 'serviceName'], [...service, 'serviceName']])
@@ -50,7 +54,10 @@ function convertIngress(edited: EditedObject): void {
       for (const name of ['port', 'servicePort']) movePort(edited, [...parent, name], [...service, 'port']);
   }
   for (const path of paths)
-    if (!edited.move([...path, 'backend', 'pathType'], [...path, 'pathType']) && entriesAt(edited.object, path).every(isOldPathField))
+    if (
+      !edited.move([...path, 'backend', 'pathType'], [...path, 'pathType']) &&
+      entriesAt(edited.object, path).every(isOldPathField)
+    )
       edited.add([...path, 'pathType'], 'ImplementationSpecific');
 }
 
@@ -84,7 +91,13 @@ function convertAutoscaler(edited: EditedObject): void {
   // No version has the field for memory, but the values of many charts do.
   for (const name of ['CPU', 'Memory']) {
     const item = [...metrics, itemPaths(edited.object, metrics).length];
-    if (!edited.move(['spec', `target${name}UtilizationPercentage`], [...item, 'resource', 'target', 'averageUtilization'])) continue;
+    if (
+      !edited.move(
+        ['spec', `target${name}UtilizationPercentage`],
+        [...item, 'resource', 'target', 'averageUtilization'],
+      )
+    )
+      continue;
     edited.add([...item, 'type'], 'Resource');
     edited.add([...item, 'resource', 'name'], name.toLowerCase());
     edited.add([...item, 'resource', 'target', 'type'], 'Utilization');
@@ -92,14 +105,20 @@ function convertAutoscaler(edited: EditedObject): void {
 }
 
 function convertMetric(edited: EditedObject, source: FieldPath): void {
-  if (edited.get([...source, 'target', 'kind']) !== undefined) edited.move([...source, 'target'], [...source, 'describedObject']);
+  if (edited.get([...source, 'target', 'kind']) !== undefined)
+    edited.move([...source, 'target'], [...source, 'describedObject']);
   edited.move([...source, 'metricName'], [...source, 'metric', 'name']);
   for (const name of ['selector', 'metricSelector']) edited.move([...source, name], [...source, 'metric', 'selector']);
   for (const [old, name, type] of TARGETS)
     if (edited.move([...source, old], [...source, 'target', name])) edited.add([...source, 'target', 'type'], type);
 }
 
-const OLD_WEBHOOK_DEFAULTS = { admissionReviewVersions: ['v1beta1'], failurePolicy: 'Ignore', matchPolicy: 'Exact', timeoutSeconds: 30 };
+const OLD_WEBHOOK_DEFAULTS = {
+  admissionReviewVersions: ['v1beta1'],
+  failurePolicy: 'Ignore',
+  matchPolicy: 'Exact',
+  timeoutSeconds: 30,
+};
 
 function convertWebhooks(edited: EditedObject, from: string): void {
   if (!from.endsWith('/v1beta1')) return;

@@ -1,20 +1,27 @@
-// Converts a CustomResourceDefinition from `apiextensions.k8s.io/v1beta1`, where versions shared their settings and schemas were optional.
+// Converts a CustomResourceDefinition from `apiextensions.k8s.io/v1beta1`, where versions shared their settings and
+// schemas were optional.
 import { isMap } from '../../../clients/kubectl/values.ts';
 import { entriesAt, itemPaths } from '../assist/known-objects.ts';
 import { EditedObject } from './edited-object.ts';
 
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
-const IN_EACH_VERSION = { validation: 'schema', subresources: 'subresources', additionalPrinterColumns: 'additionalPrinterColumns' };
+const IN_EACH_VERSION = {
+  validation: 'schema',
+  subresources: 'subresources',
+  additionalPrinterColumns: 'additionalPrinterColumns',
+};
 
 export function convertDefinition(edited: EditedObject, from: string): void {
   // One old field in a current definition must not switch pruning off.
   const isOld = from.endsWith('/v1beta1') || edited.get(['spec', 'versions', 0, 'schema']) === undefined;
   const first = ['spec', 'versions', 0];
-  if (edited.move(['spec', 'version'], [...first, 'name'])) for (const name of ['served', 'storage']) edited.add([...first, name], true);
+  if (edited.move(['spec', 'version'], [...first, 'name']))
+    for (const name of ['served', 'storage']) edited.add([...first, name], true);
   const versions = itemPaths(edited.object, ['spec', 'versions']);
   if (versions.some((version) => edited.get([...version, 'name']) === edited.get(['spec', 'version'])))
     edited.set(['spec', 'version'], undefined);
-  for (const [old, name] of Object.entries(IN_EACH_VERSION)) edited.move(['spec', old], ...versions.map((version) => [...version, name]));
+  for (const [old, name] of Object.entries(IN_EACH_VERSION))
+    edited.move(['spec', old], ...versions.map((version) => [...version, name]));
   const keepsUnknown = (edited.get(['spec', 'preserveUnknownFields']) ?? isOld) !== false;
   if (keepsUnknown) edited.set(['spec', 'preserveUnknownFields'], undefined);
   for (const version of versions) {
@@ -45,7 +52,8 @@ function structural(schema: unknown, isRoot = false): unknown {
   const fields = entriesAt(schema, ['properties']).map(
     ([name, field]) => [name, isRoot && name === 'metadata' ? field : structural(field)] as const,
   );
-  if (fields.some(([name, field]) => field !== part.get(['properties', name]))) part.set(['properties'], Object.fromEntries(fields));
+  if (fields.some(([name, field]) => field !== part.get(['properties', name])))
+    part.set(['properties'], Object.fromEntries(fields));
   for (const name of ['items', 'additionalProperties']) part.set([name], structural(part.get([name])));
   return part.object;
 }

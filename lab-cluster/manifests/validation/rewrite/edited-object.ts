@@ -53,15 +53,22 @@ export class EditedObject {
   }
 
   writtenPath(path: FieldPath): (string | number)[] {
-    return this.#moves.reduceRight((now, { from, to }) => (isBelow(now, to) ? [...from, ...now.slice(to.length)] : now), [...path]);
+    return this.#moves.reduceRight(
+      (now, { from, to }) => (isBelow(now, to) ? [...from, ...now.slice(to.length)] : now),
+      [...path],
+    );
   }
 }
 
-/** A copy with another value at `path`. Undefined removes a field, and leaves null in a list, so that the other items keep their index. */
+/**
+ * A copy with another value at `path`. Undefined removes a field, and leaves null in a list, so that the other items
+ * keep their index.
+ */
 function withValue(object: unknown, [step, ...rest]: FieldPath, value: unknown): unknown {
   if (step === undefined) return value;
   const inner = withValue(valueAt(object, [step]), rest, value);
-  if (typeof step === 'number') return Object.assign([], Array.isArray(object) ? object : [], { [step]: inner ?? null });
+  if (typeof step === 'number')
+    return Object.assign([], Array.isArray(object) ? object : [], { [step]: inner ?? null });
   const copy = { ...(isMap(object) ? object : {}), [step]: inner };
   if (inner === undefined) delete copy[step];
   return copy;

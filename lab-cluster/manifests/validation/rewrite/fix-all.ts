@@ -1,13 +1,20 @@
-// Applies all certain quick fixes of a file. One fix can outdate another, so each round repairs one mistake in each document.
+// Applies all certain quick fixes of a file. One fix can outdate another, so each round repairs one mistake in each
+// document.
 import type { Reading, TextChange } from '../manifest-types.ts';
 import { changed } from '../yaml-edits.ts';
 import { changesBetween } from './reprint.ts';
 
 const MAX_ROUNDS = 100;
-/** Each round checks the changed documents again. The worker answers nothing else meanwhile, so the rest waits for another Fix All. */
+/**
+ * Each round checks the changed documents again. The worker answers nothing else meanwhile, so the rest waits for
+ * another Fix All.
+ */
 const MAX_CHECKED_CHARACTERS = 1_000_000;
 
-export function* fixAll(text: string, read: (text: string) => Generator<void, Reading>): Generator<void, readonly TextChange[]> {
+export function* fixAll(
+  text: string,
+  read: (text: string) => Generator<void, Reading>,
+): Generator<void, readonly TextChange[]> {
   let now = text;
   let checked = 0;
   for (let round = 0; round < MAX_ROUNDS && checked < MAX_CHECKED_CHARACTERS; round++) {
@@ -19,7 +26,8 @@ export function* fixAll(text: string, read: (text: string) => Generator<void, Re
       if (fixes[0]?.isCertain === true && !chosen.has(at)) chosen.set(at, fixes[0].changes);
     }
     if (chosen.size === 0) break;
-    for (const index of chosen.keys()) checked += (documents[index]?.end ?? now.length) - (documents[index]?.start ?? 0);
+    for (const index of chosen.keys())
+      checked += (documents[index]?.end ?? now.length) - (documents[index]?.start ?? 0);
     now = changed(now, [...chosen.values()].flat());
   }
   return changesBetween(text, now);

@@ -20,13 +20,25 @@ const asKind = (field: RegExp, apiVersion: string, kind: string): Form => [
 
 const FORMS: readonly Form[] = [
   [/ontainers\.env(?:\.|$)/, 'Write each variable as `name` and `value`', nameVariables],
-  [/ontainers\.ports$/, 'Write each port as `containerPort`', (edited, path) => nameItems(edited, path, 'containerPort', 'number')],
+  [
+    /ontainers\.ports$/,
+    'Write each port as `containerPort`',
+    (edited, path) => nameItems(edited, path, 'containerPort', 'number'),
+  ],
   [/^Service:spec\.ports$/, 'Write each port as `port`', (edited, path) => nameItems(edited, path, 'port', 'number')],
   [/[:.]imagePullSecrets$/, 'Write each Secret as `name`', (edited, path) => nameItems(edited, path, 'name', 'string')],
-  [/\.(?:configMapRef|secretRef|volumes\.configMap)$/, 'Put the value under `name`', (edited, path) => nest(edited, path, 'name')],
+  [
+    /\.(?:configMapRef|secretRef|volumes\.configMap)$/,
+    'Put the value under `name`',
+    (edited, path) => nest(edited, path, 'name'),
+  ],
   [/\.volumes\.secret$/, 'Put the value under `secretName`', (edited, path) => nest(edited, path, 'secretName')],
   [/\.persistentVolumeClaim$/, 'Put the value under `claimName`', (edited, path) => nest(edited, path, 'claimName')],
-  [/Probe\.(?:httpGet|port)$/, 'Put the value under `path`', (edited, path) => nestRequest(edited, [...path.slice(0, -1), 'httpGet'])],
+  [
+    /Probe\.(?:httpGet|port)$/,
+    'Put the value under `path`',
+    (edited, path) => nestRequest(edited, [...path.slice(0, -1), 'httpGet']),
+  ],
   [/\.hostPath$/, 'Put the value under `path`', (edited, path) => nest(edited, path, 'path')],
   [/(?:ontainers|\.exec)\.(?:command|args)$/, 'Make it a list of words', splitWords],
   [
@@ -58,17 +70,22 @@ export function rewriteForm(edited: EditedObject, path: FieldPath): string | und
 function nameVariables(edited: EditedObject, path: FieldPath): void {
   const list = path.slice(0, path.lastIndexOf('env') + 1);
   const items = isMap(edited.get(list)) ? [list] : itemPaths(edited.object, list);
-  const variables = items.flatMap((item): readonly { readonly variable: unknown; readonly from: FieldPath; readonly to?: FieldPath }[] => {
-    const written = edited.get(item);
-    const [, key, text] = (typeof written === 'string' && /^([\w.-]+)=(.*)$/s.exec(written)) || [];
-    if (key !== undefined) return [{ variable: { name: key, value: text }, from: item, to: [] }];
-    const entries = entriesAt(written, []);
-    if (entries.length === 0 || entries.some(([name, value]) => /^(?:name|value)$/i.test(name) || typeof value === 'object'))
-      return [{ variable: written ?? null, from: item }];
-    // The keys of an item may also be other words for `name` and `value`.
-    if (item !== list && entries.some(([name]) => /[a-z]/.test(name))) edited.isGuess = true;
-    return entries.map(([name, value]) => ({ variable: { name, value }, from: [...item, name], to: ['value'] }));
-  });
+  const variables = items.flatMap(
+    (item): readonly { readonly variable: unknown; readonly from: FieldPath; readonly to?: FieldPath }[] => {
+      const written = edited.get(item);
+      const [, key, text] = (typeof written === 'string' && /^([\w.-]+)=(.*)$/s.exec(written)) || [];
+      if (key !== undefined) return [{ variable: { name: key, value: text }, from: item, to: [] }];
+      const entries = entriesAt(written, []);
+      if (
+        entries.length === 0 ||
+        entries.some(([name, value]) => /^(?:name|value)$/i.test(name) || typeof value === 'object')
+      )
+        return [{ variable: written ?? null, from: item }];
+      // The keys of an item may also be other words for `name` and `value`.
+      if (item !== list && entries.some(([name]) => /[a-z]/.test(name))) edited.isGuess = true;
+      return entries.map(([name, value]) => ({ variable: { name, value }, from: [...item, name], to: ['value'] }));
+    },
+  );
   if (variables.every(({ to }) => to === undefined)) return;
   edited.set(
     list,
@@ -81,7 +98,8 @@ function nameVariables(edited: EditedObject, path: FieldPath): void {
 function nameItems(edited: EditedObject, path: FieldPath, key: string, type: 'number' | 'string'): void {
   const list = typeof path.at(-1) === 'number' ? path.slice(0, -1) : path;
   if (typeof edited.get(list) === type) edited.set(list, [edited.get(list)]);
-  for (const item of itemPaths(edited.object, list)) if (typeof edited.get(item) === type) edited.set(item, { [key]: edited.get(item) });
+  for (const item of itemPaths(edited.object, list))
+    if (typeof edited.get(item) === type) edited.set(item, { [key]: edited.get(item) });
 }
 
 function nest(edited: EditedObject, path: FieldPath, key: string): void {

@@ -1,4 +1,5 @@
-// Writes an edited object back to its text. What has stayed or only moved keeps its spelling, its quotes and its comments.
+// Writes an edited object back to its text. What has stayed or only moved keeps its spelling, its quotes and its
+// comments.
 import { isCollection, isMap as isMapNode, isSeq, visit } from 'yaml';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { isEqual, isMap, valueAt } from '../../../clients/kubectl/values.ts';
@@ -24,8 +25,17 @@ interface Entry {
   readonly isFlow: boolean;
 }
 
-/** The text of the edited object. Undefined if that text would mean something else, as when an alias moves above its anchor. */
-export function reprinted(text: string, document: YamlDocument, root: FieldPath, edited: EditedObject, whole: unknown): string | undefined {
+/**
+ * The text of the edited object. Undefined if that text would mean something else, as when an alias moves above its
+ * anchor.
+ */
+export function reprinted(
+  text: string,
+  document: YamlDocument,
+  root: FieldPath,
+  edited: EditedObject,
+  whole: unknown,
+): string | undefined {
   const { contents } = document;
   if (!isMapNode(contents)) return undefined;
   const { start, end } = rangeOf(contents) ?? { start: 0, end: 0 };
@@ -78,7 +88,9 @@ class Printer {
     const start = rangeOf(contents)?.start ?? 0;
     const end = this.#collect(contents, [], start);
     const body = this.#block([], whole, columnOf(this.#text, start)).trimStart();
-    const comments = [...this.#entries.values()].flatMap(({ above, remark }) => `${above}\n${remark}`.match(/#.*/g) ?? []);
+    const comments = [...this.#entries.values()].flatMap(
+      ({ above, remark }) => `${above}\n${remark}`.match(/#.*/g) ?? [],
+    );
     // The comments of a field that is gone move to the end.
     const homeless = comments.filter((comment) => !body.includes(comment));
     return this.#text.slice(0, start) + [body, ...homeless].join('\n') + this.#text.slice(end);
@@ -94,7 +106,8 @@ class Printer {
       const gap = text.slice(end, start);
       const range = rangeOf(value);
       const isBlock = range !== undefined && isCollection(value) && value.flow !== true;
-      const last = isBlock || range === undefined || range.start === range.end ? afterHead : endOfContent(text, range.end);
+      const last =
+        isBlock || range === undefined || range.start === range.end ? afterHead : endOfContent(text, range.end);
       end = isBlock ? this.#collect(value, [...path, step], afterHead) : endOfLine(text, last);
       this.#entries.set(JSON.stringify([...path, step]), {
         step,
@@ -122,7 +135,10 @@ class Printer {
     const positionOf = (at: FieldPath, value: unknown): number =>
       this.#origin(at, value).entry?.start ??
       Math.max(-1, ...stepsOf(value).map((step) => positionOf([...at, step], valueAt(value, [step]))));
-    const keys = stepsOf(map).map((key) => ({ key: String(key), position: positionOf([...path, key], valueAt(map, [key])) }));
+    const keys = stepsOf(map).map((key) => ({
+      key: String(key),
+      position: positionOf([...path, key], valueAt(map, [key])),
+    }));
     const first = Math.min(...keys.map(({ position }) => (position < 0 ? Infinity : position)));
     // The first field of an item names it, so it keeps the dash.
     const fresh =
@@ -138,9 +154,13 @@ class Printer {
   #origin(path: FieldPath, value: unknown): { readonly entry: Entry | undefined; readonly isSame: boolean } {
     const root = this.#root;
     const isOutside = root.some((step, at) => at < path.length && step !== path[at]);
-    if (isOutside || path.length < root.length) return { entry: this.#entries.get(JSON.stringify(path)), isSame: isOutside };
+    if (isOutside || path.length < root.length)
+      return { entry: this.#entries.get(JSON.stringify(path)), isSame: isOutside };
     const written = this.#edited.writtenPath(path.slice(root.length));
-    return { entry: this.#entries.get(JSON.stringify([...root, ...written])), isSame: valueAt(this.#edited.written, written) === value };
+    return {
+      entry: this.#entries.get(JSON.stringify([...root, ...written])),
+      isSame: valueAt(this.#edited.written, written) === value,
+    };
   }
 
   #lines(path: FieldPath, value: unknown, column: number): string {
@@ -155,7 +175,9 @@ class Printer {
       return `${head} ${typeof value === 'string' ? scalarText(value) : flowText(value)}${remark}`;
     const indent = (entry?.indent === 0 && !Array.isArray(value) ? undefined : entry?.indent) ?? 2;
     const block = this.#block(path, value, column + indent);
-    return typeof step === 'number' && remark === '' && /^\n *[^\s#]/.test(block) ? head + block.slice(column + 2) : head + remark + block;
+    return typeof step === 'number' && remark === '' && /^\n *[^\s#]/.test(block)
+      ? head + block.slice(column + 2)
+      : head + remark + block;
   }
 }
 
@@ -169,5 +191,7 @@ function stepsOf(value: unknown): FieldPath {
 }
 
 function indented(lines: string, by: number): string {
-  return by < 0 ? lines.replace(new RegExp(`\\n {1,${-by}}`, 'g'), '\n') : lines.replace(/\n(?=.)/g, `\n${' '.repeat(by)}`);
+  return by < 0
+    ? lines.replace(new RegExp(`\\n {1,${-by}}`, 'g'), '\n')
+    : lines.replace(/\n(?=.)/g, `\n${' '.repeat(by)}`);
 }

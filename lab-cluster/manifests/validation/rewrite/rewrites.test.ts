@@ -73,7 +73,11 @@ test.each([
   ['Write each port as `containerPort`', pod('      ports:\n        - 80\n'), '- containerPort: 80'],
   ['Write each Secret as `name`', pod('  imagePullSecrets: login\n'), '- name: login'],
   ['Make it a list of words', pod('      command: sleep 10\n'), '- sleep\n        - "10"'],
-  ['Put the value under `path`', pod('  volumes:\n    - name: v\n      hostPath: /data\n'), 'hostPath:\n        path: /data'],
+  [
+    'Put the value under `path`',
+    pod('  volumes:\n    - name: v\n      hostPath: /data\n'),
+    'hostPath:\n        path: /data',
+  ],
   [
     'Move `storage` to `resources.requests`',
     manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: [ReadWriteOnce]\n  capacity:\n    storage: 7Gi'),
@@ -89,14 +93,26 @@ test.each([
     pod('      securityContext:\n        fsGroup: 7 # why\n        privileged: false\n'),
     '\n  securityContext:\n    fsGroup: 7 # why\n',
   ],
-  ['Convert to `autoscaling/v2`', autoscaler('v2beta2', 'minReplicas: 2').replace('apps/v1', 'extensions/v1beta1'), 'apps/v1'],
+  [
+    'Convert to `autoscaling/v2`',
+    autoscaler('v2beta2', 'minReplicas: 2').replace('apps/v1', 'extensions/v1beta1'),
+    'apps/v1',
+  ],
   ['Correct the dash', pod('      command:\n      — "sleep"\n      — "9"\n'), '- "sleep"\n      - "9"'],
   [
     'Change to `storage`',
-    manifest('PersistentVolumeClaim', 'a', 'spec:\n  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      stroage: 7Gi'),
+    manifest(
+      'PersistentVolumeClaim',
+      'a',
+      'spec:\n  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      stroage: 7Gi',
+    ),
     'storage: 7Gi',
   ],
-  ['Move `nodeSelector`', pod('      nodeSelector:\n        a: b\n      resources:\n        limits: { cpu: 1 }\n'), '\n      resources:'],
+  [
+    'Move `nodeSelector`',
+    pod('      nodeSelector:\n        a: b\n      resources:\n        limits: { cpu: 1 }\n'),
+    '\n      resources:',
+  ],
   ['Remove the dashes', pod('  nodeSelector:\n    - a: b # why\n    - c: d\n'), '    a: b # why\n    c: d'],
   [
     'Give the template',
@@ -104,7 +120,11 @@ test.each([
     '# why\n        tier: a',
   ],
   ['Encode the value', manifest('Secret', 'a', 'data:\n  pin: 1234'), 'MTIzNA=='],
-  ['Put the value under `path`', pod('      livenessProbe:\n        httpGet: /up\n        port: 81\n'), 'path: /up\n          port: 81'],
+  [
+    'Put the value under `path`',
+    pod('      livenessProbe:\n        httpGet: /up\n        port: 81\n'),
+    'path: /up\n          port: 81',
+  ],
 ])('%s (%#)', (title, broken, expected) => {
   for (const text of [broken, broken.replaceAll('\n', '\r\n')]) {
     const [fix] = errorsIn(text).flatMap(({ fixes }) => fixes);
@@ -127,7 +147,9 @@ test.each([
 
 test('Fix All leaves the rest of a huge document to its next use', () => {
   const once = allFixed(
-    pod(`      workingDirr: /a\n      stdinn: true\n      ttyy: true\n      # ${'a'.repeat(600_000)}\n      args: []\n`),
+    pod(
+      `      workingDirr: /a\n      stdinn: true\n      ttyy: true\n      # ${'a'.repeat(600_000)}\n      args: []\n`,
+    ),
   );
   expect(errorsIn(once)).toHaveLength(1);
   expect(errorsIn(allFixed(once))).toEqual([]);
@@ -138,7 +160,9 @@ test('converts JSON and the items of a List like single YAML documents', () => {
   const converted: unknown = parse(allFixed(text));
   expect(JSON.parse(allFixed(JSON.stringify(parse(text), null, 2)))).toEqual(converted);
   const item = `- ${text.trimEnd().replaceAll('\n', '\n  ')}\n`;
-  expect(parse(allFixed(`apiVersion: v1\nkind: List\nitems:\n${item}${item}`))).toMatchObject({ items: [converted, converted] });
+  expect(parse(allFixed(`apiVersion: v1\nkind: List\nitems:\n${item}${item}`))).toMatchObject({
+    items: [converted, converted],
+  });
 });
 
 test('keeps a field of a List inside its item', () => {
@@ -153,7 +177,8 @@ test('does not turn a variable into a name', () => {
 });
 
 test('leaves pruning on in a current CRD with one old field', () => {
-  const version = '  - name: v1\n    served: true\n    storage: true\n    schema: { openAPIV3Schema: { type: object } }';
+  const version =
+    '  - name: v1\n    served: true\n    storage: true\n    schema: { openAPIV3Schema: { type: object } }';
   const text = manifest(
     'CustomResourceDefinition',
     'boats.a.io',
@@ -176,7 +201,10 @@ test.each([
   ['turn a word into its opposite', manifest('PodDisruptionBudget', 'a', 'spec:\n  maxAvailable: 1', 'policy/v1')],
   ['take other words for variables', pod('      env:\n        - key: A\n          val: b\n')],
   ['shorten a version', pod('      env: { VERSION: 1.10 }\n')],
-  ['move an object to the namespace of a reference', pod('      envFrom:\n        - secretRef: { name: a, namespace: b }\n')],
+  [
+    'move an object to the namespace of a reference',
+    pod('      envFrom:\n        - secretRef: { name: a, namespace: b }\n'),
+  ],
   ['change a block of text', manifest('ConfigMap', 'a', 'data:\n\u00a0\u00a0a: |\n    prix:\u00a05')],
   ['invent a value', pod('    - name: b\n')],
   ['choose between selector and labels', deployment('web', 'app: web', 'app: wbe')],
@@ -187,7 +215,9 @@ test.each([
 });
 
 test('offers only the conversion if another apiVersion alone is not enough', () => {
-  expect(titlesIn(ingress('extensions/v1beta1')).filter((title) => title.includes('k8s.io/v1') && !title.startsWith('Convert'))).toEqual(
-    [],
-  );
+  expect(
+    titlesIn(ingress('extensions/v1beta1')).filter(
+      (title) => title.includes('k8s.io/v1') && !title.startsWith('Convert'),
+    ),
+  ).toEqual([]);
 });

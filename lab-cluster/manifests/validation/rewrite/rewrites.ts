@@ -1,4 +1,5 @@
-// The quick fixes that change an object's structure: a conversion to another API version, a move, or another form of a value.
+// The quick fixes that change an object's structure: a conversion to another API version, a move, or another form of a
+// value.
 import { isEqual, stringAt, valueAt } from '../../../clients/kubectl/values.ts';
 import type { YamlDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import { entriesAt, itemPaths } from '../assist/known-objects.ts';
@@ -13,7 +14,10 @@ import { EditedObject } from './edited-object.ts';
 import { rewriteForm } from './other-forms.ts';
 import { changesBetween, reprinted } from './reprint.ts';
 
-/** Each rewrite prints and parses the whole document. After so many characters, further mistakes wait until these are repaired. */
+/**
+ * Each rewrite prints and parses the whole document. After so many characters, further mistakes wait until these are
+ * repaired.
+ */
 const MAX_PRINTED_CHARACTERS = 100_000;
 
 /** Serves one text of one document. */
@@ -30,18 +34,23 @@ export class Rewrites {
     this.#value = value;
   }
 
-  /** Converts the whole object, if that repairs the mistake. Undefined if it does not, and empty if the result cannot be written. */
+  /**
+   * Converts the whole object, if that repairs the mistake. Undefined if it does not, and empty if the result cannot be
+   * written.
+   */
   conversion({ finding, intent, kind }: Mistake): readonly Fix[] | undefined {
     const { root, path, object } = this.#split(finding.path);
     const meant = path[0] === 'apiVersion' && intent.type === 'replace' ? String(intent.value) : kind.apiVersion;
     const isOld = meant !== stringAt(object, 'apiVersion');
-    if (kind.custom !== undefined || finding.severity !== 'error' || !(isOld || isAboutShape(finding))) return undefined;
+    if (kind.custom !== undefined || finding.severity !== 'error' || !(isOld || isAboutShape(finding)))
+      return undefined;
     const key = `${root.join()} ${meant}`;
     const edited = this.#conversions.get(key) ?? new EditedObject(object);
     if (!this.#conversions.has(key)) convertTo(edited, meant);
     this.#conversions.set(key, edited);
     const apiVersion = stringAt(edited.object, 'apiVersion');
-    const isRepaired = valueAt(edited.object, path) !== valueAt(object, path) || (intent.type === 'foreign' && apiVersion !== meant);
+    const isRepaired =
+      valueAt(edited.object, path) !== valueAt(object, path) || (intent.type === 'foreign' && apiVersion !== meant);
     if (!isRepaired) return undefined;
     // If no field changes, the fix that replaces the word is enough.
     if (isEqual(edited.object, Object.assign({}, object, { apiVersion: meant }))) return undefined;
@@ -64,7 +73,8 @@ export class Rewrites {
     const edited = new EditedObject(object);
     const name = path.at(-1);
     if (intent.type === 'unwrap') {
-      if (!Object.keys(edited.get(path) ?? {}).every((key) => edited.move([...path, key], [...path.slice(0, -1), key]))) return [];
+      if (!Object.keys(edited.get(path) ?? {}).every((key) => edited.move([...path, key], [...path.slice(0, -1), key])))
+        return [];
       edited.set(path, undefined);
       return this.#fix(`Remove the line \`${name}:\``, root, edited);
     }
@@ -76,7 +86,11 @@ export class Rewrites {
     if (typeof parent.at(-1) === 'string' && isEqual(edited.get(parent), {})) edited.set(parent, undefined);
     // Deep in an object, a `name` or `namespace` is about something else.
     edited.isGuess = !isOnlyHome(mistake) || (intent.home[0] === 'metadata' && path.length > 2);
-    return this.#fix(`Move \`${name}\`${others.length > 0 ? ` and ${others.length} more` : ''} to ${placeName(intent.home)}`, root, edited);
+    return this.#fix(
+      `Move \`${name}\`${others.length > 0 ? ` and ${others.length} more` : ''} to ${placeName(intent.home)}`,
+      root,
+      edited,
+    );
   }
 
   /** Replaces a map or a list. The entries that stay keep their comments and their spelling. */
@@ -104,7 +118,8 @@ export class Rewrites {
     const whole = new EditedObject(this.#value);
     whole.set(root, edited.object);
     const text = reprinted(this.#text, this.#document, root, edited, whole.object);
-    const fixes = text === undefined ? [] : [{ title, changes: changesBetween(this.#text, text), isCertain: !edited.isGuess }];
+    const fixes =
+      text === undefined ? [] : [{ title, changes: changesBetween(this.#text, text), isCertain: !edited.isGuess }];
     this.#fixes.set(edited, fixes);
     return fixes;
   }

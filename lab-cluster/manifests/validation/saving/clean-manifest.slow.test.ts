@@ -18,7 +18,8 @@ const pod = `{ containers: [{ name: a, image: nginx:1.27, ports: [{ containerPor
 const workload = (app: string): string =>
   `selector: { matchLabels: { app: ${app} } }, template: { metadata: { labels: { app: ${app} } }, spec: ${pod} }`;
 const claim = '{ accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }';
-const job = '{ template: { spec: { restartPolicy: Never, containers: [{ name: a, image: busybox:1.36, command: [date] }] } } }';
+const job =
+  '{ template: { spec: { restartPolicy: Never, containers: [{ name: a, image: busybox:1.36, command: [date] }] } } }';
 const schema =
   '{ type: object, properties: { spec: { type: object, properties: { seats: { type: integer, default: 2 }, sails: { type: integer } } } } }';
 
@@ -83,5 +84,7 @@ test('the manifest of each stored kind creates the same object in a new cluster'
   const second = stored(texts.map((text) => parse(text) as KubeObject));
   expect(served.length).toBeGreaterThan(40);
   expect(second.map(asManifest)).toEqual(first.map(asManifest));
-  expect(texts.filter((text) => /^ *(?:status|uid|resourceVersion|managedFields|creationTimestamp|generation):/m.test(text))).toEqual([]);
+  expect(
+    texts.filter((text) => /^ *(?:status|uid|resourceVersion|managedFields|creationTimestamp|generation):/m.test(text)),
+  ).toEqual([]);
 });

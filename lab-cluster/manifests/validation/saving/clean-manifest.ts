@@ -9,7 +9,10 @@ import type { FieldPath } from '../field-ranges.ts';
 import { blockText } from '../yaml-edits.ts';
 import { removeDefaults } from './remove-defaults.ts';
 
-/** kubectl and the controllers keep their notes in these annotations. The last applied manifest also repeats a Secret's values. */
+/**
+ * kubectl and the controllers keep their notes in these annotations. The last applied manifest also repeats a Secret's
+ * values.
+ */
 const BOOKKEEPING =
   /^(?:kubectl\.kubernetes\.io\/last-applied-configuration|(?:deployment|pv|endpoints)\.kubernetes\.io\/.*|deprecated\.daemonset\.template\.generation|kubernetes\.io\/(?:limit-ranger|config\.\w+)|batch\.kubernetes\.io\/.*|autoscaling\.alpha\.kubernetes\.io\/(?:conditions|current-metrics))$/;
 const JOB_LABELS = ['job-name', 'controller-uid'].flatMap((key) => [key, `batch.kubernetes.io/${key}`]);
@@ -49,7 +52,11 @@ function cleanManifest(object: KubeObject, catalog: Catalog): Manifest {
 }
 
 /** A custom resource loses its defaults only if its definition is among `definitions`. */
-export function cleanManifestText(object: KubeObject, definitions: readonly CustomResourceDefinition[], release: Release): string {
+export function cleanManifestText(
+  object: KubeObject,
+  definitions: readonly CustomResourceDefinition[],
+  release: Release,
+): string {
   return `${blockText(cleanManifest(object, catalogOf([], definitions, release)), 0).slice(1)}\n`;
 }
 
@@ -66,7 +73,11 @@ function removeAssigned(manifest: Manifest, object: KubeObject): void {
         if (!isSetByClient(object, ['spec', 'ports', index, 'nodePort'])) remove(port, 'nodePort');
       return;
     case 'Pod':
-      remove(labels, ...CONTROLLER_LABELS, ...NODE_LABELS.filter((key) => !isSetByClient(object, ['metadata', 'labels', key])));
+      remove(
+        labels,
+        ...CONTROLLER_LABELS,
+        ...NODE_LABELS.filter((key) => !isSetByClient(object, ['metadata', 'labels', key])),
+      );
       spec['tolerations'] = mapsIn(spec['tolerations']).filter((toleration) => !isDefaultToleration(toleration));
       if (spec['serviceAccountName'] === 'default') remove(spec, 'serviceAccountName', 'serviceAccount');
       return;
@@ -99,7 +110,8 @@ function isSetByClient(object: KubeObject, path: FieldPath): boolean {
     if (typeof step === 'string') return owns(fields[`f:${step}`], depth + 1);
     const item = fieldsAt(valueAt(object, path.slice(0, depth + 1)));
     const isKeyOfItem = (key: string): boolean =>
-      key.startsWith('k:') && Object.entries(JSON.parse(key.slice(2)) as Fields).every(([field, value]) => isEqual(item[field], value));
+      key.startsWith('k:') &&
+      Object.entries(JSON.parse(key.slice(2)) as Fields).every(([field, value]) => isEqual(item[field], value));
     return Object.keys(fields).some((key) => isKeyOfItem(key) && owns(fields[key], depth + 1));
   };
   return mapsIn(valueAt(object, ['metadata', 'managedFields'])).some(({ fieldsV1 }) => owns(fieldsV1, 0));

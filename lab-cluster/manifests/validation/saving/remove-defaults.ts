@@ -1,5 +1,5 @@
-// Removes the fields of a manifest that the API server would fill in again with the same values. It asks the server's own defaulting,
-// so it needs no list of defaults.
+// Removes the fields of a manifest that the API server would fill in again with the same values. It asks the server's
+// own defaulting, so it needs no list of defaults.
 import { type Fields, type Manifest, remove } from '../../../api/as-manifest.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
@@ -8,7 +8,10 @@ import type { Release } from '../../../api/shared/releases/release.ts';
 import { isEqual, isMap } from '../../../clients/kubectl/values.ts';
 import { typed } from '../../../clients/kubectl/write/typed-object.ts';
 
-/** The first fields are needed or expected even where they equal a default. The others hold large contents without defaults. */
+/**
+ * The first fields are needed or expected even where they equal a default. The others hold large contents without
+ * defaults.
+ */
 const KEPT = /^(?:apiGroup|emptyDir|podSelector|policyTypes|selector|name|data|binaryData|openAPIV3Schema)$/;
 
 /** Each field costs a copy of the object. Simplified: a larger object keeps the defaults among its later fields. */
@@ -42,7 +45,9 @@ export function removeDefaults(manifest: Manifest, kind: Kind, release: Release)
     if (Array.isArray(value)) return value.forEach(visit);
     if (!isMap(value)) return;
     // These two are each other's default. The old `serviceAccount` is tried first, so that `serviceAccountName` stays.
-    for (const field of Object.keys(value).toSorted((a, b) => Number(b === 'serviceAccount') - Number(a === 'serviceAccount'))) {
+    for (const field of Object.keys(value).toSorted(
+      (a, b) => Number(b === 'serviceAccount') - Number(a === 'serviceAccount'),
+    )) {
       const isHeader = value === manifest && ['apiVersion', 'kind'].includes(field);
       if (!isHeader && !KEPT.test(field) && isNeeded(value, field)) visit(value[field]);
     }

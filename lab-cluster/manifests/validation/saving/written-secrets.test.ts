@@ -35,5 +35,7 @@ test('leaves a file that SOPS has encrypted', () => {
 test('gives the positions of plain values, and not their text', () => {
   const text = secret('data: { a: eA== }\nstringData: { b: tulip }');
   const start = text.indexOf('tulip');
-  expect(secretsIn(text)).toMatchObject([{ name: 'db', data: { a: 'eA==' }, plain: [{ key: 'b', start, end: start + 5 }] }]);
+  expect(secretsIn(text)).toMatchObject([
+    { name: 'db', data: { a: 'eA==' }, plain: [{ key: 'b', start, end: start + 5 }] },
+  ]);
 });

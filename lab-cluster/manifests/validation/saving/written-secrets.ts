@@ -26,14 +26,25 @@ export function secretsIn(text: string): readonly WrittenSecret[] {
       return { key, start: segment.start + start, end: segment.start + end };
     });
     const data = Object.fromEntries(
-      entriesAt(object, ['data']).map(([key, value]) => [key, typeof value === 'string' || typeof value === 'number' ? String(value) : '']),
+      entriesAt(object, ['data']).map(([key, value]) => [
+        key,
+        typeof value === 'string' || typeof value === 'number' ? String(value) : '',
+      ]),
     );
     return [{ name: nameOf(object), start: segment.start, end: segment.start + segment.text.length, data, plain }];
   });
 }
 
-/** `index` counts the Secrets of the file. Without `encoded`, the key is removed. A text says why the file cannot be changed. */
-export function changeSecret(text: string, index: number, key: string, encoded: string | undefined): TextChange | string {
+/**
+ * `index` counts the Secrets of the file. Without `encoded`, the key is removed. A text says why the file cannot be
+ * changed.
+ */
+export function changeSecret(
+  text: string,
+  index: number,
+  key: string,
+  encoded: string | undefined,
+): TextChange | string {
   if (isSopsText(text)) return 'SOPS has encrypted this file, so change it with `sops edit`.';
   const written = secretObjects(text)[index]?.written;
   if (written === undefined) return 'The Secret is no longer in this file.';
@@ -41,7 +52,12 @@ export function changeSecret(text: string, index: number, key: string, encoded: 
   const [document, path] = [parseYaml(segment.text), [...root, 'data', key]];
   const { node, value, complete } = placeOf(document, path);
   const set = (to: string): TextChange | undefined => {
-    if (!complete || !isScalar(node) || value === undefined || !/^["'\w+/]/.test(segment.text.slice(value.start, value.end)))
+    if (
+      !complete ||
+      !isScalar(node) ||
+      value === undefined ||
+      !/^["'\w+/]/.test(segment.text.slice(value.start, value.end))
+    )
       return setField(segment.text, document, path, to);
     const quote = /["']/.exec(segment.text.charAt(value.start))?.[0];
     // A plain value may contain + and =, which `scalarText` would quote.
@@ -49,9 +65,14 @@ export function changeSecret(text: string, index: number, key: string, encoded: 
     return { ...value, text: quote === undefined && !isPlain ? scalarText(to) : `${quote ?? ''}${to}${quote ?? ''}` };
   };
   const change = encoded === undefined ? removeField(segment.text, document, path) : set(encoded);
-  if (change === undefined) return `kubelab can’t change the key ${key} in this layout. Write each key of data on a line of its own.`;
+  if (change === undefined)
+    return `kubelab can’t change the key ${key} in this layout. Write each key of data on a line of its own.`;
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n';
-  return { start: segment.start + change.start, end: segment.start + change.end, text: change.text.replaceAll('\n', lineBreak) };
+  return {
+    start: segment.start + change.start,
+    end: segment.start + change.end,
+    text: change.text.replaceAll('\n', lineBreak),
+  };
 }
 
 function secretObjects(text: string): readonly KnownObject[] {

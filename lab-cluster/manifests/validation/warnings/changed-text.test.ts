@@ -21,12 +21,17 @@ function after(text: string, own = change): string | undefined {
 }
 
 test('finds the container by its name, writes no defaults, and changes nothing twice', () => {
-  expect([after(POD), after(POD + PROBE), after(POD.replace('web', 'api'))]).toEqual([POD + PROBE, POD + PROBE, undefined]);
+  expect([after(POD), after(POD + PROBE), after(POD.replace('web', 'api'))]).toEqual([
+    POD + PROBE,
+    POD + PROBE,
+    undefined,
+  ]);
   expect(after(POD + PROBE, { ...change, after: undefined, written: undefined })).toBe(POD);
 });
 
 test('keeps the comments and the written defaults inside a probe', () => {
-  const probe = (seconds: number) => `${POD}${PROBE.replace('2', `${seconds} # often`)}      # patient\n      failureThreshold: 3\n`;
+  const probe = (seconds: number) =>
+    `${POD}${PROBE.replace('2', `${seconds} # often`)}      # patient\n      failureThreshold: 3\n`;
   expect(after(probe(9))).toBe(probe(2));
 });
 
@@ -37,5 +42,7 @@ test('writes the target of an autoscaler in the version of its file', () => {
 });
 
 test('a copied removal is a patch that names its container', () => {
-  expect(fieldFragment({ ...change, written: undefined })).toBe('spec:\n  containers:\n    - name: web\n      readinessProbe: null\n');
+  expect(fieldFragment({ ...change, written: undefined })).toBe(
+    'spec:\n  containers:\n    - name: web\n      readinessProbe: null\n',
+  );
 });

@@ -1,4 +1,5 @@
-// The objects of a running cluster as the surroundings of files: which are read, and which of them an application sees. Pure.
+// The objects of a running cluster as the surroundings of files: which are read, and which of them an application sees.
+// Pure.
 import { controllerOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
 import type { ObjectName } from '../../application/model-types.ts';
@@ -32,14 +33,18 @@ export function collectionsAround(): readonly Collection[] {
     return { apiVersion, kind, path: `/apis/${apiVersion}/${plural}` };
   };
   return [
-    ...storedResources.filter(isWanted).map((each) => ({ apiVersion: apiVersionOf(each), kind: each.kind, path: collectionPath(each) })),
+    ...storedResources
+      .filter(isWanted)
+      .map((each) => ({ apiVersion: apiVersionOf(each), kind: each.kind, path: collectionPath(each) })),
     gateway('GatewayClass', 'v1', 'gatewayclasses'),
     gateway('Gateway', 'v1', 'gateways'),
     gateway('ReferenceGrant', 'v1beta1', 'referencegrants'),
   ];
 }
 
-/** The items of a list without what changes while they run. So the result is the same until a user changes an object. */
+/**
+ * The items of a list without what changes while they run. So the result is the same until a user changes an object.
+ */
 export function objectsInList({ apiVersion, kind }: Collection, { items }: ObjectList): readonly KubeObject[] {
   return items.filter(isWritten).map((item) => {
     const { resourceVersion: _version, managedFields: _fields, ...metadata } = item.metadata;
@@ -53,9 +58,19 @@ export function isWritten(object: KubeObject): boolean {
   return owner === undefined || !POD_PATHS.has(owner.kind) || object.kind === 'PersistentVolumeClaim';
 }
 
-/** The cluster's objects in the namespaces of an application, and the cluster-wide ones, except those that its files replace. */
-export function objectsBeside(cluster: ClusterObjects, objects: readonly KubeObject[], unreadable: readonly ObjectName[]): KubeObject[] {
-  const written = [...objects.map(({ kind, metadata: { namespace, name } }) => ({ kind, namespace, name })), ...unreadable];
+/**
+ * The cluster's objects in the namespaces of an application, and the cluster-wide ones, except those that its files
+ * replace.
+ */
+export function objectsBeside(
+  cluster: ClusterObjects,
+  objects: readonly KubeObject[],
+  unreadable: readonly ObjectName[],
+): KubeObject[] {
+  const written = [
+    ...objects.map(({ kind, metadata: { namespace, name } }) => ({ kind, namespace, name })),
+    ...unreadable,
+  ];
   const keyOf = ({ kind, namespace = cluster.namespace, name }: ObjectName): string => `${kind}/${namespace}/${name}`;
   const replaced = new Set(written.map(keyOf));
   const namespaces = new Set(written.map(({ namespace = cluster.namespace }) => namespace));

@@ -89,7 +89,9 @@ const reader = new ManifestReader(checkManifest);
 function marksIn(text: string): { readonly errors: number; readonly warnings: readonly string[] } {
   const { problems } = finished(reader.read('/a.yaml', text));
   const documents = reader.documentsOf('/a.yaml');
-  const warnings = new FileWarnings(new Map([['/a.yaml', { text, documents: () => documents }]]), { purpose: 'editor' });
+  const warnings = new FileWarnings(new Map([['/a.yaml', { text, documents: () => documents }]]), {
+    purpose: 'editor',
+  });
   return {
     errors: problems.filter(({ severity }) => severity === 'error').length,
     warnings: finished(warnings.of('/a.yaml')).map(({ code, outcome, message }) => (outcome ? code : message)),
@@ -97,7 +99,8 @@ function marksIn(text: string): { readonly errors: number; readonly warnings: re
 }
 
 type Edit = readonly [from: string, to: string];
-const edited = (edits: readonly Edit[]): string => edits.reduce((text, [from, to]) => text.replace(from, to), APPLICATION);
+const edited = (edits: readonly Edit[]): string =>
+  edits.reduce((text, [from, to]) => text.replace(from, to), APPLICATION);
 
 const ERRORS: Readonly<Record<string, Edit>> = {
   'a wrong unit': ['96Mi', '96MB'],
@@ -151,7 +154,8 @@ const DAMAGES: Readonly<Record<string, (object: EditedObject, path: FieldPath) =
   'a list': (object, path) => object.set(path, [object.get(path)]),
   'bad text': (object, path) => object.set(path, 'Not Valid!'),
   'a map': (object, path) => object.set(path, { value: [object.get(path)] }),
-  misspelt: (object, path) => typeof path.at(-1) === 'string' && object.move(path, [...path.slice(0, -1), `${path.at(-1)}x`]),
+  misspelt: (object, path) =>
+    typeof path.at(-1) === 'string' && object.move(path, [...path.slice(0, -1), `${path.at(-1)}x`]),
   unknown: (object, path) => typeof path.at(-1) === 'string' && object.move(path, [...path.slice(0, -1), 'zzz']),
 };
 
@@ -162,7 +166,10 @@ test.each(Object.entries(DAMAGES))('an error causes no warning, wherever a field
     pathsIn(object).map((path) => {
       const copy = new EditedObject(object);
       damage(copy, path);
-      return { field: `${index}:${path.join('.')}`, ...marksIn(texts.with(index, stringify(copy.object)).join('---\n')) };
+      return {
+        field: `${index}:${path.join('.')}`,
+        ...marksIn(texts.with(index, stringify(copy.object)).join('---\n')),
+      };
     }),
   );
   const rejected = results.filter(({ errors }) => errors > 0);

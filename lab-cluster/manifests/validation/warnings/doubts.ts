@@ -1,4 +1,5 @@
-// Decides which warnings hold although a manifest has errors. A warning that an error may have caused would blame a correct line.
+// Decides which warnings hold although a manifest has errors. A warning that an error may have caused would blame a
+// correct line.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import type { Link, Mistake } from '../../application/model-types.ts';

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import type { FieldEdit } from '../../application/model-types.ts';
 import { editedFields } from './field-edits.ts';
 
-const steps = (path: string): (string | number)[] => path.split('.').map((step) => (/^\d$/.test(step) ? Number(step) : step));
+const steps = (path: string): (string | number)[] =>
+  path.split('.').map((step) => (/^\d$/.test(step) ? Number(step) : step));
 const set = (path: string, value: unknown): FieldEdit => ({ op: 'set', path: steps(path), value });
 const remove = (path: string): FieldEdit => ({ op: 'remove', path: steps(path) });
 const rename = (path: string, key: string): FieldEdit => ({ op: 'rename', path: steps(path), key });
@@ -25,7 +26,12 @@ const cases: readonly (readonly [string, string, FieldEdit, string])[] = [
   ['replaces a block list', 'a:\n  - x z\nb: 1\n', set('a', ['x', 'z']), 'a:\n  - x\n  - z\nb: 1\n'],
   ['keeps a flow list', 'a: [x z] # c\n', set('a', ['x', 'z']), 'a: [ x, z ] # c\n'],
   ['keeps a block of text', 'a: | # c\n  one\nb: 1\n', set('a', 'one'), 'a: |- # c\n  one\nb: 1\n'],
-  ['adds a field with its parents', 'a:\n  b: 1 # c\nz: 1\n', set('a.c.d', 2), 'a:\n  b: 1 # c\n  c:\n    d: 2\nz: 1\n'],
+  [
+    'adds a field with its parents',
+    'a:\n  b: 1 # c\nz: 1\n',
+    set('a.c.d', 2),
+    'a:\n  b: 1 # c\n  c:\n    d: 2\nz: 1\n',
+  ],
   ['adds an item', 'a:\n- b: 1\nz: 1\n', set('a.1', { c: 2 }), 'a:\n- b: 1\n- c: 2\nz: 1\n'],
   ['adds a field to a flow map', 'a: {b: 1}\n', set('a.c', 'x'), 'a: {b: 1, c: x}\n'],
   ['adds a field to an empty map', 'a: {}\n', set('a.c', 'x'), 'a: {c: x}\n'],
@@ -49,7 +55,9 @@ test.each(cases)('an edit %s, with both kinds of line ends', (_, text, edit, exp
 });
 
 test('several edits become one change, and a default needs no removal', () => {
-  expect(edited('a:\n  b: 1\n', set('a.type', 'Recreate'), remove('a.b'), remove('a.absent'))).toBe('a:\n  type: Recreate\n');
+  expect(edited('a:\n  b: 1\n', set('a.type', 'Recreate'), remove('a.b'), remove('a.absent'))).toBe(
+    'a:\n  type: Recreate\n',
+  );
 });
 
 test('there is no fix if the text would change another field, too', () => {

@@ -1,4 +1,5 @@
-// Applies the edits of a repair to the text of a document, in block and flow YAML and in JSON. Comments, quotes and line ends stay.
+// Applies the edits of a repair to the text of a document, in block and flow YAML and in JSON. Comments, quotes and
+// line ends stay.
 import { isMap, isNode, isScalar, isSeq, type Node, stringify, type YAMLMap, type YAMLSeq } from 'yaml';
 import { cloneValue, deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { FieldEdit } from '../../application/model-types.ts';
@@ -15,7 +16,10 @@ interface Source {
   readonly isJson: boolean;
 }
 
-/** One change for all edits. Undefined if the text would then mean anything else than the edits say, as with a shared anchor. */
+/**
+ * One change for all edits. Undefined if the text would then mean anything else than the edits say, as with a shared
+ * anchor.
+ */
 export function editedFields(original: string, edits: readonly FieldEdit[]): TextChange | undefined {
   if (edits.length === 0) return undefined;
   const before = readDocument(original);
@@ -64,8 +68,11 @@ function set(source: Source, path: FieldPath, value: unknown): TextChange | unde
   if (isBlockText && typeof nested === 'string') return replaceBlockText(text, place, nested);
   if (isScalar(node) && typeof nested === 'string') return { ...place, text: quotedLike(source, place, nested) };
   const parent = placeOf(tree, path.slice(0, depth - 1)).node;
-  if (isFlow(node) || isFlow(parent) || (isScalar(node) && typeof nested !== 'object')) return { ...place, text: inline(source, nested) };
-  return isSeq(parent) ? { ...place, text: blockText(nested, columnOf(text, place.start)).trimStart() } : setField(text, tree, path, value);
+  if (isFlow(node) || isFlow(parent) || (isScalar(node) && typeof nested !== 'object'))
+    return { ...place, text: inline(source, nested) };
+  return isSeq(parent)
+    ? { ...place, text: blockText(nested, columnOf(text, place.start)).trimStart() }
+    : setField(text, tree, path, value);
 }
 
 function isFlow(node: Node | undefined): boolean {
@@ -85,7 +92,8 @@ function addToFlow(source: Source, node: YAMLMap | YAMLSeq, entries: unknown): T
 function replaceBlockText(text: string, place: Range, value: string): TextChange {
   const headerEnd = endOfLine(text, place.start);
   const indent = /\n( *)\S/.exec(text.slice(headerEnd, place.end))?.[1];
-  if (indent === undefined || /^\s|\n\n$|[^\P{Cc}\t\n]|^$/u.test(value)) return { ...place, text: JSON.stringify(value) };
+  if (indent === undefined || /^\s|\n\n$|[^\P{Cc}\t\n]|^$/u.test(value))
+    return { ...place, text: JSON.stringify(value) };
   const comment = text.slice(place.start, headerEnd).replace(/^\S+/, '');
   const lines = value.replace(/\n$/, '').replaceAll(/^(?=.)/gm, indent);
   return { ...place, text: `|${value.endsWith('\n') ? '' : '-'}${comment}\n${lines}` };
@@ -95,11 +103,14 @@ function remove({ text, tree }: Source, path: FieldPath): TextChange | undefined
   const parent = placeOf(tree, path.slice(0, -1));
   const { node } = parent;
   if (!isMap(node) && !isSeq(node)) return undefined;
-  const index = isMap(node) ? node.items.findIndex((pair) => keyText(pair) === String(path.at(-1))) : Number(path.at(-1));
+  const index = isMap(node)
+    ? node.items.findIndex((pair) => keyText(pair) === String(path.at(-1)))
+    : Number(path.at(-1));
   const entries = entryRanges(node);
   const [previous, entry, next] = [entries[index - 1], entries[index], entries[index + 1]];
   if (entry === undefined) return undefined;
-  if (node.flow === true) return { start: next ? entry.start : (previous?.end ?? entry.start), end: next?.start ?? entry.end, text: '' };
+  if (node.flow === true)
+    return { start: next ? entry.start : (previous?.end ?? entry.start), end: next?.start ?? entry.end, text: '' };
   const start = isSeq(node) ? text.lastIndexOf('-', entry.start - 1) : entry.start;
   const last = endOfContent(text, entry.end);
   // Without its only entry, a block would be null.
@@ -116,7 +127,10 @@ function remove({ text, tree }: Source, path: FieldPath): TextChange | undefined
 
 function entryRanges(node: YAMLMap | YAMLSeq): readonly Range[] {
   if (isSeq(node)) return node.items.flatMap((item) => (isNode(item) ? (rangeOf(item) ?? []) : []));
-  return node.items.map(({ key, value }) => ({ start: rangeOf(key)?.start ?? 0, end: (rangeOf(value) ?? rangeOf(key))?.end ?? 0 }));
+  return node.items.map(({ key, value }) => ({
+    start: rangeOf(key)?.start ?? 0,
+    end: (rangeOf(value) ?? rangeOf(key))?.end ?? 0,
+  }));
 }
 
 function inline({ isJson }: Source, value: unknown): string {
@@ -136,7 +150,8 @@ function quotedLike({ text, isJson }: Source, range: Range, value: string): stri
 
 /** The smallest change that splits no line end and no character. */
 function difference(before: string, after: string): TextChange {
-  const isInside = (text: string, offset: number): boolean => offset > 0 && /[\r\ud800-\udbff]/.test(text.charAt(offset - 1));
+  const isInside = (text: string, offset: number): boolean =>
+    offset > 0 && /[\r\ud800-\udbff]/.test(text.charAt(offset - 1));
   const shorter = Math.min(before.length, after.length);
   let start = 0;
   while (start < shorter && before[start] === after[start]) start++;

@@ -11,7 +11,10 @@ import { FileWarnings, type WarningOptions } from './file-warnings.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-function problemsIn(files: Files, options: Partial<WarningOptions> = {}): readonly (Problem & { readonly file: string })[] {
+function problemsIn(
+  files: Files,
+  options: Partial<WarningOptions> = {},
+): readonly (Problem & { readonly file: string })[] {
   const reader = new ManifestReader(checkManifest);
   const entries = Object.entries(files).map(([name, text]) => {
     const role = roleOf(`/site/${name}`, (path) => files[path.slice('/site/'.length)]);
@@ -20,7 +23,9 @@ function problemsIn(files: Files, options: Partial<WarningOptions> = {}): readon
     return [`/site/${name}`, { text, documents: () => documents }] as const;
   });
   const warnings = new FileWarnings(new Map(entries), { purpose: 'editor', ...options });
-  return Object.keys(files).flatMap((file) => finished(warnings.of(`/site/${file}`)).map((problem) => ({ ...problem, file })));
+  return Object.keys(files).flatMap((file) =>
+    finished(warnings.of(`/site/${file}`)).map((problem) => ({ ...problem, file })),
+  );
 }
 
 /** `FILE:LINE UNDERLINED-TEXT` of each warning. */
@@ -51,8 +56,13 @@ describe('the place and the text of a warning', () => {
         severity: 'warning',
         code: 'flag-as-command',
         outcome: 'fails',
-        message: expect.stringMatching(/^Will fail: Pod db cannot start: command replaces .*\. Move the options to args\.$/) as string,
-        fixes: [{ title: 'Move the options to args' }, { title: 'Switch flag-as-command off for this line', isLastResort: true }],
+        message: expect.stringMatching(
+          /^Will fail: Pod db cannot start: command replaces .*\. Move the options to args\.$/,
+        ) as string,
+        fixes: [
+          { title: 'Move the options to args' },
+          { title: 'Switch flag-as-command off for this line', isLastResort: true },
+        ],
       },
     ]);
     expect(fixed(flagged, 0)).toBe(pod('db', 'args: [--save]'));
@@ -61,8 +71,15 @@ describe('the place and the text of a warning', () => {
   test('it stands in a later document, in an item of a List, and in JSON, which has no comments', () => {
     const read = readYaml(flagged);
     const item = read.ok ? read.value : undefined;
-    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [{ apiVersion: 'v1', kind: 'Pod' }, item] }, undefined, 1);
-    expect(warned({ 'a.yaml': `${settings()}---\n${flagged}`, 'b/b.json': list })).toEqual(['a.yaml:13 --save', 'b/b.json:21 "--save"']);
+    const list = JSON.stringify(
+      { apiVersion: 'v1', kind: 'List', items: [{ apiVersion: 'v1', kind: 'Pod' }, item] },
+      undefined,
+      1,
+    );
+    expect(warned({ 'a.yaml': `${settings()}---\n${flagged}`, 'b/b.json': list })).toEqual([
+      'a.yaml:13 --save',
+      'b/b.json:21 "--save"',
+    ]);
     expect([fixed(list, 0), fixed(list, 1)]).toEqual([list.replace('"command"', '"args"'), 'no fix']);
   });
 
@@ -86,7 +103,12 @@ spec:
     ['has a mistyped selector', 'cashir', [faulty], 1],
     ['has a selector with a wrong ending', 'cashier-app', [faulty], 1],
     ['has the right selector', 'cashier', [faulty], 0],
-    ['has the right selector, and another workload has a similar label', 'cashier', [faulty, deployment('cashiers')], 0],
+    [
+      'has the right selector, and another workload has a similar label',
+      'cashier',
+      [faulty, deployment('cashiers')],
+      0,
+    ],
     ['differs from labels that are the error themselves', 'cashier', [deployment('cashier', { label: 'cashir' })], 0],
   ])('gets its own warning or none if it %s', (_, app, workloads, count) => {
     const service = `${head('Service', 'cashier')}spec: {selector: {app: ${app}}, ports: [{port: 80}]}\n`;
@@ -97,7 +119,9 @@ spec:
 
 describe('the files of an application', () => {
   const examples = (count: number): Files =>
-    Object.fromEntries(Array.from({ length: count }, (_, index) => [`example-${index}.yaml`, pod(`example-${index}`, 'tty: true')]));
+    Object.fromEntries(
+      Array.from({ length: count }, (_, index) => [`example-${index}.yaml`, pod(`example-${index}`, 'tty: true')]),
+    );
   const exposed = (name: string): string =>
     `${head('Service', name)}spec: {type: NodePort, selector: {app: ${name}}, ports: [{port: 80, nodePort: 30001}]}\n`;
   test.each<readonly [string, Files, readonly string[]]>([
@@ -106,7 +130,11 @@ describe('the files of an application', () => {
       { ...examples(4), 'a.yaml': user('setings'), 'b.yaml': settings() },
       ['a.yaml:8 setings'],
     ],
-    ['in a collection of examples, another file shows no typo', { ...examples(5), 'a.yaml': user('setings'), 'b.yaml': settings() }, []],
+    [
+      'in a collection of examples, another file shows no typo',
+      { ...examples(5), 'a.yaml': user('setings'), 'b.yaml': settings() },
+      [],
+    ],
     [
       'in a collection of examples, the same file does',
       { ...examples(5), 'a.yaml': `${user('setings')}---\n${settings()}` },
@@ -122,7 +150,11 @@ describe('the files of an application', () => {
       { 'a.yaml': exposed('shop'), 'services/b.yaml': exposed('blog'), 'services/c.yaml': pod('db', 'tty: true') },
       [],
     ],
-    ['another file of the folder shows a typo', { 'a.yaml': user('setings'), 'b.yaml': settings() }, ['a.yaml:8 setings']],
+    [
+      'another file of the folder shows a typo',
+      { 'a.yaml': user('setings'), 'b.yaml': settings() },
+      ['a.yaml:8 setings'],
+    ],
     ['a file of another folder shows none', { 'a/a.yaml': user('setings'), 'b/b.yaml': settings() }, []],
     [
       'folders with the names of kinds belong together',
@@ -139,21 +171,40 @@ describe('the files of an application', () => {
       { 'a.yaml': user('setings'), 'b.yaml': settings(), 'c.yaml': `${settings('setings')}a: [\n` },
       [],
     ],
-    ['a template may have any name', { 'a.yaml': user('setings'), 'b.yaml': settings(), 'c.yaml': settings('"{{ .name }}"') }, []],
     [
-      'a template may complete a name',
-      { 'a.yaml': user('setings'), 'b.yaml': settings(), 'c.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: se{{ .rest }}\n' },
+      'a template may have any name',
+      { 'a.yaml': user('setings'), 'b.yaml': settings(), 'c.yaml': settings('"{{ .name }}"') },
       [],
     ],
-    ['one of several versions is enough', { 'a.yaml': user('settings'), 'b.yaml': settings('settings', 'old'), 'c.yaml': settings() }, []],
+    [
+      'a template may complete a name',
+      {
+        'a.yaml': user('setings'),
+        'b.yaml': settings(),
+        'c.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: se{{ .rest }}\n',
+      },
+      [],
+    ],
+    [
+      'one of several versions is enough',
+      { 'a.yaml': user('settings'), 'b.yaml': settings('settings', 'old'), 'c.yaml': settings() },
+      [],
+    ],
     [
       'of alternative files, each has its own version',
-      { 'a.yaml': `${user('settings')}---\n${settings('settings', 'old')}`, 'b.yaml': `${user('settings')}---\n${settings()}` },
+      {
+        'a.yaml': `${user('settings')}---\n${settings('settings', 'old')}`,
+        'b.yaml': `${user('settings')}---\n${settings()}`,
+      },
       ['a.yaml:8 mode'],
     ],
     [
       'an alternative uses the other files for what it lacks',
-      { 'a.yaml': `${user('settings')}---\n${settings('x')}`, 'b.yaml': settings('x'), 'c.yaml': settings('settings', 'old') },
+      {
+        'a.yaml': `${user('settings')}---\n${settings('x')}`,
+        'b.yaml': settings('x'),
+        'c.yaml': settings('settings', 'old'),
+      },
       ['a.yaml:8 mode'],
     ],
   ])('%s', (_, files, expected) => {
@@ -163,9 +214,14 @@ describe('the files of an application', () => {
   test("the cluster's objects count in the namespaces of the files, unless a file replaces them", () => {
     const clusterWith = (text: string, namespace: string): ClusterObjects => {
       const read = readYaml(text);
-      return { namespace: 'shop', objects: [objectOfManifest(read.ok && read.value, namespace) ?? expect.unreachable()] };
+      return {
+        namespace: 'shop',
+        objects: [objectOfManifest(read.ok && read.value, namespace) ?? expect.unreachable()],
+      };
     };
-    expect(warned({ 'a.yaml': user('setings') }, { cluster: clusterWith(settings(), 'shop') })).toEqual(['a.yaml:8 setings']);
+    expect(warned({ 'a.yaml': user('setings') }, { cluster: clusterWith(settings(), 'shop') })).toEqual([
+      'a.yaml:8 setings',
+    ]);
     expect(warned({ 'a.yaml': user('setings') }, { cluster: clusterWith(settings(), 'other') })).toEqual([]);
     const files = { 'a.yaml': user('settings'), 'b.yaml': settings('settings', 'old') };
     expect(warned(files, { cluster: clusterWith(settings(), 'shop') })).toEqual(['a.yaml:8 mode']);
@@ -178,7 +234,10 @@ describe('kustomizations', () => {
     'base/a.yaml': user('settings'),
     'base/b.yaml': settings('settings', 'old'),
   };
-  const overlay = (fields: string): Files => ({ ...base, 'prod/kustomization.yaml': `resources: [../base/]\n${fields}` });
+  const overlay = (fields: string): Files => ({
+    ...base,
+    'prod/kustomization.yaml': `resources: [../base/]\n${fields}`,
+  });
   const adding = `patches: [{target: {kind: ConfigMap}, patch: '[{op: add, path: /data/mode, value: x}]'}]`;
   const replacing =
     'replacements: [{sourceValue: x, targets: [{select: {kind: ConfigMap}, fieldPaths: [data.mode], options: {create: true}}]}]';
@@ -191,8 +250,16 @@ describe('kustomizations', () => {
     ['an overlay keeps the mistake of its base', overlay('namePrefix: prod-\nnamespace: prod'), ['base/a.yaml:8 mode']],
     ['a patch in a file repairs it', { ...overlay('patches: [{path: p.yaml}]'), 'prod/p.yaml': settings() }, []],
     ['a JSON patch repairs it', overlay(adding), []],
-    ['a component repairs it', { ...overlay('components: [../c]'), 'c/kustomization.yaml': `kind: Component\n${adding}` }, []],
-    ['a generator may repair it', overlay('configMapGenerator: [{name: settings, behavior: merge, envs: [a.env]}]'), []],
+    [
+      'a component repairs it',
+      { ...overlay('components: [../c]'), 'c/kustomization.yaml': `kind: Component\n${adding}` },
+      [],
+    ],
+    [
+      'a generator may repair it',
+      overlay('configMapGenerator: [{name: settings, behavior: merge, envs: [a.env]}]'),
+      [],
+    ],
     ['a patch that is not there may repair it', overlay('patches: [{path: gone.yaml}]'), []],
     ['a replacement repairs it', overlay(replacing), []],
     ['a plugin may repair it', overlay('transformers: ["apiVersion: a/v1\\nkind: A\\nmetadata: {name: a}"]'), []],
@@ -213,7 +280,11 @@ describe('kustomizations', () => {
     ],
     [
       'a remote base may have any object',
-      { ...base, 'base/a.yaml': user('setings'), 'base/kustomization.yaml': 'resources: [a.yaml, b.yaml, example.com/x]' },
+      {
+        ...base,
+        'base/a.yaml': user('setings'),
+        'base/kustomization.yaml': 'resources: [a.yaml, b.yaml, example.com/x]',
+      },
       [],
     ],
   ])('%s', (_, files, expected) => {
@@ -223,7 +294,9 @@ describe('kustomizations', () => {
   test('a mistake of only one overlay names it, and has no fix in the base', () => {
     const files = { ...overlay(''), 'dev/kustomization.yaml': `resources: [../base]\n${adding}` };
     const problems = problemsIn(files, { purpose: 'command' });
-    expect(problems).toMatchObject([{ message: expect.stringContaining(': in the kustomization site/prod, ') as string, fixes: [] }]);
+    expect(problems).toMatchObject([
+      { message: expect.stringContaining(': in the kustomization site/prod, ') as string, fixes: [] },
+    ]);
   });
 
   test('a generator in an overlay without the namespace of its base is not found by its hash', () => {
@@ -233,12 +306,18 @@ describe('kustomizations', () => {
       'dev/kustomization.yaml': 'resources: [../base]\nconfigMapGenerator: [{name: settings, literals: [mode=dev]}]',
     };
     expect(warned(files)).toEqual(['base/a.yaml:8 settings']);
-    expect(warned({ ...files, 'dev/kustomization.yaml': `${files['dev/kustomization.yaml']}\nnamespace: shop` })).toEqual([]);
+    expect(
+      warned({ ...files, 'dev/kustomization.yaml': `${files['dev/kustomization.yaml']}\nnamespace: shop` }),
+    ).toEqual([]);
   });
 
   test('a warning finds its item after a patch has put another before it', () => {
     const patch = `${head('Pod', 'db')}spec: {containers: [{name: first, image: redis}]}\n`;
-    const files = { 'kustomization.yaml': 'resources: [a.yaml]\npatches: [{path: p.yaml}]', 'a.yaml': flagged, 'p.yaml': patch };
+    const files = {
+      'kustomization.yaml': 'resources: [a.yaml]\npatches: [{path: p.yaml}]',
+      'a.yaml': flagged,
+      'p.yaml': patch,
+    };
     expect(warned(files)).toEqual(['a.yaml:8 --save']);
   });
 });
@@ -249,13 +328,21 @@ describe('switching a warning off', () => {
 
   test.each<readonly [string, string, readonly string[]]>([
     ['behind the line', flagged.replace(/\n$/, ' # kubelab-ignore: flag-as-command -- tini takes it\n'), ['--other']],
-    ['above the line', flagged.replace('command', '# kubelab-ignore: flag-as-command\n      # why\n      command'), ['--other']],
+    [
+      'above the line',
+      flagged.replace('command', '# kubelab-ignore: flag-as-command\n      # why\n      command'),
+      ['--other'],
+    ],
     ['behind a parent', flagged.replace('containers:', 'containers: # kubelab-ignore: flag-as-command'), ['--other']],
     ['behind another line', flagged.replace('redis', 'redis # kubelab-ignore: flag-as-command'), ['--save', '--other']],
     ['for the document', `# kubelab-ignore-document: flag-as-command\n${flagged}`, ['--other']],
     ['for the file', `${flagged}# kubelab-ignore-file: selector-matches-nothing, flag-as-command\n`, []],
     ['with another name', `# kubelab-ignore-file: selector-matches-nothing\n${flagged}`, ['--save', '--other']],
-    ['inside a text', `${flagged}      args:\n        - |\n          # kubelab-ignore-file: flag-as-command\n`, ['--save', '--other']],
+    [
+      'inside a text',
+      `${flagged}      args:\n        - |\n          # kubelab-ignore-file: flag-as-command\n`,
+      ['--save', '--other'],
+    ],
   ])('a comment %s', (_, text, expected) => {
     expect(underlined(two(text))).toEqual(expected);
     expect(underlined(two(text.replaceAll('\n', '\r\n')))).toEqual(expected);
@@ -273,7 +360,9 @@ describe('switching a warning off', () => {
 
   test('an unknown name, and a comment without names, get a hint', () => {
     const text = `# kubelab-ignore-file: flag-as-comand\n# kubelab-ignore\n${settings()}`;
-    expect(problemsIn({ 'a.yaml': text }).map(({ severity, message }) => `${severity}: ${message.slice(0, 75)}`)).toEqual([
+    expect(
+      problemsIn({ 'a.yaml': text }).map(({ severity, message }) => `${severity}: ${message.slice(0, 75)}`),
+    ).toEqual([
       'information: No warning has the name "flag-as-comand". Did you mean "flag-as-command"?',
       'information: This comment switches nothing off. Write kubelab-ignore, kubelab-ignore-doc',
     ]);
@@ -284,5 +373,7 @@ describe('switching a warning off', () => {
 test('in a long document, only the first warnings get a quick fix', () => {
   const env = Array.from({ length: 5 }, (_, index) => `{name: A${index}, value: "a\\n"}`).join(', ');
   const text = `${head('Pod', 'a')}# ${'x'.repeat(90_000)}\nspec: {containers: [{name: a, image: example/a, env: [${env}]}]}\n`;
-  expect(problemsIn({ 'a.yaml': text }, { purpose: 'command' }).map(({ fixes }) => fixes.length)).toEqual([1, 1, 1, 0, 0]);
+  expect(problemsIn({ 'a.yaml': text }, { purpose: 'command' }).map(({ fixes }) => fixes.length)).toEqual([
+    1, 1, 1, 0, 0,
+  ]);
 });

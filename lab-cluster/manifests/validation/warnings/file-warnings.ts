@@ -1,4 +1,5 @@
-// The warnings of the application model for the files of a workspace or a command line. It decides which files form an application.
+// The warnings of the application model for the files of a workspace or a command line. It decides which files form an
+// application.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { type Application, bugText, createApplication } from '../../application/application.ts';
@@ -33,7 +34,10 @@ type Judge = (written: WrittenObject) => { readonly mistakes: readonly Mistake[]
 /** A base can have any number of overlays. Its files are checked as a part of this many. */
 const MAX_BUILDS = 8;
 
-/** Each quick fix parses its whole document. Without a limit, the time would grow with the square of the document's size. */
+/**
+ * Each quick fix parses its whole document. Without a limit, the time would grow with the square of the document's
+ * size.
+ */
 const MAX_PARSED_CHARACTERS = 300_000;
 
 /** It is valid for one state of the files, and builds each model once. */
@@ -60,7 +64,10 @@ export class FileWarnings {
     return this.#groups.get(this.#groupNameOf(file)) ?? [];
   }
 
-  /** The files of its group that are applied together with it. In a folder of independent examples, that is the file alone. */
+  /**
+   * The files of its group that are applied together with it. In a folder of independent examples, that is the file
+   * alone.
+   */
   appliedWith(file: string): readonly string[] {
     const group = this.groupOf(file);
     return this.#partsOf(group).get(file) ?? group;
@@ -73,7 +80,10 @@ export class FileWarnings {
     return application.around.objects.some(hasErrors) ? undefined : application;
   }
 
-  /** The warnings that are not switched off, and hints about the comments that switch them off. Yields after each document. */
+  /**
+   * The warnings that are not switched off, and hints about the comments that switch them off. Yields after each
+   * document.
+   */
   *of(file: string): Generator<void, readonly Problem[]> {
     const known = this.#files.get(file);
     if (known === undefined) return [];
@@ -95,13 +105,23 @@ export class FileWarnings {
 
   #problemsOf({ start, document }: PlacedDocument, mistakesOf: Judge): readonly Problem[] {
     const budget = { characters: MAX_PARSED_CHARACTERS };
-    const noteOf = (message: string): Problem => ({ start: 0, end: 1, severity: 'information', code: 'file', message, fixes: [] });
+    const noteOf = (message: string): Problem => ({
+      start: 0,
+      end: 1,
+      severity: 'information',
+      code: 'file',
+      message,
+      fixes: [],
+    });
     const problemsOf = (written: WrittenObject): readonly Problem[] => {
       try {
         const { mistakes: all, bugs } = mistakesOf(written);
         const wanted = all.filter(({ name }) => !isIgnored(name, written.object.metadata.name, this.#options.ignored));
         const mistakes = this.#options.cluster === undefined ? wanted.map(inAnyCluster) : wanted;
-        return [...bugs.slice(0, 1).map(noteOf), ...mistakeProblems(document, written, mistakes, this.#options.purpose, budget)];
+        return [
+          ...bugs.slice(0, 1).map(noteOf),
+          ...mistakeProblems(document, written, mistakes, this.#options.purpose, budget),
+        ];
       } catch (error) {
         // A bug must not hide the errors of the files, or the warnings about other objects.
         return [noteOf(bugText(written.object, error))];
@@ -124,11 +144,15 @@ export class FileWarnings {
       // An alternative's own objects come first. For what it lacks, the other files count.
       const lacking = own === shared ? [] : own.linksOf(object).filter(({ targets }) => targets.length === 0);
       const isBorrowed = (link: Link): boolean =>
-        lacking.some((each) => keyOfLink(each) === keyOfLink(link) && (each.state === 'unknown' || link.targets.length > 0));
+        lacking.some(
+          (each) => keyOfLink(each) === keyOfLink(link) && (each.state === 'unknown' || link.targets.length > 0),
+        );
       const borrowed = lacking.length === 0 ? [] : shared.linksOf(object).filter(isBorrowed);
       const links = [...own.linksOf(object), ...borrowed];
       const met = brokenIn(links, (link) => this.#isMetNearby(file, link));
-      const mistakes = [...own.mistakesOf(object), ...brokenIn(borrowed, () => true)].filter((mistake) => !met.includes(mistake));
+      const mistakes = [...own.mistakesOf(object), ...brokenIn(borrowed, () => true)].filter(
+        (mistake) => !met.includes(mistake),
+      );
       const sure = mistakes.filter((mistake) => !mayFollowFromError(mistake, links));
       return { mistakes: this.#confirmed(sure, file), bugs: bugsIn(own, object) };
     };
@@ -139,7 +163,9 @@ export class FileWarnings {
     const part = mistakes.length === 0 ? undefined : this.#partsOf(this.groupOf(file)).get(file);
     if (part === undefined) return mistakes;
     const keyOf = ({ name, path }: Mistake): string => `${name} ${path.join('.')}`;
-    const inPart = new Set(mistakes.slice(0, 1).flatMap(({ object }) => this.#applicationOf(part).mistakesOf(object).map(keyOf)));
+    const inPart = new Set(
+      mistakes.slice(0, 1).flatMap(({ object }) => this.#applicationOf(part).mistakesOf(object).map(keyOf)),
+    );
     return mistakes.filter((mistake) => inPart.has(keyOf(mistake)));
   }
 
@@ -149,7 +175,9 @@ export class FileWarnings {
     if (known !== undefined) return known;
     const objectsIn = (files: readonly string[]): readonly KubeObject[] =>
       this.#contentsOf(files).flatMap(({ objects }) => objects.map(({ object }) => object));
-    const folders = [...grouped(group, (file) => (folderOf(file) === applicationFolderOf(file) ? [] : [folderOf(file)])).values()];
+    const folders = [
+      ...grouped(group, (file) => (folderOf(file) === applicationFolderOf(file) ? [] : [folderOf(file)])).values(),
+    ];
     const ofFiles = group.map((file) => objectsIn([file]));
     const lists = isCollection(ofFiles, this.#applicationOf(group))
       ? group.map((file) => [file])
@@ -173,7 +201,9 @@ export class FileWarnings {
         return mistakes.map((mistake) => ({ mistake, folder: build.folder }));
       });
     });
-    const bugs = builds.flatMap((build) => (build.objectsOf.get(written) ?? []).flatMap((one) => bugsIn(this.#applicationOf(build), one)));
+    const bugs = builds.flatMap((build) =>
+      (build.objectsOf.get(written) ?? []).flatMap((one) => bugsIn(this.#applicationOf(build), one)),
+    );
     return { mistakes: mistakesInWritten(written, found, builds.length), bugs };
   }
 
@@ -192,9 +222,13 @@ export class FileWarnings {
     if (known !== undefined) return known;
     const all = group.flatMap((file) => {
       const objects = this.#contentsOf([file]).flatMap((content) => content.objects);
-      return objects.flatMap(({ object }) => (object.kind === 'Namespace' ? [] : [{ file, object, isAlone: objects.length === 1 }]));
+      return objects.flatMap(({ object }) =>
+        object.kind === 'Namespace' ? [] : [{ file, object, isAlone: objects.length === 1 }],
+      );
     });
-    const versions = grouped(all, ({ object: { kind, metadata } }) => [`${kind}/${metadata.namespace ?? ''}/${metadata.name}`]);
+    const versions = grouped(all, ({ object: { kind, metadata } }) => [
+      `${kind}/${metadata.namespace ?? ''}/${metadata.name}`,
+    ]);
     const repeated = [...versions.values()].filter((list) => list.some(({ file }) => file !== list[0]?.file));
     const files = new Set(repeated.flat().flatMap(({ file, isAlone }) => (isAlone ? [] : [file])));
     this.#alternatives.set(group, files);
@@ -241,7 +275,10 @@ function bugsIn(application: Application, object: KubeObject): readonly string[]
 }
 
 function withValidFields(file: ManifestFile): ManifestFile {
-  return { ...file, documents: () => file.documents().map(({ start, document }) => ({ start, document: document.asMeant })) };
+  return {
+    ...file,
+    documents: () => file.documents().map(({ start, document }) => ({ start, document: document.asMeant })),
+  };
 }
 
 /** Without the path: a link begins at the name while its target is absent, and then at the key or port. */

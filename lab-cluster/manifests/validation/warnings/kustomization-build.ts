@@ -21,7 +21,10 @@ export interface Build {
 }
 
 /** Stands for any number of unknown objects. */
-const ANYTHING: readonly ObjectName[] = [...storedResources.map(({ kind }) => kind), 'Gateway'].map((kind) => ({ kind, name: '' }));
+const ANYTHING: readonly ObjectName[] = [...storedResources.map(({ kind }) => kind), 'Gateway'].map((kind) => ({
+  kind,
+  name: '',
+}));
 
 /** The keys are absolute paths or URIs. */
 export function createBuilder(given: ReadonlyMap<string, ManifestFile>): (folder: string) => Build {
@@ -36,12 +39,17 @@ export function createBuilder(given: ReadonlyMap<string, ManifestFile>): (folder
         if (file === undefined) return undefined;
         const content = contents.get(path) ?? contentOf(file);
         contents.set(path, content);
-        return [...content.objects.map(({ manifest }) => manifest), ...content.unreadable.filter(({ name }) => name !== '').map(standIn)];
+        return [
+          ...content.objects.map(({ manifest }) => manifest),
+          ...content.unreadable.filter(({ name }) => name !== '').map(standIn),
+        ];
       },
       isUnsure: (path, index) => index >= (contents.get(path)?.objects.length ?? 0),
     });
     const nameless = [...contents.values()].flatMap(({ unreadable }) => unreadable.filter(({ name }) => name === ''));
-    const isElsewhere = draft.objects.every(({ manifest }) => !POD_PATHS.has(nameIn(manifest).kind) || !isInDefault(manifest));
+    const isElsewhere = draft.objects.every(
+      ({ manifest }) => !POD_PATHS.has(nameIn(manifest).kind) || !isInDefault(manifest),
+    );
     const [objects, unreadable] = [[] as KubeObject[], [...(draft.lacksObjects ? ANYTHING : []), ...nameless]];
     const objectsOf = new Map<WrittenObject, readonly KubeObject[]>();
     for (const item of draft.objects) {
@@ -50,7 +58,8 @@ export function createBuilder(given: ReadonlyMap<string, ManifestFile>): (folder
       const own = nameIn(item.manifest);
       if (object === undefined) unreadable.push(own, ...item.otherNames.map((name) => ({ ...own, name })));
       else objects.push(object);
-      if (object !== undefined && written !== undefined) objectsOf.set(written, [...(objectsOf.get(written) ?? []), object]);
+      if (object !== undefined && written !== undefined)
+        objectsOf.set(written, [...(objectsOf.get(written) ?? []), object]);
     }
     const newNames = new Set(
       draft.objects.flatMap(({ manifest, otherNames }) => otherNames.map((name) => `${nameIn(manifest).kind}/${name}`)),
@@ -71,7 +80,10 @@ function pathOf(key: string): string {
 
 function contentOf(file: ManifestFile): Content {
   const contents = file.documents().map(({ document }) => document.content);
-  return { objects: contents.flatMap(({ objects }) => objects), unreadable: contents.flatMap(({ unreadable }) => unreadable) };
+  return {
+    objects: contents.flatMap(({ objects }) => objects),
+    unreadable: contents.flatMap(({ unreadable }) => unreadable),
+  };
 }
 
 /** An object with errors is renamed and moved like any other. */

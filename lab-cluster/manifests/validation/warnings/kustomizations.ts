@@ -20,7 +20,15 @@ export interface KustomizationFile {
   readonly namespace: string | undefined;
 }
 
-const CHANGING = ['patches', 'patchesJson6902', 'patchesStrategicMerge', 'replacements', 'transformers', 'generators', 'configurations'];
+const CHANGING = [
+  'patches',
+  'patchesJson6902',
+  'patchesStrategicMerge',
+  'replacements',
+  'transformers',
+  'generators',
+  'configurations',
+];
 
 export class Kustomizations {
   readonly #files: ReadonlyMap<string, ManifestFile>;
@@ -32,7 +40,8 @@ export class Kustomizations {
 
   constructor(files: ReadonlyMap<string, ManifestFile>) {
     this.#files = files;
-    for (const [path, file] of files) if (KUSTOMIZATION.test(path)) this.#byFolder.set(folderOf(path), kustomizationIn(path, file));
+    for (const [path, file] of files)
+      if (KUSTOMIZATION.test(path)) this.#byFolder.set(folderOf(path), kustomizationIn(path, file));
     this.#users = grouped([...this.#byFolder.keys()].sort(), (folder) => {
       const { resources = [], components = [] } = this.#byFolder.get(folder) ?? {};
       return [...resources, ...components];
@@ -68,11 +77,16 @@ export class Kustomizations {
 
   /** The folders of the kustomizations that are neither a base of another one nor a component. */
   tops(): readonly string[] {
-    return [...this.#byFolder].flatMap(([folder, { isComponent }]) => (isComponent || this.#users.has(folder) ? [] : [folder]));
+    return [...this.#byFolder].flatMap(([folder, { isComponent }]) =>
+      isComponent || this.#users.has(folder) ? [] : [folder],
+    );
   }
 
   /** The resources and patches of a kustomization and of its bases. `absent` has those that are not among the files. */
-  partsOf(top: string): { readonly files: readonly string[]; readonly absent: readonly { folder: string; path: string }[] } {
+  partsOf(top: string): {
+    readonly files: readonly string[];
+    readonly absent: readonly { folder: string; path: string }[];
+  } {
     const files = new Set<string>();
     const absent: { folder: string; path: string }[] = [];
     const folders = new Set([top]);

@@ -14,8 +14,15 @@ interface Found {
 /** A patch merges the items of a list by one of these fields, and may change their order. */
 const ITEM_KEYS = ['mountPath', 'containerPort', 'port', 'name'];
 
-/** Each mistake counts once. If only some of the `builds` have it, or a change causes it, the cause names the kustomization. */
-export function mistakesInWritten({ object }: WrittenObject, found: readonly Found[], builds: number): readonly Mistake[] {
+/**
+ * Each mistake counts once. If only some of the `builds` have it, or a change causes it, the cause names the
+ * kustomization.
+ */
+export function mistakesInWritten(
+  { object }: WrittenObject,
+  found: readonly Found[],
+  builds: number,
+): readonly Mistake[] {
   const placed = found.map((each) => ({ ...each, path: pathIn(object, each.mistake.object, each.mistake.path) }));
   return [...grouped(placed, ({ mistake, path }) => [`${mistake.name} ${printPath(path)}`]).values()].flatMap((all) => {
     const [first] = all;
@@ -32,8 +39,13 @@ export function mistakesInWritten({ object }: WrittenObject, found: readonly Fou
     return {
       ...mistake,
       path,
-      because: isGeneral ? mistake.because : `in the kustomization ${folder.split('/').slice(-2).join('/')}, ${mistake.because}`,
-      repair: { ...advice, ...(fits && { edits: edits.map((edit) => ({ ...edit, path: pathIn(object, mistake.object, edit.path) })) }) },
+      because: isGeneral
+        ? mistake.because
+        : `in the kustomization ${folder.split('/').slice(-2).join('/')}, ${mistake.because}`,
+      repair: {
+        ...advice,
+        ...(fits && { edits: edits.map((edit) => ({ ...edit, path: pathIn(object, mistake.object, edit.path) })) }),
+      },
     };
   });
 }
@@ -45,7 +57,8 @@ export function pathIn(written: unknown, built: unknown, path: Path): Path {
     const item = valueAt(built, path.slice(0, depth + 1));
     const key = typeof step === 'number' ? ITEM_KEYS.find((field) => valueAt(item, [field]) !== undefined) : undefined;
     const list = valueAt(written, own);
-    const isSame = (other: unknown): boolean => key === undefined || deepEqual(valueAt(other, [key]), valueAt(item, [key]));
+    const isSame = (other: unknown): boolean =>
+      key === undefined || deepEqual(valueAt(other, [key]), valueAt(item, [key]));
     const index = isSame(valueAt(list, [step])) ? step : Array.isArray(list) ? list.findIndex(isSame) : -1;
     if (index === -1) break;
     own.push(index);

@@ -1,4 +1,5 @@
-// Turns a mistake of the model into a warning on the faulty line, with its quick fix. Offsets start at the beginning of the document.
+// Turns a mistake of the model into a warning on the faulty line, with its quick fix. Offsets start at the beginning of
+// the document.
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import type { FieldEdit, Mistake, Outcome } from '../../application/model-types.ts';
@@ -9,7 +10,11 @@ import { editedFields, isJsonText } from './field-edits.ts';
 import { switchOffLine } from './switches.ts';
 import type { WrittenDocument, WrittenObject } from './written-document.ts';
 
-const OUTCOMES: Readonly<Record<Outcome, string>> = { fails: 'Will fail', 'may-fail': 'May fail', 'can-hang': 'Can hang' };
+const OUTCOMES: Readonly<Record<Outcome, string>> = {
+  fails: 'Will fail',
+  'may-fail': 'May fail',
+  'can-hang': 'Can hang',
+};
 
 /** The last warnings of each object by their content. A keystroke in another document seldom changes them. */
 const known = new WeakMap<WrittenObject, ReadonlyMap<string, Problem>>();
@@ -53,7 +58,11 @@ function problemOf(document: WrittenDocument, written: WrittenObject, mistake: M
   const fixes: Fix[] = change === undefined ? [] : [{ title: repair.text, changes: [change] }];
   // JSON has no comments.
   if (purpose === 'editor' && !isJsonText(text))
-    fixes.push({ title: `Switch ${name} off for this line`, changes: [switchOffLine(text, range.start, name)], isLastResort: true });
+    fixes.push({
+      title: `Switch ${name} off for this line`,
+      changes: [switchOffLine(text, range.start, name)],
+      isLastResort: true,
+    });
   return { ...range, severity: 'warning', code: name, outcome, message, fixes };
 }
 
@@ -74,7 +83,9 @@ export function faultyRange(document: WrittenDocument, written: WrittenObject, f
 function writtenPath({ manifest }: WrittenObject, path: FieldPath): FieldPath {
   const moved = ['stringData', ...path.slice(1)];
   const isMoved = path.length > 1 || manifest['data'] === undefined;
-  return manifest['kind'] === 'Secret' && path[0] === 'data' && isMoved && valueAt(manifest, moved) !== undefined ? moved : path;
+  return manifest['kind'] === 'Secret' && path[0] === 'data' && isMoved && valueAt(manifest, moved) !== undefined
+    ? moved
+    : path;
 }
 
 function writtenEdit(written: WrittenObject, edit: FieldEdit): FieldEdit {

@@ -1,4 +1,5 @@
-// Reads and writes the comments that switch warnings off: `# kubelab-ignore: NAME`, also with `-document` and `-file`. Pure.
+// Reads and writes the comments that switch warnings off: `# kubelab-ignore: NAME`, also with `-document` and `-file`.
+// Pure.
 import { Lexer } from 'yaml';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { namesIn } from '../../../base/causes/catalogue.ts';
@@ -79,7 +80,10 @@ function unknownName(name: string, start: number): Problem {
 }
 
 /** Only the lexer can tell a comment from the text of a script. It reads just the documents that have the mark. */
-function* commentsWithMark(text: string, starts: readonly number[]): Generator<{ readonly start: number; readonly comment: string }> {
+function* commentsWithMark(
+  text: string,
+  starts: readonly number[],
+): Generator<{ readonly start: number; readonly comment: string }> {
   const cuts = [0, ...starts.filter((start) => start > 0)];
   for (const [index, cut] of cuts.entries()) {
     const part = text.slice(cut, cuts[index + 1]);

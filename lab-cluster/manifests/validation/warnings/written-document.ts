@@ -1,4 +1,5 @@
-// One document of a file as the model of the application sees it: its valid objects, and the names of those that it cannot read.
+// One document of a file as the model of the application sees it: its valid objects, and the names of those that it
+// cannot read.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { objectOfValidManifest } from '../../application/manifest-object.ts';
@@ -71,7 +72,10 @@ export class WrittenDocument {
     return (this.#content ??= contentOf(this.text, this.#reading, this.#release));
   }
 
-  /** The same text, with the valid fields of an object that has errors. Only warnings use it, because the server would store nothing. */
+  /**
+   * The same text, with the valid fields of an object that has errors. Only warnings use it, because the server would
+   * store nothing.
+   */
   get asMeant(): WrittenDocument {
     if (this.#reading.meant === undefined || this.content.objects.length > 0) return this;
     if (this.#asMeant === undefined) {
@@ -97,13 +101,18 @@ function contentOf(text: string, { outline, problems, value }: ManifestReading, 
   if (value === undefined) {
     // Of `web-{{ .Release.Name }}`, the outline has only the beginning.
     const isComputed = outline.isTemplate && ['{', '$'].some((sign) => text.includes(`${outline.name}${sign}`));
-    return { objects: [], unreadable: [{ ...nameIn({ metadata: outline }), kind: outline.kind, ...(isComputed && { name: '' }) }] };
+    return {
+      objects: [],
+      unreadable: [{ ...nameIn({ metadata: outline }), kind: outline.kind, ...(isComputed && { name: '' }) }],
+    };
   }
   const objects: WrittenObject[] = [];
   const unreadable: ObjectName[] = [];
   // The code of an error is its field, so it names the item of a List.
   const rejected = new Set(
-    problems.flatMap(({ severity, code }) => (severity === 'error' ? [/^(?:items\[\d+\]\.?)*/.exec(code)?.[0].replace(/\.$/, '')] : [])),
+    problems.flatMap(({ severity, code }) =>
+      severity === 'error' ? [/^(?:items\[\d+\]\.?)*/.exec(code)?.[0].replace(/\.$/, '')] : [],
+    ),
   );
   const collect = (manifest: unknown, root: FieldPath, field: string): void => {
     if (!isMap(manifest)) return;
@@ -123,7 +132,9 @@ function contentOf(text: string, { outline, problems, value }: ManifestReading, 
 
 function meantContent(meant: MeantObject, release: Release): Content | undefined {
   const { value: manifest } = meant;
-  const hasName = !meant.unknown.some(([part, field]) => part === 'metadata' && field !== 'labels' && field !== 'annotations');
+  const hasName = !meant.unknown.some(
+    ([part, field]) => part === 'metadata' && field !== 'labels' && field !== 'annotations',
+  );
   const object = hasName ? objectOfValidManifest(manifest, release) : undefined;
   if (object === undefined || !isMap(manifest)) return undefined;
   noteErrors(object, meant);

@@ -1,4 +1,5 @@
-// A request that RBAC denied, as plain data: the caller, the binding and role that came nearest, and the gap between them.
+// A request that RBAC denied, as plain data: the caller, the binding and role that came nearest, and the gap between
+// them.
 
 /** A caller, a binding or a role. */
 export interface AccessObject {
@@ -70,7 +71,9 @@ export function isRuleGap(gap: AccessGap): gap is keyof ShownRule {
 
 /** The value that a field of a rule must have for the request. A collection has no name, so that one can be empty. */
 export function neededValue({ request }: AccessSubject, field: keyof ShownRule): string {
-  return { verbs: request.verb, apiGroups: request.apiGroup, resources: request.resource, resourceNames: request.name }[field];
+  return { verbs: request.verb, apiGroups: request.apiGroup, resources: request.resource, resourceNames: request.name }[
+    field
+  ];
 }
 
 /** The core API group has an empty name, which a manifest writes in quotes. */

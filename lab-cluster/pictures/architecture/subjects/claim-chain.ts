@@ -15,7 +15,11 @@ export interface Chain {
   readonly links: readonly [ChainLink, ChainLink, ChainLink];
 }
 
-const DISK_KINDS: Readonly<Record<ClaimVolume['disk']['type'], string>> = { csi: 'Disk', folder: 'Folder', remote: 'Server' };
+const DISK_KINDS: Readonly<Record<ClaimVolume['disk']['type'], string>> = {
+  csi: 'Disk',
+  folder: 'Folder',
+  remote: 'Server',
+};
 const DISK_PLACES: Readonly<Record<ClaimVolume['disk']['type'], string>> = {
   csi: 'holds the data',
   folder: 'on the node',
@@ -23,7 +27,10 @@ const DISK_PLACES: Readonly<Record<ClaimVolume['disk']['type'], string>> = {
 };
 
 /** Undefined unless the step is at one of these stages. */
-export function emphasisAt({ stage, isStuck }: StorageSubject, ...stages: readonly StorageStage[]): Emphasis | undefined {
+export function emphasisAt(
+  { stage, isStuck }: StorageSubject,
+  ...stages: readonly StorageStage[]
+): Emphasis | undefined {
   if (!stages.includes(stage)) return undefined;
   return isStuck ? 'waiting' : 'lit';
 }
@@ -48,7 +55,9 @@ export function chainOf(subject: StorageSubject): Chain {
 }
 
 function details(emphasis: Emphasis | undefined, ...wordings: readonly string[]): readonly Run[] {
-  return wordings.map((text) => (emphasis === 'waiting' ? { text, ink: EMPHASES.waiting.text, face: 'strong' } : { text }));
+  return wordings.map((text) =>
+    emphasis === 'waiting' ? { text, ink: EMPHASES.waiting.text, face: 'strong' } : { text },
+  );
 }
 
 function claimBox(subject: StorageSubject): BandObject {
@@ -71,8 +80,16 @@ function classBox(subject: StorageSubject): BandObject {
   const hasVolume = volume !== undefined && volume.otherClaim === undefined;
   if (storageClass.type === 'none') {
     const shown = hasVolume
-      ? { label: 'It needs no StorageClass.', name: 'not needed', detail: details(undefined, 'the volume already exists', 'volume exists') }
-      : { label: 'It names no StorageClass.', name: 'none', detail: details(undefined, 'so no disk is made', 'makes no disk') };
+      ? {
+          label: 'It needs no StorageClass.',
+          name: 'not needed',
+          detail: details(undefined, 'the volume already exists', 'volume exists'),
+        }
+      : {
+          label: 'It names no StorageClass.',
+          name: 'none',
+          detail: details(undefined, 'so no disk is made', 'makes no disk'),
+        };
     return { ...base, ...shown };
   }
   const { name, type, waitsForPod } = storageClass;
@@ -83,7 +100,9 @@ function classBox(subject: StorageSubject): BandObject {
     manual: ['makes no disks'],
     dynamic: ['says how to make disks', 'makes disks'],
   };
-  const waits = user ? ['waits for the pod’s node', 'waits for a node'] : ['waits for the first pod', 'waits for a pod'];
+  const waits = user
+    ? ['waits for the pod’s node', 'waits for a node']
+    : ['waits for the first pod', 'waits for a pod'];
   const says = isWaiting ? waits : wordings[type];
   const isOnlyName = type === 'missing' && hasVolume;
   return {
@@ -117,7 +136,14 @@ function volumeBox(subject: StorageSubject): BandObject {
   const object = `persistentvolumes/${name}`;
   if (otherClaim !== undefined) {
     const label = `PersistentVolume ${name} belongs to another claim, ${otherClaim}.`;
-    return { ...base, label, object, name, emphasis: 'waiting', detail: details('waiting', `belongs to claim ${otherClaim}`, 'taken') };
+    return {
+      ...base,
+      label,
+      object,
+      name,
+      emphasis: 'waiting',
+      detail: details('waiting', `belongs to claim ${otherClaim}`, 'taken'),
+    };
   }
   const says = phase === 'Bound' ? [`${size}, bound to the claim`] : [];
   return {
@@ -137,7 +163,14 @@ function diskBox(subject: StorageSubject): BandObject {
   const { type, name } = volume.disk;
   const kind = DISK_KINDS[type];
   const label = `The volume stands for the ${kind.toLowerCase()} ${name}.`;
-  return { key: 'disk', label, kind, name, detail: [{ text: DISK_PLACES[type] }], emphasis: emphasisAt(subject, 'provision', 'attach') };
+  return {
+    key: 'disk',
+    label,
+    kind,
+    name,
+    detail: [{ text: DISK_PLACES[type] }],
+    emphasis: emphasisAt(subject, 'provision', 'attach'),
+  };
 }
 
 /** What has happened between the disk and the pod. */
@@ -146,6 +179,8 @@ export function useText({ user, volume }: StorageSubject): string {
   const pod = `Pod ${nameIn(user.pod)}`;
   if (user.node === undefined) return `${pod} uses the claim, and has no node yet.`;
   if (!user.isOnNode) return `${pod} will run on ${user.node} once the claim is ready.`;
-  const attached = volume?.disk.needsAttachment ? `The disk is ${user.isAttached ? '' : 'not yet '}attached to ${user.node}. ` : '';
+  const attached = volume?.disk.needsAttachment
+    ? `The disk is ${user.isAttached ? '' : 'not yet '}attached to ${user.node}. `
+    : '';
   return `${attached}${pod} on ${user.node} ${user.isMounted ? 'has mounted the volume' : 'waits for the mount'}${user.path && ` at ${user.path}`}.`;
 }

@@ -18,12 +18,18 @@ const MIN_HEIGHT_WITH_DISK = 68;
 const LIT: TextLook = { ink: 'litText', face: 'strong' };
 
 /** A folder or a server needs no attachment, and a low node has room only for the pod. */
-function placesIn({ volume, storageClass }: StorageSubject, body: Area): { readonly disk: Area | undefined; readonly pod: Area } {
+function placesIn(
+  { volume, storageClass }: StorageSubject,
+  body: Area,
+): { readonly disk: Area | undefined; readonly pod: Area } {
   const isAttachable = volume?.disk.needsAttachment ?? storageClass.type === 'dynamic';
   if (!isAttachable || body.height < MIN_HEIGHT_WITH_DISK)
     return { disk: undefined, pod: areaAt(body.x, body.y + 1, body.width, Math.min(43, body.height - 1)) };
   const height = Math.min(43, body.height - DISK_HEIGHT - 13);
-  return { disk: areaAt(body.x, body.y + 3, body.width, DISK_HEIGHT), pod: areaAt(body.x, body.bottom - height, body.width, height) };
+  return {
+    disk: areaAt(body.x, body.y + 3, body.width, DISK_HEIGHT),
+    pod: areaAt(body.x, body.bottom - height, body.width, height),
+  };
 }
 
 /** The height at which the line from the disk arrives. */
@@ -42,11 +48,20 @@ export function addClaimUser(sheet: Sheet, subject: StorageSubject, user: ClaimU
     pen.solids.push(disk);
     pen.rect(disk, 6, { ...(user.isAttached ? PLAIN : ABSENT), ...glowing(pen, disk, emphasis) });
     pen.icon('etcd', at(disk.x + 13, disk.midY), user.isAttached ? 'lit' : 'edge', { size: 13 });
-    const used = pen.text([{ text: user.isAttached ? 'attached' : 'not attached', size: 11, ...look }], disk.right - 8, disk.midY, 'end');
+    const used = pen.text(
+      [{ text: user.isAttached ? 'attached' : 'not attached', size: 11, ...look }],
+      disk.right - 8,
+      disk.midY,
+      'end',
+    );
     const names = subject.volume ? ['the claim’s disk', 'disk'] : ['disk'];
     pen.text(longestThatFits(pen.measure, names, disk.width - used - 38), disk.x + 24, disk.midY);
     const ink = subject.stage === 'mount' ? 'lit' : 'store';
-    paintArrow(pen, walk(disk.right - 26, disk.bottom, { y: pod.y }), user.isMounted ? { ink, width: 2 } : { ink: 'edge', line: 'dashed' });
+    paintArrow(
+      pen,
+      walk(disk.right - 26, disk.bottom, { y: pod.y }),
+      user.isMounted ? { ink, width: 2 } : { ink: 'edge', line: 'dashed' },
+    );
   });
 }
 
@@ -65,7 +80,10 @@ function addPod(sheet: Sheet, subject: StorageSubject, user: ClaimUser, box: Are
     const tile = around(at(box.x + 17, box.midY), Math.min(11, box.height / 2 - 3));
     const x = box.x + 34;
     pen.solids.push(box);
-    pen.rect(box, 7, { ...(user.isOnNode ? PLAIN : ABSENT), ...glowing(pen, box, emphasisAt(subject, 'mount', 'schedule')) });
+    pen.rect(box, 7, {
+      ...(user.isOnNode ? PLAIN : ABSENT),
+      ...glowing(pen, box, emphasisAt(subject, 'mount', 'schedule')),
+    });
     paintTileIn(pen, tile, pod?.tile ?? { state: 'waiting' }, GRADIENTS);
     if (key === sheet.scene.selected) paintSelection(pen, tile, 6);
     const hasTwoLines = box.height >= 32;
@@ -78,7 +96,11 @@ function addPod(sheet: Sheet, subject: StorageSubject, user: ClaimUser, box: Are
     const chipWidth = hasChip ? widthOf(measure, mount) + (hasTwoLines ? 34 : 10) : 0;
     const room = box.right - x - chipWidth - 10;
     const kind = hasTwoLines && box.width >= 200 ? pen.text([{ text: 'Pod', ...STRONG }], x, box.midY - 7) + 4 : 0;
-    pen.text(fittedName(measure, { text: nameIn(key), ...STRONG }, room - kind), x + kind, box.midY - (hasTwoLines ? 7 : 0));
+    pen.text(
+      fittedName(measure, { text: nameIn(key), ...STRONG }, room - kind),
+      x + kind,
+      box.midY - (hasTwoLines ? 7 : 0),
+    );
     const states = stateWordings({ ...user, path: hasChip ? '' : path });
     if (hasTwoLines) pen.text(longestThatFits(measure, states, room, subject.isStuck ? WARNING : JOB), x, box.midY + 8);
     if (!hasChip) return;

@@ -14,7 +14,9 @@ import type { Sheet } from '../sheet.ts';
 import { type Station, type Stretch, stretchOf } from './construction-stops.ts';
 import type { BuildPart, Chain, Construction } from './construction-types.ts';
 
-const LINK_SIGNS: Partial<Record<BuildPart, { readonly icon: Icon; readonly ink: Ink; readonly names: readonly string[] }>> = {
+const LINK_SIGNS: Partial<
+  Record<BuildPart, { readonly icon: Icon; readonly ink: Ink; readonly names: readonly string[] }>
+> = {
   controllers: { icon: 'controllers', ink: 'decide', names: ['controller manager', 'controllers'] },
   scheduler: { icon: 'scheduler', ink: 'decide', names: ['scheduler'] },
   kubelet: { icon: 'kubelet', ink: 'run', names: ['kubelet'] },
@@ -70,19 +72,28 @@ export function addChain(sheet: Sheet, construction: Construction, band: Area): 
     sheet.add('bodies', { key: `station ${index}`, role: 'card', box, object: shown?.object, label }, (pen) => {
       pen.solids.push(box);
       const count = stretch.counts[index] ?? 0;
-      if (shown) paintObject(pen, box, { kind: shown.kind, name: objectName(shown.object), detail: [{ text: shown.detail }], style });
+      if (shown)
+        paintObject(pen, box, {
+          kind: shown.kind,
+          name: objectName(shown.object),
+          detail: [{ text: shown.detail }],
+          style,
+        });
       else if (count === 0 || chain === undefined) paintStation(pen, box, TITLES[station], [], ABSENT);
       else if (station === 'pods') paintPods(pen, box, podsOf(sheet, chain), chain.pods, style);
       else paintStation(pen, box, TITLES[station], valuesOf(station, chain, count), style);
     });
-    if (index < stretch.links.length) addLink(sheet, construction, stretch, index, areaAt(box.right, band.y, gap, band.height), box.midY);
+    if (index < stretch.links.length)
+      addLink(sheet, construction, stretch, index, areaAt(box.right, band.y, gap, band.height), box.midY);
   }
 }
 
 /** Undefined unless the station is an object that exists. */
 function objectAt(station: Station, { deployment, wanted, replicaSet, pods, service }: Chain) {
-  if (station === 'deployment') return { kind: 'Deployment', object: deployment, detail: `wants ${counted(wanted, 'pod')}` };
-  if (station === 'replicaSet' && replicaSet) return { kind: 'ReplicaSet', object: replicaSet, detail: `has ${counted(pods, 'pod')}` };
+  if (station === 'deployment')
+    return { kind: 'Deployment', object: deployment, detail: `wants ${counted(wanted, 'pod')}` };
+  if (station === 'replicaSet' && replicaSet)
+    return { kind: 'ReplicaSet', object: replicaSet, detail: `has ${counted(pods, 'pod')}` };
   if (station !== 'service' || service === undefined) return undefined;
   return { kind: 'Service', object: service.object, detail: `lists ${counted(service.readyEndpoints, 'pod')}` };
 }
@@ -102,15 +113,23 @@ function podsOf({ cluster }: Sheet, chain: Chain): readonly ShownPod[] {
 
 /** A station that nothing has reached has no values. */
 function paintStation(pen: Pen, box: Area, titles: readonly string[], values: readonly string[], style: Style): void {
-  const fitting = (words: readonly string[], look: TextLook) => longestThatFits(pen.measure, words, box.width - 4, look);
+  const fitting = (words: readonly string[], look: TextLook) =>
+    longestThatFits(pen.measure, words, box.width - 4, look);
   pen.rect(box, 7, style);
   if (box.height < 34) {
-    const withCount = titles.flatMap((title) => values.filter((value) => /^\d+$/.test(value)).map((count) => `${count} ${title}`));
+    const withCount = titles.flatMap((title) =>
+      values.filter((value) => /^\d+$/.test(value)).map((count) => `${count} ${title}`),
+    );
     pen.text(fitting([...withCount, ...titles], JOB), box.midX, box.midY, 'middle');
     return;
   }
   pen.text(fitting(titles, JOB), box.midX, box.midY - 7.5, 'middle');
-  pen.text(values.length === 0 ? fitting(['not yet'], JOB) : fitting(values, STRONG), box.midX, box.midY + 7.5, 'middle');
+  pen.text(
+    values.length === 0 ? fitting(['not yet'], JOB) : fitting(values, STRONG),
+    box.midX,
+    box.midY + 7.5,
+    'middle',
+  );
 }
 
 /** The pods by name, if all have room. While a lesson asks for a prediction, `pods` lacks the waiting ones. */
@@ -130,8 +149,18 @@ function paintPods(pen: Pen, box: Area, pods: readonly ShownPod[], count: number
   }
 }
 
-/** A link that pods have passed shows the part that did the work. Any other shows the first of its parts that does not run. */
-function addLink(sheet: Sheet, { parts }: Construction, { links, counts, stop }: Stretch, index: number, room: Area, y: number): void {
+/**
+ * A link that pods have passed shows the part that did the work. Any other shows the first of its parts that does not
+ * run.
+ */
+function addLink(
+  sheet: Sheet,
+  { parts }: Construction,
+  { links, counts, stop }: Stretch,
+  index: number,
+  room: Area,
+  y: number,
+): void {
   const makers = links[index] ?? ['kubelet'];
   const isPassed = (counts[index + 1] ?? 0) > 0 && index !== stop;
   const part = (isPassed ? undefined : makers.find((each) => parts[each] !== 'running')) ?? makers[0];
@@ -153,6 +182,11 @@ function addLink(sheet: Sheet, { parts }: Construction, { links, counts, stop }:
     if (room.height < 56 || (isAbove && !isStop)) return;
     const place = isAbove ? areaAt(room.midX - 60, room.y - 3, 120, 12) : areaAt(room.x, y - 27, room.width, 12);
     pen.solids.push(place);
-    pen.text(longestThatFits(pen.measure, names, place.width - 4, isStop ? WARNING : JOB), place.midX, place.midY, 'middle');
+    pen.text(
+      longestThatFits(pen.measure, names, place.width - 4, isStop ? WARNING : JOB),
+      place.midX,
+      place.midY,
+      'middle',
+    );
   });
 }

@@ -1,7 +1,9 @@
-// Finds the stretch of a Deployment's way that matters now, how far its pods have come, and the link at which they stop.
+// Finds the stretch of a Deployment's way that matters now, how far its pods have come, and the link at which they
+// stop.
 import { type BuildPart, type Chain, type Construction, OF_TRAFFIC } from './construction-types.ts';
 
-export type Station = 'deployment' | 'replicaSet' | 'pods' | 'placed' | 'running' | 'service' | 'address' | 'name' | 'outside';
+export type Station =
+  'deployment' | 'replicaSet' | 'pods' | 'placed' | 'running' | 'service' | 'address' | 'name' | 'outside';
 
 export interface Stretch {
   readonly stations: readonly Station[];
@@ -15,7 +17,8 @@ export interface Stretch {
 
 /** The way to a running pod comes first. Once pods run, the way on to a customer replaces it. */
 export function stretchOf({ parts, missing, chain }: Construction): Stretch {
-  const isServing = chain !== undefined && chain.ready > 0 && parts.network === 'running' && OF_TRAFFIC.includes(missing);
+  const isServing =
+    chain !== undefined && chain.ready > 0 && parts.network === 'running' && OF_TRAFFIC.includes(missing);
   const stretch = isServing ? wayToCustomer(chain, parts) : wayToNode(chain, parts);
   const { links, counts } = stretch;
   const holdsUp = (makers: readonly BuildPart[], index: number): boolean =>
@@ -36,7 +39,12 @@ function wayToNode(chain: Chain | undefined, parts: Construction['parts']): Omit
 function wayToCustomer({ ready, service }: Chain, parts: Construction['parts']): Omit<Stretch, 'stop'> {
   const hasEndpoints = service !== undefined && service.readyEndpoints > 0;
   const isRouted = hasEndpoints && parts.proxy === 'running';
-  const reached = [service !== undefined, isRouted, isRouted && parts.dns === 'running', isRouted && service.externalIp !== undefined];
+  const reached = [
+    service !== undefined,
+    isRouted,
+    isRouted && parts.dns === 'running',
+    isRouted && service.externalIp !== undefined,
+  ];
   return {
     stations: ['pods', 'service', 'address', 'name', 'outside'],
     links: [['controllers'], ['proxy'], ['dns'], ['balancer']],

@@ -21,16 +21,26 @@ export interface ConstructionStory {
 }
 
 /** `name` stands in a sentence, and `job` follows "it would". */
-export const BUILD_WORDS: Readonly<Record<BuildPart, { readonly name: string; readonly job: string; readonly without: string }>> = {
+export const BUILD_WORDS: Readonly<
+  Record<BuildPart, { readonly name: string; readonly job: string; readonly without: string }>
+> = {
   etcd: { name: 'etcd', job: 'store every object', without: 'Nothing can be stored.' },
   api: { name: 'the API server', job: 'answer kubectl', without: 'kubectl can’t connect.' },
-  controllers: { name: 'the controller manager', job: 'create ReplicaSets and pods', without: 'A Deployment gets no ReplicaSet.' },
+  controllers: {
+    name: 'the controller manager',
+    job: 'create ReplicaSets and pods',
+    without: 'A Deployment gets no ReplicaSet.',
+  },
   scheduler: { name: 'the scheduler', job: 'pick each pod’s node', without: 'New pods stay Pending.' },
   kubelet: { name: 'a worker’s kubelet', job: 'make the machine a node', without: 'No node accepts your pods.' },
   network: { name: 'a network plugin', job: 'give pods addresses', without: 'The nodes stay NotReady.' },
   proxy: { name: 'kube-proxy', job: 'route requests to Services', without: 'The address of a Service doesn’t answer.' },
   dns: { name: 'CoreDNS', job: 'turn names into addresses', without: 'Pods can’t find a Service by its name.' },
-  balancer: { name: 'a load balancer', job: 'give Services a public address', without: 'The external address stays pending.' },
+  balancer: {
+    name: 'a load balancer',
+    job: 'give Services a public address',
+    without: 'The external address stays pending.',
+  },
 };
 
 type Stop = Pick<ConstructionStory, 'sentence' | 'evidence'>;
@@ -43,7 +53,13 @@ export function constructionStory(construction: Construction): ConstructionStory
   if (parts[missing] === 'starting') {
     const title = /^(?:the|a) /.test(name) ? upperFirst(name) : name;
     const evidence = [purpose, { title: 'Until then', value: [without] }] as const;
-    return { sentence: [{ strong: title }, ' is starting.'], summary: `${title} is starting.`, evidence, progress, action: undefined };
+    return {
+      sentence: [{ strong: title }, ' is starting.'],
+      summary: `${title} is starting.`,
+      evidence,
+      progress,
+      action: undefined,
+    };
   }
   const usual: Stop = {
     sentence: ['This cluster still needs ', { strong: name }, '.'],
@@ -63,7 +79,10 @@ function stopOf(construction: Construction): Stop | undefined {
   if (station === 'deployment')
     return {
       sentence: [`Deployment ${deployment.split('/').at(-1)} is stored, but `, { strong: 'nothing acts on it' }, '.'],
-      evidence: [shows(`READY ${chain.ready}/${chain.wanted}`), { title: 'ReplicaSets', value: ['none, because no controller runs'] }],
+      evidence: [
+        shows(`READY ${chain.ready}/${chain.wanted}`),
+        { title: 'ReplicaSets', value: ['none, because no controller runs'] },
+      ],
     };
   if (station === 'pods') return waitingPods(missing, chain);
   return service && stations.includes('service') && stop >= 0 ? unreachedService(missing, service) : undefined;
@@ -83,7 +102,10 @@ function waitingPods(missing: BuildPart, { pods, placed, refusal }: Chain): Stop
     : { title: 'Events', value: ['none, because nothing has tried'] };
   const evidence = [shows('STATUS Pending NODE <none>'), said] as const;
   if (missing === 'scheduler')
-    return { sentence: [start, { strong: 'nothing picks a node' }, ` for ${waiting === 1 ? 'it' : 'them'}.`], evidence };
+    return {
+      sentence: [start, { strong: 'nothing picks a node' }, ` for ${waiting === 1 ? 'it' : 'them'}.`],
+      evidence,
+    };
   const obstacle = refusal === '' ? undefined : OBSTACLES[missing];
   return obstacle && { sentence: [start, ...obstacle], evidence };
 }

@@ -1,7 +1,20 @@
 // A cluster that the user builds on bare machines, while one of its parts does not run yet.
 
-/** In the order in which a Deployment needs them: a network plugin needs kube-proxy. `kubelet` is that of a node that accepts pods. */
-export const BUILD_PARTS = ['etcd', 'api', 'controllers', 'scheduler', 'kubelet', 'proxy', 'network', 'dns', 'balancer'] as const;
+/**
+ * In the order in which a Deployment needs them: a network plugin needs kube-proxy. `kubelet` is that of a node that
+ * accepts pods.
+ */
+export const BUILD_PARTS = [
+  'etcd',
+  'api',
+  'controllers',
+  'scheduler',
+  'kubelet',
+  'proxy',
+  'network',
+  'dns',
+  'balancer',
+] as const;
 
 export type BuildPart = (typeof BUILD_PARTS)[number];
 

@@ -1,4 +1,5 @@
-// Paints a request that RBAC denied: caller → binding → role. The link that fails is red, and what does not exist is dashed.
+// Paints a request that RBAC denied: caller → binding → role. The link that fails is red, and what does not exist is
+// dashed.
 import { paintStateMark } from '../../legend/state-marks.ts';
 import { longestThatFits, paintArrow } from '../../paint/marks.ts';
 import { type Run, shortened, widthOf } from '../../paint/words.ts';
@@ -18,7 +19,12 @@ export const accessPainter: SubjectPainter<AccessSubject> = {
     const head = isLow ? 21 : 37;
     const isWide = band.width > 700;
     const [gap, padding] = isWide ? [96, 30] : [22, 8];
-    const inner = areaAt(band.x + padding, band.y + head, band.width - 2 * padding, band.height - head - (isLow ? 4 : 11));
+    const inner = areaAt(
+      band.x + padding,
+      band.y + head,
+      band.width - 2 * padding,
+      band.height - head - (isLow ? 4 : 11),
+    );
     const width = (inner.width - 2 * gap) / 3.6;
     const height = Math.min(68, inner.height);
     const caller = areaAt(inner.x, inner.midY - height / 2, width, height);
@@ -60,7 +66,9 @@ function roleText(subject: AccessSubject): readonly string[] {
   if (grant === undefined) return [];
   const [nearest] = ruleRows(subject);
   if (gap === 'role' || nearest === undefined) return [`That ${grant.role.kind} does not exist.`];
-  return [`${isRuleGap(gap) || gap === 'rule' ? 'The role does not allow it' : 'The role would allow it'}: ${rowText(nearest)}.`];
+  return [
+    `${isRuleGap(gap) || gap === 'rule' ? 'The role does not allow it' : 'The role would allow it'}: ${rowText(nearest)}.`,
+  ];
 }
 
 function addQuestion(sheet: Sheet, subject: AccessSubject, band: Area, y: number): void {
@@ -71,7 +79,10 @@ function addQuestion(sheet: Sheet, subject: AccessSubject, band: Area, y: number
     pen.rect(band, 12, { fill: 'frame', stroke: 'faintLine' });
     const room = band.width - 38 - pen.text([{ text: answerOf(subject), size: 11, ...BAD }], band.right - 12, y, 'end');
     const look = { ...STRONG, size: 12 } as const;
-    const wordings = [question, ...[callerWords(caller), 'the caller'].map((who) => `May ${who} ${request.verb} ${request.resource}?`)];
+    const wordings = [
+      question,
+      ...[callerWords(caller), 'the caller'].map((who) => `May ${who} ${request.verb} ${request.resource}?`),
+    ];
     const whole = longestThatFits(pen.measure, wordings, room, look);
     pen.text(whole.length > 0 ? whole : shortened(pen.measure, [{ text: question, ...look }], room), band.x + 12, y);
   });
@@ -85,7 +96,8 @@ function addQuestion(sheet: Sheet, subject: AccessSubject, band: Area, y: number
 function addCaller(sheet: Sheet, { caller, grant, gap, request }: AccessSubject, box: Area): void {
   const { kind, name, namespace } = caller;
   const named = grant?.subject;
-  const isElsewhere = namespace !== undefined && (namespace !== request.namespace || (gap === 'subject' && named?.name === name));
+  const isElsewhere =
+    namespace !== undefined && (namespace !== request.namespace || (gap === 'subject' && named?.name === name));
   const group = named?.kind === 'Group' ? [`in group ${named.name}`, `group ${named.name}`, 'in its group'] : [];
   const wordings = [...group, ...(isElsewhere ? [`in namespace ${namespace}`, `in ${namespace}`] : []), 'the caller'];
   const object = namespace === undefined ? undefined : `serviceaccounts/${namespace}/${name}`;
@@ -119,16 +131,31 @@ function addBinding(sheet: Sheet, subject: AccessSubject, box: Area): void {
   const object = [`${kind.toLowerCase()}s`, namespace, name].filter(Boolean).join('/');
   const isWrong = gap === 'subject' || gap === 'namespace';
   const detail = bindingDetails(subject, grant).map((text): Run => ({ text, ...(isWrong && BAD) }));
-  addObject(sheet, box, { key: 'binding', label, object, kind, name, detail, emphasis: isWrong ? 'failing' : undefined });
+  addObject(sheet, box, {
+    key: 'binding',
+    label,
+    object,
+    kind,
+    name,
+    detail,
+    emphasis: isWrong ? 'failing' : undefined,
+  });
 }
 
 function bindingDetails({ gap, caller }: AccessSubject, { binding, subject }: AccessGrant): readonly string[] {
-  if (gap === 'namespace') return [`only in namespace ${binding.namespace}`, `only in ${binding.namespace}`, 'other namespace'];
+  if (gap === 'namespace')
+    return [`only in namespace ${binding.namespace}`, `only in ${binding.namespace}`, 'other namespace'];
   if (gap !== 'subject')
-    return binding.namespace === undefined ? ['cluster-wide'] : [`in namespace ${binding.namespace}`, `in ${binding.namespace}`];
+    return binding.namespace === undefined
+      ? ['cluster-wide']
+      : [`in namespace ${binding.namespace}`, `in ${binding.namespace}`];
   if (subject.kind === 'User') return [`names User ${subject.name}`, 'names a User'];
   if (subject.name === caller.name)
-    return [`names ${subject.name} in ${subject.namespace}`, `${subject.name} in ${subject.namespace}`, 'other account'];
+    return [
+      `names ${subject.name} in ${subject.namespace}`,
+      `${subject.name} in ${subject.namespace}`,
+      'other account',
+    ];
   return [`names ${subject.name}`, 'other account'];
 }
 
@@ -145,7 +172,11 @@ function addLinks(sheet: Sheet, { gap }: AccessSubject, [caller, binding, role]:
   sheet.add('arrows', { key: 'links', role: 'line' }, (pen) => {
     for (const { from, to, words, isThere } of links) {
       const middle = at((from.right + to.x) / 2, from.midY);
-      paintArrow(pen, walk(from.right, middle.y, { x: to.x }), isThere ? { ink: 'store' } : { ink: 'edge', line: 'dashed' });
+      paintArrow(
+        pen,
+        walk(from.right, middle.y, { x: to.x }),
+        isThere ? { ink: 'store' } : { ink: 'edge', line: 'dashed' },
+      );
       if (gap === 'subject' && !isThere) paintStateMark(pen, 'failing', at(middle.x - 2, middle.y), 6);
       const caption = gap === 'binding' ? [] : longestThatFits(pen.measure, [words], to.x - from.right - 8, JOB);
       const width = widthOf(pen.measure, caption);

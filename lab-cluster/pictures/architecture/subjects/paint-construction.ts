@@ -46,7 +46,13 @@ export const constructionPainter: SubjectPainter<Construction> = {
     const pitch = Math.min(FOOT_PITCH, (row.width + FOOT_GAP) / below.length);
     for (const [index, part] of below.entries()) {
       const x = row.midX + (index - below.length / 2) * pitch + FOOT_GAP / 2;
-      addAddOn(sheet, construction, part, construction.parts[part], areaAt(x, row.bottom + 4, pitch - FOOT_GAP, FOOT_HEIGHT));
+      addAddOn(
+        sheet,
+        construction,
+        part,
+        construction.parts[part],
+        areaAt(x, row.bottom + 4, pitch - FOOT_GAP, FOOT_HEIGHT),
+      );
     }
   },
   paintBody(sheet, construction, machine, body) {
@@ -56,8 +62,12 @@ export const constructionPainter: SubjectPainter<Construction> = {
   text(construction) {
     const { sentence, progress } = constructionStory(construction);
     const { chain } = construction;
-    const pods = chain && `It has ${counted(chain.pods, 'pod')} of ${chain.wanted}: ${chain.placed} on a node, and ${chain.ready} ready.`;
-    const deployment = chain && `Deployment ${chain.deployment.split('/').at(-1)} has ${chain.replicaSet ? 'a' : 'no'} ReplicaSet. ${pods}`;
+    const pods =
+      chain &&
+      `It has ${counted(chain.pods, 'pod')} of ${chain.wanted}: ${chain.placed} on a node, and ${chain.ready} ready.`;
+    const deployment =
+      chain &&
+      `Deployment ${chain.deployment.split('/').at(-1)} has ${chain.replicaSet ? 'a' : 'no'} ReplicaSet. ${pods}`;
     return [`${progress}.`, sentenceText(sentence), ...(deployment ? [deployment] : [])];
   },
 };
@@ -78,7 +88,10 @@ function addParts(sheet: Sheet, construction: Construction, machine: ShownMachin
   addBox(sheet, { kind: 'proxy', process: proxy, box: place(3), machine: name });
 }
 
-/** The parts fill the node, so its pods stand in the heading, between its name and its state. They are left out if not all have room. */
+/**
+ * The parts fill the node, so its pods stand in the heading, between its name and its state. They are left out if not
+ * all have room.
+ */
 function addTiles(sheet: Sheet, machine: ShownMachine, body: Area): void {
   const pods = shownPods(sheet, machine.pods);
   const { measure } = sheet.scene;
@@ -118,7 +131,12 @@ function addAddOn(
       strength: socket ? 'absent' : 'normal',
     });
     const used = pen.text(nameThatFits(pen, names, box.right - x - 1, socket?.name ?? STRONG), x, box.midY);
-    const words = longestThatFits(pen.measure, socket?.words ?? jobs, box.right - x - used - 12, socket?.wordsLook ?? JOB);
+    const words = longestThatFits(
+      pen.measure,
+      socket?.words ?? jobs,
+      box.right - x - used - 12,
+      socket?.wordsLook ?? JOB,
+    );
     pen.text(words, box.right - 6, box.midY, 'end');
   });
 }

@@ -33,14 +33,20 @@ export const rolloutPainter: SubjectPainter<RolloutSubject> = {
   text,
 };
 
-/** The usual diagram names every component. It gives way only to a second template, or to other pods that crowd out the names. */
+/**
+ * The usual diagram names every component. It gives way only to a second template, or to other pods that crowd out the
+ * names.
+ */
 function room({ replacesPods, mostOnNode }: RolloutSubject, usual: FloorPlan): Room | undefined {
   const [node] = usual.nodes;
   const isCrowded = node !== undefined && mostOnNode.others > 0 && mostOnNode.all > namedPlaces(node.pods);
   if (!replacesPods && !isCrowded) return undefined;
   // During a replacement, a node can have one pod more than before or after it.
   const rows = Math.min(8, mostOnNode.own + 1);
-  return { band: { least: 30, most: 72 }, body: { least: ROW_HEIGHT.least + 2, most: Math.max(2.3, rows) * ROW_HEIGHT.most } };
+  return {
+    band: { least: 30, most: 72 },
+    body: { least: ROW_HEIGHT.least + 2, most: Math.max(2.3, rows) * ROW_HEIGHT.most },
+  };
 }
 
 function allPods({ planes, workers, waiting }: Architecture): readonly ShownPod[] {
@@ -84,7 +90,12 @@ function addOwnPods(sheet: Sheet, subject: RolloutSubject, machine: ShownMachine
   const height = Math.min(ROW_HEIGHT.most, body.height / Math.ceil(pods.length / columns));
   const width = body.width / columns;
   for (const [index, pod] of pods.entries()) {
-    const box = areaAt(body.x + (index % columns) * width, body.y + Math.floor(index / columns) * height + 0.5, width, height - 1);
+    const box = areaAt(
+      body.x + (index % columns) * width,
+      body.y + Math.floor(index / columns) * height + 0.5,
+      width,
+      height - 1,
+    );
     addNamedPod(sheet, pod, subject.sets[order(pod)]?.age ?? pod.version, box);
   }
 }

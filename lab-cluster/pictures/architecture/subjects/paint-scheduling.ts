@@ -33,7 +33,10 @@ const MAX_OPEN_NODES = 8;
 const LESSON = 'Room counts what pods request, not what they use.';
 
 export const schedulingPainter: SubjectPainter<SchedulingSubject> = {
-  room: (subject) => ({ band: { least: 24, most: 38 }, body: { least: 40, most: requestedResources(subject).length > 0 ? 230 : 110 } }),
+  room: (subject) => ({
+    band: { least: 24, most: 38 },
+    body: { least: 40, most: requestedResources(subject).length > 0 ? 230 : 110 },
+  }),
   openNodes: (subject) => tellingNodes(subject, MAX_OPEN_NODES).map(({ name }) => name),
   noteOf(subject, { name }) {
     const fit = roomOn(subject, name)?.fit;
@@ -73,14 +76,18 @@ function roomOn({ nodes }: SchedulingSubject, name: ShownMachine['name']): NodeR
   return nodes.find((node) => node.name === name);
 }
 
-/** The chosen node, then one for each kind of refusal, then the others. Among equals, the one with the most room comes first. */
+/**
+ * The chosen node, then one for each kind of refusal, then the others. Among equals, the one with the most room comes
+ * first.
+ */
 function tellingNodes(subject: SchedulingSubject, most: number): readonly NodeRoom[] {
   const [resource = 'cpu'] = subject.nodes.flatMap(({ fit }) => (fit.type === 'lacks' ? fit.resources : []));
   const candidates = subject.nodes
     .filter(({ fit }) => fit.type !== 'unchecked' && !(fit.type === 'refused' && fit.isUsual))
     .sort((one, other) => freeIn(other[resource]) - freeIn(one[resource]));
   const kinds = new Map<string | undefined, NodeRoom>();
-  for (const node of candidates.toReversed()) if (node.fit.type !== 'fits') kinds.set(noteOf(node.fit).status.at(-1), node);
+  for (const node of candidates.toReversed())
+    if (node.fit.type !== 'fits') kinds.set(noteOf(node.fit).status.at(-1), node);
   const chosen = candidates.filter(({ fit }) => fit.type === 'chosen');
   const examples = candidates.filter((node) => [...kinds.values()].includes(node));
   return [...new Set([...chosen, ...examples, ...(candidates.length > 0 ? candidates : subject.nodes)])].slice(0, most);
@@ -104,7 +111,8 @@ function noteOf(fit: NodeFit): Status {
 }
 
 function countOf(nodes: readonly NodeRoom[]): Status {
-  const count = (...types: readonly NodeFit['type'][]): number => nodes.filter(({ fit }) => types.includes(fit.type)).length;
+  const count = (...types: readonly NodeFit['type'][]): number =>
+    nodes.filter(({ fit }) => types.includes(fit.type)).length;
   const fitting = count('fits', 'chosen');
   const counts = [
     [fitting, fitting === 1 ? 'fits' : 'fit'],
@@ -114,7 +122,9 @@ function countOf(nodes: readonly NodeRoom[]): Status {
   ] as const;
   const parts = counts.filter(([amount]) => amount > 0).map(([amount, words]) => `${amount} ${words}`);
   if (fitting > 0) return { tone: parts.length === 1 ? 'good' : 'absent', status: [parts.join(', '), parts[0] ?? ''] };
-  return count('unchecked') > 0 ? { tone: 'absent', status: [parts.join(', ')] } : { tone: 'bad', status: [parts.join(', '), 'none fits'] };
+  return count('unchecked') > 0
+    ? { tone: 'absent', status: [parts.join(', ')] }
+    : { tone: 'bad', status: [parts.join(', '), 'none fits'] };
 }
 
 function nodeText(node: NodeRoom): string {
@@ -122,14 +132,19 @@ function nodeText(node: NodeRoom): string {
     const room = node[resource];
     return `${roomText(resource, freeIn(room))} of ${withResource(resource, roomText(resource, room.allocatable))}`;
   });
-  const verdicts: Partial<Record<NodeFit['type'], string>> = { chosen: 'fits and was chosen', unchecked: 'was not checked' };
+  const verdicts: Partial<Record<NodeFit['type'], string>> = {
+    chosen: 'fits and was chosen',
+    unchecked: 'was not checked',
+  };
   return `${node.name} ${verdicts[node.fit.type] ?? noteOf(node.fit).status[0]}. It had ${amounts.join(' and ')} free.`;
 }
 
 function requestWordings(subject: SchedulingSubject): readonly string[] {
   const resources = requestedResources(subject);
   if (resources.length === 0) return ['requests no CPU or memory', 'no requests'];
-  const brief = resources.map((resource) => `${RESOURCE_NAMES[resource]} ${requestText(resource, subject.requests[resource])}`);
+  const brief = resources.map(
+    (resource) => `${RESOURCE_NAMES[resource]} ${requestText(resource, subject.requests[resource])}`,
+  );
   return [`requests ${requestsText(subject, resources)}`, brief.join(', ')];
 }
 

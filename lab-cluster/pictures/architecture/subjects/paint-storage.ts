@@ -1,4 +1,5 @@
-// Paints a claim's way to its disk: claim → StorageClass → volume → disk in the band, and from there to the pod on its node.
+// Paints a claim's way to its disk: claim → StorageClass → volume → disk in the band, and from there to the pod on its
+// node.
 import type { FlowStep } from '../../flow-types.ts';
 import { fittedName } from '../../legend/short-names.ts';
 import { ABSENT, paintHexagon } from '../../legend/shapes.ts';
@@ -40,9 +41,14 @@ export const storagePainter: SubjectPainter<StorageSubject> = {
   paintBand(sheet, subject, band) {
     const chain = chainOf(subject);
     const driverSteps = sheet.scene.flow?.steps.filter((step) => isDriverStep(subject, step)) ?? [];
-    const places = placesIn(band, driverSteps.length > 0, sheet.scene.measure(driverWords(sheet, subject, driverSteps), 11, 'strong'));
+    const places = placesIn(
+      band,
+      driverSteps.length > 0,
+      sheet.scene.measure(driverWords(sheet, subject, driverSteps), 11, 'strong'),
+    );
     const [claim, storageClass, volume, disk] = chain.boxes;
-    for (const [index, shown] of [claim, storageClass, volume].entries()) addObject(sheet, places.boxes[index] as Area, shown);
+    for (const [index, shown] of [claim, storageClass, volume].entries())
+      addObject(sheet, places.boxes[index] as Area, shown);
     if (disk.kind === 'Disk') addDisk(sheet, places.disk, disk);
     else addObject(sheet, places.disk, disk);
     addLinks(sheet, chain, places.boxes);
@@ -75,7 +81,12 @@ function placesIn(band: Area, hasDriver: boolean, nameWidth: number): Places {
   const boxes = [0, 1, 2, 3].map((index) => areaAt(band.x + index * (width + gap), top, width, height));
   const disk = boxes[3] as Area;
   if (!hasLane)
-    return { boxes, disk, laneY: undefined, driver: hasDriver ? areaAt(disk.right + 12, top, endWidth - 12, height) : undefined };
+    return {
+      boxes,
+      disk,
+      laneY: undefined,
+      driver: hasDriver ? areaAt(disk.right + 12, top, endWidth - 12, height) : undefined,
+    };
   const laneY = band.bottom - 10;
   const driverWidth = nameWidth + 34 + 2 * NUMBER_PITCH;
   const x = disk.right - 34 - driverWidth;
@@ -109,7 +120,12 @@ function addLinks(sheet: Sheet, { links }: Chain, boxes: readonly Area[]): void 
       const gap = to.x - from.right;
       const isAbove = gap < 64;
       if (isAbove && from.y - (sheet.plan.band?.y ?? 0) < 8) continue;
-      paintCaption(pen, [{ text: words, size: 11, ...JOB }], from.right + gap / 2, isAbove ? from.y - 8 : from.midY - 13);
+      paintCaption(
+        pen,
+        [{ text: words, size: 11, ...JOB }],
+        from.right + gap / 2,
+        isAbove ? from.y - 8 : from.midY - 13,
+      );
     }
   });
 }
@@ -120,7 +136,9 @@ function paintCaption(pen: Pen, runs: readonly Run[], x: number, y: number): voi
   pen.text(runs, x, y, 'middle');
 }
 
-/** The line enters the node from its side, so it crosses neither its heading nor its strip. It passes behind the driver. */
+/**
+ * The line enters the node from its side, so it crosses neither its heading nor its strip. It passes behind the driver.
+ */
 function addWayToNode(sheet: Sheet, subject: StorageSubject, { disk, driver, laneY }: Places, band: Area): void {
   const { user, volume, stage, isStuck } = subject;
   const node = sheet.nodeOf(user?.node);
@@ -133,8 +151,10 @@ function addWayToNode(sheet: Sheet, subject: StorageSubject, { disk, driver, lan
   const start = walk(laneY === undefined ? exit.midX : disk.right - 14, exit.bottom, { y });
   sheet.add('arrows', { key: 'way to the node', role: 'line' }, (pen) => {
     if (driver) paintCreation(pen, subject, { disk, driver, laneY });
-    if (driver && laneY === undefined && stage !== 'provision') paintArrow(pen, walk(disk.right, disk.midY, { x: driver.x }), style);
-    if (node === undefined) return laneY === undefined ? undefined : paintOpenEnd(pen, subject, start, driver?.x ?? disk.x);
+    if (driver && laneY === undefined && stage !== 'provision')
+      paintArrow(pen, walk(disk.right, disk.midY, { x: driver.x }), style);
+    if (node === undefined)
+      return laneY === undefined ? undefined : paintOpenEnd(pen, subject, start, driver?.x ?? disk.x);
     const { frame, pods } = node;
     const [x, end] = frame.right > band.right - 40 ? [frame.x - 4, pods.x] : [frame.right + 4, pods.right];
     paintArrow(pen, joined(start, walk(x, y, { y: entranceY(subject, pods) }, { x: end })), style);
@@ -154,7 +174,9 @@ function paintCreation(
 
 function paintOpenEnd(pen: Pen, { user }: StorageSubject, start: Path, left: number): void {
   const y = start.at(-1)?.y ?? 0;
-  const runs: readonly Run[] = [{ text: user ? 'the pod has no node yet' : 'no pod uses the claim yet', size: 11, ...JOB }];
+  const runs: readonly Run[] = [
+    { text: user ? 'the pod has no node yet' : 'no pod uses the claim yet', size: 11, ...JOB },
+  ];
   const width = widthOf(pen.measure, runs) + 20;
   const box = areaAt(left - 24 - width, y - 11, width, 22);
   paintArrow(pen, joined(start, [at(box.right, y)]), ARROWS.later);
@@ -188,7 +210,10 @@ function addDriver(sheet: Sheet, subject: StorageSubject, box: Area, steps: read
         pen.text([{ text, size: 11, ...STRONG }], box.x + 6, box.midY - 6.5 + index * 13);
       return;
     }
-    paintHexagon(pen, 'plug', at(box.x + 14, box.midY), 'run', { size: 16, strength: done.length > 0 ? 'normal' : 'calm' });
+    paintHexagon(pen, 'plug', at(box.x + 14, box.midY), 'run', {
+      size: 16,
+      strength: done.length > 0 ? 'normal' : 'calm',
+    });
     pen.text([{ text: driverWords(sheet, subject, steps), size: 11, ...STRONG }], box.x + 27, box.midY);
   });
 }

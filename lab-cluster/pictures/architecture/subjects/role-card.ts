@@ -27,7 +27,10 @@ interface RuleRow {
 export function ruleRows(subject: AccessSubject): readonly RuleRow[] {
   const { gap, request, grant } = subject;
   const [nearest, ...others] = grant?.rules ?? [];
-  const plain = (rule: ShownRule): RuleRow => ({ heading: `on ${resourcesText(rule, request.resource)}`, values: rule.verbs });
+  const plain = (rule: ShownRule): RuleRow => ({
+    heading: `on ${resourcesText(rule, request.resource)}`,
+    values: rule.verbs,
+  });
   const all = (grant?.rules ?? []).map(plain);
   if (gap === 'rule') return [{ heading: `on ${request.resource}`, values: [], missing: request.verb }, ...all];
   if (!isRuleGap(gap) || nearest === undefined) return all;
@@ -56,8 +59,18 @@ export function addRole(sheet: Sheet, subject: AccessSubject, box: Area): void {
   const { grant, gap, request } = subject;
   if (grant === undefined) {
     const kind = request.namespace === '' ? 'ClusterRole' : 'Role';
-    const detail = [{ text: `must allow ${request.verb} on ${request.resource}` }, { text: `must allow ${request.verb}` }];
-    addObject(sheet, box, { key: 'role', label: `No ${kind} is bound for this request`, kind, name: 'none bound', detail, isAbsent: true });
+    const detail = [
+      { text: `must allow ${request.verb} on ${request.resource}` },
+      { text: `must allow ${request.verb}` },
+    ];
+    addObject(sheet, box, {
+      key: 'role',
+      label: `No ${kind} is bound for this request`,
+      kind,
+      name: 'none bound',
+      detail,
+      isAbsent: true,
+    });
     return;
   }
   const { kind, name, namespace } = grant.role;
@@ -86,7 +99,12 @@ export function addRole(sheet: Sheet, subject: AccessSubject, box: Area): void {
   });
 }
 
-function paintRules(pen: Pen, { kind, name }: { kind: string; name: string }, rows: readonly RuleRow[], area: Area): void {
+function paintRules(
+  pen: Pen,
+  { kind, name }: { kind: string; name: string },
+  rows: readonly RuleRow[],
+  area: Area,
+): void {
   const count = Math.min(rows.length, Math.floor((area.height - TITLE_HEIGHT) / ROW_HEIGHT));
   const hidden = rows.length - count;
   const hasFoot = count > 0 && hidden > 0 && area.height >= TITLE_HEIGHT + count * ROW_HEIGHT + 13;
@@ -101,7 +119,12 @@ function paintRules(pen: Pen, { kind, name }: { kind: string; name: string }, ro
     const y = top + TITLE_HEIGHT + index * ROW_HEIGHT;
     const end = paintChips(pen, row, areaAt(area.x, y + 18, area.width, 21));
     const heading: Run = { text: row.heading, size: 11, ...JOB };
-    const tag = longestThatFits(pen.measure, row.missing ? ['missing'] : [], area.width - widthOf(pen.measure, [heading]) - 8, BAD);
+    const tag = longestThatFits(
+      pen.measure,
+      row.missing ? ['missing'] : [],
+      area.width - widthOf(pen.measure, [heading]) - 8,
+      BAD,
+    );
     const used = pen.text(shortened(pen.measure, [heading], area.width), area.x, y + 9);
     pen.text(tag, Math.max(end, area.x + used + 8 + widthOf(pen.measure, tag)), y + 9, 'end');
   }
@@ -130,7 +153,12 @@ function paintChips(pen: Pen, { values, missing }: RuleRow, line: Area): number 
     x += width + CHIP_GAP;
   }
   if (missing === undefined) return x;
-  pen.rect(boxAt(x, line.y, lackingWidth, line.height), 5, { fill: 'badLabel', stroke: 'bad', width: 1.6, dashes: '4 3.5' });
+  pen.rect(boxAt(x, line.y, lackingWidth, line.height), 5, {
+    fill: 'badLabel',
+    stroke: 'bad',
+    width: 1.6,
+    dashes: '4 3.5',
+  });
   paintStateMark(pen, 'failing', at(x + 11, line.midY), 6);
   pen.text(lacking, x + 20, line.midY);
   return x + lackingWidth;

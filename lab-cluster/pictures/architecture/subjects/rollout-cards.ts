@@ -1,4 +1,5 @@
-// Paints the band of a rollout: one card for each ReplicaSet, StatefulSet, DaemonSet or Job, with its pods and the number that it wants.
+// Paints the band of a rollout: one card for each ReplicaSet, StatefulSet, DaemonSet or Job, with its pods and the
+// number that it wants.
 import { counted } from '../../../base/text/phrases.ts';
 import { listsBy } from '../../layout/lists.ts';
 import { TILE } from '../../legend/pod-tile.ts';
@@ -49,7 +50,8 @@ export function setText(set: PodSet, pods: readonly ShownPod[]): string {
   const title = `${kind} ${objectName(object)}`;
   const has = pods.length === 0 ? 'no pods' : `${counted(pods.length, 'pod')}: ${countsByState(pods)}`;
   if (presence === 'not created') return `${title} has not been created yet.`;
-  if (presence === 'deleted') return pods.length === 0 ? `${title} was deleted.` : `${title} was deleted, and has left ${has}.`;
+  if (presence === 'deleted')
+    return pods.length === 0 ? `${title} was deleted.` : `${title} was deleted, and has left ${has}.`;
   if (kind === 'Pod') return `${title} is ${pods[0]?.words[0] ?? 'stored'}.`;
   const facts = [age, template].filter(Boolean).join(', ');
   const wish = wanted ? `wants ${counted(wanted.after, 'pod')}, and ` : '';
@@ -59,7 +61,12 @@ export function setText(set: PodSet, pods: readonly ShownPod[]): string {
 
 function addCard(sheet: Sheet, set: PodSet, pods: readonly ShownPod[], box: Area): void {
   const { object, kind, presence } = set;
-  const facts = { key: `set ${object}`, box, label: setText(set, pods), object: presence === 'present' ? object : undefined };
+  const facts = {
+    key: `set ${object}`,
+    box,
+    label: setText(set, pods),
+    object: presence === 'present' ? object : undefined,
+  };
   sheet.add('bodies', { ...facts, role: 'card' }, (pen) => {
     pen.solids.push(box);
     paintShape(pen, shapeOf(kind), box, styleOf(sheet, set));
@@ -100,7 +107,9 @@ function styleOf({ current, cluster }: Sheet, { object, workload, presence, age 
 
 function titleRuns({ measure }: Pen, { kind, object, presence }: PodSet, width: number, lead: string): readonly Run[] {
   const name: Run =
-    presence === 'present' ? { text: objectName(object), size: 11, ...STRONG } : { text: objectName(object), size: 11, ...JOB };
+    presence === 'present'
+      ? { text: objectName(object), size: 11, ...STRONG }
+      : { text: objectName(object), size: 11, ...JOB };
   const prefix: Run = { text: `${presence === 'present' ? lead : kind}\u00a0\u00a0`, size: 11, ...JOB };
   // A ReplicaSet that does not exist yet has no name.
   if (presence === 'not created' && kind === 'ReplicaSet') return firstThatFits(measure, [[prefix]], width);
@@ -113,7 +122,8 @@ function wishRuns({ measure }: Pen, set: PodSet, width: number): readonly Run[] 
 
 function wishWords({ presence, wanted, completions }: PodSet): readonly string[] {
   if (presence !== 'present') return presence === 'deleted' ? ['deleted'] : ['not created yet', 'not yet'];
-  if (completions) return [`${completions.done} of ${completions.needed} completed`, `${completions.done}/${completions.needed}`];
+  if (completions)
+    return [`${completions.done} of ${completions.needed} completed`, `${completions.done}/${completions.needed}`];
   if (wanted === undefined) return [];
   const { before, after } = wanted;
   return before === after ? [`wants ${after}`] : [`wants ${before} → ${after}`, `wants ${after}`];
@@ -136,5 +146,7 @@ function paintPods(pen: Pen, pods: readonly ShownPod[], room: Area): void {
   const states: readonly string[] = Object.keys(STATES);
   const sorted = pods.toSorted((one, other) => states.indexOf(one.tile.state) - states.indexOf(other.tile.state));
   for (const [index, { tile, label }] of sorted.entries())
-    pen.group({ hover: label }, () => paintSmallTile(pen, areaAt(room.x + index * (size + 3), room.midY - size / 2, size, size), tile));
+    pen.group({ hover: label }, () =>
+      paintSmallTile(pen, areaAt(room.x + index * (size + 3), room.midY - size / 2, size, size), tile),
+    );
 }

@@ -1,6 +1,10 @@
-// The workloads whose pods an action creates, replaces or deletes, as they were at one step. The picture of that instant has their pods.
+// The workloads whose pods an action creates, replaces or deletes, as they were at one step. The picture of that
+// instant has their pods.
 
-/** An object that owns pods directly: a ReplicaSet, StatefulSet, DaemonSet or Job. A pod without an owner is a set of its own. */
+/**
+ * An object that owns pods directly: a ReplicaSet, StatefulSet, DaemonSet or Job. A pod without an owner is a set of
+ * its own.
+ */
 export interface PodSet {
   readonly object: string;
   readonly kind: string;

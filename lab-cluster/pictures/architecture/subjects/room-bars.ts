@@ -1,4 +1,5 @@
-// Paints the CPU and memory of a node as bars that requests fill. The new pod's request lies on top, and sticks out if it does not fit.
+// Paints the CPU and memory of a node as bars that requests fill. The new pod's request lies on top, and sticks out if
+// it does not fit.
 import { RESOURCE_NAMES, type Resource } from '../../inside/amounts.ts';
 import { ABSENT } from '../../legend/shapes.ts';
 import { fittedName } from '../../legend/short-names.ts';
@@ -62,13 +63,19 @@ export function addRoomBars(sheet: Sheet, subject: SchedulingSubject, node: Node
 export function addCellBar(sheet: Sheet, subject: SchedulingSubject, node: NodeRoom, cell: Area): void {
   const { fit } = node;
   const isRefused = fit.type === 'lacks' || (fit.type === 'refused' && !fit.isUsual);
-  const fullness = (resource: Resource): number => shareOf(node[resource], node[resource].requested + subject.requests[resource]);
+  const fullness = (resource: Resource): number =>
+    shareOf(node[resource], node[resource].requested + subject.requests[resource]);
   const resource = fullness('cpu') >= fullness('memory') ? 'cpu' : 'memory';
   sheet.add('marks', { key: `room ${node.name}`, role: 'decoration', box: cell }, (pen) => {
     pen.raw('<g pointer-events="none">');
     if (isRefused) pen.rect(cell, Math.min(6, cell.height / 4), { stroke: 'bad' });
     if (cell.height >= 17) {
-      const track = areaAt(cell.x + 3, cell.bottom - (cell.height >= 27 ? 9 : 5), cell.width - 6, cell.height >= 27 ? 5 : 2.5);
+      const track = areaAt(
+        cell.x + 3,
+        cell.bottom - (cell.height >= 27 ? 9 : 5),
+        cell.width - 6,
+        cell.height >= 27 ? 5 : 2.5,
+      );
       paintTrack(pen, { subject, node, resource }, track, 0);
     }
     pen.raw('</g>');
@@ -84,7 +91,9 @@ function drawnRequest({ subject, node: { fit }, resource }: Bar): number {
   return fit.type === 'refused' || fit.type === 'unchecked' ? 0 : subject.requests[resource];
 }
 
-/** The share of the bar by which the request does not fit. A pod that requests nothing fits even on an overfull node. */
+/**
+ * The share of the bar by which the request does not fit. A pod that requests nothing fits even on an overfull node.
+ */
 function excessOf(bar: Bar): number {
   const room = bar.node[bar.resource];
   return shareOf(room, Math.max(0, drawnRequest(bar) - freeIn(room)));
@@ -105,7 +114,9 @@ function freeWords(bar: Bar, width: number, pen: Pen): readonly Run[] {
 /** The block is solid only on the chosen node. Elsewhere it shows where the pod would be. */
 function requestStyle(bar: Bar): Style {
   if (bar.node.fit.type === 'chosen') return { fill: 'fill3', stroke: 'decide' };
-  return excessOf(bar) > 0 ? { ...ABSENT, fill: 'badFace', stroke: 'bad', width: 1.5 } : { ...ABSENT, stroke: 'decide' };
+  return excessOf(bar) > 0
+    ? { ...ABSENT, fill: 'badFace', stroke: 'bad', width: 1.5 }
+    : { ...ABSENT, stroke: 'decide' };
 }
 
 function paintLying(pen: Pen, bar: Bar, row: Area, excess: number): void {
@@ -125,7 +136,8 @@ function paintTrack(pen: Pen, bar: Bar, track: Area, excess: number): void {
   const block = boxAt(track.x + used, track.y, Math.max(MIN_BLOCK, width), track.height);
   const isTooThinForDashes = track.height <= 5;
   pen.rect(block, 1.5, isTooThinForDashes && excessOf(bar) > 0 ? { fill: 'bad' } : requestStyle(bar));
-  if (excess > 0) pen.path(`M${pair(at(track.right, track.y + 1))}v${track.height - 1}`, { stroke: 'strong', width: 1.4 });
+  if (excess > 0)
+    pen.path(`M${pair(at(track.right, track.y + 1))}v${track.height - 1}`, { stroke: 'strong', width: 1.4 });
 }
 
 function paintUpright(pen: Pen, bar: Bar, column: Area, excess: number): void {
@@ -143,7 +155,10 @@ function paintUpright(pen: Pen, bar: Bar, column: Area, excess: number): void {
     const amount = roomText(resource, share.amount);
     top = block.y;
     pen.group({ hover: `${share.name}: ${amount}` }, () => {
-      pen.rect(boxAt(block.x, block.y + 0.5, block.width, Math.max(1, block.height - 1)), 3, { fill: 'runSoft', stroke: 'contrastRim' });
+      pen.rect(boxAt(block.x, block.y + 0.5, block.width, Math.max(1, block.height - 1)), 3, {
+        fill: 'runSoft',
+        stroke: 'contrastRim',
+      });
       if (block.height >= LINE) paintLabel(pen, block, share.name, amount, [{}, JOB]);
     });
   }
@@ -163,7 +178,12 @@ export function mergedShares({ shares, requested }: ResourceRoom, least: number)
   return [...large, next?.amount === rest ? next : { name: 'others', amount: rest }];
 }
 
-function paintRequest(pen: Pen, bar: Bar, jar: Area, { top, ceiling, scale }: Readonly<Record<'top' | 'ceiling' | 'scale', number>>): void {
+function paintRequest(
+  pen: Pen,
+  bar: Bar,
+  jar: Area,
+  { top, ceiling, scale }: Readonly<Record<'top' | 'ceiling' | 'scale', number>>,
+): void {
   const { resource } = bar;
   const request = drawnRequest(bar);
   if (request === 0) return;
@@ -195,8 +215,15 @@ function paintBreak(pen: Pen, { x, y, width }: Area): void {
 }
 
 /** A narrow block has only the name. */
-function paintLabel(pen: Pen, block: Area, name: string, amount: string, [nameLook, amountLook]: readonly [TextLook, TextLook]): void {
-  const nameIn = (width: number): readonly Run[] => fittedName(pen.measure, { text: name, size: 11, ...nameLook }, width);
+function paintLabel(
+  pen: Pen,
+  block: Area,
+  name: string,
+  amount: string,
+  [nameLook, amountLook]: readonly [TextLook, TextLook],
+): void {
+  const nameIn = (width: number): readonly Run[] =>
+    fittedName(pen.measure, { text: name, size: 11, ...nameLook }, width);
   if (block.width < 92) {
     pen.text(nameIn(block.width - 6), block.midX, block.midY, 'middle');
     return;

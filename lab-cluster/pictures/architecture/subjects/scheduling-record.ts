@@ -1,4 +1,5 @@
-// One decision of the scheduler as plain data: what the pod requests, and what each node had left. It also spells those amounts.
+// One decision of the scheduler as plain data: what the pod requests, and what each node had left. It also spells those
+// amounts.
 import { amountText, type Resource } from '../../inside/amounts.ts';
 
 export const RESOURCES: readonly Resource[] = ['cpu', 'memory'];
@@ -68,6 +69,9 @@ export function withResource(resource: Resource, amount: string): string {
 }
 
 /** `1.5 CPUs and 2Gi of memory` */
-export function requestsText({ requests }: Pick<SchedulingSubject, 'requests'>, resources: readonly Resource[]): string {
+export function requestsText(
+  { requests }: Pick<SchedulingSubject, 'requests'>,
+  resources: readonly Resource[],
+): string {
   return resources.map((resource) => withResource(resource, requestText(resource, requests[resource]))).join(' and ');
 }

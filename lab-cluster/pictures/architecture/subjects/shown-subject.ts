@@ -36,7 +36,9 @@ export function shownSubject(scene: ArchitectureScene): ShownSubject | undefined
   const subject = current ? current.subject : cluster.construction;
   if (subject === undefined || scene.opened !== undefined || cluster.hidesCauses) return undefined;
   const painter = painterOf(subject);
-  const steps = (flow?.steps ?? []).filter((each) => each.subject?.kind === subject.kind && each.subject.key === subject.key);
+  const steps = (flow?.steps ?? []).filter(
+    (each) => each.subject?.kind === subject.kind && each.subject.key === subject.key,
+  );
   const subjects = current ? steps.flatMap((each) => each.subject ?? []) : [subject];
   const usual = seat(scene, current).plan;
   const rooms = subjects.flatMap((each) => painter.room(each, usual) ?? []);

@@ -5,7 +5,8 @@ export type StorageStage = 'claim' | 'class' | 'schedule' | 'provision' | 'bind'
 
 /** `missing`: the claim names a class that does not exist. `manual`: the class creates no volumes. */
 export type ClaimClass =
-  { readonly type: 'none' } | { readonly type: 'missing' | 'manual' | 'dynamic'; readonly name: string; readonly waitsForPod: boolean };
+  | { readonly type: 'none' }
+  | { readonly type: 'missing' | 'manual' | 'dynamic'; readonly name: string; readonly waitsForPod: boolean };
 
 export interface ClaimVolume {
   readonly name: string;
@@ -16,7 +17,11 @@ export interface ClaimVolume {
   /** A provisioner has created it for a claim. Otherwise a user has. */
   readonly isProvisioned: boolean;
   /** Where its data is: on the disk of a CSI driver, in a folder of the node, or on a server. */
-  readonly disk: { readonly type: 'csi' | 'folder' | 'remote'; readonly name: string; readonly needsAttachment: boolean };
+  readonly disk: {
+    readonly type: 'csi' | 'folder' | 'remote';
+    readonly name: string;
+    readonly needsAttachment: boolean;
+  };
 }
 
 export interface ClaimUser {

@@ -11,7 +11,10 @@ export interface SubjectPainter<Subject> {
   room(subject: Subject, usual: FloorPlan): Room | undefined;
   /** If there are more nodes than places, these get the open ones. The most important comes first. */
   openNodes?(subject: Subject): readonly string[];
-  /** What stands beside the name of a node. By default it is the number of its pods. A node that is not ready still says so. */
+  /**
+   * What stands beside the name of a node. By default it is the number of its pods. A node that is not ready still says
+   * so.
+   */
   noteOf?(subject: Subject, machine: ShownMachine): Status | undefined;
   /** The same for the folded nodes together. */
   foldNoteOf?(subject: Subject, machines: readonly ShownMachine[]): Status | undefined;
@@ -19,7 +22,9 @@ export interface SubjectPainter<Subject> {
   podsInCell?(subject: Subject, machine: ShownMachine): ShownMachine['pods'];
   /** Wordings that replace the job of a controller or the scheduler, such as `picks node-3`. */
   newsOf?(subject: Subject, part: PartKind): readonly string[];
-  /** Whether the band draws the actor of this step. Then no component lights up, and the band sets `sheet.numberPlaces`. */
+  /**
+   * Whether the band draws the actor of this step. Then no component lights up, and the band sets `sheet.numberPlaces`.
+   */
   drawsActorOf?(subject: Subject, step: FlowStep): boolean;
   /** It runs after the bodies, so a line can end at something that a body has painted. */
   paintBand(sheet: Sheet, subject: Subject, band: Area): void;

@@ -1,4 +1,5 @@
-// What the painters of scheduling, access and storage share: an object in the band, and the pod that a subject is about.
+// What the painters of scheduling, access and storage share: an object in the band, and the pod that a subject is
+// about.
 import type { Box } from '../../layout-types.ts';
 import { grown } from '../../layout/boxes.ts';
 import { paintObject, type ShownObject } from '../../legend/paint-object.ts';

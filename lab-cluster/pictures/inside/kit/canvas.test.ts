@@ -8,14 +8,21 @@ const room = { width: 500, height: 200, measure: (text: string) => text.length *
 
 test('takes the longest wording that fits, and shortens only the last one', () => {
   const canvas = new Canvas(room);
-  expect([120, 100, 40].map((width) => canvas.fit(['not started', 'waiting'], width))).toEqual(['not started', 'waiting', 'wai…']);
+  expect([120, 100, 40].map((width) => canvas.fit(['not started', 'waiting'], width))).toEqual([
+    'not started',
+    'waiting',
+    'wai…',
+  ]);
   expect(canvas.fit('/var/lib/postgresql/data', 110, { cut: 'middle' })).toBe('/var…l/data');
   expect(canvas.wrap('no acme/payments:1.2', 100, 3)).toEqual(['no acme/', 'payments:', '1.2']);
 });
 
 test('a name loses its end, but a pod keeps its random suffix', () => {
   const names = ['my-prometheus-mysql-exporter', 'elasticsearch-x2kqp'];
-  expect(names.map((name) => new Canvas(room).fit(name, 160, { cut: 'name' }))).toEqual(['my-prometheus-m…', 'elasticse…-x2kqp']);
+  expect(names.map((name) => new Canvas(room).fit(name, 160, { cut: 'name' }))).toEqual([
+    'my-prometheus-m…',
+    'elasticse…-x2kqp',
+  ]);
 });
 
 test('escapes texts, labels and ids', () => {

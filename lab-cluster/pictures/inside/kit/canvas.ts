@@ -12,7 +12,9 @@ import { shadesOf } from '../../legend/tones.ts';
 /** Text is 11 px high unless the look says otherwise. */
 export interface TextLook extends Omit<Run, 'text'> {
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** If no wording fits, the last one loses its end, or its middle, or is left out. A name follows the legend's rule. */
+  /**
+   * If no wording fits, the last one loses its end, or its middle, or is left out. A name follows the legend's rule.
+   */
   readonly cut?: 'end' | 'middle' | 'name' | 'name-in-workload' | 'all';
 }
 
@@ -23,7 +25,9 @@ export const ON_SOLID: TextLook = { ink: 'onRole', face: 'strong' };
 
 /** Without a tone the text is muted. */
 export function toned(tone: Tone | undefined): TextLook {
-  return tone === undefined || tone === 'idle' || tone === 'assumed' ? MUTED : { ink: shadesOf(tone).text, face: 'strong' };
+  return tone === undefined || tone === 'idle' || tone === 'assumed'
+    ? MUTED
+    : { ink: shadesOf(tone).text, face: 'strong' };
 }
 
 export function wordingsOf(words: Words | undefined): readonly string[] {
@@ -51,7 +55,10 @@ export class Canvas {
   constructor(room: Room, natural: { readonly width: number; readonly height: number } = room, leastWidth = 500) {
     this.room = room;
     this.pen = new Pen(room.measure);
-    this.#scale = Math.max(1, Math.floor(20 * Math.min(1.5, room.width / natural.width, room.height / natural.height)) / 20 || 1);
+    this.#scale = Math.max(
+      1,
+      Math.floor(20 * Math.min(1.5, room.width / natural.width, room.height / natural.height)) / 20 || 1,
+    );
     this.width = Math.max(leastWidth, room.width) / this.#scale;
     this.height = room.height / this.#scale;
   }
@@ -74,21 +81,33 @@ export class Canvas {
     if (look.cut !== 'middle')
       return shortened(this.pen.measure, [{ size: 11, ...look, text }], width)[0]?.text.replace(/^\u2026$/, '') ?? '';
     const letters = Array.from(text);
-    for (let kept = Math.min(letters.length - 1, 2 * MAX_LETTERS_AT_EACH_END, Math.floor(width / 4)); kept > 1; kept--) {
+    for (
+      let kept = Math.min(letters.length - 1, 2 * MAX_LETTERS_AT_EACH_END, Math.floor(width / 4));
+      kept > 1;
+      kept--
+    ) {
       const start = Math.floor(kept * 0.4);
-      const cut = `${letters.slice(0, start).join('')}…${letters.slice(start - kept).join('')}`.replace(/\u2026[^\u2026]*\u2026/, '…');
+      const cut = `${letters.slice(0, start).join('')}…${letters.slice(start - kept).join('')}`.replace(
+        /\u2026[^\u2026]*\u2026/,
+        '…',
+      );
       if (fits(cut)) return cut;
     }
     return '';
   }
 
-  /** The lines of the first wording that needs at most `maxLines`. It breaks at spaces, and inside a word that is wider than a line. */
+  /**
+   * The lines of the first wording that needs at most `maxLines`. It breaks at spaces, and inside a word that is wider
+   * than a line.
+   */
   wrap(words: Words | undefined, width: number, maxLines: number, look: TextLook = {}): readonly string[] {
     let lines: string[] = [];
     for (const wording of wordingsOf(words)) {
       lines = [];
       const pieces = wording.slice(0, 200 * maxLines).match(/\S+\s*/g) ?? [];
-      for (const piece of pieces.flatMap((word) => (this.widthOf(word.trim(), look) > width ? word.split(/(?<=[-/:_.=,])/) : word))) {
+      for (const piece of pieces.flatMap((word) =>
+        this.widthOf(word.trim(), look) > width ? word.split(/(?<=[-/:_.=,])/) : word,
+      )) {
         const longer = `${lines.at(-1)}${piece}`;
         const continues = lines.length === maxLines || (lines.length > 0 && this.widthOf(longer.trim(), look) <= width);
         lines[lines.length - (continues ? 1 : 0)] = continues ? longer : piece;
@@ -107,7 +126,8 @@ export class Canvas {
   within(box: Box, draw: () => void): void {
     const first = this.pen.texts.length;
     draw();
-    for (let index = first; index < this.pen.texts.length; index++) if (!this.#bodies.has(index)) this.#bodies.set(index, box);
+    for (let index = first; index < this.pen.texts.length; index++)
+      if (!this.#bodies.has(index)) this.#bodies.set(index, box);
   }
 
   /** Something that the user can select. Its texts belong inside its box. */
@@ -121,7 +141,13 @@ export class Canvas {
   }
 
   /** By default, the text version is the labels of the parts. */
-  finish({ lines, height = this.height }: { readonly lines?: readonly string[]; readonly height?: number } = {}): Painted {
+  finish({
+    lines,
+    height = this.height,
+  }: {
+    readonly lines?: readonly string[];
+    readonly height?: number;
+  } = {}): Painted {
     const scale = this.#scale;
     const scaled = (box: Box): Box => boxAt(box.x * scale, box.y * scale, box.width * scale, box.height * scale);
     const texts = this.pen.texts.map(({ text, box }, index): PlacedText => {

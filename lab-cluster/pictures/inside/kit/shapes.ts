@@ -25,10 +25,18 @@ export interface NamedBox {
 }
 
 /** `outline` is the shape of an object's kind, or the radius of anything else. */
-export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm = 'plain', outline: number | Shape = 8): void {
+export function paintBody(
+  { pen }: Canvas,
+  box: Box,
+  tone: Tone,
+  form: BodyForm = 'plain',
+  outline: number | Shape = 8,
+): void {
   const { line, solid, face, soft, rim, dashes } = shadesOf(tone);
   const draw = (style: Style, by = 0): void =>
-    typeof outline === 'number' ? pen.rect(grown(box, by), outline + by, style) : paintShape(pen, outline, grown(box, by), style);
+    typeof outline === 'number'
+      ? pen.rect(grown(box, by), outline + by, style)
+      : paintShape(pen, outline, grown(box, by), style);
   if (form === 'acting') for (const by of [1, 2, 3, 5, 7]) draw({ fill: line, opacity: 0.06 }, by);
   const styles = {
     plain: { fill: face, stroke: rim, dashes },
@@ -43,7 +51,11 @@ export function paintBody({ pen }: Canvas, box: Box, tone: Tone, form: BodyForm 
 }
 
 /** From 28 px of height the detail stands under the name, and from 40 px under the icon too. */
-export function paintNamed(canvas: Canvas, body: Area, { tone, icon, name, detail, isComponent, form, shape }: NamedBox): void {
+export function paintNamed(
+  canvas: Canvas,
+  body: Area,
+  { tone, icon, name, detail, isComponent, form, shape }: NamedBox,
+): void {
   const inset = shape === 'pill' || shape === 'ticket' ? 4 : 0;
   const box = areaAt(body.x + inset, body.y, body.width - 2 * inset, body.height);
   const isDeep = detail !== undefined && box.height >= 40;
@@ -54,8 +66,13 @@ export function paintNamed(canvas: Canvas, body: Area, { tone, icon, name, detai
   // A long detail also takes the room under the icon.
   const isLong = isStacked && !isComponent && canvas.widthOf(detail.words, toned(detail.tone)) > width;
   paintBody(canvas, body, tone, form, shape);
-  if (isComponent) paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
-  else canvas.pen.icon(icon, at(box.x + 13, isLong ? y - 6.5 : y), shadesOf(tone).line, { size: isLong ? 12 : 14, width: 1.4 });
+  if (isComponent)
+    paintHexagon(canvas.pen, icon, at(box.x + 15, y), shadesOf(tone).line, { size: Math.min(20, box.height - 5) });
+  else
+    canvas.pen.icon(icon, at(box.x + 13, isLong ? y - 6.5 : y), shadesOf(tone).line, {
+      size: isLong ? 12 : 14,
+      width: 1.4,
+    });
   canvas.within(box, () => {
     const cut = 'name';
     const isLarge = isComponent && canvas.widthOf(name, NAME) <= width;
@@ -71,10 +88,17 @@ export function paintNamed(canvas: Canvas, body: Area, { tone, icon, name, detai
 export function paintChip(canvas: Canvas, box: Area, words: Words, tone: Tone, form: BodyForm = 'outline'): void {
   paintBody(canvas, box, tone, form, 5);
   const look = form === 'solid' ? ON_SOLID : toned(tone);
-  canvas.within(box, () => canvas.text(words, box.midX, box.midY, box.width - 6, { ...look, anchor: 'middle', cut: 'middle' }));
+  canvas.within(box, () =>
+    canvas.text(words, box.midX, box.midY, box.width - 6, { ...look, anchor: 'middle', cut: 'middle' }),
+  );
 }
 
-const TONE_STATES: Partial<Record<Tone, ObjectState>> = { bad: 'failing', warn: 'waiting', starting: 'starting', assumed: 'assumed' };
+const TONE_STATES: Partial<Record<Tone, ObjectState>> = {
+  bad: 'failing',
+  warn: 'waiting',
+  starting: 'starting',
+  assumed: 'assumed',
+};
 
 /** The mark of the state that has this tone, 13 px wide. Any other tone gets a dot. */
 export function paintSign({ pen }: Canvas, centre: Point, tone: Tone): void {
@@ -84,7 +108,10 @@ export function paintSign({ pen }: Canvas, centre: Point, tone: Tone): void {
   else pen.disc(centre, 4, tone === 'idle' ? { stroke: line } : { fill: line });
 }
 
-/** Horizontal bands, centred in `height`. Each grows from its least to its most height. Returns the area of a band by its index. */
+/**
+ * Horizontal bands, centred in `height`. Each grows from its least to its most height. Returns the area of a band by
+ * its index.
+ */
 export function stackedBands(
   height: number,
   least: readonly number[],
@@ -93,6 +120,7 @@ export function stackedBands(
   const total = (list: readonly number[]): number => list.reduce((sum, each) => sum + each, 0);
   const share = Math.max(0, Math.min(1, (height - 16 - total(least)) / (total(most) - total(least) || 1)));
   const heights = least.map((low, index) => low + ((most[index] ?? low) - low) * share);
-  const topOf = (index: number): number => Math.round(Math.max(2, (height - total(heights)) / 2) + total(heights.slice(0, index)));
+  const topOf = (index: number): number =>
+    Math.round(Math.max(2, (height - total(heights)) / 2) + total(heights.slice(0, index)));
   return (index, x = 0, width = 0) => areaAt(x, topOf(index), width, topOf(index + 1) - topOf(index));
 }

@@ -1,4 +1,5 @@
-// Checks a painted box without a browser: no text is clipped, covered or too small, and each part can be told from the others.
+// Checks a painted box without a browser: no text is clipped, covered or too small, and each part can be told from the
+// others.
 import { grown, overlaps } from '../../layout/boxes.ts';
 import { boxAt, contains } from '../../paint/geometry.ts';
 import type { Painted } from '../painted-types.ts';
@@ -12,9 +13,11 @@ export function auditBox({ width, height, markup, parts, texts }: Painted): read
     if (box.height < 11) faults.push(`"${text}" is smaller than 11 px`);
     if (!contains(page, core)) faults.push(`"${text}" leaves the picture`);
     if (within && !contains(within, core)) faults.push(`"${text}" leaves its box`);
-    for (const other of texts.slice(index + 1)) if (overlaps(core, other.box)) faults.push(`"${text}" overlaps "${other.text}"`);
+    for (const other of texts.slice(index + 1))
+      if (overlaps(core, other.box)) faults.push(`"${text}" overlaps "${other.text}"`);
     for (const part of parts)
-      if (overlaps(core, part.box) && !contains(part.box, core)) faults.push(`"${text}" crosses the edge of ${part.id}`);
+      if (overlaps(core, part.box) && !contains(part.box, core))
+        faults.push(`"${text}" crosses the edge of ${part.id}`);
   }
   for (const [index, { id, label, box }] of parts.entries()) {
     if (label === '') faults.push(`${id} has no label`);

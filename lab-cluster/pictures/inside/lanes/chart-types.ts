@@ -1,10 +1,11 @@
-// The chart of a workload's pods over time, which takes the place of one lane. Plain data; all times are virtual microseconds.
+// The chart of a workload's pods over time, which takes the place of one lane. Plain data; all times are virtual
+// microseconds.
 import type { Hue } from '../../paint/inks.ts';
 import type { ManifestPlace } from '../box-types.ts';
 
 /**
- * From the bottom of the stack to its top. `old` and `new` pods are available. An `early` one is too, but still refuses requests.
- * A `warming` one is ready, and waits for minReadySeconds. Terminating and finished pods do not count.
+ * From the bottom of the stack to its top. `old` and `new` pods are available. An `early` one is too, but still refuses
+ * requests. A `warming` one is ready, and waits for minReadySeconds. Terminating and finished pods do not count.
  */
 export const STRIPES = ['old', 'new', 'early', 'warming', 'old-unready', 'starting', 'waiting', 'failing'] as const;
 export type Stripe = (typeof STRIPES)[number];

@@ -1,4 +1,5 @@
-// Chooses the lanes that fit: passing probes fold into one lane, then the lanes that the card's sentence needs least go.
+// Chooses the lanes that fit: passing probes fold into one lane, then the lanes that the card's sentence needs least
+// go.
 import type { Lane } from '../lane-types.ts';
 
 export interface ShownLane extends Lane {
@@ -7,7 +8,10 @@ export interface ShownLane extends Lane {
 }
 
 export function rowsOf(lanes: readonly Lane[]): number {
-  return lanes.reduce((sum, { curve, gauge, chart }) => sum + (chart?.limits.length ? 3 : (curve ?? gauge ?? chart) ? 2 : 1), 0);
+  return lanes.reduce(
+    (sum, { curve, gauge, chart }) => sum + (chart?.limits.length ? 3 : (curve ?? gauge ?? chart) ? 2 : 1),
+    0,
+  );
 }
 
 /** Beyond `roomyRows`, passing probes fold. Beyond `maxRows`, lanes are left out. */
@@ -17,8 +21,10 @@ export function chooseLanes(
   roomyRows = maxRows,
 ): { readonly shown: readonly ShownLane[]; readonly hidden: number } {
   const all = withFoldedProbes(lanes);
-  if (rowsOf(lanes) <= (all.length < lanes.length ? Math.min(roomyRows, maxRows) : maxRows)) return { shown: lanes, hidden: 0 };
-  const rank = ({ need, passingProbeOf }: Lane): number => (need === 'needed' ? 0 : need === 'spare' ? 3 : passingProbeOf ? 2 : 1);
+  if (rowsOf(lanes) <= (all.length < lanes.length ? Math.min(roomyRows, maxRows) : maxRows))
+    return { shown: lanes, hidden: 0 };
+  const rank = ({ need, passingProbeOf }: Lane): number =>
+    need === 'needed' ? 0 : need === 'spare' ? 3 : passingProbeOf ? 2 : 1;
   const kept = new Set<Lane>();
   for (const lane of [...all].sort((a, b) => rank(a) - rank(b))) {
     // An indented lane would seem to belong to another one without its parent.

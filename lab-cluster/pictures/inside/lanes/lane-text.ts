@@ -33,7 +33,10 @@ export function laneText(lanes: Lanes, lane: Lane): string {
       ),
     ...series
       .slice(-MAX_ENTRIES)
-      .map(({ words, count, atUs }) => `${words}${count > 1 && !isSampled ? ` ${count} times, last` : ''} at ${time(atUs)}`),
+      .map(
+        ({ words, count, atUs }) =>
+          `${words}${count > 1 && !isSampled ? ` ${count} times, last` : ''} at ${time(atUs)}`,
+      ),
     ...notes.map(({ words }) => inFull(words)),
     ...(gauge?.readings ?? []).slice(-MAX_ENTRIES).map(({ atUs, text }) => `${text} from ${time(atUs)}`),
     ...(chart ? chartText(lanes, chart) : []),

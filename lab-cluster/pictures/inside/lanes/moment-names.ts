@@ -35,7 +35,8 @@ export function placeMomentNames(
       free = left + name.width + GAP;
       return { ...name, left };
     });
-    if (text !== '' && free - GAP <= end + 0.01 && pushed.every((name) => name.left <= name.x + MAX_DRIFT)) placed = pushed;
+    if (text !== '' && free - GAP <= end + 0.01 && pushed.every((name) => name.left <= name.x + MAX_DRIFT))
+      placed = pushed;
   }
   return placed;
 }

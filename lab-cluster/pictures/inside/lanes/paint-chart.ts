@@ -1,4 +1,5 @@
-// Paints the pods of a workload over time: one stripe for each pod, or areas for many, between the limits of its rollout.
+// Paints the pods of a workload over time: one stripe for each pod, or areas for many, between the limits of its
+// rollout.
 import { counted } from '../../../base/text/phrases.ts';
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { paintStateMark } from '../../legend/state-marks.ts';
@@ -50,15 +51,23 @@ export function chartText(lanes: Lanes, chart: PodChart): readonly string[] {
   const every = Math.ceil(chart.steps.length / MAX_STEPS_IN_TEXT);
   const steps = chart.steps.filter((_, index) => index % every === 0 || index === chart.steps.length - 1);
   const stepText = ({ atUs, counts }: ChartStep): string => {
-    const parts = STRIPES.filter((stripe) => counts[stripe] > 0).map((stripe) => `${counts[stripe]} ${inFull(wordsOf(chart, stripe))}`);
+    const parts = STRIPES.filter((stripe) => counts[stripe] > 0).map(
+      (stripe) => `${counts[stripe]} ${inFull(wordsOf(chart, stripe))}`,
+    );
     return `from ${timeOnScale(lanes, atUs)}: ${parts.join(' and ') || 'none'}`;
   };
-  const restarts = (chart.restarts ?? []).slice(-MAX_STEPS_IN_TEXT).map(({ atUs }) => `a restart at ${timeOnScale(lanes, atUs)}`);
+  const restarts = (chart.restarts ?? [])
+    .slice(-MAX_STEPS_IN_TEXT)
+    .map(({ atUs }) => `a restart at ${timeOnScale(lanes, atUs)}`);
   return [...chart.limits.map((limit) => limitText(chart, limit)), ...steps.map(stepText), ...restarts];
 }
 
 function limitText({ readyWord }: PodChart, { field, written, pods }: ChartLimit): string {
-  const meanings = { maxSurge: `: at most ${counted(pods, 'pod')}`, replicas: '', maxUnavailable: `: at least ${pods} ${readyWord}` };
+  const meanings = {
+    maxSurge: `: at most ${counted(pods, 'pod')}`,
+    replicas: '',
+    maxUnavailable: `: at least ${pods} ${readyWord}`,
+  };
   return `${field} ${written}${meanings[field]}`;
 }
 
@@ -78,7 +87,10 @@ function paintStripes(plot: Plot): readonly Patch[] {
     }
     for (const { stripe, left, right } of runs.flatMap((run) => brokenAt(run, breaksOf(plot, level))))
       if (stripe !== undefined && right > left)
-        patches.push({ stripe, box: areaAt(left, yOf(level + 1) + gap / 2, Math.max(1.5, right - left - 1), pitch - gap) });
+        patches.push({
+          stripe,
+          box: areaAt(left, yOf(level + 1) + gap / 2, Math.max(1.5, right - left - 1), pitch - gap),
+        });
   }
   for (const { stripe, box } of patches) canvas.pen.rect(box, Math.min(3, pitch / 3), styleOf(chart, stripe));
   return patches;
@@ -89,7 +101,10 @@ function breaksOf({ chart: { restarts = [] }, scale }: Plot, level: number): rea
   return restarts.filter((restart) => restart.level === level).map(({ atUs }) => xOfTime(scale, atUs));
 }
 
-function brokenAt<Run extends { readonly left: number; readonly right: number }>(run: Run, breaks: readonly number[]): readonly Run[] {
+function brokenAt<Run extends { readonly left: number; readonly right: number }>(
+  run: Run,
+  breaks: readonly number[],
+): readonly Run[] {
   const inside = breaks.filter((x) => x > run.left && x <= run.right);
   const lefts = [run.left, ...inside.map((x) => x + BREAK)];
   return lefts.map((left, index) => ({ ...run, left, right: (inside[index] ?? run.right + BREAK - 1) - BREAK + 1 }));
@@ -97,7 +112,8 @@ function brokenAt<Run extends { readonly left: number; readonly right: number }>
 
 function paintRestarts({ canvas, chart: { restarts = [] }, scale, yOf }: Plot): void {
   const radius = Math.max(3.5, Math.min(BREAK - 1, (yOf(0) - yOf(1)) / 2));
-  for (const { atUs, level } of restarts) paintStateMark(canvas.pen, 'failing', at(xOfTime(scale, atUs), yOf(level + 0.5)), radius);
+  for (const { atUs, level } of restarts)
+    paintStateMark(canvas.pen, 'failing', at(xOfTime(scale, atUs), yOf(level + 0.5)), radius);
 }
 
 function paintAreas({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
@@ -110,7 +126,10 @@ function paintAreas({ canvas, chart, columns, yOf }: Plot): readonly Patch[] {
     const filled = boxes.filter(({ height }) => height > 0);
     const { fill, stroke } = styleOf(chart, stripe);
     const style = stripe === 'old' || stripe === 'new' ? { fill } : { fill: stroke, opacity: 0.35 };
-    canvas.pen.path(filled.map((box) => `M${pair(box)}H${short(box.right)}V${short(box.bottom)}H${short(box.x)}z`).join(''), style);
+    canvas.pen.path(
+      filled.map((box) => `M${pair(box)}H${short(box.right)}V${short(box.bottom)}H${short(box.x)}z`).join(''),
+      style,
+    );
     return filled.map((box) => ({ stripe, box }));
   });
 }
@@ -158,7 +177,9 @@ function nameStripe({ canvas, chart, scale, lanes }: Plot, stripe: Stripe, patch
   if (widest === undefined) return;
   const onTile: TextLook = { ink: 'onTile', face: 'strong' };
   const troubles =
-    chart.top > MAX_STRIPES ? {} : { early: toned('bad'), failing: toned('bad'), starting: toned('starting'), waiting: toned('warn') };
+    chart.top > MAX_STRIPES
+      ? {}
+      : { early: toned('bad'), failing: toned('bad'), starting: toned('starting'), waiting: toned('warn') };
   const looks: Partial<Record<Stripe, TextLook | undefined>> = { old: onTile, new: onTile, ...troubles };
   const look = { ...(looks[stripe] ?? STRONG), anchor: 'middle', cut: 'all' } as const;
   canvas.text(wordsOf(chart, stripe), widest.midX, widest.midY, widest.width - 6, look);

@@ -37,7 +37,10 @@ export function paintLane(track: Track, lane: Lane): void {
   const stretches = bars.map((bar) => [bar, paintBar(track, bar)] as const);
   canvas.pen.path(`M${pair(at(handle, row.y))}v${row.height}`, { stroke: 'strong', width: 1.3 });
   const marks = placeMarks(track, lane.marks ?? []);
-  const taken: Stretch[] = [[handle - 1, handle + 1], ...marks.map(({ x, radius }): Stretch => [x - radius, x + radius])];
+  const taken: Stretch[] = [
+    [handle - 1, handle + 1],
+    ...marks.map(({ x, radius }): Stretch => [x - radius, x + radius]),
+  ];
   const write = (words: Words | undefined, [left, right]: Stretch, look: TextLook, isOnLine: boolean): boolean => {
     const text = canvas.fit(words, right - left - 4, { ...look, cut: 'all' });
     if (text === '') return false;
@@ -56,7 +59,8 @@ export function paintLane(track: Track, lane: Lane): void {
     // The words stand in the part that has happened, if all of them fit there.
     const past = widestFree([left, Math.min(end, xOfTime(scale, lanes.nowUs))], taken);
     const isWritten =
-      write(inFull(words), past, look, form === 'deadline') || write(words, widestFree([left, end], taken), look, form === 'deadline');
+      write(inFull(words), past, look, form === 'deadline') ||
+      write(words, widestFree([left, end], taken), look, form === 'deadline');
     // The last bar has free room at its right, unless a kill or the handle ends it.
     if (!isWritten && stretches.every(([, other]) => other[1] <= right)) {
       const beside = widestFree([right, handle > right + 5 ? handle : scale.right], taken);
@@ -98,7 +102,8 @@ function paintBar({ canvas, lanes, scale, row }: Track, { fromUs, toUs = lanes.n
     if (right - left > 6) paintArrow(canvas.pen, [at(left, row.midY), at(right, row.midY)], { ink });
   } else {
     if (toUs > lanes.nowUs) paintBody(canvas, upTo(right), tone, 'due', 4);
-    if (fromUs <= lanes.nowUs) paintBody(canvas, upTo(Math.min(right, xOfTime(scale, lanes.nowUs))), tone, form ?? 'soft', 4);
+    if (fromUs <= lanes.nowUs)
+      paintBody(canvas, upTo(Math.min(right, xOfTime(scale, lanes.nowUs))), tone, form ?? 'soft', 4);
   }
   return [left, right];
 }
@@ -116,7 +121,8 @@ function placeMarks(track: Track, marks: readonly LaneMark[]): readonly PlacedMa
     const x = xOfTime(scale, atUs);
     const kind = isDecisive ? 'kill' : own;
     const radius = kind === 'kill' || kind === 'assumed' ? 6 : kind === 'request' || kind === 'event' ? 3 : 4.5;
-    if (placed.every((other) => Math.abs(other.x - x) >= other.radius + radius)) placed.push({ mark: { atUs, kind }, x, radius });
+    if (placed.every((other) => Math.abs(other.x - x) >= other.radius + radius))
+      placed.push({ mark: { atUs, kind }, x, radius });
   }
   return placed;
 }
@@ -128,7 +134,8 @@ function numberedMarks({ scale, row }: Track, marks: readonly LaneMark[]): reado
   const gaps = counted.map(({ x }, index) => Math.abs(x - (counted[index - 1]?.x ?? Infinity)));
   const radius = Math.max(6.5, 4 * digits, Math.min(8, row.height / 2 - 1, Math.min(...gaps) / 2));
   const placed: PlacedMark[] = [];
-  // The kubelet also probes out of turn, so a number may step aside by its own width. The decisive one points at its effect, and stays.
+  // The kubelet also probes out of turn, so a number may step aside by its own width. The decisive one points at its
+  // effect, and stays.
   for (const { mark, x: exact } of counted.reverse()) {
     const leftmost = scale.left - 3 + 2 * radius * (counted.length - placed.length - 1);
     const x = Math.min(Math.max(exact, leftmost), (placed.at(-1)?.x ?? Infinity) - 2 * radius);
@@ -138,18 +145,30 @@ function numberedMarks({ scale, row }: Track, marks: readonly LaneMark[]): reado
   return placed;
 }
 
-function paintMark({ canvas, lanes, row }: Track, { mark: { kind, count, isDecisive, atUs }, x, radius }: PlacedMark): void {
+function paintMark(
+  { canvas, lanes, row }: Track,
+  { mark: { kind, count, isDecisive, atUs }, x, radius }: PlacedMark,
+): void {
   const { pen } = canvas;
   const centre = at(x, row.midY);
   const isDue = atUs > lanes.nowUs;
   if (count !== undefined) {
     const isFilled = isDecisive && !isDue;
-    pen.disc(centre, radius, { fill: isFilled ? 'bad' : 'paper', stroke: 'bad', dashes: isDue ? '2.5 2.5' : undefined });
-    canvas.text(String(count), x, row.midY, 2 * radius, { ...(isFilled ? ON_SOLID : toned('bad')), anchor: 'middle', cut: 'all' });
+    pen.disc(centre, radius, {
+      fill: isFilled ? 'bad' : 'paper',
+      stroke: 'bad',
+      dashes: isDue ? '2.5 2.5' : undefined,
+    });
+    canvas.text(String(count), x, row.midY, 2 * radius, {
+      ...(isFilled ? ON_SOLID : toned('bad')),
+      anchor: 'middle',
+      cut: 'all',
+    });
   } else if (isDue) pen.disc(centre, 3.5, { fill: 'paper', stroke: kind === 'kill' ? 'bad' : 'edge' });
   else if (kind === 'assumed') pen.icon('assumed', centre, 'job', { size: 10, width: 2 });
   else if (kind === 'pass') pen.icon('tick', centre, 'ok', { size: 11, width: 2.4 });
-  else if (kind === 'request' || kind === 'event') pen.disc(centre, radius - 0.5, { fill: kind === 'request' ? 'traffic' : 'store' });
+  else if (kind === 'request' || kind === 'event')
+    pen.disc(centre, radius - 0.5, { fill: kind === 'request' ? 'traffic' : 'store' });
   else if (kind === 'kill') {
     pen.disc(centre, radius, { fill: 'bad', stroke: 'frame' });
     pen.icon('cross', centre, 'onRole', { size: 10, width: 2.6 });
@@ -177,11 +196,17 @@ function paintCurve({ canvas: { pen }, scale, row }: Track, curve: LaneCurve): v
       const inner = run[index + Math.sign(atUs - point.atUs)];
       const share = inner && (atUs === point.atUs ? 0 : (atUs - point.atUs) / (inner.atUs - point.atUs));
       if (inner === undefined || share === undefined || Math.abs(share) > 1) return [];
-      return at(xOfTime(scale, atUs), base - (base - top) * Math.min(1, (point.value + share * (inner.value - point.value)) / (most || 1)));
+      return at(
+        xOfTime(scale, atUs),
+        base - (base - top) * Math.min(1, (point.value + share * (inner.value - point.value)) / (most || 1)),
+      );
     });
     const [first, last] = [points[0], points.at(-1)];
     if (first === undefined || last === undefined) continue;
-    pen.path(`M${[at(first.x, base), ...points, at(last.x, base)].map(pair).join('L')}z`, { fill: 'runSoft', stroke: 'run' });
+    pen.path(`M${[at(first.x, base), ...points, at(last.x, base)].map(pair).join('L')}z`, {
+      fill: 'runSoft',
+      stroke: 'run',
+    });
     if (limit && last.y <= limitY + 0.01) pen.disc(last, 3, { fill: 'bad' });
   }
   if (limit) pen.path(`M${pair(at(scale.left, limitY))}H${short(scale.right)}`, { stroke: 'bad', dashes: '4 3' });

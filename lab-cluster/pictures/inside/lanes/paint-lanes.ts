@@ -50,7 +50,10 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
   const around = 2 * PADDING + (hasSwitch ? SWITCH : 0);
   // What the fold of the probes saves goes to the picture.
   const tallest = fitting.shown.some(({ folded }) => folded) ? FOLDED_ROW : MAX_ROW;
-  const rowHeight = Math.max(MIN_ROW, Math.min(tallest, Math.floor((room.height - around) / Math.max(1, rowsOf(shown)))));
+  const rowHeight = Math.max(
+    MIN_ROW,
+    Math.min(tallest, Math.floor((room.height - around) / Math.max(1, rowsOf(shown)))),
+  );
   // A chart takes the room that the lanes leave.
   const spare = Math.max(0, Math.min(MAX_CHART_GROWTH, room.height - around - rowHeight * rowsOf(shown)));
   const heightOf = (some: readonly ShownLane[]): number =>
@@ -66,7 +69,10 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
   }
   const isOnScale = ({ atUs }: { readonly atUs: number }): boolean => atUs >= scale.fromUs && atUs <= scale.toUs;
   const moments = lanes.moments.filter(isOnScale);
-  pen.path(moments.map(({ atUs }) => `M${short(xOfTime(scale, atUs))} 3V${bottom}`).join(''), { stroke: 'quiet', dashes: '1 3' });
+  pen.path(moments.map(({ atUs }) => `M${short(xOfTime(scale, atUs))} 3V${bottom}`).join(''), {
+    stroke: 'quiet',
+    dashes: '1 3',
+  });
   pen.path(`M${short(xOfTime(scale, lanes.atUs))} 1V${bottom}`, { stroke: 'strong', width: 1.3 });
   const rows = new Map<string, Area>();
   for (const [index, lane] of shown.entries()) {
@@ -94,12 +100,17 @@ export function paintLanes(lanes: Lanes, room: LanesRoom): PaintedLanes {
   if (room.hasAxis) paintAxis(canvas, { ...lanes, moments }, scale, bottom);
   const lines = [
     ...lanes.lanes.map((lane) => laneText(lanes, lane)),
-    ...lanes.moments.map(({ atUs, words }) => `${atUs > lanes.nowUs ? 'Due at' : 'At'} ${timeOnScale(scale, atUs)}: ${inFull(words)}`),
+    ...lanes.moments.map(
+      ({ atUs, words }) => `${atUs > lanes.nowUs ? 'Due at' : 'At'} ${timeOnScale(scale, atUs)}: ${inFull(words)}`,
+    ),
   ];
   return { ...canvas.finish({ lines, height: height + (room.hasAxis ? AXIS : 0) }), scale };
 }
 
-/** The limits of a chart have longer names than lanes. From 480 px, the scale ends before the last buttons of the view's bar. */
+/**
+ * The limits of a chart have longer names than lanes. From 480 px, the scale ends before the last buttons of the view's
+ * bar.
+ */
 export function scaleOf({ fromUs, toUs, lanes }: Lanes, width: number): TimeScale {
   const hasLimits = width >= 440 && lanes.some(({ chart }) => chart?.limits.length);
   const left = width >= 800 || hasLimits ? 130 : 104;
@@ -115,48 +126,78 @@ export function paintRow(track: Track, lane: ShownLane): void {
   const unfolds = lane.folded !== undefined && !canvas.room.isSaved;
   // Only the name is a part, because the rest of the row drags the handle.
   const box = areaAt(row.x, row.y, scale.left - 10, row.height);
-  canvas.part({ id: `lane/${lane.id}`, label, box, place: lane.place, action: unfolds ? { kind: 'toggle-lanes' } : undefined }, () => {
-    const x = lane.isIndented ? 20 : 10;
-    const used = canvas.text(
-      lane.name,
-      x,
-      row.midY,
-      box.right - x,
-      unfolds ? { ink: 'link' } : { ...(!lane.isIndented && STRONG), cut: 'name' },
-    );
-    if (unfolds) canvas.pen.icon('down', at(x + used + 8, row.midY), 'link', { size: 12 });
-  });
+  canvas.part(
+    { id: `lane/${lane.id}`, label, box, place: lane.place, action: unfolds ? { kind: 'toggle-lanes' } : undefined },
+    () => {
+      const x = lane.isIndented ? 20 : 10;
+      const used = canvas.text(
+        lane.name,
+        x,
+        row.midY,
+        box.right - x,
+        unfolds ? { ink: 'link' } : { ...(!lane.isIndented && STRONG), cut: 'name' },
+      );
+      if (unfolds) canvas.pen.icon('down', at(x + used + 8, row.midY), 'link', { size: 12 });
+    },
+  );
   const [x, width] = [row.right - 5, row.right - scale.right - 13];
   if (lane.curve?.limit && lane.curve.top !== undefined) {
     const { text } = lane.curve.limit;
-    canvas.text([`limit ${text}`, text], x, Math.min(row.bottom - 7, yOfLimit(row, lane.curve)), width, { ...MUTED, anchor: 'end' });
+    canvas.text([`limit ${text}`, text], x, Math.min(row.bottom - 7, yOfLimit(row, lane.curve)), width, {
+      ...MUTED,
+      anchor: 'end',
+    });
   } else if (lane.curve?.limit) {
     canvas.text('limit', x, row.y + 8, width, { ...toned('bad'), anchor: 'end' });
     canvas.text(lane.curve.limit.text, x, row.y + 21, width, { ...MUTED, anchor: 'end' });
   } else canvas.text(lane.summary?.words, x, row.midY, width, { ...toned(lane.summary?.tone), anchor: 'end' });
   if (lane.failuresAt !== undefined && !canvas.room.isSaved) {
-    const action = { kind: 'failed-request', object: lane.failuresAt, nearUs: Math.min(lanes.atUs, scale.toUs) } as const;
+    const action = {
+      kind: 'failed-request',
+      object: lane.failuresAt,
+      nearUs: Math.min(lanes.atUs, scale.toUs),
+    } as const;
     const end = areaAt(x - width, row.y, width + 5, row.height);
-    canvas.part({ id: 'failed-request', label: `${inFull(lane.summary?.words)}. Show the path of one`, box: end, action }, () => {});
+    canvas.part(
+      { id: 'failed-request', label: `${inFull(lane.summary?.words)}. Show the path of one`, box: end, action },
+      () => {},
+    );
   }
   if (lane.gauge) paintGauge(track, lane.gauge);
   paintLane(track, lane);
 }
 
-export function paintAxis(canvas: Canvas, { moments, atUs, nowUs, originUs }: Lanes, scale: TimeScale, y: number): void {
+export function paintAxis(
+  canvas: Canvas,
+  { moments, atUs, nowUs, originUs }: Lanes,
+  scale: TimeScale,
+  y: number,
+): void {
   const { pen } = canvas;
   const start = `M${pair(at(scale.left, y))}`;
   pen.path(`${start}H${short(scale.right)}`, { stroke: 'edge', width: 1.4, dashes: '.1 4' });
   pen.path(`${start}H${short(xOfTime(scale, nowUs))}`, { stroke: 'storeLine', width: 3 });
   for (const moment of moments) {
     const { line } = shadesOf(moment.tone);
-    pen.disc(at(xOfTime(scale, moment.atUs), y), 4, { fill: moment.atUs > nowUs ? 'paper' : line, stroke: line, width: 1.5 });
+    pen.disc(at(xOfTime(scale, moment.atUs), y), 4, {
+      fill: moment.atUs > nowUs ? 'paper' : line,
+      stroke: line,
+      width: 1.5,
+    });
   }
-  for (const { text, left, width } of placeMomentNames(canvas, moments, scale)) canvas.text(text, left, y + 17, width, MUTED);
+  for (const { text, left, width } of placeMomentNames(canvas, moments, scale))
+    canvas.text(text, left, y + 17, width, MUTED);
   const isRelative = originUs !== undefined && originUs <= atUs && atUs <= scale.toUs;
-  const clock = isRelative ? `+${((atUs - originUs) / 1e6).toFixed(scale.toUs - originUs < 10e6 ? 2 : 0)} s` : timeOnScale(scale, atUs);
+  const clock = isRelative
+    ? `+${((atUs - originUs) / 1e6).toFixed(scale.toUs - originUs < 10e6 ? 2 : 0)} s`
+    : timeOnScale(scale, atUs);
   const width = canvas.widthOf(clock, ON_SOLID) + 12;
-  const handle = areaAt(Math.max(scale.left - 16, Math.min(xOfTime(scale, atUs) - width / 2, scale.right + 4 - width)), y - 8, width, 16);
+  const handle = areaAt(
+    Math.max(scale.left - 16, Math.min(xOfTime(scale, atUs) - width / 2, scale.right + 4 - width)),
+    y - 8,
+    width,
+    16,
+  );
   pen.rect(handle, 8, { fill: 'strong' });
   canvas.text(clock, handle.midX, y, width, { ...ON_SOLID, anchor: 'middle' });
 }

@@ -1,15 +1,20 @@
-// The inside of a controller or of the scheduler at one moment: five stations and a waiting place, following one object. Plain data.
+// The inside of a controller or of the scheduler at one moment: five stations and a waiting place, following one
+// object. Plain data.
 import type { Look } from '../../diagram-types.ts';
 import type { BoxBase } from '../box-types.ts';
 import type { Lanes, Said, Words } from '../lane-types.ts';
 
-/** `starting`: it waits for its Lease or its first lists. `off`: its machine is. `unrecorded`: the records of that moment are gone. */
+/**
+ * `starting`: it waits for its Lease or its first lists. `off`: its machine is. `unrecorded`: the records of that
+ * moment are gone.
+ */
 export type LoopStanding = 'working' | 'starting' | 'standby' | 'paused' | 'stopped' | 'off' | 'unrecorded';
 
 export type LoopPlace = 'watch' | 'cache' | 'queue' | 'compare' | 'write' | 'waiting';
 
 /** What the card is about. */
-export type LoopTopic = 'down' | 'unused' | 'queued' | 'busy' | 'back-off' | 'unschedulable' | 'conflict' | 'merged' | 'rest';
+export type LoopTopic =
+  'down' | 'unused' | 'queued' | 'busy' | 'back-off' | 'unschedulable' | 'conflict' | 'merged' | 'rest';
 
 /** A line of a station. Without a value, it can wrap. */
 export interface StationRow extends Said {

@@ -1,4 +1,5 @@
-// Paints the inside of a controller or of the scheduler: five stations in a ring, a waiting place, and the API server above.
+// Paints the inside of a controller or of the scheduler: five stations in a ring, a waiting place, and the API server
+// above.
 import { type Area, areaAt, at, walk } from '../../architecture/area.ts';
 import { paintHexagon } from '../../legend/shapes.ts';
 import type { Icon } from '../../paint/icons.ts';
@@ -42,7 +43,9 @@ export function paintLoop(loop: LoopBox, room: Room): Painted {
   });
   const down: Said | undefined = loop.isApiDown ? { words: 'down', tone: 'bad' } : undefined;
   const exchange =
-    loop.request === undefined ? '' : `. Request: ${inFull(loop.request)}${loop.reply ? `. Answer: ${inFull(loop.reply.words)}` : ''}`;
+    loop.request === undefined
+      ? ''
+      : `. Request: ${inFull(loop.request)}${loop.reply ? `. Answer: ${inFull(loop.reply.words)}` : ''}`;
   canvas.part({ id: 'api', label: `API server${down ? ': down' : ''}${exchange}`, box: api }, () => {
     canvas.pen.rect(api, 9, down ? { fill: 'badFace', stroke: 'bad' } : { fill: 'hub', stroke: 'storeLine' });
     paintTitle(canvas, api, { icon: 'api', tone: 'store', name: 'API server', state: down });
@@ -71,7 +74,8 @@ function layoutOf(room: number, height: number): Layout {
       : stackedBands(height, [21, 18, 23, 59, 16, 72, 18], [36, 40, 38, 104, 34, 114, 32]);
   // A low picture gives up its margins.
   const lift = height < 240 ? 6 : 0;
-  const row = (index: number, left: number, wide: number): Area => areaAt(left, band(index).y - lift, wide, band(index).height);
+  const row = (index: number, left: number, wide: number): Area =>
+    areaAt(left, band(index).y - lift, wide, band(index).height);
   const width = Math.min(room - 16, 720);
   const x = (room - width) / 2;
   const column = (width - 20 - 2 * GAP) / 3;
@@ -100,7 +104,9 @@ function paintTitle(
   const text = canvas.fit(name, box.width * 0.56 - 26 - stateWidth, NAME);
   const width = canvas.widthOf(text, NAME);
   const x = box.midX - (width + stateWidth) / 2 + 8;
-  paintHexagon(canvas.pen, icon, at(x - 15, box.midY), shadesOf(state?.tone ?? tone).line, { size: Math.min(21, box.height - 5) });
+  paintHexagon(canvas.pen, icon, at(x - 15, box.midY), shadesOf(state?.tone ?? tone).line, {
+    size: Math.min(21, box.height - 5),
+  });
   canvas.text(text, x, box.midY, width, NAME);
   canvas.text(state?.words, x + width + 8, box.midY, stateWidth, toned(state?.tone));
 }
@@ -129,28 +135,46 @@ function paintStation(canvas: Canvas, loop: LoopBox, place: LoopPlace, layout: L
   const content = hasContent(loop) ? contentText(loop, place) : '';
   const isLit = loop.lit?.place === place;
   const isEmpty = loop.standing !== 'working' || (place === 'waiting' && loop.waiting.first === undefined);
-  const tone = isLit ? loop.lit.tone : isEmpty ? 'idle' : place === 'waiting' && loop.waiting.first?.isFailure ? 'warn' : 'decide';
+  const tone = isLit
+    ? loop.lit.tone
+    : isEmpty
+      ? 'idle'
+      : place === 'waiting' && loop.waiting.first?.isFailure
+        ? 'warn'
+        : 'decide';
   const follows = place === 'waiting' ? loop.waiting.next : undefined;
   const label = `${title} (${inFull(job)})${content && `: ${content}`}${follows ? `. Follow ${follows}` : ''}`;
-  canvas.part({ id: place, label, box, opens: follows === undefined ? undefined : { ...loop.address, follows } }, () => {
-    paintBody(canvas, box, tone, isLit ? 'acting' : 'plain', 9);
-    const centre = at(box.x + 17, box.y + (isTall ? 17 : layout.watch.height > 57 ? 14 : 11.5));
-    const { line, solid } = shadesOf(tone);
-    if (place === 'waiting') canvas.pen.icon('cronJob', centre, line, { size: 17, width: 1.4 });
-    else paintNumber(canvas.pen, PLACES.indexOf(place) + 1, centre, { ink: solid, state: isEmpty ? 'next' : 'now', radius: 8 });
-    canvas.text(title, box.x + 31, centre.y, box.width - 35, NAME);
-    if (isTall || content === '') canvas.text(job, box.x + 9, centre.y + 18, box.width - 13, MUTED);
-    if (content === '') return;
-    const top = centre.y + (isTall ? 27 : 9.5);
-    const body = areaAt(box.x + 9, top, box.width - 18, box.bottom - top - (isTall ? 4 : 2));
-    if (place === 'queue') paintQueue(canvas, body, loop);
-    else if (place === 'waiting') paintWaiting(canvas, body, loop.waiting);
-    else if (place === 'compare' && loop.compare.tally) paintTally(canvas, body, loop.compare.tally);
-    else paintRows(canvas, body, loop[place].rows);
-  });
+  canvas.part(
+    { id: place, label, box, opens: follows === undefined ? undefined : { ...loop.address, follows } },
+    () => {
+      paintBody(canvas, box, tone, isLit ? 'acting' : 'plain', 9);
+      const centre = at(box.x + 17, box.y + (isTall ? 17 : layout.watch.height > 57 ? 14 : 11.5));
+      const { line, solid } = shadesOf(tone);
+      if (place === 'waiting') canvas.pen.icon('cronJob', centre, line, { size: 17, width: 1.4 });
+      else
+        paintNumber(canvas.pen, PLACES.indexOf(place) + 1, centre, {
+          ink: solid,
+          state: isEmpty ? 'next' : 'now',
+          radius: 8,
+        });
+      canvas.text(title, box.x + 31, centre.y, box.width - 35, NAME);
+      if (isTall || content === '') canvas.text(job, box.x + 9, centre.y + 18, box.width - 13, MUTED);
+      if (content === '') return;
+      const top = centre.y + (isTall ? 27 : 9.5);
+      const body = areaAt(box.x + 9, top, box.width - 18, box.bottom - top - (isTall ? 4 : 2));
+      if (place === 'queue') paintQueue(canvas, body, loop);
+      else if (place === 'waiting') paintWaiting(canvas, body, loop.waiting);
+      else if (place === 'compare' && loop.compare.tally) paintTally(canvas, body, loop.compare.tally);
+      else paintRows(canvas, body, loop[place].rows);
+    },
+  );
 }
 
-function paintWires(canvas: Canvas, loop: LoopBox, { api, wires, watch, cache, queue, compare, write, waiting, foot }: Layout): void {
+function paintWires(
+  canvas: Canvas,
+  loop: LoopBox,
+  { api, wires, watch, cache, queue, compare, write, waiting, foot }: Layout,
+): void {
   const { pen } = canvas;
   const isWorking = loop.standing === 'working';
   const ink = isWorking ? 'decide' : 'quiet';
@@ -170,14 +194,22 @@ function paintWires(canvas: Canvas, loop: LoopBox, { api, wires, watch, cache, q
   }
   const retries = loop.lit?.place === 'waiting';
   const between = (waiting.bottom + queue.y) / 2;
-  paintArrow(pen, walk(write.x, write.midY, { x: waiting.right }), retries ? { ink: 'warn', width: 2.6, head: 8 } : { ink: 'quiet' });
-  paintArrow(pen, walk(waiting.midX, waiting.bottom + 2, { y: queue.y }), { ink: retries ? 'warn' : 'quiet', line: 'dotted' });
+  paintArrow(
+    pen,
+    walk(write.x, write.midY, { x: waiting.right }),
+    retries ? { ink: 'warn', width: 2.6, head: 8 } : { ink: 'quiet' },
+  );
+  paintArrow(pen, walk(waiting.midX, waiting.bottom + 2, { y: queue.y }), {
+    ink: retries ? 'warn' : 'quiet',
+    line: 'dotted',
+  });
   if (retries) canvas.text('try again', waiting.midX + 9, between, 80, toned('warn'));
   else canvas.text(loop.caption, down + 9, between, waiting.midX - down - 18, MUTED);
   if (foot.height < 15) return;
   const isStale = loop.topic === 'conflict';
   const words = isStale ? 'it decided from a stale copy' : 'it decides from its own copy';
-  const half = canvas.text(words, foot.midX, foot.midY, 200, { ...toned(isStale ? 'warn' : undefined), anchor: 'middle' }) / 2 + 8;
+  const half =
+    canvas.text(words, foot.midX, foot.midY, 200, { ...toned(isStale ? 'warn' : undefined), anchor: 'middle' }) / 2 + 8;
   const dotted = { ink: isStale ? 'warn' : ink, line: 'dotted' } as const;
   paintArrow(pen, walk(foot.midX - half, foot.midY, { x: down }, { y: cache.bottom }), { ...dotted, head: 0 });
   paintArrow(pen, walk(foot.midX + half, foot.midY, { x: up }, { y: compare.bottom }), dotted);

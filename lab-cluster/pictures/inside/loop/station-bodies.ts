@@ -26,7 +26,8 @@ export function paintRows(canvas: Canvas, box: Area, rows: readonly StationRow[]
     return wrapped.map((words, index) => ({ ...row, words, isContinued: index > 0 }));
   });
   const step = Math.min(MAX_LINE, box.height / lines.length);
-  const cross = (x: number, y: number): void => canvas.pen.icon('cross', at(x + 3.5, y), 'badText', { size: 12, width: 1.7 });
+  const cross = (x: number, y: number): void =>
+    canvas.pen.icon('cross', at(x + 3.5, y), 'badText', { size: 12, width: 1.7 });
   for (const [index, line] of lines.entries()) {
     const y = box.midY + (index - (lines.length - 1) / 2) * step;
     const { value } = line;
@@ -35,7 +36,8 @@ export function paintRows(canvas: Canvas, box: Area, rows: readonly StationRow[]
     if (value !== undefined && value.words !== '') {
       const label = Math.min(box.width * 0.4, canvas.widthOf(wordingsOf(line.words).at(-1), lookOf(line)));
       const look: TextLook = { ...(value.tone ? toned(value.tone) : STRONG), anchor: 'end' };
-      const used = canvas.text(value.words, box.right, y, box.width - label - 3 - crossWidth(value), look) + crossWidth(value);
+      const used =
+        canvas.text(value.words, box.right, y, box.width - label - 3 - crossWidth(value), look) + crossWidth(value);
       if (value.tone === 'bad') cross(box.right - used, y);
       taken += used + 3;
     }
@@ -60,8 +62,11 @@ export function paintTally(canvas: Canvas, box: Area, { want, have, look }: Tall
   const step = Math.min(23, box.height / 2);
   const height = Math.min(17, step - 3, Math.max(11, pitch - 3));
   const draw = (y: number, from: number, to: number, paint: (area: Area) => void): void => {
-    if (pitch >= 8) for (let index = from; index < to; index++) paint(areaAt(left + index * pitch, y - height / 2, pitch - 3, height));
-    else if (to > from) paint(areaAt(left + from * pitch, y - height / 2, Math.max(2, (to - from) * pitch - 2), height));
+    if (pitch >= 8)
+      for (let index = from; index < to; index++)
+        paint(areaAt(left + index * pitch, y - height / 2, pitch - 3, height));
+    else if (to > from)
+      paint(areaAt(left + from * pitch, y - height / 2, Math.max(2, (to - from) * pitch - 2), height));
   };
   const [upper, lower] = [box.midY - step / 2, box.midY + step / 2];
   const radius = Math.min(5, height / 4 + 1, pitch / 4 + 1);
@@ -93,12 +98,20 @@ export function paintQueue(canvas: Canvas, box: Area, loop: LoopBox): void {
   }
   if (first !== undefined) paintChip(canvas, slot(1, SLOTS - 1), first, 'decide', 'solid');
   for (let index = 0; index < (first !== undefined || isMerged ? 1 : SLOTS); index++)
-    canvas.pen.rect(slot(index), 4, length > 1 ? { fill: 'decideSoft', stroke: 'decide' } : { stroke: 'quiet', dashes: '3 3' });
-  canvas.text(queueWords(loop), box.midX, y, box.width + 8, { ...(isMerged || length > 0 ? STRONG : MUTED), anchor: 'middle' });
+    canvas.pen.rect(
+      slot(index),
+      4,
+      length > 1 ? { fill: 'decideSoft', stroke: 'decide' } : { stroke: 'quiet', dashes: '3 3' },
+    );
+  canvas.text(queueWords(loop), box.midX, y, box.width + 8, {
+    ...(isMerged || length > 0 ? STRONG : MUTED),
+    anchor: 'middle',
+  });
 }
 
 export function paintWaiting(canvas: Canvas, box: Area, { first, count }: LoopBox['waiting']): void {
-  if (first === undefined) return void canvas.text('nothing waits', box.midX, box.midY, box.width, { ...MUTED, anchor: 'middle' });
+  if (first === undefined)
+    return void canvas.text('nothing waits', box.midX, box.midY, box.width, { ...MUTED, anchor: 'middle' });
   const [row, y] = chipAndLine(box);
   const look = toned(first.isFailure ? 'warn' : undefined);
   const more = count > 1 ? canvas.text(`+${count - 1}`, row.right, row.midY, 40, { ...look, anchor: 'end' }) + 4 : 0;

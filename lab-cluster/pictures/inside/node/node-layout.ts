@@ -3,7 +3,18 @@ import { type Area, areaAt } from '../../architecture/area.ts';
 import { stackedBands } from '../kit/shapes.ts';
 
 type Inside =
-  'frame' | 'head' | 'kubelet' | 'adapter' | 'runtime' | 'proxy' | 'plugin' | 'handler' | 'pods' | 'kernel' | 'rules' | 'bridge';
+  | 'frame'
+  | 'head'
+  | 'kubelet'
+  | 'adapter'
+  | 'runtime'
+  | 'proxy'
+  | 'plugin'
+  | 'handler'
+  | 'pods'
+  | 'kernel'
+  | 'rules'
+  | 'bridge';
 
 export interface NodeLayout extends Readonly<Record<Inside, Area>> {
   readonly api: Area | undefined;
@@ -19,7 +30,9 @@ const HIGH = [26, 10, 54, 44, 30, 44, 22, 42, 14, 62, 8, 22];
 /** Without an adapter, the runtime takes its place too. */
 export function layOutNode(room: number, height: number, hasAdapter: boolean): NodeLayout {
   const isLow = height < 270;
-  const band = isLow ? stackedBands(height, LOW, [0, 0, ...MIDDLE.slice(2, -1), 0]) : stackedBands(height, MIDDLE, HIGH);
+  const band = isLow
+    ? stackedBands(height, LOW, [0, 0, ...MIDDLE.slice(2, -1), 0])
+    : stackedBands(height, MIDDLE, HIGH);
   const width = Math.min(room - 16, 720);
   const frame = areaAt((room - width) / 2, band(2).y, width, band(10).bottom - band(2).y);
   const [x, inner] = [frame.x + 18, width - 28];

@@ -17,7 +17,8 @@ const GRADIENTS = 'kn';
 
 export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, bridge, kernel }: NodeLayout): void {
   const [followed, ...others] = node.pods;
-  if (followed === undefined) return void canvas.text('no pods', row.midX, row.midY, row.width, { ...MUTED, anchor: 'middle' });
+  if (followed === undefined)
+    return void canvas.text('no pods', row.midX, row.midY, row.width, { ...MUTED, anchor: 'middle' });
   canvas.pen.raw(tileGradients([...new Set(node.pods.flatMap(({ look }) => look?.colour ?? []))], GRADIENTS));
   const main = areaAt(plugin.right - 48, row.y, row.right - plugin.right + 48, row.height);
   const fitting = (width: number): number => Math.min(others.length, Math.floor(width / (MIN_POD_WIDTH + GAP)));
@@ -27,15 +28,25 @@ export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, br
   const pitch = Math.min(170, (main.x - left) / Math.max(1, count));
   const following = ({ key }: NodePod) => ({ ...node.address, follows: `pods/${key}` });
   const link = { ink: 'trafficLine', width: 1.4, head: 0 } as const;
-  if (followed.isOnBridge) paintArrow(canvas.pen, walk(Math.max(bridge.x + 60, main.x + 24), main.bottom, { y: bridge.y }), link);
+  if (followed.isOnBridge)
+    paintArrow(canvas.pen, walk(Math.max(bridge.x + 60, main.x + 24), main.bottom, { y: bridge.y }), link);
   canvas.part(
-    { id: `pod/${followed.key}`, label: `${labelOf(followed)}. Open it`, box: main, opens: { kind: 'pod', name: followed.key } },
+    {
+      id: `pod/${followed.key}`,
+      label: `${labelOf(followed)}. Open it`,
+      box: main,
+      opens: { kind: 'pod', name: followed.key },
+    },
     () => paintPod(canvas, main, followed, true),
   );
   for (const [index, pod] of others.slice(0, count).entries()) {
     const box = areaAt(main.x - (index + 1) * pitch, row.y, pitch - GAP, row.height);
     if (pod.isOnBridge)
-      paintArrow(canvas.pen, walk(box.midX, box.bottom, { y: (row.bottom + kernel.y) / 2 }, { x: bridge.x + 36 }, { y: bridge.y }), link);
+      paintArrow(
+        canvas.pen,
+        walk(box.midX, box.bottom, { y: (row.bottom + kernel.y) / 2 }, { x: bridge.x + 36 }, { y: bridge.y }),
+        link,
+      );
     canvas.part({ id: `pod/${pod.key}`, label: `${labelOf(pod)}. Follow it`, box, opens: following(pod) }, () =>
       paintPod(canvas, box, pod, false),
     );
@@ -44,8 +55,9 @@ export function paintPods(canvas: Canvas, node: NodeBox, { pods: row, plugin, br
   if (next === undefined) return;
   const hidden = node.podCount - 1 - count;
   const box = areaAt(row.x, row.midY - 12, FOLD_WIDTH, 24);
-  canvas.part({ id: 'more-pods', label: `${counted(hidden, 'more pod')}. Follow the next`, box, opens: following(next) }, () =>
-    paintChip(canvas, box, `+${hidden}`, 'run'),
+  canvas.part(
+    { id: 'more-pods', label: `${counted(hidden, 'more pod')}. Follow the next`, box, opens: following(next) },
+    () => paintChip(canvas, box, `+${hidden}`, 'run'),
   );
 }
 
@@ -57,7 +69,12 @@ function statusWords({ state, status, isLost }: NodePod): readonly string[] {
 }
 
 function labelOf(pod: NodePod): string {
-  return [`Pod ${pod.name}: ${statusWords(pod)[0]}`, pod.isAssumed && 'assumed', `requests ${pod.cpu ?? 'no'} CPU`, pod.ip]
+  return [
+    `Pod ${pod.name}: ${statusWords(pod)[0]}`,
+    pod.isAssumed && 'assumed',
+    `requests ${pod.cpu ?? 'no'} CPU`,
+    pod.ip,
+  ]
     .filter(Boolean)
     .join(', ');
 }
@@ -66,7 +83,11 @@ function paintPod(canvas: Canvas, box: Area, pod: NodePod, isFollowed: boolean):
   const { pen } = canvas;
   const { look, state, isLost, isAssumed, cpu, ip } = pod;
   const hue = isLost ? 0 : (look?.colour ?? 0);
-  pen.rect(box, 9, isFollowed ? { fill: `face${hue}`, stroke: `line${hue}`, width: 1.6 } : { fill: 'paper', stroke: 'faintLine' });
+  pen.rect(
+    box,
+    9,
+    isFollowed ? { fill: `face${hue}`, stroke: `line${hue}`, width: 1.6 } : { fill: 'paper', stroke: 'faintLine' },
+  );
   paintTile(pen, at(box.x + 5, box.midY - 11), { look, state, isAssumed }, GRADIENTS);
   const hasLens = isFollowed && !canvas.room.isSaved;
   const width = box.width - (hasLens ? 65 : 37);
@@ -76,7 +97,13 @@ function paintPod(canvas: Canvas, box: Area, pod: NodePod, isFollowed: boolean):
   const requested = cpu ? [`${cpu} CPU`] : ['no CPU request', '0 CPU'];
   const facts = state === 'ready' ? requested : statusWords(pod);
   const withIp = isFollowed && ip !== '' ? facts.slice(0, 1).map((fact) => `${fact} · ${ip}`) : [];
-  canvas.text([...withIp, ...facts], box.x + 34, box.midY + 6.5, width, state === 'ready' ? MUTED : toned(STATES[state].tone));
+  canvas.text(
+    [...withIp, ...facts],
+    box.x + 34,
+    box.midY + 6.5,
+    width,
+    state === 'ready' ? MUTED : toned(STATES[state].tone),
+  );
   if (!hasLens) return;
   pen.disc(at(box.right - 17, box.midY), 9.5, { fill: 'paper', stroke: 'lit' });
   pen.icon('open', at(box.right - 17, box.midY), 'lit', { size: 12, width: 1.7 });

@@ -38,7 +38,14 @@ function programsOf({ kubelet, proxy, plugin, runtime: { product, state, handler
   };
   const giving = ['gives the pod its IP', 'gives the IP'];
   return [
-    { id: 'kubelet', icon: 'kubelet', name: 'kubelet', job: ['says what must run', 'gives orders'], state: kubelet, steps: [] },
+    {
+      id: 'kubelet',
+      icon: 'kubelet',
+      name: 'kubelet',
+      job: ['says what must run', 'gives orders'],
+      state: kubelet,
+      steps: [],
+    },
     ...(isDocker ? [adapter] : []),
     {
       id: 'runtime',
@@ -56,8 +63,22 @@ function programsOf({ kubelet, proxy, plugin, runtime: { product, state, handler
       state: plugin ? 'running' : 'absent',
       steps: ['address'],
     },
-    { id: 'handler', icon: 'play', name: handler, job: ['starts the process', 'starts it'], state: 'running', steps: ['process'] },
-    { id: 'proxy', icon: 'proxy', name: 'kube-proxy', job: ['writes the rules', 'writes rules'], state: proxy, steps: [] },
+    {
+      id: 'handler',
+      icon: 'play',
+      name: handler,
+      job: ['starts the process', 'starts it'],
+      state: 'running',
+      steps: ['process'],
+    },
+    {
+      id: 'proxy',
+      icon: 'proxy',
+      name: 'kube-proxy',
+      job: ['writes the rules', 'writes rules'],
+      state: proxy,
+      steps: [],
+    },
   ];
 }
 
@@ -67,11 +88,26 @@ export function paintPrograms(canvas: Canvas, node: NodeBox, layout: NodeLayout)
     const isLit = steps.some((step) => step === node.lit);
     const hasFailed = isLit && node.lit !== undefined && node.steps[node.lit] === 'failed';
     const trouble = node.isOff ? 'off' : (TROUBLES[state] ?? (hasFailed ? 'a call failed' : undefined));
-    const isAbsent = node.isOff || (trouble !== undefined && (node.capacity.length === 0 || (id === 'proxy' && node.rules === 'none')));
-    const tone = isAbsent ? 'idle' : state === 'paused' ? 'warn' : trouble ? 'bad' : isLit ? 'lit' : id === 'proxy' ? 'traffic' : 'run';
-    const progress = steps.map((step) => `. Step ${STEPS.indexOf(step) + 1}, ${step}: ${STEP_STATES[node.steps[step]]}`).join('');
+    const isAbsent =
+      node.isOff ||
+      (trouble !== undefined && (node.capacity.length === 0 || (id === 'proxy' && node.rules === 'none')));
+    const tone = isAbsent
+      ? 'idle'
+      : state === 'paused'
+        ? 'warn'
+        : trouble
+          ? 'bad'
+          : isLit
+            ? 'lit'
+            : id === 'proxy'
+              ? 'traffic'
+              : 'run';
+    const progress = steps
+      .map((step) => `. Step ${STEPS.indexOf(step) + 1}, ${step}: ${STEP_STATES[node.steps[step]]}`)
+      .join('');
     const hasLegend = id === 'runtime' && node.runtime.product !== 'docker' && state === 'running';
-    const detail = hasLegend && box.height < 28 ? undefined : trouble ? ({ words: trouble, tone } as const) : { words: job };
+    const detail =
+      hasLegend && box.height < 28 ? undefined : trouble ? ({ words: trouble, tone } as const) : { words: job };
     canvas.part({ id, box, label: `${inFull(name)}: ${trouble ?? inFull(job)}${progress}` }, () => {
       paintNamed(canvas, box, {
         icon: trouble && box.height < 28 ? 'cross' : icon,
@@ -89,21 +125,38 @@ export function paintPrograms(canvas: Canvas, node: NodeBox, layout: NodeLayout)
 
 function paintStep({ pen }: Canvas, { steps, lit }: NodeBox, step: BuildStep, centre: Point): void {
   const state = step === lit ? 'now' : steps[step] === 'open' || steps[step] === 'skipped' ? 'next' : 'done';
-  paintNumber(pen, STEPS.indexOf(step) + 1, centre, { ink: steps[step] === 'failed' ? 'bad' : 'lit', state, radius: 8 });
+  paintNumber(pen, STEPS.indexOf(step) + 1, centre, {
+    ink: steps[step] === 'failed' ? 'bad' : 'lit',
+    state,
+    radius: 8,
+  });
 }
 
 function paintLegend(canvas: Canvas, node: NodeBox, box: Area): void {
   const isTall = box.height >= 40;
   for (const [index, step] of (['sandbox', 'image'] as const).entries()) {
     const state = node.steps[step];
-    const centre = isTall ? at(box.right - 130, box.midY - 9.5 + 19 * index) : at(box.right - 140 + 80 * index, box.midY);
-    const activity = step === 'sandbox' ? 'makes the sandbox' : state === 'skipped' ? 'has the image' : 'pulls the image';
+    const centre = isTall
+      ? at(box.right - 130, box.midY - 9.5 + 19 * index)
+      : at(box.right - 140 + 80 * index, box.midY);
+    const activity =
+      step === 'sandbox' ? 'makes the sandbox' : state === 'skipped' ? 'has the image' : 'pulls the image';
     paintStep(canvas, node, step, centre);
-    canvas.text(isTall ? activity : step, centre.x + 13, centre.y, 115, state === 'failed' ? toned('bad') : state === 'open' ? MUTED : {});
+    canvas.text(
+      isTall ? activity : step,
+      centre.x + 13,
+      centre.y,
+      115,
+      state === 'failed' ? toned('bad') : state === 'open' ? MUTED : {},
+    );
   }
 }
 
-function paintCalls(canvas: Canvas, node: NodeBox, { kubelet, adapter, runtime, plugin, handler, pods }: NodeLayout): void {
+function paintCalls(
+  canvas: Canvas,
+  node: NodeBox,
+  { kubelet, adapter, runtime, plugin, handler, pods }: NodeLayout,
+): void {
   const { pen } = canvas;
   const isUp = node.kubelet === 'running' && node.runtime.state === 'running';
   const hop = (from: Area, to: Area, words: string): void => {
@@ -123,7 +176,9 @@ function paintCalls(canvas: Canvas, node: NodeBox, { kubelet, adapter, runtime, 
   ] as const;
   for (const [step, words, x] of calls) {
     const state = isUp ? node.steps[step] : 'open';
-    paintArrow(pen, walk(x, runtime.bottom, { y: handler.y }), { ink: state === 'open' || state === 'skipped' ? 'quiet' : 'lit' });
+    paintArrow(pen, walk(x, runtime.bottom, { y: handler.y }), {
+      ink: state === 'open' || state === 'skipped' ? 'quiet' : 'lit',
+    });
     canvas.text(words, x - 8, y, 40, { ...STRONG, anchor: 'end' });
     paintStep(canvas, node, step, at(x + 16, y));
     const style =

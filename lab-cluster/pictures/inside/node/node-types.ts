@@ -1,4 +1,5 @@
-// The inside of a node at one moment: its programs, the calls that build one pod, its kernel and its capacity. Plain data.
+// The inside of a node at one moment: its programs, the calls that build one pod, its kernel and its capacity. Plain
+// data.
 import type { Look } from '../../diagram-types.ts';
 import type { LiveState } from '../../legend/states.ts';
 import type { BoxBase } from '../box-types.ts';
@@ -27,7 +28,9 @@ export interface NodePod {
   readonly isOnBridge: boolean;
 }
 
-/** Requests against what the node can allocate, as in `kubectl describe node`. CPU is in thousandths, memory in bytes. */
+/**
+ * Requests against what the node can allocate, as in `kubectl describe node`. CPU is in thousandths, memory in bytes.
+ */
 export interface Capacity {
   readonly resource: 'cpu' | 'memory';
   readonly requested: number;

@@ -20,7 +20,9 @@ export function paintNode(node: NodeBox, room: Room): Painted {
   canvas.pen.rect(
     layout.frame,
     12,
-    node.isOff ? { fill: 'frame', stroke: 'bad', width: 1.5, dashes: '5 4' } : { fill: 'machine', stroke: 'lit', width: 1.5 },
+    node.isOff
+      ? { fill: 'frame', stroke: 'bad', width: 1.5, dashes: '5 4' }
+      : { fill: 'machine', stroke: 'lit', width: 1.5 },
   );
   canvas.pen.rect(layout.kernel, 9, { fill: 'frame', stroke: 'faintLine' });
   paintWatches(canvas, node, layout);
@@ -32,7 +34,9 @@ export function paintNode(node: NodeBox, room: Room): Painted {
 }
 
 function addNamed(canvas: Canvas, id: string, box: Area, named: NamedBox): void {
-  canvas.part({ id, box, label: `${inFull(named.name)}: ${inFull(named.detail?.words)}` }, () => paintNamed(canvas, box, named));
+  canvas.part({ id, box, label: `${inFull(named.name)}: ${inFull(named.detail?.words)}` }, () =>
+    paintNamed(canvas, box, named),
+  );
 }
 
 function paintWatches(canvas: Canvas, node: NodeBox, { api, frame, kubelet, proxy }: NodeLayout): void {
@@ -55,12 +59,19 @@ function paintWatches(canvas: Canvas, node: NodeBox, { api, frame, kubelet, prox
     line: 'dashed',
   });
   const path = walk(x, frame.y + 14, { x: frame.x + 8 }, { y: proxy.midY }, { x: proxy.x });
-  paintArrow(canvas.pen, path, { ink: !silence && node.proxy === 'running' ? 'storeLine' : 'quiet', line: 'dotted', head: 0 });
+  paintArrow(canvas.pen, path, {
+    ink: !silence && node.proxy === 'running' ? 'storeLine' : 'quiet',
+    line: 'dotted',
+    head: 0,
+  });
 }
 
 function paintHead(canvas: Canvas, { title, status, capacity }: NodeBox, { head, api }: NodeLayout): void {
   const look = toned(isTrouble(status.tone) ? status.tone : undefined);
-  const width = Math.min(head.width * 0.25, Math.max(64, canvas.widthOf(title, NAME), canvas.widthOf(status.words, look) + 13));
+  const width = Math.min(
+    head.width * 0.25,
+    Math.max(64, canvas.widthOf(title, NAME), canvas.widthOf(status.words, look) + 13),
+  );
   const box = areaAt(head.x + (api ? 27 : 0), head.y + Math.min(7, (head.height - 29) / 2), width, 29);
   canvas.part({ id: 'node', box, label: `Node ${title}: ${inFull(status.words)}` }, () => {
     canvas.text(title, box.x, box.y + 8, width, { ...NAME, cut: 'name' });
@@ -76,17 +87,24 @@ function paintCapacity(canvas: Canvas, box: Area, { resource, requested, allocat
   const name = resource === 'cpu' ? 'CPU' : 'Memory';
   const amounts = `${capacityText(resource, requested)} of ${capacityText(resource, allocatable)}`;
   const percent = `${Math.floor((100 * requested) / (allocatable || 1))}%`;
-  canvas.part({ id: resource, box, label: `${name}: ${amounts} requested (${percent}). Requests count, not use` }, () => {
-    const used = canvas.text(name, box.x, box.y + 8, box.width, STRONG);
-    canvas.text([`${amounts} requested`, amounts, percent], box.right, box.y + 8, box.width - used - 5, { ...MUTED, anchor: 'end' });
-    canvas.pen.rect(areaAt(box.x, box.y + 18, box.width, 9), 3, { fill: 'greyTile', stroke: 'contrastRim' });
-    let { x } = box;
-    for (const { colour, amount } of shares) {
-      const width = Math.min(box.right - x, Math.max(3, (box.width * amount) / Math.max(allocatable, requested)));
-      if (width > 1) canvas.pen.rect(areaAt(x, box.y + 18, width - 1, 9), 1.5, { fill: colour ? `fill${colour}` : 'edge' });
-      x += width;
-    }
-  });
+  canvas.part(
+    { id: resource, box, label: `${name}: ${amounts} requested (${percent}). Requests count, not use` },
+    () => {
+      const used = canvas.text(name, box.x, box.y + 8, box.width, STRONG);
+      canvas.text([`${amounts} requested`, amounts, percent], box.right, box.y + 8, box.width - used - 5, {
+        ...MUTED,
+        anchor: 'end',
+      });
+      canvas.pen.rect(areaAt(box.x, box.y + 18, box.width, 9), 3, { fill: 'greyTile', stroke: 'contrastRim' });
+      let { x } = box;
+      for (const { colour, amount } of shares) {
+        const width = Math.min(box.right - x, Math.max(3, (box.width * amount) / Math.max(allocatable, requested)));
+        if (width > 1)
+          canvas.pen.rect(areaAt(x, box.y + 18, width - 1, 9), 1.5, { fill: colour ? `fill${colour}` : 'edge' });
+        x += width;
+      }
+    },
+  );
 }
 
 function rulesWords(rules: NodeBox['rules']): Words {
@@ -103,7 +121,12 @@ function paintKernel(canvas: Canvas, { rules, isOff, podRange, plugin, proxy }: 
   const { kernel, bridge, clients } = layout;
   const mode = typeof rules === 'string' ? undefined : rules.mode;
   const name = `Service rules${mode ? ` (${mode === 'ipvs' ? 'IPVS' : mode})` : ''}`;
-  addNamed(canvas, 'rules', layout.rules, { tone: mode ? 'traffic' : 'idle', icon: 'service', name, detail: { words: rulesWords(rules) } });
+  addNamed(canvas, 'rules', layout.rules, {
+    tone: mode ? 'traffic' : 'idle',
+    icon: 'service',
+    name,
+    detail: { words: rulesWords(rules) },
+  });
   // Simplified: the simulation connects pods through a bridge with every plugin. Only these two really do.
   const link = plugin === 'bridge' || plugin === 'flannel' ? 'Bridge cni0' : 'Pod network';
   addNamed(canvas, 'bridge', bridge, {
@@ -121,7 +144,9 @@ function paintKernel(canvas: Canvas, { rules, isOff, podRange, plugin, proxy }: 
   );
   paintArrow(pen, walk(layout.rules.right, bridge.midY, { x: bridge.x }), pipe);
   const isBelow = kernel.right - bridge.right < 20;
-  const start = isBelow ? at(kernel.right - 262, (bridge.bottom + kernel.bottom) / 2) : at(kernel.right - 58, kernel.midY);
+  const start = isBelow
+    ? at(kernel.right - 262, (bridge.bottom + kernel.bottom) / 2)
+    : at(kernel.right - 58, kernel.midY);
   pen.icon('kernel', start, 'edge', { size: 13, width: 1.4 });
   const used = canvas.text(isBelow ? 'Linux kernel' : 'Kernel', start.x + 11, start.y, 80, STRONG);
   if (isBelow) canvas.text('forwards, isolates and limits', start.x + used + 17, start.y, 240 - used, MUTED);

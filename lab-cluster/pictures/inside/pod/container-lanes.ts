@@ -39,18 +39,33 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
   const { runs, pulls } = history;
   const { limit } = container.memory;
   const lanes: Lane[] = [];
-  if (isFocus && (pod.point.topic === 'memory' || container.faults.includes('leak')) && runs.some(({ memory }) => memory.length > 0)) {
+  if (
+    isFocus &&
+    (pod.point.topic === 'memory' || container.faults.includes('leak')) &&
+    runs.some(({ memory }) => memory.length > 0)
+  ) {
     const curve = {
       runs: runs.map(({ memory }) => memory.map(({ atUs, bytes }) => ({ atUs, value: bytes }))),
       limit: limit === undefined ? undefined : { value: limit, text: amountText('memory', limit) },
     };
-    lanes.push({ id: `${id}/memory`, name: 'Memory', need: 'needed', place: fieldAt(pod, container.memory.path), curve });
+    lanes.push({
+      id: `${id}/memory`,
+      name: 'Memory',
+      need: 'needed',
+      place: fieldAt(pod, container.memory.path),
+      curve,
+    });
   }
   lanes.push({
     id,
     name: pod.containers.length === 1 ? [container.name, 'Container'] : container.name,
     place: fieldAt(pod, container.path),
-    need: isFocus || container.isFailing ? 'needed' : pod.point.topic === 'parts' || pod.point.topic === 'starting' ? undefined : 'spare',
+    need:
+      isFocus || container.isFailing
+        ? 'needed'
+        : pod.point.topic === 'parts' || pod.point.topic === 'starting'
+          ? undefined
+          : 'spare',
     summary: runSummary(pod, container),
     bars: [
       ...pulls.map((pull) =>
@@ -61,7 +76,9 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
             : {
                 tone: 'idle',
                 words:
-                  runs.length === 0 && pull.untilUs !== undefined ? ['image pulled, but not started', 'pulled'] : ['pull image', 'pull'],
+                  runs.length === 0 && pull.untilUs !== undefined
+                    ? ['image pulled, but not started', 'pulled']
+                    : ['pull image', 'pull'],
               },
         ),
       ),
@@ -75,14 +92,20 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
     ],
     notes: absenceNotes(pod, container, history),
   });
-  const probes = runs.length === 0 ? [] : [...container.probes].sort((a, b) => PROBE_ORDER.indexOf(a.probe) - PROBE_ORDER.indexOf(b.probe));
+  const probes =
+    runs.length === 0
+      ? []
+      : [...container.probes].sort((a, b) => PROBE_ORDER.indexOf(a.probe) - PROBE_ORDER.indexOf(b.probe));
   lanes.push(...probes.map((probe) => probeLane(pod, container, probe, history)).filter(({ marks }) => marks?.length));
   const backOffs = history.backOffs.filter((period) => isOnScale(pod, period));
   if (backOffs.length > 0) {
     const bars = backOffs.map((period) => {
       const wait = periodText(period.untilUs - period.fromUs);
       const next = period.before === 'pull' ? 'the next pull' : 'the restart';
-      return barOver(period, { tone: 'warn', words: [`waits ${wait} before ${next}`, `waits ${wait}`, wait, wait.replace(' ', '')] });
+      return barOver(period, {
+        tone: 'warn',
+        words: [`waits ${wait} before ${next}`, `waits ${wait}`, wait, wait.replace(' ', '')],
+      });
     });
     lanes.push({
       id: `${id}/back-off`,
@@ -98,10 +121,18 @@ export function containerLanes(pod: PodBox, container: PodContainer, history: Co
 /** The failure that reaches the threshold points at its effect. */
 export function probeLinks(pod: PodBox, container: PodContainer, { probes }: ContainerHistory): readonly LaneLink[] {
   const id = containerId(container);
-  const wasReady = (atUs: number): boolean => pod.history.ready.some(({ fromUs, untilUs = Infinity }) => fromUs < atUs && atUs <= untilUs);
+  const wasReady = (atUs: number): boolean =>
+    pod.history.ready.some(({ fromUs, untilUs = Infinity }) => fromUs < atUs && atUs <= untilUs);
   return probes
-    .filter(({ decides, result, probe, atUs }) => decides && result === 'failed' && (probe !== 'readiness' || wasReady(atUs)))
-    .map(({ atUs, probe }) => ({ atUs, from: `${id}/${probe}`, to: probe === 'readiness' ? READY_LANE : id, tone: 'bad' }));
+    .filter(
+      ({ decides, result, probe, atUs }) => decides && result === 'failed' && (probe !== 'readiness' || wasReady(atUs)),
+    )
+    .map(({ atUs, probe }) => ({
+      atUs,
+      from: `${id}/${probe}`,
+      to: probe === 'readiness' ? READY_LANE : id,
+      tone: 'bad',
+    }));
 }
 
 /** They say why the lane is empty from some point on. */
@@ -112,13 +143,17 @@ function absenceNotes(
 ): Lane['notes'] {
   const last = runs.at(-1);
 
-  if (last === undefined) return pulls.length === 0 && state === 'waiting' && restarts === 0 ? [{ fromUs, words: 'has not started' }] : [];
+  if (last === undefined)
+    return pulls.length === 0 && state === 'waiting' && restarts === 0 ? [{ fromUs, words: 'has not started' }] : [];
   if (last.untilUs === undefined) return [];
   if (last.untilUs < fromUs) return [{ fromUs, words: 'ended earlier' }];
   return exitMarks(last).map(({ atUs }) => ({ fromUs: atUs, words: `exit ${last.exit?.code}`, tone: 'bad' }));
 }
 
-function runSummary({ containers }: PodBox, { restarts, role, state, exit, isFailing }: PodContainer): Said | undefined {
+function runSummary(
+  { containers }: PodBox,
+  { restarts, role, state, exit, isFailing }: PodContainer,
+): Said | undefined {
   if (restarts > 0) return { words: [counted(restarts, 'restart'), `${restarts}×`], tone: isFailing ? 'bad' : 'warn' };
   if (state === 'terminated' && exit && (role !== 'init' || isFailing))
     return { words: `exit ${exit.code}`, tone: isFailing ? 'bad' : undefined };
@@ -143,7 +178,8 @@ function phaseBars(pod: PodBox, container: PodContainer, run: ContainerRun): rea
 }
 
 function phaseLook({ isAssumed, role }: PodContainer, { exit, attempt }: ContainerRun, phase: RunPhase): BarLook {
-  if (phase !== 'running') return isAssumed && phase === 'starting' ? { ...PHASES.starting, tone: 'assumed' } : PHASES[phase];
+  if (phase !== 'running')
+    return isAssumed && phase === 'starting' ? { ...PHASES.starting, tone: 'assumed' } : PHASES[phase];
   if (isAssumed) return { tone: 'assumed', words: exit?.by === 'itself' ? '≈ ran' : '≈ running' };
   if (exit?.by === 'itself') return { tone: 'run', words: [`ran, exit ${exit.code}`, `exit ${exit.code}`] };
   if (attempt > 0) return { tone: 'run', words: ['new container', 'new'] };
@@ -151,7 +187,8 @@ function phaseLook({ isAssumed, role }: PodContainer, { exit, attempt }: Contain
 }
 
 function exitMarks({ exit, untilUs }: ContainerRun): readonly LaneMark[] {
-  if (exit === undefined || untilUs === undefined || exit.by === 'stop' || (exit.by === 'itself' && exit.code === 0)) return [];
+  if (exit === undefined || untilUs === undefined || exit.by === 'stop' || (exit.by === 'itself' && exit.code === 0))
+    return [];
   return [{ atUs: untilUs, kind: 'kill', label: `ended with exit code ${exit.code} (${exit.reason})` }];
 }
 
@@ -163,9 +200,13 @@ function isOrdinaryStart(
   scaleFromUs: number,
 ): boolean {
   const run = runs.findLast(({ fromUs }) => fromUs <= atUs);
-  const own = beats.filter((beat) => run !== undefined && beat.atUs >= run.fromUs && beat.atUs <= (run.untilUs ?? Infinity));
+  const own = beats.filter(
+    (beat) => run !== undefined && beat.atUs >= run.fromUs && beat.atUs <= (run.untilUs ?? Infinity),
+  );
   // A new container is not ready anyway, so its failed readiness probes change nothing.
-  const first = own.find(({ decides, result }) => (decides && probe !== 'readiness') || result === 'passed' || result === 'assumed');
+  const first = own.find(
+    ({ decides, result }) => (decides && probe !== 'readiness') || result === 'passed' || result === 'assumed',
+  );
   // If the run began before the scale, so may its successes.
   const isFirst = probe === 'startup' || (run?.fromUs ?? 0) >= scaleFromUs;
   return first !== undefined && first.atUs > atUs && first.result !== 'failed' && isFirst;
@@ -190,12 +231,16 @@ function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, histor
   const marks = beats.map((beat): LaneMark => {
     const { atUs, result, count } = beat;
     if (result === 'passed' || result === 'assumed') return { atUs, kind: result === 'passed' ? 'pass' : 'assumed' };
-    if (result === 'errored' || isOrdinaryStart(beat, beats, history, pod.history.fromUs)) return { atUs, kind: 'miss' };
-    return count > failureThreshold ? { atUs, kind: 'fail' } : { atUs, kind: 'fail', count, isDecisive: count === failureThreshold };
+    if (result === 'errored' || isOrdinaryStart(beat, beats, history, pod.history.fromUs))
+      return { atUs, kind: 'miss' };
+    return count > failureThreshold
+      ? { atUs, kind: 'fail' }
+      : { atUs, kind: 'fail', count, isDecisive: count === failureThreshold };
   });
   const hasFailed = isFailingProbe(probe) || marks.some(({ kind }) => kind === 'fail');
   const notes: (Said & { fromUs: number })[] = [];
-  if (nextUs !== undefined && nextUs > pod.history.nowUs && decidesUs === undefined) marks.push({ atUs: nextUs, kind: 'event' });
+  if (nextUs !== undefined && nextUs > pod.history.nowUs && decidesUs === undefined)
+    marks.push({ atUs: nextUs, kind: 'event' });
   if (decidesUs !== undefined && decidesUs > pod.history.nowUs) {
     marks.push(...dueFailures(probe, decidesUs).filter(({ atUs }) => atUs > pod.history.nowUs));
     if (probe.probe !== 'readiness')
@@ -207,8 +252,14 @@ function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, histor
   }
   const [last, before] = [beats.at(-1), beats.at(-2)];
   if (probe.probe === 'startup' && last?.result === 'passed') {
-    const passed = before?.result === 'failed' && !before.decides ? `passed at try ${before.count + 1} of ${failureThreshold}` : 'passed';
-    notes.push({ fromUs: last.atUs, words: [...(container.probes.length > 1 ? [`${passed}, so the other probes begin`] : []), passed] });
+    const passed =
+      before?.result === 'failed' && !before.decides
+        ? `passed at try ${before.count + 1} of ${failureThreshold}`
+        : 'passed';
+    notes.push({
+      fromUs: last.atUs,
+      words: [...(container.probes.length > 1 ? [`${passed}, so the other probes begin`] : []), passed],
+    });
   }
   return {
     id: `${containerId(container)}/${probe.probe}`,
@@ -216,8 +267,10 @@ function probeLane(pod: PodBox, container: PodContainer, probe: PodProbe, histor
     place: fieldAt(pod, probe.path),
     isIndented: true,
     summary: { words: [`every ${probe.periodS} s`, `${probe.periodS} s`] },
-    need: hasFailed && pod.history.deletion === undefined ? 'needed' : container.name === pod.focus ? undefined : 'spare',
-    passingProbeOf: !hasFailed && (probe.result === 'passed' || probe.result === 'assumed') ? container.name : undefined,
+    need:
+      hasFailed && pod.history.deletion === undefined ? 'needed' : container.name === pod.focus ? undefined : 'spare',
+    passingProbeOf:
+      !hasFailed && (probe.result === 'passed' || probe.result === 'assumed') ? container.name : undefined,
     marks,
     notes,
   };

@@ -33,7 +33,8 @@ export interface BlameRow {
   readonly blamed: Words;
 }
 
-export type ContainerRow = MeterRow | BlameRow | { readonly height: number; readonly words: Words; readonly look: TextLook };
+export type ContainerRow =
+  MeterRow | BlameRow | { readonly height: number; readonly words: Words; readonly look: TextLook };
 
 export interface ColumnSpace {
   readonly canvas: Canvas;
@@ -52,7 +53,10 @@ const SIGN_WIDTH = 11;
 const MIN_METER_WIDTH = 80;
 
 /** Empty if the state has no room beside the name. */
-export function stateInTitle({ canvas, pod, width }: Pick<ColumnSpace, 'canvas' | 'pod' | 'width'>, container: PodContainer): string {
+export function stateInTitle(
+  { canvas, pod, width }: Pick<ColumnSpace, 'canvas' | 'pod' | 'width'>,
+  container: PodContainer,
+): string {
   const { words, tone } = containerStatus(pod, container);
   return canvas.fit(words, width - TITLE_MARKS - canvas.widthOf(container.name, NAME), { ...toned(tone), cut: 'all' });
 }
@@ -108,7 +112,8 @@ export function containerRows(space: ColumnSpace, container: PodContainer): read
 
   if (isDone && !isWide) {
     if (density.extras.includes('cpu')) add(['Ran once, before the app.', 'Ran once.'], MUTED, 3);
-  } else if (width >= MIN_METER_WIDTH) rows.push(...meterRows(space, container, 'memory'), ...meterRows(space, container, 'cpu'));
+  } else if (width >= MIN_METER_WIDTH)
+    rows.push(...meterRows(space, container, 'memory'), ...meterRows(space, container, 'cpu'));
   if (rows.length === 0 && pod.containers.length > 1 && density.troubles > 2) add([image, shortImage], MUTED);
   return rows;
 }
@@ -139,10 +144,19 @@ function sourceWords(pod: PodBox, { variables }: PodContainer): Words | undefine
 function processWords(container: PodContainer): Words | undefined {
   const { process, isAssumed, state, exit } = container;
   if (isUnreported(container)) return ['started, but not reported yet', 'just started', 'started'];
-  if (process) return [`runs ${process.name} as ${userText(process.uid)}`, `runs as ${userText(process.uid)}`, userText(process.uid)];
+  if (process)
+    return [
+      `runs ${process.name} as ${userText(process.uid)}`,
+      `runs as ${userText(process.uid)}`,
+      userText(process.uid),
+    ];
   if (state === 'running') return isAssumed ? ['its program is not simulated', 'not simulated', ''] : undefined;
   return (
-    exit && [...(state === 'waiting' ? [`no process · last exit code ${exit.code}`] : []), `exit code ${exit.code}`, `exit ${exit.code}`]
+    exit && [
+      ...(state === 'waiting' ? [`no process · last exit code ${exit.code}`] : []),
+      `exit code ${exit.code}`,
+      `exit ${exit.code}`,
+    ]
   );
 }
 
@@ -198,12 +212,19 @@ function symptomsOf(
   ].filter(({ words }) => wordingsOf(words)[0]);
 }
 
-function meterRows({ canvas, pod, density, isWide }: ColumnSpace, container: PodContainer, resource: Resource): readonly MeterRow[] {
+function meterRows(
+  { canvas, pod, density, isWide }: ColumnSpace,
+  container: PodContainer,
+  resource: Resource,
+): readonly MeterRow[] {
   const { limit, request, used } = container[resource];
   const isFailing = resource === 'memory' && (isOutOfMemory(container) || container.faults.includes('leak'));
   const mayDecide = pod.life === 'unscheduled' && request !== undefined && density.troubles > 2;
   const isNeeded =
-    isFailing || container[resource].isThrottled || mayDecide || canvas.room.selected === `${containerId(container)}/${resource}`;
+    isFailing ||
+    container[resource].isThrottled ||
+    mayDecide ||
+    canvas.room.selected === `${containerId(container)}/${resource}`;
   const isEmpty = used === 'none' && limit === undefined && request === undefined;
   if (!(isWide && isNeeded) && (isEmpty || !density.extras.includes(resource))) return [];
   const hasScale = isWide && density.hasMeterScales;

@@ -31,7 +31,11 @@ export function fencesOf(pod: PodBox, container: PodContainer, linux: ContainerL
   return [whatItSees(pod, container, linux), whatItMayUse(container, linux), whatItMayDo(linux)];
 }
 
-function whatItSees(pod: PodBox, { name, path }: PodContainer, { namespaces, target, isRootReadOnly }: ContainerLinux): Fence {
+function whatItSees(
+  pod: PodBox,
+  { name, path }: PodContainer,
+  { namespaces, target, isRootReadOnly }: ContainerLinux,
+): Fence {
   const processes: Readonly<Record<typeof namespaces.pid, Said>> = {
     container: { words: 'only its own' },
     pod: { words: 'all of the pod' },
@@ -46,7 +50,10 @@ function whatItSees(pod: PodBox, { name, path }: PodContainer, { namespaces, tar
     path,
     facts: [
       { name: 'Processes', ...processes[namespaces.pid] },
-      { name: 'Files', words: volumes > 0 ? [`${image}, ${counted(volumes, 'volume')}`, `${image} +${volumes}`] : image },
+      {
+        name: 'Files',
+        words: volumes > 0 ? [`${image}, ${counted(volumes, 'volume')}`, `${image} +${volumes}`] : image,
+      },
     ],
     more: `Namespaces of its own: ${listed(
       Object.entries(namespaces).flatMap(([key, owner]) => (owner === 'container' ? key : [])),
@@ -61,11 +68,16 @@ function whatItMayUse({ memory, cpu }: PodContainer, { cgroup, cpuWeight }: Cont
     term: 'cgroup',
     path: memory.path,
     facts: [
-      { name: 'Memory', words: memory.limit === undefined ? 'no limit' : `${amountText('memory', memory.limit)}, then killed` },
+      {
+        name: 'Memory',
+        words: memory.limit === undefined ? 'no limit' : `${amountText('memory', memory.limit)}, then killed`,
+      },
       {
         name: 'CPU',
         words:
-          cpu.limit === undefined ? 'no limit' : `${amountText('cpu', cpu.limit)}, ${cpu.isThrottled ? 'throttled now' : 'then throttled'}`,
+          cpu.limit === undefined
+            ? 'no limit'
+            : `${amountText('cpu', cpu.limit)}, ${cpu.isThrottled ? 'throttled now' : 'then throttled'}`,
         tone: cpu.isThrottled ? 'warn' : undefined,
       },
     ],
@@ -77,7 +89,11 @@ function whatItMayDo(linux: ContainerLinux): Fence {
   const { uid, capabilities, isPrivileged, securityProfile } = linux;
   const user = uid === undefined ? 'unknown' : uid === 0 ? 'root' : String(uid);
   const count = `${capabilities.length || 'no'} ${capabilities.length === 1 ? 'capability' : 'capabilities'}`;
-  const rights = isPrivileged ? ['privileged'] : uid === undefined ? ['set by the image'] : [count, `${capabilities.length} caps`];
+  const rights = isPrivileged
+    ? ['privileged']
+    : uid === undefined
+      ? ['set by the image']
+      : [count, `${capabilities.length} caps`];
   return {
     title: 'What it may do',
     term: 'security',
@@ -96,7 +112,9 @@ function whatItMayDo(linux: ContainerLinux): Fence {
       },
       {
         name: linux.securityModule,
-        ...(securityProfile === 'unconfined' ? { words: 'unconfined', tone: 'warn' } : { words: `${securityProfile} profile` }),
+        ...(securityProfile === 'unconfined'
+          ? { words: 'unconfined', tone: 'warn' }
+          : { words: `${securityProfile} profile` }),
       },
       { name: 'Escalation', words: linux.canGainRights ? 'allowed' : 'blocked' },
     ],

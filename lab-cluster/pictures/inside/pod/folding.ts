@@ -22,7 +22,10 @@ export function holdsSelection(id: string, selected: string | undefined): boolea
   return `${selected}/`.startsWith(`${id}/`);
 }
 
-export function foldList<Entry>(entries: readonly Entry[], { most, selected, idOf, weightOf }: Folding<Entry>): Folded<Entry> {
+export function foldList<Entry>(
+  entries: readonly Entry[],
+  { most, selected, idOf, weightOf }: Folding<Entry>,
+): Folded<Entry> {
   const index = entries.findIndex((entry) => holdsSelection(idOf(entry), selected));
   const chosen = entries[index];
   const heaviest = [...entries].sort((a, b) => weightOf(b) - weightOf(a)).slice(0, most);

@@ -20,12 +20,26 @@ const MIN_COLUMN_WIDTH = 210;
 
 export function paintLinux(pod: PodBox, room: Room): Painted {
   const canvas = new Canvas(room, { width: 560, height: 510 });
-  const band = stackedBands(canvas.height, [26, 16, 43, 43, 43, 19, 13, 22, 5, 3, 21], [38, 26, 70, 70, 100, 44, 34, 44, 10, 10, 44]);
+  const band = stackedBands(
+    canvas.height,
+    [26, 16, 43, 43, 43, 19, 13, 22, 5, 3, 21],
+    [38, 26, 70, 70, 100, 44, 34, 44, 10, 10, 44],
+  );
   const alive = pod.containers.filter(({ linux, isFailing }) => linux !== undefined || isFailing);
   const candidates = alive.length > 0 ? alive : pod.containers;
   const width = Math.min(canvas.width - 16, 220 + 240 * Math.min(3, candidates.length));
-  const frame = areaAt((canvas.width - width) / 2, band(BAND.head).y, width, band(BAND.foot).bottom - band(BAND.head).y);
-  const containers = foldContainers(pod, candidates, Math.min(3, Math.floor((width - 50) / MIN_COLUMN_WIDTH)), room.selected);
+  const frame = areaAt(
+    (canvas.width - width) / 2,
+    band(BAND.head).y,
+    width,
+    band(BAND.foot).bottom - band(BAND.head).y,
+  );
+  const containers = foldContainers(
+    pod,
+    candidates,
+    Math.min(3, Math.floor((width - 50) / MIN_COLUMN_WIDTH)),
+    room.selected,
+  );
   paintPodFrame(canvas, pod, frame, band(BAND.head).height);
   const top = band(BAND.fences).y;
   const height = band(BAND.process).bottom + band(BAND.rims).height * 0.69 - top;
@@ -69,17 +83,25 @@ function paintContainer(canvas: Canvas, pod: PodBox, container: PodContainer, ba
     const { words, tone } = containerStatus(pod, container);
     paintBody(canvas, outer, 'idle', 'plain', 14);
     canvas.text(words, outer.midX, outer.midY - 9, outer.width - 12, { ...toned(tone), anchor: 'middle' });
-    canvas.text('No process, so no fences', outer.midX, outer.midY + 9, outer.width - 12, { ...MUTED, anchor: 'middle' });
+    canvas.text('No process, so no fences', outer.midX, outer.midY + 9, outer.width - 12, {
+      ...MUTED,
+      anchor: 'middle',
+    });
     return;
   }
   const rim = band(BAND.rims).height * 0.23;
   const inset = Math.max(5, rim);
-  if (pod.pause) pen.path(`M${pair(at(outer.midX, outer.bottom))}V${short(band(BAND.sandbox).y)}`, { stroke: 'traffic', width: 3 });
+  if (pod.pause)
+    pen.path(`M${pair(at(outer.midX, outer.bottom))}V${short(band(BAND.sandbox).y)}`, { stroke: 'traffic', width: 3 });
   for (const [depth, fence] of fencesOf(pod, container, linux).entries()) {
     const box = band(BAND.fences + depth, outer.x + depth * inset, outer.width - 2 * depth * inset);
-    pen.rect({ ...box, height: outer.bottom - depth * rim - box.y }, 14 - 2 * depth, { fill: FENCE_FILLS[depth], stroke: 'run' });
-    canvas.part({ id: `${id}/${fence.term}`, label: `${name}: ${fenceText(fence)}`, box, place: fieldAt(pod, fence.path) }, () =>
-      paintFence(canvas, fence, box, band(BAND.fences + 1).height >= 62 ? depth + 1 : undefined),
+    pen.rect({ ...box, height: outer.bottom - depth * rim - box.y }, 14 - 2 * depth, {
+      fill: FENCE_FILLS[depth],
+      stroke: 'run',
+    });
+    canvas.part(
+      { id: `${id}/${fence.term}`, label: `${name}: ${fenceText(fence)}`, box, place: fieldAt(pod, fence.path) },
+      () => paintFence(canvas, fence, box, band(BAND.fences + 1).height >= 62 ? depth + 1 : undefined),
     );
   }
   const box = band(BAND.process, outer.x + 3 * inset, outer.width - 6 * inset);
@@ -88,10 +110,14 @@ function paintContainer(canvas: Canvas, pod: PodBox, container: PodContainer, ba
     paintBody(canvas, box, container.isAssumed ? 'assumed' : 'run', container.isAssumed ? 'plain' : 'solid', 7);
     const look = { ...(container.isAssumed ? STRONG : ON_SOLID), anchor: 'middle' } as const;
     const pid = linux.pid === undefined ? '' : `, PID ${linux.pid}`;
-    if (box.height < 32) canvas.text([`${program}, ${pids}`, program + pid, program], box.midX, box.midY, box.width - 8, look);
+    if (box.height < 32)
+      canvas.text([`${program}, ${pids}`, program + pid, program], box.midX, box.midY, box.width - 8, look);
     else {
       canvas.text(program, box.midX, box.midY - 7, box.width - 8, { ...look, size: 12 });
-      canvas.text([pids, pids.replace(' here', ''), pid.slice(2)], box.midX, box.midY + 8, box.width - 8, { ...look, face: 'regular' });
+      canvas.text([pids, pids.replace(' here', ''), pid.slice(2)], box.midX, box.midY + 8, box.width - 8, {
+        ...look,
+        face: 'regular',
+      });
     }
   });
 }
@@ -101,7 +127,8 @@ function paintFence(canvas: Canvas, { title, term, facts }: Fence, box: Area, nu
   const [left, right] = [box.x + 9, box.right - 9];
   const [top, indent, pitch] = number === undefined ? [box.y + 10, 0, 12.5] : [box.y + 16, 22, 15.5];
   if (number !== undefined) paintNumber(canvas.pen, number, at(left + 8, top), { ink: 'run', state: 'now', radius: 8 });
-  const used = indent + canvas.text(title, left + indent, top, right - left - indent, number === undefined ? STRONG : NAME);
+  const used =
+    indent + canvas.text(title, left + indent, top, right - left - indent, number === undefined ? STRONG : NAME);
   canvas.text(term, right, top, right - left - used - 4, { ...toned('run'), anchor: 'end', cut: 'all' });
   for (const [index, { name, words, tone }] of facts.entries()) {
     const y = top + (number === undefined ? 0 : 5) + pitch * (index + 1);
@@ -119,12 +146,18 @@ function namedText({ name, detail }: NamedBox): string {
   return `${inFull(name)}. ${inFull(detail?.words)}`;
 }
 
-function processTexts({ process, isAssumed }: PodContainer, { pid, nodePid }: ContainerLinux): readonly [string, string] {
+function processTexts(
+  { process, isAssumed }: PodContainer,
+  { pid, nodePid }: ContainerLinux,
+): readonly [string, string] {
   const pids = [
     ...(pid === undefined || pid === nodePid ? [] : [`${pid} here`]),
     ...(nodePid === undefined ? [] : [`${nodePid} on the node`]),
   ];
-  return [`Process: ${process?.name ?? (isAssumed ? 'not simulated' : 'unknown')}`, `PID ${pids.join(', ') || 'not recorded'}`];
+  return [
+    `Process: ${process?.name ?? (isAssumed ? 'not simulated' : 'unknown')}`,
+    `PID ${pids.join(', ') || 'not recorded'}`,
+  ];
 }
 
 function sandboxOf(pod: PodBox): NamedBox {
@@ -157,6 +190,8 @@ function kernelOf(pod: PodBox): NamedBox {
 
   return {
     ...kernel,
-    detail: { words: [`All pods on ${pod.node ?? 'a node'} share it. It enforces every fence.`, 'It enforces every fence.'] },
+    detail: {
+      words: [`All pods on ${pod.node ?? 'a node'} share it. It enforces every fence.`, 'It enforces every fence.'],
+    },
   };
 }

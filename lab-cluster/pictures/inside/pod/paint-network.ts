@@ -47,9 +47,14 @@ export function paintNetwork(plan: PodPlan): void {
     const column = plan.columns.find((each) => each.container === container)?.box;
     const stem = chip.right - 9;
     if (isOpen && pod.volumes.length === 0 && column && stem > column.x + 8 && stem < column.right - 8)
-      canvas.pen.path(`M${pair(at(stem, column.bottom + 1))}V${short(chip.y)}`, { stroke: 'traffic', width: isFed ? 3 : 1.2 });
+      canvas.pen.path(`M${pair(at(stem, column.bottom + 1))}V${short(chip.y)}`, {
+        stroke: 'traffic',
+        width: isFed ? 3 : 1.2,
+      });
     const form = isOpen && isFed ? 'solid' : isOpen || port.state === 'loopback' ? 'outline' : 'due';
-    canvas.part({ id, label, box: chip, place: fieldAt(pod, port.path) }, () => paintChip(canvas, chip, text, portTone(pod, port), form));
+    canvas.part({ id, label, box: chip, place: fieldAt(pod, port.path) }, () =>
+      paintChip(canvas, chip, text, portTone(pod, port), form),
+    );
     left += own;
   }
 }
@@ -95,7 +100,10 @@ function fittingPorts({ canvas, pod, wide }: PodPlan, room: number) {
         (container === wide ? 2 : 0) +
         (port.state === 'open' ? 1 : 0),
     });
-    return { ...folded, width: folded.shown.reduce((sum, { width }) => sum + width, folded.hidden.length > 0 ? FOLD : 0) };
+    return {
+      ...folded,
+      width: folded.shown.reduce((sum, { width }) => sum + width, folded.hidden.length > 0 ? FOLD : 0),
+    };
   };
   return (
     [attempt(4, true), ...[4, 3, 2, 1].map((most) => attempt(most, false))].find(({ width }) => width <= room) ??
@@ -109,6 +117,10 @@ function networkWords({ ip, life, isHostNetwork, containers, restarts }: PodBox)
     return ip === undefined ? 'the pod has ended' : ['released when the pod ended', 'released'];
   if (ip === undefined) return life === 'unscheduled' ? 'it needs a node first' : 'none is reported yet';
   if (containers.length > 1)
-    return ['The sandbox: one IP and one localhost for all containers', 'One IP and one localhost for all containers', 'one IP for all'];
+    return [
+      'The sandbox: one IP and one localhost for all containers',
+      'One IP and one localhost for all containers',
+      'one IP for all',
+    ];
   return restarts > 0 ? ['a restart keeps the IP', 'the IP stays'] : ['the pod’s IP address', 'the pod’s IP'];
 }

@@ -33,7 +33,13 @@ interface Supply {
 const NAME_INSET = 36;
 const SERVICE_FOLD = 22;
 const MIN_WIRE = 18;
-const SOURCE_ICONS = { ConfigMap: 'file', Secret: 'secret', PersistentVolumeClaim: 'claim', hostPath: 'node', nfs: 'folder' } as const;
+const SOURCE_ICONS = {
+  ConfigMap: 'file',
+  Secret: 'secret',
+  PersistentVolumeClaim: 'claim',
+  hostPath: 'node',
+  nfs: 'folder',
+} as const;
 
 export function paintOutside(plan: PodPlan): void {
   const supplies = suppliesOf(plan);
@@ -53,7 +59,10 @@ function hasWireWords({ pod }: PodPlan): boolean {
   return pod.containers.length === 1;
 }
 
-/** Long names, as Helm makes them, take the room of the wires that have nothing to say. All such boxes begin at one line. */
+/**
+ * Long names, as Helm makes them, take the room of the wires that have nothing to say. All such boxes begin at one
+ * line.
+ */
 function widened(plan: PodPlan, box: Area): Area {
   const { canvas, pod, outside, frame } = plan;
   const widest = Math.max(0, ...[...pod.sources, ...pod.services].map(({ name }) => canvas.widthOf(name)));
@@ -74,12 +83,17 @@ function paintWire(plan: PodPlan, { words, tone, form }: Wire, x: number, y: num
   });
   const look = isTrouble(tone) || tone === 'good' ? toned(tone) : MUTED;
   if (hasWireWords(plan) && from === outside.x)
-    canvas.text(words, (frame.right + outside.x) / 2, y - 9, outside.x - frame.right - 4, { ...look, anchor: 'middle' });
+    canvas.text(words, (frame.right + outside.x) / 2, y - 9, outside.x - frame.right - 4, {
+      ...look,
+      anchor: 'middle',
+    });
 }
 
 /** A wire ends at the frame where it would point at another container. */
 function wireEnd({ columns, frame }: PodPlan, column: Column, y: number): number {
-  return column === columns.at(-1) && y > column.box.y + 4 && y < column.box.bottom - 4 ? column.box.right : frame.right;
+  return column === columns.at(-1) && y > column.box.y + 4 && y < column.box.bottom - 4
+    ? column.box.right
+    : frame.right;
 }
 
 function paintKubelet(plan: PodPlan, column: Column, floor: number): Area {
@@ -89,16 +103,26 @@ function paintKubelet(plan: PodPlan, column: Column, floor: number): Area {
   const wires = hasWireWords(plan) ? all : worst ? [worst] : all.slice(0, 1);
   const height = Math.min(wires.length > 1 ? 58 : 44, floor - outside.y);
   const kernel = isOutOfMemory(column.container) ? 34 : 0;
-  const box = areaAt(outside.x, Math.max(outside.y, Math.min(column.box.y, floor - height - kernel)), outside.width, height);
+  const box = areaAt(
+    outside.x,
+    Math.max(outside.y, Math.min(column.box.y, floor - height - kernel)),
+    outside.width,
+    height,
+  );
   const detail = worst && !hasWireWords(plan) ? { words: worst.words ?? doing, tone: worst.tone } : { words: doing };
   const who: NamedBox =
     pod.node === undefined
       ? { tone: 'decide', icon: 'scheduler', name: 'Scheduler' }
       : { tone: pod.isNodeLost ? 'bad' : 'run', icon: 'kubelet', name: 'kubelet' };
-  const label = [pod.node === undefined ? 'Scheduler' : `kubelet on ${pod.node}`, ...all.flatMap(({ words }) => inFull(words) || [])].join(
-    ', ',
-  );
-  const opens = { kind: pod.node === undefined ? 'scheduler' : 'node', name: pod.node ?? '', follows: pod.key } as const;
+  const label = [
+    pod.node === undefined ? 'Scheduler' : `kubelet on ${pod.node}`,
+    ...all.flatMap(({ words }) => inFull(words) || []),
+  ].join(', ');
+  const opens = {
+    kind: pod.node === undefined ? 'scheduler' : 'node',
+    name: pod.node ?? '',
+    follows: pod.key,
+  } as const;
   canvas.part({ id: 'kubelet', label, box, opens }, () =>
     paintNamed(canvas, box, { ...who, detail, isComponent: true, form: isActing ? 'acting' : 'plain' }),
   );
@@ -109,7 +133,12 @@ function paintKubelet(plan: PodPlan, column: Column, floor: number): Area {
     const area = areaAt(frame.right + 2, y - 18, outside.x - frame.right - 4, 23);
     if (probe && hasWireWords(plan))
       canvas.part(
-        { id: `${containerId(column.container)}/${probe.probe}`, label: probeLabel(probe), box: area, place: fieldAt(pod, probe.path) },
+        {
+          id: `${containerId(column.container)}/${probe.probe}`,
+          label: probeLabel(probe),
+          box: area,
+          place: fieldAt(pod, probe.path),
+        },
         draw,
       );
     else draw();
@@ -123,14 +152,16 @@ function paintKernel(plan: PodPlan, column: Column, top: number, floor: number):
   if (height < 20) return;
   const box = areaAt(outside.x, Math.min(top + 22, floor - height), outside.width, height);
   const label = `The kernel killed ${column.container.name}, which ran out of memory`;
-  canvas.part({ id: `${containerId(column.container)}/kernel`, label, box, place: fieldAt(pod, column.container.memory.path) }, () =>
-    paintNamed(canvas, box, {
-      tone: 'bad',
-      icon: 'kernel',
-      name: 'Kernel',
-      detail: { words: ['enforces limits', 'OOM kill'] },
-      isComponent: true,
-    }),
+  canvas.part(
+    { id: `${containerId(column.container)}/kernel`, label, box, place: fieldAt(pod, column.container.memory.path) },
+    () =>
+      paintNamed(canvas, box, {
+        tone: 'bad',
+        icon: 'kernel',
+        name: 'Kernel',
+        detail: { words: ['enforces limits', 'OOM kill'] },
+        isComponent: true,
+      }),
   );
   paintWire(plan, { words: 'killed it', tone: 'bad' }, wireEnd(plan, column, box.midY), box.midY);
 }
@@ -144,7 +175,13 @@ function paintRace({ canvas, pod, outside, network }: PodPlan, top: number): voi
   const delay = `${periodText(deletion.rulesUs - deletion.atUs)} later`;
   const label = `The API server tells the kubelet and kube-proxy of the deletion. The Service’s rules change ${delay}. Real gaps vary.`;
   canvas.part({ id: 'api', label, box }, () =>
-    paintNamed(canvas, box, { tone: 'store', icon: 'api', name: 'API server', detail: { words: 'tells both' }, isComponent: true }),
+    paintNamed(canvas, box, {
+      tone: 'store',
+      icon: 'api',
+      name: 'API server',
+      detail: { words: 'tells both' },
+      isComponent: true,
+    }),
   );
   const x = box.x + 15;
   paintArrow(canvas.pen, [at(x, box.y), at(x, top)], { ink: 'store', line: 'dashed' });
@@ -156,7 +193,13 @@ function paintRace({ canvas, pod, outside, network }: PodPlan, top: number): voi
 
 function suppliesOf({ pod, variables, volumes }: PodPlan): readonly Supply[] {
   const rows = [
-    ...variables.shelves.map(({ id, entry, box }) => ({ id, box, keys: [entry.source], state: variableState(pod, entry), isCopy: true })),
+    ...variables.shelves.map(({ id, entry, box }) => ({
+      id,
+      box,
+      keys: [entry.source],
+      state: variableState(pod, entry),
+      isCopy: true,
+    })),
     ...volumes.shelves.map(({ id, entry, box }) => ({
       id,
       box,
@@ -191,7 +234,12 @@ function suppliesOf({ pod, variables, volumes }: PodPlan): readonly Supply[] {
 function supplyBox({ outside, density }: PodPlan, { wires }: Supply): Area {
   const levels = wires.map(({ to }) => to.midY);
   const height = Math.min(31, density.pitch - 2);
-  return areaAt(outside.x, Math.min(...levels) - height / 2, outside.width, Math.max(...levels) - Math.min(...levels) + height);
+  return areaAt(
+    outside.x,
+    Math.min(...levels) - height / 2,
+    outside.width,
+    Math.max(...levels) - Math.min(...levels) + height,
+  );
 }
 
 function paintSupply(plan: PodPlan, supply: Supply): void {
@@ -241,15 +289,23 @@ function paintSupply(plan: PodPlan, supply: Supply): void {
 function paintService(plan: PodPlan): void {
   const { canvas, pod, outside, network } = plan;
   const idOf = ({ name }: PodService): string => `service/${name}`;
-  const weightOf = (service: PodService): number => (serviceWire(pod, service).tone === 'bad' ? 2 : service.sendsHere ? 1 : 0);
+  const weightOf = (service: PodService): number =>
+    serviceWire(pod, service).tone === 'bad' ? 2 : service.sendsHere ? 1 : 0;
   const { shown, hidden, next } = foldList(pod.services, { most: 1, selected: canvas.room.selected, idOf, weightOf });
   const [service] = shown;
   if (service === undefined) return;
   const height = Math.min(38, network.height);
-  const narrow = areaAt(outside.x, network.midY - height / 2, outside.width - (hidden.length > 0 ? SERVICE_FOLD : 0), height);
+  const narrow = areaAt(
+    outside.x,
+    network.midY - height / 2,
+    outside.width - (hidden.length > 0 ? SERVICE_FOLD : 0),
+    height,
+  );
   const wire = serviceWire(pod, service);
   const box =
-    wire.tone === 'traffic' && service.endpoint === 'ready' && pod.life === 'active' && !pod.isNodeLost ? widened(plan, narrow) : narrow;
+    wire.tone === 'traffic' && service.endpoint === 'ready' && pod.life === 'active' && !pod.isNodeLost
+      ? widened(plan, narrow)
+      : narrow;
   const trouble =
     !hasWireWords(plan) && wire.tone === 'bad'
       ? { words: [inFull(wire.words), inFull(wire.words).replace('sends ', '')], tone: wire.tone }
@@ -276,6 +332,9 @@ function serviceWire({ life, containers, isNodeLost }: PodBox, { sendsHere, targ
       : { words: 'sends no more', tone: 'idle', form: 'cut' };
   const refused = refusedPort(containers, targetPorts);
   const tone = refused === undefined ? 'traffic' : 'bad';
-  if (endpoint !== 'ready' || life !== 'active' || isNodeLost) return { words: ['still sends here', 'still sends'], tone, form: 'traffic' };
-  return refused === undefined ? { words: 'sends here', tone, form: 'traffic' } : { words: `:${refused} refuses`, tone, form: 'cut' };
+  if (endpoint !== 'ready' || life !== 'active' || isNodeLost)
+    return { words: ['still sends here', 'still sends'], tone, form: 'traffic' };
+  return refused === undefined
+    ? { words: 'sends here', tone, form: 'traffic' }
+    : { words: `:${refused} refuses`, tone, form: 'cut' };
 }

@@ -32,6 +32,7 @@ function paintBanner({ canvas, pod, banner }: PodPlan): void {
   canvas.part({ id: 'problem', label: text, box }, () => {
     paintBody(canvas, box, tone, 'soft', 7);
     paintSign(canvas, at(box.x + 13, top), tone);
-    for (const [index, line] of lines.entries()) canvas.text(line, box.x + 24, top + index * LINE_HEIGHT, box.width - 28, causeLook(tone));
+    for (const [index, line] of lines.entries())
+      canvas.text(line, box.x + 24, top + index * LINE_HEIGHT, box.width - 28, causeLook(tone));
   });
 }

@@ -36,7 +36,13 @@ export function paintVolumes(plan: PodPlan): void {
       most,
     )}`;
   canvas.part({ id: 'volumes', label: named(20), box: fold, action: next }, () =>
-    canvas.text([named(4), named(3), named(2), count], fold.x + 8, fold.midY + 1, fold.width - 16, tone ? toned(tone) : { ink: 'link' }),
+    canvas.text(
+      [named(4), named(3), named(2), count],
+      fold.x + 8,
+      fold.midY + 1,
+      fold.width - 16,
+      tone ? toned(tone) : { ink: 'link' },
+    ),
   );
 }
 
@@ -44,7 +50,9 @@ function paintVolume({ canvas, pod, columns }: PodPlan, { id, entry: volume, box
   const dots = columns.flatMap(({ container, box }) => {
     const own = volume.mounts.filter((mount) => mount.container === container.name);
     const mount = own.find(({ file }) => file?.freshness === 'stale') ?? own.find(({ file }) => file) ?? own[0];
-    return mount ? { mount, words: mountWords(mount, own.length - 1), x: box.x, isLive: container.state === 'running' } : [];
+    return mount
+      ? { mount, words: mountWords(mount, own.length - 1), x: box.x, isLive: container.state === 'running' }
+      : [];
   });
   const left = Math.min(dots[0]?.x ?? whole.x, whole.right - 150);
   const box = areaAt(left, whole.y, whole.right - left, whole.height);
@@ -77,7 +85,11 @@ function paintVolume({ canvas, pod, columns }: PodPlan, { id, entry: volume, box
   for (const [index, { mount, words, x, isLive }] of dots.entries()) {
     const look = { ...(isLive ? STRONG : MUTED), cut: 'middle' } as const;
     const isRepeated = dots[index - 1]?.words[0] === words[0];
-    const text = canvas.fit(isRepeated ? [...words, '(same path)', '(same)'] : words, (dots[index + 1]?.x ?? end - 2) - x - 21, look);
+    const text = canvas.fit(
+      isRepeated ? [...words, '(same path)', '(same)'] : words,
+      (dots[index + 1]?.x ?? end - 2) - x - 21,
+      look,
+    );
     const area = areaAt(x + 5, box.y, 18 + canvas.widthOf(text, look), box.height);
     canvas.part(
       {
@@ -100,5 +112,7 @@ function mountWords({ mountPath, file, subPath }: PodMount, others: number): rea
   const more = others > 0 ? ` +${others}` : '';
   if (file === undefined) return [mountPath + more];
   const path = subPath === undefined ? `${mountPath.replace(/\/$/, '')}/${file.name}` : mountPath;
-  return [...(file.value === undefined ? [] : [`${path}: ${file.value}`, `${file.name}: ${file.value}`]), path].map((text) => text + more);
+  return [...(file.value === undefined ? [] : [`${path}: ${file.value}`, `${file.name}: ${file.value}`]), path].map(
+    (text) => text + more,
+  );
 }

@@ -38,7 +38,10 @@ export function paintPodFrame(canvas: Canvas, pod: PodBox, frame: Area, headHeig
     const x = head.x + 35;
     const width = head.right - x;
     const look = { ...NAME, cut: 'name' } as const;
-    if (headHeight >= 38 && (frame.width < 340 || canvas.widthOf(names[1], NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)) {
+    if (
+      headHeight >= 38 &&
+      (frame.width < 340 || canvas.widthOf(names[1], NAME) + canvas.widthOf(words, toned(tone)) + 8 > width)
+    ) {
       canvas.text(names, x, head.midY - 7, width, look);
       canvas.text(words, x, head.midY + 8, width, statusLook);
     } else {
@@ -62,14 +65,22 @@ export function worstTone(states: readonly (State | undefined)[]): 'bad' | 'warn
   return (['bad', 'warn'] as const).find((tone) => states.some((state) => state?.tone === tone));
 }
 
-export function paintContainerFold(canvas: Canvas, pod: PodBox, { hidden, next }: Folded<PodContainer>, box: Area): void {
+export function paintContainerFold(
+  canvas: Canvas,
+  pod: PodBox,
+  { hidden, next }: Folded<PodContainer>,
+  box: Area,
+): void {
   if (hidden.length === 0) return;
   const states = hidden.map((container) => containerStatus(pod, container));
   const tone = worstTone(states);
   const label = `${counted(hidden.length, 'more container')}: ${hidden.map(({ name }, index) => `${name} (${inFull(states[index]?.words)})`).join(', ')}`;
   canvas.part({ id: 'containers', label, box, action: next }, () => {
     paintBody(canvas, box, tone ?? 'run');
-    canvas.text(`+${hidden.length}`, box.midX, box.y + 14, box.width - 2, { ...(tone ? toned(tone) : { ink: 'link' }), anchor: 'middle' });
+    canvas.text(`+${hidden.length}`, box.midX, box.y + 14, box.width - 2, {
+      ...(tone ? toned(tone) : { ink: 'link' }),
+      anchor: 'middle',
+    });
     for (const [index, state] of states.entries()) {
       const y = box.y + 33 + 16 * index;
       if (y + 8 < box.bottom) paintSign(canvas, at(box.midX, y), state.tone);

@@ -22,7 +22,8 @@ export function podLanes(pod: PodBox): Lanes {
   );
   const deletion = history.deletion && history.deletion.atUs <= history.untilUs ? history.deletion : undefined;
   const edit =
-    history.edit && (pod.point.topic === 'config' || isOnScale(pod, { fromUs: history.edit.atUs, untilUs: history.edit.atUs }))
+    history.edit &&
+    (pod.point.topic === 'config' || isOnScale(pod, { fromUs: history.edit.atUs, untilUs: history.edit.atUs }))
       ? history.edit
       : undefined;
   const isRace = deletion !== undefined && history.routed.some((period) => isOnScale(pod, period));
@@ -72,14 +73,23 @@ function recordLanes({ history, node }: PodBox): readonly Lane[] {
       name: 'Node',
       need: 'needed',
       summary: { words: node ?? 'none' },
-      bars: [{ fromUs: createdUs, toUs: scheduledUs ?? deletion?.goneUs, tone: 'warn', words: ['waits for a node', 'waits'] }],
+      bars: [
+        {
+          fromUs: createdUs,
+          toUs: scheduledUs ?? deletion?.goneUs,
+          tone: 'warn',
+          words: ['waits for a node', 'waits'],
+        },
+      ],
     });
   return lanes;
 }
 
 function readyBars(pod: PodBox, periods: readonly Period[], words: readonly string[]): readonly LaneBar[] {
   const tone = successTone(pod);
-  return periods.map((period) => barOver(period, { tone, words: tone === 'assumed' ? [`≈ ${words.at(-1)}`, '≈'] : words }));
+  return periods.map((period) =>
+    barOver(period, { tone, words: tone === 'assumed' ? [`≈ ${words.at(-1)}`, '≈'] : words }),
+  );
 }
 
 function readyLane(pod: PodBox): Lane {
@@ -89,7 +99,8 @@ function readyLane(pod: PodBox): Lane {
   const gaps = ready.flatMap(({ untilUs }, index): LaneBar[] => {
     const toUs = ready[index + 1]?.fromUs ?? deletion?.goneUs;
     if (untilUs === undefined || untilUs === toUs) return [];
-    if (index === ready.length - 1 && pod.life !== 'active') return [{ fromUs: untilUs, toUs, tone: 'idle', words: 'no' }];
+    if (index === ready.length - 1 && pod.life !== 'active')
+      return [{ fromUs: untilUs, toUs, tone: 'idle', words: 'no' }];
     const isOut = hasService && routed.some((period) => period.untilUs !== undefined && period.untilUs >= untilUs);
     return [{ fromUs: untilUs, toUs, tone: 'warn', words: [...(isOut ? ['no: out of the Service'] : []), 'no'] }];
   });
@@ -106,7 +117,13 @@ function readyLane(pod: PodBox): Lane {
 }
 
 function graceLane({ point: { topic } }: PodBox, { atUs, graceS }: PodDeletion): Lane {
-  const bar: LaneBar = { fromUs: atUs, toUs: atUs + graceS * 1e6, tone: 'idle', form: 'deadline', words: `${graceS} s to stop` };
+  const bar: LaneBar = {
+    fromUs: atUs,
+    toUs: atUs + graceS * 1e6,
+    tone: 'idle',
+    form: 'deadline',
+    words: `${graceS} s to stop`,
+  };
   return {
     id: 'grace',
     name: ['Grace period', 'Grace'],
@@ -123,7 +140,9 @@ function serviceLanes(pod: PodBox, { endpointUs, rulesUs, goneUs }: PodDeletion)
   );
   const after = (fromUs: number | undefined, toUs: number | undefined, words: readonly string[]): LaneBar[] =>
     fromUs === undefined ? [] : [{ fromUs, toUs, tone: 'idle', words }];
-  const sending = routed.map((period) => barOver(period, { tone: 'traffic', words: ['still send requests here', 'send here'] }));
+  const sending = routed.map((period) =>
+    barOver(period, { tone: 'traffic', words: ['still send requests here', 'send here'] }),
+  );
   return [
     {
       id: 'endpoint',
@@ -144,7 +163,11 @@ function requestLane(pod: PodBox, isNeeded: boolean): Lane {
   const { requests, fromUs, deletion } = pod.history;
   const lane = { id: 'requests', name: 'Requests', need: isNeeded ? 'needed' : undefined } as const;
   if (requests.length === 0)
-    return { ...lane, summary: { words: 'not tested' }, notes: [{ fromUs, words: ['no traffic reached this pod', 'no traffic'] }] };
+    return {
+      ...lane,
+      summary: { words: 'not tested' },
+      notes: [{ fromUs, words: ['no traffic reached this pod', 'no traffic'] }],
+    };
   const lost = requests.filter(({ result }) => result !== 'answered');
   const count = lost.reduce((sum, request) => sum + request.count, 0);
   const verb = count > 0 && lost.every(({ result }) => result === 'refused') ? 'refused' : 'failed';
@@ -157,7 +180,11 @@ function requestLane(pod: PodBox, isNeeded: boolean): Lane {
   return {
     ...lane,
     summary,
-    marks: requests.map(({ atUs, result }) => ({ atUs, kind: result === 'answered' ? 'request' : 'fail', label: result })),
+    marks: requests.map(({ atUs, result }) => ({
+      atUs,
+      kind: result === 'answered' ? 'request' : 'fail',
+      label: result,
+    })),
   };
 }
 
@@ -167,23 +194,35 @@ function editLanes(pod: PodBox, edit: ConfigEdit): readonly Lane[] {
     const isNew = !isStale && fromUs >= edit.atUs;
     const age = isNew ? 'new' : 'old';
     const text = edit.kind === 'Secret' ? `the ${age} value` : value === undefined ? 'not set' : `“${value}”`;
-    if (!isStale) return barOver(period, { tone: 'store', words: [text, `${age} value`, age], form: isNew ? 'solid' : undefined });
+    if (!isStale)
+      return barOver(period, { tone: 'store', words: [text, `${age} value`, age], form: isNew ? 'solid' : undefined });
     const until = needsRestart
       ? 'until a restart'
       : untilUs === undefined
         ? 'until the kubelet syncs'
         : `for ${periodText(untilUs - fromUs)}`;
-    return barOver(period, { tone: 'warn', words: [`still ${text}, ${until}`, `still ${text}`, `stale ${until}`, 'stale'] });
+    return barOver(period, {
+      tone: 'warn',
+      words: [`still ${text}, ${until}`, `still ${text}`, `stale ${until}`, 'stale'],
+    });
   };
   const copy = (id: string, name: string, periods: readonly ValuePeriod[], needsRestart: boolean): readonly Lane[] => {
     const now = periods.find(({ fromUs, untilUs = Infinity }) => fromUs <= pod.atUs && pod.atUs < untilUs);
     const summary: Said | undefined =
       now && (now.isStale ? { words: 'stale', tone: 'warn' } : { words: 'current', tone: successTone(pod) });
-    return periods.length === 0 ? [] : [{ id, name, need, summary, bars: periods.map((period) => barOf(period, needsRestart)) }];
+    return periods.length === 0
+      ? []
+      : [{ id, name, need, summary, bars: periods.map((period) => barOf(period, needsRestart)) }];
   };
   const need = pod.point.topic === 'config' ? 'needed' : 'spare';
   return [
-    { id: 'stored', name: edit.kind, need, summary: { words: edit.key }, bars: edit.stored.map((period) => barOf(period, false)) },
+    {
+      id: 'stored',
+      name: edit.kind,
+      need,
+      summary: { words: edit.key },
+      bars: edit.stored.map((period) => barOf(period, false)),
+    },
     ...copy('file', 'File', edit.file, edit.isSubPath),
     ...copy('variable', 'Variable', edit.variable, true),
   ];

@@ -79,7 +79,8 @@ export function foldContainers(
 /** Its only wire says "runs it", which leaves room to magnify it. */
 function isPlain(pod: PodBox): boolean {
   const [only, ...others] = pod.containers;
-  if (only === undefined || pod.life !== 'active' || containerStatus(pod, only).tone !== 'good' || only.restarts > 0) return false;
+  if (only === undefined || pod.life !== 'active' || containerStatus(pod, only).tone !== 'good' || only.restarts > 0)
+    return false;
   return [others, only.probes, pod.services, pod.sources].every((list) => list.length === 0);
 }
 
@@ -99,11 +100,16 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
   const across = (y: number, height: number): Area => areaAt(left + padding, y, width - 2 * padding, height);
 
   const banner = planBanner(canvas, pod, density, across(top + density.head, 0));
-  const start = across((banner ? banner.box.bottom + 4 : top + density.head) + (density.hasCaptions && !isSingle ? 17 : 0), 0);
+  const start = across(
+    (banner ? banner.box.bottom + 4 : top + density.head) + (density.hasCaptions && !isSingle ? 17 : 0),
+    0,
+  );
   const containers = foldContainers(pod, pod.containers, MAX_COLUMNS, selected);
   const { shown } = containers;
   const wide =
-    shown.find((each) => holdsSelection(containerId(each), selected)) ?? shown.find(({ name }) => name === pod.focus) ?? shown.at(-1);
+    shown.find((each) => holdsSelection(containerId(each), selected)) ??
+    shown.find(({ name }) => name === pod.focus) ??
+    shown.at(-1);
   const { row, columns, variables } = planColumns({ canvas, pod, density, containers, wide }, start);
 
   const idOf = ({ name }: PodVolume): string => `volume/${name}`;
@@ -128,7 +134,10 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
     box: across(row.bottom + index * pitch + space, pitch - space),
   }));
   const fold = across(row.bottom + shelves.length * pitch, folded.hidden.length > 0 ? 10 + space : 0);
-  const network = across(fold.bottom + (fold.height > 0 ? 2 : pod.volumes.length === 0 ? padding + 2 : space), density.network);
+  const network = across(
+    fold.bottom + (fold.height > 0 ? 2 : pod.volumes.length === 0 ? padding + 2 : space),
+    density.network,
+  );
   const frame = areaAt(left, top, width, network.bottom + padding - top);
   const outside = areaAt(frame.right + gap, top, outsideWidth, frame.height);
   return {
@@ -151,7 +160,10 @@ function planWith(canvas: Canvas, pod: PodBox, density: Density, top: number): P
 function openCount(states: readonly (State | undefined)[], healthy: number, { troubles }: Density): number {
   return Math.max(
     healthy,
-    Math.min(troubles, states.filter((state) => isTrouble(state?.tone) || (troubles > 2 && urgencyOf(state) > 0)).length),
+    Math.min(
+      troubles,
+      states.filter((state) => isTrouble(state?.tone) || (troubles > 2 && urgencyOf(state) > 0)).length,
+    ),
   );
 }
 
@@ -172,10 +184,14 @@ function planColumns(
   const shareOf = (container: PodContainer): number =>
     container === wide ? 2.1 : container.state === 'running' || container.isFailing ? 1.3 : 1;
   let x = start.x + (containers.hidden.length > 0 ? FOLD_WIDTH + COLUMN_GAP : 0);
-  const unit = (start.right - x + COLUMN_GAP) / containers.shown.reduce((sum, container) => sum + shareOf(container), 0);
+  const unit =
+    (start.right - x + COLUMN_GAP) / containers.shown.reduce((sum, container) => sum + shareOf(container), 0);
   const tops = containers.shown.map((container): Column => {
     const width = unit * shareOf(container) - COLUMN_GAP;
-    const rows = containerRows({ canvas, pod, density, width: width - 2 * insetOf(width), isWide: container === wide }, container);
+    const rows = containerRows(
+      { canvas, pod, density, width: width - 2 * insetOf(width), isWide: container === wide },
+      container,
+    );
     const box = areaAt(
       x,
       start.y,

@@ -1,12 +1,34 @@
 // The parts of a pod in whole words: for tooltips, screen readers, and the text version of the picture.
 import { counted, listed, upperFirst } from '../../../base/text/phrases.ts';
 import { inFull } from '../kit/canvas.ts';
-import type { PodBox, PodContainer, PodMount, PodPort, PodProbe, PodService, PodSource, PodVariable, PodVolume } from '../pod-types.ts';
+import type {
+  PodBox,
+  PodContainer,
+  PodMount,
+  PodPort,
+  PodProbe,
+  PodService,
+  PodSource,
+  PodVariable,
+  PodVolume,
+} from '../pod-types.ts';
 import { amountText, RESOURCE_NAMES, type Resource } from '../amounts.ts';
-import { containerStatus, isFailingProbe, podStatus, ROLE_NAMES, sourcesOf, variableState, volumeState } from './states.ts';
+import {
+  containerStatus,
+  isFailingProbe,
+  podStatus,
+  ROLE_NAMES,
+  sourcesOf,
+  variableState,
+  volumeState,
+} from './states.ts';
 
 export const HIDDEN_VALUE = '••••';
-export const FAULT_TEXTS = { hang: 'the program hangs', fail: 'the program fails', leak: 'the program leaks memory' } as const;
+export const FAULT_TEXTS = {
+  hang: 'the program hangs',
+  fail: 'the program fails',
+  leak: 'the program leaks memory',
+} as const;
 
 const PORT_STATES = {
   open: 'open',
@@ -16,7 +38,13 @@ const PORT_STATES = {
   unknown: 'declared, but the simulation does not know whether it is open',
 };
 const SOURCE_STATES = { exists: '', missing: 'not found', absent: 'optional and absent', pending: 'not bound' };
-const PROBE_RESULTS = { idle: 'no result yet', passed: 'passes', assumed: 'assumed to pass', failed: 'fails', errored: 'cannot run' };
+const PROBE_RESULTS = {
+  idle: 'no result yet',
+  passed: 'passes',
+  assumed: 'assumed to pass',
+  failed: 'fails',
+  errored: 'cannot run',
+};
 
 function withCommas(...facts: readonly (string | false | undefined)[]): string {
   return facts.filter(Boolean).join(', ');
@@ -71,7 +99,11 @@ export function assignmentOf({ name, value, isSecret, freshness }: PodVariable):
 }
 
 export function variableLabel(pod: PodBox, variable: PodVariable): string {
-  return withCommas(`Variable ${assignmentOf(variable)}`, ...origins(pod, [variable.source]), inFull(variableState(pod, variable)?.words));
+  return withCommas(
+    `Variable ${assignmentOf(variable)}`,
+    ...origins(pod, [variable.source]),
+    inFull(variableState(pod, variable)?.words),
+  );
 }
 
 export function mountLabel({ container, mountPath, isReadOnly, subPath, file }: PodMount): string {
@@ -84,7 +116,11 @@ export function mountLabel({ container, mountPath, isReadOnly, subPath, file }: 
 }
 
 export function volumeLabel(pod: PodBox, volume: PodVolume): string {
-  const own = withCommas(`Volume ${volume.name}: ${volume.type}`, ...origins(pod, volume.sources), inFull(volumeState(pod, volume)?.words));
+  const own = withCommas(
+    `Volume ${volume.name}: ${volume.type}`,
+    ...origins(pod, volume.sources),
+    inFull(volumeState(pod, volume)?.words),
+  );
   return [own, ...volume.mounts.map(mountLabel)].join('; ');
 }
 

@@ -32,7 +32,9 @@ export function fieldAt({ manifest }: PodBox, path: ManifestPath): ManifestPlace
 
 /** The tone of good news about the whole pod. */
 export function successTone({ verdict, containers }: PodBox): Tone {
-  return verdict === 'assumed' || containers.some(({ isAssumed, role }) => isAssumed && role !== 'ephemeral') ? 'assumed' : 'good';
+  return verdict === 'assumed' || containers.some(({ isAssumed, role }) => isAssumed && role !== 'ephemeral')
+    ? 'assumed'
+    : 'good';
 }
 
 /** The word of its state, and then what kubectl prints. */
@@ -45,7 +47,9 @@ export function podStatus(pod: PodBox): State {
   const restarts = pod.restarts > 0 ? counted(pod.restarts, 'restart') : '';
   const main = (status === 'Running' && ready) || status;
   const doubt = pod.isNodeLost ? ', outdated' : '';
-  const details = [[status, ready, restarts], [main, restarts], [main]].map((facts) => facts.filter(Boolean).join(' · ') + doubt);
+  const details = [[status, ready, restarts], [main, restarts], [main]].map(
+    (facts) => facts.filter(Boolean).join(' · ') + doubt,
+  );
   return { words: state === 'ready' ? details : [...details.map((text) => `${state}: ${text}`), state], tone };
 }
 
@@ -55,7 +59,9 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
   if (state !== 'running' && container.isFailing)
     return { words: isOutOfMemory(container) ? 'OOMKilled' : reason || 'failed', tone: 'bad' };
   if (state === 'terminated') {
-    const run = pod.history.containers.find(({ name }) => name === container.name)?.runs.findLast(({ fromUs }) => fromUs <= pod.atUs);
+    const run = pod.history.containers
+      .find(({ name }) => name === container.name)
+      ?.runs.findLast(({ fromUs }) => fromUs <= pod.atUs);
     if (run?.exit && run.exit.by !== 'itself') return { words: 'stopped', tone: 'idle' };
     const mustRun = pod.life === 'active' && role === 'main' && pod.restartPolicy === 'Always';
     if (mustRun || container.backOff) return { words: 'exited', tone: pod.verdict === 'broken' ? 'bad' : 'warn' };
@@ -73,15 +79,20 @@ export function containerStatus(pod: PodBox, container: PodContainer): State {
   if (stopping) return { words: stopping.step === 'SIGTERM' ? 'stopping' : 'still runs', tone: 'warn' };
   if (role === 'main' || role === 'sidecar') {
     const isFailing = pod.state === 'failing';
-    if (!container.isStarted || (!container.isReady && pod.state === 'starting')) return { words: 'starting', tone: 'starting' };
+    if (!container.isStarted || (!container.isReady && pod.state === 'starting'))
+      return { words: 'starting', tone: 'starting' };
     if (!container.isReady) return { words: 'not ready', tone: isFailing ? 'bad' : 'warn' };
   }
   const isTroubled = container.isFailing || container.faults.length > 0 || container.probes.some(isFailingProbe);
-  if (isTroubled || pod.problem?.container === container.name) return { words: role === 'init' ? 'still runs' : 'running', tone: 'warn' };
+  if (isTroubled || pod.problem?.container === container.name)
+    return { words: role === 'init' ? 'still runs' : 'running', tone: 'warn' };
   if (isAssumed) return { words: 'running', tone: 'assumed' };
   if (role === 'init') return { words: 'running', tone: 'run' };
   const ageUs = container.restarts > 0 && startedUs !== undefined ? pod.atUs - startedUs : Infinity;
-  return { words: ageUs < NEW_FOR_US ? [`new, ${Math.max(0, Math.floor(ageUs / 1e6))} s old`, 'running'] : 'running', tone: 'good' };
+  return {
+    words: ageUs < NEW_FOR_US ? [`new, ${Math.max(0, Math.floor(ageUs / 1e6))} s old`, 'running'] : 'running',
+    tone: 'good',
+  };
 }
 
 /** Its process runs, and the status does not say so yet. */
@@ -109,7 +120,9 @@ export function refusedPort(containers: readonly PodContainer[], targetPorts: re
   const mayListen = (target: number): boolean =>
     containers.some(({ ports, isAssumed, state }) => {
       const port = ports.find((each) => each.port === target);
-      return port ? port.state !== 'closed' && port.state !== 'loopback' : (isAssumed || !knowsPorts) && state === 'running';
+      return port
+        ? port.state !== 'closed' && port.state !== 'loopback'
+        : (isAssumed || !knowsPorts) && state === 'running';
     });
   return targetPorts.some(mayListen) ? undefined : targetPorts[0];
 }
@@ -140,7 +153,9 @@ export function volumeState(pod: PodBox, { state, sources, mounts }: PodVolume):
   if (state === 'failed') return { words: ['cannot be mounted', 'failed'], tone: 'bad' };
   const stale = mounts.find(({ file }) => file?.freshness === 'stale');
   if (stale) return { words: stale.subPath === undefined ? 'stale' : ['stale: subPath', 'stale'], tone: 'warn' };
-  return mounts.some(({ file }) => file?.freshness === 'current') ? { words: 'current', tone: successTone(pod) } : undefined;
+  return mounts.some(({ file }) => file?.freshness === 'current')
+    ? { words: 'current', tone: successTone(pod) }
+    : undefined;
 }
 
 /** For folding: what fails stays longest. */

@@ -23,7 +23,8 @@ export interface OfferedField {
 export type WhatIfQuestion = ReplayQuestion | EditQuestion;
 
 /** An edit of the present cluster: the user's files, or the judge's repair for the object with this key. */
-export type EditQuestion = { readonly files: readonly EditedFile[]; readonly namespace: string } | { readonly broken: string };
+export type EditQuestion =
+  { readonly files: readonly EditedFile[]; readonly namespace: string } | { readonly broken: string };
 
 export interface EditedFile {
   readonly name: string;

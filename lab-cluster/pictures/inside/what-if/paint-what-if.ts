@@ -46,7 +46,11 @@ export function paintWhatIf(comparison: RunComparison, room: Room, atUs?: number
   for (const [index, run] of runs.entries()) {
     const area = areaAt(3, top + index * (height + GAP), canvas.width - 6, height);
     const panel = { name: names[index] ?? '', run, area, titleHeight, tone: valueTones(comparison)[index] ?? 'run' };
-    canvas.pen.rect(area, 10, index === 0 ? { fill: 'frame', stroke: 'hairline' } : { fill: 'frame', stroke: 'decide', width: 1.6 });
+    canvas.pen.rect(
+      area,
+      10,
+      index === 0 ? { fill: 'frame', stroke: 'hairline' } : { fill: 'frame', stroke: 'decide', width: 1.6 },
+    );
     paintTitle(canvas, panel, comparison, atUs);
     paintRun(canvas, panel, scale, { ...run.lanes, atUs: atUs ?? scale.toUs });
   }
@@ -60,7 +64,12 @@ export function paintWhatIf(comparison: RunComparison, room: Room, atUs?: number
 }
 
 /** The moments are the user's commands, which both runs share. */
-export function paintSharedAxis({ runs: [{ lanes }] }: RunComparison, room: Room, scale: TimeScale, atUs = scale.toUs): PaintedLanes {
+export function paintSharedAxis(
+  { runs: [{ lanes }] }: RunComparison,
+  room: Room,
+  scale: TimeScale,
+  atUs = scale.toUs,
+): PaintedLanes {
   const canvas = new Canvas(room, room, MIN_WIDTH);
   paintAxis(canvas, { ...lanes, atUs }, scale, 12);
   return { ...canvas.finish({ height: AXIS }), scale };
@@ -82,7 +91,8 @@ function valueTones({ outcome, tone }: RunComparison): readonly Tone[] {
 /** Returns its height. */
 function paintHeadline(canvas: Canvas, comparison: RunComparison, largest: number): number {
   const room = canvas.width - 20;
-  const widthAt = (size: (typeof HEADLINE_SIZES)[number]): number => canvas.widthOf(headlineText(comparison), { ...STRONG, size });
+  const widthAt = (size: (typeof HEADLINE_SIZES)[number]): number =>
+    canvas.widthOf(headlineText(comparison), { ...STRONG, size });
   const size = HEADLINE_SIZES.find((each) => each <= largest && widthAt(each) <= room) ?? 11;
   const y = 2 * largest - 18;
   let x = (canvas.width - widthAt(size)) / 2;
@@ -104,9 +114,13 @@ function paintTitle(
   const code: TextLook = { face: 'mono', size: 12 };
   canvas.text(name, area.x + 9, y, 80, { ...STRONG, size: 13 });
   const summary = (atUs === undefined ? undefined : countAt(run.lanes, atUs)) ?? run.summary;
-  const right = area.right - 22 - canvas.text(summary, area.right - 9, y, area.width / 3, { ...MUTED, anchor: 'end', cut: 'all' });
+  const right =
+    area.right - 22 - canvas.text(summary, area.right - 9, y, area.width / 3, { ...MUTED, anchor: 'end', cut: 'all' });
   const left = area.x + 92;
-  const nameRoom = Math.max((right - left) / 2, right - left - Math.max(...runs.map(({ value }) => canvas.widthOf(value, code))) - 10);
+  const nameRoom = Math.max(
+    (right - left) / 2,
+    right - left - Math.max(...runs.map(({ value }) => canvas.widthOf(value, code))) - 10,
+  );
   const x = left + canvas.text(namesOf(field), left, y, nameRoom, code) + 8;
   const look: TextLook = { ...code, ink: 'strong', cut: 'middle' };
   const value = canvas.fit(run.value, right - x, look);
@@ -150,7 +164,10 @@ function paintRun(canvas: Canvas, { area, titleHeight }: Panel, scale: TimeScale
   }
 }
 
-/** A chart or a curve takes the room that the other lanes leave. Its limits do not count, so that it is equally high in both runs. */
+/**
+ * A chart or a curve takes the room that the other lanes leave. Its limits do not count, so that it is equally high in
+ * both runs.
+ */
 function laneHeights(lanes: readonly Lane[], height: number): readonly number[] {
   const tall = lanes.find(({ chart }) => chart) ?? lanes.find(({ curve }) => curve);
   const plainRows = rowsOf(lanes.filter((lane) => lane !== tall));

@@ -23,7 +23,9 @@ export function whatIfFile(comparison: RunComparison): string {
   const pen = new Pen(tableMeasure);
   pen.rect(boxAt(0, 0, size.width, size.height), 12, { fill: 'paper', stroke: 'hairline' });
   for (const [index, line] of lines.entries()) pen.text(line, 16, top + index * LINE_HEIGHT);
-  const body = [pen.markup, picture.markup, `<g transform="translate(0 ${picture.height})">${axis.markup}</g>`].join('\n');
+  const body = [pen.markup, picture.markup, `<g transform="translate(0 ${picture.height})">${axis.markup}</g>`].join(
+    '\n',
+  );
   return svgDocument(body, {
     ...size,
     title: `What if: ${headlineText(comparison)}`,

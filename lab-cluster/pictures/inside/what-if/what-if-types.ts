@@ -18,8 +18,8 @@ export interface WhatIfRefusal {
 }
 
 /**
- * `trade`: nothing fails more or less often, but something else gains. `chance`: other seeds do not confirm the difference.
- * `failing`: both runs end unhealthy. `open`: the changed run has left something untested.
+ * `trade`: nothing fails more or less often, but something else gains. `chance`: other seeds do not confirm the
+ * difference. `failing`: both runs end unhealthy. `open`: the changed run has left something untested.
  */
 export type WhatIfOutcome = 'unchecked' | 'better' | 'worse' | 'trade' | 'same' | 'chance' | 'failing' | 'open';
 

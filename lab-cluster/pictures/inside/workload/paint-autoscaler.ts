@@ -7,7 +7,16 @@ import { paintArrow } from '../../paint/marks.ts';
 import { type Canvas, inFull, MUTED, NAME, STRONG, toned } from '../kit/canvas.ts';
 import { paintBody, stackedBands } from '../kit/shapes.ts';
 import { shadesOf } from '../../legend/tones.ts';
-import { CENTRED, MARGIN, memberText, noticeHeight, paintFrame, paintNotice, paintOrder, paintTitle } from './pieces.ts';
+import {
+  CENTRED,
+  MARGIN,
+  memberText,
+  noticeHeight,
+  paintFrame,
+  paintNotice,
+  paintOrder,
+  paintTitle,
+} from './pieces.ts';
 import type { AutoscalerBody, MeasuredPod, WorkloadBox } from './workload-types.ts';
 
 const LABELS = 100;
@@ -23,7 +32,8 @@ export function paintAutoscaler(canvas: Canvas, box: WorkloadBox, body: Autoscal
   const pitch = (width - 12) / body.terms.length;
   const xOf = (term: number): number => MARGIN + 6 + (term + 0.5) * pitch;
   const sum = body.terms.map(({ sign, value, caption }) => `${sign} ${value} (${inFull(caption)})`).join(' ');
-  const label = `Autoscaler ${body.name}, ${body.range}:${sum}; ${inFull(body.order)}. ${inFull(box.notice?.words)}`.trim();
+  const label =
+    `Autoscaler ${body.name}, ${body.range}:${sum}; ${inFull(body.order)}. ${inFull(box.notice?.words)}`.trim();
   canvas.part({ id: 'autoscaler', label, box: head, place: box.notice?.place ?? body.place }, () => {
     const isHigh = head.height - notice >= 76;
     const [titleY, captionY] = [head.y + (isHigh ? 18 : 13), head.bottom - notice - (isHigh ? 14 : 11)];
@@ -31,11 +41,16 @@ export function paintAutoscaler(canvas: Canvas, box: WorkloadBox, body: Autoscal
     paintHexagon(canvas.pen, 'autoscaler', at(head.x + 18, titleY), 'decide', { size: 19 });
     const used = canvas.text(body.range, head.right - 10, titleY, width / 3, { ...MUTED, anchor: 'end' });
     canvas.text(`Autoscaler ${body.name}`, head.x + 34, titleY, width - used - 56, { ...NAME, cut: 'middle' });
-    const isLarge = isHigh && body.terms.every(({ value }) => canvas.widthOf(value, { ...STRONG, size: 22 }) <= pitch - 16);
+    const isLarge =
+      isHigh && body.terms.every(({ value }) => canvas.widthOf(value, { ...STRONG, size: 22 }) <= pitch - 16);
     for (const [index, { sign, value, caption, tone }] of body.terms.entries()) {
       const y = captionY - (isLarge ? 20 : 16);
       canvas.text(sign, xOf(index - 0.5), y, 16, { ...MUTED, ...CENTRED, size: 14 });
-      canvas.text(value, xOf(index), y, pitch - 16, { ...(tone ? toned(tone) : STRONG), ...CENTRED, size: isLarge ? 22 : 15 });
+      canvas.text(value, xOf(index), y, pitch - 16, {
+        ...(tone ? toned(tone) : STRONG),
+        ...CENTRED,
+        size: isLarge ? 22 : 15,
+      });
       canvas.text(caption, xOf(index), captionY, pitch - 3, { ...MUTED, ...CENTRED });
     }
     paintNotice(canvas, head, box.notice);
@@ -50,11 +65,22 @@ export function paintAutoscaler(canvas: Canvas, box: WorkloadBox, body: Autoscal
     paintFrame(canvas, frame, box.look);
     paintTitle(canvas, title, { ...box, title: body.target });
   });
-  paintMeters(canvas, areaAt(frame.x + LABELS, title.bottom, width - LABELS - 8, frame.bottom - title.bottom - 3), body, box.look);
+  paintMeters(
+    canvas,
+    areaAt(frame.x + LABELS, title.bottom, width - LABELS - 8, frame.bottom - title.bottom - 3),
+    body,
+    box.look,
+  );
 }
 
-function paintMeters(canvas: Canvas, room: Area, { pods, request, targetWords }: AutoscalerBody, look: Look | undefined): void {
-  if (pods.length === 0) return void canvas.text('no pods', canvas.width / 2, room.midY, room.width, { ...MUTED, ...CENTRED });
+function paintMeters(
+  canvas: Canvas,
+  room: Area,
+  { pods, request, targetWords }: AutoscalerBody,
+  look: Look | undefined,
+): void {
+  if (pods.length === 0)
+    return void canvas.text('no pods', canvas.width / 2, room.midY, room.width, { ...MUTED, ...CENTRED });
   const fitting = Math.min(MAX_METERS, Math.floor(room.width / MIN_PITCH));
   const shown = pods.length > fitting ? pods.slice(0, fitting - 1) : pods;
   const pitch = Math.min(MAX_PITCH, room.width / Math.min(fitting, pods.length));
@@ -64,7 +90,10 @@ function paintMeters(canvas: Canvas, room: Area, { pods, request, targetWords }:
   for (const [index, pod] of shown.entries())
     paintMeter(canvas, areaAt(room.x + index * pitch, room.y, pitch, room.height), pod, yOf, look);
   if (shown !== pods)
-    canvas.text(`+${pods.length - shown.length}`, room.x + (shown.length + 0.5) * pitch, base + 9, pitch, { ...STRONG, ...CENTRED });
+    canvas.text(`+${pods.length - shown.length}`, room.x + (shown.length + 0.5) * pitch, base + 9, pitch, {
+      ...STRONG,
+      ...CENTRED,
+    });
   const across = (level: number): string => `M${pair(at(room.x - 2, yOf(level)))}H${short(room.right)}`;
   canvas.pen.path(across(1), { stroke: 'strong', width: 1.4, dashes: '5 4' });
   canvas.text(targetWords, room.x - 7, yOf(1), LABELS - 12, { ...STRONG, anchor: 'end' });
@@ -73,7 +102,13 @@ function paintMeters(canvas: Canvas, room: Area, { pods, request, targetWords }:
   canvas.text(request.words, room.x - 7, yOf(request.level) + 2, LABELS - 12, { ...MUTED, anchor: 'end' });
 }
 
-function paintMeter(canvas: Canvas, cell: Area, pod: MeasuredPod, yOf: (level: number) => number, look: Look | undefined): void {
+function paintMeter(
+  canvas: Canvas,
+  cell: Area,
+  pod: MeasuredPod,
+  yOf: (level: number) => number,
+  look: Look | undefined,
+): void {
   const { pen } = canvas;
   const { use, status } = pod;
   const width = Math.min(46, cell.width - 6);
@@ -94,6 +129,10 @@ function paintMeter(canvas: Canvas, cell: Area, pod: MeasuredPod, yOf: (level: n
     const fitsBelowTarget = yOf(use.level) - yOf(1) >= 18;
     const y = isInside ? excess.midY : yOf(fitsBelowTarget ? use.level : Math.max(1, use.level)) - 9;
     if (y - 6 >= cell.y)
-      canvas.text(use.share, cell.midX, y, width, { ...(use.level > 1 ? toned('warn') : MUTED), ...CENTRED, cut: 'all' });
+      canvas.text(use.share, cell.midX, y, width, {
+        ...(use.level > 1 ? toned('warn') : MUTED),
+        ...CENTRED,
+        cut: 'all',
+      });
   });
 }

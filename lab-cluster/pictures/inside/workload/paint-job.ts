@@ -37,8 +37,18 @@ export function paintJob(canvas: Canvas, box: WorkloadBox, { successes, failures
   const { tone } = STATES.done;
   const { look } = box;
   canvas.pen.rect(band(4, MARGIN, leftWidth), 10, { fill: 'frame', stroke: shadesOf(tone).rim });
-  canvas.pen.rect(right, 10, failures.count > 0 ? { fill: 'badFace', stroke: 'badRim' } : { fill: 'frame', stroke: 'quiet' });
-  paintSide(canvas, { id: 'successes', counter: successes, tone, look, band: (index) => band(index, MARGIN, leftWidth) });
+  canvas.pen.rect(
+    right,
+    10,
+    failures.count > 0 ? { fill: 'badFace', stroke: 'badRim' } : { fill: 'frame', stroke: 'quiet' },
+  );
+  paintSide(canvas, {
+    id: 'successes',
+    counter: successes,
+    tone,
+    look,
+    band: (index) => band(index, MARGIN, leftWidth),
+  });
   paintSide(canvas, {
     id: 'failures',
     counter: failures,
@@ -51,7 +61,10 @@ export function paintJob(canvas: Canvas, box: WorkloadBox, { successes, failures
   canvas.part({ id: 'end', label: inFull(end), box: beyond, place: failures.place }, () => {
     const lines = canvas.wrap(end, END_WIDTH - 10, 3, MUTED);
     for (const [index, line] of lines.entries())
-      canvas.text(line, beyond.midX, beyond.midY + (index - (lines.length - 1) / 2) * LINE, END_WIDTH - 10, { ...MUTED, ...CENTRED });
+      canvas.text(line, beyond.midX, beyond.midY + (index - (lines.length - 1) / 2) * LINE, END_WIDTH - 10, {
+        ...MUTED,
+        ...CENTRED,
+      });
   });
 }
 
@@ -60,7 +73,10 @@ function paintSide(canvas: Canvas, side: Side): void {
   const { id, counter, band } = side;
   const { tries, slots, count } = counter;
   const row = band(2);
-  const widest = Math.max(0, ...tries.slice(-12).map(({ status }) => canvas.widthOf(wordingsOf(status.words).at(-1), toned(status.tone))));
+  const widest = Math.max(
+    0,
+    ...tries.slice(-12).map(({ status }) => canvas.widthOf(wordingsOf(status.words).at(-1), toned(status.tone))),
+  );
   const need = Math.min(row.width - 4, Math.max(MIN_TRY_WIDTH + (tries.some(({ wait }) => wait) ? 10 : 0), widest + 6));
   const empty = Math.max(0, Math.max(slots, count) - tries.length);
   const hasSlots = tries.length * need + empty * MIN_SLOT_WIDTH <= row.width - 4;
@@ -70,7 +86,8 @@ function paintSide(canvas: Canvas, side: Side): void {
   const pitch = Math.min(Math.max(need, 96), free / Math.max(1, shown.length));
   const start = row.x + 2 + fold;
   if (fold > 0) canvas.text(`+${tries.length - shown.length}`, row.x + 2, row.y + 14, fold, MUTED);
-  for (const [index, each] of shown.entries()) paintTry(canvas, areaAt(start + index * pitch, row.y, pitch, row.height), each, side, index);
+  for (const [index, each] of shown.entries())
+    paintTry(canvas, areaAt(start + index * pitch, row.y, pitch, row.height), each, side, index);
   const rest = start + shown.length * pitch;
   const slotPitch = Math.min(40, (row.right - 2 - rest) / Math.max(1, empty));
   const xOf = (slot: number): number =>
@@ -82,8 +99,13 @@ function paintSide(canvas: Canvas, side: Side): void {
     if (!hasSlots) return paintBar(canvas, areaAt(box.x + 9, box.y + 11, box.width - 18, 8), side);
     for (let slot = 0; slot < Math.max(slots, count); slot++) {
       const centre = at(xOf(slot), box.y + 15);
-      canvas.pen.disc(centre, 8, slot < count ? { fill: shadesOf(side.tone).solid } : { stroke: 'edge', dashes: '3 3' });
-      if (slot < count) canvas.pen.icon(id === 'failures' ? 'cross' : 'tick', centre, 'onRole', { size: 12, width: 2.4 });
+      canvas.pen.disc(
+        centre,
+        8,
+        slot < count ? { fill: shadesOf(side.tone).solid } : { stroke: 'edge', dashes: '3 3' },
+      );
+      if (slot < count)
+        canvas.pen.icon(id === 'failures' ? 'cross' : 'tick', centre, 'onRole', { size: 12, width: 2.4 });
     }
   });
 }
@@ -92,10 +114,16 @@ function paintBar(canvas: Canvas, row: Area, { counter: { count, slots }, tone }
   const width =
     row.width -
     6 -
-    canvas.text([`${count} ${tone === 'bad' ? 'failed' : 'done'}`, String(count)], row.right, row.midY, row.width * 0.6, {
-      ...toned(count > 0 ? tone : undefined),
-      anchor: 'end',
-    });
+    canvas.text(
+      [`${count} ${tone === 'bad' ? 'failed' : 'done'}`, String(count)],
+      row.right,
+      row.midY,
+      row.width * 0.6,
+      {
+        ...toned(count > 0 ? tone : undefined),
+        anchor: 'end',
+      },
+    );
   canvas.pen.rect({ ...row, width }, 4, { fill: 'greyTile', stroke: 'contrastRim' });
   canvas.pen.rect({ ...row, width: width * Math.min(1, count / (slots || 1)) }, 4, { fill: shadesOf(tone).line });
 }
@@ -105,13 +133,27 @@ function paintTry(canvas: Canvas, cell: Area, each: JobTry, { id, band, look, to
   const y = cell.y + size / 2 + 1;
   paintOrder(canvas, cell.midX, band(1), each.opens ? 'solid' : 'dotted');
   const label = `${memberText(each)}${each.wait ? `, after a back-off of ${each.wait}` : ''}`;
-  canvas.part({ id: `${id}/${index}`, label, box: areaAt(cell.midX - size / 2 - 1, cell.y, size + 2, size + 2), opens: each.opens }, () =>
-    paintMember(canvas, at(cell.midX, y), size, each, look),
+  canvas.part(
+    {
+      id: `${id}/${index}`,
+      label,
+      box: areaAt(cell.midX - size / 2 - 1, cell.y, size + 2, size + 2),
+      opens: each.opens,
+    },
+    () => paintMember(canvas, at(cell.midX, y), size, each, look),
   );
-  canvas.text(each.status.words, cell.midX, cell.y + size + 11, cell.width - 4, { ...toned(each.status.tone), ...CENTRED });
-  if (each.hasEnded) paintArrow(canvas.pen, walk(cell.midX, cell.y + size + 20, { y: band(4).y }), { ink: shadesOf(tone).line });
+  canvas.text(each.status.words, cell.midX, cell.y + size + 11, cell.width - 4, {
+    ...toned(each.status.tone),
+    ...CENTRED,
+  });
+  if (each.hasEnded)
+    paintArrow(canvas.pen, walk(cell.midX, cell.y + size + 20, { y: band(4).y }), { ink: shadesOf(tone).line });
   if (each.wait === undefined || index === 0) return;
   const reach = (cell.width - size) / 2 - 1;
   paintArrow(canvas.pen, walk(cell.x - reach + 3, y + 7, { x: cell.x + reach - 1 }), { ink: 'warn', line: 'dotted' });
-  canvas.text([each.wait, each.wait.replace(' ', '')], cell.x, y - 4, 2 * reach, { ...toned('warn'), ...CENTRED, cut: 'all' });
+  canvas.text([each.wait, each.wait.replace(' ', '')], cell.x, y - 4, 2 * reach, {
+    ...toned('warn'),
+    ...CENTRED,
+    cut: 'all',
+  });
 }

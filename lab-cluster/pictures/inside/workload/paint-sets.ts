@@ -49,11 +49,23 @@ export function paintSets(canvas: Canvas, box: WorkloadBox, { sets, service }: S
     const card = band(2, x, MIN_CARD_WIDTH + unit * weightOf(set));
     x = card.right + GAP;
     const arrowX = Math.min(card.midX, card.right - 110);
-    paintOrder(canvas, arrowX, areaAt(0, band(1).y, 0, band(1).height - STACK_RISE), set.name === '' ? 'dotted' : 'solid');
-    canvas.text(wantsWords(set), arrowX + 8, band(1).midY, card.right - arrowX - 8, set.wanted > 0 || set.wantedBefore ? STRONG : MUTED);
+    paintOrder(
+      canvas,
+      arrowX,
+      areaAt(0, band(1).y, 0, band(1).height - STACK_RISE),
+      set.name === '' ? 'dotted' : 'solid',
+    );
+    canvas.text(
+      wantsWords(set),
+      arrowX + 8,
+      band(1).midY,
+      card.right - arrowX - 8,
+      set.wanted > 0 || set.wantedBefore ? STRONG : MUTED,
+    );
     const floor = paintCard(canvas, card, set, box.look, { fieldRows, isAlone: sets.length === 1 });
     for (const served of paintSetPods(canvas, floor, set, box.look))
-      if (service) paintArrow(canvas.pen, walk(served.x, band(4).y, { y: served.y }), { ink: 'traffic', width: 2.4, head: 7 });
+      if (service)
+        paintArrow(canvas.pen, walk(served.x, band(4).y, { y: served.y }), { ink: 'traffic', width: 2.4, head: 7 });
   }
   if (service) paintService(canvas, band(4, MARGIN, width), service);
 }
@@ -126,13 +138,20 @@ function paintCard(
     if (hasName) canvas.text(name, x, y + 15, width, { ...MUTED, cut: 'name-in-workload' });
     for (const [index, field] of fields.slice(0, rows).entries()) {
       const rowY = fieldsY + index * FIELD;
-      const more = index === rows - 1 && fields.length > rows ? [`+${fields.length - rows} more`, `+${fields.length - rows}`] : [];
-      const taken = canvas.text(more, x + width, rowY + FIELD / 2, Math.max(26, width * 0.2), { ...MUTED, anchor: 'end' });
+      const more =
+        index === rows - 1 && fields.length > rows ? [`+${fields.length - rows} more`, `+${fields.length - rows}`] : [];
+      const taken = canvas.text(more, x + width, rowY + FIELD / 2, Math.max(26, width * 0.2), {
+        ...MUTED,
+        anchor: 'end',
+      });
       paintField(canvas, areaAt(x, rowY, width - (taken && taken + 4), FIELD), field, look);
     }
     const lines = set.pods.length + set.missing > 0 ? [] : canvas.wrap(set.remark, width, 2, MUTED);
     for (const [index, line] of lines.entries())
-      canvas.text(line, card.midX, floor.midY + (index - (lines.length - 1) / 2) * LINE, width, { ...MUTED, ...CENTRED });
+      canvas.text(line, card.midX, floor.midY + (index - (lines.length - 1) / 2) * LINE, width, {
+        ...MUTED,
+        ...CENTRED,
+      });
   });
   return floor;
 }
@@ -141,7 +160,10 @@ function paintService(canvas: Canvas, box: Area, { name, sends }: NonNullable<Se
   canvas.part({ id: 'service', label: `Service ${name} ${inFull(sends.words)}`, box }, () => {
     paintBody(canvas, box, 'traffic', 'plain', 'pill');
     canvas.pen.icon('service', at(box.x + 17, box.midY), 'traffic', { size: 14, width: 1.4 });
-    const used = canvas.text(sends.words, box.right - 13, box.midY, box.width / 2, { ...toned(sends.tone), anchor: 'end' });
+    const used = canvas.text(sends.words, box.right - 13, box.midY, box.width / 2, {
+      ...toned(sends.tone),
+      anchor: 'end',
+    });
     canvas.text(`Service ${name}`, box.x + 30, box.midY, box.width - used - 54, { ...STRONG, cut: 'name' });
   });
 }

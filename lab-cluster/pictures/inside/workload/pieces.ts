@@ -51,18 +51,24 @@ export function paintNotice(canvas: Canvas, frame: Area, notice: Notice | undefi
 export function paintHead(canvas: Canvas, frame: Area, box: WorkloadBox): void {
   const { title, status, notice, look } = box;
   const label = [`${title}: ${inFull(status.words)}`, inFull(notice?.words)].filter(Boolean).join('. ');
-  canvas.part({ id: 'workload', label, box: frame, place: notice?.place ?? { object: box.object, path: ['spec'] } }, () => {
-    paintFrame(canvas, frame, look, 'stack');
-    paintTitle(canvas, areaAt(frame.x, frame.y, frame.width, frame.height - noticeHeight(canvas, notice)), box);
-    paintNotice(canvas, frame, notice);
-  });
+  canvas.part(
+    { id: 'workload', label, box: frame, place: notice?.place ?? { object: box.object, path: ['spec'] } },
+    () => {
+      paintFrame(canvas, frame, look, 'stack');
+      paintTitle(canvas, areaAt(frame.x, frame.y, frame.width, frame.height - noticeHeight(canvas, notice)), box);
+      paintNotice(canvas, frame, notice);
+    },
+  );
 }
 
 export function paintTitle(canvas: Canvas, row: Area, { title, status, icon, look }: WorkloadBox): void {
   canvas.pen.icon(icon, at(row.x + 17, row.midY), `line${look?.colour ?? 0}`, { width: 1.4 });
   const width = row.width - 54;
   const statusWidth = Math.max(width * 0.45, width - canvas.widthOf(title, NAME));
-  const used = canvas.text(status.words, row.right - 10, row.midY, statusWidth, { ...toned(status.tone), anchor: 'end' });
+  const used = canvas.text(status.words, row.right - 10, row.midY, statusWidth, {
+    ...toned(status.tone),
+    anchor: 'end',
+  });
   canvas.text(title, row.x + 32, row.midY, width - used, { ...NAME, cut: 'name' });
 }
 
@@ -137,7 +143,10 @@ function valueLook({ name }: FieldChange): TextLook {
 }
 
 /** In the order of their first items. */
-export function groupedBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly [Item, ...Item[]])[] {
+export function groupedBy<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): readonly (readonly [Item, ...Item[]])[] {
   const groups = new Map<string, [Item, ...Item[]]>();
   for (const item of items) {
     const group = groups.get(keyOf(item));

@@ -14,7 +14,12 @@ const MAX_TILES = 12;
 const MAX_TILE = 35;
 const PITCH = 26;
 const MIN_GROUP_WIDTH = 56;
-const MISSING: Member = { title: 'A wanted pod', name: '', state: 'none', status: { words: ['not created', 'missing'], tone: 'warn' } };
+const MISSING: Member = {
+  title: 'A wanted pod',
+  name: '',
+  state: 'none',
+  status: { words: ['not created', 'missing'], tone: 'warn' },
+};
 
 interface Group {
   readonly first: Member;
@@ -49,15 +54,24 @@ export function paintSetPods(canvas: Canvas, floor: Area, set: SetCard, look: Lo
   );
   const cells = cellsIn(floor, widths);
   const hasTiles = set.pods.length + set.missing <= MAX_TILES;
-  return shown.flatMap((group, index) => paintGroup(canvas, cells[index] ?? floor, group, { look, id: `${set.name}/${index}`, hasTiles }));
+  return shown.flatMap((group, index) =>
+    paintGroup(canvas, cells[index] ?? floor, group, { look, id: `${set.name}/${index}`, hasTiles }),
+  );
 }
 
 /** Pods in trouble get the room for their reasons, if all have it. */
-function withReasons(canvas: Canvas, pods: readonly Member[], needs: readonly number[], width: number): readonly number[] {
+function withReasons(
+  canvas: Canvas,
+  pods: readonly Member[],
+  needs: readonly number[],
+  width: number,
+): readonly number[] {
   const widened = (wordsOf: (pod: Member) => Words | undefined): readonly number[] =>
     pods.map((pod, index) => Math.max(needs[index] ?? 0, canvas.widthOf(wordsOf(pod), toned(pod.status.tone)) + 6));
   return (
-    [widened(({ reason, status }) => reason && status.words), widened(({ reason }) => reason)].find((each) => sum(each) <= width) ?? needs
+    [widened(({ reason, status }) => reason && status.words), widened(({ reason }) => reason)].find(
+      (each) => sum(each) <= width,
+    ) ?? needs
   );
 }
 
@@ -69,7 +83,9 @@ function sum(numbers: readonly number[]): number {
 function cellsIn(floor: Area, needs: readonly number[]): readonly Area[] {
   const spare = floor.width - sum(needs);
   const excess = sum(needs) - needs.length * MIN_GROUP_WIDTH;
-  const widths = needs.map((need) => need + (spare >= 0 ? spare / needs.length : (spare * (need - MIN_GROUP_WIDTH)) / excess));
+  const widths = needs.map(
+    (need) => need + (spare >= 0 ? spare / needs.length : (spare * (need - MIN_GROUP_WIDTH)) / excess),
+  );
   return widths.map((width, index) => areaAt(floor.x + sum(widths.slice(0, index)), floor.y, width, floor.height));
 }
 
@@ -79,8 +95,17 @@ function withRest(groups: readonly Group[], most: number): readonly Group[] {
   const rank = ({ first: { state } }: Group): number => ['ready', 'waiting', 'failing'].indexOf(state);
   const ranked = groups.toSorted((a, b) => rank(b) - rank(a));
   const rest = ranked.slice(most - 1);
-  const words = [`others: ${rest.map(({ first, count }) => `${count} ${inFull(first.status.words)}`).join(', ')}`, 'others'];
-  const first: Member = { title: '', name: '', state: 'planned', status: { words }, isServed: rest.some((each) => each.first.isServed) };
+  const words = [
+    `others: ${rest.map(({ first, count }) => `${count} ${inFull(first.status.words)}`).join(', ')}`,
+    'others',
+  ];
+  const first: Member = {
+    title: '',
+    name: '',
+    state: 'planned',
+    status: { words },
+    isServed: rest.some((each) => each.first.isServed),
+  };
   return [
     ...ranked.slice(0, most - 1),
     { first, members: rest.flatMap(({ members }) => members), count: sum(rest.map(({ count }) => count)) },
@@ -97,10 +122,15 @@ function paintNamed(canvas: Canvas, cell: Area, pod: Member, look: Look | undefi
   const box = areaAt(cell.x, top, cell.width, size + below);
   canvas.part({ id: `pod/${pod.name || place}`, label: memberText(pod), box, opens: pod.opens }, () => {
     paintMember(canvas, at(cell.midX, top + size / 2), size, pod, look);
-    if (hasName) canvas.text(pod.name, cell.midX, statusY - LINE, cell.width - 4, { ...CENTRED, cut: 'name-in-workload' });
+    if (hasName)
+      canvas.text(pod.name, cell.midX, statusY - LINE, cell.width - 4, { ...CENTRED, cut: 'name-in-workload' });
     canvas.text(pod.status.words, cell.midX, statusY, cell.width - 5, { ...toned(pod.status.tone), ...CENTRED });
     if (hasFoot)
-      canvas.text(footOf(canvas, pod, cell.width - 5), cell.midX, statusY + LINE - 1, cell.width - 2, { ...MUTED, ...CENTRED, cut: 'all' });
+      canvas.text(footOf(canvas, pod, cell.width - 5), cell.midX, statusY + LINE - 1, cell.width - 2, {
+        ...MUTED,
+        ...CENTRED,
+        cut: 'all',
+      });
   });
   return pod.isServed ? [at(cell.midX, statusY + 8)] : [];
 }
@@ -128,9 +158,15 @@ function paintGroup(
   const words = hasTiles ? [...states.map((state) => `${count} ${state}`), ...states] : states;
   if (hasTiles) {
     for (const [index, pod] of members.entries()) {
-      const tile = areaAt(cell.midX + ((index % across) - across / 2) * PITCH, box.y + Math.floor(index / across) * PITCH, PITCH, PITCH);
-      canvas.part({ id: `pod/${pod.name || `${id}/${index}`}`, label: memberText(pod), box: tile, opens: pod.opens }, () =>
-        paintMember(canvas, at(tile.midX, tile.midY), TILE, pod, look),
+      const tile = areaAt(
+        cell.midX + ((index % across) - across / 2) * PITCH,
+        box.y + Math.floor(index / across) * PITCH,
+        PITCH,
+        PITCH,
+      );
+      canvas.part(
+        { id: `pod/${pod.name || `${id}/${index}`}`, label: memberText(pod), box: tile, opens: pod.opens },
+        () => paintMember(canvas, at(tile.midX, tile.midY), TILE, pod, look),
       );
     }
   } else {

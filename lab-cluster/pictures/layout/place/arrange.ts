@@ -49,7 +49,9 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
   const measure = remembering(wish.measure);
   const sizingFor = (spacing: Spacing): Sizing => sizingOf(shown, loosened(spacing, looseness), measure);
   const plansFor = ({ level }: Spacing): Plan[] =>
-    plans.filter(({ folding }, index) => level !== 'labels' || index === 0 || (folding.hangs === 'none' && !folding.stacksEntry));
+    plans.filter(
+      ({ folding }, index) => level !== 'labels' || index === 0 || (folding.hangs === 'none' && !folding.stacksEntry),
+    );
   const trials = (spacing: Spacing, room = wish, own = plansFor(spacing)): Trial[] => {
     const sizing = sizingFor(spacing);
     return own.flatMap((plan) => trialsOf(plan, sizing, room));
@@ -62,7 +64,10 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
     const hopeful = [...new Set(tightest.filter(fits).map((trial) => trial.plan))];
     for (const spacing of possible) {
       const fitting = trials(spacing, room, hopeful).filter(fits);
-      const best = cheapest(fitting, (trial) => Math.max(trial.across, trial.down, 0.6) + trial.oddness + trial.down / 20);
+      const best = cheapest(
+        fitting,
+        (trial) => Math.max(trial.across, trial.down, 0.6) + trial.oddness + trial.down / 20,
+      );
       if (best) return best;
     }
     return undefined;
@@ -81,7 +86,8 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
     }
   }
   // Panning down is easier than panning sideways, so a narrower spacing may win.
-  const panning = wish.level === 'fit' || wish.level === 'names' ? [NAMES, ...spacings.slice(-5, -2)] : spacings.slice(0, 2);
+  const panning =
+    wish.level === 'fit' || wish.level === 'names' ? [NAMES, ...spacings.slice(-5, -2)] : spacings.slice(0, 2);
   const candidates = panning
     .slice(0, shown.cards.length > MAX_CARDS_TO_COMPARE ? 1 : undefined)
     .flatMap((spacing, index) => trials(spacing).map((trial) => ({ ...trial, oddness: trial.oddness + 0.12 * index })));
@@ -92,7 +98,11 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
 }
 
 function remembering(measure: Measure): Measure {
-  const widths = { regular: new Map<string, number>(), strong: new Map<string, number>(), mono: new Map<string, number>() };
+  const widths = {
+    regular: new Map<string, number>(),
+    strong: new Map<string, number>(),
+    mono: new Map<string, number>(),
+  };
   return (text, size, face) => {
     const width = widths[face].get(text) ?? measure(text, 12, face);
     widths[face].set(text, width);
@@ -121,13 +131,22 @@ function plansOf(shown: Shown, wish: LayoutWish): Plan[] {
   if (shown.cards.length > MAX_CARDS_TO_COMPARE) {
     const folding = { stacksEntry: false, hangs: 'last', mostRows: Math.max(rows, 24) } as const;
     const used = wish.level === 'labels' ? { ...folding, hangs: 'none' as const } : folding;
-    return [{ folding: used, oddness: 0, flows: besideNeighbours(flows, shown).map((flow) => columnsOf(standsOf(flow, used))) }];
+    return [
+      {
+        folding: used,
+        oddness: 0,
+        flows: besideNeighbours(flows, shown).map((flow) => columnsOf(standsOf(flow, used))),
+      },
+    ];
   }
   const plans = new Map<string, Plan>();
   const add = (folding: Folding, extra: number): void => {
     const stands = flows.map((flow) => standsOf(flow, folding));
-    const oddness = (folding.stacksEntry ? 0.15 : 0) + { none: 0, last: 0.12, all: 0.2, twice: 0.35 }[folding.hangs] + extra;
-    const key = stands.flatMap((own) => [...own.values()].map(({ group, rank, tier }) => `${group.heads[0]?.key} ${rank} ${tier}`)).join();
+    const oddness =
+      (folding.stacksEntry ? 0.15 : 0) + { none: 0, last: 0.12, all: 0.2, twice: 0.35 }[folding.hangs] + extra;
+    const key = stands
+      .flatMap((own) => [...own.values()].map(({ group, rank, tier }) => `${group.heads[0]?.key} ${rank} ${tier}`))
+      .join();
     if (!plans.has(key)) plans.set(key, { folding, oddness, flows: stands.map(columnsOf) });
   };
   for (const mostRows of [Infinity, rows, Math.ceil(rows * 0.6)]) {
@@ -151,7 +170,10 @@ function inReadingOrder(flows: readonly Group[][], shown: Shown): Group[][] {
   const hasCalls = flows.some((flow) => flow.length > 1);
   const weighed = flows.map((flow) => {
     const head = flow[0]?.heads[0];
-    const nearest = flow.reduce((least, group) => Math.min(least, distance.get(group.heads[0]?.key ?? '') ?? Infinity), 1e6);
+    const nearest = flow.reduce(
+      (least, group) => Math.min(least, distance.get(group.heads[0]?.key ?? '') ?? Infinity),
+      1e6,
+    );
     // A pod that will call something stands at the left of it.
     const isClient = !hasCalls && head?.kind === 'Pod' && flow[0]?.services.length === 0;
     const kind = isClient ? -1 : head && isData(head, shown) ? 2 : head?.role === 'workload' || flow.length > 1 ? 0 : 1;
@@ -165,33 +187,62 @@ function inReadingOrder(flows: readonly Group[][], shown: Shown): Group[][] {
 /** One trial for each width at which the blocks are packed. */
 function trialsOf(plan: Plan, sizing: Sizing, wish: LayoutWish): Trial[] {
   const { spacing } = sizing;
-  const room = { width: Math.max(1, wish.width - 2 * spacing.margin), height: Math.max(1, wish.height - 2 * spacing.margin) };
+  const room = {
+    width: Math.max(1, wish.width - 2 * spacing.margin),
+    height: Math.max(1, wish.height - 2 * spacing.margin),
+  };
   const zones = listsBy(plan.flows, (columns) => columns[0]?.find((slot) => slot.stand)?.stand?.group.zone ?? '');
-  const blocks = [...zones].map(([zone, flows]) => ({ zone, blocks: blocksOf(flows, sizing, zones.size > 1 ? 0 : room.height) }));
+  const blocks = [...zones].map(([zone, flows]) => ({
+    zone,
+    blocks: blocksOf(flows, sizing, zones.size > 1 ? 0 : room.height),
+  }));
   const all = blocks.flatMap((each) => each.blocks);
-  const loose = Math.min(3, Math.floor(most(plan.flows, (flow) => most(flow.flat(), (slot) => slot.stand?.group.loose.length ?? 0))));
+  const loose = Math.min(
+    3,
+    Math.floor(most(plan.flows, (flow) => most(flow.flat(), (slot) => slot.stand?.group.loose.length ?? 0))),
+  );
   const gap = { x: spacing.columnGap + spacing.track * (1 + loose), y: Math.round(1.5 * spacing.rowGap) + 4 * loose };
   const area = all.reduce((sum, block) => sum + (block.width + gap.x) * (block.height + gap.y), 0);
   const shapely = Math.sqrt((area * room.width) / room.height);
   const widths =
-    all.length === 1 ? [0] : all.length > 60 ? [room.width, shapely] : [room.width, room.width * 0.8, room.width * 0.6, shapely * 1.1];
+    all.length === 1
+      ? [0]
+      : all.length > 60
+        ? [room.width, shapely]
+        : [room.width, room.width * 0.8, room.width * 0.6, shapely * 1.1];
   return widths.map((width) => {
-    const outer = blocks.flatMap(({ zone, blocks: inner }) => (zone === '' ? inner : [framed(zone, pack(inner, width - 28, gap), sizing)]));
-    const whole = pack(outer, width, zones.size > 1 ? { x: Math.max(22, spacing.columnGap), y: Math.max(8, spacing.rowGap) } : gap);
-    return { spacing, plan, block: whole, across: whole.width / room.width, down: whole.height / room.height, oddness: plan.oddness };
+    const outer = blocks.flatMap(({ zone, blocks: inner }) =>
+      zone === '' ? inner : [framed(zone, pack(inner, width - 28, gap), sizing)],
+    );
+    const whole = pack(
+      outer,
+      width,
+      zones.size > 1 ? { x: Math.max(22, spacing.columnGap), y: Math.max(8, spacing.rowGap) } : gap,
+    );
+    return {
+      spacing,
+      plan,
+      block: whole,
+      across: whole.width / room.width,
+      down: whole.height / room.height,
+      oddness: plan.oddness,
+    };
   });
 }
 
 /** Unconnected workloads of similar width get the same width, so that they form a grid. */
 function blocksOf(flows: readonly Columns[], sizing: Sizing, room: number): Block[] {
-  const loneOf = (columns: Columns) => (columns.length === 1 && columns[0]?.length === 1 ? columns[0][0]?.stand : undefined);
+  const loneOf = (columns: Columns) =>
+    columns.length === 1 && columns[0]?.length === 1 ? columns[0][0]?.stand : undefined;
   const served = flows.filter((columns) => loneOf(columns)?.group.services.length);
   const isMostlyServed = sizing.spacing.service === 'small-pill' || served.length >= 3;
   const kindOf = (columns: Columns): string => {
     const stand = loneOf(columns);
     const head = stand?.group.heads[0];
     if (!stand || !head || stand.hangers) return '';
-    return head.role === 'workload' ? `${head.kind === 'Pod'} ${isMostlyServed || stand.group.services.length > 0}` : head.role;
+    return head.role === 'workload'
+      ? `${head.kind === 'Pod'} ${isMostlyServed || stand.group.services.length > 0}`
+      : head.role;
   };
   const shared = new Map(
     [...listsBy(flows, kindOf)].map(([kind, same]) => [
@@ -207,7 +258,10 @@ function blocksOf(flows: readonly Columns[], sizing: Sizing, room: number): Bloc
     const widths = kindOf(columns) === '' ? undefined : shared.get(kindOf(columns));
     const head = loneOf(columns)?.group.heads[0];
     const awaitsService = isLeavingRoom && widths?.service === 0 && head?.role === 'workload' && head.kind !== 'Pod';
-    return blockOf(columns, sizing, { room, widths: awaitsService ? { ...widths, gap: serviceRoomOf(sizing.spacing) } : widths });
+    return blockOf(columns, sizing, {
+      room,
+      widths: awaitsService ? { ...widths, gap: serviceRoomOf(sizing.spacing) } : widths,
+    });
   });
 }
 

@@ -43,7 +43,11 @@ function movedSeat(seat: Seat, x: number, y: number): Seat {
   };
 }
 
-export function blockOf(columns: Columns, sizing: Sizing, options: { room: number; widths?: Widths | undefined }): Block {
+export function blockOf(
+  columns: Columns,
+  sizing: Sizing,
+  options: { room: number; widths?: Widths | undefined },
+): Block {
   const { spacing } = sizing;
   const shapes = new Map<Slot, Shape>();
   const widths = columns.map((column) => {
@@ -114,7 +118,9 @@ function extentsOf(shapes: ReadonlyMap<Slot, Shape>, { spacing }: Sizing): Exten
       return spacing.rowGap + (upper.stand.group.data.size > 0 ? Math.min(8, spacing.rowGap) : 0);
     },
     offset: (tie, side) => {
-      const part = shapes.get(tie[side])?.parts.find(({ card }) => card.key === tie.line.from || card.key === tie.line.to);
+      const part = shapes
+        .get(tie[side])
+        ?.parts.find(({ card }) => card.key === tie.line.from || card.key === tie.line.to);
       return part ? axisOf(part.card) : 0;
     },
   };
@@ -144,7 +150,9 @@ function tracksFor(column: readonly Slot[], heightOf: (tie: Tie, side: 'left' | 
 }
 
 function spareTracks(slots: readonly Slot[]): number {
-  const loose = slots.flatMap((slot) => slot.stand?.group.loose ?? []).map((line) => (line.role === 'needs' ? line.to : line.from));
+  const loose = slots
+    .flatMap((slot) => slot.stand?.group.loose ?? [])
+    .map((line) => (line.role === 'needs' ? line.to : line.from));
   return Math.min(MAX_SPARE_TRACKS, new Set(loose).size);
 }
 

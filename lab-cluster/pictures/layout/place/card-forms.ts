@@ -64,7 +64,9 @@ function newForm(card: Card, sizing: Sizing): PlacedCard {
   if (isData(card, shown)) {
     const kind = card.kind === 'PersistentVolumeClaim' ? 'Claim, 100 Gi' : card.kind;
     const users = shown.common.has(card.key) ? measure(usersText(shown.to(card.key).length), 12, 'regular') + 14 : 0;
-    const width = Math.min(spacing.widest, 44 + Math.max(name, spacing.data === 'card' ? measure(kind, 12, 'regular') : 30)) + users;
+    const width =
+      Math.min(spacing.widest, 44 + Math.max(name, spacing.data === 'card' ? measure(kind, 12, 'regular') : 30)) +
+      users;
     return sized(card, spacing.data, width, spacing.data === 'card' ? DATA_CARD : DATA_ROW);
   }
   const tip = card.role === 'route' ? 6 : 0;
@@ -135,15 +137,21 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
       24 * card.tags.length + 36,
     );
     // A controller in a frame of its own widens no column of the application.
-    const isApart = isController && shown.from(card.key).every(({ to }) => shown.byKey.get(to)?.namespace !== card.namespace);
-    const widest = isApart && shown.framed.includes(card.namespace) ? Math.max(spacing.widest, WIDEST_TO_DIFFER) : spacing.widest;
+    const isApart =
+      isController && shown.from(card.key).every(({ to }) => shown.byKey.get(to)?.namespace !== card.namespace);
+    const widest =
+      isApart && shown.framed.includes(card.namespace) ? Math.max(spacing.widest, WIDEST_TO_DIFFER) : spacing.widest;
     return sized(card, 'row', Math.min(widest, width), isDescribed ? DESCRIBED.row : ROW);
   }
   if (spacing.level === 'pods') {
     const tags = card.tags.reduce((sum, tag) => sum + measure(tag.text, 12, 'regular') + 32, 16);
     const width =
-      spacing.service === 'small-pill' ? Math.max(104, 46 + 25 * Math.min(room, 4)) : Math.max(150, tags, 50 + 25 * Math.min(room, 6));
-    const description = spacing.isDescribed ? Math.min(WIDEST_FOR_IMAGE, measure(kindAndImage(card), 12, 'regular') + 22) : 0;
+      spacing.service === 'small-pill'
+        ? Math.max(104, 46 + 25 * Math.min(room, 4))
+        : Math.max(150, tags, 50 + 25 * Math.min(room, 6));
+    const description = spacing.isDescribed
+      ? Math.min(WIDEST_FOR_IMAGE, measure(kindAndImage(card), 12, 'regular') + 22)
+      : 0;
     return sized(
       card,
       'card',
@@ -156,5 +164,10 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
   const least = isBeginning(shown) ? 208 : 232;
   const image = measure(imageText(card), 12, 'mono') + 64;
   const rows = Math.max(1, Math.min(LABELS.mostRows, Math.round(room)));
-  return sized(card, 'card', Math.min(spacing.widest, Math.max(least, title, image)), LABELS.head + rows * LABELS.row + LABELS.foot);
+  return sized(
+    card,
+    'card',
+    Math.min(spacing.widest, Math.max(least, title, image)),
+    LABELS.head + rows * LABELS.row + LABELS.foot,
+  );
 }

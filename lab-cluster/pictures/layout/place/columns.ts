@@ -1,4 +1,5 @@
-// Orders the groups in each column so that few lines cross. A caller keeps one lane free in each column that its lines pass.
+// Orders the groups in each column so that few lines cross. A caller keeps one lane free in each column that its lines
+// pass.
 import type { Group } from './groups.ts';
 import { type Stand, TIER } from './ranks.ts';
 import type { Columns, Slot } from './slots.ts';
@@ -49,7 +50,8 @@ function ordered(columns: Slot[][]): Columns {
   if (columns[0]) sortBy(columns[0], (slot) => slot.index);
   for (let sweep = 0; sweep < SWEEPS && best.crossings > 0; sweep++) {
     const side = sweep % 2 === 0 ? 'left' : 'right';
-    for (const column of side === 'left' ? columns.slice(1) : columns.toReversed().slice(1)) sortByNeighbours(column, side);
+    for (const column of side === 'left' ? columns.slice(1) : columns.toReversed().slice(1))
+      sortByNeighbours(column, side);
     if (count <= MAX_EXCHANGED) for (const column of [...columns, ...columns]) exchange(column);
     const crossings = columns.reduce((sum, column) => sum + crossingsAfter(column), 0);
     if (crossings < best.crossings) best = { columns: columns.map((column) => [...column]), crossings };
@@ -84,7 +86,8 @@ function exchange(column: Slot[]): void {
   };
   for (let index = 1; index < column.length; index++) {
     const [upper, lower] = [column[index - 1], column[index]];
-    if (!upper || !lower || tierOf(upper) !== tierOf(lower) || crossings(lower, upper) >= crossings(upper, lower)) continue;
+    if (!upper || !lower || tierOf(upper) !== tierOf(lower) || crossings(lower, upper) >= crossings(upper, lower))
+      continue;
     [column[index - 1], column[index], lower.index, upper.index] = [lower, upper, index - 1, index];
   }
 }
@@ -93,7 +96,8 @@ function crossingsAfter(column: readonly Slot[]): number {
   const ends: number[] = [];
   let count = 0;
   for (const slot of column) {
-    for (const { right } of slot.right) for (let index = right.index + 1; index < ends.length; index++) count += ends[index] ?? 0;
+    for (const { right } of slot.right)
+      for (let index = right.index + 1; index < ends.length; index++) count += ends[index] ?? 0;
     for (const { right } of slot.right) ends[right.index] = (ends[right.index] ?? 0) + 1;
   }
   return count;

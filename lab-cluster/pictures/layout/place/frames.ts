@@ -10,11 +10,19 @@ type Framing = Pick<Sizing, 'spacing' | 'measure'>;
 
 const paddingOf = ({ spacing }: Framing): number => Math.max(8, spacing.margin + 2);
 
-/** A zone is a namespace. A namespace whose frame could not grow gets a second one, whose zone has a number after a space. */
+/**
+ * A zone is a namespace. A namespace whose frame could not grow gets a second one, whose zone has a number after a
+ * space.
+ */
 export const namespaceOf = (zone: string): string => zone.split(' ')[0] ?? '';
 
 export function titleOf(zone: string, frame: Box, { measure }: Framing): Box {
-  return { x: frame.x, y: frame.y, width: Math.ceil(measure(namespaceOf(zone), 12, 'strong')) + 36, height: FRAME_TITLE - 2 };
+  return {
+    x: frame.x,
+    y: frame.y,
+    width: Math.ceil(measure(namespaceOf(zone), 12, 'strong')) + 36,
+    height: FRAME_TITLE - 2,
+  };
 }
 
 export function frameAround(zone: string, content: Box, framing: Framing): Box {
@@ -24,5 +32,7 @@ export function frameAround(zone: string, content: Box, framing: Framing): Box {
 
 export function framesOf(seats: readonly Seat[], framing: Framing): Map<string, Box> {
   const zones = [...listsBy(seats, (seat) => seat.zone)].filter(([zone]) => zone !== '');
-  return new Map(zones.map(([zone, own]) => [zone, frameAround(zone, boundsOf(own.map((seat) => seat.outer)), framing)]));
+  return new Map(
+    zones.map(([zone, own]) => [zone, frameAround(zone, boundsOf(own.map((seat) => seat.outer)), framing)]),
+  );
 }

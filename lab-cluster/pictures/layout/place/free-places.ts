@@ -13,7 +13,10 @@ import { isBeginning, serviceRoomOf } from './reserves.ts';
 import type { Spread } from './spread.ts';
 
 export interface Seating {
-  /** With the seats of removed cards that no new card took. They may return, for example when the user looks at the past. */
+  /**
+   * With the seats of removed cards that no new card took. They may return, for example when the user looks at the
+   * past.
+   */
   readonly seats: readonly Seat[];
   /** The new cards that are not where they belong, or outside the picture. */
   readonly strays: readonly CardKey[];
@@ -40,8 +43,14 @@ const MAX_ABSENT_SEATS = 200;
 const SIDE_ROOM = 28;
 const ORDER = { workload: 0, service: 1, route: 2, custom: 3, outside: 4, data: 5 } as const;
 /** Steps from the wanted place, the nearest first. A card rather keeps its column than its row. */
-const STEPS = Array.from({ length: 25 * 61 }, (_, index) => ({ x: 32 * ((index % 25) - 12), y: 12 * (Math.floor(index / 25) - 30) }))
-  .map((step) => ({ ...step, cost: 1.6 * Math.abs(step.x) + (step.y < 0 ? -1.5 : 1) * step.y + (step.x === 0 ? 0 : 40) }))
+const STEPS = Array.from({ length: 25 * 61 }, (_, index) => ({
+  x: 32 * ((index % 25) - 12),
+  y: 12 * (Math.floor(index / 25) - 30),
+}))
+  .map((step) => ({
+    ...step,
+    cost: 1.6 * Math.abs(step.x) + (step.y < 0 ? -1.5 : 1) * step.y + (step.x === 0 ? 0 : 40),
+  }))
   .sort((a, b) => a.cost - b.cost);
 
 export function seatNewCards(from: Spread, framed: readonly string[], sizing: Sizing): Seating {
@@ -60,7 +69,9 @@ export function seatNewCards(from: Spread, framed: readonly string[], sizing: Si
   for (const seat of present) floor.taken.add(seat.outer, seat);
   const strays: CardKey[] = [];
   const added = new BoxIndex<Seat>();
-  for (const card of shown.cards.filter(({ key }) => !floor.seats.has(key)).sort((a, b) => ORDER[a.role] - ORDER[b.role])) {
+  for (const card of shown.cards
+    .filter(({ key }) => !floor.seats.has(key))
+    .sort((a, b) => ORDER[a.role] - ORDER[b.role])) {
     const { seat, isStray } = seatOf(card, zoneOf(card, framed), floor);
     floor.seats.set(card.key, seat);
     floor.taken.add(seat.outer, seat);
@@ -89,7 +100,9 @@ function seatOf(card: Card, zone: string, floor: Floor): { seat: Seat; isStray: 
   };
   const wanted = wantedPlaces(card, form, zone, floor);
   const isInside = ({ outer }: Seat): boolean => rightOf(outer) <= from.width - 4 && bottomOf(outer) <= from.height - 4;
-  const exact = wanted.map((place) => ({ place, seat: seatAt(place) })).filter(({ place, seat }) => isFree(seat, place.mate, floor));
+  const exact = wanted
+    .map((place) => ({ place, seat: seatAt(place) }))
+    .filter(({ place, seat }) => isFree(seat, place.mate, floor));
   const best = exact.find(({ place, seat }) => isInside(seat) || place.mate);
   if (best) return { seat: best.seat, isStray: !isInside(best.seat) };
   const origin = wanted[0] ?? { x: 16, y: 16 };
@@ -105,7 +118,10 @@ function seatOf(card: Card, zone: string, floor: Floor): { seat: Seat; isStray: 
   }
   const below = { x: 32, y: Math.max(floor.bottom, bottomOf(boundsOf([...floor.frames.values()]))) + 72 };
   if (outside || isFree(seatAt(below), undefined, floor)) return { seat: outside ?? seatAt(below), isStray: true };
-  return { seat: seatAt(below, zone === '' ? '' : `${namespaceOf(zone)} ${floor.seats.size} ${below.y}`), isStray: true };
+  return {
+    seat: seatAt(below, zone === '' ? '' : `${namespaceOf(zone)} ${floor.seats.size} ${below.y}`),
+    isStray: true,
+  };
 }
 
 /** Where the anchor of a card at this place would be without the spreading. */
@@ -127,9 +143,16 @@ function isFree(seat: Seat, mate: Seat | undefined, floor: Floor): boolean {
     height: outer.height + 2 * Math.max(rowGap, 12),
   };
   const isMate = (other: Seat): boolean => other.anchor.x === mate?.anchor.x && other.anchor.y === mate.anchor.y;
-  if (outer.x < 4 || outer.y < 4 || floor.taken.some(grown(outer, 2)) || floor.taken.some(around, (other) => !isMate(other))) return false;
+  if (
+    outer.x < 4 ||
+    outer.y < 4 ||
+    floor.taken.some(grown(outer, 2)) ||
+    floor.taken.some(around, (other) => !isMate(other))
+  )
+    return false;
   const frame = zone === '' ? grown(outer, 8) : frameWith(seat, floor);
-  if (zone !== '' && (frame.x < 0 || frame.y < 0 || floor.taken.some(grown(frame, 4), (other) => other.zone !== zone))) return false;
+  if (zone !== '' && (frame.x < 0 || frame.y < 0 || floor.taken.some(grown(frame, 4), (other) => other.zone !== zone)))
+    return false;
   return [...floor.frames].every(([other, box]) => other === zone || !overlaps(grown(frame, 4), box));
 }
 
@@ -144,9 +167,12 @@ function wantedPlaces(card: Card, form: PlacedCard, zone: string, floor: Floor):
   const [before, after] = [shown.to(card.key), shown.from(card.key).filter((line) => line.role !== 'needs')];
   const [callers, targets] = [seatsOf(before.map((line) => line.from)), seatsOf(after.map((line) => line.to))];
   if (isData(card, shown) && callers.length > 0) return callers.flatMap((mate) => dataPlaces(mate, floor));
-  const namesakes = seatsOf((floor.namesakes.get(nameOf(card)) ?? []).filter((each) => each.role === 'workload').map((each) => each.key));
+  const namesakes = seatsOf(
+    (floor.namesakes.get(nameOf(card)) ?? []).filter((each) => each.role === 'workload').map((each) => each.key),
+  );
   const mates = card.role === 'service' ? (targets.length > 0 ? targets : namesakes) : [];
-  const services = card.role === 'workload' ? seatsOf(before.filter((line) => line.role === 'selects').map((line) => line.from)) : [];
+  const services =
+    card.role === 'workload' ? seatsOf(before.filter((line) => line.role === 'selects').map((line) => line.from)) : [];
   // A new workload leaves room for its Service.
   const slot = card.role === 'workload' && card.kind !== 'Pod' ? serviceRoomOf(spacing) : 0;
   const gap = spacing.columnGap + 2 * spacing.track;
@@ -160,7 +186,8 @@ function wantedPlaces(card: Card, form: PlacedCard, zone: string, floor: Floor):
       ...services.map((mate) => ({ ...beside(mate, rightOf(mate.outer) + between), mate })),
     ]);
   }
-  const leftOf = (seat: Seat, x: number): Point[] => [gap, SIDE_ROOM].map((between) => beside(seat, x - between - form.width));
+  const leftOf = (seat: Seat, x: number): Point[] =>
+    [gap, SIDE_ROOM].map((between) => beside(seat, x - between - form.width));
   if (targets.length + callers.length > 0) {
     return [
       ...targets.flatMap((seat) => leftOf(seat, seat.outer.x)),
@@ -180,8 +207,15 @@ function wantedPlaces(card: Card, form: PlacedCard, zone: string, floor: Floor):
 
 /** Under the head, or under the data that already hangs there. */
 function dataPlaces(mate: Seat, { sizing, seats }: Floor): Wanted[] {
-  const others = sizing.shown.from(mate.card.key).flatMap((line) => (line.role === 'needs' ? (seats.get(line.to) ?? []) : []));
-  const hanging = others.filter(({ card }) => card.y > mate.card.y && card.x >= mate.card.x && card.x <= mate.card.x + DATA_INDENT + 8);
+  const others = sizing.shown
+    .from(mate.card.key)
+    .flatMap((line) => (line.role === 'needs' ? (seats.get(line.to) ?? []) : []));
+  const hanging = others.filter(
+    ({ card }) => card.y > mate.card.y && card.x >= mate.card.x && card.x <= mate.card.x + DATA_INDENT + 8,
+  );
   const first = { x: mate.card.x + DATA_INDENT, y: bottomOf(mate.outer) + DATA_GAP, mate };
-  return [...hanging.map(({ card }) => ({ x: card.x, y: bottomOf(card) + (card.form === 'card' ? 8 : 4), mate })), first];
+  return [
+    ...hanging.map(({ card }) => ({ x: card.x, y: bottomOf(card) + (card.form === 'card' ? 8 : 4), mate })),
+    first,
+  ];
 }

@@ -34,7 +34,10 @@ const MAX_DATA_ROWS = 6;
 const PILL_GAPS = { 'small-pill': 2, pill: 4, 'large-pill': 10 } as const;
 
 const partOf = (card: Card, placed: PlacedCard): Part => ({ card: placed, outer: outerOf(card, placed) });
-const shifted = ({ card, outer }: Part, x: number, y: number): Part => ({ card: movedCard(card, x, y), outer: moved(outer, x, y) });
+const shifted = ({ card, outer }: Part, x: number, y: number): Part => ({
+  card: movedCard(card, x, y),
+  outer: moved(outer, x, y),
+});
 const boundsOfParts = (parts: readonly Part[]): Box => boundsOf(parts.map((part) => part.outer));
 
 export function widthsOf(stands: readonly Stand[], sizing: Sizing): Widths {
@@ -42,7 +45,9 @@ export function widthsOf(stands: readonly Stand[], sizing: Sizing): Widths {
   const widthOf = (card: Card): number => formOf(card, sizing).width;
   const service = most(beside, (group) => most(group.services, widthOf));
   const gap = most(beside, (group) => gapOf(group, sizing));
-  const head = most(stands, ({ group }) => most(group.heads, (card) => widthOf(card) - (card.role === 'service' ? service + gap : 0)));
+  const head = most(stands, ({ group }) =>
+    most(group.heads, (card) => widthOf(card) - (card.role === 'service' ? service + gap : 0)),
+  );
   return { service, gap, head };
 }
 
@@ -52,13 +57,20 @@ export function shapeOf(stand: Stand, widths: Widths, sizing: Sizing): Shape {
   const parts: Part[] = [];
   for (const card of group.heads) {
     const form = headForm(card, stand, widths, sizing);
-    const top = parts.length === 0 ? -axisOf(form) : bottomOf(boundsOfParts(parts)) + sizing.spacing.rowGap - outerOf(card, form).y;
+    const top =
+      parts.length === 0
+        ? -axisOf(form)
+        : bottomOf(boundsOfParts(parts)) + sizing.spacing.rowGap - outerOf(card, form).y;
     const head = partOf(card, movedCard(form, 0, top));
     heads.push(head);
-    parts.push(head, ...dataUnder(head, group.data.get(card.key) ?? [], hangers.length > 0 ? DATA_INDENT + 8 : 0, sizing));
+    parts.push(
+      head,
+      ...dataUnder(head, group.data.get(card.key) ?? [], hangers.length > 0 ? DATA_INDENT + 8 : 0, sizing),
+    );
   }
   const [first] = heads;
-  if (first) for (const hanger of hangers) parts.push(...hangerUnder(first, bottomOf(boundsOfParts(parts)), hanger, sizing));
+  if (first)
+    for (const hanger of hangers) parts.push(...hangerUnder(first, bottomOf(boundsOfParts(parts)), hanger, sizing));
   if (first && below) {
     const isBelow = (card: Card): boolean => below.includes(card.key);
     parts.push(
@@ -78,7 +90,10 @@ export function shapeOf(stand: Stand, widths: Widths, sizing: Sizing): Shape {
   return { parts, bounds: grown(boundsOfParts(parts), 0, (callsItself ? 14 : 0) + serviceNameRoom(stand, sizing)) };
 }
 
-/** A small pill over its workload has its name at its side. In the tightest spacings, names only take room that is free anyway. */
+/**
+ * A small pill over its workload has its name at its side. In the tightest spacings, names only take room that is free
+ * anyway.
+ */
 function serviceNameRoom({ group, below }: Stand, { spacing }: Sizing): number {
   const hasSmallPill = spacing.service === 'small-pill' && group.services.length > 0 && !below;
   return hasSmallPill && spacing.rowGap >= 10 ? Math.max(0, SMALL_PILL_NAME - spacing.rowGap) : 0;
@@ -88,7 +103,8 @@ function serviceNameRoom({ group, below }: Stand, { spacing }: Sizing): number {
 function gapOf({ heads, services }: Group, { spacing }: Sizing): number {
   const isStraight =
     heads.length === 1 &&
-    services.length <= (spacing.level === 'labels' ? 1 : spacing.service === 'small-pill' && spacing.level === 'pods' ? 3 : 2);
+    services.length <=
+      (spacing.level === 'labels' ? 1 : spacing.service === 'small-pill' && spacing.level === 'pods' ? 3 : 2);
   const gap = isStraight ? spacing.serviceGap : Math.max(spacing.serviceGap, 18) + 6 * Math.min(services.length, 8);
   return gap + (heads.some(hasFence) ? FENCE : 0);
 }
@@ -111,7 +127,8 @@ function dataUnder(head: Part, cards: readonly Card[], leastIndent: number, sizi
     const column = cards.slice(start, start + rows);
     const width = most(column, (card) => formOf(card, sizing).width);
     const isTight = indent > 0 && cards.length <= rows && sizing.spacing.rowGap < 14;
-    let y = bottomOf(head.outer) + (isTight ? 6 : indent === 0 && sizing.spacing.data === 'card' ? DATA_GAP + 12 : DATA_GAP);
+    let y =
+      bottomOf(head.outer) + (isTight ? 6 : indent === 0 && sizing.spacing.data === 'card' ? DATA_GAP + 12 : DATA_GAP);
     for (const card of column) {
       const form = formOf(card, sizing);
       parts.push(partOf(card, movedCard(form, x, y, width)));
@@ -137,7 +154,10 @@ function servicesOver(head: Part, cards: readonly Card[], side: -1 | 1, sizing: 
   let x = head.card.x + (side < 0 && hasTags(head) ? 16 : head.card.width / 2) - width / 2;
   return forms.map(({ card, form }) => {
     const gap = form.form === 'small-pill' ? 6 : 24;
-    const part = partOf(card, movedCard(form, x, side < 0 ? head.outer.y - gap - form.height : bottomOf(head.outer) + gap));
+    const part = partOf(
+      card,
+      movedCard(form, x, side < 0 ? head.outer.y - gap - form.height : bottomOf(head.outer) + gap),
+    );
     x = rightOf(part.card) + 16;
     return part;
   });
@@ -152,7 +172,9 @@ function servicesBefore(heads: readonly Part[], cards: readonly Card[], widths: 
   };
   const parts: Part[] = [];
   let y = -Infinity;
-  const rows = cards.map((card) => ({ card, axis: wanted(card), form: formOf(card, sizing) })).sort((a, b) => a.axis - b.axis);
+  const rows = cards
+    .map((card) => ({ card, axis: wanted(card), form: formOf(card, sizing) }))
+    .sort((a, b) => a.axis - b.axis);
   for (const { card, axis, form } of rows) {
     const pitch = form.height + PILL_GAPS[sizing.spacing.service];
     const mates = sizing.spacing.service === 'large-pill' ? 1 : rows.filter((row) => row.axis === axis).length;

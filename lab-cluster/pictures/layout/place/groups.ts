@@ -61,7 +61,8 @@ export function flowsOf(shown: Shown): Group[][] {
   const pairs: [Group, Group][] = [];
   for (const line of shown.lines) {
     const [from, to, target] = [groupOf.get(line.from), groupOf.get(line.to), shown.byKey.get(line.to)];
-    if (!from || !to || !target || hung.has(line) || shown.isQuiet(line) || (from === to && line.role === 'selects')) continue;
+    if (!from || !to || !target || hung.has(line) || shown.isQuiet(line) || (from === to && line.role === 'selects'))
+      continue;
     if (from === to || from.zone !== to.zone || isData(target, shown)) {
       from.loose.push(line);
       if (from !== to) to.loose.push(line);
@@ -83,8 +84,11 @@ function servicePairs(shown: Shown): [Card, Card][] {
   );
   return shown.cards.flatMap((service) => {
     if (service.role !== 'service') return [];
-    const selected = shown.from(service.key).flatMap((line) => (line.role === 'selects' ? (shown.byKey.get(line.to) ?? []) : []));
-    const mates = selected.length > 0 ? selected : (workloads.get(`${service.namespace}/${service.name}`) ?? []).slice(0, 1);
+    const selected = shown
+      .from(service.key)
+      .flatMap((line) => (line.role === 'selects' ? (shown.byKey.get(line.to) ?? []) : []));
+    const mates =
+      selected.length > 0 ? selected : (workloads.get(`${service.namespace}/${service.name}`) ?? []).slice(0, 1);
     return mates
       .filter((mate) => mate.role === 'workload' && mate.namespace === service.namespace)
       .map((mate): [Card, Card] => [service, mate]);

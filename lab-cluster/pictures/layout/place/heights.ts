@@ -62,7 +62,9 @@ export function heightsOf(columns: Columns, extents: Extents, room: number): Map
       if (wishes.every((values) => values.length === 0)) continue;
       const shifts = risingMedians(wishes, column);
       const slack = Math.floor(limit - (heights[rank] ?? 0));
-      column.forEach((slot, index) => axes.set(slot, (packed.get(slot) ?? 0) + Math.max(0, Math.min(slack, shifts[index] ?? 0))));
+      column.forEach((slot, index) =>
+        axes.set(slot, (packed.get(slot) ?? 0) + Math.max(0, Math.min(slack, shifts[index] ?? 0))),
+      );
     }
   }
   for (const column of columns) straighten(column, axes, extents, limit);
@@ -77,7 +79,9 @@ function straighten(column: readonly Slot[], axes: Map<Slot, number>, extents: E
     const [upper, lower] = [column[index - 1], column[index + 1]];
     const top = (upper ? axis(upper) + extents.down(upper) + extents.gap(upper, slot) : 0) + extents.up(slot);
     const bottom = (lower ? axis(lower) - extents.up(lower) - extents.gap(slot, lower) : limit) - extents.down(slot);
-    const wishes = (['left', 'right'] as const).flatMap((side) => slot[side].map((tie) => wishOf(tie, side, axes, extents)));
+    const wishes = (['left', 'right'] as const).flatMap((side) =>
+      slot[side].map((tie) => wishOf(tie, side, axes, extents)),
+    );
     const possible = wishes.filter((y) => y >= top && y <= bottom);
     axes.set(slot, cheapest(possible, (y) => Math.abs(y - axis(slot))) ?? axis(slot));
   });
@@ -85,10 +89,15 @@ function straighten(column: readonly Slot[], axes: Map<Slot, number>, extents: E
 
 /** The axis at which a tie to that side is straight. */
 function wishOf(tie: Tie, side: Side, axes: ReadonlyMap<Slot, number>, extents: Extents): number {
-  return (axes.get(tie[side]) ?? 0) + extents.offset(tie, side) - extents.offset(tie, side === 'left' ? 'right' : 'left');
+  return (
+    (axes.get(tie[side]) ?? 0) + extents.offset(tie, side) - extents.offset(tie, side === 'left' ? 'right' : 'left')
+  );
 }
 
-/** The shifts that are nearest to the wishes and never fall, so that slots keep their order and gaps ("pool adjacent violators"). */
+/**
+ * The shifts that are nearest to the wishes and never fall, so that slots keep their order and gaps ("pool adjacent
+ * violators").
+ */
 function risingMedians(wishes: readonly number[][], column: readonly Slot[]): number[] {
   const pools: { values: number[]; start: number; median: number }[] = [];
   const medianOf = (values: number[]): number => values.sort((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;

@@ -63,7 +63,10 @@ function fill(waiting: Block[], row: readonly Placed[], width: number, gap: Poin
   const take = (placed: Placed): void => {
     const { block, x, y } = placed;
     for (const box of block.taken?.map((each) => moved(each, x, y)) ?? [placed]) taken.add(box, undefined);
-    corners.push({ x, y: bottomOf(placed) + gap.y }, ...(block.columnEnds ?? []).map((end) => ({ x: end.x + x, y: end.y + y + gap.y })));
+    corners.push(
+      { x, y: bottomOf(placed) + gap.y },
+      ...(block.columnEnds ?? []).map((end) => ({ x: end.x + x, y: end.y + y + gap.y })),
+    );
   };
   if (waiting.length > 0) for (const placed of row) take(placed);
   const filled: Placed[] = [];

@@ -7,7 +7,10 @@ import type { Group, Link } from './groups.ts';
 export interface Folding {
   /** The first workload stands in the first column, between its callers. */
   readonly stacksEntry: boolean;
-  /** Which workloads hang under their only caller: those of the last column, all that call nothing, or then their callers too. */
+  /**
+   * Which workloads hang under their only caller: those of the last column, all that call nothing, or then their
+   * callers too.
+   */
   readonly hangs: 'none' | 'last' | 'all' | 'twice';
   /** A column with more groups passes those that call nothing to the next column. */
   readonly mostRows: number;
@@ -53,7 +56,8 @@ export function standsOf(flow: readonly Group[], folding: Folding): Map<Group, S
   for (const stand of order.toReversed()) {
     const [out, into] = [stand.group.out.filter(isForward), stand.group.in.filter(isForward)];
     const nearest = cheapest(out, (link) => rankOf(link.to));
-    if (stand.tier === TIER.free && nearest && into.length === 0) stand.rank = Math.max(stand.rank, rankOf(nearest.to) - 1);
+    if (stand.tier === TIER.free && nearest && into.length === 0)
+      stand.rank = Math.max(stand.rank, rankOf(nearest.to) - 1);
   }
   if (folding.hangs === 'all' || folding.hangs === 'twice') hang(stands, 'all');
   if (folding.hangs === 'last' || folding.hangs === 'twice') hang(stands, 'last');
@@ -70,7 +74,9 @@ function tierOf({ heads, out }: Group): number {
   const role = heads[0]?.role;
   if (role === 'outside') return TIER.outside;
   if (role === 'route') return out.some((link) => link.to.heads[0]?.role === 'route') ? TIER.gateway : TIER.route;
-  return out.some((link) => link.line.role === 'routes' && link.to.heads[0]?.role === 'route') ? TIER.controller : TIER.free;
+  return out.some((link) => link.line.role === 'routes' && link.to.heads[0]?.role === 'route')
+    ? TIER.controller
+    : TIER.free;
 }
 
 /** The entry is called only from the first column, or by clients such as a load generator. */
@@ -79,8 +85,13 @@ function stackEntry(stands: ReadonlyMap<Group, Stand>): void {
   const isClient = (group: Group): boolean => group.in.length === 0 && !isPinned(group);
   const candidates = [...stands.values()].filter(({ group, tier }) => {
     const callers = distinct(group.in, 'from');
-    if (tier !== TIER.free || group.heads.length > 1 || group.services.length > 2 || group.out.length === 0) return false;
-    return callers.length > 0 && callers.filter(isClient).length <= 2 && callers.every((each) => isPinned(each) || isClient(each));
+    if (tier !== TIER.free || group.heads.length > 1 || group.services.length > 2 || group.out.length === 0)
+      return false;
+    return (
+      callers.length > 0 &&
+      callers.filter(isClient).length <= 2 &&
+      callers.every((each) => isPinned(each) || isClient(each))
+    );
   });
   const entry = cheapest(candidates, ({ group }) => -group.out.length);
   const routes = [...stands.values()].filter(({ tier }) => tier === TIER.route);
@@ -92,7 +103,9 @@ function stackEntry(stands: ReadonlyMap<Group, Stand>): void {
     const stand = stands.get(caller);
     if (stand?.tier === TIER.free) stand.tier = caller === top ? TIER.route : TIER.feeder;
   }
-  const upper = new Set(entry.group.in.filter((link) => link.from === top || isPinned(link.from)).map((link) => link.line.to));
+  const upper = new Set(
+    entry.group.in.filter((link) => link.from === top || isPinned(link.from)).map((link) => link.line.to),
+  );
   const hasRoomBelow = entry.group.data.size === 0;
   entry.below = entry.group.services.flatMap(({ key }) => (hasRoomBelow && !upper.has(key) ? [key] : []));
 }
@@ -134,7 +147,8 @@ function hang(stands: Map<Group, Stand>, which: 'all' | 'last'): void {
     return isLast && group.heads.length === 1 && group.services.length <= 1 && tier === TIER.free;
   });
   const pairs = [...listsBy(lone, callerOf)].flatMap(([caller, hangers]) => {
-    const canCarry = caller?.tier === TIER.free && caller.group.heads.length === 1 && caller.group.heads[0]?.role === 'workload';
+    const canCarry =
+      caller?.tier === TIER.free && caller.group.heads.length === 1 && caller.group.heads[0]?.role === 'workload';
     return caller && canCarry && hangers.length <= MAX_HANGERS ? hangers.map((stand) => ({ stand, caller })) : [];
   });
   if (which === 'last' && pairs.length < all.filter((stand) => stand.rank === last).length) return;
@@ -146,7 +160,9 @@ function hang(stands: Map<Group, Stand>, which: 'all' | 'last'): void {
 
 function stack(order: readonly Stand[], which: 'all' | 'callers'): void {
   const standing = new Set(order.map(({ group }) => group));
-  const stacked = order.filter(({ group, tier }) => which === 'all' || tier < TIER.free || group.out.some(({ to }) => standing.has(to)));
+  const stacked = order.filter(
+    ({ group, tier }) => which === 'all' || tier < TIER.free || group.out.some(({ to }) => standing.has(to)),
+  );
   if (order.length < 2 || stacked.length > MAX_STACKED[which]) return;
   for (const stand of order) stand.rank = stacked.includes(stand) ? 0 : 1;
   for (const [index, stand] of stacked.entries()) {

@@ -1,4 +1,5 @@
-// Room that the picture keeps free, because no card may move for a pod. A lone workload often gets a Service and a client next.
+// Room that the picture keeps free, because no card may move for a pod. A lone workload often gets a Service and a
+// client next.
 import { LARGE_PILL, SMALL_PILL } from '../card-sizes.ts';
 import type { Shown } from '../shown.ts';
 import type { Spacing } from './spacings.ts';

@@ -34,9 +34,36 @@ const LABELS: Spacing = {
   track: 10,
   margin: 12,
 };
-const SNUG_LABELS: Spacing = { ...LABELS, widest: 240, serviceGap: 48, rowGap: 16, stackGap: 24, columnGap: 24, track: 8, margin: 8 };
-const PODS: Spacing = { ...LABELS, level: 'pods', service: 'pill', widest: 300, serviceGap: 38, rowGap: 18, stackGap: 28, columnGap: 32 };
-const SNUG_PODS: Spacing = { ...PODS, data: 'row', serviceGap: 28, rowGap: 12, stackGap: 22, columnGap: 20, track: 8, margin: 8 };
+const SNUG_LABELS: Spacing = {
+  ...LABELS,
+  widest: 240,
+  serviceGap: 48,
+  rowGap: 16,
+  stackGap: 24,
+  columnGap: 24,
+  track: 8,
+  margin: 8,
+};
+const PODS: Spacing = {
+  ...LABELS,
+  level: 'pods',
+  service: 'pill',
+  widest: 300,
+  serviceGap: 38,
+  rowGap: 18,
+  stackGap: 28,
+  columnGap: 32,
+};
+const SNUG_PODS: Spacing = {
+  ...PODS,
+  data: 'row',
+  serviceGap: 28,
+  rowGap: 12,
+  stackGap: 22,
+  columnGap: 20,
+  track: 8,
+  margin: 8,
+};
 const TIGHT_PODS: Spacing = { ...SNUG_PODS, service: 'small-pill', serviceGap: 8, columnGap: 16 };
 /** A picture that fits at no level has this spacing, and pans. */
 export const NAMES: Spacing = { ...TIGHT_PODS, level: 'names', widest: 260, rowGap: 14, columnGap: 22 };
@@ -72,5 +99,10 @@ export function reducedScalesOf({ level, isDescribed }: Spacing, wish: LayoutWis
 /** More room for lines, for a picture in which some found no track of their own. */
 export function loosened(spacing: Spacing, steps: number): Spacing {
   const { rowGap, stackGap, columnGap } = spacing;
-  return { ...spacing, rowGap: rowGap + 12 * steps, stackGap: stackGap + 12 * steps, columnGap: columnGap + 16 * steps };
+  return {
+    ...spacing,
+    rowGap: rowGap + 12 * steps,
+    stackGap: stackGap + 12 * steps,
+    columnGap: columnGap + 16 * steps,
+  };
 }

@@ -1,4 +1,5 @@
-// Fills the room: spreads the gaps between groups, scales the picture, and centres it. Cards keep their sizes and their order.
+// Fills the room: spreads the gaps between groups, scales the picture, and centres it. Cards keep their sizes and their
+// order.
 import type { Box, LayoutWish, Point } from '../../layout-types.ts';
 import { bottomOf, boundsOf, moved, movedCard, rightOf } from '../boxes.ts';
 import type { Seat } from './blocks.ts';
@@ -32,10 +33,12 @@ export function spread(
   least: Point = { x: 0, y: 0 },
 ): Spread {
   const framing = { spacing, measure: wish.measure };
-  const boundsAt = (seats: readonly Seat[]): Box => boundsOf([...seats.map((seat) => seat.outer), ...framesOf(seats, framing).values()]);
+  const boundsAt = (seats: readonly Seat[]): Box =>
+    boundsOf([...seats.map((seat) => seat.outer), ...framesOf(seats, framing).values()]);
   const stretched = (to: Point): Seat[] =>
     from.seats.map((seat) => {
-      const by = (axis: 'x' | 'y'): number => Math.round(seat.anchor[axis] * to[axis]) - Math.round(seat.anchor[axis] * from.stretch[axis]);
+      const by = (axis: 'x' | 'y'): number =>
+        Math.round(seat.anchor[axis] * to[axis]) - Math.round(seat.anchor[axis] * from.stretch[axis]);
       return shiftedSeat(seat, by('x'), by('y'));
     });
   const tight = boundsAt(stretched({ x: 0, y: 0 }));
@@ -46,7 +49,10 @@ export function spread(
     width: tight.width + anchors.width * STRETCH.before.x + margin + Math.max(24, from.lead),
     height: tight.height + anchors.height * STRETCH.before.y + margin + NOTE_ROOM,
   };
-  const enlarged = Math.max(1, Math.min(MAX_SCALE, Math.floor(20 * Math.min(wish.width / needed.width, wish.height / needed.height)) / 20));
+  const enlarged = Math.max(
+    1,
+    Math.min(MAX_SCALE, Math.floor(20 * Math.min(wish.width / needed.width, wish.height / needed.height)) / 20),
+  );
   const fit = Math.min(wish.width / (tight.width + margin), wish.height / (tight.height + margin));
   const scale = [enlarged, ...reducedScalesOf(spacing, wish)].find((each) => each <= fit) ?? 1;
   const room = { width: Math.floor(wish.width / scale), height: Math.floor(wish.height / scale) };

@@ -1,4 +1,5 @@
-// Improves the order of a small flow by moving single slots. It counts crossings as they are drawn: one trunk for each caller.
+// Improves the order of a small flow by moving single slots. It counts crossings as they are drawn: one trunk for each
+// caller.
 import { listsBy } from '../lists.ts';
 import type { Slot, Tie } from './slots.ts';
 
@@ -13,7 +14,8 @@ export function untangle(columns: readonly Slot[][], canMove: (slot: Slot) => bo
       (tie) => tie.line.from,
     ).values(),
   ]);
-  const costAfter = (rank: number): number => costOf(trunks[rank] ?? [], columns[rank]?.length ?? 1, columns[rank + 1]?.length ?? 1);
+  const costAfter = (rank: number): number =>
+    costOf(trunks[rank] ?? [], columns[rank]?.length ?? 1, columns[rank + 1]?.length ?? 1);
   for (let round = 0, isBetter = true; round < ROUNDS && isBetter; round++) {
     isBetter = false;
     for (const [rank, column] of columns.entries()) {
@@ -55,7 +57,10 @@ function costOf(trunks: readonly Tie[][], leftCount: number, rightCount: number)
       if (a.top > b.bottom || b.top > a.bottom) continue;
       const isSwapped = ((a.lefts[0] ?? 0) - (b.lefts[0] ?? 0)) * ((a.rights[0] ?? 0) - (b.rights[0] ?? 0)) < 0;
       const least = isSwapped && a.rights.length + b.rights.length === 2 ? 1 : 0;
-      cost += Math.max(least, Math.min(within(a.rights, b) + within(b.lefts, a), within(b.rights, a) + within(a.lefts, b)));
+      cost += Math.max(
+        least,
+        Math.min(within(a.rights, b) + within(b.lefts, a), within(b.rights, a) + within(a.lefts, b)),
+      );
     }
   }
   return cost;

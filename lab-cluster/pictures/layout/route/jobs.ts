@@ -35,7 +35,11 @@ export interface Job {
   readonly isQuiet: boolean;
 }
 
-export type PortedJob = Job & { readonly exits: readonly Port[]; readonly entries: readonly Port[]; readonly isAside?: boolean };
+export type PortedJob = Job & {
+  readonly exits: readonly Port[];
+  readonly entries: readonly Port[];
+  readonly isAside?: boolean;
+};
 
 export interface Attempt {
   readonly routes: readonly Route[];
@@ -85,7 +89,12 @@ export function portPoints(jobs: readonly PortedJob[]): Point[] {
   return jobs.flatMap((job) => [...job.exits, ...job.entries].map((port) => port.outside));
 }
 
-export function routeInOrder(trunks: readonly PortedJob[][], grid: TrackGrid, finder: WayFinder, greed: number): Attempt {
+export function routeInOrder(
+  trunks: readonly PortedJob[][],
+  grid: TrackGrid,
+  finder: WayFinder,
+  greed: number,
+): Attempt {
   reserveEnds(grid, trunks.flat());
   const routes: Route[] = [];
   const crowded: number[] = [];

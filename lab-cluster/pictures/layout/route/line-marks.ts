@@ -32,7 +32,10 @@ export function markLines(routes: readonly Route[], seats: readonly Seat[]): Rou
     const length = segmentsOf(route.points).reduce((sum, box) => sum + box.width + box.height, 0);
     let breakAt: Point | undefined;
     if (route.line.role === 'selects' && route.points.length === 2) {
-      breakAt = length < 24 && source?.form === 'small-pill' ? centreOf(source) : pointAlong(route.points, Math.min(21, length / 2));
+      breakAt =
+        length < 24 && source?.form === 'small-pill'
+          ? centreOf(source)
+          : pointAlong(route.points, Math.min(21, length / 2));
     }
     const back = route.points.toReversed();
     for (let distance = 14; !breakAt && distance < Math.min(length, CROSS_REACH); distance += 6) {
@@ -74,7 +77,8 @@ function pointAlong(points: readonly Point[], distance: number): Point {
   let left = Math.round(distance);
   for (const point of points) {
     const length = Math.abs(point.x - last.x) + Math.abs(point.y - last.y);
-    if (length >= left) return { x: last.x + Math.sign(point.x - last.x) * left, y: last.y + Math.sign(point.y - last.y) * left };
+    if (length >= left)
+      return { x: last.x + Math.sign(point.x - last.x) * left, y: last.y + Math.sign(point.y - last.y) * left };
     left -= length;
     last = point;
   }

@@ -29,16 +29,28 @@ export function exitsOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'):
   const [x, y] = [centreOf(card).x, axisOf(card)];
   const port = (side: Side, along: number, cost: number): Port[] => portOf(seat, side, along, cost, STUB.plain);
   if (role === 'shared')
-    return [...port('left', y, 0), ...port('right', y, 0), ...port('bottom', x, 10), ...port('top', rightOf(card) - 20, 30)];
+    return [
+      ...port('left', y, 0),
+      ...port('right', y, 0),
+      ...port('bottom', x, 10),
+      ...port('top', rightOf(card) - 20, 30),
+    ];
   if (role === 'needs')
-    return [...port('bottom', card.x + DATA_INDENT / 2, 0), ...port('bottom', rightOf(card) - 24, 20), ...sidePorts(seat, 40)];
+    return [
+      ...port('bottom', card.x + DATA_INDENT / 2, 0),
+      ...port('bottom', rightOf(card) - 24, 20),
+      ...sidePorts(seat, 40),
+    ];
   const facing = facingOf(card, other.card);
   const isAbove = facing > other.card.x && facing < rightOf(other.card);
   const isOwnService = other.anchor.x === seat.anchor.x && other.anchor.y === seat.anchor.y && other.card.x < card.x;
   return [
     ...port('right', y, 0),
     ...(card.form === 'small-pill' ? [] : port('right', axisOf(other.card), 14)),
-    ...(['bottom', 'top'] as const).flatMap((side) => [...port(side, x, isAbove ? 10 : 70), ...(isAbove ? port(side, facing, 16) : [])]),
+    ...(['bottom', 'top'] as const).flatMap((side) => [
+      ...port(side, x, isAbove ? 10 : 70),
+      ...(isAbove ? port(side, facing, 16) : []),
+    ]),
     ...port('left', y, isAbove ? 20 : 110),
     ...(isServiceBelow(seat, other) ? port('bottom', card.x + 28, 10) : []),
     ...(isOwnService ? port('top', card.x + 16, 0) : []),
@@ -56,26 +68,35 @@ export function isServiceBelow(from: Seat, to: Seat): boolean {
 export function entriesOf(seat: Seat, other: Seat, role: Line['role'] | 'shared', callers: number): Port[] {
   const { card } = seat;
   const [x, y] = [centreOf(card).x, axisOf(card)];
-  const isForked = role === 'selects' && podRowsIn(card) > 0 && rightOf(other.card) + STUB.fork + 2 * STUB.plain <= card.x;
-  const stub = isForked ? STUB.fork : role === 'selects' || role === 'needs' || role === 'shared' ? STUB.plain : STUB.arrow;
+  const isForked =
+    role === 'selects' && podRowsIn(card) > 0 && rightOf(other.card) + STUB.fork + 2 * STUB.plain <= card.x;
+  const stub = isForked
+    ? STUB.fork
+    : role === 'selects' || role === 'needs' || role === 'shared'
+      ? STUB.plain
+      : STUB.arrow;
   const port = (side: Side, along: number, cost: number): Port[] => portOf(seat, side, along, cost, stub);
   if (role === 'shared') {
-    const bottom = [card.x + 16, rightOf(card) - 16, rightOf(card) - 24, x].flatMap((along, index) => port('bottom', along, 4 * index));
+    const bottom = [card.x + 16, rightOf(card) - 16, rightOf(card) - 24, x].flatMap((along, index) =>
+      port('bottom', along, 4 * index),
+    );
     return [...bottom, ...sidePorts(seat, 10), ...port('top', card.x + 16, 40)];
   }
   const facing = facingOf(other.card, card);
   const isAbove = Math.abs(facing - x) < card.width / 2;
-  const beside = Array.from({ length: Math.min(callers - 1, MAX_SIDE_PORTS) }, (_, index) => (index + 1) * pitchOf(seat)).flatMap((by) => [
-    -by,
-    by,
-  ]);
+  const beside = Array.from(
+    { length: Math.min(callers - 1, MAX_SIDE_PORTS) },
+    (_, index) => (index + 1) * pitchOf(seat),
+  ).flatMap((by) => [-by, by]);
   const detour = role === 'selects' ? 200 : 0;
   return [
     ...port('left', y, 0),
     ...beside.flatMap((by) => port('left', y + by, 4 + Math.abs(by) / 4)),
     ...(['top', 'bottom'] as const).flatMap((side) => [
       ...port(side, x, (isAbove || (card.form !== 'small-pill' && isServiceBelow(other, seat)) ? 0 : 65) + detour),
-      ...(card.form === 'small-pill' ? [] : port(side, facing, (facing > other.card.x && facing < rightOf(other.card) ? 8 : 80) + detour)),
+      ...(card.form === 'small-pill'
+        ? []
+        : port(side, facing, (facing > other.card.x && facing < rightOf(other.card) ? 8 : 80) + detour)),
       ...(callers > 2 ? [-1, 1].flatMap((by) => port(side, x + by * pitchOf(seat), 75 + detour)) : []),
     ]),
     ...port('right', y, 110 + detour),
@@ -94,12 +115,16 @@ const pitchOf = ({ card }: Seat): number => (card.form === 'small-pill' ? 5 : 8)
 function sidePorts(seat: Seat, cost: number): Port[] {
   const bottom = bottomOf(seat.card);
   const heights = seat.card.height > 40 ? [bottom - 12, bottom - 20, seat.card.y + 12] : [bottom - 6, seat.card.y + 6];
-  return (['left', 'right'] as const).flatMap((side) => heights.flatMap((y, index) => portOf(seat, side, y, cost + 6 * index, STUB.plain)));
+  return (['left', 'right'] as const).flatMap((side) =>
+    heights.flatMap((y, index) => portOf(seat, side, y, cost + 6 * index, STUB.plain)),
+  );
 }
 
 function portOf({ card, outer }: Seat, side: Side, along: number, cost: number, stub: number): Port[] {
   const isSideways = side === 'left' || side === 'right';
-  const fromEnd = isSideways ? Math.min(along - card.y, bottomOf(card) - along) : Math.min(along - card.x, rightOf(card) - along);
+  const fromEnd = isSideways
+    ? Math.min(along - card.y, bottomOf(card) - along)
+    : Math.min(along - card.x, rightOf(card) - along);
   const radius = card.form === 'small-pill' || card.form === 'pill' ? card.height / 2 : 9;
 
   if (

@@ -63,7 +63,12 @@ export function routeLines(shown: Shown, placement: Placement): Routing {
 }
 
 /** Early trunks get the best tracks, so a small picture tries several orders. */
-function bestRouting(trunks: readonly PortedJob[][], short: readonly Route[], grid: TrackGrid, finder: WayFinder): Attempt {
+function bestRouting(
+  trunks: readonly PortedJob[][],
+  short: readonly Route[],
+  grid: TrackGrid,
+  finder: WayFinder,
+): Attempt {
   const greed = trunks.flat().length > MAX_LINES_TO_COMPARE ? GREED.many : GREED.few;
   const attempt = (placeOf?: (own: readonly Job[]) => number): Attempt => {
     grid.clear();
@@ -87,7 +92,11 @@ function bestRouting(trunks: readonly PortedJob[][], short: readonly Route[], gr
   return best;
 }
 
-function jobsOf(shown: Shown, placement: Placement, obstacles: BoxIndex<string>): { short: (Job & Route)[]; long: Job[] } {
+function jobsOf(
+  shown: Shown,
+  placement: Placement,
+  obstacles: BoxIndex<string>,
+): { short: (Job & Route)[]; long: Job[] } {
   const seats = new Map(placement.seats.map((seat) => [seat.card.key, seat]));
   const ids = new Map<string, number>();
   const idOf = (name: string): number => ids.get(name) ?? ids.set(name, ids.size + 1).size;
@@ -99,7 +108,10 @@ function jobsOf(shown: Shown, placement: Placement, obstacles: BoxIndex<string>)
     if (!from || !to) continue;
     const trunk = idOf(`${line.role === 'needs' ? 'needs' : 'calls'} ${line.from}`);
     const job = { line, from, to, trunk, target: idOf(line.to), isReversed: false, isQuiet: shown.isQuiet(line) };
-    const points = line.role === 'selects' && shown.from(line.from).length > 1 ? undefined : shortLine(line.role, from.card, to.card);
+    const points =
+      line.role === 'selects' && shown.from(line.from).length > 1
+        ? undefined
+        : shortLine(line.role, from.card, to.card);
     const isFree = (segment: Box): boolean =>
       !obstacles.some(grown(segment, 2), (key) => key !== line.from && key !== line.to) &&
       !taken.some(grown(segment, 3), (other) => other !== trunk);
@@ -108,7 +120,14 @@ function jobsOf(shown: Shown, placement: Placement, obstacles: BoxIndex<string>)
       short.push({ ...job, points });
       for (const segment of segmentsOf(points)) taken.add(segment, trunk);
     } else if (line.role === 'needs' && shown.to(line.to).length > 1) {
-      long.push({ ...job, from: to, to: from, trunk: idOf(`shares ${line.to}`), target: idOf(`user ${line.key}`), isReversed: true });
+      long.push({
+        ...job,
+        from: to,
+        to: from,
+        trunk: idOf(`shares ${line.to}`),
+        target: idOf(`user ${line.key}`),
+        isReversed: true,
+      });
     } else long.push(job);
   }
   return { short, long };
@@ -134,9 +153,19 @@ function withPorts(jobs: readonly Job[], shown: Shown, obstacles: BoxIndex<strin
       obstacles.some(between, (key) => ![from.key, to.key].includes(key))
     ) {
       const leftFirst = (ports: readonly Port[]): Port[] =>
-        ports.map((port) => (port.outside.x < port.at.x ? { ...port, cost: port.cost / 4 } : { ...port, cost: port.cost + 90 }));
-      const [exits, entries] = [exitsOf(job.from, job.to, role), entriesOf(job.to, job.from, role, shown.to(job.line.to).length)];
-      return { ...job, exits: usable(leftFirst(exits), job.from), entries: usable(leftFirst(entries), job.to), isAside: true };
+        ports.map((port) =>
+          port.outside.x < port.at.x ? { ...port, cost: port.cost / 4 } : { ...port, cost: port.cost + 90 },
+        );
+      const [exits, entries] = [
+        exitsOf(job.from, job.to, role),
+        entriesOf(job.to, job.from, role, shown.to(job.line.to).length),
+      ];
+      return {
+        ...job,
+        exits: usable(leftFirst(exits), job.from),
+        entries: usable(leftFirst(entries), job.to),
+        isAside: true,
+      };
     }
     const entries = entriesOf(job.to, job.from, role, shown.to(job.line.to).length);
     return { ...job, exits: usable(exitsOf(job.from, job.to, role), job.from), entries: usable(entries, job.to) };
@@ -146,7 +175,10 @@ function withPorts(jobs: readonly Job[], shown: Shown, obstacles: BoxIndex<strin
 function terrainOf(placement: Placement): Terrain {
   const boxes = [...placement.seats.map((seat) => seat.outer), ...placement.titles];
   const around = grown(boundsOf([...boxes, ...placement.frames]), OUTSKIRTS);
-  const area = boxBetween({ x: Math.max(2, around.x), y: Math.max(2, around.y) }, { x: rightOf(around), y: bottomOf(around) });
+  const area = boxBetween(
+    { x: Math.max(2, around.x), y: Math.max(2, around.y) },
+    { x: rightOf(around), y: bottomOf(around) },
+  );
   const borders = placement.frames.flatMap((frame) => [
     { ...frame, width: 0 },
     { ...frame, height: 0 },

@@ -1,4 +1,5 @@
-// Routes a picture that is too large for one grid. Lines that lie near each other share a small grid, which sees the lines routed so far.
+// Routes a picture that is too large for one grid. Lines that lie near each other share a small grid, which sees the
+// lines routed so far.
 import type { Box, Point } from '../../layout-types.ts';
 import { BoxIndex, bottomOf, boundsOf, boxBetween, centreOf, grown, overlaps, rightOf, segmentsOf } from '../boxes.ts';
 import { listsBy } from '../lists.ts';
@@ -107,7 +108,12 @@ class Sections {
   #sharedBeginning({ exits, entries, trunk }: PortedJob, ways: readonly (readonly Point[])[]): readonly Point[] {
     const goal = entries[0]?.outside;
     if (goal === undefined) return [];
-    let best = { way: [] as readonly Point[], count: 0, fork: goal, distance: exits[0] ? distanceOf(exits[0].outside, goal) : Infinity };
+    let best = {
+      way: [] as readonly Point[],
+      count: 0,
+      fork: goal,
+      distance: exits[0] ? distanceOf(exits[0].outside, goal) : Infinity,
+    };
     for (const way of ways) {
       for (const [index, segment] of segmentsOf(way).entries()) {
         const fork = nearestIn(segment, goal);
@@ -129,7 +135,11 @@ class Sections {
       if (from === undefined || goal === undefined) return undefined;
       const ends = legEnds(from, goal);
       isLast = ends.length === 0;
-      const leg = { ...job, exits, entries: isLast ? job.entries : ends.filter((end) => this.#isFree(end, job.trunk)).map(portAt) };
+      const leg = {
+        ...job,
+        exits,
+        entries: isLast ? job.entries : ends.filter((end) => this.#isFree(end, job.trunk)).map(portAt),
+      };
       const grid = this.#gridFor([leg]) ?? this.#gridFor([leg], { isPlain: true });
       const way = grid && new WayFinder(grid).find({ ...leg, trunk: { id: job.trunk, steps: [] }, greed: GREED.many });
       if (way === undefined) return undefined;
@@ -157,7 +167,11 @@ class Sections {
       ...segments.flatMap(({ box }) => [box, { x: rightOf(box), y: bottomOf(box) }]),
       ...waiting.flatMap(usualPorts).map(({ outside }) => outside),
     ];
-    const tracks = tracksIn(area, COARSE_STEP, isPlain ? own : [...own, ...others.map((point) => nearestIn(area, point))]);
+    const tracks = tracksIn(
+      area,
+      COARSE_STEP,
+      isPlain ? own : [...own, ...others.map((point) => nearestIn(area, point))],
+    );
     if (tracks === undefined) return undefined;
     const [obstacles, borders] = [[...this.#obstacles.overlapping(around)], [...this.#borders.overlapping(around)]];
     const grid = new TrackGrid(tracks, { obstacles, borders, corner: this.#terrain.corner });
@@ -177,8 +191,11 @@ function divided(trunks: readonly PortedJob[][]): readonly (readonly PortedJob[]
     if (endOf(box) < cut + DETOUR) return 'before';
     return box[axis] > cut - DETOUR ? 'after' : 'across';
   });
-  if (sides.size > 1) return (['before', 'after', 'across'] as const).map((side) => (sides.get(side) ?? []).map(({ trunk }) => trunk));
-  const shortFirst = placed.sort((a, b) => a.box.width + a.box.height - b.box.width - b.box.height).map(({ trunk }) => trunk);
+  if (sides.size > 1)
+    return (['before', 'after', 'across'] as const).map((side) => (sides.get(side) ?? []).map(({ trunk }) => trunk));
+  const shortFirst = placed
+    .sort((a, b) => a.box.width + a.box.height - b.box.width - b.box.height)
+    .map(({ trunk }) => trunk);
   return [shortFirst.slice(0, trunks.length >> 1), shortFirst.slice(trunks.length >> 1)];
 }
 

@@ -1,4 +1,5 @@
-// The tracks on which lines can run, and which line uses which. A state is a grid point with a direction: 2 × point + axis.
+// The tracks on which lines can run, and which line uses which. A state is a grid point with a direction: 2 × point +
+// axis.
 import type { Box, Point } from '../../layout-types.ts';
 import { bottomOf, grown, rightOf } from '../boxes.ts';
 
@@ -13,7 +14,9 @@ const SEVERAL = -1;
 export const TOLL_UNIT = 100;
 /** A grid needs about 50 bytes for each point. */
 export const MAX_POINTS = 200_000;
-/** The usual distance between tracks if there are many lines. It is smaller than any card, so no line steps over one. */
+/**
+ * The usual distance between tracks if there are many lines. It is smaller than any card, so no line steps over one.
+ */
 export const COARSE_STEP: Point = { x: 9, y: 12 };
 
 export interface Terrain {
@@ -72,7 +75,9 @@ export class TrackGrid {
     }
     for (const border of borders) this.#charge(border, border.height === 0 ? ACROSS : DOWN, 8, 200);
     const [width, inside] = [this.xs.length, firstFrom(this.xs, corner.x + 1)];
-    this.ys.forEach((y, row) => this.toll.fill(250, 2 * (row * width + (y > corner.y ? 0 : inside)), 2 * (row + 1) * width));
+    this.ys.forEach((y, row) =>
+      this.toll.fill(250, 2 * (row * width + (y > corner.y ? 0 : inside)), 2 * (row + 1) * width),
+    );
     this.#emptyToll = this.toll.slice();
   }
 
@@ -107,7 +112,8 @@ export class TrackGrid {
     this.each(segment, (point) => {
       const state = 2 * point + axis;
       const earlier = this.owner[state] === RESERVED ? 0 : this.target[state];
-      if (this.target[state ^ 1] !== 0 && this.owner[state ^ 1] !== trunk && this.owner[state ^ 1] !== RESERVED) this.crossings++;
+      if (this.target[state ^ 1] !== 0 && this.owner[state ^ 1] !== trunk && this.owner[state ^ 1] !== RESERVED)
+        this.crossings++;
       if (earlier !== 0 && this.owner[state] !== trunk) this.isJoined[state] = 1;
       else this.owner[state] = trunk;
       this.target[state] = earlier === 0 || earlier === target ? target : SEVERAL;

@@ -83,8 +83,13 @@ export class WayFinder {
   find(search: Search): Way | undefined {
     this.#trunk = search.trunk.id;
     this.#target = search.target;
-    const entries = search.entries.map((port) => ({ port, cost: this.#costOfPort(port, -1) })).sort((a, b) => a.cost - b.cost);
-    const sides = listsBy(entries, ({ port: { at, outside } }) => 2 * Math.sign(at.x - outside.x) + Math.sign(at.y - outside.y));
+    const entries = search.entries
+      .map((port) => ({ port, cost: this.#costOfPort(port, -1) }))
+      .sort((a, b) => a.cost - b.cost);
+    const sides = listsBy(
+      entries,
+      ({ port: { at, outside } }) => 2 * Math.sign(at.x - outside.x) + Math.sign(at.y - outside.y),
+    );
     this.#goals = [...sides.values()].map((side) => {
       const cost = side[0]?.cost ?? 0;
       const ports = side.filter((entry) => entry.cost <= cost + COST.bend / 2).map(({ port }) => port);
@@ -146,7 +151,8 @@ export class WayFinder {
     const starts: (Step | Port)[] = [];
     const offer = (from: Step | Port, state: number, cost: number): void => {
       const point = state >> 1;
-      if (this.#reach(state, point % grid.xs.length, Math.floor(point / grid.xs.length), cost, -starts.length - 1)) starts.push(from);
+      if (this.#reach(state, point % grid.xs.length, Math.floor(point / grid.xs.length), cost, -starts.length - 1))
+        starts.push(from);
     };
 
     const distanceOf = ({ state }: Step): number => {
@@ -161,10 +167,15 @@ export class WayFinder {
     });
     // A long trunk branches near the target.
     const reach = steps.reduce((least, step) => Math.min(least, distanceOf(step)), Infinity) + BRANCH_REACH;
-    for (const step of steps) if (distanceOf(step) <= reach) offer(step, step.state, Math.min(COST.shared * step.length, COST.longTrunk));
+    for (const step of steps)
+      if (distanceOf(step) <= reach) offer(step, step.state, Math.min(COST.shared * step.length, COST.longTrunk));
     for (const port of exits) {
       const state = 2 * grid.pointAt(port.outside) + axisOfSegment(boxBetween(port.at, port.outside));
-      offer(port, state, this.#costOfPort(port, -1) + (trunk.steps.length === 0 ? 0 : isAside ? -COST.bend : COST.secondExit));
+      offer(
+        port,
+        state,
+        this.#costOfPort(port, -1) + (trunk.steps.length === 0 ? 0 : isAside ? -COST.bend : COST.secondExit),
+      );
     }
     return starts;
   }
@@ -185,7 +196,8 @@ export class WayFinder {
     if (axis === DOWN && this.#greed < 2 && this.#isBesideTrunk(state, column)) cost += length * BESIDE.toll;
     if (axis !== (from & 1)) {
       // Among equal ways, the one whose upright piece is nearest to the target wins.
-      cost += COST.bend + (axis === DOWN ? Math.min(6, Math.abs((xs[column] ?? 0) - (this.#goals[0]?.left ?? 0)) / 50) : 0);
+      cost +=
+        COST.bend + (axis === DOWN ? Math.min(6, Math.abs((xs[column] ?? 0) - (this.#goals[0]?.left ?? 0)) / 50) : 0);
       cost += this.#costOfTrack(from ^ 1, from) + this.#costOfTrack(state, from ^ 1);
     } else if (owner[state] !== 0) cost += this.#costOfTrack(state, from);
     if (target[state ^ 1] !== 0 && owner[state ^ 1] !== RESERVED) cost += COST.crossing;
@@ -236,7 +248,10 @@ export class WayFinder {
   #costOfPort(port: Port, from: number): number {
     const stub = boxBetween(port.at, port.outside);
     let worst = 0;
-    this.#grid.each(stub, (point) => (worst = Math.max(worst, this.#costOfTrack(2 * point + axisOfSegment(stub), from))));
+    this.#grid.each(
+      stub,
+      (point) => (worst = Math.max(worst, this.#costOfTrack(2 * point + axisOfSegment(stub), from))),
+    );
     return port.cost + worst;
   }
 
@@ -264,7 +279,8 @@ export class WayFinder {
         before: last,
       };
       // A branch must not start right before the arrowhead.
-      if (Math.abs(here.x - port.outside.x) + Math.abs(here.y - port.outside.y) > 0 || trunk.steps.length === 0) trunk.steps.push(last);
+      if (Math.abs(here.x - port.outside.x) + Math.abs(here.y - port.outside.y) > 0 || trunk.steps.length === 0)
+        trunk.steps.push(last);
     }
     const points = [port.at];
     for (; 'state' in last; last = last.before) points.push(grid.placeOf(last.state >> 1));

@@ -41,7 +41,8 @@ export function leastWidth(canvas: Canvas, { top, bottom }: Block): number {
 
 /** Nothing wraps or is cut. */
 export function naturalWidth(canvas: Canvas, block: Block): number {
-  const widest = (lines: readonly BlockLine[] = []): number => most(lines, ({ words, look }) => canvas.widthOf(words, look));
+  const widest = (lines: readonly BlockLine[] = []): number =>
+    most(lines, ({ words, look }) => canvas.widthOf(words, look));
   const content = Math.max(widest(block.heading) + signSizeOf(block) + 4, widest(block.lines));
   return Math.ceil(Math.max(content + 2 * (INSET + shapeInset(block)) + 2, leastWidth(canvas, block) + 6));
 }
@@ -97,5 +98,10 @@ function setLine(canvas: Canvas, words: BlockLine['words'], width: number, look:
     { text, look },
     { text, look: { ...look, face: 'regular' } },
   ]);
-  return choices.find((line) => canvas.widthOf(line.text, line.look) <= width) ?? { text: canvas.fit(words, width, look), look };
+  return (
+    choices.find((line) => canvas.widthOf(line.text, line.look) <= width) ?? {
+      text: canvas.fit(words, width, look),
+      look,
+    }
+  );
 }

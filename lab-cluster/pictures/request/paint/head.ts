@@ -24,12 +24,18 @@ const ARROW = 18;
 const ASKED_INDENT = 26;
 
 /** Across the top. A low head has one line if that holds the whole request. */
-export function headAbove(canvas: Canvas, path: RequestPath, leads: readonly Block[], { isLow }: { readonly isLow: boolean }): Head {
+export function headAbove(
+  canvas: Canvas,
+  path: RequestPath,
+  leads: readonly Block[],
+  { isLow }: { readonly isLow: boolean },
+): Head {
   const sizes = leads.map((block) =>
     sized(canvas, block, Math.min(naturalWidth(canvas, block) + 6, block.top ? 250 : block.sign ? 216 : 92)),
   );
   const width = canvas.width - 2 * EDGE - totalOf(sizes, (size) => size.width + ARROW);
-  const inOneLine = canvas.widthOf(path.client.text, askedLook(path)) + canvas.widthOf(receivedWords(path).result, STRONG) + 46;
+  const inOneLine =
+    canvas.widthOf(path.client.text, askedLook(path)) + canvas.widthOf(receivedWords(path).result, STRONG) + 46;
   const form = isLow && inOneLine <= width ? 'line' : 'bar';
   const client = areaAt(EDGE, isLow ? 5 : EDGE, width, form === 'line' ? 26 : isLow ? 38 : 46);
   const blocks = sizes.map((size, index) => {
@@ -48,7 +54,13 @@ export function headAbove(canvas: Canvas, path: RequestPath, leads: readonly Blo
 }
 
 /** Down the left side. The last block stands at `exitY` if there is room. */
-export function headBeside(canvas: Canvas, path: RequestPath, leads: readonly Block[], width: number, exitY: number): Head {
+export function headBeside(
+  canvas: Canvas,
+  path: RequestPath,
+  leads: readonly Block[],
+  width: number,
+  exitY: number,
+): Head {
   const { asked, results, remarks } = columnTexts(canvas, path, width);
   const client = areaAt(EDGE, EDGE, width, (asked.length + remarks.length) * LINE + results.length * 17 + 19);
   let bottom = client.bottom;
@@ -71,14 +83,19 @@ export function paintHead(canvas: Canvas, path: RequestPath, head: Head): void {
     canvas.pen.rect(client, 8, { fill: face, opacity: tone === 'good' ? 0.45 : 1 });
     canvas.pen.rect(client, 8, { stroke: line, width: 1.5, dashes });
     const y = client.y + (form === 'bar' ? client.height / 4 + 0.5 : 13);
-    canvas.pen.icon(path.client.kind === 'command' ? 'kubectl' : 'client', at(client.x + 14, y), 'human', { size: 13, width: 1.5 });
+    canvas.pen.icon(path.client.kind === 'command' ? 'kubectl' : 'client', at(client.x + 14, y), 'human', {
+      size: 13,
+      width: 1.5,
+    });
     if (form === 'column') paintColumn(canvas, path, client);
     else paintBar(canvas, path, head, y);
   });
   for (const [index, block] of blocks.entries()) {
     const from = blocks[index - 1]?.area ?? client;
     const arrow =
-      form === 'column' ? walk(client.midX, from.bottom, { y: block.area.y }) : walk(from.right, client.midY, { x: block.area.x });
+      form === 'column'
+        ? walk(client.midX, from.bottom, { y: block.area.y })
+        : walk(from.right, client.midY, { x: block.area.x });
     paintArrow(canvas.pen, arrow, { ink: 'traffic' });
     paintBlock(canvas, block);
   }
@@ -86,11 +103,21 @@ export function paintHead(canvas: Canvas, path: RequestPath, head: Head): void {
 
 function paintBar(canvas: Canvas, path: RequestPath, { client, form }: Head, y: number): void {
   const { result, remark } = receivedWords(path);
-  const asked = canvas.text(path.client.text, client.x + ASKED_INDENT, y, client.width - ASKED_INDENT - 6, askedLook(path));
-  const start = form === 'line' ? at(client.x + ASKED_INDENT + asked + 10, y) : at(client.x + 9, client.bottom - client.height / 4 - 0.5);
+  const asked = canvas.text(
+    path.client.text,
+    client.x + ASKED_INDENT,
+    y,
+    client.width - ASKED_INDENT - 6,
+    askedLook(path),
+  );
+  const start =
+    form === 'line'
+      ? at(client.x + ASKED_INDENT + asked + 10, y)
+      : at(client.x + 9, client.bottom - client.height / 4 - 0.5);
   if (form === 'bar') paintRule(canvas, client, client.midY);
   const room = client.right - 9 - start.x;
-  const left = room - canvas.text(result, start.x, start.y, room, { ...resultLook(path), size: form === 'line' ? 11 : 13 }) - 12;
+  const left =
+    room - canvas.text(result, start.x, start.y, room, { ...resultLook(path), size: form === 'line' ? 11 : 13 }) - 12;
   if (left > 60) canvas.text(remark, client.right - 9, start.y, left, { ...MUTED, anchor: 'end' });
 }
 
@@ -100,7 +127,8 @@ function paintColumn(canvas: Canvas, path: RequestPath, client: Area): void {
   for (const [index, text] of asked.entries())
     canvas.text(text, client.x + ASKED_INDENT, client.y + 13 + index * LINE, client.width, askedLook(path));
   paintRule(canvas, client, ruleY);
-  for (const [index, text] of results.entries()) canvas.text(text, client.x + 9, ruleY + 12 + index * 17, client.width, resultLook(path));
+  for (const [index, text] of results.entries())
+    canvas.text(text, client.x + 9, ruleY + 12 + index * 17, client.width, resultLook(path));
   for (const [index, text] of remarks.entries())
     canvas.text(text, client.x + 9, ruleY + 11 + results.length * 17 + index * LINE, client.width, MUTED);
 }

@@ -24,7 +24,8 @@ export function packetColumn(
   { x, width, room }: { readonly x: number; readonly width: number; readonly room: number },
 ) {
   const names = canvas.wrap(lookupWords(call), width, 2, { cut: 'middle' });
-  const leastOf = (count: number): number => names.length * LINE + 2 + count * (HEIGHT + MIN_ARROW) - (count > 0 ? MIN_ARROW : 0);
+  const leastOf = (count: number): number =>
+    names.length * LINE + 2 + count * (HEIGHT + MIN_ARROW) - (count > 0 ? MIN_ARROW : 0);
   const stages = stagesOf(call, (count) => leastOf(count) <= room);
   const wrapped = canvas.wrap(remarkOn(call), width, 3);
   const remarks = leastOf(stages.length) + wrapped.length * LINE + 4 <= room ? wrapped : [];
@@ -54,14 +55,16 @@ export function paintPacketRow(canvas: Canvas, call: Call, strip: Area): void {
   const widthOf = (count: number): number => Math.max(0, count * (width + WIDE_ARROW) - WIDE_ARROW);
   const stages = stagesOf(call, (count) => widthOf(count) <= strip.width);
   const free = strip.width - widthOf(stages.length) - 20;
-  const wrap = (words: string, room: number) => (room < 110 ? [] : canvas.wrap(words, Math.min(room, 240), 2, { cut: 'middle' }));
+  const wrap = (words: string, room: number) =>
+    room < 110 ? [] : canvas.wrap(words, Math.min(room, 240), 2, { cut: 'middle' });
   const widest = (lines: readonly string[]): number => most(lines, (line) => canvas.widthOf(line));
   const names = wrap(lookupWords(call), free);
   const remarks = free - widest(names) < 160 ? [] : wrap(remarkOn(call), 160);
   const left = strip.x + 10 + (free + widest(names) - widest(remarks)) / 2;
   const yOf = (lines: readonly string[], index: number): number => strip.midY + (index - (lines.length - 1) / 2) * LINE;
   for (const [index, text] of names.entries()) canvas.text(text, left - 10, yOf(names, index), free, { anchor: 'end' });
-  for (const [index, text] of remarks.entries()) canvas.text(text, left + widthOf(stages.length) + 10, yOf(remarks, index), free, MUTED);
+  for (const [index, text] of remarks.entries())
+    canvas.text(text, left + widthOf(stages.length) + 10, yOf(remarks, index), free, MUTED);
   for (const [index, { header, change }] of stages.entries()) {
     const x = left + index * (width + WIDE_ARROW);
     paintHeader(canvas, areaAt(x, strip.midY - HEIGHT / 2, width, HEIGHT), header, stages[index - 1]?.header);
@@ -77,7 +80,9 @@ function stagesOf({ packet }: Call, fits: (count: number) => boolean): readonly 
   const middle = { header: packet.atNode ?? packet.before, change: ['sent to a node'] };
   const last = { header: packet.after, change: ['packet rewritten', 'rewritten'] };
   const stages = fits(3) ? [first, middle, last] : fits(2) ? [first, last] : [first];
-  return stages.filter(({ header }, index) => header.from !== stages[index - 1]?.header.from || header.to !== stages[index - 1]?.header.to);
+  return stages.filter(
+    ({ header }, index) => header.from !== stages[index - 1]?.header.from || header.to !== stages[index - 1]?.header.to,
+  );
 }
 
 function lookupWords({ lookup }: Call): string {
@@ -105,7 +110,10 @@ function paintHeader(canvas: Canvas, box: Area, header: PacketHeader, before: Pa
       const look = { ...(isBold && STRONG), anchor: 'end', cut: 'middle' } as const;
       const width = Math.min(box.width - 6, canvas.widthOf(header[end], look));
       if (isChanged)
-        canvas.pen.rect(areaAt(box.right - width - 6, y - 6.5, width + 4, 13), 3, { fill: 'trafficSoft', stroke: 'contrastRim' });
+        canvas.pen.rect(areaAt(box.right - width - 6, y - 6.5, width + 4, 13), 3, {
+          fill: 'trafficSoft',
+          stroke: 'contrastRim',
+        });
       canvas.text(header[end], box.right - 4, y, width, look);
       canvas.text(end, box.x + 5, y, box.width - width - 12, { ...MUTED, cut: 'all' });
     }

@@ -23,7 +23,10 @@ export function placed(block: SizedBlock, x: number, y: number): PlacedBlock {
   return { ...block, area: areaAt(x, y, block.width, block.height) };
 }
 
-export function paintBlock(canvas: Canvas, { block, area, signSize, headingTop, headingHeight, heading, lines }: PlacedBlock): void {
+export function paintBlock(
+  canvas: Canvas,
+  { block, area, signSize, headingTop, headingHeight, heading, lines }: PlacedBlock,
+): void {
   const { id, label, top, bottom, tally, pod, leadsTo } = block;
   const [above, below] = [top ? CHIP / 2 : 0, bottom ? CHIP / 2 : 0];
   const middle = area.y + headingTop + headingHeight / 2;
@@ -31,7 +34,8 @@ export function paintBlock(canvas: Canvas, { block, area, signSize, headingTop, 
   const action = leadsTo && ({ kind: 'follow', place: leadsTo } as const);
   canvas.part({ id, label, box: area, opens: boxOfObject(pod ?? ''), action }, () => {
     paintFace(canvas, block, areaAt(area.x, area.y + above, area.width, area.height - above - below));
-    if (signSize > 0) paintBlockSign(canvas, block, at(heading.length === 0 ? area.midX : area.x + INSET - 1 + signSize / 2, middle));
+    if (signSize > 0)
+      paintBlockSign(canvas, block, at(heading.length === 0 ? area.midX : area.x + INSET - 1 + signSize / 2, middle));
     for (const [index, { text, look }] of heading.entries()) {
       const y = middle + (index - (heading.length - 1) / 2) * LINE;
       if (signSize > 0) canvas.text(text, area.x + INSET + signSize + 3, y, area.width, look);
@@ -54,7 +58,10 @@ export function paintEdgeChip(canvas: Canvas, chip: EdgeChip, centre: Point, max
   paintBody(canvas, box, tone, isSolid ? 'solid' : 'outline', CHIP / 2);
   if (isCross) canvas.pen.icon('cross', at(box.x + 9, box.midY), 'onRole', { size: 14, width: 2.4 });
   canvas.within(box, () =>
-    canvas.text(words, box.midX + indent / 2, box.midY, width, { ...(isSolid ? ON_SOLID : toned(tone)), anchor: 'middle' }),
+    canvas.text(words, box.midX + indent / 2, box.midY, width, {
+      ...(isSolid ? ON_SOLID : toned(tone)),
+      anchor: 'middle',
+    }),
   );
 }
 
@@ -78,5 +85,6 @@ function paintTally(canvas: Canvas, tally: number, area: Area, y: number): void 
   const used = canvas.text(`${tally}×`, area.right - 7, y, area.width - 14, { ...STRONG, size: 14, anchor: 'end' });
   const dots = Math.min(tally, 40);
   const step = Math.min(DOT_STEP, (area.width - used - 24) / dots);
-  for (let dot = 0; dot < dots; dot++) canvas.pen.disc(at(area.x + 12 + dot * step, y), Math.max(2, step * 0.4), { fill: 'traffic' });
+  for (let dot = 0; dot < dots; dot++)
+    canvas.pen.disc(at(area.x + 12 + dot * step, y), Math.max(2, step * 0.4), { fill: 'traffic' });
 }

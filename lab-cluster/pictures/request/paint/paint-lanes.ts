@@ -1,4 +1,5 @@
-// Paints what lies behind the wires: the nodes, the band of each Service, and the fence of a policy that dropped the request.
+// Paints what lies behind the wires: the nodes, the band of each Service, and the fence of a policy that dropped the
+// request.
 import { type Area, areaAt, at } from '../../architecture/area.ts';
 import { type Canvas, MUTED, STRONG } from '../../inside/kit/canvas.ts';
 import { boundsOf, grown } from '../../layout/boxes.ts';
@@ -16,7 +17,11 @@ export function passedBlock(row: PlacedRow | undefined): PlacedBlock | undefined
 
 export function paintLaneFrames(canvas: Canvas, plan: Plan): void {
   for (const { area, hasRules } of plan.lanes)
-    canvas.pen.rect(area, 9, hasRules ? { fill: 'machine', stroke: 'runRim' } : { fill: 'frame', stroke: 'quiet', dashes: '5 4' });
+    canvas.pen.rect(
+      area,
+      9,
+      hasRules ? { fill: 'machine', stroke: 'runRim' } : { fill: 'frame', stroke: 'quiet', dashes: '5 4' },
+    );
   for (const [index, row] of plan.rows.entries()) {
     const { service, ingress } = row.call;
     if (row.kind === 'service' && service !== undefined) paintBand(canvas, plan, row, service);
@@ -41,7 +46,8 @@ export function paintLaneTitles(canvas: Canvas, { lanes, framing: { isWide } }: 
 /** The part of a cell that a wide block leaves free. */
 function beside(cell: Area, block: Area | undefined): Area {
   if (block === undefined) return cell;
-  const [left, right] = cell.midX < block.midX ? [cell.x, Math.min(cell.right, block.x)] : [Math.max(cell.x, block.right), cell.right];
+  const [left, right] =
+    cell.midX < block.midX ? [cell.x, Math.min(cell.right, block.x)] : [Math.max(cell.x, block.right), cell.right];
   return areaAt(left, cell.y, Math.max(0, right - left), cell.height);
 }
 
@@ -64,10 +70,17 @@ function paintBand(canvas: Canvas, { lanes, framing: { isWide } }: Plan, row: Pl
     .map(({ area }) => (isWide ? across(area) : beside(across(area), passedBlock(row)?.area)));
   for (const [index, cell] of cells.entries()) {
     if (row.isOpen && top) {
-      canvas.text(localPolicy ? ['only its own pods', 'own pods'] : 'same rules', cell.midX, cell.midY, cell.width - 2, CAPTION);
+      canvas.text(
+        localPolicy ? ['only its own pods', 'own pods'] : 'same rules',
+        cell.midX,
+        cell.midY,
+        cell.width - 2,
+        CAPTION,
+      );
       const chip = { words: [`nodePort ${nodePort}`, `${nodePort}`], tone: 'traffic' } as const;
       const fits = cell.height >= (isWide ? 52 : 32);
-      if (nodePort !== undefined && fits) paintEdgeChip(canvas, chip, at(cell.midX, isWide ? cell.midY - 18 : cell.y), cell.width + 4);
+      if (nodePort !== undefined && fits)
+        paintEdgeChip(canvas, chip, at(cell.midX, isWide ? cell.midY - 18 : cell.y), cell.width + 4);
       continue;
     }
     const [name, value] = ports[index] ?? [];

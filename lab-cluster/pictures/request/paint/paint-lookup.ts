@@ -30,7 +30,8 @@ export function paintLookup(
   lookup: PathLookup,
 ): { readonly height: number; readonly way: Path } {
   const isLow = canvas.height < LOW_BELOW;
-  const cause = path.failure?.call === call.number && path.failure.station === 'lookup' ? path.failure.cause : undefined;
+  const cause =
+    path.failure?.call === call.number && path.failure.station === 'lookup' ? path.failure.cause : undefined;
   const earlier = chainThrough(path, call.number).filter(({ number }) => number < call.number);
   const head = headAbove(canvas, path, earlierChips(earlier), { isLow });
   paintHead(canvas, path, head);
@@ -51,7 +52,10 @@ export function paintLookup(
   const way = walk(askX, sender.bottom, { y: isDropped ? y : top });
   const [words, tone] = outcomeOf(lookup, cause);
   paintArrow(canvas.pen, way, { ink: 'traffic', width: 3, head: 7.5 });
-  canvas.text([`where is ${lookup.asked}?`, 'where is it?'], askX - 14, y, askX - left - 14, { ...STRONG, anchor: 'end' });
+  canvas.text([`where is ${lookup.asked}?`, 'where is it?'], askX - 14, y, askX - left - 14, {
+    ...STRONG,
+    anchor: 'end',
+  });
   if (isDropped) canvas.pen.rect(areaAt(askX - 11, y, 42, 4), 2, { fill: 'bad' });
   else
     paintArrow(canvas.pen, walk(answerX, top, { y: sender.bottom }), {
@@ -60,7 +64,8 @@ export function paintLookup(
     });
   const chip = { words, tone, isSolid: cause !== undefined, isCross: cause !== undefined };
   paintEdgeChip(canvas, chip, at(answerX + 8 + Math.min(noteWidth, chipWidth(canvas, chip)) / 2, y), noteWidth);
-  for (const [index, note] of notes.entries()) canvas.text(note, answerX + 10, y + 3 + (index + 1) * LINE, noteWidth, toned(tone));
+  for (const [index, note] of notes.entries())
+    canvas.text(note, answerX + 10, y + 3 + (index + 1) * LINE, noteWidth, toned(tone));
   paintTries(canvas, server, lookup, service);
   return { height: server.bottom + 4, way };
 }
@@ -94,7 +99,8 @@ function paintNamespaces(
   const paintFrame = (x: number, width: number, name: string | undefined, tone: Tone | undefined): void => {
     canvas.pen.rect(areaAt(x, row.y, width, row.height), 10, { fill: 'frame', stroke: 'quiet' });
     const used = canvas.text(name === undefined ? 'not in a pod' : 'namespace', x + 10, row.y + 12, half, MUTED);
-    if (name !== undefined) paintMarked(canvas, ['', name, ''], at(x + used + 17, row.y + 12), { width: half - used - 24, tone, size: 12 });
+    if (name !== undefined)
+      paintMarked(canvas, ['', name, ''], at(x + used + 17, row.y + 12), { width: half - used - 24, tone, size: 12 });
   };
   const paintMember = (block: Block, x: number): Area => {
     const size = sized(canvas, block, Math.min(half - 16, Math.max(150, naturalWidth(canvas, block) + 6)));
@@ -116,7 +122,11 @@ function paintNamespaces(
     { id: 'meant', label, tone: 'traffic', form: 'plain', sign: { icon: 'service' }, heading, lines: [] },
     row.right - half,
   );
-  paintArrow(canvas.pen, walk(sender.right + 3, sender.midY, { x: service.x - 3 }), { ink: 'edge', line: 'dotted', head: 0 });
+  paintArrow(canvas.pen, walk(sender.right + 3, sender.midY, { x: service.x - 3 }), {
+    ink: 'edge',
+    line: 'dotted',
+    head: 0,
+  });
   canvas.text('never sent', row.midX, sender.midY - 11, 70, { ...MUTED, anchor: 'middle' });
   return { sender, service };
 }
@@ -127,7 +137,10 @@ function outcomeOf({ addresses }: PathLookup, cause: RequestCause | undefined): 
   return addresses.length === 0 ? ['no address', 'bad'] : [`${addresses.slice(0, 2).join(', ')}${more}`, 'good'];
 }
 
-function notesOn({ gate, record }: PathLookup, cause: RequestCause | undefined): readonly (string | readonly string[])[] {
+function notesOn(
+  { gate, record }: PathLookup,
+  cause: RequestCause | undefined,
+): readonly (string | readonly string[])[] {
   if (gate?.result === 'dropped') return gateLines(gate).map(({ words }) => words);
   if (cause?.detail) return [cause.detail];
   if (record === undefined) return [];

@@ -32,7 +32,8 @@ export function paintMargin(canvas: Canvas, plan: Plan): Path {
   const replies = [...framing.earlier.slice(-1), ...framing.shown].flatMap((call): readonly Reply[] => {
     if (stayedOutside(framing.path, call)) return [];
     const own = rows.filter((row) => row.call.number === call.number && row.kind !== 'elsewhere');
-    const last = own.findLast(({ isReached, lane, kind }) => isReached && kind !== 'route' && lane !== undefined) ?? own[0];
+    const last =
+      own.findLast(({ isReached, lane, kind }) => isReached && kind !== 'route' && lane !== undefined) ?? own[0];
     return last === undefined ? [] : [{ call, at: (last.start + last.end) / 2 }];
   });
   const across = framing.isWide ? 24 : 13;
@@ -59,7 +60,11 @@ export function paintMargin(canvas: Canvas, plan: Plan): Path {
 
 /** Nothing in the cluster has seen such a request, so no tier has an answer. */
 function stayedOutside(path: RequestPath, call: Connection): boolean {
-  return isFromOutside(path, call) && call.entry === undefined && (call.packet === undefined || !reaches(path, call, 'service'));
+  return (
+    isFromOutside(path, call) &&
+    call.entry === undefined &&
+    (call.packet === undefined || !reaches(path, call, 'service'))
+  );
 }
 
 /** The packet stands before the answer of its connection. Returns the replies at their final places. */
@@ -67,7 +72,8 @@ function labelBeside(canvas: Canvas, { rows, area, head, framing }: Plan, replie
   const open = replies.find(({ call }) => call.number === framing.place.call);
   const top = head.client.bottom + 8;
   const packet =
-    open && packetColumn(canvas, open.call, { x: TEXT_X, width: TEXT_WIDTH, room: area.bottom - top - replies.length * LABEL });
+    open &&
+    packetColumn(canvas, open.call, { x: TEXT_X, width: TEXT_WIDTH, room: area.bottom - top - replies.length * LABEL });
   const rules = rows.find(({ isOpen, kind }) => isOpen && kind === 'service');
   const slots = replies.flatMap((reply): readonly (Slot & { readonly call?: Connection })[] => {
     const label = { ...reply, size: LABEL };
@@ -77,7 +83,8 @@ function labelBeside(canvas: Canvas, { rows, area, head, framing }: Plan, replie
   });
   return packed(slots, top, area.bottom).flatMap(({ call, at, size }) => {
     if (call === undefined) packet?.paint(at - size / 2);
-    else canvas.text(replyText(canvas, framing.path, call, TEXT_WIDTH), TEXT_X, at, TEXT_WIDTH, toned(answerTone(call)));
+    else
+      canvas.text(replyText(canvas, framing.path, call, TEXT_WIDTH), TEXT_X, at, TEXT_WIDTH, toned(answerTone(call)));
     return call ? [{ call, at }] : [];
   });
 }

@@ -30,14 +30,16 @@ export function paintTries(canvas: Canvas, box: Area, lookup: PathLookup, servic
   const yOf = (row: number): number => box.y + TITLE + (row + 0.5) * step;
   const resultX = (service ? service.right - 24 : box.right) - 108;
   const width = resultX - box.x - NAME_X - 8;
-  const isRoomy = step >= 24 && [...tries, meant].every((each) => canvas.widthOf(each?.name, { face: 'mono', size: 13 }) <= width);
+  const isRoomy =
+    step >= 24 && [...tries, meant].every((each) => canvas.widthOf(each?.name, { face: 'mono', size: 13 }) <= width);
   const size = isRoomy ? 13 : 11;
   canvas.part({ id: 'tries', label: lookupText(lookup), box }, () => {
     canvas.pen.rect(box, 10, { fill: 'trafficCalm', stroke: 'trafficRim' });
     paintHexagon(canvas.pen, 'client', at(box.x + 19, box.y + 16), 'traffic', { size: 20 });
     const used = canvas.text('DNS', box.x + 35, box.y + 16, 80, NAME);
     const searches = tries[0]?.name.startsWith(`${asked}.${namespace}.`) === true;
-    if (searches) canvas.text('the pod tries its own namespace first', box.x + used + 45, box.y + 16, width + 60, MUTED);
+    if (searches)
+      canvas.text('the pod tries its own namespace first', box.x + used + 45, box.y + 16, width + 60, MUTED);
     for (const [row, [index, { name, code }]] of shown.entries()) {
       const isSuspect = row === 0 && meant !== undefined;
       const isFound = code === 'NOERROR' && lookup.addresses.length > 0;
@@ -54,9 +56,16 @@ export function paintTries(canvas: Canvas, box: Area, lookup: PathLookup, servic
     const y = yOf(shown.length);
     paintArrow(canvas.pen, walk(box.x + 12, y - step / 2, { x: resultX + 90 }), { ink: 'quiet', width: 1, head: 0 });
     canvas.text('exists', box.x + 12, y, NAME_X - 14, toned('good'));
-    paintMarked(canvas, differing(meant.name, tries[0]?.name ?? ''), at(box.x + NAME_X, y), { width, tone: 'good', size });
+    paintMarked(canvas, differing(meant.name, tries[0]?.name ?? ''), at(box.x + NAME_X, y), {
+      width,
+      tone: 'good',
+      size,
+    });
     const end = resultX + canvas.text(meant.address, resultX, y, 108, toned('good'));
-    paintArrow(canvas.pen, walk(end + 5, y, { x: service.right - 12 }, { y: service.bottom }), { ink: 'ok', line: 'dotted' });
+    paintArrow(canvas.pen, walk(end + 5, y, { x: service.right - 12 }, { y: service.bottom }), {
+      ink: 'ok',
+      line: 'dotted',
+    });
   });
 }
 
@@ -70,8 +79,14 @@ export function paintMarked(
   const text = canvas.fit(pieces.join(''), width, look);
   const [start, end] = [pieces[0].length, pieces[0].length + pieces[1].length];
   const [before, marked, after] = [text.slice(0, start), text.slice(start, end), text.slice(end)];
-  const mark = areaAt(x + canvas.widthOf(before, look) - 1, y - size / 2 - 2, canvas.widthOf(marked, look) + 2, size + 4);
-  if (tone !== undefined && marked !== '') canvas.pen.rect(mark, 3, { fill: shadesOf(tone).soft, stroke: shadesOf(tone).rim });
+  const mark = areaAt(
+    x + canvas.widthOf(before, look) - 1,
+    y - size / 2 - 2,
+    canvas.widthOf(marked, look) + 2,
+    size + 4,
+  );
+  if (tone !== undefined && marked !== '')
+    canvas.pen.rect(mark, 3, { fill: shadesOf(tone).soft, stroke: shadesOf(tone).rim });
   canvas.pen.text(
     [
       { ...look, text: before },
@@ -88,5 +103,7 @@ function differing(name: string, other: string): Pieces {
   if (name.startsWith(`${other}.`)) return [other, name.slice(other.length), ''];
   const [labels, others] = [name.split(/(\.)/), other.split(/(\.)/)];
   const index = labels.findIndex((label, place) => label !== others[place]);
-  return index < 0 ? [name, '', ''] : [labels.slice(0, index).join(''), labels[index] ?? '', labels.slice(index + 1).join('')];
+  return index < 0
+    ? [name, '', '']
+    : [labels.slice(0, index).join(''), labels[index] ?? '', labels.slice(index + 1).join('')];
 }

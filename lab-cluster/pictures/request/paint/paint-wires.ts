@@ -1,4 +1,5 @@
-// Paints the lines of a request. Solid: it went there. Dashed: it could have, or the call is assumed. Dotted: it never came that far.
+// Paints the lines of a request. Solid: it went there. Dashed: it could have, or the call is assumed. Dotted: it never
+// came that far.
 import { type Area, at, joined } from '../../architecture/area.ts';
 import { type Canvas, MUTED, STRONG } from '../../inside/kit/canvas.ts';
 import type { Point } from '../../layout-types.ts';
@@ -51,7 +52,8 @@ function paintCandidates(canvas: Canvas, plan: Plan, row: PlacedRow, index: numb
   const fork = plan.rows.slice(0, index).findLastIndex(({ kind }) => kind !== 'ingress') + 1;
   if (row.lane === undefined || plan.rows[fork]?.isReached !== true) return;
   for (const [lane, [first]] of row.cells.entries())
-    if (first?.form === 'quiet') paintArrow(canvas.pen, wireTo(plan, outletBefore(plan, fork, row.lane), row, lane), CANDIDATE);
+    if (first?.form === 'quiet')
+      paintArrow(canvas.pen, wireTo(plan, outletBefore(plan, fork, row.lane), row, lane), CANDIDATE);
 }
 
 /** How a load balancer spread the user's repeats over the nodes. */
@@ -64,7 +66,8 @@ function paintNodeTallies(canvas: Canvas, plan: Plan): void {
     const count = tallies.reduce((total, [node, tally]) => total + (nodes.includes(node) ? tally : 0), 0);
     if (count === 0) continue;
     paintArrow(canvas.pen, wireTo(plan, outlet, row, lane), { ink: 'trafficLine', width: 1.4 });
-    if (plan.framing.isWide) canvas.text(`${count}×`, plan.area.x + 5, axis - 10, row.start - plan.area.x - 12, { ...STRONG, cut: 'all' });
+    if (plan.framing.isWide)
+      canvas.text(`${count}×`, plan.area.x + 5, axis - 10, row.start - plan.area.x - 12, { ...STRONG, cut: 'all' });
     else if (plan.area.y - outlet.turn >= 18) canvas.text(`${count}×`, axis + 7, plan.area.y - 9, 40, STRONG);
   }
 }
@@ -75,7 +78,9 @@ function outletBefore({ rows, lanes, head, area, framing: { isWide } }: Plan, in
   if (before === undefined) {
     const from = head.blocks.at(-1)?.area ?? head.client;
     const axis = lanes[towards]?.axis ?? 0;
-    const [low, high, middle] = isWide ? [from.y + 10, from.bottom - 10, from.midY] : [from.x + 10, from.right - 10, from.midX];
+    const [low, high, middle] = isWide
+      ? [from.y + 10, from.bottom - 10, from.midY]
+      : [from.x + 10, from.right - 10, from.midX];
     return {
       along: endOf(from),
       across: within(axis, low, high) === axis ? axis : middle,
@@ -93,25 +98,41 @@ function wireTo(plan: Plan, { along, across, turn }: Outlet, row: PlacedRow, lan
   const target = row.blocks[lane]?.[0];
   const missesChip = target?.block.top !== undefined && Math.abs(target.area.midX - axis) > 4 * CHIP;
   const end = plan.framing.isWide || target === undefined ? row.start : target.area.y + (missesChip ? CHIP / 2 : 0);
-  return joined([pointOf(plan, along, across), pointOf(plan, turn, across), pointOf(plan, turn, axis), pointOf(plan, end, axis)]);
+  return joined([
+    pointOf(plan, along, across),
+    pointOf(plan, turn, across),
+    pointOf(plan, turn, axis),
+    pointOf(plan, end, axis),
+  ]);
 }
 
 /** A lens on the border of the receiver's node opens the crossing. */
-function paintCrossing(canvas: Canvas, plan: Plan, { call, lane }: PlacedRow, { across, turn }: Outlet, gap: number): void {
+function paintCrossing(
+  canvas: Canvas,
+  plan: Plan,
+  { call, lane }: PlacedRow,
+  { across, turn }: Outlet,
+  gap: number,
+): void {
   const target = plan.lanes[lane ?? -1];
   if (call.crossing === undefined || target === undefined) return;
   const { isWide } = plan.framing;
   const [low, high] = isWide ? [target.area.y, target.area.bottom] : [target.area.x, target.area.right];
   const centre = pointOf(plan, turn, across < low ? low - 2 : high + 2);
   const action = { kind: 'follow', place: { call: call.number, station: 'crossing' } } as const;
-  canvas.part({ id: `crossing ${call.number}`, label: crossingText(call.crossing), box: around(centre, 9), action }, () => {
-    canvas.pen.disc(centre, 8, { fill: 'paper', stroke: 'traffic', width: 1.4 });
-    canvas.pen.icon('open', centre, 'traffic', { size: 11, width: 1.8 });
-  });
+  canvas.part(
+    { id: `crossing ${call.number}`, label: crossingText(call.crossing), box: around(centre, 9), action },
+    () => {
+      canvas.pen.disc(centre, 8, { fill: 'paper', stroke: 'traffic', width: 1.4 });
+      canvas.pen.icon('open', centre, 'traffic', { size: 11, width: 1.8 });
+    },
+  );
   const { kind, means, to } = call.crossing;
   const words = [`${kind === 'overlay' ? means : 'route'} to ${to}`, `to ${to}`, kind];
-  if (isWide) canvas.text(words, turn + 12, centre.y + (across < low ? 12 : -12), gap / 2 - 12, { ...MUTED, cut: 'all' });
-  else if (gap >= 44) canvas.text(words, target.axis, turn - 12, target.area.width - 18, { ...MUTED, anchor: 'middle', cut: 'all' });
+  if (isWide)
+    canvas.text(words, turn + 12, centre.y + (across < low ? 12 : -12), gap / 2 - 12, { ...MUTED, cut: 'all' });
+  else if (gap >= 44)
+    canvas.text(words, target.axis, turn - 12, target.area.width - 18, { ...MUTED, anchor: 'middle', cut: 'all' });
 }
 
 export function pointOf({ framing }: Plan, along: number, across: number): Point {

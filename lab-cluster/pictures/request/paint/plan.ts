@@ -105,7 +105,13 @@ function narrowPlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], ro
 }
 
 /** `maxClosed`: the width of a block that shows only its name. */
-function widePlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], rows: readonly Row[], maxClosed: number): Plan {
+function widePlan(
+  canvas: Canvas,
+  framing: Framing,
+  lanes: readonly Lane[],
+  rows: readonly Row[],
+  maxClosed: number,
+): Plan {
   const leads = leadBlocks(framing);
   const isFull = framing.density === 'full';
   const headWidth = leads.some(({ top }) => top?.isCross) ? 210 : isFull && rows.length < 6 ? 180 : 146;
@@ -115,7 +121,9 @@ function widePlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], rows
     return Math.max(Math.min(230, leastWidth(canvas, block)), Math.min(limit, naturalWidth(canvas, block)));
   };
   const lengths = rows.map((row) => most(row.cells.flat(), (block) => widthOf(row, block)));
-  const sizes = rows.map((row, index) => row.cells.map((blocks) => blocks.map((block) => sized(canvas, block, lengths[index] ?? 0))));
+  const sizes = rows.map((row, index) =>
+    row.cells.map((blocks) => blocks.map((block) => sized(canvas, block, lengths[index] ?? 0))),
+  );
   const extents = lanes.map((_, lane) => {
     const cells = sizes.map((row, index) => (rows[index]?.overhangs ? [] : (row[lane] ?? [])));
     const halfOf = (cell: readonly SizedBlock[] = []): number => (cell[0]?.height ?? 0) / 2;
@@ -131,7 +139,10 @@ function widePlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], rows
     };
   });
   const [left, top, foot, gaps] = [headWidth + EDGE + 14, 34, 48, (lanes.length - 1) * LANE_GAP];
-  const leastHeight = Math.max(totalOf(extents, ({ above, below }) => above + below) + gaps, most(sizes.flat(), stackHeight) + 6);
+  const leastHeight = Math.max(
+    totalOf(extents, ({ above, below }) => above + below) + gaps,
+    most(sizes.flat(), stackHeight) + 6,
+  );
   const area = areaAt(left, top, canvas.width - left - EDGE, Math.max(leastHeight, canvas.height - top - foot));
   const heights = evened(
     extents.map(({ above, below }) => above + below),
@@ -149,7 +160,8 @@ function widePlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], rows
       most(lanes, ({ title }) => canvas.widthOf(title)),
     ) + 12;
   const isClear =
-    rows.at(-1)?.kind === 'server' && placedLanes.every((lane, index) => lane.axis - (extents[index]?.last ?? 0) >= lane.area.y + 16);
+    rows.at(-1)?.kind === 'server' &&
+    placedLanes.every((lane, index) => lane.axis - (extents[index]?.last ?? 0) >= lane.area.y + 16);
   const tail = Math.max(8, titleWidth - (isClear ? (lengths.at(-1) ?? 0) + 10 : 0));
   const width = left + 10 + leastLength(rows, lengths) + tail + EDGE;
   const spare = Math.max(0, canvas.width - width);
@@ -157,7 +169,11 @@ function widePlan(canvas: Canvas, framing: Framing, lanes: readonly Lane[], rows
   const placedRows = spread(rows, lengths, left + 10 + lead, spare - 2 * lead).map((row, index): PlacedRow => {
     const blocks = (sizes[index] ?? []).map((cell, lane) => {
       const own = cell[0]?.height ?? 0;
-      return stacked(cell, row.end, within((placedLanes[lane]?.axis ?? 0) - own / 2, area.y + 3, area.bottom - 3 - own));
+      return stacked(
+        cell,
+        row.end,
+        within((placedLanes[lane]?.axis ?? 0) - own / 2, area.y + 3, area.bottom - 3 - own),
+      );
     });
     return { ...row, blocks };
   });
@@ -178,7 +194,8 @@ function gapsOf(rows: readonly Row[]): readonly number[] {
     const before = rows[index - 1];
     if (before === undefined) return 0;
     if (row.lane === undefined || row.kind === 'elsewhere') return 6;
-    const forks = row.kind === 'server' && before.kind !== 'ingress' && row.cells.some(([first]) => first?.form === 'quiet');
+    const forks =
+      row.kind === 'server' && before.kind !== 'ingress' && row.cells.some(([first]) => first?.form === 'quiet');
     if (row.lane !== before.lane || forks) return row.isOpen ? 24 : 17;
     return row.isOpen ? 12 : 10;
   });
@@ -188,7 +205,12 @@ function leastLength(rows: readonly Row[], lengths: readonly number[]): number {
   return totalOf([...lengths, ...gapsOf(rows)], Number);
 }
 
-function spread(rows: readonly Row[], lengths: readonly number[], from: number, spare: number): readonly (Row & Stretch)[] {
+function spread(
+  rows: readonly Row[],
+  lengths: readonly number[],
+  from: number,
+  spare: number,
+): readonly (Row & Stretch)[] {
   const gaps = gapsOf(rows);
   const stretch = Math.min(MAX_STRETCH, 1 + spare / (totalOf(gaps, Number) || 1));
   let end = from;
@@ -208,7 +230,9 @@ function stackHeight(cell: readonly SizedBlock[]): number {
 }
 
 function stacked(cell: readonly SizedBlock[], right: number, top: number): readonly PlacedBlock[] {
-  return cell.map((block, index) => placed(block, right - block.width, top + stackHeight(cell.slice(0, index)) + FOLD_GAP));
+  return cell.map((block, index) =>
+    placed(block, right - block.width, top + stackHeight(cell.slice(0, index)) + FOLD_GAP),
+  );
 }
 
 export function within(value: number, low: number, high: number): number {

@@ -26,7 +26,10 @@ export function senderBlock(pod: PathPod, detail: string | undefined): Block {
     tone: 'run',
     form: 'shell',
     sign: { tile: tileOf(pod, 'ready') },
-    heading: [{ words: podName(pod.object), look: { ...STRONG, cut: 'name' } }, ...(detail ? [{ words: detail, look: MUTED }] : [])],
+    heading: [
+      { words: podName(pod.object), look: { ...STRONG, cut: 'name' } },
+      ...(detail ? [{ words: detail, look: MUTED }] : []),
+    ],
     lines: [],
     pod: pod.object,
   };
@@ -50,15 +53,24 @@ export function cellBlocks(spot: Spot, pods: readonly Candidate[]): readonly Blo
   const foldsOf = (all: readonly Candidate[], keyOf: (pod: Candidate) => string) => [...listsBy(all, keyOf).values()];
   const blocksOf = (folds: readonly (readonly Candidate[])[]): readonly Block[] => {
     const own = folds.length > MAX_FOLDS ? folds.slice(0, MAX_FOLDS - 1) : folds;
-    return [...own.flatMap((fold) => foldBlock(spot, fold, first.workload) ?? []), ...listBlock(spot, folds.slice(own.length))];
+    return [
+      ...own.flatMap((fold) => foldBlock(spot, fold, first.workload) ?? []),
+      ...listBlock(spot, folds.slice(own.length)),
+    ];
   };
   if (!spot.isOpen) {
     const strangers = rest.filter(({ workload }) => workload !== first.workload);
-    return [closedPod(spot, first, rest.length - strangers.length), ...blocksOf(foldsOf(strangers, ({ workload }) => workload))];
+    return [
+      closedPod(spot, first, rest.length - strangers.length),
+      ...blocksOf(foldsOf(strangers, ({ workload }) => workload)),
+    ];
   }
   const showsEach = spot.density === 'full' && pods.length <= MAX_TALLIED && isTallied(spot);
   const byReason = foldsOf(rest, (pod) => (showsEach ? pod.object : `${pod.workload} ${stateOf(pod)}`));
-  return [openPod(spot, first), ...blocksOf(byReason.length > MAX_FOLDS ? foldsOf(rest, ({ workload }) => workload) : byReason)];
+  return [
+    openPod(spot, first),
+    ...blocksOf(byReason.length > MAX_FOLDS ? foldsOf(rest, ({ workload }) => workload) : byReason),
+  ];
 }
 
 /** The workloads that have no room for a fold of their own share a block, with one line for each. */
@@ -100,7 +112,10 @@ function closedPod(spot: Spot, pod: Candidate, others: number): Block {
 
 function openPod(spot: Spot, pod: Candidate): Block {
   const block = podBlock(spot, pod);
-  const name: BlockLine = { words: podName(pod.object), look: { ...(pod.role === 'chosen' ? STRONG : MUTED), cut: 'name' } };
+  const name: BlockLine = {
+    words: podName(pod.object),
+    look: { ...(pod.role === 'chosen' ? STRONG : MUTED), cut: 'name' },
+  };
   if (block.form === 'excluded')
     return {
       ...block,
@@ -109,7 +124,12 @@ function openPod(spot: Spot, pod: Candidate): Block {
     };
   const isSender = senderOf(spot.path, spot.call)?.object === pod.object;
   const heading = [name, { words: isSender ? 'the same pod' : pod.address, look: MUTED }];
-  return { ...block, heading, tally: isTallied(spot) ? (pod.tally ?? 0) : undefined, ...(pod.role === 'chosen' && portChips(spot)) };
+  return {
+    ...block,
+    heading,
+    tally: isTallied(spot) ? (pod.tally ?? 0) : undefined,
+    ...(pod.role === 'chosen' && portChips(spot)),
+  };
 }
 
 /** A fold names its workload, unless it is that of the pod above it. */
@@ -123,7 +143,8 @@ function foldBlock(spot: Spot, pods: readonly Candidate[], above: string): Block
   const count = isOwn ? `+${pods.length}` : `${pod.workload}: ${pods.length}`;
   const fact = form === 'quiet' && isTallied(spot) ? `got ${totalOf(pods, ({ tally = 0 }) => tally)}×` : state;
   const names = pods.length === 1 && form === 'quiet' && fact !== state ? [podName(pod.object)] : [];
-  const unselected = pod.role === 'unselected' && isAlike ? [`${count} not selected: ${state}`, `${count} not selected`] : [];
+  const unselected =
+    pod.role === 'unselected' && isAlike ? [`${count} not selected: ${state}`, `${count} not selected`] : [];
   // If the line loses its end, the count stays.
   const brief = isOwn ? [] : [`${pods.length} × ${pod.workload}`];
   const words = [...unselected, ...[...names, count].map((name) => `${name} ${fact}`), ...brief];
@@ -145,7 +166,10 @@ function portChips({ path, call }: Spot): Pick<Block, 'top' | 'bottom'> {
   const listens: EdgeChip = isAssumed
     ? { words: `≈ ${ports}`, tone: 'assumed' }
     : { words: [`listens on ${ports}`, `on ${ports}`], tone: isOpen ? 'traffic' : 'good' };
-  if (isOpen) return { top: { ...listens, isSolid: !isAssumed && call.assumedFrom === undefined && reaches(path, call, 'port') } };
+  if (isOpen)
+    return {
+      top: { ...listens, isSolid: !isAssumed && call.assumedFrom === undefined && reaches(path, call, 'port') },
+    };
   const bottom: EdgeChip = listening.length === 0 ? { words: 'nothing listens', tone: 'idle' } : listens;
   return { top: { words: `${isAssumed ? '≈ ' : ''}${number} closed`, tone: 'bad' }, bottom };
 }
@@ -166,5 +190,8 @@ function isTallied({ call }: Spot): boolean {
 
 function tileOf(pod: PathPod, state: PodState): Tile {
   const colour = HUES.find((hue) => hue === pod.colour) || 6;
-  return { state, look: { colour, symbol: pod.symbol ?? (pod.workload || bareName(pod.object)).charAt(0).toUpperCase() } };
+  return {
+    state,
+    look: { colour, symbol: pod.symbol ?? (pod.workload || bareName(pod.object)).charAt(0).toUpperCase() },
+  };
 }

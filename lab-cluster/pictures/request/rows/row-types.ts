@@ -1,4 +1,5 @@
-// What the picture of a request shows, without positions: rows of blocks in lanes. A wide picture turns its rows into columns.
+// What the picture of a request shows, without positions: rows of blocks in lanes. A wide picture turns its rows into
+// columns.
 import type { TextLook } from '../../inside/kit/canvas.ts';
 import type { BodyForm } from '../../inside/kit/shapes.ts';
 import type { Tone, Words } from '../../inside/lane-types.ts';

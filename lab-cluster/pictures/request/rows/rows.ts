@@ -8,7 +8,15 @@ import { blamesTargetPort, crossedRow, withCross } from './cross.ts';
 import { laneOf, OUTSIDE } from './lanes.ts';
 import { cellBlocks, hostBlock, senderBlock } from './pod-blocks.ts';
 import type { Block, Framing, Lane, Row } from './row-types.ts';
-import { crossingBlock, entryBlock, gateBlock, recordBlock, routeBlock, serviceBlock, type Spot } from './station-blocks.ts';
+import {
+  crossingBlock,
+  entryBlock,
+  gateBlock,
+  recordBlock,
+  routeBlock,
+  serviceBlock,
+  type Spot,
+} from './station-blocks.ts';
 
 const MAX_CHIPS = 2;
 const NO_ENTRY: Block = {
@@ -30,7 +38,8 @@ export function leadBlocks(framing: Framing): readonly Block[] {
   if (earlier.length > 0) return earlierChips(earlier);
   if (call === undefined || !isFromOutside(path, call)) return [];
   const block = call.entry && entryBlock({ ...framing, call, isOpen: place.call === call.number }, call.entry);
-  if (path.failure && crossedRow(path, call) === 'entry') return [withCross(block ?? NO_ENTRY, path.failure.cause, { hasDetail: true })];
+  if (path.failure && crossedRow(path, call) === 'entry')
+    return [withCross(block ?? NO_ENTRY, path.failure.cause, { hasDetail: true })];
   return block ? [block] : [];
 }
 
@@ -76,12 +85,19 @@ class RowList {
     } = this.#framing;
     const { pod, node } = path.client;
     const parent = earlier.at(-1);
-    if (parent !== undefined) return this.#addReceivers({ ...parent, pods: parent.pods.filter(({ role }) => role === 'chosen') });
+    if (parent !== undefined)
+      return this.#addReceivers({ ...parent, pods: parent.pods.filter(({ role }) => role === 'chosen') });
     if (call === undefined) return;
-    if (pod !== undefined) return this.#add(call, 'sender', senderBlock(pod, density === 'full' ? pod.address : undefined), pod.node);
+    if (pod !== undefined)
+      return this.#add(call, 'sender', senderBlock(pod, density === 'full' ? pod.address : undefined), pod.node);
     const lines = [{ words: 'the node itself', look: STRONG, maxLines: 2 }];
     if (node !== undefined)
-      this.#add(call, 'sender', { id: 'sender', label: `Node ${node} is the sender.`, tone: 'human', form: 'plain', lines }, node);
+      this.#add(
+        call,
+        'sender',
+        { id: 'sender', label: `Node ${node} is the sender.`, tone: 'human', form: 'plain', lines },
+        node,
+      );
   }
 
   addConnection(call: Connection): void {
@@ -101,7 +117,8 @@ class RowList {
     if (entry && !isFromOutside(path, call)) this.#add(call, 'entry', entryBlock(this.#spot(call, 'entry'), entry));
     if (service) this.#add(call, 'service', serviceBlock(this.#spot(call, 'service'), service), service.node);
     if (!leavesFirst) this.#addGate(call, 'egress', from);
-    if (crossing && this.#isSubject(call, 'crossing')) this.#add(call, 'crossing', crossingBlock(this.#spot(call, 'crossing'), crossing));
+    if (crossing && this.#isSubject(call, 'crossing'))
+      this.#add(call, 'crossing', crossingBlock(this.#spot(call, 'crossing'), crossing));
     this.#addGate(call, 'ingress', chosenPod(call)?.node);
     const isBare = (service ?? call.host ?? call.pods[0] ?? lookup?.record ?? call.route) === undefined;
     if ((isBare || hasEnd) && !endsEarly) this.#add(call, 'end', endBlock(call));
@@ -119,12 +136,23 @@ class RowList {
     const heading = [{ words: `${call.name}: ${cause.label}`, look: toned(tone), maxLines: 4 }];
     const label = `Open the connection to ${call.name}, which failed: ${cause.label}`;
     const leadsTo = { call: call.number, station };
-    this.#add(call, 'elsewhere', { id: 'elsewhere', label, tone, form: 'outline', sign: { icon: 'cross' }, heading, lines: [], leadsTo });
+    this.#add(call, 'elsewhere', {
+      id: 'elsewhere',
+      label,
+      tone,
+      form: 'outline',
+      sign: { icon: 'cross' },
+      heading,
+      lines: [],
+      leadsTo,
+    });
   }
 
   /** Leads to the sender's other calls, and says if this one is only assumed. */
   #addBranch(call: Connection): void {
-    const others = connectionsOf(this.#framing.path).filter(({ parent, number }) => parent === call.parent && number !== call.number);
+    const others = connectionsOf(this.#framing.path).filter(
+      ({ parent, number }) => parent === call.parent && number !== call.number,
+    );
     const next = others.find(({ number }) => number > call.number) ?? others[0];
     const assumption = call.assumedFrom && `≈ named in ${call.assumedFrom}`;
     const lines = [
@@ -158,8 +186,13 @@ class RowList {
     const chosen = chosenPod(call);
     const isPassed = chosen !== undefined && (!reaches(path, call, 'port') || this.#isSubject(call, 'crossing'));
     const isFolded = this.#isSubject(call, 'route') && crossedRow(path, call) !== 'server';
-    const spot = { ...this.#framing, call, isOpen: place.call === call.number && !isFolded && !(density === 'least' && isPassed) };
-    if (host !== undefined && chosen === undefined) this.#add(call, 'server', hostBlock(spot, host.name), host.node ?? OUTSIDE);
+    const spot = {
+      ...this.#framing,
+      call,
+      isOpen: place.call === call.number && !isFolded && !(density === 'least' && isPassed),
+    };
+    if (host !== undefined && chosen === undefined)
+      this.#add(call, 'server', hostBlock(spot, host.name), host.node ?? OUTSIDE);
     else if (pods.length > 0) {
       const cells = this.#cellsOf(spot, pods);
 
@@ -201,7 +234,11 @@ class RowList {
   #add(call: Connection, kind: Row['kind'], block: Block, node?: string): void {
     const first = laneOf(this.#lanes, call.entry?.node ?? chosenPod(call)?.node) ?? 0;
     // A folded Service with a long name takes room from its band.
-    const isPill = kind === 'service' && !this.#framing.isWide && block.top === undefined && crossedRow(this.#framing.path, call) !== kind;
+    const isPill =
+      kind === 'service' &&
+      !this.#framing.isWide &&
+      block.top === undefined &&
+      crossedRow(this.#framing.path, call) !== kind;
     const lane = laneOf(this.#lanes, node) ?? this.rows.at(-1)?.lane ?? first;
     this.#push({
       call,
@@ -219,11 +256,19 @@ class RowList {
     const cause = crossedRow(path, call) === kind ? path.failure?.cause : undefined;
     // A gate says itself what it admits.
     const isPlain =
-      kind === 'egress' || kind === 'ingress' || (kind === 'server' && call.port?.isOpen === false && blamesTargetPort(path, call));
+      kind === 'egress' ||
+      kind === 'ingress' ||
+      (kind === 'server' && call.port?.isOpen === false && blamesTargetPort(path, call));
     const hasDetail = isOpen && !isPlain;
-    const marked = (block: Block, index: number): Block => (cause && index === 0 ? withCross(block, cause, { hasDetail }) : block);
+    const marked = (block: Block, index: number): Block =>
+      cause && index === 0 ? withCross(block, cause, { hasDetail }) : block;
     const cells = row.cells.map((blocks, lane) => (lane === row.lane ? blocks.map(marked) : blocks));
-    this.rows.push({ ...row, cells, isOpen, isReached: (cause !== undefined && kind !== 'route') || this.#isReached(call, kind) });
+    this.rows.push({
+      ...row,
+      cells,
+      isOpen,
+      isReached: (cause !== undefined && kind !== 'route') || this.#isReached(call, kind),
+    });
   }
 
   #isReached(call: Connection, kind: Row['kind']): boolean {

@@ -5,7 +5,15 @@ import { totalOf } from '../../layout/lists.ts';
 import type { Shape } from '../../legend/shapes.ts';
 import type { Connection } from '../connections.ts';
 import { crossingText, entryText, gateText, lookupText, routeText, serviceText } from '../request-text.ts';
-import type { NodeCrossing, PathEntry, PathLookup, PathRoute, PathService, PolicyGate, Station } from '../request-types.ts';
+import type {
+  NodeCrossing,
+  PathEntry,
+  PathLookup,
+  PathRoute,
+  PathService,
+  PolicyGate,
+  Station,
+} from '../request-types.ts';
 import { bareName, ENTRIES, forwardedWords, routeKind, routeName } from '../wording.ts';
 import type { Block, BlockLine, EdgeChip, Framing } from './row-types.ts';
 import { blamesTargetPort } from './cross.ts';
@@ -25,7 +33,8 @@ const SHAPES: Partial<Record<Station, Shape>> = { service: 'pill', lookup: 'pill
 
 function stationBlock({ call, place, path }: Spot, station: Station, label: string): Block {
   const usual = path.failure?.call === call.number ? undefined : 'service';
-  const isActing = place.call === call.number && (place.station === 'answer' ? usual : (place.station ?? usual)) === station;
+  const isActing =
+    place.call === call.number && (place.station === 'answer' ? usual : (place.station ?? usual)) === station;
   const form = isActing && call.assumedFrom === undefined ? 'acting' : 'plain';
   return {
     id: `${station} ${call.number}`,
@@ -39,7 +48,10 @@ function stationBlock({ call, place, path }: Spot, station: Station, label: stri
 }
 
 function titleLines({ isWide, isOpen, density, call }: Spot, kind: string, name: string): readonly BlockLine[] {
-  if (isOpen) return [{ words: [`${kind} ${name}`, name], look: { ...NAME, cut: 'name' }, maxLines: density === 'least' ? 1 : 2 }];
+  if (isOpen)
+    return [
+      { words: [`${kind} ${name}`, name], look: { ...NAME, cut: 'name' }, maxLines: density === 'least' ? 1 : 2 },
+    ];
   const names = name.startsWith(`${call.name}-`) ? [name, `${call.name}…`] : [name];
   if (!isWide) return [{ words: name.length > MAX_NAME_WITH_KIND ? name : `${kind} ${name}`, look: OWN_NAME }];
   return [
@@ -64,8 +76,15 @@ export function entryBlock(spot: Spot, entry: PathEntry): Block {
   };
 }
 
-export function recordBlock(spot: Spot, lookup: PathLookup, { kind, service, alias }: NonNullable<PathLookup['record']>): Block {
-  const answer = kind === 'headless' ? `DNS lists ${counted(lookup.addresses.length, 'pod')}` : `DNS alias of ${alias ?? 'another name'}`;
+export function recordBlock(
+  spot: Spot,
+  lookup: PathLookup,
+  { kind, service, alias }: NonNullable<PathLookup['record']>,
+): Block {
+  const answer =
+    kind === 'headless'
+      ? `DNS lists ${counted(lookup.addresses.length, 'pod')}`
+      : `DNS alias of ${alias ?? 'another name'}`;
   const details = [
     { words: `${kind}: no rules`, look: MUTED },
     { words: answer, maxLines: 3 },
@@ -88,10 +107,15 @@ export function serviceBlock(spot: Spot, service: PathService): Block {
   else if (mode === undefined) lines.push({ words: [`no rule on ${node}`, 'no rule'] });
   else if (density !== 'least') lines.push({ words: [`${mode} on ${node}`, `${mode} rules`] });
   if (density === 'full' || lacksPods) lines.push({ words: selectorWords(selector), maxLines: lacksPods ? 3 : 2 });
-  if (localPolicy !== undefined) lines.push({ words: [`${localPolicy}: Local`, 'policy: Local'], look: toned('traffic'), maxLines: 2 });
+  if (localPolicy !== undefined)
+    lines.push({ words: [`${localPolicy}: Local`, 'policy: Local'], look: toned('traffic'), maxLines: 2 });
 
   const isSolid = failure === undefined && call.assumedFrom === undefined;
-  const top: EdgeChip = { words: nodePort === undefined ? `port ${port}` : `nodePort ${nodePort}`, tone: 'traffic', isSolid };
+  const top: EdgeChip = {
+    words: nodePort === undefined ? `port ${port}` : `nodePort ${nodePort}`,
+    tone: 'traffic',
+    isSolid,
+  };
   if (lacksPort)
     return {
       ...block,
@@ -100,13 +124,19 @@ export function serviceBlock(spot: Spot, service: PathService): Block {
       bottom: { words: `has port ${listed(ports.map(String), 3)}`, tone: 'traffic' },
     };
   const isSuspect = blamesTargetPort(path, call);
-  const target: EdgeChip = { words: `targetPort ${targetPort}`, tone: isSuspect ? 'bad' : 'traffic', isSolid: isSolid || isSuspect };
+  const target: EdgeChip = {
+    words: `targetPort ${targetPort}`,
+    tone: isSuspect ? 'bad' : 'traffic',
+    isSolid: isSolid || isSuspect,
+  };
   return { ...block, lines, top, bottom: targetPort === undefined ? undefined : target };
 }
 
 /** The prefixes of the keys go first. */
 function selectorWords(selector: string): readonly string[] {
-  return selector === '' ? ['no selector'] : [selector, selector.replace(/[^,= ]+\//g, '…/')].map((labels) => `selects ${labels}`);
+  return selector === ''
+    ? ['no selector']
+    : [selector, selector.replace(/[^,= ]+\//g, '…/')].map((labels) => `selects ${labels}`);
 }
 
 export function gateBlock(spot: Spot, gate: PolicyGate, side: 'egress' | 'ingress'): Block {
@@ -118,7 +148,8 @@ export function gateBlock(spot: Spot, gate: PolicyGate, side: 'egress' | 'ingres
       top: { words: 'dropped', tone: 'bad' },
       lines: gateLines(gate, side).slice(0, spot.isOpen ? undefined : 1),
     };
-  const [tone, verdict] = gate.result === 'allowed' ? (['good', 'allows'] as const) : (['idle', 'not enforced'] as const);
+  const [tone, verdict] =
+    gate.result === 'allowed' ? (['good', 'allows'] as const) : (['idle', 'not enforced'] as const);
   if (block.form === 'acting') return { ...block, tone, top: { words: verdict, tone }, lines: gateLines(gate, side) };
   const marked = { ...block, tone, sign: { icon: 'policy' } } as const;
   if (spot.isWide)
@@ -155,7 +186,10 @@ export function crossingBlock(spot: Spot, crossing: NodeCrossing): Block {
       : [means, 'the packet is not wrapped'];
   return {
     ...stationBlock(spot, 'crossing', crossingText(crossing)),
-    lines: [{ words: title, look: NAME, maxLines: 2 }, ...details.flatMap((words) => (words ? [{ words, maxLines: 2 }] : []))],
+    lines: [
+      { words: title, look: NAME, maxLines: 2 },
+      ...details.flatMap((words) => (words ? [{ words, maxLines: 2 }] : [])),
+    ],
     leadsTo: { call: spot.call.number },
   };
 }
@@ -203,7 +237,12 @@ function backendLines({ backends }: PathRoute): readonly BlockLine[] {
   const lines = shown.map(({ service, weight = 1, isChosen }): BlockLine => {
     const share = backends.length > 1 ? `${Math.round((100 * weight) / total)}% ` : '';
     const name = bareName(service);
-    return { words: [`${share}→ Service ${name}`, `${share}→ ${name}`], look: { ...(isChosen ? toned('traffic') : MUTED), cut: 'name' } };
+    return {
+      words: [`${share}→ Service ${name}`, `${share}→ ${name}`],
+      look: { ...(isChosen ? toned('traffic') : MUTED), cut: 'name' },
+    };
   });
-  return shown.length < backends.length ? [...lines, { words: `+${backends.length - shown.length} more`, look: MUTED }] : lines;
+  return shown.length < backends.length
+    ? [...lines, { words: `+${backends.length - shown.length} more`, look: MUTED }]
+    : lines;
 }

@@ -3,7 +3,11 @@ import { CLIENT, type TaughtActions, WEB } from '../../fixtures/flow-actions.ts'
 
 export const CLIENT_ACTIONS: TaughtActions = {
   'describe also reads Events': { setup: CLIENT, action: 'kubectl describe pod client', says: ['also read events'] },
-  'a history comes from ReplicaSets': { setup: WEB, action: 'kubectl rollout history deploy/web', says: ['also read replicasets'] },
+  'a history comes from ReplicaSets': {
+    setup: WEB,
+    action: 'kubectl rollout history deploy/web',
+    says: ['also read replicasets'],
+  },
   'an unchanged apply only reads': {
     isQuick: true,
     setup: 'kubectl apply -f first-app.yaml',

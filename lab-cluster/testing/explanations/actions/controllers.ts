@@ -79,7 +79,12 @@ export const CONTROLLER_ACTIONS: TaughtActions = {
         `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, ${OF_WEB}}]`,
       ),
     ),
-    says: [/brave, .*tolerates the taint repair=yes:NoExecute/, /picky, .*prefers .*disk in ssd/, 'maxSkew 1 per zone', 'nodeName: node-2'],
+    says: [
+      /brave, .*tolerates the taint repair=yes:NoExecute/,
+      /picky, .*prefers .*disk in ssd/,
+      'maxSkew 1 per zone',
+      'nodeName: node-2',
+    ],
   },
   'a preemption names both priorities': {
     isQuick: true,
@@ -91,14 +96,23 @@ export const CONTROLLER_ACTIONS: TaughtActions = {
     isQuick: true,
     setup: WEB + apply(tolerant('brave'), tolerant('brief', 'tolerationSeconds: 10')),
     action: 'kubectl taint node node-1 repair=yes:NoExecute',
-    says: [/deleted pod web.*does not tolerate repair=yes:NoExecute/, 'keeps pod brave', /deleted pod brief.*only 10 s/],
+    says: [
+      /deleted pod web.*does not tolerate repair=yes:NoExecute/,
+      'keeps pod brave',
+      /deleted pod brief.*only 10 s/,
+    ],
   },
   'a NoSchedule taint moves no pod': {
     setup: WEB,
     action: 'kubectl taint node node-1 team=a:NoSchedule',
     says: ['team=a:NoSchedule. Running pods stay'],
   },
-  'a cordon moves no pod': { hasGoldenFile: true, setup: WEB, action: 'kubectl cordon node-1', says: ['cordoned. Running pods stay'] },
+  'a cordon moves no pod': {
+    hasGoldenFile: true,
+    setup: WEB,
+    action: 'kubectl cordon node-1',
+    says: ['cordoned. Running pods stay'],
+  },
   'a removed node label moves no pod': {
     isQuick: true,
     setup: `kubectl label node node-2 disk=ssd\n${apply(ON_SSD)}`,
@@ -149,7 +163,11 @@ export const CONTROLLER_ACTIONS: TaughtActions = {
     action: 'kubectl delete pod app',
     says: ['removed the finalizer kubernetes.io/pvc-protection', 'its reclaim policy is Delete'],
   },
-  'a larger request expands the disk': { setup: USED_CLAIM, action: apply(claim('data', '2Gi')), says: ['from 1Gi to 2Gi'] },
+  'a larger request expands the disk': {
+    setup: USED_CLAIM,
+    action: apply(claim('data', '2Gi')),
+    says: ['from 1Gi to 2Gi'],
+  },
   'each claim says why it is bound or Pending': {
     isQuick: true,
     setup: apply(VOLUME),

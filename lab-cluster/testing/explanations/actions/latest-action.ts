@@ -2,7 +2,11 @@
 import { CLIENT, type TaughtActions, WEB } from '../../fixtures/flow-actions.ts';
 
 export const LATEST_ACTIONS: TaughtActions = {
-  'the reads with which kubectl waits for a deletion are no action': { setup: WEB, action: 'kubectl delete deploy web', has: [/^delete /] },
+  'the reads with which kubectl waits for a deletion are no action': {
+    setup: WEB,
+    action: 'kubectl delete deploy web',
+    has: [/^delete /],
+  },
   'of the requests of kubectl logs, the one for the log counts': {
     isQuick: true,
     setup: WEB,

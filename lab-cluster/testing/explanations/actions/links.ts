@@ -3,9 +3,20 @@ import { pod, type TaughtActions, WEB } from '../../fixtures/flow-actions.ts';
 import { apply, workload } from '../../fixtures/flow-scenarios.ts';
 
 const waitsFor = (test: string): string =>
-  apply(pod('app', 'image: nginx', `initContainers: [{name: wait, image: busybox, command: [sh, -c, 'until ${test}; do sleep 2; done']}]`));
+  apply(
+    pod(
+      'app',
+      'image: nginx',
+      `initContainers: [{name: wait, image: busybox, command: [sh, -c, 'until ${test}; do sleep 2; done']}]`,
+    ),
+  );
 const PROBED = `${apply(
-  workload('Deployment', 'web', 'image: nginx, readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 3}', 'replicas: 2'),
+  workload(
+    'Deployment',
+    'web',
+    'image: nginx, readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 3}',
+    'replicas: 2',
+  ),
 )}kubectl expose deploy web --port=80`;
 const BREAK = 'kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html';
 const SCALED = `${apply(workload('Deployment', 'php', 'image: registry.k8s.io/hpa-example, resources: {requests: {cpu: 200m}}'))}
@@ -76,14 +87,22 @@ export const LINK_ACTIONS: TaughtActions = {
     action: 'kubectl create deployment db --image=nginx',
     says: [/init container wait/i],
   },
-  'a removed file makes a pod leave the endpoints': { setup: PROBED, action: BREAK, says: ['readiness probe', 'EndpointSlice'] },
+  'a removed file makes a pod leave the endpoints': {
+    setup: PROBED,
+    action: BREAK,
+    says: ['readiness probe', 'EndpointSlice'],
+  },
   'a command that writes another file does not explain a failed probe': {
     setup: PROBED,
     action: `${BREAK}; kubectl exec deploy/web -- touch /tmp/note`,
     has: ['touch /tmp/note'],
     lacks: ['EndpointSlice'],
   },
-  'a signal to process 1 restarts the container': { setup: WEB, action: "kubectl exec deploy/web -- sh -c 'kill 1'", says: ['restart'] },
+  'a signal to process 1 restarts the container': {
+    setup: WEB,
+    action: "kubectl exec deploy/web -- sh -c 'kill 1'",
+    says: ['restart'],
+  },
   'a load generator makes the autoscaler add pods': {
     needsAddons: true,
     setup: SCALED,

@@ -5,7 +5,9 @@ import { apply } from '../../fixtures/flow-scenarios.ts';
 const policy = (spec: string): string =>
   apply(`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: fence}\nspec: {${spec}}`);
 const egress = (more = ''): string =>
-  policy(`podSelector: {matchLabels: {run: client}}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}, ${more}]`);
+  policy(
+    `podSelector: {matchLabels: {run: client}}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}, ${more}]`,
+  );
 const get = (host: string): string => `kubectl exec client -- wget -T3 -qO- ${host}`;
 const ingress = (options = ''): string =>
   `kubectl apply -f ingress-nginx.yaml; sleep 20; ${WEB}kubectl create ingress web --class=nginx --rule='shop.example/app*=web:80' ${options}`;

@@ -27,15 +27,23 @@ export const POD_ACTIONS: TaughtActions = {
   },
   'an init container that waits for a Service holds up the main container': {
     needsAddons: true,
-    action: app('', `initContainers: [{name: wait, ${shell('until nslookup db.default.svc.cluster.local; do sleep 2; done')}}]`),
+    action: app(
+      '',
+      `initContainers: [{name: wait, ${shell('until nslookup db.default.svc.cluster.local; do sleep 2; done')}}]`,
+    ),
     says: ['start init container wait in pod app'],
     has: ['The main containers wait'],
     lacks: ['Start: container main'],
   },
   'sidecars and init containers start in order, each with its own arrow': {
     isQuick: true,
-    action: app('', `initContainers: [{name: log, restartPolicy: Always, ${shell('sleep 999')}}, {name: warmup, ${shell('sleep 10')}}]`),
-    says: [/sidecar log \(1 of 2\).*init container warmup \(2 of 2\).*warmup finished with exit code 0.*container main.*has finished/s],
+    action: app(
+      '',
+      `initContainers: [{name: log, restartPolicy: Always, ${shell('sleep 999')}}, {name: warmup, ${shell('sleep 10')}}]`,
+    ),
+    says: [
+      /sidecar log \(1 of 2\).*init container warmup \(2 of 2\).*warmup finished with exit code 0.*container main.*has finished/s,
+    ],
     has: ['start init warmup', 'Ran for: 10 s', 'already on the node (IfNotPresent)'],
   },
   'two containers share one address and a volume': {
@@ -52,12 +60,18 @@ export const POD_ACTIONS: TaughtActions = {
     has: ['Back-off: 10 s'],
   },
   'pods with different exit codes are different steps': {
-    action: apply(pod('good', shell('exit 0'), 'restartPolicy: Never'), pod('bad', shell('exit 3'), 'restartPolicy: Never')),
+    action: apply(
+      pod('good', shell('exit 0'), 'restartPolicy: Never'),
+      pod('bad', shell('exit 3'), 'restartPolicy: Never'),
+    ),
     says: ['has succeeded with exit code 0', 'crashed with exit code 3', 'has failed, because restartPolicy Never'],
   },
   'an OOM kill names the limit': {
     action: apply(
-      pod('hog', 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}'),
+      pod(
+        'hog',
+        'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}',
+      ),
     ),
     says: ['ran out of memory at its limit of 100Mi'],
     has: ['checked (Always), no download'],
@@ -119,7 +133,10 @@ export const POD_ACTIONS: TaughtActions = {
   },
   'an edit of a ConfigMap reaches neither variables nor subPath mounts': {
     isQuick: true,
-    setup: CONF + app(ENV) + apply(pod('sub', 'image: nginx, volumeMounts: [{name: c, mountPath: /color, subPath: color}]', VOLUME)),
+    setup:
+      CONF +
+      app(ENV) +
+      apply(pod('sub', 'image: nginx, volumeMounts: [{name: c, mountPath: /color, subPath: color}]', VOLUME)),
     action: EDIT,
     seconds: 100,
     says: [/^The variable keeps its value/m, /^A file that is mounted with subPath gets no updates\.$/m],
@@ -127,7 +144,10 @@ export const POD_ACTIONS: TaughtActions = {
   },
   'a new label reaches a downward API volume': {
     isQuick: true,
-    setup: app(MOUNT, 'volumes: [{name: c, downwardAPI: {items: [{path: labels, fieldRef: {fieldPath: metadata.labels}}]}}]'),
+    setup: app(
+      MOUNT,
+      'volumes: [{name: c, downwardAPI: {items: [{path: labels, fieldRef: {fieldPath: metadata.labels}}]}}]',
+    ),
     action: 'kubectl label pod app tier=web',
     says: ['updated the files in volume c from the downward API'],
   },
@@ -148,7 +168,10 @@ export const POD_ACTIONS: TaughtActions = {
     says: [/postStart hook.*4\.0 s/],
   },
   'runAsNonRoot and the pull policy Never are different refusals': {
-    action: apply(pod('root', 'image: nginx, securityContext: {runAsNonRoot: true}'), pod('local', 'image: redis, imagePullPolicy: Never')),
+    action: apply(
+      pod('root', 'image: nginx, securityContext: {runAsNonRoot: true}'),
+      pod('local', 'image: redis, imagePullPolicy: Never'),
+    ),
     says: ['runAsNonRoot is set and the image runs as root', 'imagePullPolicy is Never'],
   },
   'a resize needs no restart': {

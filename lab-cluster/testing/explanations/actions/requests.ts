@@ -5,7 +5,8 @@ import { apply } from '../../fixtures/flow-scenarios.ts';
 const LIMITS = apply(
   'apiVersion: v1\nkind: LimitRange\nmetadata: {name: small}\nspec: {limits: [{type: Container, default: {cpu: 200m}, defaultRequest: {cpu: 100m}, max: {cpu: 1}}]}',
 );
-const ROLE = 'kubectl create role writer --verb=create --resource=configmaps; kubectl create rolebinding team --role=writer --user=jo';
+const ROLE =
+  'kubectl create role writer --verb=create --resource=configmaps; kubectl create rolebinding team --role=writer --user=jo';
 const HELD = apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: held, finalizers: [example.com/hold]}');
 const DEFAULTS = 'LimitRange small added requests cpu=100m and limits cpu=200m';
 const RUN = 'kubectl run app --image=nginx';

@@ -19,7 +19,9 @@ const LOCAL_CLAIM = apply(
     nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-2]}]}]}}}`,
   'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {storageClassName: near, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
 );
-const CLAIM_USER = apply(pod('app', 'image: nginx', 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]'));
+const CLAIM_USER = apply(
+  pod('app', 'image: nginx', 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]'),
+);
 const NEAR_QUOTA = `kubectl create quota few --hard=requests.cpu=1\n${apply(workload('Deployment', 'web', 'image: nginx, resources: {requests: {cpu: 500m}}', 'replicas: 1'))}`;
 
 export const SETTING_ACTIONS: TaughtActions = {
@@ -134,7 +136,8 @@ export const SETTING_ACTIONS: TaughtActions = {
   },
   'a policy names its peers': {
     setup: CLIENT,
-    action: apply(`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: few}\nspec: {podSelector: {}, egress: [{}],
+    action:
+      apply(`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: few}\nspec: {podSelector: {}, egress: [{}],
       ingress: [{from: [{podSelector: {matchLabels: {a: b}}, namespaceSelector: {}}], ports: [{port: 80}]}]}`),
     says: ['only ingress from pods with a=b in any namespace on 80/TCP and all egress'],
   },
@@ -164,11 +167,16 @@ export const SETTING_ACTIONS: TaughtActions = {
   },
   'a custom resource without an operator is only stored': {
     isQuick: true,
-    setup: apply(`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: cups.example.com}
+    setup:
+      apply(`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: cups.example.com}
 spec: {group: example.com, scope: Namespaced, names: {kind: Cup, plural: cups},
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}`),
     action: apply('apiVersion: example.com/v1\nkind: Cup\nmetadata: {name: tea}'),
     says: ['Cup tea is stored. No controller acts on that kind'],
   },
-  'a list names its selector': { setup: CLIENT, action: 'kubectl get pods -l run=other', says: ['that match run=other, and found none'] },
+  'a list names its selector': {
+    setup: CLIENT,
+    action: 'kubectl get pods -l run=other',
+    says: ['that match run=other, and found none'],
+  },
 };

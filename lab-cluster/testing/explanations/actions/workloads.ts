@@ -40,7 +40,9 @@ export const WORKLOAD_ACTIONS: TaughtActions = {
   'Recreate stops all old pods first': {
     setup: web('replicas: 3, strategy: {type: Recreate}'),
     action: NEW_IMAGE,
-    says: [/down to 0, because the strategy is Recreate.*deleted 3 pods.*the last old pod has stopped.*created 3 pods/s],
+    says: [
+      /down to 0, because the strategy is Recreate.*deleted 3 pods.*the last old pod has stopped.*created 3 pods/s,
+    ],
   },
   'a rollout of ten pods names its pace and minReadySeconds': {
     setup: web('replicas: 10, minReadySeconds: 10, strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 1}}'),
@@ -215,7 +217,10 @@ export const WORKLOAD_ACTIONS: TaughtActions = {
     action: apply(job('work', 'sleep 100', 'activeDeadlineSeconds: 10')),
     says: [/deleted pod .*longer than 10 s \(activeDeadlineSeconds\).*as failed/s],
   },
-  'a suspended Job creates no pod': { action: apply(job('work', 'true', 'suspend: true')), says: ['no pod, because the Job is suspended'] },
+  'a suspended Job creates no pod': {
+    action: apply(job('work', 'true', 'suspend: true')),
+    says: ['no pod, because the Job is suspended'],
+  },
   'Forbid skips runs': {
     isQuick: true,
     action: cronJob('sleep 150', 'concurrencyPolicy: Forbid'),

@@ -49,7 +49,8 @@ class Play {
     this.#run(command);
     for (const share of [0.01, 0.09, 0.2, 0.7]) {
       this.#wait(seconds * share);
-      if (this.#cluster.objectAt(this.#key) !== undefined) this.#demand(this.#ask().verdict !== 'broken', 'broken without a fault');
+      if (this.#cluster.objectAt(this.#key) !== undefined)
+        this.#demand(this.#ask().verdict !== 'broken', 'broken without a fault');
     }
   }
 
@@ -64,8 +65,10 @@ class Play {
     if (fault === undefined) return;
     const why = this.#ask();
     const faulty = [{ containers: [fault.app ?? {}] }, fault.pod ?? {}];
-    const hasReachedPods = fault.command !== undefined || this.#pods().some(({ spec }) => faulty.every((part) => contains(spec, part)));
-    if (isHeld && !hasReachedPods) this.#demand(HOLDS.has(why.cause?.name) || why.verdict === 'broken', 'the held update is not named');
+    const hasReachedPods =
+      fault.command !== undefined || this.#pods().some(({ spec }) => faulty.every((part) => contains(spec, part)));
+    if (isHeld && !hasReachedPods)
+      this.#demand(HOLDS.has(why.cause?.name) || why.verdict === 'broken', 'the held update is not named');
     else this.#demand(this.#namesFault(why), 'the fault is not named');
   }
 
@@ -83,7 +86,8 @@ class Play {
     const { remedy, cause, verdict } = why;
     const isRollback = remedy?.steps[0]?.do === 'roll-back' || remedy?.steps[0]?.do === 'undo';
     const isHold = HOLDS.has(cause?.name) && cause?.mistake === undefined;
-    if (this.#isRepaired) this.#demand(!isRollback && (isHold || verdict !== 'broken'), 'a repaired fault is still blamed');
+    if (this.#isRepaired)
+      this.#demand(!isRollback && (isHold || verdict !== 'broken'), 'a repaired fault is still blamed');
     if (remedy !== undefined && (!isRollback || this.#story.takesRollback)) {
       for (const step of remedy.steps) this.#run(stepCommand(step));
       this.#announced += remedy.warning ?? '';
@@ -111,7 +115,11 @@ class Play {
 
   #namesFault({ verdict, cause, text }: Why): boolean {
     const { fault } = this.#story;
-    return verdict === 'broken' && fault?.says.test(text) === true && chainOf(cause).some(({ name }) => fault.causes.includes(name));
+    return (
+      verdict === 'broken' &&
+      fault?.says.test(text) === true &&
+      chainOf(cause).some(({ name }) => fault.causes.includes(name))
+    );
   }
 
   #ask(): Why {
@@ -119,8 +127,12 @@ class Play {
     const text = whyLines(why).join('\n');
     const entry = `[${why.verdict} ${why.cause?.name ?? ''}] ${text}`;
     if (this.#log.at(-1) !== entry) this.#log.push(entry);
-    this.#demand(!BAD_WORDING.test(text) && !why.assumptions?.some(({ name }) => name === 'bug'), 'the answer is malformed');
-    if (text.includes('Desired state reached')) this.#demand(this.#runsTemplate(), 'a pod does not run the current template');
+    this.#demand(
+      !BAD_WORDING.test(text) && !why.assumptions?.some(({ name }) => name === 'bug'),
+      'the answer is malformed',
+    );
+    if (text.includes('Desired state reached'))
+      this.#demand(this.#runsTemplate(), 'a pod does not run the current template');
     return why;
   }
 
@@ -131,17 +143,23 @@ class Play {
     const pods = this.#pods();
     const ofNodes = kind === 'DaemonSet' ? valueAt(workload, ['status', 'desiredNumberScheduled']) : undefined;
     const wanted = ofNodes ?? valueAt(workload, ['spec', 'replicas']) ?? 1;
-    return pods.length > 0 && pods.length === wanted && pods.every(isPodReady) && (!rollsOut(kind) || this.#runsTemplate());
+    return (
+      pods.length > 0 && pods.length === wanted && pods.every(isPodReady) && (!rollsOut(kind) || this.#runsTemplate())
+    );
   }
 
   #runsTemplate(): boolean {
     const template = valueAt(this.#cluster.objectAt(this.#key), ['spec', 'template']);
     const wanted = valueAt(template, ['spec']) as Pod['spec'];
-    return this.#pods().every((pod) => contains(pod, template) && contains(writtenParts(wanted), writtenParts(pod.spec)));
+    return this.#pods().every(
+      (pod) => contains(pod, template) && contains(writtenParts(wanted), writtenParts(pod.spec)),
+    );
   }
 
   #pods(): readonly Pod[] {
-    return this.#cluster.parts.store.listAt<Pod>('pods').filter((pod) => pod.metadata.namespace === 'default' && isPodActive(pod));
+    return this.#cluster.parts.store
+      .listAt<Pod>('pods')
+      .filter((pod) => pod.metadata.namespace === 'default' && isPodActive(pod));
   }
 
   #run(command: string): void {
@@ -161,12 +179,15 @@ class Play {
 
 /** Defaults and admission add fields and items to a pod. */
 function contains(whole: unknown, part: unknown): boolean {
-  if (Array.isArray(part)) return Array.isArray(whole) && part.every((item) => whole.some((each) => contains(each, item)));
+  if (Array.isArray(part))
+    return Array.isArray(whole) && part.every((item) => whole.some((each) => contains(each, item)));
   if (typeof part !== 'object') return whole === part;
   return Object.entries(part ?? {}).every(([name, value]) => contains(valueAt(whole, [name]), value));
 }
 
 /** The parts of the containers to which admission adds nothing, so a pod must not have more than its template. */
 function writtenParts({ containers, initContainers = [] }: Pod['spec']): readonly object[] {
-  return [...initContainers, ...containers].map(({ volumeMounts: _mounts, resources: _resources, ...written }) => written);
+  return [...initContainers, ...containers].map(
+    ({ volumeMounts: _mounts, resources: _resources, ...written }) => written,
+  );
 }

@@ -23,8 +23,14 @@ export interface PlantedFault extends PodPart {
 
 export const SERVE = 'trap "exit 0" TERM; sleep 36000 & wait';
 export const shell = (script: string): { readonly command: readonly string[] } => ({ command: ['sh', '-c', script] });
-export const helper = (name: string, script: string, more?: object): object => ({ name, image: 'busybox:1.36', ...shell(script), ...more });
-export const sidecar = (name: string, script: string, more?: object): object => helper(name, script, { restartPolicy: 'Always', ...more });
+export const helper = (name: string, script: string, more?: object): object => ({
+  name,
+  image: 'busybox:1.36',
+  ...shell(script),
+  ...more,
+});
+export const sidecar = (name: string, script: string, more?: object): object =>
+  helper(name, script, { restartPolicy: 'Always', ...more });
 export const mounted = (name: string, source: object): PodPart => ({
   pod: { volumes: [{ name, ...source }] },
   app: { volumeMounts: [{ name, mountPath: `/${name}` }] },
@@ -57,7 +63,11 @@ export const FAULTS: Readonly<Record<string, PlantedFault>> = {
     causes: ['volume-not-mounted'],
     says: /keys/,
   },
-  missingClaim: { ...mounted('late', { persistentVolumeClaim: { claimName: 'late' } }), causes: ['unschedulable'], says: /\blate\b/ },
+  missingClaim: {
+    ...mounted('late', { persistentVolumeClaim: { claimName: 'late' } }),
+    causes: ['unschedulable'],
+    says: /\blate\b/,
+  },
   missingAccount: {
     pod: { serviceAccountName: 'robot' },
     repair: 'kubectl create serviceaccount robot',
@@ -68,18 +78,50 @@ export const FAULTS: Readonly<Record<string, PlantedFault>> = {
   wrongSelector: { pod: { nodeSelector: { disk: 'ssd' } }, causes: ['no-node'], says: /disk|selector/ },
   tooLarge: { app: { resources: { requests: { cpu: '64' } } }, causes: ['no-node'], says: /cpu/ },
   rootUser: { app: { securityContext: { runAsNonRoot: true } }, causes: ['runs-as-root'], says: /runAsNonRoot/ },
-  crash: { app: shell('sleep 2; echo out of order; exit 7'), causes: CRASH, says: /container app ended with exit code 7/ },
-  endsAtOnce: { app: shell('sleep 2'), causes: ['container-completes'], says: /container app exited normally/, notFor: ['Job'] },
+  crash: {
+    app: shell('sleep 2; echo out of order; exit 7'),
+    causes: CRASH,
+    says: /container app ended with exit code 7/,
+  },
+  endsAtOnce: {
+    app: shell('sleep 2'),
+    causes: ['container-completes'],
+    says: /container app exited normally/,
+    notFor: ['Job'],
+  },
   outOfMemory: {
     app: { ...shell('sleep 2; tail /dev/zero'), resources: { limits: { memory: '32Mi' } } },
     causes: ['out-of-memory'],
     says: /OOMKilled.*32Mi/,
   },
-  missingProgram: { app: { command: ['serve-shop'] }, causes: ['program-missing', 'container-not-started'], says: /serve-shop/ },
-  readiness: { app: { readinessProbe: FAILING_PROBE }, causes: ['probe-fails'], says: /readiness probe failed/, notFor: ['Job'] },
-  liveness: { app: { livenessProbe: FAILING_PROBE }, causes: ['probe-fails'], says: /liveness probe failed/, notFor: ['Job'] },
-  startup: { app: { startupProbe: FAILING_PROBE }, causes: ['probe-fails'], says: /startup probe failed/, notFor: ['Job'] },
-  initCrash: { pod: { initContainers: [helper('check', 'sleep 5; exit 2')] }, causes: CRASH, says: /check ended with exit code 2/ },
+  missingProgram: {
+    app: { command: ['serve-shop'] },
+    causes: ['program-missing', 'container-not-started'],
+    says: /serve-shop/,
+  },
+  readiness: {
+    app: { readinessProbe: FAILING_PROBE },
+    causes: ['probe-fails'],
+    says: /readiness probe failed/,
+    notFor: ['Job'],
+  },
+  liveness: {
+    app: { livenessProbe: FAILING_PROBE },
+    causes: ['probe-fails'],
+    says: /liveness probe failed/,
+    notFor: ['Job'],
+  },
+  startup: {
+    app: { startupProbe: FAILING_PROBE },
+    causes: ['probe-fails'],
+    says: /startup probe failed/,
+    notFor: ['Job'],
+  },
+  initCrash: {
+    pod: { initContainers: [helper('check', 'sleep 5; exit 2')] },
+    causes: CRASH,
+    says: /check ended with exit code 2/,
+  },
   initWaits: {
     pod: { initContainers: [helper('check', 'until test -f /tmp/up; do sleep 60; done')] },
     causes: ['init-container-waits'],
@@ -103,7 +145,11 @@ export const FAULTS: Readonly<Record<string, PlantedFault>> = {
     causes: ['probe-fails'],
     says: /proxy.*startup probe failed/,
   },
-  hookFails: { app: { lifecycle: { postStart: { exec: shell('sleep 1; exit 1') } } }, causes: ['hook-fails'], says: /postStart/i },
+  hookFails: {
+    app: { lifecycle: { postStart: { exec: shell('sleep 1; exit 1') } } },
+    causes: ['hook-fails'],
+    says: /postStart/i,
+  },
   deletedConfigMap: {
     command: 'kubectl delete configmap settings',
     repair: 'kubectl create configmap settings --from-literal=COLOR=red',

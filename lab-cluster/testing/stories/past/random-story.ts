@@ -1,7 +1,18 @@
-// Draws the life of one workload as kubectl commands: valid edits, at most one planted fault, and more edits. Equal seeds, equal stories.
+// Draws the life of one workload as kubectl commands: valid edits, at most one planted fault, and more edits. Equal
+// seeds, equal stories.
 import { createRng } from '../../../base/sim/rng.ts';
 import type { Rng } from '../../../base/sim/sim.ts';
-import { FAULTS, helper, mounted, type PlantedFault, type PodPart, SERVE, shell, sidecar, type StoryKind } from './planted-faults.ts';
+import {
+  FAULTS,
+  helper,
+  mounted,
+  type PlantedFault,
+  type PodPart,
+  SERVE,
+  shell,
+  sidecar,
+  type StoryKind,
+} from './planted-faults.ts';
 import { DISK, type Draft, draftManifest, rollsOut, updateCommand, writeCommand } from './story-manifest.ts';
 
 export interface StoryStep {
@@ -30,7 +41,16 @@ export interface RandomStory {
   readonly takesRollback: boolean;
 }
 
-const KINDS: readonly StoryKind[] = ['Deployment', 'Deployment', 'StatefulSet', 'StatefulSet', 'StatefulSet', 'DaemonSet', 'Job', 'Pod'];
+const KINDS: readonly StoryKind[] = [
+  'Deployment',
+  'Deployment',
+  'StatefulSet',
+  'StatefulSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'Pod',
+];
 const PASSING_PROBE = { exec: shell('true'), periodSeconds: 10 };
 const EXTRAS: readonly PodPart[] = [
   { pod: { initContainers: [helper('setup', 'sleep 1')] } },
@@ -111,7 +131,9 @@ class Author {
   hold(): void {
     const { kind } = this.draft;
     const isPartitioned = kind === 'StatefulSet' && this.#rng.unit() < 0.5;
-    const updateStrategy = isPartitioned ? { rollingUpdate: { partition: 1 } } : { type: 'OnDelete', rollingUpdate: null };
+    const updateStrategy = isPartitioned
+      ? { rollingUpdate: { partition: 1 } }
+      : { type: 'OnDelete', rollingUpdate: null };
     const patch = `kubectl patch ${this.#target} -p '${JSON.stringify({ spec: { updateStrategy } })}'`;
     this.#add(kind === 'Deployment' ? `kubectl rollout pause ${this.#target}` : patch, 5);
     this.#isHeld = true;
@@ -122,7 +144,8 @@ class Author {
     this.#fault = fault;
     const { command, seconds = FAULT_SECONDS } = fault;
     if (command !== undefined) this.#add(command, 5);
-    if (command !== undefined && this.#exists && rollsOut(this.draft.kind)) this.#add('kubectl delete pods -l app=web', seconds);
+    if (command !== undefined && this.#exists && rollsOut(this.draft.kind))
+      this.#add('kubectl delete pods -l app=web', seconds);
     else this.write(seconds);
     if (this.#rng.unit() < 0.4) this.#setVariable(seconds);
   }
@@ -180,7 +203,11 @@ function randomSpec(rng: Rng, kind: StoryKind): object {
   const replicas = oneOf(rng, [1, 2, 2, 3]);
   switch (kind) {
     case 'Deployment': {
-      const strategy = oneOf(rng, [undefined, { type: 'Recreate' }, { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }]);
+      const strategy = oneOf(rng, [
+        undefined,
+        { type: 'Recreate' },
+        { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
+      ]);
       return { replicas, minReadySeconds, strategy, progressDeadlineSeconds: oneOf(rng, [600, 90]) };
     }
     case 'StatefulSet':
@@ -191,7 +218,10 @@ function randomSpec(rng: Rng, kind: StoryKind): object {
         podManagementPolicy: oneOf(rng, ['OrderedReady', 'OrderedReady', 'Parallel']),
       };
     case 'Job':
-      return { backoffLimit: rng.below(3), ...oneOf(rng, [{}, { completions: 2 }, { completions: 2, parallelism: 2 }]) };
+      return {
+        backoffLimit: rng.below(3),
+        ...oneOf(rng, [{}, { completions: 2 }, { completions: 2, parallelism: 2 }]),
+      };
     default:
       return { minReadySeconds };
   }

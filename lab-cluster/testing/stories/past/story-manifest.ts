@@ -47,7 +47,10 @@ function draftPod({ kind, parts, image, edit }: Draft): Fields {
     envFrom: [{ configMapRef: { name: 'settings' } }],
   };
   const app = parts.reduce<Fields>((fields, part) => extended(fields, part.app), plain);
-  return parts.reduce<Fields>((fields, part) => extended(fields, part.pod), { terminationGracePeriodSeconds: 3, containers: [app] });
+  return parts.reduce<Fields>((fields, part) => extended(fields, part.pod), {
+    terminationGracePeriodSeconds: 3,
+    containers: [app],
+  });
 }
 
 function extended(fields: Fields, more: Fields = {}): Fields {

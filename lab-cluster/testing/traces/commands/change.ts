@@ -62,7 +62,9 @@ export const setServiceAccountCommand = defineCommand({
   run(terminal, line) {
     const serviceAccountName = line.words.at(-1);
     const spec = { template: { spec: { serviceAccountName } } };
-    change(terminal, { ...line, words: line.words.slice(0, -1) }, (path) => terminal.patch(path, { spec }, 'kubectl-set'));
+    change(terminal, { ...line, words: line.words.slice(0, -1) }, (path) =>
+      terminal.patch(path, { spec }, 'kubectl-set'),
+    );
   },
 });
 
@@ -97,9 +99,14 @@ export const labelCommand = defineCommand({
 function changeMetadata(terminal: Terminal, line: CommandLine, field: 'annotations' | 'labels', manager: string): void {
   const isChange = (word: string, index: number): boolean => index > 0 && (word.includes('=') || word.endsWith('-'));
   const removed = Object.fromEntries(
-    line.words.filter((word, index) => isChange(word, index) && !word.includes('=')).map((word) => [word.slice(0, -1), null]),
+    line.words
+      .filter((word, index) => isChange(word, index) && !word.includes('='))
+      .map((word) => [word.slice(0, -1), null]),
   );
-  const entries = { ...removed, ...pairs(line.words.filter((word, index) => isChange(word, index) && word.includes('='))) };
+  const entries = {
+    ...removed,
+    ...pairs(line.words.filter((word, index) => isChange(word, index) && word.includes('='))),
+  };
   const names = { ...line, words: line.words.filter((word, index) => !isChange(word, index)) };
   change(terminal, names, (path) => terminal.patch(path, { metadata: { [field]: entries } }, manager, 'merge'));
 }
@@ -118,12 +125,18 @@ function changeContainers(terminal: Terminal, line: CommandLine, changeOf: (name
 
 /** The pod's own spec, or that of a workload's template. */
 function podSpecOf(object: KubeObject): PodTemplateSpec['spec'] {
-  const { spec } = object as KubeObject & { readonly spec: PodTemplateSpec['spec'] & { readonly template?: PodTemplateSpec } };
+  const { spec } = object as KubeObject & {
+    readonly spec: PodTemplateSpec['spec'] & { readonly template?: PodTemplateSpec };
+  };
   return spec.template?.spec ?? spec;
 }
 
 /** kubectl reads each object before it changes it, so objects that are absent or hidden get no write. */
-function change(terminal: Terminal, line: CommandLine, act: (path: string, object: KubeObject, kind: Kind) => unknown): void {
+function change(
+  terminal: Terminal,
+  line: CommandLine,
+  act: (path: string, object: KubeObject, kind: Kind) => unknown,
+): void {
   for (const { kind, name } of targetsOf(terminal, line)) {
     const object = terminal.get(kind, name);
     if (object !== undefined) act(terminal.pathOf(kind, name), object, kind);

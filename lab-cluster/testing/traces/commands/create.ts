@@ -31,7 +31,9 @@ export const runCommand = defineCommand({
   names: ['run'],
   run(terminal, line) {
     const [name = ''] = line.words;
-    const containers = [{ name, image: flagOf(line, 'image'), ...(line.program.length > 0 && { args: line.program }), resources: {} }];
+    const containers = [
+      { name, image: flagOf(line, 'image'), ...(line.program.length > 0 && { args: line.program }), resources: {} },
+    ];
     const spec = { containers, dnsPolicy: 'ClusterFirst', restartPolicy: flagOf(line, 'restart') ?? 'Always' };
     const labels = line.flags.has('labels') ? pairs(flagList(line, 'labels')) : { run: name };
     const metadata = { name, labels };
@@ -48,7 +50,10 @@ export const exposeCommand = defineCommand({
     const name = flagOf(line, 'name') ?? of;
     const port = Number(flagOf(line, 'port'));
     const selector = workload.spec.selector.matchLabels;
-    const spec = { ports: [{ protocol: 'TCP', port, targetPort: intOrString(flagOf(line, 'target-port') ?? String(port)) }], selector };
+    const spec = {
+      ports: [{ protocol: 'TCP', port, targetPort: intOrString(flagOf(line, 'target-port') ?? String(port)) }],
+      selector,
+    };
     const { labels } = workload.metadata;
     terminal.create(
       kindNamed('service'),

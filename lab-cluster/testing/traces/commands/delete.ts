@@ -21,14 +21,17 @@ export const deleteCommand = defineCommand({
       propagationPolicy,
       ...(grace === undefined ? {} : { gracePeriodSeconds: grace === 0 && !line.flags.has('force') ? 1 : grace }),
     };
-    const targets = line.flags.has('filename') ? namedManifests(line).map(([, target]) => target) : targetsOf(terminal, line);
+    const targets = line.flags.has('filename')
+      ? namedManifests(line).map(([, target]) => target)
+      : targetsOf(terminal, line);
     const deleted = targets.flatMap(({ kind, name }) => {
       const uid = terminal.peek(kind, name)?.metadata.uid;
       const response = terminal.send({ method: 'DELETE', path: terminal.pathOf(kind, name), body });
       return response.code < 300 ? [{ kind, name, uid }] : [];
     });
     if (flagOf(line, 'wait') === 'false') return;
-    const isGone = ({ kind, name, uid }: (typeof deleted)[number]): boolean => terminal.peek(kind, name)?.metadata.uid !== uid;
+    const isGone = ({ kind, name, uid }: (typeof deleted)[number]): boolean =>
+      terminal.peek(kind, name)?.metadata.uid !== uid;
     terminal.waitUntil(() => deleted.every(isGone), MAX_SECONDS);
   },
 });
@@ -48,7 +51,9 @@ export const waitCommand = defineCommand({
       if (type === '') return object === undefined;
       const { conditions = [] } =
         (object as { readonly status?: { readonly conditions?: readonly Condition[] } } | undefined)?.status ?? {};
-      return conditions.some((condition) => condition.type === type && condition.status.toLowerCase() === status.toLowerCase());
+      return conditions.some(
+        (condition) => condition.type === type && condition.status.toLowerCase() === status.toLowerCase(),
+      );
     };
     const targets = targetsOf(terminal, line);
     const seconds = Number.parseInt(flagOf(line, 'timeout') ?? '30', 10);

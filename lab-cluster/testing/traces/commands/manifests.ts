@@ -76,7 +76,9 @@ function withOwners(terminal: Terminal, manifest: KubeObject): KubeObject {
     const uid = terminal.peek(kindNamed(owner.kind), owner.name)?.metadata.uid ?? owner.uid;
     return { ...owner, uid };
   });
-  return ownerReferences === undefined ? manifest : { ...manifest, metadata: { ...manifest.metadata, ownerReferences } };
+  return ownerReferences === undefined
+    ? manifest
+    : { ...manifest, metadata: { ...manifest.metadata, ownerReferences } };
 }
 
 function manifestsIn({ stdin }: CommandLine): readonly unknown[] {

@@ -14,7 +14,10 @@ export const MAKERS: Readonly<Record<string, Maker | undefined>> = {
   configmaps: (line) => ({ data: pairs(line.flags.get('from-literal') ?? []) }),
   secrets: (line) => ({ type: 'Opaque', stringData: pairs(line.flags.get('from-literal') ?? []) }),
   resourcequotas: (line) => ({
-    spec: { hard: pairs(flagList(line, 'hard')), ...(line.flags.has('scopes') && { scopes: flagList(line, 'scopes') }) },
+    spec: {
+      hard: pairs(flagList(line, 'hard')),
+      ...(line.flags.has('scopes') && { scopes: flagList(line, 'scopes') }),
+    },
   }),
   poddisruptionbudgets: (line) => ({
     spec: { selector: { matchLabels: pairs(flagList(line, 'selector')) }, ...budgetOf(line) },
@@ -24,12 +27,16 @@ export const MAKERS: Readonly<Record<string, Maker | undefined>> = {
     const containers = flagList(line, 'image').map((image) => ({ name: imageName(image), image, resources: {} }));
     const template = { metadata: { labels }, spec: { containers } };
     const replicas = Number(flagOf(line, 'replicas') ?? 1);
-    return { metadata: { name, labels }, spec: { replicas, selector: { matchLabels: labels }, strategy: {}, template } };
+    return {
+      metadata: { name, labels },
+      spec: { replicas, selector: { matchLabels: labels }, strategy: {}, template },
+    };
   },
   services: (line, name) => {
     const metadata = { name, labels: { app: name } };
     const [, kind = 'clusterip'] = line.words;
-    if (kind === 'externalname') return { metadata, spec: { type: 'ExternalName', externalName: flagOf(line, 'external-name') } };
+    if (kind === 'externalname')
+      return { metadata, spec: { type: 'ExternalName', externalName: flagOf(line, 'external-name') } };
     const ports = flagList(line, 'tcp').map((pair) => {
       const [port, target = port] = pair.split(':').map(Number);
       return { name: pair.replace(':', '-'), port, targetPort: target, protocol: 'TCP' };
@@ -58,7 +65,10 @@ export const MAKERS: Readonly<Record<string, Maker | undefined>> = {
     return from === undefined ? { spec: jobSpec(line, name, 'Never') } : jobFromCronJob(terminal, from, name);
   },
   cronjobs: (line, name) => ({
-    spec: { schedule: flagOf(line, 'schedule'), jobTemplate: { metadata: { name }, spec: jobSpec(line, name, 'OnFailure') } },
+    spec: {
+      schedule: flagOf(line, 'schedule'),
+      jobTemplate: { metadata: { name }, spec: jobSpec(line, name, 'OnFailure') },
+    },
   }),
 };
 
@@ -69,7 +79,8 @@ function budgetOf(line: CommandLine): Fields {
 
 /** `host/path*=service:port`. */
 function ingressRule(text: string): Fields {
-  const [, host = '', path = '', star, service = '', port = ''] = /^([^/]*)(\/[^*=]*)(\*?)=([^:]+):([^,]+)/.exec(text) ?? [];
+  const [, host = '', path = '', star, service = '', port = ''] =
+    /^([^/]*)(\/[^*=]*)(\*?)=([^:]+):([^,]+)/.exec(text) ?? [];
   const number = intOrString(port);
   const backend = { service: { name: service, port: typeof number === 'number' ? { number } : { name: number } } };
   const paths = [{ path, pathType: star === '*' ? 'Prefix' : 'Exact', backend }];
@@ -87,7 +98,11 @@ function imageName(image: string): string {
 
 function jobSpec(line: CommandLine, name: string, restartPolicy: string): Fields {
   const command = line.program.length > 0 ? { command: line.program } : {};
-  return { template: { spec: { containers: [{ name, image: flagOf(line, 'image'), ...command, resources: {} }], restartPolicy } } };
+  return {
+    template: {
+      spec: { containers: [{ name, image: flagOf(line, 'image'), ...command, resources: {} }], restartPolicy },
+    },
+  };
 }
 
 function jobFromCronJob(terminal: Terminal, from: string, name: string): Fields {
@@ -97,7 +112,13 @@ function jobFromCronJob(terminal: Terminal, from: string, name: string): Fields 
     | undefined;
   if (cronJob === undefined) throw new Error(`${from} not found`);
   const { jobTemplate } = cronJob.spec;
-  const owner = { apiVersion: kind.apiVersion, kind: kind.kind, name: cronJob.metadata.name, uid: cronJob.metadata.uid, controller: true };
+  const owner = {
+    apiVersion: kind.apiVersion,
+    kind: kind.kind,
+    name: cronJob.metadata.name,
+    uid: cronJob.metadata.uid,
+    controller: true,
+  };
   const annotations = { 'cronjob.kubernetes.io/instantiate': 'manual' };
   return { metadata: { name, annotations, ownerReferences: [owner] }, spec: jobTemplate.spec };
 }

@@ -44,7 +44,12 @@ export const drainCommand = defineCommand({
 });
 
 function evict(terminal: Terminal, name: string): number {
-  const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace: terminal.namespace }, deleteOptions: {} };
+  const body = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name, namespace: terminal.namespace },
+    deleteOptions: {},
+  };
   return terminal.send({ method: 'POST', path: terminal.pathOf(kindNamed('pod'), name, 'eviction'), body }).code;
 }
 
@@ -61,7 +66,11 @@ export const taintCommand = defineCommand({
       if (node === undefined) continue;
       terminal.waitMs(PATCH_MS);
       const taints = words.filter(isTaint).reduce(withTaint, node.spec.taints ?? []);
-      terminal.patch(terminal.pathOf(nodes, name), { spec: { taints: taints.length === 0 ? null : taints } }, 'kubectl-taint');
+      terminal.patch(
+        terminal.pathOf(nodes, name),
+        { spec: { taints: taints.length === 0 ? null : taints } },
+        'kubectl-taint',
+      );
     }
   },
 });

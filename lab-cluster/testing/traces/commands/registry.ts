@@ -1,4 +1,5 @@
-// Lists the kubectl commands that a recorded session can contain. A new one needs a file in this folder and a line here.
+// Lists the kubectl commands that a recorded session can contain. A new one needs a file in this folder and a line
+// here.
 import type { ReplayedCommand } from '../define-command.ts';
 import { certificateApproveCommand, certificateDenyCommand } from './certificate.ts';
 import {
@@ -17,7 +18,13 @@ import { deleteCommand, waitCommand } from './delete.ts';
 import { applyCommand, replaceCommand } from './manifests.ts';
 import { cordonCommand, drainCommand, taintCommand, uncordonCommand } from './nodes.ts';
 import { readCommands } from './read.ts';
-import { rolloutPauseCommand, rolloutRestartCommand, rolloutResumeCommand, rolloutStatusCommand, rolloutUndoCommand } from './rollout.ts';
+import {
+  rolloutPauseCommand,
+  rolloutRestartCommand,
+  rolloutResumeCommand,
+  rolloutStatusCommand,
+  rolloutUndoCommand,
+} from './rollout.ts';
 
 const commands: readonly ReplayedCommand[] = [
   readCommands,
@@ -54,7 +61,9 @@ const commands: readonly ReplayedCommand[] = [
 const byName = new Map(commands.flatMap((command) => command.names.map((name) => [name, command] as const)));
 
 /** Finds a command by its first two words, or by the first one. Returns how many words its name has. */
-export function findCommand(words: readonly string[]): { readonly command: ReplayedCommand; readonly length: number } | undefined {
+export function findCommand(
+  words: readonly string[],
+): { readonly command: ReplayedCommand; readonly length: number } | undefined {
   for (const length of [2, 1]) {
     const command = byName.get(words.slice(0, length).join(' '));
     if (command !== undefined) return { command, length };

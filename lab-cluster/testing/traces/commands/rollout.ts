@@ -37,7 +37,11 @@ function isRolledOut(object: Workload): boolean {
     case 'Deployment': {
       const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, conditions = [] } = object.status;
       if (conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded')) return true;
-      return updatedReplicas >= (object.spec.replicas ?? 1) && replicas <= updatedReplicas && availableReplicas >= updatedReplicas;
+      return (
+        updatedReplicas >= (object.spec.replicas ?? 1) &&
+        replicas <= updatedReplicas &&
+        availableReplicas >= updatedReplicas
+      );
     }
     case 'DaemonSet': {
       const { updatedNumberScheduled = 0, desiredNumberScheduled, numberAvailable = 0 } = object.status;
@@ -55,12 +59,14 @@ function isRolledOut(object: Workload): boolean {
 
 export const rolloutPauseCommand = defineCommand({
   names: ['rollout pause'],
-  run: (terminal, line) => forDeployments(terminal, line, ({ spec }) => spec.paused !== true && { spec: { paused: true } }),
+  run: (terminal, line) =>
+    forDeployments(terminal, line, ({ spec }) => spec.paused !== true && { spec: { paused: true } }),
 });
 
 export const rolloutResumeCommand = defineCommand({
   names: ['rollout resume'],
-  run: (terminal, line) => forDeployments(terminal, line, ({ spec }) => spec.paused === true && { spec: { paused: null } }),
+  run: (terminal, line) =>
+    forDeployments(terminal, line, ({ spec }) => spec.paused === true && { spec: { paused: null } }),
 });
 
 export const rolloutRestartCommand = defineCommand({

@@ -1,4 +1,5 @@
-// All situations in which the simulated Traefik is compared with the real one. None of them may depend on a tie between rules.
+// All situations in which the simulated Traefik is compared with the real one. None of them may depend on a tie between
+// rules.
 import type { Situation } from '../situation.ts';
 import { BACKEND_SITUATIONS } from './backends.ts';
 import { CLASS_SITUATIONS } from './classes.ts';

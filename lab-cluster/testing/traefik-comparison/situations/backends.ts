@@ -12,7 +12,10 @@ function onePathEach(...backends: readonly string[]): Pick<Situation, 'ingresses
 
 const BROKEN_RULES = {
   ingresses: [
-    { name: 'shop', rules: ['shop.example/ a', 'shop.example/missing missing', 'shop.example/port b:81', 'shop.example/empty empty'] },
+    {
+      name: 'shop',
+      rules: ['shop.example/ a', 'shop.example/missing missing', 'shop.example/port b:81', 'shop.example/empty empty'],
+    },
     { name: 'blog', rules: ['blog.example/ empty'] },
     { name: 'fallback', defaultBackend: 'empty' },
   ],
@@ -46,7 +49,10 @@ export const BACKEND_SITUATIONS: readonly Situation[] = [
     requests: ['http://shop.example/cart', 'http://shop.example/', 'http://blog.example/'],
   },
   { name: 'a missing Service, and one in another namespace', ...onePathEach('a', 'missing', 'd') },
-  { name: 'ports by number, by name, by targetPort, and missing ones', ...onePathEach('a:80', 'a:http', 'a:8080', 'a:81', 'a:web') },
+  {
+    name: 'ports by number, by name, by targetPort, and missing ones',
+    ...onePathEach('a:80', 'a:http', 'a:8080', 'a:81', 'a:web'),
+  },
   { name: 'broken rules and Services without endpoints', ...BROKEN_RULES },
   { name: 'broken rules with allowEmptyServices', options: [`${PROVIDER}.allowEmptyServices=true`], ...BROKEN_RULES },
   { name: 'a closed port', ...onePathEach('closed') },
@@ -56,7 +62,10 @@ export const BACKEND_SITUATIONS: readonly Situation[] = [
     options: [`${PROVIDER}.allowExternalNameServices=true`],
     ...onePathEach('alias:http'),
   },
-  { name: 'a port that suggests HTTPS, with a plain backend', ...onePathEach('port-443:443', 'named-https', 'named-https-web') },
+  {
+    name: 'a port that suggests HTTPS, with a plain backend',
+    ...onePathEach('port-443:443', 'named-https', 'named-https-web'),
+  },
   { name: 'service.serversscheme', ...onePathEach('scheme-http:443', 'scheme-https', 'misspelt') },
   {
     name: 'the headers that a backend gets',

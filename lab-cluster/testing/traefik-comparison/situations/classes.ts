@@ -28,12 +28,23 @@ const EVERY_CLASS = {
   ]),
 };
 
-const TWO_NAMESPACES = oneHostEach([{ name: 'here' }, { name: 'there', namespace: 'other', rules: ['there.example/ d'] }]);
+const TWO_NAMESPACES = oneHostEach([
+  { name: 'here' },
+  { name: 'there', namespace: 'other', rules: ['there.example/ d'] },
+]);
 
 export const CLASS_SITUATIONS: readonly Situation[] = [
   { name: 'classes by name and by the old annotation', ...EVERY_CLASS },
-  { name: 'the option ingressclass names one of two classes', options: [`${PROVIDER}.ingressclass=internal`], ...EVERY_CLASS },
-  { name: 'the option ingressclass names a class that does not exist', options: [`${PROVIDER}.ingressclass=missing`], ...EVERY_CLASS },
+  {
+    name: 'the option ingressclass names one of two classes',
+    options: [`${PROVIDER}.ingressclass=internal`],
+    ...EVERY_CLASS,
+  },
+  {
+    name: 'the option ingressclass names a class that does not exist',
+    options: [`${PROVIDER}.ingressclass=missing`],
+    ...EVERY_CLASS,
+  },
   { name: 'Ingresses in two namespaces', ...TWO_NAMESPACES },
   { name: 'the option namespaces', options: [`${PROVIDER}.namespaces=other`], ...TWO_NAMESPACES },
   {

@@ -32,7 +32,12 @@ export const ENTRY_POINT_SITUATIONS: readonly Situation[] = [
     name: 'a redirect to an entry point',
     options: [`${REDIRECT}.to=websecure`],
     ingresses: [SHOP],
-    requests: ['http://shop.example/cart?x=1', 'POST http://shop.example/cart', 'http://blog.example:8000/', 'https://shop.example/cart'],
+    requests: [
+      'http://shop.example/cart?x=1',
+      'POST http://shop.example/cart',
+      'http://blog.example:8000/',
+      'https://shop.example/cart',
+    ],
   },
   {
     name: 'a temporary redirect to port 443',

@@ -5,7 +5,12 @@ const onShop = (...paths: readonly string[]): readonly string[] => paths.map((pa
 const onHosts = (...hosts: readonly string[]): readonly string[] => hosts.map((host) => `http://${host}/`);
 
 const PREFIXES = {
-  ingresses: [{ name: 'shop', rules: ['shop.example/cart a', 'shop.example/docs/ b', 'shop.example/own c ImplementationSpecific'] }],
+  ingresses: [
+    {
+      name: 'shop',
+      rules: ['shop.example/cart a', 'shop.example/docs/ b', 'shop.example/own c ImplementationSpecific'],
+    },
+  ],
   requests: onShop(
     '/cart',
     '/cart/',
@@ -26,14 +31,31 @@ export const RULE_SITUATIONS: readonly Situation[] = [
   {
     name: 'an exact host',
     ingresses: [{ name: 'shop', rules: ['shop.example/ a'] }],
-    requests: onHosts('shop.example', 'SHOP.Example', 'shop.example:8000', 'shop.example.', 'www.shop.example', 'blog.example'),
+    requests: onHosts(
+      'shop.example',
+      'SHOP.Example',
+      'shop.example:8000',
+      'shop.example.',
+      'www.shop.example',
+      'blog.example',
+    ),
   },
   {
     name: 'a wildcard host',
     ingresses: [{ name: 'shop', rules: ['*.shop.example/ a'] }],
-    requests: onHosts('www.shop.example', 'WWW.Shop.example:8000', 'eu.www.shop.example', 'shop.example', 'myshop.example'),
+    requests: onHosts(
+      'www.shop.example',
+      'WWW.Shop.example:8000',
+      'eu.www.shop.example',
+      'shop.example',
+      'myshop.example',
+    ),
   },
-  { name: 'a rule without a host', ingresses: [{ name: 'any', rules: ['/ a'] }], requests: onHosts('shop.example', '192.0.2.1') },
+  {
+    name: 'a rule without a host',
+    ingresses: [{ name: 'any', rules: ['/ a'] }],
+    requests: onHosts('shop.example', '192.0.2.1'),
+  },
   { name: 'prefixes', ...PREFIXES },
   { name: 'prefixes with strictPrefixMatching', options: [`${PROVIDER}.strictPrefixMatching=true`], ...PREFIXES },
   {
@@ -67,12 +89,18 @@ export const RULE_SITUATIONS: readonly Situation[] = [
     ingresses: [
       {
         name: 'regex',
-        annotations: { 'nginx.ingress.kubernetes.io/use-regex': 'true', 'nginx.ingress.kubernetes.io/rewrite-target': '/$2' },
+        annotations: {
+          'nginx.ingress.kubernetes.io/use-regex': 'true',
+          'nginx.ingress.kubernetes.io/rewrite-target': '/$2',
+        },
         rules: ['shop.example/cart(/|$)(.*) a ImplementationSpecific'],
       },
       {
         name: 'plain',
-        annotations: { 'nginx.ingress.kubernetes.io/rewrite-target': '/', 'nginx.ingress.kubernetes.io/force-ssl-redirect': 'true' },
+        annotations: {
+          'nginx.ingress.kubernetes.io/rewrite-target': '/',
+          'nginx.ingress.kubernetes.io/force-ssl-redirect': 'true',
+        },
         rules: ['shop.example/docs b'],
       },
     ],
@@ -131,7 +159,11 @@ export const RULE_SITUATIONS: readonly Situation[] = [
     name: 'router.priority',
     ingresses: [
       { name: 'high', annotations: { [`${ROUTER}.priority`]: '1000' }, rules: ['shop.example/cart a'] },
-      { name: 'low', annotations: { [`${ROUTER}.priority`]: '10' }, rules: ['shop.example/docs b', 'blog.example/docs b'] },
+      {
+        name: 'low',
+        annotations: { [`${ROUTER}.priority`]: '10' },
+        rules: ['shop.example/docs b', 'blog.example/docs b'],
+      },
       { name: 'usual', rules: ['shop.example/ c', 'shop.example/cart/items c'] },
     ],
     requests: [...onShop('/cart/items', '/docs'), 'http://blog.example/docs'],

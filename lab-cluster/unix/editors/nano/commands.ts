@@ -3,7 +3,18 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { controlText, indentOf } from '../characters.ts';
 import { BACKSPACE, isNamedKey, KEY } from '../keys.ts';
 import { notSimulated, refuse } from '../vi/failure.ts';
-import { goToLine, insertFile, isText, leave, readKey, replace, save, search, searchAgain, writeOut } from './dialogs.ts';
+import {
+  goToLine,
+  insertFile,
+  isText,
+  leave,
+  readKey,
+  replace,
+  save,
+  search,
+  searchAgain,
+  writeOut,
+} from './dialogs.ts';
 import { editRows } from './draw.ts';
 import type { Nano } from './state.ts';
 
@@ -68,7 +79,9 @@ export function* runKey(nano: Nano, key: string): Task<void> {
 }
 
 function unknownKey(key: string): never {
-  return isNamedKey(key.slice(-1)) ? refuse('Unbound key') : notSimulated(`the key ${controlText(key) ?? key.toUpperCase()}`);
+  return isNamedKey(key.slice(-1))
+    ? refuse('Unbound key')
+    : notSimulated(`the key ${controlText(key) ?? key.toUpperCase()}`);
 }
 
 function step(nano: Nano, direction: 1 | -1): void {
@@ -104,20 +117,24 @@ function indent(nano: Nano): void {
 
 function unindent(nano: Nano): void {
   const { tabsize } = nano.settings;
-  nano.changeLines((lines) => lines.map((line) => line.replace(new RegExp(`^(?: {0,${tabsize - 1}}\t| {0,${tabsize}})`), '')));
+  nano.changeLines((lines) =>
+    lines.map((line) => line.replace(new RegExp(`^(?: {0,${tabsize - 1}}\t| {0,${tabsize}})`), '')),
+  );
 }
 
 function comment(nano: Nano): void {
   nano.changeLines((lines) => {
     const isCommented =
-      lines.some((line) => line.startsWith('#')) && lines.every((line) => line.startsWith('#') || indentOf(line) === line);
+      lines.some((line) => line.startsWith('#')) &&
+      lines.every((line) => line.startsWith('#') || indentOf(line) === line);
     return lines.map((line) => (isCommented ? line.replace(/^#/, '') : `#${line}`));
   });
 }
 
 function* paste(nano: Nano): Task<void> {
   let text = '';
-  for (let key = yield* readKey(nano); key !== KEY.pasteEnd; key = yield* readKey(nano)) if (!isNamedKey(key)) text += key;
+  for (let key = yield* readKey(nano); key !== KEY.pasteEnd; key = yield* readKey(nano))
+    if (!isNamedKey(key)) text += key;
   nano.insert(text.replace(/\r\n?/g, '\n'));
 }
 
@@ -139,7 +156,8 @@ function travel(nano: Nano, direction: 'undo' | 'redo'): void {
 
 function showLocation(nano: Nano): void {
   const { cursor, lastLine } = nano;
-  const part = (label: string, at: number, all: number): string => `${label} ${at}/${all} (${Math.floor((100 * at) / (all || 1))}%)`;
+  const part = (label: string, at: number, all: number): string =>
+    `${label} ${at}/${all} (${Math.floor((100 * at) / (all || 1))}%)`;
   const charactersTo = (end: Nano['cursor']): number => nano.between({ line: 0, column: 0 }, end).length;
   const characters = part('char', charactersTo(cursor), charactersTo({ line: lastLine, column: 0 }));
   nano.status = `${part('line', cursor.line + 1, lastLine + 1)}, ${part('col', cursor.column + 1, nano.line().length + 1)}, ${characters}`;

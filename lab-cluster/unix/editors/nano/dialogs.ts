@@ -63,7 +63,8 @@ export function* writeOut(nano: Nano): Task<void> {
   const name = (yield* ask(nano, () => 'File Name to Write', nano.name)) || refuse('Cancelled');
   if (name !== nano.name) {
     const exists = nano.host.files.facts(typedPath(name, nano.host.home)).ok;
-    if (nano.name !== '' && (yield* choose(nano, 'Save file under DIFFERENT NAME?')) === 'n') return yield* writeOut(nano);
+    if (nano.name !== '' && (yield* choose(nano, 'Save file under DIFFERENT NAME?')) === 'n')
+      return yield* writeOut(nano);
     if (exists && (yield* choose(nano, `File "${name}" exists; OVERWRITE?`)) === 'n') return yield* writeOut(nano);
   }
   save(nano, name);
@@ -86,7 +87,8 @@ export function* leave(nano: Nano): Task<void> {
 export function* insertFile(nano: Nano): Task<void> {
   const name = (yield* ask(nano, () => 'File to insert [from ./]')) || refuse('Cancelled');
   const read = nano.host.files.readFile(typedPath(name, nano.host.home));
-  if (!read.ok) refuse(read.error === 'ENOENT' ? `File "${name}" not found` : `Error reading ${name}: ${errorText(read.error)}`);
+  if (!read.ok)
+    refuse(read.error === 'ENOENT' ? `File "${name}" not found` : `Error reading ${name}: ${errorText(read.error)}`);
   const { lines, lacksLastBreak } = decodeFile(read.value);
   nano.insert(lines.join('\n') + (lacksLastBreak || lines.length === 0 ? '' : '\n'));
   nano.status = `Read ${plural(lines.length, 'line')}`;
@@ -94,7 +96,8 @@ export function* insertFile(nano: Nano): Task<void> {
 
 export function* goToLine(nano: Nano): Task<void> {
   const answer = (yield* ask(nano, () => 'Enter line number, column number')) || refuse('Cancelled');
-  const [, line = '', column = '1'] = /^\s*(-?\d+)(?:[\s,.;]+(\d+))?\s*$/.exec(answer) ?? refuse('Invalid line or column number');
+  const [, line = '', column = '1'] =
+    /^\s*(-?\d+)(?:[\s,.;]+(\d+))?\s*$/.exec(answer) ?? refuse('Invalid line or column number');
   nano.moveTo(Number(line) < 0 ? nano.lastLine + 1 + Number(line) : Number(line) - 1, Number(column) - 1);
 }
 
@@ -127,8 +130,11 @@ export function searchAgain(nano: Nano, direction: 1 | -1): void {
   if (nano.search.text === '') refuse('No current search pattern');
   const near = find(nano, { line, column: column + direction }, direction);
   const found =
-    near ?? find(nano, { line: direction > 0 ? 0 : nano.lastLine, column: 0 }, direction) ?? refuse(`"${nano.search.text}" not found`);
-  if (near === undefined) nano.status = found.line === line && found.column === column ? 'This is the only occurrence' : 'Search Wrapped';
+    near ??
+    find(nano, { line: direction > 0 ? 0 : nano.lastLine, column: 0 }, direction) ??
+    refuse(`"${nano.search.text}" not found`);
+  if (near === undefined)
+    nano.status = found.line === line && found.column === column ? 'This is the only occurrence' : 'Search Wrapped';
   nano.moveTo(found.line, found.column);
 }
 
@@ -139,7 +145,9 @@ export function* replace(nano: Nano): Task<void> {
   const { length } = nano.search.text;
   const bottom = { line: nano.lastLine, column: 0 };
   let [answer, count] = ['', 0];
-  for (const part of selection === undefined ? [[cursor, bottom] as const, [{ line: 0, column: 0 }, cursor] as const] : [selection]) {
+  for (const part of selection === undefined
+    ? [[cursor, bottom] as const, [{ line: 0, column: 0 }, cursor] as const]
+    : [selection]) {
     let end = part[1];
     for (let at = find(nano, part[0], 1); at !== undefined && isBefore(at, end); at = find(nano, nano.cursor, 1)) {
       nano.cursor = at;

@@ -46,14 +46,25 @@ export function drawNano(nano: Nano): Frame {
     const line = nano.top + row;
     if (line > nano.lastLine) return [];
     const [cells, from] = [lineCells(nano, line), line === cursor.line ? left : 0];
-    const shown = cells.length > from + width ? [...cutCells(cells, from, width - 1), { ...BAR, text: '>' }] : cutCells(cells, from, width);
-    const number = gutter === 0 ? [] : [...textCells(String(line + 1).padStart(gutter - 1), INVERSE), ...textCells(' ')];
+    const shown =
+      cells.length > from + width
+        ? [...cutCells(cells, from, width - 1), { ...BAR, text: '>' }]
+        : cutCells(cells, from, width);
+    const number =
+      gutter === 0 ? [] : [...textCells(String(line + 1).padStart(gutter - 1), INVERSE), ...textCells(' ')];
     return [...number, ...(from > 0 ? [{ ...BAR, text: '<' }, ...cutCells(shown, 1, width)] : shown)];
   });
   const asked = textCells(prompt?.text ?? '', INVERSE).slice(-(columns - 1));
   const status =
-    prompt === undefined ? statusRow(nano.status, columns) : padCells([...asked, ...textCells(prompt.after ?? '', INVERSE)], columns, BAR);
-  const rows = [titleRow(nano, columns), ...text, status, ...helpRows(prompt?.shortcuts ?? MAIN_SHORTCUTS, columns)].slice(0, height);
+    prompt === undefined
+      ? statusRow(nano.status, columns)
+      : padCells([...asked, ...textCells(prompt.after ?? '', INVERSE)], columns, BAR);
+  const rows = [
+    titleRow(nano, columns),
+    ...text,
+    status,
+    ...helpRows(prompt?.shortcuts ?? MAIN_SHORTCUTS, columns),
+  ].slice(0, height);
   const place =
     prompt === undefined
       ? { row: 1 + cursor.line - nano.top, column: gutter + nano.cell - left }
@@ -67,8 +78,14 @@ function lineCells(nano: Nano, line: number): Cell[] {
   const [start, end] = nano.spotlight ?? nano.selection ?? [];
   const cells: Cell[] = [];
   for (let column = 0; column < text.length; column = nextColumn(text, column)) {
-    const isSelected = start !== undefined && end !== undefined && !isBefore({ line, column }, start) && isBefore({ line, column }, end);
-    pushCharacter(cells, characterAt(text, column), isSelected ? INVERSE : (styles[column] ?? ''), nano.settings.tabsize);
+    const isSelected =
+      start !== undefined && end !== undefined && !isBefore({ line, column }, start) && isBefore({ line, column }, end);
+    pushCharacter(
+      cells,
+      characterAt(text, column),
+      isSelected ? INVERSE : (styles[column] ?? ''),
+      nano.settings.tabsize,
+    );
   }
   return cells;
 }
@@ -77,7 +94,11 @@ function titleRow({ name, text }: Nano, columns: number): Cell[] {
   const brand = `  GNU nano ${NANO_VERSION}  `;
   const title = `${name || 'New Buffer'}${text.isModified ? ' *' : ''}`;
   const start = Math.max(brand.length, (columns - cellAt(name || title, title.length, 8)) >> 1);
-  return padCells(textCells(start + title.length > columns ? title.slice(-columns) : brand.padEnd(start) + title, INVERSE), columns, BAR);
+  return padCells(
+    textCells(start + title.length > columns ? title.slice(-columns) : brand.padEnd(start) + title, INVERSE),
+    columns,
+    BAR,
+  );
 }
 
 function statusRow(status: string, columns: number): Cell[] {
@@ -88,6 +109,7 @@ function statusRow(status: string, columns: number): Cell[] {
 function helpRows(all: readonly Shortcut[], columns: number): Cell[][] {
   const shortcuts = all.slice(0, Math.floor((columns + 40) / 20) * 2);
   const width = Math.floor(columns / Math.max(5, Math.ceil(shortcuts.length / 2)));
-  const cellsOf = ([key, action]: Shortcut): Cell[] => padCells([...textCells(key, INVERSE), ...textCells(` ${action}`)], width);
+  const cellsOf = ([key, action]: Shortcut): Cell[] =>
+    padCells([...textCells(key, INVERSE), ...textCells(` ${action}`)], width);
   return [0, 1].map((row) => shortcuts.filter((_, index) => index % 2 === row).flatMap(cellsOf));
 }

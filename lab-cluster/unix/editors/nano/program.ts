@@ -76,10 +76,18 @@ function applySetting(settings: typeof DEFAULT_SETTINGS, name = '', value = ''):
 }
 
 /** Returns the message for a wrong argument. */
-function readArguments(words: string[], settings: typeof DEFAULT_SETTINGS): { name: string; line: number; column: number } | string {
+function readArguments(
+  words: string[],
+  settings: typeof DEFAULT_SETTINGS,
+): { name: string; line: number; column: number } | string {
   const start = { name: '', line: 1, column: 1 };
-  const find = (written: string): string | undefined => LETTERS[written.slice(1)] ?? (written.length > 2 ? written.slice(2) : undefined);
-  for (const token of scanFlags(words, { style: 'getopt', find, valueKind: (name) => (name === 'tabsize' ? 'required' : 'none') })) {
+  const find = (written: string): string | undefined =>
+    LETTERS[written.slice(1)] ?? (written.length > 2 ? written.slice(2) : undefined);
+  for (const token of scanFlags(words, {
+    style: 'getopt',
+    find,
+    valueKind: (name) => (name === 'tabsize' ? 'required' : 'none'),
+  })) {
     if (token.type === 'dashes' || (token.type === 'flag' && applySetting(settings, token.flag, token.value))) continue;
     if (token.type !== 'operand')
       return `nano: ${limitText(`the option ${token.type === 'flag' ? `--${token.flag} in this form` : token.written}`)}`;
@@ -98,8 +106,16 @@ function open(nano: Nano, name: string): void {
   if (name === '') nano.status = 'Welcome to nano.  For basic help, type Ctrl+G.';
   else if (read.ok) {
     const file = decodeFile(read.value);
-    [nano.name, nano.text, nano.format] = [name, new Text([...file.lines, '']), { isDos: file.isDos, isLatin1: file.isLatin1 }];
-    nano.status = files.mayAccess(path, 'write') ? `Read ${plural(file.lines.length, 'line')}` : `File '${name}' is unwritable`;
+    [nano.name, nano.text, nano.format] = [
+      name,
+      new Text([...file.lines, '']),
+      { isDos: file.isDos, isLatin1: file.isLatin1 },
+    ];
+    nano.status = files.mayAccess(path, 'write')
+      ? `Read ${plural(file.lines.length, 'line')}`
+      : `File '${name}' is unwritable`;
   } else if (read.error === 'ENOENT') [nano.name, nano.status] = [name, 'New File'];
-  else nano.status = read.error === 'EISDIR' ? `"${name}" is a directory` : `Error reading ${name}: ${errorText(read.error)}`;
+  else
+    nano.status =
+      read.error === 'EISDIR' ? `"${name}" is a directory` : `Error reading ${name}: ${errorText(read.error)}`;
 }

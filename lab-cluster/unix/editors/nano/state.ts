@@ -4,7 +4,13 @@ import type { EditorHost } from '../editor-host.ts';
 import type { FileFormat } from '../text-file.ts';
 import { inOrder, type Position, Text } from '../vi/text.ts';
 
-export const DEFAULT_SETTINGS = { tabsize: 8, tabstospaces: false, autoindent: false, linenumbers: false, constantshow: false };
+export const DEFAULT_SETTINGS = {
+  tabsize: 8,
+  tabstospaces: false,
+  autoindent: false,
+  linenumbers: false,
+  constantshow: false,
+};
 
 /** A key and what it does, for the two rows at the bottom. */
 export type Shortcut = readonly [key: string, action: string];
@@ -85,7 +91,12 @@ export class Nano {
     const head = lines.pop() ?? '';
     const last = head + this.line(end.line).slice(end.column);
     const needsEmptyLine = end.line === this.lastLine && last !== '';
-    this.text.replace(start.line, end.line - start.line + 1, [...lines, last, ...(needsEmptyLine ? [''] : [])], this.cursor);
+    this.text.replace(
+      start.line,
+      end.line - start.line + 1,
+      [...lines, last, ...(needsEmptyLine ? [''] : [])],
+      this.cursor,
+    );
     this.moveTo(start.line + lines.length, head.length);
     this.mark = undefined;
   }
@@ -124,7 +135,10 @@ export class Nano {
   /** Changes the selected lines, or else the cursor's. The selection stays. */
   changeLines(change: (lines: readonly string[]) => readonly string[]): void {
     const [start, end] = this.selection ?? [this.cursor, this.cursor];
-    const old = this.text.lines.slice(start.line, Math.min(this.lastLine, end.line + Number(end.column > 0 || end.line === start.line)));
+    const old = this.text.lines.slice(
+      start.line,
+      Math.min(this.lastLine, end.line + Number(end.column > 0 || end.line === start.line)),
+    );
     if (old.length === 0) return;
     const lines = change(old);
     const moved = ({ line, column }: Position): Position => {

@@ -3,7 +3,10 @@ import type { Editor } from './editor.ts';
 import type { Position } from './text.ts';
 import { Walker } from './words.ts';
 
-/** The first `wanted` bracket from a place that no `other` bracket on the way pairs with. Brackets in double quotes do not count. */
+/**
+ * The first `wanted` bracket from a place that no `other` bracket on the way pairs with. Brackets in double quotes do
+ * not count.
+ */
 export function unpairedBracket(ed: Editor, from: Position, wanted: string, other: string): Position | undefined {
   const walker = new Walker(ed, from);
   const isForward = ')]}>'.includes(wanted);
@@ -27,10 +30,17 @@ export function matchingBracket(ed: Editor): Position | undefined {
   const pairs = '()[]{}';
   const found = /[()[\]{}]/.exec(ed.line().slice(ed.cursor.column));
   if (found === null) return undefined;
-  return unpairedBracket(ed, { ...ed.cursor, column: ed.cursor.column + found.index }, pairs.charAt(pairs.indexOf(found[0]) ^ 1), found[0]);
+  return unpairedBracket(
+    ed,
+    { ...ed.cursor, column: ed.cursor.column + found.index },
+    pairs.charAt(pairs.indexOf(found[0]) ^ 1),
+    found[0],
+  );
 }
 
 function quotedParts(line: string): readonly (readonly [number, number])[] {
   const quotes = [...line.matchAll(/\\.|"/g)].filter(([text]) => text === '"').map(({ index }) => index);
-  return quotes.length % 2 === 1 ? [] : quotes.flatMap((start, at) => (at % 2 === 0 ? [[start, quotes[at + 1] ?? 0] as const] : []));
+  return quotes.length % 2 === 1
+    ? []
+    : quotes.flatMap((start, at) => (at % 2 === 0 ? [[start, quotes[at + 1] ?? 0] as const] : []));
 }

@@ -1,4 +1,5 @@
-// The changes that vi makes to a region: delete, shift, join, change of case, and sums. Keys and ex commands share them.
+// The changes that vi makes to a region: delete, shift, join, change of case, and sums. Keys and ex commands share
+// them.
 import { columnAt, indentOf, isBlank } from '../characters.ts';
 import type { Editor } from './editor.ts';
 import { notSimulated, refuse } from './failure.ts';
@@ -29,21 +30,27 @@ export function deleteRegion(ed: Editor, region: Region, register: string): void
 
 /** To the left if `shifts` is negative. */
 export function shiftRegion(ed: Editor, region: Region, shifts: number): void {
-  const shiftLine = (line: string): string => withIndent(ed, line, shiftedWidth(ed, lineCells(ed, indentOf(line)), shifts));
+  const shiftLine = (line: string): string =>
+    withIndent(ed, line, shiftedWidth(ed, lineCells(ed, indentOf(line)), shifts));
   const shiftBlock = (line: string): string => {
     const [before, , rest] = splitAtBlock(ed, line, { left: region.left ?? 0 });
     if (lineCells(ed, line) < (region.left ?? 0)) return line;
     const kept = shifts > 0 && !ed.options.expandtab ? withoutTrailing(before, ' \t') : before;
     const wanted = Math.max(lineCells(ed, before), lineCells(ed, before + indentOf(rest)) + shifts * ed.shiftWidth);
     const blanks =
-      shifts > 0 ? blanksBetween(ed, lineCells(ed, kept), wanted) : splitAtBlock(ed, before + rest, { left: wanted })[0].slice(kept.length);
+      shifts > 0
+        ? blanksBetween(ed, lineCells(ed, kept), wanted)
+        : splitAtBlock(ed, before + rest, { left: wanted })[0].slice(kept.length);
     return kept + blanks + rest.slice(indentOf(rest).length);
   };
-  const lines = linesOf(ed, region).map((line) => (line === '' ? line : region.shape === 'block' ? shiftBlock(line) : shiftLine(line)));
+  const lines = linesOf(ed, region).map((line) =>
+    line === '' ? line : region.shape === 'block' ? shiftBlock(line) : shiftLine(line),
+  );
   ed.replaceLines(region.start.line, lines.length, lines);
   ed.moveTo(region.shape === 'block' ? region.start : ed.firstWord(region.start.line));
   const times = Math.abs(shifts);
-  if (lines.length > 2) ed.say(`${lines.length} lines ${shifts > 0 ? '>' : '<'}ed ${times} time${times === 1 ? '' : 's'}`);
+  if (lines.length > 2)
+    ed.say(`${lines.length} lines ${shifts > 0 ? '>' : '<'}ed ${times} time${times === 1 ? '' : 's'}`);
 }
 
 /** `=` */
@@ -54,7 +61,12 @@ export function reindentRegion(ed: Editor, { start, end }: Region): void {
   ed.moveTo(ed.firstWord(start.line));
 }
 
-export function joinLines(ed: Editor, first: number, last: number, { addsSpaces }: { readonly addsSpaces: boolean }): void {
+export function joinLines(
+  ed: Editor,
+  first: number,
+  last: number,
+  { addsSpaces }: { readonly addsSpaces: boolean },
+): void {
   const [head = '', ...others] = ed.text.lines.slice(first, last + 1);
   let [joined, previous, column] = [head, head, 0];
   for (const line of others) {
@@ -72,19 +84,25 @@ export function joinLines(ed: Editor, first: number, last: number, { addsSpaces 
 /** `key`: `u`, `U` or `~`. */
 export function withCase(text: string, key: string): string {
   if (key !== '~') return key === 'u' ? text.toLowerCase() : text.toUpperCase();
-  return text.replace(/\p{L}/gu, (letter) => (letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase()));
+  return text.replace(/\p{L}/gu, (letter) =>
+    letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase(),
+  );
 }
 
 /** Ctrl-A and Ctrl-X. */
 export function addToNumber(ed: Editor, amount: number): void {
   const { line, column } = ed.cursor;
-  const found = [...ed.line().matchAll(/0[xX][\da-fA-F]+|-?\d+/g)].find(({ 0: text, index }) => index + text.length > column) ?? refuse();
+  const found =
+    [...ed.line().matchAll(/0[xX][\da-fA-F]+|-?\d+/g)].find(({ 0: text, index }) => index + text.length > column) ??
+    refuse();
   const [old] = found;
   const prefix = /^0[xX]/.exec(old)?.[0] ?? (ed.features.readsOctal && /^0[0-7]+$/.test(old) ? '0' : '');
   const digits = old.slice(prefix.length).replace('-', '');
   const sum = BigInt(prefix === '0' ? `0o${digits}` : old) + BigInt(amount);
   const number = prefix === '' ? sum : BigInt.asUintN(64, sum);
-  const printed = (number < 0n ? -number : number).toString([10, 8, 16][prefix.length]).padStart(/^-?0/.test(old) ? digits.length : 0, '0');
+  const printed = (number < 0n ? -number : number)
+    .toString([10, 8, 16][prefix.length])
+    .padStart(/^-?0/.test(old) ? digits.length : 0, '0');
   const text = `${number < 0n ? '-' : ''}${prefix}${/[A-F]\d*$/.test(old) ? printed.toUpperCase() : printed}`;
   ed.replaceText({ line, column: found.index }, { line, column: found.index + old.length }, text);
   ed.moveTo({ line, column: found.index + text.length - 1 });
@@ -99,7 +117,9 @@ export function travelInHistory(ed: Editor, direction: 'undo' | 'redo', times: n
       if (step === 0) ed.say(`Already at ${direction === 'undo' ? 'oldest' : 'newest'} change`);
       refuse();
     }
-    ed.moveTo(place.column === undefined ? ed.firstWord(place.line) : ed.clamped({ line: place.line, column: place.column }));
+    ed.moveTo(
+      place.column === undefined ? ed.firstWord(place.line) : ed.clamped({ line: place.line, column: place.column }),
+    );
   }
   ed.reportLines(ed.lastLine - lastLine);
 }

@@ -96,7 +96,9 @@ export class Editor {
   /** The cell that the cursor covers: in normal mode, the last one of a tab. */
   get cursorCell(): number {
     const isAtStart =
-      this.visual !== undefined && this.cursor.line <= this.visual.anchor.line && this.cursor.column <= this.visual.anchor.column;
+      this.visual !== undefined &&
+      this.cursor.line <= this.visual.anchor.line &&
+      this.cursor.column <= this.visual.anchor.column;
     const isAtEnd = this.mode === 'normal' && !isAtStart && !this.options.list && this.characterAt() === '\t';
     return isAtEnd ? this.lastCellAt(this.cursor) : this.cellAt();
   }
@@ -108,7 +110,10 @@ export class Editor {
 
   firstWord(index: number): Position {
     const line = Math.max(0, Math.min(index, this.lastLine));
-    return { line, column: Math.min(indentOf(this.line(line)).length, previousColumn(this.line(line), this.line(line).length)) };
+    return {
+      line,
+      column: Math.min(indentOf(this.line(line)).length, previousColumn(this.line(line), this.line(line).length)),
+    };
   }
 
   endOf(line: number): Position {
@@ -124,7 +129,10 @@ export class Editor {
     const line = Math.max(0, Math.min(position.line, this.lastLine));
     const text = this.line(line);
     if (position.column < text.length) return { line, column: previousColumn(text, position.column + 1) };
-    return { line, column: this.mode === 'normal' && this.visual === undefined ? previousColumn(text, text.length) : text.length };
+    return {
+      line,
+      column: this.mode === 'normal' && this.visual === undefined ? previousColumn(text, text.length) : text.length,
+    };
   }
 
   moveTo(position: Position): void {

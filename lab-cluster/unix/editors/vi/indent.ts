@@ -27,7 +27,12 @@ export function withIndent(ed: Editor, line: string, width: number): string {
 }
 
 /** The width after some shifts, to the left if they are negative. */
-export function shiftedWidth(ed: Editor, width: number, shifts: number, { rounds = ed.options.shiftround } = {}): number {
+export function shiftedWidth(
+  ed: Editor,
+  width: number,
+  shifts: number,
+  { rounds = ed.options.shiftround } = {},
+): number {
   const step = ed.shiftWidth;
   const from = rounds ? (shifts < 0 ? Math.ceil(width / step) : Math.floor(width / step)) * step : width;
   return Math.max(0, from + shifts * step);
@@ -50,7 +55,8 @@ export function yamlIndent(ed: Editor, line: number): number {
   const [previous, width] = [ed.line(above), indentWidth(ed, above)];
   if (OPENS_BLOCK.test(previous)) return width + ed.shiftWidth;
   const kind = [ITEM, ENTRY].find((pattern) => pattern.test(text));
-  if (kind === undefined) return width + (ITEM_WITH_VALUE.test(previous) ? 2 : ENTRY.test(previous) ? ed.shiftWidth : 0);
+  if (kind === undefined)
+    return width + (ITEM_WITH_VALUE.test(previous) ? 2 : ENTRY.test(previous) ? ed.shiftWidth : 0);
   let sibling = outerLine(ed, line, indentWidth(ed, line) + 1);
   while (sibling >= 0 && !kind.test(ed.line(sibling))) sibling = outerLine(ed, sibling, indentWidth(ed, sibling));
   if (sibling < 0) return indentWidth(ed, line);

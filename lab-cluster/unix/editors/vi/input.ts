@@ -39,7 +39,8 @@ export function* nextCharacter(ed: Editor): Task<string> {
 /** Call this after the mark that begins a paste. */
 export function* readPasted(ed: Editor): Task<string> {
   let text = '';
-  for (let key = yield* nextKey(ed); key !== KEY.pasteEnd && key !== ESCAPE; key = yield* nextKey(ed)) if (!isNamedKey(key)) text += key;
+  for (let key = yield* nextKey(ed); key !== KEY.pasteEnd && key !== ESCAPE; key = yield* nextKey(ed))
+    if (!isNamedKey(key)) text += key;
   return text.replace(/\r\n?/g, '\n');
 }
 
@@ -50,7 +51,12 @@ export function registerText(ed: Editor, name: string): string {
 }
 
 /** Returns undefined if the user cancels. `onChange` gets the line after each key. */
-export function* readPrompt(ed: Editor, sign: string, start = '', onChange?: (line: string) => void): Task<string | undefined> {
+export function* readPrompt(
+  ed: Editor,
+  sign: string,
+  start = '',
+  onChange?: (line: string) => void,
+): Task<string | undefined> {
   const history = ed.histories[sign === ':' ? ':' : '/'];
   let [left, right] = [start, ''];
   let recall: { readonly prefix: string; at: number } | undefined;
@@ -60,11 +66,13 @@ export function* readPrompt(ed: Editor, sign: string, start = '', onChange?: (li
       ed.prompt = { text: sign + left + right, column: 1 + left.length };
       const key = yield* nextKey(ed);
       if (key === '\r' || key === '\n') break;
-      if (key === ESCAPE || key === '\x03' || ((key === BACKSPACE || key === '\b') && left + right === '')) return undefined;
+      if (key === ESCAPE || key === '\x03' || ((key === BACKSPACE || key === '\b') && left + right === ''))
+        return undefined;
       if (key === KEY.up || key === KEY.down) {
         recall ??= { prefix: left, at: history.length };
         const { prefix, at } = recall;
-        const fits = (line: string, index: number): boolean => line.startsWith(prefix) && (key === KEY.up ? index < at : index > at);
+        const fits = (line: string, index: number): boolean =>
+          line.startsWith(prefix) && (key === KEY.up ? index < at : index > at);
         const found = key === KEY.up ? history.findLastIndex(fits) : history.findIndex(fits);
         if (found >= 0 || key === KEY.down) recall.at = found < 0 ? history.length : found;
         [left, right] = [history[recall.at] ?? prefix, ''];

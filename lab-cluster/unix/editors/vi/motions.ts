@@ -60,7 +60,11 @@ const MOTIONS: Readonly<Record<string, (move: Move) => Target>> = {
   _: ({ ed, times }) => ({ to: ed.firstWord(lineBelow(ed, times - 1)), kind: 'lines' }),
   '0': ({ ed }) => ({ to: { line: ed.cursor.line, column: 0 }, kind: 'exclusive' }),
   '^': ({ ed }) => ({ to: ed.firstWord(ed.cursor.line), kind: 'exclusive' }),
-  $: ({ ed, times }) => ({ to: ed.clamped(ed.endOf(lineBelow(ed, times - 1))), kind: 'inclusive', wantedCell: Number.POSITIVE_INFINITY }),
+  $: ({ ed, times }) => ({
+    to: ed.clamped(ed.endOf(lineBelow(ed, times - 1))),
+    kind: 'inclusive',
+    wantedCell: Number.POSITIVE_INFINITY,
+  }),
   g_: ({ ed, times }) => {
     const line = lineBelow(ed, times - 1);
     return { to: { line, column: previousColumn(ed.line(line), ed.line(line).trimEnd().length) }, kind: 'inclusive' };
@@ -105,7 +109,8 @@ export function* readMotion(ed: Editor, typed: string, count: number, operator =
 
 export function markPosition(ed: Editor, name: string): Position {
   const isLastJump = name === '`' || name === "'";
-  const mark = ed.text.marks.get(isLastJump ? "'" : name) ?? (isLastJump ? { line: 0, column: 0 } : refuse('E20: Mark not set'));
+  const mark =
+    ed.text.marks.get(isLastJump ? "'" : name) ?? (isLastJump ? { line: 0, column: 0 } : refuse('E20: Mark not set'));
   return mark.line > ed.lastLine && name !== '.' ? refuse('E19: Mark has invalid line number') : mark;
 }
 
@@ -166,7 +171,8 @@ function wordsForward({ ed, key, times, operator }: Move): Target {
     if (isEnd || changesWord) isShort = !walker.toWordEnd({ staysAtEnd: changesWord && step === 1 });
     else isShort = !walker.toNextWord({ stopsAtLineEnd: operator !== '' && step === times });
   }
-  const isBehindLine = isBefore(ed.cursor, walker) && walker.column > 0 && walker.character === '' && ed.visual === undefined;
+  const isBehindLine =
+    isBefore(ed.cursor, walker) && walker.column > 0 && walker.character === '' && ed.visual === undefined;
   if (isBehindLine) walker.backward();
   return { to: walker.position, kind: isEnd || changesWord || isBehindLine ? 'inclusive' : 'exclusive', isShort };
 }
@@ -217,7 +223,8 @@ function searchAgain({ ed, key, times }: Move, from: Position): Target {
   const isForward = ed.search?.isForward === (key !== 'N');
   ed.say(`${isForward ? '/' : '?'}${ed.search?.pattern}`);
   let to = from;
-  for (let step = 0; step < Math.min(times, ed.lastLine + 1000); step++) to = searchFrom(ed, pattern, to, { isForward });
+  for (let step = 0; step < Math.min(times, ed.lastLine + 1000); step++)
+    to = searchFrom(ed, pattern, to, { isForward });
   return { to: ed.clamped(to), kind: 'exclusive', isJump: true };
 }
 

@@ -17,14 +17,31 @@ import { isBefore, type Position } from './text.ts';
 import { type Span, textObject } from './text-objects.ts';
 import { Typing } from './typing.ts';
 import { placeLine, scrollLines, scrollPages, scrollWithCursor, showLine, textRows } from './view.ts';
-import { endVisual, runOnSelection, SHAPE_KEYS, selectAgain, selectExtent, selectSpan, toggleVisual } from './visual.ts';
+import {
+  endVisual,
+  runOnSelection,
+  SHAPE_KEYS,
+  selectAgain,
+  selectExtent,
+  selectSpan,
+  toggleVisual,
+} from './visual.ts';
 
 type Command = (ed: Editor, times: number, prefix: Prefix) => Task<unknown> | void;
 
 const MAX_COUNT = 999_999_999;
 /** These become the last change, for `.` and `u`, also when they find nothing to put or to add to. */
 const COUNT_EVEN_IF_FAILED = ['p', 'P', '\x01', '\x18'];
-const SHORTHANDS: Readonly<Record<string, string>> = { x: 'dl', [KEY.delete]: 'dl', X: 'dh', D: 'd$', C: 'c$', s: 'cl', S: 'cc', Y: 'yy' };
+const SHORTHANDS: Readonly<Record<string, string>> = {
+  x: 'dl',
+  [KEY.delete]: 'dl',
+  X: 'dh',
+  D: 'd$',
+  C: 'c$',
+  s: 'cl',
+  S: 'cc',
+  Y: 'yy',
+};
 const EX_KEYS: Readonly<Record<string, string>> = { ZZ: 'x', ZQ: 'q!', '&': 's', 'g&': '%s//~/&', '\x07': 'file' };
 
 /** Commands that `.` repeats. */
@@ -78,7 +95,10 @@ const OTHERS: Readonly<Record<string, Command>> = {
     ed.text.marks.set(/^[a-zA-Z<>']$/.test(name) ? name : refuse(), ed.cursor);
   },
   [ESCAPE]: endVisual,
-  '\x03': (ed) => (ed.visual === undefined ? ed.say('Type  :qa!  and press <Enter> to abandon all changes and exit Vim') : endVisual(ed)),
+  '\x03': (ed) =>
+    ed.visual === undefined
+      ? ed.say('Type  :qa!  and press <Enter> to abandon all changes and exit Vim')
+      : endVisual(ed),
   '\f': (ed) => void (ed.messages = []),
   '\x1a': (ed) => ed.host.suspend(),
   '\x05': (ed, times) => scrollLines(ed, times),
@@ -120,7 +140,8 @@ function* dispatch(ed: Editor, key: string, prefix: Prefix): Task<void> {
   if (shape !== undefined) return toggleVisual(ed, shape);
   if (ed.visual !== undefined) {
     if (yield* runOnSelection(ed, key, prefix, runCommand)) return;
-    if (key === 'i' || key === 'a') return selectSpan(ed, textObject(ed, yield* nextCharacter(ed), { isAround: key === 'a', times }));
+    if (key === 'i' || key === 'a')
+      return selectSpan(ed, textObject(ed, yield* nextCharacter(ed), { isAround: key === 'a', times }));
     if (key === KEY.pasteStart) return ed.feed(`c${key}${yield* readPasted(ed)}${KEY.pasteEnd}${ESCAPE}`);
   } else if (key in SHORTHANDS || OPERATORS.includes(key)) return yield* runOperator(ed, key, prefix);
   const exLine = EX_KEYS[key];
@@ -151,7 +172,8 @@ function* readCounted(ed: Editor): Task<{ readonly key: string; readonly count: 
   const { typed } = ed;
   let count = 0;
   let key = yield* nextKey(ed);
-  for (; /^\d$/.test(key) && (key !== '0' || count > 0); key = yield* nextKey(ed)) count = Math.min(MAX_COUNT, count * 10 + Number(key));
+  for (; /^\d$/.test(key) && (key !== '0' || count > 0); key = yield* nextKey(ed))
+    count = Math.min(MAX_COUNT, count * 10 + Number(key));
   if ('gzZ[]\x17'.includes(key)) key += yield* nextCharacter(ed);
   ed.typed = typed + key;
   return { key, count };
@@ -176,7 +198,8 @@ function* readSpan(ed: Editor, operator: string, key: string, count: number): Ta
     const line = lineBelow(ed, Math.max(0, count - 1));
     return { from, to: operator === 'y' ? { line, column: from.column } : ed.firstWord(line), kind: 'lines' };
   }
-  if (key === 'i' || key === 'a') return textObject(ed, yield* nextCharacter(ed), { isAround: key === 'a', times: count || 1 });
+  if (key === 'i' || key === 'a')
+    return textObject(ed, yield* nextCharacter(ed), { isAround: key === 'a', times: count || 1 });
   if (key === KEY.pasteStart) yield* readPasted(ed);
   const target = yield* readMotion(ed, key, count, operator);
   return { from, ...(target ?? (key in SHAPE_KEYS || /^[()[\]g]/.test(key) ? unknownKey(operator + key) : refuse())) };
@@ -188,7 +211,9 @@ function insertAt(ed: Editor, position: Position, insertion: Omit<Insertion, 'ru
 }
 
 function lastJoined(ed: Editor, times: number): number {
-  return ed.cursor.line === ed.lastLine && times <= 2 ? refuse() : Math.min(ed.lastLine, ed.cursor.line + Math.max(1, times - 1));
+  return ed.cursor.line === ed.lastLine && times <= 2
+    ? refuse()
+    : Math.min(ed.lastLine, ed.cursor.line + Math.max(1, times - 1));
 }
 
 /** Undefined if the line has fewer characters. */
@@ -223,11 +248,13 @@ function* typeExLine(ed: Editor, _times: number, { count }: Prefix): Task<void> 
   const range = ed.visual !== undefined ? "'<,'>" : count === 0 ? '' : count === 1 ? '.' : `.,.+${count - 1}`;
   const { visual } = ed;
   const start =
-    visual === undefined || isBefore(ed.cursor, visual.shape === 'lines' ? { ...visual.anchor, column: 0 } : visual.anchor)
+    visual === undefined ||
+    isBefore(ed.cursor, visual.shape === 'lines' ? { ...visual.anchor, column: 0 } : visual.anchor)
       ? ed.cursor
       : visual.anchor;
   endVisual(ed);
-  if (visual !== undefined) ed.moveTo(ed.clamped(visual.shape === 'lines' && start === visual.anchor ? { ...start, column: 0 } : start));
+  if (visual !== undefined)
+    ed.moveTo(ed.clamped(visual.shape === 'lines' && start === visual.anchor ? { ...start, column: 0 } : start));
   const line = yield* readPrompt(ed, ':', range);
   if (line === undefined) return;
   if (line !== '') ed.registers.set(':', { shape: 'characters', lines: [line] });

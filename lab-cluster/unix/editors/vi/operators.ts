@@ -53,7 +53,12 @@ function* change(ed: Editor, region: Region, { register, runCommand }: Operation
 }
 
 /** What the user types in the first line of a block also goes into the others. */
-export function* insertInBlock(ed: Editor, region: Region, place: 'before' | 'after' | 'change', insertion: Insertion): Task<void> {
+export function* insertInBlock(
+  ed: Editor,
+  region: Region,
+  place: 'before' | 'after' | 'change',
+  insertion: Insertion,
+): Task<void> {
   const { start, end, left = 0, right = 0 } = region;
   const cell = place === 'after' ? right : left;
   const split = (line: string): readonly [string, string] => {
@@ -71,7 +76,9 @@ export function* insertInBlock(ed: Editor, region: Region, place: 'before' | 'af
   if (!isComplete || ed.cursor.line !== start.line || ed.lastLine !== lastLine || now.length <= old.length) return;
   const added = now.slice(column, column + now.length - old.length);
   const lines = ed.text.lines.slice(start.line + 1, end.line + 1);
-  const changed = lines.map((line) => (place !== 'after' && lineCells(ed, line) < cell ? line : split(line).join(added)));
+  const changed = lines.map((line) =>
+    place !== 'after' && lineCells(ed, line) < cell ? line : split(line).join(added),
+  );
   ed.replaceLines(start.line + 1, lines.length, changed);
   if (place !== 'change') ed.moveTo(start);
 }

@@ -74,7 +74,8 @@ export function setOption(options: Options, argument: string): string | undefine
   if (!assigns && value !== '') refuse(`E488: Trailing characters: ${argument}`);
   if (operator === '&') return set(DEFAULT_OPTIONS[name]);
   if (typeof old === 'boolean' ? assigns : prefix !== '') refuse(`E474: Invalid argument: ${argument}`);
-  if (typeof old === 'boolean' && operator !== '?') return set(operator === '!' || prefix === 'inv' ? !old : prefix === '');
+  if (typeof old === 'boolean' && operator !== '?')
+    return set(operator === '!' || prefix === 'inv' ? !old : prefix === '');
   if (!assigns) return describeOption(options, name);
   if (typeof old === 'string') {
     if (name === 'fileformat' && value !== 'unix' && value !== 'dos') refuse(`E474: Invalid argument: ${argument}`);
@@ -82,8 +83,10 @@ export function setOption(options: Options, argument: string): string | undefine
     return set(operator === '+=' ? [...others, value].join(',') : operator === '-=' ? others.join(',') : value);
   }
   if (!/^-?\d+$/.test(value)) refuse(`E521: Number required after =: ${argument}`);
-  const number = operator === '+=' ? Number(old) + Number(value) : operator === '-=' ? Number(old) - Number(value) : Number(value);
-  if (name !== 'softtabstop' && number < (name === 'tabstop' ? 1 : 0)) refuse(`E487: Argument must be positive: ${argument}`);
+  const number =
+    operator === '+=' ? Number(old) + Number(value) : operator === '-=' ? Number(old) - Number(value) : Number(value);
+  if (name !== 'softtabstop' && number < (name === 'tabstop' ? 1 : 0))
+    refuse(`E487: Argument must be positive: ${argument}`);
   return number > MAX_WIDTH ? refuse(`E474: Invalid argument: ${argument}`) : set(number);
 }
 

@@ -58,7 +58,10 @@ const MAGIC: Readonly<Record<string, string>> = { v: '^$.*[~()|+=?{<>%@&', m: '^
 const MAX_STEPS = 2e9;
 const MAX_LINE_BREAKS = 50;
 
-export function compilePattern(pattern: string, { ignorecase, smartcase }: Pick<Options, 'ignorecase' | 'smartcase'>): Pattern {
+export function compilePattern(
+  pattern: string,
+  { ignorecase, smartcase }: Pick<Options, 'ignorecase' | 'smartcase'>,
+): Pattern {
   const hasCapitals = /\p{Lu}/u.test(pattern.replace(/\\./g, ''));
   const translation = new Translation(pattern, { ignoresCase: ignorecase && !(smartcase && hasCapitals) });
   const source = translation.run();
@@ -77,7 +80,8 @@ export function compilePattern(pattern: string, { ignorecase, smartcase }: Pick<
   return {
     lineBreaks: breaks.some((text) => /[*+{]/.test(text)) ? MAX_LINE_BREAKS : breaks.length,
     find(text, from) {
-      if ((text.length / Math.max(1, degree)) ** (degree + 1) > MAX_STEPS) refuse("E363: Pattern uses more memory than 'maxmempattern'");
+      if ((text.length / Math.max(1, degree)) ** (degree + 1) > MAX_STEPS)
+        refuse("E363: Pattern uses more memory than 'maxmempattern'");
       regex.lastIndex = from;
       const found = regex.exec(text);
       if (found === null || (breaks.length > 0 && found.index > text.indexOf('\n'))) return undefined;
@@ -86,7 +90,10 @@ export function compilePattern(pattern: string, { ignorecase, smartcase }: Pick<
   };
 }
 
-/** Divides a text at the first delimiter that no backslash or bracket protects. The rest is undefined without a delimiter. */
+/**
+ * Divides a text at the first delimiter that no backslash or bracket protects. The rest is undefined without a
+ * delimiter.
+ */
 export function splitPattern(text: string, delimiter: string): readonly [pattern: string, rest: string | undefined] {
   let pattern = '';
   for (const { 0: part, index } of text.matchAll(/\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|./gs)) {
@@ -113,7 +120,11 @@ class Translation {
       const [token = '', slash, sign = ''] = this.#take(/^(\\)?(.)/su) ?? [];
       const isSign = MAGIC['v']?.includes(sign) === true;
       const isOperator = isSign && this.#magic.includes(sign) === (slash === undefined);
-      const part = isOperator ? this.#operator(sign) : token === sign || !/\w/.test(sign) ? literal(sign) : this.#escape(sign);
+      const part = isOperator
+        ? this.#operator(sign)
+        : token === sign || !/\w/.test(sign)
+          ? literal(sign)
+          : this.#escape(sign);
       this.#source += part;
     }
     return this.#source + this.#closing;
@@ -146,7 +157,8 @@ class Translation {
     if (letter === 'c' || letter === 'C') this.ignoresCase = letter === 'c';
     else if (letter in MAGIC) this.#magic = MAGIC[letter] ?? '';
     else if (letter === 'z' && this.#take(/^s/) !== undefined) this.#source = `(?<=${this.#source})`;
-    else if (letter === 'z' && this.#take(/^e/) !== undefined) [this.#source, this.#closing] = [`${this.#source}(?=`, ')'];
+    else if (letter === 'z' && this.#take(/^e/) !== undefined)
+      [this.#source, this.#closing] = [`${this.#source}(?=`, ')'];
     else return letter === 'k' ? WORD : (ESCAPES[letter] ?? notSimulated(`\\${letter} in a pattern`));
     return '';
   }
@@ -155,7 +167,8 @@ class Translation {
     const [, negation, body] = this.#take(/^(\^?)(\]?(?:\[:\w+:\]|\\.|[^\]\\])*)\]/s) ?? [];
     if (body === undefined || body === '') return body === undefined ? '\\[' : `\\[${literal(negation ?? '')}\\]`;
     const members = body.replace(/\[:(\w+):\]|\\(.)|[[\]^]/gs, (part, name?: string, escaped?: string) => {
-      if (name !== undefined) return Object.hasOwn(NAMED_CLASSES, name) ? (NAMED_CLASSES[name] ?? '') : notSimulated(part);
+      if (name !== undefined)
+        return Object.hasOwn(NAMED_CLASSES, name) ? (NAMED_CLASSES[name] ?? '') : notSimulated(part);
       if (escaped === undefined) return `\\${part}`;
       return ESCAPES[escaped] ?? ('\\]^-'.includes(escaped) ? part : `\\\\${literal(escaped)}`);
     });

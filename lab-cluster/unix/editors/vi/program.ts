@@ -34,20 +34,28 @@ export function* runVi(process: Process): Task<number> {
   const keys = start.readsInput && stderr?.isTerminal === true ? stderr : stdin;
   // Simplified: busybox's vi is this editor without settings, so it can do more than the real one.
   const isBusybox = process.toolkit === 'busybox' && process.argv[0]?.endsWith('vim') !== true;
-  if (!isBusybox && process.descriptors.get(1)?.isTerminal !== true) yield* process.complain('Vim: Warning: Output is not to a terminal\n');
+  if (!isBusybox && process.descriptors.get(1)?.isTerminal !== true)
+    yield* process.complain('Vim: Warning: Output is not to a terminal\n');
   if (!isBusybox && !keys.isTerminal) yield* process.complain('Vim: Warning: Input is not from a terminal\n');
   const host = new TerminalHost(process, keys);
   const stateFile = toBytes(`${host.home}/${STATE_FILE}`);
   const saysHowToLeave = keys.isTerminal && !process.files.facts(stateFile).ok;
   try {
-    const exitCode = yield* runSession(host, { ...start, content, saysHowToLeave, ...(isBusybox && { settings: 'NONE' }) });
+    const exitCode = yield* runSession(host, {
+      ...start,
+      content,
+      saysHowToLeave,
+      ...(isBusybox && { settings: 'NONE' }),
+    });
     if (saysHowToLeave) process.files.writeFile(stateFile, '');
     host.close();
     return exitCode;
   } catch (error) {
     if (!(error instanceof InputEnded)) throw error;
     host.close();
-    yield* process.complain(isBusybox ? "vi: can't read user input\n" : 'Vim: Error reading input, exiting...\nVim: Finished.\n');
+    yield* process.complain(
+      isBusybox ? "vi: can't read user input\n" : 'Vim: Error reading input, exiting...\nVim: Finished.\n',
+    );
     return 1;
   }
 }
@@ -55,7 +63,12 @@ export function* runVi(process: Process): Task<number> {
 function readArguments(
   words: string[],
 ): (ViStart & { readonly readsInput: boolean }) | { readonly answer: string; readonly exitCode: number } {
-  const start = { names: [] as string[], commands: [] as string[], settings: undefined as string | undefined, readsInput: false };
+  const start = {
+    names: [] as string[],
+    commands: [] as string[],
+    settings: undefined as string | undefined,
+    readsInput: false,
+  };
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--version') return { answer: `${VERSION}\n`, exitCode: 0 };
     if (word === '--help' || word === '-h') return { answer: USAGE, exitCode: 0 };
@@ -68,9 +81,11 @@ function readArguments(
       if (value === undefined) return { answer: `${VERSION}\nArgument missing after: "${word}"\n`, exitCode: 1 };
       if (word === '-c') start.commands.push(value);
       else start.settings = value;
-    } else if (word.startsWith('+')) start.commands.push(word.startsWith('+/') ? `$;${word.slice(1)}` : word.slice(1) || '$');
+    } else if (word.startsWith('+'))
+      start.commands.push(word.startsWith('+/') ? `$;${word.slice(1)}` : word.slice(1) || '$');
     else if (!word.startsWith('-')) start.names.push(word);
-    else if (word !== '-n' && word !== '-N') return { answer: `vim: ${limitText(`the option ${word}\n`)}`, exitCode: 1 };
+    else if (word !== '-n' && word !== '-N')
+      return { answer: `vim: ${limitText(`the option ${word}\n`)}`, exitCode: 1 };
   }
   return start;
 }

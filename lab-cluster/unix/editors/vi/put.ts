@@ -34,7 +34,13 @@ function putBlock(ed: Editor, { lines, width = 0 }: Clip, left: number, times: n
   const changed = lines.map((text, index) => {
     const [before, , after] = splitAtBlock(ed, first + index > ed.lastLine ? '' : ed.line(first + index), { left });
     const padded = text + ' '.repeat(Math.max(0, width - lineCells(ed, text)));
-    return before + ' '.repeat(left - lineCells(ed, before)) + padded.repeat(times - 1) + (after === '' ? text : padded) + after;
+    return (
+      before +
+      ' '.repeat(left - lineCells(ed, before)) +
+      padded.repeat(times - 1) +
+      (after === '' ? text : padded) +
+      after
+    );
   });
   ed.replaceLines(first, Math.min(lines.length, ed.lastLine + 1 - first), changed);
 }

@@ -26,8 +26,17 @@ export function selectedRegion(ed: Editor, { shape, anchor }: NonNullable<Editor
   const [start, last] = inOrder(shape === 'lines' ? { line: anchor.line, column: 0 } : anchor, ed.cursor);
   if (shape !== 'block') return { shape, start, end: ed.after(last) };
   const left = Math.min(ed.cellAt(start), ed.cellAt(last));
-  const right = ed.wantedCell === Number.POSITIVE_INFINITY ? ed.wantedCell : Math.max(ed.lastCellAt(start), ed.lastCellAt(last)) + 1;
-  return { shape, start: { line: start.line, column: columnAt(ed.line(start.line), left, ed.options.tabstop) }, end: last, left, right };
+  const right =
+    ed.wantedCell === Number.POSITIVE_INFINITY
+      ? ed.wantedCell
+      : Math.max(ed.lastCellAt(start), ed.lastCellAt(last)) + 1;
+  return {
+    shape,
+    start: { line: start.line, column: columnAt(ed.line(start.line), left, ed.options.tabstop) },
+    end: last,
+    left,
+    right,
+  };
 }
 
 /** The text before, in and behind a block. A tab or wide character that an edge divides becomes spaces. */
@@ -57,12 +66,17 @@ export function clipOf(ed: Editor, region: Region): Clip {
   const lines = linesOf(ed, region);
   if (shape === 'lines') return { shape, lines };
   if (shape === 'characters') {
-    const cut = lines.map((line, index) => line.slice(index === 0 ? start.column : 0, index === lines.length - 1 ? end.column : undefined));
+    const cut = lines.map((line, index) =>
+      line.slice(index === 0 ? start.column : 0, index === lines.length - 1 ? end.column : undefined),
+    );
     return { shape, lines: cut };
   }
-  const width = (Number.isFinite(right) ? right : lines.reduce((most, line) => Math.max(most, lineCells(ed, line)), left)) - left;
+  const width =
+    (Number.isFinite(right) ? right : lines.reduce((most, line) => Math.max(most, lineCells(ed, line)), left)) - left;
   const part = (line: string): string =>
-    lineCells(ed, line) < left ? ' '.repeat(Number.isFinite(right) ? width : width + 1) : splitAtBlock(ed, line, region)[1];
+    lineCells(ed, line) < left
+      ? ' '.repeat(Number.isFinite(right) ? width : width + 1)
+      : splitAtBlock(ed, line, region)[1];
   return { shape, lines: lines.map(part), width };
 }
 
@@ -72,7 +86,8 @@ export function mapRegion(ed: Editor, region: Region, change: (text: string) => 
   const lines = linesOf(ed, region).map((line, index, all) => {
     if (shape === 'lines') return change(line);
     const [from, to] = [index === 0 ? start.column : 0, index === all.length - 1 ? end.column : line.length];
-    const parts = shape === 'block' ? splitAtBlock(ed, line, region) : [line.slice(0, from), line.slice(from, to), line.slice(to)];
+    const parts =
+      shape === 'block' ? splitAtBlock(ed, line, region) : [line.slice(0, from), line.slice(from, to), line.slice(to)];
     const [before = '', inside = '', after = ''] = parts;
     const changed = change(inside);
     return changed === inside ? line : before + changed + after;

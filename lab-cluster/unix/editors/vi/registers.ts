@@ -52,6 +52,7 @@ export class Registers {
 
 function appended(old: Clip, clip: Clip): Clip {
   checkSize(clipText(old).length + clipText(clip).length);
-  if (old.shape === 'characters' && clip.shape !== 'lines') return { ...old, lines: (clipText(old) + clipText(clip)).split('\n') };
+  if (old.shape === 'characters' && clip.shape !== 'lines')
+    return { ...old, lines: (clipText(old) + clipText(clip)).split('\n') };
   return { ...old, shape: clip.shape === 'lines' ? 'lines' : old.shape, lines: [...old.lines, ...clip.lines] };
 }

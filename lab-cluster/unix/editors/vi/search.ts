@@ -35,7 +35,12 @@ export interface Found {
   readonly hasWrapped: boolean;
 }
 
-export function findMatch(ed: Editor, pattern: Pattern, from: Position, { isForward }: { readonly isForward: boolean }): Found | undefined {
+export function findMatch(
+  ed: Editor,
+  pattern: Pattern,
+  from: Position,
+  { isForward }: { readonly isForward: boolean },
+): Found | undefined {
   const { count } = ed.text.lines;
   for (let step = 0; step <= count; step++) {
     const unwrapped = from.line + (isForward ? step : -step);
@@ -49,17 +54,24 @@ export function findMatch(ed: Editor, pattern: Pattern, from: Position, { isForw
       if (step > 0 || (isForward ? column > from.column : match.start < from.column)) found = match;
       if (isForward && found !== undefined) break;
     }
-    if (found !== undefined) return { start: { line, column: found.start }, length: found.end - found.start, hasWrapped };
+    if (found !== undefined)
+      return { start: { line, column: found.start }, length: found.end - found.start, hasWrapped };
   }
   return undefined;
 }
 
 /** Says when the search has passed an end of the text, and fails without a match. */
-export function searchFrom(ed: Editor, pattern: Pattern, from: Position, direction: { readonly isForward: boolean }): Position {
+export function searchFrom(
+  ed: Editor,
+  pattern: Pattern,
+  from: Position,
+  direction: { readonly isForward: boolean },
+): Position {
   const found = findMatch(ed, pattern, from, direction);
   const [end, other] = direction.isForward ? ['BOTTOM', 'TOP'] : ['TOP', 'BOTTOM'];
   const unwrapped = `${direction.isForward ? 'E385' : 'E384'}: Search hit ${end} without match for`;
-  if (found === undefined) refuse(`${ed.options.wrapscan ? 'E486: Pattern not found' : unwrapped}: ${ed.search?.pattern}`);
+  if (found === undefined)
+    refuse(`${ed.options.wrapscan ? 'E486: Pattern not found' : unwrapped}: ${ed.search?.pattern}`);
   if (found.hasWrapped) ed.say(`search hit ${end}, continuing at ${other}`);
   return found.start;
 }

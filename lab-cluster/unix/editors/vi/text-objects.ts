@@ -65,7 +65,8 @@ function paragraph(ed: Editor, { isAround, times }: Wanted): Span {
   const isEmpty = (line: number): boolean => isBlank(ed.line(line));
   const endOfRun = (first: number, direction: number): number => {
     let line = first;
-    while (line + direction >= 0 && line + direction <= ed.lastLine && isEmpty(line + direction) === isEmpty(first)) line += direction;
+    while (line + direction >= 0 && line + direction <= ed.lastLine && isEmpty(line + direction) === isEmpty(first))
+      line += direction;
     return line;
   };
   let first = endOfRun(ed.cursor.line, -1);

@@ -66,7 +66,8 @@ export class Text {
     const becomesEmpty = count === this.lines.count && given.length === 0;
     const lines = becomesEmpty ? [''] : given;
     const growth = lengthOf(lines) - lengthOf(this.lines.slice(at, at + count));
-    if (growth > 0 || lines.length > count) checkSize(this.#characters + growth, this.lines.count + lines.length - count);
+    if (growth > 0 || lines.length > count)
+      checkSize(this.#characters + growth, this.lines.count + lines.length - count);
     if (this.#open === undefined) {
       this.#open = { changes: [], cursor, marks: new Map(this.marks), wasEmpty: this.isEmpty, version: this.version };
       if (this.#history.undo.push(this.#open) > MAX_UNDO_STEPS) this.#history.undo.shift();
@@ -95,7 +96,13 @@ export class Text {
     const step = this.#history[direction].pop();
     if (step === undefined) return undefined;
     const { cursor } = step;
-    const opposite: UndoStep = { changes: [], cursor, marks: new Map(this.marks), wasEmpty: this.isEmpty, version: this.version };
+    const opposite: UndoStep = {
+      changes: [],
+      cursor,
+      marks: new Map(this.marks),
+      wasEmpty: this.isEmpty,
+      version: this.version,
+    };
     let [top, line] = [Number.POSITIVE_INFINITY, 0];
     for (const change of step.changes.toReversed()) {
       const reverse = this.#apply(change);

@@ -49,8 +49,10 @@ export class Typing {
   dropAutoIndent(): void {
     const ed = this.#ed;
     const blanks = indentOf(ed.line().slice(ed.cursor.column)).length;
-    if (this.#hasAutoIndent && blanks > 0) ed.replaceText(ed.cursor, { ...ed.cursor, column: ed.cursor.column + blanks }, '');
-    if (this.#hasAutoIndent && ed.cursor.column === ed.line().length) this.#erase(withoutTrailingBlanks(ed.line()).length);
+    if (this.#hasAutoIndent && blanks > 0)
+      ed.replaceText(ed.cursor, { ...ed.cursor, column: ed.cursor.column + blanks }, '');
+    if (this.#hasAutoIndent && ed.cursor.column === ed.line().length)
+      this.#erase(withoutTrailingBlanks(ed.line()).length);
     this.#hasAutoIndent = false;
   }
 
@@ -169,7 +171,9 @@ export class Typing {
     const [before, step] = [this.#before, this.#softTab];
     const isInIndent = ed.options.smarttab && isBlank(before);
     const isSoft =
-      step > 0 && ed.mode === 'insert' && (before.endsWith('\t') || (before.endsWith(' ') && (!this.#followsSpace || isInIndent)));
+      step > 0 &&
+      ed.mode === 'insert' &&
+      (before.endsWith('\t') || (before.endsWith(' ') && (!this.#followsSpace || isInIndent)));
     if (!isSoft) return this.#eraseTyped(previousColumn(before, before.length));
     this.#followsSpace = false;
     const wanted = Math.floor((ed.cellAt() - 1) / step) * step;
@@ -198,8 +202,12 @@ export class Typing {
   #startAfter(neighbour: string): string {
     const ed = this.#ed;
     const continuesComments = ed.features.plugin && ed.options.filetype === 'yaml' && !ed.options.paste;
-    const start = (continuesComments ? /^[ \t]*#[ \t]*/.exec(neighbour)?.[0] : undefined) ?? (this.#keepsIndent ? indentOf(neighbour) : '');
-    return this.#keepsIndent ? withIndent(ed, start, ed.cellAt({ line: ed.cursor.line, column: indentOf(neighbour).length })) : start;
+    const start =
+      (continuesComments ? /^[ \t]*#[ \t]*/.exec(neighbour)?.[0] : undefined) ??
+      (this.#keepsIndent ? indentOf(neighbour) : '');
+    return this.#keepsIndent
+      ? withIndent(ed, start, ed.cellAt({ line: ed.cursor.line, column: indentOf(neighbour).length }))
+      : start;
   }
 
   #beginLine(line: number, start: string): void {
@@ -223,6 +231,7 @@ export class Typing {
     ed.setLine(line, withIndent(ed, old, width));
     const growth = ed.line().length - old.length;
     ed.moveTo({ line, column: Math.max(0, column + growth) });
-    if (this.#start.line === line && this.#start.column > 0) this.#start = { line, column: Math.max(0, this.#start.column + growth) };
+    if (this.#start.line === line && this.#start.column > 0)
+      this.#start = { line, column: Math.max(0, this.#start.column + growth) };
   }
 }

@@ -57,7 +57,11 @@ describe('the screen', () => {
 
   test('names the line of ~/.vimrc that fails, and applies the others', () => {
     const run = vim(TEXT, { '/root/.vimrc': '" mine\ninoremap jk <Esc>\nautocmd FileType yaml setlocal nu\n' });
-    expect(run.rows.slice(-3)).toEqual(['line    2:', 'kubelab does not simulate :inoremap', 'Press ENTER or type command to continue']);
+    expect(run.rows.slice(-3)).toEqual([
+      'line    2:',
+      'kubelab does not simulate :inoremap',
+      'Press ENTER or type command to continue',
+    ]);
     expect(run.type('<CR>').rows[0]).toBe('  1 kind: Pod');
   });
 });
@@ -66,7 +70,11 @@ describe('the terminal', () => {
   test.each(['TERM', 'KILL', 'HUP'] as const)('is restored after the signal %s', (signal) => {
     const run = vim().type('ix');
     run.signal(signal);
-    expect([run.output.endsWith(LEAVE_ALTERNATE_SCREEN), run.terminal.isRaw, run.file('a.yaml')]).toEqual([true, false, TEXT]);
+    expect([run.output.endsWith(LEAVE_ALTERNATE_SCREEN), run.terminal.isRaw, run.file('a.yaml')]).toEqual([
+      true,
+      false,
+      TEXT,
+    ]);
   });
 
   test('keeps the indent of a paste, also if its end mark arrives in two pieces', () => {
@@ -89,7 +97,10 @@ describe('the terminal', () => {
   });
 
   test('is not needed for commands, and vi ends without it', () => {
-    const result = runCommand(['sh', '-c', 'vim -c %s/2/3/ -c wq a; cat a; vi a'], { files: { '/a': TEXT }, toolkit: 'gnu' });
+    const result = runCommand(['sh', '-c', 'vim -c %s/2/3/ -c wq a; cat a; vi a'], {
+      files: { '/a': TEXT },
+      toolkit: 'gnu',
+    });
     const warnings = 'Vim: Warning: Output is not to a terminal\nVim: Warning: Input is not from a terminal\n';
     const stderr = `${warnings}${warnings}Vim: Error reading input, exiting...\nVim: Finished.\n`;
     expect(result).toMatchObject({ stdout: TEXT.replace('2', '3'), stderr, exitCode: 1 });
@@ -110,6 +121,10 @@ describe('files', () => {
   test('changes 100,000 lines, and undoes that', () => {
     const text = 'a: 1\nb: 2\n'.repeat(50_000);
     const run = vim(text).type(':g/a/d<CR>').type('').type(':%s/2/3/<CR>:w b<CR>uuZZ').type('');
-    expect([run.file('b') === 'b: 3\n'.repeat(50_000), run.file('a.yaml') === text, run.exitCode]).toEqual([true, true, 0]);
+    expect([run.file('b') === 'b: 3\n'.repeat(50_000), run.file('a.yaml') === text, run.exitCode]).toEqual([
+      true,
+      true,
+      0,
+    ]);
   });
 });

@@ -16,7 +16,9 @@ export function textColumns(ed: Editor): number {
 }
 
 function rowsOfLine(ed: Editor, line: number): number {
-  return ed.options.wrap ? Math.max(1, Math.ceil((lineCells(ed, ed.line(line)) + Number(ed.options.list)) / textColumns(ed))) : 1;
+  return ed.options.wrap
+    ? Math.max(1, Math.ceil((lineCells(ed, ed.line(line)) + Number(ed.options.list)) / textColumns(ed)))
+    : 1;
 }
 
 function scrollMargin(ed: Editor): number {
@@ -54,14 +56,22 @@ export function showLine(ed: Editor, line = ed.cursor.line): void {
 
 /** `zt`, `zz` and `zb`. */
 export function placeLine(ed: Editor, place: 'top' | 'middle' | 'bottom'): void {
-  const rows = place === 'top' ? 1 + scrollMargin(ed) : place === 'middle' ? (textRows(ed) + 1) >> 1 : textRows(ed) - scrollMargin(ed);
+  const rows =
+    place === 'top'
+      ? 1 + scrollMargin(ed)
+      : place === 'middle'
+        ? (textRows(ed) + 1) >> 1
+        : textRows(ed) - scrollMargin(ed);
   ed.view.top = topAbove(ed, ed.cursor.line, rows);
 }
 
 /** The line nearest to the given one in which the cursor can stand without a scroll. */
 export function lineInView(ed: Editor, line: number): number {
   const [{ top }, bottom, margin] = [ed.view, bottomLine(ed), scrollMargin(ed)];
-  return Math.min(Math.max(line, top === 0 ? 0 : top + margin), bottom === ed.lastLine ? bottom : Math.max(top, bottom - margin));
+  return Math.min(
+    Math.max(line, top === 0 ? 0 : top + margin),
+    bottom === ed.lastLine ? bottom : Math.max(top, bottom - margin),
+  );
 }
 
 /** Ctrl-E and Ctrl-Y. */
@@ -76,7 +86,9 @@ export function scrollPages(ed: Editor, pages: number): void {
   const { view } = ed;
   if (view.top === (pages > 0 ? ed.lastLine : 0)) refuse();
   const isAtEnd = pages > 0 && bottomLine(ed) === ed.lastLine;
-  view.top = isAtEnd ? ed.lastLine : Math.max(0, Math.min(view.top + pages * Math.max(1, textRows(ed) - 2), ed.lastLine));
+  view.top = isAtEnd
+    ? ed.lastLine
+    : Math.max(0, Math.min(view.top + pages * Math.max(1, textRows(ed) - 2), ed.lastLine));
   ed.moveTo(ed.firstWord(lineInView(ed, pages > 0 ? view.top : bottomLine(ed))));
 }
 

@@ -13,7 +13,12 @@ import type { Shape } from './registers.ts';
 import { inOrder } from './text.ts';
 import type { Span } from './text-objects.ts';
 
-export const SHAPE_KEYS: Readonly<Record<string, Shape>> = { v: 'characters', V: 'lines', '\x16': 'block', '\x11': 'block' };
+export const SHAPE_KEYS: Readonly<Record<string, Shape>> = {
+  v: 'characters',
+  V: 'lines',
+  '\x16': 'block',
+  '\x11': 'block',
+};
 
 const AS_OPERATOR: Readonly<Record<string, string>> = {
   x: 'd',
@@ -35,7 +40,9 @@ export function endVisual(ed: Editor): void {
   if (ed.visual === undefined) return;
   const { shape, anchor } = ed.visual;
   const [start, end] = inOrder(anchor, ed.cursor);
-  ed.text.marks.set('<', shape === 'lines' ? { ...start, column: 0 } : start).set('>', shape === 'lines' ? ed.endOf(end.line) : end);
+  ed.text.marks
+    .set('<', shape === 'lines' ? { ...start, column: 0 } : start)
+    .set('>', shape === 'lines' ? ed.endOf(end.line) : end);
   // `gv` restores which end has the cursor.
   ed.text.marks.set('<anchor', anchor).set('<cursor', ed.cursor);
   ed.lastVisual = { shape, wantedCell: ed.wantedCell };
@@ -58,7 +65,10 @@ export function selectAgain(ed: Editor): void {
 }
 
 export function selectSpan(ed: Editor, { from, to, kind }: Span): void {
-  ed.visual = { shape: kind === 'lines' ? 'lines' : ed.visual?.shape === 'block' ? 'block' : 'characters', anchor: from };
+  ed.visual = {
+    shape: kind === 'lines' ? 'lines' : ed.visual?.shape === 'block' ? 'block' : 'characters',
+    anchor: from,
+  };
   ed.moveTo(to);
 }
 
@@ -72,7 +82,12 @@ export function selectExtent(ed: Editor, { shape, lines, cells }: Extent): void 
 }
 
 /** Returns false if the key is no command for a selection. */
-export function* runOnSelection(ed: Editor, key: string, prefix: Prefix, runCommand: Insertion['runCommand']): Task<boolean> {
+export function* runOnSelection(
+  ed: Editor,
+  key: string,
+  prefix: Prefix,
+  runCommand: Insertion['runCommand'],
+): Task<boolean> {
   const { visual, cursor } = ed;
   if (visual === undefined) return false;
   if (key === 'o' || key === 'O') {
@@ -108,15 +123,22 @@ function extentOf(ed: Editor, { shape, start, end, left = 0, right = 0 }: Region
   return { shape, lines, cells: shape === 'block' ? right - left : lines === 1 ? endCell - ed.cellAt(start) : endCell };
 }
 
-function* changeSelection(ed: Editor, region: Region, keys: string, { count, register, runCommand }: Prefix & Insertion): Task<void> {
+function* changeSelection(
+  ed: Editor,
+  region: Region,
+  keys: string,
+  { count, register, runCommand }: Prefix & Insertion,
+): Task<void> {
   const { shape, start, end } = region;
   ed.moveTo(start);
   if (keys.startsWith('r')) mapRegion(ed, region, (text) => text.replace(/[^]\p{Mn}*/gu, () => keys.slice(1)));
   else if (keys.endsWith('J')) {
     if (start.line === ed.lastLine) refuse();
     joinLines(ed, start.line, Math.max(end.line, start.line + 1), { addsSpaces: keys === 'J' });
-  } else if (keys === 'p' || keys === 'P') replaceWithRegister(ed, region, { count, register }, keys === 'p' ? '' : '_');
-  else if (shape === 'block') yield* insertInBlock(ed, region, keys === 'I' ? 'before' : 'after', { count: count || 1, runCommand });
+  } else if (keys === 'p' || keys === 'P')
+    replaceWithRegister(ed, region, { count, register }, keys === 'p' ? '' : '_');
+  else if (shape === 'block')
+    yield* insertInBlock(ed, region, keys === 'I' ? 'before' : 'after', { count: count || 1, runCommand });
   else {
     ed.moveTo(keys === 'I' ? { line: start.line, column: 0 } : end);
     yield* insertText(ed, { count: count || 1, runCommand });
@@ -134,7 +156,8 @@ function replaceWithRegister(ed: Editor, region: Region, { count, register }: Pr
     clip = { shape, lines: new Array<string>(end.line - start.line + 1).fill(clip.lines[0] ?? '') };
   else if (clip.shape === 'lines' && shape === 'characters') ed.replaceText(start, start, '\n');
   else if (clip.shape === 'lines') ed.moveTo(ed.firstWord(ed.text.marks.get('<cursor')?.line ?? end.line));
-  const isBelow = shape === 'lines' ? start.line > ed.lastLine : clip.shape === 'lines' && (shape === 'characters' || target === '');
+  const isBelow =
+    shape === 'lines' ? start.line > ed.lastLine : clip.shape === 'lines' && (shape === 'characters' || target === '');
   putClip(ed, clip, isBelow ? 'after' : 'before', count || 1);
   if (wasEmptied && shape === 'lines') ed.replaceLines(ed.lastLine, 1, []);
 }

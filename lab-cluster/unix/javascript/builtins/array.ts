@@ -124,7 +124,9 @@ function callbackMethods(realm: Realm): Readonly<Record<string, Call>> {
     findIndex: search(realm, -1, (isMatch, _, index) => (isMatch ? index : undefined)),
     *flatMap(self, given) {
       const made: Value[] = [];
-      yield* forEach(realm, self, given, (result) => realm.checkItems(made.push(...(result instanceof JsArray ? result.items : [result]))));
+      yield* forEach(realm, self, given, (result) =>
+        realm.checkItems(made.push(...(result instanceof JsArray ? result.items : [result]))),
+      );
       return realm.array(made);
     },
     *forEach(self, given) {
@@ -138,10 +140,12 @@ function callbackMethods(realm: Realm): Readonly<Record<string, Call>> {
     },
     *reduce(self, [callback, ...start]) {
       const items = [...listOf(realm, self)];
-      if (items.length + start.length === 0) throw realm.error('TypeError', 'Reduce of empty array with no initial value');
+      if (items.length + start.length === 0)
+        throw realm.error('TypeError', 'Reduce of empty array with no initial value');
       let value = start.length > 0 ? start[0] : items.shift();
       const offset = start.length > 0 ? 0 : 1;
-      for (const [index, item] of items.entries()) value = yield* realm.call(callback, undefined, [value, item, index + offset, self]);
+      for (const [index, item] of items.entries())
+        value = yield* realm.call(callback, undefined, [value, item, index + offset, self]);
       return value;
     },
     some: search(realm, false, (isMatch) => (isMatch ? true : undefined)),
@@ -150,9 +154,13 @@ function callbackMethods(realm: Realm): Readonly<Record<string, Call>> {
 }
 
 export function* arrayFrom(realm: Realm, [source, callback]: readonly Value[]): Task<Value> {
-  const length = source instanceof JsArray || typeof source !== 'object' || source === null ? undefined : source.properties.get('length');
+  const length =
+    source instanceof JsArray || typeof source !== 'object' || source === null
+      ? undefined
+      : source.properties.get('length');
   realm.checkItems(Number(length ?? 0));
-  const items: Value[] = length === undefined ? yield* itemsOf(realm, source) : new Array(Math.min(1e7, Number(length))).fill(undefined);
+  const items: Value[] =
+    length === undefined ? yield* itemsOf(realm, source) : new Array(Math.min(1e7, Number(length))).fill(undefined);
   if (callback === undefined) return realm.array(items);
   const made: Value[] = [];
   for (const [index, item] of items.entries()) made.push(yield* realm.call(callback, undefined, [item, index]));

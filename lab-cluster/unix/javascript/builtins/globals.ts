@@ -46,7 +46,11 @@ interface TypeOptions {
   readonly call?: Call;
 }
 
-function defineType(realm: Realm, name: PrototypeName, { methods = {}, statics = {}, construct, call }: TypeOptions): JsFunction {
+function defineType(
+  realm: Realm,
+  name: PrototypeName,
+  { methods = {}, statics = {}, construct, call }: TypeOptions,
+): JsFunction {
   const type = realm.function(name, call ?? ((_, given) => construct?.(given)));
   const prototype = realm.prototypes[name];
   type.properties.set('prototype', prototype);
@@ -99,7 +103,10 @@ export function addGlobals(realm: Realm): void {
     call: (_, [value = '']) => toText(realm, value),
     statics: { fromCharCode: (_, given) => String.fromCharCode(...given.map(Number)) },
   });
-  defineType(realm, 'Boolean', { call: (_, [value]) => isTrue(value), methods: { [TO_STRING]: (self) => toText(realm, self) } });
+  defineType(realm, 'Boolean', {
+    call: (_, [value]) => isTrue(value),
+    methods: { [TO_STRING]: (self) => toText(realm, self) },
+  });
   defineType(realm, 'BigInt', {
     call: (_, [value]) => BigInt(toNumber(realm, value)),
     methods: { [TO_STRING]: (self) => toText(realm, self) },
@@ -141,13 +148,16 @@ function addPatterns(realm: Realm): void {
 }
 
 function addObject(realm: Realm): void {
-  const entries = (value: Value): JsArray[] => keysOf(realm, value).map((key) => realm.array([key, getProperty(realm, value, key)]));
+  const entries = (value: Value): JsArray[] =>
+    keysOf(realm, value).map((key) => realm.array([key, getProperty(realm, value, key)]));
   defineType(realm, 'Object', {
     construct: ([value]) => (value instanceof JsObject ? value : realm.object()),
     methods: {
       [HAS_OWN]: (self, [key]) => keysOf(realm, self).includes(toText(realm, key)),
       [TO_STRING]: (self) =>
-        self instanceof JsObject && self.prototype !== undefined && className(self) !== 'Object' ? undefined : '[object Object]',
+        self instanceof JsObject && self.prototype !== undefined && className(self) !== 'Object'
+          ? undefined
+          : '[object Object]',
     },
     statics: {
       assign(_, [target, ...sources]) {
@@ -175,13 +185,15 @@ function addObject(realm: Realm): void {
 }
 
 function addNumber(realm: Realm): void {
-  const parseWhole: Call = (_, [text, base]) => Number.parseInt(toText(realm, text), base === undefined ? undefined : Number(base));
+  const parseWhole: Call = (_, [text, base]) =>
+    Number.parseInt(toText(realm, text), base === undefined ? undefined : Number(base));
   const parseReal: Call = (_, [text]) => Number.parseFloat(toText(realm, text));
   const type = defineType(realm, 'Number', {
     call: (_, given) => (given.length === 0 ? 0 : toNumber(realm, given[0])),
     methods: {
       toFixed: (self, [digits]) => Number(self).toFixed(Number(digits ?? 0)),
-      [TO_LOCALE]: (self) => String(Math.round(Number(self) * 1000) / 1000).replace(/\B(?=(?:\d{3})+(?:\.|$))(?<!\..*)/g, ','),
+      [TO_LOCALE]: (self) =>
+        String(Math.round(Number(self) * 1000) / 1000).replace(/\B(?=(?:\d{3})+(?:\.|$))(?<!\..*)/g, ','),
       toPrecision: (self, [digits]) => Number(self).toPrecision(digits === undefined ? undefined : Number(digits)),
       [TO_STRING]: (self, [base]) => Number(self).toString(base === undefined ? 10 : Number(base)),
     },
@@ -194,7 +206,8 @@ function addNumber(realm: Realm): void {
       parseInt: parseWhole,
     },
   });
-  for (const name of ['MAX_SAFE_INTEGER', 'MIN_SAFE_INTEGER', 'MAX_VALUE', 'EPSILON'] as const) type.properties.set(name, Number[name]);
+  for (const name of ['MAX_SAFE_INTEGER', 'MIN_SAFE_INTEGER', 'MAX_VALUE', 'EPSILON'] as const)
+    type.properties.set(name, Number[name]);
   realm.functions(
     { isNaN: (_, [value]) => Number.isNaN(toNumber(realm, value)), parseFloat: parseReal, parseInt: parseWhole },
     realm.globals,
@@ -239,7 +252,10 @@ function math(realm: Realm): JsObject {
     name,
     (_, given) => (Math[name] as (...values: number[]) => number)(...given.map((value) => toNumber(realm, value))),
   ]);
-  const made = realm.functions({ ...Object.fromEntries(calls), random: () => realm.process.system.rng.below(2 ** 30) / 2 ** 30 });
+  const made = realm.functions({
+    ...Object.fromEntries(calls),
+    random: () => realm.process.system.rng.below(2 ** 30) / 2 ** 30,
+  });
   made.properties.set('PI', Math.PI);
   made.properties.set('E', Math.E);
   return made;
@@ -282,7 +298,10 @@ function addCollections(realm: Realm): void {
     construct: make('Map'),
     methods: { ...common, get: (self, [key]) => of(self).get(key), set: (self, [key, value]) => set(self, key, value) },
   });
-  defineType(realm, 'Set', { construct: make('Set'), methods: { ...common, add: (self, [value]) => set(self, value, value) } });
+  defineType(realm, 'Set', {
+    construct: make('Set'),
+    methods: { ...common, add: (self, [value]) => set(self, value, value) },
+  });
 }
 
 function promiseOf(realm: Realm, value: Value): JsPromise {
@@ -298,7 +317,11 @@ function combine(realm: Realm, isAll: boolean, describe?: (promise: JsPromise) =
     const result = createPromise(realm);
     const finish = (): void => {
       if (promises.every(({ state }) => (describe === undefined ? state === 'fulfilled' : state !== 'pending')))
-        resolve(realm, result, realm.array(promises.map((each) => (describe === undefined ? each.value : describe(each)))));
+        resolve(
+          realm,
+          result,
+          realm.array(promises.map((each) => (describe === undefined ? each.value : describe(each)))),
+        );
     };
     if (promises.length === 0) finish();
     for (const promise of promises) {
@@ -374,7 +397,8 @@ function addErrors(realm: Realm): void {
       const text = message === undefined ? '' : toText(realm, message);
       error.properties.set('stack', `${target.name || name}${text === '' ? '' : `: ${text}`}\n    at ${realm.place()}`);
       if (message !== undefined) error.properties.set('message', text);
-      if (options instanceof JsObject && options.properties.has('cause')) error.properties.set('cause', options.properties.get('cause'));
+      if (options instanceof JsObject && options.properties.has('cause'))
+        error.properties.set('cause', options.properties.get('cause'));
       return error;
     };
     realm.globals.properties.set(name, type);
@@ -446,7 +470,8 @@ function addBuffer(realm: Realm): void {
       [TO_STRING]: (self, [encoding]) => {
         const bytes = self instanceof JsBuffer ? self.bytes : '';
         if (encoding === 'hex') realm.checkItems(bytes.length);
-        if (encoding === 'hex') return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+        if (encoding === 'hex')
+          return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
         return encoding === 'base64' ? base64OfLatin(checkBase64(realm, bytes)) : decode(bytes);
       },
     },
@@ -458,7 +483,11 @@ function addBuffer(realm: Realm): void {
       },
       byteLength: (_, [text]) => toBytes(toText(realm, text)).length,
       concat: (_, [list]) =>
-        make(list instanceof JsArray ? list.items.map((item) => (item instanceof JsBuffer ? item.bytes : '')).join('') : ''),
+        make(
+          list instanceof JsArray
+            ? list.items.map((item) => (item instanceof JsBuffer ? item.bytes : '')).join('')
+            : '',
+        ),
       from(_, [source, encoding]) {
         if (source instanceof JsArray) return make(String.fromCharCode(...source.items.map(Number)));
         const text = toText(realm, source);

@@ -71,7 +71,8 @@ function addTimers(realm: Realm): void {
     };
     const event = realm.serving(repeats ? undefined : realm.process.serves, fire);
     let timer: { cancel(): void };
-    const schedule = (): void => void (timer = realm.process.system.after(Math.max(1, ms || 1), () => realm.post(event)));
+    const schedule = (): void =>
+      void (timer = realm.process.system.after(Math.max(1, ms || 1), () => realm.post(event)));
     schedule();
     realm.handles++;
     timers.set(id, {
@@ -113,7 +114,9 @@ function processObject(realm: Realm, argv: readonly string[]): JsObject {
         return true;
       },
     });
-  const environment = realm.object(Object.fromEntries([...process.environment].map(([name, value]) => [decode(name), decode(value)])));
+  const environment = realm.object(
+    Object.fromEntries([...process.environment].map(([name, value]) => [decode(name), decode(value)])),
+  );
   const seconds = (): number => system.clock.nowUs / 1e6;
   const startS = seconds();
   const made = realm.functions({
@@ -124,11 +127,18 @@ function processObject(realm: Realm, argv: readonly string[]): JsObject {
     },
     hrtime: () => realm.array([Math.floor(seconds()), Math.round((seconds() % 1) * 1e9)]),
     memoryUsage: () =>
-      realm.object({ rss: realm.memoryBytes, heapTotal: 6_000_000, heapUsed: 4_000_000, external: 1_500_000, arrayBuffers: 10_000 }),
+      realm.object({
+        rss: realm.memoryBytes,
+        heapTotal: 6_000_000,
+        heapUsed: 4_000_000,
+        external: 1_500_000,
+        arrayBuffers: 10_000,
+      }),
     nextTick: (_, [callback, ...given]) => void realm.ticks.push(() => realm.call(callback, undefined, given)),
     on: (self, [name, callback]) => {
       const signal: Signal | undefined = SIGNALS.find((each) => `SIG${each}` === name);
-      if (signal !== undefined) process.onSignal(signal, () => realm.post(() => realm.call(callback, undefined, [name])));
+      if (signal !== undefined)
+        process.onSignal(signal, () => realm.post(() => realm.call(callback, undefined, [name])));
       else if (callback instanceof JsFunction) made.properties.set(`on ${toText(realm, name)}`, callback);
       return self;
     },

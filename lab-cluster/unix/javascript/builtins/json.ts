@@ -14,7 +14,8 @@ export function parseJson(realm: Realm, text: string): Value {
     return fromJson(realm, JSON.parse(text));
   } catch (error) {
     // Simplified: newer engines add the line and the column. A history must not depend on the engine that runs it.
-    const message = error instanceof Error ? error.message.replace(/ \(line \d+ column \d+\)$/, '') : 'Unexpected end of JSON input';
+    const message =
+      error instanceof Error ? error.message.replace(/ \(line \d+ column \d+\)$/, '') : 'Unexpected end of JSON input';
     throw realm.error('SyntaxError', message);
   }
 }
@@ -32,20 +33,25 @@ function toPlain(realm: Realm, value: Value, replacer: Value, around: readonly J
   const own = getProperty(realm, value, 'toJSON');
   if (own instanceof JsFunction) return toPlain(realm, realm.callNow(own, value, []), replacer, [...around, value]);
   const inside = [...around, value];
-  const change = (key: string, item: Value): Value => (replacer instanceof JsFunction ? realm.callNow(replacer, value, [key, item]) : item);
+  const change = (key: string, item: Value): Value =>
+    replacer instanceof JsFunction ? realm.callNow(replacer, value, [key, item]) : item;
   if (value instanceof JsArray)
     return value.items.map((item, index) => toPlain(realm, change(String(index), item), replacer, inside) ?? null);
   const wanted = replacer instanceof JsArray ? replacer.items.map(String) : undefined;
   const keys = keysOf(realm, value).filter((key) => wanted?.includes(key) !== false);
   // The order of a Map's entries stays, unlike that of an object with whole numbers as keys.
-  return new Map(keys.map((key) => [key, toPlain(realm, change(key, getProperty(realm, value, key)), replacer, inside)]));
+  return new Map(
+    keys.map((key) => [key, toPlain(realm, change(key, getProperty(realm, value, key)), replacer, inside)]),
+  );
 }
 
 function write(value: unknown, indent: string, line: string): string | undefined {
   const inner = line + indent;
   const block = (parts: readonly string[], open: string, close: string): string => {
     if (parts.length === 0) return open + close;
-    return indent === '' ? open + parts.join(',') + close : `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${line}${close}`;
+    return indent === ''
+      ? open + parts.join(',') + close
+      : `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${line}${close}`;
   };
   if (Array.isArray(value))
     return block(

@@ -4,7 +4,8 @@ import type { Realm } from '../realm.ts';
 import { JsPattern, NotSimulated } from '../values.ts';
 
 export function createPattern(realm: Realm, source: string, flags: string): JsPattern {
-  if (isRiskyPattern(source)) throw new NotSimulated(`the regular expression /${source}/, whose groups repeat repetitions,`);
+  if (isRiskyPattern(source))
+    throw new NotSimulated(`the regular expression /${source}/, whose groups repeat repetitions,`);
   try {
     return new JsPattern(realm.prototypes.RegExp, new RegExp(source, flags));
   } catch {

@@ -16,7 +16,10 @@ const PLAIN = [
 
 function plainMethod(name: string): Method {
   // Simplified: the locale is always English, so that the computer's own cannot change the result.
-  const method = String.prototype[name.replace('Locale', '') as 'concat'] as (this: string, ...given: unknown[]) => string;
+  const method = String.prototype[name.replace('Locale', '') as 'concat'] as (
+    this: string,
+    ...given: unknown[]
+  ) => string;
   return (realm, self, given) =>
     method.apply(
       self,
@@ -48,7 +51,8 @@ function replace(realm: Realm, self: string, [search, by]: readonly Value[], isA
   const from = search instanceof JsPattern ? search.pattern : toText(realm, search);
   const act =
     by instanceof JsFunction
-      ? (...given: unknown[]) => toText(realm, realm.callNow(by, undefined, given.filter((part) => typeof part !== 'object') as Value[]))
+      ? (...given: unknown[]) =>
+          toText(realm, realm.callNow(by, undefined, given.filter((part) => typeof part !== 'object') as Value[]))
       : undefined;
   const text = act === undefined ? toText(realm, by) : '';
   const made = isAll
@@ -81,7 +85,11 @@ export const textMethods: Readonly<Record<string, Method>> = {
       : found(realm, self.match(pattern));
   },
   matchAll: (realm, self, [search]) =>
-    realm.array(Array.from(self.matchAll(checkMatches(realm, self, patternOf(realm, search, 'g'))), (match) => found(realm, match))),
+    realm.array(
+      Array.from(self.matchAll(checkMatches(realm, self, patternOf(realm, search, 'g'))), (match) =>
+        found(realm, match),
+      ),
+    ),
   repeat(realm, self, [count]) {
     const times = Number(count);
     if (!(times >= 0)) throw realm.error('RangeError', `Invalid count value: ${times}`);

@@ -32,7 +32,8 @@ export function addEvents(realm: Realm, object: JsObject): JsObject {
   realm.functions(
     {
       addListener: on,
-      emit: (self, [name, ...given]) => (self instanceof JsObject ? emit(realm, self, toText(realm, name), given) : false),
+      emit: (self, [name, ...given]) =>
+        self instanceof JsObject ? emit(realm, self, toText(realm, name), given) : false,
       off,
       on,
       once(self, [name, callback]) {

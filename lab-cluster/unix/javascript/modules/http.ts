@@ -95,10 +95,14 @@ function listen(realm: Realm, server: JsObject, port: number, host: string | und
   const { process } = realm;
   const listening = process.system.network.listen(port);
   if (!listening.ok) {
-    const error = realm.error('Error', `listen ${listening.error}: ${errorText(listening.error).toLowerCase()} :::${port}`, {
-      code: listening.error,
-      port,
-    });
+    const error = realm.error(
+      'Error',
+      `listen ${listening.error}: ${errorText(listening.error).toLowerCase()} :::${port}`,
+      {
+        code: listening.error,
+        port,
+      },
+    );
     realm.post(() => emit(realm, server, 'error', [error.value]));
     return () => {};
   }
@@ -108,12 +112,19 @@ function listen(realm: Realm, server: JsObject, port: number, host: string | und
   const number = keepSocket(process, listener);
   const handle = function* (request: HttpRequest): Task<HttpResponse | undefined> {
     const answer = new Promised<HttpResponse>();
-    realm.post(realm.serving(request.carried, () => emit(realm, server, 'request', [incoming(realm, request), outgoing(realm, answer)])));
+    realm.post(
+      realm.serving(request.carried, () =>
+        emit(realm, server, 'request', [incoming(realm, request), outgoing(realm, answer)]),
+      ),
+    );
     return yield* answer.wait();
   };
   realm.handles++;
   const http = { handle, tlsPorts: scheme === 'https' ? [port] : [] };
-  process.fork((thread) => acceptAll(thread, listener, http), { isThread: true, descriptors: new Map([[number, undefined]]) });
+  process.fork((thread) => acceptAll(thread, listener, http), {
+    isThread: true,
+    descriptors: new Map([[number, undefined]]),
+  });
   return () => {
     if (!listener.isClosed) realm.handles--;
     process.descriptors.delete(number);
@@ -140,7 +151,10 @@ function* acceptAll(thread: Process, listener: Listener, http: HttpServer): Task
 
 function incoming(realm: Realm, { method, target, headers, body, client }: HttpRequest): JsObject {
   const request = addEvents(realm, realm.object({ method, url: decode(target), httpVersion: '1.1' }));
-  request.properties.set('headers', realm.object(Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), decode(value)]))));
+  request.properties.set(
+    'headers',
+    realm.object(Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), decode(value)]))),
+  );
   request.properties.set('socket', realm.object({ remoteAddress: `::ffff:${client.replace(/:\d+$/, '')}` }));
   deliverBody(realm, request, body);
   return request;
@@ -201,7 +215,8 @@ interface Wanted {
 function* send(realm: Realm, { method, url: text, headers, body }: Wanted): Task<ClientResponse> {
   const { process } = realm;
   const url = parseUrl(toBytes(text));
-  if (url === undefined || !text.includes('://')) throw realm.error('TypeError', 'Invalid URL', { code: 'ERR_INVALID_URL' });
+  if (url === undefined || !text.includes('://'))
+    throw realm.error('TypeError', 'Invalid URL', { code: 'ERR_INVALID_URL' });
   const found = yield* resolveHost(process, url.host);
   if (!found.ok) {
     const code = found.why === 'unknown' ? 'ENOTFOUND' : 'EAI_AGAIN';
@@ -267,7 +282,12 @@ function startRequest(realm: Realm, { target, options, callback, endsItself }: S
   let body = '';
   const start = (): void => {
     const method = toText(realm, option('method') ?? 'GET');
-    const wanted = { method, url, headers: headersFrom(realm, option('headers')), body: body === '' ? undefined : body };
+    const wanted = {
+      method,
+      url,
+      headers: headersFrom(realm, option('headers')),
+      body: body === '' ? undefined : body,
+    };
     inBackground(
       realm,
       () => send(realm, wanted),
@@ -275,7 +295,9 @@ function startRequest(realm: Realm, { target, options, callback, endsItself }: S
         const message = addEvents(realm, realm.object({ statusCode: response.status, statusMessage: response.reason }));
         message.properties.set(
           'headers',
-          realm.object(Object.fromEntries(response.headers.map(([name, value]) => [name.toLowerCase(), decode(value)]))),
+          realm.object(
+            Object.fromEntries(response.headers.map(([name, value]) => [name.toLowerCase(), decode(value)])),
+          ),
         );
         realm.functions({ resume: (self) => self, setEncoding: (self) => self }, message);
         if (callback !== undefined) yield* realm.call(callback, request, [message]);
@@ -301,7 +323,8 @@ function startRequest(realm: Realm, { target, options, callback, endsItself }: S
 
 export function addFetch(realm: Realm): void {
   const fetch = (_: Value, [target, options]: readonly Value[]): Value => {
-    const option = (name: string): Value => (options instanceof JsObject ? getProperty(realm, options, name) : undefined);
+    const option = (name: string): Value =>
+      options instanceof JsObject ? getProperty(realm, options, name) : undefined;
     const promise = createPromise(realm);
     const body = option('body');
     const url = toText(realm, target);

@@ -51,9 +51,13 @@ export function* load(realm: Realm, name: string): Task<Value> {
     loaded.set(path, module);
     return module;
   }
-  throw realm.error('Error', `Cannot find module '${name}'\nRequire stack:\n- ${realm.place().replace(/:\d+:\d+$/, '')}`, {
-    code: 'MODULE_NOT_FOUND',
-  });
+  throw realm.error(
+    'Error',
+    `Cannot find module '${name}'\nRequire stack:\n- ${realm.place().replace(/:\d+:\d+$/, '')}`,
+    {
+      code: 'MODULE_NOT_FOUND',
+    },
+  );
 }
 
 function resolvePath(folder: string, name: string): string {
@@ -72,7 +76,8 @@ export function* importNames(
 ): Task<void> {
   const module = yield* load(realm, name);
   for (const { name: wanted, as } of names) {
-    const own = module instanceof JsObject && module.properties.has('default') ? module.properties.get('default') : module;
+    const own =
+      module instanceof JsObject && module.properties.has('default') ? module.properties.get('default') : module;
     const value = wanted === '*' ? module : wanted === 'default' ? own : getProperty(realm, module, wanted);
     scope.variables.set(as, { value, isConstant: true, isReady: true });
   }

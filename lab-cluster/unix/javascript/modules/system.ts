@@ -27,7 +27,12 @@ function checked<T>(realm: Realm, result: Attempt<T>, syscall: string, path: str
   if (result.ok) return result.value;
   const { error: code } = result;
   const text = errorText(code).toLowerCase();
-  throw realm.error('Error', `${code}: ${text}, ${syscall} '${path}'`, { errno: NUMBERS[code] ?? -5, code, syscall, path });
+  throw realm.error('Error', `${code}: ${text}, ${syscall} '${path}'`, {
+    errno: NUMBERS[code] ?? -5,
+    code,
+    syscall,
+    path,
+  });
 }
 
 function fileCalls(realm: Realm): Readonly<Record<string, Call>> {
@@ -39,12 +44,18 @@ function fileCalls(realm: Realm): Readonly<Record<string, Call>> {
   return {
     appendFile(_, [name, text]) {
       const before = files.readFile(toBytes(path(name)));
-      checked(realm, files.writeFile(toBytes(path(name)), (before.ok ? before.value : '') + bytes(text)), 'open', path(name));
+      checked(
+        realm,
+        files.writeFile(toBytes(path(name)), (before.ok ? before.value : '') + bytes(text)),
+        'open',
+        path(name),
+      );
     },
     mkdir(_, [name, options]) {
       const whole = toBytes(path(name));
       const isDeep = options instanceof JsObject && getProperty(realm, options, 'recursive') === true;
-      for (let at = whole.indexOf('/', 1); isDeep && at > 0; at = whole.indexOf('/', at + 1)) files.makeFolder(whole.slice(0, at));
+      for (let at = whole.indexOf('/', 1); isDeep && at > 0; at = whole.indexOf('/', at + 1))
+        files.makeFolder(whole.slice(0, at));
       if (!(isDeep && files.facts(whole).ok)) checked(realm, files.makeFolder(whole), 'mkdir', path(name));
     },
     readFile(_, [name, options]) {
@@ -52,11 +63,17 @@ function fileCalls(realm: Realm): Readonly<Record<string, Call>> {
       realm.hold(content.length);
       return isText(options) ? decode(content) : new JsBuffer(realm.prototypes.Buffer, content);
     },
-    readdir: (_, [name]) => realm.array(checked(realm, files.list(toBytes(path(name))), 'scandir', path(name)).map(decode)),
+    readdir: (_, [name]) =>
+      realm.array(checked(realm, files.list(toBytes(path(name))), 'scandir', path(name)).map(decode)),
     stat(_, [name]) {
       const facts = checked(realm, files.facts(toBytes(path(name))), 'stat', path(name));
       const made = realm.functions({ isDirectory: () => facts.type === 'folder', isFile: () => facts.type === 'file' });
-      for (const [key, value] of Object.entries({ size: facts.sizeBytes, mode: facts.mode, uid: facts.uid, gid: facts.gid }))
+      for (const [key, value] of Object.entries({
+        size: facts.sizeBytes,
+        mode: facts.mode,
+        uid: facts.uid,
+        gid: facts.gid,
+      }))
         made.properties.set(key, value);
       return made;
     },
@@ -74,14 +91,22 @@ function fileCalls(realm: Realm): Readonly<Record<string, Call>> {
 /** Node creates the errors for callbacks outside of the program, so their stack names no places in it. */
 function dropPlaces(error: Value): void {
   const stack = error instanceof JsObject ? error.properties.get('stack') : undefined;
-  if (error instanceof JsObject && typeof stack === 'string') error.properties.set('stack', stack.replace(/\n {4}at [^]*$/, ''));
+  if (error instanceof JsObject && typeof stack === 'string')
+    error.properties.set('stack', stack.replace(/\n {4}at [^]*$/, ''));
 }
 
 /** Each function in three forms: `readFileSync`, `readFile` with a callback, and `promises.readFile`. */
 export function fileModule(realm: Realm): JsObject {
   const calls = Object.entries(fileCalls(realm));
-  const module = realm.functions({ existsSync: (_, [name]) => realm.process.files.facts(toBytes(toText(realm, name))).ok });
-  const attempt = (call: Call, given: readonly Value[], done: (value: Value) => void, failed: (reason: Value) => void): void => {
+  const module = realm.functions({
+    existsSync: (_, [name]) => realm.process.files.facts(toBytes(toText(realm, name))).ok,
+  });
+  const attempt = (
+    call: Call,
+    given: readonly Value[],
+    done: (value: Value) => void,
+    failed: (reason: Value) => void,
+  ): void => {
     try {
       done(call(undefined, given) as Value);
     } catch (error) {
@@ -126,13 +151,19 @@ export function osModule(realm: Realm): JsObject {
   const made = realm.functions({
     arch: () => 'x64',
     cpus: () =>
-      realm.array(Array.from({ length: Math.max(1, Math.ceil(system.cpus)) }, () => realm.object({ model: 'kubelab', speed: 2400 }))),
+      realm.array(
+        Array.from({ length: Math.max(1, Math.ceil(system.cpus)) }, () =>
+          realm.object({ model: 'kubelab', speed: 2400 }),
+        ),
+      ),
     freemem: () => system.memory.limitBytes - system.memory.usedBytes,
     hostname: () => decode(system.hostname),
     loadavg: () => realm.array([0, 0, 0]),
     networkInterfaces: () =>
       realm.object({
-        eth0: realm.array(system.network.addresses.map((address) => realm.object({ address, family: 'IPv4', internal: false }))),
+        eth0: realm.array(
+          system.network.addresses.map((address) => realm.object({ address, family: 'IPv4', internal: false })),
+        ),
       }),
     platform: () => 'linux',
     release: () => '6.8.0-lab',
@@ -159,7 +190,8 @@ export function pathModule(realm: Realm): JsObject {
       toText(realm, text)
         .replace(/^.*\//, '')
         .replace(new RegExp(`${typeof end === 'string' ? end.replace(/\W/g, '\\$&') : '$^'}$`), ''),
-    dirname: (_, [text]) => toText(realm, text).replace(/(?:\/|^)[^/]*$/, '') || (toText(realm, text).startsWith('/') ? '/' : '.'),
+    dirname: (_, [text]) =>
+      toText(realm, text).replace(/(?:\/|^)[^/]*$/, '') || (toText(realm, text).startsWith('/') ? '/' : '.'),
     extname: (_, [text]) => /[^/](\.[^./]*)$/.exec(toText(realm, text))?.[1] ?? '',
     join: (_, given) =>
       normal(
@@ -168,7 +200,12 @@ export function pathModule(realm: Realm): JsObject {
           .join('/'),
       ),
     resolve: (_, given) =>
-      normal(texts(given).reduce((path, part) => (part.startsWith('/') ? part : `${path}/${part}`), decode(realm.process.folder))),
+      normal(
+        texts(given).reduce(
+          (path, part) => (part.startsWith('/') ? part : `${path}/${part}`),
+          decode(realm.process.folder),
+        ),
+      ),
   });
   made.properties.set('sep', '/');
   return made;
@@ -178,7 +215,9 @@ export function childProcessModule(realm: Realm): JsObject {
   const run = function* (command: string): Task<{ readonly output: string; readonly code: number }> {
     const { process } = realm;
     const { reader, writer } = process.system.createPipe();
-    const started = process.start(['sh', '-c', toBytes(command)], { descriptors: new Map<number, OpenFile>([[1, writer]]) });
+    const started = process.start(['sh', '-c', toBytes(command)], {
+      descriptors: new Map<number, OpenFile>([[1, writer]]),
+    });
     if (!started.ok) return { output: '', code: 127 };
     const output = yield* readAll(process, reader);
     return { output, code: yield* started.value.wait() };
@@ -187,7 +226,8 @@ export function childProcessModule(realm: Realm): JsObject {
     *exec(_, given) {
       const { output, code } = yield* run(toText(realm, given[0]));
       const callback = given.find((value) => value instanceof JsFunction);
-      const error = code === 0 ? null : realm.error('Error', `Command failed: ${toText(realm, given[0])}`, { code }).value;
+      const error =
+        code === 0 ? null : realm.error('Error', `Command failed: ${toText(realm, given[0])}`, { code }).value;
       if (callback !== undefined) realm.post(() => realm.call(callback, undefined, [error, decode(output), '']));
       return undefined;
     },
@@ -204,5 +244,7 @@ export function utilModule(realm: Realm): JsObject {
 }
 
 export function timersModule(realm: Realm): JsObject {
-  return realm.functions(Object.fromEntries([['setTimeout', (_: Value, [ms]: readonly Value[]) => delay(realm, Number(ms))]]));
+  return realm.functions(
+    Object.fromEntries([['setTimeout', (_: Value, [ms]: readonly Value[]) => delay(realm, Number(ms))]]),
+  );
 }

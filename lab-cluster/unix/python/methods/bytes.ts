@@ -6,7 +6,20 @@ import { isTask, PyBytes, type Value } from '../values.ts';
 import { argument, type Methods } from './methods.ts';
 import { textMethods } from './text.ts';
 
-const SHARED = ['count', 'endswith', 'find', 'lower', 'lstrip', 'replace', 'rstrip', 'split', 'splitlines', 'startswith', 'strip', 'upper'];
+const SHARED = [
+  'count',
+  'endswith',
+  'find',
+  'lower',
+  'lstrip',
+  'replace',
+  'rstrip',
+  'split',
+  'splitlines',
+  'startswith',
+  'strip',
+  'upper',
+];
 
 function bytes(self: Value): PyBytes {
   return self instanceof PyBytes ? self : raise('TypeError', 'descriptor requires bytes');

@@ -63,7 +63,10 @@ export const dictMethods: Methods = {
 /** Those of dict, without the ones that a Counter has in another form. */
 export const counterMethods: Methods = {
   ...Object.fromEntries(Object.entries(dictMethods).filter(([name]) => !['copy', 'fromkeys', 'update'].includes(name))),
-  copy: (_, self) => Object.assign(new Dict([...dict(self).entries.values()].map(({ key, value }) => [key, value])), { isCounter: true }),
+  copy: (_, self) =>
+    Object.assign(new Dict([...dict(self).entries.values()].map(({ key, value }) => [key, value])), {
+      isCounter: true,
+    }),
   most_common(call, self) {
     const count = Math.max(0, numberArgument(call, 0, 'n', Number.POSITIVE_INFINITY));
     return dict(self)

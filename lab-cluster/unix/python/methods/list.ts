@@ -29,7 +29,9 @@ export const listMethods: Methods = {
   },
   copy: (_, self) => [...items(self)],
   count: ({ run, given }, self) =>
-    BigInt((self instanceof Tuple ? self.items : items(self)).filter((item) => isEqual(run, item, given[0] ?? null)).length),
+    BigInt(
+      (self instanceof Tuple ? self.items : items(self)).filter((item) => isEqual(run, item, given[0] ?? null)).length,
+    ),
   *extend({ run, given }, self) {
     const added = yield* itemsOf(run, given[0] ?? null);
     run.hold(added.length * 8);

@@ -13,7 +13,11 @@ export interface Call {
 export type Methods = Readonly<Record<string, (call: Call, self: Value) => Value | Task<Value>>>;
 
 /** An argument by its position or name. */
-export function argument({ given, named }: Pick<Call, 'given' | 'named'>, position: number, name: string): Value | undefined {
+export function argument(
+  { given, named }: Pick<Call, 'given' | 'named'>,
+  position: number,
+  name: string,
+): Value | undefined {
   return given[position] ?? named.get(name);
 }
 
@@ -22,7 +26,12 @@ export function textArgument(call: Pick<Call, 'given' | 'named'>, position: numb
   return typeof value === 'string' ? value : raise('TypeError', `expected str, not ${typeName(value)}`);
 }
 
-export function numberArgument(call: Pick<Call, 'given' | 'named'>, position: number, name: string, standard?: number): number {
+export function numberArgument(
+  call: Pick<Call, 'given' | 'named'>,
+  position: number,
+  name: string,
+  standard?: number,
+): number {
   const value = argument(call, position, name);
   if ((value === undefined || value === null) && standard !== undefined) return standard;
   if (typeof value === 'bigint' || typeof value === 'number' || typeof value === 'boolean') return Number(value);

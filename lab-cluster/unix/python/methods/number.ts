@@ -4,7 +4,8 @@ import { PyBytes } from '../values.ts';
 import { type Methods, numberArgument, textArgument } from './methods.ts';
 
 export const numberMethods: Methods = {
-  bit_length: (_, self) => BigInt(self === 0n ? 0 : (Number(self) < 0 ? -BigInt(Number(self)) : BigInt(Number(self))).toString(2).length),
+  bit_length: (_, self) =>
+    BigInt(self === 0n ? 0 : (Number(self) < 0 ? -BigInt(Number(self)) : BigInt(Number(self))).toString(2).length),
   is_integer: (_, self) => typeof self !== 'number' || Number.isInteger(self),
   to_bytes(call, self) {
     const length = numberArgument(call, 0, 'length', 1);

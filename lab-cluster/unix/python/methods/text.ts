@@ -59,7 +59,11 @@ function split(call: Call, self: Value, isFromEnd: boolean): Value[] {
   const parts = partsOf(call, whole, isBlank ? /\s+/ : text(separator));
   call.run.hold(whole.length + parts.length * 56);
   if (most < 0 || parts.length <= most + 1) return parts;
-  if (isFromEnd) return [parts.slice(0, parts.length - most).join(isBlank ? ' ' : text(separator)), ...parts.slice(parts.length - most)];
+  if (isFromEnd)
+    return [
+      parts.slice(0, parts.length - most).join(isBlank ? ' ' : text(separator)),
+      ...parts.slice(parts.length - most),
+    ];
   if (!isBlank) return [...parts.slice(0, most), parts.slice(most).join(text(separator))];
   const head = new RegExp(`^(?:\\S+\\s+){${most}}`).exec(whole)?.[0] ?? '';
   return [...parts.slice(0, most), whole.slice(head.length)];
@@ -106,7 +110,8 @@ export const textMethods: Methods = {
   },
   endswith: (call, self) => affixes(call).some((end) => text(self).endsWith(end)),
   find: (call, self) => BigInt(find(call, self, false)),
-  format: ({ run, given, named }, self) => formatBraces(run, text(self), given, new Map(named), (value, path) => follow(run, value, path)),
+  format: ({ run, given, named }, self) =>
+    formatBraces(run, text(self), given, new Map(named), (value, path) => follow(run, value, path)),
   index(call, self) {
     const at = find(call, self, false);
     return at < 0 ? raise('ValueError', 'substring not found') : BigInt(at);
@@ -123,7 +128,8 @@ export const textMethods: Methods = {
   *join({ run, given }, self) {
     const items = yield* itemsOf(run, given[0] ?? null);
     const wrong = items.findIndex((item) => typeof item !== 'string');
-    if (wrong >= 0) raise('TypeError', `sequence item ${wrong}: expected str instance, ${typeName(items[wrong] ?? null)} found`);
+    if (wrong >= 0)
+      raise('TypeError', `sequence item ${wrong}: expected str instance, ${typeName(items[wrong] ?? null)} found`);
     const joined = items.map(text).join(text(self));
     run.hold(joined.length);
     return joined;
@@ -132,7 +138,8 @@ export const textMethods: Methods = {
   lower: (_, self) => text(self).toLowerCase(),
   lstrip: (call, self) => strip(call, self, 'start'),
   partition: (call, self) => partition(call, self, false),
-  removeprefix: (call, self) => (text(self).startsWith(textArgument(call, 0)) ? text(self).slice(textArgument(call, 0).length) : self),
+  removeprefix: (call, self) =>
+    text(self).startsWith(textArgument(call, 0)) ? text(self).slice(textArgument(call, 0).length) : self,
   removesuffix(call, self) {
     const end = textArgument(call, 0);
     return end !== '' && text(self).endsWith(end) ? text(self).slice(0, -end.length) : self;
@@ -140,7 +147,10 @@ export const textMethods: Methods = {
   replace(call, self) {
     const [from, to, most] = [textArgument(call, 0), textArgument(call, 1), numberArgument(call, 2, 'count', -1)];
     const parts = partsOf(call, text(self), from);
-    const made = most < 0 || parts.length <= most + 1 ? parts.join(to) : [...parts.slice(0, most), parts.slice(most).join(from)].join(to);
+    const made =
+      most < 0 || parts.length <= most + 1
+        ? parts.join(to)
+        : [...parts.slice(0, most), parts.slice(most).join(from)].join(to);
     call.run.hold(made.length);
     return made;
   },
@@ -153,12 +163,16 @@ export const textMethods: Methods = {
   splitlines(call, self) {
     if (text(self).length > MAX_ITEMS) partsOf(call, text(self), '\n');
     const lines = [...(text(self).match(/[^\n]*\n|[^\n]+/g) ?? [])];
-    return truthOf(call.run, argument(call, 0, 'keepends') ?? false) ? lines : lines.map((line) => line.replace(/\r?\n$/, ''));
+    return truthOf(call.run, argument(call, 0, 'keepends') ?? false)
+      ? lines
+      : lines.map((line) => line.replace(/\r?\n$/, ''));
   },
   startswith: (call, self) => affixes(call).some((start) => text(self).startsWith(start)),
   strip: (call, self) => strip(call, self, 'both'),
   swapcase: (call, self) =>
-    boundedText(call, self).replace(/\p{L}/gu, (letter) => (letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase())),
+    boundedText(call, self).replace(/\p{L}/gu, (letter) =>
+      letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase(),
+    ),
   title: (call, self) =>
     boundedText(call, self).replace(/\p{L}+/gu, (word) => word.slice(0, 1).toUpperCase() + word.slice(1).toLowerCase()),
   translate(call, self) {

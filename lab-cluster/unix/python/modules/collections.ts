@@ -8,7 +8,9 @@ import { Dict, type Module } from '../values.ts';
 export function collectionsModule(run: Interpreter): Module {
   return defineModule(run, '_collections', {
     defaultdict({ given: [standard = null, first] }) {
-      const dict = new Dict(first instanceof Dict ? [...first.entries.values()].map(({ key, value }) => [key, value]) : []);
+      const dict = new Dict(
+        first instanceof Dict ? [...first.entries.values()].map(({ key, value }) => [key, value]) : [],
+      );
       if (standard !== null) dict.standard = standard;
       return dict;
     },

@@ -25,7 +25,9 @@ interface Style {
 
 function quote(text: string, isAscii: boolean): string {
   const quoted = JSON.stringify(text);
-  return isAscii ? quoted.replace(/[\x7f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`) : quoted;
+  return isAscii
+    ? quoted.replace(/[\x7f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    : quoted;
 }
 
 function write(run: Interpreter, value: Value, style: Style, level: string): string {
@@ -34,7 +36,9 @@ function write(run: Interpreter, value: Value, style: Style, level: string): str
   if (typeof value === 'number' && !Number.isFinite(value) && !style.allowsNan)
     raise('ValueError', 'Out of range float values are not JSON compliant');
   if (typeof value === 'number')
-    return Number.isFinite(value) ? floatText(value) : ({ nan: 'NaN', inf: 'Infinity', '-inf': '-Infinity' }[floatText(value)] ?? 'NaN');
+    return Number.isFinite(value)
+      ? floatText(value)
+      : ({ nan: 'NaN', inf: 'Infinity', '-inf': '-Infinity' }[floatText(value)] ?? 'NaN');
   const inner = level + style.indent;
   const block = (parts: readonly string[], open: string, close: string): string => {
     if (parts.length === 0) return open + close;
@@ -88,7 +92,12 @@ function dumps({ run, given, named }: Call): string {
   return text;
 }
 
-const decodeError = new PyClass('JSONDecodeError', [exceptions.get('ValueError') as PyClass], new Map(), 'json.decoder');
+const decodeError = new PyClass(
+  'JSONDecodeError',
+  [exceptions.get('ValueError') as PyClass],
+  new Map(),
+  'json.decoder',
+);
 
 /** JavaScript's parser loses the difference between 1 and 1.0, so numbers are marked first. */
 function loads(text: string): Value {
@@ -109,7 +118,9 @@ function loads(text: string): Value {
 function messageAt(text: string, at: number): string {
   const before = text.slice(0, at).trimEnd();
   if (/[{,]$/.test(before) && !/^["}]/.test(text.slice(at)))
-    return before.endsWith('{') || /[^\]]*\{[^}]*,$/.test(before) ? 'Expecting property name enclosed in double quotes' : 'Expecting value';
+    return before.endsWith('{') || /[^\]]*\{[^}]*,$/.test(before)
+      ? 'Expecting property name enclosed in double quotes'
+      : 'Expecting value';
   return before !== '' && !/[[:,]$/.test(before) ? "Expecting ',' delimiter" : 'Expecting value';
 }
 
@@ -169,7 +180,9 @@ export function randomModule(run: Interpreter): Module {
   const below = (count: number): number => run.process.system.rng.below(count);
   const fraction = (): number => below(2 ** 30) / 2 ** 30;
   const pick = (items: readonly Value[]): Value =>
-    items.length === 0 ? raise('IndexError', 'Cannot choose from an empty sequence') : (items[below(items.length)] ?? null);
+    items.length === 0
+      ? raise('IndexError', 'Cannot choose from an empty sequence')
+      : (items[below(items.length)] ?? null);
   const shuffled = (items: readonly Value[]): Value[] => {
     const left = [...items];
     // Taking an item out of the middle is slow in a long list, so the last item fills the gap there.
@@ -194,13 +207,19 @@ export function randomModule(run: Interpreter): Module {
     },
     gauss: (call) =>
       numberArgument(call, 0, 'mu', 0) +
-      numberArgument(call, 1, 'sigma', 1) * Math.sqrt(-2 * Math.log(1 - fraction())) * Math.cos(2 * Math.PI * fraction()),
-    randint: (call) => BigInt(numberArgument(call, 0, 'a') + below(numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a') + 1)),
+      numberArgument(call, 1, 'sigma', 1) *
+        Math.sqrt(-2 * Math.log(1 - fraction())) *
+        Math.cos(2 * Math.PI * fraction()),
+    randint: (call) =>
+      BigInt(numberArgument(call, 0, 'a') + below(numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a') + 1)),
     random: fraction,
     randrange: (call) =>
       call.given.length < 2
         ? BigInt(below(numberArgument(call, 0, 'stop')))
-        : BigInt(numberArgument(call, 0, 'start') + below(numberArgument(call, 1, 'stop') - numberArgument(call, 0, 'start'))),
+        : BigInt(
+            numberArgument(call, 0, 'start') +
+              below(numberArgument(call, 1, 'stop') - numberArgument(call, 0, 'start')),
+          ),
     *sample(call) {
       return shuffled(yield* itemsOf(run, call.given[0] ?? null)).slice(0, numberArgument(call, 1, 'k'));
     },
@@ -213,7 +232,8 @@ export function randomModule(run: Interpreter): Module {
       if (Array.isArray(list)) replaceItems(list, shuffled(list));
       return null;
     },
-    uniform: (call) => numberArgument(call, 0, 'a') + fraction() * (numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a')),
+    uniform: (call) =>
+      numberArgument(call, 0, 'a') + fraction() * (numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a')),
   });
 }
 
@@ -249,7 +269,8 @@ export function mathModule(run: Interpreter): Module {
       },
       isqrt: (call) => BigInt(Math.floor(Math.sqrt(numberArgument(call, 0, 'n')))),
       log: (call) =>
-        Math.log(numberArgument(call, 0, 'x')) / (argument(call, 1, 'base') === undefined ? 1 : Math.log(numberArgument(call, 1, 'base'))),
+        Math.log(numberArgument(call, 0, 'x')) /
+        (argument(call, 1, 'base') === undefined ? 1 : Math.log(numberArgument(call, 1, 'base'))),
     },
     { pi: Math.PI, e: Math.E, inf: Infinity, nan: Number.NaN },
   );
@@ -261,7 +282,8 @@ export function base64Module(run: Interpreter): Module {
     return input;
   };
   return defineModule(run, 'base64', {
-    b64decode: ({ given: [text = null] }) => new PyBytes(latinOfBase64(checked(text instanceof PyBytes ? text.data : plain(text)))),
+    b64decode: ({ given: [text = null] }) =>
+      new PyBytes(latinOfBase64(checked(text instanceof PyBytes ? text.data : plain(text)))),
     b64encode: ({ given: [data = null] }) =>
       data instanceof PyBytes
         ? new PyBytes(base64OfLatin(checked(data.data)))

@@ -22,7 +22,8 @@ function facts({ run, given, named }: Call): FileFacts | undefined {
 
 function join({ given }: Call): string {
   let path = '';
-  for (const part of given.map(String)) path = part.startsWith('/') || path === '' ? part : `${path.replace(/\/$/, '')}/${part}`;
+  for (const part of given.map(String))
+    path = part.startsWith('/') || path === '' ? part : `${path.replace(/\/$/, '')}/${part}`;
   return path;
 }
 
@@ -41,11 +42,17 @@ const endOf = (path: string): string => /(?<=[^.])\.[^.]*$/.exec(fileName(path))
 
 const pathFunctions: Functions = {
   abspath: (call) =>
-    normal(textArgument(call, 0).startsWith('/') ? textArgument(call, 0) : `${toText(call.run.process.folder)}/${textArgument(call, 0)}`),
+    normal(
+      textArgument(call, 0).startsWith('/')
+        ? textArgument(call, 0)
+        : `${toText(call.run.process.folder)}/${textArgument(call, 0)}`,
+    ),
   basename: (call) => fileName(textArgument(call, 0)),
-  dirname: (call) => textArgument(call, 0).replace(/(?:(?<!\/)\/+|^)[^/]*$/, '') || (textArgument(call, 0).startsWith('/') ? '/' : ''),
+  dirname: (call) =>
+    textArgument(call, 0).replace(/(?:(?<!\/)\/+|^)[^/]*$/, '') || (textArgument(call, 0).startsWith('/') ? '/' : ''),
   exists: (call) => facts(call) !== undefined,
-  getsize: (call) => BigInt(checked(call.run.process.files.facts(toBytes(textArgument(call, 0))), textArgument(call, 0)).sizeBytes),
+  getsize: (call) =>
+    BigInt(checked(call.run.process.files.facts(toBytes(textArgument(call, 0))), textArgument(call, 0)).sizeBytes),
   isdir: (call) => facts(call)?.type === 'folder',
   isfile: (call) => facts(call)?.type === 'file',
   join,
@@ -97,11 +104,17 @@ const functions: Functions = {
     throw new PyError(createException('SystemExit', ...given));
   },
   chdir(call) {
-    call.run.process.folder = checked(call.run.process.files.resolve(toBytes(textArgument(call, 0))), textArgument(call, 0));
+    call.run.process.folder = checked(
+      call.run.process.files.resolve(toBytes(textArgument(call, 0))),
+      textArgument(call, 0),
+    );
     return null;
   },
   chmod(call) {
-    checked(call.run.process.files.changeMode(toBytes(textArgument(call, 0)), numberArgument(call, 1, 'mode')), textArgument(call, 0));
+    checked(
+      call.run.process.files.changeMode(toBytes(textArgument(call, 0)), numberArgument(call, 1, 'mode')),
+      textArgument(call, 0),
+    );
     return null;
   },
   cpu_count: ({ run }) => BigInt(Math.max(1, Math.ceil(run.process.system.cpus))),
@@ -120,7 +133,9 @@ const functions: Functions = {
   getppid: ({ run }) => BigInt(run.process.parentPid),
   getuid: ({ run }) => BigInt(run.process.uid),
   kill(call) {
-    checked(call.run.process.system.kill(numberArgument(call, 0, 'pid'), signalOf(call.given[1] ?? null), call.run.process));
+    checked(
+      call.run.process.system.kill(numberArgument(call, 0, 'pid'), signalOf(call.given[1] ?? null), call.run.process),
+    );
     return null;
   },
   listdir(call) {
@@ -138,7 +153,10 @@ const functions: Functions = {
     return null;
   },
   rename(call) {
-    checked(call.run.process.files.rename(toBytes(textArgument(call, 0)), toBytes(textArgument(call, 1))), textArgument(call, 0));
+    checked(
+      call.run.process.files.rename(toBytes(textArgument(call, 0)), toBytes(textArgument(call, 1))),
+      textArgument(call, 0),
+    );
     return null;
   },
   rmdir(call) {
@@ -147,7 +165,14 @@ const functions: Functions = {
   },
   stat(call) {
     const found = checked(call.run.process.files.facts(toBytes(textArgument(call, 0))), textArgument(call, 0));
-    const type = { file: 0o100000, folder: 0o040000, link: 0o120000, device: 0o020000, pipe: 0o010000, socket: 0o140000 }[found.type];
+    const type = {
+      file: 0o100000,
+      folder: 0o040000,
+      link: 0o120000,
+      device: 0o020000,
+      pipe: 0o010000,
+      socket: 0o140000,
+    }[found.type];
     return record('stat_result', {
       st_mode: BigInt(type | found.mode),
       st_uid: BigInt(found.uid),

@@ -15,7 +15,8 @@ function compile(source: string, flags: string): RegExp {
   const key = `${flags}/${source}`;
   const found = known.get(key);
   if (found !== undefined) return found;
-  if (isRiskyPattern(source)) throw new NotSimulated(`the regular expression ${source}, whose groups repeat repetitions,`);
+  if (isRiskyPattern(source))
+    throw new NotSimulated(`the regular expression ${source}, whose groups repeat repetitions,`);
   const own = source
     .replace(/\(\?P<(\w+)>/g, '(?<$1>')
     .replace(/\(\?P=(\w+)\)/g, '\\k<$1>')

@@ -19,7 +19,12 @@ import { checked, systemError } from '../system-errors.ts';
 import { Dict, Instance, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
 
 const systemErrorClass = exceptions.get('OSError');
-const nameError = new PyClass('gaierror', systemErrorClass === undefined ? [] : [systemErrorClass], new Map(), 'socket');
+const nameError = new PyClass(
+  'gaierror',
+  systemErrorClass === undefined ? [] : [systemErrorClass],
+  new Map(),
+  'socket',
+);
 
 class Socket extends Instance {
   connection: Connection | undefined;
@@ -48,7 +53,8 @@ function connectionOf(self: Value): Connection {
 function* addressOf({ process }: Interpreter, host: string): Task<string> {
   const found = yield* resolveHost(process, toBytes(host === '' ? '0.0.0.0' : host));
   if (found.ok) return found.address;
-  const [number, text] = found.why === 'unknown' ? [-2n, 'Name or service not known'] : [-3n, 'Temporary failure in name resolution'];
+  const [number, text] =
+    found.why === 'unknown' ? [-2n, 'Name or service not known'] : [-3n, 'Temporary failure in name resolution'];
   throw new PyError(createException(nameError, number, text));
 }
 
@@ -59,7 +65,9 @@ function* limited<T>(run: Interpreter, ms: number | undefined, task: Task<T>): T
 }
 
 function hostAndPort(value: Value): readonly [string, number] {
-  return value instanceof Tuple ? [plain(value.items[0]), Number(value.items[1])] : raise('TypeError', 'AF_INET address must be tuple');
+  return value instanceof Tuple
+    ? [plain(value.items[0]), Number(value.items[1])]
+    : raise('TypeError', 'AF_INET address must be tuple');
 }
 
 function pair(address: string): Tuple {
@@ -99,7 +107,8 @@ const methods: Methods = {
   *accept({ run }, self) {
     const { listener } = socketOf(self);
     if (listener === undefined) throw systemError('EINVAL');
-    const accept = (): Task<Connection | undefined> => (socketOf(self).requiresTls ? acceptSecure(listener) : listener.accept());
+    const accept = (): Task<Connection | undefined> =>
+      socketOf(self).requiresTls ? acceptSecure(listener) : listener.accept();
     let connection = yield* accept();
     while (connection === undefined && !listener.isClosed) {
       yield* run.handleSignals();
@@ -120,7 +129,8 @@ const methods: Methods = {
     socket.connection?.close();
     socket.listener?.close();
     if (run.process.serves === socket.connection?.carries) run.process.serves = undefined;
-    for (const [number, file] of run.process.descriptors) if (file === socket.connection) run.process.descriptors.delete(number);
+    for (const [number, file] of run.process.descriptors)
+      if (file === socket.connection) run.process.descriptors.delete(number);
     return null;
   },
   connect,
@@ -148,7 +158,8 @@ const methods: Methods = {
     keepSocket(run.process, socket.listener);
     return null;
   },
-  makefile: ({ run, given }, self) => createFile(run, readBy(run.process, connectionOf(self)), `${plain(given[0] ?? 'r')}+`),
+  makefile: ({ run, given }, self) =>
+    createFile(run, readBy(run.process, connectionOf(self)), `${plain(given[0] ?? 'r')}+`),
   *recv(call, self) {
     const { timeoutMs } = socketOf(self);
     const connection = readBy(call.run.process, connectionOf(self));
@@ -171,7 +182,12 @@ const methods: Methods = {
 };
 
 export function socketModule(run: Interpreter): Module {
-  const type = defineClass(run, 'socket', { ...methods, sendall: methods['send'] ?? (() => null) }, { module: 'socket' });
+  const type = defineClass(
+    run,
+    'socket',
+    { ...methods, sendall: methods['send'] ?? (() => null) },
+    { module: 'socket' },
+  );
   const create = (): Socket => new Socket(type);
   const hostname = toText(run.process.system.hostname);
   return defineModule(
@@ -228,11 +244,16 @@ export function requestModule(run: Interpreter): Module {
       if (server !== undefined && server.certificate?.isPublic !== true && isTrusted !== true) {
         close();
         throw new PyError(
-          createException('OSError', '[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: unable to get local issuer certificate'),
+          createException(
+            'OSError',
+            '[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: unable to get local issuer certificate',
+          ),
         );
       }
       const given =
-        headers instanceof Dict ? [...headers.entries.values()].map(({ key, value }) => [plain(key), plain(value)] as const) : [];
+        headers instanceof Dict
+          ? [...headers.entries.values()].map(({ key, value }) => [plain(key), plain(value)] as const)
+          : [];
       const data = body instanceof PyBytes ? body.data : undefined;
       const length = data === undefined ? [] : [['Content-Length', String(data.length)] as const];
       const reply = yield* limited(
@@ -241,7 +262,13 @@ export function requestModule(run: Interpreter): Module {
         exchange(connection, {
           method: plain(method),
           target: url.target,
-          headers: [['Accept-Encoding', 'identity'], ...length, ['Host', hostWithPort(url)], ...given, ['Connection', 'close']],
+          headers: [
+            ['Accept-Encoding', 'identity'],
+            ...length,
+            ['Host', hostWithPort(url)],
+            ...given,
+            ['Connection', 'close'],
+          ],
           ...(data === undefined ? {} : { body: data }),
         }),
       );
@@ -249,7 +276,12 @@ export function requestModule(run: Interpreter): Module {
       if (!reply.ok) return raise('ConnectionResetError', 'Remote end closed connection without response');
       const { response } = reply;
       run.hold(response.body.length);
-      return new Tuple([BigInt(response.status), response.reason, new Dict(response.headers), new PyBytes(response.body)]);
+      return new Tuple([
+        BigInt(response.status),
+        response.reason,
+        new Dict(response.headers),
+        new PyBytes(response.body),
+      ]);
     },
   });
 }

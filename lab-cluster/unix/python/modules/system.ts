@@ -132,7 +132,9 @@ export function signalModule(run: Interpreter): Module {
     {
       signal(call) {
         const [number = null, handler = null] = call.given;
-        const name = SIGNALS.find(([, known]) => BigInt(known) === number)?.[0] ?? raise('ValueError', 'signal number out of range');
+        const name =
+          SIGNALS.find(([, known]) => BigInt(known) === number)?.[0] ??
+          raise('ValueError', 'signal number out of range');
         if (typeof handler === 'bigint') run.process.onSignal(name, handler === 0n ? 'default' : 'ignore');
         else run.onSignal(name, () => run.call(handler, [number, null]));
         return null;
@@ -183,7 +185,9 @@ export function threadModule(run: Interpreter, report: (error: PyError) => Task<
   };
   return defineModule(run, '_thread', {
     *start({ given: [target = null, given = null, named = null, isDaemon = false] }) {
-      const names = new Map(named instanceof Dict ? [...named.entries.values()].map(({ key, value }) => [plain(key), value]) : []);
+      const names = new Map(
+        named instanceof Dict ? [...named.entries.values()].map(({ key, value }) => [plain(key), value]) : [],
+      );
       const task = attempt(target, yield* itemsOf(run, given), names);
       const child = run.process.fork((thread) => asThread(run, thread, task), { isThread: true });
       run.threads.push({ child, isDaemon: isDaemon === true });
@@ -201,7 +205,12 @@ export function threadModule(run: Interpreter, report: (error: PyError) => Task<
 }
 
 /** Kills the program if it is too slow. Its children may keep the pipes open after that, so a thread reads them. */
-function* endsInTime(run: Interpreter, program: Child, communicate: (reader: Process) => Task<number>, seconds: number): Task<boolean> {
+function* endsInTime(
+  run: Interpreter,
+  program: Child,
+  communicate: (reader: Process) => Task<number>,
+  seconds: number,
+): Task<boolean> {
   const reader = run.process.fork(communicate, { isThread: true });
   const isRunning = (): boolean => reader.isRunning || program.isRunning;
   yield* waitWhile(run, isRunning, seconds);
@@ -240,11 +249,16 @@ export function processModule(run: Interpreter): Module {
       if (input !== null) descriptors.set(0, pipes[0].reader);
       if (stdout !== null) descriptors.set(1, pipes[1].writer);
       if (stderr !== null)
-        descriptors.set(2, stderr === STDOUT ? (descriptors.get(1) ?? process.descriptors.get(1) ?? EMPTY) : pipes[2].writer);
+        descriptors.set(
+          2,
+          stderr === STDOUT ? (descriptors.get(1) ?? process.descriptors.get(1) ?? EMPTY) : pipes[2].writer,
+        );
       const variables =
         environment instanceof Dict
           ? {
-              environment: new Map([...environment.entries.values()].map(({ key, value }) => [toBytes(plain(key)), toBytes(plain(value))])),
+              environment: new Map(
+                [...environment.entries.values()].map(({ key, value }) => [toBytes(plain(key)), toBytes(plain(value))]),
+              ),
             }
           : {};
       const started = process.start(argv.map(toBytes), {

@@ -1,4 +1,5 @@
-// `agnhost webhook`: an admission webhook whose path says what it does. Clients rely on the real program's markers and messages.
+// `agnhost webhook`: an admission webhook whose path says what it does. Clients rely on the real program's markers and
+// messages.
 // Simplified: the real /mutating-pods and /pods/attach act only on a pod with one fixed name. These act on every pod.
 import { encodeBase64 } from '../../../base/text/base64.ts';
 import { REVIEW_FLAGS, type Reviewer, serveReviews } from './review-server.ts';
@@ -34,11 +35,16 @@ export const webhook = defineSubcommand({
     const reviewers = new Map<string, Reviewer<Request>>([
       ['/always-allow-delay-5s', allowLate],
       ['/always-deny', atOnce(() => denied('this webhook denies all requests'))],
-      ['/add-label', atOnce(({ object }) => adding('/metadata/labels', { ...object?.metadata?.labels, 'added-label': 'yes' }))],
+      [
+        '/add-label',
+        atOnce(({ object }) => adding('/metadata/labels', { ...object?.metadata?.labels, 'added-label': 'yes' })),
+      ],
       ['/pods', judgePod],
       [
         '/pods/attach',
-        atOnce(({ name, object }) => (object?.stdin === true ? denied(`attaching to pod '${name}' is not allowed`) : ALLOWED)),
+        atOnce(({ name, object }) =>
+          object?.stdin === true ? denied(`attaching to pod '${name}' is not allowed`) : ALLOWED,
+        ),
       ],
       ['/mutating-pods', injecting('initContainers', 'webhook-added-init-container', 'webhook-added-image')],
       ['/mutating-pods-sidecar', injecting('containers', 'webhook-added-sidecar', flags['sidecar-image'])],
@@ -48,7 +54,9 @@ export const webhook = defineSubcommand({
       ['/mutating-custom-resource', atOnce(addNextStage)],
       [
         '/crd',
-        atOnce(({ object }) => (object?.metadata?.labels?.[MARKER] === UNWANTED ? denied('the crd contains unwanted label') : ALLOWED)),
+        atOnce(({ object }) =>
+          object?.metadata?.labels?.[MARKER] === UNWANTED ? denied('the crd contains unwanted label') : ALLOWED,
+        ),
       ],
     ]);
     return serveReviews(process, flags, reviewers);
@@ -71,9 +79,13 @@ const judgePod: Reviewer<Request> = function* ({ object }, worker) {
 /** These verdicts have a reason and no message. */
 function judgingData(noun: string, part: string): Reviewer<Request> {
   return atOnce(({ operation, object, oldObject }) => {
-    if (object?.data?.[MARKER] === UNWANTED) return { allowed: false, status: { reason: `the ${noun} contains unwanted ${part}` } };
+    if (object?.data?.[MARKER] === UNWANTED)
+      return { allowed: false, status: { reason: `the ${noun} contains unwanted ${part}` } };
     if (operation !== 'DELETE' || oldObject?.data?.[MARKER] !== 'webhook-nondeletable') return ALLOWED;
-    return { allowed: false, status: { reason: `the ${noun} cannot be deleted because it contains unwanted key and value` } };
+    return {
+      allowed: false,
+      status: { reason: `the ${noun} cannot be deleted because it contains unwanted key and value` },
+    };
   });
 }
 
@@ -87,7 +99,9 @@ function injecting(list: 'containers' | 'initContainers', name: string, image: s
   return atOnce(({ object }) => {
     if (image === '') return denied('this path needs the flag --sidecar-image');
     const present = object?.spec?.[list] ?? [];
-    return present.some((each) => each.name === name) ? ALLOWED : adding(`/spec/${list}`, [...present, { name, image }]);
+    return present.some((each) => each.name === name)
+      ? ALLOWED
+      : adding(`/spec/${list}`, [...present, { name, image }]);
   });
 }
 

@@ -1,17 +1,25 @@
-// Tests the subcommands of agnhost in one container. components/node/images/test-images.slow.test.ts has those that need a cluster.
+// Tests the subcommands of agnhost in one container. components/node/images/test-images.slow.test.ts has those that
+// need a cluster.
 import { expect, test } from 'vitest';
 import { runCommand } from '../../testing.ts';
 import { agnhost } from './agnhost.ts';
 
 function shell(script: string): string {
-  const files = { '/etc/resolv.conf': 'search a.test b.test\nnameserver 10.0.0.1\n', '/etc/hosts': '127.0.0.1 localhost\n' };
+  const files = {
+    '/etc/resolv.conf': 'search a.test b.test\nnameserver 10.0.0.1\n',
+    '/etc/hosts': '127.0.0.1 localhost\n',
+  };
   const start = 'exec 2>&1; start() { agnhost "$@" >>log 2>&1 & sleep 0.1; }';
   return runCommand(['sh', '-c', `${start}; ${script}`], { tools: [agnhost], files, folder: '/tmp' }).stdout;
 }
 
 test.each([
   ['rejects an unknown flag', 'agnhost netexec --port=1; echo $?', 'Error: unknown flag: --port\n1\n'],
-  ['rejects a wrong number', 'agnhost netexec --http-port=x 2>&1 | cut -d: -f2', ' invalid argument "x" for "--http-port" flag\n'],
+  [
+    'rejects a wrong number',
+    'agnhost netexec --http-port=x 2>&1 | cut -d: -f2',
+    ' invalid argument "x" for "--http-port" flag\n',
+  ],
   [
     'prints how names resolve',
     'agnhost dns-suffix; agnhost dns-server-list; agnhost etc-hosts',
@@ -33,7 +41,11 @@ test.each([
     'start mounttest --file_content_in_loop=f --retry_time=4; printf a >f; wait $! && cat log',
     'Error reading file f: open f: no such file or directory, retrying\ncontent of file "f": a\n',
   ],
-  ['spreads numbered lines over a time', "agnhost logs-generator -t 2 -d 6s 2>&1 | awk '{print substr($2,7,2), $5}'", '00 0\n03 1\n'],
+  [
+    'spreads numbered lines over a time',
+    "agnhost logs-generator -t 2 -d 6s 2>&1 | awk '{print substr($2,7,2), $5}'",
+    '00 0\n03 1\n',
+  ],
   ['logs requests', "start netexec; curl -s 'localhost:8080/echo?msg=a'; grep -o 'GET.*' log", 'aGET /echo?msg=a\n'],
   [
     'serves during a delayed shutdown',
@@ -47,14 +59,22 @@ test.each([
     "SERVE_TLS_PORT_443='<b>a</b>' start porter; curl -sk -w ' %{content_type}' https://localhost",
     '<b>a</b> text/html; charset=utf-8',
   ],
-  ['names the method', 'SERVE_PORT_80=a start porter --json-response; curl -s -XPUT localhost', '{"Method":"PUT","Body":"a"}'],
+  [
+    'names the method',
+    'SERVE_PORT_80=a start porter --json-response; curl -s -XPUT localhost',
+    '{"Method":"PUT","Body":"a"}',
+  ],
   ['serves its name over UDP', 'start serve-hostname --http=false --udp; echo a | nc -u -w1 localhost 9376', 'test'],
   [
     'counts callers',
     `start nettest; curl -so out -d '{"Source":"a"}' localhost:8080/write; curl -s localhost:8080/read | jq -c .Received`,
     '{"a":1}\n',
   ],
-  ['needs the certificate of a webhook', "agnhost webhook --tls-cert-file=c 2>&1 | cut -d']' -f2", ' open c: no such file or directory\n'],
+  [
+    'needs the certificate of a webhook',
+    "agnhost webhook --tls-cert-file=c 2>&1 | cut -d']' -f2",
+    ' open c: no such file or directory\n',
+  ],
 ])('agnhost %s', (_, script, expected) => {
   expect(shell(script)).toBe(expected);
 });
@@ -63,7 +83,9 @@ function review(subcommand: string, path: string, request: object): unknown {
   const body = JSON.stringify({ request: { uid: 'u', ...request } });
   const start = `start ${subcommand} --tls-cert-file=/localhost.crt --tls-private-key-file=/localhost.key`;
   const text = shell(`${start}; curl -sk --json '${body}' https://localhost${path} | jq .response`);
-  return JSON.parse(text, (key, value: unknown) => (key === 'patch' ? (JSON.parse(atob(String(value))) as unknown) : value));
+  return JSON.parse(text, (key, value: unknown) =>
+    key === 'patch' ? (JSON.parse(atob(String(value))) as unknown) : value,
+  );
 }
 
 const marked = (value: string): object => ({ 'webhook-e2e-test': value });
@@ -71,12 +93,24 @@ const marked = (value: string): object => ({ 'webhook-e2e-test': value });
 test.each([
   ['/always-deny', {}, { uid: 'u', allowed: false }],
   ['/pods', { object: {} }, { allowed: true }],
-  ['/pods', { object: { metadata: { labels: marked('webhook-disallow') } } }, { status: { message: 'the pod contains unwanted label;' } }],
+  [
+    '/pods',
+    { object: { metadata: { labels: marked('webhook-disallow') } } },
+    { status: { message: 'the pod contains unwanted label;' } },
+  ],
   ['/pods/attach', { name: 'web', object: { stdin: true } }, { allowed: false }],
   ['/configmaps', { operation: 'UPDATE', oldObject: { data: marked('webhook-nondeletable') } }, { allowed: true }],
   ['/configmaps', { operation: 'DELETE', oldObject: { data: marked('webhook-nondeletable') } }, { allowed: false }],
-  ['/add-label', { object: { metadata: { labels: { a: 'b' } } } }, { patch: [{ value: { a: 'b', 'added-label': 'yes' } }] }],
-  ['/mutating-configmaps', { object: { data: { 'mutation-stage-1': 'yes' } } }, { patch: [{ path: '/data/mutation-stage-2' }] }],
+  [
+    '/add-label',
+    { object: { metadata: { labels: { a: 'b' } } } },
+    { patch: [{ value: { a: 'b', 'added-label': 'yes' } }] },
+  ],
+  [
+    '/mutating-configmaps',
+    { object: { data: { 'mutation-stage-1': 'yes' } } },
+    { patch: [{ path: '/data/mutation-stage-2' }] },
+  ],
   ['/mutating-pods', { object: {} }, { patch: [{ path: '/spec/initContainers' }] }],
 ])('the webhook at %s judges %j', (path, request, response) => {
   expect(review('webhook', path, request)).toMatchObject(response);

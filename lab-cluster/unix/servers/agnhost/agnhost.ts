@@ -1,4 +1,5 @@
-// agnhost: the tool of the Kubernetes tests. Its command line says what it does: netexec, serve-hostname, porter, pause …
+// agnhost: the tool of the Kubernetes tests. Its command line says what it does: netexec, serve-hostname, porter, pause
+// …
 import { pflagProblem, scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes } from '../../program.ts';
 import { defineServer } from '../../tool.ts';
@@ -10,7 +11,15 @@ import { issuerDiscovery } from './issuer-discovery.ts';
 import { mounttest } from './mounttest.ts';
 import { netexec } from './netexec.ts';
 import { nettest } from './nettest.ts';
-import { connect, dnsServerList, dnsSuffix, entrypointTester, etcHosts, logsGenerator, pause } from './small-commands.ts';
+import {
+  connect,
+  dnsServerList,
+  dnsSuffix,
+  entrypointTester,
+  etcHosts,
+  logsGenerator,
+  pause,
+} from './small-commands.ts';
 import { liveness, porter, serveHostname, testWebserver } from './small-servers.ts';
 import type { Flags, Subcommand } from './subcommand.ts';
 
@@ -51,7 +60,10 @@ export const agnhost = defineServer({
       return 1;
     }
     // The image serve_hostname has an older program, whose long flags need only one dash.
-    const line = readLine(subcommand, subcommand === serveHostname ? words.map((word) => word.replace(/^-(?=\w\w)/, '--')) : words);
+    const line = readLine(
+      subcommand,
+      subcommand === serveHostname ? words.map((word) => word.replace(/^-(?=\w\w)/, '--')) : words,
+    );
     if (typeof line !== 'string') return yield* subcommand.run(process, line.flags, line.operands.slice(1));
     yield* process.complain(`Error: ${line}\n`);
     return 1;
@@ -59,7 +71,10 @@ export const agnhost = defineServer({
 });
 
 /** Returns the flags and operands, or an error. */
-function readLine({ flags: defaults, letters = {} }: Subcommand, words: readonly Bytes[]): { flags: Flags; operands: Bytes[] } | string {
+function readLine(
+  { flags: defaults, letters = {} }: Subcommand,
+  words: readonly Bytes[],
+): { flags: Flags; operands: Bytes[] } | string {
   const flags = { ...LOG_FLAGS, ...defaults };
   const operands: Bytes[] = [];
   const find = (written: string): string | undefined => {

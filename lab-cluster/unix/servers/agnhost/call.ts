@@ -25,7 +25,11 @@ export function* callUrl(process: Process, address: Bytes, headers: Headers = []
   if (url === undefined) return { ok: false, text: `parse "${address}": invalid URL` };
   return yield* call(process, { ...url, protocol: 'tcp' }, function* talk(connection) {
     if (url.scheme === 'https' && !(yield* startTls(connection))) return undefined;
-    const reply = yield* exchange(connection, { method: 'GET', target: url.target, headers: [['Host', url.authority], ...headers] });
+    const reply = yield* exchange(connection, {
+      method: 'GET',
+      target: url.target,
+      headers: [['Host', url.authority], ...headers],
+    });
     return reply.ok ? reply.response.body : undefined;
   });
 }
@@ -43,7 +47,11 @@ function* call(
 ): Task<Reply> {
   const found = yield* resolveHost(process, host);
   if (!found.ok) return { ok: false, text: `dial ${protocol}: lookup ${host}: no such host` };
-  const opened = yield* withDeadline(process.system, TIMEOUT_MS, openConnection(process, found.address, port, protocol));
+  const opened = yield* withDeadline(
+    process.system,
+    TIMEOUT_MS,
+    openConnection(process, found.address, port, protocol),
+  );
   const failure = (why: Bytes): Reply => ({ ok: false, text: `dial ${protocol} ${found.address}:${port}: ${why}` });
   if (opened?.ok !== true) return failure(errorText(opened?.error ?? 'ETIMEDOUT').toLowerCase());
   const text = yield* withDeadline(process.system, TIMEOUT_MS, talk(opened.value.connection));

@@ -5,7 +5,11 @@ import type { Bytes, Process } from '../../program.ts';
 import { keepSocket } from '../../sockets/descriptors.ts';
 
 /** Answers in a thread. A datagram for which `answer` has no text gets no reply. */
-export function serveDatagrams(process: Process, port: number, answer: (datagram: Bytes, client: Bytes) => Bytes | undefined): void {
+export function serveDatagrams(
+  process: Process,
+  port: number,
+  answer: (datagram: Bytes, client: Bytes) => Bytes | undefined,
+): void {
   const talk = function* (client: Connection): Task<number> {
     for (let text = yield* client.read(); text !== ''; text = yield* client.read()) {
       const reply = answer(text, client.remote);
@@ -19,7 +23,8 @@ export function serveDatagrams(process: Process, port: number, answer: (datagram
     keepSocket(thread, listening.value);
     while (!listening.value.isClosed) {
       const client = yield* listening.value.accept();
-      if (client !== undefined) thread.fork(() => talk(client), { isThread: true, isDetached: true, descriptors: new Map([[3, client]]) });
+      if (client !== undefined)
+        thread.fork(() => talk(client), { isThread: true, isDetached: true, descriptors: new Map([[3, client]]) });
     }
     return 0;
   };

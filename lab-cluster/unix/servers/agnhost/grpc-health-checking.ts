@@ -10,7 +10,16 @@ import { recordLimit } from '../../unsimulated.ts';
 
 export const healthChecking = defineSubcommand({
   flags: { port: 5000, 'http-port': 8080, service: '', 'delay-unhealthy-sec': -1, ...TLS_FLAGS },
-  *run(process, { port, 'http-port': httpPort, service: knownService, 'delay-unhealthy-sec': healthyS, 'tls-cert-file': certificate }) {
+  *run(
+    process,
+    {
+      port,
+      'http-port': httpPort,
+      service: knownService,
+      'delay-unhealthy-sec': healthyS,
+      'tls-cert-file': certificate,
+    },
+  ) {
     if (certificate !== '') yield* log(process, recordLimit(process, 'gRPC over TLS, so --tls-cert-file is ignored'));
     const { clock } = process.system;
     const startUs = clock.nowUs;

@@ -27,7 +27,10 @@ export const guestbook = defineSubcommand({
     const data = replicaof === '' ? {} : yield* register(process, `${replicaof}:${backendPort}`);
     if (data === undefined) return yield* fatal(process, `the primary ${replicaof} did not answer in time`);
     const store: Store = { values: new Map(Object.entries(data)), replicas: new Set(), backendPort };
-    return yield* runHttpServer(process, { ports: [port], handle: (request, worker) => answer(store, request, worker) });
+    return yield* runHttpServer(process, {
+      ports: [port],
+      handle: (request, worker) => answer(store, request, worker),
+    });
   },
 });
 
@@ -43,7 +46,11 @@ function* register(process: Process, primary: Bytes): Task<Record<Bytes, Bytes> 
   return undefined;
 }
 
-function* answer({ values, replicas, backendPort }: Store, { path, query }: HttpRequest, worker: Process): Task<HttpResponse> {
+function* answer(
+  { values, replicas, backendPort }: Store,
+  { path, query }: HttpRequest,
+  worker: Process,
+): Task<HttpResponse> {
   const form = formValues(query);
   const [key = '', value = '', host = '', command = ''] = ['key', 'value', 'host', 'cmd'].map((name) => form.get(name));
   switch (path) {

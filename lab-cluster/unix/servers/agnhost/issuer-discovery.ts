@@ -1,4 +1,5 @@
-// `agnhost test-service-account-issuer-discovery`: verifies a token as a third party would, with the keys that its issuer publishes.
+// `agnhost test-service-account-issuer-discovery`: verifies a token as a third party would, with the keys that its
+// issuer publishes.
 import type { Task } from '../../../base/sim/sim.ts';
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import { fromBase64Url } from '../../../base/text/base64url.ts';
@@ -24,7 +25,11 @@ export const issuerDiscovery = defineSubcommand({
 function* problemOf(process: Process, token: Bytes, audience: Bytes): Task<Bytes | undefined> {
   const { clock } = process.system;
   const [head = '', payload = '', signature = ''] = token.split('.');
-  const { iss, aud = [], exp = 0 } = jsonFields<{ iss: string; aud: readonly string[]; exp: number }>(fromBase64Url(payload) ?? '');
+  const {
+    iss,
+    aud = [],
+    exp = 0,
+  } = jsonFields<{ iss: string; aud: readonly string[]; exp: number }>(fromBase64Url(payload) ?? '');
   if (iss === undefined) return 'the token names no issuer';
   const own = process.files.readFile(`${SERVICE_ACCOUNT}/token`);
   const headers = own.ok ? [['Authorization', `Bearer ${own.value}`] as const] : [];

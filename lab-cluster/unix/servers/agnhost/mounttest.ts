@@ -1,4 +1,5 @@
-// `agnhost mounttest`: creates files, and prints the file system, mode, owner or content of a path. Clients parse these lines.
+// `agnhost mounttest`: creates files, and prints the file system, mode, owner or content of a path. Clients parse these
+// lines.
 import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Attempt, FileFacts } from '../../files/files.ts';
@@ -46,17 +47,28 @@ export const mounttest = defineSubcommand({
       if (path === '') continue;
       const result = yield* step(process, path);
       yield* process.print(
-        result.ok ? `${result.value}\n` : `error from --${flag} for "${path}": ${errorText(result.error).toLowerCase()}\n`,
+        result.ok
+          ? `${result.value}\n`
+          : `error from --${flag} for "${path}": ${errorText(result.error).toLowerCase()}\n`,
       );
       if (!result.ok) exitCode = 1;
     }
     const path = flags['file-content-in-loop'];
     if (path === '') return exitCode;
-    return (yield* watch(process, path, flags['retry-time'], flags['break-on-expected-content'] ? NEW_CONTENT : undefined)) || exitCode;
+    return (
+      (yield* watch(
+        process,
+        path,
+        flags['retry-time'],
+        flags['break-on-expected-content'] ? NEW_CONTENT : undefined,
+      )) || exitCode
+    );
   },
 });
 
-/** Prints a file again and again, until it has the awaited content. The last attempt to read it decides the exit code. */
+/**
+ * Prints a file again and again, until it has the awaited content. The last attempt to read it decides the exit code.
+ */
 function* watch(process: Process, path: Bytes, seconds: number, awaited: Bytes | undefined): Task<number> {
   let exitCode = 0;
   let isStopped = false;

@@ -1,4 +1,5 @@
-// `agnhost netexec`: a server that describes its requests, and calls other pods on demand. Simplified: it has no SCTP and no /upload.
+// `agnhost netexec`: a server that describes its requests, and calls other pods on demand. Simplified: it has no SCTP
+// and no /upload.
 import type { Task } from '../../../base/sim/sim.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
 import { headerOf } from '../../http/message.ts';
@@ -60,7 +61,9 @@ export const netexec = defineSubcommand({
         return flags['delay-shutdown'] * 1000;
       },
     };
-    const code = yield* flags['tls-cert-file'] === '' ? runHttpServer(process, program) : runHttpsServer(process, flags, program);
+    const code = yield* flags['tls-cert-file'] === ''
+      ? runHttpServer(process, program)
+      : runHttpsServer(process, flags, program);
     return server.exitCode ?? code;
   },
 });
@@ -100,7 +103,9 @@ function* answer(server: Server, request: HttpRequest, worker: Process): Task<Ht
     case '/upload':
       return textResponse(`${limitText('/upload')}\n`, 501);
     default:
-      return textResponse(`NOW: ${clock.calendar.microTimestamp(clock.nowUs).replace('T', ' ').slice(0, 19)} +0000 UTC`);
+      return textResponse(
+        `NOW: ${clock.calendar.microTimestamp(clock.nowUs).replace('T', ' ').slice(0, 19)} +0000 UTC`,
+      );
   }
 }
 

@@ -1,4 +1,5 @@
-// `agnhost nettest`: counts the calls that other pods make to /write. Simplified: it calls no peers, so /status has no verdict.
+// `agnhost nettest`: counts the calls that other pods make to /write. Simplified: it calls no peers, so /status has no
+// verdict.
 import { jsonResponse, textResponse } from '../../http/server.ts';
 import type { Bytes } from '../../program.ts';
 import { runHttpServer } from '../http-program.ts';
@@ -14,7 +15,8 @@ export const nettest = defineSubcommand({
       ports: [flags.port],
       onTerm: () => flags['delay-shutdown'] * 1000,
       *handle({ path, body }) {
-        if (path === '/read') return jsonResponse({ Hostname: hostname, Sent: null, Received: Object.fromEntries(received) });
+        if (path === '/read')
+          return jsonResponse({ Hostname: hostname, Sent: null, Received: Object.fromEntries(received) });
         if (path === '/status') return textResponse(`${limitText('the calls of nettest to its peers')}\n`, 501);
         if (path !== '/write') return NOT_FOUND;
         const { Source: source } = jsonFields<{ Source: Bytes }>(body);

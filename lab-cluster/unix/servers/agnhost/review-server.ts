@@ -23,9 +23,11 @@ export function serveReviews<Request>(
       if (path === '/readyz') return textResponse('ok');
       const review = reviewers.get(path);
       if (review === undefined) return NOT_FOUND;
-      const { apiVersion, kind, request } = jsonFields<{ apiVersion: string; kind: string; request: Request & { uid?: string } }>(
-        toText(body),
-      );
+      const { apiVersion, kind, request } = jsonFields<{
+        apiVersion: string;
+        kind: string;
+        request: Request & { uid?: string };
+      }>(toText(body));
       if (request?.uid === undefined || headerOf(headers, 'content-type') !== 'application/json')
         return textResponse('the body must be a review in JSON, with request.uid\n', 400);
       const response = { uid: request.uid, ...(yield* review(request, worker)) };

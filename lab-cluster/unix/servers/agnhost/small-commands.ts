@@ -41,7 +41,8 @@ export const connect = defineSubcommand({
     const [host = '', port = ''] = target.split(':');
     const timeoutMs = parseDurationMs(timeout);
     if (typeof timeoutMs === 'string') return yield* fail(`UNKNOWN: ${timeoutMs}`);
-    if (protocol !== 'tcp' && protocol !== 'udp') return yield* fail(recordLimit(process, `the protocol ${protocol}`, 'UNKNOWN: '));
+    if (protocol !== 'tcp' && protocol !== 'udp')
+      return yield* fail(recordLimit(process, `the protocol ${protocol}`, 'UNKNOWN: '));
     const found = yield* resolveHost(process, host);
     if (!found.ok) return yield* fail('DNS: lookup failed');
     if (protocol === 'udp') {
@@ -84,7 +85,11 @@ export const logsGenerator = defineSubcommand({
     process.onSignal('TERM', () => (isStopped = true));
     for (let line = 0; line < total && !isStopped; line++) {
       const path = `/api/v1/namespaces/${['default', 'kube-system', 'ns'][rng.below(3)]}/pods/${rng.suffix(4)}`;
-      yield* log(process, `${line} ${['GET', 'POST', 'PUT'][rng.below(3)]} ${path} ${200 + rng.below(400)}`, 'logs_generator.go:76');
+      yield* log(
+        process,
+        `${line} ${['GET', 'POST', 'PUT'][rng.below(3)]} ${path} ${200 + rng.below(400)}`,
+        'logs_generator.go:76',
+      );
       yield* process.sleep(ms / total);
     }
     return isStopped ? 2 : 0;

@@ -49,7 +49,11 @@ export const liveness = defineSubcommand({
       if (path === '/healthz') return seconds > HEALTHY_S ? textResponse(`error: ${seconds}`, 500) : textResponse('ok');
       if (path !== '/redirect') return NOT_FOUND;
       const location = formValues(query).get('loc') ?? '/';
-      return { status: 302, headers: [['Location', location]], body: `<a href="${encodePath(location)}">Found</a>.\n\n` };
+      return {
+        status: 302,
+        headers: [['Location', location]],
+        body: `<a href="${encodePath(location)}">Found</a>.\n\n`,
+      };
     };
     return runHttpServer(process, { ports: [port], handle });
   },
@@ -68,7 +72,9 @@ function* sendFile(request: HttpRequest, { files }: Process): Task<HttpResponse>
   if (found.ok) return found.value;
   if (!names.ok) return NOT_FOUND;
   const links = names.value.map((name) => encodePath(files.list(path + name).ok ? `${name}/` : name));
-  return sniffedResponse(`<!doctype html>\n<pre>\n${links.map((link) => `<a href="${link}">${link}</a>\n`).join('')}</pre>\n`);
+  return sniffedResponse(
+    `<!doctype html>\n<pre>\n${links.map((link) => `<a href="${link}">${link}</a>\n`).join('')}</pre>\n`,
+  );
 }
 
 /** Serves the value of each variable such as `SERVE_PORT_80` or `SERVE_TLS_PORT_443` on that port. */
@@ -76,19 +82,27 @@ export const porter = defineSubcommand({
   flags: { 'json-response': false },
   *run(process, flags) {
     const { environment } = process;
-    const portsOf = (pattern: RegExp): number[] => [...environment.keys()].flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
-    for (const port of portsOf(/^SERVE_SCTP_PORT_(\d+)$/)) yield* log(process, recordLimit(process, `SCTP, so port ${port} stays closed`));
+    const portsOf = (pattern: RegExp): number[] =>
+      [...environment.keys()].flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
+    for (const port of portsOf(/^SERVE_SCTP_PORT_(\d+)$/))
+      yield* log(process, recordLimit(process, `SCTP, so port ${port} stays closed`));
     const handle = function* answer({ port, method }: HttpRequest): Task<HttpResponse> {
       const value = environment.get(`SERVE_PORT_${port}`) ?? environment.get(`SERVE_TLS_PORT_${port}`) ?? '';
       return flags['json-response']
         ? textResponse(JSON.stringify({ Method: method, Body: value }), 200, 'application/json')
         : sniffedResponse(value);
     };
-    const program = { ports: portsOf(/^SERVE_(?:TLS_)?PORT_(\d+)$/), tlsPorts: portsOf(/^SERVE_TLS_PORT_(\d+)$/), handle };
+    const program = {
+      ports: portsOf(/^SERVE_(?:TLS_)?PORT_(\d+)$/),
+      tlsPorts: portsOf(/^SERVE_TLS_PORT_(\d+)$/),
+      handle,
+    };
     const pair = {
       'tls-cert-file': environment.get('CERT_FILE') ?? 'localhost.crt',
       'tls-private-key-file': environment.get('KEY_FILE') ?? 'localhost.key',
     };
-    return yield* program.tlsPorts.length === 0 ? runHttpServer(process, program) : runHttpsServer(process, pair, program);
+    return yield* program.tlsPorts.length === 0
+      ? runHttpServer(process, program)
+      : runHttpsServer(process, pair, program);
   },
 });

@@ -35,7 +35,8 @@ export function* fatal(process: Process, text: Bytes): Task<number> {
 
 /** Go's server derives a missing content type from the body. Simplified: it only tells HTML from text. */
 export function sniffedResponse(body: Bytes, status = 200): HttpResponse {
-  const isHtml = /^\s*<(?:!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[ >]/i.test(body);
+  const isHtml =
+    /^\s*<(?:!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[ >]/i.test(body);
   return textResponse(body, status, `text/${isHtml ? 'html' : 'plain'}; charset=utf-8`);
 }
 

@@ -11,7 +11,8 @@ export function filteredRequest(asked: Asked, filters: readonly RouteFilter[], m
   let { headers, path } = asked;
   for (const { requestHeaderModifier, urlRewrite } of filters) {
     if (requestHeaderModifier !== undefined) headers = changedHeaders(headers, requestHeaderModifier);
-    if (urlRewrite?.hostname !== undefined) headers = changedHeaders(headers, { set: [{ name: 'Host', value: urlRewrite.hostname }] });
+    if (urlRewrite?.hostname !== undefined)
+      headers = changedHeaders(headers, { set: [{ name: 'Host', value: urlRewrite.hostname }] });
     if (urlRewrite?.path !== undefined) path = changedPath(asked.path, urlRewrite.path, match);
   }
   return { ...asked, headers, path };
@@ -27,10 +28,17 @@ export function filteredResponse(response: HttpResponse, filters: readonly Route
 }
 
 /** The answer of a filter that needs no backend: a redirect, or the answer to a browser's preflight request. */
-export function ownAnswer(asked: Asked, filters: readonly RouteFilter[], match: RouteMatch, at: TableListener): HttpResponse | undefined {
+export function ownAnswer(
+  asked: Asked,
+  filters: readonly RouteFilter[],
+  match: RouteMatch,
+  at: TableListener,
+): HttpResponse | undefined {
   if (isPreflight(asked) && filters.some(({ cors }) => cors !== undefined)) return { status: 200 };
   const redirect = filters.find(({ requestRedirect }) => requestRedirect !== undefined)?.requestRedirect;
-  return redirect && { status: redirect.statusCode ?? 302, headers: [['Location', locationOf(redirect, asked, match, at)]] };
+  return (
+    redirect && { status: redirect.statusCode ?? 302, headers: [['Location', locationOf(redirect, asked, match, at)]] }
+  );
 }
 
 function locationOf(redirect: Redirect, asked: Asked, match: RouteMatch, listener: TableListener): string {
@@ -40,9 +48,16 @@ function locationOf(redirect: Redirect, asked: Asked, match: RouteMatch, listene
   return `${scheme}://${hostname}${port === USUAL_PORTS[scheme] ? '' : `:${port}`}${path}${asked.query === '' ? '' : `?${asked.query}`}`;
 }
 
-function changedPath(path: string, { replaceFullPath, replacePrefixMatch = '' }: PathChange, match: RouteMatch): string {
+function changedPath(
+  path: string,
+  { replaceFullPath, replacePrefixMatch = '' }: PathChange,
+  match: RouteMatch,
+): string {
   const rest = path.slice((match.path?.value ?? '/').replace(/\/$/, '').length);
-  const next = (replaceFullPath ?? replacePrefixMatch.replace(/\/$/, '') + rest).replace(/[ \r\n]/g, encodeURIComponent);
+  const next = (replaceFullPath ?? replacePrefixMatch.replace(/\/$/, '') + rest).replace(
+    /[ \r\n]/g,
+    encodeURIComponent,
+  );
   return next.startsWith('/') ? next : `/${next}`;
 }
 
@@ -53,7 +68,10 @@ function changedHeaders(headers: Headers, { set = [], add = [], remove = [] }: H
 }
 
 function isPreflight({ method, headers }: Asked): boolean {
-  return method === 'OPTIONS' && ['origin', 'access-control-request-method'].every((name) => headerOf(headers, name) !== undefined);
+  return (
+    method === 'OPTIONS' &&
+    ['origin', 'access-control-request-method'].every((name) => headerOf(headers, name) !== undefined)
+  );
 }
 
 function corsHeaders(cors: Cors, asked: Asked): NonNullable<HeaderChanges['set']> {
@@ -71,7 +89,9 @@ function corsHeaders(cors: Cors, asked: Asked): NonNullable<HeaderChanges['set']
       'Max-Age': String(cors.maxAge ?? 5),
     }),
   };
-  return Object.entries(values).flatMap(([name, value]) => (value === '' ? [] : [{ name: `Access-Control-${name}`, value }]));
+  return Object.entries(values).flatMap(([name, value]) =>
+    value === '' ? [] : [{ name: `Access-Control-${name}`, value }],
+  );
 }
 
 function coversOrigin(allowed: string, origin: string): boolean {

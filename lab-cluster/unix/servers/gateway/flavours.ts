@@ -6,7 +6,10 @@ import { errorPage } from '../ingress/error-page.ts';
 
 export interface Flavour {
   readonly headers: Headers;
-  /** 404: no route. 500: no valid backend. 502: the backend gave no answer. 503: it has no ready pod. 504: it took too long. */
+  /**
+   * 404: no route. 500: no valid backend. 502: the backend gave no answer. 503: it has no ready pod. 504: it took too
+   * long.
+   */
   error(status: number): HttpResponse;
 }
 
@@ -42,6 +45,9 @@ export function flavourOf(name: string | undefined): Flavour {
     case 'traefik':
       return { headers: [], error: (status) => textResponse(TRAEFIK_TEXTS[status] ?? reasonOf(status), status) };
     default:
-      return { headers: [], error: (status) => textResponse(`${status} ${reasonOf(status)}: ${OWN_TEXTS[status] ?? ''}\n`, status) };
+      return {
+        headers: [],
+        error: (status) => textResponse(`${status} ${reasonOf(status)}: ${OWN_TEXTS[status] ?? ''}\n`, status),
+      };
   }
 }

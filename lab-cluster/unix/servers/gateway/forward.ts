@@ -8,7 +8,13 @@ import { passOn } from '../nginx/proxy.ts';
 import { filteredRequest, filteredResponse, ownAnswer } from './filters.ts';
 import type { Flavour } from './flavours.ts';
 import { type Asked, entryFor, listenerFor } from './matching.ts';
-import { CONTROLLER_ADDRESS, type RoutingTable, type TableBackend, type TableEntry, type TableListener } from './table.ts';
+import {
+  CONTROLLER_ADDRESS,
+  type RoutingTable,
+  type TableBackend,
+  type TableEntry,
+  type TableListener,
+} from './table.ts';
 
 interface Handled {
   readonly response: HttpResponse;
@@ -64,7 +70,8 @@ export class Forwarder {
     request.carried?.onRouted(unmatched);
     const listener = listenerFor(this.table, request.port, asked.host);
     if (listener === undefined) return { response: error(404) };
-    if (serverName !== undefined && listenerFor(this.table, request.port, serverName) !== listener) return { response: error(421) };
+    if (serverName !== undefined && listenerFor(this.table, request.port, serverName) !== listener)
+      return { response: error(421) };
     const entry = entryFor(listener, asked);
     if (entry === undefined) return { response: error(404) };
     const backend = this.#chooseBackend(entry);
@@ -76,12 +83,17 @@ export class Forwarder {
     const chosen = { ...unmatched, match, route: { kind: 'HTTPRoute', key: `${namespace}/${name}` } } as const;
     request.carried?.onRouted(chosen);
     // A filter that the proxy does not know must not be skipped.
-    if (filters.some(({ type }) => type === 'ExtensionRef' || type === 'ExternalAuth')) return { response: error(500), route };
+    if (filters.some(({ type }) => type === 'ExtensionRef' || type === 'ExternalAuth'))
+      return { response: error(500), route };
     const own = ownAnswer(asked, filters, entry.match, listener);
     if (own !== undefined) return { response: filteredResponse(own, filters, asked), route };
     const total = entry.backends.reduce((sum, each) => sum + each.weight, 0);
     const weight = backend && entry.backends.length > 1 ? { own: backend.weight, total } : undefined;
-    const routed = { ...chosen, weight, backend: backend && { rule: Number(rule), index: entry.backends.indexOf(backend) } };
+    const routed = {
+      ...chosen,
+      weight,
+      backend: backend && { rule: Number(rule), index: entry.backends.indexOf(backend) },
+    };
     request.carried?.onRouted(routed);
     if (backend?.endpoints === undefined) return { response: error(500), route };
     const turn = this.#turns.get(backend) ?? 0;
@@ -92,7 +104,11 @@ export class Forwarder {
     request.carried?.onRouted({ ...routed, sentPath: sent.path });
     mirror(worker, request, sent, entry);
     const answer = yield* send(worker, request, sent, endpoint, entry.timeoutMs);
-    return { response: answer.body === undefined ? error(answer.status) : filteredResponse(answer, filters, asked), route, endpoint };
+    return {
+      response: answer.body === undefined ? error(answer.status) : filteredResponse(answer, filters, asked),
+      route,
+      endpoint,
+    };
   }
 
   /** Smooth weighted round robin: weights of 9 and 1 give the second backend exactly one request in ten. */
@@ -117,7 +133,9 @@ export function askedIn({ method, target, query, headers }: HttpRequest): Asked 
 }
 
 function withForwarded({ headers, client }: HttpRequest, { certificates }: TableListener): Headers {
-  const clients = [headerOf(headers, 'x-forwarded-for'), client.replace(/:\d+$/, '')].filter((each) => each !== undefined);
+  const clients = [headerOf(headers, 'x-forwarded-for'), client.replace(/:\d+$/, '')].filter(
+    (each) => each !== undefined,
+  );
   return [
     ...headers.filter(([name]) => !/^x-forwarded-(for|proto)$/i.test(name)),
     ['X-Forwarded-For', clients.join(',')],
@@ -125,7 +143,13 @@ function withForwarded({ headers, client }: HttpRequest, { certificates }: Table
   ];
 }
 
-function send(worker: Process, request: HttpRequest, sent: Asked, endpoint: string, timeoutMs?: number): Task<HttpResponse> {
+function send(
+  worker: Process,
+  request: HttpRequest,
+  sent: Asked,
+  endpoint: string,
+  timeoutMs?: number,
+): Task<HttpResponse> {
   const { path, query, headers } = sent;
   const host = [['Host', headerOf(headers, 'host') ?? endpoint]] as const;
   return passOn(

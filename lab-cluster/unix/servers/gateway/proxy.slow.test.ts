@@ -4,7 +4,14 @@ import { containerShell } from '../../../testing/transcripts.ts';
 import type { Network } from '../../network.ts';
 import { NetworkNamespace } from '../../sockets/network-namespace.ts';
 import { createTestNetwork } from '../../testing-network.ts';
-import { CONTROLLER_ADDRESS, entryPointsOf, type RouteFilter, type RouteMatch, type TableEntry, type TableListener } from './table.ts';
+import {
+  CONTROLLER_ADDRESS,
+  entryPointsOf,
+  type RouteFilter,
+  type RouteMatch,
+  type TableEntry,
+  type TableListener,
+} from './table.ts';
 
 /** Connections to 127.0.0.2 come from the controller. */
 function network(): Network {
@@ -51,19 +58,25 @@ test.each<[RouteMatch, string[], string[]]>([
 
 test('only the most specific listener answers, with the routes for the host', () => {
   const listeners = [{ port: 80, hostname: '*.a.test', entries: [entry({ hostname: 'x.a.test' })] }, ...plain(entry())];
-  expect(run(listeners, 'for host in X.a.test:80 y.x.a.test a.test; do status localhost -H Host:$host; done')).toBe('200 404 200');
+  expect(run(listeners, 'for host in X.a.test:80 y.x.a.test a.test; do status localhost -H Host:$host; done')).toBe(
+    '200 404 200',
+  );
 });
 
 test('backends get requests by their weights, and the pods of one backend take turns', () => {
   const pods = 'for n in 1 2 3 4 5 6; do curl -s localhost | jq -j .pod; done';
   expect(run(plain(entry({ backends: [backend(9, 0), backend(1, 2), backend(2)] })), pods)).toBe('abaaba');
   expect(run(plain(entry({ backends: [backend(1), backend(2)] })), pods)).toBe('ababab');
-  expect(run(plain(entry({ backends: [{ ...backend(1), endpoints: ['127.0.0.1:2', '127.0.0.1:1'] }] })), pods)).toBe('bababa');
+  expect(run(plain(entry({ backends: [{ ...backend(1), endpoints: ['127.0.0.1:2', '127.0.0.1:1'] }] })), pods)).toBe(
+    'bababa',
+  );
 });
 
 test('a mirror gets a copy of its share of the requests', () => {
   const mirrors = [0, 1].flatMap((share) => [[], ['127.0.0.1:2']].map((endpoints) => ({ share, endpoints })));
-  expect(run(plain(entry({ mirrors })), 'status localhost; status localhost; sleep 1; wc -l < b.log')).toBe('200 200 2');
+  expect(run(plain(entry({ mirrors })), 'status localhost; status localhost; sleep 1; wc -l < b.log')).toBe(
+    '200 200 2',
+  );
 });
 
 test.each([
@@ -81,7 +94,9 @@ test.each([
     { backends: [backend(9)] },
     { timeoutMs: 1000 },
   ];
-  const listeners = plain(...failures.map((failure, at) => entry({ ...failure, match: { path: { value: `/${at}` } } })));
+  const listeners = plain(
+    ...failures.map((failure, at) => entry({ ...failure, match: { path: { value: `/${at}` } } })),
+  );
   const requests = `curl -si localhost | tr -d '\\r' | grep -i '^server\\|^404\\|^<html' | xargs
     for n in 0 1 2 3 4 5; do status localhost/$n?delay=2s; done`;
   expect(run(listeners, requests, `--flavour=${flavour}`)).toBe(`${notFound}\n${statuses}`.trim());
@@ -102,10 +117,16 @@ describe('a filter', () => {
     [{ scheme: 'https', statusCode: 301 }, '301 https://localhost/old/a?q'],
     [{ hostname: 'other', port: 443, path: { replacePrefixMatch: '/new' } }, '302 http://other:443/new/a?q'],
   ])('redirects with %j', (requestRedirect, answer) => {
-    expect(run(filtered({ requestRedirect }), `curl -s -w '%{http_code} %{redirect_url}' localhost/old/a?q`)).toBe(answer);
+    expect(run(filtered({ requestRedirect }), `curl -s -w '%{http_code} %{redirect_url}' localhost/old/a?q`)).toBe(
+      answer,
+    );
   });
 
-  const changes = { set: [{ name: 'x-set', value: 'new' }], add: [{ name: 'X-Add', value: 'a\nb' }], remove: ['X-GONE'] };
+  const changes = {
+    set: [{ name: 'x-set', value: 'new' }],
+    add: [{ name: 'X-Add', value: 'a\nb' }],
+    remove: ['X-GONE'],
+  };
 
   test('changes the headers of the request, which also name the client', () => {
     const request = `curl -s localhost/old -A b -H X-Set:1 -H X-Add:1 -H X-Gone:1 -H X-Forwarded-For:192.0.2.1 -H X-Forwarded-Proto:x | jq -c .headers`;
@@ -125,7 +146,11 @@ describe('a filter', () => {
 
   test.each<[NonNullable<RouteFilter['cors']>, string, string]>([
     [{ allowOrigins: ['https://a.test', 'http://*', 'https://*.b.test'] }, '', '1'],
-    [{ allowOrigins: ['https://*.a.test'], exposeHeaders: ['a', 'b'], maxAge: 9 }, '-X OPTIONS', `${allowed} Expose-Headers: a, b 1`],
+    [
+      { allowOrigins: ['https://*.a.test'], exposeHeaders: ['a', 'b'], maxAge: 9 },
+      '-X OPTIONS',
+      `${allowed} Expose-Headers: a, b 1`,
+    ],
     [
       { allowOrigins: ['https://x.a.test'], allowCredentials: true, allowMethods: ['*'], allowHeaders: ['x-a'] },
       PREFLIGHT,
@@ -138,7 +163,13 @@ describe('a filter', () => {
 });
 
 test('a listener with TLS shows the certificate for the name, and answers no other listener’s host', () => {
-  const certificate = (name: string) => ({ subject: `CN=${name}`, issuer: 'CN=ca', start: '', expire: '', names: [name] });
+  const certificate = (name: string) => ({
+    subject: `CN=${name}`,
+    issuer: 'CN=ca',
+    start: '',
+    expire: '',
+    names: [name],
+  });
   const listeners = ['*.a.test', 'b.test'].map((hostname) => ({
     ...{ port: 443, hostname, entries: [entry()] },
     certificates: ['first', 'x.a.test'].map(certificate),
@@ -163,7 +194,9 @@ test('only the controller changes the table, and ports follow the table', () => 
 });
 
 test('a proxy without a table is not ready', () => {
-  expect(containerShell()('gateway-proxy & sleep 0.1; curl -s -w %{http_code} localhost:19000')).toBe('waiting for the controller\n503');
+  expect(containerShell()('gateway-proxy & sleep 0.1; curl -s -w %{http_code} localhost:19000')).toBe(
+    'waiting for the controller\n503',
+  );
 });
 
 test('entry points need a valid port that the proxy does not use itself', () => {

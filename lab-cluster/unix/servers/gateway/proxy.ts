@@ -1,5 +1,5 @@
-// The proxy of a Gateway. It knows nothing of the API server: its controller sends it a routing table, and it opens the ports of that table.
-// It keeps the last table while the controller is away.
+// The proxy of a Gateway. It knows nothing of the API server: its controller sends it a routing table, and it opens the
+// ports of that table. It keeps the last table while the controller is away.
 import type { Task } from '../../../base/sim/sim.ts';
 import { type HttpRequest, type HttpResponse, serveHttp, textResponse } from '../../http/server.ts';
 import type { Connection } from '../../network.ts';
@@ -20,7 +20,10 @@ export const gatewayProxy = defineServer({
   *run(process) {
     const proxy = new GatewayProxy(process);
     proxy.openPorts();
-    return yield* runHttpServer(process, { ports: [ADMIN_PORT], handle: (request, worker) => proxy.administer(request, worker) });
+    return yield* runHttpServer(process, {
+      ports: [ADMIN_PORT],
+      handle: (request, worker) => proxy.administer(request, worker),
+    });
   },
 });
 
@@ -56,7 +59,10 @@ class GatewayProxy {
     for (const port of wanted) {
       if (this.#servers.has(port)) continue;
       const serve = (worker: Process, connection: Connection): Task<void> => this.#serve(worker, connection, port);
-      const server = process.fork((child) => serveConnections(child, { ports: [port], serve }), { isThread: true, isDetached: true });
+      const server = process.fork((child) => serveConnections(child, { ports: [port], serve }), {
+        isThread: true,
+        isDetached: true,
+      });
       this.#servers.set(port, server);
     }
   }
@@ -80,8 +86,11 @@ class GatewayProxy {
         return certificates.find((each) => isCertificateFor(each, host)) ?? certificates[0];
       },
       *handle(request) {
-        const isProbe = isEntryPoint && listeners.length === 0 && (request.path === '/ping' || request.path === '/metrics');
-        return isProbe ? textResponse(request.path === '/ping' ? 'OK' : '') : yield* forwarder.answer(request, worker, serverName);
+        const isProbe =
+          isEntryPoint && listeners.length === 0 && (request.path === '/ping' || request.path === '/metrics');
+        return isProbe
+          ? textResponse(request.path === '/ping' ? 'OK' : '')
+          : yield* forwarder.answer(request, worker, serverName);
       },
     });
   }

@@ -1,4 +1,5 @@
-// The routing table that a gateway controller sends to its proxies. Matches and filters have the fields of an HTTPRoute.
+// The routing table that a gateway controller sends to its proxies. Matches and filters have the fields of an
+// HTTPRoute.
 import type { Certificate } from '../../sockets/certificate.ts';
 
 /** The port on which a proxy receives its table and answers probes. */

@@ -11,7 +11,9 @@ export interface Review {
 
 export function readReview(text: string): Review {
   try {
-    const { request } = JSON.parse(text) as { readonly request: { readonly uid: string; readonly object?: Partial<IngressObject> } };
+    const { request } = JSON.parse(text) as {
+      readonly request: { readonly uid: string; readonly object?: Partial<IngressObject> };
+    };
     const { uid, object } = request;
     return { uid, ingress: object?.metadata && object.spec ? (object as IngressObject) : undefined };
   } catch {
@@ -23,21 +25,34 @@ export function readReview(text: string): Review {
 export function reviewAnswer({ uid, ingress }: Review, refusal: string | undefined, settings: Settings): object {
   const warnings = ingress === undefined ? [] : pathRefusals(ingress, settings);
   const status = { status: 'Failure', code: 400, reason: 'BadRequest', message: refusal };
-  const response = { uid, allowed: refusal === undefined, ...(refusal && { status }), ...(warnings.length > 0 && { warnings }) };
+  const response = {
+    uid,
+    allowed: refusal === undefined,
+    ...(refusal && { status }),
+    ...(warnings.length > 0 && { warnings }),
+  };
   return { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response };
 }
 
 /** Why the webhook denies an Ingress of its class. `served`: the Ingresses that the controller has. */
-export function refusalOf(ingress: IngressObject, served: readonly IngressObject[], settings: Settings): string | undefined {
+export function refusalOf(
+  ingress: IngressObject,
+  served: readonly IngressObject[],
+  settings: Settings,
+): string | undefined {
   const { annotations, deletionTimestamp } = ingress.metadata;
   if (deletionTimestamp !== undefined) return undefined;
   const paths = settings.hasStrictPaths ? pathRefusals(ingress, settings) : [];
   if (paths.length > 0) return `ingress contains invalid paths: ${paths.join('\n')}`;
-  return snippetRefusal(annotations, settings) ?? annotationRefusal(annotations, settings) ?? overlapOf(ingress, served);
+  return (
+    snippetRefusal(annotations, settings) ?? annotationRefusal(annotations, settings) ?? overlapOf(ingress, served)
+  );
 }
 
 function pathRefusals({ spec }: IngressObject, settings: Settings): readonly string[] {
-  return (spec.rules ?? []).flatMap(({ http }) => (http?.paths ?? []).flatMap((path) => pathRefusal(path, settings) ?? []));
+  return (spec.rules ?? []).flatMap(({ http }) =>
+    (http?.paths ?? []).flatMap((path) => pathRefusal(path, settings) ?? []),
+  );
 }
 
 /** Two Ingresses may share a path only if one has the annotation `canary`. */
@@ -55,6 +70,8 @@ function overlapOf(ingress: IngressObject, served: readonly IngressObject[]): st
 
 function placesOf({ spec }: IngressObject): readonly string[] {
   return (spec.rules ?? []).flatMap(({ host, http }) =>
-    (http?.paths ?? []).flatMap(({ path, backend }) => (backend.service ? [`host "${host || '_'}" and path "${path || '/'}"`] : [])),
+    (http?.paths ?? []).flatMap(({ path, backend }) =>
+      backend.service ? [`host "${host || '_'}" and path "${path || '/'}"`] : [],
+    ),
   );
 }

@@ -1,4 +1,5 @@
-// How a program in a pod asks the API server: with the address, token and certificate that Kubernetes gives to each container.
+// How a program in a pod asks the API server: with the address, token and certificate that Kubernetes gives to each
+// container.
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../bytes.ts';
 import { exchange } from '../../http/client.ts';

@@ -1,9 +1,17 @@
-// Reads what Ingresses lead to: Services, their endpoints, and the Secrets with certificates. All ingress controllers use it.
+// Reads what Ingresses lead to: Services, their endpoints, and the Secrets with certificates. All ingress controllers
+// use it.
 import type { Task } from '../../../base/sim/sim.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { type Certificate, readCertificate } from '../../sockets/certificate.ts';
 import type { ApiClient } from './api-client.ts';
-import { type Backends, keyOf, type SecretObject, type ServiceObject, type ServicePort, type SliceObject } from './objects.ts';
+import {
+  type Backends,
+  keyOf,
+  type SecretObject,
+  type ServiceObject,
+  type ServicePort,
+  type SliceObject,
+} from './objects.ts';
 
 export const SERVICE_LABEL = 'kubernetes.io/service-name';
 
@@ -13,7 +21,11 @@ export function* list<T>(api: ApiClient, path: string): Task<readonly T[] | unde
   return status === 200 ? (body as { readonly items: readonly T[] }).items : undefined;
 }
 
-export function backendsOf(services: readonly ServiceObject[], all: readonly SliceObject[], secrets: readonly SecretObject[]): Backends {
+export function backendsOf(
+  services: readonly ServiceObject[],
+  all: readonly SliceObject[],
+  secrets: readonly SecretObject[],
+): Backends {
   const slices = new Map<string, SliceObject[]>();
   for (const slice of all) {
     const key = `${slice.metadata.namespace}/${slice.metadata.labels?.[SERVICE_LABEL] ?? ''}`;
@@ -33,7 +45,9 @@ export function endpointsAt({ slices }: Backends, service: ServiceObject, port: 
   return (slices.get(keyOf(service)) ?? []).flatMap(({ ports, endpoints }) => {
     const target = ports?.find((each) => (each.name ?? '') === (port.name ?? ''))?.port;
     if (target === undefined) return [];
-    return (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).map(({ addresses }) => `${addresses[0]}:${target}`);
+    return (endpoints ?? [])
+      .filter(({ conditions }) => conditions?.ready !== false)
+      .map(({ addresses }) => `${addresses[0]}:${target}`);
   });
 }
 

@@ -1,4 +1,5 @@
-// Which requests go to a canary, and the cookie that keeps a client at one endpoint. Models rootfs/etc/nginx/lua/balancer.lua.
+// Which requests go to a canary, and the cookie that keeps a client at one endpoint. Models
+// rootfs/etc/nginx/lua/balancer.lua.
 import type { Rng } from '../../../base/sim/sim.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { digestOf } from '../../../base/text/digest.ts';
@@ -14,7 +15,11 @@ export function goesToCanary(canary: Annotations, request: HttpRequest, rng: Rng
 }
 
 /** Why a request went to the canary, or past it. */
-export function canaryFacts(canary: Annotations, request: HttpRequest, isChosen: boolean): Pick<ProxyChoice, 'weight' | 'isPinned'> {
+export function canaryFacts(
+  canary: Annotations,
+  request: HttpRequest,
+  isChosen: boolean,
+): Pick<ProxyChoice, 'weight' | 'isPinned'> {
   if (pinnedChoice(canary, request) !== undefined) return { isPinned: true };
   const { own, total } = canaryWeight(canary);
   return own > 0 ? { weight: { own: isChosen ? own : total - own, total } } : {};
@@ -24,7 +29,10 @@ function pinnedChoice(canary: Annotations, request: HttpRequest): boolean | unde
   const header = headerOf(request.headers, (annotationOf(canary, 'canary-by-header') ?? '').toLowerCase());
   const wanted = annotationOf(canary, 'canary-by-header-value');
   if (wanted !== undefined && header === wanted) return true;
-  const choices = [wanted === undefined ? header : undefined, cookieOf(request, annotationOf(canary, 'canary-by-cookie'))];
+  const choices = [
+    wanted === undefined ? header : undefined,
+    cookieOf(request, annotationOf(canary, 'canary-by-cookie')),
+  ];
   const choice = choices.find((value) => value === 'always' || value === 'never');
   return choice === undefined ? undefined : choice === 'always';
 }
@@ -35,13 +43,22 @@ function canaryWeight(canary: Annotations): NonNullable<ProxyChoice['weight']> {
 }
 
 /** The endpoint that the client's cookie names, if it is still ready. */
-export function stickyTarget(annotations: Annotations, request: HttpRequest, targets: readonly string[]): string | undefined {
+export function stickyTarget(
+  annotations: Annotations,
+  request: HttpRequest,
+  targets: readonly string[],
+): string | undefined {
   const value = cookieOf(request, cookieNameOf(annotations));
   return value === undefined ? undefined : targets.find((target) => cookieValueOf(target) === value);
 }
 
 /** The header that binds the client to `target`, unless it is bound already. */
-export function stickyHeaders(annotations: Annotations, request: HttpRequest, target: string, rulePath: string): Headers {
+export function stickyHeaders(
+  annotations: Annotations,
+  request: HttpRequest,
+  target: string,
+  rulePath: string,
+): Headers {
   const name = cookieNameOf(annotations);
   if (name === undefined || cookieOf(request, name) === cookieValueOf(target)) return [];
   const maxAge = annotationOf(annotations, 'session-cookie-max-age');

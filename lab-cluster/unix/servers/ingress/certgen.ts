@@ -1,4 +1,5 @@
-// kube-webhook-certgen: stores a certificate for a webhook in a Secret, and writes its authority into the webhook's configuration.
+// kube-webhook-certgen: stores a certificate for a webhook in a Secret, and writes its authority into the webhook's
+// configuration.
 // Simplified: the certificate is that of the cluster's authority, because TLS in the lab shows none.
 import type { Task } from '../../../base/sim/sim.ts';
 import { base64OfLatin } from '../../../base/text/base64.ts';

@@ -8,7 +8,13 @@ const YEAR_S = 365 * 24 * 3600;
 /** The certificate that a controller makes for itself when it starts. */
 export function selfSignedCertificate(subject: string, host: string, clock: Now): Certificate {
   const startS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
-  return { subject, issuer: subject, start: certificateDate(startS), expire: certificateDate(startS + YEAR_S), names: [host] };
+  return {
+    subject,
+    issuer: subject,
+    start: certificateDate(startS),
+    expire: certificateDate(startS + YEAR_S),
+    names: [host],
+  };
 }
 
 /** The one of the Ingress whose `tls` has the host. Undefined if it is missing, or if it is for other hosts. */

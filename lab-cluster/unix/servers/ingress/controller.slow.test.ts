@@ -1,4 +1,5 @@
-// Tests ingress-nginx and its certificate job against a small API server that serves fixed objects and prints each write.
+// Tests ingress-nginx and its certificate job against a small API server that serves fixed objects and prints each
+// write.
 import { expect, test } from 'vitest';
 import { CERTIFICATE } from '../../../testing/fixtures/certificate.ts';
 import { containerShell } from '../../../testing/transcripts.ts';
@@ -9,7 +10,9 @@ import { servers } from '../registry.ts';
 import { SERVICE_ACCOUNT } from './api-client.ts';
 import type { IngressObject } from './objects.ts';
 
-/** `objects` has the answers by the last part of their path. The API server stops to answer when the file `down` exists. */
+/**
+ * `objects` has the answers by the last part of their path. The API server stops to answer when the file `down` exists.
+ */
 function run(objects: Readonly<Record<string, unknown>>, script: string) {
   const writes: { readonly request: string; readonly body: unknown }[] = [];
   const api: Tool = {
@@ -21,7 +24,8 @@ function run(objects: Readonly<Record<string, unknown>>, script: string) {
         *handle({ method, path, headers, body }) {
           if (process.files.facts('down').ok) return undefined;
           if (headerOf(headers, 'authorization') !== 'Bearer token') return { status: 401 };
-          if (method !== 'GET') writes.push({ request: `${method} ${path.replace(/^.*\/v1\//, '')}`, body: JSON.parse(body) });
+          if (method !== 'GET')
+            writes.push({ request: `${method} ${path.replace(/^.*\/v1\//, '')}`, body: JSON.parse(body) });
           if (method !== 'GET') return { status: method === 'POST' ? 201 : 200 };
           const found = objects[path.slice(path.lastIndexOf('/') + 1)];
           return found === undefined
@@ -40,7 +44,11 @@ function run(objects: Readonly<Record<string, unknown>>, script: string) {
 
 const meta = (name: string, more = {}) => ({ metadata: { name, namespace: 'shop', uid: name, ...more } });
 
-function ingress(host: string, spec: IngressObject['spec'] = {}, { service = 'web', port = {}, annotations = {} } = {}) {
+function ingress(
+  host: string,
+  spec: IngressObject['spec'] = {},
+  { service = 'web', port = {}, annotations = {} } = {},
+) {
   const backend = { service: { name: service, port: { number: 80, ...port } } };
   return {
     ...meta(host, { annotations }),
@@ -58,7 +66,10 @@ function route(ingresses: readonly object[], requests: string, options = '', dat
   const objects = {
     ingresses,
     settings: { data },
-    ingressclasses: ['nginx', 'other'].map((name) => ({ ...meta(name), spec: { controller: `k8s.io/ingress-${name}` } })),
+    ingressclasses: ['nginx', 'other'].map((name) => ({
+      ...meta(name),
+      spec: { controller: `k8s.io/ingress-${name}` },
+    })),
     services: [
       { ...meta('web'), spec: { ports, clusterIP: '10.96.0.9' } },
       { ...meta('away'), spec: { type: 'ExternalName', externalName: 'localhost', ports: [{ port: 2 }] } },
@@ -113,9 +124,12 @@ test.each([
   ['--controller-class=k8s.io/ingress-other --ingress-class=old', '404 200 404 200 404'],
 ])('with the options "%s" it takes the Ingresses of its class', (options, statuses) => {
   const { ingressClassName: _, ...unclassed } = ingress('c').spec;
-  const annotated = (host: string, name: string) => ingress(host, {}, { annotations: { 'kubernetes.io/ingress.class': name } });
+  const annotated = (host: string, name: string) =>
+    ingress(host, {}, { annotations: { 'kubernetes.io/ingress.class': name } });
   const ingresses = [ingress('a'), ingress('b', { ingressClassName: 'other' }), { ...meta('c'), spec: unclassed }];
-  expect(route([...ingresses, annotated('d', 'old'), annotated('e', 'nginx')], 'status a b c d e', options).output).toBe(statuses);
+  expect(
+    route([...ingresses, annotated('d', 'old'), annotated('e', 'nginx')], 'status a b c d e', options).output,
+  ).toBe(statuses);
 });
 
 test('it keeps its routes while the API server does not answer, and answers probes and reviews', () => {
@@ -125,7 +139,9 @@ test('it keeps its routes while the API server does not answer, and answers prob
 });
 
 const prefixed = (annotations: Readonly<Record<string, string>>) => ({
-  annotations: Object.fromEntries(Object.entries(annotations).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value])),
+  annotations: Object.fromEntries(
+    Object.entries(annotations).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value]),
+  ),
 });
 const BASIC = { 'auth-type': 'basic', 'auth-secret': 'logins' };
 const BIG = '--data-binary @big';
@@ -147,7 +163,11 @@ test.each([
   [{ 'proxy-body-size': '0' }, BIG, '200'],
   [{ 'proxy-body-size': '1k' }, '-d small', '200'],
   [{ 'app-root': '/shop' }, '', '302 http://a/shop'],
-  [{ 'permanent-redirect': 'https://b.example.com', 'permanent-redirect-code': '308' }, '', '308 https://b.example.com'],
+  [
+    { 'permanent-redirect': 'https://b.example.com', 'permanent-redirect-code': '308' },
+    '',
+    '308 https://b.example.com',
+  ],
   [{ 'force-ssl-redirect': 'True' }, '', '308 https://a/'],
   [{ 'backend-protocol': 'https' }, '', '502'],
   [
@@ -166,7 +186,9 @@ test.each([
 
 test('the ConfigMap sets defaults, and an annotation replaces them', () => {
   const ingresses = [ingress('a'), ingress('b', {}, prefixed({ 'force-ssl-redirect': 'false' }))];
-  expect(route(ingresses, 'status a b', '--configmap=shop/settings', { 'force-ssl-redirect': 'true' }).output).toBe('308 200');
+  expect(route(ingresses, 'status a b', '--configmap=shop/settings', { 'force-ssl-redirect': 'true' }).output).toBe(
+    '308 200',
+  );
 });
 
 test('a canary gets the requests with its header, or its weight', () => {
@@ -201,7 +223,11 @@ test.each([
     {},
     'nginx.ingress.kubernetes.io/configuration-snippet annotation cannot be used. Snippet directives are disabled by the Ingress administrator',
   ],
-  [ingress('b', {}, SNIPPET), ALLOWED, 'annotation group ConfigurationSnippet contains risky annotation based on ingress configuration'],
+  [
+    ingress('b', {}, SNIPPET),
+    ALLOWED,
+    'annotation group ConfigurationSnippet contains risky annotation based on ingress configuration',
+  ],
   [ingress('b', {}, SNIPPET), { ...ALLOWED, 'annotations-risk-level': 'Critical' }, 'allowed'],
   [
     ingress('b', {}, prefixed({ ...BASIC, 'auth-realm': 'Log in!' })),
@@ -221,7 +247,9 @@ test.each([
   ['1.12.1', 'ingress contains invalid paths: path /.well-known cannot be used with pathType Exact'],
   ['1.12.6', 'allowed'],
 ])('the webhook of release %s answers a path with a dot: %s', (release, answer) => {
-  const object = ingress('b', { rules: [{ http: { paths: [{ path: '/.well-known', pathType: 'Exact', backend: {} }] } }] });
+  const object = ingress('b', {
+    rules: [{ http: { paths: [{ path: '/.well-known', pathType: 'Exact', backend: {} }] } }],
+  });
   const script = `CONTROLLER_RELEASE=${release} nginx-ingress-controller > log & sleep 0.5
     curl -sk https://localhost:8443 -d '${JSON.stringify({ request: { uid: '7', object } })}' | jq -r '.response.status.message // "allowed"'`;
   const ingressclasses = [{ ...meta('nginx'), spec: { controller: 'k8s.io/ingress-nginx' } }];
@@ -250,7 +278,10 @@ test('curl --cacert trusts only that authority', () => {
   const requests = `echo '${CERTIFICATE}' > ca.crt; for to in tls.example:443 other:443; do
     curl -sS -o /dev/null -w '%{http_code}\\n' --cacert ca.crt --resolve $to:127.0.0.1 https://$to 2>&1 | head -1; done`;
   const ingresses = hosts.map((host) => ingress(host, { tls: [{ hosts: [host], secretName: 'tls' }] }));
-  expect(route(ingresses, requests).output.split('\n')).toEqual(['200', 'curl: (60) SSL certificate problem: self-signed certificate']);
+  expect(route(ingresses, requests).output.split('\n')).toEqual([
+    '200',
+    'curl: (60) SSL certificate problem: self-signed certificate',
+  ]);
 });
 
 test.each([
@@ -260,15 +291,24 @@ test.each([
 ])('the status gets the address of the Service %s, and each Ingress one event', (service, addresses) => {
   const done = { ...ingress('b'), status: { loadBalancer: { ingress: addresses } } };
   const { writes } = route([ingress('a'), done], 'sleep 10', `--publish-service=${service}`);
-  const event = (name: string) => ({ request: 'POST namespaces/shop/events', body: { reason: 'Sync', involvedObject: { name } } });
-  const status = { request: 'PUT namespaces/shop/ingresses/a/status', body: { status: { loadBalancer: { ingress: addresses } } } };
-  expect(writes).toMatchObject(addresses === undefined ? [event('a'), event('b')] : [event('a'), status, event('b'), status]);
+  const event = (name: string) => ({
+    request: 'POST namespaces/shop/events',
+    body: { reason: 'Sync', involvedObject: { name } },
+  });
+  const status = {
+    request: 'PUT namespaces/shop/ingresses/a/status',
+    body: { status: { loadBalancer: { ingress: addresses } } },
+  };
+  expect(writes).toMatchObject(
+    addresses === undefined ? [event('a'), event('b')] : [event('a'), status, event('b'), status],
+  );
 });
 
 const logged = (level: string, text: string): string => `{"level":"${level}","msg":"${text}"}`;
 
 test('certgen creates its Secret unless it exists', () => {
-  const script = 'for name in old new; do kube-webhook-certgen create --secret-name=$name --namespace=n --key-name=k; done';
+  const script =
+    'for name in old new; do kube-webhook-certgen create --secret-name=$name --namespace=n --key-name=k; done';
   const body = { metadata: { name: 'new' }, data: { ca: 'Y2E=', cert: 'Y2E=', k: btoa('not a real key\n') } };
   expect(run({ old: {} }, script)).toMatchObject({
     output: `${logged('info', 'secret already exists')}\n${logged('info', 'created secret')}`,
@@ -285,5 +325,7 @@ test('certgen writes the authority into the webhooks that it is asked to patch',
     writes: [{ request: 'PUT validatingwebhookconfigurations/hook', body: { webhooks } }],
   });
   expect(patch('--secret-name=hook').output).toBe(`${logged('fatal', 'no secret with a ca')}\n1`);
-  expect(patch('--secret-name=s --webhook-name=absent').output).toBe(`${logged('fatal', 'failed getting mutating webhook')}\n1`);
+  expect(patch('--secret-name=s --webhook-name=absent').output).toBe(
+    `${logged('fatal', 'failed getting mutating webhook')}\n1`,
+  );
 });

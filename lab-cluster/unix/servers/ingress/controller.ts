@@ -1,4 +1,5 @@
-// ingress-nginx: routes requests as the Ingresses of the cluster say. It reads them from the API server, like any other client.
+// ingress-nginx: routes requests as the Ingresses of the cluster say. It reads them from the API server, like any other
+// client.
 // Simplified: it asks every 10 s and before it answers, instead of watching.
 import type { Task } from '../../../base/sim/sim.ts';
 import { headerOf, type Headers } from '../../http/message.ts';
@@ -92,7 +93,11 @@ class Controller {
       takesUnclassed: optionValue(argv, 'watch-ingress-without-class') === 'true',
     };
     const { clock } = process.system;
-    this.#fake = selfSignedCertificate('O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate', 'ingress.local', clock);
+    this.#fake = selfSignedCertificate(
+      'O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate',
+      'ingress.local',
+      clock,
+    );
     this.#status = new StatusWriter(
       this.#api,
       optionValue(argv, 'publish-service') ?? '',
@@ -110,7 +115,8 @@ class Controller {
   }
 
   *answer(request: HttpRequest, worker: Process): Task<HttpResponse> {
-    if (request.port === STATUS_PORT) return request.path === '/healthz' ? textResponse('ok') : textResponse('404 page not found\n', 404);
+    if (request.port === STATUS_PORT)
+      return request.path === '/healthz' ? textResponse('ok') : textResponse('404 page not found\n', 404);
     if (request.port === WEBHOOK_PORT) return yield* this.#review(request);
     yield* this.#refresh(worker);
     const host = (headerOf(request.headers, 'host') ?? '').replace(/:\d+$/, '').toLowerCase();
@@ -121,16 +127,26 @@ class Controller {
     if (found === undefined) return yield* logged(worker, request, 'upstream-default-backend', '', errorPage(404));
     const route = { ...found, ingress: withDefaults(found.ingress, state) };
     const own = ownAnswer(state, route.ingress, visit);
-    const { target, response } = own === undefined ? yield* this.#forward(route, visit, worker) : { target: '', response: own };
+    const { target, response } =
+      own === undefined ? yield* this.#forward(route, visit, worker) : { target: '', response: own };
     const cors = corsHeaders(route.ingress.metadata.annotations, request);
     const kept = (response.headers ?? []).filter(([name]) => headerOf(cors, name.toLowerCase()) === undefined);
     const security =
-      visit.isPlain || !state.settings.sendsHsts ? [] : [['Strict-Transport-Security', 'max-age=31536000; includeSubDomains'] as const];
-    return yield* logged(worker, request, nameOf(route), target, { ...response, headers: [...kept, ...security, ...cors] });
+      visit.isPlain || !state.settings.sendsHsts
+        ? []
+        : [['Strict-Transport-Security', 'max-age=31536000; includeSubDomains'] as const];
+    return yield* logged(worker, request, nameOf(route), target, {
+      ...response,
+      headers: [...kept, ...security, ...cors],
+    });
   }
 
   /** After a timeout or a refused connection, nginx tries the next endpoint. */
-  *#forward(route: Route, visit: Visit, worker: Process): Task<{ readonly target: string; readonly response: HttpResponse }> {
+  *#forward(
+    route: Route,
+    visit: Visit,
+    worker: Process,
+  ): Task<{ readonly target: string; readonly response: HttpResponse }> {
     const { request } = visit;
     const { annotations } = route.ingress.metadata;
     const targetsOf = ({ ingress, backend }: Backend): readonly string[] =>
@@ -142,7 +158,13 @@ class Controller {
     const targets = targetsOf(chosen);
     const service = chosen.backend.service && `${chosen.ingress.metadata.namespace}/${chosen.backend.service.name}`;
     const split = hasCanary && canaryFacts(canary.ingress.metadata.annotations, request, isCanary);
-    request.carried?.onRouted({ ...choiceOf(visit, route), route: routeOf(chosen), backend: service, sentPath: route.path, ...split });
+    request.carried?.onRouted({
+      ...choiceOf(visit, route),
+      route: routeOf(chosen),
+      backend: service,
+      sentPath: route.path,
+      ...split,
+    });
     const headers = targets.length === 0 ? [] : forwarded(visit, annotations, worker);
     for (let tries = 1; ; tries++) {
       const sticky = tries === 1 ? stickyTarget(annotations, request, targets) : undefined;
@@ -161,8 +183,10 @@ class Controller {
         const cookie = stickyHeaders(annotations, request, target, route.rulePath);
         return { target, response: { ...answer, headers: [...(answer.headers ?? []), ...cookie] } };
       }
-      // Simplified: the only endpoint is asked again after a timeout, but not after a refusal, which would only repeat itself.
-      const isRepeated = tries < MAX_TRIES && !NEVER_REPEATED.includes(request.method) && (answer.status === 504 || targets.length > 1);
+      // Simplified: the only endpoint is asked again after a timeout, but not after a refusal, which would only repeat
+      // itself.
+      const isRepeated =
+        tries < MAX_TRIES && !NEVER_REPEATED.includes(request.method) && (answer.status === 504 || targets.length > 1);
       if (!isRepeated) return { target, response: errorPage(answer.status) };
     }
   }
@@ -171,8 +195,13 @@ class Controller {
     const review = readReview(toText(body));
     const { ingress } = review;
     const own = ingress && (yield* readIngresses(this.#api, this.#options, ingress));
-    const refusal = ingress && own?.ownsCandidate === true ? refusalOf(ingress, own.ingresses, own.settings) : undefined;
-    return textResponse(toBytes(JSON.stringify(reviewAnswer(review, refusal, settingsOf(this.#options)))), 200, 'application/json');
+    const refusal =
+      ingress && own?.ownsCandidate === true ? refusalOf(ingress, own.ingresses, own.settings) : undefined;
+    return textResponse(
+      toBytes(JSON.stringify(reviewAnswer(review, refusal, settingsOf(this.#options)))),
+      200,
+      'application/json',
+    );
   }
 
   *certificateOf(process: Process, host: string): Task<Certificate> {
@@ -200,7 +229,9 @@ class Controller {
     this.#state = state;
     const denials = state.ingresses.flatMap((ingress) => {
       const denial = denialOf(state, ingress);
-      return denial === undefined ? [] : [`"error reading Ingress annotation" err=${JSON.stringify(denial)} ingress="${keyOf(ingress)}"`];
+      return denial === undefined
+        ? []
+        : [`"error reading Ingress annotation" err=${JSON.stringify(denial)} ingress="${keyOf(ingress)}"`];
     });
     const complaints = [...state.refusals, ...denials].map((line) => `${toBytes(line)}\n`).join('');
     const described = describeIngresses(state) + complaints;
@@ -208,7 +239,9 @@ class Controller {
     this.#described = described;
     yield* process.complain(`${complaints}"Configuration changes detected, backend reload required"\n`);
     for (const service of missingServices(state))
-      yield* process.complain(`Error obtaining Endpoints for Service "${service}": no object matching key "${service}" in local store\n`);
+      yield* process.complain(
+        `Error obtaining Endpoints for Service "${service}": no object matching key "${service}" in local store\n`,
+      );
     yield* process.complain('"Backend successfully reloaded"\n');
   }
 }
@@ -227,7 +260,10 @@ function routeOf({ ingress }: Backend): NonNullable<ProxyChoice['route']> {
 
 /** The controller's ConfigMap gives some annotations a default. */
 function withDefaults(ingress: IngressObject, { settings }: IngressState): IngressObject {
-  return { ...ingress, metadata: { ...ingress.metadata, annotations: { ...settings.defaults, ...ingress.metadata.annotations } } };
+  return {
+    ...ingress,
+    metadata: { ...ingress.metadata, annotations: { ...settings.defaults, ...ingress.metadata.annotations } },
+  };
 }
 
 /** Simplified: a gRPC or FastCGI backend gets HTTP/1.1, too. */
@@ -266,7 +302,13 @@ function forwarded({ request, host, isPlain }: Visit, annotations: Annotations, 
   ];
 }
 
-function* logged(worker: Process, request: HttpRequest, backend: Bytes, target: Bytes, response: HttpResponse): Task<HttpResponse> {
+function* logged(
+  worker: Process,
+  request: HttpRequest,
+  backend: Bytes,
+  target: Bytes,
+  response: HttpResponse,
+): Task<HttpResponse> {
   const { client, method, headers } = request;
   const { status, body = '' } = response;
   const quoted = (name: string): Bytes => `"${headerOf(headers, name) ?? '-'}"`;

@@ -4,7 +4,8 @@ import type { HttpRequest } from '../../http/server.ts';
 import { type Annotations, annotationOf, flagOf, itemsOf } from './rules/annotations.ts';
 
 const METHODS = 'GET, PUT, POST, DELETE, PATCH, OPTIONS';
-const HEADERS = 'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization';
+const HEADERS =
+  'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization';
 const MAX_AGE_S = '1728000';
 
 export function isPreflight(annotations: Annotations, request: HttpRequest): boolean {
@@ -17,7 +18,9 @@ export function corsHeaders(annotations: Annotations, request: HttpRequest): Hea
   const exposed = annotationOf(annotations, 'cors-expose-headers');
   return [
     ['Access-Control-Allow-Origin', origin],
-    ...(flagOf(annotations, 'cors-allow-credentials') === false ? [] : [['Access-Control-Allow-Credentials', 'true'] as const]),
+    ...(flagOf(annotations, 'cors-allow-credentials') === false
+      ? []
+      : [['Access-Control-Allow-Credentials', 'true'] as const]),
     ['Access-Control-Allow-Methods', annotationOf(annotations, 'cors-allow-methods') ?? METHODS],
     ['Access-Control-Allow-Headers', annotationOf(annotations, 'cors-allow-headers') ?? HEADERS],
     ...(exposed === undefined ? [] : [['Access-Control-Expose-Headers', exposed] as const]),

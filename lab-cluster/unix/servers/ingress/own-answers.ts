@@ -20,7 +20,11 @@ export interface Visit {
 const DEFAULT_BODY_SIZE = '1m';
 
 /** Undefined: the request goes to the backend. */
-export function ownAnswer(state: IngressState, ingress: IngressObject, { request, host, isPlain }: Visit): HttpResponse | undefined {
+export function ownAnswer(
+  state: IngressState,
+  ingress: IngressObject,
+  { request, host, isPlain }: Visit,
+): HttpResponse | undefined {
   const { annotations } = ingress.metadata;
   const root = annotationOf(annotations, 'app-root');
   if (root?.startsWith('/') === true && request.path === '/')
@@ -46,8 +50,11 @@ export function denialOf({ secrets, settings }: IngressState, { metadata }: Ingr
     return 'cross namespace usage of secrets is not allowed';
   const key = `${wanted.namespace ?? namespace}/${wanted.name}`;
   const secret = secrets.get(key);
-  if (secret === undefined) return `unexpected error reading secret ${key}: no object matching key "${key}" in local store`;
-  return usersOf(annotations, secret.data) === undefined ? `the secret ${wanted.name} does not contain a key with value auth` : undefined;
+  if (secret === undefined)
+    return `unexpected error reading secret ${key}: no object matching key "${key}" in local store`;
+  return usersOf(annotations, secret.data) === undefined
+    ? `the secret ${wanted.name} does not contain a key with value auth`
+    : undefined;
 }
 
 function maxBodyBytes(annotations: Annotations): number {
@@ -56,7 +63,10 @@ function maxBodyBytes(annotations: Annotations): number {
 }
 
 function redirectOf(annotations: Annotations): HttpResponse | undefined {
-  for (const [name, usual, highest] of [['temporal-redirect', 302, 307] as const, ['permanent-redirect', 301, 308] as const]) {
+  for (const [name, usual, highest] of [
+    ['temporal-redirect', 302, 307] as const,
+    ['permanent-redirect', 301, 308] as const,
+  ]) {
     const location = annotationOf(annotations, name);
     const code = Number(annotationOf(annotations, `${name}-code`));
     if (location !== undefined) return redirect(code >= 300 && code <= highest ? code : usual, location);
@@ -75,13 +85,16 @@ function withHeader(response: HttpResponse, name: string, value: string): HttpRe
 function accessRefusal(state: IngressState, ingress: IngressObject, request: HttpRequest): HttpResponse | undefined {
   const { annotations } = ingress.metadata;
   const address = request.client.replace(/:\d+$/, '');
-  const allowed = annotationOf(annotations, 'allowlist-source-range') ?? annotationOf(annotations, 'whitelist-source-range');
+  const allowed =
+    annotationOf(annotations, 'allowlist-source-range') ?? annotationOf(annotations, 'whitelist-source-range');
   const isBlocked =
-    hasAddress(annotationOf(annotations, 'denylist-source-range'), address) || (allowed !== undefined && !hasAddress(allowed, address));
+    hasAddress(annotationOf(annotations, 'denylist-source-range'), address) ||
+    (allowed !== undefined && !hasAddress(allowed, address));
   const asksPassword = annotationOf(annotations, 'auth-type') === 'basic';
   const needsOnlyOne = asksPassword && annotationOf(annotations, 'satisfy') === 'any';
   if (isBlocked && !needsOnlyOne) return demandedBy('client address', errorPage(403));
-  if (!asksPassword || (needsOnlyOne && allowed !== undefined && !isBlocked) || hasPassword(state, ingress, request)) return undefined;
+  if (!asksPassword || (needsOnlyOne && allowed !== undefined && !isBlocked) || hasPassword(state, ingress, request))
+    return undefined;
   return withHeader(
     demandedBy('password', errorPage(401)),
     'WWW-Authenticate',

@@ -14,7 +14,9 @@ function ingress(
   const paths = places.map(
     ([path, pathType, name]): IngressPath => ({ path, ...(pathType && { pathType }), backend: { service: { name } } }),
   );
-  const named = Object.fromEntries(Object.entries(annotations).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value]));
+  const named = Object.fromEntries(
+    Object.entries(annotations).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value]),
+  );
   const rules = places.length === 0 ? [] : [{ ...(host === '' ? {} : { host }), http: { paths } }];
   return { metadata: { name: host, namespace: 'default', annotations: named }, spec: { rules, ...more } };
 }
@@ -28,7 +30,12 @@ const shop = ingress('shop.example', [
 ]);
 const wildcard = ingress('*.dev.example', [['/', 'Prefix', 'dev']]);
 const everywhere = ingress('', [['/any', 'Prefix', 'any']]);
-const rewriting = ingress('rewrite.example', [['/app(/|$)(.*)', 'ImplementationSpecific', 'app']], {}, { 'rewrite-target': '/$2' });
+const rewriting = ingress(
+  'rewrite.example',
+  [['/app(/|$)(.*)', 'ImplementationSpecific', 'app']],
+  {},
+  { 'rewrite-target': '/$2' },
+);
 const fallback = ingress('', [], { defaultBackend: { service: { name: 'fallback' } } });
 
 const cases: readonly (readonly [host: string, path: string, expected: string])[] = [
@@ -56,7 +63,9 @@ test.each(cases)('%s%s goes to %s', (host, path, expected) => {
 });
 
 test('a target that equals the path of the rule rewrites nothing', () => {
-  expect(findRoute([ingress('a', [['/', 'Prefix', 'web']], {}, { 'rewrite-target': '/' })], 'a', '/app.css')?.path).toBe('/app.css');
+  expect(
+    findRoute([ingress('a', [['/', 'Prefix', 'web']], {}, { 'rewrite-target': '/' })], 'a', '/app.css')?.path,
+  ).toBe('/app.css');
 });
 
 test('the default backend gets requests for unknown hosts', () => {

@@ -13,18 +13,24 @@ export interface Route {
   readonly canary?: Pick<Route, 'ingress' | 'backend'>;
 }
 
-/** `ingresses` in the order of their age: the oldest wins if two have the same path. Undefined: the default backend answers. */
+/**
+ * `ingresses` in the order of their age: the oldest wins if two have the same path. Undefined: the default backend
+ * answers.
+ */
 export function findRoute(all: readonly IngressObject[], host: string, path: string): Route | undefined {
   const ingresses = all.filter((ingress) => !isCanary(ingress));
   const server = serverName(ingresses, host);
   const rules = ingresses.flatMap((ingress) =>
-    (ingress.spec.rules ?? []).filter((rule) => (rule.host ?? '') === server).map((rule) => ({ ingress, paths: rule.http?.paths ?? [] })),
+    (ingress.spec.rules ?? [])
+      .filter((rule) => (rule.host ?? '') === server)
+      .map((rule) => ({ ingress, paths: rule.http?.paths ?? [] })),
   );
   const places = rules.flatMap(({ ingress, paths }) => paths.map((place) => ({ ingress, place })));
   // A regular expression in one Ingress makes nginx treat all paths of the host as such.
   const isPattern = places.some(
     ({ ingress: { metadata }, place }) =>
-      flagOf(metadata.annotations, 'use-regex') === true || rewriteTargetOf(metadata.annotations, place.path ?? '/') !== undefined,
+      flagOf(metadata.annotations, 'use-regex') === true ||
+      rewriteTargetOf(metadata.annotations, place.path ?? '/') !== undefined,
   );
   const matching = places.filter(({ place }) => matches(place, path, isPattern));
   const exact = isPattern ? undefined : matching.find(({ place }) => place.pathType === 'Exact');
@@ -59,16 +65,25 @@ function isCanary({ metadata }: IngressObject): boolean {
 }
 
 /** A canary has no effect unless another Ingress has the same host, path and path type. */
-function canaryOf(ingresses: readonly IngressObject[], server: string, { path, pathType }: IngressPath): Route['canary'] {
+function canaryOf(
+  ingresses: readonly IngressObject[],
+  server: string,
+  { path, pathType }: IngressPath,
+): Route['canary'] {
   for (const ingress of ingresses.filter(isCanary)) {
-    const paths = (ingress.spec.rules ?? []).flatMap((rule) => ((rule.host ?? '') === server ? (rule.http?.paths ?? []) : []));
+    const paths = (ingress.spec.rules ?? []).flatMap((rule) =>
+      (rule.host ?? '') === server ? (rule.http?.paths ?? []) : [],
+    );
     const same = paths.find((place) => place.path === path && place.pathType === pathType);
     if (same !== undefined) return { ingress, backend: same.backend };
   }
   return undefined;
 }
 
-/** The host of the rules that apply: the request's own, the one whose alias it is, a wildcard for its first label, or rules without host. */
+/**
+ * The host of the rules that apply: the request's own, the one whose alias it is, a wildcard for its first label, or
+ * rules without host.
+ */
 function serverName(ingresses: readonly IngressObject[], host: string): string {
   const hosts = new Set(ingresses.flatMap(({ spec }) => (spec.rules ?? []).map((rule) => rule.host ?? '')));
   const wildcard = host.replace(/^[^.]+/, '*');
@@ -112,6 +127,8 @@ function rewritten(ingress: IngressObject, { path: rule = '/', pathType }: Ingre
 /** Whether a request without TLS is sent to https://. The rule applies to hosts with a certificate. */
 export function isRedirected(ingress: IngressObject, host: string): boolean {
   if (flagOf(ingress.metadata.annotations, 'force-ssl-redirect') === true) return true;
-  const hasTls = (ingress.spec.tls ?? []).some(({ hosts = [] }) => hosts.includes(host) || hosts.includes(host.replace(/^[^.]+/, '*')));
+  const hasTls = (ingress.spec.tls ?? []).some(
+    ({ hosts = [] }) => hosts.includes(host) || hosts.includes(host.replace(/^[^.]+/, '*')),
+  );
   return hasTls && flagOf(ingress.metadata.annotations, 'ssl-redirect') !== false;
 }

@@ -32,7 +32,9 @@ export interface ControllerOptions extends Installation {
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
-export function emptyState(own: OwnIngresses = { ingresses: [], refusals: [], settings: settingsOf({}) }): IngressState {
+export function emptyState(
+  own: OwnIngresses = { ingresses: [], refusals: [], settings: settingsOf({}) },
+): IngressState {
   return { ...own, ...backendsOf([], [], []) };
 }
 
@@ -45,7 +47,9 @@ export function* readIngresses(
   const all = yield* list<IngressObject>(api, '/apis/networking.k8s.io/v1/ingresses');
   if (all === undefined) return undefined;
   const classes = (yield* list<IngressClassObject>(api, '/apis/networking.k8s.io/v1/ingressclasses')) ?? [];
-  const own = new Set(classes.filter(({ spec }) => spec.controller === options.controller).map(({ metadata }) => metadata.name));
+  const own = new Set(
+    classes.filter(({ spec }) => spec.controller === options.controller).map(({ metadata }) => metadata.name),
+  );
   const chosen = all.filter((ingress) => isOwn(ingress, own, options));
   const ownsCandidate = candidate !== undefined && isOwn(candidate, own, options);
   const data = chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined;
@@ -90,14 +94,22 @@ function* readSecrets(api: ApiClient, ingresses: readonly IngressObject[]): Task
   return secrets.filter((secret) => named.has(keyOf(secret)));
 }
 
-function isOwn({ metadata, spec }: IngressObject, classes: ReadonlySet<string>, { name, takesUnclassed }: ControllerOptions): boolean {
+function isOwn(
+  { metadata, spec }: IngressObject,
+  classes: ReadonlySet<string>,
+  { name, takesUnclassed }: ControllerOptions,
+): boolean {
   const old = metadata.annotations?.[CLASS_ANNOTATION];
   if (old !== undefined) return old === name;
   return spec.ingressClassName === undefined ? takesUnclassed : classes.has(spec.ingressClassName);
 }
 
 /** `address:port` of each ready endpoint. Undefined: there is no such Service or port. */
-export function endpointsOf(state: IngressState, namespace: string, { service }: IngressBackend): readonly string[] | undefined {
+export function endpointsOf(
+  state: IngressState,
+  namespace: string,
+  { service }: IngressBackend,
+): readonly string[] | undefined {
   const found = state.services.get(`${namespace}/${service?.name ?? ''}`);
   const wanted = service?.port?.name ?? service?.port?.number ?? 0;
   // Models serviceEndpoints of ingress-nginx, which also accepts the targetPort.

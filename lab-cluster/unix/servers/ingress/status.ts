@@ -37,7 +37,14 @@ export class StatusWriter {
     this.#known.add(uid);
     const nowUs = this.#clock.calendar.dateUs(this.#clock.nowUs);
     const time = new Date(nowUs / 1000).toISOString().replace(/\.\d+/, '');
-    const involvedObject = { kind: 'Ingress', apiVersion: 'networking.k8s.io/v1', namespace, name, uid, resourceVersion };
+    const involvedObject = {
+      kind: 'Ingress',
+      apiVersion: 'networking.k8s.io/v1',
+      namespace,
+      name,
+      uid,
+      resourceVersion,
+    };
     yield* this.#api.ask('POST', `/api/v1/namespaces/${namespace}/events`, {
       metadata: { name: `${name}.${nowUs.toString(16)}`, namespace },
       involvedObject,
@@ -56,13 +63,17 @@ export function* writeAddresses(api: ApiClient, ingress: IngressObject, addresse
   if (JSON.stringify(ingress.status?.loadBalancer?.ingress ?? []) === JSON.stringify(addresses)) return;
   const { namespace, name } = ingress.metadata;
   const status = { loadBalancer: { ingress: addresses } };
-  yield* api.ask('PUT', `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`, { ...ingress, status });
+  yield* api.ask('PUT', `/apis/networking.k8s.io/v1/namespaces/${namespace}/ingresses/${name}/status`, {
+    ...ingress,
+    status,
+  });
 }
 
 /** The address of the load balancer. Without one, that of the Service in the cluster. */
 function addressesOf(service: ServiceObject | undefined): readonly Address[] {
   if (service === undefined) return [];
-  if (service.spec.type !== 'LoadBalancer') return service.spec.clusterIP === undefined ? [] : [{ ip: service.spec.clusterIP }];
+  if (service.spec.type !== 'LoadBalancer')
+    return service.spec.clusterIP === undefined ? [] : [{ ip: service.spec.clusterIP }];
   return balancerAddresses(service);
 }
 
@@ -77,7 +88,9 @@ export function balancerAddresses(service: ServiceObject): readonly Address[] {
 export function missingServices({ ingresses, services }: IngressState): readonly string[] {
   const named = ingresses.flatMap((ingress) => {
     const paths = (ingress.spec.rules ?? []).flatMap((rule) => rule.http?.paths ?? []);
-    return paths.flatMap(({ backend }) => (backend.service === undefined ? [] : [`${ingress.metadata.namespace}/${backend.service.name}`]));
+    return paths.flatMap(({ backend }) =>
+      backend.service === undefined ? [] : [`${ingress.metadata.namespace}/${backend.service.name}`],
+    );
   });
   return [...new Set(named)].filter((key) => !services.has(key)).sort();
 }

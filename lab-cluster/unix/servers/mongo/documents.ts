@@ -9,7 +9,8 @@ export function matchesFilter(document: Document, filter: Document): boolean {
     if (name === '$or') return parts.some((part) => matchesFilter(document, part));
     if (name === '$and') return parts.every((part) => matchesFilter(document, part));
     const value = valueAt(document, name);
-    if (!isDocument(wanted) || !Object.keys(wanted).some((key) => /^\$(?!oid|date)/.test(key))) return equals(value, wanted);
+    if (!isDocument(wanted) || !Object.keys(wanted).some((key) => /^\$(?!oid|date)/.test(key)))
+      return equals(value, wanted);
     return Object.entries(wanted).every(([operator, operand]) => fits(value, operator, operand));
   });
 }
@@ -66,7 +67,8 @@ export function sorted(documents: readonly Document[], order: Document): readonl
 
 export function projected(document: Document, fields: Document): Document {
   const names = Object.keys(fields).filter((name) => name !== '_id');
-  const includes = names.some((name) => Boolean(fields[name])) || (names.length === 0 && Boolean(fields['_id'] ?? false));
+  const includes =
+    names.some((name) => Boolean(fields[name])) || (names.length === 0 && Boolean(fields['_id'] ?? false));
   return Object.fromEntries(
     Object.entries(document).filter(([name]) =>
       name === '_id' ? fields['_id'] !== 0 && fields['_id'] !== false : includes === names.includes(name),
@@ -110,7 +112,9 @@ function changedValue(value: Value | undefined, operator: Bytes, operand: Value)
 }
 
 function valueAt(document: Document, path: Bytes): Value | undefined {
-  return path.split('.').reduce<Value | undefined>((value, name) => (isDocument(value) ? value[name] : undefined), document);
+  return path
+    .split('.')
+    .reduce<Value | undefined>((value, name) => (isDocument(value) ? value[name] : undefined), document);
 }
 
 function withValue(document: Document, [name = '', ...rest]: readonly Bytes[], value: Value | undefined): Document {

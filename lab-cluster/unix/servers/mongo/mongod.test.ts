@@ -61,5 +61,7 @@ test('answers a ping, and nothing else without the password', () => {
     stdout: '1\n',
     stderr: 'MongoServerError[Unauthorized]: Command find requires authentication\n',
   });
-  expect(shell(["db.adminCommand('ping')", 'db.items.find()'], environment, '-u root -p secret').stdout).toBe('{ ok: 1 }\n[]\n');
+  expect(shell(["db.adminCommand('ping')", 'db.items.find()'], environment, '-u root -p secret').stdout).toBe(
+    '{ ok: 1 }\n[]\n',
+  );
 });

@@ -1,5 +1,6 @@
 // mongod: keeps documents for mongosh, in a file of its data folder.
-// Simplified: it runs what people type into mongosh, and sends what mongosh prints. It does not speak the protocol of MongoDB.
+// Simplified: it runs what people type into mongosh, and sends what mongosh prints. It does not speak the protocol of
+// MongoDB.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Connection } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
@@ -38,7 +39,10 @@ function versionOf({ environment }: Process): Bytes {
   return environment.get('MONGO_VERSION') ?? VERSION;
 }
 
-/** A request has the user, the password, the name of the database and the text. The word `file` follows the text of a script. */
+/**
+ * A request has the user, the password, the name of the database and the text. The word `file` follows the text of a
+ * script.
+ */
 function* serve(worker: Process, connection: Connection, store: DocumentStore): Task<void> {
   const reader = new RespReader(connection);
   for (;;) {
@@ -54,7 +58,8 @@ function* serve(worker: Process, connection: Connection, store: DocumentStore): 
     const [user = '', password = '', database = '', text = '', origin] = words;
     yield* worker.work(50);
     const owner = worker.environment.get('MONGO_INITDB_ROOT_USERNAME');
-    const isKnown = owner === undefined || (user === owner && password === worker.environment.get('MONGO_INITDB_ROOT_PASSWORD'));
+    const isKnown =
+      owner === undefined || (user === owner && password === worker.environment.get('MONGO_INITDB_ROOT_PASSWORD'));
     const login = { isKnown: user === '' || user === owner, hasPassword: password !== '' };
     const onRefused = (): void => connection.carries?.onFault(refusedLogin('MongoDB', user, login));
     const isRefused = user !== '' && !isKnown;
@@ -85,7 +90,10 @@ function requireLogin({ isKnown, onRefused }: Request, command: string | undefin
 /** The usual form of probes: `if (!(A || B)) { throw new Error('not ready') }`. */
 const ASSERTION = /^if \(!(.{1,500})\) \{ throw new Error\(["'](.{0,500})["']\);? \}$/;
 
-/** The output of all statements. A limit of the simulation is sent as a status, so that the client can tell it from an error. */
+/**
+ * The output of all statements. A limit of the simulation is sent as a status, so that the client can tell it from an
+ * error.
+ */
 function run(request: Request, text: Bytes, origin: Bytes | undefined): Reply {
   try {
     const [, condition, message] = ASSERTION.exec(text) ?? [];
@@ -111,7 +119,9 @@ function notSimulated(what: string, prefix = ''): ShellError {
 
 function holds(request: Request, condition: Bytes): boolean {
   const alternatives = condition.replace(/^\((.*)\)$/, '$1').split('||');
-  return alternatives.flatMap(parseShell).some((steps) => !['', 'false', '0', 'null'].includes(runSteps(request, steps)));
+  return alternatives
+    .flatMap(parseShell)
+    .some((steps) => !['', 'false', '0', 'null'].includes(runSteps(request, steps)));
 }
 
 function runSteps(request: Request, [first, ...steps]: readonly Step[]): Bytes {
@@ -240,7 +250,8 @@ class Collection {
 
   #insert(given: Value): Value {
     const added = (Array.isArray(given) ? (given as readonly Value[]) : [given]).map((each): Document => {
-      if (!isDocument(each)) throw new ShellError('MongoInvalidArgumentError: Argument "docs" must be an array of documents');
+      if (!isDocument(each))
+        throw new ShellError('MongoInvalidArgumentError: Argument "docs" must be an array of documents');
       return '_id' in each ? each : { _id: this.#newId(), ...each };
     });
     const known = new Set(this.#documents.map((document) => JSON.stringify(document['_id'])));
@@ -260,7 +271,10 @@ class Collection {
   #newId(): Document {
     const { clock, rng } = this.#request.worker.system;
     const seconds = Math.floor(clock.calendar.dateUs(clock.nowUs) / 1_000_000);
-    return { $oid: seconds.toString(16).padStart(8, '0') + Array.from({ length: 16 }, () => rng.below(16).toString(16)).join('') };
+    return {
+      $oid:
+        seconds.toString(16).padStart(8, '0') + Array.from({ length: 16 }, () => rng.below(16).toString(16)).join(''),
+    };
   }
 
   #find(matching: readonly Document[], fields: Document, further: readonly Step[]): Value {
@@ -281,12 +295,24 @@ class Collection {
     if (chosen.length === 0 && upserts) {
       const added = updated({ _id: this.#newId(), ...filter }, update);
       this.#save([...this.#documents, added]);
-      return { acknowledged: true, insertedId: added['_id'] ?? null, matchedCount: 0, modifiedCount: 0, upsertedCount: 1 };
+      return {
+        acknowledged: true,
+        insertedId: added['_id'] ?? null,
+        matchedCount: 0,
+        modifiedCount: 0,
+        upsertedCount: 1,
+      };
     }
     const next = new Map(chosen.map((document) => [document, updated(document, update)]));
     const count = [...next].filter(([before, after]) => JSON.stringify(before) !== JSON.stringify(after)).length;
     this.#save(this.#documents.map((document) => next.get(document) ?? document));
-    return { acknowledged: true, insertedId: null, matchedCount: chosen.length, modifiedCount: count, upsertedCount: 0 };
+    return {
+      acknowledged: true,
+      insertedId: null,
+      matchedCount: chosen.length,
+      modifiedCount: count,
+      upsertedCount: 0,
+    };
   }
 }
 
@@ -344,5 +370,7 @@ class DocumentStore {
 }
 
 function databasesIn(text: Bytes): Map<Bytes, Map<Bytes, readonly Document[]>> {
-  return new Map((JSON.parse(text) as [Bytes, [Bytes, Document[]][]][]).map(([name, collections]) => [name, new Map(collections)]));
+  return new Map(
+    (JSON.parse(text) as [Bytes, [Bytes, Document[]][]][]).map(([name, collections]) => [name, new Map(collections)]),
+  );
 }

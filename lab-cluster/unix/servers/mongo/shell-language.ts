@@ -1,4 +1,5 @@
-// Reads what people type into mongosh: calls such as `db.items.find({ price: { $gt: 3 } }).limit(2)`, with their arguments as values.
+// Reads what people type into mongosh: calls such as `db.items.find({ price: { $gt: 3 } }).limit(2)`, with their
+// arguments as values.
 // Simplified: the language has no variables, functions or loops.
 import type { Bytes } from '../../program.ts';
 import { limitError } from '../../unsimulated.ts';
@@ -37,7 +38,10 @@ function tokensOf(text: Bytes): readonly Token[] {
     at = match.index + match[0].length;
     const { text: quoted, number, name, sign } = match.groups ?? {};
     if (quoted !== undefined)
-      tokens.push({ kind: 'text', text: quoted.slice(1, -1).replace(/\\(.)/g, (_, letter: string) => (letter === 'n' ? '\n' : letter)) });
+      tokens.push({
+        kind: 'text',
+        text: quoted.slice(1, -1).replace(/\\(.)/g, (_, letter: string) => (letter === 'n' ? '\n' : letter)),
+      });
     else if (number !== undefined) tokens.push({ kind: 'number', text: number });
     else if (name !== undefined) tokens.push({ kind: 'name', text: name });
     else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign });
@@ -134,7 +138,8 @@ export function plainText(value: Value | undefined): Bytes {
 
 /** As mongosh prints a value: on one line if it is short. */
 export function printed(value: Value, indent = ''): Bytes {
-  if (typeof value === 'string') return `'${value.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`;
+  if (typeof value === 'string')
+    return `'${value.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`;
   if (value === null || typeof value !== 'object') return String(value);
   const isList = Array.isArray(value);
   if (!isList && '$oid' in value) return `ObjectId('${plainText(value['$oid'])}')`;

@@ -9,7 +9,8 @@ import { fillVariables, type VariableSource } from './variables.ts';
 const LOG_FOLDER = '/var/log/nginx';
 const DEFAULT_FILE = `${LOG_FOLDER}/access.log`;
 /** The format of nginx itself, for logs without another one. */
-const COMBINED = '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
+const COMBINED =
+  '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 const OUTPUTS = new Set(['/dev/stdout', '/dev/stderr', '/proc/self/fd/1']);
 
 export interface Answered {
@@ -44,13 +45,17 @@ function hasLogVolume(files: Process['files']): boolean {
   return root.ok && folder.ok && folder.value.device !== root.value.device;
 }
 
-/** nginx opens its logs at its start, so a sidecar finds them before the first request. Throws an error if a volume hides their folder. */
+/**
+ * nginx opens its logs at its start, so a sidecar finds them before the first request. Throws an error if a volume
+ * hides their folder.
+ */
 export function openLogs({ files }: Process, directives: readonly Directive[]): void {
   const [root, parent] = [files.facts('/'), files.facts('/var/log')];
   const isHidden = root.ok && parent.ok && parent.value.device !== root.value.device && !files.facts(LOG_FOLDER).ok;
   const open = ({ name, values: [path = ''], block = [] }: Directive): void => {
     block.forEach(open);
-    if ((name !== 'access_log' && name !== 'error_log') || !path.startsWith(`${LOG_FOLDER}/`) || path.includes('$')) return;
+    if ((name !== 'access_log' && name !== 'error_log') || !path.startsWith(`${LOG_FOLDER}/`) || path.includes('$'))
+      return;
     if (isHidden) throw new ConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
     if (hasLogVolume(files)) files.open(path, { write: true, create: true, append: true });
   };

@@ -13,7 +13,10 @@ export interface Directive {
 /** An error in the configuration, in nginx's words. */
 export class ConfigurationError extends Error {}
 
-/** Sees each directive before its block is read, as nginx does. So the first mistake in the text is the one that is reported. */
+/**
+ * Sees each directive before its block is read, as nginx does. So the first mistake in the text is the one that is
+ * reported.
+ */
 export interface Inspector {
   /** Returns the inspector of the directive's block, which is still empty. */
   inspect(directive: Directive): Inspector;
@@ -25,7 +28,8 @@ export function reject({ at }: Pick<Directive, 'at'>, message: Bytes): never {
 
 /** Simplified: our image lacks these files of the real one. They only have directives that are not simulated. */
 const ABSENT_FILES = /^\/etc\/nginx\/(?:(?:fastcgi|uwsgi|scgi)_params|fastcgi\.conf)$/;
-const TOKENS = /[ \t\r\n]+|#[^\n]*|[{};]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|["'].*|(?:\\.|\$\{|[^ \t\r\n{;\\])+|\\/gs;
+const TOKENS =
+  /[ \t\r\n]+|#[^\n]*|[{};]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|["'].*|(?:\\.|\$\{|[^ \t\r\n{;\\])+|\\/gs;
 /** Here, `}` also ends a word, and a quote needs no end. */
 const LENIENT_TOKENS = /\s+|#[^\n]*|[{};]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|(?:\\.|\$\{\w*\}|[^\s{};\\])+|\\/gs;
 const FOLDER = '/etc/nginx';
@@ -76,7 +80,8 @@ class FileReader {
   }
 
   read(inspector: Inspector | undefined): readonly Directive[] {
-    this.#tokens = inspector === undefined ? tokensOf(this.#text, LENIENT_TOKENS) : tokensOf(withoutLua(this.#text), TOKENS);
+    this.#tokens =
+      inspector === undefined ? tokensOf(this.#text, LENIENT_TOKENS) : tokensOf(withoutLua(this.#text), TOKENS);
     return this.#block(false, inspector);
   }
 
@@ -85,14 +90,19 @@ class FileReader {
     for (;;) {
       const token = this.#tokens[this.#at++];
       if (token === undefined) {
-        if (isNested) this.#fail('unexpected end of file, expecting "}"', inspector ? this.#lastLine : (this.#tokens.at(-1)?.line ?? 1));
+        if (isNested)
+          this.#fail(
+            'unexpected end of file, expecting "}"',
+            inspector ? this.#lastLine : (this.#tokens.at(-1)?.line ?? 1),
+          );
         return directives;
       }
       if (!token.isQuoted && token.text === '}') {
         if (!isNested) this.#fail('unexpected "}"', token.line);
         return directives;
       }
-      if (!token.isQuoted && (token.text === ';' || token.text === '{')) this.#fail(`unexpected "${token.text}"`, token.line);
+      if (!token.isQuoted && (token.text === ';' || token.text === '{'))
+        this.#fail(`unexpected "${token.text}"`, token.line);
       const directive = this.#directive(token, inspector);
       if (directive.name === 'include') directives.push(...this.#include(directive, inspector));
       else directives.push(directive);
@@ -103,13 +113,20 @@ class FileReader {
     const values: Bytes[] = [];
     for (;;) {
       const token = this.#tokens[this.#at++];
-      if (token === undefined) return this.#fail('unexpected end of file, expecting ";" or "}"', inspector ? this.#lastLine : line);
+      if (token === undefined)
+        return this.#fail('unexpected end of file, expecting ";" or "}"', inspector ? this.#lastLine : line);
       if (!token.isQuoted && (token.text === ';' || token.text === '{')) {
-        const head = { name, values, block: token.text === '{' ? [] : undefined, at: `${this.#path}:${inspector ? token.line : line}` };
+        const head = {
+          name,
+          values,
+          block: token.text === '{' ? [] : undefined,
+          at: `${this.#path}:${inspector ? token.line : line}`,
+        };
         const inner = inspector?.inspect(head);
         return { ...head, block: head.block && this.#block(true, inner) };
       }
-      if (inspector && token.isQuoted && /[^\s;{)]/.test(token.next)) this.#fail(`unexpected "${token.next}"`, token.line);
+      if (inspector && token.isQuoted && /[^\s;{)]/.test(token.next))
+        this.#fail(`unexpected "${token.next}"`, token.line);
       if (!token.isQuoted && token.text === '}') return this.#fail('unexpected "}"', token.line);
       values.push(token.text);
     }
@@ -129,7 +146,11 @@ class FileReader {
     const [before = '', after = ''] = pattern.split('*');
     const names = files.list(folder);
     const matching = (names.ok ? names.value : []).filter(
-      (name) => name.startsWith(before) && name.endsWith(after) && !name.startsWith('.') && name.length >= before.length + after.length,
+      (name) =>
+        name.startsWith(before) &&
+        name.endsWith(after) &&
+        !name.startsWith('.') &&
+        name.length >= before.length + after.length,
     );
     return matching.flatMap((name) => read(`${folder}/${name}`));
   }
@@ -146,7 +167,13 @@ class FileReader {
 /** A volume would hide the file in the real image, too. */
 function isOnlyInRealImage(files: Files, path: Bytes): boolean {
   const [root, folder] = [files.facts('/'), files.facts(FOLDER)];
-  return ABSENT_FILES.test(path) && !files.facts(path).ok && root.ok && folder.ok && root.value.device === folder.value.device;
+  return (
+    ABSENT_FILES.test(path) &&
+    !files.facts(path).ok &&
+    root.ok &&
+    folder.ok &&
+    root.value.device === folder.value.device
+  );
 }
 
 /** Empties the blocks that hold Lua, and keeps their lines. Simplified: without Lua's long brackets. */
@@ -169,7 +196,12 @@ function tokensOf(text: Bytes, pattern: RegExp): readonly Token[] {
     const next = text[index + all.length] ?? '';
     const quoted = double ?? single;
     if (quoted !== undefined)
-      tokens.push({ text: quoted.replace(/\\(["'\\nrt])/g, (_, letter: string) => ESCAPES[letter] ?? letter), isQuoted: true, line, next });
+      tokens.push({
+        text: quoted.replace(/\\(["'\\nrt])/g, (_, letter: string) => ESCAPES[letter] ?? letter),
+        isQuoted: true,
+        line,
+        next,
+      });
     else if (!/^[\s#]/.test(all)) tokens.push({ text: all, isQuoted: false, line, next });
     line += all.split('\n').length - 1;
   }

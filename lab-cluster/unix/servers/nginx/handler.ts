@@ -55,7 +55,8 @@ export class RequestHandler {
       this.#named = undefined;
       const shown = yield* this.#inLocations();
       // A page keeps the status of the error. A redirect or another error replaces it.
-      response = shown.body === undefined ? shown : { ...shown, status: page.status ?? response.status, fault: response.fault };
+      response =
+        shown.body === undefined ? shown : { ...shown, status: page.status ?? response.status, fault: response.fault };
     }
     return response;
   }
@@ -67,7 +68,8 @@ export class RequestHandler {
       this.#scope = findLocation(this.#server.scope, named ?? this.#path);
       const before = this.#path;
       for (const [name, value] of capturedBy(this.#scope, this.#server.scope, this.#path)) this.#set.set(name, value);
-      const response = this.#rewrite(this.#scope) ?? (yield* this.#limit()) ?? this.#forbidden() ?? (yield* this.#content());
+      const response =
+        this.#rewrite(this.#scope) ?? (yield* this.#limit()) ?? this.#forbidden() ?? (yield* this.#content());
       if (response !== 'again') return response;
       if (this.#path === before && this.#named === named) break;
     }
@@ -79,7 +81,8 @@ export class RequestHandler {
     if (tried !== undefined) return tried;
     const pass = this.#scope.own('proxy_pass')[0]?.values[0];
     if (pass !== undefined) return yield* this.#proxy(pass);
-    if (this.#scope.own('stub_status').length > 0) return { status: 200, headers: plainText, body: 'Active connections: 1 \n' };
+    if (this.#scope.own('stub_status').length > 0)
+      return { status: 200, headers: plainText, body: 'Active connections: 1 \n' };
     const { method } = this.#request;
     if (method !== 'GET' && method !== 'HEAD') return demandedBy('method', { status: 405 });
     return this.#path.endsWith('/') ? this.#index() : this.#file(this.#fileOf(this.#path));
@@ -103,7 +106,9 @@ export class RequestHandler {
 
   #file(path: Bytes): HttpResponse {
     const { files } = this.#worker;
-    const found = fileResponse(files, path, this.#request, { defaultType: this.#scope.value('default_type') ?? 'text/plain' });
+    const found = fileResponse(files, path, this.#request, {
+      defaultType: this.#scope.value('default_type') ?? 'text/plain',
+    });
     if (found.ok) return found.value;
     if (found.error === 'EACCES') return this.#withoutFile(path, 'unreadable');
     if (found.error !== 'EISDIR') return this.#withoutFile(path, 'missing');
@@ -111,7 +116,10 @@ export class RequestHandler {
   }
 
   #withoutFile(file: Bytes, reason: 'missing' | 'no index' | 'unreadable'): HttpResponse {
-    return { status: reason === 'missing' ? 404 : 403, fault: { type: 'file', path: this.#request.path, file, reason } };
+    return {
+      status: reason === 'missing' ? 404 : 403,
+      fault: { type: 'file', path: this.#request.path, file, reason },
+    };
   }
 
   #index(): HttpResponse | 'again' {
@@ -129,7 +137,11 @@ export class RequestHandler {
     const index = folder + (names.find((name) => name.endsWith('.html')) ?? names[0] ?? '');
     if (!facts.ok) return this.#withoutFile(index, 'missing');
     if (this.#scope.value('autoindex') !== 'on') return this.#withoutFile(index, 'no index');
-    return { status: 200, headers: [['Content-Type', 'text/html']], body: folderPage(this.#worker, this.#path, folder) };
+    return {
+      status: 200,
+      headers: [['Content-Type', 'text/html']],
+      body: folderPage(this.#worker, this.#path, folder),
+    };
   }
 
   #tryFiles(): HttpResponse | 'again' | undefined {
@@ -187,12 +199,22 @@ export class RequestHandler {
     const status = Number(first);
     if (second === undefined) return demandedBy('return', { status });
     const text = this.#fill(second);
-    if ([301, 302, 303, 307, 308].includes(status)) return redirect(status, text.startsWith('/') ? this.#origin + text : text);
-    return demandedBy('return', { status, headers: [['Content-Type', scope.value('default_type') ?? 'text/plain']], body: text });
+    if ([301, 302, 303, 307, 308].includes(status))
+      return redirect(status, text.startsWith('/') ? this.#origin + text : text);
+    return demandedBy('return', {
+      status,
+      headers: [['Content-Type', scope.value('default_type') ?? 'text/plain']],
+      body: text,
+    });
   }
 
   /** `none`: the pattern does not match. */
-  #replace([pattern = '', replacement = '', flag = '']: readonly Bytes[]): HttpResponse | 'break' | 'changed' | 'last' | 'none' {
+  #replace([pattern = '', replacement = '', flag = '']: readonly Bytes[]):
+    | HttpResponse
+    | 'break'
+    | 'changed'
+    | 'last'
+    | 'none' {
     const match = toRegExp(pattern, false).exec(this.#path);
     if (match === null) return 'none';
     const filled = this.#fill(replacement.replace(/\$(\d)/g, (_, group: string) => match[Number(group)] ?? ''));
@@ -217,7 +239,9 @@ export class RequestHandler {
     const [, variable = text, sign, value = ''] = /^(\S+)\s+(!?=|!?~\*?)\s*(.*)$/s.exec(text) ?? [];
     const actual = this.#fill(variable);
     if (sign === undefined) return actual !== '' && actual !== '0';
-    const isFound = sign.endsWith('=') ? actual === this.#fill(value) : toRegExp(value, sign.endsWith('*')).test(actual);
+    const isFound = sign.endsWith('=')
+      ? actual === this.#fill(value)
+      : toRegExp(value, sign.endsWith('*')).test(actual);
     return isFound !== sign.startsWith('!');
   }
 
@@ -225,7 +249,8 @@ export class RequestHandler {
     const { clock } = this.#worker.system;
     for (const directive of this.#scope.inherited('limit_req')) {
       const limited = this.#configuration.limits.take(directive, clock.nowUs / 1000, (text) => this.#fill(text));
-      if (limited.isRefused) return demandedBy('rate limit', { status: Number(this.#scope.value('limit_req_status') ?? 503) });
+      if (limited.isRefused)
+        return demandedBy('rate limit', { status: Number(this.#scope.value('limit_req_status') ?? 503) });
       if (limited.delayMs > 0) yield* this.#worker.sleep(limited.delayMs);
     }
     return undefined;
@@ -243,19 +268,27 @@ export class RequestHandler {
   }
 
   *#proxy(pass: Bytes): Task<HttpResponse> {
-    const headers: Headers = this.#scope.inherited('proxy_set_header').map(({ values }) => [values[0] ?? '', this.#fill(values[1] ?? '')]);
+    const headers: Headers = this.#scope
+      .inherited('proxy_set_header')
+      .map(({ values }) => [values[0] ?? '', this.#fill(values[1] ?? '')]);
     const named = this.#fill(pass);
     const target = { prefix: this.#prefix, path: this.#path, query: this.#query, headers };
     // A server that cannot be reached is replaced by the next one of its block.
     for (let left = this.#configuration.choices(named); ; left--) {
-      const response = yield* passOn(this.#worker, this.#request, { url: this.#configuration.upstream(named), ...target });
-      if (left <= 1 || (response.status !== 502 && response.status !== 504) || response.body !== undefined) return response;
+      const response = yield* passOn(this.#worker, this.#request, {
+        url: this.#configuration.upstream(named),
+        ...target,
+      });
+      if (left <= 1 || (response.status !== 502 && response.status !== 504) || response.body !== undefined)
+        return response;
     }
   }
 
   #errorPage({ status, body }: HttpResponse): { readonly path: Bytes; readonly status?: number } | undefined {
     if (status < 300 || body !== undefined) return undefined;
-    const found = this.#scope.inherited('error_page').find(({ values }) => values.slice(0, -1).includes(String(status)));
+    const found = this.#scope
+      .inherited('error_page')
+      .find(({ values }) => values.slice(0, -1).includes(String(status)));
     const path = found?.values.at(-1);
     if (path?.startsWith('/') !== true) return undefined;
     const replaced = found?.values.find((value) => /^=\d+$/.test(value))?.slice(1);
@@ -270,7 +303,11 @@ export class RequestHandler {
       .map(({ values }) => [values[0] ?? '', this.#fill(values[1] ?? '')] as const);
     if (body !== undefined || status === 204 || status === 304)
       return { status, headers: [...headers, ...added], ...(body === undefined ? {} : { body }) };
-    return { status, headers: [['Content-Type', 'text/html'], ...headers, ...added], body: errorPage(status, nginxVersion(this.#worker)) };
+    return {
+      status,
+      headers: [['Content-Type', 'text/html'], ...headers, ...added],
+      body: errorPage(status, nginxVersion(this.#worker)),
+    };
   }
 
   /** What redirects put before a path: the name that the client used, with the port on which nginx listens. */

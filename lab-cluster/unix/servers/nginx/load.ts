@@ -49,13 +49,20 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
   const upstreams = new Map(http.own('upstream').map(({ values, block = [] }) => [values[0] ?? '', serversOf(block)]));
   yield* checkProxies(process, http, upstreams);
   for (const { name, at } of unchecked)
-    process.record({ type: 'feature', text: `kubelab does not check the value of "${name || 'map'}" in ${at}, and nginx may reject it` });
+    process.record({
+      type: 'feature',
+      text: `kubelab does not check the value of "${name || 'map'}" in ${at}, and nginx may reject it`,
+    });
   const turns = new Map<Bytes, number>();
   return {
     warnings,
     ports: [...new Set(servers.flatMap(({ ports }) => ports))],
-    loopbackPorts: servers.flatMap(({ ports }) => ports).filter((port) => !servers.some((server) => isPublic(server, port))),
-    tlsPorts: servers.filter(({ isTls }) => isTls).flatMap(({ scope }) => scope.own('listen').filter(isTlsPort).map(portOf)),
+    loopbackPorts: servers
+      .flatMap(({ ports }) => ports)
+      .filter((port) => !servers.some((server) => isPublic(server, port))),
+    tlsPorts: servers
+      .filter(({ isTls }) => isTls)
+      .flatMap(({ scope }) => scope.own('listen').filter(isTlsPort).map(portOf)),
     maps: readMaps(http.own('map')),
     limits: new RequestLimits(http.own('limit_req_zone')),
     choices: (url) => upstreams.get(parseUrl(url)?.host ?? '')?.length ?? 1,
@@ -82,32 +89,50 @@ function virtualServer(process: Process, { block = [] }: Directive, http: Scope,
   const listens = scope.own('listen');
   const names = scope.own('server_name').flatMap(({ values }) => values);
   const isTls = listens.some(isTlsPort);
-  for (const { name, values, at } of isTls ? [...scope.inherited('ssl_certificate'), ...scope.inherited('ssl_certificate_key')] : []) {
+  for (const { name, values, at } of isTls
+    ? [...scope.inherited('ssl_certificate'), ...scope.inherited('ssl_certificate_key')]
+    : []) {
     if (files.readFile(whole(values[0])).ok) continue;
     const what = name === 'ssl_certificate' ? 'certificate' : 'certificate key';
-    throw new ConfigurationError(`cannot load ${what} "${values[0]}": BIO_new_file() failed (No such file or directory) in ${at}`);
+    throw new ConfigurationError(
+      `cannot load ${what} "${values[0]}": BIO_new_file() failed (No such file or directory) in ${at}`,
+    );
   }
   if (isTls && scope.inherited('ssl_certificate').length === 0) {
-    throw new ConfigurationError(`no "ssl_certificate" is defined for the "listen ... ssl" directive in ${listens.find(isTlsPort)?.at}`);
+    throw new ConfigurationError(
+      `no "ssl_certificate" is defined for the "listen ... ssl" directive in ${listens.find(isTlsPort)?.at}`,
+    );
   }
   const ports = listens.length === 0 ? [80] : [...new Set(listens.map(portOf))];
   const isDefault = listens.some(({ values }) => values.includes('default_server'));
   const pem = isTls ? files.readFile(whole(scope.value('ssl_certificate'))) : undefined;
   const certificate = pem?.ok === true ? readCertificate(pem.value) : undefined;
-  return { scope, ports, names, name: names[0] ?? '', isDefault, isTls, certificate, tlsVersions: readProtocols(process, scope) };
+  return {
+    scope,
+    ports,
+    names,
+    name: names[0] ?? '',
+    isDefault,
+    isTls,
+    certificate,
+    tlsVersions: readProtocols(process, scope),
+  };
 }
 
 /** `80`, `*:80`, `0.0.0.0:80`, `[::]:80`, `localhost` */
 function portOf({ values, at }: Directive): number {
   const [value = ''] = values;
   const port = Number(/(?:^|:)(\d+)$/.exec(value)?.[1] ?? 80);
-  if (port < 1 || port > 65_535) throw new ConfigurationError(`invalid port in "${value}" of the "listen" directive in ${at}`);
+  if (port < 1 || port > 65_535)
+    throw new ConfigurationError(`invalid port in "${value}" of the "listen" directive in ${at}`);
   return port;
 }
 
 function isPublic({ scope, ports }: VirtualServer, port: number): boolean {
   const listens = scope.own('listen');
-  return listens.length === 0 ? ports.includes(port) : listens.some((listen) => portOf(listen) === port && !isLoopback(listen.values[0]));
+  return listens.length === 0
+    ? ports.includes(port)
+    : listens.some((listen) => portOf(listen) === port && !isLoopback(listen.values[0]));
 }
 
 function isTlsPort({ values }: Directive): boolean {
@@ -122,7 +147,11 @@ function chooseServer(servers: readonly VirtualServer[], host: Bytes): VirtualSe
     (name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ||
     (name.startsWith('~') && toRegExp(name.slice(1), true).test(host));
   const exact = servers.find(({ names }) => names.includes(host));
-  const found = exact ?? servers.find(({ names }) => names.some(matches)) ?? servers.find(({ isDefault }) => isDefault) ?? servers[0];
+  const found =
+    exact ??
+    servers.find(({ names }) => names.some(matches)) ??
+    servers.find(({ isDefault }) => isDefault) ??
+    servers[0];
   if (found === undefined) throw new ConfigurationError('no server for the port');
   return found;
 }
@@ -152,5 +181,7 @@ function* checkProxies(process: Process, http: Scope, upstreams: ReadonlyMap<Byt
 }
 
 function passes(directives: readonly Directive[]): readonly Directive[] {
-  return directives.flatMap((directive) => (directive.name === 'proxy_pass' ? [directive] : passes(directive.block ?? [])));
+  return directives.flatMap((directive) =>
+    directive.name === 'proxy_pass' ? [directive] : passes(directive.block ?? []),
+  );
 }

@@ -12,7 +12,9 @@ export interface VariableMap {
 export function readMaps(directives: readonly Directive[]): ReadonlyMap<Bytes, VariableMap> {
   return new Map(
     directives.map(({ values: [source = '', name = ''], block = [] }) => {
-      const entries = block.filter((entry) => entry.values.length > 0).map((entry) => [entry.name, entry.values[0] ?? ''] as const);
+      const entries = block
+        .filter((entry) => entry.values.length > 0)
+        .map((entry) => [entry.name, entry.values[0] ?? ''] as const);
       return [name.slice(1), { source, entries }];
     }),
   );
@@ -20,9 +22,14 @@ export function readMaps(directives: readonly Directive[]): ReadonlyMap<Bytes, V
 
 /** An exact text comes first, then regular expressions, then `default`. */
 export function mappedValue({ entries }: VariableMap, text: Bytes): Bytes {
-  const exact = entries.find(([pattern]) => pattern.replace(/^\\/, '').toLowerCase() === text.toLowerCase() && pattern !== 'default');
+  const exact = entries.find(
+    ([pattern]) => pattern.replace(/^\\/, '').toLowerCase() === text.toLowerCase() && pattern !== 'default',
+  );
   const found =
     exact ??
-    entries.find(([pattern]) => pattern.startsWith('~') && toRegExp(pattern.replace(/^~\*?/, ''), pattern.startsWith('~*')).test(text));
+    entries.find(
+      ([pattern]) =>
+        pattern.startsWith('~') && toRegExp(pattern.replace(/^~\*?/, ''), pattern.startsWith('~*')).test(text),
+    );
   return (found ?? entries.find(([pattern]) => pattern === 'default'))?.[1] ?? '';
 }

@@ -10,7 +10,9 @@ function sh(script: string, options: RunOptions = {}): ReturnType<typeof runComm
 test('serves the page of its image, and logs the request', () => {
   const { stdout, exitCode } = sh('nginx > /tmp/log & sleep 0.1; wget -qO- http://localhost; cat /tmp/log');
   expect(stdout).toContain('<title>Welcome to nginx!</title>');
-  expect(stdout).toMatch(/127\.0\.0\.1 - - \[01\/Jan\/2026:00:00:00 \+0000\] "GET \/ HTTP\/1\.1" 200 \d+ "-" "Wget" "-"\n$/);
+  expect(stdout).toMatch(
+    /127\.0\.0\.1 - - \[01\/Jan\/2026:00:00:00 \+0000\] "GET \/ HTTP\/1\.1" 200 \d+ "-" "Wget" "-"\n$/,
+  );
   expect(exitCode).toBe(0);
 });
 
@@ -37,7 +39,9 @@ test('as the first process, fills its templates with the variables of the enviro
   const files = { '/etc/nginx/templates/default.conf.template': 'server { listen $PORT; return 200 "$WORD $uri"; }' };
   const script = '(sleep 1; curl -s localhost:81/a >&2; kill 1) & exec nginx';
   const { stdout, stderr } = sh(script, { files, environment: { PORT: '81', WORD: 'hi' }, isInit: true });
-  expect(stdout).toContain('Running envsubst on /etc/nginx/templates/default.conf.template to /etc/nginx/conf.d/default.conf\n');
+  expect(stdout).toContain(
+    'Running envsubst on /etc/nginx/templates/default.conf.template to /etc/nginx/conf.d/default.conf\n',
+  );
   expect(stderr).toBe('hi /a');
 });
 
@@ -90,7 +94,9 @@ describe('the configuration', () => {
     const configuration = `
       server { listen 80; location / { root /usr/share/nginx/html; try_files $uri @app; } location @app { proxy_pass http://localhost:8080; } }
       server { listen 8080; location / { return 200 "app $uri "; } }`;
-    expect(serve(configuration, `${get('/')} ${get('/users/1')} ${get('/50x.html')}`)).toMatch(/^app \/ app \/users\/1 <!DOCTYPE html>/);
+    expect(serve(configuration, `${get('/')} ${get('/users/1')} ${get('/50x.html')}`)).toMatch(
+      /^app \/ app \/users\/1 <!DOCTYPE html>/,
+    );
   });
 
   test('answers 502 when the other server refuses the connection', () => {
@@ -121,9 +127,9 @@ describe('the configuration', () => {
       server { listen 80; location / { proxy_pass http://api; } location /few { root /usr/share/nginx/html; limit_req zone=one burst=1 nodelay; try_files /index.html =404; } }
       server { listen 8080; return 200 "api "; }`;
     const status = 'curl -s -o /dev/null -w "%{http_code} " localhost/few;';
-    expect(serve(configuration, `curl -s localhost; curl -s localhost; ${status} ${status} ${status} sleep 2; ${status}`)).toBe(
-      'api api 200 200 503 200 ',
-    );
+    expect(
+      serve(configuration, `curl -s localhost; curl -s localhost; ${status} ${status} ${status} sleep 2; ${status}`),
+    ).toBe('api api 200 200 503 200 ');
   });
 
   test('writes each request to the log that its location names, in the format of the configuration', () => {
@@ -146,7 +152,8 @@ describe('the configuration', () => {
       error_page 403 /login; location = /login { return 302 /sign-in; }
       location /secret { deny all; }
     }`;
-    const requests = 'curl -s -w " %{http_code}" localhost/x; echo; curl -s -o /dev/null -w "%{http_code}" localhost/secret';
+    const requests =
+      'curl -s -w " %{http_code}" localhost/x; echo; curl -s -o /dev/null -w "%{http_code}" localhost/secret';
     expect(serve(configuration, requests)).toMatch(/^none of \S+ 404\n302$/);
   });
 
@@ -175,7 +182,10 @@ test.each([
   ['server {\n  listen 80\n}', 'unexpected "}" in /etc/nginx/conf.d/default.conf:3'],
   ['server { listen 80;', 'unexpected end of file, expecting "}" in /etc/nginx/conf.d/default.conf:1'],
   ['listen 80;', '"listen" directive is not allowed here in /etc/nginx/conf.d/default.conf:1'],
-  ['server { location / { proxy_pass http://api:80; } }', 'host not found in upstream "api" in /etc/nginx/conf.d/default.conf:1'],
+  [
+    'server { location / { proxy_pass http://api:80; } }',
+    'host not found in upstream "api" in /etc/nginx/conf.d/default.conf:1',
+  ],
 ])('does not start with a wrong configuration: %s', (configuration, error) => {
   const { stderr, exitCode } = sh('nginx', { files: { '/etc/nginx/conf.d/default.conf': configuration } });
   expect(stderr).toBe(`2026/01/01 00:00:00 [emerg] 2#2: ${error}\nnginx: [emerg] ${error}\n`);
@@ -189,7 +199,9 @@ test('answers 404 for a missing file, 301 for a folder without slash, and 403 fo
     wget -qO- http://localhost/docs/`;
   const { stdout, stderr } = sh(script, { files: { '/usr/share/nginx/html/docs/a.txt': 'a' } });
   expect(stdout).toBe('  Location: http://localhost/docs/\n');
-  expect(stderr).toBe('wget: server returned error: HTTP/1.1 404 Not Found\nwget: server returned error: HTTP/1.1 403 Forbidden\n');
+  expect(stderr).toBe(
+    'wget: server returned error: HTTP/1.1 404 Not Found\nwget: server returned error: HTTP/1.1 403 Forbidden\n',
+  );
 });
 
 test('ends on SIGTERM', () => {

@@ -61,7 +61,9 @@ function* load(process: Process, path: Bytes, isTest: boolean): Task<WebConfigur
     const configuration = yield* loadConfiguration(process, path);
     for (const warning of configuration.warnings) yield* process.notSimulated(warning, 'nginx: [warn] ');
     if (isTest) {
-      yield* process.complain(`nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`);
+      yield* process.complain(
+        `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
+      );
     }
     return configuration;
   } catch (error) {
@@ -76,7 +78,9 @@ function* load(process: Process, path: Bytes, isTest: boolean): Task<WebConfigur
 
 /** `nginx -s reload`, `-s quit` and `-s stop`. */
 function* signalMaster(process: Process, name: Bytes): Task<number> {
-  const master = process.system.processes.find(({ pid, argv }) => pid !== process.pid && /(?:^|\/)nginx$/.test(argv[0] ?? ''));
+  const master = process.system.processes.find(
+    ({ pid, argv }) => pid !== process.pid && /(?:^|\/)nginx$/.test(argv[0] ?? ''),
+  );
   if (master === undefined) {
     yield* process.complain('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)\n');
     return 1;

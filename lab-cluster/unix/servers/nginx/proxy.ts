@@ -74,7 +74,10 @@ export function* passOn(worker: Process, request: HttpRequest, target: ProxyTarg
 
 function headersFor({ headers, body }: HttpRequest, set: Headers, host: Bytes): Headers {
   const passed = headers.filter(
-    ([name]) => !OF_CONNECTION.has(name.toLowerCase()) && name.toLowerCase() !== 'host' && headerOf(set, name.toLowerCase()) === undefined,
+    ([name]) =>
+      !OF_CONNECTION.has(name.toLowerCase()) &&
+      name.toLowerCase() !== 'host' &&
+      headerOf(set, name.toLowerCase()) === undefined,
   );
   return [
     ...(headerOf(set, 'host') === undefined ? [['Host', host] as const] : []),

@@ -15,4 +15,8 @@ export function titleOf(status: number): string {
 }
 
 /** In the first line of a response. */
-export const nginxReasons: Readonly<Record<number, string>> = { ...inPages, 302: 'Moved Temporarily', 401: 'Unauthorized' };
+export const nginxReasons: Readonly<Record<number, string>> = {
+  ...inPages,
+  302: 'Moved Temporarily',
+  401: 'Unauthorized',
+};

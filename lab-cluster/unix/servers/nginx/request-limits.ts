@@ -26,13 +26,15 @@ export class RequestLimits {
 
   /** `fill` replaces the variables of the key. Requests without a key have no limit. */
   take({ values, at }: Directive, nowMs: number, fill: (text: Bytes) => Bytes): Limited {
-    const valueOf = (name: string): Bytes | undefined => values.find((each) => each.startsWith(`${name}=`))?.slice(name.length + 1);
+    const valueOf = (name: string): Bytes | undefined =>
+      values.find((each) => each.startsWith(`${name}=`))?.slice(name.length + 1);
     const zone = this.#zones.get(valueOf('zone') ?? '');
     if (zone === undefined) throw new ConfigurationError(`zero size shared memory zone "${valueOf('zone')}" in ${at}`);
     const key = fill(zone.key);
     if (key === '') return { isRefused: false, delayMs: 0 };
     const bucket = zone.buckets.get(key);
-    const excess = bucket === undefined ? 0 : Math.max(0, bucket.excess - (nowMs - bucket.lastMs) * zone.requestsPerMs + 1);
+    const excess =
+      bucket === undefined ? 0 : Math.max(0, bucket.excess - (nowMs - bucket.lastMs) * zone.requestsPerMs + 1);
     if (excess > Number(valueOf('burst') ?? 0)) return { isRefused: true };
     zone.buckets.set(key, { excess, lastMs: nowMs });
     return { isRefused: false, delayMs: values.includes('nodelay') ? 0 : excess / zone.requestsPerMs };
@@ -42,7 +44,9 @@ export class RequestLimits {
 /** `limit_req_zone $binary_remote_addr zone=one:10m rate=1r/s` */
 function readZone({ values: [key = '', ...rest], at }: Directive): readonly [Bytes, Zone] {
   const name = /^zone=([^:]+):\w+$/.exec(rest.find((each) => each.startsWith('zone=')) ?? '')?.[1];
-  const [, count, unit] = /^rate=(\d+)r\/([sm])$/.exec(rest.find((each) => each.startsWith('rate=')) ?? 'rate=1r/s') ?? [];
-  if (name === undefined || count === undefined) throw new ConfigurationError(`invalid parameter in "limit_req_zone" directive in ${at}`);
+  const [, count, unit] =
+    /^rate=(\d+)r\/([sm])$/.exec(rest.find((each) => each.startsWith('rate=')) ?? 'rate=1r/s') ?? [];
+  if (name === undefined || count === undefined)
+    throw new ConfigurationError(`invalid parameter in "limit_req_zone" directive in ${at}`);
   return [name, { key, requestsPerMs: Number(count) / (unit === 's' ? 1000 : 60_000), buckets: new Map() }];
 }

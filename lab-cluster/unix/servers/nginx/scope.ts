@@ -27,7 +27,10 @@ export class Scope {
   }
 }
 
-/** The location that nginx chooses for a path: an exact one, else the longest prefix unless a regular expression matches. */
+/**
+ * The location that nginx chooses for a path: an exact one, else the longest prefix unless a regular expression
+ * matches.
+ */
 export function findLocation(server: Scope, path: Bytes): Scope {
   const found = bestLocation(server, path);
   if (found === undefined) return server;
@@ -42,7 +45,10 @@ export function capturedBy({ directives }: Scope, server: Scope, path: Bytes): r
   const { modifier, pattern } = locationPattern(location);
   const match = modifier.startsWith('~') ? toRegExp(pattern, modifier === '~*').exec(path) : null;
   if (match === null) return [];
-  return [...match.slice(1).map((text, index) => [String(index + 1), text ?? ''] as const), ...Object.entries(match.groups ?? {})];
+  return [
+    ...match.slice(1).map((text, index) => [String(index + 1), text ?? ''] as const),
+    ...Object.entries(match.groups ?? {}),
+  ];
 }
 
 /** The text after the modifier: `location ~ \.php$` has `\.php$`. */
@@ -57,17 +63,24 @@ function bestLocation(server: Scope, path: Bytes): Directive | undefined {
   const locations = server.own('location').map((directive) => ({ directive, ...locationPattern(directive) }));
   const exact = locations.find(({ modifier, pattern }) => modifier === '=' && pattern === path);
   if (exact !== undefined) return exact.directive;
-  const prefixes = locations.filter(({ modifier, pattern }) => (modifier === '' || modifier === '^~') && path.startsWith(pattern));
+  const prefixes = locations.filter(
+    ({ modifier, pattern }) => (modifier === '' || modifier === '^~') && path.startsWith(pattern),
+  );
   const [longest] = prefixes.sort((a, b) => b.pattern.length - a.pattern.length);
   if (longest?.modifier === '^~') return longest.directive;
-  const matching = locations.find(({ modifier, pattern }) => modifier.startsWith('~') && toRegExp(pattern, modifier === '~*').test(path));
+  const matching = locations.find(
+    ({ modifier, pattern }) => modifier.startsWith('~') && toRegExp(pattern, modifier === '~*').test(path),
+  );
   return (matching ?? longest)?.directive;
 }
 
 /** Simplified: nginx uses PCRE, whose rare constructs JavaScript does not have. Such an expression matches nothing. */
 export function toRegExp(pattern: Bytes, ignoresCase: boolean): RegExp {
   try {
-    return new RegExp(pattern.replace(/\(\?P?</g, '(?<').replace(/^\(\?i\)/, ''), ignoresCase || pattern.startsWith('(?i)') ? 'i' : '');
+    return new RegExp(
+      pattern.replace(/\(\?P?</g, '(?<').replace(/^\(\?i\)/, ''),
+      ignoresCase || pattern.startsWith('(?i)') ? 'i' : '',
+    );
   } catch {
     return /(?!)/;
   }

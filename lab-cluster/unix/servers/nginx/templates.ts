@@ -6,7 +6,10 @@ import { substituteVariables } from '../../tools/text/envsubst.ts';
 
 const SCRIPT = '20-envsubst-on-templates.sh';
 
-/** Only variables of the environment are replaced, so those of nginx stay. Simplified: without templates in further folders. */
+/**
+ * Only variables of the environment are replaced, so those of nginx stay. Simplified: without templates in further
+ * folders.
+ */
 export function* fillTemplates(process: Process): Task<void> {
   const { files, environment } = process;
   // Models 15-local-resolvers.envsh. Simplified: also in releases that do not have that script yet.
@@ -20,8 +23,13 @@ export function* fillTemplates(process: Process): Task<void> {
     const template = files.readFile(`${from}/${name}`);
     if (!name.endsWith(suffix) || !template.ok) continue;
     const path = `${to}/${name.slice(0, name.length - suffix.length)}`;
-    const isWritten = files.writeFile(path, substituteVariables(template.value, environment, [...environment.keys()])).ok;
-    const report = isWritten ? `Running envsubst on ${from}/${name} to ${path}` : `ERROR: ${from} exists, but ${to} is not writable`;
+    const isWritten = files.writeFile(
+      path,
+      substituteVariables(template.value, environment, [...environment.keys()]),
+    ).ok;
+    const report = isWritten
+      ? `Running envsubst on ${from}/${name} to ${path}`
+      : `ERROR: ${from} exists, but ${to} is not writable`;
     yield* process.print(`${SCRIPT}: ${report}\n`);
     if (!isWritten) return;
   }

@@ -4,13 +4,15 @@ import { runCommand } from '../../testing.ts';
 import { createTestNetwork } from '../../testing-network.ts';
 import { servers } from '../registry.ts';
 
-const server = (more: string): string => `server { listen 443 ssl; ssl_certificate /c; ssl_certificate_key /k; ${more}; return 200 ok; }`;
+const server = (more: string): string =>
+  `server { listen 443 ssl; ssl_certificate /c; ssl_certificate_key /k; ${more}; return 200 ok; }`;
 
 function run(configuration: string, script: string, release = '1.27.0'): string {
   const start = `openssl req -x509 -newkey rsa:512 -nodes -subj /CN=localhost -keyout /k -out /c 2>/dev/null
     exec 2>&1; NGINX_VERSION=${release} nginx >/dev/null & sleep 0.1`;
   const files = { '/etc/nginx/conf.d/default.conf': configuration };
-  return runCommand(['sh', '-c', `${start}; ${script}`], { tools: servers, files, network: createTestNetwork({}) }).stdout;
+  return runCommand(['sh', '-c', `${start}; ${script}`], { tools: servers, files, network: createTestNetwork({}) })
+    .stdout;
 }
 
 test.each([
@@ -23,7 +25,9 @@ test.each([
   ['TLSv1.2', '--tls-max 2', 'is badly used here'],
   ['TLS1.3', '', '[emerg] invalid value "TLS1.3"'],
 ])('with ssl_protocols %s, curl %s shows "%s"', (protocols, flags, expected) => {
-  expect(run(server(`ssl_protocols ${protocols}`), `curl -v --cacert /c ${flags} https://localhost`)).toContain(expected);
+  expect(run(server(`ssl_protocols ${protocols}`), `curl -v --cacert /c ${flags} https://localhost`)).toContain(
+    expected,
+  );
 });
 
 test.each([
@@ -41,5 +45,7 @@ test.each([
   ['-verify_return_error; echo $?', /verify failed\n1\n$/],
   ['2>/dev/null | openssl x509 -noout -subject', /^subject=CN = localhost\n$/],
 ])('openssl s_client %s shows the handshake', (rest, expected) => {
-  expect(run(server('ssl_protocols TLSv1.3'), `openssl s_client </dev/null -connect localhost:443 ${rest}`)).toMatch(expected);
+  expect(run(server('ssl_protocols TLSv1.3'), `openssl s_client </dev/null -connect localhost:443 ${rest}`)).toMatch(
+    expected,
+  );
 });

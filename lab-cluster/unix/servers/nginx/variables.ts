@@ -45,7 +45,8 @@ function variable(name: Bytes, source: VariableSource): Bytes {
     hostname: () => worker.system.hostname,
     is_args: () => (source.query === '' ? '' : '?'),
     nginx_version: () => nginxVersion(worker),
-    proxy_add_x_forwarded_for: () => [headerOf(headers, 'x-forwarded-for'), client].filter((each) => each !== undefined).join(', '),
+    proxy_add_x_forwarded_for: () =>
+      [headerOf(headers, 'x-forwarded-for'), client].filter((each) => each !== undefined).join(', '),
     proxy_host: () => host,
     query_string: () => source.query,
     remote_addr: () => client,

@@ -10,7 +10,9 @@ const commands: Commands = {
   ...listCommands,
   ...sortedSetCommands,
   GET: read(1, 1, (store, [key = '']) => store.text(key)),
-  MGET: read(1, undefined, (store, keys) => keys.map((key) => (typeof store.get(key) === 'string' ? store.text(key) : undefined))),
+  MGET: read(1, undefined, (store, keys) =>
+    keys.map((key) => (typeof store.get(key) === 'string' ? store.text(key) : undefined)),
+  ),
   STRLEN: read(1, 1, (store, [key = '']) => store.text(key)?.length ?? 0),
   EXISTS: read(1, undefined, (store, keys) => keys.filter((key) => store.get(key) !== undefined).length),
   TYPE: read(1, 1, (store, [key = '']) => ({ status: typeOf(store.get(key)) })),
@@ -21,7 +23,9 @@ const commands: Commands = {
     ),
   ),
   HSCAN: read(2, undefined, (store, [key = '', cursor = '', ...words]) => {
-    const [next, fields] = scan(cursor, words, (pattern) => [...store.hash(key).keys()].filter((field) => matches(field, pattern)));
+    const [next, fields] = scan(cursor, words, (pattern) =>
+      [...store.hash(key).keys()].filter((field) => matches(field, pattern)),
+    );
     return [next, fields.flatMap((field) => [field, store.hash(key).get(field)])];
   }),
   SSCAN: read(2, undefined, (store, [key = '', cursor = '', ...words]) =>
@@ -55,7 +59,9 @@ const commands: Commands = {
   SISMEMBER: read(2, 2, (store, [key = '', member = '']) => Number(store.members(key).has(member))),
 
   SET: write(2, undefined, set),
-  SETNX: write(2, 2, (store, [key = '', value = '']) => (store.get(key) === undefined ? (store.set(key, value), 1) : 0)),
+  SETNX: write(2, 2, (store, [key = '', value = '']) =>
+    store.get(key) === undefined ? (store.set(key, value), 1) : 0,
+  ),
   SETEX: write(3, 3, (store, [key = '', time = '', value = '']) => set(store, [key, value, 'EX', time])),
   MSET: write(2, undefined, (store, words) => {
     for (let at = 0; at < words.length; at += 2) store.set(words[at] ?? '', words[at + 1] ?? '');
@@ -88,7 +94,9 @@ const commands: Commands = {
   PEXPIRE: write(2, 3, (store, [key = '', time = '']) => Number(store.expire(key, whole(time)))),
   EXPIREAT: write(2, 3, (store, [key = '', time = '']) => Number(store.expireAt(key, whole(time) * 1000))),
   PEXPIREAT: write(2, 3, (store, [key = '', time = '']) => Number(store.expireAt(key, whole(time)))),
-  PERSIST: write(1, 1, (store, [key = '']) => Number(store.remainingMs(key) >= 0 && store.expire(key, Number.POSITIVE_INFINITY))),
+  PERSIST: write(1, 1, (store, [key = '']) =>
+    Number(store.remainingMs(key) >= 0 && store.expire(key, Number.POSITIVE_INFINITY)),
+  ),
   RENAME: write(2, 2, (store, [key = '', name = '']) => {
     const value = store.get(key);
     if (value === undefined) throw new CommandError('ERR no such key');
@@ -158,7 +166,8 @@ export function keyCommand(name: Bytes): Command | undefined {
 
 export function runKeyCommand(store: RedisStore, command: Command, [name = '', ...words]: readonly Bytes[]): Reply {
   const [least, most = Number.POSITIVE_INFINITY] = command.count;
-  if (words.length < least || words.length > most) return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
+  if (words.length < least || words.length > most)
+    return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
   try {
     return command.run(store, words);
   } catch (error) {
@@ -170,7 +179,9 @@ export function runKeyCommand(store: RedisStore, command: Command, [name = '', .
 /** SET key value [NX | XX] [GET] [EX seconds | PX milliseconds | KEEPTTL] */
 function set(store: RedisStore, [key = '', value = '', ...words]: readonly Bytes[]): Reply {
   const options = words.map((word) => word.toUpperCase());
-  const unknown = options.find((word, index) => !/^(?:NX|XX|GET|EX|PX|KEEPTTL)$/.test(word) && !/^[EP]X$/.test(options[index - 1] ?? ''));
+  const unknown = options.find(
+    (word, index) => !/^(?:NX|XX|GET|EX|PX|KEEPTTL)$/.test(word) && !/^[EP]X$/.test(options[index - 1] ?? ''),
+  );
   if (unknown !== undefined) throw new CommandError('ERR syntax error');
   const before = options.includes('GET') ? store.text(key) : undefined;
   const exists = store.get(key) !== undefined;
@@ -189,7 +200,8 @@ function scan(
   find: (pattern: Bytes, type: Bytes | undefined) => readonly Bytes[],
 ): readonly [Bytes, readonly Bytes[]] {
   if (!/^\d+$/.test(cursor)) throw new CommandError('ERR invalid cursor');
-  const optionOf = (name: string): Bytes | undefined => words[words.findIndex((word) => word.toUpperCase() === name) + 1 || words.length];
+  const optionOf = (name: string): Bytes | undefined =>
+    words[words.findIndex((word) => word.toUpperCase() === name) + 1 || words.length];
   const names = find(optionOf('MATCH') ?? '*', optionOf('TYPE')?.toLowerCase());
   const end = Number(cursor) + whole(optionOf('COUNT') ?? '10');
   return [end < names.length ? String(end) : '0', names.slice(Number(cursor), end)];

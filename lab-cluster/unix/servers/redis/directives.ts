@@ -1,4 +1,5 @@
-// Reads the directives of a Redis server from its file and its options, and checks their values. The messages are those of Redis 7.4.
+// Reads the directives of a Redis server from its file and its options, and checks their values. The messages are those
+// of Redis 7.4.
 // Simplified: it accepts any name that is not listed here, because each release and module adds some.
 import type { Bytes } from '../../program.ts';
 
@@ -33,7 +34,9 @@ function oneOf(...choices: readonly string[]): Check {
 function integer(least: number, most: number): Check {
   return single((value) => {
     if (!/^-?\d+$/.test(value)) return "argument couldn't be parsed into an integer";
-    return Number(value) < least || Number(value) > most ? `argument must be between ${least} and ${most} inclusive` : undefined;
+    return Number(value) < least || Number(value) > most
+      ? `argument must be between ${least} and ${most} inclusive`
+      : undefined;
   });
 }
 
@@ -68,7 +71,8 @@ const CHECKS: ReadonlyMap<Bytes, Check> = new Map(
     'protected-mode': yesOrNo,
     replicaof: leader,
     requirepass: single(),
-    save: (values: readonly Bytes[]) => (/^(?:\d+ \d+ )*$|^ $/.test(`${values.join(' ')} `) ? undefined : 'Invalid save parameters'),
+    save: (values: readonly Bytes[]) =>
+      /^(?:\d+ \d+ )*$|^ $/.test(`${values.join(' ')} `) ? undefined : 'Invalid save parameters',
     'tcp-backlog': integer(0, MAX_INT),
     'tcp-keepalive': integer(0, MAX_INT),
     timeout: integer(0, MAX_INT),
@@ -104,5 +108,7 @@ function optionLines(words: readonly Bytes[]): readonly Bytes[] {
 
 function wordsOf(line: Bytes): readonly Bytes[] {
   const words = line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|\S+/gs);
-  return [...words].map(([word, doubleQuoted, singleQuoted]) => doubleQuoted?.replace(/\\(["\\])/g, '$1') ?? singleQuoted ?? word);
+  return [...words].map(
+    ([word, doubleQuoted, singleQuoted]) => doubleQuoted?.replace(/\\(["\\])/g, '$1') ?? singleQuoted ?? word,
+  );
 }

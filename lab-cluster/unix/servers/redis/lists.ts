@@ -14,7 +14,9 @@ export const listCommands: Commands = {
     const at = store.list(key).indexOf(value);
     return at < 0 ? undefined : at;
   }),
-  LPUSH: write(2, undefined, (store, [key = '', ...values]) => changeList(store, key, (list) => list.unshift(...values.reverse()))),
+  LPUSH: write(2, undefined, (store, [key = '', ...values]) =>
+    changeList(store, key, (list) => list.unshift(...values.reverse())),
+  ),
   RPUSH: write(2, undefined, (store, [key = '', ...values]) => changeList(store, key, (list) => list.push(...values))),
   LPUSHX: write(2, undefined, (store, [key = '', ...values]) =>
     store.get(key) === undefined ? 0 : changeList(store, key, (list) => list.unshift(...values.reverse())),
@@ -25,7 +27,9 @@ export const listCommands: Commands = {
   LPOP: write(1, 2, (store, [key = '', count]) => pop(store, key, 'LEFT', count)),
   RPOP: write(1, 2, (store, [key = '', count]) => pop(store, key, 'RIGHT', count)),
   RPOPLPUSH: write(2, 2, (store, [from = '', to = '']) => move(store, from, to, ['RIGHT', 'LEFT'])),
-  LMOVE: write(4, 4, (store, [from = '', to = '', first = '', second = '']) => move(store, from, to, [sideOf(first), sideOf(second)])),
+  LMOVE: write(4, 4, (store, [from = '', to = '', first = '', second = '']) =>
+    move(store, from, to, [sideOf(first), sideOf(second)]),
+  ),
   LSET: write(3, 3, (store, [key = '', at = '', value = '']) => {
     if (store.get(key) === undefined) throw new CommandError('ERR no such key');
     return changeList(store, key, (list) => {
@@ -67,7 +71,12 @@ function changeList<T>(store: RedisStore, key: Bytes, change: (list: Bytes[]) =>
 }
 
 /** With a count, the answer is a list. */
-function pop(store: RedisStore, key: Bytes, side: Side, count: Bytes | undefined): Bytes | readonly Bytes[] | undefined {
+function pop(
+  store: RedisStore,
+  key: Bytes,
+  side: Side,
+  count: Bytes | undefined,
+): Bytes | readonly Bytes[] | undefined {
   return changeList(store, key, (list) => {
     if (count === undefined) return side === 'LEFT' ? list.shift() : list.pop();
     if (list.length === 0) return undefined;
@@ -77,7 +86,8 @@ function pop(store: RedisStore, key: Bytes, side: Side, count: Bytes | undefined
 
 function move(store: RedisStore, from: Bytes, to: Bytes, [first, second]: readonly [Side, Side]): Bytes | undefined {
   const value = changeList(store, from, (list) => (first === 'LEFT' ? list.shift() : list.pop()));
-  if (value !== undefined) changeList(store, to, (list) => (second === 'LEFT' ? list.unshift(value) : list.push(value)));
+  if (value !== undefined)
+    changeList(store, to, (list) => (second === 'LEFT' ? list.unshift(value) : list.push(value)));
   return value;
 }
 

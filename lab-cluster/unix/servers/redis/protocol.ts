@@ -4,7 +4,8 @@ import type { Bytes, OpenFile } from '../../program.ts';
 import { LineReader } from '../../text/line-reader.ts';
 
 /** A string, a number, nothing, a list, a status such as OK, or an error. */
-export type Reply = Bytes | number | undefined | readonly Reply[] | { readonly status: Bytes } | { readonly error: Bytes };
+export type Reply =
+  Bytes | number | undefined | readonly Reply[] | { readonly status: Bytes } | { readonly error: Bytes };
 
 export const OK: Reply = { status: 'OK' };
 

@@ -9,19 +9,28 @@ function cli(commands: readonly string[], options = ''): string {
 }
 
 test('keeps strings, counters, lists, hashes and sets', () => {
-  expect(cli(['PING', 'SET a "b c"', 'GET a', 'INCR n', 'INCRBY n 5', 'GET nothing', 'EXISTS a n x'])).toBe('PONG\nOK\nb c\n1\n6\n\n2\n');
-  expect(cli(['RPUSH l 1 2 3', 'LPUSH l 0', 'LRANGE l 0 -1', 'LRANGE l 0 -2', 'LPOP l'])).toBe('3\n4\n0\n1\n2\n3\n0\n1\n2\n0\n');
-  expect(cli(['HSET h a 1 b 2', 'HGETALL h', 'HINCRBY h a 4', 'SADD s x y x', 'SCARD s', 'TYPE h'])).toBe('2\na\n1\nb\n2\n5\n2\n2\nhash\n');
-});
-
-test('keys expire', () => {
-  expect(cli(['SET a 1 EX 10', 'TTL a', 'PERSIST a', 'TTL a', 'SET b 1 PX 1', 'PING; sleep 0.1', 'GET b', 'TTL b'])).toBe(
-    'OK\n10\n1\n-1\nOK\nPONG\n\n-2\n',
+  expect(cli(['PING', 'SET a "b c"', 'GET a', 'INCR n', 'INCRBY n 5', 'GET nothing', 'EXISTS a n x'])).toBe(
+    'PONG\nOK\nb c\n1\n6\n\n2\n',
+  );
+  expect(cli(['RPUSH l 1 2 3', 'LPUSH l 0', 'LRANGE l 0 -1', 'LRANGE l 0 -2', 'LPOP l'])).toBe(
+    '3\n4\n0\n1\n2\n3\n0\n1\n2\n0\n',
+  );
+  expect(cli(['HSET h a 1 b 2', 'HGETALL h', 'HINCRBY h a 4', 'SADD s x y x', 'SCARD s', 'TYPE h'])).toBe(
+    '2\na\n1\nb\n2\n5\n2\n2\nhash\n',
   );
 });
 
+test('keys expire', () => {
+  expect(
+    cli(['SET a 1 EX 10', 'TTL a', 'PERSIST a', 'TTL a', 'SET b 1 PX 1', 'PING; sleep 0.1', 'GET b', 'TTL b']),
+  ).toBe('OK\n10\n1\n-1\nOK\nPONG\n\n-2\n');
+});
+
 test('reports errors, and formats replies for a terminal', () => {
-  const replies = cli(['SET a b', 'INCR a', 'LPUSH a 1', 'GET', 'NOPE x', 'GET a', 'KEYS "*"', 'GET nothing'], '--no-raw').split('\n');
+  const replies = cli(
+    ['SET a b', 'INCR a', 'LPUSH a 1', 'GET', 'NOPE x', 'GET a', 'KEYS "*"', 'GET nothing'],
+    '--no-raw',
+  ).split('\n');
   expect(replies).toEqual([
     'OK',
     '(error) ERR value is not an integer or out of range',
@@ -50,13 +59,16 @@ test('a replica gives its leader the password of masterauth', () => {
 });
 
 test('a server without a password answers a password with an error, and still serves that client', () => {
-  expect(cli(['AUTH pw'])).toMatch(/^ERR AUTH <password> called without any password configured for the default user\./);
+  expect(cli(['AUTH pw'])).toMatch(
+    /^ERR AUTH <password> called without any password configured for the default user\./,
+  );
   expect(cli(['AUTH default pw', '-a pw PING'])).toBe('OK\nPONG\n');
   expect(cli(['AUTH shop pw'])).toMatch(/^WRONGPASS /);
 });
 
 test('a server with a password refuses other clients', () => {
-  const script = 'redis-server --requirepass secret & sleep 0.1; redis-cli GET a; redis-cli -a secret SET a 1; redis-cli -a wrong PING';
+  const script =
+    'redis-server --requirepass secret & sleep 0.1; redis-cli GET a; redis-cli -a secret SET a 1; redis-cli -a wrong PING';
   expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe(
     'NOAUTH Authentication required.\n\nOK\nNOAUTH Authentication required.\n\n',
   );
@@ -70,7 +82,9 @@ test.each([
     redis-cli MSET a 1 b 2; redis-cli RPUSH l x y; redis-cli SET t 1 EX 100; redis-cli DEL b
     kill ${options === '' ? '-TERM' : '-KILL'} %1; sleep 1; redis-server ${options} & sleep 0.1
     redis-cli GET a; redis-cli EXISTS b; redis-cli LRANGE l 0 -1; redis-cli TTL t`;
-  expect(runCommand(['bash', '-c', script], { tools: servers, files: { '/data/x': '' } }).stdout).toMatch(/1\n0\nx\ny\n99\n$/);
+  expect(runCommand(['bash', '-c', script], { tools: servers, files: { '/data/x': '' } }).stdout).toMatch(
+    /1\n0\nx\ny\n99\n$/,
+  );
 });
 
 test('without a rule for saves, the keys are gone after a restart', () => {
@@ -99,7 +113,10 @@ test.each([
     ],
     '3\nbob\n30\ncid\n20\n25.5\n1\nann\nbob\nzset\n',
   ],
-  [['RPUSH l a b c a', 'LREM l 1 a', 'LMOVE l m LEFT RIGHT', 'LRANGE l 0 -1', 'LPOP l 2', 'BLPOP l m 1'], '4\n1\nb\nc\na\nc\na\nm\nb\n'],
+  [
+    ['RPUSH l a b c a', 'LREM l 1 a', 'LMOVE l m LEFT RIGHT', 'LRANGE l 0 -1', 'LPOP l 2', 'BLPOP l m 1'],
+    '4\n1\nb\nc\na\nc\na\nm\nb\n',
+  ],
   [
     ['MSET k1 1 k2 2 k3 3 x 4', 'SCAN 0 MATCH k* COUNT 2', 'SCAN 2 MATCH k* COUNT 2', 'nope a'],
     "OK\n2\nk1\nk2\n0\nk3\nERR unknown command 'nope', with args beginning with: 'a' \n\n",
@@ -118,7 +135,9 @@ test('sends messages to the clients that listen, and elements of a list to those
 
 test('runs the commands of a transaction together', () => {
   const script = "redis-server & sleep 0.1; printf 'MULTI\\nINCR a\\nINCR a\\nEXEC\\nEXEC\\n' | redis-cli";
-  expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe('OK\nQUEUED\nQUEUED\n1\n2\nERR EXEC without MULTI\n\n');
+  expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe(
+    'OK\nQUEUED\nQUEUED\n1\n2\nERR EXEC without MULTI\n\n',
+  );
 });
 
 // The messages are those of a real Redis 7.4.7.
@@ -140,8 +159,13 @@ test.each([
 });
 
 test('the server names the wrong line of its file', () => {
-  const { stderr } = runCommand(['redis-server', '/r.conf'], { tools: servers, files: { '/r.conf': '# cache\nmaxmemory 1Gi\n' } });
-  expect(stderr).toContain("Reading the configuration file, at line 2\n>>> 'maxmemory 1Gi'\nargument must be a memory value");
+  const { stderr } = runCommand(['redis-server', '/r.conf'], {
+    tools: servers,
+    files: { '/r.conf': '# cache\nmaxmemory 1Gi\n' },
+  });
+  expect(stderr).toContain(
+    "Reading the configuration file, at line 2\n>>> 'maxmemory 1Gi'\nargument must be a memory value",
+  );
 });
 
 test('the server accepts the usual ways to write a value, and CONFIG SET refuses a wrong one', () => {

@@ -44,7 +44,8 @@ export const redis = defineServer({
       ports: [settings.port],
       loopbackPorts: settings.isLoopbackOnly ? [settings.port] : [],
       serve: (worker, connection) => server.serve(worker, connection),
-      inUse: (port) => `# Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use\n`,
+      inUse: (port) =>
+        `# Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use\n`,
     });
     if (code === 0) server.saved.saveAtEnd();
     return code;
@@ -180,7 +181,10 @@ class RedisServer {
     return yield* this.#askLeader(worker, leader, words);
   }
 
-  /** Simplified: the first write that finds the disk full gets the error too. A real server confirms it, and refuses only later ones. */
+  /**
+   * Simplified: the first write that finds the disk full gets the error too. A real server confirms it, and refuses
+   * only later ones.
+   */
   #write(command: Parameters<typeof runKeyCommand>[1], words: readonly Bytes[]): Reply {
     const refusal = (problem: Bytes): Reply => ({ error: `MISCONF Errors writing to the AOF file: ${problem}` });
     const earlier = this.saved.flush();
@@ -230,7 +234,8 @@ class RedisServer {
     const name = typed.toUpperCase();
     const [first = '', second = ''] = values;
     const { leader, isSentinel, monitored } = this.#settings;
-    if (isSentinel && name === 'SENTINEL' && first.toLowerCase() === 'get-master-addr-by-name') return monitored.get(second);
+    if (isSentinel && name === 'SENTINEL' && first.toLowerCase() === 'get-master-addr-by-name')
+      return monitored.get(second);
     switch (name) {
       case 'PING':
         return values.length === 0 ? { status: 'PONG' } : first;
@@ -263,7 +268,8 @@ class RedisServer {
       case 'QUIT':
         return OK;
       case 'BGSAVE':
-        // Simplified: a real server finds a full disk only after its answer, and reports it in its log and to later writes.
+        // Simplified: a real server finds a full disk only after its answer, and reports it in its log and to later
+        // writes.
         return this.saved.save() === undefined ? { status: 'Background saving started' } : { error: 'ERR' };
       case 'PUBSUB':
         return first.toUpperCase() === 'CHANNELS' ? this.#channels.names : [];
@@ -273,15 +279,22 @@ class RedisServer {
         this.#process.system.kill(this.#process.pid, 'TERM', this.#process);
         return undefined;
       default:
-        return { error: `ERR unknown command '${typed}', with args beginning with: ${values.map((value) => `'${value}' `).join('')}` };
+        return {
+          error: `ERR unknown command '${typed}', with args beginning with: ${values.map((value) => `'${value}' `).join('')}`,
+        };
     }
   }
 
   get #clientList(): Bytes {
     const { sockets } = this.#process.system.network;
-    const own = sockets.filter(({ state, local }) => state === 'ESTABLISHED' && local.endsWith(`:${this.#settings.port}`));
+    const own = sockets.filter(
+      ({ state, local }) => state === 'ESTABLISHED' && local.endsWith(`:${this.#settings.port}`),
+    );
     return own
-      .map(({ remote, local }, index) => `id=${index + 1} addr=${remote} laddr=${local} name= db=0 cmd=client|list user=default\n`)
+      .map(
+        ({ remote, local }, index) =>
+          `id=${index + 1} addr=${remote} laddr=${local} name= db=0 cmd=client|list user=default\n`,
+      )
       .join('');
   }
 
@@ -323,5 +336,7 @@ class RedisServer {
 }
 
 function noteLogin({ connection, isKnown, hasPassword }: Client): void {
-  connection.carries?.onFault(isKnown ? undefined : refusedLogin('Redis', '', { isKnown: true, hasPassword: hasPassword === true }));
+  connection.carries?.onFault(
+    isKnown ? undefined : refusedLogin('Redis', '', { isKnown: true, hasPassword: hasPassword === true }),
+  );
 }

@@ -1,4 +1,5 @@
-// Keeps the keys of a Redis server in the files of its folder, so that they survive a restart: a dump, and with `appendonly` every write.
+// Keeps the keys of a Redis server in the files of its folder, so that they survive a restart: a dump, and with
+// `appendonly` every write.
 // Simplified: both files contain the commands that create the keys. A real dump is binary.
 import type { Task } from '../../../base/sim/sim.ts';
 import { contentFile } from '../../files/open-regular-file.ts';
@@ -33,7 +34,9 @@ export class SavedKeys {
     }
   }
 
-  /** Records a write, with the absolute time at which its key expires. Returns the system's message if the disk is full. */
+  /**
+   * Records a write, with the absolute time at which its key expires. Returns the system's message if the disk is full.
+   */
   append(words: readonly Bytes[]): Bytes | undefined {
     if (!this.#appends) return undefined;
     this.#unlogged += encodeReply(words) + this.#expiry(words[1] ?? '');
@@ -88,6 +91,7 @@ function creation(store: RedisStore, key: Bytes): readonly Bytes[] {
   const value = store.get(key) ?? '';
   if (typeof value === 'string') return ['SET', key, value];
   if (Array.isArray(value)) return ['RPUSH', key, ...value];
-  if (value instanceof SortedSet) return ['ZADD', key, ...value.entries.flatMap(([member, score]) => [floatText(score), member])];
+  if (value instanceof SortedSet)
+    return ['ZADD', key, ...value.entries.flatMap(([member, score]) => [floatText(score), member])];
   return value instanceof Map ? ['HSET', key, ...[...value].flat()] : ['SADD', key, ...value];
 }

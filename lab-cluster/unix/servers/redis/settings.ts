@@ -26,7 +26,16 @@ const DEFAULTS: Readonly<Record<string, Bytes>> = {
 };
 
 const SIZES = ['maxmemory'];
-const UNITS: Readonly<Record<string, number>> = { '': 1, b: 1, k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 };
+const UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  b: 1,
+  k: 1e3,
+  kb: 1024,
+  m: 1e6,
+  mb: 1024 ** 2,
+  g: 1e9,
+  gb: 1024 ** 3,
+};
 const FIXED = ['databases', 'port'];
 
 export class RedisSettings {
@@ -77,9 +86,16 @@ export class RedisSettings {
     return ['requirepass', 'user', 'aclfile', 'include'].some((name) => this.get(name) !== '');
   }
 
-  /** Before Redis 7, a `bind` setting also ends the protected mode. Simplified: so does any user of the access control list. */
+  /**
+   * Before Redis 7, a `bind` setting also ends the protected mode. Simplified: so does any user of the access control
+   * list.
+   */
   get isProtected(): boolean {
-    return this.get('protected-mode') === 'yes' && !this.hasLogin && !(this.#isBefore7 && this.get('bind') !== DEFAULTS['bind']);
+    return (
+      this.get('protected-mode') === 'yes' &&
+      !this.hasLogin &&
+      !(this.#isBefore7 && this.get('bind') !== DEFAULTS['bind'])
+    );
   }
 
   /** Host and port of the leader. */
@@ -96,12 +112,14 @@ export class RedisSettings {
     if (action.toUpperCase() !== 'SET') return { status: 'OK' };
     for (let at = 0; at < words.length; at += 2) {
       const name = (words[at] ?? '').toLowerCase();
-      if (!this.#values.has(name)) return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` };
+      if (!this.#values.has(name))
+        return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` };
       if (FIXED.includes(name))
         return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - can't set immutable config` };
       const value = words[at + 1] ?? '';
       const problem = problemOf({ name, values: [value] });
-      if (problem !== undefined) return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}` };
+      if (problem !== undefined)
+        return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}` };
       this.set(name, sized(name, value));
     }
     return { status: 'OK' };

@@ -7,12 +7,20 @@ import { CommandError, type RedisStore, type Scored, type SortedSet } from './st
 export const sortedSetCommands: Commands = {
   ZCARD: read(1, 1, (store, [key = '']) => store.sortedSet(key).size),
   ZSCORE: read(2, 2, (store, [key = '', member = '']) => scoreText(store.sortedSet(key), member)),
-  ZMSCORE: read(2, undefined, (store, [key = '', ...members]) => members.map((member) => scoreText(store.sortedSet(key), member))),
+  ZMSCORE: read(2, undefined, (store, [key = '', ...members]) =>
+    members.map((member) => scoreText(store.sortedSet(key), member)),
+  ),
   ZRANK: read(2, 2, (store, [key = '', member = '']) => rank(store.sortedSet(key).entries, member)),
   ZREVRANK: read(2, 2, (store, [key = '', member = '']) => rank(store.sortedSet(key).entries.toReversed(), member)),
-  ZCOUNT: read(3, 3, (store, [key = '', least = '', most = '']) => byScore(store.sortedSet(key).entries, least, most).length),
+  ZCOUNT: read(
+    3,
+    3,
+    (store, [key = '', least = '', most = '']) => byScore(store.sortedSet(key).entries, least, most).length,
+  ),
   ZRANGE: read(3, undefined, range),
-  ZREVRANGE: read(3, 4, (store, [key = '', start = '', end = '', ...options]) => range(store, [key, start, end, 'REV', ...options])),
+  ZREVRANGE: read(3, 4, (store, [key = '', start = '', end = '', ...options]) =>
+    range(store, [key, start, end, 'REV', ...options]),
+  ),
   ZRANGEBYSCORE: read(3, undefined, (store, [key = '', least = '', most = '', ...options]) =>
     range(store, [key, least, most, 'BYSCORE', ...options]),
   ),
@@ -42,7 +50,9 @@ export const sortedSetCommands: Commands = {
       byScore(store.sortedSet(key).entries, least, most).map(([member]) => member),
     ),
   ),
-  ZPOPMIN: write(1, 2, (store, [key = '', count = '1']) => take(store, key, store.sortedSet(key).entries.slice(0, whole(count)))),
+  ZPOPMIN: write(1, 2, (store, [key = '', count = '1']) =>
+    take(store, key, store.sortedSet(key).entries.slice(0, whole(count))),
+  ),
   ZPOPMAX: write(1, 2, (store, [key = '', count = '1']) =>
     take(store, key, store.sortedSet(key).entries.toReversed().slice(0, whole(count))),
   ),
@@ -61,7 +71,11 @@ function add(store: RedisStore, [key = '', ...words]: readonly Bytes[]): Reply {
     const before = set.score(member);
     const score = options.includes('INCR') ? given + (before ?? 0) : given;
     if (options.includes(before === undefined ? 'XX' : 'NX')) continue;
-    if (before !== undefined && ((options.includes('GT') && score <= before) || (options.includes('LT') && score >= before))) continue;
+    if (
+      before !== undefined &&
+      ((options.includes('GT') && score <= before) || (options.includes('LT') && score >= before))
+    )
+      continue;
     if (before === undefined) added++;
     else if (before !== score) changed++;
     set.set(member, score);
@@ -102,7 +116,8 @@ function byScore(entries: readonly Scored[], least: Bytes, most: Bytes): readonl
   };
   const [low, high] = [limit(least), limit(most)];
   return entries.filter(
-    ([, score]) => (least.startsWith('(') ? score > low : score >= low) && (most.startsWith('(') ? score < high : score <= high),
+    ([, score]) =>
+      (least.startsWith('(') ? score > low : score >= low) && (most.startsWith('(') ? score < high : score <= high),
   );
 }
 

@@ -174,7 +174,8 @@ export function matches(key: Bytes, pattern: Bytes): boolean {
 
 /** How Redis keeps a value: small collections are one piece of memory. */
 export function encodingOf(value: Value | undefined): Bytes | undefined {
-  if (typeof value === 'string') return /^-?(?:0|[1-9]\d{0,17})$/.test(value) ? 'int' : value.length <= 44 ? 'embstr' : 'raw';
+  if (typeof value === 'string')
+    return /^-?(?:0|[1-9]\d{0,17})$/.test(value) ? 'int' : value.length <= 44 ? 'embstr' : 'raw';
   const isSmall = value !== undefined && (Array.isArray(value) ? value.length : value.size) <= 128;
   switch (typeOf(value)) {
     case 'list':
@@ -193,6 +194,10 @@ export function encodingOf(value: Value | undefined): Bytes | undefined {
 export function memoryOf(value: Value | undefined): number | undefined {
   if (value === undefined) return undefined;
   const texts =
-    typeof value === 'string' ? [value] : value instanceof SortedSet ? value.entries.map(([member]) => member) : [...value].flat();
+    typeof value === 'string'
+      ? [value]
+      : value instanceof SortedSet
+        ? value.entries.map(([member]) => member)
+        : [...value].flat();
   return texts.reduce((sum, text) => sum + text.length, 56);
 }

@@ -39,7 +39,11 @@ export function fieldsOf({ columns, keys }: Table, name: Bytes): readonly Field[
 /** The value of a column in rows that have none. */
 export function defaultOf(column: Column, scope: Scope): Value {
   if (column.default === undefined) return null;
-  return convert(evaluate(parseExpression(new Cursor(column.default, scope.dialect)), scope), column.type, scope.dialect);
+  return convert(
+    evaluate(parseExpression(new Cursor(column.default, scope.dialect)), scope),
+    column.type,
+    scope.dialect,
+  );
 }
 
 /** The words after the name of the table. */
@@ -84,7 +88,9 @@ function rowsToInsert(cursor: Cursor, scope: Scope): readonly (readonly (Value |
   if (cursor.isNext('select')) return scope.runQuery(parseSelect(cursor), scope).rows;
   if (!cursor.accept('values')) cursor.expect('value');
   return cursor.list(() =>
-    cursor.inBrackets(() => cursor.list(() => (cursor.accept('default') ? undefined : evaluate(parseExpression(cursor), scope)))),
+    cursor.inBrackets(() =>
+      cursor.list(() => (cursor.accept('default') ? undefined : evaluate(parseExpression(cursor), scope))),
+    ),
   );
 }
 
@@ -111,7 +117,11 @@ function checkCount(values: number, { columns, isNamed, dialect, at }: Counted):
   if (isNamed) throw new SqlError('42601', 'INSERT has more target columns than expressions');
 }
 
-function valueFor(column: Column, given: Value | undefined, { change, at }: { readonly change: TableChange; readonly at: number }): Value {
+function valueFor(
+  column: Column,
+  given: Value | undefined,
+  { change, at }: { readonly change: TableChange; readonly at: number },
+): Value {
   const { table, scope } = change;
   const { dialect } = scope;
   if (column.isNumbered === true && (given === undefined || (given === null && dialect === 'mysql'))) {
@@ -181,24 +191,36 @@ function checkRow(row: Row, { database, name, table, scope, otherTable }: TableC
   const { columns } = table;
   const isMysql = dialect === 'mysql';
   const shown = `Failing row contains (${columns.map(({ type }, index) => textOf(row[index] ?? null, type, dialect) ?? 'null').join(', ')}).`;
-  const valuesOf = (names: readonly Bytes[]): readonly Value[] => names.map((each) => row[columnIndex(table, each)] ?? null);
+  const valuesOf = (names: readonly Bytes[]): readonly Value[] =>
+    names.map((each) => row[columnIndex(table, each)] ?? null);
   const empty = columns.find(({ isRequired }, index) => isRequired && row[index] === null);
   if (empty !== undefined) {
     if (isMysql) throw new SqlError('1048 23000', `Column '${empty.name}' cannot be null`);
-    throw new SqlError('23502', `null value in column "${empty.name}" of relation "${name}" violates not-null constraint`, {
-      detail: shown,
-    });
+    throw new SqlError(
+      '23502',
+      `null value in column "${empty.name}" of relation "${name}" violates not-null constraint`,
+      {
+        detail: shown,
+      },
+    );
   }
   for (const check of table.checks) {
-    const result = evaluate(parseExpression(new Cursor(check.condition, dialect)), { ...scope, fields: fieldsOf(table, name), row });
+    const result = evaluate(parseExpression(new Cursor(check.condition, dialect)), {
+      ...scope,
+      fields: fieldsOf(table, name),
+      row,
+    });
     if (result === null || isTrue(result)) continue;
     if (isMysql) throw new SqlError('3819 HY000', `Check constraint '${check.name}' is violated.`);
-    throw new SqlError('23514', `new row for relation "${name}" violates check constraint "${check.name}"`, { detail: shown });
+    throw new SqlError('23514', `new row for relation "${name}" violates check constraint "${check.name}"`, {
+      detail: shown,
+    });
   }
   const key = taken.conflict(row);
   if (key !== undefined) {
     const values = valuesOf(key.columns).map((value) => plainText(value, dialect));
-    if (isMysql) throw new SqlError('1062 23000', `Duplicate entry '${values.join('-')}' for key '${name}.${key.name}'`);
+    if (isMysql)
+      throw new SqlError('1062 23000', `Duplicate entry '${values.join('-')}' for key '${name}.${key.name}'`);
     throw new SqlError('23505', `duplicate key value violates unique constraint "${key.name}"`, {
       detail: `Key (${key.columns.join(', ')})=(${values.join(', ')}) already exists.`,
     });
@@ -208,7 +230,9 @@ function checkRow(row: Row, { database, name, table, scope, otherTable }: TableC
     const other = otherTable(reference.table);
     const indexes = reference.to.map((each) => (other === undefined ? -1 : columnIndex(other, each)));
     const isFound =
-      other?.rows.some((each) => indexes.every((index, at) => compareValues(each[index] ?? null, values[at] ?? null) === 0)) === true;
+      other?.rows.some((each) =>
+        indexes.every((index, at) => compareValues(each[index] ?? null, values[at] ?? null) === 0),
+      ) === true;
     if (values.includes(null) || isFound) continue;
     if (isMysql)
       throw new SqlError(
@@ -216,7 +240,11 @@ function checkRow(row: Row, { database, name, table, scope, otherTable }: TableC
         `Cannot add or update a child row: a foreign key constraint fails (\`${database}\`.\`${name}\`, CONSTRAINT \`${reference.name}\`)`,
       );
     const detail = `Key (${reference.columns.join(', ')})=(${values.map((value) => plainText(value, dialect)).join(', ')}) is not present in table "${reference.table}".`;
-    throw new SqlError('23503', `insert or update on table "${name}" violates foreign key constraint "${reference.name}"`, { detail });
+    throw new SqlError(
+      '23503',
+      `insert or update on table "${name}" violates foreign key constraint "${reference.name}"`,
+      { detail },
+    );
   }
 }
 
@@ -242,7 +270,10 @@ export function updateRows(cursor: Cursor, change: TableChange): Changed {
       for (const { index, value } of changes) {
         const column = table.columns[index];
         if (column === undefined) continue;
-        const given = value === undefined ? defaultOf(column, scope) : evaluate(value, { ...scope, fields: fieldsOf(table, name), row });
+        const given =
+          value === undefined
+            ? defaultOf(column, scope)
+            : evaluate(value, { ...scope, fields: fieldsOf(table, name), row });
         next[index] = fitted(column, given, scope.dialect, changed.length);
       }
       taken.remove(row);

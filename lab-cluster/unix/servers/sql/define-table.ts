@@ -75,14 +75,21 @@ function parseRule(cursor: Cursor, table: Bytes, target: Table): void {
   const isMysql = cursor.dialect === 'mysql';
   if (cursor.accept('primary', 'key')) {
     const columns = names();
-    target.columns = target.columns.map((column) => (columns.includes(column.name) ? { ...column, isRequired: true } : column));
+    target.columns = target.columns.map((column) =>
+      columns.includes(column.name) ? { ...column, isRequired: true } : column,
+    );
     return addKey(target, isMysql ? 'PRIMARY' : (given ?? `${table}_pkey`), columns, true);
   }
   if (cursor.accept('unique')) {
     if (!cursor.accept('key')) cursor.accept('index');
     const own = cursor.isNext('(') ? undefined : cursor.name();
     const columns = names();
-    return addKey(target, given ?? own ?? (isMysql ? (columns[0] ?? '') : `${table}_${columns.join('_')}_key`), columns, false);
+    return addKey(
+      target,
+      given ?? own ?? (isMysql ? (columns[0] ?? '') : `${table}_${columns.join('_')}_key`),
+      columns,
+      false,
+    );
   }
   if (cursor.accept('foreign', 'key')) {
     if (!cursor.isNext('(')) cursor.name();
@@ -116,8 +123,8 @@ function parseReference(cursor: Cursor, target: Table, name: Bytes, columns: rea
   while (AFTER_REFERENCE.some((word) => cursor.isNext(word))) {
     cursor.take();
     while (
-      ['delete', 'update', 'cascade', 'restrict', 'set', 'null', 'default', 'no', 'action', 'full', 'deferred'].some((word) =>
-        cursor.isNext(word),
+      ['delete', 'update', 'cascade', 'restrict', 'set', 'null', 'default', 'no', 'action', 'full', 'deferred'].some(
+        (word) => cursor.isNext(word),
       )
     )
       cursor.take();
@@ -126,7 +133,12 @@ function parseReference(cursor: Cursor, target: Table, name: Bytes, columns: rea
 }
 
 /** `fill` gives the value that an added column gets in the rows that exist. */
-export function alterTable(cursor: Cursor, name: Bytes, table: Table, fill: (column: Column) => Value): Bytes | undefined {
+export function alterTable(
+  cursor: Cursor,
+  name: Bytes,
+  table: Table,
+  fill: (column: Column) => Value,
+): Bytes | undefined {
   const takesConditions = cursor.dialect === 'postgres';
   const hasNextColumn = (): boolean => columnIndex(table, cursor.peek().text) >= 0;
   let renamed: Bytes | undefined;
@@ -161,6 +173,7 @@ function existing(cursor: Cursor, table: Table, name: Bytes): number {
   const column = cursor.name();
   const index = columnIndex(table, column);
   if (index >= 0) return index;
-  if (cursor.dialect === 'mysql') throw new SqlError('1091 42000', `Can't DROP '${column}'; check that column/key exists`);
+  if (cursor.dialect === 'mysql')
+    throw new SqlError('1091 42000', `Can't DROP '${column}'; check that column/key exists`);
   throw new SqlError('42703', `column "${column}" of relation "${name}" does not exist`);
 }

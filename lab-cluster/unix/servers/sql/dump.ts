@@ -11,11 +11,14 @@ export function definitionOf(name: Bytes, { columns, keys, references, checks }:
     ...columns.map((column) => `${quote(column.name)} ${columnRules(column, dialect)}`),
     ...keys.map((key) => {
       if (dialect === 'mysql')
-        return key.isPrimary ? `PRIMARY KEY (${listOf(key.columns)})` : `UNIQUE KEY ${quote(key.name)} (${listOf(key.columns)})`;
+        return key.isPrimary
+          ? `PRIMARY KEY (${listOf(key.columns)})`
+          : `UNIQUE KEY ${quote(key.name)} (${listOf(key.columns)})`;
       return `CONSTRAINT ${key.name} ${key.isPrimary ? 'PRIMARY KEY' : 'UNIQUE'} (${listOf(key.columns)})`;
     }),
     ...references.map(
-      (each) => `CONSTRAINT ${quote(each.name)} FOREIGN KEY (${listOf(each.columns)}) REFERENCES ${quote(each.table)} (${listOf(each.to)})`,
+      (each) =>
+        `CONSTRAINT ${quote(each.name)} FOREIGN KEY (${listOf(each.columns)}) REFERENCES ${quote(each.table)} (${listOf(each.to)})`,
     ),
     ...checks.map((each) => `CONSTRAINT ${quote(each.name)} CHECK (${each.condition})`),
   ];

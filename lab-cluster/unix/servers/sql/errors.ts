@@ -34,7 +34,9 @@ export function unsupported(dialect: Dialect, what: Bytes): SqlError {
 
 export function syntaxError(dialect: Dialect, statement: Bytes, at: number, word: Bytes): SqlError {
   if (dialect === 'postgres')
-    return new SqlError('42601', word === '' ? 'syntax error at end of input' : `syntax error at or near "${word}"`, { at });
+    return new SqlError('42601', word === '' ? 'syntax error at end of input' : `syntax error at or near "${word}"`, {
+      at,
+    });
   const line = statement.slice(0, at).split('\n').length;
   const manual =
     'You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use';
@@ -54,7 +56,9 @@ export function noTable(dialect: Dialect, database: Bytes, table: Bytes, at?: nu
 
 export function noDatabase(dialect: Dialect, name: Bytes): SqlError {
   if (dialect === 'mysql')
-    return name === '' ? new SqlError('1046 3D000', 'No database selected') : new SqlError('1049 42000', `Unknown database '${name}'`);
+    return name === ''
+      ? new SqlError('1046 3D000', 'No database selected')
+      : new SqlError('1049 42000', `Unknown database '${name}'`);
   return new SqlError('3D000', `database "${name}" does not exist`);
 }
 
@@ -65,5 +69,9 @@ export function noColumn(
   { at, where = 'field list' }: { readonly at?: number; readonly where?: Bytes } = {},
 ): SqlError {
   if (dialect === 'mysql') return new SqlError('1054 42S22', `Unknown column '${name}' in '${where}'`);
-  return new SqlError('42703', `column ${name.includes('.') ? name : `"${name}"`} does not exist`, at === undefined ? {} : { at });
+  return new SqlError(
+    '42703',
+    `column ${name.includes('.') ? name : `"${name}"`} does not exist`,
+    at === undefined ? {} : { at },
+  );
 }

@@ -3,7 +3,18 @@ import type { Bytes } from '../../program.ts';
 import { noColumn, SqlError, unsupported } from './errors.ts';
 import { aggregate, isAggregate, MAX_REPEATS, scalarFunctions, typeOfCall } from './functions.ts';
 import type { Expression, SelectQuery } from './syntax.ts';
-import { BOOL, compareValues, type Dialect, INT, isTrue, numberFrom, TEXT, textOf, type Value, type ValueType } from './values.ts';
+import {
+  BOOL,
+  compareValues,
+  type Dialect,
+  INT,
+  isTrue,
+  numberFrom,
+  TEXT,
+  textOf,
+  type Value,
+  type ValueType,
+} from './values.ts';
 
 export interface Field {
   readonly table: Bytes;
@@ -87,7 +98,8 @@ export function findColumn({ table, name, at }: Extract<Expression, { op: 'colum
     );
     const [first, second] = matches;
     if (second !== undefined && table === undefined) {
-      if (scope.dialect === 'mysql') throw new SqlError('1052 23000', `Column '${name}' in ${scope.where ?? 'field list'} is ambiguous`);
+      if (scope.dialect === 'mysql')
+        throw new SqlError('1052 23000', `Column '${name}' in ${scope.where ?? 'field list'} is ambiguous`);
       throw new SqlError('42702', `column reference "${name}" is ambiguous`, { at });
     }
     if (first !== undefined) return first;
@@ -138,11 +150,17 @@ function binary({ sign, left, right }: Extract<Expression, { op: 'binary' }>, sc
   }
   const b = evaluate(right, scope);
   if (a === null || b === null) return null;
-  if (sign === '||') return scope.dialect === 'mysql' ? isTrue(a) || isTrue(b) : plainText(a, scope.dialect) + plainText(b, scope.dialect);
+  if (sign === '||')
+    return scope.dialect === 'mysql'
+      ? isTrue(a) || isTrue(b)
+      : plainText(a, scope.dialect) + plainText(b, scope.dialect);
   if (/^(?:i?like|rlike|regexp|!?~\*?)$/.test(sign))
     return matches(sign, plainText(a, scope.dialect), plainText(b, scope.dialect), scope.dialect);
   if (/^(?:[+\-*/%]|div|mod)$/.test(sign))
-    return arithmetic(sign, a, b, { dialect: scope.dialect, isWhole: [left, right].every((each) => typeOf(each, scope).kind === 'int') });
+    return arithmetic(sign, a, b, {
+      dialect: scope.dialect,
+      isWhole: [left, right].every((each) => typeOf(each, scope).kind === 'int'),
+    });
   if (sign.startsWith('-')) throw unsupported(scope.dialect, `operator: ${sign}`);
   return isOrdered(sign, order(a, b, scope.dialect) ?? 0);
 }
@@ -166,8 +184,10 @@ function isOrdered(sign: Bytes, difference: number): boolean {
 
 /** MySQL ignores the case of letters. PostgreSQL compares no number with a text that is none. */
 function order(a: Value, b: Value, dialect: Dialect): number | undefined {
-  if (dialect === 'mysql') return compareValues(typeof a === 'string' ? a.toLowerCase() : a, typeof b === 'string' ? b.toLowerCase() : b);
-  const wrong = typeof a === 'number' && typeof b === 'string' ? b : typeof a === 'string' && typeof b === 'number' ? a : undefined;
+  if (dialect === 'mysql')
+    return compareValues(typeof a === 'string' ? a.toLowerCase() : a, typeof b === 'string' ? b.toLowerCase() : b);
+  const wrong =
+    typeof a === 'number' && typeof b === 'string' ? b : typeof a === 'string' && typeof b === 'number' ? a : undefined;
   if (wrong !== undefined && Number.isNaN(numberFrom(wrong)))
     throw new SqlError('22P02', `invalid input syntax for type integer: "${wrong}"`);
   return compareValues(a, b);
@@ -180,7 +200,8 @@ function arithmetic(
   { dialect, isWhole }: { readonly dialect: Dialect; readonly isWhole: boolean },
 ): Value {
   const [left, right] = [numberFrom(a), numberFrom(b)];
-  if (Number.isNaN(left) || Number.isNaN(right)) throw unsupported(dialect, `calculation: ${String(a)} ${sign} ${String(b)}`);
+  if (Number.isNaN(left) || Number.isNaN(right))
+    throw unsupported(dialect, `calculation: ${String(a)} ${sign} ${String(b)}`);
   if (sign === '+') return left + right;
   if (sign === '-') return left - right;
   if (sign === '*') return left * right;
@@ -211,7 +232,9 @@ function matches(sign: Bytes, text: Bytes, pattern: Bytes, dialect: Dialect): bo
 function isIn({ of, list }: Extract<Expression, { op: 'in' }>, scope: Scope): Value {
   const value = evaluate(of, scope);
   const values =
-    'items' in list ? scope.runQuery(list, scope).rows.map(([first = null]) => first) : list.map((each) => evaluate(each, scope));
+    'items' in list
+      ? scope.runQuery(list, scope).rows.map(([first = null]) => first)
+      : list.map((each) => evaluate(each, scope));
   if (value === null) return null;
   if (values.some((each) => each !== null && order(value, each, scope.dialect) === 0)) return true;
   return values.includes(null) ? null : false;
@@ -229,7 +252,8 @@ export function convert(value: Value, type: ValueType, dialect: Dialect): Value 
     case 'decimal':
     case 'float': {
       const number = numberFrom(value);
-      const isWrong = Number.isNaN(number) || (type.kind === 'int' && typeof value === 'string' && !Number.isInteger(number));
+      const isWrong =
+        Number.isNaN(number) || (type.kind === 'int' && typeof value === 'string' && !Number.isInteger(number));
       if (isWrong)
         throw new SqlError(
           dialect === 'mysql' ? '1366 HY000' : '22P02',
@@ -244,13 +268,18 @@ export function convert(value: Value, type: ValueType, dialect: Dialect): Value 
     case 'bool': {
       const text = plainText(value, dialect).toLowerCase();
       if (!/^(?:t|true|y|yes|on|1|f|false|n|no|off|0)$/.test(text))
-        throw new SqlError(dialect === 'mysql' ? '1366 HY000' : '22P02', `invalid input syntax for type boolean: "${text}"`);
+        throw new SqlError(
+          dialect === 'mysql' ? '1366 HY000' : '22P02',
+          `invalid input syntax for type boolean: "${text}"`,
+        );
       return /^(?:t|y|on|1)/.test(text);
     }
     case 'date':
       return plainText(value, dialect).slice(0, 10);
     case 'time':
-      return type.name?.includes('with time zone') === true ? plainText(value, dialect) : plainText(value, dialect).replace(/\+00$/, '');
+      return type.name?.includes('with time zone') === true
+        ? plainText(value, dialect)
+        : plainText(value, dialect).replace(/\+00$/, '');
     case 'text':
       return plainText(value, dialect);
   }
@@ -277,7 +306,12 @@ export function typeOf(expression: Expression, scope: Scope): ValueType {
     case 'query':
       return scope.runQuery(expression.query, scope).fields[0]?.type ?? TEXT;
     case 'binary':
-      return typeOfBinary(expression.sign, typeOf(expression.left, scope), typeOf(expression.right, scope), scope.dialect);
+      return typeOfBinary(
+        expression.sign,
+        typeOf(expression.left, scope),
+        typeOf(expression.right, scope),
+        scope.dialect,
+      );
     default:
       return BOOL;
   }
@@ -289,7 +323,10 @@ function typeOfBinary(sign: Bytes, left: ValueType, right: ValueType, dialect: D
   if (left.kind === 'float' || right.kind === 'float') return { kind: 'float' };
   const scales = [left.scale ?? 0, right.scale ?? 0] as const;
   const isWhole = left.kind !== 'decimal' && right.kind !== 'decimal';
-  if (sign === '/') return isWhole && dialect === 'postgres' ? INT : { kind: 'decimal', scale: dialect === 'mysql' ? scales[0] + 4 : 16 };
+  if (sign === '/')
+    return isWhole && dialect === 'postgres'
+      ? INT
+      : { kind: 'decimal', scale: dialect === 'mysql' ? scales[0] + 4 : 16 };
   if (isWhole) return INT;
   return { kind: 'decimal', scale: sign === '*' ? scales[0] + scales[1] : Math.max(...scales) };
 }

@@ -90,7 +90,9 @@ export function aggregate(name: Bytes, rows: readonly (readonly Value[])[], isDi
     }
     case 'min':
     case 'max':
-      return values.reduce((best, value) => ((compareValues(value, best) ?? 0) * (name === 'min' ? -1 : 1) > 0 ? value : best));
+      return values.reduce((best, value) =>
+        (compareValues(value, best) ?? 0) * (name === 'min' ? -1 : 1) > 0 ? value : best,
+      );
     default:
       return values.join(String(rows[0]?.[1] ?? ','));
   }
@@ -99,15 +101,25 @@ export function aggregate(name: Bytes, rows: readonly (readonly Value[])[], isDi
 const TEXTS =
   /^(?:concat|group_concat|string_agg|lower|upper|l?r?trim|repl|repeat|reverse|left|right|subst|date|current_|now|version|user|session|@)/;
 
-export function typeOfCall(name: Bytes, args: readonly ValueType[], expressions: readonly Expression[], dialect: Dialect): ValueType {
+export function typeOfCall(
+  name: Bytes,
+  args: readonly ValueType[],
+  expressions: readonly Expression[],
+  dialect: Dialect,
+): ValueType {
   const [type = TEXT, second] = args;
-  if (name === 'avg') return type.kind === 'float' ? type : { kind: 'decimal', scale: dialect === 'mysql' ? (type.scale ?? 0) + 4 : 16 };
+  if (name === 'avg')
+    return type.kind === 'float' ? type : { kind: 'decimal', scale: dialect === 'mysql' ? (type.scale ?? 0) + 4 : 16 };
   if (name === 'round') {
     const digits = expressions[1];
-    return { kind: type.kind === 'float' ? 'float' : 'decimal', scale: digits?.op === 'value' ? numberFrom(digits.value) : 0 };
+    return {
+      kind: type.kind === 'float' ? 'float' : 'decimal',
+      scale: digits?.op === 'value' ? numberFrom(digits.value) : 0,
+    };
   }
   if (name === 'if') return second ?? TEXT;
-  if (['coalesce', 'ifnull', 'nullif', 'greatest', 'least', 'min', 'max', 'sum', 'abs', 'mod'].includes(name)) return type;
+  if (['coalesce', 'ifnull', 'nullif', 'greatest', 'least', 'min', 'max', 'sum', 'abs', 'mod'].includes(name))
+    return type;
   if (name === 'sqrt' || name === 'power') return { kind: 'float' };
   return args.length === 0 ? (name === 'count' ? INT : TEXT) : TEXTS.test(name) ? TEXT : INT;
 }

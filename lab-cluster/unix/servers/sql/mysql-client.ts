@@ -21,7 +21,10 @@ export interface MysqlLogin {
   readonly database: Bytes;
 }
 
-export function* connectMysql(process: Process, { host, port, user, password, database }: MysqlLogin): Task<MysqlClient> {
+export function* connectMysql(
+  process: Process,
+  { host, port, user, password, database }: MysqlLogin,
+): Task<MysqlClient> {
   const found = yield* resolveHost(process, host);
   if (!found.ok) throw new MysqlError(`2005 (HY000): Unknown MySQL server host '${host}' (-2)`);
   const opened = yield* openConnection(process, found.address, port);
@@ -109,7 +112,8 @@ export class MysqlClient {
     const head = yield* this.#reader.take(4);
     const body = head === undefined ? undefined : yield* this.#reader.take(numberOf(head.slice(0, 3), 'little'));
     if (body === undefined) throw new MysqlError('2013 (HY000): Lost connection to MySQL server during query');
-    if (body.startsWith('\xff')) throw new MysqlError(`${numberOf(body.slice(1, 3), 'little')} (${body.slice(4, 9)}): ${body.slice(9)}`);
+    if (body.startsWith('\xff'))
+      throw new MysqlError(`${numberOf(body.slice(1, 3), 'little')} (${body.slice(4, 9)}): ${body.slice(9)}`);
     return body;
   }
 }

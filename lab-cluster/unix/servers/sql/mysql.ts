@@ -78,9 +78,16 @@ class MysqlSession {
     const { carries } = this.#connection;
     const password = this.#store.users.get(login.user) ?? passwordOf(login.user, this.#worker.environment);
     if (login.token !== passwordToken(password, salt)) {
-      carries?.onFault(refusedLogin('MySQL', login.user, { isKnown: password !== NO_USER, hasPassword: login.token !== '' }));
+      carries?.onFault(
+        refusedLogin('MySQL', login.user, { isKnown: password !== NO_USER, hasPassword: login.token !== '' }),
+      );
       const using = login.token === '' ? 'NO' : 'YES';
-      return yield* this.#fail(2, 1045, '28000', `Access denied for user '${login.user}'@'${host}' (using password: ${using})`);
+      return yield* this.#fail(
+        2,
+        1045,
+        '28000',
+        `Access denied for user '${login.user}'@'${host}' (using password: ${using})`,
+      );
     }
     if (login.database !== '' && !this.#store.names.includes(login.database)) {
       carries?.onFault({ type: 'database', product: 'MySQL', name: login.database });
@@ -101,7 +108,10 @@ class MysqlSession {
       yield* this.#worker.work(50);
       if (type === 14) yield* this.#send(1, okPacket(0));
       else if (type === 9)
-        yield* this.#send(1, `Uptime: ${Math.floor(this.#worker.system.clock.nowUs / 1_000_000)}  Threads: 1  Questions: 1`);
+        yield* this.#send(
+          1,
+          `Uptime: ${Math.floor(this.#worker.system.clock.nowUs / 1_000_000)}  Threads: 1  Questions: 1`,
+        );
       else if (type === 2 || type === 3) yield* this.#run(session, type === 2 ? `use ${text}` : text);
       else yield* this.#fail(1, 1047, '08S01', limitText({ only: 'simple queries' }));
     }
@@ -175,7 +185,9 @@ export function passwordToken(password: Bytes, salt: Bytes): Bytes {
   if (password === '') return '';
   const once = digest(password);
   const mask = digest(salt + digest(once));
-  return once.replace(/./gs, (character, index: number) => String.fromCharCode(character.charCodeAt(0) ^ mask.charCodeAt(index)));
+  return once.replace(/./gs, (character, index: number) =>
+    String.fromCharCode(character.charCodeAt(0) ^ mask.charCodeAt(index)),
+  );
 }
 
 function digest(bytes: Bytes): Bytes {
@@ -193,7 +205,15 @@ function lengthOf(value: number): Bytes {
 }
 
 /** The types of columns in the protocol. */
-const FIELD_TYPES: Readonly<Record<TypeKind, number>> = { bool: 3, date: 10, decimal: 246, float: 5, int: 3, text: 253, time: 12 };
+const FIELD_TYPES: Readonly<Record<TypeKind, number>> = {
+  bool: 3,
+  date: 10,
+  decimal: 246,
+  float: 5,
+  int: 3,
+  text: 253,
+  time: 12,
+};
 
 function resultPackets({ fields, rows = [], changed }: SqlResult): readonly Bytes[] {
   if (fields === undefined) return [okPacket(changed)];

@@ -16,7 +16,8 @@ export function littleEndian(value: number, length: number): Bytes {
 
 export function numberOf(bytes: Bytes, order: 'big' | 'little'): number {
   let value = 0;
-  for (const character of (order === 'big' ? bytes : reversed(bytes)).split('')) value = value * 256 + character.charCodeAt(0);
+  for (const character of (order === 'big' ? bytes : reversed(bytes)).split(''))
+    value = value * 256 + character.charCodeAt(0);
   return value;
 }
 

@@ -1,4 +1,5 @@
-// Parses queries: SELECT with joins, groups, order and limits, and the expressions in them, which can contain queries again.
+// Parses queries: SELECT with joins, groups, order and limits, and the expressions in them, which can contain queries
+// again.
 import type { Bytes } from '../../program.ts';
 import type { Cursor } from './cursor.ts';
 import { unsupported } from './errors.ts';
@@ -55,7 +56,8 @@ function parseFrom(cursor: Cursor): readonly TableSource[] {
     if (join === undefined) return sources;
     const source = parseSource(cursor, join);
     if (cursor.accept('on')) sources.push({ ...source, on: parseExpression(cursor) });
-    else if (cursor.accept('using')) sources.push({ ...source, using: cursor.inBrackets(() => cursor.list(() => cursor.name())) });
+    else if (cursor.accept('using'))
+      sources.push({ ...source, using: cursor.inBrackets(() => cursor.list(() => cursor.name())) });
     else sources.push(source);
   }
 }
@@ -96,7 +98,10 @@ function parseSortKey(cursor: Cursor): SortKey {
 }
 
 /** `LIMIT 10 OFFSET 5`, and MySQL's `LIMIT 5, 10`. */
-function parseLimits(cursor: Cursor): { readonly limit: Expression | undefined; readonly offset: Expression | undefined } {
+function parseLimits(cursor: Cursor): {
+  readonly limit: Expression | undefined;
+  readonly offset: Expression | undefined;
+} {
   let limit: Expression | undefined;
   let offset: Expression | undefined;
   for (;;) {
@@ -166,14 +171,18 @@ function parseTest(cursor: Cursor, of: Expression): Expression | undefined {
         : (cursor.expect('false'), { op: 'isTrue', of: { op: 'not', of } });
     return isNot ? { op: 'not', of: found } : found;
   }
-  const isNot = ['in', 'between', 'like', 'ilike', 'regexp', 'rlike'].some((word) => cursor.isNext('not', word)) && cursor.accept('not');
+  const isNot =
+    ['in', 'between', 'like', 'ilike', 'regexp', 'rlike'].some((word) => cursor.isNext('not', word)) &&
+    cursor.accept('not');
   const found = parseNegatable(cursor, of);
   return isNot && found !== undefined ? { op: 'not', of: found } : found;
 }
 
 function parseNegatable(cursor: Cursor, of: Expression): Expression | undefined {
   if (cursor.accept('in')) {
-    const list = cursor.inBrackets(() => (cursor.isNext('select') ? parseSelect(cursor) : cursor.list(() => parseExpression(cursor))));
+    const list = cursor.inBrackets(() =>
+      cursor.isNext('select') ? parseSelect(cursor) : cursor.list(() => parseExpression(cursor)),
+    );
     return { op: 'in', of, list };
   }
   if (cursor.accept('between')) {
@@ -214,10 +223,16 @@ function parseOperand(cursor: Cursor): Expression {
   if (kind === 'number') {
     cursor.take();
     const [, digits] = text.split('.');
-    return { op: 'value', value: Number(text), type: digits === undefined ? INT : { kind: 'decimal', scale: digits.length } };
+    return {
+      op: 'value',
+      value: Number(text),
+      type: digits === undefined ? INT : { kind: 'decimal', scale: digits.length },
+    };
   }
   if (cursor.accept('(')) {
-    const inner: Expression = cursor.isNext('select') ? { op: 'query', query: parseSelect(cursor) } : parseExpression(cursor);
+    const inner: Expression = cursor.isNext('select')
+      ? { op: 'query', query: parseSelect(cursor) }
+      : parseExpression(cursor);
     cursor.expect(')');
     return inner;
   }
@@ -229,7 +244,8 @@ function parseOperand(cursor: Cursor): Expression {
   if (kind !== 'quoted' && (kind !== 'name' || isReserved)) cursor.fail();
   const name = cursor.name();
   // In MySQL, `user` without brackets is a column.
-  const isBareCall = BARE_CALLS.has(name.toLowerCase()) && !(cursor.dialect === 'mysql' && name.toLowerCase() === 'user');
+  const isBareCall =
+    BARE_CALLS.has(name.toLowerCase()) && !(cursor.dialect === 'mysql' && name.toLowerCase() === 'user');
   if (name.startsWith('@') || (kind === 'name' && isBareCall && !cursor.isNext('(')))
     return { op: 'call', name: name.toLowerCase(), args: [], isDistinct: false, at };
   if (cursor.isNext('(')) return parseCall(cursor, name.toLowerCase(), at);
@@ -287,9 +303,14 @@ function parseCase(cursor: Cursor): Expression {
   while (cursor.accept('when')) {
     const when = parseExpression(cursor);
     cursor.expect('then');
-    branches.push([subject === undefined ? when : { op: 'binary', sign: '=', left: subject, right: when }, parseExpression(cursor)]);
+    branches.push([
+      subject === undefined ? when : { op: 'binary', sign: '=', left: subject, right: when },
+      parseExpression(cursor),
+    ]);
   }
-  const otherwise: Expression = cursor.accept('else') ? parseExpression(cursor) : { op: 'value', value: null, type: TEXT };
+  const otherwise: Expression = cursor.accept('else')
+    ? parseExpression(cursor)
+    : { op: 'value', value: null, type: TEXT };
   cursor.expect('end');
   return { op: 'case', branches, otherwise };
 }

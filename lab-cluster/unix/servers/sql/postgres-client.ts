@@ -26,7 +26,9 @@ export function* logInToPostgres(
   }
 }
 
-export function* postgresMessage(reader: PacketReader): Task<{ readonly type: Bytes; readonly body: Bytes } | undefined> {
+export function* postgresMessage(
+  reader: PacketReader,
+): Task<{ readonly type: Bytes; readonly body: Bytes } | undefined> {
   const head = yield* reader.take(5);
   const body = head === undefined ? undefined : yield* reader.take(numberOf(head.slice(1), 'big') - 4);
   return head === undefined || body === undefined ? undefined : { type: head.charAt(0), body };

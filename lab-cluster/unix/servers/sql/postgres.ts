@@ -31,7 +31,12 @@ export const postgres = defineServer({
     }
     const user = environment.get('POSTGRES_USER') ?? 'postgres';
     const folder = optionValue(process.argv, 'D') ?? environment.get('PGDATA') ?? '/var/lib/postgresql/data';
-    const store = new TableStore(process, folder, [...new Set(['postgres', environment.get('POSTGRES_DB') ?? user])], 'postgres');
+    const store = new TableStore(
+      process,
+      folder,
+      [...new Set(['postgres', environment.get('POSTGRES_DB') ?? user])],
+      'postgres',
+    );
     const database = environment.get('POSTGRES_DB') ?? user;
     yield* runInitialScripts(process, {
       dialect: 'postgres',
@@ -44,7 +49,8 @@ export const postgres = defineServer({
     const ofPostgres = environment.get('POSTGRES_POSTGRES_PASSWORD');
     if (ofPostgres !== undefined) store.users.set('postgres', ofPostgres);
     const port = portNumber(optionValue(process.argv, 'p') ?? environment.get('PGPORT'), DEFAULT_PORT);
-    const password = environment.get('POSTGRES_HOST_AUTH_METHOD') === 'trust' ? undefined : environment.get('POSTGRES_PASSWORD');
+    const password =
+      environment.get('POSTGRES_HOST_AUTH_METHOD') === 'trust' ? undefined : environment.get('POSTGRES_PASSWORD');
     return yield* serveConnections(process, {
       ports: [port],
       serve: (worker, connection) => new PostgresSession(worker, connection, store).run(user, password),
@@ -92,7 +98,11 @@ class PostgresSession {
       return yield* this.#fail('3D000', `database "${database}" does not exist`, { severity: 'FATAL' });
     }
     carries?.onFault(undefined);
-    const status = [`server_version\0${postgresVersion(this.#worker)}\0`, 'client_encoding\0UTF8\0', 'DateStyle\0ISO, MDY\0']
+    const status = [
+      `server_version\0${postgresVersion(this.#worker)}\0`,
+      'client_encoding\0UTF8\0',
+      'DateStyle\0ISO, MDY\0',
+    ]
       .map((text) => packet('S', text))
       .join('');
     yield* this.#connection.write(
@@ -121,7 +131,11 @@ class PostgresSession {
         continue;
       }
       const words = body.slice(4).split('\0');
-      return new Map(words.flatMap((word, index) => (index % 2 === 0 && word !== '' ? [[word, words[index + 1] ?? ''] as const] : [])));
+      return new Map(
+        words.flatMap((word, index) =>
+          index % 2 === 0 && word !== '' ? [[word, words[index + 1] ?? ''] as const] : [],
+        ),
+      );
     }
   }
 
@@ -192,7 +206,8 @@ function resultPackets({ fields, rows = [], tag }: SqlResult): Bytes {
     const cells = (fields ?? []).map(({ type }, index) => textOf(row[index] ?? null, type, 'postgres'));
     return packet(
       'D',
-      bigEndian(cells.length, 2) + cells.map((cell) => (cell === null ? bigEndian(-1, 4) : bigEndian(cell.length, 4) + cell)).join(''),
+      bigEndian(cells.length, 2) +
+        cells.map((cell) => (cell === null ? bigEndian(-1, 4) : bigEndian(cell.length, 4) + cell)).join(''),
     );
   });
   return `${head}${lines.join('')}${packet('C', `${tag}\0`)}`;

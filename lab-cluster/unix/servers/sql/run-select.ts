@@ -24,11 +24,16 @@ export function runSelect(query: SelectQuery, sources: QuerySources, outer?: Sco
     valueOf: (name) => sources.valueOf(name),
     runQuery: (inner, scope) => runSelect(inner, sources, scope),
   };
-  const joined = query.from.reduce<RowSet>((left, source) => join(left, source, { sources, base }), { fields: [], rows: [[]] });
+  const joined = query.from.reduce<RowSet>((left, source) => join(left, source, { sources, base }), {
+    fields: [],
+    rows: [[]],
+  });
   const scope: Scope = { ...base, fields: joined.fields };
   const { where } = query;
   const chosen =
-    where === undefined ? joined.rows : joined.rows.filter((row) => isTrue(evaluate(where, { ...scope, row, where: 'where clause' })));
+    where === undefined
+      ? joined.rows
+      : joined.rows.filter((row) => isTrue(evaluate(where, { ...scope, row, where: 'where clause' })));
   const scopes = scopesOf(query, chosen, scope);
   const items = query.items.flatMap((item) => expand(item, scope));
   const results = sorted(query, scopes).map((each) => items.map(({ expression }) => evaluate(expression, each)));
@@ -47,8 +52,12 @@ interface NamedExpression {
 }
 
 /** Replaces `*` by the columns, and finds the headings. */
-function expand({ expression, table, alias, text }: SelectItem, { fields, dialect }: Scope): readonly NamedExpression[] {
-  if (expression !== undefined) return [{ expression, name: alias ?? headingOf(expression, dialect === 'mysql' ? text : '?column?') }];
+function expand(
+  { expression, table, alias, text }: SelectItem,
+  { fields, dialect }: Scope,
+): readonly NamedExpression[] {
+  if (expression !== undefined)
+    return [{ expression, name: alias ?? headingOf(expression, dialect === 'mysql' ? text : '?column?') }];
   if (fields.length === 0)
     throw new SqlError(
       dialect === 'mysql' ? '1096 HY000' : '42601',
@@ -63,17 +72,26 @@ function headingOf(expression: Expression, other: Bytes): Bytes {
   if (expression.op === 'column') return expression.name;
   if (other !== '?column?') return other;
   if (expression.op === 'call') return expression.name;
-  if (expression.op === 'cast') return headingOf(expression.of, expression.type.kind === 'int' ? 'int4' : (expression.type.name ?? other));
+  if (expression.op === 'cast')
+    return headingOf(expression.of, expression.type.kind === 'int' ? 'int4' : (expression.type.name ?? other));
   return expression.op === 'case' || expression.op === 'exists' ? expression.op : other;
 }
 
-function join(left: RowSet, source: TableSource, { sources, base }: { readonly sources: QuerySources; readonly base: Scope }): RowSet {
-  const right = source.query === undefined ? tableOf(source, sources, base) : runSelect(source.query, sources, base.outer);
+function join(
+  left: RowSet,
+  source: TableSource,
+  { sources, base }: { readonly sources: QuerySources; readonly base: Scope },
+): RowSet {
+  const right =
+    source.query === undefined ? tableOf(source, sources, base) : runSelect(source.query, sources, base.outer);
   const named = right.fields.map((field) => ({ ...field, table: source.alias }));
   const fields = [...left.fields, ...named];
-  if (left.rows.length * right.rows.length > MAX_ROWS * 10) throw unsupported(sources.dialect, 'join: it makes too many rows');
+  if (left.rows.length * right.rows.length > MAX_ROWS * 10)
+    throw unsupported(sources.dialect, 'join: it makes too many rows');
   const { on, using = [], join: kind } = source;
-  const pairs = using.map((name) => [indexOf(left.fields, name, base), left.fields.length + indexOf(named, name, base)] as const);
+  const pairs = using.map(
+    (name) => [indexOf(left.fields, name, base), left.fields.length + indexOf(named, name, base)] as const,
+  );
   const fits = (row: Row): boolean =>
     pairs.every(([a, b]) => compareValues(row[a] ?? null, row[b] ?? null) === 0) &&
     (on === undefined || isTrue(evaluate(on, { ...base, fields, row, where: 'on clause' })));
@@ -113,7 +131,8 @@ function tableOf(source: TableSource, sources: QuerySources, base: Scope): RowSe
 function scopesOf(query: SelectQuery, rows: readonly Row[], scope: Scope): readonly Scope[] {
   const { items, groupBy, having, orderBy } = query;
   const used = [...items.map(({ expression }) => expression), having, ...orderBy.map(({ by }) => by)];
-  if (groupBy.length === 0 && !used.some((each) => each !== undefined && hasAggregate(each))) return rows.map((row) => ({ ...scope, row }));
+  if (groupBy.length === 0 && !used.some((each) => each !== undefined && hasAggregate(each)))
+    return rows.map((row) => ({ ...scope, row }));
   const keys = groupBy.map((key) => resolved(key, items));
   checkGrouped(query, keys, scope);
   const groups = new Map<string, Row[]>(groupBy.length === 0 ? [['', [...rows]]] : []);
@@ -161,18 +180,28 @@ function hasAggregate(expression: Expression): boolean {
 /** A column outside of aggregate functions must be the same in the whole group. */
 function checkGrouped({ items, groupBy }: SelectQuery, keys: readonly Expression[], scope: Scope): void {
   const known = new Set(keys.flatMap((key) => (key.op === 'column' ? [findColumn(key, scope).index] : [])));
-  const keyTables = new Set([...known].flatMap((index) => (scope.fields[index]?.isKey === true ? [scope.fields[index]?.table] : [])));
+  const keyTables = new Set(
+    [...known].flatMap((index) => (scope.fields[index]?.isKey === true ? [scope.fields[index]?.table] : [])),
+  );
   const texts = new Set(keys.map((key) => JSON.stringify(key, withoutPlace)));
   const visit = (expression: Expression, position: number): void => {
-    if (texts.has(JSON.stringify(expression, withoutPlace)) || (expression.op === 'call' && isAggregate(expression.name))) return;
+    if (
+      texts.has(JSON.stringify(expression, withoutPlace)) ||
+      (expression.op === 'call' && isAggregate(expression.name))
+    )
+      return;
     if (expression.op !== 'column') return partsOf(expression).forEach((part) => visit(part, position));
     const { field, index, scope: within } = findColumn(expression, scope);
     if (within !== scope || known.has(index) || keyTables.has(field.table)) return;
     const name = `${field.table}.${field.name}`;
     if (scope.dialect === 'postgres')
-      throw new SqlError('42803', `column "${name}" must appear in the GROUP BY clause or be used in an aggregate function`, {
-        at: expression.at,
-      });
+      throw new SqlError(
+        '42803',
+        `column "${name}" must appear in the GROUP BY clause or be used in an aggregate function`,
+        {
+          at: expression.at,
+        },
+      );
     const mode = 'this is incompatible with sql_mode=only_full_group_by';
     if (groupBy.length === 0)
       throw new SqlError(
@@ -194,7 +223,10 @@ function withoutPlace(key: string, value: unknown): unknown {
 function sorted({ orderBy, items }: SelectQuery, scopes: readonly Scope[]): readonly Scope[] {
   if (orderBy.length === 0) return scopes;
   const keys = orderBy.map((key) => ({ ...key, by: resolved(key.by, items) }));
-  const rows = scopes.map((scope) => ({ scope, values: keys.map(({ by }) => evaluate(by, { ...scope, where: 'order clause' })) }));
+  const rows = scopes.map((scope) => ({
+    scope,
+    values: keys.map(({ by }) => evaluate(by, { ...scope, where: 'order clause' })),
+  }));
   return rows.sort((a, b) => compareRows(a.values, b.values, keys, scopes[0])).map(({ scope }) => scope);
 }
 

@@ -18,7 +18,9 @@ test('MySQL keeps tables', () => {
   const statements = `CREATE TABLE shop.items (id INT, name VARCHAR(20)); INSERT INTO shop.items VALUES (1, 'tea'), (2, 'cups; blue');
     SELECT name FROM shop.items WHERE id = 2; SELECT COUNT(*) FROM shop.items`;
   expect(mysql(`mysql -uroot -psecret -e "${statements}"`).stdout).toBe('name\ncups; blue\nCOUNT(*)\n2\n');
-  expect(mysql('mysql -psecret -N shop -e "SHOW DATABASES"').stdout).toBe('information_schema\nmysql\nperformance_schema\nshop\nsys\n');
+  expect(mysql('mysql -psecret -N shop -e "SHOW DATABASES"').stdout).toBe(
+    'information_schema\nmysql\nperformance_schema\nshop\nsys\n',
+  );
 });
 
 test('MySQL checks the password, but is alive without it', () => {
@@ -35,9 +37,12 @@ test('MySQL has the server ID of its option files', () => {
 });
 
 test('PostgreSQL keeps tables, also after a restart', () => {
-  const create = 'psql -U postgres -c "CREATE TABLE items (id int, name text)" -c "INSERT INTO items VALUES (1, \'tea\')"';
+  const create =
+    'psql -U postgres -c "CREATE TABLE items (id int, name text)" -c "INSERT INTO items VALUES (1, \'tea\')"';
   const script = `${create}; kill $!; wait $!; postgres & sleep 0.1; psql -U postgres -c "SELECT * FROM items"; psql -tAc "SELECT name FROM items"`;
-  expect(postgres(script).stdout).toBe('CREATE TABLE\nINSERT 0 1\n id | name \n----+------\n  1 | tea\n(1 row)\n\ntea\n');
+  expect(postgres(script).stdout).toBe(
+    'CREATE TABLE\nINSERT 0 1\n id | name \n----+------\n  1 | tea\n(1 row)\n\ntea\n',
+  );
 });
 
 test('psql connects as the user that runs it, unless an option or PGUSER names another one', () => {
@@ -47,13 +52,18 @@ test('psql connects as the user that runs it, unless an option or PGUSER names a
 });
 
 test('pg_isready says whether the server accepts connections', () => {
-  expect(postgres('pg_isready -h localhost')).toMatchObject({ stdout: 'localhost:5432 - accepting connections\n', exitCode: 0 });
+  expect(postgres('pg_isready -h localhost')).toMatchObject({
+    stdout: 'localhost:5432 - accepting connections\n',
+    exitCode: 0,
+  });
   expect(sh('pg_isready -h localhost', {})).toMatchObject({ stdout: 'localhost:5432 - no response\n', exitCode: 2 });
 });
 
 test('both number the rows of one statement, and go on after them', () => {
   const fill = "INSERT INTO t (n) VALUES ('a'), ('b'); INSERT INTO t (n) VALUES ('c'); SELECT id FROM t";
-  expect(mysql(`mysql -psecret -N shop -e "CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, n TEXT); ${fill}"`).stdout).toBe('1\n2\n3\n');
+  expect(
+    mysql(`mysql -psecret -N shop -e "CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, n TEXT); ${fill}"`).stdout,
+  ).toBe('1\n2\n3\n');
   const script = `psql -c "CREATE TABLE t (id serial, n text)" > /dev/null; psql -tAc "${fill}"`;
   expect(postgres(script).stdout).toMatch(/1\n2\n3\n$/);
 });
@@ -66,7 +76,9 @@ test('both name a missing table in their own words', () => {
 });
 
 test('both say what they do not simulate', () => {
-  expect(postgres('psql -c "VACUUM FULL"').stderr).toBe('ERROR:  kubelab does not simulate this statement: VACUUM FULL\n');
+  expect(postgres('psql -c "VACUUM FULL"').stderr).toBe(
+    'ERROR:  kubelab does not simulate this statement: VACUUM FULL\n',
+  );
   expect(mysql('mysql -psecret -e "OPTIMIZE TABLE a"').stderr).toBe(
     'ERROR 1235 (42000) at line 1: kubelab does not simulate this statement: OPTIMIZE TABLE a\n',
   );
@@ -77,7 +89,11 @@ test('a new server runs the scripts of its image’s folder once', () => {
     "-- stock; of the shop\nCREATE TABLE items (id serial, name text);\nINSERT INTO items (name) VALUES ('tea'), ('cups; blue');\n";
   const files = { '/docker-entrypoint-initdb.d/1.sql': items, '/var/lib/postgresql/data/.keep': '' };
   const script = `postgres > /dev/null & sleep 0.1; kill $!; wait $!; postgres & sleep 0.1; psql -U postgres -tAc 'SELECT name FROM items'`;
-  const { stdout, stderr } = runCommand(['sh', '-c', script], { tools: servers, environment: { POSTGRES_PASSWORD: 'x' }, files });
+  const { stdout, stderr } = runCommand(['sh', '-c', script], {
+    tools: servers,
+    environment: { POSTGRES_PASSWORD: 'x' },
+    files,
+  });
   expect({ stdout, stderr }).toEqual({ stdout: 'tea\ncups; blue\n', stderr: '' });
 });
 
@@ -105,9 +121,15 @@ test.each([
     'SELECT count(*), avg(count), 7 / 2 AS half FROM orders',
     ' count |        avg         | half \n-------+--------------------+------\n     3 | 2.0000000000000000 |    3\n(1 row)\n\n',
   ],
-  ["SELECT name FROM items WHERE id IN (SELECT item_id FROM orders) AND name <> 'cup'", ' name \n------\n tea\n(1 row)\n\n'],
+  [
+    "SELECT name FROM items WHERE id IN (SELECT item_id FROM orders) AND name <> 'cup'",
+    ' name \n------\n tea\n(1 row)\n\n',
+  ],
   ["INSERT INTO items (name) VALUES ('jar') RETURNING id", ' id \n----\n  4\n(1 row)\n\nINSERT 0 1\n'],
-  ['BEGIN; DELETE FROM orders; ROLLBACK; SELECT count(*) FROM orders', 'BEGIN\nDELETE 3\nROLLBACK\n count \n-------\n     3\n(1 row)\n\n'],
+  [
+    'BEGIN; DELETE FROM orders; ROLLBACK; SELECT count(*) FROM orders',
+    'BEGIN\nDELETE 3\nROLLBACK\n count \n-------\n     3\n(1 row)\n\n',
+  ],
 ])('PostgreSQL answers %s', (statement, stdout) => {
   expect(query(statement)).toEqual({ stdout, stderr: '' });
 });
@@ -172,8 +194,16 @@ test.each([
     '',
   ],
   ['SELECT nme FROM items', '', "ERROR 1054 (42S22) at line 1: Unknown column 'nme' in 'field list'\n"],
-  ['INSERT INTO items (price) VALUES (1)', '', "ERROR 1364 (HY000) at line 1: Field 'name' doesn't have a default value\n"],
-  ["INSERT INTO items VALUES (1, 'x', 1)", '', "ERROR 1062 (23000) at line 1: Duplicate entry '1' for key 'items.PRIMARY'\n"],
+  [
+    'INSERT INTO items (price) VALUES (1)',
+    '',
+    "ERROR 1364 (HY000) at line 1: Field 'name' doesn't have a default value\n",
+  ],
+  [
+    "INSERT INTO items VALUES (1, 'x', 1)",
+    '',
+    "ERROR 1062 (23000) at line 1: Duplicate entry '1' for key 'items.PRIMARY'\n",
+  ],
   [
     'SELECT * FORM items',
     '',

@@ -1,6 +1,15 @@
-// Runs the SQL statements of tutorials: databases, tables, rows, queries, users and transactions. It says what it cannot do.
+// Runs the SQL statements of tutorials: databases, tables, rows, queries, users and transactions. It says what it
+// cannot do.
 import type { Bytes } from '../../program.ts';
-import { type Changed, defaultOf, deleteRows, fieldsOf, insertRows, type TableChange, updateRows } from './change-rows.ts';
+import {
+  type Changed,
+  defaultOf,
+  deleteRows,
+  fieldsOf,
+  insertRows,
+  type TableChange,
+  updateRows,
+} from './change-rows.ts';
 import { Cursor } from './cursor.ts';
 import { definitionOf, dumpOf } from './dump.ts';
 import { alterTable, emptyTable, parseDefinitions } from './define-table.ts';
@@ -181,9 +190,20 @@ function scopeOf(session: SqlSession): Scope {
   };
 }
 
-function change(cursor: Cursor, session: SqlSession, tag: Bytes, run: (cursor: Cursor, change: TableChange) => Changed): SqlResult {
+function change(
+  cursor: Cursor,
+  session: SqlSession,
+  tag: Bytes,
+  run: (cursor: Cursor, change: TableChange) => Changed,
+): SqlResult {
   const { name, table, tables, database = session.database } = tableNamed(cursor, session);
-  const { count, rows } = run(cursor, { database, name, table, scope: scopeOf(session), otherTable: (each) => tables.get(each) });
+  const { count, rows } = run(cursor, {
+    database,
+    name,
+    table,
+    scope: scopeOf(session),
+    otherTable: (each) => tables.get(each),
+  });
   const items = cursor.accept('returning') ? parseItems(cursor) : undefined;
   cursor.end();
   const result = saved(session, `${tag} ${count}`, count);
@@ -200,7 +220,10 @@ function change(cursor: Cursor, session: SqlSession, tag: Bytes, run: (cursor: C
     limit: undefined,
     offset: undefined,
   };
-  return { ...result, ...runSelect(query, { ...sourcesOf(session), table: () => ({ fields: fieldsOf(table, name), rows }) }) };
+  return {
+    ...result,
+    ...runSelect(query, { ...sourcesOf(session), table: () => ({ fields: fieldsOf(table, name), rows }) }),
+  };
 }
 
 /** `RETURNING id, name` has the form of a query without tables. */
@@ -219,7 +242,10 @@ function createTable(cursor: Cursor, session: SqlSession): SqlResult {
   if (tables.has(name)) {
     const isMysql = session.dialect === 'mysql';
     if (skips) return { tag: 'CREATE TABLE', changed: 0, notice: `relation "${name}" already exists, skipping` };
-    throw new SqlError(isMysql ? '1050 42S01' : '42P07', isMysql ? `Table '${name}' already exists` : `relation "${name}" already exists`);
+    throw new SqlError(
+      isMysql ? '1050 42S01' : '42P07',
+      isMysql ? `Table '${name}' already exists` : `relation "${name}" already exists`,
+    );
   }
   const table = emptyTable();
   if (cursor.accept('as')) {
@@ -261,7 +287,8 @@ function createDatabase(cursor: Cursor, session: SqlSession): SqlResult {
   const skips = cursor.accept('if', 'not', 'exists');
   const name = cursor.name();
   if (!session.store.create(name) && !skips) {
-    if (session.dialect === 'mysql') throw new SqlError('1007 HY000', `Can't create database '${name}'; database exists`);
+    if (session.dialect === 'mysql')
+      throw new SqlError('1007 HY000', `Can't create database '${name}'; database exists`);
     throw new SqlError('42P04', `database "${name}" already exists`);
   }
   return saved(session, 'CREATE DATABASE', 1);
@@ -360,7 +387,10 @@ function show(cursor: Cursor, session: SqlSession): SqlResult {
   throw unsupported(dialect, `statement: ${cursor.statement.slice(0, 80)}`);
 }
 
-/** Simplified: psql reads system tables for its commands. Here it sends the command itself, and prints the tag as the text below. */
+/**
+ * Simplified: psql reads system tables for its commands. Here it sends the command itself, and prints the tag as the
+ * text below.
+ */
 function describe(session: SqlSession, text: Bytes): SqlResult | undefined {
   const { store, database, user } = session;
   const [command = '', name] = text.trim().split(/\s+/);
@@ -380,7 +410,9 @@ function describe(session: SqlSession, text: Bytes): SqlResult | undefined {
     );
   if (command === '\\du') {
     const attributes = 'Superuser, Create role, Create DB, Replication, Bypass RLS';
-    return rowsOf(textRows(['Role name', 'Attributes'], [[user, attributes], ...[...store.users.keys()].map((each) => [each, ''])]));
+    return rowsOf(
+      textRows(['Role name', 'Attributes'], [[user, attributes], ...[...store.users.keys()].map((each) => [each, ''])]),
+    );
   }
   if (command === '\\c') {
     const to = name ?? database;

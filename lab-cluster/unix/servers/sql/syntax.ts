@@ -5,12 +5,22 @@ import type { Value, ValueType } from './values.ts';
 export type Expression =
   | { readonly op: 'value'; readonly value: Value; readonly type: ValueType }
   | { readonly op: 'column'; readonly table: Bytes | undefined; readonly name: Bytes; readonly at: number }
-  | { readonly op: 'call'; readonly name: Bytes; readonly args: readonly Expression[]; readonly isDistinct: boolean; readonly at: number }
+  | {
+      readonly op: 'call';
+      readonly name: Bytes;
+      readonly args: readonly Expression[];
+      readonly isDistinct: boolean;
+      readonly at: number;
+    }
   | { readonly op: 'not' | 'minus'; readonly of: Expression }
   | { readonly op: 'binary'; readonly sign: Bytes; readonly left: Expression; readonly right: Expression }
   | { readonly op: 'in'; readonly of: Expression; readonly list: readonly Expression[] | SelectQuery }
   | { readonly op: 'isNull' | 'isTrue'; readonly of: Expression }
-  | { readonly op: 'case'; readonly branches: readonly (readonly [when: Expression, then: Expression])[]; readonly otherwise: Expression }
+  | {
+      readonly op: 'case';
+      readonly branches: readonly (readonly [when: Expression, then: Expression])[];
+      readonly otherwise: Expression;
+    }
   | { readonly op: 'cast'; readonly of: Expression; readonly type: ValueType }
   | { readonly op: 'query' | 'exists'; readonly query: SelectQuery };
 

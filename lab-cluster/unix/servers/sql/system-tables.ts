@@ -42,7 +42,11 @@ export function systemTable(
     case 'information_schema.tables':
       return textRows(
         ['table_schema', 'table_name', 'table_type'],
-        tables.map(([schema, table]) => [database === schema && owner !== 'root' ? 'public' : schema, table, 'BASE TABLE']),
+        tables.map(([schema, table]) => [
+          database === schema && owner !== 'root' ? 'public' : schema,
+          table,
+          'BASE TABLE',
+        ]),
       );
     case 'mysql.user':
       return textRows(['user', 'host'], [['root', '%'], ...[...store.users.keys()].map((user) => [user, '%'])]);
@@ -85,11 +89,13 @@ export function describeForPostgres(name: Bytes, { columns }: Table): RowSet {
 /** The lines below them. */
 export function keysForPostgres({ keys, checks, references }: Table): Bytes {
   const lines = keys.map(
-    ({ name, columns, isPrimary }) => `    "${name}" ${isPrimary ? 'PRIMARY KEY' : 'UNIQUE CONSTRAINT'}, btree (${columns.join(', ')})\n`,
+    ({ name, columns, isPrimary }) =>
+      `    "${name}" ${isPrimary ? 'PRIMARY KEY' : 'UNIQUE CONSTRAINT'}, btree (${columns.join(', ')})\n`,
   );
   const rules = checks.map(({ name, condition }) => `    "${name}" CHECK (${condition})\n`);
   const others = references.map(
-    ({ name, columns, table, to }) => `    "${name}" FOREIGN KEY (${columns.join(', ')}) REFERENCES ${table}(${to.join(', ')})\n`,
+    ({ name, columns, table, to }) =>
+      `    "${name}" FOREIGN KEY (${columns.join(', ')}) REFERENCES ${table}(${to.join(', ')})\n`,
   );
   const part = (title: Bytes, all: readonly Bytes[]): Bytes => (all.length === 0 ? '' : `${title}:\n${all.join('')}`);
   return part('Indexes', lines) + part('Check constraints', rules) + part('Foreign-key constraints', others);

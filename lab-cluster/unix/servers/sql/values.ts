@@ -24,7 +24,8 @@ export const BOOL: ValueType = { kind: 'bool' };
 export function textOf(value: Value, { kind, scale }: ValueType, dialect: Dialect): Bytes | null {
   if (value === null) return null;
   if (typeof value === 'boolean') return dialect === 'mysql' ? String(Number(value)) : value ? 't' : 'f';
-  if (typeof value === 'number') return kind === 'decimal' && scale !== undefined ? value.toFixed(Math.min(scale, 20)) : String(value);
+  if (typeof value === 'number')
+    return kind === 'decimal' && scale !== undefined ? value.toFixed(Math.min(scale, 20)) : String(value);
   return value;
 }
 
@@ -75,7 +76,8 @@ export function typeNamed(word: Bytes, sizes: readonly number[], dialect: Dialec
   const name = word.toLowerCase();
   const [first, second] = sizes;
   const inBrackets = sizes.length === 0 ? '' : `(${sizes.join(',')})`;
-  const named = (inPostgres: Bytes): Bytes => (dialect === 'mysql' ? name.replace(/^integer$/, 'int') + inBrackets : inPostgres);
+  const named = (inPostgres: Bytes): Bytes =>
+    dialect === 'mysql' ? name.replace(/^integer$/, 'int') + inBrackets : inPostgres;
   if (Object.hasOwn(INTS, name)) return { kind: 'int', name: named(INTS[name] ?? name) };
   if (Object.hasOwn(TIMES, name)) return { kind: 'time', name: named(TIMES[name] ?? name) };
   switch (name) {

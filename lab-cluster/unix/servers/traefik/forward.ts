@@ -41,7 +41,8 @@ export class IngressForwarder {
     request.carried?.onRouted(choiceOf(router, arrival));
     if (router === undefined) return error(404);
     const { servers, settings } = router;
-    if (typeof servers === 'string') return SETTINGS[servers] === undefined ? error(404) : demandedBy(SETTINGS[servers], error(404));
+    if (typeof servers === 'string')
+      return SETTINGS[servers] === undefined ? error(404) : demandedBy(SETTINGS[servers], error(404));
     if (receiving.length > 0) return yield* this.#send(router, servers, request, arrival, worker);
     const isReachable = usedEntryPoints(settings, this.#options.entryPoints).length > 0;
     return demandedBy(isReachable ? 'other entry point' : 'unknown entry point', error(404));
@@ -60,7 +61,8 @@ export class IngressForwarder {
     const endpoint = endpoints[turn % endpoints.length];
     if (endpoint === undefined) return error(503);
     // Simplified: no certificate of a pod passes, because hardly any names the pod's address and has a public issuer.
-    if (scheme === 'https' && this.#options.verifiesBackends && !hasOwnTransport) return demandedBy('backend certificate', error(500));
+    if (scheme === 'https' && this.#options.verifiesBackends && !hasOwnTransport)
+      return demandedBy('backend certificate', error(500));
     const answer = yield* passOn(worker, request, {
       url: `${scheme === 'https' ? scheme : 'http'}://${endpoint}`,
       prefix: '',

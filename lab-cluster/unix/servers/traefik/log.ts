@@ -19,8 +19,11 @@ const MESSAGES: Readonly<Record<SkipReason, string | undefined>> = {
 
 export function skipMessage({ servers, ingress: { metadata }, backend }: Router): string | undefined {
   const message = typeof servers === 'string' ? MESSAGES[servers] : undefined;
-  const service = servers === 'annotation' || servers === 'no middleware' ? '' : ` serviceName=${backend.service?.name ?? ''}`;
-  return message && `${message} ingress=${metadata.name} namespace=${metadata.namespace} providerName=kubernetes${service}`;
+  const service =
+    servers === 'annotation' || servers === 'no middleware' ? '' : ` serviceName=${backend.service?.name ?? ''}`;
+  return (
+    message && `${message} ingress=${metadata.name} namespace=${metadata.namespace} providerName=kubernetes${service}`
+  );
 }
 
 export function* logError(process: Process, message: string): Task<void> {
@@ -30,7 +33,13 @@ export function* logError(process: Process, message: string): Task<void> {
 }
 
 /** Simplified: the line ends before the fields that Traefik adds to the common format. */
-export function* logAccess(worker: Process, { client, method, target }: HttpRequest, { status, body = '' }: HttpResponse): Task<void> {
+export function* logAccess(
+  worker: Process,
+  { client, method, target }: HttpRequest,
+  { status, body = '' }: HttpResponse,
+): Task<void> {
   const address = client.replace(/:\d+$/, '');
-  yield* worker.print(`${address} - - [${commonLogTime(worker.system)}] "${method} ${target} HTTP/1.1" ${status} ${body.length}\n`);
+  yield* worker.print(
+    `${address} - - [${commonLogTime(worker.system)}] "${method} ${target} HTTP/1.1" ${status} ${body.length}\n`,
+  );
 }

@@ -12,12 +12,17 @@ export function ownAnswer({ pages }: TraefikOptions, request: HttpRequest, arriv
   const { name, redirect } = entryPoint;
   if (name === pages.ping && path === '/ping') return textResponse('OK');
   if (name === pages.metrics && path === '/metrics') return textResponse(`# ${limitText('these metrics')}\n`);
-  if (name === pages.dashboard && /^\/(?:$|dashboard|api)/.test(path)) return textResponse(`${limitText('the dashboard of Traefik')}\n`);
+  if (name === pages.dashboard && /^\/(?:$|dashboard|api)/.test(path))
+    return textResponse(`${limitText('the dashboard of Traefik')}\n`);
   return redirect === undefined || isTls !== entryPoint.hasTls ? undefined : redirected(redirect, request, arrival);
 }
 
 /** Only a GET may change its method, so the other methods get 307 or 308. */
-function redirected({ scheme, port, isPermanent }: Redirect, { method, query }: HttpRequest, { host, path }: Arrival): HttpResponse {
+function redirected(
+  { scheme, port, isPermanent }: Redirect,
+  { method, query }: HttpRequest,
+  { host, path }: Arrival,
+): HttpResponse {
   const [permanent, temporary] = method === 'GET' ? [301, 302] : [308, 307];
   const status = isPermanent ? permanent : temporary;
   const location = `${scheme}://${host}${port === USUAL_PORTS[scheme] ? '' : `:${port}`}${path}${query && `?${query}`}`;

@@ -1,4 +1,5 @@
-// Traefik's provider kubernetesIngress: reads the Ingresses of its class and their backends, and writes its address into their status.
+// Traefik's provider kubernetesIngress: reads the Ingresses of its class and their backends, and writes its address
+// into their status.
 // Simplified: like our ingress-nginx, it asks every 10 s and before it answers, instead of watching.
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../bytes.ts';
@@ -30,7 +31,9 @@ const CORE = '/api/v1';
 const DISCOVERY = '/apis/discovery.k8s.io/v1';
 
 interface EndpointsObject extends Pick<SliceObject, 'metadata'> {
-  readonly subsets?: readonly (Pick<SliceObject, 'ports'> & { readonly addresses?: readonly { readonly ip: string }[] })[];
+  readonly subsets?: readonly (Pick<SliceObject, 'ports'> & {
+    readonly addresses?: readonly { readonly ip: string }[];
+  })[];
 }
 
 export class IngressProvider {
@@ -51,7 +54,10 @@ export class IngressProvider {
     this.#isOld = /^(?:[12]\.|3\.0(?:\.|$))/.test(process.environment.get('CONTROLLER_RELEASE') ?? '');
   }
 
-  /** Each serves the hosts that it names, whichever Ingress has brought it. Traefik reads no entry of `tls` after a faulty one. */
+  /**
+   * Each serves the hosts that it names, whichever Ingress has brought it. Traefik reads no entry of `tls` after a
+   * faulty one.
+   */
   get certificates(): readonly Certificate[] {
     return this.#ingresses.flatMap((ingress) => {
       const own = secretsOf(ingress).map((key) => this.#backends.certificates.get(key));
@@ -71,7 +77,8 @@ export class IngressProvider {
     const { published } = this.#options;
     if (published === undefined || this.#ingresses.length === 0) return;
     const addresses = yield* publishedAddresses(this.#api, published, this.#backends);
-    if (addresses !== undefined) for (const ingress of this.#ingresses) yield* writeAddresses(this.#api, ingress, addresses);
+    if (addresses !== undefined)
+      for (const ingress of this.#ingresses) yield* writeAddresses(this.#api, ingress, addresses);
   }
 
   /** Keeps the old state while the API server does not answer. */
@@ -119,7 +126,8 @@ export class IngressProvider {
     const query = labelSelector === '' ? '' : `?labelSelector=${encodeURIComponent(labelSelector)}`;
     const all = yield* this.#list<IngressObject>(NETWORKING, `ingresses${query}`);
     if (all === undefined || all.length === 0) return all;
-    const classes = (readsClasses ? yield* list<IngressClassObject>(this.#api, `${NETWORKING}/ingressclasses`) : undefined) ?? [];
+    const classes =
+      (readsClasses ? yield* list<IngressClassObject>(this.#api, `${NETWORKING}/ingressclasses`) : undefined) ?? [];
     return all.filter((ingress) => isOfOwnClass(ingress, classes, this.#options));
   }
 
@@ -146,7 +154,9 @@ export class IngressProvider {
 
   #pathsOf(group: string, plural: string): readonly string[] {
     const { namespaces } = this.#options;
-    return namespaces.length === 0 ? [`${group}/${plural}`] : namespaces.map((name) => `${group}/namespaces/${name}/${plural}`);
+    return namespaces.length === 0
+      ? [`${group}/${plural}`]
+      : namespaces.map((name) => `${group}/namespaces/${name}/${plural}`);
   }
 
   /** Prints each error once, until it has gone. */

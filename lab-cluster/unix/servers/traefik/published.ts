@@ -11,7 +11,11 @@ interface NodeObject {
 }
 
 /** Undefined if Traefik leaves the status as it is. */
-export function* publishedAddresses(api: ApiClient, published: Published, { services }: Backends): Task<readonly Address[] | undefined> {
+export function* publishedAddresses(
+  api: ApiClient,
+  published: Published,
+  { services }: Backends,
+): Task<readonly Address[] | undefined> {
   if (published.from === 'options') {
     const { ip, hostname } = published;
     return [{ ...(ip && { ip }), ...(hostname && { hostname }) }];

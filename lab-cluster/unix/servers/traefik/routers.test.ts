@@ -48,12 +48,33 @@ const SPECIFIC = 'ImplementationSpecific';
 test.each<[string, readonly IngressObject[], string, readonly string[], string?]>([
   ['a prefix matches a longer word', [ingress('s /cart Prefix a')], 'http://s/carton', ['a']],
   ['a strict prefix does not', [ingress('s /cart Prefix a')], 'http://s/carton', [], '.strictPrefixMatching'],
-  ['a strict prefix ignores its last slash', [ingress('s /cart/ Prefix a')], 'http://s/cart', ['a'], '.strictPrefixMatching'],
+  [
+    'a strict prefix ignores its last slash',
+    [ingress('s /cart/ Prefix a')],
+    'http://s/cart',
+    ['a'],
+    '.strictPrefixMatching',
+  ],
   ['an exact path matches nothing below it', [ingress('s /cart Exact a')], 'http://s/cart/1', []],
   ['the longer rule comes first', [ingress('s / Prefix a'), ingress('s /cart Prefix b')], 'http://s/cart', ['b', 'a']],
-  ['a short exact path loses to the prefix /', [ingress('s /cart Exact a'), ingress('s / Prefix b')], 'http://s/cart', ['b', 'a']],
-  ['a priority wins', [ingress('s /cart Prefix b'), ingress('s / Prefix a', { priority: '99' })], 'http://s/cart', ['a', 'b']],
-  ['a wildcard stands for one label', [ingress('*.example / Prefix a'), ingress('*.t.example / Prefix b')], 'http://u.t.example/', ['b']],
+  [
+    'a short exact path loses to the prefix /',
+    [ingress('s /cart Exact a'), ingress('s / Prefix b')],
+    'http://s/cart',
+    ['b', 'a'],
+  ],
+  [
+    'a priority wins',
+    [ingress('s /cart Prefix b'), ingress('s / Prefix a', { priority: '99' })],
+    'http://s/cart',
+    ['a', 'b'],
+  ],
+  [
+    'a wildcard stands for one label',
+    [ingress('*.example / Prefix a'), ingress('*.t.example / Prefix b')],
+    'http://u.t.example/',
+    ['b'],
+  ],
   ['a rule without a host matches any', [ingress('- / Prefix a'), ingress('t / Prefix b')], 'http://s/', ['a']],
   [
     'a pattern needs its matcher',
@@ -61,10 +82,30 @@ test.each<[string, readonly IngressObject[], string, readonly string[], string?]
     'http://s/cart',
     ['b'],
   ],
-  ['a router with TLS gets no plain request', [ingress('s / Prefix a', { tls: 'true' }), ingress('- / Prefix b')], 'http://s/', ['b']],
-  ['only that one gets HTTPS', [ingress('s / Prefix a', { tls: 'true' }), ingress('- / Prefix b')], 'https://s/', ['a']],
-  ['a router listens only at its entry points', [ingress('s / Prefix a', { entrypoints: 'websecure' })], 'http://s/', []],
-  ['an unknown annotation spoils the Ingress', [ingress('s / Prefix a', { entrypoint: 'web' })], 'http://s/', ['annotation']],
+  [
+    'a router with TLS gets no plain request',
+    [ingress('s / Prefix a', { tls: 'true' }), ingress('- / Prefix b')],
+    'http://s/',
+    ['b'],
+  ],
+  [
+    'only that one gets HTTPS',
+    [ingress('s / Prefix a', { tls: 'true' }), ingress('- / Prefix b')],
+    'https://s/',
+    ['a'],
+  ],
+  [
+    'a router listens only at its entry points',
+    [ingress('s / Prefix a', { entrypoints: 'websecure' })],
+    'http://s/',
+    [],
+  ],
+  [
+    'an unknown annotation spoils the Ingress',
+    [ingress('s / Prefix a', { entrypoint: 'web' })],
+    'http://s/',
+    ['annotation'],
+  ],
   ['the Service must exist', [ingress('s / Prefix c')], 'http://s/', ['no service']],
   ['the targetPort does not count', [ingress('s / Prefix a 8080')], 'http://s/', ['no port']],
   ['an ExternalName needs an option', [ingress('s / Prefix alias')], 'http://s/', ['external name']],
@@ -79,7 +120,12 @@ test('uses only the first default backend of an Ingress without rules, and after
     metadata: { name, namespace: 'shop' },
     spec: { ...spec, defaultBackend: { service: { name, port: { name: 'http' } } } },
   });
-  const ingresses = [fallback('a', ingress('s /x Prefix a').spec), fallback('b'), fallback('a'), ingress('- / Prefix a')];
+  const ingresses = [
+    fallback('a', ingress('s /x Prefix a').spec),
+    fallback('b'),
+    fallback('a'),
+    ingress('- / Prefix a'),
+  ];
   expect(candidates(ingresses, 'http://s/')).toEqual(['a', 'beside rules', 'b', 'second default']);
 });
 

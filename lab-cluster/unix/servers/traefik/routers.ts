@@ -1,4 +1,5 @@
-// Turns each path of an Ingress into a router, and finds the router of a request. Models pkg/provider/kubernetes/ingress and pkg/muxer.
+// Turns each path of an Ingress into a router, and finds the router of a request. Models
+// pkg/provider/kubernetes/ingress and pkg/muxer.
 // Simplified: every release has the rules of 3.7. Before, a wildcard host gave a router a higher priority.
 import { RE2JS } from 're2js';
 import { endpointsAt } from '../ingress/backends.ts';
@@ -14,9 +15,18 @@ import {
 } from './rules/annotations.ts';
 import type { EntryPoint, IngressOptions } from './rules/options.ts';
 
-/** Why Traefik leaves out a path of an Ingress. The request then goes to the next router that matches, or gets a 404. */
+/**
+ * Why Traefik leaves out a path of an Ingress. The request then goes to the next router that matches, or gets a 404.
+ */
 export type SkipReason =
-  'annotation' | 'no middleware' | 'no service' | 'no port' | 'external name' | 'no endpoints' | 'beside rules' | 'second default';
+  | 'annotation'
+  | 'no middleware'
+  | 'no service'
+  | 'no port'
+  | 'external name'
+  | 'no endpoints'
+  | 'beside rules'
+  | 'second default';
 
 export interface Servers {
   readonly scheme: string;
@@ -49,10 +59,15 @@ export interface Arrival {
 }
 
 /** The highest priority comes first. */
-export function routersOf(ingresses: readonly IngressObject[], backends: Backends, options: IngressOptions): readonly Router[] {
+export function routersOf(
+  ingresses: readonly IngressObject[],
+  backends: Backends,
+  options: IngressOptions,
+): readonly Router[] {
   const routers = ingresses.flatMap((ingress) => routersOfIngress(ingress, backends, options));
   const usedDefault = routers.find(({ path, servers }) => path === undefined && typeof servers !== 'string');
-  const isSpare = (router: Router): boolean => router.path === undefined && typeof router.servers !== 'string' && router !== usedDefault;
+  const isSpare = (router: Router): boolean =>
+    router.path === undefined && typeof router.servers !== 'string' && router !== usedDefault;
   return routers
     .map((router): Router => (isSpare(router) ? { ...router, servers: 'second default' } : router))
     .toSorted((a, b) => b.priority - a.priority);
@@ -93,7 +108,10 @@ function routersOfIngress(ingress: IngressObject, backends: Backends, options: I
   if (defaultBackend === undefined) return ofPaths;
   const router = routerTo(defaultBackend, rules.length > 0 ? 'beside rules' : undefined);
   const hosts = rules.length === 0 ? [''] : [...new Set(rules.map(({ host = '' }) => host))];
-  return [...ofPaths, ...hosts.map((host) => ({ ...router, host, path: undefined, matchesPath: () => true, priority: -(2 ** 31) }))];
+  return [
+    ...ofPaths,
+    ...hosts.map((host) => ({ ...router, host, path: undefined, matchesPath: () => true, priority: -(2 ** 31) })),
+  ];
 }
 
 interface PathRule {
@@ -103,7 +121,9 @@ interface PathRule {
   readonly matches: ((path: string) => boolean) | undefined;
 }
 
-/** Unlike in the specification of Ingress, the prefix /shop also matches /shopping, unless strictPrefixMatching is on. */
+/**
+ * Unlike in the specification of Ingress, the prefix /shop also matches /shopping, unless strictPrefixMatching is on.
+ */
 function pathRuleOf({ path = '', pathType }: IngressPath, settings: RouterSettings, options: IngressOptions): PathRule {
   if (path === '') return { text: '', matches: () => true };
   const matcher = { Exact: 'Path', Prefix: 'PathPrefix', ImplementationSpecific: settings.pathMatcher }[
@@ -114,7 +134,10 @@ function pathRuleOf({ path = '', pathType }: IngressPath, settings: RouterSettin
   if (matcher !== 'PathPrefix') return { text, matches: matcher === 'PathRegexp' ? patternTest(path) : undefined };
   if (!options.hasStrictPrefixes || path === '/') return { text, matches: (asked) => asked.startsWith(path) };
   const folder = path.replace(/\/$/, '');
-  return { text: `(Path("${folder}") || PathPrefix("${folder}/"))`, matches: (asked) => `${asked}/`.startsWith(`${folder}/`) };
+  return {
+    text: `(Path("${folder}") || PathPrefix("${folder}/"))`,
+    matches: (asked) => `${asked}/`.startsWith(`${folder}/`),
+  };
 }
 
 function patternTest(source: string): PathRule['matches'] {
@@ -127,7 +150,12 @@ function patternTest(source: string): PathRule['matches'] {
 }
 
 /** Models loadService. */
-function serversOf(namespace: string, { service }: IngressBackend, backends: Backends, options: IngressOptions): Servers | SkipReason {
+function serversOf(
+  namespace: string,
+  { service }: IngressBackend,
+  backends: Backends,
+  options: IngressOptions,
+): Servers | SkipReason {
   const found = backends.services.get(`${namespace}/${service?.name ?? ''}`);
   if (found === undefined) return 'no service';
   if (found.spec.type === 'ExternalName' && !options.allowsExternalNames) return 'external name';
@@ -138,5 +166,9 @@ function serversOf(namespace: string, { service }: IngressBackend, backends: Bac
   const endpoints = endpointsAt(backends, found, port);
   if (endpoints.length === 0 && !options.allowsEmptyServices) return 'no endpoints';
   const { annotations = {} } = found.metadata;
-  return { scheme: backendScheme(annotations, port), endpoints, hasOwnTransport: `${PREFIX}service.serverstransport` in annotations };
+  return {
+    scheme: backendScheme(annotations, port),
+    endpoints,
+    hasOwnTransport: `${PREFIX}service.serverstransport` in annotations,
+  };
 }

@@ -1,5 +1,6 @@
 // Traefik: a proxy that listens on its entry points, and routes as the cluster's Ingresses and Gateways say.
-// Simplified: it ignores its own kinds, such as IngressRoute and Middleware. A route of a Gateway wins over any Ingress.
+// Simplified: it ignores its own kinds, such as IngressRoute and Middleware. A route of a Gateway wins over any
+// Ingress.
 import type { Task } from '../../../base/sim/sim.ts';
 import { decodePath, normalPath } from '../../http/paths.ts';
 import type { HttpRequest, HttpResponse } from '../../http/server.ts';
@@ -36,7 +37,8 @@ export const traefik = defineServer({
     const unknown = unknownName(values);
     // A release after 3.7 may have gained the option.
     const isNewer = /^3\.(?:[89]|\d\d)|^[4-9]/.test(process.environment.get('CONTROLLER_RELEASE') ?? '');
-    const problem = unknown === undefined || isNewer ? portProblem(options, values) : `field not found, node: ${unknown}`;
+    const problem =
+      unknown === undefined || isNewer ? portProblem(options, values) : `field not found, node: ${unknown}`;
     if (problem !== undefined) return yield* refuse(process, problem);
     for (const name of [options.unsimulated, unknown ?? []].flat())
       yield* process.complain(`${recordLimit(process, `the option ${name} of Traefik`)}\n`);
@@ -59,8 +61,12 @@ function* refuse(process: Process, problem: string): Task<number> {
 function portProblem({ entryPoints }: TraefikOptions, values: OptionValues): string | undefined {
   const exclusive = entryPoints.filter(({ name }) => values.get(`entrypoints.${name}.reuseport`) !== 'true');
   const addresses = exclusive.map(({ name }) => values.get(`entrypoints.${name}.address`)?.replace(/\/tcp$/i, ''));
-  const second = exclusive.find((_, index) => addresses.indexOf(addresses[index]) < index && addresses[index] !== undefined);
-  return second && `error while building entryPoint ${second.name}: listen tcp :${second.port}: bind: address already in use`;
+  const second = exclusive.find(
+    (_, index) => addresses.indexOf(addresses[index]) < index && addresses[index] !== undefined,
+  );
+  return (
+    second && `error while building entryPoint ${second.name}: listen tcp :${second.port}: bind: address already in use`
+  );
 }
 
 class Traefik {
@@ -77,7 +83,11 @@ class Traefik {
     this.#options = options;
     this.#provider = provider;
     this.#ingresses = new IngressForwarder(options);
-    this.#defaultCertificate = selfSignedCertificate('CN=TRAEFIK DEFAULT CERT', 'traefik.default', process.system.clock);
+    this.#defaultCertificate = selfSignedCertificate(
+      'CN=TRAEFIK DEFAULT CERT',
+      'traefik.default',
+      process.system.clock,
+    );
     if (provider !== undefined) process.fork((child) => provider.keepStatus(child), { isThread: true });
   }
 
@@ -87,7 +97,8 @@ class Traefik {
     const arrival = arrivalOf(request, entryPoint);
     const own = ownAnswer(this.#options, request, arrival);
     if (own !== undefined) return own;
-    if (this.#isForGateway(request, arrival)) return yield* this.#gateways.answer(request, worker, request.serverName || undefined);
+    if (this.#isForGateway(request, arrival))
+      return yield* this.#gateways.answer(request, worker, request.serverName || undefined);
     if (this.#provider !== undefined) yield* this.#provider.refresh(worker);
     const response = yield* this.#ingresses.answer(this.#provider?.routers ?? [], request, arrival, worker);
     if (this.#options.writesAccessLog) yield* logAccess(worker, request, response);
@@ -97,8 +108,15 @@ class Traefik {
   /** A certificate that names the host wins over a wildcard. */
   *certificateOf(host: string, port: number): Task<Certificate> {
     if (this.#provider !== undefined) yield* this.#provider.refresh(this.#process);
-    const all = [...(listenerFor(this.#gateways.table, port, host)?.certificates ?? []), ...(this.#provider?.certificates ?? [])];
-    return all.find(({ names }) => names.includes(host)) ?? all.find((each) => isCertificateFor(each, host)) ?? this.#defaultCertificate;
+    const all = [
+      ...(listenerFor(this.#gateways.table, port, host)?.certificates ?? []),
+      ...(this.#provider?.certificates ?? []),
+    ];
+    return (
+      all.find(({ names }) => names.includes(host)) ??
+      all.find((each) => isCertificateFor(each, host)) ??
+      this.#defaultCertificate
+    );
   }
 
   /** A listener takes only the requests of its own scheme. */
@@ -112,6 +130,8 @@ class Traefik {
 /** Before it routes, Traefik decodes the characters that need no escape, and removes `..` and repeated slashes. */
 function arrivalOf(request: HttpRequest, entryPoint: EntryPoint): Arrival {
   const { host, path } = askedIn(request);
-  const decoded = path.replace(/%[\da-f]{2}/gi, (escaped) => (/[\w.~-]/.test(decodePath(escaped)) ? decodePath(escaped) : escaped));
+  const decoded = path.replace(/%[\da-f]{2}/gi, (escaped) =>
+    /[\w.~-]/.test(decodePath(escaped)) ? decodePath(escaped) : escaped,
+  );
   return { entryPoint, isTls: request.serverName !== undefined, host, path: normalPath(decoded) ?? '/' };
 }

@@ -1,5 +1,6 @@
 // bash's builtin `complete`, which says how Tab completes the arguments of a command.
-// Simplified: no function runs. `-F __start_NAME`, the function of a program built with cobra, makes the shell ask the program NAME.
+// Simplified: no function runs. `-F __start_NAME`, the function of a program built with cobra, makes the shell ask the
+// program NAME.
 import type { Task } from '../../../base/sim/sim.ts';
 import { scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes } from '../../program.ts';
@@ -23,7 +24,10 @@ export function* runComplete(shell: Shell, [, ...words]: readonly Bytes[]): Task
     if (token.type === 'operand') names.push(token.word);
     else if (token.type === 'flag') options.push([token.flag, token.value ?? '']);
     else if (token.type !== 'dashes')
-      throw new ShellError(`${token.written}: ${token.type === 'unknown' ? 'invalid option' : 'option requires an argument'}`, 2);
+      throw new ShellError(
+        `${token.written}: ${token.type === 'unknown' ? 'invalid option' : 'option requires an argument'}`,
+        2,
+      );
   }
   const given = new Map(options);
   if (words.length === 0 || given.has('-p') || given.has('-r')) {
@@ -35,9 +39,12 @@ export function* runComplete(shell: Shell, [, ...words]: readonly Bytes[]): Task
     }
     return 0;
   }
-  if (names.length === 0) throw new ShellError('usage: complete [-pr] [-o option] [-W wordlist] [-F function] name ...', 2);
+  if (names.length === 0)
+    throw new ShellError('usage: complete [-pr] [-o option] [-W wordlist] [-F function] name ...', 2);
   const program = /^__start_(.+)$/.exec(given.get('-F') ?? '')?.[1];
-  const text = options.map(([flag, value]) => `${flag} ${/^[\w-]*$/.test(value) ? value : quote(value, 'bash')}`.trimEnd()).join(' ');
+  const text = options
+    .map(([flag, value]) => `${flag} ${/^[\w-]*$/.test(value) ? value : quote(value, 'bash')}`.trimEnd())
+    .join(' ');
   for (const name of names) shell.completions.set(name, { text, program, words: given.get('-W')?.trim().split(/\s+/) });
   const ignored = options.find(([flag]) => (flag === '-F' ? program === undefined : !/^-[oWf]$/.test(flag)));
   if (ignored !== undefined)

@@ -110,7 +110,11 @@ function* runFile(shell: Shell, [name, path, ...rest]: readonly Bytes[], place: 
   if (!content.ok) throw new ShellError(`can't open '${path}': ${errorText(content.error)}`);
   const { arguments: outer, commandName, firstLine, line, sources } = shell;
   if (rest.length > 0) shell.arguments = rest;
-  Object.assign(shell, { commandName: name === undefined ? undefined : path, firstLine: 1, sources: [found ?? path, ...sources] });
+  Object.assign(shell, {
+    commandName: name === undefined ? undefined : path,
+    firstLine: 1,
+    sources: [found ?? path, ...sources],
+  });
   shell.sourceDepth++;
   try {
     const status = yield* runLines(shell, parse(content.value, shell.dialect), place === 'last' ? 'plain' : place);

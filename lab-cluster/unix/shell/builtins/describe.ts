@@ -1,4 +1,5 @@
-// Tells what a name stands for: an alias, a keyword, a function, a builtin or a program. For `type`, `command -v` and `hash`.
+// Tells what a name stands for: an alias, a keyword, a function, a builtin or a program. For `type`, `command -v` and
+// `hash`.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { quote } from '../expand/edit.ts';

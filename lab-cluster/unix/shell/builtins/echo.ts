@@ -18,7 +18,10 @@ export function echo(argv: readonly Bytes[]): Bytes {
 }
 
 /** `\c` ends the output. */
-export function decodeUntilStop(text: Bytes, hasLongOctal = true): { readonly text: Bytes; readonly isStopped: boolean } {
+export function decodeUntilStop(
+  text: Bytes,
+  hasLongOctal = true,
+): { readonly text: Bytes; readonly isStopped: boolean } {
   const stop = /^(?:[^\\]|\\[^c])*?\\c/.exec(text);
   if (stop === null) return { text: decodeBackslashes(text, { hasLongOctal }), isStopped: false };
   return { text: decodeBackslashes(stop[0].slice(0, -2), { hasLongOctal }), isStopped: true };

@@ -11,7 +11,13 @@ const COMMON: readonly Entry[] = [
   ['vi', 'V', 'off'],
 ];
 const ASH: readonly Entry[] = [...COMMON, ['interactive', 'i', 'off'], ['stdin', 's', 'any']];
-const DASH: readonly Entry[] = [...ASH, ['debug', '', 'any'], ['emacs', '', 'any'], ['nolog', '', 'any'], ['privileged', 'p', 'any']];
+const DASH: readonly Entry[] = [
+  ...ASH,
+  ['debug', '', 'any'],
+  ['emacs', '', 'any'],
+  ['nolog', '', 'any'],
+  ['privileged', 'p', 'any'],
+];
 const BASH: readonly Entry[] = [
   ...COMMON,
   ['braceexpand', 'B', 'on'],
@@ -31,7 +37,8 @@ const BASH: readonly Entry[] = [
 
 /** The first three work. The others only tune the terminal. */
 const QUIET_SHOPT = /^(?:dotglob|extglob|nullglob|checkhash|checkwinsize|cmdhist|histappend|hostcomplete|progcomp)$/;
-const ENABLED_SHOPT = /^(?:expand_aliases|extquote|globasciiranges|globskipdots|interactive_comments|promptvars|sourcepath)$/;
+const ENABLED_SHOPT =
+  /^(?:expand_aliases|extquote|globasciiranges|globskipdots|interactive_comments|promptvars|sourcepath)$/;
 
 /** Undefined if the option works, or if the real shell lacks it too. */
 export function fixedState({ dialect, isDash }: Shell, option: Bytes, isLetter: boolean): Entry[2] | undefined {

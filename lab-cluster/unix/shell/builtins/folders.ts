@@ -78,7 +78,9 @@ function* runCd(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
 /** Returns whether CDPATH led to the folder. */
 function changeFolder(shell: Shell, path: Bytes, isPhysical: boolean): boolean {
   const { process, variables } = shell;
-  const searched = /^\.{0,2}(?:\/|$)/.test(path) ? [] : (variables.get('CDPATH') ?? '').split(':').filter((folder) => folder !== '');
+  const searched = /^\.{0,2}(?:\/|$)/.test(path)
+    ? []
+    : (variables.get('CDPATH') ?? '').split(':').filter((folder) => folder !== '');
   const isFolder = (candidate: Bytes): boolean => {
     const facts = process.files.facts(candidate);
     return facts.ok && facts.value.type === 'folder';

@@ -28,7 +28,8 @@ export const jobBuiltins: Readonly<Record<string, Builtin>> = {
   fg: {
     *run(shell, [, name]) {
       const job = findJob(shell, name ?? '%%');
-      if (!shell.isInteractive) throw new ShellError(`job ${shell.dialect === 'sh' ? '(null) ' : ''}not created under job control`);
+      if (!shell.isInteractive)
+        throw new ShellError(`job ${shell.dialect === 'sh' ? '(null) ' : ''}not created under job control`);
       yield* shell.process.print(`${job.source}\n`);
       if (shell.terminal === undefined) return yield* waitForJob(shell, job);
       forget(shell, job);
@@ -38,7 +39,8 @@ export const jobBuiltins: Readonly<Record<string, Builtin>> = {
   bg: {
     *run(shell, [, name]) {
       const job = findJob(shell, name ?? '%%');
-      if (!shell.isInteractive) throw new ShellError(`job ${shell.dialect === 'sh' ? '(null) ' : ''}not created under job control`);
+      if (!shell.isInteractive)
+        throw new ShellError(`job ${shell.dialect === 'sh' ? '(null) ' : ''}not created under job control`);
       yield* shell.process.print(`[${job.number}] ${job.source}${shell.dialect === 'bash' ? ' &' : ''}\n`);
       return yield* continueJob(shell, job, 'background');
     },
@@ -79,7 +81,9 @@ function* runWait(shell: Shell, [, ...names]: readonly Bytes[]): Task<number> {
   }
   let status = 0;
   for (const name of names) {
-    const job = name.startsWith('%') ? findJob(shell, name) : shell.jobs.find(({ child }) => child.pid === parseCount(name));
+    const job = name.startsWith('%')
+      ? findJob(shell, name)
+      : shell.jobs.find(({ child }) => child.pid === parseCount(name));
     const known = job === undefined ? shell.endedJobs.get(Number(name)) : undefined;
     status = job === undefined ? (known ?? 127) : yield* waitForJob(shell, job);
   }
@@ -117,7 +121,11 @@ function* runKill(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   if (words[0] === '-l') return yield* listSignals(shell, words.slice(1));
   let signal: Signal = 'TERM';
   const given =
-    words[0] === '-s' ? words.splice(0, 2)[1] : /^-(?!-$)./.test(words[0] ?? '') && words.length > 1 ? words.shift()?.slice(1) : undefined;
+    words[0] === '-s'
+      ? words.splice(0, 2)[1]
+      : /^-(?!-$)./.test(words[0] ?? '') && words.length > 1
+        ? words.shift()?.slice(1)
+        : undefined;
   if (given !== undefined) {
     const found = signalNamed(given);
     if (found === undefined && given !== '0') return yield* fail(shell, `${name}: bad signal name '${given}'`);
@@ -169,12 +177,16 @@ function* fail(shell: Shell, text: Bytes): Task<number> {
 
 function signalNamed(text: Bytes): Signal | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '');
-  return (Object.keys(signalNumbers) as Signal[]).find((signal) => signal === name || String(signalNumbers[signal]) === text);
+  return (Object.keys(signalNumbers) as Signal[]).find(
+    (signal) => signal === name || String(signalNumbers[signal]) === text,
+  );
 }
 
 function* listSignals(shell: Shell, words: readonly Bytes[]): Task<number> {
   if (words.length === 0) {
-    yield* shell.process.print(ALL_SIGNALS.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join(''));
+    yield* shell.process.print(
+      ALL_SIGNALS.map((name, index) => `${String(index + 1).padStart(2)}) ${name}\n`).join(''),
+    );
     return 0;
   }
   for (const word of words) {

@@ -40,7 +40,9 @@ export function* runLimit(shell: Shell, [, ...words]: readonly Bytes[]): Task<nu
   const letter = letters.charAt(0);
   const limit = LIMITS.find(([known]) => known === letter);
   if (limit === undefined) {
-    yield* shell.process.complain(`${programName(shell.process) === 'bash' ? 'bash: ' : ''}ulimit: invalid option -- '${letter}'\n`);
+    yield* shell.process.complain(
+      `${programName(shell.process) === 'bash' ? 'bash: ' : ''}ulimit: invalid option -- '${letter}'\n`,
+    );
     return 1;
   }
   if (value === undefined) yield* shell.process.print(`${valueOf(letter, limit[2])}\n`);

@@ -32,7 +32,9 @@ export const optionBuiltins: Readonly<Record<string, Builtin>> = {
   hash: {
     *run(shell, [, ...names]) {
       if (names[0] === '-r') return 0;
-      const unknown = names.find((name) => !shell.interpreter.builtins.has(name) && findProgram(shell, name) === undefined);
+      const unknown = names.find(
+        (name) => !shell.interpreter.builtins.has(name) && findProgram(shell, name) === undefined,
+      );
       if (unknown !== undefined) throw new ShellError(`${unknown}: not found`, 1);
       return 0;
     },
@@ -121,7 +123,8 @@ function* switchOption(shell: Shell, option: Bytes, isLetter: boolean, isOn: boo
   const written = `${isOn ? '-' : '+'}${isLetter ? '' : 'o '}${option}`;
   const name = optionNames.find((each) => option === (isLetter ? OPTION_LETTERS[each] : each));
   const state = fixedState(shell, option, isLetter);
-  if ((name ?? state) === undefined || (name === 'pipefail' && shell.isDash)) throw new ShellError(`illegal option ${written}`);
+  if ((name ?? state) === undefined || (name === 'pipefail' && shell.isDash))
+    throw new ShellError(`illegal option ${written}`);
   if (state === (isOn ? 'off' : 'on')) yield* noteIgnored(shell.process, [`set ${written}`], shell.dialect);
   if (name === undefined) return;
   if (isOn) shell.options.add(name);
@@ -145,7 +148,8 @@ function* runShopt(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   const [option, names] = /^-[suqpo]+$/.test(words[0] ?? '') ? [words[0] ?? '', words.slice(1)] : ['', words];
   for (const name of names) {
     if (/[su]/.test(option)) yield* switchShopt(shell, name, option.includes('s'));
-    else if (!option.includes('q')) yield* shell.process.print(`${name.padEnd(15)}\t${shell.bashOptions.has(name) ? 'on' : 'off'}\n`);
+    else if (!option.includes('q'))
+      yield* shell.process.print(`${name.padEnd(15)}\t${shell.bashOptions.has(name) ? 'on' : 'off'}\n`);
   }
   return /[su]/.test(option) || names.every((name) => shell.bashOptions.has(name)) ? 0 : 1;
 }
@@ -153,7 +157,8 @@ function* runShopt(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
 function* runAlias(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   const prefix = shell.dialect === 'bash' ? 'alias ' : '';
   const line = (name: Bytes, text: Bytes): Bytes => `${prefix}${name}=${quote(text, shell.dialect)}\n`;
-  if (words.length === 0) yield* shell.process.print([...shell.aliases].map(([name, { text }]) => line(name, text)).join(''));
+  if (words.length === 0)
+    yield* shell.process.print([...shell.aliases].map(([name, { text }]) => line(name, text)).join(''));
   let status = 0;
   for (const word of words) {
     const equals = word.indexOf('=', 1);
@@ -191,7 +196,9 @@ function* runTrap(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
     const traps = [...shell.traps].sort(([a], [b]) => order(a) - order(b));
     const prefix = shell.dialect === 'bash' ? 'SIG' : '';
     const nameOf = (name: TrapName): Bytes => (name === 'EXIT' || name === 'ERR' ? name : prefix + name);
-    yield* shell.process.print(traps.map(([name, text]) => `trap -- ${quote(text, shell.dialect)} ${nameOf(name)}\n`).join(''));
+    yield* shell.process.print(
+      traps.map(([name, text]) => `trap -- ${quote(text, shell.dialect)} ${nameOf(name)}\n`).join(''),
+    );
     return 0;
   }
   // With a number first, all are signals to reset.
@@ -201,7 +208,8 @@ function* runTrap(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
     const name = findSignal(shell, word);
     if (name === undefined) {
       yield* shell.complain(`${word}: invalid signal specification`);
-      if (shell.dialect === 'bash' && /^(?:DEBUG|RETURN)$/i.test(word)) yield* noteIgnored(shell.process, [`trap ${word}`], 'bash');
+      if (shell.dialect === 'bash' && /^(?:DEBUG|RETURN)$/i.test(word))
+        yield* noteIgnored(shell.process, [`trap ${word}`], 'bash');
       return 1;
     }
     setTrap(shell, name, text);
@@ -213,5 +221,7 @@ function findSignal(shell: Shell, word: Bytes): TrapName | undefined {
   const upper = word.toUpperCase().replace(/^SIG/, '');
   if (word === '0' || upper === 'EXIT') return 'EXIT';
   if (upper === 'ERR' && shell.dialect === 'bash') return 'ERR';
-  return (Object.keys(signalNumbers) as TrapName[]).find((name) => name === upper || String(signalNumbers[name as 'HUP']) === word);
+  return (Object.keys(signalNumbers) as TrapName[]).find(
+    (name) => name === upper || String(signalNumbers[name as 'HUP']) === word,
+  );
 }

@@ -74,7 +74,11 @@ function* runPrintf(shell: Shell, argv: readonly Bytes[]): Task<number> {
     yield* complain(shell, 'usage: printf FORMAT [ARGUMENT...]');
     return 2;
   }
-  const { output, errors, status, limit } = printf(format, args, shell.dialect === 'bash' ? bashTimes(shell) : undefined);
+  const { output, errors, status, limit } = printf(
+    format,
+    args,
+    shell.dialect === 'bash' ? bashTimes(shell) : undefined,
+  );
   if (limit !== undefined) throw new ShellError(recordLimit(shell.process, limit), 1);
   for (const error of errors) yield* complain(shell, error);
   if (hasVariable) shell.variables.set(argv[2] ?? '', output);

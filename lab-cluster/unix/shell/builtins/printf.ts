@@ -94,7 +94,9 @@ class Printer {
   }
 
   #printPlain(text: Bytes): void {
-    const decoded = text.includes('\\') ? decodeUntilStop(text.replaceAll('\\"', '"'), false) : { text, isStopped: false };
+    const decoded = text.includes('\\')
+      ? decodeUntilStop(text.replaceAll('\\"', '"'), false)
+      : { text, isStopped: false };
     this.#output += decoded.text;
     this.#isStopped ||= decoded.isStopped;
   }
@@ -124,7 +126,8 @@ class Printer {
     else if ('eEfFgG'.includes(letter)) this.#output += formatFloat(conversion, this.#float());
     else if (letter === 's') this.#output += formatText(conversion, this.#take() ?? '');
     else if (letter === 'q') this.#output += formatText(conversion, quoteIfNeeded(this.#take() ?? ''));
-    else if (letter === 'c') this.#output += formatText({ ...conversion, precision: undefined }, (this.#take() ?? '').slice(0, 1));
+    else if (letter === 'c')
+      this.#output += formatText({ ...conversion, precision: undefined }, (this.#take() ?? '').slice(0, 1));
     else if (letter === 'b') {
       const decoded = decodeUntilStop(this.#take() ?? '');
       this.#output += formatText(conversion, decoded.text);
@@ -152,8 +155,10 @@ class Printer {
   #float(): number {
     const text = this.#take() ?? '';
     if (/^['"]/.test(text)) return text.charCodeAt(1) || 0;
-    if (/^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/.test(text) || /^0[xX][0-9a-fA-F]+$/.test(text)) return Number(text);
-    if (/^[+-]?inf(?:inity)?$/i.test(text)) return text.startsWith('-') ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+    if (/^\s*[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/.test(text) || /^0[xX][0-9a-fA-F]+$/.test(text))
+      return Number(text);
+    if (/^[+-]?inf(?:inity)?$/i.test(text))
+      return text.startsWith('-') ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
     if (/^[+-]?nan$/i.test(text)) return Number.NaN;
     return Number(this.#invalid(text));
   }

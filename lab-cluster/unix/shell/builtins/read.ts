@@ -50,13 +50,16 @@ function* runRead(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   const wrong = names.find((name) => !/^[A-Za-z_]\w*(\[.*\])?$/.test(name));
   if (wrong !== undefined) {
     yield* shell.process.complain(
-      isBash ? shell.describe(`\`${wrong}': not a valid identifier`) : `${shell.name}: read: '${wrong}': bad variable name\n`,
+      isBash
+        ? shell.describe(`\`${wrong}': not a valid identifier`)
+        : `${shell.name}: read: '${wrong}': bad variable name\n`,
     );
     return 1;
   }
   const input = shell.process.descriptors.get(Number(values.get('u') ?? 0));
   if (input === undefined) return 1;
-  if (input.isTerminal) yield* noteIgnored(shell.process, [...(flags.has('s') ? ['-s'] : []), ...(values.has('i') ? ['-i'] : [])], 'read');
+  if (input.isTerminal)
+    yield* noteIgnored(shell.process, [...(flags.has('s') ? ['-s'] : []), ...(values.has('i') ? ['-i'] : [])], 'read');
   const prompt = values.get('p');
   if (prompt !== undefined && input.isTerminal) yield* shell.process.complain(prompt);
   const isRaw = flags.has('r');
@@ -76,12 +79,21 @@ function* runRead(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   return line.isEnded ? 1 : 0;
 }
 
-function* store(shell: Shell, names: readonly Bytes[], text: Bytes, isRaw: boolean, array: Bytes | undefined): Task<void> {
+function* store(
+  shell: Shell,
+  names: readonly Bytes[],
+  text: Bytes,
+  isRaw: boolean,
+  array: Bytes | undefined,
+): Task<void> {
   yield* shell.process.work(1);
   const separators = shell.variables.get('IFS') ?? ' \t\n';
   if (array !== undefined) {
     const fields = splitLine(text, { separators, isRaw, maxFields: Number.POSITIVE_INFINITY });
-    shell.variables.setArray(array, { isAssociative: false, elements: new Map(fields.map((field, index) => [String(index), field])) });
+    shell.variables.setArray(array, {
+      isAssociative: false,
+      elements: new Map(fields.map((field, index) => [String(index), field])),
+    });
   } else if (names.length === 0) {
     const [whole = ''] = splitLine(text, { separators: '', isRaw, maxFields: 1 });
     shell.variables.set('REPLY', whole);
@@ -100,12 +112,15 @@ function* runMapfile(shell: Shell, [, ...words]: readonly Bytes[]): Task<number>
   let content = '';
   for (let bytes = yield* input.read(); bytes !== ''; bytes = yield* input.read()) content += bytes;
   const lines = content.split(delimiter, MAX_LINES + 1);
-  if (lines.length > MAX_LINES) throw new ShellError(recordLimit(shell.process, 'more than 2 million lines at once'), 1);
+  if (lines.length > MAX_LINES)
+    throw new ShellError(recordLimit(shell.process, 'more than 2 million lines at once'), 1);
   if (lines.at(-1) === '') lines.pop();
   const first = Number(values.get('s') ?? 0);
   const wanted = lines.slice(first, Number(values.get('n') ?? 0) > 0 ? first + Number(values.get('n')) : undefined);
   const start = Number(values.get('O') ?? 0);
-  const elements = new Map(wanted.map((line, index) => [String(start + index), flags.has('t') ? line : line + delimiter]));
+  const elements = new Map(
+    wanted.map((line, index) => [String(start + index), flags.has('t') ? line : line + delimiter]),
+  );
   shell.variables.setArray(operands[0] ?? 'MAPFILE', { isAssociative: false, elements });
   return 0;
 }
@@ -147,14 +162,18 @@ function* runGetopts(shell: Shell, [, letters, name, ...given]: readonly Bytes[]
   }
   if (place < 0) {
     finish('?', isSilent ? letter : undefined);
-    if (!isSilent) yield* complain(shell, shell.dialect === 'bash' ? `illegal option -- ${letter}` : `Illegal option -${letter}`);
+    if (!isSilent)
+      yield* complain(shell, shell.dialect === 'bash' ? `illegal option -- ${letter}` : `Illegal option -${letter}`);
   } else if (!takesValue) finish(letter, undefined);
   else if (!isLast) finish(letter, rest);
   else if (index <= words.length) finish(letter, words[index++ - 1] ?? '');
   else {
     finish(isSilent ? ':' : '?', isSilent ? letter : undefined);
     if (!isSilent) {
-      yield* complain(shell, shell.dialect === 'bash' ? `option requires an argument -- ${letter}` : `No arg for -${letter} option`);
+      yield* complain(
+        shell,
+        shell.dialect === 'bash' ? `option requires an argument -- ${letter}` : `No arg for -${letter} option`,
+      );
     }
   }
   return 0;

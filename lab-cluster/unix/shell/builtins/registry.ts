@@ -10,7 +10,7 @@ import { readBuiltins } from './read.ts';
 import { variableBuiltins } from './variables.ts';
 
 export const builtins: ReadonlyMap<Bytes, Builtin> = new Map(
-  [controlBuiltins, folderBuiltins, jobBuiltins, optionBuiltins, printBuiltins, readBuiltins, variableBuiltins].flatMap((group) =>
-    Object.entries(group),
+  [controlBuiltins, folderBuiltins, jobBuiltins, optionBuiltins, printBuiltins, readBuiltins, variableBuiltins].flatMap(
+    (group) => Object.entries(group),
   ),
 );

@@ -68,7 +68,9 @@ class Evaluation {
     }
     const isTrue = this.#or();
     if (this.#at < words.length)
-      throw new TestSyntaxError(this.#isDash ? `${words[this.#at - 1]}: unexpected operator` : `${words[this.#at]}: unknown operand`);
+      throw new TestSyntaxError(
+        this.#isDash ? `${words[this.#at - 1]}: unexpected operator` : `${words[this.#at]}: unknown operand`,
+      );
     return isTrue;
   }
 
@@ -131,7 +133,11 @@ class Evaluation {
       const isEqual = this.#hasPatterns ? matches(compilePattern(right), left) : left === right;
       return isEqual === (operator !== '!=');
     }
-    return compareFiles(this.#process, operator, left, right) ?? compareNumbers(operator, toNumber(left), toNumber(right)) ?? false;
+    return (
+      compareFiles(this.#process, operator, left, right) ??
+      compareNumbers(operator, toNumber(left), toNumber(right)) ??
+      false
+    );
   }
 }
 

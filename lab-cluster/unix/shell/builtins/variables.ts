@@ -137,7 +137,9 @@ function* printDeclarations(shell: Shell, names: readonly Bytes[], letters: stri
     const functions = names.length > 0 ? names : [...shell.functions.keys()].sort();
     const known = functions.filter((name) => shell.functions.has(name));
     yield* shell.process.print(
-      known.map((name) => (letters.includes('F') && names.length === 0 ? `declare -f ${name}\n` : `${name}\n`)).join(''),
+      known
+        .map((name) => (letters.includes('F') && names.length === 0 ? `declare -f ${name}\n` : `${name}\n`))
+        .join(''),
     );
     return known.length === functions.length ? 0 : 1;
   }

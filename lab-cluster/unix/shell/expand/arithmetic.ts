@@ -177,7 +177,8 @@ class Calculation {
 
   #postfix(): Operand {
     const operand = this.#primary();
-    if (this.#kind !== 'operator' || (this.#token !== '++' && this.#token !== '--') || operand.variable === undefined) return operand;
+    if (this.#kind !== 'operator' || (this.#token !== '++' && this.#token !== '--') || operand.variable === undefined)
+      return operand;
     this.#set(operand, wrap(operand.value + (this.#token === '++' ? 1n : -1n)));
     this.#next();
     return { value: operand.value };

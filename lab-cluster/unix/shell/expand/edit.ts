@@ -10,7 +10,8 @@ export function removeStart(text: Bytes, pattern: Pattern, isLongest: boolean): 
 }
 
 export function removeEnd(text: Bytes, pattern: Pattern, isLongest: boolean): Bytes {
-  if (pattern.literal !== undefined) return text.endsWith(pattern.literal) ? text.slice(0, text.length - pattern.literal.length) : text;
+  if (pattern.literal !== undefined)
+    return text.endsWith(pattern.literal) ? text.slice(0, text.length - pattern.literal.length) : text;
   for (let step = 0; step <= text.length; step++) {
     const start = isLongest ? step : text.length - step;
     if (matches(pattern, text.slice(start))) return text.slice(0, start);
@@ -18,7 +19,12 @@ export function removeEnd(text: Bytes, pattern: Pattern, isLongest: boolean): By
   return text;
 }
 
-export function replace(text: Bytes, pattern: Pattern, replacement: Bytes, where: 'first' | 'all' | 'start' | 'end'): Bytes {
+export function replace(
+  text: Bytes,
+  pattern: Pattern,
+  replacement: Bytes,
+  where: 'first' | 'all' | 'start' | 'end',
+): Bytes {
   if (where === 'end') {
     const kept = removeEnd(text, pattern, true);
     return kept === text && !matches(pattern, '') ? text : kept + replacement;

@@ -32,7 +32,8 @@ export function* expandFields(shell: Shell, words: readonly Word[]): Task<Bytes[
 }
 
 function addPaths(shell: Shell, { text, pattern }: Field, texts: Bytes[]): void {
-  const found = pattern === undefined || shell.has('noglob') ? [] : findPaths(shell.process, pattern, pathOptions(shell));
+  const found =
+    pattern === undefined || shell.has('noglob') ? [] : findPaths(shell.process, pattern, pathOptions(shell));
   if (found.length > 0) texts.push(...found);
   else if (pattern === undefined || !shell.bashOptions.has('nullglob')) texts.push(text);
 }
@@ -64,7 +65,9 @@ export function arithmeticVariables(shell: Shell): Variables {
   const { variables } = shell;
   const indexOf = (name: Bytes, index: Bytes): Bytes => {
     const value = variables.find(name)?.value;
-    return typeof value === 'object' && value.isAssociative ? index : calculate(index, arithmeticVariables(shell)).toString();
+    return typeof value === 'object' && value.isAssociative
+      ? index
+      : calculate(index, arithmeticVariables(shell)).toString();
   };
   return {
     get: (name, index) => {
@@ -113,7 +116,8 @@ function elementSeparator(shell: Shell): Bytes {
 
 function findHome(shell: Shell, user: Bytes): Bytes {
   if (user === '') return shell.variables.get('HOME') ?? '~';
-  if (shell.dialect === 'bash' && (user === '+' || user === '-')) return shell.variables.get(user === '+' ? 'PWD' : 'OLDPWD') ?? `~${user}`;
+  if (shell.dialect === 'bash' && (user === '+' || user === '-'))
+    return shell.variables.get(user === '+' ? 'PWD' : 'OLDPWD') ?? `~${user}`;
   const users = shell.process.files.readFile('/etc/passwd');
   const entry = users.ok ? users.value.split('\n').find((line) => line.startsWith(`${user}:`)) : undefined;
   return entry?.split(':')[5] ?? `~${user}`;

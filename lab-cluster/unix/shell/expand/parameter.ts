@@ -31,14 +31,16 @@ const ASH_LETTERS = 'EubaCvxcsnmiIfe'.split('');
 type DefaultOperation = Extract<ParameterOperation, { kind: 'default' }>;
 
 export function* expandParameter(shell: Shell, given: Parameter, result: Result, words: WordExpander): Task<void> {
-  const parameter = given.isIndirect && given.operation?.kind !== 'names' ? yield* resolveIndirect(shell, given, words) : given;
+  const parameter =
+    given.isIndirect && given.operation?.kind !== 'names' ? yield* resolveIndirect(shell, given, words) : given;
   const { operation } = parameter;
   const value = yield* readValue(shell, parameter, words);
   if (operation?.kind === 'default') {
     yield* expandDefault(shell, parameter, operation, value, result, words);
     return;
   }
-  if (value.elements === undefined && shell.has('nounset') && value.shape === 'one') throw unsetError(nameOf(parameter));
+  if (value.elements === undefined && shell.has('nounset') && value.shape === 'one')
+    throw unsetError(nameOf(parameter));
   emit(shell, yield* applyOperation(shell, operation, value, words), parameter.isQuoted, result);
 }
 
@@ -57,10 +59,14 @@ function* readValue(shell: Shell, { name, index, operation }: Parameter, words: 
     const names = variables.list().flatMap(([other]) => (other.startsWith(name) ? [other] : []));
     return { elements: names, shape: 'separate' };
   }
-  if (operation?.kind === 'indices') return { elements: variables.entries(name).map(([key]) => key), shape: 'separate' };
+  if (operation?.kind === 'indices')
+    return { elements: variables.entries(name).map(([key]) => key), shape: 'separate' };
   if (name === '@' || name === '*') {
     const withName = operation?.kind === 'slice' && (yield* words.expandArithmetic(shell, operation.offset)) === 0n;
-    return { elements: withName ? [shell.name, ...shell.arguments] : shell.arguments, shape: name === '@' ? 'separate' : 'joined' };
+    return {
+      elements: withName ? [shell.name, ...shell.arguments] : shell.arguments,
+      shape: name === '@' ? 'separate' : 'joined',
+    };
   }
   if (index === '@' || index === '*') {
     return { elements: readElements(shell, name), shape: index === '@' ? 'separate' : 'joined' };
@@ -78,9 +84,11 @@ function readElements(shell: Shell, name: Bytes): readonly Bytes[] {
 
 function* readIndexed(shell: Shell, name: Bytes, index: Word, words: WordExpander): Task<Bytes | undefined> {
   const value = shell.variables.find(name)?.value;
-  if (typeof value === 'object' && value.isAssociative) return value.elements.get(yield* words.expandText(shell, index));
+  if (typeof value === 'object' && value.isAssociative)
+    return value.elements.get(yield* words.expandText(shell, index));
   const number = Number(yield* words.expandArithmetic(shell, index));
-  if (name === 'PIPESTATUS' || name === 'FUNCNAME' || name === 'BASH_SOURCE' || number < 0) return readElements(shell, name).at(number);
+  if (name === 'PIPESTATUS' || name === 'FUNCNAME' || name === 'BASH_SOURCE' || number < 0)
+    return readElements(shell, name).at(number);
   return shell.variables.getElement(name, String(number));
 }
 
@@ -118,7 +126,12 @@ function* resolveIndirect(shell: Shell, parameter: Parameter, words: WordExpande
   if (name === '') throw new ShellError(`${parameter.name}: invalid indirect expansion`, 1);
   const part: WordPart = { kind: 'text', text: index ?? '', isQuoted: true };
   const word: Word = { kind: 'word', parts: [part], literal: index, isAssignment: false };
-  return { ...parameter, name, isIndirect: false, index: index === '@' || index === '*' ? index : index === undefined ? undefined : word };
+  return {
+    ...parameter,
+    name,
+    isIndirect: false,
+    index: index === '@' || index === '*' ? index : index === undefined ? undefined : word,
+  };
 }
 
 function* expandDefault(
@@ -176,14 +189,18 @@ function* applyOperation(
   words: WordExpander,
 ): Task<Value> {
   if (operation === undefined || operation.kind === 'names' || operation.kind === 'indices') return value;
-  if (shell.isDash && operation.kind !== 'length' && operation.kind !== 'remove') throw new ShellError('syntax error: bad substitution');
+  if (shell.isDash && operation.kind !== 'length' && operation.kind !== 'remove')
+    throw new ShellError('syntax error: bad substitution');
   // For ash, the positional parameters are one text here.
   const isText = shell.dialect === 'sh' && value.shape !== 'one';
-  const { elements = [], shape } = isText ? ({ elements: [value.elements?.join(' ') ?? ''], shape: 'one' } as const) : value;
+  const { elements = [], shape } = isText
+    ? ({ elements: [value.elements?.join(' ') ?? ''], shape: 'one' } as const)
+    : value;
   if (operation.kind === 'length') {
     return { elements: [String(shape === 'one' ? (elements[0] ?? '').length : elements.length)], shape: 'one' };
   }
-  if (operation.kind === 'slice') return { elements: yield* slice(shell, operation, { elements, shape }, words), shape };
+  if (operation.kind === 'slice')
+    return { elements: yield* slice(shell, operation, { elements, shape }, words), shape };
   const change = yield* readChange(shell, operation, words);
   return { elements: elements.map(change), shape };
 }
@@ -227,7 +244,9 @@ function* readChange(
       return (text) => replace(text, pattern, replacement, operation.where);
     }
     case 'case': {
-      const pattern = compilePattern(operation.pattern === undefined ? '?' : yield* words.expandPattern(shell, operation.pattern));
+      const pattern = compilePattern(
+        operation.pattern === undefined ? '?' : yield* words.expandPattern(shell, operation.pattern),
+      );
       const convert = operation.isUpper ? upperCase : lowerCase;
       const changed = (character: string): string => (matches(pattern, character) ? convert(character) : character);
       return (text) => (operation.isAll ? text.replace(/[^]/g, changed) : text.replace(/^[^]/, changed));

@@ -1,4 +1,5 @@
-// Matches shell patterns: `*`, `?`, `[a-z]`, and bash's `@(a|b)`. The time grows with the text and the pattern, never exponentially.
+// Matches shell patterns: `*`, `?`, `[a-z]`, and bash's `@(a|b)`. The time grows with the text and the pattern, never
+// exponentially.
 import type { Bytes } from '../../program.ts';
 
 export interface Pattern {
@@ -24,7 +25,9 @@ export function compilePattern(text: Bytes, hasGroups = false): Pattern {
   if (known !== undefined) return known;
   const { tokens } = readTokens(text, 0, hasGroups, '');
   const isLiteral = tokens.every(({ kind }) => kind === 'character');
-  const literal = isLiteral ? tokens.map((token) => (token.kind === 'character' ? token.character : '')).join('') : undefined;
+  const literal = isLiteral
+    ? tokens.map((token) => (token.kind === 'character' ? token.character : '')).join('')
+    : undefined;
   const pattern = { tokens, literal };
   if (cache.size >= MAX_CACHED) cache.clear();
   cache.set(key, pattern);
@@ -43,7 +46,8 @@ export function quotePattern(text: Bytes): Bytes {
 
 export function matches(pattern: Pattern, text: Bytes): boolean {
   if (pattern.literal !== undefined) return pattern.literal === text;
-  if (pattern.tokens.some(({ kind }) => kind === 'group')) return reach(pattern.tokens, text, [0]).includes(text.length);
+  if (pattern.tokens.some(({ kind }) => kind === 'group'))
+    return reach(pattern.tokens, text, [0]).includes(text.length);
   return matchesPlain(pattern.tokens, text);
 }
 
@@ -96,13 +100,20 @@ function reach(tokens: readonly Token[], text: Bytes, starts: readonly number[])
   return positions;
 }
 
-function reachGroup(operator: string, choices: readonly (readonly Token[])[], text: Bytes, starts: readonly number[]): readonly number[] {
+function reachGroup(
+  operator: string,
+  choices: readonly (readonly Token[])[],
+  text: Bytes,
+  starts: readonly number[],
+): readonly number[] {
   const once = (from: readonly number[]): readonly number[] => choices.flatMap((choice) => reach(choice, text, from));
   if (operator === '!') {
     return union(
       starts.flatMap((start) => {
         const excluded = new Set(once([start]));
-        return Array.from({ length: text.length - start + 1 }, (_, index) => start + index).filter((end) => !excluded.has(end));
+        return Array.from({ length: text.length - start + 1 }, (_, index) => start + index).filter(
+          (end) => !excluded.has(end),
+        );
       }),
     );
   }

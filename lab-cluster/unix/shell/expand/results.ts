@@ -135,7 +135,10 @@ export class FieldsResult implements Result {
   }
 
   #finish(): void {
-    this.fields.push({ text: this.#text, pattern: this.#hasPattern && isPattern(this.#pattern) ? this.#pattern : undefined });
+    this.fields.push({
+      text: this.#text,
+      pattern: this.#hasPattern && isPattern(this.#pattern) ? this.#pattern : undefined,
+    });
     this.#text = '';
     this.#pattern = '';
     this.#hasPattern = false;

@@ -9,10 +9,15 @@ import type { Completion } from './line-editor.ts';
 const NO_FILES = 4;
 
 /** `text` ends at the cursor. Returns undefined if the shell has to complete it itself. */
-export function* completeArguments(shell: Shell, text: Bytes, programs: readonly Bytes[]): Task<Completion | undefined> {
+export function* completeArguments(
+  shell: Shell,
+  text: Bytes,
+  programs: readonly Bytes[],
+): Task<Completion | undefined> {
   const [command = ''] = /[^;&|(`]*$/.exec(text) ?? [];
   const typed = command.trimStart().split(/\s+/);
-  while (typed.length > 1 && /^(?:\w+=.*|then|do|else|if|while|until|sudo|watch|time)$/.test(typed[0] ?? '')) typed.shift();
+  while (typed.length > 1 && /^(?:\w+=.*|then|do|else|if|while|until|sudo|watch|time)$/.test(typed[0] ?? ''))
+    typed.shift();
   const [name = '', ...rest] = typed;
   const current = rest.at(-1);
   if (current === undefined || /[$<>]/.test(current) || /^\d*[<>]+$/.test(rest.at(-2) ?? '')) return undefined;
@@ -24,7 +29,9 @@ export function* completeArguments(shell: Shell, text: Bytes, programs: readonly
   if (program === undefined) return undefined;
   const { process } = shell;
   const { reader, writer } = process.system.createPipe();
-  const descriptors = new Map<number, OpenFile | undefined>([0, 1, 2].map((number) => [number, number === 1 ? writer : undefined]));
+  const descriptors = new Map<number, OpenFile | undefined>(
+    [0, 1, 2].map((number) => [number, number === 1 ? writer : undefined]),
+  );
   const words = [...first, ...rest].map((word) => word.replace(/["']/g, ''));
   const started = process.start([program, '__complete', ...words], { descriptors });
   if (!started.ok) return undefined;

@@ -8,7 +8,8 @@ export function complete(shell: Shell, text: Bytes): Completion {
   const start = text.length - word.length;
   const variable = /\$\{?(\w*)$/.exec(word);
   if (variable !== null) return completeVariable(shell, variable[1] ?? '', text.length);
-  const isCommand = /(?:^|[;&|(]|\b(?:then|do|else|if|while|sudo|exec))\s*$/.test(text.slice(0, start)) && !word.includes('/');
+  const isCommand =
+    /(?:^|[;&|(]|\b(?:then|do|else|if|while|sudo|exec))\s*$/.test(text.slice(0, start)) && !word.includes('/');
   const choices = isCommand ? findCommands(shell, word) : findFiles(shell, word.replace(/\\([^])/g, '$1'));
   return { start, choices };
 }
@@ -20,7 +21,9 @@ function completeVariable(shell: Shell, name: Bytes, end: number): Completion {
 
 function findCommands(shell: Shell, word: Bytes): readonly Bytes[] {
   const { interpreter, functions, aliases, dialect, process, variables } = shell;
-  const builtins = [...interpreter.builtins].filter(([, builtin]) => dialect === 'bash' || builtin.isBash !== true).map(([name]) => name);
+  const builtins = [...interpreter.builtins]
+    .filter(([, builtin]) => dialect === 'bash' || builtin.isBash !== true)
+    .map(([name]) => name);
   const programs = (variables.get('PATH') ?? '').split(':').flatMap((folder) => {
     const names = process.files.list(folder);
     return names.ok ? names.value : [];

@@ -29,9 +29,19 @@ export class EditedLine {
     if (from === to && added === '') return;
     const last = this.#changes.at(-1);
     const isTyped = from === to && added.length === 1 && cursorAfterUndo === undefined;
-    const isInRun = last?.removed === '' && last.cursor === undefined && last.at + last.addedBytes === from && last.addedBytes < MAX_RUN;
+    const isInRun =
+      last?.removed === '' &&
+      last.cursor === undefined &&
+      last.at + last.addedBytes === from &&
+      last.addedBytes < MAX_RUN;
     if (isTyped && isInRun) last.addedBytes++;
-    else this.#changes.push({ at: from, removed: this.#text.slice(from, to), addedBytes: added.length, cursor: cursorAfterUndo });
+    else
+      this.#changes.push({
+        at: from,
+        removed: this.#text.slice(from, to),
+        addedBytes: added.length,
+        cursor: cursorAfterUndo,
+      });
     this.#text = this.#text.slice(0, from) + added + this.#text.slice(to);
   }
 

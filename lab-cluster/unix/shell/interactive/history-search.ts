@@ -52,7 +52,9 @@ export class HistorySearch {
     this.hasFailed = false;
     if (cursor >= 0) return void (this.place = { line, cursor });
     const found = this.place === this.origin ? undefined : shown;
-    const earlier = this.#lines.findLastIndex((other, index) => index < line && other !== found && other.includes(text));
+    const earlier = this.#lines.findLastIndex(
+      (other, index) => index < line && other !== found && other.includes(text),
+    );
     if (earlier < 0) this.hasFailed = true;
     else this.place = { line: earlier, cursor: this.#lines[earlier]?.lastIndexOf(text) ?? 0 };
   }

@@ -86,8 +86,21 @@ describe('an interactive shell', () => {
 
   test('reads a here-document between comments in a block', () => {
     const user = openShell({ shell: 'bash' });
-    const lines = ['{', "# it's first", 'cat <<E # the text', "# isn't a comment }", 'E', '# last', 'cat <<-"F"', '# "', 'F', '}'];
-    expect(lines.map((line) => user.type(`${line}\r`)).at(-1)).toBe('}\r\n# isn\'t a comment }\r\n# "\r\nroot@test:/# ');
+    const lines = [
+      '{',
+      "# it's first",
+      'cat <<E # the text',
+      "# isn't a comment }",
+      'E',
+      '# last',
+      'cat <<-"F"',
+      '# "',
+      'F',
+      '}',
+    ];
+    expect(lines.map((line) => user.type(`${line}\r`)).at(-1)).toBe(
+      '}\r\n# isn\'t a comment }\r\n# "\r\nroot@test:/# ',
+    );
   });
 
   test('Tab completes commands and files, and lists the choices', () => {

@@ -104,7 +104,8 @@ function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt:
   }
   const columns = (): number => Math.max(20, terminal.columns);
   const { helper } = terminal;
-  // Simplified: this variable replaces the package bash-completion. It names the programs that complete their arguments without `complete`.
+  // Simplified: this variable replaces the package bash-completion. It names the programs that complete their arguments
+  // without `complete`.
   const completing = helper?.completing ?? shell.variables.get('COMPLETING_PROGRAMS')?.split(' ') ?? [];
   let ofProgram: Completion | undefined;
   const editor = new LineEditor(

@@ -12,7 +12,12 @@ function keysOf(bytes: string): readonly string[] {
     names: ['keys'],
     *run() {
       const input = contentFile(bytes);
-      for (let key = yield* readKey(input); !('name' in key && key.name === 'end of input'); key = yield* readKey(input)) keys.push(key);
+      for (
+        let key = yield* readKey(input);
+        !('name' in key && key.name === 'end of input');
+        key = yield* readKey(input)
+      )
+        keys.push(key);
       return 0;
     },
   });

@@ -66,7 +66,9 @@ const CONTROLS: Readonly<Record<string, KeyName>> = {
   '\x7f': 'erase',
 };
 
-/** What follows `ESC`, which is how a terminal sends Alt. Simplified: there are no numeric arguments, marks or macros. */
+/**
+ * What follows `ESC`, which is how a terminal sends Alt. Simplified: there are no numeric arguments, marks or macros.
+ */
 const ALT_KEYS: Readonly<Record<string, KeyName>> = {
   '\b': 'erase word left',
   '\x7f': 'erase word left',
@@ -110,7 +112,8 @@ export function* readKey(input: OpenFile, { isSearching = false } = {}): Task<Ke
   if (first === '') return { name: 'end of input' };
   const control = CONTROLS[first];
   if (control !== undefined) return { name: control };
-  if (first === '\x1b') return { name: isSearching && input.terminal?.typedAhead.length === 0 ? 'escape' : yield* readSequence(input) };
+  if (first === '\x1b')
+    return { name: isSearching && input.terminal?.typedAhead.length === 0 ? 'escape' : yield* readSequence(input) };
   // After Ctrl-V, a tab is a character of the line.
   if (first === '\x16') return { text: (yield* input.read(1)).replace(/[^\t -~]/, '') };
   if (first < ' ') return { name: 'none' };

@@ -38,7 +38,12 @@ class Screen {
 }
 
 test('a line over several rows stays readable while it is edited', () => {
-  const editor = new LineEditor({ prompt: '$ ', columns: WIDTH, history: [], complete: () => ({ start: 0, choices: [] }) });
+  const editor = new LineEditor({
+    prompt: '$ ',
+    columns: WIDTH,
+    history: [],
+    complete: () => ({ start: 0, choices: [] }),
+  });
   const screen = new Screen();
   screen.print('$ ');
   const type = (text: string): string => {
@@ -58,7 +63,9 @@ test('a line over several rows stays readable while it is edited', () => {
   expect(press('erase to start')).toBe('$  0:2');
 });
 
-/** Presses the keys, which are names or `=text`. Returns the line with `|` at the cursor, and what the last key printed. */
+/**
+ * Presses the keys, which are names or `=text`. Returns the line with `|` at the cursor, and what the last key printed.
+ */
 function edit(keys: string, choices: readonly string[] = []): { line: string; output: string } {
   const complete = (text: string): Completion => ({ start: text.lastIndexOf(' ') + 1, choices });
   const editor = new LineEditor({ prompt: '$ ', columns: 20, history: ['first', 'second'], complete });

@@ -6,7 +6,14 @@ import { EditedLine } from './edited-line.ts';
 import { HistorySearch } from './history-search.ts';
 import type { Key, KeyName } from './keys.ts';
 import { KillRing } from './kill-ring.ts';
-import { endOfWord, lastArgument, nextCharacter, previousCharacter, startOfBlankWord, startOfWord } from './line-words.ts';
+import {
+  endOfWord,
+  lastArgument,
+  nextCharacter,
+  previousCharacter,
+  startOfBlankWord,
+  startOfWord,
+} from './line-words.ts';
 
 /** What can stand in place of the word before the cursor. */
 export interface Completion {
@@ -38,14 +45,19 @@ export class EditorMemory {
 
 /** Some keys continue what the key before them did. */
 type LastKey =
-  { readonly did: 'cut' | 'yank' } | { readonly did: 'last argument'; readonly line: number; readonly added: Bytes } | undefined;
+  | { readonly did: 'cut' | 'yank' }
+  | { readonly did: 'last argument'; readonly line: number; readonly added: Bytes }
+  | undefined;
 
 const BELL = '\x07';
 
 export class LineEditor {
   readonly #options: EditorOptions;
   #columns: number;
-  /** The history, and the new line at its end. Simplified: changes to an earlier line last only until the new line is entered. */
+  /**
+   * The history, and the new line at its end. Simplified: changes to an earlier line last only until the new line is
+   * entered.
+   */
   readonly #lines: readonly EditedLine[];
   readonly #memory: EditorMemory;
   #current: number;
@@ -317,7 +329,9 @@ export class LineEditor {
   /** The match of a search is highlighted. */
   #markedText(): Bytes {
     const match = this.#search?.hasFailed === false ? this.#search.text : '';
-    return match === '' ? this.text : `${this.textBeforeCursor}\x1b[7m${match}\x1b[27m${this.text.slice(this.#cursor + match.length)}`;
+    return match === ''
+      ? this.text
+      : `${this.textBeforeCursor}\x1b[7m${match}\x1b[27m${this.text.slice(this.#cursor + match.length)}`;
   }
 
   /** The number of cells from the start of the prompt to a position in the line. */

@@ -24,11 +24,16 @@ export function formatPrompt(shell: Shell, format: Bytes): Bytes {
     ']': '',
   };
   const text = format.replace(/\\([^])/g, (all, letter: string) => values[letter] ?? all);
-  return text.replace(/\$\{?(\w+)\}?/g, (all, name: string) => variables.get(name) ?? (all.startsWith('${') ? '' : all));
+  return text.replace(
+    /\$\{?(\w+)\}?/g,
+    (all, name: string) => variables.get(name) ?? (all.startsWith('${') ? '' : all),
+  );
 }
 
 function userName({ process }: Shell): Bytes {
   const users = process.files.readFile('/etc/passwd');
-  const line = users.ok ? users.value.split('\n').find((entry) => entry.split(':')[2] === String(process.uid)) : undefined;
+  const line = users.ok
+    ? users.value.split('\n').find((entry) => entry.split(':')[2] === String(process.uid))
+    : undefined;
   return line?.split(':')[0] ?? 'I have no name!';
 }

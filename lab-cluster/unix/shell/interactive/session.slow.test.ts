@@ -9,7 +9,12 @@ const answerOf = (shown: string): string => shown.slice(shown.indexOf('\r\n') + 
 
 describe('the prompt', () => {
   const promptOf = (format: string, folder: string, home = '/root', uid = 0): string => {
-    const options = { shell: '/bin/bash', uid, environment: { PS1: format, HOME: home }, system: { hostname: 'web.example.com' } };
+    const options = {
+      shell: '/bin/bash',
+      uid,
+      environment: { PS1: format, HOME: home },
+      system: { hostname: 'web.example.com' },
+    };
     return answerOf(openShell({ ...options, files: { '/root/a/f': '', '/rooted/f': '' } }).type(`cd ${folder}\r`));
   };
 
@@ -39,7 +44,9 @@ describe('the prompt', () => {
 });
 
 describe('at its start', () => {
-  const files = Object.fromEntries(['/etc/profile', '/root/.profile', '/root/.bashrc', '/env'].map((path) => [path, `echo ${path}\n`]));
+  const files = Object.fromEntries(
+    ['/etc/profile', '/root/.profile', '/root/.bashrc', '/env'].map((path) => [path, `echo ${path}\n`]),
+  );
 
   test.each([
     ['sh', '/env\r\n% '],
@@ -110,7 +117,9 @@ describe('an interactive shell', () => {
     expect(answerOf(user.type('fg %sle\r'))).toBe('sleep 100\n');
     user.type('\x1a');
     expect(answerOf(user.type('bg %1\r'))).toBe('[1] sleep 100 &\n% ');
-    expect(answerOf(user.type('kill %tail; sleep 0.1\r')).replace(/ +/g, ' ')).toBe('[2]- Terminated tail -f /dev/null\n% ');
+    expect(answerOf(user.type('kill %tail; sleep 0.1\r')).replace(/ +/g, ' ')).toBe(
+      '[2]- Terminated tail -f /dev/null\n% ',
+    );
   });
 
   test('read prompts only on a terminal', () => {
@@ -120,7 +129,8 @@ describe('an interactive shell', () => {
   });
 
   test('help lists the builtins of the dialect', () => {
-    const builtinsOf = (shell: string): readonly string[] => runCommand([shell, '-c', 'help']).stdout.split(/\s+/).slice(3, -1);
+    const builtinsOf = (shell: string): readonly string[] =>
+      runCommand([shell, '-c', 'help']).stdout.split(/\s+/).slice(3, -1);
     const ofSh = builtinsOf('sh');
     expect(ofSh).toEqual(ofSh.toSorted());
     expect(builtinsOf('bash').filter((name) => !ofSh.includes(name))).toEqual(

@@ -31,15 +31,19 @@ export interface BackslashOptions {
 export function decodeBackslashes(text: Bytes, options: BackslashOptions = {}): Bytes {
   if (!text.includes('\\')) return text;
   const { alsoQuoted = '', hasUnicode = false, hasNoEscape = false, hasLongOctal = false } = options;
-  return text.replace(SEQUENCE, (all, octal?: string, hex?: string, short?: string, long?: string, character?: string) => {
-    if (octal !== undefined) return decodeOctal(octal, hasLongOctal);
-    if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
-    const unicode = short ?? long;
-    if (unicode !== undefined) return hasUnicode ? toBytes(String.fromCodePoint(Math.min(Number.parseInt(unicode, 16), 0x10ffff))) : all;
-    if (character === undefined) return all;
-    if (character === 'e' && hasNoEscape) return all;
-    return CHARACTERS[character] ?? (alsoQuoted.includes(character) ? character : all);
-  });
+  return text.replace(
+    SEQUENCE,
+    (all, octal?: string, hex?: string, short?: string, long?: string, character?: string) => {
+      if (octal !== undefined) return decodeOctal(octal, hasLongOctal);
+      if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
+      const unicode = short ?? long;
+      if (unicode !== undefined)
+        return hasUnicode ? toBytes(String.fromCodePoint(Math.min(Number.parseInt(unicode, 16), 0x10ffff))) : all;
+      if (character === undefined) return all;
+      if (character === 'e' && hasNoEscape) return all;
+      return CHARACTERS[character] ?? (alsoQuoted.includes(character) ? character : all);
+    },
+  );
 }
 
 /** At most three digits belong to a number, and only as long as it fits into a byte. */

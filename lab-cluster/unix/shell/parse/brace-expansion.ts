@@ -1,9 +1,13 @@
-// Expands braces as bash does: `a{b,c}` and `{1..3}`. This works on the text of a word, before anything else in it is expanded.
+// Expands braces as bash does: `a{b,c}` and `{1..3}`. This works on the text of a word, before anything else in it is
+// expanded.
 import type { Bytes } from '../../program.ts';
 
 export const MAX_WORDS = 100_000;
 
-/** The words that a word stands for. It remains alone if it has no braces to expand. `onLimit` is called if words are missing. */
+/**
+ * The words that a word stands for. It remains alone if it has no braces to expand. `onLimit` is called if words are
+ * missing.
+ */
 export function expandBraces(text: Bytes, onLimit: () => void): readonly Bytes[] {
   for (let open = nextOf(text, 0, '{'); open >= 0; open = nextOf(text, open + 1, '{')) {
     if (text[open - 1] === '$') continue;
@@ -37,7 +41,8 @@ function readBraces(
       start = at + 1;
     } else if (character === '}' && depth-- === 0) {
       const last = text.slice(start, at);
-      if (pieces.length > 0) return { choices: [...pieces, last].flatMap((piece) => expandBraces(piece, onLimit)), end: at + 1 };
+      if (pieces.length > 0)
+        return { choices: [...pieces, last].flatMap((piece) => expandBraces(piece, onLimit)), end: at + 1 };
       const range = readRange(last, onLimit);
       return range && { choices: range, end: at + 1 };
     }

@@ -30,7 +30,11 @@ export function readScript(script: ParsedScript, source: Source, end: ')' | '' =
 }
 
 /** The complete lines before the first error. */
-function readLines(statements: readonly Statement[], source: Source, error: FoundError | undefined): readonly CommandLine[] {
+function readLines(
+  statements: readonly Statement[],
+  source: Source,
+  error: FoundError | undefined,
+): readonly CommandLine[] {
   const lines: CommandLine[] = [];
   let from = 0;
   let read = 0;
@@ -61,14 +65,20 @@ function readList(source: Source, list: CompoundList): List {
 
 function readStatement(source: Source, { command: parsed, background }: Statement): Command {
   const command = readAndOr(source, parsed);
-  return background === true ? { kind: 'background', command, source: source.text.slice(parsed.pos, parsed.end) } : command;
+  return background === true
+    ? { kind: 'background', command, source: source.text.slice(parsed.pos, parsed.end) }
+    : command;
 }
 
 function readAndOr(source: Source, node: Statement['command']): Command {
   if (node.type !== 'AndOr') return readPipeline(source, node);
   const [first, ...rest] = node.commands.map((command) => readPipeline(source, command));
   if (first === undefined) return { kind: 'list', commands: [] };
-  return { kind: 'and-or', first, rest: rest.map((command, index) => ({ operator: node.operators[index] ?? '&&', command })) };
+  return {
+    kind: 'and-or',
+    first,
+    rest: rest.map((command, index) => ({ operator: node.operators[index] ?? '&&', command })),
+  };
 }
 
 function readPipeline(source: Source, node: PipelineNode): Command {
@@ -99,7 +109,8 @@ function readCommand(source: Source, node: CommandNode): Command {
       return { kind: 'redirected', command: readCompound(source, node.command), redirects };
     }
     case 'Function': {
-      if (source.dialect === 'sh' && !/^[A-Za-z_]\w*$/.test(node.name.text)) source.report('bad function name', node.name.end);
+      if (source.dialect === 'sh' && !/^[A-Za-z_]\w*$/.test(node.name.text))
+        source.report('bad function name', node.name.end);
       const body = node.body.type === 'CompoundList' ? readList(source, node.body) : readCommand(source, node.body);
       return { kind: 'function', name: node.name.value, body };
     }
@@ -118,7 +129,12 @@ function readCompound(source: Source, node: CompoundCommand): Command {
     case 'If':
       return readIf(source, node);
     case 'While':
-      return { kind: 'while', isUntil: node.kind === 'until', test: readList(source, node.clause), body: readList(source, node.body) };
+      return {
+        kind: 'while',
+        isUntil: node.kind === 'until',
+        test: readList(source, node.clause),
+        body: readList(source, node.body),
+      };
     case 'For':
     case 'Select':
       if (!/^[A-Za-z_]\w*$/.test(node.name.text)) source.report('bad for loop variable', node.name.end);
@@ -131,7 +147,9 @@ function readCompound(source: Source, node: CompoundCommand): Command {
       };
     case 'ArithmeticFor': {
       if (dialect === 'sh') source.report('bad for loop variable', node.pos);
-      const [start, test, step] = [node.initialize, node.test, node.update].map((part) => part && readExpression(source, part));
+      const [start, test, step] = [node.initialize, node.test, node.update].map(
+        (part) => part && readExpression(source, part),
+      );
       return { kind: 'arithmetic-for', start, test, step, body: readList(source, node.body) };
     }
     case 'Case':
@@ -145,7 +163,11 @@ function readCompound(source: Source, node: CompoundCommand): Command {
       return { kind: 'test', test: readTest(source, node.expression), line: source.lineAt(node.pos) };
     case 'ArithmeticCommand':
       if (dialect === 'sh') return readNestedSubshell(source, node.body, node.pos);
-      return { kind: 'arithmetic', expression: readArithmetic(source, node.body, node.pos), line: source.lineAt(node.pos) };
+      return {
+        kind: 'arithmetic',
+        expression: readArithmetic(source, node.body, node.pos),
+        line: source.lineAt(node.pos),
+      };
   }
 }
 

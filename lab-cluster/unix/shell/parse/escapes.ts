@@ -25,7 +25,8 @@ export function unescapeUnquoted(text: Bytes): readonly WordPart[] {
   for (const [, plain, escaped] of text.matchAll(/([^\\]+)|\\([^]|$)/g)) {
     if (plain !== undefined) parts.push({ kind: 'text', text: plain, isQuoted: false });
     // A backslash at the very end stands for itself.
-    else if (escaped !== '\n') parts.push({ kind: 'text', text: escaped === '' ? '\\' : (escaped ?? ''), isQuoted: true });
+    else if (escaped !== '\n')
+      parts.push({ kind: 'text', text: escaped === '' ? '\\' : (escaped ?? ''), isQuoted: true });
   }
   return parts;
 }

@@ -1,8 +1,22 @@
 // Reads a simple command: assignments, a name with arguments, and redirections.
-import type { Assignment as ParsedAssignment, Command as ParsedCommand, Redirect as ParsedRedirect, Redirection } from 'unbash';
+import type {
+  Assignment as ParsedAssignment,
+  Command as ParsedCommand,
+  Redirect as ParsedRedirect,
+  Redirection,
+} from 'unbash';
 import type { AliasUse, ArrayAssignment, Assignment, Redirect, SimpleCommand, Word } from '../syntax.ts';
 import type { Source } from './source.ts';
-import { createWord, EMPTY_WORD, readArithmetic, readFields, readHereDocument, readValue, readWord, readWordText } from './words.ts';
+import {
+  createWord,
+  EMPTY_WORD,
+  readArithmetic,
+  readFields,
+  readHereDocument,
+  readValue,
+  readWord,
+  readWordText,
+} from './words.ts';
 
 export function readSimpleCommand(source: Source, node: ParsedCommand): SimpleCommand {
   const assignments: (Assignment | ArrayAssignment)[] = [];
@@ -62,12 +76,20 @@ export function readRedirect(source: Source, node: Redirection): Redirect {
   if (node.type === 'HereDoc') {
     const isLiteral = node.delimiter?.quoted === true;
     if (node.closing === undefined) source.hasOpenText = true;
-    return { kind: 'text', descriptor: descriptor ?? 0, text: readHereDocument(source, node.body, isLiteral, node.operator === '<<-') };
+    return {
+      kind: 'text',
+      descriptor: descriptor ?? 0,
+      text: readHereDocument(source, node.body, isLiteral, node.operator === '<<-'),
+    };
   }
   const target = node.target === undefined ? EMPTY_WORD : readWord(source, node.target);
   if (node.type === 'HereString') {
     if (source.dialect === 'sh') source.report('unexpected redirection', node.pos);
-    return { kind: 'text', descriptor: descriptor ?? 0, text: createWord([...target.parts, { kind: 'text', text: '\n', isQuoted: true }]) };
+    return {
+      kind: 'text',
+      descriptor: descriptor ?? 0,
+      text: createWord([...target.parts, { kind: 'text', text: '\n', isQuoted: true }]),
+    };
   }
   return readFileRedirect(node, descriptor, target);
 }
@@ -77,5 +99,7 @@ function readFileRedirect({ operator }: ParsedRedirect, descriptor: number | und
   if (operator !== '>&') return { kind: 'file', operator, descriptor, target };
   // `>&2` and `2>&$n` duplicate a descriptor, `>&file` writes output and errors to a file.
   const isFile = descriptor === undefined && target.literal !== undefined && !/^(\d+|-)$/.test(target.literal);
-  return isFile ? { kind: 'file', operator: '&>', descriptor, target } : { kind: 'duplicate', descriptor: descriptor ?? 1, target };
+  return isFile
+    ? { kind: 'file', operator: '&>', descriptor, target }
+    : { kind: 'duplicate', descriptor: descriptor ?? 1, target };
 }

@@ -14,7 +14,13 @@ export class Source {
   readonly #lineEnds: number[] = [];
   readonly #linesBefore: number;
 
-  constructor(text: Bytes, dialect: Dialect, readScript: Source['readScript'], linesBefore = 0, errors: SyntaxError[] = []) {
+  constructor(
+    text: Bytes,
+    dialect: Dialect,
+    readScript: Source['readScript'],
+    linesBefore = 0,
+    errors: SyntaxError[] = [],
+  ) {
     this.text = text;
     this.dialect = dialect;
     this.readScript = readScript;

@@ -34,22 +34,42 @@ export function findParseError(source: Source, script: ParsedScript): FoundError
   if (first === undefined) return undefined;
   const { text } = source;
   const { position: found, isFirstCommand = false } = findToken(text, script, first);
-  // What follows the last command of an open block can be the text of its here-document. The error is then the end of the input.
-  // Its first lines were skipped if they look like comments.
-  const isHereDocument = /(?<!<)<<(?!<).*\n(?:[\s;&]|#.*\n)*$/.test(text.slice(0, found)) && text.slice(first.pos).trim() === '';
+  // What follows the last command of an open block can be the text of its here-document. The error is then the end of
+  // the input. Its first lines were skipped if they look like comments.
+  const isHereDocument =
+    /(?<!<)<<(?!<).*\n(?:[\s;&]|#.*\n)*$/.test(text.slice(0, found)) && text.slice(first.pos).trim() === '';
   const position = isHereDocument ? text.length : found;
-  return { position, isFirstCommand, first, all: script.errors ?? [], isOutside: first.message.startsWith('unexpected token') };
+  return {
+    position,
+    isFirstCommand,
+    first,
+    all: script.errors ?? [],
+    isOutside: first.message.startsWith('unexpected token'),
+  };
 }
 
-/** Whether the error prevents the commands from `start` to `end` from running. `next` is where the following line starts. */
-export function isInLine(source: Source, error: FoundError, start: number, end: number, next: number | undefined): boolean {
+/**
+ * Whether the error prevents the commands from `start` to `end` from running. `next` is where the following line
+ * starts.
+ */
+export function isInLine(
+  source: Source,
+  error: FoundError,
+  start: number,
+  end: number,
+  next: number | undefined,
+): boolean {
   if (error.position < start) return true;
   if (next !== undefined && error.position >= next) return false;
   return !error.isOutside || !source.text.slice(end, error.position).includes('\n');
 }
 
 /** `end` closes the text, where it is a part of another: `)` of `$(…)`. */
-export function reportParseError(source: Source, { first, all, position, isFirstCommand }: FoundError, end: ')' | ''): void {
+export function reportParseError(
+  source: Source,
+  { first, all, position, isFirstCommand }: FoundError,
+  end: ')' | '',
+): void {
   const { text } = source;
   const unfinished = describeUnfinished(text, first);
   if (unfinished !== undefined) {
@@ -58,7 +78,11 @@ export function reportParseError(source: Source, { first, all, position, isFirst
   }
   const token = tokenAt(text, position, end);
   const isComplete = token === `"${end}"` || (isFirstCommand && position < text.length);
-  source.report(`unexpected ${token}${isComplete ? '' : expecting(text, all, position, end)}`, position, position >= text.length);
+  source.report(
+    `unexpected ${token}${isComplete ? '' : expecting(text, all, position, end)}`,
+    position,
+    position >= text.length,
+  );
 }
 
 function describeUnfinished(text: Bytes, { message, pos }: ParseError): string | undefined {
@@ -101,10 +125,13 @@ function endBefore(text: Bytes, script: ParsedScript, message: string, position:
     if (node.pos > position) return;
     if (message === "expected 'then'" && (node.type === 'If' || node.type === 'Elif'))
       found = endOf(node.clause, node.pos + node.type.length);
-    else if (message === "expected 'do'" && node.type === 'While') found = endOf(node.clause, node.pos + node.kind.length);
-    else if (message === "expected 'do'" && node.type === 'For') found = { end: node.wordlist?.at(-1)?.end ?? node.name.end };
+    else if (message === "expected 'do'" && node.type === 'While')
+      found = endOf(node.clause, node.pos + node.kind.length);
+    else if (message === "expected 'do'" && node.type === 'For')
+      found = { end: node.wordlist?.at(-1)?.end ?? node.name.end };
     else if (message.startsWith("expected 'in'") && node.type === 'Case') found = { end: node.word.end };
-    else if (/^expected '\S+' to close/.test(message)) found = { end: Math.max(found?.end ?? 0, endInBlock(text, node)) };
+    else if (/^expected '\S+' to close/.test(message))
+      found = { end: Math.max(found?.end ?? 0, endInBlock(text, node)) };
     loadShellParser().forEachChild(node, visit);
   };
   visit(script);

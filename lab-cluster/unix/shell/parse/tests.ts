@@ -9,9 +9,18 @@ export function readTest(source: Source, node: TestExpression): Test {
     case 'TestUnary':
       return { kind: 'unary', operator: node.operator, operand: readWord(source, node.operand) };
     case 'TestBinary':
-      return { kind: 'binary', operator: node.operator, left: readWord(source, node.left), right: readWord(source, node.right) };
+      return {
+        kind: 'binary',
+        operator: node.operator,
+        left: readWord(source, node.left),
+        right: readWord(source, node.right),
+      };
     case 'TestLogical':
-      return { kind: 'logical', operator: node.operator, operands: node.operands.map((operand) => readTest(source, operand)) };
+      return {
+        kind: 'logical',
+        operator: node.operator,
+        operands: node.operands.map((operand) => readTest(source, operand)),
+      };
     case 'TestNot': {
       const operand = readTest(source, node.operand);
       return node.negations.length % 2 === 0 ? operand : { kind: 'not', operand };
@@ -42,7 +51,10 @@ function flatten(source: Source, node: TestExpression, redirects: Redirect[]): r
     }
     case 'TestLogical': {
       const operator = plain(node.operator === '&&' ? '-a' : '-o');
-      return node.operands.flatMap((operand, index) => [...(index > 0 ? [operator] : []), ...flatten(source, operand, redirects)]);
+      return node.operands.flatMap((operand, index) => [
+        ...(index > 0 ? [operator] : []),
+        ...flatten(source, operand, redirects),
+      ]);
     }
     case 'TestNot':
       return [...node.negations.map(() => plain('!')), ...flatten(source, node.operand, redirects)];

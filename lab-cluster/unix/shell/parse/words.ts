@@ -27,7 +27,8 @@ export function readFields(source: Source, word: ParsedWord): readonly Word[] {
   if (source.dialect === 'sh' || !word.text.includes('{') || word.parts === undefined) return [readWord(source, word)];
   let hasTooManyWords = false;
   const texts = expandBraces(word.text, () => (hasTooManyWords = true));
-  const words = texts[0] === word.text ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
+  const words =
+    texts[0] === word.text ? [readWord(source, word)] : texts.flatMap((text) => readWordText(source, text, word.pos));
   return words.map((each, index) => (hasTooManyWords && index === 0 ? { ...each, hasTooManyWords } : each));
 }
 
@@ -35,7 +36,9 @@ export function readFields(source: Source, word: ParsedWord): readonly Word[] {
 export function readWordText(source: Source, text: Bytes, position: number): readonly Word[] {
   const command = loadShellParser().parse(`: ${text}`).commands[0]?.command;
   const part = source.part(`: ${text}`, position);
-  return command?.type === 'Command' ? command.args.flatMap((word) => (word.type === 'Word' ? [readWord(part, word)] : [])) : [];
+  return command?.type === 'Command'
+    ? command.args.flatMap((word) => (word.type === 'Word' ? [readWord(part, word)] : []))
+    : [];
 }
 
 /** The value of an assignment: `~` also counts after a colon. */
@@ -67,7 +70,9 @@ export function readHereDocument(source: Source, body: HereDocBody, isLiteral: b
   if (isLiteral) return createWord([{ kind: 'text', text: unindent(body.text, true), isQuoted: true }]);
   if (body.parts === undefined) return createWord(readText(unindent(body.text, true), 'here-document'));
   const parts = body.parts.flatMap((part, index) =>
-    part.type === 'Literal' ? readText(unindent(part.text, index === 0), 'here-document') : readPart(source, part, 'here-document'),
+    part.type === 'Literal'
+      ? readText(unindent(part.text, index === 0), 'here-document')
+      : readPart(source, part, 'here-document'),
   );
   return createWord(parts);
 }
@@ -92,12 +97,16 @@ export function readArithmetic(source: Source, text: Bytes, position: number): W
 }
 
 function readParts(source: Source, word: ParsedWord, quoting: Quoting): readonly WordPart[] {
-  return word.parts === undefined ? readText(word.text, quoting) : word.parts.flatMap((part) => readPart(source, part, quoting));
+  return word.parts === undefined
+    ? readText(word.text, quoting)
+    : word.parts.flatMap((part) => readPart(source, part, quoting));
 }
 
 function readText(text: Bytes, quoting: Quoting): readonly WordPart[] {
   if (text === '') return [];
-  return quoting === 'none' ? unescapeUnquoted(text) : [{ kind: 'text', text: unescapeQuoted(text, quoting), isQuoted: true }];
+  return quoting === 'none'
+    ? unescapeUnquoted(text)
+    : [{ kind: 'text', text: unescapeQuoted(text, quoting), isQuoted: true }];
 }
 
 function readPart(source: Source, part: ParsedPart, quoting: Quoting): readonly WordPart[] {
@@ -122,12 +131,27 @@ function readPart(source: Source, part: ParsedPart, quoting: Quoting): readonly 
       return inner.length > 0 ? inner : [{ kind: 'text', text: '', isQuoted: true }];
     }
     case 'SimpleExpansion':
-      return [{ kind: 'parameter', name: part.text.slice(1), isQuoted, index: undefined, isIndirect: false, operation: undefined }];
+      return [
+        {
+          kind: 'parameter',
+          name: part.text.slice(1),
+          isQuoted,
+          index: undefined,
+          isIndirect: false,
+          operation: undefined,
+        },
+      ];
     case 'ParameterExpansion':
       return [readLastBackground(source, part, quoting) ?? readParameter(source, part, quoting)];
     case 'CommandExpansion':
       if (part.script === undefined) return [];
-      return [{ kind: 'command', script: source.readScript(part.script, sourceOf(source, part.script, part.pos), ')'), isQuoted }];
+      return [
+        {
+          kind: 'command',
+          script: source.readScript(part.script, sourceOf(source, part.script, part.pos), ')'),
+          isQuoted,
+        },
+      ];
     case 'ArithmeticExpansion': {
       const isOldForm = part.text.startsWith('$[');
       const text = isOldForm ? part.text.slice(2, -1) : part.text.slice(3, -2);
@@ -140,7 +164,9 @@ function readPart(source: Source, part: ParsedPart, quoting: Quoting): readonly 
       if (source.dialect === 'sh') source.report('unexpected "("', part.pos);
       return readText(part.text, quoting);
     case 'BraceExpansion':
-      return part.parts === undefined ? readText(part.text, quoting) : part.parts.flatMap((inner) => readPart(source, inner, quoting));
+      return part.parts === undefined
+        ? readText(part.text, quoting)
+        : part.parts.flatMap((inner) => readPart(source, inner, quoting));
   }
 }
 
@@ -181,13 +207,15 @@ function readParameter(source: Source, part: ParameterExpansionPart, quoting: Qu
     kind: 'parameter',
     name: part.parameter,
     isQuoted: quoting !== 'none',
-    index: index === '@' || index === '*' ? index : part.index && readArithmetic(source, part.index.text, part.index.pos),
+    index:
+      index === '@' || index === '*' ? index : part.index && readArithmetic(source, part.index.text, part.index.pos),
     isIndirect,
     operation: part.operation && readOperation(source, part.operation, quoting),
   };
   if (source.dialect === 'sh' && !isKnownToAsh(part)) source.report('bad substitution', part.pos);
   if (part.prefix === '#') return { ...parameter, operation: { kind: 'length' } };
-  if (isIndirect && (index === '@' || index === '*')) return { ...parameter, isIndirect: false, operation: { kind: 'indices' } };
+  if (isIndirect && (index === '@' || index === '*'))
+    return { ...parameter, isIndirect: false, operation: { kind: 'indices' } };
   return parameter;
 }
 
@@ -206,7 +234,13 @@ function readLastBackground(source: Source, part: ParameterExpansionPart, quotin
 function isKnownToAsh(part: ParameterExpansionPart): boolean {
   const operation = part.operation?.type;
   const isKnown = operation === undefined || ['Default', 'Remove', 'Replace', 'Slice'].includes(operation);
-  return isKnown && part.index === undefined && part.prefix !== '!' && part.parameter !== '' && !(part.prefix === '#' && part.operation);
+  return (
+    isKnown &&
+    part.index === undefined &&
+    part.prefix !== '!' &&
+    part.parameter !== '' &&
+    !(part.prefix === '#' && part.operation)
+  );
 }
 
 function readOperation(source: Source, operation: ParsedOperation, quoting: Quoting): ParameterOperation | undefined {
@@ -214,7 +248,12 @@ function readOperation(source: Source, operation: ParsedOperation, quoting: Quot
     case 'Default': {
       const operator = operation.operator.replace(':', '') as '-' | '=' | '+' | '?';
       const alsoIfEmpty = operation.operator.startsWith(':');
-      return { kind: 'default', operator, alsoIfEmpty, word: readWord(source, operation.operand, quoting === 'none' ? 'none' : 'operand') };
+      return {
+        kind: 'default',
+        operator,
+        alsoIfEmpty,
+        word: readWord(source, operation.operand, quoting === 'none' ? 'none' : 'operand'),
+      };
     }
     case 'Remove':
       return {
@@ -227,7 +266,8 @@ function readOperation(source: Source, operation: ParsedOperation, quoting: Quot
       const where = ({ '/': 'first', '//': 'all', '/#': 'start', '/%': 'end' } as const)[operation.operator];
       const pattern = readWord(source, operation.pattern);
       const replacement = readWord(source, operation.replacement);
-      if (source.dialect === 'bash' || where === 'first' || where === 'all') return { kind: 'replace', where, pattern, replacement };
+      if (source.dialect === 'bash' || where === 'first' || where === 'all')
+        return { kind: 'replace', where, pattern, replacement };
       // ash knows no anchors: the character belongs to the pattern.
       const anchor: WordPart = { kind: 'text', text: operation.operator.slice(1), isQuoted: true };
       return { kind: 'replace', where: 'first', pattern: createWord([anchor, ...pattern.parts]), replacement };

@@ -12,7 +12,12 @@ export function groupOptions(shell: Shell, leader?: Child): { readonly newGroup?
 }
 
 /** Waits until the processes of a command end, or Ctrl-Z stops them. Returns their exit codes. */
-export function* waitFor(shell: Shell, children: readonly Child[], source: Bytes, number?: number): Task<readonly number[]> {
+export function* waitFor(
+  shell: Shell,
+  children: readonly Child[],
+  source: Bytes,
+  number?: number,
+): Task<readonly number[]> {
   const { terminal, process } = shell;
   const statuses: number[] = [];
   const [leader] = children;
@@ -38,7 +43,11 @@ export function* waitFor(shell: Shell, children: readonly Child[], source: Bytes
 }
 
 /** `fg` and `bg`: lets a stopped job continue. */
-export function* continueJob(shell: Shell, { children, source, number }: Job, place: 'foreground' | 'background'): Task<number> {
+export function* continueJob(
+  shell: Shell,
+  { children, source, number }: Job,
+  place: 'foreground' | 'background',
+): Task<number> {
   const { process } = shell;
   process.system.kill(-(children[0]?.pid ?? 0), 'CONT', process);
   if (place === 'background') return 0;

@@ -22,7 +22,10 @@ function describeEnding({ signal }: Child): Bytes | undefined {
 }
 
 /** A new job gets the next number, a continued one keeps its own. */
-export function addJob(shell: Shell, { children, source, number }: Pick<Job, 'children' | 'source'> & { readonly number?: number }): Job {
+export function addJob(
+  shell: Shell,
+  { children, source, number }: Pick<Job, 'children' | 'source'> & { readonly number?: number },
+): Job {
   const child = children.at(-1);
   invariant(child !== undefined, () => 'a job without processes');
   const next = Math.max(0, ...shell.jobs.map((job) => job.number)) + 1;
@@ -34,7 +37,8 @@ export function addJob(shell: Shell, { children, source, number }: Pick<Job, 'ch
 export function describeJob(shell: Shell, job: Job, status: number | undefined): Bytes {
   const mark = job === shell.jobs.at(-1) ? '+' : job === shell.jobs.at(-2) ? '-' : ' ';
   const { isStopped } = job.child;
-  const ended = status === undefined ? 'Running' : status === 0 ? 'Done' : (describeEnding(job.child) ?? `Done(${status})`);
+  const ended =
+    status === undefined ? 'Running' : status === 0 ? 'Done' : (describeEnding(job.child) ?? `Done(${status})`);
   // Only an interactive ash knows the text of its jobs.
   const source = shell.dialect === 'bash' || shell.isInteractive ? job.source : '';
   const isBackground = status === undefined && !isStopped && shell.dialect === 'bash';

@@ -35,7 +35,8 @@ export function testUnary(process: Process, operator: string, operand: Bytes): b
     const facts = process.files.linkFacts(operand);
     return facts.ok && facts.value.type === 'link';
   }
-  if (operator === '-r' || operator === '-w' || operator === '-x') return process.files.mayAccess(operand, rights[operator]);
+  if (operator === '-r' || operator === '-w' || operator === '-x')
+    return process.files.mayAccess(operand, rights[operator]);
   const test = fileTests[operator];
   if (test === undefined) return undefined;
   const facts = process.files.facts(operand);
@@ -70,6 +71,8 @@ export function compareFiles(process: Process, operator: string, left: Bytes, ri
   if (operator !== '-nt' && operator !== '-ot' && operator !== '-ef') return undefined;
   const [first, second] = [process.files.facts(left), process.files.facts(right)];
   if (operator === '-ef') return first.ok && second.ok && first.value.inode === second.value.inode;
-  const [firstTime, secondTime] = [first, second].map((facts) => (facts.ok ? facts.value.modifiedAt : Number.NEGATIVE_INFINITY));
+  const [firstTime, secondTime] = [first, second].map((facts) =>
+    facts.ok ? facts.value.modifiedAt : Number.NEGATIVE_INFINITY,
+  );
   return operator === '-nt' ? (firstTime ?? 0) > (secondTime ?? 0) : (firstTime ?? 0) < (secondTime ?? 0);
 }

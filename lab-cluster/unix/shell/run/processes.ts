@@ -24,7 +24,11 @@ export function fork(shell: Shell, act: (copy: Shell) => Task<number>, options?:
 }
 
 export function* runSubshell(shell: Shell, body: Command, place: Place): Task<number> {
-  const child = fork(shell, (copy) => copy.interpreter.run(copy, body, place === 'tested' ? 'tested' : 'last'), groupOptions(shell));
+  const child = fork(
+    shell,
+    (copy) => copy.interpreter.run(copy, body, place === 'tested' ? 'tested' : 'last'),
+    groupOptions(shell),
+  );
   const [status = 0] = yield* waitFor(shell, [child], typedLine(shell));
   yield* reportSignal(shell, child);
   return status;
@@ -56,12 +60,16 @@ function typedLine({ history }: Shell): Bytes {
 }
 
 export function* runInBackground(shell: Shell, { command, source }: Background): Task<number> {
-  // A background job reads nothing. Without job control, it must ignore Ctrl-C. Simplified: with it, Linux stops a job that reads.
+  // A background job reads nothing. Without job control, it must ignore Ctrl-C. Simplified: with it, Linux stops a job
+  // that reads.
   const nothing = shell.process.files.open('/dev/null', { read: true });
   const descriptors = new Map(nothing.ok ? [[0, nothing.value] as const] : []);
   const ignored = shell.terminal === undefined ? (['INT', 'QUIT'] as const) : [];
   for (const signal of ignored) shell.process.onSignal(signal, 'ignore');
-  const child = fork(shell, (copy) => copy.interpreter.run(copy, command, 'last'), { descriptors, ...groupOptions(shell) });
+  const child = fork(shell, (copy) => copy.interpreter.run(copy, command, 'last'), {
+    descriptors,
+    ...groupOptions(shell),
+  });
   for (const signal of ignored) restoreSignal(shell, signal);
   forgetSeenJobs(shell);
   const { number } = addJob(shell, { children: [child], source });
@@ -86,7 +94,10 @@ export function* substitute(shell: Shell, script: Script): Task<Bytes> {
   return withoutTrailing(output.replaceAll('\0', ''), '\n');
 }
 
-/** In `k logs $(k get …)`, the second `k` is no part of the alias, so it is replaced too. An alias that substitutes itself is not. */
+/**
+ * In `k logs $(k get …)`, the second `k` is no part of the alias, so it is replaced too. An alias that substitutes
+ * itself is not.
+ */
 function runSubstituted(copy: Shell, script: Script): Task<number> {
   copy.aliasesInUse = copy.aliasesInUse.filter((name) => /[(`]/.test(copy.aliases.get(name)?.text ?? ''));
   return runLines(copy, script, 'last');
@@ -94,8 +105,12 @@ function runSubstituted(copy: Shell, script: Script): Task<number> {
 
 /** `$(<file)` of bash. */
 function* readNamedFile(shell: Shell, script: Script): Task<Bytes | undefined> {
-  const only = script.lines.length === 1 && script.lines[0]?.body.commands.length === 1 ? script.lines[0].body.commands[0] : undefined;
-  if (only?.kind !== 'simple' || only.words.length > 0 || only.assignments.length > 0 || only.redirects.length !== 1) return undefined;
+  const only =
+    script.lines.length === 1 && script.lines[0]?.body.commands.length === 1
+      ? script.lines[0].body.commands[0]
+      : undefined;
+  if (only?.kind !== 'simple' || only.words.length > 0 || only.assignments.length > 0 || only.redirects.length !== 1)
+    return undefined;
   const [redirect] = only.redirects;
   if (redirect?.kind !== 'file' || redirect.operator !== '<') return undefined;
   const path = yield* expandText(shell, redirect.target);
@@ -107,8 +122,8 @@ function* readNamedFile(shell: Shell, script: Script): Task<Bytes | undefined> {
 }
 
 /**
- * Simplified: `<(…)` runs the commands to their end and names a temporary file with their output, where a real shell names a pipe. The
- * commands of `>(…)` run when the shell ends its current command.
+ * Simplified: `<(…)` runs the commands to their end and names a temporary file with their output, where a real shell
+ * names a pipe. The commands of `>(…)` run when the shell ends its current command.
  */
 export function* substituteFile(shell: Shell, direction: '<' | '>', script: Script): Task<Bytes> {
   const { process } = shell;

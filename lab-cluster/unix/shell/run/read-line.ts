@@ -48,7 +48,12 @@ export function readAhead(input: OpenFile): Pick<OpenFile, 'read'> {
 }
 
 /** Reads in a process of its own, which ends when the time is up, or when the user types Ctrl-C. */
-export function* readLineInTime(shell: Shell, input: OpenFile, options: LineOptions, timeoutMs?: number): Task<ReadLine> {
+export function* readLineInTime(
+  shell: Shell,
+  input: OpenFile,
+  options: LineOptions,
+  timeoutMs?: number,
+): Task<ReadLine> {
   const { process } = shell;
   const { reader, writer } = process.system.createPipe();
   const child = process.fork(
@@ -66,7 +71,8 @@ export function* readLineInTime(shell: Shell, input: OpenFile, options: LineOpti
   const endUs = process.system.clock.nowUs + timeoutMs * 1000;
   // The end of the child interrupts the sleep.
   process.onSignal('CHLD', () => {});
-  while (child.isRunning && process.system.clock.nowUs < endUs) yield* process.sleep((endUs - process.system.clock.nowUs) / 1000);
+  while (child.isRunning && process.system.clock.nowUs < endUs)
+    yield* process.sleep((endUs - process.system.clock.nowUs) / 1000);
   process.onSignal('CHLD', 'default');
   if (child.isRunning) {
     process.system.kill(child.pid, 'KILL', process);

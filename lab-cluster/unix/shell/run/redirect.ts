@@ -71,11 +71,15 @@ function* openTarget(shell: Shell, item: Redirect): Task<Opened> {
     if (target === '-') return [[item.descriptor, undefined]];
     const file = shell.process.descriptors.get(Number(target));
     if (!/^\d+$/.test(target)) throw new RedirectError('bad fd number');
-    if (file === undefined || shell.savedDescriptors.has(Number(target))) throw new RedirectError(`${target}: Bad file descriptor`);
+    if (file === undefined || shell.savedDescriptors.has(Number(target)))
+      throw new RedirectError(`${target}: Bad file descriptor`);
     return [[item.descriptor, file]];
   }
   const { operator } = item;
-  const opened = shell.dialect === 'bash' && SOCKET.test(target) ? yield* openSocket(shell, target) : openFile(shell, target, operator);
+  const opened =
+    shell.dialect === 'bash' && SOCKET.test(target)
+      ? yield* openSocket(shell, target)
+      : openFile(shell, target, operator);
   if (!opened.ok) throw new RedirectError(failure(shell, target, operator, opened.error));
   if (operator === '&>' || operator === '&>>') {
     return [
@@ -128,7 +132,8 @@ function openFile(shell: Shell, path: Bytes, operator: string): Attempt<OpenFile
 }
 
 function failure(shell: Shell, path: Bytes, operator: string, error: Errno): Bytes {
-  if (shell.dialect === 'bash') return `${path}: ${error === 'EEXIST' ? 'cannot overwrite existing file' : errorText(error)}`;
+  if (shell.dialect === 'bash')
+    return `${path}: ${error === 'EEXIST' ? 'cannot overwrite existing file' : errorText(error)}`;
   const isAbsent = error === 'ENOENT' || error === 'ENOTDIR';
   if (operator === '<') return `can't open ${path}: ${isAbsent ? 'no such file' : errorText(error)}`;
   return `can't create ${path}: ${isAbsent ? 'nonexistent directory' : errorText(error)}`;

@@ -17,7 +17,10 @@ import { runTrap, runTraps } from './traps.ts';
 /** After these, `set -e` ends the shell if they fail. Other commands contain them. */
 const CHECKED: ReadonlySet<Command['kind']> = new Set(['simple', 'subshell', 'pipeline', 'test', 'arithmetic']);
 
-/** Simplified: commands in commands, functions included, can be much deeper in a real shell. Here each level uses JavaScript's stack. */
+/**
+ * Simplified: commands in commands, functions included, can be much deeper in a real shell. Here each level uses
+ * JavaScript's stack.
+ */
 const MAX_DEPTH = 600;
 
 export function* run(shell: Shell, given: Command, place: Place): Task<number> {
@@ -122,7 +125,11 @@ function* runAndOr(shell: Shell, { first, rest }: AndOr, place: Place): Task<num
   return status;
 }
 
-function* runRedirected(shell: Shell, { command, redirects }: Extract<Command, { kind: 'redirected' }>, place: Place): Task<number> {
+function* runRedirected(
+  shell: Shell,
+  { command, redirects }: Extract<Command, { kind: 'redirected' }>,
+  place: Place,
+): Task<number> {
   const temporary = shell.temporary.length;
   let restore: () => void;
   try {
@@ -151,7 +158,11 @@ function isLoopOver(shell: Shell): boolean {
   return skip.kind === 'break';
 }
 
-function* runWhile(shell: Shell, { isUntil, test, body }: Extract<Command, { kind: 'while' }>, place: Place): Task<number> {
+function* runWhile(
+  shell: Shell,
+  { isUntil, test, body }: Extract<Command, { kind: 'while' }>,
+  place: Place,
+): Task<number> {
   const inner = place === 'last' ? 'plain' : place;
   let status = 0;
   shell.loopDepth++;
@@ -216,7 +227,8 @@ function* runCase(shell: Shell, { word, items }: Case, place: Place): Task<numbe
       if (isFound) break;
     }
     if (!isFound) continue;
-    if (body.commands.length > 0) status = yield* run(shell, body, end === ';;' ? place : place === 'last' ? 'plain' : place);
+    if (body.commands.length > 0)
+      status = yield* run(shell, body, end === ';;' ? place : place === 'last' ? 'plain' : place);
     if (end === ';;' || shell.skip !== undefined) break;
     if (end === ';;&') isFound = false;
   }

@@ -71,7 +71,9 @@ function* expandArguments(shell: Shell, words: SimpleCommand['words']): Task<Byt
   return argv;
 }
 
-/** Without a name, assignments change the shell's own variables. The status is that of the last command substitution. */
+/**
+ * Without a name, assignments change the shell's own variables. The status is that of the last command substitution.
+ */
 function* assignOnly(shell: Shell, { assignments, redirects }: SimpleCommand): Task<number> {
   if (redirects.length > 0) {
     try {
@@ -101,7 +103,9 @@ function* assignBefore(shell: Shell, assignment: Assignment | ArrayAssignment, i
 export function findTarget(shell: Shell, name: Bytes, onlyCommands: boolean): Target {
   const builtin = shell.interpreter.builtins.get(name);
   const isKnown =
-    builtin !== undefined && (builtin.isBash !== true || shell.dialect === 'bash') && !(shell.isDash && isUnknownToDash(name));
+    builtin !== undefined &&
+    (builtin.isBash !== true || shell.dialect === 'bash') &&
+    !(shell.isDash && isUnknownToDash(name));
   const found = onlyCommands || (isKnown && builtin.isSpecial === true) ? undefined : shell.functions.get(name);
   if (found !== undefined) return { kind: 'function', found };
   return isKnown ? { kind: 'builtin', found: builtin } : { kind: 'program' };
@@ -134,7 +138,15 @@ function* callFunction(
     return status;
   } finally {
     shell.variables.leaveFunction();
-    Object.assign(shell, { arguments: outer, functionNames, sources, loopDepth, linesRead, firstLine: outerFirst, line });
+    Object.assign(shell, {
+      arguments: outer,
+      functionNames,
+      sources,
+      loopDepth,
+      linesRead,
+      firstLine: outerFirst,
+      line,
+    });
   }
 }
 
@@ -200,7 +212,8 @@ function* complainOfProgram(shell: Shell, name: Bytes, error: Errno): Task<numbe
     yield* shell.complain(': Permission denied');
     return 127;
   }
-  const absent = shell.dialect === 'sh' ? 'not found' : name.includes('/') ? 'No such file or directory' : 'command not found';
+  const absent =
+    shell.dialect === 'sh' ? 'not found' : name.includes('/') ? 'No such file or directory' : 'command not found';
   yield* shell.complain(`${name}: ${isAbsent ? absent : errorText(error)}`);
   return isAbsent ? 127 : 126;
 }

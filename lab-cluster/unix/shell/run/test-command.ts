@@ -32,7 +32,8 @@ export function* evaluateTest(shell: Shell, test: Test): Task<boolean> {
 
 function* compare(shell: Shell, { operator, left, right }: Extract<Test, { kind: 'binary' }>): Task<boolean> {
   const text = yield* expandText(shell, left);
-  if (operator === '=~') return yield* matchExpression(shell, text, yield* expandPattern(shell, right, quoteExpression));
+  if (operator === '=~')
+    return yield* matchExpression(shell, text, yield* expandPattern(shell, right, quoteExpression));
   if (operator === '=' || operator === '==' || operator === '!=') {
     const pattern = compilePattern(yield* expandPattern(shell, right), true);
     return matches(pattern, text) === (operator !== '!=');

@@ -26,7 +26,11 @@ const KEYWORDS = new Set([
   'function',
 ]);
 
-export function* trace(shell: Shell, assignments: readonly (Assignment | ArrayAssignment)[], argv: readonly Bytes[]): Task<void> {
+export function* trace(
+  shell: Shell,
+  assignments: readonly (Assignment | ArrayAssignment)[],
+  argv: readonly Bytes[],
+): Task<void> {
   const assigned = assignments.map(({ name }) => `${name}=${quoteIfNeeded(shell, shell.variables.get(name) ?? '')}`);
   const words = argv.map((word) => (KEYWORDS.has(word) ? quote(word, shell.dialect) : quoteIfNeeded(shell, word)));
   // Simplified: PS4 is printed as it is.

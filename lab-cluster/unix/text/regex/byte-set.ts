@@ -1,4 +1,5 @@
-// Sets of bytes, as `.`, a character or a bracket expression describes them. Letters and classes are those of the C locale.
+// Sets of bytes, as `.`, a character or a bracket expression describes them. Letters and classes are those of the C
+// locale.
 
 /** One entry for each byte: 1 if the set contains it. */
 export type ByteSet = Uint8Array;

@@ -1,4 +1,5 @@
-// Reads POSIX regular expressions as glibc does, with the GNU escapes `\w \W \s \S \b \B \< \>` and, in basic ones, `\+ \? \|`.
+// Reads POSIX regular expressions as glibc does, with the GNU escapes `\w \W \s \S \b \B \< \>` and, in basic ones,
+// `\+ \? \|`.
 import type { Bytes } from '../../program.ts';
 import { type ByteSet, byteClass, bytesFrom, complement, ignoringCase, union, wordBytes } from './byte-set.ts';
 import type { Position, RegexNode } from './syntax.ts';
@@ -16,7 +17,10 @@ const MAX_NESTING = 250;
 /** What is wrong with a pattern, as regerror words it. */
 export class RegexSyntaxError extends Error {}
 
-export function parseRegex(pattern: Bytes, dialect: Dialect): { readonly root: RegexNode; readonly groupCount: number } {
+export function parseRegex(
+  pattern: Bytes,
+  dialect: Dialect,
+): { readonly root: RegexNode; readonly groupCount: number } {
   const reader = new PatternReader(pattern, dialect);
   const root = reader.readChoice(0);
   return { root, groupCount: reader.closedGroups.size };
@@ -39,7 +43,12 @@ const positions: Readonly<Record<string, Position>> = {
 };
 
 const spaces = byteClass('space') ?? new Uint8Array(256);
-const namedSets: Readonly<Record<string, ByteSet>> = { w: wordBytes, W: complement(wordBytes), s: spaces, S: complement(spaces) };
+const namedSets: Readonly<Record<string, ByteSet>> = {
+  w: wordBytes,
+  W: complement(wordBytes),
+  s: spaces,
+  S: complement(spaces),
+};
 
 class PatternReader {
   readonly closedGroups = new Set<number>();
@@ -171,12 +180,15 @@ class PatternReader {
     const [whole = '', from = '', comma = '', to = ''] = found ?? [];
     if (found === null || (from === '' && comma === '')) {
       if (this.#dialect.extended) return undefined;
-      throw new RegexSyntaxError(this.#pattern.includes('\\}', this.#at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
+      throw new RegexSyntaxError(
+        this.#pattern.includes('\\}', this.#at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{',
+      );
     }
     const min = Number(from);
     const max = comma === '' ? min : to === '' ? Infinity : Number(to);
     if (min > max) throw new RegexSyntaxError('Invalid content of \\{\\}');
-    if (min > MAX_COUNT || (max > MAX_COUNT && max !== Infinity)) throw new RegexSyntaxError('Regular expression too big');
+    if (min > MAX_COUNT || (max > MAX_COUNT && max !== Infinity))
+      throw new RegexSyntaxError('Regular expression too big');
     this.#at += whole.length;
     return { kind: 'repeat', literal: `{${whole.replace('\\', '')}`, min, max };
   }
@@ -196,7 +208,11 @@ class PatternReader {
       if (isStrayHyphen) throw new RegexSyntaxError('Invalid range end');
       if (typeof member !== 'number') {
         set = union(set, member);
-      } else if (this.#pattern[this.#at] === '-' && this.#pattern[this.#at + 1] !== ']' && this.#at + 1 < this.#pattern.length) {
+      } else if (
+        this.#pattern[this.#at] === '-' &&
+        this.#pattern[this.#at + 1] !== ']' &&
+        this.#at + 1 < this.#pattern.length
+      ) {
         this.#at += 1;
         const to = this.#readMember();
         if (typeof to !== 'number' || to < member) throw new RegexSyntaxError('Invalid range end');

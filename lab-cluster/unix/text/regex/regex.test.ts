@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { compileRegex } from './regex.ts';
 
-const extended = (pattern: string): ReturnType<typeof compileRegex> => compileRegex(pattern, { extended: true, ignoreCase: false });
+const extended = (pattern: string): ReturnType<typeof compileRegex> =>
+  compileRegex(pattern, { extended: true, ignoreCase: false });
 
 test.each(['(a*)*b', '(a|aa)+b', 'a**b', '(a+a+)+b', `${'a*'.repeat(12)}b`])(
   '%s fails on a long text without trying all ways',
@@ -29,7 +30,9 @@ test('a group that did not take part has no text', () => {
 test('a back reference works only while the time stays in bounds', () => {
   const regex = extended('(a*)b\\1c');
   expect(regex.test(`${'x'.repeat(9994)}aabaa`)).toBe(false);
-  expect(() => regex.test('x'.repeat(10_000))).toThrow('regular expression with a back reference needs too much time for this text');
+  expect(() => regex.test('x'.repeat(10_000))).toThrow(
+    'regular expression with a back reference needs too much time for this text',
+  );
 });
 
 test('a repetition at the end of a pattern costs no time', () => {
@@ -43,6 +46,13 @@ test('250 groups may be nested, and no more', () => {
 });
 
 test('the same text means different things in each dialect', () => {
-  const dialects = [false, true].flatMap((isExtended) => [false, true].map((ignoreCase) => ({ extended: isExtended, ignoreCase })));
-  expect(dialects.map((dialect) => compileRegex('a+', dialect).find('A+ a+')?.groups[0])).toEqual(['a+', 'A+', 'a', 'A']);
+  const dialects = [false, true].flatMap((isExtended) =>
+    [false, true].map((ignoreCase) => ({ extended: isExtended, ignoreCase })),
+  );
+  expect(dialects.map((dialect) => compileRegex('a+', dialect).find('A+ a+')?.groups[0])).toEqual([
+    'a+',
+    'A+',
+    'a',
+    'A',
+  ]);
 });

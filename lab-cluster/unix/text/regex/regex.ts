@@ -1,7 +1,8 @@
 // Finds the leftmost-longest match of a POSIX regular expression, in a time that no pattern can let explode.
 //
-// Two engines do the work. JavaScript's own is ten times faster, but takes the first alternative that matches instead of the longest,
-// and some patterns take exponential time. So it gets only patterns and texts for which neither can happen; `re2js` gets the others.
+// Two engines do the work. JavaScript's own is ten times faster, but takes the first alternative that matches instead
+// of the longest, and some patterns take exponential time. So it gets only patterns and texts for which neither can
+// happen; `re2js` gets the others.
 import { RE2JS } from 're2js';
 import type { Bytes } from '../../program.ts';
 import { ToolFailure } from '../tool-failure.ts';
@@ -61,7 +62,8 @@ function createRegex(root: RegexNode, groupCount: number): Regex {
   let linear: RE2JS | undefined;
   const usesFast = (text: Bytes): boolean => {
     const fits = isFastExact && (text.length + 1) ** (loops + 1) <= MAX_STEPS;
-    if (!fits && traits.hasReference) throw new ToolFailure('regular expression with a back reference needs too much time for this text');
+    if (!fits && traits.hasReference)
+      throw new ToolFailure('regular expression with a back reference needs too much time for this text');
     return fits;
   };
   const linearEngine = (): RE2JS => (linear ??= compileLinear(print(root, re2Positions)));
@@ -160,7 +162,12 @@ const javaScriptPositions: Readonly<Record<Position, string>> = {
 };
 
 // Simplified: RE2 does not look ahead, so `\<` and `\>` are both any edge of a word there.
-const re2Positions: Readonly<Record<Position, string>> = { ...javaScriptPositions, end: '\\z', wordStart: '\\b', wordEnd: '\\b' };
+const re2Positions: Readonly<Record<Position, string>> = {
+  ...javaScriptPositions,
+  end: '\\z',
+  wordStart: '\\b',
+  wordEnd: '\\b',
+};
 
 function print(node: RegexNode, positions: Readonly<Record<Position, string>>): string {
   const inner = (item: RegexNode): string => print(item, positions);

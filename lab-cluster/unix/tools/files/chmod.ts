@@ -17,11 +17,13 @@ export const chmod = defineTool({
     usage: '[-Rcvf] MODE[,MODE]... FILE...',
     *run(io, options) {
       const removed = options.given.map(({ letter }) => letter).filter((letter) => 'rwxXst'.includes(letter));
-      const [change, ...paths] = removed.length === 0 ? options.operands : [`-${removed.join('')}`, ...options.operands];
+      const [change, ...paths] =
+        removed.length === 0 ? options.operands : [`-${removed.join('')}`, ...options.operands];
       if (change === undefined || paths.length === 0) throw new UsageFailure('');
       let exitCode = 0;
       for (const operand of paths) {
-        if (!(yield* forTree(io, operand, options.has('R'), (path) => changeMode(io, path, change, options)))) exitCode = 1;
+        if (!(yield* forTree(io, operand, options.has('R'), (path) => changeMode(io, path, change, options))))
+          exitCode = 1;
       }
       return exitCode;
     },
@@ -31,8 +33,12 @@ export const chmod = defineTool({
 function* changeMode(io: ToolIo, path: Bytes, change: Bytes, options: Options): Task<boolean> {
   const { files, umask } = io.process;
   const facts = files.facts(path);
-  const mode = changedMode(change, facts.ok ? facts.value.mode : 0, { isFolder: facts.ok && facts.value.type === 'folder', umask });
-  if (mode === undefined) throw io.isGnu ? new UsageFailure(`invalid mode: '${change}'`) : new ToolFailure(`invalid mode '${change}'`);
+  const mode = changedMode(change, facts.ok ? facts.value.mode : 0, {
+    isFolder: facts.ok && facts.value.type === 'folder',
+    umask,
+  });
+  if (mode === undefined)
+    throw io.isGnu ? new UsageFailure(`invalid mode: '${change}'`) : new ToolFailure(`invalid mode '${change}'`);
   const changed = facts.ok ? files.changeMode(path, mode) : facts;
   if (!changed.ok && !options.has('f')) yield* io.complain(`${path}: ${errorText(changed.error)}`);
   if (changed.ok && facts.ok && (options.has('v') || (options.has('c') && mode !== facts.value.mode))) {

@@ -40,7 +40,8 @@ function parseOwner(io: ToolIo, text: Bytes): { readonly uid?: number; readonly 
   const [, user = '', separator, group = ''] = /^([^:.]*)([:.]?)(.*)$/.exec(text) ?? [];
   const uid = user === '' ? undefined : accounts.uid(user);
   if (user !== '' && uid === undefined) throw new ToolFailure(`unknown user ${user}`);
-  const ownGroup = separator !== '' && user !== '' ? accounts.users.find((account) => account.uid === uid)?.gid : undefined;
+  const ownGroup =
+    separator !== '' && user !== '' ? accounts.users.find((account) => account.uid === uid)?.gid : undefined;
   const gid = group === '' ? ownGroup : accounts.gid(group);
   if (group !== '' && gid === undefined)
     throw new ToolFailure(io.isGnu && io.name === 'chown' ? `invalid group: '${text}'` : `unknown group ${group}`);

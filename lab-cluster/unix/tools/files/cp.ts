@@ -42,7 +42,14 @@ function traitsOf(options: Options): CopyTraits {
   const last = options.given.findLast(({ letter }) => 'LHPda'.includes(letter))?.letter;
   return {
     isRecursive,
-    links: last === 'L' ? 'follow' : last === 'H' ? 'follow arguments' : last !== undefined || isRecursive ? 'keep' : 'follow',
+    links:
+      last === 'L'
+        ? 'follow'
+        : last === 'H'
+          ? 'follow arguments'
+          : last !== undefined || isRecursive
+            ? 'keep'
+            : 'follow',
     keepsFacts: has('ap'),
     isForced: has('f'),
     asks: has('i'),

@@ -22,7 +22,9 @@ const UNITS: Readonly<Record<string, number>> = {
   GB: 1e9,
   G: 1024 ** 3,
 };
-/** Simplified: a larger block counts as memory, but only this much of it is copied. That is already too much for a file. */
+/**
+ * Simplified: a larger block counts as memory, but only this much of it is copied. That is already too much for a file.
+ */
 const MAX_BLOCK = 257 * 1024 * 1024;
 const NAMES = ['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'iflag', 'oflag', 'status'];
 
@@ -68,15 +70,24 @@ export const dd = defineTool({
         if (flags.has('sync')) block = block.padEnd(blockBytes, '\0');
         const written = yield* output.write(block);
         if (!written.ok && written.error === 'EFBIG') {
-          yield* io.process.notSimulated({ only: 'files of up to 256 MiB. Write several files, or a smaller one.' }, 'dd: ');
+          yield* io.process.notSimulated(
+            { only: 'files of up to 256 MiB. Write several files, or a smaller one.' },
+            'dd: ',
+          );
           return 1;
         }
         if (!written.ok)
-          return yield* fail(io, `error writing '${settings.get('of') ?? 'standard output'}': ${errorText(written.error)}`, total, out);
+          return yield* fail(
+            io,
+            `error writing '${settings.get('of') ?? 'standard output'}': ${errorText(written.error)}`,
+            total,
+            out,
+          );
         total.bytes += block.length;
         out = recordsOf(total);
       }
-      if (settings.get('status') !== 'none') yield* report(io, total, settings.get('status') === 'noxfer' ? undefined : startUs);
+      if (settings.get('status') !== 'none')
+        yield* report(io, total, settings.get('status') === 'noxfer' ? undefined : startUs);
       return 0;
     },
   }),
@@ -118,7 +129,12 @@ function openInput(io: ToolIo, path: Bytes | undefined): OpenFile {
 
 function openOutput(io: ToolIo, path: Bytes | undefined, flags: ReadonlySet<string>): OpenFile {
   const { files, descriptors } = io.process;
-  const options = { write: true, create: true, truncate: !flags.has('notrunc') && !flags.has('append'), append: flags.has('append') };
+  const options = {
+    write: true,
+    create: true,
+    truncate: !flags.has('notrunc') && !flags.has('append'),
+    append: flags.has('append'),
+  };
   const output = path === undefined ? descriptors.get(1) : files.open(path, options);
   if (output === undefined) throw new ToolFailure('standard output: Bad file descriptor');
   if (!('ok' in output)) return output;
@@ -160,7 +176,9 @@ function* report(io: ToolIo, total: Total, startUs: number | undefined): Task<vo
     return;
   }
   const speed = humanSize(Math.round(bytes / seconds));
-  yield* io.process.complain(`${bytes} bytes (${humanSize(bytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`);
+  yield* io.process.complain(
+    `${bytes} bytes (${humanSize(bytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`,
+  );
 }
 
 /** Sizes in units of 1000 and of 1024, if they are large enough. */

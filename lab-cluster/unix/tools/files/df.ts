@@ -16,7 +16,11 @@ export const df = defineTool({
   run: byToolkit({
     gnu: gnuDf,
     busybox: textTool({
-      options: { letters: 'PkmhTaiB:t:', ignored: 'i', long: { 'human-readable': 'h', 'print-type': 'T', type: 't', portability: 'P' } },
+      options: {
+        letters: 'PkmhTaiB:t:',
+        ignored: 'i',
+        long: { 'human-readable': 'h', 'print-type': 'T', type: 't', portability: 'P' },
+      },
       usage: '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
       *run(io, options) {
         const { files } = io.process;
@@ -38,7 +42,11 @@ export const df = defineTool({
         const wantedType = options.value('t');
         if (wantedType !== undefined) mounts = mounts.filter(({ type }) => type === wantedType);
         const unit = options.has('m') ? 1_048_576 : Number(options.value('B') ?? 1024);
-        const unitName = options.has('m') ? '1M-blocks' : options.has('P') ? '1024-blocks' : `${unit === 1024 ? '1K' : unit}-blocks`;
+        const unitName = options.has('m')
+          ? '1M-blocks'
+          : options.has('P')
+            ? '1024-blocks'
+            : `${unit === 1024 ? '1K' : unit}-blocks`;
         const size = (bytes: number): Bytes => (options.has('h') ? humanSize(bytes) : String(Math.ceil(bytes / unit)));
         const type = (text: Bytes): Bytes => (options.has('T') ? ` ${text.padEnd(10)}` : '');
         const columns = options.has('h')

@@ -14,7 +14,15 @@ export const du = defineTool({
     options: {
       letters: 'aHLd:clsxhmkbA',
       ignored: 'x',
-      long: { bytes: 'b', 'apparent-size': 'A', 'max-depth': 'd', 'human-readable': 'h', summarize: 's', all: 'a', total: 'c' },
+      long: {
+        bytes: 'b',
+        'apparent-size': 'A',
+        'max-depth': 'd',
+        'human-readable': 'h',
+        summarize: 's',
+        all: 'a',
+        total: 'c',
+      },
     },
     usage: '[-aHLdclsxhmk] [FILE]...',
     *run(io, options) {
@@ -66,7 +74,9 @@ class Sum {
 
   print(bytes: number, name: Bytes): void {
     const unit = this.#options.has('b') ? 1 : this.#options.has('m') ? 1_048_576 : 1024;
-    this.#io.print(`${this.#options.has('h') ? (this.#io.isGnu ? gnuSize(bytes) : humanSize(bytes)) : Math.ceil(bytes / unit)}\t${name}\n`);
+    this.#io.print(
+      `${this.#options.has('h') ? (this.#io.isGnu ? gnuSize(bytes) : humanSize(bytes)) : Math.ceil(bytes / unit)}\t${name}\n`,
+    );
   }
 
   *#fail(path: Bytes, text: string): Task<number> {

@@ -27,10 +27,14 @@ export const fallocate = defineTool({
         const written = yield* file.value.write(zeros.slice(0, left));
         if (!written.ok && written.error === 'EFBIG') {
           // Simplified: files are texts in memory.
-          yield* io.process.notSimulated({ only: 'files of up to 256 MiB. Continue with that size, or a smaller one.' }, 'fallocate: ');
+          yield* io.process.notSimulated(
+            { only: 'files of up to 256 MiB. Continue with that size, or a smaller one.' },
+            'fallocate: ',
+          );
           return 1;
         }
-        if (!written.ok) throw new ToolFailure(`fallocate ${io.isGnu ? 'failed' : `'${path}'`}: ${errorText(written.error)}`);
+        if (!written.ok)
+          throw new ToolFailure(`fallocate ${io.isGnu ? 'failed' : `'${path}'`}: ${errorText(written.error)}`);
         yield* io.process.work(64);
       }
       return 0;

@@ -59,7 +59,8 @@ class Search {
     if (isTested && !options.isDepthFirst) yield* this.#expression.test(found, this.#run);
     const isFolder = facts.value.type === 'folder' && !found.isPruned && depth < options.maxDepth;
     const isSameDevice = !options.staysOnDevice || device === undefined || device === facts.value.device;
-    if (isFolder && isSameDevice && !this.#run.hasQuit) yield* this.#visitFolder(path, depth, device ?? facts.value.device);
+    if (isFolder && isSameDevice && !this.#run.hasQuit)
+      yield* this.#visitFolder(path, depth, device ?? facts.value.device);
     if (isTested && options.isDepthFirst && !this.#run.hasQuit) yield* this.#expression.test(found, this.#run);
     return undefined;
   }

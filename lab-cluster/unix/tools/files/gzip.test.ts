@@ -29,5 +29,9 @@ test.each([
   ['a wrong length', changedAt(plain.length - 4), 'incorrect length'],
   ['no bytes', '', 'invalid magic'],
 ])('gunzip rejects a file with %s', (_, stdin, message) => {
-  expect(runCommand(['gunzip', '-t'], { stdin })).toMatchObject({ stdout: '', stderr: `gunzip: ${message}\n`, exitCode: 1 });
+  expect(runCommand(['gunzip', '-t'], { stdin })).toMatchObject({
+    stdout: '',
+    stderr: `gunzip: ${message}\n`,
+    exitCode: 1,
+  });
 });

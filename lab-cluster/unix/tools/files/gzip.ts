@@ -12,7 +12,11 @@ import { openInput } from '../shared/open-input.ts';
 export const gzip = defineTool({
   names: ['gzip', 'gunzip', 'zcat'],
   run: textTool({
-    options: { letters: 'cfkdtvnql123456789r', ignored: 'lrv', long: { stdout: 'c', force: 'f', keep: 'k', decompress: 'd', test: 't' } },
+    options: {
+      letters: 'cfkdtvnql123456789r',
+      ignored: 'lrv',
+      long: { stdout: 'c', force: 'f', keep: 'k', decompress: 'd', test: 't' },
+    },
     usage: '[-cfkdt] [FILE]...',
     gnuErrorCode: 1,
     *run(io, options) {

@@ -35,7 +35,8 @@ export const install = defineTool({
       if (options.has('d')) for (const path of operands) isDone = (yield* makeFolders(io, path, options)) && isDone;
       else {
         const last = operands.at(-1);
-        if (options.has('D') && last !== undefined) yield* makeFolders(io, options.value('t') ?? folderName(last), options);
+        if (options.has('D') && last !== undefined)
+          yield* makeFolders(io, options.value('t') ?? folderName(last), options);
         for (const { from, to } of findTargets(io, options)) isDone = (yield* copy(io, from, to, options)) && isDone;
       }
       return isDone ? 0 : 1;

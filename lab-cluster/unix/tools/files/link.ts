@@ -28,7 +28,9 @@ export const unlink = defineTool({
       if (path === undefined || more.length > 0) throw new UsageFailure('');
       const removed = io.process.files.remove(path);
       if (removed.ok) return 0;
-      throw new ToolFailure(`${io.isGnu ? 'cannot unlink' : "can't remove file"} '${path}': ${errorText(removed.error)}`);
+      throw new ToolFailure(
+        `${io.isGnu ? 'cannot unlink' : "can't remove file"} '${path}': ${errorText(removed.error)}`,
+      );
     },
   }),
 });

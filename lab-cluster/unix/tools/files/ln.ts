@@ -11,7 +11,11 @@ import { baseName, joinPath } from '../shared/paths.ts';
 export const ln = defineTool({
   names: ['ln'],
   run: textTool({
-    options: { letters: 'sfnbtvS:T', ignored: 't', long: { symbolic: 's', force: 'f', 'no-dereference': 'n', verbose: 'v', suffix: 'S' } },
+    options: {
+      letters: 'sfnbtvS:T',
+      ignored: 't',
+      long: { symbolic: 's', force: 'f', 'no-dereference': 'n', verbose: 'v', suffix: 'S' },
+    },
     usage: '[-sfnbtv] [-S SUF] TARGET... LINK|DIR',
     *run(io, options) {
       const { operands } = options;

@@ -25,7 +25,15 @@ const HALF_A_YEAR_S = 15_768_000;
 const busyboxLs = textTool({
   options: {
     letters: '1AaCxdLHRFplinshrSXvctuw:EG::D',
-    long: { 'full-time': 'E', 'group-directories-first': 'D', color: 'G', all: 'a', 'almost-all': 'A', recursive: 'R', reverse: 'r' },
+    long: {
+      'full-time': 'E',
+      'group-directories-first': 'D',
+      color: 'G',
+      all: 'a',
+      'almost-all': 'A',
+      recursive: 'R',
+      reverse: 'r',
+    },
   },
   usage: '[-1AaCxdLHRFplinshrSXvctu] [-w WIDTH] [FILE]...',
   run: (io, options) => new Listing(io, options).run(),
@@ -98,7 +106,8 @@ class Listing {
     this.#printEntries(sorted);
     if (!this.#options.has('R')) return;
     for (const entry of sorted) {
-      if (entry.facts.type === 'folder' && entry.name !== '.' && entry.name !== '..') yield* this.#listFolder(entry, true, false);
+      if (entry.facts.type === 'folder' && entry.name !== '.' && entry.name !== '..')
+        yield* this.#listFolder(entry, true, false);
     }
   }
 
@@ -126,7 +135,10 @@ class Listing {
     const sorted = [...entries].sort(order);
     if (this.#options.has('r')) sorted.reverse();
     if (!this.#options.has('D')) return sorted;
-    return [...sorted.filter(({ facts }) => facts.type === 'folder'), ...sorted.filter(({ facts }) => facts.type !== 'folder')];
+    return [
+      ...sorted.filter(({ facts }) => facts.type === 'folder'),
+      ...sorted.filter(({ facts }) => facts.type !== 'folder'),
+    ];
   }
 
   #time({ facts }: Entry): number {
@@ -160,7 +172,9 @@ class Listing {
   }
 
   #blocks(facts: FileFacts): Bytes {
-    return this.#options.has('h') ? shortSize(diskBytes(facts)).padStart(6) : String(diskBytes(facts) / 1024).padStart(6);
+    return this.#options.has('h')
+      ? shortSize(diskBytes(facts)).padStart(6)
+      : String(diskBytes(facts) / 1024).padStart(6);
   }
 
   #mark({ type, mode }: FileFacts): Bytes {
@@ -174,7 +188,12 @@ class Listing {
     const showsNumbers = this.#options.has('n');
     const user = showsNumbers ? String(facts.uid) : this.#accounts.userName(facts.uid);
     const group = showsNumbers ? String(facts.gid) : this.#accounts.groupName(facts.gid);
-    const size = facts.type === 'device' ? '  1,   3' : this.#options.has('h') ? shortSize(facts.sizeBytes) : String(facts.sizeBytes);
+    const size =
+      facts.type === 'device'
+        ? '  1,   3'
+        : this.#options.has('h')
+          ? shortSize(facts.sizeBytes)
+          : String(facts.sizeBytes);
     const owner = `${user.slice(0, 8).padEnd(8)} ${group.slice(0, 8).padEnd(8)}`;
     return `${modeText(facts)} ${String(facts.links).padStart(4)} ${owner} ${size.padStart(this.#options.has('h') ? 7 : 9)} ${this.#date(this.#time(entry))} `;
   }

@@ -23,7 +23,9 @@ export const mktemp = defineTool({
       if (io.isGnu && start === undefined) throw new ToolFailure(`too few X's in template '${whole}'`);
       let error = 'Invalid argument';
       for (let tries = 0; start !== undefined && tries < MAX_TRIES; tries++) {
-        const path = whole.slice(0, start) + whole.slice(start).replace(/X/g, () => LETTERS.charAt(system.rng.below(LETTERS.length)));
+        const path =
+          whole.slice(0, start) +
+          whole.slice(start).replace(/X/g, () => LETTERS.charAt(system.rng.below(LETTERS.length)));
         if (options.has('u')) {
           io.print(`${path}\n`);
           return 0;

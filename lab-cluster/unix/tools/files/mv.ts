@@ -24,7 +24,10 @@ const MOVED: CopyTraits = {
 export const mv = defineTool({
   names: ['mv'],
   run: textTool({
-    options: { letters: 'finTt:v', long: { force: 'f', interactive: 'i', 'no-clobber': 'n', 'target-directory': 't', verbose: 'v' } },
+    options: {
+      letters: 'finTt:v',
+      long: { force: 'f', interactive: 'i', 'no-clobber': 'n', 'target-directory': 't', verbose: 'v' },
+    },
     usage: '[-finT] SOURCE... DEST',
     *run(io, options) {
       let exitCode = 0;
@@ -56,5 +59,8 @@ function* move(io: ToolIo, from: Bytes, to: Bytes, options: Options): Task<boole
     yield* io.complain(`${io.isGnu ? gnuText : `can't rename '${from}'`}: ${errorText(moved.error)}`);
     return false;
   }
-  return (yield* copyTree(io, from, to, MOVED)) && (yield* removeTree(io, from, { isRecursive: true, isForced: true, asks: false }));
+  return (
+    (yield* copyTree(io, from, to, MOVED)) &&
+    (yield* removeTree(io, from, { isRecursive: true, isForced: true, asks: false }))
+  );
 }

@@ -12,7 +12,14 @@ export const realpath = defineTool({
     options: {
       letters: 'emqszLPR:',
       ignored: 'sz',
-      long: { 'canonicalize-existing': 'e', 'canonicalize-missing': 'm', quiet: 'q', 'relative-to': 'R', strip: 's', 'no-symlinks': 's' },
+      long: {
+        'canonicalize-existing': 'e',
+        'canonicalize-missing': 'm',
+        quiet: 'q',
+        'relative-to': 'R',
+        strip: 's',
+        'no-symlinks': 's',
+      },
     },
     usage: 'FILE...',
     *run(io, options) {

@@ -33,5 +33,7 @@ export const rm = defineTool({
 });
 
 function dotMessage(path: Bytes, isRecursive: boolean): Bytes {
-  return isRecursive ? `refusing to remove '.' or '..' directory: skipping '${path}'` : `cannot remove '${path}': Is a directory`;
+  return isRecursive
+    ? `refusing to remove '.' or '..' directory: skipping '${path}'`
+    : `cannot remove '${path}': Is a directory`;
 }

@@ -73,6 +73,7 @@ function suffixOf(number: number, length: number, digits: 10 | 26): Bytes | unde
   let suffix = '';
   let rest = number;
   const first = digits === 10 ? 48 : 97;
-  for (let i = 0; i < length; i++, rest = Math.floor(rest / digits)) suffix = String.fromCharCode(first + (rest % digits)) + suffix;
+  for (let i = 0; i < length; i++, rest = Math.floor(rest / digits))
+    suffix = String.fromCharCode(first + (rest % digits)) + suffix;
   return rest === 0 ? suffix : undefined;
 }

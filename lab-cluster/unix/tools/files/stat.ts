@@ -22,7 +22,11 @@ const TIME_FORMAT = '%Y-%m-%d %H:%M:%S.%N %z';
 const BLOCK = 4096;
 const DIRECTIVE = /%(-?)(0?)(\d*)(?:\.(\d+))?([a-zA-Z%])/g;
 /** Where stat has another name than mount. */
-const FILE_SYSTEM_NAMES: Readonly<Record<string, string>> = { cgroup2: 'cgroup2fs', ext4: 'ext2/ext3', overlay: 'overlayfs' };
+const FILE_SYSTEM_NAMES: Readonly<Record<string, string>> = {
+  cgroup2: 'cgroup2fs',
+  ext4: 'ext2/ext3',
+  overlay: 'overlayfs',
+};
 
 const TYPE_NAMES: Readonly<Record<FileType, string>> = {
   file: 'regular file',
@@ -36,14 +40,18 @@ const TYPE_NAMES: Readonly<Record<FileType, string>> = {
 export const stat = defineTool({
   names: ['stat'],
   run: textTool({
-    options: { letters: 'ltfLc:P:', long: { printf: 'P', format: 'c', dereference: 'L', terse: 't', 'file-system': 'f' } },
+    options: {
+      letters: 'ltfLc:P:',
+      long: { printf: 'P', format: 'c', dereference: 'L', terse: 't', 'file-system': 'f' },
+    },
     usage: '[-ltf] [-c FMT] FILE...',
     *run(io, options) {
       if (options.operands.length === 0) throw new UsageFailure('');
       const { files } = io.process;
       const accounts = new Accounts(files);
       const escaped = options.value('P');
-      const given = options.value('c') ?? (escaped === undefined ? undefined : decodeBackslashes(escaped, { hasLongOctal: true }));
+      const given =
+        options.value('c') ?? (escaped === undefined ? undefined : decodeBackslashes(escaped, { hasLongOctal: true }));
       const format =
         given === undefined
           ? options.has('t')
@@ -71,7 +79,9 @@ export const stat = defineTool({
           path,
           isQuoted: io.isGnu,
           facts: facts.value,
-          fileSystem: isOfFileSystem ? files.mounts().findLast(({ device }) => device === facts.value.device)?.type : undefined,
+          fileSystem: isOfFileSystem
+            ? files.mounts().findLast(({ device }) => device === facts.value.device)?.type
+            : undefined,
           target: link.ok && facts.value.type === 'link' ? link.value : undefined,
         };
         // The default format has quotes only around links.

@@ -59,7 +59,9 @@ export const tar = defineTool({
 /** A first word without a dash has only letters. Their values follow in order, as in `tar Cxzf /usr/local a.tgz`. */
 function withDashes([first = '', ...rest]: readonly Bytes[]): readonly Bytes[] {
   if (first === '' || first.startsWith('-')) return [first, ...rest];
-  const options = first.split('').flatMap((letter) => [`-${letter}`, ...rest.splice(0, LETTERS.includes(`${letter}:`) ? 1 : 0)]);
+  const options = first
+    .split('')
+    .flatMap((letter) => [`-${letter}`, ...rest.splice(0, LETTERS.includes(`${letter}:`) ? 1 : 0)]);
   return [...options, ...rest];
 }
 

@@ -54,9 +54,12 @@ function* drawFolder(drawing: Drawing, folder: Bytes, indent: string, levels: nu
   for (const [at, { name, path, isFolder }] of entries.entries()) {
     const isLast = at === entries.length - 1;
     const link = files.readLink(path);
-    io.print(`${toBytes(indent + (isLast ? '└── ' : '├── '))}${options.has('f') ? path : name}${link.ok ? ` -> ${link.value}` : ''}\n`);
+    io.print(
+      `${toBytes(indent + (isLast ? '└── ' : '├── '))}${options.has('f') ? path : name}${link.ok ? ` -> ${link.value}` : ''}\n`,
+    );
     if (io.isFull) yield* io.flush();
     drawing[isFolder ? 'folders' : 'files']++;
-    if (isFolder && !link.ok && levels > 1) yield* drawFolder(drawing, path, indent + (isLast ? '    ' : '│   '), levels - 1);
+    if (isFolder && !link.ok && levels > 1)
+      yield* drawFolder(drawing, path, indent + (isLast ? '    ' : '│   '), levels - 1);
   }
 }

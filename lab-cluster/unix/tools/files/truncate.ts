@@ -26,9 +26,12 @@ export const truncate = defineTool({
         const old = files.readFile(path);
         if (!old.ok && old.error === 'ENOENT' && options.has('c')) continue;
         const content: Bytes = old.ok ? old.value : '';
-        const size = sign === '+' ? content.length + amount : sign === '-' ? Math.max(0, content.length - amount) : amount;
+        const size =
+          sign === '+' ? content.length + amount : sign === '-' ? Math.max(0, content.length - amount) : amount;
         const written =
-          size > MAX_BYTES ? ({ ok: false, error: 'EFBIG' } as const) : files.writeFile(path, content.slice(0, size).padEnd(size, '\0'));
+          size > MAX_BYTES
+            ? ({ ok: false, error: 'EFBIG' } as const)
+            : files.writeFile(path, content.slice(0, size).padEnd(size, '\0'));
         if (written.ok) continue;
         yield* io.complain(`${path}: ${errorText(written.error)}`);
         exitCode = 1;

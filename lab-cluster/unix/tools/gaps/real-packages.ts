@@ -2,11 +2,12 @@
 import type { Bytes, Process } from '../../program.ts';
 import { noteOnProgram } from './real-programs.ts';
 
-const REAL = `apache2 apparmor-utils auditd bridge-utils build-base build-essential chrony cron default-jdk docker-ce docker-ce-cli
+const REAL =
+  `apache2 apparmor-utils auditd bridge-utils build-base build-essential chrony cron default-jdk docker-ce docker-ce-cli
 docker.io ebtables golang golang-go haproxy httpd ipset iptables ipvsadm keepalived lsb-release lvm2 mysql-server nfs-common nfs-kernel-server
 nfs-utils nodejs open-iscsi openssh-client openssh-server psmisc py3-pip python3-pip python3-venv snapd sudo sysstat util-linux yum-utils`.split(
-  /\s/,
-);
+    /\s/,
+  );
 const OF_NODES = 'containerd cri-dockerd cri-tools etcd-client kubeadm kubelet kubernetes-cni'.split(' ');
 
 /** The line that follows the package manager's error. */

@@ -54,7 +54,10 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
   ['htop iostat iotop ltrace pstree strace vmstat', 'Use ps, top or free.'],
   ['sha512sum shasum', 'Use sha256sum.'],
   ['info man tldr', 'Use --help or kubectl explain.'],
-  ['bat compgen fd file fzf gawk json_pp locate patch pbcopy pbpaste rg uuidgen xclip', 'Use a tool such as cat, find, grep, sed or jq.'],
+  [
+    'bat compgen fd file fzf gawk json_pp locate patch pbcopy pbpaste rg uuidgen xclip',
+    'Use a tool such as cat, find, grep, sed or jq.',
+  ],
   [
     'add-apt-repository chronyc exportfs fdisk firewall-cmd getenforce hostnamectl lsb_release netplan nmcli resolvectl runc setenforce showmount ssh-copy-id systemd-analyze timedatectl ufw update-ca-certificates',
     'The simulated machines work without this step.',
@@ -66,11 +69,15 @@ const OF_CLUSTERS =
   'containerd cri-dockerd crictl ctr docker etcdctl etcdutl journalctl kubeadm kubectl kubelab kubelet podman ssh sudo systemctl'.split(
     ' ',
   );
-const COMMON = 'bash cat chmod clear curl echo env exit grep hostname ls mkdir nslookup ping printenv sh sleep touch wget'.split(' ');
+const COMMON =
+  'bash cat chmod clear curl echo env exit grep hostname ls mkdir nslookup ping printenv sh sleep touch wget'.split(
+    ' ',
+  );
 
 /** Undefined for a name that is on no list. */
 export function noteOnProgram(name: Bytes, place: 'computer' | 'node'): Bytes | undefined {
-  if (place === 'node' && OF_COMPUTER.includes(name)) return `this node has no ${name}, but the computer has. Type exit to return there.`;
+  if (place === 'node' && OF_COMPUTER.includes(name))
+    return `this node has no ${name}, but the computer has. Type exit to return there.`;
   if (name === 'etcd')
     return 'starting etcd by hand is not simulated. The presets kubeadm and stacked run it from /etc/kubernetes/manifests/etcd.yaml.';
   const [, advice] = GROUPS.find(([names]) => names.split(' ').includes(name)) ?? [];
@@ -79,7 +86,10 @@ export function noteOnProgram(name: Bytes, place: 'computer' | 'node'): Bytes | 
 
 /** No list has all real programs. Even `bat` is one. Undefined for a simulated program that is not installed here. */
 export function noteOnUnlistedProgram(name: Bytes): Bytes | undefined {
-  if (!/^(?!.*\.(?:sh|py|ya?ml)$)[a-z\d][\w.+-]+$/.test(name) || [...COMMON, ...OF_COMPUTER, ...OF_CLUSTERS].includes(name))
+  if (
+    !/^(?!.*\.(?:sh|py|ya?ml)$)[a-z\d][\w.+-]+$/.test(name) ||
+    [...COMMON, ...OF_COMPUTER, ...OF_CLUSTERS].includes(name)
+  )
     return undefined;
   return `if the name ${name} is right, this program is not simulated. Use another tool, or skip this step.`;
 }
@@ -92,6 +102,7 @@ export function isMistypedProgram(name: Bytes): boolean {
 function isNearAny(name: Bytes, known: readonly Bytes[]): boolean {
   const sorted = (word: Bytes): Bytes => word.split('').sort().join('');
   return known.some(
-    (other) => Math.abs(other.length - name.length) <= 1 && distance(name, other) <= (sorted(name) === sorted(other) ? 2 : 1),
+    (other) =>
+      Math.abs(other.length - name.length) <= 1 && distance(name, other) <= (sorted(name) === sorted(other) ? 2 : 1),
   );
 }

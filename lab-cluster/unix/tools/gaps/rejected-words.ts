@@ -1,11 +1,13 @@
-// Words the note after a program's error about an unknown option or subcommand. Real programs have hidden and newer ones, so our lists
-// cannot prove a typing mistake.
+// Words the note after a program's error about an unknown option or subcommand. Real programs have hidden and newer
+// ones, so our lists cannot prove a typing mistake.
 import { scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { noteOnUnlisted } from '../../unsimulated.ts';
 import { isOfBusybox } from '../../text/real-options.ts';
 
-/** kubectl adds its own notes, and kubelab has no real counterpart. The others print the errors of the user's programs. */
+/**
+ * kubectl adds its own notes, and kubelab has no real counterpart. The others print the errors of the user's programs.
+ */
 const WITHOUT_NOTES = /^(?:kubectl|kubelab|node|nodejs|python[\d.]*|ssh)$/;
 
 const OPTION_ERRORS = [
@@ -15,7 +17,8 @@ const OPTION_ERRORS = [
   /^option (\S+): is unknown/,
   /^Command line option '?([^\s']+).* is not understood/,
 ];
-const COMMAND_ERROR = /^(?:(?:unknown|unrecognized) command(?: verb |: docker | `podman | ")|No help topic for ')([^"'`.\n]+)/i;
+const COMMAND_ERROR =
+  /^(?:(?:unknown|unrecognized) command(?: verb |: docker | `podman | ")|No help topic for ')([^"'`.\n]+)/i;
 /** Only bash's: the builtins of ash and dash have few options, and their errors show that a script needs bash. */
 const BUILTIN_ERROR = /^\S+: (?:line \d+: )?(?:([a-z]+): )?([-+].*): invalid option/;
 
@@ -46,5 +49,7 @@ function rejectedIn(message: Bytes, words: readonly Bytes[]): Bytes | undefined 
 /** The options that are more than a dash and letters. */
 function longOrOddOptions(words: readonly Bytes[]): Bytes {
   const tokens = [...scanFlags(words, { style: 'words', find: () => undefined, valueKind: () => 'none' })];
-  return tokens.flatMap((token) => (token.type === 'unknown' && !/^-[a-z]+$/i.test(token.written) ? [token.written] : [])).join(' or ');
+  return tokens
+    .flatMap((token) => (token.type === 'unknown' && !/^-[a-z]+$/i.test(token.written) ? [token.written] : []))
+    .join(' or ');
 }

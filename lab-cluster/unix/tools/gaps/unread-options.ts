@@ -1,11 +1,15 @@
-// Some programs and builtins pick out the options that they know, and would skip the others or take them for operands. Those get a note.
+// Some programs and builtins pick out the options that they know, and would skip the others or take them for operands.
+// Those get a note.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Tool } from '../../tool.ts';
 import { noteIgnored, noteOnUnlisted, skippedOptionsFact } from '../../unsimulated.ts';
 import { skippedOptions, skipsOptions } from '../../../base/text/commands/server-options.ts';
 
-/** The names, and a pattern for the options that work, or that would change nothing here. It has one dash less than they have. */
+/**
+ * The names, and a pattern for the options that work, or that would change nothing here. It has one dash less than they
+ * have.
+ */
 type Entry = readonly [names: string, known: string];
 
 const SIGNALS = '[ls]|\\d+|[A-Z]{3,}\\d?|(?:sig)?(?:hup|int|quit|kill|term|stop|cont|usr[12])';
@@ -13,7 +17,10 @@ const SIGNALS = '[ls]|\\d+|[A-Z]{3,}\\d?|(?:sig)?(?:hup|int|quit|kill|term|stop|
 /** Their options may stand anywhere. */
 const TOOLS = byName([
   ['apk', '[qUu]+|-(?:no-cache|no-progress|quiet|update|update-cache|upgrade)'],
-  ['apt apt-get', '[fqy]+|-(?:allow-[a-z-]+|assume-yes|fix-missing|force-yes|no-install-(?:recommends|suggests)|quiet|yes)'],
+  [
+    'apt apt-get',
+    '[fqy]+|-(?:allow-[a-z-]+|assume-yes|fix-missing|force-yes|no-install-(?:recommends|suggests)|quiet|yes)',
+  ],
   ['dnf microdnf yum', '[qy]+|-(?:assumeyes|nodocs|quiet)'],
   ['arp', '[aen]+'],
   ['dd', '-help|-version'],
@@ -108,5 +115,7 @@ function leadingOptions(words: readonly Bytes[]): readonly Bytes[] {
 }
 
 function byName(entries: readonly Entry[]): ReadonlyMap<Bytes, RegExp> {
-  return new Map(entries.flatMap(([names, known]) => names.split(' ').map((name) => [name, new RegExp(`^-(?:${known})$`)] as const)));
+  return new Map(
+    entries.flatMap(([names, known]) => names.split(' ').map((name) => [name, new RegExp(`^-(?:${known})$`)] as const)),
+  );
 }

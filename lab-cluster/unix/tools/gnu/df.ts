@@ -53,7 +53,11 @@ export const gnuDf = textTool({
     for (const row of [columns.map(({ header }) => header), ...rows]) {
       const cells = row.map((cell, index) => {
         const width = widths[index] ?? 0;
-        return index === row.length - 1 ? cell : columns[index]?.isLeft === true ? cell.padEnd(width) : cell.padStart(width);
+        return index === row.length - 1
+          ? cell
+          : columns[index]?.isLeft === true
+            ? cell.padEnd(width)
+            : cell.padStart(width);
       });
       io.print(`${cells.join(' ')}\n`);
     }
@@ -69,7 +73,9 @@ function* wantedMounts(io: ToolIo, options: Options): Task<readonly MountFacts[]
     const [types, excluded] = [options.values('t'), options.values('x')];
     return all.filter(
       ({ type }) =>
-        (options.has('a') || !WITHOUT_SPACE.includes(type)) && (types.length === 0 || types.includes(type)) && !excluded.includes(type),
+        (options.has('a') || !WITHOUT_SPACE.includes(type)) &&
+        (types.length === 0 || types.includes(type)) &&
+        !excluded.includes(type),
     );
   }
   const found: MountFacts[] = [];
@@ -87,14 +93,23 @@ function* wantedMounts(io: ToolIo, options: Options): Task<readonly MountFacts[]
 function totalOf(mounts: readonly MountFacts[]): MountFacts {
   const sum = (of: (mount: MountFacts) => number): number => mounts.reduce((total, mount) => total + of(mount), 0);
   const sizes = { sizeBytes: sum(({ sizeBytes }) => sizeBytes), usedBytes: sum(({ usedBytes }) => usedBytes) };
-  return { ...sizes, freeBytes: sum(({ freeBytes }) => freeBytes), source: 'total', path: '-', type: '-', device: 0, isReadOnly: false };
+  return {
+    ...sizes,
+    freeBytes: sum(({ freeBytes }) => freeBytes),
+    source: 'total',
+    path: '-',
+    type: '-',
+    device: 0,
+    isReadOnly: false,
+  };
 }
 
 function columnsOf(options: Options): readonly Column[] {
   const isHuman = options.has('h') || options.has('H');
   const isPortable = options.has('P');
   const unit = unitOf(options);
-  const size = (bytes: number): Bytes => (isHuman ? gnuSize(bytes, options.has('H') ? 1000 : 1024) : String(Math.ceil(bytes / unit.bytes)));
+  const size = (bytes: number): Bytes =>
+    isHuman ? gnuSize(bytes, options.has('H') ? 1000 : 1024) : String(Math.ceil(bytes / unit.bytes));
   const percent = ({ sizeBytes, usedBytes, freeBytes }: MountFacts): Bytes =>
     sizeBytes === 0 ? '-' : `${Math.ceil((usedBytes * 100) / (usedBytes + freeBytes))}%`;
   const inodes = (bytes: number): number => Math.ceil(bytes / BYTES_PER_INODE);

@@ -17,10 +17,15 @@ export function printFormat(io: ToolIo, format: Bytes): Step {
   const text = decodeBackslashes(format, { hasLongOctal: true });
   return function* (found) {
     io.print(
-      text.replace(/%([-0]*)(\d*)([ACT](?:[a-zA-Z@+])|[a-zA-Z%])/g, (_, flags: string, width: string, directive: string) => {
-        const value = directive === '%' ? '%' : String(valueOf(directive, found, { io, accounts }));
-        return flags.includes('-') ? value.padEnd(Number(width)) : value.padStart(Number(width), flags.includes('0') ? '0' : ' ');
-      }),
+      text.replace(
+        /%([-0]*)(\d*)([ACT](?:[a-zA-Z@+])|[a-zA-Z%])/g,
+        (_, flags: string, width: string, directive: string) => {
+          const value = directive === '%' ? '%' : String(valueOf(directive, found, { io, accounts }));
+          return flags.includes('-')
+            ? value.padEnd(Number(width))
+            : value.padStart(Number(width), flags.includes('0') ? '0' : ' ');
+        },
+      ),
     );
     if (io.isFull) yield* io.flush();
     return true;

@@ -23,8 +23,18 @@ interface Entry {
 }
 
 const HALF_A_YEAR_S = 15_778_476;
-const TIME_STYLES: Readonly<Record<string, string>> = { 'full-iso': '%Y-%m-%d %H:%M:%S.%N %z', 'long-iso': '%Y-%m-%d %H:%M' };
-const SORTS: Readonly<Record<string, string>> = { none: 'U', size: 'S', time: 't', version: 'v', extension: 'X', name: '' };
+const TIME_STYLES: Readonly<Record<string, string>> = {
+  'full-iso': '%Y-%m-%d %H:%M:%S.%N %z',
+  'long-iso': '%Y-%m-%d %H:%M',
+};
+const SORTS: Readonly<Record<string, string>> = {
+  none: 'U',
+  size: 'S',
+  time: 't',
+  version: 'v',
+  extension: 'X',
+  name: '',
+};
 const compareVersions = compareWith(new Set(['V']));
 
 export const gnuLs = textTool({
@@ -93,7 +103,8 @@ class Listing {
     const folders = this.#sort(entries.filter(isFolder));
     this.#printEntries(files);
     const showsNames = operands.length > 1 || this.#options.has('R');
-    for (const [index, folder] of folders.entries()) yield* this.#listFolder(folder, showsNames, index === 0 && files.length === 0);
+    for (const [index, folder] of folders.entries())
+      yield* this.#listFolder(folder, showsNames, index === 0 && files.length === 0);
     return this.#exitCode;
   }
 
@@ -124,7 +135,8 @@ class Listing {
     this.#printEntries(sorted);
     if (!this.#options.has('R')) return undefined;
     for (const entry of sorted) {
-      if (entry.facts.type === 'folder' && entry.name !== '.' && entry.name !== '..') yield* this.#listFolder(entry, true, false);
+      if (entry.facts.type === 'folder' && entry.name !== '.' && entry.name !== '..')
+        yield* this.#listFolder(entry, true, false);
     }
     return undefined;
   }
@@ -158,7 +170,10 @@ class Listing {
     const sorted = by === 'U' ? [...entries] : [...entries].sort(order);
     if (this.#options.has('r')) sorted.reverse();
     if (!this.#options.has('5')) return sorted;
-    return [...sorted.filter(({ facts }) => facts.type === 'folder'), ...sorted.filter(({ facts }) => facts.type !== 'folder')];
+    return [
+      ...sorted.filter(({ facts }) => facts.type === 'folder'),
+      ...sorted.filter(({ facts }) => facts.type !== 'folder'),
+    ];
   }
 
   #time({ facts }: Entry): number {
@@ -186,7 +201,8 @@ class Listing {
   /** On a terminal, names are quoted so that a shell can read them. */
   #quote(name: Bytes): Bytes {
     if (this.#options.has('Q')) return `"${name.replace(/["\\]/g, '\\$&')}"`;
-    if (!this.#isTerminal || this.#options.has('N') || /^[\w.,:+@%/\x80-\xff-][\w.,:+@%/~#=^\x80-\xff-]*$/.test(name)) return name;
+    if (!this.#isTerminal || this.#options.has('N') || /^[\w.,:+@%/\x80-\xff-][\w.,:+@%/~#=^\x80-\xff-]*$/.test(name))
+      return name;
     return name.includes("'") && !/["\\$`]/.test(name) ? `"${name}"` : `'${name.replaceAll("'", `'\\''`)}'`;
   }
 
@@ -227,7 +243,10 @@ class Listing {
     const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.text.length ?? 0))) ?? [];
     return rows.map((row) =>
       row
-        .map(({ text, isNumber }, column) => `${isNumber ? text.padStart(widths[column] ?? 0) : text.padEnd(widths[column] ?? 0)} `)
+        .map(
+          ({ text, isNumber }, column) =>
+            `${isNumber ? text.padStart(widths[column] ?? 0) : text.padEnd(widths[column] ?? 0)} `,
+        )
         .join(''),
     );
   }
@@ -235,9 +254,16 @@ class Listing {
   #details(entry: Entry): readonly { readonly text: Bytes; readonly isNumber: boolean }[] {
     const { facts } = entry;
     const showsNumbers = this.#options.has('n');
-    const text = (value: Bytes): { readonly text: Bytes; readonly isNumber: boolean } => ({ text: value, isNumber: false });
-    const number = (value: Bytes): { readonly text: Bytes; readonly isNumber: boolean } => ({ text: value, isNumber: true });
-    const size = facts.type === 'device' ? '1, 3' : this.#options.has('h') ? gnuSize(facts.sizeBytes) : String(facts.sizeBytes);
+    const text = (value: Bytes): { readonly text: Bytes; readonly isNumber: boolean } => ({
+      text: value,
+      isNumber: false,
+    });
+    const number = (value: Bytes): { readonly text: Bytes; readonly isNumber: boolean } => ({
+      text: value,
+      isNumber: true,
+    });
+    const size =
+      facts.type === 'device' ? '1, 3' : this.#options.has('h') ? gnuSize(facts.sizeBytes) : String(facts.sizeBytes);
     const owner = showsNumbers ? String(facts.uid) : this.#accounts.userName(facts.uid);
     const group = showsNumbers ? String(facts.gid) : this.#accounts.groupName(facts.gid);
     return [

@@ -34,7 +34,8 @@ const RULES: readonly Rule[] = [
     /^(\d{1,2}):(\d{2})(?::(\d{2}(?:[.,]\d+)?))?(?:\s*([ap])\.?m\.?)?(?:\s*([-+])(\d{1,2}):?(\d{2})?(?!\d))?/,
     (moment, [, hour, minute, second, half, sign, zoneHours, zoneMinutes]) => {
       setTime(moment, { hour, minute, second, half });
-      if (sign !== undefined) moment.zoneSeconds = (sign === '-' ? -1 : 1) * (Number(zoneHours) * 3600 + Number(zoneMinutes ?? 0) * 60);
+      if (sign !== undefined)
+        moment.zoneSeconds = (sign === '-' ? -1 : 1) * (Number(zoneHours) * 3600 + Number(zoneMinutes ?? 0) * 60);
     },
   ],
   [/^(\d{1,2})\s*([ap])\.?m\.?(?![a-z])/, (moment, [, hour, half]) => setTime(moment, { hour, half })],
@@ -53,11 +54,15 @@ const RULES: readonly Rule[] = [
       addUnits(moment, unit ?? '', ago === undefined ? amount : -amount);
     },
   ],
-  [/^(yesterday|today|now|tomorrow)(?![a-z])/, (moment, [, name]) => (moment.relative.days += NAMED_DAYS[name ?? ''] ?? 0)],
+  [
+    /^(yesterday|today|now|tomorrow)(?![a-z])/,
+    (moment, [, name]) => (moment.relative.days += NAMED_DAYS[name ?? ''] ?? 0),
+  ],
   [/^(midnight|noon)(?![a-z])/, (moment, [, name]) => setTime(moment, { hour: name === 'noon' ? '12' : '0' })],
   [
     new RegExp(`^(?:(next|last|this)\\s+)?(${DAYS.join('|')})[a-z]*\\.?,?`),
-    (moment, [, ordinal, day]) => (moment.weekday = { ordinal: ORDINALS[ordinal ?? 'this'] ?? 0, day: DAYS.indexOf(day ?? '') }),
+    (moment, [, ordinal, day]) =>
+      (moment.weekday = { ordinal: ORDINALS[ordinal ?? 'this'] ?? 0, day: DAYS.indexOf(day ?? '') }),
   ],
   [/^(?:utc|gmt|ut|z)(?![a-z])/, (moment) => (moment.zoneSeconds = 0)],
   [/^(\d{4})(\d{2})(\d{2})(?!\d)(?:t(?=\d))?/, (moment, [, year, month, day]) => setDay(moment, year, month, day)],
@@ -70,7 +75,13 @@ export function parseDate(text: Bytes, nowS: number): number | undefined {
   if (seconds !== undefined) return Number(seconds);
   const now = new Date(nowS * 1000);
   const moment: Moment = {
-    ...{ year: now.getUTCFullYear(), month: now.getUTCMonth() + 1, day: now.getUTCDate(), seconds: nowS % DAY_S, zoneSeconds: 0 },
+    ...{
+      year: now.getUTCFullYear(),
+      month: now.getUTCMonth() + 1,
+      day: now.getUTCDate(),
+      seconds: nowS % DAY_S,
+      zoneSeconds: 0,
+    },
     ...{ hasDate: false, hasTime: false, weekday: undefined, relative: { years: 0, months: 0, days: 0, seconds: 0 } },
   };
   let rest = text.toLowerCase().trim();
@@ -86,7 +97,17 @@ export function parseDate(text: Bytes, nowS: number): number | undefined {
   return secondsOf(moment);
 }
 
-function secondsOf({ year, month, day, seconds, hasDate, hasTime, weekday, zoneSeconds, relative }: Moment): number | undefined {
+function secondsOf({
+  year,
+  month,
+  day,
+  seconds,
+  hasDate,
+  hasTime,
+  weekday,
+  zoneSeconds,
+  relative,
+}: Moment): number | undefined {
   const start = new Date(Date.UTC(year, month - 1, day));
   if (start.getUTCMonth() !== month - 1 || start.getUTCDate() !== day || Number.isNaN(seconds)) return undefined;
   const keepsTime = hasTime || !(hasDate || weekday !== undefined);
@@ -102,7 +123,8 @@ function secondsOf({ year, month, day, seconds, hasDate, hasTime, weekday, zoneS
 }
 
 function setDay(moment: Moment, year: string | undefined, month = '', day = ''): void {
-  if (year !== undefined) moment.year = year.length === 2 ? Number(year) + (Number(year) < 69 ? 2000 : 1900) : Number(year);
+  if (year !== undefined)
+    moment.year = year.length === 2 ? Number(year) + (Number(year) < 69 ? 2000 : 1900) : Number(year);
   moment.month = Number(month);
   moment.day = Number(day);
   moment.hasDate = true;

@@ -1,4 +1,5 @@
-// The patterns of `grep -P`. RE2 runs them, in linear time, so what looks ahead or behind is allowed only where it can be rewritten.
+// The patterns of `grep -P`. RE2 runs them, in linear time, so what looks ahead or behind is allowed only where it can
+// be rewritten.
 import { RE2JS, RE2JSException } from 're2js';
 import type { Bytes } from '../../program.ts';
 import type { LinePattern } from '../../text/line-pattern.ts';
@@ -37,8 +38,13 @@ export function perlPattern(pattern: Bytes, { ignoreCase, wholeWords, wholeLines
   const compile = (text: string): RE2JS => compilePerl(text, ignoreCase);
   const whole = wholeLines ? `^(?:${body})$` : wholeWords ? `\\b(?:${body})\\b` : body;
   // The number of groups in `before` does not matter, because the name finds the match.
-  const regex = compile(`${before === undefined ? '' : `(?:${before})`}(?P<match__>${whole})${after === undefined ? '' : `(?:${after})`}`);
-  const [forbiddenBefore, forbiddenAfter] = [notBefore && compile(`(?:${notBefore})$`), notAfter && compile(`^(?:${notAfter})`)];
+  const regex = compile(
+    `${before === undefined ? '' : `(?:${before})`}(?P<match__>${whole})${after === undefined ? '' : `(?:${after})`}`,
+  );
+  const [forbiddenBefore, forbiddenAfter] = [
+    notBefore && compile(`(?:${notBefore})$`),
+    notAfter && compile(`^(?:${notAfter})`),
+  ];
   const lineRules = conditions.map(({ text, isWanted }) => ({ regex: compile(`^(?:${text})`), isWanted }));
   const find = (line: Bytes, from: number): Range | undefined => {
     if (lineRules.some((rule) => rule.regex.matcher(line).find() !== rule.isWanted)) return undefined;
@@ -77,7 +83,8 @@ function compilePerl(text: string, ignoreCase: boolean): RE2JS {
     return RE2JS.compile(text, ignoreCase ? RE2JS.CASE_INSENSITIVE : 0);
   } catch (error) {
     if (!(error instanceof RE2JSException)) throw error;
-    if (/\(\?(?:[=!>]|<[=!])|\\[1-9]/.test(text)) throw limitError('this part of the Perl pattern', (message) => new ToolFailure(message));
+    if (/\(\?(?:[=!>]|<[=!])|\\[1-9]/.test(text))
+      throw limitError('this part of the Perl pattern', (message) => new ToolFailure(message));
     throw new ToolFailure(/missing closing \)/.test(error.message) ? 'missing closing parenthesis' : error.message);
   }
 }
@@ -112,7 +119,9 @@ function surroundingsOf(pattern: string): Surroundings {
     before = (before ?? '') + body.slice(0, at - 2);
     body = body.slice(at);
   }
-  const ahead = [...body.matchAll(/\(\?([=!])/g)].find(({ index }) => closingParenthesis(body, index) === body.length - 1);
+  const ahead = [...body.matchAll(/\(\?([=!])/g)].find(
+    ({ index }) => closingParenthesis(body, index) === body.length - 1,
+  );
   const inside = ahead && body.slice(ahead.index + 3, -1);
   return {
     body: ahead === undefined ? body : body.slice(0, ahead.index),

@@ -104,7 +104,8 @@ export class PsColumns {
       pmem: {
         header: '%MEM',
         width: 4,
-        value: (shown) => ((kilobytes(shown) * 100) / (readMemory(files).totalKb || Number.POSITIVE_INFINITY)).toFixed(1),
+        value: (shown) =>
+          ((kilobytes(shown) * 100) / (readMemory(files).totalKb || Number.POSITIVE_INFINITY)).toFixed(1),
       },
       rss: { header: 'RSS', width: 5, value: kilobytes },
       vsz: { header: 'VSZ', width: 6, value: kilobytes },
@@ -121,15 +122,26 @@ export class PsColumns {
     const args = {
       width: 27,
       isLeft: true,
-      value: (shown: ProcessFacts) => (shown.state === 'zombie' ? `${commandLine(shown)} <defunct>` : commandLine(shown)),
+      value: (shown: ProcessFacts) =>
+        shown.state === 'zombie' ? `${commandLine(shown)} <defunct>` : commandLine(shown),
     };
     return {
       args: { ...args, showsTree: true, header: 'COMMAND' },
       cmd: { ...args, showsTree: true, header: 'CMD' },
-      comm: { header: 'COMMAND', width: 15, isLeft: true, showsTree: true, value: (shown) => programName(shown).slice(0, 15) },
+      comm: {
+        header: 'COMMAND',
+        width: 15,
+        isLeft: true,
+        showsTree: true,
+        value: (shown) => programName(shown).slice(0, 15),
+      },
       group: { header: 'GROUP', width: 8, isLeft: true, value: ({ gid }) => name(this.#accounts.groupName(gid)) },
       // The size in pages. Its header is too narrow, so that of the address gives it room.
-      addrsz: { header: 'ADDR SZ', width: 7, value: (shown) => `- ${String(Math.ceil(shown.memoryBytes / 4096)).padStart(5)}` },
+      addrsz: {
+        header: 'ADDR SZ',
+        width: 7,
+        value: (shown) => `- ${String(Math.ceil(shown.memoryBytes / 4096)).padStart(5)}`,
+      },
       s: { header: 'S', width: 1, isLeft: true, value: ({ state }) => STATES[state] },
       stat: { header: 'STAT', width: 4, isLeft: true, value: stat },
       tty: { header: 'TTY', width: 8, isLeft: true, value: (shown) => this.terminalOf(shown) },
@@ -139,12 +151,17 @@ export class PsColumns {
   }
 
   #times(): Readonly<Record<string, PsColumn>> {
-    const started = (shown: ProcessFacts): Bytes => formatTime(this.#ageS(shown) < DAY_S ? '%H:%M' : '%b%d', this.#startedS(shown));
+    const started = (shown: ProcessFacts): Bytes =>
+      formatTime(this.#ageS(shown) < DAY_S ? '%H:%M' : '%b%d', this.#startedS(shown));
     return {
       bsdtime: { header: 'TIME', width: 6, value: ({ cpuUs }) => minutesAndSeconds(cpuUs / 1_000_000) },
       etime: { header: 'ELAPSED', width: 11, value: (shown) => elapsed(this.#ageS(shown)) },
       etimes: { header: 'ELAPSED', width: 7, value: (shown) => Math.floor(this.#ageS(shown)) },
-      lstart: { header: 'STARTED', width: 24, value: (shown) => formatTime('%a %b %e %H:%M:%S %Y', this.#startedS(shown)) },
+      lstart: {
+        header: 'STARTED',
+        width: 24,
+        value: (shown) => formatTime('%a %b %e %H:%M:%S %Y', this.#startedS(shown)),
+      },
       start: { header: 'STARTED', width: 8, value: (shown) => formatTime('%H:%M:%S', this.#startedS(shown)) },
       start_time: { header: 'START', width: 5, value: started },
       stime: { header: 'STIME', width: 5, value: started },

@@ -39,7 +39,8 @@ export const gnuPs = textTool({
   *run(io, { operands }) {
     const columns = new PsColumns(io.process);
     const request = readRequest(io, operands, columns);
-    for (const flag of request.flags) if (!SIMULATED_FLAG.test(flag)) yield* io.process.notSimulated(ignoredOptionLimit(flag), 'ps: ');
+    for (const flag of request.flags)
+      if (!SIMULATED_FLAG.test(flag)) yield* io.process.notSimulated(ignoredOptionLimit(flag), 'ps: ');
     if (request.columns.length === 0) request.columns.push(...layoutOf(request.flags, columns));
     const found = sortBy(request.sort, selected(io, request, columns), columns);
     yield* io.process.work(found.length);
@@ -48,7 +49,8 @@ export const gnuPs = textTool({
     if (request.hasHeaders && !request.flags.has('h') && request.columns.some(({ header }) => header !== ''))
       io.print(`${line(request.columns, (column) => column.header).slice(0, width)}\n`);
     const hasBranches = request.flags.has('f') || request.flags.has('--forest');
-    const tree = hasBranches || request.flags.has('-H') ? processTree(found, hasBranches ? 'branches' : 'spaces') : undefined;
+    const tree =
+      hasBranches || request.flags.has('-H') ? processTree(found, hasBranches ? 'branches' : 'spaces') : undefined;
     for (const shown of tree?.keys() ?? found) {
       const before = tree?.get(shown) ?? '';
       io.print(
@@ -85,7 +87,14 @@ function readRequest(io: ToolIo, words: readonly Bytes[], columns: PsColumns): R
     if (name !== undefined) readLong(io, request, name, () => value ?? rest.shift() ?? '', columns);
     else if (/^\d+(?:,\d+)*$/.test(word)) addNumbers(request.pids, word);
     // procps reads `-aux` as `aux`, because no user has the name x.
-    else readLetters(io, request, /^-(?:(?=.*u)(?=.*x)[aefuwx]+|a?xw*)$/.test(word) ? word.slice(1) : word, () => rest.shift(), columns);
+    else
+      readLetters(
+        io,
+        request,
+        /^-(?:(?=.*u)(?=.*x)[aefuwx]+|a?xw*)$/.test(word) ? word.slice(1) : word,
+        () => rest.shift(),
+        columns,
+      );
   }
   return request;
 }
@@ -106,7 +115,13 @@ function readLong(io: ToolIo, request: Request, name: Bytes, next: () => Bytes, 
   }
 }
 
-function readLetters(io: ToolIo, request: Request, word: Bytes, take: () => Bytes | undefined, columns: PsColumns): void {
+function readLetters(
+  io: ToolIo,
+  request: Request,
+  word: Bytes,
+  take: () => Bytes | undefined,
+  columns: PsColumns,
+): void {
   const isUnix = word.startsWith('-');
   for (let at = isUnix ? 1 : 0; at < word.length; at++) {
     const letter = word.charAt(at);
@@ -157,7 +172,8 @@ function addColumns(request: Request, list: Bytes, columns: PsColumns): void {
 function layoutOf(flags: ReadonlySet<string>, columns: PsColumns): readonly PsColumn[] {
   const isBsd = [...flags].some((flag) => !flag.startsWith('-') && !flag.startsWith('ppid'));
   let layout: keyof typeof LAYOUTS = 'plain';
-  if (flags.has('-f') || flags.has('-F')) layout = flags.has('-L') ? 'fullThreads' : flags.has('-l') ? 'fullLong' : 'full';
+  if (flags.has('-f') || flags.has('-F'))
+    layout = flags.has('-L') ? 'fullThreads' : flags.has('-l') ? 'fullLong' : 'full';
   else if (flags.has('-l') || flags.has('l')) layout = 'long';
   else if (flags.has('-j')) layout = 'jobs';
   else if (isBsd) layout = flags.has('u') ? 'bsdUser' : 'bsd';
@@ -165,7 +181,13 @@ function layoutOf(flags: ReadonlySet<string>, columns: PsColumns): readonly PsCo
     const [name = '', header] = text.split('=');
     const column = columns.find(name);
     if (column === undefined) return [];
-    return [layout === 'plain' && name === 'comm' ? { ...column, header: 'CMD' } : header === undefined ? column : { ...column, header }];
+    return [
+      layout === 'plain' && name === 'comm'
+        ? { ...column, header: 'CMD' }
+        : header === undefined
+          ? column
+          : { ...column, header },
+    ];
   });
 }
 
@@ -176,17 +198,32 @@ function selected({ process }: ToolIo, request: Request, columns: PsColumns): re
   const parents = [...flags].flatMap((flag) => (flag.startsWith('ppid ') ? [Number(flag.slice(5))] : []));
   if (pids.size + users.size + programs.size + parents.length > 0) {
     return processes.filter(
-      (shown) => pids.has(shown.pid) || users.has(shown.uid) || programs.has(programName(shown)) || parents.includes(shown.parentPid),
+      (shown) =>
+        pids.has(shown.pid) ||
+        users.has(shown.uid) ||
+        programs.has(programName(shown)) ||
+        parents.includes(shown.parentPid),
     );
   }
   if (flags.has('-e') || flags.has('-A') || (flags.has('a') && flags.has('x'))) return processes;
-  const terminal = columns.terminalOf({ ...process, state: 'running', startedAtUs: 0, cpuUs: 0, memoryBytes: 0, pid: process.pid });
+  const terminal = columns.terminalOf({
+    ...process,
+    state: 'running',
+    startedAtUs: 0,
+    cpuUs: 0,
+    memoryBytes: 0,
+    pid: process.pid,
+  });
   if (flags.has('x')) return processes.filter(({ uid }) => uid === process.uid);
   if (flags.has('a') || flags.has('-a')) return processes.filter((shown) => columns.terminalOf(shown) !== '?');
   return processes.filter((shown) => shown.uid === process.uid && columns.terminalOf(shown) === terminal);
 }
 
-function sortBy(sort: Bytes | undefined, processes: readonly ProcessFacts[], columns: PsColumns): readonly ProcessFacts[] {
+function sortBy(
+  sort: Bytes | undefined,
+  processes: readonly ProcessFacts[],
+  columns: PsColumns,
+): readonly ProcessFacts[] {
   if (sort === undefined) return processes;
   const keys = sort.split(',').map((text) => {
     const column = columns.find(text.replace(/^[-+]/, ''));

@@ -33,7 +33,10 @@ export const gnuTop = textTool({
       const elapsedUs = Math.max(1, system.clock.nowUs - sinceUs);
       const share = (shown: ProcessFacts): number => {
         const sinceStartUs = Math.max(MIN_INTERVAL_US, system.clock.nowUs - Math.max(sinceUs, shown.startedAtUs));
-        return ((shown.cpuUs - (before.get(shown.pid) ?? 0)) * 100) / Math.max(MIN_INTERVAL_US, Math.min(elapsedUs, sinceStartUs));
+        return (
+          ((shown.cpuUs - (before.get(shown.pid) ?? 0)) * 100) /
+          Math.max(MIN_INTERVAL_US, Math.min(elapsedUs, sinceStartUs))
+        );
       };
       io.print(
         summary(
@@ -45,7 +48,9 @@ export const gnuTop = textTool({
       io.print('\n    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND\n');
       const accounts = new Accounts(io.process.files);
       for (const shown of [...processes].sort((a, b) => share(b) - share(a) || a.pid - b.pid))
-        io.print(row(io, shown, { user: accounts.userName(shown.uid), share: share(shown), showsArguments: options.has('c') }));
+        io.print(
+          row(io, shown, { user: accounts.userName(shown.uid), share: share(shown), showsArguments: options.has('c') }),
+        );
       if (round >= rounds) return 0;
       before = new Map(system.processes.map(({ pid, cpuUs }) => [pid, cpuUs]));
       sinceUs = system.clock.nowUs;

@@ -61,7 +61,9 @@ export const amqpTools = defineTool({
 
 /** Starts the command, with the message as its input. */
 function* handOver(process: Process, command: readonly Bytes[], message: Reply): Task<void> {
-  const started = process.start(command, { descriptors: new Map([[0, contentFile(typeof message === 'string' ? message : '')]]) });
+  const started = process.start(command, {
+    descriptors: new Map([[0, contentFile(typeof message === 'string' ? message : '')]]),
+  });
   if (!started.ok) throw new ToolFailure(`${command[0] ?? ''}: ${errorText(started.error)}`);
   yield* started.value.wait();
 }
@@ -84,7 +86,8 @@ function* connect(process: Process, given: Options): Task<Ask> {
     const answer = yield* reader.reply();
     if (answer === undefined) throw new ToolFailure('connection closed unexpectedly');
     const { reply } = answer;
-    if (typeof reply === 'object' && 'error' in reply) throw new ToolFailure(`server channel error 404, message: ${reply.error}`);
+    if (typeof reply === 'object' && 'error' in reply)
+      throw new ToolFailure(`server channel error 404, message: ${reply.error}`);
     return reply;
   };
 }

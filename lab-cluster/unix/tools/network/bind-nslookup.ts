@@ -62,7 +62,9 @@ function* ask(process: Process, { shown, names, types, servers }: Question): Tas
   }
   const records = [...reply.records];
   for (const other of others)
-    records.push(...(yield* askServers(process, asked, other, servers)).records.filter(({ type: kind }) => kind === other));
+    records.push(
+      ...(yield* askServers(process, asked, other, servers)).records.filter(({ type: kind }) => kind === other),
+    );
   const text = records.length === 0 ? `*** Can't find ${shown}: No answer\n` : records.map(recordText).join('');
   yield* process.print(`${head}${text}\n`);
   return Number(records.length === 0);
@@ -77,5 +79,7 @@ function recordText({ name, type, data }: DnsRecord): Bytes {
     SRV: 'service',
     TXT: 'text',
   };
-  return type === 'A' || type === 'AAAA' ? `Name:\t${name}\nAddress: ${data}\n` : `${name}\t${words[type] ?? type} = ${data}\n`;
+  return type === 'A' || type === 'AAAA'
+    ? `Name:\t${name}\nAddress: ${data}\n`
+    : `${name}\t${words[type] ?? type} = ${data}\n`;
 }

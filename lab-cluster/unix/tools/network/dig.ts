@@ -25,7 +25,9 @@ export const dig = defineTool({
   *run(process) {
     const { name, type, server, flags } = parseDig(process.argv.slice(1));
     if (process.argv.includes('+trace')) throw unsimulatedOption('+trace');
-    const unread = [...flags].find((flag) => !/^(?:answer|noall|(?:no)?search|short|(?:retry|time|timeout|tries)=\d+)$/.test(flag));
+    const unread = [...flags].find(
+      (flag) => !/^(?:answer|noall|(?:no)?search|short|(?:retry|time|timeout|tries)=\d+)$/.test(flag),
+    );
     if (unread !== undefined) yield* process.complain(noteOnUnlisted('dig', `+${unread}`));
     const settings = resolverSettings(process);
     const found = server === undefined ? undefined : yield* lookUpHost(process, server);
@@ -44,13 +46,17 @@ export const dig = defineTool({
       reply = yield* askServers(process, asked, type, servers);
     }
     if (reply.code === 'timeout') {
-      const banner = flags.has('short') ? '' : `\n; <<>> DiG 9.18.28 <<>> ${process.argv.slice(1).join(' ')}\n;; global options: +cmd\n`;
+      const banner = flags.has('short')
+        ? ''
+        : `\n; <<>> DiG 9.18.28 <<>> ${process.argv.slice(1).join(' ')}\n;; global options: +cmd\n`;
       yield* process.print(`${failedTry(reply).repeat(triesOf(flags))}${banner};; no servers could be reached\n`);
       return 9;
     }
     const ms = Math.round((process.system.clock.nowUs - startUs) / 1000);
     yield* process.print(
-      flags.has('short') ? reply.records.map(({ data }) => `${data}\n`).join('') : fullAnswer(process, { asked, type, reply, flags, ms }),
+      flags.has('short')
+        ? reply.records.map(({ data }) => `${data}\n`).join('')
+        : fullAnswer(process, { asked, type, reply, flags, ms }),
     );
     return 0;
   },
@@ -127,7 +133,9 @@ export const host = defineTool({
   *run(process) {
     const typeAt = process.argv.indexOf('-t');
     const type = typeAt < 0 ? undefined : process.argv[typeAt + 1]?.toUpperCase();
-    const [name, server] = process.argv.slice(1).filter((word, index) => !word.startsWith('-') && (typeAt < 0 || index !== typeAt));
+    const [name, server] = process.argv
+      .slice(1)
+      .filter((word, index) => !word.startsWith('-') && (typeAt < 0 || index !== typeAt));
     if (name === undefined) {
       yield* process.complain('Usage: host [-t type] {name|address} [server]\n');
       return 1;
@@ -142,7 +150,11 @@ export const host = defineTool({
 function* describeHost(
   process: Process,
   shown: Bytes,
-  { names, type, servers }: { readonly names: readonly Bytes[]; readonly type: Bytes; readonly servers: readonly Bytes[] },
+  {
+    names,
+    type,
+    servers,
+  }: { readonly names: readonly Bytes[]; readonly type: Bytes; readonly servers: readonly Bytes[] },
 ): Task<number> {
   let code: DnsReply['code'] = 'NXDOMAIN';
   for (const name of names) {

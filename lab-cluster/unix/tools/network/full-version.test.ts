@@ -30,7 +30,10 @@ test.each([
   ['--spider web/none', 'Remote file does not exist -- broken link!!!\n\n8\n'],
   ['web:81', 'Connecting to web (web)|10.96.0.20|:81... failed: Connection refused.\n4\n'],
   ['none', "failed: Name or service not known.\nwget: unable to resolve host address 'none'\n4\n"],
-  ['-t2 -T1 lost', '(try: 2)  http://lost/\nConnecting to lost (lost)|10.96.0.30|:80... failed: Connection timed out.\nGiving up.\n\n4\n'],
+  [
+    '-t2 -T1 lost',
+    '(try: 2)  http://lost/\nConnecting to lost (lost)|10.96.0.30|:80... failed: Connection timed out.\nGiving up.\n\n4\n',
+  ],
   ['-O /none/page web', '/none/page: No such file or directory\n3\n'],
 ])('GNU Wget ends `wget %s` with its message and exit code', (words, end) => {
   expect(printed(`wget ${words}; echo $?`).slice(-end.length)).toBe(end);

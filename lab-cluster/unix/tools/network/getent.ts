@@ -20,11 +20,13 @@ export const getent = defineTool({
     usage: 'DATABASE [KEY...]',
     *run(io, { operands: [database, ...keys] }) {
       if (database === undefined) throw new UsageFailure('');
-      if (database !== 'hosts' && database !== 'passwd' && database !== 'group') throw new ToolFailure(`Unknown database: ${database}`);
+      if (database !== 'hosts' && database !== 'passwd' && database !== 'group')
+        throw new ToolFailure(`Unknown database: ${database}`);
       const rows = readText(io.process.files, `/etc/${database}`)
         .split('\n')
         .filter((row) => row !== '' && !row.startsWith('#'));
-      if (keys.length === 0) for (const row of rows) io.print(`${database === 'hosts' ? hostLine(row.split(/\s+/)) : row}\n`);
+      if (keys.length === 0)
+        for (const row of rows) io.print(`${database === 'hosts' ? hostLine(row.split(/\s+/)) : row}\n`);
       let exitCode = 0;
       for (const key of keys) {
         const found = database === 'hosts' ? yield* findHost(io.process, rows, key) : findAccount(rows, key);

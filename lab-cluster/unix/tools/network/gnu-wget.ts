@@ -80,11 +80,13 @@ class Download {
     for (let redirects = 0, next = text; redirects <= MAX_REDIRECTS; redirects++) {
       const url = parseUrl(next);
       if (url === undefined) return yield* this.#report(`${next}: Invalid host name.\n`, EXIT_CODES.general);
-      if (!/^https?$/.test(url.scheme)) return yield* this.#report(`${next}: Unsupported scheme '${url.scheme}'.\n`, EXIT_CODES.general);
+      if (!/^https?$/.test(url.scheme))
+        return yield* this.#report(`${next}: Unsupported scheme '${url.scheme}'.\n`, EXIT_CODES.general);
       const response = yield* this.#tryAll(url);
       if (response === undefined) return EXIT_CODES.network;
       const location = headerOf(response.headers, 'location');
-      if (response.status < 300 || response.status > 399 || location === undefined) return yield* this.#finish(url, path, response);
+      if (response.status < 300 || response.status > 399 || location === undefined)
+        return yield* this.#finish(url, path, response);
       yield* this.#note(`Location: ${location} [following]\n`);
       next = resolveLocation(url, location);
     }
@@ -112,7 +114,13 @@ class Download {
   *#download(url: Url): Task<ClientResponse | 'failed' | undefined> {
     const { method, body } = wgetRequest(url, this.#options, '');
     const ignored = NOT_IN_DOWNLOADS.filter((name) => this.#options.has(WGET_OPTIONS[name])).map((name) => `--${name}`);
-    const response = yield* realDownload(this.#process, { url, method, hasBody: body !== undefined, followsRedirects: true, ignored });
+    const response = yield* realDownload(this.#process, {
+      url,
+      method,
+      hasBody: body !== undefined,
+      followsRedirects: true,
+      ignored,
+    });
     if (typeof response !== 'object') return response;
     yield* this.#note('HTTP request sent, awaiting response... ');
     yield* this.#showStatus(response);
@@ -128,7 +136,9 @@ class Download {
       yield* this.#note(`${found.address}\n`);
       return found.address;
     }
-    yield* this.#note(`failed: ${found.why === 'unknown' ? 'Name or service not known' : 'Temporary failure in name resolution'}.\n`);
+    yield* this.#note(
+      `failed: ${found.why === 'unknown' ? 'Name or service not known' : 'Temporary failure in name resolution'}.\n`,
+    );
     yield* this.#report(`wget: unable to resolve host address '${host}'\n`, EXIT_CODES.network);
     yield* explainOnNode(this.#process, url);
     return undefined;
@@ -137,7 +147,9 @@ class Download {
   *#get(url: Url, address: Bytes): Task<ClientResponse | 'retry' | undefined> {
     const process = this.#process;
     const timeoutMs = parseDecimal(this.#options.value('T') ?? '900') * 1000 || undefined;
-    yield* this.#note(`Connecting to ${url.host === address ? address : `${url.host} (${url.host})|${address}|`}:${url.port}... `);
+    yield* this.#note(
+      `Connecting to ${url.host === address ? address : `${url.host} (${url.host})|${address}|`}:${url.port}... `,
+    );
     const opened = yield* withDeadline(process.system, timeoutMs, openConnection(process, address, url.port));
     if (opened?.ok !== true) {
       const error = opened?.error ?? 'ETIMEDOUT';
@@ -152,10 +164,16 @@ class Download {
       return undefined;
     }
     yield* this.#note('HTTP request sent, awaiting response... ');
-    const reply = yield* withDeadline(process.system, timeoutMs, exchange(connection, wgetRequest(url, this.#options, 'Wget/1.21.3')));
+    const reply = yield* withDeadline(
+      process.system,
+      timeoutMs,
+      exchange(connection, wgetRequest(url, this.#options, 'Wget/1.21.3')),
+    );
     close();
     if (reply?.ok !== true) {
-      yield* this.#note(reply === undefined ? 'Read error (Connection timed out) in headers.\n' : 'No data received.\n');
+      yield* this.#note(
+        reply === undefined ? 'Read error (Connection timed out) in headers.\n' : 'No data received.\n',
+      );
       return 'retry';
     }
     yield* this.#showStatus(reply.response);
@@ -165,20 +183,24 @@ class Download {
 
   *#showStatus({ head, status, reason }: ClientResponse): Task<void> {
     yield* this.#note(this.#options.has('S') ? '\n' : `${status} ${reason}\n`);
-    if (this.#options.has('S')) yield* this.#process.complain(`${head.trimEnd().replaceAll('\r', '').replace(/^/gm, '  ')}\n`);
+    if (this.#options.has('S'))
+      yield* this.#process.complain(`${head.trimEnd().replaceAll('\r', '').replace(/^/gm, '  ')}\n`);
   }
 
   *#finish(url: Url, path: Bytes, { status, reason, headers, body, isComplete }: ClientResponse): Task<number> {
     const isSpider = this.#options.has('s');
     if (status >= 300) {
-      const why = isSpider ? 'Remote file does not exist -- broken link!!!' : `${this.#now} ERROR ${status}: ${reason}.`;
+      const why = isSpider
+        ? 'Remote file does not exist -- broken link!!!'
+        : `${this.#now} ERROR ${status}: ${reason}.`;
       return yield* this.#report(`${why}\n\n`, EXIT_CODES.server);
     }
     const length = headerOf(headers, 'content-length');
     const type = headerOf(headers, 'content-type')?.replace(/;.*/s, '');
     yield* this.#note(`Length: ${length ?? 'unspecified'}${type === undefined ? '' : ` [${type}]`}\n`);
     if (isSpider) {
-      const links = type === 'text/html' ? ' and could contain further links,\nbut recursion is disabled -- not retrieving' : '';
+      const links =
+        type === 'text/html' ? ' and could contain further links,\nbut recursion is disabled -- not retrieving' : '';
       yield* this.#note(`Remote file exists${links}.\n\n`);
       return 0;
     }
@@ -189,9 +211,12 @@ class Download {
       const written = this.#process.files.writeFile(path, body);
       if (!written.ok) return yield* this.#report(`${path}: ${errorText(written.error)}\n`, EXIT_CODES.file);
     }
-    if (!isComplete) return yield* this.#report(`${this.#now} Connection closed at byte ${body.length}.\n`, EXIT_CODES.network);
+    if (!isComplete)
+      return yield* this.#report(`${this.#now} Connection closed at byte ${body.length}.\n`, EXIT_CODES.network);
     const sizes = `[${body.length}${length === undefined ? '' : `/${length}`}]`;
-    yield* this.#note(`${this.#now} (--.-KB/s) - ${path === '-' ? 'written to stdout' : `'${path}' saved`} ${sizes}\n\n`);
+    yield* this.#note(
+      `${this.#now} (--.-KB/s) - ${path === '-' ? 'written to stdout' : `'${path}' saved`} ${sizes}\n\n`,
+    );
     if (this.#options.has('b')) yield* this.#report(`${this.#now} URL:${textOf(url)} ${sizes} -> "${path}" [1]\n`, 0);
     return 0;
   }

@@ -48,7 +48,11 @@ function* answer(request: HttpRequest, worker: Process, { folder, isVerbose }: S
   const file = `${folder}/${(path ?? '').slice(1)}`;
   const isScript = path?.startsWith('/cgi-bin/') === true && worker.files.mayAccess(file, 'execute');
   const response =
-    path === undefined ? errorPage(400) : isScript ? yield* runScript(request, worker, file) : sendFile(request, worker, file);
+    path === undefined
+      ? errorPage(400)
+      : isScript
+        ? yield* runScript(request, worker, file)
+        : sendFile(request, worker, file);
   if (isVerbose) yield* worker.complain(`[::ffff:${request.client}]: response:${response.status}\n`);
   return response;
 }
@@ -62,10 +66,17 @@ function sendFile(request: HttpRequest, { files }: Process, path: Bytes): HttpRe
 
 /** The script prints headers, an empty line and the page. */
 function* runScript({ method, query, target }: HttpRequest, worker: Process, script: Bytes): Task<HttpResponse> {
-  const environment = new Map([...worker.environment, ['REQUEST_METHOD', method], ['QUERY_STRING', query], ['REQUEST_URI', target]]);
+  const environment = new Map([
+    ...worker.environment,
+    ['REQUEST_METHOD', method],
+    ['QUERY_STRING', query],
+    ['REQUEST_URI', target],
+  ]);
   const { output } = yield* outputOf(worker, [script], environment);
   const [, head = '', body = ''] = /^((?:[\w-]+:.*\r?\n)*)\r?\n?([^]*)$/.exec(output) ?? [];
-  const headers = [...head.matchAll(/^([\w-]+):\s*(.*?)\r?$/gm)].map(([, name = '', value = '']) => [name, value] as const);
+  const headers = [...head.matchAll(/^([\w-]+):\s*(.*?)\r?$/gm)].map(
+    ([, name = '', value = '']) => [name, value] as const,
+  );
   const status = Number.parseInt(headers.find(([name]) => name.toLowerCase() === 'status')?.[1] ?? '200', 10);
   return { status, headers, body };
 }

@@ -19,7 +19,8 @@ export const ip = defineTool({
     const layout = process.system.network.layout?.();
     const args = process.argv.slice(1);
     if (layout === undefined) return ipOfPod(process, args, ownAddress(process));
-    if (args[0] === '-n' || args[0] === '-netns') return ipNetns(process, layout, ['exec', args[1] ?? '', 'ip', ...args.slice(2)]);
+    if (args[0] === '-n' || args[0] === '-netns')
+      return ipNetns(process, layout, ['exec', args[1] ?? '', 'ip', ...args.slice(2)]);
     return args[0] === 'netns' ? ipNetns(process, layout, args.slice(1)) : ipOfMachine(process, layout);
   },
 });
@@ -51,7 +52,9 @@ function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Tas
   const [object = ''] = words;
   if (/^(?:add|del|delete|set|change|replace|flush)$/.test(words[1] ?? '')) return yield* changeNetwork(process);
   const gateway = podGateway(address);
-  const device = /^(?:a|l)/.test(object) ? words.slice(1).find((word) => !/^(?:show|list|ls|dev|up)$/.test(word)) : undefined;
+  const device = /^(?:a|l)/.test(object)
+    ? words.slice(1).find((word) => !/^(?:show|list|ls|dev|up)$/.test(word))
+    : undefined;
   if (device !== undefined && !links(address).some(({ name }) => name === device)) {
     yield* process.complain(`ip: can't find device '${device}'\n`);
     return 1;
@@ -74,22 +77,31 @@ function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Tas
   else if (object !== '' && 'route'.startsWith(object)) {
     if (words[1] === 'get') yield* process.print(routeTo(words[2] ?? '', address));
     else
-      yield* process.print(`default via ${gateway} dev eth0\n${gateway.replace(/\.\d+$/, '.0')}/24 dev eth0 scope link  src ${address}\n`);
+      yield* process.print(
+        `default via ${gateway} dev eth0\n${gateway.replace(/\.\d+$/, '.0')}/24 dev eth0 scope link  src ${address}\n`,
+      );
   } else if (object !== '' && ('neighbor'.startsWith(object) || object === 'neigh')) {
     yield* process.print(`${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE\n`);
   } else {
-    yield* process.complain(`Usage: ip [OPTIONS] address|route|link|neigh [ARGS]\n${object && noteOnUnlisted('ip', object)}`);
+    yield* process.complain(
+      `Usage: ip [OPTIONS] address|route|link|neigh [ARGS]\n${object && noteOnUnlisted('ip', object)}`,
+    );
     return 1;
   }
   return 0;
 }
 
-/** Simplified: the interfaces and routes of a pod never change. With the capability the command succeeds, so that init containers go on. */
+/**
+ * Simplified: the interfaces and routes of a pod never change. With the capability the command succeeds, so that init
+ * containers go on.
+ */
 function* changeNetwork(process: Process): Task<number> {
   const status = process.files.readFile('/proc/self/status');
   const [, set = '0'] = /^CapEff:\t(\w+)/m.exec(status.ok ? status.value : '') ?? [];
   const isAllowed = hasCapability(set, 'NET_ADMIN');
-  const text = isAllowed ? recordLimit(process, "changes to a pod's network", 'no effect: ') : 'RTNETLINK answers: Operation not permitted';
+  const text = isAllowed
+    ? recordLimit(process, "changes to a pod's network", 'no effect: ')
+    : 'RTNETLINK answers: Operation not permitted';
   yield* process.complain(`ip: ${text}\n`);
   return isAllowed ? 0 : 2;
 }
@@ -178,7 +190,8 @@ export const route = defineTool({
   *run(process) {
     const gateway = podGateway(ownAddress(process));
     const range = gateway.replace(/\.\d+$/, '.0');
-    const head = 'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n';
+    const head =
+      'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n';
     const line = (destination: Bytes, via: Bytes, mask: Bytes, flags: Bytes): Bytes =>
       `${destination.padEnd(15)} ${via.padEnd(15)} ${mask.padEnd(15)} ${flags.padEnd(5)} 0      0        0 eth0\n`;
     const first = process.argv.some((word) => /^-[a-z]*n/.test(word)) ? '0.0.0.0' : 'default';
@@ -197,7 +210,8 @@ export const arp = defineTool({
     const hardware = hardwareAddress(gateway);
     const isTable = process.toolkit === 'gnu' && !process.argv.includes('-a');
     const head = 'Address                  HWtype  HWaddress           Flags Mask            Iface\n';
-    if (isTable) yield* process.print(`${head}${gateway.padEnd(24)} ether   ${hardware}   C                     eth0\n`);
+    if (isTable)
+      yield* process.print(`${head}${gateway.padEnd(24)} ether   ${hardware}   C                     eth0\n`);
     else yield* process.print(`? (${gateway}) at ${hardware} [ether]  on eth0\n`);
     return 0;
   },

@@ -1,5 +1,5 @@
-// Turns the lines of `iptables-save` into the columns of `iptables -L`. Simplified: addresses and ports are always numbers, and the
-// counters are 0.
+// Turns the lines of `iptables-save` into the columns of `iptables -L`. Simplified: addresses and ports are always
+// numbers, and the counters are 0.
 import type { Bytes } from '../../program.ts';
 
 export interface ListOrder {
@@ -39,7 +39,12 @@ export function listOrder(words: readonly Bytes[]): ListOrder | undefined {
 /** `lines`: those of one table. */
 export function chainListing(lines: readonly Bytes[], { chain, flags }: ListOrder): readonly Bytes[] {
   const rules = lines.filter((line) => line.startsWith('-A ')).map(ruleOf);
-  const row = (number: Bytes, counters: Bytes, { target, protocol, source, destination, rest }: Columns, ports: Bytes): Bytes =>
+  const row = (
+    number: Bytes,
+    counters: Bytes,
+    { target, protocol, source, destination, rest }: Columns,
+    ports: Bytes,
+  ): Bytes =>
     (flags.has('#') ? `${number.padEnd(4)} ` : '') +
     (flags.has('v') ? counters : '') +
     `${target.padEnd(10)} ${protocol.padEnd(4)} ${number === 'num' ? 'opt' : '-- '}${flags.has('v') ? ports : ''}` +
@@ -55,7 +60,8 @@ export function chainListing(lines: readonly Bytes[], { chain, flags }: ListOrde
     const [, name, policy] = /^:(\S+) (\S+)/.exec(line) ?? [];
     if (name === undefined || (chain !== undefined && chain !== name)) return [];
     const references = rules.filter(({ target }) => target === name).length;
-    const state = policy === '-' ? `${references} references` : `policy ${policy}${flags.has('v') ? ' 0 packets, 0 bytes' : ''}`;
+    const state =
+      policy === '-' ? `${references} references` : `policy ${policy}${flags.has('v') ? ' 0 packets, 0 bytes' : ''}`;
     const own = rules.filter((rule) => rule.chain === name);
     const rows = own.map((rule, index) =>
       row(

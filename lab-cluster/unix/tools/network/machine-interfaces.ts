@@ -20,9 +20,12 @@ export function* ipOfMachine(process: Process, { links, routes }: NetworkLayout)
     yield* process.print(lines.map((line) => `${line}\n`).join(''));
     return 0;
   };
-  const kind = object === '' ? undefined : ['address', 'route', 'link', 'neighbor'].find((name) => name.startsWith(object));
+  const kind =
+    object === '' ? undefined : ['address', 'route', 'link', 'neighbor'].find((name) => name.startsWith(object));
   if (kind === undefined || has('-j'))
-    return yield* fail(recordLimit(process, { only: '`ip address`, `ip link`, `ip route`, `ip neigh` and `ip netns`, as text' }, 'ip: '));
+    return yield* fail(
+      recordLimit(process, { only: '`ip address`, `ip link`, `ip route`, `ip neigh` and `ip netns`, as text' }, 'ip: '),
+    );
   if (/^(?:add|del|delete|set|change|replace|flush|append)$/.test(rest[0] ?? ''))
     return yield* fail(recordLimit(process, 'changes to the network of a machine', 'ip: '), 2);
   if (has('-6')) return 0;
@@ -40,10 +43,16 @@ export function* ipOfMachine(process: Process, { links, routes }: NetworkLayout)
       : fail(`Error: any valid prefix is expected rather than "${target}".`);
   }
   if (kind === 'route')
-    return yield* print(routes.filter(({ to, device }) => words.length === 0 || words[0] === to || words[0] === device).map(routeLine));
+    return yield* print(
+      routes.filter(({ to, device }) => words.length === 0 || words[0] === to || words[0] === device).map(routeLine),
+    );
   const [first, second] = words;
   const shown = links.filter((link) =>
-    first === 'type' ? link.type === second : first === 'master' ? link.master === second : first === undefined || link.name === first,
+    first === 'type'
+      ? link.type === second
+      : first === 'master'
+        ? link.master === second
+        : first === undefined || link.name === first,
   );
   if (shown.length === 0 && second === undefined) return yield* fail(`Device "${first}" does not exist.`);
   const style = has('-br') ? 'brief' : has('-o') ? 'line' : 'full';
@@ -65,7 +74,9 @@ export function* ifconfigOfMachine(process: Process, { links }: NetworkLayout): 
     const [own, bits = ''] = address?.split('/') ?? [];
     const flags = type === 'loopback' ? '73<UP,LOOPBACK,RUNNING>' : '4163<UP,BROADCAST,RUNNING,MULTICAST>';
     const card =
-      type === 'loopback' ? 'loop  txqueuelen 1000  (Local Loopback)' : `ether ${hardwareAddress(hardwareOf)}  txqueuelen 1000  (Ethernet)`;
+      type === 'loopback'
+        ? 'loop  txqueuelen 1000  (Local Loopback)'
+        : `ether ${hardwareAddress(hardwareOf)}  txqueuelen 1000  (Ethernet)`;
     const inet = own === undefined ? '' : `        inet ${own}  netmask ${maskOf(bits)}\n`;
     yield* process.print(`${name}: flags=${flags}  mtu ${mtu}\n${inet}        ${card}\n\n`);
   }
@@ -79,7 +90,9 @@ function maskOf(bits: Bytes): Bytes {
 export function routeTable({ routes }: NetworkLayout, isNumeric: boolean): Bytes {
   const lines = routes.map(({ to, via, device }) => {
     const [destination = '', bits = '0'] = to.split('/');
-    const cells = [to === 'default' && isNumeric ? '0.0.0.0' : destination, via ?? '0.0.0.0', maskOf(bits)].map((cell) => cell.padEnd(15));
+    const cells = [to === 'default' && isNumeric ? '0.0.0.0' : destination, via ?? '0.0.0.0', maskOf(bits)].map(
+      (cell) => cell.padEnd(15),
+    );
     return `${cells.join(' ')} ${via === undefined ? 'U ' : 'UG'}    0      0        0 ${device}\n`;
   });
   return lines.join('');
@@ -114,11 +127,15 @@ function linkLines(
   const hardware = isLoop ? '00:00:00:00:00:00' : hardwareAddress(hardwareOf);
   const label = type === 'veth' ? `${name}@if2` : name;
   if (style === 'brief')
-    return [`${label.padEnd(16)} ${state.padEnd(14)} ${kind === 'link' ? `${hardware} ${flags}` : (address ?? '')}`.trimEnd()];
+    return [
+      `${label.padEnd(16)} ${state.padEnd(14)} ${kind === 'link' ? `${hardware} ${flags}` : (address ?? '')}`.trimEnd(),
+    ];
   const head = `${number}: ${label}: ${flags} mtu ${mtu} qdisc noqueue ${master === undefined ? '' : `master ${master} `}state ${state} ${kind === 'link' ? 'mode DEFAULT ' : ''}group default`;
   const card = `    link/${isLoop ? 'loopback' : 'ether'} ${hardware} brd ${isLoop ? hardware : 'ff:ff:ff:ff:ff:ff'}`;
   const inet =
-    kind === 'link' || address === undefined ? [] : [`    inet ${address} scope ${isLoop ? 'host' : 'global'} ${name}`, LIFETIME];
+    kind === 'link' || address === undefined
+      ? []
+      : [`    inet ${address} scope ${isLoop ? 'host' : 'global'} ${name}`, LIFETIME];
   if (style === 'full') return [head, card, ...inet];
   return kind === 'link' ? [`${head}\\${card}`] : inet.length === 0 ? [] : [`${number}: ${name}${inet.join('\\')}`];
 }

@@ -52,8 +52,12 @@ export const mongosh = defineTool({
     const opened = found.ok ? yield* openConnection(process, found.address, port) : undefined;
     if (opened?.ok !== true) {
       const code =
-        opened === undefined ? `getaddrinfo ENOTFOUND ${givenHost}` : `connect ${opened.error} ${found.ok ? found.address : ''}:${port}`;
-      yield* process.complain(`MongoNetworkError: ${code}${opened === undefined ? '' : ` (${errorText(opened.error)})`}\n`);
+        opened === undefined
+          ? `getaddrinfo ENOTFOUND ${givenHost}`
+          : `connect ${opened.error} ${found.ok ? found.address : ''}:${port}`;
+      yield* process.complain(
+        `MongoNetworkError: ${code}${opened === undefined ? '' : ` (${errorText(opened.error)})`}\n`,
+      );
       return 1;
     }
     const database = url[5] || (url.length === 0 && operand !== '' ? operand : 'test');
@@ -88,7 +92,9 @@ class Client {
   *runFile(path: Bytes): Task<boolean> {
     const content = this.#process.files.readFile(path);
     if (content.ok) return yield* this.run(content.value, 'file');
-    yield* this.#process.complain(`Error: ${content.error}: ${errorText(content.error).toLowerCase()}, open '${path}'\n`);
+    yield* this.#process.complain(
+      `Error: ${content.error}: ${errorText(content.error).toLowerCase()}, open '${path}'\n`,
+    );
     return false;
   }
 

@@ -95,7 +95,9 @@ export const mysqlDump = defineTool({
       return 0;
     } catch (error) {
       if (!(error instanceof MysqlError)) throw error;
-      yield* process.complain(`mysqldump: Got error: ${error.message.replace(/^(\d+) \(\w+\)/, '$1')} when trying to connect\n`);
+      yield* process.complain(
+        `mysqldump: Got error: ${error.message.replace(/^(\d+) \(\w+\)/, '$1')} when trying to connect\n`,
+      );
       return 2;
     }
   },
@@ -106,7 +108,9 @@ function* dumpTable(process: Process, session: MysqlClient, table: Bytes): Task<
   const result = yield* session.query(`SELECT * FROM \`${table}\``);
   const textOf = (cell: Bytes | null, isNumber: boolean): Bytes =>
     cell === null ? 'NULL' : isNumber ? cell : `'${cell.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
-  const rows = (result?.rows ?? []).map((row) => `(${row.map((cell, index) => textOf(cell, result?.numeric[index] === true)).join(',')})`);
+  const rows = (result?.rows ?? []).map(
+    (row) => `(${row.map((cell, index) => textOf(cell, result?.numeric[index] === true)).join(',')})`,
+  );
   yield* process.print(
     `DROP TABLE IF EXISTS \`${table}\`;\n${definition};\n\n${rows.length === 0 ? '' : `INSERT INTO \`${table}\` VALUES ${rows.join(',')};\n\n`}`,
   );
@@ -149,14 +153,16 @@ export const mysqlClient = defineTool({
 });
 
 function* runAll(process: Process, session: MysqlClient, text: Bytes, options: Options): Task<number> {
-  const asTable = options.has('t') || (process.descriptors.get(1)?.isTerminal === true && !options.has('B') && !options.has('s'));
+  const asTable =
+    options.has('t') || (process.descriptors.get(1)?.isTerminal === true && !options.has('B') && !options.has('s'));
   for (const statement of splitStatements(text)) {
     let result: QueryResult | undefined;
     try {
       result = yield* session.query(statement);
     } catch (error) {
       if (!(error instanceof MysqlError)) throw error;
-      if (error.message.startsWith(`${UNSUPPORTED.mysql} `)) process.record({ type: 'feature', text: error.message.replace(/^.*?: /, '') });
+      if (error.message.startsWith(`${UNSUPPORTED.mysql} `))
+        process.record({ type: 'feature', text: error.message.replace(/^.*?: /, '') });
       yield* process.complain(`ERROR ${error.message.replace(/^(\d+ \(\w+\)):/, '$1 at line 1:')}\n`);
       return 1;
     }
@@ -179,7 +185,10 @@ function* runAll(process: Process, session: MysqlClient, text: Bytes, options: O
 }
 
 function addressOf({ environment }: Process, options: Options): { readonly host: Bytes; readonly port: number } {
-  return { host: options.value('h') ?? environment.get('MYSQL_HOST') ?? 'localhost', port: Number(options.value('P') ?? MYSQL_PORT) };
+  return {
+    host: options.value('h') ?? environment.get('MYSQL_HOST') ?? 'localhost',
+    port: Number(options.value('P') ?? MYSQL_PORT),
+  };
 }
 
 function* connect(process: Process, options: Options, database: Bytes): Task<MysqlClient> {
@@ -188,5 +197,10 @@ function* connect(process: Process, options: Options, database: Bytes): Task<Mys
   if ((options.value('p') ?? '') !== '' && !name.startsWith('mariadb'))
     yield* process.complain(`${name}: [Warning] Using a password on the command line interface can be insecure.\n`);
   const password = options.value('p') ?? process.environment.get('MYSQL_PWD') ?? '';
-  return yield* connectMysql(process, { ...addressOf(process, options), user: options.value('u') ?? 'root', password, database });
+  return yield* connectMysql(process, {
+    ...addressOf(process, options),
+    user: options.value('u') ?? 'root',
+    password,
+    database,
+  });
 }

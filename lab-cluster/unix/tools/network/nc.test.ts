@@ -11,7 +11,9 @@ test('a UDP port receives from one client after the other, and is no TCP port', 
 });
 
 test('ss and netstat list UDP ports only if no other protocol is asked for', () => {
-  const { stdout } = sh('nc -ulp 53 & sleep 1; { ss -uln; ss -tln; netstat -tuln; netstat -un; } | grep :53 | tr -s " "');
+  const { stdout } = sh(
+    'nc -ulp 53 & sleep 1; { ss -uln; ss -tln; netstat -tuln; netstat -un; } | grep :53 | tr -s " "',
+  );
   expect(stdout).toBe('UNCONN 0 0 0.0.0.0:53 0.0.0.0:*\nudp 0 0 0.0.0.0:53 0.0.0.0:*\n');
 });
 
@@ -22,5 +24,7 @@ test('-w ends the wait for a client, and for a server that stays silent', () => 
 });
 
 test('a scan of several ports fails if none is open', () => {
-  expect(sh('nc -z 127.0.0.1 80-82; echo $?; nc -lp 81 & sleep 1; nc -z 127.0.0.1 80-82; echo $?').stdout).toBe('1\n0\n');
+  expect(sh('nc -z 127.0.0.1 80-82; echo $?; nc -lp 81 & sleep 1; nc -z 127.0.0.1 80-82; echo $?').stdout).toBe(
+    '1\n0\n',
+  );
 });

@@ -1,4 +1,5 @@
-// nc of busybox and of OpenBSD: opens a connection, or waits for one, and connects it with its own input and output or with a program.
+// nc of busybox and of OpenBSD: opens a connection, or waits for one, and connects it with its own input and output or
+// with a program.
 import type { Task } from '../../../base/sim/sim.ts';
 import { errorText } from '../../files/error-text.ts';
 import type { Connection, Protocol } from '../../network.ts';
@@ -90,11 +91,15 @@ function* connectPort(call: Call, host: Bytes, address: Bytes, port: number): Ta
   const error = opened === undefined ? 'ETIMEDOUT' : opened.ok ? undefined : opened.error;
   if (error !== undefined && (protocol === 'tcp' || error === 'ECONNREFUSED')) {
     const failed = opened === undefined ? 'timed out: Operation now in progress' : `failed: ${errorText(error)}`;
-    const message = isOpenBsd ? `connect to ${where} port ${port} (${protocol}) ${failed}` : `${where}: ${errorText(error)}`;
+    const message = isOpenBsd
+      ? `connect to ${where} port ${port} (${protocol}) ${failed}`
+      : `${where}: ${errorText(error)}`;
     if (options.has('v') || (!isOpenBsd && !options.has('z'))) yield* process.complain(`nc: ${message}\n`);
     return false;
   }
-  const succeeded = isOpenBsd ? `Connection to ${where} ${port} port [${protocol}/${SERVICES[port] ?? '*'}] succeeded!` : `${where} open`;
+  const succeeded = isOpenBsd
+    ? `Connection to ${where} ${port} port [${protocol}/${SERVICES[port] ?? '*'}] succeeded!`
+    : `${where} open`;
   if (options.has('v')) yield* process.complain(`${succeeded}\n`);
   if (opened?.ok === true) {
     if (!options.has('z')) yield* talk(call, opened.value.connection, timeoutMs);
@@ -114,7 +119,8 @@ function* listen(call: Call): Task<number> {
   if (isLoopback(options.value('s') ?? options.operands[0])) listening.value.loopbackPorts = [port];
   const number = keepSocket(process, listening.value);
   const continues = options.has('k') || protocol === 'udp';
-  if (options.has('v')) yield* process.complain(isOpenBsd ? `Listening on 0.0.0.0 ${port}\n` : `listening on [::]:${port} ...\n`);
+  if (options.has('v'))
+    yield* process.complain(isOpenBsd ? `Listening on 0.0.0.0 ${port}\n` : `listening on [::]:${port} ...\n`);
   let isLate = false;
   const giveUp = (): void => {
     isLate = true;
@@ -129,7 +135,9 @@ function* listen(call: Call): Task<number> {
     const connectionNumber = keepSocket(process, connection);
     if (!continues) process.descriptors.delete(number);
     const { local, remote } = connection;
-    const received = isOpenBsd ? `Connection received on ${remote.replace(':', ' ')}` : `connect to ${local} from ${remote}`;
+    const received = isOpenBsd
+      ? `Connection received on ${remote.replace(':', ' ')}`
+      : `connect to ${local} from ${remote}`;
     if (options.has('v')) yield* process.complain(`${received}\n`);
     yield* talk(call, connection, undefined);
     process.descriptors.delete(connectionNumber);

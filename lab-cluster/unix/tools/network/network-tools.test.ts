@@ -12,12 +12,21 @@ const options: TestNetworkOptions = {
   unreachable: { '10.96.0.20': 'ETIMEDOUT', '10.96.0.30': 'ECONNREFUSED', '8.8.8.8': 'ENETUNREACH' },
   records: [
     { name: '20.0.96.10.in-addr.arpa', type: 'PTR', ttl: 30, data: 'web.default.svc.cluster.local.' },
-    { name: '_http._tcp.web.default.svc.cluster.local', type: 'SRV', ttl: 30, data: '0 100 80 web.default.svc.cluster.local.' },
+    {
+      name: '_http._tcp.web.default.svc.cluster.local',
+      type: 'SRV',
+      ttl: 30,
+      data: '0 100 80 web.default.svc.cluster.local.',
+    },
   ],
 };
 
 function sh(script: string, network: TestNetworkOptions = options): ReturnType<typeof runCommand> {
-  return runCommand(['sh', '-c', script], { tools: servers, files: { '/etc/resolv.conf': resolv }, network: createTestNetwork(network) });
+  return runCommand(['sh', '-c', script], {
+    tools: servers,
+    files: { '/etc/resolv.conf': resolv },
+    network: createTestNetwork(network),
+  });
 }
 
 test('nslookup prints what busybox prints, and fails if one of the names does not exist', () => {
@@ -27,7 +36,9 @@ test('nslookup prints what busybox prints, and fails if one of the names does no
   expect(nslookup('web.default.svc.cluster.local')).toMatchObject({ stdout: `${head}${found}\n\n`, exitCode: 0 });
   const missing = "** server can't find web.svc.cluster.local: NXDOMAIN\n\n";
   expect(nslookup('web')).toMatchObject({ stdout: `${head}${found}\n${missing}\n${missing}`, exitCode: 1 });
-  expect(nslookup('10.96.0.20').stdout).toBe(`${head}20.0.96.10.in-addr.arpa\tname = web.default.svc.cluster.local\n\n`);
+  expect(nslookup('10.96.0.20').stdout).toBe(
+    `${head}20.0.96.10.in-addr.arpa\tname = web.default.svc.cluster.local\n\n`,
+  );
   const silent = { stdout: ';; connection timed out; no servers could be reached\n\n', exitCode: 1 };
   expect(sh('rm /usr/bin/dig; nslookup web', { dns: 'down' })).toMatchObject(silent);
 });
@@ -48,13 +59,17 @@ test('nslookup of an old busybox shows the names of the addresses', () => {
   const ask = (name: string): ReturnType<typeof sh> =>
     runCommand(['old-nslookup', name], { tools: [run], files: { '/etc/resolv.conf': resolv }, network });
   const head = 'Server:    10.96.0.10\nAddress 1: 10.96.0.10\n\n';
-  expect(ask('web.default').stdout).toBe(`${head}Name:      web.default\nAddress 1: 10.96.0.20 web.default.svc.cluster.local\n`);
+  expect(ask('web.default').stdout).toBe(
+    `${head}Name:      web.default\nAddress 1: 10.96.0.20 web.default.svc.cluster.local\n`,
+  );
   expect(ask('nope')).toMatchObject({ stdout: head, stderr: "nslookup: can't resolve 'nope'\n", exitCode: 1 });
 });
 
 test('dig and host answer', () => {
   expect(
-    sh('dig +short web.default.svc.cluster.local; dig +short +search web; dig +short srv _http._tcp.web.default.svc.cluster.local').stdout,
+    sh(
+      'dig +short web.default.svc.cluster.local; dig +short +search web; dig +short srv _http._tcp.web.default.svc.cluster.local',
+    ).stdout,
   ).toBe('10.96.0.20\n10.96.0.20\n0 100 80 web.default.svc.cluster.local.\n');
   expect(sh('dig web').stdout).toContain('status: NXDOMAIN');
   expect(sh('host web; host 10.96.0.20; host nowhere')).toMatchObject({
@@ -66,12 +81,13 @@ test('dig and host answer', () => {
 });
 
 test('nc connects two processes, and ends when both have sent everything', () => {
-  expect(sh('echo hello | nc -l -p 9000 > /tmp/got & sleep 0.1; echo question | nc localhost 9000; wait; cat /tmp/got').stdout).toBe(
-    'hello\nquestion\n',
-  );
-  expect(sh('nc -lk -p 9000 -e cat & sleep 0.1; echo one | nc localhost 9000; echo two | nc localhost 9000; kill $!').stdout).toBe(
-    'one\ntwo\n',
-  );
+  expect(
+    sh('echo hello | nc -l -p 9000 > /tmp/got & sleep 0.1; echo question | nc localhost 9000; wait; cat /tmp/got')
+      .stdout,
+  ).toBe('hello\nquestion\n');
+  expect(
+    sh('nc -lk -p 9000 -e cat & sleep 0.1; echo one | nc localhost 9000; echo two | nc localhost 9000; kill $!').stdout,
+  ).toBe('one\ntwo\n');
 });
 
 test.each([
@@ -89,13 +105,16 @@ test.each([
 
 test('a server that handles one request in a loop of nc answers each client', () => {
   const server = 'while true; do printf "HTTP/1.1 200 OK\\r\\n\\r\\nhello\\n" | nc -l -p 8080 > /dev/null; done';
-  expect(sh(`(${server}) & sleep 0.1; wget -qO- http://localhost:8080; sleep 0.1; wget -qO- http://localhost:8080; kill $!`).stdout).toBe(
-    'hello\nhello\n',
-  );
+  expect(
+    sh(`(${server}) & sleep 0.1; wget -qO- http://localhost:8080; sleep 0.1; wget -qO- http://localhost:8080; kill $!`)
+      .stdout,
+  ).toBe('hello\nhello\n');
 });
 
 test('ping shows times and losses', () => {
-  expect(sh('ping -c 2 10.244.1.7').stdout.replaceAll(/\b\d\.\d{3}\b(?!\.)/g, 'TIME')).toBe(`PING 10.244.1.7 (10.244.1.7): 56 data bytes
+  expect(
+    sh('ping -c 2 10.244.1.7').stdout.replaceAll(/\b\d\.\d{3}\b(?!\.)/g, 'TIME'),
+  ).toBe(`PING 10.244.1.7 (10.244.1.7): 56 data bytes
 64 bytes from 10.244.1.7: seq=0 ttl=63 time=TIME ms
 64 bytes from 10.244.1.7: seq=1 ttl=63 time=TIME ms
 
@@ -110,7 +129,9 @@ round-trip min/avg/max = TIME/TIME/TIME ms
 });
 
 test('netstat and ss list the ports with their programs', () => {
-  expect(sh('nginx > /dev/null & sleep 0.1; netstat -tlnp; ss -tln').stdout).toBe(`Active Internet connections (only servers)
+  expect(
+    sh('nginx > /dev/null & sleep 0.1; netstat -tlnp; ss -tln').stdout,
+  ).toBe(`Active Internet connections (only servers)
 Proto Recv-Q Send-Q Local Address           Foreign Address         State       PID/Program name${'    '}
 tcp        0      0 0.0.0.0:80              0.0.0.0:*               LISTEN      3/nginx
 State  Recv-Q Send-Q     Local Address:Port      Peer Address:Port
@@ -120,8 +141,12 @@ LISTEN 0      511                0.0.0.0:80              0.0.0.0:*
 
 test('ip and ifconfig show the pod’s address', () => {
   expect(sh('ip addr show eth7')).toMatchObject({ stdout: '', stderr: "ip: can't find device 'eth7'\n", exitCode: 1 });
-  expect(sh('ip -4 addr show eth0 | grep inet').stdout).toBe('    inet 10.244.1.5/24 brd 10.244.1.255 scope global eth0\n');
-  expect(sh('ip route').stdout).toBe('default via 10.244.1.1 dev eth0\n10.244.1.0/24 dev eth0 scope link  src 10.244.1.5\n');
+  expect(sh('ip -4 addr show eth0 | grep inet').stdout).toBe(
+    '    inet 10.244.1.5/24 brd 10.244.1.255 scope global eth0\n',
+  );
+  expect(sh('ip route').stdout).toBe(
+    'default via 10.244.1.1 dev eth0\n10.244.1.0/24 dev eth0 scope link  src 10.244.1.5\n',
+  );
   expect(sh('ifconfig eth0').stdout).toContain('inet addr:10.244.1.5');
 });
 

@@ -46,14 +46,22 @@ export const nslookup = defineTool({
   run: (process) => (DIG.some((path) => process.files.facts(path).ok) ? runBindNslookup(process) : run(process)),
 });
 
-/** Only names without a dot are searched: this is why `nslookup kubernetes.default` fails in newer images of busybox. */
+/**
+ * Only names without a dot are searched: this is why `nslookup kubernetes.default` fails in newer images of busybox.
+ */
 function questions(host: Bytes, types: readonly Bytes[], search: readonly Bytes[]): readonly Question[] {
   if (isIpv4(host)) return [{ name: reverseName(host), type: 'PTR' }];
-  const names = host.includes('.') || search.length === 0 ? [host.replace(/\.$/, '')] : search.map((domain) => `${host}.${domain}`);
+  const names =
+    host.includes('.') || search.length === 0 ? [host.replace(/\.$/, '')] : search.map((domain) => `${host}.${domain}`);
   return (types.length > 0 ? types : ['A', 'AAAA']).flatMap((type) => names.map((name) => ({ name, type })));
 }
 
-function* ask(io: ToolIo, asked: readonly Question[], servers: readonly Bytes[], given: Bytes | undefined): Task<number> {
+function* ask(
+  io: ToolIo,
+  asked: readonly Question[],
+  servers: readonly Bytes[],
+  given: Bytes | undefined,
+): Task<number> {
   let exitCode = 0;
   for (const [index, { name, type }] of asked.entries()) {
     const reply = yield* askServers(io.process, name, type, servers);

@@ -12,7 +12,9 @@ export function* runOldNslookup(process: Process): Task<number> {
     return 1;
   }
   const servers =
-    given === undefined ? resolverSettings(process).servers : yield* addressesOf(process, given, resolverSettings(process).servers);
+    given === undefined
+      ? resolverSettings(process).servers
+      : yield* addressesOf(process, given, resolverSettings(process).servers);
   const [server = ''] = servers;
   yield* process.print(`Server:    ${server}\n${yield* addressLines(process, [server], servers)}\n`);
   const addresses = yield* addressesOf(process, host, servers);

@@ -55,7 +55,8 @@ export const iptables = defineTool({
 function specifications(lines: readonly Bytes[], chain: Bytes | undefined): readonly Bytes[] {
   return lines.flatMap((line) => {
     const [, name = '', policy = ''] = /^:(\S+) (\S+)/.exec(line) ?? [];
-    if (name !== '') return chain === undefined || chain === name ? [policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`] : [];
+    if (name !== '')
+      return chain === undefined || chain === name ? [policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`] : [];
     return line.startsWith(chain === undefined ? '-A ' : `-A ${chain} `) ? [line] : [];
   });
 }
@@ -66,10 +67,14 @@ export const ipvsadm = defineTool({
   *run(process) {
     const words = process.argv.slice(1);
     const at = words.findIndex((word) => /^-[Lln]*[tu]$/.test(word));
-    const other = words.find((word, index) => (at < 0 || index < at || index > at + 1) && !/^(?:-[Lln]+|--list|--numeric)$/.test(word));
+    const other = words.find(
+      (word, index) => (at < 0 || index < at || index > at + 1) && !/^(?:-[Lln]+|--list|--numeric)$/.test(word),
+    );
     if (other !== undefined) {
       recordLimit(process, other, 'ipvsadm: ');
-      yield* process.complain(`ipvsadm: kubelab only lists virtual servers, with -Ln and -t or -u, and does not simulate ${other}\n`);
+      yield* process.complain(
+        `ipvsadm: kubelab only lists virtual servers, with -Ln and -t or -u, and does not simulate ${other}\n`,
+      );
       return 2;
     }
     const [version = '', head = '', ...servers] = rules(process, 'ipvs').split(/^(?=\S)/m);

@@ -21,6 +21,9 @@ test.each([
   ['root', 1000, 'limited-ping: permission denied (are you root?)\n'],
   ['none', 0, 'limited-ping: permission denied (are you root?)\n'],
 ] as const)('where %s may ping, the user %i gets the error %j', (pingers, uid, stderr) => {
-  const { exitCode, ...result } = runCommand(['limited-ping', '-c1', '127.0.0.1'], { tools: [pingWhere(pingers)], uid });
+  const { exitCode, ...result } = runCommand(['limited-ping', '-c1', '127.0.0.1'], {
+    tools: [pingWhere(pingers)],
+    uid,
+  });
   expect([result.stderr, exitCode]).toEqual([stderr, Number(stderr !== '')]);
 });

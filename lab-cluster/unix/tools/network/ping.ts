@@ -40,7 +40,9 @@ const run = textTool({
       waitMs: seconds('W', 10) * 1000,
     };
     const name = isIputils ? found.name : host;
-    const size = isIputils ? ` ${sizeBytes}(${sizeBytes + IP_HEADER_BYTES + HEADER_BYTES}) bytes of data.` : `: ${sizeBytes} data bytes`;
+    const size = isIputils
+      ? ` ${sizeBytes}(${sizeBytes + IP_HEADER_BYTES + HEADER_BYTES}) bytes of data.`
+      : `: ${sizeBytes} data bytes`;
     yield* io.process.print(`PING ${name} (${found.address})${size}\n`);
     return yield* new Pinger(io, found.address, sizeBytes, { isQuiet: options.has('q'), isIputils }).run(name, limits);
   },
@@ -93,7 +95,9 @@ class Pinger {
     if (this.#times.length === 0 && !this.#isOver) yield* process.sleep(Math.min(waitMs, endMs));
     const received = this.#times.length;
     const loss = Math.floor((100 * (sent - received)) / sent);
-    const counts = this.#isIputils ? `received, ${loss}% packet loss, time ${sendingMs}ms` : `packets received, ${loss}% packet loss`;
+    const counts = this.#isIputils
+      ? `received, ${loss}% packet loss, time ${sendingMs}ms`
+      : `packets received, ${loss}% packet loss`;
     this.#io.print(`\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} ${counts}\n`);
     if (received > 0) {
       const average = this.#times.reduce((sum, ms) => sum + ms, 0) / received;
@@ -146,7 +150,9 @@ export const traceroute = defineTool({
       const probes = Array.from({ length: parseCount(options.value('q') ?? '3', 1, 255) }, (_, index) => index);
       for (let hop = 1; hop <= (route === 'silent' ? most : Math.min(most, route.length)); hop++) {
         const address = route === 'silent' ? undefined : route[hop - 1];
-        const times = probes.map(() => (address === undefined ? '  *' : `  ${roundTripMs(process, hop).toFixed(3)} ms`));
+        const times = probes.map(() =>
+          address === undefined ? '  *' : `  ${roundTripMs(process, hop).toFixed(3)} ms`,
+        );
         yield* process.sleep(address === undefined ? probes.length * waitMs : 1);
         const name = address === found.address && !options.has('n') ? host : address;
         const shown = address === undefined ? '' : options.has('n') ? `  ${address}` : `  ${name} (${address})`;

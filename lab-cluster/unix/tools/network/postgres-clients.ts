@@ -27,13 +27,17 @@ interface Target {
 
 function targetOf({ environment, files, uid }: Process, options: Options): Target {
   const [database, operandUser] = options.operands;
-  const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/(\w+))?/.exec(options.value('d') ?? database ?? '');
-  const user = url?.[1] ?? options.value('U') ?? operandUser ?? environment.get('PGUSER') ?? new Accounts(files).userName(uid);
+  const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/(\w+))?/.exec(
+    options.value('d') ?? database ?? '',
+  );
+  const user =
+    url?.[1] ?? options.value('U') ?? operandUser ?? environment.get('PGUSER') ?? new Accounts(files).userName(uid);
   return {
     host: url?.[3] ?? options.value('h') ?? environment.get('PGHOST') ?? 'localhost',
     port: url?.[4] ?? options.value('p') ?? environment.get('PGPORT') ?? DEFAULT_PORT,
     user,
-    database: url === null ? (options.value('d') ?? database ?? environment.get('PGDATABASE') ?? user) : (url[5] ?? user),
+    database:
+      url === null ? (options.value('d') ?? database ?? environment.get('PGDATABASE') ?? user) : (url[5] ?? user),
     password: url?.[2] ?? environment.get('PGPASSWORD') ?? '',
   };
 }
@@ -74,7 +78,8 @@ export const pgIsReady = defineTool({
       ? yield* withDeadline(process.system, timeoutMs, openConnection(process, found.address, Number(port)))
       : undefined;
     const shown = options.value('h') === undefined ? '/var/run/postgresql' : host;
-    if (!options.has('q')) yield* process.print(`${shown}:${port} - ${opened?.ok === true ? 'accepting connections' : 'no response'}\n`);
+    if (!options.has('q'))
+      yield* process.print(`${shown}:${port} - ${opened?.ok === true ? 'accepting connections' : 'no response'}\n`);
     return opened?.ok === true ? 0 : 2;
   },
 });
@@ -102,7 +107,9 @@ export const psql = defineTool({
     const found = yield* resolveHost(process, target.host);
     const isLocal = target.host === 'localhost' && options.value('h') === undefined;
     if (!found.ok) {
-      yield* process.complain(`psql: error: could not translate host name "${target.host}" to address: Name or service not known\n`);
+      yield* process.complain(
+        `psql: error: could not translate host name "${target.host}" to address: Name or service not known\n`,
+      );
       return 2;
     }
     const opened = yield* openConnection(process, found.address, Number(target.port));
@@ -126,7 +133,8 @@ export const psql = defineTool({
       return 2;
     }
     const commands = options.has('l') ? ['\\l'] : options.values('c');
-    if (commands.length === 0) return yield* session.converse(target.database, options.value('f'), variables.includes(STOP_OPTION));
+    if (commands.length === 0)
+      return yield* session.converse(target.database, options.value('f'), variables.includes(STOP_OPTION));
     let isOk = true;
     for (const command of commands) isOk = yield* session.run(command);
     return Number(!isOk);
@@ -190,11 +198,17 @@ class PsqlSession {
       else if (type === 'D') rows.push(cellsOf(body));
       else if (type === 'C') {
         const tag = body.slice(0, -1);
-        const table = { columns: columns.map(({ name }) => name), numeric: columns.map(({ isNumber }) => isNumber), rows };
+        const table = {
+          columns: columns.map(({ name }) => name),
+          numeric: columns.map(({ isNumber }) => isNumber),
+          rows,
+        };
         if (query.startsWith('\\d') && columns.length > 0 && rows.length === 0)
           yield* this.#process.complain('Did not find any relations.\n');
-        else if (columns.length > 0) yield* this.#process.print(psqlTable({ ...table, ...describedTable(query, tag) }, this.#style));
-        if (columns.length === 0 || /^(?:INSERT|UPDATE|DELETE)/.test(tag)) yield* this.#process.print(tag === '' ? '' : `${tag}\n`);
+        else if (columns.length > 0)
+          yield* this.#process.print(psqlTable({ ...table, ...describedTable(query, tag) }, this.#style));
+        if (columns.length === 0 || /^(?:INSERT|UPDATE|DELETE)/.test(tag))
+          yield* this.#process.print(tag === '' ? '' : `${tag}\n`);
         if (query.startsWith('\\d') && tag === '')
           yield* this.#process.complain(`Did not find any relation named "${query.split(/\s+/)[1]}".\n`);
         columns = [];
@@ -216,7 +230,10 @@ function problemText(body: Bytes, query: Bytes): Bytes {
   if (place !== undefined) {
     const before = query.slice(0, Number(place) - 1).split('\n');
     const head = `LINE ${before.length}: `;
-    lines.push(head + (query.split('\n')[before.length - 1] ?? ''), `${' '.repeat(head.length + (before.at(-1)?.length ?? 0))}^`);
+    lines.push(
+      head + (query.split('\n')[before.length - 1] ?? ''),
+      `${' '.repeat(head.length + (before.at(-1)?.length ?? 0))}^`,
+    );
   }
   if (detail !== undefined) lines.push(`DETAIL:  ${detail}`);
   if (hint !== undefined) lines.push(`HINT:  ${hint}`);
@@ -250,7 +267,10 @@ function columnsOf(body: Bytes): readonly PsqlColumn[] {
   const columns: PsqlColumn[] = [];
   for (let at = 2; at < body.length;) {
     const end = body.indexOf('\0', at);
-    columns.push({ name: body.slice(at, end), isNumber: NUMBER_TYPES.has(numberOf(body.slice(end + 7, end + 11), 'big')) });
+    columns.push({
+      name: body.slice(at, end),
+      isNumber: NUMBER_TYPES.has(numberOf(body.slice(end + 7, end + 11), 'big')),
+    });
     at = end + 19;
   }
   return columns;

@@ -49,7 +49,10 @@ export function* realDownload(process: Process, wanted: WantedPage): Task<RealRe
     return undefined;
   }
   if (hasBody || !/^(?:GET|HEAD)$/.test(method)) {
-    yield* note(process, `Nothing was sent to the real ${url.host}: only a GET without a body can leave your computer.`);
+    yield* note(
+      process,
+      `Nothing was sent to the real ${url.host}: only a GET without a body can leave your computer.`,
+    );
     return undefined;
   }
   const received = yield* download(process, { url: address });
@@ -60,7 +63,10 @@ export function* realDownload(process: Process, wanted: WantedPage): Task<RealRe
   }
   const ignored = [...wanted.ignored, ...(url.user === '' ? [] : ['the login in the URL'])];
   if (ignored.length > 0)
-    yield* note(process, `A download sends only the address, and no headers or credentials of yours. Ignored: ${ignored.join(', ')}.`);
+    yield* note(
+      process,
+      `A download sends only the address, and no headers or credentials of yours. Ignored: ${ignored.join(', ')}.`,
+    );
   if (!isRedirected(url, result)) return responseOf(result, method);
   // Simplified: the host has followed all redirects, so they appear as one.
   if (wanted.followsRedirects) return { ...responseOf(result, method), redirectedTo: toBytes(result.url) };
@@ -78,7 +84,9 @@ export function* needsDownload(process: Process, url: Url): Task<boolean> {
 /** Names the way to a real file on a node. Without `response`, the host did not resolve. */
 export function* explainOnNode(process: Process, url: Url, response?: ClientResponse): Task<void> {
   const isMissing =
-    response === undefined ? url.scheme === 'https' && !LOCAL_NAME.test(url.host) : response.reason === NOT_IN_SIMULATED_INTERNET;
+    response === undefined
+      ? url.scheme === 'https' && !LOCAL_NAME.test(url.host)
+      : response.reason === NOT_IN_SIMULATED_INTERNET;
   if (isMissing && process.system.network.layout !== undefined) yield* note(process, ONLY_THE_COMPUTER);
 }
 
@@ -96,10 +104,19 @@ function isRedirected(asked: Url, { url }: Downloaded): boolean {
   return last.host !== asked.host || (pathOf(last) !== pathOf(asked) && !/[^\w/.~+-]|\/\./.test(pathOf(asked)));
 }
 
-/** Simplified: HEAD is a GET whose body is dropped. The host has joined the chunks, so the headers about them are replaced. */
-function responseOf({ status, headers: given, body }: Pick<Downloaded, 'status' | 'headers' | 'body'>, method: Bytes): ClientResponse {
+/**
+ * Simplified: HEAD is a GET whose body is dropped. The host has joined the chunks, so the headers about them are
+ * replaced.
+ */
+function responseOf(
+  { status, headers: given, body }: Pick<Downloaded, 'status' | 'headers' | 'body'>,
+  method: Bytes,
+): ClientResponse {
   const kept = Object.entries(given).filter(([name]) => !/^(?:content-length|transfer-encoding)$/.test(name));
-  const headers: Headers = [...kept.map(([name, value]) => [name, toBytes(value)] as const), ['content-length', String(body.length)]];
+  const headers: Headers = [
+    ...kept.map(([name, value]) => [name, toBytes(value)] as const),
+    ['content-length', String(body.length)],
+  ];
   const reason = reasonOf(status);
   const head = formatHead(`HTTP/1.1 ${status} ${reason}`, headers);
   return { version: '1.1', status, reason, headers, head, body: method === 'HEAD' ? '' : body, isComplete: true };

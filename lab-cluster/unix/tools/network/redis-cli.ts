@@ -22,10 +22,17 @@ export const redisCli = defineTool({
       return 0;
     }
     const long = { pass: 'a', raw: 'R', 'no-raw': 'F', 'no-auth-warning': 'w', scan: 'S' };
-    const options = parseOptions(process.argv, { letters: 'h:p:a:n:u:r:i:RFwSxe', ignored: 'enux', long, stopsAtOperand: true });
+    const options = parseOptions(process.argv, {
+      letters: 'h:p:a:n:u:r:i:RFwSxe',
+      ignored: 'enux',
+      long,
+      stopsAtOperand: true,
+    });
     yield* noteIgnored(process, options.ignored);
     if (options.has('a') && !options.has('w')) {
-      yield* process.complain("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n");
+      yield* process.complain(
+        "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+      );
     }
     const host = options.value('h') ?? '127.0.0.1';
     const port = Number(options.value('p') ?? DEFAULT_PORT);
@@ -34,7 +41,8 @@ export const redisCli = defineTool({
       return 1;
     }
     // As C does, a text that is no number counts as 0.
-    const numberOf = (letter: string, unset: number): number => leadingNumber(options.value(letter) ?? String(unset)) ?? 0;
+    const numberOf = (letter: string, unset: number): number =>
+      leadingNumber(options.value(letter) ?? String(unset)) ?? 0;
     const [rounds, pauseS] = [numberOf('r', 1), numberOf('i', 0)];
     const found = yield* resolveHost(process, host);
     const opened = found.ok ? yield* openConnection(process, found.address, port) : undefined;

@@ -13,7 +13,11 @@ interface RelayOptions {
 }
 
 /** Returns when the other side has ended. */
-export function* relay(process: Process, connection: Connection, { onInputEnd, idleMs, keepsOutput }: RelayOptions = {}): Task<void> {
+export function* relay(
+  process: Process,
+  connection: Connection,
+  { onInputEnd, idleMs, keepsOutput }: RelayOptions = {},
+): Task<void> {
   let idle: Timer | undefined;
   const restartIdleTime = (): void => {
     idle?.cancel();

@@ -9,7 +9,9 @@ interface Shown {
   readonly showsPrograms: boolean;
 }
 
-/** `-tlnp`: TCP, listening, numbers, programs. Simplified: the other sockets are only UDP ports that wait for clients. */
+/**
+ * `-tlnp`: TCP, listening, numbers, programs. Simplified: the other sockets are only UDP ports that wait for clients.
+ */
 function chosen({ argv, system }: Process): Shown {
   const letters = argv
     .slice(1)
@@ -81,7 +83,8 @@ function summary(sockets: readonly SocketFacts[]): Bytes {
   const udp = sockets.filter(({ state }) => state === 'UNCONN').length;
   const count = sockets.length - udp;
   const open = sockets.filter(({ state }) => state === 'ESTABLISHED').length;
-  const row = (name: string, total: number): string => `${name.padEnd(10)}${String(total).padEnd(10)}${String(total).padEnd(10)}0\n`;
+  const row = (name: string, total: number): string =>
+    `${name.padEnd(10)}${String(total).padEnd(10)}${String(total).padEnd(10)}0\n`;
   return (
     `Total: ${count + udp}\nTCP:   ${count} (estab ${open}, closed 0, orphaned 0, timewait 0)\n\n` +
     `Transport Total     IP        IPv6\n${row('RAW', 0)}${row('UDP', udp)}${row('TCP', count)}${row('INET', count + udp)}${row('FRAG', 0)}\n`

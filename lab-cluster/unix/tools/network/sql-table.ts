@@ -19,10 +19,16 @@ export interface SqlTable {
   readonly footer?: Bytes;
 }
 
-export function psqlTable({ columns, numeric, rows, title, footer }: SqlTable, { isBare, isAligned }: TableStyle): Bytes {
+export function psqlTable(
+  { columns, numeric, rows, title, footer }: SqlTable,
+  { isBare, isAligned }: TableStyle,
+): Bytes {
   const count = isBare ? '' : (footer ?? `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`);
   if (!isAligned)
-    return [...(isBare ? [] : [columns]), ...rows].map((row) => `${row.map((cell) => cell ?? '').join('|')}\n`).join('') + count;
+    return (
+      [...(isBare ? [] : [columns]), ...rows].map((row) => `${row.map((cell) => cell ?? '').join('|')}\n`).join('') +
+      count
+    );
   const widths = widthsOf(columns, rows, '');
   const line = (row: readonly (Bytes | null)[]): Bytes =>
     row
@@ -34,7 +40,8 @@ export function psqlTable({ columns, numeric, rows, title, footer }: SqlTable, {
       .join('|');
   const head = columns.map((name, index) => ` ${centered(name, widths[index] ?? 0)} `).join('|');
   const rule = widths.map((width) => '-'.repeat(width + 2)).join('+');
-  const above = title === undefined ? [] : [' '.repeat(Math.max(0, Math.floor((rule.length - title.length) / 2))) + title];
+  const above =
+    title === undefined ? [] : [' '.repeat(Math.max(0, Math.floor((rule.length - title.length) / 2))) + title];
   return `${[...above, ...(isBare ? [] : [head, rule]), ...rows.map(line)].join('\n')}\n${count}\n`;
 }
 
@@ -49,7 +56,9 @@ export function mysqlTable({ columns, numeric, rows }: SqlTable): Bytes {
 }
 
 function widthsOf(columns: readonly Bytes[], rows: Rows, nothing: Bytes): readonly number[] {
-  return columns.map((name, index) => rows.reduce((most, row) => Math.max(most, (row[index] ?? nothing).length), name.length));
+  return columns.map((name, index) =>
+    rows.reduce((most, row) => Math.max(most, (row[index] ?? nothing).length), name.length),
+  );
 }
 
 function centered(text: Bytes, width: number): Bytes {

@@ -17,7 +17,8 @@ const run = textTool({
     const found = yield* resolveHost(io.process, host);
     if (!found.ok) throw new ToolFailure(`bad address '${host}'`);
     const opened = yield* openConnection(io.process, found.address, Number(port ?? DEFAULT_PORT));
-    if (!opened.ok) throw new ToolFailure(`can't connect to remote host (${found.address}): ${errorText(opened.error)}`);
+    if (!opened.ok)
+      throw new ToolFailure(`can't connect to remote host (${found.address}): ${errorText(opened.error)}`);
     yield* io.process.print(`Connected to ${host}\n`);
     let hasEnded = false;
     yield* relay(io.process, opened.value.connection, { onInputEnd: () => (hasEnded = true) });

@@ -30,7 +30,8 @@ export function wgetRequest(url: Url, options: Options, agent: Bytes): ClientReq
     const colon = line.indexOf(':');
     return [line.slice(0, colon), line.slice(colon + 1).trim()];
   });
-  const unlessGiven = (name: Bytes, value: Bytes): Headers => (headerOf(given, name.toLowerCase()) === undefined ? [[name, value]] : []);
+  const unlessGiven = (name: Bytes, value: Bytes): Headers =>
+    headerOf(given, name.toLowerCase()) === undefined ? [[name, value]] : [];
   const headers: Headers = [
     ...unlessGiven('Host', url.authority),
     ...unlessGiven('User-Agent', options.value('U') ?? agent),
@@ -39,7 +40,10 @@ export function wgetRequest(url: Url, options: Options, agent: Bytes): ClientReq
     ...given,
   ];
   if (data === undefined) return { method: options.has('s') ? 'HEAD' : 'GET', target: url.target, headers };
-  const aboutBody: Headers = [...unlessGiven('Content-Type', 'application/x-www-form-urlencoded'), ['Content-Length', String(data.length)]];
+  const aboutBody: Headers = [
+    ...unlessGiven('Content-Type', 'application/x-www-form-urlencoded'),
+    ['Content-Length', String(data.length)],
+  ];
   return { method: 'POST', target: url.target, headers: [...headers, ...aboutBody], body: data };
 }
 

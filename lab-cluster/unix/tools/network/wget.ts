@@ -42,8 +42,8 @@ export const wget = defineTool({
 });
 
 /**
- * Simplified: the user's computer has both versions. Lessons rely on busybox's, which gives up after one timeout. Tutorials assume
- * GNU's for downloads, and use its options.
+ * Simplified: the user's computer has both versions. Lessons rely on busybox's, which gives up after one timeout.
+ * Tutorials assume GNU's for downloads, and use its options.
  */
 function* expectsGnu(process: Process): Task<boolean> {
   if (process.system.network.download === undefined) return false;
@@ -103,12 +103,16 @@ class Download {
     if (opened === undefined) throw new ToolFailure('download timed out');
     if (!opened.ok) throw new ToolFailure(`can't connect to remote host (${address}): ${errorText(opened.error)}`);
     const { connection, close } = opened.value;
-    if (url.scheme === 'https' && !(yield* startTls(connection))) throw new ToolFailure('error getting response: Connection reset by peer');
+    if (url.scheme === 'https' && !(yield* startTls(connection)))
+      throw new ToolFailure('error getting response: Connection reset by peer');
     const request = wgetRequest(url, this.#options, 'Wget');
     const reply = yield* withDeadline(process.system, timeoutMs, exchange(connection, request));
     close();
     if (reply === undefined) throw new ToolFailure('download timed out');
-    if (!reply.ok) throw new ToolFailure(reply.why === 'empty' ? 'error getting response' : 'error getting response: Invalid argument');
+    if (!reply.ok)
+      throw new ToolFailure(
+        reply.why === 'empty' ? 'error getting response' : 'error getting response: Invalid argument',
+      );
     const lines = reply.response.head.trimEnd().split(/\r?\n/);
     if (this.#options.has('S')) yield* process.complain(lines.map((line) => `  ${line}\n`).join(''));
     return reply.response;
@@ -124,7 +128,8 @@ class Download {
     yield* this.#note(`${shown}\n`);
     if (path === '-') this.#io.print(body);
     else {
-      if (this.#options.value('O') === undefined && files.facts(path).ok) throw new ToolFailure(`can't open '${path}': File exists`);
+      if (this.#options.value('O') === undefined && files.facts(path).ok)
+        throw new ToolFailure(`can't open '${path}': File exists`);
       const written = files.writeFile(path, body);
       if (!written.ok) throw new ToolFailure(`can't open '${path}': ${errorText(written.error)}`);
     }

@@ -29,7 +29,14 @@ export const expr = defineTool({
 });
 
 /** The operators by precedence, the weakest first. */
-const levels: readonly (readonly Bytes[])[] = [['|'], ['&'], ['<', '<=', '=', '==', '!=', '>=', '>'], ['+', '-'], ['*', '/', '%'], [':']];
+const levels: readonly (readonly Bytes[])[] = [
+  ['|'],
+  ['&'],
+  ['<', '<=', '=', '==', '!=', '>=', '>'],
+  ['+', '-'],
+  ['*', '/', '%'],
+  [':'],
+];
 
 class Expression {
   readonly #words: readonly Bytes[];
@@ -92,7 +99,9 @@ class Expression {
   #next(): Bytes {
     const word = this.#words[this.#at];
     if (word === undefined)
-      throw new ToolFailure(this.#isGnu ? `syntax error: missing argument after '${this.#words.at(-1)}'` : 'syntax error');
+      throw new ToolFailure(
+        this.#isGnu ? `syntax error: missing argument after '${this.#words.at(-1)}'` : 'syntax error',
+      );
     this.#at += 1;
     return word;
   }

@@ -45,7 +45,8 @@ export const numfmt = defineTool({
 function convertLine(line: Bytes, options: Options): Bytes {
   const delimiter = options.value('d');
   const wanted = options.value('F') ?? '1';
-  const isWanted = (field: number): boolean => wanted === '-' || wanted.split(',').some((part) => Number(part) === field);
+  const isWanted = (field: number): boolean =>
+    wanted === '-' || wanted.split(',').some((part) => Number(part) === field);
   let field = 0;
   if (delimiter !== undefined)
     return line
@@ -68,7 +69,8 @@ function convert(text: Bytes, options: Options): Bytes {
 
 function parse(text: Bytes, from: Bytes): number {
   const [, number, unit = '', binary = ''] = /^(-?\d+(?:\.\d+)?)([KkMGTPE]?)(i?)$/.exec(text) ?? [];
-  if (number === undefined) throw new ToolFailure(/^-?\d/.test(text) ? `invalid suffix in input: '${text}'` : `invalid number: '${text}'`);
+  if (number === undefined)
+    throw new ToolFailure(/^-?\d/.test(text) ? `invalid suffix in input: '${text}'` : `invalid number: '${text}'`);
   if (unit === '') return Number(number);
   if (from === 'none') throw new ToolFailure(`rejecting suffix in input: '${text}' (consider using --from)`);
   const isBinary = from === 'iec' || from === 'iec-i' || (from === 'auto' && binary === 'i');
@@ -82,7 +84,8 @@ function print(value: number, to: Bytes, rounding: Bytes): Bytes {
   let size = Math.abs(value);
   let unit = 0;
   for (; size >= base && unit < UNITS.length - 1; unit++) size /= base;
-  const round = rounding === 'down' || rounding === 'towards-zero' ? Math.floor : rounding === 'nearest' ? Math.round : Math.ceil;
+  const round =
+    rounding === 'down' || rounding === 'towards-zero' ? Math.floor : rounding === 'nearest' ? Math.round : Math.ceil;
   const name = `${UNITS[unit]}${to === 'iec-i' && unit > 0 ? 'i' : ''}`;
   const sign = value < 0 ? '-' : '';
   if (unit === 0) return `${sign}${round(size)}`;

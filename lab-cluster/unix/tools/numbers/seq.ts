@@ -52,7 +52,8 @@ function checkOperands(operands: readonly Bytes[]): void {
   const wrong = operands.find((text) => text.trim() === '' || Number.isNaN(Number(text)));
   if (operands[3] !== undefined) throw new UsageFailure(`extra operand '${operands[3]}'`);
   if (wrong !== undefined) throw new UsageFailure(`invalid floating point argument: '${wrong}'`);
-  if (operands.length === 3 && Number(operands[1]) === 0) throw new UsageFailure(`invalid Zero increment value: '${operands[1]}'`);
+  if (operands.length === 3 && Number(operands[1]) === 0)
+    throw new UsageFailure(`invalid Zero increment value: '${operands[1]}'`);
 }
 
 function padZeros(text: string, width: number): string {

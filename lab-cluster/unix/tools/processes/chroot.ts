@@ -17,7 +17,8 @@ export const chroot = defineTool({
     *run(io, { operands: [root, ...argv] }) {
       if (root === undefined) throw new ToolFailure('missing operand', OWN_ERROR);
       const changed = io.process.changeRoot(root);
-      if (!changed.ok) throw new ToolFailure(`can't change root directory to '${root}': ${errorText(changed.error)}`, OWN_ERROR);
+      if (!changed.ok)
+        throw new ToolFailure(`can't change root directory to '${root}': ${errorText(changed.error)}`, OWN_ERROR);
       return yield* become(io, argv.length > 0 ? argv : ['/bin/sh', '-i']);
     },
   }),

@@ -19,7 +19,10 @@ export const crontab = defineTool({
         else yield* io.complain(`can't open '${name}': No such file or directory`);
         return 1;
       }
-      throw limitError('cron in containers. A CronJob of the cluster runs commands at a time', (message) => new ToolFailure(message));
+      throw limitError(
+        'cron in containers. A CronJob of the cluster runs commands at a time',
+        (message) => new ToolFailure(message),
+      );
     },
   }),
 });

@@ -18,7 +18,8 @@ export const kill = defineTool({
     *run(io, { operands }) {
       const words = [...operands];
       if (words[0] === '-l') {
-        for (const [name, number] of Object.entries(signalNumbers)) io.print(`${String(number).padStart(2)}) ${name}\n`);
+        for (const [name, number] of Object.entries(signalNumbers))
+          io.print(`${String(number).padStart(2)}) ${name}\n`);
         return 0;
       }
       const isQuiet = words[0] === '-q' && words.shift() !== undefined;
@@ -27,7 +28,8 @@ export const kill = defineTool({
       if (words.length === 0) throw new ToolFailure('you need to specify whom to kill');
       let exitCode = 0;
       for (const word of words) {
-        const isDone = io.name === 'killall' ? yield* killNamed(io, word, signal, isQuiet) : yield* killPid(io, word, signal);
+        const isDone =
+          io.name === 'killall' ? yield* killNamed(io, word, signal, isQuiet) : yield* killPid(io, word, signal);
         if (!isDone) exitCode = 1;
       }
       return exitCode;
@@ -55,7 +57,9 @@ function* killPid(io: ToolIo, text: Bytes, signal: Signal | 0): Task<boolean> {
 }
 
 function* killNamed(io: ToolIo, name: Bytes, signal: Signal | 0, isQuiet: boolean): Task<boolean> {
-  const found: readonly ProcessFacts[] = processesNamed(io.process.system, name).filter(({ pid }) => pid !== io.process.pid);
+  const found: readonly ProcessFacts[] = processesNamed(io.process.system, name).filter(
+    ({ pid }) => pid !== io.process.pid,
+  );
   if (found.length === 0 && !isQuiet) yield* io.complain(`${name}: no process killed`);
   for (const { pid } of found) {
     const error = send(io, pid, signal);

@@ -29,7 +29,9 @@ export const pgrep = defineTool({
         if (pid === process.pid) return false;
         if (request.parent !== undefined && request.parent !== String(parentPid)) return false;
         if (request.user !== undefined && accounts.uid(request.user) !== uid) return false;
-        return isWanted(request.flags.has('f') ? commandLine(candidate) : programName(candidate)) !== request.flags.has('v');
+        return (
+          isWanted(request.flags.has('f') ? commandLine(candidate) : programName(candidate)) !== request.flags.has('v')
+        );
       });
       if (request.flags.has('n')) found = found.slice(-1);
       if (request.flags.has('o')) found = found.slice(0, 1);

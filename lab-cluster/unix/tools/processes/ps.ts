@@ -62,10 +62,14 @@ export const ps = defineTool({
               return index === columns.length - 1 ? String(cell) : String(cell).padEnd(width);
             })
             .join(' ');
-        io.print(`${line(columns.map((column) => (column.isNumber === true ? column.header.padEnd(column.width) : column.header)))}\n`);
+        io.print(
+          `${line(columns.map((column) => (column.isNumber === true ? column.header.padEnd(column.width) : column.header)))}\n`,
+        );
         const width = io.process.descriptors.get(1)?.terminal?.columns;
         for (const process of system.processes) {
-          io.print(`${line(columns.map((column) => column.value(process, accounts, system.clock.nowUs))).slice(0, width)}\n`);
+          io.print(
+            `${line(columns.map((column) => column.value(process, accounts, system.clock.nowUs))).slice(0, width)}\n`,
+          );
         }
         return 0;
       },

@@ -27,7 +27,9 @@ export const sessions = defineTool({
       if (io.name === 'who' && !io.isGnu) io.print('USER\t\tTTY\t\tIDLE\tTIME\t\t HOST\n');
       if (io.name === 'w') {
         const load = readLoad(files).slice(0, 3).join(', ');
-        io.print(` ${formatTime('%H:%M:%S', seconds)} up ${runningTime(files)},  0 user${io.isGnu ? '' : 's'},  load average: ${load}\n`);
+        io.print(
+          ` ${formatTime('%H:%M:%S', seconds)} up ${runningTime(files)},  0 user${io.isGnu ? '' : 's'},  load average: ${load}\n`,
+        );
         io.print('USER     TTY      FROM             LOGIN@   IDLE   JCPU   PCPU WHAT\n');
       }
       return 0;

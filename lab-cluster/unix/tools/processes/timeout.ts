@@ -27,7 +27,8 @@ export const timeout = defineTool({
       if (limit === undefined || argv.length === 0) throw new UsageFailure('');
       const signalName = options.value('s') ?? 'TERM';
       const signal = parseSignal(signalName);
-      if (signal === undefined || signal === 0) throw new (io.isGnu ? UsageFailure : ToolFailure)(`unknown signal '${signalName}'`);
+      if (signal === undefined || signal === 0)
+        throw new (io.isGnu ? UsageFailure : ToolFailure)(`unknown signal '${signalName}'`);
       const seconds = readSeconds(limit, io.isGnu);
       const killSeconds = readSeconds(options.value('k') ?? '0', io.isGnu);
       const { process } = io;

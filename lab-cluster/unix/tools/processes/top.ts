@@ -35,7 +35,9 @@ export const top = defineTool({
           const elapsedUs = Math.max(1, system.clock.nowUs - since);
           const { totalKb, freeKb, cachedKb } = readMemory(files);
           if (!options.has('b')) io.print('\x1b[H\x1b[J');
-          io.print(`Mem: ${totalKb - freeKb - cachedKb}K used, ${freeKb}K free, 0K shrd, 0K buff, ${cachedKb}K cached\n`);
+          io.print(
+            `Mem: ${totalKb - freeKb - cachedKb}K used, ${freeKb}K free, 0K shrd, 0K buff, ${cachedKb}K cached\n`,
+          );
           io.print(`${loadLines(system, before, elapsedUs)}Load average: ${readLoad(files).join(' ')}\n`);
           io.print('  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n');
           const used = (shown: ProcessFacts): number => shown.cpuUs - (before.get(shown.pid) ?? 0);

@@ -26,7 +26,9 @@ export const which = defineTool({
 
 function candidates({ environment }: Process, name: Bytes): readonly Bytes[] {
   if (name.includes('/')) return [name];
-  return (environment.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin').split(':').map((folder) => joinPath(folder || '.', name));
+  return (environment.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin')
+    .split(':')
+    .map((folder) => joinPath(folder || '.', name));
 }
 
 function isProgram({ files }: Process, path: Bytes): boolean {

@@ -90,7 +90,10 @@ class Runner {
     yield* this.#io.flush();
     // The commands do not take the rest of the input.
     const empty = process.files.open('/dev/null', { read: true });
-    const child = process.start(argv, this.#options.has('a') || !empty.ok ? {} : { descriptors: new Map([[0, empty.value]]) });
+    const child = process.start(
+      argv,
+      this.#options.has('a') || !empty.ok ? {} : { descriptors: new Map([[0, empty.value]]) },
+    );
     if (child.ok) {
       this.#running.push(child.value);
       return true;

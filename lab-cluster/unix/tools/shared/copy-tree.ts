@@ -111,7 +111,11 @@ function* copyFile(io: ToolIo, from: Bytes, to: Bytes, source: FileFacts, traits
   return true;
 }
 
-function keepFacts({ process: { files } }: ToolIo, path: Bytes, { uid, gid, mode, accessedAt, modifiedAt }: FileFacts): void {
+function keepFacts(
+  { process: { files } }: ToolIo,
+  path: Bytes,
+  { uid, gid, mode, accessedAt, modifiedAt }: FileFacts,
+): void {
   files.changeOwner(path, { uid, gid });
   files.changeMode(path, mode);
   files.changeTimes(path, { accessedAt, modifiedAt });

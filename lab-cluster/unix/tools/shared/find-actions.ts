@@ -81,7 +81,8 @@ function createExec(io: ToolIo, name: Bytes, next: () => Bytes): Action {
   let end = next();
   for (; end !== ';' && !(end === '+' && command.at(-1) === '{}'); end = next()) command.push(end);
   if (command.length === 0) throw new ToolFailure(`${name} requires an argument`);
-  const targetOf = (path: Bytes): Target => (name === '-execdir' ? inOwnFolder(io, path) : { folder: io.process.folder, path });
+  const targetOf = (path: Bytes): Target =>
+    name === '-execdir' ? inOwnFolder(io, path) : { folder: io.process.folder, path };
   if (end === ';') {
     return {
       *step(found) {

@@ -11,7 +11,14 @@ import { changedMode } from './mode-text.ts';
 
 type Test = (found: Found) => boolean;
 
-const TYPES: Readonly<Record<string, FileFacts['type']>> = { f: 'file', d: 'folder', l: 'link', c: 'device', p: 'pipe', s: 'socket' };
+const TYPES: Readonly<Record<string, FileFacts['type']>> = {
+  f: 'file',
+  d: 'folder',
+  l: 'link',
+  c: 'device',
+  p: 'pipe',
+  s: 'socket',
+};
 const SIZE_UNITS: Readonly<Record<string, number>> = { c: 1, w: 2, b: 512, k: 1024, M: 1_048_576, G: 1_073_741_824 };
 const TIMES = { a: 'accessedAt', m: 'modifiedAt', c: 'changedAt' } as const;
 
@@ -31,7 +38,8 @@ function nameTest(name: Bytes, next: () => Bytes): Test | undefined {
   }
   const [, ignoresCase, what] = /^-(i?)(name|path|wholename)$/.exec(name) ?? [];
   if (what === undefined) return undefined;
-  const fold = (text: Bytes): Bytes => (ignoresCase === 'i' ? text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase()) : text);
+  const fold = (text: Bytes): Bytes =>
+    ignoresCase === 'i' ? text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase()) : text;
   const pattern = compilePattern(fold(next()));
   return (found) => matches(pattern, fold(what === 'name' ? found.name : found.path));
 }
@@ -56,7 +64,9 @@ function factsTest(io: ToolIo, name: Bytes, next: () => Bytes): Test | undefined
     case '-empty':
       return ({ facts, path }) => {
         const names = facts.type === 'folder' ? files.list(path) : undefined;
-        return names === undefined ? facts.type === 'file' && facts.sizeBytes === 0 : names.ok && names.value.length === 0;
+        return names === undefined
+          ? facts.type === 'file' && facts.sizeBytes === 0
+          : names.ok && names.value.length === 0;
       };
     case '-newer': {
       const reference = factsOf(io, next());
@@ -91,7 +101,8 @@ function factsTest(io: ToolIo, name: Bytes, next: () => Bytes): Test | undefined
 function timeTest(io: ToolIo, name: Bytes, field: 'accessedAt' | 'modifiedAt' | 'changedAt', text: Bytes): Test {
   const unitS = name.endsWith('min') ? 60 : 86_400;
   const [, sign = '', count] = /^([-+]?)(\d+)$/.exec(text) ?? [];
-  if (count === undefined) throw new ToolFailure(io.isGnu ? `invalid argument \`${text}' to \`${name}'` : `invalid number '${text}'`);
+  if (count === undefined)
+    throw new ToolFailure(io.isGnu ? `invalid argument \`${text}' to \`${name}'` : `invalid number '${text}'`);
   const { clock } = io.process.system;
   const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
   const isWanted = comparison(sign, Number(count));

@@ -5,7 +5,12 @@ import type { ToolIo } from '../../text/tool-io.ts';
 import { joinPath } from './paths.ts';
 
 /** Folders come before their content. Returns whether `act` was true for all. */
-export function* forTree(io: ToolIo, path: Bytes, isRecursive: boolean, act: (path: Bytes) => Task<boolean>): Task<boolean> {
+export function* forTree(
+  io: ToolIo,
+  path: Bytes,
+  isRecursive: boolean,
+  act: (path: Bytes) => Task<boolean>,
+): Task<boolean> {
   yield* io.process.work(1);
   let isDone = yield* act(path);
   if (!isRecursive) return isDone;

@@ -2,7 +2,14 @@
 import type { FileFacts, FileType } from '../../files/files.ts';
 import type { Bytes } from '../../program.ts';
 
-const TYPE_LETTERS: Readonly<Record<FileType, string>> = { file: '-', folder: 'd', link: 'l', device: 'c', pipe: 'p', socket: 's' };
+const TYPE_LETTERS: Readonly<Record<FileType, string>> = {
+  file: '-',
+  folder: 'd',
+  link: 'l',
+  device: 'c',
+  pipe: 'p',
+  socket: 's',
+};
 
 /** The bits of `st_mode` that say what a file is. */
 export const TYPE_BITS: Readonly<Record<FileType, number>> = {

@@ -102,13 +102,18 @@ class Packer {
 
   *#write(bytes: Bytes): Task<void> {
     if (this.#request.isCompressed) this.#parts.push(bytes);
-    else for (let at = 0; at < bytes.length; at += WRITTEN_AT_ONCE) yield* this.#request.write(bytes.slice(at, at + WRITTEN_AT_ONCE));
+    else
+      for (let at = 0; at < bytes.length; at += WRITTEN_AT_ONCE)
+        yield* this.#request.write(bytes.slice(at, at + WRITTEN_AT_ONCE));
   }
 
   #entry({ mode, uid, gid, modifiedAt }: FileFacts): TarEntry {
     const userName = this.#accounts.userName(uid);
     const groupName = this.#accounts.groupName(gid);
-    const names = { userName: userName === String(uid) ? '' : userName, groupName: groupName === String(gid) ? '' : groupName };
+    const names = {
+      userName: userName === String(uid) ? '' : userName,
+      groupName: groupName === String(gid) ? '' : groupName,
+    };
     return { name: '', type: 'file', mode, uid, gid, ...names, sizeBytes: 0, modifiedAt, target: '' };
   }
 

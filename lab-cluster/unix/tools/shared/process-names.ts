@@ -4,7 +4,9 @@ import { baseName } from './paths.ts';
 
 /** On one line, also if an argument has several. */
 export function commandLine(process: ProcessFacts): Bytes {
-  return process.state === 'zombie' ? `[${programName(process)}]` : (process.title ?? process.argv.join(' ')).replace(/[\0-\x1f]/g, ' ');
+  return process.state === 'zombie'
+    ? `[${programName(process)}]`
+    : (process.title ?? process.argv.join(' ')).replace(/[\0-\x1f]/g, ' ');
 }
 
 export function programName({ argv }: ProcessFacts): Bytes {
@@ -15,6 +17,9 @@ export function programName({ argv }: ProcessFacts): Bytes {
 export function processesNamed({ processes }: System, name: Bytes): readonly ProcessFacts[] {
   return processes.filter((process) => {
     const script = process.argv[1];
-    return programName(process) === baseName(name) || (script !== undefined && script.includes('/') && baseName(script) === name);
+    return (
+      programName(process) === baseName(name) ||
+      (script !== undefined && script.includes('/') && baseName(script) === name)
+    );
   });
 }

@@ -8,7 +8,8 @@ export function resolveNew(files: Files, path: Bytes): Attempt<Bytes> {
   const whole = files.resolve(path);
   if (whole.ok || whole.error !== 'ENOENT' || path === '') return whole;
   const link = files.readLink(path);
-  if (link.ok) return resolveNew(files, link.value.startsWith('/') ? link.value : joinPath(folderName(path), link.value));
+  if (link.ok)
+    return resolveNew(files, link.value.startsWith('/') ? link.value : joinPath(folderName(path), link.value));
   const folder = files.resolve(folderName(path));
   return folder.ok ? { ok: true, value: joinPath(folder.value, baseName(path)) } : folder;
 }

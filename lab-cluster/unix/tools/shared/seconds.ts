@@ -17,10 +17,13 @@ export function* sleepSeconds(process: Process, seconds: number): Task<void> {
   for (let left = seconds; left > 0; left -= MAX_SLEEP_S) yield* process.sleep(Math.min(left, MAX_SLEEP_S) * 1000);
 }
 
-/** Waits until the child ends, at most `seconds`. The process must handle CHLD, so that its end interrupts the sleep. */
+/**
+ * Waits until the child ends, at most `seconds`. The process must handle CHLD, so that its end interrupts the sleep.
+ */
 export function* endsWithin(process: Process, child: Child, seconds: number): Task<boolean> {
   const { clock } = process.system;
   const endUs = clock.nowUs + seconds * 1_000_000;
-  while (child.isRunning && clock.nowUs < endUs) yield* sleepSeconds(process, Math.min(MAX_SLEEP_S, (endUs - clock.nowUs) / 1_000_000));
+  while (child.isRunning && clock.nowUs < endUs)
+    yield* sleepSeconds(process, Math.min(MAX_SLEEP_S, (endUs - clock.nowUs) / 1_000_000));
   return !child.isRunning;
 }

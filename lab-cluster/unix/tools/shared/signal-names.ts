@@ -6,5 +6,7 @@ import { signalNumbers } from '../../system/signals.ts';
 export function parseSignal(text: Bytes): Signal | 0 | undefined {
   if (text === '0') return 0;
   const name = text.toUpperCase().replace(/^SIG/, '');
-  return (Object.keys(signalNumbers) as Signal[]).find((signal) => signal === name || String(signalNumbers[signal]) === text);
+  return (Object.keys(signalNumbers) as Signal[]).find(
+    (signal) => signal === name || String(signalNumbers[signal]) === text,
+  );
 }

@@ -11,7 +11,10 @@ export interface Target {
   readonly to: Bytes;
 }
 
-/** The last operand is the target, or the folder of all targets. `-t` names the folder, `-T` says that the target is none. */
+/**
+ * The last operand is the target, or the folder of all targets. `-t` names the folder, `-T` says that the target is
+ * none.
+ */
 export function findTargets({ process: { files }, isGnu }: ToolIo, options: Options): readonly Target[] {
   const given = options.value('t');
   const sources = given === undefined ? options.operands.slice(0, -1) : options.operands;

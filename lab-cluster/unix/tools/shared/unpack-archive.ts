@@ -51,7 +51,8 @@ export function* unpackArchive(io: ToolIo, input: OpenFile, request: UnpackReque
     const content = yield* reader.content(entry.sizeBytes);
     if (content === undefined) throw new ToolFailure('short read');
     if (!isWanted(entry.name, request, found)) continue;
-    if (request.isVerbose || request.isList) io.print(`${request.isList && request.isVerbose ? describe(entry) : entry.name}\n`);
+    if (request.isVerbose || request.isList)
+      io.print(`${request.isList && request.isVerbose ? describe(entry) : entry.name}\n`);
     if (request.isList) continue;
     if (request.toOutput) io.print(content);
     else if (entry.type === 'folder') folders.push(entry);
@@ -85,7 +86,8 @@ function* openArchive(io: ToolIo, input: OpenFile): Task<() => Task<Bytes>> {
         const part = parts.next();
         if (part.done === true) return '';
         leftBytes -= part.value.length;
-        if (leftBytes < 0) throw limitError(`archives that unpack to more than ${megabytes} MB`, (message) => new ToolFailure(message));
+        if (leftBytes < 0)
+          throw limitError(`archives that unpack to more than ${megabytes} MB`, (message) => new ToolFailure(message));
         yield* io.process.work(1 + (part.value.length >> 8));
         if (part.value !== '') return part.value;
       }
@@ -99,7 +101,9 @@ function isWanted(name: Bytes, { wanted, excluded }: UnpackRequest, found: Set<B
   const plain = name.replace(/(?<=.)(?<!.\/)\/+$/, '');
   if (excluded.some((pattern) => matches(compilePattern(pattern), plain))) return false;
   if (wanted.length === 0) return true;
-  const match = wanted.find((path) => plain === path || plain.startsWith(`${path}/`) || matches(compilePattern(path), plain));
+  const match = wanted.find(
+    (path) => plain === path || plain.startsWith(`${path}/`) || matches(compilePattern(path), plain),
+  );
   if (match !== undefined) found.add(match);
   return match !== undefined;
 }
@@ -129,23 +133,37 @@ function createEntry(io: ToolIo, entry: TarEntry, content: Bytes, request: Unpac
   const old = files.linkFacts(path);
   if (entry.type === 'folder' && old.ok && old.value.type === 'folder') return;
   if (old.ok && (entry.type === 'folder' || request.keepsExisting)) {
-    throw new ToolFailure(`can't ${entry.type === 'folder' ? 'create directory' : 'open'} '${entry.name.replace(/\/$/, '')}': File exists`);
+    throw new ToolFailure(
+      `can't ${entry.type === 'folder' ? 'create directory' : 'open'} '${entry.name.replace(/\/$/, '')}': File exists`,
+    );
   }
   makeParents(files, path);
   if (old.ok) files.remove(path);
   const made = createNew(io, path, entry, content, request);
   if (!made.ok)
-    throw new ToolFailure(`can't create ${entry.type === 'folder' ? 'directory' : 'file'} '${entry.name}': ${errorText(made.error)}`);
+    throw new ToolFailure(
+      `can't create ${entry.type === 'folder' ? 'directory' : 'file'} '${entry.name}': ${errorText(made.error)}`,
+    );
   restoreFacts(io, path, entry, request);
 }
 
-/** Simplified: a real tar follows a link that was there before. Here, an earlier archive cannot prepare a way out for the next. */
-function requireInside({ process: { files } }: ToolIo, path: Bytes, { name }: TarEntry, { folder }: UnpackRequest): void {
+/**
+ * Simplified: a real tar follows a link that was there before. Here, an earlier archive cannot prepare a way out for
+ * the next.
+ */
+function requireInside(
+  { process: { files } }: ToolIo,
+  path: Bytes,
+  { name }: TarEntry,
+  { folder }: UnpackRequest,
+): void {
   let existing = path;
   while (!files.linkFacts(existing).ok && existing !== folderName(existing)) existing = folderName(existing);
   const [real, top] = [files.resolve(existing), files.resolve(folder)];
   if (real.ok && top.ok && !joinPath(real.value, '').startsWith(joinPath(top.value, '')))
-    throw new ToolFailure(`can't extract '${name}': a link leads out of '${folder}', and kubelab unpacks only inside the folder`);
+    throw new ToolFailure(
+      `can't extract '${name}': a link leads out of '${folder}', and kubelab unpacks only inside the folder`,
+    );
 }
 
 function createNew(io: ToolIo, path: Bytes, entry: TarEntry, content: Bytes, request: UnpackRequest): Attempt<void> {
@@ -163,5 +181,6 @@ function restoreFacts(io: ToolIo, path: Bytes, entry: TarEntry, request: UnpackR
   if (target === 'file') requireInside(io, path, entry, request);
   if (request.keepsOwner) files.changeOwner(path, { uid: entry.uid, gid: entry.gid }, target);
   if (target === 'file') files.changeMode(path, entry.mode);
-  if (request.keepsTimes) files.changeTimes(path, { accessedAt: entry.modifiedAt, modifiedAt: entry.modifiedAt }, target);
+  if (request.keepsTimes)
+    files.changeTimes(path, { accessedAt: entry.modifiedAt, modifiedAt: entry.modifiedAt }, target);
 }

@@ -19,7 +19,8 @@ export const busybox = defineTool({
       if (name === '--list') io.print(names.map((tool) => `${tool}\n`).join(''));
       else if (name === undefined || name === '--help')
         io.print(`BusyBox v1.35.0 multi-call binary.\n\nFunctions:\n\t${names.join(', ')}\n`);
-      else if (FOLDERS.some((folder) => io.process.files.facts(`${folder}/${name}`).ok)) return yield* become(io, operands);
+      else if (FOLDERS.some((folder) => io.process.files.facts(`${folder}/${name}`).ok))
+        return yield* become(io, operands);
       else {
         yield* io.process.complain(`${name}: applet not found\n`);
         return 127;

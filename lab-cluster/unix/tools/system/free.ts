@@ -17,13 +17,18 @@ export const free = defineTool({
       const { totalKb, freeKb, availableKb, cachedKb, swapKb } = readMemory(io.process.files);
       const unit = options.has('b') ? 1 : options.has('m') ? 1_048_576 : options.has('g') ? 1_073_741_824 : 1024;
       const size = (kilobytes: number): string =>
-        options.has('h') ? (io.isGnu ? binarySize(kilobytes) : humanSize(kilobytes * 1024)) : String(Math.floor((kilobytes * 1024) / unit));
+        options.has('h')
+          ? io.isGnu
+            ? binarySize(kilobytes)
+            : humanSize(kilobytes * 1024)
+          : String(Math.floor((kilobytes * 1024) / unit));
       const row = (name: string, cells: readonly (string | number)[]): string =>
         `${name.padEnd(io.isGnu ? 8 : 7)}${cells.map((cell) => String(cell).padStart(12)).join('')}\n`;
       io.print(row('', ['total', 'used', 'free', 'shared', 'buff/cache', 'available']));
       io.print(row('Mem:', [totalKb, totalKb - freeKb - cachedKb, freeKb, 0, cachedKb, availableKb].map(size)));
       io.print(row('Swap:', [swapKb, 0, swapKb].map(size)));
-      if (options.has('t')) io.print(row('Total:', [totalKb + swapKb, totalKb - freeKb - cachedKb, freeKb + swapKb].map(size)));
+      if (options.has('t'))
+        io.print(row('Total:', [totalKb + swapKb, totalKb - freeKb - cachedKb, freeKb + swapKb].map(size)));
       return 0;
     },
   }),

@@ -32,7 +32,10 @@ export const hostname = defineTool({
       const whole = names?.find((name) => name.startsWith(`${system.hostname}.`)) ?? system.hostname;
       const dot = whole.indexOf('.');
       if (options.has('d')) io.print(dot < 0 ? '\n' : `${whole.slice(dot + 1)}\n`);
-      else io.print(`${options.has('f') ? whole : options.has('s') ? system.hostname.replace(/\..*/, '') : system.hostname}\n`);
+      else
+        io.print(
+          `${options.has('f') ? whole : options.has('s') ? system.hostname.replace(/\..*/, '') : system.hostname}\n`,
+        );
       return 0;
     },
   }),

@@ -25,7 +25,9 @@ export const id = defineTool({
         const shown = io.isGnu ? groups : user.groups;
         const list = shown.map((gid) => named(gid, accounts.groupName(gid))).join(',');
         const rest = shown.length === 0 ? '' : ` groups=${list}`;
-        io.print(`uid=${named(user.uid, accounts.userName(user.uid))} gid=${named(user.gid, accounts.groupName(user.gid))}${rest}\n`);
+        io.print(
+          `uid=${named(user.uid, accounts.userName(user.uid))} gid=${named(user.gid, accounts.groupName(user.gid))}${rest}\n`,
+        );
       }
       return 0;
     },
@@ -55,7 +57,9 @@ export const groups = defineTool({
       const accounts = new Accounts(io.process.files);
       const user = findUser(accounts, operands[0], io.process);
       const prefix = io.isGnu && operands[0] !== undefined ? `${operands[0]} : ` : '';
-      io.print(`${prefix}${[...new Set([user.gid, ...user.groups])].map((gid) => accounts.groupName(gid)).join(' ')}\n`);
+      io.print(
+        `${prefix}${[...new Set([user.gid, ...user.groups])].map((gid) => accounts.groupName(gid)).join(' ')}\n`,
+      );
       return 0;
     },
   }),

@@ -74,7 +74,9 @@ export const addUser = defineTool({
         files.makeFolder(home, 0o755);
         files.changeOwner(home, { uid, gid });
       }
-      return options.has('G') && (io.isGnu || io.name === 'useradd') ? joinGroups(io, name, (options.value('G') ?? '').split(',')) : 0;
+      return options.has('G') && (io.isGnu || io.name === 'useradd')
+        ? joinGroups(io, name, (options.value('G') ?? '').split(','))
+        : 0;
     },
   }),
 });
@@ -119,9 +121,15 @@ export const removeAccount = defineTool({
       requireRoot(io);
       const accounts = new Accounts(io.process.files);
       const isUser = io.name.includes('user');
-      const found = isUser ? accounts.users.some((user) => user.name === name) : accounts.groups.some((group) => group.name === name);
+      const found = isUser
+        ? accounts.users.some((user) => user.name === name)
+        : accounts.groups.some((group) => group.name === name);
       const kind = isUser ? 'user' : 'group';
-      if (!found) throw new ToolFailure(io.isGnu ? `${kind} '${name}' does not exist` : `unknown ${kind} ${name}`, io.isGnu ? 6 : 1);
+      if (!found)
+        throw new ToolFailure(
+          io.isGnu ? `${kind} '${name}' does not exist` : `unknown ${kind} ${name}`,
+          io.isGnu ? 6 : 1,
+        );
       if (isUser) removeLine(io.process.files, '/etc/passwd', name);
       removeLine(io.process.files, '/etc/group', name);
       return 0;
@@ -180,14 +188,16 @@ function inUse(io: ToolIo, kind: 'user' | 'group', name: Bytes): ToolFailure {
 
 function idOf(options: Options, letter: string): number | undefined {
   const text = options.value(letter);
-  if (text !== undefined && !/^\d+$/.test(text)) throw new ToolFailure(`invalid ${letter === 'u' ? 'user' : 'group'} ID '${text}'`);
+  if (text !== undefined && !/^\d+$/.test(text))
+    throw new ToolFailure(`invalid ${letter === 'u' ? 'user' : 'group'} ID '${text}'`);
   return text === undefined ? undefined : Number(text);
 }
 
 function joinGroups(io: ToolIo, name: Bytes, groups: readonly Bytes[]): number {
   const accounts = new Accounts(io.process.files);
   for (const group of groups) {
-    if (!accounts.groups.some((other) => other.name === group)) throw new ToolFailure(`group '${group}' does not exist`, 6);
+    if (!accounts.groups.some((other) => other.name === group))
+      throw new ToolFailure(`group '${group}' does not exist`, 6);
     editLines(io.process.files, '/etc/group', (line) => {
       const members = line.slice(line.lastIndexOf(':') + 1).split(',');
       if (!line.startsWith(`${group}:`) || members.includes(name)) return line;
@@ -209,5 +219,7 @@ interface NewUser {
 function announce(io: ToolIo, { name, uid, gid, home, hasOwnGroup }: NewUser): void {
   io.print(`Adding user \`${name}' ...\n`);
   if (hasOwnGroup) io.print(`Adding new group \`${name}' (${gid}) ...\n`);
-  io.print(`Adding new user \`${name}' (${uid}) with group \`${name} (${gid})' ...\nCreating home directory \`${home}' ...\n`);
+  io.print(
+    `Adding new user \`${name}' (${uid}) with group \`${name} (${gid})' ...\nCreating home directory \`${home}' ...\n`,
+  );
 }

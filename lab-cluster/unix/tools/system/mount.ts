@@ -20,7 +20,8 @@ export const mount = defineTool({
       const wanted = options.value('t');
       for (const mounted of io.process.files.mounts()) {
         const { source, path, type } = mounted;
-        if (wanted === undefined || wanted === type) io.print(`${source} on ${path} type ${type} (${mountOptions(mounted)})\n`);
+        if (wanted === undefined || wanted === type)
+          io.print(`${source} on ${path} type ${type} (${mountOptions(mounted)})\n`);
       }
       return 0;
     },

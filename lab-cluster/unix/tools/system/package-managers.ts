@@ -1,4 +1,5 @@
-// apk, apt, dnf and yum: install the packages whose programs the lab has. Otherwise they behave as on a machine that cannot reach its mirrors.
+// apk, apt, dnf and yum: install the packages whose programs the lab has. Otherwise they behave as on a machine that
+// cannot reach its mirrors.
 import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { programFile } from '../../system/executable.ts';
@@ -94,7 +95,8 @@ interface Words {
 }
 
 const APT: Words = {
-  update: 'Reading package lists... Done\nW: Some index files failed to download. They have been ignored, or old ones used instead.\n',
+  update:
+    'Reading package lists... Done\nW: Some index files failed to download. They have been ignored, or old ones used instead.\n',
   installed: (names) =>
     `The following NEW packages will be installed:\n  ${names.join(' ')}\n` +
     `0 upgraded, ${names.length} newly installed, 0 to remove and 0 not upgraded.\n${names.map((name) => `Setting up ${name} ...\n`).join('')}`,
@@ -109,7 +111,8 @@ const APK: Words = {
   update: '2 unavailable, 0 stale; 0 distinct packages available\n',
   installed: (names) =>
     `${names.map((name, index) => `(${index + 1}/${names.length}) Installing ${name}\n`).join('')}OK: ${names.length} packages\n`,
-  unknown: (name) => `ERROR: unable to select packages:\n  ${name} (no such package):\n    required by: world[${name}]\n`,
+  unknown: (name) =>
+    `ERROR: unable to select packages:\n  ${name} (no such package):\n    required by: world[${name}]\n`,
   unknownCode: 1,
   locked: 'ERROR: Unable to lock database: %s\nERROR: Failed to open apk database: %s\n',
   lockedCode: 99,
@@ -125,7 +128,10 @@ const DNF: Words = {
   lockedCode: 1,
 };
 
-/** Simplified: the packages that the lab knows are on the node already, without versions and dependencies. No message names a mirror. */
+/**
+ * Simplified: the packages that the lab knows are on the node already, without versions and dependencies. No message
+ * names a mirror.
+ */
 export const packageManagers = defineTool({
   names: ['apt', 'apk', 'apt-get', 'dnf', 'microdnf', 'yum'],
   folder: '/usr/bin',
@@ -139,19 +145,30 @@ export const packageManagers = defineTool({
     }
     if (action === 'update') yield* process.print(words.update);
     if (action !== undefined && !QUIET_ACTIONS.includes(action))
-      yield* process.notSimulated({ only: 'the installation of packages here' }, `${name}: "${action}" did nothing, because `);
+      yield* process.notSimulated(
+        { only: 'the installation of packages here' },
+        `${name}: "${action}" did nothing, because `,
+      );
     if (action !== 'add' && action !== 'install') return 0;
     if (name.startsWith('apt'))
-      yield* process.print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
+      yield* process.print(
+        'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n',
+      );
     const packages = given.map((text) => ({ text, name: text.replace(/[=:@<>~].*$/, '') }));
-    const unknown = packages.filter((found) => !Object.hasOwn(PACKAGES, found.name) && !WITHOUT_PROGRAMS.includes(found.name));
-    const canGoOn = packages.some((found) => Object.hasOwn(PACKAGES, found.name)) && unknown.every((found) => isRealPackage(found.name));
+    const unknown = packages.filter(
+      (found) => !Object.hasOwn(PACKAGES, found.name) && !WITHOUT_PROGRAMS.includes(found.name),
+    );
+    const canGoOn =
+      packages.some((found) => Object.hasOwn(PACKAGES, found.name)) &&
+      unknown.every((found) => isRealPackage(found.name));
     if (unknown.length > 0 && !canGoOn) {
-      for (const found of unknown) yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name));
+      for (const found of unknown)
+        yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name));
       for (const found of unknown) recordLimit(process, `the package ${found.name}`);
       return words.unknownCode;
     }
-    for (const found of packages) for (const program of (PACKAGES[found.name] ?? '').split(' ')) installProgram(process, program);
+    for (const found of packages)
+      for (const program of (PACKAGES[found.name] ?? '').split(' ')) installProgram(process, program);
     const [empty, real] = [true, false].map((isEmpty) =>
       packages.map((found) => found.name).filter((each) => Object.hasOwn(PACKAGES, each) !== isEmpty),
     );

@@ -31,7 +31,9 @@ export const su = defineTool({
       if (uid !== 0) throw new ToolFailure(io.isGnu ? 'Authentication failure' : 'must be suid to work properly');
       const groups = accounts.groups.filter(({ members }) => members.includes(name)).map(({ gid }) => gid);
       const isLogin = options.has('l');
-      const changed = new Map(isLogin ? [...environment].filter(([variable]) => variable === 'TERM' || variable === 'PATH') : environment);
+      const changed = new Map(
+        isLogin ? [...environment].filter(([variable]) => variable === 'TERM' || variable === 'PATH') : environment,
+      );
       const shell = options.value('s') ?? shellOf(readText(files, '/etc/passwd'), name);
       if (!options.has('p') && !options.has('m')) {
         for (const [variable, value] of [
@@ -48,8 +50,14 @@ export const su = defineTool({
       }
       const command = options.value('c');
       const argv = [shell, ...(command === undefined ? [] : ['-c', command]), ...rest];
-      const start = { user: { uid: account.uid, gid: account.gid, groups: [account.gid, ...groups] }, environment: changed };
-      return yield* runAndWait(io, argv, { ...start, ...(isLogin && files.facts(account.home).ok && { folder: account.home }) });
+      const start = {
+        user: { uid: account.uid, gid: account.gid, groups: [account.gid, ...groups] },
+        environment: changed,
+      };
+      return yield* runAndWait(io, argv, {
+        ...start,
+        ...(isLogin && files.facts(account.home).ok && { folder: account.home }),
+      });
     },
   }),
 });

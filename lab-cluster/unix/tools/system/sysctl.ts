@@ -44,7 +44,9 @@ function systemFiles({ process: { files } }: ToolIo): readonly Bytes[] {
     const names = files.list(folder);
     for (const name of names.ok ? names.value : []) if (name.endsWith('.conf')) paths.set(name, `${folder}/${name}`);
   }
-  return [...[...paths.keys()].sort().map((name) => paths.get(name) ?? ''), LAST_FILE].filter((path) => files.facts(path).ok);
+  return [...[...paths.keys()].sort().map((name) => paths.get(name) ?? ''), LAST_FILE].filter(
+    (path) => files.facts(path).ok,
+  );
 }
 
 function settingsIn({ process }: ToolIo, path: Bytes): readonly Bytes[] {
@@ -68,12 +70,19 @@ function* apply(io: ToolIo, options: Options, setting: Bytes): Task<void> {
   if (!content.ok) {
     // As in procps, --system skips unknown keys in silence.
     if (options.has('e') || options.has('S')) return;
-    return yield* fail(io, io.isGnu ? `cannot stat ${path}: ${errorText(content.error)}` : `error: '${name}' is an unknown key`);
+    return yield* fail(
+      io,
+      io.isGnu ? `cannot stat ${path}: ${errorText(content.error)}` : `error: '${name}' is an unknown key`,
+    );
   }
   const error = value === undefined ? undefined : yield* write(io, path, value);
   if (error !== undefined)
-    return yield* fail(io, `${io.isGnu ? `setting key "${name}"` : `error setting key '${name}'`}: ${errorText(error)}`);
-  const note = value === undefined || value === content.value.trim() ? undefined : io.process.system.noteOnSetting?.(name);
+    return yield* fail(
+      io,
+      `${io.isGnu ? `setting key "${name}"` : `error setting key '${name}'`}: ${errorText(error)}`,
+    );
+  const note =
+    value === undefined || value === content.value.trim() ? undefined : io.process.system.noteOnSetting?.(name);
   if (note !== undefined) yield* io.complain(note);
   if (value !== undefined && options.has('q')) return;
   const shown = value ?? content.value.slice(0, -1);

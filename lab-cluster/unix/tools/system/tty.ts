@@ -39,7 +39,8 @@ export const stty = defineTool({
       const terminal = io.process.descriptors.get(0)?.terminal;
       if (terminal === undefined) throw new ToolFailure('standard input: Not a tty');
       if (operands.includes('size')) io.print(`${terminal.rows} ${terminal.columns}\n`);
-      else if (operands.length === 0) io.print(`speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns};\n`);
+      else if (operands.length === 0)
+        io.print(`speed 38400 baud; rows ${terminal.rows}; columns ${terminal.columns};\n`);
       if (operands.includes('raw') || operands.includes('-icanon')) terminal.isRaw = true;
       if (operands.includes('sane') || operands.includes('icanon') || operands.includes('-raw')) terminal.isRaw = false;
       return 0;

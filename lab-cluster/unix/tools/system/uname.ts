@@ -19,10 +19,14 @@ export const arch = defineTool({
 export const uname = defineTool({
   names: ['uname'],
   run: textTool({
-    options: { letters: 'snrvmpioa', long: { all: 'a', 'kernel-name': 's', 'kernel-release': 'r', machine: 'm', nodename: 'n' } },
+    options: {
+      letters: 'snrvmpioa',
+      long: { all: 'a', 'kernel-name': 's', 'kernel-release': 'r', machine: 'm', nodename: 'n' },
+    },
     usage: '[-amnrspvio]',
     *run(io, options) {
-      if (io.isGnu && options.operands[0] !== undefined) throw new UsageFailure(`extra operand '${options.operands[0]}'`);
+      if (io.isGnu && options.operands[0] !== undefined)
+        throw new UsageFailure(`extra operand '${options.operands[0]}'`);
       const kernel = (name: string): string => readText(io.process.files, `/proc/sys/kernel/${name}`).trim();
       const values = {
         s: 'Linux',
@@ -34,7 +38,9 @@ export const uname = defineTool({
         i: 'unknown',
         o: 'GNU/Linux',
       };
-      const wanted = Object.entries(values).filter(([letter]) => (options.has('a') ? !'pi'.includes(letter) : options.has(letter)));
+      const wanted = Object.entries(values).filter(([letter]) =>
+        options.has('a') ? !'pi'.includes(letter) : options.has(letter),
+      );
       io.print(`${wanted.length === 0 ? values.s : wanted.map(([, value]) => value).join(' ')}\n`);
       return 0;
     },

@@ -29,7 +29,10 @@ export const base64 = defineTool({
   }),
 });
 
-/** Busybox ignores other characters, and GNU stops at the first one. Both read on after padding, and fail if the last group is incomplete. */
+/**
+ * Busybox ignores other characters, and GNU stops at the first one. Both read on after padding, and fail if the last
+ * group is incomplete.
+ */
 function decode(io: ToolIo, end: number | undefined, content: string): void {
   const parts = content.slice(0, end).split(/=+/).map(base64Letters);
   const last = parts.pop() ?? '';

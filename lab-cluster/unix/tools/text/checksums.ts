@@ -63,6 +63,7 @@ function* check(io: ToolIo, list: Bytes, options: Options): Task<boolean> {
     if (!isEqual) failed++;
     if (!options.has('s') && path !== '') io.print(`${path}: ${isEqual ? 'OK' : 'FAILED'}\n`);
   }
-  if (failed > 0 && !options.has('s')) yield* io.complain(`WARNING: ${failed} of ${lines.length} computed checksums did NOT match`);
+  if (failed > 0 && !options.has('s'))
+    yield* io.complain(`WARNING: ${failed} of ${lines.length} computed checksums did NOT match`);
   return failed === 0 && lines.length > 0;
 }

@@ -11,12 +11,20 @@ const TAB = 8;
 const run = textTool({
   options: {
     letters: 'c:N:o:s:tx',
-    long: { fillrows: 'x', 'output-separator': 'o', 'output-width': 'c', separator: 's', table: 't', 'table-columns': 'N' },
+    long: {
+      fillrows: 'x',
+      'output-separator': 'o',
+      'output-width': 'c',
+      separator: 's',
+      table: 't',
+      'table-columns': 'N',
+    },
   },
   usage: '[-t] [-s SEPARATORS] [-o TEXT] [-N NAMES] [-x] [-c WIDTH] [FILE]...',
   *run(io, options) {
     let text = '';
-    for (const path of options.operands.length === 0 ? ['-'] : options.operands) text += `${yield* io.readAll(io.openOrFail(path))}\n`;
+    for (const path of options.operands.length === 0 ? ['-'] : options.operands)
+      text += `${yield* io.readAll(io.openOrFail(path))}\n`;
     const lines = text.split('\n').filter((line) => /[^ \t]/.test(line));
     if (lines.length === 0) return 0;
     const width = parseCount(options.value('c') ?? io.process.environment.get('COLUMNS') ?? '80');
@@ -38,7 +46,9 @@ function widthOf(cell: Bytes): number {
 function* tableLines(lines: readonly Bytes[], options: Options): Generator<Bytes> {
   const separators = options.value('s')?.replace(/[\\\]^-]/g, '\\$&');
   const pattern = separators === undefined ? undefined : new RegExp(`[${separators}]`);
-  const rows = lines.map((line): readonly Bytes[] => (pattern === undefined ? (line.match(/[^ \t]+/g) ?? []) : line.split(pattern)));
+  const rows = lines.map((line): readonly Bytes[] =>
+    pattern === undefined ? (line.match(/[^ \t]+/g) ?? []) : line.split(pattern),
+  );
   const names = options.value('N');
   if (names !== undefined) rows.unshift(names.split(','));
   const widths: number[] = [];
@@ -53,7 +63,12 @@ function* filledLines(cells: readonly Bytes[], width: number, options: Options):
   const columns = Math.min(cells.length, Math.max(1, Math.floor(width / (tabs * TAB))));
   const rows = Math.ceil(cells.length / columns);
   for (let row = 0; row < rows; row++) {
-    const shown = Array.from({ length: columns }, (_, at) => cells[options.has('x') ? row * columns + at : at * rows + row] ?? []).flat();
-    yield shown.map((cell, at) => (at === shown.length - 1 ? cell : cell + '\t'.repeat(tabs - Math.floor(widthOf(cell) / TAB)))).join('');
+    const shown = Array.from(
+      { length: columns },
+      (_, at) => cells[options.has('x') ? row * columns + at : at * rows + row] ?? [],
+    ).flat();
+    yield shown
+      .map((cell, at) => (at === shown.length - 1 ? cell : cell + '\t'.repeat(tabs - Math.floor(widthOf(cell) / TAB))))
+      .join('');
   }
 }

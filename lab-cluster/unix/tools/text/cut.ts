@@ -16,13 +16,22 @@ const run = textTool({
   options: {
     letters: 'b:c:f:F:d:O:Dsnz!',
     ignored: 'z',
-    long: { bytes: 'b', characters: 'c', complement: '!', delimiter: 'd', fields: 'f', 'only-delimited': 's', 'output-delimiter': 'O' },
+    long: {
+      bytes: 'b',
+      characters: 'c',
+      complement: '!',
+      delimiter: 'd',
+      fields: 'f',
+      'only-delimited': 's',
+      'output-delimiter': 'O',
+    },
   },
   usage: '[OPTIONS] [FILE]...',
   *run(io, options) {
     const lists = options.given.filter(({ letter }) => 'bcfF'.includes(letter));
     const list = lists[0];
-    if (list === undefined) throw new (io.isGnu ? UsageFailure : ToolFailure)('expected a list of bytes, characters, or fields');
+    if (list === undefined)
+      throw new (io.isGnu ? UsageFailure : ToolFailure)('expected a list of bytes, characters, or fields');
     if (lists.length > 1) throw new UsageFailure('');
     const keepsOrder = options.has('D');
     if (io.isGnu) checkArguments(list.value, options);
@@ -30,19 +39,25 @@ const run = textTool({
     const pickParts = keepsOrder ? pickInOrder : pickOnce;
     const delimiter = options.value('d') ?? (list.letter === 'F' ? '[[:space:]][[:space:]]*' : '\t');
     const isBytes = list.letter === 'b' || list.letter === 'c';
-    if (isBytes && options.has('d')) throw new ToolFailure('a delimiter may be specified only when operating on fields');
-    if (isBytes && options.has('s')) throw new ToolFailure('suppressing non-delimited lines makes sense only when operating on fields');
+    if (isBytes && options.has('d'))
+      throw new ToolFailure('a delimiter may be specified only when operating on fields');
+    if (isBytes && options.has('s'))
+      throw new ToolFailure('suppressing non-delimited lines makes sense only when operating on fields');
     if (isBytes) {
       return yield* io.forEachLine(options.operands, (line) => io.print(`${pickParts(line, ranges).join('')}\n`));
     }
-    const split = list.letter === 'f' ? (line: Bytes) => line.split(delimiter.slice(0, 1) || '\0') : splitter(delimiter);
+    const split =
+      list.letter === 'f' ? (line: Bytes) => line.split(delimiter.slice(0, 1) || '\0') : splitter(delimiter);
     const joiner = options.value('O') ?? (list.letter === 'F' ? ' ' : delimiter.slice(0, 1));
     return yield* io.forEachLine(options.operands, (line) => {
       const fields = split(line);
       if (fields.length < 2) {
         // busybox prints an empty line also with -s.
         if (!options.has('s') || (line === '' && !io.isGnu)) io.print(`${line}\n`);
-      } else io.print(`${joinFields(pickParts(fields, ranges), ranges, { count: io.isGnu ? Infinity : fields.length, joiner })}\n`);
+      } else
+        io.print(
+          `${joinFields(pickParts(fields, ranges), ranges, { count: io.isGnu ? Infinity : fields.length, joiner })}\n`,
+        );
     });
   },
 });
@@ -77,7 +92,10 @@ function complementOf(ranges: readonly Range[]): readonly Range[] {
 }
 
 /** The chosen parts, each at most once. */
-function pickOnce<T extends Bytes | readonly Bytes[]>(whole: T, ranges: readonly Range[]): readonly (Bytes | readonly Bytes[])[] {
+function pickOnce<T extends Bytes | readonly Bytes[]>(
+  whole: T,
+  ranges: readonly Range[],
+): readonly (Bytes | readonly Bytes[])[] {
   let taken = 0;
   return ranges.map(({ from, to }) => {
     const part = whole.slice(Math.max(from - 1, taken), to);
@@ -87,7 +105,10 @@ function pickOnce<T extends Bytes | readonly Bytes[]>(whole: T, ranges: readonly
 }
 
 /** With -D: in the order of the list. */
-function pickInOrder<T extends Bytes | readonly Bytes[]>(whole: T, ranges: readonly Range[]): readonly (Bytes | readonly Bytes[])[] {
+function pickInOrder<T extends Bytes | readonly Bytes[]>(
+  whole: T,
+  ranges: readonly Range[],
+): readonly (Bytes | readonly Bytes[])[] {
   return ranges.map(({ from, to }) => whole.slice(from - 1, to));
 }
 
@@ -97,7 +118,11 @@ interface FieldStyle {
 }
 
 /** For a range after the last field, busybox prints a delimiter and nothing else. */
-function joinFields(parts: readonly (Bytes | readonly Bytes[])[], ranges: readonly Range[], { count, joiner }: FieldStyle): Bytes {
+function joinFields(
+  parts: readonly (Bytes | readonly Bytes[])[],
+  ranges: readonly Range[],
+  { count, joiner }: FieldStyle,
+): Bytes {
   const shown = parts.filter((part, index) => part.length > 0 || (ranges[index]?.from ?? 0) > count);
   return shown.map((part) => (typeof part === 'string' ? part : part.join(joiner))).join(joiner);
 }

@@ -15,7 +15,10 @@ export const envsubst = defineTool({
     *run(io, options) {
       const [format, ...more] = options.operands;
       if (more.length > 0) throw new ToolFailure('too many arguments');
-      const wanted = format === undefined ? undefined : [...format.matchAll(REFERENCE)].map(([, plain, braced = '']) => plain ?? braced);
+      const wanted =
+        format === undefined
+          ? undefined
+          : [...format.matchAll(REFERENCE)].map(([, plain, braced = '']) => plain ?? braced);
       if (options.has('v')) {
         if (wanted === undefined) throw new ToolFailure('missing arguments');
         for (const name of wanted) io.print(`${name}\n`);
@@ -30,7 +33,11 @@ export const envsubst = defineTool({
 });
 
 /** Without `wanted`, replaces all names. */
-export function substituteVariables(text: Bytes, values: ReadonlyMap<Bytes, Bytes>, wanted: readonly Bytes[] | undefined): Bytes {
+export function substituteVariables(
+  text: Bytes,
+  values: ReadonlyMap<Bytes, Bytes>,
+  wanted: readonly Bytes[] | undefined,
+): Bytes {
   return text.replace(REFERENCE, (whole, plain: Bytes | undefined, braced: Bytes) =>
     wanted?.includes(plain ?? braced) === false ? whole : (values.get(plain ?? braced) ?? ''),
   );

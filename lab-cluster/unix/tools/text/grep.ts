@@ -52,7 +52,9 @@ const run = textTool({
     },
     // `-2` means two lines of context, unless it is the value of the option before.
     prepare: (words) =>
-      words.map((word, index) => (/^-[a-zA-Z]*[mABCef]$/.test(words[index - 1] ?? '') ? word : word.replace(/^-(\d+)$/, '-C$1'))),
+      words.map((word, index) =>
+        /^-[a-zA-Z]*[mABCef]$/.test(words[index - 1] ?? '') ? word : word.replace(/^-(\d+)$/, '-C$1'),
+      ),
   },
   usage: '[-HhnlLoqvsrRiwxFEzc] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... | -f FILE... } [FILE]...',
   errorCode: 2,
@@ -115,9 +117,20 @@ class Search {
       if (operand === undefined) throw new UsageFailure('');
       texts.push(...operand.split('\n'));
     }
-    const kind = io.name === 'fgrep' || options.has('F') ? 'fixed' : io.name === 'egrep' || options.has('E') ? 'extended' : 'basic';
+    const kind =
+      io.name === 'fgrep' || options.has('F')
+        ? 'fixed'
+        : io.name === 'egrep' || options.has('E')
+          ? 'extended'
+          : 'basic';
     const { isGnu } = io;
-    const traits = { isGnu, kind, ignoreCase: options.has('i'), wholeWords: options.has('w'), wholeLines: options.has('x') } as const;
+    const traits = {
+      isGnu,
+      kind,
+      ignoreCase: options.has('i'),
+      wholeWords: options.has('w'),
+      wholeLines: options.has('x'),
+    } as const;
     // busybox tries the last pattern first. This decides what -o prints.
     this.#patterns = texts
       .reverse()
@@ -158,7 +171,8 @@ class Search {
 
   /** Whether -r looks at a file or folder: --include, --exclude and --exclude-dir. */
   #isIncluded(name: Bytes, isFolder: boolean): boolean {
-    const matchesOne = (letter: string): boolean => this.#options.values(letter).some((pattern) => matches(compilePattern(pattern), name));
+    const matchesOne = (letter: string): boolean =>
+      this.#options.values(letter).some((pattern) => matches(compilePattern(pattern), name));
     if (isFolder) return !matchesOne('3');
     return !matchesOne('2') && (!this.#options.has('1') || matchesOne('1'));
   }
@@ -231,11 +245,18 @@ class Search {
     const listsOthers = options.has('L');
     if (listsOthers ? count === 0 : count > 0) this.#hasMatch = true;
     if (options.has('q') && (count > 0 || !options.has('c'))) return;
-    if (options.has('c') && !options.has('l') && !listsOthers) io.print(`${this.#showsNames ? `${name}:` : ''}${count}\n`);
+    if (options.has('c') && !options.has('l') && !listsOthers)
+      io.print(`${this.#showsNames ? `${name}:` : ''}${count}\n`);
     if (listsOthers ? count === 0 : options.has('l') && count > 0) io.print(`${name}\n`);
   }
 
-  #printParts(name: Bytes, number: number, line: Bytes, pattern: LinePattern | undefined, printer: ContextPrinter): void {
+  #printParts(
+    name: Bytes,
+    number: number,
+    line: Bytes,
+    pattern: LinePattern | undefined,
+    printer: ContextPrinter,
+  ): void {
     printer.skipTo(number);
     const parts = pattern === undefined ? [] : this.#io.isGnu ? this.#partsOfAll(line) : pattern.parts(line);
     for (const part of parts) this.#printLine(name, number, ':', this.#hasColors ? colored('01;31', part) : part);
@@ -243,7 +264,9 @@ class Search {
 
   /** GNU's grep prints the matches of all patterns. Of those that overlap, the first and longest counts. */
   #partsOfAll(line: Bytes): readonly Bytes[] {
-    const ranges = this.#patterns.flatMap((pattern) => pattern.ranges(line)).sort((a, b) => a.start - b.start || b.end - a.end);
+    const ranges = this.#patterns
+      .flatMap((pattern) => pattern.ranges(line))
+      .sort((a, b) => a.start - b.start || b.end - a.end);
     const parts: Bytes[] = [];
     let at = 0;
     for (const { start, end } of ranges) {
@@ -257,7 +280,9 @@ class Search {
   #printLine(name: Bytes, number: number, mark: ':' | '-', line: Bytes): void {
     const end = this.#options.has('z') ? '\0' : '\n';
     if (!this.#hasColors) {
-      this.#io.print(`${this.#showsNames ? name + mark : ''}${this.#options.has('n') ? number + mark : ''}${line}${end}`);
+      this.#io.print(
+        `${this.#showsNames ? name + mark : ''}${this.#options.has('n') ? number + mark : ''}${line}${end}`,
+      );
       return;
     }
     const colorfulMark = colored('36', mark);

@@ -15,7 +15,10 @@ interface Form {
 const WIDTH = 16;
 
 function numberForm(size: number, base: number, digits: number, margin: number): Form {
-  return { size, print: (row, at) => ' '.repeat(margin) + littleEndian(row, at, size).toString(base).padStart(digits, '0') };
+  return {
+    size,
+    print: (row, at) => ' '.repeat(margin) + littleEndian(row, at, size).toString(base).padStart(digits, '0'),
+  };
 }
 
 const forms: Readonly<Record<string, Form>> = {
@@ -28,7 +31,11 @@ const forms: Readonly<Record<string, Form>> = {
 const plainForm = numberForm(2, 16, 4, 1);
 
 const run = textTool({
-  options: { letters: 'bcdoxCve:f:n:s:', ignored: 'f', long: { canonical: 'C', length: 'n', 'no-squeezing': 'v', skip: 's' } },
+  options: {
+    letters: 'bcdoxCve:f:n:s:',
+    ignored: 'f',
+    long: { canonical: 'C', length: 'n', 'no-squeezing': 'v', skip: 's' },
+  },
   usage: '[-bcdoxCv] [-e FMT] [-n LEN] [-s OFS] [FILE]...',
   *run(io, options) {
     const files = [];
@@ -51,7 +58,9 @@ const run = textTool({
     }
     const chosen = options.given.findLast(({ letter }) => letter === 'C' || forms[letter] !== undefined)?.letter;
     const print =
-      chosen === 'C' ? printCanonical : (row: Bytes, offset: number): string => printRow(forms[chosen ?? ''] ?? plainForm, row, offset);
+      chosen === 'C'
+        ? printCanonical
+        : (row: Bytes, offset: number): string => printRow(forms[chosen ?? ''] ?? plainForm, row, offset);
     const end = yield* dumpRows(io, files, range, (row, offset) => io.print(print(row, offset)));
     if (end > skip) io.print(`${hex(end, chosen === 'C' ? 8 : 7)}\n`);
     return Number(io.hasFailed);

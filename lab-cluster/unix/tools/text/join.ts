@@ -22,7 +22,8 @@ export const join = defineTool({
       if (more.length > 0) throw new UsageFailure(`extra operand '${more[0]}'`);
       const [left, right] = [yield* readRows(io, first, options, '1'), yield* readRows(io, second, options, '2')];
       const print = rowPrinter(io, options);
-      const wanted = (file: string): boolean => options.values('a').includes(file) || options.values('v').includes(file);
+      const wanted = (file: string): boolean =>
+        options.values('a').includes(file) || options.values('v').includes(file);
       const isJoined = !options.has('v');
       for (let [l, r] = [0, 0]; l < left.length || r < right.length;) {
         const [a, b] = [left[l], right[r]];
@@ -34,7 +35,8 @@ export const join = defineTool({
           r++;
         } else {
           const ends = [endOfKey(left, l), endOfKey(right, r)] as const;
-          if (isJoined) for (const one of left.slice(l, ends[0])) for (const other of right.slice(r, ends[1])) print(one, other);
+          if (isJoined)
+            for (const one of left.slice(l, ends[0])) for (const other of right.slice(r, ends[1])) print(one, other);
           [l, r] = ends;
         }
       }
@@ -55,7 +57,10 @@ function* readRows(io: ToolIo, path: Bytes, options: Options, file: '1' | '2'): 
     .map((line) => {
       const fields = separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
       const key = fields[field - 1] ?? '';
-      return { key: options.has('i') ? key.toLowerCase() : key, fields: [key, ...fields.filter((_, index) => index !== field - 1)] };
+      return {
+        key: options.has('i') ? key.toLowerCase() : key,
+        fields: [key, ...fields.filter((_, index) => index !== field - 1)],
+      };
     });
 }
 
@@ -74,7 +79,10 @@ function rowPrinter(io: ToolIo, options: Options): (a: Row | undefined, b: Row |
     const index = number === keyField ? 0 : number < keyField ? number : number - 1;
     return row?.fields[index] || empty;
   };
-  const keys = { 1: Number(options.value('1') ?? options.value('j') ?? 1), 2: Number(options.value('2') ?? options.value('j') ?? 1) };
+  const keys = {
+    1: Number(options.value('1') ?? options.value('j') ?? 1),
+    2: Number(options.value('2') ?? options.value('j') ?? 1),
+  };
   return (a, b) => {
     const chosen = format.map((part) => {
       const [, file = '0', number = '1'] = /^([012])(?:\.(\d+))?$/.exec(part) ?? [];

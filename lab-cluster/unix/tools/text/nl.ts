@@ -6,7 +6,13 @@ import { defineTool } from '../../tool.ts';
 const run = textTool({
   options: {
     letters: 'b:i:s:v:w:p',
-    long: { 'body-numbering': 'b', 'line-increment': 'i', 'number-separator': 's', 'number-width': 'w', 'starting-line-number': 'v' },
+    long: {
+      'body-numbering': 'b',
+      'line-increment': 'i',
+      'number-separator': 's',
+      'number-width': 'w',
+      'starting-line-number': 'v',
+    },
   },
   usage: '[OPTIONS] [FILE]...',
   *run(io, options) {

@@ -32,7 +32,9 @@ const shorthands: Readonly<Record<string, string>> = {
   X: 'x4',
 };
 const controlNames =
-  'nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp'.split(' ');
+  'nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp'.split(
+    ' ',
+  );
 const radixes: Readonly<Record<string, { readonly base: number; readonly width: number }>> = {
   o: { base: 8, width: 7 },
   d: { base: 10, width: 7 },
@@ -42,7 +44,14 @@ const radixes: Readonly<Record<string, { readonly base: number; readonly width: 
 const run = textTool({
   options: {
     letters: 'abcdDfFhHiIlLoOsxXvt:A:N:j:w::S:',
-    long: { 'address-radix': 'A', format: 't', 'output-duplicates': 'v', 'read-bytes': 'N', 'skip-bytes': 'j', width: 'w' },
+    long: {
+      'address-radix': 'A',
+      format: 't',
+      'output-duplicates': 'v',
+      'read-bytes': 'N',
+      'skip-bytes': 'j',
+      width: 'w',
+    },
   },
   usage: '[-abcdfhilovxs] [-t TYPE] [-A RADIX] [-N SIZE] [-j SKIP] [-w WIDTH] [FILE]...',
   *run(io, options) {
@@ -53,8 +62,10 @@ const run = textTool({
     const largest = Math.max(...columns.map(({ size }) => size));
     const radix = options.value('A') ?? 'o';
     const place = radixes[radix];
-    if (place === undefined && radix !== 'n') throw new ToolFailure(`bad output address radix '${radix}' (must be [doxn])`);
-    const address = (offset: number): string => (place === undefined ? '' : offset.toString(place.base).padStart(place.width, '0'));
+    if (place === undefined && radix !== 'n')
+      throw new ToolFailure(`bad output address radix '${radix}' (must be [doxn])`);
+    const address = (offset: number): string =>
+      place === undefined ? '' : offset.toString(place.base).padStart(place.width, '0');
     const files: OpenFile[] = [];
     for (const path of options.operands.length === 0 ? ['-'] : options.operands) {
       const file = yield* io.openOrReport(path);

@@ -4,7 +4,17 @@ import { ToolFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '', '\\': '\\', r: '\r', b: '\b', f: '\f', v: '\v', a: '\x07' };
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  '0': '',
+  '\\': '\\',
+  r: '\r',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  a: '\x07',
+};
 
 const run = textTool({
   options: { letters: 'd:s', long: { delimiters: 'd', serial: 's' } },

@@ -26,7 +26,16 @@ interface Followed {
 const run = textTool({
   options: {
     letters: 'n:c:qvfFs:',
-    long: { bytes: 'c', follow: 'f', lines: 'n', quiet: 'q', retry: 'F', silent: 'q', 'sleep-interval': 's', verbose: 'v' },
+    long: {
+      bytes: 'c',
+      follow: 'f',
+      lines: 'n',
+      quiet: 'q',
+      retry: 'F',
+      silent: 'q',
+      'sleep-interval': 's',
+      verbose: 'v',
+    },
     prepare: (words) => expandNumberOption(words, /^(-\d.*|\+\d.*)$/),
   },
   usage: '[OPTIONS] [FILE]...',
@@ -34,14 +43,19 @@ const run = textTool({
     const last = options.given.findLast(({ letter }) => letter === 'n' || letter === 'c');
     const text = last?.value ?? '10';
     const unit = options.has('c') ? 'bytes' : 'lines';
-    const amount: Amount = { unit, count: parseSize(text.replace(/^[+-]/, ''), io.isGnu), isFromStart: text.startsWith('+') };
+    const amount: Amount = {
+      unit,
+      count: parseSize(text.replace(/^[+-]/, ''), io.isGnu),
+      isFromStart: text.startsWith('+'),
+    };
     const paths = options.operands.length === 0 ? ['-'] : options.operands;
     const followed = yield* openFiles(io, paths, options.has('F'));
     if (followed.length === 0) throw new ToolFailure(io.isGnu ? '' : 'no files');
     const showsNames = options.has('v') || (paths.length > 1 && followed.length > 1 && !options.has('q'));
     for (const [index, one] of followed.entries()) {
       if (one.file === undefined) continue;
-      if (showsNames) io.print(`${index > 0 ? '\n' : ''}==> ${options.operands.length === 0 ? 'standard input' : one.path} <==\n`);
+      if (showsNames)
+        io.print(`${index > 0 ? '\n' : ''}==> ${options.operands.length === 0 ? 'standard input' : one.path} <==\n`);
       yield* amount.isFromStart ? printFrom(io, one.file, amount) : printLast(io, one.file, amount);
     }
     if (options.has('f') || options.has('F')) yield* follow(io, followed, options, showsNames);
@@ -140,7 +154,8 @@ function* reopen(io: ToolIo, one: Followed, retries: boolean): Task<boolean> {
     one.file = file.ok ? file.value : undefined;
     const change = before.file === undefined ? 'appeared' : 'been replaced';
     if (file.ok) yield* io.complain(`${one.path} has ${change}; following end of new file`);
-    else if (before.file !== undefined) yield* io.complain(`${one.path} has become inaccessible: ${errorText(file.error)}`);
+    else if (before.file !== undefined)
+      yield* io.complain(`${one.path} has become inaccessible: ${errorText(file.error)}`);
     return file.ok;
   }
   if (one.inode === before.inode && one.sizeBytes < before.sizeBytes) one.file?.seek?.(0);

@@ -21,7 +21,8 @@ const run = textTool({
     const to = second === undefined ? [] : expandSet(second);
     const translation = Array.from({ length: 256 }, (_, code) => code);
     if (!deletes && to.length > 0) {
-      for (const [index, byte] of from.entries()) translation[byte.charCodeAt(0)] = (to[index] ?? to.at(-1) ?? byte).charCodeAt(0);
+      for (const [index, byte] of from.entries())
+        translation[byte.charCodeAt(0)] = (to[index] ?? to.at(-1) ?? byte).charCodeAt(0);
     }
     const removed = byteSet(deletes ? from : []);
     const squeezed = byteSet(squeezes ? (second === undefined ? from : to) : []);
@@ -55,7 +56,9 @@ function checkOperands(options: Options): void {
     );
   if (third !== undefined) throw new UsageFailure(`extra operand '${third}'`);
   if (second !== undefined && deletes && !squeezes)
-    throw new UsageFailure(`extra operand '${second}'\nOnly one string may be given when deleting without squeezing repeats.`);
+    throw new UsageFailure(
+      `extra operand '${second}'\nOnly one string may be given when deleting without squeezing repeats.`,
+    );
 }
 
 function byteSet(bytes: readonly string[]): Uint8Array {
@@ -67,7 +70,16 @@ function byteSet(bytes: readonly string[]): Uint8Array {
 export const tr = defineTool({ names: ['tr'], run });
 
 const allBytes = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code));
-const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', '\\': '\\' };
+const escapes: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  '\\': '\\',
+};
 
 /** Expands escapes, ranges and classes: `a-c[:digit:]\n`. */
 function expandSet(text: Bytes): readonly string[] {
@@ -94,7 +106,8 @@ function expandSet(text: Bytes): readonly string[] {
     }
     const to = readByte(text, at + 1);
     at = to.next;
-    for (let code = from.byte.charCodeAt(0); code <= to.byte.charCodeAt(0); code++) bytes.push(String.fromCharCode(code));
+    for (let code = from.byte.charCodeAt(0); code <= to.byte.charCodeAt(0); code++)
+      bytes.push(String.fromCharCode(code));
   }
   return bytes;
 }
@@ -103,7 +116,8 @@ function readByte(text: Bytes, at: number): { readonly byte: string; readonly ne
   const byte = text.charAt(at);
   if (byte !== '\\' || at + 1 >= text.length) return { byte, next: at + 1 };
   const octal = /^[0-7]{1,3}/.exec(text.slice(at + 1, at + 4))?.[0];
-  if (octal !== undefined) return { byte: String.fromCharCode(Number.parseInt(octal, 8) & 255), next: at + 1 + octal.length };
+  if (octal !== undefined)
+    return { byte: String.fromCharCode(Number.parseInt(octal, 8) & 255), next: at + 1 + octal.length };
   const letter = text.charAt(at + 1);
   const special = escapes[letter];
   return special === undefined ? { byte: letter, next: at + 2 } : { byte: special, next: at + 2 };

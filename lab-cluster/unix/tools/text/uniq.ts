@@ -11,7 +11,15 @@ const run = textTool({
   options: {
     letters: 'cduizf:s:w:',
     gnuLetters: 'D',
-    long: { 'check-chars': 'w', count: 'c', 'ignore-case': 'i', repeated: 'd', 'skip-chars': 's', 'skip-fields': 'f', unique: 'u' },
+    long: {
+      'check-chars': 'w',
+      count: 'c',
+      'ignore-case': 'i',
+      repeated: 'd',
+      'skip-chars': 's',
+      'skip-fields': 'f',
+      unique: 'u',
+    },
   },
   usage: '[-cduiz] [-f,s,w N] [FILE [OUTFILE]]',
   *run(io, options) {

@@ -23,7 +23,8 @@ const run = textTool({
       const file = yield* io.openOrReport(path);
       if (file === undefined) continue;
       const counts = yield* count(io, file);
-      for (const column of columns) total[column] = column === 'L' ? Math.max(total.L, counts.L) : total[column] + counts[column];
+      for (const column of columns)
+        total[column] = column === 'L' ? Math.max(total.L, counts.L) : total[column] + counts[column];
       rows.push({ counts, name: operands.length === 0 ? '' : path });
       const facts = operands.length === 0 || path === '-' ? undefined : io.process.files.facts(path);
       if (facts?.ok === true ? facts.value.type !== 'file' : file.seek === undefined) hasStream = true;
@@ -33,7 +34,9 @@ const run = textTool({
     // GNU's wc makes room for the size of all files, or 7 digits if it does not know that before.
     const width = isPlain ? 0 : !io.isGnu ? 9 : hasStream ? 7 : String(total.c).length;
     for (const { counts, name } of rows)
-      io.print(`${shown.map((column) => `${counts[column]}`.padStart(width)).join(' ')}${name === '' ? '' : ` ${name}`}\n`);
+      io.print(
+        `${shown.map((column) => `${counts[column]}`.padStart(width)).join(' ')}${name === '' ? '' : ` ${name}`}\n`,
+      );
     return Number(io.hasFailed);
   },
 });

@@ -29,7 +29,10 @@ const run = textTool({
       const bytes = Array.from(row, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
       if (isSource) io.print(`  ${bytes.map((byte) => `0x${byte},`).join(' ')}\n`);
       else if (isPlain) io.print(`${bytes.join('')}\n`);
-      else io.print(`${(offset + added).toString(16).padStart(8, '0')}: ${inGroups(bytes, group, width)}  ${printable(row)}\n`);
+      else
+        io.print(
+          `${(offset + added).toString(16).padStart(8, '0')}: ${inGroups(bytes, group, width)}  ${printable(row)}\n`,
+        );
     });
     if (isSource && name !== '') io.print(`};\nunsigned int ${name}_len = ${end - skip};\n`);
     return 0;

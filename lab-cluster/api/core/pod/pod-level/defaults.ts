@@ -12,7 +12,9 @@ export function setEarlyPodRequests(spec: PodSpec, release: Release): void {
   if (Object.keys(spec.resources?.limits ?? {}).length > 0 && !release.has(GATE)) fillPodRequests(spec);
 }
 
-/** With the gate, a new or resized pod gets its defaults after admission, which may add containers and their resources. */
+/**
+ * With the gate, a new or resized pod gets its defaults after admission, which may add containers and their resources.
+ */
 export function withPodResources(spec: PodSpec, release: Release): PodSpec {
   if (spec.resources === undefined || !release.has(GATE)) return spec;
   const copy = { ...spec, resources: { ...spec.resources } };

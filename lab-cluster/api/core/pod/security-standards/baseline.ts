@@ -16,7 +16,9 @@ import {
 } from './check.ts';
 
 const DEFAULT_CAPABILITIES = new Set(
-  'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(' '),
+  'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
+    ' ',
+  ),
 );
 const APP_ARMOR_PREFIX = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
@@ -59,7 +61,10 @@ const appArmor: CheckPod = (spec, annotations) => {
     .filter((key) => !/^(|runtime\/default|localhost\/.*)$/.test(annotations[key] ?? ''))
     .map((key) => `${key}=${goQuote(annotations[key] ?? '')}`)
     .sort();
-  const subjects = [setters(pod, containers), ...(notes.length > 0 ? [plural(notes.length, 'annotation', 'annotations')] : [])];
+  const subjects = [
+    setters(pod, containers),
+    ...(notes.length > 0 ? [plural(notes.length, 'annotation', 'annotations')] : []),
+  ];
   const subject = subjects.filter((part) => part !== '').join(' and ');
   if (subject === '') return undefined;
   const all = [...sorted(values), ...notes];
@@ -70,7 +75,9 @@ const appArmor: CheckPod = (spec, annotations) => {
 const capabilities: CheckPod = (spec) => {
   const foreign = new Set<string>();
   const bad = namesWhere(spec, ({ securityContext }) => {
-    const added = (securityContext?.capabilities?.add ?? []).filter((capability) => !DEFAULT_CAPABILITIES.has(capability));
+    const added = (securityContext?.capabilities?.add ?? []).filter(
+      (capability) => !DEFAULT_CAPABILITIES.has(capability),
+    );
     for (const capability of added) foreign.add(capability);
     return added.length > 0;
   });
@@ -81,7 +88,9 @@ const capabilities: CheckPod = (spec) => {
 
 const hostNamespaces: CheckPod = (spec) => {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field] === true);
-  return shared.length === 0 ? undefined : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', ') };
+  return shared.length === 0
+    ? undefined
+    : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', ') };
 };
 
 const hostPaths: CheckPod = (spec) => {
@@ -112,7 +121,10 @@ const hostProbes: CheckPod = (spec) => {
   }
   if (bad.size === 0) return undefined;
   const words = `${plural(bad.size, 'uses', 'use')} ${plural(hosts.size, 'probe or lifecycle host', 'probe or lifecycle hosts')}`;
-  return { reason: 'probe or lifecycle host', detail: `${containersNamed(sorted(bad))} ${words} ${quoted(sorted(hosts))}` };
+  return {
+    reason: 'probe or lifecycle host',
+    detail: `${containersNamed(sorted(bad))} ${words} ${quoted(sorted(hosts))}`,
+  };
 };
 
 function hostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] {
@@ -123,7 +135,9 @@ function hostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Con
     lifecycle?.postStart,
     lifecycle?.preStop,
   ];
-  return actions.flatMap((action) => [action?.httpGet?.host ?? '', action?.tcpSocket?.host ?? '']).filter((host) => host !== '');
+  return actions
+    .flatMap((action) => [action?.httpGet?.host ?? '', action?.tcpSocket?.host ?? ''])
+    .filter((host) => host !== '');
 }
 
 const privileged: CheckPod = (spec) => {
@@ -141,7 +155,10 @@ export const procMount: CheckPod = (spec) => {
     return true;
   });
   if (bad.length === 0) return undefined;
-  return { reason: 'procMount', detail: `${containersNamed(bad)} must not set securityContext.procMount to ${quoted(sorted(types))}` };
+  return {
+    reason: 'procMount',
+    detail: `${containersNamed(bad)} must not set securityContext.procMount to ${quoted(sorted(types))}`,
+  };
 };
 
 function seLinux(allowed: readonly string[]): CheckPod {
@@ -169,7 +186,10 @@ function seLinux(allowed: readonly string[]): CheckPod {
       ...(user ? ['user may not be set'] : []),
       ...(role ? ['role may not be set'] : []),
     ];
-    return { reason: 'seLinuxOptions', detail: `${subject} set forbidden securityContext.seLinuxOptions: ${wrong.join('; ')}` };
+    return {
+      reason: 'seLinuxOptions',
+      detail: `${subject} set forbidden securityContext.seLinuxOptions: ${wrong.join('; ')}`,
+    };
   };
 }
 
@@ -178,10 +198,14 @@ const seccompAnnotations: CheckPod = (spec, annotations) => {
   const bad = new Set<string>();
   for (const key of keys) {
     const value = annotations[key];
-    if (value !== undefined && !/^(runtime\/default|docker\/default|localhost\/.*)$/.test(value)) bad.add(`${key}=${goQuote(value)}`);
+    if (value !== undefined && !/^(runtime\/default|docker\/default|localhost\/.*)$/.test(value))
+      bad.add(`${key}=${goQuote(value)}`);
   }
   if (bad.size === 0) return undefined;
-  return { reason: 'seccompProfile', detail: `forbidden ${plural(bad.size, 'annotation', 'annotations')} ${sorted(bad).join(', ')}` };
+  return {
+    reason: 'seccompProfile',
+    detail: `forbidden ${plural(bad.size, 'annotation', 'annotations')} ${sorted(bad).join(', ')}`,
+  };
 };
 
 export function isSeccompAllowed(type: string): boolean {
@@ -200,7 +224,10 @@ export const seccompProfiles: CheckPod = (spec) => {
   const containers = namesWhere(spec, ({ securityContext }) => isBad(securityContext?.seccompProfile));
   const subject = setters(pod, containers);
   if (subject === '') return undefined;
-  return { reason: 'seccompProfile', detail: `${subject} must not set securityContext.seccompProfile.type to ${quoted(sorted(values))}` };
+  return {
+    reason: 'seccompProfile',
+    detail: `${subject} must not set securityContext.seccompProfile.type to ${quoted(sorted(values))}`,
+  };
 };
 
 function sysctls(allowed: readonly string[]): CheckPod {

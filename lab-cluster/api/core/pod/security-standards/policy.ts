@@ -52,15 +52,21 @@ function readPolicy(labels: Readonly<Record<string, string>>, defaults: Policy):
     const known = level === undefined || isLevel(level);
     if (!known) errors.push(invalid(`metadata.labels[${PREFIX}${mode}]`, level, `must be one of ${LEVELS.join(', ')}`));
     const number = version === undefined ? defaults[mode].version : versionOf(version);
-    if (number === undefined) errors.push(invalid(`metadata.labels[${PREFIX}${mode}-version]`, version, 'must be "latest" or "v1.x"'));
-    return { level: level === undefined ? defaults[mode].level : isLevel(level) ? level : fallback, version: number ?? 'latest' };
+    if (number === undefined)
+      errors.push(invalid(`metadata.labels[${PREFIX}${mode}-version]`, version, 'must be "latest" or "v1.x"'));
+    return {
+      level: level === undefined ? defaults[mode].level : isLevel(level) ? level : fallback,
+      version: number ?? 'latest',
+    };
   };
   const enforce = read('enforce', 'restricted');
   const audit = read('audit', 'privileged');
   const warn = read('warn', 'privileged');
   // A namespace that enforces a level also warns at that level, because controllers create pods only later.
   const follows =
-    labels[`${PREFIX}warn`] === undefined && isLevel(labels[`${PREFIX}enforce`] ?? '') && isStricter(enforce.level, warn.level);
+    labels[`${PREFIX}warn`] === undefined &&
+    isLevel(labels[`${PREFIX}enforce`] ?? '') &&
+    isStricter(enforce.level, warn.level);
   if (!follows) return { policy: { enforce, audit, warn }, errors };
   const version = labels[`${PREFIX}warn-version`] === undefined ? enforce.version : warn.version;
   return { policy: { enforce, audit, warn: { level: enforce.level, version } }, errors };

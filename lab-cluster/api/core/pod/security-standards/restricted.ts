@@ -64,7 +64,10 @@ const escalation: CheckPod = (spec) => {
 
 const capabilities: CheckPod = (spec) => {
   const foreign = new Set<string>();
-  const keeping = namesWhere(spec, ({ securityContext }) => !(securityContext?.capabilities?.drop ?? []).includes('ALL'));
+  const keeping = namesWhere(
+    spec,
+    ({ securityContext }) => !(securityContext?.capabilities?.drop ?? []).includes('ALL'),
+  );
   const adding = namesWhere(spec, ({ securityContext }) => {
     const added = (securityContext?.capabilities?.add ?? []).filter((capability) => capability !== 'NET_BIND_SERVICE');
     for (const capability of added) foreign.add(capability);

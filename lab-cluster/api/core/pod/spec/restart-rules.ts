@@ -20,7 +20,9 @@ export function matchingRule(container: Container | undefined, exitCode: number)
 
 export function restartsAfter(pod: PodPolicy, container: Container | undefined, exitCode: number): boolean {
   const policy = restartPolicyOf(pod, container);
-  return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0) || matchingRule(container, exitCode) !== undefined;
+  return (
+    policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0) || matchingRule(container, exitCode) !== undefined
+  );
 }
 
 /** Whether the end of one container can restart all containers of the pod. */

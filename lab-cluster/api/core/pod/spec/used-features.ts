@@ -1,4 +1,5 @@
-// Finds the gated features that a pod's spec uses. A stored object keeps them even if their gates are switched off later.
+// Finds the gated features that a pod's spec uses. A stored object keeps them even if their gates are switched off
+// later.
 // Models the functions named …InUse of pkg/api/pod/util.go.
 import type { Feature, Release } from '../../../shared/releases/release.ts';
 import type { Container } from './container.ts';
@@ -18,15 +19,18 @@ const USES = {
   ContainerRestartRules: ({ containers, initContainers = [] }) =>
     containers.some(({ restartPolicy }) => restartPolicy !== undefined) ||
     initContainers.some(
-      ({ restartPolicy = 'Always', restartPolicyRules }) => restartPolicy !== 'Always' || restartPolicyRules !== undefined,
+      ({ restartPolicy = 'Always', restartPolicyRules }) =>
+        restartPolicy !== 'Always' || restartPolicyRules !== undefined,
     ),
-  EnvFiles: (spec) => allContainers(spec).some(({ env }) => env?.some(({ valueFrom }) => valueFrom?.fileKeyRef !== undefined)),
+  EnvFiles: (spec) =>
+    allContainers(spec).some(({ env }) => env?.some(({ valueFrom }) => valueFrom?.fileKeyRef !== undefined)),
   HostnameOverride: ({ hostnameOverride }) => hostnameOverride !== undefined,
   ImageVolume: ({ volumes = [] }) => volumes.some(({ image }) => image !== undefined),
   PodCertificateRequest: (spec) => projects(spec, 'podCertificate'),
   RestartAllContainersOnContainerExits: (spec) =>
     canRestartAll(spec) ||
-    spec.initContainers?.some((init) => init.restartPolicy === 'Always' && init.restartPolicyRules !== undefined) === true,
+    spec.initContainers?.some((init) => init.restartPolicy === 'Always' && init.restartPolicyRules !== undefined) ===
+      true,
   SELinuxMount: ({ securityContext }) => securityContext?.seLinuxChangePolicy !== undefined,
 } satisfies Partial<Record<Feature, (spec: PodSpec) => boolean>>;
 

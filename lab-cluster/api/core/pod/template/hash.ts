@@ -1,4 +1,5 @@
-// Computes the hash by which controllers distinguish pod templates. Equal templates have the same hash as in a real cluster.
+// Computes the hash by which controllers distinguish pod templates. Equal templates have the same hash as in a real
+// cluster.
 // Models ComputeHash of pkg/controller/controller_utils.go.
 import { remembered } from '../../../../base/text/remembered.ts';
 import { fnv32a, safeEncode } from '../../../shared/go/hash.ts';
@@ -12,8 +13,8 @@ export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
 const KNOWN = { templates: 64, length: 8192 };
 
 /**
- * `collisionCount` changes the hash if another template already has it. So does a release that adds a field, even an unused one.
- * An upgrade still starts no rollout, because controllers compare the templates themselves.
+ * `collisionCount` changes the hash if another template already has it. So does a release that adds a field, even an
+ * unused one. An upgrade still starts no rollout, because controllers compare the templates themselves.
  */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number, { minor } = BASE_RELEASE): string {
   return hashOfJson(JSON.stringify({ template, collisionCount, minor }));
@@ -22,8 +23,14 @@ export function podTemplateHash(template: PodTemplateSpec, collisionCount?: numb
 /** Replays and further clusters meet the same templates again. */
 const hashOfJson = remembered(
   (json) => {
-    const { template, collisionCount, minor } = JSON.parse(json) as { template: PodTemplateSpec; collisionCount?: number; minor: string };
-    return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template, releaseNamed(minor)), countBytes(collisionCount))));
+    const { template, collisionCount, minor } = JSON.parse(json) as {
+      template: PodTemplateSpec;
+      collisionCount?: number;
+      minor: string;
+    };
+    return safeEncode(
+      String(fnv32a(spewed('PodTemplateSpec', template, releaseNamed(minor)), countBytes(collisionCount))),
+    );
   },
   KNOWN.templates,
   KNOWN.length,

@@ -4,7 +4,12 @@ import { labelValue, qualifiedName } from '../../../shared/names/names.ts';
 import type { Release } from '../../../shared/releases/release.ts';
 import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
 import { isEmptySelector, matchesSelector } from '../../../shared/selectors/selector.ts';
-import { type Errors, printedLabelSelector, sortedMap, validateSelector } from '../../../shared/validation/common-rules.ts';
+import {
+  type Errors,
+  printedLabelSelector,
+  sortedMap,
+  validateSelector,
+} from '../../../shared/validation/common-rules.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 import { validatePodTemplate } from '../validate/pod.ts';
 
@@ -22,7 +27,8 @@ export function validateSelectorAndTemplate(
   } else {
     validateSelector(errors, 'spec.selector', selector);
     const printed = printedLabelSelector(selector);
-    if (isEmptySelector(selector)) errors.push(invalid('spec.selector', printed, 'empty selector is invalid for deployment'));
+    if (isEmptySelector(selector))
+      errors.push(invalid('spec.selector', printed, 'empty selector is invalid for deployment'));
     if (!isUsableSelector(selector)) {
       errors.push(invalid('spec.selector', printed, 'invalid label selector'));
       return;
@@ -30,7 +36,9 @@ export function validateSelectorAndTemplate(
   }
   const labels = template.metadata?.labels;
   if (!matchesSelector(selector, labels)) {
-    errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
+    errors.push(
+      invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'),
+    );
   }
   validatePodTemplate(errors, 'spec.template', template, release, stored);
   validateEndless(errors, template, 'ReplicaSet');
@@ -39,9 +47,12 @@ export function validateSelectorAndTemplate(
 /** Pods of these owners must run until they are deleted. */
 export function validateEndless(errors: Errors, { spec }: PodTemplateSpec, owner: string): void {
   const { restartPolicy = '', activeDeadlineSeconds } = spec;
-  if (restartPolicy !== 'Always') errors.push(notSupported('spec.template.spec.restartPolicy', restartPolicy, ['Always']));
+  if (restartPolicy !== 'Always')
+    errors.push(notSupported('spec.template.spec.restartPolicy', restartPolicy, ['Always']));
   if (activeDeadlineSeconds !== undefined)
-    errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', `activeDeadlineSeconds in ${owner} is not Supported`));
+    errors.push(
+      forbidden('spec.template.spec.activeDeadlineSeconds', `activeDeadlineSeconds in ${owner} is not Supported`),
+    );
 }
 
 /** Whether upstream can build a matcher from the selector, that is, its keys and values are valid. */

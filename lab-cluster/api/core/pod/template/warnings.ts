@@ -9,10 +9,17 @@ export function warningsOfReplicas(
   object: KubeObject & { readonly spec: { readonly template?: PodTemplateSpec } },
   previous?: KubeObject,
 ): readonly string[] {
-  return [...warningsOfNewName(object, previous), ...warningsOfTemplate('spec.template', object.spec.template, isSame(object, previous))];
+  return [
+    ...warningsOfNewName(object, previous),
+    ...warningsOfTemplate('spec.template', object.spec.template, isSame(object, previous)),
+  ];
 }
 
-export function warningsOfTemplate(at: string, template: PodTemplateSpec | undefined, same: boolean): readonly string[] {
+export function warningsOfTemplate(
+  at: string,
+  template: PodTemplateSpec | undefined,
+  same: boolean,
+): readonly string[] {
   return same || template === undefined ? [] : warningsOfPod(`${at}.`, template);
 }
 

@@ -1,5 +1,6 @@
 // Validates pod annotations that the server reads, among them old ones that fields have replaced.
-// Models pkg/apis/core/validation ValidatePodSpecificAnnotations, and its comparison of old annotations with today's fields.
+// Models pkg/apis/core/validation ValidatePodSpecificAnnotations, and its comparison of old annotations with today's
+// fields.
 import { forbidden, invalid } from '../../../shared/errors/field-errors.ts';
 import type { ObjectMeta } from '../../../shared/object/object.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
@@ -18,13 +19,19 @@ const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const LOCALHOST = 'localhost/';
 const RUNTIME_DEFAULTS = ['runtime/default', 'docker/default'];
 
-export function validatePodAnnotations(errors: Errors, at: string, annotations: Annotations | undefined, spec: PodSpec): void {
+export function validatePodAnnotations(
+  errors: Errors,
+  at: string,
+  annotations: Annotations | undefined,
+  spec: PodSpec,
+): void {
   if (annotations === undefined) return;
   const mirror = annotations[MIRROR];
   if (mirror !== undefined && !spec.nodeName)
     errors.push(invalid(`${at}[${MIRROR}]`, mirror, 'must set spec.nodeName if mirror pod annotation is set'));
   const cost = annotations[DELETION_COST];
-  if (cost !== undefined && !isInt32(cost)) errors.push(invalid(`${at}[${DELETION_COST}]`, cost, 'must be a 32bit integer'));
+  if (cost !== undefined && !isInt32(cost))
+    errors.push(invalid(`${at}[${DELETION_COST}]`, cost, 'must be a 32bit integer'));
   for (const key in annotations) {
     const value = annotations[key] ?? '';
     if (key === SECCOMP_POD || key.startsWith(SECCOMP_CONTAINER)) validateSeccompText(errors, `${at}.${key}`, value);
@@ -52,23 +59,31 @@ function validateSeccompText(errors: Errors, at: string, profile: string): void 
 }
 
 /** A field and the old annotation for it must agree if both are set. */
-export function validateProfilesAgree(errors: Errors, at: string, { annotations }: Partial<ObjectMeta>, spec: PodSpec): void {
+export function validateProfilesAgree(
+  errors: Errors,
+  at: string,
+  { annotations }: Partial<ObjectMeta>,
+  spec: PodSpec,
+): void {
   if (annotations === undefined) return;
   const ofPod = profileOf(spec.securityContext, 'seccompProfile');
   const podText = annotations[SECCOMP_POD];
-  if (ofPod !== undefined && podText !== undefined) compareSeccomp(errors, `${at}.securityContext.seccompProfile`, podText, ofPod);
+  if (ofPod !== undefined && podText !== undefined)
+    compareSeccomp(errors, `${at}.securityContext.seccompProfile`, podText, ofPod);
   const containers = containersWithPaths(spec, at);
   for (const [{ name, securityContext }, path] of containers) {
     const profile = profileOf(securityContext, 'seccompProfile');
     const text = annotations[`${SECCOMP_CONTAINER}${name}`];
-    if (profile !== undefined && text !== undefined) compareSeccomp(errors, `${path}.securityContext.seccompProfile`, text, profile);
+    if (profile !== undefined && text !== undefined)
+      compareSeccomp(errors, `${path}.securityContext.seccompProfile`, text, profile);
   }
   if (spec.os?.name === 'windows') return;
   const armour = profileOf(spec.securityContext, 'appArmorProfile');
   for (const [{ name, securityContext }, path] of containers) {
     const profile = profileOf(securityContext, 'appArmorProfile') ?? armour;
     const text = annotations[`${APP_ARMOR}${name}`];
-    if (profile !== undefined && text !== undefined) compareAppArmor(errors, `${path}.securityContext.appArmorProfile`, text, profile);
+    if (profile !== undefined && text !== undefined)
+      compareAppArmor(errors, `${path}.securityContext.appArmorProfile`, text, profile);
   }
 }
 
@@ -97,10 +112,16 @@ function compareAppArmor(errors: Errors, at: string, text: string, profile: Sour
 }
 
 /** Models ValidatePodSpecificAnnotationUpdates: some annotations can be set only at creation. */
-export function validateAnnotationUpdate(errors: Errors, at: string, next: Annotations = {}, previous: Annotations = {}): void {
+export function validateAnnotationUpdate(
+  errors: Errors,
+  at: string,
+  next: Annotations = {},
+  previous: Annotations = {},
+): void {
   for (const key in previous) {
     if (next[key] === previous[key]) continue;
-    if (key.startsWith(APP_ARMOR)) errors.push(forbidden(`${at}[${key}]`, 'may not remove or update AppArmor annotations'));
+    if (key.startsWith(APP_ARMOR))
+      errors.push(forbidden(`${at}[${key}]`, 'may not remove or update AppArmor annotations'));
     if (key === MIRROR) errors.push(forbidden(`${at}[${key}]`, 'may not remove or update mirror pod annotation'));
   }
   for (const key in next) {

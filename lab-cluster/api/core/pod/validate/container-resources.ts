@@ -1,6 +1,13 @@
 // Validates requests and limits: the names of resources and their amounts.
 // Models pkg/apis/core/validation validateResourceRequirements and pkg/apis/core/helper.
-import { forbidden, invalid, notFound, notSupported, duplicate, required } from '../../../shared/errors/field-errors.ts';
+import {
+  forbidden,
+  invalid,
+  notFound,
+  notSupported,
+  duplicate,
+  required,
+} from '../../../shared/errors/field-errors.ts';
 import { dns1123Label } from '../../../shared/names/names.ts';
 import { compareQuantities, milliValue } from '../../../shared/quantities/quantity.ts';
 import type { ResourceList, ResourceRequirements } from '../../../shared/quantities/resource-list.ts';
@@ -19,18 +26,29 @@ const POD_RESOURCES = ['cpu', 'hugepages-', 'memory'];
 type NameRule = (errors: Errors, at: string, resource: string) => void;
 
 /** For one container. `claims` has the names of the pod's resource claims. */
-export function validateResources(errors: Errors, at: string, requirements: ResourceRequirements, claims: ReadonlySet<string>): void {
+export function validateResources(
+  errors: Errors,
+  at: string,
+  requirements: ResourceRequirements,
+  claims: ReadonlySet<string>,
+): void {
   validateRequirements(errors, at, requirements, validateContainerResourceName);
   if (requirements.claims !== undefined) validateClaimNames(errors, `${at}.claims`, requirements.claims, claims);
 }
 
 /** For the pod-level resources, which allow fewer resources and no claims. */
 export function validatePodLevelResources(errors: Errors, at: string, requirements: ResourceRequirements): void {
-  if (requirements.claims !== undefined) errors.push(forbidden(`${at}.claims`, 'claims may not be set for Resources at pod-level'));
+  if (requirements.claims !== undefined)
+    errors.push(forbidden(`${at}.claims`, 'claims may not be set for Resources at pod-level'));
   validateRequirements(errors, at, requirements, validatePodResource);
 }
 
-function validateRequirements(errors: Errors, at: string, { requests, limits }: ResourceRequirements, nameRule: NameRule): void {
+function validateRequirements(
+  errors: Errors,
+  at: string,
+  { requests, limits }: ResourceRequirements,
+  nameRule: NameRule,
+): void {
   let cpuOrMemory = false;
   let hugePages = false;
   for (const resource in limits) {
@@ -50,7 +68,13 @@ function validateRequirements(errors: Errors, at: string, { requests, limits }: 
   if (hugePages && !cpuOrMemory) errors.push(forbidden(at, 'HugePages require cpu or memory'));
 }
 
-function checkAgainstLimit(errors: Errors, at: string, resource: string, quantity: string, limit: string | undefined): void {
+function checkAgainstLimit(
+  errors: Errors,
+  at: string,
+  resource: string,
+  quantity: string,
+  limit: string | undefined,
+): void {
   if (limit === quantity) return;
   const strict = !isOvercommitAllowed(resource);
   if (limit === undefined) {
@@ -58,8 +82,10 @@ function checkAgainstLimit(errors: Errors, at: string, resource: string, quantit
     return;
   }
   const order = compareQuantities(quantity, limit);
-  if (strict && order !== 0) errors.push(invalid(`${at}.requests`, quantity, `must be equal to ${resource} limit of ${limit}`));
-  else if (order > 0) errors.push(invalid(`${at}.requests`, quantity, `must be less than or equal to ${resource} limit of ${limit}`));
+  if (strict && order !== 0)
+    errors.push(invalid(`${at}.requests`, quantity, `must be equal to ${resource} limit of ${limit}`));
+  else if (order > 0)
+    errors.push(invalid(`${at}.requests`, quantity, `must be less than or equal to ${resource} limit of ${limit}`));
 }
 
 /** For the pod's overhead, which follows the rules of limits. */
@@ -72,7 +98,13 @@ function validateOne(errors: Errors, at: string, resource: string, quantity: str
   validatePages(errors, at, resource, quantity);
 }
 
-function validateNamedQuantity(errors: Errors, at: string, resource: string, quantity: string, nameRule: NameRule): void {
+function validateNamedQuantity(
+  errors: Errors,
+  at: string,
+  resource: string,
+  quantity: string,
+  nameRule: NameRule,
+): void {
   if (!CONTAINER_RESOURCES.has(resource)) nameRule(errors, at, resource);
   else if (nameRule === validatePodResource) validatePodResource(errors, at, resource);
   validateQuantityOf(errors, at, resource, quantity);
@@ -94,7 +126,8 @@ function validatePages(errors: Errors, at: string, resource: string, quantity: s
 
 function validatePodResource(errors: Errors, at: string, resource: string): void {
   if (!validateResourceName(errors, at, resource)) return;
-  if (resource !== 'cpu' && resource !== 'memory' && !isHugePages(resource)) errors.push(notSupported(at, resource, POD_RESOURCES));
+  if (resource !== 'cpu' && resource !== 'memory' && !isHugePages(resource))
+    errors.push(notSupported(at, resource, POD_RESOURCES));
 }
 
 function validateClaimNames(
@@ -118,7 +151,8 @@ function validateClaimNames(
     else {
       if (request !== '') follow(errors, `${here}.request`, request, dns1123Label);
       if (seen.has(key)) errors.push(duplicate(here, key));
-      else if (request === '') for (let count = requested.get(name) ?? 0; count > 0; count--) errors.push(duplicate(here, name));
+      else if (request === '')
+        for (let count = requested.get(name) ?? 0; count > 0; count--) errors.push(duplicate(here, name));
       else requested.set(name, (requested.get(name) ?? 0) + 1);
       seen.add(key);
     }

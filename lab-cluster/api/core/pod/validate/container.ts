@@ -18,7 +18,12 @@ const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
 const RESIZABLE = ['cpu', 'memory'];
 const RESIZE_POLICIES = ['NotRequired', 'RestartContainer'];
 
-export function validateContainers(errors: Errors, at: string, containers: readonly Container[], podContext: PodContext): void {
+export function validateContainers(
+  errors: Errors,
+  at: string,
+  containers: readonly Container[],
+  podContext: PodContext,
+): void {
   if (containers.length === 0) {
     errors.push(required(at));
     return;
@@ -37,9 +42,12 @@ export function validateContainers(errors: Errors, at: string, containers: reado
 }
 
 function validateLifeOf(errors: Errors, at: string, container: Container, { graceSeconds }: PodContext): void {
-  if (container.lifecycle !== undefined) validateLifecycle(errors, `${at}.lifecycle`, container.lifecycle, graceSeconds);
-  if (container.livenessProbe !== undefined) validateLivenessProbe(errors, `${at}.livenessProbe`, container.livenessProbe);
-  if (container.readinessProbe !== undefined) validateReadinessProbe(errors, `${at}.readinessProbe`, container.readinessProbe);
+  if (container.lifecycle !== undefined)
+    validateLifecycle(errors, `${at}.lifecycle`, container.lifecycle, graceSeconds);
+  if (container.livenessProbe !== undefined)
+    validateLivenessProbe(errors, `${at}.livenessProbe`, container.livenessProbe);
+  if (container.readinessProbe !== undefined)
+    validateReadinessProbe(errors, `${at}.readinessProbe`, container.readinessProbe);
   if (container.startupProbe !== undefined) validateLivenessProbe(errors, `${at}.startupProbe`, container.startupProbe);
 }
 
@@ -58,7 +66,8 @@ export function validateInitContainers(
     const sidecar = container.restartPolicy === 'Always';
     if (names.has(container.name)) errors.push(duplicate(`${here}.name`, container.name));
     else if (container.name) names.add(container.name);
-    // Init containers run one after the other, so they can use the same host ports. Upstream reports index 0 for each of them.
+    // Init containers run one after the other, so they can use the same host ports. Upstream reports index 0 for each
+    // of them.
     validateHostPorts(errors, at, [container]);
     if (sidecar) {
       validateLifeOf(errors, here, container, podContext);
@@ -69,17 +78,25 @@ export function validateInitContainers(
         errors.push(forbidden(`${here}.${field}`, 'may not be set for init containers without restartPolicy=Always'));
       }
     }
-    if (container.resizePolicy !== undefined) validateInitResizePolicy(errors, `${here}.resizePolicy`, container, podContext);
+    if (container.resizePolicy !== undefined)
+      validateInitResizePolicy(errors, `${here}.resizePolicy`, container, podContext);
   }
 }
 
-function validateInitResizePolicy(errors: Errors, at: string, { resizePolicy = [] }: Container, { release, stored }: PodContext): void {
+function validateInitResizePolicy(
+  errors: Errors,
+  at: string,
+  { resizePolicy = [] }: Container,
+  { release, stored }: PodContext,
+): void {
   const restartsToResize = (init: Container): boolean =>
-    init.restartPolicy !== 'Always' && init.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer') === true;
+    init.restartPolicy !== 'Always' &&
+    init.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer') === true;
   if (!release.has('InitContainerResizePolicyChecked') || stored?.initContainers?.some(restartsToResize)) return;
   const rule = "must not be set to 'RestartContainer' for non-sidecar initContainers";
   for (const [index, { restartPolicy }] of resizePolicy.entries())
-    if (restartPolicy === 'RestartContainer') errors.push(invalid(`${at}[${index}].restartPolicy`, restartPolicy, rule));
+    if (restartPolicy === 'RestartContainer')
+      errors.push(invalid(`${at}[${index}].restartPolicy`, restartPolicy, rule));
 }
 
 /** The rules for all types of containers. Models validateContainerCommon. */
@@ -96,10 +113,13 @@ export function validateContainer(errors: Errors, at: string, container: Contain
   if (container.env !== undefined) validateEnv(errors, `${at}.env`, container.env, podContext);
   if (container.envFrom !== undefined) validateEnvFrom(errors, `${at}.envFrom`, container.envFrom);
   if (container.volumeMounts !== undefined) validateMounts(errors, `${at}.volumeMounts`, container, podContext.volumes);
-  if (container.volumeDevices !== undefined) validateDevices(errors, `${at}.volumeDevices`, container, podContext.volumes);
+  if (container.volumeDevices !== undefined)
+    validateDevices(errors, `${at}.volumeDevices`, container, podContext.volumes);
   validatePullPolicy(errors, `${at}.imagePullPolicy`, imagePullPolicy);
-  if (container.resources !== undefined) validateResources(errors, `${at}.resources`, container.resources, podContext.claims);
-  if (container.resizePolicy !== undefined) validateResizePolicy(errors, `${at}.resizePolicy`, container.resizePolicy, podContext);
+  if (container.resources !== undefined)
+    validateResources(errors, `${at}.resources`, container.resources, podContext.claims);
+  if (container.resizePolicy !== undefined)
+    validateResizePolicy(errors, `${at}.resizePolicy`, container.resizePolicy, podContext);
   if (container.securityContext !== undefined)
     validateSecurityContext(errors, `${at}.securityContext`, container.securityContext, podContext.hostUsers);
 }
@@ -123,8 +143,11 @@ function validatePorts(errors: Errors, at: string, ports: readonly ContainerPort
       }
     }
     if (containerPort === 0) errors.push(required(`${here}.containerPort`));
-    else for (const problem of portNumber(containerPort)) errors.push(invalid(`${here}.containerPort`, containerPort, problem));
-    if (hostPort !== 0) for (const problem of portNumber(hostPort)) errors.push(invalid(`${here}.hostPort`, hostPort, problem));
+    else
+      for (const problem of portNumber(containerPort))
+        errors.push(invalid(`${here}.containerPort`, containerPort, problem));
+    if (hostPort !== 0)
+      for (const problem of portNumber(hostPort)) errors.push(invalid(`${here}.hostPort`, hostPort, problem));
     if (protocol === undefined) errors.push(required(`${here}.protocol`));
     else if (!PROTOCOLS.includes(protocol)) errors.push(notSupported(`${here}.protocol`, protocol, PROTOCOLS));
   }

@@ -1,5 +1,6 @@
 // Validates what a pod's status says about its devices: the claim for its extended resources, and their health.
-// Models pkg/apis/core/validation validatePodExtendedResourceClaimStatus and validateContainerStatusAllocatedResourcesStatus.
+// Models pkg/apis/core/validation validatePodExtendedResourceClaimStatus and
+// validateContainerStatusAllocatedResourcesStatus.
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain } from '../../../shared/names/names.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
@@ -17,14 +18,22 @@ export function validateExtendedClaimStatus(errors: Errors, { spec, status }: Po
   const requestMappings = status.extendedResourceClaimStatus.requestMappings ?? [];
   const at = 'status.extendedResourceClaimStatus';
   const entryIn = (field: string): string => `of an entry in spec.initContainers.${field} or spec.containers.${field}`;
-  if (requestMappings.length === 0) errors.push(required(`${at}.requestMappings`, 'at least one request mapping is required'));
+  if (requestMappings.length === 0)
+    errors.push(required(`${at}.requestMappings`, 'at least one request mapping is required'));
   const seen = new Set<string>();
   for (const [index, { containerName = '', resourceName = '', requestName = '' }] of requestMappings.entries()) {
     const here = `${at}.requestMappings[${index}]`;
     const container = allContainers(spec).find(({ name }) => name === containerName);
-    if (container === undefined) errors.push(invalid(`${here}.containerName`, containerName, `must match the name ${entryIn('name')}`));
+    if (container === undefined)
+      errors.push(invalid(`${here}.containerName`, containerName, `must match the name ${entryIn('name')}`));
     else if (container.resources?.requests?.[resourceName] === undefined)
-      errors.push(invalid(`${here}.resourceName`, resourceName, `must match the extended resource name ${entryIn('resources.requests')}`));
+      errors.push(
+        invalid(
+          `${here}.resourceName`,
+          resourceName,
+          `must match the extended resource name ${entryIn('resources.requests')}`,
+        ),
+      );
     follow(errors, `${at}.requestName`, requestName, dns1123Label);
     const fields = Object.entries({ containerName, resourceName, requestName });
     if (seen.has(fields.join())) for (const [field, value] of fields) errors.push(duplicate(`${here}.${field}`, value));
@@ -40,16 +49,26 @@ export function validateResourceHealth(errors: Errors, { spec, status }: Pod): v
       if (reports === undefined) return;
       const at = `status.${list}[${index}].allocatedResourcesStatus`;
       const container = allContainers(spec).find((each) => each.name === name);
-      if (list === 'ephemeralContainerStatuses') errors.push(forbidden(at, 'must not be specified in container status'));
-      else for (const [place, report] of reports.entries()) validateReport(errors, `${at}[${place}]`, report, container);
+      if (list === 'ephemeralContainerStatuses')
+        errors.push(forbidden(at, 'must not be specified in container status'));
+      else
+        for (const [place, report] of reports.entries()) validateReport(errors, `${at}[${place}]`, report, container);
     });
 }
 
 type Report = NonNullable<ContainerStatus['allocatedResourcesStatus']>[number];
 
-function validateReport(errors: Errors, at: string, { name = '', resources = [] }: Report, container: Container | undefined): void {
+function validateReport(
+  errors: Errors,
+  at: string,
+  { name = '', resources = [] }: Report,
+  container: Container | undefined,
+): void {
   const { claims = [], requests = {} } = container?.resources ?? {};
-  const names = [...Object.keys(requests), ...claims.map((claim) => `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`)];
+  const names = [
+    ...Object.keys(requests),
+    ...claims.map((claim) => `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`),
+  ];
   const what = name.startsWith('claim:')
     ? "claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty"
     : 'requests';

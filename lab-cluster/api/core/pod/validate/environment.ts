@@ -1,6 +1,12 @@
 // Validates environment variables and the sources of their values. Models pkg/apis/core/validation ValidateEnv.
 import { invalid, notSupported, required, notFound } from '../../../shared/errors/field-errors.ts';
-import { configMapKey, dns1123Subdomain, environmentVariableName, qualifiedName, dns1123Label } from '../../../shared/names/names.ts';
+import {
+  configMapKey,
+  dns1123Subdomain,
+  environmentVariableName,
+  qualifiedName,
+  dns1123Label,
+} from '../../../shared/names/names.ts';
 import { milliValue } from '../../../shared/quantities/quantity.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
 import type { EnvFromSource, EnvVar, EnvVarSource, KeySelector, FileKeySelector } from '../spec/container.ts';
@@ -20,9 +26,24 @@ const ENV_FIELDS = [
   'status.podIP',
   'status.podIPs',
 ];
-/** The fields that volumes can show. Variables cannot show labels and annotations as a whole, because these can change later. */
-export const VOLUME_FIELDS = ['metadata.annotations', 'metadata.labels', 'metadata.name', 'metadata.namespace', 'metadata.uid'];
-const KNOWN_FIELDS = new Set([...ENV_FIELDS, ...VOLUME_FIELDS, 'spec.restartPolicy', 'spec.schedulerName', 'status.phase']);
+/**
+ * The fields that volumes can show. Variables cannot show labels and annotations as a whole, because these can change
+ * later.
+ */
+export const VOLUME_FIELDS = [
+  'metadata.annotations',
+  'metadata.labels',
+  'metadata.name',
+  'metadata.namespace',
+  'metadata.uid',
+];
+const KNOWN_FIELDS = new Set([
+  ...ENV_FIELDS,
+  ...VOLUME_FIELDS,
+  'spec.restartPolicy',
+  'spec.schedulerName',
+  'status.phase',
+]);
 /** The maps from which a single value can be selected by its key. */
 const MAPS = ['metadata.annotations', 'metadata.labels'];
 const RESOURCE_FIELDS = [
@@ -40,7 +61,8 @@ export function validateEnv(errors: Errors, at: string, variables: readonly EnvV
     const { name = '' } = variable;
     if (name === '') errors.push(required(`${here}.name`));
     else follow(errors, `${here}.name`, name, environmentVariableName);
-    if (variable.valueFrom !== undefined) validateValueFrom(errors, `${here}.valueFrom`, variable.valueFrom, variable.value ?? '', rules);
+    if (variable.valueFrom !== undefined)
+      validateValueFrom(errors, `${here}.valueFrom`, variable.valueFrom, variable.value ?? '', rules);
   }
 }
 
@@ -93,11 +115,13 @@ export function validateFieldRef(
   const { name, key } = subscripted(fieldPath);
   // The old name of `spec.nodeName`.
   const path = name === 'spec.host' && key === undefined ? 'spec.nodeName' : name;
-  const refuse = (why: string): void => void errors.push(invalid(`${at}.fieldPath`, fieldPath, `error converting fieldPath: ${why}`));
+  const refuse = (why: string): void =>
+    void errors.push(invalid(`${at}.fieldPath`, fieldPath, `error converting fieldPath: ${why}`));
   if (apiVersion !== 'v1') refuse(`unsupported pod version: ${apiVersion}`);
   else if (key !== undefined && !MAPS.includes(path)) refuse(`field label does not support subscript: ${fieldPath}`);
   else if (!KNOWN_FIELDS.has(path)) refuse(`field label not supported: ${fieldPath}`);
-  else if (key !== undefined) follow(errors, at, path === 'metadata.annotations' ? key.toLowerCase() : key, qualifiedName);
+  else if (key !== undefined)
+    follow(errors, at, path === 'metadata.annotations' ? key.toLowerCase() : key, qualifiedName);
   else if (!supported.includes(path)) errors.push(notSupported(`${at}.fieldPath`, path, supported));
 }
 
@@ -108,7 +132,10 @@ function subscripted(fieldPath: string): { readonly name: string; readonly key?:
   return { name: fieldPath.slice(0, begin), key: fieldPath.slice(begin + 2, -2) };
 }
 
-/** In a volume (`ofVolume`), the reference must name a container. In a variable, the default is the variable's own container. */
+/**
+ * In a volume (`ofVolume`), the reference must name a container. In a variable, the default is the variable's own
+ * container.
+ */
 export function validateResourceFieldRef(
   errors: Errors,
   at: string,
@@ -132,7 +159,10 @@ interface ResourceFieldRef {
 const HUGE_PAGES = /^(limits|requests)\.hugepages-/;
 const CPU_DIVISORS = ['1m', '1'];
 const BYTE_DIVISORS = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
-const BYTE_RESOURCES: Readonly<Record<string, string>> = { memory: 'memory', 'ephemeral-storage': 'local ephemeral storage' };
+const BYTE_RESOURCES: Readonly<Record<string, string>> = {
+  memory: 'memory',
+  'ephemeral-storage': 'local ephemeral storage',
+};
 
 function validateDivisor(errors: Errors, at: string, resource: string, divisor: string): void {
   const name = resource.replace(/^(limits|requests)\./, '');
@@ -144,7 +174,13 @@ function validateDivisor(errors: Errors, at: string, resource: string, divisor: 
   }
   const words = HUGE_PAGES.test(resource) ? 'hugepages' : BYTE_RESOURCES[name];
   if (words !== undefined && !BYTE_DIVISORS.includes(divisor))
-    errors.push(invalid(at, resource, `only divisor's values ${BYTE_DIVISORS.join(', ')} are supported with the ${words} resource`));
+    errors.push(
+      invalid(
+        at,
+        resource,
+        `only divisor's values ${BYTE_DIVISORS.join(', ')} are supported with the ${words} resource`,
+      ),
+    );
 }
 
 function validateKeyRef(errors: Errors, at: string, { name = '', key = '' }: KeySelector): void {
@@ -153,7 +189,11 @@ function validateKeyRef(errors: Errors, at: string, { name = '', key = '' }: Key
   else follow(errors, `${at}.key`, key, configMapKey);
 }
 
-function validateFileKeyRef(errors: Errors, at: string, { key = '', volumeName = '', path = '' }: FileKeySelector): void {
+function validateFileKeyRef(
+  errors: Errors,
+  at: string,
+  { key = '', volumeName = '', path = '' }: FileKeySelector,
+): void {
   if (key === '') errors.push(required(`${at}.key`));
   else follow(errors, `${at}.key`, key, environmentVariableName);
   if (volumeName === '') errors.push(required(`${at}.volumeName`));
@@ -173,7 +213,8 @@ export function validateEnvFileVolumes(errors: Errors, at: string, spec: PodSpec
       const here = `${path}.env[${index}].valueFrom.fileKeyRef.volumeName`;
       const volume = volumes.get(volumeName);
       if (volume === undefined) errors.push(notFound(here, volumeName));
-      else if (volume.emptyDir === undefined) errors.push(invalid(here, volumeName, 'referenced volume must be of type emptyDir'));
+      else if (volume.emptyDir === undefined)
+        errors.push(invalid(here, volumeName, 'referenced volume must be of type emptyDir'));
     }
 }
 

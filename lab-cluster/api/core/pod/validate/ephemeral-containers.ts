@@ -36,11 +36,13 @@ export function validateEphemeralContainers(errors: Errors, at: string, spec: Po
       readonly targetContainerName?: string;
     } = container;
     validateContainer(errors, here, container, podContext);
-    if (image !== image.trim()) errors.push(invalid(`${here}.image`, image, 'must not have leading or trailing whitespace'));
+    if (image !== image.trim())
+      errors.push(invalid(`${here}.image`, image, 'must not have leading or trailing whitespace'));
     if (names.has(name)) errors.push(duplicate(`${here}.name`, name));
     names.add(name);
     if (target !== '' && !others.has(target)) errors.push(notFound(`${here}.targetContainerName`, target));
-    for (const field of FORBIDDEN_FIELDS) if (isSet(container[field])) errors.push(forbidden(`${here}.${field}`, NOT_ALLOWED));
+    for (const field of FORBIDDEN_FIELDS)
+      if (isSet(container[field])) errors.push(forbidden(`${here}.${field}`, NOT_ALLOWED));
     for (const [place, { subPath, subPathExpr }] of volumeMounts.entries()) {
       if (subPath) errors.push(forbidden(`${here}.volumeMounts[${place}].subPath`, NOT_ALLOWED));
       if (subPathExpr) errors.push(forbidden(`${here}.volumeMounts[${place}].subPathExpr`, NOT_ALLOWED));

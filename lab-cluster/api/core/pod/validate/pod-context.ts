@@ -30,7 +30,8 @@ export function podContextOf(spec: PodSpec, volumes: Volumes, { release, stored 
     release,
     stored,
     volumes,
-    claims: claims.length === 0 ? NO_CLAIMS : new Set(claims.map(({ name = '' }) => name).filter((name) => name !== '')),
+    claims:
+      claims.length === 0 ? NO_CLAIMS : new Set(claims.map(({ name = '' }) => name).filter((name) => name !== '')),
     graceSeconds: spec.terminationGracePeriodSeconds,
     restartPolicy: spec.restartPolicy ?? '',
     hostUsers: spec.hostUsers !== false,

@@ -37,12 +37,14 @@ export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner
   validateContainers(errors, `${at}.containers`, spec.containers, podContext);
   if (spec.initContainers !== undefined)
     validateInitContainers(errors, `${at}.initContainers`, spec.initContainers, spec.containers, podContext);
-  if (spec.ephemeralContainers !== undefined) validateEphemeralContainers(errors, `${at}.ephemeralContainers`, spec, podContext);
+  if (spec.ephemeralContainers !== undefined)
+    validateEphemeralContainers(errors, `${at}.ephemeralContainers`, spec, podContext);
   if (spec.resources !== undefined) validatePodResources(errors, `${at}.resources`, spec);
   if (spec.hostNetwork === true) hostPortsMatch(errors, `${at}.containers`, spec.containers, owner);
   const { restartPolicy = '', dnsPolicy = '' } = spec;
   if (restartPolicy === '') errors.push(required(`${at}.restartPolicy`));
-  else if (!RESTART_POLICIES.includes(restartPolicy)) errors.push(notSupported(`${at}.restartPolicy`, restartPolicy, RESTART_POLICIES));
+  else if (!RESTART_POLICIES.includes(restartPolicy))
+    errors.push(notSupported(`${at}.restartPolicy`, restartPolicy, RESTART_POLICIES));
   if (dnsPolicy === '') errors.push(required(`${at}.dnsPolicy`));
   else if (!DNS_POLICIES.includes(dnsPolicy)) errors.push(notSupported(`${at}.dnsPolicy`, dnsPolicy, DNS_POLICIES));
   if (spec.nodeSelector !== undefined) validateLabels(errors, `${at}.nodeSelector`, spec.nodeSelector);
@@ -108,10 +110,12 @@ function validateRest(errors: Errors, at: string, spec: PodSpec, release: Releas
   for (const [index, { ip, hostnames = [] }] of (spec.hostAliases ?? []).entries()) {
     const here = `${at}.hostAliases[${index}]`;
     follow(errors, `${here}.ip`, ip ?? '', (text) => legacyIp(text, release));
-    for (const [place, hostname] of hostnames.entries()) follow(errors, `${here}.hostnames[${place}]`, hostname, dns1123Subdomain);
+    for (const [place, hostname] of hostnames.entries())
+      follow(errors, `${here}.hostnames[${place}]`, hostname, dns1123Subdomain);
   }
   if (spec.priorityClassName) follow(errors, `${at}.priorityClassName`, spec.priorityClassName, dns1123Subdomain);
-  if (spec.runtimeClassName !== undefined) follow(errors, `${at}.runtimeClassName`, spec.runtimeClassName, dns1123Subdomain);
+  if (spec.runtimeClassName !== undefined)
+    follow(errors, `${at}.runtimeClassName`, spec.runtimeClassName, dns1123Subdomain);
   const { preemptionPolicy } = spec;
   if (preemptionPolicy !== undefined) {
     if ((preemptionPolicy as string) === '') errors.push(required(`${at}.preemptionPolicy`));
@@ -122,7 +126,10 @@ function validateRest(errors: Errors, at: string, spec: PodSpec, release: Releas
   if (spec.os !== undefined) validateOs(errors, at, spec);
 }
 
-/** With `hostNetwork`, a container's port is the node's port. In a template the host port can be absent; its pods get it as a default. */
+/**
+ * With `hostNetwork`, a container's port is the node's port. In a template the host port can be absent; its pods get it
+ * as a default.
+ */
 function hostPortsMatch(errors: Errors, at: string, containers: readonly Container[], { isPod }: SpecOwner): void {
   for (const [index, { ports = [] }] of containers.entries()) {
     for (const [place, { containerPort, hostPort = 0 }] of ports.entries()) {
@@ -133,7 +140,13 @@ function hostPortsMatch(errors: Errors, at: string, containers: readonly Contain
   }
 }
 
-function validateDnsConfig(errors: Errors, at: string, config: PodDNSConfig | undefined, policy: string, release: Release): void {
+function validateDnsConfig(
+  errors: Errors,
+  at: string,
+  config: PodDNSConfig | undefined,
+  policy: string,
+  release: Release,
+): void {
   if (policy === 'None') {
     if (config === undefined) {
       errors.push(required(at, 'must provide `dnsConfig` when `dnsPolicy` is None'));

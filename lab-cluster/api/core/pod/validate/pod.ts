@@ -45,7 +45,8 @@ function validateNoTokens(errors: Errors, volumes: NonNullable<Pod['spec']['volu
 /** Upstream checks this only for pods, because existing templates have such spaces. */
 function validateImageNames(errors: Errors, at: string, containers: readonly Container[]): void {
   for (const [index, { image = '' }] of containers.entries()) {
-    if (image !== image.trim()) errors.push(invalid(`${at}[${index}].image`, image, 'must not have leading or trailing whitespace'));
+    if (image !== image.trim())
+      errors.push(invalid(`${at}[${index}].image`, image, 'must not have leading or trailing whitespace'));
   }
 }
 

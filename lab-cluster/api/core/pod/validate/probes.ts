@@ -21,13 +21,15 @@ export function validateLifecycle(
 /** Also for startup probes. Both succeed after exactly one success. */
 export function validateLivenessProbe(errors: Errors, at: string, probe: Probe): void {
   validateProbe(errors, at, probe);
-  if (probe.successThreshold !== 1) errors.push(invalid(`${at}.successThreshold`, probe.successThreshold ?? 0, 'must be 1'));
+  if (probe.successThreshold !== 1)
+    errors.push(invalid(`${at}.successThreshold`, probe.successThreshold ?? 0, 'must be 1'));
 }
 
 export function validateReadinessProbe(errors: Errors, at: string, probe: Probe): void {
   validateProbe(errors, at, probe);
   const { terminationGracePeriodSeconds: grace } = probe;
-  if (grace !== undefined) errors.push(invalid(`${at}.terminationGracePeriodSeconds`, grace, 'must not be set for readinessProbes'));
+  if (grace !== undefined)
+    errors.push(invalid(`${at}.terminationGracePeriodSeconds`, grace, 'must not be set for readinessProbes'));
 }
 
 function validateProbe(errors: Errors, at: string, probe: Probe): void {
@@ -38,7 +40,8 @@ function validateProbe(errors: Errors, at: string, probe: Probe): void {
   notNegative(errors, `${at}.successThreshold`, probe.successThreshold);
   notNegative(errors, `${at}.failureThreshold`, probe.failureThreshold);
   const { terminationGracePeriodSeconds: grace } = probe;
-  if (grace !== undefined && grace <= 0) errors.push(invalid(`${at}.terminationGracePeriodSeconds`, grace, 'must be greater than 0'));
+  if (grace !== undefined && grace <= 0)
+    errors.push(invalid(`${at}.terminationGracePeriodSeconds`, grace, 'must be greater than 0'));
 }
 
 function validateHandler(
@@ -53,9 +56,11 @@ function validateHandler(
     return handlers === 1;
   };
   const { exec, httpGet, tcpSocket, grpc, sleep } = handler;
-  if (exec !== undefined && isFirst('exec') && (exec.command ?? []).length === 0) errors.push(required(`${at}.exec.command`));
+  if (exec !== undefined && isFirst('exec') && (exec.command ?? []).length === 0)
+    errors.push(required(`${at}.exec.command`));
   if (httpGet !== undefined && isFirst('httpGet')) validateHttpGet(errors, `${at}.httpGet`, httpGet);
-  if (tcpSocket !== undefined && isFirst('tcpSocket')) validatePortNumberOrName(errors, `${at}.tcpSocket.port`, tcpSocket.port ?? 0);
+  if (tcpSocket !== undefined && isFirst('tcpSocket'))
+    validatePortNumberOrName(errors, `${at}.tcpSocket.port`, tcpSocket.port ?? 0);
   if (grpc !== undefined && isFirst('grpc')) {
     for (const problem of portNumber(grpc.port ?? 0)) errors.push(invalid(`${at}.grpc.port`, grpc.port ?? 0, problem));
   }
@@ -67,7 +72,11 @@ function validateHandler(
   if (handlers === 0) errors.push(required(at, 'must specify a handler type'));
 }
 
-function validateHttpGet(errors: Errors, at: string, { path = '', port = 0, scheme, httpHeaders = [] }: HTTPGetAction): void {
+function validateHttpGet(
+  errors: Errors,
+  at: string,
+  { path = '', port = 0, scheme, httpHeaders = [] }: HTTPGetAction,
+): void {
   if (path === '') errors.push(required(`${at}.path`));
   validatePortNumberOrName(errors, `${at}.port`, port);
   if (!SCHEMES.includes(scheme ?? '')) errors.push(notSupported(`${at}.scheme`, scheme ?? '', SCHEMES));

@@ -113,13 +113,16 @@ function validateBundleProjection(errors: Errors, at: string, source: Source, co
 
 function validateCertificateProjection(errors: Errors, at: string, source: Source, context: ProjectionContext): void {
   validateCertificateSettings(errors, at, source);
-  const fields = ['credentialBundlePath', 'keyPath', 'certificateChainPath'].filter((field) => textOf(source, field) !== '');
+  const fields = ['credentialBundlePath', 'keyPath', 'certificateChainPath'].filter(
+    (field) => textOf(source, field) !== '',
+  );
   for (const field of fields) {
     const path = textOf(source, field);
     validateLocalPath(errors, `${at}.${field}`, path);
     takePath(errors, context, path, path);
   }
-  if (fields.length === 0) errors.push(required(at, 'specify at least one of credentialBundlePath, keyPath, and certificateChainPath'));
+  if (fields.length === 0)
+    errors.push(required(at, 'specify at least one of credentialBundlePath, keyPath, and certificateChainPath'));
 }
 
 function validateObjectProjection(errors: Errors, at: string, source: Source, context: ProjectionContext): void {
@@ -149,8 +152,10 @@ function takePath(errors: Errors, { volume, paths }: ProjectionContext, path: st
 function validateTokenProjection(errors: Errors, at: string, source: Source, { volume }: ProjectionContext): void {
   const seconds = Number(source['expirationSeconds'] ?? 0);
   const here = `${at}.expirationSeconds`;
-  if (seconds < MIN_TOKEN_SECONDS) errors.push(invalid(here, seconds, 'may not specify a duration less than 10 minutes'));
-  if (seconds > MAX_TOKEN_SECONDS) errors.push(invalid(here, seconds, 'may not specify a duration larger than 2^32 seconds'));
+  if (seconds < MIN_TOKEN_SECONDS)
+    errors.push(invalid(here, seconds, 'may not specify a duration less than 10 minutes'));
+  if (seconds > MAX_TOKEN_SECONDS)
+    errors.push(invalid(here, seconds, 'may not specify a duration larger than 2^32 seconds'));
   const path = textOf(source, 'path');
   if (path === '') errors.push(required(`${volume}.path`));
   else validateLocalPath(errors, `${volume}.path`, path);

@@ -20,7 +20,8 @@ const GATE_IS_OFF =
   'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
 
 export function validateEphemeralUpdate(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
-  if (previous.metadata.annotations?.[MIRROR] !== undefined) return [forbidden('', 'static pods do not support ephemeral containers')];
+  if (previous.metadata.annotations?.[MIRROR] !== undefined)
+    return [forbidden('', 'static pods do not support ephemeral containers')];
   const errors: Errors = [];
   validatePodItself(errors, next, release, previous);
   if (next.metadata.annotations !== previous.metadata.annotations) validateAnnotationsAnew(errors, next, previous);
@@ -40,7 +41,8 @@ export function validateEphemeralUpdate(next: Pod, previous: Pod, release: Relea
 
 export function validateResize(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
   const whole = hasPodResources(next.spec) || hasPodResources(previous.spec);
-  if (whole && !release.has('ResizeChecksPodLevelResources')) return [forbidden('', 'pods with pod-level resources cannot be resized')];
+  if (whole && !release.has('ResizeChecksPodLevelResources'))
+    return [forbidden('', 'pods with pod-level resources cannot be resized')];
   if (previous.metadata.annotations?.[MIRROR] !== undefined) return [forbidden('', 'static pods cannot be resized')];
   if (previous.spec.os?.name === 'windows') return [forbidden('', 'windows pods cannot be resized')];
   const errors: Errors = [];
@@ -71,7 +73,8 @@ export function validateResize(next: Pod, previous: Pod, release: Release): read
 }
 
 function validateWholeResize(errors: Errors, next: PodSpec, previous: PodSpec, release: Release): void {
-  if (next.resources === undefined) return void errors.push(forbidden('spec.resources', 'pod-level resources cannot be removed'));
+  if (next.resources === undefined)
+    return void errors.push(forbidden('spec.resources', 'pod-level resources cannot be removed'));
   validateNoneRemoved(errors, 'spec', next, previous, 'pod-level resource');
   if (next.resources.claims !== undefined || !hasSameOtherResources(next, previous, release))
     errors.push(forbidden('spec', `${ONLY_THESE} at pod-level`));
@@ -83,20 +86,31 @@ function validateInitResize(errors: Errors, at: string, next: Container, previou
     if (isChanged) errors.push(forbidden('spec', 'resources for non-sidecar init containers are immutable'));
     return;
   }
-  const [field, which] = release.has('InitContainerResizePolicyChecked') ? [at, 'init or sidecar'] : ['spec', 'sidecar'];
+  const [field, which] = release.has('InitContainerResizePolicyChecked')
+    ? [at, 'init or sidecar']
+    : ['spec', 'sidecar'];
   if (!isOnlyResized(next, previous, release))
     errors.push(forbidden(field, `only cpu and memory resources for ${which} containers are mutable`));
-  if (isChanged && next.restartPolicy !== 'Always' && next.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer'))
-    errors.push(forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'));
+  if (
+    isChanged &&
+    next.restartPolicy !== 'Always' &&
+    next.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer')
+  )
+    errors.push(
+      forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'),
+    );
 }
 
 /** A resize must keep the order of the containers. Models validatePodResizeContainerOrdering. */
 function orderProblems(field: 'initContainers' | 'containers', next: Pod, previous: Pod): readonly FieldError[] {
   const before = previous.spec[field] ?? [];
   const after = next.spec[field] ?? [];
-  if (before.length !== after.length) return [forbidden(`spec.${field}`, `${field} may not be added or removed on resize`)];
+  if (before.length !== after.length)
+    return [forbidden(`spec.${field}`, `${field} may not be added or removed on resize`)];
   return before.flatMap(({ name }, index) =>
-    after[index]?.name === name ? [] : [forbidden(`spec.${field}[${index}].name`, `${field} may not be renamed or reordered on resize`)],
+    after[index]?.name === name
+      ? []
+      : [forbidden(`spec.${field}[${index}].name`, `${field} may not be renamed or reordered on resize`)],
   );
 }
 
@@ -127,7 +141,11 @@ function validateNoneRemoved(errors: Errors, at: string, next: Sized, previous: 
 /** Upstream compares the new container without its claims, so a container that has claims never passes. */
 function isOnlyResized(next: Container, previous: Container, release: Release): boolean {
   const { resources } = previous;
-  return resources?.claims === undefined && hasSameOtherResources(next, previous, release) && deepEqual({ ...next, resources }, previous);
+  return (
+    resources?.claims === undefined &&
+    hasSameOtherResources(next, previous, release) &&
+    deepEqual({ ...next, resources }, previous)
+  );
 }
 
 function hasSameOtherResources(next: Sized, previous: Sized, release: Release): boolean {
@@ -135,7 +153,8 @@ function hasSameOtherResources(next: Sized, previous: Sized, release: Release): 
   return LISTS.every((list) => {
     const before = previous.resources?.[list];
     return (
-      (before === undefined && !release.has('ResizeChecksPodLevelResources')) || deepEqual(others(next.resources?.[list]), others(before))
+      (before === undefined && !release.has('ResizeChecksPodLevelResources')) ||
+      deepEqual(others(next.resources?.[list]), others(before))
     );
   });
 }

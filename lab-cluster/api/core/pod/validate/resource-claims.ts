@@ -18,7 +18,9 @@ export function validateResourceClaims(errors: Errors, at: string, claims: reado
     }
     const value = internalForm('PodResourceClaim', claim);
     if (own !== undefined && template !== undefined)
-      errors.push(invalid(here, value, 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'));
+      errors.push(
+        invalid(here, value, 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'),
+      );
     if (own === undefined && template === undefined)
       errors.push(invalid(here, value, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
     if (own !== undefined) follow(errors, `${here}.resourceClaimName`, own, dns1123Subdomain);

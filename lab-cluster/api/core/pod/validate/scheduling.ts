@@ -5,7 +5,14 @@ import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../..
 import type { Release } from '../../../shared/releases/release.ts';
 import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
 import { type Errors, follow, validateSelector, validateTaintValue } from '../../../shared/validation/common-rules.ts';
-import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodAffinity, PodAffinityTerm } from '../spec/affinity.ts';
+import type {
+  Affinity,
+  NodeSelector,
+  NodeSelectorRequirement,
+  NodeSelectorTerm,
+  PodAffinity,
+  PodAffinityTerm,
+} from '../spec/affinity.ts';
 import type { Toleration, TopologySpreadConstraint } from '../spec/pod-spec.ts';
 
 const COMPARISONS = ['Lt', 'Gt'];
@@ -13,7 +20,12 @@ const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const UNSATISFIABLE = ['DoNotSchedule', 'ScheduleAnyway'];
 const INCLUSION = ['Honor', 'Ignore'];
 
-export function validateTolerations(errors: Errors, at: string, tolerations: readonly Toleration[], release: Release): void {
+export function validateTolerations(
+  errors: Errors,
+  at: string,
+  tolerations: readonly Toleration[],
+  release: Release,
+): void {
   for (let index = 0; index < tolerations.length; index++) {
     const toleration = tolerations[index] as Toleration;
     const { key = '', operator = '', value = '', effect = '', tolerationSeconds } = toleration;
@@ -29,7 +41,8 @@ export function validateTolerations(errors: Errors, at: string, tolerations: rea
     if (operator === 'Equal' || operator === '') {
       validateTaintValue(errors, `${here}.operator`, value);
     } else if (operator === 'Exists') {
-      if (value !== '') errors.push(invalid(`${here}.operator`, value, "value must be empty when `operator` is 'Exists'"));
+      if (value !== '')
+        errors.push(invalid(`${here}.operator`, value, "value must be empty when `operator` is 'Exists'"));
     } else {
       // Upstream lists Lt and Gt as supported while it rejects them, because their gate is off.
       const more = COMPARISONS.includes(operator) && release.has('TolerationErrorNamesLtAndGt') ? COMPARISONS : [];
@@ -39,12 +52,19 @@ export function validateTolerations(errors: Errors, at: string, tolerations: rea
   }
 }
 
-export function validateAffinity(errors: Errors, at: string, { nodeAffinity, podAffinity, podAntiAffinity }: Affinity): void {
+export function validateAffinity(
+  errors: Errors,
+  at: string,
+  { nodeAffinity, podAffinity, podAntiAffinity }: Affinity,
+): void {
   if (nodeAffinity !== undefined) {
     const here = `${at}.nodeAffinity`;
     const must = nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution;
-    if (must !== undefined) validateNodeSelector(errors, `${here}.requiredDuringSchedulingIgnoredDuringExecution`, must);
-    for (const [index, { weight, preference }] of (nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).entries()) {
+    if (must !== undefined)
+      validateNodeSelector(errors, `${here}.requiredDuringSchedulingIgnoredDuringExecution`, must);
+    for (const [index, { weight, preference }] of (
+      nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution ?? []
+    ).entries()) {
       const term = `${here}.preferredDuringSchedulingIgnoredDuringExecution[${index}]`;
       validateWeight(errors, `${term}.weight`, weight);
       // Upstream does not check the label values of preferences.
@@ -55,7 +75,11 @@ export function validateAffinity(errors: Errors, at: string, { nodeAffinity, pod
   if (podAntiAffinity !== undefined) validatePodAffinity(errors, `${at}.podAntiAffinity`, podAntiAffinity);
 }
 
-export function validateNodeSelector(errors: Errors, at: string, { nodeSelectorTerms: terms = [] }: NodeSelector): void {
+export function validateNodeSelector(
+  errors: Errors,
+  at: string,
+  { nodeSelectorTerms: terms = [] }: NodeSelector,
+): void {
   const here = `${at}.nodeSelectorTerms`;
   if (terms.length === 0) errors.push(required(here, 'must have at least one node selector term'));
   for (const [index, term] of terms.entries()) validateNodeTerm(errors, `${here}[${index}]`, term, labelValue);
@@ -69,12 +93,17 @@ function validateNodeTerm(errors: Errors, at: string, term: NodeSelectorTerm, va
   }
   for (const [index, { key, operator, values = [] }] of (term?.matchFields ?? []).entries()) {
     const here = `${at}.matchFields[${index}]`;
-    if (operator !== 'In' && operator !== 'NotIn') errors.push(invalid(`${here}.operator`, operator, 'not a valid selector operator'));
+    if (operator !== 'In' && operator !== 'NotIn')
+      errors.push(invalid(`${here}.operator`, operator, 'not a valid selector operator'));
     else if (values.length !== 1) {
-      errors.push(required(`${here}.values`, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"));
+      errors.push(
+        required(`${here}.values`, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"),
+      );
     }
     if (key !== 'metadata.name') errors.push(invalid(`${here}.key`, key ?? '', 'not a valid field selector key'));
-    else for (const [place, value] of values.entries()) follow(errors, `${here}.values[${place}]`, value, dns1123Subdomain);
+    else
+      for (const [place, value] of values.entries())
+        follow(errors, `${here}.values[${place}]`, value, dns1123Subdomain);
   }
 }
 
@@ -87,15 +116,18 @@ function validateNodeRequirement(
   switch (operator) {
     case 'In':
     case 'NotIn':
-      if (values.length === 0) errors.push(required(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
+      if (values.length === 0)
+        errors.push(required(`${at}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
       break;
     case 'Exists':
     case 'DoesNotExist':
-      if (values.length > 0) errors.push(forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
+      if (values.length > 0)
+        errors.push(forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
       break;
     case 'Gt':
     case 'Lt':
-      if (values.length !== 1) errors.push(required(`${at}.values`, "must be specified single value when `operator` is 'Lt' or 'Gt'"));
+      if (values.length !== 1)
+        errors.push(required(`${at}.values`, "must be specified single value when `operator` is 'Lt' or 'Gt'"));
       break;
     default:
       errors.push(invalid(`${at}.operator`, operator ?? '', 'not a valid selector operator'));
@@ -105,7 +137,8 @@ function validateNodeRequirement(
 }
 
 function validateWeight(errors: Errors, at: string, weight: number | undefined): void {
-  if (weight === undefined || weight <= 0 || weight > 100) errors.push(invalid(at, weight ?? 0, 'must be in the range 1-100'));
+  if (weight === undefined || weight <= 0 || weight > 100)
+    errors.push(invalid(at, weight ?? 0, 'must be in the range 1-100'));
 }
 
 function validatePodAffinity(errors: Errors, at: string, affinity: PodAffinity): void {
@@ -144,10 +177,12 @@ function validateLabelKeys(
     ['mismatchLabelKeys', mismatch],
   ] as const) {
     if (keys.length === 0) continue;
-    if (selector === undefined) errors.push(forbidden(`${at}.${field}`, 'must not be specified when labelSelector is not set'));
+    if (selector === undefined)
+      errors.push(forbidden(`${at}.${field}`, 'must not be specified when labelSelector is not set'));
     else for (const [index, key] of keys.entries()) follow(errors, `${at}.${field}[${index}]`, key, qualifiedName);
   }
-  // The server has already added each key to the selector once. A second entry comes from the author, which is an error.
+  // The server has already added each key to the selector once. A second entry comes from the author, which is an
+  // error.
   const seen = new Set(Object.keys(selector?.matchLabels ?? {}));
   const places = new Map(match.map((key, index) => [key, index]));
   for (const { key } of selector?.matchExpressions ?? []) {
@@ -159,7 +194,9 @@ function validateLabelKeys(
   const mismatched = new Set(mismatch);
   for (const [index, key] of match.entries())
     if (mismatched.has(key))
-      errors.push(invalid(`${at}.matchLabelKeys[${index}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys'));
+      errors.push(
+        invalid(`${at}.matchLabelKeys[${index}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys'),
+      );
 }
 
 export function validateSpread(errors: Errors, at: string, constraints: readonly TopologySpreadConstraint[]): void {
@@ -181,7 +218,8 @@ export function validateSpread(errors: Errors, at: string, constraints: readonly
     }
     for (const field of ['nodeAffinityPolicy', 'nodeTaintsPolicy'] as const) {
       const policy = constraint[field];
-      if (policy !== undefined && !INCLUSION.includes(policy)) errors.push(notSupported(`${here}.${field}`, policy, INCLUSION));
+      if (policy !== undefined && !INCLUSION.includes(policy))
+        errors.push(notSupported(`${here}.${field}`, policy, INCLUSION));
     }
     validateLabelKeys(errors, here, constraint.matchLabelKeys, [], constraint.labelSelector);
     validateSelector(errors, `${here}.labelSelector`, constraint.labelSelector);

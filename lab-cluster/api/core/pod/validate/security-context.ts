@@ -25,7 +25,12 @@ export function validateId(errors: Errors, at: string, id: number | undefined, m
   if (id !== undefined && (id < 0 || id > max)) errors.push(invalid(at, id, `must be between 0 and ${max}, inclusive`));
 }
 
-export function validateSecurityContext(errors: Errors, at: string, context: SecurityContext, hostUsers: boolean): void {
+export function validateSecurityContext(
+  errors: Errors,
+  at: string,
+  context: SecurityContext,
+  hostUsers: boolean,
+): void {
   validateId(errors, `${at}.runAsUser`, context.runAsUser);
   validateId(errors, `${at}.runAsGroup`, context.runAsGroup);
   const { procMount } = context;
@@ -41,7 +46,9 @@ export function validateSecurityContext(errors: Errors, at: string, context: Sec
       errors.push(invalid(at, value, 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true'));
     for (const capability of context.capabilities?.add ?? [])
       if (capability === 'CAP_SYS_ADMIN')
-        errors.push(invalid(at, value, 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'));
+        errors.push(
+          invalid(at, value, 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'),
+        );
   }
   validateWindowsOptions(errors, `${at}.windowsOptions`, context.windowsOptions);
   validateAppArmor(errors, `${at}.appArmorProfile`, context.appArmorProfile as Source | undefined);
@@ -55,7 +62,9 @@ export function validatePodSecurityContext(errors: Errors, at: string, spec: Pod
   for (const [index, group] of (context.supplementalGroups ?? []).entries())
     validateId(errors, `${at}.supplementalGroups[${index}]`, group);
   if (spec.hostPID === true && spec.shareProcessNamespace === true)
-    errors.push(invalid(`${at}.shareProcessNamespace`, true, 'ShareProcessNamespace and HostPID cannot both be enabled'));
+    errors.push(
+      invalid(`${at}.shareProcessNamespace`, true, 'ShareProcessNamespace and HostPID cannot both be enabled'),
+    );
   if (context.sysctls !== undefined) validateSysctls(errors, `${at}.sysctls`, context.sysctls, spec);
   const { fsGroupChangePolicy, supplementalGroupsPolicy, seLinuxChangePolicy } = context;
   if (fsGroupChangePolicy !== undefined && !GROUP_POLICIES.includes(fsGroupChangePolicy))
@@ -67,7 +76,8 @@ export function validatePodSecurityContext(errors: Errors, at: string, spec: Pod
     errors.push(notSupported(`${at}.supplementalGroupsPolicy`, supplementalGroupsPolicy, SUPPLEMENTAL_POLICIES));
   if (seLinuxChangePolicy === undefined) return;
   const policies = allows(rules, 'SELinuxMount') ? ['MountOption', 'Recursive'] : ['Recursive'];
-  if (!policies.includes(seLinuxChangePolicy)) errors.push(notSupported(`${at}.seLinuxChangePolicy`, seLinuxChangePolicy, policies));
+  if (!policies.includes(seLinuxChangePolicy))
+    errors.push(notSupported(`${at}.seLinuxChangePolicy`, seLinuxChangePolicy, policies));
 }
 
 function validateSysctls(
@@ -87,7 +97,8 @@ function validateSysctls(
     const dotted = normalSysctl(name);
     if (hostNetwork === true && dotted.startsWith('net.'))
       errors.push(invalid(here, name, "may not be specified when 'hostNetwork' is true"));
-    else if (hostIPC === true && IPC_SYSCTL.test(dotted)) errors.push(invalid(here, name, "may not be specified when 'hostIPC' is true"));
+    else if (hostIPC === true && IPC_SYSCTL.test(dotted))
+      errors.push(invalid(here, name, "may not be specified when 'hostIPC' is true"));
   }
 }
 
@@ -104,7 +115,8 @@ function validateSeccomp(errors: Errors, at: string, profile: SecurityContext['s
   if (type === '') errors.push(required(`${at}.type`, 'type is required when seccompProfile is set'));
   else if (!PROFILE_TYPES.includes(type)) errors.push(notSupported(`${at}.type`, type, PROFILE_TYPES));
   if (type === 'Localhost') {
-    if (localhostProfile === undefined) errors.push(required(`${at}.localhostProfile`, 'must be set when seccomp type is Localhost'));
+    if (localhostProfile === undefined)
+      errors.push(required(`${at}.localhostProfile`, 'must be set when seccomp type is Localhost'));
     else validateDescendingPath(errors, `${at}.localhostProfile`, localhostProfile);
   } else if (localhostProfile !== undefined) {
     const value = internalForm('SeccompProfile', profile);

@@ -15,13 +15,21 @@ import { validateId } from './security-context.ts';
 import { validateAnnotationsAnew } from './update.ts';
 
 /** Every running pod has these. Their names are valid. */
-const USUAL_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers']);
+const USUAL_CONDITIONS = new Set([
+  'PodScheduled',
+  'Ready',
+  'Initialized',
+  'ContainersReady',
+  'PodReadyToStartContainers',
+]);
 
 export function validatePodStatus(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   if (next.metadata.annotations !== previous.metadata.annotations) validateAnnotationsAnew(errors, next, previous);
   const { status } = next;
-  if (status.conditions?.some(({ type, observedGeneration = 0 }) => observedGeneration < 0 || !USUAL_CONDITIONS.has(type)))
+  if (
+    status.conditions?.some(({ type, observedGeneration = 0 }) => observedGeneration < 0 || !USUAL_CONDITIONS.has(type))
+  )
     validateConditions(errors, status.conditions);
   const { nominatedNodeName } = status;
   if (nominatedNodeName && nominatedNodeName !== previous.status.nominatedNodeName) {
@@ -30,7 +38,8 @@ export function validatePodStatus(next: Pod, previous: Pod, release: Release): r
       errors.push(forbidden('status.nominatedNodeName', 'may not be set on pods that are already bound to a node'));
   }
   validateGeneration(errors, 'status', status.observedGeneration);
-  if (status.qosClass !== previous.status.qosClass) errors.push(invalid('status.qosClass', status.qosClass ?? '', IMMUTABLE));
+  if (status.qosClass !== previous.status.qosClass)
+    errors.push(invalid('status.qosClass', status.qosClass ?? '', IMMUTABLE));
   validateTransitions(errors, next, previous);
   validateClaimStatuses(errors, next, release);
   validateExtendedClaimStatus(errors, next);
@@ -86,7 +95,13 @@ function validateTransitions(errors: Errors, next: Pod, previous: Pod): void {
     return restartsAfter(spec, container, exitCode) || canRestartAll(spec);
   };
   compareStates(errors, 'status.containerStatuses', status.containerStatuses, before.containerStatuses, mayRestart);
-  compareStates(errors, 'status.initContainerStatuses', status.initContainerStatuses, before.initContainerStatuses, mayRestart);
+  compareStates(
+    errors,
+    'status.initContainerStatuses',
+    status.initContainerStatuses,
+    before.initContainerStatuses,
+    mayRestart,
+  );
   // Ephemeral containers never restart.
   const { ephemeralContainerStatuses: debuggers } = status;
   compareStates(errors, 'status.ephemeralContainerStatuses', debuggers, before.ephemeralContainerStatuses, () => false);
@@ -132,7 +147,13 @@ function validateAddresses(errors: Errors, type: 'PodIP' | 'HostIP', addresses: 
 }
 
 /** Models validateContainerStatusUsers. */
-function validateUsers(errors: Errors, at: string, statuses: readonly ContainerStatus[], os: string, release: Release): void {
+function validateUsers(
+  errors: Errors,
+  at: string,
+  statuses: readonly ContainerStatus[],
+  os: string,
+  release: Release,
+): void {
   for (const [index, { user }] of statuses.entries()) {
     const linux = user?.linux;
     if (linux === undefined) continue;

@@ -1,4 +1,5 @@
-// Validates updates of a pod, in which nearly every field is immutable. Models pkg/apis/core/validation ValidatePodUpdate.
+// Validates updates of a pod, in which nearly every field is immutable. Models pkg/apis/core/validation
+// ValidatePodUpdate.
 import { type FieldError, forbidden, invalid, required } from '../../../shared/errors/field-errors.ts';
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { diffOfValues } from '../../../shared/go/line-diff.ts';
@@ -27,14 +28,20 @@ export function validatePodUpdate(next: Pod, previous: Pod, release: Release): r
   validatePodItself(errors, next, release, previous);
   if (!sameAnnotations) validateAnnotationsAnew(errors, next, previous);
   if (!validateImages(errors, 'spec.containers', next.spec.containers, previous.spec.containers)) return errors;
-  if (!validateImages(errors, 'spec.initContainers', next.spec.initContainers ?? [], previous.spec.initContainers ?? [])) return errors;
+  if (
+    !validateImages(errors, 'spec.initContainers', next.spec.initContainers ?? [], previous.spec.initContainers ?? [])
+  )
+    return errors;
   if (!validateDeadline(errors, next.spec, previous.spec)) return errors;
   validateAddedTolerations(errors, next.spec.tolerations ?? [], previous.spec.tolerations ?? [], release);
   validateGates(errors, next.spec, previous.spec);
   if (deepEqual(next.spec, previous.spec)) return errors;
   const comparable = withAllowedChanges(errors, next.spec, previous.spec);
   if (!deepEqual(comparable, previous.spec)) {
-    const diff = diffOfValues(internalForm('PodSpec', previous.spec, release), internalForm('PodSpec', comparable, release));
+    const diff = diffOfValues(
+      internalForm('PodSpec', previous.spec, release),
+      internalForm('PodSpec', comparable, release),
+    );
     errors.push(forbidden('spec', `${FIXED}\n${diff}`));
   }
   return errors;
@@ -46,14 +53,20 @@ export function validateAnnotationsAnew(errors: Errors, next: Pod, previous: Pod
 }
 
 /** Returns false if the number of containers changed. Upstream then stops validating. */
-function validateImages(errors: Errors, at: string, next: readonly Container[], previous: readonly Container[]): boolean {
+function validateImages(
+  errors: Errors,
+  at: string,
+  next: readonly Container[],
+  previous: readonly Container[],
+): boolean {
   if (next.length !== previous.length) {
     errors.push(forbidden(at, 'pod updates may not add or remove containers'));
     return false;
   }
   for (const [index, { image = '' }] of next.entries()) {
     if (image === '') errors.push(required(`${at}[${index}].image`));
-    if (image !== image.trim()) errors.push(invalid(`${at}[${index}].image`, image, 'must not have leading or trailing whitespace'));
+    if (image !== image.trim())
+      errors.push(invalid(`${at}[${index}].image`, image, 'must not have leading or trailing whitespace'));
   }
   return true;
 }
@@ -67,14 +80,23 @@ function validateDeadline(errors: Errors, next: PodSpec, previous: PodSpec): boo
     return true;
   }
   if (after < 0 || after > MAX_INT32) errors.push(invalid(at, after, `must be between 0 and ${MAX_INT32}, inclusive`));
-  else if (before !== undefined && before < after) errors.push(invalid(at, after, 'must be less than or equal to previous value'));
+  else if (before !== undefined && before < after)
+    errors.push(invalid(at, after, 'must be less than or equal to previous value'));
   else return true;
   return false;
 }
 
-function validateAddedTolerations(errors: Errors, next: readonly Toleration[], previous: readonly Toleration[], release: Release): void {
-  const kept = previous.every((toleration) => next.some((other) => deepEqual(other, { ...toleration, ...seconds(other) })));
-  if (!kept) errors.push(forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds'));
+function validateAddedTolerations(
+  errors: Errors,
+  next: readonly Toleration[],
+  previous: readonly Toleration[],
+  release: Release,
+): void {
+  const kept = previous.every((toleration) =>
+    next.some((other) => deepEqual(other, { ...toleration, ...seconds(other) })),
+  );
+  if (!kept)
+    errors.push(forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds'));
   else validateTolerations(errors, 'spec.tolerations', next, release);
 }
 
@@ -96,8 +118,10 @@ function validateGates(errors: Errors, next: PodSpec, previous: PodSpec): void {
 function withAllowedChanges(errors: Errors, next: PodSpec, previous: PodSpec): PodSpec {
   const restored: Draft = { ...next };
   restored.containers = withImagesOf(next.containers, previous.containers);
-  if (next.initContainers !== undefined) restored.initContainers = withImagesOf(next.initContainers, previous.initContainers ?? []);
-  for (const field of ['activeDeadlineSeconds', 'tolerations', 'schedulingGates'] as const) putBack(restored, previous, field);
+  if (next.initContainers !== undefined)
+    restored.initContainers = withImagesOf(next.initContainers, previous.initContainers ?? []);
+  for (const field of ['activeDeadlineSeconds', 'tolerations', 'schedulingGates'] as const)
+    putBack(restored, previous, field);
   if ((previous.terminationGracePeriodSeconds ?? 0) < 0 && next.terminationGracePeriodSeconds === 1)
     putBack(restored, previous, 'terminationGracePeriodSeconds');
   // While the pod has a scheduling gate, its node selector and affinity can become stricter.
@@ -127,7 +151,11 @@ function restoreNarrowed(errors: Errors, restored: Draft, previous: PodSpec): vo
   else restored.affinity = affinity;
 }
 
-function validateNarrowedAffinity(errors: Errors, next: NodeAffinity | undefined, previous: NodeAffinity | undefined): void {
+function validateNarrowedAffinity(
+  errors: Errors,
+  next: NodeAffinity | undefined,
+  previous: NodeAffinity | undefined,
+): void {
   const before = previous?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const after = next?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const at = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
@@ -140,7 +168,9 @@ function validateNarrowedAffinity(errors: Errors, next: NodeAffinity | undefined
   for (const [index, term] of before.entries()) {
     const other = after[index] as NodeSelectorTerm;
     if (!hasOnlyAdditions(other, term))
-      errors.push(invalid(`${at}[${index}]`, internalTerm(other), 'only additions are allowed (no mutations or deletions)'));
+      errors.push(
+        invalid(`${at}[${index}]`, internalTerm(other), 'only additions are allowed (no mutations or deletions)'),
+      );
   }
 }
 

@@ -1,5 +1,6 @@
 // Validates how containers mount volumes, as directories or as devices.
-// Models pkg/apis/core/validation ValidateVolumeMounts and ValidateVolumeDevices. Some of upstream's paths lack an index.
+// Models pkg/apis/core/validation ValidateVolumeMounts and ValidateVolumeDevices. Some of upstream's paths lack an
+// index.
 import { forbidden, invalid, notFound, notSupported, required } from '../../../shared/errors/field-errors.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
 import type { Container, VolumeMount } from '../spec/container.ts';
@@ -28,10 +29,12 @@ export function validateMounts(errors: Errors, at: string, container: Container,
       errors.push(invalid(`${here}.mountPath`, mountPath, 'must not already exist as a path in volumeDevices'));
     if (subPath !== '') validateDescendingPath(errors, `${at}.subPath`, subPath);
     if (subPathExpr !== '') {
-      if (subPath !== '') errors.push(invalid(`${here}.subPathExpr`, subPathExpr, 'subPathExpr and subPath are mutually exclusive'));
+      if (subPath !== '')
+        errors.push(invalid(`${here}.subPathExpr`, subPathExpr, 'subPathExpr and subPath are mutually exclusive'));
       validateDescendingPath(errors, `${at}.subPathExpr`, subPathExpr);
     }
-    if (mount.mountPropagation !== undefined) validatePropagation(errors, `${at}.mountPropagation`, mount.mountPropagation, container);
+    if (mount.mountPropagation !== undefined)
+      validatePropagation(errors, `${at}.mountPropagation`, mount.mountPropagation, container);
     if (mount.recursiveReadOnly !== undefined) validateRecursive(errors, `${at}.recursiveReadOnly`, mount);
   }
 }
@@ -42,7 +45,11 @@ function validatePropagation(errors: Errors, at: string, propagation: string, { 
     errors.push(forbidden(at, 'Bidirectional mount propagation is available only to privileged containers'));
 }
 
-function validateRecursive(errors: Errors, at: string, { recursiveReadOnly: mode, readOnly, mountPropagation }: VolumeMount): void {
+function validateRecursive(
+  errors: Errors,
+  at: string,
+  { recursiveReadOnly: mode, readOnly, mountPropagation }: VolumeMount,
+): void {
   if (mode === 'Disabled') return;
   if (mode === 'Enabled' || mode === 'IfPossible') {
     if (readOnly !== true) errors.push(forbidden(at, 'may only be specified when readOnly is true'));
@@ -69,7 +76,8 @@ export function validateDevices(errors: Errors, at: string, container: Container
     }
     if (devicePath === '') errors.push(required(`${here}.devicePath`));
     if (paths.has(devicePath)) errors.push(invalid(`${here}.devicePath`, devicePath, 'must be unique'));
-    if (hasBackstep(devicePath)) errors.push(invalid(`${here}.devicePath`, devicePath, "can not contain backsteps ('..')"));
+    if (hasBackstep(devicePath))
+      errors.push(invalid(`${here}.devicePath`, devicePath, "can not contain backsteps ('..')"));
     else paths.add(devicePath);
     if (mountNames.has(name)) errors.push(invalid(`${here}.name`, name, 'must not already exist in volumeMounts'));
     if (mountPaths.has(devicePath))

@@ -9,7 +9,10 @@ export type Source = Readonly<Record<string, unknown>>;
 export interface SourceRule {
   /** The field in a manifest. */
   readonly field: string;
-  /** Upstream's spelling in error paths, if different: `at` for this source's errors, `forbiddenAt` for the error about a second source. */
+  /**
+   * Upstream's spelling in error paths, if different: `at` for this source's errors, `forbiddenAt` for the error about
+   * a second source.
+   */
   readonly at?: string;
   readonly forbiddenAt?: string;
   check(errors: Errors, at: string, source: Source, volumeName: string): void;

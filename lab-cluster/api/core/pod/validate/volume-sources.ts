@@ -3,9 +3,26 @@
 import { forbidden, invalid, notSupported, required, tooLong } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain } from '../../../shared/names/names.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
-import { type Source, listOf, needTexts, numberOf, sourceOf, textOf, validateNoBacksteps } from './volume-source-fields.ts';
+import {
+  type Source,
+  listOf,
+  needTexts,
+  numberOf,
+  sourceOf,
+  textOf,
+  validateNoBacksteps,
+} from './volume-source-fields.ts';
 
-const HOST_PATH_TYPES = ['', 'BlockDevice', 'CharDevice', 'Directory', 'DirectoryOrCreate', 'File', 'FileOrCreate', 'Socket'];
+const HOST_PATH_TYPES = [
+  '',
+  'BlockDevice',
+  'CharDevice',
+  'Directory',
+  'DirectoryOrCreate',
+  'File',
+  'FileOrCreate',
+  'Socket',
+];
 const CACHING_MODES = ['None', 'ReadOnly', 'ReadWrite'];
 const DISK_KINDS = ['Dedicated', 'Managed', 'Shared'];
 const MANAGED_URI = '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}';
@@ -85,8 +102,9 @@ function validateIscsiName(errors: Errors, at: string, source: Source, field: st
 }
 
 /**
- * For example `iqn.2001-04.com.example:disk`. Accepts what upstream's pattern `iqn\.\d{4}-\d{2}\.([[:alnum:]-.]+)(:[^,;*&$|\s]+)$`
- * finds anywhere in the text. JavaScript would need quadratic time for this pattern and a malicious text, so this is a loop.
+ * For example `iqn.2001-04.com.example:disk`. Accepts what upstream's pattern
+ * `iqn\.\d{4}-\d{2}\.([[:alnum:]-.]+)(:[^,;*&$|\s]+)$` finds anywhere in the text. JavaScript would need quadratic time
+ * for this pattern and a malicious text, so this is a loop.
  */
 function isQualifiedName(name: string): boolean {
   const signs = Array.from(name);
@@ -117,7 +135,8 @@ export function validateFlocker(errors: Errors, at: string, source: Source): voi
   const name = textOf(source, 'datasetName');
   const uuid = textOf(source, 'datasetUUID');
   if (name === '' && uuid === '') errors.push(required(at, 'one of datasetName and datasetUUID is required'));
-  if (name !== '' && uuid !== '') errors.push(invalid(at, 'resource', 'datasetName and datasetUUID can not be specified simultaneously'));
+  if (name !== '' && uuid !== '')
+    errors.push(invalid(at, 'resource', 'datasetName and datasetUUID can not be specified simultaneously'));
   if (name.includes('/')) errors.push(invalid(`${at}.datasetName`, name, "must not contain '/'"));
 }
 
@@ -136,7 +155,8 @@ export function validateQuobyte(errors: Errors, at: string, source: Source): voi
   else if (textOf(source, 'tenant').length >= 65) {
     errors.push(required(`${at}.tenant`, 'must be a UUID and may not exceed a length of 64 characters'));
   } else {
-    for (const pair of registry.split(',')) if (!isHostPort(pair)) errors.push(invalid(`${at}.registry`, registry, HOST_PORTS));
+    for (const pair of registry.split(','))
+      if (!isHostPort(pair)) errors.push(invalid(`${at}.registry`, registry, HOST_PORTS));
   }
   needTexts(errors, at, source, 'volume');
 }
@@ -175,7 +195,8 @@ export function validateAzureDisk(errors: Errors, at: string, source: Source): v
     errors.push(notSupported(`${at}.cachingMode`, cachingMode, CACHING_MODES));
   if (kind === undefined) return;
   if (!DISK_KINDS.includes(textOf(source, 'kind'))) errors.push(notSupported(`${at}.kind`, kind, DISK_KINDS));
-  if (kind === 'Managed' && !uri.startsWith('/subscriptions/')) errors.push(notSupported(`${at}.diskURI`, uri, [MANAGED_URI]));
+  if (kind === 'Managed' && !uri.startsWith('/subscriptions/'))
+    errors.push(notSupported(`${at}.diskURI`, uri, [MANAGED_URI]));
   if (kind !== 'Managed' && !uri.startsWith('https://')) errors.push(notSupported(`${at}.diskURI`, uri, [BLOB_URI]));
 }
 
@@ -202,7 +223,8 @@ function validateSecretRef(errors: Errors, at: string, source: Source, fields: r
 export function validateDriverName(errors: Errors, at: string, name: string): void {
   if (name === '') errors.push(required(at));
   if (name.length > MAX_DRIVER_NAME) errors.push(tooLong(at, MAX_DRIVER_NAME));
-  for (const problem of dns1123Subdomain(name.toLowerCase())) errors.push({ ...invalid(at, name, problem), origin: 'driver name' });
+  for (const problem of dns1123Subdomain(name.toLowerCase()))
+    errors.push({ ...invalid(at, name, problem), origin: 'driver name' });
 }
 
 export function secondSource(errors: Errors, at: string): void {

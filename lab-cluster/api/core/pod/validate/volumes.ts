@@ -1,5 +1,5 @@
-// Validates the volumes of a pod. Models pkg/apis/core/validation ValidateVolumes and validateVolumeSource, including the
-// misspelt words in their paths.
+// Validates the volumes of a pod. Models pkg/apis/core/validation ValidateVolumes and validateVolumeSource, including
+// the misspelt words in their paths.
 import { duplicate, forbidden, invalid, required } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain } from '../../../shared/names/names.ts';
 import { milliValue } from '../../../shared/quantities/quantity.ts';
@@ -8,8 +8,20 @@ import { validateClaimTemplate } from '../../persistent-volume-claim/validate-sp
 import type { Volume } from '../spec/volume.ts';
 import { validatePullPolicy } from './container.ts';
 import type { SpecOwner, Volumes } from './pod-context.ts';
-import { validateConfigMapSource, validateDownwardSource, validateProjected, validateSecretSource } from './projected-volumes.ts';
-import { type Source, type SourceRule, needTexts, sourceOf, textOf, validateDescendingPath } from './volume-source-fields.ts';
+import {
+  validateConfigMapSource,
+  validateDownwardSource,
+  validateProjected,
+  validateSecretSource,
+} from './projected-volumes.ts';
+import {
+  type Source,
+  type SourceRule,
+  needTexts,
+  sourceOf,
+  textOf,
+  validateDescendingPath,
+} from './volume-source-fields.ts';
 import * as shared from './volume-sources.ts';
 
 const NO_VOLUMES: Volumes = new Map();
@@ -49,9 +61,14 @@ function validateSource(errors: Errors, at: string, volume: Volume, { isPod, pod
       if (rule.field === 'image' && (isPod || release.has('TemplateImageVolumeNeedsReference')))
         needTexts(errors, `${at}.image`, source, 'reference');
       rule.check(errors, `${at}.${rule.at ?? rule.field}`, source, name);
-      if (rule.field === 'ephemeral' && podName && name !== '') validateClaimName(errors, at, name, `${podName}-${name}`);
+      if (rule.field === 'ephemeral' && podName && name !== '')
+        validateClaimName(errors, at, name, `${podName}-${name}`);
     }
-    if (rule.field === 'iscsi' && source['initiatorName'] !== undefined && `${name}:${textOf(source, 'targetPortal')}`.length > 64)
+    if (
+      rule.field === 'iscsi' &&
+      source['initiatorName'] !== undefined &&
+      `${name}:${textOf(source, 'targetPortal')}`.length > 64
+    )
       errors.push(invalid(`${at}.name`, name, shared.LONG_ISCSI));
   }
   if (sources === 0) errors.push(required(at, 'must specify a volume type'));
@@ -65,7 +82,8 @@ function rulesFor(volume: Volume): readonly SourceRule[] {
 
 /** The name of an ephemeral volume's claim consists of the names of pod and volume. */
 function validateClaimName(errors: Errors, at: string, name: string, claim: string): void {
-  for (const problem of dns1123Subdomain(claim)) errors.push(invalid(`${at}.name`, name, `PVC name ${JSON.stringify(claim)}: ${problem}`));
+  for (const problem of dns1123Subdomain(claim))
+    errors.push(invalid(`${at}.name`, name, `PVC name ${JSON.stringify(claim)}: ${problem}`));
 }
 
 const NAME = ['name'];
@@ -101,14 +119,18 @@ const RULES: readonly SourceRule[] = [
   { field: 'scaleIO', check: (errors, at, source) => needTexts(errors, at, source, 'gateway', 'system', 'volumeName') },
   { field: 'csi', check: validateCsi },
   { field: 'ephemeral', check: validateEphemeral },
-  { field: 'image', check: (errors, at, source) => validatePullPolicy(errors, `${at}.pullPolicy`, textOf(source, 'pullPolicy')) },
+  {
+    field: 'image',
+    check: (errors, at, source) => validatePullPolicy(errors, `${at}.pullPolicy`, textOf(source, 'pullPolicy')),
+  },
 ];
 
 const RULES_BY_FIELD = new Map(RULES.map((rule) => [rule.field, rule]));
 
 function validateEmptyDir(errors: Errors, at: string, source: Source): void {
   const limit = textOf(source, 'sizeLimit');
-  if (limit !== '' && milliValue(limit) < 0) errors.push(forbidden(`${at}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
+  if (limit !== '' && milliValue(limit) < 0)
+    errors.push(forbidden(`${at}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
 }
 
 function validateGitRepo(errors: Errors, at: string, source: Source): void {

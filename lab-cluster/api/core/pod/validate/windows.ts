@@ -19,7 +19,10 @@ const NET_BIOS = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;
 const DNS = /^[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)*$/;
 const NOT_ON_WINDOWS = 'cannot be set for a windows pod';
 
-/** The fields that a Windows pod must not have, in upstream's order: `spec` for the pod's spec, `context` for its security context. */
+/**
+ * The fields that a Windows pod must not have, in upstream's order: `spec` for the pod's spec, `context` for its
+ * security context.
+ */
 const POD_FIELDS: readonly (readonly ['spec' | 'context', string])[] = [
   ['context', 'appArmorProfile'],
   ['context', 'seLinuxOptions'],
@@ -53,7 +56,11 @@ const CONTAINER_FIELDS = [
 
 export function validateWindowsOptions(errors: Errors, at: string, value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
-  const { gmsaCredentialSpecName: name, gmsaCredentialSpec: spec, runAsUserName: user } = value as Readonly<Record<string, unknown>>;
+  const {
+    gmsaCredentialSpecName: name,
+    gmsaCredentialSpec: spec,
+    runAsUserName: user,
+  } = value as Readonly<Record<string, unknown>>;
   if (typeof name === 'string') follow(errors, `${at}.gmsaCredentialSpecName`, name, dns1123Subdomain);
   if (typeof spec === 'string') {
     const here = `${at}.gmsaCredentialSpec`;
@@ -76,9 +83,11 @@ function userNameProblems(text: string): readonly string[] {
   if (domain !== undefined && !NET_BIOS.test(domain) && !DNS.test(domain))
     problems.push("runAsUserName's Domain doesn't match the NetBios nor the DNS format");
   if (user === '') problems.push("runAsUserName's User cannot be empty");
-  else if (utf8Length(user) > MAX_USER) problems.push(`runAsUserName's User length must not be longer than ${MAX_USER} characters`);
+  else if (utf8Length(user) > MAX_USER)
+    problems.push(`runAsUserName's User length must not be longer than ${MAX_USER} characters`);
   if (/^[. ]+$/.test(user)) problems.push("runAsUserName's User cannot contain only periods or spaces");
-  if (/["/\\:;|=,+*?<>@[\]]/.test(user)) problems.push('runAsUserName\'s User cannot contain the following characters: "/\\:;|=,+*?<>@[]');
+  if (/["/\\:;|=,+*?<>@[\]]/.test(user))
+    problems.push('runAsUserName\'s User cannot contain the following characters: "/\\:;|=,+*?<>@[]');
   return problems;
 }
 
@@ -103,9 +112,13 @@ export function validateHostProcess(errors: Errors, at: string, spec: PodSpec): 
   }
   if (processes === 0) return;
   if (processes !== containers.length)
-    errors.push(invalid(at, '', 'If pod contains any hostProcess containers then all containers must be HostProcess containers'));
+    errors.push(
+      invalid(at, '', 'If pod contains any hostProcess containers then all containers must be HostProcess containers'),
+    );
   if (spec.hostNetwork !== true)
-    errors.push(invalid(`${at}.hostNetwork`, false, 'hostNetwork must be true if pod contains any hostProcess containers'));
+    errors.push(
+      invalid(`${at}.hostNetwork`, false, 'hostNetwork must be true if pod contains any hostProcess containers'),
+    );
 }
 
 function hostProcessOf(context: unknown): boolean | undefined {
@@ -123,9 +136,11 @@ export function validateOs(errors: Errors, at: string, spec: PodSpec): void {
 
 function validateLinux(errors: Errors, at: string, spec: PodSpec): void {
   const rule = 'windows options cannot be set for a linux pod';
-  if (spec.securityContext?.windowsOptions !== undefined) errors.push(forbidden(`${at}.securityContext.windowsOptions`, rule));
+  if (spec.securityContext?.windowsOptions !== undefined)
+    errors.push(forbidden(`${at}.securityContext.windowsOptions`, rule));
   for (const [{ securityContext }, path] of containersWithPaths(spec, at))
-    if (securityContext?.windowsOptions !== undefined) errors.push(forbidden(`${path}.securityContext.windowsOptions`, rule));
+    if (securityContext?.windowsOptions !== undefined)
+      errors.push(forbidden(`${path}.securityContext.windowsOptions`, rule));
 }
 
 function validateWindows(errors: Errors, at: string, spec: PodSpec): void {
@@ -139,6 +154,7 @@ function validateWindows(errors: Errors, at: string, spec: PodSpec): void {
   for (const [{ securityContext }, path] of containersWithPaths(spec, at)) {
     if (securityContext === undefined) continue;
     for (const field of CONTAINER_FIELDS)
-      if ((securityContext as Source)[field] !== undefined) errors.push(forbidden(`${path}.securityContext.${field}`, NOT_ON_WINDOWS));
+      if ((securityContext as Source)[field] !== undefined)
+        errors.push(forbidden(`${path}.securityContext.${field}`, NOT_ON_WINDOWS));
   }
 }

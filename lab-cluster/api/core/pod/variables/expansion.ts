@@ -1,7 +1,11 @@
-// Replaces `$(NAME)` in variables, commands and arguments; `$$` stands for a plain `$`, and unknown names stay as written.
+// Replaces `$(NAME)` in variables, commands and arguments; `$$` stands for a plain `$`, and unknown names stay as
+// written.
 // Models third_party/forked/golang/expansion/expand.go.
 
-/** Linux starts no program with more text in its arguments and variables. References that would exceed the limit stay as written. */
+/**
+ * Linux starts no program with more text in its arguments and variables. References that would exceed the limit stay as
+ * written.
+ */
 const MAX_CHARACTERS = 2 * 1024 * 1024;
 
 /** Expands the texts of one container, which share the limit. `values` may gain entries between calls. */

@@ -1,4 +1,5 @@
-// Where the variables of a container come from, and which one wins. The kubelet and everything that explains a container use these rules.
+// Where the variables of a container come from, and which one wins. The kubelet and everything that explains a
+// container use these rules.
 // Models makeEnvironmentVariables of pkg/kubelet/kubelet_pods.go.
 import type { Path } from '../../../shared/schema/field-path.ts';
 import { referenceExpander } from './expansion.ts';
@@ -66,7 +67,10 @@ export interface ResolvedVariables {
 }
 
 /** The entries in the order in which the kubelet applies them: all of `envFrom`, and then `env`. */
-export function variableEntriesOf({ envFrom = [], env = [] }: Pick<Container, 'env' | 'envFrom'>): readonly VariableEntry[] {
+export function variableEntriesOf({
+  envFrom = [],
+  env = [],
+}: Pick<Container, 'env' | 'envFrom'>): readonly VariableEntry[] {
   return [...envFrom.flatMap(importEntry), ...env.map(namedEntry)];
 }
 
@@ -89,18 +93,26 @@ export function resolveVariables(entries: readonly VariableEntry[], reader: Vari
 }
 
 /**
- * The command of an exec probe as the kubelet runs it. It only knows the values that are written in `env`: a variable with `valueFrom`
- * becomes empty, and a reference to one from `envFrom` stays as written. Models ExpandContainerCommandOnlyStatic.
+ * The command of an exec probe as the kubelet runs it. It only knows the values that are written in `env`: a variable
+ * with `valueFrom` becomes empty, and a reference to one from `envFrom` stays as written. Models
+ * ExpandContainerCommandOnlyStatic.
  */
-export function expandProbeCommand(command: readonly string[], { env = [] }: Pick<Container, 'env'>): readonly string[] {
+export function expandProbeCommand(
+  command: readonly string[],
+  { env = [] }: Pick<Container, 'env'>,
+): readonly string[] {
   if (!command.some((word) => word.includes('$'))) return command;
   return command.map(referenceExpander(new Map(env.map(({ name, value = '' }) => [name, value]))));
 }
 
 function importEntry({ configMapRef, secretRef, prefix = '' }: EnvFromSource, index: number): readonly VariableEntry[] {
   const path = ['envFrom', index];
-  if (configMapRef) return [{ type: 'all-keys', path, prefix, object: referenceTo('ConfigMap', configMapRef, [...path, 'configMapRef']) }];
-  if (secretRef) return [{ type: 'all-keys', path, prefix, object: referenceTo('Secret', secretRef, [...path, 'secretRef']) }];
+  if (configMapRef)
+    return [
+      { type: 'all-keys', path, prefix, object: referenceTo('ConfigMap', configMapRef, [...path, 'configMapRef']) },
+    ];
+  if (secretRef)
+    return [{ type: 'all-keys', path, prefix, object: referenceTo('Secret', secretRef, [...path, 'secretRef']) }];
   return [];
 }
 
@@ -129,7 +141,11 @@ function referenceTo(
   return { kind, name, isOptional: optional, path };
 }
 
-function variablesOfEntry(entry: VariableEntry, reader: VariableReader, expand: ResolvedVariables['expand']): readonly ContainerVariable[] {
+function variablesOfEntry(
+  entry: VariableEntry,
+  reader: VariableReader,
+  expand: ResolvedVariables['expand'],
+): readonly ContainerVariable[] {
   if (entry.type === 'text') return [{ name: entry.name, entry, ...expand(entry.text) }];
   if ('object' in entry) return variablesOfData(entry, reader.dataOf(entry));
   const text = reader.textOf?.(entry);
@@ -137,7 +153,10 @@ function variablesOfEntry(entry: VariableEntry, reader: VariableReader, expand: 
   return isLeftOut ? [] : [{ name: entry.name, entry, text, inputs: [], isSecret: false }];
 }
 
-function variablesOfData(entry: DataEntry, data: ReadonlyMap<string, string> | undefined): readonly ContainerVariable[] {
+function variablesOfData(
+  entry: DataEntry,
+  data: ReadonlyMap<string, string> | undefined,
+): readonly ContainerVariable[] {
   const { object } = entry;
   const isSecret = object.kind === 'Secret';
   const variable = (name: string, key: string): ContainerVariable => {
@@ -149,7 +168,10 @@ function variablesOfData(entry: DataEntry, data: ReadonlyMap<string, string> | u
   return isLeftOut ? [] : [variable(entry.name, entry.key)];
 }
 
-function trackingExpander(variables: ResolvedVariables['variables'], services: VariableReader['services']): ResolvedVariables['expand'] {
+function trackingExpander(
+  variables: ResolvedVariables['variables'],
+  services: VariableReader['services'],
+): ResolvedVariables['expand'] {
   let inputs: ContainerVariable[] = [];
   const expand = referenceExpander({
     get(name) {

@@ -46,7 +46,9 @@ export function warningsOfPod(prefix: string, { metadata, spec }: PodTemplateSpe
   append(warnings, warningsOfPorts(containers));
   const grace = spec.terminationGracePeriodSeconds;
   if (grace !== undefined && grace < 0)
-    warnings.push(`${at}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`);
+    warnings.push(
+      `${at}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`,
+    );
   append(warnings, warningsOfPeers(`${at}.affinity`, spec.affinity));
   for (const [index, address] of (spec.dnsConfig?.nameservers ?? []).entries())
     warnings.push(...warningsOfIp(`${at}.dnsConfig.nameservers[${index}]`, address));
@@ -56,7 +58,10 @@ export function warningsOfPod(prefix: string, { metadata, spec }: PodTemplateSpe
 }
 
 /** Models VisitContainersWithPath. */
-export function placedContainers(at: string, { initContainers, containers, ephemeralContainers }: PodSpec): readonly PlacedContainer[] {
+export function placedContainers(
+  at: string,
+  { initContainers, containers, ephemeralContainers }: PodSpec,
+): readonly PlacedContainer[] {
   const placed: PlacedContainer[] = [];
   const add = (list: string, ones: readonly Container[] | undefined): void => {
     for (const [index, one] of (ones ?? []).entries()) placed.push([one, `${at}.${list}[${index}]`]);
@@ -83,7 +88,10 @@ function warnOfDuplicates(warnings: string[], at: string, { hostAliases, imagePu
   }
 }
 
-/** Warns about annotations whose field is not set. Pods already got the AppArmor warning on arrival, before the field was filled. */
+/**
+ * Warns about annotations whose field is not set. Pods already got the AppArmor warning on arrival, before the field
+ * was filled.
+ */
 function warnOfAnnotations(
   warnings: string[],
   prefix: string,
@@ -96,7 +104,9 @@ function warnOfAnnotations(
   const appArmor = `${APP_ARMOR_PREFIX}${name}`;
   if (prefix === '' || annotations[appArmor] === undefined) return;
   if (securityContext?.appArmorProfile === undefined && spec.securityContext?.appArmorProfile === undefined)
-    warnings.push(`${prefix}metadata.annotations[${appArmor}]: deprecated since v1.30; use the "appArmorProfile" field instead`);
+    warnings.push(
+      `${prefix}metadata.annotations[${appArmor}]: deprecated since v1.30; use the "appArmorProfile" field instead`,
+    );
 }
 
 function warnOfBytes(warnings: string[], here: string, { resources }: Container): void {
@@ -114,7 +124,9 @@ function warnOfHiddenVariables(warnings: string[], here: string, { env = [] }: C
     const reference = `$(${name})`;
     const hides = valueFrom !== undefined || value === reference || !value.includes(reference);
     if (names.has(name) && hides)
-      warnings.push(`${here}.env[${index}]: hides previous definition of ${goQuote(name)}, which may be dropped when using apply`);
+      warnings.push(
+        `${here}.env[${index}]: hides previous definition of ${goQuote(name)}, which may be dropped when using apply`,
+      );
     names.add(name);
   }
 }

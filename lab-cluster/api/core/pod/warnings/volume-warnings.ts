@@ -35,11 +35,16 @@ export function warningsOfVolumes(at: string, volumes: readonly Volume[]): reado
   for (const [index, volume] of volumes.entries()) {
     for (const [field, warning] of OLD_DRIVERS) {
       // Upstream spells this field differently in its warning.
-      if (volume[field] !== undefined) warnings.push(`${at}[${index}].${field === 'storageos' ? 'storageOS' : field}: ${warning}`);
+      if (volume[field] !== undefined)
+        warnings.push(`${at}[${index}].${field === 'storageos' ? 'storageOS' : field}: ${warning}`);
     }
-    const claim = (volume['ephemeral'] as { readonly volumeClaimTemplate?: { readonly spec?: PersistentVolumeClaimSpec } } | undefined)
-      ?.volumeClaimTemplate?.spec;
-    if (claim !== undefined) warnings.push(...warningsOfClaimSpec(`${at}[${index}].ephemeral.volumeClaimTemplate.spec`, claim));
+    const claim = (
+      volume['ephemeral'] as
+        | { readonly volumeClaimTemplate?: { readonly spec?: PersistentVolumeClaimSpec } }
+        | undefined
+    )?.volumeClaimTemplate?.spec;
+    if (claim !== undefined)
+      warnings.push(...warningsOfClaimSpec(`${at}[${index}].ephemeral.volumeClaimTemplate.spec`, claim));
   }
   for (const volume of volumes) append(warnings, overlapsIn(volume));
   return warnings;
@@ -50,12 +55,16 @@ function overlapsIn({ name = '', configMap, secret, downwardAPI, projected }: Vo
     overlaps.map((overlap) => `volume ${goQuote(name)} (${what}): overlapping paths: ${overlap}`);
   const warnings: string[] = [];
   if (configMap?.items !== undefined) {
-    append(warnings, describe(`ConfigMap ${goQuote(configMap.name ?? '')}`, overlapsOf([], filesOf(configMap.items, ''))));
+    append(
+      warnings,
+      describe(`ConfigMap ${goQuote(configMap.name ?? '')}`, overlapsOf([], filesOf(configMap.items, ''))),
+    );
   }
   if (secret?.items !== undefined) {
     append(warnings, describe(`Secret ${goQuote(secret.secretName ?? '')}`, overlapsOf([], filesOf(secret.items, ''))));
   }
-  if (downwardAPI?.items !== undefined) append(warnings, describe('DownwardAPI', overlapsOf([], filesOf(downwardAPI.items, ''))));
+  if (downwardAPI?.items !== undefined)
+    append(warnings, describe('DownwardAPI', overlapsOf([], filesOf(downwardAPI.items, ''))));
   if (projected === undefined) return warnings;
   const all: PlacedFile[] = [];
   // Upstream bug: a source that lists no files is checked with the files of the source before it.
@@ -76,7 +85,8 @@ function filesOfSource(source: VolumeProjection): readonly PlacedFile[] | undefi
   if (configMap?.items !== undefined) return filesOf(configMap.items, `ConfigMap ${goQuote(configMap.name ?? '')}`);
   if (secret?.items !== undefined) return filesOf(secret.items, `Secret ${goQuote(secret.name ?? '')}`);
   if (downwardAPI?.items !== undefined) return filesOf(downwardAPI.items, 'DownwardAPI');
-  if (bundle !== undefined) return filesOf([bundle], `ClusterTrustBundle ${goQuote(bundle.name ?? bundle.signerName ?? '')}`);
+  if (bundle !== undefined)
+    return filesOf([bundle], `ClusterTrustBundle ${goQuote(bundle.name ?? bundle.signerName ?? '')}`);
   if (podCertificate !== undefined) {
     const { certificateChainPath: chain, keyPath: key, credentialBundlePath } = podCertificate;
     const paths = Object.entries({ chain, key, 'credential bundle': credentialBundlePath });
@@ -96,7 +106,8 @@ function overlapsOf(placed: PlacedFile[], files: readonly PlacedFile[]): readonl
     if (overlaps.length >= MAX_WARNINGS) break;
     for (const other of placed) {
       if (file.path === '' || other.path === '') continue;
-      if (isWithin(file.path, other.path) || isWithin(other.path, file.path)) overlaps.push(`${printed(file)} with ${printed(other)}`);
+      if (isWithin(file.path, other.path) || isWithin(other.path, file.path))
+        overlaps.push(`${printed(file)} with ${printed(other)}`);
     }
     if (placed.length < MAX_COMPARED_FILES) placed.push(file);
   }

@@ -20,7 +20,9 @@ interface Claim extends KubeObject {
 
 export const claimEvaluator: QuotaEvaluator<Claim> = {
   counts: (name) =>
-    NAMES.has(name) || name.endsWith(`${CLASS_SUFFIX}requests.storage`) || name.endsWith(`${CLASS_SUFFIX}persistentvolumeclaims`),
+    NAMES.has(name) ||
+    name.endsWith(`${CLASS_SUFFIX}requests.storage`) ||
+    name.endsWith(`${CLASS_SUFFIX}persistentvolumeclaims`),
   usage: usageOf,
   charges: (operation, subresource) => subresource === undefined && (operation === 'CREATE' || operation === 'UPDATE'),
   isInScope: ({ spec }, scope: ScopeRequirement) =>

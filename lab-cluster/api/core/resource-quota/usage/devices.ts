@@ -1,6 +1,7 @@
 // Computes what a ResourceClaim uses of a quota: the most devices of each class that it can get.
 // Models pkg/quota/v1/evaluator/core/resource_claims.go.
-// Simplified: a quota for an extended resource counts only the pods that request it, and not the claims for its DeviceClass.
+// Simplified: a quota for an extended resource counts only the pods that request it, and not the claims for its
+// DeviceClass.
 import { alternativesOf, MAX_RESULTS, type ResourceClaim } from '../../../resource/types.ts';
 import { addTo, raise } from '../../../shared/quantities/resource-sums.ts';
 import type { QuotaEvaluator } from './quota-evaluator.ts';

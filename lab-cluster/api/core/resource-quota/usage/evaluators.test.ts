@@ -10,7 +10,8 @@ import type { QuotaEvaluator } from './quota-evaluator.ts';
 const calendar = new Calendar();
 const now = { nowUs: 100_000_000, calendar };
 const evaluator = (name: string): QuotaEvaluator => evaluatorOf(findKind(name) as Kind) as QuotaEvaluator;
-const usage = (name: string, fields: string): object => evaluator(name).usage({ metadata: {}, ...fromYaml<object>(fields) } as never, now);
+const usage = (name: string, fields: string): object =>
+  evaluator(name).usage({ metadata: {}, ...fromYaml<object>(fields) } as never, now);
 
 test.each([
   [
@@ -36,7 +37,8 @@ test.each([
       .join(' '),
   ).toBe(counted);
   const requests = ['CREATE', 'UPDATE', 'DELETE', 'CREATE binding', 'UPDATE status', 'UPDATE resize', 'CREATE resize'];
-  const charges = (request: string): boolean => evaluator(name).charges(request.split(' ')[0] ?? '', request.split(' ')[1]);
+  const charges = (request: string): boolean =>
+    evaluator(name).charges(request.split(' ')[0] ?? '', request.split(' ')[1]);
   expect(requests.filter(charges).join(', ')).toBe(charged);
 });
 
@@ -115,12 +117,23 @@ describe('a pod', () => {
     ['an init container after a sidecar', `initContainers: [${sidecar}, ${asks(6)}]`, '8'],
     ['requests of its own and overhead', 'resources: {requests: {cpu: "7"}}, overhead: {cpu: 100m}', '7100m'],
   ])('with %s uses the most that runs at one time', (_name, more, cpu) => {
-    expect(usage('pods', `spec: {containers: [${asks(1)}, ${asks(2)}], ${more}}`)).toEqual({ ...one, cpu, 'requests.cpu': cpu });
+    expect(usage('pods', `spec: {containers: [${asks(1)}, ${asks(2)}], ${more}}`)).toEqual({
+      ...one,
+      cpu,
+      'requests.cpu': cpu,
+    });
   });
 
   test('adds its overhead only to limits that it has', () => {
     const spec = 'spec: {containers: [{resources: {limits: {cpu: "1"}}}], overhead: {cpu: "1", memory: "5"}}';
-    expect(usage('pods', spec)).toEqual({ ...one, cpu: '1', 'requests.cpu': '1', memory: '5', 'requests.memory': '5', 'limits.cpu': '2' });
+    expect(usage('pods', spec)).toEqual({
+      ...one,
+      cpu: '1',
+      'requests.cpu': '1',
+      memory: '5',
+      'requests.memory': '5',
+      'limits.cpu': '2',
+    });
   });
 
   test.each([
@@ -148,13 +161,17 @@ describe('the scopes of a quota', () => {
     quotaMatches(fromYaml(`spec: {${quota}}`), { [hard]: '1' }, evaluator(name), {
       spec: { containers: [], ...fromYaml<object>(spec) },
     } as never);
-  const selector = (scope: string, rest: string): string => `scopeSelector: {matchExpressions: [{scopeName: ${scope}, operator: ${rest}}]}`;
+  const selector = (scope: string, rest: string): string =>
+    `scopeSelector: {matchExpressions: [{scopeName: ${scope}, operator: ${rest}}]}`;
 
   test.each([
     ['', 'NotTerminating BestEffort'],
     ['activeDeadlineSeconds: 1, priorityClassName: a', 'Terminating BestEffort PriorityClass'],
     ['containers: [{resources: {limits: {cpu: "1"}}}]', 'NotTerminating NotBestEffort'],
-    ['affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{namespaces: []}]}}', 'NotTerminating BestEffort'],
+    [
+      'affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{namespaces: []}]}}',
+      'NotTerminating BestEffort',
+    ],
     [
       'affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}, {namespaces: [a]}]}}',
       'NotTerminating BestEffort CrossNamespacePodAffinity',
@@ -164,7 +181,8 @@ describe('the scopes of a quota', () => {
       'NotTerminating BestEffort CrossNamespacePodAffinity',
     ],
   ])('hold a pod with "%s" if they are %s', (spec, expected) => {
-    const scopes = 'Terminating NotTerminating BestEffort NotBestEffort PriorityClass CrossNamespacePodAffinity VolumeAttributesClass';
+    const scopes =
+      'Terminating NotTerminating BestEffort NotBestEffort PriorityClass CrossNamespacePodAffinity VolumeAttributesClass';
     expect(
       scopes
         .split(' ')
@@ -180,9 +198,17 @@ describe('the scopes of a quota', () => {
     ['DoesNotExist', [false, false, true]],
   ])('select the classes a, b and none with %s', (rest, expected) => {
     const names = ['a', 'b', '""'];
-    expect(names.map((name) => applies(selector('PriorityClass', rest), 'pods', `priorityClassName: ${name}`))).toEqual(expected);
+    expect(names.map((name) => applies(selector('PriorityClass', rest), 'pods', `priorityClassName: ${name}`))).toEqual(
+      expected,
+    );
     expect(
-      names.map((name) => applies(selector('VolumeAttributesClass', rest), 'persistentvolumeclaims', `volumeAttributesClassName: ${name}`)),
+      names.map((name) =>
+        applies(
+          selector('VolumeAttributesClass', rest),
+          'persistentvolumeclaims',
+          `volumeAttributesClassName: ${name}`,
+        ),
+      ),
     ).toEqual(expected);
   });
 

@@ -1,4 +1,5 @@
-// Finds the quota evaluator of a kind. The API server uses it to charge a quota, the quota controller to recompute the use.
+// Finds the quota evaluator of a kind. The API server uses it to charge a quota, the quota controller to recompute the
+// use.
 // Models apiserver/pkg/quota/v1 and pkg/quota/v1/evaluator/core.
 import type { Kind } from '../../../kind.ts';
 import type { KubeObject } from '../../../shared/object/object.ts';

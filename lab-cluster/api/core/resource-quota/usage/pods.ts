@@ -1,4 +1,5 @@
-// Computes what a pod uses of a quota: the number of pods, and its resources until it ends. Models pkg/quota/v1/evaluator/core/pods.go.
+// Computes what a pod uses of a quota: the number of pods, and its resources until it ends. Models
+// pkg/quota/v1/evaluator/core/pods.go.
 import type { Now } from '../../../../base/sim/sim.ts';
 import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
 import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
@@ -59,7 +60,8 @@ export function usageOfSpec(spec: Pod['spec']): ResourceList {
 /** Models hasResourcesChanged of pkg/quota/v1/install/update_filter.go. */
 function isResized({ spec: next }: Pod, { spec: previous }: Pod): boolean {
   if (next === previous) return false;
-  const resources = (containers: readonly Container[] = []): unknown => containers.map((container) => container.resources ?? {});
+  const resources = (containers: readonly Container[] = []): unknown =>
+    containers.map((container) => container.resources ?? {});
   const same = (left: readonly Container[] | undefined, right: readonly Container[] | undefined): boolean =>
     left === right || deepEqual(resources(left), resources(right));
   return !(
@@ -70,8 +72,8 @@ function isResized({ spec: next }: Pod, { spec: previous }: Pod): boolean {
 }
 
 /**
- * Whether the pod's resources count. They do not once the pod has finished, or if its node did not delete it within the grace
- * period. Models QuotaV1Pod.
+ * Whether the pod's resources count. They do not once the pod has finished, or if its node did not delete it within the
+ * grace period. Models QuotaV1Pod.
  */
 function isCounted({ status, metadata }: Pod, now: Now): boolean {
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') return false;
@@ -98,7 +100,8 @@ function computeUsage(requests: ResourceList, limits: ResourceList): ResourceLis
 
 function mustSpecify({ spec }: Pod, limited: readonly string[]): string | undefined {
   // Pod-level resources replace those of the containers.
-  if (Object.keys(spec.resources?.requests ?? {}).length > 0 || Object.keys(spec.resources?.limits ?? {}).length > 0) return undefined;
+  if (Object.keys(spec.resources?.requests ?? {}).length > 0 || Object.keys(spec.resources?.limits ?? {}).length > 0)
+    return undefined;
   const required = limited.filter((name) => EXPLICIT.has(name)).sort();
   const containers: readonly Container[] = [...spec.containers, ...(spec.initContainers ?? [])];
   const missing = required.flatMap((name) => {

@@ -17,7 +17,15 @@ function usageOf({ spec }: Service): ResourceList {
   const ports = spec.ports ?? [];
   const balanced = spec.type === 'LoadBalancer';
   // A load balancer without allocated node ports still has those with an explicit number.
-  const numbered = balanced && spec.allocateLoadBalancerNodePorts === false ? ports.filter((port) => (port.nodePort ?? 0) !== 0) : ports;
+  const numbered =
+    balanced && spec.allocateLoadBalancerNodePorts === false
+      ? ports.filter((port) => (port.nodePort ?? 0) !== 0)
+      : ports;
   const nodePorts = balanced || spec.type === 'NodePort' ? numbered.length : 0;
-  return { 'count/services': '1', services: '1', 'services.nodeports': String(nodePorts), 'services.loadbalancers': balanced ? '1' : '0' };
+  return {
+    'count/services': '1',
+    services: '1',
+    'services.nodeports': String(nodePorts),
+    'services.loadbalancers': balanced ? '1' : '0',
+  };
 }

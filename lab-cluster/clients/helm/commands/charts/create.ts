@@ -18,19 +18,27 @@ export const create = defineHelmCommand({
   usage: 'NAME [flags]',
   example: 'helm create shop\nhelm install my-shop ./shop',
   argumentCount: [1, 1],
-  flags: { starter: { type: 'string', short: 'p', help: 'A chart to copy instead. <CHARTNAME> in its templates becomes the new name.' } },
+  flags: {
+    starter: {
+      type: 'string',
+      short: 'p',
+      help: 'A chart to copy instead. <CHARTNAME> in its templates becomes the new name.',
+    },
+  },
   *run(ctx, { args: [typed = ''], flags }) {
     yield* ctx.print(`Creating ${typed}\n`);
     const folder = ctx.absolute(typed);
     const slash = folder.lastIndexOf('/');
     const [parent, name] = [folder.slice(0, slash) || '/', folder.slice(slash + 1)];
-    if (name === '' || name.length > MAX_NAME_LENGTH) fail(`chart name must be between 1 and ${MAX_NAME_LENGTH} characters`);
+    if (name === '' || name.length > MAX_NAME_LENGTH)
+      fail(`chart name must be between 1 and ${MAX_NAME_LENGTH} characters`);
     if (!/^[\w.-]+$/.test(name)) fail('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"');
     if (!exists(ctx, parent)) fail(`stat ${parent}: no such file or directory`);
     if (exists(ctx, folder) && !isFolder(ctx, folder)) fail(`file ${folder} already exists and is not a directory`);
     if (flags.starter !== '') return yield* copyStarter(ctx, flags.starter, folder, name);
     for (const [file, text] of Object.entries(starterChart(name))) {
-      if (exists(ctx, `${folder}/${file}`)) yield* ctx.complain(`WARNING: File "${folder}/${file}" already exists. Overwriting.\n`);
+      if (exists(ctx, `${folder}/${file}`))
+        yield* ctx.complain(`WARNING: File "${folder}/${file}" already exists. Overwriting.\n`);
       ctx.writeFile(`${folder}/${file}`, text);
     }
     ctx.process.files.makeFolder(toBytes(`${folder}/charts`));
@@ -50,7 +58,9 @@ function* copyStarter(ctx: HelmContext, starter: string, folder: string, name: s
   };
   const files = packedFiles(yield* readLocalChart(ctx, path)).map((file) => {
     if (file.name === 'Chart.yaml') return { ...file, text: yamlText(metadata) };
-    return /^(?:templates\/|values\.yaml$)/.test(file.name) ? { ...file, text: file.text.replaceAll('<CHARTNAME>', name) } : file;
+    return /^(?:templates\/|values\.yaml$)/.test(file.name)
+      ? { ...file, text: file.text.replaceAll('<CHARTNAME>', name) }
+      : file;
   });
   writeChartFiles(ctx, folder, files);
 }

@@ -28,7 +28,8 @@ export const dependency = defineHelmCommand({
       summary: 'Fill charts/ with the versions that Chart.lock names',
       ...ARGUMENTS,
       flags: fetchFlags,
-      run: (ctx, { args: [path = '.'], flags }) => buildDependencies(ctx, joinPath(path), { skipsRefresh: flags['skip-refresh'] }),
+      run: (ctx, { args: [path = '.'], flags }) =>
+        buildDependencies(ctx, joinPath(path), { skipsRefresh: flags['skip-refresh'] }),
     }),
     defineHelmCommand({
       name: 'list',
@@ -37,17 +38,21 @@ export const dependency = defineHelmCommand({
       ...ARGUMENTS,
       flags: { 'max-col-width': { type: 'int', default: 80, help: 'The width at which a column is cut.' } },
       *run(ctx, { args: [path = '.'], flags }) {
-        yield* ctx.print(listText(ctx, joinPath(path, 'charts'), yield* readLocalChart(ctx, joinPath(path)), flags['max-col-width']));
+        yield* ctx.print(
+          listText(ctx, joinPath(path, 'charts'), yield* readLocalChart(ctx, joinPath(path)), flags['max-col-width']),
+        );
       },
     }),
     defineHelmCommand({
       name: 'update',
       aliases: ['up'],
       summary: 'Fill charts/ with the newest versions that Chart.yaml allows, and write Chart.lock',
-      example: '# The repository of a dependency can be a folder, such as file://../common\nhelm dependency update ./shop',
+      example:
+        '# The repository of a dependency can be a folder, such as file://../common\nhelm dependency update ./shop',
       ...ARGUMENTS,
       flags: fetchFlags,
-      run: (ctx, { args: [path = '.'], flags }) => updateDependencies(ctx, joinPath(path), { skipsRefresh: flags['skip-refresh'] }),
+      run: (ctx, { args: [path = '.'], flags }) =>
+        updateDependencies(ctx, joinPath(path), { skipsRefresh: flags['skip-refresh'] }),
     }),
   ],
 });
@@ -62,13 +67,17 @@ function listText(ctx: HelmContext, folder: string, chart: Chart, maxWidth: numb
     if (!name.endsWith('.tgz') && ctx.files.names(ctx.absolute(path)) === undefined) return '';
     const loaded = loadChart(ctx.files, ctx.absolute(path));
     if (!loaded.ok) return `WARNING: "${path}" is not a chart.\n`;
-    return wanted.some((each) => each.name === loaded.chart.metadata.name) ? '' : `WARNING: "${path}" is not in Chart.yaml.\n`;
+    return wanted.some((each) => each.name === loaded.chart.metadata.name)
+      ? ''
+      : `WARNING: "${path}" is not in Chart.yaml.\n`;
   });
   return `${tableText([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], maxWidth || Infinity)}\n${warnings.join('')}`;
 }
 
 function statusOf({ name, version = '' }: Dependency, { dependencies }: Chart, files: readonly string[]): string {
-  const archives = files.filter((file) => file.startsWith(`${name}-`) && /^v?\d.*\.tgz$/.test(file.slice(name.length + 1)));
+  const archives = files.filter(
+    (file) => file.startsWith(`${name}-`) && /^v?\d.*\.tgz$/.test(file.slice(name.length + 1)),
+  );
   if (archives.length > 1) return 'too many matches';
   const subchart = dependencies.findLast(({ metadata }) => metadata.name === name);
   if (subchart === undefined) return archives.length === 0 ? 'missing' : 'misnamed';

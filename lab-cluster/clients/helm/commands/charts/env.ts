@@ -9,9 +9,13 @@ export const env = defineHelmCommand({
   argumentCount: [0, 1],
   completes: ['nothing'],
   *run(ctx, { args: [name] }) {
-    const settings = new Map(Object.entries(settingsOf(ctx)).map(([key, value]) => [key === 'KUBECONFIG' ? key : `HELM_${key}`, value]));
+    const settings = new Map(
+      Object.entries(settingsOf(ctx)).map(([key, value]) => [key === 'KUBECONFIG' ? key : `HELM_${key}`, value]),
+    );
     yield* ctx.print(
-      name === undefined ? [...settings].map(([key, value]) => `${key}="${value}"\n`).join('') : `${settings.get(name) ?? ''}\n`,
+      name === undefined
+        ? [...settings].map(([key, value]) => `${key}="${value}"\n`).join('')
+        : `${settings.get(name) ?? ''}\n`,
     );
   },
 });

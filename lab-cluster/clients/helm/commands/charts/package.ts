@@ -19,7 +19,11 @@ export const packageCommand = defineHelmCommand({
     'dependency-update': { type: 'boolean', short: 'u', help: 'Run helm dependency update first.' },
     destination: { type: 'string', short: 'd', default: '.', help: 'The folder for the file.' },
     key: { type: 'string', help: 'The name of the key that signs.', notSimulated: NO_SIGNATURES },
-    'passphrase-file': { type: 'string', help: 'The file with the passphrase of the key.', notSimulated: NO_SIGNATURES },
+    'passphrase-file': {
+      type: 'string',
+      help: 'The file with the passphrase of the key.',
+      notSimulated: NO_SIGNATURES,
+    },
     sign: { type: 'boolean', help: 'Sign the chart.', notSimulated: NO_SIGNATURES },
     version: { type: 'string', help: 'The version of the packed chart.' },
   },
@@ -33,7 +37,10 @@ export const packageCommand = defineHelmCommand({
       if (typeof parsed === 'string') fail(parsed);
       const missing = missingDependencies(read);
       if (missing.length > 0) fail(`found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`);
-      const chart = { ...read, metadata: { ...read.metadata, version, ...(flags['app-version'] && { appVersion: flags['app-version'] }) } };
+      const chart = {
+        ...read,
+        metadata: { ...read.metadata, version, ...(flags['app-version'] && { appVersion: flags['app-version'] }) },
+      };
       const target = joinPath(flags.destination === '.' ? ctx.absolute('.') : flags.destination, archiveNameOf(chart));
       ctx.writeFile(target, packChart(chart, ctx.dateMs));
       yield* ctx.print(`Successfully packaged chart and saved it to: ${target}\n`);

@@ -31,7 +31,11 @@ export const pull = defineHelmCommand({
     for (const reference of args) {
       const { chart, fileName, archive } = yield* downloadChart(ctx, reference, flags);
       if (flags.untar) {
-        const folder = joinPath(flags.untardir.startsWith('/') ? '' : flags.destination, flags.untardir, chart.metadata.name);
+        const folder = joinPath(
+          flags.untardir.startsWith('/') ? '' : flags.destination,
+          flags.untardir,
+          chart.metadata.name,
+        );
         if (exists(ctx, folder)) fail(`failed to untar: a file or directory with the name ${folder} already exists`);
         writeChartFiles(ctx, folder, archive === undefined ? packedFiles(chart) : chart.raw);
       } else {

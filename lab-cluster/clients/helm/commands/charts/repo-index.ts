@@ -1,4 +1,5 @@
-// `helm repo index`: writes the index.yaml that turns a folder of packed charts into a repository. Models pkg/repo/v1/index.go.
+// `helm repo index`: writes the index.yaml that turns a folder of packed charts into a repository. Models
+// pkg/repo/v1/index.go.
 import { structJsonText } from '../../../../api/shared/go/go-values.ts';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../../api/shared/yaml/yaml-reader.ts';
@@ -32,7 +33,9 @@ export const repoIndex = defineHelmCommand({
     const folder = ctx.absolute(typed);
     const generated = timestampOf(ctx.dateMs);
     const names = ctx.files.names(folder) ?? fail(`open ${folder}/index.yaml: no such file or directory`);
-    const below = names.flatMap((name) => (ctx.files.names(`${folder}/${name}`) ?? []).map((inner) => `${name}/${inner}`));
+    const below = names.flatMap((name) =>
+      (ctx.files.names(`${folder}/${name}`) ?? []).map((inner) => `${name}/${inner}`),
+    );
     const packed = [...names, ...below].flatMap((name) => {
       const loaded = name.endsWith('.tgz') ? loadChart(ctx.files, `${folder}/${name}`) : undefined;
       if (loaded?.ok !== true) return [];
@@ -44,7 +47,8 @@ export const repoIndex = defineHelmCommand({
       (old) => !packed.some(({ name, version }) => name === old.name && version === old.version),
     );
     const entries = new Map<string, Entry[]>();
-    for (const entry of [...packed, ...earlier].sort(newestFirst)) entries.set(entry.name, [...(entries.get(entry.name) ?? []), entry]);
+    for (const entry of [...packed, ...earlier].sort(newestFirst))
+      entries.set(entry.name, [...(entries.get(entry.name) ?? []), entry]);
     const index = {
       apiVersion: 'v1',
       generated,
@@ -56,10 +60,13 @@ export const repoIndex = defineHelmCommand({
 
 function earlierEntries(ctx: HelmContext, path: string): readonly Entry[] {
   const read = readYaml((path === '' ? undefined : ctx.files.text(ctx.absolute(path))) ?? '');
-  if (!read.ok) return fail(`merge failed: error loading ${path}: error converting YAML to JSON: yaml: ${read.problem}`);
-  const entries = isPlainObject(read.value) && isPlainObject(read.value.entries) ? Object.values(read.value.entries).flat() : [];
+  if (!read.ok)
+    return fail(`merge failed: error loading ${path}: error converting YAML to JSON: yaml: ${read.problem}`);
+  const entries =
+    isPlainObject(read.value) && isPlainObject(read.value.entries) ? Object.values(read.value.entries).flat() : [];
   return entries.filter(
-    (entry): entry is Entry => isPlainObject(entry) && typeof entry.name === 'string' && typeof entry.version === 'string',
+    (entry): entry is Entry =>
+      isPlainObject(entry) && typeof entry.name === 'string' && typeof entry.version === 'string',
   );
 }
 

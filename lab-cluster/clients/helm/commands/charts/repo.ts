@@ -5,7 +5,13 @@ import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { formatted, outputFlag, tableText } from '../../cli/output.ts';
 import { LAB_REPOSITORY } from '../../repository/lab-repository.ts';
-import { downloaderOf, fetched, refreshAll, UPDATE_ENDS, UPDATE_STARTS } from '../../repository/remote/command-downloads.ts';
+import {
+  downloaderOf,
+  fetched,
+  refreshAll,
+  UPDATE_ENDS,
+  UPDATE_STARTS,
+} from '../../repository/remote/command-downloads.ts';
 import { indexPath, readRepositories, writeRepositories } from '../../repository/repositories-file.ts';
 import { loginFlags, passCredentialsFlag } from '../chart-flags.ts';
 import { repoIndex } from './repo-index.ts';
@@ -44,7 +50,10 @@ const add = defineHelmCommand({
       return yield* ctx.print(`${quoted(name)} already exists with the same configuration, skipping\n`);
     }
     yield* fetched(ctx, downloaderOf(ctx, [{ name, url }]).refresh(url));
-    writeRepositories(ctx, old === undefined ? [...known, { name, url }] : known.with(known.indexOf(old), { name, url }));
+    writeRepositories(
+      ctx,
+      old === undefined ? [...known, { name, url }] : known.with(known.indexOf(old), { name, url }),
+    );
     yield* ctx.print(`${quoted(name)} has been added to your repositories\n`);
   },
 });
@@ -59,7 +68,9 @@ const list = defineHelmCommand({
     const known = readRepositories(ctx).map(({ name, url }) => ({ name, url }));
     if (known.length === 0 && flags.output === 'table') return yield* ctx.complain('no repositories to show\n');
     const rows = known.map(({ name, url }) => [name, url]);
-    yield* ctx.print(formatted(flags.output, known, () => tableText(flags['no-headers'] ? rows : [['NAME', 'URL'], ...rows])));
+    yield* ctx.print(
+      formatted(flags.output, known, () => tableText(flags['no-headers'] ? rows : [['NAME', 'URL'], ...rows])),
+    );
   },
 });
 

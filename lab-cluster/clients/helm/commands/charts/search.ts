@@ -34,7 +34,8 @@ const hub = defineHelmCommand({
     endpoint: { type: 'string', help: 'The address of the hub.' },
     'list-repo-url': { type: 'boolean', help: 'Also print the address of each repository.' },
   },
-  run: () => fail('helm search hub is not simulated: search the Artifact Hub in your browser, and then use "helm repo add"'),
+  run: () =>
+    fail('helm search hub is not simulated: search the Artifact Hub in your browser, and then use "helm repo add"'),
 });
 
 const repo = defineHelmCommand({
@@ -63,14 +64,26 @@ const repo = defineHelmCommand({
     const results = (yield* chartsOf(ctx, repositories))
       .filter((chart) => flags.regexp || mayMatch(chart, args.join(' ')))
       .flatMap((chart) =>
-        inRange(chart.versions(), range).map((entry) => ({ name: chart.fullName, entry, rank: rankOf(chart, entry, find) })),
+        inRange(chart.versions(), range).map((entry) => ({
+          name: chart.fullName,
+          entry,
+          rank: rankOf(chart, entry, find),
+        })),
       )
       .filter(({ rank }) => rank >= 0)
       .sort((one, other) => one.rank - other.rank || (one.name < other.name ? -1 : one.name > other.name ? 1 : 0))
       .filter(({ name }) => flags.versions || listed.size < listed.add(name).size)
-      .map(({ name, entry: { version, appVersion = '', description = '' } }) => ({ name, version, app_version: appVersion, description }));
+      .map(({ name, entry: { version, appVersion = '', description = '' } }) => ({
+        name,
+        version,
+        app_version: appVersion,
+        description,
+      }));
     if (results.length === 0 && flags['fail-on-no-result']) fail('no results found');
-    const rows = [['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'], ...results.map((result) => Object.values(result))];
+    const rows = [
+      ['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'],
+      ...results.map((result) => Object.values(result)),
+    ];
     yield* ctx.print(
       formatted(flags.output, results, () =>
         results.length === 0 ? 'No results found\n' : tableText(rows, flags['max-col-width'] || Infinity),
@@ -79,7 +92,11 @@ const repo = defineHelmCommand({
   },
 });
 
-export const search = defineHelmCommand({ name: 'search', summary: 'Find charts by a keyword', subcommands: [hub, repo] });
+export const search = defineHelmCommand({
+  name: 'search',
+  summary: 'Find charts by a keyword',
+  subcommands: [hub, repo],
+});
 
 function* chartsOf(ctx: HelmContext, repositories: readonly Repository[]): Task<readonly NamedChart[]> {
   const downloader = downloaderOf(ctx, repositories);
@@ -95,7 +112,9 @@ function* chartsOf(ctx: HelmContext, repositories: readonly Repository[]): Task<
   return charts;
 }
 
-/** Saves parsing most charts of a large index. It looks for single words, because YAML may break a line between them. */
+/**
+ * Saves parsing most charts of a large index. It looks for single words, because YAML may break a line between them.
+ */
 function mayMatch({ fullName, text }: NamedChart, keyword: string): boolean {
   const words = (keyword.match(/[\w/-]+/g) ?? []).map((word) => new RegExp(word, 'i'));
   return text === undefined || words.every((word) => word.test(fullName) || word.test(text));

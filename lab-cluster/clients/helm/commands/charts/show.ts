@@ -28,7 +28,10 @@ export const show = defineHelmCommand({
       summary: 'Print the values.yaml of a chart',
       example: 'helm show values lab/web > my-values.yaml',
       ...ARGUMENTS,
-      flags: { ...chartFlags, jsonpath: { type: 'string', help: 'Print only what this JSONPath selects, such as {.image.tag}.' } },
+      flags: {
+        ...chartFlags,
+        jsonpath: { type: 'string', help: 'Print only what this JSONPath selects, such as {.image.tag}.' },
+      },
       *run(ctx, { args: [typed = ''], flags }) {
         const chart = yield* locateChart(ctx, typed, flags);
         yield* ctx.print(flags.jsonpath === '' ? valuesText(chart) : selected(chart, flags.jsonpath));
@@ -65,7 +68,10 @@ function readmeText({ files }: Chart): string {
 
 function crdsText({ files, dependencies }: Chart): string {
   const own = files.filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name));
-  return own.map(({ text }) => `${text.startsWith('---') ? '' : '---\n'}${text}\n`).join('') + dependencies.map(crdsText).join('');
+  return (
+    own.map(({ text }) => `${text.startsWith('---') ? '' : '---\n'}${text}\n`).join('') +
+    dependencies.map(crdsText).join('')
+  );
 }
 
 function selected({ values }: Chart, template: string): string {

@@ -15,7 +15,14 @@ const STRICT_VERSION = /^(?:0|[1-9]\d*)(?:\.(?:0|[1-9]\d*)){2}(?:[-+]|$)/;
 export function lintChartFile(text: string): readonly Finding[] {
   const decoded = decodeStruct(text, METADATA);
   if (!decoded.ok) return findingsAt('Chart.yaml', [['ERROR', `unable to parse YAML\n\t${decoded.problem}`]]);
-  const { name = '', apiVersion = '', version = '', icon = '', type = '', ...lists } = decoded.value as Partial<ChartMetadata>;
+  const {
+    name = '',
+    apiVersion = '',
+    version = '',
+    icon = '',
+    type = '',
+    ...lists
+  } = decoded.value as Partial<ChartMetadata>;
   const read = readYaml(text);
   const written = read.ok && isPlainObject(read.value) ? read.value : {};
   const isVersion = typeof parseVersion(version) !== 'string';
@@ -43,7 +50,9 @@ export function lintChartFile(text: string): readonly Finding[] {
     ['ERROR', icon !== '' && !isRequestUrl(icon) && `invalid icon URL '${icon}'`],
     [
       'ERROR',
-      type !== '' && apiVersion !== 'v2' && `chart type is not valid in apiVersion '${apiVersion}'. It is valid in apiVersion 'v2'`,
+      type !== '' &&
+        apiVersion !== 'v2' &&
+        `chart type is not valid in apiVersion '${apiVersion}'. It is valid in apiVersion 'v2'`,
     ],
     [
       'ERROR',
@@ -58,7 +67,9 @@ export function lintChartFile(text: string): readonly Finding[] {
 function strictProblem(written: Readonly<Record<string, unknown>>, duplicates: readonly string[]): string | undefined {
   if (duplicates.length > 0) return `error converting YAML to JSON: yaml: unmarshal errors:\n${duplicates.join('\n')}`;
   const unknown = unknownField(written, METADATA);
-  return unknown === undefined ? undefined : `error unmarshaling JSON: while decoding JSON: json: unknown field ${quoted(unknown)}`;
+  return unknown === undefined
+    ? undefined
+    : `error unmarshaling JSON: while decoding JSON: json: unknown field ${quoted(unknown)}`;
 }
 
 function unknownField(value: unknown, shape: Shape): string | undefined {
@@ -81,8 +92,11 @@ function maintainerProblem(maintainer: NonNullable<ChartMetadata['maintainers']>
   if (maintainer === null) return 'a maintainer entry is empty';
   const { name = '', email = '', url = '' } = maintainer;
   if (name === '') return 'each maintainer requires a name';
-  if (email !== '' && !/^[^\s@]+@[^\s@.]+(?:\.[^\s@.]+)+$/.test(email)) return `invalid email '${email}' for maintainer '${name}'`;
-  return url !== '' && !/^(?:[a-z]+:\/\/[^\s/]|[^\s/.]+\.)\S+$/i.test(url) && `invalid url '${url}' for maintainer '${name}'`;
+  if (email !== '' && !/^[^\s@]+@[^\s@.]+(?:\.[^\s@.]+)+$/.test(email))
+    return `invalid email '${email}' for maintainer '${name}'`;
+  return (
+    url !== '' && !/^(?:[a-z]+:\/\/[^\s/]|[^\s/.]+\.)\S+$/i.test(url) && `invalid url '${url}' for maintainer '${name}'`
+  );
 }
 
 function isRequestUrl(url: string): boolean {

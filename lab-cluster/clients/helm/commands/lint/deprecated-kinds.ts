@@ -1,4 +1,5 @@
-// The old versions of kinds about which `helm lint` warns. Simplified: kinds that charts do not create, such as reviews, are missing.
+// The old versions of kinds about which `helm lint` warns. Simplified: kinds that charts do not create, such as
+// reviews, are missing.
 
 /** The version and its kinds, the minor releases that deprecated and removed them, and the version to use. */
 const DEPRECATED: readonly (readonly [string, string, number, number | undefined, string])[] = [
@@ -11,7 +12,13 @@ const DEPRECATED: readonly (readonly [string, string, number, number | undefined
   ['networking.k8s.io/v1beta1', 'IngressClass', 19, 22, 'networking.k8s.io/v1 IngressClassList'],
   ['policy/v1beta1', 'PodDisruptionBudget', 21, 25, 'policy/v1'],
   ['batch/v1beta1', 'CronJob', 21, 25, 'batch/v1'],
-  ['rbac.authorization.k8s.io/v1beta1', 'Role ClusterRole RoleBinding ClusterRoleBinding', 17, 22, 'rbac.authorization.k8s.io/v1'],
+  [
+    'rbac.authorization.k8s.io/v1beta1',
+    'Role ClusterRole RoleBinding ClusterRoleBinding',
+    17,
+    22,
+    'rbac.authorization.k8s.io/v1',
+  ],
   [
     'admissionregistration.k8s.io/v1beta1',
     'MutatingWebhookConfiguration ValidatingWebhookConfiguration',
@@ -26,7 +33,9 @@ const DEPRECATED: readonly (readonly [string, string, number, number | undefined
 ];
 
 export function deprecationOf(apiVersion: string, kind: string, kubeMinor: number): string | undefined {
-  const row = DEPRECATED.find(([version, kinds, since]) => version === apiVersion && kinds.split(' ').includes(kind) && kubeMinor >= since);
+  const row = DEPRECATED.find(
+    ([version, kinds, since]) => version === apiVersion && kinds.split(' ').includes(kind) && kubeMinor >= since,
+  );
   if (row === undefined) return undefined;
   const [, , since, removed, successor] = row;
   const end = removed === undefined ? '' : `, unavailable in v1.${removed}+`;

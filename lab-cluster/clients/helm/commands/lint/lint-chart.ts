@@ -30,7 +30,12 @@ export function lintChart(chart: LintedChart, options: ChartOptions, log: (line:
     : loaded.ok
       ? lintTemplates(loaded.chart, options, log)
       : findingsAt('templates/', [['ERROR', loaded.failure.message]]);
-  if (!loaded.ok) return [...start, ...templates, ...findingsAt('', [['ERROR', `unable to load chart\n\t${loaded.failure.message}`]])];
+  if (!loaded.ok)
+    return [
+      ...start,
+      ...templates,
+      ...findingsAt('', [['ERROR', `unable to load chart\n\t${loaded.failure.message}`]]),
+    ];
   const { metadata, dependencies, files } = loaded.chart;
   const unlisted = dependencies
     .map((subchart) => subchart.metadata.name)
@@ -44,7 +49,9 @@ export function lintChart(chart: LintedChart, options: ChartOptions, log: (line:
       ['WARNING', missing.length > 0 && `chart directory is missing these dependencies: ${missing.join()}`],
     ]),
     ...findingsAt('crds/', [['ERROR', chart.textOf('crds') !== undefined && 'not a directory']]),
-    ...files.filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name)).flatMap(({ name, text }) => lintDefinitions(name, text)),
+    ...files
+      .filter(({ name }) => /^crds\/.*\.(?:ya?ml|json)$/i.test(name))
+      .flatMap(({ name, text }) => lintDefinitions(name, text)),
   ];
 }
 
@@ -53,7 +60,9 @@ function lintValues(chart: LintedChart, { values, skipsSchema }: ChartOptions): 
   if (text === undefined) return findingsAt('values.yaml', [['INFO', 'file does not exist']]);
   const read = decodeYaml(text, 'map[string]interface {}');
   if ('problem' in read)
-    return findingsAt('values.yaml', [['ERROR', UNREADABLE + read.problem.replace(/map\[string\]interface \{\}$/, 'common.Values')]]);
+    return findingsAt('values.yaml', [
+      ['ERROR', UNREADABLE + read.problem.replace(/map\[string\]interface \{\}$/, 'common.Values')],
+    ]);
   if (schema === '' || skipsSchema === true) return [];
   const all = coalesceTables(copyOf<GoMap>(values?.values ?? new Map()), isMap(read.value) ? read.value : new Map());
   return findingsAt('values.yaml', [['ERROR', checkAgainstSchema({ path: chart.path, text: schema }, all).message]]);
@@ -75,7 +84,8 @@ function lintTemplates(chart: Chart, options: ChartOptions, log: (line: string) 
   for (const { name } of chart.templates) {
     const extension = /\.[^./]*$/.exec(name)?.[0] ?? '';
     const message = `file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`;
-    if (/^\.ya?ml$/.test(extension)) findings.push(...lintManifest(name, outputs.get(`${chart.metadata.name}/${name}`) ?? '', kubeMinor));
+    if (/^\.ya?ml$/.test(extension))
+      findings.push(...lintManifest(name, outputs.get(`${chart.metadata.name}/${name}`) ?? '', kubeMinor));
     else if (extension !== '.tpl' && extension !== '.txt') findings.push({ severity: 'ERROR', path: name, message });
     if (findings.at(-1)?.message.startsWith(UNREADABLE) === true) break;
   }

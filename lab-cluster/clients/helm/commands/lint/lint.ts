@@ -21,7 +21,10 @@ export const lint = defineHelmCommand({
   argumentCount: [1, Infinity],
   flags: {
     ...valueFlags,
-    'kube-version': { type: 'string', help: 'The version of Kubernetes, for .Capabilities and for the warnings about old kinds.' },
+    'kube-version': {
+      type: 'string',
+      help: 'The version of Kubernetes, for .Capabilities and for the warnings about old kinds.',
+    },
     quiet: { type: 'boolean', help: 'Print only warnings and errors.' },
     'skip-schema-validation': { type: 'boolean', help: 'Do not check the values against values.schema.json.' },
     strict: { type: 'boolean', help: 'Also fail for warnings.' },
@@ -38,14 +41,20 @@ export const lint = defineHelmCommand({
     };
     const paths = [...args, ...(flags['with-subcharts'] ? args.flatMap((path) => subchartPaths(ctx, path, 0)) : [])];
     let [text, logged, failed] = ['', '', 0];
-    const log = (line: string): void => void (logged += `${line.startsWith('level=') ? line : logLine('INFO', line)}\n`);
+    const log = (line: string): void =>
+      void (logged += `${line.startsWith('level=') ? line : logLine('INFO', line)}\n`);
     for (const path of paths) {
       const chart = open(ctx, path);
       const all = typeof chart === 'string' ? [] : lintChart(chart, options, log);
       const findings = all.filter(({ severity }) => !flags.quiet || severity !== 'INFO');
       const lines =
-        typeof chart === 'string' ? [`Error ${chart}\n`] : findings.map((each) => `[${each.severity}] ${each.path}: ${each.message}\n`);
-      if (typeof chart === 'string' || all.some(({ severity }) => severity === 'ERROR' || (flags.strict && severity === 'WARNING')))
+        typeof chart === 'string'
+          ? [`Error ${chart}\n`]
+          : findings.map((each) => `[${each.severity}] ${each.path}: ${each.message}\n`);
+      if (
+        typeof chart === 'string' ||
+        all.some(({ severity }) => severity === 'ERROR' || (flags.strict && severity === 'WARNING'))
+      )
         failed++;
       if (!flags.quiet || lines.length > 0) text += `==> Linting ${path}\n${lines.join('')}\n`;
     }
@@ -63,10 +72,16 @@ function open(ctx: HelmContext, typed: string): LintedChart | string {
     if (!exists(ctx, typed)) return `unable to open tarball: open ${typed}: no such file or directory`;
     const loaded = loadChart(ctx.files, path);
     if (!loaded.ok) return `unable to extract tarball: ${loaded.failure.message}`;
-    return { path, loaded, hasTemplates: loaded.chart.templates.length > 0, textOf: (name) => fileOf(loaded.chart, name)?.text };
+    return {
+      path,
+      loaded,
+      hasTemplates: loaded.chart.templates.length > 0,
+      textOf: (name) => fileOf(loaded.chart, name)?.text,
+    };
   }
   const chartFile = joinPath(typed, 'Chart.yaml');
-  if (!exists(ctx, chartFile)) return `unable to check Chart.yaml file in chart: stat ${chartFile}: no such file or directory`;
+  if (!exists(ctx, chartFile))
+    return `unable to check Chart.yaml file in chart: stat ${chartFile}: no such file or directory`;
   const textOf = (name: string): string | undefined => ctx.files.text(`${path}/${name}`);
   return { path, loaded: loadChart(ctx.files, path), hasTemplates: isFolder(ctx, `${path}/templates`), textOf };
 }
@@ -75,6 +90,10 @@ function subchartPaths(ctx: HelmContext, chart: string, depth: number): readonly
   const names = depth < MAX_NESTING ? (ctx.files.names(ctx.absolute(`${chart}/charts`)) ?? []) : [];
   return names.flatMap((name) => {
     const path = joinPath(chart, 'charts', name);
-    return ARCHIVE.test(name) ? [path] : exists(ctx, `${path}/Chart.yaml`) ? [path, ...subchartPaths(ctx, path, depth + 1)] : [];
+    return ARCHIVE.test(name)
+      ? [path]
+      : exists(ctx, `${path}/Chart.yaml`)
+        ? [path, ...subchartPaths(ctx, path, depth + 1)]
+        : [];
   });
 }

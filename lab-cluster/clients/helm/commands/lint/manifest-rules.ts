@@ -28,7 +28,9 @@ export const UNREADABLE = 'unable to parse YAML: ';
 
 export function lintManifest(path: string, text: string, kubeMinor: number): readonly Finding[] {
   const first = text.split('\n').find((line) => line.trim() !== '') ?? '';
-  const indent = /^[ \t]/.test(first) && `document starts with an illegal indent: ${quoted(first)}, which may cause parsing problems`;
+  const indent =
+    /^[ \t]/.test(first) &&
+    `document starts with an illegal indent: ${quoted(first)}, which may cause parsing problems`;
   return findingsAt(path, [
     ['WARNING', indent],
     ...eachDocument(text, ({ apiVersion = '', kind = '', Metadata }, value) => [
@@ -40,7 +42,10 @@ export function lintManifest(path: string, text: string, kubeMinor: number): rea
           !/matchLabels|matchExpressions/.test(text) &&
           `a ${kind} must contain matchLabels or matchExpressions, and ${quoted(Metadata?.Name ?? '')} does not`,
       ],
-      ['ERROR', kind === 'List' && hasKeptItem(value) && "annotation 'helm.sh/resource-policy' within List objects are ignored"],
+      [
+        'ERROR',
+        kind === 'List' && hasKeptItem(value) && "annotation 'helm.sh/resource-policy' within List objects are ignored",
+      ],
     ]),
   ]);
 }
@@ -55,7 +60,10 @@ export function lintDefinitions(path: string, text: string): readonly Finding[] 
   );
 }
 
-function eachDocument(text: string, check: (head: Head, value: unknown) => readonly RuleResult[]): readonly RuleResult[] {
+function eachDocument(
+  text: string,
+  check: (head: Head, value: unknown) => readonly RuleResult[],
+): readonly RuleResult[] {
   const results: RuleResult[] = [];
   for (const segment of splitDocuments(text)) {
     const read = readDocument(segment.text);
@@ -85,5 +93,8 @@ function nameProblem(kind: string, name: string): string | false {
 function hasKeptItem(list: unknown): boolean {
   const at = (value: unknown, key: string): unknown => (isPlainObject(value) ? value[key] : undefined);
   const items = at(list, 'items');
-  return Array.isArray(items) && items.some((item) => at(at(at(item, 'metadata'), 'annotations'), 'helm.sh/resource-policy') !== undefined);
+  return (
+    Array.isArray(items) &&
+    items.some((item) => at(at(at(item, 'metadata'), 'annotations'), 'helm.sh/resource-policy') !== undefined)
+  );
 }

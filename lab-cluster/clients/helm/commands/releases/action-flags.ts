@@ -62,11 +62,15 @@ export function* waitOptions(ctx: HelmContext, flags: FlagValues<typeof waitFlag
   const { wait } = flags;
   if (wait === 'legacy') fail('--wait=legacy is not simulated: use --wait');
   const meant = TRUE.test(wait) ? 'watcher' : FALSE.test(wait) ? 'hookOnly' : undefined;
-  if (meant !== undefined) yield* warn(ctx, `--wait=${wait} is deprecated (boolean value) and can be replaced with --wait=${meant}`);
+  if (meant !== undefined)
+    yield* warn(ctx, `--wait=${wait} is deprecated (boolean value) and can be replaced with --wait=${meant}`);
   return { hasHooks: !flags['no-hooks'], timeoutMs: flags.timeout, waits: (meant ?? wait) === 'watcher' };
 }
 
-export function* writeOptions(ctx: HelmContext, { flags, given }: CommandLine<typeof writeFlags>): Task<ChartActionOptions> {
+export function* writeOptions(
+  ctx: HelmContext,
+  { flags, given }: CommandLine<typeof writeFlags>,
+): Task<ChartActionOptions> {
   checkExclusive(given, 'force-replace', 'force-conflicts');
   checkExclusive(given, 'force', 'force-conflicts');
   return {
@@ -78,7 +82,10 @@ export function* writeOptions(ctx: HelmContext, { flags, given }: CommandLine<ty
   };
 }
 
-export function revisionOptions(ctx: HelmContext, { flags, given }: CommandLine<typeof revisionFlags>): Partial<ActionOptions> {
+export function revisionOptions(
+  ctx: HelmContext,
+  { flags, given }: CommandLine<typeof revisionFlags>,
+): Partial<ActionOptions> {
   const variable = given.has('history-max') ? '' : ctx.variable('HELM_MAX_HISTORY');
   const maxHistory = /^\d+$/.test(variable) ? Number(variable) : flags['history-max'];
   return { cleansUp: flags['cleanup-on-fail'], maxHistory, serverSide: flags['server-side'] };
@@ -86,7 +93,9 @@ export function revisionOptions(ctx: HelmContext, { flags, given }: CommandLine<
 
 export function checkExclusive(given: ReadonlySet<string>, ...names: readonly string[]): void {
   if (names.every((name) => given.has(name)))
-    fail(`if any flags in the group [${names.join(' ')}] are set none of the others can be; [${names.toSorted().join(' ')}] were all set`);
+    fail(
+      `if any flags in the group [${names.join(' ')}] are set none of the others can be; [${names.toSorted().join(' ')}] were all set`,
+    );
 }
 
 export function warn(ctx: HelmContext, message: string): Task<void> {

@@ -1,4 +1,5 @@
-// What `install`, `upgrade` and `template` have in common: their flags, the chart with its values, and the report of a release.
+// What `install`, `upgrade` and `template` have in common: their flags, the chart with its values, and the report of a
+// release.
 import { readYaml } from '../../../../api/shared/yaml/yaml-reader.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
@@ -23,20 +24,36 @@ export const renderFlags = {
   ...chartFlags,
   ...valueFlags,
   ...writeFlags,
-  atomic: { type: 'boolean', help: 'The old name of --rollback-on-failure.', deprecated: 'use --rollback-on-failure instead' },
+  atomic: {
+    type: 'boolean',
+    help: 'The old name of --rollback-on-failure.',
+    deprecated: 'use --rollback-on-failure instead',
+  },
   'create-namespace': { type: 'boolean', help: 'An installation creates the namespace of the release.' },
   'dependency-update': { type: 'boolean', help: 'First fetch the dependencies, if one is missing.' },
   description: { type: 'string', help: 'A text for the history.' },
   'disable-openapi-validation': { type: 'boolean', help: 'Leave all checks of the objects to the API server.' },
-  'enable-dns': { type: 'boolean', help: 'Let templates look up host names.', notSimulated: 'getHostByName finds no address' },
+  'enable-dns': {
+    type: 'boolean',
+    help: 'Let templates look up host names.',
+    notSimulated: 'getHostByName finds no address',
+  },
   labels: {
     type: 'strings',
     short: 'l',
     help: 'Labels for the release, as KEY=VALUE. In an upgrade, the value null removes one.',
     problem: (pair) => (pair.includes('=') ? undefined : `${pair} must be formatted as key=value`),
   },
-  'post-renderer': { type: 'string', help: 'A plugin that changes the manifests.', notSimulated: 'this helm runs no plugins' },
-  'post-renderer-args': { type: 'array', help: 'An argument for that plugin.', notSimulated: 'this helm runs no plugins' },
+  'post-renderer': {
+    type: 'string',
+    help: 'A plugin that changes the manifests.',
+    notSimulated: 'this helm runs no plugins',
+  },
+  'post-renderer-args': {
+    type: 'array',
+    help: 'An argument for that plugin.',
+    notSimulated: 'this helm runs no plugins',
+  },
   'rollback-on-failure': { type: 'boolean', help: 'Undo the command if it fails. It turns on --wait.' },
   'skip-crds': { type: 'boolean', help: 'An installation leaves out the files of crds/.' },
   'skip-schema-validation': { type: 'boolean', help: 'Do not check the values against values.schema.json.' },
@@ -47,7 +64,10 @@ export const renderFlags = {
 export const nameFlags = {
   'generate-name': { type: 'boolean', short: 'g', help: 'Make the name of the release from that of the chart.' },
   'name-template': { type: 'string', help: 'A template for the name of the release.' },
-  replace: { type: 'boolean', help: 'Use the name of a release that has failed, or was uninstalled with --keep-history.' },
+  replace: {
+    type: 'boolean',
+    help: 'Use the name of a release that has failed, or was uninstalled with --keep-history.',
+  },
   'server-side': { type: 'boolean', default: true, help: 'Use server-side apply.' },
 } as const satisfies HelmFlags;
 
@@ -68,7 +88,9 @@ export function* chartOptions(ctx: HelmContext, line: CommandLine<typeof renderF
     rollsBackOnFailure,
     createsNamespace: flags['create-namespace'],
     description: flags.description,
-    labels: Object.fromEntries(flags.labels.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)])),
+    labels: Object.fromEntries(
+      flags.labels.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]),
+    ),
     skipsCrds: flags['skip-crds'],
     takesOwnership: flags['take-ownership'],
     validates: !flags['disable-openapi-validation'],
@@ -85,7 +107,13 @@ export function* chartInput(
   if (chart.metadata.deprecated) yield* warn(ctx, 'this chart is deprecated');
   checkSubcharts(chart);
   const random = ctx.process.system.rng;
-  return { chart, values, random, skipsSchema: flags['skip-schema-validation'], hasSubchartNotes: flags['render-subchart-notes'] ?? false };
+  return {
+    chart,
+    values,
+    random,
+    skipsSchema: flags['skip-schema-validation'],
+    hasSubchartNotes: flags['render-subchart-notes'] ?? false,
+  };
 }
 
 /** Helm checks this before an action begins, so the error lacks the words of a failed rendering. */
@@ -118,7 +146,11 @@ export function nameAndChart(
   return [`${base === '.' ? 'chart' : base.replace(/\..*/, '')}-${Math.floor(ctx.dateMs / 1000)}`, first];
 }
 
-export function* checkHiding(ctx: HelmContext, flags: FlagValues<typeof reportFlags>, { dryRun }: InstallOptions): Task<void> {
+export function* checkHiding(
+  ctx: HelmContext,
+  flags: FlagValues<typeof reportFlags>,
+  { dryRun }: InstallOptions,
+): Task<void> {
   if (!flags['hide-secret'] || dryRun !== 'none') return;
   const message = 'hiding Kubernetes secrets requires a dry-run mode';
   yield* ctx.complain(`${logLine('ERROR', message)}\n`);
@@ -134,7 +166,8 @@ export function reportOf(ctx: HelmContext, given: Release, flags: FlagValues<typ
 function withoutSecrets(manifest: string): string {
   const hidden = (part: string): string => {
     const read = readYaml(part);
-    const isSecret = read.ok && stringAt(read.value, 'kind') === 'Secret' && stringAt(read.value, 'apiVersion') === 'v1';
+    const isSecret =
+      read.ok && stringAt(read.value, 'kind') === 'Secret' && stringAt(read.value, 'apiVersion') === 'v1';
     return isSecret ? `${part.split('\n', 2).join('\n')}\n# HIDDEN: The Secret output has been suppressed\n` : part;
   };
   return manifest

@@ -21,7 +21,8 @@ export function* connectedClient(ctx: HelmContext): Task<ReleaseClient> {
 /** With `cancelled`, Ctrl-C ends only the present wait, so that the action can mark this release as failed. */
 export function clientOf(ctx: HelmContext, cancelled?: string): ReleaseClient {
   const driver = ctx.variable('HELM_DRIVER');
-  if (!/^(secrets?)?$/.test(driver)) fail(`HELM_DRIVER=${driver} is not simulated: this helm stores releases only in Secrets`);
+  if (!/^(secrets?)?$/.test(driver))
+    fail(`HELM_DRIVER=${driver} is not simulated: this helm stores releases only in Secrets`);
   let isInterrupted = false;
   let changed = new Promised<void>();
   for (const signal of cancelled === undefined ? [] : (['INT', 'TERM'] as const)) {
@@ -54,7 +55,12 @@ function* send({ kube }: HelmContext, request: ApiRequest): Task<ApiResponse> {
   try {
     return yield* kube.send(request);
   } catch (thrown) {
-    return fail(caught(thrown).message.replace(/^Error in configuration: context was not found .*?: (.*)/, 'context "$1" does not exist'));
+    return fail(
+      caught(thrown).message.replace(
+        /^Error in configuration: context was not found .*?: (.*)/,
+        'context "$1" does not exist',
+      ),
+    );
   }
 }
 
@@ -80,7 +86,8 @@ function* watchUntil(
     if (seen !== undefined) timers.push(ctx.process.system.after(RETRY_MS, () => changed.settle()));
     for (let change = yield* watch.next(); change !== undefined; change = yield* watch.next()) {
       timers[1]?.cancel();
-      if (change.type === 'DELETED' || change.object.metadata.resourceVersion !== seen?.metadata.resourceVersion) return changed.settle();
+      if (change.type === 'DELETED' || change.object.metadata.resourceVersion !== seen?.metadata.resourceVersion)
+        return changed.settle();
     }
     timers.push(ctx.process.system.after(RETRY_MS, () => changed.settle()));
   }

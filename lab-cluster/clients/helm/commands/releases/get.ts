@@ -32,9 +32,17 @@ export const get = defineHelmCommand({
           : executeText(ctx, '_', template, new Map([['Release', structOf(release)]])),
     ),
     part('hooks', 'Print the hooks of a release', {}, hooksText),
-    part('manifest', 'Print the objects of a release, as its templates wrote them', {}, ({ manifest = '' }) => `${manifest}\n`),
-    part('metadata', 'Print the chart, revision and state of a release', { output: outputFlag }, (release, { output }) =>
-      metadataText(release, output),
+    part(
+      'manifest',
+      'Print the objects of a release, as its templates wrote them',
+      {},
+      ({ manifest = '' }) => `${manifest}\n`,
+    ),
+    part(
+      'metadata',
+      'Print the chart, revision and state of a release',
+      { output: outputFlag },
+      (release, { output }) => metadataText(release, output),
     ),
     part('notes', 'Print the notes of a release', {}, ({ info }) => (info.notes ? `NOTES:\n${info.notes}\n` : '')),
     part(
@@ -65,12 +73,17 @@ function part<const F extends HelmFlags>(
     completes: ['releases'],
     *run(ctx, { args: [release = ''], flags: given }) {
       const client = yield* connectedClient(ctx);
-      yield* ctx.print(text(yield* readRelease(client, release, Number(given['revision'])), given as FlagValues<F>, ctx));
+      yield* ctx.print(
+        text(yield* readRelease(client, release, Number(given['revision'])), given as FlagValues<F>, ctx),
+      );
     },
   };
 }
 
-function metadataText({ name, namespace, version: revision, info, chart, labels, apply_method }: Release, format: string): string {
+function metadataText(
+  { name, namespace, version: revision, info, chart, labels, apply_method }: Release,
+  format: string,
+): string {
   const { version, appVersion = '', annotations, dependencies } = chart.metadata;
   const { status } = info;
   const deployedAt = timeText(info.last_deployed, '2006-01-02T15:04:05Z07:00');
@@ -131,7 +144,11 @@ function structOf({ name, namespace, version, info, chart, config, manifest = ''
       Notes: info.notes ?? '',
     }),
     Chart: struct('*v2.Chart', {
-      Metadata: struct('*v2.Metadata', { Name: metadata.name, Version: metadata.version, AppVersion: metadata.appVersion ?? '' }),
+      Metadata: struct('*v2.Metadata', {
+        Name: metadata.name,
+        Version: metadata.version,
+        AppVersion: metadata.appVersion ?? '',
+      }),
       Values: fromJson(chart.values ?? {}),
     }),
     Config: fromJson(config ?? {}),

@@ -3,7 +3,16 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { install as installRelease } from '../../release/install.ts';
 import { prefixed } from '../../release/release-client.ts';
-import { chartInput, chartOptions, checkHiding, nameAndChart, nameFlags, renderFlags, reportFlags, reportOf } from './chart-command.ts';
+import {
+  chartInput,
+  chartOptions,
+  checkHiding,
+  nameAndChart,
+  nameFlags,
+  renderFlags,
+  reportFlags,
+  reportOf,
+} from './chart-command.ts';
 import { clientOf } from './connection.ts';
 
 export const install = defineHelmCommand({
@@ -21,7 +30,11 @@ helm install shop ./web -n shop --create-namespace --wait`,
   completes: ['nothing'],
   *run(ctx, line) {
     const { args, flags } = line;
-    const options = { ...(yield* chartOptions(ctx, line)), serverSide: String(flags['server-side']), reusesName: flags.replace };
+    const options = {
+      ...(yield* chartOptions(ctx, line)),
+      serverSide: String(flags['server-side']),
+      reusesName: flags.replace,
+    };
     function* run(): Task<string> {
       const [name, chart] = nameAndChart(ctx, args, flags);
       const input = yield* chartInput(ctx, chart, flags);

@@ -48,13 +48,15 @@ export const list = defineHelmCommand({
     const client = yield* connectedClient(ctx);
     const releases = chosen(yield* allReleases(client, flags['all-namespaces'] ? undefined : client.namespace), flags);
     const names = releases.map(({ name }) => name);
-    if (flags.short) return yield* ctx.print(formatted(flags.output, names, () => names.map((name) => `${name}\n`).join('')));
+    if (flags.short)
+      return yield* ctx.print(formatted(flags.output, names, () => names.map((name) => `${name}\n`).join('')));
     const rows = releases.map((release) => {
       const { name, namespace, version, info } = release;
       const updated = info.last_deployed ? timeText(info.last_deployed, flags['time-format'] || GO_TIME) : '-';
       return { name, namespace, revision: String(version), updated, status: info.status, ...chartCells(release) };
     });
-    const table = (): string => tableText([...(flags['no-headers'] ? [] : [HEADINGS]), ...rows.map((row) => Object.values(row))]);
+    const table = (): string =>
+      tableText([...(flags['no-headers'] ? [] : [HEADINGS]), ...rows.map((row) => Object.values(row))]);
     yield* ctx.print(formatted(flags.output, rows, table));
   },
 });
@@ -76,7 +78,9 @@ export const history = defineHelmCommand({
       const { last_deployed: updated, status, description = '' } = release.info;
       return { revision: release.version, updated, status, ...chartCells(release), description };
     });
-    const cells = rows.map((row) => Object.values({ ...row, revision: String(row.revision), updated: timeText(row.updated) }));
+    const cells = rows.map((row) =>
+      Object.values({ ...row, revision: String(row.revision), updated: timeText(row.updated) }),
+    );
     const headings = ['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION'];
     yield* ctx.print(formatted(flags.output, rows, () => tableText([headings, ...cells])));
   },
@@ -91,7 +95,8 @@ function chosen(all: readonly Release[], flags: FlagValues<typeof listFlags>): r
   const pattern = compiled(flags.filter);
   const selector = parseLabelSelector(flags.selector);
   if (!selector.ok) return fail(selector.problem);
-  const key = ({ name, info }: Release): string | number => (flags.date ? Math.floor(parseDateMs(info.last_deployed ?? '') / 1000) : name);
+  const key = ({ name, info }: Release): string | number =>
+    flags.date ? Math.floor(parseDateMs(info.last_deployed ?? '') / 1000) : name;
   const sorted = (states.join() === 'superseded' ? all : newestOf(all))
     .filter(({ info }) => states.length === 0 || states.some((state) => state === info.status.replace(/-.*/, '')))
     .filter(({ name, labels }) => pattern.matcher(name).find() && matchesRequirements(selector.value, labels))

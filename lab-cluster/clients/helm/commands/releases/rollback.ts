@@ -23,7 +23,10 @@ helm rollback web 1 --wait`,
     if (!/^[-+]?\d+$/.test(revision))
       fail(`could not convert revision to a number: strconv.Atoi: parsing ${JSON.stringify(revision)}: invalid syntax`);
     const options = { ...(yield* writeOptions(ctx, line)), ...revisionOptions(ctx, line) };
-    yield* rollBack(yield* connectedClient(ctx), name, Number(revision), { ...options, isDryRun: options.dryRun !== 'none' });
+    yield* rollBack(yield* connectedClient(ctx), name, Number(revision), {
+      ...options,
+      isDryRun: options.dryRun !== 'none',
+    });
     yield* ctx.print('Rollback was a success! Happy Helming!\n');
   },
 });

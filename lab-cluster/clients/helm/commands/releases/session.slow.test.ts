@@ -1,4 +1,5 @@
-// Types a session into our helm, and compares with the answers of helm 4.2. `npm run tool -- record-helm` records them again.
+// Types a session into our helm, and compares with the answers of helm 4.2. `npm run tool -- record-helm` records them
+// again.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -33,7 +34,9 @@ test.each(parts.map((part, at) => [part.slice(0, part.indexOf('\n')), at, part] 
   for (const recorded of part.split(/^\$ /m).slice(1)) {
     const command = recorded.slice(0, recorded.indexOf('\n'));
     const { output, exitCode } = runner.run(command);
-    expect.soft(withoutTimes(`${command}\n${output}${exitCode === 0 ? '' : `[exit ${exitCode}]\n`}`)).toBe(withoutTimes(recorded));
+    expect
+      .soft(withoutTimes(`${command}\n${output}${exitCode === 0 ? '' : `[exit ${exitCode}]\n`}`))
+      .toBe(withoutTimes(recorded));
   }
 });
 
@@ -67,7 +70,10 @@ test('leaves a release pending when it is killed, until a rollback', () => {
 test.each([
   ['helm install memo ./note --post-renderer sort', '--post-renderer is not simulated: this helm runs no plugins'],
   ['helm install memo ./note --wait=legacy', '--wait=legacy is not simulated: use --wait'],
-  ['helm plugin install --version 1 diff', 'helm plugin is not simulated: this helm runs no plugins. "helm --help" lists its commands'],
+  [
+    'helm plugin install --version 1 diff',
+    'helm plugin is not simulated: this helm runs no plugins. "helm --help" lists its commands',
+  ],
   ['HELM_DRIVER=sql helm list', 'HELM_DRIVER=sql is not simulated: this helm stores releases only in Secrets'],
 ])('refuses %s', (command, message) => {
   expect(terminalIn('refusals').run(command)).toMatchObject({ output: `Error: ${message}\n`, exitCode: 1 });

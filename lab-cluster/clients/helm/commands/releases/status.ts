@@ -35,7 +35,8 @@ export const status = defineHelmCommand({
       ...release.info,
       resources: groups.size === 0 ? undefined : (JSON.parse(sortedJson(Object.fromEntries(groups))) as unknown),
     };
-    const table = (): string => releaseText(release, { resources: [...groups].map((group) => groupText(...group, ctx.dateMs)).join('') });
+    const table = (): string =>
+      releaseText(release, { resources: [...groups].map((group) => groupText(...group, ctx.dateMs)).join('') });
     yield* ctx.print(formatted(flags.output, { ...release, info, chart: undefined, labels: undefined }, table));
   },
 });
@@ -59,7 +60,8 @@ function* readGroups(
     const matchLabels = valueAt(manifest, ['spec', 'selector', 'matchLabels']);
     if (!WORKLOADS.has(resource.kind) || !isMap(matchLabels)) continue;
     const labelSelector = selectorText({ matchLabels: matchLabels as Record<string, string> });
-    if (!selectors.has(labelSelector)) yield* read('v1/Pod(related)', collectionPath(PODS, namespace), { labelSelector });
+    if (!selectors.has(labelSelector))
+      yield* read('v1/Pod(related)', collectionPath(PODS, namespace), { labelSelector });
     selectors.add(labelSelector);
   }
   return groups;
@@ -67,6 +69,8 @@ function* readGroups(
 
 /** Helm aligns the rows of each response by themselves. */
 function groupText(heading: string, bodies: readonly object[], dateMs: number): string {
-  const tables = bodies.map((body) => tableCells(asTable(body, dateMs), PODS, COLUMNS)).filter((rows) => rows.length > 1);
+  const tables = bodies
+    .map((body) => tableCells(asTable(body, dateMs), PODS, COLUMNS))
+    .filter((rows) => rows.length > 1);
   return `==> ${heading}\n${tables.map((rows, at) => tableText(at === 0 ? rows : rows.slice(1))).join('')}\n`;
 }

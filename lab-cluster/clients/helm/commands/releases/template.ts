@@ -32,7 +32,11 @@ const templateFlags = {
   'release-name': { type: 'boolean', help: 'With --output-dir, write into a folder with the name of the release.' },
   'show-only': { type: 'array', short: 's', help: 'Print only this template, such as templates/service.yaml.' },
   'skip-tests': { type: 'boolean', help: 'Leave out the hooks that are tests.' },
-  validate: { type: 'boolean', help: 'The old form of --dry-run=server.', deprecated: "use '--dry-run=server' instead" },
+  validate: {
+    type: 'boolean',
+    help: 'The old form of --dry-run=server.',
+    deprecated: "use '--dry-run=server' instead",
+  },
 } as const satisfies HelmFlags;
 
 type Flags = FlagValues<typeof templateFlags> & { readonly 'no-hooks': boolean };
@@ -67,7 +71,8 @@ helm template shop ./web --show-only templates/service.yaml`,
     const problem = yield* problemOf(checkRendering(client, rendering));
     if (problem !== undefined) {
       // The kind of the chart and its values are checked before there is any output to show.
-      if (/^(library charts|chart dependencies processing|type mismatch on|values don't meet)/.test(problem)) fail(problem);
+      if (/^(library charts|chart dependencies processing|type mismatch on|values don't meet)/.test(problem))
+        fail(problem);
       if (!ctx.globals.debug) fail(`${problem}\n\nUse --debug flag to render out invalid YAML`);
       yield* ctx.print(`${rawOutput(rendering).trim()}\n`);
       fail(problem);
@@ -75,7 +80,11 @@ helm template shop ./web --show-only templates/service.yaml`,
     checkLabels(options.labels);
     const takesOwnership = options.takesOwnership === true || flags['is-upgrade'];
     if (usesCluster)
-      yield* objectsToInstall(client, { ...release, manifest: manifestText(rendering.documents) }, { ...options, takesOwnership });
+      yield* objectsToInstall(
+        client,
+        { ...release, manifest: manifestText(rendering.documents) },
+        { ...options, takesOwnership },
+      );
     yield* flags['output-dir'] === '' ? ctx.print(outputOf(rendering, flags)) : writeFiles(ctx, name, rendering, flags);
   },
 });
@@ -96,7 +105,10 @@ function rawOutput({ outputs }: ChartRendering): string {
   return written.map(([name, text]) => `---\n# Source: ${name}\n${text}\n`).join('');
 }
 
-function partsOf({ crds, documents, hooks }: ChartRendering, flags: Flags): Record<'objects' | 'hooks', readonly ChartDocument[]> {
+function partsOf(
+  { crds, documents, hooks }: ChartRendering,
+  flags: Flags,
+): Record<'objects' | 'hooks', readonly ChartDocument[]> {
   return {
     objects: [...(flags['include-crds'] ? crds : []), ...documents],
     hooks: flags['no-hooks'] ? [] : hooks.filter(({ events }) => !flags['skip-tests'] || !events.includes('test')),

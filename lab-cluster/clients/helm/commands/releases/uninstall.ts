@@ -36,7 +36,8 @@ export const uninstall = defineHelmCommand({
     const options = {
       ...(yield* waitOptions(ctx, flags)),
       propagationPolicy:
-        POLICIES.get(flags.cascade) ?? fail(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`),
+        POLICIES.get(flags.cascade) ??
+        fail(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`),
       description: flags.description,
       keepsHistory: flags['keep-history'],
       ignoresNotFound: flags['ignore-not-found'],
@@ -44,7 +45,9 @@ export const uninstall = defineHelmCommand({
     for (const name of args) {
       const client = yield* connectedClient(ctx);
       if (flags['dry-run']) yield* options.ignoresNotFound ? historyOf(client, name) : readRelease(client, name);
-      yield* ctx.print(flags['dry-run'] ? `release "${name}" uninstalled\n` : yield* uninstallRelease(client, name, options));
+      yield* ctx.print(
+        flags['dry-run'] ? `release "${name}" uninstalled\n` : yield* uninstallRelease(client, name, options),
+      );
     }
   },
 });

@@ -29,7 +29,10 @@ helm upgrade --install shop ./web -f production.yaml --rollback-on-failure`,
       help: 'Use the defaults of the new chart, then the earlier values, then the given ones.',
     },
     'reset-values': { type: 'boolean', help: 'Forget the earlier values, also if the command gives none.' },
-    'reuse-values': { type: 'boolean', help: 'Use the defaults of the old chart, then the earlier values, then the given ones.' },
+    'reuse-values': {
+      type: 'boolean',
+      help: 'Use the defaults of the old chart, then the earlier values, then the given ones.',
+    },
   },
   argumentCount: [2, 2],
   completes: ['releases'],
@@ -44,7 +47,10 @@ helm upgrade --install shop ./web -f production.yaml --rollback-on-failure`,
     if (flags.install) yield* connect(client);
     if (flags.install && !(yield* isInstalled(client, name))) {
       yield* announce('does not exist. Installing it now.');
-      const installed = yield* install(client, name, yield* chartInput(ctx, chart, flags), { ...options, reusesName: true });
+      const installed = yield* install(client, name, yield* chartInput(ctx, chart, flags), {
+        ...options,
+        reusesName: true,
+      });
       return yield* ctx.print(reportOf(ctx, installed, flags));
     }
     const input = yield* chartInput(ctx, chart, flags);

@@ -1,4 +1,5 @@
-// AES-256 in CBC mode (FIPS 197), for `encryptAES` and `decryptAES`. It is slow, and not protected against timing attacks.
+// AES-256 in CBC mode (FIPS 197), for `encryptAES` and `decryptAES`. It is slow, and not protected against timing
+// attacks.
 
 type Block = readonly number[];
 
@@ -61,7 +62,9 @@ function shifted(block: Block, stride: number): Block {
 }
 
 function mixed(block: Block, factors: Block): Block {
-  return block.map((_, at) => factors.reduce((sum, factor, step) => sum ^ product(factor, block[(at & 12) + ((at + step) & 3)] ?? 0), 0));
+  return block.map((_, at) =>
+    factors.reduce((sum, factor, step) => sum ^ product(factor, block[(at & 12) + ((at + step) & 3)] ?? 0), 0),
+  );
 }
 
 /** In the field of 256 elements. */

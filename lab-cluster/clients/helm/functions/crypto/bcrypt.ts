@@ -1,4 +1,5 @@
-// Hashes a password with bcrypt ("A Future-Adaptable Password Scheme", 1999), at Go's default cost. One hash takes about 0.1 s.
+// Hashes a password with bcrypt ("A Future-Adaptable Password Scheme", 1999), at Go's default cost. One hash takes
+// about 0.1 s.
 import { base64Letters, base64Of, latinOfBase64 } from '../../../../base/text/base64.ts';
 import { toByteArray } from '../../../../base/text/byte-text.ts';
 
@@ -43,7 +44,10 @@ function expand(state: Int32Array, key: Int32Array, salt: Int32Array | undefined
   const block = new Int32Array(2);
   for (let at = 0; at < STATE_WORDS; at += 2) {
     if (salt !== undefined)
-      block.set([(block[0] as number) ^ (salt[at & 3] as number), (block[1] as number) ^ (salt[(at & 3) + 1] as number)]);
+      block.set([
+        (block[0] as number) ^ (salt[at & 3] as number),
+        (block[1] as number) ^ (salt[(at & 3) + 1] as number),
+      ]);
     encrypt(state, block, 0);
     state[at] = block[0] as number;
     state[at + 1] = block[1] as number;
@@ -55,7 +59,9 @@ function encrypt(state: Int32Array, words: Int32Array, at: number): void {
   let right = words[at + 1] as number;
   for (let round = 1; round <= 16; round++) {
     const high = (state[SUBKEYS + (left >>> 24)] as number) + (state[SUBKEYS + 256 + ((left >>> 16) & 255)] as number);
-    const mixed = (high ^ (state[SUBKEYS + 512 + ((left >>> 8) & 255)] as number)) + (state[SUBKEYS + 768 + (left & 255)] as number);
+    const mixed =
+      (high ^ (state[SUBKEYS + 512 + ((left >>> 8) & 255)] as number)) +
+      (state[SUBKEYS + 768 + (left & 255)] as number);
     const next = right ^ mixed ^ (state[round] as number);
     right = left;
     left = next;

@@ -45,22 +45,31 @@ export function certificateFunctions(random: Random, nowMs: number, spend: () =>
       if (type === 'ecdsa') return createPrivateKey('ECDSA', seed());
       if (type === 'dsa') failCall('the simulation cannot generate DSA keys');
       if (type !== 'ed25519') return `Unknown type ${type}`;
-      return pemOf('PRIVATE KEY', sequence(integer([0]), sequence(oid('1.3.101.112')), octets(octets([...randomBytes(random, 32)]))));
+      return pemOf(
+        'PRIVATE KEY',
+        sequence(integer([0]), sequence(oid('1.3.101.112')), octets(octets([...randomBytes(random, 32)]))),
+      );
     }),
     genCA: defineFunction(['string', 'int'], (commonName, days) => issue({ commonName, days, key: rsaKey() })),
-    genCAWithKey: defineFunction(['string', 'int', 'string'], (commonName, days, key) => issue({ commonName, days, key })),
+    genCAWithKey: defineFunction(['string', 'int', 'string'], (commonName, days, key) =>
+      issue({ commonName, days, key }),
+    ),
     genSelfSignedCert: defineFunction(['string', 'list', 'list', 'int'], (commonName, addresses, names, days) =>
       issue({ commonName, addresses, names, days, key: rsaKey() }),
     ),
-    genSelfSignedCertWithKey: defineFunction(['string', 'list', 'list', 'int', 'string'], (commonName, addresses, names, days, key) =>
-      issue({ commonName, addresses, names, days, key }),
+    genSelfSignedCertWithKey: defineFunction(
+      ['string', 'list', 'list', 'int', 'string'],
+      (commonName, addresses, names, days, key) => issue({ commonName, addresses, names, days, key }),
     ),
-    genSignedCert: defineFunction(['string', 'list', 'list', 'int', TYPE], (commonName, addresses, names, days, authority) =>
-      issue({ commonName, addresses, names, days, authority, key: rsaKey() }),
+    genSignedCert: defineFunction(
+      ['string', 'list', 'list', 'int', TYPE],
+      (commonName, addresses, names, days, authority) =>
+        issue({ commonName, addresses, names, days, authority, key: rsaKey() }),
     ),
     genSignedCertWithKey: defineFunction(
       ['string', 'list', 'list', 'int', TYPE, 'string'],
-      (commonName, addresses, names, days, authority, key) => issue({ commonName, addresses, names, days, authority, key }),
+      (commonName, addresses, names, days, authority, key) =>
+        issue({ commonName, addresses, names, days, authority, key }),
     ),
     buildCustomCert: defineFunction(['string', 'string'], customCertificate),
   };
@@ -85,7 +94,15 @@ function certificateOf({ commonName, addresses, names, days, key, authority }: R
     const wanted = { commonName, subject: {}, dnsNames, ipAddresses, uris: [], emailAddresses: [] };
     const request = remembered(['request', JSON.stringify(wanted), key], () => createRequest(key, wanted).pem);
     const isCA = names === undefined;
-    const issued = issueCertificate({ request, issuerKey, issuerCertificate, isCA, usages: USAGES, notBeforeMs, notAfterMs });
+    const issued = issueCertificate({
+      request,
+      issuerKey,
+      issuerCertificate,
+      isCA,
+      usages: USAGES,
+      notBeforeMs,
+      notAfterMs,
+    });
     return issued.pem || failCall(`error creating certificate: ${issued.error}`);
   });
   return certificateObject(pem, key);
@@ -96,14 +113,16 @@ function customCertificate(certificateBase64: string, keyBase64: string): GoObje
   if (base64Problem(keyBase64) !== undefined) failCall('unable to decode base64 private key');
   const [certificate, key] = [latinOfBase64(certificateBase64), latinOfBase64(keyBase64)];
   if (pemBlocks(certificate).length === 0) failCall('unable to decode certificate');
-  if (readCertificate(certificate) === undefined) failCall('error parsing certificate: decodedCert.Bytes: x509: malformed certificate');
+  if (readCertificate(certificate) === undefined)
+    failCall('error parsing certificate: decodedCert.Bytes: x509: malformed certificate');
   checkKey(key, 'error parsing private key');
   return certificateObject(certificate, key);
 }
 
 function checkKey(key: string, prefix: string): void {
   if (pemBlocks(key).length === 0) failCall(`${prefix}: no PEM data in input`);
-  if (readPrivateKey(key) === undefined) failCall(`${prefix}: the simulation signs only with RSA keys and ECDSA keys of the curve P-256`);
+  if (readPrivateKey(key) === undefined)
+    failCall(`${prefix}: the simulation signs only with RSA keys and ECDSA keys of the curve P-256`);
 }
 
 function certificateObject(certificate: string, key: string): GoObject {

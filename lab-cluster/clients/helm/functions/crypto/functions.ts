@@ -47,11 +47,13 @@ const CLASSES: Readonly<Record<string, string>> = {
 export function cryptoFunctions(random: Random, nowMs: number): TemplateFunctions {
   let slowCalls = 0;
   const spend = (): void => {
-    if (++slowCalls > MAX_SLOW_CALLS) failCall(`the simulation limits a chart to ${MAX_SLOW_CALLS} keys, certificates and password hashes`);
+    if (++slowCalls > MAX_SLOW_CALLS)
+      failCall(`the simulation limits a chart to ${MAX_SLOW_CALLS} keys, certificates and password hashes`);
   };
   const hash = (password: string): string => {
     const bytes = bytesOfString(password);
-    if (bytes.length > MAX_PASSWORD_BYTES) return 'failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes';
+    if (bytes.length > MAX_PASSWORD_BYTES)
+      return 'failed to encrypt string with bcrypt: bcrypt: password length exceeds 72 bytes';
     spend();
     const salt = randomBytes(random, 16);
     return remembered(['bcrypt', bytes, hexOf(salt)], () => bcrypt(bytes, salt));
@@ -61,10 +63,13 @@ export function cryptoFunctions(random: Random, nowMs: number): TemplateFunction
     htpasswd: defineFunction(['string', 'string'], (user, password) =>
       user.includes(':') ? `invalid username: ${user}` : `${user}:${hash(password)}`,
     ),
-    derivePassword: defineFunction(['uint32', 'string', 'string', 'string', 'string'], (counter, type, password, user, site) => {
-      spend();
-      return derivePassword(counter, type, password, user, site);
-    }),
+    derivePassword: defineFunction(
+      ['uint32', 'string', 'string', 'string', 'string'],
+      (counter, type, password, user, site) => {
+        spend();
+        return derivePassword(counter, type, password, user, site);
+      },
+    ),
     encryptAES: defineFunction(['string', 'string'], (password, text) =>
       text === '' ? '' : encrypt(password, text, randomBytes(random, BLOCK_SIZE)),
     ),
@@ -76,10 +81,13 @@ export function cryptoFunctions(random: Random, nowMs: number): TemplateFunction
 function derivePassword(counter: number, type: string, password: string, user: string, site: string): string {
   const patterns = PATTERNS.get(type)?.split(' ');
   if (patterns === undefined) return `cannot find password template ${type}`;
-  const word = (value: number): string => String.fromCharCode(...[24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff));
+  const word = (value: number): string =>
+    String.fromCharCode(...[24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff));
   const scoped = (text: string): string => SCOPE + word(bytesOfString(text).length) + bytesOfString(text);
   const key = remembered(['scrypt', password, user], () =>
-    fromByteArray(scrypt(toByteArray(bytesOfString(password)), toByteArray(scoped(user)), { N: 32_768, r: 8, p: 2, dkLen: 64 })),
+    fromByteArray(
+      scrypt(toByteArray(bytesOfString(password)), toByteArray(scoped(user)), { N: 32_768, r: 8, p: 2, dkLen: 64 }),
+    ),
   );
   const [first = 0, ...seed] = hmacSha256Of([...toByteArray(key)], [...toByteArray(scoped(site) + word(counter))]);
   return (patterns[first % patterns.length] ?? '').replace(/./g, (name, at: number) => {
@@ -96,7 +104,10 @@ function encrypt(password: string, text: string, start: Uint8Array): string {
   checkListLength(text.length);
   const bytes = bytesOfString(text);
   const padding = BLOCK_SIZE - (bytes.length % BLOCK_SIZE);
-  return base64Of([...start, ...encryptCbc(aesKey(password), start, toByteArray(bytes + String.fromCharCode(padding).repeat(padding)))]);
+  return base64Of([
+    ...start,
+    ...encryptCbc(aesKey(password), start, toByteArray(bytes + String.fromCharCode(padding).repeat(padding))),
+  ]);
 }
 
 function decrypt(password: string, text: string): string {

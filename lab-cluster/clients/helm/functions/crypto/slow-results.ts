@@ -1,4 +1,5 @@
-// Remembers keys and password hashes. The editor renders a chart at each keystroke with the same random numbers, and each takes 0.1 s.
+// Remembers keys and password hashes. The editor renders a chart at each keystroke with the same random numbers, and
+// each takes 0.1 s.
 
 const MAX_RESULTS = 256;
 const results = new Map<string, string>();

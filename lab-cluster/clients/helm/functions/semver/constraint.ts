@@ -16,7 +16,10 @@ const PATTERN = String.raw`v?([\dxX*]+)(?:\.([\dxX*]+))?(?:\.([\dxX*]+))?${SUFFI
 const BOUND = new RegExp(String.raw`(!=|>=|=>|<=|=<|~>|[=><~^]|)\s*${PATTERN}(?:\s*,\s*(?=.)|\s+|$)`, 'y');
 const MAX_LENGTH = 512;
 
-/** Returns the test, or the library's error. A prerelease passes only alternatives that name a prerelease, as `>=1.19-0` does. */
+/**
+ * Returns the test, or the library's error. A prerelease passes only alternatives that name a prerelease, as `>=1.19-0`
+ * does.
+ */
 export function parseConstraint(text: string): Constraint | string {
   if (text.length > MAX_LENGTH) return `constraint string is too long (max ${MAX_LENGTH} bytes)`;
   const alternatives: Bound[][] = [];

@@ -1,5 +1,10 @@
 // Sprig's `semver` and `semverCompare`, and the methods of a version.
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../../go-template/template-function.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../../go-template/template-function.ts';
 import { GoObject, type GoValue } from '../../../go-template/values.ts';
 import { parseConstraint } from './constraint.ts';
 import { compareVersions, parseVersion, type Version, versionText } from './version.ts';
@@ -39,7 +44,10 @@ function methodsOf(version: Version): TemplateFunctions {
   const comparing = (result: (order: number) => GoValue): TemplateFunction =>
     defineFunction([POINTER], (other) => result(compareVersions(version, (other as VersionObject).version)));
   const next = (numbers: readonly bigint[]): TemplateFunction =>
-    defineFunction([], () => new VersionObject(versionOf((original.startsWith('v') ? 'v' : '') + numbers.join('.')), 'semver.Version'));
+    defineFunction(
+      [],
+      () => new VersionObject(versionOf((original.startsWith('v') ? 'v' : '') + numbers.join('.')), 'semver.Version'),
+    );
   return {
     Major: constant(uint64(major)),
     Minor: constant(uint64(minor)),

@@ -21,7 +21,8 @@ export function parseVersion(original: string): Version | string {
   const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] = VERSION.exec(original) ?? [];
   if (major === undefined) return 'invalid semantic version';
   const tooLarge = [major, minor, patch].find((digits) => BigInt(digits) >= 2n ** 64n);
-  if (tooLarge !== undefined) return `error parsing version segment: strconv.ParseUint: parsing "${tooLarge}": value out of range`;
+  if (tooLarge !== undefined)
+    return `error parsing version segment: strconv.ParseUint: parsing "${tooLarge}": value out of range`;
   if (prerelease.split('.').some((part) => /^0\d+$/.test(part))) return 'version segment starts with 0';
   return { major: BigInt(major), minor: BigInt(minor), patch: BigInt(patch), prerelease, metadata, original };
 }

@@ -1,7 +1,12 @@
 // Sprig's functions for dates and durations. `now` is the simulation's date.
 import { parseIntProblem } from '../../../../api/shared/go/parse-int.ts';
 import { parseDuration } from '../../../../base/text/duration.ts';
-import { defineFunction, failCall, type TemplateFunction, type TemplateFunctions } from '../../../go-template/template-function.ts';
+import {
+  defineFunction,
+  failCall,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../../go-template/template-function.ts';
 import { type GoValue, Int64, integerOf } from '../../../go-template/values.ts';
 import { formatTime, inZone, SECOND, secondsOf, type Time, UTC } from './layout.ts';
 import { parseTime } from './parse-time.ts';
@@ -27,9 +32,14 @@ export function timeFunctions(nowMs: number): TemplateFunctions {
   // Anything but a time or an integer means now: also a number of a values file, which is a float.
   const timeOf = (value: GoValue): Time => {
     const seconds = integerOf(value);
-    return value instanceof TimeObject ? value.time : seconds === undefined ? now : { nanos: seconds * SECOND, zone: UTC };
+    return value instanceof TimeObject
+      ? value.time
+      : seconds === undefined
+        ? now
+        : { nanos: seconds * SECOND, zone: UTC };
   };
-  const format = (layout: string, value: GoValue, zone: string): string => formatTime(inZone(timeOf(value), zone), layout);
+  const format = (layout: string, value: GoValue, zone: string): string =>
+    formatTime(inZone(timeOf(value), zone), layout);
   const dateInZone = defineFunction(['string', 'any', 'string'], format);
   const [dateModify, mustDateModify] = [modifying(() => 0n), modifying(failCall)];
   return {
@@ -52,7 +62,9 @@ export function timeFunctions(nowMs: number): TemplateFunctions {
     }),
     duration: defineFunction(['any'], (value) => {
       const isNumber = typeof value === 'string' && parseIntProblem(value) === undefined;
-      return durationText(BigInt.asIntN(64, (isNumber ? BigInt(value) : value instanceof Int64 ? value.value : 0n) * SECOND));
+      return durationText(
+        BigInt.asIntN(64, (isNumber ? BigInt(value) : value instanceof Int64 ? value.value : 0n) * SECOND),
+      );
     }),
     durationRound: defineFunction(['any'], (value) => {
       if (value instanceof TimeObject) return rounded(durationBetween(value.time, now));

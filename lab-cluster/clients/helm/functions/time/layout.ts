@@ -1,4 +1,5 @@
-// Go's layouts of dates, such as `2006-01-02`: splits one into its fields, and prints a time with it. Models package time.
+// Go's layouts of dates, such as `2006-01-02`: splits one into its fields, and prints a time with it. Models package
+// time.
 import { ruleOfZone } from '../../../../api/shared/time/time-zone-rules.ts';
 import { utcOffset } from '../../../../api/shared/time/wall-clock.ts';
 import { failCall } from '../../../go-template/template-function.ts';
@@ -17,7 +18,9 @@ export interface Time {
 
 export const UTC: Zone = { name: 'UTC', offsetSeconds: 0 };
 export const SECOND = 1_000_000_000n;
-export const MONTHS = 'January February March April May June July August September October November December'.split(' ');
+export const MONTHS = 'January February March April May June July August September October November December'.split(
+  ' ',
+);
 export const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
 const FIELD =
@@ -55,7 +58,10 @@ export function inZone(time: Time, zoneName: string): Time {
   const [, standard = '', sign, hours, minutes = '0', summer] =
     /^(<.*?>|[A-Za-z]+)([-+]?)(\d+)(?::(\d+))?(<.*?>|[A-Za-z]+)?/.exec(rule) ?? [];
   const isStandard = offsetSeconds === (Number(hours) * 3600 + Number(minutes) * 60) * (sign === '-' ? 1 : -1);
-  return { ...time, zone: { name: (isStandard ? standard : (summer ?? standard)).replace(/[<>]/g, ''), offsetSeconds } };
+  return {
+    ...time,
+    zone: { name: (isStandard ? standard : (summer ?? standard)).replace(/[<>]/g, ''), offsetSeconds },
+  };
 }
 
 export function formatTime(time: Time, layout: string): string {
@@ -100,5 +106,7 @@ function offsetText(field: string, offsetSeconds: number): string {
   if (field.startsWith('Z') && offsetSeconds === 0) return 'Z';
   const size = Math.abs(offsetSeconds);
   const parts = [Math.floor(size / 3600), Math.floor(size / 60) % 60, size % 60];
-  return (offsetSeconds < 0 ? '-' : '+') + field.slice(1).replace(/\d\d/g, () => String(parts.shift()).padStart(2, '0'));
+  return (
+    (offsetSeconds < 0 ? '-' : '+') + field.slice(1).replace(/\d\d/g, () => String(parts.shift()).padStart(2, '0'))
+  );
 }

@@ -1,5 +1,9 @@
 // Go's time.Time and time.Duration as templates see them, with their common methods.
-import { defineFunction, type TemplateFunction, type TemplateFunctions } from '../../../go-template/template-function.ts';
+import {
+  defineFunction,
+  type TemplateFunction,
+  type TemplateFunctions,
+} from '../../../go-template/template-function.ts';
 import { GoObject, type GoValue, Int64 } from '../../../go-template/values.ts';
 import { checkedMs, dayOfYear, formatTime, SECOND, secondsOf, type Time, UTC, wallClock } from './layout.ts';
 
@@ -89,7 +93,11 @@ function methodsOf(time: Time): TemplateFunctions {
     Sub: withOther((other) => durationObject(durationBetween(other, time))),
     Add: defineFunction(['int64'], moved),
     AddDate: defineFunction(['int', 'int', 'int'], (years, months, days) => {
-      const later = new Date(wall).setUTCFullYear(wall.getUTCFullYear() + years, wall.getUTCMonth() + months, wall.getUTCDate() + days);
+      const later = new Date(wall).setUTCFullYear(
+        wall.getUTCFullYear() + years,
+        wall.getUTCMonth() + months,
+        wall.getUTCDate() + days,
+      );
       return moved(BigInt(checkedMs(later) - wall.getTime()) * 1_000_000n);
     }),
   };

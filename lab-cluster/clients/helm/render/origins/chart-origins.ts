@@ -28,7 +28,8 @@ export class ChartOrigins {
   }
 
   ofError(template: ChartTemplate, given: ParseError | ExecError): Origin {
-    if (given instanceof ParseError) return this.#originOf(template, { sites: [{ source: template, ...given.range }], paths: [] });
+    if (given instanceof ParseError)
+      return this.#originOf(template, { sites: [{ source: template, ...given.range }], paths: [] });
     // Tracing a template up to its limit would take long.
     if (given.isLimit) return this.#originOf(template, { sites: sitesOf(given), paths: [] });
     const { result, tracer } = this.#runs.of(template.name, given);
@@ -36,7 +37,8 @@ export class ChartOrigins {
     const chain = chainOf(result instanceof ExecError ? result : given).toReversed();
     const innermost = chain.find((link) => link instanceof ExecError || link instanceof TplError);
     // The dot of an `include` of an unknown name has no part in the error.
-    const inputs = innermost instanceof ExecError && !innermost.message.includes('error calling include') ? innermost.inputs : [];
+    const inputs =
+      innermost instanceof ExecError && !innermost.message.includes('error calling include') ? innermost.inputs : [];
     const paths = inputs.flatMap((input) => locator.find(input).paths);
     const founds = chain.flatMap(sitesOf).map((site) => locator.ofSite(site));
     return this.#originOf(template, founds.reduce(chained, { sites: [], paths }));
@@ -45,7 +47,9 @@ export class ChartOrigins {
   /** A template in an archive cannot be edited, so the place is the nearest one outside, if there is one. */
   #originOf(template: ChartTemplate, { sites, paths }: Found): Origin {
     const all = distinct(sites, ({ source, start, end }) => `${source.name}:${start}:${end}`);
-    const editable = all.filter(({ source }) => 'file' in source && (source as ChartTemplate).file.offset !== undefined);
+    const editable = all.filter(
+      ({ source }) => 'file' in source && (source as ChartTemplate).file.offset !== undefined,
+    );
     const [place = placeIn(template.file, 0, 0), ...through] = editable.map(({ source, start, end }) =>
       placeIn((source as ChartTemplate).file, start, end),
     );
@@ -59,7 +63,9 @@ export class ChartOrigins {
 
 function sitesOf(link: Error): readonly Site[] {
   if (link instanceof ExecError) return [link.site, ...link.through];
-  return link instanceof TplError && link.cause instanceof ParseError ? [{ source: link.source, ...link.cause.range }] : [];
+  return link instanceof TplError && link.cause instanceof ParseError
+    ? [{ source: link.source, ...link.cause.range }]
+    : [];
 }
 
 function distinct<T>(items: readonly T[], keyOf: (item: T) => string): readonly T[] {

@@ -1,4 +1,5 @@
-// Reads traces backwards: from some characters of a text to the actions that wrote them, and to the values that went into them.
+// Reads traces backwards: from some characters of a text to the actions that wrote them, and to the values that went
+// into them.
 import type { Range } from '../../../go-template/syntax.ts';
 import type { Piece, Site, Trace, Traced, Tracer } from '../../../go-template/trace.ts';
 import type { ValuePath } from '../../values/set-flags.ts';
@@ -52,7 +53,10 @@ export class Locator {
         return this.#inOutput(trace.pieces, typeof value === 'string' ? value : '', range);
       case 'data':
         if (trace.text === undefined) return { sites: [], paths: trace.path.length === 0 ? [] : [trace.path] };
-        return this.find(trace.text, typeof trace.text.value === 'string' ? rangeOfPath(trace.text.value, trace.path) : undefined);
+        return this.find(
+          trace.text,
+          typeof trace.text.value === 'string' ? rangeOfPath(trace.text.value, trace.path) : undefined,
+        );
       case 'call':
         return chained(this.#inCall(trace, value, range), this.ofSite(trace.site));
     }
@@ -68,7 +72,8 @@ export class Locator {
     const [first = NOTHING] = founds;
     if (founds.length <= 1) return first;
     const [from, to] = [first.sites.at(-1), founds.at(-1)?.sites.at(-1)];
-    const sites = from === undefined ? [] : [to?.source === from.source && to.end > from.end ? { ...from, end: to.end } : from];
+    const sites =
+      from === undefined ? [] : [to?.source === from.source && to.end > from.end ? { ...from, end: to.end } : from];
     return { sites, paths: founds.flatMap(({ paths }) => paths) };
   }
 
@@ -104,8 +109,10 @@ export class Locator {
   #inData(data: Traced, text: string, range: Range): Found {
     const { path, valueStart } = pathOfRange(text, range);
     let part = data;
-    for (const key of path) if (isContainer(part.value)) part = { value: partAt(part.value, key), trace: this.#tracer.partOf(part, key) };
-    const isVerbatim = typeof part.value === 'string' && range.start >= valueStart && text.startsWith(part.value, valueStart);
+    for (const key of path)
+      if (isContainer(part.value)) part = { value: partAt(part.value, key), trace: this.#tracer.partOf(part, key) };
+    const isVerbatim =
+      typeof part.value === 'string' && range.start >= valueStart && text.startsWith(part.value, valueStart);
     return this.find(part, isVerbatim ? { start: range.start - valueStart, end: range.end - valueStart } : WHOLE);
   }
 }
@@ -120,14 +127,19 @@ function united(founds: readonly Found[]): Found {
   return { sites: founds.length === 1 ? (founds[0]?.sites ?? []) : [], paths: founds.flatMap(({ paths }) => paths) };
 }
 
-/** White space counts only if the range has nothing else. An empty part counts if the range touches it: its value may be missing. */
+/**
+ * White space counts only if the range has nothing else. An empty part counts if the range touches it: its value may be
+ * missing.
+ */
 function overlapping<T extends Range>(parts: readonly T[], { start, end }: Range, text: string): readonly T[] {
   const touched = parts.filter((part) =>
     part.start === part.end ? start <= part.start && part.start <= end : part.start < end && start < part.end,
   );
   const isFilled = (part: T): boolean => /\S/.test(text.slice(Math.max(start, part.start), Math.min(end, part.end)));
   if (touched.some(isFilled))
-    return touched.filter((part) => isFilled(part) || (part.start === part.end && start < part.start && part.start < end));
+    return touched.filter(
+      (part) => isFilled(part) || (part.start === part.end && start < part.start && part.start < end),
+    );
   const empty = touched.filter((part) => part.start === part.end);
   if (touched.length > 0) return empty.length > 0 ? empty : touched;
   const nearest = parts.find((part) => part.end > start) ?? parts.at(-1);

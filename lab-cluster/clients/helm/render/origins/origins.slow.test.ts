@@ -22,13 +22,19 @@ tag: {{ .Values.image.tag | quote }}
 {{- define "needs" }}{{ required "set it" .Values.password }}{{ end }}`;
 
 function chartOf(template: string, more: Texts): Texts {
-  return withChartFiles({ 'values.yaml': VALUES, 'templates/_helpers.tpl': HELPERS, 'templates/a.yaml': template, ...more });
+  return withChartFiles({
+    'values.yaml': VALUES,
+    'templates/_helpers.tpl': HELPERS,
+    'templates/a.yaml': template,
+    ...more,
+  });
 }
 
 /** The text of the place, the ways there after `<`, and each value with the text at its place. */
 function described(texts: Texts, origin: Origin | undefined): string {
   const textAt = ({ path, start, end }: Place): string => texts[path.slice('/shop/'.length)]?.slice(start, end) ?? '?';
-  const values = origin?.values.map(({ key, place }) => ` [${key}=${place === undefined ? 'unset' : textAt(place)}]`) ?? [];
+  const values =
+    origin?.values.map(({ key, place }) => ` [${key}=${place === undefined ? 'unset' : textAt(place)}]`) ?? [];
   return (origin === undefined ? [] : [origin.place, ...origin.through]).map(textAt).join(' < ') + values.join('');
 }
 
@@ -43,7 +49,11 @@ function originOfWord(template: string, word: string, more: Texts = {}): string 
 describe('the origin of output', () => {
   it.each([
     ['a: 1\n---\nb: {{- " " -}} plain', 'lai', 'lai'],
-    ['a: {{ .Values.image.tag | upper | trunc 9 | quote }}', '"V1"', '{{ .Values.image.tag | upper | trunc 9 | quote }} [image.tag=v1]'],
+    [
+      'a: {{ .Values.image.tag | upper | trunc 9 | quote }}',
+      '"V1"',
+      '{{ .Values.image.tag | upper | trunc 9 | quote }} [image.tag=v1]',
+    ],
     [
       'a: {{ .Values.image.name }}:{{ .Values.image.tag }}',
       'web:v1',
@@ -66,12 +76,20 @@ describe('the origin of output', () => {
     ],
     ['a: "{{ .Values.image.tga }}"', '""', '"{{ .Values.image.tga }}" [image.tga=unset]'],
     ['a: "{{ .Values.nope }}"\nb: {{ .Values.image.tag }}', 'v1', '{{ .Values.image.tag }} [image.tag=v1]'],
-    ['{{ $tag := .Values.image.tag }}{{ with .Values.labels }}a: {{ $tag }}{{ end }}', 'v1', '{{ $tag }} [image.tag=v1]'],
+    [
+      '{{ $tag := .Values.image.tag }}{{ with .Values.labels }}a: {{ $tag }}{{ end }}',
+      'v1',
+      '{{ $tag }} [image.tag=v1]',
+    ],
     ['{{ $word := "fixed" }}a: {{ $word }}', 'fixed', '{{ $word := "fixed" }} < {{ $word }}'],
     ['{{ with .Values.image }}a: {{ index . "tag" }}{{ end }}', 'v1', '{{ index . "tag" }} [image.tag=v1]'],
     ['a:{{ range .Values.ports }}\n- {{ .number | int }}{{ end }}', '81', '{{ .number | int }} [ports[1].number=81]'],
     ['{{ range $key, $_ := .Values.labels }}{{ $key }}: a{{ end }}', 'tier', '{{ $key }} [labels.tier=front]'],
-    ['a: {{- toYaml .Values.resources | nindent 8 }}', 'lots', '{{- toYaml .Values.resources | nindent 8 }} [resources.limits.cpu=lots]'],
+    [
+      'a: {{- toYaml .Values.resources | nindent 8 }}',
+      'lots',
+      '{{- toYaml .Values.resources | nindent 8 }} [resources.limits.cpu=lots]',
+    ],
     [
       'a: {{- toYaml .Values.resources | nindent 8 }}',
       'memory',
@@ -83,7 +101,11 @@ describe('the origin of output', () => {
       'v1',
       '{{ merge (dict) .Values.labels (deepCopy .Values.image) | toYaml }} [image.tag=v1]',
     ],
-    ['a: {{ concat (list 1) .Values.ports | toJson }}', '81', '{{ concat (list 1) .Values.ports | toJson }} [ports[1].number=81]'],
+    [
+      'a: {{ concat (list 1) .Values.ports | toJson }}',
+      '81',
+      '{{ concat (list 1) .Values.ports | toJson }} [ports[1].number=81]',
+    ],
     ['a: {{- include "labels" . | nindent 4 }}', 'fixed', 'fixed < {{- include "labels" . | nindent 4 }}'],
     ['{{ template "labels" . }}', '"v1"', '{{ .Values.image.tag | quote }} < {{ template "labels" . }} [image.tag=v1]'],
     [
@@ -92,14 +114,26 @@ describe('the origin of output', () => {
       '{{ .value }} < {{ include "show" (dict "value" .Values.image.tag) }} [image.tag=v1]',
     ],
     ['{{ include "labels" . | fromYaml | toYaml }}', 'fixed', 'fixed < {{ include "labels" . | fromYaml | toYaml }}'],
-    ['a: {{ tpl .Values.greeting . }}', 'hello', '{{ tpl .Values.greeting . }} [greeting="hello {{ .Values.image.name }}"]'],
-    ['a: {{ tpl .Values.greeting . }}', 'web', '{{ tpl .Values.greeting . }} [image.name=web] [greeting="hello {{ .Values.image.name }}"]'],
+    [
+      'a: {{ tpl .Values.greeting . }}',
+      'hello',
+      '{{ tpl .Values.greeting . }} [greeting="hello {{ .Values.image.name }}"]',
+    ],
+    [
+      'a: {{ tpl .Values.greeting . }}',
+      'web',
+      '{{ tpl .Values.greeting . }} [image.name=web] [greeting="hello {{ .Values.image.name }}"]',
+    ],
     [
       'a: {{- tpl (toYaml .Values.resources) . | nindent 2 }}',
       'lots',
       '{{- tpl (toYaml .Values.resources) . | nindent 2 }} [resources.limits.cpu=lots]',
     ],
-    ['a: {{ repeat (randInt 1 900) "x" }}{{ .Values.image.tag }}{{ randAlpha 3 }}', 'v1', '{{ .Values.image.tag }} [image.tag=v1]'],
+    [
+      'a: {{ repeat (randInt 1 900) "x" }}{{ .Values.image.tag }}{{ randAlpha 3 }}',
+      'v1',
+      '{{ .Values.image.tag }} [image.tag=v1]',
+    ],
   ])('of %j at %j', (template, word, expected) => {
     expect(originOfWord(template, word)).toBe(expected);
   });
@@ -129,9 +163,15 @@ describe('the origin of a failure', () => {
   it.each([
     ['a: {{ nope }}\nb: 1', '{{ nope }}'],
     ['a: {{ .Values.imgae.tag }}', '{{ .Values.imgae.tag }} [imgae=unset]'],
-    ['a: {{ include "needs" . }}', '{{ required "set it" .Values.password }} < {{ include "needs" . }} [password=unset]'],
+    [
+      'a: {{ include "needs" . }}',
+      '{{ required "set it" .Values.password }} < {{ include "needs" . }} [password=unset]',
+    ],
     ['a: {{ include "nope" .Values.image }}', '{{ include "nope" .Values.image }}'],
-    ['a: {{ (first .Values.ports).number | upper }}', '{{ (first .Values.ports).number | upper }} [ports[0].number=80]'],
+    [
+      'a: {{ (first .Values.ports).number | upper }}',
+      '{{ (first .Values.ports).number | upper }} [ports[0].number=80]',
+    ],
     ['{{ range .Values.image.tag }}{{ end }}', '{{ range .Values.image.tag }} [image.tag=v1]'],
     ['a: {{ tpl .Values.broken . }}', '{{ tpl .Values.broken . }} [nope=unset] [broken="{{ .Values.nope.deep }}"]'],
     ['a: 1\nb: c: d\ne: 2', 'b: c: d'],

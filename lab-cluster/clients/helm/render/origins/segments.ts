@@ -20,7 +20,11 @@ export function segmentsOf(name: string, inputs: readonly Traced[], result: stri
   if (name === 'indent' || name === 'nindent') return byLines(last, result, name === 'nindent' ? 1 : 0);
   // The other constants are settings, such as the length for `trunc`.
   const computed = inputs.filter(({ trace }) => trace?.is !== 'literal');
-  const relevant = /^(print|println|cat|default|coalesce)$/.test(name) ? inputs : computed.length > 0 ? computed : [last];
+  const relevant = /^(print|println|cat|default|coalesce)$/.test(name)
+    ? inputs
+    : computed.length > 0
+      ? computed
+      : [last];
   let done = 0;
   return relevant.flatMap((input): readonly Segment[] => {
     const text = typeof input.value === 'string' ? input.value : undefined;
@@ -61,7 +65,8 @@ function withoutNoValue(input: Traced): readonly Segment[] {
 function formatted(format: Traced, args: readonly Traced[], result: string): readonly Segment[] {
   const segments: Segment[] = [];
   let done = 0;
-  const addFormat = (end: number): void => void (end > done && segments.push({ start: done, end, input: format, from: undefined }));
+  const addFormat = (end: number): void =>
+    void (end > done && segments.push({ start: done, end, input: format, from: undefined }));
   sprintf(
     textOf(format.value),
     args.map(({ value }) => value ?? null),
@@ -69,7 +74,12 @@ function formatted(format: Traced, args: readonly Traced[], result: string): rea
       const input = args[index];
       addFormat(start);
       if (input !== undefined)
-        segments.push({ start, end, input, from: !isContainer(input.value) && input.value === result.slice(start, end) ? 0 : undefined });
+        segments.push({
+          start,
+          end,
+          input,
+          from: !isContainer(input.value) && input.value === result.slice(start, end) ? 0 : undefined,
+        });
       done = end;
     },
   );

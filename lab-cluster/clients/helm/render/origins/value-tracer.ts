@@ -1,4 +1,5 @@
-// Follows a chart's values through maps, lists and functions during a traced run. It only records; locate.ts reads the records.
+// Follows a chart's values through maps, lists and functions during a traced run. It only records; locate.ts reads the
+// records.
 import type { Value } from '../../../go-template/frame.ts';
 import type { Trace, Traced, Tracer } from '../../../go-template/trace.ts';
 import { type GoList, type GoMap, type GoValue, isList, isMap } from '../../../go-template/values.ts';
@@ -52,10 +53,12 @@ export class ValueTracer implements Tracer {
     if (name === 'set' && isMap(result) && third !== undefined) this.#note(result, second?.value as string, third);
     if (name === 'set' || name === 'unset') return first.trace;
     if (name === 'dict' && isMap(result)) {
-      for (const [at, input] of inputs.entries()) if (at % 2 === 1) this.#note(result, inputs[at - 1]?.value as string, input);
+      for (const [at, input] of inputs.entries())
+        if (at % 2 === 1) this.#note(result, inputs[at - 1]?.value as string, input);
       return { ...call, inputs: inputs.filter((_, at) => at % 2 === 1) };
     }
-    if (/^(must)?from(Yaml|Json)/i.test(name) && isContainer(result)) return this.#register(result, { is: 'data', path: [], text: first });
+    if (/^(must)?from(Yaml|Json)/i.test(name) && isContainer(result))
+      return this.#register(result, { is: 'data', path: [], text: first });
     if (CHOOSERS.has(name)) return chosen(call, result);
     if (isContainer(result)) this.#adopt(result, inputs, 0);
     if (/^(must)?(first|last)$/i.test(name) && isList(first.value))
@@ -66,7 +69,9 @@ export class ValueTracer implements Tracer {
   #along(start: Traced, keys: readonly Traced[]): Trace | undefined {
     return keys.reduce((whole: Traced, { value }): Traced => {
       const key =
-        typeof value === 'string' ? value : Number(typeof value === 'object' && value !== null && 'value' in value ? value.value : value);
+        typeof value === 'string'
+          ? value
+          : Number(typeof value === 'object' && value !== null && 'value' in value ? value.value : value);
       return { value: isContainer(whole.value) ? partAt(whole.value, key) : undefined, trace: this.partOf(whole, key) };
     }, start).trace;
   }
@@ -98,7 +103,8 @@ export class ValueTracer implements Tracer {
         const part = isContainer(input.value) ? partAt(input.value, key) : undefined;
         return part === undefined ? [] : [{ value: part, trace: this.partOf(input, key) }];
       });
-      const same = known?.value === value ? known : (candidates.find((part) => part.value === value) ?? items?.get(value));
+      const same =
+        known?.value === value ? known : (candidates.find((part) => part.value === value) ?? items?.get(value));
       const found = same ?? (isContainer(value) ? candidates.find((part) => isContainer(part.value)) : undefined);
       if (found !== undefined) this.#note(result, key, { value, trace: found.trace });
       if (isContainer(value) && (same === undefined || same === known)) this.#adopt(value, candidates, depth + 1);
@@ -136,7 +142,12 @@ export function partAt(whole: Container, key: Key): GoValue | undefined {
 /** A value that is not set stays among the inputs, because the user could set it. */
 function chosen(call: Call, result: Value): Trace | undefined {
   const { name, inputs } = call;
-  const input = name === 'ternary' ? inputs[inputs[2]?.value === true ? 0 : 1] : inputs.findLast(({ value }) => value === result);
+  const input =
+    name === 'ternary' ? inputs[inputs[2]?.value === true ? 0 : 1] : inputs.findLast(({ value }) => value === result);
   const unset = inputs.filter((other) => other !== input && (other.value ?? null) === null);
-  return input === undefined ? call : unset.length === 0 || isContainer(result) ? input.trace : { ...call, inputs: [input, ...unset] };
+  return input === undefined
+    ? call
+    : unset.length === 0 || isContainer(result)
+      ? input.trace
+      : { ...call, inputs: [input, ...unset] };
 }

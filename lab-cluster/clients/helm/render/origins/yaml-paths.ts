@@ -14,7 +14,10 @@ interface Part extends Range {
 const documents = new TextCache<YamlDocument>(500_000);
 
 /** The path of the innermost entry that holds the whole range, and where its value begins. */
-export function pathOfRange(text: string, { start, end }: Range): { readonly path: ValuePath; readonly valueStart: number } {
+export function pathOfRange(
+  text: string,
+  { start, end }: Range,
+): { readonly path: ValuePath; readonly valueStart: number } {
   const path: (string | number)[] = [];
   const last = start + text.slice(start, end).trimEnd().length;
   const first = Math.min(last, last - text.slice(start, last).replace(/^(\s|-\s)+/, '').length);
@@ -39,7 +42,12 @@ function partsOf(node: unknown): readonly Part[] {
   if (!isMap(node)) return [];
   return node.items.map((pair) => {
     const [key, value] = [rangeOf(pair.key), rangeOf(pair.value)];
-    return { key: keyText(pair) ?? '', node: pair.value, start: key?.start ?? 0, end: Math.max(key?.end ?? 0, value?.end ?? 0) };
+    return {
+      key: keyText(pair) ?? '',
+      node: pair.value,
+      start: key?.start ?? 0,
+      end: Math.max(key?.end ?? 0, value?.end ?? 0),
+    };
   });
 }
 

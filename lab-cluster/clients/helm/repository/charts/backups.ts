@@ -1,4 +1,5 @@
-// The chart `backups` of the simulated repository. It shows that Helm installs the files of `crds/`, but never upgrades or deletes them.
+// The chart `backups` of the simulated repository. It shows that Helm installs the files of `crds/`, but never upgrades
+// or deletes them.
 import { type ChartTexts, headOf, helpersOf } from './chart-texts.ts';
 
 const DEFINITION = `apiVersion: apiextensions.k8s.io/v1

@@ -122,6 +122,7 @@ function cache(version: string, appVersion: string): ChartTexts {
     'templates/secret.yaml': SECRET,
     'templates/service.yaml': SERVICE,
     'templates/statefulset.yaml': STATEFUL_SET,
-    'README.md': '# cache\n\nRuns one Redis server. Its claim belongs to the StatefulSet, so "helm uninstall" leaves the data.\n',
+    'README.md':
+      '# cache\n\nRuns one Redis server. Its claim belongs to the StatefulSet, so "helm uninstall" leaves the data.\n',
   };
 }

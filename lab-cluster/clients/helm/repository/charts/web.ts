@@ -91,10 +91,17 @@ const SCHEMA = {
   type: 'object',
   properties: {
     replicaCount: { type: 'integer', minimum: 0 },
-    image: { type: 'object', required: ['repository'], properties: { pullPolicy: { enum: ['Always', 'IfNotPresent', 'Never'] } } },
+    image: {
+      type: 'object',
+      required: ['repository'],
+      properties: { pullPolicy: { enum: ['Always', 'IfNotPresent', 'Never'] } },
+    },
     service: {
       type: 'object',
-      properties: { type: { enum: ['ClusterIP', 'NodePort', 'LoadBalancer'] }, port: { type: 'integer', minimum: 1, maximum: 65_535 } },
+      properties: {
+        type: { enum: ['ClusterIP', 'NodePort', 'LoadBalancer'] },
+        port: { type: 'integer', minimum: 1, maximum: 65_535 },
+      },
     },
     ingress: { type: 'object', properties: { enabled: { type: 'boolean' } } },
   },

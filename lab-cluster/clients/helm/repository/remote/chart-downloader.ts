@@ -1,4 +1,5 @@
-// Finds and gets packed charts: first in the simulated repository, and otherwise on the internet. Models pkg/downloader.
+// Finds and gets packed charts: first in the simulated repository, and otherwise on the internet. Models
+// pkg/downloader.
 import { toByteArray } from '../../../../base/text/byte-text.ts';
 import { cleanPath } from '../../../../base/text/clean-path.ts';
 import { printable } from '../../../../base/text/printable.ts';
@@ -55,7 +56,10 @@ export class ChartDownloader {
     // A user who has declined is not asked again.
     if (this.#failures.has(url)) throw this.#failures.get(url);
     try {
-      const index = yield* explained(`looks like "${url}" is not a valid chart repository or cannot be reached`, this.#download(url));
+      const index = yield* explained(
+        `looks like "${url}" is not a valid chart repository or cannot be reached`,
+        this.#download(url),
+      );
       this.#indexes.set(url, index);
       return index;
     } catch (error) {
@@ -79,13 +83,18 @@ export class ChartDownloader {
     );
     if (entry === undefined) return 'no version';
     const hasTag = /[:@][^/]*$/.test(entry.url);
-    return { version: entry.version, fetch: () => fetchChart(resolveUrl(repository, entry.url), hasTag ? '' : entry.version) };
+    return {
+      version: entry.version,
+      fetch: () => fetchChart(resolveUrl(repository, entry.url), hasTag ? '' : entry.version),
+    };
   }
 
   *#download(url: string): Fetching<ChartIndex> {
     const simulated = chartsAt(url)?.map((chart) => ({ ...chart.metadata, url: archiveNameOf(chart) }));
     if (simulated !== undefined)
-      return new Map(simulated.map(({ name }) => [name, { versions: () => simulated.filter((each) => each.name === name) }]));
+      return new Map(
+        simulated.map(({ name }) => [name, { versions: () => simulated.filter((each) => each.name === name) }]),
+      );
     if (url.startsWith('oci:')) fail('a registry has no index. Name the chart itself, as oci://HOST/PATH/CHART');
     const bytes = yield* bodyAt(resolveUrl(url, 'index.yaml'));
     const index = readIndex(bytes);
@@ -107,20 +116,28 @@ function* pulled(oci: OciChart, range: string): Fetching<FetchedChart> {
   return { ...loaded(bytes), report };
 }
 
-/** Simplified: Helm saves an archive without reading it. Here a server can choose neither another content nor another kind of file name. */
+/**
+ * Simplified: Helm saves an archive without reading it. Here a server can choose neither another content nor another
+ * kind of file name.
+ */
 function loaded(bytes: string, fileName?: string): FetchedChart {
   const archive = toByteArray(bytes);
-  const read = loadChart({ text: () => undefined, names: () => undefined, bytes: () => archive }, fileName ?? 'chart.tgz');
+  const read = loadChart(
+    { text: () => undefined, names: () => undefined, bytes: () => archive },
+    fileName ?? 'chart.tgz',
+  );
   if (!read.ok) return fail(printable(read.failure.message));
   const { chart } = read;
-  if (/^\.|[\\:]/.test(chart.metadata.name)) fail('the name of a downloaded chart must not begin with a dot, or contain \\ or :');
+  if (/^\.|[\\:]/.test(chart.metadata.name))
+    fail('the name of a downloaded chart must not begin with a dot, or contain \\ or :');
   return { chart, archive, fileName: fileName ?? archiveNameOf(chart) };
 }
 
 /** A relative URL keeps the query of its repository. Models ResolveReferenceURL. */
 function resolveUrl(repository: string, reference: string): string {
   if (/^[a-z][\w+.-]*:/i.test(reference)) return reference;
-  const [, scheme = '', host = '', folder = '', query = ''] = /^(\w+:)(\/*[^/?#]*)([^?#]*)([^#]*)/.exec(repository) ?? [];
+  const [, scheme = '', host = '', folder = '', query = ''] =
+    /^(\w+:)(\/*[^/?#]*)([^?#]*)([^#]*)/.exec(repository) ?? [];
   const path = reference.replace(/[?#].*/, '');
   return `${scheme}${path.startsWith('//') ? path : host + cleanPath(path.startsWith('/') ? path : `${folder}/${path}`)}${query}`;
 }

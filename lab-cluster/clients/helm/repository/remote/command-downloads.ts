@@ -28,7 +28,10 @@ export function* fetched<T>(ctx: HelmContext, work: Fetching<T>): Task<T> {
   }
 }
 
-/** Simplified: a missing index is downloaded again, because index files are not saved with the cluster. Helm asks for an update. */
+/**
+ * Simplified: a missing index is downloaded again, because index files are not saved with the cluster. Helm asks for an
+ * update.
+ */
 export function downloaderOf(ctx: HelmContext, repositories = readRepositories(ctx)): ChartDownloader {
   const { files } = ctx.process;
   const pathsOf = (url: string): readonly string[] =>
@@ -58,7 +61,9 @@ export function* refreshAll(
     if (problem === undefined) yield* say(`...Successfully got ${update}\n`);
     else {
       failed.push(url);
-      yield* say(`...Unable to get ${update}${name === url ? '' : ` (${url})`}:\n\t${problem.replace(/^looks like .*? reached: /, '')}\n`);
+      yield* say(
+        `...Unable to get ${update}${name === url ? '' : ` (${url})`}:\n\t${problem.replace(/^looks like .*? reached: /, '')}\n`,
+      );
     }
   }
   return failed;

@@ -12,7 +12,8 @@ import { packChart } from '../pack-chart.ts';
 
 const ORIGIN = 'https://charts.test';
 const [STABLE, OCI] = [`${ORIGIN}/stable`, 'oci://charts.test/charts'];
-const TEMPLATE = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: db }\ndata: { found: "<{{ .Chart.Version }}{{ .Values.more }}>" }';
+const TEMPLATE =
+  'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: db }\ndata: { found: "<{{ .Chart.Version }}{{ .Values.more }}>" }';
 
 function archiveOf(version: string, name = 'templates/a.yaml'): string {
   const templates = [{ name, text: TEMPLATE, path: '', offset: 0 }];
@@ -28,7 +29,9 @@ const URLS = {
 };
 const index = yamlText({
   apiVersion: 'v1',
-  entries: { db: Object.entries(URLS).map(([version, url]) => ({ name: 'db', version, description: 'A Database', urls: [url] })) },
+  entries: {
+    db: Object.entries(URLS).map(([version, url]) => ({ name: 'db', version, description: 'A Database', urls: [url] })),
+  },
 });
 const host = chartHost(
   ORIGIN,
@@ -43,7 +46,9 @@ type Routes = Parameters<typeof fakeDownloads>[0];
 
 function run(script: string, routes: Routes = {}, files = {}): { output: string; urls: readonly string[] } {
   const { download, requests } = fakeDownloads({ ...host, [`${ORIGIN}/values.yaml`]: 'more: x', ...routes });
-  const { output } = new ScriptRunner(cluster, { download, files }).run(`helm repo add stable ${STABLE} > /dev/null\n${script}`);
+  const { output } = new ScriptRunner(cluster, { download, files }).run(
+    `helm repo add stable ${STABLE} > /dev/null\n${script}`,
+  );
   return { output, urls: requests.slice(1).map(({ url }) => url) };
 }
 
@@ -61,7 +66,9 @@ it.each([
 });
 
 it('searches the kept index, and downloads it again only if it is gone', () => {
-  const { output, urls } = run('helm search repo "a data"; rm -r ~/.cache; helm search repo stable/ -l; helm search repo other');
+  const { output, urls } = run(
+    'helm search repo "a data"; rm -r ~/.cache; helm search repo stable/ -l; helm search repo other',
+  );
   expect(output.match(/1\.\d+\.0|No results/g)).toEqual(['1.10.0', '1.10.0', '1.9.0', '1.2.0', 'No results']);
   expect(urls).toEqual([`${STABLE}/index.yaml`]);
 });
@@ -85,11 +92,19 @@ it.each<[string, string, Routes]>([
   ['mismatched digest: the manifest', `${OCI}/db@${OTHER}`, { [MANIFEST.replace('1.2.0', OTHER)]: '{}' }],
   ['reference digest mismatch', `${OCI}/db:1.2.0@${OTHER}`, {}],
   ['could not load config', `${OCI}/db:1.2.0`, { [MANIFEST]: '<html>' }],
-  ['Logins are not simulated', `${OCI}/db:1.2.0`, { [MANIFEST]: { status: 401, headers: { 'www-authenticate': 'Basic realm="a"' } } }],
+  [
+    'Logins are not simulated',
+    `${OCI}/db:1.2.0`,
+    { [MANIFEST]: { status: 401, headers: { 'www-authenticate': 'Basic realm="a"' } } },
+  ],
   ['db:3.0.0: not found', `${OCI}/db:3.0.0`, {}],
   ['429 Too Many Requests', 'stable/db', { [`${STABLE}/db-1.10.0.tgz`]: { status: 429 } }],
   ['invalid reference', `${OCI}/../db`, {}],
-  ['to 100 pages', `${OCI}/db`, { [`${ORIGIN}/v2/charts/db/tags/list`]: { headers: { link: '<https://other.test/>; rel="next"' } } }],
+  [
+    'to 100 pages',
+    `${OCI}/db`,
+    { [`${ORIGIN}/v2/charts/db/tags/list`]: { headers: { link: '<https://other.test/>; rel="next"' } } },
+  ],
   ['parent directory', 'stable/db --untar', { [`${STABLE}/db-1.10.0.tgz`]: archiveOf('1.10.0', '../../a') }],
   ['gzipped archive', 'stable/db', { [`${STABLE}/db-1.10.0.tgz`]: '<html>' }],
 ])('helm pull says "%s", and leaves no file', (error, words, routes) => {
@@ -112,7 +127,11 @@ describe.each([STABLE, OCI])('a dependency from %s', (repository) => {
   it('is built from a lock of Helm 2', () => {
     const requirements = JSON.stringify({ dependencies: [wanted] });
     const lock = yamlText({ digest: ociDigest(requirements), dependencies: [{ ...wanted, version: '1.2.0' }] });
-    const files = { 'Chart.yaml': 'name: old\nversion: 1.0.0', 'requirements.yaml': requirements, 'requirements.lock': lock };
+    const files = {
+      'Chart.yaml': 'name: old\nversion: 1.0.0',
+      'requirements.yaml': requirements,
+      'requirements.lock': lock,
+    };
     expect(run('helm dep build &> /dev/null; ls charts', {}, files).output).toBe('db-1.2.0.tgz\n');
   });
 
@@ -127,11 +146,16 @@ describe.each([STABLE, OCI])('a dependency from %s', (repository) => {
     ['has no version 7.x', { '/app/Chart.yaml': chartWith({ ...wanted, version: '7.x' }) }, host],
     ['db was not downloaded', {}, {}],
   ])('gives a try "%s"', async (expected, files, routes) => {
-    const work = readWithDependencies({ paths: ['/app'] }, filesInMemory({ '/app/Chart.yaml': chartWith(wanted), ...files }));
+    const work = readWithDependencies(
+      { paths: ['/app'] },
+      filesInMemory({ '/app/Chart.yaml': chartWith(wanted), ...files }),
+    );
     let step = work.next();
     while (step.done !== true) step = work.next(await fakeDownloads(routes).promised(step.value));
     const { project, downloadNotes = [] } = step.value;
-    const texts = project.applications.flatMap(({ parts }) => parts.map((part) => ('rendered' in part ? part.rendered.text() : '')));
+    const texts = project.applications.flatMap(({ parts }) =>
+      parts.map((part) => ('rendered' in part ? part.rendered.text() : '')),
+    );
     expect([...texts, ...project.errors, ...downloadNotes].join()).toContain(expected);
   });
 });

@@ -1,5 +1,6 @@
 // Reads the index.yaml of a repository. Public ones exceed 20 MB, so it parses only the charts that a command asks for.
-// Models pkg/repo/v1/index.go. Simplified: an entry needs only a valid version, and a damaged chart is noticed only when it is read.
+// Models pkg/repo/v1/index.go. Simplified: an entry needs only a valid version, and a damaged chart is noticed only
+// when it is read.
 import { readYaml } from '../../../../api/shared/yaml/yaml-reader.ts';
 import { stringOfBytes } from '../../../../base/text/utf8.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
@@ -48,7 +49,9 @@ function inHelmsLayout(bytes: string): ChartIndex | undefined {
     const versions = (): readonly IndexEntry[] => {
       const read = readYaml(stringOfBytes(text.replace(LONG_FIELDS, '$1')));
       // An alias may name an anchor of another chart.
-      return read.ok ? entriesOf(valueAt(read.value, [name])) : ((whole ??= readWhole(bytes)).get(name)?.versions() ?? []);
+      return read.ok
+        ? entriesOf(valueAt(read.value, [name]))
+        : ((whole ??= readWhole(bytes)).get(name)?.versions() ?? []);
     };
     index.set(name, { text, versions });
   }
@@ -82,5 +85,7 @@ function entriesOf(list: unknown): readonly IndexEntry[] {
 /** As in Helm, no control character of a repository reaches the terminal. */
 function textOf(value: unknown): string {
   if (typeof value === 'number') return String(value);
-  return typeof value === 'string' ? value.replace(/[^ -~]/gu, (sign) => (/\s/.test(sign) ? ' ' : sign.replace(/\p{C}/u, ''))) : '';
+  return typeof value === 'string'
+    ? value.replace(/[^ -~]/gu, (sign) => (/\s/.test(sign) ? ' ' : sign.replace(/\p{C}/u, '')))
+    : '';
 }

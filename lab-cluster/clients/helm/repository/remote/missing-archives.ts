@@ -26,9 +26,15 @@ export function* missingArchives(charts: readonly Chart[]): Fetching<MissingArch
     try {
       const offer = yield* downloader.offer(wanted);
       if (typeof offer !== 'string') return yield* offer.fetch();
-      errors.add(`the repository of the dependency ${wanted.name} has ${offer} ${offer === 'no chart' ? 'of that name' : wanted.version}`);
+      errors.add(
+        `the repository of the dependency ${wanted.name} has ${offer} ${offer === 'no chart' ? 'of that name' : wanted.version}`,
+      );
     } catch (error) {
-      notes.add(error instanceof NoResponse ? error.result.sentence : `${wanted.name} was not downloaded: ${caught(error).message}`);
+      notes.add(
+        error instanceof NoResponse
+          ? error.result.sentence
+          : `${wanted.name} was not downloaded: ${caught(error).message}`,
+      );
     }
     return undefined;
   }
@@ -40,13 +46,19 @@ export function* missingArchives(charts: readonly Chart[]): Fetching<MissingArch
       if (!known.has(key)) known.set(key, yield* get(wanted));
       const found = known.get(key);
       if (found !== undefined)
-        archives.set(`${file.path.slice(0, -file.name.length)}charts/${found.fileName}`, found.archive ?? packChart(found.chart, 0));
+        archives.set(
+          `${file.path.slice(0, -file.name.length)}charts/${found.fileName}`,
+          found.archive ?? packChart(found.chart, 0),
+        );
     }
   }
   return { archives, notes: [...notes], errors: [...errors] };
 }
 
-/** Simplified: a locked version counts while Chart.yaml allows it. Helm refuses the whole lock after any change of the dependencies. */
+/**
+ * Simplified: a locked version counts while Chart.yaml allows it. Helm refuses the whole lock after any change of the
+ * dependencies.
+ */
 function wantedBy(chart: Chart): readonly Dependency[] {
   const locked = (readLock(chart)?.dependencies ?? []).map((each) => ({ version: '', ...each }));
   return (chart.unresolved ?? []).map((wanted) => {

@@ -23,7 +23,8 @@ export function* namedArchives(charts: readonly Dependency[]): Fetching<readonly
 function* namedArchive(wanted: Dependency, downloader: ChartDownloader): Fetching<NamedArchive | string> {
   try {
     const offer = yield* downloader.offer(wanted);
-    if (typeof offer === 'string') return `its repository has ${offer} ${offer === 'no chart' ? 'of that name' : wanted.version}`;
+    if (typeof offer === 'string')
+      return `its repository has ${offer} ${offer === 'no chart' ? 'of that name' : wanted.version}`;
     const { fileName, archive, chart } = yield* offer.fetch();
     return { fileName, version: offer.version, bytes: archive ?? packChart(chart, 0) };
   } catch (error) {

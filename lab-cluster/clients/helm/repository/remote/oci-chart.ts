@@ -1,4 +1,5 @@
-// Pulls a chart from an OCI registry without a login. Models pkg/registry, and "Pull" and "Listing Tags" of OCI distribution 1.1.
+// Pulls a chart from an OCI registry without a login. Models pkg/registry, and "Pull" and "Listing Tags" of OCI
+// distribution 1.1.
 // Simplified: it does not download the config, which repeats Chart.yaml, and does not look into an image index.
 import { hexOf } from '../../../../base/text/byte-text.ts';
 import { digestOf } from '../../../../base/text/digest.ts';
@@ -31,7 +32,9 @@ export class OciChart {
   constructor(reference: string) {
     const [, host = '', repository = '', tag = '', digest = ''] = REFERENCE.exec(reference) ?? [];
     if (host === '' || (digest !== '' && !DIGEST.test(digest)))
-      fail('invalid reference: it must be oci://HOST/NAME with a lower-case name, and may end in :TAG or @sha256:DIGEST');
+      fail(
+        'invalid reference: it must be oci://HOST/NAME with a lower-case name, and may end in :TAG or @sha256:DIGEST',
+      );
     this.#name = `${host}/${repository}`;
     this.#origin = `https://${host === 'docker.io' ? `registry-1.${host}` : host}`;
     this.#repository = repository;
@@ -49,11 +52,14 @@ export class OciChart {
   /** `report` is what helm prints. */
   *pull(range: string): Fetching<{ readonly bytes: string; readonly report: string }> {
     const written = this.#tag.replaceAll('_', '+');
-    if (range !== '' && written !== '' && range !== written) fail(`chart reference and version mismatch: ${range} is not ${written}`);
+    if (range !== '' && written !== '' && range !== written)
+      fail(`chart reference and version mismatch: ${range} is not ${written}`);
     const wanted = range || written;
     if (this.#digest !== '' && typeof parseVersion(wanted) !== 'string') yield* this.#checkTag(wanted);
     const version =
-      this.#digest || (yield* this.versionIn(wanted)) || fail(`could not locate a version matching provided version string ${wanted}`);
+      this.#digest ||
+      (yield* this.versionIn(wanted)) ||
+      fail(`could not locate a version matching provided version string ${wanted}`);
     const name = `${this.#name}${this.#digest === '' ? ':' : '@'}${version.replaceAll('+', '_')}`;
     const { status, body, headers } = yield* this.#manifest(version);
     if (status === 404) fail(`failed to perform "FetchReference" on source: ${name}: not found`);
@@ -71,7 +77,8 @@ export class OciChart {
   *#checkTag(version: string): Fetching<void> {
     const { status, body } = yield* this.#manifest(version);
     const found = digestLike(this.#digest, body);
-    if (status === 200 && found !== this.#digest) fail(`chart reference digest mismatch: ${found} is not ${this.#digest}`);
+    if (status === 200 && found !== this.#digest)
+      fail(`chart reference digest mismatch: ${found} is not ${this.#digest}`);
   }
 
   /** A tag cannot contain a plus sign. */
@@ -104,7 +111,9 @@ export class OciChart {
     if (response.status === 401) {
       const challenge =
         response.headers['www-authenticate'] ??
-        fail(`${this.#name} needs a token, and its source is missing or hidden by the browser. Download the chart with a real helm`);
+        fail(
+          `${this.#name} needs a token, and its source is missing or hidden by the browser. Download the chart with a real helm`,
+        );
       this.#token = (yield* anonymousToken(challenge, this.#repository)) ?? failWithStatus(url, 401);
       response = yield* responseTo({ url, accept, token: this.#token });
     }
@@ -127,7 +136,9 @@ function chartLayerOf(manifest: unknown): string {
   if (valueAt(manifest, ['manifests']) !== undefined)
     fail('this is an image index, and charts in an index are not simulated. Name the digest of the chart itself');
   if (valueAt(manifest, ['config', 'mediaType']) !== CONFIG) fail(`could not load config with mediatype ${CONFIG}`);
-  const layer = [valueAt(manifest, ['layers'])].flat().findLast((each) => LAYERS.includes(stringAt(each, 'mediaType') ?? ''));
+  const layer = [valueAt(manifest, ['layers'])]
+    .flat()
+    .findLast((each) => LAYERS.includes(stringAt(each, 'mediaType') ?? ''));
   const digest = stringAt(layer, 'digest') ?? fail(`manifest does not contain a layer with mediatype ${LAYERS[0]}`);
   return DIGEST.test(digest) ? digest : fail('the digest of the layer must be a SHA-256 or SHA-512');
 }

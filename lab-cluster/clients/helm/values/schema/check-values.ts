@@ -1,4 +1,5 @@
-// Checks the values of a chart and of its subcharts against their values.schema.json. Models pkg/chart/common/util/jsonschema.go.
+// Checks the values of a chart and of its subcharts against their values.schema.json. Models
+// pkg/chart/common/util/jsonschema.go.
 import { TextCache } from '../../../go-template/text-cache.ts';
 import { type GoMap, isMap } from '../../../go-template/values.ts';
 import type { Place } from '../../../rendering/rendering.ts';
@@ -32,7 +33,10 @@ export function checkValues(chart: ChartValues, values: GoMap): CheckedValues {
   const results = [...checkCharts(chart, values, [])];
   const text = results.map(({ message = '' }) => message).join('');
   return {
-    message: text === '' ? undefined : `values don't meet the specifications of the schema(s) in the following chart(s):\n${text}`,
+    message:
+      text === ''
+        ? undefined
+        : `values don't meet the specifications of the schema(s) in the following chart(s):\n${text}`,
     problems: results.flatMap(({ problems }) => problems),
     unknown: results.flatMap(({ unknown }) => unknown),
   };
@@ -47,10 +51,15 @@ export function checkAgainstSchema(file: ValuesFile, values: GoMap, prefix: Valu
       message: `the simulation cannot read the schema ${reference} from the internet, so the values that it describes are not checked`,
       place: placeOfText(file, JSON.stringify(reference)),
     }));
-    return { message: errorLines(errors) || undefined, problems: errors.flatMap((error) => problemsOf(error, prefix)), unknown };
+    return {
+      message: errorLines(errors) || undefined,
+      problems: errors.flatMap((error) => problemsOf(error, prefix)),
+      unknown,
+    };
   } catch (error) {
     if (!(error instanceof BrokenSchema || error instanceof RangeError)) throw error;
-    const message = error instanceof BrokenSchema ? error.message : 'the schema is nested too deeply for the simulation';
+    const message =
+      error instanceof BrokenSchema ? error.message : 'the schema is nested too deeply for the simulation';
     return { message, problems: [{ path: prefix, message, place: placeOfText(file, '{') }], unknown: [] };
   }
 }

@@ -1,4 +1,5 @@
-// The values of a JSON schema's keyword `format` that Helm checks. Simplified: for a rare mistake, the reason can differ from Helm's.
+// The values of a JSON schema's keyword `format` that Helm checks. Simplified: for a rare mistake, the reason can
+// differ from Helm's.
 import { goRegex } from '../../../../api/cel/regex.ts';
 import { parseGoUrl } from '../../../../api/shared/go/parse-url.ts';
 import { parseIp } from '../../../../base/text/ip.ts';
@@ -13,14 +14,16 @@ const FORMATS: ReadonlyMap<string, (text: string) => Problem> = new Map(
     email: emailProblem,
     hostname: hostProblem,
     ipv4: ipv4Problem,
-    ipv6: (text: string) => (text.includes(':') ? (parseIp(text) === undefined ? 'invalid address' : undefined) : 'missing colon'),
+    ipv6: (text: string) =>
+      text.includes(':') ? (parseIp(text) === undefined ? 'invalid address' : undefined) : 'missing colon',
     uri: uriProblem,
     iri: uriProblem,
     'uri-reference': referenceProblem,
     'iri-reference': referenceProblem,
     'uri-template': (text: string) =>
       urlProblem(text) ?? (/[{}]/.test(text.replace(/\{[^{}/]*\}/g, '')) ? 'no matching closing brace' : undefined),
-    uuid: (text: string) => (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text) ? undefined : 'must have 5 elements'),
+    uuid: (text: string) =>
+      /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text) ? undefined : 'must have 5 elements',
     duration: durationProblem,
     date: dateProblem,
     time: timeProblem,
@@ -29,7 +32,9 @@ const FORMATS: ReadonlyMap<string, (text: string) => Problem> = new Map(
     semver: versionProblem,
     'json-pointer': pointerProblem,
     'relative-json-pointer': (text: string) =>
-      /^(?:0(?!\d)|[1-9])/.test(text) ? pointerProblem(text.replace(/^\d+(?:#$)?/, '')) : 'must start with non-negative integer',
+      /^(?:0(?!\d)|[1-9])/.test(text)
+        ? pointerProblem(text.replace(/^\d+(?:#$)?/, ''))
+        : 'must start with non-negative integer',
     regex: (text: string) => problemOf(goRegex(text)),
   }),
 );
@@ -52,13 +57,16 @@ function emailProblem(text: string): Problem {
   if (at < 0) return 'missing @';
   const [user, host] = [text.slice(0, at), text.slice(at + 1)];
   const wrong = /^".*"$/.test(user) ? undefined : /[^\w.!#$%&'*+/=?^`{|}~-]/.exec(user)?.[0];
-  return wrong === undefined ? prefixed('invalid domain', hostProblem(host)) : `invalid character ${singleQuoted(wrong)}`;
+  return wrong === undefined
+    ? prefixed('invalid domain', hostProblem(host))
+    : `invalid character ${singleQuoted(wrong)}`;
 }
 
 function hostProblem(host: string): Problem {
   for (const label of host.replace(/\.$/, '').split('.')) {
     if (label.length < 1 || label.length > 63) return 'label must be 1 to 63 characters long';
-    if (label.startsWith('-') || label.endsWith('-')) return `label ${label.startsWith('-') ? 'starts' : 'ends'} with hyphen`;
+    if (label.startsWith('-') || label.endsWith('-'))
+      return `label ${label.startsWith('-') ? 'starts' : 'ends'} with hyphen`;
     const wrong = /[^a-z\d-]/i.exec(label)?.[0];
     if (wrong !== undefined) return `invalid character ${singleQuoted(wrong)}`;
   }
@@ -85,7 +93,8 @@ function referenceProblem(text: string): Problem {
 function durationProblem(text: string): Problem {
   if (!text.startsWith('P')) return 'must start with P';
   if (text === 'P') return 'nothing after P';
-  const [valid = ''] = /^P(?:\d+W$|(?:\d+Y)?(?:\d+M)?(?:\d+D)?(?:T(?=\d)(?:\d+H)?(?:\d+M)?(?:\d+S)?)?)/.exec(text) ?? [];
+  const [valid = ''] =
+    /^P(?:\d+W$|(?:\d+Y)?(?:\d+M)?(?:\d+D)?(?:T(?=\d)(?:\d+H)?(?:\d+M)?(?:\d+S)?)?)/.exec(text) ?? [];
   if (valid === text) return undefined;
   const [, digits, unit = ''] = /^(\d*)(.?)/s.exec(text.slice(valid.length)) ?? [];
   return digits === '' ? 'missing number' : unit === '' ? 'missing unit' : `invalid unit ${singleQuoted(unit)}`;
@@ -107,14 +116,18 @@ function timeProblem(text: string): Problem {
 function dateTimeProblem(text: string): Problem {
   if (text.length < 20) return 'less than 20 characters long';
   if (text.charAt(10).toUpperCase() !== 'T') return '11th character must be t or T';
-  return prefixed('invalid date element', dateProblem(text.slice(0, 10))) ?? prefixed('invalid time element', timeProblem(text.slice(11)));
+  return (
+    prefixed('invalid date element', dateProblem(text.slice(0, 10))) ??
+    prefixed('invalid time element', timeProblem(text.slice(11)))
+  );
 }
 
 function periodProblem(text: string): Problem {
   const slash = text.indexOf('/');
   if (slash < 0) return 'missing slash';
   const [start, end] = [text.slice(0, slash), text.slice(slash + 1)];
-  if (start.startsWith('P')) return prefixed('invalid start', durationProblem(start)) ?? prefixed('invalid end', dateTimeProblem(end));
+  if (start.startsWith('P'))
+    return prefixed('invalid start', durationProblem(start)) ?? prefixed('invalid end', dateTimeProblem(end));
   return (
     prefixed('invalid start', dateTimeProblem(start)) ??
     prefixed('invalid end', (end.startsWith('P') ? durationProblem : dateTimeProblem)(end))

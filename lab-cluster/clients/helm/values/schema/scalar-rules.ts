@@ -9,10 +9,12 @@ export function firstProblem(schema: GoMap, value: GoValue, draft: number): stri
   const [type, constant, allowed, format] = ['type', 'const', 'enum', 'format'].map((keyword) => schema.get(keyword));
   if (type !== undefined) {
     const wanted = JSON_TYPES.filter((name) => (isList(type) ? type.includes(name) : type === name));
-    const fits = wanted.includes(jsonTypeOf(value)) || (wanted.includes('integer') && Number.isInteger(numberOf(value)));
+    const fits =
+      wanted.includes(jsonTypeOf(value)) || (wanted.includes('integer') && Number.isInteger(numberOf(value)));
     if (!fits) return `got ${jsonTypeOf(value)}, want ${wanted.join(' or ')}`;
   }
-  if (constant !== undefined && draft > 4 && identityOf(constant) !== identityOf(value)) return choiceText('const', [constant]);
+  if (constant !== undefined && draft > 4 && identityOf(constant) !== identityOf(value))
+    return choiceText('const', [constant]);
   if (isList(allowed) && !allowed.map(identityOf).includes(identityOf(value))) return choiceText('enum', allowed);
   // The later drafts treat a format as a remark.
   if (typeof format !== 'string' || typeof value !== 'string' || draft >= 2019) return undefined;
@@ -39,8 +41,18 @@ export function scalarProblems(schema: GoMap, value: GoValue): readonly string[]
   if (number === undefined) return [];
   return [
     // In draft 4, `exclusiveMinimum: true` changes `minimum`.
-    ...boundProblem(schema, 'minimum', number, (min) => number > min || (number === min && schema.get('exclusiveMinimum') !== true)),
-    ...boundProblem(schema, 'maximum', number, (max) => number < max || (number === max && schema.get('exclusiveMaximum') !== true)),
+    ...boundProblem(
+      schema,
+      'minimum',
+      number,
+      (min) => number > min || (number === min && schema.get('exclusiveMinimum') !== true),
+    ),
+    ...boundProblem(
+      schema,
+      'maximum',
+      number,
+      (max) => number < max || (number === max && schema.get('exclusiveMaximum') !== true),
+    ),
     ...boundProblem(schema, 'exclusiveMinimum', number, (min) => number > min),
     ...boundProblem(schema, 'exclusiveMaximum', number, (max) => number < max),
     ...boundProblem(schema, 'multipleOf', number, (step) => Number.isInteger(Number((number / step).toPrecision(15)))),
@@ -61,9 +73,16 @@ export function matches(pattern: string, text: string): boolean {
   return typeof regex !== 'string' && regex.test(text);
 }
 
-function boundProblem(schema: GoMap, keyword: string, found: number, accepts: (bound: number) => boolean): readonly string[] {
+function boundProblem(
+  schema: GoMap,
+  keyword: string,
+  found: number,
+  accepts: (bound: number) => boolean,
+): readonly string[] {
   const bound = schema.get(keyword);
-  return typeof bound !== 'number' || accepts(bound) ? [] : [`${keyword}: got ${numberText(found)}, want ${numberText(bound)}`];
+  return typeof bound !== 'number' || accepts(bound)
+    ? []
+    : [`${keyword}: got ${numberText(found)}, want ${numberText(bound)}`];
 }
 
 function choiceText(keyword: string, choices: readonly GoValue[]): string {

@@ -1,5 +1,6 @@
 // Reads a values.schema.json: its draft, its references, and whether it is a valid schema at all.
-// Simplified: of the rules for schemas themselves, those for rare keywords, such as `$vocabulary` and `$anchor`, are not checked.
+// Simplified: of the rules for schemas themselves, those for rare keywords, such as `$vocabulary` and `$anchor`, are
+// not checked.
 import { goRegex } from '../../../../api/cel/regex.ts';
 import { jsonProblem } from '../../../../api/shared/go/json-problem.ts';
 import { quoted } from '../../../go-template/strings.ts';
@@ -28,7 +29,17 @@ export interface SchemaDocument {
 }
 
 const TOO_SHORT = 'minItems: got 0, want 1';
-const ONE_SCHEMA = ['not', 'if', 'then', 'else', 'items', 'contains', 'propertyNames', 'additionalItems', 'additionalProperties'];
+const ONE_SCHEMA = [
+  'not',
+  'if',
+  'then',
+  'else',
+  'items',
+  'contains',
+  'propertyNames',
+  'additionalItems',
+  'additionalProperties',
+];
 const SCHEMAS = ['allOf', 'anyOf', 'oneOf', 'prefixItems', 'items'];
 const NAMED_SCHEMAS = ['properties', 'patternProperties', 'definitions', '$defs', 'dependentSchemas', 'dependencies'];
 const KEYWORD_TYPES = new Map(
@@ -50,13 +61,17 @@ const LATER_TYPES = new Map(
 export function readSchema(text: string): SchemaDocument {
   const root = jsonValueOf(text);
   if (root === undefined)
-    throw new BrokenSchema(text.trim() === '' ? 'EOF' : (jsonProblem(text) ?? 'exceeded max depth').replace('end of JSON input', 'EOF'));
+    throw new BrokenSchema(
+      text.trim() === '' ? 'EOF' : (jsonProblem(text) ?? 'exceeded max depth').replace('end of JSON input', 'EOF'),
+    );
   const named = isMap(root) ? root.get('$schema') : undefined;
   const draft = Number(/json-schema\.org\/draft[-/](\d+)/.exec(typeof named === 'string' ? named : '')?.[1] ?? 2020);
   const errors = metaErrors(root, [], draft);
   if (errors.length > 0) {
     const meta =
-      draft < 2019 ? `http://json-schema.org/draft-0${draft}` : `https://json-schema.org/draft/${draft === 2019 ? '2019-09' : '2020-12'}`;
+      draft < 2019
+        ? `http://json-schema.org/draft-0${draft}`
+        : `https://json-schema.org/draft/${draft === 2019 ? '2019-09' : '2020-12'}`;
     const lines = errorLines(errors).trimEnd();
     throw new BrokenSchema(
       `"${SCHEMA_URL}#" is not valid against metaschema: jsonschema validation failed with '${meta}/schema#'\n${lines}`,
@@ -67,7 +82,8 @@ export function readSchema(text: string): SchemaDocument {
 
 function* subschemasOf(schema: GoMap): Iterable<readonly [ValuePath, GoValue]> {
   for (const [keyword, value] of schema) {
-    if (isList(value) && SCHEMAS.includes(keyword)) yield* value.map((item, index) => [[keyword, index], item] as const);
+    if (isList(value) && SCHEMAS.includes(keyword))
+      yield* value.map((item, index) => [[keyword, index], item] as const);
     else if (ONE_SCHEMA.includes(keyword) || keyword.startsWith('unevaluated')) yield [[keyword], value];
     else if (isMap(value) && NAMED_SCHEMAS.includes(keyword))
       for (const [name, part] of value) if (keyword !== 'dependencies' || !isList(part)) yield [[keyword, name], part];
@@ -75,7 +91,8 @@ function* subschemasOf(schema: GoMap): Iterable<readonly [ValuePath, GoValue]> {
 }
 
 function metaErrors(schema: GoValue, path: ValuePath, draft: number): readonly SchemaError[] {
-  if (!isMap(schema)) return typeof schema === 'boolean' ? [] : [{ path, message: `got ${jsonTypeOf(schema)}, want boolean or object` }];
+  if (!isMap(schema))
+    return typeof schema === 'boolean' ? [] : [{ path, message: `got ${jsonTypeOf(schema)}, want boolean or object` }];
   const errors = [...schema].flatMap(([keyword, value]) => keywordErrors(keyword, value, [...path, keyword], draft));
   for (const [steps, part] of subschemasOf(schema))
     if (steps[0] !== '$defs' || draft >= 2019) errors.push(...metaErrors(part, [...path, ...steps], draft));
@@ -91,14 +108,16 @@ function keywordErrors(keyword: string, value: GoValue, path: ValuePath, draft: 
       ? 'boolean'
       : 'number'
     : (KEYWORD_TYPES.get(keyword) ?? (draft >= 2019 ? LATER_TYPES.get(keyword) : undefined));
-  if (keyword === 'items' && draft === 2020 && isList(value)) return [{ path, message: 'got array, want boolean or object' }];
+  if (keyword === 'items' && draft === 2020 && isList(value))
+    return [{ path, message: 'got array, want boolean or object' }];
   if (wanted !== undefined && found !== wanted && !(wanted === 'integer' && Number.isInteger(value)))
     return [{ path, message: `got ${found}, want ${wanted}` }];
   if (typeof value === 'number' && keyword === 'multipleOf' && value <= 0)
     return [{ path, message: `exclusiveMinimum: got ${numberText(value)}, want 0` }];
   if (typeof value === 'number' && wanted === 'integer' && value < 0)
     return [{ path, message: `minimum: got ${numberText(value)}, want 0` }];
-  if (isList(value) && value.length === 0 && keyword.endsWith('Of') && wanted === 'array') return [{ path, message: TOO_SHORT }];
+  if (isList(value) && value.length === 0 && keyword.endsWith('Of') && wanted === 'array')
+    return [{ path, message: TOO_SHORT }];
   if (isList(value) && keyword === 'required' && value.some((name) => typeof name !== 'string'))
     return value.flatMap((name, at) =>
       typeof name === 'string' ? [] : [{ path: [...path, at], message: `got ${jsonTypeOf(name)}, want string` }],
@@ -107,10 +126,13 @@ function keywordErrors(keyword: string, value: GoValue, path: ValuePath, draft: 
     const isTooShort = value.length === 0 && (keyword === 'enum' || draft === 4);
     return (isTooShort ? [TOO_SHORT] : duplicateProblems(value)).map((message) => ({ path, message }));
   }
-  const patterns = keyword === 'pattern' ? [value as string] : keyword === 'patternProperties' ? [...(value as GoMap).keys()] : [];
+  const patterns =
+    keyword === 'pattern' ? [value as string] : keyword === 'patternProperties' ? [...(value as GoMap).keys()] : [];
   return patterns.flatMap((pattern) => {
     const regex = goRegex(pattern);
-    return typeof regex === 'string' ? [{ path, message: `${singleQuoted(pattern)} is not valid regex: ${regex}` }] : [];
+    return typeof regex === 'string'
+      ? [{ path, message: `${singleQuoted(pattern)} is not valid regex: ${regex}` }]
+      : [];
   });
 }
 
@@ -119,7 +141,10 @@ function typeErrors(value: GoValue, path: ValuePath): readonly SchemaError[] {
   const failed = (second: SchemaError): readonly SchemaError[] => [
     { path, message: "'anyOf' failed", causes: [{ path, message }, second] },
   ];
-  if (!isList(value)) return JSON_TYPES.includes(value as string) ? [] : failed({ path, message: `got ${jsonTypeOf(value)}, want array` });
+  if (!isList(value))
+    return JSON_TYPES.includes(value as string)
+      ? []
+      : failed({ path, message: `got ${jsonTypeOf(value)}, want array` });
   const wrong = value.findIndex((type) => !JSON_TYPES.includes(type as string));
   if (wrong >= 0) return failed({ path: [...path, wrong], message });
   const [problem] = value.length === 0 ? [TOO_SHORT] : duplicateProblems(value);
@@ -153,7 +178,8 @@ class References {
         if (target === undefined) remote.add(reference);
         else reached.add(targets.set(schema, target).get(schema) ?? null);
       }
-      for (const [[keyword], part] of subschemasOf(schema)) if (keyword !== 'definitions' && keyword !== '$defs') reached.add(part);
+      for (const [[keyword], part] of subschemasOf(schema))
+        if (keyword !== 'definitions' && keyword !== '$defs') reached.add(part);
     }
     return { targets, remote: [...remote] };
   }
@@ -183,7 +209,9 @@ class References {
     if (fragment !== '' && !fragment.startsWith('/')) target = this.#named.get(`${url}#${fragment}`);
     else
       for (const step of fragment.split('/').slice(1)) {
-        const key = step.replace(/%([0-7][\da-f])/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+        const key = step.replace(/%([0-7][\da-f])/gi, (_, hex: string) =>
+          String.fromCharCode(Number.parseInt(hex, 16)),
+        );
         target = isList(target)
           ? target[Number(key)]
           : isMap(target)
@@ -191,7 +219,9 @@ class References {
             : undefined;
       }
     if (target === undefined)
-      throw new BrokenSchema(`${fragment.startsWith('/') ? 'json-pointer' : 'anchor'} in "${url}#${fragment}" not found`);
+      throw new BrokenSchema(
+        `${fragment.startsWith('/') ? 'json-pointer' : 'anchor'} in "${url}#${fragment}" not found`,
+      );
     this.#index(target, url);
     return target;
   }
@@ -199,6 +229,8 @@ class References {
 
 function resolved(url: string, base: string): string {
   if (url === '' || /^[a-z][\w+.-]*:/i.test(url)) return url || base;
-  const start = url.startsWith('/') ? (/^[^/]*\/\/[^/]*/.exec(base)?.[0] ?? '') : base.slice(0, base.lastIndexOf('/') + 1);
+  const start = url.startsWith('/')
+    ? (/^[^/]*\/\/[^/]*/.exec(base)?.[0] ?? '')
+    : base.slice(0, base.lastIndexOf('/') + 1);
   return start + url.replace(/^\.\//, '');
 }

@@ -1,4 +1,5 @@
-// Checks a value against a JSON schema, with the errors of Helm 4 in its order. Helm's order of a map's keys is random; ours is sorted.
+// Checks a value against a JSON schema, with the errors of Helm 4 in its order. Helm's order of a map's keys is random;
+// ours is sorted.
 import { type GoList, type GoMap, type GoValue, isList, isMap, sortedKeys } from '../../../go-template/values.ts';
 import type { ValuePath } from '../set-flags.ts';
 import { duplicateProblems, firstProblem, matches, scalarProblems, sizeProblems } from './scalar-rules.ts';
@@ -25,7 +26,11 @@ export function validate(document: SchemaDocument, value: GoValue): readonly Sch
 }
 
 function ungrouped(error: SchemaError | undefined): readonly SchemaError[] {
-  return error === undefined ? [] : error.message === GROUP && error.isReferred !== true ? (error.causes ?? []) : [error];
+  return error === undefined
+    ? []
+    : error.message === GROUP && error.isReferred !== true
+      ? (error.causes ?? [])
+      : [error];
 }
 
 function renumbered(error: SchemaError, depth: number, index: number): SchemaError {
@@ -56,11 +61,18 @@ class Validator {
     this.#document = document;
   }
 
-  check(schema: GoValue | undefined, value: GoValue, path: ValuePath, outer: Visit | undefined): SchemaError | undefined {
+  check(
+    schema: GoValue | undefined,
+    value: GoValue,
+    path: ValuePath,
+    outer: Visit | undefined,
+  ): SchemaError | undefined {
     if (!isMap(schema)) return schema === false ? { path, message: 'false schema' } : undefined;
-    if (++this.#visits > MAX_VISITS) throw new BrokenSchema(`the simulation limits the check of a schema to ${MAX_VISITS} steps`);
+    if (++this.#visits > MAX_VISITS)
+      throw new BrokenSchema(`the simulation limits the check of a schema to ${MAX_VISITS} steps`);
     for (let earlier = outer; earlier !== undefined; earlier = earlier.outer)
-      if (earlier.schema === schema) return { path, message: `both /$ref and  resolve to "${SCHEMA_URL}#" causing reference cycle` };
+      if (earlier.schema === schema)
+        return { path, message: `both /$ref and  resolve to "${SCHEMA_URL}#" causing reference cycle` };
     const { draft, targets } = this.#document;
     const visit: Visit = { schema, path, errors: [], evaluated: new Set(), outer };
     // Before 2019, `$ref` hides the keywords beside it.
@@ -96,17 +108,20 @@ class Validator {
 
   #object(visit: Visit, map: GoMap): void {
     const { schema, path } = visit;
-    const missing = (names: GoValue | undefined): GoList => (isList(names) ? names.filter((name) => !map.has(name as string)) : []);
+    const missing = (names: GoValue | undefined): GoList =>
+      isList(names) ? names.filter((name) => !map.has(name as string)) : [];
     const dependencies = (keyword: string): void => {
       for (const [key, needs] of mapAt(schema, keyword)) {
         if (!map.has(key)) continue;
-        if (missing(needs).length > 0) this.#say(visit, [`properties ${listed(missing(needs))} required, if ${singleQuoted(key)} exists`]);
+        if (missing(needs).length > 0)
+          this.#say(visit, [`properties ${listed(missing(needs))} required, if ${singleQuoted(key)} exists`]);
         this.#add(visit, this.check(needs, map, path, visit));
       }
     };
     this.#say(visit, sizeProblems(schema, 'Properties', map.size));
     const absent = missing(schema.get('required'));
-    if (absent.length > 0) this.#say(visit, [`missing ${absent.length === 1 ? 'property' : 'properties'} ${listed(absent)}`]);
+    if (absent.length > 0)
+      this.#say(visit, [`missing ${absent.length === 1 ? 'property' : 'properties'} ${listed(absent)}`]);
     dependencies('dependencies');
     const keys = sortedKeys(map);
     const unknown: string[] = [];
@@ -115,14 +130,19 @@ class Validator {
       const own = named === undefined ? [] : [named];
       for (const [pattern, part] of mapAt(schema, 'patternProperties')) if (matches(pattern, key)) own.push(part);
       if (own.length === 0 && schema.get('additionalProperties') === false) unknown.push(key);
-      else for (const part of own.length > 0 ? own : [schema.get('additionalProperties')]) this.#part(visit, part, key, map.get(key));
+      else
+        for (const part of own.length > 0 ? own : [schema.get('additionalProperties')])
+          this.#part(visit, part, key, map.get(key));
     }
-    if (unknown.length > 0) this.#add(visit, { path, message: `additional properties ${listed(unknown)} not allowed`, keys: unknown });
+    if (unknown.length > 0)
+      this.#add(visit, { path, message: `additional properties ${listed(unknown)} not allowed`, keys: unknown });
     for (const key of schema.has('propertyNames') && this.#document.draft > 4 ? keys : []) {
       const causes = ungrouped(this.check(schema.get('propertyNames'), key, [], undefined));
-      if (causes.length > 0) this.#add(visit, { path: [], message: `invalid propertyName ${singleQuoted(key)}`, causes });
+      if (causes.length > 0)
+        this.#add(visit, { path: [], message: `invalid propertyName ${singleQuoted(key)}`, causes });
     }
-    if (this.#document.draft >= 2019) for (const keyword of ['dependentSchemas', 'dependentRequired']) dependencies(keyword);
+    if (this.#document.draft >= 2019)
+      for (const keyword of ['dependentSchemas', 'dependentRequired']) dependencies(keyword);
   }
 
   #array(visit: Visit, list: GoList): void {
@@ -140,25 +160,35 @@ class Validator {
       this.#part(visit, prefix[index] ?? others, index, item);
       // In its messages, Helm counts the items after the prefix from 0 again.
       if (prefix.length > 0 && index >= prefix.length)
-        visit.errors.push(...visit.errors.splice(known).map((error) => renumbered(error, path.length, index - prefix.length)));
+        visit.errors.push(
+          ...visit.errors.splice(known).map((error) => renumbered(error, path.length, index - prefix.length)),
+        );
     }
     if (surplus > 0) this.#say(visit, [`last ${surplus} additionalItem(s) not allowed`]);
     if (!schema.has('contains') || draft === 4) return;
     const results = list.map((item, index) => this.check(schema.get('contains'), item, [...path, index], undefined));
     const causes = results.filter((error) => error !== undefined);
     const count = list.length - causes.length;
-    const [min, max] = ['minContains', 'maxContains'].map((keyword) => (draft >= 2019 ? schema.get(keyword) : undefined));
+    const [min, max] = ['minContains', 'maxContains'].map((keyword) =>
+      draft >= 2019 ? schema.get(keyword) : undefined,
+    );
     for (const [index, error] of results.entries()) if (error === undefined) visit.evaluated.add(index);
-    if (typeof min !== 'number' && count === 0) this.#add(visit, { path, message: 'no items match contains schema', causes });
+    if (typeof min !== 'number' && count === 0)
+      this.#add(visit, { path, message: 'no items match contains schema', causes });
     if (typeof min === 'number' && count < min)
-      this.#add(visit, { path, message: `min ${min} items required to match contains schema, but matched ${count} items`, causes });
+      this.#add(visit, {
+        path,
+        message: `min ${min} items required to match contains schema, but matched ${count} items`,
+        causes,
+      });
     if (typeof max === 'number' && count > max)
       this.#say(visit, [`max ${max} items required to match contains schema, but matched ${count} items`]);
   }
 
   #combinations(visit: Visit, value: GoValue): void {
     const { schema, path } = visit;
-    if (schema.has('not') && this.check(schema.get('not'), value, path, visit) === undefined) this.#say(visit, ["'not' failed"]);
+    if (schema.has('not') && this.check(schema.get('not'), value, path, visit) === undefined)
+      this.#say(visit, ["'not' failed"]);
     for (const keyword of ['allOf', 'anyOf', 'oneOf']) {
       const parts = schema.get(keyword);
       if (!isList(parts)) continue;
@@ -166,7 +196,11 @@ class Validator {
       const causes = results.filter((error) => error !== undefined);
       const matched = [...results.keys()].filter((index) => results[index] === undefined);
       if (keyword === 'allOf' ? causes.length > 0 : matched.length === 0)
-        this.#add(visit, { path, message: `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`, causes });
+        this.#add(visit, {
+          path,
+          message: `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`,
+          causes,
+        });
       else if (keyword === 'oneOf' && matched.length > 1)
         this.#say(visit, [`'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched`]);
     }

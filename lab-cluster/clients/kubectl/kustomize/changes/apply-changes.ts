@@ -43,9 +43,12 @@ export function applyChanges(folder: Folder, file: Kustomization, resources: Res
   }
   run(spotOf(file, 'commonLabels'), () => addPairs(resources, file.commonLabels, fields.commonLabels));
   run(spotOf(file, 'commonAnnotations'), () => addPairs(resources, file.commonAnnotations, fields.commonAnnotations));
-  for (const [entry, spot] of placed(file.patchesJson6902)) run(spot, () => applyOldJsonPatch(folder, resources, entry), entry.target);
+  for (const [entry, spot] of placed(file.patchesJson6902))
+    run(spot, () => applyOldJsonPatch(folder, resources, entry), entry.target);
   for (const [entry, spot] of placed(file.replicas))
     run(spot, () => setReplicas(resources, entry, fields.replicas), { name: entry.name ?? '' });
-  run(spotOf(file, 'images'), () => changeImages(resources, [...(file.images ?? []), ...(file.imageTags ?? [])], fields.images));
+  run(spotOf(file, 'images'), () =>
+    changeImages(resources, [...(file.images ?? []), ...(file.imageTags ?? [])], fields.images),
+  );
   for (const [entry, spot] of placed(file.replacements)) run(spot, () => applyReplacements(folder, resources, entry));
 }

@@ -3,7 +3,17 @@ import type { Labels } from '../../../../api/shared/selectors/selector.ts';
 import { fail } from '../failure.ts';
 import { spotOf } from '../reading/decode.ts';
 import type { FieldSpec, Replica } from '../reading/kustomization-types.ts';
-import { allIdsOf, firstIdOf, hasType, idOf, idText, isClusterWide, rememberId, type Resources, typeText } from '../resources.ts';
+import {
+  allIdsOf,
+  firstIdOf,
+  hasType,
+  idOf,
+  idText,
+  isClusterWide,
+  rememberId,
+  type Resources,
+  typeText,
+} from '../resources.ts';
 import { isNull, itemsAt, type Node, nodeAt, scalar, type Spot, textAt } from '../tree/nodes.ts';
 import { setText, visitFields, wrongForm } from './field-specs.ts';
 
@@ -25,11 +35,15 @@ export function setNamespace(resources: Resources, change: NamespaceChange): voi
   const { namespace, spot, unsetOnly, setRoleBindingSubjects: mode } = change;
   const isMoved =
     SUBJECT_TESTS.get(mode || 'defaultOnly') ??
-    fail(`invalid value "${mode}" for setRoleBindingSubjects: must be one of "defaultOnly", "none" or "allServiceAccounts"`);
+    fail(
+      `invalid value "${mode}" for setRoleBindingSubjects: must be one of "defaultOnly", "none" or "allServiceAccounts"`,
+    );
   if (namespace === '') return;
-  const set = (field: Node): void => (unsetOnly === true && textAt(field) !== '' ? undefined : setText(field, namespace, spot));
+  const set = (field: Node): void =>
+    unsetOnly === true && textAt(field) !== '' ? undefined : setText(field, namespace, spot);
   const further = change.fieldSpecs.filter(
-    ({ path, kind = '' }) => path !== 'metadata/namespace' && !(path === 'subjects/namespace' && kind.endsWith('RoleBinding')),
+    ({ path, kind = '' }) =>
+      path !== 'metadata/namespace' && !(path === 'subjects/namespace' && kind.endsWith('RoleBinding')),
   );
   const own = [{ path: 'metadata/namespace', create: true }];
   for (const resource of resources.all) {
@@ -40,10 +54,14 @@ export function setNamespace(resources: Resources, change: NamespaceChange): voi
     if (id.kind === 'RoleBinding' || id.kind === 'ClusterRoleBinding')
       for (const subject of itemsAt(resource.node, 'subjects').filter(isMoved))
         if (subject.form === 'map')
-          set(nodeAt(subject, 'namespace') ?? (subject.fields.set('namespace', scalar('', spot)).get('namespace') as Node));
+          set(
+            nodeAt(subject, 'namespace') ??
+              (subject.fields.set('namespace', scalar('', spot)).get('namespace') as Node),
+          );
     visitFields(resource, isClusterWide(id) ? specs : [...own, ...specs], set, { form: 'scalar', spot });
     resources.update(resource);
-    if (resources.isRepeated(resource)) fail(`namespace transformation produces ID conflict: ${idText(idOf(resource))} exists twice`);
+    if (resources.isRepeated(resource))
+      fail(`namespace transformation produces ID conflict: ${idText(idOf(resource))} exists twice`);
   }
 }
 
@@ -61,7 +79,8 @@ export function addAffix(
   specs: readonly FieldSpec[],
 ): void {
   if (affix === '') return;
-  const add = (field: Node): void => setText(field, side === 'prefixes' ? affix + textAt(field) : textAt(field) + affix, spot);
+  const add = (field: Node): void =>
+    setText(field, side === 'prefixes' ? affix + textAt(field) : textAt(field) + affix, spot);
   for (const resource of resources.all) {
     const id = firstIdOf(resource);
     if (KEEP_THEIR_NAMES.some((type) => hasType(id, type))) continue;

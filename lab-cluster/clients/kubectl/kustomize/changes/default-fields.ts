@@ -1,5 +1,5 @@
-// The fields that kustomize changes unless a configuration adds more. The gaps are kustomize's own: it does not follow the
-// ServiceAccount of a ReplicaSet, for example. Models api/internal/konfig/builtinpluginconsts of kustomize.
+// The fields that kustomize changes unless a configuration adds more. The gaps are kustomize's own: it does not follow
+// the ServiceAccount of a ReplicaSet, for example. Models api/internal/konfig/builtinpluginconsts of kustomize.
 import type { FieldSpec } from '../reading/kustomization-types.ts';
 import type { Type } from '../resources.ts';
 
@@ -47,7 +47,10 @@ const POD_SPECS: Readonly<Record<string, string>> = {
 };
 
 function inPods(kinds: string, paths: string): readonly FieldSpec[] {
-  return fields(kinds, paths).map((field) => ({ ...field, path: `${POD_SPECS[field.kind ?? ''] ?? 'spec/template/spec'}/${field.path}` }));
+  return fields(kinds, paths).map((field) => ({
+    ...field,
+    path: `${POD_SPECS[field.kind ?? ''] ?? 'spec/template/spec'}/${field.path}`,
+  }));
 }
 
 function inContainers(paths: string): string {
@@ -65,7 +68,10 @@ function inTemplates(field: 'labels' | 'annotations'): readonly FieldSpec[] {
   const statefulSet = field === 'labels' ? 'apps:StatefulSet' : 'StatefulSet';
   return [
     ...created('', `metadata/${field}`),
-    ...created(`v1:ReplicationController Deployment ReplicaSet DaemonSet ${statefulSet} batch:Job`, `spec/template/metadata/${field}`),
+    ...created(
+      `v1:ReplicationController Deployment ReplicaSet DaemonSet ${statefulSet} batch:Job`,
+      `spec/template/metadata/${field}`,
+    ),
     ...created('batch:CronJob', `spec/jobTemplate/metadata/${field} spec/jobTemplate/spec/template/metadata/${field}`),
     ...(field === 'labels' ? created(statefulSet, 'spec/volumeClaimTemplates[]/metadata/labels') : []),
   ];
@@ -98,7 +104,10 @@ const NAME_REFERENCES: readonly NameReference[] = [
       ...fields('Ingress', `spec/tls/secretName ${INGRESS_ANNOTATION}auth-secret ${INGRESS_ANNOTATION}auth-tls-secret`),
       ...fields('Ingress', String.raw`metadata/annotations/ingress.kubernetes.io\/auth-secret`),
       ...fields('ServiceAccount', 'imagePullSecrets/name'),
-      ...fields('StorageClass', 'parameters/secretName parameters/adminSecretName parameters/userSecretName parameters/secretRef'),
+      ...fields(
+        'StorageClass',
+        'parameters/secretName parameters/adminSecretName parameters/userSecretName parameters/secretRef',
+      ),
       ...fields('Role ClusterRole', 'rules/resourceNames'),
       ...inPods('serving.knative.dev:Service', 'containers/env/valueFrom/secretKeyRef/name'),
       ...fields('PersistentVolume', 'spec/azureFile/secretName'),
@@ -112,21 +121,38 @@ const NAME_REFERENCES: readonly NameReference[] = [
       ...fields('Ingress', 'spec/rules/http/paths/backend/service/name spec/defaultBackend/service/name'),
       ...fields('Ingress', 'spec/rules/http/paths/backend/serviceName spec/backend/serviceName'),
       ...fields('apiregistration.k8s.io:APIService', 'spec/service/name'),
-      ...fields(`${ADMISSION}:ValidatingWebhookConfiguration ${ADMISSION}:MutatingWebhookConfiguration`, 'webhooks/clientConfig/service'),
+      ...fields(
+        `${ADMISSION}:ValidatingWebhookConfiguration ${ADMISSION}:MutatingWebhookConfiguration`,
+        'webhooks/clientConfig/service',
+      ),
     ],
   },
   { kind: 'Role', group: RBAC, fieldSpecs: fields(`${RBAC}:RoleBinding`, 'roleRef/name') },
-  { kind: 'ClusterRole', group: RBAC, fieldSpecs: fields(`${RBAC}:RoleBinding ${RBAC}:ClusterRoleBinding`, 'roleRef/name') },
+  {
+    kind: 'ClusterRole',
+    group: RBAC,
+    fieldSpecs: fields(`${RBAC}:RoleBinding ${RBAC}:ClusterRoleBinding`, 'roleRef/name'),
+  },
   {
     kind: 'ServiceAccount',
     version: 'v1',
-    fieldSpecs: [...fields(`${RBAC}:RoleBinding ${RBAC}:ClusterRoleBinding`, 'subjects'), ...inPods(RUNNERS, 'serviceAccountName')],
+    fieldSpecs: [
+      ...fields(`${RBAC}:RoleBinding ${RBAC}:ClusterRoleBinding`, 'subjects'),
+      ...inPods(RUNNERS, 'serviceAccountName'),
+    ],
   },
-  { kind: 'PersistentVolumeClaim', version: 'v1', fieldSpecs: inPods(RUNNERS, 'volumes/persistentVolumeClaim/claimName') },
+  {
+    kind: 'PersistentVolumeClaim',
+    version: 'v1',
+    fieldSpecs: inPods(RUNNERS, 'volumes/persistentVolumeClaim/claimName'),
+  },
   {
     kind: 'PersistentVolume',
     version: 'v1',
-    fieldSpecs: [...fields('PersistentVolumeClaim', 'spec/volumeName'), ...fields('ClusterRole', 'rules/resourceNames')],
+    fieldSpecs: [
+      ...fields('PersistentVolumeClaim', 'spec/volumeName'),
+      ...fields('ClusterRole', 'rules/resourceNames'),
+    ],
   },
   {
     kind: 'StorageClass',
@@ -137,7 +163,12 @@ const NAME_REFERENCES: readonly NameReference[] = [
       ...fields('StatefulSet', 'spec/volumeClaimTemplates/spec/storageClassName'),
     ],
   },
-  { kind: 'PriorityClass', group: 'scheduling.k8s.io', version: 'v1', fieldSpecs: inPods(RUNNERS, 'priorityClassName') },
+  {
+    kind: 'PriorityClass',
+    group: 'scheduling.k8s.io',
+    version: 'v1',
+    fieldSpecs: inPods(RUNNERS, 'priorityClassName'),
+  },
   {
     kind: 'ValidatingAdmissionPolicy',
     group: ADMISSION,
@@ -151,23 +182,35 @@ export const DEFAULT_FIELDS: Fields = {
   namespace: [
     ...created('Namespace', 'metadata/name'),
     ...created('apiregistration.k8s.io:APIService', 'spec/service/namespace'),
-    ...fields('apiextensions.k8s.io:CustomResourceDefinition', 'spec/conversion/webhook/clientConfig/service/namespace'),
+    ...fields(
+      'apiextensions.k8s.io:CustomResourceDefinition',
+      'spec/conversion/webhook/clientConfig/service/namespace',
+    ),
   ],
   commonLabels: [
     ...created('v1:Service v1:ReplicationController', 'spec/selector'),
     ...created('Deployment ReplicaSet DaemonSet apps:StatefulSet', 'spec/selector/matchLabels'),
-    ...inPods('apps:Deployment apps:StatefulSet', `${AFFINITIES.join(' ')} topologySpreadConstraints/labelSelector/matchLabels`),
+    ...inPods(
+      'apps:Deployment apps:StatefulSet',
+      `${AFFINITIES.join(' ')} topologySpreadConstraints/labelSelector/matchLabels`,
+    ),
     ...fields('batch:Job policy:PodDisruptionBudget', 'spec/selector/matchLabels'),
     ...fields('batch:CronJob', 'spec/jobTemplate/spec/selector/matchLabels'),
     ...fields('networking.k8s.io:NetworkPolicy', 'spec/podSelector/matchLabels'),
-    ...fields('networking.k8s.io:NetworkPolicy', 'spec/ingress/from/podSelector/matchLabels spec/egress/to/podSelector/matchLabels'),
+    ...fields(
+      'networking.k8s.io:NetworkPolicy',
+      'spec/ingress/from/podSelector/matchLabels spec/egress/to/podSelector/matchLabels',
+    ),
     ...inTemplates('labels'),
   ],
   labels: [],
   templateLabels: inTemplates('labels'),
   commonAnnotations: inTemplates('annotations'),
   varReference: [
-    ...inPods('Pod Deployment ReplicaSet DaemonSet StatefulSet Job CronJob', inContainers('args command env/value volumeMounts/mountPath')),
+    ...inPods(
+      'Pod Deployment ReplicaSet DaemonSet StatefulSet Job CronJob',
+      inContainers('args command env/value volumeMounts/mountPath'),
+    ),
     ...inPods('Pod Deployment ReplicaSet DaemonSet Job', 'volumes/nfs/server'),
     ...fields('CronJob', 'spec/jobTemplate/spec/template/volumes/nfs/server'),
     ...fields('Deployment', 'spec/template/metadata/annotations'),

@@ -1,4 +1,5 @@
-// The paths of replacements, such as `spec.containers.[name=web].env.0.value`: finds their fields, and creates missing ones.
+// The paths of replacements, such as `spec.containers.[name=web].env.0.value`: finds their fields, and creates missing
+// ones.
 import { fail } from '../failure.ts';
 import { isNull, mapping, type Node, nodeAt, scalar, type Spot, textAt } from '../tree/nodes.ts';
 import { stepsOf, wrongForm } from './field-specs.ts';
@@ -37,7 +38,8 @@ export function sourceField(node: Node | undefined, [step, ...rest]: readonly st
   if (step === undefined || node === undefined || isNull(node)) return node;
   if (step === '*') fail('wildcard is not supported in PathGetter');
   if (isIndex(step) || step === '-') return sourceField(itemsOf(node).at(step === '-' ? -1 : Number(step)), rest);
-  if (!isCondition(step)) return sourceField(node.form === 'map' ? node.fields.get(step) : wrongForm('map', node), rest);
+  if (!isCondition(step))
+    return sourceField(node.form === 'map' ? node.fields.get(step) : wrongForm('map', node), rest);
   const [key, value] = conditionOf(step);
   return sourceField(
     itemsOf(node).find((item) => (key === '' ? textAt(item) : textAt(item, key)) === value),
@@ -55,7 +57,10 @@ export interface TargetSearch {
   enter?: ((text: Node, steps: readonly string[]) => number) | undefined;
 }
 
-/** Changes all fields of a target, and returns their number. A condition is a regular expression that may match a part of the value. */
+/**
+ * Changes all fields of a target, and returns their number. A condition is a regular expression that may match a part
+ * of the value.
+ */
 export function changeFields(node: Node, steps: readonly string[], search: TargetSearch): number {
   const [step = '', ...rest] = steps;
   const { create, spot } = search;
@@ -77,7 +82,10 @@ export function changeFields(node: Node, steps: readonly string[], search: Targe
   }
   const items = itemsOf(node);
   const visitAll = (isMeant: (item: Node, index: number) => boolean): number =>
-    items.reduce((count, item, index) => count + (isMeant(item, index) ? visit(item, (changed) => (items[index] = changed)) : 0), 0);
+    items.reduce(
+      (count, item, index) => count + (isMeant(item, index) ? visit(item, (changed) => (items[index] = changed)) : 0),
+      0,
+    );
   if (step === '*') return visitAll(() => true);
   if (isIndex(step)) {
     if (create !== undefined && items.length === Number(step)) items.push(empty());

@@ -12,13 +12,20 @@ export interface Creation {
 
 /** A backslash before the separator makes it a part of the key. */
 export function stepsOf(path: string, separator: '/' | '.'): readonly string[] {
-  const steps = path.split(separator === '/' ? /(?<!\\)\// : /(?<!\\)\./).map((step) => step.replaceAll(`\\${separator}`, separator));
+  const steps = path
+    .split(separator === '/' ? /(?<!\\)\// : /(?<!\\)\./)
+    .map((step) => step.replaceAll(`\\${separator}`, separator));
   return steps.length > 1 && steps[0] === '' ? steps.slice(1) : steps;
 }
 
 const knownSteps = new WeakMap<FieldSpec, readonly string[]>();
 
-export function visitFields(resource: Resource, specs: readonly FieldSpec[], visit: (field: Node) => void, creation?: Creation): void {
+export function visitFields(
+  resource: Resource,
+  specs: readonly FieldSpec[],
+  visit: (field: Node) => void,
+  creation?: Creation,
+): void {
   const id = idOf(resource);
   for (const spec of specs) {
     if (!hasType(id, spec)) continue;
@@ -30,7 +37,11 @@ export function visitFields(resource: Resource, specs: readonly FieldSpec[], vis
       else if (node.form === 'list') for (const item of node.items) walk(item, depth);
       else if (node.form === 'map') {
         const form = depth + 1 < steps.length ? 'map' : creation?.form;
-        const field = fieldOf(node, step, spec.create === true && creation && form ? { form, spot: creation.spot } : undefined);
+        const field = fieldOf(
+          node,
+          step,
+          spec.create === true && creation && form ? { form, spot: creation.spot } : undefined,
+        );
         if (field !== undefined) walk(field, depth + 1);
       } else if (!isNull(node)) fail('expected sequence or mapping node', node.spot);
     };

@@ -68,6 +68,7 @@ export function partsOf(image: string): { readonly name: string; readonly tag: s
 
 function changed(image: string, { newName, newTag = '', digest = '', tagSuffix = '' }: ImageChange): string {
   const old = partsOf(image);
-  const version = newTag || digest ? { tag: newTag, digest } : tagSuffix ? { tag: old.tag + tagSuffix, digest: '' } : old;
+  const version =
+    newTag || digest ? { tag: newTag, digest } : tagSuffix ? { tag: old.tag + tagSuffix, digest: '' } : old;
   return `${newName || old.name}${version.tag && `:${version.tag}`}${version.digest && `@${version.digest}`}`;
 }

@@ -1,8 +1,19 @@
-// Applies a JSON patch (RFC 6902) to nodes, with the errors of kustomize's library. The added values keep their spots in the patch.
+// Applies a JSON patch (RFC 6902) to nodes, with the errors of kustomize's library. The added values keep their spots
+// in the patch.
 import { isEqual } from '../../values.ts';
 import type { Context } from '../context.ts';
 import { during, fail } from '../failure.ts';
-import { copyOf, type Mapping, type Node, nodeAt, scalar, type Sequence, sizeOf, textAt, valueOf } from '../tree/nodes.ts';
+import {
+  copyOf,
+  type Mapping,
+  type Node,
+  nodeAt,
+  scalar,
+  type Sequence,
+  sizeOf,
+  textAt,
+  valueOf,
+} from '../tree/nodes.ts';
 
 interface Slot {
   readonly parent: Mapping | Sequence;
@@ -10,12 +21,14 @@ interface Slot {
 }
 
 export function applyOperations(ctx: Context, object: Mapping, operations: readonly Node[]): void {
-  for (const operation of operations) during((nodeAt(operation, 'path') ?? operation).spot, () => apply(ctx, object, operation));
+  for (const operation of operations)
+    during((nodeAt(operation, 'path') ?? operation).spot, () => apply(ctx, object, operation));
 }
 
 function apply(ctx: Context, object: Mapping, operation: Node): void {
   const op = nodeAt(operation, 'op') === undefined ? 'unknown' : textAt(operation, 'op');
-  if (!['add', 'remove', 'replace', 'move', 'copy', 'test'].includes(op)) fail(`Unexpected kind: ${op}`, nodeAt(operation, 'op')?.spot);
+  if (!['add', 'remove', 'replace', 'move', 'copy', 'test'].includes(op))
+    fail(`Unexpected kind: ${op}`, nodeAt(operation, 'op')?.spot);
   const locate = (field: 'path' | 'from'): Slot => {
     if (nodeAt(operation, field) === undefined)
       fail(`${op} operation failed to decode ${field}: operation missing ${field} field: missing value`);
@@ -36,7 +49,8 @@ function apply(ctx: Context, object: Mapping, operation: Node): void {
   else if (op === 'move' || op === 'copy') {
     const from = locate('from');
     const moved =
-      read(from) ?? fail(`${op} operation does not apply: doc is missing from path: ${textAt(operation, 'from')}: missing value`);
+      read(from) ??
+      fail(`${op} operation does not apply: doc is missing from path: ${textAt(operation, 'from')}: missing value`);
     ctx.countCopy(sizeOf(moved));
     if (op === 'move') remove(from);
     const slot = locate('path');
@@ -69,7 +83,8 @@ function read({ parent, key }: Slot): Node | undefined {
 
 /** A negative index counts from the end. */
 function indexIn(length: number, key: string): number {
-  if (!/^-?\d+$/.test(key)) fail(`value was not a proper array index: '${key}': strconv.Atoi: parsing "${key}": invalid syntax`);
+  if (!/^-?\d+$/.test(key))
+    fail(`value was not a proper array index: '${key}': strconv.Atoi: parsing "${key}": invalid syntax`);
   const index = Number(key);
   if (index >= length || index < -length) fail(`Unable to access invalid index: ${index}: invalid index referenced`);
   return index < 0 ? index + length : index;
@@ -89,6 +104,7 @@ function remove({ parent, key }: Slot): void {
 function replace(slot: Slot, value: Node, path: string): void {
   const { parent, key } = slot;
   if (parent.form === 'map') parent.fields.set(key, value);
-  else if (read(slot) === undefined) fail(`replace operation does not apply: doc is missing key: ${path}: missing value`);
+  else if (read(slot) === undefined)
+    fail(`replace operation does not apply: doc is missing key: ${path}: missing value`);
   else parent.items[indexIn(parent.items.length, key)] = value;
 }

@@ -12,14 +12,20 @@ export interface MergeSchema {
 
 export type MergeSchemas = (id: Id) => MergeSchema | undefined;
 
-/** kustomize has the schemas of Kubernetes 1.21. So it replaces the lists of an `autoscaling/v2` HorizontalPodAutoscaler, for example. */
-const KNOWN_GROUPS = /^(?:|apps|batch|autoscaling|policy|extensions|(?:coordination|discovery|events|rbac\.authorization)\.k8s\.io)$/;
+/**
+ * kustomize has the schemas of Kubernetes 1.21. So it replaces the lists of an `autoscaling/v2`
+ * HorizontalPodAutoscaler, for example.
+ */
+const KNOWN_GROUPS =
+  /^(?:|apps|batch|autoscaling|policy|extensions|(?:coordination|discovery|events|rbac\.authorization)\.k8s\.io)$/;
 const NEWER_FIELDS = new Set(['resourceClaims', 'schedulingGates']);
 
 export const builtInSchemas: MergeSchemas = (id) => {
   const { group, version, kind } = id;
   const isKnown =
-    KNOWN_GROUPS.test(group) || isClusterWide(id) || /^networking\.k8s\.io (?:Ingress|NetworkPolicy)$/.test(`${group} ${kind}`);
+    KNOWN_GROUPS.test(group) ||
+    isClusterWide(id) ||
+    /^networking\.k8s\.io (?:Ingress|NetworkPolicy)$/.test(`${group} ${kind}`);
   if (!isKnown || (version !== 'v1' && version !== 'v1beta1')) return undefined;
   const struct = structOfKind({ apiVersion: group === '' ? version : `${group}/v1`, kind });
   return struct && ofValue({ form: 'struct', struct, goType: '' }, undefined);
@@ -28,7 +34,8 @@ export const builtInSchemas: MergeSchemas = (id) => {
 function ofValue(value: ValueSchema, keys: MergeSchema['keys']): MergeSchema {
   const inner = (key = ''): MergeSchema | undefined => {
     if (value.form !== 'struct') return value.form === 'scalar' ? undefined : ofValue(value.item, undefined);
-    const field = Object.hasOwn(value.struct.fields, key) && !NEWER_FIELDS.has(key) ? value.struct.fields[key] : undefined;
+    const field =
+      Object.hasOwn(value.struct.fields, key) && !NEWER_FIELDS.has(key) ? value.struct.fields[key] : undefined;
     if (field === undefined) return undefined;
     const { merge, keys: listed = '' } = field.go.marks;
     return ofValue(field.value, listed.includes(',') && merge ? listed.split(',') : merge?.split(',').filter(Boolean));
@@ -45,13 +52,20 @@ export function schemasIn(document: Node | undefined): MergeSchemas {
     const keys = listed.length > 0 ? listed : [textAt(node, 'x-kubernetes-patch-merge-key')].filter(Boolean);
     return {
       inner: (key) =>
-        ofNode(key === undefined ? nodeAt(own, 'items') : (nodeAt(own, 'properties', key) ?? nodeAt(own, 'additionalProperties'))),
+        ofNode(
+          key === undefined
+            ? nodeAt(own, 'items')
+            : (nodeAt(own, 'properties', key) ?? nodeAt(own, 'additionalProperties')),
+        ),
       keys: textAt(node, 'x-kubernetes-patch-strategy').includes('merge') ? keys : undefined,
     };
   };
   const byType = new Map<string, Node>();
   for (const [, definition] of entriesAt(document, 'definitions'))
     for (const type of itemsAt(definition, 'x-kubernetes-group-version-kind'))
-      byType.set(typeText(typeOf(`${textAt(type, 'group')}/${textAt(type, 'version')}`, textAt(type, 'kind'))), definition);
+      byType.set(
+        typeText(typeOf(`${textAt(type, 'group')}/${textAt(type, 'version')}`, textAt(type, 'kind'))),
+        definition,
+      );
   return (id) => ofNode(byType.get(typeText(id)));
 }

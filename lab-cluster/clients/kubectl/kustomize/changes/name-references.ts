@@ -1,8 +1,18 @@
-// Follows renamed and moved objects in the fields that refer to them, such as a pod's ConfigMaps or the subjects of a binding.
-// A reference keeps the spot where it was written, because that is where the user repairs it.
+// Follows renamed and moved objects in the fields that refer to them, such as a pod's ConfigMaps or the subjects of a
+// binding. A reference keeps the spot where it was written, because that is where the user repairs it.
 import { during, fail } from '../failure.ts';
 import type { FieldSpec } from '../reading/kustomization-types.ts';
-import { firstIdOf, hasType, type Id, idOf, idText, NO_NAMESPACE, type Resource, scopeOf, type Type } from '../resources.ts';
+import {
+  firstIdOf,
+  hasType,
+  type Id,
+  idOf,
+  idText,
+  NO_NAMESPACE,
+  type Resource,
+  scopeOf,
+  type Type,
+} from '../resources.ts';
 import { isNull, itemsAt, type Node, nodeAt, scalar, textAt } from '../tree/nodes.ts';
 import type { NameReference } from './default-fields.ts';
 import { visitFields } from './field-specs.ts';
@@ -23,7 +33,9 @@ export function followNames(all: readonly Resource[], references: readonly NameR
     }
   if (renamed.isEmpty) return;
   const byKind = new Map<string, (readonly [NameReference, FieldSpec])[]>();
-  const pairs = references.flatMap((reference) => (reference.fieldSpecs ?? []).map((spec) => [reference, spec] as const));
+  const pairs = references.flatMap((reference) =>
+    (reference.fieldSpecs ?? []).map((spec) => [reference, spec] as const),
+  );
   for (const referrer of all) {
     const id = firstIdOf(referrer);
     const own = byKind.get(id.kind) ?? pairs.filter(([, { kind }]) => !kind || kind === id.kind);
@@ -41,7 +53,11 @@ export function followNames(all: readonly Resource[], references: readonly NameR
       };
       const reword = (message: string): string =>
         `updating name reference in '${spec.path}' field of '${idText(idOf(referrer))}': ${message}`;
-      during(undefined, () => visitFields(referrer, [id.kind === idOf(referrer).kind ? spec : { path: spec.path ?? '' }], visit), reword);
+      during(
+        undefined,
+        () => visitFields(referrer, [id.kind === idOf(referrer).kind ? spec : { path: spec.path ?? '' }], visit),
+        reword,
+      );
     }
   }
 }
@@ -89,21 +105,27 @@ class Renamed {
   /** Of several objects that had the name, the reference means those that were renamed like the referrer. */
   find(name: string, namespace: string | undefined, { referrer, types }: Search): readonly Resource[] {
     const scope = scopeOf(idOf(referrer));
-    const scopes = scope === NO_NAMESPACE ? undefined : [...new Set([scope, NO_NAMESPACE, ...namespacesOfAccounts(referrer)])];
+    const scopes =
+      scope === NO_NAMESPACE ? undefined : [...new Set([scope, NO_NAMESPACE, ...namespacesOfAccounts(referrer)])];
     let found = scopes?.flatMap((one) => this.#lists.get(`${one}/${name}`) ?? []) ?? this.#lists.get(name) ?? [];
     if (namespace !== undefined) {
       // A namespace means the one in which the object was written, unless no visible object was written there.
-      const isWritten = scopes?.some((one) => this.#moves.has(`${one} ${namespace}`)) ?? this.#firstScopes.has(namespace);
+      const isWritten =
+        scopes?.some((one) => this.#moves.has(`${one} ${namespace}`)) ?? this.#firstScopes.has(namespace);
       found = found.filter((one) => scopeOf(isWritten ? firstIdOf(one) : idOf(one)) === namespace);
     }
     const isVisible = (id: Id): boolean =>
       scopes === undefined || id.kind === 'ServiceAccount' || [scope, NO_NAMESPACE].includes(scopeOf(id));
-    found = found.filter((one) => types.every((type) => one.earlier.some((id) => hasType(id, type))) && isVisible(idOf(one)));
+    found = found.filter(
+      (one) => types.every((type) => one.earlier.some((id) => hasType(id, type))) && isVisible(idOf(one)),
+    );
     for (const allowsNone of [true, false]) {
       const isAlike = (left: readonly string[], right: readonly string[]): boolean =>
         left.length === 0 || right.length === 0 ? allowsNone || left.length === right.length : endAlike(left, right);
       if (found.length > 1)
-        found = found.filter((one) => isAlike(one.prefixes, referrer.prefixes) && isAlike(one.suffixes, referrer.suffixes));
+        found = found.filter(
+          (one) => isAlike(one.prefixes, referrer.prefixes) && isAlike(one.suffixes, referrer.suffixes),
+        );
     }
     return found;
   }
@@ -116,5 +138,7 @@ function endAlike(left: readonly string[], right: readonly string[]): boolean {
 
 function namespacesOfAccounts({ node }: Resource): readonly string[] {
   const subjects = textAt(node, 'kind') === 'RoleBinding' ? itemsAt(node, 'subjects') : [];
-  return subjects.filter((subject) => textAt(subject, 'kind') === 'ServiceAccount').map((subject) => textAt(subject, 'namespace'));
+  return subjects
+    .filter((subject) => textAt(subject, 'kind') === 'ServiceAccount')
+    .map((subject) => textAt(subject, 'namespace'));
 }

@@ -1,4 +1,5 @@
-// The three fields of patches: reads each patch, finds its objects, and applies it as a strategic merge patch or a JSON patch.
+// The three fields of patches: reads each patch, finds its objects, and applies it as a strategic merge patch or a JSON
+// patch.
 import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
 import type { Context } from '../context.ts';
 import { attempt, BuildFailure, during, fail } from '../failure.ts';
@@ -7,7 +8,17 @@ import { type Folder, inlineSource, readFile } from '../reading/folder.ts';
 import type { Patch } from '../reading/kustomization-types.ts';
 import { objectsIn } from '../reading/objects.ts';
 import { idOf, idText, rememberId, type Resource, type Resources } from '../resources.ts';
-import { copyOf, isNull, type Mapping, mapIn, type Node, nodeAt, sizeOf, type Source, type Spot } from '../tree/nodes.ts';
+import {
+  copyOf,
+  isNull,
+  type Mapping,
+  mapIn,
+  type Node,
+  nodeAt,
+  sizeOf,
+  type Source,
+  type Spot,
+} from '../tree/nodes.ts';
 import { parseDocuments, requireValidEncoding } from '../tree/parse.ts';
 import { applyOperations } from './json-patch.ts';
 import { builtInSchemas } from './merge-schema.ts';
@@ -43,11 +54,16 @@ export function applyPatch(folder: Folder, resources: Resources, entry: Patch): 
     return;
   }
   if (target !== undefined && merges.length > 1)
-    fail(`Multiple Strategic-Merge Patches in one \`patches\` entry is not allowed to set \`patches.target\` field: ${name}`);
+    fail(
+      `Multiple Strategic-Merge Patches in one \`patches\` entry is not allowed to set \`patches.target\` field: ${name}`,
+    );
   for (const one of merges) {
-    const reword = (message: string): string => `no resource matches strategic merge patch "${idText(idOf({ node: one }))}": ${message}`;
+    const reword = (message: string): string =>
+      `no resource matches strategic merge patch "${idText(idOf({ node: one }))}": ${message}`;
     const targets =
-      target === undefined ? during(undefined, () => namedBy(folder.ctx, resources, one), reword) : targetsOf(resources, target);
+      target === undefined
+        ? during(undefined, () => namedBy(folder.ctx, resources, one), reword)
+        : targetsOf(resources, target);
     for (const resource of targets) applyMerge(folder.ctx, resources, resource, one, entry.options);
   }
 }
@@ -76,7 +92,8 @@ export function applyOldJsonPatch(folder: Folder, resources: Resources, entry: P
   const { target = {}, path, patch } = entry;
   const operations = configuring('PatchJson6902Transformer', patch ? undefined : { path, target }, () => {
     if (!target.name) fail('must specify the target name');
-    if (!path === !patch) fail(path ? 'must specify a file path or jsonOp, not both' : 'empty file path and empty jsonOp');
+    if (!path === !patch)
+      fail(path ? 'must specify a file path or jsonOp, not both' : 'empty file path and empty jsonOp');
     const found = operationsIn(sourceOf(folder, entry)) ?? fail('decoding the patch: it is no list of operations');
     return found.length > 0 ? found : fail(`patch appears to be empty; file=${path ?? ''}`);
   });
@@ -90,7 +107,9 @@ export function configuring<T>(plugin: string, shown: object | undefined, work: 
 }
 
 function sourceOf(folder: Folder, entry: Patch): Source {
-  return entry.path ? readFile(folder, entry.path, spotOf(entry, 'path')) : inlineSource(entry.patch ?? '', spotOf(entry, 'patch'));
+  return entry.path
+    ? readFile(folder, entry.path, spotOf(entry, 'path'))
+    : inlineSource(entry.patch ?? '', spotOf(entry, 'patch'));
 }
 
 function operationsIn(source: Source): readonly Node[] | undefined {
@@ -115,9 +134,13 @@ function namedBy(ctx: Context, resources: Resources, node: Mapping): readonly Re
   const id = idOf({ node });
   const found = resources.withId(id);
   if (found.length === 1) return found;
-  if (ctx.options.draft !== undefined || ctx.lacksObjects) return resources.named(id.name).filter((one) => idOf(one).kind === id.kind);
+  if (ctx.options.draft !== undefined || ctx.lacksObjects)
+    return resources.named(id.name).filter((one) => idOf(one).kind === id.kind);
   const problem = `${found.length === 0 ? 'no' : 'multiple'} matches for Id ${idText(id)}`;
-  return fail(`${problem}; failed to find unique target for patch ${idText(id)}`, nodeAt(node, 'metadata', 'name')?.spot);
+  return fail(
+    `${problem}; failed to find unique target for patch ${idText(id)}`,
+    nodeAt(node, 'metadata', 'name')?.spot,
+  );
 }
 
 function applyJsonPatch(ctx: Context, resources: Resources, resource: Resource, operations: readonly Node[]): void {
@@ -132,15 +155,25 @@ function applyJsonPatch(ctx: Context, resources: Resources, resource: Resource, 
 
 /** The object passes through JSON, so that a later merge keeps its empty fields. */
 function writeNulls(node: Node): void {
-  if (node.form !== 'scalar') for (const inner of node.form === 'map' ? node.fields.values() : node.items) writeNulls(inner);
+  if (node.form !== 'scalar')
+    for (const inner of node.form === 'map' ? node.fields.values() : node.items) writeNulls(inner);
   else if (isNull(node)) node.text = 'null';
 }
 
-function applyMerge(ctx: Context, resources: Resources, resource: Resource, patch: Mapping, options: Patch['options']): void {
+function applyMerge(
+  ctx: Context,
+  resources: Resources,
+  resource: Resource,
+  patch: Mapping,
+  options: Patch['options'],
+): void {
   const { allowNameChange = false, allowKindChange = false } = options ?? {};
   if (allowNameChange || allowKindChange) rememberId(resource);
   const { node } = resource;
-  const kept = [['apiVersion', nodeAt(node, 'apiVersion')], ...(allowKindChange ? [] : [['kind', nodeAt(node, 'kind')] as const])] as const;
+  const kept = [
+    ['apiVersion', nodeAt(node, 'apiVersion')],
+    ...(allowKindChange ? [] : [['kind', nodeAt(node, 'kind')] as const]),
+  ] as const;
   const keptMetadata = (allowNameChange ? ['namespace'] : ['namespace', 'name']).map(
     (key) => [key, nodeAt(node, 'metadata', key)] as const,
   );

@@ -1,4 +1,5 @@
-// Selects the objects that the target of a patch or of a replacement means. The names in a selector are regular expressions.
+// Selects the objects that the target of a patch or of a replacement means. The names in a selector are regular
+// expressions.
 import { RE2JS } from 're2js';
 import { parseLabelSelector } from '../../../../api/shared/selectors/label-selector-text.ts';
 import { matchesRequirements } from '../../../../api/shared/selectors/selector.ts';
@@ -26,7 +27,9 @@ function textTest(pattern = ''): (text: string) => boolean {
 }
 
 export function idTest(selector: Selector): (id: Id) => boolean {
-  const tests = (['name', 'kind', 'group', 'version', 'namespace'] as const).map((key) => [key, textTest(selector[key])] as const);
+  const tests = (['name', 'kind', 'group', 'version', 'namespace'] as const).map(
+    (key) => [key, textTest(selector[key])] as const,
+  );
   return (id) => tests.every(([key, test]) => test(id[key]));
 }
 
@@ -38,7 +41,10 @@ export function metadataTest({ labelSelector, annotationSelector }: Selector): (
   });
   return ({ node }) =>
     tests.every(({ field, requirements }) =>
-      matchesRequirements(requirements, Object.fromEntries(entriesAt(node, 'metadata', field).map(([key, value]) => [key, textAt(value)]))),
+      matchesRequirements(
+        requirements,
+        Object.fromEntries(entriesAt(node, 'metadata', field).map(([key, value]) => [key, textAt(value)])),
+      ),
     );
 }
 
@@ -50,10 +56,20 @@ export function candidatesFor(resources: Resources, { name }: Selector): readonl
 /** A patch finds an object by its first or its present name, but not by the names between them. */
 export function targetsOf(resources: Resources, selector: Selector): readonly Resource[] {
   const { name, namespace, ...type } = selector;
-  const [isNamed, isInside, isOfType, isMarked] = [textTest(name), textTest(namespace), idTest(type), metadataTest(selector)];
+  const [isNamed, isInside, isOfType, isMarked] = [
+    textTest(name),
+    textTest(namespace),
+    idTest(type),
+    metadataTest(selector),
+  ];
   return candidatesFor(resources, selector).filter((resource) => {
     const [first, present] = [firstIdOf(resource), idOf(resource)];
     const ids = [first, present];
-    return isOfType(present) && ids.some((id) => isNamed(id.name)) && ids.some((id) => isInside(scopeOf(id))) && isMarked(resource);
+    return (
+      isOfType(present) &&
+      ids.some((id) => isNamed(id.name)) &&
+      ids.some((id) => isInside(scopeOf(id))) &&
+      isMarked(resource)
+    );
   });
 }

@@ -1,4 +1,5 @@
-// The deprecated `vars`: each reads a field of one object, and `$(NAME)` takes its value in certain fields at the end of the build.
+// The deprecated `vars`: each reads a field of one object, and `$(NAME)` takes its value in certain fields at the end
+// of the build.
 import type { Context } from '../context.ts';
 import { fail } from '../failure.ts';
 import { spotOf } from '../reading/decode.ts';
@@ -24,7 +25,8 @@ export function bindVariable(resources: Resources, variable: Variable): void {
   const wanted = idOfSource(variable);
   const isWanted = (id: Id): boolean => keyOf(wanted.namespace ? id : { ...id, namespace: '' }) === keyOf(wanted);
   const found = resources.named(wanted.name).filter((one) => allIdsOf(one).some(isWanted));
-  if (found.length > 1) fail(`found ${found.length} resId matches for var ${described(variable)} (unable to disambiguate)`);
+  if (found.length > 1)
+    fail(`found ${found.length} resId matches for var ${described(variable)} (unable to disambiguate)`);
   found[0]?.variables.push(variable.name ?? '');
 }
 
@@ -67,11 +69,15 @@ export function resolveVariables(
 }
 
 function fieldOf(owner: Resource | undefined, variable: Variable): Node {
-  if (owner === undefined) fail(`var '${described(variable)}' cannot be mapped to a field in the set of known resources`, spotOf(variable));
+  if (owner === undefined)
+    fail(`var '${described(variable)}' cannot be mapped to a field in the set of known resources`, spotOf(variable));
   let node: Node | undefined = owner.node;
   for (const step of stepsOfPath((variable.fieldref?.fieldPath || 'metadata.name').replaceAll(/\[(\d+)\]/g, '.$1')))
     node = /^\d+$/.test(step) ? itemsAt(node)[Number(step)] : nodeAt(node, step);
   if (node === undefined || isNull(node))
-    fail(`field specified in var '${described(variable)}' not found in corresponding resource`, spotOf(variable, 'fieldref'));
+    fail(
+      `field specified in var '${described(variable)}' not found in corresponding resource`,
+      spotOf(variable, 'fieldref'),
+    );
   return node;
 }

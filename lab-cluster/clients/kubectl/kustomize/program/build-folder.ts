@@ -18,7 +18,12 @@ export type BuildSettings = Partial<FlagValues<typeof buildFlags>> & Pick<BuildO
 
 type Built = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: string };
 
-export function* buildFolder(process: Process, folder: string, settings: BuildSettings, standIns: StandIns): Task<Built> {
+export function* buildFolder(
+  process: Process,
+  folder: string,
+  settings: BuildSettings,
+  standIns: StandIns,
+): Task<Built> {
   const { output = '', 'load-restrictor': restrictor = 'LoadRestrictionsRootOnly', version = '5.8' } = settings;
   if (restrictor !== 'LoadRestrictionsRootOnly' && restrictor !== 'LoadRestrictionsNone')
     return {
@@ -71,7 +76,9 @@ function write(process: Process, output: string, texts: readonly string[]): void
   const ids = texts.map((text) => idOf({ node: parseDocuments({ path: '', text }, '1.1')[0] as Mapping }));
   const hasSeveral = new Set(ids.filter((id) => !isClusterWide(id)).map(scopeOf)).size > 1;
   for (const [index, id] of ids.entries()) {
-    const parts = [hasSeveral && !isClusterWide(id) ? scopeOf(id) : '', id.group, id.version, id.kind, id.name].filter(Boolean);
+    const parts = [hasSeveral && !isClusterWide(id) ? scopeOf(id) : '', id.group, id.version, id.kind, id.name].filter(
+      Boolean,
+    );
     writeText(process, `${output}/${parts.join('_').toLowerCase().replaceAll('/', '_')}.yaml`, texts[index] ?? '');
   }
 }

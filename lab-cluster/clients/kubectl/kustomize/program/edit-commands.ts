@@ -42,9 +42,13 @@ function addPaths(noun: 'resource' | 'base' | 'component'): EditCommand {
     usage: 'PATH...',
     edit({ args }, files) {
       if (args.length === 0) fail(`must specify a ${noun} file`);
-      const absent = args.find((path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined);
+      const absent = args.find(
+        (path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined,
+      );
       if (absent !== undefined) fail(`${absent} has no match: must build at directory: not a valid directory`);
-      return (file) => ({ [field]: [...new Set([...(file[field] ?? []), ...args.filter((path) => path !== 'kustomization.yaml')])] });
+      return (file) => ({
+        [field]: [...new Set([...(file[field] ?? []), ...args.filter((path) => path !== 'kustomization.yaml')])],
+      });
     },
   });
 }
@@ -60,12 +64,19 @@ function addGenerator(noun: 'configmap' | 'secret'): EditCommand {
       'from-env-file': text('A file with lines of KEY=VALUE.'),
       behavior: text('create, merge or replace.'),
     },
-    edit({ args: [name, more], flags: { 'from-literal': literals, 'from-file': sources, 'from-env-file': env, behavior } }, files) {
+    edit(
+      { args: [name, more], flags: { 'from-literal': literals, 'from-file': sources, 'from-env-file': env, behavior } },
+      files,
+    ) {
       if (name === undefined || more !== undefined) fail('name must be specified once');
-      if (!env && literals.length + sources.length === 0) fail('at least from-env-file, or from-file or from-literal must be set');
-      if (env && literals.length + sources.length > 0) fail('from-env-file cannot be combined with from-file or from-literal');
+      if (!env && literals.length + sources.length === 0)
+        fail('at least from-env-file, or from-file or from-literal must be set');
+      if (env && literals.length + sources.length > 0)
+        fail('from-env-file cannot be combined with from-file or from-literal');
       if (literals.some((literal) => literal.indexOf('=') < 1)) fail('invalid literal source, expected key=value');
-      const absent = [...sources.map((source) => source.replace(/^.*=/, '')), ...(env ? [env] : [])].find((path) => !files.bytes(path));
+      const absent = [...sources.map((source) => source.replace(/^.*=/, '')), ...(env ? [env] : [])].find(
+        (path) => !files.bytes(path),
+      );
       if (absent !== undefined) fail(`${absent} has no match`);
       return ({ [field]: all = [] }) => {
         const old = all.find((one) => one.name === name);
@@ -73,8 +84,16 @@ function addGenerator(noun: 'configmap' | 'secret'): EditCommand {
         const keys = joined.map((literal) => cut(literal, '=')[0]);
         const repeated = keys.find((key, index) => keys.indexOf(key) !== index);
         if (repeated !== undefined) fail(`configmap ${name} illegally repeats the key \`${repeated}\``);
-        const lists = { literals: joined, files: [...(old?.files ?? []), ...sources], envs: [...(old?.envs ?? []), ...(env ? [env] : [])] };
-        const own = { ...(noun === 'secret' && { type: 'Opaque' }), ...old, ...withoutEmpty({ name, behavior, ...lists }) };
+        const lists = {
+          literals: joined,
+          files: [...(old?.files ?? []), ...sources],
+          envs: [...(old?.envs ?? []), ...(env ? [env] : [])],
+        };
+        const own = {
+          ...(noun === 'secret' && { type: 'Opaque' }),
+          ...old,
+          ...withoutEmpty({ name, behavior, ...lists }),
+        };
         return { [field]: old === undefined ? [...all, own] : all.map((one) => (one === old ? own : one)) };
       };
     },
@@ -82,7 +101,9 @@ function addGenerator(noun: 'configmap' | 'secret'): EditCommand {
 }
 
 export function pairsOf(words: readonly string[]): Labels {
-  return Object.fromEntries(words.map((word) => cut(word, ':')).map(([key, value = '']) => [key, value.replace(/^"(.*)"$/, '$1')]));
+  return Object.fromEntries(
+    words.map((word) => cut(word, ':')).map(([key, value = '']) => [key, value.replace(/^"(.*)"$/, '$1')]),
+  );
 }
 
 function addedPairs(noun: string, words: readonly string[], known: Labels | undefined): Labels {
@@ -97,11 +118,15 @@ function imageChange(word: string, known: readonly ImageChange[]): ImageChange {
   const [first, second] = cut(word, '=');
   const { name, tag, digest } = partsOf(second ?? first);
   if (second === undefined && tag === '' && digest === '')
-    fail('invalid format of image, use one of the following options: IMAGE=NEW:TAG, IMAGE=NEW, IMAGE:TAG, IMAGE@DIGEST');
+    fail(
+      'invalid format of image, use one of the following options: IMAGE=NEW:TAG, IMAGE=NEW, IMAGE:TAG, IMAGE@DIGEST',
+    );
   const old = known.find((one) => one.name === (second === undefined ? name : first));
   const kept = (value: string, earlier = ''): string => (value === '*' ? earlier : value);
   const version = { newTag: kept(tag, old?.newTag), digest: kept(digest, old?.digest) };
-  return withoutEmpty(second === undefined ? { name, ...version } : { name: first, newName: kept(name, old?.newName), ...version });
+  return withoutEmpty(
+    second === undefined ? { name, ...version } : { name: first, newName: kept(name, old?.newName), ...version },
+  );
 }
 
 function replaced<T extends { readonly name?: string }>(known: readonly T[], changes: readonly T[]): readonly T[] {
@@ -133,7 +158,8 @@ export const editCommands: readonly EditCommand[] = [
     usage: 'NAME=COUNT...',
     edit({ args }) {
       if (args.length === 0) fail('no replicas specified');
-      if (!args.every((word) => /^[^=]+=\d+$/.test(word))) fail('invalid format of replica, use the following format: <name>=<count>');
+      if (!args.every((word) => /^[^=]+=\d+$/.test(word)))
+        fail('invalid format of replica, use the following format: <name>=<count>');
       const changes = args.map((word) => cut(word, '=')).map(([name, count]) => ({ name, count: Number(count) }));
       return ({ replicas = [] }) => ({ replicas: replaced(replicas, changes) });
     },
@@ -171,7 +197,9 @@ export const editCommands: readonly EditCommand[] = [
     flags: { force },
     edit:
       ({ args, flags }) =>
-      ({ commonAnnotations: known }) => ({ commonAnnotations: { ...known, ...addedPairs('annotation', args, flags.force ? {} : known) } }),
+      ({ commonAnnotations: known }) => ({
+        commonAnnotations: { ...known, ...addedPairs('annotation', args, flags.force ? {} : known) },
+      }),
   }),
   defineEdit({
     name: 'add patch',
@@ -186,10 +214,13 @@ export const editCommands: readonly EditCommand[] = [
       namespace: text('The namespace of the target.'),
     },
     edit({ flags: { path, patch, ...given } }) {
-      if (!path === !patch) fail(path ? "patch and path can't be set at the same time" : 'must provide either patch or path');
+      if (!path === !patch)
+        fail(path ? "patch and path can't be set at the same time" : 'must provide either patch or path');
       const target = withoutEmpty(given);
       const own = { ...withoutEmpty({ path, patch }), ...(Object.keys(target).length > 0 && { target }) };
-      return ({ patches = [] }) => ({ patches: patches.some((one) => isEqual(one, own)) ? patches : [...patches, own] });
+      return ({ patches = [] }) => ({
+        patches: patches.some((one) => isEqual(one, own)) ? patches : [...patches, own],
+      });
     },
   }),
   defineEdit({
@@ -205,7 +236,15 @@ export const editCommands: readonly EditCommand[] = [
     usage: '',
     edit:
       (_, files) =>
-      ({ patches = [], patchesJson6902 = [], patchesStrategicMerge = [], labels = [], commonLabels, images = [], imageTags = [] }) => ({
+      ({
+        patches = [],
+        patchesJson6902 = [],
+        patchesStrategicMerge = [],
+        labels = [],
+        commonLabels,
+        images = [],
+        imageTags = [],
+      }) => ({
         patches: [
           ...patches,
           ...patchesJson6902,

@@ -1,4 +1,5 @@
-// Rewrites the kustomization of a folder as `kustomize edit` does: the fields keep their order, and comments stay above a field.
+// Rewrites the kustomization of a folder as `kustomize edit` does: the fields keep their order, and comments stay above
+// a field.
 import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
 import type { Process } from '../../../../unix/program.ts';
 import { fail } from '../../cli/errors.ts';
@@ -8,23 +9,36 @@ import { decodeKustomization, KUSTOMIZATION_NAMES } from '../reading/kustomizati
 import { type Node, valueOf } from '../tree/nodes.ts';
 import { parseDocuments } from '../tree/parse.ts';
 
-export type Edit = (file: Kustomization) => { readonly [Field in keyof Kustomization]?: Kustomization[Field] | undefined };
+export type Edit = (file: Kustomization) => {
+  readonly [Field in keyof Kustomization]?: Kustomization[Field] | undefined;
+};
 
 export function editKustomization(process: Pick<Process, 'files'>, edit: Edit): void {
   const files = sourceFilesOf(process);
   const path =
-    KUSTOMIZATION_NAMES.find((name) => files.text(name) !== undefined) ?? fail("Missing kustomization file 'kustomization.yaml'.\n");
+    KUSTOMIZATION_NAMES.find((name) => files.text(name) !== undefined) ??
+    fail("Missing kustomization file 'kustomization.yaml'.\n");
   const source = { path, text: files.text(path) ?? '' };
   const { bases = [], resources = [], ...file } = decodeKustomization(source);
   const [node] = parseDocuments(source, '1.1');
   const before = { ...file, resources: [...resources, ...bases] };
   const kind = file.kind || 'Kustomization';
   const apiVersion = file.apiVersion || `kustomize.config.k8s.io/${kind === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
-  const changed = { apiVersion, kind, ...(bases.length > 0 && { resources: before.resources }), bases: undefined, ...edit(before) };
+  const changed = {
+    apiVersion,
+    kind,
+    ...(bases.length > 0 && { resources: before.resources }),
+    bases: undefined,
+    ...edit(before),
+  };
   const fields = new Map<string, unknown>([...writtenFields(node), ...Object.entries(changed)]);
   const comments = commentsIn(source.text);
   const lines = [...fields].map(([key, value]) => {
-    const isEmpty = value === undefined || value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0);
+    const isEmpty =
+      value === undefined ||
+      value === null ||
+      value === '' ||
+      (typeof value === 'object' && Object.keys(value).length === 0);
     return `${comments.get(key) ?? ''}${isEmpty ? '' : yamlText({ [key]: value })}`;
   });
   writeText(process, path, lines.join(''));

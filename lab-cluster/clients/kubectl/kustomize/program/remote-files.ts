@@ -54,7 +54,8 @@ export class RemoteFiles {
 
   /** Returns the first problem. */
   *fetchMissing(): Task<string | undefined> {
-    if (this.#places.size > MAX_ADDRESSES) return `the build names more than ${MAX_ADDRESSES} URLs, which is the limit of this kustomize`;
+    if (this.#places.size > MAX_ADDRESSES)
+      return `the build names more than ${MAX_ADDRESSES} URLs, which is the limit of this kustomize`;
     for (const address of this.missing) {
       const place = yield* this.#fetch(address);
       if (typeof place === 'string') return `cannot read '${withoutLogin(address)}': ${place}`;
@@ -84,12 +85,15 @@ export class RemoteFiles {
     const standIn = /^https?:/.test(url) ? this.#standIns().find(url) : undefined;
     if (standIn !== undefined) return this.#addFile(toBytes(standIn));
     const address = parseGitHubAddress(url);
-    if (address !== undefined && !(/^https?:/.test(url) && GITHUB_FILE.test(address.path))) return yield* this.#fetchFolder(address);
+    if (address !== undefined && !(/^https?:/.test(url) && GITHUB_FILE.test(address.path)))
+      return yield* this.#fetchFolder(address);
     if (OTHER_REPOSITORY.test(url))
       return 'repositories outside github.com are not simulated. Clone it outside kubelab, and name that folder.';
     const response = withDecodedBody(yield* download(this.#process, { url }));
     if (!response.ok) return response.sentence;
-    return response.status === 200 ? this.#addFile(response.body) : `the server answered with status ${response.status}`;
+    return response.status === 200
+      ? this.#addFile(response.body)
+      : `the server answered with status ${response.status}`;
   }
 
   *#fetchFolder(address: GitHubAddress): Task<RemotePlace | string> {
@@ -97,7 +101,9 @@ export class RemoteFiles {
     if (path.split('/').includes('..')) return 'url path exits repo';
     const standIn = this.#standIns().findOverlay(`${repository}/${path}`);
     if (standIn !== undefined) {
-      const root = this.#add(new Map([file('kustomization.yaml', 'resources: [all.yaml]'), file('all.yaml', toBytes(standIn))]));
+      const root = this.#add(
+        new Map([file('kustomization.yaml', 'resources: [all.yaml]'), file('all.yaml', toBytes(standIn))]),
+      );
       return { root, path: root };
     }
     const key = `${repository} ${ref}`;
@@ -109,7 +115,9 @@ export class RemoteFiles {
       this.#repositories.set(key, root);
     }
     const folder = pathIn(root, path);
-    return this.#names.has(this.#realPath(folder) ?? '') ? { root, path: folder } : `the repository has no folder '${path}'`;
+    return this.#names.has(this.#realPath(folder) ?? '')
+      ? { root, path: folder }
+      : `the repository has no folder '${path}'`;
   }
 
   #addFile(content: Bytes): RemotePlace {

@@ -27,7 +27,8 @@ const createFlags = {
   annotations: { type: 'strings', help: 'KEY:VALUE for all objects.' },
 } as const satisfies Flags;
 
-const FIXED = '\nFixed fields:\n  patchesJson6902 -> patches\n  patchesStrategicMerge -> patches\n  commonLabels -> labels\n';
+const FIXED =
+  '\nFixed fields:\n  patchesJson6902 -> patches\n  patchesStrategicMerge -> patches\n  commonLabels -> labels\n';
 
 const USAGES = [
   'build [DIR] [-o PATH] [--enable-helm] [--load-restrictor LoadRestrictionsNone]',
@@ -47,7 +48,12 @@ export function* runKustomize(process: Process, renderChart: ChartRenderer, stan
   }
 }
 
-function* run(process: Process, words: readonly string[], renderChart: ChartRenderer, standIns: StandIns): Task<string> {
+function* run(
+  process: Process,
+  words: readonly string[],
+  renderChart: ChartRenderer,
+  standIns: StandIns,
+): Task<string> {
   const [command = 'help', ...rest] = words;
   if (command === 'help' || words.includes('--help') || words.includes('-h')) return helpOn(words);
   if (command === 'version') return parseFlags({}, rest) && `${VERSIONS['5.8']}\n`;
@@ -58,12 +64,17 @@ function* run(process: Process, words: readonly string[], renderChart: ChartRend
     const built = yield* buildFolder(process, args[0] ?? '.', { ...flags, renderChart }, standIns);
     return built.ok ? built.text : fail(built.problem);
   }
-  const edit = command === 'edit' ? editCommands.find(({ name }) => `${rest.join(' ')} `.startsWith(`${name} `)) : undefined;
+  const edit =
+    command === 'edit' ? editCommands.find(({ name }) => `${rest.join(' ')} `.startsWith(`${name} `)) : undefined;
   if (edit === undefined) {
-    if (!['edit', 'cfg', 'fn', 'localize', 'completion'].includes(command)) fail(`unknown command "${command}" for "kustomize"`);
+    if (!['edit', 'cfg', 'fn', 'localize', 'completion'].includes(command))
+      fail(`unknown command "${command}" for "kustomize"`);
     fail(`"kustomize ${words.slice(0, 3).join(' ')}" is not simulated. "kustomize --help" lists the commands.`);
   }
-  editKustomization(process, edit.edit(parseFlags(edit.flags ?? {}, rest.slice(edit.name.split(' ').length)), sourceFilesOf(process)));
+  editKustomization(
+    process,
+    edit.edit(parseFlags(edit.flags ?? {}, rest.slice(edit.name.split(' ').length)), sourceFilesOf(process)),
+  );
   return edit.name === 'fix' ? FIXED : '';
 }
 
@@ -77,7 +88,9 @@ function create(process: Process, words: readonly string[]): string {
   const { flags } = parseFlags(createFlags, words);
   const files = sourceFilesOf(process);
   if (KUSTOMIZATION_NAMES.some((name) => files.text(name) !== undefined)) fail('kustomization file already exists');
-  const absent = flags.resources.find((path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined);
+  const absent = flags.resources.find(
+    (path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined,
+  );
   if (absent !== undefined) fail(`${absent} has no match: must build at directory: not a valid directory`);
   const isManifest = (path: string): boolean => {
     const text = files.text(path);

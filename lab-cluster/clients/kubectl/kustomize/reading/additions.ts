@@ -18,11 +18,14 @@ export function withAdditions(written: Node | undefined, { fields, text, placeOf
   const placed = (value: unknown, path: Path): Node => {
     const { path: file, start, end } = placeOf(path);
     const spot: Spot = { source: { path: file, text }, start, valueStart: start, end };
-    if (Array.isArray(value)) return { form: 'list', spot, items: value.map((item, index) => placed(item, [...path, index])) };
+    if (Array.isArray(value))
+      return { form: 'list', spot, items: value.map((item, index) => placed(item, [...path, index])) };
     if (!isMap(value)) return nodeOf(value, spot);
     return mapping(
       spot,
-      Object.entries(value).flatMap(([key, inner]) => (inner === undefined ? [] : [[key, placed(inner, [...path, key])] as const])),
+      Object.entries(value).flatMap(([key, inner]) =>
+        inner === undefined ? [] : [[key, placed(inner, [...path, key])] as const],
+      ),
     );
   };
   const added = placed(fields, []) as Mapping;
@@ -31,7 +34,8 @@ export function withAdditions(written: Node | undefined, { fields, text, placeOf
     const before = written.fields.get(key);
     if (before?.form === 'list' && node.form === 'list')
       for (const item of node.items) {
-        const same = key === 'images' ? before.items.find((each) => textAt(each, 'name') === textAt(item, 'name')) : undefined;
+        const same =
+          key === 'images' ? before.items.find((each) => textAt(each, 'name') === textAt(item, 'name')) : undefined;
         if (same?.form === 'map' && item.form === 'map') mergeImage(same, item);
         else before.items.push(item);
       }

@@ -1,4 +1,5 @@
-// Reads the files of `configurations` and `crds`, which tell kustomize about further fields with names, labels or images.
+// Reads the files of `configurations` and `crds`, which tell kustomize about further fields with names, labels or
+// images.
 import { DEFAULT_FIELDS, FIELD_LISTS, type Fields, type NameReference } from '../changes/default-fields.ts';
 import { joinedSpecs } from '../changes/field-specs.ts';
 import { during, fail } from '../failure.ts';
@@ -29,7 +30,11 @@ export function configuredFields(folder: Folder, file: Kustomization): Fields {
   for (const [entry, spot] of placed(file.crds))
     during(
       spot,
-      () => (fields = joinedFields(fields, fieldsOfDefinitions(parseDocuments(readFile(folder, entry, spot), '1.1')[0], entry))),
+      () =>
+        (fields = joinedFields(
+          fields,
+          fieldsOfDefinitions(parseDocuments(readFile(folder, entry, spot), '1.1')[0], entry),
+        )),
       (message) => `loading CRDs [${file.crds?.join(' ')}]: ${message}`,
     );
   return fields;
@@ -40,13 +45,19 @@ export function joinedFields(first: Fields, second: Partial<Fields>): Fields {
   const references = new Map<string, NameReference>();
   for (const one of [...first.nameReference, ...(second.nameReference ?? [])]) {
     const known = references.get(typeText(one))?.fieldSpecs;
-    references.set(typeText(one), known === undefined ? one : { ...one, fieldSpecs: joinedSpecs(known, one.fieldSpecs ?? []) });
+    references.set(
+      typeText(one),
+      known === undefined ? one : { ...one, fieldSpecs: joinedSpecs(known, one.fieldSpecs ?? []) },
+    );
   }
   const lists = FIELD_LISTS.map((list) => [list, specificFirst(first[list], second[list] ?? [])] as const);
   return { ...first, ...Object.fromEntries(lists), nameReference: [...references.values()] };
 }
 
-/** kustomize sorts the joined list and joins it again. So a specification for one kind removes the general one with the same path. */
+/**
+ * kustomize sorts the joined list and joins it again. So a specification for one kind removes the general one with the
+ * same path.
+ */
 function specificFirst(first: readonly FieldSpec[], second: readonly FieldSpec[]): readonly FieldSpec[] {
   const joined = joinedSpecs(first, second);
   if (joined.length === first.length) return first;
@@ -61,7 +72,11 @@ const MAX_VISITED_TYPES = 10_000;
 
 /** The file maps names of Go types to OpenAPI schemas. It is no CustomResourceDefinition. */
 function fieldsOfDefinitions(types: Node | undefined, entry: string): Partial<Fields> {
-  const marked = { commonAnnotations: [] as FieldSpec[], commonLabels: [] as FieldSpec[], namePrefix: [] as FieldSpec[] };
+  const marked = {
+    commonAnnotations: [] as FieldSpec[],
+    commonLabels: [] as FieldSpec[],
+    namePrefix: [] as FieldSpec[],
+  };
   const marks = { commonAnnotations: 'annotation', commonLabels: 'label-selector', namePrefix: 'identity' } as const;
   const nameReference: NameReference[] = [];
   const propertiesOf = (type: string): Node | undefined => nodeAt(types, type, 'Schema', 'properties');
@@ -83,8 +98,11 @@ function fieldsOfDefinitions(types: Node | undefined, entry: string): Partial<Fi
   for (const [type, node] of entriesAt(types)) {
     const problem = 'json: cannot unmarshal string into Go value of type accumulator.OpenAPIDefinition';
     if (node.form === 'scalar')
-      fail(`unable to parse open API definition from '${entry}': error unmarshaling JSON: while decoding JSON: ${problem}`);
-    if (['kind', 'apiVersion', 'metadata'].every((key) => nodeAt(propertiesOf(type), key))) visit(type.split('.').at(-1) ?? '', [type], '');
+      fail(
+        `unable to parse open API definition from '${entry}': error unmarshaling JSON: while decoding JSON: ${problem}`,
+      );
+    if (['kind', 'apiVersion', 'metadata'].every((key) => nodeAt(propertiesOf(type), key)))
+      visit(type.split('.').at(-1) ?? '', [type], '');
   }
   return { ...marked, nameReference };
 }

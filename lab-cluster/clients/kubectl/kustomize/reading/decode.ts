@@ -1,4 +1,5 @@
-// Decodes nodes into typed values as Go's JSON decoder does, with its errors, and remembers where each entry was written.
+// Decodes nodes into typed values as Go's JSON decoder does, with its errors, and remembers where each entry was
+// written.
 import { fail } from '../failure.ts';
 import { isNull, type Node, type Spot, valueOf } from '../tree/nodes.ts';
 
@@ -12,7 +13,10 @@ export interface Struct {
 export type Shape = 'string' | 'bool' | 'int64' | 'pairs' | 'node' | readonly [Shape] | Struct;
 
 export function struct(name: string, texts: string, others: Struct['fields'] = {}): Struct {
-  return { name, fields: { ...Object.fromEntries(texts.split(' ').flatMap((key) => (key ? [[key, 'string']] : []))), ...others } };
+  return {
+    name,
+    fields: { ...Object.fromEntries(texts.split(' ').flatMap((key) => (key ? [[key, 'string']] : []))), ...others },
+  };
 }
 
 const spots = new WeakMap<object, ReadonlyMap<string | number | undefined, Spot>>();
@@ -30,7 +34,10 @@ export function placed<T>(list: readonly T[] | undefined): readonly (readonly [T
   return list?.map((item, index) => [item, spotOf(list, index)] as const) ?? [];
 }
 
-/** A kustomization is strict. The configuration of a plugin is lenient: it may have unknown fields, and numbers for texts. */
+/**
+ * A kustomization is strict. The configuration of a plugin is lenient: it may have unknown fields, and numbers for
+ * texts.
+ */
 export function decode<T>(node: Node, shape: Shape, mode: 'strict' | 'lenient'): T {
   return decoded(node, shape, { mode, owner: '', path: '' }) as T;
 }
@@ -52,7 +59,10 @@ function decoded(node: Node, shape: Shape, where: Where): unknown {
     return fits ? value : mismatch(node, shape, where);
   }
   const known = new Map<string | number | undefined, Spot>([[undefined, node.spot]]);
-  const result = shape === 'pairs' || 'fields' in shape ? decodedMap(node, shape, where, known) : decodedList(node, shape, where, known);
+  const result =
+    shape === 'pairs' || 'fields' in shape
+      ? decodedMap(node, shape, where, known)
+      : decodedList(node, shape, where, known);
   spots.set(result, known);
   return result;
 }
@@ -87,7 +97,12 @@ function goType(shape: Shape): string {
 }
 
 function mismatch(node: Node, shape: Shape, { owner, path }: Where): never {
-  const found = node.form === 'scalar' ? (typeof valueOf(node)).replace('boolean', 'bool') : node.form === 'map' ? 'object' : 'array';
+  const found =
+    node.form === 'scalar'
+      ? (typeof valueOf(node)).replace('boolean', 'bool')
+      : node.form === 'map'
+        ? 'object'
+        : 'array';
   const into = owner === '' ? 'value' : `struct field ${owner}${path}`;
   return fail(`json: cannot unmarshal ${found} into Go ${into} of type ${goType(shape)}`, node.spot);
 }

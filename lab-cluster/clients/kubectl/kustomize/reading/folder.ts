@@ -59,7 +59,10 @@ function remotePlace({ options }: Context, entry: string): RemotePlace | undefin
   const advice = 'only kubectl and kustomize in the terminal download it. Copy it into a folder, and name that folder.';
   return (
     options.placeOf?.(entry) ??
-    refuse(`cannot read '${withoutLogin(entry)}': ${advice}`, undefined, { type: 'remote base', name: withoutLogin(entry) })
+    refuse(`cannot read '${withoutLogin(entry)}': ${advice}`, undefined, {
+      type: 'remote base',
+      name: withoutLogin(entry),
+    })
   );
 }
 
@@ -104,14 +107,17 @@ export function missingFile({ ctx }: Pick<Folder, 'ctx'>, path: string): never {
 
 function notFound(ctx: Context, path: string): string {
   let absent = path;
-  while (absent.lastIndexOf('/') > 0 && ctx.files.names(pathIn(absent, '..')) === undefined) absent = pathIn(absent, '..');
+  while (absent.lastIndexOf('/') > 0 && ctx.files.names(pathIn(absent, '..')) === undefined)
+    absent = pathIn(absent, '..');
   return `evalsymlink failure on '${path}' : lstat ${absent}: no such file or directory`;
 }
 
 export function requireFolder(ctx: Context, path: string): void {
   if (ctx.files.names(path) !== undefined) return;
   const isFile = ctx.files.text(path) !== undefined;
-  fail(`must build at directory: ${isFile ? `'${path}': file is not directory` : `not a valid directory: ${notFound(ctx, path)}`}`);
+  fail(
+    `must build at directory: ${isFile ? `'${path}': file is not directory` : `not a valid directory: ${notFound(ctx, path)}`}`,
+  );
 }
 
 /** The folder of a base or a component. */
@@ -129,7 +135,8 @@ export function openFolder(parent: Folder, entry: string, spot: Spot): Folder {
       `security; bases in kustomizations found in cloned git repos must be within the repo, but base '${real}' is outside '${repository}'`,
     );
   for (let above: Folder | undefined = parent; above !== undefined; above = above.parent)
-    if (isBelow(realPathOf(ctx, above.path), real)) fail(`cycle detected: candidate root '${real}' contains visited root '${above.path}'`);
+    if (isBelow(realPathOf(ctx, above.path), real))
+      fail(`cycle detected: candidate root '${real}' contains visited root '${above.path}'`);
   ctx.countFolder();
   return { ctx, path, parent, entry: spot, repository };
 }

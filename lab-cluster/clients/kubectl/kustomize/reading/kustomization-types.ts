@@ -30,7 +30,12 @@ interface GeneratorOptions extends Switches<'disableNameSuffixHash' | 'immutable
   readonly labels?: Labels;
   readonly annotations?: Labels;
 }
-const OPTIONS = struct('GeneratorOptions', '', { disableNameSuffixHash: 'bool', immutable: 'bool', labels: 'pairs', annotations: 'pairs' });
+const OPTIONS = struct('GeneratorOptions', '', {
+  disableNameSuffixHash: 'bool',
+  immutable: 'bool',
+  labels: 'pairs',
+  annotations: 'pairs',
+});
 
 export interface DataGenerator extends Texts<'name' | 'namespace' | 'type' | 'behavior' | 'env'> {
   readonly literals?: readonly string[];
@@ -68,7 +73,14 @@ export interface Replacement extends Texts<'path' | 'sourceValue'> {
 }
 export const REPLACEMENT = struct('ReplacementField', 'path sourceValue', {
   source: struct('SourceSelector', 'group version kind name namespace fieldPath', { options: FIELD_OPTIONS }),
-  targets: [struct('TargetSelector', '', { select: SELECTOR, reject: [SELECTOR], fieldPaths: ['string'], options: FIELD_OPTIONS })],
+  targets: [
+    struct('TargetSelector', '', {
+      select: SELECTOR,
+      reject: [SELECTOR],
+      fieldPaths: ['string'],
+      options: FIELD_OPTIONS,
+    }),
+  ],
 });
 
 export interface Variable extends Texts<'name'> {
@@ -77,32 +89,57 @@ export interface Variable extends Texts<'name'> {
 }
 
 export interface HelmChart
-  extends Texts<'name' | 'version' | 'repo' | 'releaseName' | 'namespace' | 'valuesFile' | 'valuesMerge' | 'kubeVersion' | 'nameTemplate'>,
+  extends Texts<
+      | 'name'
+      | 'version'
+      | 'repo'
+      | 'releaseName'
+      | 'namespace'
+      | 'valuesFile'
+      | 'valuesMerge'
+      | 'kubeVersion'
+      | 'nameTemplate'
+    >,
     Switches<'includeCRDs' | 'skipHooks' | 'skipTests'> {
   readonly additionalValuesFiles?: readonly string[];
   readonly apiVersions?: readonly string[];
   readonly valuesInline?: Node;
 }
-export const HELM_CHART = struct('HelmChart', 'name version repo releaseName namespace valuesFile valuesMerge kubeVersion nameTemplate', {
-  additionalValuesFiles: ['string'],
-  apiVersions: ['string'],
-  valuesInline: 'node',
-  includeCRDs: 'bool',
-  skipHooks: 'bool',
-  skipTests: 'bool',
-  debug: 'bool',
-  devel: 'bool',
-});
+export const HELM_CHART = struct(
+  'HelmChart',
+  'name version repo releaseName namespace valuesFile valuesMerge kubeVersion nameTemplate',
+  {
+    additionalValuesFiles: ['string'],
+    apiVersions: ['string'],
+    valuesInline: 'node',
+    includeCRDs: 'bool',
+    skipHooks: 'bool',
+    skipTests: 'bool',
+    debug: 'bool',
+    devel: 'bool',
+  },
+);
 
 export interface SortOptions extends Texts<'order'> {
   readonly legacySortOptions?: { readonly orderFirst?: readonly string[]; readonly orderLast?: readonly string[] };
 }
 
-const PATH_LISTS = ['resources', 'bases', 'components', 'crds', 'configurations', 'generators', 'transformers', 'validators'] as const;
+const PATH_LISTS = [
+  'resources',
+  'bases',
+  'components',
+  'crds',
+  'configurations',
+  'generators',
+  'transformers',
+  'validators',
+] as const;
 
 export interface Kustomization
   extends Texts<'apiVersion' | 'kind' | 'namespace' | 'namePrefix' | 'nameSuffix'>,
-    Partial<Readonly<Record<(typeof PATH_LISTS)[number] | 'patchesStrategicMerge' | 'buildMetadata', readonly string[]>>> {
+    Partial<
+      Readonly<Record<(typeof PATH_LISTS)[number] | 'patchesStrategicMerge' | 'buildMetadata', readonly string[]>>
+    > {
   readonly openapi?: Labels;
   readonly commonLabels?: Labels;
   readonly commonAnnotations?: Labels;
@@ -132,7 +169,9 @@ export const KUSTOMIZATION = struct('Kustomization', 'apiVersion kind namespace 
   openapi: 'pairs',
   commonLabels: 'pairs',
   commonAnnotations: 'pairs',
-  labels: [struct('Label', '', { pairs: 'pairs', includeSelectors: 'bool', includeTemplates: 'bool', fields: [FIELD_SPEC] })],
+  labels: [
+    struct('Label', '', { pairs: 'pairs', includeSelectors: 'bool', includeTemplates: 'bool', fields: [FIELD_SPEC] }),
+  ],
   images: [IMAGE],
   imageTags: [IMAGE],
   replicas: [REPLICA],

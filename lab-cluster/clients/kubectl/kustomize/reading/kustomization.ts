@@ -31,12 +31,14 @@ function findKustomization(own: Folder): Source | undefined {
 }
 
 export function decodeKustomization(source: Source): Kustomization {
-  const read = (): Kustomization => decode(parseDocuments(source, '1.1')[0] ?? mapping(startOf(source)), KUSTOMIZATION, 'strict');
+  const read = (): Kustomization =>
+    decode(parseDocuments(source, '1.1')[0] ?? mapping(startOf(source)), KUSTOMIZATION, 'strict');
   return during(undefined, read, (message) => `invalid Kustomization: ${message}`);
 }
 
 function decodeWith(source: Source | undefined, additions: Additions): Kustomization {
-  const read = (): Kustomization => decode(withAdditions(source && parseDocuments(source, '1.1')[0], additions), KUSTOMIZATION, 'strict');
+  const read = (): Kustomization =>
+    decode(withAdditions(source && parseDocuments(source, '1.1')[0], additions), KUSTOMIZATION, 'strict');
   return during(undefined, read, (message) => `invalid Kustomization: ${message}`);
 }
 
@@ -47,7 +49,8 @@ export function readKustomization(folder: Folder): Kustomization {
   const file = additions === undefined ? decodeKustomization(source ?? fail(absent)) : decodeWith(source, additions);
   for (const [old, successor] of Object.entries(DEPRECATED)) {
     const advice = `${old === 'vars' ? '[EXPERIMENTAL] ' : ''}Run 'kustomize edit fix' to update your Kustomization automatically.`;
-    if (old in file) folder.ctx.warnings.push(`# Warning: '${old}' is deprecated. Please use '${successor}' instead. ${advice}`);
+    if (old in file)
+      folder.ctx.warnings.push(`# Warning: '${old}' is deprecated. Please use '${successor}' instead. ${advice}`);
   }
   if (Object.entries(file).every(([key, value]) => key === 'kind' || key === 'apiVersion' || value === ''))
     fail('kustomization.yaml is empty', spotOf(file));
@@ -59,6 +62,9 @@ export function readKustomization(folder: Folder): Kustomization {
     ...(file.apiVersion && file.apiVersion !== apiVersion ? [`apiVersion for ${kind} should be ${apiVersion}`] : []),
   ];
   if (problems.length > 0)
-    fail(`Failed to read kustomization file under ${folder.path}:\n${problems.join('\n')}`, spotOf(file, isKnown ? 'apiVersion' : 'kind'));
+    fail(
+      `Failed to read kustomization file under ${folder.path}:\n${problems.join('\n')}`,
+      spotOf(file, isKnown ? 'apiVersion' : 'kind'),
+    );
   return file;
 }

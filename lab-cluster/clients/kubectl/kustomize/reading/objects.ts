@@ -25,9 +25,11 @@ function objectsAmong(documents: readonly Node[]): readonly Mapping[] {
 export function checkedKind(node: Mapping): string {
   const [apiVersion, kind, name] = [textAt(node, 'apiVersion'), textAt(node, 'kind'), textAt(node, 'metadata', 'name')];
   const described = `{{${apiVersion} ${kind}} {{${name} ${textAt(node, 'metadata', 'namespace')}} map[] map[]}}`;
-  if (!['apiVersion', 'kind', 'metadata'].some((key) => node.fields.has(key))) fail('missing Resource metadata', node.spot);
+  if (!['apiVersion', 'kind', 'metadata'].some((key) => node.fields.has(key)))
+    fail('missing Resource metadata', node.spot);
   if (kind === '') fail(`missing kind in object ${described}`, node.spot);
-  if (name === '' && !kind.endsWith('List')) fail(`missing metadata.name in object ${described}`, (nodeAt(node, 'metadata') ?? node).spot);
+  if (name === '' && !kind.endsWith('List'))
+    fail(`missing metadata.name in object ${described}`, (nodeAt(node, 'metadata') ?? node).spot);
   rejectEmptyItems(node, [], described);
   return kind;
 }

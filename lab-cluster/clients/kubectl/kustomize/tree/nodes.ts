@@ -95,7 +95,8 @@ export function itemsAt(node: Node | undefined, ...keys: readonly string[]): rea
 /** With `spot`, the whole copy counts as written there. */
 export function copyOf<T extends Node>(node: T, spot?: Spot): T {
   if (node.form === 'scalar') return { ...node, spot: spot ?? node.spot };
-  if (node.form === 'list') return { ...node, items: node.items.map((item) => copyOf(item, spot)), spot: spot ?? node.spot };
+  if (node.form === 'list')
+    return { ...node, items: node.items.map((item) => copyOf(item, spot)), spot: spot ?? node.spot };
   const fields = new Map<string, Node>();
   for (const [key, value] of node.fields) fields.set(key, copyOf(value, spot));
   return { ...node, fields, spot: spot ?? node.spot };
@@ -109,7 +110,8 @@ export function sizeOf(node: Node): number {
   return size;
 }
 
-const TIMESTAMP = /^(\d{4})-(\d\d?)-(\d\d?)(?:[Tt](\d\d:\d\d:\d\d)(\.\d+)?(Z|[-+]\d\d:\d\d)| (\d\d:\d\d:\d\d)(\.\d+)?)?$/;
+const TIMESTAMP =
+  /^(\d{4})-(\d\d?)-(\d\d?)(?:[Tt](\d\d:\d\d:\d\d)(\.\d+)?(Z|[-+]\d\d:\d\d)| (\d\d:\d\d:\d\d)(\.\d+)?)?$/;
 
 /** Unlike kubectl, kustomize reads resources as YAML 1.2: `yes` and `on` are texts, and a date is a time. */
 export function typeOfPlain(text: string, version: '1.1' | '1.2' = '1.2'): ScalarType {
@@ -127,12 +129,14 @@ export function valueOf(node: Node): unknown {
   if (type === 'str') return node.text;
   if (type === 'timestamp') return timeText(node.text);
   const value = resolvePlain(node.text);
-  const isExact = typeof value !== 'number' || type !== 'int' || Number.isSafeInteger(value) || !/^-?[1-9]\d{0,18}$/.test(node.text);
+  const isExact =
+    typeof value !== 'number' || type !== 'int' || Number.isSafeInteger(value) || !/^-?[1-9]\d{0,18}$/.test(node.text);
   return isExact ? value : BigInt(node.text);
 }
 
 function timeText(text: string): string {
-  const [, year, month = '', day = '', time, fraction, zone = 'Z', spacedTime, spacedFraction] = TIMESTAMP.exec(text) ?? [];
+  const [, year, month = '', day = '', time, fraction, zone = 'Z', spacedTime, spacedFraction] =
+    TIMESTAMP.exec(text) ?? [];
   if (year === undefined) return text;
   const digits = (fraction ?? spacedFraction ?? '').replace(/\.?0*$/, '');
   return `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}T${time ?? spacedTime ?? '00:00:00'}${digits}${zone}`;

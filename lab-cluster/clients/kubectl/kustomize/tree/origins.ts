@@ -40,7 +40,9 @@ export function originOf(spot: Spot): Origin {
   const ofChart = spot.source.originOf?.(spot.start, trimmedEnd(spot));
   if (ofChart !== undefined) return { ...ofChart, through: [...ofChart.through, ...through] };
   const { copied } = spot;
-  const values = copied && [{ key: copied.key, place: originOf({ ...copied.spot, start: copied.spot.valueStart }).place }];
+  const values = copied && [
+    { key: copied.key, place: originOf({ ...copied.spot, start: copied.spot.valueStart }).place },
+  ];
   return { place: placeOf(spot), through, values: values ?? [] };
 }
 

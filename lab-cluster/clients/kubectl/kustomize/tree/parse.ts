@@ -1,9 +1,21 @@
-// Parses YAML into nodes with their offsets, and replaces aliases by copies. Its tokens come from the API server's scanner.
+// Parses YAML into nodes with their offsets, and replaces aliases by copies. Its tokens come from the API server's
+// scanner.
 import { YamlStop } from '../../../../api/shared/yaml/yaml-cursor.ts';
 import { yamlEncodingProblem } from '../../../../api/shared/yaml/yaml-encoding.ts';
 import { type Token, type TokenType, YamlScanner } from '../../../../api/shared/yaml/yaml-scanner.ts';
 import { fail } from '../failure.ts';
-import { copyOf, type Mapping, mapping, type Node, scalar, type ScalarType, sizeOf, type Source, type Spot, typeOfPlain } from './nodes.ts';
+import {
+  copyOf,
+  type Mapping,
+  mapping,
+  type Node,
+  scalar,
+  type ScalarType,
+  sizeOf,
+  type Source,
+  type Spot,
+  typeOfPlain,
+} from './nodes.ts';
 
 const MAX_ALIASED_SIZE = 5_000_000;
 const TAGS: readonly ScalarType[] = ['int', 'float', 'bool', 'null'];
@@ -32,7 +44,12 @@ function lineOf(source: Source, line: number): Spot {
   const text = source.text.trimEnd();
   let start = 0;
   for (let count = 0; count < line && text.includes('\n', start); count++) start = text.indexOf('\n', start) + 1;
-  return { source, start, valueStart: start, end: text.includes('\n', start) ? text.indexOf('\n', start) : text.length };
+  return {
+    source,
+    start,
+    valueStart: start,
+    end: text.includes('\n', start) ? text.indexOf('\n', start) : text.length,
+  };
 }
 
 class Parser {
@@ -108,7 +125,8 @@ class Parser {
       return scalar(text, this.#spot, token.type === 'plain' ? typeOfPlain(text, this.#version) : 'str');
     }
     const node = this.#collection(token.type);
-    const first = node.form === 'map' ? node.fields.values().next().value : node.form === 'list' ? node.items[0] : undefined;
+    const first =
+      node.form === 'map' ? node.fields.values().next().value : node.form === 'list' ? node.items[0] : undefined;
     node.spot = key ?? first?.spot ?? node.spot;
     return node;
   }
@@ -156,7 +174,8 @@ class Parser {
     if (type === 'plain' && key.text === '<<') {
       for (const merged of value.form === 'list' ? value.items : [value]) {
         if (merged.form !== 'map') throw new YamlStop('map merge requires map or sequence of maps as the value', line);
-        for (const [name, inner] of merged.fields) if (!map.fields.has(name) && map.fields.set(name, inner)) this.#merged.add(inner);
+        for (const [name, inner] of merged.fields)
+          if (!map.fields.has(name) && map.fields.set(name, inner)) this.#merged.add(inner);
       }
       return map;
     }

@@ -39,7 +39,8 @@ export function nodeObjection(
     return `${prefix} update configSource to a new non-nil configSource`;
   }
   if (!deepEqual(next.spec?.taints ?? [], previous.spec?.taints ?? [])) return `${prefix} modify taints`;
-  if (!deepEqual(next.metadata.ownerReferences ?? [], previous.metadata.ownerReferences ?? [])) return `${prefix} modify ownerReferences`;
+  if (!deepEqual(next.metadata.ownerReferences ?? [], previous.metadata.ownerReferences ?? []))
+    return `${prefix} modify ownerReferences`;
   const labels = changedLabels(next.metadata.labels ?? {}, previous.metadata.labels ?? {}).filter(isForbidden);
   // Upstream does not name the node in this message.
   return labels.length === 0 ? undefined : `is not allowed to modify labels: ${labels.join(', ')}`;

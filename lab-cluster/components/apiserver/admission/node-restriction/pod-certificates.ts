@@ -1,4 +1,5 @@
-// A kubelet may request certificates only for the pods of its node. Models admitPodCertificateRequest of noderestriction.
+// A kubelet may request certificates only for the pods of its node. Models admitPodCertificateRequest of
+// noderestriction.
 // Simplified: the error about a signer that the pod does not use has our own words.
 import type { PodCertificateRequest } from '../../../../api/certificates/pod-certificate-request/types.ts';
 import { nodes } from '../../../../api/core/node/kind.ts';
@@ -26,16 +27,21 @@ export function podCertificateObjection(
     serviceAccountUID = '',
     signerName = '',
   } = spec;
-  if (nodeName !== node) return `PodCertificateRequest.Spec.NodeName="${nodeName}", which is not the requesting node "${node}"`;
+  if (nodeName !== node)
+    return `PodCertificateRequest.Spec.NodeName="${nodeName}", which is not the requesting node "${node}"`;
   const named = `pod "${namespace}/${podName}"`;
   const subject = `PodCertificateRequest for ${named}`;
   // These are errors of the server, so that the kubelet tries again: a cache may be behind.
   const ownUid = cache.get(nodes, registryKey(nodes, undefined, node))?.metadata.uid ?? '';
-  if (ownUid !== nodeUID) return plainFailure(`${subject} names node UID "${nodeUID}", inconsistent with the running node ("${ownUid}")`);
+  if (ownUid !== nodeUID)
+    return plainFailure(`${subject} names node UID "${nodeUID}", inconsistent with the running node ("${ownUid}")`);
   const pod = cache.get(pods, registryKey(pods, namespace, podName));
-  if (pod === undefined) return plainFailure(`while retrieving ${named} named in the PodCertificateRequest: pod "${podName}" not found`);
+  if (pod === undefined)
+    return plainFailure(`while retrieving ${named} named in the PodCertificateRequest: pod "${podName}" not found`);
   if (pod.metadata.uid !== podUID)
-    return plainFailure(`${subject} contains pod UID ("${podUID}") which differs from running pod "${pod.metadata.uid}"`);
+    return plainFailure(
+      `${subject} contains pod UID ("${podUID}") which differs from running pod "${pod.metadata.uid}"`,
+    );
   if (pod.spec.nodeName !== node) return `${named} is not running on node "${node}" named in the PodCertificateRequest`;
   if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return `${named} is a mirror pod`;
   if (pod.spec.serviceAccountName !== account)

@@ -1,4 +1,5 @@
-// What a kubelet may do to pods: create mirror pods of its static pods, and delete, evict and report on pods bound to its node.
+// What a kubelet may do to pods: create mirror pods of its static pods, and delete, evict and report on pods bound to
+// its node.
 // Models admitPod, admitPodStatus and admitPodEviction of plugin/pkg/admission/noderestriction.
 import { notFoundStatus } from '../../../../api/shared/errors/status-errors.ts';
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
@@ -27,7 +28,9 @@ export function podObjection(request: AdmissionRequest<Pod>, node: string, env: 
     case 'eviction': {
       const pod = storedPod(request, env);
       if (pod === undefined) return missing(request.kind, request.name);
-      return pod.spec.nodeName === node ? undefined : `node ${node} can only evict pods with spec.nodeName set to itself`;
+      return pod.spec.nodeName === node
+        ? undefined
+        : `node ${node} can only evict pods with spec.nodeName set to itself`;
     }
     default:
       return `unexpected pod subresource ${JSON.stringify(request.subresource)}, only 'status' and 'eviction' are allowed`;
@@ -46,18 +49,27 @@ function storedPod({ namespace, name }: AdmissionRequest, { cache }: AdmissionEn
 function mainObjection(request: AdmissionRequest<Pod>, node: string, quoted: string, env: AdmissionEnv): Objection {
   const { operation, oldObject, object } = request;
   if (operation === 'CREATE') return creationObjection(object, node, quoted, env);
-  if (operation !== 'DELETE') return `unexpected operation "${operation}", node ${quoted} can only create and delete mirror pods`;
+  if (operation !== 'DELETE')
+    return `unexpected operation "${operation}", node ${quoted} can only create and delete mirror pods`;
   const isOwn = (oldObject ?? object).spec.nodeName === node;
   return isOwn ? undefined : `node ${quoted} can only delete pods with spec.nodeName set to itself`;
 }
 
-function statusObjection({ operation, object: pod, oldObject: existing }: AdmissionRequest<Pod>, node: string, quoted: string): Objection {
+function statusObjection(
+  { operation, object: pod, oldObject: existing }: AdmissionRequest<Pod>,
+  node: string,
+  quoted: string,
+): Objection {
   if (operation !== 'UPDATE' || existing === undefined) return `unexpected operation "${operation}"`;
-  if (existing.spec.nodeName !== node) return `node ${quoted} can only update pod status for pods with spec.nodeName set to itself`;
+  if (existing.spec.nodeName !== node)
+    return `node ${quoted} can only update pod status for pods with spec.nodeName set to itself`;
   if (!deepEqual(pod.metadata.labels ?? {}, existing.metadata.labels ?? {}))
     return `node ${quoted} cannot update labels through pod status`;
-  const claims = ({ status }: Pod): unknown => (status as { readonly resourceClaimStatuses?: unknown } | undefined)?.resourceClaimStatuses;
-  return deepEqual(claims(pod) ?? [], claims(existing) ?? []) ? undefined : `node ${quoted} cannot update resource claim statues`;
+  const claims = ({ status }: Pod): unknown =>
+    (status as { readonly resourceClaimStatuses?: unknown } | undefined)?.resourceClaimStatuses;
+  return deepEqual(claims(pod) ?? [], claims(existing) ?? [])
+    ? undefined
+    : `node ${quoted} cannot update resource claim statues`;
 }
 
 function creationObjection({ metadata, spec }: Pod, node: string, quoted: string, env: AdmissionEnv): Objection {
@@ -65,11 +77,18 @@ function creationObjection({ metadata, spec }: Pod, node: string, quoted: string
     return `pod does not have "${MIRROR}" annotation, node ${quoted} can only create mirror pods`;
   }
   if (spec.nodeName !== node) return `node ${quoted} can only create pods with spec.nodeName set to itself`;
-  return ownerObjection(metadata.ownerReferences ?? [], node, quoted, env) ?? referenceObjection({ metadata, spec }, quoted);
+  return (
+    ownerObjection(metadata.ownerReferences ?? [], node, quoted, env) ?? referenceObjection({ metadata, spec }, quoted)
+  );
 }
 
 /** The node must own its mirror pods, so that they are deleted with it. */
-function ownerObjection(owners: readonly OwnerReference[], node: string, quoted: string, { cache }: AdmissionEnv): Objection {
+function ownerObjection(
+  owners: readonly OwnerReference[],
+  node: string,
+  quoted: string,
+  { cache }: AdmissionEnv,
+): Objection {
   const only = `node ${quoted} can only create pods with`;
   if (owners.length > 1) return `${only} a single owner reference set to itself`;
   const [owner] = owners;
@@ -84,7 +103,10 @@ function ownerObjection(owners: readonly OwnerReference[], node: string, quoted:
   return owner.uid === uid ? undefined : `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`;
 }
 
-/** Static pods run without the API server, so they may not refer to its objects. Models HasAPIObjectReference of pkg/api/pod. */
+/**
+ * Static pods run without the API server, so they may not refer to its objects. Models HasAPIObjectReference of
+ * pkg/api/pod.
+ */
 function referenceObjection(pod: Pick<Pod, 'metadata' | 'spec'>, quoted: string): Objection {
   const reached = new Set<ReferencedResource>();
   visitReferences(pod, (resource) => void reached.add(resource));
@@ -116,7 +138,10 @@ const PROJECTED_REFERENCES: Readonly<Record<string, string>> = {
 
 function referenceOf(volume: Volume): string | undefined {
   const sources = volume.projected?.sources ?? [];
-  return firstOf(REFERENCES, volume) ?? sources.map((source) => firstOf(PROJECTED_REFERENCES, source)).find((what) => what !== undefined);
+  return (
+    firstOf(REFERENCES, volume) ??
+    sources.map((source) => firstOf(PROJECTED_REFERENCES, source)).find((what) => what !== undefined)
+  );
 }
 
 function firstOf(names: Readonly<Record<string, string>>, of: object): string | undefined {

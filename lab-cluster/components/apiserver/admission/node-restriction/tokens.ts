@@ -1,4 +1,5 @@
-// Which service account tokens a kubelet may request: those for pods bound to its node, for audiences that these pods use.
+// Which service account tokens a kubelet may request: those for pods bound to its node, for audiences that these pods
+// use.
 // Models admitServiceAccount and podReferencesAudience of plugin/pkg/admission/noderestriction.
 import { csiDrivers } from '../../../../api/storage/csi-driver/kind.ts';
 import { persistentVolumeClaims } from '../../../../api/core/persistent-volume-claim/kind.ts';
@@ -30,7 +31,8 @@ export function tokenObjection(request: AdmissionRequest, node: string, env: Adm
   if (request.operation !== 'CREATE' || request.subresource !== 'token') return undefined;
   const { spec } = request.object as unknown as TokenRequest;
   const bound = spec?.boundObjectRef;
-  if (!bound || bound.apiVersion !== 'v1' || bound.kind !== 'Pod' || !bound.name) return 'node requested token not bound to a pod';
+  if (!bound || bound.apiVersion !== 'v1' || bound.kind !== 'Pod' || !bound.name)
+    return 'node requested token not bound to a pod';
   if (!bound.uid) return 'node requested token with a pod binding without a uid';
   const pod = env.cache.get(pods, registryKey(pods, request.namespace, bound.name));
   if (pod === undefined) return missing(pods, bound.name);
@@ -41,7 +43,12 @@ export function tokenObjection(request: AdmissionRequest, node: string, env: Adm
   return audienceObjection(request, spec?.audiences ?? [], pod, env);
 }
 
-function audienceObjection(request: AdmissionRequest, audiences: readonly string[], pod: Pod, env: AdmissionEnv): string | undefined {
+function audienceObjection(
+  request: AdmissionRequest,
+  audiences: readonly string[],
+  pod: Pod,
+  env: AdmissionEnv,
+): string | undefined {
   if (audiences.length > 1) return 'node may only request 0 or 1 audiences';
   const [audience = ''] = audiences;
   if ((pod.spec.volumes ?? []).some((volume) => asksFor(volume, audience, pod, env))) return undefined;
@@ -78,7 +85,10 @@ function driverOf(volume: Volume, pod: Pod, { cache }: Pick<AdmissionEnv, 'cache
   if (inline !== undefined) return inline.driver;
   const claimName = claimNameOf(pod, volume);
   if (claimName === undefined) return undefined;
-  const claim = cache.get(persistentVolumeClaims, registryKey(persistentVolumeClaims, pod.metadata.namespace, claimName));
+  const claim = cache.get(
+    persistentVolumeClaims,
+    registryKey(persistentVolumeClaims, pod.metadata.namespace, claimName),
+  );
   if (!claim?.spec.volumeName) return undefined;
   const found = cache.get(persistentVolumes, registryKey(persistentVolumes, undefined, claim.spec.volumeName));
   return found?.spec.csi?.driver;

@@ -6,7 +6,10 @@ import { NO_SETTINGS, podSecuritySettingsOf } from './configuration.ts';
 const HEAD = { apiVersion: 'pod-security.admission.config.k8s.io/v1', kind: 'PodSecurityConfiguration' };
 
 test('reads default levels and exemptions', () => {
-  const given = { defaults: { enforce: 'restricted', 'enforce-version': 'v1.30' }, exemptions: { namespaces: ['free'] } };
+  const given = {
+    defaults: { enforce: 'restricted', 'enforce-version': 'v1.30' },
+    exemptions: { namespaces: ['free'] },
+  };
   expect(podSecuritySettingsOf({ ...HEAD, ...given })).toEqual({
     defaults: { ...DEFAULTS, enforce: { level: 'restricted', version: versionOf('v1.30') } },
     exemptions: { usernames: [], runtimeClasses: [], namespaces: ['free'] },

@@ -1,6 +1,12 @@
 // Reads the settings of PodSecurity from the API server's AdmissionConfiguration: default levels and exemptions.
 // Models k8s.io/pod-security-admission/admission/api.
-import { DEFAULTS, isLevel, type LevelVersion, type Policy, versionOf } from '../../../../api/core/pod/security-standards/policy.ts';
+import {
+  DEFAULTS,
+  isLevel,
+  type LevelVersion,
+  type Policy,
+  versionOf,
+} from '../../../../api/core/pod/security-standards/policy.ts';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 
 export interface PodSecuritySettings {
@@ -11,7 +17,10 @@ export interface PodSecuritySettings {
 
 const EXEMPTIONS = ['usernames', 'runtimeClasses', 'namespaces'] as const;
 
-export const NO_SETTINGS: PodSecuritySettings = { defaults: DEFAULTS, exemptions: { usernames: [], runtimeClasses: [], namespaces: [] } };
+export const NO_SETTINGS: PodSecuritySettings = {
+  defaults: DEFAULTS,
+  exemptions: { usernames: [], runtimeClasses: [], namespaces: [] },
+};
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -29,7 +38,8 @@ export function podSecuritySettingsOf(configuration: Fields | undefined): PodSec
   for (const mode of MODES) {
     const [level, text] = [given[mode] || 'privileged', given[`${mode}-version`] || 'latest'];
     const version = typeof text === 'string' ? versionOf(text) : undefined;
-    if (typeof level !== 'string' || !isLevel(level)) return `${INVALID}${mode}: must be one of privileged, baseline, restricted`;
+    if (typeof level !== 'string' || !isLevel(level))
+      return `${INVALID}${mode}: must be one of privileged, baseline, restricted`;
     if (version === undefined) return `${INVALID}${mode}-version: must be "latest" or "v1.x"`;
     defaults[mode] = { level, version };
   }
@@ -47,7 +57,10 @@ function shapeProblem(configuration: Fields): string | undefined {
   const { kind, apiVersion, defaults, exemptions } = configuration;
   if (typeof kind !== 'string') return `Object 'Kind' is missing in '${JSON.stringify(configuration)}'`;
   if (typeof apiVersion !== 'string') return `Object 'apiVersion' is missing in '${JSON.stringify(configuration)}'`;
-  if (kind !== 'PodSecurityConfiguration' || !/^pod-security\.admission\.config\.k8s\.io\/v1(?:alpha1|beta1)?$/.test(apiVersion))
+  if (
+    kind !== 'PodSecurityConfiguration' ||
+    !/^pod-security\.admission\.config\.k8s\.io\/v1(?:alpha1|beta1)?$/.test(apiVersion)
+  )
     return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "admission/api/scheme/scheme.go:30"`;
   for (const [name, value] of Object.entries({ Defaults: defaults, Exemptions: exemptions })) {
     if (isPlainObject(value ?? {})) continue;

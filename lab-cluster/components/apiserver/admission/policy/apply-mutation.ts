@@ -42,12 +42,15 @@ export function applyJsonPatch(object: string, result: Value, release: Release):
     if (misnamed.length > 0) return { problem: `type mismatch: ${misnamed.join('\n')}` };
     const unfit: string[] = [];
     operations.push({ op: '', path: '', ...objectOf(patch, unfit, jsonOf) });
-    if (unfit.length > 0) return { problem: `JSONPath valueExpression evaluated to a type that could not marshal to JSON: ${unfit[0]}` };
+    if (unfit.length > 0)
+      return { problem: `JSONPath valueExpression evaluated to a type that could not marshal to JSON: ${unfit[0]}` };
   }
   const patched = explainedPatch(JSON.parse(object), operations);
   if ('value' in patched) return patched;
   // A failed test is how a patch says that it does not apply.
-  return patched.problem.endsWith(': test failed') ? { value: JSON.parse(object) } : { problem: `JSON Patch: ${patched.problem}` };
+  return patched.problem.endsWith(': test failed')
+    ? { value: JSON.parse(object) }
+    : { problem: `JSON Patch: ${patched.problem}` };
 }
 
 export function applyConfiguration(object: string, result: Value, kind: Kind): Patched {
@@ -66,7 +69,8 @@ export function applyConfiguration(object: string, result: Value, kind: Kind): P
     : `no corresponding type for ${kind.group}/${kind.version}, Kind=${kind.kind}`;
   if (wrong !== undefined) return failed(`failed to convert patch object to typed object: ${wrong}`);
   const atomic = atomicPaths(type, applied, '');
-  if (atomic.length > 0) return failed(`invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomic.join(', ')}`);
+  if (atomic.length > 0)
+    return failed(`invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomic.join(', ')}`);
   const live: unknown = JSON.parse(object);
   const broken = typedProblem(type, live, 'stored');
   return broken === undefined
@@ -83,9 +87,14 @@ function misnamedTypes(value: Value, path: string): readonly string[] {
   if (isList(value)) return value.flatMap((item) => misnamedTypes(item, path));
   if (!(value instanceof CelMap)) return [];
   const isStruct = value instanceof CelStruct;
-  const inside = entriesOf(value).flatMap(([key, field]) => misnamedTypes(field, isStruct ? `${path}.${key as string}` : path));
+  const inside = entriesOf(value).flatMap(([key, field]) =>
+    misnamedTypes(field, isStruct ? `${path}.${key as string}` : path),
+  );
   if (!isStruct || value.typeName === path) return inside;
-  return [`unexpected type name "${value.typeName}", expected "${path}", which matches field name path from root Object type`, ...inside];
+  return [
+    `unexpected type name "${value.typeName}", expected "${path}", which matches field name path from root Object type`,
+    ...inside,
+  ];
 }
 
 /** Converts the value of a JSON patch. Adds a problem to `unfit` for each part that upstream cannot convert. */
@@ -97,7 +106,8 @@ function jsonOf(value: Value, unfit: string[]): unknown {
   if (value instanceof Uint8Array) return base64Of(value);
   if (value instanceof CelOptional && value.value !== undefined) return jsonOf(value.value, unfit);
   if (value instanceof CelDuration) return `${Number(value.nanos) / 1e9}s`;
-  if (value instanceof CelTimestamp) return new Date(Number(value.nanos / 1_000_000n)).toISOString().replace('.000', '');
+  if (value instanceof CelTimestamp)
+    return new Date(Number(value.nanos / 1_000_000n)).toISOString().replace('.000', '');
   if (isList(value)) return value.map((item) => jsonOf(item, unfit));
   if (value instanceof CelMap) return objectOf(value, unfit, jsonOf);
   unfit.push(`type conversion error from '${typeNameOf(value).replace('kubernetes.', '')}' to '*structpb.Value'`);
@@ -109,10 +119,15 @@ function objectOf(map: CelMap, unfit: string[], convert: typeof jsonOf): object 
   return Object.fromEntries(entriesOf(map).map(([key, field]) => [keyName(key), convert(field, unfit)]));
 }
 
-/** Inside an initialiser, upstream converts only one level of literal lists and maps. So `{"labels": {"a": "b"}}` fails there. */
+/**
+ * Inside an initialiser, upstream converts only one level of literal lists and maps. So `{"labels": {"a": "b"}}` fails
+ * there.
+ */
 function fieldOf(value: Value, unfit: string[]): unknown {
   if (value instanceof KeyedMap) return objectOf(value, unfit, value instanceof CelStruct ? fieldOf : itemOf);
-  return isList(value) ? value.map((item) => (isList(item) ? jsonOf(item, unfit) : itemOf(item, unfit))) : itemOf(value, unfit);
+  return isList(value)
+    ? value.map((item) => (isList(item) ? jsonOf(item, unfit) : itemOf(item, unfit)))
+    : itemOf(value, unfit);
 }
 
 /** What upstream leaves unconverted becomes its text, so that the check of types reports it in the same words. */
@@ -120,23 +135,32 @@ function itemOf(value: Value, unfit: string[]): unknown {
   if (value instanceof CelOptional) return value.value === undefined ? null : itemOf(value.value, unfit);
   const isLiteralMap = value instanceof KeyedMap && !(value instanceof CelStruct);
   if (typeof value !== 'object' || (value instanceof CelMap && !isLiteralMap)) return jsonOf(value, unfit);
-  unfit.push(`proto: invalid type: ${isLiteralMap ? 'map[ref.Val]ref.Val' : isList(value) ? '[]ref.Val' : typeNameOf(value)}`);
+  unfit.push(
+    `proto: invalid type: ${isLiteralMap ? 'map[ref.Val]ref.Val' : isList(value) ? '[]ref.Val' : typeNameOf(value)}`,
+  );
   return value === null ? 'NULL_VALUE' : printed(jsonOf(value, []));
 }
 
 function holdsStruct(value: Value): boolean {
   if (isList(value)) return value.some(holdsStruct);
-  return value instanceof CelStruct || (value instanceof KeyedMap && entriesOf(value).some(([, item]) => holdsStruct(item)));
+  return (
+    value instanceof CelStruct || (value instanceof KeyedMap && entriesOf(value).some(([, item]) => holdsStruct(item)))
+  );
 }
 
 /** A merge would replace these values as a whole, and so drop what the client sent. */
 function atomicPaths(type: MergeType | undefined, value: unknown, path: string): readonly string[] {
   if (type === undefined || typeof value !== 'object' || value === null) return [];
   if (type.form === 'whole' || type.form === 'atomic') return [path];
-  if (type.form === 'list') return (value as unknown[]).flatMap((item, index) => atomicPaths(type.item, item, `${path}[${index}]`));
+  if (type.form === 'list')
+    return (value as unknown[]).flatMap((item, index) => atomicPaths(type.item, item, `${path}[${index}]`));
   if (!isPlainObject(value)) return [path];
   if (type.form === 'map') return [];
   return Object.keys(value).flatMap((name) =>
-    atomicPaths(type.form === 'struct' ? type.fields[name]?.type : type.fields.get(name), value[name], `${path}.${name}`),
+    atomicPaths(
+      type.form === 'struct' ? type.fields[name]?.type : type.fields.get(name),
+      value[name],
+      `${path}.${name}`,
+    ),
   );
 }

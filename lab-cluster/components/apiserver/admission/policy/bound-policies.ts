@@ -9,7 +9,9 @@ import type { AdmissionEnv } from '../plugin.ts';
 
 type Sources = Pick<AdmissionEnv, 'cache' | 'staticPolicies'>;
 
-/** Questions about identity and rights, which admission must not block. Models pkg/kubeapiserver/admission/exclusion. */
+/**
+ * Questions about identity and rights, which admission must not block. Models pkg/kubeapiserver/admission/exclusion.
+ */
 export function isReview({ group }: Kind): boolean {
   return group === 'authentication.k8s.io' || group === 'authorization.k8s.io';
 }
@@ -21,7 +23,10 @@ function isPolicyOrBinding({ group, kind }: Kind): boolean {
 
 /** A quick test for every request. */
 export function mayHavePolicies(bindingKind: Kind, requested: Kind, { cache, staticPolicies }: Sources): boolean {
-  return (staticPolicies !== undefined || (cache.of(bindingKind).size > 0 && !isPolicyOrBinding(requested))) && !isReview(requested);
+  return (
+    (staticPolicies !== undefined || (cache.of(bindingKind).size > 0 && !isPolicyOrBinding(requested))) &&
+    !isReview(requested)
+  );
 }
 
 export function boundPolicies<P extends AdmissionPolicy, B extends PolicyBinding>(
@@ -31,7 +36,8 @@ export function boundPolicies<P extends AdmissionPolicy, B extends PolicyBinding
   { cache, staticPolicies }: Sources,
 ): readonly { readonly policy: P; readonly bindings: readonly B[] }[] {
   const files = staticPolicies?.() ?? [];
-  const fromFiles = <T extends KubeObject>({ kind }: Kind<T>): readonly T[] => files.filter((object): object is T => object.kind === kind);
+  const fromFiles = <T extends KubeObject>({ kind }: Kind<T>): readonly T[] =>
+    files.filter((object): object is T => object.kind === kind);
   const stored = <T extends KubeObject>(kind: Kind<T>): readonly T[] =>
     isPolicyOrBinding(requested) ? [] : cache.of(kind).list(undefined, everything);
   return [fromFiles, stored].flatMap((list) => {

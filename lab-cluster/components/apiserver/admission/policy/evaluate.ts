@@ -4,7 +4,10 @@ import { type CelScope, compileExpression, conditionScope } from '../../../../ap
 import { policyScope } from '../../../../api/cel/policy-scope.ts';
 import { CelError, CelMap, fromJson, type Value } from '../../../../api/cel/values.ts';
 import { goQuote } from '../../../../api/shared/errors/field-errors.ts';
-import type { PolicySpec, Validation } from '../../../../api/admissionregistration/validating-admission-policy/types.ts';
+import type {
+  PolicySpec,
+  Validation,
+} from '../../../../api/admissionregistration/validating-admission-policy/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { aggregate } from '../../../../api/shared/errors/aggregate.ts';
 import type { RequestValues } from './request-values.ts';
@@ -75,7 +78,12 @@ export function matchesConditions(spec: PolicySpec, values: RequestValues): bool
   if (conditions.length === 0) return true;
   const outcome = evaluateAll(
     conditions.map(({ expression }) => expression),
-    { spec, scope: conditionScope(spec.paramKind !== undefined), values: { ...values, namespaceObject: null }, authorizer: true },
+    {
+      spec,
+      scope: conditionScope(spec.paramKind !== undefined),
+      values: { ...values, namespaceObject: null },
+      authorizer: true,
+    },
     CONDITIONS_BUDGET,
   );
   if (outcome === undefined) return spec.failurePolicy === 'Ignore' ? false : OUT_OF_BUDGET;
@@ -87,7 +95,11 @@ export function matchesConditions(spec: PolicySpec, values: RequestValues): bool
 /** Each mutation has a budget of its own, and computes the variables again. */
 export function evaluateMutation(spec: PolicySpec, expression: string, values: RequestValues): Evaluated {
   const scope = { ...policyScope(spec), isMutation: true };
-  return evaluateAll([expression], { spec, scope, values, authorizer: true }, BUDGET)?.results[0] ?? { problem: OUT_OF_BUDGET };
+  return (
+    evaluateAll([expression], { spec, scope, values, authorizer: true }, BUDGET)?.results[0] ?? {
+      problem: OUT_OF_BUDGET,
+    }
+  );
 }
 
 interface Input {
@@ -105,12 +117,17 @@ function evaluateAll(expressions: readonly string[], input: Input, budget: numbe
   for (const expression of expressions) {
     const compiled = expression === '' ? undefined : compileExpression(expression, input.scope);
     if (compiled === undefined) results.push({ value: null });
-    else if ('problem' in compiled) results.push({ problem: `compilation error: compilation failed: ${compiled.problem}` });
+    else if ('problem' in compiled)
+      results.push({ problem: `compilation error: compilation failed: ${compiled.problem}` });
     else {
       const { value, cost } = compiled.program(namesOf(input, variables), PER_CALL_LIMIT);
       left -= cost + variables.takeCost();
       if (left < 0) return undefined;
-      results.push(value instanceof CelError ? { problem: `expression '${expression}' resulted in error: ${value.message}` } : { value });
+      results.push(
+        value instanceof CelError
+          ? { problem: `expression '${expression}' resulted in error: ${value.message}` }
+          : { value },
+      );
     }
   }
   return { results, left };
@@ -163,10 +180,14 @@ class LazyVariables extends CelMap {
   #evaluate(name: string, expression: string): Value {
     const compiled = compileExpression(expression, this.#input.scope);
     if ('problem' in compiled)
-      return new CelError(`composited variable ${goQuote(name)} fails to compile: compilation failed: ${compiled.problem}`);
+      return new CelError(
+        `composited variable ${goQuote(name)} fails to compile: compilation failed: ${compiled.problem}`,
+      );
     const { value, cost } = compiled.program(namesOf(this.#input, this), PER_CALL_LIMIT);
     this.#cost += cost;
-    return value instanceof CelError ? new CelError(`composited variable ${goQuote(name)} fails to evaluate: ${value.message}`) : value;
+    return value instanceof CelError
+      ? new CelError(`composited variable ${goQuote(name)} fails to evaluate: ${value.message}`)
+      : value;
   }
 }
 
@@ -177,14 +198,18 @@ function decide(
   index: number,
   isForgiving: boolean,
 ): Omit<Violation, 'index'> | undefined {
-  const failed = (message: string): Omit<Violation, 'index'> | undefined => (isForgiving ? undefined : { message, reason: INVALID });
+  const failed = (message: string): Omit<Violation, 'index'> | undefined =>
+    isForgiving ? undefined : { message, reason: INVALID };
   if (result !== undefined && 'problem' in result) return failed(result.problem);
   if (messages === undefined) return failed(`failed messageExpression: ${OUT_OF_BUDGET}`);
   if (result?.value === true) return undefined;
   return { message: messageOf(validation, messages.results[index]), reason: validation.reason ?? INVALID };
 }
 
-function messageOf({ expression, message = '', messageExpression = '' }: Validation, result: Evaluated | undefined): string {
+function messageOf(
+  { expression, message = '', messageExpression = '' }: Validation,
+  result: Evaluated | undefined,
+): string {
   if (messageExpression !== '' && result !== undefined && 'value' in result && typeof result.value === 'string') {
     const text = result.value.trim();
     // An empty message, one with several lines, or one that is too long is ignored.
@@ -193,7 +218,11 @@ function messageOf({ expression, message = '', messageExpression = '' }: Validat
   return message.trim() === '' ? `failed expression: ${expression.trim()}` : message.trim();
 }
 
-function writeNotes(spec: PolicySpec, results: readonly Evaluated[], isForgiving: boolean): Pick<Verdict, 'annotations' | 'failedNotes'> {
+function writeNotes(
+  spec: PolicySpec,
+  results: readonly Evaluated[],
+  isForgiving: boolean,
+): Pick<Verdict, 'annotations' | 'failedNotes'> {
   const annotations: { readonly key: string; readonly value: string }[] = [];
   const failedNotes: string[] = [];
   for (const [index, { key }] of (spec.auditAnnotations ?? []).entries()) {
@@ -201,7 +230,8 @@ function writeNotes(spec: PolicySpec, results: readonly Evaluated[], isForgiving
     if (result === undefined) continue;
     if ('problem' in result) {
       if (!isForgiving) failedNotes.push(result.problem);
-    } else if (typeof result.value === 'string' && result.value.trim() !== '') annotations.push({ key, value: result.value.trim() });
+    } else if (typeof result.value === 'string' && result.value.trim() !== '')
+      annotations.push({ key, value: result.value.trim() });
   }
   return { annotations, failedNotes };
 }

@@ -16,8 +16,8 @@ export function namespaceOf({ namespace }: AdmissionRequest, { cache }: Admissio
 }
 
 /**
- * Returns the kind under which the rules match the request: its own, or the same resource in another version. Undefined if they
- * do not match. With matchPolicy Exact only the request's own version counts.
+ * Returns the kind under which the rules match the request: its own, or the same resource in another version. Undefined
+ * if they do not match. With matchPolicy Exact only the request's own version counts.
  */
 export function matchedKind(match: MatchResources, request: AdmissionRequest, env: AdmissionEnv): Kind | undefined {
   if (!matchesNamespace(match, request, env) || !matchesObject(match, request)) return undefined;
@@ -35,7 +35,8 @@ const others = new Map<Kind, readonly Kind[]>();
 
 /** Other kinds that serve the same stored objects, in another group or version. */
 export function otherVersionsOf(kind: Kind, { cache }: Pick<AdmissionEnv, 'cache'>): readonly Kind[] {
-  if (kind.custom !== undefined) return cache.catalog.versionsOf(kind.resource).filter(({ version }) => version !== kind.version);
+  if (kind.custom !== undefined)
+    return cache.catalog.versionsOf(kind.resource).filter(({ version }) => version !== kind.version);
   let known = others.get(kind);
   if (known === undefined) {
     const stored = storedKindOf(kind);
@@ -45,7 +46,11 @@ export function otherVersionsOf(kind: Kind, { cache }: Pick<AdmissionEnv, 'cache
   return known;
 }
 
-function matchesNamespace({ namespaceSelector }: MatchResources, request: AdmissionRequest, env: AdmissionEnv): boolean {
+function matchesNamespace(
+  { namespaceSelector }: MatchResources,
+  request: AdmissionRequest,
+  env: AdmissionEnv,
+): boolean {
   if (namespaceSelector === undefined || isEmptySelector(namespaceSelector)) return true;
   const isNamespace = request.kind.resource === namespaces.resource;
   // Namespace selectors do not exclude cluster-scoped objects.
@@ -57,14 +62,20 @@ function matchesNamespace({ namespaceSelector }: MatchResources, request: Admiss
 function matchesObject({ objectSelector }: MatchResources, { object, oldObject }: AdmissionRequest): boolean {
   if (objectSelector === undefined || isEmptySelector(objectSelector)) return true;
   // The options of a connection have no metadata.
-  return [object, oldObject].some((one) => one?.metadata !== undefined && matchesSelector(objectSelector, one.metadata.labels));
+  return [object, oldObject].some(
+    (one) => one?.metadata !== undefined && matchesSelector(objectSelector, one.metadata.labels),
+  );
 }
 
 function has(list: readonly string[] | undefined, value: string): boolean {
   return (list ?? []).some((one) => one === '*' || one === value);
 }
 
-export function matchesRule(rule: Rule, kind: Kind, request: Pick<AdmissionRequest, 'operation' | 'subresource' | 'requestName'>): boolean {
+export function matchesRule(
+  rule: Rule,
+  kind: Kind,
+  request: Pick<AdmissionRequest, 'operation' | 'subresource' | 'requestName'>,
+): boolean {
   const { operation, subresource = '', requestName: name } = request;
   if (rule.scope === 'Namespaced' && !kind.namespaced) return false;
   if (rule.scope === 'Cluster' && kind.namespaced) return false;

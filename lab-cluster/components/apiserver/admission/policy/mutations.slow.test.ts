@@ -9,7 +9,9 @@ import { answerOf, DEFINE_BOATS, type MutationCase, requestsOf } from '../../../
 /** `differs`: Kubernetes fails with a message about its Go types or with a panic, so only the failure is compared. */
 type Recorded = MutationCase & { readonly answer: string; readonly differs?: true };
 
-const cases = parse(readFileSync(`${import.meta.dirname}/testdata/mutations.yaml`, 'utf8')) as Readonly<Record<string, Recorded>>;
+const cases = parse(readFileSync(`${import.meta.dirname}/testdata/mutations.yaml`, 'utf8')) as Readonly<
+  Record<string, Recorded>
+>;
 const lab = createApiLab({ release: releaseNamed('1.36') });
 lab.ask(DEFINE_BOATS);
 lab.run(6000);

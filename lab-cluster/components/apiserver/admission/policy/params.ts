@@ -1,4 +1,5 @@
-// The objects that a binding gives its policy as parameters. Models apiserver/pkg/admission/plugin/policy/generic CollectParams.
+// The objects that a binding gives its policy as parameters. Models apiserver/pkg/admission/plugin/policy/generic
+// CollectParams.
 import type { ParamRef } from '../../../../api/admissionregistration/bindings.ts';
 import type { PolicySpec } from '../../../../api/admissionregistration/validating-admission-policy/types.ts';
 import { readAs } from '../../../../api/custom/versions.ts';
@@ -19,7 +20,12 @@ export function paramKindProblem({ paramKind }: PolicySpec, { cache }: Admission
   return `failed to find resource referenced by paramKind: '${group}, Kind=${word}'`;
 }
 
-export function paramsOf(spec: PolicySpec, ref: ParamRef | undefined, request: AdmissionRequest, { cache }: AdmissionEnv): Params {
+export function paramsOf(
+  spec: PolicySpec,
+  ref: ParamRef | undefined,
+  request: AdmissionRequest,
+  { cache }: AdmissionEnv,
+): Params {
   const { paramKind } = spec;
   if (paramKind === undefined || ref === undefined) return { found: [undefined] };
   const { apiVersion = '', kind: word = '' } = paramKind;
@@ -34,7 +40,10 @@ export function paramsOf(spec: PolicySpec, ref: ParamRef | undefined, request: A
   }
   const { name = '', selector } = ref;
   const named = name === '' ? undefined : cache.get(kind, registryKey(kind, namespace, name));
-  const found = name === '' ? cache.of(kind).list(namespace, ({ metadata }) => matchesSelector(selector, metadata.labels)) : [named];
+  const found =
+    name === ''
+      ? cache.of(kind).list(namespace, ({ metadata }) => matchesSelector(selector, metadata.labels))
+      : [named];
   const present = found.filter((object) => object !== undefined).map((object) => readAs(kind, object));
   if (present.length > 0 || ref.parameterNotFoundAction !== 'Deny') return { found: present };
   return { problem: 'no params found for policy binding with `Deny` parameterNotFoundAction' };

@@ -5,14 +5,22 @@ import { renamed } from '../../../../api/custom/versions.ts';
 import type { Kind } from '../../../../api/kind.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { UserInfo } from '../../../../api/shared/requests/request.ts';
-import { type AccessAnswer, type AccessQuestion, authorizerValue, requestResourceValue } from '../../../../api/cel/functions/authorizer.ts';
+import {
+  type AccessAnswer,
+  type AccessQuestion,
+  authorizerValue,
+  requestResourceValue,
+} from '../../../../api/cel/functions/authorizer.ts';
 import { fromJson, type Value } from '../../../../api/cel/values.ts';
 import type { AdmissionEnv, AdmissionRequest } from '../plugin.ts';
 import { namespaceOf } from './match.ts';
 
 export type RequestValues = Readonly<Record<string, Value>>;
 
-/** `seenAs` is the version of the request's kind that the policy's rules name. `objects` are the objects in that version. */
+/**
+ * `seenAs` is the version of the request's kind that the policy's rules name. `objects` are the objects in that
+ * version.
+ */
 export function requestValues(
   request: AdmissionRequest,
   seenAs: Kind,
@@ -25,7 +33,14 @@ export function requestValues(
   return {
     ...objects,
     namespaceObject: fromJson(shownNamespace(namespaceOf(request, env))),
-    request: fromJson({ uid: '', ...requestFacts(request, seenAs), object: null, oldObject: null, dryRun, options: request.options() }),
+    request: fromJson({
+      uid: '',
+      ...requestFacts(request, seenAs),
+      object: null,
+      oldObject: null,
+      dryRun,
+      options: request.options(),
+    }),
     authorizer: authorizerValue(ask),
     'authorizer.requestResource': requestResourceValue(ask, about),
   };

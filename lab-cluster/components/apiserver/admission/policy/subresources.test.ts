@@ -1,4 +1,5 @@
-// Tests of what policies see of requests for subresources, of posted reviews, and of objects without a name in the request.
+// Tests of what policies see of requests for subresources, of posted reviews, and of objects without a name in the
+// request.
 // Models the attributes that apiserver/pkg/endpoints/handlers give admission.
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { ApiRequest } from '../../../../api/shared/requests/request.ts';
@@ -32,7 +33,9 @@ beforeAll(() => {
     lab.post(`${BASE}/validatingadmissionpolicies`, {
       metadata: { name: 'reporter' },
       spec: {
-        matchConstraints: { resourceRules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*/*'] }] },
+        matchConstraints: {
+          resourceRules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*/*'] }],
+        },
         matchConditions: [{ name: 'asked', expression: "request.userInfo.username == 'tester'" }],
         validations: [{ expression: 'false', messageExpression: REPORT }],
       },
@@ -124,7 +127,13 @@ describe('a policy', () => {
       { metadata: { labels: { x: 'y' } } },
       'UPDATE pods/resize /v1.Pod p default Pod Pod UpdateOptions',
     ],
-    ['the deletion of a pod', 'DELETE', `${CORE}/pods/p`, undefined, 'DELETE pods /v1.Pod p default - Pod DeleteOptions'],
+    [
+      'the deletion of a pod',
+      'DELETE',
+      `${CORE}/pods/p`,
+      undefined,
+      'DELETE pods /v1.Pod p default - Pod DeleteOptions',
+    ],
     [
       'the deletion of a collection',
       'DELETE',
@@ -168,7 +177,9 @@ describe('a policy', () => {
       lab.patch(policy, { spec: { validations: [{ expression: 'false', messageExpression }] } }, 'merge');
     expect(report(options).code).toBe(200);
     onTestFinished(() => void report(REPORT));
-    expect(seen('POST', `${CORE}/configmaps`, { metadata: { name: 'z' } }, { dryRun: 'All', fieldManager: 'me' })).toBe('All me -');
+    expect(seen('POST', `${CORE}/configmaps`, { metadata: { name: 'z' } }, { dryRun: 'All', fieldManager: 'me' })).toBe(
+      'All me -',
+    );
     expect(seen('DELETE', `${CORE}/configmaps/m`, { propagationPolicy: 'Orphan' })).toBe('- - Orphan');
   });
 });

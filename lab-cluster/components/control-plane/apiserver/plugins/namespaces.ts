@@ -10,14 +10,18 @@ export const namespaceAutoProvision: AdmissionPlugin = {
   handles: ({ operation, kind, dryRun }) => operation === 'CREATE' && kind.namespaced && !dryRun,
   ready: hasNamespace,
   *prepare({ namespace: name }, { ask, ctx }) {
-    yield* ask({ method: 'POST', path: '/api/v1/namespaces', body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } }, ctx);
+    yield* ask(
+      { method: 'POST', path: '/api/v1/namespaces', body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } },
+      ctx,
+    );
   },
 };
 
 export const namespaceExists: AdmissionPlugin = {
   name: 'NamespaceExists',
   handles: ({ operation, kind }) => operation !== 'CONNECT' && kind.namespaced,
-  validate: (request, env) => (hasNamespace(request, env) ? undefined : notFoundStatus(namespaces, request.namespace ?? '')),
+  validate: (request, env) =>
+    hasNamespace(request, env) ? undefined : notFoundStatus(namespaces, request.namespace ?? ''),
 };
 
 function hasNamespace({ namespace = '' }: AdmissionRequest, { cache }: AdmissionEnv): boolean {

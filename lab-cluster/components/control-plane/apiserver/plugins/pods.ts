@@ -15,7 +15,8 @@ export const alwaysPullImages: AdmissionPlugin<Pod> = {
   plurals: ['pods'],
   handles: (request) => creates(request, pods),
   mutate({ object: { spec } }) {
-    for (const container of [...(spec.initContainers ?? []), ...spec.containers]) writable(container).imagePullPolicy = 'Always';
+    for (const container of [...(spec.initContainers ?? []), ...spec.containers])
+      writable(container).imagePullPolicy = 'Always';
     return undefined;
   },
 };
@@ -25,8 +26,11 @@ export const podNodeSelector: AdmissionPlugin<Pod> = {
   plurals: ['pods'],
   handles: (request) => creates(request, pods),
   mutate({ object: { spec }, namespace = '', name }, { cache }) {
-    const text = cache.get(namespaces, registryKey(namespaces, undefined, namespace))?.metadata.annotations?.[SELECTOR] ?? '';
-    const labels = [...text.matchAll(/([^=,\s]+)\s*=\s*([^,\s]*)/g)].map(([, key = '', value = '']) => [key, value] as const);
+    const text =
+      cache.get(namespaces, registryKey(namespaces, undefined, namespace))?.metadata.annotations?.[SELECTOR] ?? '';
+    const labels = [...text.matchAll(/([^=,\s]+)\s*=\s*([^,\s]*)/g)].map(
+      ([, key = '', value = '']) => [key, value] as const,
+    );
     if (labels.some(([key, value]) => (spec.nodeSelector?.[key] ?? value) !== value))
       return forbiddenStatus(pods, name, 'pod node label selector conflicts with its namespace node label selector');
     if (labels.length > 0) writable(spec).nodeSelector = { ...spec.nodeSelector, ...Object.fromEntries(labels) };

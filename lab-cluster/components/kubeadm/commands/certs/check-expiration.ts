@@ -5,7 +5,14 @@ import { dateMsOf } from '../../pki-phases.ts';
 import { expiredByFault } from '../../pki/expired-by-fault.ts';
 import { shortDuration } from '../../short-duration.ts';
 import { type Call, fail, type Subcommand } from '../../subcommand.ts';
-import { type CertificateSettings, loadManaged, loadSettings, MANAGED, pathOf, PLACE_FLAGS } from './managed-certificates.ts';
+import {
+  type CertificateSettings,
+  loadManaged,
+  loadSettings,
+  MANAGED,
+  pathOf,
+  PLACE_FLAGS,
+} from './managed-certificates.ts';
 
 /** As kubeadm prints it with `-o json`. */
 interface Expiration {
@@ -29,16 +36,28 @@ export const checkExpiration: Subcommand = {
   },
   *run(call) {
     const format = call.flag('output');
-    if (!['text', 'json', 'yaml'].includes(format)) fail(`kubelab simulates only the output formats json, text and yaml, not "${format}"`);
+    if (!['text', 'json', 'yaml'].includes(format))
+      fail(`kubelab simulates only the output formats json, text and yaml, not "${format}"`);
     const settings = yield* loadSettings(call, format === 'text' ? 'check-expiration' : undefined);
     const managed = MANAGED.filter(({ authority }) => settings.hasLocalEtcd || authority !== 'etcd/ca');
-    const certificates = managed.map(({ name, authority }) => expirationOf(call, settings, name, authority.replace('/', '-')));
+    const certificates = managed.map(({ name, authority }) =>
+      expirationOf(call, settings, name, authority.replace('/', '-')),
+    );
     const names = new Set(managed.map(({ authority }) => authority.replace('/', '-')));
     const certificateAuthorities = [...names].map((name) => expirationOf(call, settings, name));
-    const info = { kind: 'CertificateExpirationInfo', apiVersion: 'output.kubeadm.k8s.io/v1alpha3', certificates, certificateAuthorities };
-    if (format !== 'text') return yield* call.say(format === 'json' ? JSON.stringify(info, undefined, 4) : yamlText(info).trimEnd());
+    const info = {
+      kind: 'CertificateExpirationInfo',
+      apiVersion: 'output.kubeadm.k8s.io/v1alpha3',
+      certificates,
+      certificateAuthorities,
+    };
+    if (format !== 'text')
+      return yield* call.say(format === 'json' ? JSON.stringify(info, undefined, 4) : yamlText(info).trimEnd());
     yield* call.say(
-      ...table(['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'], certificates),
+      ...table(
+        ['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'],
+        certificates,
+      ),
       '',
       ...table(['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED'], certificateAuthorities),
     );
@@ -47,7 +66,8 @@ export const checkExpiration: Subcommand = {
 
 function expirationOf(call: Call, { folder }: CertificateSettings, name: string, caName?: string): Expiration {
   const certificate = loadManaged(call, name, folder);
-  if (certificate === undefined) return { name, expirationDate: null, residualTime: 0, externallyManaged: false, missing: true };
+  if (certificate === undefined)
+    return { name, expirationDate: null, residualTime: 0, externallyManaged: false, missing: true };
   const endMs = expiredByFault(call.sim.surroundings).get(`${call.sim.machine.name}/${name}`) ?? certificate.notAfterMs;
   return {
     name,
@@ -63,7 +83,9 @@ function expirationOf(call: Call, { folder }: CertificateSettings, name: string,
 function table(head: readonly string[], entries: readonly Expiration[]): readonly string[] {
   const rows = entries.map(({ name, expirationDate, residualTime, caName, externallyManaged }) => {
     if (expirationDate === null) return head.map((_, column) => (column === 0 ? `!MISSING! ${name}` : ''));
-    const expires = new Date(expirationDate).toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) (\d+:\d+).*/, '$2 $1, $3 $4 UTC');
+    const expires = new Date(expirationDate)
+      .toUTCString()
+      .replace(/^\w+, (\d+) (\w+) (\d+) (\d+:\d+).*/, '$2 $1, $3 $4 UTC');
     return [
       name,
       expires,

@@ -22,7 +22,9 @@ const user: Subcommand = {
     if (!call.isGiven('client-name')) fail('required flag(s) "client-name" not set');
     if (userName === '') fail('must specify a CommonName');
     const { folder, server, clusterName, lifetimeMs: usualMs } = yield* loadSettings(call);
-    const lifetimeMs = call.isGiven('validity-period') ? Number(parseDurationMs(call.flag('validity-period'))) : usualMs;
+    const lifetimeMs = call.isGiven('validity-period')
+      ? Number(parseDurationMs(call.flag('validity-period')))
+      : usualMs;
     if (lifetimeMs > YEAR_MS) {
       const longer = `the specified certificate validity period ${call.flag('validity-period')} is longer than the default duration 8760h0m0s`;
       yield* call.warn(`WARNING: ${longer}, this may increase security risks.`);
@@ -30,8 +32,12 @@ const user: Subcommand = {
     const authority = loadAuthority(call, folder, 'ca');
     const token = call.flag('token');
     const credential =
-      token === '' ? newPair(call, templateOf(clientProfile(userName, call.list('org'))), authority, lifetimeMs) : { token };
-    yield* call.say(kubeconfigText({ server, authority: authority.certificate, userName, user: credential, clusterName }));
+      token === ''
+        ? newPair(call, templateOf(clientProfile(userName, call.list('org'))), authority, lifetimeMs)
+        : { token };
+    yield* call.say(
+      kubeconfigText({ server, authority: authority.certificate, userName, user: credential, clusterName }),
+    );
   },
 };
 

@@ -36,9 +36,17 @@ export const MANAGED: readonly Managed[] = [
   { name: 'admin.conf', authority: 'ca', description: `${EMBEDDED} admin to use and for kubeadm itself` },
   { name: 'apiserver', authority: 'ca', description: 'certificate for serving the Kubernetes API' },
   { name: 'apiserver-etcd-client', authority: 'etcd/ca', description: 'certificate the apiserver uses to access etcd' },
-  { name: 'apiserver-kubelet-client', authority: 'ca', description: 'certificate for the API server to connect to kubelet' },
+  {
+    name: 'apiserver-kubelet-client',
+    authority: 'ca',
+    description: 'certificate for the API server to connect to kubelet',
+  },
   { name: 'controller-manager.conf', authority: 'ca', description: `${EMBEDDED} controller manager to use` },
-  { name: 'etcd-healthcheck-client', authority: 'etcd/ca', description: 'certificate for liveness probes to healthcheck etcd' },
+  {
+    name: 'etcd-healthcheck-client',
+    authority: 'etcd/ca',
+    description: 'certificate for liveness probes to healthcheck etcd',
+  },
   { name: 'etcd-peer', authority: 'etcd/ca', description: 'certificate for etcd nodes to communicate with each other' },
   { name: 'etcd-server', authority: 'etcd/ca', description: 'certificate for serving etcd' },
   { name: 'front-proxy-client', authority: 'front-proxy-ca', description: 'certificate for the front proxy client' },
@@ -95,18 +103,24 @@ export function* loadSettings(call: Call, prefix?: string): Task<CertificateSett
 type Fields = Readonly<Record<string, unknown>>;
 
 function fromFile(call: Call, path: string): Fields {
-  const text = call.readFile(path) ?? fail(`unable to read config from "${path}" : open ${path}: no such file or directory`);
+  const text =
+    call.readFile(path) ?? fail(`unable to read config from "${path}" : open ${path}: no such file or directory`);
   const values = parseAllDocuments(text).map((document) => {
     const read = document.errors.length === 0 ? readYaml(document.toString()) : undefined;
     return read?.ok === true ? read.value : fail(`error converting YAML to JSON: "${path}" is not valid YAML`);
   });
-  const known = values.filter(isPlainObject).filter(({ kind }) => kind === 'ClusterConfiguration' || kind === 'InitConfiguration');
+  const known = values
+    .filter(isPlainObject)
+    .filter(({ kind }) => kind === 'ClusterConfiguration' || kind === 'InitConfiguration');
   if (known.length === 0) fail('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
   return known.find(({ kind }) => kind === 'ClusterConfiguration') ?? {};
 }
 
 function* fromCluster(call: Call, prefix: string | undefined): Task<Fields> {
-  const credentials = readKubeconfig((file) => call.readFile(file), call.flag('kubeconfig') || `${KUBERNETES_FOLDER}/admin.conf`);
+  const credentials = readKubeconfig(
+    (file) => call.readFile(file),
+    call.flag('kubeconfig') || `${KUBERNETES_FOLDER}/admin.conf`,
+  );
   if (!credentials.ok) return {};
   const connected = handshake(call.sim.machine, credentials.value, dateMsOf(call));
   const path = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config';
@@ -114,7 +128,9 @@ function* fromCluster(call: Call, prefix: string | undefined): Task<Fields> {
     ? yield* createNetTransport(call.sim).send({ ...connected.value.identity, method: 'GET', path }, call.ctx)
     : undefined;
   const map =
-    reply?.ok === true && reply.value.code === 200 ? (reply.value.body as { readonly data?: Readonly<Record<string, string>> }) : undefined;
+    reply?.ok === true && reply.value.code === 200
+      ? (reply.value.body as { readonly data?: Readonly<Record<string, string>> })
+      : undefined;
   const read = readYaml(map?.data?.['ClusterConfiguration'] ?? '');
   const config = read.ok && isPlainObject(read.value) ? read.value : undefined;
   const lines = [

@@ -4,7 +4,15 @@ import { base64OfLatin } from '../../../../base/text/base64.ts';
 import { loadAuthority, newPair, writePair } from '../../pki-phases.ts';
 import { expiredByFault } from '../../pki/expired-by-fault.ts';
 import { type Call, fail, type Subcommand } from '../../subcommand.ts';
-import { type CertificateSettings, loadManaged, loadSettings, MANAGED, type Managed, pathOf, PLACE_FLAGS } from './managed-certificates.ts';
+import {
+  type CertificateSettings,
+  loadManaged,
+  loadSettings,
+  MANAGED,
+  type Managed,
+  pathOf,
+  PLACE_FLAGS,
+} from './managed-certificates.ts';
 
 const DONE =
   'Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.';
@@ -15,7 +23,8 @@ const all: Subcommand = {
   flags: PLACE_FLAGS,
   *run(call) {
     const settings = yield* loadSettings(call, 'renew');
-    for (const managed of MANAGED) if (settings.hasLocalEtcd || managed.authority !== 'etcd/ca') yield* renewOne(call, managed, settings);
+    for (const managed of MANAGED)
+      if (settings.hasLocalEtcd || managed.authority !== 'etcd/ca') yield* renewOne(call, managed, settings);
     yield* call.say('', DONE);
   },
 };
@@ -53,8 +62,13 @@ export function* renewOne(
   const path = pathOf(managed, folder);
   if (name.endsWith('.conf')) {
     const text = call.readFile(path) ?? '';
-    if (!text.includes('client-certificate-data:')) fail(`kubeConfig file ${path} does not have an embedded client certificate`);
-    const pems = { 'certificate-authority': signer.certificate, 'client-certificate': pair.certificate, 'client-key': pair.key };
+    if (!text.includes('client-certificate-data:'))
+      fail(`kubeConfig file ${path} does not have an embedded client certificate`);
+    const pems = {
+      'certificate-authority': signer.certificate,
+      'client-certificate': pair.certificate,
+      'client-key': pair.key,
+    };
     const fields = /(certificate-authority|client-certificate|client-key)-data: *[^\s,}]+/g;
     call.writeFile(
       path,

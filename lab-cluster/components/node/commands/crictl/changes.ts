@@ -1,4 +1,5 @@
-// The commands of crictl that stop and remove containers and pods, and pull and remove images. The kubelet then starts what is missing.
+// The commands of crictl that stop and remove containers and pods, and pull and remove images. The kubelet then starts
+// what is missing.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { containersOf, containerTable, imageStore } from '../../runtime/container-table.ts';
 import type { CriImage } from '../../runtime/cri.ts';
@@ -56,7 +57,8 @@ export const rmp: CriCommand = {
   *run(call) {
     for (const id of call.has('all') ? [...containerTable(call.machine).sandboxes.keys()] : idsOf(call)) {
       const { id: sandboxId, state } = findSandbox(call, id);
-      if (state === 'ready' && !call.has('force')) throw new Fatal(`pod sandbox "${id}" is running, please stop it first`);
+      if (state === 'ready' && !call.has('force'))
+        throw new Fatal(`pod sandbox "${id}" is running, please stop it first`);
       if (state === 'ready') yield* stopPod(call, sandboxId);
       yield* ask(call, 'RemovePodSandbox', { sandboxId });
       yield* call.print([...(state === 'ready' ? [`Stopped sandbox ${id}`] : []), `Removed sandbox ${id}`]);
@@ -79,7 +81,9 @@ export const rmi: CriCommand = {
   *run(call) {
     const used = new Set([...containerTable(call.machine).containers.values()].map(({ imageRef }) => imageRef));
     const all = [...imageStore(call.machine).values()].filter(({ ref }) => !call.has('prune') || !used.has(ref));
-    for (const { name } of call.has('all') || call.has('prune') ? all : idsOf(call).map((written) => findImage(call, written))) {
+    for (const { name } of call.has('all') || call.has('prune')
+      ? all
+      : idsOf(call).map((written) => findImage(call, written))) {
       yield* ask(call, 'RemoveImage', { image: name });
       yield* call.print(`Deleted: ${name}`);
     }
@@ -89,7 +93,8 @@ export const rmi: CriCommand = {
 
 export function findImage({ machine }: Call, written: string): CriImage {
   const found = [...imageStore(machine).values()].find((image) => isImageNamed(image, written));
-  if (found === undefined) throw new Fatal(written === '' ? 'image ID cannot be empty' : `no such image "${written}" present`);
+  if (found === undefined)
+    throw new Fatal(written === '' ? 'image ID cannot be empty' : `no such image "${written}" present`);
   return found;
 }
 

@@ -1,7 +1,13 @@
 // What the commands of crictl share: calls of the runtime, errors, the search by id, and the output formats.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { type ContainerRecord, containerTable } from '../../runtime/container-table.ts';
-import { type CriOperation, type CriOperations, type CriReply, type CriSandbox, runtimeAddress } from '../../runtime/cri.ts';
+import {
+  type CriOperation,
+  type CriOperations,
+  type CriReply,
+  type CriSandbox,
+  runtimeAddress,
+} from '../../runtime/cri.ts';
 import type { Call } from '../node-tool.ts';
 
 export interface CriCommand {
@@ -22,7 +28,12 @@ export function* ask<Op extends CriOperation>(
   op: Op,
   request: CriOperations[Op]['request'],
 ): Task<CriOperations[Op]['answer']> {
-  const sent = yield* sim.net.call<CriReply<CriOperations[Op]['answer']>>(runtimeAddress(machine.name), { op, ...request }, ctx, CALL_MS);
+  const sent = yield* sim.net.call<CriReply<CriOperations[Op]['answer']>>(
+    runtimeAddress(machine.name),
+    { op, ...request },
+    ctx,
+    CALL_MS,
+  );
   if (!sent.ok) throw new Fatal('rpc error: code = Unavailable desc = connection error: the runtime does not answer');
   if (!sent.value.ok) throw new Fatal(`rpc error: code = ${sent.value.error.code} desc = ${sent.value.error.message}`);
   return sent.value.value;
@@ -41,8 +52,11 @@ function findById<T>(all: ReadonlyMap<string, T>, id: string, what: string): T {
   if (id === '') throw new Fatal('ID cannot be empty');
   const [found, second] = [...all].filter(([key]) => key.startsWith(id));
   if (found !== undefined && second === undefined) return found[1];
-  const [code, why] = found === undefined ? ['NotFound', 'not found'] : ['Unknown', `multiple IDs found with provided prefix: ${id}`];
-  throw new Fatal(`getting ${what} status: rpc error: code = ${code} desc = an error occurred when try to find ${what} "${id}": ${why}`);
+  const [code, why] =
+    found === undefined ? ['NotFound', 'not found'] : ['Unknown', `multiple IDs found with provided prefix: ${id}`];
+  throw new Fatal(
+    `getting ${what} status: rpc error: code = ${code} desc = an error occurred when try to find ${what} "${id}": ${why}`,
+  );
 }
 
 /** The ids that a command names. It needs at least one. */
@@ -73,7 +87,10 @@ function yamlLines(data: object): string[] {
     if (value === undefined) return [];
     const head = Array.isArray(data) ? '-' : `${key}:`;
     if (typeof value !== 'object' || value === null || Object.keys(value).length === 0) {
-      const isPlain = typeof value === 'string' && /^[A-Za-z/][\w./@-]*(?::[\w.]+)*$/.test(value) && !/^(?:true|false|null)$/.test(value);
+      const isPlain =
+        typeof value === 'string' &&
+        /^[A-Za-z/][\w./@-]*(?::[\w.]+)*$/.test(value) &&
+        !/^(?:true|false|null)$/.test(value);
       return [`${head} ${isPlain ? value : JSON.stringify(value)}`];
     }
     const inside = yamlLines(value);

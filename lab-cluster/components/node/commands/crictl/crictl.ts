@@ -15,13 +15,24 @@ import { containerInfo, containerStatus, imageStatus, sandboxInfo, sandboxStatus
 import { images, pods, ps, stats } from './lists.ts';
 import { exec, logs } from './streams.ts';
 
-const SETTINGS = ['runtime-endpoint', 'image-endpoint', 'timeout', 'debug', 'pull-image-on-create', 'disable-pull-on-run'];
+const SETTINGS = [
+  'runtime-endpoint',
+  'image-endpoint',
+  'timeout',
+  'debug',
+  'pull-image-on-create',
+  'disable-pull-on-run',
+];
 
-function inspection(describe: (call: Call, id: string) => { readonly status: object; readonly info?: object }): CriCommand {
+function inspection(
+  describe: (call: Call, id: string) => { readonly status: object; readonly info?: object },
+): CriCommand {
   return {
     options: 'o,output= template= q,quiet',
     run(call) {
-      const all = idsOf(call).map((id) => (call.has('quiet') ? { status: describe(call, id).status } : describe(call, id)));
+      const all = idsOf(call).map((id) =>
+        call.has('quiet') ? { status: describe(call, id).status } : describe(call, id),
+      );
       return printData(call, all.length === 1 ? (all[0] ?? {}) : all);
     },
   };
@@ -33,7 +44,11 @@ const info: CriCommand = {
     const hasNetwork = hostReader(call.machine)
       .list('/etc/cni/net.d')
       .some((name) => /\.(?:conf|conflist|json)$/.test(name));
-    const missing = { status: false, reason: 'NetworkPluginNotReady', message: 'Network plugin returns error: cni plugin not initialized' };
+    const missing = {
+      status: false,
+      reason: 'NetworkPluginNotReady',
+      message: 'Network plugin returns error: cni plugin not initialized',
+    };
     const ready = { status: true, reason: '', message: '' };
     const conditions = [
       { type: 'RuntimeReady', ...ready },
@@ -47,13 +62,35 @@ const version: CriCommand = {
   options: '',
   run(call) {
     const { name, release } = runtimeOf(call.machine);
-    return call.print(['Version:  0.1.0', `RuntimeName:  ${name}`, `RuntimeVersion:  ${release}`, 'RuntimeApiVersion:  v1']);
+    return call.print([
+      'Version:  0.1.0',
+      `RuntimeName:  ${name}`,
+      `RuntimeVersion:  ${release}`,
+      'RuntimeApiVersion:  v1',
+    ]);
   },
 };
 
 const COMMANDS = new Map<string, CriCommand>(
   Object.entries({
-    ...{ exec, images, image: images, img: images, info, logs, pods, ps, pull, rm, rmi, rmp, stats, stop, stopp, version },
+    ...{
+      exec,
+      images,
+      image: images,
+      img: images,
+      info,
+      logs,
+      pods,
+      ps,
+      pull,
+      rm,
+      rmi,
+      rmp,
+      stats,
+      stop,
+      stopp,
+      version,
+    },
     inspect: inspection((call, id) => ({
       status: containerStatus(call, findContainer(call, id)),
       info: containerInfo(call, findContainer(call, id)),
@@ -72,7 +109,8 @@ export const crictl = nodeTool({
   stopsAtOperand: true,
   missing: (written) => missingFlag(crictlGaps, 'crictl', written),
   *run(global) {
-    if (global.has('version')) return yield* global.print(`crictl version ${installedVersion(global.machine, 'crictl')}`);
+    if (global.has('version'))
+      return yield* global.print(`crictl version ${installedVersion(global.machine, 'crictl')}`);
     const [name = 'help', ...words] = global.operands;
     const known = ['config', ...COMMANDS.keys()].sort().join(', ');
     if (name === 'help' || global.has('help'))
@@ -84,7 +122,11 @@ export const crictl = nodeTool({
     const call = new Call(global.host, global.process);
     try {
       const missing = (written: string): string | undefined => missingFlag(crictlGaps, path, written);
-      const problem = readOptions(call, { ...command, options: `${command.options} h,help`, style: 'pflag', missing }, words);
+      const problem = readOptions(
+        call,
+        { ...command, options: `${command.options} h,help`, style: 'pflag', missing },
+        words,
+      );
       if (problem !== undefined) throw new Fatal(problem);
       if (call.has('help')) return yield* global.print(`${path} has the options: ${command.options}`);
       checkNumbers(call);

@@ -25,7 +25,8 @@ export const crictlGaps: readonly Gap[] = [
   },
   {
     commands: ['exec'],
-    flags: '--transport -r --quiet -q --ignore-errors -e --parallel -x --tls-sni --tls-server-name --tls-ca --tls-cert --tls-key',
+    flags:
+      '--transport -r --quiet -q --ignore-errors -e --parallel -x --tls-sni --tls-server-name --tls-ca --tls-cert --tls-key',
     advice: 'leave it out',
   },
   { commands: ['ps', 'pods', 'images', 'image', 'img'], flags: '--verbose -v', advice: 'use -o yaml' },
@@ -41,5 +42,9 @@ export const crictlGaps: readonly Gap[] = [
     advice: 'leave it out. For a private image, give a pod imagePullSecrets',
   },
   { commands: ['rm'], flags: '--keep-logs -k', advice: 'save the output of "crictl logs" first' },
-  { commands: ['stats'], flags: '--label --seconds -s --watch -w', advice: 'leave it out, and run the command again for new figures' },
+  {
+    commands: ['stats'],
+    flags: '--label --seconds -s --watch -w',
+    advice: 'leave it out, and run the command again for new figures',
+  },
 ];

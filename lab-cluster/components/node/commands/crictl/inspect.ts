@@ -27,7 +27,20 @@ export function containerLabels({ machine }: Call, { name, sandboxId }: Containe
 
 export function containerStatus(call: Call, container: ContainerRecord): object {
   const time = (us: number): string => (us === 0 ? '0001-01-01T00:00:00Z' : call.sim.clock.calendar.timestamp(us));
-  const { id, name, attempt, state, createdAtUs, startedAtUs, finishedAtUs, exitCode, image, imageRef, reason, message } = container;
+  const {
+    id,
+    name,
+    attempt,
+    state,
+    createdAtUs,
+    startedAtUs,
+    finishedAtUs,
+    exitCode,
+    image,
+    imageRef,
+    reason,
+    message,
+  } = container;
   const sandbox = containerTable(call.machine).sandboxes.get(container.sandboxId);
   return {
     id,
@@ -42,7 +55,10 @@ export function containerStatus(call: Call, container: ContainerRecord): object 
     reason,
     message,
     labels: containerLabels(call, container),
-    mounts: container.config.mounts.map(({ path, isReadOnly = false }) => ({ containerPath: path, readonly: isReadOnly })),
+    mounts: container.config.mounts.map(({ path, isReadOnly = false }) => ({
+      containerPath: path,
+      readonly: isReadOnly,
+    })),
     logPath: sandbox && logPathOf(sandbox, container),
   };
 }
@@ -51,7 +67,9 @@ export function containerInfo(call: Call, container: ContainerRecord): object {
   const { id, state, sandboxId, argv: args, config } = container;
   const { memoryLimitBytes, cpuShares, env, security } = config;
   const usualProfile =
-    security?.appArmor?.type === 'Unconfined' || security?.isPrivileged === true ? undefined : runtimeOf(call.machine).appArmorProfile;
+    security?.appArmor?.type === 'Unconfined' || security?.isPrivileged === true
+      ? undefined
+      : runtimeOf(call.machine).appArmorProfile;
   const apparmorProfile = security?.appArmor?.type === 'Localhost' ? security.appArmor.profile : usualProfile;
   const fences = fencesOf(call, container);
   return {
@@ -103,7 +121,9 @@ export function sandboxStatus({ sim }: Call, sandbox: CriSandbox): object {
 
 export function sandboxInfo(call: Call, sandbox: CriSandbox): object {
   const { id, state, config } = sandbox;
-  const namespaces = config.hostNetwork ? [] : [{ type: 'network', path: `/var/run/netns/${namespaceOfPod(config.podUid)}` }];
+  const namespaces = config.hostNetwork
+    ? []
+    : [{ type: 'network', path: `/var/run/netns/${namespaceOfPod(config.podUid)}` }];
   const pid = state === 'ready' ? pidOf(call.machine, id) : 0;
   return {
     pid,
@@ -115,13 +135,18 @@ export function sandboxInfo(call: Call, sandbox: CriSandbox): object {
   };
 }
 
-export function imageStatus({ name, ref, sizeBytes }: CriImage): { readonly id: string; readonly [field: string]: unknown } {
+export function imageStatus({ name, ref, sizeBytes }: CriImage): {
+  readonly id: string;
+  readonly [field: string]: unknown;
+} {
   return { id: ref.replace(/^.*@/, ''), repoTags: [name], repoDigests: [ref], size: String(sizeBytes) };
 }
 
 function runtimeTypeOf({ machine }: Call, sandbox: CriSandbox | undefined): string | undefined {
   const handler = sandbox?.config.handler || 'runc';
-  return runtimeOf(machine).name === 'containerd' ? `io.containerd.${handler}.${handler === 'runsc' ? 'v1' : 'v2'}` : undefined;
+  return runtimeOf(machine).name === 'containerd'
+    ? `io.containerd.${handler}.${handler === 'runsc' ? 'v1' : 'v2'}`
+    : undefined;
 }
 
 /** Simplified: the profile of the runtime comes without its list of allowed calls. */

@@ -29,7 +29,12 @@ export const ps: CriCommand = {
     );
     const shown = newest(call, wanted);
     return printList(call, shown, {
-      data: () => ({ containers: shown.map((container) => ({ ...containerStatus(call, container), podSandboxId: container.sandboxId })) }),
+      data: () => ({
+        containers: shown.map((container) => ({
+          ...containerStatus(call, container),
+          podSandboxId: container.sandboxId,
+        })),
+      }),
       heading: ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
       row: ({ id, imageRef, image: path, createdAtUs, state: own, name, attempt, sandboxId }) => {
         const { podName = '', namespace = '' } = sandboxes.get(sandboxId)?.config ?? {};
@@ -57,7 +62,8 @@ export const pods: CriCommand = {
     const state = stateOf(call, ['ready', 'notready']);
     const wanted = [...containerTable(call.machine).sandboxes.values()].filter(
       (sandbox) =>
-        (state === undefined || sandbox.state === state) && isWanted(call, sandbox.id, sandbox.config.podName, sandboxLabels(sandbox)),
+        (state === undefined || sandbox.state === state) &&
+        isWanted(call, sandbox.id, sandbox.config.podName, sandboxLabels(sandbox)),
     );
     const shown = newest(call, wanted);
     return printList(call, shown, {
@@ -76,7 +82,12 @@ export const images: CriCommand = {
   run(call) {
     const [wanted] = call.operands;
     const shown = [...imageStore(call.machine).values()]
-      .filter((image) => wanted === undefined || isImageNamed(image, wanted) || image.name.replace(/:[^:/]*$/, '').endsWith(`/${wanted}`))
+      .filter(
+        (image) =>
+          wanted === undefined ||
+          isImageNamed(image, wanted) ||
+          image.name.replace(/:[^:/]*$/, '').endsWith(`/${wanted}`),
+      )
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map((image) => ({ ...image, id: imageStatus(image).id }));
     return printList(call, shown, {
@@ -100,7 +111,8 @@ export const stats: CriCommand = {
       .map((use) => ({ ...use, id: use.containerId }))
       .filter(
         ({ id }) =>
-          id.startsWith(call.value('id') ?? call.operands[0] ?? '') && containers.get(id)?.sandboxId.startsWith(call.value('pod') ?? ''),
+          id.startsWith(call.value('id') ?? call.operands[0] ?? '') &&
+          containers.get(id)?.sandboxId.startsWith(call.value('pod') ?? ''),
       );
     return yield* printList(call, shown, {
       data: () => ({
@@ -135,7 +147,11 @@ interface Listing<T> {
   row(item: T): readonly string[];
 }
 
-function printList<T extends { readonly id: string }>(call: Call, items: readonly T[], listing: Listing<T>): Task<number> {
+function printList<T extends { readonly id: string }>(
+  call: Call,
+  items: readonly T[],
+  listing: Listing<T>,
+): Task<number> {
   if ((call.value('output') ?? 'table') !== 'table') return printData(call, listing.data());
   if (call.has('quiet')) return call.print(items.map(({ id }) => id));
   return call.print(formatTable([listing.heading, ...items.map((item) => listing.row(item))]).slice(0, -1));
@@ -146,7 +162,8 @@ function isWanted(call: Call, id: string, name: string, labels: Readonly<Record<
     !call.has(option) || compileOrFail(toBytes(call.value(option) ?? ''), true, false).find(text, 0) !== undefined;
   const hasLabel = (pair: string): boolean => {
     const [key = '', value] = pair.split('=');
-    if (!Object.hasOwn(labels, key)) throw new Fatal(`kubelab knows only these labels: ${Object.keys(labels).join(', ')}`);
+    if (!Object.hasOwn(labels, key))
+      throw new Fatal(`kubelab knows only these labels: ${Object.keys(labels).join(', ')}`);
     return labels[key] === value;
   };
   return (

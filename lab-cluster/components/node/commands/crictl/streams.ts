@@ -5,7 +5,12 @@ import { Signal } from '../../../../base/sim/task.ts';
 import { atExit } from '../../../../unix/at-exit.ts';
 import type { Bytes } from '../../../../unix/program.ts';
 import { loggedBetween } from '../../runtime/container-output.ts';
-import { type ByteReader, type ByteWriter, containerProcessesOf, type ProcessStreams } from '../../runtime/container-processes.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  containerProcessesOf,
+  type ProcessStreams,
+} from '../../runtime/container-processes.ts';
 import { containersOf, containerTable } from '../../runtime/container-table.ts';
 import type { Call } from '../node-tool.ts';
 import { parseTime } from '../systemd/times.ts';
@@ -19,7 +24,9 @@ export const logs: CriCommand = {
     const { clock } = call.sim;
     const table = containerTable(call.machine);
     const named = findContainer(call, call.operands[0]);
-    const earlier = containersOf(table, named.sandboxId).find(({ name, attempt }) => name === named.name && attempt === named.attempt - 1);
+    const earlier = containersOf(table, named.sandboxId).find(
+      ({ name, attempt }) => name === named.name && attempt === named.attempt - 1,
+    );
     const id = call.has('previous') ? earlier?.id : named.id;
     if (id === undefined) throw new Fatal(`previous terminated container ${named.name} not found`);
     const pod = { name: table.sandboxes.get(named.sandboxId)?.config.podName ?? '', calendar: clock.calendar };
@@ -29,7 +36,11 @@ export const logs: CriCommand = {
       const lines = loggedBetween(table, container, pod, fromUs, clock.nowUs);
       fromUs = clock.nowUs;
       const shown = tail >= 0 ? lines.slice(Math.max(0, lines.length - tail)) : lines;
-      yield* call.print(shown.map(({ atUs, text }) => (call.has('timestamps') ? `${clock.calendar.microTimestamp(atUs)} ${text}` : text)));
+      yield* call.print(
+        shown.map(({ atUs, text }) =>
+          call.has('timestamps') ? `${clock.calendar.microTimestamp(atUs)} ${text}` : text,
+        ),
+      );
       if (!call.has('follow') || container.state === 'exited') break;
       tail = -1;
       yield* call.process.sleep(POLL_MS);
@@ -58,18 +69,26 @@ export const exec: CriCommand = {
       stdin: call.has('interactive') ? relay.input() : undefined,
       stdout: relay.output(1),
       stderr: relay.output(2),
-      terminal: terminal && { hasSize: true, size: terminal, onResize: (act) => call.process.onSignal('WINCH', () => act(terminal)) },
+      terminal: terminal && {
+        hasSize: true,
+        size: terminal,
+        onResize: (act) => call.process.onSignal('WINCH', () => act(terminal)),
+      },
     };
     const end = yield* group.run(processes.exec(container, command, streams, call.ctx));
     relay.end();
     restore();
     if ('startError' in end) throw new Fatal(`execing command in container: ${end.startError}`);
-    if (end.exitCode !== 0) throw new Fatal(`execing command in container: command terminated with exit code ${end.exitCode}`);
+    if (end.exitCode !== 0)
+      throw new Fatal(`execing command in container: command terminated with exit code ${end.exitCode}`);
     return 0;
   },
 };
 
-/** Passes bytes between the streams of crictl and the processes of another container. Only tasks of crictl touch its streams. */
+/**
+ * Passes bytes between the streams of crictl and the processes of another container. Only tasks of crictl touch its
+ * streams.
+ */
 class Relay {
   readonly #call: Call;
   readonly #group: TaskGroup;

@@ -21,7 +21,9 @@ export const modprobe = nodeTool({
       if (!MODULES.has(name))
         return call.has('quiet')
           ? 1
-          : yield* call.fail(`modprobe: FATAL: Module ${written} not found in directory /lib/modules/${DEFAULT_MACHINE.kernelRelease}`);
+          : yield* call.fail(
+              `modprobe: FATAL: Module ${written} not found in directory /lib/modules/${DEFAULT_MACHINE.kernelRelease}`,
+            );
       const code = call.has('dry-run') ? 0 : yield* (removes ? unload : load)(call, name);
       if (code !== 0) return code;
     }
@@ -41,10 +43,15 @@ export const lsmod = nodeTool({
 });
 
 function* load(call: Call, name: string): Task<number> {
-  const rules = readConfigurationFolders(hostReader(call.machine), ['/etc/modprobe.d']).flatMap(({ text }) => text.split('\n'));
-  const command = rules.map((line) => line.trim().split(/\s+/)).find(([verb, module]) => verb === 'install' && module === name)?.[2];
+  const rules = readConfigurationFolders(hostReader(call.machine), ['/etc/modprobe.d']).flatMap(({ text }) =>
+    text.split('\n'),
+  );
+  const command = rules
+    .map((line) => line.trim().split(/\s+/))
+    .find(([verb, module]) => verb === 'install' && module === name)?.[2];
   // A blacklist does not stop a module that a user names. `install NAME /bin/false` does.
-  if (command?.endsWith('false') === true) return yield* call.fail(`modprobe: ERROR: could not insert '${name}': Invalid argument`);
+  if (command?.endsWith('false') === true)
+    return yield* call.fail(`modprobe: ERROR: could not insert '${name}': Invalid argument`);
   if (command?.endsWith('true') !== true) loadModule(linuxOf(call.machine).modules, name);
   return 0;
 }

@@ -31,7 +31,9 @@ export const swapon = nodeTool({
   *run(call) {
     const { swaps } = linuxOf(call.machine);
     if (!call.has('all') && call.operands.length === 0) return yield* listSwaps(call);
-    const paths = call.has('all') ? swapsOfFstab(hostReader(call.machine)).filter((path) => !swaps.has(path)) : call.operands.map(toBytes);
+    const paths = call.has('all')
+      ? swapsOfFstab(hostReader(call.machine)).filter((path) => !swaps.has(path))
+      : call.operands.map(toBytes);
     let code = 0;
     for (const written of paths) {
       const path = call.process.files.resolve(written);
@@ -39,7 +41,8 @@ export const swapon = nodeTool({
       const bytes = content.ok ? swapAreaOf(content.value) : undefined;
       if (!path.ok) code = yield* call.fail(`swapon: cannot open ${written}: ${errorText(path.error)}`, 255);
       else if (bytes === undefined) code = yield* call.fail(`swapon: ${written}: read swap header failed`, 255);
-      else if (swaps.has(path.value)) code = yield* call.fail(`swapon: ${written}: swapon failed: Device or resource busy`, 255);
+      else if (swaps.has(path.value))
+        code = yield* call.fail(`swapon: ${written}: swapon failed: Device or resource busy`, 255);
       else swaps.set(path.value, bytes);
     }
     return code;
@@ -52,11 +55,15 @@ export const swapoff = nodeTool({
   *run(call) {
     const { swaps } = linuxOf(call.machine);
     if (call.has('all')) swaps.clear();
-    else if (call.operands.length === 0) return yield* call.fail("swapoff: bad usage\nTry 'swapoff --help' for more information.", 16);
+    else if (call.operands.length === 0)
+      return yield* call.fail("swapoff: bad usage\nTry 'swapoff --help' for more information.", 16);
     for (const written of call.has('all') ? [] : call.operands) {
       const path = call.process.files.resolve(toBytes(written));
       if (!swaps.delete(path.ok ? path.value : written))
-        return yield* call.fail(`swapoff: ${written}: swapoff failed: ${errorText(path.ok ? 'EINVAL' : path.error)}`, 4);
+        return yield* call.fail(
+          `swapoff: ${written}: swapoff failed: ${errorText(path.ok ? 'EINVAL' : path.error)}`,
+          4,
+        );
     }
     return 0;
   },
@@ -66,7 +73,8 @@ function listSwaps(call: Call): Task<number> {
   const { swaps } = linuxOf(call.machine);
   if (swaps.size === 0) return call.print([]);
   if (call.has('summary')) return call.print(swapTable(swaps).trimEnd());
-  const size = (bytes: number): string => (bytes >= 1024 * MIB ? `${Math.round(bytes / MIB / 1024)}G` : `${Math.round(bytes / MIB)}M`);
+  const size = (bytes: number): string =>
+    bytes >= 1024 * MIB ? `${Math.round(bytes / MIB / 1024)}G` : `${Math.round(bytes / MIB)}M`;
   const rows = [...swaps].map(([path, bytes], at) => [path, 'file', size(bytes), '0B', `${-2 - at}`]);
   return call.print(alignColumns(call.has('noheadings') ? rows : [['NAME', 'TYPE', 'SIZE', 'USED', 'PRIO'], ...rows]));
 }

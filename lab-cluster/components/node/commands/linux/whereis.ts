@@ -8,10 +8,13 @@ const FOLDERS = ['/usr/bin', '/usr/sbin', '/usr/lib', '/etc', '/usr/local/bin', 
 export const whereis = nodeTool({
   options: 'b',
   run(call) {
-    if (call.operands.length === 0) return call.fail("whereis: not enough arguments\nTry 'whereis --help' for more information.");
+    if (call.operands.length === 0)
+      return call.fail("whereis: not enough arguments\nTry 'whereis --help' for more information.");
     const lines = call.operands.map((written) => {
       const name = written.replace(/^.*\//, '');
-      const paths = FOLDERS.map((folder) => `${folder}/${name}`).filter((path) => call.process.files.facts(toBytes(path)).ok);
+      const paths = FOLDERS.map((folder) => `${folder}/${name}`).filter(
+        (path) => call.process.files.facts(toBytes(path)).ok,
+      );
       return [`${name}:`, ...paths].join(' ');
     });
     return call.print(lines);

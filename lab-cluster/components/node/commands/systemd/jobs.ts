@@ -19,7 +19,10 @@ const READY_MS = 600;
 
 export const start: UnitVerb = (call, systemd, name) => runJob(call, systemd, name, 'start');
 
-/** Also names the kubelet's new settings that have no effect, because few users read the journal after a restart that succeeds. */
+/**
+ * Also names the kubelet's new settings that have no effect, because few users read the journal after a restart that
+ * succeeds.
+ */
 export const restart: UnitVerb = function* (call, systemd, name) {
   const before = [...notSimulatedOn(call.machine).values()].flat();
   const code = yield* runJob(call, systemd, name, 'restart');
@@ -70,13 +73,15 @@ export function refuseSystemService(call: Call, name: string): Task<number> {
 }
 
 function* runJob(call: Call, systemd: Systemd, name: string, job: 'start' | 'restart'): Task<number> {
-  if (SYSTEM_SERVICES.has(name)) return job === 'start' || restartSystemService(call, name) ? 0 : yield* jobFailed(call, name, 'exit-code');
+  if (SYSTEM_SERVICES.has(name))
+    return job === 'start' || restartSystemService(call, name) ? 0 : yield* jobFailed(call, name, 'exit-code');
   yield* warnOfChangedFiles(call, systemd, name);
   yield* call.process.sleep(CHANGE_MS);
   const refusal = systemd[job](name, call.ctx);
   const unit = systemd.unit(name);
   if (refusal !== undefined) {
-    const advice = unit.load === 'bad-setting' ? `\nSee system logs and 'systemctl status ${name}.service' for details.` : '';
+    const advice =
+      unit.load === 'bad-setting' ? `\nSee system logs and 'systemctl status ${name}.service' for details.` : '';
     return yield* call.fail(`Failed to ${job} ${name}.service: ${refusal}${advice}`, unit.load === 'not-found' ? 5 : 1);
   }
   if (call.has('no-block')) return 0;
@@ -89,7 +94,10 @@ function* runJob(call: Call, systemd: Systemd, name: string, job: 'start' | 'res
 }
 
 function jobFailed(call: Call, name: string, result: string): Task<number> {
-  const why = result === 'resources' ? 'of unavailable resources or another system error' : 'the control process exited with error code';
+  const why =
+    result === 'resources'
+      ? 'of unavailable resources or another system error'
+      : 'the control process exited with error code';
   return call.fail(
     `Job for ${name}.service failed because ${why}.\nSee "systemctl status ${name}.service" and "journalctl -xeu ${name}.service" for details.`,
   );

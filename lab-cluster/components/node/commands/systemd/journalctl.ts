@@ -25,11 +25,14 @@ export const journalctl = nodeTool({
     const isWanted = filterOf(call);
     if (typeof isWanted === 'string') return yield* call.fail(isWanted);
     const format = call.value('output') ?? 'short';
-    if (!FORMATS.includes(format)) return yield* call.fail(`Unknown output format '${format}'. kubelab has ${FORMATS.join(', ')}.`);
+    if (!FORMATS.includes(format))
+      return yield* call.fail(`Unknown output format '${format}'. kubelab has ${FORMATS.join(', ')}.`);
     const follows = call.has('follow');
-    const count = call.value('lines') ?? (call.has('no-tail') ? 'all' : call.has('pager-end') ? '1000' : follows ? '10' : 'all');
+    const count =
+      call.value('lines') ?? (call.has('no-tail') ? 'all' : call.has('pager-end') ? '1000' : follows ? '10' : 'all');
     if (!/^(?:\d+|all)$/.test(count)) return yield* call.fail(`Failed to parse lines '${count}'`);
-    if (follows && call.has('reverse')) return yield* call.fail('Please specify either --reverse= or --follow=, not both.');
+    if (follows && call.has('reverse'))
+      return yield* call.fail('Please specify either --reverse= or --follow=, not both.');
     let seen = 0;
     const fresh = (): JournalEntry[] => {
       // A service that a fault has stopped gets its last lines now.
@@ -42,7 +45,8 @@ export const journalctl = nodeTool({
       call.print(entries.map((entry) => journalLine(call.sim, entry, format)));
     const all = fresh();
     const shown = count === 'all' ? all : all.slice(Math.max(0, all.length - Number(count)));
-    if (shown.length === 0 && !follows && !call.has('quiet') && format.startsWith('short')) yield* call.print('-- No entries --');
+    if (shown.length === 0 && !follows && !call.has('quiet') && format.startsWith('short'))
+      yield* call.print('-- No entries --');
     yield* print(call.has('reverse') ? shown.reverse() : shown);
     while (follows) {
       yield* call.process.sleep(POLL_MS);
@@ -56,7 +60,8 @@ export const journalctl = nodeTool({
 function filterOf(call: Call): ((entry: JournalEntry) => boolean) | string {
   const { machine, sim } = call;
   const matches = call.operands.map((word) => /^_SYSTEMD_UNIT=(.+)/.exec(word)?.[1]);
-  if (matches.includes(undefined)) return `Failed to add match '${call.operands[matches.indexOf(undefined)]}': Invalid argument`;
+  if (matches.includes(undefined))
+    return `Failed to add match '${call.operands[matches.indexOf(undefined)]}': Invalid argument`;
   const units = [...call.values('unit'), ...matches.map(String)].map((written) => {
     const name = written.replace(/\.service$/, '');
     return systemdOf(machine)?.resolve(name) ?? name;
@@ -66,16 +71,19 @@ function filterOf(call: Call): ((entry: JournalEntry) => boolean) | string {
   const [since = -Infinity, until = Infinity] = limits.map((text) =>
     text === undefined ? undefined : (parseTime(text, dateMs(sim.clock.nowUs)) ?? Number.NaN),
   );
-  if (Number.isNaN(since) || Number.isNaN(until)) return `Failed to parse timestamp: ${limits[Number.isNaN(since) ? 0 : 1]}`;
+  if (Number.isNaN(since) || Number.isNaN(until))
+    return `Failed to parse timestamp: ${limits[Number.isNaN(since) ? 0 : 1]}`;
   const priority = call.value('priority') ?? '7';
   const levels = priority.split('..').map((name) => (/^[0-7]$/.test(name) ? Number(name) : PRIORITIES.indexOf(name)));
   if (levels.includes(-1)) return `Unknown log level ${priority}`;
   if (levels.length === 1) levels.push(0);
   const offset = Number(call.value('boot') ?? Number.NaN);
   const boot = offset > 0 ? offset : bootsOf(machine) + offset;
-  if (boot < 1 || boot > bootsOf(machine)) return `Data from the specified boot (${offset}) is not available: No such boot ID in journal`;
+  if (boot < 1 || boot > bootsOf(machine))
+    return `Data from the specified boot (${offset}) is not available: No such boot ID in journal`;
   const pattern = call.value('grep') ?? '';
-  if (/[\\^$*+?()[\]{}]/.test(pattern)) return 'journalctl: kubelab knows only words and | in --grep. Pipe the output into grep.';
+  if (/[\\^$*+?()[\]{}]/.test(pattern))
+    return 'journalctl: kubelab knows only words and | in --grep. Pipe the output into grep.';
   const isFound = (text: string): boolean =>
     pattern.split('|').some((word) => (/[A-Z]/.test(pattern) ? text : text.toLowerCase()).includes(word));
   return (entry) =>

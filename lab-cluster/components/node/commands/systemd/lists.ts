@@ -10,13 +10,20 @@ import { type UnitFacts, unitFacts } from './unit-facts.ts';
 export function listUnits(call: Call, systemd: Systemd): Task<number> {
   const states = statesOf(call);
   const units = allFacts(call, systemd).filter(({ unit, active, state }) =>
-    states.length > 0 ? [unit.load, active, state].some((each) => states.includes(each)) : call.has('all') || state !== 'dead',
+    states.length > 0
+      ? [unit.load, active, state].some((each) => states.includes(each))
+      : call.has('all') || state !== 'dead',
   );
   const rows = units.map(({ unit, active, state, description }) => {
     const mark = call.has('plain') ? '' : state === 'failed' || unit.load !== 'loaded' ? '● ' : '  ';
     return [`${mark}${unit.name}.service`, unit.load, active, state, description];
   });
-  return printTable(call, [`${call.has('plain') ? '' : '  '}UNIT`, 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], rows, 'loaded units');
+  return printTable(
+    call,
+    [`${call.has('plain') ? '' : '  '}UNIT`, 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'],
+    rows,
+    'loaded units',
+  );
 }
 
 export function listUnitFiles(call: Call, systemd: Systemd): Task<number> {
@@ -29,7 +36,9 @@ export function listUnitFiles(call: Call, systemd: Systemd): Task<number> {
 
 /** The services that have a file, without aliases. */
 export function serviceNames({ machine }: Call, systemd: Systemd): readonly string[] {
-  const files = UNIT_FOLDERS.flatMap((folder) => hostReader(machine).list(folder)).filter((file) => file.endsWith('.service'));
+  const files = UNIT_FOLDERS.flatMap((folder) => hostReader(machine).list(folder)).filter((file) =>
+    file.endsWith('.service'),
+  );
   return [...new Set(files.map((file) => systemd.resolve(file.replace(/\.service$/, ''))))].sort();
 }
 
@@ -45,8 +54,15 @@ function statesOf(call: Call): readonly string[] {
   return [...call.values('state').flatMap((list) => list.split(',')), ...(call.has('failed') ? ['failed'] : [])];
 }
 
-function printTable(call: Call, heading: readonly string[], rows: readonly (readonly string[])[], what: string): Task<number> {
+function printTable(
+  call: Call,
+  heading: readonly string[],
+  rows: readonly (readonly string[])[],
+  what: string,
+): Task<number> {
   return call.print(
-    call.has('no-legend') ? alignColumns(rows) : [...alignColumns([heading, ...rows]), '', `${rows.length} ${what} listed.`],
+    call.has('no-legend')
+      ? alignColumns(rows)
+      : [...alignColumns([heading, ...rows]), '', `${rows.length} ${what} listed.`],
   );
 }

@@ -11,7 +11,8 @@ import { type UnitVerb, warnOfChangedFiles } from './verb.ts';
 
 const status: UnitVerb = function* (call, systemd, name) {
   const facts = unitFacts(systemd, name);
-  if (facts.unit.load === 'not-found' && facts.state === 'dead') return yield* call.fail(`Unit ${name}.service could not be found.`, 4);
+  if (facts.unit.load === 'not-found' && facts.state === 'dead')
+    return yield* call.fail(`Unit ${name}.service could not be found.`, 4);
   yield* warnOfChangedFiles(call, systemd, name);
   yield* call.print(statusLines(call, facts, Number(call.value('lines') ?? 10)));
   return facts.active === 'active' ? 0 : 3;
@@ -47,26 +48,37 @@ const UNIT_VERBS = new Map<string, UnitVerb>(
     },
     'is-enabled'(call, systemd, name) {
       const { fileState } = unitFacts(systemd, name);
-      if (fileState === 'not-found') return call.fail(`Failed to get unit file state for ${name}.service: No such file or directory`);
+      if (fileState === 'not-found')
+        return call.fail(`Failed to get unit file state for ${name}.service: No such file or directory`);
       return answer(call, fileState, fileState === 'enabled' || fileState === 'static' ? 0 : 1);
     },
   }),
 );
 
-const NOT_SIMULATED = /^(?:list-\w+|(?:un)?set-\w+|get-default|isolate|link|preset|rescue|emergency|suspend|hibernate|show-environment)$/;
+const NOT_SIMULATED =
+  /^(?:list-\w+|(?:un)?set-\w+|get-default|isolate|link|preset|rescue|emergency|suspend|hibernate|show-environment)$/;
 
 export const systemctl = nodeTool({
   options: `a,all l,full q,quiet f,force t,type= state= p,property= value n,lines= s,signal= now failed plain no-pager no-legend no-block
     no-ask-password system version h,help`,
   *run(call) {
     if (call.has('version')) return yield* call.print('systemd 252');
-    if (call.has('help')) return yield* call.print(['systemctl [OPTIONS...] COMMAND [UNIT...]', '', `Commands: ${VERB_NAMES.join(', ')}`]);
+    if (call.has('help'))
+      return yield* call.print(['systemctl [OPTIONS...] COMMAND [UNIT...]', '', `Commands: ${VERB_NAMES.join(', ')}`]);
     const [verb = 'list-units', ...names] = call.operands;
     return yield* runVerb(call, verb, names);
   },
 });
 
-const VERB_NAMES = [...UNIT_VERBS.keys(), 'daemon-reload', 'list-units', 'list-unit-files', 'reset-failed', 'reboot', 'poweroff'].sort();
+const VERB_NAMES = [
+  ...UNIT_VERBS.keys(),
+  'daemon-reload',
+  'list-units',
+  'list-unit-files',
+  'reset-failed',
+  'reboot',
+  'poweroff',
+].sort();
 
 export const service = nodeTool({
   options: 'status-all',
@@ -75,10 +87,14 @@ export const service = nodeTool({
     const systemd = systemdOf(call.machine);
     if (call.has('status-all') && systemd !== undefined)
       return yield* call.print(
-        serviceNames(call, systemd).map((each) => ` [ ${unitFacts(systemd, each).active === 'active' ? '+' : '-'} ]  ${each}`),
+        serviceNames(call, systemd).map(
+          (each) => ` [ ${unitFacts(systemd, each).active === 'active' ? '+' : '-'} ]  ${each}`,
+        ),
       );
     if (name === undefined)
-      return yield* call.fail('Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]');
+      return yield* call.fail(
+        'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]',
+      );
     if (!/^(?:start|stop|status|reload|(?:try-)?restart|force-reload)$/.test(action))
       return yield* call.fail(`${name}: unrecognized service`);
     return yield* runVerb(call, action === 'force-reload' ? 'try-restart' : action, [name]);
@@ -98,7 +114,8 @@ export const power = nodeTool({
 
 function* runVerb(call: Call, verb: string, names: readonly string[]): Task<number> {
   const systemd = systemdOf(call.machine);
-  if (systemd === undefined) return yield* call.fail("System has not been booted with systemd as init system (PID 1). Can't operate.");
+  if (systemd === undefined)
+    return yield* call.fail("System has not been booted with systemd as init system (PID 1). Can't operate.");
   if (verb === 'list-units') return yield* listUnits(call, systemd);
   if (verb === 'list-unit-files') return yield* listUnitFiles(call, systemd);
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
@@ -111,7 +128,8 @@ function* runVerb(call: Call, verb: string, names: readonly string[]): Task<numb
     return isDone ? 0 : yield* call.fail('kubelab does not switch off the only control plane. `reboot` works.');
   }
   if (verb === 'reset-failed') {
-    for (const each of systemd.services()) if (names.length === 0 || unitsOf(call, systemd, names).includes(each.name)) each.resetFailure();
+    for (const each of systemd.services())
+      if (names.length === 0 || unitsOf(call, systemd, names).includes(each.name)) each.resetFailure();
     return 0;
   }
   if (verb === 'is-system-running' || (verb === 'status' && names.length === 0)) {
@@ -123,10 +141,14 @@ function* runVerb(call: Call, verb: string, names: readonly string[]): Task<numb
   const act = UNIT_VERBS.get(verb);
   if (act === undefined)
     return yield* call.fail(
-      NOT_SIMULATED.test(verb) ? `systemctl: kubelab does not simulate \`systemctl ${verb}\`` : `Unknown command verb ${verb}.`,
+      NOT_SIMULATED.test(verb)
+        ? `systemctl: kubelab does not simulate \`systemctl ${verb}\``
+        : `Unknown command verb ${verb}.`,
     );
   if (names.length === 0) return yield* call.fail('Too few arguments.');
-  const other = names.find((name) => /\.(?:socket|target|timer|mount|swap|slice|scope|path)$/.test(name) || !/^[\w:.@*?-]+$/.test(name));
+  const other = names.find(
+    (name) => /\.(?:socket|target|timer|mount|swap|slice|scope|path)$/.test(name) || !/^[\w:.@*?-]+$/.test(name),
+  );
   if (other !== undefined) return yield* call.fail(`systemctl: kubelab simulates only services, and ${other} is none`);
   const codes: number[] = [];
   for (const name of unitsOf(call, systemd, names)) codes.push(yield* act(call, systemd, name));

@@ -34,7 +34,9 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 /** `5 min ago`, `-1h`, `today`, `10:30`, `2026-01-01 10:30:00`. All times are milliseconds since 1970. */
 export function parseTime(text: string, nowMs: number): number | undefined {
   const todayMs = nowMs - (nowMs % DAY_MS);
-  const named = new Map(Object.entries({ now: nowMs, today: todayMs, yesterday: todayMs - DAY_MS, tomorrow: todayMs + DAY_MS })).get(text);
+  const named = new Map(
+    Object.entries({ now: nowMs, today: todayMs, yesterday: todayMs - DAY_MS, tomorrow: todayMs + DAY_MS }),
+  ).get(text);
   if (named !== undefined) return named;
   const span = text.startsWith('-') ? text.slice(1) : text.endsWith(' ago') ? text.slice(0, -4) : undefined;
   if (span !== undefined) {

@@ -36,19 +36,32 @@ export function unitFacts(systemd: Systemd, name: string): UnitFacts {
   return { unit, state, result, main, restarts, sinceUs, active: ACTIVE_STATES[state], description, fileState };
 }
 
-function serviceOf(systemd: Systemd, name: string): Pick<UnitFacts, 'state' | 'result' | 'main' | 'restarts' | 'sinceUs'> {
+function serviceOf(
+  systemd: Systemd,
+  name: string,
+): Pick<UnitFacts, 'state' | 'result' | 'main' | 'restarts' | 'sinceUs'> {
   const fixed = SYSTEM_SERVICES.get(name);
   if (fixed === undefined) return systemd.service(name);
-  const main = fixed.pid === undefined ? undefined : { pid: fixed.pid, line: fixed.command, argv: fixed.command.split(' ') };
-  return { state: main === undefined ? 'exited' : 'running', result: 'success', main, restarts: 0, sinceUs: systemd.bootUs };
+  const main =
+    fixed.pid === undefined ? undefined : { pid: fixed.pid, line: fixed.command, argv: fixed.command.split(' ') };
+  return {
+    state: main === undefined ? 'exited' : 'running',
+    result: 'success',
+    main,
+    restarts: 0,
+    sinceUs: systemd.bootUs,
+  };
 }
 
 export function statusLines({ sim, machine }: Call, facts: UnitFacts, journalLines: number): readonly string[] {
   const { unit, state, active, result, main, sinceUs, description } = facts;
   const name = `${unit.name}.service`;
   const row = (label: string, text: string): string => `${`${label}:`.padStart(12)} ${text}`;
-  const detail = [state === 'failed' ? [] : `(${state})`, result === 'success' ? [] : `(Result: ${result})`].flat().join(' ');
-  const since = sinceUs === undefined ? '' : ` since ${timestampOf(sim.clock, sinceUs)}; ${agoText(sim.clock.nowUs - sinceUs)}`;
+  const detail = [state === 'failed' ? [] : `(${state})`, result === 'success' ? [] : `(Result: ${result})`]
+    .flat()
+    .join(' ');
+  const since =
+    sinceUs === undefined ? '' : ` since ${timestampOf(sim.clock, sinceUs)}; ${agoText(sim.clock.nowUs - sinceUs)}`;
   const lines = [
     `${state === 'dead' ? '○' : state === 'failed' ? '×' : '●'} ${name}${description === name ? '' : ` - ${description}`}`,
     row('Loaded', loadText(facts)),
@@ -72,7 +85,8 @@ export function statusLines({ sim, machine }: Call, facts: UnitFacts, journalLin
 }
 
 function loadText({ unit: { load, name, sources }, fileState }: UnitFacts): string {
-  if (load === 'loaded') return `loaded (${sources[0]?.path}; ${fileState}${fileState === 'static' ? '' : '; preset: enabled'})`;
+  if (load === 'loaded')
+    return `loaded (${sources[0]?.path}; ${fileState}${fileState === 'static' ? '' : '; preset: enabled'})`;
   return `${load} (Reason: Unit ${name}.service ${{ 'not-found': 'not found', masked: 'is masked', 'bad-setting': 'has a bad unit file setting' }[load]}.)`;
 }
 
@@ -94,9 +108,13 @@ export function propertiesOf(call: Call, systemd: Systemd, facts: UnitFacts): re
   return [
     ...each(
       'ExecStart',
-      (line) => `{ path=${line.split(' ')[0]} ; argv[]=${line} ; ignore_errors=${line.startsWith('-') ? 'yes' : 'no'} }`,
+      (line) =>
+        `{ path=${line.split(' ')[0]} ; argv[]=${line} ; ignore_errors=${line.startsWith('-') ? 'yes' : 'no'} }`,
     ),
-    ...each('EnvironmentFile', (line) => `${line.replace(/^-/, '')} (ignore_errors=${line.startsWith('-') ? 'yes' : 'no'})`),
+    ...each(
+      'EnvironmentFile',
+      (line) => `${line.replace(/^-/, '')} (ignore_errors=${line.startsWith('-') ? 'yes' : 'no'})`,
+    ),
     ...Object.entries({
       Environment: (unit.values.get('Environment') ?? []).join(' '),
       Type: valueOf(unit, 'Type') ?? 'simple',

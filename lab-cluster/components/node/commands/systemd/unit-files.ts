@@ -30,7 +30,9 @@ export const enable: UnitVerb = function* (call, systemd, name) {
   if (load === 'not-found') return yield* call.fail(`Failed to enable unit: Unit file ${name}.service does not exist.`);
   if (load === 'masked') return yield* call.fail(`Failed to enable unit: Unit file ${sources[0]?.path} is masked.`);
   if (!values.has('WantedBy'))
-    yield* call.fail('The unit files have no installation config (WantedBy= in the [Install] section), so they cannot be enabled.');
+    yield* call.fail(
+      'The unit files have no installation config (WantedBy= in the [Install] section), so they cannot be enabled.',
+    );
   for (const [link, target] of systemd.enable(name)) yield* tell(call, `Created symlink ${link} → ${target}.`);
   return call.has('now') ? yield* start(call, systemd, name) : 0;
 };
@@ -66,7 +68,10 @@ export const revert: UnitVerb = function* (call, systemd, name) {
   const { files } = call.process;
   const own = `${ADMIN_UNITS}/${name}.service`;
   const dropIns = hostReader(call.machine).list(`${own}.d`);
-  for (const path of [...dropIns.map((file) => `${own}.d/${file}`), ...(files.facts(`${PACKAGE_UNITS}/${name}.service`).ok ? [own] : [])])
+  for (const path of [
+    ...dropIns.map((file) => `${own}.d/${file}`),
+    ...(files.facts(`${PACKAGE_UNITS}/${name}.service`).ok ? [own] : []),
+  ])
     if (files.remove(path).ok) yield* tell(call, `Removed "${path}".`);
   files.removeFolder(`${own}.d`);
   systemd.reload();
@@ -91,15 +96,20 @@ export const edit: UnitVerb = function* (call, systemd, name) {
   const draft = `/tmp/${name}-${call.process.pid}.conf`;
   files.writeFile(
     draft,
-    toBytes(call.has('full') ? (sources[0]?.text ?? '') : `### Editing ${path}\n${BEGIN}\n${present}\n${END}${comments}`),
+    toBytes(
+      call.has('full') ? (sources[0]?.text ?? '') : `### Editing ${path}\n${BEGIN}\n${present}\n${END}${comments}`,
+    ),
   );
-  const editor = ['SYSTEMD_EDITOR', 'EDITOR', 'VISUAL'].map((variable) => environment.get(variable)).find(Boolean) ?? 'nano';
+  const editor =
+    ['SYSTEMD_EDITOR', 'EDITOR', 'VISUAL'].map((variable) => environment.get(variable)).find(Boolean) ?? 'nano';
   const child = call.process.start([...editor.split(' '), draft]);
   if (child.ok) yield* child.value.wait();
   const edited = files.readFile(draft);
   files.remove(draft);
   if (!child.ok)
-    return yield* call.fail('Cannot edit unit(s), no editor available. Please set either $SYSTEMD_EDITOR, $EDITOR or $VISUAL.');
+    return yield* call.fail(
+      'Cannot edit unit(s), no editor available. Please set either $SYSTEMD_EDITOR, $EDITOR or $VISUAL.',
+    );
   const text = ((edited.ok ? edited.value : '').split(END)[0]?.split(BEGIN).at(-1) ?? '').trim();
   if (text === '') return yield* call.fail(`Editing "${path}" canceled: temporary file is empty.`, 0);
   makeFolders(files, path.slice(0, path.lastIndexOf('/')));

@@ -7,13 +7,23 @@ import { imageVariable } from '../versions.ts';
 import { type ImageRecipe, splitVariable } from './built-image.ts';
 
 /** Simplified: it has the usual empty folders, and /etc/passwd. */
-export const SCRATCH_IMAGE: ImageDefinition = withoutPlaceholder({ ...unlistedImage('scratch'), contents: 'none', args: 'command' });
+export const SCRATCH_IMAGE: ImageDefinition = withoutPlaceholder({
+  ...unlistedImage('scratch'),
+  contents: 'none',
+  args: 'command',
+});
 
 /** What only Dockerfiles use of well-known images. */
-const FOR_BUILDS: readonly (readonly [name: RegExp, facts: (image: ImageDefinition, name: string) => Partial<ImageDefinition>])[] = [
+const FOR_BUILDS: readonly (readonly [
+  name: RegExp,
+  facts: (image: ImageDefinition, name: string) => Partial<ImageDefinition>,
+])[] = [
   [/^docker\.io\/library\/node:/, () => ({ accounts: ['node:1000'], files: { '/home/node/': '' } })],
   [/^docker\.io\/library\/golang:/, () => ({ workingDir: '/go', env: { GOPATH: '/go' } })],
-  [/^docker\.io\/library\/(?:php|wordpress):/, () => ({ workingDir: '/var/www/html', files: { '/usr/local/etc/php/conf.d/': '' } })],
+  [
+    /^docker\.io\/library\/(?:php|wordpress):/,
+    () => ({ workingDir: '/var/www/html', files: { '/usr/local/etc/php/conf.d/': '' } }),
+  ],
   [/^docker\.io\/library\/httpd:/, () => ({ workingDir: '/usr/local/apache2' })],
   [
     /^gcr\.io\/distroless\/(?:static|base|cc)[^:]*[:@](?!debug)/,
@@ -28,14 +38,19 @@ const FOR_BUILDS: readonly (readonly [name: RegExp, facts: (image: ImageDefiniti
 
 const bases = new WeakMap<ImageDefinition, Map<string, ImageDefinition>>();
 
-/** An image of the catalogue as the base of a build. `name` is its full name, whose tag decides the versions in its variables. */
+/**
+ * An image of the catalogue as the base of a build. `name` is its full name, whose tag decides the versions in its
+ * variables.
+ */
 export function asBase(image: ImageDefinition, name: string): ImageDefinition {
   const known = bases.get(image) ?? new Map<string, ImageDefinition>();
   bases.set(image, known);
   const found = known.get(name);
   if (found !== undefined) return found;
   const facts = FOR_BUILDS.find(([pattern]) => pattern.test(name))?.[1](image, name) ?? {};
-  const env = Object.fromEntries(Object.keys(image.env).map((variable) => [variable, imageVariable(image, name, variable) ?? '']));
+  const env = Object.fromEntries(
+    Object.keys(image.env).map((variable) => [variable, imageVariable(image, name, variable) ?? '']),
+  );
   const whole = { ...image, ...facts, env: { ...env, ...facts.env }, files: { ...image.files, ...facts.files } };
   const base = whole.contents === 'none' && whole.args === 'command' ? withoutPlaceholder(whole) : whole;
   known.set(name, base);

@@ -97,7 +97,9 @@ export function isBuiltImage(value: unknown): value is BuiltImage {
   const { env, labels, entrypoint = [], cmd = [], workingDir, user, ports, volumes } = settings;
   return (
     [id, digest, base, workingDir, user, unknowns['program'] ?? ''].every(isText) &&
-    [env, labels, entrypoint, cmd, ports, volumes, unknowns['steps'], unknowns['places']].every((list) => isListOf(list, isText)) &&
+    [env, labels, entrypoint, cmd, ports, volumes, unknowns['steps'], unknowns['places']].every((list) =>
+      isListOf(list, isText),
+    ) &&
     isListOf(history, (entry) => has(entry, ['instruction'], ['createdMs'])) &&
     (account === undefined || has(account, ['home'], ['uid', 'gid'])) &&
     isListOf(layers, isLayer) &&
@@ -110,9 +112,15 @@ function isLayer(layer: unknown): boolean {
   return has(layer, ['digest'], ['archiveBytes']) && isListOf(layer['entries'], isEntry);
 }
 
-function has(value: unknown, texts: readonly string[], numbers: readonly string[]): value is Readonly<Record<string, unknown>> {
+function has(
+  value: unknown,
+  texts: readonly string[],
+  numbers: readonly string[],
+): value is Readonly<Record<string, unknown>> {
   const isNumber = (number: unknown): boolean => typeof number === 'number' && number >= 0 && number < 2 ** 48;
-  return isPlainObject(value) && texts.every((name) => isText(value[name])) && numbers.every((name) => isNumber(value[name]));
+  return (
+    isPlainObject(value) && texts.every((name) => isText(value[name])) && numbers.every((name) => isNumber(value[name]))
+  );
 }
 
 function isListOf(list: unknown, test: (item: unknown) => boolean): list is readonly unknown[] {

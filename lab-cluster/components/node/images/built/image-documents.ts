@@ -1,4 +1,5 @@
-// The documents of a built image in the formats of the OCI: its layers as tar archives, its configuration and its manifest.
+// The documents of a built image in the formats of the OCI: its layers as tar archives, its configuration and its
+// manifest.
 import { hexOf } from '../../../../base/text/byte-text.ts';
 import { digestOf } from '../../../../base/text/digest.ts';
 import { BLOCK_BYTES, padded, writeHeader } from '../../../../unix/archive/tar-header.ts';
@@ -24,13 +25,19 @@ export function layerOf(entries: readonly LayerEntry[]): Layer {
 /** Simplified: all files have the same date, so equal files give an equal digest. */
 export function tarOf(entries: readonly LayerEntry[]): Bytes {
   const parts = entries.map(({ path, type, mode, uid, gid, content }) => {
-    const name = type === 'removed' ? path.replace(/[^/]*$/, (last) => WHITEOUT + last) : type === 'folder' ? `${path}/` : path;
+    const name =
+      type === 'removed' ? path.replace(/[^/]*$/, (last) => WHITEOUT + last) : type === 'folder' ? `${path}/` : path;
     const data = type === 'file' ? content : '';
     const owner = { mode, uid, gid, userName: '', groupName: '', modifiedAt: BUILT_AT_S };
     const target = type === 'link' ? content : '';
     return (
-      writeHeader({ ...owner, name: name.slice(1), type: type === 'removed' ? 'file' : type, sizeBytes: data.length, target }) +
-      padded(data)
+      writeHeader({
+        ...owner,
+        name: name.slice(1),
+        type: type === 'removed' ? 'file' : type,
+        sizeBytes: data.length,
+        target,
+      }) + padded(data)
     );
   });
   return parts.join('') + '\0'.repeat(2 * BLOCK_BYTES);
@@ -47,7 +54,15 @@ export function manifestOf(configuration: Bytes, layers: readonly Layer[]): Byte
   return JSON.stringify({
     schemaVersion: 2,
     mediaType: MANIFEST_TYPE,
-    config: { mediaType: 'application/vnd.oci.image.config.v1+json', digest: digestOfBytes(configuration), size: configuration.length },
-    layers: layers.map(({ digest, archiveBytes }) => ({ mediaType: 'application/vnd.oci.image.layer.v1.tar', digest, size: archiveBytes })),
+    config: {
+      mediaType: 'application/vnd.oci.image.config.v1+json',
+      digest: digestOfBytes(configuration),
+      size: configuration.length,
+    },
+    layers: layers.map(({ digest, archiveBytes }) => ({
+      mediaType: 'application/vnd.oci.image.layer.v1.tar',
+      digest,
+      size: archiveBytes,
+    })),
   });
 }

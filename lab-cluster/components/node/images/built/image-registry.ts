@@ -1,5 +1,6 @@
-// The registry of the simulated internet, with its accounts and the images that users have pushed. It also lists the names that exist
-// only on the user's computer, so that the catalogue does not assume that a registry has them. Only inputs change it.
+// The registry of the simulated internet, with its accounts and the images that users have pushed. It also lists the
+// names that exist only on the user's computer, so that the catalogue does not assume that a registry has them. Only
+// inputs change it.
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { latinOfBase64 } from '../../../../base/text/base64.ts';
 import { hexOf } from '../../../../base/text/byte-text.ts';
@@ -10,7 +11,10 @@ import type { ImageReference } from '../image-reference.ts';
 import { type BuiltImage, isBuiltImage, layerBytes, MAX_IMAGE_BYTES } from './built-image.ts';
 
 export const REGISTRY_HOST = 'registry.lab.example';
-/** Below this name, every client may push and pull. Any other first name of a repository is that of the account which owns it. */
+/**
+ * Below this name, every client may push and pull. Any other first name of a repository is that of the account which
+ * owns it.
+ */
 export const PUBLIC_PROJECT = 'public';
 
 const MAX_BYTES = 4 * MAX_IMAGE_BYTES;
@@ -139,7 +143,8 @@ export class ImageRegistry {
   /** Leaves out what it cannot read. */
   load(text: string): void {
     const saved = parsed(text);
-    const listOf = (name: string): readonly unknown[] => (isPlainObject(saved) && Array.isArray(saved[name]) ? saved[name] : []);
+    const listOf = (name: string): readonly unknown[] =>
+      isPlainObject(saved) && Array.isArray(saved[name]) ? saved[name] : [];
     for (const [name, map] of Object.entries({ accounts: this.#accounts, names: this.#names, loaded: this.#loaded }))
       for (const pair of listOf(name)) if (Array.isArray(pair)) map.set(String(pair[0]), String(pair[1]));
     for (const image of listOf('images')) if (isBuiltImage(image)) this.#keep(image);
@@ -157,12 +162,14 @@ export class ImageRegistry {
       return true;
     }
     if (change.change === 'account') {
-      if (!isPlainObject(change.login) || this.#accounts.size >= MAX_ENTRIES || this.hasAccount(change.login.user)) return false;
+      if (!isPlainObject(change.login) || this.#accounts.size >= MAX_ENTRIES || this.hasAccount(change.login.user))
+        return false;
       this.#accounts.set(change.login.user, change.login.passwordHash);
       return true;
     }
     const { name, image } = change;
-    if (typeof name !== 'string' || !isBuiltImage(image) || this.#names.size >= 2 * MAX_ENTRIES || !this.#keep(image)) return false;
+    if (typeof name !== 'string' || !isBuiltImage(image) || this.#names.size >= 2 * MAX_ENTRIES || !this.#keep(image))
+      return false;
     this.#names.set(name, image.id).set(`${name.replace(/:[^:/]*$/, '')}@${image.digest}`, image.id);
     return true;
   }
@@ -170,7 +177,8 @@ export class ImageRegistry {
   #keepProjectImages(images: readonly unknown[]): boolean {
     if (!images.every(isProjectDefinition)) return false;
     for (const image of images) this.#projectImages.set(image.project.name, image);
-    for (const oldest of this.#projectImages.keys()) if (this.#projectImages.size > MAX_ENTRIES) this.#projectImages.delete(oldest);
+    for (const oldest of this.#projectImages.keys())
+      if (this.#projectImages.size > MAX_ENTRIES) this.#projectImages.delete(oldest);
     return true;
   }
 
@@ -187,10 +195,17 @@ function isProjectDefinition(value: unknown): value is ImageDefinition & { reado
   if (!isPlainObject(value) || !isPlainObject(value['project'])) return false;
   const { name, command, ports, otherPorts, script = '' } = value['project'];
   const isWhole = ['repository', 'logs', 'files', 'env', 'executables'].every((field) => field in value);
-  return isWhole && typeof name === 'string' && typeof script === 'string' && [command, ports, otherPorts].every(Array.isArray);
+  return (
+    isWhole &&
+    typeof name === 'string' &&
+    typeof script === 'string' &&
+    [command, ports, otherPorts].every(Array.isArray)
+  );
 }
 
-/** The logins that the map `auths` of Docker's config.json has for an image. Models pkg/credentialprovider/keyring.go. */
+/**
+ * The logins that the map `auths` of Docker's config.json has for an image. Models pkg/credentialprovider/keyring.go.
+ */
 export function loginsIn(auths: unknown, { repository }: Pick<ImageReference, 'repository'>): readonly RegistryLogin[] {
   return Object.entries(isPlainObject(auths) ? auths : {}).flatMap(([server, entry]) => {
     const place = server.replace(/^https?:\/\//, '').replace(/\/v[12]\/.*$|\/$/, '');
@@ -198,7 +213,8 @@ export function loginsIn(auths: unknown, { repository }: Pick<ImageReference, 'r
     const isHost = host === REGISTRY_HOST || host === REGISTRY_HOST.replace(/^\w+/, '*');
     if (!isHost || !repository.startsWith([REGISTRY_HOST, ...path].join('/')) || !isPlainObject(entry)) return [];
     const { auth, username = '', password = '' } = entry;
-    const pair = typeof auth === 'string' && auth !== '' ? toText(latinOfBase64(auth)) : `${String(username)}:${String(password)}`;
+    const pair =
+      typeof auth === 'string' && auth !== '' ? toText(latinOfBase64(auth)) : `${String(username)}:${String(password)}`;
     const colon = pair.indexOf(':');
     return colon < 0 ? [] : [{ user: pair.slice(0, colon), passwordHash: hashPassword(pair.slice(colon + 1)) }];
   });

@@ -7,5 +7,8 @@ export function agreesWithPorts(
   declared: readonly number[],
   isInSettings: (port: number) => boolean,
 ): boolean {
-  return ports.length === 0 || declared.some((port) => ports.includes(port) || otherPorts.includes(port) || isInSettings(port));
+  return (
+    ports.length === 0 ||
+    declared.some((port) => ports.includes(port) || otherPorts.includes(port) || isInSettings(port))
+  );
 }

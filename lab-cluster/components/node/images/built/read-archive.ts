@@ -1,4 +1,5 @@
-// Reads the images in an archive that `docker save` or `podman save` of the simulated computer has written, and checks their digests.
+// Reads the images in an archive that `docker save` or `podman save` of the simulated computer has written, and checks
+// their digests.
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import { finished } from '../../../../base/sim/task.ts';
@@ -7,7 +8,15 @@ import { toText } from '../../../../unix/bytes.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
 import { cleanPath } from '../conditions/start-paths.ts';
 import { parseImageReference } from '../image-reference.ts';
-import { type BuiltImage, isBuiltImage, type Layer, type LayerEntry, layerBytes, MAX_IMAGE_BYTES, SCRATCH } from './built-image.ts';
+import {
+  type BuiltImage,
+  isBuiltImage,
+  type Layer,
+  type LayerEntry,
+  layerBytes,
+  MAX_IMAGE_BYTES,
+  SCRATCH,
+} from './built-image.ts';
 import { allLayers, digestOfBytes, manifestOf, OWN_FIELD, WHITEOUT } from './image-documents.ts';
 import { parsed } from './image-registry.ts';
 
@@ -49,7 +58,8 @@ export function* readTar(archive: Bytes): Task<readonly LayerEntry[] | undefined
     if (data === undefined) return undefined;
     const linked = type === 'hard link' ? entries.find(({ path }) => path === cleanPath(target))?.content : undefined;
     const content = type === 'link' ? target : (linked ?? data);
-    if (type !== 'other') entries.push({ path: cleanPath(name), type: type === 'hard link' ? 'file' : type, mode, uid, gid, content });
+    if (type !== 'other')
+      entries.push({ path: cleanPath(name), type: type === 'hard link' ? 'file' : type, mode, uid, gid, content });
   }
 }
 
@@ -62,11 +72,18 @@ interface Listed {
 function listedImages(files: ReadonlyMap<Bytes, Bytes>, blobs: ReadonlyMap<string, Bytes>): readonly Listed[] {
   const ofDocker = listAt(parsed(files.get('manifest.json') ?? ''));
   if (ofDocker.length > 0)
-    return ofDocker.map((entry) => ({ configuration: files.get(String(at(entry, 'Config'))), names: listAt(entry, 'RepoTags') }));
+    return ofDocker.map((entry) => ({
+      configuration: files.get(String(at(entry, 'Config'))),
+      names: listAt(entry, 'RepoTags'),
+    }));
   return listAt(parsed(files.get('index.json') ?? ''), 'manifests').map((entry) => {
     const manifest = parsed(blobs.get(String(at(entry, 'digest'))) ?? '');
-    const name = at(entry, 'annotations', NAME_ANNOTATION) ?? at(entry, 'annotations', 'org.opencontainers.image.ref.name');
-    return { configuration: blobs.get(String(at(manifest, 'config', 'digest'))), names: name === undefined ? [] : [name] };
+    const name =
+      at(entry, 'annotations', NAME_ANNOTATION) ?? at(entry, 'annotations', 'org.opencontainers.image.ref.name');
+    return {
+      configuration: blobs.get(String(at(manifest, 'config', 'digest'))),
+      names: name === undefined ? [] : [name],
+    };
   });
 }
 
@@ -84,7 +101,8 @@ function* imageOf(configuration: Bytes, blobs: ReadonlyMap<string, Bytes>): Task
     const entries = archive === undefined ? undefined : yield* readTar(archive);
     if (archive === undefined || entries === undefined) return `the archive has no layer with the digest ${digest}`;
     layers.push({ digest, archiveBytes: archive.length, entries: entries.map(withWhiteout) });
-    if (layerBytes({ layers }) > MAX_IMAGE_BYTES) return `kubelab keeps at most ${MAX_IMAGE_BYTES >> 20} MiB of files for an image`;
+    if (layerBytes({ layers }) > MAX_IMAGE_BYTES)
+      return `kubelab keeps at most ${MAX_IMAGE_BYTES >> 20} MiB of files for an image`;
   }
   const image = { ...own, layers, id: digestOfBytes(configuration), digest: '' };
   if (!isBuiltImage(image)) return 'the configuration of the image is damaged';

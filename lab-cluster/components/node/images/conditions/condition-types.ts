@@ -7,8 +7,8 @@ import type { CapabilityChanges } from '../../../../unix/system/capabilities.ts'
 export interface StartCondition {
   readonly when: ConditionTests;
   /**
-   * `loopback`: the program runs, but listens only on 127.0.0.1. `refuse`: its simulated server rejects the clients in other pods.
-   * `ignored`: the program runs, but the variables of `setOnce` have no effect.
+   * `loopback`: the program runs, but listens only on 127.0.0.1. `refuse`: its simulated server rejects the clients in
+   * other pods. `ignored`: the program runs, but the variables of `setOnce` have no effect.
    */
   readonly effect: 'exit' | 'loopback' | 'refuse' | 'ignored';
   readonly afterMs: number;

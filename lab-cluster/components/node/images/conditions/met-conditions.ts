@@ -1,4 +1,5 @@
-// Decides which start conditions of an image hold for a container. The container runtime and the checks of manifests both use it.
+// Decides which start conditions of an image hold for a container. The container runtime and the checks of manifests
+// both use it.
 import { earlierDataFolder } from '../../../../migrations/data-folders.ts';
 import { capabilityNames } from '../../../../unix/system/capabilities.ts';
 import { isOpenedFor } from '../built/built-definition.ts';
@@ -32,7 +33,14 @@ export function* metConditions(image: ImageDefinition, facts: StartFacts): Gener
     const { log, cause, repair } = condition;
     // An option's value may be a secret, so only the program's own log shows it.
     const explain = (text: string): string => fill(text.replaceAll('{word}', '{option}'));
-    yield { ...condition, log: fill(log), cause: explain(cause), repair: explain(repair), isCertain: truth === true, found };
+    yield {
+      ...condition,
+      log: fill(log),
+      cause: explain(cause),
+      repair: explain(repair),
+      isCertain: truth === true,
+      found,
+    };
   }
 }
 
@@ -67,7 +75,8 @@ class Trial {
     if (when.user !== undefined) yield (facts.uid === 0) === (when.user === 'root');
     if (when.entrypoint !== undefined) yield facts.usesEntrypoint === (when.entrypoint === 'used');
     if (when.dropped.length > 0) yield this.#isDropped(when.dropped);
-    if (when.from !== undefined || when.before !== undefined) yield isInRange(knownVersion(this.#image, facts.name), when);
+    if (when.from !== undefined || when.before !== undefined)
+      yield isInRange(knownVersion(this.#image, facts.name), when);
     for (const range of when.except) yield !isInRange(knownVersion(this.#image, facts.name), range);
     if (when.memoryBelow !== undefined) yield (facts.memoryLimitBytes ?? Number.POSITIVE_INFINITY) < when.memoryBelow;
     if (when.option.length > 0) yield this.#hasOption(when.option);
@@ -81,15 +90,18 @@ class Trial {
     if (when.heapAboveLimit !== undefined) yield this.#isHeapAboveLimit(when.heapAboveLimit);
     if (when.mounted !== undefined) yield this.#at(when.mounted, (path) => this.#isMounted(path));
     for (const pattern of when.notMounted) yield !facts.mounts.some(({ path }) => matches(path, pattern));
-    if (when.cannotWrite !== undefined) yield this.#at(when.cannotWrite, (path, mount) => this.#cannotWrite(path, mount));
-    if (when.noOption.length > 0) yield !facts.options.some((word) => word.includes('$(') || matchesOption(word, when.noOption));
+    if (when.cannotWrite !== undefined)
+      yield this.#at(when.cannotWrite, (path, mount) => this.#cannotWrite(path, mount));
+    if (when.noOption.length > 0)
+      yield !facts.options.some((word) => word.includes('$(') || matchesOption(word, when.noOption));
     if (when.notOwned !== undefined) yield this.#at(when.notOwned, (path, mount) => mount?.isForeign(path));
     if (when.notPrivate !== undefined) yield this.#at(when.notPrivate, (path, mount) => mount?.isShared(path));
     if (when.exists !== undefined) yield this.#at(when.exists, (path, mount) => this.#exists(path, mount));
     if (when.missing !== undefined) yield this.#at(when.missing, (path, mount) => this.#exists(path, mount) === false);
     for (const [file, pattern] of Object.entries(when.fileHas)) yield this.#hasLine(file, pattern);
     for (const [file, pattern] of Object.entries(when.fileLacks)) yield this.#hasLine(file, pattern) === false;
-    if (when.data !== undefined || when.dataBefore !== undefined || when.dataHas.length > 0) yield* this.#dataTests(when);
+    if (when.data !== undefined || when.dataBefore !== undefined || when.dataHas.length > 0)
+      yield* this.#dataTests(when);
   }
 
   *#dataTests({ data: state, dataBefore, dataHas }: ConditionTests): Generator<Truth> {
@@ -129,7 +141,8 @@ class Trial {
 
   #hasOption(patterns: readonly string[]): boolean {
     const { optionFiles = [] } = this.#image;
-    const inFiles = optionFiles.length === 0 ? [] : optionsInFiles(this.#facts.mounts, (path) => matchesAny(path, optionFiles));
+    const inFiles =
+      optionFiles.length === 0 ? [] : optionsInFiles(this.#facts.mounts, (path) => matchesAny(path, optionFiles));
     const word = [...this.#facts.options, ...inFiles].find((each) => matchesOption(each, patterns));
     return this.#note('word', word?.replace(/^--/, '')) && this.#note('option', word?.replace(/[= ].*/s, ''));
   }
@@ -142,7 +155,10 @@ class Trial {
   #isHeapAboveLimit(name: string): boolean {
     const [, number, unit = ''] = /-Xms(\d+)([kmg]?)/i.exec(String(this.#facts.variable(name))) ?? [];
     const bytes = Number(number) * 1024 ** ['', 'k', 'm', 'g'].indexOf(unit.toLowerCase());
-    return bytes > (this.#facts.memoryLimitBytes ?? Number.POSITIVE_INFINITY) * MAX_HEAP_SHARE && this.#note('variable', name);
+    return (
+      bytes > (this.#facts.memoryLimitBytes ?? Number.POSITIVE_INFINITY) * MAX_HEAP_SHARE &&
+      this.#note('variable', name)
+    );
   }
 
   #mountOf(path: string): MountFacts | undefined {
@@ -167,8 +183,10 @@ class Trial {
     const { uid, hasGroups, isRootReadOnly } = this.#facts;
     if (mount === undefined && (isWithin(path, '/dev') || holderOf(path, this.#image, []) === 'image')) return false;
     if (mount?.isReadOnly() ?? isRootReadOnly) {
-      const obstacle = mount === undefined ? 'readOnlyRootFilesystem is set' : `the volume at ${mount.path} is read-only`;
-      const remedy = mount === undefined ? 'Mount a volume there, such as an emptyDir' : 'Mount a writable volume there';
+      const obstacle =
+        mount === undefined ? 'readOnlyRootFilesystem is set' : `the volume at ${mount.path} is read-only`;
+      const remedy =
+        mount === undefined ? 'Mount a volume there, such as an emptyDir' : 'Mount a writable volume there';
       Object.assign(this.found, { code: '30', reason: 'Read-only file system', obstacle, remedy });
       return true;
     }

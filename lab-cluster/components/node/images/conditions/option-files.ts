@@ -4,8 +4,13 @@ import type { MountFacts } from './condition-types.ts';
 const SERVER_SECTIONS: readonly string[] = ['[mysqld]', '[server]'];
 
 /** As they would be written on the command line. */
-export function optionsInFiles(mounts: readonly MountFacts[], isOptionFile: (path: string) => boolean): readonly string[] {
-  return mounts.flatMap((mount) => mount.filePaths().flatMap((path) => (isOptionFile(path) ? optionsIn(mount.read(path) ?? '') : [])));
+export function optionsInFiles(
+  mounts: readonly MountFacts[],
+  isOptionFile: (path: string) => boolean,
+): readonly string[] {
+  return mounts.flatMap((mount) =>
+    mount.filePaths().flatMap((path) => (isOptionFile(path) ? optionsIn(mount.read(path) ?? '') : [])),
+  );
 }
 
 function optionsIn(text: string): readonly string[] {

@@ -1,11 +1,20 @@
 // Reads the fields `conditions` and `data` of an image file.
 import type { FieldReader } from '../../../../api/shared/yaml/field-reader.ts';
 import { HARMS } from '../../../../base/text/repair-harm.ts';
-import { type ConditionTests, DATA_STATES, type ImageData, type StartCondition, type VersionRange } from './condition-types.ts';
+import {
+  type ConditionTests,
+  DATA_STATES,
+  type ImageData,
+  type StartCondition,
+  type VersionRange,
+} from './condition-types.ts';
 
 const DEFAULT_AFTER_MS = 100;
 
-export function conditionOf(entry: FieldReader, { hasData }: { readonly hasData: boolean }): StartCondition | undefined {
+export function conditionOf(
+  entry: FieldReader,
+  { hasData }: { readonly hasData: boolean },
+): StartCondition | undefined {
   const when = entry.group('when', (group) => testsOf(group, { hasData }));
   if (!entry.has('when')) entry.addProblem('when', 'is required; write {} for a condition that always holds');
   const condition = {

@@ -13,7 +13,8 @@ import { type PodUse, victimsOf } from './victims.ts';
 const PODS = '/api/v1/namespaces/default/pods';
 
 function conditionOf(client: ClusterClient, type: string): string | undefined {
-  return client.get<KubeNode>('/api/v1/nodes/node-1').status.conditions?.find((condition) => condition.type === type)?.status;
+  return client.get<KubeNode>('/api/v1/nodes/node-1').status.conditions?.find((condition) => condition.type === type)
+    ?.status;
 }
 
 function taintsOf(client: ClusterClient): readonly string[] {
@@ -21,11 +22,14 @@ function taintsOf(client: ClusterClient): readonly string[] {
 }
 
 function reasonsOf(client: ClusterClient, name: string): readonly string[] {
-  const events = client.list<KubeEvent>('/api/v1/namespaces/default/events').filter(({ involvedObject }) => involvedObject.name === name);
+  const events = client
+    .list<KubeEvent>('/api/v1/namespaces/default/events')
+    .filter(({ involvedObject }) => involvedObject.name === name);
   return events.map(({ reason }) => reason ?? '');
 }
 
-const phaseOf = (client: ClusterClient, pod: string): string | undefined => client.get<Pod>(`${PODS}/${pod}`).status.phase;
+const phaseOf = (client: ClusterClient, pod: string): string | undefined =>
+  client.get<Pod>(`${PODS}/${pod}`).status.phase;
 
 const onNode1 = (name: string, container: object, spec: object = {}): object => ({
   metadata: { name },
@@ -46,7 +50,9 @@ test('a full disk costs a node its unused images, then its pods, and it takes no
   expect(reasonsOf(client, 'node-1')).toEqual(expect.arrayContaining(['EvictionThresholdMet', 'NodeHasDiskPressure']));
   const { status } = client.get<Pod>(`${PODS}/web`);
   expect(status).toMatchObject({ phase: 'Failed', reason: 'Evicted' });
-  expect(status.message).toMatch(/^The node was low on resource: ephemeral-storage\. Threshold quantity: 15Gi, available: \d+Ki\. /);
+  expect(status.message).toMatch(
+    /^The node was low on resource: ephemeral-storage\. Threshold quantity: 15Gi, available: \d+Ki\. /,
+  );
   expect(status.conditions?.find(({ type }) => type === 'DisruptionTarget')).toMatchObject({
     status: 'True',
     reason: 'TerminationByKubelet',
@@ -80,7 +86,11 @@ describe('with little memory', () => {
     client.post(PODS, onNode1('greedy', stress(3)));
     client.post(PODS, onNode1('small', stress(1)));
     client.run(45);
-    expect([phaseOf(client, 'modest'), phaseOf(client, 'greedy'), phaseOf(client, 'small')]).toEqual(['Running', 'Failed', 'Running']);
+    expect([phaseOf(client, 'modest'), phaseOf(client, 'greedy'), phaseOf(client, 'small')]).toEqual([
+      'Running',
+      'Failed',
+      'Running',
+    ]);
     expect(client.get<Pod>(`${PODS}/greedy`).status.message).toMatch(
       /^The node was low on resource: memory\. Threshold quantity: 100Mi, available: .*\. Container c was using .*, request is 0, has larger consumption of memory\. $/,
     );
@@ -108,7 +118,10 @@ test('a kubelet reads its configuration when it starts, and does not start with 
   if (machine === undefined) throw new Error('the cluster has no workers');
   const files = filesOf(hostFiles(machine), { nowS: 0 });
   const restart = (text: string): void => {
-    files.writeFile(CONFIGURATION_FILE, `apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n${text}\n`);
+    files.writeFile(
+      CONFIGURATION_FILE,
+      `apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n${text}\n`,
+    );
     cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
     cluster.apply({ type: 'restart', process: 'kubelet/node-1' });
   };
@@ -126,7 +139,11 @@ test('a kubelet reads its configuration when it starts, and does not start with 
 test('pods that exceed their requests come first, then those with a low priority, then those that exceed them most', () => {
   const use = (name: string, memory: number, request: string, priority = 0): PodUse => {
     const resources = { requests: { memory: request } };
-    const pod = { metadata: { name }, spec: { priority, containers: [{ name: 'c', resources }] }, status: {} } as unknown as Pod;
+    const pod = {
+      metadata: { name },
+      spec: { priority, containers: [{ name: 'c', resources }] },
+      status: {},
+    } as unknown as Pod;
     return { pod, volumeBytes: 0, containers: [{ name: 'c', amounts: { memory, 'ephemeral-storage': 0, pids: 1 } }] };
   };
   const pods = [
@@ -136,7 +153,8 @@ test('pods that exceed their requests come first, then those with a low priority
     use('much', 50, '10'),
     use('critical', 90, '1', 2e9),
   ];
-  const names = (resource: keyof Observations): readonly string[] => victimsOf(resource, pods).map(({ pod }) => pod.metadata.name);
+  const names = (resource: keyof Observations): readonly string[] =>
+    victimsOf(resource, pods).map(({ pod }) => pod.metadata.name);
   expect(names('memory')).toEqual(['much', 'some', 'important', 'modest']);
 });
 

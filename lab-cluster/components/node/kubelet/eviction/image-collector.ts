@@ -22,7 +22,10 @@ export class ImageCollector {
     this.#kubelet = kubelet;
   }
 
-  /** Frees space down to the low threshold when more than the high one is used. Returns the error, if too few images are unused. */
+  /**
+   * Frees space down to the low threshold when more than the high one is used. Returns the error, if too few images are
+   * unused.
+   */
   *collect(ctx: Context): Task<string | undefined> {
     const { machine } = this.#kubelet.sim;
     const { imageGCHighThresholdPercent: high, imageGCLowThresholdPercent: low } = this.#kubelet.settings;
@@ -40,12 +43,17 @@ export class ImageCollector {
     );
   }
 
-  /** Removes unused images, those that were unused longest first, until `wantedBytes` are free. Returns how many bytes it freed. */
+  /**
+   * Removes unused images, those that were unused longest first, until `wantedBytes` are free. Returns how many bytes
+   * it freed.
+   */
   *remove(ctx: Context, wantedBytes: number, minimumAgeUs: Micros): Task<number> {
     const { runtime, sim } = this.#kubelet;
     const unused = this.#note();
     const recordOf = ({ name }: CriImage): ImageRecord => this.#records.get(name) ?? { detectedUs: 0, usedUs: 0 };
-    const inOrder = unused.toSorted((a, b) => recordOf(a).usedUs - recordOf(b).usedUs || recordOf(a).detectedUs - recordOf(b).detectedUs);
+    const inOrder = unused.toSorted(
+      (a, b) => recordOf(a).usedUs - recordOf(b).usedUs || recordOf(a).detectedUs - recordOf(b).detectedUs,
+    );
     let freed = 0;
     for (const image of inOrder) {
       if (freed >= wantedBytes) break;
@@ -62,11 +70,15 @@ export class ImageCollector {
     const { machine, clock } = this.#kubelet.sim;
     const { nowUs } = clock;
     const inUse = new Set<string>();
-    for (const { image, state } of containerTable(machine).containers.values()) if (state !== 'exited') inUse.add(image);
+    for (const { image, state } of containerTable(machine).containers.values())
+      if (state !== 'exited') inUse.add(image);
     const images = [...imageStore(machine).values()];
     for (const { name } of images) {
       const known = this.#records.get(name);
-      this.#records.set(name, { detectedUs: known?.detectedUs ?? nowUs, usedUs: inUse.has(name) ? nowUs : (known?.usedUs ?? 0) });
+      this.#records.set(name, {
+        detectedUs: known?.detectedUs ?? nowUs,
+        usedUs: inUse.has(name) ? nowUs : (known?.usedUs ?? 0),
+      });
     }
     return images.filter(({ name }) => !inUse.has(name));
   }

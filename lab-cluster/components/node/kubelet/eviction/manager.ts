@@ -1,4 +1,5 @@
-// Ends pods when their node runs out of memory, disk space or process numbers, and reports the pressure in the node's conditions.
+// Ends pods when their node runs out of memory, disk space or process numbers, and reports the pressure in the node's
+// conditions.
 // Models pkg/kubelet/eviction/eviction_manager.go.
 import { lastChange } from '../../../../base/sim/last-changes.ts';
 import { alongWith } from '../../../../base/sim/further-causes.ts';
@@ -53,7 +54,9 @@ export class EvictionManager {
   get pressures(): readonly Pressure[] {
     if (this.#crossedUs.size === 0) return [];
     const { nowUs } = this.#kubelet.sim.clock;
-    return [...this.#crossedUs].filter(([, atUs]) => atUs === nowUs || nowUs - atUs < this.#transitionUs).map(([pressure]) => pressure);
+    return [...this.#crossedUs]
+      .filter(([, atUs]) => atUs === nowUs || nowUs - atUs < this.#transitionUs)
+      .map(([pressure]) => pressure);
   }
 
   *run(start: Context): Task<void> {
@@ -64,7 +67,8 @@ export class EvictionManager {
       if (sim.clock.nowUs - this.#imagesCheckedUs >= IMAGE_COLLECTION_US) yield* this.#collectImages(ctx);
       if (this.#isUnchanged()) continue;
       for (let victim = yield* this.#check(ctx); victim !== undefined; victim = yield* this.#check(ctx)) {
-        for (let second = 0; second < CLEANUP_SECONDS && victim.stage !== 'stopped'; second++) yield* sleep(sim, 1000, true);
+        for (let second = 0; second < CLEANUP_SECONDS && victim.stage !== 'stopped'; second++)
+          yield* sleep(sim, 1000, true);
       }
     }
   }
@@ -85,11 +89,14 @@ export class EvictionManager {
     if (problem !== undefined) this.#recordNodeEvent(ctx, 'FreeDiskSpaceFailed', problem);
   }
 
-  /** Servers without processes use the same all the time. So a node with only those needs no check that visits each pod. */
+  /**
+   * Servers without processes use the same all the time. So a node with only those needs no check that visits each pod.
+   */
   #isUnchanged(): boolean {
     const { sim, syncCount } = this.#kubelet;
     const [last, diskBytes] = [this.#checked, nodeDiskBytes(sim.machine)];
-    if (last.syncCount === syncCount && last.diskBytes === diskBytes) return this.#sinceUs.size + systemsOf(sim.machine).size === 0;
+    if (last.syncCount === syncCount && last.diskBytes === diskBytes)
+      return this.#sinceUs.size + systemsOf(sim.machine).size === 0;
     this.#checked = { syncCount, diskBytes };
     return false;
   }
@@ -125,7 +132,8 @@ export class EvictionManager {
     const worker = active.find(({ pod }) => pod === victim?.pod);
     if (victim === undefined || worker === undefined) return undefined;
     const { sim } = this.#kubelet;
-    const cause = resource === 'ephemeral-storage' ? alongWith(ctx, lastChange(sim, 'changed disk', sim.machine.name)) : ctx;
+    const cause =
+      resource === 'ephemeral-storage' ? alongWith(ctx, lastChange(sim, 'changed disk', sim.machine.name)) : ctx;
     return this.#evict(
       worker,
       { message: evictionMessage(victim, threshold, seen), resource, graceMs: this.#graceMs(threshold, worker.pod) },
@@ -144,11 +152,13 @@ export class EvictionManager {
   #evictGreedy(ctx: Context): PodWorker | undefined {
     const { machine } = this.#kubelet.sim;
     const limited: PodWorker[] = [];
-    for (const worker of this.#kubelet.workers.values()) if (worker.hasStorageLimit && isActive(worker)) limited.push(worker);
+    for (const worker of this.#kubelet.workers.values())
+      if (worker.hasStorageLimit && isActive(worker)) limited.push(worker);
     if (limited.length === 0) return undefined;
     for (const [index, use] of useOfPods(machine, limited).entries()) {
       const worker = limited[index];
-      const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
+      const problem =
+        worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
       if (worker !== undefined && problem !== undefined && !isCritical(use.pod))
         return this.#evict(
           worker,

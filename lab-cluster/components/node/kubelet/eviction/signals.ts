@@ -1,4 +1,5 @@
-// Compares what a node has left of its memory, disk and process numbers with the thresholds of its kubelet. Pure functions.
+// Compares what a node has left of its memory, disk and process numbers with the thresholds of its kubelet. Pure
+// functions.
 // Models pkg/kubelet/eviction/helpers.go.
 import { milliValue, spellMilli } from '../../../../api/shared/quantities/quantity.ts';
 import { type Amounts, durationUs, type KubeletConfiguration, shareOf } from '../settings.ts';
@@ -44,7 +45,10 @@ export function thresholdsOf(settings: KubeletConfiguration): readonly Threshold
     const reclaim = settings.evictionMinimumReclaim[signal] ?? '0';
     const from = ({ [signal]: value }: Amounts, graceUs?: number): readonly Threshold[] =>
       value === undefined ? [] : [{ signal, resource, value, reclaim, graceUs }];
-    return [...from(settings.evictionHard), ...from(settings.evictionSoft, durationUs(settings.evictionSoftGracePeriod[signal] ?? '0'))];
+    return [
+      ...from(settings.evictionHard),
+      ...from(settings.evictionSoft, durationUs(settings.evictionSoftGracePeriod[signal] ?? '0')),
+    ];
   });
 }
 
@@ -54,7 +58,11 @@ function amountOf(value: string, { capacity }: Observation): number {
 }
 
 /** The thresholds that a node has crossed. With `isReclaiming`, it must have the minimum to reclaim, too. */
-export function crossed(thresholds: readonly Threshold[], seen: Observations, isReclaiming: boolean): readonly Threshold[] {
+export function crossed(
+  thresholds: readonly Threshold[],
+  seen: Observations,
+  isReclaiming: boolean,
+): readonly Threshold[] {
   return thresholds.filter(({ resource, value, reclaim }) => {
     const more = isReclaiming ? amountOf(reclaim, seen[resource]) : 0;
     return seen[resource].available < amountOf(value, seen[resource]) + more;

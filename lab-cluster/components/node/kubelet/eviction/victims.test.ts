@@ -43,15 +43,19 @@ test.each([
   [100, false, []],
   [149, true, ['memory']],
   [150, true, []],
-])('with %d of 1,000 available and reclaiming %s, the crossed thresholds are %j', (available, isReclaiming, expected) => {
-  expect(crossed(thresholds, seen(available), isReclaiming).map(({ resource }) => resource)).toEqual(expected);
-});
+])(
+  'with %d of 1,000 available and reclaiming %s, the crossed thresholds are %j',
+  (available, isReclaiming, expected) => {
+    expect(crossed(thresholds, seen(available), isReclaiming).map(({ resource }) => resource)).toEqual(expected);
+  },
+);
 
 test('the message names containers above their request, except for process numbers', () => {
   const messages = [100, 101].flatMap((amount) =>
     thresholds.map((threshold) => evictionMessage(use('p', requests, amount), threshold, seen(5))),
   );
-  const low = (resource: string): string => `The node was low on resource: ${resource}. Threshold quantity: 100, available: 5. `;
+  const low = (resource: string): string =>
+    `The node was low on resource: ${resource}. Threshold quantity: 100, available: 5. `;
   const container = 'Container c was using 101, request is 100, has larger consumption of memory. ';
   expect(messages).toEqual([low('memory'), low('pids'), low('memory') + container, low('pids')]);
 });
@@ -64,8 +68,21 @@ test.each<[object, number, number, string | undefined]>([
   [emptyDir({ sizeLimit: '100' }), 0, 101, 'Usage of EmptyDir volume "v" exceeds the limit "100". '],
   [emptyDir({ sizeLimit: '100', medium: 'Memory' }), 0, 101, undefined],
   [{ containers: [limited('c'), limited('d')] }, 100, 100, undefined],
-  [{ containers: [limited('c'), limited('d')] }, 100, 101, 'Pod ephemeral local storage usage exceeds the total limit of containers 200. '],
-  [{ containers: [limited('d'), limited('c')] }, 101, 0, 'Container c exceeded its local ephemeral storage limit "100". '],
-])('a pod with %j, %d bytes in its container and %d in its volume has the problem: %s', (spec, own, inVolume, expected) => {
-  expect(storageLimitProblem(use('p', spec, own, inVolume), () => inVolume, BASE_RELEASE)).toBe(expected);
-});
+  [
+    { containers: [limited('c'), limited('d')] },
+    100,
+    101,
+    'Pod ephemeral local storage usage exceeds the total limit of containers 200. ',
+  ],
+  [
+    { containers: [limited('d'), limited('c')] },
+    101,
+    0,
+    'Container c exceeded its local ephemeral storage limit "100". ',
+  ],
+])(
+  'a pod with %j, %d bytes in its container and %d in its volume has the problem: %s',
+  (spec, own, inVolume, expected) => {
+    expect(storageLimitProblem(use('p', spec, own, inVolume), () => inVolume, BASE_RELEASE)).toBe(expected);
+  },
+);

@@ -26,7 +26,10 @@ export function isCritical({ spec, metadata }: Pod): boolean {
   return (spec.priority ?? 0) >= SYSTEM_CRITICAL || metadata.annotations?.['kubernetes.io/config.source'] !== undefined;
 }
 
-/** Pods that use more than they request come first, then those with a low priority, then those that exceed their requests most. */
+/**
+ * Pods that use more than they request come first, then those with a low priority, then those that exceed their
+ * requests most.
+ */
 export function victimsOf(resource: Scarce, pods: readonly PodUse[]): readonly PodUse[] {
   const excess = new Map(pods.map((use) => [use, usedBy(use, resource) - requestOf(use.pod, resource)]));
   const excessOf = (use: PodUse): number => excess.get(use) ?? 0;
@@ -74,7 +77,8 @@ export function storageLimitProblem(
   let total = 0;
   for (const container of limited) total += milliValue(container.resources?.limits?.['ephemeral-storage']) / 1000;
   const used = containers.reduce((sum, { amounts }) => sum + amounts['ephemeral-storage'], volumeBytes);
-  if (total > 0 && used > total) return `Pod ephemeral local storage usage exceeds the total limit of containers ${spell(total)}. `;
+  if (total > 0 && used > total)
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${spell(total)}. `;
   for (const { name, amounts } of containers) {
     const limit = limited.find((each) => each.name === name)?.resources?.limits?.['ephemeral-storage'];
     if (milliValue(limit) > 0 && amounts['ephemeral-storage'] > milliValue(limit) / 1000)

@@ -1,4 +1,5 @@
-// The first moment of a kubelet: it reads its flags and files, writes what it finds to the journal, and ends or connects.
+// The first moment of a kubelet: it reads its flags and files, writes what it finds to the journal, and ends or
+// connects.
 import { machineRelease, runAs } from '../../../../api/shared/releases/process-release.ts';
 import type { Release } from '../../../../api/shared/releases/release.ts';
 import type { Context, Sim } from '../../../../base/sim/sim.ts';
@@ -83,7 +84,9 @@ export function failStart(sim: Sim, { exit }: KubeletOptions, error: string, sta
 function usualPlan(argv: readonly string[], machine: KubeletMachine, release: Release): StartPlan | undefined {
   const { socket, hostname, hasSwap, isAsInstalled } = machine;
   const flags = argv.slice(1).filter((word) => word !== `--container-runtime-endpoint=unix://${socket}`);
-  const isUsual = machine.release.version === release.version && flags.join(' ') === [...USUAL_FLAGS, ...pauseFlags(release)].join(' ');
+  const isUsual =
+    machine.release.version === release.version &&
+    flags.join(' ') === [...USUAL_FLAGS, ...pauseFlags(release)].join(' ');
   if (hasSwap || !isUsual || ![CONFIGURATION_FILE, CLIENT_CA_FILE, KUBECONFIG].every(isAsInstalled)) return undefined;
   const settings = installedSettings(socket);
   return {
@@ -101,13 +104,23 @@ function connect(sim: Sim, { transport }: KubeletOptions, { access, nodeName }: 
   if (access.type === 'installed') return transport;
   const onCheck = (problem: string | undefined): void =>
     reportTrouble(sim, 'kubelet_node_status.go:107', 'Unable to register node with API server', problem);
-  const connection = new ApiConnection(sim, transport, access.type === 'kubeconfig' ? access.credentials : undefined, onCheck);
-  if (access.type === 'none') reportTrouble(sim, 'server.go:647', 'Standalone mode, no API client', 'it has no flag --kubeconfig');
-  if (access.type === 'bootstrap') sim.spawn(requestCertificate(sim, { ...access, nodeName, transport, connection }, start));
+  const connection = new ApiConnection(
+    sim,
+    transport,
+    access.type === 'kubeconfig' ? access.credentials : undefined,
+    onCheck,
+  );
+  if (access.type === 'none')
+    reportTrouble(sim, 'server.go:647', 'Standalone mode, no API client', 'it has no flag --kubeconfig');
+  if (access.type === 'bootstrap')
+    sim.spawn(requestCertificate(sim, { ...access, nodeName, transport, connection }, start));
   return connection;
 }
 
-/** Simplified: the API server's client certificate counts as valid if the file has the authority that the machine has in ca.crt. */
+/**
+ * Simplified: the API server's client certificate counts as valid if the file has the authority that the machine has in
+ * ca.crt.
+ */
 function trustsCluster({ authentication }: KubeletConfiguration, { read }: KubeletMachine): boolean {
   const path = authentication.x509.clientCAFile;
   if (path === '' || path === CLIENT_CA_FILE) return path !== '';

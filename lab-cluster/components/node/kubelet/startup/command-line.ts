@@ -55,12 +55,18 @@ export function readCommandLine(argv: readonly string[], release: Release): Comm
     ['register-with-taints', taints?.find((taint) => typeof taint === 'string')],
   ];
   const [name = '', why] = refusals.find(([, problem]) => problem !== undefined) ?? [];
-  if (why !== undefined) return `failed to parse kubelet flag: invalid argument "${flags.text(name)}" for "--${name}" flag: ${why}`;
+  if (why !== undefined)
+    return `failed to parse kubelet flag: invalid argument "${flags.text(name)}" for "--${name}" flag: ${why}`;
   if (flags.operands.length > 0) return `unknown command ${flags.operands[0]}`;
   const labels = pairsOf(flags, 'node-labels');
   const problem = labelsProblem(labels);
   if (problem !== undefined) return `failed to validate kubelet flags: ${problem}`;
-  return { type: 'commandLine', flags, labels, overrides: { ...overridesOf(flags), ...(taints && { registerWithTaints: taints }) } };
+  return {
+    type: 'commandLine',
+    flags,
+    labels,
+    overrides: { ...overridesOf(flags), ...(taints && { registerWithTaints: taints }) },
+  };
 }
 
 function overridesOf(flags: Flags): Fields {
@@ -70,10 +76,14 @@ function overridesOf(flags: Flags): Fields {
     const field = FIELD_OF_FLAG[name] ?? byLetters.get(name.replaceAll('-', ''));
     if (field === undefined || flags.text(name) === undefined) continue;
     if (name === 'feature-gates')
-      overrides[field] = Object.fromEntries(Object.entries(pairsOf(flags, name)).map(([gate, value]) => [gate, isTrue(value)]));
+      overrides[field] = Object.fromEntries(
+        Object.entries(pairsOf(flags, name)).map(([gate, value]) => [gate, isTrue(value)]),
+      );
     else if (type === 'map') overrides[field] = pairsOf(flags, name);
     else if (type === 'strings') overrides[field] = flags.list(name);
-    else overrides[field] = type === 'bool' ? flags.bool(name) : type.startsWith('int') ? flags.number(name) : flags.text(name);
+    else
+      overrides[field] =
+        type === 'bool' ? flags.bool(name) : type.startsWith('int') ? flags.number(name) : flags.text(name);
   }
   return overrides;
 }
@@ -81,15 +91,21 @@ function overridesOf(flags: Flags): Fields {
 /** `a=1,b=2`. Thresholds of evictions have `<` instead. */
 function pairsOf(flags: Flags, name: string): Readonly<Record<string, string>> {
   const split = (pair: string): readonly string[] => /^([^=<]*)[=<]?(.*)$/s.exec(pair)?.slice(1) ?? [];
-  return Object.fromEntries((flags.list(name) ?? []).map((pair) => split(pair).map((part) => part.trim()) as [string, string]));
+  return Object.fromEntries(
+    (flags.list(name) ?? []).map((pair) => split(pair).map((part) => part.trim()) as [string, string]),
+  );
 }
 
 function pairProblem(pairs: readonly string[] | undefined, sign: string, type: string): string | undefined {
-  return pairs?.some((pair) => !pair.includes(sign)) === true ? `malformed pair, expect string${sign}${type}` : undefined;
+  return pairs?.some((pair) => !pair.includes(sign)) === true
+    ? `malformed pair, expect string${sign}${type}`
+    : undefined;
 }
 
 function addressProblem(text: string | undefined): string | undefined {
-  return text === undefined || text === '' || parseIp(text) !== undefined ? undefined : `"${text}" is not a valid IP address`;
+  return text === undefined || text === '' || parseIp(text) !== undefined
+    ? undefined
+    : `"${text}" is not a valid IP address`;
 }
 
 /** Models parseTaint of pkg/util/taints. */
@@ -107,10 +123,13 @@ function taintOf(spec: string): NodeTaint | string {
 }
 
 function labelsProblem(labels: Readonly<Record<string, string>>): string | undefined {
-  const isIn = (key: string, domain: string): boolean => key.includes('/') && `.${key.split('/')[0]}`.endsWith(`.${domain}`);
+  const isIn = (key: string, domain: string): boolean =>
+    key.includes('/') && `.${key.split('/')[0]}`.endsWith(`.${domain}`);
   const reserved = Object.keys(labels).filter(
     (key) =>
-      (isIn(key, 'kubernetes.io') || isIn(key, 'k8s.io')) && !OWN_LABELS.includes(key) && !LABEL_PREFIXES.some((each) => isIn(key, each)),
+      (isIn(key, 'kubernetes.io') || isIn(key, 'k8s.io')) &&
+      !OWN_LABELS.includes(key) &&
+      !LABEL_PREFIXES.some((each) => isIn(key, each)),
   );
   if (reserved.length > 0) {
     const rule = `must begin with an allowed prefix (${LABEL_PREFIXES.join(', ')}) or be in the specifically allowed set (${OWN_LABELS.join(', ')})`;

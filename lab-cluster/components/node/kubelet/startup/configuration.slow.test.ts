@@ -26,7 +26,9 @@ describe('the file', () => {
   test('keeps the kubelet from starting if it is invalid, until the user restores it', () => {
     const lab = labWith('syncFrequency: 5');
     lab.wait(60);
-    expect(lab.cluster.why('nodes/node-1')?.text).toMatch(/is NotReady: the kubelet on node-1 does not start: .*syncFrequency/);
+    expect(lab.cluster.why('nodes/node-1')?.text).toMatch(
+      /is NotReady: the kubelet on node-1 does not start: .*syncFrequency/,
+    );
     lab.cluster.apply({ type: 'machine', machine: 'node-1', change: 'resetKubelet' });
     lab.wait(15);
     expect(lab.cluster.why('nodes/node-1')?.isProblem).toBe(false);
@@ -39,7 +41,12 @@ systemReserved: {cpu: "1", memory: 512Mi}
 evictionHard: {memory.available: 512Mi, nodefs.available: 10%}
 podsPerCore: 5`);
   expect(nodeOf(lab).status.capacity).toEqual({ cpu: '4', memory: '8Gi', 'ephemeral-storage': '100Gi', pods: '20' });
-  expect(nodeOf(lab).status.allocatable).toEqual({ cpu: '2500m', memory: '6Gi', 'ephemeral-storage': '90Gi', pods: '20' });
+  expect(nodeOf(lab).status.allocatable).toEqual({
+    cpu: '2500m',
+    memory: '6Gi',
+    'ephemeral-storage': '90Gi',
+    pods: '20',
+  });
   lab.createPod('large', { resources: { requests: { cpu: '3' } } }, { nodeName: 'node-1' });
   lab.wait(5);
   expect(lab.pod('large').status.reason).toBe('OutOfcpu');
@@ -80,7 +87,10 @@ test('a soft threshold sets the condition at once, evicts after its grace period
   const lab = new PodLab({ addons: false, seed: 3, workers: 1 });
   lab.createPod('slow', { command: ['sleep', '9999'] });
   lab.wait(5);
-  configure(lab, 'evictionSoft: {memory.available: 8Gi}\nevictionSoftGracePeriod: {memory.available: 1m}\nevictionMaxPodGracePeriod: 20');
+  configure(
+    lab,
+    'evictionSoft: {memory.available: 8Gi}\nevictionSoftGracePeriod: {memory.available: 1m}\nevictionMaxPodGracePeriod: 20',
+  );
   lab.wait(20);
   expect(conditionOf(lab, 'MemoryPressure')?.status).toBe('True');
   // The first check is at 10 s, so the eviction begins at 70 s and ends at 90 s.
@@ -99,7 +109,8 @@ test('a kubelet runs the pods that a URL serves, keeps them while the server fai
     lab.exec('server', ['sh', '-c', `cd /usr/share/nginx/html; ${script}`]);
     lab.wait(20);
   };
-  const mirror = (name: string): Pod | undefined => lab.cluster.objectAt(`pods/default/${name}-node-1`) as Pod | undefined;
+  const mirror = (name: string): Pod | undefined =>
+    lab.cluster.objectAt(`pods/default/${name}-node-1`) as Pod | undefined;
   const settings = `staticPodURL: http://${lab.pod('server').status.podIP}/pods\nhttpCheckFrequency: 5s`;
   configure(lab, settings);
   serve(`echo '${JSON.stringify({ apiVersion: 'v1', kind: 'PodList', items: [pod('a'), pod('b')] })}' > pods`);

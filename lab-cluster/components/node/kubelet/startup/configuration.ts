@@ -50,15 +50,21 @@ export function readConfiguration({ flags, overrides }: CommandLine, files: Kube
   const unknown = featureGatesProblem(gatesIn(ofFiles), files.release.withGates(gatesIn(overrides)));
   if (unknown !== undefined)
     return `panic: failed to merge global and in-flight KubeletConfiguration while setting defaults, error: ${unknown}`;
-  const fields = Object.entries(overrides).reduce((sum, [field, value]) => withField(sum, field.split('.'), value), ofFiles);
+  const fields = Object.entries(overrides).reduce(
+    (sum, [field, value]) => withField(sum, field.split('.'), value),
+    ofFiles,
+  );
   const format = (fieldAt(fields, 'logging.format') as string | undefined) ?? '';
   if (!['', 'text', 'json'].includes(format))
     return `initialize logging: logging.format: Invalid value: "${format}": Unsupported log format`;
   const settings = withDefaults(fields);
   const release = files.release.withGates({ ...gatesIn(ofFiles), ...gatesIn(overrides) });
   const problem = validationProblem({ ...fields, ...settings }, release);
-  if (problem !== undefined) return `failed to validate kubelet configuration, error: ${problem}, path: &TypeMeta{Kind:,APIVersion:,}`;
-  const notSimulated = [...new Set([...flags.notSimulated, ...all.flatMap((each) => each.notSimulated), ...gateNotes(release)])];
+  if (problem !== undefined)
+    return `failed to validate kubelet configuration, error: ${problem}, path: &TypeMeta{Kind:,APIVersion:,}`;
+  const notSimulated = [
+    ...new Set([...flags.notSimulated, ...all.flatMap((each) => each.notSimulated), ...gateNotes(release)]),
+  ];
   return { release, settings, fields, notSimulated, warnings: all.flatMap(({ warning }) => warning ?? []) };
 }
 
@@ -69,10 +75,13 @@ function gatesIn({ featureGates = {} }: Fields): GateSwitches {
 function readFile(files: KubeletFiles, path: string): Decoded | string {
   const text = files.read(path);
   if (text === undefined) {
-    const error = files.list(path) === undefined ? `open ${path}: no such file or directory` : `read ${path}: is a directory`;
+    const error =
+      files.list(path) === undefined ? `open ${path}: no such file or directory` : `read ${path}: is a directory`;
     return `failed to read kubelet config file "${path}", error: ${error}`;
   }
-  return text === '' ? `kubelet config file "${path}" was empty` : decodeConfiguration(kubeletFormat, text, files.release);
+  return text === ''
+    ? `kubelet config file "${path}" was empty`
+    : decodeConfiguration(kubeletFormat, text, files.release);
 }
 
 function readDropIns(files: KubeletFiles, folder: string): readonly Decoded[] | string {
@@ -106,7 +115,11 @@ function withoutUnset(fields: Fields): Fields {
   const isUnset = ([name, value]: readonly [string, unknown]): boolean => {
     if (name === 'resolvConf') return value === null;
     if (value === 0) return /^(?:maxPods|nodeLeaseDurationSeconds|port)$/.test(name);
-    return value === null || value === '' || (/Frequency$|Period$|Age$/.test(name) && typeof value === 'string' && durationUs(value) === 0);
+    return (
+      value === null ||
+      value === '' ||
+      (/Frequency$|Period$|Age$/.test(name) && typeof value === 'string' && durationUs(value) === 0)
+    );
   };
   return Object.fromEntries(Object.entries(fields).filter((entry) => !isUnset(entry)));
 }
@@ -122,11 +135,14 @@ function withDefaults(fields: Fields): KubeletConfiguration {
     ...defaultSettings,
     ...(update === undefined ? {} : { nodeStatusReportFrequency: update }),
     ...given,
-    ...(evictionHard && mergeDefaultEvictionSettings === true && { evictionHard: { ...defaultSettings.evictionHard, ...evictionHard } }),
+    ...(evictionHard &&
+      mergeDefaultEvictionSettings === true && { evictionHard: { ...defaultSettings.evictionHard, ...evictionHard } }),
     authentication: {
       anonymous: { enabled: fieldAt(fields, 'authentication.anonymous.enabled') === true },
       x509: { clientCAFile: (authority as string | undefined) ?? '' },
     },
-    authorization: { mode: (fieldAt(fields, 'authorization.mode') as string | undefined) || defaultSettings.authorization.mode },
+    authorization: {
+      mode: (fieldAt(fields, 'authorization.mode') as string | undefined) || defaultSettings.authorization.mode,
+    },
   };
 }

@@ -18,7 +18,12 @@ export interface ClusterFacts {
 }
 
 /** Settings that are missing or `0s` have their defaults. */
-export function kubeletConfiguration({ socket, clusterDns = CLUSTER_DNS, domain = DOMAIN, featureGates = {} }: ClusterFacts): string {
+export function kubeletConfiguration({
+  socket,
+  clusterDns = CLUSTER_DNS,
+  domain = DOMAIN,
+  featureGates = {},
+}: ClusterFacts): string {
   return `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:

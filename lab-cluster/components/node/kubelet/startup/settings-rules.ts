@@ -1,4 +1,5 @@
-// Checks a KubeletConfiguration. Models pkg/kubelet/apis/config/validation and ParseThresholdConfig of pkg/kubelet/eviction/helpers.go.
+// Checks a KubeletConfiguration. Models pkg/kubelet/apis/config/validation and ParseThresholdConfig of
+// pkg/kubelet/eviction/helpers.go.
 import { aggregate } from '../../../../api/shared/errors/aggregate.ts';
 import { qualifiedName } from '../../../../api/shared/names/names.ts';
 import { isQuantity, milliValue } from '../../../../api/shared/quantities/quantity.ts';
@@ -51,14 +52,20 @@ export function validationProblem(fields: Fields, release: Release): string | un
 }
 
 function* numberProblems(fields: Fields): Iterable<string> {
-  const { nodeLeaseDurationSeconds: lease, imageGCHighThresholdPercent: high, imageGCLowThresholdPercent: low } = fields;
+  const {
+    nodeLeaseDurationSeconds: lease,
+    imageGCHighThresholdPercent: high,
+    imageGCLowThresholdPercent: low,
+  } = fields;
   if (Number(lease) <= 0) yield 'nodeLeaseDurationSeconds must be greater than 0';
   for (const [field, flag, lowest, highest] of RANGES) {
     const value = Number(fields[field] ?? lowest);
     const start = `${field} (--${flag}) ${value} must`;
     const isOutside = value < lowest || value > (highest ?? value);
-    if (isOutside && highest === undefined) yield `${start} ${lowest === 0 ? 'not be a negative number' : 'be -1 or greater'}`;
-    else if (isOutside && (field !== 'healthzPort' || value !== 0)) yield `${start} be between ${lowest} and ${highest}, inclusive`;
+    if (isOutside && highest === undefined)
+      yield `${start} ${lowest === 0 ? 'not be a negative number' : 'be -1 or greater'}`;
+    else if (isOutside && (field !== 'healthzPort' || value !== 0))
+      yield `${start} be between ${lowest} and ${highest}, inclusive`;
     if (field === 'imageGCLowThresholdPercent' && Number(low) >= Number(high))
       yield `${start} be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${Number(high)}`;
   }
@@ -72,7 +79,8 @@ function* otherProblems(fields: Fields): Iterable<string> {
   if (!['none', 'best-effort', 'restricted', 'single-numa-node'].includes(policy))
     yield `topologyManagerPolicy (--topology-manager-policy) "${policy}" must be one of: ["none" "best-effort" "restricted" "single-numa-node"]`;
   for (const option of (fields['enforceNodeAllocatable'] ?? []) as readonly string[]) {
-    const valid = '"pods", "system-reserved", "system-reserved-compressible", "kube-reserved", "kube-reserved-compressible" or "none"';
+    const valid =
+      '"pods", "system-reserved", "system-reserved-compressible", "kube-reserved", "kube-reserved-compressible" or "none"';
     if (!valid.includes(`"${option}"`))
       yield `option "${option}" specified for enforceNodeAllocatable (--enforce-node-allocatable). Valid options are ${valid}`;
   }
@@ -90,7 +98,9 @@ function* otherProblems(fields: Fields): Iterable<string> {
 }
 
 function* releaseProblems(fields: Fields, release: Release): Iterable<string> {
-  const { imageMinimumGCAge: age = '', memoryReservationPolicy: policy = 'None' } = fields as Partial<Record<string, string>>;
+  const { imageMinimumGCAge: age = '', memoryReservationPolicy: policy = 'None' } = fields as Partial<
+    Record<string, string>
+  >;
   if (release.has('KubeletChecksImageAge') && age.startsWith('-'))
     yield `imageMinimumGCAge -${goDuration(durationUs(age.slice(1)) / 1000)} must not be negative`;
   if (!release.has('MemoryReservationPolicy') || policy === 'None') return;
@@ -104,7 +114,10 @@ function* releaseProblems(fields: Fields, release: Release): Iterable<string> {
 export function resourceProblem(settings: KubeletConfiguration): string | undefined {
   const [problem] = [...evictionProblems(settings), ...reservationProblems(settings)];
   const sysctl = settings.allowedUnsafeSysctls.find((name) => !NAMESPACED_SYSCTL.test(name));
-  return problem ?? (sysctl === undefined ? undefined : `allowedUnsafeSysctls: the sysctl "${sysctl}" is not known to be namespaced`);
+  return (
+    problem ??
+    (sysctl === undefined ? undefined : `allowedUnsafeSysctls: the sysctl "${sysctl}" is not known to be namespaced`)
+  );
 }
 
 /** Go's error text. Negative durations, which Go can read, get the general one. */
@@ -118,13 +131,15 @@ function* evictionProblems(settings: KubeletConfiguration): Iterable<string> {
     for (const [signal, value] of Object.entries(settings[field])) {
       if (!SIGNAL.test(signal)) yield `${field}: unsupported eviction signal ${signal}`;
       const isPercentage = /^\d+(?:\.\d+)?%$/.test(value) && Number(value.slice(0, -1)) <= 100;
-      if (!isPercentage && !isAmount(value)) yield `${field}: ${signal} must be a quantity or a percentage up to 100%, not "${value}"`;
+      if (!isPercentage && !isAmount(value))
+        yield `${field}: ${signal} must be a quantity or a percentage up to 100%, not "${value}"`;
     }
   }
   const periods: Amounts = settings.evictionSoftGracePeriod;
   for (const signal of Object.keys(settings.evictionSoft)) {
     const period = periods[signal];
-    if (period === undefined) yield `evictionSoftGracePeriod: grace period must be specified for the soft eviction threshold ${signal}`;
+    if (period === undefined)
+      yield `evictionSoftGracePeriod: grace period must be specified for the soft eviction threshold ${signal}`;
     else if (Number.isNaN(durationUs(period))) yield `evictionSoftGracePeriod: ${durationProblem(period)}`;
   }
 }
@@ -151,7 +166,8 @@ function backOffProblems(fields: Fields, release: Release): readonly string[] {
   const period = fieldAt(fields, 'crashLoopBackOff.maxContainerRestartPeriod');
   if (typeof period !== 'string') return [];
   const name = 'CrashLoopBackOff.MaxContainerRestartPeriod';
-  if (!release.has('KubeletCrashLoopBackOffMax')) return [`FeatureGate KubeletCrashLoopBackOffMax not enabled, ${name} must not be set`];
+  if (!release.has('KubeletCrashLoopBackOffMax'))
+    return [`FeatureGate KubeletCrashLoopBackOffMax not enabled, ${name} must not be set`];
   const seconds = durationUs(period) / 1_000_000;
   return seconds >= 1 && seconds <= 300 ? [] : [`${name} (got: ${seconds} seconds) must be set between 1s and 300s`];
 }

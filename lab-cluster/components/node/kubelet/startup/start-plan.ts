@@ -1,5 +1,6 @@
 // Decides from a kubelet's command line and files whether it starts, and with what. Pure: the kubelet logs the result.
-// Models cmd/kubelet/app/server.go, whose order of checks it keeps, and LoadClientConfig of pkg/kubelet/certificate/bootstrap.
+// Models cmd/kubelet/app/server.go, whose order of checks it keeps, and LoadClientConfig of
+// pkg/kubelet/certificate/bootstrap.
 import type { Release } from '../../../../api/shared/releases/release.ts';
 import { certificatesIn } from '../../../../base/x509/certificate.ts';
 import { readAuthorities, readKeyPair } from '../../../client/credentials/certificate-files.ts';
@@ -17,7 +18,9 @@ export interface KubeletMachine extends KubeletFiles {
   /** The path of the container runtime's socket. */
   readonly socket: string;
   readonly hasSwap: boolean;
-  /** Whether the installer wrote this kubeconfig or authority, and all that it refers to. Such a file needs no check. */
+  /**
+   * Whether the installer wrote this kubeconfig or authority, and all that it refers to. Such a file needs no check.
+   */
   readonly isAsInstalled: (path: string) => boolean;
 }
 
@@ -25,7 +28,12 @@ export interface KubeletMachine extends KubeletFiles {
 export type Access =
   | { readonly type: 'installed' | 'none' }
   | { readonly type: 'kubeconfig'; readonly credentials: Credentials }
-  | { readonly type: 'bootstrap'; readonly credentials: Credentials; readonly kubeconfig: string; readonly certificateFolder: string };
+  | {
+      readonly type: 'bootstrap';
+      readonly credentials: Credentials;
+      readonly kubeconfig: string;
+      readonly certificateFolder: string;
+    };
 
 export interface StartPlan {
   readonly type: 'start';
@@ -67,7 +75,10 @@ export function runtimeProblem(endpoint: string): string {
   return `validate service connection: ${call} desc = connection error: desc = "${dial}"`;
 }
 
-function dependencyProblem({ settings, fields }: Configured, { read, isAsInstalled }: KubeletMachine): string | undefined {
+function dependencyProblem(
+  { settings, fields }: Configured,
+  { read, isAsInstalled }: KubeletMachine,
+): string | undefined {
   const version = (fields['tlsMinVersion'] as string | undefined) ?? '';
   if (!/^(?:VersionTLS1[0-3])?$/.test(version)) return `unknown tls version "${version}"`;
   const path = settings.authentication.x509.clientCAFile;
@@ -77,12 +88,17 @@ function dependencyProblem({ settings, fields }: Configured, { read, isAsInstall
   return `unable to load client CA file ${path}: ${context}${authorities.problem}`;
 }
 
-function readAccess({ flags }: CommandLine, { read, isAsInstalled, dateMs }: KubeletMachine, log: Log): Access | string {
+function readAccess(
+  { flags }: CommandLine,
+  { read, isAsInstalled, dateMs }: KubeletMachine,
+  log: Log,
+): Access | string {
   const [kubeconfig = '', bootstrap = ''] = [flags.text('kubeconfig'), flags.text('bootstrap-kubeconfig')];
   if (kubeconfig === '') return { type: 'none' };
   if (isAsInstalled(kubeconfig)) return { type: 'installed' };
   const own = readKubeconfig(read, kubeconfig);
-  if (bootstrap === '') return own.ok ? { type: 'kubeconfig', credentials: own.value } : `invalid kubeconfig: ${own.problem}`;
+  if (bootstrap === '')
+    return own.ok ? { type: 'kubeconfig', credentials: own.value } : `invalid kubeconfig: ${own.problem}`;
   const problem = own.ok
     ? certificateProblem(own.value, kubeconfig, dateMs)
     : `unable to read existing bootstrap client config from ${kubeconfig}: ${own.problem}`;
@@ -90,12 +106,18 @@ function readAccess({ flags }: CommandLine, { read, isAsInstalled, dateMs }: Kub
   if (read(kubeconfig) !== undefined) log('E', 'bootstrap.go:241', 'Unhandled Error', problem ?? '');
   const first = readKubeconfig(read, bootstrap);
   if (!first.ok) return `unable to load bootstrap kubeconfig: ${first.problem}`;
-  return { type: 'bootstrap', credentials: first.value, kubeconfig, certificateFolder: flags.text('cert-dir') ?? '/var/lib/kubelet/pki' };
+  return {
+    type: 'bootstrap',
+    credentials: first.value,
+    kubeconfig,
+    certificateFolder: flags.text('cert-dir') ?? '/var/lib/kubelet/pki',
+  };
 }
 
 function certificateProblem({ certificate }: Credentials, path: string, dateMs: number): string | undefined {
   const [first] = certificatesIn(certificate);
-  if (first === undefined) return `unable to load TLS certificates from existing bootstrap client config read from ${path}`;
+  if (first === undefined)
+    return `unable to load TLS certificates from existing bootstrap client config read from ${path}`;
   if (first.notAfterMs >= dateMs) return undefined;
   const date = new Date(first.notAfterMs).toISOString().slice(0, 19).replace('T', ' ');
   return `part of the existing bootstrap client certificate in ${path} is expired: ${date} +0000 UTC`;
@@ -110,13 +132,19 @@ function authorizationProblem({ settings, fields }: Configured, access: Access):
   return mode === 'Webhook' || mode === 'AlwaysAllow' ? undefined : `unknown authorization mode ${mode}`;
 }
 
-function machineProblem({ settings, fields }: Configured, { socket, hasSwap, read }: KubeletMachine): string | undefined {
+function machineProblem(
+  { settings, fields }: Configured,
+  { socket, hasSwap, read }: KubeletMachine,
+): string | undefined {
   const plain = (path: string): string => path.replace(/^(?:unix:\/\/)?(?:\/var(?=\/run))?/, '');
-  if (plain(settings.containerRuntimeEndpoint) !== plain(socket)) return runtimeProblem(settings.containerRuntimeEndpoint);
+  if (plain(settings.containerRuntimeEndpoint) !== plain(socket))
+    return runtimeProblem(settings.containerRuntimeEndpoint);
   if (hasSwap && settings.failSwapOn)
     return 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
   const { tlsCertFile, tlsPrivateKeyFile } = fields;
   const pair =
-    typeof tlsCertFile === 'string' && typeof tlsPrivateKeyFile === 'string' && readKeyPair(read, tlsCertFile, tlsPrivateKeyFile);
+    typeof tlsCertFile === 'string' &&
+    typeof tlsPrivateKeyFile === 'string' &&
+    readKeyPair(read, tlsCertFile, tlsPrivateKeyFile);
   return resourceProblem(settings) ?? (pair !== false && !pair.ok ? pair.problem : undefined);
 }

@@ -1,4 +1,5 @@
-// Gets a kubelet its client certificate: it sends a CertificateSigningRequest with the bootstrap token, and waits for the signature.
+// Gets a kubelet its client certificate: it sends a CertificateSigningRequest with the bootstrap token, and waits for
+// the signature.
 // Models pkg/kubelet/certificate/bootstrap and client-go/util/certificate. Simplified: the certificate is not rotated.
 import { certificateSigningRequests } from '../../../../api/certificates/certificate-signing-request/kind.ts';
 import { releaseOf } from '../../../../api/shared/releases/process-release.ts';
@@ -49,10 +50,20 @@ export function* requestCertificate(sim: Sim, bootstrap: Bootstrap, ctx: Context
   // The certificate opens the cluster's real port, so its key must not follow from the seed alone.
   const key = clusterPkiOf(sim.machine).key(sim.rng.uuid());
   const names = { dnsNames: [], emailAddresses: [], ipAddresses: [], uris: [] };
-  const { pem } = createRequest(key, { ...names, commonName: `system:node:${nodeName}`, subject: { organizations: ['system:nodes'] } });
+  const { pem } = createRequest(key, {
+    ...names,
+    commonName: `system:node:${nodeName}`,
+    subject: { organizations: ['system:nodes'] },
+  });
   const certificate = yield* awaitCertificate(sim, { client, request: pem, report }, ctx);
   writeFiles(sim, bootstrap, `${certificate}${key}`);
-  writeJournal(sim, 'kubelet', 'I', 'transport.go:147', () => '"Certificate rotation detected, shutting down client connections"');
+  writeJournal(
+    sim,
+    'kubelet',
+    'I',
+    'transport.go:147',
+    () => '"Certificate rotation detected, shutting down client connections"',
+  );
   connection.use({ ...credentials, certificate, key, token: '' });
 }
 
@@ -85,7 +96,10 @@ function* awaitCertificate(sim: Sim, { client, request, report }: Requester, sta
       const { certificate = '', conditions = [] } = read.value.status ?? {};
       if (certificate !== '') return latinOfBase64(certificate);
       const [first] = conditions;
-      const state = first === undefined ? `is not approved: kubectl certificate approve ${name}` : `is ${first.type}, and not signed`;
+      const state =
+        first === undefined
+          ? `is not approved: kubectl certificate approve ${name}`
+          : `is ${first.type}, and not signed`;
       const problem = `certificate signing request ${name} ${state}`;
       if (ctx.background && troubleOf(sim.machine) !== problem) report(problem);
     } else if (read.status.reason === 'NotFound') name = undefined;
@@ -94,17 +108,25 @@ function* awaitCertificate(sim: Sim, { client, request, report }: Requester, sta
   }
 }
 
-function writeFiles({ machine, clock }: Sim, { credentials, kubeconfig, certificateFolder }: Bootstrap, pair: string): void {
+function writeFiles(
+  { machine, clock }: Sim,
+  { credentials, kubeconfig, certificateFolder }: Bootstrap,
+  pair: string,
+): void {
   const dateMs = clock.calendar.dateUs(clock.nowUs) / 1000;
   const files = filesOf(hostFiles(machine), { nowS: Math.floor(dateMs / 1000) });
   const dated = `${certificateFolder}/kubelet-client-${secondText(dateMs).slice(0, 19).replace(/[T:]/g, '-')}.pem`;
   const current = `${certificateFolder}/kubelet-client-current.pem`;
   const { server, authority, isInsecure } = credentials;
-  const trust = isInsecure ? { 'insecure-skip-tls-verify': true } : { 'certificate-authority-data': base64OfLatin(authority) };
+  const trust = isInsecure
+    ? { 'insecure-skip-tls-verify': true }
+    : { 'certificate-authority-data': base64OfLatin(authority) };
   const text = yamlText({
     apiVersion: 'v1',
     clusters: [{ cluster: { ...trust, server }, name: 'default-cluster' }],
-    contexts: [{ context: { cluster: 'default-cluster', namespace: 'default', user: 'default-auth' }, name: 'default-context' }],
+    contexts: [
+      { context: { cluster: 'default-cluster', namespace: 'default', user: 'default-auth' }, name: 'default-context' },
+    ],
     'current-context': 'default-context',
     kind: 'Config',
     users: [{ name: 'default-auth', user: { 'client-certificate': current, 'client-key': current } }],

@@ -22,7 +22,9 @@ export function choose(database: Database, word: Bytes): (Change & { readonly ve
   const candidate = found && database.candidate(found);
   if (found === undefined || candidate === undefined) return `E: Unable to locate package ${name}`;
   if (pattern === undefined) return { found, version: candidate };
-  const version = [...database.offered(found), database.stateOf(name)?.version ?? candidate].find((each) => fits(each, pattern));
+  const version = [...database.offered(found), database.stateOf(name)?.version ?? candidate].find((each) =>
+    fits(each, pattern),
+  );
   if (version !== undefined) return { found, version };
   const minor = RELEASE_PROGRAMS.includes(name) ? /^1\.\d+/.exec(pattern)?.[0] : undefined;
   const isSimulated = minor === undefined || releaseNamed(minor) !== undefined;
@@ -39,11 +41,17 @@ export const install: Action = function* (call) {
   const changes = new Map<Package, Change>();
   for (const { found, version } of chosen.filter((each) => typeof each !== 'string')) {
     const old = database.stateOf(found.name)?.version;
-    const needed = found.depends !== undefined && database.stateOf(found.depends) === undefined ? choose(database, found.depends) : '';
-    if (old === version && !options.has('reinstall')) yield* say(call, `${found.name} is already the newest version (${version}).`);
+    const needed =
+      found.depends !== undefined && database.stateOf(found.depends) === undefined
+        ? choose(database, found.depends)
+        : '';
+    if (old === version && !options.has('reinstall'))
+      yield* say(call, `${found.name} is already the newest version (${version}).`);
     else if (old === undefined && options.has('only-upgrade'))
       yield* say(call, `Skipping ${found.name}, it is not installed and only upgrades are requested.`);
-    else for (const change of [needed, { found, version }]) if (typeof change !== 'string') changes.set(change.found, change);
+    else
+      for (const change of [needed, { found, version }])
+        if (typeof change !== 'string') changes.set(change.found, change);
   }
   return yield* carryOut(call, [...changes.values()], { asks: changes.size > operands.length });
 };
@@ -51,7 +59,12 @@ export const install: Action = function* (call) {
 export const upgrade: Action = function* (call) {
   const all = upgradable(call.database);
   const held = all.filter(({ found }) => call.database.stateOf(found.name)?.isHeld === true);
-  yield* say(call, ...READING, 'Calculating upgrade... Done', ...listed('The following packages have been kept back:', held));
+  yield* say(
+    call,
+    ...READING,
+    'Calculating upgrade... Done',
+    ...listed('The following packages have been kept back:', held),
+  );
   return yield* carryOut(
     call,
     all.filter((change) => !held.includes(change)),
@@ -64,8 +77,15 @@ export const remove: Action = function* (call) {
   yield* say(call, ...READING);
   const named = PACKAGES.filter(({ name }) => operands.some((word) => fits(name, word)));
   const isInstalled = ({ name }: Package): boolean => database.stateOf(name) !== undefined;
-  yield* say(call, ...named.filter((each) => !isInstalled(each)).map(({ name }) => `Package '${name}' is not installed, so not removed`));
-  const removed = PACKAGES.filter((each) => isInstalled(each) && named.some(({ name }) => name === each.name || name === each.depends));
+  yield* say(
+    call,
+    ...named
+      .filter((each) => !isInstalled(each))
+      .map(({ name }) => `Package '${name}' is not installed, so not removed`),
+  );
+  const removed = PACKAGES.filter(
+    (each) => isInstalled(each) && named.some(({ name }) => name === each.name || name === each.depends),
+  );
   return yield* carryOut(
     call,
     removed.map((found) => ({ found, version: undefined })),
@@ -100,8 +120,12 @@ function* carryOut(call: PackageCall, changes: readonly Change[], { asks }: { re
     return old === version ? 'reinstalled' : isNewer(version, old) ? 'upgraded' : 'downgraded';
   };
   const of = (kind: string): readonly Change[] => changes.filter((change) => kindOf(change) === kind);
-  const held = changes.filter((change) => database.stateOf(change.found.name)?.isHeld === true && kindOf(change) !== 'reinstalled');
-  const others = ['reinstalled', 'downgraded'].map((kind) => (of(kind).length === 0 ? '' : `${of(kind).length} ${kind}, `)).join('');
+  const held = changes.filter(
+    (change) => database.stateOf(change.found.name)?.isHeld === true && kindOf(change) !== 'reinstalled',
+  );
+  const others = ['reinstalled', 'downgraded']
+    .map((kind) => (of(kind).length === 0 ? '' : `${of(kind).length} ${kind}, `))
+    .join('');
   const left = upgradable(database).filter(({ found }) => !changes.some((change) => change.found === found));
   yield* say(
     call,
@@ -117,10 +141,13 @@ function* carryOut(call: PackageCall, changes: readonly Change[], { asks }: { re
     if (of('downgraded').length > 0 && !options.has('allow-downgrades'))
       return yield* refuse(call, ['E: Packages were downgraded and -y was used without --allow-downgrades.']);
     if (held.length > 0 && !options.has('allow-change-held-packages'))
-      return yield* refuse(call, ['E: Held packages were changed and -y was used without --allow-change-held-packages.']);
+      return yield* refuse(call, [
+        'E: Held packages were changed and -y was used without --allow-change-held-packages.',
+      ]);
   } else if (asks || held.length + of('downgraded').length > 0) {
     yield* process.print('Do you want to continue? [Y/n] ');
-    if (!/^(?:y.*)?$/i.test((yield* readLine(process.descriptors.get(0))) ?? 'no')) return (yield* say(call, 'Abort.')) + 1;
+    if (!/^(?:y.*)?$/i.test((yield* readLine(process.descriptors.get(0))) ?? 'no'))
+      return (yield* say(call, 'Abort.')) + 1;
   }
   return yield* applyChanges(call, changes);
 }
@@ -130,7 +157,9 @@ export function* applyChanges(call: PackageCall, changes: readonly Change[]): Ta
   const { database, options, sim, client } = call;
   const runtime = runtimeOf(sim.machine);
   if (changes.some(({ found }) => found.name === 'containerd') && runtime.process !== 'containerd')
-    return yield* refuse(call, [`E: kubelab does not simulate a change of the container runtime. This cluster has ${runtime.name}.`]);
+    return yield* refuse(call, [
+      `E: kubelab does not simulate a change of the container runtime. This cluster has ${runtime.name}.`,
+    ]);
   const systemd = systemdOf(sim.machine);
   const ctx = client ?? sim.startedBy;
   for (const { found, version } of changes) {

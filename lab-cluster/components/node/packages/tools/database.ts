@@ -96,7 +96,8 @@ export class Database {
   }
 
   remove(found: Package, { purges }: { readonly purges: boolean }): void {
-    for (const path of this.filesOf(found, '').keys()) if (purges || !path.startsWith('/etc/')) this.#files.remove(path);
+    for (const path of this.filesOf(found, '').keys())
+      if (purges || !path.startsWith('/etc/')) this.#files.remove(path);
     this.#states.delete(found.name);
     this.#save();
   }
@@ -108,7 +109,8 @@ export class Database {
       if (content !== undefined) files.set(path, content);
     }
     const program = name === 'cri-tools' ? 'crictl' : RELEASE_PROGRAMS.find((each) => each === name);
-    if (program !== undefined) files.set(`/usr/bin/${program}`, versionedProgram(this.#machine, program, `v${version.split('-')[0]}`));
+    if (program !== undefined)
+      files.set(`/usr/bin/${program}`, versionedProgram(this.#machine, program, `v${version.split('-')[0]}`));
     return files;
   }
 

@@ -1,4 +1,5 @@
-// dpkg on a node, and the package files that `apt-get download` writes. Simplified: such a file holds only the package's description.
+// dpkg on a node, and the package files that `apt-get download` writes. Simplified: such a file holds only the
+// package's description.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { errorText } from '../../../../unix/files/error-text.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
@@ -31,14 +32,27 @@ export const installFiles: Action = function* (call) {
   const changes: Change[] = [];
   for (const path of call.operands) {
     const file = call.process.files.readFile(path);
-    if (!file.ok) return yield* refuse(call, [`dpkg: error: cannot access archive '${path}': ${errorText(file.error)}`], 2);
+    if (!file.ok)
+      return yield* refuse(call, [`dpkg: error: cannot access archive '${path}': ${errorText(file.error)}`], 2);
     const [found, version] = [packageNamed(fieldOf(file.value, 'Package')), fieldOf(file.value, 'Version')];
     if (/^!<arch>\ndebian-binary[ /]/.test(file.value))
-      return yield* refuse(call, [`dpkg: '${path}' is a real package, and its programs are not simulated. Try apt-get install.`], 1);
-    if (!file.value.startsWith(PACKAGE_FILE_START) || found === undefined || !(found.hasOwnReleases ?? found.versions.includes(version)))
       return yield* refuse(
         call,
-        [`dpkg-deb: error: '${path}' is not a Debian format archive`, 'Errors were encountered while processing:', ` ${path}`],
+        [`dpkg: '${path}' is a real package, and its programs are not simulated. Try apt-get install.`],
+        1,
+      );
+    if (
+      !file.value.startsWith(PACKAGE_FILE_START) ||
+      found === undefined ||
+      !(found.hasOwnReleases ?? found.versions.includes(version))
+    )
+      return yield* refuse(
+        call,
+        [
+          `dpkg-deb: error: '${path}' is not a Debian format archive`,
+          'Errors were encountered while processing:',
+          ` ${path}`,
+        ],
         1,
       );
     changes.push({ found, version });
@@ -48,7 +62,9 @@ export const installFiles: Action = function* (call) {
 
 const list: Action = function* (call) {
   const { database, operands } = call;
-  const shown = database.installed.filter(({ name }) => operands.length === 0 || operands.some((word) => fits(name, word)));
+  const shown = database.installed.filter(
+    ({ name }) => operands.length === 0 || operands.some((word) => fits(name, word)),
+  );
   const rows = shown.map(({ name, version, isHeld }) => [
     isHeld ? 'hi' : 'ii',
     name,
@@ -56,7 +72,9 @@ const list: Action = function* (call) {
     'amd64',
     packageNamed(name)?.description ?? '',
   ]);
-  const widths = [3, 14, 12, 12, 33].map((width, column) => Math.max(width, ...rows.map((row) => row[column]?.length ?? 0)));
+  const widths = [3, 14, 12, 12, 33].map((width, column) =>
+    Math.max(width, ...rows.map((row) => row[column]?.length ?? 0)),
+  );
   const line = (row: readonly Bytes[]): Bytes =>
     row
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))
@@ -96,7 +114,9 @@ function forInstalled(act: (call: PackageCall, name: Bytes) => Task<number>): Ac
   };
 }
 
-const status = forInstalled((call, name) => say(call, statusText(call.database.installed.filter((each) => each.name === name)).trimEnd()));
+const status = forInstalled((call, name) =>
+  say(call, statusText(call.database.installed.filter((each) => each.name === name)).trimEnd()),
+);
 
 const listFiles = forInstalled((call, name) => {
   const found = packageNamed(name);
@@ -107,15 +127,23 @@ const remove = forInstalled((call, name) => {
   const found = packageNamed(name);
   const user = call.database.installed.find((each) => packageNamed(each.name)?.depends === name);
   if (user !== undefined)
-    return refuse(call, [`dpkg: dependency problems prevent removal of ${name}:`, ` ${user.name} depends on ${name}.`], 1);
+    return refuse(
+      call,
+      [`dpkg: dependency problems prevent removal of ${name}:`, ` ${user.name} depends on ${name}.`],
+      1,
+    );
   return applyChanges(call, found === undefined ? [] : [{ found, version: undefined }]);
 });
 
 const selections: Action = (call) => {
-  const shown = call.database.installed.filter(({ name }) => call.operands.length === 0 || call.operands.some((word) => fits(name, word)));
+  const shown = call.database.installed.filter(
+    ({ name }) => call.operands.length === 0 || call.operands.some((word) => fits(name, word)),
+  );
   return say(
     call,
-    ...shown.map(({ name, isHeld }) => `${name}${'\t'.repeat(Math.max(1, 6 - (name.length >> 3)))}${isHeld ? 'hold' : 'install'}`),
+    ...shown.map(
+      ({ name, isHeld }) => `${name}${'\t'.repeat(Math.max(1, 6 - (name.length >> 3)))}${isHeld ? 'hold' : 'install'}`,
+    ),
   );
 };
 

@@ -10,9 +10,12 @@ import { noteOnUnlisted } from '../../../../unix/unsimulated.ts';
 
 export function* runGpg(process: Process): Task<number> {
   const { files, descriptors } = process;
-  const words = process.argv.slice(1).flatMap((word) => (word.startsWith('--output=') ? ['-o', word.slice('--output='.length)] : [word]));
+  const words = process.argv
+    .slice(1)
+    .flatMap((word) => (word.startsWith('--output=') ? ['-o', word.slice('--output='.length)] : [word]));
   const fail = (line: Bytes): Task<number> => refuse({ process }, [`gpg: ${line}`], 2);
-  if (!words.includes('--dearmor') && !words.includes('--dearmour')) return yield* fail('kubelab simulates only --dearmor');
+  if (!words.includes('--dearmor') && !words.includes('--dearmour'))
+    return yield* fail('kubelab simulates only --dearmor');
   const unread = words.find((word) => /^-(?!(?:o|-batch|-dearmou?r|-no-tty|-output|-yes)?$)/.test(word));
   if (unread !== undefined) yield* process.complain(noteOnUnlisted('gpg', unread));
   const at = words.findIndex((word) => word === '-o' || word === '--output');
@@ -31,7 +34,8 @@ export function* runGpg(process: Process): Task<number> {
   const old = files.readFile(target);
   if (old.ok && old.value !== key && old.value !== '' && !words.includes('--yes')) {
     const terminal = descriptors.get(2);
-    if (terminal?.isTerminal !== true || words.includes('--batch')) return yield* fail('dearmoring failed: File exists');
+    if (terminal?.isTerminal !== true || words.includes('--batch'))
+      return yield* fail('dearmoring failed: File exists');
     yield* process.complain(`File '${target}' exists. Overwrite? (y/N) `);
     if (!/^y/i.test((yield* readLine(terminal)) ?? '')) return yield* fail('dearmoring failed: File exists');
   }

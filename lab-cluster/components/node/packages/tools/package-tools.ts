@@ -1,5 +1,5 @@
-// apt, apt-get, apt-cache, apt-mark and dpkg on a node. Simplified: they list only the packages of `catalogue.ts`. The apt of containers
-// installs the usual tools.
+// apt, apt-get, apt-cache, apt-mark and dpkg on a node. Simplified: they list only the packages of `catalogue.ts`. The
+// apt of containers installs the usual tools.
 import type { Task } from '../../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../../../unix/program.ts';
 import type { CommandHost } from '../../commands/command.ts';
@@ -94,17 +94,31 @@ const ACTIONS: Readonly<Record<string, Readonly<Record<string, Action>>>> = {
   'apt-mark': { hold: mark({ isHeld: true }), showhold: showHolds, unhold: mark({ isHeld: false }) },
 };
 
-export function* runPackageTool(tool: (typeof PACKAGE_TOOLS)[number], process: Process, host: CommandHost): Task<number> {
+export function* runPackageTool(
+  tool: (typeof PACKAGE_TOOLS)[number],
+  process: Process,
+  host: CommandHost,
+): Task<number> {
   if (tool === 'gpg') return yield* runGpg(process);
   const words = process.argv.slice(1);
-  const base: PackageCall = { ...host, process, database: new Database(process.files, host.sim.machine), options: new Set(), operands: [] };
+  const base: PackageCall = {
+    ...host,
+    process,
+    database: new Database(process.files, host.sim.machine),
+    options: new Set(),
+    operands: [],
+  };
   if (tool === 'dpkg') {
     const [option = '', ...operands] = words;
     const action = dpkgActions.get(option);
     const unread = words.slice(1).find((word) => word.startsWith('-'));
     if (action !== undefined && unread !== undefined) yield* base.process.complain(noteOnUnlisted(tool, unread));
     if (action !== undefined) return yield* action({ ...base, operands });
-    return yield* refuse(base, [`dpkg: error: kubelab simulates only these actions: ${[...dpkgActions.keys()].join(' ')}`], 2);
+    return yield* refuse(
+      base,
+      [`dpkg: error: kubelab simulates only these actions: ${[...dpkgActions.keys()].join(' ')}`],
+      2,
+    );
   }
   const actions = ACTIONS[tool] ?? {};
   const usage = `kubelab simulates these actions of ${tool}: ${Object.keys(actions).sort().join(', ')}`;
@@ -116,6 +130,12 @@ export function* runPackageTool(tool: (typeof PACKAGE_TOOLS)[number], process: P
   if (action === undefined) return yield* refuse(base, [`E: Invalid operation ${name}`, usage]);
   const isOfDocker = (word: Bytes): boolean => word === 'containerd.io' && process.files.facts(DOCKER_INDEX_FILE).ok;
   if (operands.some(isOfDocker))
-    yield* process.complain('kubelab uses the package containerd for containerd.io. The real one also turns off its plugin cri.\n');
-  return yield* action({ ...base, options: line.options, operands: operands.map((word) => (isOfDocker(word) ? 'containerd' : word)) });
+    yield* process.complain(
+      'kubelab uses the package containerd for containerd.io. The real one also turns off its plugin cri.\n',
+    );
+  return yield* action({
+    ...base,
+    options: line.options,
+    operands: operands.map((word) => (isOfDocker(word) ? 'containerd' : word)),
+  });
 }

@@ -22,7 +22,10 @@ export const madison: Action = (call) =>
     ...named(call).flatMap((found) =>
       call.database
         .offered(found)
-        .map((version) => `${found.name.padStart(10)} | ${version.padStart(10)} | ${call.database.sourceOf(found, version)}`),
+        .map(
+          (version) =>
+            `${found.name.padStart(10)} | ${version.padStart(10)} | ${call.database.sourceOf(found, version)}`,
+        ),
     ),
   );
 
@@ -38,7 +41,11 @@ export const policy: Action = (call) => {
         ...(version === installed ? [`        100 ${STATUS_FILE}`] : []),
       ];
     });
-    const head = [`${found.name}:`, `  Installed: ${installed ?? '(none)'}`, `  Candidate: ${database.candidate(found) ?? '(none)'}`];
+    const head = [
+      `${found.name}:`,
+      `  Installed: ${installed ?? '(none)'}`,
+      `  Candidate: ${database.candidate(found) ?? '(none)'}`,
+    ];
     return [...head, '  Version table:', ...table];
   });
   return say(call, ...lines);
@@ -48,14 +55,19 @@ export const show: Action = (call) => {
   const stanzas = call.operands.flatMap((word) => {
     const chosen = choose(call.database, word);
     if (typeof chosen === 'string') return [];
-    const versions = call.options.has('all-versions') && !word.includes('=') ? versionsOf(call.database, chosen.found) : [chosen.version];
+    const versions =
+      call.options.has('all-versions') && !word.includes('=')
+        ? versionsOf(call.database, chosen.found)
+        : [chosen.version];
     return versions.map((version) => stanzaOf({ name: chosen.found.name, version }));
   });
   return stanzas.length === 0 ? refuse(call, ['E: No packages found']) : say(call, ...stanzas);
 };
 
 export const search: Action = (call) => {
-  const found = PACKAGES.filter(({ name, description }) => call.operands.every((word) => `${name} ${description}`.includes(word)));
+  const found = PACKAGES.filter(({ name, description }) =>
+    call.operands.every((word) => `${name} ${description}`.includes(word)),
+  );
   return say(call, ...found.map(({ name, description }) => `${name} - ${description}`));
 };
 
@@ -64,9 +76,15 @@ export const list: Action = (call) => {
   const lines = (operands.length === 0 ? PACKAGES : named(call)).flatMap((found) => {
     const [installed, candidate] = [database.stateOf(found.name)?.version, database.candidate(found)];
     const isUpgradable = installed !== undefined && installed !== candidate;
-    if (candidate === undefined || (options.has('installed') && installed === undefined) || (options.has('upgradable') && !isUpgradable))
+    if (
+      candidate === undefined ||
+      (options.has('installed') && installed === undefined) ||
+      (options.has('upgradable') && !isUpgradable)
+    )
       return [];
-    const shown = options.has('all-versions') ? versionsOf(database, found) : [options.has('installed') ? installed : candidate];
+    const shown = options.has('all-versions')
+      ? versionsOf(database, found)
+      : [options.has('installed') ? installed : candidate];
     return shown.map((version) => {
       const own = `,now ${version} amd64 [installed${isUpgradable ? `,upgradable to: ${candidate}` : ''}]`;
       const other = ` ${version} amd64${isUpgradable && version === candidate ? ` [upgradable from: ${installed}]` : ''}`;
@@ -76,7 +94,8 @@ export const list: Action = (call) => {
   return say(call, 'Listing... Done', ...lines);
 };
 
-export const showHolds: Action = (call) => say(call, ...call.database.installed.filter(({ isHeld }) => isHeld).map(({ name }) => name));
+export const showHolds: Action = (call) =>
+  say(call, ...call.database.installed.filter(({ isHeld }) => isHeld).map(({ name }) => name));
 
 export function mark({ isHeld }: { readonly isHeld: boolean }): Action {
   return function* (call) {

@@ -17,15 +17,39 @@ export interface PackageCall extends CommandHost {
 
 export type Action = (call: PackageCall) => Task<number>;
 
-export const READING = ['Reading package lists... Done', 'Building dependency tree... Done', 'Reading state information... Done'];
+export const READING = [
+  'Reading package lists... Done',
+  'Building dependency tree... Done',
+  'Reading state information... Done',
+];
 
 const SHORT: Readonly<Record<string, string>> = {
-  ...{ a: 'all-versions', d: 'download-only', f: 'fix-broken', o: 'option', q: 'quiet', s: 'simulate', V: 'verbose-versions', y: 'yes' },
+  ...{
+    a: 'all-versions',
+    d: 'download-only',
+    f: 'fix-broken',
+    o: 'option',
+    q: 'quiet',
+    s: 'simulate',
+    V: 'verbose-versions',
+    y: 'yes',
+  },
 };
-const ALIASES: Readonly<Record<string, string>> = { 'assume-yes': 'yes', 'dry-run': 'simulate', upgradeable: 'upgradable' };
+const ALIASES: Readonly<Record<string, string>> = {
+  'assume-yes': 'yes',
+  'dry-run': 'simulate',
+  upgradeable: 'upgradable',
+};
 const LONG = [
   ...Object.values(SHORT),
-  ...['allow-change-held-packages', 'allow-downgrades', 'allow-unauthenticated', 'auto-remove', 'fix-missing', 'installed'],
+  ...[
+    'allow-change-held-packages',
+    'allow-downgrades',
+    'allow-unauthenticated',
+    'auto-remove',
+    'fix-missing',
+    'installed',
+  ],
   ...['no-install-recommends', 'only-upgrade', 'purge', 'reinstall', 'upgradable'],
 ];
 
@@ -44,7 +68,11 @@ export function readAptLine(words: readonly Bytes[]): Pick<PackageCall, 'options
   };
   const options = new Set<string>();
   const operands: Bytes[] = [];
-  for (const token of scanFlags(words, { style: 'getopt', find, valueKind: (name) => (name === 'option' ? 'required' : 'none') })) {
+  for (const token of scanFlags(words, {
+    style: 'getopt',
+    find,
+    valueKind: (name) => (name === 'option' ? 'required' : 'none'),
+  })) {
     if (token.type === 'flag') options.add(token.flag);
     else if (token.type === 'operand') operands.push(token.word);
     else if (token.type !== 'dashes') {
@@ -61,7 +89,11 @@ export function* say({ process }: Pick<PackageCall, 'process'>, ...lines: readon
   return 0;
 }
 
-export function* refuse({ process }: Pick<PackageCall, 'process'>, lines: readonly Bytes[], exitCode = 100): Task<number> {
+export function* refuse(
+  { process }: Pick<PackageCall, 'process'>,
+  lines: readonly Bytes[],
+  exitCode = 100,
+): Task<number> {
   yield* process.complain(lines.map((line) => `${line}\n`).join(''));
   return exitCode;
 }

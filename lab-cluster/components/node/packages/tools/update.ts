@@ -1,4 +1,5 @@
-// `apt-get update`: reads the machine's list of repositories, checks the key, and notes which releases can be installed.
+// `apt-get update`: reads the machine's list of repositories, checks the key, and notes which releases can be
+// installed.
 import { releaseNamed, RELEASES } from '../../../../api/shared/releases/release.ts';
 import type { Files } from '../../../../unix/files/files.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
@@ -51,12 +52,14 @@ export const update: Action = function* (call) {
 };
 
 function problemOf(files: Files, repository: Bytes, options: Bytes): readonly Bytes[] {
-  if (DOCKER.test(repository)) return keyProblem(files, repository, options, { key: DOCKER_KEY, id: '7EA0A9C3F273FCD8' });
+  if (DOCKER.test(repository))
+    return keyProblem(files, repository, options, { key: DOCKER_KEY, id: '7EA0A9C3F273FCD8' });
   const minor = /^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v(1\.\d+)\/deb$/.exec(repository)?.[1];
   if (minor === undefined && /k8s\.io|kubernetes\.io/.test(repository))
     return [`E: The repository '${repository}  Release' does not have a Release file.`];
   if (minor === undefined) return [`W: kubelab does not simulate the repository ${repository}, and ignores it.`];
-  if (releaseNamed(minor) === undefined) return [`E: kubelab does not simulate Kubernetes ${minor}, only ${SIMULATED_MINORS}.`];
+  if (releaseNamed(minor) === undefined)
+    return [`E: kubelab does not simulate Kubernetes ${minor}, only ${SIMULATED_MINORS}.`];
   return keyProblem(files, repository, options, { key: REPOSITORY_KEY, id: '234654DA9A296436' });
 }
 
@@ -67,8 +70,10 @@ function keyProblem(
   { key, id }: { readonly key: Bytes; readonly id: Bytes },
 ): readonly Bytes[] {
   const keyring = /signed-by=(\S+)/.exec(options)?.[1];
-  const hasKey = (path: Bytes): boolean => (path.endsWith('.asc') ? dearmored(textOf(files, path)) : textOf(files, path)) === key;
-  if (options.includes('trusted=yes') || (keyring === undefined ? pathsIn(files, TRUSTED) : [keyring]).some(hasKey)) return [];
+  const hasKey = (path: Bytes): boolean =>
+    (path.endsWith('.asc') ? dearmored(textOf(files, path)) : textOf(files, path)) === key;
+  if (options.includes('trusted=yes') || (keyring === undefined ? pathsIn(files, TRUSTED) : [keyring]).some(hasKey))
+    return [];
   return [
     `W: GPG error: ${repository}  InRelease: The following signatures couldn't be verified because the public key is not available: NO_PUBKEY ${id}`,
     `E: The repository '${repository}  InRelease' is not signed.`,

@@ -1,5 +1,6 @@
 // The profiles of AppArmor in the kernel of a node, and what they forbid. Models apparmor.d(5).
-// Simplified: only rules for reading and writing files have an effect. Includes are ignored, so a file is readable unless a rule denies it.
+// Simplified: only rules for reading and writing files have an effect. Includes are ignored, so a file is readable
+// unless a rule denies it.
 import { type Machine, slot } from '../../../../base/sim/machine.ts';
 import type { Confinement } from '../../../../unix/files/confinement.ts';
 import { filesOf } from '../../../../unix/files/volume-files.ts';
@@ -102,7 +103,9 @@ export function appArmorConfinement(machine: Machine, name: string): Confinement
     const letter = operation === 'read' ? 'r' : 'w';
     const rules = profile.rules.filter(({ access, pattern }) => access.includes(letter) && matchesPath(pattern, path));
     if (rules.some(({ isDenial }) => isDenial)) return 'EACCES';
-    return rules.length > 0 || letter === 'r' || profile.mode === 'complain' || COMMON_FILES.test(path) ? undefined : 'EACCES';
+    return rules.length > 0 || letter === 'r' || profile.mode === 'complain' || COMMON_FILES.test(path)
+      ? undefined
+      : 'EACCES';
   };
 }
 

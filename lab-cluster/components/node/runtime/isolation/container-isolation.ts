@@ -1,4 +1,5 @@
-// Describes what separates a container from its node and from other containers: namespaces, control group, capabilities, and filters.
+// Describes what separates a container from its node and from other containers: namespaces, control group,
+// capabilities, and filters.
 // Models containerd's internal/cri/server/container_create.go, and server/container_create_linux.go of CRI-O.
 import { capabilityNames } from '../../../../unix/system/capabilities.ts';
 import { type Isolation, MACHINE_NAMESPACES, type NamespaceName } from '../../../../unix/system/isolation.ts';
@@ -18,7 +19,10 @@ export interface ContainerIsolation extends Isolation {
   readonly capabilities: readonly string[];
 }
 
-export type IsolatedContainer = Pick<ContainerConfig, 'security' | 'capabilities' | 'targetId' | 'cpuShares' | 'oomScoreAdjust'>;
+export type IsolatedContainer = Pick<
+  ContainerConfig,
+  'security' | 'capabilities' | 'targetId' | 'cpuShares' | 'oomScoreAdjust'
+>;
 
 export function containerIsolation(
   product: RuntimeProduct,
@@ -46,7 +50,9 @@ export function containerIsolation(
     const owner = owners[name];
     return owner === 'node' ? MACHINE_NAMESPACES[name] : namespaceNumber(`${name} ${ids[owner]}`);
   };
-  const capabilities = isPrivileged ? capabilityNames({ add: ['ALL'] }) : capabilityNames(container.capabilities, product.capabilities);
+  const capabilities = isPrivileged
+    ? capabilityNames({ add: ['ALL'] })
+    : capabilityNames(container.capabilities, product.capabilities);
   const isPingFree = sandbox.hostNetwork || (product.letsEveryonePing && sandbox.hasOwnUsers !== true);
   return {
     owners,
@@ -77,12 +83,18 @@ function pidOwner({ hostPid, sharesProcesses }: CriSandbox['config'], { targetId
   return hostPid === true ? 'node' : sharesProcesses === true ? 'pod' : 'container';
 }
 
-/** Numbers as Linux gives them to later namespaces. Simplified: computed from the owner's id, so that reading them changes nothing. */
+/**
+ * Numbers as Linux gives them to later namespaces. Simplified: computed from the owner's id, so that reading them
+ * changes nothing.
+ */
 function namespaceNumber(owner: string): number {
   return 4_026_532_200 + (Number.parseInt(hexIdentifier(owner).slice(0, 8), 16) % 900_000);
 }
 
-/** Each pod with its own users has 65,536 of the node's. Simplified: computed from its uid, where upstream's kubelet takes the next free ones. */
+/**
+ * Each pod with its own users has 65,536 of the node's. Simplified: computed from its uid, where upstream's kubelet
+ * takes the next free ones.
+ */
 function firstUserId(podUid: string): number {
   return (1 + (Number.parseInt(hexIdentifier(`users ${podUid}`).slice(0, 8), 16) % 30_000)) * 65_536;
 }
@@ -93,7 +105,11 @@ function securityLabel(
   { isPrivileged = false, appArmor, seLinux }: NonNullable<ContainerConfig['security']>,
 ): string {
   if (securityModule === 'AppArmor') {
-    const profile = appArmorName(appArmor ?? { type: isPrivileged ? 'Unconfined' : 'RuntimeDefault' }, isPrivileged, appArmorProfile);
+    const profile = appArmorName(
+      appArmor ?? { type: isPrivileged ? 'Unconfined' : 'RuntimeDefault' },
+      isPrivileged,
+      appArmorProfile,
+    );
     return profile === undefined ? 'unconfined' : `${profile} (enforce)`;
   }
   const isFree = isPrivileged || hostPid === true || hostIpc === true || hostNetwork;

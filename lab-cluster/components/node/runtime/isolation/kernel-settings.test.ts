@@ -15,7 +15,9 @@ test('a setting of the machine changes for all pods of the node', () => {
 });
 
 test('a setting of the network changes only for the pod', () => {
-  expect(lab.shell('admin', 'echo 100 > /proc/sys/net/core/somaxconn; sysctl net.core')).toBe('net.core.somaxconn = 100\n');
+  expect(lab.shell('admin', 'echo 100 > /proc/sys/net/core/somaxconn; sysctl net.core')).toBe(
+    'net.core.somaxconn = 100\n',
+  );
   expect(lab.shell('near', 'sysctl net.core.somaxconn')).toBe('net.core.somaxconn = 4096\n');
 });
 
@@ -24,7 +26,9 @@ test('sysctl rejects a container without privileges, an unknown key and a wrong 
     "sysctl: error setting key 'vm.swappiness': Read-only file system\n1\n",
   );
   expect(lab.shell('admin', 'sysctl vm.nope')).toBe("sysctl: error: 'vm.nope' is an unknown key\n");
-  expect(lab.shell('admin', 'sysctl -w vm.swappiness=low')).toBe("sysctl: error setting key 'vm.swappiness': Invalid argument\n");
+  expect(lab.shell('admin', 'sysctl -w vm.swappiness=low')).toBe(
+    "sysctl: error setting key 'vm.swappiness': Invalid argument\n",
+  );
 });
 
 test('a pod has the settings of its security context', () => {
@@ -33,8 +37,16 @@ test('a pod has the settings of its security context', () => {
 });
 
 test('after chroot to the root of the node, sysctl reads and writes its settings', () => {
-  const container = { ...busybox, securityContext: { privileged: true }, volumeMounts: [{ name: 'host', mountPath: '/host' }] };
-  lab.startPod('debug', container, { nodeName: 'node-1', hostNetwork: true, volumes: [{ name: 'host', hostPath: { path: '/' } }] });
+  const container = {
+    ...busybox,
+    securityContext: { privileged: true },
+    volumeMounts: [{ name: 'host', mountPath: '/host' }],
+  };
+  lab.startPod('debug', container, {
+    nodeName: 'node-1',
+    hostNetwork: true,
+    volumes: [{ name: 'host', hostPath: { path: '/' } }],
+  });
   expect(lab.shell('debug', 'chroot /host sysctl net.ipv4.ip_forward')).toBe('net.ipv4.ip_forward = 1\n');
   lab.shell('debug', 'chroot /host sysctl -w vm.swappiness=7');
   expect(lab.shell('near', 'sysctl -n vm.swappiness')).toBe('7\n');

@@ -17,7 +17,11 @@ function changedSettings(machine: Machine): Map<string, Map<Bytes, Bytes>> {
   return slot(machine.kernel, 'kernelSettings', () => new Map());
 }
 
-export function kernelSettingsOf(machine: Machine, { id, config }: CriSandbox, { security }: ContainerConfig): KernelSettings {
+export function kernelSettingsOf(
+  machine: Machine,
+  { id, config }: CriSandbox,
+  { security }: ContainerConfig,
+): KernelSettings {
   const all = changedSettings(machine);
   const belongsToPod = (name: Bytes): boolean =>
     name.startsWith('net.') ? !config.hostNetwork : /^kernel\.(?:msg|shm)/.test(name) && config.hostIpc !== true;
@@ -32,7 +36,10 @@ export function kernelSettingsOf(machine: Machine, { id, config }: CriSandbox, {
   };
 }
 
-/** /proc/sys below a mount of the node's root. As in Linux, it shows the network and the hostname of the process that reads it. */
+/**
+ * /proc/sys below a mount of the node's root. As in Linux, it shows the network and the hostname of the process that
+ * reads it.
+ */
 export function nodeSettingsMount(
   sim: { readonly machine: Machine; readonly clock: Now },
   sandbox: CriSandbox,

@@ -1,5 +1,6 @@
 // Reads profiles of seccomp from the files of a node, and says which system calls they reject.
-// Simplified: a profile has an effect on the start of a container and on calls that change files. Nothing is written to the audit log.
+// Simplified: a profile has an effect on the start of a container and on calls that change files. Nothing is written to
+// the audit log.
 import type { Machine } from '../../../../base/sim/machine.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import type { Confinement } from '../../../../unix/files/confinement.ts';
@@ -16,10 +17,15 @@ export interface SeccompProfile {
 const NEEDED_CALLS = ['execve', 'mmap', 'write'];
 
 /** Undefined if the container needs no file. */
-export function seccompProfileOf(machine: Machine, security: ContainerSecurity = {}): SeccompProfile | 'missing' | 'invalid' | undefined {
+export function seccompProfileOf(
+  machine: Machine,
+  security: ContainerSecurity = {},
+): SeccompProfile | 'missing' | 'invalid' | undefined {
   const { seccomp, isPrivileged = false } = security;
   if (seccomp?.type !== 'Localhost' || isPrivileged) return undefined;
-  const file = hasHostFiles(machine) ? filesOf(hostFiles(machine), { nowS: 0 }).readFile(toBytes(seccomp.profile)) : undefined;
+  const file = hasHostFiles(machine)
+    ? filesOf(hostFiles(machine), { nowS: 0 }).readFile(toBytes(seccomp.profile))
+    : undefined;
   return file?.ok === true ? (parseProfile(toText(file.value)) ?? 'invalid') : 'missing';
 }
 
@@ -30,10 +36,15 @@ function parseProfile(text: string): SeccompProfile | undefined {
   } catch {
     return undefined;
   }
-  const { defaultAction, syscalls = [] } = (value ?? {}) as { readonly defaultAction?: unknown; readonly syscalls?: unknown };
+  const { defaultAction, syscalls = [] } = (value ?? {}) as {
+    readonly defaultAction?: unknown;
+    readonly syscalls?: unknown;
+  };
   const isRule = (rule: { readonly names?: unknown; readonly action?: unknown } | null): boolean =>
     Array.isArray(rule?.names) && typeof rule.action === 'string';
-  return typeof defaultAction === 'string' && Array.isArray(syscalls) && syscalls.every(isRule) ? { defaultAction, syscalls } : undefined;
+  return typeof defaultAction === 'string' && Array.isArray(syscalls) && syscalls.every(isRule)
+    ? { defaultAction, syscalls }
+    : undefined;
 }
 
 function rejects({ defaultAction, syscalls }: SeccompProfile, call: string): boolean {
@@ -52,7 +63,8 @@ export function seccompConfinement(profile: SeccompProfile): Confinement {
     if (operation === 'read' || operation === 'write') return undefined;
     const calls = [operation, `${operation.startsWith('ch') ? 'f' : ''}${operation}at`];
     const isNamed = (call: string): boolean => profile.syscalls.some(({ names }) => names.includes(call));
-    return calls.every((call) => rejects(profile, call)) || calls.some((call) => isNamed(call) && rejects(profile, call))
+    return calls.every((call) => rejects(profile, call)) ||
+      calls.some((call) => isNamed(call) && rejects(profile, call))
       ? 'EPERM'
       : undefined;
   };

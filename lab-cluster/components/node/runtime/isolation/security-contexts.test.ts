@@ -34,9 +34,16 @@ const cases: Readonly<Record<string, Case>> = {
     run: 'id -u; id -g; id -G | tr " " "\\n" | sort | xargs',
     expected: '1000\n3000\n2000 3000 4000\n',
   },
-  'a read-only root': { ...own({ readOnlyRootFilesystem: true }), run: 'touch /x', expected: 'touch: /x: Read-only file system\n' },
+  'a read-only root': {
+    ...own({ readOnlyRootFilesystem: true }),
+    run: 'touch /x',
+    expected: 'touch: /x: Read-only file system\n',
+  },
   'a read-only root and a volume': {
-    container: { securityContext: { readOnlyRootFilesystem: true }, volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] },
+    container: {
+      securityContext: { readOnlyRootFilesystem: true },
+      volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
+    },
     pod: { volumes: [{ name: 'tmp', emptyDir: {} }] },
     run: 'touch /tmp/x && echo written',
     expected: 'written\n',
@@ -100,9 +107,13 @@ const cases: Readonly<Record<string, Case>> = {
   },
   'a seccomp profile without a name': {
     ...own({ seccompProfile: { type: 'Localhost' } }),
-    expected: /rejects the object: .*seccompProfile.localhostProfile: Required value: must be set when seccomp type is Localhost/,
+    expected:
+      /rejects the object: .*seccompProfile.localhostProfile: Required value: must be set when seccomp type is Localhost/,
   },
-  'the usual profile of AppArmor': { run: 'cat /proc/1/attr/current', expected: 'cri-containerd.apparmor.d (enforce)\n' },
+  'the usual profile of AppArmor': {
+    run: 'cat /proc/1/attr/current',
+    expected: 'cri-containerd.apparmor.d (enforce)\n',
+  },
   'an unknown profile of AppArmor': {
     ...own({ appArmorProfile: { type: 'Localhost', localhostProfile: 'k8s-nope' } }),
     expected:
@@ -113,7 +124,11 @@ const cases: Readonly<Record<string, Case>> = {
     run: 'cat /proc/self/attr/current',
     expected: 'unconfined\n',
   },
-  'hostUsers: false': { pod: { hostUsers: false }, run: 'cat /proc/self/uid_map', expected: /^ {9}0 +[1-9]\d* {6}65536\n$/ },
+  'hostUsers: false': {
+    pod: { hostUsers: false },
+    run: 'cat /proc/self/uid_map',
+    expected: /^ {9}0 +[1-9]\d* {6}65536\n$/,
+  },
   'hostUsers: false in the network of the node': {
     pod: { hostUsers: false, hostNetwork: true },
     expected: /rejects the object: .*hostNetwork/,
@@ -164,7 +179,8 @@ describe('a pod with', () => {
       }
     }
     lab.wait(20);
-    for (const [index, name] of Object.keys(cases).entries()) if (!outcomes.has(name)) outcomes.set(name, outcomeOf(lab, `p${index}`));
+    for (const [index, name] of Object.keys(cases).entries())
+      if (!outcomes.has(name)) outcomes.set(name, outcomeOf(lab, `p${index}`));
   });
 
   test.each(Object.entries(cases))('%s', (name, { expected }) => {

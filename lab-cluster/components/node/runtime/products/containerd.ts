@@ -23,7 +23,8 @@ export const containerd: RuntimeProduct = {
   configurationFile: '/etc/containerd/config.toml',
   handlers: ['runc'],
   // [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]
-  addedHandlers: (text) => [...text.matchAll(/^\s*\[plugins\..*\.runtimes\.["']?([\w-]+)["']?\]/gm)].map(([, name = '']) => name),
+  addedHandlers: (text) =>
+    [...text.matchAll(/^\s*\[plugins\..*\.runtimes\.["']?([\w-]+)["']?\]/gm)].map(([, name = '']) => name),
   cgroupPrefix: 'cri-containerd',
   cpuWeight: runcWeight,
   hidesCgroupsFromPrivileged: false,
@@ -54,10 +55,12 @@ export const containerd: RuntimeProduct = {
     const message = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": ${why}`;
     return { code: missing === 'tag' ? 'NotFound' : 'Unknown', message };
   },
-  seccompError: (_, path) => `failed to create containerd container: cannot load seccomp profile "${path}": ${notFound(path)}`,
+  seccompError: (_, path) =>
+    `failed to create containerd container: cannot load seccomp profile "${path}": ${notFound(path)}`,
   appArmorError: (profile) =>
     `failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found ${profile}`,
-  handlerError: (id, handler) => `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`,
+  handlerError: (id, handler) =>
+    `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`,
   commandError: runcError,
   startFailure(_, why) {
     const message = `${START_ERROR}${why}`;

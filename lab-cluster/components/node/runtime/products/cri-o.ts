@@ -18,12 +18,23 @@ export const crio: RuntimeProduct = {
   configurationFile: '/etc/crio/crio.conf',
   handlers: ['crun', 'runc'],
   // [crio.runtime.runtimes.runsc]
-  addedHandlers: (text) => [...text.matchAll(/^\s*\[crio\.runtime\.runtimes\.([\w-]+)\]/gm)].map(([, name = '']) => name),
+  addedHandlers: (text) =>
+    [...text.matchAll(/^\s*\[crio\.runtime\.runtimes\.([\w-]+)\]/gm)].map(([, name = '']) => name),
   cgroupPrefix: 'crio',
   cpuWeight: crunWeight,
   hidesCgroupsFromPrivileged: false,
   letsEveryonePing: false,
-  capabilities: ['CHOWN', 'DAC_OVERRIDE', 'FSETID', 'FOWNER', 'SETGID', 'SETUID', 'SETPCAP', 'NET_BIND_SERVICE', 'KILL'],
+  capabilities: [
+    'CHOWN',
+    'DAC_OVERRIDE',
+    'FSETID',
+    'FOWNER',
+    'SETGID',
+    'SETUID',
+    'SETPCAP',
+    'NET_BIND_SERVICE',
+    'KILL',
+  ],
   securityModule: 'SELinux',
   appArmorProfile: 'crio-default',
   supportsUserNamespaces: true,
@@ -49,7 +60,8 @@ export const crio: RuntimeProduct = {
     return { code: 'Unknown', message };
   },
   seccompError: (_, path) => `setup seccomp: unable to load local profile "${path}": ${notFound(path)}`,
-  handlerError: (_, handler) => `failed to find runtime handler ${handler} from runtime list map[crun:0xc0004a6000 runc:0xc0004a6160]`,
+  handlerError: (_, handler) =>
+    `failed to find runtime handler ${handler} from runtime list map[crun:0xc0004a6000 runc:0xc0004a6160]`,
   commandError: crunError,
   execFailure: (why) => ({ exitCode: 1, text: `${why}\n` }),
   startFailure(_, why) {

@@ -1,4 +1,5 @@
-// Docker Engine, which the kubelet reaches through cri-dockerd. Models cri-dockerd 0.3: core/, and moby's daemon/start.go.
+// Docker Engine, which the kubelet reaches through cri-dockerd. Models cri-dockerd 0.3: core/, and moby's
+// daemon/start.go.
 // Simplified: dockerd and cri-dockerd are one process.
 import { USUAL_CAPABILITIES } from '../../../../unix/system/capabilities.ts';
 import { shortImageName } from './image-names.ts';
@@ -25,7 +26,8 @@ export const docker: RuntimeProduct = {
   configurationFile: '/etc/docker/daemon.json',
   handlers: ['runc', 'io.containerd.runc.v2'],
   // { "runtimes": { "runsc": { "path": "/usr/local/bin/runsc" } } }
-  addedHandlers: (text) => [...text.matchAll(/"([\w-]+)"\s*:\s*\{\s*"(?:path|runtimeType)"/g)].map(([, name = '']) => name),
+  addedHandlers: (text) =>
+    [...text.matchAll(/"([\w-]+)"\s*:\s*\{\s*"(?:path|runtimeType)"/g)].map(([, name = '']) => name),
   cgroupPrefix: 'docker',
   cpuWeight: runcWeight,
   hidesCgroupsFromPrivileged: true,
@@ -67,6 +69,11 @@ export const docker: RuntimeProduct = {
     // Models translateContainerdStartErr, which reads the exit code from the text.
     const isMissing = /executable file not found|no such file or directory/.test(why);
     const exitCode = isMissing ? 127 : why.includes('permission denied') ? 126 : 128;
-    return { exitCode, reason: 'ContainerCannotRun', message, answer: `failed to start container "${containerId}": ${DAEMON}${message}` };
+    return {
+      exitCode,
+      reason: 'ContainerCannotRun',
+      message,
+      answer: `failed to start container "${containerId}": ${DAEMON}${message}`,
+    };
   },
 };

@@ -1,4 +1,5 @@
-// runc and crun, which start the processes of containers: how they weigh CPU shares, and what they say when a command does not start.
+// runc and crun, which start the processes of containers: how they weigh CPU shares, and what they say when a command
+// does not start.
 import type { Errno } from '../../../../unix/open-file.ts';
 
 export function runcError(command: string, error: Errno): string {

@@ -1,4 +1,5 @@
-// What differs between container runtimes: names, paths, defaults, and the words of their errors. Each runtime is a file of data.
+// What differs between container runtimes: names, paths, defaults, and the words of their errors. Each runtime is a
+// file of data.
 import type { Errno } from '../../../../unix/open-file.ts';
 import type { MissingImage } from '../../images/image-catalogue.ts';
 import type { ImageReference } from '../../images/image-reference.ts';
@@ -61,7 +62,10 @@ export interface RuntimeProduct {
   handlerError(sandboxId: string, handler: string): string;
   /** What the low-level runtime says when a command does not start. */
   commandError(command: string, error: Errno): string;
-  /** What a client of exec sees of such a command: text on its standard error, and an exit code. Absent: an internal error. */
+  /**
+   * What a client of exec sees of such a command: text on its standard error, and an exit code. Absent: an internal
+   * error.
+   */
   execFailure?(why: string): { readonly exitCode: number; readonly text: string };
   /** `why`: the message of the low-level runtime. */
   startFailure(containerId: string, why: string): StartFailure;

@@ -24,7 +24,8 @@ interface Expected {
   readonly noRepository: string;
 }
 
-const RUNC = 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "nope"';
+const RUNC =
+  'OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "nope"';
 
 const expected: Readonly<Record<RuntimeName, Expected>> = {
   containerd: {
@@ -40,8 +41,10 @@ const expected: Readonly<Record<RuntimeName, Expected>> = {
     confined: /^cri-containerd.apparmor.d \(enforce\)\nCapBnd:\t00000000a80425fb\n$/,
     ping: '1 packets received',
     cgroup: /^0::\/kubepods.slice\/.*\/cri-containerd-\w{64}.scope\n$/,
-    noTag: 'code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:nope": failed to resolve reference',
-    noRepository: 'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope',
+    noTag:
+      'code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:nope": failed to resolve reference',
+    noRepository:
+      'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope',
   },
   'cri-o': {
     version: 'cri-o://1.34.0',
@@ -56,7 +59,8 @@ const expected: Readonly<Record<RuntimeName, Expected>> = {
     confined: /^system_u:system_r:container_t:s0:c\d+,c\d+\nCapBnd:\t00000000000005fb\n$/,
     ping: 'ping: permission denied (are you root?)',
     cgroup: /^0::\/kubepods.slice\/.*\/crio-\w{64}.scope\n$/,
-    noTag: 'initializing source docker://nginx:nope: reading manifest nope in docker.io/library/nginx: manifest unknown',
+    noTag:
+      'initializing source docker://nginx:nope: reading manifest nope in docker.io/library/nginx: manifest unknown',
     noRepository: 'reading manifest latest in docker.io/library/ngnix: requested access to the resource is denied',
   },
   docker: {
@@ -73,7 +77,8 @@ const expected: Readonly<Record<RuntimeName, Expected>> = {
     ping: '1 packets received',
     cgroup: /^0::\/\n$/,
     noTag: 'Error response from daemon: manifest for nginx:nope not found: manifest unknown: manifest unknown',
-    noRepository: "Error response from daemon: pull access denied for ngnix, repository does not exist or may require 'docker login'",
+    noRepository:
+      "Error response from daemon: pull access denied for ngnix, repository does not exist or may require 'docker login'",
   },
 };
 
@@ -87,11 +92,19 @@ describe.each(Object.entries(expected))(
         command: { image: 'busybox', command: ['nope'] },
         tag: { image: 'nginx:nope' },
         repository: { image: 'ngnix' },
-        confined: { image: 'busybox', command: ['sh', '-c', 'cat /proc/self/attr/current; grep CapBnd /proc/self/status; sleep 99'] },
+        confined: {
+          image: 'busybox',
+          command: ['sh', '-c', 'cat /proc/self/attr/current; grep CapBnd /proc/self/status; sleep 99'],
+        },
         ping: { image: 'busybox', command: ['sh', '-c', 'ping -c 1 127.0.0.1; sleep 99'] },
-        cgroup: { image: 'busybox', command: ['sh', '-c', 'cat /proc/self/cgroup; sleep 99'], securityContext: { privileged: true } },
+        cgroup: {
+          image: 'busybox',
+          command: ['sh', '-c', 'cat /proc/self/cgroup; sleep 99'],
+          securityContext: { privileged: true },
+        },
       };
-      for (const [pod, container] of Object.entries(containers)) lab.createPod(pod, container, { restartPolicy: 'Always' });
+      for (const [pod, container] of Object.entries(containers))
+        lab.createPod(pod, container, { restartPolicy: 'Always' });
       lab.wait(20);
       const statusOf = (pod: string): ContainerStatus | undefined => lab.pod(pod).status.containerStatuses?.[0];
       const messagesOf = (pod: string): string =>

@@ -29,5 +29,8 @@ export function runtimeOf(machine: Machine): RuntimeProduct {
 
 export function installRuntime(machine: Machine, name: RuntimeName): void {
   // The minor releases of CRI-O follow those of Kubernetes.
-  machine.disk.set('containerRuntime', name === 'cri-o' ? { ...crio, release: `${machineRelease(machine).minor}.0` } : productNamed(name));
+  machine.disk.set(
+    'containerRuntime',
+    name === 'cri-o' ? { ...crio, release: `${machineRelease(machine).minor}.0` } : productNamed(name),
+  );
 }

@@ -1,4 +1,5 @@
-// The file in which a data folder remembers its first start: the version of the program, and the variables that count only then.
+// The file in which a data folder remembers its first start: the version of the program, and the variables that count
+// only then.
 // Simplified: real programs keep both in their own formats.
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { settingsForEarlierData } from '../../../../migrations/data-folders.ts';
@@ -21,7 +22,8 @@ export function readFirstStart(files: Files, folder: string): FirstStart | undef
   const content = files.readFile(toBytes(`${folder}/${FILE}`));
   try {
     const value: unknown = content.ok ? JSON.parse(toText(content.value)) : undefined;
-    if (!isPlainObject(value) || typeof value['version'] !== 'string' || !isPlainObject(value['variables'])) return undefined;
+    if (!isPlainObject(value) || typeof value['version'] !== 'string' || !isPlainObject(value['variables']))
+      return undefined;
     const variables = Object.entries(value['variables']).map(([name, text]) => [name, String(text)] as const);
     return { version: value['version'], variables: Object.fromEntries(variables) };
   } catch {
@@ -43,7 +45,10 @@ export function namesIn(files: Files, folder: string): readonly string[] {
   return names.ok ? names.value.map(toText) : [];
 }
 
-/** Prepares the data folder of a server, and changes its variables to fit the data there. Returns further options for the server. */
+/**
+ * Prepares the data folder of a server, and changes its variables to fit the data there. Returns further options for
+ * the server.
+ */
 export function openDataFolder(process: Process, image: ImageDefinition): readonly Bytes[] {
   const { files, environment, argv, folder: workingDir } = process;
   const variable = (name: string): string => toText(environment.get(name) ?? '');

@@ -1,4 +1,5 @@
-// A script whose first line names no existing interpreter passes the checks of runc. So its container starts, and ends at once.
+// A script whose first line names no existing interpreter passes the checks of runc. So its container starts, and ends
+// at once.
 import { toText } from '../../../../unix/bytes.ts';
 import type { MissingInterpreter } from '../../../../unix/system/executable.ts';
 import type { ContainerRecord } from '../container-table.ts';

@@ -1,4 +1,5 @@
-// One volume mount of a container as its user finds it, before the container has processes. The volume is opened at the first question.
+// One volume mount of a container as its user finds it, before the container has processes. The volume is opened at the
+// first question.
 import { slot } from '../../../../base/sim/machine.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import type { Files } from '../../../../unix/files/files.ts';
@@ -54,7 +55,8 @@ export class MountedVolume implements MountFacts {
   isDenied(path: string): boolean {
     if (userOf(this.#container).uid === 0) return false;
     let nearest = path;
-    while (nearest.length > this.path.length && this.exists(nearest) !== true) nearest = nearest.slice(0, nearest.lastIndexOf('/'));
+    while (nearest.length > this.path.length && this.exists(nearest) !== true)
+      nearest = nearest.slice(0, nearest.lastIndexOf('/'));
     return !this.asUser.mayAccess(toBytes(nearest), 'write');
   }
 
@@ -79,7 +81,9 @@ export class MountedVolume implements MountFacts {
   }
 
   filePaths(): readonly string[] {
-    return this.#isFilledByKubelet ? [this.path, ...namesIn(this.asRoot, this.path).map((name) => `${this.path}/${name}`)] : [];
+    return this.#isFilledByKubelet
+      ? [this.path, ...namesIn(this.asRoot, this.path).map((name) => `${this.path}/${name}`)]
+      : [];
   }
 
   dataAt(path: string): DataFacts {
@@ -103,7 +107,11 @@ export class MountedVolume implements MountFacts {
     const facts = this.asRoot.facts(toBytes(path));
     const volume = this.#table?.mounts[1]?.volume;
     if (!facts.ok || volume === undefined) return [undefined, 0];
-    const locks = slot(this.#container.sim.machine.kernel, 'dataLocks', () => new WeakMap<Volume, Map<number, string>>());
+    const locks = slot(
+      this.#container.sim.machine.kernel,
+      'dataLocks',
+      () => new WeakMap<Volume, Map<number, string>>(),
+    );
     const holders = locks.get(volume) ?? new Map<number, string>();
     locks.set(volume, holders);
     return [holders, facts.value.inode];
@@ -112,7 +120,11 @@ export class MountedVolume implements MountFacts {
   #filesOf(user: Credentials): Files {
     const { clock } = this.#container.sim;
     const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
-    this.#table ??= new MountTable(new Volume(), mountRequest(this.#container, { ...this.#mount, path: this.path }), nowS);
+    this.#table ??= new MountTable(
+      new Volume(),
+      mountRequest(this.#container, { ...this.#mount, path: this.path }),
+      nowS,
+    );
     const { root, mounts } = this.#table;
     const host = { root, mounts, nowS, openDevice: () => ({ ok: false, error: 'ENOENT' }) as const };
     return new ProcessFiles(host, { ...user, pid: 0, folder: '/', umask: 0o022, descriptors: new Map() });

@@ -5,7 +5,18 @@ import type { ContainerConfig } from '../cri.ts';
 import { placeholderPorts } from './placeholder-ports.ts';
 
 const STREAMS = { tty: false, stdin: false, stdinOnce: false };
-const EMPTY = { name: '', image: '', attempt: 0, command: [], args: [], env: [], ports: [], mounts: [], cpuShares: 2, runsToEnd: false };
+const EMPTY = {
+  name: '',
+  image: '',
+  attempt: 0,
+  command: [],
+  args: [],
+  env: [],
+  ports: [],
+  mounts: [],
+  cpuShares: 2,
+  runsToEnd: false,
+};
 
 function portsWith(given: Partial<ContainerConfig>): ReturnType<typeof placeholderPorts> {
   const config = { ...EMPTY, ...STREAMS, hasOwnNetwork: true, ...given };
@@ -46,7 +57,11 @@ test('EXPOSE counts only if the container declares no port', () => {
 });
 
 test('without any evidence, a lone container gets guessed ports, and those of its Services', () => {
-  expect(portsWith({ probedPorts: [9000] })).toEqual({ ports: USUAL_PORTS, portSource: 'guess', followsServices: true });
+  expect(portsWith({ probedPorts: [9000] })).toEqual({
+    ports: USUAL_PORTS,
+    portSource: 'guess',
+    followsServices: true,
+  });
 });
 
 test('the variable PORT replaces the guess', () => {

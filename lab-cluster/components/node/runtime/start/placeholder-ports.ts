@@ -1,4 +1,5 @@
-// Decides where a placeholder listens, and on what evidence. Probes and Services are under test, so they are no evidence.
+// Decides where a placeholder listens, and on what evidence. Probes and Services are under test, so they are no
+// evidence.
 import type { PortSource } from '../../../../unix/unsimulated.ts';
 import { agreesWithPorts } from '../../images/built/project-ports.ts';
 import { evidentPorts } from '../../images/evident-ports.ts';
@@ -25,7 +26,11 @@ const OWN_PORT = /(?<=^|[\s=])(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::\]|[*+])?:)?(
 const MAX_PORT = 65_535;
 
 /** `options` are the arguments that the pod passes to the program. */
-export function placeholderPorts(image: ImageDefinition, config: ContainerConfig, options: readonly string[]): PlaceholderPorts {
+export function placeholderPorts(
+  image: ImageDefinition,
+  config: ContainerConfig,
+  options: readonly string[],
+): PlaceholderPorts {
   const { command, args, env, hasOwnNetwork = false } = config;
   const line = [...command, ...args].join(' ');
   // A proxy in the same pod may open the number of a loopback port at the pod's address.
@@ -43,9 +48,13 @@ export function placeholderPorts(image: ImageDefinition, config: ContainerConfig
 }
 
 /** The probed ports that the container's command line or variables name too. */
-export function confirmedProbePorts({ component, operator }: ImageDefinition, config: ContainerConfig): readonly number[] {
+export function confirmedProbePorts(
+  { component, operator }: ImageDefinition,
+  config: ContainerConfig,
+): readonly number[] {
   const { probedPorts = [] } = config;
-  // Simplified: the image files of controllers don't list their health ports, so these listen wherever their manifests probe them.
+  // Simplified: the image files of controllers don't list their health ports, so these listen wherever their manifests
+  // probe them.
   if (probedPorts.length === 0 || component !== undefined || operator !== undefined) return probedPorts;
   const named = portsInSettings(config);
   return probedPorts.filter((port) => named.includes(port));
@@ -61,7 +70,12 @@ function choosePorts({ ports: described, project }: ImageDefinition, config: Con
     return { ports: agrees ? [...declared, ...exposed] : declared, source: 'declared' };
   }
   if (exposed.length > 0) {
-    const ofVariables = portsInSettings({ ...config, command: [], args: [], env: config.env.filter(({ name }) => name.includes('PORT')) });
+    const ofVariables = portsInSettings({
+      ...config,
+      command: [],
+      args: [],
+      env: config.env.filter(({ name }) => name.includes('PORT')),
+    });
     return { ports: [...exposed, ...ofVariables], source: 'dockerfile' };
   }
   if (config.hasOwnNetwork !== true) return { ports: [], source: 'none' };
@@ -78,9 +92,12 @@ function isOverruledBy(project: ProjectImage, config: ContainerConfig): boolean 
 }
 
 function portsInSettings({ command, args, env }: ContainerConfig): readonly number[] {
-  const isOwnAddress = (name: string): boolean => OF_ADDRESS.test(name) && !OF_SERVICES.test(name) && !hasOtherHost(name, env);
+  const isOwnAddress = (name: string): boolean =>
+    OF_ADDRESS.test(name) && !OF_SERVICES.test(name) && !hasOtherHost(name, env);
   const values = env.filter(({ name }) => isOwnAddress(name)).map(({ value }) => value);
-  const numbers = [...command, ...args, ...values].flatMap((text) => [...text.matchAll(OWN_PORT)].map(([, digits]) => Number(digits)));
+  const numbers = [...command, ...args, ...values].flatMap((text) =>
+    [...text.matchAll(OWN_PORT)].map(([, digits]) => Number(digits)),
+  );
   return numbers.filter((port) => port <= MAX_PORT);
 }
 

@@ -6,9 +6,27 @@ import type { ContainerConfig } from '../cri.ts';
 import { projectPlaceholder } from './project-placeholder.ts';
 
 const IMAGE = { ...unlistedImage('me/a'), lacks: { bash: '' } };
-const PROJECT = { name: '', dockerfile: '', runs: 'placeholder', command: [], ports: [11], otherPorts: [22], hasFixedPorts: true } as const;
+const PROJECT = {
+  name: '',
+  dockerfile: '',
+  runs: 'placeholder',
+  command: [],
+  ports: [11],
+  otherPorts: [22],
+  hasFixedPorts: true,
+} as const;
 const STREAMS = { tty: false, stdin: false, stdinOnce: false };
-const EMPTY = { name: '', image: '', attempt: 0, command: [], args: [], env: [], mounts: [], cpuShares: 2, runsToEnd: false };
+const EMPTY = {
+  name: '',
+  image: '',
+  attempt: 0,
+  command: [],
+  args: [],
+  env: [],
+  mounts: [],
+  cpuShares: 2,
+  runsToEnd: false,
+};
 
 test.each<[Partial<ProjectImage>, Partial<ContainerConfig>, number[] | undefined]>([
   [{}, {}, [11]],
@@ -42,6 +60,12 @@ test.each<[Partial<ProjectImage>, Partial<ContainerConfig>, number[] | undefined
   [{}, { command: ['sleep', '1'] }, undefined],
 ])('for %j and %j, it listens on %j', (project, config, expected) => {
   const image = { ...IMAGE, project: { ...PROJECT, ...project } };
-  const entry = projectPlaceholder(image, image.project, { ...EMPTY, ...STREAMS, ports: [33], hasOwnNetwork: true, ...config });
+  const entry = projectPlaceholder(image, image.project, {
+    ...EMPTY,
+    ...STREAMS,
+    ports: [33],
+    hasOwnNetwork: true,
+    ...config,
+  });
   expect(entry?.program?.ports).toEqual(expected);
 });

@@ -1,4 +1,5 @@
-// The placeholder for the program of a project's image. It gets the command, the variables and the ports of the Dockerfile.
+// The placeholder for the program of a project's image. It gets the command, the variables and the ports of the
+// Dockerfile.
 import type { ImageDefinition, ProjectImage } from '../../images/image-definition.ts';
 import type { ContainerConfig } from '../cri.ts';
 import type { EntryPoint } from '../entry-point.ts';
@@ -9,7 +10,11 @@ import { namedCommands } from '../named-commands.ts';
 const NEEDS_IMAGE = /(?:^|\/)(?:python[\d.]*|pip3?|node|npm|npx|yarn|nginx|cd|source|chmod|sed|envsubst)$/;
 
 /** Undefined if the pod's own command can run as in any unknown image. */
-export function projectPlaceholder(image: ImageDefinition, project: ProjectImage, config: ContainerConfig): EntryPoint | undefined {
+export function projectPlaceholder(
+  image: ImageDefinition,
+  project: ProjectImage,
+  config: ContainerConfig,
+): EntryPoint | undefined {
   const words = [...config.command, ...config.args];
   if (words.length > 0) {
     const isMissing = image.lacks?.[config.command[0]?.replace(/^.*\//, '') ?? ''] !== undefined;
@@ -20,5 +25,8 @@ export function projectPlaceholder(image: ImageDefinition, project: ProjectImage
   const argv = project.command.length > 0 ? project.command : [image.repository.replace(/^.*\//, '')];
   const ofImage = Object.entries(image.env).filter(([name]) => !config.env.some((variable) => variable.name === name));
   const env = [...ofImage.map(([name, value]) => ({ name, value })), ...config.env];
-  return { program: imageProgram(image, { ...config, command: argv, env, exposedPorts: project.ports }, argv.slice(1)), argv };
+  return {
+    program: imageProgram(image, { ...config, command: argv, env, exposedPorts: project.ports }, argv.slice(1)),
+    argv,
+  };
 }

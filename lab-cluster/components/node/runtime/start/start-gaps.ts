@@ -1,5 +1,5 @@
-// Records what the runtime leaves out when it creates a container: the real program, some of its options, or the version of its tag.
-// What the container's processes leave out later is in its log.
+// Records what the runtime leaves out when it creates a container: the real program, some of its options, or the
+// version of its tag. What the container's processes leave out later is in its log.
 import { optionNames, skippedOptions } from '../../../../base/text/commands/server-options.ts';
 import { skippedOptionsFact } from '../../../../unix/unsimulated.ts';
 import { hasBuiltInProgram } from '../../images/built-in-program.ts';

@@ -1,10 +1,12 @@
-// Tests that the well-known images fail at their start as the real ones do, keep their data, and that "why" names the cause.
+// Tests that the well-known images fail at their start as the real ones do, keep their data, and that "why" names the
+// cause.
 import { expect, test } from 'vitest';
 import { PodLab } from '../../../../testing/fixtures/pod-lab.ts';
 
 const lab = new PodLab();
 const PG_DATA = '/var/lib/postgresql/data';
-const variables = (values: Readonly<Record<string, string>>): object[] => Object.entries(values).map(([name, value]) => ({ name, value }));
+const variables = (values: Readonly<Record<string, string>>): object[] =>
+  Object.entries(values).map(([name, value]) => ({ name, value }));
 const postgres = (tag: string, more = {}): object => ({
   image: `postgres:${tag}`,
   env: variables({ POSTGRES_PASSWORD: 'first', ...more }),
@@ -20,7 +22,12 @@ interface Disk {
 }
 
 /** Starts a pod with a claim, in place of an earlier pod of the same name. */
-function start(name: string, container: object, { claim = name, storageClassName, ...mount }: Disk, spec: object = {}): void {
+function start(
+  name: string,
+  container: object,
+  { claim = name, storageClassName, ...mount }: Disk,
+  spec: object = {},
+): void {
   if (claims.has(claim)) {
     lab.ask('DELETE', `/api/v1/namespaces/default/pods/${name}`);
     lab.wait(5);
@@ -99,7 +106,11 @@ test('PostgreSQL 18 rejects the old mount path, unless an earlier release of kub
 test('PostgreSQL 18 keeps the databases of an earlier release, although its start script sets up another folder on that disk', () => {
   const disk = { mountPath: '/var/lib/postgresql' };
   const saved = '[[["postgres", []], ["kept", []]], []]';
-  start('parent', { command: ['sh', '-c', `mkdir ${PG_DATA}; echo '${saved}' > ${PG_DATA}/kubelab-tables.json`] }, disk);
+  start(
+    'parent',
+    { command: ['sh', '-c', `mkdir ${PG_DATA}; echo '${saved}' > ${PG_DATA}/kubelab-tables.json`] },
+    disk,
+  );
   start('parent', postgres('18'), disk);
   expect(lab.shell('parent', 'psql -U postgres -d kept -Atc "select 7"')).toBe('7\n');
 });
@@ -108,7 +119,11 @@ test('MySQL with --datadir keeps the databases that an earlier release of kubela
   const disk = { mountPath: '/var/lib/mysql' };
   const saved = '[[["mysql", []], ["kept", []]], []]';
   start('moved', { command: ['sh', '-c', `echo '${saved}' > /var/lib/mysql/kubelab-tables.json`] }, disk);
-  start('moved', { image: 'mysql:8.4', args: ['--datadir=/var/lib/mysql/data'], env: [{ name: 'MYSQL_ROOT_PASSWORD', value: 'a' }] }, disk);
+  start(
+    'moved',
+    { image: 'mysql:8.4', args: ['--datadir=/var/lib/mysql/data'], env: [{ name: 'MYSQL_ROOT_PASSWORD', value: 'a' }] },
+    disk,
+  );
   lab.wait(20);
   expect(lab.shell('moved', 'mysql -pa -Ne "show databases" 2>&1 | grep -c kept')).toBe('1\n');
 });
@@ -124,7 +139,9 @@ test('the first password and the major version stay with the disk', () => {
   expect(lab.logOf('kept')).not.toContain('init process complete');
   expect(causeOf('kept')).toMatch(/^in container c, POSTGRES_PASSWORD had another value when \S+ was set up/);
   start('kept', postgres('17'), disk);
-  expect(lab.logOf('kept')).toContain('initialized by PostgreSQL version 16, which is not compatible with this version 17.7');
+  expect(lab.logOf('kept')).toContain(
+    'initialized by PostgreSQL version 16, which is not compatible with this version 17.7',
+  );
 });
 
 test('a second MySQL server waits for the lock, and starts when the first has ended', () => {
@@ -140,8 +157,18 @@ test('a second MySQL server waits for the lock, and starts when the first has en
 });
 
 test.each([
-  ['grafana', { image: 'grafana/grafana:11.2.0' }, '/var/lib/grafana', "GF_PATHS_DATA='/var/lib/grafana' is not writable."],
-  ['bitnami', { ...mysql, image: 'bitnamilegacy/mariadb:10.6' }, '/bitnami', "'/bitnami/mariadb/data': Permission denied"],
+  [
+    'grafana',
+    { image: 'grafana/grafana:11.2.0' },
+    '/var/lib/grafana',
+    "GF_PATHS_DATA='/var/lib/grafana' is not writable.",
+  ],
+  [
+    'bitnami',
+    { ...mysql, image: 'bitnamilegacy/mariadb:10.6' },
+    '/bitnami',
+    "'/bitnami/mariadb/data': Permission denied",
+  ],
 ])('%s needs fsGroup on a new disk', (name, container, mountPath, words) => {
   start(name, container, { mountPath });
   expect(lab.logOf(name)).toContain(words);
@@ -154,7 +181,10 @@ test('a probe fails if its command is missing in this version of the image', () 
   lab.createPod('mongo-5', { image: 'mongo:5', readinessProbe });
   lab.startPod('mongo-7', { image: 'mongo:7', readinessProbe });
   lab.wait(20);
-  expect(['mongo-5', 'mongo-7'].map((name) => lab.pod(name).status.containerStatuses?.[0]?.ready)).toEqual([true, false]);
+  expect(['mongo-5', 'mongo-7'].map((name) => lab.pod(name).status.containerStatuses?.[0]?.ready)).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test('MariaDB 11 serves its own client, and has no command mysql', () => {
@@ -183,24 +213,46 @@ test('MongoDB has no root user if command replaces the start script', () => {
 });
 
 test('MySQL 8.4 ends because of a removed option', () => {
-  lab.startPod('removed', { ...mysql, image: 'mysql:8.4', args: ['--default-authentication-plugin=mysql_native_password'] });
+  lab.startPod('removed', {
+    ...mysql,
+    image: 'mysql:8.4',
+    args: ['--default-authentication-plugin=mysql_native_password'],
+  });
   expect(lab.logOf('removed')).toContain("unknown variable 'default-authentication-plugin=mysql_native_password'");
 });
 
 test('MySQL 8.4 also ends because of a removed option in a mounted file', () => {
-  lab.create('configmaps', { kind: 'ConfigMap', metadata: { name: 'cnf' }, data: { 'my.cnf': '[mysqld]\nskip-host-cache\n' } });
+  lab.create('configmaps', {
+    kind: 'ConfigMap',
+    metadata: { name: 'cnf' },
+    data: { 'my.cnf': '[mysqld]\nskip-host-cache\n' },
+  });
   const volumeMounts = [{ name: 'cnf', mountPath: '/etc/my.cnf', subPath: 'my.cnf' }];
-  lab.startPod('in-file', { ...mysql, image: 'mysql:8.4', volumeMounts }, { volumes: [{ name: 'cnf', configMap: { name: 'cnf' } }] });
+  lab.startPod(
+    'in-file',
+    { ...mysql, image: 'mysql:8.4', volumeMounts },
+    { volumes: [{ name: 'cnf', configMap: { name: 'cnf' } }] },
+  );
   expect(lab.logOf('in-file')).toContain("unknown variable 'skip-host-cache'");
 });
 
 test('Redis in protected mode answers only clients on 127.0.0.1', () => {
   const metadata = { name: 'protected' };
   lab.create('configmaps', { kind: 'ConfigMap', metadata, data: { 'redis.conf': 'protected-mode yes\n' } });
-  lab.create('services', { kind: 'Service', metadata, spec: { selector: { app: 'protected' }, ports: [{ port: 6379 }] } });
-  const container = { image: 'redis:7', args: ['redis-server', '/conf/redis.conf'], volumeMounts: [{ name: 'conf', mountPath: '/conf' }] };
+  lab.create('services', {
+    kind: 'Service',
+    metadata,
+    spec: { selector: { app: 'protected' }, ports: [{ port: 6379 }] },
+  });
+  const container = {
+    image: 'redis:7',
+    args: ['redis-server', '/conf/redis.conf'],
+    volumeMounts: [{ name: 'conf', mountPath: '/conf' }],
+  };
   lab.startPod('protected', container, { volumes: [{ name: 'conf', configMap: metadata }] });
-  expect(lab.cluster.why('services/default/protected')?.because).toContain('/conf/redis.conf sets protected-mode yes and no password');
+  expect(lab.cluster.why('services/default/protected')?.because).toContain(
+    '/conf/redis.conf sets protected-mode yes and no password',
+  );
   expect(lab.shell('protected', 'redis-cli ping; redis-cli -h $(hostname -i) ping')).toMatch(
     /^PONG\n.*DENIED Redis is running in protected mode/,
   );
@@ -208,7 +260,9 @@ test('Redis in protected mode answers only clients on 127.0.0.1', () => {
 
 test('nginx cannot make its cache as another user than root', () => {
   lab.startPod('user', { image: 'nginx:1.27' }, { securityContext: { runAsUser: 1000 } });
-  expect(lab.logOf('user')).toContain('nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)');
+  expect(lab.logOf('user')).toContain(
+    'nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)',
+  );
   expect(causeOf('user')).toContain('nginx must write to /var/cache/nginx, but it runs as user 1000');
 });
 
@@ -228,7 +282,9 @@ test('a Java heap as large as the memory limit ends with OOMKilled', () => {
 test('nginx does not start if a volume hides the folder of its logs', () => {
   const volumeMounts = [{ name: 'logs', mountPath: '/var/log' }];
   lab.startPod('no-logs', { image: 'nginx', volumeMounts }, { volumes: [{ name: 'logs', emptyDir: {} }] });
-  expect(lab.logOf('no-logs')).toContain('nginx: [emerg] open() "/var/log/nginx/error.log" failed (2: No such file or directory)');
+  expect(lab.logOf('no-logs')).toContain(
+    'nginx: [emerg] open() "/var/log/nginx/error.log" failed (2: No such file or directory)',
+  );
 });
 
 test('an old WordPress logs in as root and creates its database', () => {

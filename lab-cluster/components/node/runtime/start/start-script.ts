@@ -1,4 +1,5 @@
-// Does what the start script of an image does before its program runs: tests the start conditions, and sets up a new data folder.
+// Does what the start script of an image does before its program runs: tests the start conditions, and sets up a new
+// data folder.
 import { isEarlierData } from '../../../../migrations/data-folders.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
 import { rootPowers } from '../../../../unix/system/capabilities.ts';
@@ -45,9 +46,18 @@ export function runStartScript(container: StartingContainer, command: StartComma
 export function programAfter(program: Program, { met, hasOldData = false }: StartResult): Program {
   if (met?.effect === 'exit') {
     const reason = met.code === OOM_EXIT_CODE ? ({ exitReason: 'OOMKilled' } as const) : {};
-    const prints = (program.prints ?? []).filter(({ atMs, isSetUp: isFirst }) => atMs < met.afterMs && isFirst !== true);
+    const prints = (program.prints ?? []).filter(
+      ({ atMs, isSetUp: isFirst }) => atMs < met.afterMs && isFirst !== true,
+    );
     const message = met.log === '' ? {} : { exitMessage: met.log };
-    return { stages: [{ doing: 'working', ms: met.afterMs }], exitCode: met.code, ports: [], prints, ...reason, ...message };
+    return {
+      stages: [{ doing: 'working', ms: met.afterMs }],
+      exitCode: met.code,
+      ports: [],
+      prints,
+      ...reason,
+      ...message,
+    };
   }
   if (!hasOldData) return program;
   return { ...program, prints: (program.prints ?? []).filter(({ isSetUp: isFirst }) => isFirst !== true) };
@@ -74,11 +84,17 @@ function factsOf(container: StartingContainer, { options, calledAs }: StartComma
     memoryLimitBytes: config.memoryLimitBytes,
     workingDir: config.workingDir ?? image.workingDir ?? '/',
     mounts: config.mounts.map((mount) => new MountedVolume(container, mount)),
-    variable: (name) => config.env.findLast((each) => each.name === name)?.value ?? imageVariable(image, config.image, name) ?? '',
+    variable: (name) =>
+      config.env.findLast((each) => each.name === name)?.value ?? imageVariable(image, config.image, name) ?? '',
   };
 }
 
-function setUpData(image: ImageDefinition, data: ImageData, facts: Facts, effect: StartProblem['effect'] | undefined): StartResult {
+function setUpData(
+  image: ImageDefinition,
+  data: ImageData,
+  facts: Facts,
+  effect: StartProblem['effect'] | undefined,
+): StartResult {
   const folder = resolvePath('{data}', image, facts);
   const mount = folder === undefined ? undefined : holderOf(folder, image, facts.mounts);
   if (folder === undefined || typeof mount !== 'object' || mount.isReadOnly()) return {};
@@ -93,13 +109,20 @@ function setUpData(image: ImageDefinition, data: ImageData, facts: Facts, effect
   if (needsRecord && !isEarlierData(namesIn(mount.asRoot, folder))) {
     const applied = effect === 'ignored' ? Object.fromEntries(data.setOnce.map((name) => [name, ''])) : variables;
     writeFirstStart(files, folder, { version, variables: first?.variables ?? applied });
-    if (data.versionFile !== undefined) files.writeFile(toBytes(`${folder}/${data.versionFile}`), `${formatOf(image, version)}\n`);
+    if (data.versionFile !== undefined)
+      files.writeFile(toBytes(`${folder}/${data.versionFile}`), `${formatOf(image, version)}\n`);
   }
   for (const name of data.privateFiles)
     files.open(toBytes(`${folder}/${name}`), { write: true, create: true, exclusive: true, mode: 0o400 });
   // Simplified: the server itself stays root, so it needs the right to ignore the owner.
-  if (facts.uid === 0 && facts.usesEntrypoint && data.owner !== undefined && rootPowers(facts.capabilities).ignoresModes)
-    for (const name of ['', ...namesIn(files, folder)]) files.changeOwner(toBytes(`${folder}/${name}`), { uid: data.owner }, 'link');
+  if (
+    facts.uid === 0 &&
+    facts.usesEntrypoint &&
+    data.owner !== undefined &&
+    rootPowers(facts.capabilities).ignoresModes
+  )
+    for (const name of ['', ...namesIn(files, folder)])
+      files.changeOwner(toBytes(`${folder}/${name}`), { uid: data.owner }, 'link');
   const tables = mount.read(`${folder}/kubelab-tables.json`) ?? '';
   const isIgnored = ([name, value]: readonly [string, string]): boolean =>
     first !== undefined && first.variables[name] !== value && !tables.includes(JSON.stringify(value));

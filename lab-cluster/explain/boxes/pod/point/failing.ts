@@ -21,7 +21,8 @@ const PROBE_CAUSES: readonly ObservedName[] = ['probe-fails', 'probe-mismatch', 
 export function memoryPoint(situation: Situation): Draft | undefined {
   const { box, focus } = situation;
   const { name, memory, backOff } = focus;
-  const isKilled = focus.exit?.reason === 'OOMKilled' && (focus.state !== 'running' || situation.facts.why?.verdict === 'broken');
+  const isKilled =
+    focus.exit?.reason === 'OOMKilled' && (focus.state !== 'running' || situation.facts.why?.verdict === 'broken');
   if (!isKilled && !(focus.faults.includes('leak') && focus.state === 'running')) return undefined;
   if (!agrees(situation, ['out-of-memory', 'container-crashes', 'not-ready'])) return undefined;
   const hasLimit = memory.limit !== undefined;
@@ -29,7 +30,10 @@ export function memoryPoint(situation: Situation): Draft | undefined {
     box.history.containers
       .find((each) => each.name === name)
       ?.runs.filter(({ exit, untilUs = 0 }) => exit?.by === 'memory' && untilUs <= box.atUs) ?? [];
-  const edit = { label: hasLimit ? 'Raise the limit' : 'Set a limit', edit: { object: box.manifest, path: memory.path } };
+  const edit = {
+    label: hasLimit ? 'Raise the limit' : 'Set a limit',
+    edit: { object: box.manifest, path: memory.path },
+  };
   return {
     topic: 'memory',
     tone: 'waiting',
@@ -44,7 +48,9 @@ export function memoryPoint(situation: Situation): Draft | undefined {
           { strong: 'leaks memory' },
           hasLimit ? '. At its limit, the kernel will kill it.' : ', and no limit protects its node.',
         ],
-    note: backOff ? 'Each wait doubles, by default up to 5 minutes.' : 'The kernel sends SIGKILL, so the program cannot clean up.',
+    note: backOff
+      ? 'Each wait doubles, by default up to 5 minutes.'
+      : 'The kernel sends SIGKILL, so the program cannot clean up.',
     cardActions: [repairAction(situation) ?? edit, skipAction(backOff?.latestUs)],
   };
 }
@@ -61,9 +67,16 @@ export function probePoint(situation: Situation): Draft | undefined {
   const times = failures === 1 ? 'once' : `${about}${failures} times`;
   const isSkipped = box.services.length > 0 && !box.services.some(({ sendsHere }) => sendsHere);
   const unready = isSkipped ? 'the Service skips this pod' : 'the pod is not ready';
-  const effect = probe.probe === 'readiness' ? unready : `the kubelet ${focus.state === 'running' ? 'stops' : 'stopped'} ${focus.name}`;
+  const effect =
+    probe.probe === 'readiness'
+      ? unready
+      : `the kubelet ${focus.state === 'running' ? 'stops' : 'stopped'} ${focus.name}`;
   const hasEffect = decided !== undefined || (probe.probe === 'readiness' && !focus.isReady);
-  const dueUs = focus.stopping?.dueUs ?? focus.backOff?.latestUs ?? probe.decidesUs ?? failing.find((each) => each.decidesUs)?.decidesUs;
+  const dueUs =
+    focus.stopping?.dueUs ??
+    focus.backOff?.latestUs ??
+    probe.decidesUs ??
+    failing.find((each) => each.decidesUs)?.decidesUs;
   return {
     topic: 'probe',
     tone: 'waiting',
@@ -135,7 +148,9 @@ export function restartedPoint(situation: Situation): Draft | undefined {
   const run = lastEndedRun(situation);
   if (run?.exit === undefined || focus.state !== 'running' || (run.untilUs ?? 0) < box.history.fromUs) return undefined;
   // The status still says "running" for a moment after an exit.
-  if (box.history.containers.find(({ name }) => name === focus.name)?.runs.some((each) => covers(each, box.atUs)) !== true)
+  if (
+    box.history.containers.find(({ name }) => name === focus.name)?.runs.some((each) => covers(each, box.atUs)) !== true
+  )
     return endedPoint(situation, run.exit.code);
   const { by, code } = run.exit;
   const hasActed = facts.faults.some(
@@ -171,7 +186,14 @@ export function restartedPoint(situation: Situation): Draft | undefined {
 function endedPoint({ box, focus }: Situation, code: number): Draft | undefined {
   if (box.problem !== undefined) return undefined;
   const sentence = [`${focus.name} `, { strong: `has ended with exit code ${code}` }, '.'];
-  return { topic: 'plain', tone: 'waiting', badge: 'kubelet', sentence, note: 'The kubelet has not reported that yet.', cardActions: [] };
+  return {
+    topic: 'plain',
+    tone: 'waiting',
+    badge: 'kubelet',
+    sentence,
+    note: 'The kubelet has not reported that yet.',
+    cardActions: [],
+  };
 }
 
 /** The judge has found one of these causes, or none. */
@@ -182,7 +204,8 @@ function agrees({ facts: { why }, box }: Situation, causes: readonly ObservedNam
 function probeNote({ facts, box, focus }: Situation, { probe, action, failure = 'fails' }: PodProbe): string {
   const cause = box.problem && facts.why?.short?.cause;
   if (cause !== undefined) return `${upperFirst(cause)}.`;
-  if (focus.stopping?.step === 'SIGTERM ignored') return 'The program ignores SIGTERM, so the kubelet must wait for the grace period.';
+  if (focus.stopping?.step === 'SIGTERM ignored')
+    return 'The program ignores SIGTERM, so the kubelet must wait for the grace period.';
   if (probe !== 'readiness') return `${action} ${failure}.`;
   const liveness = focus.probes.find((each) => each.probe === 'liveness');
   if (liveness?.decidesUs === undefined) return `${action} ${failure}. Readiness never restarts a container.`;

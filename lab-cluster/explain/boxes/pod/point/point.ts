@@ -32,7 +32,8 @@ const TONES: Readonly<Record<PodBox['verdict'], PodPoint['tone']>> = {
 
 export function pointOf(facts: PodFacts, box: Situation['box']): Pick<PodBox, 'point' | 'focus'> {
   const situation = { facts, box, focus: focusOf(box) };
-  const draft = RULES.reduce<Draft | undefined>((found, rule) => found ?? rule(situation), undefined) ?? partsPoint(situation);
+  const draft =
+    RULES.reduce<Draft | undefined>((found, rule) => found ?? rule(situation), undefined) ?? partsPoint(situation);
   const tone = box.verdict === 'broken' ? 'bad' : (draft.tone ?? TONES[box.verdict]);
   const cardActions = draft.cardActions.filter((cardAction) => typeof cardAction === 'object');
   return { focus: situation.focus.name, point: { badge: 'pod', ...draft, tone, cardActions } };
@@ -41,7 +42,14 @@ export function pointOf(facts: PodFacts, box: Situation['box']): Pick<PodBox, 'p
 function lostNodePoint({ box }: Situation): Draft | undefined {
   if (!box.isNodeLost || box.problem !== undefined || box.life !== 'active') return undefined;
   const sentence = [`The kubelet on ${box.node} `, { strong: 'cannot report' }, '.'];
-  return { topic: 'problem', tone: 'waiting', badge: 'kubelet', sentence, note: 'This is the last status that it sent.', cardActions: [] };
+  return {
+    topic: 'problem',
+    tone: 'waiting',
+    badge: 'kubelet',
+    sentence,
+    note: 'This is the last status that it sent.',
+    cardActions: [],
+  };
 }
 
 function focusOf({ containers, problem, history, services, atUs }: Situation['box']): PodContainer {
@@ -53,7 +61,9 @@ function focusOf({ containers, problem, history, services, atUs }: Situation['bo
   const reasons: readonly ((container: PodContainer) => boolean)[] = [
     ({ name }) => name === problem?.container,
     ({ stopping }) => stopping?.step === 'SIGTERM ignored',
-    ({ name }) => isDeleted && runsOf(name).some((run) => covers(run, deletion.atUs) && !covers(run, atUs) && run.exit?.by === 'grace'),
+    ({ name }) =>
+      isDeleted &&
+      runsOf(name).some((run) => covers(run, deletion.atUs) && !covers(run, atUs) && run.exit?.by === 'grace'),
     (container) => isDeleted && serves(container),
     ({ isFailing, role }) => isFailing && role !== 'ephemeral',
     ({ faults, probes }) => faults.length > 0 || probes.some(({ failures }) => failures > 0),

@@ -17,12 +17,16 @@ export function replacementOf(facts: PodFacts, deletedUs: number): Replacement |
   // A ReplicaSet acts at once. Other controllers may wait until the pod is gone.
   const untilUs = (owner.kind === 'ReplicaSet' ? deletedUs : (facts.goneUs ?? facts.atUs)) + 2 * SECOND_US;
   const isNew = (pod: Pod): boolean => {
-    const createdUs = facts.versionsOf(`pods/${keyOf(pod)}`).find(({ value }) => value?.metadata.uid === pod.metadata.uid)?.timeUs ?? 0;
+    const createdUs =
+      facts.versionsOf(`pods/${keyOf(pod)}`).find(({ value }) => value?.metadata.uid === pod.metadata.uid)?.timeUs ?? 0;
     return createdUs >= deletedUs && createdUs <= untilUs;
   };
-  const [first, ...others] = facts.list<Pod>('pods').filter((pod) => controllerOf(pod)?.uid === owner.uid && isNew(pod));
+  const [first, ...others] = facts
+    .list<Pod>('pods')
+    .filter((pod) => controllerOf(pod)?.uid === owner.uid && isNew(pod));
   if (first === undefined) return undefined;
-  if (others.length > 0) return { sentence: [` Its ${owner.kind} created `, { strong: `${others.length + 1} new pods` }, '.'] };
+  if (others.length > 0)
+    return { sentence: [` Its ${owner.kind} created `, { strong: `${others.length + 1} new pods` }, '.'] };
   const cardAction = { label: 'Open the new pod', open: { kind: 'pod', name: keyOf(first) } } as const;
   return { sentence: [' ', { strong: first.metadata.name }, ' replaces it.'], cardAction };
 }

@@ -14,14 +14,18 @@ export interface Situation {
 }
 
 /** Without a tone, it has that of the verdict. */
-export interface Draft extends Pick<PodPoint, 'topic' | 'sentence' | 'note'>, Partial<Pick<PodPoint, 'tone' | 'badge'>> {
+export interface Draft
+  extends Pick<PodPoint, 'topic' | 'sentence' | 'note'>,
+    Partial<Pick<PodPoint, 'tone' | 'badge'>> {
   readonly cardActions: readonly (CardAction | false | undefined)[];
 }
 
 const MAX_NAME_IN_BUTTON = 8;
 
 export function lastEndedRun({ box, focus }: Situation): ContainerRun | undefined {
-  return box.history.containers.find(({ name }) => name === focus.name)?.runs.findLast(({ untilUs = Infinity }) => untilUs <= box.atUs);
+  return box.history.containers
+    .find(({ name }) => name === focus.name)
+    ?.runs.findLast(({ untilUs = Infinity }) => untilUs <= box.atUs);
 }
 
 /** A long name would push the verb out of its button. */
@@ -37,7 +41,8 @@ export function wholeSeconds(us: number): string {
 export function faultAction({ facts, box, focus }: Situation, fault: string, label: string): CardAction | undefined {
   const definition = recordsOf(facts, 'run', focus.name).at(-1)?.container.definition;
   const isTarget = focus.role !== 'ephemeral' && (definition?.component ?? definition?.operator) === undefined;
-  if (!isTarget || focus.linux === undefined || focus.state !== 'running' || focus.stopping !== undefined) return undefined;
+  if (!isTarget || focus.linux === undefined || focus.state !== 'running' || focus.stopping !== undefined)
+    return undefined;
   const target = `${box.namespace}/${box.name}/${focus.name}`;
   return { label, effect: `kubelab fault apply ${fault} ${target}`, fault, target };
 }
@@ -63,12 +68,18 @@ export function endingAction(situation: Situation): CardAction | undefined {
 
 export function hangingAction(situation: Situation): CardAction | undefined {
   const { focus } = situation;
-  return focus.faults.length > 0 ? undefined : faultAction(situation, 'hang-program', `Make ${nameInButton(focus)} hang`);
+  return focus.faults.length > 0
+    ? undefined
+    : faultAction(situation, 'hang-program', `Make ${nameInButton(focus)} hang`);
 }
 
 export function repairAction({ facts, focus }: Situation): CardAction | undefined {
-  const active = facts.faults.findLast((each) => each.container === focus.name && each.fault !== 'kill' && covers(each, facts.atUs));
-  return active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${nameInButton(focus)}`, repair: active.id };
+  const active = facts.faults.findLast(
+    (each) => each.container === focus.name && each.fault !== 'kill' && covers(each, facts.atUs),
+  );
+  return (
+    active && { label: active.fault === 'leak' ? 'Stop the leak' : `Repair ${nameInButton(focus)}`, repair: active.id }
+  );
 }
 
 /** It goes a little further, so that the status shows the result. */

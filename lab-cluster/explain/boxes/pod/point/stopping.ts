@@ -17,14 +17,19 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
   const phases = run?.phases.filter(({ fromUs }) => fromUs <= box.atUs) ?? [];
   const wasKilled = run?.exit?.by === 'grace' && stopping === undefined && !covers(run, box.atUs);
   if (stopping?.step === 'SIGTERM ignored' || wasKilled) {
-    const strong = phases.at(-1)?.phase === 'SIGTERM ignored' ? `${wasKilled ? 'ignored' : 'ignores'} SIGTERM` : 'did not stop in time';
+    const strong =
+      phases.at(-1)?.phase === 'SIGTERM ignored'
+        ? `${wasKilled ? 'ignored' : 'ignores'} SIGTERM`
+        : 'did not stop in time';
     const after = wholeSeconds((stopping?.dueUs ?? run?.untilUs ?? 0) - deletion.atUs);
     return {
       topic: 'sigkill',
       badge: 'kubelet',
       sentence: [`${name} `, { strong }, `, so it ${wasKilled ? 'was' : 'will be'} killed after ${after}.`],
       note:
-        box.life === 'deleted' ? 'SIGKILL follows when the grace period is over.' : 'That is why the pod stays Terminating for so long.',
+        box.life === 'deleted'
+          ? 'SIGKILL follows when the grace period is over.'
+          : 'That is why the pod stays Terminating for so long.',
       cardActions: [skipAction(stopping?.dueUs)],
     };
   }
@@ -32,7 +37,9 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
   const { closedUs = Infinity, rulesUs = nowUs } = deletion;
   const hook = phases.find(({ phase }) => phase === 'preStop');
   if (wasRouted && closedUs <= box.atUs && closedUs < rulesUs) return racePoint(situation, deletion, closedUs);
-  const call = recordsOf(situation.facts, 'hook', name).findLast((each) => each.hook === 'preStop' && each.atUs >= deletion.atUs);
+  const call = recordsOf(situation.facts, 'hook', name).findLast(
+    (each) => each.hook === 'preStop' && each.atUs >= deletion.atUs,
+  );
   if (call?.result === 'failed' && call.atUs + call.tookUs <= box.atUs) {
     const sentence = [`The preStop hook of ${name} `, { strong: 'failed' }, '.'];
     return {
@@ -61,15 +68,24 @@ export function stoppingPoint(situation: Situation): Draft | undefined {
     };
   }
   const told = deletedWords(situation, deletion);
-  if (box.life === 'deleted') return { ...told, topic: 'stopping', tone: 'plain', note: 'The timeline still has its life.' };
-  const note = run === undefined ? 'It has no process to stop.' : `Its containers get SIGTERM, and have ${deletion.graceS} s to stop.`;
+  if (box.life === 'deleted')
+    return { ...told, topic: 'stopping', tone: 'plain', note: 'The timeline still has its life.' };
+  const note =
+    run === undefined
+      ? 'It has no process to stop.'
+      : `Its containers get SIGTERM, and have ${deletion.graceS} s to stop.`;
   return { ...told, topic: 'stopping', badge: 'kubelet', note };
 }
 
 function deletedWords({ facts, box }: Situation, { atUs }: PodDeletion): Pick<Draft, 'sentence' | 'cardActions'> {
   const { sentence = [], cardAction } = replacementOf(facts, atUs) ?? {};
   return {
-    sentence: ['This pod ', { strong: box.life === 'deleted' ? 'has been deleted' : 'is terminating' }, '.', ...sentence],
+    sentence: [
+      'This pod ',
+      { strong: box.life === 'deleted' ? 'has been deleted' : 'is terminating' },
+      '.',
+      ...sentence,
+    ],
     cardActions: [cardAction],
   };
 }
@@ -100,7 +116,11 @@ function racePoint(situation: Situation, deletion: PodDeletion, closedUs: number
   };
 }
 
-function trafficBetween({ facts }: Situation, fromUs: number, untilUs: number): { readonly failed: number; readonly text: string } {
+function trafficBetween(
+  { facts }: Situation,
+  fromUs: number,
+  untilUs: number,
+): { readonly failed: number; readonly text: string } {
   const requests = requestsOf(facts, fromUs, untilUs);
   const failed = requests.reduce((sum, { result, count }) => sum + (result === 'answered' ? 0 : count), 0);
   if (requests.length === 0) return { failed, text: 'Not tested: no request came.' };

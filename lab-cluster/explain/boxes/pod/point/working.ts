@@ -37,7 +37,10 @@ export function linuxPoint(situation: Situation): Draft | undefined {
     badge: 'runtime',
     sentence: ['A container is ', { strong: 'a Linux process with three fences' }, ' around it.'],
     note: runs ? kernel : 'No process of this pod is known at this moment.',
-    cardActions: [focus.linux && { label: ACTION_NAMES.openShell, command: 'openShell', object: box.key }, endingAction(situation)],
+    cardActions: [
+      focus.linux && { label: ACTION_NAMES.openShell, command: 'openShell', object: box.key },
+      endingAction(situation),
+    ],
   };
 }
 
@@ -48,7 +51,8 @@ export function configPoint(situation: Situation): Draft | undefined {
   const [file, variable] = [edit.file, edit.variable].map((lane) => lane.find((period) => covers(period, box.atUs)));
   const isStale = file?.isStale === true || variable?.isStale === true;
   const isNews =
-    edit.atUs >= fromUs && !facts.faults.some((each) => each.fault !== 'kill' && each.fromUs > edit.atUs && each.fromUs <= box.atUs);
+    edit.atUs >= fromUs &&
+    !facts.faults.some((each) => each.fault !== 'kill' && each.fromUs > edit.atUs && each.fromUs <= box.atUs);
   if ((file ?? variable) === undefined || (!isStale && !isNews)) return undefined;
   const draft = (sentence: Phrase, note: string, ...cardActions: Draft['cardActions']): Draft => ({
     topic: 'config',
@@ -58,16 +62,29 @@ export function configPoint(situation: Situation): Draft | undefined {
     cardActions,
   });
   if (box.sources.some(({ key, state }) => key === edit.source && state === 'missing'))
-    return draft([`The ${edit.kind} is gone. `, { strong: `${focus.name} keeps its old value.` }], 'A new pod could not start.');
+    return draft(
+      [`The ${edit.kind} is gone. `, { strong: `${focus.name} keeps its old value.` }],
+      'A new pod could not start.',
+    );
   const changed = (strong: string): Phrase => [`The ${edit.kind} changed. `, { strong }];
-  const restart = box.restartPolicy !== 'Never' && faultAction(situation, 'kill-program', `Restart ${nameInButton(focus)}`);
+  const restart =
+    box.restartPolicy !== 'Never' && faultAction(situation, 'kill-program', `Restart ${nameInButton(focus)}`);
   if (file?.isStale && edit.isSubPath)
-    return draft(changed('The file does not follow.'), 'A subPath mount keeps the version from the container’s start.', restart);
+    return draft(
+      changed('The file does not follow.'),
+      'A subPath mount keeps the version from the container’s start.',
+      restart,
+    );
   if (file?.isStale) {
     const note = `The kubelet refreshes volumes about once a minute.${variable?.isStale ? ' The variable will stay.' : ''}`;
-    return draft(changed('The file has not followed yet.'), note, box.atUs < edit.atUs + REFRESH_US && skipAction(edit.atUs + REFRESH_US));
+    return draft(
+      changed('The file has not followed yet.'),
+      note,
+      box.atUs < edit.atUs + REFRESH_US && skipAction(edit.atUs + REFRESH_US),
+    );
   }
-  if (isStale && file === undefined) return draft(changed('The variable did not.'), 'Variables are set once, at the start.', restart);
+  if (isStale && file === undefined)
+    return draft(changed('The variable did not.'), 'Variables are set once, at the start.', restart);
   if (isStale)
     return draft(
       changed('The file followed; the variable did not.'),
@@ -130,14 +147,25 @@ export function assumedPoint(situation: Situation): Draft | undefined {
 export function partsPoint(situation: Situation): Draft {
   const { facts, box } = situation;
   const { containers, volumes, isHostNetwork } = box;
-  const cardActions = [breakingAction(situation), box.services.length > 0 ? deleteAction(facts) : hangingAction(situation)];
+  const cardActions = [
+    breakingAction(situation),
+    box.services.length > 0 ? deleteAction(facts) : hangingAction(situation),
+  ];
   const risk = facts.why?.assumptions?.[0]?.summary;
   if (containers.length === 1) {
     const strong = `one container ${isHostNetwork ? 'in the network of its node' : 'with an IP address'}`;
-    return { topic: 'plain', sentence: ['This pod is ', { strong }, '.'], note: risk ?? AFTER_EXIT[box.restartPolicy] ?? '', cardActions };
+    return {
+      topic: 'plain',
+      sentence: ['This pod is ', { strong }, '.'],
+      note: risk ?? AFTER_EXIT[box.restartPolicy] ?? '',
+      cardActions,
+    };
   }
-  const roles = [...new Set(containers.flatMap(({ role }) => (role === 'ephemeral' ? [] : [role === 'main' ? 'app' : role])))];
-  const strong = roles.length > 1 ? `${upperFirst(roles.join(', then '))}.` : `${containers.length} containers, side by side.`;
+  const roles = [
+    ...new Set(containers.flatMap(({ role }) => (role === 'ephemeral' ? [] : [role === 'main' ? 'app' : role]))),
+  ];
+  const strong =
+    roles.length > 1 ? `${upperFirst(roles.join(', then '))}.` : `${containers.length} containers, side by side.`;
   const shared = volumes.filter(({ mounts }) => new Set(mounts.map(({ container }) => container)).size > 1).length;
   const notes = [
     containers.some(({ role }) => role === 'ephemeral') && 'A debug container is never restarted.',

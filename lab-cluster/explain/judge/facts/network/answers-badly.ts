@@ -1,4 +1,5 @@
-// Why does an application answer with errors although its pods are ready? Its database refuses it, or a mount hides its page.
+// Why does an application answer with errors although its pods are ready? Its database refuses it, or a mount hides its
+// page.
 import { isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
@@ -7,7 +8,14 @@ import { kindsWithPods } from '../../../../manifests/application/workload.ts';
 import { assumptionsOf } from '../../assumptions.ts';
 import { suspectField } from '../../call-cause.ts';
 import { podsBehind } from '../../owned-pods.ts';
-import { type BadAnswer, defineQuestion, type Facts, type Finding, type Remark, type WhySource } from '../../question.ts';
+import {
+  type BadAnswer,
+  defineQuestion,
+  type Facts,
+  type Finding,
+  type Remark,
+  type WhySource,
+} from '../../question.ts';
 import { callOf } from '../../request/failed-call.ts';
 import { hiddenPage } from '../../request/hidden-page.ts';
 import { refusedByDatabase } from '../../request/logins.ts';
@@ -58,11 +66,20 @@ function explained({ request, dateMs }: BadAnswer, pod: Pod, source: WhySource):
   const reason = isLogin ? refusedByDatabase(call, fault) : ofPage;
   const cause = ANSWER_CAUSES.find((each) => each === reason?.type);
   if (reason === undefined || cause === undefined) return undefined;
-  const isCertain = isLogin ? assumptionsOf(receiver, source).length === 0 : cause === 'mount-hides-page' && !servesOtherPage(pod);
-  return { pod, reason, facts: { cause, subject: pod, request, ...suspectField(requestCauseOf(reason), pod, source) }, isCertain };
+  const isCertain = isLogin
+    ? assumptionsOf(receiver, source).length === 0
+    : cause === 'mount-hides-page' && !servesOtherPage(pod);
+  return {
+    pod,
+    reason,
+    facts: { cause, subject: pod, request, ...suspectField(requestCauseOf(reason), pod, source) },
+    isCertain,
+  };
 }
 
 /** A server whose probe asks for a file may be meant to have no start page. */
 function servesOtherPage({ spec }: Pod): boolean {
-  return spec.containers.some(({ readinessProbe, livenessProbe }) => (readinessProbe ?? livenessProbe)?.httpGet?.path?.includes('.'));
+  return spec.containers.some(({ readinessProbe, livenessProbe }) =>
+    (readinessProbe ?? livenessProbe)?.httpGet?.path?.includes('.'),
+  );
 }

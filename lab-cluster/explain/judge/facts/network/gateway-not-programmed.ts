@@ -1,4 +1,5 @@
-// Why does a Gateway or an HTTPRoute not work? It has no controller, a listener or a backend is invalid, or its proxy has no pod.
+// Why does a Gateway or an HTTPRoute not work? It has no controller, a listener or a backend is invalid, or its proxy
+// has no pod.
 import {
   type Gateway,
   GATEWAY_GROUP,
@@ -38,7 +39,9 @@ export function isOfGatewayApi(object: KubeObject): boolean {
 }
 
 function classOf({ spec }: Gateway, source: WhySource): GatewayClass | undefined {
-  return source.list<GatewayClass>(`gatewayclasses.${GATEWAY_GROUP}`).find(({ metadata }) => metadata.name === spec.gatewayClassName);
+  return source
+    .list<GatewayClass>(`gatewayclasses.${GATEWAY_GROUP}`)
+    .find(({ metadata }) => metadata.name === spec.gatewayClassName);
 }
 
 function isCurrent({ metadata }: KubeObject, conditions: readonly Condition[] = []): boolean {
@@ -59,7 +62,9 @@ function classFinding({ spec, status }: GatewayClass): Finding | undefined {
 function listenerFinding({ spec, status }: Gateway): Finding | undefined {
   const { listeners = [] } = status ?? {};
   const faults = listeners.flatMap(({ name, conditions }) => {
-    const fault = conditions.find(({ type, status: value }) => (type === 'Accepted' || type === 'ResolvedRefs') && value === 'False');
+    const fault = conditions.find(
+      ({ type, status: value }) => (type === 'Accepted' || type === 'ResolvedRefs') && value === 'False',
+    );
     return fault === undefined ? [] : [{ name, fault }];
   });
   const [first] = faults;
@@ -69,7 +74,11 @@ function listenerFinding({ spec, status }: Gateway): Finding | undefined {
     spec.listeners.some(({ name, protocol }) => name === first.name && ['TCP', 'TLS', 'UDP'].includes(protocol));
   const isPartial = faults.length < listeners.length;
   return {
-    ...routingCauses.conditionFalse({ effect: isPartial ? 'partlyWorks' : 'routesNone', listener: first.name, fault: first.fault }),
+    ...routingCauses.conditionFalse({
+      effect: isPartial ? 'partlyWorks' : 'routesNone',
+      listener: first.name,
+      fault: first.fault,
+    }),
     ...(isPartial && { type: 'partial' }),
     cause: isUnsimulated ? 'not-simulated' : 'gateway-invalid',
   };
@@ -84,7 +93,10 @@ function proxyFinding(gateway: Gateway, source: WhySource, ask: Ask): Finding | 
   const found = part && ask(part);
   if (part !== undefined && found !== undefined) return { ...found, ...routingCauses.proxyFails({ found, part }) };
   const isUnderWay = ['Pending', 'AddressNotAssigned', 'NoResources'].includes(fault.reason ?? '');
-  return { ...routingCauses.conditionFalse({ effect: 'routesNone', fault }), ...(isUnderWay && { cause: 'controller-pending' }) };
+  return {
+    ...routingCauses.conditionFalse({ effect: 'routesNone', fault }),
+    ...(isUnderWay && { cause: 'controller-pending' }),
+  };
 }
 
 export const routeNotServed = defineQuestion<HttpRoute>({
@@ -106,7 +118,8 @@ export const routeNotServed = defineQuestion<HttpRoute>({
 
 function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySource, ask: Ask): Finding | undefined {
   const key = gatewayKeyOf(route, parent);
-  if (key === undefined) return { ...routingCauses.otherParentKind({ name: parent.name }), cause: 'not-simulated', isAssumed: true };
+  if (key === undefined)
+    return { ...routingCauses.otherParentKind({ name: parent.name }), cause: 'not-simulated', isAssumed: true };
   const gateways = source.list<Gateway>(`gateways.${GATEWAY_GROUP}`);
   const gateway = gateways.find((each) => keyOf(each) === key);
   // The model names a Gateway that is missing.
@@ -116,7 +129,8 @@ function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySou
   if (fault?.type === 'Accepted') return routingCauses.conditionFalse({ effect: 'receivesNone', fault });
   if (fault !== undefined) return { ...routingCauses.conditionFalse({ effect: 'answers500', fault }), type: 'partial' };
   const found = usesOnlyWorkingListener(gateway, parent) ? undefined : ask(gateway);
-  if (found === undefined) return isCurrent(route, conditions) ? undefined : unseen(classOf(gateway, source)?.spec.controllerName ?? '');
+  if (found === undefined)
+    return isCurrent(route, conditions) ? undefined : unseen(classOf(gateway, source)?.spec.controllerName ?? '');
   if (found.type !== 'partial') return failingPart('receivesNone', gateway, found);
   if (parent.sectionName === undefined) return failingPart('partlyWorks', gateway, found);
   return { ...failingPart('receivesNone', gateway, found), type: undefined };
@@ -125,7 +139,9 @@ function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySou
 /** Then the faults of other listeners do not concern the route. */
 function usesOnlyWorkingListener({ status }: Gateway, { sectionName }: ParentReference): boolean {
   const listener = status?.listeners?.find(({ name }) => name === sectionName);
-  return [status, listener].every((each) => each?.conditions?.some(({ type, status: value }) => type === 'Programmed' && value === 'True'));
+  return [status, listener].every((each) =>
+    each?.conditions?.some(({ type, status: value }) => type === 'Programmed' && value === 'True'),
+  );
 }
 
 function backendFinding({ metadata, spec }: HttpRoute, source: WhySource, ask: Ask): Finding | undefined {

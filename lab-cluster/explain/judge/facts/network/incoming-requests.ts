@@ -1,11 +1,20 @@
-// Why did a request to a route, Service or pod fail? It died on its way there, or at a call that the server made in order to answer.
+// Why did a request to a route, Service or pod fail? It died on its way there, or at a call that the server made in
+// order to answer.
 import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { ANSWER_CAUSES } from '../../../../base/causes/catalogue.ts';
 import { senderOf } from '../../../../components/network/current-failures.ts';
 import { allowsPort, rulesOf } from '../../../../manifests/application/hazards/network/policy-reach.ts';
 import { isClosedTargetPort, type JudgedRequest, judgedRequests } from '../../call-cause.ts';
-import { type Ask, defineQuestion, type FailedRequest, type Finding, hasRecovered, isHarmless, type WhySource } from '../../question.ts';
+import {
+  type Ask,
+  defineQuestion,
+  type FailedRequest,
+  type Finding,
+  hasRecovered,
+  isHarmless,
+  type WhySource,
+} from '../../question.ts';
 import { type FailedCall, isLaterCall, lacksKubeProxy, objectNamed } from '../../request/failed-call.ts';
 import { droppedPort } from '../../request/policy-mismatch.ts';
 import { callCauses } from '../../wording/failed-calls.ts';
@@ -15,7 +24,13 @@ import { isDroppedAt, isServerError, isSilentLoss } from './outgoing-calls.ts';
 type Effect = Omit<Finding, 'diagnosis'> | 'note' | undefined;
 
 /** Every request of a rule fails with these, whatever its client asks for. */
-const BREAKS_ROUTE: ReadonlySet<string> = new Set(['port-closed', 'loopback-only', 'wrong-protocol', 'server-setting', 'proxy-loop']);
+const BREAKS_ROUTE: ReadonlySet<string> = new Set([
+  'port-closed',
+  'loopback-only',
+  'wrong-protocol',
+  'server-setting',
+  'proxy-loop',
+]);
 
 export const incomingRequestFails = defineQuestion({
   kinds: ['Ingress', 'HTTPRoute', 'Service', 'Pod'],
@@ -26,7 +41,12 @@ export const incomingRequestFails = defineQuestion({
 /** A failure that does not change the object's verdict is `harmless`, and becomes a remark. */
 export function incomingFindings(object: KubeObject, source: WhySource, ask: Ask): readonly Finding[] {
   const isIncoming = ({ request, hasTargetAnswered }: FailedRequest): boolean => {
-    if (request.address === '' || request.protocol === 'icmp' || (object.kind === 'Pod' && request.pod !== keyOf(object))) return false;
+    if (
+      request.address === '' ||
+      request.protocol === 'icmp' ||
+      (object.kind === 'Pod' && request.pod !== keyOf(object))
+    )
+      return false;
     // A policy treats each client differently.
     return !hasTargetAnswered || (request.origin === 'program' && request.loss?.type === 'policy');
   };
@@ -35,7 +55,11 @@ export function incomingFindings(object: KubeObject, source: WhySource, ask: Ask
     const effect = effectOn(object, judged, ask);
     if (effect === undefined) return [];
     const { cited } = explanation;
-    const words = { ...callCauses.requestFailed({ kind: object.kind, request, fatal: judged.fatal, explanation }), cited, request };
+    const words = {
+      ...callCauses.requestFailed({ kind: object.kind, request, fatal: judged.fatal, explanation }),
+      cited,
+      request,
+    };
     if (effect !== 'note') return { ...words, ...effect };
     if (request.loss?.type !== 'policy') return { ...words, cause: 'call-fails', type: 'harmless' };
     // The sender's own egress policy does not close the object to it.
@@ -54,7 +78,8 @@ function effectOn({ kind }: KubeObject, judged: JudgedRequest, ask: Ask): Effect
   if (isOfPod) return undefined;
   // A policy that protects a pod is no problem of that pod.
   if (cause.blames === 'policy') return kind === 'Pod' ? undefined : effectOfPolicy(judged, ask);
-  const isProven = cause.blames === 'application' && (isRoute ? BREAKS_ROUTE.has(cause.type) : cause.type === 'proxy-loop');
+  const isProven =
+    cause.blames === 'application' && (isRoute ? BREAKS_ROUTE.has(cause.type) : cause.type === 'proxy-loop');
   if (isProven) return { cause: 'call-fails', behind: explanation.behind };
   if (fatal.request.loss === undefined) return isRoute || isServerError(request) ? 'note' : undefined;
   if (kind === 'Pod') return isSilentLoss(request) ? { cause: 'request-lost' } : undefined;
@@ -64,7 +89,9 @@ function effectOn({ kind }: KubeObject, judged: JudgedRequest, ask: Ask): Effect
 /** The object is broken only if the pod at which the request died is broken too. */
 function effectOfLaterCall({ fatal, cause }: JudgedRequest, isStated: boolean, ask: Ask): Effect {
   const pod =
-    fatal.request.loss === undefined && cause.type !== 'login-refused' && cause.type !== 'unknown-database' ? fatal.receiver : fatal.sender;
+    fatal.request.loss === undefined && cause.type !== 'login-refused' && cause.type !== 'unknown-database'
+      ? fatal.receiver
+      : fatal.sender;
   const behind = cause.blames === 'application' || cause.blames === 'policy' ? pod && ask(pod) : undefined;
   const isBroken = behind !== undefined && !behind.isAssumed && !isHarmless(behind) && !hasRecovered(behind);
   if (isBroken) return { cause: 'call-fails', behind };
@@ -76,7 +103,9 @@ function effectOfPolicy({ fatal, explanation: { mistake } }: JudgedRequest, ask:
   const { request, sender } = fatal;
   const isTest = request.origin === 'user' && senderOf(request) !== undefined;
   if (isDroppedAt('ingress', request))
-    return isTest && mistake === undefined && !admitsNoClient(fatal) ? 'note' : { cause: 'policy-drops-request', mistake };
+    return isTest && mistake === undefined && !admitsNoClient(fatal)
+      ? 'note'
+      : { cause: 'policy-drops-request', mistake };
   const behind = isTest ? undefined : sender && ask(sender);
   return isTest
     ? 'note'

@@ -24,15 +24,24 @@ export const outgoingCallFails = defineQuestion<Pod>({
 
 /** A failure that does not change the pod's verdict is `harmless`, and becomes a remark. */
 export function outgoingFindings(pod: Pod, source: WhySource, ask: Ask): readonly Finding[] {
-  return failedCallsOf(pod, source, ask).flatMap((call) => (ranAt(pod, call.dateMs) && findingOf(call, pod, source, ask)) || []);
+  return failedCallsOf(pod, source, ask).flatMap(
+    (call) => (ranAt(pod, call.dateMs) && findingOf(call, pod, source, ask)) || [],
+  );
 }
 
 /** The calls of the pod's own programs, also in their earlier runs. A user's test says nothing about the pod. */
 export function failedCallsOf(pod: Pod, source: WhySource, ask: Ask): readonly JudgedRequest[] {
-  return judgedRequests(pod, source, ask, ({ request }) => request.origin === 'program' && senderOf(request) === keyOf(pod));
+  return judgedRequests(
+    pod,
+    source,
+    ask,
+    ({ request }) => request.origin === 'program' && senderOf(request) === keyOf(pod),
+  );
 }
 
-/** The packet or its DNS query was lost on the way. After a refusal or an unknown name, the sender has a clear error. */
+/**
+ * The packet or its DNS query was lost on the way. After a refusal or an unknown name, the sender has a clear error.
+ */
 export function isSilentLoss({ address, outcome, loss }: LoggedRequest): boolean {
   if (loss === undefined) return false;
   return address === '' ? loss.query !== undefined || loss.type === 'noNameServer' : outcome !== 'refused';
@@ -46,10 +55,18 @@ function findingOf(call: JudgedRequest, pod: Pod, source: WhySource, ask: Ask): 
   if (request.loss === undefined) {
     const isError = cause.blames !== 'unknown' || isServerError(request);
     const found = isLaterCall(fatal, request) && fatal.sender ? ask(fatal.sender) : undefined;
-    const facts = { cause: 'call-fails', type: 'harmless', behind: found?.cause === 'call-fails' ? found : undefined } as const;
+    const facts = {
+      cause: 'call-fails',
+      type: 'harmless',
+      behind: found?.cause === 'call-fails' ? found : undefined,
+    } as const;
     return isError ? { ...callCauses.gotError({ target, request, explanation }), ...facts } : undefined;
   }
-  const unreached = { ...explanation, ...callCauses.cannotReach({ target, explanation }), cause: 'call-fails' } as const;
+  const unreached = {
+    ...explanation,
+    ...callCauses.cannotReach({ target, explanation }),
+    cause: 'call-fails',
+  } as const;
   // With a symptom, the pod's workload has the problem too.
   const problem = {
     ...unreached,
@@ -58,7 +75,8 @@ function findingOf(call: JudgedRequest, pod: Pod, source: WhySource, ask: Ask): 
   } as const;
   if (cause.blames === 'policy') return { ...problem, ...droppedByPolicy(call, ask) };
   if (!hasSenderMovedOn && cause.blames === 'application' && explanation.isAssumed !== true) return problem;
-  if (!hasSenderMovedOn && isSilentLoss(request)) return { ...callCauses.gotNoAnswer({ explanation }), cause: 'request-lost' };
+  if (!hasSenderMovedOn && isSilentLoss(request))
+    return { ...callCauses.gotNoAnswer({ explanation }), cause: 'request-lost' };
   return cause.type === 'outside-host' ? undefined : { ...unreached, type: 'harmless' };
 }
 

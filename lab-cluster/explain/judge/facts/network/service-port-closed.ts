@@ -22,7 +22,12 @@ export const servicePortClosed = defineQuestion<Service>({
     const found = pods.flatMap((pod) => closedPort(service, pod, source) ?? []);
     const [first] = found;
     const targets = (service.spec.ports ?? []).map((_, index) => ['spec', 'ports', index, 'targetPort']);
-    return first && { ...inState(found.length < pods.length ? 'someRequestsLost' : 'noServer', first), ...citing(service, ...targets) };
+    return (
+      first && {
+        ...inState(found.length < pods.length ? 'someRequestsLost' : 'noServer', first),
+        ...citing(service, ...targets),
+      }
+    );
   },
 });
 
@@ -43,7 +48,8 @@ function closedPort(service: Service, pod: Pod, source: WhySource): ExplainedCau
 
 /** The port at which the Service has no server so far. A program that is still starting may also never listen. */
 export function awaitedPort(service: Service, source: WhySource): number | undefined {
-  const pods = service.spec.clusterIP === 'None' ? [] : podsBehind(service, source).filter(isPodReady).slice(0, MAX_PODS);
+  const pods =
+    service.spec.clusterIP === 'None' ? [] : podsBehind(service, source).filter(isPodReady).slice(0, MAX_PODS);
   const isAwaited = (pod: Pod): boolean => {
     const ports = source.listening(pod);
     return ports?.isStarting === true && !targetPortsOf(service, pod).some((port) => ports.open.includes(port));
@@ -57,6 +63,8 @@ export function targetPortsOf({ spec }: Service, pod: Pod): readonly number[] {
   return (spec.ports ?? [])
     .filter(({ protocol = 'TCP' }) => protocol === 'TCP')
     .flatMap(({ port, targetPort = port }) =>
-      typeof targetPort === 'number' ? [targetPort] : (declared.find(({ name }) => name === targetPort)?.containerPort ?? []),
+      typeof targetPort === 'number'
+        ? [targetPort]
+        : (declared.find(({ name }) => name === targetPort)?.containerPort ?? []),
     );
 }

@@ -1,4 +1,5 @@
-// Why can a Service not be reached? Its workload has no ready pod, nothing routes its address, or its load balancer has none.
+// Why can a Service not be reached? Its workload has no ready pod, nothing routes its address, or its load balancer has
+// none.
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import { isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
@@ -51,7 +52,8 @@ export const serviceWithoutProxy = defineQuestion<Service>({
   cause: 'component-down',
   answer({ spec }, source) {
     if (!spec.clusterIP || spec.clusterIP === 'None' || spec.selector === undefined) return undefined;
-    if (source.list('daemonsets', 'kube-system').some(({ metadata }) => metadata.name === 'kube-proxy')) return undefined;
+    if (source.list('daemonsets', 'kube-system').some(({ metadata }) => metadata.name === 'kube-proxy'))
+      return undefined;
     // A cluster without add-ons runs kube-proxy as a plain process, which may not have written its rules yet.
     const runsAsPod = source.list('pods', 'kube-system').length > 0;
     return runsAsPod && source.hasServiceRules?.() === false ? addressCauses.noProxy() : undefined;
@@ -68,7 +70,11 @@ export const serviceWithoutAddress = defineQuestion<Service>({
     const metalLb = metalLbOf(source);
     if (metalLb === undefined && !hasProvider(source)) return withoutProvider(service, source);
     if (metalLb !== undefined && !isConfigured(source, metalLb)) return addressCauses.noPools(metalLb.metadata);
-    const failure = newestEvent(source, service, ['SyncLoadBalancerFailed', 'UnAvailableLoadBalancer', 'AllocationFailed'])?.message;
+    const failure = newestEvent(source, service, [
+      'SyncLoadBalancerFailed',
+      'UnAvailableLoadBalancer',
+      'AllocationFailed',
+    ])?.message;
     return { ...addressCauses.notCreated({ failure, metadata }), type: 'awaits-controller' };
   },
 });
@@ -86,7 +92,9 @@ export function isMinikube(source: WhySource): boolean {
 
 /** Providers label their nodes with the region. */
 function hasProvider(source: WhySource): boolean {
-  return source.list<KubeNode>('nodes').some(({ metadata }) => metadata.labels?.['topology.kubernetes.io/region'] !== undefined);
+  return source
+    .list<KubeNode>('nodes')
+    .some(({ metadata }) => metadata.labels?.['topology.kubernetes.io/region'] !== undefined);
 }
 
 /** The pod of its controller. */

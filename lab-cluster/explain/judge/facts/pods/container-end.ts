@@ -1,7 +1,12 @@
 // Says how a container ended: its exit code, what stopped it, and its last words.
 import type { KubeEvent } from '../../../../api/core/event/types.ts';
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
-import { hasRuleForAll, matchingRule, RESTARTING_ALL, restartPolicyOf } from '../../../../api/core/pod/spec/restart-rules.ts';
+import {
+  hasRuleForAll,
+  matchingRule,
+  RESTARTING_ALL,
+  restartPolicyOf,
+} from '../../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../../api/core/pod/types.ts';
 import { parseDateMs } from '../../../../base/sim/parse-date.ts';
@@ -17,13 +22,19 @@ import type { ExplainedCause, WhySource } from '../../question.ts';
 import { endCauses } from '../../wording/container-end.ts';
 import { rootMessage } from '../../words.ts';
 
-export function containerEnd(pod: Pod, status: ContainerStatus, end: ContainerStateTerminated, source: WhySource): ExplainedCause {
+export function containerEnd(
+  pod: Pod,
+  status: ContainerStatus,
+  end: ContainerStateTerminated,
+  source: WhySource,
+): ExplainedCause {
   const { name } = status;
   const container = containerNamed(pod, name);
   if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
   if (end.reason === 'Unknown') return { ...endCauses.endedWithMachine({ name }), cause: 'container-crashes' };
   if (end.reason === 'OOMKilled') return outOfMemory(name, container, pod);
-  if (wasStoppedForChange(pod, name, end, source)) return { ...endCauses.replaced({ name }), cause: 'starting', type: 'transient' };
+  if (wasStoppedForChange(pod, name, end, source))
+    return { ...endCauses.replaced({ name }), cause: 'starting', type: 'transient' };
   if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
   if (wasStoppedByHook(pod, name, end, source))
     return {
@@ -38,7 +49,11 @@ export function containerEnd(pod: Pod, status: ContainerStatus, end: ContainerSt
   const symptom = { kind: 'crash', container: name, lines } as const;
   const isByRule = matchingRule(container, end.exitCode) !== undefined;
   if (end.exitCode !== 0 || isByRule)
-    return { ...endCauses.crashed({ pod, status, exitCode: end.exitCode, output, isByRule }), cause: 'container-crashes', symptom };
+    return {
+      ...endCauses.crashed({ pod, status, exitCode: end.exitCode, output, isByRule }),
+      cause: 'container-crashes',
+      symptom,
+    };
   const policy = restartPolicyOf(pod.spec, container);
   return {
     ...endCauses.completed({ name, output, policy, isOwnPolicy: container?.restartPolicy !== undefined }),
@@ -64,7 +79,12 @@ function restartOfAll({ metadata, spec }: Pod): ExplainedCause {
   return { ...endCauses.allRestarted({ names, metadata }), cause: 'container-crashes' };
 }
 
-function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
+function lastLines(
+  pod: Pod,
+  name: string,
+  { message }: ContainerStateTerminated,
+  source: WhySource,
+): readonly string[] {
   const lines = message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
   // A message from the log can end with our note on an option, which would hide the program's own error.
   return lines.filter((line) => !isNoteOnOption(line));
@@ -79,28 +99,47 @@ export function crashLine(pod: Pod, name: string, end: ContainerStateTerminated,
 const STOPPED_CODES: ReadonlySet<number> = new Set([0, 137, 143]);
 
 /**
- * The kubelet's event has no reason of its own for this, only its message. Its time does not matter, because the kubelet reports
- * repeated events less and less often.
+ * The kubelet's event has no reason of its own for this, only its message. Its time does not matter, because the
+ * kubelet reports repeated events less and less often.
  */
 function wasStoppedByProbe(pod: Pod, name: string, { exitCode }: ContainerStateTerminated, source: WhySource): boolean {
-  const event = newestEvent(source, pod, ['Killing'], (each) => isAboutContainer(name)(each) && !reports(each.message, 'killed-with-pod'));
+  const event = newestEvent(
+    source,
+    pod,
+    ['Killing'],
+    (each) => isAboutContainer(name)(each) && !reports(each.message, 'killed-with-pod'),
+  );
   return STOPPED_CODES.has(exitCode) && reports(event?.message ?? '', 'killed-by-probe');
 }
 
-function wasStoppedForChange(pod: Pod, name: string, { exitCode, startedAt }: ContainerStateTerminated, source: WhySource): boolean {
+function wasStoppedForChange(
+  pod: Pod,
+  name: string,
+  { exitCode, startedAt }: ContainerStateTerminated,
+  source: WhySource,
+): boolean {
   const event = newestEvent(source, pod, ['Killing'], isAboutContainer(name));
-  return STOPPED_CODES.has(exitCode) && reports(event?.message, 'killed-for-change') && eventDateMs(event) > parseDateMs(startedAt ?? '');
+  return (
+    STOPPED_CODES.has(exitCode) &&
+    reports(event?.message, 'killed-for-change') &&
+    eventDateMs(event) > parseDateMs(startedAt ?? '')
+  );
 }
 
 /** Simplified: a hook that has failed once is taken for the cause of later stops, too. */
 function wasStoppedByHook(pod: Pod, name: string, { exitCode }: ContainerStateTerminated, source: WhySource): boolean {
-  return STOPPED_CODES.has(exitCode) && newestEvent(source, pod, ['FailedPostStartHook'], isAboutContainer(name)) !== undefined;
+  return (
+    STOPPED_CODES.has(exitCode) &&
+    newestEvent(source, pod, ['FailedPostStartHook'], isAboutContainer(name)) !== undefined
+  );
 }
 
 function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): ExplainedCause {
   const own = container?.resources?.limits?.['memory'];
   const limit = own ?? spec.resources?.limits?.['memory'];
-  const inMemory = (spec.volumes ?? []).flatMap((volume) => (volume.emptyDir?.medium === 'Memory' ? [volume.name] : []));
+  const inMemory = (spec.volumes ?? []).flatMap((volume) =>
+    volume.emptyDir?.medium === 'Memory' ? [volume.name] : [],
+  );
   const folder = container?.volumeMounts?.find((mount) => inMemory.includes(mount.name))?.mountPath;
   return {
     ...endCauses.outOfMemory({ name, memory: limit, own, folder }),
@@ -111,7 +150,8 @@ function outOfMemory(name: string, container: Container | undefined, { spec }: P
 }
 
 export function failedProbeEnd(pod: Pod, name: string, source: WhySource): ExplainedCause {
-  const isByProbe = (event: KubeEvent): boolean => isAboutContainer(name)(event) && reports(event.message, 'killed-by-probe');
+  const isByProbe = (event: KubeEvent): boolean =>
+    isAboutContainer(name)(event) && reports(event.message, 'killed-by-probe');
   const killing = newestEvent(source, pod, ['Killing'], isByProbe);
   const probe = reports(killing?.message, 'killed-by-startup') ? 'startup' : 'liveness';
   const failure = probeFailureOf(pod, name, probe, source);

@@ -1,4 +1,5 @@
-// Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
+// Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and
+// again.
 import { isPodActive } from '../../../../api/core/pod/readiness.ts';
 import { RESTARTING_ALL } from '../../../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../../api/core/pod/types.ts';
@@ -24,7 +25,9 @@ export const containerFailing = defineQuestion<Pod>({
     if (!isPodActive(pod)) return undefined;
     const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
     // After the last main container, the kubelet stops the sidecars.
-    const isEnding = containerStatuses.length > 0 && containerStatuses.every((each) => each.state?.terminated && !awaitsRestart(pod, each));
+    const isEnding =
+      containerStatuses.length > 0 &&
+      containerStatuses.every((each) => each.state?.terminated && !awaitsRestart(pod, each));
     const inits = isEnding ? [] : initContainerStatuses;
     const failing =
       [...inits, ...containerStatuses].find((each) => containerFailure(each) !== undefined) ??
@@ -41,7 +44,11 @@ export const containerFailing = defineQuestion<Pod>({
 function endedForGood({ spec, status }: Pod): Finding | undefined {
   const ended = status.containerStatuses?.find(({ state }) => state?.terminated !== undefined);
   if (ended === undefined || spec.restartPolicy !== 'Always' || status.phase !== 'Running') return undefined;
-  return { ...containerCauses.endedForGood({ endedName: ended.name }), cause: 'container-completes', container: ended.name };
+  return {
+    ...containerCauses.endedForGood({ endedName: ended.name }),
+    cause: 'container-completes',
+    container: ended.name,
+  };
 }
 
 /** After a reboot, the kubelet starts the containers again within this time. */
@@ -50,9 +57,12 @@ const PULL_ERRORS: ReadonlySet<string> = new Set(['ErrImagePull', 'ImagePullBack
 
 function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Finding {
   const { waiting: { reason = '', message = '' } = {}, terminated } = status.state ?? {};
-  const end = terminated ?? (reason === 'CrashLoopBackOff' || reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
+  const end =
+    terminated ??
+    (reason === 'CrashLoopBackOff' || reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
   if (end !== undefined) return endedRun(pod, status, end, source);
-  const supplied = reason === 'CreateContainerConfigError' ? suppliedSince(pod, status.name, message, source) : undefined;
+  const supplied =
+    reason === 'CreateContainerConfigError' ? suppliedSince(pod, status.name, message, source) : undefined;
   return supplied ?? inState('unstartable', waitingCause(pod, status.name, reason, message, source));
 }
 
@@ -67,7 +77,8 @@ function endedRun(pod: Pod, status: ContainerStatus, end: ContainerStateTerminat
 
 function waitingCause(pod: Pod, name: string, reason: string, message: string, source: WhySource): ExplainedCause {
   if (PULL_ERRORS.has(reason)) return unpulled(pod, name, reason, message, source);
-  if (reason === 'CreateContainerConfigError') return envFileCause(pod, name, message) ?? misconfigured(pod, name, message, source);
+  if (reason === 'CreateContainerConfigError')
+    return envFileCause(pod, name, message) ?? misconfigured(pod, name, message, source);
   if (reason !== 'PostStartHookError') return startError(pod, name, message || reason, source);
   const error = startErrorOf(message || reason);
   return {
@@ -91,7 +102,11 @@ function imageVolumeCause(pod: Pod, { name, state }: ContainerStatus, source: Wh
     // The name of the container's own image can contain that of the volume's.
     const rest = ownImage.includes(image) && ownImage !== image ? message.replaceAll(ownImage, '') : message;
     if (!reason.includes('Image') || !rest.includes(image)) continue;
-    const cause = pullFailure(pod, { image, of: 'volume', name: volume, message, isNever: reason === 'ErrImageNeverPull' }, source);
+    const cause = pullFailure(
+      pod,
+      { image, of: 'volume', name: volume, message, isNever: reason === 'ErrImageNeverPull' },
+      source,
+    );
     return { ...cause, field: ['volumes', index, 'image', 'reference'] };
   }
   return undefined;
@@ -100,7 +115,9 @@ function imageVolumeCause(pod: Pod, { name, state }: ContainerStatus, source: Wh
 function envFileCause(pod: Pod, name: string, message: string): ExplainedCause | undefined {
   const key = nameIn(message, 'env-file-invalid');
   const { env = [] } = containerNamed(pod, name) ?? {};
-  const [file, ...others] = env.flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? []).filter((each) => each.key === (key ?? each.key));
+  const [file, ...others] = env
+    .flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? [])
+    .filter((each) => each.key === (key ?? each.key));
   if (!reports(message, 'env-file-invalid') || file === undefined) return undefined;
   // The message does not say which of several files is at fault.
   if (others.some(({ path, volumeName }) => path !== file.path || volumeName !== file.volumeName)) return undefined;
@@ -140,22 +157,35 @@ function pullFailure(pod: Pod, pull: FailedPull, source: WhySource): ExplainedCa
 function meantImage(image: string, source: WhySource): string | undefined {
   const found = source.application().around.images.find(image);
   const written = /^[\w.-]+(?=(:[^/]*)?$)/.exec(image)?.[0] ?? '';
-  const near = found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
+  const near =
+    found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
   return near && image.replace(written, near);
 }
 
 /** The status keeps its message until the kubelet tries again. `name`: the container, or undefined for a volume. */
-export function suppliedSince({ metadata }: Pod, name: string | undefined, message: string, source: WhySource): Finding | undefined {
+export function suppliedSince(
+  { metadata }: Pod,
+  name: string | undefined,
+  message: string,
+  source: WhySource,
+): Finding | undefined {
   const missed = missingConfigIn(message);
   if (missed === undefined) return undefined;
-  const found = source.list(`${missed.kind.toLowerCase()}s`, metadata.namespace).find((each) => each.metadata.name === missed.name);
-  if (found === undefined || (missed.key !== undefined && valueAt(found, ['data', missed.key]) === undefined)) return undefined;
-  return { ...containerCauses.configSupplied({ name, title: `${found.kind} ${missed.name}`, key: missed.key }), type: 'transient' };
+  const found = source
+    .list(`${missed.kind.toLowerCase()}s`, metadata.namespace)
+    .find((each) => each.metadata.name === missed.name);
+  if (found === undefined || (missed.key !== undefined && valueAt(found, ['data', missed.key]) === undefined))
+    return undefined;
+  return {
+    ...containerCauses.configSupplied({ name, title: `${found.kind} ${missed.name}`, key: missed.key }),
+    type: 'transient',
+  };
 }
 
 function misconfigured(pod: Pod, name: string, message: string, source: WhySource): ExplainedCause {
   if (reports(message, 'root-user-set')) return { ...containerCauses.rootUserSet({ name }), cause: 'runs-as-root' };
-  if (reports(message, 'non-root-unmet')) return { ...containerCauses.imageRunsAsRoot({ name, message }), cause: 'runs-as-root' };
+  if (reports(message, 'non-root-unmet'))
+    return { ...containerCauses.imageRunsAsRoot({ name, message }), cause: 'runs-as-root' };
   return {
     ...containerCauses.configMissing({ name, message: shownStartFailure(message, pod, source) }),
     symptom: { kind: 'config', container: name, lines: [message] },

@@ -1,4 +1,5 @@
-// Why does CoreDNS fail its readiness probe with status 503? The probe is right: CoreDNS cannot load the Services from the API server.
+// Why does CoreDNS fail its readiness probe with status 503? The probe is right: CoreDNS cannot load the Services from
+// the API server.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { definitionOf } from '../../../../manifests/application/assumptions/known-image.ts';

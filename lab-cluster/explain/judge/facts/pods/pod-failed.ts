@@ -23,7 +23,8 @@ export const podFailed = defineQuestion<Pod>({
     const { status, metadata } = pod;
     if (status.phase !== 'Failed' || metadata.deletionTimestamp !== undefined) return undefined;
     if (status.reason) {
-      const isReplaced = status.reason === 'Evicted' && metadata.ownerReferences?.some(({ controller }) => controller === true) === true;
+      const isReplaced =
+        status.reason === 'Evicted' && metadata.ownerReferences?.some(({ controller }) => controller === true) === true;
       return {
         ...failedPodCauses.endedByKubelet({ reason: status.reason, isReplaced, message: status.message }),
         cause: CAUSES[status.reason] ?? 'pod-failed',
@@ -31,10 +32,14 @@ export const podFailed = defineQuestion<Pod>({
     }
     // The kubelet stops the sidecars itself, and their exit codes never fail a pod.
     const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-    const failed = statuses.find((each) => !isSidecarOf(pod, each.name) && (each.state?.terminated?.exitCode ?? 0) !== 0);
+    const failed = statuses.find(
+      (each) => !isSidecarOf(pod, each.name) && (each.state?.terminated?.exitCode ?? 0) !== 0,
+    );
     const end = failed?.state?.terminated;
     if (failed === undefined || end === undefined)
-      return status.message ? failedPodCauses.reported({ message: status.message }) : inState('failed', lastReport(pod, source));
+      return status.message
+        ? failedPodCauses.reported({ message: status.message })
+        : inState('failed', lastReport(pod, source));
     return inState('failed', containerEnd(pod, failed, end, source));
   },
 });

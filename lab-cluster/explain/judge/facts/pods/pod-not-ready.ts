@@ -23,7 +23,11 @@ export const podNotReady = defineQuestion<Pod>({
     const absent = absentKubelet(source, spec.nodeName ?? '');
     if (absent !== undefined) {
       const isOff = source.lostMachine(spec.nodeName ?? '') === 'off';
-      return { ...readinessCauses.noKubelet({ isOff, absent, pod }), cause: 'node-unavailable', lostNode: spec.nodeName };
+      return {
+        ...readinessCauses.noKubelet({ isOff, absent, pod }),
+        cause: 'node-unavailable',
+        lostNode: spec.nodeName,
+      };
     }
     const killed = probeKill(pod, source);
     if (killed !== undefined) return killed;
@@ -33,7 +37,9 @@ export const podNotReady = defineQuestion<Pod>({
 });
 
 function openGate(pod: Pod): Finding {
-  const open = (pod.spec.readinessGates ?? []).filter(({ conditionType }) => podCondition(pod, conditionType)?.status !== 'True');
+  const open = (pod.spec.readinessGates ?? []).filter(
+    ({ conditionType }) => podCondition(pod, conditionType)?.status !== 'True',
+  );
   if (open.length === 0) return readinessCauses.unreported({ pod });
   return { ...readinessCauses.gateOpen({ open }), cause: 'condition-unmet' };
 }
@@ -46,7 +52,8 @@ const STRAGGLER_MS = 300_000;
 function endedContainer(pod: Pod, name: string, finishedAt: string, source: WhySource): Finding {
   const other = pod.status.containerStatuses?.find(({ state }) => state?.terminated === undefined)?.name;
   // The phase of the pod follows a moment after its last container has ended.
-  if (other === undefined) return { ...readinessCauses.containerEnded({ name }), cause: 'container-completes', type: 'transient' };
+  if (other === undefined)
+    return { ...readinessCauses.containerEnded({ name }), cause: 'container-completes', type: 'transient' };
   return {
     ...readinessCauses.otherContainerRuns({ name, other }),
     cause: 'container-keeps-running',
@@ -65,8 +72,20 @@ export function probeFinding(pod: Pod, status: ContainerStatus, source: WhySourc
   const failure = probeFailureOf(pod, name, kind, source);
   const dueIn = secondsUntilProbe(probe, status, source.dateMs);
   if (restartCount > 0 && (dueIn > 0 || failure === undefined))
-    return lastRestart(pod, source) ?? { ...readinessCauses.restarted({ name, kind, dueIn }), cause: 'starting', type: 'transient' };
-  const unmet = readinessCauses.probeUnmet({ pod, container, kind, probe, report: failure && withoutSecretValues(failure, pod, source) });
+    return (
+      lastRestart(pod, source) ?? {
+        ...readinessCauses.restarted({ name, kind, dueIn }),
+        cause: 'starting',
+        type: 'transient',
+      }
+    );
+  const unmet = readinessCauses.probeUnmet({
+    pod,
+    container,
+    kind,
+    probe,
+    report: failure && withoutSecretValues(failure, pod, source),
+  });
   const type = isWarmingUp(pod, status, probe, -dueIn) ? 'warming-up' : undefined;
   if (failure !== undefined) {
     const wait = coreDnsWait(pod, container, failure, source);
@@ -82,17 +101,28 @@ export function probeFinding(pod: Pod, status: ContainerStatus, source: WhySourc
 /** Negative once the initial delay is over. */
 function secondsUntilProbe({ initialDelaySeconds = 0 }: Probe, { state }: ContainerStatus, dateMs: number): number {
   const startedAt = state?.running?.startedAt;
-  return startedAt === undefined ? -Infinity : Math.ceil(initialDelaySeconds - (dateMs - parseDateMs(startedAt)) / 1000);
+  return startedAt === undefined
+    ? -Infinity
+    : Math.ceil(initialDelaySeconds - (dateMs - parseDateMs(startedAt)) / 1000);
 }
 
-function isWarmingUp(pod: Pod, { started, state, restartCount }: ContainerStatus, probe: Probe, probedSeconds: number): boolean {
+function isWarmingUp(
+  pod: Pod,
+  { started, state, restartCount }: ContainerStatus,
+  probe: Probe,
+  probedSeconds: number,
+): boolean {
   // A startup probe is meant to fail until the program has started.
-  const allowedSeconds = started === false ? (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3) : WARM_UP_SECONDS;
+  const allowedSeconds =
+    started === false ? (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3) : WARM_UP_SECONDS;
   const unreadySince = podCondition(pod, 'Ready')?.lastTransitionTime ?? '';
   return restartCount === 0 && unreadySince <= (state?.running?.startedAt ?? '') && probedSeconds < allowedSeconds;
 }
 
-/** The end of the last run, unless the container has recovered. One that a probe has ended has not recovered before it is ready. */
+/**
+ * The end of the last run, unless the container has recovered. One that a probe has ended has not recovered before it
+ * is ready.
+ */
 function lastRestart(pod: Pod, source: WhySource): Finding | undefined {
   const restart = podRestarted.answer(pod, source, () => undefined);
   if (restart === undefined || (hasRecovered(restart) && restart.symptom?.kind !== 'probe')) return undefined;

@@ -1,4 +1,5 @@
-// Why does a pod with a node not start? An init container still runs, a volume cannot be mounted, or the kubelet is gone.
+// Why does a pod with a node not start? An init container still runs, a volume cannot be mounted, or the kubelet is
+// gone.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import { isPodTerminal, podCondition } from '../../../../api/core/pod/readiness.ts';
 import { allContainers } from '../../../../api/core/pod/spec/used-features.ts';
@@ -30,8 +31,10 @@ export const podNotStarted = defineQuestion<Pod>({
     const absent = absentKubelet(source, spec.nodeName);
     // Only the scheduler and a kubelet write conditions.
     const isMisnamed = status.conditions === undefined && absent?.diagnosis.variant === 'nodeGone';
-    if (isMisnamed) return { ...startCauses.noSuchNode({ nodeName: spec.nodeName }), cause: 'no-node', field: ['nodeName'] };
-    if (absent !== undefined) return { ...inState('unstarted', withoutComponent(absent, 'start')), cause: 'node-unavailable' };
+    if (isMisnamed)
+      return { ...startCauses.noSuchNode({ nodeName: spec.nodeName }), cause: 'no-node', field: ['nodeName'] };
+    if (absent !== undefined)
+      return { ...inState('unstarted', withoutComponent(absent, 'start')), cause: 'node-unavailable' };
     const init = status.initContainerStatuses?.find(
       // A sidecar that has started holds nothing up.
       ({ name, state, started }) => state?.running !== undefined && !(isSidecarOf(pod, name) && started === true),
@@ -52,7 +55,9 @@ const DETACH_MS = 420_000;
 /** A healthy hook, or a step of a pod's start, can take this long. */
 const PATIENCE_SECONDS = 120;
 
-/** While the hook runs, the kubelet does nothing else for the pod: it neither updates the status nor begins a deletion. */
+/**
+ * While the hook runs, the kubelet does nothing else for the pod: it neither updates the status nor begins a deletion.
+ */
 export const hookWaits = defineQuestion<Pod>({
   kinds: ['Pod'],
   cause: 'hook-waits',
@@ -84,7 +89,11 @@ function runningInit(pod: Pod, init: ContainerStatus, source: WhySource): Findin
     return inState('restarting', containerEnd(pod, init, end, source));
   const lines = source.lastWords(pod, name);
   return {
-    ...startCauses.initContainerRuns({ name, output: withoutSecretValues(lines.at(-1) ?? '', pod, source), metadata: pod.metadata }),
+    ...startCauses.initContainerRuns({
+      name,
+      output: withoutSecretValues(lines.at(-1) ?? '', pod, source),
+      metadata: pod.metadata,
+    }),
     cause: 'init-container-waits',
     symptom: { kind: 'waiting', container: name, lines },
   };
@@ -92,7 +101,10 @@ function runningInit(pod: Pod, init: ContainerStatus, source: WhySource): Findin
 
 function unstarted(pod: Pod, source: WhySource): Finding {
   const isStalled = source.dateMs - changeDateMs(pod) > PATIENCE_SECONDS * 1000;
-  return { ...(isStalled ? inState('unstarted', lastReport(pod, source)) : startCauses.unreported()), cause: 'starting' };
+  return {
+    ...(isStalled ? inState('unstarted', lastReport(pod, source)) : startCauses.unreported()),
+    cause: 'starting',
+  };
 }
 
 function unmounted(pod: Pod, source: WhySource): Finding | undefined {
@@ -116,20 +128,30 @@ function unmounted(pod: Pod, source: WhySource): Finding | undefined {
 
 /** The status of such a pod is that of one that is starting. */
 function endlessHook(pod: Pod, source: WhySource): Finding | undefined {
-  const mistake = ownMistakes(pod, source).find(({ name, path }) => name === 'container-never-ends' && path.includes('postStart'));
+  const mistake = ownMistakes(pod, source).find(
+    ({ name, path }) => name === 'container-never-ends' && path.includes('postStart'),
+  );
   return mistake && { ...inState('unstarted', predictedBy(mistake)), cause: 'mistake' };
 }
 
-/** The controller reports a conflict once for each node, so a later pod has no event. Then the disk's attachment must show it. */
+/**
+ * The controller reports a conflict once for each node, so a later pod has no event. Then the disk's attachment must
+ * show it.
+ */
 function heldDisk(pod: Pod, source: WhySource, isReported: boolean): ExplainedCause | undefined {
   const { namespace } = pod.metadata;
   if (claimNamesOf(pod).length === 0) return undefined;
   for (const { metadata, spec } of source.list<PersistentVolumeClaim>('persistentvolumeclaims', namespace)) {
-    if (!claimNamesOf(pod).includes(metadata.name) || spec.accessModes?.some((mode) => mode.endsWith('Many')) === true) continue;
-    const isElsewhere = (other: Pod): boolean => other.spec.nodeName !== undefined && other.spec.nodeName !== pod.spec.nodeName;
-    const users = source.list<Pod>('pods', namespace).filter((other) => isElsewhere(other) && claimNamesOf(other).includes(metadata.name));
+    if (!claimNamesOf(pod).includes(metadata.name) || spec.accessModes?.some((mode) => mode.endsWith('Many')) === true)
+      continue;
+    const isElsewhere = (other: Pod): boolean =>
+      other.spec.nodeName !== undefined && other.spec.nodeName !== pod.spec.nodeName;
+    const users = source
+      .list<Pod>('pods', namespace)
+      .filter((other) => isElsewhere(other) && claimNamesOf(other).includes(metadata.name));
     const holder = users.find(
-      (other) => !isPodTerminal(other) && other.status.containerStatuses?.some(({ containerID }) => containerID !== undefined),
+      (other) =>
+        !isPodTerminal(other) && other.status.containerStatuses?.some(({ containerID }) => containerID !== undefined),
     );
     if (holder === undefined || !(isReported || staysWith(holder, spec.volumeName, source))) continue;
     const claim = metadata.name;
@@ -138,7 +160,8 @@ function heldDisk(pod: Pod, source: WhySource, isReported: boolean): ExplainedCa
       return { ...diskCauses.held({ claim, holder, until: 'deleted' }), type: isLeaving ? 'transient' : undefined };
     }
     const { around } = source.application();
-    const isUpdate = around.topOwner(holder) === around.topOwner(pod) && controllerOf(holder)?.uid !== controllerOf(pod)?.uid;
+    const isUpdate =
+      around.topOwner(holder) === around.topOwner(pod) && controllerOf(holder)?.uid !== controllerOf(pod)?.uid;
     return diskCauses.held({ claim, holder, until: isUpdate ? 'updated' : 'forever' });
   }
   return undefined;
@@ -148,5 +171,9 @@ function staysWith({ metadata, spec }: Pod, volume: string | undefined, source: 
   const [only, other] = source
     .list('volumeattachments')
     .filter((each) => valueAt(each, ['spec', 'source', 'persistentVolumeName']) === volume);
-  return metadata.deletionTimestamp === undefined && other === undefined && valueAt(only, ['spec', 'nodeName']) === spec.nodeName;
+  return (
+    metadata.deletionTimestamp === undefined &&
+    other === undefined &&
+    valueAt(only, ['spec', 'nodeName']) === spec.nodeName
+  );
 }

@@ -22,7 +22,9 @@ export const podRestarted = defineQuestion<Pod>({
   cause: 'container-crashes',
   answer(pod, source) {
     if (isPodTerminal(pod)) return undefined;
-    const restarted = lastingStatuses(pod).filter((each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source));
+    const restarted = lastingStatuses(pod).filter(
+      (each) => each.lastState?.terminated !== undefined && !wasReplaced(pod, each, source),
+    );
     const looping = restarted.find((each) => isLooping(each, source.dateMs) && !endedByFault(pod, each, source));
     const status = looping ?? restarted[0];
     const end = status?.lastState?.terminated;
@@ -40,26 +42,39 @@ export const podRestarted = defineQuestion<Pod>({
   },
 });
 
-/** A container that ignores SIGTERM stays ready for its whole grace period, although its liveness probe has given up. */
+/**
+ * A container that ignores SIGTERM stays ready for its whole grace period, although its liveness probe has given up.
+ */
 export function probeKill(pod: Pod, source: WhySource): Finding | undefined {
   const isKilled = ({ name, state, restartCount }: ContainerStatus): boolean =>
     restartCount === 0 &&
     state?.running !== undefined &&
     reports(newestEvent(source, pod, ['Killing'], isAboutContainer(name))?.message, 'killed-by-liveness');
-  const killed = pod.spec.containers.some(({ livenessProbe }) => livenessProbe) ? lastingStatuses(pod).find(isKilled) : undefined;
+  const killed = pod.spec.containers.some(({ livenessProbe }) => livenessProbe)
+    ? lastingStatuses(pod).find(isKilled)
+    : undefined;
   return killed && inState('restartingOnce', failedProbeEnd(pod, killed.name, source));
 }
 
 /** The kubelet ended the last run because the user changed the image, and the new one still runs. */
 function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, source: WhySource): boolean {
   const { startedAt, finishedAt } = lastState?.terminated ?? {};
-  const { message = '', lastTimestamp, count = 1 } = newestEvent(source, pod, ['Killing'], isAboutContainer(name)) ?? {};
+  const {
+    message = '',
+    lastTimestamp,
+    count = 1,
+  } = newestEvent(source, pod, ['Killing'], isAboutContainer(name)) ?? {};
   if (!state?.running || !startedAt || !finishedAt || !lastTimestamp) return false;
   // A second change moves the time of the event before the status follows.
-  return reports(message, 'killed-for-change') && startedAt < lastTimestamp && (lastTimestamp <= finishedAt || count > 1);
+  return (
+    reports(message, 'killed-for-change') && startedAt < lastTimestamp && (lastTimestamp <= finishedAt || count > 1)
+  );
 }
 
-/** That end says nothing about the program: a fault or a user's command broke the container, and the new one is free of that. */
+/**
+ * That end says nothing about the program: a fault or a user's command broke the container, and the new one is free of
+ * that.
+ */
 function endedByFault(pod: Pod, status: ContainerStatus, source: WhySource): boolean {
   const { name, state, lastState, restartCount } = status;
   // Simplified: a reload forgets which ends a fault has caused. If the program is to blame, its next end shows that.
@@ -85,8 +100,15 @@ export function unprovenRestart(pod: Pod, source: WhySource): ContainerStatus | 
   );
 }
 
-/** A container has recovered when it has run clearly longer than last time. After several restarts, that takes twice as long. */
-export function isLooping({ state, lastState, restartCount }: ContainerStatus, dateMs: number, firstRunMs = FIRST_RUN_MS): boolean {
+/**
+ * A container has recovered when it has run clearly longer than last time. After several restarts, that takes twice as
+ * long.
+ */
+export function isLooping(
+  { state, lastState, restartCount }: ContainerStatus,
+  dateMs: number,
+  firstRunMs = FIRST_RUN_MS,
+): boolean {
   const [since, end] = [state?.running?.startedAt, lastState?.terminated];
   // A container that ended with its machine has no fault.
   if (end?.reason === 'Unknown') return false;

@@ -14,7 +14,9 @@ export const programFault = defineQuestion<Pod>({
     if (concerns.length === 0) return undefined;
     const isReady = isPodReady(pod);
     for (const { name } of [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]) {
-      const fault = (['hang', 'fail'] as const).find((each) => concerns.includes(`${each}/${pod.metadata.uid}/${name}`));
+      const fault = (['hang', 'fail'] as const).find((each) =>
+        concerns.includes(`${each}/${pod.metadata.uid}/${name}`),
+      );
       if (fault === undefined) continue;
       return {
         ...programFaultCauses.brokenProgram({ name, fault, isReady }),

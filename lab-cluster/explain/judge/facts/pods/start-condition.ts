@@ -1,4 +1,5 @@
-// Why does the program of a known image not work? A start condition of its image file holds, or it ignores a changed variable.
+// Why does the program of a known image not work? A start condition of its image file holds, or it ignores a changed
+// variable.
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
@@ -35,8 +36,12 @@ export const startConditionOfService = defineQuestion<Service>({
   answer({ metadata, spec: { selector = {} } }, source) {
     if (Object.keys(selector).length === 0) return undefined;
     const selected = source.application().around.selected(metadata.namespace, { matchLabels: selector });
-    const pods = selected.flatMap(({ object }) => (object.kind === 'Pod' && keepsData(object, source) ? [object as Pod] : []));
-    const finding = pods.map((pod) => findingOf(pod, source, ['loopback', 'refuse'])).find((each) => each !== undefined);
+    const pods = selected.flatMap(({ object }) =>
+      object.kind === 'Pod' && keepsData(object, source) ? [object as Pod] : [],
+    );
+    const finding = pods
+      .map((pod) => findingOf(pod, source, ['loopback', 'refuse']))
+      .find((each) => each !== undefined);
     return finding && { ...finding, ...imageCauses.rejectsClients({ finding }) };
   },
 });
@@ -44,7 +49,9 @@ export const startConditionOfService = defineQuestion<Service>({
 /** The manifests alone decide the conditions of other workloads, so their pods are not searched. */
 function keepsData(object: KubeObject, source: WhySource): boolean {
   const { around } = source.application();
-  return (workloadOf(object)?.containers ?? []).some(({ container }) => definitionOf(container, around)?.data !== undefined);
+  return (workloadOf(object)?.containers ?? []).some(
+    ({ container }) => definitionOf(container, around)?.data !== undefined,
+  );
 }
 
 function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem['effect'][]): Finding | undefined {
@@ -73,6 +80,7 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
 /** An image file words its conditions itself, but takes its folders from variables such as PGDATA. */
 function shownProblem(problem: StartProblem, pod: Pod, source: WhySource): StartProblem {
   const folders = variablesOf(source.application(), pod).filter(({ isSecret, text }) => isSecret && /^\/./.test(text));
-  const shown = (sentence: string): string => folders.reduce((rest, { text }) => rest.replaceAll(text, HIDDEN), sentence);
+  const shown = (sentence: string): string =>
+    folders.reduce((rest, { text }) => rest.replaceAll(text, HIDDEN), sentence);
   return { ...problem, cause: shown(problem.cause), repair: shown(problem.repair) };
 }

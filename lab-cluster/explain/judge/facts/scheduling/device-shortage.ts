@@ -1,4 +1,5 @@
-// Finds the step at which a request for devices runs out of candidates: class, driver, selectors, capacity, taints, other claims, nodes.
+// Finds the step at which a request for devices runs out of candidates: class, driver, selectors, capacity, taints,
+// other claims, nodes.
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import { Occupancy, shareOf } from '../../../../api/resource/allocation/occupancy.ts';
 import { searchDevices, type Stock, type Wish, wishesOf } from '../../../../api/resource/allocation/search.ts';
@@ -29,7 +30,9 @@ export function deviceShortage(claims: readonly ResourceClaim[], source: WhySour
   }
   const hasRules = source.serverRelease?.has('DRADeviceTaintRules') !== false;
   const supply = new Supply(source.list('resourceslices'), hasRules ? source.list('devicetaintrules') : []);
-  const byNode = source.list<KubeNode>('nodes').map(({ metadata: { name, labels = {} } }) => supply.offersFor({ name, labels }));
+  const byNode = source
+    .list<KubeNode>('nodes')
+    .map(({ metadata: { name, labels = {} } }) => supply.offersFor({ name, labels }));
   const results = byNode.map((offers) => searchDevices(stock, claims, offers));
   const error = results.find((result) => result.type === 'error')?.message;
   if (error !== undefined) return shortageCauses.searchFails({ error });
@@ -61,14 +64,17 @@ function shortageOf(
   const devices = matching.length;
   const groups = byNode.map((offers) => offers.filter((offer) => own.has(offer)));
   const isEnough = (isUsable: (offer: Offer) => boolean): boolean =>
-    groups.some((group) => group.filter(isUsable).length >= Math.max(count, allocationMode === 'All' ? group.length : 0));
+    groups.some(
+      (group) => group.filter(isUsable).length >= Math.max(count, allocationMode === 'All' ? group.length : 0),
+    );
   if (!isEnough(() => true)) {
     const most = Math.max(...groups.map(({ length }) => length));
     if (most === 0) return { ...shortageCauses.unreachable({ devices }), cause: 'no-device' };
     return { ...shortageCauses.tooFewOnOneNode({ wish, most }), cause: 'no-device' };
   }
   const pool = matching.find((offer) => offer.pool.problem)?.pool;
-  if (!isEnough((offer) => !offer.pool.problem)) return shortageCauses.poolUnusable({ problem: pool?.problem, poolName: pool?.name });
+  if (!isEnough((offer) => !offer.pool.problem))
+    return shortageCauses.poolUnusable({ problem: pool?.problem, poolName: pool?.name });
   const taintOf = ({ taints }: Offer) => repellingTaint(taints, request.tolerations);
   if (isEnough((offer) => !taintOf(offer) && !occupancy.blockers(offer, request))) return undefined;
   const taints = matching.flatMap((offer) => taintOf(offer) ?? []).map(deviceTaintText);
@@ -98,7 +104,9 @@ function matchingOffers(
     }
   }
   const large = left.filter((offer) => shareOf(offer, request));
-  return large.length > 0 ? large : { ...shortageCauses.tooSmall({ requests: request.capacity?.requests, left }), cause: 'no-device' };
+  return large.length > 0
+    ? large
+    : { ...shortageCauses.tooSmall({ requests: request.capacity?.requests, left }), cause: 'no-device' };
 }
 
 function holdersOf({ metadata, status }: ResourceClaim, asking: ResourceClaim): readonly string[] {

@@ -1,4 +1,5 @@
-// Says which request of a pending pod the nodes have no room for, and finds a request with which its whole workload fits.
+// Says which request of a pending pod the nodes have no room for, and finds a request with which its whole workload
+// fits.
 import { rolloutBounds } from '../../../../api/apps/deployment/rollout-bounds.ts';
 import type { LimitRange } from '../../../../api/core/limit-range/kind.ts';
 import type { KubeNode } from '../../../../api/core/node/types.ts';
@@ -31,18 +32,34 @@ export function lackOfRoom(pod: Pod, rejected: readonly RejectedNode[], source: 
   const shortages = rejected.flatMap(({ name, facts }) =>
     facts.flatMap((fact) => (fact.type === 'resource' ? [{ ...fact, node: name }] : [])),
   );
-  const shortage = shortages.filter(({ resource }) => resource === shortages[0]?.resource).sort((left, right) => right.free - left.free)[0];
+  const shortage = shortages
+    .filter(({ resource }) => resource === shortages[0]?.resource)
+    .sort((left, right) => right.free - left.free)[0];
   if (shortage === undefined) return [];
   const { resource } = shortage;
   const requestOf = ({ resources }: Container): number => milliValue(resources?.requests?.[resource]);
-  const container = pod.spec.containers.filter((each) => requestOf(each) > 0).sort((left, right) => requestOf(right) - requestOf(left))[0];
-  const largest = Math.max(0, ...source.list<KubeNode>('nodes').map(({ status }) => milliValue(status.allocatable?.[resource])));
+  const container = pod.spec.containers
+    .filter((each) => requestOf(each) > 0)
+    .sort((left, right) => requestOf(right) - requestOf(left))[0];
+  const largest = Math.max(
+    0,
+    ...source.list<KubeNode>('nodes').map(({ status }) => milliValue(status.allocatable?.[resource])),
+  );
   const repair = container && repairOf(pod, container, rejected, source);
   const cause = roomCauses.noRoom({ ...shortage, largest, repair });
-  return [container === undefined ? cause : { ...cause, container: container.name, field: ['resources', 'requests', resource] }];
+  return [
+    container === undefined
+      ? cause
+      : { ...cause, container: container.name, field: ['resources', 'requests', resource] },
+  ];
 }
 
-function repairOf(pod: Pod, container: Container, rejected: readonly RejectedNode[], source: WhySource): RoomRepair | undefined {
+function repairOf(
+  pod: Pod,
+  container: Container,
+  rejected: readonly RejectedNode[],
+  source: WhySource,
+): RoomRepair | undefined {
   const workload = source.application().around.topOwner(pod) as Workload | Pod;
   const usable = rejected.filter(({ lastingFacts }) => lastingFacts.every(({ type }) => type === 'resource'));
   const rollout = rolloutOf(pod, workload, new Set(usable.map(({ name }) => name)), source);
@@ -56,7 +73,8 @@ function repairOf(pod: Pod, container: Container, rejected: readonly RejectedNod
   const amounts = hasLowerBound(pod, source) ? undefined : largestRequests(rollout, written, requestsWith);
   if (amounts !== undefined && Object.values(amounts).every((amount) => amount > 0)) {
     // A StatefulSet waits for its pending pod for ever, also after its template has changed.
-    const stuck = workload.kind === 'StatefulSet' ? allPodsOf(source, workload).filter(({ spec }) => !spec.nodeName) : [];
+    const stuck =
+      workload.kind === 'StatefulSet' ? allPodsOf(source, workload).filter(({ spec }) => !spec.nodeName) : [];
     const isMeant = meant !== undefined && lacking.length === 1 && amounts['cpu'] === milliValue(meant);
     return { type: isMeant ? 'correct-unit' : 'lower-requests', workload, container: container.name, amounts, stuck };
   }
@@ -65,7 +83,12 @@ function repairOf(pod: Pod, container: Container, rejected: readonly RejectedNod
 }
 
 /** Undefined unless free resources alone decide whether a new template reaches all replicas. */
-function rolloutOf(pod: Pod, workload: Workload | Pod, usable: ReadonlySet<string>, source: WhySource): Rollout | undefined {
+function rolloutOf(
+  pod: Pod,
+  workload: Workload | Pod,
+  usable: ReadonlySet<string>,
+  source: WhySource,
+): Rollout | undefined {
   const own = new Set(allPodsOf(source, workload));
   const nodes = source
     .list<KubeNode>('nodes')
@@ -78,14 +101,20 @@ function rolloutOf(pod: Pod, workload: Workload | Pod, usable: ReadonlySet<strin
   if (replicas > MAX_REPLICAS || (replicas > 1 && dependsOnOtherReplicas(pod))) return undefined;
   if (workload.kind === 'StatefulSet') return { nodes, replicas, unavailable: 1 };
   const { strategy } = workload.spec;
-  return { nodes, replicas, unavailable: strategy?.type === 'Recreate' ? replicas : rolloutBounds(strategy, replicas).unavailable };
+  return {
+    nodes,
+    replicas,
+    unavailable: strategy?.type === 'Recreate' ? replicas : rolloutBounds(strategy, replicas).unavailable,
+  };
 }
 
 /** The node of one such replica can rule out nodes for the next one. */
 function dependsOnOtherReplicas(pod: Pod): boolean {
   const { affinity, topologySpreadConstraints = [], volumes = [], resourceClaims = [] } = pod.spec;
   return (
-    [affinity?.podAffinity, affinity?.podAntiAffinity].some((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution?.length) ||
+    [affinity?.podAffinity, affinity?.podAntiAffinity].some(
+      (rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution?.length,
+    ) ||
     topologySpreadConstraints.some(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule') ||
     volumes.some(({ persistentVolumeClaim }) => persistentVolumeClaim) ||
     resourceClaims.length + hostPortsOf(pod).length > 0
@@ -96,6 +125,7 @@ function dependsOnOtherReplicas(pod: Pod): boolean {
 function hasLowerBound({ metadata }: Pod, source: WhySource): boolean {
   const limits = source.list<LimitRange>('limitranges', metadata.namespace).flatMap(({ spec }) => spec.limits ?? []);
   return limits.some(
-    ({ type, min, maxLimitRequestRatio }) => type !== 'PersistentVolumeClaim' && (min ?? maxLimitRequestRatio) !== undefined,
+    ({ type, min, maxLimitRequestRatio }) =>
+      type !== 'PersistentVolumeClaim' && (min ?? maxLimitRequestRatio) !== undefined,
   );
 }

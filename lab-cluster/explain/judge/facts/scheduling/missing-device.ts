@@ -1,4 +1,5 @@
-// Says why a ResourceClaim or a pod gets no device: before the pod has a node, and when its kubelet cannot prepare the device.
+// Says why a ResourceClaim or a pod gets no device: before the pod has a node, and when its kubelet cannot prepare the
+// device.
 import { podCondition } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { classesByResource, extendedClaimOf } from '../../../../api/resource/allocation/extended-resources.ts';
@@ -21,7 +22,8 @@ export function missingDevice(pod: Pod, source: WhySource): ExplainedCause | und
   const claims = claimsOfPod(pod, source);
   const awaited = claims.flatMap(allocatedDevices).find(({ bindingConditions }) => bindingConditions);
   // Like the scheduler, the judge gives a start ten minutes.
-  if (awaited !== undefined && pod.status.nominatedNodeName) return { ...deviceCauses.awaitsBinding(awaited), cause: 'starting' };
+  if (awaited !== undefined && pod.status.nominatedNodeName)
+    return { ...deviceCauses.awaitsBinding(awaited), cause: 'starting' };
   const shared = claims.find(({ status }) => status.allocation?.nodeSelector && status.reservedFor);
   if (shared !== undefined && reports(message, 'devices-elsewhere')) {
     const users = shared.status.reservedFor?.map(({ name }) => name) ?? [];
@@ -34,7 +36,10 @@ export function missingDevice(pod: Pod, source: WhySource): ExplainedCause | und
 
 export function unpreparedDevice(pod: Pod, source: WhySource): ExplainedCause | undefined {
   if (!usesDevices(pod) || podCondition(pod, 'PodReadyToStartContainers')?.status === 'True') return undefined;
-  const message = newestEvent(source, pod, ['FailedPrepareDynamicResources'])?.message?.replace(/^.*dynamic resources: /, '');
+  const message = newestEvent(source, pod, ['FailedPrepareDynamicResources'])?.message?.replace(
+    /^.*dynamic resources: /,
+    '',
+  );
   if (message === undefined) return undefined;
   const driver = nameIn(message, 'driver-unregistered');
   if (driver !== undefined) return deviceCauses.driverUnregistered({ driver, nodeName: pod.spec.nodeName });
@@ -45,13 +50,16 @@ export function unpreparedDevice(pod: Pod, source: WhySource): ExplainedCause | 
 
 function claimsOfPod(pod: Pod, source: WhySource): readonly ResourceClaim[] {
   const names = resourceClaimNames(pod);
-  return source.list<ResourceClaim>('resourceclaims', pod.metadata.namespace).filter(({ metadata }) => names.includes(metadata.name));
+  return source
+    .list<ResourceClaim>('resourceclaims', pod.metadata.namespace)
+    .filter(({ metadata }) => names.includes(metadata.name));
 }
 
 function absentClaim(pod: Pod, source: WhySource): ExplainedCause | undefined {
   for (const entry of pod.spec.resourceClaims ?? []) {
     const own = resourceClaimName(pod, entry);
-    const [kind, name] = own === undefined ? ['ResourceClaimTemplate', entry.resourceClaimTemplateName ?? ''] : ['ResourceClaim', own];
+    const [kind, name] =
+      own === undefined ? ['ResourceClaimTemplate', entry.resourceClaimTemplateName ?? ''] : ['ResourceClaim', own];
     const existing = source.list(`${kind.toLowerCase()}s`, pod.metadata.namespace).map(({ metadata }) => metadata);
     const found = existing.find((metadata) => metadata.name === name);
     if (found === undefined) {
@@ -63,7 +71,9 @@ function absentClaim(pod: Pod, source: WhySource): ExplainedCause | undefined {
     }
     if (found.deletionTimestamp !== undefined) return deviceCauses.claimLeaving({ kind, name });
     if (own !== undefined) continue;
-    const refusal = newestEvent(source, pod, ['FailedResourceClaimCreation'])?.message?.split('create ResourceClaim : ')[1];
+    const refusal = newestEvent(source, pod, ['FailedResourceClaimCreation'])?.message?.split(
+      'create ResourceClaim : ',
+    )[1];
     if (refusal === undefined) return { ...deviceCauses.claimNotCreated(), cause: 'controller-pending' };
     return deviceCauses.claimRejected({ refusal, metadata: pod.metadata });
   }
@@ -76,7 +86,9 @@ export const deviceClaimPending = defineQuestion<ResourceClaim>({
   answer(claim, source) {
     if (claim.status.allocation !== undefined) return undefined;
     const { namespace, name } = claim.metadata;
-    const isAwaited = source.list<Pod>('pods', namespace).some((pod) => !pod.spec.nodeName && resourceClaimNames(pod).includes(name));
+    const isAwaited = source
+      .list<Pod>('pods', namespace)
+      .some((pod) => !pod.spec.nodeName && resourceClaimNames(pod).includes(name));
     const shortage = isAwaited ? deviceShortage([claim], source) : undefined;
     if (shortage !== undefined) return inState('pending', shortage);
     return { ...inState('pending', deviceCauses.claimUnused()), type: 'harmless' };

@@ -1,4 +1,5 @@
-// Says which rule keeps a pending pod from the nodes: its labels, its affinity, its spread, its host ports or its volumes.
+// Says which rule keeps a pending pod from the nodes: its labels, its affinity, its spread, its host ports or its
+// volumes.
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import { canReach, mismatchOf } from '../../../../api/core/persistent-volume/binding.ts';
@@ -12,12 +13,18 @@ import { placementCauses } from '../../wording/placement-rules.ts';
 
 export type Obstacle = Diagnosed<Clause> & Pick<Facts, 'container' | 'field'>;
 
-export function labelMismatch({ spec: { nodeSelector = {}, affinity = {} } }: Pod, source: WhySource): readonly Obstacle[] {
+export function labelMismatch(
+  { spec: { nodeSelector = {}, affinity = {} } }: Pod,
+  source: WhySource,
+): readonly Obstacle[] {
   const nodes = source.list<KubeNode>('nodes').map(({ metadata }) => metadata);
   if (nodes.length === 0) return [];
   if (!nodes.some((node) => mayRunOn({ nodeSelector }, node)))
     return [
-      { ...placementCauses.nodeSelector({ nodeSelector, nodeLabels: nodes.map(({ labels = {} }) => labels) }), field: ['nodeSelector'] },
+      {
+        ...placementCauses.nodeSelector({ nodeSelector, nodeLabels: nodes.map(({ labels = {} }) => labels) }),
+        field: ['nodeSelector'],
+      },
     ];
   if (nodes.some((node) => mayRunOn({ affinity }, node))) return [];
   const terms = affinity.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
@@ -71,7 +78,10 @@ function unusableVolume(claims: readonly PersistentVolumeClaim[], source: WhySou
   return placementCauses.noFreeVolume();
 }
 
-/** The mistakes of the model that this fact confirms. Those about replicas need a pod of the same workload that is in the way. */
+/**
+ * The mistakes of the model that this fact confirms. Those about replicas need a pod of the same workload that is in
+ * the way.
+ */
 export function suspectsOf(pod: Pod, fact: RejectionFact, source: WhySource): NonNullable<Symptom['suspects']> {
   if (fact.type === 'node-labels') return [{ name: 'no-node-fits', field: fact.field }];
   if (fact.type === 'missing-claim') return [{ name: 'missing-claim', field: 'volumes' }];

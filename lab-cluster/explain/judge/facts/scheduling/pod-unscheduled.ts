@@ -1,4 +1,5 @@
-// Why does a pod have no node? The scheduler finds none that fits, or the pod waits for a gate, a claim or its scheduler.
+// Why does a pod have no node? The scheduler finds none that fits, or the pod waits for a gate, a claim or its
+// scheduler.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import { isPodTerminal, podCondition } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
@@ -32,7 +33,10 @@ export const podUnscheduled = defineQuestion<Pod>({
       const claim = claimFinding(pod, source, ask);
       return claim && claim.type !== 'awaits-controller'
         ? claim
-        : { ...schedulingCauses.undecided({ nominatedNodeName: status.nominatedNodeName }), cause: 'controller-pending' };
+        : {
+            ...schedulingCauses.undecided({ nominatedNodeName: status.nominatedNodeName }),
+            cause: 'controller-pending',
+          };
     }
     if (status.nominatedNodeName)
       return { ...schedulingCauses.preempting({ nominatedNodeName: status.nominatedNodeName }), type: 'transient' };
@@ -42,7 +46,9 @@ export const podUnscheduled = defineQuestion<Pod>({
 
 /** Without them, the nominated node is one on which the pod's volumes or devices are being prepared. */
 function hasWeakerPods({ spec, status }: Pod, source: WhySource): boolean {
-  return podsOnNode(source, status.nominatedNodeName ?? '').some((other) => (other.spec.priority ?? 0) < (spec.priority ?? 0));
+  return podsOnNode(source, status.nominatedNodeName ?? '').some(
+    (other) => (other.spec.priority ?? 0) < (spec.priority ?? 0),
+  );
 }
 
 function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | undefined {
@@ -58,7 +64,9 @@ function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | u
 /** A claim that is not bound keeps the pod from every node. */
 function claimFinding(pod: Pod, source: WhySource, ask: Ask): Finding | undefined {
   const claims = source.list<PersistentVolumeClaim>('persistentvolumeclaims', pod.metadata.namespace);
-  for (const claim of claimNamesOf(pod).flatMap((name) => claims.find(({ metadata }) => metadata.name === name) ?? [])) {
+  for (const claim of claimNamesOf(pod).flatMap(
+    (name) => claims.find(({ metadata }) => metadata.name === name) ?? [],
+  )) {
     const found = claim.status.phase === 'Bound' ? undefined : ask(claim);
     if (found === undefined || found.type === 'harmless') continue;
     return inState('pending', passedOn(found, claim));
@@ -81,7 +89,10 @@ function unfit(pod: Pod, source: WhySource, ask: Ask, message: string): Finding 
   const { obstacles, awaited } = obstaclesOf(pod, rejected, source);
   // The end of the message says that preemption does not help, which is only interesting with priorities.
   const reasons = message
-    .replace(/ (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s, '')
+    .replace(
+      / (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s,
+      '',
+    )
     .replace(/\.$/, '');
   const ofNode = awaited && ask(awaited);
   if (awaited !== undefined && (ofNode?.cause === 'node-not-ready' || ofNode?.cause === 'node-unavailable'))
@@ -93,7 +104,9 @@ function unfit(pod: Pod, source: WhySource, ask: Ask, message: string): Finding 
     cause: rejected.some((node) => OF_NODES.has(node.facts[0]?.type)) ? 'no-node' : 'unschedulable',
     ...(container !== undefined && { container }),
     field,
-    cited: rejected.slice(0, MAX_CITED_NODES).flatMap(({ name, facts }) => facts.flatMap((fact) => refusingFields(fact, name))),
+    cited: rejected
+      .slice(0, MAX_CITED_NODES)
+      .flatMap(({ name, facts }) => facts.flatMap((fact) => refusingFields(fact, name))),
     symptom: { kind: 'pending', lines: [reasons], suspects: facts.flatMap((fact) => suspectsOf(pod, fact, source)) },
   };
 }

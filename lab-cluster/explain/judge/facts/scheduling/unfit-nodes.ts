@@ -26,7 +26,9 @@ export function obstaclesOf(pod: Pod, rejected: readonly RejectedNode[], source:
   for (const type of CHOOSING_RULES) {
     const rest = meant.filter(({ facts }) => !facts.some((fact) => fact.type === type));
     if (rest.length === 0)
-      return { obstacles: type === 'node-labels' ? labelMismatch(pod, source) : violatedRule(pod, type, meant, source) };
+      return {
+        obstacles: type === 'node-labels' ? labelMismatch(pod, source) : violatedRule(pod, type, meant, source),
+      };
     meant = rest;
   }
   const allowed = meant.filter((node) => !node.facts.some(isCordon) && chosenTaints(node).length === 0);
@@ -45,12 +47,16 @@ export function obstaclesOf(pod: Pod, rejected: readonly RejectedNode[], source:
   );
   const isTied = obstacles.length > 0 && typesOf(rejected).includes('volume-out-of-reach');
   return {
-    obstacles: isTied ? [...obstacles, placementCauses.tiedByVolume({ names: meant.map(({ name }) => name) })] : obstacles,
+    obstacles: isTied
+      ? [...obstacles, placementCauses.tiedByVolume({ names: meant.map(({ name }) => name) })]
+      : obstacles,
     awaited: awaited && source.list<KubeNode>('nodes').find(({ metadata }) => metadata.name === awaited.name),
   };
 }
 
-/** A worker that joined after the scheduler's attempt. While it is not ready, the scheduler has no reason to try again. */
+/**
+ * A worker that joined after the scheduler's attempt. While it is not ready, the scheduler has no reason to try again.
+ */
 function newcomer(rejected: readonly RejectedNode[], source: WhySource): KubeNode | undefined {
   const tried = new Set(rejected.map(({ name }) => name));
   const onlyWaits = ({ spec: { taints = [] } }: KubeNode): boolean =>
@@ -60,7 +66,9 @@ function newcomer(rejected: readonly RejectedNode[], source: WhySource): KubeNod
 
 /** Each of the nodes is cordoned, or has a taint that an administrator has chosen. */
 function closedNodes(nodes: readonly RejectedNode[], rejected: readonly RejectedNode[], source: WhySource): Obstacle {
-  const cordoned = nodes.filter((node) => chosenTaints(node).length === 0).sort((left, right) => left.facts.length - right.facts.length);
+  const cordoned = nodes
+    .filter((node) => chosenTaints(node).length === 0)
+    .sort((left, right) => left.facts.length - right.facts.length);
   if (cordoned.length > 0) return placementCauses.cordoned({ names: cordoned.map(({ name }) => name) });
   const names = nodes.length < source.list('nodes').length ? nodes.map(({ name }) => name) : undefined;
   const taints = nodes.flatMap(chosenTaints);

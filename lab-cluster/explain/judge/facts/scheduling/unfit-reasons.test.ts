@@ -5,7 +5,10 @@ import { unfitText } from './unfit-reasons.ts';
 test.each([
   ['0/3 nodes are available: 3 Too many pods', '3 nodes have reached their limit of pods'],
   ['1 Too many pods', '1 node has reached its limit of pods'],
-  ['1 Insufficient cpu, 2 Insufficient memory', '1 node has too little free CPU, and 2 nodes have too little free memory'],
+  [
+    '1 Insufficient cpu, 2 Insufficient memory',
+    '1 node has too little free CPU, and 2 nodes have too little free memory',
+  ],
   ['2 Insufficient nvidia.com/gpu', '2 nodes have too little free nvidia.com/gpu'],
   ['1 node(s) were unschedulable', '1 node is cordoned'],
   ['1 node(s) had untolerated taint(s)', '1 node has a taint that the pod does not tolerate'],

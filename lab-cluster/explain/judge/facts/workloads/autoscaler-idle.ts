@@ -18,7 +18,9 @@ export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
     // After a conflict, the next pass writes again.
     const failed = status.conditions?.find(
       ({ type, status: value, message = '' }) =>
-        (type === 'AbleToScale' || type === 'ScalingActive') && value === 'False' && !reports(message, 'write-conflict'),
+        (type === 'AbleToScale' || type === 'ScalingActive') &&
+        value === 'False' &&
+        !reports(message, 'write-conflict'),
     );
     const { kind, name } = spec.scaleTargetRef;
     const targets = source.list<Deployment>(findKind(kind.toLowerCase())?.plural ?? '', autoscaler.metadata.namespace);
@@ -26,7 +28,8 @@ export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
     if (target?.spec.replicas === 0 && !wakesTarget(autoscaler))
       return { ...autoscalerCauses.targetAtZero({ kind, name }), ...citing(target, ['spec', 'replicas']) };
     if (failed === undefined) return limited(autoscaler);
-    if (reports(failed.message, 'no-metrics-server')) return { ...withoutMetrics(failed, target, source), cause: 'no-controller' };
+    if (reports(failed.message, 'no-metrics-server'))
+      return { ...withoutMetrics(failed, target, source), cause: 'no-controller' };
     return withoutMetrics(failed, target, source);
   },
 });
@@ -39,7 +42,11 @@ function wakesTarget({ spec, status: { conditions = [] } }: HorizontalPodAutosca
 }
 
 /** The model reports a template without the request, and a second autoscaler. An earlier question has asked it. */
-function withoutMetrics({ reason = '', message: whole = reason }: Condition, target: Deployment | undefined, source: WhySource): Finding {
+function withoutMetrics(
+  { reason = '', message: whole = reason }: Condition,
+  target: Deployment | undefined,
+  source: WhySource,
+): Finding {
   const message = whole.replace(/^the HPA was unable to compute the replica count: /, '');
   if (reports(message, 'metrics-api-unknown')) return autoscalerCauses.noMetricsServer();
   const { around } = source.application();
@@ -48,7 +55,9 @@ function withoutMetrics({ reason = '', message: whole = reason }: Condition, tar
   if (target === undefined || pod === undefined) return autoscalerCauses.reported({ reason, message });
   const owner = around.topOwner(pod);
   const isOwn = owner.metadata.uid === around.topOwner(target).metadata.uid;
-  return isOwn ? autoscalerCauses.ownPodWithoutRequest({ message, target }) : autoscalerCauses.foreignPod({ message, target, owner });
+  return isOwn
+    ? autoscalerCauses.ownPodWithoutRequest({ message, target })
+    : autoscalerCauses.foreignPod({ message, target, owner });
 }
 
 function limited(autoscaler: HorizontalPodAutoscaler): Finding | undefined {
@@ -70,5 +79,7 @@ export const workloadUnscaled = defineQuestion({
 
 export function autoscalerOf({ kind, metadata }: KubeObject, source: WhySource): HorizontalPodAutoscaler | undefined {
   const autoscalers = source.list<HorizontalPodAutoscaler>('horizontalpodautoscalers', metadata.namespace);
-  return autoscalers.find(({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name);
+  return autoscalers.find(
+    ({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name,
+  );
 }

@@ -42,7 +42,10 @@ function lastRefusal(owner: KubeObject, source: WhySource): string | undefined {
   return eventDateMs(success) > eventDateMs(failure) && !isQuotaFull ? undefined : message;
 }
 
-/** Checks whether the reason for which the API server refused a pod still holds. A controller keeps its report until it tries again. */
+/**
+ * Checks whether the reason for which the API server refused a pod still holds. A controller keeps its report until it
+ * tries again.
+ */
 function isRefusalOver(refusal: string, owner: KubeObject, source: WhySource): boolean {
   const { namespace } = owner.metadata;
   const find = (plural: string, name: string | undefined, scope?: string): KubeObject | undefined =>
@@ -61,9 +64,12 @@ function isRefusalOver(refusal: string, owner: KubeObject, source: WhySource): b
     const mistakes = source.application().mistakesOf(owner);
     return isRelaxed && !mistakes.some(({ name, outcome }) => name === 'pod-security-violated' && outcome === 'fails');
   }
-  if (reports(refusal, 'account-not-found')) return find('serviceaccounts', serviceAccountName, namespace) !== undefined;
+  if (reports(refusal, 'account-not-found'))
+    return find('serviceaccounts', serviceAccountName, namespace) !== undefined;
   if (reports(refusal, 'priority-class-missing')) return find('priorityclasses', priorityClassName) !== undefined;
-  return mistakesReportedIn(refusal).includes('limit-range-violated') && source.list('limitranges', namespace).length === 0;
+  return (
+    mistakesReportedIn(refusal).includes('limit-range-violated') && source.list('limitranges', namespace).length === 0
+  );
 }
 
 function hasRoom(quota: KubeObject, refusal: string): boolean {

@@ -21,16 +21,19 @@ export const cronJobIdle = defineQuestion<CronJob>({
   cause: 'paused',
   answer(cronJob, source, ask) {
     const { metadata, spec, status } = cronJob;
-    if (spec.suspend === true) return { ...cronJobCauses.suspended({ metadata }), ...citing(cronJob, ['spec', 'suspend']) };
+    if (spec.suspend === true)
+      return { ...cronJobCauses.suspended({ metadata }), ...citing(cronJob, ['spec', 'suspend']) };
     const manager = absentController(source, 'cronjob-controller');
     if (manager !== undefined) return { ...inState('noJob', manager), cause: 'component-down' };
     const jobs = ownedBy<Job>(source, 'jobs', cronJob);
-    const isUnderWay = (found: Finding | undefined): boolean => found !== undefined && standingOf(found, cronJob, source) === 'transient';
+    const isUnderWay = (found: Finding | undefined): boolean =>
+      found !== undefined && standingOf(found, cronJob, source) === 'transient';
     const [active] = status.active ?? [];
     if (active !== undefined && spec.concurrencyPolicy === 'Forbid') {
       const blocking = jobs.find(({ metadata: { uid } }) => uid === active.uid);
       const found = blocking && ask(blocking);
-      const outdated = blocking && found && !isUnderWay(found) ? outdatedJob(cronJob, blocking, found, source) : undefined;
+      const outdated =
+        blocking && found && !isUnderWay(found) ? outdatedJob(cronJob, blocking, found, source) : undefined;
       return (
         outdated ?? {
           ...found,
@@ -39,12 +42,15 @@ export const cronJobIdle = defineQuestion<CronJob>({
         }
       );
     }
-    const newestFirst = jobs.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1));
+    const newestFirst = jobs.toSorted((left, right) =>
+      left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1,
+    );
     const last = newestFirst.find((job) => !isUnderWay(ask(job)));
     const found = last && ask(last);
     if (last !== undefined && found !== undefined)
       return outdatedJob(cronJob, last, found, source) ?? failingPart('lastRunFailed', last, found);
-    const lastStartMs = newestFirst[0] === undefined ? -Infinity : parseDateMs(newestFirst[0].metadata.creationTimestamp);
+    const lastStartMs =
+      newestFirst[0] === undefined ? -Infinity : parseDateMs(newestFirst[0].metadata.creationTimestamp);
     const isRefused = eventDateMs(newestEvent(source, cronJob, ['FailedCreate'])) > lastStartMs;
     const refused = isRefused ? creationFailure(cronJob, source) : undefined;
     return refused ? inState('noJob', refused) : replacedRuns(cronJob, source);
@@ -65,7 +71,9 @@ function outdatedJob({ spec }: CronJob, job: Job, found: Finding, source: WhySou
 /** With Replace, a Job that takes longer than the interval never finishes, and never fails either. */
 function replacedRuns(cronJob: CronJob, source: WhySource): Finding | undefined {
   if (cronJob.spec.concurrencyPolicy !== 'Replace') return undefined;
-  const [deleted, finished] = ['SuccessfulDelete', 'SawCompletedJob'].map((reason) => newestEvent(source, cronJob, [reason]));
+  const [deleted, finished] = ['SuccessfulDelete', 'SawCompletedJob'].map((reason) =>
+    newestEvent(source, cronJob, [reason]),
+  );
   const hasFinished = finished !== undefined || cronJob.status.lastSuccessfulTime !== undefined;
   if (deleted === undefined || hasFinished) return undefined;
   return {

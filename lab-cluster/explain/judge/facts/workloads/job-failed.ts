@@ -21,7 +21,10 @@ import { containerEnd } from '../pods/container-end.ts';
 import { creationFailure } from './creation-failure.ts';
 
 /** For a Job that has no failed pod left. */
-const CAUSES: Readonly<Record<string, ObservedName>> = { BackoffLimitExceeded: 'evidence-deleted', DeadlineExceeded: 'deadline-exceeded' };
+const CAUSES: Readonly<Record<string, ObservedName>> = {
+  BackoffLimitExceeded: 'evidence-deleted',
+  DeadlineExceeded: 'deadline-exceeded',
+};
 
 export const jobFailed = defineQuestion<Job>({
   kinds: ['Job'],
@@ -45,16 +48,28 @@ function lastFailure(job: Job, source: WhySource, ask: Ask): ExplainedCause | un
   const pods = ownedBy<Pod>(source, 'pods', job).filter(
     ({ status, metadata }) => status.phase === 'Failed' && metadata.deletionTimestamp === undefined,
   );
-  const last = pods.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1))[0];
+  const last = pods.toSorted((left, right) =>
+    left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1,
+  )[0];
   const found = last && ask(last);
   return last && found && passedOn(found, last);
 }
 
-function failure(job: Job, { reason = '', message = reason }: Pick<Condition, 'reason' | 'message'>, source: WhySource, ask: Ask): Finding {
+function failure(
+  job: Job,
+  { reason = '', message = reason }: Pick<Condition, 'reason' | 'message'>,
+  source: WhySource,
+  ask: Ask,
+): Finding {
   const short =
-    reason === 'DeadlineExceeded' ? ownMistakes(job, source).find(({ path }) => path.at(-1) === 'activeDeadlineSeconds') : undefined;
+    reason === 'DeadlineExceeded'
+      ? ownMistakes(job, source).find(({ path }) => path.at(-1) === 'activeDeadlineSeconds')
+      : undefined;
   const last = short ? predictedBy(short) : (lastFailure(job, source, ask) ?? deletedPod(job, reason, source, ask));
-  return { ...last, ...jobCauses.failed({ job, last, reasonCode: reason, message, hasPods: ownedBy(source, 'pods', job).length > 0 }) };
+  return {
+    ...last,
+    ...jobCauses.failed({ job, last, reasonCode: reason, message, hasPods: ownedBy(source, 'pods', job).length > 0 }),
+  };
 }
 
 /** A Job that fails deletes its unfinished pods, so only the records say what they did. */
@@ -72,7 +87,10 @@ function deletedPod(job: Job, reason: string, source: WhySource, ask: Ask): Expl
   const [pod] = pods;
   if (reason !== 'DeadlineExceeded')
     return (
-      pod && { ...jobCauses.podRemoved({ pod: pods.find((each) => podCondition(each, 'DisruptionTarget')) ?? pod }), cause: 'pod-failed' }
+      pod && {
+        ...jobCauses.podRemoved({ pod: pods.find((each) => podCondition(each, 'DisruptionTarget')) ?? pod }),
+        cause: 'pod-failed',
+      }
     );
   if (pod?.status.phase === 'Running') return undefined;
   const podName = pod?.metadata.name ?? nameIn(newestEvent(source, job, ['SuccessfulDelete'])?.message, 'deleted-pod');
@@ -80,7 +98,13 @@ function deletedPod(job: Job, reason: string, source: WhySource, ask: Ask): Expl
   const warning = source
     .list<KubeEvent>('events', job.metadata.namespace)
     .find(({ type, involvedObject }) => type === 'Warning' && involvedObject.name === podName);
-  return warning && jobCauses.podWarned({ podName, warning: { reason: warning.reason, message: shownEventMessage(warning, job, source) } });
+  return (
+    warning &&
+    jobCauses.podWarned({
+      podName,
+      warning: { reason: warning.reason, message: shownEventMessage(warning, job, source) },
+    })
+  );
 }
 
 function lastCrash(pod: Pod, source: WhySource, ask: Ask): Finding | undefined {
@@ -97,7 +121,8 @@ function unfinished(job: Job, source: WhySource, ask: Ask): Finding | undefined 
   const found = waiting && ask(waiting);
   if (waiting !== undefined && found !== undefined) return unreadyPod(job, waiting, found, source);
   const last = lastFailure(job, source, ask);
-  if ((job.status.active ?? 0) > 0) return last && { ...jobCauses.triesAgain({ last }), cause: 'starting', type: 'transient' };
+  if ((job.status.active ?? 0) > 0)
+    return last && { ...jobCauses.triesAgain({ last }), cause: 'starting', type: 'transient' };
   const manager = absentController(source, 'job-controller');
   if (manager !== undefined) return inState('unfinished', withoutComponent(manager, 'runJob'));
   if (last !== undefined) return { ...last, ...jobCauses.backsOff({ last }) };
@@ -114,6 +139,7 @@ function unreadyPod(job: Job, pod: Pod, found: Finding, source: WhySource): Find
   const hasEnded = codes.includes(0) || (codes.length > 0 && source.application().assumptionsOf(job).length > 0);
   const endless = hasEnded ? ownMistakes(job, source).find(({ name }) => name === 'container-never-ends') : undefined;
   if (endless !== undefined) return { ...inState('unfinished', predictedBy(endless)), cause: 'mistake' };
-  const isStuck = found.isAssumed !== true && standingOf(found, job, source) === 'lasting' && controllerOf(job) === undefined;
+  const isStuck =
+    found.isAssumed !== true && standingOf(found, job, source) === 'lasting' && controllerOf(job) === undefined;
   return { ...found, ...jobCauses.podWaits({ found: passedOn(found, pod), isStuck }) };
 }

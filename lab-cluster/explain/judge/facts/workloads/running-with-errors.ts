@@ -20,7 +20,9 @@ export const readyPodsFail = defineQuestion({
     const hasFailedCall = (pod: Pod): number => Number(Boolean(source.failedRequests?.(pod).length));
     const failing = podsBehind(workload, source)
       .filter(isPodReady)
-      .toSorted((a, b) => hasFault(b) - hasFault(a) || restartsOf(b) - restartsOf(a) || hasFailedCall(b) - hasFailedCall(a))
+      .toSorted(
+        (a, b) => hasFault(b) - hasFault(a) || restartsOf(b) - restartsOf(a) || hasFailedCall(b) - hasFailedCall(a),
+      )
       .slice(0, MAX_PODS)
       .flatMap((pod) => {
         const found = ask(pod);

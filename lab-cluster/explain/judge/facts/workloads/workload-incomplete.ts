@@ -45,7 +45,8 @@ export const workloadIncomplete = defineQuestion<Workload>({
     if (blocked !== undefined) return inRollout(workload, blocked);
     const failing = failingPod(workload, source, ask);
     // A later question names the pause. A paused Deployment still scales, if it has a ReplicaSet.
-    const isPaused = strategyHold(workload) === 'paused' && (ready >= wanted || ownedBy(source, 'replicasets', workload).length === 0);
+    const isPaused =
+      strategyHold(workload) === 'paused' && (ready >= wanted || ownedBy(source, 'replicasets', workload).length === 0);
     return failing ?? (isPaused ? undefined : underWay(workload, source));
   },
 });
@@ -61,7 +62,10 @@ function inRollout(workload: Workload, cause: ExplainedCause): Finding {
 
 function refusal(workload: Workload, source: WhySource): ExplainedCause | undefined {
   const { wanted, total, updated, toUpdate } = workloadCounts(workload);
-  return (total < wanted ? refusedPods(workload, source) : undefined) ?? (updated < toUpdate ? refusedSurge(workload, source) : undefined);
+  return (
+    (total < wanted ? refusedPods(workload, source) : undefined) ??
+    (updated < toUpdate ? refusedSurge(workload, source) : undefined)
+  );
 }
 
 function withoutNodes(set: DaemonSet, source: WhySource, ask: Ask): Finding {
@@ -70,7 +74,8 @@ function withoutNodes(set: DaemonSet, source: WhySource, ask: Ask): Finding {
   const left = allPodsOf(source, set).filter(isPodActive).length;
   const selector = Object.entries(spec?.nodeSelector ?? {});
   const missing = selector.filter(([key, value]) => !nodes.some(({ metadata }) => metadata.labels?.[key] === value));
-  if (missing.length > 0) return { ...workloadCauses.labelOnNoNode({ missing, left }), cause: 'no-node', field: ['nodeSelector'] };
+  if (missing.length > 0)
+    return { ...workloadCauses.labelOnNoNode({ missing, left }), cause: 'no-node', field: ['nodeSelector'] };
   const skipped = skippedNodes(set, source);
   // A node fits, and the controller has not counted it yet.
   if (skipped.length < nodes.length) {
@@ -79,12 +84,18 @@ function withoutNodes(set: DaemonSet, source: WhySource, ask: Ask): Finding {
   }
   const taints = skipped.flatMap(({ taint }) => taint ?? []);
   if (taints.length === 0) return { ...workloadCauses.noNodeFits({ left }), cause: 'no-node' };
-  return failingPod(set, source, ask) ?? { ...workloadCauses.nodesTainted({ taints, left }), cause: left > 0 ? 'update-held' : 'no-node' };
+  return (
+    failingPod(set, source, ask) ?? {
+      ...workloadCauses.nodesTainted({ taints, left }),
+      cause: left > 0 ? 'update-held' : 'no-node',
+    }
+  );
 }
 
 function refusedPods(workload: Workload, source: WhySource): ExplainedCause | undefined {
   // A paused Deployment does not copy the condition of its ReplicaSet.
-  const reporters = strategyHold(workload) === 'paused' ? ownedBy<Workload>(source, 'replicasets', workload) : [workload];
+  const reporters =
+    strategyHold(workload) === 'paused' ? ownedBy<Workload>(source, 'replicasets', workload) : [workload];
   const [failure] = reporters.flatMap(({ status }) => conditionOf(status.conditions, 'ReplicaFailure') ?? []);
   if (failure?.status === 'True') return creationFailure(workload, source, failure.message);
   const progressing = conditionOf(workload.status.conditions, 'Progressing');
@@ -111,11 +122,14 @@ function failingPod(workload: Workload, source: WhySource, ask: Ask): Finding | 
   // A ReplicaSet keeps its failed pods, but they explain nothing once they are replaced.
   const failed = all.filter(isPodActive).length < workloadCounts(workload).wanted ? unready.filter(isPodTerminal) : [];
   const current = active.find((pod) => outdatedPod(pod, source) === undefined);
-  const asked = new Set([current ?? [], active.slice(0, MAX_ASKED), leaving.slice(0, MAX_ASKED), failed.slice(0, 1)].flat());
+  const asked = new Set(
+    [current ?? [], active.slice(0, MAX_ASKED), leaving.slice(0, MAX_ASKED), failed.slice(0, 1)].flat(),
+  );
   let passing: Finding | undefined;
   for (const pod of asked) {
     const found = ask(pod);
-    if (found === undefined || (found.type === 'superseded' && (current !== undefined || !isStalled(workload, source)))) continue;
+    if (found === undefined || (found.type === 'superseded' && (current !== undefined || !isStalled(workload, source))))
+      continue;
     const finding = { ...found, ...workloadCauses.podFails({ workload, found: passedOn(found, pod) }) };
     if (standingOf(found, pod, source) === 'lasting') return finding;
     passing ??= finding;
@@ -127,10 +141,15 @@ function underWay(workload: Workload, source: WhySource): Finding {
   const taken = workload.kind === 'StatefulSet' ? takenName(workload, source) : undefined;
   if (taken !== undefined) return { ...workloadCauses.nameTaken({ workload, taken }), cause: 'pods-refused' };
   const seconds = workload.spec.minReadySeconds ?? 0;
-  const isYoung = (pod: Pod): boolean => source.dateMs - parseDateMs(podCondition(pod, 'Ready')?.lastTransitionTime ?? '') < seconds * 1000;
+  const isYoung = (pod: Pod): boolean =>
+    source.dateMs - parseDateMs(podCondition(pod, 'Ready')?.lastTransitionTime ?? '') < seconds * 1000;
   const young = allPodsOf(source, workload).find((pod) => isPodReady(pod) && isYoung(pod));
   if (young !== undefined)
-    return { ...workloadCauses.notAvailableYet({ workload, podName: young.metadata.name, seconds }), cause: 'starting', type: 'transient' };
+    return {
+      ...workloadCauses.notAvailableYet({ workload, podName: young.metadata.name, seconds }),
+      cause: 'starting',
+      type: 'transient',
+    };
   if (!isStalled(workload, source)) return { ...workloadCauses.underWay({ workload }), type: 'transient' };
   return { ...inRollout(workload, lastReport(workload, source)), cause: 'unexplained' };
 }
@@ -162,7 +181,9 @@ const ALWAYS_TOLERATED = /^node\.kubernetes\.io\/(?:\w+-pressure|unschedulable)$
 /** Finds the nodes on which a DaemonSet starts no pod. */
 export function skippedNodes({ spec: { template } }: DaemonSet, source: WhySource): readonly SkippedNode[] {
   const repels = (taint: Taint): boolean =>
-    taint.effect !== 'PreferNoSchedule' && !ALWAYS_TOLERATED.test(taint.key) && !toleratesAny(template.spec?.tolerations ?? [], taint);
+    taint.effect !== 'PreferNoSchedule' &&
+    !ALWAYS_TOLERATED.test(taint.key) &&
+    !toleratesAny(template.spec?.tolerations ?? [], taint);
   return source.list<KubeNode>('nodes').flatMap(({ metadata: { name, labels = {} }, spec }): readonly SkippedNode[] => {
     if (template.spec !== undefined && !mayRunOn(template.spec, { name, labels })) return [{ name, taint: undefined }];
     const taint = spec.taints?.find(repels);

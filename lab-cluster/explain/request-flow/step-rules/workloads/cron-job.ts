@@ -15,7 +15,10 @@ import { type Operation, defineWorkloadRule, type Description, type Pass, siblin
 const OBSTACLES: Readonly<Record<CronVerdict, Pick<Operation, 'because' | 'note'> | undefined>> = {
   due: undefined,
   deleting: undefined,
-  'not-due': { because: 'no run is due yet', note: 'It acts only at the times of its schedule. Changes apply only to later Jobs.' },
+  'not-due': {
+    because: 'no run is due yet',
+    note: 'It acts only at the times of its schedule. Changes apply only to later Jobs.',
+  },
   suspended: { because: 'the CronJob is suspended', note: 'Jobs that have already started keep running.' },
   forbidden: {
     because: 'the last Job still runs and concurrencyPolicy is Forbid',
@@ -68,9 +71,18 @@ function withoutRun({ facts, all, edit }: Pass<CronFacts>): readonly Operation[]
   const { verdict, active } = facts;
   const obstacle = OBSTACLES[verdict];
   const isSkipped = verdict === 'forbidden' || verdict === 'too-late';
-  if (obstacle === undefined || (!isSkipped && (edit === undefined || all.some(({ acts }) => acts.length > 0)))) return [];
+  if (obstacle === undefined || (!isSkipped && (edit === undefined || all.some(({ acts }) => acts.length > 0))))
+    return [];
   const cells = [scheduleCell(facts), countCell('Running', active, 'Job')];
-  return [{ ...obstacle, rule: verdict, did: isSkipped ? 'skipped a run' : 'started no Job', cells, labels: ['start no Job', 'wait'] }];
+  return [
+    {
+      ...obstacle,
+      rule: verdict,
+      did: isSkipped ? 'skipped a run' : 'started no Job',
+      cells,
+      labels: ['start no Job', 'wait'],
+    },
+  ];
 }
 
 function scheduleCell({ schedule, timeZone }: CronFacts): EvidenceCell {

@@ -49,7 +49,10 @@ function operationOfAct(pass: DaemonPass, act: DaemonAct): Operation | undefined
   }
 }
 
-function creation(pass: DaemonPass, { nodes, node, isSurge }: Extract<DaemonAct, { readonly type: 'create' }>): Operation {
+function creation(
+  pass: DaemonPass,
+  { nodes, node, isSurge }: Extract<DaemonAct, { readonly type: 'create' }>,
+): Operation {
   const { facts } = pass;
   const operation = podOperation('create', podWrites(pass, 'create'));
   const cells = [nodesCell(facts), ...operation.cells];
@@ -70,7 +73,10 @@ function creation(pass: DaemonPass, { nodes, node, isSurge }: Extract<DaemonAct,
   };
 }
 
-function deletion(pass: DaemonPass, { reasons, node, hash, obstacle, pods }: Extract<DaemonAct, { readonly type: 'delete' }>): Operation {
+function deletion(
+  pass: DaemonPass,
+  { reasons, node, hash, obstacle, pods }: Extract<DaemonAct, { readonly type: 'delete' }>,
+): Operation {
   const { facts, span } = pass;
   const operation = { ...podOperation('delete', podWrites(pass, 'delete')), rule: reasons.join() };
   if (operation.rule === 'outdated')
@@ -82,7 +88,8 @@ function deletion(pass: DaemonPass, { reasons, node, hash, obstacle, pods }: Ext
       pace: `${atATime(facts.maxUnavailable)} (maxUnavailable ${facts.maxUnavailable})`,
     };
   const cells = [nodesCell(facts), ...operation.cells];
-  if (operation.rule !== 'unfit' || obstacle === undefined) return { ...operation, cells, because: removalText(reasons) };
+  if (operation.rule !== 'unfit' || obstacle === undefined)
+    return { ...operation, cells, because: removalText(reasons) };
   const reason = `${node} ${obstacleText(obstacle, facts)}`;
   return { ...operation, cells, because: pods.count === 1 ? reason : `their nodes no longer suit: ${reason}` };
 }

@@ -11,7 +11,14 @@ import type { Write } from '../../span-tree.ts';
 import { cell, code, countCell, nameOf, say, strong } from '../../wording.ts';
 import { atATime, countedAre, ownerOperation } from './pod-operations.ts';
 import { changeSince, editedFields, editWithoutRollout } from './template-change.ts';
-import { type Operation, defineWorkloadRule, type Description, type Pass, sibling, statusWrites } from './workload-rule.ts';
+import {
+  type Operation,
+  defineWorkloadRule,
+  type Description,
+  type Pass,
+  sibling,
+  statusWrites,
+} from './workload-rule.ts';
 import { adviceSentence, safe } from '../../../../base/text/repair-harm.ts';
 
 type DeploymentPass = Pass<DeploymentFacts>;
@@ -122,7 +129,10 @@ function scaling(pass: DeploymentPass, act: ActOf<'scale'>): Operation {
   };
 }
 
-function scalingReason(pass: DeploymentPass, { rule, set, from, to }: ActOf<'scale'>): Pick<Operation, 'because' | 'note'> {
+function scalingReason(
+  pass: DeploymentPass,
+  { rule, set, from, to }: ActOf<'scale'>,
+): Pick<Operation, 'because' | 'note'> {
   const { facts } = pass;
   const { wanted, available, minReadySeconds } = facts;
   const { maxSurge, maxUnavailable } = boundsOf(facts);
@@ -209,7 +219,11 @@ function timeOut(pass: DeploymentPass, { seconds }: ActOf<'time-out'>): Operatio
     isFailed: true,
     did: 'reported ProgressDeadlineExceeded',
     because: `the rollout made no progress for ${seconds} s`,
-    cells: [cell('progressDeadlineSeconds', String(seconds)), sizesCell(pass.facts), cell('Progressing', 'False', 'failed')],
+    cells: [
+      cell('progressDeadlineSeconds', String(seconds)),
+      sizesCell(pass.facts),
+      cell('Progressing', 'False', 'failed'),
+    ],
     note: 'It only reports this. Kubernetes does not roll back by itself.',
     labels: ['report the timeout', 'status'],
   };
@@ -246,7 +260,14 @@ function pauseOperations(pass: DeploymentPass): readonly Operation[] {
       },
     ];
   if (facts.current !== undefined && facts.oldPods === 0)
-    return [{ ...operation, did: 'had nothing to resume', because: 'all pods have the current template', labels: ['no rollout'] }];
+    return [
+      {
+        ...operation,
+        did: 'had nothing to resume',
+        because: 'all pods have the current template',
+        labels: ['no rollout'],
+      },
+    ];
   return [
     {
       ...operation,
@@ -258,7 +279,10 @@ function pauseOperations(pass: DeploymentPass): readonly Operation[] {
   ];
 }
 
-function writesOf({ writes }: DeploymentPass, { resourceVersion }: { readonly resourceVersion: string }): readonly Write[] {
+function writesOf(
+  { writes }: DeploymentPass,
+  { resourceVersion }: { readonly resourceVersion: string },
+): readonly Write[] {
   return writes.filter(({ commit }) => commit.revision === Number(resourceVersion));
 }
 

@@ -1,7 +1,13 @@
 // The Job controller runs pods until enough have succeeded, or until it gives up.
 import { counted } from '../../../../base/text/phrases.ts';
 import type { EvidenceCell } from '../../../../pictures/flow-types.ts';
-import { deletionText, type JobAct, type JobEnd, type JobFacts, jobSynced } from '../../../../components/controllers/job/job-decisions.ts';
+import {
+  deletionText,
+  type JobAct,
+  type JobEnd,
+  type JobFacts,
+  jobSynced,
+} from '../../../../components/controllers/job/job-decisions.ts';
 import { isAssumedAt } from '../../pod-work.ts';
 import { cell, code, countCell, nameOf } from '../../wording.ts';
 import { atATime, ownerOperation, podOperation, podWrites } from './pod-operations.ts';
@@ -135,7 +141,9 @@ function endReason({ reason, message }: JobEnd, facts: JobFacts): string {
 }
 
 function limitText({ backoffLimit, backoffLimitPerIndex }: JobFacts): string {
-  return backoffLimitPerIndex === undefined ? `backoffLimit is ${backoffLimit}` : `backoffLimitPerIndex is ${backoffLimitPerIndex}`;
+  return backoffLimitPerIndex === undefined
+    ? `backoffLimit is ${backoffLimit}`
+    : `backoffLimitPerIndex is ${backoffLimitPerIndex}`;
 }
 
 function succeededCell({ succeeded, completions }: JobFacts): EvidenceCell {

@@ -14,7 +14,9 @@ export const keptClaims = defineStepRule({
     tree.userWrites().flatMap(({ object, verb }) => {
       if (verb !== 'delete' || !object.startsWith('statefulsets/')) return [];
       const span = tree.workOn(object).find(({ component }) => component === 'statefulset-controller');
-      return span === undefined || span.endUs < 0 || claimsOf(tree, span).length === 0 ? [] : [{ span, topic: '', writes: [] }];
+      return span === undefined || span.endUs < 0 || claimsOf(tree, span).length === 0
+        ? []
+        : [{ span, topic: '', writes: [] }];
     }),
   describe(acts, tree) {
     const [{ span }] = acts;
@@ -39,5 +41,8 @@ function claimsOf(tree: SpanTree, { object, startUs }: SpanRow): readonly string
     .listAt('persistentvolumeclaims', startUs)
     .filter(({ metadata }) => metadata.namespace === namespace && metadata.deletionTimestamp === undefined)
     .map(({ metadata }) => metadata.name)
-    .filter((claim) => stems.includes(claim.replace(/\d+$/, '')) && !written.has(`persistentvolumeclaims/${namespace}/${claim}`));
+    .filter(
+      (claim) =>
+        stems.includes(claim.replace(/\d+$/, '')) && !written.has(`persistentvolumeclaims/${namespace}/${claim}`),
+    );
 }

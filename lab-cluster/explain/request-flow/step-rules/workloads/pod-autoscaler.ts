@@ -62,7 +62,12 @@ function holding({ facts, all, index }: AutoscalerPass): Operation | undefined {
       note: 'It follows the metric only after the whole window, so that the size does not flap.',
     };
   const last = all.at(-1)?.finding;
-  if (last?.type !== finding.type || limitOf(last)?.rule !== limit?.rule || all.some((each) => each.scaled !== undefined)) return undefined;
+  if (
+    last?.type !== finding.type ||
+    limitOf(last)?.rule !== limit?.rule ||
+    all.some((each) => each.scaled !== undefined)
+  )
+    return undefined;
   const failure = { ...operation, did: `cannot scale ${name}`, isFailed: true };
   switch (finding.type) {
     case 'no-target':
@@ -123,10 +128,13 @@ function measurement(finding: Finding): Pick<Operation, 'because' | 'cells'> {
 }
 
 function readingTexts({ spec, status }: Reading): Readonly<Record<'name' | 'now' | 'target', string>> {
-  const source = (['resource', 'containerResource', 'pods', 'object'] as const).find((key) => spec[key] !== undefined) ?? 'external';
+  const source =
+    (['resource', 'containerResource', 'pods', 'object'] as const).find((key) => spec[key] !== undefined) ?? 'external';
   const wanted = spec[source];
-  const field = (['averageValue', 'averageUtilization'] as const).find((key) => wanted?.target[key] !== undefined) ?? 'value';
-  const text = (amount: MetricTarget | undefined): string => `${amount?.[field] ?? 0}${field === 'averageUtilization' ? '%' : ''}`;
+  const field =
+    (['averageValue', 'averageUtilization'] as const).find((key) => wanted?.target[key] !== undefined) ?? 'value';
+  const text = (amount: MetricTarget | undefined): string =>
+    `${amount?.[field] ?? 0}${field === 'averageUtilization' ? '%' : ''}`;
   const name = wanted === undefined ? spec.type : 'metric' in wanted ? wanted.metric.name : wanted.name;
   return { name: metricName(name), now: text(status[source]?.current), target: text(wanted?.target) };
 }

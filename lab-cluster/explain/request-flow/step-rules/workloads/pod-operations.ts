@@ -12,7 +12,8 @@ export type PodVerb = 'create' | 'delete';
 /** One write for each request. The deletion of a pod without a node has two commits. */
 export function podWrites({ writes }: Pass<unknown>, verb: PodVerb): readonly Write[] {
   return writes.filter(
-    ({ object, request }, index) => request.verb === verb && object.startsWith('pods/') && request !== writes[index + 1]?.request,
+    ({ object, request }, index) =>
+      request.verb === verb && object.startsWith('pods/') && request !== writes[index + 1]?.request,
   );
 }
 
@@ -44,13 +45,18 @@ export function ownerOperation(pass: Pass<unknown>, { type, kind, object, select
   const terms = selectorText(selector).split(',');
   const stored = pass.tree.source.objectAt(path, pass.span.startUs);
   const hasHash = stored?.metadata.labels?.['pod-template-hash'] === selector.matchLabels?.['pod-template-hash'];
-  const labels = terms.filter((term) => !hasHash || terms.length === 1 || !term.startsWith('pod-template-hash=')).join(',');
+  const labels = terms
+    .filter((term) => !hasHash || terms.length === 1 || !term.startsWith('pod-template-hash='))
+    .join(',');
   const describe = (objects: readonly string[]): Description => {
     const title = titleOfAll(objects, pass.tree.source.catalog);
     return {
       did: `${type === 'adopt' ? 'adopted' : 'released'} ${title}`,
       because: `${objects.length === 1 ? 'its' : 'their'} labels ${type === 'adopt' ? '' : 'no longer '}match ${labels}`,
-      cells: [cell('Selector', labels), cell(type === 'adopt' ? 'New owner' : 'Former owner', code(nameOf(pass.span.object)))],
+      cells: [
+        cell('Selector', labels),
+        cell(type === 'adopt' ? 'New owner' : 'Former owner', code(nameOf(pass.span.object))),
+      ],
       note:
         type === 'adopt'
           ? 'A controller takes over each matching object that has no owner, and counts it.'

@@ -13,7 +13,11 @@ export const replicas = defineWorkloadRule({
     const { tree, span, facts } = pass;
     return [
       ...(facts.active > 0
-        ? templateIgnored(pass, `a ${facts.kind} uses its template only for new pods`, 'It only counts pods. A rollout needs a Deployment.')
+        ? templateIgnored(
+            pass,
+            `a ${facts.kind} uses its template only for new pods`,
+            'It only counts pods. A rollout needs a Deployment.',
+          )
         : []),
       ...facts.acts.map((act): Operation => {
         if (!('pods' in act)) return ownerOperation(pass, act);
@@ -58,7 +62,10 @@ function comparison(tree: SpanTree, verb: PodVerb, acts: readonly Pick<Act, 'spa
   const existed = tree.source.objectAt(acts[0]?.span.object ?? '', tree.spans[0]?.startUs ?? 0) !== undefined;
   return {
     ...operation,
-    did: sets.size > 1 ? `${operation.did} for ${sets.size} ${acts[0] && tree.facts(acts[0].span, replicasSynced)?.kind}s` : operation.did,
+    did:
+      sets.size > 1
+        ? `${operation.did} for ${sets.size} ${acts[0] && tree.facts(acts[0].span, replicasSynced)?.kind}s`
+        : operation.did,
     because: sets.size === 1 && (had > 0 || existed) ? `it had ${had} and wants ${wanted}` : undefined,
     cells: [...cells, ...operation.cells],
   };

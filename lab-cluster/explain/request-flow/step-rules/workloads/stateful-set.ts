@@ -32,14 +32,21 @@ function creations(pass: StatefulPass): readonly Operation[] {
   const [first] = created;
   if (first === undefined) return [];
   const operation = podOperation('create', podWrites(pass, 'create'));
-  const claims = pass.writes.filter(({ verb, object }) => verb === 'create' && object.startsWith('persistentvolumeclaims/'));
+  const claims = pass.writes.filter(
+    ({ verb, object }) => verb === 'create' && object.startsWith('persistentvolumeclaims/'),
+  );
   const isOne = created.length === 1;
   const isPartial = pods + created.length < wanted;
-  const isAgain = isOne && pass.tree.source.objectAt(sibling(pass, 'pods', first.pod.name), pass.tree.spans[0]?.startUs ?? 0) !== undefined;
+  const isAgain =
+    isOne &&
+    pass.tree.source.objectAt(sibling(pass, 'pods', first.pod.name), pass.tree.spans[0]?.startUs ?? 0) !== undefined;
   const kept = isOne ? first.keptClaim : undefined;
-  const newClaims = claims.length === 0 ? '' : ` and ${isOne ? 'its' : 'their'} ${claims.length === 1 ? 'claim' : 'claims'}`;
+  const newClaims =
+    claims.length === 0 ? '' : ` and ${isOne ? 'its' : 'their'} ${claims.length === 1 ? 'claim' : 'claims'}`;
   const notes = [
-    !first.isUpdated && partition > 0 && `It gets the old template, because its ordinal is below the partition of ${partition}.`,
+    !first.isUpdated &&
+      partition > 0 &&
+      `It gets the old template, because its ordinal is below the partition of ${partition}.`,
     isOnDelete && outdated > 0 && 'With OnDelete, the other pods keep the old template until you delete them.',
     isOrdered && isPartial && 'This StatefulSet creates one pod at a time, and waits until it is ready.',
   ];
@@ -61,7 +68,9 @@ function creations(pass: StatefulPass): readonly Operation[] {
         countCell(isPartial ? 'So it first creates' : 'So it creates', created.length, 'pod'),
       ],
       note: notes.find((note) => note !== false) ?? 'A StatefulSet’s pods keep their names and their claims.',
-      preparations: claims.slice(0, 1).map((write) => ({ write, labels: [`create claim ${nameOf(write.object)}`, 'create'] })),
+      preparations: claims
+        .slice(0, 1)
+        .map((write) => ({ write, labels: [`create claim ${nameOf(write.object)}`, 'create'] })),
       pace: orderOf(pass, 'create'),
     },
   ];
@@ -75,7 +84,8 @@ function deletions(pass: StatefulPass): readonly Operation[] {
     const writes = podWrites(pass, 'delete').filter(({ object }) => objects.has(object));
     const operation = { ...podOperation('delete', writes), rule: why, pace: orderOf(pass, 'delete') };
     const isOne = writes.length === 1;
-    const result = (gap: number) => countCell(gap > writes.length ? 'So it first deletes' : 'So it deletes', writes.length, 'pod');
+    const result = (gap: number) =>
+      countCell(gap > writes.length ? 'So it first deletes' : 'So it deletes', writes.length, 'pod');
     if (why === 'outdated')
       return {
         ...operation,
@@ -104,15 +114,21 @@ function deletions(pass: StatefulPass): readonly Operation[] {
 
 /** The pods of the later rounds. Only the last pass that acts needs them. */
 function orderOf({ all, facts, index }: StatefulPass, type: 'create' | 'delete'): string | undefined {
-  if (!facts.isOrdered || all.findLastIndex(({ acts }) => acts.some((act) => act.type === type)) !== index) return undefined;
-  const names = [...new Set(all.flatMap(({ acts }) => acts.flatMap((act) => (act.type === type ? act.pod.name : []))))].slice(1);
+  if (!facts.isOrdered || all.findLastIndex(({ acts }) => acts.some((act) => act.type === type)) !== index)
+    return undefined;
+  const names = [
+    ...new Set(all.flatMap(({ acts }) => acts.flatMap((act) => (act.type === type ? act.pod.name : [])))),
+  ].slice(1);
   return names.length > 1 ? `in order: ${listed(names, 3)}` : names[0];
 }
 
 function waiting(pass: StatefulPass, act: StatefulAct): Operation | undefined {
   const { facts } = pass;
   const hasWork = facts.pods !== facts.wanted || (!facts.isOnDelete && facts.outdated > facts.partition);
-  const atUs = hasWork && (act.type === 'hold' || (act.type === 'await' && act.until !== 'stopped')) ? pass.stalledUs() : undefined;
+  const atUs =
+    hasWork && (act.type === 'hold' || (act.type === 'await' && act.until !== 'stopped'))
+      ? pass.stalledUs()
+      : undefined;
   if (atUs === undefined) return undefined;
   const operation = {
     rule: 'wait',

@@ -26,7 +26,8 @@ export function templateChange(old: Version | undefined, now: Version | undefine
   const [before, after] = [(old?.data ?? old)?.spec?.template, now?.spec?.template];
   const fields = before?.spec?.containers && after?.spec?.containers ? changedTemplateFields(before, after) : [];
   if (fields.length === 0) return undefined;
-  const images = after?.spec.containers.filter(({ image }, index) => image !== before?.spec.containers[index]?.image) ?? [];
+  const images =
+    after?.spec.containers.filter(({ image }, index) => image !== before?.spec.containers[index]?.image) ?? [];
   if (fields.join() === `annotation ${RESTARTED_AT}`) return 'the template has a new restartedAt annotation';
   if (fields.join() === 'image' && images.length === 1) return `the image changed to ${images[0]?.image}`;
   return `the template’s ${listed(fields, 3)} changed`;
@@ -37,14 +38,18 @@ function changedTemplateFields(before: PodTemplateSpec, after: PodTemplateSpec):
   const inContainers = after.spec.containers.flatMap((container, index) => {
     const old = before.spec.containers[index];
     const variables = changedKeys(byName(old?.env), byName(container.env));
-    return changedKeys(old, container).map((key) => (key === 'env' && variables.length === 1 ? `variable ${variables[0]}` : key));
+    return changedKeys(old, container).map((key) =>
+      key === 'env' && variables.length === 1 ? `variable ${variables[0]}` : key,
+    );
   });
   return distinct([
     // The API server copies serviceAccountName to its old name.
     ...changedKeys(before.spec, after.spec)
       .filter((key) => key !== 'serviceAccount')
       .flatMap((key) => (key === 'containers' && names(before) === names(after) ? inContainers : key)),
-    ...changedKeys(before.metadata?.labels, after.metadata?.labels).flatMap((key) => (key === 'pod-template-hash' ? [] : `label ${key}`)),
+    ...changedKeys(before.metadata?.labels, after.metadata?.labels).flatMap((key) =>
+      key === 'pod-template-hash' ? [] : `label ${key}`,
+    ),
     ...changedKeys(before.metadata?.annotations, after.metadata?.annotations).map((key) => `annotation ${key}`),
   ]);
 }
@@ -54,7 +59,9 @@ function byName(items: readonly { readonly name: string }[] = []): object {
 }
 
 function changedKeys(before: object = {}, after: object = {}): readonly string[] {
-  return Object.keys({ ...after, ...before }).filter((key) => !deepEqual(Reflect.get(before, key), Reflect.get(after, key)));
+  return Object.keys({ ...after, ...before }).filter(
+    (key) => !deepEqual(Reflect.get(before, key), Reflect.get(after, key)),
+  );
 }
 
 /** The fields of the spec that the user has just changed, and `labels` or `annotations`. */
@@ -62,16 +69,21 @@ export function editedFields({ tree, edit }: Pass<unknown>): readonly string[] {
   const { before, after } = edit?.verb === 'update' ? tree.versions<Version>(edit) : {};
   if (before === undefined || after === undefined) return [];
   const metadata = (['labels', 'annotations'] as const).filter((field) =>
-    changedKeys(before.metadata[field], after.metadata[field]).some((key) => !key.endsWith('/last-applied-configuration')),
+    changedKeys(before.metadata[field], after.metadata[field]).some(
+      (key) => !key.endsWith('/last-applied-configuration'),
+    ),
   );
   return [...changedKeys(before.spec, after.spec), ...metadata];
 }
 
 /** Learners expect every edit of a workload to reach its pods. */
-export function editWithoutRollout(pass: Pass<{ readonly acts: readonly { readonly type: string }[] }>): readonly Operation[] {
+export function editWithoutRollout(
+  pass: Pass<{ readonly acts: readonly { readonly type: string }[] }>,
+): readonly Operation[] {
   const fields = editedFields(pass);
   if (fields.length === 0 || fields.some((field) => ['template', 'replicas', 'paused'].includes(field))) return [];
-  if (pass.all.some(({ acts }) => acts.some(({ type }) => type === 'create' || type === 'delete' || type === 'scale'))) return [];
+  if (pass.all.some(({ acts }) => acts.some(({ type }) => type === 'create' || type === 'delete' || type === 'scale')))
+    return [];
   return [
     {
       rule: 'no rollout',
@@ -95,6 +107,10 @@ export function templateIgnored(pass: Pass<unknown>, because: string, note: stri
 
 export function onDelete(pass: Pass<{ readonly isOnDelete: boolean }>): readonly Operation[] {
   return pass.facts.isOnDelete
-    ? templateIgnored(pass, 'the update strategy is OnDelete', 'Only the replacement of a deleted pod gets the new template.')
+    ? templateIgnored(
+        pass,
+        'the update strategy is OnDelete',
+        'Only the replacement of a deleted pod gets the new template.',
+      )
     : [];
 }

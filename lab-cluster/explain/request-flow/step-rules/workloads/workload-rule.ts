@@ -15,7 +15,10 @@ import type { StepChange } from '../../changes/change.ts';
 const LONG_WAIT_US = 15_000_000;
 
 export interface Description {
-  /** It follows the controller's name. Apart from names, all that it states must also be in the rule or in another field. */
+  /**
+   * It follows the controller's name. Apart from names, all that it states must also be in the rule or in another
+   * field.
+   */
   readonly did: string;
   readonly because?: string | undefined;
   /** Names and measurements are code, and may differ between operations that fold. */
@@ -107,8 +110,11 @@ export function defineWorkloadRule<Facts>(definition: Definition<Facts>): StepRu
 
 /** The pods show neither that an autoscaler has set their number, nor why a controller leaves them alone. */
 function changeOf({ object }: SpanRow, { writes, because }: Operation): StepChange | undefined {
-  if (object.startsWith('horizontalpodautoscalers/') && writes?.length) return { about: 'pods', type: 'scaled', weight: 'cause' };
-  return writes === undefined && because !== undefined ? { about: 'pods', type: 'unchanged', weight: 'detail' } : undefined;
+  if (object.startsWith('horizontalpodautoscalers/') && writes?.length)
+    return { about: 'pods', type: 'scaled', weight: 'cause' };
+  return writes === undefined && because !== undefined
+    ? { about: 'pods', type: 'unchanged', weight: 'detail' }
+    : undefined;
 }
 
 function* actsOfWorkload<Facts>(
@@ -130,7 +136,8 @@ function* actsOfWorkload<Facts>(
         const round = `${topic} ${definition.familyOf?.(facts) ?? span.object}`;
         const isRepeated = operation.sum === undefined && told.has(operation.rule);
         const isStuck = operation.isFailed === true || (operation.atUs ?? 0) > span.endUs;
-        const followsFailures = isStuck && !passes.slice(index + 1).some((later) => tree.outcome(later.span) === 'acted');
+        const followsFailures =
+          isStuck && !passes.slice(index + 1).some((later) => tree.outcome(later.span) === 'acted');
         return {
           span,
           workloadOperation: operation,

@@ -1,4 +1,5 @@
-// Finds the claims that a change deletes, in whatever way, and the definitions that take their custom resources with them.
+// Finds the claims that a change deletes, in whatever way, and the definitions that take their custom resources with
+// them.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
@@ -30,12 +31,16 @@ export function deletedData(observed: Observed): readonly Finding[] {
 }
 
 /** The workloads whose pods mount the claim. */
-export function usersOfClaim({ metadata: { name, namespace } }: KubeObject, { model: { around } }: Snapshot): readonly KubeObject[] {
+export function usersOfClaim(
+  { metadata: { name, namespace } }: KubeObject,
+  { model: { around } }: Snapshot,
+): readonly KubeObject[] {
   const pods = around
     .ofKind<Pod>('Pod')
     .filter(
       ({ metadata, spec }) =>
-        metadata.namespace === namespace && spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name),
+        metadata.namespace === namespace &&
+        spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name),
     );
   return [...new Set(pods.map((pod) => around.topOwner(pod)))];
 }
@@ -47,7 +52,9 @@ function ofClaim(claim: PersistentVolumeClaim, observed: Observed): readonly Fin
   if (!claim.spec.volumeName && before.model.mistakesOf(claim).some(({ outcome }) => outcome === 'fails')) return [];
   const users = usersOfClaim(claim, before);
   const way = wayOf(claim, users[0], observed);
-  const versions = cluster.parts.store.versionsOf(`persistentvolumeclaims/${claim.metadata.namespace}/${claim.metadata.name}`);
+  const versions = cluster.parts.store.versionsOf(
+    `persistentvolumeclaims/${claim.metadata.namespace}/${claim.metadata.name}`,
+  );
   const timeUs = versions.find(({ revision, value }) => revision > before.revision && !isPresent(value))?.timeUs;
   const finding = { ...way, object: claim, others: users.map(objectNameOf), timeUs };
   const policy = reclaimPolicyOf(claim, observed);
@@ -60,7 +67,9 @@ function ofClaim(claim: PersistentVolumeClaim, observed: Observed): readonly Fin
         : { ...finding, kind: 'deleted', reason: 'volume-retained', text, advice: NO_ADVICE },
     ];
   }
-  const when = after.model.around.named(objectNameOf(claim)).some((each) => !isPresent(each)) ? ' as soon as its pods end' : '';
+  const when = after.model.around.named(objectNameOf(claim)).some((each) => !isPresent(each))
+    ? ' as soon as its pods end'
+    : '';
   const unless = policy === undefined ? ', unless your StorageClass retains volumes' : '';
   return [{ ...finding, kind: 'data-deleted', text: `${way.text} Its data is lost${when}${unless}.`, fails: true }];
 }
@@ -76,7 +85,12 @@ function wayOf(
   const moved = [space, own].find((each) => each?.before !== undefined && isPrunedInRace(each.before, observed.steps));
   if (moved?.step !== undefined) {
     const text = `${titleOf(moved.name)} moves to another owner, and ${toolOf(moved.step)} can prune it first${moved === own ? '' : `, with ${title}`}.`;
-    return { reason: 'owner-changed', text, advice: keeping('old owner', moved.step), at: { object: moved.name, path: [] } };
+    return {
+      reason: 'owner-changed',
+      text,
+      advice: keeping('old owner', moved.step),
+      at: { object: moved.name, path: [] },
+    };
   }
   if (space?.step !== undefined && space.before !== undefined && !survivesIn(after, space.before)) {
     const text = `${toolOf(space.step)} deletes ${titleOf(space.name)}, and with it ${title}.`;
@@ -101,7 +115,11 @@ function wayOf(
     };
   }
   if (own?.step !== undefined)
-    return { reason: 'claim-deleted', text: `${toolOf(own.step)} deletes ${title}.`, advice: keeping('claim', own.step) };
+    return {
+      reason: 'claim-deleted',
+      text: `${toolOf(own.step)} deletes ${title}.`,
+      advice: keeping('claim', own.step),
+    };
   if (user?.kind !== 'StatefulSet') return { reason: 'claim-deleted', text: `${title} is deleted with its owner.` };
   const event = survivesIn(after, user) ? 'whenScaled' : 'whenDeleted';
   return {
@@ -122,7 +140,8 @@ export function reclaimPolicyOf(claim: PersistentVolumeClaim, { changes }: Obser
   const volume = changes.get(nameKey({ kind: 'PersistentVolume', name: volumeName }));
   if (volume !== undefined) return valueAt(volume.after ?? volume.before, ['spec', 'persistentVolumeReclaimPolicy']);
   // A volume that an administrator has made is retained by default.
-  const isStatic = storageClassName === '' || valueAt(changes.get(idOf(claim))?.previous, ['spec', 'volumeName']) !== undefined;
+  const isStatic =
+    storageClassName === '' || valueAt(changes.get(idOf(claim))?.previous, ['spec', 'volumeName']) !== undefined;
   if (isStatic) return 'Retain';
   const own = changes.get(nameKey({ kind: 'StorageClass', name: storageClassName }));
   return own?.previous && valueAt(own.before, ['reclaimPolicy']);
@@ -152,5 +171,15 @@ function ofDefinition(object: KubeObject, { changes }: Observed): readonly Findi
   const kind = String(valueAt(object, ['spec', 'names', 'kind']));
   const others = [...changes.values()].flatMap(({ name, before }) => (before?.kind === kind ? [name] : []));
   const text = `${toolOf(step)} deletes ${titleOf(object)}, and with it every ${kind} in the cluster.`;
-  return [{ kind: 'data-deleted', reason: 'definition-deleted', object, others, text, advice: keeping('definition', step), fails: true }];
+  return [
+    {
+      kind: 'data-deleted',
+      reason: 'definition-deleted',
+      object,
+      others,
+      text,
+      advice: keeping('definition', step),
+      fails: true,
+    },
+  ];
 }

@@ -12,7 +12,15 @@ import { textsAt } from '../../../../manifests/project/needs/survey.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, isWell, namesakeIn, podsOf, survivesIn, type Version } from '../../watch/snapshot.ts';
 import { reclaimPolicyOf, usersOfClaim } from './data-deleted.ts';
-import { dataFoldersOf, type DataPlace, dataPlaceOf, isSamePlace, type PlacedProgram, programsIn, settingsIn } from './programs.ts';
+import {
+  dataFoldersOf,
+  type DataPlace,
+  dataPlaceOf,
+  isSamePlace,
+  type PlacedProgram,
+  programsIn,
+  settingsIn,
+} from './programs.ts';
 
 interface Move {
   /** It has the old data. */
@@ -24,15 +32,22 @@ interface Move {
 }
 
 export function unmountedData(observed: Observed): readonly Finding[] {
-  const ofPrograms = programsIn(observed).flatMap(([old, next]) => [...emptyStarts(old, next, observed), ...temporaryData(old, observed)]);
+  const ofPrograms = programsIn(observed).flatMap(([old, next]) => [
+    ...emptyStarts(old, next, observed),
+    ...temporaryData(old, observed),
+  ]);
   return [...ofPrograms, ...unusedClaims(observed)];
 }
 
 function emptyStarts(old: PlacedProgram, next: PlacedProgram, observed: Observed): readonly Finding[] {
-  const moves = [leftClaims, leftVolumes, movedMounts].map((rule) => rule(old, next, observed)).find(({ length }) => length > 0) ?? [];
+  const moves =
+    [leftClaims, leftVolumes, movedMounts].map((rule) => rule(old, next, observed)).find(({ length }) => length > 0) ??
+    [];
   const [{ object }, user] = [next.workload, objectNameOf(next.workload.object)];
   // One for each claim, and a sure one if there is any.
-  const distinct = new Map(moves.toSorted((a, b) => Number(a.isSure) - Number(b.isSure)).map((move) => [move.claim, move]));
+  const distinct = new Map(
+    moves.toSorted((a, b) => Number(a.isSure) - Number(b.isSure)).map((move) => [move.claim, move]),
+  );
   return [...distinct.values()].map(({ claim, field, detail, isSure }) => ({
     kind: isSure ? 'data-deleted' : 'may-fail',
     reason: 'starts-empty',
@@ -61,9 +76,11 @@ function leftClaims(old: PlacedProgram, next: PlacedProgram, observed: Observed)
     // An unknown program may no longer need a folder that has no volume now.
     if (!isKnown && (now.mount === undefined || now.mount.isProjected)) return [];
     const isSameClaim = now.claim?.metadata.uid === claim.metadata.uid;
-    if (isSameClaim && isSamePlace(was, dataPlaceOf(next, path)) && (isOnlyMount(was, old) || isOnlyMount(now, next))) return [];
+    if (isSameClaim && isSamePlace(was, dataPlaceOf(next, path)) && (isOnlyMount(was, old) || isOnlyMount(now, next)))
+      return [];
     const isSure = !mayCopy(old, next, claim, observed) && (isSameClaim ? isKnown : startsEmpty(now, observed));
-    const elsewhere = now.claim?.metadata.namespace === claim.metadata.namespace ? '' : ` in ${now.claim?.metadata.namespace}`;
+    const elsewhere =
+      now.claim?.metadata.namespace === claim.metadata.namespace ? '' : ` in ${now.claim?.metadata.namespace}`;
     const otherClaim = now.claim ? titleOf(now.claim) + elsewhere : 'no claim';
     const place = isSameClaim ? `the folder ${now.folder} of the claim instead of ${was.folder}` : otherClaim;
     const detail = `, which stays in the volume of ${titleOf(claim)}. It now uses ${place}`;
@@ -80,7 +97,8 @@ function leftVolumes(old: PlacedProgram, next: PlacedProgram, observed: Observed
   return writtenMounts(old, observed.previous).flatMap(({ at, volume, mount }) => {
     const source = mount.readOnly ? undefined : outsideStorageOf(volume);
     const now = dataPlaceOf(next, at);
-    if (source === undefined || now.mount === undefined || now.claim === undefined || !startsEmpty(now, observed)) return [];
+    if (source === undefined || now.mount === undefined || now.claim === undefined || !startsEmpty(now, observed))
+      return [];
     const isSure = dataFoldersOf(next)?.some((folder) => isBelow(folder, at)) === true;
     return { field: now.mount.path, isSure, detail: `: ${at} moves from ${source} to the new ${titleOf(now.claim)}` };
   });
@@ -104,7 +122,8 @@ function movedMounts(old: PlacedProgram, next: PlacedProgram): readonly Move[] {
     const was = dataPlaceOf(old, at);
     const moved = mounts.find((each) => isNew(each) && isSamePlace(was, dataPlaceOf(next, each.at)));
     if (was.claim === undefined || mount.readOnly || !survivesIn(next.snapshot, was.claim)) return [];
-    if (isIdle(mount.name, next)) return { field: next.placed.path, isSure: false, detail: `: it no longer mounts ${titleOf(was.claim)}` };
+    if (isIdle(mount.name, next))
+      return { field: next.placed.path, isSure: false, detail: `: it no longer mounts ${titleOf(was.claim)}` };
     if (moved === undefined) return [];
     return {
       field: moved.path,
@@ -129,12 +148,18 @@ function isOnlyMount({ mount }: DataPlace, program: PlacedProgram): boolean {
 /** The data of a deleted claim lasts only in a retained volume. */
 function isReportedAsDeleted(claim: PersistentVolumeClaim, observed: Observed): boolean {
   return (
-    !survivesIn(observed.after, claim) && (namesakeIn(observed.after, claim) !== undefined || reclaimPolicyOf(claim, observed) !== 'Retain')
+    !survivesIn(observed.after, claim) &&
+    (namesakeIn(observed.after, claim) !== undefined || reclaimPolicyOf(claim, observed) !== 'Retain')
   );
 }
 
 /** A new init container, or a new Job with the claim, may move the data. */
-function mayCopy(old: PlacedProgram, next: PlacedProgram, claim: PersistentVolumeClaim, { after, before }: Observed): boolean {
+function mayCopy(
+  old: PlacedProgram,
+  next: PlacedProgram,
+  claim: PersistentVolumeClaim,
+  { after, before }: Observed,
+): boolean {
   const count = ({ workload }: PlacedProgram): number => workload.spec.initContainers?.length ?? 0;
   const isMover = (user: Workload['object']): boolean =>
     user.kind === 'Job' ? !survivesIn(before, user) : user === next.workload.object && count(next) > count(old);
@@ -142,7 +167,8 @@ function mayCopy(old: PlacedProgram, next: PlacedProgram, claim: PersistentVolum
 }
 
 function startsEmpty({ claim, mount }: DataPlace, { before, changes }: Observed): boolean {
-  if (claim === undefined) return mount === undefined || (mount.volume?.emptyDir ?? mount.volume?.ephemeral) !== undefined;
+  if (claim === undefined)
+    return mount === undefined || (mount.volume?.emptyDir ?? mount.volume?.ephemeral) !== undefined;
   const { dataSource, dataSourceRef, storageClassName, volumeName = '' } = claim.spec;
   const isPrepared =
     !storageClassName ||
@@ -161,7 +187,9 @@ function temporaryData(old: PlacedProgram, { before, after }: Observed): readonl
   const isReplaced = podsOf(object, before).some((pod) => !survivesIn(after, pod));
   if (!isReplaced || (mount !== undefined && mount.volume?.emptyDir === undefined)) return [];
   const text = `${titleOf(object)} loses the data in ${folder} with its old pods, because that folder is on no claim.`;
-  return [{ kind: 'may-fail', reason: 'data-not-kept', object, text, advice: safe('Export the data first, if you need it') }];
+  return [
+    { kind: 'may-fail', reason: 'data-not-kept', object, text, advice: safe('Export the data first, if you need it') },
+  ];
 }
 
 /** Such as those of a StatefulSet that is deleted or scaled down. */

@@ -14,7 +14,9 @@ export function keptFromFirstStart(observed: Observed): readonly Finding[] {
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
     const [was, now] = [old, next].map((each) => dataPlaceOf(each, dataFoldersOf(each)?.[0] ?? ''));
     if (was === undefined || now === undefined || !isSamePlace(was, now)) return [];
-    const changed = (imageOf(next.placed.container, next.snapshot.model.around).definition?.data?.setOnce ?? []).flatMap((name) => {
+    const changed = (
+      imageOf(next.placed.container, next.snapshot.model.around).definition?.data?.setOnce ?? []
+    ).flatMap((name) => {
       const [first, setting] = [settingOf(old, name), settingOf(next, name)];
       return first === undefined || setting === undefined || first.text === setting.text ? [] : [{ name, setting }];
     });

@@ -1,4 +1,5 @@
-// Finds the programs that keep their claim, and may not be able to use its files: as another user, or in another version.
+// Finds the programs that keep their claim, and may not be able to use its files: as another user, or in another
+// version.
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { isPersistent, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
@@ -13,7 +14,10 @@ export function unusableData(observed: Observed): readonly Finding[] {
   return programsIn(observed).flatMap(([old, next]): readonly Finding[] => {
     const { object } = next.workload;
     const kept = mountsOf(next.placed, next.workload).find(
-      (each) => isPersistent(each) && each.mount.readOnly !== true && isSamePlace(dataPlaceOf(old, each.at), dataPlaceOf(next, each.at)),
+      (each) =>
+        isPersistent(each) &&
+        each.mount.readOnly !== true &&
+        isSamePlace(dataPlaceOf(old, each.at), dataPlaceOf(next, each.at)),
     );
     const claim = kept && dataPlaceOf(next, kept.at).claim;
     if (claim === undefined) return [];
@@ -27,10 +31,14 @@ function otherUser(old: PlacedProgram, next: PlacedProgram, claim: string): Risk
     ({ placed, workload }) => placed.container.securityContext?.runAsUser ?? workload.spec.securityContext?.runAsUser,
   );
   const { securityContext, initContainers = [] } = next.workload.spec;
-  if (!to || from === to || initContainers.some(({ command, args }) => /\bchown\b/.test([command, args].join()))) return undefined;
+  if (!to || from === to || initContainers.some(({ command, args }) => /\bchown\b/.test([command, args].join())))
+    return undefined;
   const hasGroup = securityContext?.fsGroup !== undefined;
-  const when = hasGroup ? ' if the volume ignores fsGroup, as NFS and hostPath do' : ', because no fsGroup hands them over';
-  const holder = next.placed.container.securityContext?.runAsUser === undefined ? [...next.workload.path, 'spec'] : next.placed.path;
+  const when = hasGroup
+    ? ' if the volume ignores fsGroup, as NFS and hostPath do'
+    : ', because no fsGroup hands them over';
+  const holder =
+    next.placed.container.securityContext?.runAsUser === undefined ? [...next.workload.path, 'spec'] : next.placed.path;
   return {
     reason: 'user-changed',
     fields: [[...holder, 'securityContext', 'runAsUser']],
@@ -49,5 +57,10 @@ function otherVersion(old: PlacedProgram, next: PlacedProgram, claim: string): R
   const [from, to] = [old, next].map(({ placed }) => major.exec(placed.container.image ?? '')?.[1]);
   if (from === undefined || to === undefined || from === to) return undefined;
   const text = `goes from major version ${from} to ${to}. kubelab does not know whether that can read the old data in ${claim}.`;
-  return { reason: 'data-version', fields: [[...next.placed.path, 'image']], text, advice: safe("Check the program's upgrade notes") };
+  return {
+    reason: 'data-version',
+    fields: [[...next.placed.path, 'image']],
+    text,
+    advice: safe("Check the program's upgrade notes"),
+  };
 }

@@ -3,7 +3,12 @@ import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volu
 import { valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
 import { type ContainerSettings, settingsOf } from '../../../../manifests/application/container-settings.ts';
-import { absolutePath, type Mount, mountAt, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
+import {
+  absolutePath,
+  type Mount,
+  mountAt,
+  mountsOf,
+} from '../../../../manifests/application/hazards/reading/mounts.ts';
 import { knownDataFolders } from '../../../../manifests/application/known-data-folders.ts';
 import { containerSuccessors } from '../../../../manifests/application/successors.ts';
 import type { PlacedContainer, Workload } from '../../../../manifests/application/workload.ts';
@@ -35,12 +40,18 @@ export function programsIn(observed: Observed): readonly (readonly [PlacedProgra
   return [...successors].flatMap(([old, next]) => {
     if (hasNeverRun(old, observed) || old.object.kind.endsWith('Job')) return [];
     return [...containerSuccessors(old, next)]
-      .filter(([first, second]) => old.object.metadata.name === next.object.metadata.name || programOf(first) === programOf(second))
+      .filter(
+        ([first, second]) =>
+          old.object.metadata.name === next.object.metadata.name || programOf(first) === programOf(second),
+      )
       .map(([first, second]) => [placedIn(before, old, first), placedIn(after, next, second)] as const);
   });
 }
 
-/** A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no data. */
+/**
+ * A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no
+ * data.
+ */
 function hasNeverRun({ object }: Workload, observed: Observed): boolean {
   const earlier = observed.before.rulings.get(idOf(object));
   if (earlier?.ruling.state !== 'broken' || earlier.why.cause?.name === 'image-not-pulled') return false;
@@ -68,8 +79,14 @@ export function dataPlaceOf({ workload, placed, snapshot }: PlacedProgram, path:
   const mount = mountAt(path, mountsOf(placed, workload));
   const { namespace, name: owner } = workload.object.metadata;
   const first = Number(valueAt(workload.object, ['spec', 'ordinals', 'start']) ?? 0);
-  const name = mount?.volume ? mount.volume.persistentVolumeClaim?.claimName : mount && `${mount.mount.name}-${owner}-${first}`;
-  const [claim] = snapshot.model.around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace, name: name ?? '' });
+  const name = mount?.volume
+    ? mount.volume.persistentVolumeClaim?.claimName
+    : mount && `${mount.mount.name}-${owner}-${first}`;
+  const [claim] = snapshot.model.around.named<PersistentVolumeClaim>({
+    kind: 'PersistentVolumeClaim',
+    namespace,
+    name: name ?? '',
+  });
   return {
     mount,
     claim,
@@ -78,5 +95,7 @@ export function dataPlaceOf({ workload, placed, snapshot }: PlacedProgram, path:
 }
 
 export function isSamePlace(left: DataPlace, right: DataPlace): boolean {
-  return left.claim !== undefined && left.claim.metadata.uid === right.claim?.metadata.uid && left.folder === right.folder;
+  return (
+    left.claim !== undefined && left.claim.metadata.uid === right.claim?.metadata.uid && left.folder === right.folder
+  );
 }

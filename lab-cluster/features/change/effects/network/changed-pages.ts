@@ -1,5 +1,6 @@
-// Finds the pages that visitors no longer get, although the change doesn't edit them. A lost site often still answers with 200 OK.
-// Only a page that the files contain is compared, because any other may show the time, a pod's name or the server's version.
+// Finds the pages that visitors no longer get, although the change doesn't edit them. A lost site often still answers
+// with 200 OK. Only a page that the files contain is compared, because any other may show the time, a pod's name or the
+// server's version.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { utf8Text } from '../../../../base/text/utf8.ts';
@@ -18,7 +19,9 @@ import type { Finding, Observed } from '../../watch/observed.ts';
 import type { Asked, Rounds } from '../../watch/requests.ts';
 import { idOf, namesakeIn } from '../../watch/snapshot.ts';
 
-/** A text that a container is given. `slot` is the file's path, the variable's name, or the place in the command line. */
+/**
+ * A text that a container is given. `slot` is the file's path, the variable's name, or the place in the command line.
+ */
 interface Given {
   readonly slot: string;
   readonly content: string;
@@ -42,7 +45,9 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
       reason: 'page-changed',
       object: probe.object,
       text: `${lost}. A request to ${probe.entrance.label} gets another page, although the change doesn't edit this one.`,
-      advice: safe('Check that the page is still mounted where the server looks for it, and that the request reaches that server'),
+      advice: safe(
+        'Check that the page is still mounted where the server looks for it, and that the request reaches that server',
+      ),
       at: editOnItsWay(probe.object, observed),
       fails: true,
       timeUs: requestOf(now).startUs,
@@ -51,18 +56,26 @@ export function changedPages(observed: Observed, { before, after, restarted }: R
   return [...findings.values()];
 }
 
-/** The object that has the old page. Undefined if the page is the same, the files never had it, or the change edits it. */
-function sourceOfLostPage(old: Asked, now: Asked, { before, after, previous, next, successors }: Observed): KubeObject | undefined {
+/**
+ * The object that has the old page. Undefined if the page is the same, the files never had it, or the change edits it.
+ */
+function sourceOfLostPage(
+  old: Asked,
+  now: Asked,
+  { before, after, previous, next, successors }: Observed,
+): KubeObject | undefined {
   const oldPage = pageOf(old);
   const newPage = pageOf(now);
   // A bare number, such as a counter, is in any file by chance.
-  if (gradeOf(old) !== 'good' || gradeOf(now) !== 'good' || oldPage === newPage || !/\p{L}/u.test(oldPage)) return undefined;
+  if (gradeOf(old) !== 'good' || gradeOf(now) !== 'good' || oldPage === newPage || !/\p{L}/u.test(oldPage))
+    return undefined;
   if (countIn(next.model, newPage) > countIn(previous.model, newPage)) return undefined;
   const way = objectsBehind(old.probe.object, before.model).map(idOf);
   for (const [server, successor] of successors) {
     const given = givenTo(server, before.model).find(({ content }) => content.includes(oldPage));
     // Another program brings its own pages.
-    if (given === undefined || !way.includes(idOf(server.object)) || programOf(server) !== programOf(successor)) continue;
+    if (given === undefined || !way.includes(idOf(server.object)) || programOf(server) !== programOf(successor))
+      continue;
     const isFilled = givenTo(successor, after.model).some(({ slot }) => slot === given.slot);
     const isRewritten = isFilled && countIn(next.model, oldPage) < countIn(previous.model, oldPage);
     return isRewritten ? undefined : given.source;
@@ -86,10 +99,15 @@ function pageOf({ last }: Answer): string {
 /** How many values of the files contain the page. */
 function countIn(model: Application, page: string): number {
   const { around } = model;
-  const data = [...around.ofKind('ConfigMap'), ...around.ofKind('Secret')].flatMap((each) => [...dataOf(each).values()]);
+  const data = [...around.ofKind('ConfigMap'), ...around.ofKind('Secret')].flatMap((each) => [
+    ...dataOf(each).values(),
+  ]);
   const workloads = around.objects.flatMap((each) => workloadOf(each) ?? []);
-  const inline = workloads.flatMap((workload) => givenTo(workload, model).filter(({ source }) => source === workload.object));
-  return [...data, ...inline.map(({ content }) => content)].filter((value) => page !== '' && value.includes(page)).length;
+  const inline = workloads.flatMap((workload) =>
+    givenTo(workload, model).filter(({ source }) => source === workload.object),
+  );
+  return [...data, ...inline.map(({ content }) => content)].filter((value) => page !== '' && value.includes(page))
+    .length;
 }
 
 function givenTo(workload: Workload, { around }: Application): readonly Given[] {

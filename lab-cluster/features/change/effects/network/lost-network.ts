@@ -1,4 +1,5 @@
-// Finds the workloads that a NetworkPolicy newly cuts off from DNS, the API server and all other pods. Their program may not need that traffic.
+// Finds the workloads that a NetworkPolicy newly cuts off from DNS, the API server and all other pods. Their program
+// may not need that traffic.
 import { policiesFor, rulesOf } from '../../../../manifests/application/hazards/network/policy-reach.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
@@ -8,7 +9,9 @@ import { safe } from '../../../../base/text/repair-harm.ts';
 import { objectNameOf } from '../../../../manifests/application/object-names.ts';
 
 export function lostNetwork({ before, after, successors }: Observed): readonly Finding[] {
-  const cut = [...successors].flatMap(([old, next]) => (!isCutOff(old, 'Egress', before) && isCutOff(next, 'Egress', after) ? next : []));
+  const cut = [...successors].flatMap(([old, next]) =>
+    !isCutOff(old, 'Egress', before) && isCutOff(next, 'Egress', after) ? next : [],
+  );
   const [object] = cut.flatMap((each) => policiesFor(each, 'Egress', after.model.around));
   if (object === undefined) return [];
   const others = cut.map((each) => objectNameOf(each.object));

@@ -22,22 +22,30 @@ const HIDES_PODS = /^(?:remote|dependency|plugin|template)/;
 export function downtime(observed: Observed): readonly Finding[] {
   const gaps = gapsIn(observed);
   const all = [...observed.changes.values()].flatMap((change) => {
-    const timeUs = change.name.kind === 'Service' ? gaps.get(`${change.name.namespace}/${change.name.name}`) : undefined;
+    const timeUs =
+      change.name.kind === 'Service' ? gaps.get(`${change.name.namespace}/${change.name.name}`) : undefined;
     return timeUs === undefined ? dipOf(change, observed) : gapOf(change, timeUs, observed);
   });
   // One workload often has several Services.
-  return [...grouped(all, ({ reason, others = [] }) => [reason + others.map(nameKey).join()]).values()].flatMap(([first, ...rest]) => {
-    const more = rest.flatMap(({ object }) => (object ? objectNameOf(object) : []));
-    if (first === undefined || more.length === 0) return first ?? [];
-    return { ...first, text: `${first.text} The same goes for ${titlesOf(more)}.`, others: [...(first.others ?? []), ...more] };
-  });
+  return [...grouped(all, ({ reason, others = [] }) => [reason + others.map(nameKey).join()]).values()].flatMap(
+    ([first, ...rest]) => {
+      const more = rest.flatMap(({ object }) => (object ? objectNameOf(object) : []));
+      if (first === undefined || more.length === 0) return first ?? [];
+      return {
+        ...first,
+        text: `${first.text} The same goes for ${titlesOf(more)}.`,
+        others: [...(first.others ?? []), ...more],
+      };
+    },
+  );
 }
 
 /** `namespace/name` of a Service → when it lost its last ready endpoint. */
 function gapsIn({ cluster, before, after }: Observed): ReadonlyMap<string, number> {
   const { store } = cluster.parts;
   const slices = new Map(before.model.around.ofKind('EndpointSlice').map((each) => [storeKeyOf(cluster, each), each]));
-  const serviceOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
+  const serviceOf = ({ metadata }: KubeObject): string =>
+    `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
   const isReady = (slice: KubeObject): boolean =>
     itemsAt(slice, ['endpoints']).some((each) => valueAt(each, ['conditions', 'ready']) !== false);
   const serving = new Set([...slices.values()].filter(isReady).map(serviceOf));
@@ -50,15 +58,21 @@ function gapsIn({ cluster, before, after }: Observed): ReadonlyMap<string, numbe
     if (next === undefined) slices.delete(key);
     else slices.set(key, next);
     const service = slice === undefined ? '' : serviceOf(slice);
-    if ([...slices.values()].some((each) => serviceOf(each) === service && isReady(each)) || !serving.delete(service)) continue;
+    if ([...slices.values()].some((each) => serviceOf(each) === service && isReady(each)) || !serving.delete(service))
+      continue;
     gaps.set(service, store.versionsOf(key).find((each) => each.revision === revision)?.timeUs ?? before.timeUs);
   }
   return gaps;
 }
 
-function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeUs: number, observed: Observed): readonly Finding[] {
+function gapOf(
+  { before: old, after: object, next, fields }: ObjectChange,
+  timeUs: number,
+  observed: Observed,
+): readonly Finding[] {
   const { before, after } = observed;
-  if (old === undefined || object === undefined || next === undefined || !isWell(before.rulings.get(idOf(old)))) return [];
+  if (old === undefined || object === undefined || next === undefined || !isWell(before.rulings.get(idOf(old))))
+    return [];
   const behind = before.model.linksOf(old).flatMap(({ role, targets }) => (role === 'selects' ? targets : []));
   const [first] = behind;
   const now = after.rulings.get(idOf(object));
@@ -66,27 +80,46 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
   const others = [...new Set(behind)].map(objectNameOf);
   const finding = { kind: 'unavailable', object, others, subjects: others, timeUs } as const;
   if (now?.ruling.state === 'off')
-    return [{ ...finding, reason: 'scaled-to-zero', text: `${titleOf(object)} has no pods any more, because they are scaled to zero.` }];
+    return [
+      {
+        ...finding,
+        reason: 'scaled-to-zero',
+        text: `${titleOf(object)} has no pods any more, because they are scaled to zero.`,
+      },
+    ];
   // A gap without an end is a failure, which the judge explains.
   if (!isWell(now)) return [];
-  if (after.model.around.selected(object.metadata.namespace, { matchLabels: (object as Service).spec.selector ?? {} }).length === 0) {
-    const isWhole = observed.projects.next.applications.every(({ leftOut }) => !leftOut.some(({ type }) => HIDES_PODS.test(type)));
+  if (
+    after.model.around.selected(object.metadata.namespace, { matchLabels: (object as Service).spec.selector ?? {} })
+      .length === 0
+  ) {
+    const isWhole = observed.projects.next.applications.every(
+      ({ leftOut }) => !leftOut.some(({ type }) => HIDES_PODS.test(type)),
+    );
     const fails = isWhole && !observed.next.release.objects.some(mayMakeObjects);
     const text = `${titleOf(object)} loses all its endpoints${fails ? '' : ', unless an operator or a remote chart makes its pods'}: its selector matches no pod of the files.`;
     const [kind, subjects] = [fails ? 'fails-now' : 'may-fail', [objectNameOf(object)]] as const;
-    return [{ ...finding, kind, subjects, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails }];
+    return [
+      { ...finding, kind, subjects, reason: 'selector-matches-nothing', fields: [['spec', 'selector']], text, fails },
+    ];
   }
   const start = `${titleOf(object)} has no ready pod for a while`;
   const fails = !behind.every(pausesInEveryUpdate);
   const gone = [old, ...behind].filter((each) => !survivesIn(after, each));
   if (gone.length > 0 && gone.every((each) => isPrunedInRace(each, observed.steps)))
     return [
-      { ...finding, reason: 'owner-changed', text: `${start} if the old owner prunes ${titlesOf(gone)} before the new one takes over.` },
+      {
+        ...finding,
+        reason: 'owner-changed',
+        text: `${start} if the old owner prunes ${titlesOf(gone)} before the new one takes over.`,
+      },
     ];
   if (gone[0] !== undefined) {
     const text = `${start}: the change deletes ${titlesOf(gone)} before a replacement is ready.`;
     const advice = safe('Add the new object under another name first, and remove the old one in a later change');
-    return [{ ...finding, reason: 'deleted-first', text, advice, fails, at: { object: objectNameOf(gone[0]), path: [] } }];
+    return [
+      { ...finding, reason: 'deleted-first', text, advice, fails, at: { object: objectNameOf(gone[0]), path: [] } },
+    ];
   }
   const selector = fieldsBelow(fields, 'spec', 'selector');
   if (selector.length > 0) {
@@ -106,8 +139,18 @@ function gapOf({ before: old, after: object, next, fields }: ObjectChange, timeU
     (field) => typeof valueAt(object, field) === 'string' && field.at(-1) === 'targetPort',
   );
   if (ports.length > 0)
-    return [{ ...finding, reason: 'port-renamed', fields: ports, text: `${start}: the running pods lack its new targetPort.` }];
-  if (!behind.some((each) => fieldsBelow(observed.changes.get(idOf(each))?.fields ?? [], 'spec', 'template').length > 0)) return [];
+    return [
+      {
+        ...finding,
+        reason: 'port-renamed',
+        fields: ports,
+        text: `${start}: the running pods lack its new targetPort.`,
+      },
+    ];
+  if (
+    !behind.some((each) => fieldsBelow(observed.changes.get(idOf(each))?.fields ?? [], 'spec', 'template').length > 0)
+  )
+    return [];
   const text = `${start}: ${titleOf(first)} stops its old pods before new ones are ready${fails ? '' : ', as in each of its updates'}.`;
   return [{ ...finding, reason: 'update-strategy', text, at: { object: objectNameOf(first), path: [] } }];
 }

@@ -6,13 +6,23 @@ function api(port: number, target: string, outer = 80): Files {
   const container = `{name: api, image: "example.com/api:${port}", ports: [{name: http, containerPort: ${port}}]}`;
   const template = `{metadata: {labels: {app: api}}, spec: {containers: [${container}]}}`;
   return {
-    'api.yaml': manifest('apps/v1 Deployment', 'api', `spec: {selector: {matchLabels: {app: api}}, template: ${template}}`),
-    'service.yaml': manifest('v1 Service', 'api', `spec: {selector: {app: api}, ports: [{port: ${outer}, targetPort: ${target}}]}`),
+    'api.yaml': manifest(
+      'apps/v1 Deployment',
+      'api',
+      `spec: {selector: {matchLabels: {app: api}}, template: ${template}}`,
+    ),
+    'service.yaml': manifest(
+      'v1 Service',
+      'api',
+      `spec: {selector: {app: api}, ports: [{port: ${outer}, targetPort: ${target}}]}`,
+    ),
   };
 }
 
 test('a targetPort that moves together with the port of its Service is reported', async () => {
-  expect((await triedChange(api(3000, '3000', 3000), api(8080, '8080', 8080))).lines).toContain('unavailable port-moved api');
+  expect((await triedChange(api(3000, '3000', 3000), api(8080, '8080', 8080))).lines).toContain(
+    'unavailable port-moved api',
+  );
 });
 
 test.each([

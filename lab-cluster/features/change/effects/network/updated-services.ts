@@ -16,11 +16,16 @@ import { titlesOf } from '../../watch/words.ts';
 export function updatedServices(observed: Observed): readonly Finding[] {
   return [...observed.changes.values()].flatMap(({ before, after }) => {
     if (before === undefined || after?.kind !== 'Service' || after.apiVersion !== 'v1') return [];
-    return [movedPorts, lostAddresses, mixedBackends].flatMap((rule) => rule(before as Service, after as Service, observed));
+    return [movedPorts, lostAddresses, mixedBackends].flatMap((rule) =>
+      rule(before as Service, after as Service, observed),
+    );
   });
 }
 
-/** The Service moves before its pods. That does not fail, because a program may listen on a port that it does not declare. */
+/**
+ * The Service moves before its pods. That does not fail, because a program may listen on a port that it does not
+ * declare.
+ */
 function movedPorts(old: Service, object: Service, { before, after }: Observed): readonly Finding[] {
   if (!isWell(before.rulings.get(idOf(old))) || !isWell(after.rulings.get(idOf(object)))) return [];
   const [oldPorts, newPorts] = [
@@ -29,7 +34,8 @@ function movedPorts(old: Service, object: Service, { before, after }: Observed):
   ];
   return (object.spec.ports ?? []).flatMap(({ port, name: portName, targetPort }, index): readonly Finding[] => {
     const { ports = [] } = old.spec;
-    const target = (ports.find((each) => each.port === port) ?? ports.find((each) => each.name === portName))?.targetPort;
+    const target = (ports.find((each) => each.port === port) ?? ports.find((each) => each.name === portName))
+      ?.targetPort;
     if (target === undefined) return [];
     const from = oldPorts.find(({ name, containerPort }) => name === target || containerPort === target);
     const isTarget = ({ containerPort }: { containerPort: number }): boolean => containerPort === targetPort;
@@ -42,7 +48,9 @@ function movedPorts(old: Service, object: Service, { before, after }: Observed):
 }
 
 function portsOf({ object, containers }: Workload) {
-  return containers.flatMap(({ container }) => container.ports ?? []).map((port) => ({ ...port, owner: objectNameOf(object) }));
+  return containers
+    .flatMap(({ container }) => container.ports ?? [])
+    .map((port) => ({ ...port, owner: objectNameOf(object) }));
 }
 
 function lostAddresses(old: Service, object: Service, { changes }: Observed): readonly Finding[] {
@@ -54,7 +62,9 @@ function lostAddresses(old: Service, object: Service, { changes }: Observed): re
   const lost = [
     ...(old.spec.type === 'LoadBalancer' && object.spec.type !== 'LoadBalancer' ? ['its load balancer'] : []),
     ...fixed.map((port) => `node port ${port}`),
-    ...(fixed.length === 0 && had.length > 0 && has.length === 0 ? [had.length === 1 ? 'its node port' : 'its node ports'] : []),
+    ...(fixed.length === 0 && had.length > 0 && has.length === 0
+      ? [had.length === 1 ? 'its node port' : 'its node ports']
+      : []),
   ];
   if (lost.length === 0) return [];
   const causes = ['type', 'ports'].flatMap((name) => fieldsBelow(fields, 'spec', name));
@@ -76,7 +86,8 @@ function mixedBackends(old: Service, object: Service, { before, after }: Observe
   const programs = new Set(kept.flatMap(lastingOf).map(repositoryOf));
   const sharesPort = (added: Workload): boolean =>
     (object.spec.ports ?? []).some((port) => podPortOf(port, added) && kept.some((each) => podPortOf(port, each)));
-  const hasOtherImage = (each: Workload): boolean => !lastingOf(each).some((placed) => programs.has(repositoryOf(placed)));
+  const hasOtherImage = (each: Workload): boolean =>
+    !lastingOf(each).some((placed) => programs.has(repositoryOf(placed)));
   const added = all.filter((each) => hasOtherImage(each) && sharesPort(each));
   if (added.length === 0) return [];
   const others = added.map((each) => objectNameOf(each.object));

@@ -16,7 +16,11 @@ function ingress({ name = 'shop', host = 'shop.test', api = '/api', metadata = '
     ([to, path]) => `{path: ${path}, pathType: Prefix, backend: {service: {name: ${to}, port: {number: 80}}}}`,
   );
   const body = `spec: {ingressClassName: nginx, rules: [{host: ${host}, http: {paths: [${paths.join()}]}}], ${tls}}`;
-  return server('web', 'example/web:1') + server('api', 'example/api:1') + manifest('networking.k8s.io/v1 Ingress', name, body, metadata);
+  return (
+    server('web', 'example/web:1') +
+    server('api', 'example/api:1') +
+    manifest('networking.k8s.io/v1 Ingress', name, body, metadata)
+  );
 }
 
 const caller = (host = 'cache'): string => server('api', 'example/api:1', { STORE_URL: `tcp://${host}:6379` });
@@ -31,10 +35,11 @@ const guard = (rules: string): string =>
   manifest('networking.k8s.io/v1 NetworkPolicy', 'guard', `spec: {podSelector: {}, ingress: [${rules}]}`);
 const page = (mount: string, data = 'config.js: a', image = 'nginx:1.27'): string =>
   manifest('v1 ConfigMap', 'page', `data: {${data}}`) +
-  web({ image, pod: 'volumes: [{name: c, configMap: {name: page}}]', container: `volumeMounts: [{name: c, mountPath: ${mount}}]` }).replace(
-    /readinessProbe.*/,
-    '',
-  );
+  web({
+    image,
+    pod: 'volumes: [{name: c, configMap: {name: page}}]',
+    container: `volumeMounts: [{name: c, mountPath: ${mount}}]`,
+  }).replace(/readinessProbe.*/, '');
 const CERTIFICATE = manifest(
   'cert-manager.io/v1 Certificate',
   'tls',
@@ -99,7 +104,10 @@ test.each([
   ],
 ])('%s is an open question', async (_, text) => {
   const { effects, outcome } = await tried(text);
-  expect([outcome, effects.filter(({ answers }) => answers?.length).map(({ kind }) => kind)]).toEqual(['not-judged', ['may-fail']]);
+  expect([outcome, effects.filter(({ answers }) => answers?.length).map(({ kind }) => kind)]).toEqual([
+    'not-judged',
+    ['may-fail'],
+  ]);
 });
 
 test('a removed route is accepted by its name', async () => {
@@ -131,14 +139,21 @@ test('a page that only one of two workloads behind a Service loses fails now, al
     ['index.html', '«index|home».html'],
   ] as const) {
     const { effects } = await tried(site('blue', blue) + site('green', green) + service);
-    expect(effects.filter(({ fails }) => fails)).toMatchObject([{ kind: 'fails-now', text: expect.stringContaining('now gets 403') }]);
+    expect(effects.filter(({ fails }) => fails)).toMatchObject([
+      { kind: 'fails-now', text: expect.stringContaining('now gets 403') },
+    ]);
   }
 });
 
 test('a change to a database also runs its clients in other folders', async () => {
   const withArguments = (text: string): string => cache().replace('env: []', `args: [${text}]`);
-  const files = { 'api/a.yaml': server('api', 'example/api:1', { REDIS_URL: 'redis://cache:6379' }), 'cache/a.yaml': withArguments('') };
-  const others = Object.fromEntries(Array.from({ length: 9 }, (_, index) => [`other${index}/a.yaml`, server(`other${index}`, 'nginx')]));
+  const files = {
+    'api/a.yaml': server('api', 'example/api:1', { REDIS_URL: 'redis://cache:6379' }),
+    'cache/a.yaml': withArguments(''),
+  };
+  const others = Object.fromEntries(
+    Array.from({ length: 9 }, (_, index) => [`other${index}/a.yaml`, server(`other${index}`, 'nginx')]),
+  );
   const { lines } = await triedChange(
     { ...files, ...others },
     { 'cache/a.yaml': withArguments('--requirepass, first123') },
@@ -149,25 +164,43 @@ test('a change to a database also runs its clients in other folders', async () =
 
 test('a password that has worked is proven to be in use, and its failure points at the edited file in plain words', async () => {
   const secret = manifest('v1 Secret', 'login', 'stringData: {right: password, wrong: pass}');
-  const fromSecret = (name: string, key: string): string => `{name: ${name}, valueFrom: {secretKeyRef: {name: login, key: ${key}}}}`;
-  const database = server('db', 'postgres:16', {}, '5432').replace('env: []', `env: [${fromSecret('POSTGRES_PASSWORD', 'right')}]`);
+  const fromSecret = (name: string, key: string): string =>
+    `{name: ${name}, valueFrom: {secretKeyRef: {name: login, key: ${key}}}}`;
+  const database = server('db', 'postgres:16', {}, '5432').replace(
+    'env: []',
+    `env: [${fromSecret('POSTGRES_PASSWORD', 'right')}]`,
+  );
   const variables = `{name: STORE_HOST, value: db}, {name: POSTGRES_USER, value: postgres}, ${fromSecret('POSTGRES_PWD', '«right|wrong»')}`;
   const [old, next] = sidesOf(server('api', 'example/api:1').replace('env: []', `env: [${variables}]`));
-  const { effects } = await triedChange({ 'api.yaml': old, 'db.yaml': secret + database }, { 'api.yaml': next }, { cluster: {} });
+  const { effects } = await triedChange(
+    { 'api.yaml': old, 'db.yaml': secret + database },
+    { 'api.yaml': next },
+    { cluster: {} },
+  );
   expect(effects.filter(({ fails }) => fails)).toMatchObject([
     { text: expect.stringContaining('wrong password'), place: { file: 'api.yaml' } },
   ]);
 });
 
 test('a policy that drops the DNS queries of one workload is one failure, however many requests show it', async () => {
-  const onlyDatabase = 'spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{ports: [{port: 3306}]}]}';
-  const { effects } = await tried(`${sidesOf(blog)[0]}«|${manifest('networking.k8s.io/v1 NetworkPolicy', 'guard', onlyDatabase)}»`);
+  const onlyDatabase =
+    'spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{ports: [{port: 3306}]}]}';
+  const { effects } = await tried(
+    `${sidesOf(blog)[0]}«|${manifest('networking.k8s.io/v1 NetworkPolicy', 'guard', onlyDatabase)}»`,
+  );
   expect(effects.filter(({ fails }) => fails)).toHaveLength(1);
 });
 
-test.each([1, 2, 3])('a new image for %i pods is not blamed for an old policy that admits only certain clients', async (replicas) => {
-  const text =
-    web({ image: 'nginx:«1.27|1.28»', spec: `replicas: ${replicas}` }) + guard('{from: [{podSelector: {matchLabels: {app: edge}}}]}');
-  const { lines, environments } = await tried(text);
-  expect([lines.filter((line) => line.includes('fail')), environments.flatMap(({ shared }) => shared)]).toEqual([[], []]);
-});
+test.each([1, 2, 3])(
+  'a new image for %i pods is not blamed for an old policy that admits only certain clients',
+  async (replicas) => {
+    const text =
+      web({ image: 'nginx:«1.27|1.28»', spec: `replicas: ${replicas}` }) +
+      guard('{from: [{podSelector: {matchLabels: {app: edge}}}]}');
+    const { lines, environments } = await tried(text);
+    expect([lines.filter((line) => line.includes('fail')), environments.flatMap(({ shared }) => shared)]).toEqual([
+      [],
+      [],
+    ]);
+  },
+);

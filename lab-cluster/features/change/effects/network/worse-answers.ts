@@ -33,7 +33,9 @@ export function withWorseAnswers(
 ): readonly Finding[] {
   let findings = [...earlier];
   for (const [probe, old] of before) {
-    const now = [after, restarted].map((each) => each.get(probe)).find((each) => each && isWorse(probe, old, each, observed));
+    const now = [after, restarted]
+      .map((each) => each.get(probe))
+      .find((each) => each && isWorse(probe, old, each, observed));
     if (now === undefined) continue;
     const isLater = now !== after.get(probe);
     const isCured = !isLater && !isWorse(probe, old, restarted.get(probe) ?? now, observed);
@@ -42,11 +44,22 @@ export function withWorseAnswers(
     const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)} before, and ${result}.`;
     const cause = causeOf(probe, old, now, observed);
     const kind = cause.fails ? (isLater ? 'fails-at-restart' : 'fails-now') : 'may-fail';
-    // The run has sent the same request, but cannot say what it got before. If it has proven more, it has the last word.
-    const twin = findings.find((each) => each.isOfRequest && each.object !== undefined && idOf(each.object) === idOf(probe.object));
-    const known = twin?.fails && !cause.fails ? twin : findings.find((each) => each !== twin && explains(each, cause, probe, observed));
+    // The run has sent the same request, but cannot say what it got before. If it has proven more, it has the last
+    // word.
+    const twin = findings.find(
+      (each) => each.isOfRequest && each.object !== undefined && idOf(each.object) === idOf(probe.object),
+    );
+    const known =
+      twin?.fails && !cause.fails
+        ? twin
+        : findings.find((each) => each !== twin && explains(each, cause, probe, observed));
     const replaced = known === twin ? undefined : twin;
-    const own: Finding = { ...cause, kind, answers: [...(replaced?.answers ?? []), evidence], timeUs: requestOf(now).startUs };
+    const own: Finding = {
+      ...cause,
+      kind,
+      answers: [...(replaced?.answers ?? []), evidence],
+      timeUs: requestOf(now).startUs,
+    };
     findings = findings.filter((each) => each !== replaced);
     if (known === undefined) findings.push(own);
     else findings[findings.indexOf(known)] = joined(known, own);
@@ -77,8 +90,10 @@ function backendOf(answer: Answer, { cluster }: Observed): string {
 function isRemoved(probe: Probe, { after }: Observed): boolean {
   const { object } = probe;
   const now = namesakeIn(after, object);
-  if (probe.type === 'call' || (now?.kind === 'Service' && valueAt(object, ['spec', 'type']) === 'ClusterIP')) return false;
-  const remaining = object.kind === 'Service' ? [now ?? []].flat().flatMap(entrancesOf) : after.model.around.index(rulesIn);
+  if (probe.type === 'call' || (now?.kind === 'Service' && valueAt(object, ['spec', 'type']) === 'ClusterIP'))
+    return false;
+  const remaining =
+    object.kind === 'Service' ? [now ?? []].flat().flatMap(entrancesOf) : after.model.around.index(rulesIn);
   return !remaining.some(({ label }) => label === probe.entrance.label);
 }
 
@@ -111,19 +126,23 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
     return { reason: 'route-removed', object, fields: changed, text, fails: !gainsMaker, advice };
   }
   const failure = failureIn(cluster, now.probe, now);
-  if (failure === undefined) return { reason: 'worse-answer', object, fields: changed, text: unexplained(now, observed), fails: false };
+  if (failure === undefined)
+    return { reason: 'worse-answer', object, fields: changed, text: unexplained(now, observed), fails: false };
   const { type } = failure.cause;
-  const mayBeMade = type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && loss !== undefined;
+  const mayBeMade =
+    type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && loss !== undefined;
   const called = probe.type === 'call' && probe.address.use !== 'mention' ? probe.service : undefined;
   // The address has worked until now, and only its Service has gone.
-  const losesService = type === 'no-such-name' && called !== undefined && namesakeIn(observed.after, called) === undefined;
+  const losesService =
+    type === 'no-such-name' && called !== undefined && namesakeIn(observed.after, called) === undefined;
   const isProven =
     failure.certainty === 'proven' ||
     losesService ||
     losesLogin(probe, old, failure) ||
     (type === 'policy-drop' && admitsNoProxy(object, observed));
   // A setting may have outlived the application that it names.
-  const isStillCalled = probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
+  const isStillCalled =
+    probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
   // The advice for a missing page is to check its URL, but that URL has worked until now.
   const advice = type === 'no-page' && { advice: NO_ADVICE };
   return {
@@ -135,7 +154,8 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
 
 function unexplained(answer: Asked, { cluster }: Observed): string {
   const title = titleOf(answer.probe.object);
-  if (answer.unfollowed === undefined) return `${title} may fail, but that depends on settings that kubelab had to guess.`;
+  if (answer.unfollowed === undefined)
+    return `${title} may fail, but that depends on settings that kubelab had to guess.`;
   return `${title} now redirects to ${shownRedirect(cluster, answer, withoutLogin(answer.unfollowed.url))}, where kubelab cannot follow.`;
 }
 
@@ -163,24 +183,43 @@ function described(probe: Probe, failure: Failure, observed: Observed): Omit<Fin
 
 /** Failures are the same if the judge blames the same field, or else if the same workload fails in the same call. */
 function identityOf({ cause, call, place }: Failure, { cluster }: Observed): string {
-  const sender = call.from.kind === 'pod' ? new RequestEnds(cluster.parts.store, call.startUs).ownersOf(call.from.pod).at(-1) : undefined;
+  const sender =
+    call.from.kind === 'pod'
+      ? new RequestEnds(cluster.parts.store, call.startUs).ownersOf(call.from.pod).at(-1)
+      : undefined;
   if (cause.fix !== undefined || sender === undefined) return [idOf(place.object), ...place.path].join();
   return [cause.type, idOf(sender), call.host, call.port].join();
 }
 
-/** The judge's field. If the change has left that object alone, and has altered only one on the request's way, it is the edit there. */
+/**
+ * The judge's field. If the change has left that object alone, and has altered only one on the request's way, it is the
+ * edit there.
+ */
 function editedPlace({ object }: Probe, { place }: Failure, { changes, after }: Observed): Finding['at'] {
   const blamed = place.path.length > 0 ? changes.get(idOf(place.object)) : undefined;
-  const way = objectsBehind(namesakeIn(after, object) ?? object, after.model).flatMap((each) => changes.get(idOf(each)) ?? []);
+  const way = objectsBehind(namesakeIn(after, object) ?? object, after.model).flatMap(
+    (each) => changes.get(idOf(each)) ?? [],
+  );
   const [altered, ...others] = way.filter(isAltered);
-  if (altered === undefined || others.length > 0 || isAltered(blamed)) return blamed && { object: blamed.name, path: place.path };
+  if (altered === undefined || others.length > 0 || isAltered(blamed))
+    return blamed && { object: blamed.name, path: place.path };
   return { object: altered.name, path: editedFields(altered)[0] ?? [] };
 }
 
-/** A policy without rules blocks a route's proxy in any namespace, unless an operator or a remote part brings another policy. */
+/**
+ * A policy without rules blocks a route's proxy in any namespace, unless an operator or a remote part brings another
+ * policy.
+ */
 function admitsNoProxy(route: KubeObject, { after, next }: Observed): boolean {
-  const backends = objectsBehind(namesakeIn(after, route) ?? route, after.model).flatMap((each) => workloadOf(each) ?? []);
-  return route.kind !== 'Service' && next.isWhole && backends.length > 0 && backends.every((each) => isCutOff(each, 'Ingress', after));
+  const backends = objectsBehind(namesakeIn(after, route) ?? route, after.model).flatMap(
+    (each) => workloadOf(each) ?? [],
+  );
+  return (
+    route.kind !== 'Service' &&
+    next.isWhole &&
+    backends.length > 0 &&
+    backends.every((each) => isCutOff(each, 'Ingress', after))
+  );
 }
 
 function hasSuccessor(service: KubeObject, { before, successors }: Observed): boolean {
@@ -188,13 +227,23 @@ function hasSuccessor(service: KubeObject, { before, successors }: Observed): bo
   return [...successors.keys()].some(({ object }) => served.includes(idOf(object)));
 }
 
-function explains(finding: Finding, cause: Omit<Finding, 'kind'>, { object }: Probe, { before, after }: Observed): boolean {
+function explains(
+  finding: Finding,
+  cause: Omit<Finding, 'kind'>,
+  { object }: Probe,
+  { before, after }: Observed,
+): boolean {
   const { kind, reason, others = [] } = finding;
-  if (reason === 'route-removed' || cause.reason === 'route-removed') return reason === cause.reason && finding.object === object;
-  if (reason === 'worse-answer') return cause.identity === undefined ? finding.object === object : cause.identity === finding.identity;
+  if (reason === 'route-removed' || cause.reason === 'route-removed')
+    return reason === cause.reason && finding.object === object;
+  if (reason === 'worse-answer')
+    return cause.identity === undefined ? finding.object === object : cause.identity === finding.identity;
   const isFailure = kind.startsWith('fails-') || kind === 'rejected' || reason === 'scaled-to-zero';
-  if (!isFailure && !(kind === 'may-fail' && [ABOUT_REQUESTS, ABOUT_CALLS].some((each) => each.test(reason)))) return false;
-  const way = [before, after].flatMap((each) => objectsBehind(namesakeIn(each, object) ?? object, each.model)).map(idOf);
+  if (!isFailure && !(kind === 'may-fail' && [ABOUT_REQUESTS, ABOUT_CALLS].some((each) => each.test(reason))))
+    return false;
+  const way = [before, after]
+    .flatMap((each) => objectsBehind(namesakeIn(each, object) ?? object, each.model))
+    .map(idOf);
   const named = [finding.object ? idOf(finding.object) : '', ...others.map(nameKey)];
   return named.some((id) => way.includes(id) || (cause.at && id === nameKey(cause.at.object)));
 }

@@ -18,18 +18,36 @@ const RISKS: readonly Reason[] = ['disk-blocks-update', 'no-room-for-update', 'd
 
 export function blockedRollouts(observed: Observed): readonly Finding[] {
   const { changes, after, next } = observed;
-  const reloaded = oldConfiguration(observed).flatMap(({ reason, others = [] }) => (reason === 'reloader' ? others.map(nameKey) : []));
+  const reloaded = oldConfiguration(observed).flatMap(({ reason, others = [] }) =>
+    reason === 'reloader' ? others.map(nameKey) : [],
+  );
   return [...changes].flatMap(([id, { before, after: object, fields, step }]): readonly Finding[] => {
-    const rolls = reloaded.includes(id) || (step?.type === 'updated' && fieldsBelow(fields, 'spec', 'template').length > 0);
+    const rolls =
+      reloaded.includes(id) || (step?.type === 'updated' && fieldsBelow(fields, 'spec', 'template').length > 0);
     const ruled = after.rulings.get(id);
     const hasHung =
-      ruled !== undefined && isFailing(ruled) && isWell(observed.before.rulings.get(id)) && ruled.why.cause?.name !== 'image-not-pulled';
+      ruled !== undefined &&
+      isFailing(ruled) &&
+      isWell(observed.before.rulings.get(id)) &&
+      ruled.why.cause?.name !== 'image-not-pulled';
     if (object === undefined || !rolls || hasHung || !needsExtraPod(object, after.model.around)) return [];
     const keepsClaim = claimsOf(object).some((name) => claimsOf(before).includes(name));
-    const risk = mistakesIn(after, next, object).find(({ name }) => name === 'no-room-for-update' || (keepsClaim && RISKS.includes(name)));
+    const risk = mistakesIn(after, next, object).find(
+      ({ name }) => name === 'no-room-for-update' || (keepsClaim && RISKS.includes(name)),
+    );
     if (risk === undefined) return newLimit(before, object, after.model.around);
     const text = `${titleOf(object)} can hang in this rollout, as in each of its updates: ${risk.because}.`;
-    return [{ kind: 'may-fail', reason: risk.name, object, fields: [risk.path], text, advice: risk.repair, isQuestion: false }];
+    return [
+      {
+        kind: 'may-fail',
+        reason: risk.name,
+        object,
+        fields: [risk.path],
+        text,
+        advice: risk.repair,
+        isQuestion: false,
+      },
+    ];
   });
 }
 
@@ -39,7 +57,9 @@ function newLimit(before: KubeObject | undefined, object: KubeObject, around: Su
   const replicas = replicasOf(object, around);
   if (old !== undefined || limit === undefined || !replicas) return [];
   const text = `${titleOf(object)} can hang in a rollout: ${limitText(limit)} now allows one pod on each node. The additional pod stays Pending unless it can use more than ${counted(replicas, 'node')}.`;
-  return [{ kind: 'may-fail', reason: 'no-room-for-update', object, fields: [limit.path], text, advice: stopFirst(object) }];
+  return [
+    { kind: 'may-fail', reason: 'no-room-for-update', object, fields: [limit.path], text, advice: stopFirst(object) },
+  ];
 }
 
 function claimsOf(deployment: unknown): readonly string[] {

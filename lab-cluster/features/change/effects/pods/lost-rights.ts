@@ -28,12 +28,17 @@ export function lostRights({ before, after, successors, changes }: Observed): re
   const losses = [...successors].flatMap(([old, next]) => {
     const kept = grantsOf(next, after);
     // A role from elsewhere may grant anything.
-    if (kept.some(({ rules, objects }) => rules.length === 0 && !objects.slice(1).some((role) => changes.has(idOf(role))))) return [];
+    if (
+      kept.some(({ rules, objects }) => rules.length === 0 && !objects.slice(1).some((role) => changes.has(idOf(role))))
+    )
+      return [];
     return grantsOf(old, before).flatMap(({ objects, scope, rules }) => {
       const owned = kept.flatMap((each) => (each.scope === EVERYWHERE || each.scope === scope ? each.rules : []));
       const rights = compacted(uncovered(owned, rules)).map(rightText);
       const cause = objects.find((each) => isAltered(changes.get(idOf(each))));
-      return rights.length === 0 ? [] : [{ user: next.object, cause, lost: `${listed([...new Set(rights)], 4)} ${scope}` }];
+      return rights.length === 0
+        ? []
+        : [{ user: next.object, cause, lost: `${listed([...new Set(rights)], 4)} ${scope}` }];
     });
   });
   return [...grouped(losses, ({ lost }) => [lost])].map(([lost, same]): Finding => {
@@ -57,7 +62,9 @@ export function revokedTokens({ before, after, successors, changes }: Observed):
     const [lasting, { name, namespace }] = [lastingOwners(before, after), object.metadata];
     const others = [...successors.keys()]
       .filter((each) => each.spec.serviceAccountName === name && each.object.metadata.namespace === namespace)
-      .flatMap((each) => (lasting.has(idOf(each.object)) && grantsOf(each, before).length > 0 ? objectNameOf(each.object) : []));
+      .flatMap((each) =>
+        lasting.has(idOf(each.object)) && grantsOf(each, before).length > 0 ? objectNameOf(each.object) : [],
+      );
     const text = `${titleOf(object)} is deleted and created again. The running pods of ${titlesOf(others)} get Unauthorized until they have a new token.`;
     if (others.length === 0) return [];
     const change = changes.get(idOf(object));
@@ -68,7 +75,13 @@ export function revokedTokens({ before, after, successors, changes }: Observed):
   });
 }
 
-function rightText({ verbs, apiGroups: [group] = [], resources, nonResourceURLs, resourceNames = [] }: PolicyRule): string {
+function rightText({
+  verbs,
+  apiGroups: [group] = [],
+  resources,
+  nonResourceURLs,
+  resourceNames = [],
+}: PolicyRule): string {
   const resource = [...(resources ?? nonResourceURLs ?? []), group].filter(Boolean).join('.');
   return `${[resource, ...resourceNames].join(' ')} (${[...new Set(verbs)].join(', ')})`;
 }
@@ -76,14 +89,24 @@ function rightText({ verbs, apiGroups: [group] = [], resources, nonResourceURLs,
 /** A pod without a token has none. Simplified: without the bindings of groups. */
 function grantsOf({ object, spec }: Workload, { model: { around } }: Snapshot): readonly Grant[] {
   const own = object.metadata.namespace;
-  const [account] = around.named({ kind: 'ServiceAccount', namespace: own, name: spec.serviceAccountName || 'default' });
+  const [account] = around.named({
+    kind: 'ServiceAccount',
+    namespace: own,
+    name: spec.serviceAccountName || 'default',
+  });
   const isMounted = (spec.automountServiceAccountToken ?? valueAt(account, ['automountServiceAccountToken'])) !== false;
-  if (!isMounted && !spec.volumes?.some(({ projected }) => projected?.sources?.some((each) => each.serviceAccountToken))) return [];
+  if (
+    !isMounted &&
+    !spec.volumes?.some(({ projected }) => projected?.sources?.some((each) => each.serviceAccountToken))
+  )
+    return [];
   return bindingsIn(around).flatMap((binding) => {
-    if (account === undefined || !binding.subjects?.some((each) => accountsOf(binding, each, around).includes(account))) return [];
+    if (account === undefined || !binding.subjects?.some((each) => accountsOf(binding, each, around).includes(account)))
+      return [];
     const [{ namespace }, { kind, name }] = [binding.metadata, binding.roleRef];
     const roles = around.named({ kind, name, namespace: kind === 'Role' ? namespace : undefined });
-    const scope = namespace === undefined ? EVERYWHERE : namespace === own ? 'in their namespace' : `in the namespace ${namespace}`;
+    const scope =
+      namespace === undefined ? EVERYWHERE : namespace === own ? 'in their namespace' : `in the namespace ${namespace}`;
     return { objects: [binding, ...roles], scope, rules: itemsAt(roles[0], ['rules']) as readonly PolicyRule[] };
   });
 }

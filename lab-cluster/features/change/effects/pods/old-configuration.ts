@@ -24,16 +24,25 @@ export function oldConfiguration(observed: Observed): readonly Finding[] {
 
 function oldValues(observed: Observed): readonly Finding[] {
   const { cluster, before, after, changes } = observed;
-  const lasting = new Neighbours((plural) => cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)));
+  const lasting = new Neighbours((plural) =>
+    cluster.parts.store.listAt(plural, before.timeUs).filter((each) => survivesIn(after, each)),
+  );
   return [...changes.values()].flatMap(({ before: old, after: object, previous, fields }): readonly Finding[] => {
-    if (previous === undefined || old === undefined || (object?.kind !== 'ConfigMap' && object?.kind !== 'Secret') || fields.length === 0)
+    if (
+      previous === undefined ||
+      old === undefined ||
+      (object?.kind !== 'ConfigMap' && object?.kind !== 'Secret') ||
+      fields.length === 0
+    )
       return [];
     const effects = effectsOf(old, object, lasting);
     const usersOf = (type: string): readonly KubeObject[] =>
       effects
         .flatMap((each) => (each.type === type && 'users' in each ? each.users : []))
         .flatMap((user) => changes.get(nameKey(user))?.after ?? []);
-    const reloaded = [...new Set([...usersOf('keepsOldValue'), ...usersOf('updatesFiles')])].filter((user) => isReloaded(user, object));
+    const reloaded = [...new Set([...usersOf('keepsOldValue'), ...usersOf('updatesFiles')])].filter((user) =>
+      isReloaded(user, object),
+    );
     const stale = usersOf('keepsOldValue').filter((user) => !reloaded.includes(user));
     const updated = usersOf('updatesFiles').filter((user) => !reloaded.includes(user) && !stale.includes(user));
     const start = `${titleOf(object)} changes ${changesText(object, fields, observed)}`;
@@ -59,7 +68,10 @@ function oldValues(observed: Observed): readonly Finding[] {
               text: `${start}, but the pods of ${titlesOf(updated)} do not restart. They keep the old settings, unless their program reloads its files.`,
               advice: restartAdvice(updated),
             }
-          : { kind: 'changed', text: `${start}. The pods of ${titlesOf(updated)} get the new files without a restart.` }),
+          : {
+              kind: 'changed',
+              text: `${start}. The pods of ${titlesOf(updated)} get the new files without a restart.`,
+            }),
       }),
     ];
   });
@@ -100,11 +112,15 @@ function oldSecrets({ before, after, changes }: Observed): readonly Finding[] {
         [change.previous, change.next].every((each) => typeof valueAt(each, field) === 'string'),
     );
     const reads = (user: KubeObject): boolean =>
-      after.model.linksOf(user).some(({ path, targets }) => targets.includes(secret) && (path.includes('env') || path.includes('envFrom')));
+      after.model
+        .linksOf(user)
+        .some(({ path, targets }) => targets.includes(secret) && (path.includes('env') || path.includes('envFrom')));
     const users = fields.length === 0 ? [] : lasting.filter((user) => reads(user) && !isReloaded(user, secret));
     if (users.length === 0) return [];
     const text = `${titleOf(object)} changes ${fieldsText(object, change.fields)}. If that gives new values, the pods of ${titlesOf(users)} keep the old ones until they restart.`;
     const [others, advice] = [users.map(objectNameOf), restartAdvice(users)];
-    return [{ kind: 'old-configuration', reason: 'read-at-start', object, fields: change.fields, others, text, advice }];
+    return [
+      { kind: 'old-configuration', reason: 'read-at-start', object, fields: change.fields, others, text, advice },
+    ];
   });
 }

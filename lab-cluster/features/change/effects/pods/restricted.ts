@@ -1,4 +1,5 @@
-// Finds the containers that keep their image and lose a privilege or most of their memory. The run cannot tell whether they need it.
+// Finds the containers that keep their image and lose a privilege or most of their memory. The run cannot tell whether
+// they need it.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
@@ -38,7 +39,9 @@ export function restrictedPrograms(observed: Observed): readonly Finding[] {
     const { object, field, reason } = first;
     const others = rest.flatMap((each) => (each.object === object ? [] : objectNameOf(each.object)));
     const text = `The pods of ${titlesOf([object, ...others])} ${first.text}.`;
-    return [{ kind: 'may-fail', reason, object, fields: [field], others, subjects: [objectNameOf(object), ...others], text }];
+    return [
+      { kind: 'may-fail', reason, object, fields: [field], others, subjects: [objectNameOf(object), ...others], text },
+    ];
   });
 }
 
@@ -47,26 +50,44 @@ function effective(container: Container, { spec }: Workload): Container {
 }
 
 function otherUser({ securityContext: old }: Container, { securityContext: next }: Container): Restriction | undefined {
-  const [wasChecked, isChecked] = [old, next].map((each) => each?.runAsNonRoot === true && each.runAsUser === undefined);
+  const [wasChecked, isChecked] = [old, next].map(
+    (each) => each?.runAsNonRoot === true && each.runAsUser === undefined,
+  );
   if (isChecked && !wasChecked)
-    return lost('runAsNonRoot', 'now have runAsNonRoot without runAsUser. They start only if their image has a numeric user other than 0');
+    return lost(
+      'runAsNonRoot',
+      'now have runAsNonRoot without runAsUser. They start only if their image has a numeric user other than 0',
+    );
   if (!next?.runAsUser || old?.runAsUser || wasChecked) return undefined;
   return lost('runAsUser', 'now run as a fixed user. They fail if their image needs root, or its own user');
 }
 
 function readOnlyRoot(old: Container, next: Container): Restriction | undefined {
   if (old.securityContext?.readOnlyRootFilesystem || !next.securityContext?.readOnlyRootFilesystem) return undefined;
-  return lost('readOnlyRootFilesystem', 'get a read-only root file system. They fail if they write outside their volumes');
+  return lost(
+    'readOnlyRootFilesystem',
+    'get a read-only root file system. They fail if they write outside their volumes',
+  );
 }
 
-function fewerCapabilities({ securityContext: old }: Container, { securityContext: next }: Container): Restriction | undefined {
+function fewerCapabilities(
+  { securityContext: old }: Container,
+  { securityContext: next }: Container,
+): Restriction | undefined {
   if (next?.privileged) return undefined;
-  if (old?.privileged) return lost('privileged', "are no longer privileged. They fail if they need the node's devices or kernel settings");
+  if (old?.privileged)
+    return lost('privileged', "are no longer privileged. They fail if they need the node's devices or kernel settings");
   const gone = old?.capabilities?.add?.filter((name) => !next?.capabilities?.add?.includes(name)) ?? [];
-  if (gone.length > 0) return lost('capabilities', `no longer add ${listed(gone)}. They fail if their program needs that`);
-  const [dropped, drops] = [old, next].map((each) => each?.capabilities?.drop?.some((name) => name.toUpperCase() === 'ALL'));
+  if (gone.length > 0)
+    return lost('capabilities', `no longer add ${listed(gone)}. They fail if their program needs that`);
+  const [dropped, drops] = [old, next].map((each) =>
+    each?.capabilities?.drop?.some((name) => name.toUpperCase() === 'ALL'),
+  );
   if (dropped || !drops || next?.runAsUser || next?.runAsNonRoot || next?.capabilities?.add?.length) return undefined;
-  return lost('capabilities', 'drop all capabilities. They fail if their image starts as root to change its user or the owner of files');
+  return lost(
+    'capabilities',
+    'drop all capabilities. They fail if their image starts as root to change its user or the owner of files',
+  );
 }
 
 /** Authors often halve a generous limit, so only a deeper cut counts. */
@@ -74,7 +95,8 @@ function lessMemory(old: Container, next: Container): Restriction | undefined {
   const [oldLimit, to] = [old, next].map(({ resources }) => resources?.limits?.['memory']);
   const from = oldLimit ?? old.resources?.requests?.['memory'];
   // A limit of 0 is no limit.
-  if (from === undefined || to === undefined || milliValue(to) === 0 || milliValue(to) * 2 >= milliValue(from)) return undefined;
+  if (from === undefined || to === undefined || milliValue(to) === 0 || milliValue(to) * 2 >= milliValue(from))
+    return undefined;
   const before = oldLimit === undefined ? `, although they requested ${from} before` : ` instead of ${from}`;
   const text = `now have a memory limit of ${to}${before}. They are killed if their program needs more`;
   return { field: ['resources', 'limits', 'memory'], text, reason: 'memory-limit-too-small' };

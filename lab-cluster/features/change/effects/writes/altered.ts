@@ -45,7 +45,10 @@ export function alteredObjects(observed: Observed): readonly Finding[] {
     const text = `${titleOf(step.after)} ${runs ? 'runs' : 'is created'} as a ${step.event} hook${edit}.`;
     return [{ kind: 'created', reason: 'hook', object: step.after, fields, text, part: step.path, timeUs: step.atUs }];
   });
-  return [...[...changes.values()].flatMap((change) => (change.isRoutine ? [] : ofObject(change, around, observed))), ...hooks];
+  return [
+    ...[...changes.values()].flatMap((change) => (change.isRoutine ? [] : ofObject(change, around, observed))),
+    ...hooks,
+  ];
 }
 
 function ofObject(change: ObjectChange, around: Neighbours, observed: Observed): readonly Finding[] {
@@ -76,21 +79,44 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
   }
   // A Job may have ended and gone by now.
   const object = change.after ?? (step?.type === 'created' ? step.after : undefined);
-  if (next === undefined || object === undefined || step?.type === 'hook' || step?.type === 'rejected' || step?.type === 'not applied')
+  if (
+    next === undefined ||
+    object === undefined ||
+    step?.type === 'hook' ||
+    step?.type === 'rejected' ||
+    step?.type === 'not applied'
+  )
     return [];
   if (previous === undefined || before === undefined) {
     if (step === undefined && before !== undefined) return [];
     if (previous !== undefined && namesakeIn(observed.previous, object) === undefined)
-      return [{ kind: 'repaired', reason: 'rejected', object, fields: edited, text: `${title} was not valid before, and is now created.` }];
+      return [
+        {
+          kind: 'repaired',
+          reason: 'rejected',
+          object,
+          fields: edited,
+          text: `${title} was not valid before, and is now created.`,
+        },
+      ];
     const again = previous !== undefined && name.kind === 'Job' ? ' again, and runs' : '';
     return [{ kind: 'created', reason: 'new', object, text: `${title} is created${again}.` }];
   }
   if (before.metadata.uid !== object.metadata.uid) {
     const text = `${title} ${isPrunedInRace(before, observed.steps) ? 'moves to another owner, and can be' : 'is'} deleted and created again${fields.length === 0 ? '' : `, with a change in ${fieldsText(object, fields)}`}.`;
-    return [{ kind: podsOf(before, observed.before).length > 0 ? 'pods-replaced' : 'changed', reason: 'recreated', object, fields, text }];
+    return [
+      {
+        kind: podsOf(before, observed.before).length > 0 ? 'pods-replaced' : 'changed',
+        reason: 'recreated',
+        object,
+        fields,
+        text,
+      },
+    ];
   }
   if (fields.length === 0) return [];
-  const effects = step?.type === 'updated' ? effectsOf(step.before, step.after, around) : effectsOf(before, object, around);
+  const effects =
+    step?.type === 'updated' ? effectsOf(step.before, step.after, around) : effectsOf(before, object, around);
   // The stored object may lack a container that was skipped.
   const shown =
     object.metadata.annotations?.[SUBSTITUTE] === undefined
@@ -98,11 +124,18 @@ function ofObject(change: ObjectChange, around: Neighbours, observed: Observed):
       : { ...object, spec: valueAt(namesakeIn(observed.next, object), ['spec']) };
   const ofPods = effects.flatMap((effect) => ofEffect(effect, shown, fields, observed));
   // The Deployment that runs for a Rollout has named its template.
-  const isSubstituted = object.kind === 'Rollout' && observed.changes.get(idOf({ ...object, kind: 'Deployment' }))?.fields.length;
-  const named = [...ofPods.flatMap((each) => each.fields ?? []), ...(isSubstituted ? fieldsBelow(fields, 'spec', 'template') : [])];
+  const isSubstituted =
+    object.kind === 'Rollout' && observed.changes.get(idOf({ ...object, kind: 'Deployment' }))?.fields.length;
+  const named = [
+    ...ofPods.flatMap((each) => each.fields ?? []),
+    ...(isSubstituted ? fieldsBelow(fields, 'spec', 'template') : []),
+  ];
   const rest = fields.filter((field) => !named.includes(field));
   const text = `${title} changes ${changesText(object, rest, observed)}.${effects.some(({ type }) => type === 'changesNextJobs') ? ' That applies from its next run on.' : ''}`;
-  return [...ofPods, ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const])];
+  return [
+    ...ofPods,
+    ...(rest.length === 0 ? [] : [{ kind: 'changed', reason: 'updated', object, fields: rest, text } as const]),
+  ];
 }
 
 function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], observed: Observed): readonly Finding[] {
@@ -117,7 +150,10 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
   switch (effect.type) {
     case 'replacesPods': {
       // The user's cluster has another number of nodes.
-      const pods = object.kind === 'DaemonSet' || effect.count === undefined ? 'its pod on each node' : counted(effect.count, 'pod');
+      const pods =
+        object.kind === 'DaemonSet' || effect.count === undefined
+          ? 'its pod on each node'
+          : counted(effect.count, 'pod');
       const text = `${title} ${isDone(object) || !isWell(earlier) ? 'replaces' : 'tries to replace'} ${pods}${cause}.`;
       return [{ kind: 'pods-replaced', reason: 'template-changed', object, fields, text }];
     }
@@ -130,7 +166,9 @@ function ofEffect(effect: Effect, object: KubeObject, all: readonly Path[], obse
       return [{ kind: 'old-configuration', reason: 'no-rollout', object, fields, text }];
     }
     case 'waitsForPod': {
-      const isStuck = podsOf(object, observed.before).some((pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod));
+      const isStuck = podsOf(object, observed.before).some(
+        (pod) => pod.metadata.name === effect.pod && survivesIn(observed.after, pod),
+      );
       if (!isStuck || isDone(object) || earlier === undefined || !isRepairedInFiles(earlier, observed)) return [];
       const text = `${title} does not update while its pod ${effect.pod} fails, as it does in the previous version.`;
       const advice = safe('If that pod fails in your cluster too, delete it after the change');

@@ -17,7 +17,11 @@ export function lostInMerge({ changes, previous, next }: Observed): readonly Fin
     const [old, object] = [previous, next].map((side) => namesakeIn(side, stored));
     if (old === undefined || object === undefined) return [];
     // The server keeps a cluster IP that the manifest no longer names, and also `None`.
-    if (object.kind === 'Service' && [old, stored].every((each) => valueAt(each, CLUSTER_IP) === 'None') && !valueAt(object, CLUSTER_IP)) {
+    if (
+      object.kind === 'Service' &&
+      [old, stored].every((each) => valueAt(each, CLUSTER_IP) === 'None') &&
+      !valueAt(object, CLUSTER_IP)
+    ) {
       const text = `${titleOf(object)} stays headless, because spec.clusterIP cannot change once the object exists.`;
       return [
         {
@@ -40,7 +44,14 @@ export function lostInMerge({ changes, previous, next }: Observed): readonly Fin
     const fields = lost.map(({ path }) => path);
     const text = `${titleOf(object)} lacks ${fieldsText(object, fields)} after the update: ${toolOf(step)} cannot merge items with the same name or port number.`;
     return [
-      { kind: 'may-fail', reason: 'lost-in-merge', object, fields, text, advice: safe('Make this change once with kubectl replace') },
+      {
+        kind: 'may-fail',
+        reason: 'lost-in-merge',
+        object,
+        fields,
+        text,
+        advice: safe('Make this change once with kubectl replace'),
+      },
     ];
   });
 }

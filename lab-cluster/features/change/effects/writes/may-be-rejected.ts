@@ -17,7 +17,12 @@ type Risk = Omit<Finding, 'kind' | 'object'> | undefined;
 export function possibleRejections(observed: Observed): readonly Finding[] {
   return [...observed.changes.values()].flatMap((change) => {
     const { next: object, step } = change;
-    if (object === undefined || hooksOf(object) !== undefined || (step?.type === 'rejected' && !step.isShared) || !isEdited(change))
+    if (
+      object === undefined ||
+      hooksOf(object) !== undefined ||
+      (step?.type === 'rejected' && !step.isShared) ||
+      !isEdited(change)
+    )
       return [];
     const risks = [untriedUpdate, pinnedValue, droppedVersion].flatMap((rule) => rule(change, observed) ?? []);
     return risks.map(
@@ -35,7 +40,8 @@ function untriedUpdate({ previous, next, before, step }: ObjectChange, observed:
   if (previous === undefined || next === undefined) return undefined;
   const isInvalid = before === undefined && namesakeIn(observed.previous, previous) === undefined;
   const isBlocked = step?.type === 'not applied' && (step.why === 'earlier failure' || step.why === 'dependency');
-  if (!isInvalid && !isBlocked && step !== undefined && step.type !== 'not judged' && step.type !== 'rejected') return undefined;
+  if (!isInvalid && !isBlocked && step !== undefined && step.type !== 'not judged' && step.type !== 'rejected')
+    return undefined;
   const { release } = observed.cluster.parts.store;
   const [old, wanted] = [previous, next].map((each) => objectOfValidManifest(each, release));
   // An earlier, valid version cannot have lacked a required field.
@@ -50,9 +56,12 @@ function untriedUpdate({ previous, next, before, step }: ObjectChange, observed:
 
 function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
   const [old, next] =
-    before && survivesIn(observed.after, before) ? [observed.previous, observed.next].map((side) => namesakeIn(side, before)) : [];
+    before && survivesIn(observed.after, before)
+      ? [observed.previous, observed.next].map((side) => namesakeIn(side, before))
+      : [];
   if (old === undefined || next === undefined) return undefined;
-  const isSame = (field: Path): boolean => valueAt(before, field) === valueAt(next, field) && hasPinned(observed.previous, next, field);
+  const isSame = (field: Path): boolean =>
+    valueAt(before, field) === valueAt(next, field) && hasPinned(observed.previous, next, field);
   const fields = pinnedFields(old, next).filter((field) => !isSame(field));
   if (fields.length === 0) return undefined;
   const text = `now sets ${fieldsText(next, fields)}, which cannot change once the object exists. Unless your cluster has chosen the same value, it is rejected, or deleted by a forced update.`;
@@ -62,7 +71,9 @@ function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
 function droppedVersion({ name, previous, next, step }: ObjectChange): Risk {
   if (name.kind !== 'CustomResourceDefinition' || step?.type !== 'updated') return undefined;
   const field = ['spec', 'versions'];
-  const [had = [], has = []] = [previous, next].map((each) => itemsAt(each, field).map((version) => String(valueAt(version, ['name']))));
+  const [had = [], has = []] = [previous, next].map((each) =>
+    itemsAt(each, field).map((version) => String(valueAt(version, ['name']))),
+  );
   const gone = had.filter((version) => !has.includes(version));
   if (gone.length === 0) return undefined;
   const text = `drops ${listed(gone)}. It is rejected if your cluster still lists that in status.storedVersions.`;

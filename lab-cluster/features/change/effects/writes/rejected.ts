@@ -34,13 +34,23 @@ export function withSkipped(finding: Finding, step: Step, { steps }: Observed): 
   const blamed = (other: Step): Step | undefined =>
     stops.find(({ delivery }) => nameKey(delivery.unit) === nameKey(other.delivery.unit)) ?? stops[0];
   const skipped = steps.flatMap((each) =>
-    each.type === 'not applied' && (each.why === 'earlier failure' || each.why === 'dependency') && blamed(each) === step
+    each.type === 'not applied' &&
+    (each.why === 'earlier failure' || each.why === 'dependency') &&
+    blamed(each) === step
       ? (each.object ?? [])
       : [],
   );
   const rest =
-    skipped.length === 0 ? '' : ` ${toolOf(step)} then skips the ${skipped.length === 1 ? 'change' : 'changes'} to ${titlesOf(skipped)}.`;
-  return { ...finding, text: finding.text + rest, others: [...(finding.others ?? []), ...skipped], part: step.path, timeUs: step.atUs };
+    skipped.length === 0
+      ? ''
+      : ` ${toolOf(step)} then skips the ${skipped.length === 1 ? 'change' : 'changes'} to ${titlesOf(skipped)}.`;
+  return {
+    ...finding,
+    text: finding.text + rest,
+    others: [...(finding.others ?? []), ...skipped],
+    part: step.path,
+    timeUs: step.atUs,
+  };
 }
 
 export function stopsUnit(step: Step): boolean {
@@ -61,24 +71,46 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     };
   const title = titleOf(object);
   if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
-    return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
+    return {
+      kind: 'not-judged',
+      reason: 'outside-simulation',
+      object,
+      text: `${title} could not be applied in the simulation.`,
+    };
   // An invalid manifest is rejected even where the old object is gone.
   const failsAnyway = doubtOn(object, step) !== undefined && namesakeIn(observed.next, object) === undefined;
   if (isImmutable(step) && !failsAnyway) return ofImmutable(object, step, observed);
   const resized =
-    object.kind === 'PersistentVolumeClaim' && message.includes('can be resized') ? [['spec', 'resources', 'requests', 'storage']] : [];
+    object.kind === 'PersistentVolumeClaim' && message.includes('can be resized')
+      ? [['spec', 'resources', 'requests', 'storage']]
+      : [];
   const fields = field.length === 0 ? resized : [field];
   if (message.includes('invalid ownership metadata')) {
     const text = `${title} is rejected: it exists already, and does not belong to this Helm release.`;
-    return { ...finding, reason: 'other-owner', text, advice: safe('Upgrade once with --take-ownership, or give it another name') };
+    return {
+      ...finding,
+      reason: 'other-owner',
+      text,
+      advice: safe('Upgrade once with --take-ownership, or give it another name'),
+    };
   }
   const lost = mistakesIn(observed.after, observed.next, object).find(({ name }) => name === 'missing-namespace');
   if (lost)
-    return { ...finding, reason: lost.name, fields: [lost.path], text: `${title} is rejected: ${lost.because}.`, advice: lost.repair };
+    return {
+      ...finding,
+      reason: lost.name,
+      fields: [lost.path],
+      text: `${title} is rejected: ${lost.because}.`,
+      advice: lost.repair,
+    };
   // A message about a Secret can quote a value of any length, or a part of one.
   const fault = step.causes?.[0]?.message.startsWith('Required value') ? 'is required' : 'is not valid';
   const shown = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : message;
-  const refused = explainRefusal({ manifest: object, field, message: shown }, observed.next.release, observed.projects.next.definitions);
+  const refused = explainRefusal(
+    { manifest: object, field, message: shown },
+    observed.next.release,
+    observed.projects.next.definitions,
+  );
   const [problem] = refused.problems;
   const because = refusalText(refused).replace(/[^.?\u2026]$/, '$&.');
   const { previous, before } = observed.changes.get(idOf(object)) ?? {};
@@ -98,7 +130,9 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     place: problem,
     text: `${title} is rejected: ${because}`,
     advice: isLeftOver(step)
-      ? safe(`The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`)
+      ? safe(
+          `The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`,
+        )
       : by === 'tool' && field.length === 0
         ? NO_ADVICE
         : safe(problem?.quickFix ?? 'Correct the manifest'),
@@ -111,7 +145,11 @@ function ofImmutable(object: KubeObject, step: Rejected, observed: Observed): Fi
   const cause = step.causes?.find(isImmutable);
   const fields = fixedFields(object, { ...step, field: cause?.field ?? field }, observed);
   // Only a bound claim can grow, and the user's one may be bound.
-  if (valueAt(step.before, ['status', 'phase']) === 'Pending' && object.kind === 'PersistentVolumeClaim' && fields[0]?.length === 1)
+  if (
+    valueAt(step.before, ['status', 'phase']) === 'Pending' &&
+    object.kind === 'PersistentVolumeClaim' &&
+    fields[0]?.length === 1
+  )
     return {
       kind: 'not-judged',
       reason: 'outside-simulation',
@@ -138,17 +176,26 @@ function doubtOn(
     return 'That holds for kubectl: its annotations ask Argo CD or Flux to replace it.';
   // Argo CD and Flux create an expired Job again.
   const expires =
-    kind === 'Job' && valueAt(before, ['spec', 'ttlSecondsAfterFinished']) !== undefined && tool !== 'argocd' && tool !== 'flux';
+    kind === 'Job' &&
+    valueAt(before, ['spec', 'ttlSecondsAfterFinished']) !== undefined &&
+    tool !== 'argocd' &&
+    tool !== 'flux';
   return expires ? 'That holds only until ttlSecondsAfterFinished has deleted the old Job.' : undefined;
 }
 
 /** Server-side apply keeps a default that no longer fits, such as rollingUpdate beside the strategy Recreate. */
 function isLeftOver({ manifest, before, field, message }: Rejected): boolean {
-  return message.includes('Forbidden: ') && valueAt(manifest, field) === undefined && valueAt(before, field) !== undefined;
+  return (
+    message.includes('Forbidden: ') && valueAt(manifest, field) === undefined && valueAt(before, field) !== undefined
+  );
 }
 
 /** The server often names only `spec`, or a whole template. */
-function fixedFields(object: KubeObject, { field, before }: Rejected, { previous, next, changes, cluster }: Observed): readonly Path[] {
+function fixedFields(
+  object: KubeObject,
+  { field, before }: Rejected,
+  { previous, next, changes, cluster }: Observed,
+): readonly Path[] {
   const [old, wanted] = [namesakeIn(previous, object), namesakeIn(next, object)];
   // The server may have named the field of a stand-in.
   const proven = old && wanted ? immutableFields(old, wanted, cluster.parts.store.release) : [];
@@ -165,6 +212,8 @@ function fixedFields(object: KubeObject, { field, before }: Rejected, { previous
   // A replacement drops what the cluster has filled in.
   const dropped = [['spec', 'volumeName']].filter((each) => valueAt(before, each) && !valueAt(object, each));
   return (
-    [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written, dropped].find(({ length }) => length > 0) ?? [field]
+    [fieldsBelow(written, ...field), alike, fieldsBelow(fixed, ...field), written, dropped].find(
+      ({ length }) => length > 0,
+    ) ?? [field]
   );
 }

@@ -1,4 +1,5 @@
-// Finds the Applications that their AppProject forbids. Models `IsSourcePermitted`, `IsDestinationPermitted` and `IsGroupKindPermitted`.
+// Finds the Applications that their AppProject forbids. Models `IsSourcePermitted`, `IsDestinationPermitted` and
+// `IsGroupKindPermitted`.
 import { groupOf } from '../../../../api/custom/catalog-for.ts';
 import { resourceByKind } from '../../../../clients/kubectl/resources.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
@@ -58,7 +59,10 @@ function permits(patterns: readonly unknown[], text: string): boolean {
   const matches = (pattern: string): boolean =>
     pattern === '*' || pattern === text || globTest(plain(pattern).replace(/\*+/g, '{**}'))(plain(text));
   const all = patterns.map(String);
-  return all.some((each) => each.startsWith('!') || matches(each)) && !all.some((each) => each.startsWith('!') && matches(each.slice(1)));
+  return (
+    all.some((each) => each.startsWith('!') || matches(each)) &&
+    !all.some((each) => each.startsWith('!') && matches(each.slice(1)))
+  );
 }
 
 function refusalsBy(spec: unknown, owner: Owner, here: Setting): readonly Refusal[] {
@@ -71,13 +75,24 @@ function refusalsBy(spec: unknown, owner: Owner, here: Setting): readonly Refusa
   const checkNamespace = (namespace: string | undefined, place: Refusal['place']): void => {
     if (namespace && !permits(namespaces, namespace)) refuse(`the namespace ${namespace}`, 'destinations', place);
   };
-  checkNamespace(object.text('spec', 'destination', 'namespace'), () => fieldOf(owner, ['spec', 'destination', 'namespace']));
-  for (const path of [['spec', 'source'], ...object.list('spec', 'sources').map((_, index) => ['spec', 'sources', index])]) {
+  checkNamespace(object.text('spec', 'destination', 'namespace'), () =>
+    fieldOf(owner, ['spec', 'destination', 'namespace']),
+  );
+  for (const path of [
+    ['spec', 'source'],
+    ...object.list('spec', 'sources').map((_, index) => ['spec', 'sources', index]),
+  ]) {
     const url = object.text(...path, 'repoURL');
     if (url !== undefined && !/[${]/.test(url) && !permits(itemsAt(spec, ['sourceRepos']), url))
-      refuse(`the repository ${url.replace(/\/\/.*@/, '//')}`, 'sourceRepos', () => fieldOf(owner, [...path, 'repoURL']));
+      refuse(`the repository ${url.replace(/\/\/.*@/, '//')}`, 'sourceRepos', () =>
+        fieldOf(owner, [...path, 'repoURL']),
+      );
   }
-  for (const { apiVersion, kind, name, namespace, place } of writtenBy(owner, here, (text) => !/helm\.sh\/hook"?: "?test/.test(text))) {
+  for (const { apiVersion, kind, name, namespace, place } of writtenBy(
+    owner,
+    here,
+    (text) => !/helm\.sh\/hook"?: "?test/.test(text),
+  )) {
     const isNamespaced = resourceByKind(apiVersion, kind)?.namespaced;
     if (isNamespaced === undefined) continue;
     const lists = (field: string): boolean =>
@@ -90,7 +105,8 @@ function refusalsBy(spec: unknown, owner: Owner, here: Setting): readonly Refusa
     const scope = isNamespaced ? 'namespace' : 'cluster';
     const [allowed, denied] = [`${scope}ResourceWhitelist`, `${scope}ResourceBlacklist`];
     if (lists(denied)) refuse(`the kind ${kind}`, denied, place);
-    else if (!lists(allowed) && !(isNamespaced && !Array.isArray(valueAt(spec, [allowed])))) refuse(`the kind ${kind}`, allowed, place);
+    else if (!lists(allowed) && !(isNamespaced && !Array.isArray(valueAt(spec, [allowed]))))
+      refuse(`the kind ${kind}`, allowed, place);
     if (isNamespaced) checkNamespace(namespace, place);
   }
   return [...found.values()];

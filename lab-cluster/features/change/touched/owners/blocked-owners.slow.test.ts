@@ -10,7 +10,13 @@ const unit = (name: string, spec: object = {}): Edits => ({
   [`cluster/${name}.yaml`]: fluxText(name, name, spec).replace('metadata:', '$&\n  namespace: flux-system'),
 });
 const after = (name: string, namespace?: string): object => ({ dependsOn: [{ name, namespace }] });
-const FLUX = { 'root.yaml': fluxText('root', 'cluster'), ...unit('web'), ...unit('db'), 'web/a.yaml': map('a'), 'db/b.yaml': map('b') };
+const FLUX = {
+  'root.yaml': fluxText('root', 'cluster'),
+  ...unit('web'),
+  ...unit('db'),
+  'web/a.yaml': map('a'),
+  'db/b.yaml': map('b'),
+};
 const added = (text: string | undefined): Edits => ({ 'web/new.yaml': text });
 const reading = (name: string, optional = false): Edits =>
   unit('web', { postBuild: { substituteFrom: [{ kind: 'ConfigMap', name, optional }] } });
@@ -24,7 +30,12 @@ const RELEASE = manifest(
   'spec: {chart: {spec: {chart: harbour-operator, sourceRef: {kind: HelmRepository, name: charts}}}}',
   'namespace: shop',
 );
-const SEALED = manifest('v1 Secret', 'login', 'data: {a: "ENC[AES256_GCM,data:1]"}\nsops: {version: 3}', 'namespace: shop');
+const SEALED = manifest(
+  'v1 Secret',
+  'login',
+  'data: {a: "ENC[AES256_GCM,data:1]"}\nsops: {version: 3}',
+  'namespace: shop',
+);
 
 function blockedBy(old: Edits, edits: Edits): string {
   const all = touchedWith(old, edits).environments.flatMap(({ blocked }) => blocked);
@@ -44,7 +55,12 @@ test.each<[string, Edits, Edits, string]>([
     unit('web', after('db')),
     'dependency-cycle web',
   ],
-  ['a parent that waits', { 'root.yaml': fluxText('root', 'cluster', { wait: true }) }, unit('web', after('root')), 'dependency-cycle web'],
+  [
+    'a parent that waits',
+    { 'root.yaml': fluxText('root', 'cluster', { wait: true }) },
+    unit('web', after('root')),
+    'dependency-cycle web',
+  ],
   ['a parent that does not', {}, unit('web', after('root')), ''],
   ['variables in another namespace', {}, reading('b'), 'values-in-other-namespace web'],
   ['optional variables', {}, reading('b', true), ''],
@@ -69,7 +85,12 @@ test.each<[string, Edits, Edits, string]>([
   ['values among the manifests', {}, added('image: a'), 'not-a-manifest web'],
   ['such values that are ignored', { 'web/.sourceignore': 'new.yaml' }, added('image: a'), ''],
   ['a file with only comments', {}, added('# image: a'), ''],
-  ['a Namespace that leaves one of two owners', { ...added(space()), 'db/c.yaml': space() }, added(undefined), 'shared-object-pruned web'],
+  [
+    'a Namespace that leaves one of two owners',
+    { ...added(space()), 'db/c.yaml': space() },
+    added(undefined),
+    'shared-object-pruned web',
+  ],
   [
     'a protected one',
     { ...added(space('labels: {kustomize.toolkit.fluxcd.io/prune: disabled}')), 'db/c.yaml': space() },
@@ -102,7 +123,11 @@ test.each<[string, Edits, Edits, string]>([
 });
 
 const project = (spec = 'sourceRepos: ["*"]'): Edits => ({
-  'root/project.yaml': manifest('argoproj.io/v1alpha1 AppProject', 'team', `spec: {destinations: [{namespace: "shop*"}], ${spec}}`),
+  'root/project.yaml': manifest(
+    'argoproj.io/v1alpha1 AppProject',
+    'team',
+    `spec: {destinations: [{namespace: "shop*"}], ${spec}}`,
+  ),
 });
 const app = (namespace: string, name = 'team'): Edits => ({
   'root/app.yaml': argoText('web', { path: 'web' }, { project: name, destination: { namespace } }),
@@ -115,7 +140,10 @@ test.each<[string, Edits, string]>([
   ['a cluster-wide kind', added(manifest('v1 Namespace', 'shop')), 'forbidden-by-project web'],
   [
     'a listed one',
-    { ...added(manifest('v1 Namespace', 'shop')), ...project('sourceRepos: ["https://*"], clusterResourceWhitelist: [{kind: Namespace}]') },
+    {
+      ...added(manifest('v1 Namespace', 'shop')),
+      ...project('sourceRepos: ["https://*"], clusterResourceWhitelist: [{kind: Namespace}]'),
+    },
     '',
   ],
   [
@@ -149,5 +177,7 @@ test.each<[string, Edits, string]>([
 
 test('reports a blocked owner with its line, although no object changes', async () => {
   const { effects } = await triedChange(FLUX, { 'db/b.yaml': undefined });
-  expect(effects).toMatchObject([{ kind: 'may-fail', object: { name: 'db' }, place: { file: 'cluster/db.yaml', line: 9 } }]);
+  expect(effects).toMatchObject([
+    { kind: 'may-fail', object: { name: 'db' }, place: { file: 'cluster/db.yaml', line: 9 } },
+  ]);
 });

@@ -14,7 +14,14 @@ import { failuresOf } from '../members.ts';
 import { projectLimits } from './app-projects.ts';
 import { emptiedVariables, missingNamespaces, strayFiles, undecryptedSecrets } from './content.ts';
 import { unseenDeletions } from './pruning.ts';
-import { dependencyCycles, lostHealthChecks, misplacedValues, missingDependencies, missingPaths, missingSources } from './references.ts';
+import {
+  dependencyCycles,
+  lostHealthChecks,
+  misplacedValues,
+  missingDependencies,
+  missingPaths,
+  missingSources,
+} from './references.ts';
 import { type Obstacle, type Search, Setting } from './setting.ts';
 import { NO_ADVICE } from '../../../../base/text/repair-harm.ts';
 import { titleOf } from '../../../../manifests/application/object-names.ts';
@@ -22,7 +29,11 @@ import { titleOf } from '../../../../manifests/application/object-names.ts';
 const OF_CONTENT = [emptiedVariables, missingNamespaces, undecryptedSecrets, dependencyCycles];
 const OF_ABSENCE = [missingDependencies, missingSources, misplacedValues, lostHealthChecks];
 
-export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairing, changed: readonly Entry[]): readonly BlockedOwner[] {
+export function blockedOwners(
+  versions: Both<Version>,
+  { pairs, unknown }: Pairing,
+  changed: readonly Entry[],
+): readonly BlockedOwner[] {
   const { before: old, after: here } = both((side) => new Setting(versions[side]));
   const { project, isRead } = versions.after;
   // What only one version can read would seem to come or go.
@@ -38,7 +49,9 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
     const { kind, name } = owner.object.generator ?? owner.object;
     const isTouched = touched.has(owner) || edited.has(`${kind}/${name}`);
     const isNamed =
-      isTouched || ancestorsOf(owner).some(({ object }) => isRead(object.file.path)) || owner.parts.flatMap(inputsOf).some(isRead);
+      isTouched ||
+      ancestorsOf(owner).some(({ object }) => isRead(object.file.path)) ||
+      owner.parts.flatMap(inputsOf).some(isRead);
     const hasNewLimits = isTouched || edited.has(`AppProject/${owner.object.text('spec', 'project')}`);
     if (owner.delivery.options.isSuspended) return [];
     return [
@@ -50,7 +63,8 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
   };
   // The previous version counts as running, so the cluster has what any of its owners lacks in the files.
   const oldKeys = cached(
-    (search: Search) => new Set(versions.before.project.owners.flatMap((owner) => search(owner, old, old)).map(({ key }) => key)),
+    (search: Search) =>
+      new Set(versions.before.project.owners.flatMap((owner) => search(owner, old, old)).map(({ key }) => key)),
   );
   const found = project.owners.flatMap((owner) =>
     searchesFor(owner).flatMap((search) =>
@@ -80,20 +94,22 @@ export function blockedOwners(versions: Both<Version>, { pairs, unknown }: Pairi
 
 /** One for all owners with the same obstacle. */
 function worded(found: readonly (Obstacle & { readonly owner: Owner })[], version: Version): readonly BlockedOwner[] {
-  return [...grouped(found, ({ owner, text }) => [`${owner.parent && owner.entryPoint} ${text}`]).values()].map((same) => {
-    const { owner, reason, text, advice, isProven = false, place } = same[0] as (typeof found)[number];
-    const others = same.slice(1).map((each) => ownerName(each.owner));
-    const rest = others.length === 0 ? '' : ` The same goes for ${titlesOf(others)}.`;
-    return {
-      owner,
-      others,
-      reason,
-      advice,
-      isProven,
-      text: `${titleOf(ownerName(owner))} ${text}${rest}`,
-      place: lineOf(version, place()),
-    };
-  });
+  return [...grouped(found, ({ owner, text }) => [`${owner.parent && owner.entryPoint} ${text}`]).values()].map(
+    (same) => {
+      const { owner, reason, text, advice, isProven = false, place } = same[0] as (typeof found)[number];
+      const others = same.slice(1).map((each) => ownerName(each.owner));
+      const rest = others.length === 0 ? '' : ` The same goes for ${titlesOf(others)}.`;
+      return {
+        owner,
+        others,
+        reason,
+        advice,
+        isProven,
+        text: `${titleOf(ownerName(owner))} ${text}${rest}`,
+        place: lineOf(version, place()),
+      };
+    },
+  );
 }
 
 /** Each goes to an environment of its entry point. Without any, it gets one in which nothing runs. */
@@ -105,10 +121,14 @@ export function withBlocked(
   const [first] = blocked;
   if (first === undefined) return environments;
   if (environments.length === 0)
-    return [{ name: first.owner.object.name, ...both((side) => versions[side].project.narrowedTo([])), pairs: [], blocked }];
+    return [
+      { name: first.owner.object.name, ...both((side) => versions[side].project.narrowedTo([])), pairs: [], blocked },
+    ];
   const homes = grouped(blocked, ({ owner }) => {
     const indexes = environments.flatMap(({ before, after }, index) =>
-      [...before.applications, ...after.applications].some(({ entryPoint }) => entryPoint === owner.entryPoint) ? String(index) : [],
+      [...before.applications, ...after.applications].some(({ entryPoint }) => entryPoint === owner.entryPoint)
+        ? String(index)
+        : [],
     );
     return [indexes[0] ?? '0'];
   });

@@ -20,7 +20,11 @@ interface Written extends ObjectName {
 
 function nameIn(value: unknown): ObjectName {
   const metadata = valueAt(value, ['metadata']);
-  return { kind: stringAt(value, 'kind') ?? '', name: stringAt(metadata, 'name') ?? '', namespace: stringAt(metadata, 'namespace') };
+  return {
+    kind: stringAt(value, 'kind') ?? '',
+    name: stringAt(metadata, 'name') ?? '',
+    namespace: stringAt(metadata, 'namespace'),
+  };
 }
 
 /** Only the documents that pass `isWanted` are parsed. */
@@ -30,7 +34,8 @@ export function writtenBy(owner: Owner, here: Setting, isWanted: (text: string) 
       const apiVersion = isWanted(text) ? stringAt(here.parsed(text), 'apiVersion') : undefined;
       if (apiVersion === undefined) return [];
       const name = nameIn(here.parsed(text));
-      const place = (): Place => new Release([part], here.version.project.namespace).placeOf(name, []) ?? fieldOf(owner, ['kind']);
+      const place = (): Place =>
+        new Release([part], here.version.project.namespace).placeOf(name, []) ?? fieldOf(owner, ['kind']);
       return [{ ...name, apiVersion, text, place }];
     }),
   );
@@ -38,7 +43,11 @@ export function writtenBy(owner: Owner, here: Setting, isWanted: (text: string) 
 
 export const undecryptedSecrets: Search = (owner, here) => {
   if (owner.delivery.tool !== 'flux' || owner.object.at('spec', 'decryption') !== undefined) return [];
-  return writtenBy(owner, here, (text) => /^kind: Secret$/m.test(text) && isSopsText(text) && !/fluxcd\.io\/decrypt: disabled/i.test(text))
+  return writtenBy(
+    owner,
+    here,
+    (text) => /^kind: Secret$/m.test(text) && isSopsText(text) && !/fluxcd\.io\/decrypt: disabled/i.test(text),
+  )
     .slice(0, 1)
     .map((secret) => ({
       reason: 'no-decryption',
@@ -51,8 +60,15 @@ export const undecryptedSecrets: Search = (owner, here) => {
 };
 
 export const missingNamespaces: Search = (owner, here) =>
-  writtenBy(owner, here, (text) => owner.delivery.tool === 'flux' && !/^(?: {2}namespace: \S|kind: (?:Cluster|CustomRes))/m.test(text))
-    .filter(({ apiVersion, kind, namespace }) => !namespace && (resourceByKind(apiVersion, kind)?.namespaced ?? kind === 'HelmRelease'))
+  writtenBy(
+    owner,
+    here,
+    (text) => owner.delivery.tool === 'flux' && !/^(?: {2}namespace: \S|kind: (?:Cluster|CustomRes))/m.test(text),
+  )
+    .filter(
+      ({ apiVersion, kind, namespace }) =>
+        !namespace && (resourceByKind(apiVersion, kind)?.namespaced ?? kind === 'HelmRelease'),
+    )
     .slice(0, 1)
     .map((object) => ({
       reason: 'no-namespace',
@@ -76,24 +92,28 @@ export const emptiedVariables: Search = (owner, here, old) => {
     each?.parts.flatMap((part) => ('rendered' in part ? (part.emptied ?? []) : [])) ?? [];
   if (here === old || usesIn(owner).length === 0) return [];
   const twin = old.twinOf(owner, here);
-  const known = new Set((twin === undefined ? old.version.project.owners : [twin]).flatMap(usesIn).map(({ name }) => name));
+  const known = new Set(
+    (twin === undefined ? old.version.project.owners : [twin]).flatMap(usesIn).map(({ name }) => name),
+  );
   const added = usesIn(owner).filter(({ name }) => !known.has(name));
-  return [...added.filter(({ isMalformed }) => isMalformed), ...added].slice(0, 1).map(({ document, place, isMalformed }) => {
-    const facts = { key: '', place: () => place };
-    const object = nameIn(here.parsed(document));
-    const names = added.filter((each) => each.document === document).map(({ name }) => `\${${name}}`);
-    // In a Secret, the name may be a part of a password.
-    const what = object.kind === 'Secret' ? 'a variable' : listed(names, 3);
-    const title = object.kind ? titleOf(object) : 'a manifest';
-    const advice = safe('Write $$ in place of $ if it is not meant for Flux');
-    if (isMalformed)
-      return {
-        ...facts,
-        reason: 'bad-substitution',
-        text: `cannot parse a \${…} in ${title}, so its postBuild fails and it applies nothing.`,
-        advice,
-      };
-    const text = `replaces ${what} in ${title} with an empty string, because the files give Flux no value. From kustomize-controller 1.9 on, it fails instead.`;
-    return { ...facts, reason: 'emptied-variable', text, advice: continued(advice, ', or define it for postBuild') };
-  });
+  return [...added.filter(({ isMalformed }) => isMalformed), ...added]
+    .slice(0, 1)
+    .map(({ document, place, isMalformed }) => {
+      const facts = { key: '', place: () => place };
+      const object = nameIn(here.parsed(document));
+      const names = added.filter((each) => each.document === document).map(({ name }) => `\${${name}}`);
+      // In a Secret, the name may be a part of a password.
+      const what = object.kind === 'Secret' ? 'a variable' : listed(names, 3);
+      const title = object.kind ? titleOf(object) : 'a manifest';
+      const advice = safe('Write $$ in place of $ if it is not meant for Flux');
+      if (isMalformed)
+        return {
+          ...facts,
+          reason: 'bad-substitution',
+          text: `cannot parse a \${…} in ${title}, so its postBuild fails and it applies nothing.`,
+          advice,
+        };
+      const text = `replaces ${what} in ${title} with an empty string, because the files give Flux no value. From kustomize-controller 1.9 on, it fails instead.`;
+      return { ...facts, reason: 'emptied-variable', text, advice: continued(advice, ', or define it for postBuild') };
+    });
 };

@@ -14,35 +14,44 @@ import { titleOf } from '../../../../manifests/application/object-names.ts';
 export function unseenDeletions(owner: Owner, here: Setting, old: Setting): readonly Obstacle[] {
   const next = here.twinOf(owner, old);
   const { cascades, prunes, isSuspended } = rulesOf((next ?? owner).delivery);
-  const isDeleted = (owner.parent ?? owner).delivery.options.prunes === true && owner.delivery.resists?.pruning !== true;
+  const isDeleted =
+    (owner.parent ?? owner).delivery.options.prunes === true && owner.delivery.resists?.pruning !== true;
   if (isSuspended || !(next === undefined ? cascades && isDeleted : prunes)) return [];
   return [...sharedObjects(owner, next, here, old), ...(next === undefined ? wholeContent(owner, here, old) : [])];
 }
 
 function sharedObjects(owner: Owner, next: Owner | undefined, here: Setting, old: Setting): readonly Obstacle[] {
   const rules = rulesOf(owner.delivery);
-  return writtenBy(owner, old, (text) => /^kind: (?:Namespace|PersistentVolumeClaim)$/m.test(text)).flatMap((object) => {
-    const isWhole = object.kind === 'Namespace';
-    const home = object.namespace ?? owner.parts[0]?.namespace;
-    const has = (setting: Setting, each: Owner | undefined): boolean =>
-      (each?.parts ?? [])
-        .flatMap(setting.headsOf)
-        .some(({ kind, name, namespace }) => kind === object.kind && name === object.name && (isWhole || namespace === home));
-    const { stopsPruning, stopsCascade } = optionsOf(withCommonMetadata(old.parsed(object.text), rules), rules);
-    if (has(here, next) || (next === undefined ? stopsCascade : stopsPruning) !== undefined) return [];
-    const other = old.version.project.owners.find(
-      (each) =>
-        each.entryPoint === owner.entryPoint && each.cluster === owner.cluster && has(old, each) && has(here, here.twinOf(each, old)),
-    );
-    if (other === undefined) return [];
-    return {
-      reason: 'shared-object-pruned',
-      key: '',
-      text: `gives up ${titleOf(object)}, which ${titleOf(ownerName(other))} applies too. If it was the last to write it, it deletes it with ${isWhole ? 'all its pods and claims' : 'its data'}.`,
-      advice: safe('Switch pruning off for it in both owners first, and remove it in a later change'),
-      place: object.place,
-    };
-  });
+  return writtenBy(owner, old, (text) => /^kind: (?:Namespace|PersistentVolumeClaim)$/m.test(text)).flatMap(
+    (object) => {
+      const isWhole = object.kind === 'Namespace';
+      const home = object.namespace ?? owner.parts[0]?.namespace;
+      const has = (setting: Setting, each: Owner | undefined): boolean =>
+        (each?.parts ?? [])
+          .flatMap(setting.headsOf)
+          .some(
+            ({ kind, name, namespace }) =>
+              kind === object.kind && name === object.name && (isWhole || namespace === home),
+          );
+      const { stopsPruning, stopsCascade } = optionsOf(withCommonMetadata(old.parsed(object.text), rules), rules);
+      if (has(here, next) || (next === undefined ? stopsCascade : stopsPruning) !== undefined) return [];
+      const other = old.version.project.owners.find(
+        (each) =>
+          each.entryPoint === owner.entryPoint &&
+          each.cluster === owner.cluster &&
+          has(old, each) &&
+          has(here, here.twinOf(each, old)),
+      );
+      if (other === undefined) return [];
+      return {
+        reason: 'shared-object-pruned',
+        key: '',
+        text: `gives up ${titleOf(object)}, which ${titleOf(ownerName(other))} applies too. If it was the last to write it, it deletes it with ${isWhole ? 'all its pods and claims' : 'its data'}.`,
+        advice: safe('Switch pruning off for it in both owners first, and remove it in a later change'),
+        place: object.place,
+      };
+    },
+  );
 }
 
 function wholeContent(owner: Owner, here: Setting, old: Setting): readonly Obstacle[] {
@@ -63,7 +72,8 @@ function wholeContent(owner: Owner, here: Setting, old: Setting): readonly Obsta
     ];
   const own = owner.parts.find((part) => inputsOf(part).includes(owner.object.file.path));
   // Without its folder, it only fails.
-  if (own === undefined || !here.version.project.files.names(old.version.counterpartOf(folderOf(entryOf(own))))?.length) return [];
+  if (own === undefined || !here.version.project.files.names(old.version.counterpartOf(folderOf(entryOf(own))))?.length)
+    return [];
   return [
     {
       ...facts,

@@ -18,9 +18,11 @@ function referencesAt({ object }: Owner, ...fields: readonly string[]): readonly
     .map((field) => ['spec', ...field.split('.')])
     .flatMap((path): readonly FieldPath[] => [path, ...object.list(...path).map((_, index) => [...path, index])]);
   return paths.flatMap((path) => {
-    const [kind = object.kind ?? '', name, namespace = object.text('metadata', 'namespace')] = ['kind', 'name', 'namespace'].map((field) =>
-      object.text(...path, field),
-    );
+    const [kind = object.kind ?? '', name, namespace = object.text('metadata', 'namespace')] = [
+      'kind',
+      'name',
+      'namespace',
+    ].map((field) => object.text(...path, field));
     const key = `${kind}/${namespace}/${name}`;
     const isNeeded = name !== undefined && !key.includes('$') && object.at(...path, 'optional') !== true;
     return isNeeded ? [{ kind, name, namespace, key, path: [...path, 'name'] }] : [];
@@ -44,7 +46,9 @@ export const missingDependencies: Search = (owner, here, old) =>
       reason: 'missing-dependency',
       key: wanted.key,
       text: `depends on ${wanted.kind} ${wanted.name}${lack}. Without that dependency, it applies nothing.`,
-      advice: other ? safe(`Set the namespace in dependsOn to ${other.namespace}`) : safe('Correct or remove this entry of dependsOn'),
+      advice: other
+        ? safe(`Set the namespace in dependsOn to ${other.namespace}`)
+        : safe('Correct or remove this entry of dependsOn'),
       isProven: removed?.parent?.delivery.options.prunes === true && removed.delivery.resists?.pruning !== true,
       place: () => fieldOf(owner, wanted.path),
     };
@@ -53,7 +57,9 @@ export const missingDependencies: Search = (owner, here, old) =>
 /** All that `owner` waits for, also through others. */
 function dependenciesOf(owner: Owner, here: Setting): ReadonlySet<Owner> {
   const direct = (each: Owner): readonly Owner[] =>
-    (each.delivery.options.dependsOn ?? []).map((unit) => here.owners(unit, each)).flatMap((found) => (found.length === 1 ? found : []));
+    (each.delivery.options.dependsOn ?? [])
+      .map((unit) => here.owners(unit, each))
+      .flatMap((found) => (found.length === 1 ? found : []));
   const reached = new Set(direct(owner));
   for (const each of reached) for (const next of direct(each)) reached.add(next);
   return reached;
@@ -79,7 +85,10 @@ export const dependencyCycles: Search = (owner, here, old) => {
       advice: safe('Remove one of these dependencies'),
       // An expression can replace the usual test for readiness.
       isProven:
-        isProven && ![...awaited].some(({ object }) => object.list('spec', 'dependsOn').some((each) => stringAt(each, 'readyExpr'))),
+        isProven &&
+        ![...awaited].some(({ object }) =>
+          object.list('spec', 'dependsOn').some((each) => stringAt(each, 'readyExpr')),
+        ),
       place: () => fieldOf(owner, wanted.path),
     };
   });
@@ -128,7 +137,10 @@ export const misplacedValues: Search = (owner, here) =>
 
 export const lostHealthChecks: Search = (owner, here, old) =>
   referencesAt(owner, 'healthChecks')
-    .filter((wanted) => owner.object.at('spec', 'wait') !== true && here.objects(wanted).length === 0 && old.objects(wanted).length > 0)
+    .filter(
+      (wanted) =>
+        owner.object.at('spec', 'wait') !== true && here.objects(wanted).length === 0 && old.objects(wanted).length > 0,
+    )
     .map((wanted) => ({
       reason: 'missing-health-check',
       key: wanted.key,

@@ -1,4 +1,5 @@
-// What the searches for blocked Flux and Argo CD objects share: one version's owners, and the objects in the cluster of each.
+// What the searches for blocked Flux and Argo CD objects share: one version's owners, and the objects in the cluster of
+// each.
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import type { Advice } from '../../../../base/text/repair-harm.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
@@ -36,7 +37,9 @@ export class Setting {
   readonly documentsOf = cached(documentsOf);
   readonly #parts = cached(() => this.version.project.applications.filter(isApplied).flatMap(({ parts }) => parts));
   readonly #heads = cached(() => grouped(this.#parts().flatMap(this.headsOf), ({ kind, name }) => [`${kind}/${name}`]));
-  readonly #owners = cached(() => grouped(this.version.project.owners, ({ object }) => [`${object.kind}/${object.name}`]));
+  readonly #owners = cached(() =>
+    grouped(this.version.project.owners, ({ object }) => [`${object.kind}/${object.name}`]),
+  );
   readonly #variants = cached((owner: Owner) => entryVariants(this.version, owner));
   /** The documents with this word, and the namespace for those that name none. */
   readonly mentions = cached((word: string) =>
@@ -80,7 +83,9 @@ export class Setting {
   }
 
   twinOf(owner: Owner, home: Setting): Owner | undefined {
-    return this.owners(ownerName(owner), owner, home).find((each) => ownerKey(this.version, each) === ownerKey(home.version, owner));
+    return this.owners(ownerName(owner), owner, home).find(
+      (each) => ownerKey(this.version, each) === ownerKey(home.version, owner),
+    );
   }
 }
 

@@ -28,7 +28,10 @@ export function lineOf({ side, project }: Version, place: Place | undefined): Un
   return place && { path: place.path, line: lineAt(fileText(project.files, place), place.start), side };
 }
 
-/** The first line that the change adds, or else removes. Undefined if it only alters comments, layout or the order of keys. */
+/**
+ * The first line that the change adds, or else removes. Undefined if it only alters comments, layout or the order of
+ * keys.
+ */
 export function changedLine(versions: Both<Version>, version: Version, path: string): Unjudged['place'] {
   if (!version.hasChanged(path)) return undefined;
   const files = [
@@ -70,7 +73,9 @@ export function valuesStep(versions: Both<Version>, ...sides: readonly [old: unk
     const isImage = path.at(-1) === 'image' || path.at(-1) === 'tag';
     return !isImage && hasValueOf(secretsIn(versions), value) ? HIDDEN : value;
   };
-  const steps = differences(old, next).map((path) => valueStep(fieldName(next, path), shown(old, path), shown(next, path)));
+  const steps = differences(old, next).map((path) =>
+    valueStep(fieldName(next, path), shown(old, path), shown(next, path)),
+  );
   return steps.length === 0 ? '' : `: ${listed(steps, 6)}`;
 }
 

@@ -1,4 +1,5 @@
-// Names the changes to what Flux or Argo CD fetches from elsewhere: a chart's version or values, and the revision of a repository.
+// Names the changes to what Flux or Argo CD fetches from elsewhere: a chart's version or values, and the revision of a
+// repository.
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { stringAt, valueAt } from '../../../../clients/kubectl/values.ts';
 import { grouped } from '../../../../manifests/application/surroundings.ts';
@@ -48,9 +49,15 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
   const { before, after } = owners;
   const [owner, version] = after === undefined ? [before as Owner, versions.before] : [after, versions.after];
   const title = `${owner.object.kind} ${owner.object.name}`;
-  const files = [before, after].flatMap((each) => [...(each?.valueFiles ?? []), ...(each?.parts.flatMap(inputsOf) ?? [])]);
-  if (!ancestorsOf(owner).some(({ object }) => version.isRead(object.file.path)) && !files.some(version.isNamed)) return [];
-  const missing = after?.leftOut.find(({ type, name }) => type === 'missing path' && !before?.leftOut.some((old) => old.name === name));
+  const files = [before, after].flatMap((each) => [
+    ...(each?.valueFiles ?? []),
+    ...(each?.parts.flatMap(inputsOf) ?? []),
+  ]);
+  if (!ancestorsOf(owner).some(({ object }) => version.isRead(object.file.path)) && !files.some(version.isNamed))
+    return [];
+  const missing = after?.leftOut.find(
+    ({ type, name }) => type === 'missing path' && !before?.leftOut.some((old) => old.name === name),
+  );
   if (missing !== undefined)
     return [
       {
@@ -105,11 +112,17 @@ function isHidden(versions: Both<Version>, side: SideName, owner: Owner): boolea
   );
 }
 
-function ownChanges(versions: Both<Version>, before: Owner, after: Owner, counts: (path: Path) => boolean): readonly Change[] {
+function ownChanges(
+  versions: Both<Version>,
+  before: Owner,
+  after: Owner,
+  counts: (path: Path) => boolean,
+): readonly Change[] {
   const fields = differences(before.object.at('spec'), after.object.at('spec'), ['spec']).filter(counts);
   const isForValues = (step: string | number): boolean => /^(?:value|parameters$)/.test(String(step));
   const whatOf = (path: Path): string => {
-    if (VERSION.test(path.join('.'))) return `changes its version${versionStep(before.object.at(...path), after.object.at(...path))}`;
+    if (VERSION.test(path.join('.')))
+      return `changes its version${versionStep(before.object.at(...path), after.object.at(...path))}`;
     const values = path.slice(0, path.findIndex(isForValues) + 1);
     if (values.length === 0) return `changes ${path.slice(0, 2).join('.')}`;
     return `changes its values${valuesStep(versions, before.object.at(...values), after.object.at(...values))}`;
@@ -121,7 +134,11 @@ function ownChanges(versions: Both<Version>, before: Owner, after: Owner, counts
 }
 
 /** In its source, or in the ConfigMaps and Secrets with its values. */
-function namedChanges({ changed, versions }: Comparison, { object }: Owner, counts: (path: Path) => boolean): readonly Change[] {
+function namedChanges(
+  { changed, versions }: Comparison,
+  { object }: Owner,
+  counts: (path: Path) => boolean,
+): readonly Change[] {
   const references = [
     object.at('spec', 'sourceRef'),
     object.at('spec', 'chartRef'),
@@ -131,8 +148,12 @@ function namedChanges({ changed, versions }: Comparison, { object }: Owner, coun
   return references.flatMap((reference) => {
     const wanted = stringAt(reference, 'namespace') ?? object.text('metadata', 'namespace');
     const isIt = ({ kind, name, namespace }: Entry): boolean =>
-      kind === stringAt(reference, 'kind') && name === stringAt(reference, 'name') && (wanted ?? namespace) === namespace;
-    const { before, after } = both((side) => changed.find((entry) => entry.member.version.side === side && isIt(entry)));
+      kind === stringAt(reference, 'kind') &&
+      name === stringAt(reference, 'name') &&
+      (wanted ?? namespace) === namespace;
+    const { before, after } = both((side) =>
+      changed.find((entry) => entry.member.version.side === side && isIt(entry)),
+    );
     const entry = after ?? before;
     const read = stringAt(reference, 'valuesKey') ?? 'values.yaml';
     const isOtherKey = ([map = '', key]: Path): boolean =>

@@ -1,4 +1,5 @@
-// Names the changes to what a chart or an overlay takes from elsewhere: dependencies, remote bases and charts, and plugins.
+// Names the changes to what a chart or an overlay takes from elsewhere: dependencies, remote bases and charts, and
+// plugins.
 import { deepEqual } from '../../../../api/shared/object/equal-and-clone.ts';
 import { readObjects } from '../../../../clients/kubectl/read-objects.ts';
 import { valueAt } from '../../../../clients/kubectl/values.ts';
@@ -57,12 +58,18 @@ function dependencies(versions: Both<Version>, pair: Pair): readonly Unjudged[] 
     );
     const [old, next] = [before, after].map(({ entries }) => valueAt(entries[at], ['version']));
     if (at >= 0) return item(`changes${old === next ? ' its repository' : versionStep(old, next)}`);
-    const [field] = after.values.flatMap(({ path, value }, index) => differences(before.values[index]?.value, value, path));
+    const [field] = after.values.flatMap(({ path, value }, index) =>
+      differences(before.values[index]?.value, value, path),
+    );
     if (field === undefined) return [];
-    const [was, now] = [before, after].map(({ values: [own, global] }) => ({ ...Object(own?.value), global: global?.value }));
+    const [was, now] = [before, after].map(({ values: [own, global] }) => ({
+      ...Object(own?.value),
+      global: global?.value,
+    }));
     return item(
       `gets other values${valuesStep(versions, was, now)}`,
-      lineOf(versions.after, after.chart?.placeOfValue(field)) ?? lineOf(versions.before, before.chart?.placeOfValue(field)),
+      lineOf(versions.after, after.chart?.placeOfValue(field)) ??
+        lineOf(versions.before, before.chart?.placeOfValue(field)),
     );
   });
 }
@@ -93,15 +100,22 @@ function remoteBases(versions: Both<Version>, pair: Pair): readonly Unjudged[] {
     }),
     ...removed.map(({ gap }) => item(gap, 'removes', lineOf(versions.before, gap.place))),
   ];
-  return items.filter(({ place }) => place === undefined || membersIn(pair).some(({ version }) => version.isRead(place.path)));
+  return items.filter(
+    ({ place }) => place === undefined || membersIn(pair).some(({ version }) => version.isRead(place.path)),
+  );
 }
 
 /** The kustomizations that lead to the gap, with their patches and values files. */
-function changedSettings(versions: Both<Version>, part: RenderedPart, { place }: LeftOut): readonly Unjudged['place'][] {
+function changedSettings(
+  versions: Both<Version>,
+  part: RenderedPart,
+  { place }: LeftOut,
+): readonly Unjudged['place'][] {
   const { after, before } = versions;
   const { files, root } = after.project;
   const inputs = inputsOf(part);
-  const contentOf = ({ project }: Version, path: string): object => readObjects(project.files.text(path) ?? '').objects[0] ?? {};
+  const contentOf = ({ project }: Version, path: string): object =>
+    readObjects(project.files.text(path) ?? '').objects[0] ?? {};
   const valueFiles = itemsAt(contentOf(after, place?.path ?? ''), ['helmCharts'])
     .flatMap((chart) => [valueAt(chart, ['valuesFile']), ...itemsAt(chart, ['additionalValuesFiles'])])
     .flatMap((file) => (typeof file === 'string' ? (pathInside(root, file, folderOf(place?.path ?? '')) ?? []) : []));
@@ -111,7 +125,11 @@ function changedSettings(versions: Both<Version>, part: RenderedPart, { place }:
   );
   const folders = new Set([folderOf(place?.path ?? '')]);
   for (const folder of folders) for (const user of users.get(folder) ?? []) folders.add(user);
-  const settingsOf = (version: Version, path: string): object => ({ ...contentOf(version, path), resources: [], bases: [] });
+  const settingsOf = (version: Version, path: string): object => ({
+    ...contentOf(version, path),
+    resources: [],
+    bases: [],
+  });
   const kustomizations = [...folders]
     .flatMap((folder) => kustomizationIn(folder, files) ?? [])
     .filter((path) => !deepEqual(settingsOf(after, path), settingsOf(before, after.counterpartOf(path))));

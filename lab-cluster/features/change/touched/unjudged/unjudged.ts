@@ -9,7 +9,12 @@ import { unreadFiles } from './unread-files.ts';
 import { inputsOf } from '../../../../manifests/project/applications/heads.ts';
 
 export function unjudgedIn(comparison: Comparison): readonly Unjudged[] {
-  const named = [...remoteOwners(comparison), ...remoteParts(comparison), ...unrunGenerators(comparison), ...unknownPast(comparison)];
+  const named = [
+    ...remoteOwners(comparison),
+    ...remoteParts(comparison),
+    ...unrunGenerators(comparison),
+    ...unknownPast(comparison),
+  ];
   const explained = new Set([
     ...named.map(({ place }) => place?.path),
     ...comparison.unknown.flatMap(({ application, version }) =>
@@ -24,7 +29,9 @@ export function unjudgedIn(comparison: Comparison): readonly Unjudged[] {
 function unrunGenerators({ changed }: Comparison): readonly Unjudged[] {
   const items = changed.flatMap(({ kind, name, source, member: { application, version } }) => {
     const gap =
-      kind === 'ApplicationSet' ? application.leftOut.find(({ type, place }) => type === 'plugin' && place?.path === source) : undefined;
+      kind === 'ApplicationSet'
+        ? application.leftOut.find(({ type, place }) => type === 'plugin' && place?.path === source)
+        : undefined;
     const text = `ApplicationSet ${name} changes, and kubelab cannot tell which Applications it generates.`;
     return gap === undefined ? [] : [{ text, place: lineOf(version, gap.place) }];
   });
@@ -32,7 +39,9 @@ function unrunGenerators({ changed }: Comparison): readonly Unjudged[] {
 }
 
 function unknownPast({ versions, unknown }: Comparison): readonly Unjudged[] {
-  const members = unknown.filter((member) => member.version.side === 'after' && isWanted(member) && hasChangedFiles(member));
+  const members = unknown.filter(
+    (member) => member.version.side === 'after' && isWanted(member) && hasChangedFiles(member),
+  );
   return [
     ...versions.before.project.errors.map((error) => ({ text: `In the old version, ${error}.`, place: undefined })),
     ...members.map(({ name, version, application }) => ({

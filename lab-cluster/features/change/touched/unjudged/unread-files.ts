@@ -65,9 +65,11 @@ export function unreadFiles(comparison: Comparison): readonly Unjudged[] {
       const isMoved = !hasCounterpart && texts[other].has(version.project.files.text(path));
       if (isMoved || (own === undefined && hasCounterpart && uses[other].has(counterpart))) continue;
       const reason = own === undefined ? whyUnused(version, path) : whyUnseen(comparison, version, path, own);
-      const place = reason?.line === undefined ? reason && changedLine(versions, version, path) : { path, line: reason.line, side };
+      const place =
+        reason?.line === undefined ? reason && changedLine(versions, version, path) : { path, line: reason.line, side };
       const name = version.nameOf(path);
-      if (reason !== undefined && place !== undefined) found.set(name, { why: reason.why, name, text: `${name} ${reason.why}.`, place });
+      if (reason !== undefined && place !== undefined)
+        found.set(name, { why: reason.why, name, text: `${name} ${reason.why}.`, place });
     }
   return folded([...found.values()]);
 }
@@ -91,7 +93,9 @@ function readBy(part: Part): readonly string[] {
   const isLoose = (path: string): boolean =>
     path.startsWith(`${source.path}/`) &&
     /\.ya?ml$/.test(path) &&
-    !/^\/(?:(?:templates|crds|charts|files)\/|(?:Chart|values|requirements)\.yaml$)/.test(path.slice(source.path.length));
+    !/^\/(?:(?:templates|crds|charts|files)\/|(?:Chart|values|requirements)\.yaml$)/.test(
+      path.slice(source.path.length),
+    );
   return inputsOf(part).filter((path) => request.valueFiles.includes(path) || !isLoose(path));
 }
 
@@ -115,7 +119,8 @@ function candidatesIn({ request, project: { files, isExcluded } }: Version): rea
 
 function whyEncrypted(text: string): Reason | undefined {
   const isEncrypted =
-    isSopsText(text) || /^kind: SealedSecret\b|^\0GITCRYPT|^\$ANSIBLE_VAULT|^-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE)/m.test(text);
+    isSopsText(text) ||
+    /^kind: SealedSecret\b|^\0GITCRYPT|^\$ANSIBLE_VAULT|^-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE)/m.test(text);
   return isEncrypted ? { why: 'is encrypted, so its values are unknown' } : undefined;
 }
 
@@ -123,8 +128,10 @@ function whyUnused({ project: { files }, nameOf: shown }: Version, path: string)
   const text = files.text(path) ?? '';
   const ofOtherTool = { why: 'belongs to a tool that kubelab does not run' };
   if (OF_OTHER_TOOL.test(shown(path))) return ofOtherTool;
-  const isInChart = isTemplateFile(path) && foldersAbove(path).some((folder) => files.text(`${folder}/Chart.yaml`) !== undefined);
-  const isSource = isInChart || [...KUSTOMIZATIONS, 'Chart.yaml'].includes(nameOf(path)) || /values.*\.ya?ml$/i.test(shown(path));
+  const isInChart =
+    isTemplateFile(path) && foldersAbove(path).some((folder) => files.text(`${folder}/Chart.yaml`) !== undefined);
+  const isSource =
+    isInChart || [...KUSTOMIZATIONS, 'Chart.yaml'].includes(nameOf(path)) || /values.*\.ya?ml$/i.test(shown(path));
   if (isSource || (MANIFEST_NAME.test(path) && (isMeantForCluster(text) || /^- op: /m.test(text))))
     return {
       why: 'is not part of any application that kubelab found. To judge it, name its folder, or pass it with --values',
@@ -138,7 +145,8 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
   const text = version.project.files.text(path) ?? '';
   const encrypted = whyEncrypted(text);
   if (encrypted !== undefined) return encrypted;
-  if (uses.every(({ part }) => part.vendored?.includes(path))) return { why: 'installs another project, which is not run' };
+  if (uses.every(({ part }) => part.vendored?.includes(path)))
+    return { why: 'installs another project, which is not run' };
   if (uses.every(({ part }) => !isChart(part) && part.leftOut?.some(({ type }) => type === 'template')))
     return { why: 'must be rendered by a tool that kubelab does not run' };
   const isTouched = uses.some(({ pair }) => comparison.touched.has(pair));
@@ -150,11 +158,14 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
   if (hidesEdit(comparison, version, path, working)) return { why: 'changes a placeholder whose value is unknown' };
   const charts = working.filter(
     ({ part, pair }) =>
-      isChart(part) && (version.side === 'after' || (pair.after !== undefined && failuresOf(pair.after.application).length === 0)),
+      isChart(part) &&
+      (version.side === 'after' || (pair.after !== undefined && failuresOf(pair.after.application).length === 0)),
   );
   const skipped = charts.flatMap(({ part }) => skippedTemplatesUsing(part, version, path));
   if (skipped.length > 0) {
-    const subject = skipped.includes(version.nameOf(path)) ? '' : `can affect ${listed([...new Set(skipped.map(nameOf))], 3)}, which `;
+    const subject = skipped.includes(version.nameOf(path))
+      ? ''
+      : `can affect ${listed([...new Set(skipped.map(nameOf))], 3)}, which `;
     const lacksChart = charts.some(({ part }) => part.leftOut?.some(({ type }) => type === 'dependency'));
     const lack = lacksChart
       ? "the chart's dependencies: add --allow-downloads, or run helm dependency build"
@@ -162,8 +173,15 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
     return { why: `${subject}cannot be rendered without ${lack}` };
   }
   // A new template has no earlier installation with other values.
-  const isNew = version.side === 'after' && comparison.versions.before.project.files.text(version.counterpartOf(path)) === undefined;
-  if (isNew || charts.every(({ pair }) => pair.before === undefined) || !isTemplateFile(path) || /helm\.sh\/hook"?: "?test/.test(text))
+  const isNew =
+    version.side === 'after' &&
+    comparison.versions.before.project.files.text(version.counterpartOf(path)) === undefined;
+  if (
+    isNew ||
+    charts.every(({ pair }) => pair.before === undefined) ||
+    !isTemplateFile(path) ||
+    /helm\.sh\/hook"?: "?test/.test(text)
+  )
     return undefined;
   const line = unrenderedLine(
     comparison,
@@ -178,27 +196,41 @@ function whyUnseen(comparison: Comparison, version: Version, path: string, uses:
 function hidesEdit({ versions, changed }: Comparison, version: Version, path: string, uses: readonly Use[]): boolean {
   return (
     uses.some(({ part }) => part.leftOut?.some(({ type, place }) => type === 'placeholder' && place?.path === path)) &&
-    !changed.some(({ member, part }) => inputsOf(part).includes(member.version === version ? path : version.counterpartOf(path))) &&
+    !changed.some(({ member, part }) =>
+      inputsOf(part).includes(member.version === version ? path : version.counterpartOf(path)),
+    ) &&
     ownLines(versions, version, path).some(({ text }) => hasPlaceholder(text))
   );
 }
 
 /** The templates that the reader has left out, and whose output can depend on the file. */
 function skippedTemplatesUsing(part: Part, version: Version, path: string): readonly string[] {
-  const skipped = (part.leftOut ?? []).flatMap(({ type, name }) => (type === 'template' && isTemplateFile(`/${name}`) ? name : []));
+  const skipped = (part.leftOut ?? []).flatMap(({ type, name }) =>
+    type === 'template' && isTemplateFile(`/${name}`) ? name : [],
+  );
   const isShared = path.includes('/templates/') ? nameOf(path).startsWith('_') : !/\.md(?:\.gotmpl)?$/.test(path);
   return skipped.filter((name) => isShared || name === version.nameOf(path));
 }
 
-/** The first changed line whose key is in no output, or any changed line of a template with conditions whose output stays the same. */
-function unrenderedLine({ versions, changed }: Comparison, version: Version, path: string, charts: readonly Part[]): number | undefined {
+/**
+ * The first changed line whose key is in no output, or any changed line of a template with conditions whose output
+ * stays the same.
+ */
+function unrenderedLine(
+  { versions, changed }: Comparison,
+  version: Version,
+  path: string,
+  charts: readonly Part[],
+): number | undefined {
   const lines = ownLines(versions, version, path);
   const isHelper = nameOf(path).startsWith('_');
   const documents = charts.flatMap(documentsOf).filter(({ source }) => isHelper || source === path);
   const sources = new Set(documents.map(({ source }) => version.nameOf(source))).add(version.nameOf(path));
   const template = version.project.files.text(path) ?? '';
   const output = changed.filter(({ member, source }) => sources.has(member.version.nameOf(source)));
-  const { before, after } = both((side) => output.flatMap(({ member, value }) => (member.version.side === side ? [value] : [])));
+  const { before, after } = both((side) =>
+    output.flatMap(({ member, value }) => (member.version.side === side ? [value] : [])),
+  );
   // Only the run shows what a template makes of the cluster's answers.
   if (output.length === 0 || (deepEqual(before, after) && !DEPENDS_ON_CLUSTER.test(template)))
     return documents.length === 0 || /\{\{-? *(?:if|with|range|define)\b/.test(template) ? lines[0]?.line : undefined;

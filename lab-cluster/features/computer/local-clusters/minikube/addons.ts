@@ -1,5 +1,11 @@
-// `minikube addons`: creates and deletes the objects of our stand-ins. An add-on is enabled while its last object exists.
-import { INGRESS_CONTROLLERS, INGRESS_NGINX, type IngressController, TRAEFIK } from '../../../../api/networking/ingress/controllers.ts';
+// `minikube addons`: creates and deletes the objects of our stand-ins. An add-on is enabled while its last object
+// exists.
+import {
+  INGRESS_CONTROLLERS,
+  INGRESS_NGINX,
+  type IngressController,
+  TRAEFIK,
+} from '../../../../api/networking/ingress/controllers.ts';
 import type { Deployment } from '../../../../api/apps/deployment/types.ts';
 import { pathOf } from '../../../../api/kind.ts';
 import { kindOf } from '../../../../api/registry.ts';
@@ -58,7 +64,8 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
 export function whyNoAddon(name: string): string | undefined {
   if (ADDONS.has(name)) return undefined;
   const advice =
-    ADVICE.find(([pattern]) => pattern.test(name))?.[1] ?? 'apply its manifests or chart, or choose one of "minikube addons list"';
+    ADVICE.find(([pattern]) => pattern.test(name))?.[1] ??
+    'apply its manifests or chart, or choose one of "minikube addons list"';
   return `the add-on "${name}" is not simulated: ${advice}`;
 }
 
@@ -68,7 +75,10 @@ export function* enableAddon(ctx: Context, name: string): Task<void> {
   const rival = ingress && INGRESS_CONTROLLERS.find((each) => each !== ingress && holdsNodePorts(ctx, each));
   if (rival !== undefined) {
     const other = rival.minikube.addOn;
-    yield* note(ctx, `the add-on ${other} has the node's ports 80 and 443. To free them, run "minikube addons disable ${other}".`);
+    yield* note(
+      ctx,
+      `the add-on ${other} has the node's ports 80 and 443. To free them, run "minikube addons disable ${other}".`,
+    );
   }
   // Another preset may have the add-on from its start.
   if (!objects.every((object) => exists(ctx, object))) {
@@ -79,9 +89,14 @@ export function* enableAddon(ctx: Context, name: string): Task<void> {
   if (name === 'dashboard')
     yield* note(ctx, 'the cluster view stands in for the dashboard, so no pods start. "minikube dashboard" opens it.');
   if (ingress !== undefined) {
-    if (ingress.caveat !== undefined) yield* note(ctx, `${ingress.caveat}, such as the add-on ${TRAEFIK.minikube.addOn}.`);
+    if (ingress.caveat !== undefined)
+      yield* note(ctx, `${ingress.caveat}, such as the add-on ${TRAEFIK.minikube.addOn}.`);
     yield* say(ctx, '* Waiting for the ingress controller ...');
-    yield* waitUntil(ctx, 'The ingress controller', () => (deploymentOf(ctx, ingress)?.status.availableReplicas ?? 0) > 0);
+    yield* waitUntil(
+      ctx,
+      'The ingress controller',
+      () => (deploymentOf(ctx, ingress)?.status.availableReplicas ?? 0) > 0,
+    );
   }
   yield* say(ctx, `* The '${name}' addon is enabled`);
 }
@@ -126,7 +141,8 @@ export const addons = defineGroup({
       argumentCount: [1, 1],
       *run(ctx, { args: [name = ''] }) {
         const objects = objectsOf(ctx, name);
-        if (name === 'dashboard') return yield* note(ctx, 'the cluster view stands in for the dashboard, and is always available.');
+        if (name === 'dashboard')
+          return yield* note(ctx, 'the cluster view stands in for the dashboard, and is always available.');
         yield* anyNode(ctx);
         const mark = markOf(ctx, 'disable', name);
         for (const object of objects.toReversed())
@@ -163,11 +179,17 @@ function exists({ link }: Context, object: AddonObject): boolean {
   return link.cluster.read({ method: 'GET', path: `${collectionOf(object)}/${object.metadata.name}` }).code === 200;
 }
 
-/** Sends as the administrator, whatever the current context is. `harmless`: the code which says that nothing needs to change. */
+/**
+ * Sends as the administrator, whatever the current context is. `harmless`: the code which says that nothing needs to
+ * change.
+ */
 function* send({ link }: Context, mark: ActionMark, request: ApiRequest, harmless: number): Task<void> {
   const done = new Promised<RequestResult>();
-  link.send(withActionMark({ ...request, headers: { 'user-agent': 'minikube' } }, mark), (result) => done.settle(result));
+  link.send(withActionMark({ ...request, headers: { 'user-agent': 'minikube' } }, mark), (result) =>
+    done.settle(result),
+  );
   const result = yield* done.wait();
   if (typeof result === 'string') fail('The API server does not answer. See "minikube status"');
-  if (result.code >= 400 && result.code !== harmless) fail(stringAt(result.body, 'message') ?? `The API server answered ${result.code}`);
+  if (result.code >= 400 && result.code !== harmless)
+    fail(stringAt(result.body, 'message') ?? `The API server answered ${result.code}`);
 }

@@ -4,7 +4,18 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
 import { imageStore } from '../../../../components/node/runtime/container-table.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
-import { type Context, defineCommand, defineGroup, fail, nodeNamed, note, onNode, readInput, runProgram, say } from '../context.ts';
+import {
+  type Context,
+  defineCommand,
+  defineGroup,
+  fail,
+  nodeNamed,
+  note,
+  onNode,
+  readInput,
+  runProgram,
+  say,
+} from '../context.ts';
 import { dockerHost } from '../docker-nodes.ts';
 import { loadArchive, savedImage } from '../node-images.ts';
 import { needProfile, runningNode } from './profile.ts';
@@ -71,10 +82,19 @@ export const image = defineGroup({
       run: (ctx) =>
         say(
           ctx,
-          ...new Set(nodesOf(ctx).flatMap((node) => [...imageStore(node).keys()].map((name) => parseImageReference(name)?.full ?? name))),
+          ...new Set(
+            nodesOf(ctx).flatMap((node) =>
+              [...imageStore(node).keys()].map((name) => parseImageReference(name)?.full ?? name),
+            ),
+          ),
         ),
     }),
-    defineCommand({ name: 'pull', summary: 'Pull images on the nodes', ...IMAGES, run: (ctx, { args }) => onAllNodes(ctx, 'pull', args) }),
+    defineCommand({
+      name: 'pull',
+      summary: 'Pull images on the nodes',
+      ...IMAGES,
+      run: (ctx, { args }) => onAllNodes(ctx, 'pull', args),
+    }),
     defineCommand({
       name: 'rm',
       aliases: ['remove', 'unload'],

@@ -28,7 +28,8 @@ const version = defineCommand({
 
 const root = defineCommand({
   name: 'minikube',
-  summary: 'A simulated minikube. It gives the cluster of kubelab the nodes and names of minikube, and starts no real machine',
+  summary:
+    'A simulated minikube. It gives the cluster of kubelab the nodes and names of minikube, and starts no real machine',
   sharedFlags: { profile: { type: 'string', short: 'p', help: 'The name of the cluster. Default: minikube.' } },
   subcommands: [
     start,
@@ -56,13 +57,22 @@ const LEAVE_OUT = 'leave it out';
 const gaps: readonly Gap[] = [
   { commands: ['pause', 'unpause'], advice: 'use "minikube stop" and "minikube start"' },
   { commands: ['mount', 'cp'], advice: 'copy the files with "scp -r PATH minikube:PATH"' },
-  { commands: ['config'], advice: 'a driver, CPUs and memory need no setting. Give other values as flags of "minikube start"' },
+  {
+    commands: ['config'],
+    advice: 'a driver, CPUs and memory need no setting. Give other values as flags of "minikube start"',
+  },
   { commands: ['logs'], advice: 'use "minikube ssh -- journalctl -u kubelet", or "kubectl logs -n kube-system POD"' },
   { commands: ['cache', 'podman-env'], advice: 'use "minikube image load", which also takes a tar archive' },
   { commands: ['ssh-key', 'ssh-host'], advice: '"ssh minikube" needs no key' },
-  { commands: ['update-check', 'license', 'options'], advice: 'this minikube is a part of kubelab. See "minikube --help"' },
+  {
+    commands: ['update-check', 'license', 'options'],
+    advice: 'this minikube is a part of kubelab. See "minikube --help"',
+  },
   { commands: ['image save', 'image tag', 'image push'], advice: 'use the same command of docker' },
-  { commands: ['addons configure', 'addons open', 'addons images'], advice: 'look at the objects of the add-on with kubectl' },
+  {
+    commands: ['addons configure', 'addons open', 'addons images'],
+    advice: 'look at the objects of the add-on with kubectl',
+  },
   {
     commands: ['start', 'node add'],
     flags: '--ha --control-plane',
@@ -79,17 +89,26 @@ const gaps: readonly Gap[] = [
   },
   { commands: ['stop'], flags: '--schedule --cancel-scheduled --keep-context-active', advice: LEAVE_OUT },
   { commands: ['status', 'profile'], flags: '--layout -l --watch -w --light --detailed -d', advice: LEAVE_OUT },
-  { commands: ['service', 'tunnel', 'dashboard'], flags: '--format --wait --interval --bind-address --port', advice: LEAVE_OUT },
+  {
+    commands: ['service', 'tunnel', 'dashboard'],
+    flags: '--format --wait --interval --bind-address --port',
+    advice: LEAVE_OUT,
+  },
   { commands: ['addons'], flags: '--images --registries --force --refresh --docs -d', advice: LEAVE_OUT },
   {
     commands: ['image'],
     flags: '--daemon --remote --pull --overwrite --format --push --build-env --build-opt --node -n',
     advice: LEAVE_OUT,
   },
-  { commands: ['docker-env', 'ssh', 'kubectl'], flags: '--no-proxy --ssh-host --ssh-add --native-ssh --ssh', advice: LEAVE_OUT },
+  {
+    commands: ['docker-env', 'ssh', 'kubectl'],
+    flags: '--no-proxy --ssh-host --ssh-add --native-ssh --ssh',
+    advice: LEAVE_OUT,
+  },
   {
     commands: [''],
-    flags: '--alsologtostderr --logtostderr --v -v --vmodule --log_dir --log_file --user --skip-audit --bootstrapper -b --components',
+    flags:
+      '--alsologtostderr --logtostderr --v -v --vmodule --log_dir --log_file --user --skip-audit --bootstrapper -b --components',
     advice: LEAVE_OUT,
   },
   {
@@ -103,6 +122,10 @@ export function runMinikube(host: ProgramHost): Task<number> {
   return runCommandProgram<Context>(host.process, {
     root,
     gaps,
-    createContext: ({ flags }) => ({ ...host, tool: 'minikube', name: String(flags['profile']) || activeProfile(host) }),
+    createContext: ({ flags }) => ({
+      ...host,
+      tool: 'minikube',
+      name: String(flags['profile']) || activeProfile(host),
+    }),
   });
 }

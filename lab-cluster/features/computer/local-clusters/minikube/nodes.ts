@@ -9,7 +9,9 @@ import { anyNode, needProfile, runningNode } from './profile.ts';
 const node = { type: 'string', short: 'n', help: 'The node, such as minikube-m02 or m02.' } as const;
 const ONE_NODE = { usage: 'NODE', argumentCount: [1, 1] } as const;
 
-type Status = Readonly<Record<'Name' | 'Host' | 'Kubelet' | 'APIServer' | 'Kubeconfig', string>> & { readonly Worker: boolean };
+type Status = Readonly<Record<'Name' | 'Host' | 'Kubelet' | 'APIServer' | 'Kubeconfig', string>> & {
+  readonly Worker: boolean;
+};
 
 export const status = defineCommand({
   name: 'status',
@@ -22,8 +24,8 @@ export const status = defineCommand({
   *run(ctx, { flags }) {
     needProfile(ctx);
     if (flags.output !== 'text' && flags.output !== 'json') fail(`--output takes text or json, not "${flags.output}"`);
-    const rows = (flags.node === '' ? ctx.link.cluster.parts.machines.nodes : [nodeNamed(ctx, flags.node)]).map((each) =>
-      statusOf(ctx, each),
+    const rows = (flags.node === '' ? ctx.link.cluster.parts.machines.nodes : [nodeNamed(ctx, flags.node)]).map(
+      (each) => statusOf(ctx, each),
     );
     if (flags.output === 'json') yield* say(ctx, JSON.stringify(rows.length === 1 ? rows[0] : rows));
     else yield* say(ctx, ...rows.map((row) => (flags.format === '' ? statusText(row) : filled(flags.format, row))));
@@ -63,7 +65,8 @@ function filled(format: string, row: Status): string {
   return format.replace(
     /\{\{(.*?)\}\}/g,
     (action, name: string) =>
-      fields.get(name.trim()) ?? fail(`${action} is not simulated: --format takes only ${[...fields.keys()].join(', ')}`),
+      fields.get(name.trim()) ??
+      fail(`${action} is not simulated: --format takes only ${[...fields.keys()].join(', ')}`),
   );
 }
 
@@ -119,9 +122,12 @@ export const nodeCommands = defineGroup({
       *run(ctx) {
         const { link } = ctx;
         runningNode(ctx);
-        if (link.cluster.parts.machines.nodes.length >= MAX_LOCAL_NODES) fail(`This minikube has at most ${MAX_LOCAL_NODES} nodes`);
+        if (link.cluster.parts.machines.nodes.length >= MAX_LOCAL_NODES)
+          fail(`This minikube has at most ${MAX_LOCAL_NODES} nodes`);
         const added = changeWorkers(link.cluster.parts, undefined, (input) => link.applyFault(input)).node;
-        yield* waitUntil(ctx, `The node ${added}`, () => link.cluster.boot().some(({ part, done }) => part === added && done));
+        yield* waitUntil(ctx, `The node ${added}`, () =>
+          link.cluster.boot().some(({ part, done }) => part === added && done),
+        );
         yield* say(ctx, `* Added the node ${added}`);
       },
     }),

@@ -27,16 +27,24 @@ export function existingProfile({ link }: Caller): LocalCluster | undefined {
 
 export function needProfile(ctx: Context): LocalCluster {
   const other = existingProfile(ctx);
-  return meantCluster(ctx) ?? fail(`Profile "${ctx.name}" not found. ${other ? `Add -p ${other.name}` : startAdvice(ctx)}`, NOT_FOUND);
+  return (
+    meantCluster(ctx) ??
+    fail(`Profile "${ctx.name}" not found. ${other ? `Add -p ${other.name}` : startAdvice(ctx)}`, NOT_FOUND)
+  );
 }
 
 export function runningNode(ctx: Context, name = ''): Machine {
   needProfile(ctx);
   const node = nodeNamed(ctx, name);
-  return ctx.link.cluster.parts.kernel.isOn(node) ? node : fail(`The node ${node.name} is stopped. ${startAdvice(ctx)}`, NOT_RUNNING);
+  return ctx.link.cluster.parts.kernel.isOn(node)
+    ? node
+    : fail(`The node ${node.name} is stopped. ${startAdvice(ctx)}`, NOT_RUNNING);
 }
 
-/** Many tutorials assume minikube without starting it. Commands that only need a node therefore also work in other clusters. */
+/**
+ * Many tutorials assume minikube without starting it. Commands that only need a node therefore also work in other
+ * clusters.
+ */
 export function* anyNode(ctx: Context, name = ''): Task<Machine> {
   if (existingProfile(ctx) !== undefined || machinesOf(ctx.link) === undefined) return runningNode(ctx, name);
   const node = nodeNamed(ctx, name);

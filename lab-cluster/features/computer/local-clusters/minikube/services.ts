@@ -38,10 +38,13 @@ export const service = defineCommand({
     const all = servicesIn(ctx, flags.namespace);
     const named = (name: string): Service =>
       all.find(({ metadata }) => metadata.name === name) ??
-      fail(`The namespace "${flags.namespace}" has no Service "${name}". Add -n NAMESPACE, or see "minikube service list"`);
+      fail(
+        `The namespace "${flags.namespace}" has no Service "${name}". Add -n NAMESPACE, or see "minikube service list"`,
+      );
     for (const each of flags.all ? all.filter((one) => urlsOf(one, origin).length > 0) : args.map(named)) {
       const urls = urlsOf(each, origin);
-      if (urls.length === 0) fail(`Service ${keyOf(each)} has no node port. Give it the type NodePort, or use "kubectl port-forward"`);
+      if (urls.length === 0)
+        fail(`Service ${keyOf(each)} has no node port. Give it the type NodePort, or use "kubectl port-forward"`);
       yield* waitForPod(ctx, each);
       yield* say(ctx, ...(flags.url ? urls : [tableOf([each], origin)]));
       if (!flags.url) yield* open(ctx, each, urls[0] ?? '');
@@ -53,7 +56,8 @@ export const service = defineCommand({
 function* waitForPod({ link, process }: Context, chosen: Service): Task<void> {
   const wanted = Object.entries(chosen.spec.selector ?? {});
   const isSelected = ({ metadata }: Pod): boolean =>
-    metadata.namespace === chosen.metadata.namespace && wanted.every(([key, value]) => metadata.labels?.[key] === value);
+    metadata.namespace === chosen.metadata.namespace &&
+    wanted.every(([key, value]) => metadata.labels?.[key] === value);
   const phases = () =>
     link.cluster.parts.store
       .listAt<Pod>('pods')
@@ -61,7 +65,9 @@ function* waitForPod({ link, process }: Context, chosen: Service): Task<void> {
       .map(({ status }) => status.phase);
   for (let seconds = 0; wanted.length > 0 && !phases().includes('Running'); seconds++) {
     if (seconds === POD_WAIT_SECONDS || (seconds > 0 && phases().length === 0))
-      fail(`SVC_UNREACHABLE: no pod of Service ${keyOf(chosen)} is running. See "kubelab why service/${chosen.metadata.name}"`);
+      fail(
+        `SVC_UNREACHABLE: no pod of Service ${keyOf(chosen)} is running. See "kubelab why service/${chosen.metadata.name}"`,
+      );
     yield* process.sleep(1000);
   }
   // kube-proxy writes its rules at most once a second.
@@ -78,7 +84,9 @@ function* open(ctx: Context, chosen: Service, url: string): Task<void> {
 }
 
 function servicesIn({ link }: Context, wanted = ''): readonly Service[] {
-  return link.cluster.parts.store.listAt<Service>('services').filter(({ metadata }) => wanted === '' || metadata.namespace === wanted);
+  return link.cluster.parts.store
+    .listAt<Service>('services')
+    .filter(({ metadata }) => wanted === '' || metadata.namespace === wanted);
 }
 
 function urlsOf({ spec: { ports = [] } }: Service, origin: string): readonly string[] {
@@ -97,12 +105,17 @@ function tableOf(services: readonly Service[], origin: string): string {
   return tableText([['NAMESPACE', 'NAME', 'TARGET PORT', 'URL'], ...rows]).trimEnd();
 }
 
-/** Simplified: it does what the real one does on Linux (a route to cluster IPs), and also on macOS and Windows (ports of 127.0.0.1). */
+/**
+ * Simplified: it does what the real one does on Linux (a route to cluster IPs), and also on macOS and Windows (ports of
+ * 127.0.0.1).
+ */
 export const tunnel = defineCommand({
   name: 'tunnel',
   summary: 'Give addresses to LoadBalancer Services, until Ctrl+C',
   argumentCount: [0, 0],
-  flags: { cleanup: { type: 'boolean', short: 'c', help: 'A new tunnel always takes over the addresses of an earlier one.' } },
+  flags: {
+    cleanup: { type: 'boolean', short: 'c', help: 'A new tunnel always takes over the addresses of an earlier one.' },
+  },
   *run(ctx) {
     const { process, network } = ctx;
     const via = runningNode(ctx).address;
@@ -125,7 +138,8 @@ export const tunnel = defineCommand({
       '* The simulated tunnel runs until you press Ctrl+C. Its addresses work in the terminals of kubelab, but not in your browser.',
     );
     while (meantCluster(ctx) !== undefined && ctx.link.cluster.apiServer !== 'down') {
-      for (const each of balancers().filter((one) => addressOf(one) === undefined)) setAddress(ctx, each, each.spec.clusterIP);
+      for (const each of balancers().filter((one) => addressOf(one) === undefined))
+        setAddress(ctx, each, each.spec.clusterIP);
       yield* process.sleep(1000);
     }
     fail('The tunnel has ended, because its cluster has stopped');
@@ -141,7 +155,12 @@ function setAddress({ link }: Context, { metadata }: Service, ip: string | undef
   const headers = { 'user-agent': 'minikube', 'content-type': 'application/merge-patch+json' };
   // The tunnel's next round repeats a failed write.
   link.send(
-    { method: 'PATCH', path, headers, body: { status: { loadBalancer: { ingress: ip === undefined ? null : [{ ip }] } } } },
+    {
+      method: 'PATCH',
+      path,
+      headers,
+      body: { status: { loadBalancer: { ingress: ip === undefined ? null : [{ ip }] } } },
+    },
     () => {},
   );
 }

@@ -15,7 +15,13 @@ import { ACTIVE_PROFILE, existingProfile, needProfile } from './profile.ts';
 const SHAPE = {
   nodes: { type: 'int', short: 'n', default: 1, help: `The number of nodes, at most ${MAX_LOCAL_NODES}.` },
   'kubernetes-version': { type: 'string', help: 'The version of Kubernetes. Default: that of your settings.' },
-  'container-runtime': { type: 'string', short: 'c', default: 'docker', values: runtimeNames, help: 'docker, containerd or cri-o.' },
+  'container-runtime': {
+    type: 'string',
+    short: 'c',
+    default: 'docker',
+    values: runtimeNames,
+    help: 'docker, containerd or cri-o.',
+  },
   'feature-gates': { type: 'strings', help: 'Pairs such as NAME=true.' },
   cni: { type: 'string', help: 'With calico or cilium, the nodes enforce NetworkPolicies.' },
 } as const;
@@ -23,7 +29,10 @@ const SHAPE = {
 const withoutEffect = (type: 'array' | 'boolean', names: string): Flags =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, { type, isHidden: true, help: 'Has no effect.' }]));
 
-/** Simplified: real flags for the virtual machine, its network and its components. The command names those that it ignores. */
+/**
+ * Simplified: real flags for the virtual machine, its network and its components. The command names those that it
+ * ignores.
+ */
 const IGNORED: Flags = {
   driver: { type: 'string', short: 'd', isHidden: true, help: 'Has no effect.' },
   ...withoutEffect(
@@ -43,16 +52,25 @@ const IGNORED: Flags = {
 export const start = defineCommand({
   name: 'start',
   summary: 'Replace the running cluster with one of minikube, or start the stopped one',
-  flags: { ...(IGNORED as Record<never, never>), ...SHAPE, addons: { type: 'strings', help: 'The add-ons to enable.' }, yes: YES },
+  flags: {
+    ...(IGNORED as Record<never, never>),
+    ...SHAPE,
+    addons: { type: 'strings', help: 'The add-ons to enable.' },
+    yes: YES,
+  },
   *run(ctx, { flags, given, args }) {
-    const givenOf = (known: object): readonly string[] => [...given].flatMap((name) => (name in known ? `--${name}` : []));
+    const givenOf = (known: object): readonly string[] =>
+      [...given].flatMap((name) => (name in known ? `--${name}` : []));
     yield* say(ctx, '* minikube, simulated by kubelab: no virtual machine or container starts');
     yield* noteIgnored(ctx, givenOf(IGNORED));
     if (args.length > 0) yield* note(ctx, `minikube ignores the argument "${args[0]}". To name the cluster, use -p.`);
     if (meantCluster(ctx) === undefined) yield* create(ctx, flags);
     else {
       if (givenOf(SHAPE).length > 0)
-        yield* note(ctx, `the existing cluster ignores ${listed(givenOf(SHAPE))}. For a new one, run "minikube delete" first.`);
+        yield* note(
+          ctx,
+          `the existing cluster ignores ${listed(givenOf(SHAPE))}. For a new one, run "minikube delete" first.`,
+        );
       yield* restart(ctx);
     }
     const { nodes } = ctx.link.cluster.parts.machines;
@@ -71,18 +89,27 @@ function* create(ctx: Context, flags: FlagValues<typeof SHAPE> & { readonly yes:
   if (nodes < 1 || nodes > MAX_LOCAL_NODES) fail(`--nodes takes a number from 1 to ${MAX_LOCAL_NODES}, not ${nodes}`);
   if (!isRuntimeName(runtime)) fail(`--container-runtime takes one of ${runtimeNames.join(', ')}, not "${runtime}"`);
   const gates = flags['feature-gates'].map((pair) => {
-    const [, name = '', value] = /^(\w+)=(true|false)$/.exec(pair) ?? fail(`--feature-gates takes NAME=true or NAME=false, not "${pair}"`);
+    const [, name = '', value] =
+      /^(\w+)=(true|false)$/.exec(pair) ?? fail(`--feature-gates takes NAME=true or NAME=false, not "${pair}"`);
     return [name, value === 'true'] as const;
   });
   const version = yield* versionChoice(ctx, '--kubernetes-version', flags['kubernetes-version']);
   const workers = Array.from({ length: nodes - 1 }, () => ({}));
   const ignoresPolicies = cni !== 'calico' && cni !== 'cilium';
   const local = { tool: 'minikube', name: ctx.name, runtime, controlPlanes: [{}], workers, ignoresPolicies } as const;
-  yield* createLocal(ctx, local, { ...version, ...(gates.length > 0 && { featureGates: Object.fromEntries(gates) }) }, { yes: flags.yes });
-  if (cni !== '') yield* note(ctx, `the plugin of --cni=${cni} is not simulated, so the nodes have kubelab's own network.`);
+  yield* createLocal(
+    ctx,
+    local,
+    { ...version, ...(gates.length > 0 && { featureGates: Object.fromEntries(gates) }) },
+    { yes: flags.yes },
+  );
+  if (cni !== '')
+    yield* note(ctx, `the plugin of --cni=${cni} is not simulated, so the nodes have kubelab's own network.`);
   yield* say(
     ctx,
-    ignoresPolicies ? '* NetworkPolicies have no effect, because they need --cni=calico' : '* The nodes enforce NetworkPolicies',
+    ignoresPolicies
+      ? '* NetworkPolicies have no effect, because they need --cni=calico'
+      : '* The nodes enforce NetworkPolicies',
   );
 }
 
@@ -90,7 +117,11 @@ function* restart(ctx: Context): Task<void> {
   const count = switchNodes(ctx, 'switchOn');
   switchContext(ctx, ctx);
   if (count > 0) yield* say(ctx, `* Starting ${counted(count, 'stopped node')} ...`);
-  yield* waitUntil(ctx, 'The cluster', () => ctx.link.cluster.apiServer === 'up' && ctx.link.cluster.boot().every(({ done }) => done));
+  yield* waitUntil(
+    ctx,
+    'The cluster',
+    () => ctx.link.cluster.apiServer === 'up' && ctx.link.cluster.boot().every(({ done }) => done),
+  );
 }
 
 /** Returns how many have changed. */
@@ -124,7 +155,8 @@ export const remove = defineCommand({
   flags: { all, purge: { type: 'boolean', help: 'This minikube always removes all that it has stored.' }, yes: YES },
   *run(outer, { flags }) {
     const ctx = chosen(outer, flags);
-    if (meantCluster(ctx) === undefined) return yield* say(ctx, `* The profile "${ctx.name}" does not exist, so nothing was deleted.`);
+    if (meantCluster(ctx) === undefined)
+      return yield* say(ctx, `* The profile "${ctx.name}" does not exist, so nothing was deleted.`);
     yield* deleteLocal(ctx, flags);
     ctx.process.files.remove(ACTIVE_PROFILE);
     yield* say(ctx, `* Deleted the cluster "${ctx.name}".`);

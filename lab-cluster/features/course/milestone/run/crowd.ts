@@ -1,4 +1,5 @@
-// Keeps customers coming during a disturbance. Chance decides which pod gets a request, so the verdict also looks at the pods themselves.
+// Keeps customers coming during a disturbance. Chance decides which pod gets a request, so the verdict also looks at
+// the pods themselves.
 import { isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { PacketOrder } from '../../../../components/network/packet-walk-types.ts';
@@ -23,7 +24,10 @@ export class Crowd {
   readonly #order: PacketOrder;
   readonly #watched: readonly Member[];
   /** The pods that have got requests, by their uids, with the last time at which they were ready. */
-  readonly #serving = new Map<string | undefined, { readonly member: Member; readonly pod: Pod; readonly readyUs: number }>();
+  readonly #serving = new Map<
+    string | undefined,
+    { readonly member: Member; readonly pod: Pod; readonly readyUs: number }
+  >();
   readonly #lost: Answered[] = [];
   readonly #redirected: (readonly [PacketOrder, Answered])[] = [];
   #sent = 0;
@@ -72,7 +76,10 @@ export class Crowd {
     return new Unmet(`${this.#lost.length} of ${this.#sent} requests failed. ${cause}`, { moment: first.moment });
   }
 
-  /** A customer follows the redirects of proxies, such as that to HTTPS, and leaves after the application's first answer. */
+  /**
+   * A customer follows the redirects of proxies, such as that to HTTPS, and leaves after the application's first
+   * answer.
+   */
   #ask(order: PacketOrder, earlier: Answered | undefined): void {
     const { cluster } = this.#run;
     send(cluster, order, (last) => {
@@ -96,7 +103,8 @@ export class Crowd {
     const { nowUs } = run.cluster;
     const readyPods = (members: readonly Member[]): readonly Pod[] => run.stayingPods(members).filter(isPodReady);
     for (const member of this.#watched) {
-      if (readyPods(this.#watched.filter(({ tier }) => tier === member.tier)).length === 0) return this.#loss(member, 'no-pods', undefined);
+      if (readyPods(this.#watched.filter(({ tier }) => tier === member.tier)).length === 0)
+        return this.#loss(member, 'no-pods', undefined);
       for (const pod of readyPods([member])) this.#serving.set(pod.metadata.uid, { member, pod, readyUs: nowUs });
     }
     for (const { member, pod, readyUs } of this.#serving.values()) {
@@ -109,6 +117,19 @@ export class Crowd {
   #loss(workload: Member, fate: Loss['fate'], pod: Pod | undefined): Loss | undefined {
     const [service] = servicesOf(this.#run, workload);
     const [{ object, tier }, atUs] = [workload, this.#run.cluster.nowUs];
-    return service && { type: 'loss', object, workload, service, atUs, endUs: atUs, fate, pod, port: tier.port, failure: 'refused' };
+    return (
+      service && {
+        type: 'loss',
+        object,
+        workload,
+        service,
+        atUs,
+        endUs: atUs,
+        fate,
+        pod,
+        port: tier.port,
+        failure: 'refused',
+      }
+    );
   }
 }

@@ -29,7 +29,10 @@ const MANY_TRIES = 60;
 const MAX_QUOTED = 200;
 
 export function orderFor(run: MilestoneRun, { at = run.plan.entrance ?? '', path, form }: Visit): PacketOrder {
-  const request = { asksServer: true, ...(form !== undefined && { method: 'POST', headers: FORM, body: toBytes(form) }) };
+  const request = {
+    asksServer: true,
+    ...(form !== undefined && { method: 'POST', headers: FORM, body: toBytes(form) }),
+  };
   if (typeof at !== 'string') {
     const [pod] = run.stayingPods(run.membersOf([at]));
     return { ...request, ...(pod && fromOwnNode(pod, at.port)), path };
@@ -82,7 +85,10 @@ export function whyLost(run: MilestoneRun, answered: Answered): string {
       ? `It ended in a call of pod ${call.from.pod}${call.host ? ` to ${call.host}` : ''}. `
       : '';
   const policies = droppingPolicies(run.cluster, call).map((clause) => ` ${upperFirst(clause)}.`);
-  return withAdvice([place, sentenceText(cause.sentence), ...policies].join(''), cause.advice?.forFiles ?? cause.advice?.text);
+  return withAdvice(
+    [place, sentenceText(cause.sentence), ...policies].join(''),
+    cause.advice?.forFiles ?? cause.advice?.text,
+  );
 }
 
 /** Returns the visit that shows the result again: where a redirect has led, without the form. */
@@ -90,7 +96,9 @@ export function visit(run: MilestoneRun, wanted: Visit): Visit {
   const first = served(run, wanted);
   if (hasClosedEndpoint(run)) for (let tries = 0; tries < MANY_TRIES; tries++) served(run, wanted);
   const reached = first.sent.flatMap(({ record }) => podsOn(record.first.request));
-  const missed = wanted.through.find((tier) => !run.stayingPods(run.membersOf([tier])).some((pod) => reached.includes(keyOf(pod))));
+  const missed = wanted.through.find(
+    (tier) => !run.stayingPods(run.membersOf([tier])).some((pod) => reached.includes(keyOf(pod))),
+  );
   if (missed !== undefined) {
     const text = `The request for ${wanted.path} was answered, but it reached no pod of ${missed.image} in the namespace ${run.namespace}.`;
     throw new Unmet(text, { moment: first.moment, endsCheck: true });
@@ -111,7 +119,8 @@ export function visit(run: MilestoneRun, wanted: Visit): Visit {
 /** The workloads of these pods whose programs make no calls of their own. */
 function unknownPrograms(run: MilestoneRun, pods: readonly string[]): readonly KubeObject[] {
   const reached = run.workloads.filter((workload) => run.podsOf(workload).some((pod) => pods.includes(keyOf(pod))));
-  const isUnknown = ({ container }: PlacedContainer): boolean => imageOf(container, run.application.around).traits?.isUnlisted === true;
+  const isUnknown = ({ container }: PlacedContainer): boolean =>
+    imageOf(container, run.application.around).traits?.isUnlisted === true;
   return reached.filter(({ containers }) => containers.some(isUnknown)).map(({ object }) => object);
 }
 
@@ -119,7 +128,10 @@ function served(run: MilestoneRun, wanted: Visit): Answered {
   const answered = answerTo(run, orderFor(run, wanted));
   countCustomer(run, answered);
   if (isServed(answered)) return answered;
-  throw new Unmet(`A request for ${wanted.path} failed. ${whyLost(run, answered)}`, { moment: answered.moment, endsCheck: true });
+  throw new Unmet(`A request for ${wanted.path} failed. ${whyLost(run, answered)}`, {
+    moment: answered.moment,
+    endsCheck: true,
+  });
 }
 
 function podsOn({ pod, calls = [] }: LoggedRequest): readonly string[] {

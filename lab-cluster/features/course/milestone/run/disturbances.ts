@@ -19,7 +19,8 @@ export function replace(run: MilestoneRun, members: readonly Member[]): void {
   run.cordon(pods.map(({ spec }) => spec.nodeName));
   for (const pod of pods) run.delete(pod);
   const isPlaced = (member: Member): boolean =>
-    run.stayingPods([member]).filter((pod) => pod.spec.nodeName !== undefined || isUnschedulable(pod)).length >= wantedPods(member);
+    run.stayingPods([member]).filter((pod) => pod.spec.nodeName !== undefined || isUnschedulable(pod)).length >=
+    wantedPods(member);
   run.waitUntil(() => members.every(isPlaced));
   run.uncordon();
 }
@@ -45,13 +46,20 @@ export function release(
   run.disturbance = 'update';
   const fixed = members.find((member) => !replacesPods(member));
   if (fixed !== undefined)
-    throw new Unmet(`${titleOf(fixed.object)} does not replace its pods when its image changes. A Deployment does, unless it is paused.`, {
-      moment: run.boxOf(fixed.object),
-    });
+    throw new Unmet(
+      `${titleOf(fixed.object)} does not replace its pods when its image changes. A Deployment does, unless it is paused.`,
+      {
+        moment: run.boxOf(fixed.object),
+      },
+    );
   // The files may name this tag already.
-  const metadata = isBroken ? {} : { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date(run.cluster.dateMs).toISOString() } };
+  const metadata = isBroken
+    ? {}
+    : { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date(run.cluster.dateMs).toISOString() } };
   const setImage = ({ object, placed }: Member, image: string | undefined): void =>
-    run.patch(object, { spec: { template: { metadata, spec: { containers: [{ name: placed.container.name, image }] } } } });
+    run.patch(object, {
+      spec: { template: { metadata, spec: { containers: [{ name: placed.container.name, image }] } } },
+    });
   for (const member of members) setImage(member, `${member.tier.image}:${tag}`);
   if (!isBroken) return;
   const trusting = members.find((member) => becomesReady(run, member, `${member.tier.image}:${tag}`));
@@ -65,15 +73,22 @@ export function release(
 
 /** Waits until the probes of a pod with this image have had their chance to pass. */
 function becomesReady(run: MilestoneRun, member: Member, image: string): boolean {
-  const pods = (): readonly Pod[] => run.stayingPods([member]).filter(({ spec }) => spec.containers.some((each) => each.image === image));
+  const pods = (): readonly Pod[] =>
+    run.stayingPods([member]).filter(({ spec }) => spec.containers.some((each) => each.image === image));
   run.waitUntil(() => pods().some((pod) => listens(run, pod, member.tier.port)));
   const { startupProbe, readinessProbe } = member.placed.container;
-  for (const { initialDelaySeconds = 0, periodSeconds = 0, successThreshold = 1 } of [startupProbe ?? {}, readinessProbe ?? {}])
+  for (const { initialDelaySeconds = 0, periodSeconds = 0, successThreshold = 1 } of [
+    startupProbe ?? {},
+    readinessProbe ?? {},
+  ])
     run.wait(initialDelaySeconds + periodSeconds * successThreshold + 1);
   return pods().some(isPodReady);
 }
 
-/** Simplified: all pods are evicted at once, wherever they run, and no node is cordoned. So the result does not depend on their places. */
+/**
+ * Simplified: all pods are evicted at once, wherever they run, and no node is cordoned. So the result does not depend
+ * on their places.
+ */
 export function drain(run: MilestoneRun, members: readonly Member[]): void {
   run.disturbance = 'eviction';
   run.assumptions.add(

@@ -8,8 +8,9 @@ import { attempt, type Unmet } from './unmet.ts';
 const NEED_EVERYTHING = new Set(['internal', 'guarded', 'reserves']);
 
 /**
- * The failure goes to one of this milestone's own requirements: the first that the applied part doesn't meet, or else the very first.
- * Other failures may only follow from it, so those requirements count as not tried, and so do those of earlier milestones.
+ * The failure goes to one of this milestone's own requirements: the first that the applied part doesn't meet, or else
+ * the very first. Other failures may only follow from it, so those requirements count as not tried, and so do those of
+ * earlier milestones.
  */
 export function marksAfterFailedStart(
   run: MilestoneRun,

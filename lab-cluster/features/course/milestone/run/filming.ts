@@ -3,7 +3,15 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import { FilmRecorder, type SeenRequest } from '../../../../cluster/observe/film/film-recorder.ts';
 import { workloadNameOf } from '../../../../cluster/observe/film/pod-footage.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
-import type { ActVerdict, Film, FilmAct, FilmEvent, FilmRequest, Footage, KeptData } from '../../../../pictures/film/film-types.ts';
+import type {
+  ActVerdict,
+  Film,
+  FilmAct,
+  FilmEvent,
+  FilmRequest,
+  Footage,
+  KeptData,
+} from '../../../../pictures/film/film-types.ts';
 import { podsAt } from '../../../../pictures/film/film-time.ts';
 import { toText } from '../../../../unix/bytes.ts';
 import { headerOf } from '../../../../unix/http/message.ts';
@@ -77,10 +85,16 @@ export class Filming implements FilmNotes {
     if (isPage) this.#notePage(body);
     const shortText = body.length <= MAX_TEXT ? body : undefined;
     const content = isPage ? { page: this.#page } : { text: shortText };
-    const first = sent.map(({ record }) => record.first.request).find(({ choice, calls }) => choice === undefined || calls !== undefined);
-    this.#takes
-      .at(-1)
-      ?.requests.push({ request: requestOf(answered), first, isServed: isServed(answered), answeredUs: moment.timeUs, ...content });
+    const first = sent
+      .map(({ record }) => record.first.request)
+      .find(({ choice, calls }) => choice === undefined || calls !== undefined);
+    this.#takes.at(-1)?.requests.push({
+      request: requestOf(answered),
+      first,
+      isServed: isServed(answered),
+      answeredUs: moment.timeUs,
+      ...content,
+    });
   }
 
   noteHeld({ metadata }: Pod): void {
@@ -95,7 +109,10 @@ export class Filming implements FilmNotes {
     take.kept = { confirmedUs: found === undefined ? atUs : (take.kept?.confirmedUs ?? atUs), found };
   }
 
-  /** Call this when the application has started, or has failed to. A milestone that counts its customers skips a good start. */
+  /**
+   * Call this when the application has started, or has failed to. A milestone that counts its customers skips a good
+   * start.
+   */
   endStart(stated: readonly Stated[], unmet: Unmet | undefined): void {
     const [take] = this.#takes.splice(0);
     // The editor shows a rejected file, and a film would cover it.
@@ -109,7 +126,10 @@ export class Filming implements FilmNotes {
     );
   }
 
-  /** The requirements of earlier milestones get an act only if they fail, and so do those that only inspect the application. */
+  /**
+   * The requirements of earlier milestones get an act only if they fail, and so do those that only inspect the
+   * application.
+   */
   endRequirement({ title: demand, goal, figures }: Stated, unmet: Unmet | undefined): void {
     const takes = this.#takes.splice(0);
     if (goal === undefined && unmet === undefined) return;
@@ -140,7 +160,8 @@ export class Filming implements FilmNotes {
     const { namespace, fromUs, requests, pageBefore, kept } = take;
     const { plan, applied } = this.#run;
     // A Gateway's proxy runs in the same namespace, but the picture draws it as the entrance.
-    const isOwn = (pod: Pod): boolean => WORKLOADS.some((plural) => applied.has(`${plural}/${namespace}/${workloadNameOf(pod)}`));
+    const isOwn = (pod: Pod): boolean =>
+      WORKLOADS.some((plural) => applied.has(`${plural}/${namespace}/${workloadNameOf(pod)}`));
     const rank = (pod: Pod): number => [...plan.tiers.map((tier) => runs(pod, tier)), isOwn(pod)].indexOf(true);
     const footage = this.#recorder.record({ namespace, fromUs, toUs }, requests, rank);
     // An empty picture is no reason to start a film, but one that has begun mustn't pass over a failure.
@@ -163,7 +184,9 @@ export class Filming implements FilmNotes {
     if (step === undefined) return requests.length === 0 ? undefined : { type: 'visit' };
     if (!('isLossless' in step)) return { type: 'rush' };
     const pods = this.#run.store.listAt<Pod>('pods').filter(({ metadata }) => metadata.namespace === namespace);
-    const workloads = [...new Set(step.tiers.flatMap((tier) => pods.filter((pod) => runs(pod, tier)).map(workloadNameOf)))];
+    const workloads = [
+      ...new Set(step.tiers.flatMap((tier) => pods.filter((pod) => runs(pod, tier)).map(workloadNameOf))),
+    ];
     if (workloads.length === 0) return undefined;
     switch (step.type) {
       case 'release':
@@ -189,10 +212,13 @@ function verdictOf(footage: Footage, { kept, steps }: Take, event: FilmEvent, un
   const failed = moment?.type === 'request' ? requests.filter((request) => !request.isServed) : [];
   // A request can time out after the application has recovered, and that picture would explain nothing.
   const isInOutage = ({ endUs }: FilmRequest): boolean =>
-    workloads.some(({ name }) => !podsAt(footage, endUs).some(({ pod, isServing }) => isServing && pod.workload === name));
+    workloads.some(
+      ({ name }) => !podsAt(footage, endUs).some(({ pod, isServing }) => isServing && pod.workload === name),
+    );
   const shown = failed.findLast(isInOutage) ?? failed[0];
   if (shown !== undefined) return { type: 'failed', text, atUs: shown.endUs, blames: 'requests' };
   // The step that has failed is the last one.
-  if (event.type === 'inspection' || steps.slice(-1).some(isInspection)) return { type: 'failed', text, atUs: toUs, blames: 'settings' };
+  if (event.type === 'inspection' || steps.slice(-1).some(isInspection))
+    return { type: 'failed', text, atUs: toUs, blames: 'settings' };
   return { type: 'failed', text, atUs: moment?.timeUs ?? toUs, blames: 'other' };
 }

@@ -17,6 +17,8 @@ export function goalDiagram(lesson: Lesson): Diagram {
     ...steps.flatMap((step) => (step.type === 'script' ? pathsAppliedBy(step.script) : [])),
   ]);
   const reading = { ...choiceIn(lesson.cluster), namespace };
-  const objects = [...paths].flatMap((path) => readRelease(lesson.project?.solved ?? {}, { ...reading, paths: [path] }).objects);
+  const objects = [...paths].flatMap(
+    (path) => readRelease(lesson.project?.solved ?? {}, { ...reading, paths: [path] }).objects,
+  );
   return diagramOf(createApplication({ objects, scope: 'files' }), { namespace });
 }

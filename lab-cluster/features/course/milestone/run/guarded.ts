@@ -31,33 +31,45 @@ export function guarded(run: MilestoneRun, { tiers, except }: StepOf<'guarded'>)
   run.assumptions.add('The network plugin enforces NetworkPolicies. Some real ones ignore them.');
   const [targets, allowed] = [run.membersOf(tiers), run.membersOf(except)];
   const others = run.workloads.filter(({ object }) => ![...targets, ...allowed].some((each) => each.object === object));
-  const [near, far] = [addStranger(run, run.namespace, {}), addStranger(run, OTHER_NAMESPACE, allowed[0]?.labels ?? {})];
+  const [near, far] = [
+    addStranger(run, run.namespace, {}),
+    addStranger(run, OTHER_NAMESPACE, allowed[0]?.labels ?? {}),
+  ];
   const hasStarted = (pod: Pod): boolean => isPodReady((run.store.objectAt(run.keyOf(pod)) as Pod | undefined) ?? pod);
   run.waitUntil(() => [near, far].every(hasStarted));
   if (![near, far].every(hasStarted)) throw new Unmet('The pods with which the check tests the network did not start.');
   run.wait(FOLLOW_SECONDS);
   const senders = [
-    ...others.flatMap((other) => run.stayingPods([other]).map((pod) => ({ pod, who: `A pod of ${titleOf(other.object)}` }))),
+    ...others.flatMap((other) =>
+      run.stayingPods([other]).map((pod) => ({ pod, who: `A pod of ${titleOf(other.object)}` })),
+    ),
     { pod: near, who: 'A new pod without labels' },
     { pod: far, who: 'A pod in another namespace, with the labels of an allowed one,' },
   ];
   const tries = targets.flatMap((target) =>
-    run
-      .stayingPods([target])
-      .flatMap((to) =>
-        senders.map(({ pod, who }) => ({ target, who, order: { fromPod: keyOf(pod), toPod: keyOf(to), port: target.tier.port } })),
-      ),
+    run.stayingPods([target]).flatMap((to) =>
+      senders.map(({ pod, who }) => ({
+        target,
+        who,
+        order: { fromPod: keyOf(pod), toPod: keyOf(to), port: target.tier.port },
+      })),
+    ),
   );
   const breach = tries.find(({ order }) => wouldConnect(run, order));
   const moment = breach && answerTo(run, { ...breach.order, asksServer: true }).moment;
   for (const pod of [near, far]) run.delete(pod);
   if (breach === undefined) return;
-  const guards = run.store.listAt<NetworkPolicy>('networkpolicies').filter((policy) => isGuarding(policy, breach.target));
+  const guards = run.store
+    .listAt<NetworkPolicy>('networkpolicies')
+    .filter((policy) => isGuarding(policy, breach.target));
   const reason =
     guards.length === 0
       ? 'No NetworkPolicy of the type Ingress selects its pods'
       : `A rule of ${guards.map(titleOf).join(' or ')} admits that pod`;
-  throw new Unmet(`${breach.who} can connect to port ${breach.order.port} of ${titleOf(breach.target.object)}. ${reason}.`, { moment });
+  throw new Unmet(
+    `${breach.who} can connect to port ${breach.order.port} of ${titleOf(breach.target.object)}. ${reason}.`,
+    { moment },
+  );
 }
 
 function isGuarding({ metadata, spec }: NetworkPolicy, { object, labels }: Member): boolean {

@@ -7,7 +7,10 @@ import { Unmet } from './unmet.ts';
 
 const PATIENCE_MINUTES = 3;
 
-/** One container of each workload hangs. It's in the oldest pod, because a pod that an earlier step added may not be probed yet. */
+/**
+ * One container of each workload hangs. It's in the oldest pod, because a pod that an earlier step added may not be
+ * probed yet.
+ */
 export function hang(run: MilestoneRun, members: readonly Member[]): void {
   const victims = members.flatMap((member) => {
     const [pod] = run.stayingPods([member]).toSorted(oldestFirst);
@@ -19,7 +22,8 @@ export function hang(run: MilestoneRun, members: readonly Member[]): void {
     run.cluster.apply({ type: 'fault', order });
     run.hungPods.add(pod.metadata.uid);
   }
-  const stillHanging = (): typeof victims => victims.filter(({ member, pod, restarts }) => restartsOf(run, pod, member) === restarts);
+  const stillHanging = (): typeof victims =>
+    victims.filter(({ member, pod, restarts }) => restartsOf(run, pod, member) === restarts);
   for (let second = 0; second < PATIENCE_MINUTES * 60 && stillHanging().length > 0; second++) run.wait(1);
   const [stuck] = stillHanging();
   if (stuck === undefined) return;
@@ -27,7 +31,10 @@ export function hang(run: MilestoneRun, members: readonly Member[]): void {
   const subject = `container ${placed.container.name} of ${titleOf(object)}`;
   const text = `We made ${subject} hang, and ${PATIENCE_MINUTES} minutes later it still hadn't been restarted.`;
   // The program still hangs, so it would also fail the requests of later requirements.
-  throw new Unmet(`${text} ${whyUnnoticed(placed.container.livenessProbe)}`, { moment: run.boxOf(stuck.pod), endsCheck: true });
+  throw new Unmet(`${text} ${whyUnnoticed(placed.container.livenessProbe)}`, {
+    moment: run.boxOf(stuck.pod),
+    endsCheck: true,
+  });
 }
 
 /** Timestamps in UTC sort as text. */

@@ -24,7 +24,10 @@ const NO_OBJECTS = `${NOT_APPLIED}: there are no objects to apply. The manifests
 const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 const READ_BY_KUBECTL = /\.(?:ya?ml|json)$/;
 
-/** Like kubectl, it goes on after a rejected file. It then fails with the first one, and leaves `run.isPartial` set if anything runs. */
+/**
+ * Like kubectl, it goes on after a rejected file. It then fails with the first one, and leaves `run.isPartial` set if
+ * anything runs.
+ */
 export function installFolder(run: MilestoneRun, folder: string): void {
   const files = filesIn(run, folder);
   const refusals: Refusal[] = [...files.unreadable];
@@ -42,8 +45,9 @@ export function installFolder(run: MilestoneRun, folder: string): void {
 }
 
 /**
- * The learner deploys the folder with one `kubectl apply`, so it's either an overlay or the files that kubectl reads. The reader of
- * projects is more lenient: it passes over a file that doesn't look like a manifest, and finds overlays in subfolders.
+ * The learner deploys the folder with one `kubectl apply`, so it's either an overlay or the files that kubectl reads.
+ * The reader of projects is more lenient: it passes over a file that doesn't look like a manifest, and finds overlays
+ * in subfolders.
  */
 function filesIn(run: MilestoneRun, folder: string): LearnerFiles {
   const prefix = `${folder}/`.replace(/^\.\//, '').replace(/\/+$/, '/');
@@ -73,7 +77,8 @@ function startWhatCanRun(run: MilestoneRun): void {
 
 export function waitUntilWorking(run: MilestoneRun): void {
   waitUntilServing(run);
-  const isPending = ({ spec, status }: Service): boolean => spec.type === 'LoadBalancer' && !status.loadBalancer.ingress?.length;
+  const isPending = ({ spec, status }: Service): boolean =>
+    spec.type === 'LoadBalancer' && !status.loadBalancer.ingress?.length;
   run.waitUntil(() => !run.store.listAt<Service>('services').some(isPending));
   inspectObjects(run);
 }
@@ -91,15 +96,21 @@ function watchProbes(run: MilestoneRun): void {
   refuseKillingProbes(run);
 }
 
-/** A program may end once because another one starts later. A probe that kills it will do so at every start, however late. */
+/**
+ * A program may end once because another one starts later. A probe that kills it will do so at every start, however
+ * late.
+ */
 function refuseKillingProbes(run: MilestoneRun): void {
   for (const workload of run.workloads)
     for (const pod of run.podsOf(workload)) {
-      const events = run.store.listAt<KubeEvent>('events').filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid);
+      const events = run.store
+        .listAt<KubeEvent>('events')
+        .filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid);
       if (!events.some(({ reason, message }) => reason === 'Killing' && reports(message, 'killed-by-probe'))) continue;
       if (canKill(run.cluster.why(run.keyOf(pod))?.cause?.field)) run.fail(workload.object);
       // While the container starts again, the judge blames its readiness probe.
-      const failure = events.findLast(({ message = '' }) => canKill(probeFieldIn(message)))?.message ?? 'Its probe failed';
+      const failure =
+        events.findLast(({ message = '' }) => canKill(probeFieldIn(message)))?.message ?? 'Its probe failed';
       const text = `The kubelet restarts a container of ${titleOf(workload.object)}. ${failure}. Check that probe's port, path and timing.`;
       throw new Unmet(text, { moment: run.boxOf(workload.object), endsCheck: true });
     }
@@ -123,10 +134,14 @@ function mixedService(run: MilestoneRun): Unmet | undefined {
   if (!hasClosedEndpoint(run)) return undefined;
   for (const service of run.store.listAt<Service>('services')) {
     const selected = run.workloads.filter((workload) => selects(service, workload));
-    const tiers = new Set(selected.flatMap((workload) => run.plan.tiers.find((tier) => containerOf(workload, tier)) ?? []));
+    const tiers = new Set(
+      selected.flatMap((workload) => run.plan.tiers.find((tier) => containerOf(workload, tier)) ?? []),
+    );
     const names = listed(selected.map(({ object }) => titleOf(object)));
     if (tiers.size > 1)
-      return new Unmet(`${titleOf(service)} selects the pods of ${names}. Give each tier a label of its own, and select that.`);
+      return new Unmet(
+        `${titleOf(service)} selects the pods of ${names}. Give each tier a label of its own, and select that.`,
+      );
   }
   return undefined;
 }

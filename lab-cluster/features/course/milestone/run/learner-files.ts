@@ -58,7 +58,9 @@ export class LearnerFiles {
     const { sentence, original } = refusalParts(refused);
     const rejection = { sentence: subject + relative(sentence), original: relative(original) };
     // The validator says nothing about YAML that doesn't look like a manifest.
-    const found = refused.place ?? ('part' in refusal && 'text' in refusal.part.source ? { path: refusal.part.path, line: 1 } : undefined);
+    const found =
+      refused.place ??
+      ('part' in refusal && 'text' in refusal.part.source ? { path: refusal.part.path, line: 1 } : undefined);
     if (found === undefined) return { text, rejection };
     const place = { file: found.path.slice(ROOT.length + 1), line: found.line };
     const fix = fixOf(refused.problems[0], (this.#files[place.file] ?? '').replaceAll('\r\n', '\n'));
@@ -67,11 +69,17 @@ export class LearnerFiles {
 }
 
 /** A file that is still blank does not count, so a blank kustomization.yaml makes no overlay of its folder. */
-export function readRelease(folder: LessonFolder, { paths, ...wanted }: Reading, definitions = new Definitions()): Release {
+export function readRelease(
+  folder: LessonFolder,
+  { paths, ...wanted }: Reading,
+  definitions = new Definitions(),
+): Release {
   const written = Object.entries(folder).filter(([, text]) => text.trim() !== '');
   const files = filesInMemory(Object.fromEntries(written.map(([path, text]) => [`${ROOT}/${path}`, text])));
   const named = paths.map((path) => `${ROOT}/${path}`.replaceAll(/\/\.(?=\/|$)|\/$/g, ''));
-  return releaseOf(loadProject().readProject({ ...wanted, paths: named, project: ROOT, isLiteral: true }, files, definitions));
+  return releaseOf(
+    loadProject().readProject({ ...wanted, paths: named, project: ROOT, isLiteral: true }, files, definitions),
+  );
 }
 
 function fixOf(problem: FileProblem | undefined, text: string): RejectedFile['fix'] {

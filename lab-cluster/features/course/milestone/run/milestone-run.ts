@@ -1,4 +1,5 @@
-// The run of a rehearsal that checks a milestone. It knows the tiers of the application, and turns symptoms into failures.
+// The run of a rehearsal that checks a milestone. It knows the tiers of the application, and turns symptoms into
+// failures.
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { choiceIn } from '../../../../api/shared/releases/choice.ts';
@@ -66,9 +67,12 @@ export class MilestoneRun extends RehearsalRun {
     for (let tick = 0; tick < seconds * TICKS_PER_SECOND; tick++) {
       this.cluster.runUntil(this.cluster.nowUs + 1_000_000 / TICKS_PER_SECOND);
       if (this.isOverworked || this.store.listAt('pods').length > MAX_PODS)
-        throw new Unmet(`The files need more work than a check allows. Use far fewer than ${MAX_PODS} pods, and no busy loops.`, {
-          endsCheck: true,
-        });
+        throw new Unmet(
+          `The files need more work than a check allows. Use far fewer than ${MAX_PODS} pods, and no busy loops.`,
+          {
+            endsCheck: true,
+          },
+        );
       this.onTick?.();
     }
   }
@@ -82,7 +86,9 @@ export class MilestoneRun extends RehearsalRun {
         return placed === undefined ? [] : [{ ...workload, tier, placed }];
       });
       if (members.length > 0) return members;
-      throw new Unmet(`No pod in the namespace ${this.namespace} keeps the image ${tier.image} running.`, { endsCheck: true });
+      throw new Unmet(`No pod in the namespace ${this.namespace} keeps the image ${tier.image} running.`, {
+        endsCheck: true,
+      });
     });
   }
 
@@ -102,7 +108,8 @@ export class MilestoneRun extends RehearsalRun {
     observations.add(symptom, this);
     const [seen] = observations.all;
     // A rehearsal allows for what a real cluster may have. A milestone states what its cluster has.
-    const why = seen?.verdict === 'not-judged' && symptom.object ? this.cluster.why(this.keyOf(symptom.object)) : undefined;
+    const why =
+      seen?.verdict === 'not-judged' && symptom.object ? this.cluster.why(this.keyOf(symptom.object)) : undefined;
     if (why?.isProblem === true) return withAdvice(why.text, adviceForFiles(why));
     return seen === undefined ? '' : withAdvice(`${seen.what}, because ${seen.because}.`, seen.advice);
   }

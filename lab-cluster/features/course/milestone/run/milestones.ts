@@ -69,7 +69,8 @@ function play(
   const atStart = inPreparation ?? attempt(() => install(run));
   filming?.endStart(stated, atStart);
   const reserved = reservedBy(run);
-  if (atStart !== undefined) for (const [each, unmet] of marksAfterFailedStart(run, stated, atStart)) outcomes.set(each, unmet);
+  if (atStart !== undefined)
+    for (const [each, unmet] of marksAfterFailedStart(run, stated, atStart)) outcomes.set(each, unmet);
   const phases: Figures['phases'][number][] = [];
   let isWorking = true;
   for (const requirement of atStart === undefined ? inRunningOrder(stated) : []) {
@@ -102,10 +103,14 @@ function play(
   };
 }
 
-function resultOf(requirement: Stated, outcomes: ReadonlyMap<Stated | undefined, Unmet | undefined>): RequirementResult {
+function resultOf(
+  requirement: Stated,
+  outcomes: ReadonlyMap<Stated | undefined, Unmet | undefined>,
+): RequirementResult {
   const { title, goal, milestone } = requirement;
   const unmet = outcomes.get(requirement);
-  if (unmet === undefined) return { title, goal, milestone, status: outcomes.has(requirement) ? 'met' : 'untried', text: '' };
+  if (unmet === undefined)
+    return { title, goal, milestone, status: outcomes.has(requirement) ? 'met' : 'untried', text: '' };
   const { message: text, moment, place, rejection } = unmet;
   return { title, goal, milestone, status: 'failed', text, moment, place, ...(rejection && { rejection }) };
 }
@@ -113,5 +118,6 @@ function resultOf(requirement: Stated, outcomes: ReadonlyMap<Stated | undefined,
 function noteEditedSources(run: MilestoneRun, { files }: Lesson): void {
   const sources = Object.keys(files).filter((path) => !/\.(?:ya?ml|md)$/.test(path));
   const edited = sources.filter((path) => path in run.files && run.files[path] !== files[path]);
-  if (edited.length > 0) run.assumptions.add(`Images are built from the course's files, without your changes to ${listed(edited)}.`);
+  if (edited.length > 0)
+    run.assumptions.add(`Images are built from the course's files, without your changes to ${listed(edited)}.`);
 }

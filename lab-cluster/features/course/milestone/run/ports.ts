@@ -15,7 +15,10 @@ export const FOLLOW_SECONDS = 3;
 
 export function wouldConnect({ cluster: { parts } }: MilestoneRun, order: PacketOrder): boolean {
   const planned = planOrder(parts, order);
-  return planned.ok && routePacket(clusterNetwork(parts), planned.request, createRng(1, 'milestone')).walk.outcome === 'answered';
+  return (
+    planned.ok &&
+    routePacket(clusterNetwork(parts), planned.request, createRng(1, 'milestone')).walk.outcome === 'answered'
+  );
 }
 
 /** No NetworkPolicy stops a pod's own node. */

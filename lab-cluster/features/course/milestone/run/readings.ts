@@ -34,9 +34,13 @@ export function runs(run: MilestoneRun, { tiers, least, most }: StepOf<'runs'>):
 export function containers(run: MilestoneRun, { tiers, where, wanted }: StepOf<'containers'>): void {
   for (const member of run.membersOf(tiers)) {
     const { name } = member.placed.container;
-    const running = run.stayingPods([member]).flatMap(({ spec }) => spec.containers.filter((each) => each.name === name));
+    const running = run
+      .stayingPods([member])
+      .flatMap(({ spec }) => spec.containers.filter((each) => each.name === name));
     if (!running.every((container) => isTrue(where, container)))
-      throw new Unmet(`Container ${name} of ${titleOf(member.object)} needs ${wanted}.`, { moment: run.boxOf(member.object) });
+      throw new Unmet(`Container ${name} of ${titleOf(member.object)} needs ${wanted}.`, {
+        moment: run.boxOf(member.object),
+      });
   }
 }
 
@@ -44,15 +48,23 @@ export function internal(run: MilestoneRun, { tiers, allowsRoutes }: StepOf<'int
   for (const member of run.membersOf(tiers)) {
     const { object, spec, placed } = member;
     const moment = run.boxOf(object);
-    const open = servicesOf(run, member).find((service) => service.spec.type !== 'ClusterIP' || service.spec.externalIPs?.length);
+    const open = servicesOf(run, member).find(
+      (service) => service.spec.type !== 'ClusterIP' || service.spec.externalIPs?.length,
+    );
     if (open !== undefined) {
       const reason = open.spec.type === 'ClusterIP' ? 'externalIPs' : `the type ${open.spec.type}`;
-      throw new Unmet(`${titleOf(open)} has ${reason}, which opens ${titleOf(object)} to clients outside the cluster.`, { moment });
+      throw new Unmet(
+        `${titleOf(open)} has ${reason}, which opens ${titleOf(object)} to clients outside the cluster.`,
+        { moment },
+      );
     }
     const route = allowsRoutes ? undefined : routeTo(run, servicesOf(run, member));
-    if (route !== undefined) throw new Unmet(`${titleOf(route)} leads clients outside the cluster to ${titleOf(object)}.`, { moment });
+    if (route !== undefined)
+      throw new Unmet(`${titleOf(route)} leads clients outside the cluster to ${titleOf(object)}.`, { moment });
     if (spec.hostNetwork === true || placed.container.ports?.some(({ hostPort }) => hostPort))
-      throw new Unmet(`${titleOf(object)} uses a port of its node, which clients outside the cluster can reach.`, { moment });
+      throw new Unmet(`${titleOf(object)} uses a port of its node, which clients outside the cluster can reach.`, {
+        moment,
+      });
   }
 }
 
@@ -76,6 +88,7 @@ export function reserves(run: MilestoneRun, most: StepOf<'reserves'>): void {
 
 export function reservedBy(run: MilestoneRun): Figures['reserved'] {
   const pods = run.stayingPods(run.workloads).filter(({ metadata }) => metadata.namespace === run.namespace);
-  const total = (resource: string): number => pods.reduce((sum, { spec }) => sum + (podRequests(spec)[resource] ?? 0), 0);
+  const total = (resource: string): number =>
+    pods.reduce((sum, { spec }) => sum + (podRequests(spec)[resource] ?? 0), 0);
   return { pods: pods.length, milliCpu: total('cpu'), memoryBytes: total('memory') / 1000 };
 }

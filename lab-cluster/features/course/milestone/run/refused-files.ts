@@ -42,14 +42,18 @@ function refusalsIn(files: LearnerFiles, { error, refused }: FailedScript): read
   const isInvalid = (refusal: Refusal): boolean => files.explain(refusal).problems.length > 0;
   const ofServer = refused.flatMap(({ objectRef, responseStatus }) => {
     const answer = refusalOf({ status: responseStatus as Status, lines: [] });
-    const candidates = objects.filter((object) => mayBe(object, objectRef)).map((manifest) => ({ manifest, ...answer }));
+    const candidates = objects
+      .filter((object) => mayBe(object, objectRef))
+      .map((manifest) => ({ manifest, ...answer }));
     // The log has no name for an object that the server could not decode.
     return objectRef?.name === undefined ? (candidates.find(isInvalid) ?? []) : candidates.slice(-1);
   });
   // kubectl sends no request for these.
   const unsent = parts
     .flatMap(({ manifests }) => manifests)
-    .filter((manifest) => !isNamed(manifest) || error.includes(`kind "${manifest.kind}" in version "${manifest.apiVersion}"`))
+    .filter(
+      (manifest) => !isNamed(manifest) || error.includes(`kind "${manifest.kind}" in version "${manifest.apiVersion}"`),
+    )
     .map((manifest) => ({ manifest, field: isNamed(manifest) ? ['apiVersion'] : [], message: error }));
   return [...files.unreadable, ...ofServer, ...unsent];
 }

@@ -2,7 +2,9 @@
 import type { RequirementStep } from '../requirement.ts';
 import type { Stated } from '../stated.ts';
 
-/** A second copy of the application would slow down all that follows. An implied step needs the results of the others. */
+/**
+ * A second copy of the application would slow down all that follows. An implied step needs the results of the others.
+ */
 export function inRunningOrder(stated: readonly Stated[]): readonly Stated[] {
   const rank = (requirement: Stated): number => {
     if (requirement.steps.some(({ namespace }) => namespace !== undefined)) return 2;
@@ -13,8 +15,11 @@ export function inRunningOrder(stated: readonly Stated[]): readonly Stated[] {
 
 /** The steps that need not run if the harder ones of later milestones have passed. */
 export function impliedSteps({ steps, milestone }: Stated, stated: readonly Stated[]): readonly RequirementStep[] {
-  const isAtHome = (some: readonly RequirementStep[]): boolean => some.every(({ namespace }) => namespace === undefined);
-  const later = stated.filter((each) => each.milestone > milestone && isAtHome(each.steps)).flatMap((each) => each.steps);
+  const isAtHome = (some: readonly RequirementStep[]): boolean =>
+    some.every(({ namespace }) => namespace === undefined);
+  const later = stated
+    .filter((each) => each.milestone > milestone && isAtHome(each.steps))
+    .flatMap((each) => each.steps);
   return isAtHome(steps) ? steps.filter((step) => isImplied(step, later)) : [];
 }
 

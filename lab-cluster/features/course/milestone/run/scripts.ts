@@ -56,19 +56,28 @@ function runOnFiles(run: MilestoneRun, text: string, describe: (error: string) =
       objectRef,
       responseStatus,
     } = event;
-    if (objectRef === undefined || source !== cluster.parts.machines.laptop.address || !['create', 'patch', 'update'].includes(verb))
+    if (
+      objectRef === undefined ||
+      source !== cluster.parts.machines.laptop.address ||
+      !['create', 'patch', 'update'].includes(verb)
+    )
       return;
     if (responseStatus?.status === 'Failure') refused.push(event);
     const { resource, apiGroup, namespace, name } = objectRef;
     // The collection of a custom kind has its group in its name.
-    for (const collection of [resource, `${resource}.${apiGroup}`]) written.push([collection, namespace || [], name].flat().join('/'));
+    for (const collection of [resource, `${resource}.${apiGroup}`])
+      written.push([collection, namespace || [], name].flat().join('/'));
   });
   const result = runScript(run, text, run.files);
   endAudit();
   if (result.exitCode !== 0) {
     const error = errorOf(result);
     const file = refusedFileIn(run, { text, error, refused });
-    throw new Unmet(describe(file?.text ?? error), { place: file?.place, rejection: file?.rejection, endsCheck: written.length > 0 });
+    throw new Unmet(describe(file?.text ?? error), {
+      place: file?.place,
+      rejection: file?.rejection,
+      endsCheck: written.length > 0,
+    });
   }
   if (written.length === 0) return;
   for (const key of written) if (store.objectAt(key) !== undefined) applied.add(key);
@@ -79,12 +88,17 @@ function runScript(run: MilestoneRun, text: string, files: LessonFolder): Script
   let events = 0;
   const reasonToStop = (): string | undefined =>
     run.isOverworked || ++events > MAX_SCRIPT_EVENTS ? 'needs more work than a check allows' : undefined;
-  return new ScriptRunner(run.cluster, { files, reasonToStop, isOfCourse: true }).run(`set -e; ${text}`, SCRIPT_LIMIT_MS);
+  return new ScriptRunner(run.cluster, { files, reasonToStop, isOfCourse: true }).run(
+    `set -e; ${text}`,
+    SCRIPT_LIMIT_MS,
+  );
 }
 
 function errorOf({ stderr, exitCode }: ScriptResult): string {
   const lines = new Set(stderr.replaceAll('\nensure CRDs are installed first', UNKNOWN_KIND).trim().split('\n'));
   const joined = [...lines].map((line) => line.replace(/^error: /, '').trim()).join(' ');
   const text = joined === NO_OBJECTS ? `${NO_OBJECTS}. The manifests are still empty.` : joined;
-  return text.length > MAX_ERROR_LENGTH ? `${text.slice(0, MAX_ERROR_LENGTH)}…` : text || `a script ended with exit code ${exitCode}`;
+  return text.length > MAX_ERROR_LENGTH
+    ? `${text.slice(0, MAX_ERROR_LENGTH)}…`
+    : text || `a script ended with exit code ${exitCode}`;
 }

@@ -22,7 +22,8 @@ const WRITE_SECONDS = 2;
 /** Such a step needs no working application, and its failure often explains that of a request. */
 export function isInspection(step: RequirementStep): boolean {
   return (
-    ['runs', 'containers', 'variable', 'internal', 'reserves'].includes(step.type) || (step.type === 'script' && step.tiers.length > 0)
+    ['runs', 'containers', 'variable', 'internal', 'reserves'].includes(step.type) ||
+    (step.type === 'script' && step.tiers.length > 0)
   );
 }
 
@@ -56,13 +57,17 @@ export function playStep(run: MilestoneRun, step: RequirementStep): void {
     case 'drain':
     case 'hang':
     case 'switchOff':
-      return disturb(run, step, (members) => ({ replace, grow, drain, hang, switchOff: losePower })[step.type](run, members));
+      return disturb(run, step, (members) =>
+        ({ replace, grow, drain, hang, switchOff: losePower })[step.type](run, members),
+      );
   }
 }
 
 function rush(run: MilestoneRun, { perSecond }: StepOf<'rush'>): void {
   const crowd = run.plan.customer && new Crowd(run, run.plan.customer, []);
-  run.assumptions.add('The CPU time and memory of simulated programs are estimates, so a rush does not measure their real capacity.');
+  run.assumptions.add(
+    'The CPU time and memory of simulated programs are estimates, so a rush does not measure their real capacity.',
+  );
   run.onTick = () => crowd?.send(Math.ceil(perSecond / TICKS_PER_SECOND));
   run.wait(RUSH_SECONDS);
   run.onTick = undefined;
@@ -81,7 +86,8 @@ function disturb(
     run.filming?.noteKept('confirmed');
     run.wait(WRITE_SECONDS);
   }
-  if (isLossless) run.assumptions.add(`Nodes and proxies can send requests to a pod for ${FOLLOW_SECONDS} s after its deletion.`);
+  if (isLossless)
+    run.assumptions.add(`Nodes and proxies can send requests to a pod for ${FOLLOW_SECONDS} s after its deletion.`);
   const customer = isLossless || run.tally !== undefined ? run.plan.customer : undefined;
   const crowd = customer && new Crowd(run, customer, isLossless ? members : []);
   run.onTick = () => crowd?.tick();
@@ -111,7 +117,9 @@ function expectKept(run: MilestoneRun, members: readonly Member[], kept: Visit):
 function lossSentence({ path, shows: [text] }: Visit): string {
   const thing = thingAt(path);
   if (thing !== undefined) return `${upperFirst(thing.noun)} ${thing.number} was lost.`;
-  return text === undefined ? `The data behind ${path} was lost.` : `"${text}" was lost: it's gone from the page ${path}.`;
+  return text === undefined
+    ? `The data behind ${path} was lost.`
+    : `"${text}" was lost: it's gone from the page ${path}.`;
 }
 
 function whyDataIsLost(run: MilestoneRun, member: Member): readonly string[] {

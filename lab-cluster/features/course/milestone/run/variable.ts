@@ -32,7 +32,9 @@ export function variable(run: MilestoneRun, { tiers, name, from }: StepOf<'varia
       throw new Unmet(`${subject} takes ${name} from ${actual}, and not from a ${from}.`, { moment });
     }
     const secret = from === 'Secret' ? latinOfBase64(String(valueAt(origin.object, ['data', origin.key]))) : '';
-    const leak = secret ? run.objects.find((each) => plainSettings(each).some((text) => hasWord(text, secret))) : undefined;
+    const leak = secret
+      ? run.objects.find((each) => plainSettings(each).some((text) => hasWord(text, secret)))
+      : undefined;
     if (leak !== undefined)
       throw new Unmet(`${titleOf(leak)} has the value of ${name} in plain text. Only a Secret may have it.`, {
         moment: run.boxOf(leak) ?? moment,
@@ -65,12 +67,16 @@ function originalOf(copy: ContainerVariable): ContainerVariable {
 
 function plainSettings(object: KubeObject): readonly string[] {
   if (object.kind === 'ConfigMap') return Object.values(valueAt(object, ['data']) ?? {}).map(String);
-  return (workloadOf(object)?.containers ?? []).flatMap(({ container: { command = [], args = [], env = [], ...probes } }) => [
-    ...command,
-    ...args,
-    ...env.flatMap(({ value }) => value ?? []),
-    ...[probes.startupProbe, probes.readinessProbe, probes.livenessProbe].flatMap((probe) => probe?.exec?.command ?? []),
-  ]);
+  return (workloadOf(object)?.containers ?? []).flatMap(
+    ({ container: { command = [], args = [], env = [], ...probes } }) => [
+      ...command,
+      ...args,
+      ...env.flatMap(({ value }) => value ?? []),
+      ...[probes.startupProbe, probes.readinessProbe, probes.livenessProbe].flatMap(
+        (probe) => probe?.exec?.command ?? [],
+      ),
+    ],
+  );
 }
 
 function hasWord(text: string, word: string): boolean {

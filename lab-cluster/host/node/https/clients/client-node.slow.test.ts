@@ -1,5 +1,5 @@
-// Tests the official JavaScript client with a served cluster: list, watch, informer, all kinds of patches, server-side apply,
-// tokens.
+// Tests the official JavaScript client with a served cluster: list, watch, informer, all kinds of patches, server-side
+// apply, tokens.
 import {
   AppsV1Api,
   CoreV1Api,
@@ -103,7 +103,10 @@ describe('the official JavaScript client', () => {
   });
 
   test('continues an informer after the server closed its watch, and lists again after 410', async () => {
-    await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'before', labels: { suite: 'again' } } } });
+    await core.createNamespacedConfigMap({
+      namespace,
+      body: { metadata: { name: 'before', labels: { suite: 'again' } } },
+    });
     let lists = 0;
     const list = (): ReturnType<typeof core.listNamespacedConfigMap> => {
       lists++;
@@ -111,7 +114,8 @@ describe('the official JavaScript client', () => {
     };
     const informer = makeInformer(config, `/api/v1/namespaces/${namespace}/configmaps`, list, 'suite=again');
     const log: string[] = [];
-    for (const verb of ['add', 'update', 'delete'] as const) informer.on(verb, ({ metadata }) => log.push(`${verb} ${metadata?.name}`));
+    for (const verb of ['add', 'update', 'delete'] as const)
+      informer.on(verb, ({ metadata }) => log.push(`${verb} ${metadata?.name}`));
     // The client's documentation recommends this: after an error, start again after a while, until the server answers.
     let nextStart: NodeJS.Timeout | undefined;
     const startAgain = (): void => {
@@ -150,7 +154,8 @@ describe('the official JavaScript client', () => {
       void new Watch(config).watch(
         `/api/v1/namespaces/${namespace}/configmaps`,
         { resourceVersion: '1' },
-        (phase: string, object: { readonly code?: number; readonly reason?: string }) => seen.push([phase, object.code, object.reason]),
+        (phase: string, object: { readonly code?: number; readonly reason?: string }) =>
+          seen.push([phase, object.code, object.reason]),
         resolve,
       );
     });
@@ -163,7 +168,8 @@ describe('the official JavaScript client', () => {
       namespace,
       body: { metadata: { name: 'talks' }, spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] } },
     });
-    const phase = async (): Promise<string | undefined> => (await core.readNamespacedPod({ namespace, name: 'talks' })).status?.phase;
+    const phase = async (): Promise<string | undefined> =>
+      (await core.readNamespacedPod({ namespace, name: 'talks' })).status?.phase;
     await expect.poll(phase).toBe('Running');
     const text = await core.readNamespacedPodLog({ namespace, name: 'talks' });
     expect(text.length).toBeGreaterThan(0);
@@ -189,10 +195,15 @@ describe('the official JavaScript client', () => {
     await core.createNamespacedConfigMap({ namespace, body: configMap('patched', { keep: '1', drop: '2' }) });
     const name = 'patched';
     const as = (strategy: string): ReturnType<typeof setHeaderOptions> => setHeaderOptions('Content-Type', strategy);
-    const merged = await core.patchNamespacedConfigMap({ namespace, name, body: { data: { drop: null } } }, as(PatchStrategy.MergePatch));
+    const merged = await core.patchNamespacedConfigMap(
+      { namespace, name, body: { data: { drop: null } } },
+      as(PatchStrategy.MergePatch),
+    );
     expect(merged.data).toEqual({ keep: '1' });
     const json = [{ op: 'add', path: '/data/more', value: '3' }];
-    expect((await core.patchNamespacedConfigMap({ namespace, name, body: json }, as(PatchStrategy.JsonPatch))).data).toEqual({
+    expect(
+      (await core.patchNamespacedConfigMap({ namespace, name, body: json }, as(PatchStrategy.JsonPatch))).data,
+    ).toEqual({
       keep: '1',
       more: '3',
     });
@@ -209,9 +220,18 @@ describe('the official JavaScript client', () => {
   test('uses server-side apply: creates, owns fields, gets a conflict, and forces', async () => {
     const objects = KubernetesObjectApi.makeApiClient(config);
     const apply = (manager: string, value: string, force?: boolean): Promise<V1ConfigMap> =>
-      objects.patch(configMap('applied', { key: value }), undefined, undefined, manager, force, PatchStrategy.ServerSideApply);
+      objects.patch(
+        configMap('applied', { key: value }),
+        undefined,
+        undefined,
+        manager,
+        force,
+        PatchStrategy.ServerSideApply,
+      );
     const made = await apply('one', 'a');
-    expect(made.metadata?.managedFields?.map(({ manager, operation }) => `${manager} ${operation}`)).toEqual(['one Apply']);
+    expect(made.metadata?.managedFields?.map(({ manager, operation }) => `${manager} ${operation}`)).toEqual([
+      'one Apply',
+    ]);
     await expect(apply('two', 'b')).rejects.toMatchObject({ code: 409 });
     const forced = await apply('two', 'b', true);
     expect(forced.data).toEqual({ key: 'b' });
@@ -221,7 +241,11 @@ describe('the official JavaScript client', () => {
     const { status } = await core.createNamespacedServiceAccountToken({
       namespace,
       name: 'default',
-      body: { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { audiences: [], expirationSeconds: 3600 } },
+      body: {
+        apiVersion: 'authentication.k8s.io/v1',
+        kind: 'TokenRequest',
+        spec: { audiences: [], expirationSeconds: 3600 },
+      },
     });
     const cluster = config.getCurrentCluster();
     if (cluster === null) throw new Error('the kubeconfig names no cluster');
@@ -232,6 +256,8 @@ describe('the official JavaScript client', () => {
       body: expect.stringContaining('system:serviceaccount:default:default'),
     });
     bearer.loadFromClusterAndUser(cluster, { name: 'account', token: 'made-up' });
-    await expect(bearer.makeApiClient(CoreV1Api).listNamespacedSecret({ namespace })).rejects.toMatchObject({ code: 401 });
+    await expect(bearer.makeApiClient(CoreV1Api).listNamespacedSecret({ namespace })).rejects.toMatchObject({
+      code: 401,
+    });
   });
 });

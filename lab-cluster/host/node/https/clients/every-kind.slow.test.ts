@@ -1,5 +1,12 @@
-// Tests that the official JavaScript client can create, read, replace, patch and delete an object of every kind in discovery.
-import { ApisApi, KubeConfig, KubernetesObjectApi, type KubernetesObject, PatchStrategy } from '@kubernetes/client-node';
+// Tests that the official JavaScript client can create, read, replace, patch and delete an object of every kind in
+// discovery.
+import {
+  ApisApi,
+  KubeConfig,
+  KubernetesObjectApi,
+  type KubernetesObject,
+  PatchStrategy,
+} from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { minimalObject } from '../../../../testing/fixtures/minimal-objects.ts';
 import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
@@ -31,7 +38,9 @@ async function discovered(config: KubeConfig): Promise<readonly Served[]> {
   const found: Served[] = [];
   for (const { group, version } of [{ group: '', version: 'v1' }, ...versions]) {
     const { text } = await lab.request('GET', group === '' ? `/api/${version}` : `/apis/${group}/${version}`);
-    const { resources } = JSON.parse(text) as { readonly resources: readonly { name: string; kind: string; verbs: string[] }[] };
+    const { resources } = JSON.parse(text) as {
+      readonly resources: readonly { name: string; kind: string; verbs: string[] }[];
+    };
     for (const { name, kind, verbs } of resources) if (!name.includes('/')) found.push({ group, version, kind, verbs });
   }
   return found;
@@ -52,7 +61,9 @@ describe('every kind that is served', () => {
       try {
         await throughItsLife(minimalObject(group, version, kind));
       } catch (error) {
-        failures.push(`${group}/${version} ${kind}: ${error instanceof Error ? error.message.slice(0, 500) : String(error)}`);
+        failures.push(
+          `${group}/${version} ${kind}: ${error instanceof Error ? error.message.slice(0, 500) : String(error)}`,
+        );
       }
     }
     expect(failures).toEqual([]);
@@ -64,7 +75,8 @@ describe('every kind that is served', () => {
     for (const { group, version, kind } of listed) {
       const list = await objects.list(group === '' ? version : `${group}/${version}`, kind);
       expect(list.kind, kind).toBe(`${kind}List`);
-      if (kind !== 'ComponentStatus' && group !== 'metrics.k8s.io') expect(list.metadata?.resourceVersion, kind).toMatch(/^\d+$/);
+      if (kind !== 'ComponentStatus' && group !== 'metrics.k8s.io')
+        expect(list.metadata?.resourceVersion, kind).toMatch(/^\d+$/);
     }
     expect(listed.length).toBeGreaterThan(45);
   });
@@ -74,7 +86,11 @@ async function throughItsLife(least: KubernetesObject): Promise<void> {
   const { apiVersion = '', kind = '' } = least;
   const created = await objects.create(least);
   const namespace = created.metadata?.namespace;
-  const named = { apiVersion, kind, metadata: { name: created.metadata?.name ?? '', ...(namespace === undefined ? {} : { namespace }) } };
+  const named = {
+    apiVersion,
+    kind,
+    metadata: { name: created.metadata?.name ?? '', ...(namespace === undefined ? {} : { namespace }) },
+  };
   expect(created.metadata?.uid).toBeDefined();
   // Controllers also write the object. After a conflict, the test reads it again, like every client.
   const replaced = await untilNoConflict(async () => objects.replace(marked(await objects.read(named), 'replaced')));

@@ -37,7 +37,9 @@ afterAll(() => lab.stop());
 describe.each(['3', '4'])('helm %s', (major) => {
   const binary = findHelm(major);
   const real: Helm = async (line) => {
-    const paths = new Map(Object.entries({ NOTE: path.join(CHARTS_FOLDER, 'note'), VALUES: path.join(lab.dir, 'values.yaml') }));
+    const paths = new Map(
+      Object.entries({ NOTE: path.join(CHARTS_FOLDER, 'note'), VALUES: path.join(lab.dir, 'values.yaml') }),
+    );
     const { code, out, err } = await runRealHelm(
       binary ?? '',
       lab,
@@ -47,25 +49,39 @@ describe.each(['3', '4'])('helm %s', (major) => {
     return out;
   };
 
-  test('takes over a release of ours', needs({ [`helm ${major}`]: binary }), () => handOver(`ours-${major}`, ours, real));
-  test('hands a release over to ours', needs({ [`helm ${major}`]: binary }), () => handOver(`real-${major}`, real, ours));
+  test('takes over a release of ours', needs({ [`helm ${major}`]: binary }), () =>
+    handOver(`ours-${major}`, ours, real),
+  );
+  test('hands a release over to ours', needs({ [`helm ${major}`]: binary }), () =>
+    handOver(`real-${major}`, real, ours),
+  );
 });
 
 async function handOver(namespace: string, maker: Helm, taker: Helm): Promise<void> {
-  const [make, take] = [maker, taker].map((helm) => (line: string) => helm(`${line} --namespace ${namespace}`)) as [Helm, Helm];
+  const [make, take] = [maker, taker].map((helm) => (line: string) => helm(`${line} --namespace ${namespace}`)) as [
+    Helm,
+    Helm,
+  ];
   const map = (name: string): unknown => cluster.objectAt(`configmaps/${namespace}/${name}`);
   const history = async (helm: Helm): Promise<readonly string[]> =>
-    (JSON.parse(await helm('history memo -o json')) as Record<string, string>[]).map((row) => `${row['status']}: ${row['description']}`);
+    (JSON.parse(await helm('history memo -o json')) as Record<string, string>[]).map(
+      (row) => `${row['status']}: ${row['description']}`,
+    );
 
   await make('install memo NOTE --values VALUES --labels team=a --create-namespace');
-  expect(JSON.parse(await take('list --selector team=a -o json'))).toMatchObject([{ name: 'memo', revision: '1', chart: 'note-0.1.0' }]);
+  expect(JSON.parse(await take('list --selector team=a -o json'))).toMatchObject([
+    { name: 'memo', revision: '1', chart: 'note-0.1.0' },
+  ]);
   expect(await take('status memo')).toContain('STATUS: deployed\nREVISION: 1\n');
   expect(JSON.parse(await take('get values memo --all -o json'))).toMatchObject({ word: 'grüß dich', count: 1 });
   expect(await take('get manifest memo')).toContain('# Source: note/templates/map.yaml\napiVersion: v1\n');
   expect(await take('get hooks memo')).toContain('name: farewell');
 
   await take('upgrade memo NOTE --reuse-values --set count=2 --set-json objects=[]');
-  expect([map('memo'), map('extra')]).toEqual([expect.objectContaining({ data: { word: 'grüß dich', count: '2' } }), undefined]);
+  expect([map('memo'), map('extra')]).toEqual([
+    expect.objectContaining({ data: { word: 'grüß dich', count: '2' } }),
+    undefined,
+  ]);
   expect(await history(make)).toEqual(['superseded: Install complete', 'deployed: Upgrade complete']);
 
   await take('rollback memo 1');
@@ -75,6 +91,10 @@ async function handOver(namespace: string, maker: Helm, taker: Helm): Promise<vo
   expect((await history(take)).slice(2)).toEqual(['superseded: Rollback to 1', 'deployed: Upgrade complete']);
 
   await take('uninstall memo');
-  expect([map('memo'), map('extra'), map('farewell')]).toEqual([undefined, undefined, expect.objectContaining({ kind: 'ConfigMap' })]);
+  expect([map('memo'), map('extra'), map('farewell')]).toEqual([
+    undefined,
+    undefined,
+    expect.objectContaining({ kind: 'ConfigMap' }),
+  ]);
   expect(await make('list --short')).toBe('');
 }

@@ -25,20 +25,24 @@ describe.each(['3', '4'])('helm %s', (major) => {
     return ran;
   }
 
-  test('installs, upgrades, rolls back, tests and uninstalls its default chart', needs({ [`helm ${major}`]: binary }), async () => {
-    const chart = path.join(lab.dir, name);
-    await helm(`create ${chart}`);
-    expect((await helm(`install ${name} ${chart} --wait --timeout 300s`)).out).toContain('STATUS: deployed');
-    const deployment = (): unknown => lab.cluster?.objectAt(`deployments/default/${name}`);
-    expect(deployment()).toMatchObject({ status: { readyReplicas: 1 } });
-    await helm(`upgrade ${name} ${chart} --set replicaCount=3 --wait --timeout 300s`);
-    expect(deployment()).toMatchObject({ status: { readyReplicas: 3 } });
-    await helm(`rollback ${name} 1 --wait --timeout 300s`);
-    expect(deployment()).toMatchObject({ spec: { replicas: 1 } });
-    expect((await helm(`test ${name}`)).out).toMatch(/Phase: +Succeeded/);
-    await helm(`uninstall ${name} --wait`);
-    expect(deployment()).toBeUndefined();
-  });
+  test(
+    'installs, upgrades, rolls back, tests and uninstalls its default chart',
+    needs({ [`helm ${major}`]: binary }),
+    async () => {
+      const chart = path.join(lab.dir, name);
+      await helm(`create ${chart}`);
+      expect((await helm(`install ${name} ${chart} --wait --timeout 300s`)).out).toContain('STATUS: deployed');
+      const deployment = (): unknown => lab.cluster?.objectAt(`deployments/default/${name}`);
+      expect(deployment()).toMatchObject({ status: { readyReplicas: 1 } });
+      await helm(`upgrade ${name} ${chart} --set replicaCount=3 --wait --timeout 300s`);
+      expect(deployment()).toMatchObject({ status: { readyReplicas: 3 } });
+      await helm(`rollback ${name} 1 --wait --timeout 300s`);
+      expect(deployment()).toMatchObject({ spec: { replicas: 1 } });
+      expect((await helm(`test ${name}`)).out).toMatch(/Phase: +Succeeded/);
+      await helm(`uninstall ${name} --wait`);
+      expect(deployment()).toBeUndefined();
+    },
+  );
 
   test('fails to test a release whose page cannot be reached', needs({ [`helm ${major}`]: binary }), async () => {
     const chart = path.join(lab.dir, `broken${major}`);
@@ -55,13 +59,21 @@ describe.each(['3', '4'])('helm %s', (major) => {
     await install('selector');
     await install('image', ' --set image.repository=busybox --set image.tag=1.37');
     await install('working');
-    await runKubectl(findAnyKubectl() ?? '', ['wait', '--for=condition=Available', `deploy/port${major}`, `deploy/working${major}`], {
-      kubeconfig: lab.kubeconfig,
-      cacheDir: path.join(lab.dir, 'cache'),
-    });
+    await runKubectl(
+      findAnyKubectl() ?? '',
+      ['wait', '--for=condition=Available', `deploy/port${major}`, `deploy/working${major}`],
+      {
+        kubeconfig: lab.kubeconfig,
+        cacheDir: path.join(lab.dir, 'cache'),
+      },
+    );
     for (const release of ['port', 'selector', 'image']) {
       const { code, err } = await run(`test ${release}${major}`);
-      expect([release, code, err]).toEqual([release, 1, expect.stringContaining(`${release}${major}-test-connection failed`)]);
+      expect([release, code, err]).toEqual([
+        release,
+        1,
+        expect.stringContaining(`${release}${major}-test-connection failed`),
+      ]);
     }
     expect((await helm(`test working${major}`)).out).toMatch(/Phase: +Succeeded/);
   });

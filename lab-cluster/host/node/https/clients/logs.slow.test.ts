@@ -14,14 +14,16 @@ beforeAll(async () => {
   const shell = (name: string, script: string): object => ({ name, image: 'busybox', command: ['sh', '-c', script] });
   const create = (resource: string, name: string, spec: object): Promise<unknown> =>
     lab.request('POST', `${resource}`, { body: { metadata: { name }, spec } });
-  const ticks = (word: string): object => shell(word, `i=0; while true; do i=$((i+1)); echo "${word} $i"; sleep 1; done`);
+  const ticks = (word: string): object =>
+    shell(word, `i=0; while true; do i=$((i+1)); echo "${word} $i"; sleep 1; done`);
   const template = { metadata: { labels: { app: 'ticks' } }, spec: { containers: [ticks('left'), ticks('right')] } };
   await create('/apis/apps/v1/namespaces/default/deployments', 'ticks', {
     replicas: 3,
     selector: { matchLabels: { app: 'ticks' } },
     template,
   });
-  const script = 'if [ -e /data/first ]; then echo second; sleep 100000; fi; touch /data/first; echo first; sleep 20; echo end; exit 1';
+  const script =
+    'if [ -e /data/first ]; then echo second; sleep 100000; fi; touch /data/first; echo first; sleep 20; echo end; exit 1';
   await create('/api/v1/namespaces/default/pods', 'restarts', {
     containers: [{ ...shell('c', script), volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
     volumes: [{ name: 'data', emptyDir: {} }],
@@ -58,14 +60,21 @@ test('selects lines by number and age, with their time', needs({ kubectl: !isMis
   expect([4, 5, 6]).toContain(recent);
 });
 
-test('joins the logs of all pods and containers with a label, and names their source', needs({ kubectl: !isMissing }), async () => {
-  const sources = (out: string): number => new Set(out.match(/^\[pod\/ticks-\w+-\w+\/(?:left|right)\]/gm)).size;
-  const all = await logs('-l app=ticks --all-containers --prefix --tail=1');
-  expect([all.code, sources(all.out), all.out.trim().split('\n').length]).toEqual([0, 6, 6]);
-  expect(await logs('-f -l app=ticks --all-containers --prefix')).toMatchObject({
-    code: 1,
-    err: 'error: you are attempting to follow 6 log streams, but maximum allowed concurrency is 5, use --max-log-requests to increase the limit\n',
-  });
-  const followed = await logs('-f -l app=ticks --all-containers --prefix --tail=1 --max-log-requests=6', (out) => sources(out) === 6);
-  expect(sources(followed.out)).toBe(6);
-});
+test(
+  'joins the logs of all pods and containers with a label, and names their source',
+  needs({ kubectl: !isMissing }),
+  async () => {
+    const sources = (out: string): number => new Set(out.match(/^\[pod\/ticks-\w+-\w+\/(?:left|right)\]/gm)).size;
+    const all = await logs('-l app=ticks --all-containers --prefix --tail=1');
+    expect([all.code, sources(all.out), all.out.trim().split('\n').length]).toEqual([0, 6, 6]);
+    expect(await logs('-f -l app=ticks --all-containers --prefix')).toMatchObject({
+      code: 1,
+      err: 'error: you are attempting to follow 6 log streams, but maximum allowed concurrency is 5, use --max-log-requests to increase the limit\n',
+    });
+    const followed = await logs(
+      '-f -l app=ticks --all-containers --prefix --tail=1 --max-log-requests=6',
+      (out) => sources(out) === 6,
+    );
+    expect(sources(followed.out)).toBe(6);
+  },
+);

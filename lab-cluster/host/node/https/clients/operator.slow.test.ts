@@ -15,7 +15,13 @@ import {
   Watch,
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { type Boat, BoatOperator, BOATS, FINALIZER, startBoatWebhook } from '../../../../testing/fixtures/boat-operator.ts';
+import {
+  type Boat,
+  BoatOperator,
+  BOATS,
+  FINALIZER,
+  startBoatWebhook,
+} from '../../../../testing/fixtures/boat-operator.ts';
 import { parseArguments, type ServeArguments } from '../../../../command/arguments.ts';
 import { createAuthority, createSigned } from '../certificates.ts';
 import { serve } from '../../../../command/serve.ts';
@@ -23,7 +29,11 @@ import { serve } from '../../../../command/serve.ts';
 const { namespace } = BOATS;
 const data = mkdtempSync(path.join(tmpdir(), 'kubelab-operator-'));
 const authority = createAuthority(Date.now());
-const signed = createSigned(authority, { subject: { commonName: 'hook' }, use: 'server', altNames: ['127.0.0.1'] }, Date.now());
+const signed = createSigned(
+  authority,
+  { subject: { commonName: 'hook' }, use: 'server', altNames: ['127.0.0.1'] },
+  Date.now(),
+);
 const keys = { cert: signed.certificate, key: signed.key };
 const config = new KubeConfig();
 let cluster: Awaited<ReturnType<typeof startCluster>>;
@@ -36,7 +46,11 @@ async function startCluster(port: string) {
   let code = Promise.resolve(0);
   const line = await new Promise<string>((resolve, reject) => {
     const args = parseArguments(['serve', '--nodes', '1', '--port', port, '--data', data]) as ServeArguments;
-    code = serve(args, { out: resolve, err: (problem) => reject(new Error(problem)) }, { onEnd: (act) => ((end = act), () => {}) });
+    code = serve(
+      args,
+      { out: resolve, err: (problem) => reject(new Error(problem)) },
+      { onEnd: (act) => ((end = act), () => {}) },
+    );
   });
   const { server, kubeconfig } = JSON.parse(line) as { readonly server: string; readonly kubeconfig: string };
   return { port: new URL(server).port, kubeconfig, stop: (): Promise<number> => (end(), code) };
@@ -92,7 +106,9 @@ beforeAll(async () => {
   const matchConditions = [{ name: 'silent', expression: "request.name == 'silent'" }];
   const hasty = { ...hook, name: 'hasty.harbor.example', timeoutSeconds: 1, matchConditions };
   const admission = config.makeApiClient(AdmissionregistrationV1Api);
-  await admission.createMutatingWebhookConfiguration({ body: { metadata: { name: 'boats' }, webhooks: [hasty, hook] } });
+  await admission.createMutatingWebhookConfiguration({
+    body: { metadata: { name: 'boats' }, webhooks: [hasty, hook] },
+  });
   await eventually(() => boats().listNamespacedCustomObject(BOATS));
   operators = [new BoatOperator('first', config).start()];
 });
@@ -109,10 +125,14 @@ test('an operator and its webhook do their work through failures and restarts', 
   const created = await create('ada');
   expect(created.spec).toEqual({ crew: 1, flag: 'blue' });
   expect(await reconciled('ada', 1)).toBe('first');
-  await expect(boats().replaceNamespacedCustomObject({ ...BOATS, name: 'ada', body: created })).rejects.toMatchObject({ code: 409 });
+  await expect(boats().replaceNamespacedCustomObject({ ...BOATS, name: 'ada', body: created })).rejects.toMatchObject({
+    code: 409,
+  });
 
   // A webhook that is silent, garbled or sends 100 MB fails only its own request.
-  const failures = ['silent', 'garbled', 'flood'].map((name) => create(name).catch(({ body }: { body: string }) => body));
+  const failures = ['silent', 'garbled', 'flood'].map((name) =>
+    create(name).catch(({ body }: { body: string }) => body),
+  );
   expect((await create('bea')).spec.flag).toBe('blue');
   expect(await Promise.all(failures)).toEqual([
     expect.stringContaining('context deadline exceeded'),
@@ -128,11 +148,16 @@ test('an operator and its webhook do their work through failures and restarts', 
   expect((await read('bea')).metadata?.deletionTimestamp).toBeDefined();
   operators = [new BoatOperator('second', config).start()];
   expect(await reconciled('ada', 2)).toBe('second');
-  await eventually(() => expect(core().readNamespacedConfigMap({ namespace, name: 'bea' })).rejects.toMatchObject({ code: 404 }));
+  await eventually(() =>
+    expect(core().readNamespacedConfigMap({ namespace, name: 'bea' })).rejects.toMatchObject({ code: 404 }),
+  );
 
   // Objects are refused while the webhook is away, and accepted after its restart.
   await stopWebhook();
-  await expect(create('cleo')).rejects.toMatchObject({ code: 500, body: expect.stringContaining('connection refused') });
+  await expect(create('cleo')).rejects.toMatchObject({
+    code: 500,
+    body: expect.stringContaining('connection refused'),
+  });
   [webhook] = await startBoatWebhook(config, keys, webhookPort);
   await create('cleo');
   await reconciled('cleo', 1);
@@ -146,7 +171,14 @@ test('an operator and its webhook do their work through failures and restarts', 
   expect([await reconciled('dora', 1), await reconciled('ada', 3)]).toEqual(['second', 'second']);
   const first = await new Promise((resolve, reject) => {
     const watch = new Watch(config);
-    watch.watch('/apis/harbor.example/v1/boats', { resourceVersion: '2' }, (type, object) => resolve([type, object]), reject).catch(reject);
+    watch
+      .watch(
+        '/apis/harbor.example/v1/boats',
+        { resourceVersion: '2' },
+        (type, object) => resolve([type, object]),
+        reject,
+      )
+      .catch(reject);
   });
   expect(first).toMatchObject(['ERROR', { code: 410 }]);
 });

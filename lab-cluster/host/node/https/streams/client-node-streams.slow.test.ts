@@ -40,13 +40,25 @@ test('a shell in a terminal sees each size of the terminal, and its exit code ar
   keys.write('stty size\r');
   await expect.poll(() => shown).toContain('20 90\r\n');
   keys.write('exit 3\r');
-  expect(await status).toMatchObject({ status: 'Failure', details: { causes: [{ reason: 'ExitCode', message: '3' }] } });
+  expect(await status).toMatchObject({
+    status: 'Failure',
+    details: { causes: [{ reason: 'ExitCode', message: '3' }] },
+  });
 });
 
 test('discards the output that the client has not asked for, however long it is', async () => {
   expect(await printedBy('head -c 5000000 /dev/zero >&2; echo out')).toBe('out\n');
   const errors = new PassThrough();
-  await new Exec(config).exec('default', 'web', 'c', ['sh', '-c', 'echo out; echo error >&2'], null, errors, null, false);
+  await new Exec(config).exec(
+    'default',
+    'web',
+    'c',
+    ['sh', '-c', 'echo out; echo error >&2'],
+    null,
+    errors,
+    null,
+    false,
+  );
   expect(await text(errors)).toBe('error\n');
 });
 
@@ -91,9 +103,14 @@ test('a stream closes when its kubelet is killed, and commands run again after t
   await lab.call('kill', { process: 'kubelet/node-1' });
   await closed;
   const refused = await new Promise<V1Status>((resolve, reject) => {
-    new Exec(config).exec('default', 'web', 'c', ['hostname'], new PassThrough(), null, null, false, resolve).catch(reject);
+    new Exec(config)
+      .exec('default', 'web', 'c', ['hostname'], new PassThrough(), null, null, false, resolve)
+      .catch(reject);
   });
-  expect(refused).toMatchObject({ status: 'Failure', message: expect.stringContaining(':10250: connect: connection refused') });
+  expect(refused).toMatchObject({
+    status: 'Failure',
+    message: expect.stringContaining(':10250: connect: connection refused'),
+  });
   await lab.call('restart', { process: 'kubelet/node-1' });
   await lab.call('skip', { ms: 10_000 });
   expect(await printedBy('hostname')).toBe('web\n');

@@ -1,4 +1,5 @@
-// Passes bytes between a client's connection and a session of the cluster, with limits for what neither side has read yet.
+// Passes bytes between a client's connection and a session of the cluster, with limits for what neither side has read
+// yet.
 import type { SessionLink } from '../../../gateway.ts';
 import { type ClientMessage, STREAM_WINDOW_BYTES } from '../../../../index.ts';
 

@@ -1,4 +1,5 @@
-// Tests the codecs with written-out frames of a client, whole, in pieces and damaged. Damage must close the connection, not throw.
+// Tests the codecs with written-out frames of a client, whole, in pieces and damaged. Damage must close the connection,
+// not throw.
 import { describe, expect, test } from 'vitest';
 import type { Rng } from '../../../../base/sim/sim.ts';
 import { createRng } from '../../../../base/sim/rng.ts';
@@ -29,7 +30,10 @@ const codecs: Readonly<Record<string, Codec>> = {
     ],
     log: ['whole', 'in parts', 'x'.repeat(300), 'y'.repeat(70_000)],
     serve: (link, log) =>
-      new WebSocketConnection(link).start({ message: (message) => log.push(message.toString()), close: () => log.push('close') }),
+      new WebSocketConnection(link).start({
+        message: (message) => log.push(message.toString()),
+        close: () => log.push('close'),
+      }),
   },
   SPDY: {
     frames: [

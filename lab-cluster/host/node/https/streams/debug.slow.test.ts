@@ -18,7 +18,12 @@ let lab: ServedLab;
 beforeAll(async () => {
   lab = await new ServedLab().start();
   await lab.request('POST', path.posix.dirname(POD), {
-    body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+    body: {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'web' },
+      spec: { containers: [{ name: 'c', image: 'nginx' }] },
+    },
   });
   const containers = [
     { name: 'runs', image: 'busybox', command: ['sleep', '9999'] },
@@ -88,7 +93,9 @@ test('an ephemeral container never restarts, and does not start without the proc
   const byName = Object.fromEntries(statuses.map((status) => [status.name, status]));
   expect(byName).toMatchObject({
     fails: { restartCount: 0, state: { terminated: { exitCode: 3 } } },
-    lost: { state: { waiting: { reason: 'CreateContainerConfigError', message: 'unable to find target container ended' } } },
+    lost: {
+      state: { waiting: { reason: 'CreateContainerConfigError', message: 'unable to find target container ended' } },
+    },
   });
 });
 
@@ -96,7 +103,12 @@ test(
   'run -it --rm opens a shell in a pod that would restart, and removes the pod',
   needs({ kubectl: binary, 'the program script of Linux': hasTerminal }),
   async () => {
-    const out = await type('run t -it --rm --image=busybox -- sh', [/pressing enter/, '\r'], [/# /, 'echo $((6*7))\r'], [/42/, 'exit\r']);
+    const out = await type(
+      'run t -it --rm --image=busybox -- sh',
+      [/pressing enter/, '\r'],
+      [/# /, 'echo $((6*7))\r'],
+      [/42/, 'exit\r'],
+    );
     expect(out).toContain('pod "t" deleted');
     // kubectl does not wait for the end of the grace period.
     await lab.call('skip', { ms: 60_000 });

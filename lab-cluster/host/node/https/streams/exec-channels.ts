@@ -82,7 +82,8 @@ export function serveExecChannels(
     else if (message.type === 'data' && (message.stream === STDOUT || message.stream === STDERR)) {
       const { stream, bytes } = message;
       const written = (): void => session.written(stream, bytes.length);
-      if (expected.has(stream === STDOUT ? 'stdout' : 'stderr')) channels.send(stream, Buffer.from(bytes, 'latin1'), written);
+      if (expected.has(stream === STDOUT ? 'stdout' : 'stderr'))
+        channels.send(stream, Buffer.from(bytes, 'latin1'), written);
       else written();
     } else if (message.type === 'exit') {
       hasExited = true;
@@ -102,13 +103,16 @@ export function serveExecChannels(
 }
 
 /**
- * kubectl begins to read and creates its streams at the same time, and discards the messages of streams that it doesn't have yet.
- * A busy computer may run it long after the handshake, so this time counts from its answer to a ping.
+ * kubectl begins to read and creates its streams at the same time, and discards the messages of streams that it doesn't
+ * have yet. A busy computer may run it long after the handshake, so this time counts from its answer to a ping.
  */
 const CLIENT_READY_MS = 20;
 /** For clients that answer no ping until they have a message. */
 const ANSWERS_PING_MS = 2_000;
-/** With a terminal, kubectl prints an error if the connection ends before it has sent the terminal's size. Other clients may send none. */
+/**
+ * With a terminal, kubectl prints an error if the connection ends before it has sent the terminal's size. Other clients
+ * may send none.
+ */
 const SENDS_SIZE_MS = 300;
 
 interface ReadyClient {

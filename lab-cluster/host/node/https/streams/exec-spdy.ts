@@ -1,4 +1,5 @@
-// exec and attach over SPDY: the client opens a stream for each standard stream, for the status and for the terminal's size.
+// exec and attach over SPDY: the client opens a stream for each standard stream, for the status and for the terminal's
+// size.
 // Models pkg/cri/streaming/remotecommand/httpstream.go.
 import type { SessionLink } from '../../../gateway.ts';
 import { type ServerMessage, STDERR, STDIN } from '../../../../index.ts';
@@ -8,7 +9,12 @@ import { exitBytes, SizeReader } from './exit-status.ts';
 import type { SessionServer } from './session-server.ts';
 import { SpdyConnection } from './spdy-connection.ts';
 
-export const EXEC_PROTOCOLS = ['v4.channel.k8s.io', 'v3.channel.k8s.io', 'v2.channel.k8s.io', 'channel.k8s.io'] as const;
+export const EXEC_PROTOCOLS = [
+  'v4.channel.k8s.io',
+  'v3.channel.k8s.io',
+  'v2.channel.k8s.io',
+  'channel.k8s.io',
+] as const;
 
 type StreamType = 'error' | 'stdin' | 'stdout' | 'stderr' | 'resize';
 
@@ -21,7 +27,11 @@ export interface ExecStreams {
   readonly protocol: string;
 }
 
-export function serveExecSpdy(connection: ByteLink, { expected, protocol }: ExecStreams, link: SessionLink): SessionServer {
+export function serveExecSpdy(
+  connection: ByteLink,
+  { expected, protocol }: ExecStreams,
+  link: SessionLink,
+): SessionServer {
   const session = new ClientSession(link, connection);
   const spdy = new SpdyConnection(connection);
   const sizes = new SizeReader();
@@ -61,7 +71,8 @@ export function serveExecSpdy(connection: ByteLink, { expected, protocol }: Exec
       session.close();
     },
   });
-  const send = (type: StreamType, data: Buffer, written?: () => void): void => spdy.send(numbers.get(type) ?? 0, data, written);
+  const send = (type: StreamType, data: Buffer, written?: () => void): void =>
+    spdy.send(numbers.get(type) ?? 0, data, written);
   return {
     take: (message: ServerMessage) => {
       if (message.type === 'taken') session.taken(message.stream, message.count);
@@ -71,7 +82,8 @@ export function serveExecSpdy(connection: ByteLink, { expected, protocol }: Exec
         const written = (): void => session.written(stream, bytes.length);
         if (expected.has(type)) whenOpen(() => send(type, Buffer.from(bytes, 'latin1'), written));
         else written();
-      } else if (message.type === 'exit') whenOpen(() => send('error', exitBytes(message.status, protocol.startsWith('v4.'))));
+      } else if (message.type === 'exit')
+        whenOpen(() => send('error', exitBytes(message.status, protocol.startsWith('v4.'))));
     },
     end: () =>
       whenOpen(() => {

@@ -1,4 +1,5 @@
-// port-forward over plain WebSocket channels, as some client libraries use it: each port has one connection with two channels.
+// port-forward over plain WebSocket channels, as some client libraries use it: each port has one connection with two
+// channels.
 // Models pkg/cri/streaming/portforward/websocket.go.
 import type { SessionLink } from '../../../gateway.ts';
 import type { ServerMessage } from '../../../../index.ts';

@@ -64,7 +64,11 @@ export function serveForwardSpdy(connection: ByteLink, link: SessionLink): Sessi
       if (message.type === 'taken') session.taken(stream, message.count);
       else if (message.type === 'data') {
         const { length } = message.bytes;
-        spdy.send(stream, Buffer.from(message.bytes, 'latin1'), () => open.has(stream) && session.written(stream, length));
+        spdy.send(
+          stream,
+          Buffer.from(message.bytes, 'latin1'),
+          () => open.has(stream) && session.written(stream, length),
+        );
       } else {
         if (message.type === 'failed') spdy.send(open.get(stream) ?? 0, Buffer.from(message.message));
         close(stream);

@@ -1,4 +1,5 @@
-// Tests streams under load with real clients: large transfers, many streams at once, slow clients, and a kubelet that is killed.
+// Tests streams under load with real clients: large transfers, many streams at once, slow clients, and a kubelet that
+// is killed.
 import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import https from 'node:https';
@@ -20,7 +21,9 @@ beforeAll(async () => {
   lab = await new ServedLab(undefined, { processes: streamPrograms }).start();
   const spec = { containers: [{ name: 'c', image: 'nginx' }] };
   for (const name of ['web', 'victim'])
-    await lab.request('POST', '/api/v1/namespaces/default/pods', { body: { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec } });
+    await lab.request('POST', '/api/v1/namespaces/default/pods', {
+      body: { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec },
+    });
   await lab.call('skip', { ms: 10_000 });
   config = new KubeConfig();
   config.loadFromFile(lab.kubeconfig);
@@ -83,23 +86,30 @@ describe.each(['1.27', ...sliceOf('heavy streams', installed, installed.length)]
     },
   );
 
-  test('exec ends when the kubelet is killed, and the next command is refused', needs({ [`kubectl ${version}`]: binary }), async () => {
-    const { kubeconfig, cacheDir } = options();
-    const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
-    const child = spawn(binary ?? '', ['exec', '-i', 'victim', '--', 'cat'], { env });
-    let out = '';
-    child.stdout.on('data', (part: Buffer) => (out += part.toString()));
-    const ended = new Promise((resolve) => child.on('close', resolve));
-    child.stdin.write('first\n');
-    await expect.poll(() => out).toBe('first\n');
-    await killKubelet();
-    // Like a real one, kubectl takes the end of the streams for a success.
-    expect(await ended).toBe(0);
-    // Over WebSockets, kubectl may create its streams after the refusal has come. It then discards it, and hangs.
-    const overSpdy = { ...options(), env: { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' } };
-    const refused = await runKubectl(binary ?? '', ['exec', 'victim', '--', 'echo'], overSpdy);
-    expect(refused).toMatchObject({ code: 1, err: expect.stringMatching(/dial tcp 10\.0\.1\.\d:10250: connect: connection refused/) });
-  });
+  test(
+    'exec ends when the kubelet is killed, and the next command is refused',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      const { kubeconfig, cacheDir } = options();
+      const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
+      const child = spawn(binary ?? '', ['exec', '-i', 'victim', '--', 'cat'], { env });
+      let out = '';
+      child.stdout.on('data', (part: Buffer) => (out += part.toString()));
+      const ended = new Promise((resolve) => child.on('close', resolve));
+      child.stdin.write('first\n');
+      await expect.poll(() => out).toBe('first\n');
+      await killKubelet();
+      // Like a real one, kubectl takes the end of the streams for a success.
+      expect(await ended).toBe(0);
+      // Over WebSockets, kubectl may create its streams after the refusal has come. It then discards it, and hangs.
+      const overSpdy = { ...options(), env: { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' } };
+      const refused = await runKubectl(binary ?? '', ['exec', 'victim', '--', 'echo'], overSpdy);
+      expect(refused).toMatchObject({
+        code: 1,
+        err: expect.stringMatching(/dial tcp 10\.0\.1\.\d:10250: connect: connection refused/),
+      });
+    },
+  );
 });
 
 describe('the official JavaScript client', () => {
@@ -120,9 +130,14 @@ describe('the official JavaScript client', () => {
   test('gets the refusal of a dead kubelet over WebSockets', async () => {
     await killKubelet();
     const status = await new Promise((resolve, reject) => {
-      new Exec(config).exec('default', 'victim', 'c', ['echo'], collect().stream, null, null, false, resolve).catch(reject);
+      new Exec(config)
+        .exec('default', 'victim', 'c', ['echo'], collect().stream, null, null, false, resolve)
+        .catch(reject);
     });
-    expect(status).toMatchObject({ status: 'Failure', message: expect.stringContaining('10250: connect: connection refused') });
+    expect(status).toMatchObject({
+      status: 'Failure',
+      message: expect.stringContaining('10250: connect: connection refused'),
+    });
   });
 
   test('runs 50 commands at once, each with its own input', async () => {

@@ -27,14 +27,23 @@ describe.each(['1.27', '1.34'])('kubectl %s', (version) => {
     cacheDir: path.join(lab.dir, `cache-${version}`),
   });
 
-  test('exec runs a script of the shell and returns its exit code', needs({ [`kubectl ${version}`]: binary }), async () => {
-    const script = 'read line; echo "$HOSTNAME got $line"; echo oops >&2; exit 4';
-    expect(await runKubectl(binary ?? '', ['exec', '-i', 'web', '--', 'sh', '-c', script], { ...options(), input: 'this\n' })).toEqual({
-      code: 4,
-      out: 'web got this\n',
-      err: 'oops\ncommand terminated with exit code 4\n',
-    });
-  });
+  test(
+    'exec runs a script of the shell and returns its exit code',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      const script = 'read line; echo "$HOSTNAME got $line"; echo oops >&2; exit 4';
+      expect(
+        await runKubectl(binary ?? '', ['exec', '-i', 'web', '--', 'sh', '-c', script], {
+          ...options(),
+          input: 'this\n',
+        }),
+      ).toEqual({
+        code: 4,
+        out: 'web got this\n',
+        err: 'oops\ncommand terminated with exit code 4\n',
+      });
+    },
+  );
 
   /** Runs a command with a terminal: types each text after the output has matched the pattern before it. */
   async function type(command: string, ...dialogue: readonly (readonly [RegExp, string])[]): Promise<unknown> {

@@ -27,30 +27,50 @@ const hasTerminal = spawnSync(TERMINAL, ['--version']).status === 0;
 /** 1.27 uses SPDY, 1.30 WebSocket for commands, and 1.33 and 1.34 WebSocket for everything. */
 describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const binary = findKubectl(version);
-  const options = (): KubectlOptions => ({ kubeconfig: lab.kubeconfig, cacheDir: path.join(lab.dir, `cache-${version}`) });
+  const options = (): KubectlOptions => ({
+    kubeconfig: lab.kubeconfig,
+    cacheDir: path.join(lab.dir, `cache-${version}`),
+  });
   const run = (args: string, more: Pick<KubectlOptions, 'input'> = {}): Promise<Ran> =>
     runKubectl(binary ?? '', args.split(' '), { ...options(), ...more });
 
-  test('exec returns the output and the exit code of a command', needs({ [`kubectl ${version}`]: binary }), async () => {
-    expect(await run('exec web -- echo one two')).toEqual({ code: 0, out: 'one two\n', err: '' });
-    expect(await run('exec web -- complain no')).toEqual({ code: 3, out: '', err: 'no\ncommand terminated with exit code 3\n' });
-  });
+  test(
+    'exec returns the output and the exit code of a command',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      expect(await run('exec web -- echo one two')).toEqual({ code: 0, out: 'one two\n', err: '' });
+      expect(await run('exec web -- complain no')).toEqual({
+        code: 3,
+        out: '',
+        err: 'no\ncommand terminated with exit code 3\n',
+      });
+    },
+  );
 
   test('exec passes standard input until its end', needs({ [`kubectl ${version}`]: binary }), async () => {
     const input = 'grüezi\n'.repeat(100_000);
     expect(await run('exec -i web -- cat', { input })).toEqual({ code: 0, out: input, err: '' });
   });
 
-  test('exec and attach report what is wrong in the words of Kubernetes', needs({ [`kubectl ${version}`]: binary }), async () => {
-    expect((await run('exec web -- nosuch')).err).toMatch(
-      /Internal error occurred: error executing command in container: .*exec: "nosuch": executable file not found in \$PATH: unknown\n$/,
-    );
-    expect((await run('exec web -c other -- ls')).err).toBe('Error from server (BadRequest): container other is not valid for pod web\n');
-    expect((await run('exec none -- ls')).err).toBe('Error from server (NotFound): pods "none" not found\n');
-  });
+  test(
+    'exec and attach report what is wrong in the words of Kubernetes',
+    needs({ [`kubectl ${version}`]: binary }),
+    async () => {
+      expect((await run('exec web -- nosuch')).err).toMatch(
+        /Internal error occurred: error executing command in container: .*exec: "nosuch": executable file not found in \$PATH: unknown\n$/,
+      );
+      expect((await run('exec web -c other -- ls')).err).toBe(
+        'Error from server (BadRequest): container other is not valid for pod web\n',
+      );
+      expect((await run('exec none -- ls')).err).toBe('Error from server (NotFound): pods "none" not found\n');
+    },
+  );
 
   test('attach connects with the process of the container', needs({ [`kubectl ${version}`]: binary }), async () => {
-    expect(await run('attach -i web', { input: 'typed\n' })).toMatchObject({ code: 0, out: expect.stringContaining('typed\n') });
+    expect(await run('attach -i web', { input: 'typed\n' })).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('typed\n'),
+    });
   });
 
   test(
@@ -83,7 +103,9 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   test('port-forward reports a port on which nothing listens', needs({ [`kubectl ${version}`]: binary }), async () => {
     const forward = await forwardPort(binary ?? '', ['pod/web', ':81'], options());
     await expect(page(forward.port)).rejects.toThrow();
-    await expect.poll(forward.errors).toMatch(/error forwarding port 81 to pod \w+, uid : .*127\.0\.0\.1:81: connect: connection refused/);
+    await expect
+      .poll(forward.errors)
+      .toMatch(/error forwarding port 81 to pod \w+, uid : .*127\.0\.0\.1:81: connect: connection refused/);
     forward.stop();
   });
 });

@@ -1,4 +1,5 @@
-// Tests files of 100 MiB through `kubectl cp` and `kubectl port-forward`, also while the kubelet on their way is killed.
+// Tests files of 100 MiB through `kubectl cp` and `kubectl port-forward`, also while the kubelet on their way is
+// killed.
 import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -45,10 +46,15 @@ describe.each(['1.27', ...sliceOf('large transfers', installed, installed.length
     cacheDir: path.join(lab.dir, `cache-${version}`),
   });
   const run = (...args: string[]): Promise<Ran> => runKubectl(binary, args, options());
-  /** Asks over SPDY. On a busy computer, a short session over WebSocket can end before kubectl has created its streams. */
+  /**
+   * Asks over SPDY. On a busy computer, a short session over WebSocket can end before kubectl has created its streams.
+   */
   const exists = async (file: string): Promise<boolean> => {
     const args = ['exec', 'web', '--', 'find', path.posix.dirname(file)];
-    const { code, out, err } = await runKubectl(binary, args, { ...options(), env: { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' } });
+    const { code, out, err } = await runKubectl(binary, args, {
+      ...options(),
+      env: { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' },
+    });
     expect(code, err).toBe(0);
     return out.split('\n').includes(file);
   };
@@ -72,7 +78,9 @@ describe.each(['1.27', ...sliceOf('large transfers', installed, installed.length
       const isCopied = await exists(`${PAGES}/large`);
       if (!isCopied) expect(await run('cp', local, `web:${PAGES}/large`)).toMatchObject({ code: 0 });
       const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
-      const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+      const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], {
+        env: { ...process.env, KUBECONFIG: lab.kubeconfig },
+      });
       const errors = text(child.stderr);
       await once(child.stdout, 'readable');
       await lab.call('skip', { ms: 10_000 });
@@ -89,7 +97,9 @@ describe.each(['1.27', ...sliceOf('large transfers', installed, installed.length
     async () => {
       const copy = path.join(folder(), 'part');
       const forward = await forwardPort(binary, ['pod/web', ':80'], options());
-      const printing = spawn(binary, ['exec', 'web', '--', 'cat', '/dev/zero'], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+      const printing = spawn(binary, ['exec', 'web', '--', 'cat', '/dev/zero'], {
+        env: { ...process.env, KUBECONFIG: lab.kubeconfig },
+      });
       const exited = new Promise((resolve) => printing.on('close', resolve));
       await new Promise((resolve) => printing.stdout.once('data', resolve));
       printing.stdout.resume();

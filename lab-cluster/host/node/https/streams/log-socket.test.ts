@@ -10,7 +10,11 @@ const PODS = '/api/v1/namespaces/default/pods';
 let lab: ServedLab;
 beforeAll(async () => {
   lab = await new ServedLab().start({ workers: 1 });
-  const spec = { nodeName: 'node-1', restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox', command: ['echo', 'alive'] }] };
+  const spec = {
+    nodeName: 'node-1',
+    restartPolicy: 'Never',
+    containers: [{ name: 'c', image: 'busybox', command: ['echo', 'alive'] }],
+  };
   await lab.request('POST', PODS, { body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'app' }, spec } });
   await lab.call('skip', { ms: 10_000 });
 });
@@ -52,10 +56,19 @@ test.each(['app/log', 'app/log?follow=true'])('sends %s in binary messages, afte
 });
 
 test('encodes the log for the protocol with base64', async () => {
-  expect(await read('app/log', 'other, base64.binary.k8s.io')).toEqual(['base64.binary.k8s.io', 'text ', 'text YWxpdmUK', 'close']);
+  expect(await read('app/log', 'other, base64.binary.k8s.io')).toEqual([
+    'base64.binary.k8s.io',
+    'text ',
+    'text YWxpdmUK',
+    'close',
+  ]);
 });
 
 test('refuses a missing pod, an unknown protocol and an anonymous client', async () => {
-  const codes = [await read('none/log', 'binary.k8s.io'), await read('app/log', 'other'), await read('app/log', 'binary.k8s.io', true)];
+  const codes = [
+    await read('none/log', 'binary.k8s.io'),
+    await read('app/log', 'other'),
+    await read('app/log', 'binary.k8s.io', true),
+  ];
   expect(codes).toEqual([404, 403, 403]);
 });

@@ -1,4 +1,5 @@
-// Sends the log of a container over a WebSocket, as browsers ask for it. Models Reader of apimachinery/pkg/util/httpstream/wsstream.
+// Sends the log of a container over a WebSocket, as browsers ask for it. Models Reader of
+// apimachinery/pkg/util/httpstream/wsstream.
 import type { IncomingMessage } from 'node:http';
 import type { StreamReceiver } from '../../../gateway.ts';
 import { frameBytes } from '../json-text.ts';

@@ -25,10 +25,26 @@ test.each<[string, object, string]>([
   ],
   ['exec', socket(), ACCEPT],
   ['attach', socket('v9,v5.channel.k8s.io'), `${ACCEPT} Sec-WebSocket-Protocol: v5.channel.k8s.io`],
-  ['exec', { ...socket(), 'sec-websocket-version': '8' }, '400 Bad Request: this is no WebSocket handshake of version 13'],
-  ['exec', { ...socket(), 'sec-websocket-key': undefined }, '400 Bad Request: this is no WebSocket handshake of version 13'],
-  ['portforward', socket('v4.channel.k8s.io,SPDY/3.1+portforward.k8s.io'), `${ACCEPT} Sec-WebSocket-Protocol: SPDY/3.1+portforward.k8s.io`],
-  ['portforward', socket('v9'), '403 requested protocol(s) are not supported: [v9]; supports [v4.channel.k8s.io v4.base64.channel.k8s.io]'],
+  [
+    'exec',
+    { ...socket(), 'sec-websocket-version': '8' },
+    '400 Bad Request: this is no WebSocket handshake of version 13',
+  ],
+  [
+    'exec',
+    { ...socket(), 'sec-websocket-key': undefined },
+    '400 Bad Request: this is no WebSocket handshake of version 13',
+  ],
+  [
+    'portforward',
+    socket('v4.channel.k8s.io,SPDY/3.1+portforward.k8s.io'),
+    `${ACCEPT} Sec-WebSocket-Protocol: SPDY/3.1+portforward.k8s.io`,
+  ],
+  [
+    'portforward',
+    socket('v9'),
+    '403 requested protocol(s) are not supported: [v9]; supports [v4.channel.k8s.io v4.base64.channel.k8s.io]',
+  ],
   ['portforward', socket(), '400 query parameter "ports" is required'],
   [`portforward?ports=${'1,'.repeat(98)}1&ports=65535`, socket(), ACCEPT],
   [`portforward?ports=${'1,'.repeat(100)}1`, socket(), '400 too many ports'],
@@ -39,7 +55,9 @@ test.each<[string, object, string]>([
   ]),
 ])('request %# gets its answer', (url, headers, answer) => {
   const agreed = negotiate(request(url, headers));
-  expect('code' in agreed ? `${agreed.code} ${agreed.text}` : agreed.response.trim().split('\r\n').slice(3).join(' ')).toBe(answer);
+  expect(
+    'code' in agreed ? `${agreed.code} ${agreed.text}` : agreed.response.trim().split('\r\n').slice(3).join(' '),
+  ).toBe(answer);
 });
 
 test.each([
@@ -50,5 +68,8 @@ test.each([
   ['proxy/a', 'H2C', false, false],
   ['proxy/a', undefined, false, false],
 ])('%s with the upgrade %s is a session: %s, is passed on: %s', (url, upgrade, isSession, isProxied) => {
-  expect([asksForSession(request(url, { upgrade })), asksForProxiedUpgrade(request(url, { upgrade }))]).toEqual([isSession, isProxied]);
+  expect([asksForSession(request(url, { upgrade })), asksForProxiedUpgrade(request(url, { upgrade }))]).toEqual([
+    isSession,
+    isProxied,
+  ]);
 });

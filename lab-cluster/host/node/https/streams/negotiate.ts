@@ -1,4 +1,5 @@
-// Chooses how a session is carried, from the upgrade request: WebSocket or SPDY, and the version of the protocol on top.
+// Chooses how a session is carried, from the upgrade request: WebSocket or SPDY, and the version of the protocol on
+// top.
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
@@ -53,22 +54,35 @@ export function negotiate(request: IncomingMessage): Agreement | Refusal {
   if (request.headers.upgrade?.toLowerCase() !== 'websocket') return negotiateSpdy(request, isForward, searchParams);
   const offered = listOf(request.headers['sec-websocket-protocol']);
   const tunnels = isForward && offered.includes(TUNNEL_PROTOCOL);
-  const known: readonly string[] = tunnels ? [TUNNEL_PROTOCOL] : isForward ? FORWARD_CHANNEL_PROTOCOLS : CHANNEL_PROTOCOLS;
+  const known: readonly string[] = tunnels
+    ? [TUNNEL_PROTOCOL]
+    : isForward
+      ? FORWARD_CHANNEL_PROTOCOLS
+      : CHANNEL_PROTOCOLS;
   const agreed = agreeOnWebSocket(request, known);
   if ('code' in agreed) return agreed;
   const { protocol, response } = agreed;
   if (tunnels) {
-    const tunnel = (socket: Socket, head: Buffer): ByteLink => tunnelLink(new WebSocketConnection(socketLink(socket, head)));
+    const tunnel = (socket: Socket, head: Buffer): ByteLink =>
+      tunnelLink(new WebSocketConnection(socketLink(socket, head)));
     return { response, serve: (socket, head, link) => serveForwardSpdy(batchedLink(tunnel(socket, head)), link) };
   }
-  const open = (socket: Socket, head: Buffer): WebSocketConnection => new WebSocketConnection(batchedLink(socketLink(socket, head)));
+  const open = (socket: Socket, head: Buffer): WebSocketConnection =>
+    new WebSocketConnection(batchedLink(socketLink(socket, head)));
   if (!isForward) {
-    const streams = { protocol, hasTerminal: isOn(searchParams, 'tty'), expected: new Set(expectedStreams(protocol, searchParams)) };
+    const streams = {
+      protocol,
+      hasTerminal: isOn(searchParams, 'tty'),
+      expected: new Set(expectedStreams(protocol, searchParams)),
+    };
     return { response, serve: (socket, head, link) => serveExecChannels(open(socket, head), streams, link) };
   }
   const ports = forwardedPorts(searchParams);
   if (typeof ports === 'string') return { code: 400, text: ports };
-  return { response, serve: (socket, head, link) => serveForwardChannels(open(socket, head), { protocol, ports }, link) };
+  return {
+    response,
+    serve: (socket, head, link) => serveForwardChannels(open(socket, head), { protocol, ports }, link),
+  };
 }
 
 /** Chooses the client's first protocol that is known. A client that offers none gets the empty one. */
@@ -79,9 +93,14 @@ export function agreeOnWebSocket(
   const offered = listOf(headers['sec-websocket-protocol']);
   const protocol = offered.length === 0 ? '' : offered.find((name) => known.includes(name));
   if (protocol === undefined)
-    return { code: 403, text: `requested protocol(s) are not supported: [${offered.join(' ')}]; supports [${known.join(' ')}]` };
+    return {
+      code: 403,
+      text: `requested protocol(s) are not supported: [${offered.join(' ')}]; supports [${known.join(' ')}]`,
+    };
   const response = handshake(headers, protocol);
-  return response === undefined ? { code: 400, text: 'Bad Request: this is no WebSocket handshake of version 13' } : { protocol, response };
+  return response === undefined
+    ? { code: 400, text: 'Bad Request: this is no WebSocket handshake of version 13' }
+    : { protocol, response };
 }
 
 export function plainRefusal({ code, text }: Refusal): RequestResult {
@@ -100,9 +119,13 @@ function negotiateSpdy({ headers }: IncomingMessage, isForward: boolean, query: 
       text: `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${known.join(' ')}]`,
     };
   const response = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`;
-  if (isForward) return { response, serve: (socket, head, link) => serveForwardSpdy(batchedLink(socketLink(socket, head)), link) };
+  if (isForward)
+    return { response, serve: (socket, head, link) => serveForwardSpdy(batchedLink(socketLink(socket, head)), link) };
   const expected = new Set(expectedStreams(protocol, query));
-  return { response, serve: (socket, head, link) => serveExecSpdy(batchedLink(socketLink(socket, head)), { expected, protocol }, link) };
+  return {
+    response,
+    serve: (socket, head, link) => serveExecSpdy(batchedLink(socketLink(socket, head)), { expected, protocol }, link),
+  };
 }
 
 function isOn(query: URLSearchParams, name: string): boolean {
@@ -112,7 +135,9 @@ function isOn(query: URLSearchParams, name: string): boolean {
 function expectedStreams(protocol: string, query: URLSearchParams): readonly string[] {
   const hasTerminal = isOn(query, 'tty');
   const hasSizes = hasTerminal && /^v[34]\./.test(protocol);
-  const standard = ['stdin', 'stdout', 'stderr'].filter((name) => isOn(query, name) && !(name === 'stderr' && hasTerminal));
+  const standard = ['stdin', 'stdout', 'stderr'].filter(
+    (name) => isOn(query, name) && !(name === 'stderr' && hasTerminal),
+  );
   return hasSizes ? [...standard, 'resize'] : standard;
 }
 

@@ -1,4 +1,5 @@
-// Tests exec and port-forward over SPDY and WebSocket on a connection in memory: the frames for the client, and the messages for the cluster.
+// Tests exec and port-forward over SPDY and WebSocket on a connection in memory: the frames for the client, and the
+// messages for the cluster.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type ServerMessage, STREAM_WINDOW_BYTES } from '../../../../index.ts';
 import { control, data, masked, MemoryLink, newStream, number } from '../../../../testing/fixtures/client-frames.ts';
@@ -21,7 +22,8 @@ const CONTROLS: Readonly<Record<number, string>> = { 2: 'reply', 3: 'reset', 6: 
 const short = (text: string): string => (text.length > 100 ? `(${text.length})` : text);
 
 function spdyText(frame: Buffer): string {
-  if (frame[0] !== 0x80) return `${frame.readUInt32BE(0)}: ${frame[4] === 1 ? 'FIN' : short(frame.toString('latin1', 8))}`;
+  if (frame[0] !== 0x80)
+    return `${frame.readUInt32BE(0)}: ${frame[4] === 1 ? 'FIN' : short(frame.toString('latin1', 8))}`;
   return `${CONTROLS[frame[3] ?? 0]} ${frame.readUInt32BE(8)}${frame.length === 16 ? ` ${frame.readUInt32BE(12)}` : ''}`;
 }
 
@@ -68,31 +70,64 @@ describe('exec over SPDY', () => {
 
   test('holds output until all streams are open, passes input and sizes, and ends with the status', async () => {
     const { client, link, log } = connection();
-    const server = serveExecSpdy(client, { expected: new Set(['stdin', 'stdout', 'resize']), protocol: 'v4.channel.k8s.io' }, link);
+    const server = serveExecSpdy(
+      client,
+      { expected: new Set(['stdin', 'stdout', 'resize']), protocol: 'v4.channel.k8s.io' },
+      link,
+    );
     server.take(output(1, 'early'));
     server.take(output(2, 'x'.repeat(QUARTER)));
     client.receive(...streams('error', 'stdin', 'stdin', 'other', 'stdout'));
     expect(await log()).toEqual(['reply 1', 'reply 3', 'reset 5 5', 'reset 7 5', 'reply 9', `> taken 2 ${QUARTER}`]);
-    client.receive(newStream(11, { StreamType: 'resize' }), data(11, SIZE), data(9, 'ignored', true), data(3, 'in', true), data(3, 'late'));
+    client.receive(
+      newStream(11, { StreamType: 'resize' }),
+      data(11, SIZE),
+      data(9, 'ignored', true),
+      data(3, 'in', true),
+      data(3, 'late'),
+    );
     expect(await log(30_000)).toEqual(['reply 11', '9: early', '> resize 80 24', '> data 0 in', '> end 0']);
     server.take(SUCCESS);
     server.end();
-    expect(await log()).toEqual(['1: {"status":"Success"}', '1: FIN', '3: FIN', '9: FIN', '11: FIN', 'goaway 11 0', '> closed']);
+    expect(await log()).toEqual([
+      '1: {"status":"Success"}',
+      '1: FIN',
+      '3: FIN',
+      '9: FIN',
+      '11: FIN',
+      'goaway 11 0',
+      '> closed',
+    ]);
     expect([client.isEnded, client.isDestroyed]).toEqual([true, false]);
   });
 
   test('of an old version sends an error as text, and takes a reset of the input for its end', async () => {
     const { client, link, log } = connection();
-    const server = serveExecSpdy(client, { expected: new Set(['stdin', 'stderr']), protocol: 'v2.channel.k8s.io' }, link);
-    client.receive(...streams('error', 'stdin', 'stderr'), data(3, 'x'.repeat(STREAM_WINDOW_BYTES + 1)), reset(3), reset(3));
-    expect([(await log()).slice(3), client.isPaused]).toEqual([[`> data 0 (${STREAM_WINDOW_BYTES + 1})`, '> end 0'], true]);
+    const server = serveExecSpdy(
+      client,
+      { expected: new Set(['stdin', 'stderr']), protocol: 'v2.channel.k8s.io' },
+      link,
+    );
+    client.receive(
+      ...streams('error', 'stdin', 'stderr'),
+      data(3, 'x'.repeat(STREAM_WINDOW_BYTES + 1)),
+      reset(3),
+      reset(3),
+    );
+    expect([(await log()).slice(3), client.isPaused]).toEqual([
+      [`> data 0 (${STREAM_WINDOW_BYTES + 1})`, '> end 0'],
+      true,
+    ]);
     server.take({ type: 'taken', stream: 0, count: STREAM_WINDOW_BYTES });
     server.take(output(2, 'x'.repeat(QUARTER)));
     client.receive(reset(5));
     server.take(output(2, 'dropped'));
     server.take(FAILURE);
     client.close();
-    expect([await log(), client.isPaused]).toEqual([[`5: (${QUARTER})`, '1: code 1', `> taken 2 ${QUARTER}`, '> closed'], false]);
+    expect([await log(), client.isPaused]).toEqual([
+      [`5: (${QUARTER})`, '1: code 1', `> taken 2 ${QUARTER}`, '> closed'],
+      false,
+    ]);
   });
 
   test('gives a client 30 s for its streams', async () => {
@@ -129,7 +164,11 @@ describe('port-forward over SPDY', () => {
   test('joins two streams to a connection, and ends each connection by itself', async () => {
     const { client, link, log } = connection();
     const server = serveForwardSpdy(client, link);
-    client.receive(...pair(1, { port: '1', requestid: 'a' }), ...pair(5, { port: '65535' }), ...pair(9, { port: '80', requestid: 'a' }));
+    client.receive(
+      ...pair(1, { port: '1', requestid: 'a' }),
+      ...pair(5, { port: '65535' }),
+      ...pair(9, { port: '80', requestid: 'a' }),
+    );
     expect((await log()).slice(6)).toEqual(['> connect 3 1', '> connect 7 65535', '> connect 11 80']);
     client.receive(data(1, 'ignored', true), data(3, 'in', true), reset(9), reset(11));
     expect(await log()).toEqual(['> data 3 in', '> end 3', '> abort 11']);
@@ -156,9 +195,21 @@ describe('port-forward over SPDY', () => {
     const { client, link, log } = connection();
     serveForwardSpdy(client, link);
     const fields = [{ port: '0' }, { port: '65536' }, { port: '1.5' }, { streamtype: 'stdin' }, {}, {}];
-    client.receive(...fields.map((each, index) => newStream(index * 2 + 1, { streamtype: 'data', port: '80', requestid: 'a', ...each })));
+    client.receive(
+      ...fields.map((each, index) =>
+        newStream(index * 2 + 1, { streamtype: 'data', port: '80', requestid: 'a', ...each }),
+      ),
+    );
     client.close();
-    expect(await log()).toEqual(['reset 1 5', 'reset 3 5', 'reset 5 5', 'reset 7 5', 'reply 9', 'reset 11 5', '> closed']);
+    expect(await log()).toEqual([
+      'reset 1 5',
+      'reset 3 5',
+      'reset 5 5',
+      'reset 7 5',
+      'reply 9',
+      'reset 11 5',
+      '> closed',
+    ]);
   });
 });
 
@@ -167,7 +218,11 @@ describe('exec over WebSocket', () => {
     const made = connection(socketText);
     return {
       ...made,
-      server: serveExecChannels(new WebSocketConnection(made.client), { protocol, hasTerminal, expected: new Set(expected) }, made.link),
+      server: serveExecChannels(
+        new WebSocketConnection(made.client),
+        { protocol, hasTerminal, expected: new Set(expected) },
+        made.link,
+      ),
     };
   }
 
@@ -199,11 +254,24 @@ describe('exec over WebSocket', () => {
     server.take(output(1, 'early'));
     server.take(output(2, 'x'.repeat(QUARTER)));
     expect(await log(299)).toEqual([]);
-    client.receive(...[`\x04${SIZE}`, '\0in', '\xff\x01', '\x01\0', '\xff\0'].map((text) => masked(OPCODES.binary, text)));
-    expect(await log()).toEqual(['1: ', '1: early', '> resize 80 24', `> taken 2 ${QUARTER}`, '> data 0 in', '> end 0']);
+    client.receive(
+      ...[`\x04${SIZE}`, '\0in', '\xff\x01', '\x01\0', '\xff\0'].map((text) => masked(OPCODES.binary, text)),
+    );
+    expect(await log()).toEqual([
+      '1: ',
+      '1: early',
+      '> resize 80 24',
+      `> taken 2 ${QUARTER}`,
+      '> data 0 in',
+      '> end 0',
+    ]);
     server.take(SUCCESS);
     server.end();
-    expect([await log(), client.isEnded, client.isDestroyed]).toEqual([['3: {"status":"Success"}', 'close 1000', '> closed'], true, false]);
+    expect([await log(), client.isEnded, client.isDestroyed]).toEqual([
+      ['3: {"status":"Success"}', 'close 1000', '> closed'],
+      true,
+      false,
+    ]);
   });
 
   test('in base64 has text messages, and an error as text in the first version', async () => {
@@ -241,7 +309,11 @@ test('port-forward over WebSocket has two channels for each port, and ends with 
   const { client, link, log } = connection(socketText);
   const server = serveForwardChannels(new WebSocketConnection(client), { protocol: '', ports: [0x4241, 0x4443] }, link);
   expect(await log()).toEqual(['0: AB', '1: AB', '2: CD', '3: CD', '> connect 0 16961', '> connect 1 17475']);
-  for (const message of [SUCCESS, output(1, 'x'.repeat(QUARTER)), { type: 'failed', stream: 0, message: 'refused' } as const])
+  for (const message of [
+    SUCCESS,
+    output(1, 'x'.repeat(QUARTER)),
+    { type: 'failed', stream: 0, message: 'refused' } as const,
+  ])
     server.take(message);
   client.receive(...['\0ended', '\x02in', '\x03error'].map((text) => masked(OPCODES.binary, text)));
   expect(await log()).toEqual([`2: (${QUARTER})`, '1: refused', `> taken 1 ${QUARTER}`, '> data 1 in']);

@@ -1,5 +1,5 @@
-// Upgrades that the API server passes on to a server in a pod, for example a WebSocket through `kubectl proxy`. Their bytes stay
-// unchanged in both directions.
+// Upgrades that the API server passes on to a server in a pod, for example a WebSocket through `kubectl proxy`. Their
+// bytes stay unchanged in both directions.
 import type { IncomingMessage } from 'node:http';
 import type { SessionLink } from '../../../gateway.ts';
 import type { ApiResponse } from '../../../../index.ts';
@@ -15,7 +15,9 @@ const BYTES = 0;
 
 /** Some clients offer HTTP/2 with each request, and expect an ordinary answer. */
 export function asksForProxiedUpgrade({ url = '', headers }: IncomingMessage): boolean {
-  return isProxied(url.replace(/\?.*/s, '')) && headers.upgrade !== undefined && headers.upgrade.toLowerCase() !== 'h2c';
+  return (
+    isProxied(url.replace(/\?.*/s, '')) && headers.upgrade !== undefined && headers.upgrade.toLowerCase() !== 'h2c'
+  );
 }
 
 /** `answer`: what the server in the pod has answered. */

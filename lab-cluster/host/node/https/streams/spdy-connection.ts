@@ -1,5 +1,6 @@
 // A SPDY/3.1 connection, as a server: streams that the client opens, with data in both directions, and pings.
-// Models github.com/moby/spdystream, which kubectl uses. Like that library, it uses no windows: only the connection as a whole waits.
+// Models github.com/moby/spdystream, which kubectl uses. Like that library, it uses no windows: only the connection as
+// a whole waits.
 import { ByteQueue } from './byte-queue.ts';
 import type { ByteLink } from './byte-link.ts';
 import { ProtocolError } from './protocol-error.ts';

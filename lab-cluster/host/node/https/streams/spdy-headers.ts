@@ -1,4 +1,5 @@
-// The compressed headers of SPDY/3.1. All header blocks of a direction are one zlib stream, which begins with a fixed dictionary.
+// The compressed headers of SPDY/3.1. All header blocks of a direction are one zlib stream, which begins with a fixed
+// dictionary.
 import { constants, inflateRawSync } from 'node:zlib';
 import { ProtocolError } from './protocol-error.ts';
 
@@ -18,7 +19,17 @@ const REST =
 
 /** The dictionary of the SPDY/3 specification: words with their lengths, then common values. */
 export const DICTIONARY = Buffer.concat([
-  ...[...NAMES.split(/\s+/), '200 OK', 'version', 'HTTP/1.1', 'url', 'public', 'set-cookie', 'keep-alive', 'origin'].map(counted),
+  ...[
+    ...NAMES.split(/\s+/),
+    '200 OK',
+    'version',
+    'HTTP/1.1',
+    'url',
+    'public',
+    'set-cookie',
+    'keep-alive',
+    'origin',
+  ].map(counted),
   Buffer.from(REST, 'latin1'),
 ]);
 
@@ -36,8 +47,8 @@ const MAX_HEADERS = 100;
 const MAX_BYTES = 64 * 1024;
 
 /**
- * Each block ends at a byte boundary. So it can be decompressed alone, if the bytes before it serve as the dictionary. Node has no
- * synchronous way to continue a zlib stream.
+ * Each block ends at a byte boundary. So it can be decompressed alone, if the bytes before it serve as the dictionary.
+ * Node has no synchronous way to continue a zlib stream.
  */
 export class HeaderReader {
   #window: Buffer = DICTIONARY;
@@ -49,7 +60,11 @@ export class HeaderReader {
     this.#isFirst = false;
     let plain: Buffer;
     try {
-      plain = inflateRawSync(compressed, { dictionary: this.#window, finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_BYTES });
+      plain = inflateRawSync(compressed, {
+        dictionary: this.#window,
+        finishFlush: constants.Z_SYNC_FLUSH,
+        maxOutputLength: MAX_BYTES,
+      });
     } catch {
       throw new ProtocolError('headers that cannot be decompressed');
     }
@@ -80,7 +95,10 @@ function parse(plain: Buffer): SpdyHeaders {
 
 /** A zlib header that announces no dictionary. */
 const STREAM_START = Buffer.from([0x78, 0x01]);
-/** An uncompressed block with the four bytes of an empty header list, and an empty block, after which readers return the content. */
+/**
+ * An uncompressed block with the four bytes of an empty header list, and an empty block, after which readers return the
+ * content.
+ */
 const EMPTY_LIST = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff]);
 
 /** Writes header blocks without headers, the only ones that this server sends. */

@@ -1,4 +1,5 @@
-// Accepts requests for exec, attach, port-forward, logs and proxied upgrades. The cluster decides first, then the protocol changes.
+// Accepts requests for exec, attach, port-forward, logs and proxied upgrades. The cluster decides first, then the
+// protocol changes.
 import type { TLSSocket } from 'node:tls';
 import type { Gateway, SessionLink, SessionReceiver } from '../../../gateway.ts';
 import { identityOf } from '../client-identity.ts';
@@ -26,7 +27,9 @@ export class Upgrades {
     const { method = '', url = '', rawHeaders } = request;
     const asked = apiRequestOf({ method, url, rawHeaders }, identityOf(socket, this.#gateway));
     const isProxied = asksForProxiedUpgrade(request);
-    const apiRequest = isProxied ? { ...asked, headers: { ...asked.headers, upgrade: request.headers.upgrade ?? '' } } : asked;
+    const apiRequest = isProxied
+      ? { ...asked, headers: { ...asked.headers, upgrade: request.headers.upgrade ?? '' } }
+      : asked;
     if (this.#sessions >= LIMITS.sessions) return refuse(this.#gateway.reject(apiRequest, TOO_MANY));
     this.#count(socket);
     if (asksForLogSocket(request))

@@ -54,18 +54,21 @@ export class WebSocketReader {
     if ((second & 0x80) === 0) throw new ProtocolError('a frame without a mask');
     const short = second & 127;
     const isFinal = (first & 0x80) !== 0;
-    if (opcode >= OPCODES.close && (!isFinal || short > MAX_CONTROL_BYTES)) throw new ProtocolError('a control frame that is too long');
+    if (opcode >= OPCODES.close && (!isFinal || short > MAX_CONTROL_BYTES))
+      throw new ProtocolError('a control frame that is too long');
     const lengthBytes = short === 126 ? 2 : short === 127 ? 8 : 0;
     const whole = this.#queue.take(2 + lengthBytes + 4);
     if (whole === undefined) return undefined;
-    const length = lengthBytes === 0 ? short : lengthBytes === 2 ? whole.readUInt16BE(2) : Number(whole.readBigUInt64BE(2));
+    const length =
+      lengthBytes === 0 ? short : lengthBytes === 2 ? whole.readUInt16BE(2) : Number(whole.readBigUInt64BE(2));
     if (length + this.#partialBytes() > MAX_MESSAGE_BYTES) throw new ProtocolError('a message that is too long');
     return { isFinal, opcode, length, mask: Buffer.from(whole.subarray(-4)) };
   }
 
   #join({ isFinal, opcode }: FrameHead, payload: Buffer): WebSocketMessage | undefined {
     if (opcode >= OPCODES.close) return { opcode, data: payload };
-    if ((opcode === OPCODES.continuation) !== (this.#partialOpcode !== undefined)) throw new ProtocolError('a frame out of order');
+    if ((opcode === OPCODES.continuation) !== (this.#partialOpcode !== undefined))
+      throw new ProtocolError('a frame out of order');
     if (isFinal && this.#partialOpcode === undefined) return { opcode, data: payload };
     this.#partialOpcode ??= opcode;
     this.#parts.push(payload);

@@ -1,4 +1,5 @@
-// A WebSocket connection of a client: the handshake, messages, pings and the close. What the messages mean is defined elsewhere.
+// A WebSocket connection of a client: the handshake, messages, pings and the close. What the messages mean is defined
+// elsewhere.
 import { createHash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ByteLink } from './byte-link.ts';
@@ -54,7 +55,10 @@ export class WebSocketConnection {
   }
 
   /** `written` is called when the message has left this process. */
-  send(data: Buffer, { isText = false, written }: { readonly isText?: boolean; readonly written?: () => void } = {}): void {
+  send(
+    data: Buffer,
+    { isText = false, written }: { readonly isText?: boolean; readonly written?: () => void } = {},
+  ): void {
     if (!this.#isClosed) this.#write(isText ? OPCODES.text : OPCODES.binary, data, written);
   }
 

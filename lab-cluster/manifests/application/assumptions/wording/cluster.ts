@@ -53,7 +53,13 @@ export const clusterAssumptions = defineAssumptions({
       next: 'Run your signer against kubelab serve',
     };
   },
-  ignoredOrder: ({ kind, name, map, keys, effect }: Named & { map: string; keys: readonly string[]; effect: Effect }) => ({
+  ignoredOrder: ({
+    kind,
+    name,
+    map,
+    keys,
+    effect,
+  }: Named & { map: string; keys: readonly string[]; effect: Effect }) => ({
     text: `kubelab ignores the ${keys.length === 1 ? map.slice(0, -1) : map} ${listed(keys)} of ${kind} ${name}, so ${EFFECTS[effect]}`,
   }),
   ingressAnnotations({ keys }: { keys: readonly string[] }, ownName: string) {
@@ -73,12 +79,21 @@ export const clusterAssumptions = defineAssumptions({
   classOfOperator: ({ className, creator }: { className: string; creator: Placeholder }) => ({
     text: `kubelab does not simulate the operator that creates the StorageClass ${className}: ${placeholderText(creator)}`,
   }),
-  controller: ({ role, controller, placeholder }: { role: string; controller: string; placeholder: Placeholder | undefined }) => ({
+  controller: ({
+    role,
+    controller,
+    placeholder,
+  }: {
+    role: string;
+    controller: string;
+    placeholder: Placeholder | undefined;
+  }) => ({
     text: `kubelab does not simulate the ${role} ${controller}${placeholder === undefined ? '' : `: ${placeholderText(placeholder)}`}`,
   }),
   storedKind: ({ kind }: { kind: string }) => ({ text: `kubelab only stores ${kind} objects: ${ONLY_STORED[kind]}` }),
   noOperator({ kind, placeholder }: { kind: string; placeholder: Placeholder | undefined }) {
-    const reason = placeholder === undefined ? 'no simulated operator in this cluster acts on them' : placeholderText(placeholder);
+    const reason =
+      placeholder === undefined ? 'no simulated operator in this cluster acts on them' : placeholderText(placeholder);
     return {
       text: `kubelab only stores ${kind} objects: ${reason}`,
       next: `To simulate the operator, describe it in an image file. See ${manualReference('use/operators')}`,

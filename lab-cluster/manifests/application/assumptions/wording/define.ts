@@ -4,7 +4,9 @@ import type { AssumedFacts, AssumedWords } from '../../model-types.ts';
 type Words = Pick<AssumedWords, 'text' | 'summary'> & { readonly next?: string };
 /** The evidence is plain data, without the value of a Secret. `ownName` is the name that `summary` leaves out. */
 type Wording = Readonly<Record<string, (evidence: never, ownName: string) => Words>>;
-type Variants<T extends Wording> = { readonly [Variant in keyof T]: (...evidence: Parameters<T[Variant]>) => AssumedWords };
+type Variants<T extends Wording> = {
+  readonly [Variant in keyof T]: (...evidence: Parameters<T[Variant]>) => AssumedWords;
+};
 
 export function defineAssumptions<T extends Wording>(wording: T): Variants<T> {
   const variants = Object.entries(wording).map(([variant, describe]) => [

@@ -40,7 +40,8 @@ function demandText(demand: Demand): string {
     case 'listens':
       return `listens on ${demand.ports.length === 1 ? 'port' : 'the ports'} ${demand.ports.join(', ')}`;
     case 'may-listen':
-      if (demand.followsServices) return 'keeps running (it declares no port, so kubelab answers wherever its Services send)';
+      if (demand.followsServices)
+        return 'keeps running (it declares no port, so kubelab answers wherever its Services send)';
       return `keeps running (it declares no port, so kubelab answers on ${demand.ports.join(', ')})`;
     case 'passes-probes':
       return `passes its probes${demand.paths.length === 0 ? '' : ` at ${demand.paths.join(', ')}`}`;
@@ -80,7 +81,9 @@ export const programAssumptions = defineAssumptions({
     next: NAME_IT,
   }),
   skippedSteps: ({ image, dockerfile, skipped }: OfImage<{ dockerfile: string; skipped: Names }>) => ({
-    text: printable(`kubelab built ${image} from ${dockerfile} without ${listed(skipped)}, and assumes that the real build works`),
+    text: printable(
+      `kubelab built ${image} from ${dockerfile} without ${listed(skipped)}, and assumes that the real build works`,
+    ),
     next: BUILD_IT,
   }),
   guessedName: ({ image, dockerfile }: OfImage<{ dockerfile: string }>) => ({
@@ -97,7 +100,10 @@ export const programAssumptions = defineAssumptions({
     const source = known.length === 0 ? dockerfile : `${dockerfile}: ${known.join(', ')}`;
     return { text: `kubelab cannot run the code in ${image} (${source}), and assumes that it works`, next: BUILD_IT };
   },
-  unreadSettings({ image, ...unread }: OfImage<Partial<Record<'options' | 'files' | 'directives' | 'variables', Names>>>) {
+  unreadSettings({
+    image,
+    ...unread
+  }: OfImage<Partial<Record<'options' | 'files' | 'directives' | 'variables', Names>>>) {
     const ignored = [
       ...named('option', unread.options),
       ...(unread.files ?? []).map((folder) => `the configuration in ${folder}`),

@@ -27,7 +27,8 @@ export const deviceAdminAccess = defineRule<Finding>({
     const { namespace } = object.metadata;
     if (index < 0 || namespace === undefined || status?.allocation !== undefined) return;
     const versions = around.named({ kind: 'Namespace', name: namespace });
-    if (versions.length === 0 || versions.some(({ metadata }) => metadata.labels?.[ADMIN_ACCESS_LABEL] === 'true')) return;
+    if (versions.length === 0 || versions.some(({ metadata }) => metadata.labels?.[ADMIN_ACCESS_LABEL] === 'true'))
+      return;
     yield {
       name: 'admin-access-denied',
       outcome: 'fails',

@@ -24,7 +24,9 @@ const TOKEN_FOLDER = '/secrets/kubernetes.io/serviceaccount';
 
 const causes = defineWording({
   noToken: ({ placed, workload }: { placed: PlacedContainer; workload: Workload }) => {
-    const edits = [{ op: 'set', path: [...workload.path, 'spec', 'automountServiceAccountToken'], value: true } as const];
+    const edits = [
+      { op: 'set', path: [...workload.path, 'spec', 'automountServiceAccountToken'], value: true } as const,
+    ];
     return {
       state: 'has no token',
       because: `container ${placed.container.name} calls the API server, and automountServiceAccountToken is false`,
@@ -40,7 +42,12 @@ const causes = defineWording({
     group: string;
   }) => {
     const { verb, resource, scope, own, account, group } = evidence;
-    const where = scope === 'cluster' ? ' in the whole cluster' : typeof scope === 'object' ? ` in the namespace ${scope.namespace}` : '';
+    const where =
+      scope === 'cluster'
+        ? ' in the whole cluster'
+        : typeof scope === 'object'
+          ? ` in the namespace ${scope.namespace}`
+          : '';
     const rule = `{apiGroups: [${JSON.stringify(group)}], resources: [${resource}], verbs: [${verb}]}`;
     return {
       state: 'gets Forbidden from the API server',
@@ -57,9 +64,16 @@ export const forbiddenKubectl = defineRule<Finding>(
   forContainers(function* (placed, workload, around) {
     const line = startLineOf(placed);
     if (line === undefined) return;
-    const isEntryPoint = !line.hasProgram && line.shell === undefined && imageOf(placed.container, around).name.endsWith('/kubectl');
+    const isEntryPoint =
+      !line.hasProgram && line.shell === undefined && imageOf(placed.container, around).name.endsWith('/kubectl');
     const calls = (line.statements ?? []).flatMap(({ words, isGuarded, loop }) =>
-      isGuarded && loop !== 'until' ? [] : baseName(words[0] ?? '') === 'kubectl' ? [words.slice(1)] : isEntryPoint ? [words] : [],
+      isGuarded && loop !== 'until'
+        ? []
+        : baseName(words[0] ?? '') === 'kubectl'
+          ? [words.slice(1)]
+          : isEntryPoint
+            ? [words]
+            : [],
     );
     const needs = calls.flatMap(permissionsFor);
     const readsToken = textsOf(line).some((text) => text.includes(TOKEN_FOLDER));
@@ -82,9 +96,16 @@ export const forbiddenKubectl = defineRule<Finding>(
     }
     const subjects = around.index(bindingsBySubject);
     const bindings = [...(subjects.get(account) ?? []), ...(subjects.get(EVERY_ACCOUNT) ?? [])];
-    const mayBeElsewhere = around.scope === 'files' && account !== 'default' && accounts.length === 0 && bindings.length === 0;
-    if (mayBeElsewhere || ['RoleBinding', 'ClusterRoleBinding'].some((kind) => isUnreadable({ kind, name: '' }, around))) return;
-    const lacking = needs.find((need) => !bindings.some((binding) => mayGrant(binding, need, { account, namespace }, around)));
+    const mayBeElsewhere =
+      around.scope === 'files' && account !== 'default' && accounts.length === 0 && bindings.length === 0;
+    if (
+      mayBeElsewhere ||
+      ['RoleBinding', 'ClusterRoleBinding'].some((kind) => isUnreadable({ kind, name: '' }, around))
+    )
+      return;
+    const lacking = needs.find(
+      (need) => !bindings.some((binding) => mayGrant(binding, need, { account, namespace }, around)),
+    );
     if (lacking === undefined) return;
     const { verb, resource, group, scope } = lacking;
     const own = subjects.get(account)?.find((binding) => isSubject(binding, { account, namespace }));
@@ -106,10 +127,16 @@ interface Identity {
 }
 
 function bindingsBySubject(around: Surroundings): ReadonlyMap<string, readonly Binding[]> {
-  return grouped([...around.ofKind<Binding>('RoleBinding'), ...around.ofKind<Binding>('ClusterRoleBinding')], ({ subjects = [] }) =>
-    subjects.flatMap(({ kind, name }) =>
-      kind === 'ServiceAccount' ? [name] : /^system:(?:serviceaccount|authenticated)/.test(name) ? [EVERY_ACCOUNT] : [],
-    ),
+  return grouped(
+    [...around.ofKind<Binding>('RoleBinding'), ...around.ofKind<Binding>('ClusterRoleBinding')],
+    ({ subjects = [] }) =>
+      subjects.flatMap(({ kind, name }) =>
+        kind === 'ServiceAccount'
+          ? [name]
+          : /^system:(?:serviceaccount|authenticated)/.test(name)
+            ? [EVERY_ACCOUNT]
+            : [],
+      ),
   );
 }
 
@@ -121,15 +148,24 @@ function isSubject({ subjects = [], metadata }: Binding, { account, namespace }:
   });
 }
 
-function mayGrant(binding: Binding, { verb, group, resource, scope }: Permission, identity: Identity, around: Surroundings): boolean {
+function mayGrant(
+  binding: Binding,
+  { verb, group, resource, scope }: Permission,
+  identity: Identity,
+  around: Surroundings,
+): boolean {
   if (!isSubject(binding, identity)) return false;
   const { namespace } = binding.metadata;
   if (binding.kind === 'RoleBinding') {
     const wanted = scope === 'own' ? identity.namespace : typeof scope === 'object' ? scope.namespace : undefined;
     if (scope === 'cluster' || (wanted !== undefined && namespace !== undefined && wanted !== namespace)) return false;
   }
-  const roles = around.named<Role>({ ...binding.roleRef, namespace: binding.roleRef.kind === 'Role' ? namespace : undefined });
-  const has = (list: readonly string[] | undefined, word: string): boolean => list?.some((one) => one === word || one === '*') === true;
+  const roles = around.named<Role>({
+    ...binding.roleRef,
+    namespace: binding.roleRef.kind === 'Role' ? namespace : undefined,
+  });
+  const has = (list: readonly string[] | undefined, word: string): boolean =>
+    list?.some((one) => one === word || one === '*') === true;
   const allows = (role: Role): boolean =>
     ('aggregationRule' in role && around.scope === 'files') ||
     (role.rules ?? []).some(

@@ -1,4 +1,5 @@
-// Derives from a kubectl command line the permissions that it needs. It knows the common commands, and says nothing about others.
+// Derives from a kubectl command line the permissions that it needs. It knows the common commands, and says nothing
+// about others.
 import { findKind } from '../../../../api/registry.ts';
 import { scanFlags } from '../../../../base/text/flags.ts';
 
@@ -7,7 +8,10 @@ export interface Permission {
   readonly group: string;
   /** With its subresource: `pods/log`. */
   readonly resource: string;
-  /** `cluster`: a cluster-wide object, or all namespaces. `own`: the namespace of the pod. `unknown`: a variable names it. */
+  /**
+   * `cluster`: a cluster-wide object, or all namespaces. `own`: the namespace of the pod. `unknown`: a variable names
+   * it.
+   */
   readonly scope: 'cluster' | 'own' | 'unknown' | { readonly namespace: string };
 }
 
@@ -55,12 +59,25 @@ export function permissionsFor(words: readonly string[]): readonly Permission[] 
     const kind = findKind(type);
     if (kind === undefined) return [];
     const inNamespace = namespace === undefined ? 'own' : /^[\w-]+$/.test(namespace) ? { namespace } : 'unknown';
-    const scope = kind.plural === 'namespaces' && verb === 'get' ? 'unknown' : !kind.namespaced || isEverywhere ? 'cluster' : inNamespace;
-    return [{ verb, group: kind.group, resource: subresource === undefined ? kind.plural : `${kind.plural}/${subresource}`, scope }];
+    const scope =
+      kind.plural === 'namespaces' && verb === 'get'
+        ? 'unknown'
+        : !kind.namespaced || isEverywhere
+          ? 'cluster'
+          : inNamespace;
+    return [
+      {
+        verb,
+        group: kind.group,
+        resource: subresource === undefined ? kind.plural : `${kind.plural}/${subresource}`,
+        scope,
+      },
+    ];
   };
   const [type = ''] = target.split('/');
   const isNamed = target.includes('/') || second !== undefined;
-  if (command === 'get' || command === 'describe') return type.split(',').flatMap((one) => need(isNamed ? 'get' : 'list', one));
+  if (command === 'get' || command === 'describe')
+    return type.split(',').flatMap((one) => need(isNamed ? 'get' : 'list', one));
   if (command === 'logs') return need('get', 'pods', 'log');
   if (command === 'exec' || command === 'cp') return need('create', 'pods', 'exec');
   if (command === 'scale') return need('patch', type, 'scale');

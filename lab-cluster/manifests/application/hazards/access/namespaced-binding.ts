@@ -1,4 +1,5 @@
-// A RoleBinding grants a ClusterRole only within one namespace, so its rules for nodes and other cluster-wide objects have no effect.
+// A RoleBinding grants a ClusterRole only within one namespace, so its rules for nodes and other cluster-wide objects
+// have no effect.
 import type { BindingParts } from '../../../../api/rbac/rules-and-subjects.ts';
 import { findKind } from '../../../../api/registry.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
@@ -11,7 +12,13 @@ import type { Surroundings } from '../../surroundings.ts';
 import { type Role, VERBS_WITHIN_NAMESPACE } from './role-rules.ts';
 
 const causes = defineWording({
-  clusterScopedRules: ({ name, useless }: { name: string; useless: { resource: string; verbs: readonly string[] }[] }) => ({
+  clusterScopedRules: ({
+    name,
+    useless,
+  }: {
+    name: string;
+    useless: { resource: string; verbs: readonly string[] }[];
+  }) => ({
     state: 'grants less than it seems to',
     because: `ClusterRole ${name} has rules for ${listed([...new Set(useless.map(({ resource }) => resource))])}, which are cluster-scoped, and a RoleBinding grants access only within its namespace`,
     repair: safe('Use a ClusterRoleBinding'),
@@ -30,8 +37,9 @@ export const namespacedBinding = defineRule<Finding, KubeObject & BindingParts>(
     const useless = all.filter(({ resource, verbs }) =>
       resource === 'namespaces'
         ? verbs.includes('list')
-        : /^(?:nodes|persistentvolumes|storageclasses|ingressclasses|customresourcedefinitions|cluster\w+)$/.test(resource) &&
-          findKind(resource) !== undefined,
+        : /^(?:nodes|persistentvolumes|storageclasses|ingressclasses|customresourcedefinitions|cluster\w+)$/.test(
+            resource,
+          ) && findKind(resource) !== undefined,
     );
     if (useless.length === 0) return;
     yield {

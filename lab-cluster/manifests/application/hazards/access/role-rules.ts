@@ -50,12 +50,30 @@ const byPlural = grouped(kinds, ({ plural }) => [plural]);
 type Fault = Pick<Hazard, 'name' | 'path' | 'because' | 'repair' | 'note'>;
 
 const causes = defineWording({
-  grantsLess: ({ isUseless }: { isUseless: boolean }) => ({ state: isUseless ? 'grants nothing' : 'grants less than it seems to' }),
-  unknownResource: ({ plural, meant, path, value }: { plural: string; meant: Kind<KubeObject>; path: Path; value: string }) => ({
+  grantsLess: ({ isUseless }: { isUseless: boolean }) => ({
+    state: isUseless ? 'grants nothing' : 'grants less than it seems to',
+  }),
+  unknownResource: ({
+    plural,
+    meant,
+    path,
+    value,
+  }: {
+    plural: string;
+    meant: Kind<KubeObject>;
+    path: Path;
+    value: string;
+  }) => ({
     because: `no resource is called ${plural}; ${meant.plural} exists`,
     repair: replacement({ path }, value, safe(`Write ${value}`)),
   }),
-  wrongGroup: (evidence: { apiGroups: readonly string[]; plural: string; value: string; isAlone: boolean; at: Path }) => {
+  wrongGroup: (evidence: {
+    apiGroups: readonly string[];
+    plural: string;
+    value: string;
+    isAlone: boolean;
+    at: Path;
+  }) => {
     const { apiGroups, plural, value, isAlone, at } = evidence;
     return {
       because: `the rule has apiGroups [${apiGroups.map((group) => JSON.stringify(group)).join(', ')}], and ${plural} are in ${value === '' ? 'the core group ""' : value}`,
@@ -102,7 +120,9 @@ export const roleRules = defineRule<Finding, Role>({
     if (role.metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || 'aggregationRule' in role) return [];
     const rules = role.rules ?? [];
     const granted = new Set(
-      rules.flatMap(({ apiGroups = [], resources = [] }) => apiGroups.flatMap((group) => resources.map((one) => `${group}/${one}`))),
+      rules.flatMap(({ apiGroups = [], resources = [] }) =>
+        apiGroups.flatMap((group) => resources.map((one) => `${group}/${one}`)),
+      ),
     );
     const ofResources = rules.flatMap((rule, index) =>
       (rule.resources ?? []).map((_, place) => resourceFault(role, rule, ['rules', index], place, granted)),
@@ -116,13 +136,18 @@ export const roleRules = defineRule<Finding, Role>({
     const faults = [
       ...ofResources.filter((fault) => fault !== undefined).filter((fault) => !isRepeated(fault)),
       ...rules.flatMap((rule, index) => verbFaults(rule, ['rules', index])),
-      ...(granted.has('/*') || granted.has('*/*') ? [] : rules.flatMap((rule, index) => misnamedCore(rule, ['rules', index]))),
+      ...(granted.has('/*') || granted.has('*/*')
+        ? []
+        : rules.flatMap((rule, index) => misnamedCore(rule, ['rules', index]))),
     ];
     const isUseless = ofResources.length > 0 && !ofResources.includes(undefined);
     const once = new Map(faults.toReversed().map((fault) => [fault.path.join(), fault]));
-    return [...once.values()]
-      .reverse()
-      .map((fault) => ({ ...fault, object: role, outcome: isUseless ? 'fails' : 'may-fail', ...causes.grantsLess({ isUseless }) }));
+    return [...once.values()].reverse().map((fault) => ({
+      ...fault,
+      object: role,
+      outcome: isUseless ? 'fails' : 'may-fail',
+      ...causes.grantsLess({ isUseless }),
+    }));
   },
 });
 
@@ -132,21 +157,34 @@ function clusterGrants(around: Surroundings): ReadonlySet<string> {
     around
       .ofKind<Role>('ClusterRole')
       .flatMap(({ metadata, rules }) =>
-        (rules ?? []).flatMap(({ resources = [] }) => resources.flatMap((one) => [`${metadata.name} ${one}`, ` ${one}`])),
+        (rules ?? []).flatMap(({ resources = [] }) =>
+          resources.flatMap((one) => [`${metadata.name} ${one}`, ` ${one}`]),
+        ),
       ),
   );
 }
 
 /** `v1`, `core` and `apps/v1` are no groups, and `extensions` has no resources any more. */
 function isBuiltIn(group: string): boolean {
-  return isServedGroup(group) || /^(?:v1|core|extensions|app|rbac|networking|\w+\/v1\w*)$/.test(group) || group === `${RBAC_GROUP}/v1`;
+  return (
+    isServedGroup(group) ||
+    /^(?:v1|core|extensions|app|rbac|networking|\w+\/v1\w*)$/.test(group) ||
+    group === `${RBAC_GROUP}/v1`
+  );
 }
 
-function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, granted: ReadonlySet<string>): Fault | undefined {
+function resourceFault(
+  role: Role,
+  rule: PolicyRule,
+  at: Path,
+  place: number,
+  granted: ReadonlySet<string>,
+): Fault | undefined {
   const { apiGroups = [], resources = [], verbs } = rule;
   const written = resources[place] ?? '';
   const [plural = '', subresource] = written.split('/');
-  if (plural === '*' || UNSERVED.test(plural) || !apiGroups.every((group) => group === '*' || isBuiltIn(group))) return undefined;
+  if (plural === '*' || UNSERVED.test(plural) || !apiGroups.every((group) => group === '*' || isBuiltIn(group)))
+    return undefined;
   const path = [...at, 'resources', place];
   const candidates = byPlural.get(plural);
   const isGranted = (group: string, resource: string): boolean =>
@@ -155,7 +193,8 @@ function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, gr
     const similar = [...byPlural.keys()].filter(
       (one) => Math.abs(one.length - plural.length) <= 1 && one.slice(0, 3) === plural.slice(0, 3),
     );
-    const meant = findKind(plural) ?? byPlural.get(apiGroups.includes('*') ? '' : (nearestName(plural, similar) ?? ''))?.[0];
+    const meant =
+      findKind(plural) ?? byPlural.get(apiGroups.includes('*') ? '' : (nearestName(plural, similar) ?? ''))?.[0];
     const value = meant && [meant.plural, subresource ?? []].flat().join('/');
     if (meant === undefined || value === undefined || isGranted(meant.group, value)) return undefined;
     return { name: 'role-unknown-resource', path, ...causes.unknownResource({ plural, meant, path, value }) };
@@ -166,15 +205,25 @@ function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, gr
     if (candidates.some(({ group }) => isGranted(group, written))) return undefined;
     // Roles that read a bit of everything keep such rules from old versions, and their programs do without them.
     const isLeftOver =
-      apiGroups.includes('extensions') && granted.size > MAX_FOCUSED_GRANTS && verbs.every((verb) => /^(?:get|list|watch)$/.test(verb));
+      apiGroups.includes('extensions') &&
+      granted.size > MAX_FOCUSED_GRANTS &&
+      verbs.every((verb) => /^(?:get|list|watch)$/.test(verb));
     if (isLeftOver && !role.metadata.name.includes('ingress')) return undefined;
     const value = first.group;
-    const isAlone = resources.every((one) => byPlural.get(one.split('/')[0] ?? '')?.some(({ group }) => group === value));
-    return { name: 'role-wrong-group', path: [...at, 'apiGroups'], ...causes.wrongGroup({ apiGroups, plural, value, isAlone, at }) };
+    const isAlone = resources.every((one) =>
+      byPlural.get(one.split('/')[0] ?? '')?.some(({ group }) => group === value),
+    );
+    return {
+      name: 'role-wrong-group',
+      path: [...at, 'apiGroups'],
+      ...causes.wrongGroup({ apiGroups, plural, value, isAlone, at }),
+    };
   }
   if (kind === undefined) return undefined;
   const near =
-    subresource === undefined || kind.subresources.includes(subresource) ? undefined : nearestName(subresource, kind.subresources);
+    subresource === undefined || kind.subresources.includes(subresource)
+      ? undefined
+      : nearestName(subresource, kind.subresources);
   if (near !== undefined && plural !== 'nodes' && !isGranted(kind.group, `${plural}/${near}`))
     return { name: 'role-unknown-resource', path, ...causes.unknownSubresource({ plural, subresource, near, path }) };
   // A Role can grant access to its own Namespace object.
@@ -191,11 +240,16 @@ function misnamedCore({ apiGroups = [], resources = [] }: PolicyRule, at: Path):
   return [{ name: 'role-wrong-group', path: [...at, 'apiGroups'], ...causes.misnamedCore({ group }) }];
 }
 
-function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] }: PolicyRule, at: Path): readonly Fault[] {
+function verbFaults(
+  { verbs, resources = [], resourceNames = [], apiGroups = [] }: PolicyRule,
+  at: Path,
+): readonly Fault[] {
   if (resources.length === 0 || verbs.includes('*') || !apiGroups.every(isBuiltIn)) return [];
   const faults = verbs.flatMap((verb, index): readonly Fault[] => {
     const similar = VERBS.filter((one) => Math.abs(one.length - verb.length) <= 1 && one[0] === verb[0]?.toLowerCase());
-    const value = VERBS.includes(verb) ? undefined : (OTHER_VERBS.get(verb.toLowerCase()) ?? nearestName(verb, similar));
+    const value = VERBS.includes(verb)
+      ? undefined
+      : (OTHER_VERBS.get(verb.toLowerCase()) ?? nearestName(verb, similar));
     const path = [...at, 'verbs', index];
     if (verb.includes(',') || /\s/.test(verb)) return [{ name: 'role-unknown-verb', path, ...causes.joinedVerbs() }];
     if (value === undefined || verbs.includes(value)) return [];
@@ -203,5 +257,8 @@ function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] 
   });
   const index = resourceNames.findIndex((name) => name.includes('*'));
   if (index < 0 || resources.includes('signers')) return faults;
-  return [...faults, { name: 'role-unknown-resource', path: [...at, 'resourceNames', index], ...causes.wildcardName() }];
+  return [
+    ...faults,
+    { name: 'role-unknown-resource', path: [...at, 'resourceNames', index], ...causes.wildcardName() },
+  ];
 }

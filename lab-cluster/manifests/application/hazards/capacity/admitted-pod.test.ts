@@ -7,7 +7,11 @@ import { workloadOf } from '../../workload.ts';
 import { admittedPod } from './admitted-pod.ts';
 
 const metadata = { name: 'a' };
-const spec = { restartPolicy: 'Never', resources: { limits: { cpu: '2', memory: '1Gi' } }, containers: [{ name: 'a', image: 'nginx' }] };
+const spec = {
+  restartPolicy: 'Never',
+  resources: { limits: { cpu: '2', memory: '1Gi' } },
+  containers: [{ name: 'a', image: 'nginx' }],
+};
 const POD = { apiVersion: 'v1', kind: 'Pod', metadata, spec };
 const JOB = { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: { template: { spec } } };
 const RANGE = {
@@ -26,6 +30,9 @@ test.each([
   const around = new Surroundings({ objects, scope: 'files', release });
   const workloads = objects.flatMap((object) => workloadOf(object) ?? []);
   const requests = { cpu, memory: '1Gi' };
-  expect(workloads.map((workload) => admittedPod(workload, around).spec.resources?.requests)).toEqual([requests, requests]);
+  expect(workloads.map((workload) => admittedPod(workload, around).spec.resources?.requests)).toEqual([
+    requests,
+    requests,
+  ]);
   expect(workloads[1]?.spec.resources).toEqual(spec.resources);
 });

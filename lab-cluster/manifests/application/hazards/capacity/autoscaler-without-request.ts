@@ -21,7 +21,13 @@ interface Measure {
 }
 
 const causes = defineWording({
-  rivalAutoscaler: (evidence: { rival: HorizontalPodAutoscaler; kind: string; name: string; isCopy: boolean; own: string }) => {
+  rivalAutoscaler: (evidence: {
+    rival: HorizontalPodAutoscaler;
+    kind: string;
+    name: string;
+    isCopy: boolean;
+    own: string;
+  }) => {
     const { rival, kind, name, isCopy, own } = evidence;
     return {
       state: 'does not scale',
@@ -31,7 +37,17 @@ const causes = defineWording({
         : safe('Put all metrics into one autoscaler'),
     };
   },
-  noRequest: ({ resource, silent, kind, name }: { resource: string; silent: (Container | undefined)[]; kind: string; name: string }) => ({
+  noRequest: ({
+    resource,
+    silent,
+    kind,
+    name,
+  }: {
+    resource: string;
+    silent: (Container | undefined)[];
+    kind: string;
+    name: string;
+  }) => ({
     state: `cannot measure ${resource}`,
     because: `utilization is a percentage of the request, and container ${silent[0]?.name} of ${kind} ${name} has no ${resource} request`,
     repair: safe(`Set resources.requests.${resource} on every container of ${kind} ${name}`),
@@ -43,14 +59,18 @@ export const autoscalerWithoutRequest = defineRule<Finding, HorizontalPodAutosca
   kinds: ['HorizontalPodAutoscaler'],
   *find(object, around) {
     const { kind, name } = object.spec.scaleTargetRef;
-    const targets = around.named({ kind, name, namespace: object.metadata.namespace }).flatMap((one) => workloadOf(one) ?? []);
+    const targets = around
+      .named({ kind, name, namespace: object.metadata.namespace })
+      .flatMap((one) => workloadOf(one) ?? []);
     const [target] = targets;
     if (target === undefined) return;
-    // In files, two autoscalers may be alternatives. An autoscaler with the name of another workload is a copy with the old target.
+    // In files, two autoscalers may be alternatives. An autoscaler with the name of another workload is a copy with the
+    // old target.
     const { name: own, namespace } = object.metadata;
     const isCopy = own !== name && around.named({ kind, name: own, namespace }).length > 0;
     const rival =
-      (around.scope === 'cluster' || isCopy) && autoscalersOf(target.object, around).find((other) => !isSameObject(other, object));
+      (around.scope === 'cluster' || isCopy) &&
+      autoscalersOf(target.object, around).find((other) => !isSameObject(other, object));
     if (rival) {
       yield {
         name: 'two-autoscalers',
@@ -63,7 +83,10 @@ export const autoscalerWithoutRequest = defineRule<Finding, HorizontalPodAutosca
     for (const { path, resource, container } of measuresOf(object)) {
       const silent = targets.map((workload) => {
         const pod = admittedPod(workload, around);
-        if (container === undefined && (pod.spec.resources?.requests ?? pod.spec.resources?.limits)?.[resource] !== undefined)
+        if (
+          container === undefined &&
+          (pod.spec.resources?.requests ?? pod.spec.resources?.limits)?.[resource] !== undefined
+        )
           return undefined;
         return containersOfPod(pod).find(
           (one, index) =>
@@ -88,7 +111,8 @@ export const autoscalerWithoutRequest = defineRule<Finding, HorizontalPodAutosca
 
 /** A manifest can be in version v1, which knows only the utilization of the CPU. */
 function measuresOf({ apiVersion, spec }: HorizontalPodAutoscaler): readonly Measure[] {
-  if ((apiVersion as string) === 'autoscaling/v1') return [{ path: ['spec', 'targetCPUUtilizationPercentage'], resource: 'cpu' }];
+  if ((apiVersion as string) === 'autoscaling/v1')
+    return [{ path: ['spec', 'targetCPUUtilizationPercentage'], resource: 'cpu' }];
   return (spec.metrics ?? []).flatMap(({ resource, containerResource }, index) => {
     const source = resource ?? containerResource;
     if (source?.target?.averageUtilization === undefined) return [];

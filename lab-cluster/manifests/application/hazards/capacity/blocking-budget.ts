@@ -43,7 +43,12 @@ export const blockingBudget = defineRule<Finding, PodDisruptionBudget>({
   kinds: ['PodDisruptionBudget'],
   *find(object, around) {
     const { minAvailable, maxUnavailable } = object.spec;
-    const effect = { name: 'budget-allows-no-eviction', outcome: 'can-hang', object, ...causes.blocksDrains() } as const;
+    const effect = {
+      name: 'budget-allows-no-eviction',
+      outcome: 'can-hang',
+      object,
+      ...causes.blocksDrains(),
+    } as const;
     const owners = ownersOf(object, around);
     if (maxUnavailable !== undefined && podsOf(maxUnavailable, 1) === 0) {
       yield { ...effect, path: ['spec', 'maxUnavailable'], ...causes.noneUnavailable({ maxUnavailable }) };

@@ -11,7 +11,15 @@ import { nameOf } from '../reading/neighbours.ts';
 import { autoscalersOf } from '../reading/replicas.ts';
 
 const causes = defineWording({
-  resetsReplicas: ({ replicas, scaler, path }: { replicas: number; scaler: HorizontalPodAutoscaler; path: readonly string[] }) => ({
+  resetsReplicas: ({
+    replicas,
+    scaler,
+    path,
+  }: {
+    replicas: number;
+    scaler: HorizontalPodAutoscaler;
+    path: readonly string[];
+  }) => ({
     state: `drops to ${counted(replicas, 'pod')} at each apply`,
     because: `${nameOf(scaler)} scales it up to ${scaler.spec.maxReplicas} pods, and replicas resets that count`,
     repair: { ...safe('Remove replicas, and let minReplicas set the lowest count'), edits: [{ op: 'remove', path }] },

@@ -26,7 +26,9 @@ const VALUES: ReadonlyMap<string, string> = new Map([
 ]);
 
 const causes = defineWording({
-  unscheduled: ({ object }: { object: KubeObject }) => ({ state: object.kind === 'DaemonSet' ? 'gets no pods' : 'stays Pending' }),
+  unscheduled: ({ object }: { object: KubeObject }) => ({
+    state: object.kind === 'DaemonSet' ? 'gets no pods' : 'stays Pending',
+  }),
   wrongNodeLabel: ({ key, value, written, at }: { key: string; value: string; written: string; at: Path }) => ({
     because: `nodes have ${key}=${value}, never ${written}`,
     repair: replacement({ path: at }, value, safe(`Write ${value}`)),
@@ -36,14 +38,22 @@ const causes = defineWording({
     repair: {
       ...safe(`Select ${CONTROL_PLANE}. A managed cluster has no such nodes, so remove the rule there`),
       ...(outdated.at(-1) === MASTER &&
-        spec.nodeSelector?.[CONTROL_PLANE] === undefined && { edits: [{ op: 'rename', path: outdated, key: CONTROL_PLANE }] }),
+        spec.nodeSelector?.[CONTROL_PLANE] === undefined && {
+          edits: [{ op: 'rename', path: outdated, key: CONTROL_PLANE }],
+        }),
     },
   }),
   untoleratedTaint: ({ path, tolerations }: { path: Path; tolerations: readonly Toleration[] }) => ({
     because: `the pod must run on a control-plane node, and does not tolerate the taint ${CONTROL_PLANE} that such nodes usually have`,
     repair: {
       ...safe('Add a toleration for this taint'),
-      edits: [{ op: 'set', path: [...path, 'spec', 'tolerations', tolerations.length], value: { ...TAINT, operator: 'Exists' } }],
+      edits: [
+        {
+          op: 'set',
+          path: [...path, 'spec', 'tolerations', tolerations.length],
+          value: { ...TAINT, operator: 'Exists' },
+        },
+      ],
     },
   }),
 });
@@ -55,7 +65,8 @@ export const impossibleNode = defineRule<Finding>(
     for (const [key, written] of Object.entries(spec.nodeSelector ?? {})) {
       const value = VALUES.get(`${key}=${written}`);
       const at = [...path, 'spec', 'nodeSelector', key];
-      if (value !== undefined) yield { ...effect, outcome: 'fails', path: at, ...causes.wrongNodeLabel({ key, value, written, at }) };
+      if (value !== undefined)
+        yield { ...effect, outcome: 'fails', path: at, ...causes.wrongNodeLabel({ key, value, written, at }) };
     }
     const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
     const fieldThatRequires = (label: string): Path | undefined => {
@@ -84,5 +95,8 @@ function hasMasterLabel(around: Surroundings): boolean {
 function hasOpenControlPlane(around: Surroundings): boolean {
   return around
     .ofKind<KubeNode>('Node')
-    .some(({ metadata, spec }) => metadata.labels?.[CONTROL_PLANE] !== undefined && !spec.taints?.some(({ key }) => key === CONTROL_PLANE));
+    .some(
+      ({ metadata, spec }) =>
+        metadata.labels?.[CONTROL_PLANE] !== undefined && !spec.taints?.some(({ key }) => key === CONTROL_PLANE),
+    );
 }

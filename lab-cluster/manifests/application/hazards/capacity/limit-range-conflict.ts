@@ -25,7 +25,11 @@ const causes = defineWording({
     const { name, resource, request, range, limits, at } = evidence;
     return {
       because: `container ${name} requests ${resource} ${request}, and LimitRange ${range?.metadata.name} gives it the lower default limit ${limits[resource]}`,
-      repair: replacement({ path: [...at, 'limits', resource] }, request, safe(`Set a ${resource} limit of at least ${request}`)),
+      repair: replacement(
+        { path: [...at, 'limits', resource] },
+        request,
+        safe(`Set a ${resource} limit of at least ${request}`),
+      ),
     };
   },
   outOfBounds: ({ range, problems }: { range: LimitRange; problems: readonly string[] }) => ({
@@ -39,7 +43,11 @@ export const limitRangeConflict = defineRule<Finding>(
     const ranges = inNamespaceOf<LimitRange>(workload.object, 'LimitRange', around);
     const rejection = ranges.length === 0 ? undefined : rejectionOf(workload.object);
     // Several LimitRanges in files are alternatives.
-    if (rejection === undefined || (around.scope === 'files' && (ranges.length > 1 || isAmongExamples(workload.object, around)))) return;
+    if (
+      rejection === undefined ||
+      (around.scope === 'files' && (ranges.length > 1 || isAmongExamples(workload.object, around)))
+    )
+      return;
     const effect = { name: 'limit-range-violated', ...rejection } as const;
     const pod = admittedPod(workload, around);
     const containers = containersOfPod(pod);
@@ -50,7 +58,11 @@ export const limitRangeConflict = defineRule<Finding>(
       if (resource === undefined || request === undefined) continue;
       const range = ranges.find(({ spec }) => spec.limits?.some((item) => item.default?.[resource] !== undefined));
       const at = pathOf(index);
-      yield { ...effect, path: [...at, 'requests', resource], ...causes.lowDefaultLimit({ name, resource, request, range, limits, at }) };
+      yield {
+        ...effect,
+        path: [...at, 'requests', resource],
+        ...causes.lowDefaultLimit({ name, resource, request, range, limits, at }),
+      };
       return;
     }
     for (const range of ranges) {

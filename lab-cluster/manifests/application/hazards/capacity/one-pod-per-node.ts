@@ -1,4 +1,5 @@
-// A host port or required anti-affinity allows one pod on each node. Replicas and the extra pod of an update then need enough nodes.
+// A host port or required anti-affinity allows one pod on each node. Replicas and the extra pod of an update then need
+// enough nodes.
 import type { KubeNode } from '../../../../api/core/node/types.ts';
 import { mayRunOn, toleratesAny } from '../../../../api/core/pod/placement.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
@@ -49,7 +50,10 @@ export const onePodPerNode = defineRule<Finding>(
         path: limit.path,
         ...causes.tooFewNodes({ nodes, limit, replicas }),
       };
-    } else if (needsExtraPod(object, around) && (nodes === undefined ? limit.fillsUsualCluster(replicas) : nodes === replicas)) {
+    } else if (
+      needsExtraPod(object, around) &&
+      (nodes === undefined ? limit.fillsUsualCluster(replicas) : nodes === replicas)
+    ) {
       yield {
         name: 'no-room-for-update',
         outcome: 'can-hang',
@@ -64,7 +68,9 @@ export function isPinned({ spec }: Workload): boolean {
   const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const isOneHost =
     terms.length === 1 &&
-    terms[0]?.matchExpressions?.some(({ key, operator, values }) => key === HOSTNAME && operator === 'In' && values?.length === 1);
+    terms[0]?.matchExpressions?.some(
+      ({ key, operator, values }) => key === HOSTNAME && operator === 'In' && values?.length === 1,
+    );
   return Boolean(spec.nodeName) || spec.nodeSelector?.[HOSTNAME] !== undefined || isOneHost === true;
 }
 
@@ -82,7 +88,8 @@ export function limitText({ hostPort }: Limit): string {
 
 export function limitOf({ spec, labels, containers, path }: Workload): Limit | undefined {
   for (const { container, path: at, role } of containers) {
-    const index = role === 'init' ? -1 : (container.ports ?? []).findIndex(({ hostPort }) => hostPort || spec.hostNetwork);
+    const index =
+      role === 'init' ? -1 : (container.ports ?? []).findIndex(({ hostPort }) => hostPort || spec.hostNetwork);
     const port = container.ports?.[index];
     if (port === undefined) continue;
     // One replica with a host port often runs in a cluster of one node.
@@ -105,7 +112,10 @@ export function limitOf({ spec, labels, containers, path }: Workload): Limit | u
     : undefined;
 }
 
-/** Counts up to `most`. Undefined if the nodes are unknown. Taints that Kubernetes sets for a passing state do not count. */
+/**
+ * Counts up to `most`. Undefined if the nodes are unknown. Taints that Kubernetes sets for a passing state do not
+ * count.
+ */
 function nodesFor({ spec }: Workload, most: number, around: Surroundings): number | undefined {
   if (around.scope === 'files') return undefined;
   let count = 0;

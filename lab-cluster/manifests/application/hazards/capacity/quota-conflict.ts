@@ -22,7 +22,12 @@ import { isTopLevel, needsExtraPod, rejectionOf, replicasOf, stopFirst } from '.
 import { admittedPod, containersOfPod } from './admitted-pod.ts';
 
 const causes = defineWording({
-  missingAmounts: (evidence: { quota: ResourceQuota; missing: readonly string[]; placed: PlacedContainer; container: Container }) => {
+  missingAmounts: (evidence: {
+    quota: ResourceQuota;
+    missing: readonly string[];
+    placed: PlacedContainer;
+    container: Container;
+  }) => {
     const { quota, missing, placed, container } = evidence;
     const fields = listed([...new Set(missing.map((name) => (name.includes('.') ? name : `requests.${name}`)))]);
     return {
@@ -42,7 +47,8 @@ const causes = defineWording({
   }) => {
     const { fitting, object, name, quota, replicas, hard, each } = evidence;
     return {
-      state: fitting > 0 ? `gets only ${counted(fitting, 'pod')}` : object.kind === 'Pod' ? 'is rejected' : 'gets no pods',
+      state:
+        fitting > 0 ? `gets only ${counted(fitting, 'pod')}` : object.kind === 'Pod' ? 'is rejected' : 'gets no pods',
       because: /^(?:count\/)?pods$/.test(name)
         ? `${nameOf(quota)} allows only ${counted(fitting, 'pod')}, and it asks for ${replicas}`
         : `${nameOf(quota)} allows ${name} ${hard}, and ${counted(replicas, 'pod')} would use ${spellMilli(name.replace(/^\w+\./, ''), each * replicas)}`,
@@ -62,7 +68,17 @@ const causes = defineWording({
       repair: safe('Ask for less, or raise the quota'),
     };
   },
-  noRoomForUpdate: ({ quota, name, hard, object }: { quota: ResourceQuota; name: string; hard: string; object: KubeObject }) => ({
+  noRoomForUpdate: ({
+    quota,
+    name,
+    hard,
+    object,
+  }: {
+    quota: ResourceQuota;
+    name: string;
+    hard: string;
+    object: KubeObject;
+  }) => ({
     state: 'hangs at its next update',
     because: `a rolling update first starts an additional pod, and ${nameOf(quota)} has no room for it within ${name} ${hard}`,
     repair: stopFirst(object),
@@ -78,19 +94,29 @@ export const quotaConflict = defineRule<Finding>(
     const quotas = all.filter((one) => quotaMatches(one, one.spec.hard, podEvaluator, pod));
     // In files, two quotas for one resource are alternatives.
     const limited = quotas.flatMap(({ spec }) => Object.keys(spec.hard ?? {}));
-    if (around.scope === 'files' && (new Set(limited).size < limited.length || isAmongExamples(workload.object, around))) return [];
+    if (
+      around.scope === 'files' &&
+      (new Set(limited).size < limited.length || isAmongExamples(workload.object, around))
+    )
+      return [];
     for (const quota of quotas) {
       const missing = missingResources(quota, pod, workload).map((hazard) => ({ ...hazard, ...rejection }));
       const found = missing.length > 0 ? missing : missingRoom(quota, pod, workload, around);
       // A quota stops no pod that already runs.
       if (found.length > 0)
-        return found.map((hazard) => (hazard.outcome === 'fails' && rejection.outcome !== 'fails' ? { ...hazard, ...rejection } : hazard));
+        return found.map((hazard) =>
+          hazard.outcome === 'fails' && rejection.outcome !== 'fails' ? { ...hazard, ...rejection } : hazard,
+        );
     }
     return [];
   }),
 );
 
-function missingResources(quota: ResourceQuota, pod: Pod, { containers }: Workload): readonly Omit<Hazard, 'outcome' | 'state'>[] {
+function missingResources(
+  quota: ResourceQuota,
+  pod: Pod,
+  { containers }: Workload,
+): readonly Omit<Hazard, 'outcome' | 'state'>[] {
   const limited = Object.keys(quota.spec.hard ?? {});
   return containersOfPod(pod).flatMap((container, index) => {
     const alone = { ...pod, spec: { ...pod.spec, containers: [container], initContainers: [] } };
@@ -106,7 +132,12 @@ function missingResources(quota: ResourceQuota, pod: Pod, { containers }: Worklo
   });
 }
 
-function missingRoom(quota: ResourceQuota, pod: Pod, { object, path }: Workload, around: Surroundings): readonly Hazard[] {
+function missingRoom(
+  quota: ResourceQuota,
+  pod: Pod,
+  { object, path }: Workload,
+  around: Surroundings,
+): readonly Hazard[] {
   const replicas = replicasOf(object, around) ?? 1;
   const usage = usageOfSpec(pod.spec);
   const amounts = Object.entries(quota.spec.hard ?? {}).flatMap(([name, hard]) =>
@@ -137,11 +168,20 @@ function missingRoom(quota: ResourceQuota, pod: Pod, { object, path }: Workload,
   const total = used.get(tight.name) ?? 0;
   if (total <= tight.room) return [noSurge(object, quota, tight)];
   return [
-    { name: 'quota-has-no-room', outcome: 'may-fail', path: ['spec', 'replicas'], ...causes.exceededTogether({ quota, tight, total }) },
+    {
+      name: 'quota-has-no-room',
+      outcome: 'may-fail',
+      path: ['spec', 'replicas'],
+      ...causes.exceededTogether({ quota, tight, total }),
+    },
   ];
 }
 
-function noSurge(object: KubeObject, quota: ResourceQuota, { name, hard }: { readonly name: string; readonly hard: string }): Hazard {
+function noSurge(
+  object: KubeObject,
+  quota: ResourceQuota,
+  { name, hard }: { readonly name: string; readonly hard: string },
+): Hazard {
   return {
     name: 'no-room-for-update',
     outcome: 'can-hang',
@@ -156,7 +196,8 @@ function usedOf(quota: ResourceQuota, around: Surroundings): ReadonlyMap<string,
   const before = known.get(quota);
   if (before !== undefined) return before;
   const used = new Map(Object.entries(quota.status?.used ?? {}).map(([name, amount]) => [name, milliValue(amount)]));
-  const objects = used.size > 0 ? [] : ['Deployment', 'StatefulSet'].flatMap((kind) => inNamespaceOf(quota, kind, around));
+  const objects =
+    used.size > 0 ? [] : ['Deployment', 'StatefulSet'].flatMap((kind) => inNamespaceOf(quota, kind, around));
   for (const object of new Map(objects.filter(isTopLevel).map((one) => [nameOf(one), one])).values()) {
     const workload = workloadOf(object);
     const pod = workload && admittedPod(workload, around);

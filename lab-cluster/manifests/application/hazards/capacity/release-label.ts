@@ -9,7 +9,12 @@ import { defineRule } from '../../rule.ts';
 import { workloadOf } from '../../workload.ts';
 
 const causes = defineWording({
-  changingLabel: (evidence: { key: string; at: Path; object: KubeObject; labels: Readonly<Record<string, string>> }) => {
+  changingLabel: (evidence: {
+    key: string;
+    at: Path;
+    object: KubeObject;
+    labels: Readonly<Record<string, string>>;
+  }) => {
     const { key, at, object, labels } = evidence;
     return {
       state: 'fails at each upgrade',
@@ -17,7 +22,9 @@ const causes = defineWording({
       repair: {
         ...harmful('downtime', `Remove ${key} there; an existing ${object.kind} must then be created again`),
         // A selector must not be empty.
-        ...((at[1] !== 'selector' || Object.keys(labels).length > 1) && { edits: [{ op: 'remove', path: [...at, key] } as const] }),
+        ...((at[1] !== 'selector' || Object.keys(labels).length > 1) && {
+          edits: [{ op: 'remove', path: [...at, key] } as const],
+        }),
       },
     };
   },

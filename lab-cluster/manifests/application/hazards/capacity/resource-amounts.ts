@@ -78,7 +78,12 @@ export const resourceAmounts = defineRule<Finding>(
     }
     const list = requests['cpu'] === undefined ? 'limits' : 'requests';
     const cpu = requests['cpu'] ?? limits['cpu'];
-    const tooLarge = { name: 'wrong-unit', outcome: 'may-fail', ...causes.findsNoNode(), stopsPod: 'at-start' } as const;
+    const tooLarge = {
+      name: 'wrong-unit',
+      outcome: 'may-fail',
+      ...causes.findsNoNode(),
+      stopsPod: 'at-start',
+    } as const;
     const value = cpu === undefined ? undefined : meantCpu(cpu);
     if (cpu !== undefined && value !== undefined) {
       const path = [...at, list, 'cpu'];
@@ -91,14 +96,22 @@ export const resourceAmounts = defineRule<Finding>(
   }),
 );
 
-/** Round numbers such as 250 are meant as thousandths. Undefined for other amounts, because large machines may need them. */
+/**
+ * Round numbers such as 250 are meant as thousandths. Undefined for other amounts, because large machines may need
+ * them.
+ */
 export function meantCpu(cpu: string): string | undefined {
   if (wholeValue(cpu) < MIN_ODD_CORES || !/^\d*[05]0$|[kMGi]$/.test(cpu)) return undefined;
   const number = /[MGi]/.test(cpu) ? Number.parseFloat(cpu) : wholeValue(cpu);
   return cpu.includes('G') ? String(number) : `${number}m`;
 }
 
-function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload, around: Surroundings): Iterable<Hazard> {
+function* smallLimit(
+  limit: string,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): Iterable<Hazard> {
   const { container } = placed;
   const effect = {
     name: 'memory-limit-too-small',
@@ -124,7 +137,9 @@ function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload,
   for (const { text, isSecret } of [...variables.values(), ...words]) {
     const heaps = isSecret || !/-Xm|old.space/.test(text) ? [] : heapsIn(text);
     // A JVM needs memory besides its heap. A maximum that only equals the limit is often never reached.
-    const heap = heaps.find(({ option, bytes }) => (option.startsWith('-Xms') ? bytes >= wholeValue(limit) : bytes > wholeValue(limit)));
+    const heap = heaps.find(({ option, bytes }) =>
+      option.startsWith('-Xms') ? bytes >= wholeValue(limit) : bytes > wholeValue(limit),
+    );
     if (heap === undefined) continue;
     yield { ...effect, outcome: 'may-fail', ...causes.heapFillsLimit({ heap, limit }) };
     return;
@@ -132,8 +147,10 @@ function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload,
 }
 
 function heapsIn(text: string): readonly { readonly option: string; readonly bytes: number }[] {
-  return [...text.matchAll(/-Xm[sx](\d+)([kmg])|--max.old.space.size=(\d+)/gi)].map(([option, size, unit = 'm', megabytes]) => ({
-    option,
-    bytes: Number(size ?? megabytes) * 1_024 ** ('kmg'.indexOf(unit.toLowerCase()) + 1),
-  }));
+  return [...text.matchAll(/-Xm[sx](\d+)([kmg])|--max.old.space.size=(\d+)/gi)].map(
+    ([option, size, unit = 'm', megabytes]) => ({
+      option,
+      bytes: Number(size ?? megabytes) * 1_024 ** ('kmg'.indexOf(unit.toLowerCase()) + 1),
+    }),
+  );
 }

@@ -1,4 +1,5 @@
-// Since version 1.29, BusyBox's nslookup fails unless every domain of the search list has the name. A loop around it never ends.
+// Since version 1.29, BusyBox's nslookup fails unless every domain of the search list has the name. A loop around it
+// never ends.
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
 import type { Finding } from '../../model-types.ts';
@@ -30,6 +31,11 @@ export const busyboxLookup = defineRule<Finding>(
     const { name, tag } = imageOf(placed.container, around);
     if (name !== 'busybox' || Number(/^1\.(\d+)/.exec(tag)?.[1]) < 29 || /\.(?:com|org|net|io)$/.test(host)) return;
     const [service, namespace = object.metadata.namespace ?? 'NAMESPACE'] = host.split('.');
-    yield { name: 'lookup-of-short-name', outcome: 'can-hang', path: pathOfLine(line), ...causes.shortName({ host, service, namespace }) };
+    yield {
+      name: 'lookup-of-short-name',
+      outcome: 'can-hang',
+      path: pathOfLine(line),
+      ...causes.shortName({ host, service, namespace }),
+    };
   }),
 );

@@ -37,7 +37,12 @@ export const commandInOneString = defineRule<Finding>(
       // A Windows path can have spaces, and a variable can be a whole path.
       const isProgram = (line.hasProgram || isBaseSystem(image)) && !/^-|\\|^\$\([^)]*\)$/.test(first.text);
       if (isProgram && /\s/.test(first.text) && !PATH_WITH_SPACES.test(first.text)) {
-        yield { name: 'command-in-one-string', ...effectOf(line), path: first.path, ...causes.programWithSpaces({ line, first }) };
+        yield {
+          name: 'command-in-one-string',
+          ...effectOf(line),
+          path: first.path,
+          ...causes.programWithSpaces({ line, first }),
+        };
         continue;
       }
       if (line.words.some(({ text }) => isShellName(text) || text === '-c' || text === 'echo')) continue;
@@ -47,7 +52,10 @@ export const commandInOneString = defineRule<Finding>(
         // The value of an option can be options for another program: `--java-opts`, `-Xms1g -Xmx1g`.
         if (found === null || /^-[XD]/.test(word.text)) continue;
         const flag = found[1] ?? found[2];
-        const joined = found[1] !== undefined && /^--[\w.-]+ [^\s'"-][^\s'"]*$/.test(word.text) ? word.text.replace(' ', '=') : undefined;
+        const joined =
+          found[1] !== undefined && /^--[\w.-]+ [^\s'"-][^\s'"]*$/.test(word.text)
+            ? word.text.replace(' ', '=')
+            : undefined;
         yield {
           name: 'flag-and-value-in-one-item',
           ...effectOf(line),
@@ -68,5 +76,7 @@ function splitProgram({ words }: CommandLine, first: Word): Repair {
     return { ...safe('Write each word as a separate item'), edits: [{ op: 'set', path, value }] };
   }
   const text = 'Let a shell run the line: [sh, -c, LINE]';
-  return words.length > 1 ? safe(text) : { ...safe(text), edits: [{ op: 'set', path, value: ['sh', '-c', first.text] }] };
+  return words.length > 1
+    ? safe(text)
+    : { ...safe(text), edits: [{ op: 'set', path, value: ['sh', '-c', first.text] }] };
 }

@@ -1,4 +1,5 @@
-// `command` replaces the image's entry point, so it cannot begin with an option. Nor can `args` of an image without an entry point.
+// `command` replaces the image's entry point, so it cannot begin with an option. Nor can `args` of an image without an
+// entry point.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
@@ -11,7 +12,8 @@ import { forContainers } from '../reading/pod-rule.ts';
 
 const causes = defineWording({
   optionAsCommand: ({ container, path }: { container: Container; path: Path }) => {
-    const edits = container.args === undefined ? [{ op: 'rename', path: [...path, 'command'], key: 'args' } as const] : [];
+    const edits =
+      container.args === undefined ? [{ op: 'rename', path: [...path, 'command'], key: 'args' } as const] : [];
     return {
       because: 'command replaces the entry point of the image, and its first item is an option instead of a program',
       repair: { ...safe('Move the options to args'), ...(edits.length > 0 && { edits }) },

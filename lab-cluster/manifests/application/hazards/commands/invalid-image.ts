@@ -49,7 +49,13 @@ export const invalidImage = defineRule<Finding>(
     if (scope === 'files' && (hasPlaceholder(image) || /^ko:\/\/|^\s*$/.test(image))) return;
     const [slip, correct] = SLIPS.find(([, each]) => readImageTag(each(image)) !== undefined) ?? [];
     const corrected = correct?.(image);
-    yield { name: 'invalid-image-name', outcome: 'fails', ...CANNOT_START, path, ...causes.invalidName({ image, slip, corrected, path }) };
+    yield {
+      name: 'invalid-image-name',
+      outcome: 'fails',
+      ...CANNOT_START,
+      path,
+      ...causes.invalidName({ image, slip, corrected, path }),
+    };
   }),
 );
 

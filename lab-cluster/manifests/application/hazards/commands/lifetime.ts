@@ -18,7 +18,9 @@ interface Lifetime {
 }
 
 const SHORT = new Set(
-  'echo printf printenv date ls pwd id whoami hostname uname true cp mv rm mkdir touch chmod chown ln cd export set sysctl'.split(' '),
+  'echo printf printenv date ls pwd id whoami hostname uname true cp mv rm mkdir touch chmod chown ln cd export set sysctl'.split(
+    ' ',
+  ),
 );
 /** Docker puts `/bin/sh -c` before a command that is not written as a list. */
 const BARE_SHELL = /^(?:\/bin\/sh -c )?(?:(?:\/usr)?\/bin\/)?(?:ba|a|da|z)?sh$/;
@@ -34,14 +36,20 @@ const causes = defineWording({
   shellOfImage: ({ name }: { name: string }) => ({
     because: `has no command, and the shell of the image ${name} gets no input and exits at once`,
   }),
-  interpreter: ({ name }: { name: string }) => ({ because: `has no command, and the image ${name} has no program that keeps running` }),
-  exitingImage: ({ name }: { name: string }) => ({ because: `runs the image ${name}, whose program exits immediately` }),
+  interpreter: ({ name }: { name: string }) => ({
+    because: `has no command, and the image ${name} has no program that keeps running`,
+  }),
+  exitingImage: ({ name }: { name: string }) => ({
+    because: `runs the image ${name}, whose program exits immediately`,
+  }),
   shellWithoutScript: () => ({ because: 'runs a shell without a script, which gets no input and exits at once' }),
   endlessCommand: ({ endless }: { endless: Endless }) => ({
     because: endless === 'loop' ? 'has an endless loop' : 'has a command that waits forever',
   }),
   shortCommand: ({ isDetached }: { isDetached: boolean }) => ({
-    because: isDetached ? 'starts its program in the background, and then exits' : 'has a command that exits immediately',
+    because: isDetached
+      ? 'starts its program in the background, and then exits'
+      : 'has a command that exits immediately',
   }),
 });
 
@@ -58,7 +66,9 @@ export function lifetimeOf(placed: PlacedContainer, around: Surroundings): Lifet
     traits?.keepsRunning !== undefined &&
     (container.command === undefined ? line?.shell === undefined : traits.executables.includes(words[0] ?? ''))
   )
-    return words.some(isQuery) || !keepsRunning(traits, words, placed.role === 'init' ? 'init' : 'other') ? undefined : server;
+    return words.some(isQuery) || !keepsRunning(traits, words, placed.role === 'init' ? 'init' : 'other')
+      ? undefined
+      : server;
   if (line !== undefined && (line.hasProgram || definition?.args === 'command')) return lifetimeOfLine(line, placed);
   const at = [...path, 'image'];
   const { command = [], dockerfile, isNameGuessed } = traits?.project ?? {};
@@ -71,13 +81,17 @@ export function lifetimeOf(placed: PlacedContainer, around: Surroundings): Lifet
     if (isBaseSystem(image)) return { is: 'short', path: at, ...causes.shellOfImage({ name }) };
     const isInterpreter = definition.interactive || /^(?:node|python3?)$/.test(definition.command?.join(' ') ?? '');
     if (isInterpreter) return { is: 'short', path: at, ...causes.interpreter({ name }) };
-    if (definition.exit?.code === 0 && definition.ports === undefined) return { is: 'short', path: at, ...causes.exitingImage({ name }) };
+    if (definition.exit?.code === 0 && definition.ports === undefined)
+      return { is: 'short', path: at, ...causes.exitingImage({ name }) };
   }
-  const isServer = definition.exit === undefined && definition.command === undefined && definition.operator === undefined;
+  const isServer =
+    definition.exit === undefined && definition.command === undefined && definition.operator === undefined;
   // An operand can choose a command that ends, and so can options such as --version.
   const hasOnlyOptions =
-    line === undefined || ((line.words[0]?.text ?? '').startsWith('-') && !line.words.some(({ text }) => isQuery(text)));
-  if (!isServer || !hasOnlyOptions || (line !== undefined && definition.ports?.length === 0 && /stress|hey/.test(name))) return undefined;
+    line === undefined ||
+    ((line.words[0]?.text ?? '').startsWith('-') && !line.words.some(({ text }) => isQuery(text)));
+  if (!isServer || !hasOnlyOptions || (line !== undefined && definition.ports?.length === 0 && /stress|hey/.test(name)))
+    return undefined;
   return server;
 }
 
@@ -97,7 +111,10 @@ function lifetimeOfLine(line: CommandLine, { container }: PlacedContainer): Life
   const endless = endlessPartOf(line);
   if (endless !== undefined) return { is: 'endless', path, ...causes.endlessCommand({ endless }) };
   // A script of several items has a mistake of its own.
-  if (statements.some(({ loop, isBackground }) => loop !== undefined && !isBackground) || (line.shell?.operands.length ?? 0) > 1)
+  if (
+    statements.some(({ loop, isBackground }) => loop !== undefined && !isBackground) ||
+    (line.shell?.operands.length ?? 0) > 1
+  )
     return undefined;
   const isDaemon = ({ words }: Statement): boolean =>
     DAEMONS.test(words.join(' ')) ||

@@ -39,12 +39,24 @@ export const misreadSchedule = defineRule<Finding, CronJob>({
     const found = everyMinute(parsed, words) ?? longStep(words) ?? eitherDay(parsed);
     return found === undefined
       ? []
-      : [{ name: 'schedule-too-frequent', outcome: 'may-fail', ...causes.runsTooOften(), object, path: PATH, ...found }];
+      : [
+          {
+            name: 'schedule-too-frequent',
+            outcome: 'may-fail',
+            ...causes.runsTooOften(),
+            object,
+            path: PATH,
+            ...found,
+          },
+        ];
   },
 });
 
 /** A range of hours or days, such as office hours, can be meant to run every minute. */
-function everyMinute({ minute, hour, day, weekday }: CronFields, [, hours = '', ...dates]: readonly string[]): Misreading | undefined {
+function everyMinute(
+  { minute, hour, day, weekday }: CronFields,
+  [, hours = '', ...dates]: readonly string[],
+): Misreading | undefined {
   const isOneDay = hour.isStar && (day.values.size === 1 || weekday.values.size === 1);
   const isSomeHours = !hour.isStar && (!hours.includes('-') || hours.includes('/'));
   if (!minute.isStar || !(isOneDay || isSomeHours)) return undefined;

@@ -7,7 +7,15 @@ import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import { type Derived, wordsOf } from '../../wording.ts';
 import type { PlacedContainer } from '../../workload.ts';
-import { baseName, type CommandLine, commandLinesOf, effectOf, mayAddPrograms, scriptOf, type Word } from '../reading/command-lines.ts';
+import {
+  baseName,
+  type CommandLine,
+  commandLinesOf,
+  effectOf,
+  mayAddPrograms,
+  scriptOf,
+  type Word,
+} from '../reading/command-lines.ts';
 import { type ImageFacts, imageOf, isBaseSystem } from '../reading/image-facts.ts';
 import { mountAt, mountsOf } from '../reading/mounts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
@@ -22,7 +30,17 @@ const REPLACEMENTS: Readonly<Record<string, string>> = {
 };
 
 const causes = defineWording({
-  hiddenByPipe: ({ line, name, filter, placed }: { line: CommandLine; name: string; filter: string; placed: PlacedContainer }) => ({
+  hiddenByPipe: ({
+    line,
+    name,
+    filter,
+    placed,
+  }: {
+    line: CommandLine;
+    name: string;
+    filter: string;
+    placed: PlacedContainer;
+  }) => ({
     state: 'has a probe that checks nothing',
     because: `the image ${placed.container.image} has no ${name}, and its ${line.use} gets only the exit code of ${filter}, at the end of the pipe`,
   }),
@@ -46,8 +64,14 @@ const causes = defineWording({
           ? `the name ${placed.container.image} suggests a minimal image, and such images have no ${name}`
           : `the image ${placed.container.image} has no ${name}`,
       repair: {
-        ...safe(isProbe ? 'Use an httpGet probe' : (!lacking.includes('sh') && REPLACEMENTS[name]) || `Use an image with ${name}`),
-        ...(isFirst && name === 'bash' && !lacking.includes('sh') && { edits: [{ op: 'set', path: first.path, value: 'sh' }] }),
+        ...safe(
+          isProbe
+            ? 'Use an httpGet probe'
+            : (!lacking.includes('sh') && REPLACEMENTS[name]) || `Use an image with ${name}`,
+        ),
+        ...(isFirst &&
+          name === 'bash' &&
+          !lacking.includes('sh') && { edits: [{ op: 'set', path: first.path, value: 'sh' }] }),
       },
     };
   },
@@ -110,11 +134,16 @@ function lackingIn(image: ImageFacts): readonly string[] {
   const without = (programs: readonly string[]): readonly string[] =>
     programs.filter((program) => !tools.includes(program) && !executables.includes(program));
   if (contents === 'none') return /debug|alpine|shell/.test(tag) ? [] : without(EVERYDAY_COMMANDS);
-  if (/^(?:busybox|alpine)$/.test(name)) return without(['bash', 'curl', 'apt', 'apt-get', 'yum', 'dig', 'apk', ...CLIENTS]);
-  if (/^(?:debian|ubuntu)$/.test(name)) return without(['curl', 'wget', 'nc', 'ping', 'nslookup', 'dig', 'apk', 'yum', ...CLIENTS]);
+  if (/^(?:busybox|alpine)$/.test(name))
+    return without(['bash', 'curl', 'apt', 'apt-get', 'yum', 'dig', 'apk', ...CLIENTS]);
+  if (/^(?:debian|ubuntu)$/.test(name))
+    return without(['curl', 'wget', 'nc', 'ping', 'nslookup', 'dig', 'apk', 'yum', ...CLIENTS]);
   if (name === 'curlimages/curl') return ['bash', ...CLIENTS];
-  if (/^(?:node|python|golang|ruby|redis|httpd|haproxy|memcached)$/.test(name) && /alpine/.test(tag)) return ['bash', 'curl', 'apt-get'];
+  if (/^(?:node|python|golang|ruby|redis|httpd|haproxy|memcached)$/.test(name) && /alpine/.test(tag))
+    return ['bash', 'curl', 'apt-get'];
   if (name === 'nginx') return /alpine/.test(tag) ? ['bash', 'apt-get'] : ['wget', 'nc', 'apk'];
   if (/^(?:node|python|ruby)$/.test(name)) return /slim/.test(tag) ? ['curl', 'wget', 'git', 'nc'] : [];
-  return /^(?:redis|httpd|haproxy|memcached)$/.test(name) && contents === 'debian' ? without(['curl', 'wget', 'nc']) : [];
+  return /^(?:redis|httpd|haproxy|memcached)$/.test(name) && contents === 'debian'
+    ? without(['curl', 'wget', 'nc'])
+    : [];
 }

@@ -37,6 +37,11 @@ export const mistypedRegistry = defineRule<Finding>(
     const meant = REGISTRIES.find((registry) => likenessOf(written, registry) === 'typo');
     if (meant === undefined) return;
     const path = [...at, 'image'];
-    yield { name: 'image-cannot-be-pulled', outcome: 'may-fail', path, ...causes.registryTypo({ written, meant, path, image }) };
+    yield {
+      name: 'image-cannot-be-pulled',
+      outcome: 'may-fail',
+      path,
+      ...causes.registryTypo({ written, meant, path, image }),
+    };
   }),
 );

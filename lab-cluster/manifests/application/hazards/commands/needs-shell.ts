@@ -9,7 +9,20 @@ import { imageOf, isBaseSystem } from '../reading/image-facts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
 
 const OPERATORS = new Set(['&&', '||', '|', '>', '>>', '<', '2>&1', '&', ';']);
-const BUILT_INS = new Set(['cd', 'source', 'export', 'exec', 'exit', 'set', 'while', 'until', 'for', 'if', 'ulimit', 'eval']);
+const BUILT_INS = new Set([
+  'cd',
+  'source',
+  'export',
+  'exec',
+  'exit',
+  'set',
+  'while',
+  'until',
+  'for',
+  'if',
+  'ulimit',
+  'eval',
+]);
 /** Programs that pass their arguments to a shell, or have such operators themselves. */
 const INTERPRETERS = /^(?:find|ssh|su|watch|expr|test|\[|awk|perl|envsubst|sed|cmd|powershell|pwsh)(?:\.exe)?$/i;
 
@@ -36,13 +49,22 @@ const causes = defineWording({
       edits: [{ op: 'set', path, value: `${option}=${quoted}` } as const],
     },
   }),
-  shellVariable: (evidence: { name: string | undefined; canRewrite: boolean; path: Path; text: string; written: string }) => {
+  shellVariable: (evidence: {
+    name: string | undefined;
+    canRewrite: boolean;
+    path: Path;
+    text: string;
+    written: string;
+  }) => {
     const { name, canRewrite, path, text, written } = evidence;
     return {
       state: `gets the text $${name} instead of its value`,
       because: `only a shell replaces $${name}, and this command runs without one`,
       repair: canRewrite
-        ? { ...safe(`Write $(${name})`), edits: [{ op: 'set', path, value: text.replace(written, () => `$(${name})`) }] }
+        ? {
+            ...safe(`Write $(${name})`),
+            edits: [{ op: 'set', path, value: text.replace(written, () => `$(${name})`) }],
+          }
         : safe('Let a shell run the line: [sh, -c, LINE]'),
     };
   },
@@ -53,10 +75,16 @@ export const needsShell = defineRule<Finding>(
     for (const line of commandLinesOf(placed)) {
       const { words } = line;
       const program = words[0]?.text ?? '';
-      if (/\s/.test(program) || words.some(({ text }) => isShellName(text) || text === '-c' || INTERPRETERS.test(baseName(text)))) continue;
+      if (
+        /\s/.test(program) ||
+        words.some(({ text }) => isShellName(text) || text === '-c' || INTERPRETERS.test(baseName(text)))
+      )
+        continue;
       const hasProgram = line.hasProgram || isBaseSystem(imageOf(placed.container, around));
       const isBuiltIn = hasProgram && BUILT_INS.has(program);
-      const syntax = isBuiltIn ? words[0] : words.find(({ text }) => OPERATORS.has(text) && (hasProgram || text !== '2>&1'));
+      const syntax = isBuiltIn
+        ? words[0]
+        : words.find(({ text }) => OPERATORS.has(text) && (hasProgram || text !== '2>&1'));
       if (syntax !== undefined) {
         yield {
           name: 'needs-shell',

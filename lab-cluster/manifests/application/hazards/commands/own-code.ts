@@ -16,7 +16,17 @@ const causes = defineWording({
     because: `it runs ${script}, but ${dockerfile} copies no such file`,
     repair: safe('Correct the name of the script, or copy it into the image'),
   }),
-  routeMissing: ({ probed, route, dockerfile, path }: { probed: string; route: string; dockerfile: string; path: Path }) => ({
+  routeMissing: ({
+    probed,
+    route,
+    dockerfile,
+    path,
+  }: {
+    probed: string;
+    route: string;
+    dockerfile: string;
+    path: Path;
+  }) => ({
     because: `the probe asks for ${probed}, but the code that ${dockerfile} copies has ${route}`,
     repair: { ...safe(`Set the path to ${route}`), edits: [{ op: 'set', path, value: route } as const] },
   }),
@@ -30,10 +40,17 @@ export const ownCode = defineRule<Finding>(
     const { dockerfile, gaps } = project;
     const script = scriptOf([...(container.command ?? []), ...(container.args ?? [])]);
     if (script !== undefined && gaps.scripts.includes(script)) {
-      const isMounted = mountAt(absolutePath(script, container.workingDir ?? workingDir), mountsOf(placed, workload)) !== undefined;
+      const isMounted =
+        mountAt(absolutePath(script, container.workingDir ?? workingDir), mountsOf(placed, workload)) !== undefined;
       const path = [...placed.path, container.command?.includes(script) ? 'command' : 'args'];
       if (!isMounted)
-        yield { name: 'command-not-in-image', outcome: 'may-fail', ...CANNOT_START, path, ...causes.scriptMissing({ script, dockerfile }) };
+        yield {
+          name: 'command-not-in-image',
+          outcome: 'may-fail',
+          ...CANNOT_START,
+          path,
+          ...causes.scriptMissing({ script, dockerfile }),
+        };
     }
     if (gaps.health === undefined || project.runs === 'server') return;
     const { route, unknownPaths } = gaps.health;

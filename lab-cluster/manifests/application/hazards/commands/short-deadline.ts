@@ -19,7 +19,15 @@ const causes = defineWording({
     because: `a run is skipped if the controller is more than ${starting} s late`,
     repair: safe(`Set startingDeadlineSeconds to ${SAFE_STARTING_SECONDS} or more`),
   }),
-  shortActiveDeadline: ({ container, seconds, deadline }: { container: Container; seconds: number; deadline: number }) => ({
+  shortActiveDeadline: ({
+    container,
+    seconds,
+    deadline,
+  }: {
+    container: Container;
+    seconds: number;
+    deadline: number;
+  }) => ({
     state: 'fails with DeadlineExceeded',
     because: `container ${container.name} sleeps for ${seconds} s, and the Job is stopped after ${deadline} s`,
     repair: safe(`Set activeDeadlineSeconds to more than ${seconds}`),
@@ -36,7 +44,12 @@ export const shortDeadline = defineRule<Finding>(
     const name = 'deadline-too-short';
     const starting = object.kind === 'CronJob' ? valueAt(object, ['spec', 'startingDeadlineSeconds']) : undefined;
     if (typeof starting === 'number' && starting < MIN_STARTING_SECONDS) {
-      yield { name, outcome: 'may-fail', path: ['spec', 'startingDeadlineSeconds'], ...causes.shortStartingDeadline({ starting }) };
+      yield {
+        name,
+        outcome: 'may-fail',
+        path: ['spec', 'startingDeadlineSeconds'],
+        ...causes.shortStartingDeadline({ starting }),
+      };
     }
     const deadlinePath = [...path.slice(0, -1), 'activeDeadlineSeconds'];
     const deadline = object.kind.endsWith('Job') ? valueAt(object, deadlinePath) : undefined;
@@ -45,11 +58,21 @@ export const shortDeadline = defineRule<Finding>(
       const { container } = placed;
       const seconds = placed.role === 'sidecar' ? 0 : sleepSecondsOf(startLineOf(placed));
       if (typeof deadline === 'number' && seconds >= deadline) {
-        yield { name, outcome: 'fails', path: deadlinePath, ...causes.shortActiveDeadline({ container, seconds, deadline }) };
+        yield {
+          name,
+          outcome: 'fails',
+          path: deadlinePath,
+          ...causes.shortActiveDeadline({ container, seconds, deadline }),
+        };
       }
       const hook = sleepSecondsOf(commandLinesOf(placed).find(({ use }) => use === 'preStop'));
       if (hook <= grace) continue;
-      yield { name, outcome: 'may-fail', path: [...placed.path, 'lifecycle', 'preStop'], ...causes.shortGracePeriod({ hook, grace }) };
+      yield {
+        name,
+        outcome: 'may-fail',
+        path: [...placed.path, 'lifecycle', 'preStop'],
+        ...causes.shortGracePeriod({ hook, grace }),
+      };
     }
   }),
 );

@@ -8,13 +8,26 @@ import { rows } from '../../note-rows.ts';
 import { defineRule } from '../../rule.ts';
 import { forImages } from '../reading/pod-rule.ts';
 
-const POPULAR = 'nginx busybox alpine ubuntu debian redis postgres mysql mariadb mongo httpd python rabbitmq wordpress'.split(' ');
+const POPULAR =
+  'nginx busybox alpine ubuntu debian redis postgres mysql mariadb mongo httpd python rabbitmq wordpress'.split(' ');
 /** Kubebuilder and the Operator SDK write this name, and their `make deploy` replaces it. */
 const SCAFFOLD = 'controller:latest';
 
 const causes = defineWording({
   cannotPull: ({ image }: { image: string }) => ({ state: 'cannot pull its image', note: rows(['Image', image]) }),
-  imageTypo: ({ written, near, value, path, image }: { written: string; near: string; value: string; path: Path; image: string }) => ({
+  imageTypo: ({
+    written,
+    near,
+    value,
+    path,
+    image,
+  }: {
+    written: string;
+    near: string;
+    value: string;
+    path: Path;
+    image: string;
+  }) => ({
     because: `Docker Hub has no official image ${written}, although it has ${near}`,
     repair: { ...safe(`Write ${value}`), edits: [{ op: 'set', path, value } as const] },
     note: rows(['Image', image], ['Exists', [value]]),

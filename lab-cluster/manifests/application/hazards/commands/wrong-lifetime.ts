@@ -23,17 +23,37 @@ const causes = defineWording({
   restartsAfterSuccess: ({ container, isByPolicy }: { container: Container; isByPolicy: boolean }) => ({
     state: 'never completes',
     because: `container ${container.name} restarts even after exit code 0, and a Job is complete only when all its containers have ended`,
-    repair: safe(isByPolicy ? 'Remove its restartPolicy, or move it to initContainers as a sidecar' : 'Exclude exit code 0 from its rules'),
+    repair: safe(
+      isByPolicy
+        ? 'Remove its restartPolicy, or move it to initContainers as a sidecar'
+        : 'Exclude exit code 0 from its rules',
+    ),
   }),
-  endsAtOnce: (evidence: { container: Container; behaviour: Derived<string>; object: KubeObject; role: 'sidecar' | 'main' }) => {
+  endsAtOnce: (evidence: {
+    container: Container;
+    behaviour: Derived<string>;
+    object: KubeObject;
+    role: 'sidecar' | 'main';
+  }) => {
     const { container, behaviour, object, role } = evidence;
-    const once = object.kind === 'Pod' || (role === 'main' && container.restartPolicy) ? 'set restartPolicy to Never' : 'use a Job';
+    const once =
+      object.kind === 'Pod' || (role === 'main' && container.restartPolicy)
+        ? 'set restartPolicy to Never'
+        : 'use a Job';
     return {
       because: `container ${container.name} ${wordsOf(behaviour)}, so restartPolicy Always restarts it until it is in CrashLoopBackOff`,
       repair: safe(`Give it a command that keeps running, or for one-off work, ${once}`),
     };
   },
-  endlessInit: ({ container, behaviour, placed }: { container: Container; behaviour: Derived<string>; placed: PlacedContainer }) => ({
+  endlessInit: ({
+    container,
+    behaviour,
+    placed,
+  }: {
+    container: Container;
+    behaviour: Derived<string>;
+    placed: PlacedContainer;
+  }) => ({
     state: 'stays in Init',
     because: `init container ${container.name} ${wordsOf(behaviour)}, and the other containers start only after it has ended`,
     repair: {
@@ -41,7 +61,15 @@ const causes = defineWording({
       edits: [{ op: 'set', path: [...placed.path, 'restartPolicy'], value: 'Always' }],
     },
   }),
-  endlessJob: ({ container, behaviour, isAlone }: { container: Container; behaviour: Derived<string>; isAlone: boolean }) => ({
+  endlessJob: ({
+    container,
+    behaviour,
+    isAlone,
+  }: {
+    container: Container;
+    behaviour: Derived<string>;
+    isAlone: boolean;
+  }) => ({
     state: 'never completes',
     because: `container ${container.name} ${wordsOf(behaviour)}, and a Job is complete only when all its containers have ended`,
     repair: safe(isAlone ? 'Give it a command that exits' : 'Move it to initContainers, with restartPolicy: Always'),
@@ -54,7 +82,13 @@ export const wrongLifetime = defineRule<Finding>(
     const { object, spec } = workload;
     for (const line of commandLinesOf(placed)) {
       if (line.use !== 'postStart' || endlessPartOf(line) === undefined) continue;
-      yield { name: 'container-never-ends', outcome: 'fails', stopsPod: 'at-start', path: pathOfLine(line), ...causes.endlessHook() };
+      yield {
+        name: 'container-never-ends',
+        outcome: 'fails',
+        stopsPod: 'at-start',
+        path: pathOfLine(line),
+        ...causes.endlessHook(),
+      };
     }
     if (role === 'main' && object.kind.endsWith('Job') && restartsAfter(spec, container, 0)) {
       const isByPolicy = container.restartPolicy === 'Always';

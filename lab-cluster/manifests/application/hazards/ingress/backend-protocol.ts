@@ -20,7 +20,13 @@ interface Protocol {
 const TLS_PORTS = [443, 6443, 8443, 9443];
 
 const causes = defineWording({
-  wrongProtocol: (evidence: { found: Protocol; protocol: string; port: ServicePort | undefined; name: string; value: string }) => {
+  wrongProtocol: (evidence: {
+    found: Protocol;
+    protocol: string;
+    port: ServicePort | undefined;
+    name: string;
+    value: string;
+  }) => {
     const { found, protocol, port, name, value } = evidence;
     return {
       state: found.hasTls ? 'answers 400 or 502' : 'answers 502',
@@ -59,7 +65,8 @@ export const backendProtocol = forNginx(function* (ingress, _, around) {
 
 function protocolOf({ metadata, spec }: Service, port: ServicePort, around: Surroundings): Protocol | undefined {
   const { targetPort = port.port } = port;
-  const [workload] = spec.selector === undefined ? [] : around.selected(metadata.namespace, { matchLabels: spec.selector });
+  const [workload] =
+    spec.selector === undefined ? [] : around.selected(metadata.namespace, { matchLabels: spec.selector });
   const containers = workload === undefined ? [] : runningContainers(workload);
   const declared = containers
     .flatMap(({ container }) => container.ports ?? [])
@@ -68,16 +75,24 @@ function protocolOf({ metadata, spec }: Service, port: ServicePort, around: Surr
   for (const placed of containers) {
     const nginx = workload && nginxOf(placed.container, settingsOf(workload, placed, around), around);
     const listens =
-      nginx?.directives.filter(({ name, values }) => name === 'listen' && values[0]?.replace(/^.*:/, '') === String(number)) ?? [];
+      nginx?.directives.filter(
+        ({ name, values }) => name === 'listen' && values[0]?.replace(/^.*:/, '') === String(number),
+      ) ?? [];
     if (listens.length > 0) return { hasTls: listens.some(({ values }) => values.includes('ssl')), isSure: true };
     if (nginx?.hasDefaultServer === true && nginx.isComplete && number === 80) return { hasTls: false, isSure: true };
-    const probes = [placed.container.readinessProbe, placed.container.livenessProbe].flatMap((probe) => probe?.httpGet ?? []);
+    const probes = [placed.container.readinessProbe, placed.container.livenessProbe].flatMap(
+      (probe) => probe?.httpGet ?? [],
+    );
     const probe = probes.find((each) => each.port === number || each.port === declared?.name);
     // A server that answers a plain probe may accept TLS on the same port.
     if (probe !== undefined) return probe.scheme === 'HTTPS' ? { hasTls: true, isSure: false } : undefined;
   }
   const names = [port.appProtocol, port.name, declared?.name];
-  if (TLS_PORTS.includes(Number(number)) && !names.includes('http') && (workload !== undefined || names.includes('https')))
+  if (
+    TLS_PORTS.includes(Number(number)) &&
+    !names.includes('http') &&
+    (workload !== undefined || names.includes('https'))
+  )
     return { hasTls: true, isSure: false };
   return number === 80 ? { hasTls: false, isSure: false } : undefined;
 }

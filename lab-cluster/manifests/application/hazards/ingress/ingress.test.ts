@@ -1,4 +1,5 @@
-// Tests what the model says about Ingresses of ingress-nginx: hazards, the link to the Secret with the users, and assumptions.
+// Tests what the model says about Ingresses of ingress-nginx: hazards, the link to the Secret with the users, and
+// assumptions.
 import { expect, test } from 'vitest';
 import { applicationOf, mistakeLines } from '../../testing.ts';
 
@@ -19,7 +20,8 @@ function ingress(
   });
 }
 
-const secret = (name: string, data: string): string => `{apiVersion: v1, kind: Secret, metadata: {name: ${name}}, stringData: ${data}}`;
+const secret = (name: string, data: string): string =>
+  `{apiVersion: v1, kind: Secret, metadata: {name: ${name}}, stringData: ${data}}`;
 const controller = (tag: string, data = '{}'): string => `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: c}, spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}},
   spec: {containers: [{name: c, image: "registry.k8s.io/ingress-nginx/controller:${tag}",
@@ -46,7 +48,11 @@ test.each([
   ['a rewrite in a default backend', [ingress({ 'rewrite-target': '/' }, { ...SPECIFIC, path: '/*' })], ''],
   ['a rewrite with a missing group', [ingress({ 'rewrite-target': '/$1' })], 'rewrite-drops-path may-fail'],
   ['a pattern with Prefix', [ingress({ 'rewrite-target': '/$2' }, REGEX)], 'ingress-path-type may-fail'],
-  ['that beside the webhook', [ingress({ 'rewrite-target': '/$2' }, REGEX), controller('v1.15.1')], 'ingress-path-type fails'],
+  [
+    'that beside the webhook',
+    [ingress({ 'rewrite-target': '/$2' }, REGEX), controller('v1.15.1')],
+    'ingress-path-type fails',
+  ],
   ['that beside an old release', [ingress({ 'rewrite-target': '/$2' }, REGEX), controller('v1.11.0')], ''],
   ['a dot with Prefix', [ingress({}, DOTTED)], ''],
   ['a dot in 1.11.5, which is not strict', [ingress({}, DOTTED), controller('v1.11.5')], ''],
@@ -60,12 +66,20 @@ test.each([
   ['that for another class', [ingress({}, { ...SPECIFIC, path: '/*', className: 'alb' })], ''],
   ['a snippet', [ingress(SNIPPET), controller('v1.15.1')], 'ingress-snippet fails'],
   ['an allowed snippet', [ingress(SNIPPET), controller('v1.15.1', ALLOWING)], ''],
-  ['ranges without commas', [ingress({ 'whitelist-source-range': '10.0.0.0/8 10.1.0.0/16' })], 'ingress-annotation-value fails'],
+  [
+    'ranges without commas',
+    [ingress({ 'whitelist-source-range': '10.0.0.0/8 10.1.0.0/16' })],
+    'ingress-annotation-value fails',
+  ],
   ['a misspelt name', [ingress({ 'rewrite-traget': '/' })], 'ingress-annotation-name may-fail'],
   ['an old prefix', [ingress({ 'ingress.kubernetes.io/ssl-redirect': 'false' })], 'ingress-annotation-name may-fail'],
   ['both prefixes', [ingress({ 'ingress.kubernetes.io/ssl-redirect': 'false', 'ssl-redirect': 'false' })], ''],
   ['a weight without canary', [ingress({ 'canary-weight': '10' })], 'ingress-annotation-name may-fail'],
-  ['plain HTTP to port 8443', [ingress({}, { port: 443 }), backend(8443, 'acme/shop')], 'ingress-backend-protocol may-fail'],
+  [
+    'plain HTTP to port 8443',
+    [ingress({}, { port: 443 }), backend(8443, 'acme/shop')],
+    'ingress-backend-protocol may-fail',
+  ],
   ['HTTPS to port 8443', [ingress({ 'backend-protocol': 'HTTPS' }, { port: 443 }), backend(8443, 'acme/shop')], ''],
   [
     'HTTPS to plain nginx',
@@ -74,8 +88,16 @@ test.each([
   ],
   ['users that may exist elsewhere', [ingress(BASIC)], ''],
   ['users with a hash', [ingress(BASIC), secret('logins', '{auth: "ann:{PLAIN}a"}')], ''],
-  ['users under another name', [ingress(BASIC), secret('login', '{auth: "ann:{PLAIN}a"}')], 'ingress-auth-secret fails'],
-  ['users under another key', [ingress(BASIC), secret('logins', '{htpasswd: "ann:{PLAIN}a"}')], 'ingress-auth-secret fails'],
+  [
+    'users under another name',
+    [ingress(BASIC), secret('login', '{auth: "ann:{PLAIN}a"}')],
+    'ingress-auth-secret fails',
+  ],
+  [
+    'users under another key',
+    [ingress(BASIC), secret('logins', '{htpasswd: "ann:{PLAIN}a"}')],
+    'ingress-auth-secret fails',
+  ],
   ['a password in clear text', [ingress(BASIC), secret('logins', '{auth: "ann:secret"}')], 'ingress-auth-secret fails'],
 ])('judges %s', (_, documents, expected) => {
   const application = applicationOf(documents.join('\n---\n'));
@@ -90,11 +112,19 @@ test('offers the size that the controller accepts', () => {
 });
 
 test('names what the simulated controller ignores, and nothing else', () => {
-  const annotations = { ...BASIC, 'limit-rps': '5', 'proxy-body-size': '8m', 'meta.helm.sh/release-name': 'a', 'konghq.com/plugins': 'a' };
+  const annotations = {
+    ...BASIC,
+    'limit-rps': '5',
+    'proxy-body-size': '8m',
+    'meta.helm.sh/release-name': 'a',
+    'konghq.com/plugins': 'a',
+  };
   const application = applicationOf(
-    [ingress(annotations), secret('logins', '{auth: "ann:$2y$05$abc"}'), controller('v1.15.1', '{hsts: "false", use-gzip: "true"}')].join(
-      '\n---\n',
-    ),
+    [
+      ingress(annotations),
+      secret('logins', '{auth: "ann:$2y$05$abc"}'),
+      controller('v1.15.1', '{hsts: "false", use-gzip: "true"}'),
+    ].join('\n---\n'),
   );
   const assumptions = application.around.ofKind('Ingress').flatMap((object) => application.assumptionsOf(object));
   expect(assumptions.map(({ text }) => text)).toEqual([

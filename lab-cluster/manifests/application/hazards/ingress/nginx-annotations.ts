@@ -1,7 +1,12 @@
 // Annotations that ingress-nginx refuses or does not read: snippets, invalid values, and wrong or outdated names.
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import { annotationOf, annotationRules, invalidAnnotations, PREFIX } from '../../../../unix/servers/ingress/rules/annotations.ts';
+import {
+  annotationOf,
+  annotationRules,
+  invalidAnnotations,
+  PREFIX,
+} from '../../../../unix/servers/ingress/rules/annotations.ts';
 import { isSnippet } from '../../../../unix/servers/ingress/rules/refusals.ts';
 import { defineWording } from '../../finding.ts';
 import { annotationPath } from '../../ingress-nginx.ts';
@@ -16,13 +21,20 @@ const causes = defineWording({
       'Remove the snippet, or set allow-snippet-annotations to "true" and annotations-risk-level to Critical in the ConfigMap of the controller',
     ),
   }),
-  invalidValue: (evidence: { onInvalid: 'ignores' | 'rejects' | 'denies'; name: string; better: string | undefined; path: Path }) => {
+  invalidValue: (evidence: {
+    onInvalid: 'ignores' | 'rejects' | 'denies';
+    name: string;
+    better: string | undefined;
+    path: Path;
+  }) => {
     const { onInvalid, name, better, path } = evidence;
     return {
       state: EFFECTS[onInvalid][0],
       because: `${name} must be ${annotationRules.get(name)?.expected}, so ingress-nginx ${EFFECTS[onInvalid][1]}`,
       repair:
-        better === undefined ? safe('Correct the value') : { ...safe(`Write "${better}"`), edits: [{ op: 'set', path, value: better }] },
+        better === undefined
+          ? safe('Correct the value')
+          : { ...safe(`Write "${better}"`), edits: [{ op: 'set', path, value: better }] },
     };
   },
   hasAnnotationHasNoEffect: () => ({ state: 'has an annotation that has no effect' }),
@@ -42,7 +54,10 @@ const causes = defineWording({
     const { name, needed, value } = evidence;
     return {
       because: `ingress-nginx reads ${name} only together with ${needed}`,
-      repair: { ...safe(`Set ${needed} to "${value}"`), edits: [{ op: 'set', path: annotationPath(needed), value } as const] },
+      repair: {
+        ...safe(`Set ${needed} to "${value}"`),
+        edits: [{ op: 'set', path: annotationPath(needed), value } as const],
+      },
     };
   },
 });
@@ -106,7 +121,11 @@ const SWITCHES = [
 ] as const;
 
 export const nginxNames = forNginx(function* ({ metadata: { annotations = {} } }) {
-  const effect = { name: 'ingress-annotation-name', outcome: 'may-fail', ...causes.hasAnnotationHasNoEffect() } as const;
+  const effect = {
+    name: 'ingress-annotation-name',
+    outcome: 'may-fail',
+    ...causes.hasAnnotationHasNoEffect(),
+  } as const;
   for (const [key, value] of Object.entries(annotations)) {
     const name = nameForNginx(key);
     if (name === undefined) continue;
@@ -127,13 +146,17 @@ export const nginxNames = forNginx(function* ({ metadata: { annotations = {} } }
 export function meantAnnotation(key: string, annotations: Readonly<Record<string, string>>): string | undefined {
   const name = nameForNginx(key);
   if (name === undefined) return undefined;
-  const meant = annotationRules.has(name) ? name : (OTHER_NAMES.get(name) ?? (key === PREFIX + name ? misspelt(name) : undefined));
+  const meant = annotationRules.has(name)
+    ? name
+    : (OTHER_NAMES.get(name) ?? (key === PREFIX + name ? misspelt(name) : undefined));
   return meant !== undefined && annotations[PREFIX + meant] === undefined ? meant : undefined;
 }
 
 /** The key without its prefix, if that resembles the one of ingress-nginx. */
 function nameForNginx(key: string): string | undefined {
-  return /^(?:ingress\.kubernetes\.io|(?:ngi?ni?x|nignx)[\w.-]*|(?:ingress|kubernetes)[.-]nginx[\w.]*)\/([^/]*)$/.exec(key)?.[1];
+  return /^(?:ingress\.kubernetes\.io|(?:ngi?ni?x|nignx)[\w.-]*|(?:ingress|kubernetes)[.-]nginx[\w.]*)\/([^/]*)$/.exec(
+    key,
+  )?.[1];
 }
 
 function misspelt(name: string): string | undefined {

@@ -1,4 +1,5 @@
-// The paths of an Ingress as ingress-nginx reads them: regular expressions, and what rewrite-target leaves of a request.
+// The paths of an Ingress as ingress-nginx reads them: regular expressions, and what rewrite-target leaves of a
+// request.
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { annotationOf, rewriteTargetOf } from '../../../../unix/servers/ingress/rules/annotations.ts';
@@ -67,7 +68,8 @@ const causes = defineWording({
       { op: 'set', path: [...lost.path, 'pathType'], value: 'ImplementationSpecific' },
       { op: 'set', path: annotationPath('rewrite-target'), value: `${result}$2` },
     ] as const;
-    const why = used.length === 0 ? 'rewrite-target uses no capture group' : `that path has no capture group for $${used[0]}`;
+    const why =
+      used.length === 0 ? 'rewrite-target uses no capture group' : `that path has no capture group for $${used[0]}`;
     return {
       state: 'loses the paths of requests',
       because: `every request below ${text} reaches the backend as ${result}, because ${why}`,
@@ -114,7 +116,9 @@ export const nginxRewrite = forNginx(function* (ingress) {
   const rewritten = pathsOf(ingress).filter(
     ({ place }) => place.pathType !== 'Exact' && rewriteTargetOf(annotations, place.path ?? '/') !== undefined,
   );
-  const lost = rewritten.find(({ place: { path = '/' } }) => !path.endsWith('$') && used.every((group) => group > groupsIn(path)));
+  const lost = rewritten.find(
+    ({ place: { path = '/' } }) => !path.endsWith('$') && used.every((group) => group > groupsIn(path)),
+  );
   if (lost === undefined) return;
   const { path: text = '/' } = lost.place;
   const result = target.replace(/\$\d/g, '') || '/';

@@ -12,7 +12,9 @@ export function forNginx(
     kinds: ['Ingress'],
     find(object, around) {
       const controller = nginxControllerOf(object, around);
-      return controller === undefined ? [] : [...find(object, controller, around)].map((hazard) => ({ ...hazard, object }));
+      return controller === undefined
+        ? []
+        : [...find(object, controller, around)].map((hazard) => ({ ...hazard, object }));
     },
   });
 }

@@ -1,4 +1,5 @@
-// What Traefik ignores: the annotations of ingress-nginx, an Ingress that its options exclude, and rules that it cannot use.
+// What Traefik ignores: the annotations of ingress-nginx, an Ingress that its options exclude, and rules that it cannot
+// use.
 import type { Service } from '../../../../api/core/service/types.ts';
 import { INGRESS_NGINX } from '../../../../api/networking/ingress/controllers.ts';
 import type { Ingress } from '../../../../api/networking/ingress/types.ts';
@@ -47,13 +48,20 @@ const causes = defineWording({
     return {
       state: `has ${what} no effect`,
       because: `Traefik serves it, and only ingress-nginx reads ${listed(names, 3)}`,
-      repair: safe(`Remove ${them}. If you need ${names[0]}, ${counterpart ? `use ${counterpart}` : 'look up how Traefik does that'}`),
+      repair: safe(
+        `Remove ${them}. If you need ${names[0]}, ${counterpart ? `use ${counterpart}` : 'look up how Traefik does that'}`,
+      ),
     };
   },
   excluded: ({ by, name }: { by: Exclusion; name: string }) => ({
     state: NONE,
-    because: by === 'provider' ? `Traefik (${name}) reads no Ingresses` : `the option ${by} of Traefik (${name}) excludes it`,
-    repair: safe(by === 'provider' ? `Start Traefik with ${PROVIDER}` : `Make the Ingress fit ${PROVIDER}.${by}, or change that option`),
+    because:
+      by === 'provider' ? `Traefik (${name}) reads no Ingresses` : `the option ${by} of Traefik (${name}) excludes it`,
+    repair: safe(
+      by === 'provider'
+        ? `Start Traefik with ${PROVIDER}`
+        : `Make the Ingress fit ${PROVIDER}.${by}, or change that option`,
+    ),
   }),
   unparsed: ({ key, meant, path }: { key: string; meant: string | undefined; path: Path }) => ({
     state: NONE,
@@ -89,7 +97,11 @@ const causes = defineWording({
     because: hasTls
       ? `it needs TLS, but uses only the entry point ${listed(names)}, which usually gets the requests for plain HTTP`
       : `Traefik uses spec.tls only for the certificate, and TLS is off at the entry point ${listed(names)}`,
-    repair: safe(hasTls ? 'Name the entry point for HTTPS in router.entrypoints' : `Add the annotation ${PREFIX}router.tls: "true"`),
+    repair: safe(
+      hasTls
+        ? 'Name the entry point for HTTPS in router.entrypoints'
+        : `Add the annotation ${PREFIX}router.tls: "true"`,
+    ),
   }),
   unparsedService: ({ key, service }: { key: string; service: Service }) => ({
     state: SOME,
@@ -113,7 +125,9 @@ const causes = defineWording({
   }),
 });
 
-function forTraefik(find: (ingress: Ingress, traefik: TraefikInstallation, around: Surroundings) => Iterable<Omit<Finding, 'object'>>) {
+function forTraefik(
+  find: (ingress: Ingress, traefik: TraefikInstallation, around: Surroundings) => Iterable<Omit<Finding, 'object'>>,
+) {
   return defineRule<Finding, Ingress>({
     kinds: ['Ingress'],
     find(object, around) {
@@ -140,13 +154,18 @@ export const patternsOfTraefik: Rule<Finding> = forTraefik(function* (ingress, _
   for (const { place, path } of pathsOf(ingress)) {
     const { path: text = '/', pathType } = place;
     // Traefik 2 has patterns in braces.
-    if (!looksLikePattern(text) || text.includes('{') || (hasPatterns && pathType === 'ImplementationSpecific')) continue;
+    if (!looksLikePattern(text) || text.includes('{') || (hasPatterns && pathType === 'ImplementationSpecific'))
+      continue;
     const outcome = around.scope === 'cluster' ? 'fails' : 'may-fail';
     yield { name: 'ingress-path-is-literal', outcome, path: [...path, 'path'], ...causes.literalPattern({ text }) };
   }
 });
 
-export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { options, workload, excludedBy, isGuessed }, around) {
+export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (
+  ingress,
+  { options, workload, excludedBy, isGuessed },
+  around,
+) {
   const { annotations, namespace } = ingress.metadata;
   const name = 'ingress-rule-ignored';
   if (excludedBy !== undefined) {
@@ -157,11 +176,23 @@ export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { 
   const key = invalidAnnotation('router', annotations);
   if (key !== undefined) {
     const path = ['metadata', 'annotations', key];
-    return yield { name, outcome: 'fails', path, ...causes.unparsed({ key, meant: annotationMeantBy(key, around), path }) };
+    return yield {
+      name,
+      outcome: 'fails',
+      path,
+      ...causes.unparsed({ key, meant: annotationMeantBy(key, around), path }),
+    };
   }
   const settings = routerSettingsOf(annotations);
-  if (workload !== undefined && usedEntryPoints(settings, options.entryPoints).length === 0 && settings.entryPoints.length > 0) {
-    const words = causes.unknownEntryPoint({ named: settings.entryPoints, known: options.entryPoints.map((each) => each.name) });
+  if (
+    workload !== undefined &&
+    usedEntryPoints(settings, options.entryPoints).length === 0 &&
+    settings.entryPoints.length > 0
+  ) {
+    const words = causes.unknownEntryPoint({
+      named: settings.entryPoints,
+      known: options.entryPoints.map((each) => each.name),
+    });
     return yield { name, outcome: 'fails', path: ['metadata', 'annotations', `${PREFIX}router.entrypoints`], ...words };
   }
   const middleware = impossibleMiddleware(annotations, options.ingress?.providers ?? []);
@@ -172,7 +203,10 @@ export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { 
   }
   yield* withoutHttps(ingress, options.entryPoints);
   const { pathMatcher: matcher } = settings;
-  if (!PATH_MATCHERS.includes(matcher) && pathsOf(ingress).some(({ place }) => place.pathType === 'ImplementationSpecific'))
+  if (
+    !PATH_MATCHERS.includes(matcher) &&
+    pathsOf(ingress).some(({ place }) => place.pathType === 'ImplementationSpecific')
+  )
     yield {
       name,
       outcome: 'fails',
@@ -184,9 +218,15 @@ export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { 
     if (service === undefined) continue;
     const path = [...at, 'backend', 'service', 'name'];
     const ofService = invalidAnnotation('service', service.metadata.annotations);
-    if (ofService !== undefined) yield { name, outcome: 'fails', path, ...causes.unparsedService({ key: ofService, service }) };
+    if (ofService !== undefined)
+      yield { name, outcome: 'fails', path, ...causes.unparsedService({ key: ofService, service }) };
     else if (service.spec.type === 'ExternalName' && options.ingress?.allowsExternalNames !== true)
-      yield { name, outcome: workload === undefined || isGuessed ? 'may-fail' : 'fails', path, ...causes.externalName({ service }) };
+      yield {
+        name,
+        outcome: workload === undefined || isGuessed ? 'may-fail' : 'fails',
+        path,
+        ...causes.externalName({ service }),
+      };
   }
   if (ingress.spec.defaultBackend !== undefined && (ingress.spec.rules ?? []).length > 0)
     yield { name, outcome: 'may-fail', path: ['spec', 'defaultBackend'], ...causes.besideRules() };
@@ -196,12 +236,15 @@ export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { 
 function* withoutHttps(ingress: Ingress, all: readonly EntryPoint[]): Iterable<Omit<Finding, 'object'>> {
   const settings = routerSettingsOf(ingress.metadata.annotations);
   const used = usedEntryPoints(settings, all);
-  const secure = used.filter(({ name, port, hasTls }) => hasTls || !(/^(?:web|http|metrics|traefik)$/.test(name) || port === 80));
+  const secure = used.filter(
+    ({ name, port, hasTls }) => hasTls || !(/^(?:web|http|metrics|traefik)$/.test(name) || port === 80),
+  );
   const isServed = secure.some(({ hasTls }) => hasTls || settings.hasTls);
   if (isServed || !pathsOf(ingress).some(({ host }) => usesHttps(ingress, host))) return;
   const { hasTls } = settings;
   const names = (hasTls ? used : secure).map(({ name }) => name);
   const path = hasTls ? ['metadata', 'annotations', `${PREFIX}router.tls`] : ['spec'];
   // A load balancer in front of Traefik may end TLS, and pass on plain requests.
-  if (names.length > 0) yield { name: 'ingress-rule-ignored', outcome: 'may-fail', path, ...causes.noHttps({ names, hasTls }) };
+  if (names.length > 0)
+    yield { name: 'ingress-rule-ignored', outcome: 'may-fail', path, ...causes.noHttps({ names, hasTls }) };
 }

@@ -16,7 +16,11 @@ const OTHERS_READ = 0o004;
 
 const causes = defineWording({
   needsFsGroup: ({ workload, uid }: { workload: Workload; uid: number }) => ({
-    repair: replacement({ path: [...workload.path, 'spec', 'securityContext', 'fsGroup'] }, uid, safe(`Set fsGroup: ${uid} for the pod`)),
+    repair: replacement(
+      { path: [...workload.path, 'spec', 'securityContext', 'fsGroup'] },
+      uid,
+      safe(`Set fsGroup: ${uid} for the pod`),
+    ),
   }),
   unreadableFiles: ({ mount, mode, uid }: { mount: Mount; mode: number; uid: number }) => ({
     state: 'cannot read its files',
@@ -36,7 +40,11 @@ export const filePermissions = defineRule<Finding>(
     if (!uid || common?.fsGroup !== undefined) return;
     // A user whom the image does not know gets the group 0.
     const mayBeInRootGroup = !(own?.runAsGroup ?? common?.runAsGroup);
-    const effect = { name: 'volume-permission', outcome: 'may-fail', ...causes.needsFsGroup({ workload, uid }) } as const;
+    const effect = {
+      name: 'volume-permission',
+      outcome: 'may-fail',
+      ...causes.needsFsGroup({ workload, uid }),
+    } as const;
     for (const mount of mountsOf(placed, workload)) {
       const { volume, path } = mount;
       const source = volume?.secret ?? volume?.configMap;
@@ -45,7 +53,8 @@ export const filePermissions = defineRule<Finding>(
         yield { ...effect, path, ...causes.unreadableFiles({ mount, mode, uid }) };
         return;
       }
-      if (!isPersistent(mount) || mount.mount.readOnly === true || volume?.persistentVolumeClaim?.readOnly === true) continue;
+      if (!isPersistent(mount) || mount.mount.readOnly === true || volume?.persistentVolumeClaim?.readOnly === true)
+        continue;
       // Another container can change the owner. The rule for image files reports the programs that they describe.
       const isShared = workload.containers.some(
         (other) => other !== placed && mountsOf(other, workload).some((one) => one.mount.name === mount.mount.name),

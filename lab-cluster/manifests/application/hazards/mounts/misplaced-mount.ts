@@ -1,4 +1,5 @@
-// A volume replaces the whole folder at its mount path. That breaks a container which needs the folder, or expects a file there.
+// A volume replaces the whole folder at its mount path. That breaks a container which needs the folder, or expects a
+// file there.
 import type { ServiceAccount } from '../../../../api/core/service-account/kind.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
@@ -43,9 +44,21 @@ const causes = defineWording({
         ? safe('Name the file in subPath')
         : { ...safe(`Add subPath: ${value}`), edits: [{ op: 'set', path: [...mount.path, 'subPath'], value }] },
   }),
-  hidesFiles: ({ mount, at, hidden, isProjected }: { mount: Mount; at: string; hidden: Hidden; isProjected: boolean }) => ({
+  hidesFiles: ({
+    mount,
+    at,
+    hidden,
+    isProjected,
+  }: {
+    mount: Mount;
+    at: string;
+    hidden: Hidden;
+    isProjected: boolean;
+  }) => ({
     because: `${sourceName(mount)} replaces the whole folder ${at}, and so hides ${hiddenText(hidden)}`,
-    repair: safe(isProjected ? 'Mount single files with subPath, or use another folder' : 'Mount the volume at a folder for data'),
+    repair: safe(
+      isProjected ? 'Mount single files with subPath, or use another folder' : 'Mount the volume at a folder for data',
+    ),
   }),
 });
 
@@ -64,12 +77,19 @@ export const misplacedMount = defineRule<Finding>(
 );
 
 /** In most images /var/run is a link to /run. */
-function blockedToken(mount: Mount, placed: PlacedContainer, workload: Workload, around: Surroundings): Hazard | undefined {
-  if (!/^(?:\/var)?\/run\/secrets$/.test(mount.at) || !(mount.isProjected || mount.mount.readOnly === true)) return undefined;
+function blockedToken(
+  mount: Mount,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): Hazard | undefined {
+  if (!/^(?:\/var)?\/run\/secrets$/.test(mount.at) || !(mount.isProjected || mount.mount.readOnly === true))
+    return undefined;
   const { spec, object } = workload;
   const name = spec.serviceAccountName ?? 'default';
   const accounts = around.named<ServiceAccount>({ kind: 'ServiceAccount', namespace: object.metadata.namespace, name });
-  if (!(spec.automountServiceAccountToken ?? accounts.every((one) => one.automountServiceAccountToken !== false))) return undefined;
+  if (!(spec.automountServiceAccountToken ?? accounts.every((one) => one.automountServiceAccountToken !== false)))
+    return undefined;
   return {
     name: 'mount-blocks-token',
     outcome: mount.isProjected ? 'fails' : 'may-fail',
@@ -79,7 +99,12 @@ function blockedToken(mount: Mount, placed: PlacedContainer, workload: Workload,
   };
 }
 
-function folderForFile(mount: Mount, placed: PlacedContainer, workload: Workload, around: Surroundings): Hazard | undefined {
+function folderForFile(
+  mount: Mount,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): Hazard | undefined {
   const name = baseName(mount.at);
   if (!mount.isProjected || !name.includes('.')) return undefined;
   const files = [...(filesOf(mount, workload, around)?.keys() ?? [])];
@@ -105,7 +130,12 @@ function hiddenText(hidden: Hidden): string {
   return hidden === 'system' ? 'the system files of the image' : 'the program that images usually have there';
 }
 
-function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, around: Surroundings): Hazard | undefined {
+function hiddenFiles(
+  mount: Mount,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): Hazard | undefined {
   const { at, isProjected } = mount;
   const { container } = placed;
   const hides = (hidden: Hidden, outcome: Hazard['outcome']): Hazard => ({
@@ -146,10 +176,12 @@ function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, 
   const needed = NEEDED_FILES.find(([pattern, folder]) => folder === at && pattern.test(name))?.[2];
   if (needed === undefined || container.command !== undefined || container.args !== undefined) return undefined;
   if (container.env?.some((variable) => /^(?:GF_PATHS_CONFIG|ES_PATH_CONF)$/.test(variable.name))) return undefined;
-  const included = [...(files.get('nginx.conf')?.text ?? '').matchAll(/^[^#\n]*?\binclude\s+(?:\/etc\/nginx\/)?([\w.-]+);/gm)].map(
-    ([, file = '']) => file,
-  );
+  const included = [
+    ...(files.get('nginx.conf')?.text ?? '').matchAll(/^[^#\n]*?\binclude\s+(?:\/etc\/nginx\/)?([\w.-]+);/gm),
+  ].map(([, file = '']) => file);
   const mounts = mountsOf(placed, workload);
-  const missing = [...needed, ...included].filter((file) => !files.has(file) && !mounts.some((other) => other.at === `${at}/${file}`));
+  const missing = [...needed, ...included].filter(
+    (file) => !files.has(file) && !mounts.some((other) => other.at === `${at}/${file}`),
+  );
   return missing.length === 0 ? undefined : hides({ missing, image: name }, 'fails');
 }

@@ -8,21 +8,46 @@ import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { baseName, type CommandLine, commandLinesOf, effectOf, mayAddPrograms } from '../reading/command-lines.ts';
 import { type ImageFacts, imageOf, isBaseSystem } from '../reading/image-facts.ts';
-import { absolutePath, filesOf, type Mount, mountAt, mountsOf, type ProjectedFile, sourceName } from '../reading/mounts.ts';
+import {
+  absolutePath,
+  filesOf,
+  type Mount,
+  mountAt,
+  mountsOf,
+  type ProjectedFile,
+  sourceName,
+} from '../reading/mounts.ts';
 import { forContainers } from '../reading/pod-rule.ts';
 
 const INTERPRETERS = /^(?:(?:ba|a|da)?sh|python[\d.]*|node|ruby|perl|php|dotnet|source|\.)$/;
 const EXECUTE = 0o111;
 
 const causes = defineWording({
-  fileMissing: (evidence: { mount: Mount; key: string; files: ReadonlyMap<string, ProjectedFile>; near: string | undefined }) => {
+  fileMissing: (evidence: {
+    mount: Mount;
+    key: string;
+    files: ReadonlyMap<string, ProjectedFile>;
+    near: string | undefined;
+  }) => {
     const { mount, key, files, near } = evidence;
     return {
       because: `${sourceName(mount)} replaces the folder ${mount.at}, and has no file ${key}; it has ${listed([...files.keys()]) || 'none'}`,
-      repair: safe(near === undefined ? 'Mount single files with subPath, or use another folder' : `Run ${mount.at}/${near}`),
+      repair: safe(
+        near === undefined ? 'Mount single files with subPath, or use another folder' : `Run ${mount.at}/${near}`,
+      ),
     };
   },
-  notExecutable: ({ file, mount, hasOwnMode, modePath }: { file: string; mount: Mount; hasOwnMode: boolean; modePath: Path }) => ({
+  notExecutable: ({
+    file,
+    mount,
+    hasOwnMode,
+    modePath,
+  }: {
+    file: string;
+    mount: Mount;
+    hasOwnMode: boolean;
+    modePath: Path;
+  }) => ({
     because: `${file} comes from ${sourceName(mount)} without execute permission, so it fails with "permission denied"`,
     repair: hasOwnMode
       ? safe('Set the mode of its item to 0755')
@@ -59,9 +84,18 @@ export const mountedProgram = defineRule<Finding>(
           const near = nearestName(key, [...files.keys()]);
           yield { name: 'mount-hides-files', ...effect, path, ...causes.fileMissing({ mount, key, files, near }) };
         } else if (isExecuted && ((found?.mode ?? source.defaultMode ?? 0) & EXECUTE) === 0) {
-          const modePath = [...mount.volumePath, mount.volume?.configMap === undefined ? 'secret' : 'configMap', 'defaultMode'];
+          const modePath = [
+            ...mount.volumePath,
+            mount.volume?.configMap === undefined ? 'secret' : 'configMap',
+            'defaultMode',
+          ];
           const hasOwnMode = source.items?.some(({ mode }) => mode !== undefined) === true;
-          yield { name: 'script-not-executable', ...effect, path, ...causes.notExecutable({ file, mount, hasOwnMode, modePath }) };
+          yield {
+            name: 'script-not-executable',
+            ...effect,
+            path,
+            ...causes.notExecutable({ file, mount, hasOwnMode, modePath }),
+          };
         } else if (isExecuted && found?.text !== undefined) {
           const lacksBash =
             !mayAddPrograms(line) &&
@@ -78,7 +112,10 @@ export const mountedProgram = defineRule<Finding>(
 );
 
 /** The files that the line executes, or gives to an interpreter. */
-function programsOf(line: CommandLine, workingDir: string | undefined): readonly { readonly file: string; readonly isExecuted: boolean }[] {
+function programsOf(
+  line: CommandLine,
+  workingDir: string | undefined,
+): readonly { readonly file: string; readonly isExecuted: boolean }[] {
   const { statements = [] } = line;
   const from = statements.some(({ words }) => words[0] === 'cd') ? undefined : workingDir;
   return statements.flatMap(({ words: [program = '', ...rest], isGuarded, isConditional }) => {

@@ -19,7 +19,11 @@ const causes = defineWording({
               `Copy the files to an emptyDir and change them there${isImage ? '' : ', or set defaultMode for permissions'}`,
             ]
           : [`${sourceName(mount)} is mounted with readOnly`, 'Remove readOnly, or write to another folder'];
-    return { state: 'cannot write its files', because: `the command changes ${file}, but ${cause}`, repair: safe(text) };
+    return {
+      state: 'cannot write its files',
+      because: `the command changes ${file}, but ${cause}`,
+      repair: safe(text),
+    };
   },
 });
 

@@ -1,4 +1,5 @@
-// The NetworkPolicies block a connection that the objects ask for: from a workload or an Ingress, through a Service, to its pods.
+// The NetworkPolicies block a connection that the objects ask for: from a workload or an Ingress, through a Service, to
+// its pods.
 import type { Service, ServicePort } from '../../../../api/core/service/types.ts';
 import type { Ingress } from '../../../../api/networking/ingress/types.ts';
 import type { NetworkPolicy } from '../../../../api/networking/network-policy/kind.ts';
@@ -50,7 +51,15 @@ const causes = defineWording({
     because: `it calls ${nameOf(service)}, and ${wordsOf(blockers.because)}`,
     repair: safe('Add a rule that allows this connection'),
   }),
-  controllerBlocked: ({ service, blockers, lacksPeer }: { service: Service; blockers: Blockers; lacksPeer: Blockers | undefined }) => ({
+  controllerBlocked: ({
+    service,
+    blockers,
+    lacksPeer,
+  }: {
+    service: Service;
+    blockers: Blockers;
+    lacksPeer: Blockers | undefined;
+  }) => ({
     state: `cannot reach ${service.metadata.name}`,
     because: `its controller calls the pods of ${nameOf(service)} from another namespace, and ${wordsOf(blockers.because)}`,
     repair: safe(
@@ -59,7 +68,12 @@ const causes = defineWording({
         : 'Allow the port of the pods in an ingress rule that admits the controller',
     ),
   }),
-  isolated: (evidence: { direction: Direction; names: readonly string[]; workload: Workload; policies: readonly NetworkPolicy[] }) => {
+  isolated: (evidence: {
+    direction: Direction;
+    names: readonly string[];
+    workload: Workload;
+    policies: readonly NetworkPolicy[];
+  }) => {
     const { direction, names, workload, policies } = evidence;
     return {
       because: `no ${direction.toLowerCase()} rule of NetworkPolicy ${listed(names)} allows that for ${nameOf(workload.object)}`,
@@ -87,7 +101,10 @@ export const blockedCall = defineRule<Finding>(
   }),
 );
 
-/** The calls that a workload was seen to make without an answer, and that the policies explain. Its settings need not name them. */
+/**
+ * The calls that a workload was seen to make without an answer, and that the policies explain. Its settings need not
+ * name them.
+ */
 export function droppedSeenCalls(around: Surroundings): readonly Mistake[] {
   return around.calls.flatMap(({ from, to, hasFailed, isAssumed }) => {
     if (!hasFailed || isAssumed === true) return [];
@@ -99,7 +116,12 @@ export function droppedSeenCalls(around: Surroundings): readonly Mistake[] {
   });
 }
 
-function droppedCall(caller: Workload, service: Service, ports: readonly ServicePort[], around: Surroundings): Finding | undefined {
+function droppedCall(
+  caller: Workload,
+  service: Service,
+  ports: readonly ServicePort[],
+  around: Surroundings,
+): Finding | undefined {
   const blockers = blockersOf(service, ports, around, (server, port) => {
     const between = (own: Workload, direction: Direction, peer: Workload): Blockers | undefined => {
       const admits = (rule: PolicyRule, policy: NetworkPolicy): boolean =>
@@ -151,7 +173,9 @@ export const blockedIngress = defineRule<Finding, Ingress>({
             isolation(server, 'Ingress', (rule) => allowsPort(rule, port) && admitsController(rule), around),
           );
         if (service === undefined || blockers === undefined) continue;
-        const lacksPeer = blockersOf(service, ports, around, (server) => isolation(server, 'Ingress', admitsController, around));
+        const lacksPeer = blockersOf(service, ports, around, (server) =>
+          isolation(server, 'Ingress', admitsController, around),
+        );
         yield {
           ...blockers,
           name: 'policy-blocks-call',
@@ -197,7 +221,8 @@ function isolation(
   around: Surroundings,
 ): Blockers | undefined {
   const policies = policiesFor(workload, direction, around);
-  if (policies.length === 0 || policies.some((policy) => rulesOf(policy, direction).some((rule) => fits(rule, policy)))) return undefined;
+  if (policies.length === 0 || policies.some((policy) => rulesOf(policy, direction).some((rule) => fits(rule, policy))))
+    return undefined;
   const names = [...new Set(policies.map(({ metadata }) => metadata.name))];
   return causes.isolated({ direction, names, workload, policies });
 }

@@ -8,14 +8,24 @@ import { defineRule } from '../../rule.ts';
 import type { Workload } from '../../workload.ts';
 import { nameOf } from '../reading/neighbours.ts';
 import { canPoliciesBlock } from './ignored-policy.ts';
-import { allowsPeer, allowsPort, NAMESPACE_NAME, policiesFor, type PolicyRule, rulesOf, workloadsIn } from './policy-reach.ts';
+import {
+  allowsPeer,
+  allowsPort,
+  NAMESPACE_NAME,
+  policiesFor,
+  type PolicyRule,
+  rulesOf,
+  workloadsIn,
+} from './policy-reach.ts';
 
 const DNS_PORT = { number: 53, protocol: 'UDP', name: 'dns' };
 /** Distributions give their DNS pods one of these labels. */
-const DNS_PODS = [{ 'k8s-app': 'kube-dns' }, { 'k8s-app': 'coredns' }, { 'k8s-app': 'node-local-dns' }].map((labels) => ({
-  namespace: 'kube-system',
-  labels,
-}));
+const DNS_PODS = [{ 'k8s-app': 'kube-dns' }, { 'k8s-app': 'coredns' }, { 'k8s-app': 'node-local-dns' }].map(
+  (labels) => ({
+    namespace: 'kube-system',
+    labels,
+  }),
+);
 const DNS_RULE = {
   to: [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME]: 'kube-system' } } }],
   ports: [
@@ -25,7 +35,15 @@ const DNS_RULE = {
 };
 
 const causes = defineWording({
-  dnsBlocked: ({ attempt, workload, own }: { attempt: PolicyRule | undefined; workload: Workload; own: readonly PolicyRule[] }) => {
+  dnsBlocked: ({
+    attempt,
+    workload,
+    own,
+  }: {
+    attempt: PolicyRule | undefined;
+    workload: Workload;
+    own: readonly PolicyRule[];
+  }) => {
     const cause =
       attempt === undefined
         ? 'no egress rule allows port 53 to the DNS server in kube-system'
@@ -48,16 +66,19 @@ export const blockedDns = defineRule<Finding, NetworkPolicy>({
   *find(object, around) {
     // A policy without rules is meant to block everything.
     const own = rulesOf(object, 'Egress');
-    if (own.length === 0 || !canPoliciesBlock(around) || isUnreadable({ kind: 'NetworkPolicy', name: '' }, around)) return;
+    if (own.length === 0 || !canPoliciesBlock(around) || isUnreadable({ kind: 'NetworkPolicy', name: '' }, around))
+      return;
     const allowsDns = (policy: NetworkPolicy): boolean =>
       rulesOf(policy, 'Egress').some(
         (rule) =>
           allowsPort(rule, DNS_PORT) &&
-          (JSON.stringify(rule.peers).includes('openshift') || DNS_PODS.some((peer) => allowsPeer(rule, policy, peer, around))),
+          (JSON.stringify(rule.peers).includes('openshift') ||
+            DNS_PODS.some((peer) => allowsPeer(rule, policy, peer, around))),
       );
     if (allowsDns(object)) return;
     const workload = workloadsIn(object.metadata.namespace, object.spec.podSelector, around).find(
-      (one) => one.spec.dnsPolicy?.startsWith('ClusterFirst') !== false && !policiesFor(one, 'Egress', around).some(allowsDns),
+      (one) =>
+        one.spec.dnsPolicy?.startsWith('ClusterFirst') !== false && !policiesFor(one, 'Egress', around).some(allowsDns),
     );
     if (workload === undefined) return;
     const attempt = own.find(({ ports }) => ports.some(({ port }) => port === 53));

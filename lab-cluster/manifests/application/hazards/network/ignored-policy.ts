@@ -6,7 +6,10 @@ import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import type { Surroundings } from '../../surroundings.ts';
 
-/** No stored object says what the plugin does. So observers add this annotation to their copy of the namespace kube-system. */
+/**
+ * No stored object says what the plugin does. So observers add this annotation to their copy of the namespace
+ * kube-system.
+ */
 const IGNORES_POLICIES = 'kubelab/ignores-network-policies';
 const SYSTEM = { kind: 'Namespace', name: 'kube-system' };
 
@@ -30,7 +33,10 @@ export function withIgnoredPolicies(objects: readonly KubeObject[]): readonly Ku
   return objects.map((object) => {
     const { kind, metadata } = object;
     if (kind !== SYSTEM.kind || metadata.name !== SYSTEM.name) return object;
-    return { ...object, metadata: { ...metadata, annotations: { ...metadata.annotations, [IGNORES_POLICIES]: 'true' } } };
+    return {
+      ...object,
+      metadata: { ...metadata, annotations: { ...metadata.annotations, [IGNORES_POLICIES]: 'true' } },
+    };
   });
 }
 

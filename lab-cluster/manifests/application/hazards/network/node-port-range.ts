@@ -25,7 +25,13 @@ export const nodePortRange = defineRule<Finding, Service>({
     for (const [index, { nodePort }] of (object.spec.ports ?? []).entries()) {
       if (!nodePort || (MIN_PORT <= nodePort && nodePort <= MAX_PORT)) continue;
       const path = ['spec', 'ports', index, 'nodePort'];
-      yield { name: 'node-port-out-of-range', outcome: 'may-fail', object, path, ...causes.outOfRange({ nodePort, path }) };
+      yield {
+        name: 'node-port-out-of-range',
+        outcome: 'may-fail',
+        object,
+        path,
+        ...causes.outOfRange({ nodePort, path }),
+      };
       // In a cluster with a wider range, each further warning would be false, too.
       return;
     }

@@ -9,7 +9,12 @@ import { defineRule } from '../../rule.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 
 const causes = defineWording({
-  resolverOfNode: (evidence: { host: string; isOnHost: boolean; path: Path; value: 'ClusterFirst' | 'ClusterFirstWithHostNet' }) => {
+  resolverOfNode: (evidence: {
+    host: string;
+    isOnHost: boolean;
+    path: Path;
+    value: 'ClusterFirst' | 'ClusterFirstWithHostNet';
+  }) => {
     const { host, isOnHost, path, value } = evidence;
     return {
       state: `cannot resolve ${host}`,
@@ -23,7 +28,12 @@ export const nodeResolver = defineRule<Finding>(
   forWorkloads(function* (workload, around) {
     const { spec } = workload;
     const isOnHost = spec.hostNetwork === true && (spec.dnsPolicy ?? 'ClusterFirst') === 'ClusterFirst';
-    if ((!isOnHost && spec.dnsPolicy !== 'Default') || spec.dnsConfig?.nameservers !== undefined || spec.hostAliases !== undefined) return;
+    if (
+      (!isOnHost && spec.dnsPolicy !== 'Default') ||
+      spec.dnsConfig?.nameservers !== undefined ||
+      spec.hostAliases !== undefined
+    )
+      return;
     // The address of the API server also names the issuer of tokens, which is never called.
     const address = allAddressesOf(workload, around).find(
       (one) =>

@@ -14,10 +14,19 @@ export interface Connection {
   readonly admitted: readonly (readonly boolean[])[];
 }
 
-export function policyNote(policies: readonly NetworkPolicy[], direction: Direction, { peer, port, admitted }: Connection): Note {
+export function policyNote(
+  policies: readonly NetworkPolicy[],
+  direction: Direction,
+  { peer, port, admitted }: Connection,
+): Note {
   const [side, list, label] = direction === 'Ingress' ? ['ingress', 'from', 'Caller'] : ['egress', 'to', 'Target'];
   const rules = policies.flatMap((policy, place) =>
-    rulesOf(policy, direction).map((rule, index) => ({ policy, rule, admits: admitted[place]?.[index], at: ['spec', side, index] })),
+    rulesOf(policy, direction).map((rule, index) => ({
+      policy,
+      rule,
+      admits: admitted[place]?.[index],
+      at: ['spec', side, index],
+    })),
   );
   const ofPeer = rules.find(({ rule, admits }) => rule.peers.length > 0 && admits);
   const ofPort = rules.filter(({ rule }) => allowsPort(rule, port));
@@ -37,19 +46,25 @@ export function policyNote(policies: readonly NetworkPolicy[], direction: Direct
     const allowed = rule.ports.map((each) =>
       (each.protocol ?? 'TCP') === port.protocol ? (each.port ?? '') : `${each.protocol} ${each.port ?? ''}`.trim(),
     );
-    return { ...rows(['Port', port.number], ['Allows', allowed]), field: { object, path: [...at, 'ports', 0, 'port'] } };
+    return {
+      ...rows(['Port', port.number], ['Allows', allowed]),
+      field: { object, path: [...at, 'ports', 0, 'port'] },
+    };
   }
   const index = rule.peers.findIndex(({ podSelector = {} }) => matchesSelector(podSelector, peer.labels));
   const fitting = rule.peers[index];
   if (fitting !== undefined) {
-    const allowed = fitting.namespaceSelector === undefined ? (object.metadata.namespace ?? 'its own') : namespaceText(fitting);
+    const allowed =
+      fitting.namespaceSelector === undefined ? (object.metadata.namespace ?? 'its own') : namespaceText(fitting);
     return {
       ...rows(['Namespace', peer.object.metadata.namespace ?? 'default'], ['Allows', [allowed]]),
       field: { object, path: [...at, list, index] },
     };
   }
   const keys = Object.keys(rule.peers[0]?.podSelector?.matchLabels ?? {});
-  const allowed = (ofPort.length > 0 ? ofPort : [nearest]).flatMap((each) => each.rule.peers.map((one) => selectorText(one.podSelector)));
+  const allowed = (ofPort.length > 0 ? ofPort : [nearest]).flatMap((each) =>
+    each.rule.peers.map((one) => selectorText(one.podSelector)),
+  );
   const path = [...at, list, 0, 'podSelector', ...(keys[0] === undefined ? [] : ['matchLabels', keys[0]])];
   return { ...rows([label, labelsOf(keys)], ['Allows', allowed.filter(Boolean)]), field: { object, path } };
 }

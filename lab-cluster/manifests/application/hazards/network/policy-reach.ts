@@ -1,6 +1,10 @@
 // Tells what the NetworkPolicies of a namespace allow for a workload. What the objects leave open counts as allowed.
 import type { Service } from '../../../../api/core/service/types.ts';
-import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../../api/networking/network-policy/kind.ts';
+import type {
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+} from '../../../../api/networking/network-policy/kind.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import type { LabelSelector } from '../../../../api/shared/selectors/label-selector.ts';
 import { type Labels, matchesSelector } from '../../../../api/shared/selectors/selector.ts';
@@ -36,13 +40,25 @@ export function rulesOf({ spec }: NetworkPolicy, direction: Direction): readonly
 }
 
 /** The workloads that the user wrote, without their pods. Policies do not apply to pods in the network of the node. */
-export function workloadsIn(namespace: string | undefined, selector: LabelSelector, around: Surroundings): readonly Workload[] {
-  return around.selected(namespace, selector).filter(({ object, spec }) => isTopLevel(object) && spec.hostNetwork !== true);
+export function workloadsIn(
+  namespace: string | undefined,
+  selector: LabelSelector,
+  around: Surroundings,
+): readonly Workload[] {
+  return around
+    .selected(namespace, selector)
+    .filter(({ object, spec }) => isTopLevel(object) && spec.hostNetwork !== true);
 }
 
 /** The policies that isolate the workload in this direction. */
-export function policiesFor({ object }: Workload, direction: Direction, around: Surroundings): readonly NetworkPolicy[] {
-  return (around.index(policiesByWorkload).get(object) ?? []).filter(({ spec }) => spec.policyTypes?.includes(direction));
+export function policiesFor(
+  { object }: Workload,
+  direction: Direction,
+  around: Surroundings,
+): readonly NetworkPolicy[] {
+  return (around.index(policiesByWorkload).get(object) ?? []).filter(({ spec }) =>
+    spec.policyTypes?.includes(direction),
+  );
 }
 
 function policiesByWorkload(around: Surroundings): ReadonlyMap<KubeObject, readonly NetworkPolicy[]> {
@@ -61,12 +77,19 @@ export function allowsPort({ ports }: PolicyRule, { number, protocol, name }: Po
     ports.length === 0 ||
     ports.some(({ port, endPort, protocol: own = 'TCP' }) => {
       if (own !== protocol) return false;
-      return typeof port === 'number' ? port <= number && number <= (endPort ?? port) : port === undefined || port === name;
+      return typeof port === 'number'
+        ? port <= number && number <= (endPort ?? port)
+        : port === undefined || port === name;
     })
   );
 }
 
-export function allowsPeer({ peers }: PolicyRule, policy: NetworkPolicy, { namespace, labels }: Peer, around: Surroundings): boolean {
+export function allowsPeer(
+  { peers }: PolicyRule,
+  policy: NetworkPolicy,
+  { namespace, labels }: Peer,
+  around: Surroundings,
+): boolean {
   const home = policy.metadata.namespace;
   return (
     peers.length === 0 ||
@@ -83,15 +106,23 @@ export function allowsPeer({ peers }: PolicyRule, policy: NetworkPolicy, { names
   );
 }
 
-/** The labels of each version of the namespace. Undefined if they are unknown. kube-system has only its name, unless a user adds more. */
+/**
+ * The labels of each version of the namespace. Undefined if they are unknown. kube-system has only its name, unless a
+ * user adds more.
+ */
 export function namespaceLabels(name: string | undefined, around: Surroundings): readonly Labels[] | undefined {
   if (name === undefined) return undefined;
-  const versions = around.named({ kind: 'Namespace', name }).map(({ metadata }) => ({ ...metadata.labels, [NAMESPACE_NAME]: name }));
+  const versions = around
+    .named({ kind: 'Namespace', name })
+    .map(({ metadata }) => ({ ...metadata.labels, [NAMESPACE_NAME]: name }));
   return versions.length > 0 ? versions : name === 'kube-system' ? [{ [NAMESPACE_NAME]: name }] : undefined;
 }
 
 /** The port of the pods behind a port of the Service. */
-export function podPortOf(port: NonNullable<Service['spec']['ports']>[number], { containers }: Workload): Port | undefined {
+export function podPortOf(
+  port: NonNullable<Service['spec']['ports']>[number],
+  { containers }: Workload,
+): Port | undefined {
   const { targetPort = port.port, protocol = 'TCP' } = port;
   const declared = containers
     .flatMap(({ container }) => container.ports ?? [])

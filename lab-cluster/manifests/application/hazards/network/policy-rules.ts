@@ -44,7 +44,17 @@ const SCRAPER = 'prometheus';
 const MAX_WORKLOADS = 20;
 
 const causes = defineWording({
-  portOfService: ({ service, number, target, path }: { service: Service; number: IntOrString | undefined; target: Port; path: Path }) => ({
+  portOfService: ({
+    service,
+    number,
+    target,
+    path,
+  }: {
+    service: Service;
+    number: IntOrString | undefined;
+    target: Port;
+    path: Path;
+  }) => ({
     state: `blocks the connections to ${nameOf(service)}`,
     because: `${number} is the port of ${nameOf(service)}, and a policy sees the port of the pod, which is ${target.number}`,
     repair: replacement({ path }, target.number, safe(`Write ${target.number}`)),
@@ -60,7 +70,9 @@ const causes = defineWording({
       because: `without a namespaceSelector the rule selects only pods of its own namespace, and the pods with ${selectorText(podSelector)} ${known === undefined ? 'usually run' : 'are'} in ${home}`,
       repair: {
         ...safe(`Add a namespaceSelector for ${home} to the same item`),
-        edits: [{ op: 'set', path: [...path, 'namespaceSelector'], value: { matchLabels: { [NAMESPACE_NAME]: home } } }],
+        edits: [
+          { op: 'set', path: [...path, 'namespaceSelector'], value: { matchLabels: { [NAMESPACE_NAME]: home } } },
+        ],
       },
     };
   },
@@ -73,15 +85,23 @@ export const policyRules = defineRule<Finding, NetworkPolicy>({
       for (const [index, rule] of rulesOf(object, direction).entries()) {
         const at = ['spec', direction.toLowerCase(), index];
         const peers = rule.peers.flatMap(
-          (peer, place) => missedPeer(peer, [...at, direction === 'Ingress' ? 'from' : 'to', place], object, direction, around) ?? [],
+          (peer, place) =>
+            missedPeer(peer, [...at, direction === 'Ingress' ? 'from' : 'to', place], object, direction, around) ?? [],
         );
-        for (const hazard of [...servicePorts(object, direction, rule, at, around), ...peers]) yield { ...hazard, object };
+        for (const hazard of [...servicePorts(object, direction, rule, at, around), ...peers])
+          yield { ...hazard, object };
       }
     }
   },
 });
 
-function* servicePorts(policy: NetworkPolicy, direction: Direction, rule: PolicyRule, at: Path, around: Surroundings): Iterable<Hazard> {
+function* servicePorts(
+  policy: NetworkPolicy,
+  direction: Direction,
+  rule: PolicyRule,
+  at: Path,
+  around: Surroundings,
+): Iterable<Hazard> {
   if (rule.ports.length === 0) return;
   const { namespace } = policy.metadata;
   const selectors =
@@ -98,13 +118,16 @@ function* servicePorts(policy: NetworkPolicy, direction: Direction, rule: Policy
   const isDeclared = (number: unknown, { containers }: Workload): boolean =>
     containers.some(({ container }) => container.ports?.some(({ containerPort }) => containerPort === number));
   for (const [index, { port: number }] of rule.ports.entries()) {
-    if (routes.some(({ target }) => target?.number === number) || servers.some((server) => isDeclared(number, server))) continue;
+    if (routes.some(({ target }) => target?.number === number) || servers.some((server) => isDeclared(number, server)))
+      continue;
     const { server, service, target } = routes.find(({ port }) => port.port === number) ?? {};
     if (server === undefined || service === undefined || target === undefined) continue;
     const others = direction === 'Ingress' ? policiesFor(server, direction, around) : [policy];
     if (
       others.some((one) =>
-        rulesOf(one, direction).some((other) => (other.ports.length > 0 || other.peers.length === 0) && allowsPort(other, target)),
+        rulesOf(one, direction).some(
+          (other) => (other.ports.length > 0 || other.peers.length === 0) && allowsPort(other, target),
+        ),
       )
     )
       continue;
@@ -130,7 +153,12 @@ function missedPeer(
   if (namespaceSelector !== undefined) {
     const pairs = Object.entries(namespaceSelector.matchLabels ?? {});
     const [key, value] = (pairs.length === 1 && pairs[0]) || [];
-    if (key === undefined || value === undefined || key === NAMESPACE_NAME || around.index(namespacePairs).has(`${key}=${value}`))
+    if (
+      key === undefined ||
+      value === undefined ||
+      key === NAMESPACE_NAME ||
+      around.index(namespacePairs).has(`${key}=${value}`)
+    )
       return undefined;
     // The rule for DNS has a warning of its own.
     if (value === 'kube-system' || namespaceLabels(value, around) === undefined) return undefined;
@@ -138,15 +166,22 @@ function missedPeer(
     return { ...effect, path: at, ...causes.namespaceLabelMissing({ value, key, at }) };
   }
   const values = Object.values(podSelector?.matchLabels ?? {});
-  if (podSelector === undefined || values.length === 0 || around.selected(metadata.namespace, podSelector).length > 0) return undefined;
+  if (podSelector === undefined || values.length === 0 || around.selected(metadata.namespace, podSelector).length > 0)
+    return undefined;
   // Labels such as app=api recur in unrelated namespaces, and the repair would let those pods in.
   const own = workloadsIn(metadata.namespace, spec.podSelector, around);
   const isAddOn = values.some((value) => ADD_ONS.has(value) || value === SCRAPER);
   const isMeant = (peer: Workload): boolean =>
-    isAddOn || own.some((guarded) => (direction === 'Ingress' ? calls(peer, guarded, around) : calls(guarded, peer, around)));
+    isAddOn ||
+    own.some((guarded) => (direction === 'Ingress' ? calls(peer, guarded, around) : calls(guarded, peer, around)));
   const known = around.selected(undefined, podSelector).find(isMeant)?.object.metadata.namespace;
   const home = known ?? values.map((value) => ADD_ONS.get(value)).find((one) => one !== undefined);
-  if (home === undefined || home === metadata.namespace || values.includes('kube-dns') || isUnreadable({ kind: 'Pod', name: '' }, around))
+  if (
+    home === undefined ||
+    home === metadata.namespace ||
+    values.includes('kube-dns') ||
+    isUnreadable({ kind: 'Pod', name: '' }, around)
+  )
     return undefined;
   return { ...effect, path: [...path, 'podSelector'], ...causes.peerElsewhere({ podSelector, known, home, path }) };
 }
@@ -159,6 +194,8 @@ function calls({ object }: Workload, server: Workload, around: Surroundings): bo
 
 function namespacePairs(around: Surroundings): ReadonlySet<string> {
   return new Set(
-    around.ofKind('Namespace').flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`)),
+    around
+      .ofKind('Namespace')
+      .flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`)),
   );
 }

@@ -8,7 +8,15 @@ import type { PlacedContainer } from '../../workload.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 
 const causes = defineWording({
-  samePort: ({ other, placed, port }: { other: PlacedContainer; placed: PlacedContainer; port: number | undefined }) => ({
+  samePort: ({
+    other,
+    placed,
+    port,
+  }: {
+    other: PlacedContainer;
+    placed: PlacedContainer;
+    port: number | undefined;
+  }) => ({
     state: 'has a container that cannot start',
     because: `containers ${other.container.name} and ${placed.container.name} both listen on port ${port}, and they share one address`,
     repair: safe('Configure one program for another port, or use two pods; containerPort does not change the port'),

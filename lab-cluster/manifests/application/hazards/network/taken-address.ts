@@ -69,7 +69,9 @@ export const takenAddress = defineRule<Finding>({
   },
 });
 
-/** Services for the same pods are versions of one Service, and many rivals for a node port are the steps of a tutorial. */
+/**
+ * Services for the same pods are versions of one Service, and many rivals for a node port are the steps of a tutorial.
+ */
 function isAlternative({ pods }: Claim, rivals: readonly Claim[]): boolean {
   return pods !== undefined && (rivals.length > 2 || rivals[0]?.pods === pods);
 }

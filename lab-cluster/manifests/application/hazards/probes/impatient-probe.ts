@@ -20,7 +20,9 @@ const causes = defineWording({
   knownStart: ({ name, known }: { name: string; known: number }) => ({
     because: `the image ${name} needs about ${Math.ceil(known)} s to start`,
   }),
-  readinessDelay: ({ readiness }: { readiness: number }) => ({ because: `the readiness probe expects a start of ${readiness} s` }),
+  readinessDelay: ({ readiness }: { readiness: number }) => ({
+    because: `the readiness probe expects a start of ${readiness} s`,
+  }),
   slowImage: ({ name }: { name: string }) => ({ because: `the image ${name} often needs longer to start` }),
   givesUpEarly: (evidence: {
     field: 'startupProbe' | 'livenessProbe';

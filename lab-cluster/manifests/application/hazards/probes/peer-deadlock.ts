@@ -1,4 +1,5 @@
-// The pods of a StatefulSet become ready only with a quorum, and Kubernetes starts or publishes their peers only when they are ready.
+// The pods of a StatefulSet become ready only with a quorum, and Kubernetes starts or publishes their peers only when
+// they are ready.
 import type { StatefulSet } from '../../../../api/apps/stateful-set/types.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
@@ -49,7 +50,10 @@ export const peerDeadlock = defineRule<Finding>({
     const setting = QUORUMS.find(([names, probes]) => names.test(image) && probes.test(probe))?.[2];
     if (setting === undefined) return;
     const { variables, words, files } = settingsOf(workload, placed, around);
-    const texts = [...[...variables].map(([key, { text }]) => `${key}=${text}`), ...[...words, ...files.values()].map(({ text }) => text)];
+    const texts = [
+      ...[...variables].map(([key, { text }]) => `${key}=${text}`),
+      ...[...words, ...files.values()].map(({ text }) => text),
+    ];
     const all = texts.join('\n');
     const namesPeers = all.includes(`${metadata.name}-1`) || all.includes(`${metadata.name}-{`);
     if (!namesPeers || !setting.test(all)) return;
@@ -59,7 +63,12 @@ export const peerDeadlock = defineRule<Finding>({
       yield { ...effect, path, ...causes.orderedStart({ placed, path }) };
     }
     const services = around.named<Service>({ kind: 'Service', namespace: metadata.namespace, name });
-    if (services.length === 0 || !all.includes(`.${name}`) || services.some((one) => one.spec.publishNotReadyAddresses === true)) return;
+    if (
+      services.length === 0 ||
+      !all.includes(`.${name}`) ||
+      services.some((one) => one.spec.publishNotReadyAddresses === true)
+    )
+      return;
     yield { ...effect, path: ['spec', 'serviceName'], ...causes.unpublishedPeers({ placed, name }) };
   }),
   kinds: ['StatefulSet'],

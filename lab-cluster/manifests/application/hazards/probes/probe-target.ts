@@ -49,7 +49,9 @@ const causes = defineWording({
       because: `container ${container.name} has no port named ${port}${names.length === 0 ? '' : `; it has ${listed(names)}`}`,
       note: rows(['Probe port', port], ['Pods have', ports.map(({ name, containerPort }) => name ?? containerPort)]),
       repair:
-        value === undefined ? safe('Use the port number') : { ...safe(`Set the port to ${value}`), edits: [{ op: 'set', path, value }] },
+        value === undefined
+          ? safe('Use the port number')
+          : { ...safe(`Set the port to ${value}`), edits: [{ op: 'set', path, value }] },
     };
   },
   hasLivenessProbeNeverRuns: () => ({ state: 'has a liveness probe that never runs' }),
@@ -66,14 +68,27 @@ const causes = defineWording({
     because: `the probe checks port ${port}, but the container declares only port ${value}`,
   }),
   notHttp: ({ name, port, path }: { name: string; port: number; path: Path }) => {
-    const edits = [{ op: 'remove', path } as const, { op: 'set', path: [...path.slice(0, -1), 'tcpSocket'], value: { port } } as const];
-    return { because: `the image ${name} does not speak HTTP on port ${port}`, repair: { ...safe('Use a tcpSocket probe'), edits } };
+    const edits = [
+      { op: 'remove', path } as const,
+      { op: 'set', path: [...path.slice(0, -1), 'tcpSocket'], value: { port } } as const,
+    ];
+    return {
+      because: `the image ${name} does not speak HTTP on port ${port}`,
+      repair: { ...safe('Use a tcpSocket probe'), edits },
+    };
   },
   grpcPort: ({ port }: { port: number }) => ({
     because: `port ${port} has the name grpc, and httpGet speaks HTTP/1.1`,
     repair: safe('Use a grpc probe'),
   }),
-  wrongScheme: (evidence: { scheme: string; port: number; isFixed: boolean; name: string; value: string; path: Path }) => {
+  wrongScheme: (evidence: {
+    scheme: string;
+    port: number;
+    isFixed: boolean;
+    name: string;
+    value: string;
+    path: Path;
+  }) => {
     const { scheme, port, isFixed, name, value, path } = evidence;
     return {
       because: `the probe speaks ${scheme}, but port ${port} ${isFixed ? `of the image ${name} expects` : 'looks like a port for'} ${value}`,
@@ -101,7 +116,10 @@ export const probeTarget = defineRule<Finding>(
         };
       }
       if (action.host) continue;
-      const port = typeof action.port === 'number' ? action.port : container.ports?.find(({ name }) => name === action.port)?.containerPort;
+      const port =
+        typeof action.port === 'number'
+          ? action.port
+          : container.ports?.find(({ name }) => name === action.port)?.containerPort;
       if (port === undefined) {
         yield unknownName(String(action.port), container, [...path, 'port'], probe);
         continue;
@@ -150,7 +168,12 @@ function unknownName(port: string, container: Container, path: Path, probe: (typ
   };
 }
 
-function portOfDockerfile(port: number, placed: PlacedContainer, workload: Workload, around: Surroundings): ReturnType<typeof otherPort> {
+function portOfDockerfile(
+  port: number,
+  placed: PlacedContainer,
+  workload: Workload,
+  around: Surroundings,
+): ReturnType<typeof otherPort> {
   if (imageOf(placed.container, around).traits?.project === undefined) return undefined;
   const {
     dockerfile,
@@ -172,7 +195,9 @@ function otherPort(
   around: Surroundings,
 ): (Pick<Hazard, 'outcome' | 'because'> & { readonly value: number }) | undefined {
   const { containers, object } = workload;
-  const others = containers.filter((one) => one.container !== container && one.role !== 'init').map((one) => one.container);
+  const others = containers
+    .filter((one) => one.container !== container && one.role !== 'init')
+    .map((one) => one.container);
   const isServedBy = (one: Container): boolean =>
     one.ports?.some(({ containerPort }) => containerPort === port) === true ||
     imageOf(one, around).traits?.project?.ports.includes(port) === true ||
@@ -182,7 +207,12 @@ function otherPort(
   if (fixed !== undefined && others.length === 0)
     return { outcome: 'fails', ...causes.portOfImage({ port, container, fixed }), value: fixed };
   const [only, second] = container.ports ?? [];
-  if (only === undefined || second !== undefined || HEALTH_PORTS.has(port) || /metrics|prom|webhook/.test(only.name ?? ''))
+  if (
+    only === undefined ||
+    second !== undefined ||
+    HEALTH_PORTS.has(port) ||
+    /metrics|prom|webhook/.test(only.name ?? '')
+  )
     return undefined;
   // A declaration has no effect. Without a Service, it says less than two probes that agree.
   const asking = PROBES.filter(
@@ -211,7 +241,18 @@ function wrongProtocol(
   if (portName === 'grpc') return { outcome: 'may-fail', ...causes.grpcPort({ port }) };
   const isFixed = fixedPortsOf(container, around)?.includes(port) === true;
   const looksSecure = portName === 'https' || (port === 443 && portName !== 'http');
-  const value = isFixed ? (definition?.tlsPorts.includes(port) ? 'HTTPS' : 'HTTP') : looksSecure ? 'HTTPS' : port === 80 ? 'HTTP' : scheme;
+  const value = isFixed
+    ? definition?.tlsPorts.includes(port)
+      ? 'HTTPS'
+      : 'HTTP'
+    : looksSecure
+      ? 'HTTPS'
+      : port === 80
+        ? 'HTTP'
+        : scheme;
   if (value === scheme) return undefined;
-  return { outcome: isFixed ? 'fails' : 'may-fail', ...causes.wrongScheme({ scheme, port, isFixed, name, value, path }) };
+  return {
+    outcome: isFixed ? 'fails' : 'may-fail',
+    ...causes.wrongScheme({ scheme, port, isFixed, name, value, path }),
+  };
 }

@@ -47,9 +47,14 @@ export function commandLinesOf(placed: PlacedContainer): readonly CommandLine[] 
     (texts ?? []).map((text, index) => ({ text, path: [...path, ...field, index] }));
   const command = words(container.command, 'command');
   const lines = [
-    ...lineOf('start', [...command, ...words(container.args, 'args')]).map((line) => ({ ...line, hasProgram: command.length > 0 })),
+    ...lineOf('start', [...command, ...words(container.args, 'args')]).map((line) => ({
+      ...line,
+      hasProgram: command.length > 0,
+    })),
     ...PROBES.flatMap((probe) => lineOf(probe, words(container[probe]?.exec?.command, probe, 'exec', 'command'))),
-    ...HOOKS.flatMap((hook) => lineOf(hook, words(container.lifecycle?.[hook]?.exec?.command, 'lifecycle', hook, 'exec', 'command'))),
+    ...HOOKS.flatMap((hook) =>
+      lineOf(hook, words(container.lifecycle?.[hook]?.exec?.command, 'lifecycle', hook, 'exec', 'command')),
+    ),
   ];
   known.set(placed, lines);
   return lines;
@@ -74,13 +79,24 @@ export function pathOfLine(line: CommandLine): Path {
 export function sleepSecondsOf(line: CommandLine | undefined, count?: number): number {
   const statements = (line?.statements ?? []).filter(({ words }) => words.length > 0).slice(0, count);
   const end = statements.findIndex(({ words }) => words[0] === 'exit');
-  const sleeps = statements.slice(0, end < 0 ? undefined : end).filter((one) => !one.isBackground && !one.isGuarded && !one.isConditional);
-  return sleeps.reduce((sum, { words: [program = '', time] }) => sum + (baseName(program) === 'sleep' ? Number(time) || 0 : 0), 0);
+  const sleeps = statements
+    .slice(0, end < 0 ? undefined : end)
+    .filter((one) => !one.isBackground && !one.isGuarded && !one.isConditional);
+  return sleeps.reduce(
+    (sum, { words: [program = '', time] }) => sum + (baseName(program) === 'sleep' ? Number(time) || 0 : 0),
+    0,
+  );
 }
 
-/** The words and assigned values of all commands of the line, without comments. A script that cannot be read is one word. */
+/**
+ * The words and assigned values of all commands of the line, without comments. A script that cannot be read is one
+ * word.
+ */
 export function textsOf(line: CommandLine): readonly string[] {
-  return line.statements?.flatMap(({ words, values, inputs }) => [...values, ...words, ...inputs]) ?? line.words.map(({ text }) => text);
+  return (
+    line.statements?.flatMap(({ words, values, inputs }) => [...values, ...words, ...inputs]) ??
+    line.words.map(({ text }) => text)
+  );
 }
 
 /** Whether the line may install or download programs, or looks for them. */

@@ -12,7 +12,10 @@ const LEAVES = /^(?:exit|return|exec|kill|pkill|killall|trap|eval|source|\.)$/;
 export function endlessPartOf(line: CommandLine): Endless | undefined {
   const { script, words, statements = [] } = line;
   if (script === undefined) return waitsForever(words.map(({ text }) => text)) ? 'wait' : undefined;
-  const options = [...words.map(({ text }) => text), ...statements.flatMap((one) => (one.words[0] === 'set' ? one.words : []))];
+  const options = [
+    ...words.map(({ text }) => text),
+    ...statements.flatMap((one) => (one.words[0] === 'set' ? one.words : [])),
+  ];
   const part = endlessIn(script.tree);
   // With -e, any command that fails ends a loop.
   return part === 'loop' && options.some((word) => /^-\w*e|^errexit$/.test(word)) ? undefined : part;

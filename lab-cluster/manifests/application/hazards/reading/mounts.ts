@@ -64,7 +64,8 @@ export function mountsOf(placed: PlacedContainer, workload: Workload): readonly 
 /** The image volumes that a container mounts. `path` leads to the field `image`. */
 export function imageVolumesOf({ spec, path, containers }: Workload): readonly ImageVolume[] {
   return (spec.volumes ?? []).flatMap(({ name, image: source }, index) =>
-    source !== undefined && containers.some(({ container }) => container.volumeMounts?.some((mount) => mount.name === name))
+    source !== undefined &&
+    containers.some(({ container }) => container.volumeMounts?.some((mount) => mount.name === name))
       ? [{ name, source, path: [...path, 'spec', 'volumes', index, 'image'] }]
       : [],
   );
@@ -93,8 +94,15 @@ export function sourceName({ volume, mount }: Mount): string {
   return volume?.secret === undefined ? `volume ${mount.name}` : `Secret ${volume.secret.secretName}`;
 }
 
-/** The files of a ConfigMap or Secret volume by their paths in it, from all versions of the object. Undefined if they are unknown. */
-export function filesOf({ volume }: Mount, { object }: Workload, around: Surroundings): ReadonlyMap<string, ProjectedFile> | undefined {
+/**
+ * The files of a ConfigMap or Secret volume by their paths in it, from all versions of the object. Undefined if they
+ * are unknown.
+ */
+export function filesOf(
+  { volume }: Mount,
+  { object }: Workload,
+  around: Surroundings,
+): ReadonlyMap<string, ProjectedFile> | undefined {
   const source = volume?.configMap ?? volume?.secret;
   if (source === undefined) return undefined;
   const kind = volume?.configMap === undefined ? 'Secret' : 'ConfigMap';
@@ -104,7 +112,12 @@ export function filesOf({ volume }: Mount, { object }: Workload, around: Surroun
     mode,
     text: kind === 'ConfigMap' && versions.length === 1 ? versions[0]?.data?.[key] : undefined,
   });
-  if (source.items?.length) return new Map(source.items.map(({ key, path, mode }) => [absolutePath(path).slice(1), fileOf(key, mode)]));
+  if (source.items?.length)
+    return new Map(source.items.map(({ key, path, mode }) => [absolutePath(path).slice(1), fileOf(key, mode)]));
   if (versions.length === 0 || isUnreadable({ kind, name }, around)) return undefined;
-  return new Map(versions.flatMap(({ data, binaryData }) => Object.keys({ ...data, ...binaryData })).map((key) => [key, fileOf(key)]));
+  return new Map(
+    versions
+      .flatMap(({ data, binaryData }) => Object.keys({ ...data, ...binaryData }))
+      .map((key) => [key, fileOf(key)]),
+  );
 }

@@ -2,8 +2,15 @@
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { grouped, type Surroundings } from '../../surroundings.ts';
 
-/** A manifest without a namespace goes with the others that name none. Whether it will share a named namespace is unknown. */
-export function inNamespaceOf<T extends KubeObject>({ metadata }: KubeObject, kind: string, around: Surroundings): readonly T[] {
+/**
+ * A manifest without a namespace goes with the others that name none. Whether it will share a named namespace is
+ * unknown.
+ */
+export function inNamespaceOf<T extends KubeObject>(
+  { metadata }: KubeObject,
+  kind: string,
+  around: Surroundings,
+): readonly T[] {
   const kinds = around.index(byKind);
   const spaces = kinds.get(kind) ?? grouped(around.ofKind(kind), (object) => [object.metadata.namespace ?? '']);
   kinds.set(kind, spaces);
@@ -16,7 +23,11 @@ function byKind(): Map<string, ReadonlyMap<string, readonly KubeObject[]>> {
 
 /** Files can have several versions of one object, and only one of them is applied. */
 export function isSameObject(one: KubeObject, other: KubeObject): boolean {
-  return one.kind === other.kind && one.metadata.name === other.metadata.name && one.metadata.namespace === other.metadata.namespace;
+  return (
+    one.kind === other.kind &&
+    one.metadata.name === other.metadata.name &&
+    one.metadata.namespace === other.metadata.namespace
+  );
 }
 
 const MAX_SINGLE_PODS = 3;

@@ -18,10 +18,16 @@ export function forWorkloads(find: (workload: Workload, around: Surroundings) =>
     find(object, around) {
       const workload = workloadOf(object);
       const hazards = workload === undefined ? [] : [...find(workload, around)];
-      if (hazards.length === 0 || activityOf(object) !== 'idle') return hazards.map((hazard) => ({ ...hazard, object }));
+      if (hazards.length === 0 || activityOf(object) !== 'idle')
+        return hazards.map((hazard) => ({ ...hazard, object }));
       // Finished work and the old ReplicaSets of a Deployment need no further pod.
-      if (controllerOf(object) !== undefined || object.kind === 'Pod' || valueAt(object, ['status', 'completionTime'])) return [];
-      return hazards.map((hazard) => ({ ...hazard, object, outcome: hazard.outcome === 'fails' ? 'can-hang' : hazard.outcome }));
+      if (controllerOf(object) !== undefined || object.kind === 'Pod' || valueAt(object, ['status', 'completionTime']))
+        return [];
+      return hazards.map((hazard) => ({
+        ...hazard,
+        object,
+        outcome: hazard.outcome === 'fails' ? 'can-hang' : hazard.outcome,
+      }));
     },
   };
 }
@@ -29,7 +35,9 @@ export function forWorkloads(find: (workload: Workload, around: Surroundings) =>
 export function forContainers(
   find: (placed: PlacedContainer, workload: Workload, around: Surroundings) => Iterable<Hazard>,
 ): Rule<Finding> {
-  return forWorkloads((workload, around) => workload.containers.flatMap((placed) => [...find(placed, workload, around)]));
+  return forWorkloads((workload, around) =>
+    workload.containers.flatMap((placed) => [...find(placed, workload, around)]),
+  );
 }
 
 /** The image of a container or of a volume. */

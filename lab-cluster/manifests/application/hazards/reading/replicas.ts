@@ -20,17 +20,24 @@ export function replicasOf(object: KubeObject, around: Surroundings): number | u
   if (object.kind === 'Pod') return 1;
   const replicas = valueAt(object, ['spec', 'replicas']);
   if (typeof replicas !== 'number') return undefined;
-  return replicas === 0 ? 0 : Math.max(replicas, ...autoscalersOf(object, around).map(({ spec }) => spec.minReplicas ?? 1));
+  return replicas === 0
+    ? 0
+    : Math.max(replicas, ...autoscalersOf(object, around).map(({ spec }) => spec.minReplicas ?? 1));
 }
 
-export function autoscalersOf({ kind, metadata }: KubeObject, around: Surroundings): readonly HorizontalPodAutoscaler[] {
+export function autoscalersOf(
+  { kind, metadata }: KubeObject,
+  around: Surroundings,
+): readonly HorizontalPodAutoscaler[] {
   const spaces = metadata.namespace === undefined ? ['*'] : [metadata.namespace, ''];
   return spaces.flatMap((space) => around.index(autoscalersByTarget).get(`${space}/${kind}/${metadata.name}`) ?? []);
 }
 
 function autoscalersByTarget(around: Surroundings): ReadonlyMap<string, readonly HorizontalPodAutoscaler[]> {
-  return grouped(around.ofKind<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'), ({ metadata, spec: { scaleTargetRef } }) =>
-    ['*', metadata.namespace ?? ''].map((space) => `${space}/${scaleTargetRef.kind}/${scaleTargetRef.name}`),
+  return grouped(
+    around.ofKind<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'),
+    ({ metadata, spec: { scaleTargetRef } }) =>
+      ['*', metadata.namespace ?? ''].map((space) => `${space}/${scaleTargetRef.kind}/${scaleTargetRef.name}`),
   );
 }
 
@@ -73,10 +80,13 @@ export function rejectionOf(object: KubeObject): Pick<Hazard, 'outcome' | 'state
   if (!isStored) return rejected;
   if (object.kind === 'Pod') return undefined;
   if (object.kind === 'Job')
-    return number('status', 'active') + number('status', 'succeeded') + number('status', 'failed') > 0 ? undefined : rejected;
+    return number('status', 'active') + number('status', 'succeeded') + number('status', 'failed') > 0
+      ? undefined
+      : rejected;
   if (object.kind === 'CronJob') return rejected;
   const wanted = number('spec', 'replicas') + number('status', 'desiredNumberScheduled');
   const present =
-    number('status', object.kind === 'Deployment' ? 'updatedReplicas' : 'replicas') + number('status', 'currentNumberScheduled');
+    number('status', object.kind === 'Deployment' ? 'updatedReplicas' : 'replicas') +
+    number('status', 'currentNumberScheduled');
   return present < wanted ? rejected : { outcome: 'can-hang', ...causes.cannotReplacePods() };
 }

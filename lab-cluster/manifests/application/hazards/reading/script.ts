@@ -24,7 +24,10 @@ export interface Statement extends Position {
 
 interface Position {
   readonly isBackground: boolean;
-  /** The script expects that it can fail or be skipped: it is a condition, stands beside `||`, or is in a function or a `case`. */
+  /**
+   * The script expects that it can fail or be skipped: it is a condition, stands beside `||`, or is in a function or a
+   * `case`.
+   */
   readonly isGuarded: boolean;
   /** It is in a branch or in the body of a loop. */
   readonly isConditional: boolean;
@@ -53,7 +56,9 @@ export function statementsOf(text: string): readonly Statement[] | undefined {
   return readScript(text)?.statements;
 }
 
-/** The number of the first line with a syntax error. The parser's message is left out, because it can quote a password. */
+/**
+ * The number of the first line with a syntax error. The parser's message is left out, because it can quote a password.
+ */
 export function invalidLineOf(text: string): number | undefined {
   if (parsed(text) !== 'invalid') return undefined;
   return text.trimEnd().slice(0, loadShellParser().parse(text).errors?.[0]?.pos).split('\n').length;
@@ -87,7 +92,8 @@ function fromTree(tree: ParsedScript): Script | 'invalid' {
     if (node.type === 'ParameterExpansion' && node.operation?.type === 'Remove') changed.add(node.parameter);
     if (node.type === 'Assignment') changed.add(node.name);
     loadShellParser().forEachChild(node, (child) => visit(child, { ...position, ...positionIn(node, child) }));
-    if (node.type === 'Redirected') statements.push({ ...plainStatement([]), ...position, ...streamsOf(node.redirects) });
+    if (node.type === 'Redirected')
+      statements.push({ ...plainStatement([]), ...position, ...streamsOf(node.redirects) });
     if (node.type === 'Command') statements.push(...statementsIn(node, position));
   };
   visit(tree, TOP);
@@ -144,7 +150,9 @@ function isNegated(node: SyntaxNode | undefined): boolean {
 
 function streamsOf(redirects: readonly Redirection[]): Pick<Statement, 'outputs' | 'inputs'> {
   return {
-    outputs: redirects.flatMap((each) => (each.type === 'Redirect' && /^&?>[>|]?$/.test(each.operator) ? (each.target?.value ?? []) : [])),
+    outputs: redirects.flatMap((each) =>
+      each.type === 'Redirect' && /^&?>[>|]?$/.test(each.operator) ? (each.target?.value ?? []) : [],
+    ),
     inputs: redirects.flatMap((each) => (each.type === 'HereDoc' ? each.body.text : [])),
   };
 }

@@ -27,7 +27,10 @@ const causes = defineWording({
   }),
   packageManager: ({ program, isUser }: { program: string; isUser: boolean }) => {
     const obstacle = isUser ? 'the container does not run as root' : 'the root file system is read-only';
-    return { because: `${program} writes to the system folders, but ${obstacle}`, repair: safe('Use an image that has the packages') };
+    return {
+      because: `${program} writes to the system folders, but ${obstacle}`,
+      repair: safe('Use an image that has the packages'),
+    };
   },
 });
 
@@ -41,20 +44,32 @@ export const missingPrivilege = defineRule<Finding>(
       const need = isGuarded ? undefined : unmetNeed(words, context);
       if (need === undefined) continue;
       const path = pathOfLine(line);
-      yield { name: 'command-needs-privilege', outcome: 'may-fail', ...causes.cannotRunCommand(), stopsPod: 'at-start', path, ...need };
+      yield {
+        name: 'command-needs-privilege',
+        outcome: 'may-fail',
+        ...causes.cannotRunCommand(),
+        stopsPod: 'at-start',
+        path,
+        ...need,
+      };
       return;
     }
   }),
 );
 
-function unmetNeed([first = '', ...rest]: readonly string[], context: SecurityContext): Pick<Finding, 'because' | 'repair'> | undefined {
+function unmetNeed(
+  [first = '', ...rest]: readonly string[],
+  context: SecurityContext,
+): Pick<Finding, 'because' | 'repair'> | undefined {
   const { runAsUser, runAsNonRoot, privileged, capabilities = {}, readOnlyRootFilesystem } = context;
   const program = baseName(first);
   const has = (list: readonly string[] | undefined, name: string): boolean =>
     list?.some((one) => new RegExp(`^(?:(?:CAP_)?${name}|ALL)$`, 'i').test(one)) === true;
   const isUser = runAsUser === undefined ? runAsNonRoot === true : runAsUser !== 0;
-  if (program === 'sysctl' && rest.some((word) => word.includes('=')) && (privileged !== true || isUser)) return causes.sysctl();
-  if (/^ip6?tables$/.test(program) && privileged !== true && !has(capabilities.add, 'NET_ADMIN')) return causes.noNetAdmin({ program });
+  if (program === 'sysctl' && rest.some((word) => word.includes('=')) && (privileged !== true || isUser))
+    return causes.sysctl();
+  if (/^ip6?tables$/.test(program) && privileged !== true && !has(capabilities.add, 'NET_ADMIN'))
+    return causes.noNetAdmin({ program });
   if (program === 'chown' && isUser) return causes.chownAsUser();
   if (program === 'chown' && privileged !== true && has(capabilities.drop, 'CHOWN') && !has(capabilities.add, 'CHOWN'))
     return causes.chownDropped();

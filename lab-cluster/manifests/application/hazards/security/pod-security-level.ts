@@ -11,7 +11,11 @@ import { forWorkloads } from '../reading/pod-rule.ts';
 import { rejectionOf } from '../reading/replicas.ts';
 
 const causes = defineWording({
-  levelViolated: (evidence: { namespace: string | undefined; level: 'privileged' | 'baseline' | 'restricted'; violations: string }) => {
+  levelViolated: (evidence: {
+    namespace: string | undefined;
+    level: 'privileged' | 'baseline' | 'restricted';
+    violations: string;
+  }) => {
     const { namespace, level, violations } = evidence;
     return {
       because: `namespace ${namespace} enforces the Pod Security level ${level}, which rejects the pod for ${violations}`,

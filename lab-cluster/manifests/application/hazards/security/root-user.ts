@@ -28,7 +28,13 @@ const causes = defineWording({
     const text = 'Set runAsUser to a user that the image supports, or choose an image that does not need root';
     return { because: `the image ${image} starts as root, which runAsNonRoot forbids`, repair: safe(text) };
   },
-  namedUser: (evidence: { traits: ImageDefinition | undefined; name: string; user: string; value: number | undefined; path: Path }) => {
+  namedUser: (evidence: {
+    traits: ImageDefinition | undefined;
+    name: string;
+    user: string;
+    value: number | undefined;
+    path: Path;
+  }) => {
     const { traits, name, user, value, path } = evidence;
     const image = traits?.project === undefined ? name : `${name} (from ${traits.project.dockerfile})`;
     const edits = [{ op: 'set', path: [...path, 'securityContext', 'runAsUser'], value } as const];
@@ -59,7 +65,12 @@ export const rootUser = defineRule<Finding>(
       yield { ...effect, outcome: 'fails', path: placeOf('runAsNonRoot'), ...causes.imageIsRoot({ traits, name }) };
     } else if (user !== undefined) {
       const value = definition?.user?.uid ?? (user === 'nobody' ? 65_534 : undefined);
-      yield { ...effect, outcome: 'fails', path: placeOf('runAsNonRoot'), ...causes.namedUser({ traits, name, user, value, path }) };
+      yield {
+        ...effect,
+        outcome: 'fails',
+        path: placeOf('runAsNonRoot'),
+        ...causes.namedUser({ traits, name, user, value, path }),
+      };
     }
   }),
 );

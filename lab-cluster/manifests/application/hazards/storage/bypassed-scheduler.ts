@@ -1,4 +1,5 @@
-// A class with WaitForFirstConsumer makes a volume when the scheduler chooses a node. With nodeName, the scheduler never sees the pod.
+// A class with WaitForFirstConsumer makes a volume when the scheduler chooses a node. With nodeName, the scheduler
+// never sees the pod.
 import type { PersistentVolumeClaim } from '../../../../api/core/persistent-volume-claim/types.ts';
 import { SELECTED_NODE } from '../../../../api/core/persistent-volume/binding.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
@@ -28,11 +29,21 @@ export const bypassedScheduler = defineRule<Finding>(
     if (!nodeName) return;
     for (const { persistentVolumeClaim } of volumes) {
       const name = persistentVolumeClaim?.claimName ?? '';
-      const [claim] = around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace: object.metadata.namespace, name });
-      if (claim === undefined || claim.spec.volumeName || claim.metadata.annotations?.[SELECTED_NODE] !== undefined) continue;
+      const [claim] = around.named<PersistentVolumeClaim>({
+        kind: 'PersistentVolumeClaim',
+        namespace: object.metadata.namespace,
+        name,
+      });
+      if (claim === undefined || claim.spec.volumeName || claim.metadata.annotations?.[SELECTED_NODE] !== undefined)
+        continue;
       if (classOf(claim, around)?.volumeBindingMode !== 'WaitForFirstConsumer') continue;
       const at = [...path, 'spec', 'nodeName'];
-      yield { name: 'claim-cannot-bind', outcome: 'may-fail', path: at, ...causes.schedulerBypassed({ name, path, nodeName, at }) };
+      yield {
+        name: 'claim-cannot-bind',
+        outcome: 'may-fail',
+        path: at,
+        ...causes.schedulerBypassed({ name, path, nodeName, at }),
+      };
       return;
     }
   }),

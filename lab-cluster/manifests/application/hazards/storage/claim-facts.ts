@@ -23,7 +23,10 @@ export function classOf(claim: PersistentVolumeClaim, around: Surroundings): Sto
 }
 
 export function provisionerOf(claim: PersistentVolumeClaim, around: Surroundings): string | undefined {
-  return classOf(claim, around)?.provisioner ?? (around.scope === 'files' ? WELL_KNOWN.get(storageClassOf(claim)) : undefined);
+  return (
+    classOf(claim, around)?.provisioner ??
+    (around.scope === 'files' ? WELL_KNOWN.get(storageClassOf(claim)) : undefined)
+  );
 }
 
 /** The volume that the claim names, or else those of its class. */
@@ -47,7 +50,9 @@ export function mayBeAttached(claim: PersistentVolumeClaim, around: Surroundings
   // By convention, the class `manual` stands for a volume that the user writes, usually with hostPath.
   if (volumes.length === 0) return storageClassOf(claim) !== 'manual' || provisionerOf(claim, around) !== undefined;
   return volumes.some(
-    ({ spec }) => (spec.hostPath ?? spec['local'] ?? spec['nfs']) === undefined && !/nfs|efs|file|smb|fuse/.test(spec.csi?.driver ?? ''),
+    ({ spec }) =>
+      (spec.hostPath ?? spec['local'] ?? spec['nfs']) === undefined &&
+      !/nfs|efs|file|smb|fuse/.test(spec.csi?.driver ?? ''),
   );
 }
 

@@ -1,4 +1,5 @@
-// The kubelet tracks a persistent volume under one name for each pod. Under a second name, it can wait for the mount forever.
+// The kubelet tracks a persistent volume under one name for each pod. Under a second name, it can wait for the mount
+// forever.
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
 import type { Finding } from '../../model-types.ts';
@@ -16,7 +17,9 @@ const causes = defineWording({
 // Simplified: the simulated kubelet mounts both.
 export const claimTwice = defineRule<Finding>(
   forWorkloads(function* ({ spec: { volumes = [] }, containers, path }) {
-    const mounted = new Set(containers.flatMap(({ container }) => (container.volumeMounts ?? []).map(({ name }) => name)));
+    const mounted = new Set(
+      containers.flatMap(({ container }) => (container.volumeMounts ?? []).map(({ name }) => name)),
+    );
     const firstVolumes = new Map<string, string>();
     for (const [index, { name, persistentVolumeClaim }] of volumes.entries()) {
       const claim = persistentVolumeClaim?.claimName;
@@ -24,7 +27,13 @@ export const claimTwice = defineRule<Finding>(
       const first = firstVolumes.get(claim);
       const at = [...path, 'spec', 'volumes', index, 'persistentVolumeClaim', 'claimName'];
       if (first === undefined) firstVolumes.set(claim, name);
-      else yield { name: 'claim-in-two-volumes', outcome: 'may-fail', path: at, ...causes.namedTwice({ claim, first, second: name }) };
+      else
+        yield {
+          name: 'claim-in-two-volumes',
+          outcome: 'may-fail',
+          path: at,
+          ...causes.namedTwice({ claim, first, second: name }),
+        };
     }
   }),
 );

@@ -28,7 +28,10 @@ const DATABASES: readonly (readonly [RegExp, string, 'locks' | 'shares'])[] = [
   [/^mongo$/, '/data/db', 'locks'],
 ];
 
-/** These do not exit at once beside another server. So without a readiness probe, the new pod counts as ready and the old one stops. */
+/**
+ * These do not exit at once beside another server. So without a readiness probe, the new pod counts as ready and the
+ * old one stops.
+ */
 const KEEPS_RUNNING = /mysql|mariadb|percona|postg|pgvector|timescale/;
 
 const causes = defineWording({
@@ -66,19 +69,34 @@ export function* databaseHazards(placed: PlacedContainer, workload: Workload, ar
   const settings = [...variables.values(), ...words, ...files.values()];
   const isNamed = (folder: string): boolean => settings.some(({ text }) => text.includes(folder));
   const held =
-    mountAt(usual, mounts) ?? mounts.find(({ at }) => isWithin(at, usual)) ?? mounts.find((one) => isPersistent(one) && isNamed(one.at));
+    mountAt(usual, mounts) ??
+    mounts.find(({ at }) => isWithin(at, usual)) ??
+    mounts.find((one) => isPersistent(one) && isNamed(one.at));
   if (held === undefined) {
     const mayBeMoved = !hasAllVariables || words.some(({ text }) => !text.startsWith('-')) || variables.has('PGDATA');
     // The rule for image files knows the data folders that they describe.
-    if (definition?.data !== undefined || mayBeMoved || /backup|dump|init|log|conf|plugin|dashboard/i.test(disk.at + disk.mount.name))
+    if (
+      definition?.data !== undefined ||
+      mayBeMoved ||
+      /backup|dump|init|log|conf|plugin|dashboard/i.test(disk.at + disk.mount.name)
+    )
       return;
     const path = [...disk.path, 'mountPath'];
-    yield { name: 'data-outside-volume', outcome: 'may-fail', path, ...causes.wrongFolder({ name, usual, disk, path }) };
+    yield {
+      name: 'data-outside-volume',
+      outcome: 'may-fail',
+      path,
+      ...causes.wrongFolder({ name, usual, disk, path }),
+    };
     return;
   }
   const claim = held.volume?.persistentVolumeClaim?.claimName;
   if (claim === undefined || use !== 'locks' || held.mount.subPathExpr || !isTopLevel(object)) return;
-  if ([...(placed.container.env ?? []).map(({ value }) => value), ...(placed.container.args ?? [])].some((text) => text?.includes('/$(')))
+  if (
+    [...(placed.container.env ?? []).map(({ value }) => value), ...(placed.container.args ?? [])].some((text) =>
+      text?.includes('/$('),
+    )
+  )
     return;
   const replicas = replicasOf(object, around) ?? 0;
   if (replicas > 1) {
@@ -89,7 +107,15 @@ export function* databaseHazards(placed: PlacedContainer, workload: Workload, ar
       path: ['spec', 'replicas'],
       ...causes.sharedFolder({ replicas, name, claim }),
     };
-  } else if (needsExtraPod(object, around) && (placed.container.readinessProbe !== undefined || !KEEPS_RUNNING.test(name))) {
-    yield { name: 'disk-blocks-update', outcome: 'can-hang', path: ['spec', 'strategy'], ...causes.lockedInUpdate({ name, claim }) };
+  } else if (
+    needsExtraPod(object, around) &&
+    (placed.container.readinessProbe !== undefined || !KEEPS_RUNNING.test(name))
+  ) {
+    yield {
+      name: 'disk-blocks-update',
+      outcome: 'can-hang',
+      path: ['spec', 'strategy'],
+      ...causes.lockedInUpdate({ name, claim }),
+    };
   }
 }

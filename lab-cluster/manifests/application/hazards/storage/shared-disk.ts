@@ -15,7 +15,17 @@ import { mayBeAttached } from './claim-facts.ts';
 import { databaseHazards } from './database-folder.ts';
 
 const causes = defineWording({
-  sharedByPods: ({ isForOnePod, name, mode, replicas }: { isForOnePod: boolean; name: string; mode: string; replicas: number }) => {
+  sharedByPods: ({
+    isForOnePod,
+    name,
+    mode,
+    replicas,
+  }: {
+    isForOnePod: boolean;
+    name: string;
+    mode: string;
+    replicas: number;
+  }) => {
     const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
     return {
       state: isForOnePod ? 'can run only one pod' : 'cannot start pods on a second node',
@@ -26,10 +36,22 @@ const causes = defineWording({
       ),
     };
   },
-  sharedByWorkloads: ({ isForOnePod, name, mode, first }: { isForOnePod: boolean; name: string; mode: string; first: KubeObject }) => {
+  sharedByWorkloads: ({
+    isForOnePod,
+    name,
+    mode,
+    first,
+  }: {
+    isForOnePod: boolean;
+    name: string;
+    mode: string;
+    first: KubeObject;
+  }) => {
     const only = `claim ${name} is ${mode}, so only one ${isForOnePod ? 'pod' : 'node'} can mount it`;
     return {
-      state: isForOnePod ? 'cannot run beside the other workload' : 'cannot start on a different node from the other workload',
+      state: isForOnePod
+        ? 'cannot run beside the other workload'
+        : 'cannot start on a different node from the other workload',
       because: `${only}, but ${nameOf(first)} uses it too`,
       repair: harmful('hides-data', 'Give each workload its own claim, or use storage with ReadWriteMany'),
     };
@@ -49,17 +71,26 @@ export const sharedDisk = defineRule<Finding>(
     const { object, spec, path, containers } = workload;
     const ofDatabases = containers.flatMap((placed) => [...databaseHazards(placed, workload, around)]);
     yield* ofDatabases;
-    if (ofDatabases.some(({ name }) => name !== 'data-outside-volume') || object.kind === 'Pod' || !isTopLevel(object)) return;
+    if (ofDatabases.some(({ name }) => name !== 'data-outside-volume') || object.kind === 'Pod' || !isTopLevel(object))
+      return;
     for (const [index, volume] of (spec.volumes ?? []).entries()) {
       const name = volume.persistentVolumeClaim?.claimName;
-      if (name === undefined || !containers.some(({ container }) => container.volumeMounts?.some((mount) => mount.name === volume.name)))
+      if (
+        name === undefined ||
+        !containers.some(({ container }) => container.volumeMounts?.some((mount) => mount.name === volume.name))
+      )
         continue;
-      const claims = around.named<PersistentVolumeClaim>({ kind: 'PersistentVolumeClaim', namespace: object.metadata.namespace, name });
+      const claims = around.named<PersistentVolumeClaim>({
+        kind: 'PersistentVolumeClaim',
+        namespace: object.metadata.namespace,
+        name,
+      });
       const modes = new Set(claims.flatMap((claim) => claim.spec.accessModes ?? []));
       const [mode] = modes;
       if (modes.size !== 1 || mode?.startsWith('ReadWriteOnce') !== true) continue;
       const isForOnePod = mode === 'ReadWriteOncePod';
-      const staysOnNode = isPinned(workload) || spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution !== undefined;
+      const staysOnNode =
+        isPinned(workload) || spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution !== undefined;
       if (!isForOnePod && (staysOnNode || !claims.every((claim) => mayBeAttached(claim, around)))) continue;
       const replicas = replicasOf(object, around) ?? 0;
       if (replicas > 1 || object.kind === 'DaemonSet') {
@@ -102,7 +133,9 @@ export const sharedDisk = defineRule<Finding>(
 
 /** `namespace/claim` → the workloads that keep a pod with it. */
 function claimUsers(around: Surroundings): ReadonlyMap<string, readonly KubeObject[]> {
-  const lasting = ['Deployment', 'StatefulSet'].flatMap((kind) => around.ofKind(kind)).filter((one) => replicasOf(one, around) !== 0);
+  const lasting = ['Deployment', 'StatefulSet']
+    .flatMap((kind) => around.ofKind(kind))
+    .filter((one) => replicasOf(one, around) !== 0);
   return grouped(lasting, (object) => [
     ...new Set(
       (workloadOf(object)?.spec.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>

@@ -16,7 +16,8 @@ import type { Hazard } from '../reading/pod-rule.ts';
 import { provisionerOf, volumesFor } from './claim-facts.ts';
 
 /** Provisioners of disks and of folders on one node. */
-const ONE_NODE = /aws-ebs|ebs\.csi|gce-pd|pd\.csi|azure-disk|disk\.csi\.azure|dobs\.csi|csi\.hetzner|cinder|rbd\.csi|local-path/;
+const ONE_NODE =
+  /aws-ebs|ebs\.csi|gce-pd|pd\.csi|azure-disk|disk\.csi\.azure|dobs\.csi|csi\.hetzner|cinder|rbd\.csi|local-path/;
 
 const causes = defineWording({
   getsNoVolume: () => ({ state: 'gets no volume' }),
@@ -45,13 +46,17 @@ export const unbindableClaim = defineRule<Finding>({
   *find(object, around) {
     const isSet = object.kind === 'StatefulSet';
     // A stored StatefulSet has claims, which say more than its templates.
-    if ((isSet && object.metadata.uid !== undefined) || isUnreadable({ kind: 'PersistentVolume', name: '' }, around)) return;
-    const claims = (isSet ? ((object as StatefulSet).spec.volumeClaimTemplates ?? []) : [object]) as readonly PersistentVolumeClaim[];
+    if ((isSet && object.metadata.uid !== undefined) || isUnreadable({ kind: 'PersistentVolume', name: '' }, around))
+      return;
+    const claims = (
+      isSet ? ((object as StatefulSet).spec.volumeClaimTemplates ?? []) : [object]
+    ) as readonly PersistentVolumeClaim[];
     for (const [index, claim] of claims.entries()) {
       if (claim.spec === undefined || (claim.status?.phase ?? 'Pending') !== 'Pending') continue;
       const at = isSet ? ['spec', 'volumeClaimTemplates', index, 'spec'] : ['spec'];
       const obstacle = obstacleOf(object, { ...claim, metadata: { ...claim.metadata } }, at, around);
-      if (obstacle !== undefined) yield { name: 'claim-cannot-bind', outcome: 'may-fail', object, ...causes.getsNoVolume(), ...obstacle };
+      if (obstacle !== undefined)
+        yield { name: 'claim-cannot-bind', outcome: 'may-fail', object, ...causes.getsNoVolume(), ...obstacle };
     }
   },
 });

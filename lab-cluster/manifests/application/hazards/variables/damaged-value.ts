@@ -1,4 +1,5 @@
-// Values of Secrets and ConfigMaps that reach a program with more or other bytes than the user meant. No message shows a value.
+// Values of Secrets and ConfigMaps that reach a program with more or other bytes than the user meant. No message shows
+// a value.
 import type { ConfigMap } from '../../../../api/core/config-map/kind.ts';
 import type { ObjectMeta } from '../../../../api/shared/object/object.ts';
 import { isBase64Line, latinOfBase64 } from '../../../../base/text/base64.ts';
@@ -20,7 +21,10 @@ const causes = defineWording({
   scriptWithCrLf: ({ key, path, stored }: { key: string; path: readonly string[]; stored: string }) => ({
     state: 'has a script that cannot run',
     because: `the lines of ${key} end with CR LF, and on Linux the CR becomes part of the last word of each line`,
-    repair: { ...safe('Save the script with LF line endings'), edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }] },
+    repair: {
+      ...safe('Save the script with LF line endings'),
+      edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }],
+    },
   }),
   readAsVariable: ({ damage, kind, metadata }: { damage: Damage; kind: string; metadata: ObjectMeta }) => ({
     because: `${wordsOf(damage.because)}, and ${kind} ${metadata.name} reads it as a variable`,
@@ -107,7 +111,8 @@ function damageOfSecret(key: string, bytes: string): Damage | undefined {
   const isLogin = bytes.endsWith('=') && /pass|user|pwd/i.test(key);
   const isUrl = /^[a-z][a-z\d+]+:\/\/\S+\n?$/.test(inner);
   if (!/^[ -~]+\n?$/.test(inner) || !(isLogin || isUrl) || /64/.test(key)) return undefined;
-  if (KEY_BYTES.includes(inner.length) && /key(?!cloak|store)|crypt|cipher|salt|pepper|seed|hmac/i.test(key)) return undefined;
+  if (KEY_BYTES.includes(inner.length) && /key(?!cloak|store)|crypt|cipher|salt|pepper|seed|hmac/i.test(key))
+    return undefined;
   return { name, outcome: 'may-fail', ...causes.encodedTwice({ key }) };
 }
 

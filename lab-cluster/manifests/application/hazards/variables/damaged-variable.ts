@@ -16,7 +16,10 @@ const causes = defineWording({
   scriptWithCrLf: ({ script }: { script: Word }) => ({
     state: 'has a script that cannot run',
     because: 'the lines of the script end with CR LF, and on Linux the CR becomes part of the last word of each line',
-    repair: { ...safe('Use LF line endings'), edits: [{ op: 'set', path: script.path, value: script.text.replaceAll('\r\n', '\n') }] },
+    repair: {
+      ...safe('Use LF line endings'),
+      edits: [{ op: 'set', path: script.path, value: script.text.replaceAll('\r\n', '\n') }],
+    },
   }),
 });
 
@@ -30,7 +33,13 @@ export const damagedVariable = defineRule<Finding>(
     for (const line of commandLinesOf(placed)) {
       const script = scriptOf(line);
       if (script?.text.includes('\r\n') !== true) continue;
-      yield { name: 'stray-line-end', outcome: 'may-fail', stopsPod: 'at-start', path: script.path, ...causes.scriptWithCrLf({ script }) };
+      yield {
+        name: 'stray-line-end',
+        outcome: 'may-fail',
+        stopsPod: 'at-start',
+        path: script.path,
+        ...causes.scriptWithCrLf({ script }),
+      };
     }
   }),
 );

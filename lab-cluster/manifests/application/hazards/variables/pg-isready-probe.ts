@@ -1,4 +1,5 @@
-// pg_isready never logs in, so its probe passes with any user and any database, even one whose variable was not replaced.
+// pg_isready never logs in, so its probe passes with any user and any database, even one whose variable was not
+// replaced.
 import { expandProbeCommand } from '../../../../api/core/pod/variables/variables.ts';
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import { type FlagSyntax, scanFlags } from '../../../../base/text/flags.ts';
@@ -17,13 +18,18 @@ const SYNTAX: FlagSyntax<string> = {
 
 /** Whether only pg_isready gets the references of this probe, and still reaches the server. */
 export function isWorkingPgIsReady(line: CommandLine, container: Container): boolean {
-  const withReferences = line.statements?.filter(({ words, values }) => [...words, ...values].some((word) => word.includes('$(')));
+  const withReferences = line.statements?.filter(({ words, values }) =>
+    [...words, ...values].some((word) => word.includes('$(')),
+  );
   if (!withReferences?.length || !withReferences.every(({ words }) => isPgIsReady(words))) return false;
   const calls = commandsOf(line, container).filter(isPgIsReady);
   return calls.length > 0 && calls.every(reachesServer);
 }
 
-/** The commands that the probe runs in the end. A shell takes a remaining `$(NAME)` for a command that doesn't exist and prints nothing. */
+/**
+ * The commands that the probe runs in the end. A shell takes a remaining `$(NAME)` for a command that doesn't exist and
+ * prints nothing.
+ */
 function commandsOf(line: CommandLine, container: Container): readonly (readonly string[])[] {
   const script = scriptOf(line);
   const texts = (script === undefined ? line.words : [script]).map(({ text }) => text);

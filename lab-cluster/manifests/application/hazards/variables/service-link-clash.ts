@@ -1,4 +1,5 @@
-// Each Service gives the pods of its namespace a variable such as REDIS_PORT=tcp://10.0.0.7:6379. A program may expect a number there.
+// Each Service gives the pods of its namespace a variable such as REDIS_PORT=tcp://10.0.0.7:6379. A program may expect
+// a number there.
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
@@ -44,7 +45,17 @@ const READERS: readonly (readonly [RegExp, readonly string[]])[] = [
 ];
 
 const causes = defineWording({
-  variableClash: ({ variable, name, placed, path }: { variable: string; name: string; placed: PlacedContainer; path: Path }) => ({
+  variableClash: ({
+    variable,
+    name,
+    placed,
+    path,
+  }: {
+    variable: string;
+    name: string;
+    placed: PlacedContainer;
+    path: Path;
+  }) => ({
     state: `gets a wrong ${variable}`,
     because: `Service ${name} makes Kubernetes set ${variable} to tcp://ADDRESS:PORT, and container ${placed.container.name} reads that variable as a setting`,
     repair: {
@@ -61,8 +72,13 @@ export const serviceLinkClash = defineRule<Finding>(
     if (spec.enableServiceLinks === false) return;
     const { name: image } = imageOf(placed.container, around);
     const lines = commandLinesOf(placed);
-    const texts = [...lines.flatMap(({ words }) => words.map(({ text }) => text)), ...env.map(({ value = '' }) => value)];
-    const inScripts = lines.flatMap(({ script }) => [...(script?.parameters ?? [])].filter((name) => !script?.changed.has(name)));
+    const texts = [
+      ...lines.flatMap(({ words }) => words.map(({ text }) => text)),
+      ...env.map(({ value = '' }) => value),
+    ];
+    const inScripts = lines.flatMap(({ script }) =>
+      [...(script?.parameters ?? [])].filter((name) => !script?.changed.has(name)),
+    );
     const own = [...texts.flatMap(referencesIn), ...inScripts].filter((name) => name.endsWith('_PORT'));
     const { namespace } = object.metadata;
     for (const variable of new Set([...(READERS.find(([pattern]) => pattern.test(image))?.[1] ?? []), ...own])) {
@@ -70,7 +86,12 @@ export const serviceLinkClash = defineRule<Finding>(
       const services = around.named<Service>({ kind: 'Service', namespace, name });
       if (!services.some((one) => one.spec.clusterIP !== 'None' && one.spec.type !== 'ExternalName')) continue;
       const { variables, hasAllVariables } = settingsOf(workload, placed, around);
-      if ((!hasAllVariables && envFrom.length > 0) || variables.has(variable) || env.some((one) => one.name === variable)) continue;
+      if (
+        (!hasAllVariables && envFrom.length > 0) ||
+        variables.has(variable) ||
+        env.some((one) => one.name === variable)
+      )
+        continue;
       yield {
         name: 'service-variable-clash',
         outcome: 'may-fail',

@@ -1,4 +1,5 @@
-// Kubernetes replaces `$(NAME)` only in some fields, and only with variables that it knows at that point. Otherwise the text stays.
+// Kubernetes replaces `$(NAME)` only in some fields, and only with variables that it knows at that point. Otherwise the
+// text stays.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
@@ -38,7 +39,11 @@ const causes = defineWording({
     repair: {
       ...safe(`Write $(${name})`),
       edits: [
-        { op: 'set', path: at, value: value.replace(new RegExp(`(?<![$\\\\])\\$(?:\\{${name}\\}|${name}\\b)`, 'g'), () => `$(${name})`) },
+        {
+          op: 'set',
+          path: at,
+          value: value.replace(new RegExp(`(?<![$\\\\])\\$(?:\\{${name}\\}|${name}\\b)`, 'g'), () => `$(${name})`),
+        },
       ],
     },
   }),
@@ -57,15 +62,21 @@ const causes = defineWording({
     text: string;
   }) => {
     const { isProbe, isEmptied, name, line, isSimple, path, script, text } = evidence;
-    const edit = line.shell === undefined ? { path: path.slice(0, -1), value: ['sh', '-c', script] } : { path, value: rewritten(text) };
+    const edit =
+      line.shell === undefined
+        ? { path: path.slice(0, -1), value: ['sh', '-c', script] }
+        : { path, value: rewritten(text) };
     const result = isEmptied ? 'becomes empty' : 'is not expanded';
     return {
       because: isProbe
         ? `$(${name}) ${result} in an exec probe, which gets only the variables that have a plain value in env`
         : `$(${name}) is not expanded in a hook`,
       repair: {
-        ...safe(line.shell === undefined ? `Use sh -c, and write $${name}` : `Write $${name}, which the shell replaces`),
-        ...((line.shell !== undefined || isSimple) && name === name.toUpperCase() && { edits: [{ op: 'set', ...edit }] }),
+        ...safe(
+          line.shell === undefined ? `Use sh -c, and write $${name}` : `Write $${name}, which the shell replaces`,
+        ),
+        ...((line.shell !== undefined || isSimple) &&
+          name === name.toUpperCase() && { edits: [{ op: 'set', ...edit }] }),
       },
     };
   },
@@ -125,12 +136,14 @@ function* inVariables({ container, path }: PlacedContainer): Iterable<Hazard> {
 }
 
 function* inCommand({ words }: CommandLine, container: Container): Iterable<Hazard> {
-  for (const { text, path } of words) for (const name of new Set(referencesIn(text))) yield* undefinedVariable(name, path, container);
+  for (const { text, path } of words)
+    for (const name of new Set(referencesIn(text))) yield* undefinedVariable(name, path, container);
 }
 
 /** Names in lower case are commands for a shell: `$(date)`. */
 function undefinedVariable(name: string, path: Hazard['path'], { env = [], envFrom }: Container): readonly Hazard[] {
-  if (envFrom !== undefined || name !== name.toUpperCase() || ADDED.test(name) || env.some((one) => one.name === name)) return [];
+  if (envFrom !== undefined || name !== name.toUpperCase() || ADDED.test(name) || env.some((one) => one.name === name))
+    return [];
   const near = nearestName(
     name,
     env.map((one) => one.name).filter((other) => Math.abs(other.length - name.length) <= 2),
@@ -146,7 +159,8 @@ function* inHandler(line: CommandLine, container: Container): Iterable<Hazard> {
   for (const { text, path } of line.words) {
     const name = referencesIn(text).find((one) => {
       const variable = env.findLast((other) => other.name === one);
-      if (variable === undefined) return one === one.toUpperCase() && (envFrom !== undefined || line.shell === undefined);
+      if (variable === undefined)
+        return one === one.toUpperCase() && (envFrom !== undefined || line.shell === undefined);
       return !isProbe || variable.valueFrom !== undefined;
     });
     if (name === undefined) continue;

@@ -1,4 +1,5 @@
-// The kubelet reads the file of a `fileKeyRef` before it starts the container, so another container must have written it.
+// The kubelet reads the file of a `fileKeyRef` before it starts the container, so another container must have written
+// it.
 import { safe } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
 import type { Finding } from '../../model-types.ts';

@@ -7,21 +7,36 @@ import { linksOf, manifest, service } from '../testing.ts';
 const custom = (group: string, kind: string, spec = '', name = 'shop/a'): string =>
   manifest(kind, name, `spec: {${spec}}`).replace(/apiVersion: [^,]+/, `apiVersion: ${group}/v1`);
 const certificate = (issuer: string): string => custom('cert-manager.io', 'Certificate', `issuerRef: {${issuer}}`);
-const traefik = (backend: string): string => custom('traefik.io', 'IngressRoute', `routes: [{services: [{${backend}}]}]`);
+const traefik = (backend: string): string =>
+  custom('traefik.io', 'IngressRoute', `routes: [{services: [{${backend}}]}]`);
 const istio = (spec: string): string => custom('networking.istio.io', 'VirtualService', spec);
 const host = (destination: string): string => istio(`http: [{route: [{destination: {host: ${destination}}}]}]`);
 const release = (spec: string, name?: string): string => custom('helm.toolkit.fluxcd.io', 'HelmRelease', spec, name);
 const monitor = (labels: string, port: string, more = '', name?: string): string =>
-  custom('monitoring.coreos.com', 'ServiceMonitor', `selector: {matchLabels: {${labels}}}, endpoints: [{${port}}], ${more}`, name);
+  custom(
+    'monitoring.coreos.com',
+    'ServiceMonitor',
+    `selector: {matchLabels: {${labels}}}, endpoints: [{${port}}], ${more}`,
+    name,
+  );
 
 const OTHERS = [
   custom('cert-manager.io', 'ClusterIssuer', '', 'letsencrypt'),
   custom('networking.istio.io', 'Gateway', '', 'edge/public'),
   release('', 'shop/database'),
   manifest('ConfigMap', 'shop/values-2456789bcd'),
-  manifest('Service', 'shop/frontend', 'spec: {selector: {app: web}, ports: [{name: http, port: 80}]}', 'labels: {tier: web}'),
+  manifest(
+    'Service',
+    'shop/frontend',
+    'spec: {selector: {app: web}, ports: [{name: http, port: 80}]}',
+    'labels: {tier: web}',
+  ),
   service('edge/proxy'),
-  manifest('PersistentVolumeClaim', 'shop/pictures', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}'),
+  manifest(
+    'PersistentVolumeClaim',
+    'shop/pictures',
+    'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+  ),
 ];
 
 function linksText(first: string, input: Partial<ApplicationInput> = {}): string {
@@ -29,7 +44,9 @@ function linksText(first: string, input: Partial<ApplicationInput> = {}): string
     if (link.state !== 'broken')
       return `${link.state} ${link.role} ${link.wants.namespace ?? ''}/${link.wants.name} ${link.part ?? ''}`.trim();
     const { name, outcome, repair } = link.mistake;
-    const edits = (repair.edits ?? []).map((edit) => `${printPath(edit.path.slice(-2))}=${'value' in edit ? String(edit.value) : ''}`);
+    const edits = (repair.edits ?? []).map(
+      (edit) => `${printPath(edit.path.slice(-2))}=${'value' in edit ? String(edit.value) : ''}`,
+    );
     return [name, outcome, ...edits].join(' ');
   });
   return lines.join('; ');
@@ -53,7 +70,10 @@ test.each([
   [host('proxy.edge.svc.cluster.local, port: {number: 80}'), 'whole routes edge/proxy 80'],
   [host('frontnd.shop.svc.cluster.local'), 'missing-service fails destination.host=frontend.shop.svc.cluster.local'],
   [host('example.com'), ''],
-  [istio('gateways: [mesh, edge/public, edge/pubilc]'), 'whole needs edge/public; missing-object fails gateways[2]=edge/public'],
+  [
+    istio('gateways: [mesh, edge/public, edge/pubilc]'),
+    'whole needs edge/public; missing-object fails gateways[2]=edge/public',
+  ],
   [custom('networking.istio.io', 'DestinationRule', 'host: proxy'), 'unknown needs shop/proxy'],
   [custom('argoproj.io', 'Workflow', 'workflowTemplateRef: {name: b, clusterScope: true}'), 'unknown needs /b'],
   [release('dependsOn: [{name: database-config}]'), 'unknown needs shop/database-config'],

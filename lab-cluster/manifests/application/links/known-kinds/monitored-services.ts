@@ -13,7 +13,13 @@ import { withServicePort } from '../service-port-fault.ts';
 
 const causes = defineWording({
   findsNothingToScrape: () => ({ state: 'finds nothing to scrape' }),
-  labelOnlyInSelector: ({ other, wants }: { other: Service; wants: { kind: string; namespace: string | undefined; name: string } }) => ({
+  labelOnlyInSelector: ({
+    other,
+    wants,
+  }: {
+    other: Service;
+    wants: { kind: string; namespace: string | undefined; name: string };
+  }) => ({
     because: `it selects Services by their own labels, and Service ${other.metadata.name} has ${wants.name} only in its selector`,
     repair: safe(`Add ${wants.name} to metadata.labels of the Service`),
     note: { title: 'The monitor matches no Service.' },
@@ -34,7 +40,9 @@ export const monitoredServices = defineRule<Link>({
     if (first === undefined) return [];
     const [any, names] = ['any', 'matchNames'].map((field) => valueAt(from, ['spec', 'namespaceSelector', field]));
     const spaces = any === true ? [undefined] : Array.isArray(names) ? (names as string[]) : [from.metadata.namespace];
-    const near = (around.index(byPair).get(first) ?? []).filter((service) => spaces.some((space) => isInNamespace(service, space)));
+    const near = (around.index(byPair).get(first) ?? []).filter((service) =>
+      spaces.some((space) => isInNamespace(service, space)),
+    );
     const matches = (labels: Labels | undefined): boolean => pairs.every((pair) => pairsOf(labels).includes(pair));
     const services = near.filter(({ metadata }) => matches(metadata.labels));
     const wants = { kind: 'Service', namespace: spaces[0], name: services[0]?.metadata.name ?? pairs.join(',') };
@@ -42,11 +50,20 @@ export const monitoredServices = defineRule<Link>({
     if (services.length === 0) {
       const other = near.find(({ spec }) => matches(spec.selector));
       if (other === undefined) return [unknownLink(need, 'no Service here has its labels')];
-      return [brokenLink(need, { name: 'selector-matches-nothing', ...EFFECT, other, ...causes.labelOnlyInSelector({ other, wants }) })];
+      return [
+        brokenLink(need, {
+          name: 'selector-matches-nothing',
+          ...EFFECT,
+          other,
+          ...causes.labelOnlyInSelector({ other, wants }),
+        }),
+      ];
     }
     return [valueAt(from, ['spec', 'endpoints'])].flat().map((endpoint, index) => {
       const [port, link] = [stringAt(endpoint, 'port'), wholeLink(need, services)];
-      return port ? withServicePort(link, port, { ...EFFECT, path: ['spec', 'endpoints', index, 'port'] }, around) : link;
+      return port
+        ? withServicePort(link, port, { ...EFFECT, path: ['spec', 'endpoints', index, 'port'] }, around)
+        : link;
     });
   },
 });

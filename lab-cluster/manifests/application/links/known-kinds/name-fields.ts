@@ -1,20 +1,36 @@
-// The fields of common custom kinds that name another object. The model, completion and Go to Definition read this one table.
+// The fields of common custom kinds that name another object. The model, completion and Go to Definition read this one
+// table.
 import { groupOf } from '../../../../api/custom/catalog-for.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { stringAt } from '../../../../clients/kubectl/values.ts';
 
-/** `field` is below `spec`, without the indexes of lists. A field `kind` beside it chooses among `kinds`, and the first is the default. */
+/**
+ * `field` is below `spec`, without the indexes of lists. A field `kind` beside it chooses among `kinds`, and the first
+ * is the default.
+ */
 type NameField = readonly [field: string, ...kinds: string[]];
 
 const inGroup = (group: string, ...kinds: readonly string[]): string[] => kinds.map((kind) => `${kind}.${group}`);
-const SOURCES = inGroup('source.toolkit.fluxcd.io', 'GitRepository', 'HelmRepository', 'OCIRepository', 'HelmChart', 'Bucket');
+const SOURCES = inGroup(
+  'source.toolkit.fluxcd.io',
+  'GitRepository',
+  'HelmRepository',
+  'OCIRepository',
+  'HelmChart',
+  'Bucket',
+);
 const STORES = inGroup('external-secrets.io', 'SecretStore', 'ClusterSecretStore');
 const AUTHENTICATION: NameField = [
   'triggers.authenticationRef.name',
   ...inGroup('keda.sh', 'TriggerAuthentication', 'ClusterTriggerAuthentication'),
 ];
 const ROLLOUT_SERVICES = ['blueGreen.active', 'blueGreen.preview', 'canary.stable', 'canary.canary'];
-const ANALYSES = ['blueGreen.prePromotionAnalysis', 'blueGreen.postPromotionAnalysis', 'canary.analysis', 'canary.steps.analysis'];
+const ANALYSES = [
+  'blueGreen.prePromotionAnalysis',
+  'blueGreen.postPromotionAnalysis',
+  'canary.analysis',
+  'canary.steps.analysis',
+];
 
 const ofTraefik = (group: string): Record<string, readonly NameField[]> => ({
   [`IngressRoute.${group}`]: [
@@ -74,21 +90,27 @@ export const kindsWithNameFields = Object.keys(NAME_FIELDS);
 export function namePathsOf(object: unknown): readonly Path[] {
   const below = (path: Path, [step, ...rest]: readonly string[]): readonly Path[] => {
     const value = valueAt(object, path);
-    if (Array.isArray(value)) return value.flatMap((_, index) => below([...path, index], step === undefined ? [] : [step, ...rest]));
+    if (Array.isArray(value))
+      return value.flatMap((_, index) => below([...path, index], step === undefined ? [] : [step, ...rest]));
     if (step === undefined) return typeof value === 'string' ? [path] : [];
     return below([...path, step], rest);
   };
   return fieldsOf(object).flatMap(([field]) => below(['spec'], field.split('.')));
 }
 
-/** The kind that the field names, followed by the others that it could name. A custom kind is written `Issuer.cert-manager.io`. */
+/**
+ * The kind that the field names, followed by the others that it could name. A custom kind is written
+ * `Issuer.cert-manager.io`.
+ */
 export function kindsNamedAt(object: unknown, path: Path): readonly string[] {
   const dotted = path.filter((step) => typeof step === 'string').join('.');
   const [, ...kinds] = fieldsOf(object).find(([field]) => `spec.${field}` === dotted) ?? [];
   const holder = valueAt(object, path.slice(0, -1));
   if (valueAt(holder, ['clusterScope']) === true) return kinds.map((kind) => `Cluster${kind}`);
   const [written, group] = [stringAt(holder, 'kind'), stringAt(holder, 'group')];
-  const named = kinds.find((kind) => (!written || plainKind(kind) === written) && (!group || kind.endsWith(`.${group}`)));
+  const named = kinds.find(
+    (kind) => (!written || plainKind(kind) === written) && (!group || kind.endsWith(`.${group}`)),
+  );
   return named === undefined ? [] : [...new Set([named, ...kinds])];
 }
 

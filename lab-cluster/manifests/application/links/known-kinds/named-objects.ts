@@ -1,5 +1,6 @@
-// Links the objects of common custom kinds to what they name. Issuers, stores and sources usually belong to the cluster, and operators
-// do not run here. So an absent object is a mistake only if another one was clearly meant, also in a cluster.
+// Links the objects of common custom kinds to what they name. Issuers, stores and sources usually belong to the
+// cluster, and operators do not run here. So an absent object is a mistake only if another one was clearly meant, also
+// in a cluster.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import type { MistakeName } from '../../../../base/causes/catalogue.ts';
@@ -28,7 +29,10 @@ const MISTAKES: Readonly<Record<string, MistakeName>> = {
   Secret: 'missing-secret',
   ConfigMap: 'missing-config-map',
 };
-/** Istio also takes `namespace/name` and the full name of a Service. Variables and Traefik's `name@provider` name no object. */
+/**
+ * Istio also takes `namespace/name` and the full name of a Service. Variables and Traefik's `name@provider` name no
+ * object.
+ */
 const NAME = /^(?<prefix>(?<before>[\w-]+)\/)?(?<name>[\w.-]+?)(?<suffix>\.(?<after>[\w-]+)\.svc\.cluster\.local)?$/;
 /** These exist without a manifest, or are hosts outside the cluster. */
 const NO_OBJECT = /^(?:AppProject default|Gateway mesh|Service .*\..*)$/;
@@ -51,11 +55,20 @@ function linkAt(from: KubeObject, path: Path, around: Surroundings): Link | unde
   const wants = { kind, namespace: /^(?:Cluster|AppProject)/.test(kind) ? undefined : written, name };
   const isRoute = kind === 'Service' && /Route|VirtualService/.test(from.kind);
   const port = isRoute ? portBeside(from, path) : undefined;
-  const need: Need = { from, path, role: isRoute ? 'routes' : 'needs', wants, ...(port && { part: String(port.value) }) };
+  const need: Need = {
+    from,
+    path,
+    role: isRoute ? 'routes' : 'needs',
+    wants,
+    ...(port && { part: String(port.value) }),
+  };
   const found = lookUp(wants, around);
-  if (found.is !== 'present' && isUnreadable(wants, around)) return unknownLink(need, `the manifest of ${title} cannot be read`);
+  if (found.is !== 'present' && isUnreadable(wants, around))
+    return unknownLink(need, `the manifest of ${title} cannot be read`);
   const other =
-    found.is === 'present' ? undefined : others.find((each) => around.named({ kind: each, namespace: written, name }).length > 0);
+    found.is === 'present'
+      ? undefined
+      : others.find((each) => around.named({ kind: each, namespace: written, name }).length > 0);
   // A Secret from elsewhere often has the name of a ConfigMap.
   if (other !== undefined && MISTAKES[kind] === undefined) return wrongKindLink(need, plainKind(other));
   if (found.is === 'missing') {
@@ -69,11 +82,21 @@ function linkAt(from: KubeObject, path: Path, around: Surroundings): Link | unde
 }
 
 function wrongKindLink(need: Need, kind: string): Link {
-  return brokenLink(need, { name: 'missing-object', ...EFFECT, outcome: 'may-fail', ...causes.otherKind({ need, kind }) });
+  return brokenLink(need, {
+    name: 'missing-object',
+    ...EFFECT,
+    outcome: 'may-fail',
+    ...causes.otherKind({ need, kind }),
+  });
 }
 
-function portBeside(from: KubeObject, name: Path): { readonly value: string | number; readonly path: Path } | undefined {
+function portBeside(
+  from: KubeObject,
+  name: Path,
+): { readonly value: string | number; readonly path: Path } | undefined {
   const path = [...name.slice(0, -1), 'port', ...(from.kind === 'VirtualService' ? ['number'] : [])];
   const value = valueAt(from, path);
-  return typeof value === 'number' || (typeof value === 'string' && /^[a-z][a-z\d-]*$/.test(value)) ? { value, path } : undefined;
+  return typeof value === 'number' || (typeof value === 'string' && /^[a-z][a-z\d-]*$/.test(value))
+    ? { value, path }
+    : undefined;
 }

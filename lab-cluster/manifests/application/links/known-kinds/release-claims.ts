@@ -1,4 +1,5 @@
-// By convention, the value `existingClaim` of a chart names a PVC. Any chart may create that PVC, so only a typo counts.
+// By convention, the value `existingClaim` of a chart names a PVC. Any chart may create that PVC, so only a typo
+// counts.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../../api/shared/schema/field-path.ts';
 import { isMap, stringAt } from '../../../../clients/kubectl/values.ts';
@@ -34,9 +35,13 @@ export const releaseClaims = defineRule<Link>({
   },
 });
 
-function claimsIn(release: KubeObject, path: Path = ['spec', 'values']): readonly { readonly path: Path; readonly name: string }[] {
+function claimsIn(
+  release: KubeObject,
+  path: Path = ['spec', 'values'],
+): readonly { readonly path: Path; readonly name: string }[] {
   const value = valueAt(release, path);
-  if (typeof value === 'string') return path.at(-1) === 'existingClaim' && /^[\w.-]+$/.test(value) ? [{ path, name: value }] : [];
+  if (typeof value === 'string')
+    return path.at(-1) === 'existingClaim' && /^[\w.-]+$/.test(value) ? [{ path, name: value }] : [];
   if (!isMap(value) || valueAt(value, ['enabled']) === false || path.length > MAX_DEPTH) return [];
   return Object.keys(value).flatMap((key) => claimsIn(release, [...path, key]));
 }

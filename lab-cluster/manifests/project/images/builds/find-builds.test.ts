@@ -4,7 +4,13 @@ import { expect, test } from 'vitest';
 import { repositoryOf } from '../testing.ts';
 import { findBuilds } from './find-builds.ts';
 
-const FILES = { Dockerfile: '', 'a/Dockerfile': '', 'b/Dockerfile': '', 'b/Dockerfile.prod': '', '.env': 'REGISTRY=hub\nPASSWORD=x' };
+const FILES = {
+  Dockerfile: '',
+  'a/Dockerfile': '',
+  'b/Dockerfile': '',
+  'b/Dockerfile.prod': '',
+  '.env': 'REGISTRY=hub\nPASSWORD=x',
+};
 const cases = readFileSync('lab-cluster/manifests/project/images/builds/testdata/builds.txt', 'utf8')
   .trim()
   .split('\n\n')
@@ -40,6 +46,10 @@ test('ends for variables and aliases that contain themselves', () => {
 });
 
 test('takes no password of a registry from .env', () => {
-  const texts = { ...FILES, '.env': 'REGISTRY_PASSWORD=x', 'a.sh': 'docker build -t a --build-arg P=$REGISTRY_PASSWORD .' };
+  const texts = {
+    ...FILES,
+    '.env': 'REGISTRY_PASSWORD=x',
+    'a.sh': 'docker build -t a --build-arg P=$REGISTRY_PASSWORD .',
+  };
   expect(findBuilds(repositoryOf(texts)).map(({ args }) => args)).toEqual([{}]);
 });

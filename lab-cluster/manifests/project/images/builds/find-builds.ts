@@ -19,7 +19,9 @@ export interface Build extends BuildSettings, Pick<WrittenBuild, 'names' | 'serv
   readonly through: string;
 }
 
-/** Those that most likely build what is deployed come first. `isAtRoot`: its paths begin at the top of the repository. */
+/**
+ * Those that most likely build what is deployed come first. `isAtRoot`: its paths begin at the top of the repository.
+ */
 const FORMATS = [
   { name: /\/(?:skaffold|devspace)[^/]*\.ya?ml$/, read: yamlBuilds, isAtRoot: false },
   {
@@ -28,13 +30,18 @@ const FORMATS = [
     isAtRoot: true,
   },
   { name: /jenkinsfile[^/]*$/i, read: scriptBuilds, isAtRoot: true },
-  { name: /\/(?:(?:tilt|make|just)file|package\.json)$|\.(?:sh|bash|mk|ps1|bat|cmd)$/i, read: scriptBuilds, isAtRoot: false },
+  {
+    name: /\/(?:(?:tilt|make|just)file|package\.json)$|\.(?:sh|bash|mk|ps1|bat|cmd)$/i,
+    read: scriptBuilds,
+    isAtRoot: false,
+  },
   { name: /(?:compose|taskfile)[^/]*\.ya?ml$/i, read: yamlBuilds, isAtRoot: false },
   { name: /\/(?:readme|deploy|install|setup|commands)[^/]*\.(?:md|txt)$/i, read: scriptBuilds, isAtRoot: false },
 ];
 const MAX_FILES_OF_FORMAT = 100;
 const MAX_BUILDS = 2_000;
-const CURRENT_FOLDER = 'PWD pwd CURDIR WORKSPACE CI_PROJECT_DIR GITHUB_WORKSPACE github.workspace Build.SourcesDirectory'.split(' ');
+const CURRENT_FOLDER =
+  'PWD pwd CURDIR WORKSPACE CI_PROJECT_DIR GITHUB_WORKSPACE github.workspace Build.SourcesDirectory'.split(' ');
 
 export function findBuilds(repository: Repository): readonly Build[] {
   const builds = FORMATS.flatMap(({ name, read, isAtRoot }) =>
@@ -44,7 +51,8 @@ export function findBuilds(repository: Repository): readonly Build[] {
       .slice(0, MAX_FILES_OF_FORMAT)
       .flatMap((through) => {
         const text = repository.text(through);
-        if (!/docker|podman|nerdctl|buildah|kaniko|build:|builds submit|(?:acr|image|[)}]) build/i.test(text)) return [];
+        if (!/docker|podman|nerdctl|buildah|kaniko|build:|builds submit|(?:acr|image|[)}]) build/i.test(text))
+          return [];
         const folders = repository.foldersOf(through);
         const starts = isAtRoot ? [repository.root, ...folders] : folders;
         const settings = repository
@@ -53,7 +61,9 @@ export function findBuilds(repository: Repository): readonly Build[] {
           .map(assignmentIn);
         // The other variables of that file may be passwords.
         const ofImages = settings.flatMap((pair) =>
-          pair && /IMAGE|REGISTRY|REPO|PROJECT|APP_NAME|TAG|VERSION/.test(pair[0]) && !/PASS|TOKEN|SECRET|KEY|AUTH$/.test(pair[0])
+          pair &&
+          /IMAGE|REGISTRY|REPO|PROJECT|APP_NAME|TAG|VERSION/.test(pair[0]) &&
+          !/PASS|TOKEN|SECRET|KEY|AUTH$/.test(pair[0])
             ? [pair]
             : [],
         );
@@ -67,7 +77,12 @@ export function findBuilds(repository: Repository): readonly Build[] {
 }
 
 /** `starts`: the folders in which the file may run, the most likely first. */
-function located(written: WrittenBuild, through: string, starts: readonly string[], repository: Repository): readonly Build[] {
+function located(
+  written: WrittenBuild,
+  through: string,
+  starts: readonly string[],
+  repository: Repository,
+): readonly Build[] {
   const { service, target, isInContext } = written;
   // An unknown variable before a path usually holds one of `starts`.
   const [folder = '', context = '', file = ''] = [written.folder, written.context, written.dockerfile].map((path) =>

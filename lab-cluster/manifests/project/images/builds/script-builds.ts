@@ -1,11 +1,13 @@
-// Finds the builds in shell scripts, Makefiles, Jenkinsfiles, Tiltfiles and instructions for people. It reads them line by line.
+// Finds the builds in shell scripts, Makefiles, Jenkinsfiles, Tiltfiles and instructions for people. It reads them line
+// by line.
 import { assignmentIn, type Variables, withVariables } from './variables.ts';
 import type { WrittenBuild } from './written-build.ts';
 import { scanFlags } from '../../../../base/text/flags.ts';
 
 const BUILD =
   /(?:\b(?:docker|podman|nerdctl|buildah|minikube|acr)|(?<!\S)\*) +(?:buildx +|image +)?(?:build|bud) (.*)|(?:\bbuilds submit|kaniko(?:-project)?\/executor\S*) (.*)/;
-const SWITCHES = /^(?:-q|--(?:quiet|no-cache|pull|push|load|rm|force-rm|squash|compress|layers|cache|cleanup|insecure|skip-tls-verify))$/;
+const SWITCHES =
+  /^(?:-q|--(?:quiet|no-cache|pull|push|load|rm|force-rm|squash|compress|layers|cache|cleanup|insecure|skip-tls-verify))$/;
 const MAX_ROUNDS = 40;
 const NO_OPTIONS = { dockerfile: '', target: '', args: [] };
 
@@ -49,9 +51,13 @@ function buildsOfRound(
     const line = withVariables(written, variables);
     for (const command of line.split(/&&|[;|]| #/)) {
       folder = folderAfter(command, folder, start);
-      const [, old = '', added = ''] = /(?:docker|podman) (?:image )?tag +(\S+) +(\S+)/.exec(command.replace(/["'`]/g, '')) ?? [];
+      const [, old = '', added = ''] =
+        /(?:docker|podman) (?:image )?tag +(\S+) +(\S+)/.exec(command.replace(/["'`]/g, '')) ?? [];
       const isOld = (each: string): boolean => each.replace(/:latest$/, '') === old.replace(/:latest$/, '');
-      if (old !== '') builds = builds.map((build) => (build.names.some(isOld) ? { ...build, names: [...build.names, added] } : build));
+      if (old !== '')
+        builds = builds.map((build) =>
+          build.names.some(isOld) ? { ...build, names: [...build.names, added] } : build,
+        );
       const build = buildIn(command, variables);
       if (build !== undefined) builds.push({ ...build, folder });
     }
@@ -98,9 +104,14 @@ function buildOfOptions(text: string): Omit<WrittenBuild, 'folder'> {
     valueKind: (flag) => (SWITCHES.test(flag) ? 'none' : 'required'),
   });
   const options = [...tokens].flatMap((token): (readonly [string, string])[] =>
-    token.type === 'flag' ? [[token.flag, token.value ?? '']] : token.type === 'operand' ? [['--context', token.word]] : [],
+    token.type === 'flag'
+      ? [[token.flag, token.value ?? '']]
+      : token.type === 'operand'
+        ? [['--context', token.word]]
+        : [],
   );
-  const all = (...flags: readonly string[]): readonly string[] => options.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
+  const all = (...flags: readonly string[]): readonly string[] =>
+    options.flatMap(([flag, value]) => (flags.includes(flag) ? [value] : []));
   const contexts = all('--context', '-c');
   return {
     names: all('-t', '--tag', '--destination', '-d', '--image'),

@@ -14,7 +14,8 @@ export function withVariables(text: string, variables: Variables): string {
     result = result
       .replace(REFERENCE, (_, ...groups: (string | undefined)[]) => {
         const inside = groups.find((group) => group !== undefined) ?? '';
-        const [, name = '', usual] = /^(?:env\.|params\.|\.)?([\w.]+(?:-[a-z]+)*)(?::[-=](.*)|,,)?$/.exec(inside.trim()) ?? [];
+        const [, name = '', usual] =
+          /^(?:env\.|params\.|\.)?([\w.]+(?:-[a-z]+)*)(?::[-=](.*)|,,)?$/.exec(inside.trim()) ?? [];
         return (variables.get(name) ?? usual ?? '*').slice(0, MAX_CHARACTERS);
       })
       .slice(0, MAX_CHARACTERS);
@@ -23,7 +24,8 @@ export function withVariables(text: string, variables: Variables): string {
 
 /** `A=1`, `export A="1"`, `A ?= 1`, `def a = '1'` or `A=(1 2)`. */
 export function assignmentIn(line: string): readonly [name: string, value: string] | undefined {
-  const [, name, value = ''] = /^(?:(?:export|local|readonly|def|set) |env\.|\$)?(\w+)\s*[:?]?=(.*)$/.exec(line.trim()) ?? [];
+  const [, name, value = ''] =
+    /^(?:(?:export|local|readonly|def|set) |env\.|\$)?(\w+)\s*[:?]?=(.*)$/.exec(line.trim()) ?? [];
   const plain = value.replace(/ #.*|["']/g, '').trim();
   return name === undefined ? undefined : [name, plain.replace(/^[([](.*)[)\]]$/, '$1')];
 }

@@ -1,4 +1,5 @@
-// Finds the builds in compose files, Skaffold's configuration and the pipelines of CI services. They use nearly the same words.
+// Finds the builds in compose files, Skaffold's configuration and the pipelines of CI services. They use nearly the
+// same words.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { splitVariable } from '../../../../components/node/images/built/built-image.ts';
@@ -19,7 +20,17 @@ interface Scope {
 const MAX_VISITS = 2_000;
 const MAX_DEPTH = 12;
 const MAX_COMBINATIONS = 50;
-const SCRIPT_KEYS = ['before_script', 'script', 'run', 'command', 'commands', 'cmds', 'bash', 'inlineScript', 'after_success'];
+const SCRIPT_KEYS = [
+  'before_script',
+  'script',
+  'run',
+  'command',
+  'commands',
+  'cmds',
+  'bash',
+  'inlineScript',
+  'after_success',
+];
 
 export function yamlBuilds(text: string, variables: Variables): readonly WrittenBuild[] {
   const builds: WrittenBuild[] = [];
@@ -34,10 +45,13 @@ export function yamlBuilds(text: string, variables: Variables): readonly Written
     for (const combination of combinationsOf(map)) {
       if (++visits > MAX_VISITS) return;
       const own = new Map([...outer.variables, ...combination, ...[...templates, value].flatMap(variablesIn)]);
-      const folder = looseText(map['working-directory'] ?? map['dir'] ?? looseMap(looseMap(map['defaults'])['run'])['working-directory']);
+      const folder = looseText(
+        map['working-directory'] ?? map['dir'] ?? looseMap(looseMap(map['defaults'])['run'])['working-directory'],
+      );
       const scope = { ...outer, depth, variables: own, folder: withVariables(folder, own) || outer.folder };
       builds.push(...declaredBuild(map, scope), ...scriptBuilds(scriptIn(map), own, scope.folder));
-      for (const [key, inner] of Object.entries(map)) if (!/^(?:strategy|parallel|with)$/.test(key)) visit(inner, top, { ...scope, key });
+      for (const [key, inner] of Object.entries(map))
+        if (!/^(?:strategy|parallel|with)$/.test(key)) visit(inner, top, { ...scope, key });
     }
   };
   for (const document of text.split(/^---.*$/m).map(valueOfDocument))
@@ -72,8 +86,17 @@ function variablesIn(map: LooseMap): readonly (readonly [string, string])[] {
   // docker/metadata-action adds tags to the names of images.
   const outputs = looseList(map['steps'])
     .map(looseMap)
-    .map((step) => [`steps.${looseText(step['id'])}.outputs.tags`, looseText(looseMap(step['with'])['images']) || '*'] as const);
-  const written = [map['env'], looseMap(map['env'])['variables'], map['variables'], map['vars'], map['substitutions']].flatMap(pairsIn);
+    .map(
+      (step) =>
+        [`steps.${looseText(step['id'])}.outputs.tags`, looseText(looseMap(step['with'])['images']) || '*'] as const,
+    );
+  const written = [
+    map['env'],
+    looseMap(map['env'])['variables'],
+    map['variables'],
+    map['vars'],
+    map['substitutions'],
+  ].flatMap(pairsIn);
   // `A: ${{ env.A }}` only passes the outer value on.
   return [...outputs, ...written.filter(([name, value]) => !value.includes(`env.${name} `))];
 }
@@ -107,20 +130,24 @@ function scriptIn(map: LooseMap): string {
 }
 
 function declaredBuild(map: LooseMap, { variables, key }: Scope): readonly WrittenBuild[] {
-  const isService = typeof map['build'] === 'string' || ['context', 'dockerfile'].some((name) => name in looseMap(map['build']));
+  const isService =
+    typeof map['build'] === 'string' || ['context', 'dockerfile'].some((name) => name in looseMap(map['build']));
   const isArtifact = key === 'artifacts' && ['jib', 'ko', 'buildpacks', 'bazel'].every((builder) => !(builder in map));
   const parts = [map, { context: map['build'] }, map['build'], map['docker'], map['kaniko'], map['with']];
   const fields = parts
     .flatMap((part) => Object.entries(looseMap(part)))
     .map(([name, value]) => [name.toLowerCase().replace(/[_-]/g, ''), value] as const);
   const field = (...names: readonly string[]): string => {
-    const texts = names.flatMap((name) => fields.flatMap(([own, value]) => (own === name ? looseList(value).map(looseText).join() : [])));
+    const texts = names.flatMap((name) =>
+      fields.flatMap(([own, value]) => (own === name ? looseList(value).map(looseText).join() : [])),
+    );
     return withVariables(texts.find(Boolean) ?? '', variables);
   };
   const context = field('context', 'buildcontext', 'dockercontext', 'directory', 'workdir');
   const dockerfile = field('dockerfile', 'dockerfilepath', 'containerfiles', 'file');
   const names = field('image', 'imagename', 'repository', 'repo', 'tags').match(/[^\s,]+/g) ?? [];
-  const isBuild = isArtifact || looseText(map['uses']).includes('build-push') || (key !== 'artifacts' && context + dockerfile !== '');
+  const isBuild =
+    isArtifact || looseText(map['uses']).includes('build-push') || (key !== 'artifacts' && context + dockerfile !== '');
   if (!isService && (!isBuild || names.length === 0)) return [];
   const args = fields
     .flatMap(([name, value]) => (name === 'args' || name === 'buildargs' ? pairsIn(value) : []))

@@ -19,7 +19,9 @@ export interface ExCall {
 export interface ExCommand {
   /** As in Vim's help: `d[elete]`. */
   readonly names: readonly string[];
-  /** What it works on without a range. Absent: it takes none. `place`: the current line, and the address 0 is allowed. */
+  /**
+   * What it works on without a range. Absent: it takes none. `place`: the current line, and the address 0 is allowed.
+   */
   readonly range?: 'line' | 'all' | 'place';
   /** A `|` belongs to its argument. */
   readonly takesRest?: boolean;

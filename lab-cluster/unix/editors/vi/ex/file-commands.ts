@@ -16,10 +16,16 @@ export const fileCommands: readonly ExCommand[] = [
   { names: ['wq'], range: 'all', run: (call) => inTurn(call, write, quit) },
   { names: ['x[it]', 'exi[t]'], range: 'all', run: (call) => inTurn(call, writeChanges, quit) },
   { names: ['wqa[ll]', 'xa[ll]'], range: 'all', run: (call) => inTurn(call, writeChanges, quitAll) },
-  { names: ['q[uit]'], run: (call) => (call.argument === '' ? quit(call) : refuse(`E488: Trailing characters: ${call.argument}`)) },
+  {
+    names: ['q[uit]'],
+    run: (call) => (call.argument === '' ? quit(call) : refuse(`E488: Trailing characters: ${call.argument}`)),
+  },
   { names: ['qa[ll]', 'quita[ll]'], run: quitAll },
   { names: ['cq[uit]'], run: ({ ed }) => void (ed.exitCode = 1) },
-  { names: ['e[dit]', 'vi[sual]'], run: (call) => switchTo(call, fileName(call) || call.ed.file.name || refuse('E32: No file name')) },
+  {
+    names: ['e[dit]', 'vi[sual]'],
+    run: (call) => switchTo(call, fileName(call) || call.ed.file.name || refuse('E32: No file name')),
+  },
   { names: ['n[ext]'], run: (call) => goInQueue(call, 1) },
   { names: ['N[ext]', 'prev[ious]'], run: (call) => goInQueue(call, -1) },
   { names: ['wn[ext]'], range: 'all', run: writeAndGoOn },
@@ -39,10 +45,18 @@ export function* openFile(ed: Editor, name: string, runLine: ExCall['runLine']):
   const isDenied = !read.ok && read.error !== 'ENOENT';
   ed.text = new Text(lines);
   ed.file = { name, isLatin1, wasDos: isDos };
-  Object.assign(ed.options, { fileformat: isDos ? 'dos' : 'unix', readonly: isDenied || (read.ok && !files.mayAccess(path, 'write')) });
+  Object.assign(ed.options, {
+    fileformat: isDos ? 'dos' : 'unix',
+    readonly: isDenied || (read.ok && !files.mayAccess(path, 'write')),
+  });
   ed.moveTo(ed.firstWord(isSame ? ed.cursor.line : 0));
   yield* runLine(`set filetype=${/\.ya?ml$/.test(name) ? 'yaml' : ''}`);
-  const notes = Object.entries({ readonly: ed.options.readonly, noeol: lacksLastBreak, converted: isLatin1, dos: isDos });
+  const notes = Object.entries({
+    readonly: ed.options.readonly,
+    noeol: lacksLastBreak,
+    converted: isLatin1,
+    dos: isDos,
+  });
   const marks = notes.map(([note, isTrue]) => (isTrue ? `[${note}]` : '')).join('');
   const hasFolder = files.facts(path.replace(/[^/]*$/, '') || '.').ok;
   const absent = isDenied ? '[Permission Denied]' : hasFolder ? '[New]' : '[New DIRECTORY]';
@@ -54,7 +68,9 @@ function inTurn(call: ExCall, ...steps: readonly ((call: ExCall) => void)[]): vo
 }
 
 function withFileName(ed: Editor, text: string): string {
-  return text.replace(/\\?%/g, (sign) => (sign === '%' ? ed.file.name || refuse("E499: Empty file name for '%' or '#'") : '%'));
+  return text.replace(/\\?%/g, (sign) =>
+    sign === '%' ? ed.file.name || refuse("E499: Empty file name for '%' or '#'") : '%',
+  );
 }
 
 function fileName({ ed, argument }: ExCall): string {
@@ -76,7 +92,9 @@ function* writeOrPipe(call: ExCall): Task<void> {
   const { ed, argument } = call;
   if (argument.startsWith('!')) {
     const { output, exitCode } = yield* ed.host.capture(withFileName(ed, argument.slice(1)), contentOf(call));
-    ed.messages = [...decodeFile(output).lines, exitCode === 0 ? '' : `shell returned ${exitCode}`].map((text) => ({ text }));
+    ed.messages = [...decodeFile(output).lines, exitCode === 0 ? '' : `shell returned ${exitCode}`].map((text) => ({
+      text,
+    }));
     return;
   }
   const [own = '', ...others] = argument.split('|');
@@ -88,7 +106,8 @@ function write(call: ExCall): void {
   const { ed, isForced, first, last } = call;
   const { files, home } = ed.host;
   const appends = call.argument.startsWith('>>');
-  const name = fileName({ ...call, argument: call.argument.replace(/^>>/, '') }) || ed.file.name || refuse('E32: No file name');
+  const name =
+    fileName({ ...call, argument: call.argument.replace(/^>>/, '') }) || ed.file.name || refuse('E32: No file name');
   const path = typedPath(name, home);
   const [isOwn, isWhole, facts] = [name === ed.file.name, first === 0 && last === ed.lastLine, files.facts(path)];
   if (facts.ok && facts.value.type === 'folder') refuse(`E502: "${name}" is a directory`);
@@ -100,11 +119,15 @@ function write(call: ExCall): void {
   const old = appends ? files.readFile(path) : undefined;
   const content = contentOf(call);
   // With `!`, the owner may write a file that has no permission for it.
-  const unlocks = isForced && facts.ok && !files.mayAccess(path, 'write') && files.changeMode(path, facts.value.mode | 0o200).ok;
-  const written = old?.ok === false && !isForced ? old : files.writeFile(path, (old?.ok === true ? old.value : '') + content);
+  const unlocks =
+    isForced && facts.ok && !files.mayAccess(path, 'write') && files.changeMode(path, facts.value.mode | 0o200).ok;
+  const written =
+    old?.ok === false && !isForced ? old : files.writeFile(path, (old?.ok === true ? old.value : '') + content);
   if (unlocks) files.changeMode(path, facts.value.mode);
   if (!written.ok)
-    refuse(`"${name}" ${written.error === 'ENOSPC' ? 'E514: Write error (file system full?)' : "E212: Can't open file for writing"}`);
+    refuse(
+      `"${name}" ${written.error === 'ENOSPC' ? 'E514: Write error (file system full?)' : "E212: Can't open file for writing"}`,
+    );
   if (isWhole && !appends && (isOwn || ed.file.name === '')) {
     ed.file = { ...ed.file, name, wasDos: ed.options.fileformat === 'dos' };
     ed.text.savedVersion = ed.text.version;
@@ -144,7 +167,8 @@ function quit(call: ExCall): void {
 
 function quitAll({ ed, isForced, argument }: ExCall): void {
   // After `:wq NAME`, the changes are in that file.
-  if (isModified(ed) && !isForced) refuse(argument === '' ? UNSAVED : `E162: No write since last change for buffer "${ed.file.name}"`);
+  if (isModified(ed) && !isForced)
+    refuse(argument === '' ? UNSAVED : `E162: No write since last change for buffer "${ed.file.name}"`);
   ed.exitCode = 0;
 }
 
@@ -155,7 +179,10 @@ function switchTo({ ed, isForced, runLine }: ExCall, name: string): Task<void> {
 function* goInQueue(call: ExCall, step: number): Task<void> {
   const { queue } = call.ed;
   const beyond = step > 0 ? 'E165: Cannot go beyond last file' : 'E164: Cannot go before first file';
-  yield* switchTo(call, queue.names[queue.at + step] ?? refuse(queue.names.length < 2 ? 'E163: There is only one file to edit' : beyond));
+  yield* switchTo(
+    call,
+    queue.names[queue.at + step] ?? refuse(queue.names.length < 2 ? 'E163: There is only one file to edit' : beyond),
+  );
   queue.at += step;
 }
 

@@ -26,7 +26,12 @@ export const lineCommands: readonly ExCommand[] = [
   {
     names: ['pu[t]'],
     range: 'place',
-    run: (call) => addLines(call, call.isForced ? Math.max(0, call.last) : call.last + 1, registerClip(call.ed, call.argument).lines),
+    run: (call) =>
+      addLines(
+        call,
+        call.isForced ? Math.max(0, call.last) : call.last + 1,
+        registerClip(call.ed, call.argument).lines,
+      ),
   },
   { names: ['j[oin]'], range: 'line', run: join },
   { names: ['>'], range: 'line', run: (call) => shift(call, 1) },
@@ -34,13 +39,22 @@ export const lineCommands: readonly ExCommand[] = [
   { names: ['le[ft]'], range: 'line', run: alignLeft },
   { names: ['ret[ab]'], range: 'all', run: retab },
   { names: ['sor[t]'], range: 'all', run: sortLines },
-  { names: ['g[lobal]'], range: 'all', takesRest: true, run: (call) => runGlobal(call, { wantsMatch: !call.isForced }) },
+  {
+    names: ['g[lobal]'],
+    range: 'all',
+    takesRest: true,
+    run: (call) => runGlobal(call, { wantsMatch: !call.isForced }),
+  },
   { names: ['v[global]'], range: 'all', takesRest: true, run: (call) => runGlobal(call, { wantsMatch: false }) },
   { names: ['norm[al]'], range: 'line', takesRest: true, run: runKeys },
   { names: ['p[rint]'], range: 'line', run: (call) => printLines(call, { hasNumbers: call.ed.options.number }) },
   { names: ['nu[mber]', '#'], range: 'line', run: (call) => printLines(call, { hasNumbers: true }) },
   { names: ['='], range: 'all', run: ({ ed, last }) => ed.say(String(last + 1)) },
-  { names: ['ma[rk]', 'k'], range: 'line', run: ({ ed, last, argument }) => void ed.text.marks.set(argument, { line: last, column: 0 }) },
+  {
+    names: ['ma[rk]', 'k'],
+    range: 'line',
+    run: ({ ed, last, argument }) => void ed.text.marks.set(argument, { line: last, column: 0 }),
+  },
   {
     names: ['u[ndo]'],
     run: ({ ed, argument }) => (argument === '' ? travelInHistory(ed, 'undo', 1) : notSimulated(':undo with a number')),
@@ -55,7 +69,9 @@ function registerOf({ argument }: ExCall): string {
 /** A count behind the command begins at the last line of the range. */
 function counted({ ed, first, last, argument }: ExCall): Region {
   const [, count] = /^[a-zA-Z_]?[<>\s]*([1-9]\d*)?$/.exec(argument) ?? refuse(`E488: Trailing characters: ${argument}`);
-  return count === undefined ? lineRegion(first, last) : lineRegion(last, Math.min(ed.lastLine, last + Number(count) - 1));
+  return count === undefined
+    ? lineRegion(first, last)
+    : lineRegion(last, Math.min(ed.lastLine, last + Number(count) - 1));
 }
 
 function deleteLines(call: ExCall): void {
@@ -136,22 +152,34 @@ function sortLines({ ed, first, last, argument, isForced }: ExCall): void {
   const keyed = ed.text.lines.slice(first, last + 1).map((line) => ({ line, key: keyOf(line) }));
   const sorted = keyed.sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key))).map(({ line }) => line);
   if (isForced) sorted.reverse();
-  const kept = sorted.filter((line, at) => !argument.includes('u') || at === 0 || folded(line) !== folded(sorted[at - 1] ?? ''));
+  const kept = sorted.filter(
+    (line, at) => !argument.includes('u') || at === 0 || folded(line) !== folded(sorted[at - 1] ?? ''),
+  );
   ed.replaceLines(first, sorted.length, kept);
   ed.moveTo(ed.firstWord(first));
 }
 
-function* runGlobal({ ed, first, last, argument, runLine }: ExCall, { wantsMatch }: { readonly wantsMatch: boolean }): Task<void> {
+function* runGlobal(
+  { ed, first, last, argument, runLine }: ExCall,
+  { wantsMatch }: { readonly wantsMatch: boolean },
+): Task<void> {
   if (ed.isInGlobal) notSimulated(':global inside :global');
   if (!/^[^\w\s\\"|]/.test(argument))
-    refuse(argument === '' ? 'E148: Regular expression missing from :global' : "E146: Regular expressions can't be delimited by letters");
+    refuse(
+      argument === ''
+        ? 'E148: Regular expression missing from :global'
+        : "E146: Regular expressions can't be delimited by letters",
+    );
   const [typed, command] = splitPattern(argument.slice(1), argument.charAt(0));
   const pattern = usePattern(ed, typed);
   const { lines } = ed.text;
   const chosen = lines
     .slice(first, last + 1)
-    .flatMap((_, at) => ((pattern.find(searchedText(ed, pattern, first + at), 0) !== undefined) === wantsMatch ? first + at : []));
-  if (chosen.length === 0) return ed.say(`Pattern ${wantsMatch ? 'not found' : 'found in every line'}: ${ed.search?.pattern}`);
+    .flatMap((_, at) =>
+      (pattern.find(searchedText(ed, pattern, first + at), 0) !== undefined) === wantsMatch ? first + at : [],
+    );
+  if (chosen.length === 0)
+    return ed.say(`Pattern ${wantsMatch ? 'not found' : 'found in every line'}: ${ed.search?.pattern}`);
   for (const line of chosen) lines.flag(line);
   const { lastLine } = ed;
   const { version } = ed.text;

@@ -28,7 +28,11 @@ export function readAddress(ed: Editor, text: string): { readonly line: number |
     [line, rest] = [searchFrom(ed, usePattern(ed, pattern, isForward), from, { isForward }).line, after];
   } else if (base.startsWith("'")) line = markPosition(ed, base.charAt(1)).line;
   else if (base !== '') line = base === '.' ? ed.cursor.line : base === '$' ? ed.lastLine : Number(base) - 1;
-  for (let found = /^\s*(?:([+-])(\d*)|(\d+))/.exec(rest); found !== null; found = /^\s*(?:([+-])(\d*)|(\d+))/.exec(rest)) {
+  for (
+    let found = /^\s*(?:([+-])(\d*)|(\d+))/.exec(rest);
+    found !== null;
+    found = /^\s*(?:([+-])(\d*)|(\d+))/.exec(rest)
+  ) {
     line = (line ?? ed.cursor.line) + (found[1] === '-' ? -1 : 1) * Number(found[2] || found[3] || 1);
     rest = rest.slice(found[0].length);
   }

@@ -36,7 +36,8 @@ export function* runExLine(ed: Editor, line: string, runCommand: ExCall['runComm
   }
   const tail = rest.slice(head.length);
   const bar = command.takesRest === true ? -1 : tail.search(/(?<!\\)[|"]/);
-  const argument = bar < 0 && command.takesRest === true ? tail.trimStart() : tail.slice(0, bar < 0 ? undefined : bar).trim();
+  const argument =
+    bar < 0 && command.takesRest === true ? tail.trimStart() : tail.slice(0, bar < 0 ? undefined : bar).trim();
   const call = {
     ed,
     ...checkedRange(ed, command, lines, text),
@@ -63,8 +64,14 @@ function goToLine(ed: Editor, line: number | undefined): void {
   ed.moveTo(ed.firstWord(line));
 }
 
-function checkedRange(ed: Editor, { range }: ExCommand, lines: readonly number[], text: string): Pick<ExCall, 'first' | 'last'> {
-  if (lines.length === 0) return range === 'all' ? { first: 0, last: ed.lastLine } : { first: ed.cursor.line, last: ed.cursor.line };
+function checkedRange(
+  ed: Editor,
+  { range }: ExCommand,
+  lines: readonly number[],
+  text: string,
+): Pick<ExCall, 'first' | 'last'> {
+  if (lines.length === 0)
+    return range === 'all' ? { first: 0, last: ed.lastLine } : { first: ed.cursor.line, last: ed.cursor.line };
   if (range === undefined) refuse(`E481: No range allowed: ${text}`);
   const [first = 0, last = first] = lines;
   if (Math.min(first, last) < -1 || Math.max(first, last) > ed.lastLine) refuse(`E16: Invalid range: ${text}`);

@@ -13,7 +13,10 @@ export const settingCommands: readonly ExCommand[] = [
   { names: ['sy[ntax]'], run: switchColours },
   { names: ['filet[ype]'], run: switchFileTypes },
   { names: ['au[tocmd]'], takesRest: true, run: addForYaml },
-  { names: ['so[urce]'], run: ({ ed, argument, runLine }) => sourceFile(ed, argument === '%' ? ed.file.name : argument, runLine) },
+  {
+    names: ['so[urce]'],
+    run: ({ ed, argument, runLine }) => sourceFile(ed, argument === '%' ? ed.file.name : argument, runLine),
+  },
   { names: ['sil[ent]'], takesRest: true, run: runSilently },
   { names: ['redr[aw]'], run: ({ ed }) => void (ed.messages = []) },
 ];
@@ -31,7 +34,8 @@ export function* sourceFile(ed: Editor, name: string, runLine: ExCall['runLine']
       errors.push(`line ${String(index + 1).padStart(4)}:`, error.message);
     }
   }
-  if (errors.length > 0) ed.messages = [`Error detected while processing ${name}:`, ...errors].map((text) => ({ text, kind: 'error' }));
+  if (errors.length > 0)
+    ed.messages = [`Error detected while processing ${name}:`, ...errors].map((text) => ({ text, kind: 'error' }));
 }
 
 function* set({ ed, argument, runLine }: ExCall): Task<void> {
@@ -54,11 +58,13 @@ function switchColours({ ed, argument }: ExCall): void {
 
 function switchFileTypes({ ed, argument }: ExCall): void {
   if (!/^(?:(?:plugin|indent)\s+)*o(?:n|ff)$/.test(argument)) notSimulated(`:filetype ${argument}`);
-  for (const feature of ['plugin', 'indent'] as const) if (argument.includes(feature)) ed.features[feature] = argument.endsWith('on');
+  for (const feature of ['plugin', 'indent'] as const)
+    if (argument.includes(feature)) ed.features[feature] = argument.endsWith('on');
 }
 
 function addForYaml({ ed, argument }: ExCall): void {
-  const [, types = '', line] = /^(?:FileType|Buf(?:NewFile|Read|Enter)[\w,]*)\s+(\S+)\s+(set(?:l\w*)?\s.*)$/i.exec(argument) ?? [];
+  const [, types = '', line] =
+    /^(?:FileType|Buf(?:NewFile|Read|Enter)[\w,]*)\s+(\S+)\s+(set(?:l\w*)?\s.*)$/i.exec(argument) ?? [];
   if (line === undefined || !/ya?ml/.test(types)) notSimulated(':autocmd, except "autocmd FileType yaml set …"');
   if (!/\b(?:ft|filetype)=/.test(line)) ed.features.forYaml.push(line);
 }

@@ -10,7 +10,9 @@ import { compilePattern, type Match, type Pattern, splitPattern } from '../patte
 import { searchedText, usePattern } from '../search.ts';
 import type { ExCall, ExCommand } from './command.ts';
 
-export const substituteCommands: readonly ExCommand[] = [{ names: ['s[ubstitute]', '&'], range: 'line', takesRest: true, run: substitute }];
+export const substituteCommands: readonly ExCommand[] = [
+  { names: ['s[ubstitute]', '&'], range: 'line', takesRest: true, run: substitute },
+];
 
 interface Run {
   readonly ed: Editor;
@@ -35,11 +37,28 @@ function* substitute(call: ExCall): Task<void> {
   usePattern(ed, typed);
   const source = ed.search?.pattern ?? '';
   ed.substitution = { pattern: source, replacement, flags };
-  const pattern = compilePattern(source, /i/i.test(flags) ? { ignorecase: flags.includes('i'), smartcase: false } : ed.options);
+  const pattern = compilePattern(
+    source,
+    /i/i.test(flags) ? { ignorecase: flags.includes('i'), smartcase: false } : ed.options,
+  );
   const last = count === undefined ? call.last : Math.min(ed.lastLine, call.last + Number(count) - 1);
-  const run: Run = { ed, pattern, replacement, flags, asks: flags.includes('c'), isStopped: false, last, matches: 0, replaced: 0 };
+  const run: Run = {
+    ed,
+    pattern,
+    replacement,
+    flags,
+    asks: flags.includes('c'),
+    isStopped: false,
+    last,
+    matches: 0,
+    replaced: 0,
+  };
   let [lines, lastChanged] = [0, -1];
-  for (let line = count === undefined ? call.first : call.last; line <= Math.min(run.last, ed.lastLine) && !run.isStopped; line++) {
+  for (
+    let line = count === undefined ? call.first : call.last;
+    line <= Math.min(run.last, ed.lastLine) && !run.isStopped;
+    line++
+  ) {
     const { replaced } = run;
     line = yield* substituteInLine(run, line);
     if (run.replaced > replaced) [lines, lastChanged] = [lines + 1, line];
@@ -55,8 +74,12 @@ function* substitute(call: ExCall): Task<void> {
   if (rest.startsWith('|')) yield* call.runLine(rest.slice(1));
 }
 
-function readParts(ed: Editor, argument: string): { readonly pattern: string; readonly replacement: string; readonly tail: string } {
-  if (!/^[^\w\s&\\"|]/.test(argument)) return { ...(ed.substitution ?? refuse('E35: No previous regular expression')), tail: argument };
+function readParts(
+  ed: Editor,
+  argument: string,
+): { readonly pattern: string; readonly replacement: string; readonly tail: string } {
+  if (!/^[^\w\s&\\"|]/.test(argument))
+    return { ...(ed.substitution ?? refuse('E35: No previous regular expression')), tail: argument };
   const delimiter = argument.charAt(0);
   const [pattern, rest = ''] = splitPattern(argument.slice(1), delimiter);
   let replacement = '';
@@ -95,7 +118,13 @@ function* substituteInLine(run: Run, first: number): Task<number> {
         [line, shift] = [end.line, end.column - match.end];
         if (parts.length > 1) {
           if (endLine > before || line > run.last) return line;
-          [text, from, shift, length, previousEnd] = [searchedText(ed, pattern, line), end.column, 0, ed.line(line).length, -1];
+          [text, from, shift, length, previousEnd] = [
+            searchedText(ed, pattern, line),
+            end.column,
+            0,
+            ed.line(line).length,
+            -1,
+          ];
           continue;
         }
       }
@@ -131,7 +160,9 @@ function expand(replacement: string, { groups }: Match): string {
     if (/^\\[ul]$/.test(part)) once = part === '\\u' ? 'U' : 'u';
     else if (/^\\[ULeE]$/.test(part)) lasting = part === '\\U' ? 'U' : part === '\\L' ? 'u' : '';
     else {
-      const plain = /^\\./s.test(part) ? ({ r: '\n', n: '\0', t: '\t' }[part.charAt(1)] ?? part.slice(1)) : part.replaceAll('\r', '\n');
+      const plain = /^\\./s.test(part)
+        ? ({ r: '\n', n: '\0', t: '\t' }[part.charAt(1)] ?? part.slice(1))
+        : part.replaceAll('\r', '\n');
       const found = /^(?:&|\\\d)$/.test(part) ? (groups[Number(part.slice(1))] ?? '') : plain;
       const text = lasting === '' ? found : withCase(found, lasting);
       result += once === '' ? text : withCase(text.charAt(0), once) + text.slice(1);

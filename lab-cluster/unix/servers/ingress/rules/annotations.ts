@@ -14,12 +14,18 @@ interface Format {
 
 export interface AnnotationRule extends Format {
   readonly isSimulated: boolean;
-  /** After an invalid value, the controller `ignores` the annotation, `rejects` the Ingress, or `denies` all its requests with 503. */
+  /**
+   * After an invalid value, the controller `ignores` the annotation, `rejects` the Ingress, or `denies` all its
+   * requests with 503.
+   */
   readonly onInvalid: 'ignores' | 'rejects' | 'denies';
 }
 
 const matching = (pattern: RegExp, expected: string): Format => ({ accepts: (value) => pattern.test(value), expected });
-const withoutSpaces = ({ accepts, expected }: Format): Format => ({ accepts: (value) => accepts(value.replaceAll(' ', '')), expected });
+const withoutSpaces = ({ accepts, expected }: Format): Format => ({
+  accepts: (value) => accepts(value.replaceAll(' ', '')),
+  expected,
+});
 
 const TRUE = /^(?:1|t|T|true|TRUE|True)$/;
 const ANY = matching(/^/, 'a text');
@@ -37,7 +43,8 @@ const RANGES: Format = {
 };
 const ORIGINS: Format = {
   accepts: (value) =>
-    value.trim() === '*' || itemsOf(value).every((item) => /^(?:[a-z]+:\/\/)?(?:\*\.)?[-.A-Za-z\d]*(?::\d+)?$/.test(item)),
+    value.trim() === '*' ||
+    itemsOf(value).every((item) => /^(?:[a-z]+:\/\/)?(?:\*\.)?[-.A-Za-z\d]*(?::\d+)?$/.test(item)),
   expected: '* or origins such as https://example.com, without a path',
 };
 
@@ -47,7 +54,10 @@ const SIMULATED: readonly Group[] = [
   ['rewrite-target app-root', PATH],
   ['x-forwarded-prefix', withoutSpaces(PATH), 'rejects'],
   ['use-regex ssl-redirect force-ssl-redirect canary enable-cors cors-allow-credentials session-cookie-secure', FLAG],
-  ['backend-protocol', matching(/^\s*(?:auto_http|https?|grpcs?|fcgi)\s*$/i, 'HTTP, HTTPS, AUTO_HTTP, GRPC, GRPCS or FCGI')],
+  [
+    'backend-protocol',
+    matching(/^\s*(?:auto_http|https?|grpcs?|fcgi)\s*$/i, 'HTTP, HTTPS, AUTO_HTTP, GRPC, GRPCS or FCGI'),
+  ],
   ['auth-type', matching(/basic|digest/, 'basic or digest'), 'rejects'],
   ['auth-secret', NAME, 'denies'],
   ['auth-secret-type', matching(/auth-file|auth-map/, 'auth-file or auth-map'), 'rejects'],
@@ -59,7 +69,11 @@ const SIMULATED: readonly Group[] = [
   ['permanent-redirect temporal-redirect', ADDRESS, 'rejects'],
   ['permanent-redirect-code temporal-redirect-code', NUMBER],
   ['upstream-vhost', SERVER, 'rejects'],
-  ['server-alias', { accepts: (value) => itemsOf(value).every(SERVER.accepts), expected: 'hosts, with commas between them' }, 'rejects'],
+  [
+    'server-alias',
+    { accepts: (value) => itemsOf(value).every(SERVER.accepts), expected: 'hosts, with commas between them' },
+    'rejects',
+  ],
   ['canary-by-header canary-by-header-value canary-by-cookie session-cookie-name', NAME],
   ['affinity', matching(/^\s*cookie\s*$/, 'cookie')],
   ['session-cookie-path', withoutSpaces(ADDRESS)],
@@ -77,7 +91,11 @@ const NOT_SIMULATED: readonly Group[] = [
   ['limit-allowlist limit-whitelist', RANGES, 'rejects'],
   ['from-to-www-redirect relative-redirects ssl-passthrough', FLAG, 'rejects'],
   ['client-body-buffer-size', SIZE, 'rejects'],
-  ['custom-http-errors', withoutSpaces(matching(/^(?:[45]\d\d,?)*$/, 'codes from 400 to 599, with commas between them')), 'rejects'],
+  [
+    'custom-http-errors',
+    withoutSpaces(matching(/^(?:[45]\d\d,?)*$/, 'codes from 400 to 599, with commas between them')),
+    'rejects',
+  ],
   [
     'load-balance',
     matching(/^\s*(?:round_robin|ewma|chash|chashsubset|sticky_balanced|sticky_persistent)\s*$/, 'round_robin or ewma'),
@@ -114,7 +132,10 @@ export const annotationRules: ReadonlyMap<string, AnnotationRule> = new Map(
   ),
 );
 
-/** The value that the simulated controller follows. Undefined: it is absent, empty or invalid, or the annotation is not simulated. */
+/**
+ * The value that the simulated controller follows. Undefined: it is absent, empty or invalid, or the annotation is not
+ * simulated.
+ */
 export function annotationOf(annotations: Annotations, name: string): string | undefined {
   const value = annotations?.[PREFIX + name] ?? '';
   const rule = annotationRules.get(name);
@@ -131,7 +152,9 @@ export function isTrue(value: string): boolean {
 }
 
 /** The annotations of ingress-nginx whose values it does not accept, by name without the prefix. */
-export function invalidAnnotations(annotations: Annotations): readonly (readonly [name: string, rule: AnnotationRule])[] {
+export function invalidAnnotations(
+  annotations: Annotations,
+): readonly (readonly [name: string, rule: AnnotationRule])[] {
   return Object.entries(annotations ?? {}).flatMap(([key, value]) => {
     const name = key.slice(PREFIX.length);
     const rule = key.startsWith(PREFIX) ? annotationRules.get(name) : undefined;

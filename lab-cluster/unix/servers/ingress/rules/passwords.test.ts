@@ -12,5 +12,9 @@ test.each([
 });
 
 test('a password in clear text fits nothing, and bcrypt is not verified', () => {
-  expect([fitsHash('secret', 'secret'), hashKindOf('secret'), hashKindOf('$2y$05$abc')]).toEqual([false, 'invalid', 'unverified']);
+  expect([fitsHash('secret', 'secret'), hashKindOf('secret'), hashKindOf('$2y$05$abc')]).toEqual([
+    false,
+    'invalid',
+    'unverified',
+  ]);
 });

@@ -1,26 +1,37 @@
-// The users of basic authentication in a Secret, and their passwords as htpasswd writes them. Models nginx's ngx_crypt.c.
+// The users of basic authentication in a Secret, and their passwords as htpasswd writes them. Models nginx's
+// ngx_crypt.c.
 import { latinOfBase64 } from '../../../../base/text/base64.ts';
 import { fromByteArray } from '../../../../base/text/byte-text.ts';
 import { digestOf } from '../../../../base/text/digest.ts';
 import { type Annotations, annotationOf } from './annotations.ts';
 
 /** The Secret with the users, if the Ingress asks for a password. Its name is empty if the annotation is missing. */
-export function authSecretOf(annotations: Annotations): { readonly namespace?: string; readonly name: string } | undefined {
+export function authSecretOf(
+  annotations: Annotations,
+): { readonly namespace?: string; readonly name: string } | undefined {
   if (annotationOf(annotations, 'auth-type') === undefined) return undefined;
   const [first = '', second] = (annotationOf(annotations, 'auth-secret') ?? '').split('/');
   return second === undefined ? { name: first } : { namespace: first, name: second };
 }
 
 /** User → hash, from the base64 data of a Secret. Undefined: the key `auth` is missing. */
-export function usersOf(annotations: Annotations, data: Readonly<Record<string, string>> = {}): ReadonlyMap<string, string> | undefined {
+export function usersOf(
+  annotations: Annotations,
+  data: Readonly<Record<string, string>> = {},
+): ReadonlyMap<string, string> | undefined {
   const isMap = annotationOf(annotations, 'auth-secret-type') === 'auth-map';
   if (!isMap && data['auth'] === undefined) return undefined;
-  const file = isMap ? Object.entries(data).map(([user, hash]) => `${user}:${latinOfBase64(hash)}`) : [latinOfBase64(data['auth'])];
+  const file = isMap
+    ? Object.entries(data).map(([user, hash]) => `${user}:${latinOfBase64(hash)}`)
+    : [latinOfBase64(data['auth'])];
   const lines = file.join('\n').matchAll(/^([^#:\n][^:\n]*):([^:\r\n]*)/gm);
   return new Map([...lines].map(([, user = '', hash = '']) => [user, hash] as const).reverse());
 }
 
-/** `unverified`: bcrypt, SHA-crypt and DES, which kubelab does not compute. `invalid`: no password fits, as for one in clear text. */
+/**
+ * `unverified`: bcrypt, SHA-crypt and DES, which kubelab does not compute. `invalid`: no password fits, as for one in
+ * clear text.
+ */
 export function hashKindOf(hash: string): 'verified' | 'unverified' | 'invalid' {
   if (/^(?:\$(?:apr)?1\$|\{(?:PLAIN|SHA|SSHA)\})/.test(hash)) return 'verified';
   return /^(?:\$(?:2[abxy]?|5|6)\$|[./A-Za-z\d]{13}$)/.test(hash) ? 'unverified' : 'invalid';

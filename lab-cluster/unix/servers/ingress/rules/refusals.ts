@@ -1,4 +1,5 @@
-// What ingress-nginx refuses in one Ingress, with its own messages. Models CheckIngress, ValidatePathType and Extractor.Extract.
+// What ingress-nginx refuses in one Ingress, with its own messages. Models CheckIngress, ValidatePathType and
+// Extractor.Extract.
 import { type Annotations, invalidAnnotations, PREFIX } from './annotations.ts';
 import type { Settings } from './settings.ts';
 
@@ -30,7 +31,8 @@ export function snippetRefusal(annotations: Annotations, { allowsSnippets }: Set
 /** The webhook denies such an Ingress. Without the webhook, the controller ignores it. */
 export function annotationRefusal(annotations: Annotations, settings: Settings): string | undefined {
   const risky = settings.allowsCriticalRisk ? undefined : Object.keys(annotations ?? {}).find(isSnippet);
-  if (risky !== undefined) return `annotation group ${SNIPPET_GROUPS.get(risky)} contains risky annotation based on ingress configuration`;
+  if (risky !== undefined)
+    return `annotation group ${SNIPPET_GROUPS.get(risky)} contains risky annotation based on ingress configuration`;
   const invalid = settings.validatesAnnotations ? invalidAnnotations(annotations) : [];
   const [name] = invalid.find(([, { onInvalid }]) => onInvalid === 'rejects') ?? [];
   return name && `annotation ${PREFIX}${name} contains invalid value`;

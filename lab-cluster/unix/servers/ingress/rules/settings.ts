@@ -49,7 +49,8 @@ export const simulatedKeys: ReadonlySet<string> = new Set([
 
 export function settingsOf({ release = '', argv = [], data = {} }: Installation): Settings {
   const [, major, minor] = /^(\d+)\.(\d+)/.exec(release) ?? [];
-  const isSince = (first: number): boolean => major === undefined || Number(major) * 1000 + Number(minor) >= 1000 + first;
+  const isSince = (first: number): boolean =>
+    major === undefined || Number(major) * 1000 + Number(minor) >= 1000 + first;
   const flag = (key: string, unset: boolean): boolean => (data[key] === undefined ? unset : isTrue(data[key]));
   const validation = argv.findLast((word) => word.startsWith('--enable-annotation-validation'));
   const validatesAnnotations = validation === undefined ? isSince(12) : !validation.endsWith('=false');
@@ -63,7 +64,9 @@ export function settingsOf({ release = '', argv = [], data = {} }: Installation)
     allowsOtherNamespaces: flag('allow-cross-namespace-resources', !isSince(12)),
     sendsHsts: flag('hsts', true),
     tlsVersions: data['ssl-protocols']?.split(/\s+/),
-    defaults: Object.fromEntries(DEFAULT_KEYS.flatMap((key) => (data[key] === undefined ? [] : [[PREFIX + key, data[key]]]))),
+    defaults: Object.fromEntries(
+      DEFAULT_KEYS.flatMap((key) => (data[key] === undefined ? [] : [[PREFIX + key, data[key]]])),
+    ),
   };
 }
 

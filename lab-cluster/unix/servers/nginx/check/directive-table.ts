@@ -137,7 +137,8 @@ u 12: hash zone
 u 12 once: keepalive`;
 
 /** The remaining directives of the official image. */
-const UNCHECKED = `fastcgi uwsgi scgi grpc memcached tunnel quic http2 http3 ssi userid mp4 dav secure_link ssl_ocsp proxy_store
+const UNCHECKED =
+  `fastcgi uwsgi scgi grpc memcached tunnel quic http2 http3 ssi userid mp4 dav secure_link ssl_ocsp proxy_store
 referer_hash ancient_browser modern_browser debug_connection debug_points ssl_engine ssl_ech_file client_body_early_read
 create_full_put_path min_delete_depth proxy_socket_rcvbuf proxy_socket_sndbuf flv random_index slice sticky least_time
 early_hints ssl_password_file ssl_certificate_cache proxy_ssl_certificate_cache proxy_ssl_password_file

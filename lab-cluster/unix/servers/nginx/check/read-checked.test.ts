@@ -43,7 +43,10 @@ test.each([
 test('a mistake is assumed to be repaired only by a start script that names the configuration', () => {
   const text = http('client_max_body_size SIZE;');
   const scripts = ['echo a > /usr/share/nginx/html/env.js', 'sed -i s/SIZE/1m/ /etc/nginx/nginx.conf'];
-  expect(scripts.map((script) => verdict(text, '', { '/docker-entrypoint.d/40-own.sh': script }))).toEqual(['broken', 'assumed']);
+  expect(scripts.map((script) => verdict(text, '', { '/docker-entrypoint.d/40-own.sh': script }))).toEqual([
+    'broken',
+    'assumed',
+  ]);
 });
 
 test('daemon must not be in both the file and the command', () => {

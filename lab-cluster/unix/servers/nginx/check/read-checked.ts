@@ -68,7 +68,11 @@ function readStrictly(process: Process, path: Bytes): Checked {
   // Simplified: the image's own command has `-g "daemon off;"`, but here it looks like a plain `nginx`.
   if (daemon && process.pid === process.system.firstPid && process.argv.length === 1)
     warnings.push(`the directive "daemon" in ${daemon.at}, which is a duplicate with the image's default command`);
-  return { directives, warnings, unchecked: seen.filter((each) => hasUncheckedValue(each, process.files, path.replace(/\/[^/]*$/, ''))) };
+  return {
+    directives,
+    warnings,
+    unchecked: seen.filter((each) => hasUncheckedValue(each, process.files, path.replace(/\/[^/]*$/, ''))),
+  };
 }
 
 function blockInspector(reading: Reading, context: Context, parent?: Directive): Inspector {
@@ -77,7 +81,8 @@ function blockInspector(reading: Reading, context: Context, parent?: Directive):
     inspect(directive) {
       const { name, at } = directive;
       const form = formOf(reading, directive, context);
-      if (form === undefined || !isCovered(name) || name === 'load_module') reading.warnings.push(`the directive "${name}" in ${at}`);
+      if (form === undefined || !isCovered(name) || name === 'load_module')
+        reading.warnings.push(`the directive "${name}" in ${at}`);
       if (name === 'load_module') reading.hasUnknownModule = true;
       if (form === undefined) return ANYTHING;
       checkShape(directive, form);
@@ -99,7 +104,8 @@ function mapInspector({ seen }: Reading): Inspector {
     inspect(entry) {
       const { name, values, block } = entry;
       if (block !== undefined) reject(entry, 'unexpected "{"');
-      if (values.length !== 1 && name !== 'hostnames' && name !== 'volatile') reject(entry, 'invalid number of the map parameters');
+      if (values.length !== 1 && name !== 'hostnames' && name !== 'volatile')
+        reject(entry, 'invalid number of the map parameters');
       seen.push({ ...entry, name: '', values: [name, ...values] });
       return ANYTHING;
     },
@@ -114,7 +120,10 @@ function formOf(reading: Reading, directive: Directive, context: Context): Form 
   if (forms.length === 0 ? !mayExist(reading, name) : isBefore(reading.process, minor, patch))
     reject(directive, `unknown directive "${name}"`);
   if (forms.length > 0)
-    return forms.find(({ contexts }) => contexts.includes(context)) ?? reject(directive, `"${name}" directive is not allowed here`);
+    return (
+      forms.find(({ contexts }) => contexts.includes(context)) ??
+      reject(directive, `"${name}" directive is not allowed here`)
+    );
   reading.hasUnknownModule = true;
   return undefined;
 }
@@ -125,7 +134,8 @@ function mayExist({ process, seen }: Reading, name: Bytes): boolean {
   // Only the official image names its release, and we know only its modules.
   const isOfficial = process.environment.has('NGINX_VERSION');
   if (name === 'ssl') return !isOfficial || isBefore(process, 25, 1);
-  const loadsModule = seen.some((each) => each.name === 'load_module') || process.argv.some((word) => word.includes('load_module'));
+  const loadsModule =
+    seen.some((each) => each.name === 'load_module') || process.argv.some((word) => word.includes('load_module'));
   if (isOfLoadableModule(name)) return loadsModule || !isOfficial;
   const mayHaveModule = loadsModule || (!isOfficial && name.includes('_'));
   return mayHaveModule && !allForms().some((form) => distance(form.name, name) <= (name.length > 8 ? 2 : 1));
@@ -135,6 +145,8 @@ function checkShape(directive: Directive, { counts }: Form): void {
   const { name, values, block } = directive;
   if (block !== undefined && !counts.includes('{')) reject(directive, `directive "${name}" is not terminated by ";"`);
   if (block === undefined && counts.includes('{')) reject(directive, `directive "${name}" has no opening "{"`);
-  const fits = counts.includes('+') ? values.length >= Number(counts[0]) : counts.split('').includes(String(values.length));
+  const fits = counts.includes('+')
+    ? values.length >= Number(counts[0])
+    : counts.split('').includes(String(values.length));
   if (!fits) reject(directive, `invalid number of arguments in "${name}" directive`);
 }

@@ -1,5 +1,5 @@
-// Compares the checks with recorded answers of the real `nginx -t`. To record them again, put nginx on the PATH and set TRANSCRIPTS=real.
-// The real program resolves names and binds ports, so the cases must only have loopback addresses.
+// Compares the checks with recorded answers of the real `nginx -t`. To record them again, put nginx on the PATH and set
+// TRANSCRIPTS=real. The real program resolves names and binds ports, so the cases must only have loopback addresses.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,10 @@ import { allForms } from './directive-table.ts';
 
 const FOLDER = path.join(import.meta.dirname, 'testdata');
 
-/** Each of the first functions tests a text in one context. `forms` finds the contexts and argument counts of directives. */
+/**
+ * Each of the first functions tests a text in one context. `forms` finds the contexts and argument counts of
+ * directives.
+ */
 const SET_UP = String.raw`A=127.0.0.1:18080
 main() { printf '%b\n' "$1" > a.conf; nginx -t -e stderr -g "user root;" -c "$PWD/a.conf" 2>&1 | sed -n 's/.*test is successful/ok/p; /emerg/{ s/.*emerg\] [0-9#:]* *//p; q; }'; }
 http() { main "events {} http { $1 }"; }
@@ -33,7 +36,11 @@ forms() {
   done
 }`.replaceAll('@{', '${');
 
-testTranscripts(FOLDER, { shell: containerShell({ environment: { NGINX_VERSION: '1.31.1' } }), setUp: SET_UP, isRecorded: true });
+testTranscripts(FOLDER, {
+  shell: containerShell({ environment: { NGINX_VERSION: '1.31.1' } }),
+  setUp: SET_UP,
+  isRecorded: true,
+});
 
 test('each directive of the table has a recorded answer, if the recorded nginx has its module', () => {
   const recorded = readFileSync(path.join(FOLDER, 'forms.txt'), 'utf8');

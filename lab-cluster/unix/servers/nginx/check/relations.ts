@@ -14,7 +14,8 @@ export function checkInBlock(directive: Directive, before: readonly Directive[],
   if (rival && before.some((each) => each.name === rival))
     reject(directive, `"${name}" directive is duplicate, "${rival}" directive was specified earlier`);
   if (name === 'upstream' && isRepeated()) reject(directive, `duplicate upstream "${first}"`);
-  if (name === 'log_format' && (first === 'combined' || isRepeated())) reject(directive, `duplicate "log_format" name "${first}"`);
+  if (name === 'log_format' && (first === 'combined' || isRepeated()))
+    reject(directive, `duplicate "log_format" name "${first}"`);
   if (name === 'listen' && before.some((each) => each.name === name && socketOf(each) === socketOf(directive)))
     reject(directive, `a duplicate listen ${socketOf(directive)}`);
   if (name === 'location' && parent?.name === 'location') checkNested(directive, parent);
@@ -32,19 +33,29 @@ export function checkInBlock(directive: Directive, before: readonly Directive[],
 /** `all`: the directives of all blocks. */
 export function checkServers(all: readonly Directive[], http: readonly Directive[]): void {
   const everything = new Scope(all);
-  const defaults = everything.own('listen').filter(({ values }) => values.includes('default_server') || values.includes('default'));
+  const defaults = everything
+    .own('listen')
+    .filter(({ values }) => values.includes('default_server') || values.includes('default'));
   const second = firstRepeated(defaults, socketOf);
   if (second) reject(second, `a duplicate default server for ${socketOf(second)}`);
   for (const directive of http) {
-    if (directive.name === 'upstream' && directive.block?.length === 0) reject(directive, 'no servers are inside upstream');
+    if (directive.name === 'upstream' && directive.block?.length === 0)
+      reject(directive, 'no servers are inside upstream');
     if (directive.name === 'server') checkLocations(directive);
   }
   const words = all.flatMap(({ values }) => values);
   const hasZone = (zone: Bytes): boolean => words.some((word) => word.includes(`zone=${zone}:`));
   for (const directive of all) {
     const { name, values } = directive;
-    const zone = name === 'limit_req' ? values.find((value) => value.startsWith('zone='))?.slice('zone='.length) : values[0];
-    if (!/^(?:limit_req|limit_conn|proxy_cache)$/.test(name) || zone === undefined || /^off$|\$/.test(zone) || hasZone(zone)) continue;
+    const zone =
+      name === 'limit_req' ? values.find((value) => value.startsWith('zone='))?.slice('zone='.length) : values[0];
+    if (
+      !/^(?:limit_req|limit_conn|proxy_cache)$/.test(name) ||
+      zone === undefined ||
+      /^off$|\$/.test(zone) ||
+      hasZone(zone)
+    )
+      continue;
     if (name === 'proxy_cache') reject(directive, `"proxy_cache" zone "${zone}" is unknown`);
     throw new ConfigurationError(`zero size shared memory zone "${zone}"`);
   }
@@ -54,7 +65,8 @@ function checkNested(directive: Directive, parent: Directive): void {
   const [{ modifier, pattern }, outer] = [locationPattern(directive), locationPattern(parent)];
   const kind = outer.modifier === '=' ? 'exact' : parent.values[0]?.startsWith('@') ? 'named' : undefined;
   if (kind) reject(directive, `location "${pattern}" cannot be inside the ${kind} location "${outer.pattern}"`);
-  if (directive.values[0]?.startsWith('@')) reject(directive, `named location "${pattern}" can be on the server level only`);
+  if (directive.values[0]?.startsWith('@'))
+    reject(directive, `named location "${pattern}" can be on the server level only`);
   if (!modifier.startsWith('~') && !pattern.startsWith(outer.pattern))
     reject(directive, `location "${pattern}" is outside location "${outer.pattern}"`);
 }
@@ -63,11 +75,17 @@ function checkNested(directive: Directive, parent: Directive): void {
 function checkLocations({ block = [] }: Directive): void {
   const locations = block.filter(({ name, values }) => name === 'location' && !/^[~@]/.test(values[0] ?? ''));
   locations.forEach(checkLocations);
-  const second = firstRepeated(locations, (each) => `${locationPattern(each).modifier === '='} ${locationPattern(each).pattern}`);
+  const second = firstRepeated(
+    locations,
+    (each) => `${locationPattern(each).modifier === '='} ${locationPattern(each).pattern}`,
+  );
   if (second) reject(second, `duplicate location "${locationPattern(second).pattern}"`);
 }
 
-function firstRepeated(directives: readonly Directive[], keyOf: (directive: Directive) => Bytes): Directive | undefined {
+function firstRepeated(
+  directives: readonly Directive[],
+  keyOf: (directive: Directive) => Bytes,
+): Directive | undefined {
   const keys = directives.map(keyOf);
   return directives.find((directive, index) => keys.indexOf(keyOf(directive)) < index);
 }

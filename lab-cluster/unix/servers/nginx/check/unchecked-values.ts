@@ -1,4 +1,5 @@
-// Finds the values that the real nginx may reject, because it asks OpenSSL, PCRE or the system, or parses more than we do.
+// Finds the values that the real nginx may reject, because it asks OpenSSL, PCRE or the system, or parses more than we
+// do.
 import type { Files } from '../../../files/files.ts';
 import type { Bytes } from '../../../program.ts';
 import { Accounts } from '../../../tools/shared/accounts.ts';
@@ -35,7 +36,9 @@ export function hasUncheckedValue({ name, values }: Directive, files: Files, fol
   const [first = '', second = first] = values;
   if (name === 'user') {
     const { users, groups } = new Accounts(files);
-    return first !== 'root' && !(users.some((user) => user.name === first) && groups.some((group) => group.name === second));
+    return (
+      first !== 'root' && !(users.some((user) => user.name === first) && groups.some((group) => group.name === second))
+    );
   }
   if (name === 'ssl_certificate' || name === 'ssl_certificate_key') {
     const file = files.readFile(first.startsWith('/') ? first : `${folder}/${first}`);
@@ -43,7 +46,8 @@ export function hasUncheckedValue({ name, values }: Directive, files: Files, fol
   }
   if (name === 'rewrite') return !compiles(first);
   // The entries of a map have no name.
-  if (['location', 'server_name', ''].includes(name)) return first.startsWith('~') && !compiles(first.replace(/^~\*?/, '') || second);
+  if (['location', 'server_name', ''].includes(name))
+    return first.startsWith('~') && !compiles(first.replace(/^~\*?/, '') || second);
   return USUAL.some(([names, usual]) => names.test(name) && usual?.test(values.join(' ')) !== true);
 }
 

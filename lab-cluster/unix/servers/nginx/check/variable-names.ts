@@ -12,7 +12,13 @@ const READS_SECOND = /^(?:add_header|proxy_set_header|rewrite|)$/;
 export function checkVariables(all: readonly Directive[]): void {
   const defined = new Set(all.flatMap(definedBy).map((name) => name.toLowerCase()));
   for (const { name, values } of all) {
-    const read = READS_ALL.test(name) ? values : READS_SECOND.test(name) ? values.slice(1) : name === 'if' ? values.slice(0, 1) : [];
+    const read = READS_ALL.test(name)
+      ? values
+      : READS_SECOND.test(name)
+        ? values.slice(1)
+        : name === 'if'
+          ? values.slice(0, 1)
+          : [];
     const used = read
       .join(' ')
       .toLowerCase()
@@ -23,6 +29,13 @@ export function checkVariables(all: readonly Directive[]): void {
 }
 
 function definedBy({ name, values }: Directive): readonly string[] {
-  const own = /^(?:map|geo|split_clients)$/.test(name) ? values.slice(-1) : /(?:^|_)set$/.test(name) ? values.slice(0, 1) : [];
-  return [...own.map((value) => /\w+/.exec(value)?.[0] ?? ''), ...(values.join(' ').match(/(?<=\(\?P?[<'])\w+/g) ?? [])];
+  const own = /^(?:map|geo|split_clients)$/.test(name)
+    ? values.slice(-1)
+    : /(?:^|_)set$/.test(name)
+      ? values.slice(0, 1)
+      : [];
+  return [
+    ...own.map((value) => /\w+/.exec(value)?.[0] ?? ''),
+    ...(values.join(' ').match(/(?<=\(\?P?[<'])\w+/g) ?? []),
+  ];
 }

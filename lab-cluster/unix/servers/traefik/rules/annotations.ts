@@ -47,27 +47,37 @@ export function routerSettingsOf(annotations: Annotations): RouterSettings {
   const tls = values.get('router.tls');
   return {
     entryPoints: itemsOf(values.get('router.entrypoints')),
-    hasTls: tls === undefined ? [...values.keys()].some((name) => name.startsWith('router.tls.')) : tls.toLowerCase() === 'true',
+    hasTls:
+      tls === undefined
+        ? [...values.keys()].some((name) => name.startsWith('router.tls.'))
+        : tls.toLowerCase() === 'true',
     priority: Number(values.get('router.priority') ?? 0),
     pathMatcher: values.get('router.pathmatcher') || 'PathPrefix',
   };
 }
 
-/** The key of an annotation that Traefik cannot parse. It then ignores the whole Ingress, or every path to the Service. */
+/**
+ * The key of an annotation that Traefik cannot parse. It then ignores the whole Ingress, or every path to the Service.
+ */
 export function invalidAnnotation(section: keyof typeof NAMES, annotations: Annotations = {}): string | undefined {
   const start = `${PREFIX}${section}.`;
-  const isValid = (name: string, value: string): boolean => NAMES[section].some(([known, valid]) => known.test(name) && valid.test(value));
+  const isValid = (name: string, value: string): boolean =>
+    NAMES[section].some(([known, valid]) => known.test(name) && valid.test(value));
   return Object.entries(annotations).find(
     ([key, value]) => key.startsWith(start) && !isValid(key.slice(start.length).toLowerCase(), value),
   )?.[0];
 }
 
 /**
- * The first middleware of an Ingress that cannot exist, because its provider is off. Traefik then leaves out the routers of that Ingress.
- * A name without `@` belongs to the provider of Ingresses, which has no middlewares.
- * Simplified: one from a file may always exist, because a stand-in for Traefik lacks the files of the real installation.
+ * The first middleware of an Ingress that cannot exist, because its provider is off. Traefik then leaves out the
+ * routers of that Ingress. A name without `@` belongs to the provider of Ingresses, which has no middlewares.
+ * Simplified: one from a file may always exist, because a stand-in for Traefik lacks the files of the real
+ * installation.
  */
-export function impossibleMiddleware(annotations: Annotations, providers: readonly string[]): MiddlewareName | undefined {
+export function impossibleMiddleware(
+  annotations: Annotations,
+  providers: readonly string[],
+): MiddlewareName | undefined {
   return itemsOf(ownValues(annotations).get('router.middlewares'))
     .map((written): MiddlewareName => {
       const [name = '', provider = OWN_PROVIDER] = written.split('@');
@@ -81,13 +91,23 @@ export function isSimulated(key: string): boolean {
 }
 
 /** The entry points at which the routers of an Ingress receive requests. */
-export function usedEntryPoints({ entryPoints: named }: RouterSettings, all: readonly EntryPoint[]): readonly EntryPoint[] {
-  return all.filter(({ name, isDefault }) => (named.length === 0 ? isDefault : named.some((each) => each.toLowerCase() === name)));
+export function usedEntryPoints(
+  { entryPoints: named }: RouterSettings,
+  all: readonly EntryPoint[],
+): readonly EntryPoint[] {
+  return all.filter(({ name, isDefault }) =>
+    named.length === 0 ? isDefault : named.some((each) => each.toLowerCase() === name),
+  );
 }
 
 /** Traefik speaks HTTPS to a Service's port 443, and to a port whose name begins with https. */
-export function backendScheme(annotations: Annotations, { name = '', port }: { readonly name?: string; readonly port: number }): string {
-  return ownValues(annotations).get('service.serversscheme') || (port === 443 || name.startsWith('https') ? 'https' : 'http');
+export function backendScheme(
+  annotations: Annotations,
+  { name = '', port }: { readonly name?: string; readonly port: number },
+): string {
+  return (
+    ownValues(annotations).get('service.serversscheme') || (port === 443 || name.startsWith('https') ? 'https' : 'http')
+  );
 }
 
 function ownValues(annotations: Annotations = {}): ReadonlyMap<string, string> {

@@ -12,7 +12,11 @@ interface IngressClass {
 }
 
 /** Unlike ingress-nginx, Traefik takes an Ingress without a class, and reads the field before the old annotation. */
-export function isOfOwnClass({ metadata, spec }: Classed, classes: readonly IngressClass[], options: IngressOptions): boolean {
+export function isOfOwnClass(
+  { metadata, spec }: Classed,
+  classes: readonly IngressClass[],
+  options: IngressOptions,
+): boolean {
   const { className, readsClasses } = options;
   const name = spec.ingressClassName;
   if (name === undefined) {

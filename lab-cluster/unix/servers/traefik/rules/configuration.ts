@@ -1,4 +1,5 @@
-// Finds the options of a Traefik process. It takes them from one source: a file, or else its flags, or else its variables.
+// Finds the options of a Traefik process. It takes them from one source: a file, or else its flags, or else its
+// variables.
 import { parse } from 'yaml';
 import { parseToml } from '../../../../base/text/toml.ts';
 import { isInSection } from './option-names.ts';
@@ -27,7 +28,9 @@ export function optionValuesOf({ argv, variables, readFile }: Invocation): Optio
   }
   if (flags.size > 0) return flags;
   const own = [...variables].filter(([name]) => name.startsWith(VARIABLE));
-  return ownSections(own.map(([name, value]) => [name.slice(VARIABLE.length).toLowerCase().replaceAll('_', '.'), value]));
+  return ownSections(
+    own.map(([name, value]) => [name.slice(VARIABLE.length).toLowerCase().replaceAll('_', '.'), value]),
+  );
 }
 
 function valuesOfFile(path: string, text: string): OptionValues | string {

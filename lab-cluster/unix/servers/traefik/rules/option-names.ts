@@ -1,5 +1,6 @@
 // Finds an option that Traefik does not have. It refuses to start with one.
-// Simplified: only the sections that kubelab simulates are checked below their own name. The names of releases 2.0 to 3.7 all count.
+// Simplified: only the sections that kubelab simulates are checked below their own name. The names of releases 2.0 to
+// 3.7 all count.
 import type { OptionValues } from './options.ts';
 
 /** A pattern for a section, and the names directly below it. */

@@ -1,7 +1,10 @@
-// The options with which Traefik starts. Its documentation calls them the install configuration, and formerly the static one.
+// The options with which Traefik starts. Its documentation calls them the install configuration, and formerly the
+// static one.
 import { scanFlags } from '../../../../base/text/flags.ts';
 
-/** The value of each option, by its name in lower case: `entrypoints.web.address`. An option without a value has `true`. */
+/**
+ * The value of each option, by its name in lower case: `entrypoints.web.address`. An option without a value has `true`.
+ */
 export type OptionValues = ReadonlyMap<string, string>;
 
 /** A port on which Traefik listens. */
@@ -65,10 +68,13 @@ const UNSIMULATED =
 /** Reads `--name=value`, `--name value` and `--name`. */
 export function valuesOfFlags(argv: readonly string[]): OptionValues {
   const values = new Map<string, string>();
-  const tokens = [...scanFlags(argv, { style: 'go', find: (written) => written.replace(/^-+/, ''), valueKind: () => 'optional' })];
+  const tokens = [
+    ...scanFlags(argv, { style: 'go', find: (written) => written.replace(/^-+/, ''), valueKind: () => 'optional' }),
+  ];
   for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];
-    if (token.type === 'flag') values.set(token.flag.toLowerCase(), token.value ?? (next?.type === 'operand' ? next.word : 'true'));
+    if (token.type === 'flag')
+      values.set(token.flag.toLowerCase(), token.value ?? (next?.type === 'operand' ? next.word : 'true'));
   }
   return values;
 }
@@ -77,12 +83,17 @@ export function valuesOfFlags(argv: readonly string[]): OptionValues {
 export function traefikOptionsOf(values: OptionValues): TraefikOptions {
   const pages = {
     ping: isOn(values, 'ping') ? (values.get('ping.entrypoint') ?? INTERNAL.name) : undefined,
-    metrics: isOn(values, 'metrics.prometheus') ? (values.get('metrics.prometheus.entrypoint') ?? INTERNAL.name) : undefined,
+    metrics: isOn(values, 'metrics.prometheus')
+      ? (values.get('metrics.prometheus.entrypoint') ?? INTERNAL.name)
+      : undefined,
     dashboard: isOn(values, 'api.insecure') ? INTERNAL.name : undefined,
   };
   const entryPoints = entryPointsOf(values);
-  const lacksInternal = Object.values(pages).includes(INTERNAL.name) && !entryPoints.some(({ name }) => name === INTERNAL.name);
-  const unsimulated = [...values.keys()].flatMap((name) => (values.get(name) === 'false' ? [] : (UNSIMULATED.exec(name)?.[0] ?? [])));
+  const lacksInternal =
+    Object.values(pages).includes(INTERNAL.name) && !entryPoints.some(({ name }) => name === INTERNAL.name);
+  const unsimulated = [...values.keys()].flatMap((name) =>
+    values.get(name) === 'false' ? [] : (UNSIMULATED.exec(name)?.[0] ?? []),
+  );
   return {
     entryPoints: lacksInternal ? [...entryPoints, INTERNAL] : entryPoints,
     ingress: isOn(values, INGRESS) ? ingressOptionsOf(values) : undefined,
@@ -101,7 +112,9 @@ export function itemsOf(list = ''): readonly string[] {
 /** Any option of a section switches the section on. */
 function isOn(values: OptionValues, name: string): boolean {
   const own = values.get(name);
-  return own === undefined ? [...values.keys()].some((each) => each.startsWith(`${name}.`)) : /^(?:1|t|true)$/i.test(own);
+  return own === undefined
+    ? [...values.keys()].some((each) => each.startsWith(`${name}.`))
+    : /^(?:1|t|true)$/i.test(own);
 }
 
 function entryPointsOf(values: OptionValues): readonly EntryPoint[] {
@@ -120,12 +133,19 @@ function entryPointsOf(values: OptionValues): readonly EntryPoint[] {
   }));
 }
 
-/** The target is a port, or the name of an entry point. In the second case, the client gets the pod's port, and not the Service's. */
+/**
+ * The target is a port, or the name of an entry point. In the second case, the client gets the pod's port, and not the
+ * Service's.
+ */
 function redirectOf(values: OptionValues, section: string): Redirect | undefined {
   const to = values.get(`${section}.to`) ?? '';
   const port = portOf(to) ?? portOf(values.get(`entrypoints.${to.toLowerCase()}.address`) ?? '');
   if (port === undefined) return undefined;
-  return { port, scheme: values.get(`${section}.scheme`) ?? 'https', isPermanent: values.get(`${section}.permanent`) !== 'false' };
+  return {
+    port,
+    scheme: values.get(`${section}.scheme`) ?? 'https',
+    isPermanent: values.get(`${section}.permanent`) !== 'false',
+  };
 }
 
 /** Undefined for an address of UDP. */
@@ -157,7 +177,9 @@ function providersOf(values: OptionValues): readonly string[] {
 }
 
 function endpointOf(values: OptionValues): Published | undefined {
-  const [key, ip, hostname] = ['publishedservice', 'ip', 'hostname'].map((name) => values.get(`${INGRESS}.ingressendpoint.${name}`));
+  const [key, ip, hostname] = ['publishedservice', 'ip', 'hostname'].map((name) =>
+    values.get(`${INGRESS}.ingressendpoint.${name}`),
+  );
   if (key) return { from: 'service', key };
   return ip || hostname ? { from: 'options', ip, hostname } : undefined;
 }

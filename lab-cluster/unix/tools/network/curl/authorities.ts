@@ -10,11 +10,17 @@ export function readAuthorities({ files }: Process, path: Bytes): readonly Certi
   const blocks = content.ok ? content.value.split(/(?=-----BEGIN CERTIFICATE-----)/) : [];
   const authorities = blocks.flatMap((block) => readCertificate(block) ?? []);
   if (authorities.length === 0)
-    throw new ToolFailure(`error setting certificate file: ${path}${placeholderNote(content.ok ? content.value : '')}`, 77);
+    throw new ToolFailure(
+      `error setting certificate file: ${path}${placeholderNote(content.ok ? content.value : '')}`,
+      77,
+    );
   return authorities;
 }
 
-/** Simplified: it compares the names of issuers, and no signatures. A self-signed certificate must also have the same dates. */
+/**
+ * Simplified: it compares the names of issuers, and no signatures. A self-signed certificate must also have the same
+ * dates.
+ */
 export function isIssuedByOneOf(authorities: readonly Certificate[], certificate: Certificate): boolean {
   const { subject, issuer, start, expire, chainIssuers = [] } = certificate;
   return authorities.some((authority) => {

@@ -12,8 +12,16 @@ test.each([
   ['of an intermediate of the authority', { ...web, issuer: 'CN=middle', chainIssuers: ['CN=root'] }, undefined],
   ['of another issuer', { ...web, issuer: 'CN=other' }, UNKNOWN],
   ['of a public issuer', { ...web, issuer: 'CN=other', isPublic: true }, UNKNOWN],
-  ['that was made again with the same name', { ...root, start: '2026' }, 'SSL certificate problem: self-signed certificate'],
-  ['for another host', { ...web, names: ['shop'] }, "SSL: no alternative certificate subject name matches target host name 'web'"],
+  [
+    'that was made again with the same name',
+    { ...root, start: '2026' },
+    'SSL certificate problem: self-signed certificate',
+  ],
+  [
+    'for another host',
+    { ...web, names: ['shop'] },
+    "SSL: no alternative certificate subject name matches target host name 'web'",
+  ],
 ])('judges a certificate %s', (_, certificate, text) => {
   expect(problemOf(certificate, 'web', [root])?.text).toBe(text);
 });

@@ -15,9 +15,12 @@ export function problemOf(
   authorities: readonly Certificate[] | undefined,
 ): CertificateProblem | undefined {
   const isTrusted =
-    authorities === undefined ? certificate?.isPublic === true : certificate === undefined || isIssuedByOneOf(authorities, certificate);
+    authorities === undefined
+      ? certificate?.isPublic === true
+      : certificate === undefined || isIssuedByOneOf(authorities, certificate);
   if (isTrusted) {
-    if (certificate === undefined || isCertificateFor(withCommonName(certificate), host.toLowerCase())) return undefined;
+    if (certificate === undefined || isCertificateFor(withCommonName(certificate), host.toLowerCase()))
+      return undefined;
     const text = `SSL: no alternative certificate subject name matches target host name '${host}'`;
     return { text, result: 'SSL certificate verify ok.' };
   }
@@ -33,7 +36,10 @@ function withCommonName(certificate: Certificate): Certificate {
   return certificate.names.length > 0 || name === undefined ? certificate : { ...certificate, names: [name] };
 }
 
-export function describeCertificate({ subject, issuer, start, expire }: Certificate, problem: CertificateProblem | undefined): string {
+export function describeCertificate(
+  { subject, issuer, start, expire }: Certificate,
+  problem: CertificateProblem | undefined,
+): string {
   const facts = [`subject: ${subject}`, `start date: ${start}`, `expire date: ${expire}`, `issuer: ${issuer}`];
   const lines = [...facts, problem?.result ?? 'SSL certificate verify ok.'].map((line) => `*  ${line}\n`);
   return `* Server certificate:\n${lines.join('')}`;

@@ -52,7 +52,11 @@ test.each([
   ['https://web:80', 35, 'TLS connect error: error:0A00010B:SSL routines::wrong version number'],
   ['http://', 3, 'URL rejected: No host part in the URL'],
 ])('curl %s fails with exit code %i', (options, exitCode, message) => {
-  expect(run(`curl -sS ${options}`)).toMatchObject({ stdout: '', stderr: `curl: (${exitCode}) ${message}\n`, exitCode });
+  expect(run(`curl -sS ${options}`)).toMatchObject({
+    stdout: '',
+    stderr: `curl: (${exitCode}) ${message}\n`,
+    exitCode,
+  });
 });
 
 test('shows the conversation with -v, and the head with -i and -I', () => {
@@ -122,7 +126,7 @@ test('uses its connection again after a redirect', () => {
 });
 
 test('connects with a port that speaks another protocol', () => {
-  expect(run('redis-server & sleep 0.1; (echo PING; sleep 0.1; echo QUIT) | curl -s telnet://localhost:6379').stdout).toBe(
-    '+PONG\r\n+OK\r\n',
-  );
+  expect(
+    run('redis-server & sleep 0.1; (echo PING; sleep 0.1; echo QUIT) | curl -s telnet://localhost:6379').stdout,
+  ).toBe('+PONG\r\n+OK\r\n');
 });

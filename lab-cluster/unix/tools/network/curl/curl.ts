@@ -37,7 +37,9 @@ export const curl = defineTool({
       return 0;
     }
     if (options.has('V')) {
-      yield* process.print(`curl ${CURL_VERSION} (x86_64-pc-linux-gnu) libcurl/${CURL_VERSION}\nProtocols: http https\n`);
+      yield* process.print(
+        `curl ${CURL_VERSION} (x86_64-pc-linux-gnu) libcurl/${CURL_VERSION}\nProtocols: http https\n`,
+      );
       return 0;
     }
     if (options.urls.length === 0) {
@@ -85,7 +87,10 @@ class Download {
     const exitCode = failure?.exitCode ?? 0;
     const format = this.#options.value('w');
     if (format !== undefined) {
-      const { text: shown, unknown } = writeOut(this.#formatText(format), this.#summary(exitCode, failure?.message ?? ''));
+      const { text: shown, unknown } = writeOut(
+        this.#formatText(format),
+        this.#summary(exitCode, failure?.message ?? ''),
+      );
       yield* this.#process.print(shown);
       for (const name of unknown) yield* this.#process.complain(`curl: unknown --write-out variable: '${name}'\n`);
     }
@@ -96,11 +101,18 @@ class Download {
   *#tryAll(text: Bytes): Task<ToolFailure | undefined> {
     const { has } = { has: (letter: string) => this.#options.has(letter) };
     let left = Number(this.#options.value('%') ?? 0);
-    for (let delayMs = this.#options.milliseconds('+') ?? 1000; ; delayMs = Math.min(600_000, delayMs * (has('+') ? 1 : 2))) {
+    for (
+      let delayMs = this.#options.milliseconds('+') ?? 1000;
+      ;
+      delayMs = Math.min(600_000, delayMs * (has('+') ? 1 : 2))
+    ) {
       const failure = yield* this.#once(text);
       const status = this.#last?.response.status ?? 0;
       const canRetry =
-        failure?.exitCode === 28 || TRANSIENT.has(status) || (failure?.exitCode === 7 && has('=')) || (failure !== undefined && has('&'));
+        failure?.exitCode === 28 ||
+        TRANSIENT.has(status) ||
+        (failure?.exitCode === 7 && has('=')) ||
+        (failure !== undefined && has('&'));
       if (left <= 0 || !canRetry) return failure;
       const problem =
         failure?.exitCode === 7
@@ -134,7 +146,8 @@ class Download {
     this.#remoteName = url.target.replace(/\?.*/s, '').replace(/^.*\//s, '');
     const file = this.#options.value('T');
     // An address that ends with a slash gets the name of the file.
-    if (file !== undefined && url.target.endsWith('/')) url = { ...url, target: url.target + file.replace(/^.*\//s, '') };
+    if (file !== undefined && url.target.endsWith('/'))
+      url = { ...url, target: url.target + file.replace(/^.*\//s, '') };
     let data = this.#options.data;
     if (this.#options.has('G') && data !== undefined) {
       url = { ...url, target: url.target + (url.target.includes('?') ? '&' : '?') + data };
@@ -154,7 +167,8 @@ class Download {
       if (this.#options.has('i') || this.#options.has('I')) yield* this.#write(head);
       if (++this.#redirects > most) throw new ToolFailure(`Maximum (${most}) redirects followed`, 47);
       url = this.#parse(resolveLocation(url, location));
-      if (this.#options.has('v')) yield* this.#process.complain(`* Issue another request to this URL: '${this.#url}'\n`);
+      if (this.#options.has('v'))
+        yield* this.#process.complain(`* Issue another request to this URL: '${this.#url}'\n`);
       if (status < 304 && this.#method === 'POST' && !this.#options.has('X')) {
         this.#method = 'GET';
         data = undefined;
@@ -169,7 +183,8 @@ class Download {
     this.#url = text;
     const url = parseUrl(text);
     if (url === undefined) throw new ToolFailure('URL rejected: No host part in the URL', 3);
-    if (!['http', 'https', 'telnet'].includes(url.scheme)) throw new ToolFailure(`Protocol "${url.scheme}" not supported`, 1);
+    if (!['http', 'https', 'telnet'].includes(url.scheme))
+      throw new ToolFailure(`Protocol "${url.scheme}" not supported`, 1);
     if (!this.#options.allowsProtocol(url.scheme)) throw new ToolFailure(`Protocol "${url.scheme}" is disabled`, 1);
     this.#url = `${url.scheme}://${text.replace(/^\w+:\/\//, '').replace(/^([^/?#]+)$/, '$1/')}`;
     return url;
@@ -194,7 +209,10 @@ class Download {
     }
     if (path === '') throw new ToolFailure('Remote file name has no length', 23);
     if (path === undefined && isTerminal && bytes.slice(0, 2000).includes('\0'))
-      throw new ToolFailure('Binary output can mess up your terminal. Save it with "--output FILE", or print it with "--output -".', 23);
+      throw new ToolFailure(
+        'Binary output can mess up your terminal. Save it with "--output FILE", or print it with "--output -".',
+        23,
+      );
     const folder = path === undefined || path === '-' ? undefined : this.#options.value('υ');
     yield* this.#save(folder === undefined ? path : `${folder}/${path}`, bytes);
   }
@@ -224,6 +242,14 @@ class Download {
   }
 
   #summary(exitCode: number, error: Bytes): Summary {
-    return { url: this.#url, method: this.#method, redirects: this.#redirects, seconds: this.#seconds, last: this.#last, exitCode, error };
+    return {
+      url: this.#url,
+      method: this.#method,
+      redirects: this.#redirects,
+      seconds: this.#seconds,
+      last: this.#last,
+      exitCode,
+      error,
+    };
   }
 }

@@ -12,7 +12,8 @@ function part(field: Bytes, read: (path: Bytes) => Bytes): Bytes {
   const [, name, kind, rest = ''] = /^([^=]*)=([@<]?)(.*)$/s.exec(field) ?? [];
   if (name === undefined) throw new ToolFailure(`option -F: is badly used here`, 2);
   const [value = '', ...options] = rest.split(/;(?=(?:type|filename)=)/);
-  const optionOf = (option: string): Bytes | undefined => options.find((each) => each.startsWith(`${option}=`))?.slice(option.length + 1);
+  const optionOf = (option: string): Bytes | undefined =>
+    options.find((each) => each.startsWith(`${option}=`))?.slice(option.length + 1);
   const file = kind === '@' ? (optionOf('filename') ?? value.replace(/^.*\//s, '')) : undefined;
   const type = optionOf('type') ?? (file === undefined ? undefined : contentType(value));
   const head = `Content-Disposition: form-data; name="${name}"${file === undefined ? '' : `; filename="${file}"`}\r\n`;

@@ -42,7 +42,10 @@ export function verifiedProblem(
     return { text: `SSL certificate problem: ${why}`, result: `SSL certificate verify result: ${why}` };
   }
   if (certificateProblem(pem, { ...options, host: host.replace(/\.$/, '') }) === undefined) return undefined;
-  return { text: `SSL: no alternative certificate subject name matches target host name '${host}'`, result: 'SSL certificate verify ok.' };
+  return {
+    text: `SSL: no alternative certificate subject name matches target host name '${host}'`,
+    result: 'SSL certificate verify ok.',
+  };
 }
 
 function contentOf({ files }: Process, path: Bytes): Bytes {

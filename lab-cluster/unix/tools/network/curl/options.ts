@@ -95,11 +95,23 @@ const TLS_MINIMUMS = '1πρσ';
 const TLS_MAXIMUMS = ['1.0', '1.1', '1.2', '1.3', 'default'];
 
 /** Headers, credentials and settings of TLS, none of which reach a real server. */
-const NOT_IN_DOWNLOADS = ['header', 'user', 'cookie', 'user-agent', 'referer', 'cert', 'cacert', 'insecure', 'tls-max', 'tlsv1.3'];
+const NOT_IN_DOWNLOADS = [
+  'header',
+  'user',
+  'cookie',
+  'user-agent',
+  'referer',
+  'cert',
+  'cacert',
+  'insecure',
+  'tls-max',
+  'tlsv1.3',
+];
 
 export function helpText(): string {
   const lines = Object.entries(LONG).map(
-    ([name, letter]) => `--${name}${/[a-z]/i.test(letter) ? `, -${letter}` : ''}${LETTERS.includes(`${letter}:`) ? ' VALUE' : ''}`,
+    ([name, letter]) =>
+      `--${name}${/[a-z]/i.test(letter) ? `, -${letter}` : ''}${LETTERS.includes(`${letter}:`) ? ' VALUE' : ''}`,
   );
   return `Usage: curl [options...] <url>\nThese options are simulated:\n  ${lines.sort().join('\n  ')}\n`;
 }
@@ -117,7 +129,8 @@ export class CurlOptions {
     this.#boundary = `${'-'.repeat(24)}${Array.from({ length: 22 }, () => ALPHABET.charAt(process.system.rng.below(ALPHABET.length))).join('')}`;
     this.#given = parseOptions(process.argv, { letters: LETTERS, ignored: '26cnR', long: LONG });
     if (this.#numberError !== undefined) throw new ToolFailure(this.#numberError, 2);
-    if (!TLS_MAXIMUMS.includes(this.value('τ') ?? 'default')) throw new ToolFailure('option --tls-max: is badly used here', 2);
+    if (!TLS_MAXIMUMS.includes(this.value('τ') ?? 'default'))
+      throw new ToolFailure('option --tls-max: is badly used here', 2);
     this.urls = [...this.#given.values('~'), ...this.#given.operands];
   }
 
@@ -163,11 +176,17 @@ export class CurlOptions {
   get tlsVersions(): readonly string[] | undefined {
     const oldest = this.#given.given.findLast(({ letter }) => TLS_MINIMUMS.includes(letter))?.letter;
     if (oldest === undefined && !this.has('τ')) return undefined;
-    return TLS_VERSIONS.slice(TLS_MINIMUMS.indexOf(oldest ?? '1'), TLS_MAXIMUMS.indexOf(this.value('τ') ?? 'default') + 1);
+    return TLS_VERSIONS.slice(
+      TLS_MINIMUMS.indexOf(oldest ?? '1'),
+      TLS_MAXIMUMS.indexOf(this.value('τ') ?? 'default') + 1,
+    );
   }
 
   get ignoredInDownloads(): readonly string[] {
-    return [...NOT_IN_DOWNLOADS.filter((name) => this.has(LONG[name] ?? '')).map((name) => `--${name}`), ...(this.has('J') ? ['-J'] : [])];
+    return [
+      ...NOT_IN_DOWNLOADS.filter((name) => this.has(LONG[name] ?? '')).map((name) => `--${name}`),
+      ...(this.has('J') ? ['-J'] : []),
+    ];
   }
 
   /** By `--proto`, whose entries add (`+`), remove (`-`) or replace (`=`) protocols. */
@@ -216,7 +235,9 @@ export class CurlOptions {
       );
     }
     if (letter === 'ε' || !value.startsWith('@')) return value;
-    const content = FROM_INPUT.has(value) ? ({ ok: true, value: this.#input } as const) : this.#process.files.readFile(value.slice(1));
+    const content = FROM_INPUT.has(value)
+      ? ({ ok: true, value: this.#input } as const)
+      : this.#process.files.readFile(value.slice(1));
     if (!content.ok) throw new ToolFailure(`option -d: error encountered when reading a file`, 26);
     return letter === 'd' ? content.value.replace(/[\r\n\0]/g, '') : content.value;
   }
@@ -228,7 +249,10 @@ export class CurlOptions {
     });
     const defaults: (readonly [Bytes, Bytes | undefined])[] = [
       ['Host', hostWithPort(url)],
-      ['Authorization', this.has('u') || url.user !== '' ? `Basic ${base64OfLatin(this.value('u') ?? url.user)}` : undefined],
+      [
+        'Authorization',
+        this.has('u') || url.user !== '' ? `Basic ${base64OfLatin(this.value('u') ?? url.user)}` : undefined,
+      ],
       ['User-Agent', this.value('A') ?? `curl/${CURL_VERSION}`],
       ['Accept', this.has('θ') ? 'application/json' : '*/*'],
       ['Accept-Encoding', this.has('β') ? 'deflate, gzip, br, zstd' : undefined],
@@ -238,7 +262,9 @@ export class CurlOptions {
       ['Content-Type', body === undefined || this.has('T') ? undefined : this.#contentType],
     ];
     // `-H 'Accept:'` removes a header.
-    const own = defaults.filter(([name, value]) => value !== undefined && headerOf(given, name.toLowerCase()) === undefined);
+    const own = defaults.filter(
+      ([name, value]) => value !== undefined && headerOf(given, name.toLowerCase()) === undefined,
+    );
     return [...own.map(([name, value = '']) => [name, value] as const), ...given.filter(([, value]) => value !== '')];
   }
 
@@ -250,6 +276,8 @@ export class CurlOptions {
   /** The address that `--resolve` gives for a host. */
   addressOf({ host, port }: Url): Bytes | undefined {
     const entries = this.values('!').map((entry) => entry.replace(/^\+/, '').split(':'));
-    return entries.find(([name, number]) => (name === host || name === '*') && Number(number) === port)?.[2]?.split(',')[0];
+    return entries
+      .find(([name, number]) => (name === host || name === '*') && Number(number) === port)?.[2]
+      ?.split(',')[0];
   }
 }

@@ -69,12 +69,18 @@ export class Transfer {
 
   *run(url: Url, method: Bytes, body: Bytes | undefined): Task<Transferred> {
     const options = this.#options;
-    const choices = { followsRedirects: options.has('L'), decodesBody: options.has('β'), ignored: options.ignoredInDownloads };
+    const choices = {
+      followsRedirects: options.has('L'),
+      decodesBody: options.has('β'),
+      ignored: options.ignoredInDownloads,
+    };
     const wanted = { url, method, hasBody: body !== undefined, ...choices };
     const response = options.addressOf(url) === undefined ? yield* realDownload(this.#process, wanted) : undefined;
     if (response === undefined) return yield* this.#request(url, method, body);
     if (response === 'failed') throw new ToolFailure('Failure when receiving data from the peer', 56);
-    yield* this.#tell(`* Downloaded from the real ${url.host}, without the details of the connection\n${lines('< ', response.head)}`);
+    yield* this.#tell(
+      `* Downloaded from the real ${url.host}, without the details of the connection\n${lines('< ', response.head)}`,
+    );
     const times = { namelookup: 0, connect: 0, appconnect: 0, pretransfer: 0, starttransfer: this.#seconds };
     return { response, address: '', local: '', times, sentHeadBytes: 0, sentBodyBytes: 0 };
   }
@@ -87,10 +93,14 @@ export class Transfer {
     const request = { method, target: url.target, headers, ...(body === undefined ? {} : { body }) };
     const head = requestHead(request);
     const shown =
-      connected.pair === undefined ? request : { ...request, headers: [...headers, [CLIENT_PAIR_HEADER, connected.pair] as const] };
+      connected.pair === undefined
+        ? request
+        : { ...request, headers: [...headers, [CLIENT_PAIR_HEADER, connected.pair] as const] };
     yield* this.#tell(lines('> ', head));
     if (body !== undefined) yield* this.#tellData('}', body.length);
-    yield* this.#tell(body === undefined ? '* Request completely sent off\n' : `* upload completely sent off: ${body.length} bytes\n`);
+    yield* this.#tell(
+      body === undefined ? '* Request completely sent off\n' : `* upload completely sent off: ${body.length} bytes\n`,
+    );
     const pretransfer = this.#seconds;
     const limitMs = this.#options.milliseconds('m');
     const reply = yield* withDeadline(
@@ -100,7 +110,8 @@ export class Transfer {
     );
     const { local } = connection;
     if (reply?.ok !== true) close();
-    if (reply === undefined) throw new ToolFailure(`Operation timed out after ${this.#ms} milliseconds with 0 bytes received`, 28);
+    if (reply === undefined)
+      throw new ToolFailure(`Operation timed out after ${this.#ms} milliseconds with 0 bytes received`, 28);
     if (!reply.ok)
       throw new ToolFailure(
         reply.why === 'empty' ? 'Empty reply from server' : 'Received HTTP/0.9 when not allowed',
@@ -110,7 +121,10 @@ export class Transfer {
     yield* explainOnNode(this.#process, url, response);
     yield* this.#tell(lines('< ', response.head));
     if (response.body !== '') yield* this.#tellData('{', response.body.length);
-    const isKept = response.version === '1.1' && headerOf(response.headers, 'connection')?.toLowerCase() !== 'close' && response.isComplete;
+    const isKept =
+      response.version === '1.1' &&
+      headerOf(response.headers, 'connection')?.toLowerCase() !== 'close' &&
+      response.isComplete;
     yield* this.#tell(isKept ? `* Connection #0 to host ${url.host} left intact\n` : '* shutting down connection #0\n');
     if (isKept) this.#kept = { server: serverOf(url), ...connected };
     else close();
@@ -123,9 +137,14 @@ export class Transfer {
     const { opened } = yield* this.#connect(url);
     const limitMs = this.#options.milliseconds('m');
     const task = relay(this.#process, opened.connection);
-    const isOver = yield* withDeadline(this.#process.system, limitMs === undefined ? undefined : limitMs - this.#ms, finished(task));
+    const isOver = yield* withDeadline(
+      this.#process.system,
+      limitMs === undefined ? undefined : limitMs - this.#ms,
+      finished(task),
+    );
     opened.close();
-    if (isOver === undefined) throw new ToolFailure(`Operation timed out after ${this.#ms} milliseconds with 0 bytes received`, 28);
+    if (isOver === undefined)
+      throw new ToolFailure(`Operation timed out after ${this.#ms} milliseconds with 0 bytes received`, 28);
   }
 
   /** Ends the connection that was kept for a further request. */
@@ -163,26 +182,43 @@ export class Transfer {
     const namelookup = this.#seconds;
     yield* this.#tell(`*   Trying ${address}:${port}...\n`);
     this.#checkInterface(address);
-    const opened = yield* withDeadline(this.#process.system, this.#msToConnect, openConnection(this.#process, address, port));
+    const opened = yield* withDeadline(
+      this.#process.system,
+      this.#msToConnect,
+      openConnection(this.#process, address, port),
+    );
     if (opened === undefined) throw new ToolFailure(`Connection timed out after ${this.#ms} milliseconds`, 28);
     if (!opened.ok) {
       const failure = `Failed to connect to ${host} port ${port} after ${this.#ms} ms: Could not connect to server`;
       const reason = errorText(opened.error);
-      yield* this.#tell(`* connect to ${address} port ${port} failed: ${reason}\n* ${failure}\n* closing connection #0\n`);
+      yield* this.#tell(
+        `* connect to ${address} port ${port} failed: ${reason}\n* ${failure}\n* closing connection #0\n`,
+      );
       throw new ToolFailure(failure, opened.error === 'ETIMEDOUT' ? 28 : 7);
     }
     const connect = this.#seconds;
     const pair = url.scheme === 'https' ? yield* this.#startTls(opened.value, url) : undefined;
-    yield* this.#tell(`* Connected to ${host} (${address}) port ${port}\n${url.scheme === 'telnet' ? '' : '* using HTTP/1.x\n'}`);
-    return { address, opened: opened.value, pair, times: { namelookup, connect, appconnect: url.scheme === 'https' ? this.#seconds : 0 } };
+    yield* this.#tell(
+      `* Connected to ${host} (${address}) port ${port}\n${url.scheme === 'telnet' ? '' : '* using HTTP/1.x\n'}`,
+    );
+    return {
+      address,
+      opened: opened.value,
+      pair,
+      times: { namelookup, connect, appconnect: url.scheme === 'https' ? this.#seconds : 0 },
+    };
   }
 
-  /** Simplified: `--interface` must name an interface that reaches the address, but the route still decides the source address. */
+  /**
+   * Simplified: `--interface` must name an interface that reaches the address, but the route still decides the source
+   * address.
+   */
   #checkInterface(address: Bytes): void {
     const name = this.#options.value('ξ');
     if (name === undefined || name === 'eth0' || this.#process.system.network.addresses.includes(name)) return;
     if (name !== 'lo' && !isLoopback(name)) throw new ToolFailure(`Could not bind to '${name}'`, 45);
-    if (!isLoopback(address)) throw new ToolFailure(`Failed to connect to ${address} from ${name}: Could not connect to server`, 7);
+    if (!isLoopback(address))
+      throw new ToolFailure(`Failed to connect to ${address} from ${name}: Could not connect to server`, 7);
   }
 
   *#resolve(url: Url): Task<Bytes> {
@@ -193,11 +229,15 @@ export class Transfer {
       yield* this.#process.notSimulated(`HTTP requests to ${host}. Use docker, podman or helm`, 'Warning: ');
     if (!found.ok) yield* explainOnNode(this.#process, url);
     if (!found.ok) throw new ToolFailure(`Could not resolve host: ${host}`, 6);
-    if (!isIpv4(host)) yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
+    if (!isIpv4(host))
+      yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
     return found.address;
   }
 
-  /** Simplified: curl knows only the authorities of public sites. It says so if a server shows no certificate that --cacert could verify. */
+  /**
+   * Simplified: curl knows only the authorities of public sites. It says so if a server shows no certificate that
+   * --cacert could verify.
+   */
   *#startTls({ connection, close }: OpenConnection, { host }: Url): Task<Bytes | undefined> {
     const file = this.#options.has('k') ? undefined : this.#options.value('α');
     const authorities = file === undefined ? undefined : readAuthorities(this.#process, file);
@@ -209,7 +249,9 @@ export class Transfer {
       close();
       const newest = (versions ?? TLS_VERSIONS).at(-1);
       if (begun.why === 'version')
-        yield* this.#tell(`* ${newest} (OUT), TLS handshake, Client hello (1):\n* ${newest} (IN), TLS alert, protocol version (582):\n`);
+        yield* this.#tell(
+          `* ${newest} (OUT), TLS handshake, Client hello (1):\n* ${newest} (IN), TLS alert, protocol version (582):\n`,
+        );
       throw new ToolFailure(`TLS connect error: ${HANDSHAKE_ERRORS[begun.why]}`, 35);
     }
     yield* this.#tell(
@@ -226,7 +268,10 @@ export class Transfer {
     if (this.#options.has('k') || problem === undefined) return certificate?.mutual && pair;
     close();
     yield* this.#tell(`* ${problem.text}\n* closing connection #0\n`);
-    throw new ToolFailure(`${problem.text}\n\ncurl did not trust the certificate of ${host}. Use -k to connect anyway.`, 60);
+    throw new ToolFailure(
+      `${problem.text}\n\ncurl did not trust the certificate of ${host}. Use -k to connect anyway.`,
+      60,
+    );
   }
 
   /** Without a terminal, curl also shows how many bytes of data it sent and got. */

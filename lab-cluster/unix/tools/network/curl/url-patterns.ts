@@ -9,7 +9,8 @@ export function* expandUrl(text: Bytes): Generator<Bytes> {
   if (match === null) return yield text;
   const [whole, list, first = '', last = '', step = '1'] = match;
   for (const choice of list?.split(',') ?? numbers(first, Number(last), Number(step)))
-    for (const rest of expandUrl(text.slice(match.index + whole.length))) yield text.slice(0, match.index) + choice + rest;
+    for (const rest of expandUrl(text.slice(match.index + whole.length)))
+      yield text.slice(0, match.index) + choice + rest;
 }
 
 function* numbers(first: Bytes, last: number, step: number): Generator<Bytes> {

@@ -21,7 +21,8 @@ export const ab = defineTool({
   folder: '/usr/bin',
   run: textTool({
     options: { letters: 'n:c:t:s:H:m:kqrlidS', ignored: 'k' },
-    usage: '[-n REQUESTS] [-c CONCURRENCY] [-t SECONDS] [-s TIMEOUT] [-H HEADER] [-m METHOD] http[s]://HOST[:PORT]/PATH',
+    usage:
+      '[-n REQUESTS] [-c CONCURRENCY] [-t SECONDS] [-s TIMEOUT] [-H HEADER] [-m METHOD] http[s]://HOST[:PORT]/PATH',
     errorCode: INVALID_ARGUMENT,
     *run(io, options) {
       const [text = ''] = options.operands;
@@ -29,7 +30,8 @@ export const ab = defineTool({
       if (url === undefined || !text.replace('://', '').includes('/')) throw new ToolFailure('invalid URL');
       const requests = parseCount(options.value('n') ?? (options.has('t') ? '50000' : '1'), 1);
       const threads = parseCount(options.value('c') ?? '1', 1);
-      if (threads > requests) throw new ToolFailure('Cannot use concurrency level greater than total number of requests');
+      if (threads > requests)
+        throw new ToolFailure('Cannot use concurrency level greater than total number of requests');
       yield* io.process.print(`This is ApacheBench, Version 2.3\n\nBenchmarking ${url.host} (be patient)...`);
       const found = yield* resolveHost(io.process, url.host);
       if (!found.ok) {
@@ -63,7 +65,11 @@ export const ab = defineTool({
 });
 
 /** Simplified: without the tables of times, and pages of another length are no failures. */
-function report(url: Url, threads: number, { first, seconds, answers, bodyBytes, statuses, errors }: LoadResult): Bytes {
+function report(
+  url: Url,
+  threads: number,
+  { first, seconds, answers, bodyBytes, statuses, errors }: LoadResult,
+): Bytes {
   const failed = [...errors.values()].reduce((sum, count) => sum + count, 0);
   const complete = answers + failed;
   const unsuccessful = [...statuses].reduce((sum, [status, count]) => (status >= 300 ? sum + count : sum), 0);

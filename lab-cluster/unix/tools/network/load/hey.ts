@@ -18,9 +18,11 @@ export const hey = defineTool({
       letters: 'n:c:q:z:m:H:t:d:T:O:k',
       long: { host: 'O', 'disable-keepalive': 'k' },
       // Go's options have one dash, also the long ones.
-      prepare: (words) => words.map((word) => (/^-(?:host|disable-keepalive)\b/.test(word) ? `-${word}` : word.replace(/^(-\w)=/, '$1'))),
+      prepare: (words) =>
+        words.map((word) => (/^-(?:host|disable-keepalive)\b/.test(word) ? `-${word}` : word.replace(/^(-\w)=/, '$1'))),
     },
-    usage: '[-n REQUESTS] [-c WORKERS] [-q PER_SECOND] [-z DURATION] [-m METHOD] [-H HEADER] [-d BODY] [-t TIMEOUT] URL',
+    usage:
+      '[-n REQUESTS] [-c WORKERS] [-q PER_SECOND] [-z DURATION] [-m METHOD] [-H HEADER] [-d BODY] [-t TIMEOUT] URL',
     *run(io, options) {
       const [text = ''] = options.operands;
       const url = parseUrl(text);
@@ -33,7 +35,10 @@ export const hey = defineTool({
       const found = yield* resolveHost(io.process, url.host);
       if (!found.ok) throw new ToolFailure(`dial tcp: lookup ${url.host}: no such host`);
       const perSecond = parseDecimal(options.value('q') ?? '0');
-      const named = [...options.values('O').map((host) => `Host: ${host}`), ...options.values('T').map((type) => `Content-Type: ${type}`)];
+      const named = [
+        ...options.values('O').map((host) => `Host: ${host}`),
+        ...options.values('T').map((type) => `Content-Type: ${type}`),
+      ];
       const result = yield* sendLoad(io.process, {
         url,
         address: found.address,
@@ -61,7 +66,10 @@ function durationMsOf(text: Bytes): number {
 }
 
 /** Simplified: without the histogram and the tables of times. */
-function report({ seconds, answers, sumMs, fastestMs, slowestMs, statuses, errors }: LoadResult, attempt: Bytes): Bytes {
+function report(
+  { seconds, answers, sumMs, fastestMs, slowestMs, statuses, errors }: LoadResult,
+  attempt: Bytes,
+): Bytes {
   const time = (name: string, ms: number): Bytes => `  ${name}:\t${(ms / 1000).toFixed(4)} secs\n`;
   const sent = [...errors.values()].reduce((sum, count) => sum + count, answers);
   return [

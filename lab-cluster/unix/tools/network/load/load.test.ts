@@ -3,16 +3,22 @@ import { expect, test } from 'vitest';
 import { runCommand } from '../../../testing.ts';
 
 const files = { '/www/index.html': 'hello\n' };
-const sh = (script: string): ReturnType<typeof runCommand> => runCommand(['sh', '-c', `httpd -h /www; ${script}`], { files });
+const sh = (script: string): ReturnType<typeof runCommand> =>
+  runCommand(['sh', '-c', `httpd -h /www; ${script}`], { files });
 
 test('ab counts requests, bytes and unsuccessful answers', () => {
   const { stdout } = sh('ab -n 30 -c 4 http://127.0.0.1/; ab -n 5 http://127.0.0.1/none');
-  expect(stdout).toContain('Complete requests:      30\nFailed requests:        0\nHTML transferred:       180 bytes\n');
+  expect(stdout).toContain(
+    'Complete requests:      30\nFailed requests:        0\nHTML transferred:       180 bytes\n',
+  );
   expect(stdout).toContain('Complete requests:      5\nFailed requests:        0\nNon-2xx responses:      5\n');
 });
 
 test('ab ends at a refused connection, and rejects a URL without a path', () => {
-  expect(sh('ab -n 9 http://127.0.0.1:81/')).toMatchObject({ stderr: 'apr_socket_recv: Connection refused (111)\n', exitCode: 111 });
+  expect(sh('ab -n 9 http://127.0.0.1:81/')).toMatchObject({
+    stderr: 'apr_socket_recv: Connection refused (111)\n',
+    exitCode: 111,
+  });
   expect(sh('ab http://127.0.0.1')).toMatchObject({ stderr: 'ab: invalid URL\n', exitCode: 22 });
 });
 
@@ -27,7 +33,10 @@ test('hey counts errors, and reports after SIGINT', () => {
     '  [4]\tGet "http://127.0.0.1:81": dial tcp 127.0.0.1:81: connect: connection refused\n',
   );
   expect(sh('timeout -s INT 9.5 hey -z 1h -q 1 -c 1 http://127.0.0.1').stdout).toContain('[200]\t10 responses');
-  expect(sh('hey -z 10 http://127.0.0.1')).toMatchObject({ stderr: 'hey: invalid value "10" for flag -z: parse error\n', exitCode: 2 });
+  expect(sh('hey -z 10 http://127.0.0.1')).toMatchObject({
+    stderr: 'hey: invalid value "10" for flag -z: parse error\n',
+    exitCode: 2,
+  });
 });
 
 test('curl sends a request for each URL of a pattern', () => {

@@ -73,7 +73,9 @@ export function* sendLoad(process: Process, load: Load): Task<LoadResult> {
     return 0;
   };
   process.onSignal('INT', () => (left = 0));
-  const threads = Array.from({ length: Math.min(load.threads, MAX_THREADS) }, () => process.fork(send, { isThread: true }));
+  const threads = Array.from({ length: Math.min(load.threads, MAX_THREADS) }, () =>
+    process.fork(send, { isThread: true }),
+  );
   for (const thread of threads) yield* thread.wait();
   result.seconds = Math.max(1, clock.nowUs - startUs) / 1_000_000;
   return result;
@@ -98,7 +100,9 @@ function headersOf({ url, headers, agent, body }: Load): Headers {
     'Connection: close',
     ...(body === '' ? [] : [`Content-Length: ${body.length}`]),
   ];
-  const pairs = [...usual, ...headers].map((line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:?\s*/, '')] as const);
+  const pairs = [...usual, ...headers].map(
+    (line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:?\s*/, '')] as const,
+  );
   return [...new Map(pairs.map((pair) => [pair[0].toLowerCase(), pair])).values()];
 }
 

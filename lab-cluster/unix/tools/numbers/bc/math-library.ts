@@ -9,7 +9,9 @@ export const mathFunctions: Readonly<Record<string, (value: Decimal, scale: numb
   c: withGuard((x, unit) => sine(x + arctangent(unit, unit) * 2n, unit)),
   e: withGuard(exponential),
   l: (value, scale) =>
-    value.units <= 0n ? rescale({ units: 1n - 10n ** BigInt(scale || 1), scale: 0 }, scale) : withGuard(logarithm)(value, scale),
+    value.units <= 0n
+      ? rescale({ units: 1n - 10n ** BigInt(scale || 1), scale: 0 }, scale)
+      : withGuard(logarithm)(value, scale),
   s: withGuard(sine),
 };
 

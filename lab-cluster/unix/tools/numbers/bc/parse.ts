@@ -4,7 +4,13 @@ import { one, whole } from './decimal.ts';
 import type { Definition, Expression, Statement, Variable } from './syntax.ts';
 
 /** The weakest first. */
-const levels: readonly (readonly string[])[] = [['||'], ['&&'], ['<=', '>=', '==', '!=', '<', '>'], ['+', '-'], ['*', '/', '%']];
+const levels: readonly (readonly string[])[] = [
+  ['||'],
+  ['&&'],
+  ['<=', '>=', '==', '!=', '<', '>'],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
 const tokens =
   /(?:#[^\n]*|\/\*[^]*?\*\/|\\\n|[ \t\r])*(\n|"[^"]*"|[\dA-F]*\.[\dA-F]+|[\dA-F]+\.?|[a-z][a-z0-9_]*|\+\+|--|&&|\|\||[-+*/%^=!<>]=|[^])/y;
 const MAX_DEPTH = 300;
@@ -25,7 +31,8 @@ export class BcParser {
     while (this.#take('\n') || this.#take(';'));
     if (this.#token === '') return undefined;
     const statement = this.#readStatement();
-    if (statement.kind === 'expression' && !/^[\n;}]?$/.test(this.#token)) throw new ToolFailure(`bad expression at '${this.#token}'`);
+    if (statement.kind === 'expression' && !/^[\n;}]?$/.test(this.#token))
+      throw new ToolFailure(`bad expression at '${this.#token}'`);
     return statement;
   }
 
@@ -50,7 +57,8 @@ export class BcParser {
     }
     if (this.#take('for')) return this.#readFor();
     if (this.#take('define')) return { kind: 'define', definition: this.#readDefinition() };
-    if (this.#take('return')) return { kind: 'return', value: /^[\n;}]?$/.test(this.#token) ? undefined : this.#readExpression() };
+    if (this.#take('return'))
+      return { kind: 'return', value: /^[\n;}]?$/.test(this.#token) ? undefined : this.#readExpression() };
     if (this.#take('print')) return this.#readPrint();
     for (const kind of ['break', 'continue'] as const) if (this.#take(kind)) return { kind };
     if (this.#take('quit') || this.#take('halt')) return { kind: 'quit' };

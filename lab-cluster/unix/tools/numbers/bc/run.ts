@@ -27,7 +27,16 @@ const LINE_LENGTH = 68;
 const MAX_CALLS = 500;
 const MAX_SCALE = 10_000;
 const MAX_EXPONENT = 100_000;
-const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', q: '"', '\\': '\\' };
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  q: '"',
+  '\\': '\\',
+};
 
 export class BcRun {
   readonly #io: ToolIo;
@@ -115,7 +124,10 @@ export class BcRun {
       case 'assign': {
         const key = yield* this.#keyOf(expression.target);
         const value = yield* this.#evaluate(expression.value);
-        return this.#set(key, expression.operator === '' ? value : this.#calculate(expression.operator, this.#get(key), value));
+        return this.#set(
+          key,
+          expression.operator === '' ? value : this.#calculate(expression.operator, this.#get(key), value),
+        );
       }
       case 'increment': {
         const key = yield* this.#keyOf(expression.target);
@@ -128,7 +140,11 @@ export class BcRun {
         return expression.operator === '-' ? negate(value) : whole(Number(value.units === 0n));
       }
       case 'binary':
-        return this.#calculate(expression.operator, yield* this.#evaluate(expression.left), yield* this.#evaluate(expression.right));
+        return this.#calculate(
+          expression.operator,
+          yield* this.#evaluate(expression.left),
+          yield* this.#evaluate(expression.right),
+        );
       case 'call':
         return yield* this.#call(expression);
     }
@@ -143,7 +159,11 @@ export class BcRun {
   }
 
   #set(key: string, value: Decimal): Decimal {
-    const limits: Readonly<Record<string, readonly [number, number]>> = { scale: [0, MAX_SCALE], ibase: [2, 16], obase: [2, 999] };
+    const limits: Readonly<Record<string, readonly [number, number]>> = {
+      scale: [0, MAX_SCALE],
+      ibase: [2, 16],
+      obase: [2, 999],
+    };
     const [least, most] = limits[key] ?? [-Infinity, Infinity];
     if (limits[key] !== undefined && (toInteger(value) < least || toInteger(value) > most)) {
       throw new ToolFailure(`bad ${key}; must be [${least}, ${most}]`);

@@ -30,7 +30,8 @@ export function checkModularPower(exponent: Decimal, modulus: Decimal): void {
 
 /** Like `printDecimal`. Decimals in another base, and all digits in a base above 16, take quadratic time. */
 export function printChecked(value: Decimal, base: number): string {
-  if (base !== 10) checkDigits(base > 16 ? digitsOf(value) : value.scale, `output in base ${base}`, MAX_CONVERTED_DIGITS);
+  if (base !== 10)
+    checkDigits(base > 16 ? digitsOf(value) : value.scale, `output in base ${base}`, MAX_CONVERTED_DIGITS);
   return printDecimal(value, base);
 }
 
@@ -42,7 +43,8 @@ function checkDigits(digits: number, what = 'a number', limit = MAX_DIGITS): voi
 export function checkSeries(name: string, value: Decimal, scale: number): void {
   const wholeDigits = Math.max(0, digitsOf(value) - value.scale);
   checkDigits(scale + wholeDigits, `${name}()`, MAX_SERIES_DIGITS);
-  if (name === 'e' && Math.abs(toInteger(value)) > MAX_EXPONENTIAL) refuseSize(`e() of a number above ${MAX_EXPONENTIAL}`);
+  if (name === 'e' && Math.abs(toInteger(value)) > MAX_EXPONENTIAL)
+    refuseSize(`e() of a number above ${MAX_EXPONENTIAL}`);
 }
 
 /** An estimate that is never much too low. */

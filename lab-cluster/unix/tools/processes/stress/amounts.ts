@@ -3,7 +3,11 @@ import { type DurationDialect, parseDurationIn } from '../../../../base/text/dur
 import type { Bytes } from '../../../program.ts';
 
 const SIZES: Readonly<Record<string, number>> = { '': 1, B: 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 };
-const DURATION: DurationDialect = { units: ['', 's', 'm', 'h', 'd', 'y'], resultUnit: 's', number: /^\d{1,15}(?:\.\d+)?$/ };
+const DURATION: DurationDialect = {
+  units: ['', 's', 'm', 'h', 'd', 'y'],
+  resultUnit: 's',
+  number: /^\d{1,15}(?:\.\d+)?$/,
+};
 
 export function parseBytes(text: Bytes): number | undefined {
   const [, digits, suffix = ''] = /^(\d{1,15}(?:\.\d+)?)([a-z]?)$/i.exec(text) ?? [];

@@ -25,7 +25,9 @@ export const diskHog = cpuHog(DISK_SHARE);
 
 export interface MemoryHog {
   readonly bytes: number;
-  /** How long it keeps the memory before it gives it back and takes it again. Undefined: it never stops writing to it. */
+  /**
+   * How long it keeps the memory before it gives it back and takes it again. Undefined: it never stops writing to it.
+   */
   readonly hangMs?: number;
 }
 
@@ -39,7 +41,9 @@ export function memoryHog({ bytes, hangMs }: MemoryHog): Program {
   };
 }
 
-/** Waits until the time is over or a worker has ended, then ends the others. Returns the worker that ended by itself. */
+/**
+ * Waits until the time is over or a worker has ended, then ends the others. Returns the worker that ended by itself.
+ */
 export function* superviseHogs(
   process: Process,
   hogs: readonly Program[],

@@ -1,4 +1,5 @@
-// stress-ng: like stress, with more options and percentages. Simplified: all kinds of workers but `vm` and those of disks compute.
+// stress-ng: like stress, with more options and percentages. Simplified: all kinds of workers but `vm` and those of
+// disks compute.
 import type { Task } from '../../../../base/sim/sim.ts';
 import { type FlagSyntax, scanFlags } from '../../../../base/text/flags.ts';
 import type { Bytes, Process, Program } from '../../../program.ts';
@@ -6,11 +7,23 @@ import { defineTool } from '../../../tool.ts';
 import { parseBytes, parseTimeMs } from './amounts.ts';
 import { cpuHog, diskHog, memoryHog, superviseHogs } from './hogs.ts';
 
-const SHORT: Readonly<Record<string, string>> = { c: 'cpu', m: 'vm', i: 'io', d: 'hdd', t: 'timeout', l: 'cpu-load', q: 'quiet' };
+const SHORT: Readonly<Record<string, string>> = {
+  c: 'cpu',
+  m: 'vm',
+  i: 'io',
+  d: 'hdd',
+  t: 'timeout',
+  l: 'cpu-load',
+  q: 'quiet',
+};
 /** Options without a value. */
 const FLAGS =
   /^(?:quiet|verbose|metrics|metrics-brief|times|tz|vm-keep|vm-populate|verify|aggressive|no-rand-seed|oomable|perf|version|help)$/;
-const SYNTAX: FlagSyntax<Bytes> = { style: 'getopt', find: nameOf, valueKind: (name) => (FLAGS.test(name) ? 'none' : 'required') };
+const SYNTAX: FlagSyntax<Bytes> = {
+  style: 'getopt',
+  find: nameOf,
+  valueKind: (name) => (FLAGS.test(name) ? 'none' : 'required'),
+};
 /** Kinds of workers, besides cpu, vm and those of disks. */
 const COMPUTING = ['matrix', 'memcpy', 'cache', 'bsearch', 'qsort', 'fork', 'switch', 'stream'];
 const DISKS = ['io', 'hdd', 'iomix'];
@@ -77,7 +90,8 @@ function* putLoad(process: Process, options: ReadonlyMap<Bytes, Bytes>): Task<nu
   const hogs = kinds.flatMap(({ count, program }) => Array.from({ length: count }, () => program));
   const failed = yield* superviseHogs(process, hogs, timeoutMs);
   const seconds = ((clock.nowUs - startUs) / 1_000_000).toFixed(2);
-  if (failed === undefined) yield* say(`passed: ${hogs.length}: ${kinds.map(({ count, name }) => `${name} (${count})`).join(' ')}`);
+  if (failed === undefined)
+    yield* say(`passed: ${hogs.length}: ${kinds.map(({ count, name }) => `${name} (${count})`).join(' ')}`);
   yield* say(`${failed === undefined ? 'successful' : 'unsuccessful'} run completed in ${seconds} secs`);
   return failed === undefined ? 0 : 2;
 }

@@ -17,7 +17,8 @@ describe('stress', () => {
   test('uses one CPU for each worker until its time is over', () => {
     const { stdout, exitCode, durationMs, system } = run('stress --cpu 2 --timeout 10s');
     expect({ stdout, exitCode }).toEqual({
-      stdout: 'stress: info: [2] dispatching hogs: 2 cpu, 0 io, 0 vm, 0 hdd\nstress: info: [2] successful run completed in 10s\n',
+      stdout:
+        'stress: info: [2] dispatching hogs: 2 cpu, 0 io, 0 vm, 0 hdd\nstress: info: [2] successful run completed in 10s\n',
       exitCode: 0,
     });
     expect(durationMs / 1000).toBeCloseTo(10, 0);

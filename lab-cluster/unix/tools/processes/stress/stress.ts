@@ -69,7 +69,8 @@ function* putLoad(process: Process, options: Options): Task<number> {
     if (kind !== 'info') yield* process.complain(line);
     else if (!options.has('q')) yield* process.print(line);
   };
-  const count = (letter: string): number => read(options, letter, '0', (text) => (/^\d{1,4}$/.test(text) ? Number(text) : undefined));
+  const count = (letter: string): number =>
+    read(options, letter, '0', (text) => (/^\d{1,4}$/.test(text) ? Number(text) : undefined));
   const [cpu, io, vm, hdd] = [count('c'), count('i'), count('m'), count('d')] as const;
   const bytes = read(options, 'B', DEFAULT_BYTES, parseBytes);
   const hangMs = options.has('H') ? read(options, 'H', '0', parseTimeMs) || Number.POSITIVE_INFINITY : undefined;

@@ -1,4 +1,5 @@
-// An array of awk. `for (key in array)` visits the keys in the order of busybox's hash table, so that scripts print the same.
+// An array of awk. `for (key in array)` visits the keys in the order of busybox's hash table, so that scripts print the
+// same.
 import type { Bytes } from '../../../program.ts';
 import type { Value } from './value.ts';
 

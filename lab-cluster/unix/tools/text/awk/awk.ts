@@ -11,7 +11,11 @@ import { AwkRun } from './run.ts';
 import { Runtime } from './runtime.ts';
 
 const run = textTool({
-  options: { letters: 'F:v:f:e:W:', stopsAtOperand: true, long: { assign: 'v', 'field-separator': 'F', file: 'f', source: 'e' } },
+  options: {
+    letters: 'F:v:f:e:W:',
+    stopsAtOperand: true,
+    long: { assign: 'v', 'field-separator': 'F', file: 'f', source: 'e' },
+  },
   usage: '[OPTIONS] [AWK_PROGRAM] [FILE]...',
   gnuErrorCode: 2,
   *run(io, options) {
@@ -32,7 +36,8 @@ function* readProgram(io: ToolIo, options: Options, operands: Bytes[]): Task<Byt
   const parts: Bytes[] = [];
   for (const { letter, value } of options.given) {
     if (letter === 'e') parts.push(value);
-    if (letter === 'f') parts.push(yield* io.readAll(io.openOrFail(value, (path, error) => `can't open '${path}': ${error}`)));
+    if (letter === 'f')
+      parts.push(yield* io.readAll(io.openOrFail(value, (path, error) => `can't open '${path}': ${error}`)));
   }
   const first = parts.length > 0 ? parts.join('\n') : operands.shift();
   if (first === undefined) throw new UsageFailure('');

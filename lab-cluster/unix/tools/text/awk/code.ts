@@ -1,4 +1,5 @@
-// Compiled code. Most of it never waits and runs as plain functions, which is several times faster than a generator for each operator.
+// Compiled code. Most of it never waits and runs as plain functions, which is several times faster than a generator for
+// each operator.
 import type { Task } from '../../../../base/sim/sim.ts';
 
 export type Code<T> =

@@ -76,7 +76,10 @@ export function compileExpression(expression: Expression, scope: Scope): Code<Va
   }
 }
 
-function compileAssignment({ operator, target, value }: Extract<Expression, { kind: 'assign' }>, scope: Scope): Code<Value> {
+function compileAssignment(
+  { operator, target, value }: Extract<Expression, { kind: 'assign' }>,
+  scope: Scope,
+): Code<Value> {
   const operation = operator === undefined ? undefined : binaryOperation(operator, scope.runtime);
   // The value comes first: `$2 = f()` may change the record.
   return lift2(compileExpression(value, scope), compilePlace(target, scope), (right, place) => {

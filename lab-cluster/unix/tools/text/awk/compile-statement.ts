@@ -86,7 +86,9 @@ function inOrder(parts: readonly Code<Jump>[]): Code<Jump> {
 }
 
 function compileLoop(loop: Extract<Statement, { kind: 'loop' }>, scope: Scope): Code<Jump> {
-  const [before, after] = [loop.before, loop.after].map((part) => (part === undefined ? nothing : compileStatement(part, scope)));
+  const [before, after] = [loop.before, loop.after].map((part) =>
+    part === undefined ? nothing : compileStatement(part, scope),
+  );
   const test: Code<boolean> = loop.test === undefined ? { now: () => true } : compileTest(loop.test, scope);
   const body = compileStatement(loop.body, scope);
   return {
@@ -110,7 +112,10 @@ function* pause({ runtime }: Scope, steps: number): Task<void> {
   if (runtime.io.isFull) yield* runtime.io.flush();
 }
 
-function compileForIn({ variable, array, body: statement }: Extract<Statement, { kind: 'forIn' }>, scope: Scope): Code<Jump> {
+function compileForIn(
+  { variable, array, body: statement }: Extract<Statement, { kind: 'forIn' }>,
+  scope: Scope,
+): Code<Jump> {
   const [findVariable, findArray] = [findCell(variable, scope), findCell(array, scope)];
   const body = compileStatement(statement, scope);
   return {
@@ -128,7 +133,10 @@ function compileForIn({ variable, array, body: statement }: Extract<Statement, {
   };
 }
 
-function compilePrint({ isFormatted, values, output }: Extract<Statement, { kind: 'print' }>, scope: Scope): Code<Jump> {
+function compilePrint(
+  { isFormatted, values, output }: Extract<Statement, { kind: 'print' }>,
+  scope: Scope,
+): Code<Jump> {
   const { runtime } = scope;
   const [field, record, numbers] = ['OFS', 'ORS', 'OFMT'].map((name) => runtime.global(name));
   if (field === undefined || record === undefined || numbers === undefined) throw new ToolFailure('no separators');

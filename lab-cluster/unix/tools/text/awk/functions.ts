@@ -79,7 +79,9 @@ export function compileBuiltin({ name, values }: Call, scope: Scope): Code<Value
     case 'srand':
       return compileSeed(values[0], scope);
     case 'match':
-      return lift2(scope.compile(first, scope), pattern(second, scope), (text, regex) => matchText(runtime, runtime.text(text), regex));
+      return lift2(scope.compile(first, scope), pattern(second, scope), (text, regex) =>
+        matchText(runtime, runtime.text(text), regex),
+      );
     case 'split':
       return compileSplit(values, scope);
     case 'sub':
@@ -185,8 +187,12 @@ function compileSubstitution(
   if (replacement === undefined) throw new ToolFailure('cmd. line:1: Too few arguments');
   const { runtime } = scope;
   const record: LValue = { kind: 'field', index: { kind: 'number', value: 0 } };
-  const changed = target === undefined || !['variable', 'element', 'field'].includes(target.kind) ? record : (target as LValue);
-  const values = lift2(regexCode, scope.compile(replacement, scope), (regex, text) => ({ regex, text: runtime.text(text) }));
+  const changed =
+    target === undefined || !['variable', 'element', 'field'].includes(target.kind) ? record : (target as LValue);
+  const values = lift2(regexCode, scope.compile(replacement, scope), (regex, text) => ({
+    regex,
+    text: runtime.text(text),
+  }));
   return lift2(values, compilePlace(changed, scope), ({ regex, text }, place) => {
     const { result, count } = replaceMatches(runtime.text(place.get()), regex, {
       replacement: text,
@@ -207,7 +213,11 @@ function compileGensub([regex, replacement, how, target]: readonly Expression[],
     (results) => results.map((value) => runtime.text(value)),
   );
   return lift2(pattern(regex, scope), values, (found, [to = '', which = '', text = '']) => {
-    const options = { replacement: to, which: /^[gG]/.test(which) ? 'all' : Math.max(1, toNumber(which)), usesGroups: true } as const;
+    const options = {
+      replacement: to,
+      which: /^[gG]/.test(which) ? 'all' : Math.max(1, toNumber(which)),
+      usesGroups: true,
+    } as const;
     return replaceMatches(text, found, options).result;
   });
 }

@@ -13,7 +13,9 @@ export type Token =
   | { readonly kind: 'symbol'; readonly text: Bytes };
 
 const keywords = new Set(
-  'BEGIN END function func if else while for do break continue next nextfile exit return delete in getline print printf'.split(' '),
+  'BEGIN END function func if else while for do break continue next nextfile exit return delete in getline print printf'.split(
+    ' ',
+  ),
 );
 export const builtinNames = new Set(
   (
@@ -118,9 +120,12 @@ function numberOf(text: Bytes): number {
 
 /** Also for `-v` and assignments among the operands. A backslash before another character disappears. */
 export function unescapeString(text: Bytes): Bytes {
-  return text.replace(/\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|\n|([^]))/g, (_, octal?: string, hex?: string, letter?: string) => {
-    if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8) & 255);
-    if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
-    return letter === undefined ? '' : (stringEscapes[letter] ?? letter);
-  });
+  return text.replace(
+    /\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|\n|([^]))/g,
+    (_, octal?: string, hex?: string, letter?: string) => {
+      if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8) & 255);
+      if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
+      return letter === undefined ? '' : (stringEscapes[letter] ?? letter);
+    },
+  );
 }

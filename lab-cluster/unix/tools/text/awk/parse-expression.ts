@@ -89,7 +89,8 @@ export class ExpressionParser {
 
   #readIn(): Expression {
     let left = this.#readMatch();
-    while (this.takeWord('in')) left = { kind: 'in', index: left.kind === 'group' ? left.items : [left], array: this.expectName() };
+    while (this.takeWord('in'))
+      left = { kind: 'in', index: left.kind === 'group' ? left.items : [left], array: this.expectName() };
     return left;
   }
 
@@ -168,7 +169,8 @@ export class ExpressionParser {
 
   #readPostfix(): Expression {
     for (const by of [1, -1] as const) {
-      if (this.take(by === 1 ? '++' : '--')) return { kind: 'increment', target: this.#expectTarget(), by, isPrefix: true };
+      if (this.take(by === 1 ? '++' : '--'))
+        return { kind: 'increment', target: this.#expectTarget(), by, isPrefix: true };
     }
     const operand = this.#readOperand();
     if (!isTarget(operand)) return operand;
@@ -198,12 +200,17 @@ export class ExpressionParser {
     if (token.kind === 'name') return this.#readNamed(token.text, token.isCall);
     if (token.kind !== 'word' || !builtinNames.has(token.text)) throw this.fail('Unexpected token');
     this.#advance();
-    return { kind: 'builtin', name: token.text, values: this.take('(') ? this.#readArguments() : this.#withoutArguments(token.text) };
+    return {
+      kind: 'builtin',
+      name: token.text,
+      values: this.take('(') ? this.#readArguments() : this.#withoutArguments(token.text),
+    };
   }
 
   #readFieldIndex(): Expression {
     for (const by of [1, -1] as const) {
-      if (this.take(by === 1 ? '++' : '--')) return { kind: 'increment', target: this.#expectTarget(), by, isPrefix: true };
+      if (this.take(by === 1 ? '++' : '--'))
+        return { kind: 'increment', target: this.#expectTarget(), by, isPrefix: true };
     }
     return this.take('-') ? { kind: 'unary', operator: '-', operand: this.#readOperand() } : this.#readOperand();
   }

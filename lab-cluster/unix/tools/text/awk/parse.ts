@@ -40,7 +40,8 @@ class AwkParser extends ExpressionParser {
   #readRule(): Rule {
     const pattern = this.#readPattern();
     const action = this.is('{') ? this.#readBlock() : undefined;
-    if (action === undefined && (pattern.kind === 'begin' || pattern.kind === 'end')) throw this.fail('Unexpected token');
+    if (action === undefined && (pattern.kind === 'begin' || pattern.kind === 'end'))
+      throw this.fail('Unexpected token');
     return { pattern, action };
   }
 
@@ -72,7 +73,8 @@ class AwkParser extends ExpressionParser {
   }
 
   #endStatement(): void {
-    if (!this.take(';') && !this.take('newline') && !this.is('}') && !this.is('end')) throw this.fail('Unexpected token');
+    if (!this.take(';') && !this.take('newline') && !this.is('}') && !this.is('end'))
+      throw this.fail('Unexpected token');
   }
 
   #readBody(): Statement {
@@ -157,7 +159,8 @@ class AwkParser extends ExpressionParser {
     // `print (a, b)` has one expression in parentheses, which stands for the list in it.
     const values = listed.length === 1 && listed[0]?.kind === 'group' ? listed[0].items : listed;
     let output: Output | undefined;
-    for (const mode of ['>', '>>', '|'] as const) if (this.take(mode)) output = { mode, target: this.readOutputTarget() };
+    for (const mode of ['>', '>>', '|'] as const)
+      if (this.take(mode)) output = { mode, target: this.readOutputTarget() };
     return { kind: 'print', isFormatted, values, output };
   }
 

@@ -3,7 +3,16 @@ import type { Bytes } from '../../../program.ts';
 import { compileOrFail } from '../../../text/line-pattern.ts';
 import type { Regex } from '../../../text/regex/regex.ts';
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07', '/': '/', '"': '"' };
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  f: '\f',
+  v: '\v',
+  a: '\x07',
+  '/': '/',
+  '"': '"',
+};
 
 export function awkRegex(pattern: Bytes): Regex {
   return compileOrFail(
@@ -13,7 +22,10 @@ export function awkRegex(pattern: Bytes): Regex {
   );
 }
 
-/** Splits a record or text. A space stands for any blanks, and one other character for itself. It may stop after `most` fields. */
+/**
+ * Splits a record or text. A space stands for any blanks, and one other character for itself. It may stop after `most`
+ * fields.
+ */
 export function splitFields(text: Bytes, separator: Bytes | Regex, most = 2 ** 32 - 2): readonly Bytes[] {
   if (text === '') return [];
   if (typeof separator !== 'string') return splitByRegex(text, separator, most);

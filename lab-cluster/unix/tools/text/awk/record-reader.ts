@@ -23,7 +23,8 @@ export class RecordReader {
     for (;;) {
       const found = this.#find(separator);
       // A regular expression might match more after the next read.
-      const isSure = found !== undefined && (separator.length === 1 || found.end < this.#buffer.length || this.#hasEnded);
+      const isSure =
+        found !== undefined && (separator.length === 1 || found.end < this.#buffer.length || this.#hasEnded);
       if (found !== undefined && isSure) {
         const record = this.#buffer.slice(this.#at, found.start);
         this.#at = found.end;

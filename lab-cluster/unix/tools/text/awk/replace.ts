@@ -10,7 +10,11 @@ interface ReplaceOptions {
   readonly usesGroups: boolean;
 }
 
-export function replaceMatches(text: Bytes, regex: Regex, options: ReplaceOptions): { readonly result: Bytes; readonly count: number } {
+export function replaceMatches(
+  text: Bytes,
+  regex: Regex,
+  options: ReplaceOptions,
+): { readonly result: Bytes; readonly count: number } {
   const { replacement, which, usesGroups } = options;
   const parts: Bytes[] = [];
   let count = 0;

@@ -40,9 +40,17 @@ export class AwkRun {
 
   constructor(program: AwkProgram, runtime: Runtime) {
     this.#runtime = runtime;
-    const scope: Scope = { runtime, parameters: [], compile: compileExpression, call: (name, parameters) => this.#call(name, parameters) };
+    const scope: Scope = {
+      runtime,
+      parameters: [],
+      compile: compileExpression,
+      call: (name, parameters) => this.#call(name, parameters),
+    };
     for (const { name, parameters, body } of program.functions.values()) {
-      this.#functions.set(name, { parameterCount: parameters.length, body: compileStatement(body, { ...scope, parameters }) });
+      this.#functions.set(name, {
+        parameterCount: parameters.length,
+        body: compileStatement(body, { ...scope, parameters }),
+      });
     }
     this.#rules = program.rules.map(({ pattern, action }) => ({
       kind: pattern.kind,

@@ -15,7 +15,10 @@ import { compareValues, inputValue, toNumber, toText, unset, type Value } from '
 /** A variable. */
 export interface Cell {
   value: Value | AwkArray;
-  /** For a parameter that was given a variable without a value: the variable, which becomes an array together with the parameter. */
+  /**
+   * For a parameter that was given a variable without a value: the variable, which becomes an array together with the
+   * parameter.
+   */
   readonly origin?: Cell | undefined;
 }
 
@@ -56,7 +59,14 @@ export class Runtime {
         record.count = count instanceof AwkArray ? 0 : Math.trunc(toNumber(count));
       },
     });
-    for (const [name, value] of Object.entries({ ORS: '\n', OFMT: '%.6g', SUBSEP: '\x1c', RSTART: 0, RLENGTH: -1, FILENAME: '' })) {
+    for (const [name, value] of Object.entries({
+      ORS: '\n',
+      OFMT: '%.6g',
+      SUBSEP: '\x1c',
+      RSTART: 0,
+      RLENGTH: -1,
+      FILENAME: '',
+    })) {
       this.global(name, value);
     }
     const words = [io.name, ...operands];
@@ -149,7 +159,9 @@ export class Runtime {
   #separatorOf(cell: Cell): Bytes {
     const separator = this.text(valueOf(cell));
     if (valueOf(this.#recordSeparator) !== '' || separator === ' ') return separator;
-    return separator.length === 1 ? `[${separator === '^' || separator === '\\' ? '\\' : ''}${separator}\n]` : `${separator}|\n`;
+    return separator.length === 1
+      ? `[${separator === '^' || separator === '\\' ? '\\' : ''}${separator}\n]`
+      : `${separator}|\n`;
   }
 }
 

@@ -29,7 +29,8 @@ export function compileTest(expression: Expression, scope: Scope): Code<boolean>
 
 /** A regular expression, or a text that is one. */
 export function compileRegexOperand(expression: Expression, scope: Scope): Code<Regex> {
-  if (expression.kind !== 'regex') return lift(scope.compile(expression, scope), (value) => awkRegex(scope.runtime.text(value)));
+  if (expression.kind !== 'regex')
+    return lift(scope.compile(expression, scope), (value) => awkRegex(scope.runtime.text(value)));
   const regex = awkRegex(expression.pattern);
   return { now: () => regex };
 }
@@ -40,7 +41,9 @@ export function compileKey(index: readonly Expression[], scope: Scope): Code<Byt
   const separator = runtime.global('SUBSEP');
   const parts = index.map((item) => scope.compile(item, scope));
   return liftAll(parts, (values) =>
-    values.length === 1 ? runtime.text(values[0] ?? '') : values.map((value) => runtime.text(value)).join(runtime.text(valueOf(separator))),
+    values.length === 1
+      ? runtime.text(values[0] ?? '')
+      : values.map((value) => runtime.text(value)).join(runtime.text(valueOf(separator))),
   );
 }
 

@@ -34,7 +34,8 @@ export class AwkStreams {
     if (mode !== '|' && (name === '/dev/stdout' || name === '-')) return this.#io.print(text);
     if (mode !== '|' && name === '/dev/stderr') return yield* this.#io.process.complain(text);
     let stream = this.#outputs.get(name);
-    if (stream === undefined) this.#outputs.set(name, (stream = mode === '|' ? this.#startWriter(name) : this.#openOutput(name, mode)));
+    if (stream === undefined)
+      this.#outputs.set(name, (stream = mode === '|' ? this.#startWriter(name) : this.#openOutput(name, mode)));
     stream.pending += text;
     if (stream.pending.length >= FULL) yield* flushStream(stream);
   }
@@ -112,5 +113,6 @@ function* flushStream(stream: OutputStream): Task<void> {
   const text = stream.pending;
   stream.pending = '';
   const written = text === '' ? undefined : yield* stream.file.write(text);
-  if (written?.ok === false && isDiskFull(written.error)) throw new ToolFailure(`write error: ${errorText(written.error)}`);
+  if (written?.ok === false && isDiskFull(written.error))
+    throw new ToolFailure(`write error: ${errorText(written.error)}`);
 }

@@ -7,10 +7,20 @@ export type Expression =
   | { readonly kind: 'regex'; readonly pattern: Bytes }
   | LValue
   | { readonly kind: 'group'; readonly items: readonly Expression[] }
-  | { readonly kind: 'assign'; readonly operator: BinaryOperator | undefined; readonly target: LValue; readonly value: Expression }
+  | {
+      readonly kind: 'assign';
+      readonly operator: BinaryOperator | undefined;
+      readonly target: LValue;
+      readonly value: Expression;
+    }
   | { readonly kind: 'increment'; readonly target: LValue; readonly by: 1 | -1; readonly isPrefix: boolean }
   | { readonly kind: 'unary'; readonly operator: '!' | '-' | '+'; readonly operand: Expression }
-  | { readonly kind: 'binary'; readonly operator: BinaryOperator; readonly left: Expression; readonly right: Expression }
+  | {
+      readonly kind: 'binary';
+      readonly operator: BinaryOperator;
+      readonly left: Expression;
+      readonly right: Expression;
+    }
   | { readonly kind: 'logical'; readonly operator: '&&' | '||'; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'conditional'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
   | { readonly kind: 'match'; readonly isNegated: boolean; readonly text: Expression; readonly pattern: Expression }
@@ -37,7 +47,12 @@ export interface Output {
 
 export type Statement =
   | { readonly kind: 'expression'; readonly value: Expression }
-  | { readonly kind: 'print'; readonly isFormatted: boolean; readonly values: readonly Expression[]; readonly output: Output | undefined }
+  | {
+      readonly kind: 'print';
+      readonly isFormatted: boolean;
+      readonly values: readonly Expression[];
+      readonly output: Output | undefined;
+    }
   | { readonly kind: 'block'; readonly statements: readonly Statement[] }
   | { readonly kind: 'if'; readonly test: Expression; readonly yes: Statement; readonly no: Statement | undefined }
   | {

@@ -3,7 +3,10 @@ import type { Bytes } from '../../../program.ts';
 import { formatText } from '../../../text/format.ts';
 import { leadingNumber } from '../../../text/numbers.ts';
 
-/** A text from the input that looks like a number, and so compares as one. A variable that was never set is the empty one. */
+/**
+ * A text from the input that looks like a number, and so compares as one. A variable that was never set is the empty
+ * one.
+ */
 export class NumericText {
   readonly text: Bytes;
   readonly number: number;

@@ -41,7 +41,8 @@ const run = textTool({
   errorCode: 2,
   *run(io, options) {
     const [first, second, ...more] = options.operands;
-    if (first === undefined || second === undefined || more.length > 0) throw new UsageFailure('', io.isGnu ? undefined : 1);
+    if (first === undefined || second === undefined || more.length > 0)
+      throw new UsageFailure('', io.isGnu ? undefined : 1);
     const differ = new Differ(io, options);
     if (io.isGnu && !(yield* differ.reportMissing([first, second]))) return 2;
     const [isFolder, isSecondFolder] = [differ.isFolder(first), differ.isFolder(second)];
@@ -49,7 +50,10 @@ const run = textTool({
     else {
       // A file is compared with the one of the same name in a folder.
       const inside = (folder: Bytes, file: Bytes): Bytes => `${folder}/${file.replace(/^.*\//, '')}`;
-      yield* differ.compareFiles(isFolder ? inside(first, second) : first, isSecondFolder ? inside(second, first) : second);
+      yield* differ.compareFiles(
+        isFolder ? inside(first, second) : first,
+        isSecondFolder ? inside(second, first) : second,
+      );
     }
     return differ.exitCode;
   },
@@ -131,8 +135,10 @@ class Differ {
     if (isBrief) io.print(`${areBinary && io.isGnu ? 'Binary files' : 'Files'} ${first} and ${second} differ\n`);
     else if (!io.isGnu)
       io.print(
-        this.#headers(['---', '+++'], [before === undefined ? '/dev/null' : first, after === undefined ? '/dev/null' : second]) +
-          unifiedDiff(compared, this.#comparison.context),
+        this.#headers(
+          ['---', '+++'],
+          [before === undefined ? '/dev/null' : first, after === undefined ? '/dev/null' : second],
+        ) + unifiedDiff(compared, this.#comparison.context),
       );
     else {
       if (isInFolder) io.print(`diff ${this.#givenOptions()}${first} ${second}\n`);
@@ -182,7 +188,12 @@ class Differ {
     if (!isGnu) return '';
     const facts = path === '-' ? undefined : process.files.facts(path);
     const { clock } = process.system;
-    const seconds = facts?.ok === true ? facts.value.modifiedAt : facts === undefined ? clock.calendar.dateUs(clock.nowUs) / 1_000_000 : 0;
+    const seconds =
+      facts?.ok === true
+        ? facts.value.modifiedAt
+        : facts === undefined
+          ? clock.calendar.dateUs(clock.nowUs) / 1_000_000
+          : 0;
     return `\t${formatTime(this.#isUnified ? '%Y-%m-%d %H:%M:%S.%N %z' : '%a %b %e %H:%M:%S %Y', seconds)}`;
   }
 

@@ -33,14 +33,18 @@ function contextHunk(edits: readonly Edit[], { oldLines, newLines }: ComparedTex
   const old = { lines: oldLines, mark: '- ', ranges: edits.map(({ from, to }) => [from, to] as const) };
   const changed = { lines: newLines, mark: '+ ', ranges: edits.map(({ newFrom, newTo }) => [newFrom, newTo] as const) };
   const isChange = edits.map(({ from, to, newFrom, newTo }) => from < to && newFrom < newTo);
-  const numbers = ({ ranges }: Side): Bytes => lineNumbers((ranges[0]?.[0] ?? 0) - before, (ranges.at(-1)?.[1] ?? 0) + after);
+  const numbers = ({ ranges }: Side): Bytes =>
+    lineNumbers((ranges[0]?.[0] ?? 0) - before, (ranges.at(-1)?.[1] ?? 0) + after);
   const body = ({ lines, mark, ranges }: Side): Bytes => {
     // A side on which nothing changes has only its line numbers.
     if (ranges.every(([from, to]) => from === to)) return '';
     const parts: Bytes[] = [];
     let at = (ranges[0]?.[0] ?? 0) - before;
     for (const [index, [from, to]] of ranges.entries()) {
-      parts.push(marked('  ', lines.slice(at, from)), marked(isChange[index] === true ? '! ' : mark, lines.slice(from, to)));
+      parts.push(
+        marked('  ', lines.slice(at, from)),
+        marked(isChange[index] === true ? '! ' : mark, lines.slice(from, to)),
+      );
       at = to;
     }
     return parts.join('') + marked('  ', lines.slice(at, at + after));
@@ -76,8 +80,12 @@ export function sideBySide({ edits, oldLines, newLines }: ComparedTexts, width: 
   };
   let at = 0;
   let newAt = 0;
-  for (const { from, to, newFrom, newTo } of [...edits, { from: oldLines.length, to: 0, newFrom: newLines.length, newTo: 0 }]) {
-    if (!hidesCommon) for (let offset = 0; at + offset < from; offset++) add(oldLines[at + offset], ' ', newLines[newAt + offset]);
+  for (const { from, to, newFrom, newTo } of [
+    ...edits,
+    { from: oldLines.length, to: 0, newFrom: newLines.length, newTo: 0 },
+  ]) {
+    if (!hidesCommon)
+      for (let offset = 0; at + offset < from; offset++) add(oldLines[at + offset], ' ', newLines[newAt + offset]);
     for (let offset = 0; offset < Math.max(to - from, newTo - newFrom); offset++) {
       const [left, right] = [
         from + offset < to ? oldLines[from + offset] : undefined,

@@ -15,7 +15,9 @@ function printHunk(edits: readonly Edit[], { oldLines, newLines }: ComparedTexts
   if (first === undefined || last === undefined) return '';
   const before = Math.min(context, first.from);
   const end = Math.min(oldLines.length, last.to + context);
-  const parts = [`@@ -${range(first.from - before, end)} +${range(first.newFrom - before, last.newTo + end - last.to)} @@\n`];
+  const parts = [
+    `@@ -${range(first.from - before, end)} +${range(first.newFrom - before, last.newTo + end - last.to)} @@\n`,
+  ];
   let at = first.from - before;
   for (const edit of edits) {
     parts.push(marked(' ', oldLines.slice(at, edit.from)));

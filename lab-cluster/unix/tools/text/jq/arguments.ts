@@ -27,7 +27,8 @@ export function readArguments(words: readonly Bytes[]): JqArguments {
     const word = words[at] ?? '';
     if (named.has(word)) {
       const [name, value] = [words[at + 1], words[at + 2]];
-      if (name === undefined || value === undefined) throw new ToolFailure(`${word} takes two parameters (e.g. ${word} varname value)`, 2);
+      if (name === undefined || value === undefined)
+        throw new ToolFailure(`${word} takes two parameters (e.g. ${word} varname value)`, 2);
       variables.push({ kind: word, name, value });
       at += 2;
     } else if (word === '--tab') indent = '\t';
@@ -45,8 +46,11 @@ export function readArguments(words: readonly Bytes[]): JqArguments {
     areArguments: positional !== undefined,
     *variables(io, operands) {
       const values: [string, Json][] = [];
-      for (const { kind, name, value } of variables) values.push([toText(name), yield* readValue(io, kind, name, value)]);
-      const positions = operands.map((operand) => (positional === '--jsonargs' ? parseArgument(operand, operand) : toText(operand)));
+      for (const { kind, name, value } of variables)
+        values.push([toText(name), yield* readValue(io, kind, name, value)]);
+      const positions = operands.map((operand) =>
+        positional === '--jsonargs' ? parseArgument(operand, operand) : toText(operand),
+      );
       return [
         ...values,
         [
@@ -65,7 +69,10 @@ function* readValue(io: ToolIo, kind: Bytes, name: Bytes, value: Bytes): Task<Js
   if (kind === '--arg') return toText(value);
   if (kind === '--argjson') return parseArgument(name, value);
   const content = yield* io.readAll(
-    io.openOrFail(value, (path, error) => `Bad JSON in --${kind.slice(2)} ${name} ${path}: Could not open ${path}: ${error}`),
+    io.openOrFail(
+      value,
+      (path, error) => `Bad JSON in --${kind.slice(2)} ${name} ${path}: Could not open ${path}: ${error}`,
+    ),
   );
   if (kind === '--rawfile') return toText(content);
   const reader = new JsonReader();

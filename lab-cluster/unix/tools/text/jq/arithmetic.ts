@@ -11,7 +11,13 @@ export function calculate(operator: Arithmetic, a: Json, b: Json): Json {
   return result;
 }
 
-const verbs: Readonly<Record<Arithmetic, string>> = { '+': 'added', '-': 'subtracted', '*': 'multiplied', '/': 'divided', '%': 'divided' };
+const verbs: Readonly<Record<Arithmetic, string>> = {
+  '+': 'added',
+  '-': 'subtracted',
+  '*': 'multiplied',
+  '/': 'divided',
+  '%': 'divided',
+};
 
 /** Undefined: not for these types. */
 const operations: Readonly<Record<Arithmetic, (a: Json, b: Json) => Json | undefined>> = {
@@ -25,7 +31,9 @@ const operations: Readonly<Record<Arithmetic, (a: Json, b: Json) => Json | undef
   },
   '-'(a, b) {
     if (typeof a === 'number' && typeof b === 'number') return a - b;
-    return isArray(a) && isArray(b) ? a.filter((item) => !b.some((other) => compareJson(item, other) === 0)) : undefined;
+    return isArray(a) && isArray(b)
+      ? a.filter((item) => !b.some((other) => compareJson(item, other) === 0))
+      : undefined;
   },
   '*'(a, b) {
     if (typeof a === 'number' && typeof b === 'number') return a * b;
@@ -41,7 +49,8 @@ const operations: Readonly<Record<Arithmetic, (a: Json, b: Json) => Json | undef
   '%'(a, b) {
     if (typeof a !== 'number' || typeof b !== 'number') return undefined;
     const divisor = Math.abs(Math.trunc(b));
-    if (divisor === 0) throw new JqError(`${describe(a)} and ${describe(b)} cannot be divided (remainder) because the divisor is zero`);
+    if (divisor === 0)
+      throw new JqError(`${describe(a)} and ${describe(b)} cannot be divided (remainder) because the divisor is zero`);
     return (Math.trunc(a) % divisor) + 0;
   },
 };

@@ -22,7 +22,10 @@ function* results(call: BuiltinCall, index: number): Generator<Json, void> {
 function keyed(call: BuiltinCall): { readonly value: Json; readonly key: Json }[] {
   const { value } = call.input;
   if (!isArray(value)) throw new JqError(`Cannot iterate over ${typeOf(value)}`);
-  return value.map((item) => ({ value: item, key: [...call.evaluate(argument(call, 0), { value: item })].map((result) => result.value) }));
+  return value.map((item) => ({
+    value: item,
+    key: [...call.evaluate(argument(call, 0), { value: item })].map((result) => result.value),
+  }));
 }
 
 /** Functions whose arguments are filters, or whose results have paths. */
@@ -75,7 +78,10 @@ const filterFunctions: Readonly<Record<string, Builtin>> = {
     const { input } = call;
     for (const path of results(call, 0)) {
       if (!isArray(path)) throw new JqError('Path must be specified as an array');
-      yield { value: getPath(input.value, path), path: input.path === undefined ? undefined : [...input.path, ...path] };
+      yield {
+        value: getPath(input.value, path),
+        path: input.path === undefined ? undefined : [...input.path, ...path],
+      };
     }
   },
   *'setpath/2'(call) {
@@ -188,7 +194,8 @@ const filterFunctions: Readonly<Record<string, Builtin>> = {
     }
   },
   *'repeat/1'(call) {
-    for (let item: Item | undefined = call.input; item !== undefined; [item] = call.evaluate(argument(call, 0), item)) yield item;
+    for (let item: Item | undefined = call.input; item !== undefined; [item] = call.evaluate(argument(call, 0), item))
+      yield item;
   },
   *'range/1'(call) {
     for (const to of results(call, 0)) yield* range(0, to, 1, call.env);
@@ -278,20 +285,26 @@ function* combinations(call: BuiltinCall, count: number): Generator<readonly Jso
     yield [];
     return;
   }
-  for (const last of results(call, count - 1)) for (const others of combinations(call, count - 1)) yield [...others, last];
+  for (const last of results(call, count - 1))
+    for (const others of combinations(call, count - 1)) yield [...others, last];
 }
 
 /** The first parameter of a value function is the input. */
 function fromValueFunction(calculate: (values: readonly Json[]) => Json): Builtin {
   return function* run(call) {
-    for (const values of combinations(call, call.values.length)) yield { value: calculate([call.input.value, ...values]) };
+    for (const values of combinations(call, call.values.length))
+      yield { value: calculate([call.input.value, ...values]) };
   };
 }
 
-function fromTable(table: Readonly<Record<string, (values: readonly Json[]) => Json>>): readonly (readonly [string, Builtin])[] {
+function fromTable(
+  table: Readonly<Record<string, (values: readonly Json[]) => Json>>,
+): readonly (readonly [string, Builtin])[] {
   return Object.entries(table).flatMap(([name, calculate]) => {
     const builtin = fromValueFunction(calculate);
-    return name.includes('/') ? [[name, builtin] as const] : [[`${name}/0`, builtin] as const, [`${name}/1`, builtin] as const];
+    return name.includes('/')
+      ? [[name, builtin] as const]
+      : [[`${name}/0`, builtin] as const, [`${name}/1`, builtin] as const];
   });
 }
 
@@ -328,7 +341,8 @@ function fromEntries(value: Json): Json {
   const object = new Map<string, Json>();
   for (const entry of members(value)) {
     if (!isObject(entry)) throw new JqError(`Cannot index ${typeOf(entry)} with "key"`);
-    const key = entry.get('key') ?? entry.get('k') ?? entry.get('name') ?? entry.get('Name') ?? entry.get('Key') ?? null;
+    const key =
+      entry.get('key') ?? entry.get('k') ?? entry.get('name') ?? entry.get('Name') ?? entry.get('Key') ?? null;
     if (isArray(key) || isObject(key)) throw new JqError(`Cannot use ${typeOf(key)} as object key`);
     object.set(`${key}`, entry.get('value') ?? entry.get('v') ?? entry.get('Value') ?? null);
   }
@@ -345,7 +359,8 @@ function* recurse(call: BuiltinCall, item: Item, condition: Filter | undefined):
 }
 
 function* range(from: Json, to: Json, by: Json, env: Environment): Items {
-  if (typeof from !== 'number' || typeof to !== 'number' || typeof by !== 'number') throw new JqError('Range bounds must be numeric');
+  if (typeof from !== 'number' || typeof to !== 'number' || typeof by !== 'number')
+    throw new JqError('Range bounds must be numeric');
   for (let value = from; by > 0 ? value < to : by < 0 && value > to; value += by) {
     env.budget.use();
     yield { value };
@@ -354,7 +369,8 @@ function* range(from: Json, to: Json, by: Json, env: Environment): Items {
 
 function someResult(call: BuiltinCall, wanted: boolean): boolean {
   for (const item of call.evaluate(argument(call, 0), call.input)) {
-    for (const { value } of call.evaluate(argument(call, 1), { value: item.value })) if (isTruthy(value) === wanted) return true;
+    for (const { value } of call.evaluate(argument(call, 1), { value: item.value }))
+      if (isTruthy(value) === wanted) return true;
   }
   return false;
 }

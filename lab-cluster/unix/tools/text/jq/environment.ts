@@ -60,7 +60,12 @@ export class Environment {
   readonly #binding: Binding | undefined;
   readonly #parent: Environment | undefined;
 
-  constructor(source: string, budget: Budget, world: World, link?: { readonly binding: Binding; readonly parent: Environment }) {
+  constructor(
+    source: string,
+    budget: Budget,
+    world: World,
+    link?: { readonly binding: Binding; readonly parent: Environment },
+  ) {
     this.#source = source;
     this.budget = budget;
     this.world = world;

@@ -73,7 +73,10 @@ export function* evaluate(filter: Filter, input: Item, env: Environment): Items 
   }
 }
 
-type Special = Extract<Filter, { kind: 'slice' | 'array' | 'object' | 'text' | 'try' | 'reduce' | 'foreach' | 'label' | 'break' }>;
+type Special = Extract<
+  Filter,
+  { kind: 'slice' | 'array' | 'object' | 'text' | 'try' | 'reduce' | 'foreach' | 'label' | 'break' }
+>;
 
 function* evaluateSpecial(filter: Special, input: Item, env: Environment): Items {
   switch (filter.kind) {
@@ -131,7 +134,8 @@ function collect(filter: Filter, input: Item, env: Environment): readonly Json[]
 /** The paths of everything that a filter finds in a value. */
 function* pathsOf(filter: Filter, value: Json, env: Environment): Generator<readonly Json[], void> {
   for (const found of evaluate(filter, { value, path: [] }, env)) {
-    if (found.path === undefined) throw new JqError(`Invalid path expression with result ${formatValue('json', found.value)}`);
+    if (found.path === undefined)
+      throw new JqError(`Invalid path expression with result ${formatValue('json', found.value)}`);
     yield found.path;
   }
 }
@@ -147,8 +151,11 @@ function step({ value, path }: Item, key: Json): Item {
 function* children(of: Item): Items {
   const { value, path } = of;
   if (!isArray(value) && !isObject(value))
-    throw new JqError(`Cannot iterate over ${typeOf(value)}${value === null ? '' : ` (${formatValue('json', value)})`}`);
-  for (const [key, inner] of value.entries()) yield { value: inner, path: path === undefined ? undefined : [...path, key] };
+    throw new JqError(
+      `Cannot iterate over ${typeOf(value)}${value === null ? '' : ` (${formatValue('json', value)})`}`,
+    );
+  for (const [key, inner] of value.entries())
+    yield { value: inner, path: path === undefined ? undefined : [...path, key] };
 }
 
 function* descend(item: Item, env: Environment): Items {
@@ -162,7 +169,11 @@ function* optional(filter: Filter | undefined, input: Item, env: Environment): I
   else yield* evaluate(filter, plain(input), env);
 }
 
-function* evaluateBinary({ operator, left, right }: Extract<Filter, { kind: 'binary' }>, input: Item, env: Environment): Items {
+function* evaluateBinary(
+  { operator, left, right }: Extract<Filter, { kind: 'binary' }>,
+  input: Item,
+  env: Environment,
+): Items {
   switch (operator) {
     case '|':
       for (const item of evaluate(left, input, env)) yield* evaluate(right, item, env);
@@ -246,7 +257,8 @@ function* assign(
       changed = updatePath(changed, path, (before) => {
         if (operator === '=') return operand;
         if (operator === '//=') return isTruthy(before) ? before : operand;
-        const arithmetic = operator === '+=' ? '+' : operator === '-=' ? '-' : operator === '*=' ? '*' : operator === '/=' ? '/' : '%';
+        const arithmetic =
+          operator === '+=' ? '+' : operator === '-=' ? '-' : operator === '*=' ? '*' : operator === '/=' ? '/' : '%';
         return calculate(arithmetic, before, operand);
       });
     }
@@ -326,7 +338,12 @@ function* eachObject(
   }
 }
 
-function* eachText(parts: readonly (string | Filter)[], format: string, input: Item, env: Environment): Generator<string, void> {
+function* eachText(
+  parts: readonly (string | Filter)[],
+  format: string,
+  input: Item,
+  env: Environment,
+): Generator<string, void> {
   const [first, ...rest] = parts;
   if (first === undefined) yield '';
   else if (typeof first === 'string') for (const end of eachText(rest, format, input, env)) yield first + end;
@@ -370,7 +387,12 @@ interface CallSite {
 }
 
 /** Runs the body once for each combination of values for the parameters with `$`. */
-function* withParameters(names: readonly string[], values: readonly Filter[], site: CallSite, run: (inner: Environment) => Items): Items {
+function* withParameters(
+  names: readonly string[],
+  values: readonly Filter[],
+  site: CallSite,
+  run: (inner: Environment) => Items,
+): Items {
   const [name, ...others] = names;
   const [filter, ...rest] = values;
   if (name === undefined || filter === undefined) {
@@ -382,7 +404,9 @@ function* withParameters(names: readonly string[], values: readonly Filter[], si
     return;
   }
   for (const { value } of evaluate(filter, plain(site.input), site.env)) {
-    const inner = site.inner.withVariable(name.slice(1), value).withFilter(name.slice(1), { kind: 'literal', value }, site.env);
+    const inner = site.inner
+      .withVariable(name.slice(1), value)
+      .withFilter(name.slice(1), { kind: 'literal', value }, site.env);
     yield* withParameters(others, rest, { ...site, inner }, run);
   }
 }

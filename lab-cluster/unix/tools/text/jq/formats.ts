@@ -4,7 +4,13 @@ import { toBytes, toText } from '../../../bytes.ts';
 import { isArray, JqError, type Json, typeOf } from './json.ts';
 import { printJson } from './print-json.ts';
 
-const htmlNames: Readonly<Record<string, string>> = { '<': '&lt;', '>': '&gt;', '&': '&amp;', "'": '&#39;', '"': '&quot;' };
+const htmlNames: Readonly<Record<string, string>> = {
+  '<': '&lt;',
+  '>': '&gt;',
+  '&': '&amp;',
+  "'": '&#39;',
+  '"': '&quot;',
+};
 
 export function formatValue(format: string, value: Json): string {
   switch (format) {
@@ -50,7 +56,9 @@ function row(value: Json, format: string): readonly Json[] {
 function cell(value: Json, format: string): string {
   if (value === null) return '';
   if (typeof value === 'number' || typeof value === 'boolean') return printJson(value);
-  throw new JqError(`${typeOf(value)} (${printJson(value)}) is not valid in a ${format === 'csv' ? 'csv row' : 'tsv row'}`);
+  throw new JqError(
+    `${typeOf(value)} (${printJson(value)}) is not valid in a ${format === 'csv' ? 'csv row' : 'tsv row'}`,
+  );
 }
 
 function escapeTabs(text: string): string {

@@ -11,7 +11,11 @@ describe('jq, like the real one,', () => {
     const options = { stdin: toBytes(recorded.input), files, folder: '/w', environment: { TZ: 'UTC' } };
     const found = runCommand(['jq', ...argv.map(toBytes)], options);
     const [firstError = ''] = toText(found.stderr).split('\n');
-    expect({ output: toText(found.stdout), error: firstError, exitCode: found.exitCode }).toEqual({ output, error, exitCode });
+    expect({ output: toText(found.stdout), error: firstError, exitCode: found.exitCode }).toEqual({
+      output,
+      error,
+      exitCode,
+    });
   });
 
   test('ends a filter that never gives a value', () => {
@@ -20,7 +24,8 @@ describe('jq, like the real one,', () => {
   });
 
   test('prints a value as soon as it arrives', () => {
-    const script = '(echo \'{"a":1}\'; sleep 5; echo \'{"a":2}\') | jq .a | while read value; do cut -d. -f1 /proc/uptime; done';
+    const script =
+      '(echo \'{"a":1}\'; sleep 5; echo \'{"a":2}\') | jq .a | while read value; do cut -d. -f1 /proc/uptime; done';
     const [first = '', second = ''] = runCommand(['sh', '-c', script]).stdout.split('\n');
     expect(Number(second) - Number(first)).toBe(5);
   });

@@ -50,16 +50,20 @@ const run = textTool({
     const path = options.value('f');
     const program = path === undefined ? operands.shift() : yield* io.readAll(io.openOrFail(path));
     // In a pipeline, the filter is optional.
-    if (program === undefined && [0, 1].every((fd) => io.process.descriptors.get(fd)?.isTerminal === true)) throw new UsageFailure('');
+    if (program === undefined && [0, 1].every((fd) => io.process.descriptors.get(fd)?.isTerminal === true))
+      throw new UsageFailure('');
     const source = toText(program ?? '.');
     const filter = parseJq(source);
     const { clock } = io.process.system;
-    const input = new JqInput(io, given.areArguments ? [] : operands, { isRaw: options.has('R'), isSlurped: options.has('s') });
+    const input = new JqInput(io, given.areArguments ? [] : operands, {
+      isRaw: options.has('R'),
+      isSlurped: options.has('s'),
+    });
     const budget = new Budget();
-    const env = new Environment(source, budget, { now: clock.calendar.dateUs(clock.nowUs) / 1_000_000, input }).withVariable(
-      'ENV',
-      new Map([...io.process.environment].map(([name, value]) => [toText(name), toText(value)])),
-    );
+    const env = new Environment(source, budget, {
+      now: clock.calendar.dateUs(clock.nowUs) / 1_000_000,
+      input,
+    }).withVariable('ENV', new Map([...io.process.environment].map(([name, value]) => [toText(name), toText(value)])));
     const variables = yield* given.variables(io, given.areArguments ? operands : []);
     const bound = variables.reduce((inner, [name, value]) => inner.withVariable(name, value), env);
     const style: JsonStyle = {

@@ -5,7 +5,11 @@ import type { Definition, Filter, Operator } from './syntax.ts';
 import { Scanner } from './scanner.ts';
 
 /** How strongly an operator binds, and whether it groups to the right. */
-const operators: readonly { readonly strength: number; readonly isRight: boolean; readonly words: readonly Operator[] }[] = [
+const operators: readonly {
+  readonly strength: number;
+  readonly isRight: boolean;
+  readonly words: readonly Operator[];
+}[] = [
   { strength: 1, isRight: true, words: ['|'] },
   { strength: 2, isRight: false, words: [','] },
   { strength: 3, isRight: true, words: ['//'] },
@@ -96,7 +100,8 @@ class JqParser extends Scanner {
   readSuffixes(term: Filter): Filter {
     let filter = term;
     for (;;) {
-      if (this.peek(/\?\/\//y) === '' && this.take('?')) filter = filter === term ? tried(term) : withOptionalStep(filter);
+      if (this.peek(/\?\/\//y) === '' && this.take('?'))
+        filter = filter === term ? tried(term) : withOptionalStep(filter);
       else if (this.take('[')) filter = this.#readIndex(filter);
       else if (this.peek(/\.(?=["[A-Za-z_])/y) !== '') {
         this.take('.');
@@ -143,7 +148,8 @@ class JqParser extends Scanner {
     if (this.take('[')) return this.#readArray();
     if (this.take('{')) return this.#readObject();
     const format = this.read(/@\w+/y);
-    if (format !== '') return this.peek(/"/y) === '' ? { kind: 'format', name: format.slice(1) } : this.#readText(format.slice(1));
+    if (format !== '')
+      return this.peek(/"/y) === '' ? { kind: 'format', name: format.slice(1) } : this.#readText(format.slice(1));
     const variable = this.read(/\$[A-Za-z_]\w*/y);
     if (variable !== '') return { kind: 'variable', name: variable.slice(1) };
     return this.#readWord();
@@ -167,7 +173,8 @@ class JqParser extends Scanner {
 
   #readEntry(): { readonly key: Filter; readonly value: Filter } {
     const variable = this.read(/\$[A-Za-z_]\w*/y).slice(1);
-    if (variable !== '') return { key: { kind: 'literal', value: variable }, value: { kind: 'variable', name: variable } };
+    if (variable !== '')
+      return { key: { kind: 'literal', value: variable }, value: { kind: 'variable', name: variable } };
     const key = this.readKey();
     if (!this.take(':')) return { key, value: { kind: 'index', of: identity, index: key } };
     let value = this.readFilter(ABOVE_COMMA);
@@ -260,7 +267,9 @@ class JqParser extends Scanner {
       parts.push(this.readFilter());
       this.expectSymbol(')');
     }
-    return parts.every((part) => typeof part === 'string') ? { kind: 'literal', value: parts.join('') } : { kind: 'text', format, parts };
+    return parts.every((part) => typeof part === 'string')
+      ? { kind: 'literal', value: parts.join('') }
+      : { kind: 'text', format, parts };
   }
 }
 
@@ -272,5 +281,7 @@ function tried(body: Filter): Filter {
 function withOptionalStep(filter: Filter): Filter {
   // Simplified: a computed index needs the input of the whole path, so its first error ends the path.
   const isStep = filter.kind === 'iterate' || (filter.kind === 'index' && filter.index.kind === 'literal');
-  return isStep ? { kind: 'binary', operator: '|', left: filter.of, right: tried({ ...filter, of: identity }) } : tried(filter);
+  return isStep
+    ? { kind: 'binary', operator: '|', left: filter.of, right: tried({ ...filter, of: identity }) }
+    : tried(filter);
 }

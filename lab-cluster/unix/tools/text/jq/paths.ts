@@ -13,7 +13,8 @@ export function getKey(value: Json, key: Json): Json {
     return typeof value === 'string' ? Array.from(value).slice(from, to).join('') : value.slice(from, to);
   }
   if (isArray(value) && isArray(key)) return indexesOf(value, key);
-  if (value === null && (typeof key === 'string' || typeof key === 'number' || isObject(key) || key === null)) return null;
+  if (value === null && (typeof key === 'string' || typeof key === 'number' || isObject(key) || key === null))
+    return null;
   throw cannotIndex(value, key);
 }
 
@@ -67,11 +68,15 @@ function deletePath(value: Json, path: readonly Json[]): Json {
   throw new JqError(`Cannot delete field at ${typeof key === 'string' ? 'object' : 'array'} index of ${typeOf(value)}`);
 }
 
-function sliceBounds(value: readonly Json[] | string, key: ReadonlyMap<string, Json>): { readonly from: number; readonly to: number } {
+function sliceBounds(
+  value: readonly Json[] | string,
+  key: ReadonlyMap<string, Json>,
+): { readonly from: number; readonly to: number } {
   const length = typeof value === 'string' ? Array.from(value).length : value.length;
   const bound = (name: string, absent: number, round: (number: number) => number): number => {
     const given = key.get(name) ?? null;
-    if (given !== null && typeof given !== 'number') throw new JqError('Start and end indices of an array slice must be numbers');
+    if (given !== null && typeof given !== 'number')
+      throw new JqError('Start and end indices of an array slice must be numbers');
     return Math.min(length, Math.max(0, given === null ? absent : round(given) + (given < 0 ? length : 0)));
   };
   return { from: bound('start', 0, Math.floor), to: bound('end', length, Math.ceil) };
@@ -81,10 +86,14 @@ function sliceBounds(value: readonly Json[] | string, key: ReadonlyMap<string, J
 export function indexesOf(value: readonly Json[], part: readonly Json[]): readonly number[] {
   if (part.length === 0) return [];
   return value.flatMap((_, at) =>
-    part.every((item, offset) => at + offset < value.length && compareJson(value[at + offset] ?? null, item) === 0) ? [at] : [],
+    part.every((item, offset) => at + offset < value.length && compareJson(value[at + offset] ?? null, item) === 0)
+      ? [at]
+      : [],
   );
 }
 
 function cannotIndex(value: Json, key: Json): JqError {
-  return new JqError(`Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `string ${printJson(key)}` : typeOf(key)}`);
+  return new JqError(
+    `Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `string ${printJson(key)}` : typeOf(key)}`,
+  );
 }

@@ -39,7 +39,8 @@ function printNumber(value: number): string {
   if (Number.isNaN(value)) return 'null';
   if (!Number.isFinite(value)) return value > 0 ? '1.7976931348623157e+308' : '-1.7976931348623157e+308';
   if (Object.is(value, -0)) return '-0';
-  const [, sign = '', whole = '', fraction = '', exponent = '0'] = /^(-?)(\d)(?:\.(\d+))?e([+-]\d+)$/.exec(value.toExponential()) ?? [];
+  const [, sign = '', whole = '', fraction = '', exponent = '0'] =
+    /^(-?)(\d)(?:\.(\d+))?e([+-]\d+)$/.exec(value.toExponential()) ?? [];
   const digits = whole + fraction;
   const point = Number(exponent) + 1;
   if (point <= -4 || point > digits.length + 15) {
@@ -47,10 +48,14 @@ function printNumber(value: number): string {
     return `${sign}${whole}${fraction === '' ? '' : `.${fraction}`}e${point > 0 ? '+' : '-'}${power}`;
   }
   if (point <= 0) return `${sign}0.${'0'.repeat(-point)}${digits}`;
-  return sign + (point >= digits.length ? digits.padEnd(point, '0') : `${digits.slice(0, point)}.${digits.slice(point)}`);
+  return (
+    sign + (point >= digits.length ? digits.padEnd(point, '0') : `${digits.slice(0, point)}.${digits.slice(point)}`)
+  );
 }
 
 function quote(text: string, asciiOnly: boolean): string {
   const quoted = JSON.stringify(text).replaceAll('\x7f', '\\u007f');
-  return asciiOnly ? quoted.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`) : quoted;
+  return asciiOnly
+    ? quoted.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    : quoted;
 }

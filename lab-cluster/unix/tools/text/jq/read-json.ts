@@ -162,7 +162,8 @@ class JsonParser {
       if (this.#text[this.#at] === ']') throw this.#fail('Expected another array element');
       items.push(this.#readValue(depth + 1));
       if (this.#take(']')) return items;
-      if (!this.#take(',')) throw this.#fail(this.#at < this.#text.length ? 'Expected separator between values' : 'Unfinished JSON term');
+      if (!this.#take(','))
+        throw this.#fail(this.#at < this.#text.length ? 'Expected separator between values' : 'Unfinished JSON term');
     }
   }
 
@@ -177,10 +178,13 @@ class JsonParser {
         throw this.#fail(this.#text[this.#at] === '}' ? 'Expected another key-value pair' : 'Invalid numeric literal');
       const key = this.#readString();
       if (!this.#take(':'))
-        throw this.#fail(this.#at < this.#text.length ? 'Objects must consist of key:value pairs' : 'Unfinished JSON term');
+        throw this.#fail(
+          this.#at < this.#text.length ? 'Objects must consist of key:value pairs' : 'Unfinished JSON term',
+        );
       object.set(key, this.#readValue(depth + 1));
       if (this.#take('}')) return object;
-      if (!this.#take(',')) throw this.#fail(this.#at < this.#text.length ? 'Expected separator between values' : 'Unfinished JSON term');
+      if (!this.#take(','))
+        throw this.#fail(this.#at < this.#text.length ? 'Expected separator between values' : 'Unfinished JSON term');
     }
   }
 
@@ -191,7 +195,8 @@ class JsonParser {
     this.#at = end;
     // Control characters are allowed inside a string, unlike in strict JSON.
     const strict = source.replace(/[\0-\x1f]/g, (unit) => `\\u00${unit.charCodeAt(0).toString(16).padStart(2, '0')}`);
-    if (/\\(?:[^"\\/bfnrtu]|u(?![\da-fA-F]{4}))/.test(strict.replaceAll('\\\\', ''))) throw this.#fail('Invalid escape');
+    if (/\\(?:[^"\\/bfnrtu]|u(?![\da-fA-F]{4}))/.test(strict.replaceAll('\\\\', '')))
+      throw this.#fail('Invalid escape');
     const text: unknown = JSON.parse(strict);
     return typeof text === 'string' ? text : '';
   }

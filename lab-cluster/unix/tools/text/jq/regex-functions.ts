@@ -83,7 +83,11 @@ function findMatches(text: string, pattern: Json, given: Json, moreFlags: string
   while (matcher.find()) {
     const captures = Array.from({ length: matcher.groupCount() }, (_, index): Capture => {
       const group = matcher.group(index + 1);
-      return { offset: group === null ? -1 : codePoints(text, matcher.start(index + 1)), text: group, name: names.get(index + 1) ?? null };
+      return {
+        offset: group === null ? -1 : codePoints(text, matcher.start(index + 1)),
+        text: group,
+        name: names.get(index + 1) ?? null,
+      };
     });
     matches.push({
       start: matcher.start(),
@@ -100,11 +104,17 @@ function findMatches(text: string, pattern: Json, given: Json, moreFlags: string
 function compile(source: string, flags: string): RE2JS {
   const unknown = /[^gimnslpx]/.exec(flags);
   if (unknown !== null) throw new JqError(`${flags} is not a valid modifier string`);
-  const pattern = flags.includes('x') ? source.replace(/\\.|\s+|#.*/g, (part) => (part.startsWith('\\') ? part : '')) : source;
+  const pattern = flags.includes('x')
+    ? source.replace(/\\.|\s+|#.*/g, (part) => (part.startsWith('\\') ? part : ''))
+    : source;
   try {
-    return RE2JS.compile(pattern, (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (/[sp]/.test(flags) ? RE2JS.DOTALL : 0));
+    return RE2JS.compile(
+      pattern,
+      (flags.includes('i') ? RE2JS.CASE_INSENSITIVE : 0) | (/[sp]/.test(flags) ? RE2JS.DOTALL : 0),
+    );
   } catch (error) {
-    if (error instanceof RE2JSException) throw new JqError(`${source} (at offset 0) is not a valid regex: ${error.message}`);
+    if (error instanceof RE2JSException)
+      throw new JqError(`${source} (at offset 0) is not a valid regex: ${error.message}`);
     throw error;
   }
 }

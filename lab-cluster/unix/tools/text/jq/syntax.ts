@@ -16,7 +16,13 @@ export type Filter =
   | { readonly kind: 'if'; readonly test: Filter; readonly yes: Filter; readonly no: Filter }
   | { readonly kind: 'try'; readonly body: Filter; readonly handler: Filter | undefined }
   | { readonly kind: 'bind'; readonly source: Filter; readonly pattern: Pattern; readonly body: Filter }
-  | { readonly kind: 'reduce'; readonly source: Filter; readonly pattern: Pattern; readonly start: Filter; readonly update: Filter }
+  | {
+      readonly kind: 'reduce';
+      readonly source: Filter;
+      readonly pattern: Pattern;
+      readonly start: Filter;
+      readonly update: Filter;
+    }
   | {
       readonly kind: 'foreach';
       readonly source: Filter;
@@ -48,5 +54,9 @@ export type Pattern =
   | { readonly kind: 'array'; readonly items: readonly Pattern[] }
   | {
       readonly kind: 'object';
-      readonly entries: readonly { readonly key: Filter; readonly variable: string | undefined; readonly value: Pattern | undefined }[];
+      readonly entries: readonly {
+        readonly key: Filter;
+        readonly variable: string | undefined;
+        readonly value: Pattern | undefined;
+      }[];
     };

@@ -19,7 +19,9 @@ export const valueFunctions: Readonly<Record<string, Calculation>> = {
   'has/1': ([value = null, key = null]) => {
     if (isObject(value) && typeof key === 'string') return value.has(key);
     if (isArray(value) && typeof key === 'number') return key >= 0 && key < value.length;
-    throw new JqError(`Cannot check whether ${typeOf(value)} has a ${typeof key === 'string' ? 'string' : typeOf(key)} key`);
+    throw new JqError(
+      `Cannot check whether ${typeOf(value)} has a ${typeof key === 'string' ? 'string' : typeOf(key)} key`,
+    );
   },
   'in/1': ([key = null, value = null]) => valueFunctions['has/1']?.([value, key]) ?? false,
   'contains/1': ([value = null, part = null]) => contains(value, part),
@@ -31,7 +33,9 @@ export const valueFunctions: Readonly<Record<string, Calculation>> = {
   'flatten/1': ([value = null, depth = null]) => flatten(list(value), number(depth)),
   'sort/0': ([value = null]) => [...sortable(value)].sort(compareJson),
   'unique/0': ([value = null]) =>
-    [...sortable(value)].sort(compareJson).filter((item, at, all) => at === 0 || compareJson(all[at - 1] ?? null, item) !== 0),
+    [...sortable(value)]
+      .sort(compareJson)
+      .filter((item, at, all) => at === 0 || compareJson(all[at - 1] ?? null, item) !== 0),
   'min/0': ([value = null]) =>
     sortable(value).reduce<Json | undefined>(
       (best, item) => (best === undefined || compareJson(item, best) < 0 ? item : best),
@@ -54,14 +58,17 @@ export const valueFunctions: Readonly<Record<string, Calculation>> = {
   'nth/1': ([value = null, index = null]) => list(value)[number(index)] ?? null,
   'transpose/0': ([value = null]) => {
     const rows = list(value).map(list);
-    return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, at) => rows.map((row) => row[at] ?? null));
+    return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, at) =>
+      rows.map((row) => row[at] ?? null),
+    );
   },
   'tostring/0': ([value = null]) => (typeof value === 'string' ? value : printJson(value)),
   'tojson/0': ([value = null]) => printJson(value),
   'fromjson/0': ([value = null]) => parseText(text(value)),
   'tonumber/0': ([value = null]) => {
     if (typeof value === 'number') return value;
-    if (typeof value !== 'string') throw new JqError(`${typeOf(value)} (${printJson(value)}) cannot be parsed as a number`);
+    if (typeof value !== 'string')
+      throw new JqError(`${typeOf(value)} (${printJson(value)}) cannot be parsed as a number`);
     const parsed = parseText(value);
     if (typeof parsed !== 'number') throw new JqError(`Cannot be parsed as a number: ${value}`);
     return parsed;
@@ -94,7 +101,9 @@ export const valueFunctions: Readonly<Record<string, Calculation>> = {
   'ltrimstr/1': ([value = null, part = null]) =>
     typeof value === 'string' && typeof part === 'string' && value.startsWith(part) ? value.slice(part.length) : value,
   'rtrimstr/1': ([value = null, part = null]) =>
-    typeof value === 'string' && typeof part === 'string' && part !== '' && value.endsWith(part) ? value.slice(0, -part.length) : value,
+    typeof value === 'string' && typeof part === 'string' && part !== '' && value.endsWith(part)
+      ? value.slice(0, -part.length)
+      : value,
   'trim/0': ([value = null]) => text(value).trim(),
   'ltrim/0': ([value = null]) => text(value).trimStart(),
   'rtrim/0': ([value = null]) => text(value).trimEnd(),
@@ -107,7 +116,8 @@ export const valueFunctions: Readonly<Record<string, Calculation>> = {
     return value.endsWith(part);
   },
   'split/1': ([value = null, separator = null]) => {
-    if (typeof value !== 'string' || typeof separator !== 'string') throw new JqError('split input and separator must be strings');
+    if (typeof value !== 'string' || typeof separator !== 'string')
+      throw new JqError('split input and separator must be strings');
     return splitText(value, separator);
   },
   'join/1': ([value = null, separator = null]) => joinTexts(list(value), separator),
@@ -132,9 +142,12 @@ function keysOf(value: Json, isSorted: boolean): Json {
 }
 
 function contains(value: Json, part: Json): boolean {
-  if (isObject(value) && isObject(part)) return [...part].every(([key, item]) => value.has(key) && contains(value.get(key) ?? null, item));
+  if (isObject(value) && isObject(part))
+    return [...part].every(([key, item]) => value.has(key) && contains(value.get(key) ?? null, item));
   if (isArray(value) && isArray(part))
-    return part.every((item) => value.some((candidate) => typeOf(candidate) === typeOf(item) && contains(candidate, item)));
+    return part.every((item) =>
+      value.some((candidate) => typeOf(candidate) === typeOf(item) && contains(candidate, item)),
+    );
   if (typeof value === 'string' && typeof part === 'string') return value.includes(part);
   if (typeOf(value) === typeOf(part)) return compareJson(value, part) === 0;
   throw new JqError(
@@ -168,7 +181,9 @@ function joinTexts(items: readonly Json[], separator: Json): Json {
   if (items.length === 0) return '';
   const parts = items.map((item) => {
     if (isArray(item) || isObject(item))
-      throw new JqError(`string (${printJson(text(separator))}) and ${typeOf(item)} (${printJson(item)}) cannot be added`);
+      throw new JqError(
+        `string (${printJson(text(separator))}) and ${typeOf(item)} (${printJson(item)}) cannot be added`,
+      );
     return item === null ? '' : formatValue('text', item);
   });
   return parts.join(text(separator));
@@ -189,7 +204,8 @@ function parseText(source: string): Json {
   try {
     return parseJson(source);
   } catch (error) {
-    if (error instanceof ToolFailure) throw new JqError(`${error.message.replace('parse error: ', '')} (while parsing '${source}')`);
+    if (error instanceof ToolFailure)
+      throw new JqError(`${error.message.replace('parse error: ', '')} (while parsing '${source}')`);
     throw error;
   }
 }

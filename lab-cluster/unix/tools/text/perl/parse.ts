@@ -33,7 +33,10 @@ const OPERATORS: readonly Readonly<Record<string, (left: Value, right: Value, li
   { '**': (left, right) => Number(left) ** Number(right) },
 ];
 
-/** Undefined: the program has something else. `onLimit` is called when the running program asks for too long a text or number. */
+/**
+ * Undefined: the program has something else. `onLimit` is called when the running program asks for too long a text or
+ * number.
+ */
 export function parsePerl(text: Bytes, onLimit: (limit: string) => void = () => {}): PerlProgram | undefined {
   const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
@@ -42,7 +45,8 @@ export function parsePerl(text: Bytes, onLimit: (limit: string) => void = () => 
     const [, number, single, double, word] = TOKEN.exec(source) ?? [];
     if (number !== undefined) tokens.push({ value: Number(number) });
     else if (single !== undefined) tokens.push({ value: single.replace(/\\(['\\])/g, '$1') });
-    else if (double !== undefined) tokens.push({ value: double.replace(/\\(.)/g, (_, escaped: string) => ESCAPES[escaped] ?? escaped) });
+    else if (double !== undefined)
+      tokens.push({ value: double.replace(/\\(.)/g, (_, escaped: string) => ESCAPES[escaped] ?? escaped) });
     else if (word !== undefined) tokens.push({ word });
     else return undefined;
   }
@@ -89,7 +93,11 @@ class Parser {
     const operators = OPERATORS[level];
     if (operators === undefined) return this.#operand();
     let left = this.#expression(level + 1);
-    for (let word = this.#tokens[this.#at]?.word; left !== undefined && word !== undefined; word = this.#tokens[this.#at]?.word) {
+    for (
+      let word = this.#tokens[this.#at]?.word;
+      left !== undefined && word !== undefined;
+      word = this.#tokens[this.#at]?.word
+    ) {
       const act = Object.hasOwn(operators, word) ? operators[word] : undefined;
       if (act === undefined) break;
       this.#at++;

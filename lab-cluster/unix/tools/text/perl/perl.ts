@@ -11,7 +11,8 @@ function programIn(
 ): { readonly program: PerlProgram; readonly addsLineEnds: boolean } | undefined {
   const at = argv.findIndex((word) => /^-[a-zA-Z]*[eE]$/.test(word));
   const text = argv[at + 1];
-  if (at < 1 || text === undefined || argv.slice(1, at).some((word) => !/^-(?:[wl]+|M.*)$/.test(word))) return undefined;
+  if (at < 1 || text === undefined || argv.slice(1, at).some((word) => !/^-(?:[wl]+|M.*)$/.test(word)))
+    return undefined;
   const program = parsePerl(text, onLimit);
   const addsLineEnds = argv.slice(1, at + 1).some((word) => !word.startsWith('-M') && word.includes('l'));
   return program === undefined ? undefined : { program, addsLineEnds };
@@ -24,11 +25,16 @@ export const perl = defineTool({
   understands: (argv) => argv[1] === '-v' || programIn(argv) !== undefined,
   *run(process) {
     if (process.argv[1] === '-v') {
-      yield* process.print('\nThis is perl 5, version 36, subversion 0 (v5.36.0) built for x86_64-linux-gnu-thread-multi\n');
+      yield* process.print(
+        '\nThis is perl 5, version 36, subversion 0 (v5.36.0) built for x86_64-linux-gnu-thread-multi\n',
+      );
       return 0;
     }
     const file = process.argv.slice(1).find((word) => !word.startsWith('-'));
-    const isMissing = file !== undefined && !process.argv.some((word) => /^-[a-zA-Z]*[eE]$/.test(word)) && !process.files.facts(file).ok;
+    const isMissing =
+      file !== undefined &&
+      !process.argv.some((word) => /^-[a-zA-Z]*[eE]$/.test(word)) &&
+      !process.files.facts(file).ok;
     if (isMissing) {
       yield* process.complain(`Can't open perl script "${file}": No such file or directory\n`);
       return 2;

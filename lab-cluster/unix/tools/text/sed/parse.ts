@@ -3,7 +3,15 @@ import type { Bytes } from '../../../program.ts';
 import { compileOrFail } from '../../../text/line-pattern.ts';
 import type { Regex } from '../../../text/regex/regex.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
-import { type Action, type Address, type AddressRange, type CaseChange, type Command, type SimpleName, simpleNames } from './script.ts';
+import {
+  type Action,
+  type Address,
+  type AddressRange,
+  type CaseChange,
+  type Command,
+  type SimpleName,
+  simpleNames,
+} from './script.ts';
 
 export interface SedDialect {
   readonly isExtended: boolean;
@@ -48,7 +56,9 @@ class ScriptReader {
       action.target = target;
     }
     if (this.#open.length > 0)
-      throw this.#isGnu ? new ToolFailure("-e expression #1, char 0: unmatched `{'") : new ToolFailure('unterminated {');
+      throw this.#isGnu
+        ? new ToolFailure("-e expression #1, char 0: unmatched `{'")
+        : new ToolFailure('unterminated {');
     return this.#commands;
   }
 
@@ -122,7 +132,9 @@ class ScriptReader {
     const digits = this.#skip(/\d+/y);
     if (digits !== '') {
       const step = this.#skip(/~\d+/y);
-      return step === '' ? { kind: 'line', line: Number(digits) } : { kind: 'step', first: Number(digits), step: Number(step.slice(1)) };
+      return step === ''
+        ? { kind: 'line', line: Number(digits) }
+        : { kind: 'step', first: Number(digits), step: Number(step.slice(1)) };
     }
     if (this.#skip(/\$/y) !== '') return { kind: 'last' };
     const opening = this.#skip(/\/|\\[^\n]/y);
@@ -149,12 +161,23 @@ class ScriptReader {
       throw this.#failure('bad option in substitution expression', "unknown option to `s'");
     }
     const regex = this.#compile(pattern, /i/i.test(flags));
-    const highest = replacement.reduce<number>((most, part) => (typeof part === 'number' ? Math.max(most, part) : most), 0);
+    const highest = replacement.reduce<number>(
+      (most, part) => (typeof part === 'number' ? Math.max(most, part) : most),
+      0,
+    );
     if (regex !== undefined && highest > regex.groupCount)
       replacement.forEach((part, index) => part === highest && (replacement[index] = ''));
     const number = Number(/\d+/.exec(flags)?.[0] ?? 1);
     const isGlobal = flags.includes('g') || number === 0;
-    return { kind: 'substitute', regex, replacement, first: isGlobal ? 1 : number, isGlobal, prints: flags.includes('p'), writesTo };
+    return {
+      kind: 'substitute',
+      regex,
+      replacement,
+      first: isGlobal ? 1 : number,
+      isGlobal,
+      prints: flags.includes('p'),
+      writesTo,
+    };
   }
 
   #readTranslation(): Action {
@@ -162,9 +185,13 @@ class ScriptReader {
     this.#at += 1;
     const from = unescapeText(this.#readUntil(delimiter, false));
     const to = unescapeText(this.#readUntil(delimiter, false));
-    if (this.#isGnu && from.length !== to.length) throw this.#failure('', "strings for `y' command are different lengths");
+    if (this.#isGnu && from.length !== to.length)
+      throw this.#failure('', "strings for `y' command are different lengths");
     // busybox accepts strings of different lengths, and leaves the other bytes alone.
-    return { kind: 'translate', bytes: new Map(Array.from(from.slice(0, to.length), (byte, index) => [byte, to.charAt(index)])) };
+    return {
+      kind: 'translate',
+      bytes: new Map(Array.from(from.slice(0, to.length), (byte, index) => [byte, to.charAt(index)])),
+    };
   }
 
   /** Reads up to a delimiter. In a pattern, a delimiter in brackets is an ordinary character. */
@@ -210,7 +237,9 @@ class ScriptReader {
   }
 
   #failure(busybox: Bytes, gnu: Bytes): ToolFailure {
-    return new ToolFailure(this.#isGnu ? `-e expression #1, char ${Math.min(this.#at, this.#text.length)}: ${gnu}` : busybox);
+    return new ToolFailure(
+      this.#isGnu ? `-e expression #1, char ${Math.min(this.#at, this.#text.length)}: ${gnu}` : busybox,
+    );
   }
 
   /** Moves over a match of a sticky expression, and returns it. */

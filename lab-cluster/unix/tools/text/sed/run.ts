@@ -29,7 +29,11 @@ export class SedRun {
   readonly #begun = new Set<AddressRange>();
   readonly #appended: (() => Task<void>)[] = [];
 
-  constructor(io: ToolIo, commands: readonly Command[], streams: { input: SedInput; outputs: SedOutputs; isQuiet: boolean }) {
+  constructor(
+    io: ToolIo,
+    commands: readonly Command[],
+    streams: { input: SedInput; outputs: SedOutputs; isQuiet: boolean },
+  ) {
     this.#io = io;
     this.#commands = commands;
     this.#input = streams.input;
@@ -89,7 +93,8 @@ export class SedRun {
     const end = this.#ranges.get(range);
     if (end === undefined) {
       if (!(yield* this.#begins(range))) return false;
-      const last = to.kind === 'count' ? line + to.lines : to.kind === 'multiple' ? nextMultiple(line, to.of) : lineOf(to);
+      const last =
+        to.kind === 'count' ? line + to.lines : to.kind === 'multiple' ? nextMultiple(line, to.of) : lineOf(to);
       if (last === undefined || last > line) this.#ranges.set(range, last ?? true);
       return true;
     }
@@ -117,7 +122,9 @@ export class SedRun {
       case 'last':
         return yield* this.#input.isLast();
       case 'step':
-        return address.step === 0 ? line === address.first : line >= address.first && (line - address.first) % address.step === 0;
+        return address.step === 0
+          ? line === address.first
+          : line >= address.first && (line - address.first) % address.step === 0;
       case 'regex':
         return this.#regexOf(address.regex).test(this.#pattern);
     }

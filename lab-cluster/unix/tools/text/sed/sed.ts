@@ -86,7 +86,10 @@ function writtenPath({ action }: Command): readonly Bytes[] {
   return action.kind === 'substitute' && action.writesTo !== undefined ? [action.writesTo] : [];
 }
 
-/** Writes a new file and renames it, as the real sed does. So it fails for a file that is mounted by itself, as /etc/hosts is. */
+/**
+ * Writes a new file and renames it, as the real sed does. So it fails for a file that is mounted by itself, as
+ * /etc/hosts is.
+ */
 function replaceFile({ process }: ToolIo, path: Bytes, text: Bytes, suffix: Bytes): void {
   const { files, system } = process;
   const temporary = `${path}${Array.from({ length: 6 }, () => String.fromCharCode(65 + system.rng.below(26))).join('')}`;

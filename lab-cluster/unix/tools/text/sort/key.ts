@@ -15,7 +15,8 @@ export interface SortKey {
 /** Reads `START[.OFS][OPTS][,END[.OFS][OPTS]]`. A key without options of its own has those of the command. */
 export function parseKey(text: Bytes, defaults: ReadonlySet<string>): SortKey {
   const found = /^(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?$/.exec(text);
-  const [, fromField = '0', fromCharacter = '0', ownFlags = '', toField = '0', toCharacter = '0', endFlags = ''] = found ?? [];
+  const [, fromField = '0', fromCharacter = '0', ownFlags = '', toField = '0', toCharacter = '0', endFlags = ''] =
+    found ?? [];
   if (Number(fromField) === 0) throw new ToolFailure('bad field specification');
   if (/[^nrgMVhbdfi]/.test(ownFlags + endFlags)) throw new ToolFailure('unknown key option');
   const own = new Set(ownFlags + endFlags.replaceAll('b', ''));
@@ -30,7 +31,10 @@ export function parseKey(text: Bytes, defaults: ReadonlySet<string>): SortKey {
 }
 
 /** Returns a function that cuts the keys out of a line. */
-export function createKeyReader(keys: readonly SortKey[], separator: string | undefined): (line: Bytes) => readonly Bytes[] {
+export function createKeyReader(
+  keys: readonly SortKey[],
+  separator: string | undefined,
+): (line: Bytes) => readonly Bytes[] {
   return (line) => keys.map((key) => normalize(cutKey(line, key, separator), key.flags));
 }
 

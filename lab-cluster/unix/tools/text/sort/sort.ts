@@ -81,7 +81,9 @@ const run = textTool({
     // GNU's -u keeps the first of equal lines.
     const isStable = options.has('s') || (io.isGnu && options.has('u'));
     lines.sort((a, b) => byKeys(a.keys, b.keys) || (isStable ? 0 : byLine(a.line, b.line)));
-    const kept = options.has('u') ? lines.filter(({ keys: own }, at) => at === 0 || byKeys(lines[at - 1]?.keys ?? [], own) !== 0) : lines;
+    const kept = options.has('u')
+      ? lines.filter(({ keys: own }, at) => at === 0 || byKeys(lines[at - 1]?.keys ?? [], own) !== 0)
+      : lines;
     const text = kept.map(({ line }) => line + newline).join('');
     const output = options.value('o');
     if (output === undefined) io.print(text);
